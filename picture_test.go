@@ -8,7 +8,7 @@ import (
 
 	"molly"
 	"molly/failure"
-	"molly/internal/scenes"
+	"molly/internal/dev/scenes"
 	"molly/verify/expect"
 	"molly/viz/lamport"
 	"molly/viz/lineage"

@@ -15,7 +15,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"molly"
-	"molly/internal/chromium"
+	"molly/internal/dev/chromium"
 	"molly/node"
 	"molly/node/dedalus"
 	"molly/node/process"

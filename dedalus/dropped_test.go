@@ -8,7 +8,7 @@ import (
 
 	"molly/datalog/naive"
 	"molly/dedalus"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 )
 
 // droppedAt returns what a program of a few lines loses up to a time: where it is needed,

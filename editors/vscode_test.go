@@ -17,7 +17,7 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
-	"molly/internal/chromium"
+	"molly/internal/dev/chromium"
 )
 
 var codeServer = flag.String("code-server", "", "test the extension in VS Code itself: how to start code-server, such as \"code-server\" or \"node entry.js\"")

@@ -20,7 +20,7 @@ import (
 	"molly/failure"
 	"molly/hazard"
 	"molly/hazard/solver"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 )
 
 var (

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"molly/eval"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 )
 
 // What becomes of each message is what the run says of its arrivals, and every delivery that

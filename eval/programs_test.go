@@ -10,7 +10,7 @@ import (
 
 	"molly/eval"
 	"molly/failure"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 )
 
 // Small programs for what random ones reach seldom. Each is compared with the

@@ -14,7 +14,7 @@ import (
 	"molly/dedalus/rewrite"
 	"molly/eval"
 	"molly/failure"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 )
 
 // A rewritten program, evaluated by an interpreter without Dedalus, time or

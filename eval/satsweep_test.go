@@ -12,8 +12,8 @@ import (
 	"molly/eval"
 	"molly/eval/satsweep"
 	"molly/failure"
-	families "molly/internal/bench/programs"
-	"molly/internal/randprog"
+	families "molly/internal/dev/bench/programs"
+	"molly/internal/dev/randprog"
 )
 
 // Everything that a space has, with its circuits.

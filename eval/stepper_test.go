@@ -15,7 +15,7 @@ import (
 	"molly/dedalus"
 	"molly/eval"
 	"molly/failure"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 	"molly/protocols"
 )
 

@@ -15,7 +15,7 @@ import (
 	"molly/eval"
 	"molly/eval/satsweep"
 	"molly/failure"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 )
 
 // wide draws a specification with everything that may go wrong, and few scenarios.

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"molly/failure"
-	"molly/internal/randcircuit"
+	"molly/internal/dev/randcircuit"
 )
 
 // Questions of the size of real ones: flooding again and again holds, flooding once

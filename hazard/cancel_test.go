@@ -10,7 +10,7 @@ import (
 	"molly/circuit"
 	"molly/failure"
 	"molly/hazard/solver"
-	"molly/internal/randcircuit"
+	"molly/internal/dev/randcircuit"
 )
 
 // pigeons is a question that takes resolution exponentially long: n+1 senders each

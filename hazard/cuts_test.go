@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"molly/failure"
-	"molly/internal/randcircuit"
+	"molly/internal/dev/randcircuit"
 )
 
 func TestCountFewest(t *testing.T) {

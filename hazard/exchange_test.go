@@ -9,7 +9,7 @@ import (
 
 	"molly/failure"
 	"molly/hazard/solver"
-	"molly/internal/randcircuit"
+	"molly/internal/dev/randcircuit"
 )
 
 // Where nodes may be exchanged, the reduced question has an answer when the whole one has,

@@ -7,7 +7,7 @@ import (
 
 	"molly/circuit"
 	"molly/failure"
-	"molly/internal/randcircuit"
+	"molly/internal/dev/randcircuit"
 )
 
 // A justification holds where it was made, and implies the literal everywhere; it

@@ -8,7 +8,7 @@ import (
 
 	"molly/circuit"
 	"molly/failure"
-	"molly/internal/randcircuit"
+	"molly/internal/dev/randcircuit"
 )
 
 // What is possible is true in some scenario, tried one by one.

@@ -11,7 +11,7 @@ import (
 	"molly/circuit"
 	"molly/failure"
 	"molly/hazard/solver"
-	"molly/internal/randcircuit"
+	"molly/internal/dev/randcircuit"
 )
 
 var backends = []solver.Backend{solver.Gini, solver.Gophersat}

@@ -9,7 +9,7 @@ import (
 
 	"molly/failure"
 	"molly/hazard/solver"
-	"molly/internal/randcircuit"
+	"molly/internal/dev/randcircuit"
 )
 
 // Level by level, ties are all minimal answers, each level sorted before the next.

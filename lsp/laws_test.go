@@ -15,7 +15,7 @@ import (
 
 	"molly"
 	"molly/dedalus/format"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 )
 
 // identifiers are names in a text, keywords too.

@@ -13,7 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"molly/internal/chromium"
+	"molly/internal/dev/chromium"
 )
 
 // browser starts a headless Chromium, or skips the test where there is none.

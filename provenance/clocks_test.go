@@ -11,7 +11,7 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/hazard"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 	"molly/provenance"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"molly/datalog"
 	"molly/dedalus"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 )
 
 // parities finds by brute force what reach documents: walks through the rules, as long as

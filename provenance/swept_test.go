@@ -12,7 +12,7 @@ import (
 	"molly/failure"
 	"molly/hazard"
 	"molly/hazard/solver"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 	"molly/provenance"
 )
 

@@ -11,7 +11,7 @@ import (
 	"molly/eval"
 	"molly/export/wire"
 	"molly/failure"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 	"molly/provenance"
 )
 

@@ -11,7 +11,7 @@ import (
 	"molly/datalog"
 	"molly/dedalus"
 	"molly/failure"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 	"molly/sweep"
 	"molly/verify"
 )

@@ -7,7 +7,7 @@ import (
 
 	"molly/datalog"
 	"molly/failure"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 	"molly/sweep"
 	"molly/verify"
 )

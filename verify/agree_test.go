@@ -12,7 +12,7 @@ import (
 	"molly/dedalus"
 	"molly/eval"
 	"molly/hazard/solver"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 	"molly/verify/certify"
 )
 

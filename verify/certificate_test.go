@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"molly/dedalus"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 	"molly/verify/certify"
 )
 

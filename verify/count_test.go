@@ -11,7 +11,7 @@ import (
 	"molly/circuit/bdd"
 	"molly/eval"
 	"molly/failure"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 )
 
 // Counts and probabilities are those of running every scenario, and nothing violates

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"molly/eval"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 )
 
 // TestHorizons holds the verdicts that share one space against those that do not, on all

@@ -9,7 +9,7 @@ import (
 
 	"molly/datalog"
 	"molly/eval"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 )
 
 // negates reports whether absence matters to a program.

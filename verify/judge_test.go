@@ -10,7 +10,7 @@ import (
 	"molly/datalog"
 	"molly/datalog/naive"
 	"molly/failure"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 )
 
 // The judge is the same for all strategies, so comparing them does not judge it. The

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"molly/failure"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 )
 
 // Minimal says of each scenario what running them all says.

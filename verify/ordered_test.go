@@ -8,7 +8,7 @@ import (
 	"molly/dedalus"
 	"molly/failure"
 	"molly/hazard/solver"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 )
 
 // A case in which a false symmetry would lead to a false "certified": only the names tell

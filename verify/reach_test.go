@@ -9,7 +9,7 @@ import (
 
 	"molly/datalog"
 	"molly/eval"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 )
 
 // What the space says to be reached is what some admissible run reaches; and what is owed after a failure, and

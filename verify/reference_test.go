@@ -14,7 +14,7 @@ import (
 	"molly/eval"
 	"molly/failure"
 	"molly/hazard/solver"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 )
 
 var hunt = flag.Int("hunt", 0, "how many random programs of everything to hold against the reference evaluator")

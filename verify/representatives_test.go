@@ -9,7 +9,7 @@ import (
 	"molly/eval"
 	"molly/failure"
 	"molly/hazard/solver"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 )
 
 // compareWithPlain asks for the first counterexample with and without symmetry. It

@@ -8,7 +8,7 @@ import (
 	"molly/eval"
 	"molly/failure"
 	"molly/hazard/solver"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 )
 
 // The first counterexample is the same whether or not the search that swept is asked about

@@ -9,7 +9,7 @@ import (
 	"molly/datalog/naive"
 	"molly/dedalus"
 	"molly/failure"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 )
 
 func relationNames(p *datalog.Program, list []datalog.RelID) (names []string) {

@@ -10,7 +10,7 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/hazard/solver"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 	"molly/verify/symmetry"
 )
 

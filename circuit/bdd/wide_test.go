@@ -9,7 +9,7 @@ import (
 
 	"molly/circuit"
 	"molly/failure"
-	"molly/internal/randcircuit"
+	"molly/internal/dev/randcircuit"
 )
 
 // Where more may go wrong than losses and crashes, counts and probabilities are those of trying

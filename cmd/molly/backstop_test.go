@@ -11,8 +11,8 @@ import (
 	"testing"
 
 	"molly"
+	"molly/internal/dev/sarifschema"
 	"molly/internal/process"
-	"molly/internal/sarifschema"
 	"molly/verify"
 	pages "molly/viz/report"
 )

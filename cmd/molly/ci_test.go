@@ -13,7 +13,7 @@ import (
 
 	"molly/explore/replay"
 	"molly/export/text"
-	"molly/internal/sarifschema"
+	"molly/internal/dev/sarifschema"
 )
 
 // workflow is a workflow of GitHub.

@@ -370,9 +370,9 @@ func testCommand(t *testing.T, command string) {
 	}
 }
 
-// The imports in docs/how-it-works.md are those that internal/house allows.
+// The imports in docs/how-it-works.md are those that internal/dev/house allows.
 func TestHouseTable(t *testing.T) {
-	file, err := parser.ParseFile(token.NewFileSet(), "../../internal/house/house_test.go", nil, 0)
+	file, err := parser.ParseFile(token.NewFileSet(), "../../internal/dev/house/house_test.go", nil, 0)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -18,7 +18,7 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
-	"molly/internal/chromium"
+	"molly/internal/dev/chromium"
 )
 
 // browser starts a headless Chromium, or skips the test where there is none.

@@ -5,7 +5,7 @@ import (
 	"os"
 	"testing"
 
-	"molly/internal/sarifschema"
+	"molly/internal/dev/sarifschema"
 )
 
 // What commands print with --format sarif is SARIF 2.1.0 by the official schema, and the same each

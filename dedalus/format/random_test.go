@@ -18,7 +18,7 @@ import (
 	"molly/datalog"
 	"molly/dedalus"
 	"molly/dedalus/syntax"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 )
 
 // layOut writes a text's tokens with random white space and random comments between them.

@@ -10,7 +10,7 @@ import (
 	"molly/dedalus"
 	"molly/dedalus/lint"
 	"molly/eval"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 )
 
 // Nothing that is written into a program makes lint panic, and each finding has a known code and a place in the text.

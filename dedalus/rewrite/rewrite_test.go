@@ -9,7 +9,7 @@ import (
 	"molly/datalog"
 	"molly/dedalus"
 	"molly/dedalus/rewrite"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 )
 
 func load(t *testing.T, src string) *datalog.Program {

@@ -16,8 +16,8 @@ import (
 	"molly/dedalus"
 	"molly/eval"
 	"molly/failure"
-	"molly/internal/clingo"
-	"molly/internal/randprog"
+	"molly/internal/dev/clingo"
+	"molly/internal/dev/randprog"
 	"molly/verify"
 )
 

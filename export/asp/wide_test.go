@@ -12,8 +12,8 @@ import (
 	"molly/datalog/naive"
 	"molly/dedalus"
 	"molly/failure"
-	"molly/internal/clingo"
-	"molly/internal/randprog"
+	"molly/internal/dev/clingo"
+	"molly/internal/dev/randprog"
 	"molly/verify"
 )
 

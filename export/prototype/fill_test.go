@@ -16,7 +16,7 @@ import (
 
 	"molly/datalog"
 	"molly/dedalus"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 	"molly/protocols"
 	"molly/verify"
 	"molly/viz/sample"

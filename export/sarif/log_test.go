@@ -14,7 +14,7 @@ import (
 	"molly/dedalus"
 	"molly/export/sarif"
 	"molly/failure"
-	"molly/internal/sarifschema"
+	"molly/internal/dev/sarifschema"
 	"molly/verify"
 )
 

@@ -15,7 +15,7 @@ import (
 	"molly/eval"
 	"molly/export/shiviz"
 	"molly/failure"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 )
 
 // In a log for ShiViz, one event comes before another by the vector clocks exactly if there

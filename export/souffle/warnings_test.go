@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"molly/dedalus"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 	"molly/protocols"
 )
 

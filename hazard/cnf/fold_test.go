@@ -7,7 +7,7 @@ import (
 	"molly/circuit"
 	"molly/failure"
 	"molly/hazard/solver"
-	"molly/internal/randcircuit"
+	"molly/internal/dev/randcircuit"
 )
 
 // What is folded has the same value in every admissible scenario, and keeps the invariants

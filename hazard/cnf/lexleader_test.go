@@ -10,7 +10,7 @@ import (
 	"molly/circuit"
 	"molly/failure"
 	"molly/hazard/solver"
-	"molly/internal/randcircuit"
+	"molly/internal/dev/randcircuit"
 )
 
 // inExchangeOrder says how a scenario contradicts the documented order of two neighbours of

@@ -10,7 +10,7 @@ import (
 	"molly/circuit"
 	"molly/failure"
 	"molly/hazard/solver"
-	"molly/internal/randcircuit"
+	"molly/internal/dev/randcircuit"
 )
 
 // strictSolver refuses the clauses that a Solver may break on.

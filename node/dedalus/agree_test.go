@@ -17,7 +17,7 @@ import (
 	"molly/eval"
 	"molly/explore"
 	"molly/failure"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 	"molly/node"
 	"molly/node/dedalus"
 	"molly/verify"

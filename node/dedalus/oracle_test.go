@@ -3,7 +3,7 @@ package dedalus_test
 import (
 	"testing"
 
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 	"molly/node"
 	"molly/node/dedalus"
 )

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"molly/failure"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 	"molly/verify"
 	"molly/verify/certify"
 )

@@ -14,7 +14,7 @@ import (
 	"molly/datalog"
 	"molly/dedalus"
 	"molly/failure"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 	"molly/protocols"
 	"molly/verify"
 	"molly/verify/certify"

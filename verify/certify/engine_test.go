@@ -11,7 +11,7 @@ import (
 	"molly/datalog/naive"
 	"molly/failure"
 	"molly/hazard/solver"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 	"molly/verify"
 	"molly/verify/certify"
 )

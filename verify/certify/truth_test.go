@@ -10,7 +10,7 @@ import (
 
 	"molly/datalog"
 	"molly/failure"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 )
 
 var (

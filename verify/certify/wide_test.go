@@ -8,7 +8,7 @@ import (
 
 	"molly/datalog/naive"
 	"molly/failure"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 	"molly/verify"
 	"molly/verify/certify"
 )

@@ -11,7 +11,7 @@ import (
 	"molly/datalog/naive"
 	"molly/dedalus"
 	"molly/failure"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 )
 
 // pinnedIn lists the nodes of a program whose names are compared by order.

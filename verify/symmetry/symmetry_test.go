@@ -11,7 +11,7 @@ import (
 	"molly/datalog/naive"
 	"molly/dedalus"
 	"molly/failure"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 )
 
 func parse(t *testing.T, src string) *datalog.Program {

@@ -8,7 +8,7 @@ import (
 	"molly/datalog"
 	"molly/datalog/naive"
 	"molly/failure"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 )
 
 // wide draws everything that may go wrong, with limits that may tell nodes apart.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"molly/internal/scenes"
+	"molly/internal/dev/scenes"
 	"molly/viz"
 	"molly/viz/scene"
 )

@@ -9,7 +9,7 @@ import (
 	"regexp"
 	"testing"
 
-	"molly/internal/scenes"
+	"molly/internal/dev/scenes"
 	"molly/viz/pdf"
 	"molly/viz/scene"
 )

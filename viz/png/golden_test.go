@@ -8,7 +8,7 @@ import (
 	"os"
 	"testing"
 
-	"molly/internal/scenes"
+	"molly/internal/dev/scenes"
 	"molly/viz/png"
 	"molly/viz/scene"
 )

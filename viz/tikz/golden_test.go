@@ -6,7 +6,7 @@ import (
 	"os"
 	"testing"
 
-	"molly/internal/scenes"
+	"molly/internal/dev/scenes"
 	"molly/viz/scene"
 	"molly/viz/tikz"
 )

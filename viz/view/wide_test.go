@@ -15,7 +15,7 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
-	"molly/internal/randprog"
+	"molly/internal/dev/randprog"
 	"molly/verify"
 	"molly/viz/lamport"
 	"molly/viz/lineage"

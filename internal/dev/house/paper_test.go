@@ -23,7 +23,7 @@ func (d declared) in(folder string) (map[string]bool, error) {
 	if names, known := d[folder]; known {
 		return names, nil
 	}
-	files, err := filepath.Glob(filepath.Join("../..", folder, "*.go"))
+	files, err := filepath.Glob(filepath.Join("../../..", folder, "*.go"))
 	if err != nil {
 		return nil, err
 	}
@@ -83,7 +83,7 @@ func declare(names map[string]bool, decl ast.Decl) {
 // package, such as dedalus/rewrite; what a package declares, such as eval.Run.Messages.
 func (d declared) find(name string) error {
 	if path.Ext(name) == ".ded" {
-		_, err := os.Stat(filepath.Join("../..", name))
+		_, err := os.Stat(filepath.Join("../../..", name))
 		return err
 	}
 	base := path.Base(name)
@@ -101,7 +101,7 @@ func (d declared) find(name string) error {
 
 // Whatever docs/how-it-works.md names beside a part of the paper is there.
 func TestPaperTable(t *testing.T) {
-	page, err := os.ReadFile("../../docs/how-it-works.md")
+	page, err := os.ReadFile("../../../docs/how-it-works.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,7 +7,7 @@ import (
 
 	"molly/dedalus"
 	"molly/failure"
-	"molly/internal/bench/programs"
+	"molly/internal/dev/bench/programs"
 	"molly/protocols"
 	"molly/verify/expect"
 )

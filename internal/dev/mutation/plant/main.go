@@ -1,8 +1,8 @@
 // Command plant plants bugs in the project, one at a time, and says which of them the tests
 // let live.
 //
-//	go run ./internal/mutation/plant symmetry sweep        # these packages
-//	go run ./internal/mutation/plant -update               # all, and the table in CONTRIBUTING.md
+//	go run ./internal/dev/mutation/plant symmetry sweep        # these packages
+//	go run ./internal/dev/mutation/plant -update               # all, and the table in CONTRIBUTING.md
 //
 // A bug is a small change of one expression or statement: another comparison, operator or
 // constant, a negated condition, an operand or a statement left out, other bounds of a

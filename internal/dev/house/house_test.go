@@ -115,34 +115,34 @@ var allowed = map[string]string{
 	"cmd/molly": "everything",
 
 	// The benchmark, and the programs that it measures.
-	"internal/bench":          "internal/atomicfile failure dedalus export/asp export/text eval protocols verify verify/expect internal/bench/programs",
-	"internal/bench/programs": "datalog dedalus protocols",
+	"internal/dev/bench":          "internal/atomicfile failure dedalus export/asp export/text eval protocols verify verify/expect internal/dev/bench/programs",
+	"internal/dev/bench/programs": "datalog dedalus protocols",
 
 	// Leaves: what a word was meant to be, the pages of a manual, how numbers are written, how a computation ends early,
 	// how files are written.
-	"internal/nearest":    "",
-	"internal/process":    "internal/memlimit",
-	"internal/target":     "explore/fuzz molly failure internal/nearest node node/dedalus node/host node/predicate node/process node/sample/lock node/sample/pingpong node/sample/primarybackup node/sample/randtree node/sample/raft node/sample/spark",
-	"internal/terminal":   "",
-	"internal/flagvalue":  "dedalus export/text failure internal/nearest protocols sweep viz/scene",
-	"internal/man":        "",
-	"internal/numeral":    "internal/within",
-	"internal/within":     "",
-	"internal/chromium":   "",
-	"internal/browse":     "",
-	"internal/atomicfile": "",
-	"internal/skeleton":   "internal/atomicfile",
-	"internal/shard":      "",
-	"internal/walk":       "",
-	"internal/watch":      "",
+	"internal/nearest":      "",
+	"internal/process":      "internal/memlimit",
+	"internal/target":       "explore/fuzz molly failure internal/nearest node node/dedalus node/host node/predicate node/process node/sample/lock node/sample/pingpong node/sample/primarybackup node/sample/randtree node/sample/raft node/sample/spark",
+	"internal/terminal":     "",
+	"internal/flagvalue":    "dedalus export/text failure internal/nearest protocols sweep viz/scene",
+	"internal/man":          "",
+	"internal/numeral":      "internal/within",
+	"internal/within":       "",
+	"internal/dev/chromium": "",
+	"internal/browse":       "",
+	"internal/atomicfile":   "",
+	"internal/skeleton":     "internal/atomicfile",
+	"internal/shard":        "",
+	"internal/walk":         "",
+	"internal/watch":        "",
 
 	// Tools of the tests.
-	"internal/clingo":         "",
-	"internal/randprog":       "datalog failure datalog/naive dedalus",
-	"internal/randcircuit":    "failure circuit",
-	"internal/scenes":         "viz/scene",
-	"internal/sarifschema":    "",
-	"internal/mutation/plant": "",
+	"internal/dev/clingo":         "",
+	"internal/dev/randprog":       "datalog failure datalog/naive dedalus",
+	"internal/dev/randcircuit":    "failure circuit",
+	"internal/dev/scenes":         "viz/scene",
+	"internal/dev/sarifschema":    "",
+	"internal/dev/mutation/plant": "",
 }
 
 // facade is the package at the root of the module.
@@ -150,18 +150,18 @@ const facade = "molly"
 
 func TestImports(t *testing.T) {
 	seen := 0
-	err := filepath.WalkDir("../..", func(path string, d fs.DirEntry, err error) error {
+	err := filepath.WalkDir("../../..", func(path string, d fs.DirEntry, err error) error {
 		if err != nil {
 			return err
 		}
-		if d.IsDir() && (strings.HasPrefix(d.Name(), ".") && d.Name() != ".." || d.Name() == "testdata") && path != "../.." {
+		if d.IsDir() && (strings.HasPrefix(d.Name(), ".") && d.Name() != ".." || d.Name() == "testdata") && path != "../../.." {
 			return filepath.SkipDir
 		}
 		if !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {
 			return nil
 		}
-		room := filepath.ToSlash(strings.TrimPrefix(filepath.Dir(path), "../../"))
-		if room == "../.." {
+		room := filepath.ToSlash(strings.TrimPrefix(filepath.Dir(path), "../../../"))
+		if room == "../../.." {
 			room = facade
 		}
 		may, known := allowed[room]

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"molly/failure"
-	"molly/internal/bench/programs"
+	"molly/internal/dev/bench/programs"
 	"molly/verify"
 )
 

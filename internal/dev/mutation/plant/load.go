@@ -134,7 +134,7 @@ func (m *module) dependents(p *goPackage) []*goPackage {
 		q := m.packages[name]
 		imports := slices.Concat(q.Imports, q.TestImports, q.XTestImports)
 		switch {
-		case q == p || len(q.TestGoFiles)+len(q.XTestGoFiles) == 0 || strings.HasPrefix(name, "internal/mutation") || !slices.ContainsFunc(imports, func(i string) bool { return uses[i] }):
+		case q == p || len(q.TestGoFiles)+len(q.XTestGoFiles) == 0 || strings.HasPrefix(name, "internal/dev/mutation") || !slices.ContainsFunc(imports, func(i string) bool { return uses[i] }):
 		case q.Name == "main":
 			commands = append(commands, q)
 		case slices.Contains(imports, p.ImportPath):

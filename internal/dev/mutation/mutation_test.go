@@ -2,7 +2,7 @@
 // of the source, by an overlay that leaves the files alone, and runs the quick tests of
 // some packages: they must fail.
 //
-//	go test ./internal/mutation -plant -v -timeout 60m
+//	go test ./internal/dev/mutation -plant -v -timeout 60m
 package mutation
 
 import (
@@ -30,7 +30,7 @@ type mutant struct {
 // caught runs the tests with the bug in place. It returns the tests that failed.
 func (m mutant) caught(t *testing.T) []string {
 	t.Helper()
-	root, err := filepath.Abs("../..")
+	root, err := filepath.Abs("../../..")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -84,7 +84,7 @@ func TestMutants(t *testing.T) {
 	for _, m := range slices.Concat(mutants, orderOperators(), byHand, wide, asynchrony) {
 		t.Run(m.name, func(t *testing.T) {
 			if !*plant {
-				m.source(t, filepath.Join("../..", m.file))
+				m.source(t, filepath.Join("../../..", m.file))
 				return
 			}
 			failed := m.caught(t)

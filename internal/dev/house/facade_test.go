@@ -29,7 +29,7 @@ var asks = map[string]string{
 
 // The façade is the only way in for the command line.
 func TestOneWayIn(t *testing.T) {
-	files, err := filepath.Glob("../../cmd/molly/*.go")
+	files, err := filepath.Glob("../../../cmd/molly/*.go")
 	if err != nil {
 		t.Fatal(err)
 	}

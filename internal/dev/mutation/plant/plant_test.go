@@ -220,7 +220,7 @@ func TestEquivalentList(t *testing.T) {
 	}
 	for key := range q.reasons {
 		parts := strings.Split(key, " | ")
-		text, err := os.ReadFile(filepath.Join("../../..", parts[0]))
+		text, err := os.ReadFile(filepath.Join("../../../..", parts[0]))
 		if err != nil {
 			t.Error(err)
 			continue
