@@ -136,6 +136,10 @@ var allowed = map[string]string{
 	"internal/walk":         "",
 	"internal/watch":        "",
 
+	// Any package may import the text reader.
+	"internal/textfile":              "",
+	"internal/textfile/textfiletest": "",
+
 	// Tools of the tests.
 	"internal/dev/clingo":         "",
 	"internal/dev/randprog":       "datalog failure datalog/naive dedalus",
@@ -186,7 +190,7 @@ func TestImports(t *testing.T) {
 				continue
 			}
 			seen++
-			if may != "everything" && !strings.Contains(" "+may+" ", " "+imported+" ") {
+			if may != "everything" && !strings.Contains(" internal/textfile "+may+" ", " "+imported+" ") {
 				t.Errorf("%s imports %s, against the flow of data", path, imported)
 			}
 		}
