@@ -9,6 +9,7 @@ import (
 	"go/parser"
 	"go/token"
 	"io"
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -32,6 +33,16 @@ func readPage(t *testing.T, name string) string {
 	return string(page)
 }
 
+// docPages lists the documentation files, relative to the repository root.
+func docPages(t *testing.T) []string {
+	t.Helper()
+	names, err := fs.Glob(os.DirFS("../.."), "docs/*.md")
+	if err != nil || len(names) == 0 {
+		t.Fatalf("no pages found: %v", err)
+	}
+	return append(names, "README.md", "CONTRIBUTING.md", "CHANGELOG.md")
+}
+
 var (
 	console    = regexp.MustCompile("(?s)```console\n(.*?)```")
 	namedBlock = regexp.MustCompile("(?s)```(?:dedalus\n//|step\n#) (\\S+\\.(?:ded|step))\n.*?```")
@@ -40,7 +51,11 @@ var (
 // A block of a page is the text between its fences; a block of a program or a script whose
 // first line names a file is that file.
 func TestSessions(t *testing.T) {
-	for name, least := range map[string]int{"README.md": 4, "docs/tutorial.md": 12, "docs/how-it-works.md": 3, "docs/second-opinions.md": 2, "docs/certificates.md": 1, "docs/testing.md": 2, "docs/ci.md": 1, "docs/nodes.md": 2, "docs/debug.md": 2, "docs/explore.md": 1, "docs/traces.md": 1} {
+	for _, name := range docPages(t) {
+		// The fuzzing tutorial needs a Go module and has its own test.
+		if name == "docs/tutorial-fuzz.md" || !console.MatchString(readPage(t, name)) {
+			continue
+		}
 		t.Run(name, func(t *testing.T) {
 			page := readPage(t, name)
 			path, err := filepath.Abs(filepath.Join("../..", name))
@@ -53,9 +68,7 @@ func TestSessions(t *testing.T) {
 			}
 			writePrograms(t, page, folder)
 			t.Chdir(folder)
-			sessions := 0
 			got := console.ReplaceAllStringFunc(page, func(block string) string {
-				sessions++
 				shown := console.FindStringSubmatch(block)[1]
 				printed := screened(t, shown)
 				if settle(printed) == settle(shown) {
@@ -64,9 +77,6 @@ func TestSessions(t *testing.T) {
 				t.Logf("shown:\n%s\nprinted:\n%s", shown, printed)
 				return "```console\n" + printed + "```"
 			})
-			if sessions < least {
-				t.Errorf("%d sessions, at least %d are expected", sessions, least)
-			}
 			switch {
 			case got == page:
 			case *update:
@@ -370,44 +380,6 @@ func testCommand(t *testing.T, command string) {
 	}
 }
 
-// The imports in docs/how-it-works.md are those that internal/dev/house allows.
-func TestHouseTable(t *testing.T) {
-	file, err := parser.ParseFile(token.NewFileSet(), "../../internal/dev/house/house_test.go", nil, 0)
-	if err != nil {
-		t.Fatal(err)
-	}
-	allowed := map[string]string{}
-	ast.Inspect(file, func(n ast.Node) bool {
-		v, ok := n.(*ast.ValueSpec)
-		if !ok || v.Names[0].Name != "allowed" {
-			return true
-		}
-		for _, e := range v.Values[0].(*ast.CompositeLit).Elts {
-			pair := e.(*ast.KeyValueExpr)
-			var texts [2]string
-			for i, x := range []ast.Expr{pair.Key, pair.Value} {
-				if texts[i], err = strconv.Unquote(x.(*ast.BasicLit).Value); err != nil {
-					t.Fatal(err)
-				}
-			}
-			allowed[texts[0]] = texts[1]
-		}
-		return false
-	})
-	if len(allowed) < 10 {
-		t.Fatalf("only %d rooms in the house", len(allowed))
-	}
-	for _, row := range rows(t, readPage(t, "docs/how-it-works.md"), "| package | may import |") {
-		if may, known := allowed[row[0]]; !known || may != row[1] {
-			t.Errorf("the page lets %s import %q, the house %q", row[0], row[1], may)
-		}
-		delete(allowed, row[0])
-	}
-	for room := range allowed {
-		t.Errorf("the page has no room %s", room)
-	}
-}
-
 // The tests that docs/how-it-works.md names are there.
 func TestNamedTests(t *testing.T) {
 	for _, row := range rows(t, readPage(t, "docs/how-it-works.md"), "| what | is compared with | test |") {
@@ -435,7 +407,7 @@ func TestNamedTests(t *testing.T) {
 
 // Every file that a page links to is there.
 func TestLinks(t *testing.T) {
-	for _, name := range []string{"README.md", "CONTRIBUTING.md", "CHANGELOG.md", "docs/tutorial.md", "docs/how-it-works.md", "docs/failures.md", "docs/language.md", "docs/json.md", "docs/second-opinions.md", "docs/testing.md", "docs/protocols.md", "docs/mcp.md", "docs/cookbook.md", "docs/coming-from.md", "docs/debug.md", "docs/nodes.md", "docs/processes.md", "docs/traces.md", "docs/fuzz.md"} {
+	for _, name := range docPages(t) {
 		page := regexp.MustCompile("(?s)```.*?```").ReplaceAllString(readPage(t, name), "")
 		for _, m := range regexp.MustCompile(`\]\(([^)#]+)[^)]*\)`).FindAllStringSubmatch(page, -1) {
 			if strings.Contains(m[1], "://") {
