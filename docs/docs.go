@@ -4,10 +4,11 @@ package docs
 import (
 	"embed"
 	"io/fs"
+	"slices"
 	"strings"
 )
 
-//go:embed language.md cookbook.md coming-from.md failures.md lint.md testing.md
+//go:embed *.md
 var files embed.FS
 
 // Page is a page, such as language.
@@ -16,8 +17,14 @@ type Page struct {
 	Text        string // Markdown
 }
 
-// Pages lists the pages, sorted by name.
+// Pages lists the pages about writing specs, sorted by name.
 func Pages() []Page {
+	names := []string{"coming-from", "cookbook", "failures", "language", "lint", "testing"}
+	return slices.DeleteFunc(All(), func(p Page) bool { return !slices.Contains(names, p.Name) })
+}
+
+// All lists every page of the manual, sorted by file name.
+func All() []Page {
 	names, err := fs.Glob(files, "*.md")
 	if err != nil {
 		panic(err) // the pattern is right

@@ -2,9 +2,13 @@ package main
 
 import (
 	"embed"
+	"fmt"
 	"strings"
 
 	"github.com/spf13/cobra"
+
+	manual "molly/docs"
+	"molly/internal/nearest"
 )
 
 // helpTexts says what each command does, in a file for each: help/protocols-copy.txt is that of
@@ -13,8 +17,11 @@ import (
 //go:embed help/*.txt
 var helpTexts embed.FS
 
-// describe gives a command, and all below it, its help.
+// describe gives a command, and all below it, its help, unless it has one already.
 func describe(c *cobra.Command) {
+	if c.Long != "" {
+		return
+	}
 	name := strings.ReplaceAll(strings.TrimPrefix(c.CommandPath(), "molly "), " ", "-")
 	text, err := helpTexts.ReadFile("help/" + name + ".txt")
 	if err != nil {
@@ -27,21 +34,73 @@ func describe(c *cobra.Command) {
 	}
 }
 
-// helpCommand is cobra's, but an unknown topic is an error.
+// helpCommand prints the help of a command or a page of the manual.
 func (t *tool) helpCommand(root *cobra.Command) *cobra.Command {
 	return &cobra.Command{
-		Use:   "help [COMMAND]",
-		Short: "Explain a command",
-		RunE: func(_ *cobra.Command, args []string) error {
-			c, rest, err := root.Find(args)
-			if err != nil || len(rest) > 0 {
-				if err == nil {
-					return usageError("there is no help on %s", quote(rest[0]))
-				}
-				return usageError("%v", err)
+		Use:   "help [COMMAND|TOPIC]",
+		Short: "Show help for a command or a topic",
+		ValidArgsFunction: func(_ *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
+			if len(args) > 0 {
+				return nil, cobra.ShellCompDirectiveNoFileComp
 			}
-			c.InitDefaultHelpFlag()
-			return c.Help()
+			return helpNames(root), cobra.ShellCompDirectiveNoFileComp
+		},
+		RunE: func(_ *cobra.Command, args []string) error {
+			if c := findCommand(root, args...); c != nil {
+				c.InitDefaultHelpFlag()
+				return c.Help()
+			}
+			return t.printTopic(root, strings.Join(args, " "))
 		},
 	}
+}
+
+// findCommand returns the command with exactly this path, or nil.
+func findCommand(root *cobra.Command, path ...string) *cobra.Command {
+	if c, rest, err := root.Find(path); err == nil && len(rest) == 0 {
+		return c
+	}
+	return nil
+}
+
+// printTopic prints a page of the manual, or their list. It also accepts a path such as
+// docs/json.md, which is how messages refer to pages.
+func (t *tool) printTopic(root *cobra.Command, name string) error {
+	if name == "topics" {
+		fmt.Fprintln(&t.Out, `Run "molly help TOPIC" to print a page of the manual:`)
+		for _, page := range manual.All() {
+			fmt.Fprintf(&t.Out, "  %-18s %s\n", topicName(root, page), page.Title)
+		}
+		return nil
+	}
+	for _, page := range manual.All() {
+		if page.Name == strings.TrimSuffix(strings.TrimPrefix(name, "docs/"), ".md") {
+			_, err := fmt.Fprint(&t.Out, page.Text)
+			return err
+		}
+	}
+	return usageError("unknown help topic %s%s\nRun 'molly help topics' for a list.",
+		quote(name), nearest.Question(nearest.Word(name, helpNames(root))))
+}
+
+// topicName is the argument that prints a page. It ends in .md if a command has the same name.
+func topicName(root *cobra.Command, page manual.Page) string {
+	if findCommand(root, page.Name) != nil {
+		return page.Name + ".md"
+	}
+	return page.Name
+}
+
+// helpNames lists the arguments that molly help accepts.
+func helpNames(root *cobra.Command) []string {
+	names := []string{"topics"}
+	for _, c := range root.Commands() {
+		if c.IsAvailableCommand() {
+			names = append(names, c.Name())
+		}
+	}
+	for _, page := range manual.All() {
+		names = append(names, topicName(root, page))
+	}
+	return names
 }

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"path"
 	"slices"
 	"strings"
 	"testing"
@@ -9,39 +8,54 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// Every help text is that of a command, and fits on a page of 120 columns.
+// Every command has examples and help that fits in 120 columns, and no help file is unused.
 func TestHelpTexts(t *testing.T) {
-	tool := &tool{}
-	root := tool.rootCommand()
+	root := (&tool{}).rootCommand()
+	root.InitDefaultHelpCmd()
 	var names []string
 	var walk func(*cobra.Command)
 	walk = func(c *cobra.Command) {
-		names = append(names, strings.ReplaceAll(strings.TrimPrefix(c.CommandPath(), "molly "), " ", "-"))
+		name := strings.ReplaceAll(strings.TrimPrefix(c.CommandPath(), "molly "), " ", "-")
+		names = append(names, name+".txt")
+		if !strings.HasPrefix(c.Example, "  ") {
+			t.Errorf("%s has no examples", name)
+		}
+		for _, line := range strings.Split(c.Long+"\n"+c.UsageString(), "\n") {
+			if n := len([]rune(line)); n > 120 {
+				t.Errorf("the help of %s has a line of %d characters: %s", name, n, line)
+			}
+		}
 		for _, sub := range c.Commands() {
 			walk(sub)
 		}
 	}
 	walk(root)
-	names = append(names, "help")
 	files, err := helpTexts.ReadDir("help")
-	if err != nil || len(files) != len(names) {
-		t.Errorf("%d help texts for %d commands, %v", len(files), len(names), err)
+	if err != nil {
+		t.Fatal(err)
 	}
 	for _, f := range files {
-		name := strings.TrimSuffix(f.Name(), path.Ext(f.Name()))
-		if !slices.Contains(names, name) {
-			t.Errorf("help/%s is about no command", f.Name())
+		if !slices.Contains(names, f.Name()) {
+			t.Errorf("help/%s belongs to no command", f.Name())
 		}
-		text, err := helpTexts.ReadFile("help/" + f.Name())
-		if err != nil {
-			t.Fatal(err)
+	}
+}
+
+// Package usage skips unknown names, so a misspelling in the groups would go unnoticed.
+func TestHelpGroups(t *testing.T) {
+	root := (&tool{}).rootCommand()
+	for _, g := range commandGroups {
+		for _, name := range strings.Fields(g.commands) {
+			if findCommand(root, name) == nil {
+				t.Errorf("group %q: unknown command %s", g.title, name)
+			}
 		}
-		if !strings.Contains("\n"+string(text), "\nExamples:\n  ") {
-			t.Errorf("help/%s has no examples", f.Name())
-		}
-		for line := range strings.Lines(string(text)) {
-			if n := len([]rune(line)); n > 121 {
-				t.Errorf("help/%s has a line of %d characters: %s", f.Name(), n-1, line)
+	}
+	for _, g := range flagGroups {
+		for _, flag := range strings.Fields(g.flags) {
+			has := func(name string) bool { return findCommand(root, name).Flag(flag) != nil }
+			if !slices.ContainsFunc(strings.Fields(g.commands), has) {
+				t.Errorf("group %q: unknown flag --%s", g.title, flag)
 			}
 		}
 	}

@@ -113,6 +113,7 @@ func (t *tool) rootCommand() *cobra.Command {
 		t.protocolsCommand(), t.schemaCommand(), t.completionCommand(), t.versionCommand(), t.manCommand(),
 	)
 	describe(root)
+	groupHelp(root)
 	flagvalue.Arguments(root, func(err error) bool {
 		var said *outcome
 		return errors.As(err, &said)

@@ -126,6 +126,7 @@ var allowed = map[string]string{
 	"internal/terminal":     "",
 	"internal/flagvalue":    "dedalus export/text failure internal/nearest protocols sweep viz/scene",
 	"internal/man":          "",
+	"internal/usage":        "",
 	"internal/numeral":      "internal/within",
 	"internal/within":       "",
 	"internal/dev/chromium": "",

@@ -1,0 +1,56 @@
+package main
+
+import (
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"molly/internal/usage"
+)
+
+// commandGroups lists the commands by task. The rest appear under "Other commands".
+var commandGroups = []struct{ title, commands string }{
+	{"Write a spec", "new protocols check lint fmt watch playground"},
+	{"Verify a spec", "verify sweep test count hazard check-certificate"},
+	{"Inspect a run of a spec", "run explain draw report"},
+	{"Test code and asynchronous nodes", "fuzz explore minimize replay trace debug step"},
+	{"Integrate with other tools", "compile schema lsp mcp completion"},
+}
+
+const specCommands = "verify sweep test count hazard check-certificate run explain draw report " +
+	"watch compile"
+
+// flagGroups lists the less common flags of the spec commands. A flag joins the first group that
+// names it, because some names, such as --width, mean different things in different commands.
+var flagGroups = []struct{ title, commands, flags string }{
+	{"Probabilities", "count", "loss crash late twice restart curve steps draw width"},
+	{"Faults and inputs of the run", "run explain draw compile",
+		"omit crash outage late twice input from-clingo"},
+	{"Diagram content", "draw", "only times lanes arguments fold full title"},
+	{"Diagram style", "draw", "width size font mono neutral outlines"},
+	{"Continuous integration", "test", "format junit werror shard save-baseline changed certificates"},
+	{"Failure model", specCommands,
+		"delay twice fifo no-loss lossy restarts crashable crash-until faults"},
+	{"Program", specCommands, "define include outcomes"},
+	{"Search", "verify report", "strategy solver negation width seed"},
+	{"Output", "verify", "format certificate trace debug each-loss strict werror"},
+	{"Resource limits", specCommands,
+		"timeout timeout-each max-memory max-facts max-executions max-nodes"},
+}
+
+// groupHelp arranges the commands and flags in the help of root.
+func groupHelp(root *cobra.Command) {
+	usage.Install(root)
+	for _, g := range commandGroups {
+		usage.Commands(root, g.title, strings.Fields(g.commands)...)
+	}
+	commands := map[string]*cobra.Command{}
+	for _, c := range root.Commands() {
+		commands[c.Name()] = c
+	}
+	for _, g := range flagGroups {
+		for _, name := range strings.Fields(g.commands) {
+			usage.Flags(commands[name], g.title, strings.Fields(g.flags)...)
+		}
+	}
+}
