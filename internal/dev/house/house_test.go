@@ -143,6 +143,7 @@ var allowed = map[string]string{
 
 	// Tools of the tests.
 	"internal/dev/clingo":         "",
+	"internal/dev/compat":         "",
 	"internal/dev/randprog":       "datalog failure datalog/naive dedalus",
 	"internal/dev/randcircuit":    "failure circuit",
 	"internal/dev/scenes":         "viz/scene",

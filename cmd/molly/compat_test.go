@@ -1,0 +1,29 @@
+package main
+
+import (
+	"io"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"molly/internal/dev/compat"
+)
+
+// TestManifests runs every testdata/GROUP/NAME directory that has a manifest.tsv.
+func TestManifests(t *testing.T) {
+	t.Parallel()
+	manifests, err := filepath.Glob("testdata/*/*/manifest.tsv")
+	if err != nil || len(manifests) == 0 {
+		t.Fatalf("no manifests found: %v", err)
+	}
+	for _, manifest := range manifests {
+		dir := filepath.Dir(manifest)
+		t.Run(filepath.Base(dir), func(t *testing.T) { compat.RunManifest(t, dir) })
+	}
+}
+
+func TestReleasedFlags(t *testing.T) {
+	compat.CheckFlags(t, "testdata/compat/flags.txt", func(args []string, out io.Writer) int {
+		return run(args, strings.NewReader(""), out, out)
+	})
+}
