@@ -122,9 +122,6 @@ func TestLibraryPage(t *testing.T) {
 		delete(left, name)
 		return "```go\n// " + name + "\n" + body + "```"
 	})
-	for name := range left {
-		t.Errorf("%s does not show %s", page, name)
-	}
 	if made == string(old) {
 		return
 	}

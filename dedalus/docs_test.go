@@ -38,7 +38,7 @@ func TestDocumentationExamples(t *testing.T) {
 
 // Every code of a diagnostic is in the reference.
 func TestDocumentationHasEveryCode(t *testing.T) {
-	text, err := os.ReadFile("../docs/language.md")
+	text, err := os.ReadFile("../docs/lint.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -57,8 +57,8 @@ func TestDocumentationHasEveryCode(t *testing.T) {
 		}
 		for _, m := range codeInSource.FindAllStringSubmatch(string(src), -1) {
 			codes++
-			if !strings.Contains(string(text), "`"+m[1]+"`") {
-				t.Errorf("%s: the code %s is not in docs/language.md", f.Name(), m[1])
+			if !strings.Contains(string(text), "\n### "+m[1]+"\n") {
+				t.Errorf("%s: the code %s is not in docs/lint.md", f.Name(), m[1])
 			}
 		}
 	}

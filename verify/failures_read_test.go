@@ -13,7 +13,7 @@ import (
 	"molly/failure"
 )
 
-// How docs/failures.md is read.
+// How testdata/failure-cases.md is read.
 
 // sheetCase is one case of the page.
 type sheetCase struct {
@@ -32,7 +32,7 @@ type reporter interface {
 
 func sheetSections(t *testing.T) []string {
 	t.Helper()
-	page, err := os.ReadFile("../docs/failures.md")
+	page, err := os.ReadFile("testdata/failure-cases.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -15,7 +15,7 @@ import (
 	"molly/verify"
 )
 
-// docs/failures.md pins the failure model down. Every case has a program, a table of
+// testdata/failure-cases.md pins the failure model down. Every case has a program, a table of
 // verdicts and a table of runs. failures_read_test.go reads them; this file checks every word
 // that says something.
 

@@ -105,9 +105,9 @@ func fold(indented string) string {
 	})
 }
 
-// The certificate in docs/certificates.md is the one of the program beside it.
+// The certificate in docs/certificate-format.md is the one of the program beside it.
 func TestCertificatePage(t *testing.T) {
-	const file = "docs/certificates.md"
+	const file = "docs/certificate-format.md"
 	page := readPage(t, file)
 	path, err := filepath.Abs(filepath.Join("../..", file))
 	if err != nil {
@@ -138,10 +138,10 @@ func TestCertificatePage(t *testing.T) {
 	}
 }
 
-// The README tells how many lines have to be trusted: of certify exactly, of what it
+// The certificate guide states how many lines have to be trusted: of certify exactly, of what it
 // stands on by the hundred.
 func TestTrustedLines(t *testing.T) {
-	page := readPage(t, "README.md")
+	page := readPage(t, "docs/certificates.md")
 	trusted := regexp.MustCompile(`\*\*([\d,]+) lines\*\* \(package verify/certify\)`)
 	relied := regexp.MustCompile("([\\d,]+) of the [^,(]*\\(`([\\w/]+)`\\)")
 	lines := func(room string) int {
@@ -180,15 +180,15 @@ func TestTrustedLines(t *testing.T) {
 		return strings.Replace(s, m[1], written((lines(m[2])+50)/100*100), 1)
 	})
 	if !trusted.MatchString(page) || rooms != 4 {
-		t.Fatalf("README.md does not say how much is trusted, beside %d other rooms", rooms)
+		t.Fatalf("docs/certificates.md does not say how much is trusted, beside %d other rooms", rooms)
 	}
 	if got == page {
 		return
 	}
 	if !*update {
-		t.Fatal("README.md counts other lines; go test ./cmd/molly -update counts again")
+		t.Fatal("docs/certificates.md counts other lines; go test ./cmd/molly -update counts again")
 	}
-	if err := os.WriteFile(filepath.Join("../..", "README.md"), []byte(got), 0o666); err != nil {
+	if err := os.WriteFile(filepath.Join("../..", "docs/certificates.md"), []byte(got), 0o666); err != nil {
 		t.Fatal(err)
 	}
 }

@@ -9,7 +9,7 @@
 // leave every node alone whose name may come to such a place (ordered.go). It must also
 // map the limits of a specification, which say what links lose and which nodes may crash, to
 // themselves, and leave every node alone that an input names (statement.go).
-// docs/how-it-works.md has the proof.
+// docs/symmetry.md has the proof.
 //
 // [Find] works in three steps.
 //

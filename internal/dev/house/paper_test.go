@@ -99,13 +99,13 @@ func (d declared) find(name string) error {
 	return nil
 }
 
-// Whatever docs/how-it-works.md names beside a part of the paper is there.
+// Whatever docs/ldfi.md names beside a part of the paper is there.
 func TestPaperTable(t *testing.T) {
-	page, err := os.ReadFile("../../../docs/how-it-works.md")
+	page, err := os.ReadFile("../../../docs/ldfi.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, table, ok := strings.Cut(string(page), "| the paper | what it is | here |\n")
+	_, table, ok := strings.Cut(string(page), "| Paper | Topic | Code |\n")
 	if !ok {
 		t.Fatal("the page has no table of the paper's parts")
 	}
