@@ -77,7 +77,7 @@ func TestOutside(t *testing.T) {
 		t.Errorf("main has %d lines", n)
 	}
 	out := run("run", ".")
-	if want := "counterexample {O(a,b,1)}\n"; !strings.HasPrefix(out, want) || !strings.Contains(out, "is lost by the omission O(a,b,1)") {
+	if want := "counterexample {O(a,b,1)}\n"; !strings.HasPrefix(out, want) || !strings.Contains(out, "is lost to the omission O(a,b,1)") {
 		t.Errorf("it prints\n%s", out)
 	}
 	if picture, err := os.ReadFile(filepath.Join(folder, "simple.svg")); err != nil || !strings.Contains(string(picture), "<svg") {

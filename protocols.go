@@ -119,7 +119,7 @@ func CopyProtocol(name, folder string) ([]string, error) {
 type OtherFileError struct{ Path string }
 
 func (e *OtherFileError) Error() string {
-	return e.Path + " exists and is different: nothing was copied"
+	return e.Path + " already exists with different content: nothing was copied"
 }
 
 // withIncludes lists the files of protocols and all that they include, sorted. They are

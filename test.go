@@ -70,8 +70,9 @@ func (e *NoTestsError) Error() string {
 	if e.Expecting > 0 {
 		return fmt.Sprintf("the pattern matches no expectation (%s with expectations)", numeral.Count(e.Expecting, "file"))
 	}
-	return "no file expects anything: write a comment such as\n    // expect: eot=4 eff=2 crashes=0 → certified\n" +
-		"into a .ded file (" + numeral.Count(e.Files, "file") + " read)"
+	return "no expectations found: add a comment such as\n" +
+		"    // expect: eot=4 eff=2 crashes=0 → certified\n" +
+		"to a .ded file (" + numeral.Count(e.Files, "file") + " read)"
 }
 
 // UnreadError says that the context ended while files were read.
@@ -81,7 +82,7 @@ type UnreadError struct {
 }
 
 func (e *UnreadError) Error() string {
-	return fmt.Sprintf("not all of %d files were read: %v", e.Files, e.Err)
+	return fmt.Sprintf("stopped before reading all %d files: %v", e.Files, e.Err)
 }
 
 func (e *UnreadError) Unwrap() error { return e.Err }

@@ -323,7 +323,7 @@ func TestKeysAlone(t *testing.T) {
 		t.Fatal(err)
 	}
 	p.ask("P", "S1 S2")
-	p.Wait(`document.getElementById("ask-error").textContent.includes("no two groups")`)
+	p.Wait(`document.getElementById("ask-error").textContent.includes("at least two groups")`)
 	p.Do(chromedp.SetValue("#ask-text", "S1 S2 / S3 S4"))
 	p.keys(kb.Enter)
 	p.Wait(`view.cuts.length === 8 && !document.getElementById("ask").open`)

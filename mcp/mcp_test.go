@@ -75,7 +75,7 @@ func TestSession(t *testing.T) {
 	}
 	text, document, wrong = call(t, s, "explain", faults)
 	valid(t, "explain", document)
-	if wrong || !strings.Contains(text, "the message from a to b, sent at 1, is lost by the omission O(a,b,1)") {
+	if wrong || !strings.Contains(text, "the message from a to b, sent at 1, is lost to the omission O(a,b,1)") {
 		t.Errorf("explain: %v\n%s\n%s", wrong, text, document)
 	}
 	faults["tuples"] = []string{`answer("a", _, _)@3`}

@@ -134,7 +134,7 @@ func TestVerify(t *testing.T) {
 	// A message of the diagram, by pointer.
 	v.click("#view-diagram .message.lost .wide")
 	v.Wait(`document.getElementById("why-title").textContent === 'Why not log("b", "hello")@2'`)
-	v.Expect(`document.getElementById("why-text").textContent.includes("✗ the message from a to b, sent at 1, is lost by the omission O(a,b,1)")`, "true")
+	v.Expect(`document.getElementById("why-text").textContent.includes("✗ the message from a to b, sent at 1, is lost to the omission O(a,b,1)")`, "true")
 	v.Wait(`document.querySelector("#why-picture svg")`)
 	v.picture("why not")
 	v.narrow()
@@ -272,7 +272,7 @@ func TestShare(t *testing.T) {
 	}
 
 	bad := open(t, ctx, address+"#nothing")
-	bad.Expect(`document.getElementById("said").textContent.includes("no program that can be read")`, "true")
+	bad.Expect(`document.getElementById("said").textContent.includes("Cannot load the program")`, "true")
 
 	other.click("#verify")
 	other.verified("counterexample")

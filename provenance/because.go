@@ -37,7 +37,7 @@ func (g *Graph) Because(roots []NodeID) string {
 	post := roots[len(roots)-1]
 	s.losses(post, "")
 	for _, f := range g.SeenCrashes(post) {
-		s.line("the program reads %v: since %s, it no longer concludes this", f.Kind.Flag(), seen(f))
+		s.line("the program reads %v: because %s, it no longer derives this tuple", f.Kind.Flag(), seen(f))
 		s.named = append(s.named, f)
 	}
 	if pre := roots[0]; pre != post {
@@ -54,7 +54,7 @@ func (g *Graph) Because(roots []NodeID) string {
 	case !g.Space && len(g.Scenario) > 0:
 		s.unseen()
 	case len(s.named) == 0:
-		s.line("no fault is needed for it; molly explain shows how it comes about")
+		s.line("this occurs without faults; molly explain shows the derivation")
 	}
 	return s.text.String()
 }
@@ -94,7 +94,7 @@ func (s *becauseWriter) unseen() {
 		}
 	}
 	if len(others) > 0 {
-		s.line("how these matter is unknown, since only this run was evaluated: %s", strings.Join(others, "; "))
+		s.line("the effect of these faults is unknown because only this run was evaluated: %s", strings.Join(others, "; "))
 	}
 }
 

@@ -22,25 +22,25 @@ func TestBecause(t *testing.T) {
 	}{
 		{
 			"no fault", `p("a", "b")@1; pre(N) :- p(N, _)@1; post(N) :- p(N, _);`, 0,
-			nil, false, "no fault is needed for it; molly explain shows how it comes about\n",
+			nil, false, "this occurs without faults; molly explain shows the derivation\n",
 		},
 		{
 			"a lost message", `p("a", "b")@1; log(N)@async :- p(A, N), A != N; log(N)@next :- log(N);
 			pre("b") :- p("a", "b")@1; post(N) :- log(N);`, 0,
 			failure.Scenario{failure.Omit("a", "b", 1)}, false,
-			"the message log from a to b, sent at 1, was lost by the omission O(a,b,1): it would have brought log(\"b\") at 2\n",
+			"the message log from a to b, sent at 1, was lost to the omission O(a,b,1): it would have delivered log(\"b\") at 2\n",
 		},
 		{
 			"messages that differ", `p("a", "b")@1..; log(M, T)@async :- p(N, M), now(N, T); log(N, T)@next :- log(N, T);
 			pre("b") :- p("a", "b")@1; post(N) :- log(N, _);`, 1,
 			failure.Scenario{failure.CrashAt("a", 1)}, false,
-			"the messages log from a to b, sent at 1…2, were lost by the crash of a at 1: they would have brought log(\"b\", 1) and log(\"b\", 2)\n",
+			"the messages log from a to b, sent at 1…2, were lost to the crash of a at 1: they would have delivered log(\"b\", 1) and log(\"b\", 2)\n",
 		},
 		{
 			"a crash that post reads", `p("a", "b")@1; p(N, M)@next :- p(N, M);
 			pre(N) :- p(N, _); post(N) :- p(N, _), notin crash(N, N, _);`, 1,
 			failure.Scenario{failure.CrashAt("a", 2)}, false,
-			"the program reads crash: since a crashes at time 2, it no longer concludes this\n",
+			"the program reads crash: because a crashes at time 2, it no longer derives this tuple\n",
 		},
 		{
 			"a crash that pre reads", `p("a", "b")@1; p(N, M)@next :- p(N, M); q("b")@9;
@@ -52,7 +52,7 @@ func TestBecause(t *testing.T) {
 			"one run alone", `p("a", "b")@1; log(N)@async :- p(A, N), A != N; log(N)@next :- log(N); q("b")@9;
 			pre("b") :- p("a", "b")@1; post(N) :- log(N), q(N);`, 1,
 			failure.Scenario{failure.CrashAt("b", 2)}, true,
-			"how these matter is unknown, since only this run was evaluated: b crashes at time 2: nothing that it sends from then on arrives\n",
+			"the effect of these faults is unknown because only this run was evaluated: b crashes at time 2: nothing that it sends from then on arrives\n",
 		},
 	} {
 		p, found := dedalus.ParseString("because.ded", c.source)

@@ -42,7 +42,7 @@ func newBuilder(ctx context.Context, run *eval.Run, space *eval.Space) (*builder
 	}
 	if space != nil {
 		if space.Spec != run.Spec || space.Program() != run.Program() {
-			return nil, fmt.Errorf("the space is of another program, or of %v, while the run is of %v", space.Spec, run.Spec)
+			return nil, fmt.Errorf("the space belongs to another program or to %v, but the run uses %v", space.Spec, run.Spec)
 		}
 		b.value = space.Circuit.Evaluate(run.Scenario)
 	}

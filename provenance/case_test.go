@@ -140,8 +140,8 @@ ok(M) :- ready(M), notin heard(M, 1);`, []string{"a", "b", "c"}, failure.Spec{EO
 func TestComputedColumns(t *testing.T) {
 	i := instance{`p("a", 0)@1; p("a", 5)@1; q("a", 3)@1; r(N) :- p(N, X), q(N, 7 / X); s(N, 7 / X) :- p(N, X);`, []string{"a"}, failure.Spec{EOT: 1}}
 	for goal, want := range map[string][]string{
-		`r("a")`:    {"7 / 0 == 3 has no value", "7 / 5 == 3 is false"},
-		`s("a", 4)`: {"7 / 0 == 4 has no value", "7 / 5 == 4 is false"},
+		`r("a")`:    {"7 / 0 == 3 is undefined", "7 / 5 == 3 is false"},
+		`s("a", 4)`: {"7 / 0 == 4 is undefined", "7 / 5 == 4 is false"},
 	} {
 		text := i.why(t, goal).Text(TextOptions{})
 		for _, w := range want {
@@ -169,7 +169,7 @@ many(N, count<X>) :- p(N, X, Y), q(N, Y);`, []string{"a", "b"}, failure.Spec{EOT
 func TestReasonCountsLines(t *testing.T) {
 	i := instance{`p("a")@1; c("a")@9; p(N)@next :- p(N); p(N) :- b(N); b(N) :- c(N);`, []string{"a"}, failure.Spec{EOT: 9}}
 	text := i.why(t, `p("a")`).Reason().Text(TextOptions{})
-	if !strings.Contains(text, "kept since 1") || strings.Contains(text, "b(N)") {
+	if !strings.Contains(text, "persisted since 1") || strings.Contains(text, "b(N)") {
 		t.Error(text)
 	}
 }

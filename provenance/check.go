@@ -134,7 +134,7 @@ func (c *formCheck) founded() {
 		}
 	}, func(members []int) {
 		if len(members) > 1 {
-			c.violated("the first ways of %d nodes, of which %d is one, hold each other up", len(members), members[0])
+			c.violated("the first derivations of %d nodes, including node %d, form a cycle", len(members), members[0])
 		}
 	})
 }

@@ -71,9 +71,9 @@ func TestFormIsChecked(t *testing.T) {
 			g.Nodes = append(g.Nodes, g.Nodes[first(g, Holds)])
 			g.Roots = append(g.Roots, NodeID(len(g.Nodes)-1))
 		},
-		"is not a goal":      func(g *Graph) { g.Roots = append(g.Roots, first(g, Fired)) },
-		"is not reachable":   func(g *Graph) { g.Roots = g.Roots[:1] },
-		"hold each other up": func(g *Graph) { f := first(g, Fired); h := g.Nodes[f].Children[0]; g.Nodes[h].Children = []NodeID{f} },
+		"is not a goal":    func(g *Graph) { g.Roots = append(g.Roots, first(g, Fired)) },
+		"is not reachable": func(g *Graph) { g.Roots = g.Roots[:1] },
+		"form a cycle":     func(g *Graph) { f := first(g, Fired); h := g.Nodes[f].Children[0]; g.Nodes[h].Children = []NodeID{f} },
 	} {
 		g := lossyGraph(t)
 		for i := range g.Nodes {

@@ -86,7 +86,7 @@ type goalScanner struct{ whole, rest string }
 func (s *goalScanner) goal(p *datalog.Program, eot int) (Goal, error) {
 	name := s.word()
 	if name == "" {
-		return Goal{}, fmt.Errorf(`write it as in the program, such as log("b", 1)@%d`, eot)
+		return Goal{}, fmt.Errorf(`expected a tuple such as log("b", 1)@%d`, eot)
 	}
 	relation, ok := p.Lookup(name)
 	if !ok {
@@ -94,32 +94,32 @@ func (s *goalScanner) goal(p *datalog.Program, eot int) (Goal, error) {
 	}
 	r := p.Relations[relation]
 	if !s.token("(") {
-		return Goal{}, fmt.Errorf("%s is a relation; a tuple of it has %s, such as %s", name, columns(r.Arity()), example(p, relation, eot))
+		return Goal{}, fmt.Errorf("%s is a relation; expected a tuple with %s, such as %s", name, columns(r.Arity()), example(p, relation, eot))
 	}
 	args, err := s.args()
 	if err != nil {
 		return Goal{}, err
 	}
 	if len(args) != r.Arity() {
-		return Goal{}, fmt.Errorf("%s has %s, not %d, such as %s", name, columns(r.Arity()), len(args), example(p, relation, eot))
+		return Goal{}, fmt.Errorf("%s has %s, not %d; for example, %s", name, columns(r.Arity()), len(args), example(p, relation, eot))
 	}
 	for i, v := range args {
 		if t := v.Type(); t != datalog.Unknown && r.Types[i] != datalog.Unknown && t != r.Types[i] {
-			return Goal{}, fmt.Errorf("column %d of %s holds type %s, and %v is of type %s", i+1, name, r.Types[i], v, t)
+			return Goal{}, fmt.Errorf("column %d of %s has type %s, but %v has type %s", i+1, name, r.Types[i], v, t)
 		}
 	}
 	time := eot
 	if s.token("@") {
 		word := s.word()
 		if time, err = strconv.Atoi(word); err != nil {
-			return Goal{}, fmt.Errorf("a time must follow @, a number from 1 to %d", eot)
+			return Goal{}, fmt.Errorf("expected a time from 1 to %d after @", eot)
 		}
 	}
 	if s.token(";"); s.rest != "" {
-		return Goal{}, fmt.Errorf("%q follows it", s.rest)
+		return Goal{}, fmt.Errorf("unexpected %q after the tuple", s.rest)
 	}
 	if time < 1 || time > eot {
-		return Goal{}, fmt.Errorf("the run has the times 1 to %d, not %d", eot, time)
+		return Goal{}, fmt.Errorf("time must be between 1 and %d, got %d", eot, time)
 	}
 	return goalOf(relation, time, args), nil
 }
@@ -157,7 +157,7 @@ func (s *goalScanner) args() ([]datalog.Value, error) {
 			return args, nil
 		}
 		if !s.token(",") {
-			return nil, fmt.Errorf("a comma or ) is missing after column %d", len(args))
+			return nil, fmt.Errorf("expected a comma or ) after column %d", len(args))
 		}
 	}
 }
@@ -181,11 +181,11 @@ func (s *goalScanner) value() (datalog.Value, error) {
 	case word == "_" && minus == "":
 		return datalog.Value{}, nil
 	case word == "":
-		return datalog.Value{}, fmt.Errorf("a value is missing before %q: an integer, a string in double quotes, or _", s.rest)
+		return datalog.Value{}, fmt.Errorf("expected a value before %q: an integer, a double-quoted string, or _", s.rest)
 	case word[0] >= '0' && word[0] <= '9':
 		return datalog.Value{}, fmt.Errorf("%s%s is not a 64-bit integer", minus, word)
 	}
-	return datalog.Value{}, fmt.Errorf("%s%s is not a value: strings are in double quotes, and _ is any value", minus, word)
+	return datalog.Value{}, fmt.Errorf("invalid value %s%s: use double quotes for a string, or _ for any value", minus, word)
 }
 
 // word reads a name or number.
@@ -227,7 +227,7 @@ func unknownRelation(p *datalog.Program, name string) error {
 	}
 	slices.Sort(names)
 	if near := nearest.Word(name, names); near != "" {
-		return fmt.Errorf("it has no relation %s (did you mean %s?)", name, near)
+		return fmt.Errorf("unknown relation %s (did you mean %s?)", name, near)
 	}
-	return fmt.Errorf("it has no relation %s; its relations are %s", name, strings.Join(names, ", "))
+	return fmt.Errorf("unknown relation %s; the relations are %s", name, strings.Join(names, ", "))
 }

@@ -40,21 +40,21 @@ type UnsentMessage struct {
 // String says it in a sentence.
 func (l LostSupport) String() string {
 	if len(l.Sent) > 1 {
-		return fmt.Sprintf("the messages %s from %s to %s, sent at %s, were lost by %s: %s",
+		return fmt.Sprintf("the messages %s from %s to %s, sent at %s, were lost to %s: %s",
 			l.Relation, l.From, l.To, timeRanges(l.Sent, "…"), faultsWords(l.Faults), l.brought())
 	}
-	text := fmt.Sprintf("the message %s from %s to %s, sent at %d, was lost by %s: it would have brought %s at %d",
+	text := fmt.Sprintf("the message %s from %s to %s, sent at %d, was lost to %s: it would have delivered %s at %d",
 		l.Relation, l.From, l.To, l.Sent[0], faultsWords(l.Faults), l.Tuple, l.at)
 	if l.Arrives > 0 {
 		held := ""
 		if f := l.Faults[0]; f.Time != l.Sent[0] {
-			held = fmt.Sprintf(", held up by what is sent at %d", f.Time)
+			held = fmt.Sprintf(", queued behind a message sent at %d", f.Time)
 		}
 		text = fmt.Sprintf("the message %s from %s to %s, sent at %d, arrives at %d%s, too late for %s",
 			l.Relation, l.From, l.To, l.Sent[0], l.Arrives, held, l.Tuple)
 	}
 	if n := l.Next; n != nil {
-		text += fmt.Sprintf(", on the way to %s, which %s did not send to %s at %d", n.Relation, n.From, n.To, n.Time)
+		text += fmt.Sprintf(", needed for %s, which %s did not send to %s at %d", n.Relation, n.From, n.To, n.Time)
 	}
 	return text
 }
@@ -65,11 +65,11 @@ func (l LostSupport) brought() string {
 	tuples := append([]string{l.Tuple}, l.Others...)
 	switch n := len(tuples); {
 	case n == 1:
-		return "each would have brought " + l.Tuple
+		return "each would have delivered " + l.Tuple
 	case n <= listed:
-		return "they would have brought " + strings.Join(tuples[:n-1], ", ") + " and " + tuples[n-1]
+		return "they would have delivered " + strings.Join(tuples[:n-1], ", ") + " and " + tuples[n-1]
 	default:
-		return fmt.Sprintf("they would have brought %s and %d more", strings.Join(tuples[:listed], ", "), n-listed)
+		return fmt.Sprintf("they would have delivered %s and %d more", strings.Join(tuples[:listed], ", "), n-listed)
 	}
 }
 

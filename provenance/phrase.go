@@ -38,11 +38,11 @@ func (t *texter) claimWithPast(ids, all family) string {
 	case rule == "":
 		return t.claim(ids)
 	case t.graph.Node(ids[0]).Kind == Missing:
-		return t.claim(all) + ", so " + rule + " has nothing to keep"
+		return t.claim(all) + ", so " + rule + " has nothing to persist"
 	case t.when(ids[0]) > start:
-		return fmt.Sprintf("%s, kept since %d by %s", t.claim(ids), start, rule)
+		return fmt.Sprintf("%s, persisted since %d by %s", t.claim(ids), start, rule)
 	default:
-		return t.claim(ids) + ", kept by " + rule
+		return t.claim(ids) + ", persisted by " + rule
 	}
 }
 
@@ -92,7 +92,7 @@ func (t *texter) binding(n *Node) string {
 // rule shows a rule and its position.
 func (t *texter) rule(id int) string {
 	if id >= len(t.graph.Program.Rules) {
-		return "stable storage keeps it while the node is down"
+		return "persisted on stable storage while the node is down"
 	}
 	r := &t.graph.Program.Rules[id]
 	text := strings.TrimSuffix(t.graph.Program.FormatRule(r), ";")
@@ -123,28 +123,28 @@ func (t *texter) leaf(ids family) string {
 	case Down:
 		return t.cross() + t.outage(n.Fault)
 	case Up:
-		return fmt.Sprintf("%s is not down at %s, so that nothing is held over", show(n.From), t.times(ids))
+		return fmt.Sprintf("%s is not down at %s, so stable storage does not apply", show(n.From), t.times(ids))
 	case Unchosen:
-		return "an input that is not there" + place(n.Fact)
+		return "an input that was not supplied" + place(n.Fact)
 	case Lost:
 		if n.Fault.Kind == failure.Outage {
 			return t.cross() + t.messages(ids, fmt.Sprintf("would arrive at %d, when %s is down", n.At, show(n.To)), fmt.Sprintf("would arrive when %s is down", show(n.To)))
 		}
-		by := "by omissions"
+		by := "to omissions"
 		if len(ids) == 1 || n.Fault.Kind == failure.Crash {
-			by = "by " + faultWords(n.Fault)
+			by = "to " + faultWords(n.Fault)
 		}
 		return t.cross() + t.messages(ids, "is lost "+by, "are lost "+by)
 	case NoNode:
-		return t.cross() + fmt.Sprintf("a message from %s to %s never arrives: not both are nodes", show(n.From), show(n.To))
+		return t.cross() + fmt.Sprintf("a message from %s to %s never arrives: sender or receiver is not a node", show(n.From), show(n.To))
 	case False:
 		return t.cross() + n.Text + " is false"
 	case Undefined:
-		return t.cross() + n.Text + " has no value"
+		return t.cross() + n.Text + " is undefined"
 	case Unmatched:
 		return fmt.Sprintf("nothing matches %s at %s", n.Text, t.times(ids))
 	case NotYet:
-		return t.tuple(ids[:1]) + ": that time has not come"
+		return t.tuple(ids[:1]) + ": that time is in the future"
 	case NoRule:
 		switch p := t.graph.Program; n.Relation {
 		case p.Crash:
@@ -152,11 +152,11 @@ func (t *texter) leaf(ids family) string {
 		case p.Outage:
 			return "no such outage happens"
 		case p.Boot:
-			return fmt.Sprintf("%s does not come back at %s", show(n.Args[0]), t.times(ids))
+			return fmt.Sprintf("%s does not restart at %s", show(n.Args[0]), t.times(ids))
 		}
 		return t.noRule(ids)
 	default:
-		return "… (too large to go on here)"
+		return "… (truncated)"
 	}
 }
 
@@ -174,15 +174,15 @@ func (t *texter) stated(n *Node) string {
 	p := t.graph.Program
 	switch {
 	case n.Fault.Kind == failure.Input:
-		return "an input that is there" + place(n.Fact)
+		return "a supplied input" + place(n.Fact)
 	case n.Relation == p.Boot && n.Time == 1:
-		return "the start"
+		return "initial boot"
 	case n.Relation == p.Boot:
-		return fmt.Sprintf("%s is back from its outage", show(n.Args[0]))
+		return fmt.Sprintf("%s restarts", show(n.Args[0]))
 	case n.Relation == p.Member:
 		return "a node of the run"
 	case n.Relation == p.Now:
-		return "the time"
+		return "the current time"
 	}
 	return "a fact of the program" + place(n.Fact)
 }
@@ -212,7 +212,7 @@ func arrival(n *Node) (one, many string) {
 	}
 	held := ""
 	if n.Fault.Time != n.Time {
-		held = fmt.Sprintf(", held up by what is sent at %d", n.Fault.Time)
+		held = fmt.Sprintf(", queued behind a message sent at %d", n.Fault.Time)
 	}
 	late := numeral.Count(n.At-n.Time-1, "round")
 	return fmt.Sprintf("arrives at %d, %s late%s", n.At, late, held), fmt.Sprintf("arrive %s late%s", late, held)
@@ -222,7 +222,7 @@ func arrival(n *Node) (one, many string) {
 func (t *texter) lateness(n *Node) (one, many string) {
 	switch {
 	case n.Fault == (failure.Fault{}):
-		return fmt.Sprintf("arrives at %d only", n.At), "arrive in time only"
+		return fmt.Sprintf("arrives at %d only", n.At), "arrive only on time"
 	case n.At > t.graph.Spec.EOT:
 		return fmt.Sprintf("would arrive at %d, after the end of the run", n.At), "would arrive after the end of the run"
 	}
@@ -246,11 +246,11 @@ func (t *texter) noRule(ids family) string {
 	name := p.Relations[n.Relation].Name
 	switch {
 	case !concluded && !stated:
-		return "no rule and no fact has " + name
+		return "no rule or fact defines " + name
 	case !concluded:
-		return "no rule concludes " + name + ", and no fact states this"
+		return "no rule derives " + name + ", and no fact matches"
 	default:
-		return fmt.Sprintf("no rule can conclude this at %s, and no fact states it", t.times(ids))
+		return fmt.Sprintf("no rule can derive this at %s, and no fact matches", t.times(ids))
 	}
 }
 

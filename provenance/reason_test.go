@@ -145,7 +145,7 @@ func documentFaults(d wire.Graph) (list []failure.Fault) {
 
 var (
 	omissionText = regexp.MustCompile(`O\((\w+),(\w+),([^)]*)\)`)
-	omittedText  = regexp.MustCompile(`the messages from (\w+) to (\w+), sent at (\d[^a-z]*), are lost by omissions`)
+	omittedText  = regexp.MustCompile(`the messages from (\w+) to (\w+), sent at (\d[^a-z]*), are lost to omissions`)
 	crashText    = regexp.MustCompile(`the crash of (\w+) at (\d+)|(\w+) crashes at (\d+)|C\((\w+),(\d+)\)`)
 )
 

@@ -84,7 +84,7 @@ func (t *texter) goal(ids family, first, rest, prefix string, depth int) {
 		tail = append(tail, "at other times: "+t.see(old))
 	}
 	if more > 0 {
-		tail = append(tail, fmt.Sprintf("and %d more bindings of these rules that get as far", more))
+		tail = append(tail, fmt.Sprintf("and %d more bindings of these rules that fail at the same point", more))
 	}
 	parent := t.graph.Node(fresh[0])
 	if n := len(ways) - maxShown; n > 0 && parent.Kind == Missing && isPattern(parent.Args) {

@@ -30,7 +30,7 @@ func faultWords(f failure.Fault) string {
 	case failure.Crash:
 		return fmt.Sprintf("the crash of %s at %d", f.Node, f.Time)
 	case failure.Outage:
-		return fmt.Sprintf("the outage of %s, which is back at %d", f.Node, f.Until)
+		return fmt.Sprintf("the outage of %s, which restarts at %d", f.Node, f.Until)
 	}
 	return fmt.Sprintf("the omission %v", f)
 }

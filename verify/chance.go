@@ -73,11 +73,11 @@ func (r Rates) read(spec failure.Spec) (written Rates, exact bdd.Rates, err erro
 		written    *string
 		exact      **big.Rat
 	}{
-		{r.Loss, !spec.NoLoss, "no message is lost: it has no rate of losses", &written.Loss, &exact.Loss},
+		{r.Loss, !spec.NoLoss, "message loss is disabled, so a loss rate does not apply", &written.Loss, &exact.Loss},
 		{r.Crash, true, "", &written.Crash, &exact.Crash},
-		{r.Late, spec.Delay > 0, "no message is late: it has no rate of late messages", &written.Late, &exact.Late},
-		{r.Copy, spec.Twice, "no message comes twice: it has no rate of second copies", &written.Copy, &exact.Copy},
-		{r.Restart, spec.Restarts > 0, "no node comes back: it has no rate of restarts", &written.Restart, &exact.Restart},
+		{r.Late, spec.Delay > 0, "message delay is disabled, so a delay rate does not apply", &written.Late, &exact.Late},
+		{r.Copy, spec.Twice, "message duplication is disabled, so a duplication rate does not apply", &written.Copy, &exact.Copy},
+		{r.Restart, spec.Restarts > 0, "restarts are disabled, so a restart rate does not apply", &written.Restart, &exact.Restart},
 	} {
 		switch {
 		case rate.allowed:

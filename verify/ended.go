@@ -47,7 +47,7 @@ func (s *search) memory(err error) error {
 	}
 	text := fmt.Sprintf("with a space of %d rule firings and %d circuit nodes", s.space.Firings(), s.space.Circuit.Len())
 	if q := s.verdict.Size.Question; q.Clauses > 0 {
-		text += fmt.Sprintf(" and a question of %d variables and %d clauses", q.Variables, q.Clauses)
+		text += fmt.Sprintf(" and a SAT query of %d variables and %d clauses", q.Variables, q.Clauses)
 	}
 	return fmt.Errorf("%w, %s%s", err, text, eval.NameLargest(s.space.Largest()))
 }
@@ -79,7 +79,8 @@ func tooLarge(err error) error {
 	var limit *eval.LimitError
 	var memory *eval.MemoryError
 	if errors.As(err, &limit) || errors.As(err, &memory) {
-		return fmt.Errorf("all executions together are too large (exhaustive and random run one at a time): %w", err)
+		return fmt.Errorf("the symbolic evaluation is too large (the exhaustive and "+
+			"random strategies run one execution at a time): %w", err)
 	}
 	return err
 }

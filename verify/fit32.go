@@ -94,7 +94,7 @@ func (o Options) fit32(ctx context.Context, p *datalog.Program, look func(*searc
 func narrowConstants(p *datalog.Program, eot int) error {
 	check := func(v datalog.Value, pos datalog.Position) error {
 		if n := v.Number(); n > narrow || n < -narrow {
-			return &NarrowError{Text: fmt.Sprintf("the number %d does not fit 32 bits", n), Pos: pos}
+			return &NarrowError{Text: fmt.Sprintf("the integer %d overflows 32 bits", n), Pos: pos}
 		}
 		return nil
 	}

@@ -18,15 +18,15 @@ func TestFit32(t *testing.T) {
 		want    string
 		program bool // not even 64 bits
 	}{
-		{"\n\nq(N, X) :- p(N, X), X < 2147483648;", 2, narrow + "the number 2147483648 does not fit 32 bits", false},
-		{"\n\nq(N, X) :- p(N, X), X > -2147483648;", 2, narrow + "the number -2147483648 does not fit 32 bits", false},
-		{"\n\nq(\"a\", 4294967296)@2;", 2, narrow + "the number 4294967296 does not fit 32 bits", false},
+		{"\n\nq(N, X) :- p(N, X), X < 2147483648;", 2, narrow + "the integer 2147483648 overflows 32 bits", false},
+		{"\n\nq(N, X) :- p(N, X), X > -2147483648;", 2, narrow + "the integer -2147483648 overflows 32 bits", false},
+		{"\n\nq(\"a\", 4294967296)@2;", 2, narrow + "the integer 4294967296 overflows 32 bits", false},
 		{"\n\nq(\"a\", 4294967296)@3;", 2, "", false}, // after EOT
-		{"\n\nq(N, X + 2147483647) :- p(N, X);", 2, narrow + "a number does not fit 32 bits in this rule at time 1", false},
+		{"\n\nq(N, X + 2147483647) :- p(N, X);", 2, narrow + "32-bit integer overflow in this rule at time 1", false},
 		{"\n\nq(N, X * 46340) :- p(N, X);", 2, "", false},
 		{"\n\nq(N, X * 2000000000 * 2000000000 * 2000000000) :- p(N, X);", 2,
-			narrow + "a number does not fit 64 bits in this rule at time 1, in the failure-free run", true},
-		{lossy + "\n\nq(N, X * 2147483647) :- p(N, X)@1, late(_), notin p(\"b\", _);", 2, narrow + "a number does not fit 32 bits in this rule at time 2", false},
+			narrow + "64-bit integer overflow in this rule at time 1, in the failure-free run", true},
+		{lossy + "\n\nq(N, X * 2147483647) :- p(N, X)@1, late(_), notin p(\"b\", _);", 2, narrow + "32-bit integer overflow in this rule at time 2", false},
 		{lossy + "\n\nq(N, X * 2147483647) :- p(N, X)@1, late(_), notin p(\"b\", _);", 1, "", false},
 	} {
 		parsed, diagnostics := dedalus.ParseString("narrow.ded", `p("a", 2)@1; to("a", "b")@1; late("a")@2;`+c.src)

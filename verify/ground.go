@@ -51,5 +51,5 @@ func (s *search) agree(j Judged, v *circuit.Valuation) error {
 	if same {
 		return nil
 	}
-	return &InternalError{fmt.Sprintf("under %v the run lacks %d tuples, its circuits say %d", j.Scenario, len(j.Violated), len(predicted))}
+	return &InternalError{fmt.Sprintf("under %v the concrete run lacks %d tuples, but symbolic evaluation predicts %d", j.Scenario, len(j.Violated), len(predicted))}
 }

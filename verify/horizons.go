@@ -60,7 +60,7 @@ func (h *Horizons) Verify(ctx context.Context, spec failure.Spec) (*Verdict, err
 	like := h.largest
 	like.EOT, like.EFF, like.Crashes, like.Restarts = spec.EOT, spec.EFF, spec.Crashes, spec.Restarts
 	if spec != like {
-		return nil, fmt.Errorf("%v allows other faults than %v", spec, h.largest)
+		return nil, fmt.Errorf("%v and %v allow different kinds of faults", spec, h.largest)
 	}
 	o := h.options
 	o.Spec = spec

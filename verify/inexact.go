@@ -22,9 +22,9 @@ var ErrNegationIgnored = errors.New("negation ignored")
 func (w *World) fitsInexact() error {
 	switch {
 	case !w.options.Spec.Classic():
-		return fmt.Errorf("%v: formulas that do not follow negation exactly know losses and crashes only: leave --negation out", w.options.Spec)
+		return fmt.Errorf("%v: inexact negation supports only message loss and crashes: remove --negation", w.options.Spec)
 	case w.program.Never != datalog.NoRelation:
-		return errors.New("formulas that do not follow negation exactly are about the end of a run, not about never: leave --negation out")
+		return errors.New("inexact negation does not support never invariants: remove --negation")
 	}
 	return nil
 }
@@ -182,7 +182,7 @@ func (c *cutting) lessen(j Judged) error {
 		return err
 	}
 	if !found {
-		return &InternalError{fmt.Sprintf("the run of %v violates the invariant, its circuits say that it does not", j.Scenario)}
+		return &InternalError{fmt.Sprintf("the concrete run of %v violates the invariant, but symbolic evaluation disagrees", j.Scenario)}
 	}
 	if least.Compare(j.Scenario) == 0 {
 		c.found(j, 1)

@@ -21,7 +21,7 @@ func (s *search) overflowAt(r reached) error {
 
 func overflowError(p *datalog.Program, r reached, bits int) error {
 	return &ProgramError{
-		Text:     fmt.Sprintf("a number does not fit %d bits in this rule at time %d", bits, r.overflow.Time),
+		Text:     fmt.Sprintf("%d-bit integer overflow in this rule at time %d", bits, r.overflow.Time),
 		Pos:      p.Rules[r.overflow.Rule].Pos,
 		Scenario: r.scenario,
 	}
@@ -64,5 +64,5 @@ func (s *search) askOverflow() error {
 			return s.overflowAt(reached{sc, o})
 		}
 	}
-	return &InternalError{fmt.Sprintf("no overflow under %v, which the solver proposed for one", sc)}
+	return &InternalError{fmt.Sprintf("the solver predicted an overflow under %v, but the concrete run has none", sc)}
 }

@@ -44,7 +44,7 @@ func (s *search) askOwed() error {
 			return err
 		}
 		if found && len(first) == 0 {
-			return &InternalError{fmt.Sprintf("the failure-free run owes nothing at time %d, its circuits say that it does", s.options.Spec.EOT)}
+			return &InternalError{fmt.Sprintf("the failure-free run is vacuous at time %d, but symbolic evaluation disagrees", s.options.Spec.EOT)}
 		}
 		o.First, o.UnderFaults = first, found
 		return nil

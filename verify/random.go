@@ -55,7 +55,7 @@ func (s *search) minimize(sc failure.Scenario, free Judged) error {
 		return err
 	}
 	if !found {
-		return &InternalError{"the run of " + sc.String() + " violates the invariant, its circuits say that it does not"}
+		return &InternalError{"the concrete run of " + sc.String() + " violates the invariant, but symbolic evaluation disagrees"}
 	}
 	j, err := s.runAgreed(least)
 	if err != nil {

@@ -72,10 +72,10 @@ func (w *World) Verify(ctx context.Context, o Options) (*Verdict, error) {
 // fit refuses options that contradict each other.
 func (o Options) fit() error {
 	if o.Group && (!o.All || o.Strategy == Random) {
-		return errors.New("counterexamples are grouped where all are asked for, by a strategy that finds all")
+		return errors.New("grouping requires a complete search for all counterexamples")
 	}
 	if o.IgnoreNegation && (o.All || o.Strategy != LDFI) {
-		return errors.New("only ldfi can ignore negation, and does not find all counterexamples then")
+		return errors.New("ignoring negation requires the ldfi strategy and cannot list all counterexamples")
 	}
 	return nil
 }
@@ -150,7 +150,7 @@ func (s *search) run(sc failure.Scenario) (Judged, error) {
 		return Judged{}, errBound
 	}
 	if err := sc.Admissible(s.options.Spec, s.options.Nodes); err != nil {
-		return Judged{}, &InternalError{fmt.Sprintf("the scenario %v, which was proposed, is not admissible: %v", sc, err)}
+		return Judged{}, &InternalError{fmt.Sprintf("the proposed scenario %v is not admissible: %v", sc, err)}
 	}
 	run, err := s.world.run(s.ctx, sc)
 	if err != nil {

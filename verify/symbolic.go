@@ -94,7 +94,7 @@ func (s *search) confirm(sc failure.Scenario, free Judged) (Judged, error) {
 		}
 	}
 	if len(j.Violated) == 0 {
-		return Judged{}, &InternalError{fmt.Sprintf("the run of %v violates nothing, its circuits say that it does", sc)}
+		return Judged{}, &InternalError{fmt.Sprintf("the concrete run of %v satisfies the invariant, but symbolic evaluation disagrees", sc)}
 	}
 	return j, s.agree(j, s.space.Circuit.Evaluate(sc))
 }

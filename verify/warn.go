@@ -30,7 +30,7 @@ func misdirected(l *eval.Lineage) []Warning {
 		r := &p.Rules[m.Rule]
 		list = append(list, Warning{
 			Code: "no-node", Pos: r.Pos,
-			Text: fmt.Sprintf("a message %s from %v to %v never arrives: not both are nodes of this run",
+			Text: fmt.Sprintf("a message %s from %v to %v never arrives: sender or receiver is not a node",
 				p.Relations[r.Head.Relation].Name, m.From, m.To),
 		})
 	}

@@ -27,10 +27,10 @@ post(N) :- to(_, N);`)
 		t.Fatal(diagnostics)
 	}
 	misdirected := []string{
-		`no-node 3: a message got from "a" to "yy" never arrives: not both are nodes of this run`,
-		`no-node 3: a message got from "a" to "zz" never arrives: not both are nodes of this run`,
-		`no-node 4: a message got from "c" to "a" never arrives: not both are nodes of this run`,
-		`no-node 5: a message far from "b" to "zz" never arrives: not both are nodes of this run`,
+		`no-node 3: a message got from "a" to "yy" never arrives: sender or receiver is not a node`,
+		`no-node 3: a message got from "a" to "zz" never arrives: sender or receiver is not a node`,
+		`no-node 4: a message got from "c" to "a" never arrives: sender or receiver is not a node`,
+		`no-node 5: a message far from "b" to "zz" never arrives: sender or receiver is not a node`,
 	}
 	silent := `silent-node 0: node "d" neither sends nor receives: no rule has a message from or to it`
 	for _, strategy := range []Strategy{Symbolic, LDFI, Exhaustive, Random} {

@@ -15,9 +15,9 @@ func (v Violation) Describe(p *datalog.Program) string {
 	text := func(r datalog.RelID) string { return datalog.FormatTuple(p.Relations[r].Name, v.Args) }
 	switch {
 	case v.Relation == p.Never:
-		return fmt.Sprintf("%s holds at time %d, and must never", text(p.Never), v.Time)
+		return fmt.Sprintf("%s holds at time %d", text(p.Never), v.Time)
 	case !p.HasInvariant():
-		return text(v.Relation) + " is missing; the failure-free run has it"
+		return text(v.Relation) + " is missing, but holds in the failure-free run"
 	case p.Never != datalog.NoRelation:
 		return fmt.Sprintf("%s holds at time %d, %s does not", text(p.Pre), v.Time, text(p.Post))
 	}
@@ -36,7 +36,7 @@ func (v *Verdict) Describe(program string) string {
 		}
 		return fmt.Sprintf("certified%s: no admissible faults violate the invariant of %s under %v", vacuously, program, v.Spec)
 	}
-	return fmt.Sprintf("unknown: the search of %s under %v ended before it had an answer", program, v.Spec)
+	return fmt.Sprintf("unknown: the search of %s under %v ended without a verdict", program, v.Spec)
 }
 
 // longestFormula is how many characters of a formula are shown to people.
@@ -48,7 +48,7 @@ func ShortenFormula(formula string) string {
 	if len(chars) <= longestFormula {
 		return formula
 	}
-	return strings.TrimRight(string(chars[:longestFormula]), "\n") + fmt.Sprintf("\n… (%d characters more; --json has them)", len(chars)-longestFormula)
+	return strings.TrimRight(string(chars[:longestFormula]), "\n") + fmt.Sprintf("\n… (%d more characters; see --json)", len(chars)-longestFormula)
 }
 
 // DescribeSize says how many scenarios the verdict is about.
@@ -73,13 +73,13 @@ func Goals(list []Violation) []provenance.Goal {
 func DescribeJudged(p *datalog.Program, eot int) string {
 	switch {
 	case p.JudgesPersistence():
-		return fmt.Sprintf("what persists is read at time %d only", eot)
+		return fmt.Sprintf("persistent relations are checked at time %d only", eot)
 	case !p.HasInvariant():
-		return "never is read at every time"
+		return "never is checked at every time"
 	case p.Never != datalog.NoRelation:
-		return fmt.Sprintf("never is read at every time, pre and post at time %d only", eot)
+		return fmt.Sprintf("never is checked at every time, pre and post at time %d only", eot)
 	}
-	return fmt.Sprintf("pre and post are read at time %d only", eot)
+	return fmt.Sprintf("pre and post are checked at time %d only", eot)
 }
 
 // DescribeVacuous says why nothing could be violated, where no admissible execution owes
@@ -89,9 +89,9 @@ func (o Outcomes) DescribeVacuous(p *datalog.Program) string {
 	case p.JudgesPersistence():
 		return "no persistent relation has a tuple in the failure-free run"
 	case !p.HasInvariant():
-		return "in no admissible execution is there anything that never is about: of each rule for it, some premise has no tuple"
+		return "in every admissible execution, each never rule has a premise that matches no tuple"
 	case o == FailureFree:
-		return "in no admissible execution has pre anything that post has in the failure-free run"
+		return "no admissible execution has a tuple of pre that is in post in the failure-free run"
 	}
 	return "pre is empty in every admissible execution"
 }
@@ -107,23 +107,25 @@ func OnlyUnder(first failure.Scenario) string {
 // DescribeOnlyUnderFaults says what is owed, where executions with faults or inputs alone owe
 // anything.
 func (o Outcomes) DescribeOnlyUnderFaults(p *datalog.Program, owed Owed) string {
-	when := "Owed " + OnlyUnder(owed.First) + ": "
+	when := "Non-vacuous " + OnlyUnder(owed.First) + ": "
 	switch {
 	case !p.HasInvariant():
-		return when + "of each rule for never, some premise has no tuple in the failure-free run; in some other admissible execution, all of one have."
+		return when + "no never rule is exercised in the failure-free run, " +
+			"but one is in another admissible execution."
 	case o == FailureFree:
-		return when + "pre has nothing of what post has in the failure-free run, and has some of it in another admissible execution."
+		return when + "pre shares a tuple with the failure-free run's post only in other admissible executions."
 	}
-	return when + "pre is empty in the failure-free run, and not in some other admissible execution."
+	return when + "pre is empty in the failure-free run but holds in another admissible execution."
 }
 
 // Describe says, one sentence each, what a certificate for this EOT may not see.
 func (u Unseen) Describe(p *datalog.Program, eot int) (sentences []string) {
 	if len(u.Forgotten) > 0 {
-		sentences = append(sentences, fmt.Sprintf("pre and post are read at time %d only: what %s held only before is ignored.", eot, inSentence(p, u.Forgotten)))
+		sentences = append(sentences, fmt.Sprintf("pre and post are checked at time %d only: earlier tuples of %s are ignored.", eot, inSentence(p, u.Forgotten)))
 	}
 	if len(u.TakenBack) > 0 {
-		sentences = append(sentences, fmt.Sprintf("pre and post are read at time %d only: what a tuple of %s (read under notin) has ended by then is ignored.", eot, inSentence(p, u.TakenBack)))
+		sentences = append(sentences, fmt.Sprintf("pre and post are checked at time %d only: tuples retracted "+
+			"earlier by %s (through notin) are ignored.", eot, inSentence(p, u.TakenBack)))
 	}
 	return sentences
 }

@@ -89,16 +89,16 @@ func (d *diagram) legend() {
 		return d.Messages[i], true
 	}
 	if m, ok := shown(func(m Message) bool { return apart(m) && !m.Copy && m.Ending != AfterEnd }); ok {
-		add("↘ is late; %s is the arrival of what was sent at %d", arrivalLabel(m), m.Sent)
+		add("↘ delayed; %s delivers the message sent at %d", arrivalLabel(m), m.Sent)
 	}
 	if _, ok := shown(func(m Message) bool { return m.Ending == AfterEnd }); ok {
-		add("↘ without an arrival comes after time %d", d.Last)
+		add("↘ with no delivery arrives after time %d", d.Last)
 	}
 	if m, ok := shown(func(m Message) bool { return m.Copy && m.Ending != AfterEnd }); ok {
-		add("%s is the second copy of what was sent at %d", arrivalLabel(m), m.Sent)
+		add("%s duplicates the message sent at %d", arrivalLabel(m), m.Sent)
 	}
 	if len(d.Outages) > 0 {
-		add("┴ down, ┬ back")
+		add("┴ crash, ┬ restart")
 	}
 	if slices.ContainsFunc(d.Inputs, func(in Input) bool { _, ok := d.column[in.Node]; return ok }) {
 		add("◆ an input")

@@ -36,7 +36,7 @@ time  C               a               b               d
    7  │               │               │               │
    8  │               │               ↙──────ack──────●
    9  │               │               │               │
-      ↘ is late; precommit@3 is the arrival of what was sent at 3; ↘ without an arrival comes after time 9
+      ↘ delayed; precommit@3 delivers the message sent at 3; ↘ with no delivery arrives after time 9
 `,
 		},
 		{
@@ -65,7 +65,7 @@ time  a               b               c
       ◀─────hello─────●               │
    5  │               │               │
    6  │               │               │
-      ↘ is late; log@1 is the arrival of what was sent at 1; log@1 again is the second copy of what was sent at 1; ┴ down, ┬ back; ◆ an input
+      ↘ delayed; log@1 delivers the message sent at 1; log@1 again duplicates the message sent at 1; ┴ crash, ┬ restart; ◆ an input
 `,
 		},
 	} {

@@ -27,7 +27,7 @@ func (t *tool) versionCommand() *cobra.Command {
 	var asJSON bool
 	c := &cobra.Command{
 		Use:   "version",
-		Short: "Print the version, and what this molly was built from",
+		Short: "Print version and build information",
 		Args:  cobra.NoArgs,
 		RunE: func(*cobra.Command, []string) error {
 			if asJSON {
@@ -43,13 +43,13 @@ func (t *tool) versionCommand() *cobra.Command {
 func (t *tool) schemaCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:       "schema [COMMAND]",
-		Short:     "Print the JSON Schema of what commands print with --json",
+		Short:     "Print the JSON Schema of --json output",
 		Args:      cobra.MaximumNArgs(1),
 		ValidArgs: wire.Commands(),
 		RunE: func(_ *cobra.Command, args []string) error {
 			command, known := strings.Join(args, ""), wire.Commands()
 			if command != "" && !slices.Contains(known, command) {
-				return usageError("%s is not a command that prints JSON%s\nThese do: %s",
+				return usageError("no JSON schema for %s%s\nCommands with a schema: %s",
 					text.Quote(command), nearest.Question(nearest.Word(command, known)), strings.Join(known, ", "))
 			}
 			schema, err := wire.JSONSchema(command)
@@ -62,8 +62,8 @@ func (t *tool) schemaCommand() *cobra.Command {
 // manCommand is for building a release: it is in no list of commands.
 func (t *tool) manCommand() *cobra.Command {
 	return &cobra.Command{
-		Use:    "man FOLDER",
-		Short:  "Write the manual, a page for each command, to a folder",
+		Use:    "man DIR",
+		Short:  "Write man pages to a directory",
 		Hidden: true,
 		Args:   cobra.ExactArgs(1),
 		RunE:   func(c *cobra.Command, args []string) error { return man.Write(args[0], c.Root()) },
@@ -73,7 +73,7 @@ func (t *tool) manCommand() *cobra.Command {
 func (t *tool) completionCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:       "completion bash|zsh|fish|powershell",
-		Short:     "Print the script that lets a shell complete molly's command lines",
+		Short:     "Generate a shell completion script",
 		ValidArgs: []string{"bash", "zsh", "fish", "powershell"},
 		Args:      cobra.MatchAll(cobra.ExactArgs(1), cobra.OnlyValidArgs),
 		RunE: func(c *cobra.Command, args []string) error {

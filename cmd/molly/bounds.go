@@ -18,7 +18,7 @@ func checkBounds(c *cobra.Command) error {
 			continue
 		}
 		if n, err := strconv.Atoi(f.Value.String()); err != nil || n < 1 {
-			return usageError("--%s %s: it must be at least 1", name, f.Value)
+			return usageError("--%s %s: must be at least 1", name, f.Value)
 		}
 	}
 	return nil
@@ -27,5 +27,5 @@ func checkBounds(c *cobra.Command) error {
 // boundSize adds --max-facts and --max-memory.
 func boundSize(c *cobra.Command, limit *int) {
 	process.MemoryFlag(c)
-	c.Flags().IntVar(limit, "max-facts", 0, fmt.Sprintf("give up beyond this many facts (%d)", eval.DefaultMaxFacts))
+	c.Flags().IntVar(limit, "max-facts", 0, fmt.Sprintf("stop after deriving `N` facts (default %d)", eval.DefaultMaxFacts))
 }

@@ -116,7 +116,7 @@ func (e end) problem(signal, ends bool) string {
 	case e.code < 0 && e.used < starved:
 		return "" // it had not begun to listen
 	case min(e.after, e.wall) > allowed: // several cores, or a busy machine
-		return "it took too long"
+		return "time limit exceeded"
 	case !slices.Contains(want, e.code):
 		return fmt.Sprintf("the code is not in %v", want)
 	}

@@ -18,7 +18,7 @@ func (t *tool) checkCommand() *cobra.Command {
 	var s sources
 	c := &cobra.Command{
 		Use:   "check FILE…",
-		Short: "Parse and check a program, and print everything that is wrong with it",
+		Short: "Check a spec for syntax and type errors",
 		Args:  needsFiles,
 		RunE:  func(_ *cobra.Command, files []string) error { return t.check(s, files) },
 	}

@@ -30,20 +30,25 @@ func (t *tool) countCommand() *cobra.Command {
 	var f countFlags
 	c := &cobra.Command{
 		Use:   "count FILE…",
-		Short: "Count the scenarios that violate the invariant, and say how likely they are",
+		Short: "Count violating scenarios and compute their probability",
 		Args:  needsFiles,
 		RunE:  func(c *cobra.Command, files []string) error { return t.count(c, &f, files) },
 	}
-	flagvalue.TwiceRate(c, &f.spec.Wider, &f.rates.Copy, "messages may arrive a second time: yes, no, or with which probability one that is not lost does")
+	flagvalue.TwiceRate(c, &f.spec.Wider, &f.rates.Copy,
+		"allow message duplication, or set the probability that a delivered message is duplicated")
 	f.register(c)
 	flags := c.Flags()
-	flagvalue.Probability(c, &f.rates.Loss, "loss", "the probability that a message is lost (0, if only other rates are given)")
-	flagvalue.Probability(c, &f.rates.Crash, "crash", "the probability that a node crashes at a time (0, if only other rates are given)")
-	flagvalue.Probability(c, &f.rates.Late, "late", "the probability that a message that is not lost is late")
-	flagvalue.Probability(c, &f.rates.Restart, "restart", "the probability that a node that crashes comes back, if it may")
-	flags.Var(&f.curve, "curve", "a range of loss rates, such as 0.001..0.1: print CSV")
-	flags.IntVar(&f.steps, "steps", 10, "the number of rates of the --curve, each a constant factor above the one before")
-	flags.IntVar(&f.maxNodes, "max-nodes", bdd.DefaultMaxNodes, "give up beyond this many nodes of the decision diagram (70 bytes each)")
+	flagvalue.Probability(c, &f.rates.Loss, "loss", "probability that a message is lost (default 0)")
+	flagvalue.Probability(c, &f.rates.Crash, "crash",
+		"probability that a node crashes in each round (default 0)")
+	flagvalue.Probability(c, &f.rates.Late, "late",
+		"probability that a message is delayed, given that it is not lost")
+	flagvalue.Probability(c, &f.rates.Restart, "restart",
+		"probability that a crashed node restarts, if restarts are allowed")
+	flags.Var(&f.curve, "curve", "print CSV for a range of loss rates, such as 0.001..0.1")
+	flags.IntVar(&f.steps, "steps", 10, "number of logarithmically spaced rates for --curve")
+	flags.IntVar(&f.maxNodes, "max-nodes", bdd.DefaultMaxNodes,
+		"limit the decision diagram to `N` nodes (70 bytes each)")
 	f.plot.register(c, "the --curve")
 	f.plot.sized(c)
 	flagvalue.Complete(c, "curve")
@@ -54,13 +59,13 @@ func (t *tool) countCommand() *cobra.Command {
 func (f *countFlags) check(c *cobra.Command) error {
 	switch curve := c.Flags().Changed("curve"); {
 	case curve && f.rates.Loss != "":
-		return usageError("--curve is a range of loss rates: leave --loss out")
+		return usageError("--curve cannot be combined with --loss: both set the loss rate")
 	case !curve && c.Flags().Changed("steps"):
-		return usageError("--steps is for --curve")
+		return usageError("--steps requires --curve")
 	case c.Flags().Changed("width") && len(f.plot.paths) == 0:
-		return usageError("--width is for --draw")
+		return usageError("--width requires --draw")
 	case !curve && len(f.plot.paths) > 0:
-		return usageError("--draw is for --curve")
+		return usageError("--draw requires --curve")
 	}
 	return f.plot.fits()
 }
@@ -78,13 +83,13 @@ func (t *tool) count(c *cobra.Command, f *countFlags, files []string) error {
 	elapsed := time.Since(start)
 	var large *bdd.TooLargeError
 	if errors.As(err, &large) {
-		err = &outcome{exitInconclusive, "too large to count: " + err.Error() + "\nTo raise the bound: --max-nodes"}
+		err = &outcome{exitInconclusive, "too large to count: " + err.Error() + "\nRaise the limit with --max-nodes"}
 	}
 	if err != nil {
 		return e.failed(err)
 	}
 	if len(f.plot.targets) > 0 {
-		title := fmt.Sprintf("%s under %v, crashes with %s", e.Program.Name(), e.Spec, chances[0].Crash)
+		title := fmt.Sprintf("%s under %v, crash probability %s", e.Program.Name(), e.Spec, chances[0].Crash)
 		if err := t.writePicture(view.Chances(title, chances, f.plot.style()), &figureFlags{width: f.plot.width}, f.plot.targets, ""); err != nil {
 			return err
 		}

@@ -35,19 +35,19 @@ func (t *tool) drawCommand() *cobra.Command {
 	var f drawFlags
 	c := &cobra.Command{
 		Use:   "draw FILE…",
-		Short: "Draw a run, or the lineage of a tuple",
+		Short: "Draw a space-time diagram or a lineage graph",
 		Args:  needsFiles,
 		RunE:  func(c *cobra.Command, files []string) error { return t.draw(c, &f, files) },
 	}
 	f.register(c)
 	flags := c.Flags()
 	flags.BoolVar(&f.counterexample, "counterexample", false, "draw the counterexample that molly verify finds")
-	flags.BoolVar(&f.failureFree, "failure-free", false, "draw the run without faults (the default)")
-	flags.BoolVar(&f.difference, "difference", false, "compare with the run without faults")
-	flags.BoolVar(&f.arguments, "arguments", false, "label messages with their arguments, too")
-	flags.Var(&f.times, "times", "which times are drawn, such as 3..9; all draws also those at which nothing happens")
+	flags.BoolVar(&f.failureFree, "failure-free", false, "draw the failure-free run (default)")
+	flags.BoolVar(&f.difference, "difference", false, "compare with the failure-free run")
+	flags.BoolVar(&f.arguments, "arguments", false, "include arguments in message labels")
+	flags.Var(&f.times, "times", "time range to draw, such as 3..9; all includes idle rounds")
 	flagvalue.Complete(c, "times", "all")
-	flagvalue.Among(c, &f.only, "only", "which messages are drawn", []string{"all", "lineage"}, false, true)
+	flagvalue.Among(c, &f.only, "only", "messages to draw", []string{"all", "lineage"}, false, true)
 	f.lineage.register(c)
 	f.figure.register(c)
 	return c
@@ -103,17 +103,17 @@ func (f *drawFlags) check(c *cobra.Command) error {
 	faults := f.faults.Given()
 	switch {
 	case f.counterexample && faults:
-		return usageError("--counterexample finds the faults: it does not go with --omit and --crash")
+		return usageError("--counterexample cannot be combined with fault flags such as --omit and --crash")
 	case f.failureFree && (faults || f.counterexample):
-		return usageError("--failure-free is the run without faults: it does not go with --omit, --crash or --counterexample")
+		return usageError("--failure-free cannot be combined with --omit, --crash or --counterexample")
 	case f.difference && !faults && !f.counterexample:
-		return usageError("--difference compares with the run without faults: it needs --omit, --crash or --counterexample")
+		return usageError("--difference requires a run with faults: add --omit, --crash or --counterexample")
 	case f.lineage.goal != "" && c.Flags().Changed("only"):
-		return usageError("--only is for the diagram of a run, not for --lineage")
+		return usageError("--only cannot be combined with --lineage")
 	case f.lineage.goal != "" && f.arguments:
-		return usageError("--arguments is for the diagram of a run, not for --lineage")
+		return usageError("--arguments cannot be combined with --lineage")
 	case f.lineage.goal != "" && c.Flags().Changed("times"):
-		return usageError("--times is for the diagram of a run, not for --lineage")
+		return usageError("--times cannot be combined with --lineage")
 	}
 	return f.lineage.check(c)
 }
@@ -127,7 +127,7 @@ func (e *session) findCounterexample(c *cobra.Command) (*verify.Verdict, error) 
 	case len(v.Findings) > 0:
 		return v, nil
 	case v.Kind == verify.Certified:
-		return nil, usageError("there is no counterexample to draw: %s is certified under %v", e.Program.Name(), e.Spec)
+		return nil, usageError("no counterexample to draw: %s is certified under %v", e.Program.Name(), e.Spec)
 	case err != nil:
 		return nil, err
 	}
@@ -138,13 +138,13 @@ func (e *session) findCounterexample(c *cobra.Command) (*verify.Verdict, error) 
 func (f *drawFlags) smaller() string {
 	switch {
 	case f.lineage.goal == "":
-		return "--only lineage leaves messages out"
+		return "--only lineage draws fewer messages"
 	case f.lineage.lanes:
-		return "without --lanes it is narrower"
+		return "remove --lanes for a narrower graph"
 	case f.lineage.full:
-		return "without --full it has fewer boxes"
+		return "remove --full to draw fewer boxes"
 	}
-	return "a smaller --fold leaves boxes out"
+	return "a smaller --fold draws fewer boxes"
 }
 
 // picture draws what the flags ask for.
@@ -163,7 +163,7 @@ func (f *drawFlags) picture(ctx context.Context, c *cobra.Command, q *molly.Ques
 	how.Lineage = lineage.Options{Style: style, Fold: f.lineage.fold, Lanes: f.lineage.lanes}
 	picture, err := q.DrawLineage(ctx, sc, how, goals...)
 	if errors.Is(err, view.ErrNothingViolated) {
-		err = usageError("this run violates nothing: name a tuple, as in --lineage 'log(\"b\", _)@%d'", q.Spec.EOT)
+		err = usageError(`this run has no violation: name a tuple, as in --lineage 'log("b", _)@%d'`, q.Spec.EOT)
 	}
 	return picture, err
 }
@@ -176,12 +176,12 @@ type pictureFlag struct {
 }
 
 func (f *pictureFlag) register(c *cobra.Command, what string) {
-	c.Flags().StringArrayVar(&f.paths, "draw", nil, "draw "+what+" to `file`, in the format of its extension (repeatable)")
+	c.Flags().StringArrayVar(&f.paths, "draw", nil, "draw "+what+" to `file`; the extension selects the format (repeatable)")
 }
 
 // sized adds how wide the picture is.
 func (f *pictureFlag) sized(c *cobra.Command) {
-	c.Flags().Var(&f.width, "width", "the width of the picture, which is laid out for it, such as 84mm, 3.3in or 240pt")
+	c.Flags().Var(&f.width, "width", "fit the figure to this width, such as 84mm, 3.3in or 240pt")
 	flagvalue.Complete(c, "width")
 }
 
@@ -202,7 +202,7 @@ func (f *pictureFlag) draw(ctx context.Context, e *session, found *failure.Scena
 		return nil
 	}
 	if found == nil {
-		e.note("nothing-drawn", "--draw: there is no counterexample to draw")
+		e.note("nothing-drawn", "--draw: no counterexample to draw")
 		return nil
 	}
 	picture, err := e.Draw(ctx, *found, molly.Picture{})

@@ -21,10 +21,11 @@ const violation = "violation"
 
 func (f *lineageFlags) register(c *cobra.Command) {
 	flags := c.Flags()
-	flags.StringVar(&f.goal, "lineage", "", "draw the lineage of this `tuple`, such as 'log(\"b\", _)@4', or, with the word violation, of what the run violates")
-	flags.BoolVar(&f.lanes, "lanes", false, "a column for each node, in the lineage")
-	flags.IntVar(&f.fold, "fold", lineage.Readable, "fold a lineage of more than `N` boxes to about that many")
-	flags.BoolVar(&f.full, "full", false, "draw the whole lineage, however large it is")
+	flags.StringVar(&f.goal, "lineage", "", "draw the lineage of a `tuple`, such as 'log(\"b\", "+
+		"_)@4'; 'violation' selects the violating tuples")
+	flags.BoolVar(&f.lanes, "lanes", false, "draw the lineage with one column per node")
+	flags.IntVar(&f.fold, "fold", lineage.Readable, "collapse the lineage graph to about `N` boxes")
+	flags.BoolVar(&f.full, "full", false, "draw the complete lineage graph")
 	flagvalue.Complete(c, "lineage", violation)
 	flagvalue.Complete(c, "fold")
 }
@@ -32,14 +33,14 @@ func (f *lineageFlags) register(c *cobra.Command) {
 func (f *lineageFlags) check(c *cobra.Command) error {
 	for _, flag := range []string{"lanes", "fold", "full"} {
 		if c.Flags().Changed(flag) && f.goal == "" {
-			return usageError("--%s is for --lineage", flag)
+			return usageError("--%s requires --lineage", flag)
 		}
 	}
 	switch {
 	case f.fold < 0:
-		return usageError("--fold %d: it must be at least 1", f.fold)
+		return usageError("--fold %d: must be at least 1", f.fold)
 	case f.full && f.fold > 0 && c.Flags().Changed("fold"):
-		return usageError("--full folds nothing: it does not go with --fold %d", f.fold)
+		return usageError("--full cannot be combined with --fold %d", f.fold)
 	case f.full:
 		f.fold = 0
 	}

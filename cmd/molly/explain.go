@@ -31,14 +31,14 @@ func (t *tool) explainCommand() *cobra.Command {
 	var f explainFlags
 	c := &cobra.Command{
 		Use:   "explain FILE… ['TUPLE@TIME' …]",
-		Short: "Explain why a tuple holds in a run, or why it does not",
+		Short: "Explain why a tuple does or does not hold in a run",
 		Args:  needsFiles,
 		RunE:  func(c *cobra.Command, args []string) error { return t.explain(c, &f, args) },
 	}
 	f.register(c)
 	f.sources.registerJSON(c)
-	c.Flags().IntVar(&f.depth, "depth", 0, "follow at most this many tuples below the given one (100)")
-	c.Flags().BoolVar(&f.full, "full", false, "show all ways in which a tuple holds and all premises that fail, not just one reason")
+	c.Flags().IntVar(&f.depth, "depth", 0, "limit the explanation to `N` levels (default 100)")
+	c.Flags().BoolVar(&f.full, "full", false, "show every derivation and every failed premise")
 	f.path.register(c, "the execution")
 	return c
 }
@@ -62,7 +62,7 @@ func (t *tool) explain(c *cobra.Command, f *explainFlags, args []string) error {
 			if strings.Contains(tuple, "(") {
 				return err
 			}
-			return usageError("%v\nThere is no file of this name either: %s", err, text.Quote(tuple))
+			return usageError("%v\nIt is not a file either: %s", err, text.Quote(tuple))
 		}
 	}
 	e.single = true
@@ -98,7 +98,7 @@ func (t *tool) explain(c *cobra.Command, f *explainFlags, args []string) error {
 		return err
 	case cut != nil:
 		o := classify(cut)
-		o.text += "\nThis explanation uses this run alone, not what other executions could have."
+		o.text += "\nThis explanation is based on this run only; other executions were not evaluated."
 		return o
 	case len(goals) == 0 && len(graph.Roots) > 0:
 		return ended(exitCounterexample) // a violation was printed

@@ -25,15 +25,15 @@ func (t *tool) hazardCommand() *cobra.Command {
 	var f hazardFlags
 	c := &cobra.Command{
 		Use:   "hazard FILE…",
-		Short: "Show which faults the failure-free run suggests, and test them",
+		Short: "Derive candidate faults from lineage and test them",
 		Args:  needsFiles,
 		RunE:  func(c *cobra.Command, files []string) error { return t.hazard(c, &f, files) },
 	}
 	f.register(c)
 	flagvalue.Choose(c, &f.negation, "negation", "how the formula treats negation", provenance.ParseNegation, "exact", "ignore", "conservative")
 	flags := c.Flags()
-	flags.IntVar(&f.limit, "limit", 0, "stop after this many candidates")
-	flags.IntVar(&f.options.MaxExecutions, "max-executions", 0, "run at most this many executions")
+	flags.IntVar(&f.limit, "limit", 0, "stop after `N` candidates")
+	flags.IntVar(&f.options.MaxExecutions, "max-executions", 0, "run at most `N` executions")
 	return c
 }
 

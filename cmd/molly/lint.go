@@ -13,7 +13,7 @@ func (t *tool) lintCommand() *cobra.Command {
 	var s sources
 	c := &cobra.Command{
 		Use:   "lint FILE…|DIR…",
-		Short: "Find what is suspicious about programs, also by evaluating them",
+		Short: "Report likely mistakes in a spec",
 		Args:  needsFiles,
 		RunE:  func(_ *cobra.Command, names []string) error { return t.lint(s, names) },
 	}

@@ -53,11 +53,11 @@ func (l *listing) print(f verify.Finding) error {
 func (f *searchFlags) listed() error {
 	switch o := f.options; {
 	case o.Group && !o.All:
-		return errors.New("--group is for --all")
+		return errors.New("--group requires --all")
 	case o.All && o.Strategy == verify.LDFI && o.IgnoreNegation:
-		return errors.New("--all needs all counterexamples, which --negation ignore does not find")
+		return errors.New("--all cannot be combined with --negation ignore, which can miss counterexamples")
 	case o.Group && o.Strategy == verify.Random:
-		return errors.New("--group needs all counterexamples, which --strategy random does not find")
+		return errors.New("--group cannot be combined with --strategy random, which can miss counterexamples")
 	}
 	return nil
 }

@@ -11,7 +11,7 @@ import (
 func (t *tool) newCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "new NAME",
-		Short: "Write a small protocol to begin with: it runs, is commented, and says what is expected of it",
+		Short: "Create a spec from a template",
 		Args:  flagvalue.Exactly("NAME"),
 		RunE: func(_ *cobra.Command, args []string) error {
 			path, err := skeleton.Write(args[0])

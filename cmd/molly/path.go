@@ -16,8 +16,8 @@ type pathFlag struct {
 }
 
 func (p *pathFlag) register(c *cobra.Command, what string) {
-	c.Flags().BoolVar(&p.debug, "debug", false, "open "+what+" in the debugger, to go elsewhere from there")
-	c.Flags().StringVar(&p.file, "trace", "", "write "+what+" to this `file`, as steps of nodes, for molly debug --open")
+	c.Flags().BoolVar(&p.debug, "debug", false, "open "+what+" in the debugger")
+	c.Flags().StringVar(&p.file, "trace", "", "write "+what+" to a trace `file` for molly debug --open")
 }
 
 // follow opens an execution as its flags say. It does nothing where there is none.
@@ -27,7 +27,7 @@ func (p *pathFlag) follow(e *session, sc *failure.Scenario) error {
 	}
 	tr, err := e.Question.Trace(e.Context(), *sc)
 	if err != nil {
-		return usageError("this cannot be opened as steps of nodes: %v", err)
+		return usageError("cannot convert the run to a trace: %v", err)
 	}
 	tr.Options = target.Options{Include: e.Program.Include, Define: e.Program.Define, EOT: &e.Spec.EOT, Nodes: e.Nodes}.Words(e.Program.Files)
 	if p.file != "" {

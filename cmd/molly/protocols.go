@@ -15,7 +15,7 @@ import (
 func (t *tool) protocolsCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "protocols",
-		Short: "List the protocols that ship with molly, show one, or copy one to change it",
+		Short: "List, show or copy the built-in protocols",
 		Args: func(c *cobra.Command, args []string) error {
 			if len(args) == 0 {
 				return nil
@@ -24,7 +24,7 @@ func (t *tool) protocolsCommand() *cobra.Command {
 			if protocols.Named(args[0]) != nil {
 				meant = "\nDid you mean molly protocols show " + word + "?"
 			}
-			return usageError("protocols has no command %s: it has list, show and copy%s\nSee: %s --help", word, meant, c.CommandPath())
+			return usageError("unknown protocols subcommand %s: choose list, show or copy%s\nSee: %s --help", word, meant, c.CommandPath())
 		},
 	}
 	list := t.protocolsListCommand()
@@ -38,7 +38,7 @@ func (t *tool) protocolsListCommand() *cobra.Command {
 	var asJSON bool
 	c := &cobra.Command{
 		Use:               "list [NAME…]",
-		Short:             "List protocols, with their expected verdicts",
+		Short:             "List protocols and their expected verdicts",
 		ValidArgsFunction: flagvalue.CompleteProtocols,
 		RunE: func(_ *cobra.Command, names []string) error {
 			list, err := molly.Protocols(names...)
@@ -58,7 +58,7 @@ func (t *tool) protocolsListCommand() *cobra.Command {
 func (t *tool) protocolsShowCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:               "show NAME",
-		Short:             "Print a protocol's text",
+		Short:             "Print the source of a protocol",
 		Args:              flagvalue.Exactly("NAME"),
 		ValidArgsFunction: flagvalue.CompleteProtocols,
 		RunE: func(_ *cobra.Command, args []string) error {
@@ -69,7 +69,7 @@ func (t *tool) protocolsShowCommand() *cobra.Command {
 			if _, err := molly.Protocols(args[0]); err != nil {
 				return protocolError(err)
 			}
-			return usageError("%s is a folder\nSee: molly protocols list %s", text.Quote(args[0]), text.Quote(args[0]))
+			return usageError("%s is a directory\nSee: molly protocols list %s", text.Quote(args[0]), text.Quote(args[0]))
 		},
 	}
 }
@@ -77,7 +77,7 @@ func (t *tool) protocolsShowCommand() *cobra.Command {
 func (t *tool) protocolsCopyCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "copy NAME DIR",
-		Short: "Copy a protocol and what it includes into a folder",
+		Short: "Copy a protocol and its included files to a directory",
 		Args:  flagvalue.Exactly("NAME", "DIR"),
 		ValidArgsFunction: func(c *cobra.Command, args []string, prefix string) ([]string, cobra.ShellCompDirective) {
 			if len(args) == 0 {

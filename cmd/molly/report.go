@@ -33,16 +33,17 @@ func (t *tool) reportCommand() *cobra.Command {
 	var f reportFlags
 	c := &cobra.Command{
 		Use:   "report FILE…",
-		Short: "Write a page that shows a verdict and its executions",
+		Short: "Write an interactive HTML report",
 		Args:  needsFiles,
 		RunE:  func(c *cobra.Command, files []string) error { return t.report(c, &f, files) },
 	}
 	flags := c.Flags()
-	flags.StringVarP(&f.folder, "output", "o", "", "write the report to this `folder`")
+	flags.StringVarP(&f.folder, "output", "o", "", "write the report to `dir`")
 	flags.IntVar(&f.limit, "limit", molly.DefaultReported, "show at most `N` executions")
-	flagvalue.Among(c, &f.prototype, "format", "a page for people, or the files of Molly's prototype, for tools that read those", []string{"html", "molly"}, false, true)
+	flagvalue.Among(c, &f.prototype, "format",
+		"output format: an HTML page, or the file layout of the Molly prototype", []string{"html", "molly"}, false, true)
 	f.registerSearch(c)
-	f.registerStrategy(c, "one counterexample for all that differ only in the names of nodes which the program treats alike")
+	f.registerStrategy(c, "show one counterexample from each group of symmetric counterexamples")
 	if err := c.MarkFlagDirname("output"); err != nil {
 		panic(err)
 	}
@@ -51,7 +52,7 @@ func (t *tool) reportCommand() *cobra.Command {
 
 func (t *tool) report(c *cobra.Command, f *reportFlags, files []string) error {
 	if f.folder == "" {
-		return usageError("no output folder: give -o FOLDER")
+		return usageError("no output directory: use -o DIR")
 	}
 	page := pageFlag{folder: f.folder, limit: f.limit, name: "-o", prototype: f.prototype}
 	if err := page.fits(); err != nil {
@@ -73,7 +74,7 @@ func (t *tool) report(c *cobra.Command, f *reportFlags, files []string) error {
 		return e.failed(searchErr)
 	}
 	if errors.Is(searchErr, context.Canceled) {
-		return &outcome{exitInterrupted, fmt.Sprintf("interrupted after %s: no report is written", numeral.Count(v.Executions, "execution"))}
+		return &outcome{exitInterrupted, fmt.Sprintf("interrupted after %s: no report was written", numeral.Count(v.Executions, "execution"))}
 	}
 	e.warn(v.Warnings)
 	page.hurried = process.IsBound(searchErr)
@@ -119,7 +120,7 @@ type pageFlag struct {
 
 func (f *pageFlag) register(c *cobra.Command, what string) {
 	f.name, f.limit = "--report", molly.DefaultReported
-	c.Flags().StringVar(&f.folder, "report", "", "write a page that shows "+what+" to this `folder`, as molly report does")
+	c.Flags().StringVar(&f.folder, "report", "", "write an HTML report of "+what+" to `dir`")
 	if err := c.MarkFlagDirname("report"); err != nil {
 		panic(err)
 	}
@@ -192,6 +193,7 @@ func (f *pageFlag) write(ctx context.Context, e *session, o verify.Options, v *v
 
 // announce says that a report will be large.
 func (e *session) announce(bytes, executions int) {
-	e.show(dedalus.Diagnostics{dedalus.Warned("large-report", "the report will have about %d MB, for %s; a smaller --limit makes it smaller",
+	e.show(dedalus.Diagnostics{dedalus.Warned("large-report",
+		"the report will take about %d MB for %s; lower --limit to reduce it",
 		(bytes+500_000)/1_000_000, numeral.Count(executions, "execution"))})
 }

@@ -95,7 +95,7 @@ func (v *visit) drawn(tab string) {
 	v.Wait(fmt.Sprintf(`(document.getElementById("image")?.getAttribute("aria-label") ?? "").startsWith(%s)`, written))
 	v.Expect(`document.querySelectorAll("#image path, #image text").length > 10`, "true")
 	v.Expect(`(r => r.width > 100 && r.height > 100)(document.getElementById("image").getBoundingClientRect())`, "true")
-	if tab == "lineage" || tab == "what was lost" { // the first part is a goal
+	if tab == "lineage" || tab == "lost lineage" { // the first part is a goal
 		v.Expect(`((p, f) => p.left < f.right && p.right > f.left && p.top < f.bottom && p.bottom > f.top)(
 			document.querySelector("#above .part").getBoundingClientRect(), document.getElementById("frame").getBoundingClientRect())`, "true")
 	}
@@ -168,13 +168,13 @@ func TestReportInBrowser(t *testing.T) {
 		if v.Text(`document.querySelector("#executions [aria-current]").className`) == "bad" {
 			break
 		}
-		v.Expect(`document.getElementById("taught").textContent.includes("left to try")`, "true")
+		v.Expect(`document.getElementById("taught").textContent.includes("must satisfy")`, "true")
 	}
 	v.Expect(`document.getElementById("taught").textContent.includes("post(\"b\", \"hello\") does not")`, "true")
 	v.Expect(`document.getElementById("now").textContent`, "4") // the time stays
 	v.picture("counterexample")
 	var tabs = strings.Split(v.Text(`[...document.querySelectorAll("#tabs button")].map(b => b.textContent).join(",")`), ",")
-	if got := strings.Join(tabs, ","); got != "diagram,lineage,difference,what was lost" {
+	if got := strings.Join(tabs, ","); got != "diagram,lineage,difference,lost lineage" {
 		t.Errorf("the tabs are %s", got)
 	}
 	for i, tab := range tabs {
@@ -222,7 +222,7 @@ func TestReportFolds(t *testing.T) {
 	v.first()
 	v.Do(chromedp.KeyEvent(kb.ArrowDown))
 	v.Wait(`document.getElementById("name").textContent === document.querySelector("#executions [aria-current]").textContent.trim()`)
-	for _, tab := range []string{"lineage", "what was lost"} {
+	for _, tab := range []string{"lineage", "lost lineage"} {
 		v.Do(chromedp.Evaluate[chromedp.Void](fmt.Sprintf(`[...document.querySelectorAll("#tabs button")].find(b => b.textContent === "%s").click()`, tab)))
 		v.drawn(tab)
 		v.picture("folded " + tab)

@@ -70,7 +70,7 @@ func TestReportComfort(t *testing.T) {
 			}
 			v.Do(chromedp.Evaluate[chromedp.Void](`document.getElementById("theme").click()`))
 		}
-		v.Expect(`document.getElementById("theme").textContent`, "colours: "+c.button)
+		v.Expect(`document.getElementById("theme").textContent`, "theme: "+c.button)
 		for _, part := range []string{"body", "#image"} {
 			mean, low, high := v.brightness(part, "colours "+c.system+" "+c.button)
 			if dark := mean < 128; dark != c.dark || high-low < 150 {

@@ -34,7 +34,7 @@ func (t *tool) reproCommand() *cobra.Command {
 	var f reproFlags
 	c := &cobra.Command{
 		Use:       "repro figure11|figure12|figure13|all|demi",
-		Short:     "Measure what the tables of the LDFI and DEMi papers show, with the protocols and samples here",
+		Short:     "Reproduce the experiments of the LDFI and DEMi papers",
 		ValidArgs: append(repro.Names(), "demi"),
 		Args:      cobra.MatchAll(cobra.ExactArgs(1), cobra.OnlyValidArgs),
 		RunE: func(c *cobra.Command, args []string) error {
@@ -42,17 +42,18 @@ func (t *tool) reproCommand() *cobra.Command {
 				return t.reproDEMi(c, &f)
 			}
 			if name := given(c, "seeds", "executions"); name != "" {
-				return usageError("--%s is for demi", name)
+				return usageError("--%s applies only to demi", name)
 			}
 			return t.repro(c.Context(), &f, args[0])
 		},
 	}
-	c.Flags().StringVarP(&f.folder, "output", "o", "", "also write page, tables and plots to a `folder`")
+	c.Flags().StringVarP(&f.folder, "output", "o", "", "also write the page, tables and plots to `dir`")
 	process.MemoryFlag(c)
 	process.TimeFlag(c)
-	c.Flags().DurationVar(&f.limit, "for", 120*time.Second, "end each search and each sweep after this `time`")
-	c.Flags().IntVar(&f.demi.Seeds, "seeds", 10, "demi: reduce so many executions of each bug")
-	c.Flags().IntVar(&f.demi.Executions, "executions", 1000, "demi: end each reduction by a method of the paper after so many executions")
+	c.Flags().DurationVar(&f.limit, "for", 120*time.Second, "`time` limit for each search and sweep")
+	c.Flags().IntVar(&f.demi.Seeds, "seeds", 10, "demi: minimize `N` executions per bug")
+	c.Flags().IntVar(&f.demi.Executions, "executions", 1000,
+		"demi: limit each of the paper's minimization methods to `N` executions")
 	f.plot.register(c, "the figure's plot")
 	f.page.register(c, "the executions of each program")
 	return c
@@ -60,13 +61,13 @@ func (t *tool) reproCommand() *cobra.Command {
 
 func (t *tool) repro(ctx context.Context, f *reproFlags, which string) error {
 	if f.limit <= 0 {
-		return usageError("--for %v: it must be more than 0", f.limit)
+		return usageError("--for %v: must be positive", f.limit)
 	}
 	if len(f.plot.paths) > 0 && which == "all" {
-		return usageError("--draw is for one figure; -o writes the plots of all")
+		return usageError("--draw requires a single figure; use -o to write all plots")
 	}
 	if f.page.folder != "" && which == "figure11" {
-		return usageError("--report is for the programs of figure12 and figure13")
+		return usageError("--report applies only to figure12 and figure13")
 	}
 	if err := f.plot.fits(); err != nil {
 		return err
@@ -96,7 +97,7 @@ func (t *tool) repro(ctx context.Context, f *reproFlags, which string) error {
 // reproDEMi measures what the DEMi paper shows.
 func (t *tool) reproDEMi(c *cobra.Command, f *reproFlags) error {
 	if name := given(c, "for", "draw", "report"); name != "" {
-		return usageError("--%s is for the figures of the LDFI paper; -o writes all plots", name)
+		return usageError("--%s applies only to the LDFI figures; use -o to write all plots", name)
 	}
 	if f.demi.Seeds < 1 || f.demi.Executions < 1 {
 		return usageError("--seeds and --executions must be at least 1")
@@ -136,7 +137,7 @@ func (t *tool) writeFigures(f *reproFlags, name, how string, figures []*repro.Fi
 	if err != nil {
 		return usageError("-o: %v", err)
 	}
-	t.Printf("\nWritten to %s and %s.\n", page, folder)
+	t.Printf("\nWrote %s and %s.\n", page, folder)
 	return nil
 }
 

@@ -29,20 +29,22 @@ func (t *tool) runCommand() *cobra.Command {
 	var f runFlags
 	c := &cobra.Command{
 		Use:   "run FILE…",
-		Short: "Run one execution and show everything that happens in it",
+		Short: "Run one execution and print its relations and messages",
 		Args:  needsFiles,
 		RunE:  func(c *cobra.Command, files []string) error { return t.run(c, &f, files) },
 	}
 	f.register(c)
 	f.sources.registerJSON(c)
 	flags := c.Flags()
-	flags.StringVar(&f.clingo, "from-clingo", "", "run the last answer in this `file` of clingo's output (- is standard input)")
-	flags.BoolVar(&t.style.EachLoss, "each-loss", false, "say lost messages one by one, also those that belong together")
+	flags.StringVar(&f.clingo, "from-clingo", "",
+		"take the faults from the last answer in a clingo output `file` (- for standard input)")
+	flags.BoolVar(&t.style.EachLoss, "each-loss", false,
+		"list lost messages individually instead of grouping them")
 	flags.StringArrayVar(&f.relations, "relation", nil, "show only this `relation` (repeatable)")
 	flags.Var(&f.at, "at", "show only this time")
 	f.format.register(c)
 	f.path.register(c, "the execution")
-	flags.BoolVar(&f.changes, "changes", false, "show what is new and what is gone at each time, not what holds")
+	flags.BoolVar(&f.changes, "changes", false, "show only the tuples added and removed at each time")
 	flagvalue.Complete(c, "relation")
 	flagvalue.Complete(c, "at")
 	return c
@@ -114,7 +116,7 @@ func (f *runFlags) view(e *session) (eval.View, error) {
 	v.Changes = f.changes
 	if err == nil && f.at.Given {
 		if f.at.Value < 1 || f.at.Value > e.Spec.EOT {
-			return v, usageError("--at %d: times go from 1 to EOT, which is %d", f.at.Value, e.Spec.EOT)
+			return v, usageError("--at %d: must be between 1 and EOT = %d", f.at.Value, e.Spec.EOT)
 		}
 		v.Times = []int{f.at.Value}
 	}
@@ -124,7 +126,7 @@ func (f *runFlags) view(e *session) (eval.View, error) {
 // answer reads the scenario that clingo's output names.
 func (f *runFlags) answer(e *session) (failure.Scenario, error) {
 	if f.faults.Given() {
-		return nil, usageError("--from-clingo names the faults of the run: --omit and --crash cannot add to them")
+		return nil, usageError("--from-clingo cannot be combined with fault flags such as --omit and --crash")
 	}
 	name := text.Quote(f.clingo)
 	if f.clingo == "-" {

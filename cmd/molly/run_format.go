@@ -32,7 +32,8 @@ func (f *runFormat) register(c *cobra.Command) {
 	for _, known := range runFormats {
 		names = append(names, known.name)
 	}
-	flagvalue.Among(c, f, "format", "how to print it: for people; as JSON; as a log for ShiViz; in the Informal Trace Format of TLA+ and Quint tools", names, runFormats...)
+	flagvalue.Among(c, f, "format",
+		"output format; shiviz is a ShiViz log, itf the Informal Trace Format of Apalache and Quint", names, runFormats...)
 }
 
 // chooseFormat joins --format with --json, and refuses what a format cannot show.
@@ -40,12 +41,12 @@ func (f *runFlags) chooseFormat(c *cobra.Command) error {
 	changed := c.Flags().Changed
 	if f.sources.json {
 		if changed("format") && f.format.name != "json" {
-			return usageError("--json and --format %s contradict each other", f.format.name)
+			return usageError("--json cannot be combined with --format %s", f.format.name)
 		}
 		f.format = runFormat{name: "json", print: (*execution).printJSON}
 	}
 	if i := slices.IndexFunc(f.format.whole, changed); i >= 0 {
-		return usageError("--%s does not go with --format %s, which has the whole run", f.format.whole[i], f.format.name)
+		return usageError("--%s cannot be combined with --format %s, which exports the whole run", f.format.whole[i], f.format.name)
 	}
 	return nil
 }

@@ -50,17 +50,18 @@ func (f *searchFlags) register(c *cobra.Command) {
 // registerSearch is register without --json.
 func (f *searchFlags) registerSearch(c *cobra.Command) {
 	f.questionFlags.register(c)
-	flagvalue.Choose(c, &f.options.Solver, "solver", "the SAT solver", solver.ParseBackend, "gini", "gophersat")
+	flagvalue.Choose(c, &f.options.Solver, "solver", "SAT solver", solver.ParseBackend, "gini", "gophersat")
 }
 
 // registerStrategy adds what says how a search chooses the next scenario, and what --group means.
 func (f *searchFlags) registerStrategy(c *cobra.Command, group string) {
 	o, flags := &f.options, c.Flags()
-	flagvalue.Choose(c, &o.Strategy, "strategy", "how to choose the next scenario", verify.ParseStrategy, "symbolic", "ldfi", "exhaustive", "random")
+	flagvalue.Choose(c, &o.Strategy, "strategy", "search strategy", verify.ParseStrategy, "symbolic", "ldfi", "exhaustive", "random")
 	flags.BoolVar(&o.Group, "group", false, group)
-	flags.IntVar(&o.Width, "width", 0, "ldfi: explain an OR of at most `W` parts by all of them; 0 is the paper's loop, -1 has no bound")
-	flags.Uint64Var(&o.Seed, "seed", 0, "random: the seed")
-	flags.IntVar(&o.MaxExecutions, "max-executions", 0, fmt.Sprintf("end the search after this many executions (random: %d)", verify.DefaultMaxExecutions))
+	flags.IntVar(&o.Width, "width", 0, "ldfi: keep all alternatives of a disjunction with at "+
+		"most `W` operands (0: as in the paper, -1: no limit)")
+	flags.Uint64Var(&o.Seed, "seed", 0, "seed for --strategy random")
+	flags.IntVar(&o.MaxExecutions, "max-executions", 0, fmt.Sprintf("stop after `N` executions (default %d for --strategy random)", verify.DefaultMaxExecutions))
 }
 
 // unused warns of flags that only another strategy uses.
@@ -88,6 +89,7 @@ func unusedFlags(c *cobra.Command, purpose string, flags ...string) dedalus.Diag
 
 // chooseOutcomes adds --outcomes.
 func chooseOutcomes(c *cobra.Command, outcomes *verify.Outcomes) {
-	flagvalue.Among(c, outcomes, "outcomes", "the tuples that must be in post: all of pre, or only those that post has in the failure-free run",
+	flagvalue.Among(c, outcomes, "outcomes",
+		"tuples of pre that must be in post: all, or only those in post in the failure-free run",
 		[]string{"all", "failure-free"}, verify.AllRuns, verify.FailureFree)
 }

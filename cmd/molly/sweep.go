@@ -41,28 +41,29 @@ func (t *tool) sweepCommand() *cobra.Command {
 	f := sweepFlags{crashes: flagvalue.Interval{From: 0, To: 1}}
 	c := &cobra.Command{
 		Use:   "sweep FILE…",
-		Short: "Find the smallest failure specification that breaks a program, or the largest that does not",
+		Short: "Find the smallest failure specification that breaks a spec",
 		Args:  needsFiles,
 		RunE:  func(c *cobra.Command, files []string) error { return t.sweep(c, &f, files) },
 	}
 	f.sources.register(c)
 	f.sources.registerJSON(c)
 	flags := c.Flags()
-	flags.VarP(&f.nodes, "nodes", "N", "the nodes of a run")
-	flags.VarP(&f.crashes, "crashes", "c", "how many nodes may crash: one number, or from..to")
+	flags.VarP(&f.nodes, "nodes", "N", "node names")
+	flags.VarP(&f.crashes, "crashes", "c", "maximum number of crashes, or a range of maximums")
 	f.wider.Register(c)
-	flags.IntVar(&f.maxEOT, "max-eot", 20, "the largest EOT")
-	flags.BoolVar(&f.grid, "grid", false, "decide the whole table, not just the path")
-	flags.Var(&f.shifts, "shift", "sweep with the facts of a relation at other times, such as 'bcast@1..4' (repeatable: all combinations)")
-	flags.StringVar(&f.journal, "journal", "", "write each decision to `file`, and continue from those in it")
-	flagvalue.Choose(c, &f.options.Solver, "solver", "the SAT solver", solver.ParseBackend, "gini", "gophersat")
+	flags.IntVar(&f.maxEOT, "max-eot", 20, "largest EOT to try")
+	flags.BoolVar(&f.grid, "grid", false, "verify every combination of EOT and EFF")
+	flags.Var(&f.shifts, "shift",
+		"vary the time of a relation's facts, such as 'bcast@1..4' (repeat for all combinations)")
+	flags.StringVar(&f.journal, "journal", "", "record results in `file` and resume from it")
+	flagvalue.Choose(c, &f.options.Solver, "solver", "SAT solver", solver.ParseBackend, "gini", "gophersat")
 	chooseOutcomes(c, &f.options.Outcomes)
 	boundSize(c, &f.options.MaxFacts)
 	process.TimeFlag(c)
-	flags.Var(flagvalue.Former{Flag: flags.Lookup("timeout")}, "for", "the same as --timeout")
+	flags.Var(flagvalue.Former{Flag: flags.Lookup("timeout")}, "for", "alias for --timeout")
 	flags.Lookup("for").Hidden = true
 	f.picture.register(c, "the first counterexample")
-	f.page.register(c, "the first specification that breaks")
+	f.page.register(c, "the first failing specification")
 	return c
 }
 
@@ -71,14 +72,14 @@ func (t *tool) sweep(c *cobra.Command, f *sweepFlags, files []string) error {
 		return err
 	}
 	if f.maxEOT < 1 || f.maxEOT > dedalus.LargestEOT {
-		return usageError("--max-eot %d: it is a time from 1 to %d", f.maxEOT, dedalus.LargestEOT)
+		return usageError("--max-eot %d: must be between 1 and %d", f.maxEOT, dedalus.LargestEOT)
 	}
 	if f.grid || len(f.shifts.List) > 0 {
 		if len(f.picture.paths) > 0 {
-			return usageError("--draw draws the result of the path: it does not go with --grid or --shift")
+			return usageError("--draw cannot be combined with --grid or --shift")
 		}
 		if f.page.folder != "" {
-			return usageError("--report is for the result of the path: it does not go with --grid or --shift")
+			return usageError("--report cannot be combined with --grid or --shift")
 		}
 	}
 	if err := cmp.Or(f.picture.fits(), f.page.fits()); err != nil {
@@ -149,7 +150,8 @@ func (f *sweepFlags) pictures(ctx context.Context, e session, broken *sweep.Cell
 	err = f.picture.draw(ctx, &e, found)
 	e.show(e.warnings)
 	if err == nil && broken == nil && f.page.folder != "" {
-		e.show(dedalus.Diagnostics{dedalus.Warned("nothing-reported", "--report: no specification breaks, and nothing is written")})
+		e.show(dedalus.Diagnostics{dedalus.Warned("nothing-reported",
+			"--report: no counterexample, so no report was written")})
 	}
 	return err
 }

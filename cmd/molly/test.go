@@ -48,7 +48,7 @@ func (t *tool) testCommand() *cobra.Command {
 	var f testFlags
 	c := &cobra.Command{
 		Use:   "test [DIR…]",
-		Short: "Check protocols against the verdicts that their comments expect",
+		Short: "Check specs against their // expect: comments",
 		RunE:  func(c *cobra.Command, dirs []string) error { return t.test(c.Context(), &f, dirs) },
 	}
 	f.sources.register(c)
@@ -56,13 +56,16 @@ func (t *tool) testCommand() *cobra.Command {
 	process.MemoryFlag(c)
 	process.TimeFlag(c)
 	flags := c.Flags()
-	flags.DurationVar(&f.each, "timeout-each", 0, "give up an expectation after this `time`, such as 30s, and go on with the others")
-	flags.BoolVarP(&f.verbose, "verbose", "v", false, "name every expectation, not only those that do not hold")
-	flags.StringVar(&f.pattern, "run", "", "only expectations that `regexp` matches in \"FILE:LINE ⟨EOT,EFF,Crashes⟩ → verdict faults\"")
-	flags.Var(&f.shard, "shard", "only the `K/N` part of the expectations, such as 2/4, for several machines that share the work")
-	flags.IntVarP(&f.jobs, "jobs", "j", runtime.GOMAXPROCS(0), "check this many at a time; the output is the same")
-	flags.StringVar(&f.junit, "junit", "", "also write the results to `file`, as the XML of JUnit that CI systems read; - is standard output, which then has nothing else")
-	flags.StringVar(&f.certificates, "certificates", "", "write a certificate of each verdict below `folder`; molly check-certificate checks them")
+	flags.DurationVar(&f.each, "timeout-each", 0, "`time` limit for each expectation, such as 30s")
+	flags.BoolVarP(&f.verbose, "verbose", "v", false, "also list passing expectations")
+	flags.StringVar(&f.pattern, "run", "", `check only expectations whose "FILE:LINE ⟨EOT,EFF,Crashes⟩ `+
+		"→ verdict faults\" matches `regexp`")
+	flags.Var(&f.shard, "shard", "check only shard `K/N` of the expectations, such as 2/4")
+	flags.IntVarP(&f.jobs, "jobs", "j", runtime.GOMAXPROCS(0), "check `N` expectations in parallel")
+	flags.StringVar(&f.junit, "junit", "",
+		"also write JUnit XML to `file` (- replaces the normal output)")
+	flags.StringVar(&f.certificates, "certificates", "",
+		"write a certificate for each verdict under `dir`, for molly check-certificate")
 	f.baseline.register(c)
 	flagvalue.Complete(c, "timeout-each")
 	flagvalue.Complete(c, "shard")
@@ -73,16 +76,16 @@ func (t *tool) testCommand() *cobra.Command {
 func (f *testFlags) fits(o output) error {
 	switch {
 	case f.jobs < 1:
-		return usageError("--jobs %d: it must be at least 1", f.jobs)
+		return usageError("--jobs %d: must be at least 1", f.jobs)
 	case f.each < 0:
-		return usageError("--timeout-each %v: it must be more than 0", f.each)
+		return usageError("--timeout-each %v: must be positive", f.each)
 	case f.junit == "-" && o.form != asText:
-		return usageError("--junit - takes standard output, as --format does: name a file")
+		return usageError("--junit - and --format both write to standard output: give --junit a file name")
 	case f.junit != "-" && canWrite("junit", f.junit) != nil:
 		return canWrite("junit", f.junit)
 	}
 	if info, err := os.Stat(f.certificates); f.certificates != "" && err == nil && !info.IsDir() {
-		return usageError("--certificates %s: it is a file", quote(f.certificates))
+		return usageError("--certificates %s: not a directory", quote(f.certificates))
 	}
 	return canWrite("save-baseline", f.baseline.save)
 }
@@ -297,7 +300,7 @@ func after(why error, done int, all string) *outcome {
 	said, _, _ := strings.Cut(end.text, "\n")
 	end.text = fmt.Sprintf("%s after %d of %s", said, done, all)
 	if process.IsMemory(why) {
-		end.text += "\nTo run fewer at a time: -j; to raise the bound: --max-memory"
+		end.text += "\nReduce parallelism with -j, or raise the limit with --max-memory"
 	}
 	return end
 }

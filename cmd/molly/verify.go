@@ -31,19 +31,21 @@ func (t *tool) verifyCommand() *cobra.Command {
 	var f verifyFlags
 	c := &cobra.Command{
 		Use:   "verify FILE…",
-		Short: "Search a failure specification for a counterexample, or certify that there is none",
+		Short: "Find a minimal counterexample, or certify that none exists",
 		Args:  needsFiles,
 		RunE:  func(c *cobra.Command, files []string) error { return t.verify(c, &f, files) },
 	}
 	f.registerSearch(c)
 	t.registerOutput(c, &f.sources.json)
 	o := &f.options
-	f.registerStrategy(c, "with --all: one for all that differ only in the names of nodes which the program treats alike")
+	f.registerStrategy(c,
+		"with --all, group counterexamples that differ only by renaming symmetric nodes")
 	flags := c.Flags()
-	flags.BoolVar(&o.All, "all", false, "list every minimal counterexample, the smallest first, each as soon as it is found")
-	flagvalue.Choose(c, &o.IgnoreNegation, "negation", "ldfi: how its formulas treat negation", verify.ParseIgnoreNegation, "exact", "ignore")
-	flags.BoolVar(&f.strict, "strict", false, "a vacuous result counts as inconclusive (exit code 3)")
-	flags.BoolVar(&t.style.EachLoss, "each-loss", false, "say lost messages one by one, also those that belong together")
+	flags.BoolVar(&o.All, "all", false, "list all minimal counterexamples, smallest first")
+	flagvalue.Choose(c, &o.IgnoreNegation, "negation", "ldfi: treatment of negation", verify.ParseIgnoreNegation, "exact", "ignore")
+	flags.BoolVar(&f.strict, "strict", false, "treat a vacuous result as inconclusive (exit code 3)")
+	flags.BoolVar(&t.style.EachLoss, "each-loss", false,
+		"list lost messages individually instead of grouping them")
 	f.certificate.register(c)
 	f.picture.register(c, "the counterexample")
 	f.page.register(c, "the result")
@@ -128,7 +130,7 @@ func (r *report) settle(ctx context.Context) error {
 	brief := *r
 	brief.brief = true
 	if r.certificate.file != "" {
-		brief.certificate.err = errors.New("it took too long")
+		brief.certificate.err = errors.New("time limit exceeded")
 	}
 	before := r.output // what follows says it again
 	if r.output.form >= asSARIF {

@@ -47,7 +47,7 @@ func (r *report) counterexample(ctx context.Context, f verify.Finding) sarif.Fin
 	if run, err := r.RunAtEOT(ctx, f.Scenario); err == nil {
 		x := f.Judged
 		x.Run = run
-		found.Flow, found.Steps = "The run with these faults: "+r.Subject().Command("run", f.Scenario), sarif.Steps(r.Program.Program, &x)
+		found.Flow, found.Steps = "To reproduce: "+r.Subject().Command("run", f.Scenario), sarif.Steps(r.Program.Program, &x)
 	}
 	return found
 }
@@ -89,11 +89,11 @@ func (r *report) text(ctx context.Context) error {
 // says so.
 func (r *report) explained(ctx context.Context) (why text.Explained, err error) {
 	if r.brief {
-		return text.Explained{Unexplained: "molly explain shows why"}, nil
+		return text.Explained{Unexplained: "run molly explain for the cause"}, nil
 	}
 	why, err = r.Explained(ctx, r.verdict)
 	if err != nil && ctx.Err() != nil {
-		why.Unexplained, err = classify(context.Cause(ctx)).text+" before it was known why; molly explain shows it", nil
+		why.Unexplained, err = classify(context.Cause(ctx)).text+" before the cause was found; run molly explain", nil
 	}
 	return why, err
 }

@@ -32,13 +32,14 @@ func (t *tool) watchCommand() *cobra.Command {
 	w := &watching{tool: t}
 	w.command = &cobra.Command{
 		Use:               "watch FILE…",
-		Short:             "Verify a program at each save, and say what has changed",
+		Short:             "Verify a spec whenever it changes",
 		Args:              needsFiles,
 		PersistentPreRunE: func(*cobra.Command, []string) error { return nil }, // the bounds are those of a round
 		RunE:              w.run,
 	}
 	w.flags.registerSearch(w.command)
-	w.command.Flags().BoolVar(&t.style.EachLoss, "each-loss", false, "say lost messages one by one, also those that belong together")
+	w.command.Flags().BoolVar(&t.style.EachLoss, "each-loss", false,
+		"list lost messages individually instead of grouping them")
 	w.flags.picture.register(w.command, "the counterexample")
 	w.flags.page.register(w.command, "the result")
 	return w.command
@@ -46,7 +47,7 @@ func (t *tool) watchCommand() *cobra.Command {
 
 func (w *watching) run(c *cobra.Command, files []string) error {
 	if slices.Contains(files, "-") {
-		return usageError("standard input cannot be watched: name a file")
+		return usageError("cannot watch standard input: name a file")
 	}
 	for _, fits := range []func() error{func() error { return checkBounds(c) }, w.flags.picture.fits, w.flags.page.fits} {
 		if err := fits(); err != nil {
@@ -57,7 +58,7 @@ func (w *watching) run(c *cobra.Command, files []string) error {
 		if _, err := w.load(w.flags.sources, files); err != nil {
 			return err
 		}
-		return usageError("%s comes with molly and does not change\nTo have a copy that does: molly protocols copy %[1]s .", quote(files[0]))
+		return usageError("cannot watch the built-in protocol %s\nCopy it first: molly protocols copy %[1]s .", quote(files[0]))
 	}
 	w.files, w.watcher = files, watch.New()
 	defer w.watcher.Close()

@@ -48,7 +48,7 @@ func TestWatch(t *testing.T) {
 
 	// What is wrong is told, and the next save is waited for.
 	put(t, part, "never(C, C :- has(C, _);\n")
-	w.sees(t, "part.ded:1:12: error: ", "no verdict: 1 error\n  the last one was: counterexample {} under ⟨6,4,1⟩\n")
+	w.sees(t, "part.ded:1:12: error: ", "no verdict: 1 error\n  previous verdict: counterexample {} under ⟨6,4,1⟩\n")
 	if err := os.Remove(part); err != nil {
 		t.Fatal(err)
 	}

@@ -110,10 +110,10 @@ $("open").addEventListener("change", async () => {
   $("open").value = "";
 });
 
-const silent = "the debugger does not answer";
+const silent = "the debugger is not responding";
 const events = new EventSource("events");
 events.onmessage = (event) => { if (!view || view.version !== Number(event.data)) refresh(); };
-events.addEventListener("end", () => { events.close(); say(problem = "the debugger has ended", true); });
+events.addEventListener("end", () => { events.close(); say(problem = "the debugger has exited", true); });
 events.onopen = () => { if (problem === silent) say(problem = ""); };
 events.onerror = () => say(problem = silent, true);
 addEventListener("resize", () => view && (paintTree(), paintDiagram()));

@@ -8,7 +8,7 @@ function ask(label, text, kind, send) {
     try {
       body = written.trim() === "" ? null : JSON.parse(written);
     } catch (error) {
-      return { error: `This is no JSON: ${error.message}` };
+      return { error: `Invalid JSON: ${error.message}` };
     }
     return send(body, named);
   });
@@ -45,22 +45,22 @@ function dialog(label, text, kind, rows, send) {
   if (rows === 1) box.select();
 }
 
-const editItem = (it) => ask(`the body of ${it.type}, as JSON (Ctrl-Enter does it)`, JSON.stringify(it.body === undefined ? null : it.body, null, 2), null, (body) => post("do", { kind: "change", item: it.id, body }));
-const editState = (n) => ask(`the state of ${n.name}, as JSON (Ctrl-Enter does it)`, JSON.stringify(n.state, null, 2), null, (body) => post("do", { kind: "set-state", node: n.name, body }));
-const command = (n) => ask(`a command to ${n.name}: its body, as JSON (Ctrl-Enter does it)`, "", (view.commands || [])[0] || "", (body, type) => post("do", { kind: "command", node: n.name, type, body }));
+const editItem = (it) => ask(`body of ${it.type}, as JSON (Ctrl-Enter to apply)`, JSON.stringify(it.body === undefined ? null : it.body, null, 2), null, (body) => post("do", { kind: "change", item: it.id, body }));
+const editState = (n) => ask(`state of ${n.name}, as JSON (Ctrl-Enter to apply)`, JSON.stringify(n.state, null, 2), null, (body) => post("do", { kind: "set-state", node: n.name, body }));
+const command = (n) => ask(`body of the command to ${n.name}, as JSON (Ctrl-Enter to apply)`, "", (view.commands || [])[0] || "", (body, type) => post("do", { kind: "command", node: n.name, type, body }));
 
-const partition = () => askText("cut all links between groups, such as a b / c d; nodes in none keep their links", view.nodes.map((n) => n.name).join(" "), (text) => {
+const partition = () => askText("partition into groups, such as a b / c d; unlisted nodes keep their links", view.nodes.map((n) => n.name).join(" "), (text) => {
   const groups = text.split("/").map((g) => g.split(/[\s,]+/).filter(Boolean)).filter((g) => g.length);
-  return groups.length < 2 ? { error: "there are no two groups: write / between them" } : post("partition", { groups });
+  return groups.length < 2 ? { error: "enter at least two groups, separated by /" } : post("partition", { groups });
 });
 
-const random = () => askText("how many random steps", "10", (text) => (/^\d+$/.test(text) ? post("random", { steps: Number(text) }) : { error: "write a number" }));
+const random = () => askText("number of random steps", "10", (text) => (/^\d+$/.test(text) ? post("random", { steps: Number(text) }) : { error: "enter a number" }));
 
-const setBreak = () => askText("stop settling and random steps where this becomes true (one that is set is removed)", $("condition").value.trim(), (condition) => (condition ? post("break", { condition }) : { error: 'write a condition, such as a.role == "leader"' }));
+const setBreak = () => askText("breakpoint condition for settle and random runs (enter an existing one to remove it)", $("condition").value.trim(), (condition) => (condition ? post("break", { condition }) : { error: 'enter a condition, such as a.role == "leader"' }));
 
 async function saveOnServer() {
-  if (!view.saves) return say("this server writes no files", true);
-  askText("save the path to this file of the server's machine, as a trace", "path.trace", async (file) => {
+  if (!view.saves) return say("saving files is disabled on this server", true);
+  askText("trace file to write on the server", "path.trace", async (file) => {
     const answer = await post("save", { file });
     if (!answer.error) say(answer.text);
     return answer;
@@ -74,8 +74,8 @@ async function explain(tuple) {
 }
 
 function why() {
-  if (!view.explains) return say("there is no lineage: this is no Dedalus program", true);
-  askText('why does a tuple hold, or not: such as log("b", "x")@3; _ stands for anything', "", explain);
+  if (!view.explains) return say("lineage is available only for Dedalus programs", true);
+  askText('tuple to explain, such as log("b", "x")@3; _ matches any value', "", explain);
 }
 
 async function rules(n) {
@@ -86,7 +86,7 @@ async function rules(n) {
 
 // links shows the links that are cut.
 function links() {
-  detail("links that are cut", () => (view.cuts.length ? view.cuts.map(([from, to]) => el("p", {}, `${from} to ${to} `, el("button", { onclick: async () => { await post("do", { kind: "heal", node: from, to }); } }, "heal"))) : [el("p", {}, "none")]));
+  detail("cut links", () => (view.cuts.length ? view.cuts.map(([from, to]) => el("p", {}, `${from} to ${to} `, el("button", { onclick: async () => { await post("do", { kind: "heal", node: from, to }); } }, "heal"))) : [el("p", {}, "none")]));
   const first = document.querySelector("#detail-body button");
   if (first) first.focus();
 }

@@ -94,7 +94,7 @@ async function renew() {
 function draw() {
   document.title = `${view.title}: molly debug`;
   $("title").textContent = view.title;
-  if (view.search) say(`searching for ${view.search.condition}: ${view.search.executions} executions, now of ${view.search.depth} steps`);
+  if (view.search) say(`searching for ${view.search.condition}: ${view.search.executions} executions, depth ${view.search.depth}`);
   else if (problem) say(problem, true);
   else if (view.violation) say(`violation: ${view.violation}` + (view.message && !view.message.includes(view.violation) ? `\n${view.message}` : ""), true);
   else say(view.message || "");

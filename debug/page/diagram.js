@@ -57,7 +57,7 @@ function paintDiagram() {
   view.nodes.forEach((n, i) => n.items.forEach((it, k) => {
     if (it.timer || it.cause < 0 || it.cause >= path.length || x(it.cause) > hi) return;
     const from = view.nodes.findIndex((m) => m.name === it.from);
-    line(`${it.type}: ${it.from} to ${n.name}, on its way`, `M${x(it.cause)},${y(from)} L${x(path.length)},${(y(from) + 2 * y(i)) / 3}`, { class: "msg flight" },
+    line(`${it.type}: ${it.from} to ${n.name}, in flight`, `M${x(it.cause)},${y(from)} L${x(path.length)},${(y(from) + 2 * y(i)) / 3}`, { class: "msg flight" },
       { onclick: () => { select(i, k); focusItem(); }, onmouseenter: () => detailItem(n, it) });
   }));
   path.forEach((e, k) => {
@@ -111,7 +111,7 @@ async function detailEvent(e, k) {
     if (e.broken) parts.push(el("p", { class: "broken" }, e.broken));
     for (const note of e.notes || []) parts.push(el("p", {}, note));
     if (more && more.body !== undefined) parts.push(el("h2", {}, "body"), el("pre", {}, pretty(more.body)));
-    if (more && more.after !== undefined) parts.push(el("h2", {}, `${view.nodes[e.node].name} after it`), el("pre", {}, pretty(more.after)));
+    if (more && more.after !== undefined) parts.push(el("h2", {}, `${view.nodes[e.node].name} after this event`), el("pre", {}, pretty(more.after)));
     return parts;
   });
   show(known.get(e.n));

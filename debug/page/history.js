@@ -49,7 +49,7 @@ function paintTree() {
       if (s.parent >= 0 && x >= left && treeX(s.parent) <= right) root.append(svg("path", { class: on.has(n) ? "edge on" : "edge", d: `M${treeX(s.parent)},${treeY(s.parent) - top} L${x},${y}` }));
       if (x < left || x > right) continue;
       const dot = svg("circle", { class: `dot${on.has(n) ? " on" : ""}${n === view.current ? " here" : ""}${s.bad || s.broken ? " bad" : s.stop ? " stop" : ""}`, cx: x, cy: y, r: n === view.current ? 5 : 4, "data-state": n, onclick: () => post("travel", { state: n }) });
-      dot.append(svg("title", {}, `${n}: ${s.text}${s.bad ? `\n${s.bad}` : ""}${s.broken ? `\n${s.broken}` : ""}${s.stop ? "\na breakpoint holds" : ""}`));
+      dot.append(svg("title", {}, `${n}: ${s.text}${s.bad ? `\n${s.bad}` : ""}${s.broken ? `\n${s.broken}` : ""}${s.stop ? "\nbreakpoint hit" : ""}`));
       dots.push(dot);
       if (view.names[n]) dots.push(svg("text", { x: x + 8, y: y + 3 }, view.names[n]));
     }
@@ -75,9 +75,9 @@ async function across(by) {
   if (next !== undefined) await post("travel", { state: next });
 }
 
-const nameState = () => askText("a name for this state", view.names[view.current] || "", (name) => post("name", { state: view.current, name }));
+const nameState = () => askText("state name", view.names[view.current] || "", (name) => post("name", { state: view.current, name }));
 
-const goTo = () => askText("go to a state: its name or its number", "", (text) => {
+const goTo = () => askText("go to state (name or number)", "", (text) => {
   const named = Object.entries(view.names).find(([, name]) => name === text);
   if (!named && !/^\d+$/.test(text)) return { error: `no state is named ${text}` };
   return post("travel", { state: Number(named ? named[0] : text) });

@@ -28,13 +28,13 @@ function node(n, i) {
   if (up) {
     act("crash", "crash the node (c)", () => post("do", { kind: "crash", node: n.name }));
     act("command", "send the node a command (m)", () => command(n));
-    act("edit", "change the state by hand (t)", () => editState(n));
+    act("edit", "edit the node state (t)", () => editState(n));
   }
   if (n.status === "down") {
-    act("restart", "restart the node with what is on its disk (c)", () => post("do", { kind: "restart", node: n.name }));
-    act("lost", "restart the node without its disk (C)", () => post("do", { kind: "restart", node: n.name, lost: true }));
+    act("restart", "restart the node from its disk (c)", () => post("do", { kind: "restart", node: n.name }));
+    act("wipe", "restart the node with an empty disk (C)", () => post("do", { kind: "restart", node: n.name, lost: true }));
   }
-  act("cut off", "cut the node off from all others (p)", () => post("partition", { group: [n.name] }));
+  act("isolate", "isolate the node (p)", () => post("partition", { group: [n.name] }));
   const items = el("ul", { class: "items" });
   n.items.forEach((it, k) => items.append(item(n, i, it, k)));
   if (view.explains && up) act("rules", "the rules that fired in the last step (r)", () => rules(n));
@@ -51,7 +51,7 @@ function item(n, i, it, k) {
   const text = it.timer ? `timer ${it.type}` : `${it.type} from ${it.from}`;
   const e = el("li", {
     class: `item${it.timer ? " timer" : ""}${can ? "" : " waits"}`, tabindex: "0", "data-node": i, "data-item": k, "data-id": it.id, "data-type": it.type, "data-from": it.from,
-    role: "button", title: can ? (it.timer ? "fire (Enter)" : "deliver (Enter)") : `waits: ${it.waits}`, style: { "--c": it.timer ? colour(n.name) : colour(it.from) },
+    role: "button", title: can ? (it.timer ? "fire (Enter)" : "deliver (Enter)") : `blocked: ${it.waits}`, style: { "--c": it.timer ? colour(n.name) : colour(it.from) },
     onclick: () => { select(i, k); detailItem(n, it); if (can) take(it); },
   }, text, " ", el("span", { class: "body" }, it.body === undefined ? "" : JSON.stringify(it.body)));
   e.addEventListener("focus", () => {
@@ -72,7 +72,7 @@ const take = (it) => post("do", { kind: it.timer ? "fire" : "deliver", item: it.
 function detailItem(n, it) {
   detail(it.timer ? `timer ${it.type} of ${n.name}` : `${it.type}: ${it.from} to ${n.name}`, () => {
     const parts = [];
-    if (it.waits) parts.push(el("p", {}, `waits: ${it.waits}`));
+    if (it.waits) parts.push(el("p", {}, `blocked: ${it.waits}`));
     parts.push(el("pre", {}, it.body === undefined ? "no body" : pretty(it.body)));
     const buttons = el("p", {});
     if (!it.timer) {
@@ -80,7 +80,7 @@ function detailItem(n, it) {
         el("button", { title: "d", onclick: () => post("do", { kind: "duplicate", item: it.id }) }, "duplicate"), " ",
         el("button", { title: "k", onclick: () => post("do", { kind: "cut", node: it.from, to: n.name }) }, "cut this link"), " ");
     }
-    buttons.append(el("button", { title: "e", onclick: () => editItem(it) }, "change body"));
+    buttons.append(el("button", { title: "e", onclick: () => editItem(it) }, "edit body"));
     parts.push(buttons);
     return parts;
   });
@@ -109,7 +109,7 @@ function pairs(v, old) {
 function json(v, before, path, name, top) {
   const changed = before !== undefined && JSON.stringify(v) !== JSON.stringify(before);
   const label = name === undefined ? "" : `${name}: `;
-  if (v === null || typeof v !== "object") return el("div", { class: changed && !top ? "new" : "" }, top && v === null ? `${name}: nothing yet` : label + JSON.stringify(v));
+  if (v === null || typeof v !== "object") return el("div", { class: changed && !top ? "new" : "" }, top && v === null ? `${name}: empty` : label + JSON.stringify(v));
   const relation = view.explains && /^[^.]+\.holds\.([^.]+)\.\d+$/.exec(path);
   if (relation) {
     const tuple = `${relation[1]}(${v.map((x) => JSON.stringify(x)).join(", ")})`;

@@ -41,10 +41,10 @@ func execution(ctx context.Context, s sample.Source, sc failure.Scenario) (x Exe
 		return x, err
 	}
 	if spec := judged.Run.Spec; !spec.Classic() {
-		return x, fmt.Errorf("the files of Molly's prototype have no place for more than losses and crashes, which %v allows", spec)
+		return x, fmt.Errorf("the prototype's format supports only message loss and crashes, but %v allows other faults", spec)
 	}
 	if judged.Run.Program().Never != datalog.NoRelation {
-		return x, errors.New("the files of Molly's prototype have no place for what must never hold")
+		return x, errors.New("the prototype's format does not support never invariants")
 	}
 	x.Run = entry(judged)
 	graph, err := view.Outcome(ctx, judged, s.Space)

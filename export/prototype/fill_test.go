@@ -120,7 +120,7 @@ func fill(t *testing.T, folder string, p *datalog.Program, o verify.Options) boo
 	runs := log.Runs(v)
 	written, err := w.Fill(t.Context(), source, runs, sample.Options{Limit: 3})
 	if !o.Spec.Classic() || p.Never != datalog.NoRelation {
-		if _, left := os.Stat(folder); err == nil || !strings.Contains(err.Error(), "no place for") || !os.IsNotExist(left) {
+		if _, left := os.Stat(folder); err == nil || !strings.Contains(err.Error(), "the prototype's format") || !os.IsNotExist(left) {
 			t.Fatalf("%v, where the format has no place for it; %v", err, left)
 		}
 		return false

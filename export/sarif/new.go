@@ -72,7 +72,7 @@ func New(t Tool, list []Finding, end Ending) Log {
 		run.Results = append(run.Results, r)
 	}
 	if b.shipped {
-		run.OriginalURIBaseIDs = map[string]Base{library: {Message{Text: "The protocols that come with molly: molly protocols copy NAME writes one to the disk."}}}
+		run.OriginalURIBaseIDs = map[string]Base{library: {Message{Text: "Built-in protocols. Run molly protocols copy NAME DIR to get the source."}}}
 	}
 	return Log{schema, version, []Run{run}}
 }

@@ -11,15 +11,15 @@ import (
 
 // summaries are the kinds of findings that are about verdicts. docs/ci.md has a section on each.
 var summaries = map[string]string{
-	text.CodeCounterexample: "faults that the specification admits and that violate the program's invariant",
-	text.CodeExpectation:    "a verdict that is not the one that a comment of the program expects",
-	text.CodeUndecided:      "a verdict that a bound kept from being found",
-	text.CodeChanged:        "a verdict that is not that of the baseline",
+	text.CodeCounterexample: "admissible faults violate the invariant",
+	text.CodeExpectation:    "the verdict does not match an expect comment",
+	text.CodeUndecided:      "a resource limit was exceeded before a verdict was reached",
+	text.CodeChanged:        "the verdict differs from the baseline",
 
-	text.CodeViolated:         "a saved execution in which something is violated",
-	string(replay.Gone):       "a saved execution whose violation is expected, and does not happen any more",
-	string(replay.Differs):    "a saved execution that goes another way now",
-	string(replay.Unreadable): "a trace that cannot be read, or whose target cannot be made",
+	text.CodeViolated:         "a saved trace violates an invariant",
+	string(replay.Gone):       "a saved trace no longer reproduces its expected violation",
+	string(replay.Differs):    "replay diverges from a saved trace",
+	string(replay.Unreadable): "a trace cannot be read, or its target cannot be started",
 }
 
 // rules are the kinds of some findings, by name.
@@ -45,7 +45,7 @@ func newRule(t Tool, code string) Rule {
 	if known, ok := dedalus.CodeNamed(code); ok {
 		page, summary = "lint.md", known.Summary
 	} else if summary == "" {
-		code, summary = "other", "something about the command line"
+		code, summary = "other", "command-line error"
 	}
 	about := page + "#" + code
 	r := Rule{

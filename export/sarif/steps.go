@@ -71,7 +71,7 @@ func OfTest(ctx context.Context, d dedalus.Diagnostic, t expect.Tested, r expect
 		return f
 	}
 	if x, err := w.Judge(ctx, r.Found.Faults); err == nil && x.Run != nil {
-		f.Flow, f.Steps = "The run with these faults: "+r.Found.String(), Steps(t.Program, x)
+		f.Flow, f.Steps = "To reproduce: "+r.Found.String(), Steps(t.Program, x)
 	}
 	return f
 }

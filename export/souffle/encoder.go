@@ -79,7 +79,7 @@ func (e *encoder) fact(relation, args string) {
 func (e *encoder) unconcluded(relation string, columns int) {
 	if !e.concluded[relation] {
 		x := variables(columns)
-		e.line("// nothing concludes %s", relation)
+		e.line("// no rule derives %s", relation)
 		e.line("%s(%s) :- %s(%s).", relation, x, relation, x)
 	}
 }

@@ -15,7 +15,7 @@ func (e *encoder) timed() bool {
 
 // network writes nodes, losses and what arrives.
 func (e *encoder) network() {
-	e.section("the nodes, and what their messages come to")
+	e.section("nodes and message delivery")
 	e.line(".decl Node(name: symbol)")
 	for _, n := range e.Nodes {
 		e.line("Node(%s).", text(n))

@@ -34,7 +34,7 @@ func (e *encoder) ranking() {
 		return
 	}
 	e.ranks = map[string]int{}
-	e.section("the order of the strings")
+	e.section("string ordering")
 	e.line(".decl Rank(string: symbol, rank: number)")
 	for i, s := range stringsOf(e.Program, e.Nodes) {
 		e.ranks[s] = i + 1

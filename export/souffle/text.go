@@ -9,16 +9,16 @@ import (
 
 const header = `// One run under %v%s, as a program for Soufflé: souffle -D - FILE prints it.
 //
-// p(…, time) is what relation p holds at each time; t3_p is what it holds at time 3.
-// What a node sends another arrives one time later unless it is lost:
-//   Lost(from, to, sent)            the messages that the faults lose
-//   Clock(from, to, sent, arrives)  those that arrive
+// p(…, time) contains the tuples of relation p at each time; t3_p those at time 3.
+// A message arrives in the next round unless it is lost:
+//   Lost(from, to, sent)            lost messages
+//   Clock(from, to, sent, arrives)  delivered messages
 `
 
 const timedHeader = `// One run under %v%s, as a program for Soufflé: souffle -D - FILE prints it.
 //
-// p(…, time) is what relation p holds at each time; t3_p is what it holds at time 3.
-//   Clock(from, to, sent, arrives)  when what a node sends gets there: late, twice or not at all
+// p(…, time) contains the tuples of relation p at each time; t3_p those at time 3.
+//   Clock(from, to, sent, arrives)  deliveries, including delayed and duplicated messages
 `
 
 // Text writes the run as a program for Soufflé.
@@ -47,7 +47,7 @@ func (x Execution) Text() string {
 
 // results declares what is printed: every relation with its times.
 func (e *encoder) results() {
-	e.section("what is printed")
+	e.section("output relations")
 	for id, r := range e.Program.Relations {
 		if e.timeless(datalog.RelID(id)) {
 			continue
@@ -65,7 +65,7 @@ func (e *encoder) results() {
 		return
 	}
 	x := variables(p.Relations[p.Pre].Arity())
-	e.section("what violates the invariant")
+	e.section("invariant violations")
 	e.line(".decl Violated(%s)", columns(p.Relations[p.Pre].Types))
 	e.line(".output Violated")
 	e.line("Violated(%s) :- %s(%s), !%s(%s).", x, e.at(p.Pre, e.Spec.EOT), x, e.at(p.Post, e.Spec.EOT), x)

@@ -54,10 +54,10 @@ func Checked(w io.Writer, style Style, program string, c *certify.Certificate, c
 		}
 		lacks, never := c.Broken()
 		if len(lacks) > 0 {
-			p.printf("  it lacks: %s\n", listed(lacks))
+			p.printf("  missing: %s\n", listed(lacks))
 		}
 		if len(never) > 0 {
-			p.printf("  what must never hold: %s\n", listed(never))
+			p.printf("  forbidden: %s\n", listed(never))
 		}
 	} else {
 		p.printf("no admissible faults violate the invariant of %s under %v\n", program, c.Spec)
@@ -65,19 +65,20 @@ func Checked(w io.Writer, style Style, program string, c *certify.Certificate, c
 	switch {
 	case c.Verdict == certify.Counterexample:
 	case c.Invariant == certify.Never:
-		p.printf("  looked at: every time; never is empty at all of them\n")
+		p.printf("  checked: never is empty at every time\n")
 	case c.Invariant == certify.PrePostNever:
-		p.printf("  looked at: every time for never; pre and post at time %d only\n", c.Spec.EOT)
+		p.printf("  checked: never at every time; pre and post at time %d only\n", c.Spec.EOT)
 	}
 	p.printf("  nodes: %s\n", failure.QuoteNodes(c.Nodes))
 	if len(c.Constants) > 0 {
 		p.printf("  constants: %s\n", listed(c.Constants))
 	}
 	if c.Outcomes == certify.FailureFree {
-		p.printf("  owed: only what post has in the failure-free run\n")
+		p.printf("  required: only tuples that are in post in the failure-free run\n")
 	}
 	if c.Vacuous {
-		p.printf("  %s the failure-free run owes nothing; whether one with faults does, the certificate does not say\n", p.Paint(Doubt, "mind:"))
+		p.printf("  %s the failure-free run is vacuous; the certificate "+
+			"does not record whether runs with faults are too\n", p.Paint(Doubt, "note:"))
 	}
 	if clauses.Name != "" {
 		p.printf("Clauses in %s, %s.\n", clauses.Name, numeral.Count(clauses.Bytes, "byte"))

@@ -26,7 +26,7 @@ func Changes(w io.Writer, style Style, list []expect.Change) error {
 		now, tone := c.Now(), Doubt
 		if c.Kind == expect.ProgramChanged {
 			if n := same[now.File]; n > 0 {
-				p.printf("%s %s: the same %s\n", p.Paint(Doubt, "--- PROGRAM:"), now.File, numeral.Count(n, "verdict"))
+				p.printf("%s %s: source changed, %s unchanged\n", p.Paint(Doubt, "--- PROGRAM:"), now.File, numeral.Count(n, "verdict"))
 			}
 			same[now.File] = 0
 			continue
@@ -41,7 +41,7 @@ func Changes(w io.Writer, style Style, list []expect.Change) error {
 		return p.err
 	}
 	changed := counts[expect.VerdictChanged] + counts[expect.FewerFaults] + counts[expect.MoreFaults] + counts[expect.OtherFaults]
-	p.printf("\n%s changed, %d gone, %d new; %s of changed programs the same\n", numeral.Count(changed, "verdict"), counts[expect.Gone], counts[expect.New], numeral.Count(counts[expect.ProgramChanged], "verdict"))
+	p.printf("\n%s changed, %d gone, %d new; %s unchanged in modified programs\n", numeral.Count(changed, "verdict"), counts[expect.Gone], counts[expect.New], numeral.Count(counts[expect.ProgramChanged], "verdict"))
 	return p.err
 }
 

@@ -38,19 +38,19 @@ func Count(w io.Writer, style Style, s Subject, t *verify.Tally, chances []verif
 		p.printf("  admissible and violating  %s\n", decimal(c.Violating))
 		p.printf("  admissible                %s\n", decimal(c.Admissible))
 		if c.Admissible.Sign() > 0 {
-			p.printf("  quotient                  %s\n", decimal(c.Quotient))
+			p.printf("  violating if admissible   %s\n", decimal(c.Quotient))
 		} else {
-			p.printf("  quotient                  none: no admissible scenario can happen\n")
+			p.printf("  violating if admissible   undefined: admissible scenarios have probability 0\n")
 		}
 	}
-	p.printf("\nA decision diagram of %s over %s, %.3f s\n",
+	p.printf("\nDecision diagram: %s over %s, %.3f s\n",
 		numeral.Count(t.Function.Nodes(), "node"), numeral.Count(t.Function.Choices(), "choice"), elapsed.Seconds())
 	return p.err
 }
 
 // byFaults is a table of the scenarios by their number of faults.
 func byFaults(style Style, t *verify.Tally) table.Writer {
-	w := style.newTable("faults", "scenarios", "violate", "")
+	w := style.newTable("faults", "scenarios", "violating", "")
 	for k, n := range t.Scenarios {
 		w.AppendRow([]any{k, numeral.Short(n), numeral.Short(t.Violating[k]), percent(t.Violating[k], n)})
 	}
@@ -96,9 +96,9 @@ func happening(r verify.Rates) string {
 		return append(to, part)
 	}
 	messages := add(nil, "are lost", r.Loss, "")
-	messages = add(messages, "are late", r.Late, "")
-	messages = add(messages, "come twice", r.Copy, "")
-	nodes := strings.Join(add(add(nil, "nodes crash", r.Crash, " at each time"), "come back", r.Restart, ""), " and ")
+	messages = add(messages, "are delayed", r.Late, "")
+	messages = add(messages, "are duplicated", r.Copy, "")
+	nodes := strings.Join(add(add(nil, "nodes crash", r.Crash, " per round"), "restart", r.Restart, ""), " and ")
 	if len(messages) == 0 {
 		return nodes
 	}

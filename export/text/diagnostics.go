@@ -39,10 +39,11 @@ func Warned(warnings dedalus.Diagnostics, p *dedalus.Program, s dedalus.Setting,
 	warnings = slices.Clone(warnings)
 	leaveOut := ""
 	if others := takingPart(s, list); others != nil {
-		leaveOut = "a fact begins with it, so it counts as a node; to leave it out, name the others: " + naming(others)
+		leaveOut = "it was inferred as a node from the first column of " +
+			"a fact; to exclude it, list the other nodes: " + naming(others)
 		for i := range warnings {
 			if warnings[i].Code == InferredNodes {
-				warnings[i].Hint = "name those that take part with " + naming(others)
+				warnings[i].Hint = "list the participating nodes with " + naming(others)
 			}
 		}
 	}
@@ -52,7 +53,8 @@ func Warned(warnings dedalus.Diagnostics, p *dedalus.Program, s dedalus.Setting,
 		case w.Node != "":
 			d.Hint = leaveOut
 		case w.Code == "no-node" && s.Inferred:
-			d.Hint = "only what some fact begins with counts as a node; name all of them with --nodes or in the directive"
+			d.Hint = "nodes are inferred only from the first column of facts; " +
+				"list all nodes with --nodes or in the directive"
 		}
 		warnings = append(warnings, d)
 	}

@@ -42,19 +42,19 @@ func ExampleVerdict() {
 	//
 	// Violated at time 4
 	//   pre("b", "hello") holds, post("b", "hello") does not
-	//     the message log from a to b, sent at 1, was lost by the omission O(a,b,1): it would have brought log("b", "hello") at 2
+	//     the message log from a to b, sent at 1, was lost to the omission O(a,b,1): it would have delivered log("b", "hello") at 2
 	//
-	// What happens
+	// Execution
 	//   time  a           b           c
 	//      1  ●────log────✗───────────▶
 	//      2  │           │           │
 	//      3  │           │           │
 	//      4  │           │           │
 	//
-	// See for yourself
+	// To reproduce
 	//   molly run delivery/simple --eot 4 --eff 2 --crashes 0 --nodes a,b,c --omit a:b:1
 	//   molly explain delivery/simple --eot 4 --eff 2 --crashes 0 --nodes a,b,c --omit a:b:1
 	//
 	// 2 executions, strategy symbolic, 0.000 s
-	// It is minimal: no scenario with fewer faults violates the invariant.
+	// Minimal: no scenario with fewer faults violates the invariant.
 }

@@ -24,7 +24,7 @@ func Explanation(w io.Writer, s Subject, graph *provenance.Graph, violated []ver
 		p.printf("%s", brief(s, graph, violated, o))
 	}
 	if len(graph.Roots) == 0 {
-		p.printf("This run violates nothing. To explain a tuple, name it, such as 'log(\"b\", _)@%d'.\n", s.Spec.EOT)
+		p.printf("This run has no violation. To explain a tuple, name it, such as 'log(\"b\", _)@%d'.\n", s.Spec.EOT)
 	}
 	return p.err
 }
@@ -39,9 +39,9 @@ func brief(s Subject, graph *provenance.Graph, violated []verify.Violation, o pr
 	reason := graph.Reason()
 	text, all := reason.Brief(briefLines, o)
 	if all {
-		return text + "\nThis is one reason; --full shows what else there is.\n"
+		return text + "\nShowing one explanation; use --full to see all.\n"
 	}
-	return summary(s, reason, violated) + text + "\nThis is the main part of one reason; --full shows all.\n"
+	return summary(s, reason, violated) + text + "\nShowing part of one explanation; use --full to see all.\n"
 }
 
 // summary says in a few lines what a reason comes to.

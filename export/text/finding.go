@@ -55,14 +55,14 @@ func (p *printer) finding(s Subject, f verify.Finding, why Explained) {
 		p.printf("    (%s)\n", why.Unexplained)
 	}
 	if why.Run != nil {
-		p.section("What happens")
+		p.section("Execution")
 		picture, without := view.Terminal(why.Run, why.Reason)
 		p.printf("%s", indent(picture))
 		if without != "" {
 			p.printf("  (%s; molly run shows all messages)\n", without)
 		}
 	}
-	p.section("See for yourself")
+	p.section("To reproduce")
 	p.printf("  %s\n  %s\n", s.Command("run", f.Scenario), s.Command("explain", f.Scenario))
 }
 
@@ -98,5 +98,5 @@ func instead(s Subject, v verify.Violation) string {
 	for i, tuple := range v.Instead {
 		held[i] = s.tuple(v.Relation, tuple)
 	}
-	return "instead there is " + strings.Join(held, ", ") + "\n"
+	return "found instead: " + strings.Join(held, ", ") + "\n"
 }

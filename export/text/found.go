@@ -41,7 +41,7 @@ func Found(s Subject, p *dedalus.Program, f verify.Finding) dedalus.Diagnostic {
 	d.Line = p.Line(d.Pos)
 	if f.Violated[0].Relation == s.Program.Post && s.Program.HasInvariant() {
 		if at := s.Program.Defined(s.Program.Pre); at.IsValid() {
-			d.Notes = []dedalus.Note{{Pos: at, Text: "what must hold", Line: p.Line(at)}}
+			d.Notes = []dedalus.Note{{Pos: at, Text: "precondition defined here", Line: p.Line(at)}}
 		}
 	}
 	return d
@@ -52,7 +52,7 @@ func Vacuous(s Subject, p *dedalus.Program, strict bool) dedalus.Diagnostic {
 	d := dedalus.Diagnostic{
 		Severity: dedalus.Warning, Code: CodeVacuous, Width: 1,
 		Message: "certified under " + s.Spec.String() + ", but vacuously: " + s.Outcomes.DescribeVacuous(s.Program),
-		Hint:    "give the run more time, allow more faults, or see what it does: " + s.Command("run", nil),
+		Hint:    "increase EOT, allow more faults, or inspect the run: " + s.Command("run", nil),
 	}
 	if strict {
 		d.Severity = dedalus.Error

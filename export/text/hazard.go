@@ -12,23 +12,24 @@ import (
 // Hazard writes which faults the failure-free run suggests, and what became of them.
 func Hazard(w io.Writer, style Style, s Subject, r *verify.HazardReport) error {
 	p := &printer{Style: style, w: w}
-	p.printf("%s under %v: what the failure-free run suggests (negation: %v)\n", s.Name(), r.Spec, r.Negation)
+	p.printf("%s under %v: hazard analysis of the failure-free run (negation: %v)\n", s.Name(), r.Spec, r.Negation)
 	if r.Formula == "" { // a bound came first
-		p.printf("\n%s There is no answer: %s.\n", p.Paint(Doubt, "Not complete."), r.Reason)
+		p.printf("\n%s No result: %s.\n", p.Paint(Doubt, "Incomplete."), r.Reason)
 		return p.err
 	}
 	p.outcomes(s, r)
-	p.section("Formula of the faults that may break the invariant")
+	p.section("Fault formula")
 	p.printf("%s", indent(verify.ShortenFormula(r.Formula)+"\n"))
 	p.candidates(s, r)
 	p.roles(s, r)
 	p.printf("\n%s: %d confirmed, %d refuted, %d not run; %s\n", numeral.Count(len(r.Hypotheses), "candidate"),
 		r.Number(verify.FateConfirmed), r.Number(verify.FateRefuted), r.Number(verify.FateNotRun), numeral.Count(r.Executions, "execution"))
 	if !r.Complete {
-		p.printf("%s There may be more candidates: %s.\n", p.Paint(Doubt, "Not complete."), r.Reason)
+		p.printf("%s There may be more candidates: %s.\n", p.Paint(Doubt, "Incomplete."), r.Reason)
 	}
 	if r.Number(verify.FateRefuted) > 0 {
-		p.printf("A refuted candidate may hide a counterexample with the same faults and more. Its run shows new lineage,\nfrom which molly verify continues.\n")
+		p.printf("A superset of a refuted candidate may still be a counterexample.\n" +
+			"Use molly verify for a complete search.\n")
 	}
 	return p.err
 }
@@ -41,21 +42,21 @@ func (p *printer) outcomes(s Subject, r *verify.HazardReport) {
 	case r.Vacuous:
 		p.printf("  none: %s\n", s.Outcomes.DescribeVacuous(s.Program))
 	case r.Owed.OnlyUnderFaults():
-		p.printf("  none. %s\n  The first: %s\n", s.onlyUnderFaults(r.Owed), s.Command("run", r.Owed.First))
+		p.printf("  none. %s\n  Example: %s\n", s.onlyUnderFaults(r.Owed), s.Command("run", r.Owed.First))
 	default:
-		p.printf("  none: the failure-free run has nothing to lose\n")
+		p.printf("  none: the failure-free run is vacuous\n")
 	}
 	for _, o := range r.Outcomes {
 		p.printf("  %s\n", s.tuple(o.Relation, o.Args))
 		if o.Cuttable {
-			p.printf("    the fewest faults that cut it: %d, %v, %s\n", len(o.Cut), o.Cut, alternatives(o))
+			p.printf("    minimum cut set: size %d, %v, %s\n", len(o.Cut), o.Cut, alternatives(o))
 		} else {
-			p.printf("    no admissible faults cut it\n")
+			p.printf("    no admissible cut set\n")
 		}
 		if o.Breakable {
-			p.printf("    its lineage in this run suggests: %v\n", o.Hypothesis)
+			p.printf("    candidate from this run's lineage: %v\n", o.Hypothesis)
 		} else {
-			p.printf("    its lineage in this run suggests no faults\n")
+			p.printf("    no candidate from this run's lineage\n")
 		}
 	}
 }
@@ -79,7 +80,7 @@ func (p *printer) candidates(s Subject, r *verify.HazardReport) {
 		p.printf("  none so far\n")
 		return
 	case len(r.Hypotheses) == 0:
-		p.printf("  none: no admissible faults cut what the failure-free run shows\n")
+		p.printf("  none: the lineage of the failure-free run has no admissible cut set\n")
 		return
 	}
 	w := p.newTable("", "faults", "result")

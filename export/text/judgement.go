@@ -50,7 +50,7 @@ func (r *runText) judgement(x *verify.Judged) {
 	if len(x.Violated) == 0 {
 		r.printf("\n%s: the invariant holds in this run", r.Paint(Good, "holds"))
 		if x.Vacuous {
-			r.printf(", %s", r.Paint(Doubt, "but "+r.nothingOwed()))
+			r.printf(", %s", r.Paint(Doubt, "but vacuously: "+r.nothingOwed()))
 		}
 		r.printf("\n")
 		return
@@ -65,11 +65,11 @@ func (r *runText) judgement(x *verify.Judged) {
 func (r *runText) nothingOwed() string {
 	switch {
 	case r.Program.JudgesPersistence():
-		return "no persistent relation has a tuple to keep"
+		return "the persistent relations are empty"
 	case !r.Program.HasInvariant():
-		return "what never is about is not there: nothing was at stake"
+		return "every never rule has a premise that matches no tuple"
 	case r.Outcomes == verify.FailureFree:
-		return "pre has nothing that post has in the failure-free run: nothing was promised"
+		return "no tuple of pre is in post in the failure-free run"
 	}
-	return "pre is empty: nothing was promised"
+	return "pre is empty"
 }

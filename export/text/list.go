@@ -20,7 +20,7 @@ func Listed(w io.Writer, style Style, s Subject, number int, f verify.Finding, g
 	}
 	alike := ""
 	if group && f.Alike > 1 {
-		alike = fmt.Sprintf(" (and %d more like it)", f.Alike-1)
+		alike = fmt.Sprintf(" (and %d symmetric)", f.Alike-1)
 	}
 	p.section(fmt.Sprintf("%d. %s%s", number, numeral.Count(f.Scenario.Size(), "fault"), alike))
 	for _, words := range p.faults(f.Scenario) {
@@ -49,13 +49,15 @@ func ListEnd(w io.Writer, style Style, r Search) error {
 	p.printf("\n%s\n%s\n", found(r), effort(r))
 	switch {
 	case r.Complete:
-		p.printf("These are all minimal ones: a scenario that violates the invariant has all faults%s of one of them (%s).\n", inputs(r.Spec), larger(r.Spec))
+		p.printf("The list is complete: every violating scenario includes the faults%s of one of these (%s).\n", inputs(r.Spec), larger(r.Spec))
 		return p.err
 	case r.Strategy == verify.Exhaustive, r.Strategy == verify.Random:
-		p.printf("%s The search ended early: %s.\nThere may be more counterexamples, and smaller ones.\n", p.Paint(Doubt, "Not complete."), r.Reason)
+		p.printf("%s The search ended early: %s.\nOther counterexamples may exist, including smaller ones.\n", p.Paint(Doubt,
+			"Incomplete."), r.Reason)
 		return p.err
 	}
-	p.printf("%s The search ended early: %s.\nEach of these is minimal, but there may be more", p.Paint(Doubt, "Not complete."), r.Reason)
+	p.printf("%s The search ended early: %s.\nEach of these is minimal, but there may be more", p.Paint(Doubt,
+		"Incomplete."), r.Reason)
 	if r.AllBelow > 0 {
 		p.printf(" with %s or more", numeral.Count(r.AllBelow, "fault"))
 	}
@@ -72,7 +74,7 @@ func found(r Search) string {
 	if !r.Options.Group {
 		return numeral.Count(n, "counterexample")
 	}
-	return fmt.Sprintf("%s in %s: those of a group differ only in the names of nodes, and the program treats these alike",
+	return fmt.Sprintf("%s in %s, up to renaming of symmetric nodes",
 		numeral.Count(n, "counterexample"), numeral.Count(len(r.Findings), "group"))
 }
 
@@ -86,15 +88,15 @@ func inputs(spec failure.Spec) string {
 
 // larger says how a scenario that is above another one has its faults.
 func larger(spec failure.Spec) string {
-	ways := []string{"a crash perhaps earlier"}
+	ways := []string{"a crash may be earlier"}
 	if spec.Delay > 0 {
-		ways = append(ways, "what is late perhaps later or lost")
+		ways = append(ways, "a delayed message may be later or lost")
 	}
 	if spec.CopyDelay() > 1 {
-		ways = append(ways, "a second copy perhaps later")
+		ways = append(ways, "a duplicate may be later")
 	}
 	if spec.Restarts > 0 {
-		ways = append(ways, "an outage perhaps longer or without end")
+		ways = append(ways, "an outage may be longer or permanent")
 	}
 	return strings.Join(ways, ", ")
 }

@@ -25,7 +25,7 @@ func Report(w io.Writer, program string, v *verify.Verdict, r Written) error {
 		p.printf("  %s\n", sentence)
 	}
 	if r.Cut != "" {
-		p.printf("  not all is written: %s\n", r.Cut)
+		p.printf("  the report is incomplete: %s\n", r.Cut)
 	}
 	if r.Early != "" {
 		p.printf("  the search ended early: %s\n", r.Early)

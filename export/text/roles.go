@@ -15,18 +15,18 @@ const mostMessages = 20
 
 // rolesInWords says of each role what has it, in the order in which they are written.
 func rolesInWords(p *datalog.Program) []roleInWords {
-	obliges := "decides only what pre asks for"
+	obliges := "affects only pre"
 	switch {
 	case p.Never != datalog.NoRelation && p.HasInvariant():
-		obliges += ", or what never forbids"
+		obliges += " or never"
 	case p.Never != datalog.NoRelation:
-		obliges = "decides only what never forbids"
+		obliges = "affects only the never relation"
 	}
 	return []roleInWords{
 		{verify.RoleObliges, obliges},
-		{verify.RoleGuards, "can only hold something back: it feeds what is read under notin, or by an aggregate"},
-		{verify.RoleIdle, "dead: it fires, and nothing depends on it"},
-		{verify.RoleNever, "dead: it fires in no admissible execution"},
+		{verify.RoleGuards, "guard: feeds only a negated premise or an aggregate"},
+		{verify.RoleIdle, "dead: fires, but nothing depends on it"},
+		{verify.RoleNever, "dead: does not fire in any admissible execution"},
 	}
 }
 
@@ -37,7 +37,7 @@ type roleInWords struct {
 
 // roles writes which rules and messages support no outcome.
 func (p *printer) roles(s Subject, r *verify.HazardReport) {
-	p.section("What supports no outcome in any admissible execution")
+	p.section("Rules and messages that support no outcome")
 	if r.Rules == nil {
 		p.printf("  unknown: %s\n", r.Reason)
 		return
@@ -55,7 +55,7 @@ func (p *printer) roles(s Subject, r *verify.HazardReport) {
 		of := messages[role.role]
 		lines = append(lines, of[:min(len(of), mostMessages)]...)
 		if more := len(of) - mostMessages; more > 0 {
-			lines = append(lines, fmt.Sprintf("and %s more about messages (--json has them)", numeral.Count(more, "line")))
+			lines = append(lines, fmt.Sprintf("and %s about other messages (see --json)", numeral.Count(more, "line")))
 		}
 		if len(lines) > 0 {
 			some = true
@@ -63,7 +63,7 @@ func (p *printer) roles(s Subject, r *verify.HazardReport) {
 		}
 	}
 	if !some {
-		p.printf("  nothing: each rule and each message supports one in some execution\n")
+		p.printf("  none: every rule and message supports an outcome in some execution\n")
 	}
 }
 

@@ -72,7 +72,7 @@ func (r *runText) relations(ctx context.Context) {
 		}
 	}
 	if r.storage {
-		r.printf("\ns: in a stable relation, while the node is down\n")
+		r.printf("\ns: on stable storage while the node is down\n")
 	}
 	if empty != nil {
 		when := "at all times"
@@ -142,7 +142,7 @@ func (r *runText) changes() {
 	endQuiet := func() {
 		if len(quiet) > 0 {
 			r.section("Time " + numeral.Ranges(quiet))
-			r.printf("  nothing changes\n")
+			r.printf("  no changes\n")
 		}
 		quiet = nil
 	}
@@ -184,7 +184,7 @@ func (r *runText) messages() {
 		r.printf("none\n")
 		return
 	case len(list) == 0:
-		r.printf("none of these relations and times\n")
+		r.printf("none for the selected relations and times\n")
 		return
 	}
 	w := r.newTable("sent", "from", "to", "message", "")
@@ -209,7 +209,7 @@ func (r *runText) isNode(v datalog.Value) bool {
 // fate says what became of a message, and of its second copy.
 func (r *runText) fate(m eval.Message) string {
 	if !r.isNode(m.From) || !r.isNode(m.To) {
-		return r.Paint(Bad, "lost") + ": not both are nodes"
+		return r.Paint(Bad, "lost") + ": sender or receiver is not a node"
 	}
 	var parts []string
 	for _, d := range r.run.Deliveries(m) {

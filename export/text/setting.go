@@ -19,9 +19,10 @@ func SettingError(err error) string {
 	case errors.As(err, &missing):
 		return missingSetting(missing)
 	case errors.As(err, &none):
-		return "there are no nodes: no fact begins with a string, and neither a flag --nodes a,b,c nor a directive names any"
+		return "no nodes: none can be inferred from the facts; " +
+			"list them with --nodes a,b,c or in a directive"
 	case errors.As(err, &name):
-		return err.Error() + "\nName the nodes of the run with --nodes or in the directive"
+		return err.Error() + "\nList the nodes with --nodes or in the directive"
 	case errors.As(err, &spec) && len(spec.Directed) > 0:
 		return fmt.Sprintf("%v\n(%s: from the directive at %s)", err, strings.Join(spec.Directed, " and "), spec.Directive.Short())
 	}
@@ -39,6 +40,6 @@ func missingSetting(err *dedalus.MissingError) string {
 	for _, m := range err.Missing[1:] {
 		verb, flags = "are", flags+", --"+strings.ToLower(m)
 	}
-	return fmt.Sprintf("%s %s not set: no flag (%s) and no directive in the file sets it\nGive the flags, or add a line such as this one to the file:\n    %s",
+	return fmt.Sprintf("%s %s not set\nPass %s, or add a directive to the file:\n    %s",
 		strings.Join(err.Missing, " and "), verb, flags, line)
 }

@@ -16,10 +16,10 @@ func TestSettingError(t *testing.T) {
 		given   dedalus.Settings
 		says    []string
 	}{
-		{`p("a", 1)@1;`, dedalus.Settings{}, []string{"EOT and EFF are not set", "(--eot, --eff)", "\n    // molly: eot=6 eff=3 crashes=0 nodes=a"}},
-		{`p("a", 1)@1;`, dedalus.Settings{EOT: new(4)}, []string{"EFF is not set", "(--eff)", "eot=4"}},
-		{`p(1)@1;`, dedalus.Settings{EOT: new(4), EFF: new(2)}, []string{"there are no nodes", "--nodes a,b,c"}},
-		{`p("a", 1)@1;`, dedalus.Settings{EOT: new(4), EFF: new(2), Nodes: []string{"a\a"}}, []string{`node "a\a"`, "\nName the nodes"}},
+		{`p("a", 1)@1;`, dedalus.Settings{}, []string{"EOT and EFF are not set", "Pass --eot, --eff, or", "\n    // molly: eot=6 eff=3 crashes=0 nodes=a"}},
+		{`p("a", 1)@1;`, dedalus.Settings{EOT: new(4)}, []string{"EFF is not set", "Pass --eff, or", "eot=4"}},
+		{`p(1)@1;`, dedalus.Settings{EOT: new(4), EFF: new(2)}, []string{"no nodes: none can be inferred", "--nodes a,b,c"}},
+		{`p("a", 1)@1;`, dedalus.Settings{EOT: new(4), EFF: new(2), Nodes: []string{"a\a"}}, []string{`node "a\a"`, "\nList the nodes"}},
 		{"// molly: eot=4 eff=2\np(\"a\", 1)@1;", dedalus.Settings{Crashes: new(3)}, []string{"crashes"}},
 		{"// molly: eot=4 eff=2\np(\"a\", 1)@1;", dedalus.Settings{EOT: new(1)}, []string{"\n(EFF: from the directive at my.ded:1"}},
 	} {

@@ -29,7 +29,7 @@ func Swept(w io.Writer, style Style, s Subject, o sweep.Options, e sweep.Event) 
 			return err
 		}
 		s.Spec = e.Path.Minimal.Spec
-		_, err = fmt.Fprintf(w, "  See for yourself: %s\n", s.Command("run", e.Path.Minimal.Scenario))
+		_, err = fmt.Fprintf(w, "  To reproduce: %s\n", s.Command("run", e.Path.Minimal.Scenario))
 		return err
 	case sweep.TableBegins:
 		return tableHead(w, o)
@@ -93,11 +93,11 @@ func answer(style Style, c sweep.Cell) string {
 	case c.Answer == sweep.Holds && c.Vacuous:
 		return style.Paint(Doubt, "vacuous")
 	case c.Answer == sweep.Holds && len(c.OnlyUnder) > 0:
-		return style.Paint(Good, "certified") + ", owed " + verify.OnlyUnder(c.OnlyUnder)
+		return style.Paint(Good, "certified") + ", non-vacuous " + verify.OnlyUnder(c.OnlyUnder)
 	case c.Answer == sweep.Holds:
 		return style.Paint(Good, "certified")
 	case c.Alone():
-		return style.Paint(Bad, "wrong without any fault")
+		return style.Paint(Bad, "violated without faults")
 	case c.Answer == sweep.Breaks:
 		return style.Paint(Bad, "counterexample")
 	}
@@ -107,22 +107,22 @@ func answer(style Style, c sweep.Cell) string {
 // pathEnd writes what a path came to.
 func pathEnd(w io.Writer, style Style, maxEOT int, path *sweep.Path) error {
 	p := &printer{Style: style, w: w}
-	held := "nothing held"
+	held := "none certified"
 	if path.Largest != nil {
-		held = "the last that held is " + pathSpec(*path.Largest)
+		held = "last certified: " + pathSpec(*path.Largest)
 	}
 	if n := len(path.Transient); n > 0 {
-		p.printf("  %s, which a later EOT cures\n", numeral.Count(n, "transient violation"))
+		p.printf("  %s, resolved at a later EOT\n", numeral.Count(n, "transient violation"))
 	}
 	switch path.Ending {
 	case sweep.Broken:
-		p.printf("  %s from %s on: no EOT up to %d cures it; %s\n", p.Paint(Bad, "broken"), pathSpec(*path.Minimal), maxEOT, held)
+		p.printf("  %s from %s on: the violation persists up to EOT %d; %s\n", p.Paint(Bad, "broken"), pathSpec(*path.Minimal), maxEOT, held)
 	case sweep.Certified:
 		p.printf("  %s up to %s\n", p.Paint(Good, "certified"), pathSpec(*path.Largest))
 	case sweep.NoGoodRun:
-		p.printf("  %s: no EOT up to %d has a failure-free run that is right, and something to lose there or under faults\n", p.Paint(Doubt, "nothing to sweep"), maxEOT)
+		p.printf("  %s: every EOT up to %d is vacuous or violates the invariant without faults\n", p.Paint(Doubt, "nothing to sweep"), maxEOT)
 	case sweep.Overflows:
-		p.printf("  a number does not fit; %s\n", held)
+		p.printf("  integer overflow; %s\n", held)
 	case sweep.Stopped:
 		p.printf("  %s: %s; %s\n", p.Paint(Doubt, "not complete"), sweep.Reason(path.Err), held)
 	}
@@ -135,16 +135,18 @@ func SweepEnd(w io.Writer, style Style, table bool, stopped error, journal strin
 	p := &printer{Style: style, w: w}
 	if table {
 		p.printf("\nThe columns are EFF 1, 2, 3 … up to EOT; EFF 0 is the same as 1.\n" +
-			"+ certified  f certified, owed only under faults or with inputs  - certified, but vacuous\nx counterexample  0 wrong without any fault  ! a number does not fit  ? not decided\n")
+			"+ certified  f certified, non-vacuous only under " +
+			"faults or with inputs  - certified, but vacuous\n" +
+			"x counterexample  0 violated without faults  ! integer overflow  ? undecided\n")
 	}
 	if stopped == nil {
 		return p.err
 	}
-	p.printf("\n%s %s.\n", p.Paint(Doubt, "Not complete:"), sweep.Reason(stopped))
+	p.printf("\n%s %s.\n", p.Paint(Doubt, "Incomplete:"), sweep.Reason(stopped))
 	if journal != "" {
-		p.printf("The same command continues from %s.\n", journal)
+		p.printf("Rerun the command to resume from %s.\n", journal)
 	} else {
-		p.printf("With --journal FILE, a sweep can continue where it stopped.\n")
+		p.printf("Use --journal FILE to make a sweep resumable.\n")
 	}
 	return p.err
 }

@@ -73,7 +73,7 @@ func tests(list []expect.Tested) string {
 	text := fmt.Sprintf("%s in %s: ", numeral.Count(s.Expectations, "expectation"), numeral.Count(s.Files, "file"))
 	switch {
 	case s.Reached < s.Expectations || s.Undecided > 0:
-		text += fmt.Sprintf("%d held, %d did not", s.Held, s.Failed())
+		text += fmt.Sprintf("%d passed, %d failed", s.Held, s.Failed())
 		if s.Undecided > 0 {
 			text += fmt.Sprintf(", %d not decided", s.Undecided)
 		}
@@ -85,7 +85,7 @@ func tests(list []expect.Tested) string {
 	case s.OK():
 		text += "all hold"
 	default:
-		text += fmt.Sprintf("%d held, %d did not", s.Held, s.Expectations-s.Held)
+		text += fmt.Sprintf("%d passed, %d failed", s.Held, s.Expectations-s.Held)
 		if s.Bad > 0 {
 			text += ", " + numeral.Count(s.Bad, "file") + " with an error"
 		}

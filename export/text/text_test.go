@@ -396,7 +396,7 @@ func TestOthers(t *testing.T) {
 	g.title("certificates")
 	g.do(text.Certificate(g, text.Style{}, s, file, nil))
 	g.do(text.Certificate(g, text.Style{}, s, file, context.DeadlineExceeded))
-	g.do(text.Certificate(g, text.Style{}, s, file, errors.New("it took too long")))
+	g.do(text.Certificate(g, text.Style{}, s, file, errors.New("time limit exceeded")))
 	question := certify.Question{Nodes: s.Nodes, Spec: s.Spec, Outcomes: certify.FailureFree}
 	g.do(text.Checked(g, text.Style{}, s.Name(), &certify.Certificate{Question: question, Verdict: certify.Certified, Vacuous: true}, text.File{}, text.File{}))
 	g.do(text.Checked(g, text.Style{}, s.Name(), &certify.Certificate{Question: question, Verdict: certify.Counterexample, Violated: []string{"p(1)", "p(2)"}}, text.File{Name: "ack.cnf", Bytes: 2}, text.File{Name: "ack.lrat", Bytes: 3}))

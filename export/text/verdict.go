@@ -54,15 +54,17 @@ func (p *printer) counterexample(s Subject, r Search, why Explained) {
 	p.printf("\n%s\n", effort(r))
 	switch {
 	case !r.Complete:
-		p.printf("%s The search ended early: %s.\nThere may be counterexamples with fewer faults.\n", p.Paint(Doubt, "Not complete."), r.Reason)
+		p.printf("%s The search ended early: %s.\nThere may be counterexamples with fewer faults.\n", p.Paint(Doubt,
+			"Incomplete."), r.Reason)
 	case len(r.Findings[0].Scenario) == 0:
-		p.printf("No fault is needed: the program violates its invariant without faults.\n")
+		p.printf("The program violates its invariant without faults.\n")
 	case r.Findings[0].Scenario.Size() == 0:
-		p.printf("No fault is needed: the program violates its invariant with these inputs alone.\n")
+		p.printf("The program violates its invariant with these inputs and no faults.\n")
 	case r.Strategy == verify.Random, r.IgnoreNegation:
-		p.printf("It is minimal: no part of it violates the invariant. Other faults may be fewer: the other strategies find the fewest.\n")
+		p.printf("Minimal: no subset of these faults violates the invariant. " +
+			"A complete search may find a smaller set.\n")
 	default:
-		p.printf("It is minimal: no scenario with fewer faults violates the invariant.\n")
+		p.printf("Minimal: no scenario with fewer faults violates the invariant.\n")
 	}
 }
 
@@ -83,7 +85,7 @@ func (p *printer) certified(s Subject, r Search) {
 	if r.Spec.Delay > 0 {
 		rounds = "in rounds"
 	}
-	p.printf("\n%s\nIt holds for these nodes, %s and this bound, %s; %s.\n",
+	p.printf("\n%s\nThe result applies to these nodes, %s and these bounds, %s; %s.\n",
 		effort(r), input, rounds, verify.DescribeJudged(s.Program, r.Spec.EOT))
 }
 
@@ -91,42 +93,42 @@ func (p *printer) certified(s Subject, r Search) {
 func (p *printer) vacuous(s Subject, r Search) {
 	p.printf("\n%s %s.\n", p.Paint(Doubt, "!!! VACUOUS:"), s.Outcomes.DescribeVacuous(s.Program))
 	if !s.Program.HasInvariant() && !s.Program.JudgesPersistence() {
-		p.printf("!!! What must never hold was never near.")
+		p.printf("!!! No never rule was exercised.")
 	} else {
-		p.printf("!!! Nothing was promised, so nothing could be broken.")
+		p.printf("!!! The invariant holds trivially.")
 	}
-	p.printf(" Give the run more time (--eot),\n!!! allow more faults (--eff, --crashes), or see what it does: %s\n", s.Command("run", nil))
+	p.printf(" Lengthen the run (--eot),\n!!! allow more faults (--eff, --crashes), or inspect the run: %s\n", s.Command("run", nil))
 	if r.Strict {
 		p.printf("!!! --strict: this counts as inconclusive.\n")
 	}
 }
 
 // everyTimeHint says where to read on about what a certificate does not see.
-const everyTimeHint = `To check every time, say it with never: docs/language.md, "The end, and every time".`
+const everyTimeHint = "To check a property at every time, write a never rule (see molly help language)."
 
 // covered writes what is owed in the executions that a certificate covers, and what it may not
 // see.
 func (p *printer) covered(s Subject, r Search) {
-	with := "with a fault"
+	with := "with faults"
 	if r.Spec.Inputs != nil {
-		with = "with a fault or an input"
+		with = "with faults or inputs"
 	}
 	switch {
 	case !r.Spec.AllowsFaults(len(r.Nodes)) && r.Spec.Inputs == nil:
-		p.printf("  No fault is admissible: this says how the program runs when nothing goes wrong.\n")
+		p.printf("  No fault is admissible: only the failure-free run was checked.\n")
 	case r.Owed.OnlyUnderFaults():
 		p.printf("  %s\n", s.onlyUnderFaults(r.Owed))
-		p.printf("  The first: %s\n", s.Command("run", r.Owed.First))
+		p.printf("  Example: %s\n", s.Command("run", r.Owed.First))
 	case r.Owed.UnderFaults && s.Program.HasInvariant():
-		p.printf("  There is something to protect under faults: pre holds in some execution %s.\n", with)
+		p.printf("  Non-vacuous: pre holds in at least one execution %s.\n", with)
 	case r.Owed.UnderFaults && !s.Program.JudgesPersistence():
-		p.printf("  There is something to protect under faults: what never is about is there in some execution %s.\n", with)
+		p.printf("  Non-vacuous: a never rule is exercised in at least one execution %s.\n", with)
 	case r.Owed.UnderFaults:
-		p.printf("  There is something to protect under faults: the persistent relations must keep their tuples.\n")
+		p.printf("  Non-vacuous: the persistent relations have tuples that must survive faults.\n")
 	case !r.Vacuous && !s.Program.HasInvariant() && !s.Program.JudgesPersistence():
-		p.printf("  %s no execution %s has anything to protect: what never is about is there in none of them.\n", p.Paint(Doubt, "Note:"), with)
+		p.printf("  %s every execution %s is vacuous: no never rule is exercised.\n", p.Paint(Doubt, "Note:"), with)
 	case !r.Vacuous:
-		p.printf("  %s no execution %s has anything to protect: pre is empty in all of them.\n", p.Paint(Doubt, "Note:"), with)
+		p.printf("  %s every execution %s is vacuous: pre is empty.\n", p.Paint(Doubt, "Note:"), with)
 	}
 	if r.Vacuous || r.Unseen.Nothing() {
 		return
@@ -139,12 +141,13 @@ func (p *printer) covered(s Subject, r Search) {
 
 // inexact writes that nothing was found where not everything was looked for.
 func (p *printer) inexact(s Subject, r Search) {
-	p.printf("%s: negation ignored: no faults that the lineage of %s suggests under %v violate its invariant\n", p.Paint(Doubt, "not certified"), s.Name(), r.Spec)
-	p.section("Looked at")
+	p.printf("%s: negation ignored: no candidate faults from the "+
+		"lineage of %s under %v violate its invariant\n", p.Paint(Doubt, "not certified"), s.Name(), r.Spec)
+	p.section("Searched")
 	p.printf("  %s\n", effort(r))
 	p.printf("  of %s\n", r.DescribeSize())
-	p.printf("  Premises under notin were assumed to hold: faults that matter only because they make\n" +
-		"  such tuples appear were not searched for. --negation exact finds them, and certifies.\n")
+	p.printf("  Premises under notin were assumed to hold, so faults that make a negated tuple appear\n" +
+		"  may have been missed. Use --negation exact for a complete search.\n")
 }
 
 // unknown writes how far the search came.
@@ -153,9 +156,9 @@ func (p *printer) unknown(s Subject, r Search) {
 	p.section("So far")
 	p.printf("  %s\n", effort(r))
 	p.printf("  of %s\n", r.DescribeSize())
-	p.printf("  None that was run violates the invariant. Nothing is proved.\n")
+	p.printf("  No violation was found, but the search is incomplete.\n")
 	if r.Executions > 0 && r.Owed.Nothing() {
-		p.printf("  %s none of them owes anything, so none could violate it.\n", p.Paint(Doubt, "Note:"))
+		p.printf("  %s all of these executions were vacuous.\n", p.Paint(Doubt, "Note:"))
 	}
 }
 

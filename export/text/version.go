@@ -16,7 +16,7 @@ func Version(w io.Writer, v wire.Version) error {
 			p.printf(" of %s", v.CommitTime)
 		}
 		if v.Modified {
-			p.printf(", with changes that are not committed")
+			p.printf(", with uncommitted changes")
 		}
 		p.printf("\n")
 	}

@@ -28,7 +28,7 @@ func TestVersion(t *testing.T) {
 		"git": {&debug.BuildInfo{Main: debug.Module{Version: "(devel)"}, Settings: commit}, "",
 			"molly devel\n  commit    c0398631 of 2026-11-28T15:40:00Z\n"},
 		"git, changed": {&debug.BuildInfo{Main: debug.Module{Version: "v0.0.0-20261128154000-c0398631+dirty"}, Settings: modified}, "",
-			"molly v0.0.0-20261128154000-c0398631+dirty\n  commit    c0398631 of 2026-11-28T15:40:00Z, with changes that are not committed\n"},
+			"molly v0.0.0-20261128154000-c0398631+dirty\n  commit    c0398631 of 2026-11-28T15:40:00Z, with uncommitted changes\n"},
 		"release": {&debug.BuildInfo{Main: debug.Module{Version: "v0.0.0-20261128154000-c0398631"}, Settings: commit}, "1.2.0",
 			"molly 1.2.0\n  commit    c0398631 of 2026-11-28T15:40:00Z\n"},
 	} {

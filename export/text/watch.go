@@ -29,7 +29,7 @@ func Since(w io.Writer, style Style, last *verify.Verdict, now Standing) error {
 	case last == nil:
 	case now.Verdict == nil:
 		problem, _, _ := strings.Cut(now.Problem, "\n")
-		p.printf("\nno verdict: %s\n  the last one was: %s\n", problem, before)
+		p.printf("\nno verdict: %s\n  previous verdict: %s\n", problem, before)
 	case before == after:
 		p.printf("\nunchanged: %s\n", after)
 	default:
@@ -59,7 +59,7 @@ func Watching(w io.Writer, files []string) error {
 	if len(files) > 4 {
 		list = quoted(files[:4]) + " and " + numeral.Count(len(files)-4, "other file")
 	}
-	_, err := fmt.Fprintf(w, "\nWatching %s. Ctrl-C ends it.\n", list)
+	_, err := fmt.Fprintf(w, "\nWatching %s. Press Ctrl-C to stop.\n", list)
 	return err
 }
 

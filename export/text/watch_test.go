@@ -34,7 +34,7 @@ func TestSince(t *testing.T) {
 		{certified, text.Standing{Verdict: wider}, "changed\n  before  certified under ⟨6,4,0⟩\n  now     certified under ⟨6,4,1⟩\n"},
 		{certified, text.Standing{Verdict: vacuous}, "changed\n  before  certified under ⟨6,4,0⟩\n  now     vacuous under ⟨6,4,0⟩\n"},
 		{vacuous, text.Standing{Verdict: unknown}, "changed\n  before  vacuous under ⟨6,4,0⟩\n  now     unknown under ⟨6,4,0⟩: timed out\n"},
-		{lost, text.Standing{Problem: "2 errors\nand more"}, "no verdict: 2 errors\n  the last one was: counterexample {O(a,b,1)} under ⟨6,4,0⟩\n"},
+		{lost, text.Standing{Problem: "2 errors\nand more"}, "no verdict: 2 errors\n  previous verdict: counterexample {O(a,b,1)} under ⟨6,4,0⟩\n"},
 	} {
 		var b strings.Builder
 		if err := text.Since(&b, text.Style{}, c.last, c.now); err != nil || strings.TrimPrefix(b.String(), "\n") != c.want {
@@ -44,7 +44,7 @@ func TestSince(t *testing.T) {
 	var b strings.Builder
 	_ = text.Saved(&b, text.Style{}, []string{"a.ded", "my b.ded"})
 	_ = text.Watching(&b, []string{"1", "2", "3", "4", "5", "6"})
-	if want := "--- changed: a.ded, 'my b.ded'\n\nWatching 1, 2, 3, 4 and 2 other files. Ctrl-C ends it.\n"; b.String() != want {
+	if want := "--- changed: a.ded, 'my b.ded'\n\nWatching 1, 2, 3, 4 and 2 other files. Press Ctrl-C to stop.\n"; b.String() != want {
 		t.Errorf("%q", b.String())
 	}
 }

@@ -17,7 +17,7 @@ func TestNoParent(t *testing.T) {
 	}
 	for _, path := range []string{filepath.Join(top, "missing", "page"), filepath.Join(file, "page")} {
 		var refused *Refused
-		if err := Check(path, never); !errors.As(err, &refused) || !strings.Contains(refused.Why, "there is no folder") {
+		if err := Check(path, never); !errors.As(err, &refused) || !strings.Contains(refused.Why, "no such directory:") {
 			t.Errorf("%s: %v", path, err)
 		}
 	}
@@ -105,8 +105,8 @@ func TestWritable(t *testing.T) {
 	dir := t.TempDir()
 	for path, want := range map[string]string{
 		filepath.Join(dir, "new"):        "",
-		dir:                              "it is not a regular file",
-		filepath.Join(dir, "no", "file"): "there is no folder " + filepath.Join(dir, "no"),
+		dir:                              "not a regular file",
+		filepath.Join(dir, "no", "file"): "no such directory: " + filepath.Join(dir, "no"),
 	} {
 		got := ""
 		if err := Writable(path); err != nil {

@@ -32,7 +32,7 @@ func Check(path string, known Known) error {
 	}
 	parent := filepath.Dir(path)
 	if info, err := os.Stat(parent); err != nil || !info.IsDir() {
-		return &Refused{path, "there is no folder " + parent}
+		return &Refused{path, "no such directory: " + parent}
 	}
 	info, err := os.Lstat(path)
 	switch {
@@ -41,7 +41,7 @@ func Check(path string, known Known) error {
 	case err != nil:
 		return err
 	case !info.IsDir():
-		return &Refused{path, "it exists and is not a folder"}
+		return &Refused{path, "not a directory"}
 	}
 	entries, err := os.ReadDir(path)
 	if err != nil {
@@ -52,7 +52,8 @@ func Check(path string, known Known) error {
 		names = append(names, e.Name())
 	}
 	if len(names) > 0 && !known(path, names) {
-		return &Refused{path, "the folder has other files: name a new folder, or one with an earlier report"}
+		return &Refused{path,
+			"the directory contains other files: use a new directory or one with an earlier report"}
 	}
 	return nil
 }

@@ -21,12 +21,12 @@ type Faults struct {
 func (f *Faults) Register(c *cobra.Command, wider *Wider) {
 	f.wider = wider
 	usage := map[failure.Kind]string{
-		failure.Omission: "lose what `from:to:time` names, such as a:b:1 (repeatable)",
+		failure.Omission: "drop the messages on a link in one round: `from:to:time`, such as a:b:1 (repeatable)",
 		failure.Crash:    "crash a node: `node@time`, such as a@2 (repeatable)",
-		failure.Late:     "let a message be late: `from:to:time:rounds`, such as a:b:1:2 (repeatable)",
-		failure.Twice:    "let a message arrive a second time: `from:to:time:rounds`, such as a:b:1:1 (repeatable)",
-		failure.Outage:   "let a node be down: `node@from..until`, such as b@2..4 (repeatable)",
-		failure.Input:    "let an input of a may clause be there: `tuple@time`, such as 'p(\"a\")@2' (repeatable)",
+		failure.Late:     "delay a message: `from:to:time:rounds`, such as a:b:1:2 (repeatable)",
+		failure.Twice:    "duplicate a message: `from:to:time:rounds`, such as a:b:1:1 (repeatable)",
+		failure.Outage:   "crash and restart a node: `node@from..until`, such as b@2..4 (repeatable)",
+		failure.Input:    "supply an input declared with may: `tuple@time`, such as 'p(\"a\")@2' (repeatable)",
 	}
 	for _, k := range []failure.Kind{failure.Omission, failure.Crash, failure.Late, failure.Twice, failure.Outage, failure.Input} {
 		c.Flags().StringArrayVar(&f.texts[k], k.Flag(), nil, usage[k])

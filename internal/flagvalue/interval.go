@@ -23,9 +23,9 @@ func (s *Interval) Set(text string) error {
 	b, errB := strconv.Atoi(to)
 	switch {
 	case errA != nil || errB != nil:
-		return errors.New("it must be a number, or two as in 0..1")
+		return errors.New("expected a number or a range, such as 0..1")
 	case a < 0 || b < a:
-		return errors.New("it goes from a number ≥ 0 to one that is not smaller")
+		return errors.New("expected a range FROM..TO with 0 ≤ FROM ≤ TO")
 	}
 	s.From, s.To = a, b
 	return nil
@@ -56,7 +56,7 @@ func (t *Times) Set(text string) error {
 	}
 	var over Interval
 	if over.Set(text) != nil || over.From < 1 || over.From == over.To {
-		return errors.New("it must be two times from 1 on, such as 3..9, or all")
+		return errors.New("expected all, or a range of positive times such as 3..9")
 	}
 	*t = Times{First: over.From, Last: over.To}
 	return nil
@@ -85,11 +85,11 @@ func (s *Shifts) Set(text string) error {
 	relation, times, ok := strings.Cut(text, "@")
 	var over Interval
 	if !ok || relation == "" || over.Set(times) != nil || over.From < 1 {
-		return errors.New("it must be a relation with times from 1 on, such as 'bcast@1..4'")
+		return errors.New("expected a relation and a range of positive times, such as 'bcast@1..4'")
 	}
 	for _, other := range s.List {
 		if other.Relation == relation {
-			return fmt.Errorf("the times of %s are already given", relation)
+			return fmt.Errorf("the times of %s are already set", relation)
 		}
 	}
 	s.List = append(s.List, sweep.Shift{Relation: relation, From: over.From, To: over.To})

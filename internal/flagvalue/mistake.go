@@ -55,7 +55,7 @@ func Exactly(names ...string) cobra.PositionalArgs {
 		if len(args) == len(names) {
 			return nil
 		}
-		return see(fmt.Sprintf("%s needs %s, and nothing else", c.CommandPath(), strings.Join(names, " and ")), c)
+		return see(fmt.Sprintf("%s needs exactly %s", c.CommandPath(), strings.Join(names, " and ")), c)
 	}
 }
 
@@ -100,7 +100,7 @@ func Arguments(c *cobra.Command, said func(error) bool) {
 		case c.ValidArgsFunction != nil && len(args) == 0:
 			return see(c.CommandPath()+" needs a file: a path, a name such as delivery/ack, or - for standard input", c)
 		case len(args) > 0:
-			return see(c.CommandPath()+" takes no arguments, but there is "+text.Quote(args[0]), c)
+			return see(c.CommandPath()+" takes no arguments, got "+text.Quote(args[0]), c)
 		}
 		return see(err.Error(), c)
 	}
@@ -111,7 +111,7 @@ func Unknown(root *cobra.Command, args []string) error {
 	if len(args) == 0 {
 		return nil
 	}
-	problem := "there is no command " + text.Quote(args[0])
+	problem := "unknown command " + text.Quote(args[0])
 	switch near := root.SuggestionsFor(args[0]); {
 	case len(near) > 0:
 		problem += "\nDid you mean " + strings.Join(near, " or ") + "?"

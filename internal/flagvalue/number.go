@@ -20,10 +20,10 @@ type Number struct {
 func (n *Number) Set(text string) error {
 	v, err := strconv.Atoi(text)
 	if err != nil {
-		return errors.New("it must be an integer")
+		return errors.New("expected an integer")
 	}
 	if n.Given && n.Value != v {
-		return fmt.Errorf("it is already given as %d", n.Value)
+		return fmt.Errorf("already set to %d", n.Value)
 	}
 	n.Value, n.Given = v, true
 	return nil
@@ -58,7 +58,7 @@ func (n *Nodes) Set(text string) error {
 		return err
 	}
 	if n.List != nil && !slices.Equal(n.List, list) {
-		return fmt.Errorf("it is already given as %s", n)
+		return fmt.Errorf("already set to %s", n)
 	}
 	n.List = list
 	return nil

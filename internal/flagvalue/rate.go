@@ -30,7 +30,7 @@ func (r *rate) Set(text string) error {
 		return err
 	}
 	if r.value != nil && r.value.Cmp(v) != 0 {
-		return fmt.Errorf("it is already given as %s", *r.text)
+		return fmt.Errorf("already set to %s", *r.text)
 	}
 	r.value, *r.text = v, text
 	return nil
@@ -48,10 +48,10 @@ func probability(text string) (*big.Rat, error) {
 	// A parser that takes 1e999999999 would compute forever.
 	f, err := strconv.ParseFloat(text, 64)
 	if err != nil || strings.ContainsAny(text, "xXpP_iInN") {
-		return nil, errors.New("it must be a probability, such as 0.01 or 1e-3")
+		return nil, errors.New("expected a probability, such as 0.01 or 1e-3")
 	}
 	if _, ok := v.SetString(text); !ok || f < 0 || v.Sign() < 0 || v.Cmp(big.NewRat(1, 1)) > 0 {
-		return nil, errors.New("a probability is from 0 to 1")
+		return nil, errors.New("a probability must be between 0 and 1")
 	}
 	return v, nil
 }
@@ -66,7 +66,7 @@ type Span struct {
 func (s *Span) Set(text string) error {
 	from, to, ok := strings.Cut(text, "..")
 	if !ok {
-		return errors.New("write a range of probabilities, such as 0.001..0.1")
+		return errors.New("expected a range of probabilities, such as 0.001..0.1")
 	}
 	low, err := probability(from)
 	if err != nil {
@@ -77,7 +77,7 @@ func (s *Span) Set(text string) error {
 		return err
 	}
 	if low.Sign() == 0 || low.Cmp(high) >= 0 {
-		return errors.New("a range begins above 0 and ends above its begin")
+		return errors.New("expected a range FROM..TO with 0 < FROM < TO")
 	}
 	s.from, _ = low.Float64()
 	s.to, _ = high.Float64()
@@ -122,7 +122,7 @@ func (r *twiceRate) Set(text string) error {
 		return nil
 	}
 	if err := r.rate.Set(text); err != nil {
-		return errors.New("it must be yes, no or a probability from 0 to 1")
+		return errors.New("expected yes, no or a probability between 0 and 1")
 	}
 	r.wider.Twice(true)
 	return nil

@@ -28,10 +28,11 @@ type Wider struct {
 // Register adds all flags.
 func (s *Setting) Register(c *cobra.Command) {
 	f := c.Flags()
-	f.VarP(&s.EOT, "eot", "t", "the last time of a run (also spelled --EOT)")
-	f.VarP(&s.EFF, "eff", "f", "the first time at which messages are no longer lost (also spelled --EFF)")
-	f.VarP(&s.Crashes, "crashes", "c", "how many nodes may crash")
-	f.VarP(&s.Nodes, "nodes", "N", "the nodes of a run")
+	f.VarP(&s.EOT, "eot", "t", "end of time: the number of rounds in a run (alias --EOT)")
+	f.VarP(&s.EFF, "eff", "f",
+		"end of finite failures: the first round without message loss (alias --EFF)")
+	f.VarP(&s.Crashes, "crashes", "c", "maximum number of nodes that crash")
+	f.VarP(&s.Nodes, "nodes", "N", "node names")
 	for _, flag := range []string{"eot", "eff", "crashes", "nodes"} {
 		Complete(c, flag)
 	}
@@ -42,19 +43,19 @@ func (s *Setting) Register(c *cobra.Command) {
 // [Wider.Twice].
 func (w *Wider) Register(c *cobra.Command) {
 	f := c.Flags()
-	f.Var(&w.delay, "delay", "by how many rounds messages may be late")
-	w.noLoss.register(c, "no-loss", "no message is lost but by crashes: a slow network, with --delay")
+	f.Var(&w.delay, "delay", "delay messages by at most `N` rounds")
+	w.noLoss.register(c, "no-loss", "disable message loss except by crashes; use with --delay")
 	if f.Lookup("twice") == nil {
-		w.twice.register(c, "twice", "messages may arrive a second time")
+		w.twice.register(c, "twice", "allow message duplication")
 	}
-	w.fifo.register(c, "fifo", "links keep order: what is late holds up what is sent later")
-	f.Var(&w.restarts, "restarts", "how many of the nodes that crash may come back")
-	f.Var(&w.faults, "faults", "how many faults there may be in all (0: any number)")
+	w.fifo.register(c, "fifo", "deliver messages in FIFO order on each link")
+	f.Var(&w.restarts, "restarts", "restart at most `N` crashed nodes")
+	f.Var(&w.faults, "faults", "inject at most `N` faults in total (0: no limit)")
 	w.lossy.parse, w.lossy.word = failure.ParseLinks, "a->b,b->*"
-	f.Var(&w.lossy, "lossy", "only these links lose, delay or double messages")
+	f.Var(&w.lossy, "lossy", "restrict loss, delay and duplication to these links")
 	w.crashable.parse, w.crashable.word = failure.ParseNodeSet, "a,b"
-	f.Var(&w.crashable, "crashable", "only these nodes crash or go down")
-	f.Var(&w.until, "crash-until", "the last time at which a node crashes or goes down (0: EOT)")
+	f.Var(&w.crashable, "crashable", "restrict crashes and outages to these nodes")
+	f.Var(&w.until, "crash-until", "last round in which a node can crash (0: EOT)")
 	for _, flag := range []string{"delay", "restarts", "faults", "lossy", "crashable", "crash-until"} {
 		Complete(c, flag)
 	}
@@ -97,7 +98,7 @@ func (y *YesNo) Set(text string) error {
 	case "no", "false":
 		y.Value = false
 	default:
-		return errors.New("it must be yes or no")
+		return errors.New("expected yes or no")
 	}
 	y.Given = true
 	return nil

@@ -21,10 +21,10 @@ func Parse(text string) (s Shard, err error) {
 		s.Of, err = strconv.Atoi(of)
 	}
 	if !ok || err != nil {
-		return Shard{}, fmt.Errorf("it must be of the form K/N, such as 2/4")
+		return Shard{}, fmt.Errorf("expected K/N, such as 2/4")
 	}
 	if s.Index < 1 || s.Index > s.Of {
-		return Shard{}, fmt.Errorf("there are the shards 1/%d to %d/%d", max(s.Of, 1), max(s.Of, 1), max(s.Of, 1))
+		return Shard{}, fmt.Errorf("shard must be between 1/%d and %d/%d", max(s.Of, 1), max(s.Of, 1), max(s.Of, 1))
 	}
 	return s, nil
 }

@@ -29,7 +29,7 @@ func Write(name string) (path string, err error) {
 		return "", errors.New("a protocol needs a name, such as lock")
 	}
 	if strings.ContainsFunc(base, func(c rune) bool { return c < ' ' }) {
-		return "", fmt.Errorf("%q is no name for a file", base)
+		return "", fmt.Errorf("invalid file name %q", base)
 	}
 	path = filepath.Join(filepath.Dir(name), base+".ded")
 	if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
@@ -48,5 +48,5 @@ func Write(name string) (path string, err error) {
 type ExistsError struct{ Path string }
 
 func (e *ExistsError) Error() string {
-	return fmt.Sprintf("%s is there already, and is not overwritten", e.Path)
+	return fmt.Sprintf("%s already exists: choose another name", e.Path)
 }

@@ -35,7 +35,7 @@ class Engine {
       let ready = false;
       const died = (reason) => {
         if (worker !== this.worker) return;
-        const why = new Failed({ message: "The engine failed: " + reason + ". It may have run out of memory: a smaller EOT, or fewer nodes, need less." });
+        const why = new Failed({ message: "The engine failed: " + reason + ". It may have run out of memory: try a smaller EOT or fewer nodes." });
         if (ready) this.cancel(why);
         else fail(why); // another one would fail, too
       };
@@ -44,7 +44,7 @@ class Engine {
         else if (data.died) died(data.died);
         else this.hear(data);
       };
-      worker.onerror = (event) => died(event.message || "the worker does not start");
+      worker.onerror = (event) => died(event.message || "the worker failed to start");
       Promise.all([moduleOfEngine, this.before]).then(([module]) => worker.postMessage({ module }), fail);
     });
     this.started.catch(() => {}); // whoever asks is told
@@ -72,7 +72,7 @@ class Engine {
       await this.started;
     } catch (error) {
       this.asked.delete(id);
-      throw error instanceof Failed ? error : new Failed({ message: "The engine does not start: " + error.message });
+      throw error instanceof Failed ? error : new Failed({ message: "The engine failed to start: " + error.message });
     }
     if (this.worker === worker) worker.postMessage({ id, method, params: JSON.stringify(params) });
     return answer;

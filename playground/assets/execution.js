@@ -41,8 +41,8 @@ const execution = {
   async show(project, scenario) {
     const ran = await this.engine.ask("run", { ...project, scenario });
     Object.assign(this, { project, scenario, ran });
-    byId("happened").replaceChildren(...(ran.words.length > 0 ? ran.words : ["nothing fails"]).map((text) => element("li", text)));
-    byId("kept").textContent = ran.holds ? (ran.vacuous ? "The invariant holds: nothing was owed." : "The invariant holds.") : "Violated:";
+    byId("happened").replaceChildren(...(ran.words.length > 0 ? ran.words : ["no faults"]).map((text) => element("li", text)));
+    byId("kept").textContent = ran.holds ? (ran.vacuous ? "The invariant holds vacuously." : "The invariant holds.") : "Violated:";
     byId("kept").className = ran.holds ? "good" : "bad";
     byId("violated").replaceChildren(...ran.violated.map(({ text, goal }) => {
       const item = element("li", text + " ");
@@ -52,7 +52,7 @@ const execution = {
     byId("thinned").hidden = !ran.thinned;
     picture(byId("view-diagram"), ran.diagram, "space-time diagram", ofDiagram(ran.nodes));
     if (ran.lineage) picture(byId("view-lineage"), ran.lineage, "lineage", ofLineage);
-    else byId("view-lineage").replaceChildren(element("p", "There is nothing to explain: post is empty, and nothing is violated."));
+    else byId("view-lineage").replaceChildren(element("p", "No lineage to show: post is empty and the run has no violation."));
     why.clear();
     this.view("diagram");
     byId("time").max = ran.eot;
@@ -111,7 +111,7 @@ const execution = {
       row.className = kind;
       row.append(element("td", { new: "+", gone: "−", "": "" }[kind]));
       const ask = button(tuple === "" ? "( )" : tuple, () => why.ask(goal + "@" + (kind === "gone" ? this.time : time)));
-      ask.title = kind === "gone" ? "why it does not hold any more" : "why it holds";
+      ask.title = kind === "gone" ? "why it no longer holds" : "why it holds";
       row.insertCell().append(ask);
     }
     if (shown.length < rows.length) {

@@ -64,7 +64,7 @@ byId("examples").onchange = () => {
   const name = byId("examples").value;
   if (name) instead({ main: name }, "Opened " + name + ".");
 };
-byId("new").onclick = () => instead(blank, "A new program.");
+byId("new").onclick = () => instead(blank, "Created a new program.");
 byId("file").onchange = async () => {
   const list = [...byId("file").files];
   if (list.length === 0) return;
@@ -81,9 +81,9 @@ byId("share").onclick = async () => {
   await share.address(state());
   try {
     await navigator.clipboard.writeText(location.href);
-    say("The address of the page has the program now; it is copied.");
+    say("Link copied to the clipboard.");
   } catch {
-    say("The address of the page has the program now: copy it.");
+    say("Link created: copy it from the address bar.");
   }
 };
 byId("help").onclick = () => byId("helped").showModal();
@@ -117,7 +117,7 @@ window.addEventListener("pagehide", () => share.keep(state()));
 
 window.addEventListener("hashchange", async () => {
   const next = await share.addressed();
-  if (next && share.of(next) !== share.of(state())) instead(next, "Opened the program of the address.");
+  if (next && share.of(next) !== share.of(state())) instead(next, "Opened the shared program.");
 });
 
 (async () => {
@@ -143,7 +143,7 @@ window.addEventListener("hashchange", async () => {
     performance.mark("started");
     await open(next);
     if (addressed && kept && Object.keys(kept.files).length > 0 && share.of(kept) !== share.of(addressed)) {
-      say("Opened the program of the address.", "Back to your program", () => open(kept));
+      say("Opened the shared program.", "Back to your program", () => open(kept));
     }
     document.body.dataset.ready = "yes";
   } catch (error) {

@@ -80,7 +80,7 @@ class Program {
     const files = this.files;
     byId("files").replaceChildren(...names.map((name) => {
       const b = button(base(name), () => this.show(name));
-      b.title = name + (this.shipped.has(name) && !(name in files) ? ", of the library" : "");
+      b.title = name + (this.shipped.has(name) && !(name in files) ? " (built-in)" : "");
       b.setAttribute("role", "tab");
       b.setAttribute("aria-selected", String(name === this.shown));
       b.classList.toggle("edited", name in files && this.shipped.has(name));
@@ -153,7 +153,7 @@ class Program {
     const editor = this.editors.get(this.shown);
     const finding = editor?.at(editor.area.selectionStart).find((f) => f.fixes?.length > 0);
     if (finding) this.fix(finding.fixes[0]);
-    else say("There is no quick fix at the cursor.");
+    else say("No quick fix at the cursor.");
   }
 }
 

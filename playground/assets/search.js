@@ -11,7 +11,7 @@ class Search {
     byId("verify").onclick = () => this.verify();
     byId("run").onclick = () => this.run();
     byId("cancel").onclick = () => this.cancel();
-    byId("copy").onclick = () => navigator.clipboard.writeText(byId("verdict").textContent).then(() => say("Copied."), () => say("The browser does not let a page copy here."));
+    byId("copy").onclick = () => navigator.clipboard.writeText(byId("verdict").textContent).then(() => say("Copied."), () => say("Copy failed: the browser denied clipboard access."));
   }
 
   get project() { return this.program.project({ ...settings.given }); }
@@ -84,7 +84,7 @@ class Search {
     const found = verified ? verified.found : [];
     const list = [this.free, ...found];
     byId("execution").replaceChildren(...list.map((x, i) => {
-      const o = element("option", i === 0 ? x.name : x.name + (x.alike > 1 ? ", and " + (x.alike - 1) + " more like it" : ""));
+      const o = element("option", i === 0 ? x.name : x.name + (x.alike > 1 ? ", and " + (x.alike - 1) + " symmetric" : ""));
       o.value = i;
       return o;
     }));

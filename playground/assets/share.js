@@ -26,7 +26,7 @@ const share = {
   sound(state) {
     const { main } = state;
     const files = state.files || {};
-    if (typeof main !== "string" || !Object.values(files).every((text) => typeof text === "string")) throw new Error("it is no program");
+    if (typeof main !== "string" || !Object.values(files).every((text) => typeof text === "string")) throw new Error("invalid program data");
     return { main, files, settings: settings.sound(state.settings || {}), verified: Boolean(state.verified), all: Boolean(state.all) };
   },
 
@@ -58,7 +58,7 @@ const share = {
       this.addressedAs = this.of(state);
       return state;
     } catch (error) {
-      say("The address has no program that can be read: " + error.message);
+      say("Cannot load the program from this link: " + error.message);
       return null;
     }
   },

@@ -23,7 +23,7 @@ const why = {
 
   clear() {
     this.before = [];
-    byId("why-title").textContent = "Click a tuple, in a table or in a picture, or write one: log(\"b\", _)@3 asks for any second column, at time 3.";
+    byId("why-title").textContent = "Click a tuple in a table or diagram, or enter one: log(\"b\", _)@3 matches any second column at time 3.";
     byId("why-text").textContent = "";
     byId("why-picture").replaceChildren();
     byId("others").replaceChildren();

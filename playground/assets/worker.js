@@ -10,10 +10,10 @@
   self.onmessage = ({ data }) => {
     if (data.module) {
       const go = new Go();
-      go.exit = (code) => fail("the engine ended with code " + code);
+      go.exit = (code) => fail("the engine exited with code " + code);
       WebAssembly.instantiate(data.module, go.importObject)
         .then((instance) => go.run(instance))
-        .then(() => fail("the engine has ended"), fail);
+        .then(() => fail("the engine exited"), fail);
       return;
     }
     const { id, method, params } = data;

@@ -204,7 +204,7 @@ func TestVerify(t *testing.T) {
 		t.Errorf("%+v", v)
 	}
 	all := call[verified](t, &e, "verify", Wanted{simple, true})
-	if len(all.Found) != 1 || all.Found[0].Alike != 2 || !strings.Contains(all.Text, "These are all minimal ones") {
+	if len(all.Found) != 1 || all.Found[0].Alike != 2 || !strings.Contains(all.Text, "The list is complete") {
 		t.Errorf("%+v", all)
 	}
 	zero := 0

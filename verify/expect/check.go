@@ -59,9 +59,9 @@ func (e Expectation) search(ctx context.Context, p *datalog.Program) (v *verify.
 	case err != nil:
 		difference, err = tooLarge(err)
 	case len(m.Violated) == 0:
-		difference = "these faults violate nothing; a minimal counterexample is" + named(found.Faults)
+		difference = "these faults do not violate the invariant; a minimal counterexample is" + named(found.Faults)
 	case !m.Minimal:
-		difference = "these faults are not minimal: less is enough," + named(m.Below)
+		difference = "these faults are not minimal; a smaller counterexample is" + named(m.Below)
 	}
 	return v, found, difference, err
 }

@@ -72,9 +72,9 @@ func TestMalformed(t *testing.T) {
 	for _, c := range []struct {
 		line, marked, message string
 	}{
-		{"// expect: eot=4 → certified", "expect: eot=4 → certified", "eff is given neither here"},
-		{"// expect: → vacuous", "expect: → vacuous", "eff and eot are given neither here"},
-		{"/**/ // expect: eot=4 eff=2 → →", "→", "there is no verdict →"},
+		{"// expect: eot=4 → certified", "expect: eot=4 → certified", "eff is not set here"},
+		{"// expect: → vacuous", "expect: → vacuous", "eff and eot are not set here"},
+		{"/**/ // expect: eot=4 eff=2 → →", "→", "unknown verdict →"},
 		{"// expect: eot=4 eff=2 loss=maybe → certified", "maybe", "neither yes nor no"},
 		{"// expect: eot=4 eff=2 lossy=a->x → certified", "expect: eot=4 eff=2 lossy=a->x → certified", `lossy names "x"`},
 		{"// expect: eot=4 eff=2 restarts=1 → certified", "expect: eot=4 eff=2 restarts=1 → certified", "restarts is 1, but crashes is 0"},
@@ -85,16 +85,16 @@ func TestMalformed(t *testing.T) {
 		{"// expect: eot=4 eff=2 nodes=ä,ö → counterexample omit=ä:b:1", "omit=ä:b:1", `"b" is not a node`},
 		{"// expect: eot=4 eff=-1 → certified", "-1", "not a number"},
 		{"// expect: eot= eff=1 → certified", "", "a number is missing"},
-		{"// expect:", "expect:", "no →"},
-		{"// expects: eot=4 eff=2 → certified", "expects", "expects nothing"},
-		{"//  Expected: → certified", "Expected", "expects nothing"},
-		{"// expect eot=4 eff=2 → certified", "expect", "expects nothing"},
-		{"// EXPECT : certified", "EXPECT", "expects nothing"},
-		{"// ecpect: eff=2", "ecpect", "expects nothing"},
-		{"// exepct eot=4 eff=2 → certified", "exepct", "expects nothing"},
-		{"//expects eot=4 eff=2->vacuous", "expects", "expects nothing"},
-		{"// expectation: eot=4 eff=2 → certified", "expectation", "expects nothing"},
-		{"// expected : → counterexample omit=a:b:1", "expected", "expects nothing"},
+		{"// expect:", "expect:", "missing →"},
+		{"// expects: eot=4 eff=2 → certified", "expects", "comment is ignored"},
+		{"//  Expected: → certified", "Expected", "comment is ignored"},
+		{"// expect eot=4 eff=2 → certified", "expect", "comment is ignored"},
+		{"// EXPECT : certified", "EXPECT", "comment is ignored"},
+		{"// ecpect: eff=2", "ecpect", "comment is ignored"},
+		{"// exepct eot=4 eff=2 → certified", "exepct", "comment is ignored"},
+		{"//expects eot=4 eff=2->vacuous", "expects", "comment is ignored"},
+		{"// expectation: eot=4 eff=2 → certified", "expectation", "comment is ignored"},
+		{"// expected : → counterexample omit=a:b:1", "expected", "comment is ignored"},
 	} {
 		_, found := parse(t, c.line)
 		if len(found) != 1 || !strings.Contains(found[0].Message, c.message) {
@@ -229,9 +229,9 @@ func TestCheckFaults(t *testing.T) {
 		{failure.NewScenario(failure.Omit("a", "b", 1)), ""},
 		{failure.NewScenario(failure.Omit("b", "a", 2)), ""},
 		{failure.NewScenario(failure.CrashAt("b", 2)), ""},
-		{failure.NewScenario(failure.CrashAt("b", 1)), "less is enough, crash=b@2"},
-		{failure.NewScenario(failure.Omit("a", "b", 1), failure.Omit("a", "b", 2)), "less is enough, omit=a:b:1"},
-		{failure.NewScenario(failure.Omit("a", "b", 2)), "violate nothing"},
+		{failure.NewScenario(failure.CrashAt("b", 1)), "a smaller counterexample is crash=b@2"},
+		{failure.NewScenario(failure.Omit("a", "b", 1), failure.Omit("a", "b", 2)), "a smaller counterexample is omit=a:b:1"},
+		{failure.NewScenario(failure.Omit("a", "b", 2)), "do not violate"},
 	} {
 		e.Faults = c.faults
 		found, got, err := e.Check(t.Context(), p.Datalog())

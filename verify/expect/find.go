@@ -53,5 +53,5 @@ func find(library fs.FS, name string) ([]string, error) {
 			return walk.Files(candidate, extension, func(walk fs.WalkDirFunc) error { return fs.WalkDir(library, candidate, walk) })
 		}
 	}
-	return nil, fmt.Errorf("%s: there is no such file or folder, and the library has none", name)
+	return nil, fmt.Errorf("%s: no such file, directory or built-in protocol", name)
 }

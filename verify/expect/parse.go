@@ -52,7 +52,8 @@ func Parse(comments []dedalus.Comment, p *dedalus.Program) ([]Expectation, dedal
 		text := strings.TrimLeftFunc(c.Text, unicode.IsSpace)
 		if first, ok := misspelled(c); ok {
 			l := &line{comment: c}
-			l.fail(word{first, len(c.Text) - len(text)}, "this expects nothing: an expectation begins with \"// expect:\"", "did you mean `expect:`? "+example)
+			l.fail(word{first, len(c.Text) - len(text)},
+				`this comment is ignored: an expectation begins with "// expect:"`, "did you mean `expect:`? "+example)
 			l.mend(first, len(c.Text)-len(text))
 			found = append(found, l.found...)
 			continue
@@ -178,12 +179,12 @@ func (l *line) read(p *dedalus.Program) Expectation {
 	whole := word{strings.TrimSpace(l.comment.Text[l.start-len(keyword)-1:]), l.start - len(keyword) - 1}
 	arrow := slices.IndexFunc(words, func(w word) bool { return isArrow(w.text) })
 	if arrow < 0 {
-		l.fail(whole, "this expectation has no → (or ->) before a verdict", example)
+		l.fail(whole, "missing → (or ->) before the verdict", example)
 		return e
 	}
 	l.specification(&e, words[:arrow], whole, p)
 	if len(words) == arrow+1 {
-		l.fail(words[arrow], "a verdict is missing after the arrow", "the verdicts are "+strings.Join(verdicts, ", "))
+		l.fail(words[arrow], "missing verdict after the arrow", "the verdicts are "+strings.Join(verdicts, ", "))
 		return e
 	}
 	verdict := words[arrow+1]
@@ -192,7 +193,7 @@ func (l *line) read(p *dedalus.Program) Expectation {
 		if near := nearest.Word(strings.ToLower(verdict.text), verdicts); near != "" {
 			hint = fmt.Sprintf("did you mean `%s`?", near)
 		}
-		l.fail(verdict, fmt.Sprintf("there is no verdict %s", verdict.text), hint)
+		l.fail(verdict, fmt.Sprintf("unknown verdict %s", verdict.text), hint)
 		return e
 	}
 	e.Verdict = Verdict(verdict.text)
@@ -205,7 +206,7 @@ func (l *line) specification(e *Expectation, words []word, whole word, p *dedalu
 	var given dedalus.Settings
 	set := map[string]bool{}
 	keys := dedalus.SettingKeys()
-	before := "before the arrow come " + strings.Join(keys[:len(keys)-1], ", ") + " and " + keys[len(keys)-1]
+	before := "the settings are " + strings.Join(keys[:len(keys)-1], ", ") + " and " + keys[len(keys)-1]
 	for _, w := range words {
 		key, value, ok := strings.Cut(w.text, "=")
 		switch {
@@ -219,7 +220,7 @@ func (l *line) specification(e *Expectation, words []word, whole word, p *dedalu
 			} else if near := nearest.Word(strings.ToLower(key), keys); near != "" {
 				hint = fmt.Sprintf("did you mean `%s`?", near)
 			}
-			l.fail(word{key, w.at}, "there is no setting "+key, hint)
+			l.fail(word{key, w.at}, "unknown setting "+key, hint)
 			continue
 		case set[key]:
 			l.fail(w, key+" is given twice", "")
@@ -252,9 +253,9 @@ func (l *line) unset(whole word, err error) {
 		if len(keys) == 1 {
 			are = " is"
 		}
-		l.fail(whole, strings.ToLower(strings.Join(keys, " and "))+are+" given neither here nor in the file's directive", example)
+		l.fail(whole, strings.ToLower(strings.Join(keys, " and "))+are+" not set here or in the file's directive", example)
 	case errors.As(err, &none):
-		l.fail(whole, "there are no nodes: no fact begins with a string, and nothing names any", "write `nodes=a,b,c`")
+		l.fail(whole, "no nodes: none are listed, and none can be inferred from the facts", "write `nodes=a,b,c`")
 	default:
 		l.fail(whole, err.Error(), "")
 	}
@@ -276,7 +277,8 @@ func (l *line) faults(e *Expectation, words []word) {
 			f, err = e.Spec.Inputs.Find(f)
 		}
 		if e.Verdict != Counterexample {
-			l.fail(w, fmt.Sprintf("a %s result has no faults", e.Verdict), "only a counterexample has")
+			l.fail(w, fmt.Sprintf("a %s result has no faults", e.Verdict),
+				"list faults only after `counterexample`")
 			continue
 		}
 		if err == nil && len(l.found) == 0 {
@@ -301,6 +303,7 @@ func (l *line) faults(e *Expectation, words []word) {
 		return
 	}
 	if e.Faults = failure.NewScenario(faults...); len(e.Faults) < len(faults) {
-		l.fail(all, "a node that has crashed sends nothing, so that an omission of its messages is no further fault", "leave the omission out")
+		l.fail(all, "redundant omission: the sender has already crashed",
+			"remove the omission")
 	}
 }

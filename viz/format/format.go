@@ -88,12 +88,12 @@ func (f Format) TooLarge(s *scene.Scene) string {
 	case "pdf", "tikz":
 		const largest = min(pdf.Largest, tikz.Largest)
 		if within := s.Within(largest); within.W < s.W {
-			return fmt.Sprintf("no side can have more than %d here, so it is drawn smaller, with text of %.1f points", int(largest), within.SmallestText())
+			return fmt.Sprintf("the format allows at most %d per side, so the figure was scaled down to %.1f-point text", int(largest), within.SmallestText())
 		}
 	case "png":
 		text := s.SmallestText()
 		if pixels := text * png.Scale(s); text > 0 && pixels < readableText {
-			return fmt.Sprintf("its text is %.1f pixels high, too small to be read", pixels)
+			return fmt.Sprintf("the text is %.1f pixels high, too small to read", pixels)
 		}
 	}
 	return ""

@@ -26,7 +26,7 @@ func File(path string) (Target, error) {
 	if ending := strings.ToLower(filepath.Ext(path)); ending != "" {
 		return Target{}, fmt.Errorf("unknown extension %s: choose %s", ending, all)
 	}
-	return Target{}, fmt.Errorf("its extension must name a format: %s", all)
+	return Target{}, fmt.Errorf("missing file extension: choose %s", all)
 }
 
 // Targets reads where a picture goes: files, and - for standard output, whose format is named
@@ -49,7 +49,7 @@ func Targets(paths []string, standard string) ([]Target, error) {
 		}
 		known, found := ByName(standard)
 		if !found {
-			return nil, fmt.Errorf("-: there is no format %s: choose %s", standard, strings.Join(Names(), ", "))
+			return nil, fmt.Errorf("-: unknown format %s: choose %s", standard, strings.Join(Names(), ", "))
 		}
 		list[i] = Target{path, known}
 	}
@@ -63,7 +63,7 @@ func Write(s *scene.Scene, targets []Target, standard io.Writer) error {
 	for i, to := range targets {
 		var err error
 		if contents[i], err = to.Format.Write(s); err != nil {
-			return fmt.Errorf("the picture cannot be written as %s: %w", to.Format.Name, err)
+			return fmt.Errorf("cannot write the figure as %s: %w", to.Format.Name, err)
 		}
 	}
 	for i, to := range targets {
@@ -74,7 +74,7 @@ func Write(s *scene.Scene, targets []Target, standard io.Writer) error {
 			err = atomicfile.Write(to.Path, contents[i])
 		}
 		if err != nil {
-			return fmt.Errorf("the picture cannot be written: %w", err)
+			return fmt.Errorf("cannot write the figure: %w", err)
 		}
 	}
 	return nil

@@ -39,7 +39,7 @@ func (d *diagram) addFaults() {
 	slices.SortStableFunc(places, func(a, b place) int { return cmp.Compare(b.time, a.time) })
 	for _, at := range places {
 		d.Nodes = append(d.Nodes, viz.GraphNode{
-			Kind: viz.Leaf, Label: strings.Join(alone[at], "  "), Title: strings.Join(alone[at], "\n") + "\nnothing that is drawn here names it",
+			Kind: viz.Leaf, Label: strings.Join(alone[at], "  "), Title: strings.Join(alone[at], "\n") + "\nnot in the lineage shown",
 			Time: at.time, Cut: true, Crash: at.crash, Faults: alone[at], Alike: faultsAlone,
 		})
 	}

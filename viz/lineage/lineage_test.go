@@ -154,7 +154,7 @@ func TestFolding(t *testing.T) {
 		} else if c.want == "" && len(labels) != len(g.Nodes) {
 			t.Errorf("folded at %d: %d nodes of %d", c.limit, len(labels), len(g.Nodes))
 		}
-		if got := bytes.Contains(picture, []byte("boxes are drawn")); got != c.note {
+		if got := bytes.Contains(picture, []byte("boxes")); got != c.note {
 			t.Errorf("folded at %d: it says so: %v", c.limit, got)
 		}
 		if c.note && !bytes.Contains(picture, []byte("next, held from 1 to 101")) {

@@ -85,7 +85,7 @@ func (d *diagram) notes() []string {
 		list = append(list, note)
 	}
 	if len(d.Nodes) > d.boxes && !d.Neutral {
-		list = append(list, "boxes without an arrow: faults of this run that nothing drawn here names")
+		list = append(list, "unconnected boxes: faults of this run outside the lineage shown")
 	}
 	return list
 }
@@ -101,13 +101,13 @@ func (d *diagram) note() string {
 	case d.Neutral:
 		return fmt.Sprintf("%d / %d", d.boxes, d.total)
 	}
-	note := fmt.Sprintf("folded: %d of %d boxes are drawn", d.boxes, d.total)
+	note := fmt.Sprintf("folded: showing %d of %d boxes", d.boxes, d.total)
 	var signs []string
 	if len(d.folded.times) > 0 {
-		signs = append(signs, "×n is n times")
+		signs = append(signs, "×n: repeated n times")
 	}
 	if len(d.folded.hidden) > 0 {
-		signs = append(signs, "…n are n boxes that are left out")
+		signs = append(signs, "…n: n boxes hidden")
 	}
 	if signs != nil {
 		note += "; " + strings.Join(signs, ", ")

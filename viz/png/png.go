@@ -29,7 +29,7 @@ func Scale(s *scene.Scene) float64 {
 func Write(s *scene.Scene) ([]byte, error) {
 	scale := Scale(s)
 	if scale < 0.25 {
-		return nil, fmt.Errorf("a picture of %.0f by %.0f points is too large for PNG", s.W, s.H)
+		return nil, fmt.Errorf("a figure of %.0f by %.0f points is too large for PNG", s.W, s.H)
 	}
 	c := gg.NewContext(int(math.Ceil(s.W*scale)), int(math.Ceil(s.H*scale)))
 	c.SetRGB(1, 1, 1)

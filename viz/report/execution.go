@@ -49,14 +49,14 @@ func (f *filler) execution(run sample.Run) (x Execution, err error) {
 	} else {
 		x.Taught = []string{"The invariant holds in this execution."}
 		if judged.Vacuous {
-			x.Taught[0] += " It had nothing to lose."
+			x.Taught[0] += " It holds vacuously."
 		}
 	}
 	if run.Finding != nil && run.Finding.Alike > 1 {
-		x.Taught = append(x.Taught, fmt.Sprintf("It represents %d counterexamples that differ only in the names of nodes.", run.Finding.Alike))
+		x.Taught = append(x.Taught, fmt.Sprintf("Represents %d counterexamples, up to renaming of symmetric nodes.", run.Finding.Alike))
 	}
 	if run.Lesson != nil {
-		x.Taught = append(x.Taught, "Only faults that make this true are left to try: "+verify.ShortenFormula(run.Lesson()))
+		x.Taught = append(x.Taught, "Remaining candidates must satisfy: "+verify.ShortenFormula(run.Lesson()))
 	}
 	return x, nil
 }

@@ -86,14 +86,14 @@ func TestFill(t *testing.T) {
 	if !slices.Equal(x.Tried, []string{"what a sends to b at time 1 is lost"}) {
 		t.Errorf("tried: %q", x.Tried)
 	}
-	if len(x.Taught) != 1 || !strings.Contains(x.Taught[0], `pre("b", "m") holds, post("b", "m") does not`) || !strings.Contains(x.Taught[0], "the message log from a to b, sent at 1, was lost by") {
+	if len(x.Taught) != 1 || !strings.Contains(x.Taught[0], `pre("b", "m") holds, post("b", "m") does not`) || !strings.Contains(x.Taught[0], "the message log from a to b, sent at 1, was lost to") {
 		t.Errorf("taught: %q", x.Taught)
 	}
 	var tabs []string
 	for _, p := range x.Pictures {
 		tabs = append(tabs, p.Tab)
 	}
-	if !slices.Equal(tabs, []string{"diagram", "lineage", "difference", "what was lost"}) {
+	if !slices.Equal(tabs, []string{"diagram", "lineage", "difference", "lost lineage"}) {
 		t.Errorf("tabs: %q", tabs)
 	}
 	scriptData(t, filepath.Join(path, "data", "0.js"), &number, &x)
@@ -136,7 +136,7 @@ never(N) :- got(N), closed(N);
 	if err != nil {
 		t.Fatal(err)
 	}
-	if len(x.Taught) != 1 || !strings.HasPrefix(x.Taught[0], `never("b") holds at time 3, and must never`) || x.Before.Nodes == nil || x.Lost.Whole.Nodes != nil {
+	if len(x.Taught) != 1 || !strings.HasPrefix(x.Taught[0], `never("b") holds at time 3`) || x.Before.Nodes == nil || x.Lost.Whole.Nodes != nil {
 		t.Errorf("%q, before it %v", x.Taught, x.Before.Nodes)
 	}
 	after := slices.ContainsFunc(x.Firings, func(f Firing) bool { return f.Head == `got("b")@6, after the end` && !f.Lost })
@@ -150,7 +150,7 @@ func TestFillLessons(t *testing.T) {
 	s, runs := searched(t, verify.LDFI, 20)
 	f := &filler{Search: s, ctx: t.Context()}
 	x, err := f.execution(runs[0])
-	if err != nil || len(x.Taught) != 2 || !strings.HasPrefix(x.Taught[1], "Only faults that make this true are left to try: ") || !strings.Contains(x.Taught[1], "O(a,b,1)") {
+	if err != nil || len(x.Taught) != 2 || !strings.HasPrefix(x.Taught[1], "Remaining candidates must satisfy: ") || !strings.Contains(x.Taught[1], "O(a,b,1)") {
 		t.Errorf("%q, %v", x.Taught, err)
 	}
 }
@@ -179,7 +179,7 @@ func TestPersistentInvariant(t *testing.T) {
 		t.Fatal(found)
 	}
 	f := &filler{Search: Search{Program: p, Verdict: &verify.Verdict{Spec: failure.Spec{EOT: 3}}}}
-	if got := f.invariant(); !slices.Equal(got, []string{"what the failure-free run has at time 3 in p, q every run must have"}) {
+	if got := f.invariant(); !slices.Equal(got, []string{"every run must contain the failure-free run's tuples at time 3 in p, q"}) {
 		t.Errorf("%q", got)
 	}
 }

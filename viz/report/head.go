@@ -17,13 +17,13 @@ func (f *filler) head(without []string) Report {
 	v, program := f.Verdict, f.Program.Datalog()
 	p := Report{Title: f.Name, Kind: kindOf(v), Verdict: v.Describe(f.Name), Without: without, Invariant: f.invariant()}
 	if !v.Complete {
-		p.Notes = append(p.Notes, "The search is not complete: "+v.Reason+".")
+		p.Notes = append(p.Notes, "The search is incomplete: "+v.Reason+".")
 	}
 	if v.Vacuous {
-		p.Notes = append(p.Notes, fmt.Sprintf("Vacuous: %s. Nothing is promised, so nothing can be broken.", f.Outcomes.DescribeVacuous(program)))
+		p.Notes = append(p.Notes, fmt.Sprintf("Vacuous: %s. The invariant holds trivially.", f.Outcomes.DescribeVacuous(program)))
 	}
 	if len(v.Owed.First) > 0 {
-		p.Notes = append(p.Notes, fmt.Sprintf("%s The first: %v.", f.Outcomes.DescribeOnlyUnderFaults(program, v.Owed), v.Owed.First))
+		p.Notes = append(p.Notes, fmt.Sprintf("%s Example: %v.", f.Outcomes.DescribeOnlyUnderFaults(program, v.Owed), v.Owed.First))
 	}
 	if v.Kind == verify.Certified {
 		for _, s := range v.Unseen.Describe(program, v.Spec.EOT) {
@@ -43,13 +43,13 @@ func (f *filler) head(without []string) Report {
 	}
 	faults := "losses"
 	if !v.Spec.Classic() {
-		faults = "faults of messages"
+		faults = "message faults"
 	}
 	p.Facts = []Fact{
 		{Name: "specification", Text: fmt.Sprintf("%v: runs end at time EOT = %d, %s before EFF = %d, crashes up to %d", v.Spec, v.Spec.EOT, faults, v.Spec.EFF, v.Spec.Crashes)},
 		{Name: "admissible", Text: v.Spec.Describe()},
 		{Name: "nodes", Text: strings.Join(v.Nodes, ", ")},
-		{Name: "judged", Text: verify.DescribeJudged(program, v.Spec.EOT)},
+		{Name: "checked", Text: verify.DescribeJudged(program, v.Spec.EOT)},
 		{Name: "size", Text: v.DescribeSize()},
 		{Name: "search", Text: effort},
 		{Name: "command", Text: f.Command},
@@ -97,13 +97,13 @@ func (f *filler) invariant() []string {
 			names = append(names, p.Relations[id].Name)
 		}
 		slices.Sort(names)
-		return []string{fmt.Sprintf("what the failure-free run has at time %d in %s every run must have", eot, strings.Join(names, ", "))}
+		return []string{fmt.Sprintf("every run must contain the failure-free run's tuples at time %d in %s", eot, strings.Join(names, ", "))}
 	}
 	var list []string
 	if p.HasInvariant() {
 		text := fmt.Sprintf("every tuple that is in pre at time %d must be in post", eot)
 		if f.Outcomes == verify.FailureFree {
-			text += ", if post has it in the failure-free run"
+			text += ", if it is in post in the failure-free run"
 		}
 		list = append(list, text)
 	}

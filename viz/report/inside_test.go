@@ -77,8 +77,8 @@ func TestPicturesOfExecutions(t *testing.T) {
 	}
 	want := [][]pictureData{
 		{{Tab: "diagram", Name: "0-run"}, {Tab: "lineage", Name: "0-lineage"}},
-		{{Tab: "diagram", Name: "1-run"}, {Tab: "lineage", Name: "1-lineage", Whole: "1-lineage-whole", Boxes: Boxes + 5}, {Tab: "difference", Name: "1-difference"}, {Tab: "what was lost", Name: "1-lost"}},
-		{{Tab: "diagram", Name: "2-run"}, {Tab: "difference", Name: "2-difference"}, {Tab: "what was lost", Name: "2-lost", Whole: "2-lost-whole", Boxes: Boxes + 1}},
+		{{Tab: "diagram", Name: "1-run"}, {Tab: "lineage", Name: "1-lineage", Whole: "1-lineage-whole", Boxes: Boxes + 5}, {Tab: "difference", Name: "1-difference"}, {Tab: "lost lineage", Name: "1-lost"}},
+		{{Tab: "diagram", Name: "2-run"}, {Tab: "difference", Name: "2-difference"}, {Tab: "lost lineage", Name: "2-lost", Whole: "2-lost-whole", Boxes: Boxes + 1}},
 	}
 	for i, pictures := range want {
 		var d executionData

@@ -76,7 +76,7 @@ func (w *Writer) Add(e Execution) error {
 		}
 		p.add("difference", "difference", lamport.Compare(thinned(before, &e.Trace), thinned(e.Trace, &before), lamport.Options{}))
 	}
-	p.lineage("what was lost", "lost", e.Lost)
+	p.lineage("lost lineage", "lost", e.Lost)
 	if p.err != nil {
 		return p.err
 	}

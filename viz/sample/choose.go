@@ -112,10 +112,10 @@ func LeftOut(all, kept []Run) []string {
 	var list []string
 	bad, keptBad := counterexamples(all), counterexamples(kept)
 	if keptBad < bad {
-		list = append(list, fmt.Sprintf("shown are %d of %d minimal counterexamples that were found: those that differ most", keptBad, bad))
+		list = append(list, fmt.Sprintf("showing the %d most distinct of %d minimal counterexamples found", keptBad, bad))
 	}
 	if others, keptOthers := len(all)-bad, len(kept)-keptBad; keptOthers < others {
-		list = append(list, fmt.Sprintf("shown are %d of the %d executions that violate nothing: those that differ most", keptOthers, others))
+		list = append(list, fmt.Sprintf("showing the %d most distinct of %d passing executions", keptOthers, others))
 	}
 	return list
 }

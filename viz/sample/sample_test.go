@@ -51,7 +51,7 @@ func TestChoose(t *testing.T) {
 		}
 	}
 	without := LeftOut(list, Choose(list, 7))
-	want := "[shown are 2 of the 4 executions that violate nothing: those that differ most]"
+	want := "[showing the 2 most distinct of 4 passing executions]"
 	if fmt.Sprint(without) != want {
 		t.Errorf("it says %q, want %q", without, want)
 	}

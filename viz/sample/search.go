@@ -20,7 +20,7 @@ func (l *Log) Watch(o *verify.Options) {
 }
 
 // errEnough ends a search that has found enough counterexamples.
-var errEnough = errors.New("there are enough counterexamples")
+var errEnough = errors.New("counterexample limit reached")
 
 // Search asks for all minimal counterexamples, until there are more of them than anyone needs to
 // choose from. It leaves a quarter of the context's time to what shows them. The error, if any, says

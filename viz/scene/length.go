@@ -22,9 +22,9 @@ func ParseLength(text string) (points float64, err error) {
 		}
 		x, err := strconv.ParseFloat(strings.TrimSpace(number), 64)
 		if err != nil || !(x*u.points >= 10 && x*u.points <= 14_400) {
-			return 0, errors.New("it must be a length from 10pt to 14400pt")
+			return 0, errors.New("must be between 10pt and 14400pt")
 		}
 		return x * u.points, nil
 	}
-	return 0, errors.New("it must be a number with mm, cm, in, pt or px")
+	return 0, errors.New("expected a number with a unit: mm, cm, in, pt or px")
 }

@@ -12,9 +12,9 @@ func TestParseLength(t *testing.T) {
 		}
 	}
 	for text, want := range map[string]string{
-		"12": "it must be a number with mm, cm, in, pt or px", "": "it must be a number with mm, cm, in, pt or px",
-		"9.9pt": "it must be a length from 10pt to 14400pt", "14401pt": "it must be a length from 10pt to 14400pt",
-		"amm": "it must be a length from 10pt to 14400pt", "NaNpt": "it must be a length from 10pt to 14400pt", "-20pt": "it must be a length from 10pt to 14400pt",
+		"12": "expected a number with a unit: mm, cm, in, pt or px", "": "expected a number with a unit: mm, cm, in, pt or px",
+		"9.9pt": "must be between 10pt and 14400pt", "14401pt": "must be between 10pt and 14400pt",
+		"amm": "must be between 10pt and 14400pt", "NaNpt": "must be between 10pt and 14400pt", "-20pt": "must be between 10pt and 14400pt",
 	} {
 		if got, err := ParseLength(text); err == nil || err.Error() != want || got != 0 {
 			t.Errorf("%s: %v, %v", text, got, err)

@@ -31,7 +31,7 @@ func ParseFamily(name string) (Family, error) {
 			return Family(i), nil
 		}
 	}
-	return 0, fmt.Errorf("there is no font %q: choose %s", name, strings.Join(familyNames[:], ", "))
+	return 0, fmt.Errorf("unknown font %q: choose %s", name, strings.Join(familyNames[:], ", "))
 }
 
 // Typeface measures text. A font is parsed when it is first asked for. One goroutine may
@@ -58,7 +58,7 @@ func (f *Typeface) face(bold bool) *face {
 	if f.fonts[i] == nil {
 		parsed, err := sfnt.Parse(f.File(bold))
 		if err != nil {
-			panic("scene: a font that is built in cannot be read: " + err.Error())
+			panic("scene: cannot read a built-in font: " + err.Error())
 		}
 		f.fonts[i] = &face{font: parsed, advances: map[rune]float64{}}
 	}

@@ -15,7 +15,7 @@ func Chances(title string, chances []verify.ChanceAt, style scene.Style) *scene.
 	for _, c := range chances {
 		loss, err := strconv.ParseFloat(c.Loss, 64)
 		if err != nil {
-			panic("view: the rate " + c.Loss + " was weighed, and is not a number")
+			panic("view: the rate " + c.Loss + " is not a number")
 		}
 		violating, _ := c.Violating.Float64()
 		points = append(points, scene.Point{X: loss, Y: violating})

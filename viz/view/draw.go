@@ -42,7 +42,7 @@ func (s Subject) SpaceTime(ctx context.Context, o lamport.Options) (*scene.Scene
 }
 
 // ErrNothingViolated means that a run has no violation whose lineage could be drawn.
-var ErrNothingViolated = errors.New("the run violates nothing")
+var ErrNothingViolated = errors.New("the run has no violation")
 
 // Lineage draws why goals hold in the run, or why they do not; without goals, why the run violates
 // what it does. Of a difference, it draws why they hold in the failure-free run, and what of that

@@ -163,27 +163,27 @@ func (f *filler) leaf(parent int, id provenance.NodeID) {
 	switch n.Kind {
 	case provenance.NoNode:
 		label = n.From.String() + " → " + n.To.String()
-		title = label + ": not both are nodes"
+		title = label + ": endpoint is not a node"
 	case provenance.Stated, provenance.NotYet:
 		label = f.graph.Program.FormatFact(n.Fact)
 		title = label + ": only at that time"
 	case provenance.Unchosen:
 		label = f.graph.Program.FormatFact(n.Fact)
-		title = label + ": an input that is not there"
+		title = label + ": input not supplied"
 	case provenance.Down:
 		label = n.From.Text() + " is down"
 		title = fmt.Sprintf("%s\n%v", label, n.Fault)
 	case provenance.Up:
 		label = n.From.Text() + " is not down"
-		title = label + ": nothing is held over"
+		title = label + ": stable storage does not apply"
 	case provenance.False:
 		title += ": false"
 	case provenance.Undefined:
-		title += ": no value"
+		title += ": undefined"
 	case provenance.Unmatched:
 		title += ": nothing matches"
 	case provenance.Cut:
-		label, title = "…", "too large to go on here"
+		label, title = "…", "truncated"
 	}
 	k := f.add(id, viz.GraphNode{Kind: viz.Leaf, Label: label, Title: title, Time: f.out.Nodes[parent].Time, Absent: true})
 	if n.Kind == provenance.Down {

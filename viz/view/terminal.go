@@ -42,17 +42,17 @@ func terminal(run *eval.Run, reason *provenance.Graph, most size) (text, without
 		}
 	}
 	if without != "" {
-		without += ", and of them "
+		without += ", and "
 	}
 	t.Messages = slices.DeleteFunc(t.Messages, func(m viz.Message) bool { return m.Faint })
 	if fits() {
-		return text, without + "only what matters for the violation"
+		return text, without + "only messages relevant to the violation"
 	}
 	if slices.ContainsFunc(t.Messages, changed) {
 		t.Messages = slices.DeleteFunc(t.Messages, func(m viz.Message) bool { return !changed(m) })
-		words := "only what was lost"
+		words := "only messages that were lost"
 		if slices.ContainsFunc(t.Messages, func(m viz.Message) bool { return !m.Lost }) {
-			words += ", late or came twice"
+			words += ", delayed or duplicated"
 		}
 		return viz.SpaceTime(t), without + words
 	}
@@ -61,7 +61,7 @@ func terminal(run *eval.Run, reason *provenance.Graph, most size) (text, without
 		first := t.Messages[0].Sent
 		t.Messages = slices.DeleteFunc(t.Messages, func(m viz.Message) bool { return m.Sent == first })
 	}
-	return viz.SpaceTime(t), without + fmt.Sprintf("only the last %d of %d messages that matter for the violation", len(t.Messages), all)
+	return viz.SpaceTime(t), without + fmt.Sprintf("only the last %d of %d messages relevant to the violation", len(t.Messages), all)
 }
 
 // changed reports whether a message is lost, late, or a second copy.

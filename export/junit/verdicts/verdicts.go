@@ -38,7 +38,7 @@ func suite(f expect.Tested, again func(expect.Tested, expect.Result) string) jun
 		}
 		switch text := x.Problem(); {
 		case x.NotReached:
-			c.Skipped = &junit.Skipped{Message: "not reached: the time or the memory was used up"}
+			c.Skipped = &junit.Skipped{Message: "not reached: time or memory limit exceeded"}
 		case x.Undecided > 0:
 			c.Error = &junit.Problem{Message: text, Type: "timeout", Text: x.String() + "\n" + again(f, x)}
 		case x.Err != nil:

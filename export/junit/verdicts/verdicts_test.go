@@ -53,7 +53,7 @@ func TestReport(t *testing.T) {
       <error message="too large" type="program">too large</error>
     </testcase>
     <testcase name="⟨2,1,0⟩ #4" classname="a.ded" file="a.ded" line="4" time="0.000">
-      <skipped message="not reached: the time or the memory was used up"></skipped>
+      <skipped message="not reached: time or memory limit exceeded"></skipped>
     </testcase>
     <testcase name="⟨2,1,0⟩ #5" classname="a.ded" file="a.ded" line="5" time="2.000">
       <error message="not decided in 2s" type="timeout">⟨2,1,0⟩ → certified&#xA;molly verify a.ded</error>

@@ -172,7 +172,7 @@ const report = (() => {
     for (const b of byId("tabs").children) b.setAttribute("aria-selected", String(b.textContent === p.tab));
     const more = byId("whole");
     more.hidden = !p.whole;
-    more.textContent = unfolded.has(p.tab) ? "show what matters" : "show all " + p.boxes + " boxes";
+    more.textContent = unfolded.has(p.tab) ? "show summary" : "show all " + p.boxes + " boxes";
     byId("pointed").textContent = "";
     const d = drawings.get(nameOf(p));
     byId("save").disabled = !d;
@@ -248,7 +248,7 @@ const report = (() => {
   // copy puts a text on the clipboard, and says so on the button.
   const copy = (text, button) => {
     const done = (is) => {
-      button.textContent = is ? "copied" : "not copied";
+      button.textContent = is ? "copied" : "copy failed";
       button.classList.toggle("done", is);
       setTimeout(() => { button.textContent = "copy"; button.classList.remove("done"); }, 1500);
     };
@@ -474,7 +474,7 @@ const report = (() => {
   });
 
   // The page is light or dark as the system is, or as the button says; a browser may not keep that.
-  const themes = { "": "colours: automatic", dark: "colours: dark", light: "colours: light" };
+  const themes = { "": "theme: automatic", dark: "theme: dark", light: "theme: light" };
   const paint = (theme) => {
     if (theme) document.documentElement.dataset.theme = theme;
     else delete document.documentElement.dataset.theme;
