@@ -21,7 +21,7 @@ func (n *Node) Command(kind string, body json.RawMessage) node.Effect {
 	var c command
 	if len(body) > 0 {
 		if err := json.Unmarshal(body, &c); err != nil {
-			return node.Effect{Notes: []string{fmt.Sprintf("the command %s: %v", kind, err)}}
+			return node.Effect{Notes: []string{fmt.Sprintf("invalid %s command: %v", kind, err)}}
 		}
 	}
 	changes := map[string]pb.ConfChangeType{"add": pb.ConfChangeAddNode, "learner": pb.ConfChangeAddLearnerNode, "remove": pb.ConfChangeRemoveNode}
@@ -37,7 +37,7 @@ func (n *Node) Command(kind string, body json.RawMessage) node.Effect {
 	case kind == "snapshot":
 		return n.step(n.snapshot)
 	}
-	return node.Effect{Notes: []string{"there is no command " + kind + "; there are propose, add, learner, remove, transfer, snapshot"}}
+	return node.Effect{Notes: []string{"unknown command " + kind + ": expected propose, add, learner, remove, transfer or snapshot"}}
 }
 
 // snapshot takes a snapshot of what was applied, and forgets the log before it.

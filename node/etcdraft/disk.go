@@ -24,7 +24,7 @@ func (d *Disk) UnmarshalText(text []byte) error {
 		*d = name
 		return nil
 	}
-	return fmt.Errorf("there is no disk %q; there are %s, %s, %s", text, Sound, Lazy, NoVote)
+	return fmt.Errorf("unknown disk %q: expected %s, %s or %s", text, Sound, Lazy, NoVote)
 }
 
 // MarshalText writes the name of a disk; none is a sound one.

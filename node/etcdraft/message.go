@@ -93,11 +93,11 @@ func (m Message) MarshalJSON() ([]byte, error) {
 // decode reads a message that was changed by hand.
 func decode(name string, body json.RawMessage) (any, error) {
 	if name == Elect || name == Beat {
-		return nil, fmt.Errorf("the timer %s has nothing to change", name)
+		return nil, fmt.Errorf("timer %s has no body to change", name)
 	}
 	number, ok := pb.MessageType_value["Msg"+name]
 	if !ok {
-		return nil, fmt.Errorf("raft has no message %s", name)
+		return nil, fmt.Errorf("unknown raft message type %s", name)
 	}
 	var w written
 	if err := json.Unmarshal(body, &w); err != nil {

@@ -1,6 +1,7 @@
 package etcdraft
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -31,19 +32,25 @@ type Node struct {
 	log     mirror
 	status  raft.BasicStatus // after the last step
 	effect  node.Effect
+
+	timeout      int   // in heartbeats; 0 means none
+	snapshotWait []int // per peer: heartbeats until its last snapshot is reported as failed
 }
 
 var _ node.Node = (*Node)(nil)
 
 // start is the content of a start.
 type start struct {
-	Members []string `json:"members"` // the first configuration; none: the node followerSets to be added
+	Members []string `json:"members"`           // the first configuration; none: the node waits to be added
+	Timeout int      `json:"timeout,omitempty"` // see leaderTimeout; 0 means none
 }
 
 // Start begins with a snapshot that says who the members are, as a cluster does that was set up by hand.
 func (n *Node) Start(content json.RawMessage) node.Effect {
 	var s start
-	if content != nil {
+	if content == nil {
+		s.Timeout = leaderTimeout
+	} else {
 		if err := json.Unmarshal(content, &s); err != nil {
 			panic(fmt.Sprintf("the content of a start: %v", err))
 		}
@@ -55,6 +62,7 @@ func (n *Node) Start(content json.RawMessage) node.Effect {
 	for _, name := range s.Members {
 		voters = append(voters, n.number(name))
 	}
+	n.timeout = s.Timeout
 	n.storage.found(voters)
 	return n.boot()
 }
@@ -83,11 +91,11 @@ func (n *Node) number(name string) uint64 {
 func (n *Node) boot() node.Effect {
 	raw, err := raft.NewRawNode(&raft.Config{
 		ID: n.id, Storage: n.storage.MemoryStorage, Logger: quiet{},
-		ElectionTick: 1 << 30, HeartbeatTick: 1, // no timeout is reached: see the package's comment
+		ElectionTick: cmp.Or(n.timeout, noTimeout), HeartbeatTick: 1,
 		MaxSizePerMsg: n.size, MaxCommittedSizePerReady: 1 << 20, MaxInflightMsgs: 256,
 	})
 	must(err)
-	n.raw, n.applied = raw, nil
+	n.raw, n.applied, n.snapshotWait = raw, nil, make([]int, len(n.names))
 	snapshot, err := n.storage.Snapshot()
 	must(err)
 	n.lastIdx, n.conf = 0, &pb.ConfState{}
@@ -115,7 +123,7 @@ func (n *Node) Deliver(_ int, m node.Message) node.Effect {
 // Fire fires a timer.
 func (n *Node) Fire(t node.Timer) node.Effect {
 	if t.Type == Beat {
-		return n.step(func() error { n.raw.Tick(); return nil })
+		return n.step(n.tick)
 	}
 	return n.step(n.raw.Campaign)
 }
@@ -136,6 +144,9 @@ func (n *Node) step(call func() error) node.Effect {
 		n.log.append(rd.Entries)
 		for _, m := range rd.Messages {
 			n.effect.Send = append(n.effect.Send, sent(m))
+			if m.GetType() == pb.MsgSnap {
+				n.snapshotWait[m.GetTo()-1] = n.timeout
+			}
 		}
 		for _, e := range rd.CommittedEntries {
 			n.apply(e)
@@ -173,7 +184,7 @@ func (n *Node) apply(e *pb.Entry) {
 		must(proto.Unmarshal(e.GetData(), &change))
 		if n.deserts(&change) {
 			change.NodeId = new(uint64(0)) // changes nothing; so does etcd
-			n.note("the last voter stays")
+			n.note("the last voter cannot be removed")
 		}
 		n.conf = n.raw.ApplyConfChange(&change)
 	case pb.EntryConfChangeV2:

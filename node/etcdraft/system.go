@@ -29,7 +29,7 @@ func System(o Options) (*node.System, error) {
 		o.Members = o.Nodes
 	}
 	if o.Nodes < 1 || o.Members < 1 || o.Members > o.Nodes {
-		return nil, fmt.Errorf("%d of %d nodes: there must be one at least", o.Members, o.Nodes)
+		return nil, fmt.Errorf("invalid cluster of %d members and %d nodes: expected 1 <= members <= nodes", o.Members, o.Nodes)
 	}
 	s := &node.System{Name: "etcdraft", Order: o.Order, Decode: decode}
 	if o.Raft != "" {
@@ -51,7 +51,7 @@ func System(o Options) (*node.System, error) {
 		if i >= o.Members {
 			members = []string{}
 		}
-		content, err := json.Marshal(start{members})
+		content, err := json.Marshal(start{members, leaderTimeout})
 		if err != nil {
 			return nil, err
 		}

@@ -56,7 +56,7 @@ func crashing() fuzz.Plan {
 // apply does an edit in the text of its file.
 func (e Edit) apply(text string) (string, error) {
 	if n := strings.Count(text, e.Find); n != 1 {
-		return "", fmt.Errorf("%s: %q is there %d times and should be there once: the bug was made for another version", e.File, e.Find, n)
+		return "", fmt.Errorf("%s: %q occurs %d times, expected once: the patch is for another version", e.File, e.Find, n)
 	}
 	return strings.Replace(text, e.Find, e.Replace, 1), nil
 }
@@ -65,7 +65,7 @@ func (e Edit) apply(text string) (string, error) {
 func Bugs() []Bug {
 	return []Bug{
 		{
-			Name: "45", About: "a vote that arrives twice counts twice", Plan: doubling(), Flags: []string{"--nodes=4"},
+			Name: "45", About: "a duplicated vote counts twice", Plan: doubling(), Flags: []string{"--nodes=4"},
 			Edits: []Edit{{"tracker/tracker.go", "_, ok := p.Votes[id]", `_, ok := p.Votes[id]
 	for _, other := range p.VoterNodes() {
 		if _, voted := p.Votes[other]; ok && v && !voted {
@@ -89,7 +89,7 @@ func Bugs() []Bug {
 	case ci == 0:`}},
 		},
 		{
-			Name: "log-check", About: "a vote is granted whatever log the candidate has", Plan: plan(), Flags: []string{"--nodes=4"},
+			Name: "log-check", About: "a vote is granted without checking the candidate's log", Plan: plan(), Flags: []string{"--nodes=4"},
 			Edits: []Edit{{"log.go", "their.term > our.term ||", "true || their.term > our.term ||"}},
 		},
 		{
@@ -110,5 +110,5 @@ func Find(name string) (Bug, error) {
 		}
 		names = append(names, b.Name)
 	}
-	return Bug{}, fmt.Errorf("there is no bug %q; there are %s", name, strings.Join(names, ", "))
+	return Bug{}, fmt.Errorf("unknown bug %q: expected one of %s", name, strings.Join(names, ", "))
 }

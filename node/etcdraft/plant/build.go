@@ -28,7 +28,7 @@ func Build(ctx context.Context, dir string, b Bug, file string) error {
 	g := golang{ctx, dir}
 	made := func(source, folder string) error { return patch(source, folder, b.Edits) }
 	if err := g.build(file, made, "-ldflags="+named("with bug "+b.Name)); err != nil {
-		return fmt.Errorf("the bug %s: %w", b.Name, err)
+		return fmt.Errorf("bug %s: %w", b.Name, err)
 	}
 	return nil
 }

@@ -61,5 +61,5 @@ func wrap(source, folder, version string) error {
 		}
 		return nil
 	}
-	return errors.New("it must be of etcd 3.3 or 3.5, such as v3.5.0")
+	return errors.New("unsupported version: expected etcd 3.3 or 3.5, such as v3.5.0")
 }

@@ -35,7 +35,7 @@ func TestEdits(t *testing.T) {
 	}
 	for _, find := range []string{"no such words", "if "} {
 		to := filepath.Join(t.TempDir(), "raft")
-		if err := patch(dir, to, []Edit{{"raft.go", find, ""}}); err == nil || !strings.Contains(err.Error(), "should be there once") {
+		if err := patch(dir, to, []Edit{{"raft.go", find, ""}}); err == nil || !strings.Contains(err.Error(), "expected once") {
 			t.Errorf("%q: %v", find, err)
 		}
 	}
@@ -45,7 +45,7 @@ func TestFind(t *testing.T) {
 	if b, err := Find("46"); err != nil || b.Name != "46" {
 		t.Error(b, err)
 	}
-	if _, err := Find("47"); err == nil || !strings.Contains(err.Error(), `there is no bug "47"; there are 45, 46,`) {
+	if _, err := Find("47"); err == nil || !strings.Contains(err.Error(), `unknown bug "47": expected one of 45, 46,`) {
 		t.Error(err)
 	}
 }

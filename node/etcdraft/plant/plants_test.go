@@ -204,7 +204,7 @@ func TestOld(t *testing.T) {
 // Which versions can be wrapped.
 func TestOldVersions(t *testing.T) {
 	for _, version := range []string{"v3.4.0", "v3.30.1", "", "3.5.0"} {
-		if err := BuildOld(t.Context(), ".", version, filepath.Join(t.TempDir(), "x")); err == nil || !strings.Contains(err.Error(), "it must be of etcd 3.3 or 3.5") {
+		if err := BuildOld(t.Context(), ".", version, filepath.Join(t.TempDir(), "x")); err == nil || !strings.Contains(err.Error(), "unsupported version: expected etcd 3.3 or 3.5") {
 			t.Errorf("%q: %v", version, err)
 		}
 	}

@@ -30,25 +30,25 @@ func main() {
 }
 
 func run(ctx context.Context) error {
-	name := flag.String("bug", "", "which `bug`; none: list them")
-	version := flag.String("etcd", "", "the `version` of etcd, from v3.5.0 on, whose raft it is")
-	plan := flag.Bool("plan", false, "print the plan of random executions that show the bug, and build nothing")
-	file := flag.String("o", "", "the `file` to write")
+	name := flag.String("bug", "", "inject this `bug` (omit to list the bugs)")
+	version := flag.String("etcd", "", "use the raft package of this etcd `version` (3.3 or 3.5)")
+	plan := flag.Bool("plan", false, "print the bug's fuzz plan instead of building")
+	file := flag.String("o", "", "output `file`")
 	flag.Parse()
 	switch {
 	case flag.NArg() > 0:
-		return fmt.Errorf("there are no arguments: %s", strings.Join(flag.Args(), " "))
+		return fmt.Errorf("unexpected arguments: %s", strings.Join(flag.Args(), " "))
 	case *version != "" && (*name != "" || *plan):
-		return errors.New("-etcd excludes -bug and -plan: bugs are of the raft of go.mod")
+		return errors.New("-etcd cannot be combined with -bug or -plan")
 	case *name == "" && *version == "" && (*plan || *file != ""):
-		return errors.New("say with -bug or -etcd which raft it should be")
+		return errors.New("missing -bug or -etcd")
 	case *name == "" && *version == "":
 		for _, b := range plant.Bugs() {
 			fmt.Printf("%-10s %s (%s)\n", b.Name, b.About, strings.Join(b.Flags, " "))
 		}
 		return nil
 	case *file == "" && !*plan:
-		return errors.New("say with -o which file to write")
+		return errors.New("missing output file: use -o FILE")
 	case *version != "":
 		return plant.BuildOld(ctx, ".", *version, *file)
 	}
@@ -64,6 +64,6 @@ func run(ctx context.Context) error {
 	if err := plant.Build(ctx, ".", b, *file); err != nil {
 		return err
 	}
-	fmt.Printf("%s: %s; it shows with %s\n", *file, b.About, strings.Join(b.Flags, " "))
+	fmt.Printf("%s: %s; run with %s\n", *file, b.About, strings.Join(b.Flags, " "))
 	return nil
 }

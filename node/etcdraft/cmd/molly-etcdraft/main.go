@@ -16,17 +16,17 @@ var which string
 
 func main() {
 	o := etcdraft.Options{Raft: which}
-	about := "Nodes of go.etcd.io/raft"
+	about := "Test a cluster of go.etcd.io/raft"
 	if which != "" {
 		about += ", " + which
 	}
 	host.Main(host.Target{
 		Name: "molly-etcdraft", About: about,
 		Flags: func(f *flag.FlagSet) {
-			f.IntVar(&o.Nodes, "nodes", 3, "how many nodes: S1, S2, …")
-			f.IntVar(&o.Members, "members", 0, "how many of them are members at first (0: all)")
-			f.TextVar(&o.Disk, "disk", etcdraft.Sound, "sound, lazy (a crash loses the last write) or no-vote (it loses the vote)")
-			f.BoolVar(&o.Single, "single", false, "send each entry in a message of its own")
+			f.IntVar(&o.Nodes, "nodes", 3, "number of nodes, named S1, S2, …")
+			f.IntVar(&o.Members, "members", 0, "number of initial members (0: all)")
+			f.TextVar(&o.Disk, "disk", etcdraft.Sound, "disk model: sound, lazy (a crash loses the last write) or no-vote (it loses the vote)")
+			f.BoolVar(&o.Single, "single", false, "send each entry in a separate message")
 		},
 		System:   func() (*node.System, error) { return etcdraft.System(o) },
 		Commands: etcdraft.Commands(),
