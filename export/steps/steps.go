@@ -4,6 +4,7 @@ package steps
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -47,7 +48,7 @@ func ShiViz(w io.Writer, t *trace.Trace) error {
 }
 
 // ITF does a trace again on its system and writes the states of all nodes after each event in the Informal Trace Format
-// (https://apalache-mc.org/docs/adr/015adr-trace.html), with the event in words as the variable "event". A node that has not started is null. The error is
+// (https://apalache-mc.org/docs/adr/015adr-trace.html), with the event in words as the variable "event". A node that has not started is None. The error is
 // that of trace.Replay.
 func ITF(w io.Writer, s *node.System, t *trace.Trace) error {
 	type document struct {
@@ -55,18 +56,24 @@ func ITF(w io.Writer, s *node.System, t *trace.Trace) error {
 		Vars   []string          `json:"vars"`
 		States []map[string]any  `json:"states"`
 	}
-	out := document{Meta: map[string]string{"format": "ITF", "source": t.System, "description": t.About}, Vars: append([]string{"event"}, t.Nodes...)}
+	out := document{Meta: map[string]string{"format": "ITF", "source": t.System, "description": t.About}, Vars: itfVars(t.Nodes)}
+	out.States = []map[string]any{}
+	var invalid error
 	world, err := trace.Follow(s, t, func(w *node.World, e *node.Event) {
 		state := map[string]any{"#meta": map[string]int{"index": e.Index}, "event": t.Records[e.Index].String()}
-		for n, name := range t.Nodes {
-			state[name] = w.State(n)
+		for n, name := range out.Vars[1:] {
+			value, err := itfState(w.State(n))
+			if err != nil && invalid == nil {
+				invalid = fmt.Errorf("state of %s after event %d: %w", t.Nodes[n], e.Index, err)
+			}
+			state[name] = value
 		}
 		out.States = append(out.States, state)
 	})
 	if world != nil {
 		world.Close()
 	}
-	if err != nil {
+	if err := cmp.Or(err, invalid); err != nil {
 		return err
 	}
 	e := json.NewEncoder(w)

@@ -58,7 +58,14 @@ func TestExports(t *testing.T) {
 	if err := json.Unmarshal(itf.Bytes(), &doc); err != nil || len(doc.States) != len(tr.Records) || len(doc.Vars) != 3 {
 		t.Fatalf("%v, %d states", err, len(doc.States))
 	}
-	last, err := json.Marshal(w.State(0))
+	if strings.Contains(itf.String(), ":null") {
+		t.Errorf("ITF has no null: %s", &itf)
+	}
+	state, err := itfState(w.State(0))
+	if err != nil {
+		t.Fatal(err)
+	}
+	last, err := json.Marshal(state)
 	if err != nil {
 		t.Fatal(err)
 	}
