@@ -85,11 +85,7 @@ func quoted(text string) string {
 
 // compiled is the module, compiled once for all tests.
 var compiled = sync.OnceValues(func() (Module, error) {
-	sources, err := FindSources("")
-	if err != nil {
-		return Module{}, err
-	}
-	return sources.Compile(context.Background(), "", func() {})
+	return compileEmbedded(context.Background(), "", func() {})
 })
 
 // module is the engine. It takes a while to compile.

@@ -24,8 +24,8 @@ import (
 type NoGoError struct{ Err error }
 
 func (e *NoGoError) Error() string {
-	return "the page is compiled by Go, which does not run here: " + e.Err.Error() +
-		"\nInstall Go 1.26 (https://go.dev/dl), or make the page on another machine: it is one file, and needs nothing else"
+	return "building the playground requires Go: " + e.Err.Error() +
+		"\nInstall Go 1.26 (https://go.dev/dl), or run molly from an unpacked release archive, which includes the page"
 }
 
 func (e *NoGoError) Unwrap() error { return e.Err }
@@ -37,7 +37,7 @@ type CompileError struct {
 }
 
 func (e *CompileError) Error() string {
-	return "Go cannot compile the engine: " + e.Err.Error() + "\n" + strings.TrimSpace(e.Said)
+	return "cannot compile the playground engine: " + e.Err.Error() + "\n" + strings.TrimSpace(e.Said)
 }
 
 func (e *CompileError) Unwrap() error { return e.Err }
@@ -184,7 +184,7 @@ func keep(file string, packed []byte) error {
 // pack compresses a module.
 func pack(module []byte) []byte {
 	var b bytes.Buffer
-	w, err := gzip.NewWriterLevel(&b, gzip.BestCompression)
+	w, err := gzip.NewWriterLevel(&b, gzip.DefaultCompression)
 	if err == nil {
 		_, err = w.Write(module)
 	}

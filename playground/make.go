@@ -7,17 +7,22 @@ import (
 )
 
 // Make returns the page: that of this release, where the program is of one; else one that is compiled
-// from the sources. Where a folder of sources is named, they are compiled. The other parameters, and
+// from a checkout or, without one, from the embedded sources.
+// Where a folder of sources is named, they are compiled. The other parameters, and
 // the errors, are those of [FindSources] and [Sources.Compile].
 func Make(ctx context.Context, sources, cache string, compiling func()) ([]byte, error) {
 	if page, found := shipped(); found && sources == "" {
 		return page, nil
 	}
 	found, err := FindSources(sources)
+	compile := found.Compile
 	if err != nil {
-		return nil, err
+		if sources != "" {
+			return nil, err
+		}
+		compile = compileEmbedded
 	}
-	module, err := found.Compile(ctx, cache, compiling)
+	module, err := compile(ctx, cache, compiling)
 	if err != nil {
 		return nil, err
 	}

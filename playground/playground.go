@@ -5,8 +5,8 @@
 //	     ── a search, a run, a goal ─────▶ another one, which can be ended ── the answer ───────▶ page
 //
 // The engine is package playground/engine, compiled to WebAssembly by way of playground/wasm
-// ([Sources.Compile]). No compiled file is part of the project, so the page is made where the
-// sources and Go are. In the page the module is base64 of gzip, and the browser unpacks it.
+// ([Sources.Compile]). No compiled file is part of the project, so the page is made with the go
+// command. In the page the module is base64 of gzip, and the browser unpacks it.
 package playground
 
 import (

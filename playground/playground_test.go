@@ -81,7 +81,7 @@ func TestFindSources(t *testing.T) {
 		t.Errorf("elsewhere: %s, %v", s, err)
 	}
 	var none *SourceError
-	if _, err := FindSources("."); !errors.As(err, &none) || none.Folder != "." || !strings.Contains(err.Error(), "is not a folder with the sources") {
+	if _, err := FindSources("."); !errors.As(err, &none) || none.Folder != "." || !strings.Contains(err.Error(), "is not a Molly source directory") {
 		t.Errorf("%v", err)
 	}
 	if (&SourceError{}).Error() == "" {
@@ -192,7 +192,7 @@ func TestNotCompiled(t *testing.T) {
 	}
 	t.Setenv("PATH", t.TempDir())
 	var none *NoGoError
-	if _, err := s.Compile(t.Context(), "", func() {}); !errors.As(err, &none) || !strings.Contains(err.Error(), "compiled by Go, which does not run here") {
+	if _, err := s.Compile(t.Context(), "", func() {}); !errors.As(err, &none) || !strings.Contains(err.Error(), "requires Go") {
 		t.Errorf("%v", err)
 	}
 }

@@ -23,10 +23,10 @@ func (t *tool) playgroundCommand() *cobra.Command {
 	var f playgroundFlags
 	c := &cobra.Command{
 		Use:   "playground [FILE]",
-		Short: "Make a page to write, verify and share protocols in: it opens from disk, without a server",
+		Short: "Build an offline web page for editing and verifying specs",
 		Args: func(_ *cobra.Command, files []string) error {
 			if len(files) > 1 {
-				return usageError("the page opens with one file and what it includes: name one")
+				return usageError("too many files: the playground opens one file and its includes")
 			}
 			return nil
 		},
@@ -34,9 +34,9 @@ func (t *tool) playgroundCommand() *cobra.Command {
 		ValidArgsFunction: flagvalue.CompleteFiles,
 	}
 	flags := c.Flags()
-	flags.StringVarP(&f.folder, "output", "o", "", "write the page to this `folder` (molly-playground; with --open, one of the user's cache)")
+	flags.StringVarP(&f.folder, "output", "o", "", "write the page to `directory` (default molly-playground, or the user cache with --open)")
 	flags.BoolVar(&f.open, "open", false, "open the page in a browser")
-	flags.StringVar(&f.sources, "source", "", "the `folder` of the sources of molly, from which the page is compiled")
+	flags.StringVar(&f.sources, "source", "", "compile the engine from the Molly checkout in `directory`")
 	process.TimeFlag(c)
 	for _, folder := range []string{"output", "source"} {
 		if err := c.MarkFlagDirname(folder); err != nil {
@@ -80,7 +80,7 @@ func (t *tool) playground(ctx context.Context, f playgroundFlags, files []string
 		return err
 	}
 	if err := playground.Open(ctx, path); err != nil {
-		return usageError("no browser can be started: %v\nOpen %s with one", err, path)
+		return usageError("cannot start a browser: %v\nOpen %s manually", err, path)
 	}
 	return nil
 }

@@ -53,7 +53,7 @@ func TestDiskNames(t *testing.T) {
 		}
 	}
 	d := Lazy
-	if err := d.UnmarshalText([]byte("wet")); err == nil || d != Lazy || !strings.Contains(err.Error(), "there are sound, lazy, no-vote") {
+	if err := d.UnmarshalText([]byte("wet")); err == nil || d != Lazy || !strings.Contains(err.Error(), "expected sound, lazy or no-vote") {
 		t.Error(d, err)
 	}
 	if text, err := Disk("").MarshalText(); err != nil || string(text) != "sound" {

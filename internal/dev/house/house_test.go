@@ -103,7 +103,7 @@ var allowed = map[string]string{
 	"explore/schedule":                       "node node/trace",
 	"explore/replay":                         "explore/schedule internal/numeral internal/walk node node/trace",
 	"explore/reduce":                         "explore explore/fuzz explore/schedule node node/trace",
-	"playground":                             "dedalus dedalus/highlight internal/atomicfile internal/browse internal/skeleton",
+	"playground":                             "molly dedalus dedalus/highlight internal/atomicfile internal/browse internal/skeleton",
 	"playground/engine":                      "molly datalog dedalus dedalus/highlight dedalus/syntax eval export/text export/wire failure internal/nearest internal/numeral protocols provenance verify viz/lamport viz/lineage viz/scene viz/svg",
 	"playground/wasm":                        "playground/engine",
 	"lsp":                                    "molly datalog dedalus dedalus/format dedalus/syntax eval export/text failure internal/numeral provenance verify verify/expect",
