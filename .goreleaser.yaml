@@ -32,6 +32,8 @@ archives:
       - LICENSE*
       - README.md
       - CHANGELOG.md
+      - CONTRIBUTING.md
+      - docs/*.md
       - docs/**/*
       - src: packed/man/*
         dst: man/man1

@@ -11,13 +11,16 @@ concurrency:
 jobs:
   run:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v4.2.2
-      - uses: actions/setup-go@v5.5.0
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # .ci/apidiff needs the last release
+      - uses: actions/setup-go@v6
         with:
           go-version-file: go.mod
           cache-dependency-path: |
             go.sum
             tools.sum
+      - uses: mamba-org/setup-micromamba@v2
       - run: .ci/run

@@ -5,27 +5,28 @@ on:
   workflow_dispatch:
     inputs:
       time:
-        description: how long all hunts together may take
+        description: total time budget
         default: 5h
 permissions:
   contents: read
 jobs:
-  hunts:
+  long-tests:
     runs-on: ubuntu-24.04
     timeout-minutes: 350
     steps:
-      - uses: actions/checkout@v4.2.2
-      - uses: actions/setup-go@v5.5.0
+      - uses: actions/checkout@v5
+      - uses: actions/setup-go@v6
         with:
           go-version-file: go.mod
           cache-dependency-path: |
             go.sum
             tools.sum
+      - uses: mamba-org/setup-micromamba@v2
       - run: .ci/tools
       - run: .ci/nightly -t "${TIME:-5h}" -o nightly
         env:
           TIME: ${{ inputs.time }}
-      - uses: actions/upload-artifact@v4.6.2
+      - uses: actions/upload-artifact@v6
         if: failure()
         with:
           name: nightly

@@ -24,11 +24,11 @@
   :group 'languages)
 
 (defcustom molly-program "molly"
-  "The program molly."
+  "The molly executable."
   :type 'string)
 
 (defcustom molly-indent-offset 4
-  "How far the second line of a clause is indented."
+  "Indentation of continuation lines."
   :type 'integer
   :safe #'integerp)
 
@@ -231,7 +231,7 @@ A comment stays where it is: it may go on with one behind a clause, below it."
                       " ")))
 
 (defun molly-format ()
-  "Format the buffer by `molly fmt'."
+  "Format the buffer with `molly fmt'."
   (interactive)
   (let ((out (generate-new-buffer " *molly fmt*")) (text (current-buffer)))
     (unwind-protect

@@ -14,7 +14,7 @@ const execute = promisify(execFile);
 export async function report(output: vscode.LogOutputChannel): Promise<void> {
   const document = vscode.window.activeTextEditor?.document;
   if (document?.languageId !== "dedalus" || document.uri.scheme !== "file") {
-    void vscode.window.showErrorMessage("A report is of a .ded file: open one.");
+    void vscode.window.showErrorMessage("Open a saved .ded file to create a report.");
     return;
   }
   if (document.isDirty && !(await document.save())) return;
