@@ -29,7 +29,7 @@ func Write(s *scene.Scene) []byte {
 		// The library sorts by ID.
 		d := g.Node(fmt.Sprintf("%08d", count))
 		nodes[n.ID] = d
-		d.Attr("label", n.Label)
+		d.Attr("label", escape(n.Label))
 		d.Attr("shape", n.Form)
 		var styles []string
 		if n.Form == "rounded" {
@@ -59,7 +59,7 @@ func Write(s *scene.Scene) []byte {
 		e := it.Edge
 		d := g.Edge(nodes[e.From], nodes[e.To])
 		if e.Label != "" {
-			d.Attr("label", e.Label)
+			d.Attr("label", escape(e.Label))
 			d.Attr("fontsize", "8")
 		}
 		d.Attr("pos", spline(e, s.H))
@@ -77,10 +77,18 @@ func Write(s *scene.Scene) []byte {
 	return []byte(g.String())
 }
 
+// Graphviz decodes HTML entities in labels, and does not know Go's escapes such as \t and \u00a0.
+var escapes = strings.NewReplacer("&", "&amp;", `\`, `\\`, `"`, `\"`, "\n", `\n`)
+
+// escape quotes a label so that Graphviz displays it unchanged. Control characters become spaces.
+func escape(text string) dot.Literal {
+	return dot.Literal(`"` + strings.Map(func(r rune) rune { return max(r, ' ') }, escapes.Replace(text)) + `"`)
+}
+
 // describe adds what an item means.
 func describe(a dot.AttributesMap, it scene.Item) {
 	if it.Title != "" {
-		a.Attr("tooltip", it.Title)
+		a.Attr("tooltip", escape(it.Title))
 	}
 	if it.Class != "" {
 		a.Attr("class", it.Class)

@@ -54,3 +54,11 @@ func TestGraphvizReads(t *testing.T) {
 		t.Errorf("Graphviz reads %d nodes:\n%s", n, out)
 	}
 }
+
+func TestEscaping(t *testing.T) {
+	got := string(Write(graph("&lt; \"a\"\\N\n\u00a0\t", "b")))
+	want := `="&amp;lt; \"a\"\\N\n` + "\u00a0 \""
+	if strings.Count(got, "label"+want) != 2 || !strings.Contains(got, "tooltip"+want) {
+		t.Errorf("want node label, edge label and tooltip %s in\n%s", want, got)
+	}
+}
