@@ -27,7 +27,9 @@ type diagram struct {
 	crammed  bool    // there is a label that has no place
 	windowed bool    // the execution goes on after the last time
 	crashed  map[string]int
-	outages  [][]viz.Outage // by lane
+	outages  [][]viz.Outage          // by lane
+	switches map[[2]int][]viz.Outage // by lane and the time at which they begin or end
+	gapWidth float64                 // of the widest axis label of a gap
 	inputs   map[int][]input
 	bands    []band
 	said     float64    // where what is said of bands is
@@ -38,8 +40,9 @@ type diagram struct {
 	labelled map[int][]*arrow // by the time below which their label is
 	flying   map[int][]*arrow // under way from a time to the next
 	cells    []outcomeRow
-	title    []string // its lines
-	legend   []string // what the labels are that are numbers
+	title    []string       // its lines
+	legend   []string       // what the labels are that are numbers
+	numbers  map[string]int // position in legend, from 1
 	below    []remark
 
 	top  float64   // of the first time
@@ -74,6 +77,7 @@ func planned(t viz.Trace, o Options, s setting, busy map[int]bool) *diagram {
 		Trace: t, Options: o, setting: s, size: o.Points(), face: scene.NewTypeface(o.Family), palette: o.Palette(),
 		lane: map[string]int{}, crashed: map[string]int{}, outages: make([][]viz.Outage, len(t.Nodes)), inputs: map[int][]input{},
 		sent: map[int][]*arrow{}, labelled: map[int][]*arrow{}, flying: map[int][]*arrow{}, tags: map[int][]tag{},
+		switches: map[[2]int][]viz.Outage{}, numbers: map[string]int{},
 	}
 	for i, n := range t.Nodes {
 		d.lane[n] = i
@@ -89,6 +93,10 @@ func planned(t viz.Trace, o Options, s setting, busy map[int]bool) *diagram {
 	for _, o := range t.Outages {
 		if lane, ok := d.lane[o.Node]; ok {
 			d.outages[lane] = append(d.outages[lane], o)
+			for _, time := range slices.Compact([]int{o.From, o.Until}) {
+				at := [2]int{lane, time}
+				d.switches[at] = append(d.switches[at], o)
+			}
 		}
 	}
 	d.gatherInputs()
@@ -122,6 +130,7 @@ func (d *diagram) plan(busy map[int]bool) {
 		r := row{time: t}
 		if d.Quiet > 0 && empty > d.Quiet {
 			r.more, r.gap = empty-1, true
+			d.gapWidth = max(d.gapWidth, d.face.Width(r.name(), d.labelSize(), false))
 		}
 		d.rows = append(d.rows, r)
 		t += r.more
@@ -156,6 +165,10 @@ type arrow struct {
 // span is how many times an arrow is under way: at least one.
 func (a *arrow) span() int { return max(1, a.arrives-a.sent) }
 
+// longSpan is the length, in rows, above which label placement ignores an arrow in crowded rows.
+// Otherwise a growing backlog of messages would take quadratic time and memory.
+const longSpan = 32
+
 // bundle makes arrows of messages.
 func (d *diagram) bundle() {
 	type key struct {
@@ -183,12 +196,23 @@ func (d *diagram) bundle() {
 	slices.SortStableFunc(d.arrows, func(a, b *arrow) int {
 		return cmp.Or(cmp.Compare(a.sent, b.sent), cmp.Compare(a.from, b.from), cmp.Compare(a.to, b.to))
 	})
+	uncrowded := d.First // the first row, from the current arrow on, with room for long arrows
 	for _, a := range d.arrows {
 		a.lines = d.labelOf(a)
 		d.sent[a.sent] = append(d.sent[a.sent], a)
 		middle := max(a.sent+min(a.span()/2, max(d.Last-1-a.sent, 0)), d.First)
 		d.labelled[middle] = append(d.labelled[middle], a)
-		for t := max(a.sent, d.First); t < a.sent+a.span() && t <= max(d.Last, a.sent); t++ {
+		first := max(a.sent, d.First)
+		if a.span() > longSpan {
+			uncrowded = max(uncrowded, first)
+			for len(d.flying[uncrowded]) > many {
+				uncrowded++
+			}
+			if first = uncrowded; middle < first {
+				d.flying[middle] = append(d.flying[middle], a)
+			}
+		}
+		for t := first; t < a.sent+a.span() && t <= max(d.Last, a.sent); t++ {
 			d.flying[t] = append(d.flying[t], a)
 		}
 	}
@@ -268,12 +292,7 @@ func (d *diagram) margin() float64 {
 	for _, r := range d.cells {
 		w = max(w, d.face.Width(r.name, d.size, false))
 	}
-	for _, r := range d.rows {
-		if r.gap {
-			w = max(w, d.face.Width(r.name(), d.labelSize(), false))
-		}
-	}
-	return w + d.side*d.size
+	return max(w, d.gapWidth) + d.side*d.size
 }
 
 // columns finds the places of the lanes: as close as names, labels and outcomes let them be.

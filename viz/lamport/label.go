@@ -2,7 +2,6 @@ package lamport
 
 import (
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -80,12 +79,11 @@ func (d *diagram) namesOf(a *arrow) []string {
 
 // key is the number that a legend explains.
 func (d *diagram) key(text string) string {
-	i := slices.Index(d.legend, text)
-	if i < 0 {
-		i = len(d.legend)
+	if d.numbers[text] == 0 {
 		d.legend = append(d.legend, text)
+		d.numbers[text] = len(d.legend)
 	}
-	return key(i + 1)
+	return key(d.numbers[text])
 }
 
 func key(n int) string { return fmt.Sprintf("[%d]", n) }

@@ -18,6 +18,8 @@ package lamport
 
 import (
 	"maps"
+	"math"
+	"slices"
 
 	"molly/viz"
 	"molly/viz/scene"
@@ -145,12 +147,17 @@ func aligned(left, right viz.Trace) (viz.Trace, viz.Trace) {
 // busy are the times at which there is something to show.
 func busy(t viz.Trace) map[int]bool {
 	times := map[int]bool{}
+	until := map[int]int{} // by send time: the latest arrival
 	for _, m := range t.Messages {
 		last := max(m.Arrives, m.Sent+1)
 		if m.Ending == viz.AfterEnd {
 			last = min(last, max(t.Last, m.Sent+1))
 		}
-		for time := m.Sent; time <= last; time++ {
+		until[m.Sent] = max(until[m.Sent], last)
+	}
+	time := math.MinInt
+	for _, sent := range slices.Sorted(maps.Keys(until)) {
+		for time = max(time, sent); time <= until[sent]; time++ {
 			times[time] = true
 		}
 	}

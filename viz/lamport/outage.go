@@ -2,7 +2,7 @@ package lamport
 
 import (
 	"fmt"
-	"slices"
+	"sort"
 	"strconv"
 
 	"molly/viz"
@@ -27,7 +27,9 @@ func (d *diagram) backY(o viz.Outage) float64 {
 
 // downAt reports whether a node is down at a time.
 func (d *diagram) downAt(lane, time int) bool {
-	return slices.ContainsFunc(d.outages[lane], func(o viz.Outage) bool { return o.From <= time && time < o.Until })
+	outages := d.outages[lane] // in time order
+	i := sort.Search(len(outages), func(i int) bool { return time < outages[i].Until })
+	return i < len(outages) && outages[i].From <= time
 }
 
 // up lists the stretches of a node's line from a height to another one.
@@ -91,7 +93,7 @@ func (d *diagram) outagesOf(lane int) {
 // switched adds the pieces of a node's line to where it goes down before a time, and from where it
 // is back.
 func (d *diagram) switched(lane, time int, last string, lastY float64) (string, float64) {
-	for _, o := range d.outages[lane] {
+	for _, o := range d.switches[[2]int{lane, time}] {
 		if o.From == time {
 			last, lastY = d.piece(lane, last, lastY, fmt.Sprintf("d%d.%d", lane, o.From), d.downY(o), false)
 		}
@@ -116,11 +118,9 @@ func (d *diagram) switched(lane, time int, last string, lastY float64) (string, 
 func (d *diagram) obstacles(time int, height float64) []scene.Box {
 	var list []scene.Box
 	w := d.outageWidth() + 1.4*d.size
-	for lane, outages := range d.outages {
-		for _, o := range outages {
-			if o.From == time+1 || o.Until == time+1 {
-				list = append(list, scene.Box{X0: d.x[lane] - 0.6*d.size, Y0: height - 1.6*d.size, X1: d.x[lane] - 0.6*d.size + w, Y1: height})
-			}
+	for lane := range d.Nodes {
+		if d.switches[[2]int{lane, time + 1}] != nil {
+			list = append(list, scene.Box{X0: d.x[lane] - 0.6*d.size, Y0: height - 1.6*d.size, X1: d.x[lane] - 0.6*d.size + w, Y1: height})
 		}
 	}
 	for i, y := range [...]float64{0, height} {

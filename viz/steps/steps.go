@@ -74,7 +74,7 @@ func (d *drawing) event(i int) {
 			mark("", d.links(i))
 		}
 	case node.SetState:
-		mark(r.Node, "state changed by hand")
+		mark(r.Node, "state edited")
 	}
 	if r.Broken != "" {
 		d.out.Crashes = append(d.out.Crashes, viz.Crash{Node: r.Node, Time: d.ranks[i]})
