@@ -1,4 +1,5 @@
 -- A session of Neovim with molly lsp: what it shows of $PROGRAM goes to standard output, as JSON.
+vim.deprecate = function(name) error(name .. ' is deprecated') end
 vim.opt.runtimepath:prepend(vim.fn.getcwd() .. '/nvim')
 vim.cmd('filetype plugin indent on')
 vim.lsp.config('molly', { cmd = { vim.env.MOLLY, 'lsp' } })
@@ -9,7 +10,8 @@ local seen = { filetype = vim.bo.filetype }
 
 local function titles()
   local list = {}
-  for _, lens in ipairs(vim.lsp.codelens.get(0)) do
+  for _, item in ipairs(vim.lsp.codelens.get(vim.lsp.codelens.enable and { bufnr = 0 } or 0)) do
+    local lens = item.lens or item
     table.insert(list, lens.command and lens.command.title or '')
   end
   return list

@@ -25,7 +25,7 @@ end
 function M.ask(command, target)
   local client = vim.lsp.get_clients({ name = 'molly' })[1]
   if not client then
-    vim.notify('molly lsp does not run', vim.log.levels.ERROR)
+    vim.notify('molly lsp is not running', vim.log.levels.ERROR)
     return
   end
   local argument = vim.tbl_extend('force', target, { show = false })
@@ -40,6 +40,10 @@ end
 
 -- refresh asks for the lenses of all buffers of a client anew: there are new verdicts.
 function M.refresh(id)
+  if vim.lsp.codelens.enable then -- Neovim 0.12 has its own handler
+    vim.lsp.handlers['workspace/codeLens/refresh'](nil, nil, { client_id = id })
+    return
+  end
   for buffer in pairs(vim.lsp.get_client_by_id(id).attached_buffers) do
     vim.lsp.codelens.refresh({ bufnr = buffer })
   end
@@ -57,6 +61,10 @@ function M.attach(client, buffer)
   add('MollyVerify', function() M.ask('molly.verify', { uri = uri }) end, {})
   add('MollyWhy', function(given) M.ask('molly.why', about(given)) end, { nargs = '?' })
   add('MollyWhyNot', function(given) M.ask('molly.whyNot', about(given)) end, { nargs = '?' })
+  if vim.lsp.codelens.enable then
+    vim.lsp.codelens.enable(true, { bufnr = buffer })
+    return
+  end
   local function refresh() vim.lsp.codelens.refresh({ bufnr = buffer }) end
   refresh()
   vim.api.nvim_create_autocmd({ 'BufEnter', 'InsertLeave', 'BufWritePost' }, { buffer = buffer, callback = refresh })
