@@ -110,7 +110,7 @@ func TestPage(t *testing.T) {
 	p.Text(`(() => { const n = view.nodes.findIndex(n => n.items.some(i => i.type === "Append")); document.querySelector('[data-node="' + n + '"][data-type="Append"]').focus(); return n; })()`)
 	p.keys("e")
 	p.Do(chromedp.SetValue("#ask-text", `{"Term": `), chromedp.Click("#ask-ok"))
-	p.Wait(`document.getElementById("ask-error").textContent.includes("no JSON")`)
+	p.Wait(`document.getElementById("ask-error").textContent.includes("Invalid JSON")`)
 	p.Do(chromedp.SetValue("#ask-text", `{"Term": "x"}`), chromedp.Click("#ask-ok"))
 	p.Wait(`document.getElementById("ask-error").textContent.includes("change Append")`)
 	p.Do(chromedp.SetValue("#ask-text", `{"Term": 40, "PrevIndex": 0}`), chromedp.Click("#ask-ok"))

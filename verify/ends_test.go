@@ -233,7 +233,7 @@ pre(N) :- got(N); post(N) :- got(N);`)
 		if name == "random" || name == "minimal" && program.Scenario.String() == "{O(a,b,1)}" {
 			want = program.Scenario.String()
 		}
-		if program.Pos.Line != 2 || program.Scenario.String() != want || !strings.Contains(program.Error(), "64 bits") {
+		if program.Pos.Line != 2 || program.Scenario.String() != want || !strings.Contains(program.Error(), "64-bit integer overflow") {
 			t.Errorf("%s: %v under %v", name, program, program.Scenario)
 		}
 	}

@@ -15,10 +15,10 @@ const mostMessages = 20
 
 // rolesInWords says of each role what has it, in the order in which they are written.
 func rolesInWords(p *datalog.Program) []roleInWords {
-	obliges := "affects only pre"
+	obliges := "affects only the pre relation"
 	switch {
 	case p.Never != datalog.NoRelation && p.HasInvariant():
-		obliges += " or never"
+		obliges += " or the never relation"
 	case p.Never != datalog.NoRelation:
 		obliges = "affects only the never relation"
 	}

@@ -18,9 +18,9 @@ const longest = 15
 // them, for two programs that hold. A program that takes longer than Options.For ends
 // there. On an error it returns what was measured before.
 func Figure11(ctx context.Context, o Options) (*Figure, error) {
-	f := &Figure{Name: "figure11", Title: "Figure 11: executions against combinations as EFF grows"}
+	f := &Figure{Name: "figure11", Title: "Figure 11: executions and combinations as EFF grows"}
 	f.Table.Head = []string{"EFF", "program", "specification", "combinations", "ldfi: executions", "ldfi: s"}
-	chart := plot.Lines{Title: "Executions of ldfi against combinations", X: plot.Axis{Label: "EFF"}, Y: plot.Axis{Label: "executions, or combinations", Log: true}}
+	chart := plot.Lines{Title: "LDFI executions and fault combinations", X: plot.Axis{Label: "EFF"}, Y: plot.Axis{Label: "executions or combinations", Log: true}}
 	defer func() { f.Plots = []Plot{{"figure11", chart.Draw(scene.Style{})}} }()
 	combinations := plot.Series{Name: "combinations"}
 	for i, name := range []string{"delivery/redun", "delivery/ack"} {
@@ -37,7 +37,7 @@ func Figure11(ctx context.Context, o Options) (*Figure, error) {
 				return f, err
 			}
 			if s.Stopped != "" {
-				f.Notes = append(f.Notes, fmt.Sprintf("%s: at %v ldfi is not done in %s.", name, spec, o.For))
+				f.Notes = append(f.Notes, fmt.Sprintf("%s: at %v ldfi did not finish within %s.", name, spec, o.For))
 				break
 			}
 			f.Table.Rows = append(f.Table.Rows, []string{

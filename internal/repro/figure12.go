@@ -68,9 +68,9 @@ func (o Options) broken(ctx context.Context, p broken) (*row, error) {
 			return nil, err
 		}
 		if larger == nil {
-			r.notes = append(r.notes, fmt.Sprintf("%s: %v is certified here, and no specification up to EOT %d breaks it on the path of a sweep.", p.name, spec, furthest))
+			r.notes = append(r.notes, fmt.Sprintf("%s: %v is certified here, and a sweep up to EOT %d finds no counterexample.", p.name, spec, furthest))
 		} else {
-			r.notes = append(r.notes, fmt.Sprintf("%s: the paper's %v is certified here; %v is the first on the path of a sweep that breaks.", p.name, spec, *larger))
+			r.notes = append(r.notes, fmt.Sprintf("%s: the paper's %v is certified here; a sweep first finds a counterexample at %v.", p.name, spec, *larger))
 			spec = *larger
 			if symbolic, err = b.search(ctx, spec, verify.Options{}); err != nil {
 				return nil, err
@@ -91,7 +91,7 @@ func (o Options) broken(ctx context.Context, p broken) (*row, error) {
 		executions, spread, time = fmt.Sprintf("%.2f", mean), fmt.Sprintf("%d…%d", least, most), seconds(random.Seconds)
 		r.random = mean
 		if n := len(random.Executions); n < random.Seeds {
-			spread += fmt.Sprintf(", %d of %d seeds in time", n, random.Seeds)
+			spread += fmt.Sprintf(", %d of %d seeds finished", n, random.Seeds)
 		}
 	}
 	if symbolic.Kind == verify.Counterexample {
@@ -120,7 +120,7 @@ func (s Search) text() string {
 	text := fmt.Sprint(s.Executions)
 	switch {
 	case s.Stopped != "":
-		text += ", not complete"
+		text += ", incomplete"
 	case s.NoneFound:
 		text += ", none found"
 	case s.Kind == verify.Certified:

@@ -22,9 +22,11 @@ const deepest = 400
 func Figure13(ctx context.Context, o Options) (*Figure, error) {
 	f := &Figure{Name: "figure13", Title: "Figure 13: programs without a counterexample"}
 	f.Table.Head = []string{"program", "specification", "rules (paper: lines)", "combinations (paper)", "verdict",
-		"ldfi: executions (paper)", "ldfi: s", "negation ignored: executions (paper)", "s", "ldfi, width 2: executions", "s", "symbolic: s", fmt.Sprintf("sweep in %s comes to", o.For), "times the paper's EFF", "what ended it"}
+		"ldfi: executions (paper)", "ldfi: s", "negation ignored: executions (paper)", "s", "ldfi, width 2: executions", "s", "symbolic: s", fmt.Sprintf("sweep result after %s", o.For),
+		"ratio to the paper's EFF",
+		"stopped by"}
 	chart := plot.Rows{
-		Title: "How far a sweep comes", X: plot.Axis{Label: "EFF that was certified", Log: true},
+		Title: "Bounds reached by a sweep", X: plot.Axis{Label: "certified EFF", Log: true},
 		Marks: []string{"paper, in 120 s", fmt.Sprintf("here, in %s", o.For)},
 	}
 	draw := func() { f.Plots = []Plot{{"figure13", chart.Draw(scene.Style{})}} }
@@ -81,13 +83,13 @@ func Figure13(ctx context.Context, o Options) (*Figure, error) {
 func wall(p *sweep.Path) string {
 	switch {
 	case errors.Is(p.Err, context.DeadlineExceeded):
-		return "the time"
+		return "time limit"
 	case p.Err != nil:
 		return p.Err.Error()
 	case p.Ending == sweep.Broken:
 		return fmt.Sprintf("a counterexample at %v, %v", p.Minimal.Spec, p.Minimal.Scenario)
 	case p.Ending == sweep.Certified:
-		return fmt.Sprintf("EOT %d, where the sweep was to end", deepest)
+		return fmt.Sprintf("maximum EOT %d", deepest)
 	}
 	return string(p.Ending)
 }
