@@ -9,6 +9,7 @@ import (
 
 	"molly/export/text"
 	"molly/export/wire"
+	"molly/internal/cli"
 	"molly/internal/man"
 	"molly/internal/nearest"
 )
@@ -36,7 +37,7 @@ func (t *tool) versionCommand() *cobra.Command {
 			return text.Version(&t.Out, build())
 		},
 	}
-	registerJSON(c, &asJSON)
+	cli.RegisterJSON(c, &asJSON)
 	return c
 }
 

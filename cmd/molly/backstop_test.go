@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"molly"
+	"molly/internal/cli"
 	"molly/internal/dev/sarifschema"
 	"molly/internal/process"
 	"molly/verify"
@@ -29,7 +30,7 @@ func TestAbandonedFolder(t *testing.T) {
 		t.Fatalf("a page that is begun has %d folders", len(there))
 	}
 	var stdout, stderr bytes.Buffer
-	tool := &tool{Process: process.New("molly", nil, &stdout, &stderr)}
+	tool := newTool(process.New("molly", nil, &stdout, &stderr))
 	tool.Printf("counterexample: …\n")
 	tool.Settle(exitCounterexample)
 	tool.Backstop.Unfinished(w.Abandon)
@@ -37,7 +38,7 @@ func TestAbandonedFolder(t *testing.T) {
 	defer cancel()
 	tool.Backstop.Watch(ctx)
 	<-tool.Backstop.Overdue()
-	if code := tool.abandon(context.DeadlineExceeded); code != exitCounterexample {
+	if code := tool.Abandon(context.DeadlineExceeded); code != exitCounterexample {
 		t.Errorf("the code is %d", code)
 	}
 	if there, _ := os.ReadDir(dir); len(there) != 0 {
@@ -54,16 +55,16 @@ func TestSettledForms(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for f, check := range map[form]func(text []byte) bool{
-		asText:   func(text []byte) bool { return bytes.HasPrefix(text, []byte("counterexample: ")) },
-		asJSON:   json.Valid,
-		asSARIF:  func(text []byte) bool { n, err := schema.Check(text); return err == nil && n == 2 },
-		asGitHub: func(text []byte) bool { return bytes.Count(text, []byte("title=molly%3A ")) == 2 },
+	for f, check := range map[cli.Format]func(text []byte) bool{
+		cli.Text:   func(text []byte) bool { return bytes.HasPrefix(text, []byte("counterexample: ")) },
+		cli.JSON:   json.Valid,
+		cli.SARIF:  func(text []byte) bool { n, err := schema.Check(text); return err == nil && n == 2 },
+		cli.GitHub: func(text []byte) bool { return bytes.Count(text, []byte("title=molly%3A ")) == 2 },
 	} {
 		for _, werror := range []bool{false, true} {
 			var stdout bytes.Buffer
-			tool := &tool{Process: process.New("molly", nil, &stdout, io.Discard)}
-			tool.output = output{form: f, werror: werror}
+			tool := newTool(process.New("molly", nil, &stdout, io.Discard))
+			tool.Output = cli.Output{Format: f, Werror: werror}
 			e, err := tool.begin(sources{}, molly.Options{}, []string{"delivery/simple"})
 			if err != nil {
 				t.Fatal(err)

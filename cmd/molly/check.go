@@ -10,6 +10,7 @@ import (
 	"molly/dedalus"
 	"molly/export/text"
 	"molly/export/wire"
+	"molly/internal/cli"
 	"molly/internal/numeral"
 	"molly/internal/process"
 )
@@ -23,7 +24,7 @@ func (t *tool) checkCommand() *cobra.Command {
 		RunE:  func(_ *cobra.Command, files []string) error { return t.check(s, files) },
 	}
 	s.register(c)
-	t.registerOutput(c, &s.json)
+	t.RegisterOutput(c, &s.json)
 	process.MemoryFlag(c)
 	process.TimeFlag(c)
 	return c
@@ -44,18 +45,18 @@ func (t *tool) check(s sources, files []string) error {
 	default:
 		found = program.Findings()
 	}
-	if t.output.form == asJSON {
-		found = t.raise(found)
+	if t.Output.Format == cli.JSON {
+		found = t.Raise(found)
 		if err := wire.Encode(&t.Out, wire.NewCheck(!found.HasErrors(), found)); err != nil || program != nil {
 			return err
 		}
 		return ended(exitUsage)
 	}
-	t.show(found)
+	t.Show(found)
 	switch {
 	case program == nil:
 		return usageError("%s, %s", numeral.Count(len(found.Errors()), "error"), numeral.Count(len(found.Warnings()), "warning"))
-	case t.output.form == asSARIF, t.counted(exitOK) != exitOK:
+	case t.Output.Format == cli.SARIF, t.Counted(exitOK) != exitOK:
 		return nil // it is all said
 	}
 	return text.Sound(&t.Out, t.style, program.Datalog(), len(found.Warnings()))

@@ -74,7 +74,7 @@ func (t *tool) checkCertificate(ctx context.Context, k *certificateCheck, name s
 	if err != nil {
 		return err
 	}
-	t.show(program.Warnings)
+	t.Show(program.Warnings)
 	p := terminal.NewProgress(t.Stderr, 0)
 	p.Say("checking the certificate")
 	var proof bytes.Buffer

@@ -61,7 +61,7 @@ func (t *tool) compile(c *cobra.Command, f *compileFlags, files []string) error 
 	if err = cmp.Or(err, context.Cause(t.Context())); err != nil {
 		return e.failed(err)
 	}
-	e.show(e.warnings)
+	e.Show(e.warnings)
 	t.Printf("%s", program)
 	return nil
 }
@@ -76,7 +76,7 @@ func (t *tool) rewrite(c *cobra.Command, f *compileFlags, files []string) error 
 		return err
 	}
 	unused := unusedFlags(c, "--to asp or souffle", "eot", "eff", "crashes", "nodes", "omit", "crash", "late", "twice", "outage", "input", "delay", "no-loss", "fifo", "restarts", "outcomes", "max-facts")
-	t.show(append(append(program.Warnings, unused...), program.OwnHorizon()...))
+	t.Show(append(append(program.Warnings, unused...), program.OwnHorizon()...))
 	t.Printf("%s", program.Rewritten())
 	return context.Cause(t.Context())
 }

@@ -11,6 +11,7 @@ import (
 	"molly/circuit/bdd"
 	"molly/export/text"
 	"molly/export/wire"
+	"molly/internal/cli"
 	"molly/internal/flagvalue"
 	"molly/verify"
 	"molly/viz/view"
@@ -23,7 +24,7 @@ type countFlags struct {
 	curve    flagvalue.Span
 	steps    int
 	maxNodes int
-	plot     pictureFlag
+	plot     cli.DrawFlag
 }
 
 func (t *tool) countCommand() *cobra.Command {
@@ -49,8 +50,8 @@ func (t *tool) countCommand() *cobra.Command {
 	flags.IntVar(&f.steps, "steps", 10, "number of logarithmically spaced rates for --curve")
 	flags.IntVar(&f.maxNodes, "max-nodes", bdd.DefaultMaxNodes,
 		"limit the decision diagram to `N` nodes (70 bytes each)")
-	f.plot.register(c, "the --curve")
-	f.plot.sized(c)
+	f.plot.Register(c, "the --curve")
+	f.plot.RegisterWidth(c)
 	flagvalue.Complete(c, "curve")
 	return c
 }
@@ -62,12 +63,12 @@ func (f *countFlags) check(c *cobra.Command) error {
 		return usageError("--curve cannot be combined with --loss: both set the loss rate")
 	case !curve && c.Flags().Changed("steps"):
 		return usageError("--steps requires --curve")
-	case c.Flags().Changed("width") && len(f.plot.paths) == 0:
+	case c.Flags().Changed("width") && !f.plot.Requested():
 		return usageError("--width requires --draw")
-	case !curve && len(f.plot.paths) > 0:
+	case !curve && f.plot.Requested():
 		return usageError("--draw requires --curve")
 	}
-	return f.plot.fits()
+	return f.plot.Validate()
 }
 
 func (t *tool) count(c *cobra.Command, f *countFlags, files []string) error {
@@ -83,14 +84,14 @@ func (t *tool) count(c *cobra.Command, f *countFlags, files []string) error {
 	elapsed := time.Since(start)
 	var large *bdd.TooLargeError
 	if errors.As(err, &large) {
-		err = &outcome{exitInconclusive, "too large to count: " + err.Error() + "\nRaise the limit with --max-nodes"}
+		err = cli.Exit(exitInconclusive, "too large to count: "+err.Error()+"\nRaise the limit with --max-nodes")
 	}
 	if err != nil {
 		return e.failed(err)
 	}
-	if len(f.plot.targets) > 0 {
+	if f.plot.Requested() {
 		title := fmt.Sprintf("%s under %v, crash probability %s", e.Program.Name(), e.Spec, chances[0].Crash)
-		if err := t.writePicture(view.Chances(title, chances, f.plot.style()), &figureFlags{width: f.plot.width}, f.plot.targets, ""); err != nil {
+		if err := f.plot.Write(&t.Tool, view.Chances(title, chances, f.plot.Style()), ""); err != nil {
 			return err
 		}
 	}
@@ -99,7 +100,7 @@ func (t *tool) count(c *cobra.Command, f *countFlags, files []string) error {
 		out.Warnings, out.Elapsed = wire.Diagnostics(e.warnings), wire.Seconds(elapsed)
 		return wire.Encode(&t.Out, out)
 	}
-	e.show(e.warnings)
+	e.Show(e.warnings)
 	if f.curve.String() != "" {
 		return text.Curve(&t.Out, chances)
 	}

@@ -3,15 +3,15 @@ package main
 import (
 	"context"
 	"errors"
-	"molly"
 
 	"github.com/spf13/cobra"
 
+	"molly"
 	"molly/failure"
+	"molly/internal/cli"
 	"molly/internal/flagvalue"
 	"molly/provenance"
 	"molly/verify"
-	"molly/viz/format"
 	"molly/viz/lamport"
 	"molly/viz/lineage"
 	"molly/viz/scene"
@@ -28,7 +28,7 @@ type drawFlags struct {
 	arguments      bool
 	times          flagvalue.Times
 	lineage        lineageFlags
-	figure         figureFlags
+	figure         cli.FigureFlags
 }
 
 func (t *tool) drawCommand() *cobra.Command {
@@ -49,7 +49,7 @@ func (t *tool) drawCommand() *cobra.Command {
 	flagvalue.Complete(c, "times", "all")
 	flagvalue.Among(c, &f.only, "only", "messages to draw", []string{"all", "lineage"}, false, true)
 	f.lineage.register(c)
-	f.figure.register(c)
+	f.figure.Register(c)
 	return c
 }
 
@@ -57,7 +57,7 @@ func (t *tool) draw(c *cobra.Command, f *drawFlags, files []string) error {
 	if err := f.check(c); err != nil {
 		return err
 	}
-	targets, err := f.figure.targets()
+	targets, err := f.figure.Targets()
 	if err != nil {
 		return err
 	}
@@ -94,8 +94,8 @@ func (t *tool) draw(c *cobra.Command, f *drawFlags, files []string) error {
 	if err != nil {
 		return err
 	}
-	e.show(e.warnings)
-	return t.writePicture(picture, &f.figure, targets, f.smaller())
+	e.Show(e.warnings)
+	return t.WriteFigure(picture, &f.figure, targets, f.smaller())
 }
 
 // check refuses flags that contradict each other.
@@ -131,7 +131,7 @@ func (e *session) findCounterexample(c *cobra.Command) (*verify.Verdict, error) 
 	case err != nil:
 		return nil, err
 	}
-	return nil, &outcome{exitInconclusive, "no counterexample was found: " + v.Reason}
+	return nil, cli.Exit(exitInconclusive, "no counterexample was found: "+v.Reason)
 }
 
 // smaller says what makes the picture smaller.
@@ -149,9 +149,9 @@ func (f *drawFlags) smaller() string {
 
 // picture draws what the flags ask for.
 func (f *drawFlags) picture(ctx context.Context, c *cobra.Command, q *molly.Question, sc failure.Scenario, goals []provenance.Goal) (*scene.Scene, error) {
-	style, how := f.figure.laidOut(c), molly.Picture{Difference: f.difference}
+	style, how := f.figure.Style(c), molly.Picture{Difference: f.difference}
 	if c.Flags().Changed("title") {
-		how.Title = &f.figure.title
+		how.Title = &f.figure.Title
 	}
 	if f.lineage.goal == "" {
 		if first := f.times.First; first >= q.Spec.EOT {
@@ -168,37 +168,9 @@ func (f *drawFlags) picture(ctx context.Context, c *cobra.Command, q *molly.Ques
 	return picture, err
 }
 
-// pictureFlag is --draw, of commands that search.
-type pictureFlag struct {
-	paths   []string
-	width   flagvalue.Length
-	targets []format.Target
-}
-
-func (f *pictureFlag) register(c *cobra.Command, what string) {
-	c.Flags().StringArrayVar(&f.paths, "draw", nil, "draw "+what+" to `file`; the extension selects the format (repeatable)")
-}
-
-// sized adds how wide the picture is.
-func (f *pictureFlag) sized(c *cobra.Command) {
-	c.Flags().Var(&f.width, "width", "fit the figure to this width, such as 84mm, 3.3in or 240pt")
-	flagvalue.Complete(c, "width")
-}
-
-// style is that of the picture.
-func (f *pictureFlag) style() scene.Style { return scene.Style{Width: f.width.Points} }
-
-// fits reads where the picture goes.
-func (f *pictureFlag) fits() (err error) {
-	if f.targets, err = format.Targets(f.paths, "svg"); err != nil {
-		return usageError("--draw %v", err)
-	}
-	return nil
-}
-
-// draw draws a counterexample; where there is none, it says so.
-func (f *pictureFlag) draw(ctx context.Context, e *session, found *failure.Scenario) error {
-	if len(f.targets) == 0 {
+// drawFound draws a counterexample; where there is none, it says so.
+func (e *session) drawFound(ctx context.Context, f *cli.DrawFlag, found *failure.Scenario) error {
+	if !f.Requested() {
 		return nil
 	}
 	if found == nil {
@@ -209,7 +181,7 @@ func (f *pictureFlag) draw(ctx context.Context, e *session, found *failure.Scena
 	if err != nil {
 		return err
 	}
-	return e.writePicture(picture, &figureFlags{}, f.targets, (&drawFlags{}).smaller())
+	return f.Write(&e.Tool, picture, (&drawFlags{}).smaller())
 }
 
 // firstFound is the first counterexample of a verdict, or nil.

@@ -238,11 +238,11 @@ func (w *writes) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// A result that cannot be written is no success.
+// A result that cannot write the result is no success.
 func TestFullDisk(t *testing.T) {
 	var stderr bytes.Buffer
 	code := run([]string{"verify", "delivery/ack"}, nil, full{}, &stderr)
-	if code != exitInternal || !strings.Contains(stderr.String(), "cannot be written: no space") {
+	if code != exitInternal || !strings.Contains(stderr.String(), "cannot write the result: no space") {
 		t.Errorf("code %d: %s", code, stderr.String())
 	}
 }
@@ -266,8 +266,8 @@ func TestClassify(t *testing.T) {
 		{context.DeadlineExceeded, exitInconclusive},
 		{fmt.Errorf("further up: %w", context.Canceled), exitInterrupted},
 	} {
-		if got := classify(c.err); got.code != c.code || (c.code > 1) != (got.text != "") {
-			t.Errorf("%v: code %d with %q, want %d", c.err, got.code, got.text, c.code)
+		if got := classify(c.err); got.Code != c.code || (c.code > 1) != (got.Text != "") {
+			t.Errorf("%v: code %d with %q, want %d", c.err, got.Code, got.Text, c.code)
 		}
 	}
 }

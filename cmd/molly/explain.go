@@ -83,7 +83,7 @@ func (t *tool) explain(c *cobra.Command, f *explainFlags, args []string) error {
 		}
 		err = wire.EncodeUntil(ctx, &t.Out, out)
 	} else {
-		e.show(e.warnings)
+		e.Show(e.warnings)
 		violated := x.Violated
 		if len(goals) > 0 {
 			violated = nil
@@ -98,7 +98,7 @@ func (t *tool) explain(c *cobra.Command, f *explainFlags, args []string) error {
 		return err
 	case cut != nil:
 		o := classify(cut)
-		o.text += "\nThis explanation is based on this run only; other executions were not evaluated."
+		o.Text += "\nThis explanation is based on this run only; other executions were not evaluated."
 		return o
 	case len(goals) == 0 && len(graph.Roots) > 0:
 		return ended(exitCounterexample) // a violation was printed

@@ -11,6 +11,7 @@ import (
 	"molly"
 	"molly/dedalus/format"
 	"molly/internal/atomicfile"
+	"molly/internal/cli"
 	"molly/internal/numeral"
 )
 
@@ -60,7 +61,7 @@ func (t *tool) format(f fmtFlags, names []string) error {
 			var wrong *format.Error
 			switch {
 			case errors.As(err, &wrong):
-				t.show(wrong.Diagnostics)
+				t.Show(wrong.Diagnostics)
 				bad++
 			case err != nil:
 				return err
@@ -73,7 +74,7 @@ func (t *tool) format(f fmtFlags, names []string) error {
 	case bad > 0:
 		return usageError("%s cannot be formatted", numeral.Count(bad, "file"))
 	case f.check && different > 0:
-		return &outcome{exitCounterexample, numeral.Count(different, "file") + " not formatted; molly fmt -w formats"}
+		return cli.Exit(exitCounterexample, numeral.Count(different, "file")+" not formatted; molly fmt -w formats")
 	}
 	return nil
 }

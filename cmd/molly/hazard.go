@@ -57,7 +57,7 @@ func (t *tool) hazard(c *cobra.Command, f *hazardFlags, files []string) error {
 		out.Warnings = wire.Diagnostics(e.warnings)
 		written = wire.Encode(&t.Out, out)
 	} else {
-		e.show(e.warnings)
+		e.Show(e.warnings)
 		written = text.Hazard(&t.Out, t.style, e.Subject(), found)
 	}
 	switch {

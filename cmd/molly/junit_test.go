@@ -64,10 +64,10 @@ func TestTestIsInterrupted(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	report := filepath.Join(t.TempDir(), "report.xml")
-	tool := &tool{Process: process.New("molly", nil, io.Discard, io.Discard)}
+	tool := newTool(process.New("molly", nil, io.Discard, io.Discard))
 	got := classify(tool.test(ctx, &testFlags{jobs: 2, junit: report}, []string{"delivery"}))
-	if got.code != exitInterrupted || !strings.HasPrefix(got.text, "interrupted after 0 of ") {
-		t.Errorf("it ends with %d: %s", got.code, got.text)
+	if got.Code != exitInterrupted || !strings.HasPrefix(got.Text, "interrupted after 0 of ") {
+		t.Errorf("it ends with %d: %s", got.Code, got.Text)
 	}
 	if _, err := os.Stat(report); err == nil {
 		t.Error("there is a report")
@@ -75,7 +75,7 @@ func TestTestIsInterrupted(t *testing.T) {
 	full, end := context.WithCancelCause(t.Context())
 	end(&memlimit.Exceeded{})
 	got = classify(tool.test(full, &testFlags{jobs: 2}, []string{"delivery"}))
-	if got.code != exitInconclusive || !strings.Contains(got.text, " after 0 of ") {
-		t.Errorf("without memory it ends with %d: %s", got.code, got.text)
+	if got.Code != exitInconclusive || !strings.Contains(got.Text, " after 0 of ") {
+		t.Errorf("without memory it ends with %d: %s", got.Code, got.Text)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"molly"
 	"molly/export/text"
 	"molly/export/wire"
+	"molly/internal/cli"
 	"molly/internal/process"
 )
 
@@ -18,7 +19,7 @@ func (t *tool) lintCommand() *cobra.Command {
 		RunE:  func(_ *cobra.Command, names []string) error { return t.lint(s, names) },
 	}
 	s.register(c)
-	t.registerOutput(c, &s.json)
+	t.RegisterOutput(c, &s.json)
 	process.MemoryFlag(c)
 	process.TimeFlag(c)
 	return c
@@ -27,7 +28,7 @@ func (t *tool) lintCommand() *cobra.Command {
 // lint prints what was found, also where a bound came first.
 func (t *tool) lint(s sources, names []string) error {
 	found, err := molly.Sources{Include: s.include, Define: s.define, Stdin: t.Stdin}.Lint(t.Context(), names...)
-	found = t.raise(found)
+	found = t.Raise(found)
 	code := exitOK
 	if found.HasErrors() {
 		code = exitUsage
@@ -37,8 +38,8 @@ func (t *tool) lint(s sources, names []string) error {
 			err = wire.Encode(&t.Out, wire.NewLint(found))
 		}
 	} else {
-		t.show(found)
-		if err == nil && t.output.form != asSARIF {
+		t.Show(found)
+		if err == nil && t.Output.Format != cli.SARIF {
 			err = text.Linted(&t.Out, found)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"molly"
+	"molly/internal/cli"
 	"molly/internal/flagvalue"
 	"molly/internal/numeral"
 	"molly/verify"
@@ -28,12 +29,7 @@ func (s *sources) register(c *cobra.Command) {
 	c.ValidArgsFunction = flagvalue.CompleteFiles
 }
 
-func (s *sources) registerJSON(c *cobra.Command) { registerJSON(c, &s.json) }
-
-// registerJSON adds --json.
-func registerJSON(c *cobra.Command, json *bool) {
-	c.Flags().BoolVar(json, "json", false, "print the result as JSON (docs/json.md)")
-}
+func (s *sources) registerJSON(c *cobra.Command) { cli.RegisterJSON(c, &s.json) }
 
 // options are what the flags say, and of the options of a search what belongs to the question.
 func options(s flagvalue.Setting, o verify.Options) molly.Options {
@@ -51,8 +47,8 @@ func (t *tool) load(s sources, files []string) (*molly.Program, error) {
 	program, err := t.read(s, files)
 	var wrong *molly.LoadError
 	if errors.As(err, &wrong) {
-		t.show(wrong.Diagnostics)
-		return nil, &outcome{exitUsage, numeral.Count(len(wrong.Diagnostics.Errors()), "error")}
+		t.Show(wrong.Diagnostics)
+		return nil, cli.Exit(exitUsage, numeral.Count(len(wrong.Diagnostics.Errors()), "error"))
 	}
 	var definition *molly.DefinitionError
 	if errors.As(err, &definition) {

@@ -3,6 +3,7 @@ package main
 import (
 	"github.com/spf13/cobra"
 
+	"molly/internal/cli"
 	"molly/lsp"
 )
 
@@ -21,7 +22,7 @@ func (t *tool) lspCommand() *cobra.Command {
 func (t *tool) lsp() error {
 	err := lsp.Serve(t.Context(), t.Stdin, t.Stdout, lsp.Options{Version: build().Version, Docs: docs})
 	if err == lsp.ErrNoShutdown {
-		return &outcome{1, err.Error()}
+		return cli.Exit(1, err.Error())
 	}
 	return err
 }

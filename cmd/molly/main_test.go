@@ -18,7 +18,7 @@ import (
 var update = flag.Bool("update", false, "rewrite the expected output in testdata/script and docs/json.md")
 
 func TestMain(m *testing.M) {
-	testscript.Main(m, map[string]func(){"molly": recorded})
+	testscript.Main(m, map[string]func(){"molly": recorded, "locks": locksMain})
 }
 
 // recorded is main, but the JSON that it prints is also written to the folder that

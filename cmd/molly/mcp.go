@@ -21,7 +21,7 @@ func (t *tool) mcpCommand() *cobra.Command {
 	c.RunE = func(*cobra.Command, []string) error {
 		limits, err := process.LimitsOf(c)
 		if err != nil {
-			return boundError(err)
+			return err
 		}
 		return mcp.Serve(c.Context(), t.Stdin, t.Stdout, mcp.Options{Version: build().Version, Time: limits.Time, Memory: limits.Memory})
 	}

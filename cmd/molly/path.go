@@ -4,9 +4,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"molly/failure"
+	"molly/internal/command"
 	"molly/internal/target"
 	"molly/node"
-	"molly/node/host"
 )
 
 // pathFlag is the flags by which an execution is opened as steps of nodes.
@@ -44,5 +44,5 @@ func (p *pathFlag) follow(e *session, sc *failure.Scenario) error {
 	}
 	subject := target.Program(s, e.Program)
 	subject.Words = tr.Options
-	return subject.Debug(e.Context(), host.Debug{Path: tr, Tell: e.tellPage(true)})
+	return subject.Debug(e.Context(), command.Debug{Path: tr, Tell: command.AnnounceDebugger(&e.Tool, true)})
 }

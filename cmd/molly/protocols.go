@@ -8,6 +8,7 @@ import (
 	"molly"
 	"molly/export/text"
 	"molly/export/wire"
+	"molly/internal/cli"
 	"molly/internal/flagvalue"
 	"molly/protocols"
 )
@@ -51,7 +52,7 @@ func (t *tool) protocolsListCommand() *cobra.Command {
 			return text.Protocols(&t.Out, t.style, list)
 		},
 	}
-	registerJSON(c, &asJSON)
+	cli.RegisterJSON(c, &asJSON)
 	return c
 }
 

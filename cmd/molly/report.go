@@ -12,6 +12,7 @@ import (
 	"molly/export/prototype"
 	"molly/export/text"
 	"molly/internal/atomicfile"
+	"molly/internal/cli"
 	"molly/internal/flagvalue"
 	"molly/internal/numeral"
 	"molly/internal/process"
@@ -74,7 +75,7 @@ func (t *tool) report(c *cobra.Command, f *reportFlags, files []string) error {
 		return e.failed(searchErr)
 	}
 	if errors.Is(searchErr, context.Canceled) {
-		return &outcome{exitInterrupted, fmt.Sprintf("interrupted after %s: no report was written", numeral.Count(v.Executions, "execution"))}
+		return cli.Exit(exitInterrupted, fmt.Sprintf("interrupted after %s: no report was written", numeral.Count(v.Executions, "execution")))
 	}
 	e.warn(v.Warnings)
 	page.hurried = process.IsBound(searchErr)
@@ -86,13 +87,13 @@ func (t *tool) report(c *cobra.Command, f *reportFlags, files []string) error {
 		}
 		return err
 	}
-	e.show(e.warnings)
+	e.Show(e.warnings)
 	written := text.Written{Folder: f.folder, File: "index.html", Result: page.written}
 	if f.prototype {
 		written.File = "runs.json"
 	}
 	if page.written.Cut != nil {
-		written.Cut = classify(page.written.Cut).text
+		written.Cut = classify(page.written.Cut).Text
 	}
 	if searchErr != nil {
 		written.Early = v.Reason
@@ -193,7 +194,7 @@ func (f *pageFlag) write(ctx context.Context, e *session, o verify.Options, v *v
 
 // announce says that a report will be large.
 func (e *session) announce(bytes, executions int) {
-	e.show(dedalus.Diagnostics{dedalus.Warned("large-report",
+	e.Show(dedalus.Diagnostics{dedalus.Warned("large-report",
 		"the report will take about %d MB for %s; lower --limit to reduce it",
 		(bytes+500_000)/1_000_000, numeral.Count(executions, "execution"))})
 }

@@ -13,6 +13,7 @@ import (
 
 	"molly"
 	"molly/export/text"
+	"molly/internal/cli"
 	"molly/internal/numeral"
 	"molly/internal/process"
 	"molly/internal/repro"
@@ -26,7 +27,7 @@ type reproFlags struct {
 	folder string
 	limit  time.Duration
 	demi   demi.Options
-	plot   pictureFlag
+	plot   cli.DrawFlag
 	page   pageFlag // a folder that has one report for each program
 }
 
@@ -54,7 +55,7 @@ func (t *tool) reproCommand() *cobra.Command {
 	c.Flags().IntVar(&f.demi.Seeds, "seeds", 10, "demi: minimize `N` executions per bug")
 	c.Flags().IntVar(&f.demi.Executions, "executions", 1000,
 		"demi: limit each of the paper's minimization methods to `N` executions")
-	f.plot.register(c, "the figure's plot")
+	f.plot.Register(c, "the figure's plot")
 	f.page.register(c, "the executions of each program")
 	return c
 }
@@ -63,13 +64,13 @@ func (t *tool) repro(ctx context.Context, f *reproFlags, which string) error {
 	if f.limit <= 0 {
 		return usageError("--for %v: must be positive", f.limit)
 	}
-	if len(f.plot.paths) > 0 && which == "all" {
+	if f.plot.Requested() && which == "all" {
 		return usageError("--draw requires a single figure; use -o to write all plots")
 	}
 	if f.page.folder != "" && which == "figure11" {
 		return usageError("--report applies only to figure12 and figure13")
 	}
-	if err := f.plot.fits(); err != nil {
+	if err := f.plot.Validate(); err != nil {
 		return err
 	}
 	p := terminal.NewProgress(t.Stderr, 0)
@@ -79,8 +80,8 @@ func (t *tool) repro(ctx context.Context, f *reproFlags, which string) error {
 	if err != nil {
 		return err
 	}
-	if len(f.plot.targets) > 0 {
-		if err := t.writePicture(figures[0].Plots[0].Scene, &figureFlags{}, f.plot.targets, ""); err != nil {
+	if f.plot.Requested() {
+		if err := f.plot.Write(&t.Tool, figures[0].Plots[0].Scene, ""); err != nil {
 			return err
 		}
 	}

@@ -52,7 +52,7 @@ func (f *runFlags) chooseFormat(c *cobra.Command) error {
 }
 
 func (x *execution) printText() error {
-	x.show(x.warnings)
+	x.Show(x.warnings)
 	return text.Run(x.Context(), &x.Out, x.style, x.Subject(), x.Judged, x.view)
 }
 
@@ -67,13 +67,13 @@ func (x *execution) printJSON() error {
 }
 
 func (x *execution) printShiViz() error {
-	x.show(x.warnings)
+	x.Show(x.warnings)
 	notes := shiviz.Violations(x.Datalog(), x.Nodes, x.Violated)
 	return shiviz.Write(x.Context(), &x.Out, x.Datalog(), x.Nodes, x.Run, notes)
 }
 
 func (x *execution) printITF() error {
-	x.show(x.warnings)
+	x.Show(x.warnings)
 	trace, err := itf.New(x.Context(), x.Datalog(), x.Run, x.view.Relations, x.Program.Name(), len(x.Violated) > 0)
 	if err != nil {
 		return err

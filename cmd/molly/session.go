@@ -9,6 +9,7 @@ import (
 	"molly"
 	"molly/dedalus"
 	"molly/export/text"
+	"molly/internal/cli"
 	"molly/verify"
 )
 
@@ -28,7 +29,7 @@ func (t *tool) begin(s sources, o molly.Options, files []string) (*session, erro
 	}
 	q, err := program.Question(o)
 	if err != nil {
-		t.show(program.Warnings)
+		t.Show(program.Warnings)
 		return nil, usageError("%s", text.SettingError(err))
 	}
 	e := &session{tool: t, Question: q, warnings: q.Warnings()}
@@ -51,19 +52,19 @@ func (e *session) note(code, format string, args ...any) {
 // failed is the end of a command that has no result. What is wrong with the program is rendered as
 // the checks render theirs.
 func (e *session) failed(err error) error {
-	e.show(e.warnings)
+	e.Show(e.warnings)
 	var program *verify.ProgramError
 	var narrow *verify.NarrowError
 	switch {
 	case errors.As(err, &program):
-		e.show(dedalus.Diagnostics{text.Overflow(e.Program.Program, program)})
+		e.Show(dedalus.Diagnostics{text.Overflow(e.Program.Program, program)})
 		ending := "the program has no result under " + e.Spec.String()
 		if !e.single {
 			ending += "\nSee for yourself: " + e.Subject().Command("run", program.Scenario)
 		}
-		return &outcome{exitUsage, ending}
+		return cli.Exit(exitUsage, ending)
 	case errors.As(err, &narrow):
-		e.show(dedalus.Diagnostics{text.Narrow(e.Program.Program, narrow)})
+		e.Show(dedalus.Diagnostics{text.Narrow(e.Program.Program, narrow)})
 		return usageError("the integers of the other engine have 32 bits, from %d to %d: this program needs more under %v",
 			-math.MaxInt32, math.MaxInt32, e.Spec)
 	}

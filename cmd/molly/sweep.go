@@ -16,6 +16,7 @@ import (
 	"molly/export/wire"
 	"molly/failure"
 	"molly/hazard/solver"
+	"molly/internal/cli"
 	"molly/internal/flagvalue"
 	"molly/internal/process"
 	"molly/sweep"
@@ -33,7 +34,7 @@ type sweepFlags struct {
 	shifts  flagvalue.Shifts
 	journal string
 	options verify.Options
-	picture pictureFlag
+	picture cli.DrawFlag
 	page    pageFlag
 }
 
@@ -62,7 +63,7 @@ func (t *tool) sweepCommand() *cobra.Command {
 	process.TimeFlag(c)
 	flags.Var(flagvalue.Former{Flag: flags.Lookup("timeout")}, "for", "alias for --timeout")
 	flags.Lookup("for").Hidden = true
-	f.picture.register(c, "the first counterexample")
+	f.picture.Register(c, "the first counterexample")
 	f.page.register(c, "the first failing specification")
 	return c
 }
@@ -74,15 +75,15 @@ func (t *tool) sweep(c *cobra.Command, f *sweepFlags, files []string) error {
 	if f.maxEOT < 1 || f.maxEOT > dedalus.LargestEOT {
 		return usageError("--max-eot %d: must be between 1 and %d", f.maxEOT, dedalus.LargestEOT)
 	}
-	if f.grid || len(f.shifts.List) > 0 {
-		if len(f.picture.paths) > 0 {
+	if f.grid || len(f.sweptInputs()) > 0 {
+		if f.picture.Requested() {
 			return usageError("--draw cannot be combined with --grid or --shift")
 		}
 		if f.page.folder != "" {
 			return usageError("--report cannot be combined with --grid or --shift")
 		}
 	}
-	if err := cmp.Or(f.picture.fits(), f.page.fits()); err != nil {
+	if err := cmp.Or(f.picture.Validate(), f.page.fits()); err != nil {
 		return err
 	}
 	e, err := t.begin(f.sources, molly.Options{
@@ -93,7 +94,7 @@ func (t *tool) sweep(c *cobra.Command, f *sweepFlags, files []string) error {
 		return err
 	}
 	plan := sweep.Plan{Options: sweep.Options{MaxEOT: f.maxEOT, MinCrashes: f.crashes.From, MaxCrashes: f.crashes.To}, Grid: f.grid}
-	if plan.Variants, err = sweep.Variants(e.Datalog(), f.shifts.List); err != nil {
+	if plan.Variants, err = sweep.Variants(e.Datalog(), f.sweptInputs()); err != nil {
 		return err
 	}
 	if f.journal != "" {
@@ -106,7 +107,7 @@ func (t *tool) sweep(c *cobra.Command, f *sweepFlags, files []string) error {
 		}
 		defer plan.Journal.Close()
 	}
-	e.show(e.warnings)
+	e.Show(e.warnings)
 	e.warnings = nil // they are shown
 	// say writes a part of the result at once: a sweep takes its time, and what is decided is worth
 	// reading.
@@ -147,10 +148,10 @@ func (f *sweepFlags) pictures(ctx context.Context, e session, broken *sweep.Cell
 			return err
 		}
 	}
-	err = f.picture.draw(ctx, &e, found)
-	e.show(e.warnings)
+	err = e.drawFound(ctx, &f.picture, found)
+	e.Show(e.warnings)
 	if err == nil && broken == nil && f.page.folder != "" {
-		e.show(dedalus.Diagnostics{dedalus.Warned("nothing-reported",
+		e.Show(dedalus.Diagnostics{dedalus.Warned("nothing-reported",
 			"--report: no counterexample, so no report was written")})
 	}
 	return err
@@ -169,4 +170,11 @@ func sweepCode(r *sweep.Result) int {
 		return exitInconclusive
 	}
 	return exitOK
+}
+
+func (f *sweepFlags) sweptInputs() (list []sweep.Shift) {
+	for _, s := range f.shifts.List {
+		list = append(list, sweep.Shift(s))
+	}
+	return list
 }

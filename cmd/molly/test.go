@@ -24,9 +24,12 @@ import (
 	"molly/export/sarif"
 	"molly/export/text"
 	"molly/export/wire"
+	"molly/internal/cli"
+	"molly/internal/command"
 	"molly/internal/flagvalue"
 	"molly/internal/numeral"
 	"molly/internal/process"
+	"molly/internal/target"
 	"molly/verify/expect"
 )
 
@@ -40,6 +43,7 @@ type testFlags struct {
 	shard    expect.Shard
 	junit    string
 	baseline baselineFlags
+	exec     command.ExecPolicy
 
 	certificates string
 }
@@ -52,7 +56,7 @@ func (t *tool) testCommand() *cobra.Command {
 		RunE:  func(c *cobra.Command, dirs []string) error { return t.test(c.Context(), &f, dirs) },
 	}
 	f.sources.register(c)
-	t.registerOutput(c, &f.sources.json)
+	t.RegisterOutput(c, &f.sources.json)
 	process.MemoryFlag(c)
 	process.TimeFlag(c)
 	flags := c.Flags()
@@ -67,19 +71,20 @@ func (t *tool) testCommand() *cobra.Command {
 	flags.StringVar(&f.certificates, "certificates", "",
 		"write a certificate for each verdict under `dir`, for molly check-certificate")
 	f.baseline.register(c)
+	f.exec.Register(c)
 	flagvalue.Complete(c, "timeout-each")
 	flagvalue.Complete(c, "shard")
 	return c
 }
 
 // fits refuses flags that mean nothing, before any work is done.
-func (f *testFlags) fits(o output) error {
+func (f *testFlags) fits(o cli.Output) error {
 	switch {
 	case f.jobs < 1:
 		return usageError("--jobs %d: must be at least 1", f.jobs)
 	case f.each < 0:
 		return usageError("--timeout-each %v: must be positive", f.each)
-	case f.junit == "-" && o.form != asText:
+	case f.junit == "-" && o.Format != cli.Text:
 		return usageError("--junit - and --format both write to standard output: give --junit a file name")
 	case f.junit != "-" && canWrite("junit", f.junit) != nil:
 		return canWrite("junit", f.junit)
@@ -91,7 +96,7 @@ func (f *testFlags) fits(o output) error {
 }
 
 func (t *tool) test(ctx context.Context, f *testFlags, dirs []string) error {
-	if err := f.fits(t.output); err != nil {
+	if err := f.fits(t.Output); err != nil {
 		return err
 	}
 	if len(dirs) == 0 {
@@ -105,6 +110,7 @@ func (t *tool) test(ctx context.Context, f *testFlags, dirs []string) error {
 	if err != nil {
 		return err
 	}
+	open := command.New(&t.Tool, target.Resolver{Tool: &t.Tool}).Opener(w.traces, f.exec)
 	var found outcomes
 	var why error
 	found.tested, why = molly.Test(ctx, w.files, f.jobs, func(x expect.Tested) { t.tell(ctx, f, x) })
@@ -114,25 +120,25 @@ func (t *tool) test(ctx context.Context, f *testFlags, dirs []string) error {
 		}
 	}
 	if len(w.traces) > 0 {
-		found.replayed, why = replay.Run(ctx, w.traces, t.openTrace, replay.Options{Jobs: f.jobs, Limit: f.each}, func(r *replay.Result) { t.tellTrace(f, r) })
+		found.replayed, why = replay.Run(ctx, w.traces, open, replay.Options{Jobs: f.jobs, Limit: f.each}, func(r *replay.Result) { t.tellTrace(f, r) })
 		t.tellFolders(f, found.replayed)
 	}
 	end := f.end(found, why)
 	if f.baseline.changed != nil {
 		found.changes = known.Compare(found.judged(), func(k expect.Known) bool { return f.shard.First() && w.missing(k, dirs) })
-		if end.code == exitOK && slices.ContainsFunc(found.changes, expect.Change.Matters) {
-			end.code = exitCounterexample
+		if end.Code == exitOK && slices.ContainsFunc(found.changes, expect.Change.Matters) {
+			end.Code = exitCounterexample
 		}
 		t.findChanges(found.changes, found.tested)
 	}
 	err = t.result(f, end, found)
-	if err == nil && end.code != exitInterrupted {
+	if err == nil && end.Code != exitInterrupted {
 		err = cmp.Or(t.writeJUnit(f, found), f.baseline.write(found, end))
 	}
 	if err != nil {
 		return err
 	}
-	return end.orNil()
+	return end.OrNil()
 }
 
 // work is what is tested.
@@ -187,10 +193,10 @@ type outcomes struct {
 
 // chosen are the files with what is to be checked of them.
 func (t *tool) chosen(f *testFlags, all []*expect.File, pattern *regexp.Regexp) []*expect.File {
-	if t.output.form != asJSON || t.output.werror {
+	if t.Output.Format != cli.JSON || t.Output.Werror {
 		expect.Once(all)
 	}
-	if t.output.werror {
+	if t.Output.Werror {
 		expect.WarningsAsErrors(all)
 	}
 	files := expect.Matching(all, pattern)
@@ -202,20 +208,20 @@ func (t *tool) chosen(f *testFlags, all []*expect.File, pattern *regexp.Regexp) 
 
 // tell shows what came of a file.
 func (t *tool) tell(ctx context.Context, f *testFlags, x expect.Tested) {
-	t.show(x.Warnings)
-	t.show(x.Errors)
-	if t.output.words() {
+	t.Show(x.Warnings)
+	t.Show(x.Errors)
+	if t.Output.IsText() {
 		if f.baseline.changed == nil || f.verbose || x.Held() < len(x.Results) || x.Bad() {
 			_ = text.Tested(t.words(f), t.style, x, f.sources.include, f.verbose) // a buffer takes everything
 		}
 		_ = t.Flush() // the end of the command says what went wrong
 	}
-	if t.output.form < asSARIF {
+	if t.Output.Format < cli.SARIF {
 		return
 	}
 	for _, r := range x.Results {
 		if d, ok := text.Failed(x, f.sources.include, r); ok {
-			t.find(sarif.OfTest(ctx, d, x, r))
+			t.AddFindings(sarif.OfTest(ctx, d, x, r))
 		}
 	}
 }
@@ -229,17 +235,17 @@ func (t *tool) words(f *testFlags) io.Writer {
 }
 
 // end is how the command ends.
-func (f *testFlags) end(found outcomes, why error) *outcome {
-	sum, traces, end := expect.Sum(found.tested), replay.Sum(found.replayed), &outcome{}
+func (f *testFlags) end(found outcomes, why error) *cli.Outcome {
+	sum, traces, end := expect.Sum(found.tested), replay.Sum(found.replayed), &cli.Outcome{}
 	if why != nil {
 		end = afterFiles(why, sum.Done+traces.All()-traces[replay.NotReached], sum.Files+traces.All())
 	}
 	switch {
-	case end.code == exitInterrupted:
+	case end.Code == exitInterrupted:
 	case sum.Bad > 0, traces[replay.Unreadable] > 0:
-		return &outcome{code: exitUsage}
+		return &cli.Outcome{Code: exitUsage}
 	case !sum.OK(), traces.Failed() > 0:
-		end.code = exitCounterexample // known, although not all was reached
+		end.Code = exitCounterexample // known, although not all was reached
 	case sum.Undecided+traces[replay.Undecided] > 0 && why == nil:
 		all := numeral.Count(sum.Expectations, "expectation")
 		switch n := traces.All(); {
@@ -248,16 +254,16 @@ func (f *testFlags) end(found outcomes, why error) *outcome {
 		case n > 0:
 			all += " and " + numeral.Count(n, "trace")
 		}
-		return &outcome{exitInconclusive, fmt.Sprintf("%d of %s not decided in %v", sum.Undecided+traces[replay.Undecided], all, f.each)}
+		return cli.Exit(exitInconclusive, fmt.Sprintf("%d of %s not decided in %v", sum.Undecided+traces[replay.Undecided], all, f.each))
 	}
 	return end
 }
 
 // result prints what came of all files.
-func (t *tool) result(f *testFlags, end *outcome, found outcomes) error {
-	switch t.output.form {
-	case asJSON:
-		if end.code == exitInterrupted {
+func (t *tool) result(f *testFlags, end *cli.Outcome, found outcomes) error {
+	switch t.Output.Format {
+	case cli.JSON:
+		if end.Code == exitInterrupted {
 			return nil
 		}
 		out := wire.NewTest(found.tested, found.replayed)
@@ -265,7 +271,7 @@ func (t *tool) result(f *testFlags, end *outcome, found outcomes) error {
 			out.Changes = wire.NewVerdictChanges(found.changes)
 		}
 		return wire.Encode(&t.Out, out)
-	case asSARIF:
+	case cli.SARIF:
 		return nil
 	}
 	var err error
@@ -290,19 +296,8 @@ func (t *tool) writeJUnit(f *testFlags, found outcomes) error {
 }
 
 // afterFiles is the end at a bound, or at an interrupt.
-func afterFiles(why error, done, files int) *outcome {
-	return after(why, done, numeral.Count(files, "file"))
-}
-
-// after is the end at a bound, or at an interrupt, after so many of all.
-func after(why error, done int, all string) *outcome {
-	end := classify(why)
-	said, _, _ := strings.Cut(end.text, "\n")
-	end.text = fmt.Sprintf("%s after %d of %s", said, done, all)
-	if process.IsMemory(why) {
-		end.text += "\nReduce parallelism with -j, or raise the limit with --max-memory"
-	}
-	return end
+func afterFiles(why error, done, files int) *cli.Outcome {
+	return cli.Partial(why, done, numeral.Count(files, "file"))
 }
 
 // expecting reads the files that expect something.

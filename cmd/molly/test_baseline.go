@@ -11,6 +11,7 @@ import (
 	"molly/export/text"
 	"molly/export/wire"
 	"molly/internal/atomicfile"
+	"molly/internal/cli"
 	"molly/verify/expect"
 )
 
@@ -44,7 +45,7 @@ func (f *baselineFlags) read(t *tool) (expect.Baseline, error) {
 
 // findChanges adds what is not as it was to the findings.
 func (t *tool) findChanges(changes []expect.Change, tested []expect.Tested) {
-	if t.output.form < asSARIF {
+	if t.Output.Format < cli.SARIF {
 		return
 	}
 	programs := map[string]*dedalus.Program{}
@@ -53,22 +54,22 @@ func (t *tool) findChanges(changes []expect.Change, tested []expect.Tested) {
 	}
 	for _, c := range changes {
 		if c.Matters() {
-			t.show(dedalus.Diagnostics{text.Changed(c, programs[c.Now().File])})
+			t.Show(dedalus.Diagnostics{text.Changed(c, programs[c.Now().File])})
 		}
 	}
 }
 
 // write writes what was found, if everything has a result.
-func (f *baselineFlags) write(found outcomes, end *outcome) error {
+func (f *baselineFlags) write(found outcomes, end *cli.Outcome) error {
 	traces := replay.Sum(found.replayed)
 	switch sum := expect.Sum(found.tested); {
 	case f.save == "":
 		return nil
 	case sum.Bad > 0 || sum.Reached < sum.Expectations || traces[replay.Unreadable]+traces[replay.NotReached] > 0:
-		if end.text != "" {
-			end.text += "\n"
+		if end.Text != "" {
+			end.Text += "\n"
 		}
-		end.text += "--save-baseline: nothing was written, since not everything has a result"
+		end.Text += "--save-baseline: nothing was written, since not everything has a result"
 		return nil
 	}
 	var file bytes.Buffer

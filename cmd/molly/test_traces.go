@@ -8,6 +8,7 @@ import (
 	"molly/datalog"
 	"molly/explore/replay"
 	"molly/export/text"
+	"molly/internal/command"
 	"molly/verify/expect"
 )
 
@@ -48,16 +49,16 @@ func (f *testFlags) ofShard(traces []string, before int) (list []string) {
 
 // tellTrace shows what came of a trace.
 func (t *tool) tellTrace(f *testFlags, r *replay.Result) {
-	if t.output.words() {
+	if t.Output.IsText() {
 		_ = text.Traced(t.words(f), t.style, r, f.verbose) // a buffer takes everything
 	}
-	t.findTrace(r)
+	command.ReportReplay(&t.Tool, r)
 	_ = t.Flush() // the end of the command says what went wrong
 }
 
 // tellFolders shows what came of the traces of each folder.
 func (t *tool) tellFolders(f *testFlags, list []*replay.Result) {
-	if t.output.words() {
+	if t.Output.IsText() {
 		_ = text.TracedFolders(t.words(f), t.style, list)
 	}
 }

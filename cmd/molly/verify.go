@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"molly/internal/cli"
 	"molly/internal/flagvalue"
 	"molly/internal/numeral"
 	"molly/internal/process"
@@ -20,7 +21,7 @@ type verifyFlags struct {
 	searchFlags
 	strict      bool
 	certificate certificate
-	picture     pictureFlag
+	picture     cli.DrawFlag
 	page        pageFlag
 	path        pathFlag
 
@@ -36,7 +37,7 @@ func (t *tool) verifyCommand() *cobra.Command {
 		RunE:  func(c *cobra.Command, files []string) error { return t.verify(c, &f, files) },
 	}
 	f.registerSearch(c)
-	t.registerOutput(c, &f.sources.json)
+	t.RegisterOutput(c, &f.sources.json)
 	o := &f.options
 	f.registerStrategy(c,
 		"with --all, group counterexamples that differ only by renaming symmetric nodes")
@@ -47,7 +48,7 @@ func (t *tool) verifyCommand() *cobra.Command {
 	flags.BoolVar(&t.style.EachLoss, "each-loss", false,
 		"list lost messages individually instead of grouping them")
 	f.certificate.register(c)
-	f.picture.register(c, "the counterexample")
+	f.picture.Register(c, "the counterexample")
 	f.page.register(c, "the result")
 	f.path.register(c, "the counterexample")
 	return c
@@ -62,7 +63,7 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 	if err := f.listed(); err != nil {
 		return usageError("%v", err)
 	}
-	for _, fits := range []func() error{f.certificate.fits, f.picture.fits, f.page.fits} {
+	for _, fits := range []func() error{f.certificate.fits, f.picture.Validate, f.page.fits} {
 		if err := fits(); err != nil {
 			return err
 		}
@@ -70,7 +71,7 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 	f.options.IgnoreNegation = f.options.IgnoreNegation && f.options.Strategy == verify.LDFI
 	f.unused(c, e)
 	r := &report{session: e, options: f.options, strict: f.strict, certificate: f.certificate}
-	if f.options.All && t.output.form != asSARIF {
+	if f.options.All && t.Output.Format != cli.SARIF {
 		r.list = &listing{report: r, json: f.sources.json}
 		r.options.Progress = r.list.tell
 	}
@@ -95,7 +96,7 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 	if err := r.certificate.make(shown, e, r.verdict); err != nil {
 		return err
 	}
-	if err := f.picture.draw(shown, e, firstFound(r.verdict)); err != nil {
+	if err := e.drawFound(shown, &f.picture, firstFound(r.verdict)); err != nil {
 		if shown.Err() == nil {
 			return err
 		}
@@ -107,10 +108,10 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 		}
 		e.givenUp("nothing-reported", f.page.name, context.Cause(shown))
 	} else if f.page.written.Cut != nil {
-		e.note("cut-report", "--report: only %s written: %s", numeral.Count(f.page.written.Shown, "execution"), classify(f.page.written.Cut).text)
+		e.note("cut-report", "--report: only %s written: %s", numeral.Count(f.page.written.Shown, "execution"), classify(f.page.written.Cut).Text)
 	}
-	if t.output.form != asJSON {
-		r.show(r.warnings)
+	if t.Output.Format != cli.JSON {
+		r.Show(r.warnings)
 	}
 	if err := r.print(shown); err != nil {
 		return err
@@ -132,24 +133,24 @@ func (r *report) settle(ctx context.Context) error {
 	if r.certificate.file != "" {
 		brief.certificate.err = errors.New("time limit exceeded")
 	}
-	before := r.output // what follows says it again
-	if r.output.form >= asSARIF {
-		r.show(r.warnings)
+	before := r.Output // what follows says it again
+	if r.Output.Format >= cli.SARIF {
+		r.Show(r.warnings)
 	} else {
-		r.raise(r.warnings)
+		r.Raise(r.warnings)
 	}
 	err := brief.print(ctx)
-	if r.output.form == asSARIF {
-		r.log(&outcome{code: r.counted(r.code(ctx))})
+	if r.Output.Format == cli.SARIF {
+		r.Log(&cli.Outcome{Code: r.Counted(r.code(ctx))})
 	}
-	r.tool.Settle(r.counted(r.code(ctx)))
-	r.output = before
+	r.tool.Settle(r.Counted(r.code(ctx)))
+	r.Output = before
 	return err
 }
 
 // givenUp warns that something was not written because of a timeout.
 func (e *session) givenUp(code, flag string, why error) {
-	e.note(code, "%s: nothing was written: %s", flag, classify(why).text)
+	e.note(code, "%s: nothing was written: %s", flag, classify(why).Text)
 }
 
 // search verifies and shows how far it is.

@@ -8,32 +8,33 @@ import (
 	"molly/export/sarif"
 	"molly/export/text"
 	"molly/export/wire"
+	"molly/internal/cli"
 	"molly/internal/numeral"
 	"molly/verify"
 )
 
 // print prints the report in the form that is asked for.
 func (r *report) print(ctx context.Context) (err error) {
-	if r.verdict.Vacuous && r.output.form <= asJSON {
-		r.raise(dedalus.Diagnostics{r.vacuous()}) // these forms say it in their own way
+	if r.verdict.Vacuous && r.Output.Format <= cli.JSON {
+		r.Raise(dedalus.Diagnostics{r.vacuous()}) // these forms say it in their own way
 	}
-	switch r.output.form {
-	case asJSON:
+	switch r.Output.Format {
+	case cli.JSON:
 		return r.json(ctx)
-	case asText, asGitHub:
+	case cli.Text, cli.GitHub:
 		err = r.text(ctx)
 	}
-	if err != nil || r.output.form == asText {
+	if err != nil || r.Output.Format == cli.Text {
 		return err
 	}
 	for _, f := range r.verdict.Findings {
-		r.find(r.counterexample(ctx, f))
+		r.AddFindings(r.counterexample(ctx, f))
 	}
 	switch {
 	case r.verdict.Vacuous:
-		r.show(dedalus.Diagnostics{r.vacuous()})
+		r.Show(dedalus.Diagnostics{r.vacuous()})
 	case r.verdict.Kind == verify.Unknown:
-		r.show(dedalus.Diagnostics{text.Unknown(r.Subject(), r.Program.Program, r.verdict.Reason)})
+		r.Show(dedalus.Diagnostics{text.Unknown(r.Subject(), r.Program.Program, r.verdict.Reason)})
 	}
 	return nil
 }
@@ -41,7 +42,7 @@ func (r *report) print(ctx context.Context) (err error) {
 // counterexample is one as a finding, with the steps of its run where there is time for them.
 func (r *report) counterexample(ctx context.Context, f verify.Finding) sarif.Finding {
 	found := sarif.Finding{Diagnostic: text.Found(r.Subject(), r.Program.Program, f)}
-	if r.brief || r.output.form != asSARIF {
+	if r.brief || r.Output.Format != cli.SARIF {
 		return found
 	}
 	if run, err := r.RunAtEOT(ctx, f.Scenario); err == nil {
@@ -63,7 +64,7 @@ func (r *report) json(ctx context.Context) error {
 		return err
 	}
 	out := wire.NewVerify(r.Datalog(), r.verdict, r.options, func(n *big.Int) string { return numeral.Exactly(ctx, n) })
-	out.Certificate, out.Warnings, out.Elapsed = r.certificate.json(), wire.Diagnostics(r.raise(r.warnings)), wire.Seconds(r.elapsed)
+	out.Certificate, out.Warnings, out.Elapsed = r.certificate.json(), wire.Diagnostics(r.Raise(r.warnings)), wire.Seconds(r.elapsed)
 	return wire.Encode(&r.Out, out)
 }
 
@@ -93,7 +94,7 @@ func (r *report) explained(ctx context.Context) (why text.Explained, err error) 
 	}
 	why, err = r.Explained(ctx, r.verdict)
 	if err != nil && ctx.Err() != nil {
-		why.Unexplained, err = classify(context.Cause(ctx)).text+" before the cause was found; run molly explain", nil
+		why.Unexplained, err = classify(context.Cause(ctx)).Text+" before the cause was found; run molly explain", nil
 	}
 	return why, err
 }

@@ -40,7 +40,7 @@ func (t *tool) watchCommand() *cobra.Command {
 	w.flags.registerSearch(w.command)
 	w.command.Flags().BoolVar(&t.style.EachLoss, "each-loss", false,
 		"list lost messages individually instead of grouping them")
-	w.flags.picture.register(w.command, "the counterexample")
+	w.flags.picture.Register(w.command, "the counterexample")
 	w.flags.page.register(w.command, "the result")
 	return w.command
 }
@@ -49,7 +49,7 @@ func (w *watching) run(c *cobra.Command, files []string) error {
 	if slices.Contains(files, "-") {
 		return usageError("cannot watch standard input: name a file")
 	}
-	for _, fits := range []func() error{func() error { return checkBounds(c) }, w.flags.picture.fits, w.flags.page.fits} {
+	for _, fits := range []func() error{func() error { return checkBounds(c) }, w.flags.picture.Validate, w.flags.page.fits} {
 		if err := fits(); err != nil {
 			return err
 		}
@@ -76,10 +76,10 @@ func (w *watching) round(ctx context.Context, changed []string) error {
 	stop, err := process.Bound(w.command)
 	defer stop()
 	if err != nil {
-		return boundError(err)
+		return err
 	}
 	terminal.Clear(w.Stdout)
-	t, flags := &tool{Process: w.Within(w.command.Context()), style: w.style}, w.flags
+	t, flags := newTool(w.Within(w.command.Context())), w.flags
 	program, err := t.read(flags.sources, w.files)
 	w.watch(program, err)
 	if len(changed) > 0 {
@@ -90,13 +90,13 @@ func (w *watching) round(ctx context.Context, changed []string) error {
 	if cause := context.Cause(ctx); cause != nil {
 		return cause // and what was found is about an older text
 	}
-	if end.code == exitInternal {
+	if end.Code == exitInternal {
 		return end
 	}
-	if end.text != "" {
-		t.Complain(end.text)
+	if end.Text != "" {
+		t.Complain(end.Text)
 	}
-	now := text.Standing{Problem: end.text}
+	now := text.Standing{Problem: end.Text}
 	if flags.found != nil {
 		now.Verdict = flags.found.verdict
 		if err := t.Flush(); err != nil {
@@ -107,7 +107,7 @@ func (w *watching) round(ctx context.Context, changed []string) error {
 			return cause
 		}
 		if err != nil {
-			t.Complain(classify(err).text)
+			t.Complain(classify(err).Text)
 		}
 	}
 	_ = text.Since(&t.Out, w.style, w.last, now)
@@ -156,7 +156,7 @@ func (t *tool) expected(s sources, files []string) error {
 	}
 	t.Printf("\n")
 	_, err = molly.Test(t.Context(), list, runtime.GOMAXPROCS(0), func(x expect.Tested) {
-		t.show(x.Errors)
+		t.Show(x.Errors)
 		_ = text.Tested(&t.Out, t.style, x, s.include, false)
 	})
 	return err

@@ -35,13 +35,13 @@ func (r *Result) Text(out io.Writer) error {
 func (s Stage) said() string {
 	switch s.Name {
 	case "again":
-		return "search near it"
+		return "random search"
 	case "smallest":
-		return "all that are shorter"
+		return "exhaustive search"
 	case "initial":
-		return "as it was recorded"
+		return "original trace"
 	case "check":
-		return "each event left out once"
+		return "minimality check"
 	}
 	if s.Round > 0 {
 		return s.Name + ", again"
@@ -51,20 +51,20 @@ func (s Stage) said() string {
 
 // said is what is known of the result.
 func (r *Result) said() string {
-	ended := map[Ending]string{Spent: "As many executions were done as are allowed. ", Interrupted: "Interrupted. "}[r.Ending]
+	ended := map[Ending]string{Spent: "Execution limit reached. ", Interrupted: "Interrupted. "}[r.Ending]
 	n := len(r.Trace.Records)
 	if r.Minimal {
-		return fmt.Sprintf("%sEach of these %d events is needed: the others alone do not violate this.", ended, n)
+		return fmt.Sprintf("%sEach of these %d events is needed: the trace is 1-minimal.", ended, n)
 	}
-	return fmt.Sprintf("%sIt was not checked whether each of these %d events is needed.", ended, n)
+	return fmt.Sprintf("%sThese %d events were not checked for 1-minimality.", ended, n)
 }
 
 // said is what is known of shorter executions.
 func (l Lower) said() string {
 	if l.Proved {
-		return fmt.Sprintf("No execution with these events from outside is shorter: all of up to %d events were tried (%d events done).", l.Tried, l.Events)
+		return fmt.Sprintf("No shorter violation exists with these external events: searched up to length %d (%d events executed).", l.Tried, l.Events)
 	}
-	return fmt.Sprintf("All executions of up to %d events with these events from outside were tried (%d events done): what is shorter has more.", l.Tried, l.Events)
+	return fmt.Sprintf("With these external events, the violation needs more than %d events (%d events executed).", l.Tried, l.Events)
 }
 
 // without writes what becomes of the execution without each of its events, once for those for which it is the same.
@@ -106,14 +106,14 @@ func ranges(list []int) string {
 
 // said is what becomes of the execution without one of its events.
 func (l Left) said(others int) string {
-	violated := "nothing is violated"
+	violated := "no violation"
 	if l.Violation != nil {
 		violated = "another violation: " + l.Violation.Text
 	}
 	if l.Fit == others {
-		return fmt.Sprintf("the other %d can be done, %s", others, violated)
+		return fmt.Sprintf("the other %d still run, %s", others, violated)
 	}
-	return fmt.Sprintf("%d of the other %d can be done, %s", l.Fit, others, violated)
+	return fmt.Sprintf("%d of the other %d still run, %s", l.Fit, others, violated)
 }
 
 // Timing writes how long the stages took.

@@ -83,11 +83,11 @@ func TestStatus(t *testing.T) {
 		{with(bad, "", "bug"), replay.Violated, "two hold the lock, " + at + ", as recorded"},
 		{with(bad, none, "bug"), replay.Violated, "two hold the lock, " + at + ", as recorded"},
 		{with(bad, violation, "bug"), replay.OK, "expected: two hold the lock, " + at + ", as recorded"},
-		{with(bad, ""), replay.OK, "no violation any more: "},
-		{with(bad, none), replay.OK, "no violation any more"},
-		{with(bad, violation), replay.Gone, "a violation is expected, and it does not happen any more"},
-		{with(other, "", "bug"), replay.Violated, "recorded was something else, " + at},
-		{with(other, violation, "bug"), replay.Violated, "recorded was something else, " + at},
+		{with(bad, ""), replay.OK, "the violation no longer occurs: "},
+		{with(bad, none), replay.OK, "the violation no longer occurs"},
+		{with(bad, violation), replay.Gone, "the expected violation no longer occurs"},
+		{with(other, "", "bug"), replay.Violated, "the trace recorded something else, " + at},
+		{with(other, violation, "bug"), replay.Violated, "the trace recorded something else, " + at},
 		{with(good, "", "bug"), replay.OK, "300 events, all as recorded"},
 		{with(good, violation, "bug"), replay.Gone, "300 events, all as recorded"},
 		{with(good, ""), replay.Differs, "the messages that are sent"},
@@ -157,7 +157,7 @@ func TestJobs(t *testing.T) {
 func TestBounds(t *testing.T) {
 	files := []replay.File{{Name: "a.trace", Trace: with(recorded(t, false), "", "bug")}}
 	list, err := replay.Run(t.Context(), files, open, replay.Options{Jobs: 1, Limit: time.Nanosecond}, func(*replay.Result) {})
-	if err != nil || list[0].Status != replay.Undecided || list[0].Problem() != "not done in 1ns" {
+	if err != nil || list[0].Status != replay.Undecided || list[0].Problem() != "timed out after 1ns" {
 		t.Errorf("%v %v", list[0], err)
 	}
 	ctx, cancel := context.WithCancel(t.Context())

@@ -14,15 +14,15 @@ func (r *Result) Problem() string {
 	case Violated:
 		return r.violated()
 	case Gone:
-		return "a violation is expected, and it does not happen any more: " + r.followed()
+		return "the expected violation no longer occurs: " + r.followed()
 	case Differs:
 		return r.differs()
 	case Unreadable:
 		return r.Err.Error()
 	case Undecided:
-		return fmt.Sprintf("not done in %v", r.Limit)
+		return fmt.Sprintf("timed out after %v", r.Limit)
 	case NotReached:
-		return "not reached: the time or the memory was used up"
+		return "not reached: resource limit exceeded"
 	}
 	return ""
 }
@@ -35,7 +35,7 @@ func (r *Result) String() string {
 	case r.Violation != nil:
 		return "expected: " + r.violated()
 	case r.recorded() != nil:
-		return "no violation any more: " + r.followed()
+		return "the violation no longer occurs: " + r.followed()
 	case r.Difference != nil:
 		return "no violation: " + r.followed()
 	}
@@ -50,7 +50,7 @@ func (r *Result) violated() string {
 	case was == nil:
 		text += "; no violation was recorded"
 	case !r.Same():
-		text += fmt.Sprintf("; recorded was %s, at event %d", was.Violation.Fingerprint, was.N)
+		text += fmt.Sprintf("; the trace recorded %s, at event %d", was.Violation.Fingerprint, was.N)
 	case was.N != r.At:
 		text += fmt.Sprintf("; recorded at event %d", was.N)
 	case r.Difference == nil:
@@ -98,7 +98,7 @@ func (r *Result) followed() string {
 		}
 	}
 	say(r.Exact, "exactly")
-	say(r.Outside, "from outside")
+	say(r.Outside, "external")
 	for _, level := range schedule.Levels() {
 		say(r.Like[level], "by "+level.String())
 	}

@@ -6,22 +6,9 @@ import (
 
 	"molly/dedalus"
 	"molly/failure"
+	"molly/internal/shell"
 	"molly/verify"
 )
-
-// Quote writes a word so that a shell reads it as one.
-func Quote(word string) string {
-	plain := word != ""
-	for _, c := range word {
-		if !strings.ContainsRune("_-./:@,=+%", c) && (c < '0' || c > '9') && (c < 'a' || c > 'z') && (c < 'A' || c > 'Z') {
-			plain = false
-		}
-	}
-	if plain {
-		return word
-	}
-	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
-}
 
 // Command writes the command line that does something with the program in its setting, under some
 // faults: molly run, molly explain, molly verify.
@@ -131,3 +118,6 @@ func (s Subject) quotedFiles() []string {
 	}
 	return words
 }
+
+// Quote quotes a word for a POSIX shell, if necessary.
+func Quote(word string) string { return shell.Quote(word) }

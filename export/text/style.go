@@ -1,6 +1,9 @@
 package text
 
-import "molly/failure"
+import (
+	"molly/failure"
+	"molly/internal/render/ansi"
+)
 
 // Style says how text may look. The zero value is plain: for files, pipes and tests.
 type Style struct {
@@ -23,9 +26,9 @@ type Colour string
 
 // The colours.
 const (
-	Good  Colour = "32;1"
-	Bad   Colour = "31;1"
-	Doubt Colour = "33;1"
+	Good  Colour = ansi.Good
+	Bad   Colour = ansi.Bad
+	Doubt Colour = ansi.Doubt
 	Title Colour = "1"
 	Faint Colour = "2"
 )
@@ -35,5 +38,5 @@ func (s Style) Paint(c Colour, text string) string {
 	if !s.Colour {
 		return text
 	}
-	return "\x1b[" + string(c) + "m" + text + "\x1b[0m"
+	return ansi.Paint(string(c), text)
 }

@@ -1,16 +1,15 @@
 package text
 
 import (
-	"fmt"
 	"io"
 	"path/filepath"
 	"strings"
 	"time"
 
-	"molly/datalog"
 	"molly/dedalus"
 	"molly/explore/replay"
 	"molly/internal/numeral"
+	"molly/internal/render/nodetext"
 	"molly/node"
 )
 
@@ -18,47 +17,22 @@ import (
 // traces are their statuses, too.
 const CodeViolated = string(replay.Violated)
 
-// Violated is the finding that an execution violates something after event n; file is the trace to which it was saved, or "".
+// Violated returns the diagnostic for a violation after event n. file is the saved trace, or "".
 func Violated(file string, n int, v *node.Violation) dedalus.Diagnostic {
-	d := dedalus.Diagnostic{Severity: dedalus.Error, Code: CodeViolated, Width: 1, Message: fmt.Sprintf("%s: %s", v.Fingerprint, v.Text)}
-	if file != "" {
-		d.Pos = datalog.Position{File: file, Line: replay.LineOf(n), Column: 1}
-		d.Hint = "molly trace " + Quote(file)
-	}
-	return d
+	return nodetext.Violated("molly", file, n, v)
 }
 
-// Replayed is a trace that is not as expected, or was given up, as a finding about its file; it is false of one that is well,
-// or was not reached.
+// Replayed returns the diagnostic for a trace that failed or is undecided.
 func Replayed(r *replay.Result) (d dedalus.Diagnostic, ok bool) {
-	if r.Status == replay.OK || r.Status == replay.NotReached || r.Accepted {
-		return d, false
-	}
-	return dedalus.Diagnostic{
-		Severity: dedalus.Error, Code: string(r.Status), Width: 1, Pos: datalog.Position{File: r.Name, Line: r.Line(), Column: 1},
-		Message: r.Problem(), Hint: ReplayCommand(r),
-	}, true
+	return nodetext.Replayed("molly", r)
 }
 
-// ReplayCommand writes the command line that does a trace again.
-func ReplayCommand(r *replay.Result) string { return "molly replay " + Quote(r.Name) }
+// ReplayCommand returns the command line that replays a trace.
+func ReplayCommand(r *replay.Result) string { return nodetext.ReplayCommand("molly", r) }
 
-// tone is the colour of a status.
-func tone(s replay.Status) Colour {
-	switch {
-	case s == replay.OK:
-		return Good
-	case s == replay.Undecided, s == replay.NotReached:
-		return Doubt
-	}
-	return Bad
-}
-
-// Traces is a table of what comes of traces.
+// Traces returns a table for replay results.
 func Traces(w io.Writer, style Style, files []replay.File) *replay.Table {
-	t := replay.NewTable(w, files)
-	t.Paint = func(s replay.Status, text string) string { return style.Paint(tone(s), text) }
-	return t
+	return nodetext.Traces(w, style.Colour, files)
 }
 
 // Traced writes what came of a trace, among expectations: one that is not as expected, or with verbose each.
@@ -69,7 +43,7 @@ func Traced(w io.Writer, style Style, r *replay.Result, verbose bool) error {
 	case r.Status == replay.OK:
 		p.printf("%s %s: %v (%.3f s)\n", p.Paint(Good, "--- PASS:"), r.Name, r, r.Elapsed.Seconds())
 	default:
-		p.printf("%s %s: %v\n    %s\n", p.Paint(tone(r.Status), "--- "+strings.ToUpper(string(r.Status))+":"), r.Name, r, ReplayCommand(r))
+		p.printf("%s %s: %v\n    %s\n", p.Paint(Colour(nodetext.Colour(r.Status)), "--- "+strings.ToUpper(string(r.Status))+":"), r.Name, r, ReplayCommand(r))
 	}
 	return p.err
 }

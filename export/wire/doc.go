@@ -8,24 +8,22 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"encoding/json"
 	"io"
-	"math"
 	"time"
 
+	"molly/internal/render/nodejson"
 	"molly/internal/within"
 )
 
 // Schema is the version of all documents. It grows when a key that was there changes its
 // meaning or goes away, and not when one is added.
-const Schema = 4
+const Schema = nodejson.Schema
 
 // Encode writes a document as one line.
-func Encode(w io.Writer, document any) error {
-	e := json.NewEncoder(w)
-	e.SetEscapeHTML(false)
-	return e.Encode(document)
-}
+func Encode(w io.Writer, document any) error { return nodejson.Encode(w, document) }
+
+// Seconds converts a duration to seconds, rounded to the millisecond.
+func Seconds(d time.Duration) float64 { return nodejson.Seconds(d) }
 
 // EncodeUntil is Encode for a document that may be very long: it ends with the context, and has then
 // written nothing.
@@ -38,6 +36,3 @@ func EncodeUntil(ctx context.Context, w io.Writer, document any) error {
 	_, err = w.Write(text.Bytes())
 	return err
 }
-
-// Seconds is a duration as documents have it, to the millisecond.
-func Seconds(d time.Duration) float64 { return math.Round(d.Seconds()*1000) / 1000 }

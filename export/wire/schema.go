@@ -31,6 +31,7 @@ var documents = []document{
 	{"explore", []any{Explore{}}},
 	{"test", []any{Test{}}},
 	{"replay", []any{Replay{}}},
+	{"trace", []any{Trace{}}},
 	{"protocols", []any{Protocols{}}},
 	{"version", []any{Version{}}},
 }

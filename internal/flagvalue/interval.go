@@ -6,7 +6,6 @@ import (
 	"strconv"
 	"strings"
 
-	"molly/sweep"
 	"molly/viz/scene"
 )
 
@@ -76,9 +75,15 @@ func (t *Times) String() string {
 // Type implements pflag.Value.
 func (t *Times) Type() string { return "from..to" }
 
+// Shift mirrors sweep.Shift, so that users of this package do not link the verifier.
+type Shift struct {
+	Relation string
+	From, To int
+}
+
 // Shifts are relations, each with the times that its first fact is swept over, such as
 // bcast@1..4. The flag may be repeated.
-type Shifts struct{ List []sweep.Shift }
+type Shifts struct{ List []Shift }
 
 // Set implements pflag.Value.
 func (s *Shifts) Set(text string) error {
@@ -92,7 +97,7 @@ func (s *Shifts) Set(text string) error {
 			return fmt.Errorf("the times of %s are already set", relation)
 		}
 	}
-	s.List = append(s.List, sweep.Shift{Relation: relation, From: over.From, To: over.To})
+	s.List = append(s.List, Shift{Relation: relation, From: over.From, To: over.To})
 	return nil
 }
 

@@ -8,8 +8,8 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"molly/export/text"
 	"molly/internal/nearest"
+	"molly/internal/shell"
 )
 
 // Foreign says what to use instead of flags, and of words for flags, that another program knows.
@@ -37,7 +37,7 @@ func (f Foreign) Mistake(c *cobra.Command, err error) error {
 		if instead, ok := f.Words[flag][value]; ok {
 			return fmt.Errorf("--%s %s: %s", flag, value, instead)
 		}
-		problem = fmt.Sprintf("--%s %s: %v", flag, text.Quote(value), invalid.Unwrap())
+		problem = fmt.Sprintf("--%s %s: %v", flag, shell.Quote(value), invalid.Unwrap())
 	}
 	return see(problem, c)
 }
@@ -100,7 +100,7 @@ func Arguments(c *cobra.Command, said func(error) bool) {
 		case c.ValidArgsFunction != nil && len(args) == 0:
 			return see(c.CommandPath()+" needs a file: a path, a name such as delivery/ack, or - for standard input", c)
 		case len(args) > 0:
-			return see(c.CommandPath()+" takes no arguments, got "+text.Quote(args[0]), c)
+			return see(c.CommandPath()+" takes no arguments, got "+shell.Quote(args[0]), c)
 		}
 		return see(err.Error(), c)
 	}
@@ -111,12 +111,12 @@ func Unknown(root *cobra.Command, args []string) error {
 	if len(args) == 0 {
 		return nil
 	}
-	problem := "unknown command " + text.Quote(args[0])
+	problem := "unknown command " + shell.Quote(args[0])
 	switch near := root.SuggestionsFor(args[0]); {
 	case len(near) > 0:
 		problem += "\nDid you mean " + strings.Join(near, " or ") + "?"
 	case strings.HasSuffix(args[0], ".ded"):
-		problem += "\nDid you mean molly verify " + text.Quote(args[0]) + "?"
+		problem += "\nDid you mean molly verify " + shell.Quote(args[0]) + "?"
 	}
 	return see(problem, root)
 }

@@ -43,6 +43,11 @@ func (p *Process) Context() context.Context { return p.ctx }
 func (p *Process) Run(command func(context.Context) (code int), abandoned func(cause error) (code int)) int {
 	ctx, stop := Interruptible(p.ctx)
 	defer stop()
+	return p.Supervise(ctx, command, abandoned)
+}
+
+// Supervise is Run for callers that handle signals themselves and cancel ctx.
+func (p *Process) Supervise(ctx context.Context, command func(context.Context) int, abandoned func(error) int) int {
 	p.ctx = ctx
 	if f, ok := p.Stdin.(*os.File); ok {
 		p.Stdin = PatientReader{Context: ctx, Reader: f}

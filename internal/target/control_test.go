@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"molly/explore/fuzz"
+	"molly/internal/command"
 	"molly/node"
 )
 
@@ -20,7 +21,7 @@ func TestControl(t *testing.T) {
 		t.Run(s.Name, func(t *testing.T) {
 			events := 0
 			for _, fifo := range []bool{false, true} {
-				x, err := Open(t.Context(), []string{s.Name}, Options{FIFO: fifo})
+				x, err := Open(t.Context(), []string{s.Name}, Options{Common: command.Common{FIFO: fifo}})
 				if err != nil {
 					t.Fatal(err)
 				}

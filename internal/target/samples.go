@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"molly/explore/fuzz"
+	"molly/internal/command"
 	"molly/node"
-	"molly/node/host"
 	"molly/node/sample/lock"
 	"molly/node/sample/pingpong"
 	"molly/node/sample/primarybackup"
@@ -39,7 +39,7 @@ func Samples() []Sample {
 		},
 		{
 			Name: "lock", About: "a lock server and its clients, the example of docs/nodes.md",
-			Bugs: []Bug{{"any-unlock", "an Unlock counts whatever number it has"}},
+			Bugs: []Bug{{"any-unlock", "the server accepts a stale Unlock"}},
 			Plan: crashes(network(500), 0.005),
 			make: func(_ Options, bugs map[string]bool) (*node.System, error) {
 				return lock.System(lock.Options{AnyUnlock: bugs["any-unlock"]}), nil
@@ -59,18 +59,18 @@ func Samples() []Sample {
 		},
 		{
 			Name: "randtree", About: "peers that join a tree, whose root is the fittest",
-			Bugs: []Bug{{"race", "a join that arrives while a peer is joining ends its own"}},
+			Bugs: []Bug{{"race", "an incoming join request cancels the peer's own join"}},
 			Plan: network(500),
 			make: func(_ Options, bugs map[string]bool) (*node.System, error) {
 				return randtree.System(randtree.Options{Race: bugs["race"]}), nil
 			},
 		},
 		{
-			Name: "raft", About: "Raft as Go code, with changes of the members",
+			Name: "raft", About: "Raft with membership changes",
 			Bugs: raftBugs(), Commands: []string{"Request", "AddServer", "RemoveServer"}, Plan: raft.Plan(), make: newRaft,
 		},
 		{
-			Name: "spark", About: "the standalone cluster of Apache Spark in small: a master, workers, drivers",
+			Name: "spark", About: "a model of a standalone Apache Spark cluster",
 			Bugs: sparkBugs(), Commands: []string{"Submit", "RunJob"}, Plan: spark.Plan(), make: newSpark,
 		},
 	}
@@ -105,7 +105,7 @@ func sample(name string) (Sample, bool) {
 }
 
 // open makes the sample as asked for.
-func (s Sample) open(o Options, order node.Order) (*Target, error) {
+func (s Sample) open(o Options) (*command.Target, error) {
 	bugs := map[string]bool{}
 	for _, name := range o.Bugs {
 		if !slices.ContainsFunc(s.Bugs, func(b Bug) bool { return b.Name == name }) {
@@ -116,19 +116,18 @@ func (s Sample) open(o Options, order node.Order) (*Target, error) {
 			if len(known) == 0 {
 				known = []string{"none"}
 			}
-			return nil, fmt.Errorf("--bug %s: there are %s", name, strings.Join(known, ", "))
+			return nil, fmt.Errorf("--bug %s: unknown bug; available: %s", name, strings.Join(known, ", "))
 		}
 		bugs[name] = true
 	}
 	if s.Name != "raft" && (len(o.Nodes) > 0 || o.Members > 0) {
-		return nil, fmt.Errorf("%s has the nodes that it has: leave out --nodes and --members", s.Name)
+		return nil, fmt.Errorf("%s has a fixed set of nodes: remove --nodes and --members", s.Name)
 	}
 	system, err := s.make(o, bugs)
 	if err != nil {
 		return nil, err
 	}
-	system.Order = order
-	return &Target{host.Subject{System: system, Commands: s.Commands, Plan: s.Plan}, func() {}}, nil
+	return &command.Target{Subject: command.Subject{System: system, Commands: s.Commands, Plan: s.Plan}, Close: func() {}}, nil
 }
 
 func primaryBackupBugs() []Bug {
@@ -172,11 +171,11 @@ func newRaft(o Options, bugs map[string]bool) (*node.System, error) {
 		r.Nodes = 3
 	} else if n, err := strconv.Atoi(o.Nodes[0]); err == nil && len(o.Nodes) == 1 {
 		if r.Nodes = n; n < 1 || n > maxNodes {
-			return nil, fmt.Errorf("--nodes %d: there are 1 to %d", n, maxNodes)
+			return nil, fmt.Errorf("--nodes %d: must be between 1 and %d", n, maxNodes)
 		}
 	}
 	if r.Members < 0 || r.Members > r.Nodes {
-		return nil, fmt.Errorf("--members %d: there are %d nodes", r.Members, r.Nodes)
+		return nil, fmt.Errorf("--members %d: must be between 0 and the number of nodes, %d", r.Members, r.Nodes)
 	}
 	for _, b := range raft.Names {
 		*b.On(&r.Bugs) = bugs[b.Name]

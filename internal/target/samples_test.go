@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/command"
 	"molly/node"
 )
 
@@ -15,7 +16,7 @@ import (
 func TestSamples(t *testing.T) {
 	for _, s := range Samples() {
 		for _, bugs := range append([]Bug{{}}, s.Bugs...) {
-			o := Options{FIFO: true}
+			o := Options{Common: command.Common{FIFO: true}}
 			if bugs.Name != "" {
 				o.Bugs = []string{bugs.Name}
 			}

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/cli"
 	"molly/node"
 	"molly/node/sample/lock"
 )
@@ -51,22 +52,22 @@ expect server.Holder == "c2"
 // A script runs with the flags of the target; its trace knows them.
 func TestCommands(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "twice.trace")
-	if code, _, wrong := run(t, twice, "step", "--any-unlock", "--fifo=false", "--save", file); code != ok {
+	if code, _, wrong := run(t, twice, "step", "--any-unlock", "--fifo=false", "--save", file); code != cli.OK {
 		t.Fatalf("%d: %s", code, wrong)
 	}
-	if code, _, wrong := run(t, twice, "step"); code != unexpected || !strings.Contains(wrong, "locks: <stdin>:14: this does not hold here") {
+	if code, _, wrong := run(t, twice, "step"); code != cli.Violation || !strings.Contains(wrong, "locks: <stdin>:14: this does not hold here") {
 		t.Errorf("%d: %s", code, wrong)
 	}
-	if code, out, wrong := run(t, "", "trace", "--check", file); code != ok || out != "15 events, all as recorded\n" {
+	if code, out, wrong := run(t, "", "trace", "--check", file); code != cli.OK || out != "15 events, all as recorded\n" {
 		t.Errorf("%d: %s%s", code, out, wrong)
 	}
-	if code, _, wrong := run(t, "", "trace", "--check", "--any-unlock=false", file); code != unexpected || !strings.Contains(wrong, "the replay differs at event 14") {
+	if code, _, wrong := run(t, "", "trace", "--check", "--any-unlock=false", file); code != cli.Violation || !strings.Contains(wrong, "the replay differs at event 14") {
 		t.Errorf("%d: %s", code, wrong)
 	}
-	if code, out, _ := run(t, "", "trace", file); code != ok || !strings.Contains(out, "server: Lock from c1") {
+	if code, out, _ := run(t, "", "trace", file); code != cli.OK || !strings.Contains(out, "server: Lock from c1") {
 		t.Errorf("%d: %s", code, out)
 	}
-	if code, out, _ := run(t, "fire c1 want\ndeliver all\ndeliver server c1", "step", "--never", "c1.Holds > 0"); code != ok || !strings.Contains(out, "violation") {
+	if code, out, _ := run(t, "fire c1 want\ndeliver all\ndeliver server c1", "step", "--never", "c1.Holds > 0"); code != cli.OK || !strings.Contains(out, "violation") {
 		t.Errorf("%d: %s", code, out)
 	}
 	for _, c := range []struct{ args, want string }{
@@ -76,7 +77,7 @@ func TestCommands(t *testing.T) {
 		{"stp", `unknown command "stp"`},
 		{"debug --port 99999999", "--port 99999999"},
 	} {
-		if code, _, wrong := run(t, "", strings.Fields(c.args)...); code != usage || !strings.Contains(wrong, c.want) {
+		if code, _, wrong := run(t, "", strings.Fields(c.args)...); code != cli.Usage || !strings.Contains(wrong, c.want) {
 			t.Errorf("%s: %d: %s", c.args, code, wrong)
 		}
 	}
@@ -85,7 +86,7 @@ func TestCommands(t *testing.T) {
 // The debugger serves its page until it is interrupted.
 func TestDebug(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "twice.trace")
-	if code, _, wrong := run(t, twice, "step", "--any-unlock", "--save", file); code != ok {
+	if code, _, wrong := run(t, twice, "step", "--any-unlock", "--save", file); code != cli.OK {
 		t.Fatal(wrong)
 	}
 	ctx, cancel := context.WithCancel(t.Context())
@@ -112,7 +113,7 @@ func TestDebug(t *testing.T) {
 		t.Fatalf("%d: %s", code, stderr.String())
 	}
 	cancel()
-	if code := <-done; code != ok {
+	if code := <-done; code != cli.OK {
 		t.Errorf("%d", code)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"molly/explore/fuzz"
+	"molly/internal/command"
 	"molly/internal/target"
 	"molly/node"
 	"molly/node/trace"
@@ -22,7 +23,7 @@ const most = 100_000
 // find makes the executions of a bug: for each seed the first run that violates something and has enough deliveries. Raft is given
 // requests only, as in the paper (App. D).
 func (o Options) find(ctx context.Context, b bug) (*long, error) {
-	asked := target.Options{Bugs: []string{b.name}, FIFO: b.fifo}
+	asked := target.Options{Bugs: []string{b.name}, Common: command.Common{FIFO: b.fifo}}
 	if b.nodes != "" {
 		asked.Nodes = []string{b.nodes}
 	}
