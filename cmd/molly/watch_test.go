@@ -25,7 +25,7 @@ func TestWatch(t *testing.T) {
 	put(t, file, working)
 
 	w := startWatch(t, folder, "lock.ded", "--report", "page", "--draw", "run.svg")
-	w.sees(t, "certified: ", "ok    lock.ded  2 expectations", "Watching lock.ded, part.ded. Ctrl-C ends it.")
+	w.sees(t, "certified: ", "ok    lock.ded  2 expectations", "Watching lock.ded, part.ded. Press Ctrl-C to stop.")
 	if page, err := os.ReadFile(filepath.Join(folder, "page", "index.html")); err != nil || !strings.Contains(string(page), "certified") {
 		t.Errorf("no page of a certificate: %v", err)
 	}
