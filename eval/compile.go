@@ -290,6 +290,9 @@ func (r *rule) mayOverflow() bool {
 	return r.late != nil
 }
 
+// maxTables limits the tables, one per relation and time, that an evaluation allocates at once.
+const maxTables = 20_000_000
+
 // check fills in what the program leaves open, and refuses specifications that are not valid.
 func (e *Evaluator) check(spec failure.Spec) (failure.Spec, error) {
 	if spec.Inputs == nil {
@@ -297,6 +300,9 @@ func (e *Evaluator) check(spec failure.Spec) (failure.Spec, error) {
 	}
 	if err := spec.Validate(len(e.nodes)); err != nil {
 		return spec, err
+	}
+	if relations := max(1, len(e.program.Relations)); spec.EOT > maxTables/relations {
+		return spec, fmt.Errorf("%d relations with EOT %d are too many: the limit for relations × EOT is %d", relations, spec.EOT, maxTables)
 	}
 	return spec, spec.CheckNames(e.nodes)
 }

@@ -71,6 +71,9 @@ func (m *machine) receiveBuiltins() {
 		return
 	}
 	for _, name := range m.nodes {
+		if m.tick(len(m.nodes)); m.err != nil {
+			return
+		}
 		node := m.values.id(datalog.String(name))
 		if p.Boot != datalog.NoRelation {
 			m.give(givenFact{int(p.Boot), []valueID{node}}, m.net.Boots(name, m.now))

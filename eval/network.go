@@ -111,7 +111,8 @@ func (m *machine) arrivals(from, to valueID) []arrival {
 	l := &m.links[f][t]
 	if l.sent != int32(m.now) {
 		l.sent, l.first = int32(m.now), int32(len(m.underWay))
-		for at := m.next; at <= min(m.net.LastArrival(m.now), m.eot); at++ {
+		for at := m.next; at <= min(m.net.LastArrival(m.now), m.eot) && m.err == nil; at++ {
+			m.tick(at - m.now)
 			if lit := m.net.Arrives(m.nodes[f], m.nodes[t], m.now, at); lit != circuit.False {
 				m.underWay = append(m.underWay, arrival{at, lit})
 			}
@@ -177,15 +178,15 @@ func (m *machine) lose(r *rule, from valueID, args []valueID) {
 func (m *machine) enterFaults() {
 	if m.readCrash {
 		for _, name := range m.nodes {
-			for time := 1; time <= m.eot; time++ {
+			for time := 1; time <= m.eot && m.err == nil; time++ {
 				m.observe(m.program.Crash, m.net.Crash(name, time), name, time)
 			}
 		}
 	}
 	if m.readOutage {
 		for _, name := range m.nodes {
-			for from := 1; from <= m.eot; from++ {
-				for until := from + 1; until <= m.eot; until++ {
+			for from := 1; from <= m.eot && m.err == nil; from++ {
+				for until := from + 1; until <= m.eot && m.err == nil; until++ {
 					m.observe(m.program.Outage, m.net.Outage(name, from, until), name, from, until)
 				}
 			}
@@ -195,9 +196,10 @@ func (m *machine) enterFaults() {
 
 // observe lets every node see a fault of a node, in the scenarios that have it.
 func (m *machine) observe(relation datalog.RelID, lit circuit.Lit, node string, times ...int) {
-	if lit == circuit.False {
+	if m.tick(1); lit == circuit.False {
 		return
 	}
+	m.tick(len(m.nodes))
 	m.head = append(m.head[:0], 0, m.values.id(datalog.String(node)))
 	for _, t := range times {
 		m.head = append(m.head, m.values.number(int64(t)))

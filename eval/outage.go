@@ -59,6 +59,10 @@ func (m *machine) lookDown() {
 	}
 	m.downNow, m.downNext = m.downNow[:0], m.downNext[:0]
 	for _, name := range m.nodes {
+		if m.tick(m.now * (m.eot - m.now)); m.err != nil { // the number of outages that span now
+			m.downNow, m.downNext = append(m.downNow, circuit.False), append(m.downNext, circuit.False)
+			continue
+		}
 		m.downNow = append(m.downNow, m.net.Down(name, m.now))
 		m.downNext = append(m.downNext, m.net.Down(name, m.next))
 	}

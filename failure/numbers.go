@@ -8,24 +8,31 @@ import (
 // Scenarios returns the exact number of admissible scenarios in normal form over
 // the given nodes.
 func (s Spec) Scenarios(nodes []string) *big.Int {
+	total, _ := s.CountScenarios(context.Background(), nodes)
+	return total
+}
+
+// CountScenarios is [Spec.Scenarios] with cancellation. The error is the context's.
+func (s Spec) CountScenarios(ctx context.Context, nodes []string) (*big.Int, error) {
 	if s.Classic() {
-		return s.classic(len(nodes))
+		total := s.classic(ctx, len(nodes))
+		return total, context.Cause(ctx)
 	}
-	c := &counting{ctx: context.Background(), together: s.MaxFaults == 0, most: s.MaxFaults}
+	c := &counting{ctx: ctx, together: s.MaxFaults == 0, most: s.MaxFaults}
 	total := new(big.Int)
 	for _, n := range c.scenarios(s, nodes) {
 		total.Add(total, n)
 	}
-	return total
+	return total, context.Cause(ctx)
 }
 
 // classic is Scenarios of a classic specification.
-func (s Spec) classic(nodes int) *big.Int {
+func (s Spec) classic(ctx context.Context, nodes int) *big.Int {
 	others := nodes - 1
 	alive := others * s.lossTimes() // a power of 2
 	crashed := powers(others, s.lossTimes(), s.EOT)
 	total := new(big.Int)
-	for k := 0; k <= min(s.Crashes, nodes); k++ {
+	for k := 0; k <= min(s.Crashes, nodes) && ctx.Err() == nil; k++ {
 		term := new(big.Int).Binomial(int64(nodes), int64(k))
 		term.Mul(term, power(crashed, k))
 		total.Add(total, term.Lsh(term, uint(alive*(nodes-k))))
@@ -85,6 +92,9 @@ func (c *counting) scenarios(s Spec, nodes []string) polynomial {
 	crashes := func(e ended) bool { return e.crashes+e.outages <= s.Crashes && e.outages <= s.Restarts }
 	byLinks := map[int][3]polynomial{} // the ways to live, crash and be down, by the number of links
 	for _, n := range nodes {
+		if c.ctx.Err() != nil {
+			return nil
+		}
 		links := 0
 		for _, to := range nodes {
 			if n != to && s.Lossy.Has(n, to) {
@@ -213,7 +223,7 @@ func (c *counting) plus(p, q polynomial) polynomial {
 }
 
 func (c *counting) times(p, q polynomial) polynomial {
-	if len(p) == 0 || len(q) == 0 {
+	if len(p) == 0 || len(q) == 0 || c.ctx.Err() != nil {
 		return nil
 	}
 	size := len(p) + len(q) - 1

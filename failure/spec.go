@@ -63,7 +63,8 @@ func (s Spec) Classic() bool {
 }
 
 // Validate checks 1 ≤ EOT, 0 ≤ EFF ≤ EOT, 0 ≤ Crashes ≤ nodes, 0 ≤ Restarts ≤ Crashes, and that no
-// other number is negative. Names are another question: see [Spec.CheckNames].
+// other number is negative or over its limit.
+// Names are another question: see [Spec.CheckNames].
 func (s Spec) Validate(nodes int) error {
 	switch {
 	case s.EOT < 1:
@@ -86,9 +87,19 @@ func (s Spec) Validate(nodes int) error {
 		return fmt.Errorf("faults is %d: it is the largest number of faults in all", s.MaxFaults)
 	case s.CrashUntil < 0:
 		return fmt.Errorf("crash-until is %d: it is a time from 1 on", s.CrashUntil)
+	case s.Delay > maxDelay:
+		return fmt.Errorf("delay is %d: the limit is %d, and a delay of EOT already outlasts the run", s.Delay, maxDelay)
+	case float64(nodes)*float64(nodes-1)*float64(s.EFF) > maxLinkRounds:
+		return fmt.Errorf("%d nodes with EFF %d are too many: the limit for links × EFF is %d", nodes, s.EFF, maxLinkRounds)
 	}
 	return nil
 }
+
+// Limits on steps that cannot be interrupted.
+const (
+	maxDelay      = 10_000      // each round of delay adds a solver variable per message
+	maxLinkRounds = 100_000_000 // each adds a bit to the number of scenarios
+)
 
 // CheckNames returns an error that says which name in Lossy or Crashable is no node of a run, or
 // nil.

@@ -40,7 +40,8 @@ func (c *choice) least(m cnf.Measure) func(context.Context) error {
 		if !c.beyond {
 			low = m.Of(s.last)
 		}
-		for try := low; low < high; try = low + (high-low)/2 {
+		// The counter for a bound is quadratic in it, so bounds grow from below.
+		for try := low; low < high; try = low + min(low+8, (high-low)/2) {
 			few, ok := s.clauses.AtMostOf(m, try)
 			if !ok {
 				break

@@ -1,9 +1,11 @@
 package verify
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"time"
 
 	"molly/eval"
 	"molly/internal/memlimit"
@@ -14,8 +16,10 @@ var errBound = errors.New("the bound on executions was reached")
 
 // ended makes the verdict of a search that ended with an error, or with none.
 func (s *search) ended(err error) (*Verdict, error) {
-	v, spec := s.verdict, s.options.Spec
-	v.Scenarios, v.Combinations = spec.Scenarios(s.options.Nodes), spec.Combinations(len(s.options.Nodes))
+	v := s.verdict
+	if uncounted := s.countScenarios(); uncounted != nil {
+		return nil, cmp.Or(err, uncounted)
+	}
 	for _, q := range s.asked {
 		size, stats := &v.Size.Question, q.Stats()
 		size.Variables += stats.Variables
@@ -35,6 +39,24 @@ func (s *search) ended(err error) (*Verdict, error) {
 		v.Kind, v.Vacuous = Certified, v.Owed.Nothing()
 	}
 	return v, err
+}
+
+// countingGrace is how long counting may continue after the context has ended, because a partial
+// verdict includes the number of scenarios too.
+const countingGrace = time.Second
+
+// countScenarios sets the size of the failure model, which may have millions of digits.
+func (s *search) countScenarios() error {
+	ctx, cancel := context.WithCancel(context.Background())
+	defer cancel()
+	defer context.AfterFunc(s.ctx, func() { time.AfterFunc(countingGrace, cancel) })()
+	spec, nodes := s.options.Spec, s.options.Nodes
+	scenarios, err := spec.CountScenarios(ctx, nodes)
+	if err != nil {
+		return context.Cause(s.ctx)
+	}
+	s.verdict.Scenarios, s.verdict.Combinations = scenarios, spec.Combinations(len(nodes))
+	return nil
 }
 
 // memory says what was going on when the memory was used up. Other errors, and those that

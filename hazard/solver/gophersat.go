@@ -1,15 +1,6 @@
 package solver
 
-import (
-	"context"
-
-	gophersat "github.com/crillab/gophersat/solver"
-)
-
-// gophersatTurn lets one gophersat run at a time in the process: gophersat learns
-// clauses in a package-level buffer. It is a channel, not a sync.Mutex, so that
-// waiting for it can end with a context.
-var gophersatTurn = make(chan struct{}, 1)
+import "context"
 
 // gophersatSolver keeps the clauses and gives them to a fresh gophersat for each
 // question, the assumptions among them as unit clauses: gophersat's own assumptions
@@ -33,40 +24,15 @@ func (s *gophersatSolver) Add(clause ...Literal) {
 	s.clauses = append(s.clauses, ints)
 }
 
-// solve leaves gophersat alone when ctx ends, for it cannot be interrupted: it goes
-// on in a goroutine that shares no more with s than clauses, which do not change, and
-// keeps its turn until it is done.
 func (s *gophersatSolver) Solve(ctx context.Context, assumptions ...Literal) (bool, error) {
-	if err := context.Cause(ctx); err != nil {
-		return false, err
-	}
-	select {
-	case gophersatTurn <- struct{}{}:
-	case <-ctx.Done():
-		return false, context.Cause(ctx)
-	}
 	question := make([][]int, 0, len(assumptions)+len(s.clauses))
 	for _, l := range assumptions {
 		question = append(question, []int{int(l)})
 	}
 	question = append(question, s.clauses...)
-	variables := s.variables
-	answered := make(chan []bool, 1)
-	go func() {
-		defer func() { <-gophersatTurn }()
-		instance := gophersat.New(gophersat.ParseSliceNb(question, variables))
-		if instance.Solve() == gophersat.Sat {
-			answered <- instance.Model()
-		} else {
-			answered <- nil
-		}
-	}()
-	select {
-	case s.model = <-answered:
-		return s.model != nil, nil
-	case <-ctx.Done():
-		return false, context.Cause(ctx)
-	}
+	var err error
+	s.model, err = runGophersat(ctx, s.variables, question, func(string) {})
+	return s.model != nil, err
 }
 
 func (s *gophersatSolver) Holds(l Literal) bool {

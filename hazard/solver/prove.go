@@ -3,8 +3,6 @@ package solver
 import (
 	"context"
 	"strings"
-
-	gophersat "github.com/crillab/gophersat/solver"
 )
 
 // Prove decides clauses over the variables 1 … variables, which are numbered as in
@@ -12,48 +10,19 @@ import (
 // variable, from 0. Else proof is a refutation, a clause a line as in DRAT, whose steps
 // follow by unit propagation; the last one is the empty clause.
 //
-// It is gophersat's answer. The error is the context's, which leaves gophersat alone as
-// the solver does.
+// It is gophersat's answer. The error is the context's.
 func Prove(ctx context.Context, variables int, clauses [][]int) (model []bool, proof string, err error) {
-	select {
-	case gophersatTurn <- struct{}{}:
-	case <-ctx.Done():
-		return nil, "", context.Cause(ctx)
+	var b strings.Builder
+	last := ""
+	model, err = runGophersat(ctx, variables, clauses, func(clause string) {
+		b.WriteString(clause + "\n")
+		last = clause
+	})
+	if model != nil || err != nil {
+		return model, "", err
 	}
-	type answer struct {
-		model []bool
-		proof string
+	if last != "0" { // gophersat often leaves it out
+		b.WriteString("0\n")
 	}
-	answered := make(chan answer, 1)
-	go func() {
-		defer func() { <-gophersatTurn }()
-		instance := gophersat.New(gophersat.ParseSliceNb(clauses, variables))
-		lines := make(chan string, 64)
-		instance.Certified, instance.CertChan = true, lines
-		written := make(chan string)
-		go func() {
-			var b strings.Builder
-			last := ""
-			for last = range lines {
-				b.WriteString(last + "\n")
-			}
-			if last != "0" { // gophersat often leaves it out
-				b.WriteString("0\n")
-			}
-			written <- b.String()
-		}()
-		satisfiable := instance.Solve() == gophersat.Sat
-		close(lines)
-		a := answer{proof: <-written}
-		if satisfiable {
-			a = answer{model: instance.Model()}
-		}
-		answered <- a
-	}()
-	select {
-	case a := <-answered:
-		return a.model, a.proof, nil
-	case <-ctx.Done():
-		return nil, "", context.Cause(ctx)
-	}
+	return nil, b.String(), nil
 }

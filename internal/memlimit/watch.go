@@ -27,6 +27,9 @@ func Watch(parent context.Context, limit int64) (ctx context.Context, stop func(
 	if limit <= 0 {
 		return parent, func() {}
 	}
+	if Used() > limit/2 {
+		debug.FreeOSMemory() // in a server, the garbage of earlier requests must not count
+	}
 	ctx, cancel := context.WithCancelCause(parent)
 	// The collector must win the race against the bound while there is garbage.
 	before := debug.SetMemoryLimit(limit - limit/8)
