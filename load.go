@@ -55,7 +55,15 @@ func LoadFS(ctx context.Context, files fs.FS, names ...string) (*Program, error)
 // Parse checks a program that is given as a text; positions name it by name. It cannot include
 // anything. The error is a *LoadError.
 func Parse(name, text string) (*Program, error) {
-	p, found := dedalus.ParseString(name, text)
+	return ParseContext(context.Background(), name, text)
+}
+
+// ParseContext is [Parse] with cancellation. The error is a *LoadError or the context's.
+func ParseContext(ctx context.Context, name, text string) (*Program, error) {
+	p, found := dedalus.Loader{Context: ctx}.ParseString(name, text)
+	if ended := context.Cause(ctx); ended != nil && p == nil {
+		return nil, ended
+	}
 	return loaded(p, found, []string{name}, Sources{})
 }
 

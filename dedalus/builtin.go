@@ -20,22 +20,26 @@ type builtin struct {
 	form    string         // its columns, for people
 	types   []datalog.Type // of its columns
 	what    string         // what its tuples say
-	free    bool           // a program may have a relation of this name instead
+	since   int            // the language version that introduced it
 	observe bool           // no node can see it, only an observer
 }
+
+// free reports whether a program's own definition shadows the built-in. This holds for every
+// built-in added after version 1, so that adding one never invalidates a program.
+func (b *builtin) free() bool { return b.since > 1 }
 
 // builtins are the relations that the language gives, but for clock, which no program can read.
 var builtins = []builtin{
 	{crashName, "crash(Observer, Node, Time)", []datalog.Type{datalog.Text, datalog.Text, datalog.Integer},
-		"holds what the failure scenario says", false, true},
+		"holds what the failure scenario says", 1, true},
 	{bootName, "boot(Node)", []datalog.Type{datalog.Text},
-		"holds when a node begins: at time 1 and when it comes back", false, false},
+		"holds when a node begins: at time 1 and when it comes back", 2, false},
 	{outageName, "outage(Observer, Node, From, Until)", []datalog.Type{datalog.Text, datalog.Text, datalog.Integer, datalog.Integer},
-		"holds what the failure scenario says", false, true},
+		"holds what the failure scenario says", 2, true},
 	{memberName, "member(Node, Other)", []datalog.Type{datalog.Text, datalog.Text},
-		"holds for all nodes of the run, at every time", true, false},
+		"holds for all nodes of the run, at every time", 2, false},
 	{nowName, "now(Node, Time)", []datalog.Type{datalog.Text, datalog.Integer},
-		"holds what time it is, at every node", true, false},
+		"holds what time it is, at every node", 2, false},
 }
 
 // Builtin is a relation that every program can read, for people.
@@ -49,7 +53,7 @@ type Builtin struct {
 func Builtins() []Builtin {
 	var list []Builtin
 	for _, b := range builtins {
-		list = append(list, Builtin{b.name, b.form, b.free})
+		list = append(list, Builtin{b.name, b.form, b.free()})
 	}
 	return list
 }
@@ -58,7 +62,7 @@ func Builtins() []Builtin {
 func (ch *checker) builtinOf(name string) *builtin {
 	for i := range builtins {
 		if b := &builtins[i]; b.name == name {
-			if b.free && ch.defined(name) {
+			if b.since > ch.language || b.free() && ch.defined(name) {
 				return nil
 			}
 			return b

@@ -3,7 +3,7 @@ package dedalus
 func (ch *checker) check() {
 	phases := []func(){ch.shapes, ch.collect, ch.arities, ch.reserved, ch.clauseByClause, ch.inferTypes, ch.observers, ch.stableRelations, ch.inputs, ch.cycles, ch.invariant}
 	if !ch.broken {
-		phases = append(phases, ch.definitions, ch.beginnings, ch.cases)
+		phases = append(phases, ch.definitions, ch.beginnings, ch.cases, ch.ordinaryNever)
 	}
 	for _, phase := range phases {
 		if phase(); ch.ended {
@@ -19,6 +19,7 @@ func (ch *checker) shapes() {
 			return
 		}
 		ch.shape(c)
+		ch.rowTimes(c.rows)
 	}
 }
 

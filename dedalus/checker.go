@@ -10,10 +10,11 @@ import "molly/datalog"
 // of little weight (a relation that nothing reads) when there is any error.
 type checker struct {
 	*reporter
-	clauses []*clause
-	stable  []named // the relations that are declared so
-	consts  []*constant
-	broken  bool
+	clauses  []*clause
+	stable   []named // the relations that are declared so
+	consts   []*constant
+	broken   bool
+	language int
 
 	relations []*relation // in order of appearance
 	byName    map[string]*relation

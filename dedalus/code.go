@@ -58,6 +58,7 @@ var allCodes = []Code{
 	{"invariant", Error, "pre and post that do not belong together", true},
 	{"latched", Warning, "what is kept until the end only to be absent from it", true},
 	{"may", Error, "an input that cannot be one", false},
+	{"never", Warning, "the never invariant used as an ordinary relation", true},
 	{"never-defined", Warning, "a relation that only its own rules could begin", true},
 	{"no-node", Warning, "a message from or to a place that is no node", true},
 	{"overflow", Error, "arithmetic that does not fit into 64 bits", false},

@@ -25,15 +25,15 @@ func Comments(ctx context.Context, name, text string) []Comment {
 	if !s.checkEncoding(r) {
 		return nil
 	}
-	return commentsOf(syntax.Parse(name, s.Text), r)
+	return commentsOf(syntax.ScanComments(name, s.Text), s.line, r)
 }
 
 // CommentsOf returns the line comments of a text that is cut already.
-func CommentsOf(f *syntax.File) []Comment { return commentsOf(f, newReporter()) }
+func CommentsOf(f *syntax.File) []Comment { return commentsOf(f.Tokens, f.Line, newReporter()) }
 
-func commentsOf(f *syntax.File, r *reporter) []Comment {
+func commentsOf(tokens []syntax.Token, line func(int) string, r *reporter) []Comment {
 	var list []Comment
-	for _, t := range f.Tokens {
+	for _, t := range tokens {
 		if r.over() {
 			break
 		}
@@ -41,7 +41,7 @@ func commentsOf(f *syntax.File, r *reporter) []Comment {
 			continue
 		}
 		if text, ok := lineComment(t); ok {
-			list = append(list, Comment{position(t.Pos), text, f.Line(t.Pos.Line)})
+			list = append(list, Comment{position(t.Pos), text, line(t.Pos.Line)})
 		}
 	}
 	return list

@@ -15,6 +15,7 @@ import (
 // directives collects the settings of several lines, which must not disagree.
 type directives struct {
 	settings Settings
+	language int             // 0 if no directive sets it
 	set      map[string]span // where each of the keys was set first
 }
 
@@ -27,7 +28,7 @@ func (d *directives) read(r *reporter, comments []syntax.Token) {
 		if !ok {
 			continue
 		}
-		trimmed := strings.TrimLeft(text, " \t")
+		trimmed := strings.TrimLeftFunc(text, unicode.IsSpace)
 		rest, ok := strings.CutPrefix(trimmed, directiveWord+":")
 		if !ok {
 			if first, ok := resemblesDirective(trimmed); ok {
@@ -42,10 +43,10 @@ func (d *directives) read(r *reporter, comments []syntax.Token) {
 			}
 			continue
 		}
-		if !d.settings.Pos.IsValid() {
+		d.line(r, t, len(t.Value)-len(rest))
+		if !d.settings.Pos.IsValid() && len(d.set) > 0 {
 			d.settings.Pos = position(t.Pos)
 		}
-		d.line(r, t, len(t.Value)-len(rest))
 	}
 }
 
@@ -100,27 +101,36 @@ func (c Comment) Misspelled() bool {
 func (d *directives) line(r *reporter, t syntax.Token, start int) {
 	here := map[string]bool{}
 	words := 0
-	for i := start; i < len(t.Value); {
-		n := strings.IndexFunc(t.Value[i:], isSpace)
-		if n < 0 {
-			n = len(t.Value) - i
-		}
-		if n == 0 {
-			i++
+	for i := start; i < len(t.Value) && len(r.list) < maxSyntaxErrors; {
+		if c, size := utf8.DecodeRuneInString(t.Value[i:]); unicode.IsSpace(c) {
+			i += size
 			continue
 		}
+		n := SettingLength(t.Value[i:])
 		words++
 		at := spanOf(t)
 		at.pos.Column += utf8.RuneCountInString(t.Value[:i])
 		d.word(r, at, t.Value[i:i+n], here)
 		i += n
 	}
-	if words == 0 {
+	if words == 0 && len(r.list) < maxSyntaxErrors {
 		r.fail(spanOf(t), "directive", "this directive sets nothing", keyList())
 	}
 }
 
-func isSpace(c rune) bool { return c == ' ' || c == '\t' || c == '\r' || c == '\f' || c == '\v' }
+// SettingLength returns the length in bytes of the key=value word at the start of text. The word
+// ends at white space, except around the commas of a list such as "nodes=a, b".
+func SettingLength(text string) int {
+	end := 0
+	for {
+		word, rest := cutWord(text[end:])
+		continues := strings.HasSuffix(text[:end], ",") || strings.HasPrefix(word, ",")
+		if word == "" || end > 0 && (!continues || strings.Contains(word, "=") || word == "->" || word == "→") {
+			return end
+		}
+		end = len(text) - len(rest)
+	}
+}
 
 // word reads key=value.
 func (d *directives) word(r *reporter, at span, word string, here map[string]bool) {
@@ -130,10 +140,14 @@ func (d *directives) word(r *reporter, at span, word string, here map[string]boo
 		r.fail(at, "directive", fmt.Sprintf("%s is not of the form key=value", syntax.Brief(word)), keyList())
 		return
 	}
+	if key == languageKey {
+		d.setLanguage(r, at, value)
+		return
+	}
 	k := slices.IndexFunc(settingKeys, func(k settingKey) bool { return k.name == key })
 	if k < 0 {
 		hint := keyList()
-		near := nearest.Word(strings.ToLower(key), SettingKeys())
+		near := nearest.Word(strings.ToLower(key), append(SettingKeys(), languageKey))
 		if near != "" {
 			hint = fmt.Sprintf("did you mean `%s`?", near)
 		}
@@ -181,12 +195,13 @@ func (d *directives) refuse(r *reporter, at span, err error) {
 		return
 	}
 	if v.Key == "nodes" && v.Value != "" {
-		names := strings.Split(v.Value, ",")
-		for i, n := range names {
+		seen := map[string]bool{}
+		for n := range strings.SplitSeq(v.Value, ",") {
 			at.width = utf8.RuneCountInString(n)
-			if n == "" || slices.Contains(names[:i], n) {
+			if n = strings.TrimSpace(n); n == "" || seen[n] {
 				break
 			}
+			seen[n] = true
 			at.pos.Column += at.width + 1
 		}
 	}

@@ -19,7 +19,7 @@ import (
 // relation: the rest follows from them. Files without pre, post and never are not judged: they
 // may be a part of a program.
 func (ch *checker) beginnings() {
-	if !ch.defined(preName) && !ch.defined(postName) && !ch.defined(neverName) {
+	if !ch.defined(preName) && !ch.defined(postName) && !ch.hasNever() {
 		return
 	}
 	can := make([]bool, len(ch.relations))

@@ -2,17 +2,15 @@ package dedalus
 
 import (
 	"errors"
-	"fmt"
 	"io"
 	"io/fs"
 	"os"
 	"path"
 	"path/filepath"
 	"syscall"
-)
 
-// maxSize is the greatest size of a file in bytes.
-const maxSize = 64 << 20
+	"molly/internal/textfile"
+)
 
 // folder is where a file's includes are looked up first; a folder of the library
 // has its file system.
@@ -93,16 +91,11 @@ func (l *Loader) text(f found) (string, error) {
 	return f.read()
 }
 
-var (
-	errFolder = errors.New("it is a folder")
-	errSize   = fmt.Errorf("it is larger than %d MiB", maxSize>>20)
-)
+var errFolder = errors.New("it is a directory")
 
+// readAll returns undecoded text; newSource decodes it.
 func readAll(r io.Reader) (string, error) {
-	text, err := io.ReadAll(io.LimitReader(r, maxSize+1))
-	if err == nil && len(text) > maxSize {
-		err = errSize
-	}
+	text, err := textfile.ReadRaw(r, textfile.MaxSize)
 	return string(text), err
 }
 

@@ -44,13 +44,18 @@ func before(a, b datalog.Position) bool {
 }
 
 // extents are where the clauses of a text are.
-func extents(file *syntax.File) []extent {
+func extents(s *source) []extent {
 	var list []extent
-	for _, c := range file.Clauses {
-		last := file.Tokens[c.Last-1]
+	for c := range syntax.ScanClauses(s.name, s.Text) {
+		first, last := c.End, c.End
+		if n := len(c.Tokens); n > 0 {
+			if first = c.Tokens[0]; !c.Ended {
+				last = c.Tokens[n-1]
+			}
+		}
 		end := position(last.Pos)
 		end.Column += max(0, utf8.RuneCountInString(last.Value)-1)
-		list = append(list, extent{position(file.Tokens[c.First].Pos), end})
+		list = append(list, extent{position(first.Pos), end})
 	}
 	return list
 }
@@ -60,10 +65,10 @@ const lintWord = "lint"
 
 // readIgnores takes the comments of a file that ignore something. What is wrong with them is an
 // error.
-func readIgnores(r *reporter, s *source, file *syntax.File) []Ignore {
+func readIgnores(r *reporter, s *source, comments []syntax.Token) []Ignore {
 	var list []Ignore
 	var clauses []extent
-	for _, t := range file.Comments() {
+	for _, t := range comments {
 		text, ok := lineComment(t)
 		if !ok {
 			continue
@@ -87,7 +92,7 @@ func readIgnores(r *reporter, s *source, file *syntax.File) []Ignore {
 			continue
 		}
 		if clauses == nil {
-			clauses = extents(file)
+			clauses = extents(s)
 		}
 		ig.place(clauses)
 		list = append(list, ig)

@@ -19,7 +19,7 @@ func (ch *checker) invariant() {
 		ch.lonely(pre, postName, "what must then hold")
 	case hasPost && !ch.broken:
 		ch.lonely(post, preName, "when it must hold")
-	case ch.defined(neverName):
+	case ch.hasNever():
 	case !ch.broken:
 		ch.judgedByPersistence()
 	}

@@ -1,11 +1,14 @@
 package dedalus
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io/fs"
+	"iter"
 	"path/filepath"
+	"slices"
 
 	"molly/datalog"
 	"molly/dedalus/syntax"
@@ -58,7 +61,12 @@ func (l Loader) LoadShipped(files ...string) (*Program, Diagnostics) {
 // ParseString reads and checks a program that is given as a text. It cannot
 // include anything.
 func ParseString(name, src string) (*Program, Diagnostics) {
-	ld := newLoading(Loader{})
+	return Loader{}.ParseString(name, src)
+}
+
+// ParseString is the function [ParseString] with the loader's context and constants.
+func (l Loader) ParseString(name, src string) (*Program, Diagnostics) {
+	ld := newLoading(l)
 	ld.closed = true
 	ld.read(newSource(Source{Name: name, Named: true, Text: src}, folder{}))
 	return ld.finish()
@@ -143,17 +151,14 @@ func (ld *loading) read(s *source) {
 		ld.broken = true
 		return
 	}
-	parse := syntax.Parse
-	if ld.loader.Syntax != nil {
-		parse = ld.loader.Syntax
-	}
-	file := parse(s.name, s.Text)
+	comments, clauses := ld.parse(s)
 	if s.Named {
-		ld.gather.read(ld.reporter, file.Comments())
+		ld.gather.read(ld.reporter, comments)
 	}
-	ld.ignore = append(ld.ignore, readIgnores(ld.reporter, s, file)...)
-	for _, c := range file.Clauses {
-		if ld.over() {
+	ld.ignore = append(ld.ignore, readIgnores(ld.reporter, s, comments)...)
+	for c := range clauses {
+		if ld.over() || ld.tooManyErrors(c) {
+			ld.broken = true
 			return
 		}
 		n := c.Tree()
@@ -173,6 +178,7 @@ func (ld *loading) read(s *source) {
 			} else {
 				ld.broken = true
 			}
+		case ld.addRow(n):
 		default:
 			if built := ld.build.clause(n); built != nil {
 				built.last = spanOf(c.Tokens[len(c.Tokens)-1])
@@ -182,6 +188,16 @@ func (ld *loading) read(s *source) {
 			}
 		}
 	}
+}
+
+// parse streams the clauses of a source, unless the loader has them cached.
+func (ld *loading) parse(s *source) (comments []syntax.Token, clauses iter.Seq[*syntax.Clause]) {
+	if ld.loader.Syntax != nil {
+		if file := ld.loader.Syntax(s.name, s.Text); file != nil {
+			return file.Comments(), slices.Values(file.Clauses)
+		}
+	}
+	return syntax.ScanComments(s.name, s.Text), syntax.ScanClauses(s.name, s.Text)
 }
 
 // include reads the file that an include clause names.
@@ -217,6 +233,7 @@ func (ld *loading) finish() (*Program, Diagnostics) {
 		ld.broken = true
 	}
 	ch := &checker{reporter: ld.reporter, clauses: ld.list, stable: ld.stable, consts: ld.consts, broken: ld.broken}
+	ch.language = cmp.Or(ld.gather.language, latestLanguage)
 	if ch.check(); ld.ended {
 		return nil, givenUp(ld.ctx)
 	}
@@ -226,6 +243,7 @@ func (ld *loading) finish() (*Program, Diagnostics) {
 		return nil, diagnostics
 	}
 	p := &Program{settings: ld.gather.settings, times: ch.times, ignores: ld.ignore, warnings: all}
+	p.byName, p.language = ld.byName, ch.language
 	for _, k := range ld.consts {
 		p.constants = append(p.constants, k.Constant)
 	}

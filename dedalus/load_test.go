@@ -121,7 +121,7 @@ func TestLibrary(t *testing.T) {
 	}
 	for name, want := range map[string]string{
 		"delivery/none":   "delivery/none: error: cannot be read: there is no such file [file]\n",
-		"delivery":        "delivery: error: cannot be read: it is a folder [file]\n",
+		"delivery":        "delivery: error: cannot be read: it is a directory [file]\n",
 		"delivery/broken": "looked for nothing.ded (library), delivery/nothing.ded",
 	} {
 		if _, ds := l.Load(name); !strings.Contains(fmt.Sprint(ds), strings.Split(want, ", ")[0]) {

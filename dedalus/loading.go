@@ -26,6 +26,7 @@ type Loader struct {
 	// paths: what an editor has not saved. Such a file need not exist.
 	Overlay map[string]string
 	// Syntax, where it is set, cuts texts in the place of [syntax.Parse], of which it may remember results.
+	// If it returns nil, the loader parses the text itself.
 	Syntax func(name, text string) *syntax.File
 	// Library holds the programs that ship with the tool, or is nil. A name is
 	// looked up in it, as it is and with .ded appended, when no file has it.
@@ -36,22 +37,23 @@ type Loader struct {
 type loading struct {
 	*reporter
 	loader Loader
-	closed bool            // nothing can be included
-	roots  []folder        // of the files that were asked for
-	seen   map[string]bool // the files that were read, by key
-	build  builder         // of the syntax tree
-	gather directives      // the settings
-	list   []*clause       // of all files
-	consts []*constant     // of all files
-	stable []named         // the relations that are declared so
-	ignore []Ignore        // of all files
-	broken bool            // some text could not be read or parsed
+	closed bool              // nothing can be included
+	roots  []folder          // of the files that were asked for
+	seen   map[string]bool   // the files that were read, by key
+	build  builder           // of the syntax tree
+	gather directives        // the settings
+	list   []*clause         // of all files
+	shapes map[factShape]int // the number of plain facts of each shape
+	consts []*constant       // of all files
+	stable []named           // the relations that are declared so
+	ignore []Ignore          // of all files
+	broken bool              // some text could not be read or parsed
 }
 
 func newLoading(l Loader) *loading {
 	r := newReporter()
 	r.ctx = l.Context
-	return &loading{reporter: r, loader: l, seen: map[string]bool{}, build: builder{reporter: r}}
+	return &loading{reporter: r, loader: l, shapes: map[factShape]int{}, seen: map[string]bool{}, build: builder{reporter: r}}
 }
 
 // once reports whether a file with this key is met for the first time.

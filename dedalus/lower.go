@@ -21,6 +21,7 @@ func (ch *checker) lower() (*datalog.Program, []clauseRef) {
 			return nil, nil
 		}
 		order = append(order, ch.lowerClause(p, c))
+		order = ch.lowerRows(p, c.rows, order)
 	}
 	p.Strata, _ = datalog.Stratify(len(p.Relations), p.Dependencies())
 	for name, id := range map[string]*datalog.RelID{
@@ -30,7 +31,7 @@ func (ch *checker) lower() (*datalog.Program, []clauseRef) {
 			*id = r.id
 		}
 	}
-	if ch.defined(neverName) {
+	if ch.hasNever() {
 		p.Never = ch.byName[neverName].id
 	}
 	p.Stable = ch.stableIDs()

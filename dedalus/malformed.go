@@ -9,7 +9,10 @@ func Malformed(name, text string) Diagnostics {
 	s := newSource(Source{Name: name, Text: text}, folder{})
 	r.add(s)
 	if s.checkEncoding(r) {
-		for _, c := range syntax.Parse(name, s.Text).Clauses {
+		for c := range syntax.ScanClauses(name, s.Text) {
+			if r.tooManyErrors(c) {
+				break
+			}
 			if p := c.Problem(); p != nil {
 				r.unparsed(p)
 			}
@@ -29,4 +32,16 @@ func (r *reporter) unparsed(p *syntax.Problem) {
 		}
 		d.Fixes = append(d.Fixes, fix)
 	}
+}
+
+// maxSyntaxErrors stops the parser on a file that is not a program at all.
+const maxSyntaxErrors = 100
+
+// tooManyErrors reports whether parsing should stop before a clause, and adds an error if so.
+func (r *reporter) tooManyErrors(next *syntax.Clause) bool {
+	if len(r.list) < maxSyntaxErrors || !r.list.HasErrors() {
+		return false
+	}
+	r.fail(spanOf(next.End), "given-up", "too many errors; the rest of the file was not checked", "")
+	return true
 }

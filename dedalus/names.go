@@ -30,6 +30,10 @@ func (ch *checker) collect() {
 			r := get(a.name)
 			r.reads = append(r.reads, use{a.span, len(a.args)})
 		})
+		for _, fact := range c.rows {
+			r := get(fact.name)
+			r.defs = append(r.defs, use{fact.span, len(fact.values)})
+		}
 	}
 }
 
@@ -65,9 +69,9 @@ func columns(n int) string {
 func (ch *checker) definitions() {
 	defined := ch.definedNames()
 	failed := ch.list.HasErrors()
-	invariant := ch.defined(preName) || ch.defined(postName) || ch.defined(neverName)
+	invariant := ch.defined(preName) || ch.defined(postName) || ch.hasNever()
 	for _, r := range ch.relations {
-		outcome := r.name == preName || r.name == postName || r.name == neverName
+		outcome := r.name == preName || r.name == postName || r.name == neverName && ch.hasNever()
 		switch {
 		case ch.over():
 			return

@@ -11,6 +11,9 @@ import (
 func (p *Program) String() string {
 	var b strings.Builder
 	b.WriteString(p.settings.String())
+	if p.language != latestLanguage {
+		fmt.Fprintf(&b, "// molly: %s=%d\n", languageKey, p.language)
+	}
 	d := p.program
 	if len(d.Stable) > 0 {
 		var names []string

@@ -12,6 +12,8 @@ type Program struct {
 	settings  Settings
 	inputs    *failure.Inputs // of program: one value, so that specifications compare
 	sources   []Source
+	byName    map[string]*source
+	language  int
 	constants []Constant
 	times     []timed
 	ignores   []Ignore
@@ -48,10 +50,8 @@ func (p *Program) Sources() []Source { return p.sources }
 
 // Line is the line of the program's text that a position names, or "".
 func (p *Program) Line(at datalog.Position) string {
-	for _, s := range p.sources {
-		if s.Name == at.File {
-			return newSource(s, folder{}).line(at.Line)
-		}
+	if s := p.byName[at.File]; s != nil {
+		return s.line(at.Line)
 	}
 	return ""
 }

@@ -244,13 +244,16 @@ func plainNames(value string) ([]string, error) {
 		return nil, &ValueError{Problem: "nodes names no node", Hint: "write `nodes=a,b,c`"}
 	}
 	names := strings.Split(value, ",")
+	seen := map[string]bool{}
 	for i, n := range names {
+		n = strings.TrimSpace(n)
 		switch {
 		case n == "":
 			return nil, &ValueError{Problem: "the name of a node is empty", Hint: "write `nodes=a,b,c`"}
-		case slices.Contains(names[:i], n):
+		case seen[n]:
 			return nil, &ValueError{Problem: fmt.Sprintf("node %s is given twice", syntax.Brief(n))}
 		}
+		names[i], seen[n] = n, true
 	}
 	return names, nil
 }

@@ -66,7 +66,7 @@ func (ch *checker) factShape(c *clause) {
 			"a fact holds at one time: write `@1`")
 		ch.fix("write `@1`", m.span.replace("1"))
 	default:
-		what := "this fact never holds"
+		what := factUnreached
 		if c.may {
 			what = "this input never holds"
 		}
@@ -111,6 +111,8 @@ func (ch *checker) absolute(m moment, what string) bool {
 
 // unreached is what is said of a premise with an absolute time beyond the end of the run.
 const unreached = "this atom is never true"
+
+const factUnreached = "this fact never holds"
 
 func (ch *checker) atomTime(a *atom) {
 	m := a.when

@@ -9,6 +9,7 @@ import (
 
 	"molly/datalog"
 	"molly/dedalus/syntax"
+	"molly/internal/textfile"
 )
 
 // Source is a text that a program was read from.
@@ -22,13 +23,19 @@ type Source struct {
 	Library bool
 	// Named tells that the command line names the file; others were included.
 	Named bool
-	Text  string
+	// Text is the decoded content: UTF-8 with LF line endings.
+	Text string
 	// Marked tells that the file begins with a byte order mark, which Text leaves out.
 	Marked bool
+
+	raw string // the content before decoding
 }
 
 // Bytes returns the exact bytes of the source.
 func (s Source) Bytes() []byte {
+	if s.raw != "" {
+		return []byte(s.raw)
+	}
 	if s.Marked {
 		return []byte(byteOrderMark + s.Text)
 	}
@@ -47,7 +54,8 @@ type source struct {
 const byteOrderMark = "\uFEFF"
 
 func newSource(s Source, f folder) *source {
-	s.Text, s.Marked = strings.CutPrefix(s.Text, byteOrderMark)
+	s.raw, s.Marked = s.Text, strings.HasPrefix(s.Text, byteOrderMark)
+	s.Text = syntax.Decode(s.Text)
 	src := &source{Source: s, name: s.Name, folder: f, starts: []int{0}}
 	for i := 0; i < len(s.Text); i++ {
 		if s.Text[i] == '\n' {
@@ -62,11 +70,10 @@ func (s *source) line(n int) string {
 	if n < 1 || n > len(s.starts) {
 		return ""
 	}
-	text := s.Text[s.starts[n-1]:]
-	if i := strings.IndexByte(text, '\n'); i >= 0 {
-		text = text[:i]
+	if n == len(s.starts) {
+		return s.Text[s.starts[n-1]:]
 	}
-	return strings.TrimSuffix(text, "\r")
+	return s.Text[s.starts[n-1] : s.starts[n]-1]
 }
 
 // at returns the position of a byte offset.
@@ -94,8 +101,12 @@ func position(p lexer.Position) datalog.Position {
 // spanOf returns the place of a token.
 func spanOf(t syntax.Token) span { return span{position(t.Pos), syntax.Width(t)} }
 
-// checkEncoding reports the first byte that is not UTF-8.
+// checkEncoding reports an oversized text, or the first byte that is not UTF-8.
 func (s *source) checkEncoding(r *reporter) bool {
+	if len(s.raw) > textfile.MaxSize {
+		r.fail(span{pos: datalog.Position{File: s.name}}, "file", reason(&textfile.SizeError{Limit: textfile.MaxSize}), "")
+		return false
+	}
 	if utf8.ValidString(s.Text) {
 		return true
 	}

@@ -75,7 +75,8 @@ type clause struct {
 	may    bool           // an input: a fact that may be there or not
 	timing datalog.Timing // of a rule
 	body   []*literal
-	last   span // the last token before the semicolon
+	last   span   // the last token before the semicolon
+	rows   []*row // the compactly stored facts between this clause and the next
 }
 
 // sameTerm reports whether two terms are written the same; two wildcards are not

@@ -23,7 +23,8 @@ func (e *Error) Error() string {
 }
 
 // Source formats the text of a program; name is that of the file, for errors. A byte order mark
-// stays, and so do the line ends: all are CRLF where the first one is. The error is an *Error.
+// stays, and so do the line ends: all are CRLF where the first one is. UTF-16 becomes UTF-8, and
+// CR becomes LF. The error is an *Error.
 func Source(name, text string) (string, error) {
 	out, err := source(name, text)
 	if err != nil {
@@ -37,9 +38,10 @@ func source(name, text string) (string, *Error) {
 		return "", &Error{found}
 	}
 	const mark = "\uFEFF"
-	text, marked := strings.CutPrefix(text, mark)
+	marked := strings.HasPrefix(text, mark)
 	first := strings.IndexByte(text, '\n')
 	windows := first > 0 && text[first-1] == '\r'
+	text = syntax.Decode(text)
 
 	f := formatter{File: syntax.Parse(name, text), behind: -1}
 	f.rows()

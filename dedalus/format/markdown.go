@@ -4,12 +4,16 @@ import (
 	"strings"
 
 	"molly/dedalus"
+	"molly/internal/textfile"
 )
 
 // Markdown formats the programs in a text of Markdown: its blocks that are fenced as dedalus.
 // Everything else stays. A block that shows what is no program, marked as "dedalus wrong" or
 // anything else behind dedalus, stays too. The error is an *Error, with places in the whole text.
 func Markdown(name, text string) (string, error) {
+	if strings.Contains(text, "\x00") || !strings.Contains(text, "\n") { // UTF-16, or CR line endings
+		text = textfile.DecodeString(text)
+	}
 	var b strings.Builder
 	var found dedalus.Diagnostics
 	lines := strings.SplitAfter(text, "\n")
@@ -43,6 +47,7 @@ func Markdown(name, text string) (string, error) {
 // opens reports whether a line begins a block of a program, and returns its indentation and what
 // closes it.
 func opens(line string) (indent, fence string, ok bool) {
+	line = strings.TrimPrefix(line, "\uFEFF")
 	text := strings.TrimLeft(line, " ")
 	info := strings.TrimLeft(text, "`")
 	indent, fence = line[:len(line)-len(text)], text[:len(text)-len(info)]

@@ -28,17 +28,16 @@ type Clause struct {
 // cut makes clauses of tokens, and collects the names of constants.
 func cut(f *File) []*Clause {
 	var list []*Clause
-	kept := make([]Token, 0, len(f.Tokens)) // shared by all clauses
-	first, last, start := -1, 0, 0
+	first, last := -1, 0
 	end := func(t Token, ended bool) {
 		if first >= 0 {
-			c := &Clause{First: first, Last: last, Tokens: kept[start:len(kept):len(kept)], Ended: ended, End: t, file: f}
+			c := newClause(f, first, last, t, ended)
 			if len(c.Tokens) > 1 && c.Tokens[0].Value == "const" && c.Tokens[1].Type == Ident {
 				f.constants[c.Tokens[1].Value] = true
 			}
 			list = append(list, c)
 		}
-		first, start = -1, len(kept)
+		first = -1
 	}
 	for i, t := range f.Tokens {
 		if t.Type == Comment {
@@ -52,13 +51,25 @@ func cut(f *File) []*Clause {
 			end(t, true)
 			continue
 		}
-		kept = append(kept, t)
 		if t.Type == OpenString {
 			end(t, false) // it has swallowed the rest of its line
 		}
 	}
 	end(f.End, false)
 	return list
+}
+
+// newClause returns the clause f.Tokens[first:last]. It shares the file's tokens if it can.
+func newClause(f *File, first, last int, end Token, ended bool) *Clause {
+	code := f.Tokens[first:last]
+	if ended {
+		code = code[:len(code)-1]
+	}
+	isComment := func(t Token) bool { return t.Type == Comment }
+	if slices.ContainsFunc(code, isComment) {
+		code = slices.DeleteFunc(slices.Clone(code), isComment)
+	}
+	return &Clause{First: first, Last: last, Tokens: slices.Clip(code), Ended: ended, End: end, file: f}
 }
 
 // Tree returns the clause as a tree; it is nil where the clause has a problem.

@@ -23,7 +23,7 @@ func (s stuck) fixes() []Fix {
 		return s.negation(t, 1, next)
 	case strings.EqualFold(p.Value, "not") && t.Type == Ident:
 		return write("notin", p, Width(p))
-	case t.Type == Other && strings.Contains("'`“”‘’«»„", t.Value):
+	case t.Type == Other && strings.Contains("'`"+typographicQuotes, t.Value):
 		return s.mendQuotes()
 	case t.Value == "=":
 		return write("==", t, 1)
@@ -109,7 +109,7 @@ func (s stuck) mendDeclared() []Fix {
 
 // mendQuotes writes double quotes for the quotes that begin at the point, and for those that end the string.
 func (s stuck) mendQuotes() []Fix {
-	closing := map[string]string{"'": "'", "`": "`", "“": "”", "‘": "’", "«": "»", "„": "“"}[s.token().Value]
+	closing := map[string]string{"'": "'", "`": "`", "“": "”", "‘": "’", "«": "»", "„": "“", "”": "”"}[s.token().Value]
 	open := s.token()
 	for _, t := range s.after[1:] {
 		switch {

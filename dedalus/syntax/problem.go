@@ -12,6 +12,11 @@ import (
 // maxDepth is the greatest depth of parentheses.
 const maxDepth = 200
 
+// maxTokens bounds the memory and the recursion depth needed for one clause.
+const maxTokens = 500_000
+
+const typographicQuotes = "“”‘’«»„"
+
 // Problem says in people's words why a clause cannot be parsed.
 type Problem struct {
 	Pos     lexer.Position
@@ -39,6 +44,15 @@ func (c *Clause) parse() {
 	if len(c.Tokens) == 0 {
 		c.problem = at(c.End, "there is no clause before this `;`", "")
 		return
+	}
+	if len(c.Tokens) > maxTokens {
+		c.problem = at(c.Tokens[0], fmt.Sprintf("clause has more than %d tokens", maxTokens), "end each clause with `;`")
+		return
+	}
+	if c.Ended {
+		if c.tree = parseFact(c.Tokens); c.tree != nil {
+			return
+		}
 	}
 	if c.problem = brokenToken(c.Tokens); c.problem != nil {
 		return
@@ -77,6 +91,9 @@ func brokenToken(list []Token) *Problem {
 	for _, t := range list {
 		switch t.Type {
 		case OpenString:
+			if p := mixedQuotes(list); p != nil {
+				return p
+			}
 			return at(t, "a string that does not end on its line", "a string needs a closing quote")
 		case OpenComment:
 			return at(t, "a comment that does not end", "`/*` needs a closing `*/`")
@@ -84,6 +101,24 @@ func brokenToken(list []Token) *Problem {
 	}
 	return nil
 }
+
+// mixedQuotes explains an unterminated string by a typographic quote on the same line.
+func mixedQuotes(list []Token) *Problem {
+	for _, t := range list {
+		i := strings.IndexAny(t.Value, "“”„")
+		if i < 0 || t.Pos.Line != list[len(list)-1].Pos.Line {
+			continue
+		}
+		t.Pos.Advance(t.Value[:i])
+		t.Value = Prefix(t.Value[i:], 1)
+		p := at(t, "unterminated string: "+t.Value+" is a typographic quote", straightQuotes)
+		p.Fixes = write(`"`, t, 1)
+		return p
+	}
+	return nil
+}
+
+const straightQuotes = "enclose strings in straight double quotes (\")"
 
 // tooDeep refuses parentheses so deep that parsing them is a danger.
 func tooDeep(list []Token) *Problem {
@@ -197,8 +232,8 @@ func (s stuck) hint() string {
 		return "write `notin`, not `" + t.Value + "`"
 	case strings.EqualFold(p.Value, "not") && t.Type == Ident:
 		return "write `notin`, not `" + p.Value + "`"
-	case t.Type == Other && strings.Contains("'`“”‘’«»„", t.Value):
-		return "strings are in double quotes"
+	case t.Type == Other && strings.Contains("'`"+typographicQuotes, t.Value):
+		return straightQuotes
 	case t.Value == "=":
 		return "equality is written `==`"
 	case (t.Value == "<" && next.Value == "-"), t.Value == "<=" && s.opener() < 0 && !s.inBody():

@@ -2,6 +2,7 @@ package syntax
 
 import (
 	"strings"
+	"unicode"
 	"unicode/utf8"
 
 	"github.com/alecthomas/participle/v2/lexer"
@@ -10,31 +11,56 @@ import (
 // scan cuts a text into tokens. Every text has such a cutting: what is broken has its own
 // kinds, and any single character is a token. The end is a token of its own.
 func scan(name, text string) (list []Token, end Token) {
-	list = make([]Token, 0, len(text)/4+1) // a token takes about four bytes of text
-	at := lexer.Position{Filename: name, Line: 1, Column: 1}
-	for {
-		at.Advance(text[at.Offset : at.Offset+whiteSpace(text[at.Offset:])])
-		rest := text[at.Offset:]
-		if rest == "" {
-			return list, Token{Type: End, Pos: at}
-		}
-		kind, size := next(rest)
-		t := Token{Type: kind, Value: rest[:size], Pos: at}
-		if kind == Ident && (t.Value == "notin" || t.Value == "include") {
-			t.Type = Keyword
-		}
-		list = append(list, t)
-		at.Advance(t.Value)
+	count := 0 // tokens are large, so counting them first is cheaper than growing the list
+	for s := newScanner(name, text); !s.token().EOF(); {
+		count++
 	}
+	list = make([]Token, count)
+	s := newScanner(name, text)
+	for i := range list {
+		list[i] = s.token()
+	}
+	return list, s.token()
 }
 
-// whiteSpace returns the number of bytes of white space that a text begins with.
-func whiteSpace(text string) int {
-	i := 0
-	for i < len(text) && (text[i] == ' ' || '\t' <= text[i] && text[i] <= '\r') {
-		i++
+// scanner reads the tokens of a text one at a time.
+type scanner struct {
+	text string
+	at   lexer.Position
+}
+
+func newScanner(name, text string) *scanner {
+	return &scanner{text, lexer.Position{Filename: name, Line: 1, Column: 1}}
+}
+
+// token returns the next token, which is of kind End at the end of the text.
+func (s *scanner) token() Token {
+	rest := s.text[s.at.Offset:]
+	if n := whiteSpace(rest); n > 0 {
+		s.at.Advance(rest[:n])
+		rest = rest[n:]
 	}
-	return i
+	if rest == "" {
+		return Token{Type: End, Pos: s.at}
+	}
+	kind, size := next(rest)
+	t := Token{Type: kind, Value: rest[:size], Pos: s.at}
+	if kind == Ident && (t.Value == "notin" || t.Value == "include") {
+		t.Type = Keyword
+	}
+	s.at.Advance(t.Value)
+	return t
+}
+
+// whiteSpace returns the number of bytes of white space that a text begins with. Text pasted
+// from web pages and papers contains no-break and other Unicode spaces.
+func whiteSpace(text string) int {
+	for i, c := range text {
+		if !unicode.IsSpace(c) {
+			return i
+		}
+	}
+	return len(text)
 }
 
 // next returns the kind and the size of the token that a text begins with.
@@ -78,6 +104,8 @@ func next(text string) (Kind, int) {
 		return Compare, 1
 	case strings.IndexByte("(),;@+*%-/", c) >= 0:
 		return Punct, 1
+	case c == 0: // one token for the padding of a binary or damaged file
+		return Other, len(text) - len(strings.TrimLeft(text, "\x00"))
 	default:
 		_, size := utf8.DecodeRuneInString(text)
 		return Other, size

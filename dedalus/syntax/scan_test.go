@@ -14,7 +14,7 @@ import (
 // rules are the tokens as regular expressions, the first that matches counts: what the scanner
 // does by hand.
 var rules = lexer.MustSimple([]lexer.SimpleRule{
-	{Name: "whitespace", Pattern: `[ \t\r\n\f\v]+`},
+	{Name: "whitespace", Pattern: `[\t\r\n\f\v\x{85}\pZ]+`},
 	{Name: "Comment", Pattern: `//[^\n]*|/\*(?:[^*]|\*+[^*/])*\*+/`},
 	{Name: "OpenComment", Pattern: `/\*(?s:.*)`},
 	{Name: "Punct", Pattern: `[(),;@+*%/-]`},
@@ -25,7 +25,7 @@ var rules = lexer.MustSimple([]lexer.SimpleRule{
 	{Name: "Implies", Pattern: `:-`},
 	{Name: "Compare", Pattern: `==|!=|<=|>=|<|>`},
 	{Name: "Dots", Pattern: `\.\.`},
-	{Name: "Other", Pattern: `(?s:.)`},
+	{Name: "Other", Pattern: `\x00+|(?s:.)`},
 })
 
 // byRules cuts a text by the regular expressions.
@@ -82,7 +82,7 @@ func wholeText(t *testing.T, text string) {
 	var b strings.Builder
 	for i, token := range f.Tokens {
 		b.WriteString(f.Gap(i) + token.Value)
-		if strings.Trim(f.Gap(i), " \t\r\n\f\v") != "" {
+		if strings.TrimSpace(f.Gap(i)) != "" {
 			t.Fatalf("%q: %q is between tokens", text, f.Gap(i))
 		}
 		if p := f.Position(token.Pos.Offset); p != token.Pos {
@@ -155,6 +155,7 @@ func TestScanIsByTheRules(t *testing.T) {
 		text := randomText(random)
 		scansAlike(t, text)
 		wholeText(t, text)
+		checkStreaming(t, text)
 		if t.Failed() {
 			t.Fatalf("seed %d", seed)
 		}
@@ -162,6 +163,7 @@ func TestScanIsByTheRules(t *testing.T) {
 	for _, text := range programs(t) {
 		scansAlike(t, text)
 		wholeText(t, text)
+		checkStreaming(t, text)
 	}
 }
 
@@ -194,6 +196,7 @@ func FuzzParse(f *testing.F) {
 	f.Fuzz(func(t *testing.T, text string) {
 		scansAlike(t, text)
 		wholeText(t, text)
+		checkStreaming(t, text)
 	})
 }
 

@@ -41,8 +41,10 @@ func (s stuck) found() string {
 	switch {
 	case t.EOF():
 		return "the end of the file"
+	case t.Type == Other && strings.Contains(typographicQuotes, t.Value):
+		return "the typographic quote " + t.Value
 	case t.Type == Other && (t.Value[0] < ' ' || t.Value[0] > '~'):
-		return fmt.Sprintf("the character %U", []rune(t.Value)[0])
+		return fmt.Sprintf("the character %U", []rune(Prefix(t.Value, 1))[0])
 	default:
 		return "`" + Brief(t.Value) + "`"
 	}

@@ -32,7 +32,8 @@ func relation(name string) string {
 // relation is the name of a relation in this question: more names are taken where more may happen
 // than losses and crashes.
 func (q Question) relation(name string) string {
-	if q.wide() && takenWide.MatchString(name) {
+	ownOutage := name == "outage" && q.Program.Outage == datalog.NoRelation
+	if ownOutage || q.wide() && takenWide.MatchString(name) {
 		return "r_" + flat.Spelled(name)
 	}
 	return relation(name)

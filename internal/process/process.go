@@ -9,6 +9,8 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+
+	"molly/internal/textfile"
 )
 
 // Process is one call of a command: where it reads and writes, and how it ends.
@@ -116,15 +118,15 @@ func (p *Process) Complain(text string) {
 func (p *Process) Printf(format string, args ...any) { fmt.Fprintf(&p.Out, format, args...) }
 
 // ReadFile reads a file, or standard input where its name is -. The error is that of the file, or
-// why the context ended.
+// why the context ended. The content is limited in size but not decoded.
 func (p *Process) ReadFile(name string) ([]byte, error) {
 	switch {
 	case name != "-":
-		return os.ReadFile(name)
+		return textfile.ReadFileRaw(name, textfile.MaxSize)
 	case p.Stdin == nil:
 		return nil, nil
 	}
-	content, err := io.ReadAll(p.Stdin)
+	content, err := textfile.ReadRaw(p.Stdin, textfile.MaxSize)
 	if ended := context.Cause(p.ctx); err != nil && ended != nil {
 		return nil, ended
 	}

@@ -3,12 +3,12 @@ package expect
 import (
 	"context"
 	"io/fs"
-	"os"
 	"path/filepath"
 	"time"
 	"unicode/utf8"
 
 	"molly/dedalus"
+	"molly/internal/textfile"
 )
 
 // File is a program with what its text expects.
@@ -36,7 +36,7 @@ type Protocol struct {
 // Read loads a single file, from the disk or else from the library. It is nil where
 // the file expects nothing.
 func Read(l dedalus.Loader, name string) (*File, error) {
-	text, err := os.ReadFile(name)
+	text, err := textfile.ReadFile(name, textfile.MaxSize)
 	if err == nil {
 		return read(l.Context, name, string(text), l.Load), nil
 	}

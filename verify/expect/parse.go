@@ -119,10 +119,7 @@ func (l *line) words() []word {
 			i += size
 			continue
 		}
-		n := strings.IndexFunc(text[i:], unicode.IsSpace)
-		if n < 0 {
-			n = len(text) - i
-		}
+		n := dedalus.SettingLength(text[i:])
 		switch {
 		case strings.HasPrefix(text[i:], "lossy="): // its links have arrows, too
 			n = lossyWord(text[i : i+n])

@@ -40,7 +40,7 @@ func TestRead(t *testing.T) {
 		{write("two.ded", line+line+program), false, true, 2, 0},
 		{write("none.ded", program), true, false, 0, 0},
 		{write("wrong.ded", line+"p(X) :- ;"), false, false, 0, 1},
-		{write("bytes.ded", "\xff\xfe"), false, false, 0, 1},
+		{write("bytes.ded", "\xff\xff"), false, false, 0, 1},
 		{write("malformed.ded", line+"// expect: what → certified\n"+program), false, true, 1, 1},
 		{"lib/one.ded", false, true, 1, 0},
 		{"lib/none.ded", true, false, 0, 0},

@@ -1,0 +1,33 @@
+package dedalus
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"molly/dedalus/syntax"
+)
+
+// Identity returns a SHA-256 hash of the source's tokens and directives. Other comments, white
+// space and the file's encoding do not affect it. Certificates and journals depend on the exact
+// value, so it must not change between releases.
+func (s Source) Identity() string {
+	h := sha256.New()
+	for c := range syntax.ScanClauses(s.Name, s.Text) {
+		for _, t := range c.Tokens {
+			io.WriteString(h, t.Value+" ")
+		}
+		io.WriteString(h, ";\n")
+	}
+	var d directives
+	d.read(newReporter(), syntax.ScanComments(s.Name, s.Text))
+	words := d.settings.Words()
+	if d.language != 0 {
+		words = append(words, fmt.Sprintf("%s=%d", languageKey, d.language))
+	}
+	slices.Sort(words)
+	io.WriteString(h, strings.Join(words, " "))
+	return fmt.Sprintf("%x", h.Sum(nil))
+}

@@ -1,0 +1,89 @@
+package dedalus
+
+import (
+	"slices"
+	"strconv"
+
+	"molly/datalog"
+	"molly/dedalus/syntax"
+)
+
+// fullFacts is the number of plain facts of one shape that keep their syntax tree. Further facts
+// of that shape cannot affect type inference, so they are stored as rows.
+const fullFacts = 100
+
+// factShape is the relation and column types of a plain fact: literals at a single valid time.
+type factShape struct{ relation, types string }
+
+// row is a plain fact without its syntax tree.
+type row struct {
+	span   // of the name
+	name   string
+	values []datalog.Value
+	time   int
+	timeAt span
+}
+
+// addRow stores a clause as a row if possible, and reports whether it did.
+func (ld *loading) addRow(n *syntax.Tree) bool {
+	h := n.Head
+	if n.Body != nil || n.May != nil || h.Time == nil || h.Time.Minus != nil || h.Time.Range != nil {
+		return false
+	}
+	time, err := strconv.Atoi(h.Time.Word.Value)
+	if err != nil || time < 1 {
+		return false
+	}
+	values, types := make([]datalog.Value, len(h.Args)), make([]byte, len(h.Args))
+	for i, arg := range h.Args {
+		var ok bool
+		if values[i], ok = literalValue(arg.Expr); !ok {
+			return false
+		}
+		types[i] = byte(values[i].Type())
+	}
+	if shape := (factShape{h.Name.Value, string(types)}); ld.shapes[shape] < fullFacts {
+		ld.shapes[shape]++
+		return false
+	}
+	last := ld.list[len(ld.list)-1]
+	last.rows = append(last.rows, &row{spanOf(h.Name), h.Name.Value, values, time, spanOf(h.Time.Word)})
+	return true
+}
+
+// literalValue returns the value of a valid integer or string literal.
+func literalValue(e *syntax.Expr) (v datalog.Value, ok bool) {
+	if e == nil {
+		return v, false
+	}
+	text := e.Token.Value
+	if e.Token.Type == syntax.String {
+		s, err := strconv.Unquote(text)
+		return datalog.String(s), err == nil
+	}
+	if e.Minus != nil {
+		text = "-" + text
+	}
+	n, err := strconv.ParseInt(text, 10, 64)
+	return datalog.Int(n), err == nil
+}
+
+// rowTimes records the times of rows for horizon warnings.
+func (ch *checker) rowTimes(rows []*row) {
+	for _, r := range rows {
+		if r.time > 1 { // every run reaches time 1
+			ch.times = append(ch.times, timed{r.timeAt, r.time, factUnreached, ch.line(r.timeAt.pos)})
+		}
+	}
+}
+
+// lowerRows adds rows to the program's facts and appends their references to order.
+func (ch *checker) lowerRows(p *datalog.Program, rows []*row, order []clauseRef) []clauseRef {
+	p.Facts, order = slices.Grow(p.Facts, len(rows)), slices.Grow(order, len(rows))
+	for _, r := range rows {
+		order = append(order, clauseRef{kind: factClause, index: len(p.Facts), count: 1})
+		fact := datalog.Fact{Relation: ch.byName[r.name].id, Args: r.values, Time: r.time, Pos: r.pos}
+		p.Facts = append(p.Facts, fact)
+	}
+	return order
+}

@@ -1,0 +1,38 @@
+package syntax
+
+import "iter"
+
+// ScanComments returns the comments of a text without storing its other tokens.
+func ScanComments(name, text string) []Token {
+	var list []Token
+	s := newScanner(name, text)
+	for t := s.token(); !t.EOF(); t = s.token() {
+		if t.Type == Comment {
+			list = append(list, t)
+		}
+	}
+	return list
+}
+
+// ScanClauses yields the clauses that [Parse] finds, holding only one in memory at a time. They
+// have no comments, and each clause and its tree are valid only until the next is yielded.
+func ScanClauses(name, text string) iter.Seq[*Clause] {
+	return func(yield func(*Clause) bool) {
+		window := &File{Name: name, Text: text}
+		for s := newScanner(name, text); ; {
+			t := s.token()
+			ended := t.Value == ";"
+			if ended || t.Type != Comment && !t.EOF() && len(window.Tokens) <= maxTokens {
+				window.Tokens = append(window.Tokens, t)
+			}
+			if !ended && t.Type != OpenString && !t.EOF() {
+				continue
+			}
+			n := len(window.Tokens)
+			if n == 0 || !yield(newClause(window, 0, n, t, ended)) {
+				return
+			}
+			window.Tokens = window.Tokens[:0]
+		}
+	}
+}
