@@ -105,7 +105,9 @@ func (c *client) Handle(ctx context.Context, conn *jsonrpc2.Conn, r *jsonrpc2.Re
 	defer c.changed.Broadcast()
 	params := "null"
 	if r.Params != nil {
-		params = string(*r.Params)
+		if params = string(*r.Params); params == "null" {
+			c.t.Errorf("%s has null params, which JSON-RPC forbids", r.Method)
+		}
 	}
 	switch r.Method {
 	case "textDocument/publishDiagnostics":

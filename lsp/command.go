@@ -14,6 +14,7 @@ import (
 
 	"molly"
 	"molly/export/text"
+	"molly/internal/memlimit"
 )
 
 // The commands of workspace/executeCommand.
@@ -57,7 +58,9 @@ func (q *request) execute(p executeCommandParams) (string, error) {
 		return "", invalid("%v", err)
 	}
 	end := q.progress(p.WorkDoneToken, p.Command)
-	said, err := command(q, t)
+	ctx, stop := memlimit.Watch(q.ctx, q.options.Memory)
+	defer stop()
+	said, err := command(&request{q.Server, q.snapshot, ctx}, t)
 	end()
 	switch {
 	case !t.Show:

@@ -11,6 +11,7 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/export/text"
+	"molly/internal/memlimit"
 	"molly/internal/numeral"
 )
 
@@ -29,6 +30,8 @@ func (q *request) failureFree(p *program) *failureFree {
 	p.ran.Do(func() {
 		ctx, cancel := context.WithTimeout(q.Server.ctx, brief)
 		defer cancel()
+		ctx, stop := memlimit.Watch(ctx, q.options.Memory)
+		defer stop()
 		p.free = runFree(ctx, p)
 	})
 	return p.free
@@ -42,7 +45,7 @@ func runFree(ctx context.Context, p *program) *failureFree {
 	}
 	x, err := ask.Run(ctx, nil)
 	switch {
-	case ctx.Err() != nil:
+	case ctx.Err() == context.DeadlineExceeded:
 		return &failureFree{problem: "the run takes longer than " + brief.String()}
 	case err != nil:
 		first, _, _ := strings.Cut(err.Error(), "\n")

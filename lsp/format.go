@@ -13,6 +13,9 @@ func (q *request) formatting(p documentParams) ([]TextEdit, error) {
 		return nil, err
 	}
 	old, base := d.text.body()
+	if len(old) > maxIndexed {
+		return nil, invalid("file is larger than %d MiB; use molly fmt", maxIndexed>>20)
+	}
 	laidOut, err := format.Source(d.path, old)
 	if err != nil {
 		return nil, err

@@ -62,6 +62,10 @@ func (s *Server) initialize(r *jsonrpc2.Request) (any, error) {
 
 // capabilities is what the server can do.
 func (s *Server) capabilities() map[string]any {
+	var rename any = true // the protocol allows options only if the client has prepareSupport
+	if s.client.TextDocument.Rename.PrepareSupport {
+		rename = map[string]any{"prepareProvider": true}
+	}
 	return map[string]any{
 		"positionEncoding": s.enc,
 		"textDocumentSync": map[string]any{"openClose": true, "change": 2, "save": map[string]any{"includeText": false}},
@@ -76,7 +80,7 @@ func (s *Server) capabilities() map[string]any {
 		"documentFormattingProvider": true,
 		"hoverProvider":              true,
 		"referencesProvider":         true,
-		"renameProvider":             map[string]any{"prepareProvider": true},
+		"renameProvider":             rename,
 		"semanticTokensProvider": map[string]any{
 			"legend": map[string]any{"tokenTypes": tokenTypes, "tokenModifiers": tokenModifiers}, "full": true,
 		},

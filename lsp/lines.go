@@ -29,29 +29,28 @@ func (e Encoding) units(r rune, size int) int {
 
 const byteOrderMark = "\uFEFF"
 
-// lines is the content of a file, with the lines of the protocol, which end with \n, \r\n or \r,
-// and those of the language, which end with \n.
+// lines is the content of a file, whose lines end with \n, \r\n or \r.
 //
 // Invariant: it is never changed. starts and rows are the offsets of the lines of the two kinds.
 type lines struct {
 	content string
-	starts  []int // of the protocol
-	rows    []int // of the language: the first comes after the byte order mark
+	source  string // content with each lone \r replaced by \n, so that offsets stay the same
+	starts  []int  // of the protocol
+	rows    []int  // of the language: the first comes after the byte order mark
 	enc     Encoding
 }
 
 func newLines(content string, enc Encoding) *lines {
-	t := &lines{content: content, enc: enc, starts: []int{0}, rows: []int{0}}
+	t := &lines{content: content, source: content, enc: enc, starts: []int{0}, rows: []int{0}}
 	if strings.HasPrefix(content, byteOrderMark) {
 		t.rows[0] = len(byteOrderMark)
 	}
-	for i := 0; i < len(content); i++ {
-		switch {
-		case content[i] == '\n':
-			t.rows = append(t.rows, i+1)
-			t.starts = append(t.starts, i+1)
-		case content[i] == '\r' && !strings.HasPrefix(content[i+1:], "\n"):
-			t.starts = append(t.starts, i+1)
+	if strings.Contains(content, "\r") {
+		t.source = strings.NewReplacer("\r\n", "\r\n", "\r", "\n").Replace(content)
+	}
+	for i := range len(t.source) {
+		if t.source[i] == '\n' {
+			t.rows, t.starts = append(t.rows, i+1), append(t.starts, i+1)
 		}
 	}
 	return t
@@ -121,7 +120,7 @@ func (t *lines) row(line int) int {
 }
 
 // body is the text that the language reads, and the offset at which it begins.
-func (t *lines) body() (string, int) { return t.content[t.rows[0]:], t.rows[0] }
+func (t *lines) body() (string, int) { return t.source[t.rows[0]:], t.rows[0] }
 
 // replace returns the text with a range replaced.
 func (t *lines) replace(r Range, with string) *lines {

@@ -60,6 +60,14 @@ func (q *request) rename(p renameParams) (*WorkspaceEdit, error) {
 	if err := q.nameable(s, p.NewName); err != nil {
 		return nil, err
 	}
+	roots, _ := q.programsOf(s.file)
+	for _, root := range roots {
+		for _, file := range q.filesOf(root) {
+			if t := q.text(file, q.enc); s.kind != variable && t != nil && len(t.content) > maxIndexed {
+				return nil, invalid("cannot rename %s: %s is larger than %d MiB", s.name, file, maxIndexed>>20)
+			}
+		}
+	}
 	edits := map[string][]TextEdit{}
 	for _, o := range q.everywhere(s) {
 		edits[o.file] = append(edits[o.file], TextEdit{q.span(o.file, o.token), p.NewName})

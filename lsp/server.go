@@ -20,6 +20,8 @@ var ErrNoShutdown = errors.New("the client said exit before shutdown")
 type Options struct {
 	Version string // that it tells clients
 	Docs    string // the address of the folder docs, with a slash at its end, where diagnostics link to it
+	// Memory is the process size, in bytes, at which evaluation stops; 0 means no limit.
+	Memory int64
 }
 
 // Server is one session with a client.
@@ -233,9 +235,6 @@ func (s *Server) notify(method string, params any) {
 
 // ask sends a request whose answer does not matter.
 func (s *Server) ask(method string, params any) {
-	if params == nil {
-		params = json.RawMessage("null")
-	}
 	s.goes(func() { _ = s.conn.Call(s.ctx, method, params, nil) }) // a client that cannot says so; there is no more to do
 }
 

@@ -217,7 +217,7 @@ func (n *snapshot) program(ctx context.Context, root string) *program {
 }
 
 func (p *program) load(ctx context.Context, n *snapshot) {
-	loaded, err := molly.Sources{Overlay: n.overlay, Syntax: n.work.parse}.Load(ctx, p.root)
+	loaded, err := molly.Sources{Overlay: n.overlay, Syntax: n.work.parseForLoader}.Load(ctx, p.root)
 	if err != nil {
 		if wrong, ok := err.(*molly.LoadError); ok {
 			p.found = wrong.Diagnostics

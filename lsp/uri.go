@@ -19,11 +19,18 @@ func pathOf(uri string) string {
 			return r
 		}, uri))
 	}
-	path := u.Path
-	if runtime.GOOS == "windows" {
-		path = strings.TrimPrefix(path, "/")
+	return realPath(filepath.FromSlash(slashPath(u, runtime.GOOS)))
+}
+
+// slashPath returns the path of a file URI on an operating system, as //host/share/… if it is remote.
+func slashPath(u *url.URL, goos string) string {
+	switch {
+	case u.Host != "" && !strings.EqualFold(u.Host, "localhost"):
+		return "//" + u.Host + u.Path
+	case goos == "windows" && !strings.HasPrefix(u.Path, "//"):
+		return strings.TrimPrefix(u.Path, "/")
 	}
-	return realPath(filepath.FromSlash(path))
+	return u.Path
 }
 
 // realPath is the absolute path of a file, without symbolic links where the file exists.
@@ -40,6 +47,10 @@ func realPath(path string) string {
 // uriOf is the URI of a file.
 func uriOf(path string) string {
 	slashed := filepath.ToSlash(path)
+	if unc, ok := strings.CutPrefix(slashed, "//"); ok {
+		host, rest, _ := strings.Cut(unc, "/")
+		return (&url.URL{Scheme: "file", Host: host, Path: "/" + rest}).String()
+	}
 	if !strings.HasPrefix(slashed, "/") {
 		slashed = "/" + slashed
 	}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"molly"
+	"molly/internal/memlimit"
 	"molly/internal/numeral"
 	"molly/verify"
 	"molly/verify/expect"
@@ -138,6 +139,8 @@ func (v *verifier) next() (job, bool) {
 func (v *verifier) verify(j job) bool {
 	ctx, cancel := context.WithTimeoutCause(v.ctx, patience, errPatience)
 	defer cancel()
+	ctx, stop := memlimit.Watch(ctx, v.options.Memory)
+	defer stop()
 	done := make(chan outcome, 1)
 	go func() {
 		defer close(done)
@@ -205,7 +208,7 @@ func (j job) answer(ctx context.Context) outcome {
 	switch {
 	case err == nil:
 		return o
-	case ctx.Err() != nil:
+	case context.Cause(ctx) == errPatience:
 		return outcome{title: "no verdict yet: " + context.Cause(ctx).Error() + " (click to verify without a bound)", again: true}
 	default:
 		first, _, _ := strings.Cut(err.Error(), "\n")
@@ -254,7 +257,7 @@ func (n *snapshot) jobsOf(s *Server, path string) []job {
 	return append(list, job{key: "lint", name: path, of: p, known: func() bool { return p.linted.Load() != nil },
 		ask: func(ctx context.Context) (outcome, error) {
 			found, err := p.Lint(ctx)
-			if ctx.Err() == nil || context.Cause(ctx) == errPatience { // what was found in time is true
+			if !errors.Is(context.Cause(ctx), context.Canceled) { // what was found in time is true
 				p.linted.Store(&found)
 				s.publish.wake()
 			}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"molly/dedalus/syntax"
+	"molly/internal/textfile"
 )
 
 // maxFiles is how many programs of a folder are looked at; those that come later in the order of their
@@ -134,7 +135,7 @@ func (w *workspace) read(path string) (*savedFile, error) {
 	if known != nil && known.modified.Equal(info.ModTime()) && known.size == info.Size() {
 		return known, nil
 	}
-	content, err := os.ReadFile(path)
+	content, err := textfile.ReadFile(path, textfile.MaxSize)
 	if err != nil {
 		return nil, err
 	}
@@ -160,10 +161,29 @@ type parsed struct {
 // over keeps the texts that it is of.
 const fresh = 100
 
+// maxIndexed is the size of the largest file whose tokens are kept, at up to 300 bytes each.
+// Larger files get diagnostics, but no navigation, formatting or code lenses.
+const maxIndexed = 2 << 20
+
+// parseForLoader is parse, except that it leaves large files to the loader, which streams them.
+func (w *workspace) parseForLoader(name, text string) *syntax.File {
+	if len(text) > maxIndexed {
+		return nil
+	}
+	return w.parse(name, text)
+}
+
 // parse is syntax.Parse. It remembers what it parsed last under each name, and begins from that.
 func (w *workspace) parse(name, text string) *syntax.File {
+	if len(text) > maxIndexed {
+		return syntax.Parse(name, "")
+	}
+	key := name
+	if strings.Contains(text, "\r") {
+		key += "\r" // the loader parses the same file with LF line endings
+	}
 	w.mu.Lock()
-	old, known := w.parsed[name]
+	old, known := w.parsed[key]
 	w.mu.Unlock()
 	next := parsed{}
 	switch {
@@ -179,6 +199,6 @@ func (w *workspace) parse(name, text string) *syntax.File {
 	if w.parsed == nil {
 		w.parsed = map[string]parsed{}
 	}
-	w.parsed[name] = next
+	w.parsed[key] = next
 	return next.File
 }

@@ -36,7 +36,7 @@ func (s source) load(ctx context.Context) (*molly.Program, error) {
 		if len(s.Define) > 0 {
 			return nil, errors.New("define is for files: in a text, change the constant itself")
 		}
-		return molly.Parse(given, s.Program)
+		return molly.ParseContext(ctx, given, s.Program)
 	}
 	return molly.Sources{Define: s.Define}.Load(ctx, s.Files...)
 }

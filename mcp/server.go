@@ -1,6 +1,7 @@
 package mcp
 
 import (
+	"bufio"
 	"context"
 	"errors"
 	"fmt"
@@ -12,6 +13,7 @@ import (
 	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
 
 	"molly/internal/process"
+	"molly/internal/within"
 )
 
 // Options say how a server works.
@@ -46,7 +48,9 @@ func Serve(ctx context.Context, in io.Reader, out io.Writer, o Options) error {
 	addLint(s, w)
 	addFormat(s, w)
 	addLibrary(s, w)
-	err := s.Run(ctx, patient{&sdk.IOTransport{Reader: io.NopCloser(in), Writer: unclosed{out}}})
+	output := &lockedWriter{out: out}
+	input := &messageReader{in: bufio.NewReader(in), out: output}
+	err := s.Run(ctx, patient{&sdk.IOTransport{Reader: io.NopCloser(input), Writer: output}})
 	switch {
 	case ctx.Err() != nil:
 		return context.Cause(ctx)
@@ -55,11 +59,6 @@ func Serve(ctx context.Context, in io.Reader, out io.Writer, o Options) error {
 	}
 	return fmt.Errorf("the stream of the client has no message of the protocol: %w", err)
 }
-
-// unclosed is a writer that its user cannot close.
-type unclosed struct{ io.Writer }
-
-func (unclosed) Close() error { return nil }
 
 // worker does what tools are asked for.
 type worker struct {
@@ -99,12 +98,31 @@ func add[In any](s *sdk.Server, w *worker, name, title, description string, time
 			return nil, nil, err
 		}
 		defer stop()
-		a, err := do(bounded, progressOf(call), in)
+		a, err := promptly(bounded, func() (answer, error) { return do(bounded, progressOf(call), in) })
 		if err != nil {
 			return nil, nil, inWords(err)
 		}
 		return a.result(ctx)
 	})
+}
+
+// grace is how long a call may continue past a limit to produce a partial result.
+const grace = 2 * time.Second
+
+// promptly returns soon after ctx ends, even if work is in a step that cannot be interrupted.
+func promptly(ctx context.Context, work func() (answer, error)) (answer, error) {
+	overdue, cancel := context.WithCancel(context.Background())
+	defer cancel()
+	defer context.AfterFunc(ctx, func() { time.AfterFunc(grace, cancel) })()
+	var a answer
+	err, abandoned := within.Context(overdue, func() (err error) {
+		a, err = work()
+		return err
+	})
+	if abandoned != nil {
+		return answer{}, context.Cause(ctx)
+	}
+	return a, err
 }
 
 // bound bounds a call.

@@ -4,6 +4,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"molly/internal/cli"
+	"molly/internal/process"
 	"molly/lsp"
 )
 
@@ -12,15 +13,22 @@ func (t *tool) lspCommand() *cobra.Command {
 		Use:   "lsp",
 		Short: "Serve editors: diagnostics, completion, verdicts, over the language server protocol",
 		Args:  cobra.NoArgs,
-		RunE:  func(*cobra.Command, []string) error { return t.lsp() },
+		RunE:  func(c *cobra.Command, _ []string) error { return t.lsp(c) },
+		// The memory limit applies to each evaluation, not to the session.
+		PersistentPreRunE: func(*cobra.Command, []string) error { return nil },
 	}
 	c.Flags().Bool("stdio", true, "talk on standard input and output, the only way there is; editors give this flag")
+	process.MemoryFlag(c)
 	return c
 }
 
 // lsp serves one session. The protocol says that a client which goes without saying so ends the server with 1.
-func (t *tool) lsp() error {
-	err := lsp.Serve(t.Context(), t.Stdin, t.Stdout, lsp.Options{Version: build().Version, Docs: docs})
+func (t *tool) lsp(c *cobra.Command) error {
+	limits, err := process.LimitsOf(c)
+	if err != nil {
+		return boundError(err)
+	}
+	err = lsp.Serve(t.Context(), t.Stdin, t.Stdout, lsp.Options{Version: build().Version, Docs: docs, Memory: limits.Memory})
 	if err == lsp.ErrNoShutdown {
 		return cli.Exit(1, err.Error())
 	}

@@ -34,7 +34,7 @@ var allowed = map[string]string{
 	"circuit/bdd":         "failure circuit",
 	"verify/certify":      "datalog failure datalog/naive dedalus",
 	"verify":              "datalog failure circuit internal/memlimit verify/symmetry dedalus eval eval/satsweep provenance hazard hazard/solver circuit/bdd verify/certify internal/numeral",
-	"sweep":               "datalog failure eval verify",
+	"sweep":               "datalog failure eval verify internal/atomicfile",
 	"internal/repro":      "failure dedalus verify sweep viz/plot viz/scene viz/svg internal/atomicfile",
 	"internal/repro/demi": "explore/fuzz explore/reduce explore/schedule internal/command internal/repro internal/target node node/trace viz/plot viz/scene",
 	"datalog/flat":        "datalog",
@@ -106,7 +106,7 @@ var allowed = map[string]string{
 	"playground":                             "molly dedalus dedalus/highlight internal/atomicfile internal/browse internal/skeleton",
 	"playground/engine":                      "molly datalog dedalus dedalus/highlight dedalus/syntax eval export/text export/wire failure internal/nearest internal/numeral protocols provenance verify viz/lamport viz/lineage viz/scene viz/svg",
 	"playground/wasm":                        "playground/engine",
-	"lsp":                                    "molly datalog dedalus dedalus/format dedalus/syntax eval export/text failure internal/numeral provenance verify verify/expect",
+	"lsp":                                    "molly datalog dedalus dedalus/format dedalus/syntax eval export/text failure internal/memlimit internal/numeral provenance verify verify/expect",
 
 	// The command layer that molly and node/host share.
 	"internal/command":         "datalog debug dedalus explore explore/fuzz explore/reduce explore/replay explore/schedule export/junit export/junit/traces export/steps internal/atomicfile internal/browse internal/cli internal/flagvalue internal/numeral internal/process internal/render/nodejson internal/render/nodetext internal/render/sariflog internal/shard internal/shell internal/terminal internal/textfile internal/usage node node/predicate node/script node/session node/trace viz/lamport viz/steps",
@@ -118,7 +118,7 @@ var allowed = map[string]string{
 	"internal/render/sariflog": "datalog dedalus explore/replay node node/trace",
 
 	"docs": "",
-	"mcp":  "molly dedalus dedalus/format docs export/text export/wire failure internal/nearest internal/numeral internal/process protocols provenance verify",
+	"mcp":  "molly dedalus dedalus/format docs export/text export/wire failure internal/nearest internal/numeral internal/process internal/within protocols provenance verify",
 
 	"molly":     "everything",
 	"cmd/molly": "everything",

@@ -1,0 +1,43 @@
+package lsp
+
+import (
+	"encoding/json"
+	"net/url"
+	"strings"
+	"testing"
+)
+
+func TestUNCPaths(t *testing.T) {
+	for uri, path := range map[string]string{
+		"file://server/share/a%20b.ded": "//server/share/a b.ded",
+		"file:///c:/a.ded":              "c:/a.ded",
+	} {
+		if got := slashPath(must(url.Parse(uri)), "windows"); got != path || uriOf(path) != uri {
+			t.Errorf("%s: got path %s and URI %s", uri, got, uriOf(path))
+		}
+	}
+}
+
+func TestPrepareSupport(t *testing.T) {
+	for supported, want := range map[string]string{"false": "true", "true": `{"prepareProvider":true}`} {
+		var result struct{ Capabilities map[string]json.RawMessage }
+		params := `{"capabilities":{"textDocument":{"rename":{"prepareSupport":` + supported + `}}}}`
+		begin(t, t.TempDir()).call("initialize", json.RawMessage(params), &result)
+		if got := string(result.Capabilities["renameProvider"]); got != want {
+			t.Errorf("prepareSupport %s: got %s", supported, got)
+		}
+	}
+}
+
+func TestDiagnosticsInUnusualDocuments(t *testing.T) {
+	c := connect(t, t.TempDir(), "")
+	for name, comment := range map[string]string{
+		"cr.ded": "// x\r", "crlf.ded": "// x\r\n", "large.ded": "//" + strings.Repeat("x", maxIndexed) + "\n",
+	} {
+		c.open(name, comment+" p(1);")
+		c.diagnosed(c.uri(name))
+		if got := c.diagnostics(name); len(got) != 1 || got[0].Range.Start != (Position{Line: 1, Character: 1}) {
+			t.Errorf("%s: got %v", name, got)
+		}
+	}
+}
