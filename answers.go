@@ -150,13 +150,21 @@ func (q *Question) SweepAll(ctx context.Context, plan sweep.Plan, tell func(swee
 // OpenJournal opens or begins the journal of a sweep of the question. The error is a
 // *sweep.JournalError, a *sweep.WriteError, or of the file system.
 func (q *Question) OpenJournal(name string) (*sweep.Journal, error) {
-	program := certify.Digest(q.Program.Program)
+	constants := ""
 	for _, k := range q.Program.Constants() {
 		if k.Given { // the sources do not say it
-			program += fmt.Sprintf(" %s=%v", k.Name, k.Value)
+			constants += fmt.Sprintf(" %s=%v", k.Name, k.Value)
 		}
 	}
-	j, err := sweep.OpenJournal(name, sweep.Subject{Program: program, Nodes: q.Nodes, Outcomes: q.Outcomes})
+	p := q.Program.Program
+	about := sweep.Subject{
+		Program: certify.Identity(p) + constants, Nodes: q.Nodes, Outcomes: q.Outcomes,
+		LanguageChanged: p.Version1() != nil,
+	}
+	for _, digest := range certify.LegacyDigests(p) {
+		about.Aliases = append(about.Aliases, digest+constants)
+	}
+	j, err := sweep.OpenJournal(name, about)
 	var wrong *sweep.JournalError
 	switch {
 	case errors.As(err, &wrong) && wrong.Line > 0:

@@ -9,6 +9,7 @@ import (
 	"os"
 
 	"molly/export/text"
+	"molly/internal/textfile"
 	"molly/verify"
 	"molly/verify/certify"
 )
@@ -28,10 +29,10 @@ const largestCertificate = 4 << 30
 // ReadCertificate reads the file of a certificate. The error says why it cannot be read as one.
 func ReadCertificate(name string) (*certify.Certificate, error) {
 	info, err := os.Stat(name)
-	if err == nil && (!info.Mode().IsRegular() || info.Size() > largestCertificate) {
-		return nil, fmt.Errorf("%s is not a regular file, or is very large", text.Quote(name))
+	if err == nil && !info.Mode().IsRegular() {
+		return nil, fmt.Errorf("%s is not a regular file", text.Quote(name))
 	}
-	file, err := os.ReadFile(name)
+	file, err := textfile.ReadFileRaw(name, largestCertificate)
 	if err != nil {
 		return nil, err
 	}

@@ -2,13 +2,15 @@ package sweep
 
 import (
 	"bytes"
-	"cmp"
 	"encoding/json"
+	"errors"
 	"fmt"
-	"io"
+	"io/fs"
 	"os"
 	"slices"
 
+	"molly/internal/atomicfile"
+	"molly/internal/textfile"
 	"molly/verify"
 )
 
@@ -23,11 +25,19 @@ type Journal struct {
 // journalSchema is the version of a journal's lines.
 const journalSchema = 3
 
+// oldSchema is the earliest version that is migrated. It was written for language version 1, and
+// its "vacuous" describes only the failure-free run.
+const oldSchema = 2
+
 // Subject is what a journal is about: only a sweep of the same subject continues from it.
 type Subject struct {
 	Program  string // the digest of its sources
 	Nodes    []string
 	Outcomes verify.Outcomes
+	// Aliases are values of Program under which earlier releases stored the same program.
+	Aliases []string
+	// LanguageChanged reports that the program had another meaning in language version 1.
+	LanguageChanged bool
 }
 
 // head is the first line of a journal.
@@ -58,75 +68,90 @@ type WriteError struct{ Err error }
 func (e *WriteError) Error() string { return "the journal cannot be written: " + e.Err.Error() }
 
 // OpenJournal opens or begins the journal of a sweep. A last line that was cut off by a
-// crash of the machine is dropped.
+// crash of the machine is dropped. A journal of an earlier release is migrated: cells whose meaning
+// has changed are dropped, so that the sweep decides them again.
 func OpenJournal(name string, about Subject) (*Journal, error) {
-	file, err := os.OpenFile(name, os.O_RDWR|os.O_CREATE, 0o666)
+	if info, err := os.Stat(name); err == nil && !info.Mode().IsRegular() && !info.IsDir() {
+		return nil, &JournalError{0, "is not a regular file"} // a device may never end
+	}
+	stored, err := textfile.ReadFileRaw(name, textfile.MaxSize)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, err
+	}
+	j := &Journal{nodes: about.Nodes, cells: map[string][]Cell{}}
+	current, err := j.read(textfile.Decode(stored), about)
 	if err != nil {
 		return nil, err
 	}
-	j := &Journal{file: file, nodes: about.Nodes, cells: map[string][]Cell{}}
-	if info, err := file.Stat(); err != nil || !info.Mode().IsRegular() {
-		file.Close()
-		return nil, cmp.Or(err, error(&JournalError{0, "is not a regular file"})) // a device may never end
+	if len(stored) == 0 {
+		err = os.WriteFile(name, current, 0o666)
+	} else if !bytes.Equal(current, stored) {
+		err = atomicfile.Replace(name, current)
 	}
-	if err := j.read(head{journalSchema, about.Program, about.Nodes, int(about.Outcomes)}); err != nil {
-		file.Close()
+	if err != nil {
+		return nil, err
+	}
+	if j.file, err = os.OpenFile(name, os.O_WRONLY|os.O_APPEND, 0); err != nil {
 		return nil, err
 	}
 	return j, nil
 }
 
-// read takes what the file has, and stops behind its last whole line.
-func (j *Journal) read(about head) error {
-	text, err := io.ReadAll(j.file)
+// read loads the cells that still apply and returns the journal in the current format.
+func (j *Journal) read(text []byte, about Subject) ([]byte, error) {
+	current, err := json.Marshal(head{journalSchema, about.Program, about.Nodes, int(about.Outcomes)})
 	if err != nil {
-		return err
+		return nil, err
 	}
-	if len(text) == 0 {
-		return j.line(about)
-	}
-	whole := bytes.LastIndexByte(text, '\n') + 1
-	for i, l := range bytes.Split(bytes.TrimSuffix(text[:whole], []byte("\n")), []byte("\n")) {
-		if i == 0 {
-			err = about.same(l)
-		} else {
-			err = j.take(l, i+1)
+	schema, number := 0, 0
+	for whole := range bytes.Lines(text) {
+		number++
+		switch l := bytes.TrimSpace(whole); {
+		case len(l) == 0:
+		case schema == 0:
+			if schema, err = about.checkHead(l); err != nil {
+				return nil, err
+			}
+		case !bytes.HasSuffix(whole, []byte("\n")) && !json.Valid(l): // cut off
+		default:
+			variant, c, err := j.parse(l)
+			if err != nil {
+				return nil, &JournalError{number, fmt.Sprintf("not a journal entry: %v", err)}
+			}
+			if schema > oldSchema || !c.Vacuous && !about.LanguageChanged {
+				j.cells[variant] = append(j.cells[variant], c)
+				current = append(append(current, '\n'), l...)
+			}
 		}
-		if err != nil {
-			return err
-		}
 	}
-	if err := j.file.Truncate(int64(whole)); err != nil {
-		return err
-	}
-	_, err = j.file.Seek(int64(whole), io.SeekStart)
-	return err
+	return append(current, '\n'), nil
 }
 
-// same refuses the first line of another journal.
-func (h head) same(text []byte) error {
-	var found head
-	if json.Unmarshal(text, &found) != nil || found.Program == "" {
-		return &JournalError{0, "is not the journal of a sweep; it was not changed"}
+// checkHead returns the schema in a journal's first line, or an error if its subject is not s.
+func (s Subject) checkHead(text []byte) (schema int, err error) {
+	var h head
+	var problem string
+	switch {
+	case json.Unmarshal(text, &h) != nil || h.Program == "":
+		problem = "is not a sweep journal"
+	case h.Schema < oldSchema || h.Schema > journalSchema:
+		problem = fmt.Sprintf("has journal schema %d, but this version reads %d to %d", h.Schema, oldSchema, journalSchema)
+	case h.Program != s.Program && !slices.Contains(s.Aliases, h.Program):
+		problem = "is the journal of another program"
+	case !slices.Equal(h.Nodes, s.Nodes) || h.Outcomes != int(s.Outcomes):
+		problem = "is the journal of a sweep with different --nodes or --outcomes"
+	default:
+		return h.Schema, nil
 	}
-	if found.Schema != h.Schema || found.Program != h.Program || !slices.Equal(found.Nodes, h.Nodes) || found.Outcomes != h.Outcomes {
-		return &JournalError{0, "is the journal of another program, or of other nodes or outcomes, or of another version of molly; it was not changed"}
-	}
-	return nil
+	return 0, &JournalError{0, problem + "; it was not changed"}
 }
 
-// take adds the cell of a line, which has a number.
-func (j *Journal) take(text []byte, number int) error {
+func (j *Journal) parse(text []byte) (variant string, c Cell, err error) {
 	var l line
-	err := json.Unmarshal(text, &l)
-	if err == nil {
-		var c Cell
-		if c, err = l.cell(j.nodes); err == nil {
-			j.cells[l.Shift] = append(j.cells[l.Shift], c)
-			return nil
-		}
+	if err = json.Unmarshal(text, &l); err == nil {
+		c, err = l.cell(j.nodes)
 	}
-	return &JournalError{number, fmt.Sprintf("not a journal entry: %v", err)}
+	return l.Shift, c, err
 }
 
 // Known are the cells of a variant that the journal had when it was opened.

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"molly/failure"
+	"molly/internal/textfile/textfiletest"
 	"molly/sweep"
 )
 
@@ -79,11 +80,11 @@ func TestForeignJournal(t *testing.T) {
 	const head = `{"schema":3,"program":"digest","nodes":["a","b"],"outcomes":0}` + "\n"
 	const entry = `{"eot":3,"eff":2,"crashes":1,"verdict":"VERDICT","vacuous":false}` + "\n"
 	for text, want := range map[string]string{
-		"something\n": "is not the journal of a sweep",
+		"something\n": "is not a sweep journal",
 		strings.Replace(head, "digest", "other", 1):                                             "is the journal of another program",
-		strings.Replace(head, `"b"`, `"c"`, 1):                                                  "of other nodes",
+		strings.Replace(head, `"b"`, `"c"`, 1):                                                  "different --nodes",
 		strings.Replace(head, `"outcomes":0`, `"outcomes":1`, 1):                                "outcomes",
-		strings.Replace(head, `"schema":3`, `"schema":2`, 1):                                    "another version",
+		strings.Replace(head, `"schema":3`, `"schema":4`, 1):                                    "journal schema 4",
 		head + strings.Replace(entry, "VERDICT", "undecided", 1):                                `verdict "undecided"`,
 		head + strings.Replace(entry, "VERDICT", "counterexample", 1):                           `verdict "counterexample"`,
 		head + strings.NewReplacer("VERDICT", "certified", `"eff":2`, `"eff":4`).Replace(entry): "EFF",
@@ -105,6 +106,32 @@ func TestForeignJournal(t *testing.T) {
 	for _, place := range []string{filepath.Join(name, "below"), t.TempDir(), os.DevNull} {
 		if _, err := sweep.OpenJournal(place, about); err == nil {
 			t.Errorf("%s is opened", place)
+		}
+	}
+}
+
+func TestJournalMigration(t *testing.T) {
+	const (
+		oldHead = `{"schema":2,"program":"old","nodes":["a"],"outcomes":0}` + "\n"
+		newHead = `{"schema":3,"program":"new","nodes":["a"],"outcomes":0}` + "\n"
+		vacuous = `{"eot":1,"eff":1,"crashes":0,"verdict":"certified","vacuous":true}` + "\n"
+		holds   = `{"eot":2,"eff":1,"crashes":0,"verdict":"certified","vacuous":false}` + "\n"
+	)
+	name := filepath.Join(t.TempDir(), "journal")
+	for changed, kept := range map[bool]string{false: holds, true: ""} {
+		about := sweep.Subject{Program: "new", Aliases: []string{"old"}, Nodes: []string{"a"}, LanguageChanged: changed}
+		for form, data := range textfiletest.Forms(oldHead + vacuous + holds) {
+			if err := os.WriteFile(name, data, 0o666); err != nil {
+				t.Fatal(err)
+			}
+			j, err := sweep.OpenJournal(name, about)
+			if err != nil {
+				t.Fatalf("%s: %v", form, err)
+			}
+			j.Close()
+			if got, _ := os.ReadFile(name); string(got) != newHead+kept || len(j.Known("")) != strings.Count(kept, "\n") {
+				t.Errorf("%s: got cells %v and file\n%s", form, j.Known(""), got)
+			}
 		}
 	}
 }

@@ -22,7 +22,7 @@ func Certificate(ctx context.Context, p *dedalus.Program, o Options, v *Verdict)
 	_, constants := certify.Constants(p)
 	c := &certify.Certificate{
 		Question: certify.Question{
-			Program: certify.Digest(p), Constants: constants, Nodes: v.Nodes, Spec: v.Spec, Outcomes: certify.AllOutcomes,
+			Program: certify.Identity(p), Constants: constants, Nodes: v.Nodes, Spec: v.Spec, Outcomes: certify.AllOutcomes,
 		},
 		Invariant: certify.InvariantOf(p.Datalog()), Verdict: string(v.Kind),
 		// Where there is never, something is owed in every execution: that it is empty.

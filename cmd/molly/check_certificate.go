@@ -26,6 +26,7 @@ type certificateCheck struct {
 	spec      flagvalue.Setting // what is asked, where it is given
 	outcomes  verify.Outcomes
 	asked     bool   // something of the question is given
+	version1  bool   // the certificate holds only under version 1 of the language
 	cnf, lrat string // files to write; "" where none is wanted
 }
 
@@ -94,6 +95,11 @@ func (t *tool) checkCertificate(ctx context.Context, k *certificateCheck, name s
 	case err != nil:
 		return err
 	}
+	if k.version1 {
+		program.Program = program.Version1()
+		t.Complain("warning: the certificate holds only under language version 1, in which never, boot, outage, member\n" +
+			"and now are ordinary relations; verify uses that version only with `// molly: language=1`")
+	}
 	cnf, lrat := text.File{Name: k.cnf, Bytes: len(c.CNF)}, text.File{Name: k.lrat, Bytes: proof.Len()}
 	for _, f := range []struct {
 		name    string
@@ -113,6 +119,9 @@ func (t *tool) checkCertificate(ctx context.Context, k *certificateCheck, name s
 	if err != nil {
 		return err
 	}
+	if k.version1 {
+		out.Language = 1
+	}
 	return wire.Encode(&t.Out, out)
 }
 
@@ -131,5 +140,7 @@ func (k *certificateCheck) check(ctx context.Context, program *molly.Program, c 
 	if k.lrat != "" {
 		lrat = proof
 	}
-	return molly.CheckCertificate(ctx, program, c, lrat)
+	var err error
+	k.version1, err = certify.CheckVersion(ctx, program.Program, c, lrat)
+	return err
 }

@@ -1,6 +1,9 @@
 package main
 
 import (
+	"slices"
+	"strings"
+
 	"github.com/spf13/cobra"
 
 	"molly/failure"
@@ -37,4 +40,23 @@ func (f *scenarioFlags) scenario(e *session) (failure.Scenario, error) {
 		}
 	}
 	return e.Scenario(faults...)
+}
+
+// bareTwice rewrites a --twice without a value to --twice=yes. Commands that take faults also
+// accept "--twice a:b:1:1", and pflag cannot parse a separate argument that is optional.
+func bareTwice(args []string) []string {
+	isValue := func(arg string) bool {
+		fault := strings.Contains(arg, ":") && !strings.HasPrefix(arg, "-") && !strings.HasSuffix(arg, ".ded")
+		return fault || new(flagvalue.YesNo).Set(arg) == nil
+	}
+	if len(args) == 0 || !slices.Contains([]string{"compile", "draw", "explain", "run"}, args[0]) {
+		return args
+	}
+	args = slices.Clone(args)
+	for i := 0; i < len(args) && args[i] != "--"; i++ {
+		if args[i] == "--twice" && (i+1 == len(args) || !isValue(args[i+1])) {
+			args[i] = "--twice=yes"
+		}
+	}
+	return args
 }

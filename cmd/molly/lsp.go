@@ -26,7 +26,7 @@ func (t *tool) lspCommand() *cobra.Command {
 func (t *tool) lsp(c *cobra.Command) error {
 	limits, err := process.LimitsOf(c)
 	if err != nil {
-		return boundError(err)
+		return err
 	}
 	err = lsp.Serve(t.Context(), t.Stdin, t.Stdout, lsp.Options{Version: build().Version, Docs: docs, Memory: limits.Memory})
 	if err == lsp.ErrNoShutdown {

@@ -20,6 +20,7 @@ import (
 	"molly/explore/reduce"
 	"molly/explore/replay"
 	"molly/export/wire"
+	"molly/failure"
 	"molly/node"
 	"molly/node/trace"
 	"molly/protocols"
@@ -149,7 +150,7 @@ var shared = strings.Fields("late twice outages inputs violated_times crashUntil
 func TestOutputFitsSchema(t *testing.T) {
 	j := newJudge(t)
 	folder := t.TempDir()
-	for _, dir := range []string{"testdata/cases", "../../docs"} {
+	for _, dir := range []string{"testdata/cases", "testdata/compat/9c7cf0f/names", "../../docs"} {
 		if err := os.CopyFS(folder, os.DirFS(dir)); err != nil {
 			t.Fatal(err)
 		}
@@ -194,6 +195,10 @@ func TestOutputFitsSchema(t *testing.T) {
 	late.Changes = wire.NewVerdictChanges([]expect.Change{
 		{Kind: expect.FewerFaults, Pos: datalog.Position{File: "late.ded", Line: 1, Column: 1}, Before: &known, After: &known}, {Kind: expect.Gone, Before: &known},
 	})
+	// TestedExpectation shares the schema 2 keys that only protocols prints.
+	late.Files[0].Expectations[0].Expectation = wire.NewExpectations([]expect.Expectation{
+		{Spec: failure.Spec{EOT: 1}, Nodes: []string{"a"}, Verdict: expect.Certified},
+	})[0]
 	j.encode(t, "test", late)
 	other := node.Violation{Fingerprint: "p", Text: "p holds", Nodes: []int{0}}
 	j.encode(t, "fuzz", wire.NewFuzz([]string{"lock"}, 1, []string{"a"}, &fuzz.Result{
@@ -308,6 +313,7 @@ verify delivery/ack --strategy ldfi --negation ignore --json
 verify delivery/simple --certificate simple.cert --json
 check-certificate simple.cert delivery/simple --json
 check-certificate simple.cert delivery/retry --json
+check-certificate never.cert never.ded --json
 verify delivery/ack --certificate ack.cert --json
 check-certificate ack.cert delivery/ack --cnf ack.cnf --lrat ack.lrat --json
 verify delivery/classic --eff 4 --all --max-executions 3 --json

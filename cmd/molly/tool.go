@@ -39,7 +39,7 @@ func newTool(p *process.Process) *tool {
 func run(args []string, stdin io.Reader, stdout, stderr io.Writer) (code int) {
 	t := newTool(process.New("molly", stdin, stdout, stderr))
 	return t.Run(func(context.Context) int {
-		return t.Execute(t.rootCommand(), goFlags(args), classify)
+		return t.Execute(t.rootCommand(), bareTwice(goFlags(args)), classify)
 	}, t.Abandon)
 }
 

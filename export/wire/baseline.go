@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 
+	"molly/internal/textfile"
 	"molly/verify/expect"
 )
 
@@ -77,7 +78,7 @@ func WriteBaseline(w io.Writer, b expect.Baseline) error {
 // ReadBaseline reads what WriteBaseline has written.
 func ReadBaseline(text []byte) (expect.Baseline, error) {
 	var file Baseline
-	if err := json.Unmarshal(text, &file); err != nil || file.Version == 0 {
+	if err := json.Unmarshal(textfile.Decode(text), &file); err != nil || file.Version == 0 {
 		return nil, errors.Join(errors.New("it is no file that molly test --save-baseline has written"), err)
 	}
 	if file.Version != baselineVersion {

@@ -19,8 +19,13 @@ type CheckCertificate struct {
 	Invariant       string          `json:"invariant,omitempty"`         // what judges: pre-post, never, both of them or persistent
 	OwedFailureFree *bool           `json:"owed_failure_free,omitempty"` // the failure-free run owes something
 	Counterexample  *Counterexample `json:"counterexample,omitempty"`    // the counterexample that it shows
+	Language        int             `json:"language,omitempty"`          // 1 if the certificate holds only under language version 1
 	CNF             *Written        `json:"cnf,omitempty"`               // with --cnf: the file with the clauses
 	LRAT            *Written        `json:"lrat,omitempty"`              // with --lrat: the file with the proof
+
+	Vacuous  bool      `json:"vacuous"`            // schema 2 form of owed_failure_free, negated; false if invalid
+	Faults   *[]string `json:"faults,omitempty"`   // schema 2 form of the counterexample's faults
+	Violated *[]string `json:"violated,omitempty"` // schema 2 form of the counterexample's violated tuples
 }
 
 // Written is a file that a command wrote, or the reason why it did not.
@@ -50,9 +55,13 @@ func ValidCertificate(p *datalog.Program, c *certify.Certificate, cnf, lrat *Wri
 	out := CheckCertificate{
 		Schema: Schema, Valid: true, Verdict: verify.Kind(c.Verdict), Spec: &spec, Outcomes: c.Outcomes, Invariant: c.Invariant,
 		OwedFailureFree: &owed, CNF: cnf, LRAT: lrat,
+		Vacuous: c.Vacuous,
 	}
 	if c.Verdict != certify.Counterexample {
 		return out, nil
+	}
+	if out.Violated = &c.Violated; len(c.Faults) > 0 { // pointers keep the struct comparable
+		out.Faults = &c.Faults
 	}
 	s, err := c.Scenario(p)
 	if err != nil {

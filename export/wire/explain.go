@@ -51,6 +51,10 @@ type Node struct {
 	// violates names each of its faults
 	Reason   bool                `json:"reason,omitempty"`
 	Children []provenance.NodeID `json:"children,omitempty"` // the nodes that it rests on
+
+	Args []*datalog.Value `json:"args,omitempty"` // schema 2 form of tuple
+	File string           `json:"file,omitempty"` // schema 2 form of position.file
+	Line int              `json:"line,omitempty"` // schema 2 form of position.line
 }
 
 // Rule is a rule of the program.
@@ -58,6 +62,9 @@ type Rule struct {
 	ID       int       `json:"id"`                 // its number, from 0
 	Position *Position `json:"position,omitempty"` // where it is
 	Text     string    `json:"text"`               // the rule, written the usual way
+
+	File string `json:"file,omitempty"` // schema 2 form of position.file
+	Line int    `json:"line,omitempty"` // schema 2 form of position.line
 }
 
 // Fault is a single fault, or an input that is there.
@@ -112,10 +119,11 @@ func newNode(g *provenance.Graph, id provenance.NodeID) Node {
 		for _, v := range n.Args {
 			j.Tuple = append(j.Tuple, plain(v))
 		}
+		j.Args = j.Tuple
 	}
 	switch n.Kind {
 	case provenance.Given, provenance.Stated, provenance.Unchosen:
-		j.Position = newPosition(n.Pos)
+		j.Position, j.File, j.Line = newPosition(n.Pos), n.Pos.File, n.Pos.Line
 	case provenance.Arrived, provenance.Lost, provenance.NoNode, provenance.OtherTime:
 		j.From, j.To = plain(n.From), plain(n.To)
 	case provenance.Down, provenance.Up:
@@ -148,7 +156,7 @@ func newNode(g *provenance.Graph, id provenance.NodeID) Node {
 }
 
 func newRule(p *datalog.Program, r *datalog.Rule) Rule {
-	return Rule{ID: r.ID, Position: newPosition(r.Pos), Text: p.FormatRule(r)}
+	return Rule{ID: r.ID, Position: newPosition(r.Pos), Text: p.FormatRule(r), File: r.Pos.File, Line: r.Pos.Line}
 }
 
 func newFault(f failure.Fault) *Fault {

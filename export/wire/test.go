@@ -33,6 +33,13 @@ type Expectation struct {
 	Spec     Spec            `json:"spec"`               // under which the verdict is expected
 	Expected expect.Verdict  `json:"expected"`           // the verdict
 	Faults   *failure.Faults `json:"faults,omitempty"`   // the counterexample, where the comment names it
+
+	Line    int            `json:"line,omitempty"`    // schema 2 form of position.line
+	EOT     int            `json:"eot,omitempty"`     // schema 2 form of spec.eot, in protocols only
+	EFF     *int           `json:"eff,omitempty"`     // schema 2 form of spec.eff, in protocols only
+	Crashes *int           `json:"crashes,omitempty"` // schema 2 form of spec.crashes, in protocols only
+	Nodes   []string       `json:"nodes,omitempty"`   // schema 2 form of spec.nodes, in protocols only
+	Verdict expect.Verdict `json:"verdict,omitempty"` // schema 2 form of expected, in protocols only
 }
 
 // TestedExpectation is an expectation and what came of it.
@@ -51,13 +58,16 @@ type TestedExpectation struct {
 func NewExpectations(list []expect.Expectation) []Expectation {
 	out := []Expectation{}
 	for _, e := range list {
-		out = append(out, newExpectation(e))
+		j := newExpectation(e)
+		j.EOT, j.EFF, j.Crashes = e.Spec.EOT, &e.Spec.EFF, &e.Spec.Crashes
+		j.Nodes, j.Verdict = e.Nodes, e.Verdict
+		out = append(out, j)
 	}
 	return out
 }
 
 func newExpectation(e expect.Expectation) Expectation {
-	j := Expectation{Position: newPosition(e.Pos), Name: e.Name, Spec: NewSpec(e.Spec, e.Nodes), Expected: e.Verdict}
+	j := Expectation{Position: newPosition(e.Pos), Name: e.Name, Spec: NewSpec(e.Spec, e.Nodes), Expected: e.Verdict, Line: e.Pos.Line}
 	if len(e.Faults) > 0 {
 		j.Faults = faults(e.Faults)
 	}

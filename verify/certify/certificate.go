@@ -15,12 +15,13 @@ import (
 	"molly/datalog"
 	"molly/dedalus"
 	"molly/failure"
+	"molly/internal/textfile"
 )
 
 // Question is what a certificate answers. The inputs of its specification are those of the
 // program, and are not in the file.
 type Question struct {
-	Program   string       `json:"program"`             // its digest
+	Program   string       `json:"program"`             // its Identity or Digest
 	Constants []string     `json:"constants,omitempty"` // what replaces values of its constants, such as K=5
 	Nodes     []string     `json:"nodes"`
 	Spec      failure.Spec `json:"spec"`
@@ -63,21 +64,18 @@ const (
 
 // The lines between the parts of a certificate's file.
 const (
-	begin      = "molly certificate 1\n"
-	beginWide  = "molly certificate 2\n" // where the first version has no words for the question
-	cnfStart   = "-- cnf\n"
-	proofStart = "-- proof\n"
-	end        = "-- end\n"
+	begin         = "molly certificate 1\n"
+	beginWide     = "molly certificate 2\n" // where the first version has no words for the question
+	beginIdentity = "molly certificate 3\n" // the program is named by its Identity
+	cnfStart      = "-- cnf\n"
+	proofStart    = "-- proof\n"
+	end           = "-- end\n"
 )
 
 // Digest is over the exact bytes of all source files in the order of reading: the
 // SHA-256 of the lines that hold their SHA-256.
 func Digest(p *dedalus.Program) string {
-	var lines []byte
-	for _, s := range p.Sources() {
-		lines = append(lines, hash(s.Bytes())+"\n"...)
-	}
-	return hash(lines)
+	return hashSources(p, func(s dedalus.Source) string { return hash(s.Bytes()) })
 }
 
 func hash(text []byte) string { return fmt.Sprintf("%x", sha256.Sum256(text)) }
@@ -111,7 +109,7 @@ func InvariantOf(p *datalog.Program) string {
 // Broken splits what is violated: the tuples that the run lacks, and those of never that it has.
 func (c *Certificate) Broken() (lacks, never []string) {
 	for _, tuple := range c.Violated {
-		if strings.HasPrefix(tuple, Never+"(") {
+		if c.Invariant != Persistent && strings.HasPrefix(tuple, Never+"(") {
 			never = append(never, tuple)
 		} else {
 			lacks = append(lacks, tuple)
@@ -129,6 +127,9 @@ func (q *Question) of(p *datalog.Program) *Question {
 
 // begin is the first line, with the version of the format: the first one that can say this.
 func (c *Certificate) begin() string {
+	if strings.HasPrefix(c.Program, identityPrefix) {
+		return beginIdentity
+	}
 	spec := c.Spec
 	spec.Inputs = nil
 	if spec.Classic() && (c.Invariant == PrePost || c.Invariant == Persistent) && len(c.Inputs)+len(c.Constants) == 0 {
@@ -161,16 +162,22 @@ func (c *Certificate) header() []byte {
 }
 
 // ErrNoCertificate says that a text is no certificate that this package can read.
-var ErrNoCertificate = fmt.Errorf("its first line is not %q", strings.TrimSpace(begin))
+var ErrNoCertificate = errors.New(`the first line must be "molly certificate N", with N from 1 to 3`)
 
 // Parse reads a certificate's file. There is one way to write a certificate: what is read
-// must be printed as the same bytes again. The error is ErrNoCertificate, or says what is
+// must be printed as the same bytes again, apart from encoding, line endings and final newlines.
+// The error is ErrNoCertificate, or says what is
 // wrong with the form, or which fields contradict each other.
 func Parse(file []byte) (*Certificate, error) {
-	if !bytes.HasPrefix(file, []byte(begin)) && !bytes.HasPrefix(file, []byte(beginWide)) {
+	file = textfile.Decode(file)
+	if !bytes.HasSuffix(file, []byte(end)) {
+		file = append(slices.Clip(bytes.TrimRightFunc(file, unicode.IsSpace)), '\n')
+	}
+	first := file[:bytes.IndexByte(file, '\n')+1]
+	if !slices.Contains([]string{begin, beginWide, beginIdentity}, string(first)) {
 		return nil, ErrNoCertificate
 	}
-	header, complete := bytes.CutSuffix(file[len(begin):], []byte(end)) // both are as long
+	header, complete := bytes.CutSuffix(file[len(first):], []byte(end))
 	if !complete {
 		return nil, errors.New("it is not complete: its last line is not \"-- end\"")
 	}

@@ -15,6 +15,7 @@ import (
 	"molly/dedalus"
 	"molly/failure"
 	"molly/internal/dev/randprog"
+	"molly/internal/textfile"
 	"molly/protocols"
 	"molly/verify"
 	"molly/verify/certify"
@@ -338,7 +339,7 @@ func TestClauseMutations(t *testing.T) {
 	t.Logf("%d mutants", tried)
 }
 
-// A certificate is about one program, byte by byte.
+// A certificate is about one program, token by token.
 func TestProgramMutations(t *testing.T) {
 	r := rand.New(rand.NewPCG(4, 14))
 	tried, parsed := 0, 0
@@ -354,7 +355,7 @@ func TestProgramMutations(t *testing.T) {
 				edited := src[:i] + with + src[i+1:]
 				tried++
 				p, diagnostics := dedalus.ParseString("test.ded", edited)
-				if diagnostics.HasErrors() || edited == src {
+				if diagnostics.HasErrors() || p.String() == s.program.String() {
 					continue
 				}
 				parsed++
@@ -496,19 +497,19 @@ func TestDamage(t *testing.T) {
 	start := time.Now()
 	for _, s := range samples(t) {
 		file := s.certificate.Bytes()
-		for n := 0; n < len(file); n += 100 {
+		for n := 0; n < len(file)-1; n += 100 {
 			if s.check(file[:n]) == "" {
 				t.Errorf("%s: the first %d of %d bytes are valid", s.name, n, len(file))
 			}
 		}
-		if s.check(file[:len(file)-1]) == "" {
-			t.Errorf("%s: it is valid without its last byte", s.name)
+		if s.check(file[:len(file)-2]) == "" {
+			t.Errorf("%s: it is valid with a truncated last line", s.name)
 		}
 		for range 50 {
 			damaged := slices.Clone(file)
 			i := r.IntN(min(len(damaged), 1500))
 			damaged[i] = byte(r.IntN(256))
-			if string(damaged) != string(file) && s.check(damaged) == "" {
+			if strings.TrimSpace(string(textfile.Decode(damaged)))+"\n" != string(file) && s.check(damaged) == "" {
 				t.Errorf("%s: it is valid with another byte %d", s.name, i)
 			}
 		}

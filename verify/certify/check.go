@@ -27,13 +27,27 @@ func invalid(format string, args ...any) error { return &InvalidError{fmt.Sprint
 // Where lrat is not nil, the proof of a certified program is written to it in LRAT, as it
 // is checked; an error of writing is returned, too.
 func Check(ctx context.Context, program *dedalus.Program, c *Certificate, lrat io.Writer) error {
-	if digest := Digest(program); c.Program != digest {
-		return invalid("it is about another program: the digest of this one is %s", digest)
+	_, err := CheckVersion(ctx, program, c, lrat)
+	return err
+}
+
+// CheckVersion is [Check], and also reports whether the certificate holds only under version 1 of
+// the language. The first certificate format was written for both language versions and does not
+// record which, so the current one is tried first.
+func CheckVersion(ctx context.Context, program *dedalus.Program, c *Certificate, lrat io.Writer) (version1 bool, err error) {
+	if err := cmp.Or(c.checkProgram(program), c.contradiction(), c.constants(program)); err != nil {
+		return false, err
 	}
-	if err := cmp.Or(c.contradiction(), c.constants(program)); err != nil {
-		return err
+	err = c.checkVerdict(ctx, program.Datalog(), lrat)
+	if _, wrong := err.(*InvalidError); wrong && c.begin() == begin {
+		if old := program.Version1(); old != nil {
+			return true, c.checkVerdict(ctx, old.Datalog(), lrat)
+		}
 	}
-	p := program.Datalog()
+	return false, err
+}
+
+func (c *Certificate) checkVerdict(ctx context.Context, p *datalog.Program, lrat io.Writer) error {
 	if c.Invariant != InvariantOf(p) {
 		return invalid("its invariant is not that of the program")
 	}

@@ -17,7 +17,7 @@
 // certificate names sets of facts, and the encoder adds for each that it does not hold itself
 // up. That is true of any set in every run, so nothing about these sets is trusted either.
 //
-// docs/certificates.md specifies all of this, so that it can be done again by other
+// docs/certificate-format.md specifies all of this, so that it can be done again by other
 // means.
 //
 // Left out on purpose: finding proofs and sets (package verify does), and proof steps that

@@ -14,7 +14,7 @@ import (
 	"molly/failure"
 )
 
-// Plain is a question as clauses, as docs/certificates.md specifies them: they have a
+// Plain is a question as clauses, as docs/certificate-format.md specifies them: they have a
 // model for every admissible scenario that violates the invariant or overflows. A
 // literal is a variable, from 1, or its negation, as in DIMACS.
 type Plain struct {

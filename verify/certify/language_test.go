@@ -108,7 +108,9 @@ func TestConstants(t *testing.T) {
 		{"", "1", false}, {"1", "", false}, {"1", "2", false}, {"", "2", false},
 	} {
 		s := newSample(t, fmt.Sprintf("K is %q", x.made), load(x.made), o)
-		if version := string(s.certificate.Bytes())[:20]; (version == "molly certificate 2\n") != (x.made != "") {
+		legacy := *s.certificate
+		legacy.Program = certify.Digest(s.program)
+		if version := string(legacy.Bytes())[:20]; (version == "molly certificate 2\n") != (x.made != "") {
 			t.Errorf("K is %q: %s", x.made, version)
 		}
 		s.program = load(x.checked)

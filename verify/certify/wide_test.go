@@ -133,6 +133,7 @@ func TestVersions(t *testing.T) {
 		"1": {EOT: 5, EFF: 3, Crashes: 1}, "2": {EOT: 5, EFF: 3, Crashes: 1, Delay: 1},
 	} {
 		s := newSample(t, "delivery/ack", p, verify.Options{Spec: spec, Nodes: []string{"a", "b", "c"}})
+		s.certificate.Program = certify.Digest(p)
 		file := string(s.certificate.Bytes())
 		first := "molly certificate " + version + "\n"
 		if !strings.HasPrefix(file, first) {

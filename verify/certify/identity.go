@@ -1,0 +1,85 @@
+package certify
+
+import (
+	_ "embed"
+	"slices"
+	"strings"
+
+	"molly/dedalus"
+)
+
+// identityPrefix distinguishes an Identity from a Digest.
+const identityPrefix = "tokens:"
+
+// Identity identifies a program by its tokens and directives, independently of other comments
+// and of formatting. Certificates of version 3 store it; earlier versions store a [Digest].
+func Identity(p *dedalus.Program) string {
+	return identityPrefix + hashSources(p, dedalus.Source.Identity)
+}
+
+func hashSources(p *dedalus.Program, hashOf func(dedalus.Source) string) string {
+	var lines []byte
+	for _, s := range p.Sources() {
+		lines = append(lines, hashOf(s)+"\n"...)
+	}
+	return hash(lines)
+}
+
+// released lists the library files of the two releases that stored digests. Each line has the
+// release, the path, the SHA-256 of the file and its dedalus.Source.Identity.
+//
+//go:embed released.txt
+var released string
+
+// LegacyDigests returns the digests under which earlier releases may have stored a program: those
+// of its files with either line ending, and of released library files with the same tokens.
+func LegacyDigests(p *dedalus.Program) []string {
+	var digests []string
+	// Earlier releases misread a lone CR, so their results for such a file do not apply.
+	if !slices.ContainsFunc(p.Sources(), hasLoneCR) {
+		digests = append(digests, Digest(p))
+	}
+	for _, ending := range []string{"\n", "\r\n"} {
+		for _, mark := range []string{"", "\uFEFF"} {
+			saved := func(text string) string { return hash([]byte(mark + strings.ReplaceAll(text, "\n", ending))) }
+			digests = append(digests,
+				hashSources(p, func(s dedalus.Source) string { return saved(s.Text) }),
+				hashSources(p, func(s dedalus.Source) string { return saved(strings.TrimRight(s.Text, "\n") + "\n") }))
+		}
+	}
+	for _, release := range []string{"9c7cf0f", "4ac0442"} {
+		digests = append(digests, hashSources(p, func(s dedalus.Source) string { return releasedHash(release, s) }))
+	}
+	return digests
+}
+
+func hasLoneCR(s dedalus.Source) bool {
+	return strings.Contains(strings.ReplaceAll(string(s.Bytes()), "\r\n", ""), "\r")
+}
+
+// releasedHash returns the hash of a release's library file with the same tokens as s, or else
+// the hash of s itself.
+func releasedHash(release string, s dedalus.Source) string {
+	identity := s.Identity()
+	for line := range strings.Lines(released) {
+		if f := strings.Fields(line); f[0] == release && f[3] == identity && (!s.Library || f[1] == s.Name) {
+			return f[2]
+		}
+	}
+	return hash([]byte(s.Text))
+}
+
+// checkProgram returns an error unless the certificate was issued for p.
+func (c *Certificate) checkProgram(p *dedalus.Program) error {
+	legacy := !strings.HasPrefix(c.Program, identityPrefix)
+	if c.Program == Identity(p) || legacy && slices.Contains(LegacyDigests(p), c.Program) {
+		return nil
+	}
+	cause := "the clauses or directives have changed"
+	if first := p.Sources()[0]; first.Library {
+		cause = "the library protocol " + strings.TrimSuffix(first.Name, ".ded") + " has changed"
+	} else if legacy {
+		cause = "the source text (including comments, for this certificate version) has changed"
+	}
+	return invalid("the certificate is for another program, or %s since it was issued; reissue it with verify --certificate", cause)
+}
