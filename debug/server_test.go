@@ -98,10 +98,10 @@ func TestOnlyItsOwnPage(t *testing.T) {
 		{"another method", "PUT", url, "", nil, 405, ""},
 		{"no JSON", "POST", url + "do", "{", nil, 200, "the request cannot be read"},
 		{"too much", "POST", url + "do", `{"type":"` + strings.Repeat("x", maxBody) + `"}`, nil, 200, "it is longer than 16 MiB"},
-		{"no such node", "POST", url + "do", `{"kind":"crash","node":"z"}`, nil, 200, `there is no node \"z\"`},
+		{"no such node", "POST", url + "do", `{"kind":"crash","node":"z"}`, nil, 200, `unknown node \"z\"`},
 		{"no such state", "POST", url + "travel", `{"state":99}`, nil, 200, "there is no state 99"},
 		{"no such message", "POST", url + "do", `{"kind":"deliver","item":"0000000000000001"}`, nil, 200, "no message or timer"},
-		{"no condition", "POST", url + "until", `{"condition":"z.x == 1"}`, nil, 200, "there is no node"},
+		{"no condition", "POST", url + "until", `{"condition":"z.x == 1"}`, nil, 200, "unknown node"},
 		{"no lineage", "POST", url + "why", `{"tuple":"p(a)"}`, nil, 200, "has no lineage"},
 		{"no trace", "POST", url + "open", `{"format":"other"}`, nil, 200, "this is no trace"},
 	} {
@@ -217,7 +217,7 @@ func TestPartition(t *testing.T) {
 		{request{Group: []string{"S1"}}, 8, ""},
 		{request{Groups: [][]string{{"S1", "S2"}, {"S3"}}}, 10, ""},
 		{request{Groups: [][]string{{"S4"}, {"S4"}}}, 10, "in two groups"},
-		{request{Groups: [][]string{{"S9"}, {"S4"}}}, 10, "there is no node"},
+		{request{Groups: [][]string{{"S9"}, {"S4"}}}, 10, "unknown node"},
 	} {
 		_, err := s.partition(c.q)
 		if (err == nil) != (c.wrong == "") || err != nil && !strings.Contains(err.Error(), c.wrong) {

@@ -28,12 +28,19 @@ func Classes(ctx context.Context, s *Space, o Options) (*Result, error) {
 	if err := s.refused(); err != nil {
 		return nil, err
 	}
-	r, err := start(ctx, s, o, func(x *search) error { return (&classes{search: x}).visit(nil) })
+	r, err := start(ctx, s, o, func(x *search) error {
+		if x.liveness {
+			return errNeedsStates
+		}
+		return (&classes{search: x}).visit(nil)
+	})
 	if r != nil {
 		r.Method = ByClasses
 	}
 	return r, err
 }
+
+var errNeedsStates = errors.New("client operations and liveness require States")
 
 // refused says why Classes cannot explore a space, or is nil.
 func (s *Space) refused() error {
@@ -86,7 +93,11 @@ func (x *classes) visit(sleep []step) error {
 		if err := x.take(c); err != nil {
 			return err
 		}
+		if len(x.world.Operations()) > 0 {
+			return errNeedsStates
+		}
 		x.frames = x.frames[:depth+1]
+		x.path[depth].visibility = node.Invisible // the caller vouches that the checker is causal
 		x.relate()
 		x.races()
 		if err := x.visit(x.asleep(f.sleep, &c)); err != nil {

@@ -1,6 +1,11 @@
 package explore
 
-import "context"
+import (
+	"context"
+	"errors"
+
+	"molly/node"
+)
 
 // Goal is what Fewest looks for, and where it gives up.
 type Goal struct {
@@ -41,11 +46,14 @@ func (a *Answer) None(g Goal) bool { return a.Found == nil && (a.Exhausted || a.
 // is used up is no error.
 func Fewest(ctx context.Context, s *Space, g Goal) (*Answer, error) {
 	a := &Answer{}
-	r, err := start(ctx, s, Options{fingerprint: g.Fingerprint, budget: g.Budget}, func(x *search) error {
+	r, err := start(ctx, s, Options{fingerprint: g.Fingerprint, budget: g.Budget, shortest: true}, func(x *search) error {
 		err := x.deepen(g, a)
 		a.Count = x.count
 		return err
 	})
+	if _, hung := errors.AsType[*node.HangError](err); hung {
+		return &Answer{}, err // the abandoned search still owns a
+	}
 	if r != nil && len(r.Violations) > 0 {
 		a.Found = &r.Violations[0]
 	}
@@ -60,7 +68,7 @@ func (x *search) deepen(g Goal, a *Answer) error {
 		}
 		x.options.Events, x.result.Cut = a.Tried+1-x.begun, false
 		x.back(0)
-		if err := x.arrive(); err != nil {
+		if err := x.arrive(x.ctx); err != nil {
 			return err
 		}
 		if err := x.states(nil); err != nil {

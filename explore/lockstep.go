@@ -64,13 +64,14 @@ func (x *walk) clock(i, events int) int {
 }
 
 // settle lets in, in lockstep, what a node has sent itself. It returns the last event, or nil.
-func (x *walk) settle(i int) (last *node.Event, err error) {
+func (x *walk) settle(s *step) (last *node.Event, err error) {
+	i := s.node
 	for x.space.Lockstep && i >= 0 && x.world.Status(i) == node.Up {
 		at := slices.IndexFunc(x.world.Pending(), func(m *node.Item) bool { return !m.Timer && m.From == i && m.To == i })
 		if at < 0 {
 			break
 		}
-		if last, err = x.world.Do(node.Action{Kind: node.Deliver, Item: x.world.Pending()[at].ID}); err != nil {
+		if last, err = x.act(s, node.Action{Kind: node.Deliver, Item: x.world.Pending()[at].ID}); err != nil {
 			return nil, err
 		}
 	}

@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -23,6 +24,7 @@ type Options struct {
 
 	fingerprint string // of the violation that is looked for, or ""
 	budget      int    // how many events may be executed; 0 means no bound
+	shortest    bool   // the search is that of Fewest
 }
 
 // Found is an execution in which something is violated.
@@ -43,7 +45,9 @@ const (
 // Explore does Classes where that is enough, else States.
 func Explore(ctx context.Context, s *Space, o Options) (*Result, error) {
 	if o.Events == 0 && s.refused() == nil && s.causal() {
-		return Classes(ctx, s, o)
+		if r, err := Classes(ctx, s, o); !errors.Is(err, errNeedsStates) {
+			return r, err
+		}
 	}
 	return States(ctx, s, o)
 }
@@ -59,15 +63,24 @@ type Result struct {
 	Complete bool
 	// Cut says that some of them could go on beyond Options.Events.
 	Cut bool
+	// Coverage is what the executions exercised.
+	Coverage *node.Coverage
+}
+
+// Certified reports whether the search was complete, evaluated its properties and found no
+// violation.
+func (r *Result) Certified() bool {
+	return r.Complete && len(r.Violations) == 0 && len(r.Coverage.Gaps()) == 0
 }
 
 // search is one exploration.
 type search struct {
 	*walk
-	ctx     context.Context
-	options Options
-	result  *Result
-	every   func(*search) // sees each state, or is nil
+	ctx      context.Context
+	options  Options
+	result   *Result
+	every    func(*search) // sees each state, or is nil
+	liveness bool
 }
 
 // endless is how many events an execution may have after the prefix where there is no bound: a longer one will not end.
@@ -78,20 +91,36 @@ var errEnough = errors.New("enough")
 
 // start makes a search, runs it and says how it ended.
 func start(ctx context.Context, s *Space, o Options, run func(*search) error) (*Result, error) {
+	return node.Watch(ctx, s.System, func(ctx context.Context, system *node.System) (*Result, error) {
+		watched := *s
+		watched.System = system
+		return runSearch(ctx, &watched, o, run)
+	})
+}
+
+func runSearch(ctx context.Context, s *Space, o Options, run func(*search) error) (*Result, error) {
 	w, err := newWalk(s)
 	if err != nil {
-		return nil, err
+		return nil, cmp.Or(context.Cause(ctx), err)
 	}
 	defer w.world.Close()
-	x := &search{walk: w, ctx: ctx, options: o, result: &Result{}}
+	x := &search{walk: w, ctx: ctx, options: o, result: &Result{Coverage: w.coverage}}
+	x.liveness = w.world.HasLiveness()
 	err = x.begin()
 	if err == nil {
 		err = run(x)
+	}
+	x.collect()
+	if err == nil {
+		x.requireBounds()
+		err = x.recheck(ctx)
 	}
 	x.result.Count = x.count
 	x.result.Complete = err == nil
 	if errors.Is(err, errEnough) {
 		err = nil
+	} else if err != nil {
+		err = cmp.Or(context.Cause(ctx), err) // cancellation also stops node processes
 	}
 	return x.result, err
 }

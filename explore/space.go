@@ -22,7 +22,8 @@ type Space struct {
 	// may fire without end.
 	Fires []Fires
 	// Drops and Duplicates are how many messages may be lost and doubled, after the prefix. Only States and Fewest allow
-	// for them. Where links keep no order a message that is lost is one that comes too late, which is explored anyway.
+	// for them. Without FIFO links, drops matter only to liveness and to checkers that read pending
+	// messages: to the nodes, a dropped message looks like a delayed one.
 	Drops, Duplicates int
 	// Lockstep leaves out what takes clocks that differ: executions are those in which all nodes fire a timer, then all their
 	// next one, and so on; a message arrives after the timers of the time at which it was sent. Nothing but commands may

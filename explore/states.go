@@ -3,10 +3,12 @@ package explore
 import (
 	"context"
 	"slices"
+
+	"molly/node"
 )
 
-// States does each class of executions once, those of executions that could go on, too: so it sees every state. It is
-// exact for oracles that look at the current states of nodes, or at what happened in which cause.
+// States visits every reachable state, and every order of the events that the system's checkers
+// can distinguish (see [node.Reducible]).
 //
 // It tries all steps that can be done. One that was tried sleeps while its later siblings are tried, for as long as
 // nothing is done that depends on it: what begins with it was seen.
@@ -27,6 +29,9 @@ func (x *search) states(sleep []step) error {
 	}
 	depth := len(x.path)
 	list := x.steps()
+	if err := x.checkLiveness(); err != nil {
+		return err
+	}
 	if len(list) == 0 {
 		return x.ended()
 	}
@@ -40,14 +45,18 @@ func (x *search) states(sleep []step) error {
 	}
 	awake := false
 	for _, c := range list {
-		if slices.ContainsFunc(sleep, func(s step) bool { return s.name == c.name }) {
+		i := slices.IndexFunc(sleep, func(s step) bool { return s.name == c.name })
+		if i >= 0 && sleep[i].visibility&node.Checked == 0 {
 			continue
 		}
-		awake = true
 		x.back(depth)
 		if err := x.take(c); err != nil {
 			return err
 		}
+		if i >= 0 {
+			continue // the step had to be checked, but the state after it is known
+		}
+		awake, c = true, x.path[depth]
 		if err := x.states(x.asleep(sleep, &c)); err != nil {
 			return err
 		}
@@ -57,6 +66,23 @@ func (x *search) states(sleep []step) error {
 		x.count.Blocked++
 	}
 	return nil
+}
+
+// checkLiveness runs the fair suffix from the current state.
+func (x *search) checkLiveness() error {
+	if !x.liveness {
+		return nil
+	}
+	if x.options.shortest && x.length() >= x.options.Events {
+		x.result.Cut = true // stabilize counts as an event
+		return nil
+	}
+	e, err := x.execute(&step{action: node.Action{Kind: node.Stabilize}, node: -1})
+	x.dirty = true
+	if err != nil || x.options.shortest && e.Kind != node.Stabilize {
+		return err // a suffix that violates an invariant may exceed the length bound
+	}
+	return x.judge(e)
 }
 
 // asleep are the sleeping steps that go on sleeping when a step is taken.

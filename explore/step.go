@@ -12,6 +12,8 @@ type step struct {
 	link     int        // whose messages it is about, or -1
 	shapes   bool       // it changes what the link lets through
 	external int        // its place among the externals, or -1
+
+	visibility node.Visibility // known once the step has run
 }
 
 // ofItem is a step on an item; n is how many of this kind there were on the item before.
@@ -45,6 +47,8 @@ func (s *Space) ofExternal(i int, it *node.Item) step {
 // dependent reports whether the order of two steps may matter.
 func (s *Space) dependent(a, b *step) bool {
 	switch {
+	case a.visibility&b.visibility&node.Ordered != 0:
+		return true
 	case a.node >= 0 && a.node == b.node:
 		return a.item == nil || b.item == nil || a.link >= 0 && a.link == b.link && s.System.Order == node.FIFO ||
 			s.System.Commute == nil || !s.System.Commute(a.item, b.item)

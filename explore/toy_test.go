@@ -153,6 +153,8 @@ type toyOracle struct{ joint bool }
 
 func (o toyOracle) Causal([]node.Action) bool { return !o.joint }
 
+func (toyOracle) Visibility(*node.Event, []node.Action) node.Visibility { return node.Invisible }
+
 func (o toyOracle) Check(w *node.World, e *node.Event) *node.Violation {
 	if !o.joint {
 		if e.Node >= 0 && e.Kind != node.Crash {

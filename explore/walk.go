@@ -3,9 +3,11 @@ package explore
 import (
 	"context"
 	"fmt"
+	"slices"
 	"sort"
 
 	"molly/node"
+	"molly/node/trace"
 )
 
 // Count says how much an exploration has done.
@@ -26,6 +28,14 @@ type walk struct {
 	dirty  bool          // the world is not where the path leads
 	count  Count
 	items  []*node.Item
+
+	externals  []node.Action // including those of the prefix
+	coverage   *node.Coverage
+	covered    int  // how many events of the world the coverage has
+	injected   bits // the externals that some execution had
+	handlers   map[handler]bool
+	newHandler bool // since the last recheck
+	resets     int
 }
 
 func newWalk(s *Space) (*walk, error) {
@@ -33,7 +43,8 @@ func newWalk(s *Space) (*walk, error) {
 	if err != nil {
 		return nil, err
 	}
-	x := &walk{space: s, world: node.NewWorld(s.System)}
+	x := &walk{space: s, world: node.NewWorld(s.System), externals: slices.Concat(s.Prefix, s.Externals)}
+	x.coverage, x.handlers, x.newHandler = node.NewCoverage(), map[handler]bool{}, true
 	if err := x.prefix(); err != nil {
 		x.world.Close()
 		return nil, err
@@ -44,11 +55,14 @@ func newWalk(s *Space) (*walk, error) {
 func (x *walk) prefix() error {
 	for _, a := range x.space.Prefix {
 		if _, err := x.world.Do(a); err != nil {
-			return fmt.Errorf("what executions begin with: %w", err)
+			return fmt.Errorf("cannot execute the prefix: %w", err)
+		}
+		if err := x.world.Err(); err != nil {
+			return err
 		}
 	}
 	for i := range x.space.System.Nodes {
-		if _, err := x.settle(i); err != nil {
+		if _, err := x.settle(&step{node: i}); err != nil {
 			return err
 		}
 	}
@@ -64,23 +78,28 @@ func (x *walk) back(depth int) {
 }
 
 // arrive brings the world to where the path leads: it does all again from the beginning.
-func (x *walk) arrive() error {
+func (x *walk) arrive(ctx context.Context) error {
 	if !x.dirty {
 		return nil
 	}
-	x.world.Reset()
-	if err := x.prefix(); err != nil {
+	x.collect()
+	x.resets++
+	if err := x.recheck(ctx); err != nil {
 		return err
 	}
-	for i := range x.path {
-		e, err := x.execute(&x.path[i])
-		if err != nil {
-			return fmt.Errorf("%s is not deterministic: step %d of an execution cannot be done again: %w", x.space.System.Name, x.begun+i, err)
-		}
-		x.events[i] = e
+	before := x.world.Events()
+	x.world.Reset()
+	err := x.prefix()
+	for i := 0; i < len(x.path) && err == nil; i++ {
+		x.events[i], err = x.execute(&x.path[i])
 	}
-	x.dirty = false
-	return nil
+	for i, e := range x.world.Events() {
+		if i < len(before) && !sameOutputs(before[i], e) && x.world.Err() == nil {
+			return trace.CompareEvents(x.space.System.Nodes, before[i], e)
+		}
+	}
+	x.dirty, x.covered = false, len(x.world.Events())
+	return err
 }
 
 // do takes a step at the end of the path.
@@ -88,13 +107,19 @@ func (x *walk) do(ctx context.Context, s step) ([]*node.Event, error) {
 	if err := context.Cause(ctx); err != nil {
 		return nil, err
 	}
-	if err := x.arrive(); err != nil {
+	if err := x.arrive(ctx); err != nil {
 		return nil, err
 	}
 	begun := len(x.world.Events())
 	e, err := x.execute(&s)
 	if err != nil {
-		return nil, fmt.Errorf("%s is not deterministic: a step that could be done cannot be done: %w", x.space.System.Name, err)
+		return nil, err
+	}
+	if h := handlerOf(x.world.Events()[begun]); !x.handlers[h] {
+		x.handlers[h], x.newHandler = true, true
+	}
+	if s.external >= 0 {
+		x.injected = x.injected.with(s.external)
 	}
 	x.path, x.events = append(x.path, s), append(x.events, e)
 	x.count.Depth = max(x.count.Depth, x.length())
@@ -104,7 +129,8 @@ func (x *walk) do(ctx context.Context, s step) ([]*node.Event, error) {
 // execute does a step in the world, and returns its last event.
 func (x *walk) execute(s *step) (*node.Event, error) {
 	begun := len(x.world.Events())
-	e, err := x.world.Do(s.action)
+	s.visibility = node.Invisible
+	e, err := x.act(s, s.action)
 	if err != nil {
 		return nil, err
 	}
@@ -112,16 +138,30 @@ func (x *walk) execute(s *step) (*node.Event, error) {
 		if e.Broken != nil {
 			break // nobody is there to take the others
 		}
-		if e, err = x.world.Do(node.Action{Kind: node.Deliver, Item: id}); err != nil {
+		if e, err = x.act(s, node.Action{Kind: node.Deliver, Item: id}); err != nil {
 			return nil, err
 		}
 	}
-	last, err := x.settle(s.node)
+	last, err := x.settle(s)
+	if err != nil {
+		return nil, err
+	}
 	if last != nil {
 		e = last
 	}
-	x.count.Events += e.Index + 1 - begun
-	return e, err
+	x.count.Events += e.Index + 1 - begun + len(e.Suffix)
+	return e, nil
+}
+
+// act executes one action of a step.
+func (x *walk) act(s *step, a node.Action) (*node.Event, error) {
+	e, err := x.world.Do(a)
+	if err != nil {
+		return nil, fmt.Errorf("%s is not deterministic: event %d is no longer enabled: %w",
+			x.space.System.Name, len(x.world.Events()), err)
+	}
+	s.visibility |= x.world.Visibility(e, x.externals)
+	return e, x.world.Err()
 }
 
 // length is how many events the path has.

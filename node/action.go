@@ -23,9 +23,11 @@ const (
 	SetState       // of a node, by hand
 	Cut            // a link: its messages wait
 	Heal           // a link
+	// Stabilize heals all faults, runs a fair schedule and checks liveness. It ends the execution.
+	Stabilize
 )
 
-var kindNames = [...]string{"", "start", "command", "crash", "restart", "deliver", "fire", "drop", "duplicate", "change", "set-state", "cut", "heal"}
+var kindNames = [...]string{"", "start", "command", "crash", "restart", "deliver", "fire", "drop", "duplicate", "change", "set-state", "cut", "heal", "stabilize"}
 
 func (k Kind) String() string {
 	if k <= 0 || int(k) >= len(kindNames) {
@@ -45,7 +47,7 @@ func (k *Kind) UnmarshalText(text []byte) error {
 			return nil
 		}
 	}
-	return fmt.Errorf("%q is no kind of action", text)
+	return fmt.Errorf("unknown event kind %.40q", text)
 }
 
 // External reports whether an action comes from outside: not from what is pending.
@@ -69,12 +71,13 @@ type Action struct {
 	Type string          // command
 	Body json.RawMessage // start, command, change, set-state
 	Lost bool            // restart: stable storage is lost, too
+	Seed uint64          // start: seeds the node's random numbers; see Seeded
 }
 
 // Equal reports whether two actions are the same.
 func (a Action) Equal(b Action) bool {
 	return a.Kind == b.Kind && a.ID == b.ID && a.Item == b.Item && a.Node == b.Node && a.To == b.To &&
-		a.Type == b.Type && a.Lost == b.Lost && bytes.Equal(a.Body, b.Body)
+		a.Type == b.Type && a.Lost == b.Lost && a.Seed == b.Seed && bytes.Equal(a.Body, b.Body)
 }
 
 // Name is the name of the n-th external action like this one, from 0 on, or of one on an item.

@@ -1,5 +1,12 @@
 package node
 
+import (
+	"fmt"
+	"strings"
+
+	"molly/history"
+)
+
 // Item is a message or a timer that is pending, or was.
 type Item struct {
 	ID       ID
@@ -29,4 +36,30 @@ type Event struct {
 	Broken    error    // why the node cannot answer any more
 	Digest    uint64   // of the node's state after it, where digests are recorded
 	Violation *Violation
+
+	Ops    []history.Event // client operations that the node invoked or completed
+	Suffix []*Event        // stabilize: the events of the fair schedule
+
+	rejected error
+}
+
+// describe names an event in an error message.
+func (w *World) describe(e *Event) string {
+	return fmt.Sprintf("event %d (%s)", e.Index, w.label(e))
+}
+
+// label reads only fields that are set before the step runs, so the watchdog can call it.
+func (w *World) label(e *Event) string {
+	names := w.System.Nodes
+	switch {
+	case e.Kind == Deliver:
+		return fmt.Sprintf("%s: %s from %s", names[e.Node], e.Item.Type, names[e.Item.From])
+	case e.Kind == Fire:
+		return fmt.Sprintf("%s: timer %s", names[e.Node], e.Item.Type)
+	case e.Item != nil:
+		return fmt.Sprintf("%v %s", e.Kind, e.Item.Type)
+	case e.Node < 0:
+		return fmt.Sprintf("%v %s → %s", e.Kind, names[e.Action.Node], names[e.To])
+	}
+	return strings.TrimSpace(fmt.Sprintf("%s: %v %s", names[e.Node], e.Kind, e.Type))
 }

@@ -27,7 +27,7 @@ func (id ID) MarshalText() ([]byte, error) { return []byte(id.String()), nil }
 func (id *ID) UnmarshalText(text []byte) error {
 	n, err := strconv.ParseUint(string(text), 16, 64)
 	if err != nil || len(text) != 16 {
-		return fmt.Errorf("%q is no name of an event: it has 16 hexadecimal digits", text)
+		return fmt.Errorf("invalid event ID %.40q: expected 16 hexadecimal digits", text)
 	}
 	*id = ID(n)
 	return nil

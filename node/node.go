@@ -1,6 +1,10 @@
 package node
 
-import "encoding/json"
+import (
+	"encoding/json"
+
+	"molly/history"
+)
 
 // Node is a deterministic state machine. Each method is one atomic step. A node must not wait, read a
 // clock or draw random numbers, nor keep a body of a message that it could change later: what it
@@ -44,6 +48,25 @@ type Effect struct {
 	// Broken says why the node cannot answer any more, such as that its process ended. It is down
 	// then.
 	Broken error
+
+	// Ops are the client operations that the node invokes or completes in the step.
+	Ops []history.Event
+	// Violation reports a bug that the node detected, such as the death of its process.
+	Violation *Violation
+	// Err reports that the node cannot be tested as it is set up. See World.Err.
+	Err error
+	// Rejected reports that a command is malformed and was ignored. A search in which every
+	// command of some type is rejected is inconclusive.
+	Rejected error
+	// Warnings are shown once each, with the coverage of a search.
+	Warnings []string
+}
+
+// Seeded is a node that uses random numbers.
+type Seeded interface {
+	// Seed is called before each step. The seed derives from that of the node's start action and
+	// from the event ID, so it survives replay and the removal of unrelated events.
+	Seed(seed uint64)
 }
 
 // Message is a message, before and after its way.

@@ -1,16 +1,21 @@
 package node
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 )
 
 // step lets a node take a step, and does what it answers.
 func (w *World) step(e *Event, answer func() Effect) {
+	if seeded, ok := w.nodes[e.Node].(Seeded); ok {
+		seeded.Seed(Combine(w.seeds[e.Node], uint64(e.ID)))
+	}
 	effect := w.answer(e, answer)
-	e.Notes = effect.Notes
+	w.record(e, &effect)
 	if effect.Broken != nil {
 		e.Broken, w.broken[e.Node], w.status[e.Node] = effect.Broken, effect.Broken, Down
 		w.forget(e, func(it *Item) bool { return it.Timer && it.To == e.Node })
@@ -47,6 +52,24 @@ func (w *World) step(e *Event, answer func() Effect) {
 		e.Sent = append(e.Sent, it)
 	}
 	e.Digest = w.digest(e.Node)
+}
+
+// record keeps what a node reports about its step.
+func (w *World) record(e *Event, effect *Effect) {
+	e.Notes, e.Ops, e.rejected = effect.Notes, effect.Ops, effect.Rejected
+	e.Violation = cmp.Or(e.Violation, effect.Violation)
+	if effect.Rejected != nil {
+		e.Notes = append(e.Notes, effect.Rejected.Error())
+	}
+	if effect.Err != nil {
+		w.Fail(fmt.Errorf("%s: %w", w.describe(e), effect.Err))
+	}
+	for _, warning := range effect.Warnings {
+		if !slices.Contains(w.warnings, warning) {
+			w.warnings = append(w.warnings, warning)
+		}
+	}
+	w.checkOperations(e)
 }
 
 // set sets a timer. One that is set already, with the same body, goes on as it is: nobody can tell the

@@ -3,8 +3,12 @@ package node
 import (
 	"encoding/json"
 	"fmt"
+	"runtime"
 	"slices"
 	"strings"
+	"time"
+
+	"molly/history"
 )
 
 // System is what is executed: nodes, and what must never happen to them.
@@ -28,13 +32,42 @@ type System struct {
 	// both orders, and neither takes the other away. It is asked about items of one node; nil means that none do. Searches
 	// that leave out equivalent orders rely on it.
 	Commute func(a, b *Item) bool
+
+	// Model specifies the client operations in Effect.Ops. The default is history.Register.
+	Model *history.Model
+	// Rounds is the length of the fair schedule of Stabilize. The default is DefaultRounds.
+	Rounds int
+	// StepLimit is how long Watch waits for a step. The default is DefaultStepLimit; a negative
+	// value disables the limit.
+	StepLimit time.Duration
+	// Remote marks nodes that run in other processes. Their steps are slow and they may share
+	// files, so by default searches use smaller budgets and run one execution at a time.
+	Remote bool
+	// Jobs overrides the default number of concurrent executions.
+	Jobs int
+
+	watchdog *watchdog
+}
+
+// Parallelism returns how many executions a search should run concurrently.
+func (s *System) Parallelism() int {
+	n := runtime.GOMAXPROCS(0)
+	if s.Jobs > 0 {
+		n = s.Jobs
+	} else if s.Remote {
+		n = 1
+	}
+	if s.Worlds > 0 {
+		n = min(n, s.Worlds)
+	}
+	return n
 }
 
 // Index is the number of a node. The error says which nodes there are.
 func (s *System) Index(name string) (int, error) {
 	i := slices.Index(s.Nodes, name)
 	if i < 0 {
-		return 0, fmt.Errorf("there is no node %q; there are %s", name, strings.Join(s.Nodes, ", "))
+		return 0, fmt.Errorf("unknown node %.80q; the nodes are %s", name, strings.Join(s.Nodes, ", "))
 	}
 	return i, nil
 }

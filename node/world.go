@@ -1,11 +1,13 @@
 package node
 
 import (
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"slices"
+	"sync/atomic"
+
+	"molly/history"
 )
 
 // World is one execution of a system. It is not safe for concurrent use; several worlds are, as far
@@ -23,8 +25,16 @@ type World struct {
 	cut     []bool     // by sender and receiver
 	times   map[ID]int // how many external actions like one, and copies of an item, there were
 	events  []*Event
-	oracle  Oracle
+	oracles oracles
 	first   *Violation
+
+	seeds      []uint64 // by node
+	history    history.History
+	warnings   []string
+	err        error
+	stabilized bool
+	cleanups   []func()
+	running    atomic.Pointer[Event] // the step in progress, for the watchdog
 }
 
 // Status tells whether a node takes steps.
@@ -47,12 +57,22 @@ func NewWorld(s *System) *World {
 }
 
 // Begin makes an execution that has done the system's setup.
-func Begin(s *System) (*World, error) {
+func Begin(s *System) (*World, error) { return BeginSeeded(s, 0) }
+
+// BeginSeeded is like Begin, and seeds the random numbers of the nodes.
+func BeginSeeded(s *System, seed uint64) (*World, error) {
 	w := NewWorld(s)
 	for _, a := range s.Setup {
+		if a.Kind == Start && a.Seed == 0 {
+			a.Seed = seed
+		}
 		if _, err := w.Do(a); err != nil {
 			w.Close()
 			return nil, fmt.Errorf("the setup of %s: %w", s.Name, err)
+		}
+		if w.err != nil {
+			w.Close()
+			return nil, w.err
 		}
 	}
 	return w, nil
@@ -66,9 +86,12 @@ func (w *World) begin() {
 	}
 	w.status, w.broken, w.cut = make([]Status, n), make([]error, n), make([]bool, n*n)
 	w.pending, w.byID, w.times = nil, map[ID]*Item{}, map[ID]int{}
-	w.events, w.oracle, w.first = nil, nil, nil
+	w.events, w.oracles, w.first = nil, nil, nil
+	w.seeds, w.history = make([]uint64, n), history.History{}
+	w.warnings, w.err, w.stabilized = nil, nil, false
+	w.System.watchdog.track(w, true)
 	if w.System.Oracle != nil {
-		w.oracle = w.System.Oracle()
+		w.oracles = flatten(w.System.Oracle())
 	}
 }
 
@@ -84,6 +107,25 @@ func (w *World) Close() {
 		if c, ok := n.(io.Closer); ok {
 			_ = c.Close() // it has answered all that it was asked
 		}
+	}
+	for _, cleanup := range w.cleanups {
+		cleanup()
+	}
+	w.cleanups = nil
+	w.System.watchdog.track(w, false)
+}
+
+// Cleanup registers a function to call when the world is closed or reset.
+func (w *World) Cleanup(f func()) { w.cleanups = append(w.cleanups, f) }
+
+// Err returns the first reason why the execution has no verdict, such as a process that cannot
+// start or a state that cannot be encoded. A scheduler must check it before it reports a pass.
+func (w *World) Err() error { return w.err }
+
+// Fail sets Err. An invariant checker calls it if it cannot evaluate its property.
+func (w *World) Fail(err error) {
+	if w.err == nil {
+		w.err = err
 	}
 }
 
@@ -182,18 +224,26 @@ func (w *World) Why(it *Item) error {
 // Do does an action. The error says why it cannot be done now; then nothing has changed. An action that
 // a node answers badly, by a panic or not at all, is done: its event says so.
 func (w *World) Do(a Action) (*Event, error) {
+	if w.stabilized {
+		return nil, errors.New("no event can follow stabilize")
+	}
+	if a.Kind == Stabilize {
+		return w.stabilize(a), nil
+	}
 	e, step, err := w.prepare(a)
 	if err != nil {
 		return nil, err
 	}
 	e.Index = len(w.events)
+	w.running.Store(e)
 	if step != nil {
 		w.step(e, step)
 	}
 	w.events = append(w.events, e)
-	if e.Violation == nil && w.oracle != nil {
-		e.Violation = w.oracle.Check(w, e)
+	if e.Violation == nil {
+		e.Violation = w.oracles.Check(w, e)
 	}
+	w.running.Store(nil)
 	if w.first == nil {
 		w.first = e.Violation
 	}
@@ -232,7 +282,8 @@ func (w *World) prepare(a Action) (*Event, func() Effect, error) {
 			return nil, nil, fmt.Errorf("%v: there is no node %d; there are %d", a.Kind, a.To, len(w.nodes))
 		}
 		if w.IsCut(a.Node, a.To) == (a.Kind == Cut) {
-			return nil, nil, fmt.Errorf("%v: the link from %s to %s is so already", a.Kind, w.System.Nodes[a.Node], w.System.Nodes[a.To])
+			state := map[Kind]string{Cut: "already cut", Heal: "not cut"}[a.Kind]
+			return nil, nil, fmt.Errorf("link from %s to %s is %s", w.System.Nodes[a.Node], w.System.Nodes[a.To], state)
 		}
 	default:
 		return nil, nil, fmt.Errorf("there is no action of %v", a.Kind)
@@ -244,7 +295,7 @@ func (w *World) prepare(a Action) (*Event, func() Effect, error) {
 	var step func() Effect
 	switch a.Kind {
 	case Start:
-		w.status[a.Node] = Up
+		w.status[a.Node], w.seeds[a.Node] = Up, a.Seed
 		step = func() Effect { return n.Start(a.Body) }
 	case Command:
 		step = func() Effect { return n.Command(a.Type, a.Body) }
@@ -254,6 +305,7 @@ func (w *World) prepare(a Action) (*Event, func() Effect, error) {
 		w.forget(e, func(it *Item) bool { return it.Timer && it.To == a.Node })
 	case Restart:
 		w.status[a.Node], w.broken[a.Node] = Up, nil
+		w.history.Restart(w.System.Nodes[a.Node])
 		step = func() Effect { return n.Restart(a.Lost) }
 	case SetState:
 		editor, ok := n.(Editor)
@@ -371,27 +423,4 @@ func (w *World) forget(e *Event, gone func(*Item) bool) {
 		e.Gone = append(e.Gone, it)
 		return true
 	})
-}
-
-// digest is the hash of a node's state, where it is to be recorded.
-func (w *World) digest(i int) uint64 {
-	if !w.Digests {
-		return 0
-	}
-	return w.DigestOf(i)
-}
-
-// DigestOf is a hash of a node's state; zero before it starts.
-func (w *World) DigestOf(i int) uint64 {
-	if w.status[i] == New {
-		return 0
-	}
-	if d, ok := w.nodes[i].(Digester); ok {
-		return d.Digest()
-	}
-	text, err := json.Marshal(w.nodes[i].State())
-	if err != nil {
-		text = []byte(err.Error())
-	}
-	return Hash(text)
 }

@@ -82,7 +82,7 @@ func TestRefused(t *testing.T) {
 		{Action{Kind: Restart, Node: 0}, "restart a: it is up"},
 		{Action{Kind: Crash, Node: 2}, "there is no node 2"},
 		{Action{Kind: Cut, Node: 0, To: -1}, "there is no node -1"},
-		{Action{Kind: Heal, Node: 0, To: 1}, "the link from a to b is so already"},
+		{Action{Kind: Heal, Node: 0, To: 1}, "link from a to b is not cut"},
 		{Action{Kind: Deliver, Item: 5}, "no message or timer 0000000000000005 is pending"},
 		{Action{Kind: Deliver, Item: timer.ID}, "tick is a timer"},
 		{Action{Kind: Drop, Item: timer.ID}, "tick is a timer"},

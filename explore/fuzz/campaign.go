@@ -2,9 +2,7 @@ package fuzz
 
 import (
 	"context"
-	"errors"
 	"math/rand/v2"
-	"runtime"
 	"sync"
 	"sync/atomic"
 
@@ -20,6 +18,9 @@ type Campaign struct {
 	Seed   uint64
 	Runs   int // how many; 0: until something else ends it
 	Until  int // ends after the run that brings so many different violations; 0: goes on
+	// MinEvents extends a campaign of short runs past Runs, until it has executed this many events
+	// or 20 times as many runs.
+	MinEvents int
 	// Stop lets no run begin any more when it is closed; those that have begun go on to their ends. nil: never.
 	Stop <-chan struct{}
 	All  bool // keep the trace of each violation, not only the shortest of each fingerprint
@@ -38,8 +39,16 @@ func Random(seed uint64, run int) *rand.Rand { return rand.New(rand.NewPCG(seed,
 // Run makes the executions. What it returns is that of all runs up to some run; the error is why the context ended, or says that the plan
 // does not fit, that an execution cannot begin, or is that of Keep.
 func (c *Campaign) Run(ctx context.Context) (*Result, error) {
+	return node.Watch(ctx, c.System, func(ctx context.Context, s *node.System) (*Result, error) {
+		watched := *c
+		watched.System = s
+		return watched.runAll(ctx)
+	})
+}
+
+func (c *Campaign) runAll(ctx context.Context) (*Result, error) {
 	if c.Plan.Events == 0 {
-		return nil, &FieldError{"events", "0: say how many events an execution has at most"}
+		return nil, &FieldError{"events", "missing: set the maximum number of events per run"}
 	}
 	plan, err := c.Plan.compile(c.System)
 	if err != nil {
@@ -61,11 +70,12 @@ func (c *Campaign) Run(ctx context.Context) (*Result, error) {
 		}
 	}
 	cancel()
+	for name := range c.Plan.Timers {
+		l.result.Coverage.RequireTimer(name)
+	}
 	switch {
 	case l.ended:
 		return l.result, l.err
-	case l.Runs > 0 && l.result.Runs == l.Runs:
-		l.result.Ended = AllRuns
 	case ctx.Err() != nil:
 		l.result.Ended = Interrupted
 		return l.result, context.Cause(ctx)
@@ -91,10 +101,7 @@ type lab struct {
 
 // worlds is how many executions there are at once.
 func (l *lab) worlds() int {
-	n := runtime.GOMAXPROCS(0)
-	if l.System.Worlds > 0 {
-		n = min(n, l.System.Worlds)
-	}
+	n := l.System.Parallelism()
 	if l.Runs > 0 {
 		n = min(n, l.Runs)
 	}
@@ -105,11 +112,11 @@ func (l *lab) worlds() int {
 func (l *lab) work(ctx context.Context) {
 	for {
 		run := int(l.next.Add(1) - 1)
-		if l.Runs > 0 && run >= l.Runs || l.stopped() || ctx.Err() != nil {
+		if l.Runs > 0 && run >= l.maxRuns() || l.stopped() || ctx.Err() != nil {
 			return
 		}
 		o := l.run(ctx, run)
-		if o.ended {
+		if o.ended || ctx.Err() != nil { // cancellation also stops node processes
 			return
 		}
 		l.outcomes <- o
@@ -147,104 +154,32 @@ func (l *lab) take(o outcome) {
 	if l.Until > 0 && len(l.result.Violations) >= l.Until {
 		l.result.Ended = Enough
 		l.end(nil)
+	} else if r := l.result; l.Runs > 0 && r.Runs >= l.Runs && (r.Events >= l.MinEvents || r.Runs == l.maxRuns()) {
+		r.Ended = AllRuns
+		l.end(nil)
 	}
+}
+
+func (c *Campaign) maxRuns() int {
+	if c.MinEvents > 0 {
+		return 20 * c.Runs
+	}
+	return c.Runs
+}
+
+// DefaultMinEvents returns the Campaign.MinEvents for a plan if the user sets no bound. A plan
+// that ends idle runs spends the events that it saves on more runs.
+func DefaultMinEvents(s *node.System, p Plan) int {
+	switch {
+	case p.Idle == 0:
+		return 0
+	case s.Remote:
+		return 100_000
+	}
+	return 1_000_000
 }
 
 func (l *lab) end(err error) {
 	l.ended, l.err = true, err
 	l.stop()
-}
-
-// outcome is what came of a run.
-type outcome struct {
-	run       int
-	events    int
-	did       [kindCount]int
-	shapes    []uint64 // that it saw, none twice
-	broken    string   // why a node did not answer any more, other than by a panic; or empty
-	violation *Violation
-	ended     bool // before its end
-	err       error
-}
-
-// kindCount bounds the kinds of actions.
-const kindCount = int(node.Heal) + 1
-
-// breath is after how many events a run looks whether it should end.
-const breath = 64
-
-// run makes one execution.
-func (l *lab) run(ctx context.Context, run int) outcome {
-	o := outcome{run: run}
-	w, err := node.Begin(l.System)
-	if err != nil {
-		o.err = err
-		return o
-	}
-	defer w.Close()
-	seen := newSight(w)
-	k := l.plan.walker(w, Random(l.Seed, run))
-	for n := 1; !k.over() && k.Step(); n++ {
-		if n%sampled == 0 {
-			seen.last()
-		}
-		if n%breath == 0 && ctx.Err() != nil {
-			o.ended = true
-			return o
-		}
-	}
-	seen.all()
-	o.shapes = seen.list
-	o.count(w)
-	if w.Violation() != nil {
-		o.violation = l.examine(w, run)
-	}
-	return o
-}
-
-// count counts what an execution did.
-func (o *outcome) count(w *node.World) {
-	o.events = len(w.Events())
-	for _, e := range w.Events() {
-		o.did[e.Kind]++
-		if e.Broken != nil && e.Violation == nil && o.broken == "" {
-			o.broken = w.System.Nodes[e.Node] + ": " + e.Broken.Error()
-		}
-	}
-}
-
-// examine says what an execution violates, and does it again where its trace may be kept. It closes the world.
-func (l *lab) examine(w *node.World, run int) *Violation {
-	v := &Violation{Violation: *w.Violation(), Run: run, Events: len(w.Events())}
-	for _, e := range w.Events() {
-		if e.Kind.External() {
-			v.Externals++
-		}
-	}
-	if !l.keeps(v) {
-		return v
-	}
-	h := l.Header
-	h.Seed, h.About = seedOf(l.Seed, run), v.Text
-	v.Trace = trace.Of(w, h)
-	w.Close()
-	again, err := trace.Replay(l.System, v.Trace)
-	if again != nil {
-		again.Close()
-	}
-	var differs *trace.Difference
-	if errors.As(err, &differs) {
-		v.Differs = differs
-	} else if err != nil {
-		v.Differs = &trace.Difference{What: err.Error()}
-	}
-	return v
-}
-
-// keeps reports whether the trace of a violation may be one to keep. Where it says so for one too many, nothing is lost.
-func (l *lab) keeps(v *Violation) bool {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	best := l.result.find(v.Fingerprint)
-	return l.All || best == nil || v.better(best)
 }

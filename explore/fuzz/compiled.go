@@ -17,6 +17,9 @@ const unit = 1e9
 // largest bounds a weight, so that sums of many do not overflow.
 const largest = 1e6
 
+// maxEvents bounds the length of a run, whose events are all kept in memory.
+const maxEvents = 100_000_000
+
 // scaled is a weight in units; one that is not 0 stays so.
 func scaled(weight float64) uint64 {
 	if weight <= 0 {
@@ -122,10 +125,13 @@ func (e *FieldError) Error() string { return e.Field + ": " + e.Problem }
 
 // check checks what does not depend on a system.
 func (p *Plan) check() error {
-	for name, n := range map[string]int{"events": p.Events, "externals": p.Externals, "fair": p.Fair, "skew": p.Skew} {
+	for name, n := range map[string]int{"events": p.Events, "externals": p.Externals, "fair": p.Fair, "skew": p.Skew, "idle": p.Idle} {
 		if n < 0 {
 			return &FieldError{name, fmt.Sprintf("%d is less than 0", n)}
 		}
+	}
+	if p.Events > maxEvents {
+		return &FieldError{"events", fmt.Sprintf("%d exceeds the limit of %d events per run", p.Events, maxEvents)}
 	}
 	weights := map[string]float64{
 		"timer": p.Timer, "drop": p.Drop, "duplicate": p.Duplicate, "crash": p.Crash, "restart": p.Restart, "cut": p.Cut, "heal": p.Heal,

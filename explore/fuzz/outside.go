@@ -68,6 +68,9 @@ func (k *Walker) kinds() (weights [kinds]uint64) {
 	if c.command > 0 && slices.ContainsFunc(c.commands, func(x command) bool { return k.askable(&x) > 0 }) {
 		weights[ask] = c.command
 	}
+	if k.recovering {
+		weights[crash], weights[cut], weights[partition] = 0, 0, 0
+	}
 	return weights
 }
 
@@ -88,6 +91,9 @@ func (k *Walker) external(at uint64) {
 		kind++
 	}
 	k.externals++
+	if k.inside() == 0 && (kind == crash || kind == cut || kind == partition) {
+		k.idleFaults++
+	}
 	switch kind {
 	case crash:
 		k.do(node.Action{Kind: node.Crash, Node: k.up[at/k.c.crash]})

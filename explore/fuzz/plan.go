@@ -42,6 +42,13 @@ type Plan struct {
 
 	// Waits hold back what comes from outside, one after the other.
 	Waits []Wait `json:"waits,omitempty"`
+
+	// Swarm varies the weights and the scheduling policy from run to run. Zero weights stay zero.
+	Swarm bool `json:"swarm,omitempty"`
+	// Idle is how many faults a run injects while no message or timer is enabled. 0 means no bound.
+	Idle int `json:"idle,omitempty"`
+	// ReliableSelf exempts the messages that a node sends to itself from drops and duplication.
+	ReliableSelf bool `json:"reliable_self,omitempty"`
 }
 
 // Command is a kind of command that is given to nodes.
@@ -72,7 +79,7 @@ const Quiescence = "quiescence"
 func Default(commands ...string) Plan {
 	p := Plan{
 		Events: 1000, Timer: 0.1, Drop: 0.02, Duplicate: 0.02, Crash: 0.002, Restart: 0.05,
-		Partition: 0.002, Reunite: 0.05,
+		Partition: 0.002, Reunite: 0.05, Swarm: true, Idle: 2,
 	}
 	for _, kind := range commands {
 		p.Command = 0.1

@@ -8,6 +8,10 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+	"unicode/utf8"
+
+	"molly/internal/excerpt"
+	"molly/internal/textfile"
 )
 
 // FileError says what is wrong with the file of a plan, and where.
@@ -19,11 +23,13 @@ type FileError struct {
 
 func (e *FileError) Error() string {
 	text := strings.TrimLeft(e.Text, " \t")
-	return fmt.Sprintf("%d:%d: %s\n    %s\n    %s^", e.Line, e.Column, e.Problem, text, strings.Repeat(" ", max(0, e.Column-1-len(e.Text)+len(text))))
+	before := text[:min(len(text), max(0, e.Column-1-len(e.Text)+len(text)))]
+	return fmt.Sprintf("%d:%d: %.400s\n%s", e.Line, e.Column, e.Problem, excerpt.Caret(text, utf8.RuneCountInString(before)+1))
 }
 
 // Read reads a plan from a file of JSON. Fields that are not there are zero. The error is a *FileError.
 func Read(file []byte) (Plan, error) {
+	file = textfile.Decode(file)
 	r := reader{text: file, in: json.NewDecoder(bytes.NewReader(file)), fields: map[string]int64{}}
 	var p Plan
 	err := r.object("", reflect.ValueOf(&p).Elem())
@@ -85,6 +91,8 @@ func nameOf(t reflect.Type) string {
 		return "a string"
 	case reflect.Float64:
 		return "a number"
+	case reflect.Bool:
+		return "true or false"
 	case reflect.Int:
 		return "an integer"
 	case reflect.Slice:

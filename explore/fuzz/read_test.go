@@ -14,6 +14,7 @@ func TestRead(t *testing.T) {
 	want := Plan{
 		Events: 500, Externals: 20, Fair: 400, Skew: 2, Timer: 0.05, Timers: map[string]float64{"election": 0.02, "none": 0}, Drop: 0.01, Duplicate: 0.02, Crash: 0.003, Restart: 0.1,
 		Lose: 0.5, Cut: 0.1, Heal: 0.2, Partition: 0.3, Reunite: 0.4, Command: 0.1,
+		Swarm: true, Idle: 2, ReliableSelf: true,
 		Commands: []Command{{Type: "Request", Body: json.RawMessage(`{"Data":"$n"}`), Nodes: []string{"S1"}, Weight: 2}, {Type: "Stop"}},
 		Waits:    []Wait{{For: `any.role == "leader"`}, {After: 3, For: Quiescence}},
 	}
@@ -74,7 +75,7 @@ func TestCheck(t *testing.T) {
 		want string
 	}{
 		{Plan{Commands: []Command{{Type: "x", Nodes: []string{"a", "z"}}}}, `commands[0].nodes[1]: there is no node "z"; there are ["a" "b"]`},
-		{Plan{Waits: []Wait{{For: "z.up"}}}, `waits[0].for: the condition is wrong at column 1: there is no node "z"`},
+		{Plan{Waits: []Wait{{For: "z.up"}}}, `waits[0].for: invalid condition at column 1: unknown node "z"`},
 		{Plan{Drop: -1}, "drop: -1 is no weight"},
 		{Plan{Drop: 1}, ""},
 	} {

@@ -1,6 +1,7 @@
 package fuzz
 
 import (
+	"cmp"
 	"fmt"
 
 	"molly/node"
@@ -21,8 +22,30 @@ type Result struct {
 	WhyBroken           string // in the first of them
 	// Violations are the different ones, in the order in which they were found.
 	Violations []*Violation
+	// Coverage is what the runs exercised.
+	Coverage *node.Coverage
+	// Nondeterminism is the first difference between a sampled run and its re-execution, or nil.
+	Nondeterminism error
 
 	shapes map[uint64]bool
+}
+
+// Inconclusive returns the reasons why a campaign without violations is not a pass.
+func (r *Result) Inconclusive() []string {
+	switch {
+	case len(r.Violations) > 0:
+		return nil
+	case r.Runs == 0:
+		return []string{"no run completed"}
+	case r.Nondeterminism != nil:
+		return append(r.Coverage.Gaps(), r.Nondeterminism.Error())
+	}
+	return r.Coverage.Gaps()
+}
+
+// Passed reports whether the campaign finished, evaluated its properties and found no violation.
+func (r *Result) Passed() bool {
+	return r.Ended != Interrupted && r.Ended != "" && len(r.Violations)+len(r.Inconclusive()) == 0
 }
 
 // Ending is why a campaign ended.
@@ -49,7 +72,9 @@ type Violation struct {
 	Differs *trace.Difference
 }
 
-func newResult() *Result { return &Result{Did: map[node.Kind]int{}, shapes: map[uint64]bool{}} }
+func newResult() *Result {
+	return &Result{Did: map[node.Kind]int{}, Coverage: node.NewCoverage(), shapes: map[uint64]bool{}}
+}
 
 // find is the violation of a fingerprint, or nil.
 func (r *Result) find(fingerprint string) *Violation {
@@ -64,6 +89,8 @@ func (r *Result) find(fingerprint string) *Violation {
 // add adds the outcome of the next run. It returns the run's violation where its trace is kept, or nil.
 func (r *Result) add(o outcome, all bool) (kept *Violation) {
 	r.Runs++
+	r.Coverage.Merge(o.coverage)
+	r.Nondeterminism = cmp.Or(r.Nondeterminism, o.nondeterminism)
 	r.Events += o.events
 	for kind, n := range o.did {
 		if n > 0 {
@@ -121,7 +148,7 @@ func (r *Result) Deterministic() bool {
 			return false
 		}
 	}
-	return true
+	return r.Nondeterminism == nil
 }
 
 // seedOf says which random choices a run makes.

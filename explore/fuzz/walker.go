@@ -29,6 +29,10 @@ type Walker struct {
 
 	ticks []int // by node: how many timers it has fired
 	most  int   // of these
+
+	priorities *priorities // nil: uniform scheduling
+	idleFaults int
+	recovering bool // no more faults while the system is idle
 }
 
 // NewWalker walks in a world that has done its setup. It panics where the plan does not fit the world's system: Plan.Check
@@ -42,7 +46,11 @@ func NewWalker(p *Plan, w *node.World, r *rand.Rand) *Walker {
 }
 
 func (c *compiled) walker(w *node.World, r *rand.Rand) *Walker {
-	return &Walker{c: c, world: w, random: r, ticks: make([]int, len(c.system.Nodes))}
+	k := &Walker{c: c, world: w, random: r, ticks: make([]int, len(c.system.Nodes))}
+	if c.plan.Swarm {
+		k.c, k.priorities = c.vary(r), drawPriorities(r)
+	}
+	return k
 }
 
 // Run does random actions in a world until it has as many events as the plan says, or something is violated, or nothing
@@ -51,11 +59,20 @@ func (p Plan) Run(w *node.World, r *rand.Rand) {
 	k := NewWalker(&p, w, r)
 	for !k.over() && k.Step() {
 	}
+	k.finish()
+}
+
+// finish checks liveness at the end of a run.
+func (k *Walker) finish() {
+	if k.world.Violation() == nil && k.world.Err() == nil && k.world.HasLiveness() {
+		k.do(node.Action{Kind: node.Stabilize})
+	}
 }
 
 // over reports whether the execution has ended.
 func (k *Walker) over() bool {
-	return k.world.Violation() != nil || k.c.plan.Events > 0 && len(k.world.Events()) >= k.c.plan.Events
+	return k.world.Violation() != nil || k.world.Err() != nil ||
+		k.c.plan.Events > 0 && len(k.world.Events()) >= k.c.plan.Events
 }
 
 // Step does a random action of any kind, or the next one of the fair part, and reports whether there was one.
@@ -64,9 +81,15 @@ func (k *Walker) Step() bool {
 	if fair := k.c.plan.Fair; fair > 0 && k.most >= fair {
 		return k.fair()
 	}
-	if limit := k.c.plan.Externals; limit > 0 && k.externals >= limit || k.held() {
+	limit := k.c.plan.Externals
+	held := limit > 0 && k.externals >= limit || k.held()
+	if k.priorities != nil {
+		k.messages = k.priorities.filter(k.random, k.messages, k.fired > 0)
+	}
+	if held {
 		return k.choose(k.inside(), 0)
 	}
+	k.recovering = k.c.plan.Idle > 0 && k.idleFaults >= k.c.plan.Idle && k.inside() == 0
 	inside, outside := k.inside(), k.outside()
 	if len(k.world.Pending()) == 0 && !k.wakes() {
 		return false // whatever is done to links, nothing will happen
@@ -127,7 +150,11 @@ func (k *Walker) choose(inside, outside uint64) bool {
 	}
 	messages := uint64(len(k.messages)) * k.message()
 	if at < messages {
-		k.do(node.Action{Kind: k.fate(at % k.message()), Item: k.messages[at/k.message()].ID})
+		it, fate := k.messages[at/k.message()], k.fate(at%k.message())
+		if k.c.plan.ReliableSelf && it.From == it.To {
+			fate = node.Deliver
+		}
+		k.do(node.Action{Kind: fate, Item: it.ID})
 		return true
 	}
 	at -= messages

@@ -3,7 +3,6 @@ package reduce
 import (
 	"context"
 	"math/rand/v2"
-	"runtime"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -21,6 +20,7 @@ func (r *reduction) again(runs int) bool {
 		runs = min(runs, most-r.result.Executions)
 	}
 	p := r.near()
+	r.attempt.begin() // releases its processes
 	found := p.search(r.ctx, r.newAttempt, r.attempt.fingerprint, runs)
 	if r.ctx.Err() != nil && found < 0 {
 		return false
@@ -33,6 +33,9 @@ func (r *reduction) again(runs int) bool {
 	r.spend()
 	r.attempt.begin()
 	p.walk(r.attempt, found)
+	if !p.improves(r.attempt) {
+		return false // the system is not deterministic
+	}
 	r.adopt(stepsOf(r.attempt.world.Events()))
 	return true
 }
@@ -46,6 +49,7 @@ type near struct {
 	plan     fuzz.Plan
 	seed     uint64
 	round    int
+	jobs     int
 }
 
 // outside is what comes from outside, in this order: first the starts with which an execution begins, then the rest at random
@@ -69,6 +73,7 @@ func outsideOf(steps []step) (o outside) {
 // that of the smallest execution, each other one lacks one node or two, or an event.
 func (r *reduction) near() *near {
 	p := &near{events: len(r.best) - 1, seed: r.options.Seed, round: r.round, plan: fuzz.Plan{Timer: 0.3}}
+	p.jobs = r.system.Parallelism()
 	if len(r.best) < entangled {
 		p.steps = r.best
 	}
@@ -111,6 +116,8 @@ func (p *near) walk(a *attempt, run int) {
 		p.wander(a.world, p.outside(run/3*2+run%3), random)
 	}
 }
+
+func (p *near) improves(a *attempt) bool { return a.fails() && len(a.world.Events()) <= p.events }
 
 // wander does a random execution.
 func (p *near) wander(w *node.World, o outside, random *rand.Rand) {
@@ -159,7 +166,7 @@ func (p *near) search(ctx context.Context, newAttempt func(string) *attempt, fin
 	var next, found atomic.Int64
 	found.Store(int64(runs))
 	var workers sync.WaitGroup
-	for range min(runs, runtime.GOMAXPROCS(0)) {
+	for range min(runs, p.jobs) {
 		workers.Go(func() {
 			a := newAttempt(fingerprint)
 			defer a.world.Close()
@@ -169,7 +176,7 @@ func (p *near) search(ctx context.Context, newAttempt func(string) *attempt, fin
 					return
 				}
 				a.begin()
-				if p.walk(a, int(run)); a.fails() {
+				if p.walk(a, int(run)); p.improves(a) {
 					for was := found.Load(); run < was && !found.CompareAndSwap(was, run); was = found.Load() {
 					}
 				}

@@ -43,7 +43,7 @@ func (a *attempt) follow(steps []step, before func(i int)) (done []int) {
 // fails reports whether the violation is the one that is looked for.
 func (a *attempt) fails() bool {
 	v := a.world.Violation()
-	return !a.diverged && v != nil && (a.fingerprint == "" || v.Fingerprint == a.fingerprint)
+	return !a.diverged && a.world.Err() == nil && v != nil && (a.fingerprint == "" || v.Fingerprint == a.fingerprint)
 }
 
 // learn remembers the transitions of an execution, which is that of a world that records digests.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"molly/node"
 	"molly/node/trace"
@@ -135,8 +136,9 @@ func (r *reduction) replayed() []*node.Event {
 // ended.
 func (r *reduction) finish(t *trace.Trace) error {
 	h := t.Header
-	h.About = fmt.Sprintf("%s: reduced from %d events to %d, of them from outside from %d to %d, by %d executions",
-		r.violation().Text, len(t.Records), len(r.best), countExternal(t), externals(r.best), r.result.Executions)
+	summary, _, _ := strings.Cut(r.violation().Text, "\n")
+	h.About = fmt.Sprintf("%s: minimized from %d to %d events (external: %d to %d) in %d executions",
+		summary, len(t.Records), len(r.best), countExternal(t), externals(r.best), r.result.Executions)
 	r.result.Violation = r.violation()
 	if r.ctx.Err() != nil {
 		r.result.Ending, r.result.Trace = Interrupted, &trace.Trace{Header: h}
@@ -148,6 +150,7 @@ func (r *reduction) finish(t *trace.Trace) error {
 	if r.over() {
 		r.result.Ending = Spent
 	}
+	r.attempt.begin() // releases its processes
 	w := node.NewWorld(r.system)
 	defer w.Close()
 	w.Digests = slices.ContainsFunc(t.Records, func(rec trace.Record) bool { return rec.Digest != 0 })
@@ -160,6 +163,7 @@ func (r *reduction) finish(t *trace.Trace) error {
 		return fmt.Errorf("the system does not do the same twice: %d events that violated %q do not", len(r.best), r.violation().Fingerprint)
 	}
 	r.result.Trace = trace.Of(w, h)
+	w.Close()
 	again, err := trace.Replay(r.system, r.result.Trace)
 	if again != nil {
 		again.Close()

@@ -60,8 +60,13 @@ type Progress struct {
 	Events, Externals int // of the smallest execution so far
 }
 
-// filled are the options with what zero values stand for.
-func (o Options) filled() Options {
+// filled are the options with what zero values stand for. The default budgets shrink for nodes in
+// other processes, and for executions that end in a long fair suffix.
+func (o Options) filled(remote bool, suffix int) Options {
+	cost := 1
+	if remote {
+		cost = 20
+	}
 	if o.Stages == 0 {
 		o.Stages = All
 	}
@@ -69,10 +74,10 @@ func (o Options) filled() Options {
 		o.Levels = schedule.Levels()
 	}
 	if o.Runs == 0 {
-		o.Runs = DefaultRuns
+		o.Runs = max(10, DefaultRuns/cost/(1+suffix/20))
 	}
 	if o.Exhaust == 0 {
-		o.Exhaust = DefaultExhaust
+		o.Exhaust = DefaultExhaust / cost
 	}
 	o.Schedules = max(1, o.Schedules)
 	return o

@@ -29,9 +29,15 @@ type reduction struct {
 // execution was replayed: the result is the smallest execution so far then, and says so. The error is that of trace.Replay where
 // the trace is no execution of the system, or says that it violates nothing.
 func Reduce(ctx context.Context, s *node.System, t *trace.Trace, o Options) (*Result, error) {
+	return node.Watch(ctx, s, func(ctx context.Context, s *node.System) (*Result, error) {
+		return minimize(ctx, s, t, o)
+	})
+}
+
+func minimize(ctx context.Context, s *node.System, t *trace.Trace, o Options) (*Result, error) {
 	w, err := trace.Replay(s, t)
 	if w != nil {
-		defer w.Close()
+		w.Close() // its processes are needed for the attempts
 	}
 	switch {
 	case err != nil && ctx.Err() != nil:
@@ -41,7 +47,7 @@ func Reduce(ctx context.Context, s *node.System, t *trace.Trace, o Options) (*Re
 	}
 	v := w.Violation()
 	if v == nil {
-		return nil, errors.New("the trace violates nothing: there is nothing to keep")
+		return nil, errors.New("the trace has no violation to minimize")
 	}
 	events := w.Events()
 	for i, e := range events {
@@ -50,7 +56,7 @@ func Reduce(ctx context.Context, s *node.System, t *trace.Trace, o Options) (*Re
 			break
 		}
 	}
-	r := &reduction{ctx: ctx, system: s, options: o.filled(), failed: map[uint64]bool{}, best: stepsOf(events), events: events}
+	r := &reduction{ctx: ctx, system: s, options: o.filled(s.Remote, len(events[len(events)-1].Suffix)), failed: map[uint64]bool{}, best: stepsOf(events), events: events}
 	fingerprint := v.Fingerprint
 	if o.Any {
 		fingerprint = ""

@@ -24,6 +24,7 @@ func (r *reduction) smallest() bool {
 	s := &explore.Space{System: r.system, Prefix: []node.Action{}}
 	for i := range r.best {
 		switch a := r.best[i].Action; {
+		case a.Kind == node.Stabilize: // the search tries it in every state
 		case a.Kind.External():
 			s.Externals = append(s.Externals, a)
 		case a.Kind == node.Drop:
@@ -35,6 +36,7 @@ func (r *reduction) smallest() bool {
 		}
 	}
 	g := explore.Goal{Fingerprint: r.attempt.fingerprint, Events: len(r.best) - 1, Budget: r.options.Exhaust, Progress: func(int, explore.Count) { r.tell() }}
+	r.attempt.begin() // releases its processes
 	a, err := explore.Fewest(r.ctx, s, g)
 	if a == nil || err != nil && r.ctx.Err() == nil {
 		return false

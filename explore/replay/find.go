@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"molly/internal/walk"
 	"molly/node/trace"
@@ -60,6 +61,9 @@ func read(name string) File {
 	if err == nil && len(t.Records) == 0 {
 		err = errors.New("it has no events")
 	}
+	if err == nil && lostViolation(t) {
+		err = errors.New("the trace is truncated: it ends before the violation that it was saved for")
+	}
 	if err == nil {
 		if _, wrong := t.Actions(); wrong != nil {
 			err = fmt.Errorf("line 1: %w", wrong)
@@ -69,4 +73,12 @@ func read(name string) File {
 		return File{Name: name, Err: err}
 	}
 	return File{Name: name, Trace: t, Hash: fmt.Sprintf("sha256:%x", hash.Sum(nil))}
+}
+
+// lostViolation detects truncation in version 1, which has no end marker: fuzz, explore and
+// minimize identify themselves in the header, and save only executions with a violation.
+func lostViolation(t *trace.Trace) bool {
+	bySearch := t.About != "" && strings.Contains(t.Seed, " run ") ||
+		t.About == "found by molly explore" || strings.Contains(t.About, ": reduced from ")
+	return t.Version == 1 && bySearch && t.Violation() == nil
 }

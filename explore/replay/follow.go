@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"molly/explore/schedule"
 	"molly/node"
@@ -40,6 +41,9 @@ func (r *Result) follow(ctx context.Context, s *node.System) error {
 		} else {
 			r.Skipped++
 		}
+		if err := w.Err(); err != nil {
+			return err
+		}
 		if r.Violation == nil && w.Violation() != nil {
 			r.Violation, r.At = w.Violation(), i
 		}
@@ -50,7 +54,31 @@ func (r *Result) follow(ctx context.Context, s *node.System) error {
 	if r.Difference != nil {
 		r.Now = trace.Of(w, t.Header)
 	}
+	if r.Violation == nil && (r.recorded() != nil || t.Expect != "") {
+		r.Gap = strings.Join(gaps(w, t), "; ")
+	}
 	return nil
+}
+
+// gaps returns the reasons why the absence of a violation does not show that the bug is fixed.
+func gaps(w *node.World, t *trace.Trace) []string {
+	c := node.NewCoverage()
+	c.Single = true
+	c.Add(w, 0)
+	list := c.Gaps()
+	recorded := func(match func(trace.Record) bool) bool { return slices.ContainsFunc(t.Records, match) }
+	if len(w.Operations()) == 0 && recorded(func(x trace.Record) bool { return len(x.Ops) > 0 }) {
+		list = append(list, "the nodes no longer report client operations")
+	}
+	if !w.HasLiveness() && recorded(func(x trace.Record) bool { return x.Do == node.Stabilize }) {
+		list = append(list, "the target has no liveness property")
+	}
+	for _, e := range w.Events() {
+		if e.Broken != nil && !recorded(func(x trace.Record) bool { return x.ID == e.ID && x.Broken != "" }) {
+			list = append(list, fmt.Sprintf("a node now fails at event %d: %v", e.Index, e.Broken))
+		}
+	}
+	return list
 }
 
 // exactly does a step as it was recorded; what differs is the result's difference.

@@ -34,7 +34,7 @@ const (
 	Gone       Status = "gone"       // a violation that is expected does not happen any more
 	Differs    Status = "differs"    // its steps fit no more
 	Unreadable Status = "unreadable" // the file, or its target
-	Undecided  Status = "undecided"  // the time for each was used up
+	Undecided  Status = "undecided"  // the time for each was used up, or see Result.Gap
 	NotReached Status = "not reached"
 )
 
@@ -63,6 +63,7 @@ type Result struct {
 	Accepted   bool              // the file was written again, so that what happens now is expected
 	Limit      time.Duration     // of Undecided
 	Elapsed    time.Duration
+	Gap        string // of Undecided: why the property was not evaluated
 }
 
 // Followed counts the steps that were done, exactly or not.
@@ -100,6 +101,8 @@ func (r *Result) judge() Status {
 		return Violated
 	case little, expect == "" && was == nil && r.Difference != nil:
 		return Differs
+	case r.Gap != "":
+		return Undecided
 	case expect == trace.ExpectViolation:
 		return Gone
 	}

@@ -90,7 +90,7 @@ func TestStatus(t *testing.T) {
 		{with(other, violation, "bug"), replay.Violated, "the trace recorded something else, " + at},
 		{with(good, "", "bug"), replay.OK, "300 events, all as recorded"},
 		{with(good, violation, "bug"), replay.Gone, "300 events, all as recorded"},
-		{with(good, ""), replay.Differs, "the messages that are sent"},
+		{with(good, ""), replay.Differs, "the messages sent"},
 		{with(good, none), replay.OK, "no violation: "},
 		{with(bad, "", "nonsense"), replay.Unreadable, "its target cannot be made: there is no such thing"},
 	} {

@@ -1,6 +1,7 @@
 package replay
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -73,18 +74,28 @@ func one(ctx context.Context, f File, all *targets, limit time.Duration) *Result
 		}
 		return r
 	}
+	if s.Remote && s.Parallelism() == 1 || s.Worlds > 0 {
+		all.exclusive.Lock()
+		defer all.exclusive.Unlock()
+	}
 	limited, cancel := ctx, func() {}
 	if limit > 0 {
 		limited, cancel = context.WithTimeout(ctx, limit)
 	}
 	defer cancel()
-	err = r.follow(limited, s)
+	followed, err := node.Watch(limited, s, func(ctx context.Context, s *node.System) (*Result, error) {
+		r := &Result{File: f}
+		return r, r.follow(ctx, s)
+	})
+	r = cmp.Or(followed, r)
 	r.Elapsed = time.Since(start)
 	switch {
 	case err == nil:
 		r.Status = r.judge()
 	case ctx.Err() != nil:
 		r.Status = NotReached
+	case limited.Err() == nil:
+		r.Status, r.Err = Unreadable, err
 	default:
 		r.Status, r.Limit = Undecided, limit
 	}
@@ -96,6 +107,8 @@ type targets struct {
 	open Open
 	one  sync.Mutex // opens one at a time
 	all  map[string]*opened
+
+	exclusive sync.Mutex // held by replays whose nodes may share files
 }
 
 // opened is a system that some traces name.

@@ -2,7 +2,11 @@
 // package that reports an unknown word may use it.
 package nearest
 
-import "slices"
+import (
+	"slices"
+	"strconv"
+	"strings"
+)
 
 // Word returns the candidate that a mistyped word probably means, or "" where none is
 // close: the one that the fewest edits lead to, of several the first in alphabetical
@@ -53,4 +57,28 @@ func distance(a, b string, limit int) int {
 		before, row, next = row, next, before
 	}
 	return min(row[len(b)], limit)
+}
+
+// Similar is like Word, but prefers a candidate that differs only in case.
+func Similar(word string, candidates []string) string {
+	for _, c := range candidates {
+		if c != word && strings.EqualFold(c, word) {
+			return c
+		}
+	}
+	return Word(word, candidates)
+}
+
+// Hint returns the end of a message about an unknown word: a suggestion, or the first candidates.
+func Hint(word string, candidates []string) string {
+	const listed = 12
+	switch near := Similar(word, candidates); {
+	case near != "":
+		return "; did you mean " + strconv.Quote(near) + "?"
+	case len(candidates) == 0:
+		return ""
+	case len(candidates) > listed:
+		return " (found: " + strings.Join(candidates[:listed], ", ") + ", …)"
+	}
+	return " (found: " + strings.Join(candidates, ", ") + ")"
 }

@@ -3,6 +3,7 @@ package actor
 import (
 	"encoding/json"
 	"fmt"
+	"math/rand/v2"
 	"reflect"
 	"strings"
 
@@ -13,6 +14,17 @@ import (
 type Context struct {
 	n      *actor
 	effect node.Effect
+	random *rand.Rand
+}
+
+// Rand returns the random source of the step. It varies between fuzz runs and replays exactly.
+// An exhaustive search does not enumerate its values.
+func (c *Context) Rand() *rand.Rand {
+	if c.random == nil {
+		c.random = rand.New(rand.NewPCG(c.n.seed, 0))
+		c.effect.Warnings = append(c.effect.Warnings, "the nodes' random choices are sampled, not enumerated")
+	}
+	return c.random
 }
 
 // Name is the name of the node.
@@ -55,6 +67,7 @@ func (c *Context) Send(to string, message any) {
 			panic(fmt.Sprintf("a message that cannot be written as JSON: %v", err))
 		}
 		b.text = text
+		c.effect.Warnings = append(c.effect.Warnings, kind.unsent...)
 	}
 	c.effect.Send = append(c.effect.Send, node.Message{To: i, Type: kind.name, Body: b})
 }

@@ -17,6 +17,33 @@ type kind struct {
 	plain bool
 	// deep copies what a value refers to; nil where it refers to nothing.
 	deep copier
+	// unsent warns of the fields that JSON silently omits.
+	unsent []string
+}
+
+// unsentFields returns a warning for each unexported field in a message type.
+func unsentFields(t reflect.Type, seen map[reflect.Type]bool) (warnings []string) {
+	if seen[t] || writesItself(t) {
+		return nil
+	}
+	seen[t] = true
+	switch t.Kind() {
+	case reflect.Pointer, reflect.Slice, reflect.Array, reflect.Map:
+		return unsentFields(t.Elem(), seen)
+	case reflect.Struct:
+		for f := range t.Fields() {
+			switch {
+			case f.Tag.Get("json") == "-":
+			case f.IsExported() || f.Anonymous:
+				warnings = append(warnings, unsentFields(f.Type, seen)...)
+			default:
+				warnings = append(warnings, fmt.Sprintf(
+					"message field %s.%s is unexported and is not sent: export it, or tag it `json:\"-\"`",
+					t.Name(), f.Name))
+			}
+		}
+	}
+	return warnings
 }
 
 // decode reads a value.
@@ -54,7 +81,7 @@ func newRegistry(values []any) registry {
 		if _, twice := r[t.Name()]; twice {
 			panic("two types are called " + t.Name())
 		}
-		k := &kind{name: t.Name(), of: t}
+		k := &kind{name: t.Name(), of: t, unsent: unsentFields(t, map[reflect.Type]bool{})}
 		k.deep, k.plain = copierOf(t, nil)
 		r[t.Name()] = k
 	}

@@ -2,6 +2,7 @@ package actor
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"reflect"
 
@@ -14,6 +15,8 @@ type actor struct {
 	name    string
 	content json.RawMessage
 	it      Actor
+	storage storage
+	seed    uint64 // of the current step
 }
 
 var _ node.Editor = (*actor)(nil)
@@ -24,7 +27,7 @@ func newActor(s *system, i int) *actor {
 	if t := reflect.TypeOf(it); t == nil || t.Kind() != reflect.Pointer || t.Elem().Kind() != reflect.Struct {
 		panic(fmt.Sprintf("an actor of type %T: it must be a pointer to a struct", it))
 	}
-	return &actor{system: s, name: name, it: it}
+	return &actor{system: s, name: name, it: it, storage: storageOf(reflect.TypeOf(it))}
 }
 
 // Of is the actor of a node of a world, for an oracle.
@@ -34,7 +37,18 @@ func Of[T Actor](w *node.World, i int) T { return w.Node(i).(*actor).it.(T) }
 func (a *actor) step(do func(c *Context)) node.Effect {
 	c := &Context{n: a}
 	do(c)
+	c.effect.Err = a.storage.check(reflect.ValueOf(a.it))
 	return c.effect
+}
+
+func (a *actor) Seed(seed uint64) { a.seed = seed }
+
+func (a *actor) StableState() any {
+	state := a.State()
+	if text, ok := state.(json.RawMessage); ok {
+		return a.storage.view(text)
+	}
+	return state
 }
 
 func (a *actor) Start(content json.RawMessage) node.Effect {
@@ -57,11 +71,11 @@ func (a *actor) Fire(t node.Timer) node.Effect {
 func (a *actor) Command(kind string, body json.RawMessage) node.Effect {
 	taker, ok := a.it.(Commander)
 	if !ok {
-		return node.Effect{Notes: []string{a.name + " takes no commands"}}
+		return node.Effect{Rejected: errors.New(a.name + " takes no commands")}
 	}
 	command, err := a.system.commands.decode(kind, body)
 	if err != nil {
-		return node.Effect{Notes: []string{fmt.Sprintf("the command %s cannot be read: %v", kind, err)}}
+		return node.Effect{Rejected: fmt.Errorf("the command %s cannot be read: %w", kind, err)}
 	}
 	return a.step(func(c *Context) { taker.Command(c, command) })
 }
@@ -69,12 +83,8 @@ func (a *actor) Command(kind string, body json.RawMessage) node.Effect {
 func (a *actor) Restart(lost bool) node.Effect {
 	old := reflect.ValueOf(a.it).Elem()
 	a.it = a.system.config.New(a.name)
-	if fresh := reflect.ValueOf(a.it).Elem(); !lost {
-		for i := range fresh.NumField() {
-			if f := fresh.Type().Field(i); f.IsExported() && f.Tag.Get("molly") == "stable" {
-				fresh.Field(i).Set(old.Field(i))
-			}
-		}
+	if !lost {
+		a.storage.restore(reflect.ValueOf(a.it), old)
 	}
 	if r, ok := a.it.(Restarter); ok {
 		return a.step(r.Restart)
@@ -85,7 +95,7 @@ func (a *actor) Restart(lost bool) node.Effect {
 func (a *actor) State() any {
 	text, err := json.Marshal(a.it)
 	if err != nil {
-		return fmt.Sprintf("the state cannot be written as JSON: %v", err)
+		return node.InvalidState(err.Error())
 	}
 	return json.RawMessage(text)
 }

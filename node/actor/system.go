@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"reflect"
 
+	"molly/history"
 	"molly/node"
 )
 
@@ -27,6 +28,8 @@ type Config struct {
 	// Mask is what two messages have in common that are alike although they are of different executions,
 	// such as their kind without terms and counters; nil means all.
 	Mask func(message any) string
+	// Model specifies the operations of Context.Invoke. The default is history.Register.
+	Model *history.Model
 }
 
 // system is a Config, looked up quickly.
@@ -41,7 +44,7 @@ type system struct {
 func System(c Config) *node.System {
 	s := &system{config: c, number: map[string]int{}, messages: newRegistry(c.Messages), commands: newRegistry(c.Commands)}
 	out := &node.System{
-		Name: c.Name, Nodes: c.Nodes, Order: c.Order, Oracle: c.Oracle,
+		Name: c.Name, Nodes: c.Nodes, Order: c.Order, Oracle: c.Oracle, Model: c.Model,
 		New:    func(i int) node.Node { return newActor(s, i) },
 		Decode: func(kind string, text json.RawMessage) (any, error) { return s.changed(kind, text) },
 	}

@@ -82,10 +82,10 @@ func (n *Node) Command(kind string, body json.RawMessage) node.Effect {
 	}
 	r, args, err := n.target.tuple(kind, body)
 	if err != nil {
-		return node.Effect{Notes: []string{err.Error()}}
+		return node.Effect{Rejected: err}
 	}
 	if args[0] != datalog.String(n.name) {
-		return node.Effect{Notes: []string{fmt.Sprintf("%s is at another node", datalog.FormatTuple(kind, args))}}
+		return node.Effect{Rejected: fmt.Errorf("%s is at another node", datalog.FormatTuple(kind, args))}
 	}
 	n.next.Facts = sorted(append(slices.Clone(n.next.Facts), datalog.Fact{Relation: r, Args: args, Time: n.next.Time}))
 	return node.Effect{}
@@ -119,7 +119,7 @@ func (n *Node) Fire(node.Timer) node.Effect {
 		return nil
 	})
 	if err != nil {
-		return node.Effect{Broken: err}
+		return node.Effect{Broken: err, Err: err}
 	}
 	effect.Set = n.ticking()
 	return effect
@@ -132,7 +132,7 @@ func (n *Node) setClock(body json.RawMessage) node.Effect {
 		return node.Effect{Notes: []string{fmt.Sprintf("the clock can be set to a time from %d on, not to %s", n.next.Time, body)}}
 	}
 	if err := n.target.with(func(s *eval.Stepper) error { n.next = s.Restart(n.next, time); return nil }); err != nil {
-		return node.Effect{Broken: err}
+		return node.Effect{Broken: err, Err: err}
 	}
 	if len(n.ticking()) == 0 {
 		return node.Effect{Clear: []string{Tick}}
@@ -146,7 +146,7 @@ func (n *Node) Restart(lost bool) node.Effect {
 	if lost {
 		n.next, n.past = eval.State{Time: n.next.Time, Boot: true}, nil
 	} else if err := n.target.with(func(s *eval.Stepper) error { n.next = s.Restart(n.next, n.next.Time); return nil }); err != nil {
-		return node.Effect{Broken: err}
+		return node.Effect{Broken: err, Err: err}
 	}
 	return node.Effect{Set: n.ticking()}
 }

@@ -2,6 +2,7 @@ package dedalus
 
 import (
 	"context"
+	"fmt"
 	"slices"
 
 	"molly/datalog"
@@ -14,17 +15,44 @@ import (
 // together; pre and post once, when all nodes that are up have done their last step. What happens to a node after
 // its last step does not matter for these.
 type oracle struct {
-	target *target
-	faults []failure.Fault // crashes and outages so far, by the clocks of their nodes
-	judged bool
+	target  *target
+	faults  []failure.Fault // crashes and outages so far, by the clocks of their nodes
+	judged  bool
+	preHeld bool
 }
 
 // Causal holds for pre and post, which speak of the last steps, where no node comes back or changes its clock.
 func (o *oracle) Causal(outside []node.Action) bool {
-	again := func(a node.Action) bool {
-		return a.Kind == node.Restart || a.Kind == node.Command && a.Type == SetClock
+	return o.target.program.Never == datalog.NoRelation && !slices.ContainsFunc(outside, resumes)
+}
+
+func resumes(a node.Action) bool {
+	return a.Kind == node.Restart || a.Kind == node.Command && a.Type == SetClock
+}
+
+// Visibility implements node.Reducible. Deliveries only fill inboxes, which no invariant reads.
+func (o *oracle) Visibility(e *node.Event, externals []node.Action) (v node.Visibility) {
+	p := o.target.program
+	if e.Kind == node.Fire && p.Never != datalog.NoRelation {
+		v = node.Checked // never is evaluated at the local time of the node that ticks
 	}
-	return o.target.program.Never == datalog.NoRelation && !slices.ContainsFunc(outside, again)
+	moves := e.Node >= 0 && e.Kind != node.Deliver
+	if moves && p.Pre != datalog.NoRelation && slices.ContainsFunc(externals, resumes) {
+		v |= node.Ordered // post is evaluated once, which may be before or after a restart
+	}
+	return v
+}
+
+// Cover implements node.Coverer.
+func (o *oracle) Cover(c *node.Coverage) {
+	if p := o.target.program; p.Pre != datalog.NoRelation && o.target.options.Until > 0 {
+		c.Conditions["pre"] = c.Conditions["pre"] || o.preHeld
+		c.Require("post", o.judged || c.Single && p.Never != datalog.NoRelation, func() string {
+			return "no execution reached EOT, so pre and post were not evaluated: raise the bounds"
+		})
+	} else if p.Pre != datalog.NoRelation {
+		c.Warnings["pre and post are not evaluated without an EOT"] = true
+	}
 }
 
 func (o *oracle) Check(w *node.World, e *node.Event) *node.Violation {
@@ -73,6 +101,8 @@ func (o *oracle) done(w *node.World) bool {
 		switch w.Status(i) {
 		case node.New:
 			return false
+		case node.Down:
+			up = up || Of(w, i).Time() >= o.target.options.Until
 		case node.Up:
 			if up = true; Of(w, i).Time() < o.target.options.Until {
 				return false
@@ -99,11 +129,11 @@ func (o *oracle) observe(w *node.World, time int, use func(facts []datalog.Fact)
 			all = append(all, f)
 		}
 	}
-	_ = o.target.with(func(s *eval.Stepper) error {
+	err := o.target.with(func(s *eval.Stepper) error {
 		seen := func(time int) ([]datalog.Fact, error) {
 			step, err := s.Observe(context.Background(), time, until(all, time), o.faults)
 			if err != nil {
-				return nil, err // the observers' numbers do not fit: nothing is judged
+				return nil, err
 			}
 			return step.Facts(), nil
 		}
@@ -123,6 +153,9 @@ func (o *oracle) observe(w *node.World, time int, use func(facts []datalog.Fact)
 		}
 		return err
 	})
+	if err != nil {
+		w.Fail(fmt.Errorf("cannot evaluate the invariant: %w", err))
+	}
 }
 
 // until is what held at times up to one, sorted. The clock of a node may be ahead of it.
@@ -151,6 +184,7 @@ func (o *oracle) owed(w *node.World) (v *node.Violation) {
 			if f.Relation != p.Pre || f.Time != time {
 				continue
 			}
+			o.preHeld = true
 			met := slices.ContainsFunc(facts, func(g datalog.Fact) bool {
 				return g.Relation == p.Post && g.Time == time && datalog.CompareTuples(f.Args, g.Args) == 0
 			})

@@ -106,3 +106,12 @@ func (n *Node) each(list relations, use func(r datalog.RelID, args []datalog.Val
 	}
 	return nil
 }
+
+// Arities returns the number of columns of each relation, so that conditions can be validated.
+func (n *Node) Arities() map[string]int {
+	arities := map[string]int{}
+	for _, r := range n.target.program.Relations {
+		arities[r.Name] = r.Arity()
+	}
+	return arities
+}

@@ -52,7 +52,8 @@ func System(name string, p *datalog.Program, nodes []string, o Options) (*node.S
 	t.absolute, t.observed = absoluteTimes(p)
 	s := &node.System{
 		Name: name, Nodes: nodes, Order: o.Order,
-		New: func(i int) node.Node { return &Node{target: t, name: nodes[i]} },
+		StepLimit: -1, // a step always terminates, but may be slow
+		New:       func(i int) node.Node { return &Node{target: t, name: nodes[i]} },
 		Decode: func(kind string, body json.RawMessage) (any, error) {
 			if kind == Tick {
 				return nil, fmt.Errorf("a %s has nothing to change", Tick)

@@ -2,6 +2,7 @@ package predicate
 
 import (
 	"fmt"
+	"slices"
 
 	"molly/node"
 )
@@ -25,48 +26,106 @@ func NeverAll(s *node.System, texts []string) error {
 // Never makes a system's judge find it a violation, too, when one of some predicates holds. The witnesses are the nodes that
 // the predicate names, or all.
 func Never(s *node.System, predicates ...*Predicate) {
-	inner := s.Oracle
-	s.Oracle = func() node.Oracle {
-		o := &never{}
-		if inner != nil {
-			o.inner = inner()
-		}
-		for _, p := range predicates {
-			o.caches = append(o.caches, p.NewCache())
-			var witnesses []int
-			for i, name := range s.Nodes {
-				if p.Names(name) {
-					witnesses = append(witnesses, i)
-				}
-			}
-			if len(witnesses) == 0 {
-				for i := range s.Nodes {
-					witnesses = append(witnesses, i)
-				}
-			}
-			o.witnesses = append(o.witnesses, witnesses)
-		}
-		return o
+	for _, p := range predicates {
+		s.AddOracle(func() node.Oracle { return &never{monitor{Cache: p.NewCache()}} })
 	}
 }
 
-type never struct {
-	inner     node.Oracle // or nil
-	caches    []*Cache
-	witnesses [][]int
+// Eventually requires that a predicate holds after faults heal and a fair schedule has run.
+// Searches check it with a node.Stabilize action.
+func Eventually(s *node.System, p *Predicate) {
+	s.AddOracle(func() node.Oracle { return &eventually{monitor: monitor{Cache: p.NewCache()}} })
 }
+
+// Sometimes requires that a predicate holds in some state of some execution. Otherwise the
+// coverage of a search has a gap.
+func Sometimes(s *node.System, p *Predicate) {
+	s.AddOracle(func() node.Oracle { return &sometimes{monitor: monitor{Cache: p.NewCache()}} })
+}
+
+// monitor evaluates a predicate after the events of an execution.
+type monitor struct {
+	node.StateInvariant
+	*Cache
+	next int // the index of the event after the last one seen
+}
+
+// invalidate drops the cached states that an event may have changed.
+func (m *monitor) invalidate(e *node.Event) {
+	if e.Index != m.next {
+		clear(m.known) // checkers do not see steps that panic
+	} else if e.Node >= 0 {
+		m.known[e.Node] = false
+	}
+	m.next = e.Index + 1
+}
+
+func (m *monitor) holds(w *node.World) bool { return m.or(w, m.p.root) }
+
+func (m *monitor) violation(property, outcome string) *node.Violation {
+	v := &node.Violation{Fingerprint: property + " " + m.p.text, Text: m.p.text + " " + outcome}
+	if mistake := m.Mistake(); mistake != "" {
+		v.Text += " (check the condition: " + mistake + ")"
+	}
+	named := slices.ContainsFunc(m.p.nodes, m.p.Names)
+	for i, name := range m.p.nodes {
+		if !named || m.p.Names(name) {
+			v.Nodes = append(v.Nodes, i)
+		}
+	}
+	return v
+}
+
+type never struct{ monitor }
 
 func (o *never) Check(w *node.World, e *node.Event) *node.Violation {
-	if o.inner != nil {
-		if v := o.inner.Check(w, e); v != nil {
-			return v
-		}
-	}
-	for i, c := range o.caches {
-		if c.Eval(w, e.Node) {
-			text := c.p.String()
-			return &node.Violation{Fingerprint: "never " + text, Text: text + " holds", Nodes: o.witnesses[i]}
-		}
+	if o.invalidate(e); o.holds(w) {
+		return o.violation("never", "holds")
 	}
 	return nil
+}
+
+type eventually struct {
+	monitor
+	evaluated bool
+}
+
+func (o *eventually) Check(_ *node.World, e *node.Event) *node.Violation {
+	o.invalidate(e)
+	return nil
+}
+
+func (o *eventually) Unmet(w *node.World) *node.Violation {
+	if o.evaluated = true; o.holds(w) {
+		return nil
+	}
+	return o.violation("eventually", "does not hold")
+}
+
+// Cover skips an execution without a fair suffix, in which the predicate was not evaluated.
+func (o *eventually) Cover(c *node.Coverage) {
+	if o.evaluated {
+		o.Cache.Cover(c)
+	}
+}
+
+type sometimes struct {
+	monitor
+	reached bool
+}
+
+func (o *sometimes) Check(w *node.World, e *node.Event) *node.Violation {
+	o.invalidate(e)
+	o.reached = o.holds(w) || o.reached
+	return nil
+}
+
+func (o *sometimes) Cover(c *node.Coverage) {
+	if c.Single {
+		return
+	}
+	o.Cache.Cover(c)
+	c.Require("sometimes "+o.p.text, o.reached, func() string {
+		return "sometimes " + o.p.text + ": no execution reached such a state"
+	})
 }

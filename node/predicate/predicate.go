@@ -6,7 +6,8 @@
 //	S1.role == "leader"                      a field
 //	any.term >= 3 and not S2.votes["S1"]     any node; the field of a map; a value that is true
 //	S1.log.length == 4, S1.log[0].term == 1  a list
-//	all.status == "up"                       the world's own: new, up, down
+//	S1.term != S2.term                       two nodes; false if a side is null
+//	all.@status == "up"                      the node's status: new, up or down
 //
 // A name with dots or dashes is in quotes: "node-1".role. For a program, some asks for a tuple that holds at a
 // node's last step; _ stands for anything:
@@ -17,8 +18,6 @@
 package predicate
 
 import (
-	"bytes"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -29,7 +28,7 @@ import (
 	"github.com/alecthomas/participle/v2"
 	"github.com/alecthomas/participle/v2/lexer"
 
-	"molly/node"
+	"molly/internal/excerpt"
 )
 
 // Predicate is a question about the states of a world.
@@ -37,6 +36,9 @@ type Predicate struct {
 	text  string
 	nodes []string
 	root  *orNode
+	terms []*notNode
+
+	readsViolation bool
 }
 
 // The grammar.
@@ -49,11 +51,15 @@ type andNode struct {
 }
 
 type notNode struct {
-	Not     bool         `parser:"@'not'?"`
-	Group   *orNode      `parser:"( '(' @@ ')'"`
-	Tuple   *tupleNode   `parser:"| 'some' @@"`
-	Bad     bool         `parser:"| @'violation'"`
-	Compare *compareNode `parser:"| @@ )"`
+	Pos, EndPos lexer.Position
+	Not         bool         `parser:"@'not'?"`
+	Group       *orNode      `parser:"( '(' @@ ')'"`
+	Tuple       *tupleNode   `parser:"| 'some' @@"`
+	Bad         bool         `parser:"| @'violation'"`
+	Compare     *compareNode `parser:"| @@ )"`
+
+	index int    // in Predicate.terms
+	text  string // without "not"
 }
 
 type tupleNode struct {
@@ -68,11 +74,18 @@ type argNode struct {
 }
 
 type compareNode struct {
-	Pos  lexer.Position
-	Node string      `parser:"@( Ident | String )"`
-	Path []*stepNode `parser:"@@*"`
-	Op   string      `parser:"( @Compare"`
-	Want *valueNode  `parser:"  @@ )?"`
+	Left  *pathNode  `parser:"@@"`
+	Op    string     `parser:"( @Compare"`
+	Want  *valueNode `parser:"  ( (?! String ( '.' | '[' ) ) @@"`
+	Right *pathNode  `parser:"  | @@ ) )?"`
+}
+
+type pathNode struct {
+	Pos   lexer.Position
+	Node  string      `parser:"@( Ident | String )"`
+	Steps []*stepNode `parser:"@@*"`
+
+	suffix string // the steps as text
 }
 
 type stepNode struct {
@@ -91,9 +104,9 @@ type valueNode struct {
 var parser = sync.OnceValue(func() *participle.Parser[orNode] {
 	return participle.MustBuild[orNode](
 		participle.Lexer(lexer.MustSimple([]lexer.SimpleRule{
-			{Name: "space", Pattern: `\s+`},
+			{Name: "space", Pattern: `[\s\p{Zs}]+`},
 			{Name: "Number", Pattern: `-?[0-9]+(\.[0-9]+)?`},
-			{Name: "Ident", Pattern: `[\pL_][\pL\pN_]*`},
+			{Name: "Ident", Pattern: `[\pL_][\pL\pN_]*|@status`},
 			{Name: "String", Pattern: `"(\\.|[^"\\])*"`},
 			{Name: "Compare", Pattern: `==|!=|<=|>=|<|>`},
 			{Name: "Punct", Pattern: `[().,\[\]]`},
@@ -110,11 +123,14 @@ type ParseError struct {
 }
 
 func (e *ParseError) Error() string {
-	return fmt.Sprintf("the condition is wrong at column %d: %s\n    %s\n    %s^", e.Column, e.Err, e.Text, strings.Repeat(" ", max(0, e.Column-1)))
+	return fmt.Sprintf("invalid condition at column %d: %.200s\n%s", e.Column, e.Err, excerpt.Caret(e.Text, e.Column))
 }
 
 // Parse reads a predicate over some nodes. The error is a *ParseError.
 func Parse(text string, nodes []string) (*Predicate, error) {
+	if err := checkSize(text); err != nil {
+		return nil, err
+	}
 	root, err := parser().ParseString("", text)
 	var wrong participle.Error
 	if errors.As(err, &wrong) {
@@ -122,26 +138,28 @@ func Parse(text string, nodes []string) (*Predicate, error) {
 		if strings.Contains(text, "=") && !strings.ContainsAny(strings.ReplaceAll(text, "==", ""), "<>!") && strings.Contains(strings.ReplaceAll(text, "==", ""), "=") {
 			hint += "; equality is written =="
 		}
+		if strings.ContainsAny(text, "“”„‘’") {
+			hint += `; replace the typographic quotes with "`
+		}
+		if strings.Contains(text, "&&") || strings.Contains(text, "||") {
+			hint += "; the operators are and, or and not"
+		}
 		return nil, &ParseError{text, wrong.Position().Column, hint}
 	} else if err != nil {
 		return nil, &ParseError{text, 1, err.Error()}
 	}
-	p := &Predicate{text, nodes, root}
-	var bad error
-	p.compares(func(c *compareNode) {
-		c.Node = unquoted(c.Node)
-		for _, s := range c.Path {
-			s.Field = unquoted(s.Field)
+	p := &Predicate{text: text, nodes: nodes, root: root}
+	p.collect(root)
+	for _, term := range p.terms {
+		for side, path := range term.paths() {
+			problem := p.checkPath(path, term.Compare.Want)
+			if side == 1 && len(path.Steps) == 0 {
+				problem = fmt.Sprintf("expected a path, a number, true, false, null or a quoted string such as %.80q", path.Node)
+			}
+			if problem != "" {
+				return nil, &ParseError{text, path.Pos.Column, problem}
+			}
 		}
-		if !slices.Contains(nodes, c.Node) && c.Node != "any" && c.Node != "all" && bad == nil {
-			bad = &ParseError{text, c.Pos.Column, fmt.Sprintf("there is no node %q; there are %s, and any and all of them", c.Node, strings.Join(nodes, ", "))}
-		}
-		if len(c.Path) == 0 && bad == nil {
-			bad = &ParseError{text, c.Pos.Column, fmt.Sprintf("say what of %s is meant, such as %s.role", c.Node, c.Node)}
-		}
-	})
-	if bad != nil {
-		return nil, bad
 	}
 	return p, nil
 }
@@ -158,261 +176,91 @@ func (p *Predicate) String() string { return p.text }
 
 // Names reports whether the predicate speaks of a node by its name.
 func (p *Predicate) Names(name string) bool {
-	found := false
-	p.compares(func(c *compareNode) { found = found || c.Node == name })
-	return found
-}
-
-// compares calls yield for each comparison.
-func (p *Predicate) compares(yield func(*compareNode)) {
-	var walk func(o *orNode)
-	walk = func(o *orNode) {
-		for _, a := range o.And {
-			for _, n := range a.Not {
-				if n.Group != nil {
-					walk(n.Group)
-				} else if n.Compare != nil {
-					yield(n.Compare)
-				}
-			}
-		}
-	}
-	walk(p.root)
-}
-
-// Eval is whether the predicate holds now.
-func (p *Predicate) Eval(w *node.World) bool { return p.NewCache().Eval(w, -1) }
-
-// Cache is a predicate that remembers the states of the nodes of one execution.
-type Cache struct {
-	p      *Predicate
-	states []any // as read from JSON; nil is unknown
-	known  []bool
-}
-
-// NewCache remembers nothing yet.
-func (p *Predicate) NewCache() *Cache {
-	return &Cache{p, make([]any, len(p.nodes)), make([]bool, len(p.nodes))}
-}
-
-// Eval is whether the predicate holds now, when since the last call the node that moved took steps and no other:
-// -1 says that any may have.
-func (c *Cache) Eval(w *node.World, moved int) bool {
-	if moved < 0 || len(c.p.nodes) != len(w.System.Nodes) {
-		clear(c.known)
-	} else {
-		c.known[moved] = false
-	}
-	return c.or(w, c.p.root)
-}
-
-func (c *Cache) or(w *node.World, o *orNode) bool {
-	return slices.ContainsFunc(o.And, func(a *andNode) bool {
-		return !slices.ContainsFunc(a.Not, func(n *notNode) bool { return !c.one(w, n) })
+	return slices.ContainsFunc(p.terms, func(n *notNode) bool {
+		return slices.ContainsFunc(n.paths(), func(path *pathNode) bool { return path.Node == name })
 	})
 }
 
-func (c *Cache) one(w *node.World, n *notNode) bool {
-	var holds bool
+// ReadsViolation reports whether the predicate uses the keyword violation.
+func (p *Predicate) ReadsViolation() bool { return p.readsViolation }
+
+func (n *notNode) paths() []*pathNode {
 	switch {
-	case n.Group != nil:
-		holds = c.or(w, n.Group)
-	case n.Bad:
-		holds = w.Violation() != nil
-	case n.Tuple != nil:
-		holds = c.some(w, n.Tuple)
-	default:
-		holds = c.compare(w, n.Compare)
-	}
-	return holds != n.Not
-}
-
-// state is a node's state as read from JSON.
-func (c *Cache) state(w *node.World, i int) any {
-	if !c.known[i] {
-		c.states[i], c.known[i] = Value(w.State(i)), true
-	}
-	return c.states[i]
-}
-
-// Value is what encoding/json reads of what it writes: maps, lists, strings, json.Number, booleans, nil.
-func Value(state any) any {
-	text, err := json.Marshal(state)
-	if err != nil {
+	case n.Compare == nil:
 		return nil
+	case n.Compare.Right == nil:
+		return []*pathNode{n.Compare.Left}
 	}
-	var v any
-	d := json.NewDecoder(bytes.NewReader(text))
-	d.UseNumber()
-	if d.Decode(&v) != nil {
-		return nil
-	}
-	return v
+	return []*pathNode{n.Compare.Left, n.Compare.Right}
 }
 
-func (c *Cache) compare(w *node.World, n *compareNode) bool {
-	holds := func(i int) bool {
-		if len(n.Path) == 1 && n.Path[0].Field == "status" {
-			return matches(w.Status(i).String(), n)
-		}
-		v, ok := follow(c.state(w, i), n.Path)
-		return ok && matches(v, n)
-	}
-	switch n.Node {
-	case "any":
-		for i := range c.p.nodes {
-			if holds(i) {
-				return true
+// collect numbers the comparisons and tuple patterns.
+func (p *Predicate) collect(o *orNode) {
+	for _, conjunction := range o.And {
+		for _, n := range conjunction.Not {
+			if n.Group != nil {
+				p.collect(n.Group)
+			} else if n.Bad {
+				p.readsViolation = true
+			} else {
+				n.index, n.text = len(p.terms), strings.TrimSpace(p.text[n.Pos.Offset:n.EndPos.Offset])
+				if n.Not {
+					n.text = strings.TrimSpace(strings.TrimPrefix(n.text, "not"))
+				}
+				p.terms = append(p.terms, n)
 			}
 		}
-		return false
-	case "all":
-		for i := range c.p.nodes {
-			if !holds(i) {
-				return false
-			}
-		}
-		return true
 	}
-	return holds(slices.Index(c.p.nodes, n.Node))
 }
 
-// follow goes along a path. It reports false where the path leads nowhere.
-func follow(v any, path []*stepNode) (any, bool) {
-	for _, s := range path {
-		switch at := v.(type) {
-		case map[string]any:
-			name := s.Field
-			if s.Index != nil {
-				name = fmt.Sprint(s.Index.value())
-			}
-			next, ok := at[name]
-			if !ok {
-				return nil, false
-			}
-			v = next
-		case []any:
-			if s.Field == "length" {
-				v = json.Number(strconv.Itoa(len(at)))
-				continue
-			}
-			if s.Index == nil || s.Index.Number == nil {
-				return nil, false
-			}
-			i, err := strconv.Atoi(*s.Index.Number)
-			if err != nil || i < 0 || i >= len(at) {
-				return nil, false
-			}
-			v = at[i]
-		case nil: // a list that nothing was added to
-			if s.Field != "length" {
-				return nil, false
-			}
-			v = json.Number("0")
-		default:
-			return nil, false
+// checkPath normalizes a path and returns its problem, or "".
+func (p *Predicate) checkPath(path *pathNode, literal *valueNode) string {
+	path.Node = unquoted(path.Node)
+	for _, s := range path.Steps {
+		if s.Field = unquoted(s.Field); s.Index != nil {
+			path.suffix += "[" + s.key() + "]"
+		} else {
+			path.suffix += "." + s.Field
 		}
 	}
-	return v, true
-}
-
-func (n *valueNode) value() any {
 	switch {
-	case n.Number != nil:
-		return json.Number(*n.Number)
-	case n.Text != nil:
-		return unquoted(*n.Text)
-	case n.True, n.False:
-		return n.True
+	case !slices.Contains(p.nodes, path.Node) && path.Node != "any" && path.Node != "all":
+		return fmt.Sprintf("unknown node %.80q; expected %s, any or all", path.Node, strings.Join(p.nodes, ", "))
+	case len(path.Steps) == 0:
+		return fmt.Sprintf("expected a field of %s, such as %[1]s.role", path.Node)
+	case path.suffix == ".@status" && literal != nil && !literal.isStatus():
+		return `the status of a node is "new", "up" or "down"`
+	}
+	return ""
+}
+
+// Limits of a condition. The parser is recursive.
+const (
+	maxNesting = 100
+	maxLength  = 64 << 10
+)
+
+func checkSize(text string) error {
+	depth, column, quoted, escaped := 0, 0, false, false
+	for offset, r := range text {
+		switch column++; {
+		case escaped:
+			escaped = false
+		case quoted:
+			quoted, escaped = r != '"', r == '\\'
+		case r == '"':
+			quoted = true
+		case r == '(':
+			depth++
+		case r == ')':
+			depth--
+		}
+		if depth > maxNesting {
+			return &ParseError{text, column, fmt.Sprintf("parentheses nest more than %d deep", maxNesting)}
+		}
+		if offset >= maxLength {
+			return &ParseError{text, column, fmt.Sprintf("the condition is longer than %d KiB", maxLength>>10)}
+		}
 	}
 	return nil
-}
-
-// matches compares a value of a state with what is wanted.
-func matches(v any, n *compareNode) bool {
-	if n.Want == nil {
-		b, is := v.(bool)
-		return is && b
-	}
-	want := n.Want.value()
-	order, comparable := 0, false
-	switch x := v.(type) {
-	case json.Number:
-		if y, ok := want.(json.Number); ok {
-			order, comparable = numbers(x, y), true
-		}
-	case string:
-		if y, ok := want.(string); ok {
-			order, comparable = strings.Compare(x, y), true
-		}
-	case bool, nil:
-		if v == want {
-			comparable = true
-		}
-	}
-	switch n.Op {
-	case "==":
-		return comparable && order == 0
-	case "!=":
-		return !comparable || order != 0
-	case "<":
-		return comparable && order < 0
-	case "<=":
-		return comparable && order <= 0
-	case ">":
-		return comparable && order > 0
-	default:
-		return comparable && order >= 0
-	}
-}
-
-// numbers compares two numbers, integers exactly.
-func numbers(x, y json.Number) int {
-	a, errA := x.Int64()
-	b, errB := y.Int64()
-	if errA == nil && errB == nil {
-		switch {
-		case a < b:
-			return -1
-		case a > b:
-			return 1
-		}
-		return 0
-	}
-	f, _ := x.Float64()
-	g, _ := y.Float64()
-	switch {
-	case f < g:
-		return -1
-	case f > g:
-		return 1
-	}
-	return 0
-}
-
-// some asks for a tuple among what holds at the last steps.
-func (c *Cache) some(w *node.World, t *tupleNode) bool {
-	for i := range c.p.nodes {
-		state, _ := c.state(w, i).(map[string]any)
-		holds, _ := state["holds"].(map[string]any)
-		rows, _ := holds[t.Relation].([]any)
-		for _, row := range rows {
-			if cells, ok := row.([]any); ok && fits(cells, t.Args) {
-				return true
-			}
-		}
-	}
-	return false
-}
-
-func fits(cells []any, args []*argNode) bool {
-	if len(cells) != len(args) {
-		return false
-	}
-	for i, a := range args {
-		if !a.Any && cells[i] != a.Value.value() {
-			return false
-		}
-	}
-	return true
 }

@@ -71,8 +71,8 @@ func TestParseErrors(t *testing.T) {
 	for text, want := range map[string]string{
 		``:                    "column 1",
 		`S1.role = "leader"`:  "equality is written ==",
-		`S9.role == "leader"`: `there is no node "S9"; there are S1, b, and any and all of them`,
-		`S1 == 3`:             "say what of S1 is meant",
+		`S9.role == "leader"`: `unknown node "S9"; expected S1, b, any or all`,
+		`S1 == 3`:             "expected a field of S1",
 		`S1.role ==`:          "column 11",
 		`some post(b)`:        "column 11",
 		`S1.role == "x" and`:  "column 19",

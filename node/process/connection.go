@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strings"
 	"sync/atomic"
 	"time"
 )
@@ -17,6 +18,10 @@ type connection struct {
 	limit Limits
 	end   func() error // closes all, and says how the process ended
 	gone  atomic.Bool  // nothing will come any more
+
+	dir    string // the directory of its node
+	stderr *tail  // nil over TCP
+	reused bool   // it has served an earlier execution
 }
 
 type line struct {
@@ -28,6 +33,9 @@ type line struct {
 type Limits struct {
 	Answer time.Duration // for one answer; 5 seconds by default
 	Size   int           // of one answer in bytes; 16 MiB by default
+	// AllowExit treats a process that exits or breaks the protocol as a crashed node. By default
+	// that is a violation. A process that fails before its first response is always an error.
+	AllowExit bool
 }
 
 func (l Limits) orDefault() Limits {
@@ -61,7 +69,7 @@ func connect(in io.Reader, out io.WriteCloser, limit Limits, end func() error) *
 	return c
 }
 
-var errLong = errors.New("its answer is longer than allowed")
+var errLong = errors.New("response too long")
 
 // readLine reads a line of so many bytes at most.
 func readLine(r *bufio.Reader, most int) ([]byte, error) {
@@ -76,7 +84,7 @@ func readLine(r *bufio.Reader, most int) ([]byte, error) {
 			return text[:len(text)-1], nil
 		case !errors.Is(err, bufio.ErrBufferFull):
 			if len(text) > 0 && errors.Is(err, io.EOF) {
-				return nil, fmt.Errorf("its last line, %s, does not end", excerpt(text))
+				return nil, fmt.Errorf("output %s does not end with a newline", excerpt(text))
 			}
 			return nil, err
 		}
@@ -89,11 +97,11 @@ func (c *connection) ask(r request) ([]byte, error) {
 	case extra, ok := <-c.lines:
 		switch {
 		case !ok:
-			return nil, c.ended("it has ended")
+			return nil, c.ended()
 		case extra.err != nil:
 			return nil, extra.err
 		}
-		return nil, fmt.Errorf("it answers twice: nobody asked for %s", excerpt(extra.text))
+		return nil, fmt.Errorf("extra output %s: write one response per request, and logs to stderr", excerpt(extra.text))
 	default:
 	}
 	text, err := json.Marshal(r)
@@ -118,24 +126,38 @@ func (c *connection) ask(r request) ([]byte, error) {
 		case answer, ok := <-c.lines:
 			switch {
 			case !ok:
-				return nil, c.ended("it ended without an answer to " + r.Kind)
+				return nil, c.ended()
 			case answer.err != nil:
 				return nil, answer.err
 			}
 			return answer.text, nil
 		case <-timer.C:
 			if unread != nil {
-				return nil, fmt.Errorf("it does not read what it is told, %s: %w", r.Kind, unread)
+				return nil, fmt.Errorf("does not read its input: %w", unread)
 			}
-			return nil, fmt.Errorf("no answer to %s within %v", r.Kind, c.limit.Answer)
+			return nil, fmt.Errorf("%w within %v: flush the output, or raise --answer", errSilent, c.limit.Answer)
 		}
 	}
 }
 
-// ended says that a process has ended, and how.
-func (c *connection) ended(what string) error {
+var (
+	errExited = errors.New("exited")
+	errSilent = errors.New("no response")
+)
+
+// ended returns the error for a process whose output has ended.
+func (c *connection) ended() error {
 	if how := c.end(); how != nil {
-		return fmt.Errorf("%s: %w", what, how)
+		return fmt.Errorf("%w (%w)", errExited, how)
 	}
-	return errors.New(what)
+	return errExited
+}
+
+// abandon stops a process that has failed, and adds its standard error to the reason.
+func (c *connection) abandon(reason error) error {
+	_ = c.end() // the reason is known
+	if c.stderr == nil || c.stderr.String() == "" {
+		return reason
+	}
+	return fmt.Errorf("%w\n  %s", reason, strings.ReplaceAll(c.stderr.String(), "\n", "\n  "))
 }

@@ -1,34 +1,47 @@
 package process
 
 import (
+	"cmp"
 	"encoding/json"
+	"errors"
 	"fmt"
+	"strings"
 
 	"molly/node"
 )
 
 // Node is a process as a node.
 type Node struct {
-	source  source
-	i       int
-	names   []string
-	content json.RawMessage
-	c       *connection // nil: not started, or given up
-	state   json.RawMessage
+	source    source
+	i         int
+	names     []string
+	content   json.RawMessage
+	c         *connection // nil: not started, or given up
+	state     json.RawMessage
+	allowExit bool
+	dir       string // outlives a process that dies
+	seed      uint32
 }
 
 var _ node.Node = (*Node)(nil)
 
 // source is where processes come from: programs that are started, or connections that come in.
 type source interface {
-	// open finds a process for a node, which may have run before.
-	open(i int) (*connection, error)
+	// open finds a process for a node, which may have run before. A restarted node passes its
+	// directory; otherwise dir is "".
+	open(i int, dir string) (*connection, error)
 	// release gives back one that works.
 	release(i int, c *connection)
+	// stopped reports whether the processes were stopped on purpose.
+	stopped() bool
 }
 
-// ask asks the process; one that answers wrongly is given up.
+// Seed sets the seed of the next request. It has 32 bits, which every language can use exactly.
+func (n *Node) Seed(seed uint64) { n.seed = max(1, uint32(seed)) }
+
+// ask runs a step. A process that fails is stopped.
 func (n *Node) ask(r request) node.Effect {
+	r.Seed = n.seed
 	line, err := n.c.ask(r)
 	if err == nil {
 		var e node.Effect
@@ -36,22 +49,55 @@ func (n *Node) ask(r request) node.Effect {
 			return e
 		}
 	}
-	_ = n.c.end() // the reason is known
-	n.c = nil
-	return node.Effect{Broken: fmt.Errorf("the process of %s: %w", n.names[n.i], err)}
+	err, n.c = n.c.abandon(err), nil
+	return n.failure(r, err)
 }
 
-// start asks for the first step.
-func (n *Node) start(r request) node.Effect {
-	if n.c == nil {
-		c, err := n.source.open(n.i)
-		if err != nil {
-			return node.Effect{Broken: fmt.Errorf("the process of %s: %w", n.names[n.i], err)}
+// failure classifies a failed step as a setup error, a violation or a permitted exit.
+func (n *Node) failure(r request, err error) node.Effect {
+	e := node.Effect{Broken: fmt.Errorf("process %s: %w", n.names[n.i], err)}
+	var misspelt *keyError
+	switch {
+	case n.source.stopped():
+		e.Err = errClosed
+	case r.Kind == "start" && !r.Restart, errors.As(err, &misspelt):
+		e.Err = e.Broken
+	case !n.allowExit:
+		problem := "protocol error"
+		if errors.Is(err, errExited) {
+			problem = "process exited"
+		} else if errors.Is(err, errSilent) {
+			problem = "process hung"
 		}
-		n.c = c
+		e.Violation = &node.Violation{
+			Fingerprint: strings.TrimSpace(fmt.Sprintf("%s on %s %s", problem, r.Kind, r.Type)),
+			Text:        e.Broken.Error(), Nodes: []int{n.i},
+		}
 	}
+	return e
+}
+
+// start runs the first step of an execution or after a crash.
+func (n *Node) start(r request) node.Effect {
 	r.Kind, r.Name, r.Nodes, r.Content = "start", n.names[n.i], n.names, n.content
-	return n.ask(r)
+	if n.c == nil {
+		c, err := n.source.open(n.i, n.dir)
+		if err != nil {
+			return n.failure(r, err)
+		}
+		n.c, n.dir = c, cmp.Or(n.dir, c.dir)
+	}
+	if r.Dir = n.dir; !r.Restart || r.Lost {
+		if err := empty(n.dir); err != nil {
+			return node.Effect{Broken: err, Err: err}
+		}
+	}
+	reused := n.c.reused
+	e := n.ask(r)
+	if reused && errors.Is(e.Err, errExited) {
+		return n.start(r) // it exited after its last response in the previous execution
+	}
+	return e
 }
 
 // Start starts the process, or starts it over.
@@ -91,6 +137,7 @@ func (n *Node) State() any {
 // Close gives the process back, for the next execution.
 func (n *Node) Close() error {
 	if n.c != nil {
+		n.c.reused = true
 		n.source.release(n.i, n.c)
 		n.c = nil
 	}
@@ -105,7 +152,7 @@ func raw(body any) json.RawMessage {
 // decode reads the body of a message that was changed by hand: any JSON.
 func decode(_ string, text json.RawMessage) (any, error) {
 	if !json.Valid(text) {
-		return nil, fmt.Errorf("%s is no JSON", excerpt(text))
+		return nil, fmt.Errorf("%s is not valid JSON", excerpt(text))
 	}
 	return body(text), nil
 }

@@ -81,20 +81,20 @@ func behave(how string) {
 
 // badProcesses are processes that behave badly, with what is said of them.
 var badProcesses = map[string]string{
-	"garbage":   `the process of a: it answers "hello, world", which is no response`,
-	"other":     `where a line with "msgtype":"response" is expected`,
-	"nobody":    `it sends a message "m" to "z", and there is no such node; the nodes are ["a" "b"]`,
-	"untyped":   "it sends a message without a type",
-	"silent":    "no answer to timeout within 300ms",
-	"huge":      "its answer is longer than allowed: more than 1000000 bytes",
-	"exit":      "it ended without an answer to timeout: exit status 3",
-	"traceback": "it ended without an answer to timeout: Traceback: no such key",
-	"binary":    "which is not UTF-8",
+	"garbage":   `process a: invalid response "hello, world"`,
+	"other":     `lacks "msgtype":"response"`,
+	"nobody":    `sent message "m" to unknown node "z"; the nodes are ["a" "b"]`,
+	"untyped":   "sent a message without a type",
+	"silent":    "no response within 300ms",
+	"huge":      "response too long: more than 1000000 bytes",
+	"exit":      "exited (exit status 3)",
+	"traceback": "Traceback: no such key",
+	"binary":    "is not UTF-8",
 	"stderr":    "out of words",
-	"child":     "no answer to timeout within 300ms",
-	"deaf":      "no answer to timeout within 300ms",
-	"half":      `its last line, "{\"msgtype\":", does not end`,
-	"twice":     "it answers twice: nobody asked for",
+	"child":     "no response within 300ms",
+	"deaf":      "no response within 300ms",
+	"half":      `does not end with a newline`,
+	"twice":     "extra output",
 }
 
 // patient is for processes that do answer: a busy machine takes its time.
@@ -129,6 +129,9 @@ func TestBadProcesses(t *testing.T) {
 			}
 			if e.Broken == nil || !strings.Contains(e.Broken.Error(), want) {
 				t.Fatalf("%v, want %s", e.Broken, want)
+			}
+			if e.Violation == nil || w.Err() != nil {
+				t.Errorf("got %v and the error %v, want a violation", e.Violation, w.Err())
 			}
 			if w.Status(0) != node.Down || w.Status(1) != node.Up || len(w.Enabled(nil)) != 1 {
 				t.Error("the execution does not go on without it")
@@ -205,12 +208,8 @@ func TestNoProgram(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer done()
-	w, err := node.Begin(s)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if b := w.Broken(0); b == nil || !strings.Contains(b.Error(), "it cannot be started") {
-		t.Error(b)
+	if _, err := node.Begin(s); err == nil || !strings.Contains(err.Error(), "cannot start") {
+		t.Error(err)
 	}
 }
 

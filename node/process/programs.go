@@ -5,7 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"os/exec"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -24,21 +26,27 @@ type Program struct {
 //
 // The function closeAll ends all processes, at once also those that are asked just now.
 func System(name string, programs []Program, order node.Order, limit Limits) (s *node.System, closeAll func(), err error) {
-	p := &programSource{programs: programs, limit: limit.orDefault(), idle: make([][]*connection, len(programs)), all: map[*connection]bool{}}
+	p := newProgramSource(programs, limit)
 	var names []string
 	for _, x := range programs {
 		if x.Name == "" || len(x.Command) == 0 {
 			return nil, nil, fmt.Errorf("the node %q has no program: write NAME=COMMAND", x.Name)
 		}
+		if slices.Contains(names, x.Name) {
+			return nil, nil, fmt.Errorf("duplicate node name %q", x.Name)
+		}
 		names = append(names, x.Name)
 	}
-	return system(name, names, order, p), p.close, nil
+	return system(name, names, order, p, limit), p.close, nil
 }
 
-func system(name string, names []string, order node.Order, from source) *node.System {
+func system(name string, names []string, order node.Order, from source, limit Limits) *node.System {
 	s := &node.System{
-		Name: name, Nodes: names, Order: order, Decode: decode,
-		New: func(i int) node.Node { return &Node{source: from, i: i, names: names} },
+		Name: name, Nodes: names, Order: order, Decode: decode, Remote: true,
+		StepLimit: -1, // Limits.Answer applies instead
+		New: func(i int) node.Node {
+			return &Node{source: from, i: i, names: names, allowExit: limit.AllowExit}
+		},
 	}
 	for i := range names {
 		s.Setup = append(s.Setup, node.Action{Kind: node.Start, Node: i})
@@ -50,6 +58,7 @@ func system(name string, names []string, order node.Order, from source) *node.Sy
 type programSource struct {
 	programs []Program
 	limit    Limits
+	dirs     directories
 
 	mu     sync.Mutex
 	idle   [][]*connection // by node: processes that wait for the next execution
@@ -57,23 +66,45 @@ type programSource struct {
 	closed bool
 }
 
-var errClosed = errors.New("all processes have been ended")
+var errClosed = errors.New("all processes have been stopped")
 
-func (p *programSource) open(i int) (*connection, error) {
+func newProgramSource(programs []Program, limit Limits) *programSource {
+	return &programSource{
+		programs: programs, limit: limit.orDefault(),
+		idle: make([][]*connection, len(programs)), all: map[*connection]bool{},
+	}
+}
+
+func (p *programSource) stopped() bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.closed
+}
+
+func (p *programSource) open(i int, dir string) (_ *connection, err error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.closed {
 		return nil, errClosed
 	}
-	for n := len(p.idle[i]); n > 0; n = len(p.idle[i]) {
+	for n := len(p.idle[i]); n > 0 && dir == ""; n = len(p.idle[i]) {
 		c := p.idle[i][n-1]
 		p.idle[i] = p.idle[i][:n-1]
 		if !c.gone.Load() {
+			c.stderr.reset()
 			return c, nil
 		}
 		go c.end() // it has ended while nobody needed it
 	}
 	cmd := exec.Command(p.programs[i].Command[0], p.programs[i].Command[1:]...)
+	if dir == "" {
+		if dir, err = p.dirs.create(); err != nil {
+			return nil, err
+		}
+	}
+	// Python orders its sets differently in each process unless the hash seed is fixed.
+	cmd.Env = slices.Concat([]string{"PYTHONHASHSEED=0"}, os.Environ(),
+		[]string{"MOLLY_NODE=" + p.programs[i].Name, "MOLLY_DIR=" + dir})
 	in, err := cmd.StdinPipe()
 	if err != nil {
 		return nil, err
@@ -87,7 +118,7 @@ func (p *programSource) open(i int) (*connection, error) {
 	cmd.WaitDelay = time.Second // what it has started may hold its output open
 	ownGroup(cmd)
 	if err := cmd.Start(); err != nil {
-		return nil, fmt.Errorf("it cannot be started: %w", err)
+		return nil, fmt.Errorf("cannot start: %w", err)
 	}
 	var once sync.Once
 	var how error
@@ -95,14 +126,17 @@ func (p *programSource) open(i int) (*connection, error) {
 	c = connect(out, in, p.limit, func() error {
 		once.Do(func() {
 			_ = in.Close()
-			endGroup(cmd)
-			err := cmd.Wait()
-			var exit *exec.ExitError
-			switch text := said.String(); {
-			case text != "":
-				how = errors.New(text)
-			case errors.As(err, &exit):
+			// A process that has closed its output is exiting: let it finish its last words.
+			grace := time.Duration(0)
+			if c.gone.Load() {
+				grace = time.Second
+			}
+			kill := time.AfterFunc(grace, func() { endGroup(cmd) })
+			if exit, ok := errors.AsType[*exec.ExitError](cmd.Wait()); ok {
 				how = exit
+			}
+			if kill.Stop() {
+				endGroup(cmd)
 			}
 			p.mu.Lock()
 			delete(p.all, c)
@@ -110,6 +144,7 @@ func (p *programSource) open(i int) (*connection, error) {
 		})
 		return how
 	})
+	c.dir, c.stderr = dir, said
 	p.all[c] = true
 	return c, nil
 }
@@ -133,6 +168,7 @@ func (p *programSource) close() {
 		ended.Go(func() { _ = c.end() })
 	}
 	ended.Wait()
+	p.dirs.removeAll()
 }
 
 // tail keeps the end of what a process writes to standard error.
@@ -151,6 +187,12 @@ func (t *tail) Write(b []byte) (int, error) {
 		t.text = append(t.text[:0], t.text[extra:]...)
 	}
 	return len(b), nil
+}
+
+func (t *tail) reset() {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.text = t.text[:0]
 }
 
 func (t *tail) String() string {

@@ -2,10 +2,12 @@ package process
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"net"
 	"slices"
@@ -29,7 +31,7 @@ func Listen(ctx context.Context, l net.Listener, names []string, order node.Orde
 	go t.accept(l, tell)
 	for {
 		if missing := t.missing(); len(missing) == 0 {
-			s := system("tcp", names, order, t)
+			s := system("tcp", names, order, t, limit)
 			s.Worlds = 1
 			return s, func() { _ = l.Close(); t.close() }, nil
 		}
@@ -46,9 +48,11 @@ func Listen(ctx context.Context, l net.Listener, names []string, order node.Orde
 
 // tcpSource are processes that connect.
 type tcpSource struct {
-	names   []string
-	limit   Limits
-	arrived chan struct{}
+	names     []string
+	limit     Limits
+	dirs      directories
+	arrived   chan struct{}
+	spellings sync.Map // see oddityNode
 
 	mu     sync.Mutex
 	idle   []*connection // by node
@@ -83,44 +87,90 @@ func (t *tcpSource) accept(l net.Listener, tell func(string)) {
 	}
 }
 
-// register reads who connects.
+// registration is the first message on a connection. Only Oddity's format has Names.
+type registration struct {
+	Kind  string            `json:"msgtype"`
+	Name  json.RawMessage   `json:"name"`
+	Names []json.RawMessage `json:"names"`
+}
+
+// register detects the wire format of a connection and reads which nodes it serves.
 func (t *tcpSource) register(conn net.Conn) error {
 	if err := conn.SetReadDeadline(time.Now().Add(t.limit.Answer)); err != nil {
 		return err
 	}
 	in := bufio.NewReaderSize(conn, 64<<10)
-	text, err := readLine(in, t.limit.Size)
-	if err != nil {
+	var oddity *oddityConn
+	text, err := in.Peek(1)
+	if err == nil && text[0] == 0 { // the high byte of a frame length
+		oddity = &oddityConn{conn, in, t.limit.Size}
+		text, err = oddity.receive()
+	} else if err == nil {
+		text, err = readLine(in, t.limit.Size)
+	}
+	if err = cmp.Or(err, conn.SetReadDeadline(time.Time{})); err != nil {
 		return fmt.Errorf("it does not register: %w", err)
 	}
-	var who request
+	var who registration
 	if err := json.Unmarshal(text, &who); err != nil || who.Kind != "register" {
-		return fmt.Errorf("its first line is %s, where {\"msgtype\":\"register\",\"name\":…} is expected", excerpt(text))
+		return fmt.Errorf(`its first line is %s: expected {"msgtype":"register","name":…}`, excerpt(text))
 	}
-	i := slices.Index(t.names, who.Name)
-	if i < 0 {
-		return fmt.Errorf("it registers as %q; the nodes are %q", who.Name, t.names)
-	}
-	if err := conn.SetReadDeadline(time.Time{}); err != nil {
-		return err
+	if oddity == nil || len(who.Names) == 0 {
+		who.Names = []json.RawMessage{who.Name}
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if t.closed {
-		return errClosed
+	nodes, err := t.vacant(who.Names)
+	if err != nil {
+		return err
 	}
-	if t.idle[i] != nil && !t.idle[i].gone.Load() {
-		return fmt.Errorf("a process has registered as %q already", who.Name)
+	if oddity == nil {
+		return t.add(nodes[0], in, conn)
+	}
+	err = oddity.send(map[string]bool{"ok": true})
+	for k := 0; k < len(nodes) && err == nil; k++ {
+		responses, w := io.Pipe()
+		err = t.add(nodes[k], responses, &oddityNode{
+			oddityConn: oddity, name: t.names[nodes[k]], spellings: &t.spellings, responses: w,
+		})
+	}
+	return err
+}
+
+// vacant returns the nodes of some names, if none of them has a process yet.
+func (t *tcpSource) vacant(spellings []json.RawMessage) (nodes []int, err error) {
+	for _, spelling := range spellings {
+		var name label
+		_ = json.Unmarshal(spelling, &name) // an invalid name matches no node
+		i := slices.Index(t.names, string(name))
+		switch {
+		case t.closed:
+			return nil, errClosed
+		case i < 0:
+			return nil, fmt.Errorf("it registers as %q; the nodes are %q", name, t.names)
+		case t.idle[i] != nil && !t.idle[i].gone.Load():
+			return nil, fmt.Errorf("a process has registered as %q already", name)
+		}
+		t.spellings.Store(string(name), spelling)
+		nodes = append(nodes, i)
+	}
+	return nodes, nil
+}
+
+func (t *tcpSource) add(i int, in io.Reader, out io.WriteCloser) error {
+	dir, err := t.dirs.create()
+	if err != nil {
+		return err
 	}
 	var c *connection
-	c = connect(in, conn, t.limit, func() error {
-		_ = conn.Close()
+	c = connect(in, out, t.limit, func() error {
+		_ = out.Close()
 		t.mu.Lock()
 		delete(t.all, c)
 		t.mu.Unlock()
 		return errors.New("the connection is closed")
 	})
-	t.idle[i], t.all[c] = c, true
+	c.dir, t.idle[i], t.all[c] = dir, c, true
 	select {
 	case t.arrived <- struct{}{}:
 	default:
@@ -129,7 +179,7 @@ func (t *tcpSource) register(conn net.Conn) error {
 }
 
 // open waits a moment for a process that must come back.
-func (t *tcpSource) open(i int) (*connection, error) {
+func (t *tcpSource) open(i int, _ string) (*connection, error) {
 	deadline := time.After(t.limit.Answer)
 	for {
 		t.mu.Lock()
@@ -166,4 +216,11 @@ func (t *tcpSource) close() {
 	for _, c := range list {
 		_ = c.end()
 	}
+	t.dirs.removeAll()
+}
+
+func (t *tcpSource) stopped() bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.closed
 }

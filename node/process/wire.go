@@ -8,7 +8,9 @@ import (
 	"slices"
 	"unicode/utf8"
 
+	"molly/history"
 	"molly/node"
+	"molly/node/trace"
 )
 
 // request is what a process is told.
@@ -22,9 +24,16 @@ type request struct {
 	From    string          `json:"from,omitempty"`
 	Type    string          `json:"type,omitempty"`
 	Body    json.RawMessage `json:"body,omitempty"`
+	Dir     string          `json:"dir,omitempty"`  // start: the node's stable storage
+	Seed    uint32          `json:"seed,omitempty"` // for the step's random numbers
+
+	// The fields of a check request.
+	Event  *trace.Record              `json:"event,omitempty"`
+	States map[string]json.RawMessage `json:"states,omitzero"`
+	Status map[string]string          `json:"status,omitempty"`
 }
 
-// response is what it answers. The names with a dash are those of Oddity's older shims.
+// response is what it answers.
 type response struct {
 	Kind     string          `json:"msgtype"`
 	State    json.RawMessage `json:"state"`
@@ -39,34 +48,75 @@ type response struct {
 	} `json:"timeouts"`
 	Cleared []string `json:"cleared"`
 	Notes   []string `json:"notes"`
+	Ops     []struct {
+		Type  history.Type    `json:"type"`
+		ID    label           `json:"id"`
+		F     string          `json:"f"`
+		Key   label           `json:"key"`
+		Value json.RawMessage `json:"value"`
+	} `json:"ops"`
 }
 
-// effect reads an answer.
-func effect(line []byte, nodes []string) (node.Effect, json.RawMessage, error) {
+// label is a string that may be written as a number.
+type label string
+
+func (l *label) UnmarshalJSON(text []byte) error {
+	var number json.Number
+	if json.Unmarshal(text, &number) == nil {
+		*l = label(number)
+		return nil
+	}
+	return json.Unmarshal(text, (*string)(l))
+}
+
+// decodeStrictly is like json.Unmarshal, but rejects unknown keys.
+func decodeStrictly(line []byte, into any) error {
+	decoder := json.NewDecoder(bytes.NewReader(line))
+	decoder.DisallowUnknownFields()
+	if err := decoder.Decode(into); err != nil {
+		return err
+	}
+	if len(bytes.TrimSpace(line[decoder.InputOffset():])) > 0 {
+		return errors.New("unexpected text after the object")
+	}
+	return nil
+}
+
+// effect decodes a response, and returns the node's state too.
+func effect(line []byte, nodes []string) (e node.Effect, state json.RawMessage, err error) {
 	var r response
 	if !utf8.Valid(line) {
-		return node.Effect{}, nil, fmt.Errorf("it answers %s, which is not UTF-8", excerpt(line))
+		return e, nil, fmt.Errorf("response %s is not UTF-8", excerpt(line))
 	}
-	if err := json.Unmarshal(line, &r); err != nil {
-		return node.Effect{}, nil, fmt.Errorf("it answers %s, which is no response: %w", excerpt(line), err)
+	if decodeStrictly(line, &r) != nil {
+		if err := json.Unmarshal(line, &r); err != nil {
+			return e, nil, fmt.Errorf("invalid response %s (write logs to stderr): %w", excerpt(line), err)
+		}
+		if e.Warnings, err = checkKeys("response", line); err != nil {
+			return e, nil, err
+		}
 	}
 	if r.Kind != "response" {
-		return node.Effect{}, nil, fmt.Errorf("it answers %s, where a line with \"msgtype\":\"response\" is expected", excerpt(line))
+		return e, nil, fmt.Errorf(`response %s lacks "msgtype":"response"`, excerpt(line))
 	}
-	var e node.Effect
+	for _, op := range r.Ops {
+		e.Ops = append(e.Ops, history.Event{
+			Type: op.Type, ID: string(op.ID), F: op.F, Key: string(op.Key), Value: compact(op.Value),
+		})
+	}
 	for _, m := range r.Messages {
 		to := slices.Index(nodes, m.To)
 		if to < 0 {
-			return node.Effect{}, nil, fmt.Errorf("it sends a message %q to %q, and there is no such node; the nodes are %q", m.Type, m.To, nodes)
+			return node.Effect{}, nil, fmt.Errorf("sent message %q to unknown node %q; the nodes are %q", m.Type, m.To, nodes)
 		}
 		if m.Type == "" {
-			return node.Effect{}, nil, errors.New("it sends a message without a type")
+			return node.Effect{}, nil, errors.New("sent a message without a type")
 		}
 		e.Send = append(e.Send, node.Message{To: to, Type: m.Type, Body: body(m.Body), Key: key(m.Body)})
 	}
 	for _, t := range r.Timeouts {
 		if t.Type == "" {
-			return node.Effect{}, nil, errors.New("it sets a timeout without a type")
+			return node.Effect{}, nil, errors.New("set a timeout without a type")
 		}
 		e.Set = append(e.Set, node.Timer{Type: t.Type, Body: body(t.Body), Key: key(t.Body)})
 	}

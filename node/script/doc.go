@@ -12,6 +12,7 @@
 //	set NODE JSON              the state, by hand
 //	cut FROM TO, heal FROM TO
 //	partition NODE… / NODE…    cut all links between the two groups; heal, alone, heals all
+//	stabilize                  heal all faults, run a fair schedule and check liveness
 //	expect CONDITION           of package predicate; the script ends where it does not hold
 //	until CONDITION [within N] search for a state, of at most N steps
 //	mark NAME, goto NAME       name this state, travel to one

@@ -3,6 +3,7 @@ package script
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -20,7 +21,14 @@ func (r *Runner) expect(_ context.Context, rest string) error {
 	if err != nil {
 		return err
 	}
-	if !p.Eval(r.Session.World) {
+	cache := p.NewCache()
+	holds := cache.Eval(r.Session.World, -1)
+	switch {
+	case r.Session.World.Err() != nil:
+		return r.Session.World.Err()
+	case cache.Mistake() != "":
+		return errors.New(cache.Mistake())
+	case !holds:
 		return &ExpectError{rest}
 	}
 	return nil

@@ -2,6 +2,7 @@ package script
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -143,4 +144,11 @@ func (r *Runner) partition(_ context.Context, rest string) error {
 			return one && other && x != y
 		})
 	})
+}
+
+func (r *Runner) stabilize(_ context.Context, rest string) error {
+	if rest != "" || !r.Session.World.HasLiveness() {
+		return errors.New("stabilize takes no arguments and requires --eventually")
+	}
+	return r.act(node.Action{Kind: node.Stabilize})
 }

@@ -5,11 +5,15 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"slices"
 	"strings"
+	"unicode"
 
+	"molly/internal/excerpt"
+	"molly/internal/textfile"
 	"molly/node"
 	"molly/node/session"
 	"molly/node/trace"
@@ -24,7 +28,7 @@ type Error struct {
 }
 
 func (e *Error) Error() string {
-	return fmt.Sprintf("%s:%d: %v\n    %s", e.Name, e.Line, e.Err, e.Text)
+	return strings.TrimSpace(fmt.Sprintf("%s:%d: %.4000v\n    %s", e.Name, e.Line, e.Err, excerpt.Short(e.Text)))
 }
 
 func (e *Error) Unwrap() error { return e.Err }
@@ -53,9 +57,10 @@ func (r *Runner) Run(ctx context.Context, name string, script io.Reader) error {
 	if r.marks == nil {
 		r.marks = map[string]*session.State{}
 	}
-	lines := bufio.NewScanner(script)
-	lines.Buffer(nil, 16<<20)
-	for n := 1; lines.Scan(); n++ {
+	lines := bufio.NewScanner(textfile.NewReader(script, textfile.NoLimit))
+	lines.Buffer(nil, maxLine)
+	n := 1
+	for ; lines.Scan(); n++ {
 		if err := context.Cause(ctx); err != nil {
 			return err
 		}
@@ -67,23 +72,34 @@ func (r *Runner) Run(ctx context.Context, name string, script io.Reader) error {
 			return &Error{name, n, text, err}
 		}
 	}
+	if errors.Is(lines.Err(), bufio.ErrTooLong) {
+		return &Error{name, n, "", fmt.Errorf("the line is longer than %d MiB", maxLine>>20)}
+	}
 	return lines.Err()
 }
 
+const maxLine = 16 << 20
+
 // statement is a line without its comment, which begins with a # outside of strings.
 func statement(line string) string {
-	quoted := false
-	for i := 0; i < len(line); i++ {
+	var b strings.Builder
+	quoted, escaped := false, false
+	for _, r := range line {
 		switch {
-		case line[i] == '\\' && quoted:
-			i++
-		case line[i] == '"':
-			quoted = !quoted
-		case line[i] == '#' && !quoted:
-			return strings.TrimSpace(line[:i])
+		case escaped:
+			escaped = false
+		case quoted:
+			quoted, escaped = r != '"', r == '\\'
+		case r == '"':
+			quoted = true
+		case r == '#':
+			return strings.TrimSpace(b.String())
+		case unicode.IsSpace(r): // tabs and no-break spaces separate words too
+			r = ' '
 		}
+		b.WriteRune(r)
 	}
-	return strings.TrimSpace(line)
+	return strings.TrimSpace(b.String())
 }
 
 // verbs are the statements.
@@ -93,7 +109,7 @@ var verbs = map[string]func(r *Runner, ctx context.Context, rest string) error{
 	"crash": actOutside("crash"), "restart": actOutside("restart"), "set": actOutside("set"),
 	"cut": actOutside("cut"), "heal": (*Runner).heal, "partition": (*Runner).partition,
 	"expect": (*Runner).expect, "until": (*Runner).until, "mark": (*Runner).mark, "goto": (*Runner).goTo, "back": (*Runner).back,
-	"show": (*Runner).show, "save": (*Runner).save, "why": (*Runner).why,
+	"stabilize": (*Runner).stabilize, "show": (*Runner).show, "save": (*Runner).save, "why": (*Runner).why,
 }
 
 // Do does one statement.

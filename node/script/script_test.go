@@ -76,7 +76,7 @@ func TestErrors(t *testing.T) {
 	for text, want := range map[string]string{
 		"jump":                        `s:1: there is no statement "jump"; there are back, change,`,
 		"\n\ndeliver a":               "s:3: write: deliver FROM TO [TYPE]",
-		"deliver a z":                 `there is no node "z"; there are a, b`,
+		"deliver a z":                 `unknown node "z"; the nodes are a, b`,
 		"deliver b a":                 "no message from b to a is pending",
 		"deliver a b Pong":            "no message Pong from a to b is pending; there are Ping",
 		"fire b again":                "b has set no timer again, but []",
@@ -94,7 +94,7 @@ func TestErrors(t *testing.T) {
 		"partition a b":               "write: partition NODE… / NODE…",
 		"partition a / a":             "a is on both sides",
 		"cut a":                       "write: cut FROM TO",
-		"show c":                      `there is no node "c"`,
+		"show c":                      `unknown node "c"`,
 		"set a [1]":                   "the state of a:",
 	} {
 		_, err := run(t, text)

@@ -56,14 +56,17 @@ func New(s *node.System) (*Session, error) {
 func (x *Session) Close() { x.World.Close() }
 
 // Do does an action in the current state, and goes to the state that it leads to. The error says why it cannot
-// be done; then nothing has changed.
+// be done; then nothing has changed. If the action ran but the world failed, the error is node.World.Err.
 func (x *Session) Do(a node.Action) (*node.Event, error) {
+	begin := len(x.World.Events())
 	e, err := x.World.Do(a)
 	if err != nil {
 		return nil, err
 	}
-	x.Current = x.child(e)
-	return e, nil
+	for _, step := range x.World.Events()[begin:] { // stabilize can add several
+		x.Current = x.child(step)
+	}
+	return e, x.World.Err()
 }
 
 // child is the state that an event leads to.

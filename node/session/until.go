@@ -1,9 +1,11 @@
 package session
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
+	"strings"
 
 	"molly/node"
 	"molly/node/predicate"
@@ -44,6 +46,9 @@ func (x *Session) Until(ctx context.Context, p *predicate.Predicate, o Search) (
 	}
 	cache := p.NewCache()
 	u := &until{ctx: ctx, holds: func(w *node.World) bool { return cache.Eval(w, -1) }, found: f, search: o, world: x.World}
+	u.violation = p.ReadsViolation()
+	// Whether a violation precedes some other state depends on the order of any two steps.
+	u.awake = u.violation && strings.TrimSpace(p.String()) != "violation"
 	for _, name := range x.System.Nodes {
 		u.named = append(u.named, p.Names(name))
 	}
@@ -77,6 +82,9 @@ func (x *Session) Until(ctx context.Context, p *predicate.Predicate, o Search) (
 		}
 		f.Depth = depth
 		if !u.cut || depth == o.MaxDepth {
+			if mistake := cache.Mistake(); mistake != "" {
+				return f, errors.Join(errors.New(mistake), u.back(0))
+			}
 			f.Exhausted = true
 			return f, u.back(0)
 		}
@@ -98,6 +106,8 @@ type until struct {
 	limit  int
 	cut    bool // something was left out because of the limit
 	awake  bool // nothing sleeps, for tests
+
+	violation bool // the predicate reads the verdict of the checkers
 }
 
 // back brings the world to where the first n steps of the path lead. A world that has taken as many steps is
@@ -123,6 +133,8 @@ type choice struct {
 	action node.Action
 	node   int
 	rank   int
+
+	visibility node.Visibility // known once the step has run
 }
 
 // explore tries all that can follow the path. Steps in sleep lead to nothing new here.
@@ -147,8 +159,12 @@ func (u *until) explore(sleep []choice) error {
 		if u.search.Progress != nil {
 			u.search.Progress(u.limit, u.found.Executions, u.found.Events)
 		}
-		if _, err := u.world.Do(c.action); err != nil {
+		e, err := u.world.Do(c.action)
+		if err = cmp.Or(err, u.world.Err()); err != nil {
 			return err
+		}
+		if u.violation {
+			c.visibility = u.world.Visibility(e, u.prefix)
 		}
 		u.found.Events++
 		u.path = append(u.path, c.action)
@@ -157,7 +173,7 @@ func (u *until) explore(sleep []choice) error {
 		}
 		var asleep []choice
 		for _, s := range sleep {
-			if s.node != c.node {
+			if s.node != c.node && s.visibility&c.visibility&node.Ordered == 0 {
 				asleep = append(asleep, s)
 			}
 		}
@@ -165,7 +181,7 @@ func (u *until) explore(sleep []choice) error {
 			return err
 		}
 		u.path = u.path[:depth]
-		if !u.awake {
+		if !u.awake && c.visibility&node.Checked == 0 {
 			sleep = append(sleep[:len(sleep):len(sleep)], c)
 		}
 	}
@@ -176,7 +192,7 @@ func (u *until) explore(sleep []choice) error {
 func (u *until) choices() []choice {
 	var list []choice
 	for _, it := range u.world.Enabled(nil) {
-		c := choice{node.Action{Kind: node.Deliver, Item: it.ID}, it.To, 2}
+		c := choice{action: node.Action{Kind: node.Deliver, Item: it.ID}, node: it.To, rank: 2}
 		switch {
 		case it.Timer && u.named[it.To]:
 			c.rank = 3
@@ -192,7 +208,7 @@ func (u *until) choices() []choice {
 		}
 		list = append(list, c)
 		if u.search.Drop && !it.Timer {
-			list = append(list, choice{node.Action{Kind: node.Drop, Item: it.ID}, it.To, 5})
+			list = append(list, choice{action: node.Action{Kind: node.Drop, Item: it.ID}, node: it.To, rank: 5})
 		}
 	}
 	slices.SortStableFunc(list, func(a, b choice) int { return a.rank - b.rank })

@@ -8,7 +8,8 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strconv"
+
+	"molly/internal/textfile"
 )
 
 // maxLine is the greatest length of a line of a trace file, in bytes.
@@ -19,7 +20,9 @@ func (t *Trace) Write(w io.Writer) error {
 	out := bufio.NewWriter(w)
 	encode := json.NewEncoder(out)
 	encode.SetEscapeHTML(false)
-	if err := encode.Encode(t.Header); err != nil {
+	header := t.Header
+	header.Version = CurrentVersion
+	if err := encode.Encode(header); err != nil {
 		return err
 	}
 	for i := range t.Records {
@@ -27,7 +30,27 @@ func (t *Trace) Write(w io.Writer) error {
 			return err
 		}
 	}
+	if err := encode.Encode(endMarker{new(len(t.Records))}); err != nil {
+		return err
+	}
 	return out.Flush()
+}
+
+// endMarker is the last line of a trace.
+type endMarker struct {
+	Events *int `json:"end"`
+}
+
+// readEnd reports whether a line is the end marker.
+func (t *Trace) readEnd(text []byte) (bool, error) {
+	var end endMarker
+	if !bytes.Contains(text, []byte(`"end"`)) || json.Unmarshal(text, &end) != nil || end.Events == nil {
+		return false, nil
+	}
+	if *end.Events != len(t.Records) {
+		return true, fmt.Errorf("the trace is incomplete: it has %d of %d events", len(t.Records), *end.Events)
+	}
+	return true, nil
 }
 
 // FileError says what is wrong with a trace file.
@@ -50,35 +73,43 @@ func (e *RecordError) Error() string { return fmt.Sprintf("event %d: %s", e.N, e
 
 // Read reads a trace file. The error is a *FileError or one of reading.
 func Read(r io.Reader) (*Trace, error) {
-	lines := bufio.NewScanner(r)
+	lines := bufio.NewScanner(textfile.NewReader(r, textfile.NoLimit))
 	lines.Buffer(make([]byte, 0, 64<<10), maxLine)
 	t := &Trace{}
-	n := 0
+	n, ended := 0, false
 	for lines.Scan() {
 		n++
 		text := bytes.TrimSpace(lines.Bytes())
-		if n == 1 {
-			if err := t.readHeader(text); err != nil {
-				return nil, &FileError{1, err}
+		var err error
+		switch {
+		case len(text) == 0:
+		case t.Format == "":
+			err = t.readHeader(text)
+		case ended:
+			err = errors.New("unexpected text after the end marker")
+		default:
+			if ended, err = t.readEnd(text); !ended {
+				var record Record
+				record, err = t.readRecord(text)
+				t.Records = append(t.Records, record)
 			}
-			continue
 		}
-		if len(text) == 0 {
-			continue
-		}
-		rec, err := t.readRecord(text)
 		if err != nil {
 			return nil, &FileError{n, err}
 		}
-		t.Records = append(t.Records, rec)
 	}
 	if err := lines.Err(); errors.Is(err, bufio.ErrTooLong) {
 		return nil, &FileError{n + 1, fmt.Errorf("it is longer than %d MiB", maxLine>>20)}
 	} else if err != nil {
 		return nil, err
 	}
-	if n == 0 {
+	switch {
+	case t.Format == "":
 		return nil, &FileError{1, errors.New("the file is empty")}
+	case t.Version == Version:
+		t.migrate()
+	case !ended:
+		return nil, &FileError{n, errors.New("the trace is truncated: the end marker is missing")}
 	}
 	return t, nil
 }
@@ -88,8 +119,8 @@ func (t *Trace) readHeader(text []byte) error {
 		return errors.New("this is no trace: its first line has no \"format\":" + quote(Format))
 	}
 	switch {
-	case t.Version != Version:
-		return fmt.Errorf("version %d of the format; this tool reads version %d", t.Version, Version)
+	case t.Version < Version || t.Version > CurrentVersion:
+		return fmt.Errorf("unsupported trace version %d: this release reads versions %d to %d", t.Version, Version, CurrentVersion)
 	case len(t.Nodes) == 0:
 		return errors.New("it has no nodes")
 	case t.Expect != "" && t.Expect != ExpectViolation && t.Expect != ExpectNone:
@@ -135,4 +166,4 @@ func (t *Trace) readRecord(text []byte) (Record, error) {
 	return r, nil
 }
 
-func quote(s string) string { return strconv.Quote(s) }
+func quote(s string) string { return fmt.Sprintf("%.80q", s) }

@@ -47,6 +47,9 @@ func Follow(s *node.System, t *Trace, see func(*node.World, *node.Event)) (*node
 		if err != nil {
 			return w, &Difference{N: i, What: err.Error()}
 		}
+		if err := w.Err(); err != nil {
+			return w, err
+		}
 		if d := t.Compare(s.Nodes, e); d != nil {
 			return w, d
 		}
@@ -60,33 +63,40 @@ func Follow(s *node.System, t *Trace, see func(*node.World, *node.Event)) (*node
 // Compare returns what differs between an event of a replay and its record, or nil. The names are those of the
 // system's nodes.
 func (t *Trace) Compare(names []string, e *node.Event) *Difference {
-	return compare(t.Records[e.Index], RecordOf(names, e))
+	// A fair suffix that violates an invariant extends past the last record.
+	was, is := t.Records[min(e.Index, len(t.Records)-1)], RecordOf(names, e)
+	if len(was.Ops) == 0 {
+		is.Ops = nil // the trace may predate the node's reports
+	}
+	return compare(was, is)
 }
 
 // compare returns what differs between an event and what was recorded of it.
 func compare(was, is Record) *Difference {
 	differ := func(what string, a, b any) *Difference {
-		return &Difference{is.N, what, fmt.Sprint(a), fmt.Sprint(b)}
+		return &Difference{was.N, what, fmt.Sprint(a), fmt.Sprint(b)}
 	}
 	switch {
 	case was.ID != is.ID:
-		return differ("its name", was.ID, is.ID)
+		return differ("the event ID", was.ID, is.ID)
 	case was.Type != is.Type:
 		return differ("the type", was.Type, is.Type)
 	case !bytes.Equal(was.Body, is.Body):
 		return differ("the body", string(was.Body), string(is.Body))
-	case was.Broken != is.Broken:
-		return differ("whether the node goes on", was.Broken, is.Broken)
+	case (was.Broken == "") != (is.Broken == ""): // the text has paths and log output
+		return differ("whether the node fails", was.Broken, is.Broken)
 	case !slices.EqualFunc(was.Sent, is.Sent, Made.equal):
-		return differ("the messages that are sent", was.Sent, is.Sent)
+		return differ("the messages sent", was.Sent, is.Sent)
 	case !slices.EqualFunc(was.Set, is.Set, Made.equal):
-		return differ("the timers that are set", was.Set, is.Set)
+		return differ("the timers set", was.Set, is.Set)
 	case !slices.Equal(was.Gone, is.Gone):
-		return differ("the timers that are gone", was.Gone, is.Gone)
+		return differ("the timers cleared", was.Gone, is.Gone)
+	case len(was.Ops)+len(is.Ops) > 0 && fmt.Sprint(was.Ops) != fmt.Sprint(is.Ops):
+		return differ("the client operations", was.Ops, is.Ops)
 	case was.Digest != 0 && is.Digest != 0 && was.Digest != is.Digest: // both were recorded
 		return differ("the state of "+is.Node, was.Digest, is.Digest)
 	case (was.Violation == nil) != (is.Violation == nil), was.Violation != nil && was.Violation.Fingerprint != is.Violation.Fingerprint:
-		return differ("what is violated", said(was.Violation), said(is.Violation))
+		return differ("the violation", said(was.Violation), said(is.Violation))
 	}
 	return nil
 }

@@ -3,14 +3,19 @@ package trace
 import (
 	"encoding/json"
 
+	"molly/history"
 	"molly/node"
 )
 
 // Format is the word that the first line of each trace file has as its format.
 const Format = "molly-trace"
 
-// Version is the version of the format that this package writes. It reads this one.
+// Version is the oldest format version that this package reads.
 const Version = 1
+
+// CurrentVersion is the format version that this package writes. Version 2 adds seeds, client
+// operations, the stabilize event, and an end marker that reveals truncation.
+const CurrentVersion = 2
 
 // Header is the first line of a trace.
 type Header struct {
@@ -48,6 +53,7 @@ type Record struct {
 	Type string          `json:"type,omitempty"` // of the message, timer or command
 	Body json.RawMessage `json:"body,omitempty"` // of the message, timer or command; of a change: the new one; of a start: its content
 	Lost bool            `json:"lost,omitempty"` // restart: stable storage is lost, too
+	Seed node.ID         `json:"seed,omitzero"`  // start: seeds the node's random numbers
 	// Cause is the place of the event that made the item, where there is one.
 	Cause *int `json:"cause,omitempty"`
 
@@ -55,6 +61,7 @@ type Record struct {
 	Set       []Made          `json:"set,omitempty"`     // timers
 	Gone      []node.ID       `json:"gone,omitempty"`    // timers that will not fire
 	Renewed   []node.ID       `json:"renewed,omitempty"` // timers that were set again as they were
+	Ops       []history.Event `json:"ops,omitempty"`     // client operations
 	Notes     []string        `json:"notes,omitempty"`
 	Broken    string          `json:"broken,omitempty"` // why the node cannot answer any more
 	Digest    node.ID         `json:"digest,omitzero"`  // a hash of the node's state after the event
@@ -79,7 +86,7 @@ type Trace struct {
 
 // Of records the execution of a world so far. Of the header it sets what the world knows.
 func Of(w *node.World, h Header) *Trace {
-	h.Format, h.Version = Format, Version
+	h.Format, h.Version = Format, CurrentVersion
 	h.System, h.Nodes, h.Order = w.System.Name, w.System.Nodes, w.System.Order.String()
 	t := &Trace{Header: h}
 	for _, e := range w.Events() {
@@ -92,6 +99,7 @@ func Of(w *node.World, h Header) *Trace {
 func RecordOf(names []string, e *node.Event) Record {
 	r := head(names, e)
 	r.Notes, r.Digest, r.Violation = e.Notes, node.ID(e.Digest), e.Violation
+	r.Seed, r.Ops = node.ID(e.Seed), e.Ops
 	if e.Item != nil && e.Kind != node.Change {
 		r.Body = body(e.Item.Body)
 	}
@@ -167,8 +175,10 @@ func (t *Trace) Actions() ([]node.Action, error) {
 	number := t.numbers()
 	var list []node.Action
 	for i, r := range t.Records {
-		a := node.Action{Kind: r.Do, Item: r.Item}
-		if r.Do.External() {
+		a := node.Action{Kind: r.Do, Item: r.Item, Seed: uint64(r.Seed)}
+		if r.Do == node.Stabilize {
+			a.ID = r.ID
+		} else if r.Do.External() {
 			a.ID, a.Body, a.Type, a.Lost = r.ID, r.Body, r.Type, r.Lost
 			name := r.Node
 			if r.Do == node.Cut || r.Do == node.Heal {

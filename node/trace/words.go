@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"io"
+	"strings"
 
 	"molly/node"
 )
@@ -22,6 +23,8 @@ func (r Record) String() string {
 		return fmt.Sprintf("%v %s from %s to %s", r.Do, r.Type, r.From, r.To)
 	case node.Cut, node.Heal:
 		return fmt.Sprintf("%v %s → %s", r.Do, r.From, r.To)
+	case node.Stabilize:
+		return "stabilize: heal all faults and run a fair schedule"
 	case node.Command:
 		return fmt.Sprintf("%s: command %s %s", r.Node, r.Type, r.Body)
 	case node.Restart:
@@ -63,7 +66,7 @@ func (t *Trace) Clocks() [][]int {
 // Moves reports whether a node takes a step in the event.
 func (r Record) Moves() bool {
 	switch r.Do {
-	case node.Drop, node.Duplicate, node.Change, node.Cut, node.Heal:
+	case node.Drop, node.Duplicate, node.Change, node.Cut, node.Heal, node.Stabilize:
 		return false
 	}
 	return true
@@ -118,14 +121,17 @@ func (t *Trace) Text(w io.Writer) error {
 func (r Record) Text(w io.Writer) error {
 	var b bytes.Buffer
 	fmt.Fprintf(&b, "%d  %s\n", r.N, r)
+	for _, op := range r.Ops {
+		fmt.Fprintf(&b, "    %v\n", op)
+	}
 	for _, note := range r.Notes {
 		fmt.Fprintf(&b, "    %s\n", note)
 	}
-	if r.Broken != "" {
+	if r.Broken != "" && (r.Violation == nil || r.Violation.Text != r.Broken) {
 		fmt.Fprintf(&b, "    down: %s\n", r.Broken)
 	}
 	if r.Violation != nil {
-		fmt.Fprintf(&b, "    violation: %s\n", r.Violation.Text)
+		fmt.Fprintf(&b, "    violation: %s\n", strings.ReplaceAll(r.Violation.Text, "\n", "\n    "))
 	}
 	_, err := w.Write(b.Bytes())
 	return err

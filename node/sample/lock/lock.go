@@ -109,7 +109,7 @@ func System(o Options) *node.System {
 }
 
 // oracle demands that no two clients hold the lock.
-type oracle struct{}
+type oracle struct{ node.StateInvariant }
 
 func (oracle) Check(w *node.World, _ *node.Event) *node.Violation {
 	for i := 1; i <= 2; i++ {

@@ -62,7 +62,7 @@ func System() *node.System {
 }
 
 // oracle demands that a never knows of an answer that b did not give.
-type oracle struct{}
+type oracle struct{ node.StateInvariant }
 
 func (oracle) Check(w *node.World, _ *node.Event) *node.Violation {
 	a, b := actor.Of[*Player](w, 0), actor.Of[*Player](w, 1)

@@ -7,6 +7,9 @@
 package primarybackup
 
 import (
+	"fmt"
+
+	"molly/history"
 	"molly/node"
 	"molly/node/actor"
 )
@@ -56,6 +59,11 @@ func (x *Client) Start(c *actor.Context) { c.Set("ask") }
 func (x *Client) Timer(c *actor.Context, _ string) {
 	if x.Done == x.Number {
 		x.Number++
+		if value := written(c.Name(), x.Number); value != "" {
+			c.Invoke(x.Number, history.Write, "", value)
+		} else {
+			c.Invoke(x.Number, history.Read, "", nil)
+		}
 	}
 	for _, name := range servers {
 		c.Send(name, Request{x.Number, written(c.Name(), x.Number)})
@@ -64,8 +72,11 @@ func (x *Client) Timer(c *actor.Context, _ string) {
 }
 
 // Message takes the answer.
-func (x *Client) Message(_ *actor.Context, _ string, message any) {
+func (x *Client) Message(c *actor.Context, _ string, message any) {
 	if r := message.(Reply); r.Number == x.Number {
+		if x.Done != r.Number {
+			c.OK(r.Number, r.Value)
+		}
 		x.Done, x.Value = r.Number, r.Value
 	}
 }
@@ -84,6 +95,13 @@ func System(bugs Bugs) *node.System {
 			return &Client{}
 		},
 		Messages: []any{Ping{}, Current{}, Request{}, Reply{}, Transfer{}, Transferred{}, Forward{}, Forwarded{}},
-		Oracle:   func() node.Oracle { return newRegister() },
 	})
+}
+
+// written is what a client's request writes; "": it reads.
+func written(client string, number int) string {
+	if number%2 == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%s-%d", client, number)
 }

@@ -175,7 +175,7 @@ func System(o Options) *node.System {
 }
 
 // oracle demands that there is one root when all have joined, and that all are below it.
-type oracle struct{}
+type oracle struct{ node.StateInvariant }
 
 func (oracle) Check(w *node.World, e *node.Event) *node.Violation {
 	if e.Node < 0 {

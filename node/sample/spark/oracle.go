@@ -12,6 +12,9 @@ import (
 // else that can go wrong makes a node panic.
 type oracle struct{}
 
+// Causal holds because the check reads only the node that took the step.
+func (oracle) Causal([]node.Action) bool { return true }
+
 func (oracle) Check(w *node.World, e *node.Event) *node.Violation {
 	if e.Node < 0 || w.Status(e.Node) != node.Up {
 		return nil

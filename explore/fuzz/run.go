@@ -1,0 +1,140 @@
+package fuzz
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"molly/node"
+	"molly/node/trace"
+)
+
+// outcome is what came of a run.
+type outcome struct {
+	run            int
+	events         int
+	did            [kindCount]int
+	shapes         []uint64 // that it saw, none twice
+	broken         string   // why a node did not answer any more, other than by a panic; or empty
+	violation      *Violation
+	ended          bool // before its end
+	err            error
+	coverage       *node.Coverage
+	nondeterminism error
+}
+
+// kindCount bounds the kinds of actions.
+const kindCount = int(node.Stabilize) + 1
+
+// breath is after how many events a run looks whether it should end.
+const breath = 64
+
+// run makes one execution.
+func (l *lab) run(ctx context.Context, run int) outcome {
+	o := outcome{run: run}
+	w, err := node.BeginSeeded(l.System, node.Combine(l.Seed, uint64(run)))
+	if err != nil {
+		o.err = err
+		return o
+	}
+	defer w.Close()
+	seen := newSight(w)
+	k := l.plan.walker(w, Random(l.Seed, run))
+	for n := 1; !k.over() && k.Step(); n++ {
+		if n%sampled == 0 {
+			seen.last()
+		}
+		if n%breath == 0 && ctx.Err() != nil {
+			o.ended = true
+			return o
+		}
+	}
+	k.finish()
+	seen.all()
+	o.shapes = seen.list
+	o.count(w)
+	o.coverage = k.coverage()
+	switch {
+	case w.Err() != nil:
+		o.err = fmt.Errorf("run %d: %w", run, w.Err())
+	case w.Violation() != nil:
+		o.violation = l.examine(w, run)
+	case run < recheckFirst || run%recheckInterval == 0:
+		if err := trace.CheckDeterminism(ctx, w, recheckEvents); err != nil {
+			o.nondeterminism = fmt.Errorf("run %d: %w", run, err)
+		}
+	}
+	return o
+}
+
+// These select the runs that are re-executed to detect nondeterminism.
+const (
+	recheckFirst    = 4
+	recheckInterval = 128
+	recheckEvents   = 500
+)
+
+// coverage returns what a run exercised.
+func (k *Walker) coverage() *node.Coverage {
+	c := node.NewCoverage()
+	c.Add(k.world, 0)
+	for i, wait := range k.c.plan.Waits {
+		c.Require(fmt.Sprint("wait ", i), i < k.waited, func() string {
+			problem := "the wait for " + wait.For + " never ended, so later external events did not run"
+			if i == k.waited && k.cache != nil && k.cache.Mistake() != "" {
+				problem += ": " + k.cache.Mistake()
+			}
+			return problem
+		})
+	}
+	return c
+}
+
+// count counts what an execution did.
+func (o *outcome) count(w *node.World) {
+	o.events = len(w.Events())
+	for _, e := range w.Events() {
+		o.did[e.Kind]++
+		if e.Broken != nil && e.Violation == nil && o.broken == "" {
+			o.broken = w.System.Nodes[e.Node] + ": " + e.Broken.Error()
+		}
+	}
+}
+
+// examine says what an execution violates, and does it again where its trace may be kept. It closes the world.
+func (l *lab) examine(w *node.World, run int) *Violation {
+	v := &Violation{Violation: *w.Violation(), Run: run, Events: len(w.Events())}
+	for _, e := range w.Events() {
+		if e.Kind.External() {
+			v.Externals++
+		}
+	}
+	if !l.keeps(v) {
+		return v
+	}
+	h := l.Header
+	h.Seed = seedOf(l.Seed, run)
+	h.About, _, _ = strings.Cut(v.Text, "\n")
+	v.Trace = trace.Of(w, h)
+	w.Close()
+	again, err := trace.Replay(l.System, v.Trace)
+	if again != nil {
+		again.Close()
+	}
+	var differs *trace.Difference
+	if errors.As(err, &differs) {
+		v.Differs = differs
+	} else if err != nil {
+		v.Differs = &trace.Difference{What: err.Error()}
+	}
+	return v
+}
+
+// keeps reports whether the trace of a violation may be one to keep. Where it says so for one too many, nothing is lost.
+func (l *lab) keeps(v *Violation) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	best := l.result.find(v.Fingerprint)
+	return l.All || best == nil || v.better(best)
+}

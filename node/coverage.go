@@ -1,0 +1,133 @@
+package node
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	"molly/history"
+	"molly/internal/nearest"
+)
+
+// Coverage records what a set of executions exercised. A search without a violation passes only
+// if its coverage has no Gaps.
+type Coverage struct {
+	Messages   map[string]bool // by type sent: whether one was delivered
+	Timers     map[string]bool // by type set: whether one fired
+	Operations map[string]bool // by function invoked: whether one completed with ok
+	Conditions map[string]bool // by comparison in a condition: whether it held in some state
+	Warnings   map[string]bool // a set of messages for the user
+	// Single marks the coverage of one replayed execution, which need not reach everything.
+	Single bool
+
+	requirements map[string]string // by key: the problem, or "" once it is met
+}
+
+// Coverer is an invariant checker that reports what it evaluated.
+type Coverer interface {
+	// Cover adds the checker's execution so far to the coverage.
+	Cover(c *Coverage)
+}
+
+// NewCoverage returns the coverage of no executions.
+func NewCoverage() *Coverage {
+	return &Coverage{
+		Messages: map[string]bool{}, Timers: map[string]bool{}, Operations: map[string]bool{},
+		Conditions: map[string]bool{}, Warnings: map[string]bool{},
+		requirements: map[string]string{},
+	}
+}
+
+// Require records whether an execution met a requirement that at least one execution must meet.
+// If none does, the first problem is a gap.
+func (c *Coverage) Require(key string, met bool, problem func() string) {
+	if met {
+		c.requirements[key] = ""
+	} else if _, known := c.requirements[key]; !known {
+		c.requirements[key] = problem()
+	}
+}
+
+// RequireTimer requires that some node has set a timer of a type. Call it after all executions.
+func (c *Coverage) RequireTimer(name string) {
+	_, set := c.Timers[name]
+	c.Require("timer "+name, set, func() string {
+		known := slices.Sorted(maps.Keys(c.Timers))
+		return fmt.Sprintf("timer %q is never set%s", name, nearest.Hint(name, known))
+	})
+}
+
+// Gaps returns the reasons why the executions do not amount to a pass, sorted.
+func (c *Coverage) Gaps() []string {
+	if c == nil {
+		return nil
+	}
+	gaps := slices.Compact(slices.Sorted(maps.Values(c.requirements)))
+	return slices.DeleteFunc(gaps, func(problem string) bool { return problem == "" })
+}
+
+// Add adds the events of a world from an index on, and what its checkers have evaluated.
+func (c *Coverage) Add(w *World, from int) {
+	for _, e := range w.events[from:] {
+		c.addEvent(e)
+	}
+	for _, op := range w.Operations() {
+		mark(c.Operations, op.F, op.Outcome == history.OK)
+		c.Require("operations", op.Outcome == history.OK || c.Single, func() string {
+			return "no client operation completed with ok, so linearizability was not checked"
+		})
+	}
+	for _, warning := range w.warnings {
+		c.Warnings[warning] = true
+	}
+	for _, o := range w.oracles {
+		if coverer, ok := o.(Coverer); ok {
+			coverer.Cover(c)
+		}
+	}
+}
+
+func (c *Coverage) addEvent(e *Event) {
+	for _, it := range e.Sent {
+		mark(c.Messages, it.Type, false)
+	}
+	for _, it := range e.Set {
+		mark(c.Timers, it.Type, false)
+	}
+	switch e.Kind {
+	case Deliver:
+		mark(c.Messages, e.Item.Type, true)
+	case Fire:
+		mark(c.Timers, e.Item.Type, true)
+	case Command:
+		c.Require("command "+e.Type, e.rejected == nil, func() string {
+			return fmt.Sprintf("command %q is never accepted: %v", e.Type, e.rejected)
+		})
+	}
+	for _, step := range e.Suffix {
+		c.addEvent(step)
+	}
+}
+
+// Merge adds the coverage of later executions.
+func (c *Coverage) Merge(other *Coverage) {
+	merge := func(into, from map[string]bool) {
+		for name, reached := range from {
+			mark(into, name, reached)
+		}
+	}
+	merge(c.Messages, other.Messages)
+	merge(c.Timers, other.Timers)
+	merge(c.Operations, other.Operations)
+	merge(c.Conditions, other.Conditions)
+	merge(c.Warnings, other.Warnings)
+	for key, problem := range other.requirements {
+		c.Require(key, problem == "", func() string { return problem })
+	}
+}
+
+func mark(set map[string]bool, name string, reached bool) {
+	if was, known := set[name]; !known || reached && !was {
+		set[name] = reached
+	}
+}

@@ -1,0 +1,46 @@
+package node
+
+import (
+	"cmp"
+	"fmt"
+
+	"molly/history"
+)
+
+var register = history.Register()
+
+// Operations returns the client operations that the nodes have reported so far.
+func (w *World) Operations() []history.Operation { return w.history.Operations() }
+
+// checkOperations adds the client operations of an event to the history and checks it.
+func (w *World) checkOperations(e *Event) {
+	for _, reported := range e.Ops {
+		if err := w.checkOperation(e, reported); err != nil {
+			w.Fail(fmt.Errorf("%s: %w", w.describe(e), err))
+			return
+		}
+	}
+}
+
+func (w *World) checkOperation(e *Event, reported history.Event) error {
+	model := cmp.Or(w.System.Model, register)
+	op, err := w.history.Add(w.System.Nodes[e.Node], reported)
+	switch {
+	case err != nil:
+		return err
+	case reported.Type == history.Invoke && model.Validate != nil:
+		return model.Validate(op)
+	case op.Outcome == history.Unknown, e.Violation != nil:
+		return nil
+	case model == register && op.F == history.Write && op.Outcome == history.OK:
+		return nil // it was allowed to take effect while it was open
+	}
+	ok, err := model.Linearizable(w.Operations(), op.Key)
+	if err == nil && !ok {
+		e.Violation = &Violation{
+			Fingerprint: "not linearizable", Nodes: []int{e.Node},
+			Text: fmt.Sprintf("not linearizable: no order of the operations explains %v", op),
+		}
+	}
+	return err
+}

@@ -1,0 +1,175 @@
+package predicate
+
+import (
+	"bytes"
+	"encoding/json"
+	"slices"
+
+	"molly/node"
+)
+
+// Eval reports whether the predicate holds now.
+func (p *Predicate) Eval(w *node.World) bool { return p.NewCache().Eval(w, -1) }
+
+// Cache evaluates a predicate along one execution. It keeps the decoded node states, and records
+// which paths resolved and which comparisons held; see Cover.
+type Cache struct {
+	p      *Predicate
+	states []any // decoded JSON
+	known  []bool
+	terms  []termUse // by term index
+}
+
+// NewCache returns an empty cache.
+func (p *Predicate) NewCache() *Cache {
+	n := len(p.nodes)
+	return &Cache{p, make([]any, n), make([]bool, n), make([]termUse, len(p.terms))}
+}
+
+// Eval reports whether the predicate holds now. Only the node moved has taken steps since the last
+// call; -1 means that any node may have.
+func (c *Cache) Eval(w *node.World, moved int) bool {
+	if moved < 0 || len(c.p.nodes) != len(w.System.Nodes) {
+		clear(c.known)
+	} else {
+		c.known[moved] = false
+	}
+	return c.or(w, c.p.root)
+}
+
+// or does not short-circuit, because a false operand would hide a mistake in the next one.
+func (c *Cache) or(w *node.World, o *orNode) (holds bool) {
+	for _, conjunction := range o.And {
+		all := true
+		for _, n := range conjunction.Not {
+			all = c.term(w, n) != n.Not && all
+		}
+		holds = holds || all
+	}
+	return holds
+}
+
+func (c *Cache) term(w *node.World, n *notNode) (holds bool) {
+	switch {
+	case n.Group != nil:
+		return c.or(w, n.Group)
+	case n.Bad:
+		return w.Violation() != nil
+	}
+	use := &c.terms[n.index]
+	if n.Tuple != nil {
+		holds = c.some(w, n.Tuple, use)
+	} else {
+		holds = c.compare(w, n.Compare, use)
+	}
+	use.held = use.held || holds
+	return holds
+}
+
+func (c *Cache) state(w *node.World, i int) any {
+	if !c.known[i] {
+		c.states[i], c.known[i] = decode(w.VisibleState(i)), true
+	}
+	return c.states[i]
+}
+
+// Value converts a state to generic JSON: maps, slices, strings, json.Number, booleans and nil.
+func Value(state any) any {
+	text, _ := json.Marshal(state) // nil on error
+	return decode(text)
+}
+
+func decode(text []byte) (v any) {
+	d := json.NewDecoder(bytes.NewReader(text))
+	d.UseNumber()
+	if d.Decode(&v) != nil {
+		return nil
+	}
+	return v
+}
+
+func (c *Cache) compare(w *node.World, n *compareNode, use *termUse) bool {
+	return c.quantify(n.Left, -1, func(i int) bool {
+		left, found := c.resolve(w, i, n.Left, n.Want, &use.paths[0])
+		switch {
+		case n.Op == "":
+			return found && use.compare(left, "==", true)
+		case n.Want != nil:
+			return found && use.compare(left, n.Op, n.Want.value())
+		}
+		// any.x == any.x would always hold if a node were compared with itself.
+		skip := -1
+		if n.Left.suffix == n.Right.suffix {
+			skip = i
+		}
+		return c.quantify(n.Right, skip, func(j int) bool {
+			if j == skip && n.Left.Node != n.Right.Node {
+				return n.Left.Node == "all"
+			}
+			right, ok := c.resolve(w, j, n.Right, nil, &use.paths[1])
+			// Null stands for "no value yet", which neither agrees nor disagrees with another node.
+			return found && ok && left != nil && right != nil && use.compare(left, n.Op, right)
+		})
+	})
+}
+
+// quantify evaluates holds for the node of a path, or for any or all nodes other than skip.
+func (c *Cache) quantify(path *pathNode, skip int, holds func(i int) bool) bool {
+	if path.Node != "any" && path.Node != "all" {
+		return holds(slices.Index(c.p.nodes, path.Node))
+	}
+	some, all := false, true
+	for i := range c.p.nodes {
+		if i != skip {
+			ok := holds(i)
+			some, all = some || ok, all && ok
+		}
+	}
+	return path.Node == "any" && some || path.Node == "all" && all
+}
+
+// resolve returns the value of a path at a node. The literal is what it is compared with, or nil.
+func (c *Cache) resolve(
+	w *node.World, i int, path *pathNode, literal *valueNode, use *pathUse,
+) (any, bool) {
+	if path.suffix == ".@status" {
+		use.resolved = true
+		return w.Status(i).String(), true
+	}
+	v, depth := follow(c.state(w, i), path.Steps)
+	found := depth == len(path.Steps)
+	if path.suffix == ".status" && literal.isStatus() {
+		use.resolved, use.ambiguous = true, use.ambiguous || found
+		return w.Status(i).String(), true
+	}
+	if found {
+		use.resolved = true
+	} else {
+		use.miss(v, depth)
+	}
+	return v, found
+}
+
+func (n *valueNode) isStatus() bool {
+	return n != nil && slices.Contains([]any{"new", "up", "down"}, n.value())
+}
+
+// some looks for a tuple among those that hold at the nodes' last steps.
+func (c *Cache) some(w *node.World, t *tupleNode, use *termUse) (holds bool) {
+	program, ok := w.Node(0).(interface{ Arities() map[string]int })
+	if ok && use.arities == nil {
+		use.arities = program.Arities()
+	}
+	for i := range c.p.nodes {
+		state, _ := c.state(w, i).(map[string]any)
+		relations, _ := state["holds"].(map[string]any)
+		rows, _ := relations[t.Relation].([]any)
+		for _, row := range rows {
+			if cells, ok := row.([]any); ok && len(cells) == len(t.Args) {
+				use.paths[0].resolved = true
+				holds = use.fits(cells, t.Args) || holds
+			}
+		}
+	}
+	return holds
+}

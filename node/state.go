@@ -1,0 +1,67 @@
+package node
+
+import (
+	"encoding/json"
+	"fmt"
+)
+
+// Durable is a node that can show its stable storage.
+type Durable interface {
+	// StableState returns the part of State that survives a crash.
+	StableState() any
+}
+
+// VisibleState returns the JSON state of a node as conditions see it. A node that is not up shows
+// only its stable storage, or nil. If the state cannot be encoded, the execution fails; see Err.
+func (w *World) VisibleState(i int) json.RawMessage {
+	var state any
+	if w.status[i] == Up {
+		state = w.nodes[i].State()
+	} else if durable, ok := w.nodes[i].(Durable); ok && w.status[i] == Down {
+		state = durable.StableState()
+	} else {
+		return nil
+	}
+	if text, ok := state.(json.RawMessage); ok {
+		return text
+	}
+	text, err := json.Marshal(state)
+	if invalid, ok := state.(InvalidState); ok {
+		err = invalid
+	}
+	if err != nil {
+		w.Fail(fmt.Errorf("the state of %s after event %d cannot be encoded as JSON: %w",
+			w.System.Nodes[i], len(w.events)-1, err))
+		return nil
+	}
+	return text
+}
+
+// InvalidState is returned by a State method that cannot encode the state. Viewers show its text,
+// and conditions treat it as an error.
+type InvalidState string
+
+func (s InvalidState) Error() string { return string(s) }
+
+// digest is the hash of a node's state, where it is to be recorded.
+func (w *World) digest(i int) uint64 {
+	if !w.Digests {
+		return 0
+	}
+	return w.DigestOf(i)
+}
+
+// DigestOf is a hash of a node's state; zero before it starts.
+func (w *World) DigestOf(i int) uint64 {
+	if w.status[i] == New {
+		return 0
+	}
+	if d, ok := w.nodes[i].(Digester); ok {
+		return d.Digest()
+	}
+	text, err := json.Marshal(w.nodes[i].State())
+	if err != nil {
+		text = []byte(err.Error())
+	}
+	return Hash(text)
+}
