@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"molly/node"
+	"molly/node/trace"
 )
 
 // Options say how far an exploration goes.
@@ -31,6 +32,7 @@ type Options struct {
 type Found struct {
 	Actions   []node.Action // all of them, the prefix included
 	Violation *node.Violation
+	Trace     *trace.Trace
 }
 
 // Method is how an exploration is done.
@@ -114,6 +116,8 @@ func runSearch(ctx context.Context, s *Space, o Options, run func(*search) error
 	if err == nil {
 		x.requireBounds()
 		err = x.recheck(ctx)
+	} else if errors.Is(err, errEnough) && len(x.result.Violations) > 0 {
+		err = cmp.Or(trace.CheckDeterminism(ctx, x.world, 0), err) // the trace must replay
 	}
 	x.result.Count = x.count
 	x.result.Complete = err == nil
@@ -168,14 +172,23 @@ func (x *search) judge(e *node.Event) error {
 	i := slices.IndexFunc(list, func(g Found) bool { return g.Violation.Fingerprint == v.Fingerprint })
 	switch {
 	case i < 0:
+		f.Trace = x.record(e)
 		x.result.Violations = append(list, f)
 	case len(f.Actions) < len(list[i].Actions):
+		f.Trace = x.record(e)
 		list[i] = f
 	}
 	if !x.options.All {
 		return errEnough
 	}
 	return nil
+}
+
+// record returns the trace of the current execution up to an event.
+func (x *search) record(last *node.Event) *trace.Trace {
+	t := trace.Of(x.world, trace.Header{})
+	t.Records = t.Records[:last.Index+1]
+	return t
 }
 
 // ended counts an execution that has come to its end.

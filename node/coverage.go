@@ -17,6 +17,8 @@ type Coverage struct {
 	Operations map[string]bool // by function invoked: whether one completed with ok
 	Conditions map[string]bool // by comparison in a condition: whether it held in some state
 	Warnings   map[string]bool // a set of messages for the user
+	// Checked is false if there was neither an invariant checker nor a client operation.
+	Checked bool
 	// Single marks the coverage of one replayed execution, which need not reach everything.
 	Single bool
 
@@ -71,6 +73,7 @@ func (c *Coverage) Add(w *World, from int) {
 	for _, e := range w.events[from:] {
 		c.addEvent(e)
 	}
+	c.Checked = c.Checked || len(w.oracles)+len(w.Operations()) > 0
 	for _, op := range w.Operations() {
 		mark(c.Operations, op.F, op.Outcome == history.OK)
 		c.Require("operations", op.Outcome == history.OK || c.Single, func() string {
@@ -116,6 +119,7 @@ func (c *Coverage) Merge(other *Coverage) {
 			mark(into, name, reached)
 		}
 	}
+	c.Checked = c.Checked || other.Checked
 	merge(c.Messages, other.Messages)
 	merge(c.Timers, other.Timers)
 	merge(c.Operations, other.Operations)

@@ -112,3 +112,9 @@ type Violation struct {
 	Text        string `json:"text"`            // for people
 	Nodes       []int  `json:"nodes,omitempty"` // the witnesses: nodes whose states it speaks of
 }
+
+// Summary returns the first line of the text, which may go on with the output of a process.
+func (v Violation) Summary() string {
+	line, _, _ := strings.Cut(v.Text, "\n")
+	return line
+}

@@ -125,7 +125,7 @@ func (e *FieldError) Error() string { return e.Field + ": " + e.Problem }
 
 // check checks what does not depend on a system.
 func (p *Plan) check() error {
-	for name, n := range map[string]int{"events": p.Events, "externals": p.Externals, "fair": p.Fair, "skew": p.Skew, "idle": p.Idle} {
+	for name, n := range map[string]int{"events": p.Events, "externals": p.Externals, "fair": p.Fair, "skew": p.Skew, "idle": p.Idle, "down": p.Down} {
 		if n < 0 {
 			return &FieldError{name, fmt.Sprintf("%d is less than 0", n)}
 		}

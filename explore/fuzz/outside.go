@@ -68,6 +68,9 @@ func (k *Walker) kinds() (weights [kinds]uint64) {
 	if c.command > 0 && slices.ContainsFunc(c.commands, func(x command) bool { return k.askable(&x) > 0 }) {
 		weights[ask] = c.command
 	}
+	if c.plan.Down > 0 && len(k.down) >= c.plan.Down {
+		weights[crash] = 0
+	}
 	if k.recovering {
 		weights[crash], weights[cut], weights[partition] = 0, 0, 0
 	}

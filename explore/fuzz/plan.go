@@ -47,6 +47,8 @@ type Plan struct {
 	Swarm bool `json:"swarm,omitempty"`
 	// Idle is how many faults a run injects while no message or timer is enabled. 0 means no bound.
 	Idle int `json:"idle,omitempty"`
+	// Down is how many nodes may be down at a time. 0 means no bound.
+	Down int `json:"down,omitempty"`
 	// ReliableSelf exempts the messages that a node sends to itself from drops and duplication.
 	ReliableSelf bool `json:"reliable_self,omitempty"`
 }

@@ -35,6 +35,8 @@ func (r *Result) Inconclusive() []string {
 	switch {
 	case len(r.Violations) > 0:
 		return nil
+	case r.Ended == Interrupted:
+		return []string{"the campaign did not finish"}
 	case r.Runs == 0:
 		return []string{"no run completed"}
 	case r.Nondeterminism != nil:
@@ -45,7 +47,7 @@ func (r *Result) Inconclusive() []string {
 
 // Passed reports whether the campaign finished, evaluated its properties and found no violation.
 func (r *Result) Passed() bool {
-	return r.Ended != Interrupted && r.Ended != "" && len(r.Violations)+len(r.Inconclusive()) == 0
+	return r.Ended != "" && len(r.Violations)+len(r.Inconclusive()) == 0
 }
 
 // Ending is why a campaign ended.

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"strings"
 
 	"molly/node"
 	"molly/node/trace"
@@ -115,7 +114,7 @@ func (l *lab) examine(w *node.World, run int) *Violation {
 	}
 	h := l.Header
 	h.Seed = seedOf(l.Seed, run)
-	h.About, _, _ = strings.Cut(v.Text, "\n")
+	h.About = v.Summary()
 	v.Trace = trace.Of(w, h)
 	w.Close()
 	again, err := trace.Replay(l.System, v.Trace)

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"molly/node"
 	"molly/node/trace"
@@ -136,9 +135,8 @@ func (r *reduction) replayed() []*node.Event {
 // ended.
 func (r *reduction) finish(t *trace.Trace) error {
 	h := t.Header
-	summary, _, _ := strings.Cut(r.violation().Text, "\n")
 	h.About = fmt.Sprintf("%s: minimized from %d to %d events (external: %d to %d) in %d executions",
-		summary, len(t.Records), len(r.best), countExternal(t), externals(r.best), r.result.Executions)
+		r.violation().Summary(), len(t.Records), len(r.best), countExternal(t), externals(r.best), r.result.Executions)
 	r.result.Violation = r.violation()
 	if r.ctx.Err() != nil {
 		r.result.Ending, r.result.Trace = Interrupted, &trace.Trace{Header: h}

@@ -11,7 +11,7 @@ import (
 // Text writes the result for people: what is violated, the sizes by stage, and the steps that are left.
 func (r *Result) Text(out io.Writer) error {
 	var b bytes.Buffer
-	fmt.Fprintf(&b, "%s\n\n", r.Violation.Text)
+	fmt.Fprintf(&b, "%s\n\n", r.Violation.Summary())
 	table := tabwriter.NewWriter(&b, 0, 0, 2, ' ', tabwriter.AlignRight)
 	fmt.Fprintln(table, "events\tinternal\texternal\texecutions\t")
 	for _, s := range r.Stages {
@@ -108,7 +108,7 @@ func ranges(list []int) string {
 func (l Left) said(others int) string {
 	violated := "no violation"
 	if l.Violation != nil {
-		violated = "another violation: " + l.Violation.Text
+		violated = "another violation: " + l.Violation.Summary()
 	}
 	if l.Fit == others {
 		return fmt.Sprintf("the other %d still run, %s", others, violated)

@@ -31,7 +31,7 @@ func (t *Table) Add(r *Result) error {
 	if t.Paint != nil {
 		status = t.Paint(r.Status, status)
 	}
-	text := strings.ReplaceAll(r.String(), "\n", " ")
+	text := strings.ReplaceAll(r.String(), "\n", "\n    ")
 	if r.Accepted {
 		text += "; accepted"
 	}

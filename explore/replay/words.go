@@ -1,6 +1,7 @@
 package replay
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -20,7 +21,7 @@ func (r *Result) Problem() string {
 	case Unreadable:
 		return r.Err.Error()
 	case Undecided:
-		return fmt.Sprintf("timed out after %v", r.Limit)
+		return cmp.Or(r.Gap, fmt.Sprintf("timed out after %v", r.Limit))
 	case NotReached:
 		return "not reached: resource limit exceeded"
 	}
@@ -58,6 +59,9 @@ func (r *Result) violated() string {
 	}
 	if r.Difference != nil {
 		text += "; " + r.followed()
+	}
+	if !r.Same() {
+		text += "\n" + r.Violation.Text
 	}
 	return text
 }

@@ -39,7 +39,7 @@ func ShiViz(w io.Writer, t *trace.Trace) error {
 		}
 		event := r.String()
 		if r.Violation != nil {
-			event += " (violated: " + r.Violation.Text + ")"
+			event += " (violated: " + r.Violation.Summary() + ")"
 		}
 		fmt.Fprintf(&out, "%s\n%s %s\n", event, text, r.Node)
 	}

@@ -48,3 +48,6 @@ func NewMinimize(file, output string, r *reduce.Result) Minimize {
 
 // NewReplay returns the result of replaying traces.
 func NewReplay(list []*replay.Result) Replay { return nodejson.NewReplay(list) }
+
+// NodeCoverage is what the executions of a search exercised.
+type NodeCoverage = nodejson.NodeCoverage

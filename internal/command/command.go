@@ -11,6 +11,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -20,6 +21,7 @@ import (
 	"molly/internal/process"
 	"molly/internal/terminal"
 	"molly/internal/usage"
+	"molly/node"
 	"molly/node/trace"
 )
 
@@ -32,6 +34,7 @@ type Set struct {
 	target *cobra.Command
 	// common has only those common flags.
 	common *pflag.FlagSet
+	jobs   uint // 0: the default of the target
 }
 
 // New returns the commands for the targets of a resolver.
@@ -54,13 +57,18 @@ func (s *Set) TargetFlags() *pflag.FlagSet { return s.target.Flags() }
 // with Tool.Bound before it runs one.
 func (s *Set) Commands() []*cobra.Command {
 	var targetFlags []string
-	s.TargetFlags().VisitAll(func(f *pflag.Flag) { targetFlags = append(targetFlags, f.Name) })
+	s.TargetFlags().VisitAll(func(f *pflag.Flag) {
+		if !slices.Contains(propertyFlags, f.Name) {
+			targetFlags = append(targetFlags, f.Name)
+		}
+	})
 	list := []*cobra.Command{
 		s.debugCommand(), s.stepCommand(), s.traceCommand(), s.fuzzCommand(),
 		s.minimizeCommand(), s.replayCommand(), s.exploreCommand(),
 	}
 	for _, c := range list {
 		process.MemoryFlag(c)
+		usage.Flags(c, "Properties", propertyFlags...)
 		usage.Flags(c, "Target", targetFlags...)
 		usage.Flags(c, "Resource limits", "timeout", "timeout-each", "max-memory")
 		s.describe(c)
@@ -93,7 +101,11 @@ func (s *Set) failure(err error) error {
 	if err == nil {
 		return nil
 	}
-	return cmp.Or(context.Cause(s.Context()), err)
+	cause := context.Cause(s.Context())
+	if cause != nil && errors.As(err, new(*node.HangError)) {
+		s.Complain(err.Error())
+	}
+	return cmp.Or(cause, err)
 }
 
 // traceFailure is failure for an error from executing the trace in file.
@@ -106,4 +118,12 @@ func (s *Set) traceFailure(file string, err error) error {
 		err = cli.Exit(cli.Violation, err.Error())
 	}
 	return s.failure(err)
+}
+
+// printed drops the message of an outcome if the text on standard output already has it.
+func (s *Set) printed(err error) error {
+	if o, ok := errors.AsType[*cli.Outcome](err); ok && s.Output.IsText() {
+		return cli.Exit(o.Code, "")
+	}
+	return err
 }

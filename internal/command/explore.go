@@ -174,8 +174,10 @@ func (s Subject) Explore(ctx context.Context, x *Explore) (*Explored, error) {
 		if failed := s.fewest(ctx, x, out); failed != nil {
 			return nil, failed
 		}
-	case r.Complete:
+	case r.Certified():
 		out.Verdict = Certified
+	case r.Complete:
+		out.Reason = strings.Join(r.Coverage.Gaps(), "; ")
 	case err == nil:
 		out.Reason = fmt.Sprintf("reached the limit of --executions %d", x.Executions)
 	}
@@ -214,14 +216,8 @@ func (s Subject) fewest(ctx context.Context, x *Explore, out *Explored) error {
 		found = a.Found
 	}
 	out.Least = a.Found != nil || a.None(g)
-	w := node.NewWorld(s.System)
-	defer w.Close()
-	for _, action := range found.Actions {
-		if _, err := w.Do(action); err != nil {
-			return fmt.Errorf("%s is not deterministic: %w", s.System.Name, err)
-		}
-	}
-	out.Trace = trace.Of(w, trace.Header{Options: s.Words, About: "found by molly explore"})
+	out.Trace = found.Trace
+	out.Trace.Options, out.Trace.About = s.Words, "found by molly explore"
 	if x.Output == "" {
 		return nil
 	}

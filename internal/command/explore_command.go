@@ -40,7 +40,7 @@ func (s *Set) explore(x *Explore, args []string) error {
 	if r == nil {
 		return s.failure(err)
 	}
-	return cmp.Or(s.printExplore(x, r), exploreOutcome(r, err))
+	return cmp.Or(s.printExplore(x, r), s.printed(exploreOutcome(r, err)))
 }
 
 // exploreOutcome decides the exit code of explore. err is the reason for an early stop, if any.

@@ -7,6 +7,7 @@ import (
 
 	"molly/explore"
 	"molly/internal/numeral"
+	"molly/internal/render/nodetext"
 	"molly/node"
 )
 
@@ -17,10 +18,14 @@ func (x *Explored) Text(out io.Writer) error {
 	case Certified:
 		fmt.Fprintf(&b, "certified: no violation within the bounds\n")
 	case Undecided:
-		fmt.Fprintf(&b, "undecided: %s; no violation found, but the search is incomplete\n", x.Reason)
+		b.WriteString("undecided: " + x.Reason)
+		if !x.Complete {
+			b.WriteString("; no violation found, but the search is incomplete")
+		}
+		b.WriteByte('\n')
 	case Violated:
 		v := x.violation()
-		fmt.Fprintf(&b, "violated: %s\n\n", v.Text)
+		fmt.Fprintf(&b, "violated: %s\n\n", v.Summary())
 		if err := x.Trace.Text(&b); err != nil {
 			return err
 		}
@@ -29,6 +34,9 @@ func (x *Explored) Text(out io.Writer) error {
 	fmt.Fprintf(&b, "\nexplored: %s\n", x.Bounds())
 	fmt.Fprintf(&b, "%s by %s, %d blocked; %s executed; longest execution: %s after the setup\n", numeral.Count(x.Executions, "execution"), x.Method, x.Blocked,
 		numeral.Count(x.Count.Events, "event"), numeral.Count(x.Depth, "event"))
+	if x.Verdict != Violated {
+		b.WriteString(nodetext.Coverage(x.Coverage))
+	}
 	_, err := io.WriteString(out, b.String())
 	return err
 }
@@ -75,9 +83,6 @@ func (x *Explored) Bounds() string {
 	}
 	if x.Options.Events > 0 {
 		list = append(list, fmt.Sprintf("at most %s after the setup", numeral.Count(x.Options.Events, "event")))
-	}
-	if s.System.Oracle == nil {
-		list = append(list, "no invariant, only panics are detected")
 	}
 	return strings.Join(list, "; ")
 }

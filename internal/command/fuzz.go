@@ -26,6 +26,8 @@ type Fuzz struct {
 	Save  string        // a folder for the traces of violations, or ""
 	All   bool          // each trace, not only the shortest of each violation
 	Tell  func(string)  // hears now and then how far it is; nil: nobody
+
+	minEvents int
 }
 
 // Found is what Fuzz did and found.
@@ -55,6 +57,7 @@ func (s Subject) Fuzz(ctx context.Context, o Fuzz) (*Found, error) {
 	c := fuzz.Campaign{
 		System: s.System, Plan: o.Plan, Seed: o.Seed, Runs: o.Runs, Until: o.Until, All: o.All, Header: trace.Header{Options: s.Words},
 	}
+	c.MinEvents = o.minEvents
 	c.Keep = func(v fuzz.Violation) error {
 		if f.first == 0 {
 			f.first = time.Since(begin)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -24,9 +25,11 @@ func (s *Set) fuzzCommand() *cobra.Command {
 		RunE:  func(_ *cobra.Command, args []string) error { return s.fuzz(&f, args) },
 	}
 	f.Register(c.Flags())
+	s.registerJobs(c.Flags())
 	s.RegisterFormat(c, new(bool))
 	process.TimeFlag(c)
-	usage.Flags(c, "Plan", "plan", "show-plan", "events", "externals", "fair", "skew", "wait")
+	usage.Flags(c, "Plan", "plan", "show-plan", "swarm", "idle", "down",
+		"events", "externals", "fair", "skew", "wait")
 	usage.Flags(c, "Weights, relative to 1 for a delivery", "timer", "command", "drop", "duplicate",
 		"crash", "restart", "lose", "cut", "heal", "partition", "reunite")
 	return c
@@ -44,13 +47,16 @@ func (s *Set) fuzz(f *FuzzFlags, args []string) error {
 	if found == nil {
 		return s.failure(err)
 	}
-	return cmp.Or(s.printFuzz(t, found), fuzzOutcome(found, s.failure(err)))
+	return cmp.Or(s.printFuzz(t, found), s.printed(fuzzOutcome(found, s.failure(err))))
 }
 
 // fuzzOutcome decides the exit code of fuzz. err is the reason for an early stop, if any.
 func fuzzOutcome(found *Found, err error) error {
 	if len(found.Violations) > 0 && (err == nil || errors.Is(err, context.DeadlineExceeded)) {
 		return cli.Exit(cli.Violation, "")
+	}
+	if err == nil && !found.Passed() {
+		return cli.Exit(cli.Inconclusive, strings.Join(found.Inconclusive(), "; "))
 	}
 	return err
 }

@@ -38,7 +38,7 @@ func (f *FuzzFlags) Register(flags *pflag.FlagSet) {
 	o := &f.fuzz
 	flags.Uint64Var(&o.Seed, "seed", 1, "random `seed`")
 	flags.IntVar(&o.Runs, "runs", 0,
-		fmt.Sprintf("run `N` executions (default %d; unlimited with --time)", defaultRuns))
+		fmt.Sprintf("run `N` executions (default %d, or more if they are short; unlimited with --time)", defaultRuns))
 	flags.DurationVar(&o.Time, "time", 0, "start no new run after this `time`, such as 30s or 10m")
 	flags.IntVar(&o.Until, "until", 1, "stop after `N` distinct violations (0: never)")
 	flags.StringVar(&o.Save, "save", "", "save a trace of each violation in `dir`")
@@ -51,6 +51,8 @@ func (f *FuzzFlags) Register(flags *pflag.FlagSet) {
 	flags.StringArrayVar(&f.waits, "wait", nil,
 		"delay external events until this `condition` holds, or until quiescence (repeatable)")
 	p := &f.given
+	flags.BoolVar(&p.Swarm, "swarm", false,
+		"vary the weights and the scheduling policy per run (on in the default plan)")
 	for name, n := range integers(p) {
 		flags.IntVar(n, name, 0, planUsage[name])
 	}
@@ -65,6 +67,8 @@ var planUsage = map[string]string{
 	"externals": "limit each run to `N` external events",
 	"fair":      "switch to a fair schedule once a node has fired `N` timers (0: never)",
 	"skew":      "let a node fire at most `N` more timers than another (0: unlimited)",
+	"idle":      "inject at most `N` faults per run while the system is idle (0: unlimited)",
+	"down":      "keep at most `N` nodes down at a time (0: unlimited)",
 	"drop":      "`weight` of dropping a message",
 	"duplicate": "`weight` of duplicating a message",
 	"crash":     "`weight` of a crash, per running node",
@@ -79,7 +83,10 @@ var planUsage = map[string]string{
 
 // integers are the numbers of a plan that are flags.
 func integers(p *fuzz.Plan) map[string]*int {
-	return map[string]*int{"events": &p.Events, "externals": &p.Externals, "fair": &p.Fair, "skew": &p.Skew}
+	return map[string]*int{
+		"events": &p.Events, "externals": &p.Externals, "fair": &p.Fair, "skew": &p.Skew,
+		"idle": &p.Idle, "down": &p.Down,
+	}
 }
 
 // weights are the weights of a plan that are flags.
@@ -123,12 +130,12 @@ func (f *FuzzFlags) ask(s Subject) (Fuzz, error) {
 	if o.All && o.Save == "" {
 		return o, errors.New("--all requires --save")
 	}
-	if o.Runs == 0 && o.Time == 0 {
-		o.Runs = defaultRuns
-	}
 	var err error
 	if o.Plan, err = f.plan(s); err != nil {
 		return o, err
+	}
+	if o.Runs == 0 && o.Time == 0 {
+		o.Runs, o.minEvents = defaultRuns, fuzz.DefaultMinEvents(s.System, o.Plan)
 	}
 	if err := o.Plan.Check(s.System); err != nil {
 		return o, fmt.Errorf("invalid plan: %w", err)
@@ -160,6 +167,9 @@ func (f *FuzzFlags) plan(s Subject) (fuzz.Plan, error) {
 		if f.flags.Changed(name) {
 			*weight = *weights(&f.given)[name]
 		}
+	}
+	if f.flags.Changed("swarm") {
+		p.Swarm = f.given.Swarm
 	}
 	for _, condition := range f.waits {
 		p.Waits = append(p.Waits, fuzz.Wait{For: condition})

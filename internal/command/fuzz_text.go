@@ -12,6 +12,7 @@ import (
 
 	"molly/explore/fuzz"
 	"molly/internal/numeral"
+	"molly/internal/render/nodetext"
 )
 
 // Text says in words what was found.
@@ -30,13 +31,18 @@ func (f *Found) Text(w io.Writer) error {
 	if f.Broken > 0 {
 		fmt.Fprintf(&b, "  in %s a node stopped responding, first in run %d: %s\n", count(f.Broken, "run"), f.FirstBroken, f.WhyBroken)
 	}
+	if len(f.Violations) == 0 {
+		b.WriteString(nodetext.Coverage(f.Coverage))
+	}
 	switch f.Ended {
 	case fuzz.Interrupted:
 		fmt.Fprintf(&b, "%s: results are partial\n", cmp.Or(f.stopped, "interrupted"))
 	case fuzz.Stopped:
 		b.WriteString("stopped after --time\n")
 	}
-	if len(f.Violations) == 0 {
+	if reasons := f.Inconclusive(); len(reasons) > 0 {
+		fmt.Fprintf(&b, "undecided: %s\n", strings.Join(reasons, "\nundecided: "))
+	} else if len(f.Violations) == 0 {
 		b.WriteString("no violation\n")
 	} else {
 		fmt.Fprintf(&b, "%s, the first after %.1f s\n\n", count(len(f.Violations), "violation"), f.first.Seconds())

@@ -1,7 +1,9 @@
 package command
 
 import (
+	"cmp"
 	"fmt"
+	"strings"
 
 	"molly/explore/replay"
 	"molly/export/junit"
@@ -32,8 +34,9 @@ func (f *Found) junit(name string) error {
 	}
 	report := junit.Suites{Name: "molly fuzz"}
 	suite := traces.Found(f.name(), list)
-	if len(list) == 0 && f.stopped != "" {
-		problem := &junit.Problem{Message: f.stopped, Type: string(Undecided)}
+	if reasons := f.Inconclusive(); len(reasons) > 0 {
+		reason := cmp.Or(f.stopped, strings.Join(reasons, "; "))
+		problem := &junit.Problem{Message: reason, Type: string(Undecided)}
 		suite = junit.Suite{Name: f.name()}
 		suite.Add(junit.Case{Name: "no violation", Class: f.name(), Error: problem})
 	}

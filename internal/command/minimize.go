@@ -23,10 +23,12 @@ type Minimize struct {
 	Tell   func(string) // hears how far it is; nil: nobody
 
 	levels []string
+	flags  *pflag.FlagSet
 }
 
 // Register registers the flags.
 func (m *Minimize) Register(f *pflag.FlagSet) {
+	m.flags = f
 	var names []string
 	for _, l := range schedule.Levels() {
 		names = append(names, l.String())
@@ -41,9 +43,9 @@ func (m *Minimize) Register(f *pflag.FlagSet) {
 	f.BoolVar(&m.NoDiverge, "no-diverge", false,
 		"abandon a candidate when it reaches a state that is not in the trace")
 	f.IntVar(&m.Runs, "runs", reduce.DefaultRuns,
-		"end the random search after `N` runs without progress (0: skip it)")
+		"end the random search after `N` runs without progress (0: skip it; the default is 1/20 for processes)")
 	f.IntVar(&m.Exhaust, "exhaust", reduce.DefaultExhaust,
-		"spend at most `N` events on the exhaustive search (0: skip it)")
+		"spend at most `N` events on the exhaustive search (0: skip it; the default is 1/20 for processes)")
 	f.Uint64Var(&m.Seed, "seed", 1, "`seed` for the random search")
 	f.BoolVar(&m.Timing, "timing", false, "print the duration of each stage to standard error")
 }
@@ -76,6 +78,13 @@ func (m *Minimize) options() (reduce.Options, error) {
 	}
 	if o.Exhaust == 0 {
 		o.Stages &^= reduce.Smallest
+	}
+	// The engine scales the default budgets to the cost of the target.
+	if m.flags != nil && !m.flags.Changed("runs") && o.Runs == reduce.DefaultRuns {
+		o.Runs = 0
+	}
+	if m.flags != nil && !m.flags.Changed("exhaust") && o.Exhaust == reduce.DefaultExhaust {
+		o.Exhaust = 0
 	}
 	if m.Output != "" {
 		if _, err := os.Stat(filepath.Dir(m.Output)); err != nil {

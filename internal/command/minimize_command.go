@@ -38,6 +38,7 @@ func (s *Set) minimizeCommand() *cobra.Command {
 	f.draw.RegisterWidth(c)
 	usage.Flags(c, "Search", "match", "schedules", "no-diverge", "runs", "seed", "exhaust", "executions")
 	f.exec.Register(c)
+	s.registerJobs(c.Flags())
 	process.TimeFlag(c)
 	return c
 }

@@ -45,7 +45,14 @@ const untilSteps = 12
 
 // Debug serves the debugger's page until the context ends, which is no error.
 func (s Subject) Debug(ctx context.Context, d Debug) error {
-	x, err := session.New(s.System)
+	_, err := node.Watch(ctx, s.System, func(ctx context.Context, system *node.System) (any, error) {
+		return nil, s.serve(ctx, system, d)
+	})
+	return err
+}
+
+func (s Subject) serve(ctx context.Context, system *node.System, d Debug) error {
+	x, err := session.New(system)
 	if err != nil {
 		return err
 	}
@@ -89,7 +96,14 @@ type Step struct {
 // Step runs a script. The error is one of script.Runner, or says that the execution cannot be saved, which it is also
 // where the script fails.
 func (s Subject) Step(ctx context.Context, o Step) error {
-	x, err := session.New(s.System)
+	_, err := node.Watch(ctx, s.System, func(ctx context.Context, system *node.System) (any, error) {
+		return nil, s.runScript(ctx, system, o)
+	})
+	return err
+}
+
+func (s Subject) runScript(ctx context.Context, system *node.System, o Step) error {
+	x, err := session.New(system)
 	if err != nil {
 		return err
 	}
@@ -113,9 +127,11 @@ func (s Subject) Step(ctx context.Context, o Step) error {
 
 // Check does a trace again and returns how many events it has. The error is that of trace.Replay.
 func (s Subject) Check(t *trace.Trace) (events int, err error) {
-	w, err := trace.Replay(s.System, t)
-	if w != nil {
-		defer w.Close()
-	}
-	return len(t.Records), err
+	return node.Watch(context.Background(), s.System, func(_ context.Context, system *node.System) (int, error) {
+		w, err := trace.Replay(system, t)
+		if w != nil {
+			defer w.Close()
+		}
+		return len(t.Records), err
+	})
 }

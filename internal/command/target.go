@@ -53,13 +53,19 @@ func (s *Set) merge(header []string, given Settings) (Settings, error) {
 	return recorded.Override(given), err
 }
 
+const maxJobs = 1024
+
 func (s *Set) resolve(all Settings) (*Target, error) {
 	var common Common
 	if _, err := all.Filter(s.isCommon).Assign(common.flags()); err != nil {
 		return nil, err
 	}
 	own := all.Filter(func(x Setting) bool { return !s.isCommon(x) })
-	return s.resolver.Open(s.Context(), own, common)
+	t, err := s.resolver.Open(s.Context(), own, common)
+	if err == nil && s.jobs > 0 {
+		t.System.Jobs = int(min(s.jobs, maxJobs))
+	}
+	return t, err
 }
 
 // SourceError is a resolver's error with diagnostics about the target's source code.

@@ -6,13 +6,13 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/spf13/pflag"
 
 	"molly/failure"
 	"molly/internal/command"
 	"molly/internal/flagvalue"
+	"molly/internal/shell"
 )
 
 // flags are the flags of molly that select a target.
@@ -36,7 +36,8 @@ func (f *flags) register(set *pflag.FlagSet) {
 	set.StringArrayVar(&o.Processes, "process", nil,
 		"run a node as a process: `NAME=COMMAND` (repeatable; docs/processes.md)")
 	set.StringVar(&o.Listen, "listen", "", "wait on `address` for the processes in --nodes to register")
-	set.DurationVar(&o.Answer, "answer", 5*time.Second, "maximum `time` for a process to respond")
+	set.BoolVar(&o.AllowExit, "allow-exit", false,
+		"treat a process that exits or breaks the protocol as crashed, not as a violation")
 	command.Executes(set, "process", "listen")
 }
 
@@ -55,6 +56,9 @@ func (o Options) Words(args []string) []string {
 	list = append(list.Add("bug", o.Bugs...), o.Settings()...).Add("process", o.Processes...)
 	if o.Listen != "" {
 		list = list.Add("listen", o.Listen)
+	}
+	if o.AllowExit {
+		list = append(list, command.Setting{Flag: "allow-exit", Value: "true", Switch: true})
 	}
 	return list.Words()
 }
@@ -76,7 +80,8 @@ func (o Options) source(args []string) string {
 	}
 	for _, p := range o.Processes {
 		_, line, _ := strings.Cut(p, "=")
-		for _, word := range slices.Backward(strings.Fields(line)) { // a script follows its interpreter
+		words, _ := shell.Split(line)                 // the target is open, so it is valid
+		for _, word := range slices.Backward(words) { // a script follows its interpreter
 			if isFile(word) {
 				return filepath.Clean(word)
 			}

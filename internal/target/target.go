@@ -11,13 +11,13 @@ import (
 	"net"
 	"path/filepath"
 	"strings"
-	"time"
 
 	"molly"
 	"molly/datalog"
 	"molly/explore/fuzz"
 	"molly/internal/command"
 	"molly/internal/nearest"
+	"molly/internal/shell"
 	"molly/node"
 	"molly/node/dedalus"
 	"molly/node/process"
@@ -33,7 +33,7 @@ type Options struct {
 	Bugs            []string // of a sample
 	Processes       []string // NAME=COMMAND, with its arguments
 	Listen          string   // an address at which processes register
-	Answer          time.Duration
+	AllowExit       bool
 	Stdin           io.Reader
 	Tell            func(string) // what happens while processes are waited for
 }
@@ -46,7 +46,7 @@ func Open(ctx context.Context, args []string, o Options) (*command.Target, error
 	}
 	t.Words = o.Words(args)
 	t.Source = datalog.Position{File: cmp.Or(o.source(args), t.System.Name), Line: 1, Column: 1}
-	if err := o.Apply(t); err != nil {
+	if err := o.Apply(ctx, t); err != nil {
 		t.Close()
 		return nil, err
 	}
@@ -54,7 +54,7 @@ func Open(ctx context.Context, args []string, o Options) (*command.Target, error
 }
 
 func open(ctx context.Context, args []string, o Options) (*command.Target, error) {
-	limits := process.Limits{Answer: o.Answer}
+	limits := process.Limits{Answer: o.Answer, AllowExit: o.AllowExit}
 	switch {
 	case len(o.Processes) > 0 || o.Listen != "":
 		if len(args) > 0 || len(o.Processes) > 0 && o.Listen != "" {
@@ -122,8 +122,8 @@ func meansSample(err error, name string) {
 	}
 }
 
-// programPlan is the plan of a program that ends at a step, or at 0 never: no message is lost and no node crashes, but
-// messages are late, and clocks differ, up to the EFF of its directive, or half of the steps where that is none of them.
+// programPlan returns the plan of a program whose last step is until, or 0 for none. Delays, clock
+// skew, and the losses and crashes that its directive allows last until its EFF, or half of the steps.
 func programPlan(p *molly.Program, until int) fuzz.Plan {
 	plan := fuzz.Plan{Events: 1000, Timer: 0.2, Skew: 2}
 	if until == 0 {
@@ -132,6 +132,15 @@ func programPlan(p *molly.Program, until int) fuzz.Plan {
 	plan.Events, plan.Fair = 10_000, max(1, until/2)
 	if own := p.Settings().EFF; own != nil && *own > 0 && *own < until {
 		plan.Fair = *own
+	}
+	// A plan cannot restrict faults to some links, nodes or times, so such faults stay off.
+	s := p.Settings()
+	lossy := s.EFF != nil && *s.EFF > 1 && (s.NoLoss == nil || !*s.NoLoss)
+	if lossy && s.Lossy == nil && s.MaxFaults == nil {
+		plan.Drop, plan.ReliableSelf = 0.1, true
+	}
+	if s.Crashes != nil && *s.Crashes > 0 && s.Crashable == nil && s.CrashUntil == nil && s.MaxFaults == nil {
+		plan.Crash, plan.Down = 0.01, *s.Crashes
 	}
 	return plan
 }
@@ -152,7 +161,11 @@ func processes(ctx context.Context, o Options, limits process.Limits) (*command.
 		if !ok || name == "" || strings.TrimSpace(command) == "" {
 			return nil, fmt.Errorf("--process %q: expected NAME=COMMAND, such as a=\"python3 node.py\"", text)
 		}
-		programs = append(programs, process.Program{Name: name, Command: strings.Fields(command)})
+		words, err := shell.Split(command)
+		if err != nil {
+			return nil, fmt.Errorf("--process %q: %w", text, err)
+		}
+		programs = append(programs, process.Program{Name: name, Command: words})
 	}
 	s, done, err := process.System("processes", programs, node.Any, limits)
 	if err != nil {

@@ -44,7 +44,7 @@ func (r *resolver) Replaces(given command.Settings) bool {
 	return slices.ContainsFunc(given, own) || given.Has("fifo", "never")
 }
 
-func (r *resolver) Open(_ context.Context, own command.Settings, common command.Common) (*command.Target, error) {
+func (r *resolver) Open(ctx context.Context, own command.Settings, common command.Common) (*command.Target, error) {
 	for _, x := range own {
 		if x.Flag == "" {
 			return nil, fmt.Errorf("unexpected target %q: %s runs only its own system", x.Value, r.target.Name)
@@ -68,7 +68,7 @@ func (r *resolver) Open(_ context.Context, own command.Settings, common command.
 	for _, x := range all {
 		t.Words = append(t.Words, "--"+x.Flag+"="+x.Value)
 	}
-	if err := common.Apply(t); err != nil {
+	if err := common.Apply(ctx, t); err != nil {
 		t.Close()
 		return nil, err
 	}

@@ -73,8 +73,17 @@ func (d *drawing) event(i int) {
 		if i == 0 || d.trace.Records[i-1].Do != r.Do { // those that follow belong to it
 			mark("", d.links(i))
 		}
+	case node.Stabilize:
+		mark("", "faults heal; fair schedule")
 	case node.SetState:
 		mark(r.Node, "state edited")
+	}
+	for _, op := range r.Ops {
+		if op.Type == "invoke" {
+			mark(r.Node, strings.Join(strings.Fields(op.F+" "+op.Key+" "+d.body(op.Value)), " "))
+		} else {
+			mark(r.Node, strings.TrimSpace(fmt.Sprintf("%s %.40s", op.Type, op.Value)))
+		}
 	}
 	if r.Broken != "" {
 		d.out.Crashes = append(d.out.Crashes, viz.Crash{Node: r.Node, Time: d.ranks[i]})
@@ -84,7 +93,7 @@ func (d *drawing) event(i int) {
 		if len(r.Violation.Nodes) == 1 && r.Violation.Nodes[0] < len(d.trace.Nodes) {
 			name = d.trace.Nodes[r.Violation.Nodes[0]]
 		}
-		d.out.Outcomes = append(d.out.Outcomes, viz.Outcome{Name: "violated", Cells: []viz.Cell{{Node: name, Text: r.Violation.Text, Missing: true}}})
+		d.out.Outcomes = append(d.out.Outcomes, viz.Outcome{Name: "violated", Cells: []viz.Cell{{Node: name, Text: r.Violation.Summary(), Missing: true}}})
 	}
 }
 

@@ -109,7 +109,7 @@ var allowed = map[string]string{
 	"lsp":                                    "molly datalog dedalus dedalus/format dedalus/syntax eval export/text failure internal/memlimit internal/numeral provenance verify verify/expect",
 
 	// The command layer that molly and node/host share.
-	"internal/command":         "datalog debug dedalus explore explore/fuzz explore/reduce explore/replay explore/schedule export/junit export/junit/traces export/steps internal/atomicfile internal/browse internal/cli internal/flagvalue internal/numeral internal/process internal/render/nodejson internal/render/nodetext internal/render/sariflog internal/shard internal/shell internal/terminal internal/textfile internal/usage node node/predicate node/script node/session node/trace viz/lamport viz/steps",
+	"internal/command":         "datalog debug dedalus explore explore/fuzz explore/reduce explore/replay explore/schedule export/junit export/junit/traces export/steps internal/atomicfile internal/browse internal/cli internal/flagvalue internal/numeral internal/process internal/render/nodejson internal/render/nodetext internal/render/sariflog internal/shard internal/shell internal/terminal internal/textfile internal/usage node node/predicate node/script node/session node/trace viz/lamport viz/steps node/process",
 	"internal/cli":             "dedalus export/github internal/flagvalue internal/numeral internal/process internal/render/sariflog internal/shell internal/terminal viz/format viz/scene",
 	"internal/shell":           "",
 	"internal/render/ansi":     "",
@@ -133,7 +133,7 @@ var allowed = map[string]string{
 	"internal/excerpt":      "",
 	"internal/nearest":      "",
 	"internal/process":      "internal/memlimit",
-	"internal/target":       "datalog explore/fuzz failure internal/cli internal/command internal/flagvalue internal/nearest molly node node/dedalus node/process node/sample/lock node/sample/pingpong node/sample/primarybackup node/sample/raft node/sample/randtree node/sample/spark",
+	"internal/target":       "datalog explore/fuzz failure internal/cli internal/command internal/flagvalue internal/nearest molly node node/dedalus node/process node/sample/lock node/sample/pingpong node/sample/primarybackup node/sample/raft node/sample/randtree node/sample/spark internal/shell",
 	"internal/terminal":     "",
 	"internal/flagvalue":    "dedalus failure internal/nearest internal/shell protocols viz/scene",
 	"internal/man":          "",

@@ -10,7 +10,7 @@ type Explore struct {
 	Schema  int      `json:"schema"`
 	Target  []string `json:"target,omitempty"` // the target arguments and flags
 	Verdict string   `json:"verdict"`          // certified, violated or undecided
-	Reason  string   `json:"reason,omitempty"` // why the search stopped early, such as interrupted
+	Reason  string   `json:"reason,omitempty"` // why the search stopped early or has no verdict
 	Bounds  string   `json:"bounds"`           // a description of the bounds
 	// classes (equivalence classes of complete executions) or states (of all prefixes)
 	Method     string `json:"method"`
@@ -25,6 +25,7 @@ type Explore struct {
 	Least     *bool          `json:"least,omitempty"`     // whether no shorter execution has a violation
 	Tried     *int           `json:"tried,omitempty"`     // no execution of up to this many events has a violation
 	Output    string         `json:"output,omitempty"`    // the saved trace
+	Coverage  *NodeCoverage  `json:"coverage,omitempty"`  // what the executions exercised
 }
 
 // NewExplore returns the result of an exploration, without what is violated.
@@ -32,6 +33,7 @@ func NewExplore(r *explore.Result, verdict, reason, bounds string, target []stri
 	return Explore{
 		Schema: Schema, Target: target, Verdict: verdict, Reason: reason, Bounds: bounds, Method: string(r.Method),
 		Executions: r.Executions, Blocked: r.Blocked, Events: r.Events, Depth: r.Depth,
+		Coverage: newCoverage(r.Coverage),
 	}
 }
 

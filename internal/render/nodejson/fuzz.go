@@ -1,6 +1,7 @@
 package nodejson
 
 import (
+	"strings"
 	"time"
 
 	"molly/explore/fuzz"
@@ -21,6 +22,10 @@ type Fuzz struct {
 	Broken     *BrokenRuns    `json:"broken,omitempty"` // runs in which a node stopped responding
 	Violations []FuzzFound    `json:"violations"`       // distinct violations, in order of discovery
 	Elapsed    float64        `json:"elapsed_s"`        // wall-clock time in seconds
+
+	Verdict  string        `json:"verdict"`            // passed, violated or undecided
+	Reason   string        `json:"reason,omitempty"`   // why the verdict is undecided
+	Coverage *NodeCoverage `json:"coverage,omitempty"` // what the runs exercised
 }
 
 // BrokenRuns counts the runs in which a node stopped responding.
@@ -49,6 +54,13 @@ func NewFuzz(target []string, seed uint64, names []string, r *fuzz.Result, files
 		Schema: Schema, Target: append([]string{}, target...), Seed: seed, Ended: string(r.Ended), Runs: r.Runs, Events: r.Events, Did: map[string]int{},
 		Shapes: r.Shapes, LastShape: r.LastShape, Violations: []FuzzFound{}, Elapsed: Seconds(elapsed),
 	}
+	j.Verdict, j.Reason = "undecided", strings.Join(r.Inconclusive(), "; ")
+	if r.Passed() {
+		j.Verdict = "passed"
+	} else if len(r.Violations) > 0 {
+		j.Verdict = "violated"
+	}
+	j.Coverage = newCoverage(r.Coverage)
 	for kind, n := range r.Did {
 		j.Did[kind.String()] = n
 	}
