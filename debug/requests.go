@@ -66,9 +66,9 @@ func (s *Server) post(w http.ResponseWriter, r *http.Request, what string) {
 	if err := json.NewDecoder(r.Body).Decode(&q); err != nil {
 		var long *http.MaxBytesError
 		if errors.As(err, &long) {
-			err = fmt.Errorf("it is longer than %d MiB", maxBody>>20)
+			err = fmt.Errorf("the line exceeds %d MiB", maxBody>>20)
 		}
-		answer(w, said{Error: "the request cannot be read: " + err.Error()})
+		answer(w, said{Error: "cannot read the request: " + err.Error()})
 		return
 	}
 	do, ok := requests[what]
@@ -109,7 +109,7 @@ func (s *Server) do(q request) (out said, err error) {
 	if len(q.Body) > 0 && string(q.Body) != "null" {
 		var b bytes.Buffer
 		if err := json.Compact(&b, q.Body); err != nil {
-			return out, fmt.Errorf("this is no JSON: %w", err)
+			return out, fmt.Errorf("invalid JSON: %w", err)
 		}
 		a.Body = b.Bytes()
 	}
@@ -121,7 +121,7 @@ func (s *Server) do(q request) (out said, err error) {
 // travel goes to a state of the history.
 func (s *Server) travel(q request) (said, error) {
 	if q.State < 0 || q.State >= len(s.session.States) {
-		return said{}, fmt.Errorf("there is no state %d", q.State)
+		return said{}, fmt.Errorf("unknown state %d", q.State)
 	}
 	s.message = ""
 	return said{}, s.session.Travel(s.session.States[q.State])
@@ -130,7 +130,7 @@ func (s *Server) travel(q request) (said, error) {
 // name names a state.
 func (s *Server) name(q request) (said, error) {
 	if q.State < 0 || q.State >= len(s.session.States) {
-		return said{}, fmt.Errorf("there is no state %d", q.State)
+		return said{}, fmt.Errorf("unknown state %d", q.State)
 	}
 	if s.session.States[q.State].Name = strings.TrimSpace(q.Name); s.session.States[q.State].Name != "" {
 		s.named[q.State] = struct{}{}
@@ -153,7 +153,7 @@ func (s *Server) settle(request) (said, error) {
 // asked for first; then the next ones are others.
 func (s *Server) random(q request) (said, error) {
 	if q.Steps < 1 || q.Steps > most {
-		return said{}, fmt.Errorf("%d steps: there are 1 to %d", q.Steps, most)
+		return said{}, fmt.Errorf("invalid step count %d: expected 1 to %d", q.Steps, most)
 	}
 	r := rand.New(rand.NewPCG(uint64(s.session.Current.Number), uint64(len(s.session.States)))) //nolint:gosec // no secret
 	return s.run(q.Steps, "random steps", func() *node.Item {
@@ -226,7 +226,7 @@ func (s *Server) heal(request) (said, error) { return said{}, s.session.Heal() }
 // why explains a tuple.
 func (s *Server) why(q request) (said, error) {
 	if s.options.Explain == nil {
-		return said{}, fmt.Errorf("%s has no lineage: it is no Dedalus program", s.session.System.Name)
+		return said{}, fmt.Errorf("%s has no lineage: it is not a Dedalus program", s.session.System.Name)
 	}
 	var b bytes.Buffer
 	err := s.options.Explain(s.session.World, q.Tuple, &b)
@@ -249,7 +249,7 @@ func (s *Server) rules(q request) (out said, err error) {
 // save writes the path to a file.
 func (s *Server) save(q request) (said, error) {
 	if s.options.Save == nil || q.File == "" {
-		return said{}, errors.New("name a file")
+		return said{}, errors.New("a file name is required")
 	}
 	if err := s.options.Save(q.File, s.session.Save(s.options.Header)); err != nil {
 		return said{}, err
@@ -265,7 +265,7 @@ func (s *Server) Open(t *trace.Trace) error {
 	err := s.session.Open(t)
 	var differs *trace.Difference
 	if errors.As(err, &differs) {
-		s.message = "the trace cannot be followed to its end: " + differs.Error()
+		s.message = "cannot replay the whole trace: " + differs.Error()
 		return nil
 	}
 	return err
@@ -275,13 +275,13 @@ func (s *Server) Open(t *trace.Trace) error {
 func (s *Server) open(r *http.Request) said {
 	t, err := trace.Read(r.Body)
 	if err != nil {
-		return said{Error: "this trace cannot be opened: " + err.Error()}
+		return said{Error: "cannot open the trace: " + err.Error()}
 	}
 	s.message = ""
 	err = s.session.Open(t)
 	s.change()
 	if err != nil {
-		return said{Error: "this trace cannot be opened: " + err.Error()}
+		return said{Error: "cannot open the trace: " + err.Error()}
 	}
 	return said{}
 }
@@ -387,11 +387,11 @@ func (s *Server) start(q request) error {
 		case found.Holds:
 			s.message = fmt.Sprintf("%s: after %d steps, %d executions tried", q.Condition, len(found.Steps), found.Executions)
 		case errors.Is(err, context.Canceled):
-			s.message = fmt.Sprintf("cancelled: not within %d steps, %d executions tried", found.Depth, found.Executions)
+			s.message = fmt.Sprintf("cancelled: not reached within %d steps, %d executions tried", found.Depth, found.Executions)
 		case err != nil:
 			s.message = "the search failed: " + err.Error()
 		default:
-			s.message = fmt.Sprintf("not within %d steps, %d executions tried", found.Depth, found.Executions)
+			s.message = fmt.Sprintf("not reached within %d steps, %d executions tried", found.Depth, found.Executions)
 		}
 		s.search = nil
 		s.change()

@@ -70,7 +70,7 @@ func New(x *session.Session, o Options) *Server {
 	secret := make([]byte, 16)
 	_, _ = rand.Read(secret) // it never fails
 	s := &Server{options: o, token: hex.EncodeToString(secret), session: x, named: map[int]struct{}{}, changed: make(chan struct{})}
-	s.states = []stateView{{Parent: -1, Node: -1, From: -1, Cause: -1, Text: "the beginning"}}
+	s.states = []stateView{{Parent: -1, Node: -1, From: -1, Cause: -1, Text: "initial state"}}
 	for _, st := range x.States[1:] {
 		s.states = append(s.states, stateView{
 			N: st.Number, Parent: st.Parent.Number, Depth: st.Depth, Text: st.Kind.String(), Kind: st.Kind.String(), Type: st.Type, Node: st.Node, From: -1, Cause: -1, Broken: st.Broken,
@@ -95,7 +95,7 @@ func New(x *session.Session, o Options) *Server {
 func written(v any) json.RawMessage {
 	text, err := json.Marshal(v)
 	if err != nil {
-		text, _ = json.Marshal("cannot be written as JSON: " + err.Error())
+		text, _ = json.Marshal("cannot be encoded as JSON: " + err.Error())
 	}
 	return text
 }
@@ -137,16 +137,16 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	h.Set("Referrer-Policy", "no-referrer")
 	h.Set("Cache-Control", "no-store")
 	if !s.own(r.Host) {
-		http.Error(w, "this server answers under its own address only", http.StatusForbidden)
+		http.Error(w, "invalid Host header: use the URL that the debugger printed", http.StatusForbidden)
 		return
 	}
 	if origin := r.Header.Get("Origin"); origin != "" && origin != "http://"+r.Host {
-		http.Error(w, "this server answers its own page only", http.StatusForbidden)
+		http.Error(w, "cross-origin requests are not allowed", http.StatusForbidden)
 		return
 	}
 	token, rest, _ := strings.Cut(strings.TrimPrefix(r.URL.Path, "/"), "/")
 	if subtle.ConstantTimeCompare([]byte(token), []byte(s.token)) != 1 {
-		http.Error(w, "the address lacks the token that the debugger has printed", http.StatusForbidden)
+		http.Error(w, "missing or invalid token: use the URL that the debugger printed", http.StatusForbidden)
 		return
 	}
 	r.Body = http.MaxBytesReader(w, r.Body, maxBody)
@@ -155,12 +155,12 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		s.get(w, r, rest)
 	case http.MethodPost:
 		if r.Header.Get("Content-Type") != "application/json" {
-			http.Error(w, "requests are JSON", http.StatusUnsupportedMediaType)
+			http.Error(w, "Content-Type must be application/json", http.StatusUnsupportedMediaType)
 			return
 		}
 		s.post(w, r, rest)
 	default:
-		http.Error(w, "there is no such request", http.StatusMethodNotAllowed)
+		http.Error(w, "unknown endpoint", http.StatusMethodNotAllowed)
 	}
 }
 
@@ -236,7 +236,7 @@ func answer(w http.ResponseWriter, v any) {
 func (s *Server) events(w http.ResponseWriter, r *http.Request) {
 	flush, ok := w.(http.Flusher)
 	if !ok {
-		http.Error(w, "no streams here", http.StatusInternalServerError)
+		http.Error(w, "streaming is not supported", http.StatusInternalServerError)
 		return
 	}
 	w.Header().Set("Content-Type", "text/event-stream")
@@ -267,4 +267,4 @@ func (s *Server) change() {
 	s.changed = make(chan struct{})
 }
 
-var errBusy = errors.New("a search is under way: cancel it first")
+var errBusy = errors.New("a search is running: cancel it first")

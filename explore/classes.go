@@ -23,7 +23,7 @@ import (
 // The result is what was found until then, also where the context ends, which is the error.
 func Classes(ctx context.Context, s *Space, o Options) (*Result, error) {
 	if o.Events > 0 {
-		return nil, errors.New("a bound on the events of an execution needs States")
+		return nil, errors.New("an event bound requires States")
 	}
 	if err := s.refused(); err != nil {
 		return nil, err
@@ -46,9 +46,9 @@ var errNeedsStates = errors.New("client operations and liveness require States")
 func (s *Space) refused() error {
 	switch {
 	case s.Drops > 0 || s.Duplicates > 0:
-		return errors.New("messages that are lost or doubled need States")
+		return errors.New("dropped or duplicated messages require States")
 	case slices.ContainsFunc(s.Externals, func(a node.Action) bool { return !a.Kind.External() }):
-		return errors.New("externals on messages and timers need States")
+		return errors.New("external events on messages and timers require States")
 	}
 	return nil
 }

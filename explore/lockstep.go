@@ -19,11 +19,11 @@ import (
 func (s *Space) notInLockstep() error {
 	switch {
 	case s.System.Commute == nil:
-		return errors.New("lockstep is for nodes that take in their messages when a timer fires, as those of programs do")
+		return errors.New("lockstep requires nodes that process messages on a timer, as Dedalus nodes do")
 	case s.Drops > 0 || s.Duplicates > 0:
-		return errors.New("in lockstep, messages are neither lost nor doubled")
+		return errors.New("lockstep does not support dropped or duplicated messages")
 	case slices.ContainsFunc(s.Externals, func(a node.Action) bool { return a.Kind != node.Command }):
-		return errors.New("in lockstep, commands are all that comes from outside")
+		return errors.New("lockstep supports no external events except commands")
 	}
 	return nil
 }

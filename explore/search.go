@@ -145,7 +145,7 @@ func (x *search) take(s step) error {
 		return errEnough
 	}
 	if x.options.Events == 0 && len(x.path) >= endless {
-		return fmt.Errorf("an execution has more than %d events: bound how often timers fire, or how many events there are", endless)
+		return fmt.Errorf("an execution exceeds %d events: bound the timer firings or the number of events", endless)
 	}
 	events, err := x.do(x.ctx, s)
 	if err != nil {

@@ -72,7 +72,7 @@ func (s *Space) begin() (*Space, error) {
 		}
 		switch {
 		case a.Kind == node.Deliver || a.Kind == node.Fire:
-			return nil, fmt.Errorf("%v comes from inside", a.Kind)
+			return nil, fmt.Errorf("%v is not an external event", a.Kind)
 		case a.Kind.External() && a.ID == 0:
 			plain := a.Name(0)
 			a.ID = a.Name(times[plain])

@@ -34,7 +34,7 @@ func (w *World) step(e *Event, answer func() Effect) {
 		if m.To < 0 || m.To >= len(w.nodes) {
 			e.Violation = &Violation{
 				Fingerprint: "message to nobody: " + m.Type, Nodes: []int{e.Node},
-				Text: fmt.Sprintf("%s sends a message %s to node %d; there are %d", w.System.Nodes[e.Node], m.Type, m.To, len(w.nodes)),
+				Text: fmt.Sprintf("%s sent message %s to node %d, but there are only %d nodes", w.System.Nodes[e.Node], m.Type, m.To, len(w.nodes)),
 			}
 			continue
 		}

@@ -68,7 +68,7 @@ func BeginSeeded(s *System, seed uint64) (*World, error) {
 		}
 		if _, err := w.Do(a); err != nil {
 			w.Close()
-			return nil, fmt.Errorf("the setup of %s: %w", s.Name, err)
+			return nil, fmt.Errorf("cannot set up %s: %w", s.Name, err)
 		}
 		if w.err != nil {
 			w.Close()
@@ -199,7 +199,7 @@ func (w *World) Why(it *Item) error {
 	name := w.System.Nodes[it.To]
 	switch {
 	case w.byID[it.ID] != it:
-		return errors.New("it is not pending")
+		return errors.New("the message or timer is not pending")
 	case w.status[it.To] == New:
 		return fmt.Errorf("%s has not started", name)
 	case w.status[it.To] == Down:
@@ -214,7 +214,7 @@ func (w *World) Why(it *Item) error {
 				return nil
 			}
 			if !older.Timer && older.From == it.From && older.To == it.To {
-				return fmt.Errorf("an older message from %s to %s is pending, and the link is first in, first out", w.System.Nodes[it.From], name)
+				return fmt.Errorf("an older message from %s to %s is pending on a FIFO link", w.System.Nodes[it.From], name)
 			}
 		}
 	}
@@ -253,7 +253,7 @@ func (w *World) Do(a Action) (*Event, error) {
 // node checks that an action names a node that is in one of some states.
 func (w *World) node(a Action, states ...Status) error {
 	if a.Node < 0 || a.Node >= len(w.nodes) {
-		return fmt.Errorf("%v: there is no node %d; there are %d", a.Kind, a.Node, len(w.nodes))
+		return fmt.Errorf("%v: unknown node %d; the system has %d nodes", a.Kind, a.Node, len(w.nodes))
 	}
 	if !slices.Contains(states, w.status[a.Node]) {
 		return fmt.Errorf("%v %s: it is %v", a.Kind, w.System.Nodes[a.Node], w.status[a.Node])
@@ -279,14 +279,14 @@ func (w *World) prepare(a Action) (*Event, func() Effect, error) {
 	case Cut, Heal:
 		states = []Status{New, Up, Down}
 		if a.To < 0 || a.To >= len(w.nodes) {
-			return nil, nil, fmt.Errorf("%v: there is no node %d; there are %d", a.Kind, a.To, len(w.nodes))
+			return nil, nil, fmt.Errorf("%v: unknown node %d; the system has %d nodes", a.Kind, a.To, len(w.nodes))
 		}
 		if w.IsCut(a.Node, a.To) == (a.Kind == Cut) {
 			state := map[Kind]string{Cut: "already cut", Heal: "not cut"}[a.Kind]
 			return nil, nil, fmt.Errorf("link from %s to %s is %s", w.System.Nodes[a.Node], w.System.Nodes[a.To], state)
 		}
 	default:
-		return nil, nil, fmt.Errorf("there is no action of %v", a.Kind)
+		return nil, nil, fmt.Errorf("unknown action %v", a.Kind)
 	}
 	if err := w.node(a, states...); err != nil {
 		return nil, nil, err
@@ -310,7 +310,7 @@ func (w *World) prepare(a Action) (*Event, func() Effect, error) {
 	case SetState:
 		editor, ok := n.(Editor)
 		if !ok {
-			return nil, nil, fmt.Errorf("the state of a node of %s cannot be changed by hand", w.System.Name)
+			return nil, nil, fmt.Errorf("%s does not support editing node state", w.System.Name)
 		}
 		if err := editor.SetState(a.Body); err != nil {
 			return nil, nil, fmt.Errorf("the state of %s: %w", w.System.Nodes[a.Node], err)
@@ -374,7 +374,7 @@ func (w *World) prepareItem(e *Event) (*Event, func() Effect, error) {
 		e.Sent = []*Item{&made}
 	case Change:
 		if w.System.Decode == nil {
-			return nil, nil, fmt.Errorf("the messages of %s cannot be changed by hand", w.System.Name)
+			return nil, nil, fmt.Errorf("%s does not support editing messages", w.System.Name)
 		}
 		body, err := w.System.Decode(it.Type, a.Body)
 		if err != nil {

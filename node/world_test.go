@@ -77,19 +77,19 @@ func TestRefused(t *testing.T) {
 		action Action
 		want   string
 	}{
-		{Action{}, "there is no action"},
+		{Action{}, "unknown action"},
 		{Action{Kind: Start, Node: 0}, "start a: it is up"},
 		{Action{Kind: Restart, Node: 0}, "restart a: it is up"},
-		{Action{Kind: Crash, Node: 2}, "there is no node 2"},
-		{Action{Kind: Cut, Node: 0, To: -1}, "there is no node -1"},
+		{Action{Kind: Crash, Node: 2}, "unknown node 2"},
+		{Action{Kind: Cut, Node: 0, To: -1}, "unknown node -1"},
 		{Action{Kind: Heal, Node: 0, To: 1}, "link from a to b is not cut"},
 		{Action{Kind: Deliver, Item: 5}, "no message or timer 0000000000000005 is pending"},
 		{Action{Kind: Deliver, Item: timer.ID}, "tick is a timer"},
 		{Action{Kind: Drop, Item: timer.ID}, "tick is a timer"},
 		{Action{Kind: Fire, Item: sent[0].ID}, "x is a message"},
 		{Action{Kind: Deliver, Item: sent[1].ID}, "an older message from a to b is pending"},
-		{Action{Kind: Change, Item: sent[0].ID, Body: []byte("3")}, "cannot be changed by hand"},
-		{Action{Kind: SetState, Node: 0, Body: []byte("3")}, "cannot be changed by hand"},
+		{Action{Kind: Change, Item: sent[0].ID, Body: []byte("3")}, "does not support editing"},
+		{Action{Kind: SetState, Node: 0, Body: []byte("3")}, "does not support editing"},
 	} {
 		before := len(w.Events())
 		if _, err := w.Do(c.action); err == nil || !strings.Contains(err.Error(), c.want) {
@@ -163,7 +163,7 @@ func TestBadNodes(t *testing.T) {
 		t.Errorf("panic: %+v", e)
 	}
 	do(t, w, Action{Kind: Restart, Node: 0})
-	if e := do(t, w, command("astray")); e.Violation == nil || !strings.Contains(e.Violation.Text, "a sends a message x to node 9") {
+	if e := do(t, w, command("astray")); e.Violation == nil || !strings.Contains(e.Violation.Text, "a sent message x to node 9") {
 		t.Errorf("astray: %+v", e.Violation)
 	}
 	if e := do(t, w, command("break")); e.Broken == nil || w.Broken(0) == nil || w.Status(0) != Down {

@@ -78,7 +78,7 @@ func (p *Plan) compile(s *node.System) (*compiled, error) {
 		for j, name := range x.Nodes {
 			n := slices.Index(s.Nodes, name)
 			if n < 0 {
-				return nil, &FieldError{fmt.Sprintf("commands[%d].nodes[%d]", i, j), fmt.Sprintf("there is no node %q; there are %q", name, s.Nodes)}
+				return nil, &FieldError{fmt.Sprintf("commands[%d].nodes[%d]", i, j), fmt.Sprintf("unknown node %q; the nodes are %q", name, s.Nodes)}
 			}
 			x.nodes = append(x.nodes, n)
 		}
@@ -127,7 +127,7 @@ func (e *FieldError) Error() string { return e.Field + ": " + e.Problem }
 func (p *Plan) check() error {
 	for name, n := range map[string]int{"events": p.Events, "externals": p.Externals, "fair": p.Fair, "skew": p.Skew, "idle": p.Idle, "down": p.Down} {
 		if n < 0 {
-			return &FieldError{name, fmt.Sprintf("%d is less than 0", n)}
+			return &FieldError{name, fmt.Sprintf("%d is negative", n)}
 		}
 	}
 	if p.Events > maxEvents {
@@ -143,16 +143,16 @@ func (p *Plan) check() error {
 	for i, c := range p.Commands {
 		weights[fmt.Sprintf("commands[%d].weight", i)] = c.Weight
 		if c.Type == "" {
-			return &FieldError{fmt.Sprintf("commands[%d].type", i), "it is empty"}
+			return &FieldError{fmt.Sprintf("commands[%d].type", i), "must not be empty"}
 		}
 	}
 	for i, wait := range p.Waits {
 		if i > 0 && wait.After < p.Waits[i-1].After || wait.After < 0 {
-			return &FieldError{fmt.Sprintf("waits[%d].after", i), "waits stand in the order in which they begin, from 0 on"}
+			return &FieldError{fmt.Sprintf("waits[%d].after", i), "must be non-negative and in ascending order"}
 		}
 	}
 	if p.Lose < 0 || p.Lose > 1 || p.Lose != p.Lose {
-		return &FieldError{"lose", fmt.Sprintf("%v is no probability, from 0 to 1", p.Lose)}
+		return &FieldError{"lose", fmt.Sprintf("invalid probability %v: expected 0 to 1", p.Lose)}
 	}
 	return checkWeights(weights)
 }
@@ -169,5 +169,5 @@ func checkWeights(weights map[string]float64) error {
 		return nil
 	}
 	name := slices.Min(wrong)
-	return &FieldError{name, fmt.Sprintf("%v is no weight: it is from 0 to %v", weights[name], largest)}
+	return &FieldError{name, fmt.Sprintf("invalid weight %v: expected 0 to %v", weights[name], largest)}
 }

@@ -34,7 +34,7 @@ func Read(file []byte) (Plan, error) {
 	var p Plan
 	err := r.object("", reflect.ValueOf(&p).Elem())
 	if err == nil && len(bytes.TrimSpace(file[r.in.InputOffset():])) > 0 {
-		err = r.wrong(r.here(), "the plan has ended before this")
+		err = r.wrong(r.here(), "unexpected text after the plan")
 	}
 	var field *FieldError
 	if err == nil && errors.As(p.check(), &field) {
@@ -77,11 +77,11 @@ func (r *reader) failed(at int64, err error) error {
 	var kind *json.UnmarshalTypeError
 	switch {
 	case errors.As(err, &syntax):
-		return r.wrong(max(0, r.in.InputOffset(), syntax.Offset-1), "this is no JSON: "+syntax.Error())
+		return r.wrong(max(0, r.in.InputOffset(), syntax.Offset-1), "invalid JSON: "+syntax.Error())
 	case errors.As(err, &kind):
-		return r.wrong(at, fmt.Sprintf("%s is not what belongs here: %s", kind.Value, nameOf(kind.Type)))
+		return r.wrong(at, fmt.Sprintf("unexpected %s: expected %s", kind.Value, nameOf(kind.Type)))
 	}
-	return r.wrong(int64(len(bytes.TrimRight(r.text, " \t\r\n"))), "the file ends too early")
+	return r.wrong(int64(len(bytes.TrimRight(r.text, " \t\r\n"))), "unexpected end of file")
 }
 
 // nameOf says what a field takes.
@@ -109,7 +109,7 @@ func (r *reader) open(want json.Delim, what string) error {
 		return r.failed(at, err)
 	}
 	if token != want {
-		return r.wrong(at, what+" belongs here")
+		return r.wrong(at, what+" is expected")
 	}
 	return nil
 }
@@ -128,7 +128,7 @@ func (r *reader) object(path string, into reflect.Value) error {
 		}
 		i := slices.Index(names, key.(string))
 		if i < 0 {
-			return r.wrong(at, fmt.Sprintf("there is no field %q; there are %s", key, strings.Join(names, ", ")))
+			return r.wrong(at, fmt.Sprintf("unknown field %q; the fields are %s", key, strings.Join(names, ", ")))
 		}
 		if err := r.value(path+names[i], into.Field(i)); err != nil {
 			return err
@@ -141,7 +141,7 @@ func (r *reader) object(path string, into reflect.Value) error {
 func (r *reader) value(path string, into reflect.Value) error {
 	at := r.here()
 	if _, twice := r.fields[path]; twice {
-		return r.wrong(at, path+" is there twice")
+		return r.wrong(at, path+" is set twice")
 	}
 	r.fields[path] = at
 	if into.Kind() == reflect.Slice && into.Type().Elem().Kind() == reflect.Struct {

@@ -40,25 +40,25 @@ func TestRead(t *testing.T) {
 
 func TestReadErrors(t *testing.T) {
 	for _, c := range []struct{ text, want string }{
-		{``, "1:1: the file ends too early"},
-		{`{`, "1:2: the file ends too early"},
-		{`[]`, "1:1: an object {…} belongs here"},
-		{"{\n  \"timer\": 0.1,\n  \"tmier\": 0.1\n}", "3:3: there is no field \"tmier\"; there are events, externals, fair, timer, "},
+		{``, "1:1: unexpected end of file"},
+		{`{`, "1:2: unexpected end of file"},
+		{`[]`, "1:1: an object {…} is expected"},
+		{"{\n  \"timer\": 0.1,\n  \"tmier\": 0.1\n}", "3:3: unknown field \"tmier\"; the fields are events, externals, fair, timer, "},
 		{"{\n  \"tmier\": 0.1\n}", "\n    \"tmier\": 0.1\n    ^"},
-		{`{"timer": "often"}`, "1:11: string is not what belongs here: a number\n    {\"timer\": \"often\"}\n              ^"},
-		{`{"events": 1.5}`, "1:12: number 1.5 is not what belongs here: an integer"},
+		{`{"timer": "often"}`, "1:11: unexpected string: expected a number\n    {\"timer\": \"often\"}\n              ^"},
+		{`{"events": 1.5}`, "1:12: number unexpected 1.5: expected an integer"},
 		{`{"timer": -1}`, "1:11: timer: -1 is no weight"},
 		{`{"timers": {"a": -1}}`, "timers.a: -1 is no weight"},
 		{`{"lose": 1.5}`, "1:10: lose: 1.5 is no probability"},
-		{`{"events": -5}`, "1:12: events: -5 is less than 0"},
-		{`{"timer": 1, "timer": 2}`, "1:23: timer is there twice"},
-		{`{"commands": {}}`, "1:14: a list […] belongs here"},
-		{`{"commands": [{"type": "a"}, {"kind": "b"}]}`, "1:31: there is no field \"kind\"; there are type, body, nodes, weight"},
+		{`{"events": -5}`, "1:12: events: -5 is negative"},
+		{`{"timer": 1, "timer": 2}`, "1:23: timer is set twice"},
+		{`{"commands": {}}`, "1:14: a list […] is expected"},
+		{`{"commands": [{"type": "a"}, {"kind": "b"}]}`, "1:31: unknown field \"kind\"; the fields are type, body, nodes, weight"},
 		{`{"commands": [{"type": ""}]}`, "1:24: commands[0].type: it is empty"},
 		{`{"commands": [{"type": "a", "weight": -2}]}`, "1:39: commands[0].weight: -2 is no weight"},
 		{`{"waits": [{"after": 3, "for": "quiescence"}, {"after": 1, "for": "quiescence"}]}`, "1:57: waits[1].after: waits stand in the order"},
 		{`{"timer": 1 "drop": 2}`, "this is no JSON"},
-		{`{"timer": 1} x`, "1:14: the plan has ended before this"},
+		{`{"timer": 1} x`, "1:14: unexpected text after the plan"},
 	} {
 		_, err := Read([]byte(c.text))
 		var file *FileError
@@ -74,7 +74,7 @@ func TestCheck(t *testing.T) {
 		plan Plan
 		want string
 	}{
-		{Plan{Commands: []Command{{Type: "x", Nodes: []string{"a", "z"}}}}, `commands[0].nodes[1]: there is no node "z"; there are ["a" "b"]`},
+		{Plan{Commands: []Command{{Type: "x", Nodes: []string{"a", "z"}}}}, `commands[0].nodes[1]: unknown node "z"; the system has [ nodes"a" "b"]`},
 		{Plan{Waits: []Wait{{For: "z.up"}}}, `waits[0].for: invalid condition at column 1: unknown node "z"`},
 		{Plan{Drop: -1}, "drop: -1 is no weight"},
 		{Plan{Drop: 1}, ""},

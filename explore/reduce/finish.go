@@ -154,11 +154,11 @@ func (r *reduction) finish(t *trace.Trace) error {
 	w.Digests = slices.ContainsFunc(t.Records, func(rec trace.Record) bool { return rec.Digest != 0 })
 	for i := range r.best {
 		if _, err := w.Do(r.best[i].Action); err != nil {
-			return fmt.Errorf("the system does not do the same twice: event %d: %w", i, err)
+			return fmt.Errorf("the system is not deterministic: event %d: %w", i, err)
 		}
 	}
 	if v := w.Violation(); v == nil || v.Fingerprint != r.violation().Fingerprint {
-		return fmt.Errorf("the system does not do the same twice: %d events that violated %q do not", len(r.best), r.violation().Fingerprint)
+		return fmt.Errorf("the system is not deterministic: the same %d events no longer violate %q", len(r.best), r.violation().Fingerprint)
 	}
 	r.result.Trace = trace.Of(w, h)
 	w.Close()

@@ -99,7 +99,7 @@ func (r *reduction) learn() error {
 	w.Digests = true
 	for i := range r.best {
 		if _, err := w.Do(r.best[i].Action); err != nil {
-			return fmt.Errorf("the execution cannot be done a second time: event %d: %w", i, err)
+			return fmt.Errorf("cannot replay the execution: event %d: %w", i, err)
 		}
 	}
 	r.attempt.learn(w.Events(), len(r.system.Nodes))

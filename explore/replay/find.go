@@ -59,7 +59,7 @@ func read(name string) File {
 	hash := sha256.New()
 	t, err := trace.Read(io.TeeReader(file, hash))
 	if err == nil && len(t.Records) == 0 {
-		err = errors.New("it has no events")
+		err = errors.New("the trace has no events")
 	}
 	if err == nil && lostViolation(t) {
 		err = errors.New("the trace is truncated: it ends before the violation that it was saved for")

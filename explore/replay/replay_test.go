@@ -92,7 +92,7 @@ func TestStatus(t *testing.T) {
 		{with(good, violation, "bug"), replay.Gone, "300 events, all as recorded"},
 		{with(good, ""), replay.Differs, "the messages sent"},
 		{with(good, none), replay.OK, "no violation: "},
-		{with(bad, "", "nonsense"), replay.Unreadable, "its target cannot be made: there is no such thing"},
+		{with(bad, "", "nonsense"), replay.Unreadable, "cannot load the target: there is no such thing"},
 	} {
 		list, text := run(t, []replay.File{{Name: "x.trace", Trace: c.trace}}, 1)
 		if list[0].Status != c.want || !strings.Contains(text, c.text) {
@@ -219,8 +219,8 @@ func TestFiles(t *testing.T) {
 	want := `a.trace        unreadable  line 1: the file is empty
 b.trace        unreadable  line 1: this is no trace: its first line has no "format":"molly-trace"
 notes.txt      unreadable  line 1: the file is empty
-sub/c.trace    unreadable  line 1: it expects "good"; there are "violation" and "none"
-sub/d.trace    unreadable  it has no events
+sub/c.trace    unreadable  line 1: invalid expect value "good": expected "violation" or "none"
+sub/d.trace    unreadable  the trace has no events
 nowhere.trace  unreadable  no such file or directory
 `
 	if filepath.Separator == '/' && text != want {

@@ -146,14 +146,14 @@ func (t *targets) system(f File) (*node.System, error) {
 	x := t.all[key(f)]
 	x.once.Do(func() {
 		if len(f.Trace.Options) == 0 && f.Trace.System == "" {
-			x.err = errors.New("it does not say of what target it is")
+			x.err = errors.New("the trace does not name its target")
 			return
 		}
 		t.one.Lock()
 		defer t.one.Unlock()
 		s, closed, err := t.open(f.Trace.Options)
 		if err != nil {
-			x.err = fmt.Errorf("its target cannot be made: %w", err)
+			x.err = fmt.Errorf("cannot load the target: %w", err)
 			return
 		}
 		x.system, x.closed = s, closed

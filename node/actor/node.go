@@ -71,11 +71,11 @@ func (a *actor) Fire(t node.Timer) node.Effect {
 func (a *actor) Command(kind string, body json.RawMessage) node.Effect {
 	taker, ok := a.it.(Commander)
 	if !ok {
-		return node.Effect{Rejected: errors.New(a.name + " takes no commands")}
+		return node.Effect{Rejected: errors.New(a.name + " does not accept commands")}
 	}
 	command, err := a.system.commands.decode(kind, body)
 	if err != nil {
-		return node.Effect{Rejected: fmt.Errorf("the command %s cannot be read: %w", kind, err)}
+		return node.Effect{Rejected: fmt.Errorf("invalid command %s: %w", kind, err)}
 	}
 	return a.step(func(c *Context) { taker.Command(c, command) })
 }

@@ -25,11 +25,11 @@ func Ask(w *node.World, text string) (*Explanation, error) {
 		return nil, err
 	}
 	if eval.Observed(p)[g.Relation] {
-		return nil, fmt.Errorf("%s is what an observer concludes from several nodes: ask about what it reads", p.Relations[g.Relation].Name)
+		return nil, fmt.Errorf("%s is a global relation derived from several nodes: query one of its premises", p.Relations[g.Relation].Name)
 	}
 	n := slices.Index(w.System.Nodes, g.Args[0].Text())
 	if n < 0 {
-		return nil, fmt.Errorf("%s is at no node: its first column is one of %s", h.pattern(g.Fact), strings.Join(w.System.Nodes, ", "))
+		return nil, fmt.Errorf("%s has no location: its first column must be one of %s", h.pattern(g.Fact), strings.Join(w.System.Nodes, ", "))
 	}
 	time := g.Time
 	if time == math.MaxInt32 {

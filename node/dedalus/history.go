@@ -51,11 +51,11 @@ type sending struct {
 // NewHistory prepares an execution of a system of this package.
 func NewHistory(w *node.World) (*History, error) {
 	if len(w.System.Nodes) == 0 {
-		return nil, errors.New("there are no nodes")
+		return nil, errors.New("the system has no nodes")
 	}
 	first, ok := w.Node(0).(*Node)
 	if !ok {
-		return nil, fmt.Errorf("%s is no program: there is no lineage", w.System.Name)
+		return nil, fmt.Errorf("%s has no lineage: it is not a Dedalus program", w.System.Name)
 	}
 	h := &History{target: first.target, names: w.System.Nodes, events: w.Events(), steps: make([][]*step, len(w.System.Nodes)), sent: map[node.ID]*sending{}}
 	system := *w.System
@@ -77,7 +77,7 @@ func NewHistory(w *node.World) (*History, error) {
 			waiting[e.Action.Node] = nil
 		}
 		if _, err := again.Do(e.Action); err != nil {
-			return nil, fmt.Errorf("event %d cannot be done again: %w", e.Index, err)
+			return nil, fmt.Errorf("cannot replay event %d: %w", e.Index, err)
 		}
 		if s != nil && Of(again, e.Node).next.Time == s.begins.Time+1 {
 			h.steps[e.Node] = append(h.steps[e.Node], s)
@@ -151,7 +151,7 @@ func same(f, g datalog.Fact) bool {
 func (h *History) Firings(n, time int) ([]Firing, error) {
 	s := h.at(n, time)
 	if s == nil {
-		return nil, fmt.Errorf("%s has done no step at time %d", h.names[n], time)
+		return nil, fmt.Errorf("%s took no step at time %d", h.names[n], time)
 	}
 	if err := h.open(s); err != nil {
 		return nil, err

@@ -85,7 +85,7 @@ func (n *Node) Command(kind string, body json.RawMessage) node.Effect {
 		return node.Effect{Rejected: err}
 	}
 	if args[0] != datalog.String(n.name) {
-		return node.Effect{Rejected: fmt.Errorf("%s is at another node", datalog.FormatTuple(kind, args))}
+		return node.Effect{Rejected: fmt.Errorf("%s belongs to another node", datalog.FormatTuple(kind, args))}
 	}
 	n.next.Facts = sorted(append(slices.Clone(n.next.Facts), datalog.Fact{Relation: r, Args: args, Time: n.next.Time}))
 	return node.Effect{}
@@ -129,7 +129,7 @@ func (n *Node) Fire(node.Timer) node.Effect {
 func (n *Node) setClock(body json.RawMessage) node.Effect {
 	var time int
 	if err := json.Unmarshal(body, &time); err != nil || time < n.next.Time {
-		return node.Effect{Notes: []string{fmt.Sprintf("the clock can be set to a time from %d on, not to %s", n.next.Time, body)}}
+		return node.Effect{Notes: []string{fmt.Sprintf("the clock must be set to %d or later, not %s", n.next.Time, body)}}
 	}
 	if err := n.target.with(func(s *eval.Stepper) error { n.next = s.Restart(n.next, time); return nil }); err != nil {
 		return node.Effect{Broken: err, Err: err}

@@ -190,7 +190,7 @@ func (o *oracle) owed(w *node.World) (v *node.Violation) {
 			})
 			if !met {
 				tuple := datalog.FormatTuple(p.Relations[p.Post].Name, f.Args)
-				v = &node.Violation{Fingerprint: "no " + tuple, Text: "no " + tuple + ", which pre asks for", Nodes: o.witnesses(f)}
+				v = &node.Violation{Fingerprint: "no " + tuple, Text: "no " + tuple + ", which pre requires", Nodes: o.witnesses(f)}
 				return
 			}
 		}

@@ -59,7 +59,7 @@ func (n *Node) SetState(text json.RawMessage) error {
 		return err
 	}
 	if s.Time != n.Time() {
-		return fmt.Errorf("the time is %d, and cannot be changed to %d", n.Time(), s.Time)
+		return fmt.Errorf("cannot change the time from %d to %d", n.Time(), s.Time)
 	}
 	var facts []datalog.Fact
 	for _, f := range n.next.Facts {
@@ -94,7 +94,7 @@ func (n *Node) each(list relations, use func(r datalog.RelID, args []datalog.Val
 				return err
 			}
 			if args[0] != datalog.String(n.name) {
-				return fmt.Errorf("%s is at another node", datalog.FormatTuple(name, args))
+				return fmt.Errorf("%s belongs to another node", datalog.FormatTuple(name, args))
 			}
 			use(r, args)
 		}

@@ -56,7 +56,7 @@ func System(name string, p *datalog.Program, nodes []string, o Options) (*node.S
 		New:       func(i int) node.Node { return &Node{target: t, name: nodes[i]} },
 		Decode: func(kind string, body json.RawMessage) (any, error) {
 			if kind == Tick {
-				return nil, fmt.Errorf("a %s has nothing to change", Tick)
+				return nil, fmt.Errorf("a %s has no body to edit", Tick)
 			}
 			_, args, err := t.tuple(kind, body)
 			return Tuple{args, -1}, err
@@ -142,7 +142,7 @@ func (t *target) tuple(relation string, body json.RawMessage) (datalog.RelID, []
 func values(body json.RawMessage) ([]datalog.Value, error) {
 	var list []json.RawMessage
 	if err := json.Unmarshal(body, &list); err != nil {
-		return nil, fmt.Errorf("a list of arguments is needed, such as [\"a\", 1]: %w", err)
+		return nil, fmt.Errorf("expected a list of arguments, such as [\"a\", 1]: %w", err)
 	}
 	args := make([]datalog.Value, len(list))
 	for i, text := range list {

@@ -23,7 +23,7 @@ type explainer struct {
 func (h *History) Why(n, time int, f datalog.Fact) (*Explanation, error) {
 	s := h.at(n, time)
 	if s == nil {
-		return nil, fmt.Errorf("%s has done no step at time %d", h.names[n], time)
+		return nil, fmt.Errorf("%s took no step at time %d", h.names[n], time)
 	}
 	if err := h.open(s); err != nil {
 		return nil, err
@@ -67,7 +67,7 @@ func (x *explainer) holds(s *step, f datalog.Fact) (int, error) {
 	i := x.add(Reason{Kind: Holds, Node: x.names[s.node], Time: time, Tuple: tuple, Event: s.event, Text: fmt.Sprintf("%s holds at time %d", tuple, time)})
 	x.made[key] = i
 	if x.full() {
-		x.child(i, x.add(Reason{Kind: Cut, Event: -1, Text: "… the explanation is cut here"}))
+		x.child(i, x.add(Reason{Kind: Cut, Event: -1, Text: "… explanation truncated"}))
 		return i, nil
 	}
 	for _, why := range []func(*step, datalog.Fact, int) error{x.stated, x.kept, x.arrived, x.concluded} {
@@ -83,13 +83,13 @@ func (x *explainer) stated(s *step, f datalog.Fact, i int) error {
 	p, time := x.target.program, s.begins.Time
 	for _, g := range p.Facts {
 		if same(f, g) && g.Time == time {
-			x.child(i, x.add(Reason{Kind: Given, Event: -1, Place: g.Pos.Short(), Text: fmt.Sprintf("the program states it for time %d", time)}))
+			x.child(i, x.add(Reason{Kind: Given, Event: -1, Place: g.Pos.Short(), Text: fmt.Sprintf("a fact of the program at time %d", time)}))
 			return nil
 		}
 	}
 	for _, g := range p.Lasting {
 		if same(f, g) && g.Time <= time {
-			x.child(i, x.add(Reason{Kind: Given, Event: -1, Place: g.Pos.Short(), Text: fmt.Sprintf("the program states it from time %d on", g.Time)}))
+			x.child(i, x.add(Reason{Kind: Given, Event: -1, Place: g.Pos.Short(), Text: fmt.Sprintf("a fact of the program from time %d on", g.Time)}))
 			return nil
 		}
 	}
@@ -137,17 +137,17 @@ func (x *explainer) kept(s *step, f datalog.Fact, i int) error {
 		}
 		switch {
 		case e.Kind == node.Command && e.Type == x.target.program.Relations[f.Relation].Name && string(e.Body) == string(written(f.Args)):
-			x.child(i, x.add(Reason{Kind: Asked, Event: e.Index, Node: x.names[s.node], Text: "a command put it in"}))
+			x.child(i, x.add(Reason{Kind: Asked, Event: e.Index, Node: x.names[s.node], Text: "inserted by a command"}))
 			found = true
 		case e.Kind == node.SetState && !found:
-			x.child(i, x.add(Reason{Kind: ByHand, Event: e.Index, Node: x.names[s.node], Text: "the state was changed by hand"}))
+			x.child(i, x.add(Reason{Kind: ByHand, Event: e.Index, Node: x.names[s.node], Text: "inserted by a state edit"}))
 			found = true
 		case e.Kind == node.Restart && !found && before != nil && slices.Contains(x.target.program.Stable, f.Relation):
 			j, err := x.holds(before, f)
 			if err != nil {
 				return err
 			}
-			r := x.add(Reason{Kind: Fired, Event: e.Index, Node: x.names[s.node], Text: "it is stable, and survived the crash", Children: []int{j}})
+			r := x.add(Reason{Kind: Fired, Event: e.Index, Node: x.names[s.node], Text: "restored from stable storage after the crash", Children: []int{j}})
 			x.child(i, r)
 			found = true
 		}
@@ -177,7 +177,7 @@ func (x *explainer) arrived(s *step, f datalog.Fact, i int) error {
 		sent := x.sent[m.item.ID]
 		r := x.add(Reason{
 			Kind: Arrived, Item: m.item.ID, Event: m.event, Node: x.names[s.node],
-			Text: fmt.Sprintf("a message from %s arrived, in event %d", x.names[m.item.From], m.event),
+			Text: fmt.Sprintf("a message from %s arrived in event %d", x.names[m.item.From], m.event),
 		})
 		x.child(i, r)
 		if err := x.sending(sent, datalog.Fact{Relation: m.Relation, Args: m.Args}, r); err != nil {
@@ -210,7 +210,7 @@ func (x *explainer) sending(m *sending, f datalog.Fact, parent int) error {
 		m = x.sent[m.from] // a copy, or one that was changed
 	}
 	if m == nil || m.by == nil {
-		x.child(parent, x.add(Reason{Kind: ByHand, Event: -1, Text: "it was put in by hand"}))
+		x.child(parent, x.add(Reason{Kind: ByHand, Event: -1, Text: "inserted manually"}))
 		return nil
 	}
 	if err := x.open(m.by); err != nil {
@@ -226,7 +226,7 @@ func (x *explainer) sending(m *sending, f datalog.Fact, parent int) error {
 		}
 	}
 	if !found {
-		x.child(parent, x.add(Reason{Kind: ByHand, Event: -1, Text: "its body was changed by hand"}))
+		x.child(parent, x.add(Reason{Kind: ByHand, Event: -1, Text: "the message body was edited"}))
 	}
 	return nil
 }
@@ -268,7 +268,7 @@ func (x *explainer) fired(s *step, g eval.StepFiring, parent int) error {
 	if !ok {
 		text := "by the rule"
 		if rule.Aggregates() {
-			text = "one of the bindings of the aggregate"
+			text = "a binding of the aggregate"
 		}
 		r = x.add(Reason{Kind: Fired, Node: x.names[s.node], Time: s.begins.Time, Rule: p.FormatRule(rule), Place: rule.Pos.Short(), Event: s.event, Text: text})
 		x.made[key] = r
@@ -276,7 +276,7 @@ func (x *explainer) fired(s *step, g eval.StepFiring, parent int) error {
 			at := s
 			if premise.Time > 0 && premise.Time != s.begins.Time {
 				if at = x.at(s.node, premise.Time); at == nil {
-					x.child(r, x.add(Reason{Kind: NoStep, Event: -1, Text: fmt.Sprintf("%s held at time %d, of which nothing is known", x.tuple(premise), premise.Time)}))
+					x.child(r, x.add(Reason{Kind: NoStep, Event: -1, Text: fmt.Sprintf("%s held at time %d, which has no recorded step", x.tuple(premise), premise.Time)}))
 					continue
 				}
 			}

@@ -47,10 +47,10 @@ func TestAsk(t *testing.T) {
 	fire(1)
 	fire(2)
 	for ask, want := range map[string][]string{
-		`log("b", "hello")`:   {`log("b", "hello") holds at time 2`, "log(N, P)@next :- log(N, P)", `log("b", "hello") holds at time 1`, "a message from a arrived, in event 4", "bcast(", "the program states it"},
+		`log("b", "hello")`:   {`log("b", "hello") holds at time 2`, "log(N, P)@next :- log(N, P)", `log("b", "hello") holds at time 1`, "a message from a arrived in event 4", "bcast(", "a fact of the program"},
 		`log("b", "hello")@1`: {"a message from a arrived"},
-		`log("c", "hello")`:   {`no log("c", "hello") at time 1`, "a message from a with it is pending", `no bcast("c", "hello")`},
-		`log("c", _)@7`:       {"c has done no step at time 7; its next step is that of time 2"},
+		`log("c", "hello")`:   {`no log("c", "hello") at time 1`, "a matching message from a is pending", `no bcast("c", "hello")`},
+		`log("c", _)@7`:       {"c took no step at time 7; its next step is at time 2"},
 	} {
 		x, err := dedalus.Ask(w, ask)
 		if err != nil {
@@ -69,11 +69,11 @@ func TestAsk(t *testing.T) {
 	}
 	do(node.Action{Kind: node.Drop, Item: sent[1].ID})
 	for ask, want := range map[string]string{
-		`log("c", "hello")`:  "was dropped, in event 8",
-		`bcast("c", _)`:      "no rule concludes it",
+		`log("c", "hello")`:  "was dropped in event 8",
+		`bcast("c", _)`:      "no rule derives it",
 		`nothing("c")`:       "nothing",
-		`post("c", "hello")`: "is what an observer concludes",
-		`log("z", "hello")`:  "is at no node",
+		`post("c", "hello")`: "is a global relation",
+		`log("z", "hello")`:  "has no location",
 	} {
 		x, err := dedalus.Ask(w, ask)
 		var text bytes.Buffer

@@ -15,11 +15,11 @@ func (h *History) WhyNot(w *node.World, n, time int, pattern datalog.Fact) (*Exp
 	x := &explainer{History: h, made: map[string]int{}}
 	s := h.at(n, time)
 	if s == nil {
-		text := fmt.Sprintf("%s has done no step at time %d", h.names[n], time)
+		text := fmt.Sprintf("%s took no step at time %d", h.names[n], time)
 		if w.Status(n) != node.Up {
 			text += fmt.Sprintf("; it is %v", w.Status(n))
 		} else {
-			text += fmt.Sprintf("; its next step is that of time %d", Of(w, n).next.Time)
+			text += fmt.Sprintf("; its next step is at time %d", Of(w, n).next.Time)
 		}
 		x.add(Reason{Kind: NoStep, Node: h.names[n], Time: time, Event: -1, Tuple: h.pattern(pattern), Text: text})
 		return &x.out, nil
@@ -80,7 +80,7 @@ func (x *explainer) missing(w *node.World, s *step, f datalog.Fact) (int, error)
 	i := x.add(Reason{Kind: Missing, Node: x.names[s.node], Time: time, Tuple: tuple, Event: s.event, Text: fmt.Sprintf("no %s at time %d", tuple, time)})
 	x.made[key] = i
 	if x.full() {
-		x.child(i, x.add(Reason{Kind: Cut, Event: -1, Text: "… the explanation is cut here"}))
+		x.child(i, x.add(Reason{Kind: Cut, Event: -1, Text: "… explanation truncated"}))
 		return i, nil
 	}
 	p := x.target.program
@@ -100,7 +100,7 @@ func (x *explainer) missing(w *node.World, s *step, f datalog.Fact) (int, error)
 		case datalog.Inductive:
 			before := x.before(s)
 			if before == nil {
-				x.child(i, x.add(Reason{Kind: NoStep, Node: x.names[s.node], Event: -1, Rule: p.FormatRule(rule), Place: rule.Pos.Short(), Text: "there is no step before, for the rule to keep it from"}))
+				x.child(i, x.add(Reason{Kind: NoStep, Node: x.names[s.node], Event: -1, Rule: p.FormatRule(rule), Place: rule.Pos.Short(), Text: "the rule needs a previous step, and there is none"}))
 			} else if s.begins.Boot && !slices.Contains(p.Stable, f.Relation) {
 				x.child(i, x.add(Reason{Kind: Blocked, Node: x.names[s.node], Event: s.event, Rule: p.FormatRule(rule), Place: rule.Pos.Short(), Text: "the node has restarted since, and the relation is not stable"}))
 			} else if err := x.blocked(w, before, rule, f, i); err != nil {
@@ -116,7 +116,7 @@ func (x *explainer) missing(w *node.World, s *step, f datalog.Fact) (int, error)
 		}
 	}
 	if !concluded {
-		x.child(i, x.add(Reason{Kind: NoRule, Event: -1, Text: "no rule concludes it, and the program does not state it for this time"}))
+		x.child(i, x.add(Reason{Kind: NoRule, Event: -1, Text: "no rule derives it, and no fact matches at this time"}))
 	}
 	return i, nil
 }
@@ -135,20 +135,20 @@ func (x *explainer) unsent(w *node.World, s *step, f datalog.Fact, parent int) e
 			from := x.names[it.From]
 			switch {
 			case m.dropped:
-				r.Kind, r.Text = Dropped, fmt.Sprintf("a message from %s with it was dropped, in event %d", from, m.event)
+				r.Kind, r.Text = Dropped, fmt.Sprintf("a matching message from %s was dropped in event %d", from, m.event)
 			case m.event < 0:
-				r.Kind, r.Text = Pending, fmt.Sprintf("a message from %s with it is pending", from)
+				r.Kind, r.Text = Pending, fmt.Sprintf("a matching message from %s is pending", from)
 				if pending, ok := w.Lookup(it.ID); ok {
 					if why := w.Why(pending); why != nil {
 						r.Text += ": " + why.Error()
 					}
 				} else {
-					r.Kind, r.Text = Dropped, fmt.Sprintf("a message from %s with it was changed by hand", from)
+					r.Kind, r.Text = Dropped, fmt.Sprintf("a matching message from %s was edited", from)
 				}
 			case m.delivered == nil:
-				r.Kind, r.Text = Later, fmt.Sprintf("a message from %s with it was delivered in event %d, and no step has taken it in since", from, m.event)
+				r.Kind, r.Text = Later, fmt.Sprintf("a matching message from %s was delivered in event %d, but no step has processed it", from, m.event)
 			default:
-				r.Kind, r.Text = Later, fmt.Sprintf("a message from %s with it was taken in at time %d", from, m.delivered.begins.Time)
+				r.Kind, r.Text = Later, fmt.Sprintf("a matching message from %s was processed at time %d", from, m.delivered.begins.Time)
 			}
 			found = true
 			x.child(parent, x.add(r))
@@ -157,7 +157,7 @@ func (x *explainer) unsent(w *node.World, s *step, f datalog.Fact, parent int) e
 	if found {
 		return nil
 	}
-	i := x.add(Reason{Kind: Unsent, Event: -1, Node: x.names[s.node], Text: "no step of any node has sent a message with it"})
+	i := x.add(Reason{Kind: Unsent, Event: -1, Node: x.names[s.node], Text: "no node sent a matching message"})
 	x.child(parent, i)
 	p := x.target.program
 	for r := range p.Rules {
@@ -202,14 +202,14 @@ func (x *explainer) blocked(w *node.World, s *step, rule *datalog.Rule, f datalo
 	}
 	a.try(0, vars)
 	p := x.target.program
-	r := x.add(Reason{Kind: Blocked, Node: x.names[s.node], Time: s.begins.Time, Event: s.event, Rule: p.FormatRule(rule), Place: rule.Pos.Short(), Text: "the rule does not conclude it"})
+	r := x.add(Reason{Kind: Blocked, Node: x.names[s.node], Time: s.begins.Time, Event: s.event, Rule: p.FormatRule(rule), Place: rule.Pos.Short(), Text: "the rule does not derive it"})
 	x.child(parent, r)
 	if a.complete {
-		x.out.Reasons[r].Text = "the aggregate has another value"
+		x.out.Reasons[r].Text = "the aggregate has a different value"
 		return nil
 	}
 	if a.other != "" {
-		x.child(r, x.add(Reason{Kind: False, Event: -1, Text: "it concludes " + a.other + " in the place of the wanted value"}))
+		x.child(r, x.add(Reason{Kind: False, Event: -1, Text: "it derives " + a.other + " instead of the requested value"}))
 		return nil
 	}
 	for _, fail := range a.fails {
@@ -229,7 +229,7 @@ func (x *explainer) blocked(w *node.World, s *step, rule *datalog.Rule, f datalo
 		default:
 			at := a.stepOf(l.Atom)
 			if at == nil {
-				x.child(r, x.add(Reason{Kind: NoStep, Event: -1, Text: fmt.Sprintf("%s: the node has done no step at that time", text)}))
+				x.child(r, x.add(Reason{Kind: NoStep, Event: -1, Text: fmt.Sprintf("%s: the node took no step at that time", text)}))
 				continue
 			}
 			j, err := x.missing(w, at, datalog.Fact{Relation: l.Atom.Relation, Args: eval.Pattern(&l.Atom, fail.vars)})

@@ -32,7 +32,7 @@ func TestFuzz(t *testing.T) {
 	if code, out, _ := run(t, "", "fuzz", "--show-plan", "--drop", "0.25"); code != cli.OK || !strings.Contains(out, `"drop": 0.25`) {
 		t.Errorf("%d: %s", code, out)
 	}
-	if code, _, wrong := run(t, "", "fuzz", "--drop", "-1"); code != cli.Usage || !strings.Contains(wrong, "drop: -1 is no weight") {
+	if code, _, wrong := run(t, "", "fuzz", "--drop", "-1"); code != cli.Usage || !strings.Contains(wrong, "drop: invalid weight -1") {
 		t.Errorf("%d: %s", code, wrong)
 	}
 }

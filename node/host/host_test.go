@@ -55,7 +55,7 @@ func TestCommands(t *testing.T) {
 	if code, _, wrong := run(t, twice, "step", "--any-unlock", "--fifo=false", "--save", file); code != cli.OK {
 		t.Fatalf("%d: %s", code, wrong)
 	}
-	if code, _, wrong := run(t, twice, "step"); code != cli.Violation || !strings.Contains(wrong, "locks: <stdin>:14: this does not hold here") {
+	if code, _, wrong := run(t, twice, "step"); code != cli.Violation || !strings.Contains(wrong, "locks: <stdin>:14: expectation failed") {
 		t.Errorf("%d: %s", code, wrong)
 	}
 	if code, out, wrong := run(t, "", "trace", "--check", file); code != cli.OK || out != "15 events, all as recorded\n" {
@@ -71,7 +71,7 @@ func TestCommands(t *testing.T) {
 		t.Errorf("%d: %s", code, out)
 	}
 	for _, c := range []struct{ args, want string }{
-		{"step --never c9.x", `--never: the condition is wrong at column 1: there is no node "c9"`},
+		{"step --never c9.x", `--never: the condition is wrong at column 1: unknown node "c9"`},
 		{"trace /there/is/no/such.trace", "no such file"},
 		{"step --bogus", "unknown flag"},
 		{"stp", `unknown command "stp"`},

@@ -262,7 +262,7 @@ func TestJavaScriptSample(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer done()
-	if text := <-told; !strings.Contains(text, `it registers as "d"`) {
+	if text := <-told; !strings.Contains(text, `registration of unknown node "d"`) {
 		t.Error(text)
 	}
 	k := fuzz.Plan{Events: 100, Timer: 0.3, Command: 0.2}

@@ -30,7 +30,7 @@ func System(name string, programs []Program, order node.Order, limit Limits) (s 
 	var names []string
 	for _, x := range programs {
 		if x.Name == "" || len(x.Command) == 0 {
-			return nil, nil, fmt.Errorf("the node %q has no program: write NAME=COMMAND", x.Name)
+			return nil, nil, fmt.Errorf("node %q has no command: expected NAME=COMMAND", x.Name)
 		}
 		if slices.Contains(names, x.Name) {
 			return nil, nil, fmt.Errorf("duplicate node name %q", x.Name)

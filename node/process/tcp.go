@@ -109,11 +109,11 @@ func (t *tcpSource) register(conn net.Conn) error {
 		text, err = readLine(in, t.limit.Size)
 	}
 	if err = cmp.Or(err, conn.SetReadDeadline(time.Time{})); err != nil {
-		return fmt.Errorf("it does not register: %w", err)
+		return fmt.Errorf("no registration received: %w", err)
 	}
 	var who registration
 	if err := json.Unmarshal(text, &who); err != nil || who.Kind != "register" {
-		return fmt.Errorf(`its first line is %s: expected {"msgtype":"register","name":…}`, excerpt(text))
+		return fmt.Errorf(`invalid registration %s: expected {"msgtype":"register","name":…}`, excerpt(text))
 	}
 	if oddity == nil || len(who.Names) == 0 {
 		who.Names = []json.RawMessage{who.Name}
@@ -147,9 +147,9 @@ func (t *tcpSource) vacant(spellings []json.RawMessage) (nodes []int, err error)
 		case t.closed:
 			return nil, errClosed
 		case i < 0:
-			return nil, fmt.Errorf("it registers as %q; the nodes are %q", name, t.names)
+			return nil, fmt.Errorf("registration of unknown node %q; the nodes are %q", name, t.names)
 		case t.idle[i] != nil && !t.idle[i].gone.Load():
-			return nil, fmt.Errorf("a process has registered as %q already", name)
+			return nil, fmt.Errorf("node %q is already registered", name)
 		}
 		t.spellings.Store(string(name), spelling)
 		nodes = append(nodes, i)

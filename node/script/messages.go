@@ -31,7 +31,7 @@ func (r *Runner) message(list []string) (*node.Item, error) {
 		there = append(there, it.Type)
 	}
 	if len(there) > 0 {
-		return nil, fmt.Errorf("no message %s from %s to %s is pending; there are %s", list[2], list[0], list[1], strings.Join(there, ", "))
+		return nil, fmt.Errorf("no message %s from %s to %s is pending; pending types: %s", list[2], list[0], list[1], strings.Join(there, ", "))
 	}
 	return nil, fmt.Errorf("no message from %s to %s is pending", list[0], list[1])
 }
@@ -56,7 +56,7 @@ func (r *Runner) deliver(_ context.Context, rest string) error {
 	to := -1
 	if len(list) > 1 {
 		if len(list) != 3 || list[1] != "to" {
-			return fmt.Errorf("write: deliver all [to NODE]")
+			return fmt.Errorf("usage: deliver all [to NODE]")
 		}
 		i, err := r.node(list[2])
 		if err != nil {
@@ -121,7 +121,7 @@ func (r *Runner) fire(_ context.Context, rest string) error {
 		}
 		there = append(there, it.Type)
 	}
-	return fmt.Errorf("%s has set no timer %s, but %q", list[0], list[1], there)
+	return fmt.Errorf("%s has no timer %s; pending timers: %q", list[0], list[1], there)
 }
 
 func (r *Runner) drop(_ context.Context, rest string) error {

@@ -39,7 +39,7 @@ func (r *Runner) until(ctx context.Context, rest string) error {
 	if i := strings.LastIndex(rest, " within "); i >= 0 {
 		n, err := strconv.Atoi(strings.TrimSpace(rest[i+len(" within "):]))
 		if err != nil || n < 1 {
-			return fmt.Errorf("write: until CONDITION [within N], where N is a number of steps")
+			return fmt.Errorf("usage: until CONDITION [within N], where N is a number of steps")
 		}
 		rest, o.MaxDepth = rest[:i], n
 	}
@@ -53,7 +53,7 @@ func (r *Runner) until(ctx context.Context, rest string) error {
 		return err
 	}
 	if !f.Holds {
-		return fmt.Errorf("no state within %d steps is so (%d executions)", f.Depth, f.Executions)
+		return fmt.Errorf("condition not reached within %d steps (%d executions)", f.Depth, f.Executions)
 	}
 	fmt.Fprintf(r.Out, "%s: after %d steps (%d executions)\n", rest, len(f.Steps), f.Executions)
 	for _, e := range r.Session.World.Events()[begin:] {
@@ -64,7 +64,7 @@ func (r *Runner) until(ctx context.Context, rest string) error {
 
 func (r *Runner) mark(_ context.Context, rest string) error {
 	if rest == "" || strings.Contains(rest, " ") {
-		return fmt.Errorf("write: mark NAME")
+		return fmt.Errorf("usage: mark NAME")
 	}
 	r.marks[rest] = r.Session.Current
 	r.Session.Current.Name = rest
@@ -77,7 +77,7 @@ func (r *Runner) goTo(_ context.Context, rest string) error {
 		to, ok = r.Session.Begun, true
 	}
 	if !ok {
-		return fmt.Errorf("no state is called %q; mark one with: mark %s", rest, rest)
+		return fmt.Errorf("unknown mark %q; set it with: mark %s", rest, rest)
 	}
 	return r.Session.Travel(to)
 }
@@ -87,13 +87,13 @@ func (r *Runner) back(_ context.Context, rest string) error {
 	if rest != "" {
 		var err error
 		if n, err = strconv.Atoi(rest); err != nil || n < 1 {
-			return fmt.Errorf("write: back [N], where N is a number of steps")
+			return fmt.Errorf("usage: back [N], where N is a number of steps")
 		}
 	}
 	to := r.Session.Current
 	for range n {
 		if to.Parent == nil {
-			return fmt.Errorf("there are only %d steps to go back", r.Session.Current.Depth)
+			return fmt.Errorf("cannot go back more than %d steps", r.Session.Current.Depth)
 		}
 		to = to.Parent
 	}
@@ -127,7 +127,7 @@ func (r *Runner) show(_ context.Context, rest string) error {
 				what += " " + string(body)
 			}
 			if why := r.Session.World.Why(it); why != nil {
-				what += " (waits: " + why.Error() + ")"
+				what += " (blocked: " + why.Error() + ")"
 			}
 			fmt.Fprintf(r.Out, "    %s\n", what)
 		}
@@ -142,17 +142,17 @@ func (r *Runner) show(_ context.Context, rest string) error {
 
 func (r *Runner) save(_ context.Context, rest string) error {
 	if rest == "" || r.Save == nil {
-		return fmt.Errorf("write: save FILE")
+		return fmt.Errorf("usage: save FILE")
 	}
 	return r.Save(rest, r.Session.Save(trace.Header{}))
 }
 
 func (r *Runner) why(_ context.Context, rest string) error {
 	if r.Explain == nil {
-		return fmt.Errorf("%s is no Dedalus program: there is no lineage", r.Session.System.Name)
+		return fmt.Errorf("%s has no lineage: it is not a Dedalus program", r.Session.System.Name)
 	}
 	if rest == "" {
-		return fmt.Errorf("write: why TUPLE, such as why log(\"b\", \"x\")@3")
+		return fmt.Errorf("usage: why TUPLE, such as why log(\"b\", \"x\")@3")
 	}
 	return r.Explain(r.Session.World, rest, r.Out)
 }

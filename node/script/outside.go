@@ -28,7 +28,7 @@ func Outside(s *node.System, text string) (node.Action, error) {
 	verb, rest, _ := strings.Cut(statement(text), " ")
 	read, ok := outside[verb]
 	if !ok {
-		return node.Action{}, fmt.Errorf("%q is no action from outside; there are %s", verb, strings.Join(slices.Sorted(maps.Keys(outside)), ", "))
+		return node.Action{}, fmt.Errorf("unknown external event %q; expected one of %s", verb, strings.Join(slices.Sorted(maps.Keys(outside)), ", "))
 	}
 	return read(s, strings.TrimSpace(rest))
 }
@@ -70,7 +70,7 @@ func restart(s *node.System, rest string) (a node.Action, err error) {
 		return a, err
 	}
 	if len(list) == 2 && list[1] != "lost" {
-		return a, fmt.Errorf("write: restart NODE [lost]")
+		return a, fmt.Errorf("usage: restart NODE [lost]")
 	}
 	a, err = one(s, node.Restart, list[0])
 	a.Lost = len(list) == 2
@@ -92,7 +92,7 @@ func set(s *node.System, rest string) (a node.Action, err error) {
 func link(s *node.System, kind node.Kind, rest, usage string) (a node.Action, err error) {
 	list := strings.Fields(rest)
 	if len(list) != 2 {
-		return a, fmt.Errorf("write: %s", usage)
+		return a, fmt.Errorf("usage: %s", usage)
 	}
 	a.Kind = kind
 	if a.Node, err = s.Index(list[0]); err != nil {
@@ -122,7 +122,7 @@ func (r *Runner) links(do func() error) error {
 func (r *Runner) partition(_ context.Context, rest string) error {
 	left, right, ok := strings.Cut(rest, "/")
 	if !ok {
-		return fmt.Errorf("write: partition NODE… / NODE…")
+		return fmt.Errorf("usage: partition NODE… / NODE…")
 	}
 	side := map[int]int{}
 	for k, names := range []string{left, right} {

@@ -36,7 +36,7 @@ func (e *Error) Unwrap() error { return e.Err }
 // ExpectError says that something that a script expects does not hold.
 type ExpectError struct{ Condition string }
 
-func (e *ExpectError) Error() string { return "this does not hold here: " + e.Condition }
+func (e *ExpectError) Error() string { return "expectation failed: " + e.Condition }
 
 // Runner runs scripts on a session.
 type Runner struct {
@@ -122,7 +122,7 @@ func (r *Runner) Do(ctx context.Context, text string) error {
 			known = append(known, v)
 		}
 		slices.Sort(known)
-		return fmt.Errorf("there is no statement %q; there are %s", verb, strings.Join(known, ", "))
+		return fmt.Errorf("unknown statement %q; expected one of %s", verb, strings.Join(known, ", "))
 	}
 	return do(r, ctx, strings.TrimSpace(rest))
 }
@@ -162,7 +162,7 @@ func words(rest, usage string, least, most int) ([]string, error) {
 		list = append(list, rest)
 	}
 	if len(list) < least {
-		return nil, fmt.Errorf("write: %s", usage)
+		return nil, fmt.Errorf("usage: %s", usage)
 	}
 	return list, nil
 }

@@ -45,7 +45,7 @@ func New(s *node.System) (*Session, error) {
 	for _, a := range s.Setup {
 		if _, err := x.Do(a); err != nil {
 			x.Close()
-			return nil, fmt.Errorf("the setup of %s: %w", s.Name, err)
+			return nil, fmt.Errorf("cannot set up %s: %w", s.Name, err)
 		}
 	}
 	x.Begun = x.Current
@@ -117,7 +117,7 @@ func (x *Session) Travel(to *State) error {
 	}
 	for _, s := range path {
 		if _, err := x.World.Do(s.Action); err != nil {
-			return fmt.Errorf("step %d of the way to state %d cannot be done as it was: %w", s.Depth, to.Number, err)
+			return fmt.Errorf("cannot replay step %d of the path to state %d: %w", s.Depth, to.Number, err)
 		}
 		x.Current = s
 	}
@@ -127,7 +127,7 @@ func (x *Session) Travel(to *State) error {
 // Back goes to the state before.
 func (x *Session) Back() error {
 	if x.Current.Parent == nil {
-		return errors.New("this is the beginning")
+		return errors.New("already at the initial state")
 	}
 	return x.Travel(x.Current.Parent)
 }
@@ -142,7 +142,7 @@ func (x *Session) Save(h trace.Header) *trace.Trace {
 // another system; the session is then at the last state that could be reached.
 func (x *Session) Open(t *trace.Trace) error {
 	if !slices.Equal(t.Nodes, x.System.Nodes) {
-		return fmt.Errorf("the trace has the nodes %q, %s has %q", t.Nodes, x.System.Name, x.System.Nodes)
+		return fmt.Errorf("the trace has nodes %q, but %s has %q", t.Nodes, x.System.Name, x.System.Nodes)
 	}
 	actions, err := t.Actions()
 	if err != nil {

@@ -99,7 +99,7 @@ func Read(r io.Reader) (*Trace, error) {
 		}
 	}
 	if err := lines.Err(); errors.Is(err, bufio.ErrTooLong) {
-		return nil, &FileError{n + 1, fmt.Errorf("it is longer than %d MiB", maxLine>>20)}
+		return nil, &FileError{n + 1, fmt.Errorf("the line exceeds %d MiB", maxLine>>20)}
 	} else if err != nil {
 		return nil, err
 	}
@@ -116,19 +116,19 @@ func Read(r io.Reader) (*Trace, error) {
 
 func (t *Trace) readHeader(text []byte) error {
 	if err := json.Unmarshal(text, &t.Header); err != nil || t.Format != Format {
-		return errors.New("this is no trace: its first line has no \"format\":" + quote(Format))
+		return errors.New("not a trace: the first line lacks \"format\":" + quote(Format))
 	}
 	switch {
 	case t.Version < Version || t.Version > CurrentVersion:
 		return fmt.Errorf("unsupported trace version %d: this release reads versions %d to %d", t.Version, Version, CurrentVersion)
 	case len(t.Nodes) == 0:
-		return errors.New("it has no nodes")
+		return errors.New("the header lists no nodes")
 	case t.Expect != "" && t.Expect != ExpectViolation && t.Expect != ExpectNone:
-		return fmt.Errorf("it expects %s; there are %q and %q", quote(string(t.Expect)), ExpectViolation, ExpectNone)
+		return fmt.Errorf("invalid expect value %s: expected %q or %q", quote(string(t.Expect)), ExpectViolation, ExpectNone)
 	}
 	for i, name := range t.Nodes {
 		if slices.Contains(t.Nodes[:i], name) {
-			return errors.New("two nodes are called " + quote(name))
+			return errors.New("duplicate node name " + quote(name))
 		}
 	}
 	return nil
@@ -143,24 +143,24 @@ func (t *Trace) readRecord(text []byte) (Record, error) {
 	}
 	switch {
 	case in.More():
-		return r, errors.New("there is more than one value on the line")
+		return r, errors.New("more than one JSON value on the line")
 	case r.N != len(t.Records):
-		return r, fmt.Errorf("event %d stands where event %d is expected", r.N, len(t.Records))
+		return r, fmt.Errorf("found event %d, expected event %d", r.N, len(t.Records))
 	case r.Do == 0:
-		return r, errors.New("it does not say what is done")
+		return r, errors.New("the event has no \"do\" field")
 	case !r.Do.External() && r.Item == 0:
 		return r, fmt.Errorf("%v has no item", r.Do)
 	case r.Cause != nil && (*r.Cause < 0 || *r.Cause >= r.N):
-		return r, fmt.Errorf("its cause %d is no earlier event", *r.Cause)
+		return r, fmt.Errorf("cause %d is not an earlier event", *r.Cause)
 	}
 	for _, name := range []string{r.Node, r.From, r.To} {
 		if name != "" && !slices.Contains(t.Nodes, name) {
-			return r, errors.New("there is no node " + quote(name))
+			return r, errors.New("unknown node " + quote(name))
 		}
 	}
 	for _, made := range r.Sent {
 		if !slices.Contains(t.Nodes, made.To) {
-			return r, errors.New("there is no node " + quote(made.To))
+			return r, errors.New("unknown node " + quote(made.To))
 		}
 	}
 	return r, nil

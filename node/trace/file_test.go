@@ -16,20 +16,20 @@ const header = `{"format":"molly-trace","version":1,"system":"s","nodes":["a","b
 func TestReadRefuses(t *testing.T) {
 	for _, c := range []struct{ text, want string }{
 		{"", "line 1: the file is empty"},
-		{"hello\n", "line 1: this is no trace"},
-		{`{"format":"other","version":1}`, "line 1: this is no trace"},
+		{"hello\n", "line 1: not a trace"},
+		{`{"format":"other","version":1}`, "line 1: not a trace"},
 		{`{"format":"molly-trace","version":3,"nodes":["a"]}`, "line 1: unsupported trace version 3"},
-		{`{"format":"molly-trace","version":1}`, "line 1: it has no nodes"},
-		{`{"format":"molly-trace","version":1,"nodes":["a","a"]}`, `line 1: two nodes are called "a"`},
-		{header + `{"n":1,"do":"start","id":"0000000000000001","node":"a"}`, "line 2: event 1 stands where event 0 is expected"},
+		{`{"format":"molly-trace","version":1}`, "line 1: the header lists no nodes"},
+		{`{"format":"molly-trace","version":1,"nodes":["a","a"]}`, `line 1: duplicate node name "a"`},
+		{header + `{"n":1,"do":"start","id":"0000000000000001","node":"a"}`, "line 2: found event 1, expected event 0"},
 		{header + `{"n":0,"do":"jump","id":"0000000000000001","node":"a"}`, `unknown event kind "jump"`},
 		{header + `{"n":0,"do":"start","id":"1","node":"a"}`, `invalid event ID "1"`},
-		{header + `{"n":0,"do":"start","id":"0000000000000001","node":"c"}`, `line 2: there is no node "c"`},
+		{header + `{"n":0,"do":"start","id":"0000000000000001","node":"c"}`, `line 2: unknown node "c"`},
 		{header + `{"n":0,"do":"deliver","id":"0000000000000001","node":"a"}`, "line 2: deliver has no item"},
-		{header + `{"n":0,"do":"start","id":"0000000000000001","node":"a","cause":0}`, "line 2: its cause 0 is no earlier event"},
+		{header + `{"n":0,"do":"start","id":"0000000000000001","node":"a","cause":0}`, "line 2: cause 0 is not an earlier event"},
 		{header + `{"n":0,"do":"start","id":"0000000000000001","node":"a","when":0}`, `unknown field "when"`},
-		{header + `{"n":0,"do":"start","id":"0000000000000001","node":"a"} {}`, "more than one value"},
-		{header + `{"n":0,"id":"0000000000000001"}`, "line 2: it does not say what is done"},
+		{header + `{"n":0,"do":"start","id":"0000000000000001","node":"a"} {}`, "more than one JSON value"},
+		{header + `{"n":0,"id":"0000000000000001"}`, "line 2: the event has no \"do\" field"},
 	} {
 		_, err := Read(strings.NewReader(c.text))
 		var where *FileError
@@ -78,13 +78,13 @@ func TestReplayDiffers(t *testing.T) {
 		change func(tr *Trace)
 		want   string
 	}{
-		{func(tr *Trace) { tr.Nodes = []string{"a"} }, "the trace has the nodes [a], the system has [a b]"},
-		{func(tr *Trace) { tr.Order = "fifo" }, `the trace has the order "fifo"`},
+		{func(tr *Trace) { tr.Nodes = []string{"a"} }, "the trace has nodes [a], but the system has [a b]"},
+		{func(tr *Trace) { tr.Order = "fifo" }, `the trace has delivery order "fifo"`},
 		{func(tr *Trace) { tr.Records[2].Digest++ }, "differs at event 2: the state of b"},
 		{func(tr *Trace) { tr.Records[0].Sent[0].Body = []byte(`"bye"`) }, "differs at event 0: the messages sent"},
 		{func(tr *Trace) { tr.Records[2].Item = 5 }, "differs at event 2: deliver: no message or timer"},
 		{func(tr *Trace) { tr.Records[2].Violation = &node.Violation{Fingerprint: "bad"} }, "differs at event 2: the violation"},
-		{func(tr *Trace) { tr.Records[1].Node = "" }, `event 1: there is no node ""`},
+		{func(tr *Trace) { tr.Records[1].Node = "" }, `event 1: unknown node ""`},
 	} {
 		tr := *good
 		tr.Records = append([]Record{}, good.Records...)

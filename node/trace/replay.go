@@ -31,10 +31,10 @@ func Replay(s *node.System, t *Trace) (*node.World, error) { return Follow(s, t,
 // Follow is Replay, and shows the world after each event that is as it was recorded.
 func Follow(s *node.System, t *Trace, see func(*node.World, *node.Event)) (*node.World, error) {
 	if !slices.Equal(s.Nodes, t.Nodes) {
-		return nil, fmt.Errorf("the trace has the nodes %v, the system has %v", t.Nodes, s.Nodes)
+		return nil, fmt.Errorf("the trace has nodes %v, but the system has %v", t.Nodes, s.Nodes)
 	}
 	if order := s.Order.String(); order != t.Order {
-		return nil, fmt.Errorf("the trace has the order %q, the system has %q", t.Order, order)
+		return nil, fmt.Errorf("the trace has delivery order %q, but the system has %q", t.Order, order)
 	}
 	actions, err := t.Actions()
 	if err != nil {

@@ -155,7 +155,7 @@ func body(b any) json.RawMessage {
 	}
 	text, err := json.Marshal(b)
 	if err != nil {
-		text, _ = json.Marshal("cannot be written as JSON: " + err.Error())
+		text, _ = json.Marshal("cannot be encoded as JSON: " + err.Error())
 	}
 	return text
 }
@@ -185,13 +185,13 @@ func (t *Trace) Actions() ([]node.Action, error) {
 				name = r.From
 				to, ok := number[r.To]
 				if !ok {
-					return nil, &RecordError{i, "there is no node " + quote(r.To)}
+					return nil, &RecordError{i, "unknown node " + quote(r.To)}
 				}
 				a.To = to
 			}
 			n, ok := number[name]
 			if !ok {
-				return nil, &RecordError{i, "there is no node " + quote(name)}
+				return nil, &RecordError{i, "unknown node " + quote(name)}
 			}
 			a.Node = n
 		} else if r.Do == node.Change {

@@ -29,7 +29,7 @@ func (r Record) String() string {
 		return fmt.Sprintf("%s: command %s %s", r.Node, r.Type, r.Body)
 	case node.Restart:
 		if r.Lost {
-			return r.Node + ": restart, with nothing on disk"
+			return r.Node + ": restart without stable storage"
 		}
 	}
 	return fmt.Sprintf("%s: %v", r.Node, r.Do)

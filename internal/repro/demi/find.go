@@ -64,7 +64,7 @@ func first(ctx context.Context, s *node.System, plan fuzz.Plan, seed uint64, b b
 			return found, nil
 		}
 	}
-	return nil, fmt.Errorf("%v: no execution of seed %d violates anything after %d deliveries, in %d runs", b, seed, b.deliveries, most)
+	return nil, fmt.Errorf("%v: seed %d found no violation after at least %d deliveries in %d runs", b, seed, b.deliveries, most)
 }
 
 // deliveries is how many messages were delivered.

@@ -23,7 +23,7 @@ func ablations() (list []method) {
 
 // levels compares how like a message must be to stand for a recorded one.
 func levels(all []*measured) *repro.Figure {
-	f := &repro.Figure{Name: "demi-levels", Title: "Levels: how like a message must be"}
+	f := &repro.Figure{Name: "demi-levels", Title: "Message matching levels"}
 	f.Table.Head = []string{"bug"}
 	for _, m := range ablations() {
 		f.Table.Head = append(f.Table.Head, m.name, "executions")

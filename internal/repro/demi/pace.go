@@ -12,8 +12,8 @@ import (
 
 // pace is Figure 2: how the length goes down with the executions, of the first seed of each bug; and how soon the most of it is done.
 func (o Options) pace(all []*measured) *repro.Figure {
-	f := &repro.Figure{Name: "demi-pace", Title: "Figure 2: how soon"}
-	f.Table.Head = []string{"bug", "executions to half of the events", "to a tenth", "to twice those at the end", "to the end"}
+	f := &repro.Figure{Name: "demi-pace", Title: "Figure 2: minimization progress"}
+	f.Table.Head = []string{"bug", "executions to halve the trace", "to a tenth", "to twice the final size", "to the final size"}
 	for _, m := range all {
 		row := []string{m.String()}
 		for _, goal := range []func(p []reduce.Pace) int{
@@ -29,7 +29,7 @@ func (o Options) pace(all []*measured) *repro.Figure {
 		f.Table.Rows = append(f.Table.Rows, row)
 		chart := plot.Lines{
 			Title: m.String(),
-			X:     plot.Axis{Label: "executions", Log: true}, Y: plot.Axis{Label: "events of the smallest one", Log: true},
+			X:     plot.Axis{Label: "executions", Log: true}, Y: plot.Axis{Label: "events in the shortest trace", Log: true},
 		}
 		line := func(name string, pace []reduce.Pace, executions int) {
 			s := plot.Series{Name: name}

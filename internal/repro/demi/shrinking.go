@@ -9,8 +9,8 @@ import (
 
 // shrinking is Table 3: what a smaller cluster brings.
 func (o Options) shrinking(ctx context.Context) (*repro.Figure, error) {
-	f := &repro.Figure{Name: "demi-shrinking", Title: "Table 3: a smaller cluster"}
-	f.Table.Head = []string{"raft-45, 9 nodes", "recorded", "nodes stay", "nodes may go"}
+	f := &repro.Figure{Name: "demi-shrinking", Title: "Table 3: cluster shrinking"}
+	f.Table.Head = []string{"raft-45, 9 nodes", "recorded", "fixed membership", "with node removal"}
 	b := bugs[0]
 	b.nodes = "9"
 	o.tell("%v with 9 nodes: looking for %d executions", b, o.Seeds)

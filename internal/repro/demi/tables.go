@@ -53,8 +53,8 @@ func seconds(d time.Duration) float64 { return d.Round(time.Millisecond).Seconds
 
 // sizes is Table 1.
 func sizes(all []*measured) *repro.Figure {
-	f := &repro.Figure{Name: "demi-sizes", Title: "Table 1: how short executions become"}
-	f.Table.Head = []string{"bug", "", "recorded", "provenance", "NoDiverge", "STSSched", "TFB", "no search", "at the end", "by hand", "proved", "most ÷ least"}
+	f := &repro.Figure{Name: "demi-sizes", Title: "Table 1: minimized trace sizes"}
+	f.Table.Head = []string{"bug", "", "recorded", "provenance", "NoDiverge", "STSSched", "TFB", "no search", "final", "manual", "proved", "max ÷ min"}
 	for _, m := range all {
 		columns := [][]size{
 			each(m.ours, func(r *ours) size { return r.initial }),
@@ -84,7 +84,7 @@ func sizes(all []*measured) *repro.Figure {
 
 // effortOf is Table 2.
 func effortOf(all []*measured) *repro.Figure {
-	f := &repro.Figure{Name: "demi-effort", Title: "Table 2: what it takes"}
+	f := &repro.Figure{Name: "demi-effort", Title: "Table 2: minimization cost"}
 	f.Table.Head = []string{"bug", "", "STSSched: executions", "s", "TFB: executions", "s", "no search: executions", "s", "all: executions", "s"}
 	few, total, longest := 0, 0, time.Duration(0)
 	for _, m := range all {
@@ -116,7 +116,7 @@ func effortOf(all []*measured) *repro.Figure {
 		}
 	}
 	f.Notes = append(f.Notes,
-		fmt.Sprintf("Without a search, %d of %d reductions took 1,000 executions at most.", few, total),
+		fmt.Sprintf("Without a search, %d of %d reductions took at most 1,000 executions.", few, total),
 		fmt.Sprintf("With all stages, the longest took %.1f s.", seconds(longest)))
 	return f
 }

@@ -40,9 +40,9 @@ type Bug struct {
 // Names are the switches by the names that a command line uses.
 var Names = []Bug{
 	{"early-ack", "a view is acknowledged before the backup has the data", func(b *Bugs) *bool { return &b.EarlyAck }},
-	{"local-reads", "reads do not ask the backup", func(b *Bugs) *bool { return &b.LocalReads }},
-	{"late-transfer", "a copy of a transfer undoes what was done since", func(b *Bugs) *bool { return &b.LateTransfer }},
-	{"twice", "a copy of a request is done again", func(b *Bugs) *bool { return &b.Twice }},
+	{"local-reads", "reads bypass the backup", func(b *Bugs) *bool { return &b.LocalReads }},
+	{"late-transfer", "a duplicated state transfer overwrites later writes", func(b *Bugs) *bool { return &b.LateTransfer }},
+	{"twice", "a duplicated request is executed twice", func(b *Bugs) *bool { return &b.Twice }},
 }
 
 // Client asks all servers for one thing after the other, and the primary answers.

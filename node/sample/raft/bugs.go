@@ -27,11 +27,11 @@ type Bugs struct {
 
 // Names are the switches by the names that a command line uses, with what they do.
 var Names = []Bug{
-	{"early-reconfig", "members change before an entry of the leader's term is committed", func(b *Bugs) *bool { return &b.EarlyReconfig }},
-	{"45", "a vote that arrives twice counts twice (of 4 servers and more)", func(b *Bugs) *bool { return &b.DuplicateVotes }},
-	{"46", "votes of earlier terms count", func(b *Bugs) *bool { return &b.OldVotes }},
-	{"56", "a candidate that steps down for another forgets its vote", func(b *Bugs) *bool { return &b.ForgetVote }},
-	{"58a", "a request overtakes the message by which a leader sets itself up", func(b *Bugs) *bool { return &b.SelfInit }},
+	{"early-reconfig", "membership changes before an entry of the leader's term is committed", func(b *Bugs) *bool { return &b.EarlyReconfig }},
+	{"45", "a duplicated vote counts twice (needs at least 4 servers)", func(b *Bugs) *bool { return &b.DuplicateVotes }},
+	{"46", "votes from earlier terms are counted", func(b *Bugs) *bool { return &b.OldVotes }},
+	{"56", "a candidate forgets its vote when it steps down", func(b *Bugs) *bool { return &b.ForgetVote }},
+	{"58a", "a client request arrives before the new leader has initialized", func(b *Bugs) *bool { return &b.SelfInit }},
 	{"58b", "an append before the first entry is not checked", func(b *Bugs) *bool { return &b.ZeroPrev }},
 	{"42", "the commit index is the most frequent match, not the median", func(b *Bugs) *bool { return &b.ModeCommit }},
 	{"66", "a late, shorter append truncates the log", func(b *Bugs) *bool { return &b.Truncate }},

@@ -317,7 +317,7 @@ func (s *Server) appended(c *actor.Context, from string, m Appended) {
 func (s *Server) Command(c *actor.Context, command any) {
 	s.changed = 0
 	if s.Role != Leader {
-		c.Note("does not lead")
+		c.Note("not the leader")
 		return
 	}
 	switch m := command.(type) {
@@ -337,7 +337,7 @@ func (s *Server) change(c *actor.Context, server string, add bool) {
 	}
 	for index := s.Commit + 1; index <= len(s.Log); index++ {
 		if s.Log[index-1].Members != nil {
-			c.Note("another change is under way")
+			c.Note("another membership change is in progress")
 			return
 		}
 	}

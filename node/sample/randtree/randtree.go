@@ -198,11 +198,11 @@ func (oracle) Check(w *node.World, e *node.Event) *node.Violation {
 	if len(roots) == 2 {
 		return &node.Violation{
 			Fingerprint: "two trees", Nodes: roots,
-			Text: "all have joined, and there are two trees: those of " + names[roots[0]] + " and " + names[roots[1]],
+			Text: "all nodes have joined, but there are two trees, rooted at " + names[roots[0]] + " and " + names[roots[1]],
 		}
 	}
 	if len(roots) != 1 {
-		return &node.Violation{Fingerprint: "no tree", Nodes: roots, Text: "all have joined, and there is not one root"}
+		return &node.Violation{Fingerprint: "no tree", Nodes: roots, Text: "all nodes have joined, but there is no unique root"}
 	}
 	for i := range names {
 		at := i
@@ -213,7 +213,7 @@ func (oracle) Check(w *node.World, e *node.Event) *node.Violation {
 			at = slices.Index(names, actor.Of[*Peer](w, at).Parent)
 		}
 		if at != roots[0] {
-			return &node.Violation{Fingerprint: "a cycle", Nodes: []int{i}, Text: "all have joined, and " + names[i] + " is not below the root"}
+			return &node.Violation{Fingerprint: "a cycle", Nodes: []int{i}, Text: "all nodes have joined, but " + names[i] + " is not a descendant of the root"}
 		}
 	}
 	return nil

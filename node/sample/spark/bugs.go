@@ -22,7 +22,7 @@ type Bug struct {
 
 // Names are the switches by the names that a command line uses.
 var Names = []Bug{
-	{"2294", "a task without a preference is launched before one whose data is on the machine", func(b *Bugs) *bool { return &b.Inversion }},
-	{"3150", "a recovering master does not expect that a driver runs nowhere", func(b *Bugs) *bool { return &b.NoPlace }},
-	{"9256", "a registration that comes again in the same second is stored again", func(b *Bugs) *bool { return &b.StoreAgain }},
+	{"2294", "a task with no locality preference is launched before a node-local task", func(b *Bugs) *bool { return &b.Inversion }},
+	{"3150", "a recovering master fails on a driver that has no worker", func(b *Bugs) *bool { return &b.NoPlace }},
+	{"9256", "a registration repeated within one second is stored twice", func(b *Bugs) *bool { return &b.StoreAgain }},
 }

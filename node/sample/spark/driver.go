@@ -65,7 +65,7 @@ func (d *Driver) Timer(c *actor.Context, name string) {
 // Command takes a job.
 func (d *Driver) Command(c *actor.Context, command any) {
 	if !d.Running {
-		c.Note("is not run")
+		c.Note("not running")
 		return
 	}
 	d.Jobs++

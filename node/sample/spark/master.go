@@ -97,9 +97,9 @@ func (m *Master) Command(c *actor.Context, command any) {
 	name := command.(Submit).Driver
 	switch {
 	case !slices.Contains(drivers, name):
-		c.Note("there is no driver %s", name)
+		c.Note("unknown driver %s", name)
 	case m.driver(name) != nil:
-		c.Note("%s was submitted already", name)
+		c.Note("%s was already submitted", name)
 	default:
 		m.Store.Drivers = append(m.Store.Drivers, name)
 		m.Drivers = append(m.Drivers, &Process{name, &Place{}})
