@@ -9,6 +9,7 @@ import (
 	"molly"
 	"molly/failure"
 	"molly/internal/dev/scenes"
+	"molly/internal/dev/volume"
 	"molly/verify/expect"
 	"molly/viz/lamport"
 	"molly/viz/lineage"
@@ -35,7 +36,7 @@ func TestPicturesOfTheLibrary(t *testing.T) {
 				t.Fatal(err)
 			}
 			for i, width := range []float64{0, 84 * 72 / 25.4, 178 * 72 / 25.4} {
-				if testing.Short() && (k+i)%2 == 1 {
+				if volume.Reduced() && (k+i)%2 == 1 {
 					continue
 				}
 				style := scene.Style{Width: width}

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"molly/failure"
+	"molly/internal/dev/volume"
 )
 
 // specs are small and differ in what may go wrong.
@@ -65,6 +66,12 @@ func TestNetwork(t *testing.T) {
 		}
 		count := 0
 		for s := range spec.Each(nodes) {
+			if count++; count > 20000 {
+				break
+			}
+			if count > 100 && count%volume.Of(13, 1) != 0 {
+				continue
+			}
 			v := c.Evaluate(s)
 			more := []*Valuation{c.Evaluate(abnormal(spec, s, failure.Late, failure.Twice)), c.Evaluate(abnormal(spec, s, failure.Omission))}
 			for _, m := range claims {
@@ -82,9 +89,6 @@ func TestNetwork(t *testing.T) {
 				if v.happens.of(f) != 0 != s.Holds(f) {
 					t.Fatalf("%v, %v: %v", spec, s, f)
 				}
-			}
-			if count++; count > 20000 {
-				break
 			}
 		}
 	}

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"molly/internal/dev/volume"
 )
 
 // write makes files below a new folder and returns its name.
@@ -243,7 +245,7 @@ func TestLoadEndsWithItsContext(t *testing.T) {
 		t.Fatal("it is no program")
 	}
 	ended := 0
-	for after := 0; ; after++ {
+	for after := 0; ; after += volume.Of(5, 1) {
 		ctx := &asked{Context: context.Background(), left: after}
 		p, found := Loader{Context: ctx, Stdin: strings.NewReader(text.String())}.Load("-")
 		if p != nil {
@@ -254,7 +256,7 @@ func TestLoadEndsWithItsContext(t *testing.T) {
 		}
 		ended++
 	}
-	if ended < 80 {
+	if ended < volume.Of(16, 80) {
 		t.Errorf("it looks at its context only %d times", ended)
 	}
 }

@@ -5,12 +5,14 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
 	"molly/dedalus/format"
 	"molly/dedalus/highlight"
 	"molly/dedalus/syntax"
+	"molly/internal/dev/volume"
 )
 
 // program is a text that editors have to colour.
@@ -20,12 +22,14 @@ type program struct{ name, text string }
 // documents.
 func programs(t *testing.T) []program {
 	t.Helper()
+	// The manifest directories hold copies of programs, some in encodings that editors convert.
+	skipped := []string{"node_modules", "compat", "manifests"}
 	var list []program
 	err := filepath.WalkDir("..", func(path string, d fs.DirEntry, err error) error {
 		switch {
 		case err != nil:
 			return err
-		case d.IsDir() && (d.Name() == "node_modules" || strings.HasPrefix(d.Name(), ".") && path != ".."):
+		case d.IsDir() && (slices.Contains(skipped, d.Name()) || strings.HasPrefix(d.Name(), ".") && path != ".."):
 			return filepath.SkipDir
 		case d.IsDir():
 			return nil
@@ -58,6 +62,16 @@ func programs(t *testing.T) []program {
 		t.Fatalf("only %d programs: is this the right folder?", len(list))
 	}
 	return list
+}
+
+// sample thins out a list of programs for the editors that are slow to highlight them.
+func sample(list []program) (some []program) {
+	for i, p := range list {
+		if i%volume.Of(8, 1) == 0 || strings.Contains(p.name, "editors") {
+			some = append(some, p)
+		}
+	}
+	return some
 }
 
 // flattened are the programs in the layout of molly fmt that have lines which go on with a clause, without the

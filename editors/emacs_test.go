@@ -40,7 +40,7 @@ func emacs(t *testing.T, function string) *exec.Cmd {
 
 // The faces of Emacs agree with the tool's own tokens.
 func TestEmacs(t *testing.T) {
-	list := programs(t)
+	list := sample(programs(t))
 	for i, runs := range asked[[]run](t, emacs(t, "faces"), list) {
 		compare(t, list[i], classes(t, list[i].text, runs, faces))
 	}

@@ -59,7 +59,7 @@ var groups = map[string]highlight.Class{
 // The syntax groups of Vim and Neovim agree with the tool's own tokens.
 func TestVim(t *testing.T) {
 	vims(t, func(t *testing.T, start []string) {
-		list := programs(t)
+		list := sample(programs(t))
 		for i, runs := range vim[[]run](t, start, "groups", list) {
 			compare(t, list[i], classes(t, list[i].text, runs, groups))
 		}

@@ -21,6 +21,7 @@ import (
 	"molly/hazard"
 	"molly/hazard/solver"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 )
 
 var (
@@ -241,7 +242,7 @@ func sweptSpace(task randprog.Task, o eval.Options) (*eval.Space, error) {
 // overflow of random programs in random scenarios.
 func TestAgreesWithReference(t *testing.T) {
 	n := *programs
-	if testing.Short() {
+	if volume.Reduced() {
 		n /= 6
 	}
 	for i := range n {
@@ -269,7 +270,7 @@ func TestAgreesWithReference(t *testing.T) {
 // A run that resumes another one is the run from the start.
 func TestResume(t *testing.T) {
 	ctx := context.Background()
-	for i := range 300 {
+	for i := range volume.Of(60, 300) {
 		s := *seed + uint64(i)
 		r := rand.New(rand.NewPCG(s, 3))
 		task := randprog.NewTask(r, randprog.Options{}, 5000)

@@ -11,6 +11,7 @@ import (
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 )
 
 // Small programs for what random ones reach seldom. Each is compared with the
@@ -126,10 +127,7 @@ var everyKind = []failure.Spec{
 }
 
 func TestPrograms(t *testing.T) {
-	few := 40 // scenarios of each specification
-	if testing.Short() {
-		few = 10
-	}
+	few := volume.Of(5, 40) // scenarios of each specification
 	nodes := []string{"a", "b"}
 	for _, tt := range slices.Concat(programs2, widePrograms) {
 		t.Run(tt.name, func(t *testing.T) {

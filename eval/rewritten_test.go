@@ -15,6 +15,7 @@ import (
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 )
 
 // A rewritten program, evaluated by an interpreter without Dedalus, time or
@@ -22,10 +23,7 @@ import (
 // at every time, and every firing with all that its binding decides. The text that it prints
 // has the same tuples, and as many firings of each rule at each time.
 func TestRewritten(t *testing.T) {
-	programs := 150
-	if testing.Short() {
-		programs = 40
-	}
+	programs := volume.Of(40, 150)
 	compared, rows := 0, 0
 	for seed := range uint64(programs) {
 		r := rand.New(rand.NewPCG(seed, 11))

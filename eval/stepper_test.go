@@ -16,6 +16,7 @@ import (
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 	"molly/protocols"
 )
 
@@ -192,7 +193,7 @@ func lockstepDiffers(task randprog.Task, s *eval.Stepper, ev *eval.Evaluator, sc
 // scenario: every fact, firing and message of random programs.
 func TestStepsAreARun(t *testing.T) {
 	n := *programs
-	if testing.Short() {
+	if volume.Reduced() {
 		n /= 5
 	}
 	local, aggregates, absolute := 0, 0, 0
@@ -241,7 +242,7 @@ func TestStepsAreARun(t *testing.T) {
 // The same for everything that may go wrong, with what is stable and what the programs leave open.
 func TestStepsAreAWideRun(t *testing.T) {
 	n := *programs
-	if testing.Short() {
+	if volume.Reduced() {
 		n /= 5
 	}
 	compared := 0

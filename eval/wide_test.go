@@ -16,6 +16,7 @@ import (
 	"molly/eval/satsweep"
 	"molly/failure"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 )
 
 // wide draws a specification with everything that may go wrong, and few scenarios.
@@ -83,7 +84,7 @@ func widened(r *rand.Rand, p *datalog.Program) *datalog.Program {
 // that resumes another one is the run from the start.
 func TestWideSpace(t *testing.T) {
 	n := *programs
-	if testing.Short() {
+	if volume.Reduced() {
 		n /= 8
 	}
 	ctx := context.Background()

@@ -4,6 +4,8 @@ import (
 	"math/big"
 	"math/rand/v2"
 	"testing"
+
+	"molly/internal/dev/volume"
 )
 
 // wide draws a specification with everything that may go wrong, and few scenarios.
@@ -43,10 +45,7 @@ func wide(r *rand.Rand, nodes int, limit int64) Spec {
 // The numbers are those of enumeration, by faults and in all; every scenario is admissible, in
 // normal form, and reads back from its texts.
 func TestWideScenarios(t *testing.T) {
-	cases := 400
-	if testing.Short() {
-		cases = 100
-	}
+	cases := volume.Of(100, 400)
 	for seed := range uint64(cases) {
 		r := rand.New(rand.NewPCG(seed, 7))
 		nodes := abc[:1+r.IntN(3)]
@@ -106,10 +105,7 @@ func TestWideScenarios(t *testing.T) {
 // ≤ is a partial order, Compare a total one, and what is smaller comes first. ≤ is also what the
 // variables say, but for crashes and outages.
 func TestWideOrder(t *testing.T) {
-	cases := 300
-	if testing.Short() {
-		cases = 60
-	}
+	cases := volume.Of(60, 300)
 	below := 0
 	for seed := range uint64(cases) {
 		r := rand.New(rand.NewPCG(seed, 8))

@@ -10,6 +10,7 @@ import (
 	"molly/failure"
 	"molly/hazard/solver"
 	"molly/internal/dev/randcircuit"
+	"molly/internal/dev/volume"
 )
 
 // Where nodes may be exchanged, the reduced question has an answer when the whole one has,
@@ -35,10 +36,7 @@ func TestExchangeable(t *testing.T) {
 }
 
 func exchangeable(t *testing.T, random func(r *rand.Rand, n int) failure.Spec) {
-	cases := 1200
-	if testing.Short() {
-		cases = 300
-	}
+	cases := volume.Of(300, 1200)
 	ctx := context.Background()
 	none, several, crashes, moved := 0, 0, 0, 0
 	for seed := range uint64(cases) {

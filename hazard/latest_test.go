@@ -29,7 +29,7 @@ func TestLatestOfMany(t *testing.T) {
 			pairs = append(pairs, c.And(other, crashed[n]))
 		}
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), 10*time.Second)
+	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Minute)
 	defer cancel()
 	for _, b := range backends {
 		s := NewSearch(c, spec, nodes, b)

@@ -12,6 +12,7 @@ import (
 	"molly/failure"
 	"molly/hazard/solver"
 	"molly/internal/dev/randcircuit"
+	"molly/internal/dev/volume"
 )
 
 var backends = []solver.Backend{solver.Gini, solver.Gophersat}
@@ -131,10 +132,7 @@ func TestSearchAgreesWithEnumeration(t *testing.T) {
 }
 
 func searchAgrees(t *testing.T, random func(*rand.Rand) setting, deciding ...string) {
-	cases := 3000
-	if testing.Short() {
-		cases = 500
-	}
+	cases := volume.Of(500, 3000)
 	seen := census{decided: map[string]int{}}
 	for seed := range uint64(cases) {
 		for _, b := range backends {

@@ -10,6 +10,7 @@ import (
 	"molly/failure"
 	"molly/hazard/solver"
 	"molly/internal/dev/randcircuit"
+	"molly/internal/dev/volume"
 )
 
 // Level by level, ties are all minimal answers, each level sorted before the next.
@@ -19,10 +20,7 @@ func TestTies(t *testing.T) {
 }
 
 func ties(t *testing.T, random func(*rand.Rand) setting) {
-	cases := 600
-	if testing.Short() {
-		cases = 100
-	}
+	cases := volume.Of(100, 600)
 	large := 0
 	for seed := range uint64(cases) {
 		r := rand.New(rand.NewPCG(seed, 17))

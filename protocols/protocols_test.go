@@ -9,6 +9,7 @@ import (
 	"molly/datalog"
 	"molly/datalog/naive"
 	"molly/dedalus"
+	"molly/internal/dev/volume"
 	"molly/protocols"
 	"molly/verify"
 	"molly/verify/expect"
@@ -125,6 +126,9 @@ func TestExpectationsAreConfirmed(t *testing.T) {
 				if !naivelyBroken(t, f.Program.Datalog(), e) {
 					t.Errorf("%s %v: the reference evaluator finds nothing violated", e.Place(), e)
 				}
+			}
+			if volume.Reduced() && e.Spec.Scenarios(e.Nodes).Cmp(big.NewInt(1000)) > 0 {
+				continue
 			}
 			if e.Spec.Combinations(len(e.Nodes)).Cmp(million) >= 0 || !e.Spec.Classic() && e.Spec.Scenarios(e.Nodes).Cmp(big.NewInt(20_000)) > 0 {
 				continue

@@ -16,12 +16,13 @@ import (
 	"molly/export/wire"
 	"molly/failure"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 	"molly/provenance"
 )
 
 var (
 	seed     = flag.Uint64("seed", 1, "the first seed of the random tests")
-	programs = flag.Int("programs", 150, "how many random programs to try")
+	programs = flag.Int("programs", volume.Of(75, 150), "how many random programs to try")
 )
 
 // world is a random program with its space.

@@ -13,6 +13,7 @@ import (
 	"molly/eval"
 	"molly/hazard/solver"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 	"molly/verify/certify"
 )
 
@@ -112,7 +113,7 @@ func countDiffers(judge *Verdict, tally *Tally, all string, err error) string {
 // them.
 func TestStrategiesAgree(t *testing.T) {
 	n := *programs
-	if testing.Short() {
+	if volume.Reduced() {
 		n /= 4
 	}
 	broken, holding, empty, wrong, unknown, plain := 0, 0, 0, 0, 0, 0

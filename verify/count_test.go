@@ -12,13 +12,14 @@ import (
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 )
 
 // Counts and probabilities are those of running every scenario, and nothing violates
 // where and only where the program is certified.
 func TestCountAgrees(t *testing.T) {
 	n := *programs / 10
-	if testing.Short() {
+	if volume.Reduced() {
 		n /= 2
 	}
 	violated, gaveUp := 0, 0
@@ -56,7 +57,7 @@ func TestCountAgrees(t *testing.T) {
 // The same where everything may go wrong.
 func TestCountAgreesOnAllKinds(t *testing.T) {
 	n := *programs / 5
-	if testing.Short() {
+	if volume.Reduced() {
 		n /= 4
 	}
 	violated := 0

@@ -12,6 +12,7 @@ import (
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 	"molly/verify/symmetry"
 )
 
@@ -20,7 +21,7 @@ import (
 // finds the same groups.
 func TestGroups(t *testing.T) {
 	n := *programs / 4
-	if testing.Short() {
+	if volume.Reduced() {
 		n /= 2
 	}
 	grouped, larger := 0, 0

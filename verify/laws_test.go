@@ -15,6 +15,7 @@ import (
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 )
 
 // A law changes a program in a way that must not change what it means. It works on
@@ -191,7 +192,7 @@ func meaning(t *testing.T, p *datalog.Program, task randprog.Task, scenarios []f
 // Laws of the language: what changes nothing in the meaning changes no byte of it.
 func TestLaws(t *testing.T) {
 	n := *programs / 10
-	if testing.Short() {
+	if volume.Reduced() {
 		n = 30
 	}
 	applied := map[string]int{}

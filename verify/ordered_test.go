@@ -9,6 +9,7 @@ import (
 	"molly/failure"
 	"molly/hazard/solver"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 )
 
 // A case in which a false symmetry would lead to a false "certified": only the names tell
@@ -38,7 +39,7 @@ func TestOrderCase(t *testing.T) {
 // by order.
 func TestStrategiesAgreeOnOrder(t *testing.T) {
 	n := *programs / 8
-	if testing.Short() {
+	if volume.Reduced() {
 		n /= 2
 	}
 	broken, holding := 0, 0

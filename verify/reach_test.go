@@ -10,13 +10,14 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 )
 
 // What the space says to be reached is what some admissible run reaches; and what is owed after a failure, and
 // what holds while others fail, is what the runs show.
 func TestReachAgrees(t *testing.T) {
 	n := *programs / 16
-	if testing.Short() {
+	if volume.Reduced() {
 		n /= 2
 	}
 	never, empty, after, others := 0, 0, [2]int{}, [2]int{}

@@ -15,6 +15,7 @@ import (
 	"molly/failure"
 	"molly/hazard/solver"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 )
 
 var hunt = flag.Int("hunt", 0, "how many random programs of everything to hold against the reference evaluator")
@@ -218,7 +219,7 @@ func TestEverythingAgreesWithReference(t *testing.T) {
 	n := *hunt
 	if n == 0 {
 		n = 5 * *programs / 2
-		if testing.Short() {
+		if volume.Reduced() {
 			n = 60
 		}
 	}

@@ -15,6 +15,7 @@ import (
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 	"molly/provenance"
 )
 
@@ -124,7 +125,7 @@ func namesOf(l *eval.Lineage, id eval.FiringID, head eval.FactID) []string {
 // that nothing rests on, every run has the same outcomes and pre tuples.
 func TestRolesAgree(t *testing.T) {
 	n := *programs / 16
-	if testing.Short() {
+	if volume.Reduced() {
 		n /= 2
 	}
 	tally := map[Role]int{}

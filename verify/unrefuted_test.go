@@ -9,6 +9,7 @@ import (
 	"molly/failure"
 	"molly/hazard/solver"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 )
 
 // The first counterexample is the same whether or not the search that swept is asked about
@@ -16,7 +17,7 @@ import (
 // one by one.
 func TestSweptSearchRefutes(t *testing.T) {
 	n := *programs / 5
-	if testing.Short() {
+	if volume.Reduced() {
 		n = n * 3 / 4
 	}
 	asked, refuted, broken := 0, 0, 0

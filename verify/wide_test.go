@@ -11,6 +11,7 @@ import (
 	"molly/failure"
 	"molly/hazard/solver"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 	"molly/verify/symmetry"
 )
 
@@ -133,7 +134,7 @@ func widen(r *rand.Rand, t randprog.Task, limit int64) randprog.Task {
 // The strategies agree with trying all scenarios where everything may go wrong.
 func TestStrategiesAgreeOnAllKinds(t *testing.T) {
 	n := *programs / 4
-	if testing.Short() {
+	if volume.Reduced() {
 		n /= 4
 	}
 	broken, holding, never, alike := 0, 0, 0, 0

@@ -11,6 +11,7 @@ import (
 
 	"molly/failure"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 	"molly/provenance"
 )
 
@@ -57,10 +58,7 @@ func TestKept(t *testing.T) {
 // What is asked of a world has the answer that it has in a world of its own, whatever was asked
 // before.
 func TestAnswersDoNotDependOnOthers(t *testing.T) {
-	programs := 30
-	if testing.Short() {
-		programs = 6
-	}
+	programs := volume.Of(6, 30)
 	r := rand.New(rand.NewPCG(5, 24))
 	for range programs {
 		task := randprog.NewTask(r, randprog.Options{NoOverflow: true}, 200)

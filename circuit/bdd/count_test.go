@@ -9,6 +9,7 @@ import (
 
 	"molly/circuit"
 	"molly/failure"
+	"molly/internal/dev/volume"
 )
 
 var names = []string{"a", "b", "c"}
@@ -55,10 +56,7 @@ func randomSpec(r *rand.Rand, most int) (failure.Spec, []string) {
 // Counts and probabilities are those of trying everything.
 func TestAgreesWithEnumeration(t *testing.T) {
 	ctx := context.Background()
-	cases := 600
-	if testing.Short() {
-		cases = 60
-	}
+	cases := volume.Of(60, 600)
 	some := 0
 	for seed := range uint64(cases) {
 		r := rand.New(rand.NewPCG(seed, 11))

@@ -10,16 +10,14 @@ import (
 	"molly/circuit"
 	"molly/failure"
 	"molly/internal/dev/randcircuit"
+	"molly/internal/dev/volume"
 )
 
 // Where more may go wrong than losses and crashes, counts and probabilities are those of trying
 // everything, too.
 func TestAgreesWithEnumerationOfEverything(t *testing.T) {
 	ctx := context.Background()
-	cases := 1500
-	if testing.Short() {
-		cases = 300
-	}
+	cases := volume.Of(300, 1500)
 	some, kinds, limited := 0, map[failure.Kind]int{}, 0
 	for seed := range uint64(cases) {
 		r := rand.New(rand.NewPCG(seed, 12))

@@ -21,6 +21,7 @@ import (
 	"molly/explore/replay"
 	"molly/export/wire"
 	"molly/failure"
+	"molly/internal/dev/volume"
 	"molly/node"
 	"molly/node/trace"
 	"molly/protocols"
@@ -162,7 +163,7 @@ func TestOutputFitsSchema(t *testing.T) {
 	}
 	t.Chdir(folder)
 	for i, p := range protocols.All() {
-		if testing.Short() && i%4 != 0 {
+		if volume.Reduced() && i%8 != 0 {
 			continue
 		}
 		for _, command := range []string{

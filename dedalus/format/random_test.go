@@ -19,6 +19,7 @@ import (
 	"molly/dedalus"
 	"molly/dedalus/syntax"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 )
 
 // layOut writes a text's tokens with random white space and random comments between them.
@@ -109,14 +110,17 @@ func program(t *testing.T, text string) (*datalog.Program, string) {
 
 // Formatting changes no program, and loses no comment: random programs in random layouts.
 func TestRandomPrograms(t *testing.T) {
-	seed := uint64(time.Now().UnixNano())
+	seed := uint64(1)
+	if !volume.Reduced() {
+		seed = uint64(time.Now().UnixNano())
+	}
 	random := rand.New(rand.NewPCG(seed, 0))
 	defer func() {
 		if t.Failed() {
 			t.Log("seed", seed)
 		}
 	}()
-	for i := range 300 {
+	for i := range volume.Of(60, 300) {
 		source := randprog.Program(random, randprog.Options{Wide: i%2 == 0})
 		text := layOut(random, source)
 		formatted, ok := keeps(t, text)

@@ -13,6 +13,7 @@ import (
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 	"molly/verify"
 )
 
@@ -126,10 +127,7 @@ func outcomesOf(run *eval.Run, p *datalog.Program) string {
 
 // Each finding that takes an evaluation is what all runs show, one by one; and what they show is found.
 func TestFindingsAgree(t *testing.T) {
-	n := 100
-	if testing.Short() {
-		n = 50
-	}
+	n := volume.Of(50, 100)
 	tally := map[string]int{}
 	base := rand.Uint64()
 	for i := range n {

@@ -10,6 +10,7 @@ import (
 	"molly/dedalus"
 	"molly/dedalus/rewrite"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 )
 
 func load(t *testing.T, src string) *datalog.Program {
@@ -117,7 +118,7 @@ func TestColumns(t *testing.T) {
 // Datalog, but for strata, and those of the way back.
 func TestInvariants(t *testing.T) {
 	local := 0
-	for seed := range uint64(200) {
+	for seed := range uint64(volume.Of(80, 200)) {
 		source := randprog.NewTask(rand.New(rand.NewPCG(seed, 12)), randprog.Options{}, 5000).Program
 		w := rewrite.New(source)
 		p := *w.Datalog

@@ -18,6 +18,7 @@ import (
 	"molly/failure"
 	"molly/internal/dev/clingo"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 	"molly/verify"
 )
 
@@ -182,7 +183,7 @@ func compareVerdict(t *testing.T, q Question) (diff string, kind verify.Kind) {
 func TestAgreesOnRandomPrograms(t *testing.T) {
 	counted, broken, holding, refused, all, large := 0, 0, 0, 0, 0, 0
 	n := *programs
-	if testing.Short() {
+	if volume.Reduced() {
 		n /= 6
 	}
 	for i := range n {

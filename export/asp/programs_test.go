@@ -7,6 +7,7 @@ import (
 	"molly/datalog"
 	"molly/dedalus"
 	"molly/failure"
+	"molly/internal/dev/volume"
 	"molly/protocols"
 	"molly/verify"
 	"molly/verify/expect"
@@ -131,12 +132,12 @@ func TestOddNodes(t *testing.T) {
 // the project expects.
 func TestAgreesOnLibrary(t *testing.T) {
 	loader := dedalus.Loader{Library: protocols.Library()}
-	for _, p := range protocols.All() {
+	for _, p := range volume.Every(2, protocols.All()) {
 		f, err := expect.ReadShipped(loader, p.File())
 		if err != nil || f == nil || len(f.Errors) > 0 {
 			t.Fatalf("%s: %v %v", p.Name, f, err)
 		}
-		for _, e := range f.Expectations {
+		for _, e := range volume.Every(5, f.Expectations) {
 			t.Run(p.Name+e.Spec.String(), func(t *testing.T) {
 				q := Question{Program: f.Program.Datalog(), Nodes: e.Nodes, Spec: e.Spec}
 				if err := verify.Fit32(context.Background(), q.Program, verify.Options{Spec: q.Spec, Nodes: q.Nodes}); err != nil {

@@ -14,6 +14,7 @@ import (
 	"molly/failure"
 	"molly/internal/dev/clingo"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 	"molly/verify"
 )
 
@@ -193,7 +194,7 @@ func (tally *wideTally) random(t *testing.T, q Question) (diff string, refused b
 // which of them violate, which are minimal, and which one is reported first.
 func TestAgreesWide(t *testing.T) {
 	n := *programs
-	if testing.Short() {
+	if volume.Reduced() {
 		n /= 6
 	}
 	var tally wideTally

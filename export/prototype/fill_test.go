@@ -17,6 +17,7 @@ import (
 	"molly/datalog"
 	"molly/dedalus"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 	"molly/protocols"
 	"molly/verify"
 	"molly/viz/sample"
@@ -61,6 +62,9 @@ func TestFill(t *testing.T) {
 		}
 	}
 	for i, listed := range protocols.All() {
+		if i%volume.Of(4, 1) != 0 && listed.Name != "delivery/ack" {
+			continue
+		}
 		p, o := load(t, dedalus.Loader{Context: t.Context(), Library: protocols.Library()}, listed.Name)
 		check(i, listed.Name, p, o)
 		if listed.Name == "delivery/ack" {

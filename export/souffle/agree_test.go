@@ -19,10 +19,11 @@ import (
 	"molly/failure"
 	"molly/internal/dev/clingo"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 	"molly/verify"
 )
 
-var programs = flag.Int("programs", 120, "how many random programs of each kind to compare")
+var programs = flag.Int("programs", volume.Of(30, 120), "how many random programs of each kind to compare")
 
 // The text is Soufflé's. Where Soufflé is not installed, clingo reads it in translation,
 // so that what the rules mean is tested all the same.

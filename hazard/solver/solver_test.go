@@ -5,16 +5,15 @@ import (
 	"math/rand/v2"
 	"testing"
 	"time"
+
+	"molly/internal/dev/volume"
 )
 
 // A solver is right for any sequence of clauses and questions, also when what it knows
 // has turned out unsatisfiable under assumptions. gini forgets such a conflict: with
 // clauses added after it, it would end the process on a model that is none.
 func TestSolversAgainstBruteForce(t *testing.T) {
-	sequences := 1500
-	if testing.Short() {
-		sequences = 500
-	}
+	sequences := volume.Of(500, 1500)
 	beyond := 0
 	for _, b := range []Backend{Gini, Gophersat} {
 		for seed := range uint64(sequences) {

@@ -15,6 +15,7 @@ import (
 	"molly/dedalus"
 	"molly/failure"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 	"molly/internal/textfile"
 	"molly/protocols"
 	"molly/verify"
@@ -92,9 +93,9 @@ func TestLibrary(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, e := range f.Expectations {
+		for _, e := range volume.Every(6, f.Expectations) {
 			name := p.Name + " " + e.Spec.String()
-			if testing.Short() && e.Spec.EOT >= 20 || !*library && slices.Contains(slow, name) {
+			if volume.Reduced() && e.Spec.EOT >= 20 || !*library && slices.Contains(slow, name) {
 				continue
 			}
 			start := time.Now()

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"molly/failure"
+	"molly/internal/dev/volume"
 	"molly/protocols"
 	"molly/verify/certify"
 )
@@ -155,7 +156,7 @@ func TestSecondEncoder(t *testing.T) {
 			{EOT: 4, EFF: 4, Crashes: 2, Twice: true, Restarts: 2, Lossy: "a->b,b->*", Crashable: "a,c"},
 			{EOT: 3, EFF: 3, Crashes: 1, Delay: 1, NoLoss: true, Twice: true, Restarts: 1, Crashable: "b", MaxFaults: 2, CrashUntil: 9},
 		} {
-			if testing.Short() && !spec.Classic() && spec.EOT > 3 {
+			if volume.Reduced() && !spec.Classic() && spec.EOT > 3 {
 				continue
 			}
 			q := &certify.Question{Nodes: []string{"c", "a", "b"}, Spec: spec, Outcomes: certify.AllOutcomes}

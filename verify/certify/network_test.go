@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"molly/failure"
+	"molly/internal/dev/volume"
 )
 
 // WideSpec is for the tests from outside.
@@ -68,10 +69,7 @@ func given(e *Plain, s failure.Scenario) *refutation {
 // package failure does.
 func TestNetwork(t *testing.T) {
 	inputs := failure.NewInputs([]failure.Choice{{Tuple: `p("a")`, Times: []int{1, 2, 4}}, {Tuple: `p("b")`, Times: []int{3}}})
-	cases := 300
-	if testing.Short() {
-		cases = 60
-	}
+	cases := volume.Of(60, 300)
 	arrivals, late, twice, down := 0, 0, 0, 0
 	for seed := range uint64(cases) {
 		r := rand.New(rand.NewPCG(seed, 31))

@@ -12,6 +12,7 @@ import (
 	"molly/dedalus"
 	"molly/failure"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 )
 
 // pinnedIn lists the nodes of a program whose names are compared by order.
@@ -106,10 +107,7 @@ func TestOrderCase(t *testing.T) {
 // Symmetries map runs to runs also where names are compared by order. Renaming often
 // maps the clauses of these programs to each other where it does not map their runs.
 func TestSymmetriesOfOrderedPrograms(t *testing.T) {
-	programs := 500
-	if testing.Short() {
-		programs = 300
-	}
+	programs := volume.Of(300, 500)
 	symmetric, broken := 0, 0
 	for seed := range uint64(programs) {
 		r := rand.New(rand.NewPCG(seed, 22))

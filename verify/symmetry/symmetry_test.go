@@ -12,6 +12,7 @@ import (
 	"molly/dedalus"
 	"molly/failure"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 )
 
 func parse(t *testing.T, src string) *datalog.Program {
@@ -144,10 +145,7 @@ func tuples(r *naive.Result, p Permutation) []string {
 // the renamed run. And where a permutation maps the texts of the clauses to each other,
 // it is found, unless it moves names that are compared by order.
 func TestSymmetriesMapRuns(t *testing.T) {
-	programs := 200
-	if testing.Short() {
-		programs = 150
-	}
+	programs := volume.Of(150, 200)
 	symmetric, large, texts := 0, 0, 0
 	for seed := range uint64(programs) {
 		r := rand.New(rand.NewPCG(seed, 21))

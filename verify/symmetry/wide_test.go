@@ -9,6 +9,7 @@ import (
 	"molly/datalog/naive"
 	"molly/failure"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 )
 
 // wide draws everything that may go wrong, with limits that may tell nodes apart.
@@ -54,10 +55,7 @@ func widened(r *rand.Rand, p *datalog.Program) *datalog.Program {
 // Where everything may go wrong, symmetries map admissible scenarios to admissible ones, and runs to
 // runs, and none is missed that maps the texts of the clauses and the limits to themselves.
 func TestSymmetriesOfEverything(t *testing.T) {
-	programs := 600
-	if testing.Short() {
-		programs = 200
-	}
+	programs := volume.Of(200, 600)
 	symmetric, limited, open, late := 0, 0, 0, 0
 	for seed := range uint64(programs) {
 		r := rand.New(rand.NewPCG(seed, 23))

@@ -18,6 +18,7 @@ import (
 	"molly/failure"
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/scenes"
+	"molly/internal/dev/volume"
 	"molly/provenance"
 	"molly/verify"
 	"molly/viz"
@@ -35,7 +36,7 @@ var drawnPrograms = flag.Int("programs", 250, "TestFaultsAreDrawn: how many rand
 //	go test ./viz/view -run FaultsAreDrawn -programs 10000
 func TestFaultsAreDrawn(t *testing.T) {
 	programs := *drawnPrograms
-	if testing.Short() {
+	if volume.Reduced() {
 		programs = 60
 	}
 	r := rand.New(rand.NewPCG(19, 5))

@@ -16,6 +16,7 @@ import (
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 	"molly/verify"
 	"molly/viz/lamport"
 	"molly/viz/lineage"
@@ -165,7 +166,7 @@ func wideOptions(r *rand.Rand, p *datalog.Program, nodes []string) verify.Option
 // in the terminal's diagram, in the space-time diagram and in the lineage.
 func TestWideFaultsAreDrawn(t *testing.T) {
 	programs := *drawnPrograms
-	if testing.Short() {
+	if volume.Reduced() {
 		programs = 60
 	}
 	drawn := 0
@@ -188,10 +189,7 @@ func TestWideFaultsAreDrawn(t *testing.T) {
 // the lineage of what the run violates or achieves can be drawn: of random programs, where messages
 // are late or come twice, and nodes come back.
 func TestWidePictures(t *testing.T) {
-	programs := 150
-	if testing.Short() {
-		programs = 30
-	}
+	programs := volume.Of(30, 150)
 	drawn, changed := 0, 0
 	for seed := range programs {
 		r := rand.New(rand.NewPCG(uint64(seed), 12))

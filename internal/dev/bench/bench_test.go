@@ -3,7 +3,6 @@ package main
 import (
 	"bytes"
 	"context"
-	"os"
 	"strings"
 	"testing"
 	"time"
@@ -98,41 +97,10 @@ func TestTables(t *testing.T) {
 	if err := r.contradiction(); err == nil {
 		t.Error("nobody notices that clingo found a counterexample")
 	}
-
-	t.Chdir(t.TempDir())
-	if err := os.Mkdir("docs", 0o777); err != nil {
-		t.Fatal(err)
-	}
-	write := func(name, text string) {
-		if err := os.WriteFile(name, []byte(text), 0o666); err != nil {
-			t.Fatal(err)
-		}
-	}
-	write(scalePage, "Prose.\n<!-- table: sizes -->\nold\n<!-- end -->\nMore.\n<!-- table: times -->\n<!-- end -->\n<!-- table: sat-sweeping -->\n<!-- end -->\n<!-- table: hard -->\nkept\n<!-- end -->\n")
-	write(frontPage, "<!-- table: summary -->\n<!-- end -->\n")
-	if err := update(r, all); err != nil {
-		t.Fatal(err)
-	}
-	after, err := os.ReadFile(scalePage)
-	if err != nil {
-		t.Fatal(err)
-	}
-	text := string(after)
-	if strings.Contains(text, "old") || !strings.Contains(text, "| ack, 3 nodes") || !strings.Contains(text, "today, commit abc") ||
-		!strings.HasPrefix(text, "Prose.\n") || !strings.Contains(text, "\nMore.\n") || !strings.Contains(text, "kept") {
-		t.Errorf("the page is now\n%s", text)
-	}
-	if front, err := os.ReadFile(frontPage); err != nil || !strings.Contains(string(front), "| ack, 3 nodes") {
-		t.Errorf("the front page is now\n%s\n%v", front, err)
-	}
-	write(scalePage, "Nothing.")
-	if err := update(r, all); err == nil {
-		t.Error("a page without places for the tables is accepted")
-	}
 }
 
 func TestFlags(t *testing.T) {
-	for _, args := range [][]string{{"x"}, {"-repeat", "0"}, {"-only", "("}, {"-only", "ack", "-update"}, {"-timeout", "0s"}, {"-nothing"}} {
+	for _, args := range [][]string{{"x"}, {"-repeat", "0"}, {"-only", "("}, {"-timeout", "0s"}, {"-nothing"}} {
 		var stdout, stderr bytes.Buffer
 		if code := run(args, &stdout, &stderr); code != 2 || stderr.Len() == 0 {
 			t.Errorf("%q ends with %d: %s", args, code, stderr.String())

@@ -1,11 +1,10 @@
 // Command bench measures molly on questions that grow: how large they become, how long each
 // phase takes, how much memory, and how clingo does on the same question.
 //
-//	go run ./bench                  all tables, on the terminal
-//	go run ./bench -only paxos      the questions whose names match
-//	go run ./bench -update          also write the tables into docs/scale.md and README.md
-//	go run ./bench -hard            also what is known to be too hard
-//	go run ./bench -kinds           what late messages, second copies and restarts cost
+//	go run ./internal/dev/bench                  all tables, on the terminal
+//	go run ./internal/dev/bench -only paxos      the questions whose names match
+//	go run ./internal/dev/bench -hard            also what is known to be too hard
+//	go run ./internal/dev/bench -kinds           what late messages, second copies and restarts cost
 //
 // Each question has its own process, and is asked several times. Times are those of the
 // fastest repetition, phase by phase: on a busy machine they are the ones that say most.
@@ -38,7 +37,6 @@ type options struct {
 	timeout  time.Duration
 	hard     bool
 	kinds    bool
-	update   bool
 	json     bool
 	question string // set in a child
 }
@@ -48,45 +46,40 @@ func parse(args []string, stderr io.Writer) (options, error) {
 	f := flag.NewFlagSet("bench", flag.ContinueOnError)
 	f.SetOutput(stderr)
 	f.Usage = func() {
-		fmt.Fprint(stderr, `Measure molly on questions that grow, and clingo beside it.
+		fmt.Fprint(stderr, `Benchmark molly and clingo on problems of increasing size.
 
 Usage:
-  go run ./bench [flags]
+  go run ./internal/dev/bench [flags]
 
 Examples:
-  go run ./bench -only 'ack, 30|paxos' -repeat 3
-  go run ./bench -hard -update
-  go run ./bench -kinds -timeout 10m
-  go run ./bench -json >bench.json
+  go run ./internal/dev/bench -only 'ack, 30|paxos' -repeat 3
+  go run ./internal/dev/bench -kinds -timeout 10m
+  go run ./internal/dev/bench -json >bench.json
 
 Flags:
 `)
 		f.PrintDefaults()
 	}
-	only := f.String("only", "", "measure the questions whose names match this `expression`")
-	f.IntVar(&o.repeat, "repeat", 5, "ask each question so often, but not beyond 3 seconds")
-	f.DurationVar(&o.timeout, "timeout", time.Minute, "give a question up after this time")
-	f.BoolVar(&o.hard, "hard", false, "also ask what is known to be too hard")
-	f.BoolVar(&o.kinds, "kinds", false, "ask what each kind of fault costs, and nothing else")
-	f.BoolVar(&o.update, "update", false, "write the tables into "+scalePage+" and "+frontPage)
+	only := f.String("only", "", "measure the problems whose names match this `expression`")
+	f.IntVar(&o.repeat, "repeat", 5, "repetitions per problem, for at most 3 seconds")
+	f.DurationVar(&o.timeout, "timeout", time.Minute, "time limit per problem")
+	f.BoolVar(&o.hard, "hard", false, "include problems that are known to time out")
+	f.BoolVar(&o.kinds, "kinds", false, "measure only the cost of each fault kind")
 	f.BoolVar(&o.json, "json", false, "print the measurements as JSON")
-	f.StringVar(&o.question, "question", "", "measure one question in this process, and print JSON (used by the benchmark itself; see -json for names)")
+	f.StringVar(&o.question, "question", "", "measure one problem in this process, and print JSON (used by the benchmark itself; see -json for names)")
 	if err := f.Parse(args); err != nil {
 		return o, err
 	}
 	var err error
 	switch {
 	case f.NArg() > 0:
-		err = fmt.Errorf("there are no arguments: %q", f.Arg(0))
+		err = fmt.Errorf("unexpected argument %q", f.Arg(0))
 	case o.repeat < 1:
 		err = errors.New("-repeat must be at least 1")
 	case o.timeout <= 0:
 		err = errors.New("-timeout must be positive")
 	default:
 		o.only, err = regexp.Compile(*only)
-	}
-	if err == nil && o.update && *only != "" {
-		err = errors.New("-update writes whole tables: it does not go with -only")
 	}
 	return o, err
 }
@@ -151,9 +144,6 @@ func bench(ctx context.Context, o options, stdout, stderr io.Writer) error {
 		err = json.NewEncoder(stdout).Encode(r)
 	} else {
 		err = print(stdout, r, all)
-	}
-	if err == nil && o.update {
-		err = update(r, all)
 	}
 	if err != nil {
 		return err

@@ -10,9 +10,8 @@ import (
 	"github.com/jedib0t/go-pretty/v6/text"
 )
 
-// section is a table with its name, which is also that of its place in docs/scale.md.
+// section is a table with a title.
 type section struct {
-	name  string
 	title string
 	table table.Writer
 }
@@ -22,34 +21,22 @@ func (r *report) sections(all tasks) []section {
 	var list []section
 	if len(r.Sizes) > 0 {
 		list = append(list,
-			section{"sat-sweeping", "SAT sweeping", satSweepingTable(r.Sizes)},
-			section{"sizes", "How large the questions are", sizeTable(r.Sizes)},
-			section{"times", "Where the time goes, in ms", timeTable(r.Sizes, all.sizes)})
+			section{"SAT sweeping", satSweepingTable(r.Sizes)},
+			section{"Problem sizes", sizeTable(r.Sizes)},
+			section{"Time per phase, in ms", timeTable(r.Sizes, all.sizes)})
 	}
 	if len(r.Hard) > 0 {
-		list = append(list, section{"hard", "What is too hard", hardTable(r.Hard)})
+		list = append(list, section{"Hard problems", hardTable(r.Hard)})
 	}
 	if len(r.Library) > 0 {
 		list = append(list,
-			section{"fewest", "The fewest faults, in ms", fewestTable(r.Library)},
-			section{"processes", "Whole processes, in ms", processTable(r.Library, r.Start)})
+			section{"Counterexample minimization, in ms", fewestTable(r.Library)},
+			section{"Whole processes, in ms", processTable(r.Library, r.Start)})
 	}
 	if len(r.Kinds) > 0 {
-		list = append(list, section{"kinds", "What each kind of fault costs", kindTable(r.Kinds)})
+		list = append(list, section{"Cost per fault kind", kindTable(r.Kinds)})
 	}
 	return list
-}
-
-// summary is the short table of the front page: the families, and how they end.
-func (r *report) summary() []section {
-	if len(r.Sizes) == 0 {
-		return nil
-	}
-	t := newTable("question", "verdict", "facts", "clauses", "ms", "peak MB", "clingo, ms")
-	for _, m := range r.Sizes {
-		t.AppendRow(table.Row{m.Question, m.verdict(), m.Facts, m.Clauses, m.limited(tenth(m.Min.Total)), whole(m.PeakMB), m.Clingo.cell()})
-	}
-	return []section{{"summary", "", t}}
 }
 
 // newTable makes a table whose columns but the first are numbers.
@@ -68,7 +55,7 @@ func newTable(header ...any) table.Writer {
 }
 
 func sizeTable(list []measurement) table.Writer {
-	t := newTable("question", "verdict", "executions", "facts", "firings", "circuit nodes", "clauses", "solver calls", "peak MB")
+	t := newTable("problem", "verdict", "executions", "facts", "firings", "circuit nodes", "clauses", "solver calls", "peak MB")
 	for _, m := range list {
 		t.AppendRow(table.Row{
 			m.Question, m.verdict(), m.Executions, m.Facts, m.Firings, m.Nodes, m.Clauses, m.Calls, whole(m.PeakMB),
@@ -79,7 +66,7 @@ func sizeTable(list []measurement) table.Writer {
 
 // kindTable holds questions against the one of the same program with losses and crashes alone.
 func kindTable(list []measurement) table.Writer {
-	t := newTable("question", "verdict", "facts", "firings", "× ", "circuit nodes", "clauses", "ms", "×", "clingo, ms")
+	t := newTable("problem", "verdict", "facts", "firings", "× ", "circuit nodes", "clauses", "ms", "×", "clingo, ms")
 	var base measurement
 	for _, m := range list {
 		if !strings.Contains(m.Question, ";") {
@@ -95,7 +82,7 @@ func kindTable(list []measurement) table.Writer {
 
 // timeTable shows the smallest times of all repetitions.
 func timeTable(list []measurement, asked []task) table.Writer {
-	t := newTable("question", "load", "run", "ground", "encode", "solve", "fewest", "rest", "total", "median", "aim", "met", "molly", "clingo")
+	t := newTable("problem", "load", "run", "ground", "encode", "solve", "fewest", "rest", "total", "median", "aim", "met", "molly", "clingo")
 	aims := map[string]task{}
 	for _, q := range asked {
 		aims[q.name()] = q
@@ -113,7 +100,7 @@ func timeTable(list []measurement, asked []task) table.Writer {
 
 // satSweepingTable holds the space of all executions as it is built against the one without SAT sweeping.
 func satSweepingTable(list []measurement) table.Writer {
-	t := newTable("question", "firings", "without", "ground", "without", "ground / without")
+	t := newTable("problem", "firings", "without", "ground", "without", "ground / without")
 	for _, m := range list {
 		u := m.Unswept
 		switch {
@@ -139,7 +126,7 @@ func built(firings int) string {
 }
 
 func hardTable(list []measurement) table.Writer {
-	t := newTable("question", "verdict", "run", "ground", "encode", "solve", "fewest", "facts", "firings", "circuit nodes", "clauses", "peak MB", "clingo")
+	t := newTable("problem", "verdict", "run", "ground", "encode", "solve", "fewest", "facts", "firings", "circuit nodes", "clauses", "peak MB", "clingo")
 	for _, m := range list {
 		p := m.Min
 		t.AppendRow(table.Row{
@@ -164,7 +151,7 @@ func fewestTable(list []measurement) table.Writer {
 }
 
 func processTable(list []measurement, start *process) table.Writer {
-	t := newTable("question", "verdict", "inside", "molly", "its cpu", "clingo", "its cpu", "molly / clingo", "met (half)")
+	t := newTable("problem", "verdict", "inside", "molly", "its cpu", "clingo", "its cpu", "molly / clingo", "met (half)")
 	for _, m := range list {
 		ratio, met := "–", "–"
 		if m.Clingo.answered() && m.Molly.answered() {

@@ -153,6 +153,7 @@ var allowed = map[string]string{
 	"internal/textfile/textfiletest": "",
 
 	// Tools of the tests.
+	"internal/dev/volume":         "",
 	"internal/dev/clingo":         "",
 	"internal/dev/compat":         "",
 	"internal/dev/randprog":       "datalog failure datalog/naive dedalus",

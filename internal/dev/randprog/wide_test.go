@@ -8,6 +8,7 @@ import (
 
 	"molly/datalog"
 	"molly/failure"
+	"molly/internal/dev/volume"
 )
 
 // Each kind of fault is in a minimal counterexample of one task in a hundred or more, and each thing
@@ -15,8 +16,8 @@ import (
 // of what is left violate.
 func TestWideKindsMatter(t *testing.T) {
 	n := *tasks
-	if testing.Short() {
-		n /= 4
+	if volume.Reduced() {
+		t.Skip("generator statistics need the full sample: set MOLLY_LONG=1")
 	}
 	r := seeded(6)
 	have, verdict, scenarios := map[string]int{}, map[string]int{}, map[string]int{}
@@ -54,12 +55,12 @@ func TestWideKindsMatter(t *testing.T) {
 	t.Logf("%d tasks, %d violated; some minimal counterexample has: %v", n, violated, minimals)
 	for _, name := range slices.Sorted(maps.Keys(have)) {
 		t.Logf("%-12s in %3d, changes the verdict of %3d, what a scenario does in %3d", name, have[name], verdict[name], scenarios[name])
-		if !testing.Short() && verdict[name]+scenarios[name] == 0 {
+		if verdict[name]+scenarios[name] == 0 {
 			t.Errorf("%s decides nothing in any of %d tasks that have it", name, have[name])
 		}
 	}
 	for k := range failure.Input + 1 {
-		if !testing.Short() && 100*minimals[k] < n {
+		if 100*minimals[k] < n {
 			t.Errorf("only %d of %d tasks have a minimal counterexample with a fault of kind %v", minimals[k], n, k)
 		}
 	}

@@ -2,7 +2,6 @@
 // let live.
 //
 //	go run ./internal/dev/mutation/plant symmetry sweep        # these packages
-//	go run ./internal/dev/mutation/plant -update               # all, and the table in CONTRIBUTING.md
 //
 // A bug is a small change of one expression or statement: another comparison, operator or
 // constant, a negated condition, an operand or a statement left out, other bounds of a
@@ -43,28 +42,22 @@ type options struct {
 	journal string
 	own     bool
 	again   bool
-	update  bool
 	list    bool
 	only    string
 }
 
 func main() {
 	var o options
-	flag.IntVar(&o.most, "most", 4, "how many bugs to plant in a file at most")
-	flag.Uint64Var(&o.seed, "seed", 1, "which of the bugs to choose")
-	flag.StringVar(&o.journal, "journal", "", "a file that keeps what was found; a run that has it continues where another one ended")
+	flag.IntVar(&o.most, "most", 4, "maximum number of mutants per file")
+	flag.Uint64Var(&o.seed, "seed", 1, "seed that selects the mutants")
+	flag.StringVar(&o.journal, "journal", "", "record results in this file, and resume from it")
 	flag.BoolVar(&o.own, "own", false, "run the package's own tests only")
-	flag.BoolVar(&o.again, "again", false, "of what the journal has, plant again what was not caught")
-	flag.BoolVar(&o.update, "update", false, "write the table into CONTRIBUTING.md")
-	flag.BoolVar(&o.list, "list", false, "list the bugs, and plant none")
-	flag.StringVar(&o.only, "only", "", "plant only bugs whose text has this in it")
+	flag.BoolVar(&o.again, "again", false, "retry the surviving mutants in the journal")
+	flag.BoolVar(&o.list, "list", false, "list the mutants without testing them")
+	flag.StringVar(&o.only, "only", "", "test only mutants that contain this text")
 	flag.Parse()
 	if flag.NArg() > 0 {
 		packages = flag.Args()
-	}
-	if o.update && (flag.NArg() > 0 || o.only != "" || o.list) {
-		fmt.Fprintln(os.Stderr, "-update writes the table of all packages: name none, and leave -only and -list out")
-		os.Exit(2)
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()

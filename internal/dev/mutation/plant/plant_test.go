@@ -259,17 +259,6 @@ func TestTable(t *testing.T) {
 			t.Errorf("%s\nlacks %s", text, want)
 		}
 	}
-	root := t.TempDir()
-	path := filepath.Join(root, "CONTRIBUTING.md")
-	if err := os.WriteFile(path, []byte("before\n"+begin+"old\n"+end+"after\n"), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	if err := (table{r}).update(root); err != nil {
-		t.Fatal(err)
-	}
-	if got, _ := os.ReadFile(path); string(got) != "before\n"+begin+(table{r}).String()+end+"after\n" {
-		t.Errorf("%s", got)
-	}
 }
 
 // A journal is read as it was written: the last entry of a key counts.

@@ -51,11 +51,6 @@ func run(ctx context.Context, o options, patterns []string) error {
 		}
 	}
 	fmt.Print(t)
-	if o.update {
-		if err := t.update(m.root); err != nil {
-			return err
-		}
-	}
 	if n := t.lives(); n > 0 {
 		return fmt.Errorf("%d planted bugs live", n)
 	}

@@ -2,8 +2,6 @@ package main
 
 import (
 	"fmt"
-	"os"
-	"path/filepath"
 	"strings"
 )
 
@@ -63,25 +61,4 @@ func (t table) String() string {
 	}
 	fmt.Fprintf(&b, "| **%s** | %d | %d | %d | %s |\n", sum.name, sum.planted, sum.caught, sum.equivalent, sum.share())
 	return b.String()
-}
-
-// The table is between these lines of CONTRIBUTING.md.
-const (
-	begin = "<!-- mutants: begin -->\n"
-	end   = "<!-- mutants: end -->\n"
-)
-
-// update writes the table into CONTRIBUTING.md.
-func (t table) update(root string) error {
-	path := filepath.Join(root, "CONTRIBUTING.md")
-	text, err := os.ReadFile(path)
-	if err != nil {
-		return err
-	}
-	before, rest, found := strings.Cut(string(text), begin)
-	_, after, closed := strings.Cut(rest, end)
-	if !found || !closed {
-		return fmt.Errorf("%s has no place for the table: %q and %q", path, begin, end)
-	}
-	return os.WriteFile(path, []byte(before+begin+t.String()+end+after), 0o644)
 }

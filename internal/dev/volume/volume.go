@@ -1,0 +1,34 @@
+// Package volume sizes tests that repeat one check on many inputs. They run a sample by default,
+// and at full size if MOLLY_LONG is set, as it is in the nightly run.
+package volume
+
+import (
+	"flag"
+	"os"
+)
+
+// Reduced reports whether a test should run only a sample of its inputs.
+// A size given with -programs or -tasks is never reduced.
+func Reduced() bool {
+	reduced := os.Getenv("MOLLY_LONG") == ""
+	flag.Visit(func(f *flag.Flag) {
+		reduced = reduced && f.Name != "programs" && f.Name != "tasks"
+	})
+	return reduced
+}
+
+// Of returns the sample size in a reduced run, and the full size otherwise.
+func Of(sample, full int) int {
+	if Reduced() {
+		return sample
+	}
+	return full
+}
+
+// Every returns every nth input, starting with the first, in a reduced run, and all otherwise.
+func Every[T any](n int, inputs []T) (sample []T) {
+	for i := 0; i < len(inputs); i += Of(n, 1) {
+		sample = append(sample, inputs[i])
+	}
+	return sample
+}
