@@ -70,7 +70,7 @@ func TestCases(t *testing.T) {
 		{"ack, 3 ticks, lockstep", &explore.Space{System: program(t, "delivery/ack", 3, "a", "b"), Lockstep: true}, 8},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			n := explore.Enumerate(t, c.space, 5_000, 0)
+			n := explore.Enumerate(t, c.space, volume.Of(500, 5_000), 0)
 			if n.Complete && n.Classes != c.want {
 				t.Errorf("%d classes, want %d", n.Classes, c.want)
 			}

@@ -12,7 +12,7 @@ import (
 )
 
 var (
-	toys   = flag.Int("toys", 200, "how many random systems to explore")
+	toys   = flag.Int("toys", volume.Of(25, 200), "how many random systems to explore")
 	orders = flag.Int("orders", 400, "how many executions in all orders such a system may have")
 )
 

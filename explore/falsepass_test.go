@@ -247,3 +247,27 @@ func TestUntilViolationSeesOrder(t *testing.T) {
 		}
 	}
 }
+
+// A restart in the fair suffix must have the same ID, and so the same random numbers, in a replay.
+func TestSuffixReplays(t *testing.T) {
+	s := slipSystem(t, func(*slip, *actor.Context) {})
+	predicate.Eventually(s, parse(t, s, "a.Restarted"))
+	actions := append(s.Setup, node.Action{Kind: node.Crash}, node.Action{Kind: node.Restart},
+		node.Action{Kind: node.Crash}, node.Action{Kind: node.Stabilize})
+	var restarts [2]node.ID
+	for pass := range restarts {
+		w := node.NewWorld(s)
+		for i, a := range actions {
+			e, err := w.Do(a)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if actions[i] = e.Action; e.Kind == node.Stabilize {
+				restarts[pass] = e.Suffix[0].ID
+			}
+		}
+	}
+	if restarts[0] != restarts[1] {
+		t.Errorf("the IDs differ: %v", restarts)
+	}
+}

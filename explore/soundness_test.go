@@ -13,7 +13,7 @@ import (
 	"molly/node"
 )
 
-var systems = flag.Int("systems", 100, "random systems for each kind of checker in TestSoundness")
+var systems = flag.Int("systems", volume.Of(40, 2000), "random systems per kind of checker")
 
 // hashing is a checker that declares nothing. It rejects random sequences of the selected events.
 type hashing struct {

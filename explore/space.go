@@ -75,8 +75,11 @@ func (s *Space) begin() (*Space, error) {
 			return nil, fmt.Errorf("%v is not an external event", a.Kind)
 		case a.Kind.External() && a.ID == 0:
 			plain := a.Name(0)
-			a.ID = a.Name(times[plain])
-			times[plain]++
+			// A recorded prefix brings its own IDs.
+			for a.ID == 0 || slices.ContainsFunc(c.Prefix, func(p node.Action) bool { return p.ID == a.ID }) {
+				a.ID = a.Name(times[plain])
+				times[plain]++
+			}
 		}
 		c.Externals[i] = a
 	}

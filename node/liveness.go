@@ -102,6 +102,10 @@ func (s *suffix) do(a Action) {
 	if s.done() {
 		return
 	}
+	if a.Kind.External() && a.Kind != Start {
+		// The default ID counts earlier actions, which differs between a run and its replay.
+		a.ID = named(uint64(Stabilize), uint64(a.Name(0)))
+	}
 	e, err := s.world.Do(a)
 	switch {
 	case err != nil:

@@ -39,7 +39,7 @@ func (w *World) checkOperation(e *Event, reported history.Event) error {
 	if err == nil && !ok {
 		e.Violation = &Violation{
 			Fingerprint: "not linearizable", Nodes: []int{e.Node},
-			Text: fmt.Sprintf("not linearizable: no order of the operations explains %v", op),
+			Text: fmt.Sprintf("%v is not linearizable", op),
 		}
 	}
 	return err

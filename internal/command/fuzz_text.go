@@ -13,6 +13,7 @@ import (
 	"molly/explore/fuzz"
 	"molly/internal/numeral"
 	"molly/internal/render/nodetext"
+	"molly/internal/shell"
 )
 
 // Text says in words what was found.
@@ -54,7 +55,11 @@ func (f *Found) Text(w io.Writer) error {
 
 // name is the target as on a command line, with its system where the words do not begin with one.
 func (f *Found) name() string {
-	name := strings.Join(f.Target, " ")
+	words := slices.Clone(f.Target)
+	for i := range words {
+		words[i] = shell.Quote(words[i])
+	}
+	name := strings.Join(words, " ")
 	if name == "" || name[0] == '-' {
 		name = strings.TrimRight(f.System+" "+name, " ")
 	}

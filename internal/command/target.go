@@ -107,6 +107,9 @@ func (s *Set) openRecorded(file string, t *trace.Trace, args []string, p ExecPol
 // After a refusal, traces without commands still open.
 func (s *Set) Opener(files []replay.File, p ExecPolicy) replay.Open {
 	given := s.given(nil)
+	if given.Has("never", "eventually", "checker") {
+		s.Complain("the properties on the command line replace recorded ones of the same kind")
+	}
 	var launches []string
 	for _, f := range files {
 		if f.Trace == nil {

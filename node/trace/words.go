@@ -78,7 +78,7 @@ func (t *Trace) Ranks() []int {
 	number := t.numbers()
 	ranks := make([]int, len(t.Records))
 	last := make([]int, len(t.Nodes))
-	now := 1
+	now, operation := 1, 0
 	for i, r := range t.Records {
 		rank := 0
 		if r.Cause != nil {
@@ -86,6 +86,10 @@ func (t *Trace) Ranks() []int {
 		}
 		if n, ok := number[r.Node]; ok && r.Moves() {
 			rank = max(rank, last[n]) + 1
+			if len(r.Ops) > 0 { // their real-time order decides linearizability
+				rank = max(rank, operation+1)
+				operation = rank
+			}
 			last[n] = rank
 			now = max(now, rank)
 		} else if r.Cause == nil {
