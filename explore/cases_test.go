@@ -6,6 +6,7 @@ import (
 
 	"molly"
 	"molly/explore"
+	"molly/internal/dev/volume"
 	"molly/node"
 	"molly/node/dedalus"
 	"molly/node/sample/lock"

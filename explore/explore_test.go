@@ -8,6 +8,7 @@ import (
 	"slices"
 	"testing"
 
+	"molly/internal/dev/volume"
 	"molly/node"
 )
 

@@ -10,6 +10,7 @@ import (
 
 	"molly/explore/fuzz"
 	"molly/history"
+	"molly/internal/dev/volume"
 	"molly/node"
 )
 

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"molly/explore/fuzz"
+	"molly/internal/dev/volume"
 	"molly/node"
 	"molly/node/sample/raft"
 )
@@ -44,7 +45,7 @@ func requests() fuzz.Plan {
 
 // Each bug is reduced to few events, by few executions beside those of the search near the minimum.
 func TestRaft(t *testing.T) {
-	few := 0
+	few, clusters := 0, clusters[:volume.Of(2, len(clusters))]
 	for _, c := range clusters {
 		t.Run(c.bug, func(t *testing.T) {
 			s := cluster(c.bug, c.nodes, c.order)
@@ -69,7 +70,7 @@ func TestRaft(t *testing.T) {
 			}
 		})
 	}
-	if 4*few < 3*len(clusters) {
+	if !volume.Reduced() && 4*few < 3*len(clusters) {
 		t.Errorf("only %d of %d took 1,000 executions at most", few, len(clusters))
 	}
 }

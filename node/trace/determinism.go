@@ -58,6 +58,9 @@ func CheckDeterminism(ctx context.Context, w *node.World, budget int) error {
 				return err
 			}
 			budget -= 1 + len(second.Suffix)
+			if second.Broken != nil {
+				budget = 0 // each pass would start a new process
+			}
 		}
 	}
 	return nil
