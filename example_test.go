@@ -80,7 +80,7 @@ post(N) :- got(_, N);`)
 		fmt.Println(d.Fixes[0].Title)
 	}
 	// Output:
-	// mine.ded:5:12: got is needed at time 5, the end of the run, but it holds at time 2 only: nothing keeps it [dropped]
+	// mine.ded:5:12: got is needed at time 5, the end of the run, but it holds at time 2 only: no rule persists it [dropped]
 	// write `got(X1, X2)@next :- got(X1, X2);`
 }
 
@@ -309,8 +309,8 @@ func ExampleProgram_Findings() {
 		fmt.Println(r.Level, r.RuleID, r.Message.Text)
 	}
 	// Output:
-	// ::warning file=p.ded,line=3,endLine=3,col=1,endColumn=1,title=molly%3A unread::nothing reads q
-	// warning unread nothing reads q
+	// ::warning file=p.ded,line=3,endLine=3,col=1,endColumn=1,title=molly%3A unread::unused relation q
+	// warning unread unused relation q
 }
 
 func ExampleQuestion_Certify() {

@@ -108,7 +108,7 @@ func (s Sources) loader(ctx context.Context) (dedalus.Loader, error) {
 type DefinitionError struct{ Text, Problem string }
 
 func (e *DefinitionError) Error() string {
-	return strconv.Quote(e.Text) + " defines no constant: " + e.Problem
+	return strconv.Quote(e.Text) + " is not a valid definition: " + e.Problem
 }
 
 // Findings are all that is worth knowing about the text of the program, as "molly check" prints it:

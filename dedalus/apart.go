@@ -34,7 +34,7 @@ func (p *Program) apart() Diagnostics {
 			name := p.program.Relations[r.Head.Relation].Name
 			list = append(list, Diagnostic{
 				Severity: Warning, Pos: r.Pos, Code: "unreachable", Line: p.Line(r.Pos), Width: utf8.RuneCountInString(name),
-				Message: "this rule never fires: its premises hold at different times only",
+				Message: "this rule never fires: its premises never hold at the same time",
 				Hint:    "`molly run` shows when each of them holds",
 			})
 		}

@@ -18,7 +18,7 @@ func (ch *checker) bound(c *clause) {
 				return
 			}
 			reported[v.name] = true
-			ch.fail(v.span, "unbound", fmt.Sprintf("nothing binds the variable %s of %s", v.name, where), hint)
+			ch.fail(v.span, "unbound", fmt.Sprintf("unbound variable %s in %s", v.name, where), hint)
 		})
 	}
 	const how = "a variable is bound by a column of a positive atom, or by `==`"
@@ -36,7 +36,7 @@ func (ch *checker) bound(c *clause) {
 			}
 		default:
 			for _, a := range l.atom.args {
-				check(a, "an expression", "an expression is computed and binds nothing; "+how)
+				check(a, "an expression", "an expression does not bind its variables; "+how)
 			}
 		}
 	}
@@ -108,14 +108,14 @@ func (ch *checker) singletons(c *clause) {
 	}
 	for _, l := range c.body {
 		if l.kind == datalog.Comparison {
-			once(l.left, "this premise only names a value that nothing uses", "")
-			once(l.right, "this premise only names a value that nothing uses", "")
+			once(l.left, "this premise binds a variable that is never used", "")
+			once(l.right, "this premise binds a variable that is never used", "")
 			continue
 		}
 		for i, a := range l.atom.args {
-			hint, instead := "write `_` where any value will do", "_"
+			hint, instead := "use `_` to match any value", "_"
 			if i == 0 && c.timing == datalog.Asynchronous && l.atom == c.home() {
-				hint = "the sender must have a name: let it begin with _, such as _Sender, where any will do"
+				hint = "the sender must be named; prefix an unused name with _, as in _Sender"
 				instead = "_NAME"
 			}
 			once(a, hint, instead)

@@ -32,7 +32,7 @@ func (b *builder) clause(n *syntax.Tree) *clause {
 	h := n.Head
 	c := &clause{span: spanOf(h.Name), name: h.Name.Value, fact: n.Body == nil, may: n.May != nil, when: b.moment(h.Time)}
 	if c.may && !c.fact {
-		b.fail(spanOf(*n.May), "may", "`may` before a rule", "only a fact may be there or not: `may p(\"a\")@2;`")
+		b.fail(spanOf(*n.May), "may", "`may` cannot be applied to a rule", "only facts can be optional: `may p(\"a\")@2;`")
 	}
 	for _, a := range h.Args {
 		c.cols = append(c.cols, b.column(a))
@@ -57,7 +57,7 @@ func (b *builder) constant(n *syntax.Const) *constant {
 	case k.Name == "_":
 		b.fail(k.span, "const", "the wildcard cannot be a constant", "give it another name")
 	case n.Minus != nil && n.Value.Type == syntax.String:
-		b.fail(spanOf(*n.Minus), "const", "a sign before a string", "only a number can have a sign")
+		b.fail(spanOf(*n.Minus), "const", "a string cannot have a sign", "only a number can have a sign")
 	default:
 		k.Value = b.term(leaf).value
 	}
@@ -84,7 +84,7 @@ func (b *builder) column(n *syntax.Column) column {
 		if near != "" {
 			hint = fmt.Sprintf("did you mean `%s<%s>`?", near, variable.Value)
 		}
-		b.fail(col.function, "aggregate", fmt.Sprintf("there is no aggregate %s", function.Value), hint)
+		b.fail(col.function, "aggregate", fmt.Sprintf("unknown aggregate %s", function.Value), hint)
 		if near != "" {
 			b.fix("write `"+near+"`", col.function.replace(near))
 		}
@@ -155,7 +155,7 @@ func (b *builder) until(m *moment, n *syntax.Range) {
 	m.whole = m.span.to(spanOf(*n.Last))
 	m.until = b.time(spanOf(*n.Last), n.Last.Value)
 	if m.until == 0 {
-		b.fail(spanOf(*n.Last), "time", "there is no time 0", "times begin at 1")
+		b.fail(spanOf(*n.Last), "time", "invalid time 0", "times begin at 1")
 	}
 }
 
@@ -203,7 +203,7 @@ func (b *builder) integer(at span, digits string) int64 {
 	v, err := strconv.ParseInt(digits, 10, 64)
 	if errors.Is(err, strconv.ErrRange) {
 		b.fail(at, "integer", fmt.Sprintf("%s does not fit into 64 bits", syntax.Brief(digits)),
-			"integers go from -9223372036854775808 to 9223372036854775807")
+			"integers range from -9223372036854775808 to 9223372036854775807")
 	}
 	return v
 }
@@ -219,14 +219,14 @@ func (b *builder) text(t syntax.Token) string {
 		_, _, tail, err := strconv.UnquoteChar(rest, '"')
 		if err != nil {
 			at.pos.Column, at.width = column, 2
-			b.fail(at, "escape", fmt.Sprintf("there is no escape %s in a string", syntax.Prefix(rest, 2)),
+			b.fail(at, "escape", fmt.Sprintf("unknown escape sequence %s in a string", syntax.Prefix(rest, 2)),
 				`the escapes are Go's: \" \\ \n \t \r \a \b \f \v \x41 \101 \u00e9 \U0001f600`)
 			return ""
 		}
 		column += len([]rune(rest[:len(rest)-len(tail)]))
 		rest = tail
 	}
-	b.fail(at, "escape", "this string cannot be read", "")
+	b.fail(at, "escape", "invalid string literal", "")
 	return ""
 }
 

@@ -31,15 +31,15 @@ func (b *builtin) free() bool { return b.since > 1 }
 // builtins are the relations that the language gives, but for clock, which no program can read.
 var builtins = []builtin{
 	{crashName, "crash(Observer, Node, Time)", []datalog.Type{datalog.Text, datalog.Text, datalog.Integer},
-		"holds what the failure scenario says", 1, true},
+		"describes the faults of the scenario", 1, true},
 	{bootName, "boot(Node)", []datalog.Type{datalog.Text},
-		"holds when a node begins: at time 1 and when it comes back", 2, false},
+		"holds when a node starts: at time 1 and after a restart", 2, false},
 	{outageName, "outage(Observer, Node, From, Until)", []datalog.Type{datalog.Text, datalog.Text, datalog.Integer, datalog.Integer},
-		"holds what the failure scenario says", 2, true},
+		"describes the faults of the scenario", 2, true},
 	{memberName, "member(Node, Other)", []datalog.Type{datalog.Text, datalog.Text},
 		"holds for all nodes of the run, at every time", 2, false},
 	{nowName, "now(Node, Time)", []datalog.Type{datalog.Text, datalog.Integer},
-		"holds what time it is, at every node", 2, false},
+		"holds the current time at every node", 2, false},
 }
 
 // Builtin is a relation that every program can read, for people.
@@ -82,7 +82,7 @@ func (ch *checker) reserved() {
 	if r := ch.byName[clockName]; r != nil {
 		for _, u := range append(append([]use{}, r.defs...), r.reads...) {
 			ch.fail(u.span, "builtin", "clock cannot be used in a program",
-				"it is the relation that the rewriting adds; choose another name")
+				"the name is reserved for the Datalog translation; choose another name")
 		}
 	}
 	for _, r := range ch.relations {

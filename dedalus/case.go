@@ -17,8 +17,8 @@ func (ch *checker) cases() {
 			seen[key] = r
 			continue
 		}
-		ch.warn(r.place(), "case", fmt.Sprintf("%s and %s are two relations: their names differ in case alone", r.name, other.name),
-			"write one name, or names that differ more", ch.note(other.place(), other.name+" is here"))
+		ch.warn(r.place(), "case", fmt.Sprintf("%s and %s are different relations whose names differ only in case", r.name, other.name),
+			"use the same spelling, or more distinct names", ch.note(other.place(), other.name+" is here"))
 		if r.columns == other.columns {
 			ch.fix("write `"+other.name+"` for "+r.name, r.rename(other.name)...)
 		}
@@ -58,16 +58,16 @@ func (ch *checker) similar(c *clause) {
 				first[key] = v
 			} else if other.name != v.name {
 				told[v.name] = true
-				ch.warn(v.span, "case", fmt.Sprintf("%s and %s are two variables: their names differ in case alone", v.name, other.name),
-					"write one name, or names that differ more", ch.note(other.span, other.name+" is here"))
+				ch.warn(v.span, "case", fmt.Sprintf("%s and %s are different variables whose names differ only in case", v.name, other.name),
+					"use the same spelling, or more distinct names", ch.note(other.span, other.name+" is here"))
 				ch.fix("write `"+other.name+"`", c.occurrences(v.name, other.name)...)
 				return
 			}
 			for _, k := range ch.consts {
 				if k.Name != v.name && strings.EqualFold(k.Name, v.name) {
 					told[v.name] = true
-					ch.warn(v.span, "case", fmt.Sprintf("%s is a variable, and %s is a constant: their names differ in case alone", v.name, k.Name),
-						"write the constant's name, or one that differs more", ch.note(k.span, k.Name+" is here"))
+					ch.warn(v.span, "case", fmt.Sprintf("variable %s and constant %s differ only in case", v.name, k.Name),
+						"use the constant's spelling, or rename the variable", ch.note(k.span, k.Name+" is here"))
 					ch.fix("write `"+k.Name+"`", c.occurrences(v.name, k.Name)...)
 					return
 				}

@@ -41,7 +41,7 @@ func (ld *loading) constants() bool {
 	}
 	for _, k := range ld.consts {
 		if first := byName[k.Name]; first != nil {
-			fail(k.span, fmt.Sprintf("the constant %s is given twice", k.Name), "", ld.note(first.span, "given here first"))
+			fail(k.span, fmt.Sprintf("constant %s is declared twice", k.Name), "", ld.note(first.span, "first declared here"))
 			if k.Value.Compare(first.Value) < 0 { // what else is found does not depend on the order
 				first.Value = k.Value
 			}
@@ -53,14 +53,14 @@ func (ld *loading) constants() bool {
 		k := byName[name]
 		if k == nil {
 			if !ld.broken {
-				fail(span{}, fmt.Sprintf("there is no constant %s in the program", syntax.Brief(name)), meantConstant(name, slices.Sorted(maps.Keys(byName))))
+				fail(span{}, fmt.Sprintf("constant %s is not declared in the program", syntax.Brief(name)), meantConstant(name, slices.Sorted(maps.Keys(byName))))
 			}
 			continue
 		}
 		text := ld.loader.Constants[name]
 		v, problem := k.read(text)
 		if problem != "" {
-			fail(k.span, fmt.Sprintf("the value %s that %s is given: %s", syntax.Brief(text), k.Name, problem), "")
+			fail(k.span, fmt.Sprintf("invalid value %s for constant %s: %s", syntax.Brief(text), k.Name, problem), "")
 			continue
 		}
 		k.Value, k.Given = v, true
@@ -71,8 +71,8 @@ func (ld *loading) constants() bool {
 		}
 		for _, col := range c.cols {
 			if k := byName[col.name]; k != nil && col.aggregate != datalog.NoAggregate {
-				fail(col.expr.span, fmt.Sprintf("%s is a constant, and %s is taken of a variable", k.Name, col.aggregate),
-					"give the variable another name", ld.note(k.span, "the constant"))
+				fail(col.expr.span, fmt.Sprintf("%s is a constant, but %s requires a variable", k.Name, col.aggregate),
+					"rename the variable", ld.note(k.span, "the constant"))
 			}
 		}
 		c.exprs(func(e *expr) {
@@ -92,7 +92,7 @@ func (ld *loading) constants() bool {
 // constantTime refuses a constant in the place of a time.
 func (ld *loading) constantTime(m moment, byName map[string]*constant, fail func(span, string, string, ...Note)) {
 	if k := byName[m.word]; k != nil && m.word != "next" && m.word != "async" {
-		fail(m.span, fmt.Sprintf("the constant %s in the place of a time", k.Name), "a constant stands for an argument; a time is a number, such as `@1`",
+		fail(m.span, fmt.Sprintf("constant %s cannot be used as a time", k.Name), "constants can only be arguments; a time must be a number, such as `@1`",
 			ld.note(k.span, "the constant"))
 	}
 }
@@ -103,14 +103,14 @@ func (k *constant) read(text string) (v datalog.Value, problem string) {
 	if k.Value.Type() == datalog.Integer {
 		n, err := strconv.ParseInt(text, 10, 64)
 		if err != nil {
-			return v, "the program has an integer here, of 64 bits"
+			return v, "expected a 64-bit integer"
 		}
 		return datalog.Int(n), ""
 	}
 	if len(text) > 1 && text[0] == '"' {
 		s, err := strconv.Unquote(text)
 		if err != nil {
-			return v, "this is no string in double quotes"
+			return v, "invalid quoted string"
 		}
 		return datalog.String(s), ""
 	}

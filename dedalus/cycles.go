@@ -41,7 +41,7 @@ func (ch *checker) cycles() {
 			how, mark := "needs", ""
 			switch {
 			case p.negated:
-				how, mark = "needs the absence of", "notin "
+				how, mark = "depends negatively on", "notin "
 			case d.Strict:
 				how, mark = "aggregates over", "all "
 			}

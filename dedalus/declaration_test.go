@@ -56,9 +56,9 @@ p(Leader, K)@1; p(N, X)@next :- p(N, X), X < K;`})
 		{map[string]string{"Leader": "b", "K": "7"}, `p("b", 7)@1;`},
 		{map[string]string{"Leader": `"b c"`}, `p("b c", 3)@1;`},
 		{map[string]string{"Leader": "12"}, `p("12", 3)@1;`},
-		{map[string]string{"K": "x"}, `the value x that K is given: the program has an integer here`},
-		{map[string]string{"Leader": `"b`}, `this is no string in double quotes`},
-		{map[string]string{"Leadr": "b"}, "there is no constant Leadr in the program"},
+		{map[string]string{"K": "x"}, `invalid value x for constant K: expected a 64-bit integer`},
+		{map[string]string{"Leader": `"b`}, `invalid quoted string`},
+		{map[string]string{"Leadr": "b"}, "constant Leadr is not declared in the program"},
 		{map[string]string{"Leadr": "b"}, "did you mean `Leader`?"},
 	} {
 		p, ds := Loader{Constants: c.given}.Load(dir + "/a.ded")
@@ -69,7 +69,7 @@ p(Leader, K)@1; p(N, X)@next :- p(N, X), X < K;`})
 		if ds.Render(&b); !strings.Contains(b.String(), c.want) {
 			t.Errorf("%v: %q is not in\n%s", c.given, c.want, &b)
 		}
-		if !strings.Contains(b.String(), "nothing uses the constant Unused") != ds.HasErrors() {
+		if !strings.Contains(b.String(), "unused constant Unused") != ds.HasErrors() {
 			t.Errorf("%v: %s", c.given, &b)
 		}
 	}

@@ -35,7 +35,7 @@ func (d *directives) read(r *reporter, comments []syntax.Token) {
 				at := spanOf(t)
 				at.pos.Column += utf8.RuneCountInString(t.Value[:len(t.Value)-len(trimmed)])
 				at.width = utf8.RuneCountInString(first)
-				r.fail(at, "directive", "this sets nothing: a directive begins with \"// molly:\"", "did you mean `molly:`? such as // molly: eot=4 eff=2")
+				r.fail(at, "directive", "malformed directive: it must begin with \"// molly:\"", "did you mean `molly:`? For example: // molly: eot=4 eff=2")
 				if rest := trimmed[len(first):]; strings.HasPrefix(strings.TrimLeft(rest, " \t"), ":") {
 					at.width += strings.Index(rest, ":") + 1
 				}
@@ -114,7 +114,7 @@ func (d *directives) line(r *reporter, t syntax.Token, start int) {
 		i += n
 	}
 	if words == 0 && len(r.list) < maxSyntaxErrors {
-		r.fail(spanOf(t), "directive", "this directive sets nothing", keyList())
+		r.fail(spanOf(t), "directive", "empty directive", keyList())
 	}
 }
 
@@ -152,7 +152,7 @@ func (d *directives) word(r *reporter, at span, word string, here map[string]boo
 			hint = fmt.Sprintf("did you mean `%s`?", near)
 		}
 		at.width = utf8.RuneCountInString(key)
-		r.fail(at, "directive", fmt.Sprintf("there is no setting %s", syntax.Brief(key)), hint)
+		r.fail(at, "directive", fmt.Sprintf("unknown setting %s", syntax.Brief(key)), hint)
 		if near != "" {
 			r.fix("write `"+near+"`", at.replace(near))
 		}
@@ -182,7 +182,7 @@ func (d *directives) word(r *reporter, at span, word string, here map[string]boo
 	}
 	if settingKeys[k].value(&d.settings) != settingKeys[k].value(&one) {
 		r.fail(whole, "directive", fmt.Sprintf("two directives disagree on %s", key), "",
-			r.note(first, "set here first"))
+			r.note(first, "first set here"))
 	}
 }
 

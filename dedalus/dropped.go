@@ -175,20 +175,20 @@ func (p *Program) droppedDiagnostic(x *presence, l lost) Diagnostic {
 	first, last := x.times(l.atom.Relation)
 	held := fmt.Sprintf("at time %d only", first)
 	if last > first {
-		held = fmt.Sprintf("not after time %d", last)
+		held = fmt.Sprintf("only until time %d", last)
 	}
 	needed := ""
 	if l.with == nil {
 		needed = ", the end of the run"
 	}
-	hint := "keep it: `" + Persistence(relation.Name, relation.Arity()) + "`"
+	hint := "persist it: `" + Persistence(relation.Name, relation.Arity()) + "`"
 	origin, _ := x.origin(l.atom.Relation)
 	if first == last && slices.ContainsFunc(p.program.Facts, func(f datalog.Fact) bool { return f.Relation == l.atom.Relation }) {
-		hint += fmt.Sprintf("; or read what it held then: `%s(…)@%d`", relation.Name, first)
+		hint += fmt.Sprintf("; or read its earlier value: `%s(…)@%d`", relation.Name, first)
 	}
 	d := Diagnostic{
 		Severity: Warning, Pos: l.atom.Pos, Code: "dropped", Line: p.Line(l.atom.Pos), Width: utf8.RuneCountInString(relation.Name),
-		Message: fmt.Sprintf("%s is needed at time %d%s, but it holds %s: nothing keeps it", relation.Name, l.time, needed, held),
+		Message: fmt.Sprintf("%s is needed at time %d%s, but it holds %s: no rule persists it", relation.Name, l.time, needed, held),
 		Notes:   []Note{{origin, relation.Name + " comes from here", p.Line(origin)}},
 		Hint:    hint,
 	}

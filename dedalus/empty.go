@@ -89,11 +89,11 @@ func (ch *checker) neverBegins(members []int, can []bool) {
 		}
 	}
 	first := ch.relations[members[0]]
-	hint := "give it a fact, or a rule that begins it"
-	message := fmt.Sprintf("%s never holds anything: every rule that concludes it needs it first", first.name)
+	hint := "add a fact or a non-recursive rule"
+	message := fmt.Sprintf("%s is always empty: every rule that derives it also depends on it", first.name)
 	if len(names) > 1 {
-		hint = "give one of them a fact, or a rule that begins it"
-		message = fmt.Sprintf("%s never hold anything: each rule that concludes one of them needs one of them first", strings.Join(names, ", "))
+		hint = "add a fact or a non-recursive rule for one of them"
+		message = fmt.Sprintf("%s are always empty: every rule that derives one of them also depends on one of them", strings.Join(names, ", "))
 	}
 	if near := nearestInAnyCase(first.name, others); near != "" {
 		hint += fmt.Sprintf("; did you mean `%s`?", near)

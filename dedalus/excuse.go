@@ -19,8 +19,8 @@ func (ch *checker) wideExcuses(c *clause) {
 		}
 		text := writeTerm(observer)
 		ch.warn(node.span, "wide-excuse",
-			fmt.Sprintf("this excuses everything as soon as any node fails: the first column of %s is the observer, the second one the node", l.atom.name),
-			fmt.Sprintf("write `%s` for the node that failed, too; where any node is meant, `_` for the observer", text))
+			fmt.Sprintf("this exempts every node if any node fails: the first column of %s is the observer and the second is the failed node", l.atom.name),
+			fmt.Sprintf("write `%s` for the failed node too; to mean any node, write `_` for the observer", text))
 		ch.fix("write `"+text+"`", node.replace(text))
 	}
 }

@@ -36,7 +36,7 @@ once("a", "b")@1;
 unread("a", "b")@1; unread(N, M)@next :- unread(N, M);
 never(N) :- peer(N, M), disk(N, M), always(N, M), learned(N, M), once(N, M);
 `)
-	const want = "a node that comes back has forgotten peer: nothing gives it again"
+	const want = "a restarted node loses peer, and no rule restores it"
 	if got := messages(p.Forgotten(1)); got != want {
 		t.Errorf("%q", got)
 	}

@@ -117,12 +117,12 @@ func (ig Ignore) problem(verb string) (problem, hint, near string) {
 		if near := nearest.Word(verb, []string{"ignore", "file-ignore"}); near != "" {
 			hint = fmt.Sprintf("did you mean `// lint:%s`?", near)
 		}
-		return fmt.Sprintf("lint has no comment %s", syntax.Brief(verb)), hint, ""
+		return fmt.Sprintf("unknown lint command %s", syntax.Brief(verb)), hint, ""
 	}
 	code, known := CodeNamed(ig.Code)
 	switch {
 	case ig.Code == "":
-		return "this comment does not say what to ignore", form, ""
+		return "missing diagnostic code to ignore", form, ""
 	case !known:
 		var names []string
 		for _, c := range allCodes {
@@ -130,17 +130,17 @@ func (ig Ignore) problem(verb string) (problem, hint, near string) {
 				names = append(names, c.Name)
 			}
 		}
-		hint = "the codes are those in brackets behind a warning"
+		hint = "the code appears in brackets after each warning"
 		if near = nearest.Word(ig.Code, names); near != "" {
 			hint = fmt.Sprintf("did you mean `%s`?", near)
 		}
-		return fmt.Sprintf("there is no finding %s", syntax.Brief(ig.Code)), hint, near
+		return fmt.Sprintf("unknown diagnostic code %s", syntax.Brief(ig.Code)), hint, near
 	case !code.Warns:
-		return fmt.Sprintf("%s is an error, which cannot be ignored", ig.Code), "mend what it is about", ""
+		return fmt.Sprintf("%s is an error, which cannot be ignored", ig.Code), "fix the error instead", ""
 	case ig.Code == unusedIgnore:
-		return unusedIgnore + " cannot be ignored", "remove the comment that ignores nothing", ""
+		return unusedIgnore + " cannot be ignored", "remove the unused comment", ""
 	case ig.Reason == "":
-		return fmt.Sprintf("this comment does not say why %s is ignored", ig.Code), "write the reason behind the code", ""
+		return fmt.Sprintf("missing reason for ignoring %s", ig.Code), "write the reason after the code", ""
 	}
 	return "", "", ""
 }
@@ -206,7 +206,7 @@ func (p *Program) UnusedIgnores(found Diagnostics, judged func(code string) bool
 		}
 		d := Diagnostic{
 			Severity: Warning, Pos: ig.Pos, Code: unusedIgnore, Line: ig.line, Width: ig.width,
-			Message: fmt.Sprintf("this comment ignores nothing: there is no %s here", ig.Code),
+			Message: fmt.Sprintf("unused ignore comment: there is no %s warning here", ig.Code),
 			Hint:    "remove it",
 		}
 		start := ig.Pos

@@ -13,7 +13,7 @@ func (ld *loading) lookUp(from *source, name string) (f found, text, problem str
 		return f, "", fmt.Sprintf("cannot include %q", name)
 	}
 	if name == "" {
-		return f, "", "an include without a file name"
+		return f, "", "missing file name in include"
 	}
 	folders := append([]folder{from.folder}, ld.roots...)
 	for _, dir := range ld.loader.IncludeDirs {

@@ -22,11 +22,11 @@ func (ch *checker) inputs() {
 			seen[tuple] = c
 			continue
 		}
-		hint := "leave one out"
+		hint := "remove one of them"
 		if from, until := min(first.when.time, c.when.time), max(first.when.last(), c.when.last()); from < until {
-			hint = fmt.Sprintf("for one of several times, write one clause with a range: `may %s@%d..%d`; for several at once, let the tuples differ in a column", tuple, from, until)
+			hint = fmt.Sprintf("to choose one of several times, use a range: `may %s@%d..%d`; for independent inputs, make the tuples differ in a column", tuple, from, until)
 		}
-		ch.fail(c.span, "may", fmt.Sprintf("%s may be there twice", tuple), hint, ch.note(first.span, "the first time"))
+		ch.fail(c.span, "may", fmt.Sprintf("optional input %s is declared twice", tuple), hint, ch.note(first.span, "first declared here"))
 	}
 }
 

@@ -16,9 +16,9 @@ func (ch *checker) invariant() {
 	case hasPre && hasPost:
 		ch.compareOutcomes(pre, post)
 	case hasPre && !ch.broken:
-		ch.lonely(pre, postName, "what must then hold")
+		ch.lonely(pre, postName, "the postcondition")
 	case hasPost && !ch.broken:
-		ch.lonely(post, preName, "when it must hold")
+		ch.lonely(post, preName, "the precondition")
 	case ch.hasNever():
 	case !ch.broken:
 		ch.judgedByPersistence()
@@ -45,7 +45,7 @@ func (ch *checker) compareOutcomes(pre, post *relation) {
 
 func (ch *checker) lonely(r *relation, missing, what string) {
 	ch.fail(r.defs[0].span, "invariant", fmt.Sprintf("%s is defined, but %s is not", r.name, missing),
-		fmt.Sprintf("an invariant has two halves: also define `%s(%s)`, %s", missing, arguments(r.columns), what))
+		fmt.Sprintf("an invariant needs both pre and post: define `%s(%s)`, %s", missing, arguments(r.columns), what))
 }
 
 // arguments writes n variables.
@@ -62,16 +62,16 @@ func (ch *checker) judgedByPersistence() {
 	if good := ch.byName[goodName]; ch.defined(goodName) {
 		judged := "this program has no invariant"
 		if len(persistent) > 0 {
-			judged = "this program is judged by its persistent relations (" + strings.Join(persistent, ", ") + ")"
+			judged = "the invariant defaults to the persistent relations (" + strings.Join(persistent, ", ") + ")"
 		}
 		args := arguments(good.columns)
 		ch.warn(good.defs[0].span, "good", "good has no special meaning: "+judged,
-			fmt.Sprintf("write the invariant as pre and post, such as `post(%s) :- good(%s);`, with `pre(%s) :- …;` saying when it is owed", args, args, args))
+			fmt.Sprintf("write the invariant as pre and post, such as `post(%s) :- good(%s);`, with `pre(%s) :- …;` as the precondition", args, args, args))
 		return
 	}
 	if len(persistent) == 0 && !ch.list.HasErrors() {
 		ch.warn(ch.beginning(), "unjudged", "this program has no invariant",
-			"define pre and post, or let a relation persist: `log(X, Y)@next :- log(X, Y);`")
+			"define pre and post, or persist a relation: `log(X, Y)@next :- log(X, Y);`")
 	}
 }
 

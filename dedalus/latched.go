@@ -42,8 +42,8 @@ func (p *Program) latched() Diagnostics {
 		args := arguments(d.Relations[r].Arity())
 		list = append(list, Diagnostic{
 			Severity: Warning, Pos: at, Code: "latched", Line: p.Line(at), Width: utf8.RuneCountInString(name),
-			Message: fmt.Sprintf("%s is kept until the end only to be absent from it", name),
-			Hint: fmt.Sprintf("`never(%s) :- …;` in the place of `%s(%s) :- …;` is judged at every time: it needs no @next rule for %s, and no pre and post",
+			Message: fmt.Sprintf("%s is persisted only to check that it is empty at the end", name),
+			Hint: fmt.Sprintf("use `never(%s) :- …;` instead of `%s(%s) :- …;`: it is checked at every time and needs neither an @next rule for %s nor pre and post",
 				args, name, args, name),
 		})
 	}

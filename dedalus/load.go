@@ -214,7 +214,7 @@ func (ld *loading) include(from *source, n *syntax.Tree) {
 		ld.broken = true
 		hint := ""
 		if ld.closed {
-			hint = "a program that is given as a text cannot include files"
+			hint = "a program passed as a string cannot include files"
 		}
 		ld.fail(at, "include", problem, hint)
 		return

@@ -131,9 +131,9 @@ func TestLibrary(t *testing.T) {
 		}
 	}
 	for name, hint := range map[string]string{
-		"delivery/akc":      "did you mean delivery/ack, which ships with the tool?",
-		"ack":               "did you mean delivery/ack, which ships with the tool?",
-		"ack.ded":           "did you mean delivery/ack, which ships with the tool?",
+		"delivery/akc":      "did you mean delivery/ack (a bundled protocol)?",
+		"ack":               "did you mean delivery/ack (a bundled protocol)?",
+		"ack.ded":           "did you mean delivery/ack (a bundled protocol)?",
 		"delivery/disk":     "did you mean delivery/disk.ded?",
 		"delivery/dsik.ded": "did you mean delivery/disk.ded?",
 		"disk.ded":          "",

@@ -32,7 +32,7 @@ func (ld *loading) meant(name string, err error) string {
 	}
 	folder := path.Clean(filepath.ToSlash(name))
 	if list := programsIn(library, folder); len(list) > 0 {
-		return folder + " is a folder of the library; its protocols: " + listed(folder, list, ".ded")
+		return folder + " is a library directory containing: " + listed(folder, list, ".ded")
 	}
 	if !absent(err) {
 		return ""
@@ -55,10 +55,10 @@ func (ld *loading) meant(name string, err error) string {
 		near = names[i] // its folder was left out
 	}
 	if list := programsIn(library, near); len(list) > 0 {
-		return fmt.Sprintf("did you mean a protocol of %s, which ship with the tool: %s?", near, listed(near, list, ".ded"))
+		return fmt.Sprintf("did you mean a bundled protocol in %s: %s?", near, listed(near, list, ".ded"))
 	}
 	if near != "" {
-		return "did you mean " + near + ", which ships with the tool?"
+		return "did you mean " + near + " (a bundled protocol)?"
 	}
 	return ""
 }

@@ -84,17 +84,17 @@ func (ch *checker) definitions() {
 			} else {
 				hint = syntax.ClockHint(r.name)
 			}
-			ch.warn(r.reads[0].span, "undefined", fmt.Sprintf("nothing defines %s", r.name), hint)
+			ch.warn(r.reads[0].span, "undefined", fmt.Sprintf("undefined relation %s", r.name), hint)
 			if near != "" && ch.byName[near].columns == r.columns {
 				ch.fix("write `"+near+"`", r.rename(near)...)
 			}
 		case len(r.reads) == 0 && !failed && !outcome && (invariant || r.name != goodName):
-			ch.warn(r.defs[0].span, "unread", fmt.Sprintf("nothing reads %s", r.name), "")
+			ch.warn(r.defs[0].span, "unread", fmt.Sprintf("unused relation %s", r.name), "")
 		}
 	}
 	for _, k := range ch.consts {
 		if !k.used && !failed {
-			ch.warn(k.span, "unread", fmt.Sprintf("nothing uses the constant %s", k.Name), "")
+			ch.warn(k.span, "unread", fmt.Sprintf("unused constant %s", k.Name), "")
 		}
 	}
 }

@@ -40,7 +40,7 @@ func (ch *checker) places(c *clause) {
 	}
 	if c.timing == datalog.Asynchronous && c.equal(c.cols[0].expr, home.args[0]) {
 		ch.warn(c.cols[0].span, "self-send", "this message goes from its sender to itself, so it is never lost",
-			"the receiver is the first column of the head; for the rule's own place, write `@next`",
+			"the receiver is the first column of the head; for local state, use `@next`",
 			ch.note(home.args[0].span, "the sender"))
 		ch.fix("write `@next`", c.when.replace("next"))
 	}
@@ -52,15 +52,15 @@ func (ch *checker) places(c *clause) {
 			continue
 		}
 		if place := l.atom.args[0]; !sameTerm(place, home.args[0]) {
-			ch.warn(place.span, "several-places", "this rule reads several places at once",
-				"send what is needed in a message (@async); otherwise the place of the first premise counts",
+			ch.warn(place.span, "several-places", "this rule joins relations at several locations",
+				"send the data in a message (@async); otherwise the rule runs at the location of its first premise",
 				ch.note(home.args[0].span, "the rule runs here"))
 			break
 		}
 	}
 	if place := c.cols[0].expr; c.timing == datalog.Inductive && !sameTerm(place, home.args[0]) {
-		ch.warn(place.span, "remote-write", "this rule writes the state of another place without a message",
-			"write `@async`, or conclude at the rule's own place",
+		ch.warn(place.span, "remote-write", "this rule writes remote state without a message",
+			"use `@async`, or derive the tuple at the rule's own location",
 			ch.note(home.args[0].span, "the rule runs here"))
 	}
 }
@@ -126,7 +126,7 @@ func (ch *checker) observers() {
 	for _, c := range ch.clauses {
 		if at, joins := ch.joinsPlaces(c); joins {
 			if _, ok := found[c.name]; !ok {
-				found[c.name] = origin{at, fmt.Sprintf("%s is what an observer of several places sees: this rule joins them", c.name)}
+				found[c.name] = origin{at, fmt.Sprintf("%s is global state: this rule joins several locations", c.name)}
 			}
 		}
 	}
@@ -145,7 +145,7 @@ func (ch *checker) observers() {
 					return
 				}
 				if ch.observed(a.name) {
-					o = origin{a.span, fmt.Sprintf("%s is what an observer sees: this rule reads %s", c.name, a.name)}
+					o = origin{a.span, fmt.Sprintf("%s is global state: this rule reads %s", c.name, a.name)}
 				}
 				found[c.name] = o
 				again = true
@@ -161,11 +161,11 @@ func (ch *checker) observers() {
 			switch {
 			case !ok:
 			case ch.observed(a.name):
-				ch.warn(a.span, "remote-read", "no node of a protocol can see "+a.name,
-					a.name+" is for pre, post and what only feeds them")
+				ch.warn(a.span, "remote-read", "protocol rules cannot observe "+a.name,
+					a.name+" is only for invariants and their helper relations")
 			default:
-				ch.warn(a.span, "remote-read", fmt.Sprintf("the protocol reads %s, which no single place knows", a.name),
-					"send what is needed in a message (@async)", ch.note(o.at, o.text))
+				ch.warn(a.span, "remote-read", fmt.Sprintf("the protocol reads %s, which is global state", a.name),
+					"send the data in a message (@async)", ch.note(o.at, o.text))
 			}
 		})
 	}

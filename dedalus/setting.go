@@ -150,7 +150,7 @@ func (*NoNodesError) Error() string {
 type NodeNameError struct{ Name string }
 
 func (e *NodeNameError) Error() string {
-	return fmt.Sprintf("node %q has characters that cannot be shown", e.Name)
+	return fmt.Sprintf("node %q contains unprintable characters", e.Name)
 }
 
 // SpecError says that the numbers of a setting do not fit each other, or the nodes.

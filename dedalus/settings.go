@@ -138,7 +138,7 @@ func (e *ValueError) Error() string { return e.Problem }
 func (s *Settings) Set(key, value string) error {
 	i := slices.IndexFunc(settingKeys, func(k settingKey) bool { return k.name == key })
 	if i < 0 {
-		return fmt.Errorf("there is no setting %s", key)
+		return fmt.Errorf("unknown setting %s", key)
 	}
 	k := settingKeys[i]
 	wrong := func(hint, format string, args ...any) error {
@@ -155,7 +155,7 @@ func (s *Settings) Set(key, value string) error {
 			return wrong(hint, "%s is not a number ≥ 0", syntax.Brief(value))
 		}
 		if key == "eot" && n < 1 {
-			return wrong("", "eot is at least 1")
+			return wrong("", "eot must be at least 1")
 		}
 		*k.number(s) = &n
 	case k.yes != nil:
@@ -241,7 +241,7 @@ func (k settingKey) value(s *Settings) string {
 // plainNames reads the names of nodes as a directive has them.
 func plainNames(value string) ([]string, error) {
 	if value == "" {
-		return nil, &ValueError{Problem: "nodes names no node", Hint: "write `nodes=a,b,c`"}
+		return nil, &ValueError{Problem: "the node list is empty", Hint: "write `nodes=a,b,c`"}
 	}
 	names := strings.Split(value, ",")
 	seen := map[string]bool{}
@@ -249,7 +249,7 @@ func plainNames(value string) ([]string, error) {
 		n = strings.TrimSpace(n)
 		switch {
 		case n == "":
-			return nil, &ValueError{Problem: "the name of a node is empty", Hint: "write `nodes=a,b,c`"}
+			return nil, &ValueError{Problem: "empty node name", Hint: "write `nodes=a,b,c`"}
 		case seen[n]:
 			return nil, &ValueError{Problem: fmt.Sprintf("node %s is given twice", syntax.Brief(n))}
 		}

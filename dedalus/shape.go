@@ -46,7 +46,7 @@ func (ch *checker) hasColumns(at span, name string, n int) {
 func (ch *checker) noWildcard(e *expr, where string) {
 	e.leaves(func(l *expr) {
 		if l.kind == datalog.Wildcard {
-			ch.fail(l.span, "wildcard", "a wildcard in "+where, "a wildcard stands for a whole column of an atom in a body")
+			ch.fail(l.span, "wildcard", "wildcard not allowed in "+where, "a wildcard stands for a whole column of an atom in a body")
 		}
 	})
 }
@@ -55,7 +55,7 @@ func (ch *checker) factShape(c *clause) {
 	switch m := c.when; {
 	case !m.given() && c.may:
 		ch.fail(c.span, "fact-time", fmt.Sprintf("this input of %s has no time", c.name),
-			"an input may hold at one of some times: write `@1` or `@1..4` before the `;`")
+			"an input needs a time or range: write `@1` or `@1..4` before the `;`")
 		ch.fix("write `@1`", c.last.behind("@1"))
 	case !m.given():
 		ch.fail(c.span, "fact-time", fmt.Sprintf("this fact of %s has no time", c.name),
@@ -77,15 +77,15 @@ func (ch *checker) factShape(c *clause) {
 	for _, col := range c.cols {
 		switch {
 		case col.aggregate != datalog.NoAggregate:
-			ch.fail(col.function, "fact", "an aggregate in a fact", "a fact holds constants only")
+			ch.fail(col.function, "fact", "aggregate not allowed in a fact", "the arguments of a fact must be constants")
 		case col.kind == datalog.Variable:
-			ch.fail(col.span, "fact", fmt.Sprintf("the variable %s in a fact", col.name),
-				fmt.Sprintf("a fact holds constants only; a string is written %q", col.name))
+			ch.fail(col.span, "fact", fmt.Sprintf("variable %s not allowed in a fact", col.name),
+				fmt.Sprintf("the arguments of a fact must be constants; for a string, write %q", col.name))
 			ch.fix(fmt.Sprintf("write `%q`", col.name), col.span.replace(strconv.Quote(col.name)))
 		case col.kind == datalog.Wildcard:
-			ch.fail(col.span, "fact", "a wildcard in a fact", "a fact holds constants only")
+			ch.fail(col.span, "fact", "wildcard not allowed in a fact", "the arguments of a fact must be constants")
 		case col.kind == datalog.Expression:
-			ch.fail(col.span, "fact", "an expression in a fact", "a fact holds constants only")
+			ch.fail(col.span, "fact", "expression not allowed in a fact", "the arguments of a fact must be constants")
 		}
 	}
 }
@@ -101,7 +101,7 @@ func (ch *checker) absolute(m moment, what string) bool {
 		}
 		ch.fail(m.span, "time", fmt.Sprintf("@%s is not a time", m.word), hint)
 	case m.time < 1:
-		ch.fail(m.span, "time", fmt.Sprintf("there is no time %s", m.word), "times begin at 1")
+		ch.fail(m.span, "time", fmt.Sprintf("invalid time %s", m.word), "times begin at 1")
 	default:
 		ch.times = append(ch.times, timed{m.span, m.time, what, ch.line(m.pos)})
 		return true
@@ -119,14 +119,14 @@ func (ch *checker) atomTime(a *atom) {
 	switch {
 	case !m.given():
 	case m.word == "next" || m.word == "async":
-		ch.fail(m.span, "time", fmt.Sprintf("@%s on a premise", m.word), "@async and @next are only for heads")
+		ch.fail(m.span, "time", fmt.Sprintf("@%s not allowed on a premise", m.word), "@async and @next are only for heads")
 		if line := []rune(ch.line(m.pos)); m.pos.Column >= 2 && line[m.pos.Column-2] == '@' {
 			at := m.pos
 			at.Column--
 			ch.fix(fmt.Sprintf("remove `@%s`", m.word), Edit{at, m.width + 1, ""})
 		}
 	case m.ranged:
-		ch.fail(m.whole, "time", "a range of times on a premise", "a premise can read one absolute time, such as `@1`; ranges are for facts and inputs")
+		ch.fail(m.whole, "time", "time range not allowed on a premise", "a premise can read one absolute time, such as `@1`; ranges are for facts and inputs")
 	default:
 		ch.absolute(m, unreached)
 	}
@@ -137,13 +137,13 @@ func (ch *checker) headTime(c *clause) {
 	switch {
 	case !m.given():
 	case m.ranged:
-		ch.fail(m.whole, "time", "a range of times in the head of a rule", "ranges are for facts and inputs")
+		ch.fail(m.whole, "time", "time range not allowed in a rule head", "ranges are for facts and inputs")
 	case m.word == "next":
 		c.timing = datalog.Inductive
 	case m.word == "async":
 		c.timing = datalog.Asynchronous
 	case m.word[0] == '-' || (m.word[0] >= '0' && m.word[0] <= '9'):
-		ch.fail(m.span, "time", fmt.Sprintf("the absolute time %s in the head of a rule", m.word),
+		ch.fail(m.span, "time", fmt.Sprintf("absolute time %s not allowed in a rule head", m.word),
 			"the head of a rule can have @next or @async; only facts and premises have absolute times")
 	default:
 		near := nearest.Word(m.word, []string{"async", "next"})
@@ -158,16 +158,16 @@ func (ch *checker) headTime(c *clause) {
 
 func (ch *checker) headColumn(i int, col column) {
 	if col.aggregate != datalog.NoAggregate && i == 0 {
-		ch.fail(col.function, "aggregate", "an aggregate in the first column",
+		ch.fail(col.function, "aggregate", "aggregate not allowed in the first column",
 			"the first column is the location, and a location cannot be computed from several bindings")
 	}
 	col.leaves(func(l *expr) {
 		if l.kind == datalog.Wildcard {
-			hint := "a head can only say what its body has bound: use a variable"
+			hint := "use a variable that is bound in the body"
 			if col.aggregate != datalog.NoAggregate {
 				hint = fmt.Sprintf("%s needs a variable of the body", col.aggregate)
 			}
-			ch.fail(l.span, "wildcard", "a wildcard in a head", hint)
+			ch.fail(l.span, "wildcard", "wildcard not allowed in a rule head", hint)
 		}
 	})
 }

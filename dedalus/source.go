@@ -114,7 +114,7 @@ func (s *source) checkEncoding(r *reporter) bool {
 		c, size := utf8.DecodeRuneInString(s.Text[i:])
 		if c == utf8.RuneError && size == 1 {
 			r.fail(span{s.at(i), 1}, "encoding",
-				fmt.Sprintf("the byte 0x%02X here is not UTF-8", s.Text[i]),
+				fmt.Sprintf("byte 0x%02X is not UTF-8", s.Text[i]),
 				"save the file as UTF-8")
 			return false
 		}

@@ -49,7 +49,7 @@ func TestVSCode(t *testing.T) {
 	w.do(chromedp.Navigate("http://" + address + "/?folder=" + filepath.Join(folder, "ws") + "&payload=" + file))
 	w.wait(lens("counterexample"))
 	w.command("Molly: Verify the Program")
-	w.wait(shows("what a sends to b at time 1 is lost"))
+	w.wait(shows("messages from a to b at time 1 are lost"))
 	w.command("Molly: Explain Why the Tuple Under the Cursor Holds")
 	w.wait(shows(`ask("a", "b", "ping")@1 holds: a fact of the program`))
 	w.command("Molly: Restart the Language Server")

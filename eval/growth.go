@@ -29,7 +29,7 @@ func (g Growth) String() string {
 	}
 	const huge = 1e18
 	if g.Expected > huge {
-		return text + fmt.Sprintf(", %.1f times as much at each time, beyond all bounds", g.Factor)
+		return text + fmt.Sprintf(", growing %.1f times per round, too fast to extrapolate", g.Factor)
 	}
 	return text + fmt.Sprintf(", about %s at that rate", memlimit.Format(int64(g.Expected)))
 }

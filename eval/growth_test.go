@@ -84,7 +84,7 @@ func TestGrowthText(t *testing.T) {
 		{eval.Growth{Time: 2, EOT: 9, Firings: 7, Bytes: 5e6}, "time 2 of 9: 7 rule firings, 5.0 MB"},
 		{eval.Growth{Time: 4, EOT: 9, Firings: 7, Bytes: 5e6, Factor: 1.5, Expected: 64e6}, "time 4 of 9: 7 rule firings, 5.0 MB, about 64 MB at that rate"},
 		{eval.Growth{Time: 9, EOT: 9, Firings: 7, Bytes: 5e6, Factor: 1.5, Expected: 64e6}, "time 9 of 9: 7 rule firings, 5.0 MB"},
-		{eval.Growth{Time: 4, EOT: 99, Firings: 7, Bytes: 5e6, Factor: 3.04, Expected: 1e24}, "time 4 of 99: 7 rule firings, 5.0 MB, 3.0 times as much at each time, beyond all bounds"},
+		{eval.Growth{Time: 4, EOT: 99, Firings: 7, Bytes: 5e6, Factor: 3.04, Expected: 1e24}, "time 4 of 99: 7 rule firings, 5.0 MB, growing 3.0 times per round, too fast to extrapolate"},
 	} {
 		if got := c.growth.String(); got != c.want {
 			t.Errorf("got  %s\nwant %s", got, c.want)

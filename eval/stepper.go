@@ -99,7 +99,7 @@ type OverflowError struct {
 }
 
 func (e *OverflowError) Error() string {
-	return fmt.Sprintf("a number does not fit 64 bits at time %d, in the rule at %s", e.Time, e.Pos.Short())
+	return fmt.Sprintf("64-bit integer overflow at time %d, in the rule at %s", e.Time, e.Pos.Short())
 }
 
 // Step runs one step of a node: the facts that the program states at state.Time, the state

@@ -417,7 +417,7 @@ func TestStepErrors(t *testing.T) {
 	} {
 		_, err := eval.NewStepper(parse(t, src), []string{"a", "b"}, eval.Options{})
 		var remote *eval.RemoteRuleError
-		if !errors.As(err, &remote) || !strings.Contains(err.Error(), "several places") {
+		if !errors.As(err, &remote) || !strings.Contains(err.Error(), "several locations") {
 			t.Errorf("%s: %v", src, err)
 		}
 	}
@@ -444,7 +444,7 @@ func TestStepErrors(t *testing.T) {
 		{"a", eval.State{Time: 2, Facts: []datalog.Fact{fact("a", datalog.String("x"), 2)}}, nil, "does not fit"},
 		{"a", eval.State{Time: 2, Facts: []datalog.Fact{{Relation: 99, Time: 2}}}, nil, "no relation with number 99"},
 		{"a", eval.State{Time: 2}, []eval.Message{{Relation: rel, Args: fact("b", datalog.Int(1), 2).Args}}, `is not at "a"`},
-		{"a", eval.State{Time: 2, Facts: []datalog.Fact{fact("a", datalog.Int(4e9), 2)}}, nil, "does not fit 64 bits at time 2"},
+		{"a", eval.State{Time: 2, Facts: []datalog.Fact{fact("a", datalog.Int(4e9), 2)}}, nil, "integer overflow at time 2"},
 		{"a", eval.State{Time: 7, Facts: []datalog.Fact{fact("a", datalog.Int(3), 7)}}, nil, "at time 7"},
 	} {
 		if _, err := s.Step(ctx, c.node, c.state, c.inbox, nil); err == nil || !strings.Contains(err.Error(), c.want) {

@@ -29,9 +29,9 @@ func (s Spec) Allows(f Fault, nodes []string) error {
 	case s.Restarts == 0:
 		return fmt.Errorf("%v: the specification %v allows no restarts", f, s)
 	case f.Until <= f.Time:
-		return fmt.Errorf("%v: a node comes back after it went down", f)
+		return fmt.Errorf("%v: a restart must come after the crash", f)
 	case f.Until > s.EFF:
-		return fmt.Errorf("%v: a node that comes back is back at EFF at the latest, which is %d", f, s.EFF)
+		return fmt.Errorf("%v: a node must restart by EFF, which is %d", f, s.EFF)
 	}
 	return nil
 }
@@ -41,21 +41,21 @@ func (s Spec) allowsOfLink(f Fault, nodes []string) error {
 	case !slices.Contains(nodes, f.To):
 		return fmt.Errorf("%v: %q is not a node of this run (nodes: %s)", f, f.To, strings.Join(nodes, ", "))
 	case f.Node == f.To:
-		return fmt.Errorf("%v: a message to oneself always arrives", f)
+		return fmt.Errorf("%v: a message from a node to itself always arrives", f)
 	case f.Time >= s.EFF && f.Kind == Omission:
 		return fmt.Errorf("%v: messages are lost only at times before EFF, which is %d", f, s.EFF)
 	case f.Time >= s.EFF:
-		return fmt.Errorf("%v: messages are late or come twice only if they are sent before EFF, which is %d", f, s.EFF)
+		return fmt.Errorf("%v: messages are delayed or duplicated only if they are sent before EFF, which is %d", f, s.EFF)
 	case !s.Lossy.Has(f.Node, f.To):
-		return fmt.Errorf("%v: only these links lose, delay or double messages: %s", f, s.Lossy)
+		return fmt.Errorf("%v: only these links lose, delay or duplicate messages: %s", f, s.Lossy)
 	case f.Kind == Omission && s.NoLoss:
-		return fmt.Errorf("%v: the specification %v loses no messages", f, s)
+		return fmt.Errorf("%v: the specification %v allows no message loss", f, s)
 	case f.Kind == Late && s.Delay == 0:
 		return fmt.Errorf("%v: the specification %v allows no delay", f, s)
 	case f.Kind == Twice && !s.Twice:
-		return fmt.Errorf("%v: by the specification %v nothing arrives twice", f, s)
+		return fmt.Errorf("%v: the specification %v allows no duplication", f, s)
 	case f.Kind != Omission && f.D < 1:
-		return fmt.Errorf("%v: the number of rounds is at least 1", f)
+		return fmt.Errorf("%v: the number of rounds must be at least 1", f)
 	case f.Kind == Late && f.D > s.Delay, f.Kind == Twice && f.D > s.CopyDelay():
 		most := s.Delay
 		if f.Kind == Twice {
@@ -69,7 +69,7 @@ func (s Spec) allowsOfLink(f Fault, nodes []string) error {
 func (s Spec) allowsInput(f Fault) error {
 	switch {
 	case !s.Inputs.has(f):
-		return fmt.Errorf("%v: no `may` clause of the program offers this input", f)
+		return fmt.Errorf("%v: no `may` clause declares this input", f)
 	case f.Time > s.EOT:
 		return fmt.Errorf("%v: the run ends at EOT, which is %d", f, s.EOT)
 	}
@@ -109,7 +109,7 @@ func (s Scenario) Admissible(spec Spec, nodes []string) error {
 	case len(ended) > spec.Crashes:
 		return fmt.Errorf("%s, but the specification %v allows %d", howMany(len(ended)), spec, spec.Crashes)
 	case restarts > spec.Restarts:
-		return fmt.Errorf("%d nodes come back, but the specification %v allows %d", restarts, spec, spec.Restarts)
+		return fmt.Errorf("%d nodes restart, but the specification %v allows %d", restarts, spec, spec.Restarts)
 	case spec.MaxFaults > 0 && s.Size() > spec.MaxFaults:
 		return fmt.Errorf("there are %d faults, but the specification %v allows %d", s.Size(), spec, spec.MaxFaults)
 	}

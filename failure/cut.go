@@ -84,13 +84,13 @@ func (c Cut) Describe() string {
 	losses := fmt.Sprintf("%d losses", len(c.Omissions()))
 	switch a, b := c.Sides[0], c.Sides[1]; {
 	case c.Mutual:
-		return fmt.Sprintf("%s, %s do not hear each other: %s", when, and(c.names()), losses)
+		return fmt.Sprintf("%s, %s are partitioned from each other: %s", when, and(c.names()), losses)
 	case len(a) == 1 && len(b) == 1:
 		return fmt.Sprintf("%s → %s lost at %s: %s", quoted(a[0]), quoted(b[0]), numeral.Ranges(c.Times), losses)
 	case len(b) == 1:
-		return fmt.Sprintf("%s, %s does not hear %s: %s", when, quoted(b[0]), and(quotedAll(a)), losses)
+		return fmt.Sprintf("%s, %s receives nothing from %s: %s", when, quoted(b[0]), and(quotedAll(a)), losses)
 	default:
-		return fmt.Sprintf("%s, %s do not hear %s: %s", when, and(quotedAll(b)), and(quotedAll(a)), losses)
+		return fmt.Sprintf("%s, %s receive nothing from %s: %s", when, and(quotedAll(b)), and(quotedAll(a)), losses)
 	}
 }
 

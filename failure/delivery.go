@@ -71,7 +71,7 @@ func (s Scenario) lateUntil(from, to string, sent, arrives int) Fault {
 func (d Delivery) Describe(sent int) string {
 	what := "arrived"
 	if d.Copy {
-		what = "a second copy arrived"
+		what = "a duplicate arrived"
 	}
 	switch {
 	case d.Lost && d.Taken.Kind == Crash:
@@ -79,7 +79,7 @@ func (d Delivery) Describe(sent int) string {
 	case d.Lost && d.Taken.Kind == Omission:
 		return "lost: omission"
 	case d.Lost && d.Copy:
-		return fmt.Sprintf("a second copy was lost at %d: %s is down", d.Time, d.Taken.Node)
+		return fmt.Sprintf("a duplicate was lost at %d: %s is down", d.Time, d.Taken.Node)
 	case d.Lost:
 		return fmt.Sprintf("lost at %d: %s is down", d.Time, d.Taken.Node)
 	case d.AfterEnd:
@@ -90,7 +90,7 @@ func (d Delivery) Describe(sent int) string {
 		text += ", " + rounds(d.Late) + " late"
 	}
 	if d.By.Kind == Late && d.By != (Fault{}) && d.By.Time < sent {
-		text += fmt.Sprintf(", behind what was sent at %d", d.By.Time)
+		text += fmt.Sprintf(", queued behind the message sent at %d", d.By.Time)
 	}
 	return text
 }

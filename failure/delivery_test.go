@@ -16,11 +16,11 @@ func TestDeliveries(t *testing.T) {
 		faults   string
 	}{
 		{"a", "b", 1, []string{"arrived at 5, 3 rounds late"}, "L(a,b,1,3)"},
-		{"a", "b", 2, []string{"arrived at 5, 2 rounds late, behind what was sent at 1", "a second copy arrived at 6"}, "L(a,b,1,3), T(a,b,2,1)"},
+		{"a", "b", 2, []string{"arrived at 5, 2 rounds late, queued behind the message sent at 1", "a duplicate arrived at 6"}, "L(a,b,1,3), T(a,b,2,1)"},
 		{"a", "b", 4, []string{"arrived at 5"}, ""},
 		{"a", "c", 1, []string{"lost: omission"}, "O(a,c,1)"},
-		{"a", "c", 2, []string{"lost at 3: c is down", "a second copy arrived at 4"}, "D(c,3,4), T(a,c,2,1)"},
-		{"a", "d", 4, []string{"arrived at 5", "a second copy would arrive after the end, at 8"}, "T(a,d,4,3)"},
+		{"a", "c", 2, []string{"lost at 3: c is down", "a duplicate arrived at 4"}, "D(c,3,4), T(a,c,2,1)"},
+		{"a", "d", 4, []string{"arrived at 5", "a duplicate would arrive after the end, at 8"}, "T(a,d,4,3)"},
 		{"a", "d", 5, []string{"would arrive after the end, at 8, 2 rounds late"}, "L(a,d,5,2)"},
 		{"b", "a", 3, []string{"lost: b crashed at 3"}, "C(b,3)"},
 		{"b", "b", 3, []string{"arrived at 4"}, ""},

@@ -49,7 +49,7 @@ func (k Kind) Parse(text string, nodes []string) (Fault, error) {
 
 // parseRounds reads from:to:time:rounds, and from:to:time as 1 round.
 func (k Kind) parseRounds(text string, nodes []string) (Fault, error) {
-	problem := fmt.Errorf("%q is not a message with its rounds: write from:to:time:rounds, such as a:b:1:2", text)
+	problem := fmt.Errorf("%q is not a delay or duplication: write from:to:time:rounds, such as a:b:1:2", text)
 	at := strings.LastIndexByte(text, ':')
 	if at < 0 {
 		return Fault{}, problem
@@ -89,16 +89,16 @@ func (in *Inputs) Find(f Fault) (Fault, error) {
 		if plain(c.Tuple) == plain(f.Node) {
 			found := Choose(c.Tuple, i+1, f.Time)
 			if !in.has(found) {
-				return Fault{}, fmt.Errorf("%s is no input at time %d: the program offers it at %s", c.Tuple, f.Time, times(c.Times))
+				return Fault{}, fmt.Errorf("%s is not an input at time %d: it is declared at %s", c.Tuple, f.Time, times(c.Times))
 			}
 			return found, nil
 		}
 		offered = append(offered, c.Tuple)
 	}
 	if offered == nil {
-		return Fault{}, fmt.Errorf("%s is no input: the program has no `may` clause", f.Node)
+		return Fault{}, fmt.Errorf("%s is not an input: the program has no `may` clause", f.Node)
 	}
-	return Fault{}, fmt.Errorf("%s is no input of the program: it offers %s", f.Node, strings.Join(offered, ", "))
+	return Fault{}, fmt.Errorf("%s is not an input: the program declares %s", f.Node, strings.Join(offered, ", "))
 }
 
 func times(list []int) string {
@@ -140,7 +140,7 @@ func ParseOmission(text string, nodes []string) (Fault, error) {
 	case 1:
 		return readings[0], nil
 	}
-	return Fault{}, fmt.Errorf("%q may be %s or %s: write the names in quotes, as here",
+	return Fault{}, fmt.Errorf("%q could mean %s or %s: quote the names as shown",
 		text, readings[0].Flag(), readings[1].Flag())
 }
 
@@ -216,7 +216,7 @@ func ParseNodes(text string) ([]string, error) {
 			list[i] = strings.TrimSpace(name)
 		}
 		if list[i] == "" {
-			return nil, errors.New("the name of a node is empty")
+			return nil, errors.New("empty node name")
 		}
 		if slices.Contains(list[:i], list[i]) {
 			return nil, fmt.Errorf("node %q is given twice", list[i])
@@ -234,7 +234,7 @@ func split(text string, separator byte) (names []string, quoted bool, err error)
 		if strings.HasPrefix(rest, `"`) {
 			prefix, e := strconv.QuotedPrefix(rest)
 			if e != nil {
-				return nil, true, fmt.Errorf("the quoted name %s does not end, or has an unknown escape", rest)
+				return nil, true, fmt.Errorf("the quoted name %s is unterminated or has an unknown escape", rest)
 			}
 			name, _ = strconv.Unquote(prefix) // QuotedPrefix has read it
 			text, quoted = strings.TrimLeft(rest[len(prefix):], " "), true

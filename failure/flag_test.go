@@ -53,7 +53,7 @@ func TestListsOfNodes(t *testing.T) {
 	if got, err := ParseNodes("a, b"); err != nil || !slices.Equal(got, []string{"a", "b"}) {
 		t.Errorf("%q, %v", got, err)
 	}
-	for text, want := range map[string]string{"a,,b": "the name of a node is empty", "a,b,a": `node "a" is given twice`, `"a`: "does not end"} {
+	for text, want := range map[string]string{"a,,b": "empty node name", "a,b,a": `node "a" is given twice`, `"a`: "is unterminated"} {
 		if list, err := ParseNodes(text); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v, %v", text, list, err)
 		}

@@ -1,18 +1,18 @@
 package failure
 
-// Bounds is a specification in JSON. What is not there is off, or has no limit.
+// Bounds is a failure model in JSON. An omitted key means disabled or unlimited.
 type Bounds struct {
 	EOT     int `json:"eot"`     // the last time of a run
-	EFF     int `json:"eff"`     // the first time at which nothing is lost, late or doubled any more
-	Crashes int `json:"crashes"` // how many nodes may crash, those that come back included
+	EFF     int `json:"eff"`     // the first time at which messages are no longer lost, delayed or duplicated
+	Crashes int `json:"crashes"` // maximum number of crashed nodes, including those that restart
 
-	Delay      int    `json:"delay,omitempty"`      // by how many rounds messages may be late
-	NoLoss     bool   `json:"noLoss,omitempty"`     // no message is lost but by crashes and outages
-	Twice      bool   `json:"twice,omitempty"`      // messages may arrive a second time
-	FIFO       bool   `json:"fifo,omitempty"`       // links keep order
-	Restarts   int    `json:"restarts,omitempty"`   // how many of the nodes that crash may come back
-	MaxFaults  int    `json:"faults,omitempty"`     // how many faults there may be in all
-	Lossy      string `json:"lossy,omitempty"`      // the links that lose, delay and double messages, such as a->b,b->*
+	Delay      int    `json:"delay,omitempty"`      // maximum message delay, in rounds
+	NoLoss     bool   `json:"noLoss,omitempty"`     // messages are lost only through crashes and outages
+	Twice      bool   `json:"twice,omitempty"`      // messages may be duplicated
+	FIFO       bool   `json:"fifo,omitempty"`       // links deliver in FIFO order
+	Restarts   int    `json:"restarts,omitempty"`   // maximum number of crashed nodes that restart
+	MaxFaults  int    `json:"faults,omitempty"`     // maximum total number of faults
+	Lossy      string `json:"lossy,omitempty"`      // links that may lose, delay or duplicate messages, such as a->b,b->*
 	Crashable  string `json:"crashable,omitempty"`  // the nodes that may crash or go down, such as a,b
 	CrashUntil int    `json:"crashUntil,omitempty"` // the last time at which a node crashes or goes down
 }
@@ -34,18 +34,18 @@ func (j Bounds) Spec() Spec {
 	}
 }
 
-// Faults is a scenario in JSON. All lists are sorted by time; those of omissions and crashes are
-// there even when empty.
+// Faults is a scenario in JSON. Lists are sorted by time; omissions and crashes are always
+// present.
 type Faults struct {
 	Omissions []OmissionFault `json:"omissions"`         // the messages that are lost
 	Crashes   []CrashFault    `json:"crashes"`           // the nodes that crash
-	Late      []LateFault     `json:"late,omitempty"`    // the messages that are late
-	Twice     []TwiceFault    `json:"twice,omitempty"`   // the messages that arrive a second time
+	Late      []LateFault     `json:"late,omitempty"`    // delayed messages
+	Twice     []TwiceFault    `json:"twice,omitempty"`   // duplicated messages
 	Outages   []OutageFault   `json:"outages,omitempty"` // the nodes that are down for some time
-	Inputs    []ChosenInput   `json:"inputs,omitempty"`  // the inputs that are there; they are no faults
+	Inputs    []ChosenInput   `json:"inputs,omitempty"`  // chosen inputs, which do not count as faults
 }
 
-// OmissionFault is an omission in JSON: what one node sends to another at a time is lost.
+// OmissionFault is the loss of the messages sent on one link in one round.
 type OmissionFault struct {
 	From string `json:"from"` // the sender
 	To   string `json:"to"`   // the receiver
@@ -55,39 +55,37 @@ type OmissionFault struct {
 // CrashFault is a crash in JSON.
 type CrashFault struct {
 	Node string `json:"node"` // the node that crashes
-	Time int    `json:"time"` // the time from which on nothing that the node sends arrives
+	Time int    `json:"time"` // crash time; the node's messages are lost from then on
 }
 
-// LateFault is a lateness in JSON: what one node sends to another at a time arrives some rounds
-// late.
+// LateFault is a delay of the messages sent on one link in one round.
 type LateFault struct {
 	From   string `json:"from"`   // the sender
 	To     string `json:"to"`     // the receiver
 	Time   int    `json:"time"`   // the time of sending
-	Rounds int    `json:"rounds"` // how many rounds late
+	Rounds int    `json:"rounds"` // delay in rounds
 }
 
-// TwiceFault is a duplication in JSON: what one node sends to another at a time arrives a second
-// time.
+// TwiceFault is a duplication of the messages sent on one link in one round.
 type TwiceFault struct {
 	From   string `json:"from"`   // the sender
 	To     string `json:"to"`     // the receiver
 	Time   int    `json:"time"`   // the time of sending
-	Rounds int    `json:"rounds"` // how many rounds after the first arrival
+	Rounds int    `json:"rounds"` // rounds between the original and the duplicate
 }
 
 // OutageFault is an outage in JSON: a node is down for some time.
 type OutageFault struct {
 	Node  string `json:"node"`  // the node that is down
 	From  int    `json:"from"`  // the first time at which it is down
-	Until int    `json:"until"` // the time at which it is back
+	Until int    `json:"until"` // restart time
 }
 
-// ChosenInput is an input in JSON that the program leaves open, and that is there.
+// ChosenInput is an optional input that occurs in the scenario.
 type ChosenInput struct {
 	Tuple  string `json:"tuple"`  // the tuple, such as bcast("a", "x")
 	Clause int    `json:"clause"` // the number of its may clause, in the order of the source
-	Time   int    `json:"time"`   // the time at which it is there
+	Time   int    `json:"time"`   // the time at which it occurs
 }
 
 // Faults returns the scenario as it is written to JSON.

@@ -84,7 +84,7 @@ func linkEnd(text, separator string) (name, rest string, err error) {
 		name, rest = strings.TrimSpace(text[:end]), text[end:]
 	}
 	if name == "" {
-		return "", "", errors.New("the name of a node is empty")
+		return "", "", errors.New("empty node name")
 	}
 	return name, rest, nil
 }

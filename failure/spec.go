@@ -68,25 +68,25 @@ func (s Spec) Classic() bool {
 func (s Spec) Validate(nodes int) error {
 	switch {
 	case s.EOT < 1:
-		return fmt.Errorf("EOT is %d: a run lasts at least until time 1", s.EOT)
+		return fmt.Errorf("EOT is %d: it must be at least 1", s.EOT)
 	case s.EFF < 0:
-		return fmt.Errorf("EFF is %d: it is a time from 0 to EOT", s.EFF)
+		return fmt.Errorf("EFF is %d: it must be between 0 and EOT", s.EFF)
 	case s.EFF > s.EOT:
 		return fmt.Errorf("EFF is %d, after the end of the run: EOT is %d", s.EFF, s.EOT)
 	case s.Crashes < 0:
-		return fmt.Errorf("crashes is %d: it is a number from 0 to the number of nodes", s.Crashes)
+		return fmt.Errorf("crashes is %d: it must be between 0 and the number of nodes", s.Crashes)
 	case s.Crashes > nodes:
 		return fmt.Errorf("crashes is %d, but there are only %d nodes", s.Crashes, nodes)
 	case s.Delay < 0:
-		return fmt.Errorf("delay is %d: it is the number of rounds by which messages may be late", s.Delay)
+		return fmt.Errorf("delay is %d: it must not be negative", s.Delay)
 	case s.Restarts < 0:
-		return fmt.Errorf("restarts is %d: it is a number from 0 to crashes", s.Restarts)
+		return fmt.Errorf("restarts is %d: it must be between 0 and crashes", s.Restarts)
 	case s.Restarts > s.Crashes:
-		return fmt.Errorf("restarts is %d, but crashes is %d: a node that comes back has crashed before, so crashes counts it, too", s.Restarts, s.Crashes)
+		return fmt.Errorf("restarts is %d, but crashes is %d: every restart also counts as a crash", s.Restarts, s.Crashes)
 	case s.MaxFaults < 0:
-		return fmt.Errorf("faults is %d: it is the largest number of faults in all", s.MaxFaults)
+		return fmt.Errorf("faults is %d: it must not be negative", s.MaxFaults)
 	case s.CrashUntil < 0:
-		return fmt.Errorf("crash-until is %d: it is a time from 1 on", s.CrashUntil)
+		return fmt.Errorf("crash-until is %d: it must not be negative", s.CrashUntil)
 	case s.Delay > maxDelay:
 		return fmt.Errorf("delay is %d: the limit is %d, and a delay of EOT already outlasts the run", s.Delay, maxDelay)
 	case float64(nodes)*float64(nodes-1)*float64(s.EFF) > maxLinkRounds:

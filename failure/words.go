@@ -9,20 +9,20 @@ import (
 func (f Fault) Describe() string {
 	switch f.Kind {
 	case Late:
-		return fmt.Sprintf("what %s sends to %s at time %d is %s late", f.Node, f.To, f.Time, rounds(f.D))
+		return fmt.Sprintf("messages from %s to %s at time %d are delayed by %s", f.Node, f.To, f.Time, rounds(f.D))
 	case Twice:
-		return fmt.Sprintf("what %s sends to %s at time %d arrives a second time, %s after the first", f.Node, f.To, f.Time, rounds(f.D))
+		return fmt.Sprintf("messages from %s to %s at time %d are duplicated %s after the original", f.Node, f.To, f.Time, rounds(f.D))
 	case Crash:
-		return fmt.Sprintf("%s crashes at time %d: nothing that it sends from then on arrives", f.Node, f.Time)
+		return fmt.Sprintf("%s crashes at time %d: its messages are lost from then on", f.Node, f.Time)
 	case Outage:
 		if f.Until == f.Time+1 {
-			return fmt.Sprintf("%s is down at time %d, and comes back at time %d", f.Node, f.Time, f.Until)
+			return fmt.Sprintf("%s is down at time %d and restarts at time %d", f.Node, f.Time, f.Until)
 		}
-		return fmt.Sprintf("%s is down from time %d to %d, and comes back at time %d", f.Node, f.Time, f.Until-1, f.Until)
+		return fmt.Sprintf("%s is down from time %d to %d and restarts at time %d", f.Node, f.Time, f.Until-1, f.Until)
 	case Input:
-		return fmt.Sprintf("the input %s is there at time %d", f.Node, f.Time)
+		return fmt.Sprintf("input %s occurs at time %d", f.Node, f.Time)
 	}
-	return fmt.Sprintf("what %s sends to %s at time %d is lost", f.Node, f.To, f.Time)
+	return fmt.Sprintf("messages from %s to %s at time %d are lost", f.Node, f.To, f.Time)
 }
 
 // Describe says in words what each fault does.
@@ -50,15 +50,15 @@ func (s Spec) Describe() string {
 	if times != "" && s.Delay > 0 {
 		order := ""
 		if s.FIFO {
-			order = ", in the order in which they are sent"
+			order = ", in FIFO order"
 		}
-		parts = append(parts, fmt.Sprintf("messages sent%s up to %s late%s", times, rounds(s.Delay), order))
+		parts = append(parts, fmt.Sprintf("messages sent%s delayed by up to %s%s", times, rounds(s.Delay), order))
 	}
 	if times != "" && s.Twice {
-		parts = append(parts, fmt.Sprintf("messages sent%s may arrive a second time, up to %s after the first", times, rounds(s.CopyDelay())))
+		parts = append(parts, fmt.Sprintf("messages sent%s may be duplicated up to %s after the original", times, rounds(s.CopyDelay())))
 	}
 	if times != "" && s.Lossy != "" {
-		parts = append(parts, fmt.Sprintf("all this only on the links %s", s.Lossy))
+		parts = append(parts, fmt.Sprintf("restricted to the links %s", s.Lossy))
 	}
 	crashes := "no crashes"
 	switch {
@@ -76,12 +76,12 @@ func (s Spec) Describe() string {
 	parts = append(parts, crashes)
 	switch {
 	case s.Restarts > 0 && s.Restarts == s.Crashes:
-		parts = append(parts, fmt.Sprintf("after which nodes may come back up to time %d", s.EFF))
+		parts = append(parts, fmt.Sprintf("with restarts up to time %d", s.EFF))
 	case s.Restarts > 0:
-		parts = append(parts, fmt.Sprintf("after which %d may come back up to time %d", s.Restarts, s.EFF))
+		parts = append(parts, fmt.Sprintf("of which %d may restart up to time %d", s.Restarts, s.EFF))
 	}
 	if s.MaxFaults > 0 {
-		parts = append(parts, fmt.Sprintf("at most %d faults in all", s.MaxFaults))
+		parts = append(parts, fmt.Sprintf("at most %d faults in total", s.MaxFaults))
 	}
 	return strings.Join(parts, ", ")
 }

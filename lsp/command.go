@@ -48,7 +48,7 @@ func commandNames() []string { return slices.Sorted(maps.Keys(commands)) }
 func (q *request) execute(p executeCommandParams) (string, error) {
 	command := commands[p.Command]
 	if command == nil {
-		return "", invalid("there is no command %s", p.Command)
+		return "", invalid("unknown command %s", p.Command)
 	}
 	var t target
 	if len(p.Arguments) != 1 {

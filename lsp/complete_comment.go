@@ -16,8 +16,8 @@ func (c *completing) comment(typed string) {
 	keyword, rest, ok := strings.Cut(said, ":")
 	if !ok {
 		if !strings.ContainsAny(said, " \t") {
-			c.add(0, "molly:", "molly: ", completeKeyword, "how to run this program", "")
-			c.add(1, "expect:", "expect: ", completeKeyword, "what a search finds", "")
+			c.add(0, "molly:", "molly: ", completeKeyword, "failure model for this program", "")
+			c.add(1, "expect:", "expect: ", completeKeyword, "expected verdict", "")
 		}
 		return
 	}
@@ -50,6 +50,6 @@ func (c *completing) comment(typed string) {
 		}
 	}
 	if keyword == "expect" {
-		c.add(2, "→", "→ ", completeKeyword, "then the verdict", "")
+		c.add(2, "→", "→ ", completeKeyword, "followed by the verdict", "")
 	}
 }

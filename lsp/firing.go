@@ -62,7 +62,7 @@ func runFree(ctx context.Context, p *program) *failureFree {
 // fires says at which times a rule fires.
 func (f *failureFree) fires(rule int) string {
 	if f.run == nil {
-		return "When it fires is not known: " + f.problem + "\n\n"
+		return "Firing times are unknown: " + f.problem + "\n\n"
 	}
 	times := f.firings[rule]
 	if len(times) == 0 {
@@ -83,7 +83,7 @@ func (f *failureFree) holds(r datalog.RelID) string {
 		times = append(times, h.Times...)
 	}
 	if tuples == 0 {
-		return fmt.Sprintf("Without faults it never holds anything (%v).\n\n", f.run.Spec)
+		return fmt.Sprintf("Without faults it is always empty (%v).\n\n", f.run.Spec)
 	}
 	return fmt.Sprintf("Without faults it holds %s, %s (%v).\n\n", numeral.Count(tuples, "tuple"), atTimes(times), f.run.Spec)
 }

@@ -124,17 +124,17 @@ func (q *request) explainRelation(s symbol) string {
 		return b.String()
 	}
 	if slices.Contains(p.Datalog().Persistent, id) {
-		b.WriteString("It persists: what it holds it keeps.\n\n")
+		b.WriteString("Persistent: its tuples carry over to the next round.\n\n")
 	}
 	run := q.failureFree(p)
 	rule := q.ruleOf(p, s)
 	if rule == nil {
 		b.WriteString(run.holds(id))
-		b.WriteString("With a time, it becomes\n" + block(timed(p, id)...))
+		b.WriteString("With an explicit time column:\n" + block(timed(p, id)...))
 		return b.String()
 	}
 	b.WriteString(run.fires(rule.ID))
-	b.WriteString("This rule becomes\n" + block(rewritten(p, rule.ID)...))
+	b.WriteString("As plain Datalog:\n" + block(rewritten(p, rule.ID)...))
 	return b.String()
 }
 

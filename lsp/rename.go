@@ -31,11 +31,11 @@ func (q *request) renamed(p positionParams) (symbol, error) {
 	s, ok := q.symbolAt(d, offset)
 	switch {
 	case !ok:
-		return s, invalid("no relation, variable or constant is here")
+		return s, invalid("no relation, variable or constant at the cursor")
 	case s.kind == relation && slices.Contains(outcomes, s.name):
-		return s, invalid("%s is what the invariant is called: it cannot have another name", s.name)
+		return s, invalid("%s is an invariant relation and cannot be renamed", s.name)
 	case s.kind == relation && q.builtin(s.file, s.name) != nil:
-		return s, invalid("%s is built in: it cannot have another name", s.name)
+		return s, invalid("%s is built in and cannot be renamed", s.name)
 	}
 	return s, nil
 }
@@ -79,7 +79,7 @@ func (q *request) rename(p renameParams) (*WorkspaceEdit, error) {
 func (q *request) nameable(s symbol, name string) error {
 	switch {
 	case !nameForm.MatchString(name):
-		return invalid("%q is no name: a name has letters, digits, _, . and ?, and begins with a letter or _", name)
+		return invalid("invalid name %q: use letters, digits, _, . and ?, starting with a letter or _", name)
 	case slices.Contains(reserved, name):
 		return invalid("%s is a reserved word", name)
 	}
@@ -89,13 +89,13 @@ func (q *request) nameable(s symbol, name string) error {
 		}
 		if slices.ContainsFunc(s.clause.Tokens, func(t syntax.Token) bool { return t.Type == syntax.Ident && t.Value == name }) &&
 			len(inClause(s.file, s.clause, name, variable, nil)) > 0 {
-			return invalid("the rule has a variable %s", name)
+			return invalid("the rule already has a variable %s", name)
 		}
 		return nil
 	}
 	if s.kind == relation {
 		if slices.Contains(outcomes, name) {
-			return invalid("%s is what the invariant is called: a relation with this name would mean something else", name)
+			return invalid("%s is reserved for the invariant", name)
 		}
 		for _, b := range dedalus.Builtins() {
 			if b.Name == name {
@@ -108,11 +108,11 @@ func (q *request) nameable(s symbol, name string) error {
 			continue
 		}
 		if s.kind == relation && len(q.occurrences(file, name, relation)) > 0 {
-			return invalid("there is a relation %s in %s", name, file)
+			return invalid("relation %s already exists in %s", name, file)
 		}
 		if s.kind == constant {
 			if len(q.occurrences(file, name, constant)) > 0 {
-				return invalid("there is a variable or a constant %s in %s", name, file)
+				return invalid("variable or constant %s already exists in %s", name, file)
 			}
 		}
 	}

@@ -14,7 +14,7 @@ import (
 )
 
 // ErrNoShutdown says that a client told the server to exit and had not told it to shut down.
-var ErrNoShutdown = errors.New("the client said exit before shutdown")
+var ErrNoShutdown = errors.New("the client sent exit before shutdown")
 
 // Options are what a server needs to know about the tool.
 type Options struct {
@@ -100,8 +100,8 @@ func (s *Server) serve(messages *stream) error {
 
 // Why a session ended.
 var (
-	errExit         = errors.New("the client said exit")
-	errDisconnected = errors.New("the client is gone")
+	errExit         = errors.New("the client sent exit")
+	errDisconnected = errors.New("the client disconnected")
 )
 
 // silent takes the messages of the connection: the stream knows what went wrong.
@@ -125,10 +125,10 @@ func (s *Server) Handle(_ context.Context, _ *jsonrpc2.Conn, r *jsonrpc2.Request
 		s.answer(r, func() (any, error) { return s.initialize(r) })
 		return
 	case s.stage == uninitialized:
-		s.refuse(r, &jsonrpc2.Error{Code: codeNotInitialized, Message: "initialize comes first"})
+		s.refuse(r, &jsonrpc2.Error{Code: codeNotInitialized, Message: "server not initialized"})
 		return
 	case s.stage == shutDown || r.Method == "initialize":
-		s.refuse(r, &jsonrpc2.Error{Code: jsonrpc2.CodeInvalidRequest, Message: r.Method + " is out of place"})
+		s.refuse(r, &jsonrpc2.Error{Code: jsonrpc2.CodeInvalidRequest, Message: r.Method + " is not allowed in this state"})
 		return
 	case r.Method == "shutdown":
 		s.stage = shutDown
@@ -138,7 +138,7 @@ func (s *Server) Handle(_ context.Context, _ *jsonrpc2.Conn, r *jsonrpc2.Request
 	}
 	handle, known := requests[r.Method]
 	if !known {
-		s.refuse(r, &jsonrpc2.Error{Code: jsonrpc2.CodeMethodNotFound, Message: "there is no method " + r.Method})
+		s.refuse(r, &jsonrpc2.Error{Code: jsonrpc2.CodeMethodNotFound, Message: "unknown method " + r.Method})
 		return
 	}
 	ctx, cancel := context.WithCancel(s.ctx)

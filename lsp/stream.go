@@ -39,7 +39,7 @@ func (s *stream) ReadObject(v any) error {
 		body, err := s.read()
 		if err != nil {
 			if err != io.EOF && !errors.Is(err, io.ErrUnexpectedEOF) {
-				s.fail(fmt.Errorf("the input is no language server protocol: %w", err))
+				s.fail(fmt.Errorf("invalid language server protocol input: %w", err))
 			}
 			return err
 		}
@@ -83,7 +83,7 @@ func (s *stream) read() ([]byte, error) {
 		}
 	}
 	if length < 0 {
-		return nil, errors.New("a message without Content-Length")
+		return nil, errors.New("missing Content-Length header")
 	}
 	var body bytes.Buffer // grows with what comes, not with what is announced
 	if n, err := io.CopyN(&body, s.in, int64(length)); err != nil {

@@ -179,7 +179,7 @@ func (v *verifier) verify(j job) bool {
 	}
 }
 
-var errPatience = errors.New("it takes longer than " + patience.String())
+var errPatience = errors.New("timed out after " + patience.String())
 
 // refresh has the client ask for lenses.
 func (v *verifier) refresh() {
@@ -209,7 +209,7 @@ func (j job) answer(ctx context.Context) outcome {
 	case err == nil:
 		return o
 	case context.Cause(ctx) == errPatience:
-		return outcome{title: "no verdict yet: " + context.Cause(ctx).Error() + " (click to verify without a bound)", again: true}
+		return outcome{title: "no verdict yet: " + context.Cause(ctx).Error() + " (click to verify without a time limit)", again: true}
 	default:
 		first, _, _ := strings.Cut(err.Error(), "\n")
 		return outcome{title: "no verdict: " + first}
@@ -279,7 +279,7 @@ func titleOf(v *molly.Verdict) string {
 	case v.Kind == verify.Counterexample:
 		return "✗ counterexample: " + expect.Written(v.Findings[0].Scenario)
 	case v.Kind == verify.Certified && v.Vacuous:
-		return "vacuous: nothing is promised under " + v.Spec.String()
+		return "vacuous: the precondition never holds under " + v.Spec.String()
 	case v.Kind == verify.Certified:
 		return "✓ certified under " + v.Spec.String() + ": " + numeral.CountBig(v.Scenarios, "scenario")
 	}

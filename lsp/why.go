@@ -32,7 +32,7 @@ func (q *request) explain(t target, holds bool) (string, error) {
 			return "", invalid("neither a tuple nor a position is given")
 		}
 		if tuple = q.tupleAt(d, d.text.offset(*t.Position), ask.Program); tuple == "" {
-			return "", invalid("no tuple is here: put the cursor on a fact, or on a relation of a rule")
+			return "", invalid("no tuple at the cursor: select a fact or a relation in a rule")
 		}
 	}
 	scenarios := []failure.Scenario{nil}

@@ -16,17 +16,17 @@ import (
 )
 
 type protocolsInput struct {
-	Name string `json:"name,omitempty" jsonschema:"a protocol, such as delivery/ack: its text is shown; or a folder, such as delivery: what it has is listed. Without a name all are listed"`
+	Name string `json:"name,omitempty" jsonschema:"a protocol to show, such as delivery/ack, or a directory to list, such as delivery; omit to list all"`
 }
 
 type docsInput struct {
-	Page string `json:"page,omitempty" jsonschema:"the name of a page; without one the pages are listed"`
+	Page string `json:"page,omitempty" jsonschema:"page name; omit to list the pages"`
 }
 
 // addLibrary adds the protocols that come with molly and pages of the documentation: as tools, and as
 // resources.
 func addLibrary(s *sdk.Server, w *worker) {
-	add(s, w, "protocols", "Protocols that come with molly",
+	add(s, w, "protocols", "Bundled protocols",
 		"List complete, commented protocols with their expected verdicts, or show the text of one.",
 		func(protocolsInput) float64 { return 0 }, protocolsTool)
 	var names []string
@@ -34,7 +34,7 @@ func addLibrary(s *sdk.Server, w *worker) {
 		names = append(names, p.Name)
 	}
 	add(s, w, "docs", "Documentation",
-		"Show a page of the documentation: "+strings.Join(names, ", ")+". The page language is the reference of Dedalus.",
+		"Show a page of the documentation: "+strings.Join(names, ", ")+". The page \"language\" is the Dedalus reference.",
 		func(docsInput) float64 { return 0 }, docsTool)
 
 	for _, p := range docs.Pages() {
@@ -81,7 +81,7 @@ func docsTool(_ context.Context, _ progress, in docsInput) (answer, error) {
 		fmt.Fprintf(&b, "%s: %s\n", p.Name, p.Title)
 	}
 	if in.Page != "" {
-		return answer{}, fmt.Errorf("there is no page %s%s\nThe pages: %s", text.Quote(in.Page), nearest.Question(nearest.Word(in.Page, names)), strings.Join(names, ", "))
+		return answer{}, fmt.Errorf("unknown page %s%s\nAvailable pages: %s", text.Quote(in.Page), nearest.Question(nearest.Word(in.Page, names)), strings.Join(names, ", "))
 	}
 	return answer{text: b.String()}, nil
 }

@@ -16,13 +16,13 @@ import (
 
 type lintInput struct {
 	source
-	Timeout float64 `json:"timeout,omitempty" jsonschema:"seconds after which the call ends"`
+	Timeout float64 `json:"timeout,omitempty" jsonschema:"time limit in seconds"`
 }
 
 func addLint(s *sdk.Server, w *worker) {
-	add(s, w, "lint", "Check a protocol's text",
-		"Parse and check a program, and list everything that is wrong with it or suspicious: each finding has a place, a code that the pages \"language\" and \"lint\" explain, "+
-			"often a hint, and in the JSON edits that mend it. Cheap: call it after each change.",
+	add(s, w, "lint", "Lint a protocol",
+		"Report the errors and warnings in a program. Each diagnostic has a source position, a code documented on the page \"lint\", "+
+			"and often a hint and suggested edits (in the JSON result). Call it after each change.",
 		func(in lintInput) float64 { return in.Timeout }, lintTool)
 }
 
@@ -32,7 +32,7 @@ type formatInput struct {
 
 func addFormat(s *sdk.Server, w *worker) {
 	add(s, w, "format", "Format a protocol",
-		"Write a program in the one layout of the language, as molly fmt does. The program stays what it is, and so do its comments.",
+		"Format Dedalus source as molly fmt does, preserving its meaning and comments.",
 		func(formatInput) float64 { return 0 }, formatTool)
 }
 

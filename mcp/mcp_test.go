@@ -50,7 +50,7 @@ func TestSession(t *testing.T) {
 
 	text, document, wrong := call(t, s, "lint", map[string]any{"program": strings.Replace(ping, "N, M, Q)@next ", "N, M, R)@next ", 1)})
 	valid(t, "check", document)
-	if wrong || !strings.Contains(text, "program.ded:5:14: error: nothing binds the variable R") || !strings.Contains(string(document), `"ok":false`) {
+	if wrong || !strings.Contains(text, "program.ded:5:14: error: unbound variable R") || !strings.Contains(string(document), `"ok":false`) {
 		t.Errorf("lint: %v\n%s\n%s", wrong, text, document)
 	}
 	text, document, wrong = call(t, s, "lint", map[string]any{"program": ping})
@@ -64,7 +64,7 @@ func TestSession(t *testing.T) {
 	}
 	text, document, wrong = call(t, s, "verify", map[string]any{"program": ping})
 	valid(t, "verify", document)
-	if wrong || !strings.Contains(text, "what a sends to b at time 1 is lost") || !strings.Contains(string(document), `"omissions":[{"from":"a","time":1,"to":"b"}]`) {
+	if wrong || !strings.Contains(text, "messages from a to b at time 1 are lost") || !strings.Contains(string(document), `"omissions":[{"from":"a","time":1,"to":"b"}]`) {
 		t.Errorf("verify: %v\n%s\n%s", wrong, text, document)
 	}
 	faults := map[string]any{"program": ping, "faults": []string{"omit=a:b:1"}}
@@ -146,18 +146,18 @@ p("a", 9223372036854775807)@1; q(N, X + 1) :- p(N, X); pre(X) :- q(_, X); post(X
 		{"verify", m{"program": ping, "spec": m{"crashable": "a,,"}}, "crashable: "},
 		{"verify", m{"program": ping, "timeout": -1}, "timeout -1"},
 		{"verify", m{"files": []string{"nothing.ded"}}, "no such file"},
-		{"verify", m{"files": []string{"-"}}, "no standard input"},
-		{"verify", m{"program": ping, "define": []string{"K=1"}}, "define is for files"},
+		{"verify", m{"files": []string{"-"}}, "standard input is not available"},
+		{"verify", m{"program": ping, "define": []string{"K=1"}}, "define requires files"},
 		{"verify", m{"program": overflow}, "the program has no result under"},
 		{"run", m{"program": overflow}, "error: "},
 		{"format", m{"program": "p(\"a\"@1;"}, "program.ded:1:6: error: "},
 		{"format", m{}, "program"},
-		{"run", m{"program": ping, "faults": []string{"lose=a:b:1"}}, `"lose=a:b:1" is no fault: give one of omit=`},
+		{"run", m{"program": ping, "faults": []string{"lose=a:b:1"}}, `invalid fault "lose=a:b:1": expected one of omit=`},
 		{"run", m{"program": ping, "faults": []string{"omit=a:b"}}, "omit=a:b: "},
 		{"run", m{"program": ping, "faults": []string{"omit=a:b:3"}}, "not admissible"},
 		{"run", m{"program": ping, "relations": []string{"answr"}}, "did you mean answer?"},
 		{"explain", m{"program": ping, "tuples": []string{"answer(1"}}, "tuple answer(1: "},
-		{"run", m{"program": patientPing, "spec": m{"eot": 4000}}, "too large to be read"},
+		{"run", m{"program": patientPing, "spec": m{"eot": 4000}}, "result is too large"},
 		{"protocols", m{"name": "delivery/akc"}, "did you mean delivery/ack?"},
 		{"docs", m{"page": "languag"}, "did you mean language?"},
 	} {

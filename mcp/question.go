@@ -15,9 +15,9 @@ import (
 
 // source says which program is meant.
 type source struct {
-	Program string   `json:"program,omitempty" jsonschema:"the text of a Dedalus program; it can include nothing. Give this or files"`
-	Files   []string `json:"files,omitempty" jsonschema:"paths of .ded files, or names of protocols that come with molly, such as delivery/ack. All together are one program. Give this or program"`
-	Define  []string `json:"define,omitempty" jsonschema:"other values for constants of the program, as NAME=VALUE"`
+	Program string   `json:"program,omitempty" jsonschema:"Dedalus source text, without includes; set either program or files"`
+	Files   []string `json:"files,omitempty" jsonschema:"paths of .ded files or names of bundled protocols, such as delivery/ack, loaded as one program; set either program or files"`
+	Define  []string `json:"define,omitempty" jsonschema:"constant overrides, as NAME=VALUE"`
 }
 
 // given is the name of a program that is given as a text.
@@ -29,12 +29,12 @@ func (s source) load(ctx context.Context) (*molly.Program, error) {
 	case s.Program != "" && len(s.Files) > 0:
 		return nil, errors.New("give program or files, not both")
 	case s.Program == "" && len(s.Files) == 0:
-		return nil, errors.New("no program is given: give its text (program), or the names of its files (files)")
+		return nil, errors.New("no program is given: set program (source text) or files (paths)")
 	case slices.Contains(s.Files, "-"):
-		return nil, errors.New("there is no standard input here: give the text as program")
+		return nil, errors.New("standard input is not available: pass the source text in program")
 	case s.Program != "":
 		if len(s.Define) > 0 {
-			return nil, errors.New("define is for files: in a text, change the constant itself")
+			return nil, errors.New("define requires files: edit the constant in the source text instead")
 		}
 		return molly.ParseContext(ctx, given, s.Program)
 	}
@@ -44,16 +44,16 @@ func (s source) load(ctx context.Context) (*molly.Program, error) {
 // spec says what may go wrong in a run. What it leaves out is taken from the program's directive.
 type spec struct {
 	EOT        *int     `json:"eot,omitempty" jsonschema:"the last time of a run; times begin at 1"`
-	EFF        *int     `json:"eff,omitempty" jsonschema:"the first time at which messages are no longer lost; 0: none is"`
-	Crashes    *int     `json:"crashes,omitempty" jsonschema:"how many nodes may crash"`
+	EFF        *int     `json:"eff,omitempty" jsonschema:"the first time at which messages are no longer lost; 0 disables loss"`
+	Crashes    *int     `json:"crashes,omitempty" jsonschema:"maximum number of crashed nodes"`
 	Nodes      []string `json:"nodes,omitempty" jsonschema:"the nodes of a run"`
-	Delay      *int     `json:"delay,omitempty" jsonschema:"by how many rounds messages may be late"`
-	Loss       *bool    `json:"loss,omitempty" jsonschema:"false: messages are not lost, only late or doubled"`
-	Twice      *bool    `json:"twice,omitempty" jsonschema:"messages may arrive a second time"`
-	FIFO       *bool    `json:"fifo,omitempty" jsonschema:"links keep order"`
-	Restarts   *int     `json:"restarts,omitempty" jsonschema:"how many of the nodes that crash may come back"`
-	Faults     *int     `json:"faults,omitempty" jsonschema:"how many faults there may be in all"`
-	Lossy      string   `json:"lossy,omitempty" jsonschema:"only these links lose, delay or double messages, such as a->b,b->*"`
+	Delay      *int     `json:"delay,omitempty" jsonschema:"maximum message delay, in rounds"`
+	Loss       *bool    `json:"loss,omitempty" jsonschema:"false disables message loss, but not delay or duplication"`
+	Twice      *bool    `json:"twice,omitempty" jsonschema:"allow message duplication"`
+	FIFO       *bool    `json:"fifo,omitempty" jsonschema:"deliver in FIFO order on each link"`
+	Restarts   *int     `json:"restarts,omitempty" jsonschema:"maximum number of crashed nodes that restart"`
+	Faults     *int     `json:"faults,omitempty" jsonschema:"maximum total number of faults"`
+	Lossy      string   `json:"lossy,omitempty" jsonschema:"only these links lose, delay or duplicate messages, such as a->b,b->*"`
 	Crashable  string   `json:"crashable,omitempty" jsonschema:"only these nodes crash or go down, such as a,b"`
 	CrashUntil *int     `json:"crash_until,omitempty" jsonschema:"the last time at which a node crashes or goes down"`
 }
@@ -87,8 +87,8 @@ func (s spec) options() (molly.Options, error) {
 // asked is what all tools that ask about a program take.
 type asked struct {
 	source
-	Spec    spec    `json:"spec,omitzero" jsonschema:"what may go wrong, and for how long; overrides the program's directive"`
-	Timeout float64 `json:"timeout,omitempty" jsonschema:"seconds after which the call ends with what is known by then"`
+	Spec    spec    `json:"spec,omitzero" jsonschema:"failure model and run length; overrides the program's directive"`
+	Timeout float64 `json:"timeout,omitempty" jsonschema:"time limit in seconds, after which partial results are returned"`
 }
 
 // question is the question, with the warnings about the program under it.
@@ -161,5 +161,5 @@ func parseFault(q *molly.Question, word string) (failure.Fault, error) {
 		}
 		return f, nil
 	}
-	return failure.Fault{}, fmt.Errorf("%q is no fault: give %s", word, faultsUsage[len("the faults of the run, each as "):])
+	return failure.Fault{}, fmt.Errorf("invalid fault %q: expected %s", word, faultsUsage[len("the faults of the run, each as "):])
 }

@@ -43,7 +43,7 @@ func (a answer) result(ctx context.Context) (*sdk.CallToolResult, any, error) {
 }
 
 func tooLarge(bytes int) error {
-	return fmt.Errorf("the result is too large to be read: %d kB\nAsk for less: some relations, some times, one tuple, a smaller eot", bytes/1000)
+	return fmt.Errorf("the result is too large: %d kB\nSelect fewer relations or tuples, or reduce eot", bytes/1000)
 }
 
 // programError is what is wrong with a program under a specification.
@@ -63,7 +63,7 @@ func inWords(err error) error {
 	case errors.As(err, &load):
 		return errors.New(rendered(load.Diagnostics))
 	case errors.Is(err, context.DeadlineExceeded):
-		return errors.New("timed out before there was a result\nAsk for less (a smaller eot, fewer nodes), or give more time (timeout, in seconds)")
+		return errors.New("timed out before there was a result\nReduce eot or the number of nodes, or increase timeout (in seconds)")
 	}
 	return errors.New(text.SettingError(err))
 }

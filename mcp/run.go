@@ -21,7 +21,7 @@ type runInput struct {
 
 func addRun(s *sdk.Server, w *worker) {
 	add(s, w, "run", "Run a protocol once",
-		"Run one execution, under the faults that are given, and show what holds at each time, all messages, and whether the invariant holds in it.",
+		"Run one execution with the given faults. Shows the tuples at each time, all messages, and whether the invariant holds.",
 		func(in runInput) float64 { return in.Timeout }, runTool)
 }
 
@@ -54,15 +54,15 @@ func runTool(ctx context.Context, _ progress, in runInput) (answer, error) {
 
 type explainInput struct {
 	asked
-	FaultList []string `json:"faults,omitempty" jsonschema:"the faults of the run, written as for the tool run"`
-	Tuples    []string `json:"tuples,omitempty" jsonschema:"tuples to explain, such as log(\"b\", _)@4; without a time it is the end of the run. Without any, what the run violates is explained"`
-	Full      bool     `json:"full,omitempty" jsonschema:"all ways in which a tuple holds, and all premises that fail, not just one reason"`
+	FaultList []string `json:"faults,omitempty" jsonschema:"faults to inject, in the syntax of the run tool"`
+	Tuples    []string `json:"tuples,omitempty" jsonschema:"tuples to explain, such as log(\"b\", _)@4; the time defaults to EOT. Omit to explain the violation"`
+	Full      bool     `json:"full,omitempty" jsonschema:"show all derivations and failing premises instead of one"`
 }
 
 func addExplain(s *sdk.Server, w *worker) {
 	add(s, w, "explain", "Explain a tuple",
-		"Explain why tuples hold in a run, or why they do not: which rules fired, on what, which messages were lost by which fault. "+
-			"Without a tuple, why the run violates the invariant.",
+		"Explain why tuples do or do not hold in a run: the rules that fired, their premises, and the faults that affected messages. "+
+			"By default, explains the invariant violation.",
 		func(in explainInput) float64 { return in.Timeout }, explainTool)
 }
 
@@ -93,7 +93,7 @@ func explainTool(ctx context.Context, _ progress, in explainInput) (answer, erro
 		late, cancel := process.Late(ctx)
 		defer cancel()
 		graph, err = q.ExplainKnown(late, sc, goals...)
-		ctx, note = late, "\n"+cause.Error()+": this explanation uses this run alone, not what other executions could have.\n"
+		ctx, note = late, "\n"+cause.Error()+": this explanation is based on this run only.\n"
 	}
 	if err != nil {
 		return answer{}, err

@@ -27,11 +27,11 @@ type Options struct {
 
 // instructions tell an assistant what the server is for.
 const instructions = `Molly finds the smallest set of faults that breaks a distributed protocol, or proves that none does.
-A protocol is a program in Dedalus: Datalog in which every tuple has a place (its first column) and a time. Read the page
+A protocol is a program in Dedalus: Datalog in which every tuple has a location (its first column) and a time. Read the page
 "language" (tool docs) before you write one; the page "cookbook" has idioms, and the tool protocols has complete examples.
-A program is given as text, or as files. Its comment "// molly: eot=6 eff=3 crashes=1 nodes=a,b,c" says how long a run lasts and
-what may go wrong; the argument spec overrides it.
-Usual order: lint until there are no findings; format; verify; for a counterexample, run and explain with its faults.
+A program is given as text, or as files. Its comment "// molly: eot=6 eff=3 crashes=1 nodes=a,b,c" sets the run length and
+the failure model; the argument spec overrides it.
+Usual order: lint until there are no diagnostics; format; verify; for a counterexample, run and explain with its faults.
 "certified" is a proof for these nodes, this input and this bound, not for longer runs.`
 
 // Serve answers a client until it closes its stream, and what it has asked until then. The error is the context's, or
@@ -57,7 +57,7 @@ func Serve(ctx context.Context, in io.Reader, out io.Writer, o Options) error {
 	case err == nil || errors.Is(err, io.EOF):
 		return nil // the client has gone
 	}
-	return fmt.Errorf("the stream of the client has no message of the protocol: %w", err)
+	return fmt.Errorf("invalid MCP input: %w", err)
 }
 
 // worker does what tools are asked for.
@@ -84,7 +84,7 @@ func add[In any](s *sdk.Server, w *worker, name, title, description string, time
 	sdk.AddTool(s, tool, func(ctx context.Context, call *sdk.CallToolRequest, in In) (_ *sdk.CallToolResult, _ any, err error) {
 		defer func() {
 			if p := recover(); p != nil {
-				err = fmt.Errorf("internal error of molly, not of your program: %v\n%s", p, debug.Stack())
+				err = fmt.Errorf("internal error in molly: %v\n%s", p, debug.Stack())
 			}
 		}()
 		select {

@@ -19,7 +19,7 @@ import (
 
 type verifyInput struct {
 	asked
-	All bool `json:"all,omitempty" jsonschema:"list all minimal counterexamples, the smallest first (at most 50), not only one"`
+	All bool `json:"all,omitempty" jsonschema:"list all minimal counterexamples, smallest first (at most 50)"`
 }
 
 // mostListed is how many counterexamples a list has.
@@ -89,7 +89,7 @@ func verdictInWords(ctx context.Context, q *molly.Question, found text.Search, w
 		if ctx.Err() == nil {
 			return "", err
 		}
-		why.Unexplained = "there was no time left to find out why; the tool explain says it"
+		why.Unexplained = "the explanation timed out; use the explain tool"
 	}
 	err = text.Verdict(&b, text.Style{}, q.Subject(), found, why)
 	return b.String(), err

@@ -127,7 +127,7 @@ func TestVerify(t *testing.T) {
 		t.Errorf("the page says\n%s\nnatively it is\n%s", words, native)
 	}
 	v.Expect(`document.getElementById("execution").selectedOptions[0].textContent`, "{O(a,b,1)}")
-	v.Expect(`document.getElementById("happened").textContent`, "what a sends to b at time 1 is lost")
+	v.Expect(`document.getElementById("happened").textContent`, "messages from a to b at time 1 are lost")
 	v.picture("counterexample")
 	v.narrow()
 

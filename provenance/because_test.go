@@ -52,7 +52,7 @@ func TestBecause(t *testing.T) {
 			"one run alone", `p("a", "b")@1; log(N)@async :- p(A, N), A != N; log(N)@next :- log(N); q("b")@9;
 			pre("b") :- p("a", "b")@1; post(N) :- log(N), q(N);`, 1,
 			failure.Scenario{failure.CrashAt("b", 2)}, true,
-			"the effect of these faults is unknown because only this run was evaluated: b crashes at time 2: nothing that it sends from then on arrives\n",
+			"the effect of these faults is unknown because only this run was evaluated: b crashes at time 2: its messages are lost from then on\n",
 		},
 	} {
 		p, found := dedalus.ParseString("because.ded", c.source)

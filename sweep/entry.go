@@ -12,16 +12,15 @@ import (
 type Entry struct {
 	failure.Bounds
 	Verdict Answer `json:"verdict"` // the answer
-	Vacuous bool   `json:"vacuous"` // no admissible execution owes anything
-	// the first scenario in which something is owed, where the failure-free run owes nothing;
-	// such a cell was asked for
+	Vacuous bool   `json:"vacuous"` // whether the invariant is vacuous in every admissible execution
+	// the first scenario in which the precondition holds, if it does not hold without faults; only
+	// in directly verified cells
 	OnlyUnder *failure.Faults `json:"owed_only_under_faults,omitempty"`
-	// in a cell that was asked for: the first counterexample, or a scenario in which a number
-	// does not fit
+	// in a directly verified cell, the first counterexample or a scenario with an integer overflow
 	Counterexample *failure.Faults `json:"counterexample,omitempty"`
-	// in a cell that was not asked for: the one with the same EOT that it follows from
+	// in an inferred cell, the cell with the same EOT that implies it
 	From  *failure.Bounds `json:"from,omitempty"`
-	Error string          `json:"error,omitempty"` // where a number does not fit
+	Error string          `json:"error,omitempty"` // position of an integer overflow
 }
 
 // NewEntry returns a cell as it is written.

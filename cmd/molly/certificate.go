@@ -22,7 +22,7 @@ type certificate struct {
 
 // register adds --certificate.
 func (c *certificate) register(cmd *cobra.Command) {
-	cmd.Flags().StringVar(&c.file, "certificate", "", "write a certificate of the verdict to `FILE`; molly check-certificate checks it")
+	cmd.Flags().StringVar(&c.file, "certificate", "", "write a certificate of the verdict to `FILE`, for molly check-certificate")
 }
 
 // fits refuses, before any work is done, a file that cannot be written.
@@ -50,7 +50,7 @@ func (c *certificate) make(ctx context.Context, e *session, v *verify.Verdict) e
 		return nil
 	}
 	p := terminal.NewProgress(e.Stderr, 0)
-	p.Say("making the certificate")
+	p.Say("generating the certificate")
 	made, err := e.Certify(ctx, v)
 	p.End()
 	var internal *verify.InternalError

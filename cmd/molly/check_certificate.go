@@ -34,7 +34,7 @@ func (t *tool) checkCertificateCommand() *cobra.Command {
 	var k certificateCheck
 	c := &cobra.Command{
 		Use:   "check-certificate CERTIFICATE FILE…",
-		Short: "Check the certificate that verify --certificate wrote, without the engine that made it",
+		Short: "Check a certificate independently of the verifier",
 		Args: func(c *cobra.Command, args []string) error {
 			if len(args) < 2 {
 				return usageError("%s needs a certificate and a file: a path, a name such as delivery/ack, or - for standard input\nSee: %s --help", c.CommandPath(), c.CommandPath())
@@ -129,7 +129,7 @@ func (t *tool) checkCertificate(ctx context.Context, k *certificateCheck, name s
 // is wanted.
 func (k *certificateCheck) check(ctx context.Context, program *molly.Program, c *certify.Certificate, proof *bytes.Buffer) error {
 	if c.Verdict != certify.Certified && (k.cnf != "" || k.lrat != "") {
-		return usageError("--cnf and --lrat write a proof, but the certificate is of a counterexample, which needs none: molly run runs it")
+		return usageError("--cnf and --lrat require a proof, but this certificate contains a counterexample; replay it with molly run")
 	}
 	if k.asked {
 		if err := molly.CertificateAnswers(c, options(k.spec, verify.Options{Outcomes: k.outcomes})); err != nil {

@@ -28,12 +28,12 @@ func (t *tool) compileCommand() *cobra.Command {
 	var f compileFlags
 	c := &cobra.Command{
 		Use:   "compile FILE…",
-		Short: "Print a program for another engine: as plain Datalog, for clingo, or for Soufflé",
+		Short: "Translate a spec to Datalog, clingo or Soufflé",
 		Args:  needsFiles,
 		RunE:  func(c *cobra.Command, files []string) error { return t.compile(c, &f, files) },
 	}
 	f.register(c)
-	flagvalue.Among(c, &f.engine, "to", "the language", []string{"datalog", "asp", "souffle"}, toDatalog, toASP, toSouffle)
+	flagvalue.Among(c, &f.engine, "to", "target language", []string{"datalog", "asp", "souffle"}, toDatalog, toASP, toSouffle)
 	return c
 }
 

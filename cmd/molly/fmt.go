@@ -22,15 +22,15 @@ func (t *tool) fmtCommand() *cobra.Command {
 	var f fmtFlags
 	c := &cobra.Command{
 		Use:               "fmt [FILE | DIR…]",
-		Short:             "Write programs in the one layout of the language",
+		Short:             "Format Dedalus source files",
 		RunE:              func(_ *cobra.Command, names []string) error { return t.format(f, names) },
 		ValidArgsFunction: cobra.FixedCompletions([]string{"ded", "md"}, cobra.ShellCompDirectiveFilterFileExt),
 	}
 	flags := c.Flags()
 	flags.BoolVarP(&f.write, "write", "w", false, "write the result to the file instead of printing it")
-	flags.BoolVarP(&f.diff, "diff", "d", false, "print what would change, as a unified diff")
+	flags.BoolVarP(&f.diff, "diff", "d", false, "print the changes as a unified diff")
 	flags.BoolVarP(&f.list, "list", "l", false, "list the files that would change")
-	flags.BoolVar(&f.check, "check", false, "list the files that would change, and exit with 1 where there are any")
+	flags.BoolVar(&f.check, "check", false, "list the files that would change, and exit with 1 if there are any")
 	c.MarkFlagsMutuallyExclusive("write", "check")
 	return c
 }
@@ -45,7 +45,7 @@ func (t *tool) format(f fmtFlags, names []string) error {
 		if name != "-" {
 			found, err := molly.Files(name)
 			if errors.Is(err, fs.ErrNotExist) {
-				return usageError("%s: there is no such file or folder", quote(name))
+				return usageError("%s: no such file or directory", quote(name))
 			} else if err != nil {
 				return err
 			}
@@ -74,7 +74,7 @@ func (t *tool) format(f fmtFlags, names []string) error {
 	case bad > 0:
 		return usageError("%s cannot be formatted", numeral.Count(bad, "file"))
 	case f.check && different > 0:
-		return cli.Exit(exitCounterexample, numeral.Count(different, "file")+" not formatted; molly fmt -w formats")
+		return cli.Exit(exitCounterexample, numeral.Count(different, "file")+" not formatted; run molly fmt -w")
 	}
 	return nil
 }

@@ -20,8 +20,8 @@ type sources struct {
 }
 
 func (s *sources) register(c *cobra.Command) {
-	c.Flags().StringArrayVarP(&s.include, "include", "I", nil, "also look for included files in `folder` (repeatable)")
-	c.Flags().StringArrayVarP(&s.define, "define", "D", nil, "give a constant of the program another value: `NAME=VALUE` (repeatable)")
+	c.Flags().StringArrayVarP(&s.include, "include", "I", nil, "also search `directory` for included files (repeatable)")
+	c.Flags().StringArrayVarP(&s.define, "define", "D", nil, "override a constant: `NAME=VALUE` (repeatable)")
 	flagvalue.Complete(c, "define")
 	if err := c.MarkFlagDirname("include"); err != nil {
 		panic(err)

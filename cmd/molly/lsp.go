@@ -11,13 +11,13 @@ import (
 func (t *tool) lspCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "lsp",
-		Short: "Serve editors: diagnostics, completion, verdicts, over the language server protocol",
+		Short: "Run the language server",
 		Args:  cobra.NoArgs,
 		RunE:  func(c *cobra.Command, _ []string) error { return t.lsp(c) },
 		// The memory limit applies to each evaluation, not to the session.
 		PersistentPreRunE: func(*cobra.Command, []string) error { return nil },
 	}
-	c.Flags().Bool("stdio", true, "talk on standard input and output, the only way there is; editors give this flag")
+	c.Flags().Bool("stdio", true, "use standard input and output (always on; accepted for editor compatibility)")
 	process.MemoryFlag(c)
 	return c
 }

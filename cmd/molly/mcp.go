@@ -12,11 +12,11 @@ import (
 func (t *tool) mcpCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:               "mcp",
-		Short:             "Let assistants use molly: a server of the Model Context Protocol over standard input and output",
+		Short:             "Run the Model Context Protocol server",
 		Args:              cobra.NoArgs,
 		PersistentPreRunE: func(*cobra.Command, []string) error { return nil }, // the bounds are those of a call
 	}
-	c.Flags().Duration("timeout", time.Minute, "end each call after this `time`, unless it asks for another one")
+	c.Flags().Duration("timeout", time.Minute, "default `time` limit for each call")
 	process.MemoryFlag(c)
 	c.RunE = func(*cobra.Command, []string) error {
 		limits, err := process.LimitsOf(c)

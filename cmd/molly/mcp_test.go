@@ -53,7 +53,7 @@ func TestMCPPiped(t *testing.T) {
 		}
 	}
 	var stdout, stderr bytes.Buffer
-	if code := run([]string{"mcp"}, strings.NewReader("hello\n"), &stdout, &stderr); code != exitUsage || !strings.Contains(stderr.String(), "has no message of the protocol") {
+	if code := run([]string{"mcp"}, strings.NewReader("hello\n"), &stdout, &stderr); code != exitUsage || !strings.Contains(stderr.String(), "invalid MCP input") {
 		t.Errorf("it ends with %d: %s", code, stderr.String())
 	}
 	stderr.Reset()

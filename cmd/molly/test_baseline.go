@@ -22,8 +22,8 @@ type baselineFlags struct {
 }
 
 func (f *baselineFlags) register(c *cobra.Command) {
-	c.Flags().StringVar(&f.save, "save-baseline", "", "write what was found to `file`, for --changed")
-	c.Flags().StringArrayVar(&f.changed, "changed", nil, "print in what the verdicts differ from those in this `file` of --save-baseline (repeatable)")
+	c.Flags().StringVar(&f.save, "save-baseline", "", "save the verdicts to `file`, for --changed")
+	c.Flags().StringArrayVar(&f.changed, "changed", nil, "compare the verdicts with the baseline in `file` (repeatable)")
 }
 
 // read reads the baselines; it is nil where none is asked for.
@@ -69,7 +69,7 @@ func (f *baselineFlags) write(found outcomes, end *cli.Outcome) error {
 		if end.Text != "" {
 			end.Text += "\n"
 		}
-		end.Text += "--save-baseline: nothing was written, since not everything has a result"
+		end.Text += "--save-baseline: nothing was written because some tests have no result"
 		return nil
 	}
 	var file bytes.Buffer

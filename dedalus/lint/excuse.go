@@ -92,8 +92,8 @@ func (l *linter) emptied() (bool, error) {
 			continue
 		}
 		found = true
-		d := l.wide(x, fmt.Sprintf("this premise leaves nothing to be owed in any admissible execution under %v", l.setting.Spec))
-		d.Hint = "without it pre would hold something; let it excuse less"
+		d := l.wide(x, fmt.Sprintf("this premise makes the invariant vacuous in every admissible execution under %v", l.setting.Spec))
+		d.Hint = "pre would hold without it; narrow the exemption"
 		l.found = append(l.found, d)
 	}
 	return found, nil
@@ -122,8 +122,8 @@ func (l *linter) emptiedByFailure() error {
 		if !others {
 			continue
 		}
-		d := l.wide(x, fmt.Sprintf("this excuse leaves nothing to be owed as soon as any node fails: under %v no execution with a crash or an outage owes anything", l.setting.Spec))
-		d.Hint = "excuse only the node that failed, such as `notin crash(N, N, _)`: the first column of crash is the observer, the second one the node"
+		d := l.wide(x, fmt.Sprintf("this exemption disables the invariant if any node fails: under %v, pre is empty in every execution with a crash or outage", l.setting.Spec))
+		d.Hint = "exempt only the failed node, as in `notin crash(N, N, _)`: the first column of crash is the observer and the second is the failed node"
 		l.found = append(l.found, d)
 	}
 	return nil

@@ -138,10 +138,10 @@ func (l *linter) dropped(g gone, found bool) bool {
 		needed = fmt.Sprintf("it is needed at time %d, with %s", g.need, g.with)
 	}
 	rule := dedalus.Persistence(name, len(g.fact.Args))
-	d := l.warning(at, width, "dropped", fmt.Sprintf("%s holds at time %d, and nothing keeps it: %s", tuple, g.fact.Time, needed))
+	d := l.warning(at, width, "dropped", fmt.Sprintf("%s holds at time %d, but no rule persists it: %s", tuple, g.fact.Time, needed))
 	from := origin(l.datalog(), g.fact.Relation)
 	d.Notes = []dedalus.Note{{Pos: from, Text: name + " comes from here", Line: l.program.Line(from)}}
-	d.Hint = "keep it: `" + rule + "`"
+	d.Hint = "persist it: `" + rule + "`"
 	d.Fixes = l.program.InsertAbove(from, rule)
 	l.found = append(l.found, d)
 	return true

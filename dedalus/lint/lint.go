@@ -121,9 +121,9 @@ func (l *linter) warned(list []verify.Warning) {
 		d := dedalus.Diagnostic{Severity: dedalus.Warning, Code: w.Code, Message: w.Text, Pos: w.Pos, Line: l.program.Line(w.Pos), Width: 1}
 		switch {
 		case w.Node != "" && l.setting.Inferred:
-			d.Hint = "a fact begins with it, so it counts as a node; the directive can name the nodes"
+			d.Hint = "it was inferred as a node from the first column of a fact; list the nodes in the directive"
 		case w.Node == "" && l.setting.Inferred:
-			d.Hint = "only what some fact begins with counts as a node; the directive can name them all"
+			d.Hint = "nodes are inferred only from the first column of facts; list them all in the directive"
 		}
 		l.found = append(l.found, d)
 	}

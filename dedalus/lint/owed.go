@@ -26,10 +26,10 @@ func (l *linter) owed() error {
 			}
 		}
 		_, width := l.name(about)
-		message := fmt.Sprintf("pre holds in no admissible execution under %v, so nothing can be violated", l.setting.Spec)
-		hint := "`molly explain` says of a tuple of pre why it does not hold"
+		message := fmt.Sprintf("pre holds in no admissible execution under %v, so the invariant is vacuous", l.setting.Spec)
+		hint := "use `molly explain` to see why a tuple of pre does not hold"
 		if about == p.Never {
-			message = fmt.Sprintf("in no admissible execution under %v do the premises of a rule for never hold, so nothing can be violated", l.setting.Spec)
+			message = fmt.Sprintf("no admissible execution under %v satisfies the premises of a rule for never, so the invariant is vacuous", l.setting.Spec)
 			hint = ""
 		}
 		d := l.warning(l.datalog().Defined(about), width, "vacuous", message)
@@ -39,8 +39,8 @@ func (l *linter) owed() error {
 	case len(l.free.Violated) == 0 && l.messagesMatterNot():
 		_, width := l.name(about)
 		d := l.warning(l.datalog().Defined(about), width, "vacuous",
-			"the invariant depends on no message, whatever is lost: neither what it asks for nor what must hold then")
-		d.Hint = "let post, or never, read what a message brings about"
+			"the invariant does not depend on any message, so message loss cannot affect it")
+		d.Hint = "make post or never depend on a relation derived from a message"
 		l.found = append(l.found, d)
 		return nil
 	}

@@ -190,7 +190,7 @@ func TestFindingsAgree(t *testing.T) {
 			tally["vacuous"]++
 		}
 		for _, w := range wide {
-			if !strings.HasPrefix(w.Message, "this premise") && !strings.HasPrefix(w.Message, "this excuse leaves") {
+			if !strings.HasPrefix(w.Message, "this premise") && !strings.HasPrefix(w.Message, "this exemption disables") {
 				continue // what the text shows
 			}
 			with := enumerate(t, leaveOut(t, d, w.Pos), s)

@@ -87,10 +87,10 @@ func (l *linter) neverFires(r *datalog.Rule, block *datalog.Literal, settings in
 	name, width := l.name(r.Head.Relation)
 	under := "under " + l.setting.Spec.String()
 	if settings > 1 {
-		under += ", nor one that this file expects something of,"
+		under += " or under this file's expectations"
 	}
 	d := l.warning(r.Pos, width, "unreachable", fmt.Sprintf("no admissible execution %s fires this rule for %s", under, name))
-	d.Hint = "should it fire: let a fact, an input (may) or another specification lead to it; else remove it"
+	d.Hint = "add a fact or an input (may), widen the failure model, or remove the rule"
 	if block != nil {
 		at := place(block)
 		d.Notes = append(d.Notes, dedalus.Note{Pos: at, Text: "it would fire without this premise", Line: l.program.Line(at)})
@@ -102,8 +102,8 @@ func (l *linter) neverFires(r *datalog.Rule, block *datalog.Literal, settings in
 func (l *linter) arrivesNever(r *datalog.Rule) dedalus.Diagnostic {
 	_, width := l.name(r.Head.Relation)
 	eot := l.setting.Spec.EOT
-	d := l.warning(r.Pos, width, "horizon", fmt.Sprintf("the run ends at time %d, when this message is sent at the earliest, so it never arrives", eot))
-	d.Hint = fmt.Sprintf("let the run be longer: eot=%d", eot+1)
+	d := l.warning(r.Pos, width, "horizon", fmt.Sprintf("this message is first sent at time %d, when the run ends, so it never arrives", eot))
+	d.Hint = fmt.Sprintf("use a longer run: eot=%d", eot+1)
 	return d
 }
 

@@ -12,12 +12,12 @@ const header = `// The program as plain Datalog: the rewriting of §4.1 of "Line
 //
 // Every relation has one more column, the last: the time at which a tuple holds. Clauses end
 // with ; and notin negates, as in Dedalus.
-//   clock(From, To, Sent, Arrives)  Arrives is Sent + 1, and what From concludes at time Sent for To
-//                                   gets there: always where From is To; else where both are nodes
+//   clock(From, To, Sent, Arrives)  Arrives is Sent + 1, and a tuple that From derives for To at Sent
+//                                   is delivered: always if From is To; otherwise if both are nodes
 //                                   and the failure scenario does not lose it.
 //   %s(Time)  the times of the run, 1 … EOT. Facts and conclusions after EOT do not count.
 //   crash(Observer, Node, T, Time)  Node crashes at time T; this holds at every time.
-//   p_fired7  the firings of rule 7, which concludes p: one row for each binding of its premises,
+//   p_fired7  the firings of rule 7, which derives p: one row for each binding of its premises,
 //             with a variable for each _ of a positive premise. The head is read from it. count<X>,
 //             min<X> and max<X> are taken of the distinct X of a group's rows, sum<X> over its rows.
 //   p_at5     what p held at time 5, from that time on.
@@ -56,7 +56,7 @@ func (p *Program) outside(b *strings.Builder) {
 		id   datalog.RelID
 		text string
 	}{
-		{source.Boot, "boot(Node, Time)  Node begins: at time 1, and when it comes back."},
+		{source.Boot, "boot(Node, Time)  Node starts: at time 1 and after a restart."},
 		{source.Outage, "outage(Observer, Node, From, Until, Time)  Node is down from From to Until - 1; this holds at every time."},
 		{source.Member, "member(Node, Other, Time)  both are nodes of the run; this holds at every time at which Node is up."},
 		{source.Now, "now(Node, T, Time)  T is Time, at every time at which Node is up."},
@@ -66,7 +66,7 @@ func (p *Program) outside(b *strings.Builder) {
 		}
 	}
 	if len(source.Inputs) > 0 {
-		b.WriteString("//\n// Of each of these inputs, at most one fact is there, at one of the times:\n")
+		b.WriteString("//\n// Each of these inputs holds at most once, at one of its times:\n")
 	}
 	for _, in := range source.Inputs {
 		b.WriteString("//   " + source.FormatInput(in) + ";\n")

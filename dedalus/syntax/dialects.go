@@ -11,7 +11,7 @@ import (
 var clockWords = []string{"clock", "date", "now", "time", "timestamp"}
 
 // noClock is the hint for a program that asks for the time.
-const noClock = "what time it is says the premise `now(N, T)`; what was at an absolute time is read so: `p(N)@1`"
+const noClock = "use `now(N, T)` for the current time, or `p(N)@1` to read a relation at an absolute time"
 
 // ClockHint returns what to do instead of reading a clock, where a relation has the
 // name of one; else it is empty.
@@ -46,7 +46,7 @@ func (s stuck) otherDialect() string {
 	case t.Value == "#" && next.Value == "include" && len(s.after) > 2:
 		return "write `" + includeOf(s.after[2]) + "`"
 	case len(s.before) == 1 && slices.Contains([]string{"import", "load", "require", "use"}, p.Value) && t.Value != "(":
-		return "another file is included by `" + includeOf(t) + "`"
+		return "to include another file, write `" + includeOf(t) + "`"
 	case t.Value == "(" && p.Type == Ident && s.inBody() && s.inGroup() && startsPremise(s.before[s.opener()-1]):
 		return "premises are separated by `,`, without parentheses around them"
 	case t.Value == "(" && p.Type == Ident && !isAggregate(p.Value) && (s.inBody() || s.opener() >= 0):
@@ -66,9 +66,9 @@ func (s stuck) call(name, compared string) string {
 		return hint
 	}
 	if compared == "" {
-		return fmt.Sprintf("there are no functions: `%s(…)` can only be a premise of its own", name)
+		return fmt.Sprintf("Dedalus has no functions: `%s(…)` must be a separate premise", name)
 	}
-	return fmt.Sprintf("a relation has no value: let a column of it be X, and write `%s(…, X), X%s`", name, compared)
+	return fmt.Sprintf("a relation has no value: bind a column to X, as in `%s(…, X), X%s`", name, compared)
 }
 
 // startsPremise reports whether a premise begins after this token of a body.

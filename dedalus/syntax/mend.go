@@ -85,7 +85,7 @@ func (s stuck) mendDialect() []Fix {
 		return s.comma(Width(t))
 	case t.Value == "#" && next.Value == "include" && len(s.after) > 2:
 		return s.mendInclude(t, s.following(2), s.following(3))
-	case len(s.before) == 1 && s.otherDialect() == "another file is included by `"+includeOf(t)+"`":
+	case len(s.before) == 1 && s.otherDialect() == "to include another file, write `"+includeOf(t)+"`":
 		return s.mendInclude(p, t, next)
 	}
 	return nil

@@ -94,9 +94,9 @@ func brokenToken(list []Token) *Problem {
 			if p := mixedQuotes(list); p != nil {
 				return p
 			}
-			return at(t, "a string that does not end on its line", "a string needs a closing quote")
+			return at(t, "unterminated string", "a string needs a closing quote")
 		case OpenComment:
-			return at(t, "a comment that does not end", "`/*` needs a closing `*/`")
+			return at(t, "unterminated comment", "`/*` needs a closing `*/`")
 		}
 	}
 	return nil
@@ -260,9 +260,9 @@ func (s stuck) hint() string {
 		return fmt.Sprintf("aggregates are written `%s<X>`", p.Value)
 	case !s.inBody() && isAggregate(s.previous(2).Value) && p.Value == "<",
 		!s.inBody() && isAggregate(s.previous(3).Value) && s.previous(2).Value == "<":
-		return "an aggregate is taken of one variable: `" + s.aggregateName() + "<X>`"
+		return "an aggregate takes one variable: `" + s.aggregateName() + "<X>`"
 	case t.Type == Compare && s.afterComparison() && s.opener() < 0:
-		return "compare two things at a time: `A < B, B < C`"
+		return "comparisons cannot be chained: write `A < B, B < C`"
 	case t.Value == "-" && !s.operandBefore():
 		return "only a number can have a sign: write `0 - X`"
 	case p.Value == "-" && t.Type != Int && !s.operandBeforeSign():

@@ -64,7 +64,7 @@ func (s stuck) declaredHint() string {
 	afterTime := s.previous(2).Value == "@" && p.Type == Int && !s.inBody()
 	switch {
 	case afterTime && (t.Value == "-" || t.Value == "," || t.Value == "." || t.Value == ":"):
-		return "a range of times is written `@1..9`; one that lasts to the end of the run, `@1..`"
+		return "write a time range as `@1..9`, or `@1..` to continue until the end of the run"
 	case s.inRange() && (t.Value == "." || t.Type == Dots):
 		return "a range of times has two dots: `@1..9`"
 	default:

@@ -23,7 +23,7 @@ func ReadScenario(output []byte) (failure.Scenario, error) {
 	for _, a := range atoms {
 		f, ok := a.fault()
 		if !ok {
-			return nil, fmt.Errorf("clingo's answer has %s, which is no fault such as omit(From,To,Time) or crash(Node,Time)", a)
+			return nil, fmt.Errorf("clingo's answer contains %s; expected a fault such as omit(From,To,Time) or crash(Node,Time)", a)
 		}
 		faults = append(faults, f)
 	}
@@ -49,14 +49,14 @@ func lastAnswer(output []byte) ([]atom, error) {
 	switch result {
 	case "SATISFIABLE", "OPTIMUM FOUND":
 	case "UNSATISFIABLE":
-		return nil, errors.New("clingo says UNSATISFIABLE: there is no counterexample to run")
+		return nil, errors.New("clingo reported UNSATISFIABLE: there is no counterexample to run")
 	case "UNKNOWN":
-		return nil, errors.New("clingo says UNKNOWN: it found no answer")
+		return nil, errors.New("clingo reported UNKNOWN: it found no answer")
 	default:
-		return nil, errors.New("clingo's output is incomplete: no line says SATISFIABLE or UNSATISFIABLE")
+		return nil, errors.New("clingo's output is incomplete: missing SATISFIABLE or UNSATISFIABLE line")
 	}
 	if !found {
-		return nil, errors.New("clingo says SATISFIABLE but shows no answer: let it print one")
+		return nil, errors.New("clingo reported SATISFIABLE but printed no answer: run it without --quiet")
 	}
 	var atoms []atom
 	for _, line := range answer {

@@ -24,14 +24,14 @@ func (e *encoder) stable() {
 	if !e.down() || len(e.Program.Stable) == 0 {
 		return
 	}
-	e.section("stable relations: what @next rules conclude is kept while the node is down")
+	e.section("stable relations: tuples derived by @next rules persist while the node is down")
 	for _, s := range e.Program.Stable {
 		x := columns(e.Program.Relations[s].Arity())
 		e.line("%s(%s,T) :- %s(%s,T).", e.name(s), x, e.kept(s), x)
 		e.line("%[1]s(%[2]s,T+1) :- %[1]s(%[2]s,T), down(X1,T).", e.kept(s), x)
 	}
 	if e.remote {
-		e.line("%% nothing is written to a node that is down and stays so")
+		e.line("%% nothing is written to a node that remains down")
 		e.line("asleep(N,T) :- down(N,T), down(N,T+1).")
 	}
 }

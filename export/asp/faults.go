@@ -30,7 +30,7 @@ func (e *encoder) faults() {
 // limits writes which links and nodes may fail, where not all may.
 func (e *encoder) limits() {
 	if e.Spec.Lossy != "" && e.suffers() {
-		e.section("the links that lose, delay or double messages")
+		e.section("links that may lose, delay or duplicate messages")
 		for _, l := range e.links() {
 			e.line("lossy(%s,%s).", text(l[0]), text(l[1]))
 		}
@@ -56,12 +56,12 @@ func (e *encoder) crashes() {
 		who = "crashable(N)"
 	}
 	if !e.restarts() {
-		e.section(fmt.Sprintf("crashes: of at most %d, each at one time", e.Spec.Crashes))
+		e.section(fmt.Sprintf("crashes: at most %d nodes, once each", e.Spec.Crashes))
 		e.line("{ crash(N,T) : %s } 1 :- %s.", times, who)
 		e.line(":- #count { N : crash(N,T) } > %d.", e.Spec.Crashes)
 		return
 	}
-	e.section(fmt.Sprintf("crashes and outages: of at most %d, each one of them; nodes come back at EFF at the latest, at most %d", e.Spec.Crashes, e.Spec.Restarts))
+	e.section(fmt.Sprintf("crashes and outages: at most %d nodes, once each; at most %d restart, by EFF", e.Spec.Crashes, e.Spec.Restarts))
 	e.line("{ crash(N,T) : %[1]s; outage(N,T,U) : %[1]s, U = T+1..%[2]d } 1 :- %[3]s.", times, e.Spec.EFF, who)
 	e.line(":- #count { N : crash(N,T); N : outage(N,T,U) } > %d.", e.Spec.Crashes)
 	e.line(":- #count { N : outage(N,T,U) } > %d.", e.Spec.Restarts)
@@ -96,10 +96,10 @@ func (e *encoder) latenesses() {
 		e.section("omissions: of messages to others before EFF, " + by)
 		e.line("{ omit(X,Y,T) } :- %s.", e.message())
 	case !e.loses():
-		e.section("latenesses: of messages to others before EFF, " + by)
+		e.section("delays: of messages to others before EFF, " + by)
 		e.line("{ %s } 1 :- %s.", late, e.message())
 	default:
-		e.section("omissions and latenesses: of messages to others before EFF, " + by)
+		e.section("omissions and delays: of messages to others before EFF, " + by)
 		e.line("{ omit(X,Y,T); %s } 1 :- %s.", late, e.message())
 	}
 }
@@ -110,7 +110,7 @@ func (e *encoder) copies() {
 	if e.loses() {
 		arrives = ", not omit(X,Y,T)"
 	}
-	e.section("second copies: of the same messages, if they are not lost, D rounds after the first")
+	e.section("duplicates: of messages that are not lost, D rounds after the original")
 	e.line("{ twice(X,Y,T,D) : D = 1..%d } 1 :- %s%s.", e.Spec.CopyDelay(), e.message(), arrives)
 }
 
@@ -134,7 +134,7 @@ func (e *encoder) mostFaults() {
 
 // inputs writes the choice of what the program leaves open: of each clause one time at most.
 func (e *encoder) inputs() {
-	e.section("inputs that may be there, each at one time")
+	e.section("optional inputs, each at one time at most")
 	for i, in := range e.Program.Inputs {
 		var times []string
 		for _, t := range in.Times {

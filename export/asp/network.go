@@ -21,7 +21,7 @@ func (e *encoder) network() {
 	if e.timed() {
 		e.arrivals()
 	} else {
-		e.section("what arrives: what X sends Y at time T")
+		e.section("delivery of messages from X to Y sent at time T")
 		e.line("%sdelivers(X,X,T) :- node(X), time(T).", e.prefix)
 		e.line("%sdelivers(X,Y,T) :- node(X), node(Y), X != Y, time(T)%s.", e.prefix, e.fate())
 	}
@@ -51,7 +51,7 @@ func (e *encoder) arrivals() {
 			first = "alone"
 		}
 	}
-	e.section("what arrives: what X sends Y at time T gets there at time A, for the first time")
+	e.section("delivery: messages from X to Y sent at time T first arrive at time A")
 	e.line("%s(X,X,T,T+1) :- node(X), time(T).", first)
 	e.line("%s(X,Y,T,T+1) :- node(X), node(Y), X != Y, time(T)%s.", first, fate)
 	if e.delays() {
@@ -59,7 +59,7 @@ func (e *encoder) arrivals() {
 		e.line("delayed(X,Y,T) :- late(X,Y,T,D).")
 	}
 	if first == "alone" {
-		e.line("%% links keep order: it waits for what was sent there before, and is not lost")
+		e.line("%% FIFO links: a message waits for earlier messages that are not lost")
 		e.line("first(X,Y,T,A) :- alone(X,Y,T,B), alone(X,Y,U,A), T-%d <= U, U <= T, B <= A, not overtaken(X,Y,T,A).", e.Spec.Delay)
 		e.line("overtaken(X,Y,T,A) :- alone(X,Y,U,B), T = U..U+%d, A = T+1..B-1.", e.Spec.Delay)
 	}
@@ -79,11 +79,11 @@ func (e *encoder) arrivals() {
 func (e *encoder) builtins() {
 	p := e.Program
 	if e.faulty() && e.Spec.Crashes > 0 && p.Crash != datalog.NoRelation {
-		e.section("what observers know of crashes, at all times")
+		e.section("crashes, visible to observers at all times")
 		e.line("crash(O,N,K) :- node(O), crash(N,K).")
 	}
 	if e.down() && p.Outage != datalog.NoRelation {
-		e.section("what observers know of outages, at all times")
+		e.section("outages, visible to observers at all times")
 		e.line("outage(O,N,K,U) :- node(O), outage(N,K,U).")
 	}
 	up := func(time string) string {

@@ -59,11 +59,11 @@ type faultAtom struct {
 func (q Question) faultAtoms() []faultAtom {
 	message := []string{"From", "To", "Time"}
 	return []faultAtom{
-		{"omit", message, "what From sends To at Time is lost", q.loses()},
-		{"late", append(message[:3:3], "Rounds"), "what From sends To at Time arrives so many rounds late", q.delays()},
-		{"twice", append(message[:3:3], "Rounds"), "what From sends To at Time arrives again, so many rounds later", q.doubles()},
+		{"omit", message, "messages from From to To sent at Time are lost", q.loses()},
+		{"late", append(message[:3:3], "Rounds"), "messages from From to To sent at Time are delayed by Rounds", q.delays()},
+		{"twice", append(message[:3:3], "Rounds"), "messages from From to To sent at Time are duplicated Rounds later", q.doubles()},
 		{"crash", []string{"Node", "Time"}, "Node crashes", q.Spec.Crashes > 0},
-		{"outage", []string{"Node", "From", "Until"}, "Node is down from From on, and back at Until", q.restarts()},
-		{"input", []string{"Clause", "Tuple", "Time"}, "the tuple of that may clause, counted from 1, is there at Time", len(q.Program.Inputs) > 0},
+		{"outage", []string{"Node", "From", "Until"}, "Node goes down at From and restarts at Until", q.restarts()},
+		{"input", []string{"Clause", "Tuple", "Time"}, "the tuple of that may clause, counted from 1, holds at Time", len(q.Program.Inputs) > 0},
 	}
 }

@@ -13,7 +13,7 @@ const header = `%% Is there an admissible scenario under %v that violates the in
 `
 
 const wideHeader = `%% Is there an admissible scenario under %v that violates the invariant?
-%% An answer-set program for clingo: each model is such a scenario, by what happens in it;
+%% An answer-set program for clingo: each model is such a scenario, listed by its faults;
 %% unsatisfiable means that there is none.
 `
 
@@ -69,7 +69,7 @@ func (e *encoder) world(prefix string) {
 	}
 	e.stable()
 	if len(e.plain.Snapshots) > 0 {
-		e.section("what held at an absolute time, from that time on")
+		e.section("tuples read at an absolute time, visible from then on")
 	}
 	for _, s := range e.plain.Snapshots {
 		e.snapshot(s)

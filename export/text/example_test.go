@@ -38,7 +38,7 @@ func ExampleVerdict() {
 	// counterexample: delivery/simple can violate its invariant under ⟨4,2,0⟩
 	//
 	// Faults
-	//   what a sends to b at time 1 is lost
+	//   messages from a to b at time 1 are lost
 	//
 	// Violated at time 4
 	//   pre("b", "hello") holds, post("b", "hello") does not

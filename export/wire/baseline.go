@@ -15,34 +15,34 @@ const baselineVersion = 1
 
 // Baseline is the file that molly test --save-baseline writes.
 type Baseline struct {
-	Version  int            `json:"baseline"` // the version of this form
-	Verdicts []SavedVerdict `json:"verdicts"` // by file, as they stand in it
+	Version  int            `json:"baseline"` // format version
+	Verdicts []SavedVerdict `json:"verdicts"` // verdicts by file, in source order
 }
 
 // SavedVerdict is a verdict of a baseline.
 type SavedVerdict struct {
 	File string `json:"file"` // the file's name
-	Name string `json:"name"` // of the expectation; trace for a trace
+	Name string `json:"name"` // expectation name, or "trace"
 	KnownVerdict
 }
 
-// KnownVerdict is what a search found.
+// KnownVerdict is the result of one search.
 type KnownVerdict struct {
-	Verdict string   `json:"verdict"`          // the verdict, or undecided; of a trace its status
-	Faults  []string `json:"faults,omitempty"` // the counterexample that is reported first, as expectations write faults
-	Program string   `json:"program"`          // a hash of what the program says; of a trace, of its file
-	// a hash of the file of its certificate, where one was written
+	Verdict string   `json:"verdict"`          // the verdict or undecided; for a trace, its status
+	Faults  []string `json:"faults,omitempty"` // the first counterexample, in expectation syntax
+	Program string   `json:"program"`          // hash of the program's clauses, or of the trace file
+	// hash of the certificate file, if one was written
 	Certificate string `json:"certificate,omitempty"`
 }
 
 // VerdictChange is a difference from a baseline.
 type VerdictChange struct {
-	Change   expect.ChangeKind `json:"change"`             // in what it differs
+	Change   expect.ChangeKind `json:"change"`             // kind of change
 	File     string            `json:"file"`               // the file's name
-	Name     string            `json:"name"`               // of the expectation
-	Position *Position         `json:"position,omitempty"` // of the expectation, unless it is gone
-	Before   *KnownVerdict     `json:"before,omitempty"`   // what the baseline has, unless it is new
-	After    *KnownVerdict     `json:"after,omitempty"`    // what was found, unless it is gone
+	Name     string            `json:"name"`               // expectation name
+	Position *Position         `json:"position,omitempty"` // position of the expectation, unless it was removed
+	Before   *KnownVerdict     `json:"before,omitempty"`   // baseline result, unless the expectation is new
+	After    *KnownVerdict     `json:"after,omitempty"`    // current result, unless the expectation was removed
 }
 
 // NewVerdictChanges returns differences from a baseline.
@@ -79,10 +79,10 @@ func WriteBaseline(w io.Writer, b expect.Baseline) error {
 func ReadBaseline(text []byte) (expect.Baseline, error) {
 	var file Baseline
 	if err := json.Unmarshal(textfile.Decode(text), &file); err != nil || file.Version == 0 {
-		return nil, errors.Join(errors.New("it is no file that molly test --save-baseline has written"), err)
+		return nil, errors.Join(errors.New("not a baseline written by molly test --save-baseline"), err)
 	}
 	if file.Version != baselineVersion {
-		return nil, fmt.Errorf("it has version %d of the form, and this molly reads version %d: write it again", file.Version, baselineVersion)
+		return nil, fmt.Errorf("unsupported baseline version %d (expected %d): recreate it with --save-baseline", file.Version, baselineVersion)
 	}
 	var b expect.Baseline
 	for _, v := range file.Verdicts {

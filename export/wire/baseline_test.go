@@ -33,8 +33,8 @@ func TestBaseline(t *testing.T) {
 		t.Errorf("%v, %v", got, err)
 	}
 	for file, want := range map[string]string{
-		"": "no file that", "{}": "no file that", "[]": "no file that", "hello": "no file that", `{"schema":4,"ok":true}`: "no file that",
-		`{"baseline":2,"verdicts":[]}`: "version 2", `{"baseline":1,"verdicts":7}`: "no file that",
+		"": "not a baseline", "{}": "not a baseline", "[]": "not a baseline", "hello": "not a baseline", `{"schema":4,"ok":true}`: "not a baseline",
+		`{"baseline":2,"verdicts":[]}`: "version 2", `{"baseline":1,"verdicts":7}`: "not a baseline",
 	} {
 		if got, err := wire.ReadBaseline([]byte(file)); err == nil || got != nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v, %v", file, got, err)

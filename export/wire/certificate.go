@@ -7,18 +7,18 @@ import (
 	"molly/verify/certify"
 )
 
-// CheckCertificate is the result of molly check-certificate. An invalid certificate has a reason,
-// and nothing else; a valid one has what it says.
+// CheckCertificate is the result of molly check-certificate. It contains the verdict of a valid
+// certificate, or the reason for rejecting an invalid one.
 type CheckCertificate struct {
 	Schema          int             `json:"schema"`
-	Valid           bool            `json:"valid"`                       // the certificate shows what it says
+	Valid           bool            `json:"valid"`                       // whether the certificate proves its verdict
 	Reason          string          `json:"reason,omitempty"`            // why it is invalid
-	Verdict         verify.Kind     `json:"verdict,omitempty"`           // the verdict that it shows
-	Spec            *Spec           `json:"spec,omitempty"`              // the specification that the verdict is about
-	Outcomes        string          `json:"outcomes,omitempty"`          // which tuples are owed: all or failure-free
-	Invariant       string          `json:"invariant,omitempty"`         // what judges: pre-post, never, both of them or persistent
-	OwedFailureFree *bool           `json:"owed_failure_free,omitempty"` // the failure-free run owes something
-	Counterexample  *Counterexample `json:"counterexample,omitempty"`    // the counterexample that it shows
+	Verdict         verify.Kind     `json:"verdict,omitempty"`           // the proven verdict
+	Spec            *Spec           `json:"spec,omitempty"`              // the failure model covered
+	Outcomes        string          `json:"outcomes,omitempty"`          // required outcomes: all or failure-free
+	Invariant       string          `json:"invariant,omitempty"`         // kind of invariant: pre-post, never, both, or persistent
+	OwedFailureFree *bool           `json:"owed_failure_free,omitempty"` // whether the precondition holds in the fault-free run
+	Counterexample  *Counterexample `json:"counterexample,omitempty"`    // the confirmed counterexample
 	Language        int             `json:"language,omitempty"`          // 1 if the certificate holds only under language version 1
 	CNF             *Written        `json:"cnf,omitempty"`               // with --cnf: the file with the clauses
 	LRAT            *Written        `json:"lrat,omitempty"`              // with --lrat: the file with the proof

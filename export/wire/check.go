@@ -8,7 +8,7 @@ import (
 type Check struct {
 	Schema      int          `json:"schema"`
 	OK          bool         `json:"ok"`          // the program has no errors
-	Diagnostics []Diagnostic `json:"diagnostics"` // all findings
+	Diagnostics []Diagnostic `json:"diagnostics"` // all diagnostics
 }
 
 // NewCheck returns the findings about a program.

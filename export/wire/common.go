@@ -10,8 +10,8 @@ import (
 // Tuple is the arguments of a fact: integers and strings.
 type Tuple []datalog.Value
 
-// Spec is a failure specification ⟨EOT, EFF, Crashes⟩ over the nodes of the run. Crashes and
-// nodes are those that the flags, the directive or the facts gave.
+// Spec is a failure model ⟨EOT, EFF, Crashes⟩ and its nodes, as resolved from flags, the
+// directive and facts.
 type Spec struct {
 	failure.Bounds
 	Nodes []string `json:"nodes"` // the nodes of the run
@@ -30,16 +30,16 @@ type Fact struct {
 
 // Violations are the tuples that must hold at EOT and do not, and those that must never hold and do.
 type Violations struct {
-	// the tuples that are in pre and not in post; where a program has no pre and post, the
-	// missing tuples of persistent relations; and the tuples of never, which must not be there
+	// tuples in pre but not in post, and tuples of never; without an invariant, the missing tuples
+	// of persistent relations
 	Violated []Tuple `json:"violated"`
-	// where persistent relations judge, or never, the relation of each violated tuple
+	// relation of each violated tuple, unless the invariant is only pre and post
 	ViolatedRelations []string `json:"violated_relations,omitempty"`
-	// where never judges, the time of each violated tuple: EOT, or the first time of a tuple of never
+	// if the program defines never, the time of each violation: EOT, or the first time of a never
+	// tuple
 	ViolatedTimes []int `json:"violated_times,omitempty"`
-	// for each violated tuple, what the run holds in its place: at most three tuples of the same
-	// relation with the same first column, that differ in one column and that nothing asks for;
-	// left out where there is none for any
+	// for each violated tuple, up to three unexpected tuples at the same location that differ in one
+	// column; omitted if there are none
 	Instead [][]Tuple `json:"instead,omitempty"`
 }
 
@@ -66,12 +66,11 @@ func NewViolations(p *datalog.Program, list []verify.Violation) Violations {
 	return j
 }
 
-// Owed says whether anything can be violated.
+// Owed reports whether the invariant is vacuous.
 type Owed struct {
-	// no admissible execution owes anything: pre is empty in all of them, or there is no
-	// persistent tuple to keep
+	// whether pre is empty in every admissible execution, or there is no persistent tuple to check
 	Vacuous bool `json:"vacuous"`
-	// the first scenario in which something is owed, where the failure-free run owes nothing
+	// the first scenario in which the precondition holds, if it does not hold without faults
 	OnlyUnder *failure.Faults `json:"owed_only_under_faults,omitempty"`
 }
 
@@ -90,7 +89,7 @@ func faults(s failure.Scenario) *failure.Faults {
 	return &j
 }
 
-// Position is a place in a file.
+// Position is a source position.
 type Position struct {
 	File   string `json:"file"`   // the file's name
 	Line   int    `json:"line"`   // the line, from 1
@@ -105,35 +104,35 @@ func newPosition(p datalog.Position) *Position {
 	return &Position{p.File, p.Line, p.Column}
 }
 
-// Diagnostic is a finding about a program.
+// Diagnostic is an error or warning about a program.
 type Diagnostic struct {
-	Severity dedalus.Severity `json:"severity"`           // how bad it is: a program with an error does not run
-	Code     string           `json:"code"`               // the kind of finding; it stays the same
-	Message  string           `json:"message"`            // the finding, for people
-	Hint     string           `json:"hint,omitempty"`     // what to do about it
-	Position *Position        `json:"position,omitempty"` // its place, where it has one
-	Width    int              `json:"width"`              // the number of characters from the position that are meant
-	Notes    []Note           `json:"notes,omitempty"`    // further places
-	Fixes    []Fix            `json:"fixes,omitempty"`    // changes of the text that mend it, each one complete
+	Severity dedalus.Severity `json:"severity"`           // a program with an error does not run
+	Code     string           `json:"code"`               // stable diagnostic code
+	Message  string           `json:"message"`            // human-readable message
+	Hint     string           `json:"hint,omitempty"`     // suggested action
+	Position *Position        `json:"position,omitempty"` // source position, if any
+	Width    int              `json:"width"`              // length of the marked text, in characters
+	Notes    []Note           `json:"notes,omitempty"`    // related positions
+	Fixes    []Fix            `json:"fixes,omitempty"`    // alternative fixes
 }
 
-// Fix is a change of the text that mends what a finding is about.
+// Fix is a set of edits that resolves a diagnostic.
 type Fix struct {
-	Title string `json:"title"` // what it does
-	Edits []Edit `json:"edits"` // its parts, in the order of the text
+	Title string `json:"title"` // description of the fix
+	Edits []Edit `json:"edits"` // edits in source order
 }
 
 // Edit replaces some characters of a line.
 type Edit struct {
 	Position *Position `json:"position"` // the first character
-	Width    int       `json:"width"`    // so many characters are replaced; 0 inserts
-	Text     string    `json:"text"`     // what takes their place
+	Width    int       `json:"width"`    // number of characters to replace; 0 inserts
+	Text     string    `json:"text"`     // replacement text
 }
 
-// Note names a further place that a finding is about.
+// Note is a source position related to a diagnostic.
 type Note struct {
-	Message  string    `json:"message"`            // what is there
-	Position *Position `json:"position,omitempty"` // the place
+	Message  string    `json:"message"`            // human-readable message
+	Position *Position `json:"position,omitempty"` // source position
 }
 
 // Diagnostics returns findings about a program, such as the warnings of a result.

@@ -9,41 +9,41 @@ import (
 // Count is the result of molly count. Its numbers are exact.
 type Count struct {
 	Schema    int        `json:"schema"`
-	Spec      Spec       `json:"spec"`      // what was counted
+	Spec      Spec       `json:"spec"`      // the failure model
 	Scenarios string     `json:"scenarios"` // the number of admissible scenarios in normal form
 	Violating string     `json:"violating"` // the number of those that violate the invariant
-	ByFaults  []ByFaults `json:"by_faults"` // the same for each number of faults, from none to as many as there can be
-	// with rates of faults, such as --loss, or --curve: an entry for each loss rate
+	ByFaults  []ByFaults `json:"by_faults"` // counts for each number of faults, starting at 0
+	// one entry per loss rate, with --curve or a fault rate such as --loss
 	Probabilities []Chance `json:"probabilities,omitempty"`
-	Diagram       Diagram  `json:"diagram"` // what the counting rests on
+	Diagram       Diagram  `json:"diagram"` // size of the decision diagram
 	Owed
-	Warnings []Diagnostic `json:"warnings"`  // about the program
-	Elapsed  float64      `json:"elapsed_s"` // the seconds that it took
+	Warnings []Diagnostic `json:"warnings"`  // warnings about the program
+	Elapsed  float64      `json:"elapsed_s"` // elapsed time in seconds
 }
 
-// ByFaults has the numbers of scenarios with so many faults.
+// ByFaults counts the scenarios with a given number of faults.
 type ByFaults struct {
 	Faults    int    `json:"faults"`    // the number of faults
 	Scenarios string `json:"scenarios"` // the number of admissible scenarios
 	Violating string `json:"violating"` // the number of those that violate the invariant
 }
 
-// Chance is how likely a violation is at some rates. Probabilities have 10 digits.
+// Chance is the probability of a violation at given fault rates, to 10 digits.
 type Chance struct {
-	Loss       string `json:"loss"`               // the probability that a message is lost; "" where none may be
+	Loss       string `json:"loss"`               // probability of message loss; "" if loss is disabled
 	Crash      string `json:"crash"`              // the probability that a node crashes at a time
-	Late       string `json:"late,omitempty"`     // the probability that a message that is not lost is late, where it may be
-	Copy       string `json:"copy,omitempty"`     // the probability that a message that is not lost comes twice, where it may
-	Restart    string `json:"restart,omitempty"`  // the probability that a node that crashes comes back, where it may
+	Late       string `json:"late,omitempty"`     // probability that a delivered message is delayed, if enabled
+	Copy       string `json:"copy,omitempty"`     // probability that a delivered message is duplicated, if enabled
+	Restart    string `json:"restart,omitempty"`  // probability that a crashed node restarts, if enabled
 	Violating  string `json:"violating"`          // the probability that the scenario is admissible and violates the invariant
 	Admissible string `json:"admissible"`         // the probability that the scenario is admissible
-	Quotient   string `json:"quotient,omitempty"` // the one divided by the other, where the other is not 0
+	Quotient   string `json:"quotient,omitempty"` // violating divided by admissible, unless admissible is 0
 }
 
 // Diagram is the size of the decision diagram.
 type Diagram struct {
-	Nodes   int `json:"nodes"`   // its nodes
-	Choices int `json:"choices"` // its variables
+	Nodes   int `json:"nodes"`   // number of nodes
+	Choices int `json:"choices"` // number of variables
 }
 
 // NewCount returns a tally and probabilities, without warnings and time.

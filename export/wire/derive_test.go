@@ -162,7 +162,7 @@ func (d *derivation) fields(t reflect.Type, s *schema) {
 			p = &schema{Const: Schema}
 		}
 		if p.Description = d.source(t.PkgPath()).fields[t.Name()+"."+f.Name]; key == "schema" {
-			p.Description = "the version of all shapes"
+			p.Description = "version of the output format"
 		} else if p.Description == "" {
 			d.t.Errorf("%v.%s has no comment", t, f.Name)
 		}

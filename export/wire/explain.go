@@ -9,10 +9,10 @@ import (
 // Explain is the result of molly explain: the lineage of tuples in one run.
 type Explain struct {
 	Schema   int            `json:"schema"`
-	Spec     Spec           `json:"spec"`     // under which the scenario is admissible
-	Scenario failure.Faults `json:"scenario"` // what fails in the run
+	Spec     Spec           `json:"spec"`     // the failure model
+	Scenario failure.Faults `json:"scenario"` // the injected faults
 	Graph    Graph          `json:"graph"`    // the lineage
-	Warnings []Diagnostic   `json:"warnings"` // about the program
+	Warnings []Diagnostic   `json:"warnings"` // warnings about the program
 }
 
 // NewExplain returns a graph that explains a run under a scenario, without warnings.
@@ -22,35 +22,33 @@ func NewExplain(spec failure.Spec, nodes []string, s failure.Scenario, g *proven
 
 // Graph is a graph of facts and of the rules that derive them, or do not.
 type Graph struct {
-	// the nodes that were asked for; where no tuple was, for each violation its pre tuple and
-	// its post tuple
+	// the requested nodes; by default, the pre and post tuples of each violation
 	Roots []provenance.NodeID `json:"roots"`
-	Nodes []Node              `json:"nodes"` // all nodes, by their number
+	Nodes []Node              `json:"nodes"` // all nodes, indexed by ID
 }
 
-// Node is a node of the graph. Which keys are there depends on its kind.
+// Node is a node of the graph. Its keys depend on its kind.
 type Node struct {
-	ID       provenance.NodeID        `json:"id"`                 // its number
-	Kind     provenance.Kind          `json:"kind"`               // what it is
-	Relation string                   `json:"relation,omitempty"` // of a tuple or a message
-	Tuple    []*datalog.Value         `json:"tuple,omitempty"`    // of a tuple, a message, or a pattern, in which null is any value
-	Time     int                      `json:"time,omitempty"`     // of a tuple or a rule; of a message, that of sending
+	ID       provenance.NodeID        `json:"id"`                 // node ID
+	Kind     provenance.Kind          `json:"kind"`               // node kind
+	Relation string                   `json:"relation,omitempty"` // relation of a tuple or message
+	Tuple    []*datalog.Value         `json:"tuple,omitempty"`    // arguments; in a pattern, null matches any value
+	Time     int                      `json:"time,omitempty"`     // time of a tuple or rule, or send time of a message
 	Rule     *Rule                    `json:"rule,omitempty"`     // the rule that fires, or does not
 	Vars     map[string]datalog.Value `json:"vars,omitempty"`     // the rule's variables with their values
-	Position *Position                `json:"position,omitempty"` // of a fact of the program
+	Position *Position                `json:"position,omitempty"` // source position of a fact
 	From     *datalog.Value           `json:"from,omitempty"`     // the sender of a message
 	To       *datalog.Value           `json:"to,omitempty"`       // the receiver of a message
-	Fault    *Fault                   `json:"fault,omitempty"`    // what took the message, or makes it late or come twice; the crash or outage; the input
-	Also     *Fault                   `json:"also,omitempty"`     // of a second copy: what makes the first one late
-	Arrives  int                      `json:"arrives,omitempty"`  // of a message that a fault concerns: when it arrives, or would
-	Text     string                   `json:"text,omitempty"`     // what fails in a premise that is false, undefined or unmatched
+	Fault    *Fault                   `json:"fault,omitempty"`    // the fault or input involved
+	Also     *Fault                   `json:"also,omitempty"`     // for a duplicate, the fault that delayed the original
+	Arrives  int                      `json:"arrives,omitempty"`  // actual or scheduled arrival time of a message affected by a fault
+	Text     string                   `json:"text,omitempty"`     // the premise that is false, undefined or unmatched
 	Possible bool                     `json:"possible,omitempty"` // it happens in some other admissible scenario
 	More     int                      `json:"more,omitempty"`     // the number of further bindings, which are not shown
-	// it belongs to one sufficient reason for the roots: one way of a tuple that holds, one
-	// failing premise of a rule that is blocked; the reason for what a minimal counterexample
-	// violates names each of its faults
+	// whether the node is part of one sufficient explanation of the roots, which has one derivation
+	// per tuple and one failing premise per blocked rule
 	Reason   bool                `json:"reason,omitempty"`
-	Children []provenance.NodeID `json:"children,omitempty"` // the nodes that it rests on
+	Children []provenance.NodeID `json:"children,omitempty"` // the nodes that it depends on
 
 	Args []*datalog.Value `json:"args,omitempty"` // schema 2 form of tuple
 	File string           `json:"file,omitempty"` // schema 2 form of position.file
@@ -60,24 +58,24 @@ type Node struct {
 // Rule is a rule of the program.
 type Rule struct {
 	ID       int       `json:"id"`                 // its number, from 0
-	Position *Position `json:"position,omitempty"` // where it is
-	Text     string    `json:"text"`               // the rule, written the usual way
+	Position *Position `json:"position,omitempty"` // source position
+	Text     string    `json:"text"`               // the formatted rule
 
 	File string `json:"file,omitempty"` // schema 2 form of position.file
 	Line int    `json:"line,omitempty"` // schema 2 form of position.line
 }
 
-// Fault is a single fault, or an input that is there.
+// Fault is a single fault or a chosen input.
 type Fault struct {
-	Kind   FaultKind `json:"kind"`             // what it is
-	From   string    `json:"from,omitempty"`   // of an omission, a lateness or a second copy: the sender
-	To     string    `json:"to,omitempty"`     // of an omission, a lateness or a second copy: the receiver
-	Node   string    `json:"node,omitempty"`   // of a crash or an outage: the node
-	Tuple  string    `json:"tuple,omitempty"`  // of an input: the tuple
-	Clause int       `json:"clause,omitempty"` // of an input: the number of its may clause
-	Time   int       `json:"time"`             // of sending, of the crash, of the beginning of the outage, of the input
-	Rounds int       `json:"rounds,omitempty"` // of a lateness: how many rounds late; of a second copy: how many after the first
-	Until  int       `json:"until,omitempty"`  // of an outage: when the node is back
+	Kind   FaultKind `json:"kind"`             // fault kind
+	From   string    `json:"from,omitempty"`   // sender of a lost, delayed or duplicated message
+	To     string    `json:"to,omitempty"`     // receiver of a lost, delayed or duplicated message
+	Node   string    `json:"node,omitempty"`   // node of a crash or outage
+	Tuple  string    `json:"tuple,omitempty"`  // tuple of an input
+	Clause int       `json:"clause,omitempty"` // number of an input's may clause
+	Time   int       `json:"time"`             // time of the send, crash, start of the outage, or input
+	Rounds int       `json:"rounds,omitempty"` // delay in rounds; for a duplicate, relative to the original
+	Until  int       `json:"until,omitempty"`  // restart time of an outage
 }
 
 // FaultKind tells the kinds of faults apart.

@@ -7,37 +7,36 @@ import (
 	"molly/verify"
 )
 
-// Hazard is the result of molly hazard: which faults the failure-free run suggests, and what
-// became of them.
+// Hazard is the result of molly hazard: the fault sets suggested by the fault-free run, and the
+// result of testing each.
 type Hazard struct {
 	Schema     int                 `json:"schema"`
-	Spec       Spec                `json:"spec"`       // what was searched
+	Spec       Spec                `json:"spec"`       // the failure model
 	Negation   provenance.Negation `json:"negation"`   // how the formulas treat negation
-	Outcomes   []Outcome           `json:"outcomes"`   // the tuples that the invariant rests on in the failure-free run
+	Outcomes   []Outcome           `json:"outcomes"`   // tuples that the invariant depends on in the fault-free run
 	Formula    string              `json:"formula"`    // true for the faults that may break the invariant; nK are shared parts
 	Candidates []Candidate         `json:"candidates"` // the minimal admissible solutions of the formula, smallest first
-	// each rule with its role over all admissible executions; empty where a bound came first
+	// role of each rule over all admissible executions; empty if a resource limit was exceeded
 	Rules []RuleRole `json:"rules"`
-	// the messages that may arrive and support no outcome; empty where a bound came first
+	// deliverable messages that support no outcome; empty if a resource limit was exceeded
 	Messages   []MessageRole `json:"messages"`
 	Executions int           `json:"executions"` // the number of concrete runs
 	Owed
-	Complete bool         `json:"complete"`         // these are all candidates, and all were run
-	Reason   string       `json:"reason,omitempty"` // the bound that came first, where it is not complete
-	Warnings []Diagnostic `json:"warnings"`         // about the program
+	Complete bool         `json:"complete"`         // whether all candidates were listed and run
+	Reason   string       `json:"reason,omitempty"` // the limit exceeded, if incomplete
+	Warnings []Diagnostic `json:"warnings"`         // warnings about the program
 }
 
-// Outcome is a tuple that the invariant rests on in the failure-free run.
+// Outcome is a tuple that the invariant depends on in the fault-free run.
 type Outcome struct {
 	Fact
 	// true for the faults that cut every support that the failure-free run shows
 	Formula string `json:"formula"`
-	// the smallest admissible solution of the formula, where there is one
+	// the smallest admissible solution of the formula, if any
 	Hypothesis *failure.Faults `json:"hypothesis,omitempty"`
-	// the fewest admissible faults that really cut the tuple, where any do
+	// a smallest admissible cut set of the tuple, if any
 	Cut *failure.Faults `json:"cut,omitempty"`
-	// the number of sets of so few faults that cut it; left out where they are too many to be
-	// counted
+	// number of cut sets of that size; omitted if there are too many to count
 	Cuts string `json:"cuts,omitempty"`
 }
 
@@ -47,13 +46,13 @@ type Candidate struct {
 	Fate verify.Fate `json:"fate"` // whether its run violates the invariant
 }
 
-// RuleRole is a rule with what it does for the outcomes.
+// RuleRole is a rule and its contribution to the outcomes.
 type RuleRole struct {
 	Rule
 	Role verify.Role `json:"role"` // its role
 }
 
-// MessageRole is what the messages of a relation from one place to another do for the outcomes.
+// MessageRole is the contribution to the outcomes of one relation's messages on one link.
 type MessageRole struct {
 	Relation string        `json:"relation"` // the relation's name
 	From     datalog.Value `json:"from"`     // the sender

@@ -6,7 +6,7 @@ import "molly/dedalus"
 type Lint struct {
 	Schema      int          `json:"schema"`
 	OK          bool         `json:"ok"`          // no program has errors
-	Diagnostics []Diagnostic `json:"diagnostics"` // all findings about all programs
+	Diagnostics []Diagnostic `json:"diagnostics"` // diagnostics for all programs
 }
 
 // NewLint returns the findings about some programs.

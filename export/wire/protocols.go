@@ -5,15 +5,15 @@ import "molly/verify/expect"
 // Protocols is the result of molly protocols.
 type Protocols struct {
 	Schema    int        `json:"schema"`
-	Protocols []Protocol `json:"protocols"` // those that were asked for, or all
+	Protocols []Protocol `json:"protocols"` // the selected protocols
 }
 
 // Protocol is a protocol that ships with molly.
 type Protocol struct {
 	Name     string        `json:"name"`     // its name, such as delivery/ack
-	Title    string        `json:"title"`    // what it is, in a line
-	Spec     Spec          `json:"spec"`     // that of its directive
-	Expected []Expectation `json:"expected"` // what its comments expect
+	Title    string        `json:"title"`    // one-line description
+	Spec     Spec          `json:"spec"`     // the failure model in its directive
+	Expected []Expectation `json:"expected"` // its expectations
 }
 
 // NewProtocols returns a list of protocols.

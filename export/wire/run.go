@@ -13,21 +13,21 @@ import (
 type Run struct {
 	Schema   int            `json:"schema"`
 	Verdict  RunVerdict     `json:"verdict"`  // whether the invariant holds in this run
-	Spec     Spec           `json:"spec"`     // under which the scenario is admissible
-	Scenario failure.Faults `json:"scenario"` // what fails in the run
-	// what holds, relation by relation (--relation and --at choose)
+	Spec     Spec           `json:"spec"`     // the failure model
+	Scenario failure.Faults `json:"scenario"` // the injected faults
+	// tuples by relation, filtered by --relation and --at
 	Relations []Relation `json:"relations,omitzero"`
-	// with --changes, instead of relations: what changes, time by time
+	// with --changes, the changes in each round; replaces relations
 	Changes []Change `json:"changes,omitzero"`
-	// what is sent before EOT
+	// messages sent before EOT
 	Messages []Message `json:"messages"`
-	// the tuples of pre at EOT, where the program defines it
+	// the tuples of pre at EOT, if defined
 	Pre []Tuple `json:"pre,omitzero"`
-	// the tuples of post at EOT, where the program defines it
+	// the tuples of post at EOT, if defined
 	Post []Tuple `json:"post,omitzero"`
 	Violations
-	Vacuous  bool         `json:"vacuous"`  // this run owes nothing
-	Warnings []Diagnostic `json:"warnings"` // about the program
+	Vacuous  bool         `json:"vacuous"`  // whether the invariant is vacuous in this run
+	Warnings []Diagnostic `json:"warnings"` // warnings about the program
 }
 
 // RunVerdict says whether the invariant holds in one run.
@@ -42,7 +42,7 @@ const (
 // Relation is a relation with its tuples.
 type Relation struct {
 	Name   string    `json:"name"`   // the relation's name
-	Tuples []History `json:"tuples"` // what it holds at some time, sorted
+	Tuples []History `json:"tuples"` // tuples that hold at any time, sorted
 }
 
 // History is a tuple with the times at which it holds.
@@ -51,23 +51,23 @@ type History struct {
 	Times []int `json:"times"` // sorted
 }
 
-// Change is what differs from the time before.
+// Change is the difference from the previous round.
 type Change struct {
 	Time int    `json:"time"` // the time
-	New  []Fact `json:"new"`  // what holds, and did not before
-	Gone []Fact `json:"gone"` // what held before, and does not any more
+	New  []Fact `json:"new"`  // added tuples
+	Gone []Fact `json:"gone"` // removed tuples
 }
 
 // Message is a message and whether it arrived.
 type Message struct {
-	Relation string        `json:"relation"` // the relation that it is of
+	Relation string        `json:"relation"` // the relation's name
 	From     datalog.Value `json:"from"`     // the sender
 	To       datalog.Value `json:"to"`       // the receiver
 	Sent     int           `json:"sent"`     // the time of sending
-	Arrived  bool          `json:"arrived"`  // it arrived: at the next time, if arrivals does not say otherwise
-	Tuple    Tuple         `json:"tuple"`    // what it brings
-	// the times at which it arrived, twice where a second copy did; where the specification allows
-	// no more than losses and crashes, it is left out
+	Arrived  bool          `json:"arrived"`  // whether it arrived; in the next round, unless arrivals is set
+	Tuple    Tuple         `json:"tuple"`    // the payload
+	// arrival times, including that of a duplicate; omitted if the failure model has only losses and
+	// crashes
 	Arrivals []int `json:"arrivals,omitempty"`
 }
 

@@ -65,9 +65,9 @@ func JSONSchema(command string) ([]byte, error) {
 		Title   string                     `json:"title"`
 		AnyOf   []reference                `json:"anyOf"`
 		Defs    map[string]json.RawMessage `json:"$defs"`
-	}{Dialect: "https://json-schema.org/draft/2020-12/schema", Title: "What molly prints as JSON", Defs: map[string]json.RawMessage{}}
+	}{Dialect: "https://json-schema.org/draft/2020-12/schema", Title: "JSON output of molly", Defs: map[string]json.RawMessage{}}
 	if command != "" {
-		s.Title = "What molly " + command + " prints as JSON"
+		s.Title = "Output of molly " + command + " in JSON"
 	}
 	for _, d := range documents {
 		if command != "" && d.command != command {

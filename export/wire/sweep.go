@@ -10,12 +10,12 @@ type Sweep struct {
 	Program  []string   `json:"program"`           // the files
 	Nodes    []string   `json:"nodes"`             // the nodes of the runs
 	MaxEOT   int        `json:"max_eot"`           // the largest EOT
-	Crashes  [2]int     `json:"crashes"`           // from how many crashes to how many
-	Stopped  string     `json:"stopped,omitempty"` // what ended the sweep early
+	Crashes  [2]int     `json:"crashes"`           // minimum and maximum number of crashes
+	Stopped  string     `json:"stopped,omitempty"` // reason for stopping early
 	Variants []*Variant `json:"variants"`          // one, or one for each combination of --shift
 }
 
-// Variant is what became of the program with its facts at certain times.
+// Variant is the result for one combination of shifted facts.
 type Variant struct {
 	Shift string        `json:"shift,omitempty"` // the combination
 	Paths []Path        `json:"paths,omitempty"` // a path for each number of crashes
@@ -24,12 +24,12 @@ type Variant struct {
 
 // Path is the path of the LDFI paper for one number of crashes.
 type Path struct {
-	Crashes   int           `json:"crashes"`             // how many nodes may crash
+	Crashes   int           `json:"crashes"`             // maximum number of crashed nodes
 	Ending    sweep.Ending  `json:"ending"`              // how the path ends
-	Minimal   *sweep.Entry  `json:"minimal,omitempty"`   // of a broken path: the specification that breaks
+	Minimal   *sweep.Entry  `json:"minimal,omitempty"`   // the first failing cell of a broken path
 	Largest   *sweep.Entry  `json:"largest,omitempty"`   // the last cell that held, and was not vacuous
-	Transient []sweep.Entry `json:"transient,omitempty"` // the violations that a later EOT cured
-	Cells     []sweep.Entry `json:"cells"`               // all that were tried, in order
+	Transient []sweep.Entry `json:"transient,omitempty"` // violations that disappear at a later EOT
+	Cells     []sweep.Entry `json:"cells"`               // all cells tried, in order
 }
 
 // NewSweep returns the result of a sweep of the files of a program.

@@ -10,10 +10,10 @@ import (
 type Test struct {
 	Schema int        `json:"schema"`
 	OK     bool       `json:"ok"`    // all expectations hold, and all traces are as expected
-	Files  []TestFile `json:"files"` // the files that expect something, in the order in which they were read
-	// the traces that were done again, where there are some
+	Files  []TestFile `json:"files"` // files with expectations, in load order
+	// replayed traces, if any
 	Traces []ReplayedTrace `json:"traces,omitempty"`
-	// with --changed: in what the verdicts differ from the baseline
+	// with --changed, the differences from the baseline
 	Changes []VerdictChange `json:"changes,omitzero"`
 }
 
@@ -21,18 +21,18 @@ type Test struct {
 type TestFile struct {
 	File         string              `json:"file"`         // the file's name
 	OK           bool                `json:"ok"`           // all its expectations hold
-	Errors       []Diagnostic        `json:"errors"`       // malformed expectations, or what is wrong with the program
-	Warnings     []Diagnostic        `json:"warnings"`     // about the program
-	Expectations []TestedExpectation `json:"expectations"` // those that could be read
+	Errors       []Diagnostic        `json:"errors"`       // errors in the program or its expectations
+	Warnings     []Diagnostic        `json:"warnings"`     // warnings about the program
+	Expectations []TestedExpectation `json:"expectations"` // the well-formed expectations
 }
 
-// Expectation is what a comment expects of a program.
+// Expectation is an expected verdict stated in a comment.
 type Expectation struct {
-	Position *Position       `json:"position,omitempty"` // of the comment
-	Name     string          `json:"name,omitempty"`     // tells it from the others of its file, whatever its line
-	Spec     Spec            `json:"spec"`               // under which the verdict is expected
+	Position *Position       `json:"position,omitempty"` // position of the comment
+	Name     string          `json:"name,omitempty"`     // unique within the file and independent of the line number
+	Spec     Spec            `json:"spec"`               // the failure model
 	Expected expect.Verdict  `json:"expected"`           // the verdict
-	Faults   *failure.Faults `json:"faults,omitempty"`   // the counterexample, where the comment names it
+	Faults   *failure.Faults `json:"faults,omitempty"`   // the expected counterexample, if specified
 
 	Line    int            `json:"line,omitempty"`    // schema 2 form of position.line
 	EOT     int            `json:"eot,omitempty"`     // schema 2 form of spec.eot, in protocols only
@@ -42,16 +42,16 @@ type Expectation struct {
 	Verdict expect.Verdict `json:"verdict,omitempty"` // schema 2 form of expected, in protocols only
 }
 
-// TestedExpectation is an expectation and what came of it.
+// TestedExpectation is an expectation and its result.
 type TestedExpectation struct {
 	Expectation
 	OK         bool   `json:"ok"`                    // it holds
-	Problem    string `json:"problem,omitempty"`     // what is not as expected
-	NotReached bool   `json:"not_reached,omitempty"` // a bound ended the command before there was an answer
-	Undecided  bool   `json:"undecided,omitempty"`   // there was no answer in the time for each (--timeout-each)
-	// with --certificates: the file with the certificate of the verdict, where there is one
+	Problem    string `json:"problem,omitempty"`     // description of the mismatch
+	NotReached bool   `json:"not_reached,omitempty"` // a resource limit stopped the command first
+	Undecided  bool   `json:"undecided,omitempty"`   // the search exceeded --timeout-each
+	// with --certificates, the certificate file, if any
 	Certificate string  `json:"certificate,omitempty"`
-	Elapsed     float64 `json:"elapsed_s"` // the seconds that it took
+	Elapsed     float64 `json:"elapsed_s"` // elapsed time in seconds
 }
 
 // NewExpectations returns what comments expect.

@@ -14,51 +14,49 @@ import (
 type Verify struct {
 	Schema  int         `json:"schema"`
 	Verdict verify.Kind `json:"verdict"` // the answer; never certified with --negation ignore
-	// what ended a search that is not complete, or negation ignored
+	// why the search is incomplete, or "negation ignored"
 	Reason   string          `json:"reason,omitempty"`
-	Spec     Spec            `json:"spec"`     // what was searched
+	Spec     Spec            `json:"spec"`     // the failure model
 	Strategy verify.Strategy `json:"strategy"` // how the scenarios were chosen
-	// how negation was treated, where it was not exactly (--negation ignore)
+	// treatment of negation, if inexact (--negation ignore)
 	Negation provenance.Negation `json:"negation,omitempty"`
-	Seed     *uint64             `json:"seed,omitempty"` // of the strategy random
+	Seed     *uint64             `json:"seed,omitempty"` // seed of the random strategy
 	// the number of concrete runs of the search, the failure-free one included
 	Executions int `json:"executions"`
-	// the number of runs that only made a counterexample smaller
+	// the number of runs used to minimize the counterexample
 	MinimizationExecutions int `json:"minimization_executions"`
-	// the number of admissible scenarios in normal form, exactly; but about 1.06e37, where the
-	// time runs out before the digits of a very long one are there
+	// exact number of admissible scenarios in normal form, or an estimate such as "about 1.06e37" if
+	// printing it times out
 	Scenarios string `json:"scenarios"`
 	// the LDFI paper's count, in the same way
 	Combinations string `json:"combinations"`
-	// the counterexample, where one was found, unless with --all
+	// the counterexample, if any; omitted with --all
 	Counterexample *Counterexample `json:"counterexample,omitempty"`
 	Listed         *int            `json:"listed,omitempty"` // with --all: the number of counterexamples
 	Groups         *int            `json:"groups,omitempty"` // with --group: the number of lines before this one
-	// with --all, where the search is not complete: all minimal counterexamples with fewer
-	// faults than that are listed
+	// if a search with --all is incomplete, all minimal counterexamples with fewer faults than this
+	// are listed
 	AllBelow *int `json:"all_below,omitempty"`
-	// end: the invariant was read at EOT only; every time: never was read at every time; both: never
-	// at every time, pre and post at EOT only
+	// when the invariant was checked: "end" (at EOT), "every time" (never), or "both"
 	JudgedAt string `json:"judged_at"`
-	// what may have been violated, and have passed by EOT
+	// possible transient violations that a check at EOT misses
 	Unseen *Unseen `json:"unseen,omitempty"`
 	Owed
-	// no bound and no interrupt cut the search short; else a counterexample is real, but perhaps
-	// not minimal
+	// false if the search was interrupted or exceeded a limit; a counterexample is then valid but
+	// may not be minimal
 	Complete    bool         `json:"complete"`
 	Certificate *Written     `json:"certificate,omitempty"` // with --certificate
-	Warnings    []Diagnostic `json:"warnings"`              // about the program
-	Elapsed     float64      `json:"elapsed_s"`             // the seconds that the search took
+	Warnings    []Diagnostic `json:"warnings"`              // warnings about the program
+	Elapsed     float64      `json:"elapsed_s"`             // search time in seconds
 }
 
-// Counterexample is a scenario and what it violates.
+// Counterexample is a scenario and its violations.
 type Counterexample struct {
 	failure.Faults
 	Violations
 }
 
-// Listed is a line of molly verify --all: a minimal counterexample, as soon as it is known to be
-// the next one in the order of preference.
+// Listed is one line of molly verify --all: the next minimal counterexample in preference order.
 type Listed struct {
 	Schema         int                  `json:"schema"`
 	Counterexample ListedCounterexample `json:"counterexample"` // the counterexample
@@ -67,14 +65,13 @@ type Listed struct {
 // ListedCounterexample is a counterexample of a list.
 type ListedCounterexample struct {
 	Counterexample
-	// with --group: the number of counterexamples that are the same up to a symmetry of the
-	// program, this one included
+	// with --group, the number of symmetric counterexamples, including this one
 	Alike int `json:"alike,omitempty"`
 }
 
-// Unseen is what a verdict may not see.
+// Unseen lists relations that can hide a transient violation.
 type Unseen struct {
-	// relations that make violations and need not keep their tuples
+	// non-persistent relations that cause violations
 	Forgotten []string `json:"forgotten,omitempty"`
 	// relations whose tuples can end a violation
 	TakenBack []string `json:"taken_back,omitempty"`

@@ -6,15 +6,15 @@ import (
 	"runtime/debug"
 )
 
-// Version is the result of molly version: what this molly was built from.
+// Version is the result of molly version: the build information.
 type Version struct {
 	Schema     int    `json:"schema"`
-	Version    string `json:"version"`               // that of the release, else of the module, else devel
-	Commit     string `json:"commit,omitempty"`      // the commit, where molly was built in a git checkout
-	CommitTime string `json:"commit_time,omitempty"` // when that was made
-	Modified   bool   `json:"modified,omitempty"`    // files were changed since
+	Version    string `json:"version"`               // release version, module version, or devel
+	Commit     string `json:"commit,omitempty"`      // the commit, if built from a Git checkout
+	CommitTime string `json:"commit_time,omitempty"` // commit time
+	Modified   bool   `json:"modified,omitempty"`    // whether the checkout had uncommitted changes
 	Go         string `json:"go"`                    // the version of Go
-	Platform   string `json:"platform"`              // the operating system and the processor
+	Platform   string `json:"platform"`              // operating system and architecture
 }
 
 // NewVersion reads what the go command writes into every program: the version of the module,

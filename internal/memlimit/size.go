@@ -31,7 +31,7 @@ func ParseSize(text string, all int64) (int64, error) {
 			}
 		}
 		if factor == 0 {
-			return 0, errors.New("it must be a size such as 500MB or 2GB, or a share such as 80%")
+			return 0, errors.New("it must be a size such as 500MB or 2GB, or a percentage such as 80%")
 		}
 	} else if all <= 0 {
 		return 0, errors.New("the memory of this machine is unknown: give a size, such as 2GB")
@@ -39,9 +39,9 @@ func ParseSize(text string, all int64) (int64, error) {
 	x, err := strconv.ParseFloat(strings.TrimSpace(number), 64)
 	switch bytes := x * factor; {
 	case err != nil || math.IsNaN(x):
-		return 0, errors.New("it must be a size such as 500MB or 2GB, or a share such as 80%")
+		return 0, errors.New("it must be a size such as 500MB or 2GB, or a percentage such as 80%")
 	case share && x > 100:
-		return 0, errors.New("a share is at most 100%")
+		return 0, errors.New("a percentage must be at most 100%")
 	case bytes < 1:
 		return 0, errors.New("it must be more than 0")
 	case bytes >= math.MaxInt64:

@@ -15,7 +15,7 @@ type Exceeded struct {
 }
 
 func (e *Exceeded) Error() string {
-	return fmt.Sprintf("the memory was used up: %s, of %s that were allowed", Format(e.Used), Format(e.Limit))
+	return fmt.Sprintf("memory limit exceeded: %s used, %s allowed", Format(e.Used), Format(e.Limit))
 }
 
 // interval is how often the use is measured.

@@ -17,12 +17,12 @@ const defaultMemory = "80%"
 
 // MemoryFlag adds --max-memory, which Bound reads.
 func MemoryFlag(c *cobra.Command) {
-	c.Flags().String("max-memory", defaultMemory, "stop at this much `memory`: 500MB, 2GB, or a share of the machine's")
+	c.Flags().String("max-memory", defaultMemory, "`memory` limit: 500MB, 2GB, or a percentage of the machine's memory")
 }
 
 // TimeFlag adds --timeout, which Bound reads.
 func TimeFlag(c *cobra.Command) {
-	c.Flags().Duration("timeout", 0, "stop after this `time`, such as 30s or 5m, with the result so far")
+	c.Flags().Duration("timeout", 0, "stop after this `time`, such as 30s or 5m, and print partial results")
 }
 
 // Bound bounds the time of a command that has --timeout, and the memory of one that has

@@ -136,7 +136,7 @@ func TestCheckSetting(t *testing.T) {
 	}{
 		{p, Settings{}, "⟨4,2,0⟩ a,b,c 64 admissible scenarios"},
 		{p, Settings{EOT: &eot, Nodes: &nodes}, "⟨9,2,0⟩ a,b 4 admissible scenarios"},
-		{p, Settings{Nodes: &bad}, "nodes: the name of a node is empty"},
+		{p, Settings{Nodes: &bad}, "nodes: empty node name"},
 		{p, Settings{EFF: &eot, Crashes: &eot}, "EFF is 9, after the end of the run: EOT is 4\n(EOT: from the directive at delivery/simple.ded:3)"},
 		{project(`p("a", "b")@1;`), Settings{}, "⟨6,3,0⟩ a 1 admissible scenario"},
 		{project(`p(1)@1;`), Settings{}, "there are no nodes: no fact begins with a string, and neither the settings nor a directive name any"},
@@ -200,7 +200,7 @@ func rows(x Executed, relation string) string {
 func TestVerify(t *testing.T) {
 	var e Engine
 	v := call[verified](t, &e, "verify", Wanted{simple, false})
-	if v.Kind != "counterexample" || len(v.Found) != 1 || v.Found[0].Name != "{O(a,b,1)}" || v.Found[0].Words[0] != "what a sends to b at time 1 is lost" || v.Document["verdict"] != "counterexample" {
+	if v.Kind != "counterexample" || len(v.Found) != 1 || v.Found[0].Name != "{O(a,b,1)}" || v.Found[0].Words[0] != "messages from a to b at time 1 are lost" || v.Document["verdict"] != "counterexample" {
 		t.Errorf("%+v", v)
 	}
 	all := call[verified](t, &e, "verify", Wanted{simple, true})

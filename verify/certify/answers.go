@@ -22,20 +22,20 @@ func (c *Certificate) Answers(q *Question) error {
 	}
 	switch strong := map[bool]string{true: AllOutcomes, false: FailureFree}[certified]; {
 	case c.Spec.EOT != q.Spec.EOT:
-		return invalid("it is about %v: EOT is %d, and %d is asked for", c.Spec, c.Spec.EOT, q.Spec.EOT)
+		return invalid("the certificate covers %v: EOT is %d, but %d was requested", c.Spec, c.Spec.EOT, q.Spec.EOT)
 	case !same(c.Nodes, q.Nodes):
-		return invalid("it is about the nodes %s, and %s are asked for", strings.Join(c.Nodes, ", "), strings.Join(q.Nodes, ", "))
+		return invalid("the certificate covers nodes %s, but %s were requested", strings.Join(c.Nodes, ", "), strings.Join(q.Nodes, ", "))
 	case c.Outcomes != q.Outcomes && c.Outcomes != strong:
-		return invalid("its outcomes are %s, and %s are asked for", c.Outcomes, q.Outcomes)
+		return invalid("the certificate's outcomes are %s, but %s was requested", c.Outcomes, q.Outcomes)
 	case certified:
 		return c.covers(q)
 	}
 	s, err := q.scenario(c.Faults, nil)
 	if err != nil {
-		return invalid("it is about %v, and under %v %v", c.Spec, q.Spec, err)
+		return invalid("the certificate covers %v, and under %v %v", c.Spec, q.Spec, err)
 	}
 	if len(s.Of(failure.Late)) > 0 && c.Spec.FIFO != q.Spec.FIFO {
-		return invalid("it is about %v, and %v is asked for: links keep order in one of them", c.Spec, q.Spec)
+		return invalid("the certificate covers %v, but %v was requested: only one has FIFO links", c.Spec, q.Spec)
 	}
 	return nil
 }
@@ -58,26 +58,26 @@ func (c *Certificate) covers(q *Question) error {
 		{"restarts", s.Restarts, t.Restarts}, {"crash-until", s.LastCrash(), t.LastCrash()},
 	} {
 		if bound.here < bound.asked {
-			return invalid("it is about %v: %s is %d, and %d is asked for", s, bound.name, bound.here, bound.asked)
+			return invalid("the certificate covers %v: %s is %d, but %d was requested", s, bound.name, bound.here, bound.asked)
 		}
 	}
 	switch {
 	case s.NoLoss && !t.NoLoss:
-		return invalid("it is about %v: nothing is lost, and losses are asked for", s)
+		return invalid("the certificate covers %v, but message loss was requested", s)
 	case !s.Twice && t.Twice:
-		return invalid("it is about %v: nothing arrives twice, and that is asked for", s)
+		return invalid("the certificate covers %v, but duplication was requested", s)
 	case s.FIFO != t.FIFO && t.Delay > 0:
-		return invalid("it is about %v, and %v is asked for: links keep order in one of them", s, q.Spec)
+		return invalid("the certificate covers %v, but %v was requested: only one has FIFO links", s, q.Spec)
 	case s.MaxFaults > 0 && (t.MaxFaults == 0 || s.MaxFaults < t.MaxFaults):
-		return invalid("it is about %v: there are at most %d faults, and more are asked for", s, s.MaxFaults)
+		return invalid("the certificate covers %v: at most %d faults, but more were requested", s, s.MaxFaults)
 	}
 	for _, from := range q.Nodes {
 		if t.Crashes > 0 && t.Crashable.Has(from) && !s.Crashable.Has(from) {
-			return invalid("it is about %v: %s does not crash, and that is asked for", s, failure.QuoteNode(from))
+			return invalid("the certificate covers %v, but crashes of %s were requested", s, failure.QuoteNode(from))
 		}
 		for _, to := range q.Nodes {
 			if from != to && t.Lossy.Has(from, to) && !s.Lossy.Has(from, to) && t.EFF > 1 {
-				return invalid("it is about %v: the link from %s to %s has no faults, and they are asked for", s, failure.QuoteNode(from), failure.QuoteNode(to))
+				return invalid("the certificate covers %v, but faults on the link from %s to %s were requested", s, failure.QuoteNode(from), failure.QuoteNode(to))
 			}
 		}
 	}

@@ -179,7 +179,7 @@ func Parse(file []byte) (*Certificate, error) {
 	}
 	header, complete := bytes.CutSuffix(file[len(first):], []byte(end))
 	if !complete {
-		return nil, errors.New("it is not complete: its last line is not \"-- end\"")
+		return nil, errors.New("the file is truncated: its last line is not \"-- end\"")
 	}
 	c := &Certificate{}
 	header, rest, _ := bytes.Cut(header, []byte("\n"+cnfStart))
@@ -188,19 +188,19 @@ func Parse(file []byte) (*Certificate, error) {
 	fields := json.NewDecoder(bytes.NewReader(header))
 	fields.DisallowUnknownFields()
 	if err := fields.Decode(c); err != nil {
-		return nil, fmt.Errorf("its header cannot be read: %w", err)
+		return nil, fmt.Errorf("invalid header: %w", err)
 	}
 	if err := c.contradiction(); err != nil {
 		return nil, err
 	}
 	if printed := c.Bytes(); !bytes.Equal(printed, file) {
-		return nil, fmt.Errorf("line %d is not written as a certificate is", differ(string(printed), string(file)))
+		return nil, fmt.Errorf("line %d is not in canonical form or was edited", differ(string(printed), string(file)))
 	}
 	n := 0
 	for line := range strings.Lines(c.Proof) {
 		n++
 		if _, _, ok := step(line); !ok {
-			return nil, fmt.Errorf("line %d of the proof is not written as a proof is: %.40q", n, line)
+			return nil, fmt.Errorf("line %d of the proof is malformed: %.40q", n, line)
 		}
 	}
 	return c, nil
@@ -215,11 +215,11 @@ func (c *Certificate) contradiction() error {
 	case !slices.Contains([]string{PrePost, Persistent, Never, PrePostNever}, c.Invariant):
 		return invalid("%.40q is not a kind of invariant", c.Invariant)
 	case certified && len(c.Faults)+len(c.Inputs)+len(c.Violated) > 0:
-		return invalid("its verdict is %s, and it names faults, inputs or what they violate", c.Verdict)
+		return invalid("its verdict is %s, but it lists faults, inputs or violations", c.Verdict)
 	case !certified && len(c.Violated) == 0:
-		return invalid("its verdict is %s, and it names nothing that is violated", c.Verdict)
+		return invalid("its verdict is %s, but it lists no violation", c.Verdict)
 	case !certified && len(c.Loops) > 0:
-		return invalid("its verdict is %s, and it has loops", c.Verdict)
+		return invalid("its verdict is %s, but it has loops", c.Verdict)
 	}
 	for i, l := range c.Loops {
 		if len(l) == 0 || repeats(l) {
@@ -232,24 +232,24 @@ func (c *Certificate) contradiction() error {
 // contradiction says what is wrong with a question whatever the program is.
 func (q *Question) contradiction() error {
 	if q.Outcomes != AllOutcomes && q.Outcomes != FailureFree {
-		return invalid("%.40q is not a kind of outcomes", q.Outcomes)
+		return invalid("invalid outcomes value %.40q", q.Outcomes)
 	}
 	for _, n := range q.Nodes {
 		if n == "" || !utf8.ValidString(n) || strings.ContainsFunc(n, func(c rune) bool { return !unicode.IsPrint(c) }) {
-			return invalid("%.40q is not the name of a node", n)
+			return invalid("invalid node name %.40q", n)
 		}
 	}
 	if repeats(q.Constants) {
-		return invalid("it has a constant twice")
+		return invalid("duplicate constant in the header")
 	}
 	if len(q.Nodes) == 0 || repeats(q.Nodes) {
-		return invalid("it has no nodes, or one of them twice")
+		return invalid("the node list is empty or has duplicates")
 	}
 	if l, err := failure.ParseLinks(string(q.Spec.Lossy)); q.Spec.Lossy != "" && (err != nil || l != q.Spec.Lossy) {
-		return invalid("%.40q is not written as links are", q.Spec.Lossy)
+		return invalid("invalid link list %.40q", q.Spec.Lossy)
 	}
 	if n, err := failure.ParseNodeSet(string(q.Spec.Crashable)); q.Spec.Crashable != "" && (err != nil || n != q.Spec.Crashable) {
-		return invalid("%.40q is not written as nodes are", q.Spec.Crashable)
+		return invalid("invalid node list %.40q", q.Spec.Crashable)
 	}
 	if err := cmp.Or(q.Spec.Validate(len(q.Nodes)), q.Spec.CheckNames(q.Nodes)); err != nil {
 		return invalid("%v", err)

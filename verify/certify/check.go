@@ -49,7 +49,7 @@ func CheckVersion(ctx context.Context, program *dedalus.Program, c *Certificate,
 
 func (c *Certificate) checkVerdict(ctx context.Context, p *datalog.Program, lrat io.Writer) error {
 	if c.Invariant != InvariantOf(p) {
-		return invalid("its invariant is not that of the program")
+		return invalid("its invariant does not match the program")
 	}
 	k, err := newCheck(ctx, p, c.of(p))
 	switch {
@@ -69,13 +69,13 @@ func (c *Certificate) constants(program *dedalus.Program) error {
 	for _, k := range c.Constants {
 		i := slices.Index(all, k)
 		if i < 0 {
-			return invalid("it is about the program with -D %s", k)
+			return invalid("the certificate was issued with -D %s", k)
 		}
 		all = all[i+1:]
 	}
 	for _, k := range replaced {
 		if !slices.Contains(c.Constants, k) {
-			return invalid("it is about the program without -D %s", k)
+			return invalid("the certificate was issued without -D %s", k)
 		}
 	}
 	return nil
@@ -132,7 +132,7 @@ func (k *check) counterexample(ctx context.Context, c *Certificate) error {
 		return err
 	}
 	if len(r.Overflows) > 0 {
-		return invalid("a number does not fit 64 bits in the run of %v: the program has no result", s)
+		return invalid("64-bit integer overflow in the run of %v: the program has no result", s)
 	}
 	var violated []string
 	for _, t := range k.violations(r) {
@@ -174,7 +174,7 @@ func (k *check) certified(ctx context.Context, c *Certificate, lrat io.Writer) e
 		}
 	}
 	if cnf := e.DIMACS(); cnf != c.CNF {
-		return invalid("its clauses are not those of this program and specification: they differ in line %d", differ(cnf, c.CNF))
+		return invalid("its clauses do not match this program and specification: they differ in line %d", differ(cnf, c.CNF))
 	}
 	return e.CheckProof(ctx, c.Proof, lrat)
 }

@@ -83,7 +83,7 @@ func TestFill(t *testing.T) {
 	if number != 1 || x.Name != "{O(a,b,1)}" || x.Kind != Bad || x.Command != "run {O(a,b,1)}" {
 		t.Errorf("%d: %+v", number, x)
 	}
-	if !slices.Equal(x.Tried, []string{"what a sends to b at time 1 is lost"}) {
+	if !slices.Equal(x.Tried, []string{"messages from a to b at time 1 are lost"}) {
 		t.Errorf("tried: %q", x.Tried)
 	}
 	if len(x.Taught) != 1 || !strings.Contains(x.Taught[0], `pre("b", "m") holds, post("b", "m") does not`) || !strings.Contains(x.Taught[0], "the message log from a to b, sent at 1, was lost to") {
