@@ -2,9 +2,13 @@ package lsp
 
 import (
 	"encoding/json"
+	"errors"
 	"net/url"
+	"path/filepath"
 	"strings"
 	"testing"
+
+	"molly/internal/memlimit"
 )
 
 func TestUNCPaths(t *testing.T) {
@@ -39,5 +43,18 @@ func TestDiagnosticsInUnusualDocuments(t *testing.T) {
 		if got := c.diagnostics(name); len(got) != 1 || got[0].Range.Start != (Position{Line: 1, Character: 1}) {
 			t.Errorf("%s: got %v", name, got)
 		}
+	}
+}
+
+func TestMemoryLimitEndsOnlyTheRequest(t *testing.T) {
+	s := newServer(t.Context(), Options{Memory: 1})
+	uri := uriOf(filepath.Join(t.TempDir(), "p.ded"))
+	text := "// molly: eot=3000 eff=3000 crashes=1 restarts=1\np(\"a\")@1; p(N)@next :- p(N);"
+	docs := map[string]*document{pathOf(uri): {uri: uri, path: pathOf(uri), text: newLines(text, UTF8)}}
+	q := &request{s, newSnapshot(s.folders, docs), t.Context()}
+	argument := must(json.Marshal(target{URI: uri}))
+	_, err := q.execute(executeCommandParams{Command: verifyCommand, Arguments: []json.RawMessage{argument}})
+	if _, exceeded := errors.AsType[*memlimit.Exceeded](err); !exceeded || s.ctx.Err() != nil {
+		t.Errorf("request: %v; session: %v", err, s.ctx.Err())
 	}
 }

@@ -90,7 +90,7 @@ func TestCheckCertificateEnds(t *testing.T) {
 		}
 	}
 	args := unending(t)["grounding and encoding"]
-	if problem := ends(t, append(args, "--max-memory", "100MB"), 0, time.Minute, exitInconclusive, "To raise the bound: --max-memory"); problem != "" {
+	if problem := ends(t, append(args, "--max-memory", "100MB"), 0, time.Minute, exitInconclusive, "Raise the limit with --max-memory"); problem != "" {
 		t.Error(problem)
 	}
 }

@@ -2,6 +2,7 @@ package main
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -43,13 +44,15 @@ func (f *scenarioFlags) scenario(e *session) (failure.Scenario, error) {
 }
 
 // bareTwice rewrites a --twice without a value to --twice=yes. Commands that take faults also
-// accept "--twice a:b:1:1", and pflag cannot parse a separate argument that is optional.
+// accept "--twice a:b:1:1" (count takes a probability), and pflag cannot parse a separate
+// argument that is optional.
 func bareTwice(args []string) []string {
 	isValue := func(arg string) bool {
 		fault := strings.Contains(arg, ":") && !strings.HasPrefix(arg, "-") && !strings.HasSuffix(arg, ".ded")
-		return fault || new(flagvalue.YesNo).Set(arg) == nil
+		_, notNumber := strconv.ParseFloat(strings.NewReplacer("%", "", "/", "").Replace(arg), 64)
+		return fault || notNumber == nil || new(flagvalue.YesNo).Set(arg) == nil
 	}
-	if len(args) == 0 || !slices.Contains([]string{"compile", "draw", "explain", "run"}, args[0]) {
+	if len(args) == 0 || !slices.Contains([]string{"compile", "count", "draw", "explain", "run"}, args[0]) {
 		return args
 	}
 	args = slices.Clone(args)

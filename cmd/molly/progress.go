@@ -26,13 +26,15 @@ func (p progress) Tell(e verify.Event) {
 // expected is how many executions there will be; 0 where it is unknown, or where they are so many that a bar would never move.
 func expected(o verify.Options) int64 {
 	const most = 100_000_000
-	switch n := o.Spec.Scenarios(o.Nodes); {
+	switch {
 	case o.Strategy == verify.Random && o.MaxExecutions > 0:
 		return int64(o.MaxExecutions)
 	case o.Strategy == verify.Random:
 		return verify.DefaultMaxExecutions
-	case o.Strategy == verify.Exhaustive && n.IsInt64() && n.Int64() <= most:
-		return n.Int64()
+	case o.Strategy == verify.Exhaustive:
+		if n := o.Spec.Scenarios(o.Nodes); n.IsInt64() && n.Int64() <= most {
+			return n.Int64()
+		}
 	}
 	return 0
 }

@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"bytes"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -78,14 +79,21 @@ func WriteBaseline(w io.Writer, b expect.Baseline) error {
 // ReadBaseline reads what WriteBaseline has written.
 func ReadBaseline(text []byte) (expect.Baseline, error) {
 	var file Baseline
-	if err := json.Unmarshal(textfile.Decode(text), &file); err != nil || file.Version == 0 {
+	text = textfile.Decode(text)
+	if err := json.Unmarshal(text, &file); err != nil || file.Version == 0 {
+		if syntax, ok := err.(*json.SyntaxError); ok {
+			err = fmt.Errorf("line %d: %w", 1+bytes.Count(text[:syntax.Offset], []byte("\n")), err)
+		}
 		return nil, errors.Join(errors.New("not a baseline written by molly test --save-baseline"), err)
 	}
 	if file.Version != baselineVersion {
 		return nil, fmt.Errorf("unsupported baseline version %d (expected %d): recreate it with --save-baseline", file.Version, baselineVersion)
 	}
 	var b expect.Baseline
-	for _, v := range file.Verdicts {
+	for i, v := range file.Verdicts {
+		if v.File == "" || v.Name == "" || v.Verdict == "" {
+			return nil, fmt.Errorf("entry %d needs a file, a name and a verdict", i+1)
+		}
 		b = append(b, expect.Known{File: v.File, Name: v.Name, Program: v.Program, Verdict: expect.Verdict(v.Verdict), Faults: v.Faults, Certificate: v.Certificate})
 	}
 	return b, nil

@@ -33,7 +33,8 @@ func (q *Question) need(l circuit.Lit) solver.Literal {
 	n := l.Node()
 	v := e.variable[n]
 	if v == 0 {
-		if fault, ok := q.circuit.Fault(l); ok {
+		// A fault brings in all delays of its message, which is wasted work after cancellation.
+		if fault, ok := q.circuit.Fault(l); ok && !q.broken {
 			v = q.variable(fault)
 			e.halves[n] = whenTrue | whenFalse
 		} else {

@@ -174,6 +174,9 @@ func Parse(file []byte) (*Certificate, error) {
 		file = append(slices.Clip(bytes.TrimRightFunc(file, unicode.IsSpace)), '\n')
 	}
 	first := file[:bytes.IndexByte(file, '\n')+1]
+	if bytes.HasPrefix(first, []byte("molly certificate ")) && len(bytes.TrimSpace(first)) < len(first)-1 {
+		return nil, errors.New("line 1 has trailing white space, which the format does not allow")
+	}
 	if !slices.Contains([]string{begin, beginWide, beginIdentity}, string(first)) {
 		return nil, ErrNoCertificate
 	}
