@@ -46,18 +46,18 @@ func TestReadErrors(t *testing.T) {
 		{"{\n  \"timer\": 0.1,\n  \"tmier\": 0.1\n}", "3:3: unknown field \"tmier\"; the fields are events, externals, fair, timer, "},
 		{"{\n  \"tmier\": 0.1\n}", "\n    \"tmier\": 0.1\n    ^"},
 		{`{"timer": "often"}`, "1:11: unexpected string: expected a number\n    {\"timer\": \"often\"}\n              ^"},
-		{`{"events": 1.5}`, "1:12: number unexpected 1.5: expected an integer"},
-		{`{"timer": -1}`, "1:11: timer: -1 is no weight"},
-		{`{"timers": {"a": -1}}`, "timers.a: -1 is no weight"},
-		{`{"lose": 1.5}`, "1:10: lose: 1.5 is no probability"},
+		{`{"events": 1.5}`, "1:12: unexpected number 1.5: expected an integer"},
+		{`{"timer": -1}`, "1:11: timer: invalid weight -1"},
+		{`{"timers": {"a": -1}}`, "timers.a: invalid weight -1"},
+		{`{"lose": 1.5}`, "1:10: lose: invalid probability 1.5"},
 		{`{"events": -5}`, "1:12: events: -5 is negative"},
 		{`{"timer": 1, "timer": 2}`, "1:23: timer is set twice"},
 		{`{"commands": {}}`, "1:14: a list […] is expected"},
 		{`{"commands": [{"type": "a"}, {"kind": "b"}]}`, "1:31: unknown field \"kind\"; the fields are type, body, nodes, weight"},
-		{`{"commands": [{"type": ""}]}`, "1:24: commands[0].type: it is empty"},
-		{`{"commands": [{"type": "a", "weight": -2}]}`, "1:39: commands[0].weight: -2 is no weight"},
-		{`{"waits": [{"after": 3, "for": "quiescence"}, {"after": 1, "for": "quiescence"}]}`, "1:57: waits[1].after: waits stand in the order"},
-		{`{"timer": 1 "drop": 2}`, "this is no JSON"},
+		{`{"commands": [{"type": ""}]}`, "1:24: commands[0].type: must not be empty"},
+		{`{"commands": [{"type": "a", "weight": -2}]}`, "1:39: commands[0].weight: invalid weight -2"},
+		{`{"waits": [{"after": 3, "for": "quiescence"}, {"after": 1, "for": "quiescence"}]}`, "1:57: waits[1].after: must be non-negative and in ascending order"},
+		{`{"timer": 1 "drop": 2}`, "invalid JSON"},
 		{`{"timer": 1} x`, "1:14: unexpected text after the plan"},
 	} {
 		_, err := Read([]byte(c.text))
@@ -74,9 +74,9 @@ func TestCheck(t *testing.T) {
 		plan Plan
 		want string
 	}{
-		{Plan{Commands: []Command{{Type: "x", Nodes: []string{"a", "z"}}}}, `commands[0].nodes[1]: unknown node "z"; the system has [ nodes"a" "b"]`},
+		{Plan{Commands: []Command{{Type: "x", Nodes: []string{"a", "z"}}}}, `commands[0].nodes[1]: unknown node "z"; the nodes are ["a" "b"]`},
 		{Plan{Waits: []Wait{{For: "z.up"}}}, `waits[0].for: invalid condition at column 1: unknown node "z"`},
-		{Plan{Drop: -1}, "drop: -1 is no weight"},
+		{Plan{Drop: -1}, "drop: invalid weight -1"},
 		{Plan{Drop: 1}, ""},
 	} {
 		err := c.plan.Check(pingpong.System())

@@ -217,7 +217,7 @@ func TestFiles(t *testing.T) {
 	}
 	_, text := run(t, replay.Read(append(names, "nowhere.trace")), 3)
 	want := `a.trace        unreadable  line 1: the file is empty
-b.trace        unreadable  line 1: this is no trace: its first line has no "format":"molly-trace"
+b.trace        unreadable  line 1: not a trace: the first line lacks "format":"molly-trace"
 notes.txt      unreadable  line 1: the file is empty
 sub/c.trace    unreadable  line 1: invalid expect value "good": expected "violation" or "none"
 sub/d.trace    unreadable  the trace has no events

@@ -71,7 +71,7 @@ func TestCommands(t *testing.T) {
 		t.Errorf("%d: %s", code, out)
 	}
 	for _, c := range []struct{ args, want string }{
-		{"step --never c9.x", `--never: the condition is wrong at column 1: unknown node "c9"`},
+		{"step --never c9.x", `--never: invalid condition at column 1: unknown node "c9"`},
 		{"trace /there/is/no/such.trace", "no such file"},
 		{"step --bogus", "unknown flag"},
 		{"stp", `unknown command "stp"`},
