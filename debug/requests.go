@@ -66,7 +66,7 @@ func (s *Server) post(w http.ResponseWriter, r *http.Request, what string) {
 	if err := json.NewDecoder(r.Body).Decode(&q); err != nil {
 		var long *http.MaxBytesError
 		if errors.As(err, &long) {
-			err = fmt.Errorf("the line exceeds %d MiB", maxBody>>20)
+			err = fmt.Errorf("the body exceeds %d MiB", maxBody>>20)
 		}
 		answer(w, said{Error: "cannot read the request: " + err.Error()})
 		return

@@ -85,25 +85,25 @@ func TestOnlyItsOwnPage(t *testing.T) {
 		{"the page", "GET", url, "", nil, 200, "<!doctype html>"},
 		{"its script", "GET", url + "base.js", "", nil, 200, "use strict"},
 		{"the view", "GET", url + "view", "", nil, 200, `"title":"t"`},
-		{"no token", "GET", "http://" + host + "/", "", nil, 403, "lacks the token"},
-		{"another token", "GET", "http://" + host + "/0123/view", "", nil, 403, "lacks the token"},
+		{"no token", "GET", "http://" + host + "/", "", nil, 403, "invalid token"},
+		{"another token", "GET", "http://" + host + "/0123/view", "", nil, 403, "invalid token"},
 		{"localhost", "GET", url, "", func(r *http.Request) { r.Host = "localhost" + host[strings.LastIndex(host, ":"):] }, 200, "<!doctype"},
-		{"DNS rebinding", "GET", url, "", func(r *http.Request) { r.Host = "evil.example" + host[strings.LastIndex(host, ":"):] }, 403, "own address only"},
-		{"another port", "GET", url, "", func(r *http.Request) { r.Host = "127.0.0.1:1" }, 403, "own address only"},
-		{"another site", "POST", url + "settle", "{}", func(r *http.Request) { r.Header.Set("Origin", "http://evil.example") }, 403, "own page only"},
+		{"DNS rebinding", "GET", url, "", func(r *http.Request) { r.Host = "evil.example" + host[strings.LastIndex(host, ":"):] }, 403, "invalid Host header"},
+		{"another port", "GET", url, "", func(r *http.Request) { r.Host = "127.0.0.1:1" }, 403, "invalid Host header"},
+		{"another site", "POST", url + "settle", "{}", func(r *http.Request) { r.Header.Set("Origin", "http://evil.example") }, 403, "cross-origin"},
 		{"a form", "POST", url + "settle", "a=b", func(r *http.Request) { r.Header.Set("Content-Type", "text/plain") }, 415, "Content-Type must be application/json"},
 		{"no such request", "POST", url + "jump", "{}", nil, 404, ""},
 		{"no such page", "GET", url + "other.html", "", nil, 404, ""},
 		{"out of the folder", "GET", url + "..%2fserver.go", "", nil, 404, ""},
 		{"another method", "PUT", url, "", nil, 405, ""},
-		{"no JSON", "POST", url + "do", "{", nil, 200, "the request cannot be read"},
-		{"too much", "POST", url + "do", `{"type":"` + strings.Repeat("x", maxBody) + `"}`, nil, 200, "the line exceeds 16 MiB"},
+		{"no JSON", "POST", url + "do", "{", nil, 200, "cannot read the request"},
+		{"too much", "POST", url + "do", `{"type":"` + strings.Repeat("x", maxBody) + `"}`, nil, 200, "the body exceeds 16 MiB"},
 		{"no such node", "POST", url + "do", `{"kind":"crash","node":"z"}`, nil, 200, `unknown node \"z\"`},
 		{"no such state", "POST", url + "travel", `{"state":99}`, nil, 200, "unknown state 99"},
 		{"no such message", "POST", url + "do", `{"kind":"deliver","item":"0000000000000001"}`, nil, 200, "no message or timer"},
 		{"no condition", "POST", url + "until", `{"condition":"z.x == 1"}`, nil, 200, "unknown node"},
 		{"no lineage", "POST", url + "why", `{"tuple":"p(a)"}`, nil, 200, "has no lineage"},
-		{"no trace", "POST", url + "open", `{"format":"other"}`, nil, 200, "this is no trace"},
+		{"no trace", "POST", url + "open", `{"format":"other"}`, nil, 200, "not a trace"},
 	} {
 		code, text := ask(t, c.method, c.url, c.body, c.change)
 		if code != c.want || !strings.Contains(text, c.text) {
@@ -118,7 +118,7 @@ func TestSearch(t *testing.T) {
 	if _, text := ask(t, "POST", url+"until", `{"condition":"a.Sent == 100000","steps":60}`, nil); strings.Contains(text, "error") {
 		t.Fatal(text)
 	}
-	if _, text := ask(t, "POST", url+"settle", `{}`, nil); !strings.Contains(text, "a search is under way") {
+	if _, text := ask(t, "POST", url+"settle", `{}`, nil); !strings.Contains(text, "a search is running") {
 		t.Error(text)
 	}
 	if _, text := ask(t, "GET", url+"view", "", nil); !strings.Contains(text, `"search":{"condition":"a.Sent == 100000"`) {
@@ -127,7 +127,7 @@ func TestSearch(t *testing.T) {
 	ask(t, "POST", url+"cancel", "", nil)
 	for begin := time.Now(); time.Since(begin) < time.Minute; {
 		_, text := ask(t, "GET", url+"view", "", nil)
-		if strings.Contains(text, "cancelled: not within") {
+		if strings.Contains(text, "cancelled: not reached") {
 			var v view
 			if err := json.NewDecoder(bytes.NewReader([]byte(text))).Decode(&v); err != nil || v.Current != v.Begun {
 				t.Errorf("%v, state %d", err, v.Current)
@@ -172,7 +172,7 @@ func TestOpen(t *testing.T) {
 		t.Errorf("%d different states: %v", len(seen), seen)
 	}
 	path.Records[5].Type = "another"
-	if err := s.Open(path); err != nil || !strings.Contains(s.view(0).Message, "cannot be followed") || other.Current.Depth != 6 {
+	if err := s.Open(path); err != nil || !strings.Contains(s.view(0).Message, "cannot replay the whole trace") || other.Current.Depth != 6 {
 		t.Errorf("%v, %q, step %d", err, s.message, other.Current.Depth)
 	}
 }

@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-const fuzzTable = "| call | run | events | externals | s |"
+const fuzzTable = "| Target | Run | Events | External events |"
 
 // The runs in docs/fuzz.md are those that find the bugs, with the plans that the samples have.
 func TestFuzzTable(t *testing.T) {

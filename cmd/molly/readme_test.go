@@ -41,7 +41,7 @@ func docPages(t *testing.T) []string {
 
 var (
 	console    = regexp.MustCompile("(?s)```console\n(.*?)```")
-	namedBlock = regexp.MustCompile("(?s)```(?:dedalus\n//|step\n#) (\\S+\\.(?:ded|step))\n.*?```")
+	namedBlock = regexp.MustCompile("(?s)```(?:dedalus\n//|(?:step|python)\n#) (\\S+\\.(?:ded|step|py))\n.*?```")
 )
 
 // A block of a page is the text between its fences; a block of a program or a script whose
@@ -62,12 +62,15 @@ func TestSessions(t *testing.T) {
 			if err := os.CopyFS(filepath.Join(folder, "protocols"), os.DirFS("../../protocols")); err != nil {
 				t.Fatal(err)
 			}
+			if strings.Contains(page, "```python") {
+				preparePython(t, folder)
+			}
 			writePrograms(t, page, folder)
 			t.Chdir(folder)
 			got := console.ReplaceAllStringFunc(page, func(block string) string {
 				shown := console.FindStringSubmatch(block)[1]
 				printed := screened(t, shown)
-				if settle(printed) == settle(shown) {
+				if speed.ReplaceAllString(settle(printed), "-") == speed.ReplaceAllString(settle(shown), "-") {
 					return block // with the times that it shows
 				}
 				t.Logf("shown:\n%s\nprinted:\n%s", shown, printed)
@@ -84,6 +87,29 @@ func TestSessions(t *testing.T) {
 			}
 		})
 	}
+}
+
+// preparePython copies the process samples into dir, or skips the test if Python is missing.
+func preparePython(t *testing.T, dir string) {
+	t.Helper()
+	if _, err := exec.LookPath("python3"); err != nil {
+		t.Skip("python3 is not installed")
+	}
+	if err := os.CopyFS(dir, os.DirFS("../../node/process/samples")); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// expandTraces expands arguments such as dir/*.trace, as a shell would.
+func expandTraces(args []string) (expanded []string) {
+	for _, arg := range args {
+		if files, _ := filepath.Glob(arg); len(files) > 0 && strings.HasSuffix(arg, "*.trace") {
+			expanded = append(expanded, files...)
+		} else {
+			expanded = append(expanded, arg)
+		}
+	}
+	return expanded
 }
 
 // writePrograms writes the files that a page shows into a folder.
@@ -132,7 +158,7 @@ func pipeline(t *testing.T, command string, last int, screen *bytes.Buffer) int 
 		if i < len(stages)-1 {
 			stdout = &bytes.Buffer{}
 		}
-		args := words(stage)
+		args := expandTraces(words(stage))
 		switch {
 		case args[0] == "molly":
 			last = run(args[1:], stdin, stdout, screen)

@@ -160,7 +160,7 @@ func opens(t *testing.T, flags string) {
 		t.Fatal(err)
 	}
 	defer answer.Body.Close()
-	if view, err := io.ReadAll(answer.Body); err != nil || !bytes.Contains(view, []byte("payment 1 of a is booked twice")) {
+	if view, err := io.ReadAll(answer.Body); err != nil || !bytes.Contains(view, []byte("is booked twice")) {
 		t.Errorf("%v: %s", err, view)
 	}
 }

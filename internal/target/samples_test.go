@@ -34,7 +34,7 @@ func TestSamples(t *testing.T) {
 			w.Close()
 			x.Close()
 		}
-		if _, err := Open(t.Context(), []string{s.Name}, Options{Bugs: []string{"none-such"}}); err == nil || !strings.Contains(err.Error(), "--bug none-such: there are") {
+		if _, err := Open(t.Context(), []string{s.Name}, Options{Bugs: []string{"none-such"}}); err == nil || !strings.Contains(err.Error(), "--bug none-such: unknown bug") {
 			t.Errorf("%s: %v", s.Name, err)
 		}
 	}
@@ -46,10 +46,10 @@ func TestFlagsOfSamples(t *testing.T) {
 		o    Options
 		want string
 	}{
-		{[]string{"lock"}, Options{Nodes: []string{"a"}}, "leave out --nodes"},
-		{[]string{"raft"}, Options{Nodes: []string{"0"}}, "there are 1 to 100"},
-		{[]string{"raft"}, Options{Members: 9}, "there are 3 nodes"},
-		{[]string{"delivery/simple"}, Options{Bugs: []string{"race"}}, "are for samples"},
+		{[]string{"lock"}, Options{Nodes: []string{"a"}}, "remove --nodes"},
+		{[]string{"raft"}, Options{Nodes: []string{"0"}}, "between 1 and 100"},
+		{[]string{"raft"}, Options{Members: 9}, "the number of nodes, 3"},
+		{[]string{"delivery/simple"}, Options{Bugs: []string{"race"}}, "apply only to samples"},
 	} {
 		if _, err := Open(t.Context(), c.args, c.o); err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%v: %v, want %s", c.args, err, c.want)
@@ -62,7 +62,7 @@ var update = flag.Bool("update", false, "rewrite the table of docs/nodes.md")
 // docs/nodes.md lists the samples, with their bugs.
 func TestPage(t *testing.T) {
 	var table strings.Builder
-	table.WriteString("| sample | bug | |\n|---|---|---|\n")
+	table.WriteString("| Sample | Bug | Description |\n|---|---|---|\n")
 	for _, s := range Samples() {
 		fmt.Fprintf(&table, "| `%s` | | %s |\n", s.Name, s.About)
 		for _, b := range s.Bugs {

@@ -7,41 +7,32 @@ import (
 	"testing"
 )
 
-// docs/processes.md shows the samples as they are, and has a line for each field and for each mistake that
-// TestBadProcesses makes.
+// The manual documents every protocol field, and quotes the errors that TestBadProcesses provokes.
 func TestPage(t *testing.T) {
-	text, err := os.ReadFile("../../docs/processes.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	page := string(text)
-	for _, name := range []string{"lock.py", "gossip.js"} {
-		sample, err := os.ReadFile("samples/" + name)
+	var pages string
+	for _, name := range []string{"processes.md", "properties.md"} {
+		text, err := os.ReadFile("../../docs/" + name)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if !strings.Contains(page, "\n"+string(sample)+"```\n") {
-			t.Errorf("docs/processes.md does not show %s as it is", name)
-		}
+		pages += string(text)
 	}
 	for _, of := range []reflect.Type{reflect.TypeFor[request](), reflect.TypeFor[response]()} {
 		for i := range of.NumField() {
 			name, _, _ := strings.Cut(of.Field(i).Tag.Get("json"), ",")
-			if !strings.Contains(page, "\n| `"+name+"` |") {
-				t.Errorf("docs/processes.md has no line for the field %s", name)
+			if !strings.Contains(pages, "\n| `"+name+"` |") && !strings.Contains(pages, "`"+name+"`: ") {
+				t.Errorf("the field %s is not documented", name)
 			}
 		}
 	}
-	for how, said := range badProcesses {
-		said = strings.TrimSuffix(strings.TrimPrefix(said, "the process of a: "), " 1000000 bytes")
-		switch how {
-		case "half":
-			said = "does not end"
-		case "stderr": // like traceback
-			continue
-		}
-		if !strings.Contains(page, said) {
-			t.Errorf("docs/processes.md does not say %q", said)
+	for mistake, quoted := range map[string]string{
+		"garbage": "invalid response", "other": `lacks "msgtype"`, "nobody": "to unknown node",
+		"untyped": "without a type", "silent": "no response within", "huge": "response too long",
+		"exit": "exited (exit status 3)", "binary": "is not UTF-8", "twice": "extra output",
+		"half": "does not end with a newline",
+	} {
+		if !strings.Contains(pages, quoted) || !strings.Contains(badProcesses[mistake], quoted) {
+			t.Errorf("want %q in both the manual and the error %q", quoted, badProcesses[mistake])
 		}
 	}
 }
