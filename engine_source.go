@@ -16,6 +16,7 @@ import (
 //go:embed sweep/*.go verify/*.go verify/*/*.go export/*/*.go viz/*.go viz/*/*.go
 //go:embed explore/*.go explore/*/*.go node/*.go node/dedalus/*.go node/predicate/*.go node/trace/*.go
 //go:embed internal/*/*.go playground/engine/*.go playground/wasm/*.go
+//go:embed history/*.go internal/render/*/*.go verify/certify/released.txt
 var engineSource embed.FS
 
 // EngineSource returns the source files from which package playground compiles its WebAssembly
