@@ -5,6 +5,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"molly/internal/dev/volume"
 )
 
 // A page that says something else is caught: every row of every case, changed in
@@ -20,7 +22,9 @@ func TestFailureSheetBites(t *testing.T) {
 					t.Fatalf("the row %q is not there once", line)
 				}
 				for _, wrong := range falsified(row) {
-					changed++
+					if changed++; changed%volume.Of(7, 1) != 0 {
+						continue
+					}
 					if !caught(strings.Replace(body, line, wrong, 1)) {
 						t.Errorf("nobody minds\n%s\nin place of\n%s", wrong, line)
 					}

@@ -95,7 +95,7 @@ func TestLibrary(t *testing.T) {
 		}
 		for _, e := range volume.Every(6, f.Expectations) {
 			name := p.Name + " " + e.Spec.String()
-			if volume.Reduced() && e.Spec.EOT >= 20 || !*library && slices.Contains(slow, name) {
+			if volume.Reduced() && (e.Spec.EOT >= 20 || p.Name == "agreement/paxos-stable") || !*library && slices.Contains(slow, name) {
 				continue
 			}
 			start := time.Now()
