@@ -60,12 +60,12 @@ func (e *session) failed(err error) error {
 		e.Show(dedalus.Diagnostics{text.Overflow(e.Program.Program, program)})
 		ending := "the program has no result under " + e.Spec.String()
 		if !e.single {
-			ending += "\nSee for yourself: " + e.Subject().Command("run", program.Scenario)
+			ending += "\nTo reproduce: " + e.Subject().Command("run", program.Scenario)
 		}
 		return cli.Exit(exitUsage, ending)
 	case errors.As(err, &narrow):
 		e.Show(dedalus.Diagnostics{text.Narrow(e.Program.Program, narrow)})
-		return usageError("the integers of the other engine have 32 bits, from %d to %d: this program needs more under %v",
+		return usageError("the target engine uses 32-bit integers (%d to %d), which this program overflows under %v",
 			-math.MaxInt32, math.MaxInt32, e.Spec)
 	}
 	return err

@@ -42,7 +42,7 @@ func (t *tool) sweepCommand() *cobra.Command {
 	f := sweepFlags{crashes: flagvalue.Interval{From: 0, To: 1}}
 	c := &cobra.Command{
 		Use:   "sweep FILE…",
-		Short: "Find the smallest failure specification that breaks a spec",
+		Short: "Find the smallest failure model that breaks a spec",
 		Args:  needsFiles,
 		RunE:  func(c *cobra.Command, files []string) error { return t.sweep(c, &f, files) },
 	}
@@ -64,7 +64,7 @@ func (t *tool) sweepCommand() *cobra.Command {
 	flags.Var(flagvalue.Former{Flag: flags.Lookup("timeout")}, "for", "alias for --timeout")
 	flags.Lookup("for").Hidden = true
 	f.picture.Register(c, "the first counterexample")
-	f.page.register(c, "the first failing specification")
+	f.page.register(c, "the first counterexample")
 	return c
 }
 

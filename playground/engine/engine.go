@@ -53,7 +53,7 @@ func with[P, R any](f func(*Engine, context.Context, P, Tell) (R, error)) method
 		d := json.NewDecoder(bytes.NewReader(params))
 		d.DisallowUnknownFields()
 		if err := d.Decode(&p); err != nil {
-			return nil, fmt.Errorf("the parameters cannot be read: %w", err)
+			return nil, fmt.Errorf("invalid parameters: %w", err)
 		}
 		return f(e, ctx, p, tell)
 	}
@@ -93,7 +93,7 @@ func (e *Engine) Call(ctx context.Context, name string, params []byte, tell Tell
 func (e *Engine) call(ctx context.Context, name string, params []byte, tell Tell) (result any, err error) {
 	defer func() {
 		if p := recover(); p != nil {
-			err = fmt.Errorf("this is an error of molly itself, not of your program: %v\n%s", p, debug.Stack())
+			err = fmt.Errorf("internal error in molly: %v\n%s", p, debug.Stack())
 		}
 	}()
 	m, known := methods[name]

@@ -139,7 +139,7 @@ func TestCheckSetting(t *testing.T) {
 		{p, Settings{Nodes: &bad}, "nodes: empty node name"},
 		{p, Settings{EFF: &eot, Crashes: &eot}, "EFF is 9, after the end of the run: EOT is 4\n(EOT: from the directive at delivery/simple.ded:3)"},
 		{project(`p("a", "b")@1;`), Settings{}, "⟨6,3,0⟩ a 1 admissible scenario"},
-		{project(`p(1)@1;`), Settings{}, "there are no nodes: no fact begins with a string, and neither the settings nor a directive name any"},
+		{project(`p(1)@1;`), Settings{}, "no nodes: none can be inferred from the facts; list them in the settings or in a directive"},
 	} {
 		c.project.Settings = c.settings
 		r := call[checked](t, &e, "check", Asked{c.project, c.project.Main})
@@ -228,7 +228,7 @@ func TestFailures(t *testing.T) {
 		want   string
 	}{
 		{"verifi", simple, `there is no method "verifi"`},
-		{"verify", Asked{simple, ""}, `the parameters cannot be read: json: unknown field "show"`},
+		{"verify", Asked{simple, ""}, `invalid parameters: json: unknown field "show"`},
 		{"verify", Wanted{project("p(X) :- q(X;"), false}, "1 error in the program"},
 		{"verify", Wanted{overflow, false}, "the program has no result under ⟨70,0,0⟩: "},
 		{"run", Execution{simple, failure.NewScenario(failure.Omit("a", "b", 3)).Faults()}, "this scenario is not admissible under ⟨4,2,0⟩"},

@@ -37,7 +37,7 @@ func progress(tell Tell) func(verify.Event) {
 		case verify.Grounding:
 			words = "evaluating all executions: " + e.Growth.String()
 		case verify.Encoded:
-			words = "asking the solver"
+			words = "solving"
 		}
 		tell(Progress{words, now.Sub(start).Seconds()})
 	}

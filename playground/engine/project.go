@@ -54,8 +54,8 @@ func (s Settings) options() (molly.Options, error) {
 	}
 	err := cmp.Or(
 		read("nodes", s.Nodes, func(text string) (err error) { o.Nodes, err = failure.ParseNodes(text); return err }),
-		read("links that lose", s.Lossy, func(text string) error { return set(&o.Lossy)(failure.ParseLinks(text)) }),
-		read("nodes that crash", s.Crashable, func(text string) error { return set(&o.Crashable)(failure.ParseNodeSet(text)) }),
+		read("lossy links", s.Lossy, func(text string) error { return set(&o.Lossy)(failure.ParseLinks(text)) }),
+		read("crashable nodes", s.Crashable, func(text string) error { return set(&o.Crashable)(failure.ParseNodeSet(text)) }),
 	)
 	return o, err
 }
@@ -150,7 +150,7 @@ func failed(err error) *Failure {
 	case errors.As(err, &wrong):
 		return &Failure{Message: numeral.Count(len(wrong.Diagnostics.Errors()), "error") + " in the program"}
 	case errors.As(err, &none):
-		return &Failure{Message: "there are no nodes: no fact begins with a string, and neither the settings nor a directive name any"}
+		return &Failure{Message: "no nodes: none can be inferred from the facts; list them in the settings or in a directive"}
 	}
 	return &Failure{Message: text.SettingError(err)}
 }
