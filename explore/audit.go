@@ -11,8 +11,8 @@ import (
 
 // A search replays prefixes, so its result is void if the nodes are not deterministic.
 const (
-	recheckInterval = 256  // executions between full re-executions
-	recheckEvents   = 1000 // spent on an execution that covers a new handler
+	recheckInterval = 256 // executions between full re-executions
+	recheckEvents   = 500 // spent on an execution that covers a new handler
 )
 
 // handler identifies a piece of node code.
@@ -39,7 +39,7 @@ func (x *walk) collect() {
 func (x *walk) recheck(ctx context.Context) error {
 	budget := 0
 	if x.newHandler {
-		budget = recheckEvents
+		budget = x.recheckBudget
 	} else if x.resets%recheckInterval != 0 && x.resets&(x.resets-1) != 0 {
 		return nil
 	}
@@ -56,6 +56,9 @@ func sameOutputs(a, b *node.Event) bool {
 
 // requireBounds requires that each named timer and each external event refers to something.
 func (x *walk) requireBounds() {
+	x.coverage.Require("events", x.count.Events > 0, func() string {
+		return "no event is enabled after the setup: raise --fires, or add a command with --do"
+	})
 	for _, f := range x.space.Fires {
 		if f.Type == "" {
 			continue

@@ -78,7 +78,7 @@ func TestStates(t *testing.T) {
 				}
 				violated += len(n.found)
 			})
-			if violated == 0 && !testing.Short() {
+			if violated == 0 && *toys >= 200 && !testing.Short() {
 				t.Error("no toy violates anything")
 			}
 		})

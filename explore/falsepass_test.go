@@ -109,6 +109,10 @@ func TestConditionMistakes(t *testing.T) {
 	}
 	for never, want := range map[string]string{
 		`b.Got == 1`:                           "PASS",
+		`a.Ring != b.Ring`:                     "is never evaluated",
+		`a.Ring > 3`:                           "is never evaluated",
+		`a.Ring != null`:                       "PASS",
+		`not b.Got >= 0`:                       "b is new, so comparisons",
 		`b.got > 0`:                            `did you mean "Got"?`,
 		`b.Got == 1 and a.Trem > 0`:            `did you mean "Term"?`,
 		`a.Got != b.Gto`:                       `did you mean "Got"?`,

@@ -107,6 +107,9 @@ func runSearch(ctx context.Context, s *Space, o Options, run func(*search) error
 	}
 	defer w.world.Close()
 	x := &search{walk: w, ctx: ctx, options: o, result: &Result{Coverage: w.coverage}}
+	if !o.shortest {
+		x.recheckBudget = recheckEvents
+	}
 	x.liveness = w.world.HasLiveness()
 	err = x.begin()
 	if err == nil {

@@ -29,13 +29,14 @@ type walk struct {
 	count  Count
 	items  []*node.Item
 
-	externals  []node.Action // including those of the prefix
-	coverage   *node.Coverage
-	covered    int  // how many events of the world the coverage has
-	injected   bits // the externals that some execution had
-	handlers   map[handler]bool
-	newHandler bool // since the last recheck
-	resets     int
+	externals     []node.Action // including those of the prefix
+	coverage      *node.Coverage
+	covered       int  // how many events of the world the coverage has
+	injected      bits // the externals that some execution had
+	handlers      map[handler]bool
+	newHandler    bool // since the last recheck
+	recheckBudget int
+	resets        int
 }
 
 func newWalk(s *Space) (*walk, error) {

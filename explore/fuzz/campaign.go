@@ -48,7 +48,7 @@ func (c *Campaign) Run(ctx context.Context) (*Result, error) {
 
 func (c *Campaign) runAll(ctx context.Context) (*Result, error) {
 	if c.Plan.Events == 0 {
-		return nil, &FieldError{"events", "missing: set the maximum number of events per run"}
+		return nil, &FieldError{"events", "must be positive: set the maximum number of events per run"}
 	}
 	plan, err := c.Plan.compile(c.System)
 	if err != nil {

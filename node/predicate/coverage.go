@@ -75,6 +75,11 @@ func (c *Cache) Cover(coverage *node.Coverage) {
 		if use.wellTyped || use.mismatch[0] != "" {
 			coverage.Require("types "+term.text, use.wellTyped, func() string { return use.typeError(term) })
 		}
+		if use.onlyNull(term) && !coverage.Single {
+			coverage.Require("types "+term.text, false, func() string {
+				return term.text + " is never evaluated: an operand is null or missing in every state"
+			})
+		}
 		if term.Tuple != nil {
 			use.coverTuple(coverage, term)
 		}
@@ -82,6 +87,19 @@ func (c *Cache) Cover(coverage *node.Coverage) {
 			use.paths[side].cover(coverage, path)
 		}
 	}
+}
+
+// onlyNull reports whether a comparison that ignores null had no other values, as when a protocol
+// never decides. A test for equality with a literal is meaningful on null.
+func (u *termUse) onlyNull(term *notNode) bool {
+	n := term.Compare
+	if n == nil || u.wellTyped || u.mismatch[0] != "" || !u.paths[0].resolved {
+		return false
+	}
+	if n.Right != nil {
+		return u.paths[1].resolved && n.Op != "==" // with ==, that two values never coexist is the property
+	}
+	return strings.ContainsAny(n.Op, "<>")
 }
 
 func (u *termUse) typeError(term *notNode) string {

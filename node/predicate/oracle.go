@@ -3,6 +3,7 @@ package predicate
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"molly/node"
 )
@@ -80,9 +81,23 @@ type never struct{ monitor }
 
 func (o *never) Check(w *node.World, e *node.Event) *node.Violation {
 	if o.invalidate(e); o.holds(w) {
-		return o.violation("never", "holds")
+		return o.violation("never", "holds"+o.absent(w))
 	}
 	return nil
+}
+
+// absent explains a negation that may hold only because a node has no state.
+func (m *monitor) absent(w *node.World) string {
+	if !strings.Contains(m.p.text, "not ") {
+		return ""
+	}
+	for i, name := range m.p.nodes {
+		if w.Status(i) != node.Up && (m.p.Names(name) || m.p.Names("all")) {
+			return fmt.Sprintf(` (%s is %v, so comparisons with its state are false; test @status == "up")`,
+				name, w.Status(i))
+		}
+	}
+	return ""
 }
 
 type eventually struct {
@@ -98,6 +113,9 @@ func (o *eventually) Check(_ *node.World, e *node.Event) *node.Violation {
 func (o *eventually) Unmet(w *node.World) *node.Violation {
 	if o.evaluated = true; o.holds(w) {
 		return nil
+	}
+	if mistake := o.Mistake(); mistake != "" {
+		w.Fail(fmt.Errorf("eventually %s: %s", o.p.text, mistake))
 	}
 	return o.violation("eventually", "does not hold")
 }

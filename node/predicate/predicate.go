@@ -134,7 +134,7 @@ func Parse(text string, nodes []string) (*Predicate, error) {
 	root, err := parser().ParseString("", text)
 	var wrong participle.Error
 	if errors.As(err, &wrong) {
-		hint := wrong.Message()
+		hint := strings.TrimPrefix(wrong.Message(), "lexer: ")
 		if strings.Contains(text, "=") && !strings.ContainsAny(strings.ReplaceAll(text, "==", ""), "<>!") && strings.Contains(strings.ReplaceAll(text, "==", ""), "=") {
 			hint += "; equality is written =="
 		}

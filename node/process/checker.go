@@ -84,6 +84,9 @@ func (o *checker) ask(r request) (reply checkerReply, err error) {
 		if err = decodeStrictly(line, &reply); err == nil && line[0] != '{' {
 			err = errors.New("not an object")
 		}
+		if wrong, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
+			err = fmt.Errorf("unexpected %s", wrong.Value)
+		}
 		if err != nil {
 			err = fmt.Errorf(`invalid reply %s: expected {} or {"violation": TEXT}: %w`, excerpt(line), err)
 		}

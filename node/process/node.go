@@ -45,7 +45,11 @@ func (n *Node) ask(r request) node.Effect {
 	line, err := n.c.ask(r)
 	if err == nil {
 		var e node.Effect
-		if e, n.state, err = effect(line, n.names); err == nil {
+		var state json.RawMessage
+		if e, state, err = effect(line, n.names); err == nil {
+			if state != nil || r.Kind == "start" { // a response without a state leaves it unchanged
+				n.state = state
+			}
 			return e
 		}
 	}
