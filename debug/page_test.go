@@ -239,7 +239,7 @@ func TestBadProcess(t *testing.T) {
 	}
 	p := visit(t, ctx, serve(t, x, Options{Title: "bad"}))
 	p.keys(kb.Enter)
-	p.Wait(`document.querySelector("#nodes .broken") && document.querySelector("#nodes .broken").textContent.includes("which is no response")`)
+	p.Wait(`document.querySelector("#nodes .broken") && document.querySelector("#nodes .broken").textContent.includes("invalid response")`)
 	if n := p.Text(`document.querySelectorAll("#nodes img, #nodes script, #nodes b").length + document.title`); n != "0bad: molly debug" {
 		t.Errorf("what a process says became markup: %s", n)
 	}
@@ -286,7 +286,7 @@ func TestLineageInThePage(t *testing.T) {
 	p.Wait(`document.getElementById("detail-body").textContent.includes("a message from a arrived")`)
 	p.Picture("why")
 	p.Text(`explain('bcast("c", _)')`)
-	p.Wait(`document.getElementById("detail-body").textContent.includes("has done no step")`)
+	p.Wait(`document.getElementById("detail-body").textContent.includes("took no step")`)
 }
 
 // A long history is drawn as far as it is to be seen, and going to another branch is quick.

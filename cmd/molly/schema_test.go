@@ -201,8 +201,13 @@ func TestOutputFitsSchema(t *testing.T) {
 		{Spec: failure.Spec{EOT: 1}, Nodes: []string{"a"}, Verdict: expect.Certified},
 	})[0]
 	j.encode(t, "test", late)
+	none := map[string]bool{}
 	other := node.Violation{Fingerprint: "p", Text: "p holds", Nodes: []int{0}}
 	j.encode(t, "fuzz", wire.NewFuzz([]string{"lock"}, 1, []string{"a"}, &fuzz.Result{
+		Coverage: &node.Coverage{
+			Messages: none, Timers: none, Operations: none, Conditions: none,
+			Warnings: map[string]bool{"unknown key": true},
+		},
 		Broken: 1, WhyBroken: "exit status 2", Violations: []*fuzz.Violation{{Violation: other, Differs: &trace.Difference{What: "the type"}}},
 	}, nil, time.Second))
 	j.encode(t, "minimize", wire.NewMinimize("long.trace", "", &reduce.Result{
