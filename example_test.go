@@ -256,7 +256,7 @@ func ExampleQuestion_Sweep() {
 }
 
 func ExampleTest() {
-	files, err := molly.Sources{}.Tests(ctx, nil, "delivery/simple") // or a folder of yours
+	files, err := molly.Sources{}.Tests(ctx, nil, "delivery/simple") // or a directory
 	if err != nil {
 		log.Fatal(err)
 	}

@@ -1,0 +1,70 @@
+package docs_test
+
+import (
+	"cmp"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+var (
+	fenced      = regexp.MustCompile("(?s)```.*?```")
+	link        = regexp.MustCompile(`\]\(([^)#:]*)(?:#([^)]*))?\)`)
+	heading     = regexp.MustCompile(`(?m)^#+ (.*)$`)
+	punctuation = regexp.MustCompile(`[^\pL\pN _-]`)
+)
+
+// Relative links resolve, including their fragments.
+func TestLinks(t *testing.T) {
+	for _, page := range append(glob(t, "*.md"), glob(t, "../*.md")...) {
+		for _, m := range link.FindAllStringSubmatch(prose(t, page), -1) {
+			target := filepath.Join(filepath.Dir(page), cmp.Or(m[1], filepath.Base(page)))
+			if _, err := os.Stat(target); err != nil {
+				t.Errorf("%s: broken link: %v", page, err)
+			} else if m[2] != "" && !hasAnchor(prose(t, target), m[2]) {
+				t.Errorf("%s: %s has no anchor #%s", page, target, m[2])
+			}
+		}
+	}
+}
+
+func TestIndexListsEveryPage(t *testing.T) {
+	index := prose(t, "README.md")
+	for _, page := range glob(t, "*.md") {
+		if page != "README.md" && !strings.Contains(index, "]("+page+")") {
+			t.Errorf("docs/README.md does not link to %s", page)
+		}
+	}
+}
+
+func glob(t *testing.T, pattern string) []string {
+	t.Helper()
+	names, err := filepath.Glob(pattern)
+	if err != nil || len(names) == 0 {
+		t.Fatalf("no files match %s: %v", pattern, err)
+	}
+	return names
+}
+
+// prose returns a page without its code blocks.
+func prose(t *testing.T, page string) string {
+	t.Helper()
+	text, err := os.ReadFile(page)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return fenced.ReplaceAllString(string(text), "")
+}
+
+// hasAnchor looks for an explicit anchor or one that GitHub derives from a heading.
+func hasAnchor(text, anchor string) bool {
+	for _, m := range heading.FindAllStringSubmatch(text, -1) {
+		title := punctuation.ReplaceAllString(strings.ToLower(m[1]), "")
+		if strings.ReplaceAll(title, " ", "-") == anchor {
+			return true
+		}
+	}
+	return strings.Contains(text, `<a id="`+anchor+`">`)
+}
