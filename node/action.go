@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"time"
 )
 
 // Kind is a kind of action.
@@ -71,13 +72,14 @@ type Action struct {
 	Type string          // command
 	Body json.RawMessage // start, command, change, set-state
 	Lost bool            // restart: stable storage is lost, too
-	Seed uint64          // start: seeds the node's random numbers; see Seeded
+	Seed uint64          // start: seeds the node's random numbers (see Seeded); other steps: overrides that seed
+	At   time.Duration   // virtual time, in a timed execution; see Clocked
 }
 
 // Equal reports whether two actions are the same.
 func (a Action) Equal(b Action) bool {
 	return a.Kind == b.Kind && a.ID == b.ID && a.Item == b.Item && a.Node == b.Node && a.To == b.To &&
-		a.Type == b.Type && a.Lost == b.Lost && a.Seed == b.Seed && bytes.Equal(a.Body, b.Body)
+		a.Type == b.Type && a.Lost == b.Lost && a.Seed == b.Seed && a.At == b.At && bytes.Equal(a.Body, b.Body)
 }
 
 // Name is the name of the n-th external action like this one, from 0 on, or of one on an item.

@@ -25,6 +25,9 @@ type Coverage struct {
 	requirements map[string]string // by key: the problem, or "" once it is met
 }
 
+// SampledWarning is the warning of a node that draws random numbers.
+const SampledWarning = "the nodes' random choices are sampled, not enumerated"
+
 // Coverer is an invariant checker that reports what it evaluated.
 type Coverer interface {
 	// Cover adds the checker's execution so far to the coverage.
@@ -71,7 +74,7 @@ func (c *Coverage) Gaps() []string {
 // Add adds the events of a world from an index on, and what its checkers have evaluated.
 func (c *Coverage) Add(w *World, from int) {
 	for _, e := range w.events[from:] {
-		c.addEvent(e)
+		c.AddEvent(e)
 	}
 	c.Checked = c.Checked || len(w.oracles)+len(w.Operations()) > 0
 	for _, op := range w.Operations() {
@@ -90,7 +93,8 @@ func (c *Coverage) Add(w *World, from int) {
 	}
 }
 
-func (c *Coverage) addEvent(e *Event) {
+// AddEvent adds one event. Use it with a streaming world, which retains none.
+func (c *Coverage) AddEvent(e *Event) {
 	for _, it := range e.Sent {
 		mark(c.Messages, it.Type, false)
 	}
@@ -108,7 +112,7 @@ func (c *Coverage) addEvent(e *Event) {
 		})
 	}
 	for _, step := range e.Suffix {
-		c.addEvent(step)
+		c.AddEvent(step)
 	}
 }
 

@@ -16,6 +16,8 @@ type Item struct {
 	Body     any
 	Key      Key
 	Cause    int // the index of the event that made it
+
+	Size, QueueLimit int // see Message
 }
 
 // Event is an action that was done, and what came of it.
@@ -38,6 +40,7 @@ type Event struct {
 	Violation *Violation
 
 	Ops    []history.Event // client operations that the node invoked or completed
+	Timers []Timer         // Effect.Set, with the durations
 	Suffix []*Event        // stabilize: the events of the fair schedule
 
 	rejected error

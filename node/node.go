@@ -2,6 +2,7 @@ package node
 
 import (
 	"encoding/json"
+	"time"
 
 	"molly/history"
 )
@@ -75,6 +76,10 @@ type Message struct {
 	Type string
 	Body any // is written as JSON; whoever sends or receives it must not change it
 	Key  Key
+
+	// Size is in bytes. If QueueLimit is not zero, the message is dropped when more than that many
+	// bytes would be queued on its link. Untimed searches ignore both.
+	Size, QueueLimit int
 }
 
 // Timer is a timer that a node sets. A node has at most one of each type.
@@ -82,6 +87,12 @@ type Timer struct {
 	Type string
 	Body any
 	Key  Key
+
+	// In a timed simulation, the timer fires after After plus a random part of Jitter. If both are
+	// zero, the simulation chooses. A pending timer with the same body keeps its deadline unless
+	// Reset is true. Untimed searches ignore all three.
+	After, Jitter time.Duration
+	Reset         bool
 }
 
 // Key tells how like two messages of the same type are, when an execution is replayed in another order. A

@@ -31,7 +31,7 @@ func (w *World) VisibleState(i int) json.RawMessage {
 	}
 	if err != nil {
 		w.Fail(fmt.Errorf("the state of %s after event %d cannot be encoded as JSON: %w",
-			w.System.Nodes[i], len(w.events)-1, err))
+			w.System.Nodes[i], w.nextIndex()-1, err))
 		return nil
 	}
 	return text

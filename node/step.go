@@ -12,7 +12,10 @@ import (
 // step lets a node take a step, and does what it answers.
 func (w *World) step(e *Event, answer func() Effect) {
 	if seeded, ok := w.nodes[e.Node].(Seeded); ok {
-		seeded.Seed(Combine(w.seeds[e.Node], uint64(e.ID)))
+		seeded.Seed(Combine(cmp.Or(e.Seed, w.seeds[e.Node]), uint64(e.ID)))
+	}
+	if clocked, ok := w.nodes[e.Node].(Clocked); ok {
+		clocked.SetClock(w.clock(e))
 	}
 	effect := w.answer(e, answer)
 	w.record(e, &effect)
@@ -24,6 +27,7 @@ func (w *World) step(e *Event, answer func() Effect) {
 	for _, kind := range effect.Clear {
 		w.forget(e, func(it *Item) bool { return it.Timer && it.To == e.Node && it.Type == kind })
 	}
+	e.Timers = effect.Set
 	for _, t := range effect.Set {
 		w.set(e, t)
 	}
@@ -47,6 +51,7 @@ func (w *World) step(e *Event, answer func() Effect) {
 		it := &Item{
 			ID:   named(uint64(e.ID), 0, uint64(m.To), HashString(m.Type), uint64(nth)),
 			From: e.Node, To: m.To, Type: m.Type, Body: m.Body, Key: m.Key, Cause: e.Index,
+			Size: m.Size, QueueLimit: m.QueueLimit,
 		}
 		w.insert(it, len(w.pending))
 		e.Sent = append(e.Sent, it)
@@ -72,19 +77,16 @@ func (w *World) record(e *Event, effect *Effect) {
 	w.checkOperations(e)
 }
 
-// set sets a timer. One that is set already, with the same body, goes on as it is: nobody can tell the
-// difference, for there is no clock.
+// set sets a timer. One that is set already, with the same body, keeps its ID. Its deadline is
+// up to the scheduler.
 func (w *World) set(e *Event, t Timer) {
-	for _, it := range w.pending {
-		if it.Timer && it.To == e.Node && it.Type == t.Type {
-			if keyOf(it.Key, it.Body).Bytes == keyOf(t.Key, t.Body).Bytes {
-				e.Renewed = append(e.Renewed, it)
-				return
-			}
-			w.remove(it)
-			e.Gone = append(e.Gone, it)
-			break
+	if it := w.Timer(e.Node, t.Type); it != nil {
+		if keyOf(it.Key, it.Body).Bytes == keyOf(t.Key, t.Body).Bytes {
+			e.Renewed = append(e.Renewed, it)
+			return
 		}
+		w.remove(it)
+		e.Gone = append(e.Gone, it)
 	}
 	it := &Item{
 		ID:    named(uint64(e.ID), 1, HashString(t.Type)),

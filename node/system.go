@@ -46,6 +46,13 @@ type System struct {
 	// Jobs overrides the default number of concurrent executions.
 	Jobs int
 
+	// Goal is the default stopping condition of a timed simulation, or nil.
+	Goal *Goal
+	// Stagger has, by node, the longest random delay of its start in a timed simulation.
+	Stagger []time.Duration
+	// TimedOrder can restrict timed simulations to FIFO links, as over TCP, although Order is Any.
+	TimedOrder Order
+
 	watchdog *watchdog
 }
 

@@ -6,6 +6,7 @@ import (
 	"io"
 	"slices"
 	"sync/atomic"
+	"time"
 
 	"molly/history"
 )
@@ -35,6 +36,11 @@ type World struct {
 	stabilized bool
 	cleanups   []func()
 	running    atomic.Pointer[Event] // the step in progress, for the watchdog
+
+	clocks    []time.Duration // by node; nil until a step has a time
+	streaming bool
+	timers    [][]*Item // by node, if streaming
+	discarded int       // events, if streaming
 }
 
 // Status tells whether a node takes steps.
@@ -90,7 +96,10 @@ func (w *World) begin() {
 	w.seeds, w.history = make([]uint64, n), history.History{}
 	w.warnings, w.err, w.stabilized = nil, nil, false
 	w.System.watchdog.track(w, true)
-	if w.System.Oracle != nil {
+	w.clocks, w.discarded = nil, 0
+	if w.streaming {
+		w.timers = make([][]*Item, n)
+	} else if w.System.Oracle != nil {
 		w.oracles = flatten(w.System.Oracle())
 	}
 }
@@ -228,18 +237,25 @@ func (w *World) Do(a Action) (*Event, error) {
 		return nil, errors.New("no event can follow stabilize")
 	}
 	if a.Kind == Stabilize {
+		if w.streaming {
+			return nil, errors.New("a streaming world cannot stabilize")
+		}
 		return w.stabilize(a), nil
 	}
 	e, step, err := w.prepare(a)
 	if err != nil {
 		return nil, err
 	}
-	e.Index = len(w.events)
+	e.Index = w.nextIndex()
 	w.running.Store(e)
 	if step != nil {
 		w.step(e, step)
 	}
-	w.events = append(w.events, e)
+	if w.streaming {
+		w.discarded++
+	} else {
+		w.events = append(w.events, e)
+	}
 	if e.Violation == nil {
 		e.Violation = w.oracles.Check(w, e)
 	}
@@ -369,7 +385,7 @@ func (w *World) prepareItem(e *Event) (*Event, func() Effect, error) {
 		w.times[it.ID]++
 		e.ID = a.Name(w.times[it.ID])
 		made := *it
-		made.ID, made.Cause = e.ID, len(w.events)
+		made.ID, made.Cause = e.ID, w.nextIndex()
 		w.insert(&made, slices.Index(w.pending, it)+1)
 		e.Sent = []*Item{&made}
 	case Change:
@@ -382,7 +398,7 @@ func (w *World) prepareItem(e *Event) (*Event, func() Effect, error) {
 		}
 		e.ID = a.Name(0)
 		made := *it
-		made.ID, made.Body, made.Key, made.Cause = e.ID, body, Key{}, len(w.events)
+		made.ID, made.Body, made.Key, made.Cause = e.ID, body, Key{}, w.nextIndex()
 		at := slices.Index(w.pending, it)
 		w.remove(it)
 		w.insert(&made, at)
@@ -402,20 +418,10 @@ func (e *GoneError) Error() string {
 	return fmt.Sprintf("%v: no message or timer %v is pending", e.Action.Kind, e.Action.Item)
 }
 
-func (w *World) insert(it *Item, at int) {
-	w.byID[it.ID] = it
-	w.pending = slices.Insert(w.pending, at, it)
-}
-
-func (w *World) remove(it *Item) {
-	delete(w.byID, it.ID)
-	i := slices.Index(w.pending, it)
-	w.pending = slices.Delete(w.pending, i, i+1)
-}
-
 // forget takes items out of what is pending, as gone by an event.
 func (w *World) forget(e *Event, gone func(*Item) bool) {
-	w.pending = slices.DeleteFunc(w.pending, func(it *Item) bool {
+	list := w.listOf(e.Node)
+	*list = slices.DeleteFunc(*list, func(it *Item) bool {
 		if !gone(it) {
 			return false
 		}

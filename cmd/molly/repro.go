@@ -18,6 +18,7 @@ import (
 	"molly/internal/process"
 	"molly/internal/repro"
 	"molly/internal/repro/demi"
+	"molly/internal/repro/macepc"
 	"molly/internal/terminal"
 	"molly/protocols"
 )
@@ -34,16 +35,19 @@ type reproFlags struct {
 func (t *tool) reproCommand() *cobra.Command {
 	var f reproFlags
 	c := &cobra.Command{
-		Use:       "repro figure11|figure12|figure13|all|demi",
-		Short:     "Reproduce the experiments of the LDFI and DEMi papers",
-		ValidArgs: append(repro.Names(), "demi"),
+		Use:       "repro figure11|figure12|figure13|all|demi|macepc",
+		Short:     "Reproduce the experiments of the LDFI, DEMi and MacePC papers",
+		ValidArgs: append(repro.Names(), "demi", "macepc"),
 		Args:      cobra.MatchAll(cobra.ExactArgs(1), cobra.OnlyValidArgs),
 		RunE: func(c *cobra.Command, args []string) error {
 			if args[0] == "demi" {
 				return t.reproDEMi(c, &f)
 			}
+			if args[0] == "macepc" {
+				return t.reproMacePC(c, &f)
+			}
 			if name := given(c, "seeds", "executions"); name != "" {
-				return usageError("--%s applies only to demi", name)
+				return usageError("--%s does not apply to the LDFI figures", name)
 			}
 			return t.repro(c.Context(), &f, args[0])
 		},
@@ -52,7 +56,7 @@ func (t *tool) reproCommand() *cobra.Command {
 	process.MemoryFlag(c)
 	process.TimeFlag(c)
 	c.Flags().DurationVar(&f.limit, "for", 120*time.Second, "`time` limit for each search and sweep")
-	c.Flags().IntVar(&f.demi.Seeds, "seeds", 10, "demi: minimize `N` executions per bug")
+	c.Flags().IntVar(&f.demi.Seeds, "seeds", 10, "demi: minimize `N` executions per bug; macepc: analyze with N seeds")
 	c.Flags().IntVar(&f.demi.Executions, "executions", 1000,
 		"demi: limit each of the paper's minimization methods to `N` executions")
 	f.plot.Register(c, "the figure's plot")
@@ -111,6 +115,24 @@ func (t *tool) reproDEMi(c *cobra.Command, f *reproFlags) error {
 		return err
 	}
 	return t.writeFigures(f, repro.DEMi, fmt.Sprintf("--seeds %d --executions %d", f.demi.Seeds, f.demi.Executions), figures)
+}
+
+// reproMacePC repeats the experiments of the MacePC paper.
+func (t *tool) reproMacePC(c *cobra.Command, f *reproFlags) error {
+	if name := given(c, "for", "draw", "report", "executions"); name != "" {
+		return usageError("--%s does not apply to macepc", name)
+	}
+	seeds := f.demi.Seeds
+	if seeds < 1 {
+		return usageError("--seeds must be at least 1")
+	}
+	p := terminal.NewProgress(t.Stderr, 0)
+	defer p.End()
+	figures, err := macepc.Measure(c.Context(), seeds, p.Say, t.printFigure)
+	if err != nil {
+		return err
+	}
+	return t.writeFigures(f, repro.MacePC, fmt.Sprintf("--seeds %d", seeds), figures)
 }
 
 // given is the first of some flags that is on the command line, or "".

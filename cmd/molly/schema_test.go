@@ -307,6 +307,9 @@ var rare = map[string]string{
 
 // unusual are commands that print what is there in some cases only.
 const unusual = `
+perf randtree --train 0 --runs 20 --save-baseline baseline.json --json
+perf randtree --bug race --baseline baseline.json --json
+perf randtree --bug race --train 0 --json
 fuzz lock --bug any-unlock --runs 50 --until 0 --save traces --json
 verify delivery/simple --trace simple.trace --json
 explore lock --never 'c1.Holds > 0' -o held.trace --json

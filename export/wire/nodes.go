@@ -28,6 +28,12 @@ type (
 	Followed        = nodejson.Followed
 	Trace           = nodejson.Trace
 	TraceEvent      = nodejson.TraceEvent
+	Perf            = nodejson.Perf
+	PerfAnomaly     = nodejson.PerfAnomaly
+	PerfWait        = nodejson.PerfWait
+	PerfEvent       = nodejson.PerfEvent
+	PerfCorrelation = nodejson.PerfCorrelation
+	PerfChange      = nodejson.PerfChange
 )
 
 // NewExplore returns the result of an exploration, without its violation.

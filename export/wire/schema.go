@@ -27,6 +27,7 @@ var documents = []document{
 	{"count", []any{Count{}}},
 	{"sweep", []any{Sweep{}}},
 	{"fuzz", []any{Fuzz{}}},
+	{"perf", []any{Perf{}}},
 	{"minimize", []any{Minimize{}}},
 	{"explore", []any{Explore{}}},
 	{"test", []any{Test{}}},

@@ -64,7 +64,7 @@ func (s *Set) Commands() []*cobra.Command {
 	})
 	list := []*cobra.Command{
 		s.debugCommand(), s.stepCommand(), s.traceCommand(), s.fuzzCommand(),
-		s.minimizeCommand(), s.replayCommand(), s.exploreCommand(),
+		s.minimizeCommand(), s.replayCommand(), s.exploreCommand(), s.perfCommand(),
 	}
 	for _, c := range list {
 		process.MemoryFlag(c)

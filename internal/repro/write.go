@@ -15,8 +15,9 @@ import (
 
 // The pages.
 const (
-	LDFI = "reproduction"
-	DEMi = "reproduction-demi"
+	LDFI   = "reproduction"
+	DEMi   = "reproduction-demi"
+	MacePC = "reproduction-macepc"
 )
 
 // Write writes the page of a name to a folder, and beside it a folder with the tables and plots of its figures. It returns what it

@@ -29,7 +29,7 @@ func (f *flags) register(set *pflag.FlagSet) {
 	set.StringArrayVarP(&o.Define, "define", "D", nil,
 		"Dedalus: override a constant, as `NAME=VALUE` (repeatable)")
 	set.VarP(&f.eot, "eot", "t", "Dedalus: local time of each node's last step (0: unlimited)")
-	set.VarP(&f.nodes, "nodes", "N", "node names; for raft, the number of nodes")
+	set.VarP(&f.nodes, "nodes", "N", "node names; for raft and the overlay samples, the number of nodes")
 	set.IntVar(&o.Members, "members", 0, "raft: start with only `N` nodes as members")
 	set.StringArrayVar(&o.Bugs, "bug", nil,
 		"enable a sample's `bug`; an unknown name lists them (repeatable)")

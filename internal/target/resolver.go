@@ -71,6 +71,8 @@ var examples = map[string]string{
 	"step": `  echo 'until some log("c", _)' | molly step delivery/simple`,
 	"fuzz": `  molly fuzz raft --nodes 5 --bug 42 --save traces
   molly fuzz --process a="python3 node.py" --process b="python3 node.py" --never 'a.x > 3'`,
+	"perf": `  molly perf randtree --bug race
+  molly perf raft --nodes 5 --timer election=150ms..151ms --until 'any.role == "leader"'`,
 	"minimize": `  molly minimize long.trace raft --nodes 5 --bug 42`,
 	"explore": `  molly explore raft --fires 0 --fires S1.election=1 --fires S2.election=1
   molly explore commit/2pc --eot 3 --do 'crash C'

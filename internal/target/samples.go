@@ -9,6 +9,7 @@ import (
 	"molly/explore/fuzz"
 	"molly/internal/command"
 	"molly/node"
+	"molly/node/actor"
 	"molly/node/sample/lock"
 	"molly/node/sample/pingpong"
 	"molly/node/sample/primarybackup"
@@ -23,6 +24,7 @@ type Sample struct {
 	Bugs        []Bug
 	Commands    []string // that its nodes take
 	Plan        fuzz.Plan
+	sized       bool // accepts --nodes
 	make        func(o Options, bugs map[string]bool) (*node.System, error)
 }
 
@@ -31,7 +33,7 @@ type Bug struct{ Name, About string }
 
 // Samples are the targets that come with the tool.
 func Samples() []Sample {
-	return []Sample{
+	return append([]Sample{
 		{
 			Name: "pingpong", About: "two nodes that send a ping and a pong",
 			Plan: network(500),
@@ -42,7 +44,9 @@ func Samples() []Sample {
 			Bugs: []Bug{{"any-unlock", "the server accepts a stale Unlock"}},
 			Plan: crashes(network(500), 0.005),
 			make: func(_ Options, bugs map[string]bool) (*node.System, error) {
-				return lock.System(lock.Options{AnyUnlock: bugs["any-unlock"]}), nil
+				s := lock.System(lock.Options{AnyUnlock: bugs["any-unlock"]})
+				s.Goal = actor.Goal("every client has held the lock", func(c *lock.Client) bool { return c.Seen > 0 })
+				return s, nil
 			},
 		},
 		{
@@ -68,12 +72,13 @@ func Samples() []Sample {
 		{
 			Name: "raft", About: "Raft with membership changes",
 			Bugs: raftBugs(), Commands: []string{"Request", "AddServer", "RemoveServer"}, Plan: raft.Plan(), make: newRaft,
+			sized: true,
 		},
 		{
 			Name: "spark", About: "a model of a standalone Apache Spark cluster",
 			Bugs: sparkBugs(), Commands: []string{"Submit", "RunJob"}, Plan: spark.Plan(), make: newSpark,
 		},
-	}
+	}, overlays()...)
 }
 
 // network is a plan of so many events in which nodes go on, and the network loses and doubles messages, and splits.
@@ -120,7 +125,7 @@ func (s Sample) open(o Options) (*command.Target, error) {
 		}
 		bugs[name] = true
 	}
-	if s.Name != "raft" && (len(o.Nodes) > 0 || o.Members > 0) {
+	if !s.sized && (len(o.Nodes) > 0 || o.Members > 0) {
 		return nil, fmt.Errorf("%s has a fixed set of nodes: remove --nodes and --members", s.Name)
 	}
 	system, err := s.make(o, bugs)

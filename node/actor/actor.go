@@ -13,7 +13,7 @@
 package actor
 
 // Actor is a node's part of a protocol. Its methods must not wait, read a clock or draw random numbers
-// except from [Context.Rand],
+// except from [Context.Now] and [Context.Rand],
 // and must not let the order of a map's iteration show: the same steps must give the same answers.
 type Actor interface {
 	// Start is the first step.

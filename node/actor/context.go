@@ -22,7 +22,7 @@ type Context struct {
 func (c *Context) Rand() *rand.Rand {
 	if c.random == nil {
 		c.random = rand.New(rand.NewPCG(c.n.seed, 0))
-		c.effect.Warnings = append(c.effect.Warnings, "the nodes' random choices are sampled, not enumerated")
+		c.effect.Warnings = append(c.effect.Warnings, node.SampledWarning)
 	}
 	return c.random
 }

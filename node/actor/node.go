@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
+	"time"
 
 	"molly/node"
 )
@@ -17,6 +18,7 @@ type actor struct {
 	it      Actor
 	storage storage
 	seed    uint64 // of the current step
+	now     time.Duration
 }
 
 var _ node.Editor = (*actor)(nil)

@@ -3,6 +3,7 @@ package actor
 import (
 	"encoding/json"
 	"reflect"
+	"time"
 
 	"molly/history"
 	"molly/node"
@@ -30,6 +31,9 @@ type Config struct {
 	Mask func(message any) string
 	// Model specifies the operations of Context.Invoke. The default is history.Register.
 	Model *history.Model
+	// Goal and Stagger configure timed simulations; see node.System.
+	Goal    *node.Goal
+	Stagger []time.Duration
 }
 
 // system is a Config, looked up quickly.
@@ -45,6 +49,7 @@ func System(c Config) *node.System {
 	s := &system{config: c, number: map[string]int{}, messages: newRegistry(c.Messages), commands: newRegistry(c.Commands)}
 	out := &node.System{
 		Name: c.Name, Nodes: c.Nodes, Order: c.Order, Oracle: c.Oracle, Model: c.Model,
+		Goal: c.Goal, Stagger: c.Stagger,
 		New:    func(i int) node.Node { return newActor(s, i) },
 		Decode: func(kind string, text json.RawMessage) (any, error) { return s.changed(kind, text) },
 	}

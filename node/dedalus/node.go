@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"time"
 
 	"molly/datalog"
 	"molly/eval"
@@ -33,12 +34,15 @@ func (n *Node) Time() int { return n.next.Time - 1 }
 // Holds is all that held at the node's last step, sorted. It must not be changed.
 func (n *Node) Holds() []datalog.Fact { return n.closed }
 
+// tickPeriod is the default time between the steps of a node in a timed simulation.
+const tickPeriod = 10 * time.Millisecond
+
 // ticking is the timer of the next step, where there is one.
 func (n *Node) ticking() []node.Timer {
 	if until := n.target.options.Until; until > 0 && n.next.Time > until {
 		return nil
 	}
-	return []node.Timer{{Type: Tick, Key: node.Key{Bytes: 1, Masked: 1}}}
+	return []node.Timer{{Type: Tick, Key: node.Key{Bytes: 1, Masked: 1}, After: tickPeriod}}
 }
 
 // Start sets the first tick. There is nothing to tell a node: its program knows all.

@@ -16,7 +16,11 @@ type Message struct{ *pb.Message }
 
 // sent is a message of raft, on its way.
 func sent(m *pb.Message) node.Message {
-	return node.Message{To: int(m.GetTo()) - 1, Type: kind(m.GetType()), Body: Message{m}, Key: key(m)}
+	size := len(m.GetSnapshot().GetData()) // only the payload counts
+	for _, e := range m.GetEntries() {
+		size += len(e.GetData())
+	}
+	return node.Message{To: int(m.GetTo()) - 1, Type: kind(m.GetType()), Body: Message{m}, Key: key(m), Size: size}
 }
 
 // received is a message as a node gets it. Raft changes fields of a message that it forwards, and which entries it has, but

@@ -35,6 +35,9 @@ type Node struct {
 
 	timeout      int   // in heartbeats; 0 means none
 	snapshotWait []int // per peer: heartbeats until its last snapshot is reported as failed
+
+	timed     bool
+	contested uint64 // the latest term in which it saw several candidates
 }
 
 var _ node.Node = (*Node)(nil)
@@ -116,8 +119,7 @@ func (n *Node) install(s *pb.Snapshot) {
 
 // Deliver steps a message.
 func (n *Node) Deliver(_ int, m node.Message) node.Effect {
-	body := received(m.Body.(Message).Message)
-	return n.step(func() error { return n.raw.Step(body) })
+	return n.stepMessage(received(m.Body.(Message).Message))
 }
 
 // Fire fires a timer.
@@ -125,7 +127,7 @@ func (n *Node) Fire(t node.Timer) node.Effect {
 	if t.Type == Beat {
 		return n.step(n.tick)
 	}
-	return n.step(n.raw.Campaign)
+	return n.step(n.campaign)
 }
 
 // step calls raft, and does all that follows.
@@ -163,8 +165,10 @@ func (n *Node) step(call func() error) node.Effect {
 
 // The timers that a step sets, and those that it clears.
 var (
-	followerSets   = []node.Timer{{Type: Elect, Key: node.Key{Bytes: 1, Masked: 1}}}
-	leaderSets     = []node.Timer{{Type: Beat, Key: node.Key{Bytes: 1, Masked: 1}}}
+	followerSets   = []node.Timer{{Type: Elect, After: electionTimeout, Jitter: electionTimeout, Key: timerKey}}
+	followerResets = []node.Timer{{Type: Elect, After: electionTimeout, Jitter: electionTimeout, Key: timerKey, Reset: true}}
+	leaderSets     = []node.Timer{{Type: Beat, After: heartbeatInterval, Key: timerKey}}
+	timerKey       = node.Key{Bytes: 1, Masked: 1}
 	followerClears = []string{Beat}
 	leaderClears   = []string{Elect}
 )

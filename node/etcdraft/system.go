@@ -31,7 +31,7 @@ func System(o Options) (*node.System, error) {
 	if o.Nodes < 1 || o.Members < 1 || o.Members > o.Nodes {
 		return nil, fmt.Errorf("invalid cluster of %d members and %d nodes: expected 1 <= members <= nodes", o.Members, o.Nodes)
 	}
-	s := &node.System{Name: "etcdraft", Order: o.Order, Decode: decode}
+	s := &node.System{Name: "etcdraft", Order: o.Order, Decode: decode, Goal: elected}
 	if o.Raft != "" {
 		s.Name += " " + o.Raft
 	}

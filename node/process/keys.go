@@ -21,6 +21,12 @@ var responseKeys = map[string][]string{
 	"Oddity reply": {"send-messages", "set-timeouts", "cleared-timeouts", "state-updates", "states"},
 }
 
+// timingKeys are optional and affect only timed simulations, so a near miss is only a warning.
+var timingKeys = map[string][]string{
+	"messages": {"size_bytes", "queue_bytes"},
+	"timeouts": {"after_ms", "jitter_ms", "reset"},
+}
+
 // synonyms are plausible guesses that edit distance does not find.
 var synonyms = map[string]string{
 	"timers": "timeouts", "timer": "timeouts", "set-timeouts": "timeouts", "set": "timeouts",
@@ -51,7 +57,7 @@ func checkKeys(name string, text json.RawMessage) (warnings []string, err error)
 	known := responseKeys[name]
 	for _, key := range slices.Sorted(maps.Keys(object)) {
 		lower := strings.ToLower(key) // encoding/json ignores case
-		if !slices.Contains(known, lower) {
+		if !slices.Contains(known, lower) && !slices.Contains(timingKeys[name], lower) {
 			meant := intendedKey(lower, object[key], known)
 			if name == "Oddity reply" && !slices.Contains(known, meant) {
 				meant = oddityKeys[lower]

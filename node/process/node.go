@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+	"time"
 
 	"molly/node"
 )
@@ -21,6 +22,7 @@ type Node struct {
 	allowExit bool
 	dir       string // outlives a process that dies
 	seed      uint32
+	now       time.Duration
 }
 
 var _ node.Node = (*Node)(nil)
@@ -39,9 +41,12 @@ type source interface {
 // Seed sets the seed of the next request. It has 32 bits, which every language can use exactly.
 func (n *Node) Seed(seed uint64) { n.seed = max(1, uint32(seed)) }
 
+// SetClock sets the virtual time of the next request.
+func (n *Node) SetClock(now time.Duration) { n.now = now }
+
 // ask runs a step. A process that fails is stopped.
 func (n *Node) ask(r request) node.Effect {
-	r.Seed = n.seed
+	r.Seed, r.Now = n.seed, float64(n.now)/float64(time.Millisecond)
 	line, err := n.c.ask(r)
 	if err == nil {
 		var e node.Effect

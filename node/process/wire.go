@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 	"unicode/utf8"
 
 	"molly/history"
@@ -24,8 +25,9 @@ type request struct {
 	From    string          `json:"from,omitempty"`
 	Type    string          `json:"type,omitempty"`
 	Body    json.RawMessage `json:"body,omitempty"`
-	Dir     string          `json:"dir,omitempty"`  // start: the node's stable storage
-	Seed    uint32          `json:"seed,omitempty"` // for the step's random numbers
+	Dir     string          `json:"dir,omitempty"`    // start: the node's stable storage
+	Seed    uint32          `json:"seed,omitempty"`   // for the step's random numbers
+	Now     float64         `json:"now_ms,omitempty"` // virtual time
 
 	// The fields of a check request.
 	Event  *trace.Record              `json:"event,omitempty"`
@@ -41,10 +43,17 @@ type response struct {
 		To   string          `json:"to"`
 		Type string          `json:"type"`
 		Body json.RawMessage `json:"body"`
+
+		Size       uint32 `json:"size_bytes"`
+		QueueLimit uint32 `json:"queue_bytes"`
 	} `json:"messages"`
 	Timeouts []struct {
 		Type string          `json:"type"`
 		Body json.RawMessage `json:"body"`
+
+		After  *float64 `json:"after_ms"`
+		Jitter float64  `json:"jitter_ms"`
+		Reset  bool     `json:"reset"`
 	} `json:"timeouts"`
 	Cleared []string `json:"cleared"`
 	Notes   []string `json:"notes"`
@@ -112,16 +121,30 @@ func effect(line []byte, nodes []string) (e node.Effect, state json.RawMessage, 
 		if m.Type == "" {
 			return node.Effect{}, nil, errors.New("sent a message without a type")
 		}
-		e.Send = append(e.Send, node.Message{To: to, Type: m.Type, Body: body(m.Body), Key: key(m.Body)})
+		e.Send = append(e.Send, node.Message{
+			To: to, Type: m.Type, Body: body(m.Body), Key: key(m.Body),
+			Size: int(m.Size), QueueLimit: int(m.QueueLimit),
+		})
 	}
 	for _, t := range r.Timeouts {
 		if t.Type == "" {
 			return node.Effect{}, nil, errors.New("set a timeout without a type")
 		}
-		e.Set = append(e.Set, node.Timer{Type: t.Type, Body: body(t.Body), Key: key(t.Body)})
+		timer := node.Timer{
+			Type: t.Type, Body: body(t.Body), Key: key(t.Body), Jitter: milliseconds(t.Jitter), Reset: t.Reset,
+		}
+		if t.After != nil {
+			timer.After = max(milliseconds(*t.After), time.Nanosecond) // zero means unspecified
+		}
+		e.Set = append(e.Set, timer)
 	}
 	e.Clear, e.Notes = r.Cleared, r.Notes
 	return e, compact(r.State), nil
+}
+
+// milliseconds converts a duration. A negative one has already elapsed.
+func milliseconds(ms float64) time.Duration {
+	return time.Duration(min(max(ms, 0)*float64(time.Millisecond), float64(node.MaxDuration)))
 }
 
 // body is a body that a message has; one that is not there is none.

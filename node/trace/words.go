@@ -124,7 +124,11 @@ func (t *Trace) Text(w io.Writer) error {
 // Text writes an event in words, and below it what came of it.
 func (r Record) Text(w io.Writer) error {
 	var b bytes.Buffer
-	fmt.Fprintf(&b, "%d  %s\n", r.N, r)
+	fmt.Fprintf(&b, "%d  %s", r.N, r)
+	if r.At > 0 {
+		fmt.Fprintf(&b, "  (at %.6f s)", r.At.Seconds())
+	}
+	b.WriteByte('\n')
 	for _, op := range r.Ops {
 		fmt.Fprintf(&b, "    %v\n", op)
 	}

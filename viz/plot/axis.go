@@ -11,6 +11,7 @@ import (
 type Axis struct {
 	Label string
 	Log   bool // only numbers above 0 are then drawn
+	Whole bool // ticks only at integers
 }
 
 // scale places numbers along a part of the paper.
@@ -62,7 +63,7 @@ func (s scale) at(n float64) float64 {
 // step is a round distance between ticks.
 func (s scale) step() float64 {
 	span := s.high - s.low
-	if span == 0 {
+	if span == 0 || s.Whole && span <= 8 {
 		return 1
 	}
 	step := math.Pow(10, math.Floor(math.Log10(span)))

@@ -108,12 +108,22 @@ var allowed = map[string]string{
 	"playground/wasm":                        "playground/engine",
 	"lsp":                                    "molly datalog dedalus dedalus/format dedalus/syntax eval export/text failure internal/memlimit internal/numeral provenance verify verify/expect",
 
+	// Performance analysis in virtual time.
+	"explore/perf":                 "explore/reduce internal/nearest node node/predicate node/trace",
+	"internal/render/perfview":     "explore/perf internal/numeral node node/trace viz/plot viz/scene",
+	"internal/repro/macepc":        "explore/perf internal/render/perfview internal/repro internal/target node/sample/pastry viz/scene",
+	"node/sample/internal/overlay": "node/actor",
+	"node/sample/bamboo":           "node node/actor node/sample/internal/overlay",
+	"node/sample/bullet":           "node node/actor node/sample/internal/overlay",
+	"node/sample/chord":            "node node/actor node/sample/internal/overlay",
+	"node/sample/pastry":           "node node/actor node/sample/internal/overlay",
+
 	// The command layer that molly and node/host share.
-	"internal/command":         "datalog debug dedalus explore explore/fuzz explore/reduce explore/replay explore/schedule export/junit export/junit/traces export/steps internal/atomicfile internal/browse internal/cli internal/flagvalue internal/numeral internal/process internal/render/nodejson internal/render/nodetext internal/render/sariflog internal/shard internal/shell internal/terminal internal/textfile internal/usage node node/predicate node/script node/session node/trace viz/lamport viz/steps node/process",
+	"internal/command":         "datalog debug dedalus explore explore/fuzz explore/reduce explore/replay explore/schedule export/junit export/junit/traces export/steps internal/atomicfile internal/browse internal/cli internal/flagvalue internal/numeral internal/process internal/render/nodejson internal/render/nodetext internal/render/sariflog internal/shard internal/shell internal/terminal internal/textfile internal/usage node node/predicate node/script node/session node/trace viz/lamport viz/steps node/process explore/perf internal/render/perfview viz/scene viz/svg",
 	"internal/cli":             "dedalus export/github internal/flagvalue internal/numeral internal/process internal/render/sariflog internal/shell internal/terminal viz/format viz/scene",
 	"internal/shell":           "",
 	"internal/render/ansi":     "",
-	"internal/render/nodejson": "explore explore/fuzz explore/reduce explore/replay explore/schedule node node/trace",
+	"internal/render/nodejson": "explore explore/fuzz explore/reduce explore/replay explore/schedule node node/trace explore/perf",
 	"internal/render/nodetext": "datalog dedalus explore/replay internal/render/ansi internal/shell node",
 	"internal/render/sariflog": "datalog dedalus explore/replay node node/trace",
 
@@ -133,7 +143,7 @@ var allowed = map[string]string{
 	"internal/excerpt":      "",
 	"internal/nearest":      "",
 	"internal/process":      "internal/memlimit",
-	"internal/target":       "datalog explore/fuzz failure internal/cli internal/command internal/flagvalue internal/nearest molly node node/dedalus node/process node/sample/lock node/sample/pingpong node/sample/primarybackup node/sample/raft node/sample/randtree node/sample/spark internal/shell",
+	"internal/target":       "datalog explore/fuzz failure internal/cli internal/command internal/flagvalue internal/nearest molly node node/dedalus node/process node/sample/lock node/sample/pingpong node/sample/primarybackup node/sample/raft node/sample/randtree node/sample/spark internal/shell node/actor node/sample/bamboo node/sample/bullet node/sample/chord node/sample/pastry",
 	"internal/terminal":     "",
 	"internal/flagvalue":    "dedalus failure internal/nearest internal/shell protocols viz/scene",
 	"internal/man":          "",

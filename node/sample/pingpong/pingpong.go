@@ -4,6 +4,7 @@ package pingpong
 
 import (
 	"fmt"
+	"time"
 
 	"molly/node"
 	"molly/node/actor"
@@ -31,7 +32,7 @@ func (p *Player) Start(c *actor.Context) {
 func (p *Player) ping(c *actor.Context) {
 	p.Sent = p.Answered + 1
 	c.Send("b", Ping{p.Sent})
-	c.Set("again")
+	c.Reset("again", time.Second, 0)
 }
 
 // Message answers a ping, and sends the next one after a pong.
@@ -57,6 +58,7 @@ func System() *node.System {
 		Name: "pingpong", Nodes: []string{"a", "b"},
 		New:      func(string) actor.Actor { return &Player{} },
 		Messages: []any{Ping{}, Pong{}},
+		Goal:     actor.Goal("ten pings are answered", func(p *Player) bool { return p.Answered >= 10 }),
 		Oracle:   func() node.Oracle { return oracle{} },
 	})
 }

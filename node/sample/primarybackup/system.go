@@ -94,6 +94,7 @@ func System(bugs Bugs) *node.System {
 			}
 			return &Client{}
 		},
+		Goal:     actor.Goal("every client has completed four operations", func(x *Client) bool { return x.Done >= 4 }),
 		Messages: []any{Ping{}, Current{}, Request{}, Reply{}, Transfer{}, Transferred{}, Forward{}, Forwarded{}},
 	})
 }

@@ -6,8 +6,15 @@ package raft
 
 import (
 	"slices"
+	"time"
 
 	"molly/node/actor"
+)
+
+// Durations in a timed simulation.
+const (
+	electionTimeout   = 150 * time.Millisecond
+	heartbeatInterval = 50 * time.Millisecond
 )
 
 // The roles of a server.
@@ -96,7 +103,7 @@ func (s *Server) follow(c *actor.Context, term int) {
 	s.Role, s.Votes, s.Match, s.Next = Follower, nil, nil, nil
 	c.Clear("heartbeat")
 	c.Clear("retry")
-	c.Set("election")
+	c.Reset("election", electionTimeout, electionTimeout)
 }
 
 // Timer stands for election, or sends heartbeats.
@@ -104,16 +111,23 @@ func (s *Server) Timer(c *actor.Context, name string) {
 	s.changed = 0
 	switch name {
 	case "election":
-		c.Set("election")
+		c.Reset("election", electionTimeout, electionTimeout)
 		if slices.Contains(s.Members(), c.Name()) {
 			s.Role, s.Term, s.Voted, s.Votes = Candidate, s.Term+1, c.Name(), []string{c.Name()}
 			s.stand(c)
 		}
 	case "heartbeat":
 		s.replicate(c)
-		c.Set("heartbeat")
+		c.SetAfter("heartbeat", heartbeatInterval)
 	case "retry":
 		s.stand(c)
+	}
+}
+
+// postponeElection restarts the pending election timer, which matters only in a timed simulation.
+func postponeElection(c *actor.Context) {
+	if c.Now() > 0 {
+		c.Reset("election", electionTimeout, electionTimeout)
 	}
 }
 
@@ -143,7 +157,7 @@ func (s *Server) elected(c *actor.Context) {
 	s.Role, s.Votes = Leader, nil
 	c.Clear("election")
 	c.Clear("retry")
-	c.Set("heartbeat")
+	c.SetAfter("heartbeat", heartbeatInterval)
 	c.Note("leads term %d", s.Term)
 	if s.bugs.SelfInit {
 		c.Send(c.Name(), Led{s.Term})
@@ -254,6 +268,7 @@ func (s *Server) vote(c *actor.Context, from string, m RequestVote) {
 	granted := m.Term == s.Term && (s.Voted == "" || s.Voted == from) && fresh && s.Role == Follower
 	if granted && !(s.bugs.ForgetVote && stood) {
 		s.Voted = from
+		postponeElection(c)
 	}
 	c.Send(from, Vote{s.Term, granted})
 }
@@ -277,6 +292,7 @@ func (s *Server) appendFrom(c *actor.Context, from string, m Append) {
 	if m.Term > s.Term || s.Role != Follower {
 		s.follow(c, m.Term)
 	}
+	postponeElection(c)
 	agrees := m.PrevIndex <= len(s.Log) && s.term(m.PrevIndex) == m.PrevTerm
 	if s.bugs.ZeroPrev && m.PrevIndex == 1 {
 		agrees = len(s.Log) > 0

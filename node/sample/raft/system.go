@@ -39,7 +39,10 @@ func System(o Options) *node.System {
 			return []string{}
 		},
 		Oracle: func() node.Oracle { return oracle{raftsafety.New(names)} },
-		Mask:   mask,
+		Goal: actor.Goal("every member has committed an entry", func(s *Server) bool {
+			return s.Commit > 0 || len(s.Members()) == 0
+		}),
+		Mask: mask,
 	})
 }
 

@@ -9,6 +9,7 @@ package randtree
 
 import (
 	"slices"
+	"time"
 
 	"molly/node"
 	"molly/node/actor"
@@ -16,6 +17,13 @@ import (
 
 // Degree is how many children a peer has at most.
 const Degree = 2
+
+// Durations in a timed simulation.
+const (
+	joinTimeout   = 50 * time.Millisecond
+	recoveryDelay = 10 * time.Second
+	startWindow   = 150 * time.Millisecond
+)
 
 // What a peer is.
 const (
@@ -67,7 +75,7 @@ func (p *Peer) Start(c *actor.Context) {
 func (p *Peer) join(c *actor.Context, target string, down bool) {
 	p.State, p.Parent, p.Target, p.Down = Joining, "", target, down
 	c.Send(target, Join{down})
-	c.Set("join")
+	c.Reset("join", joinTimeout, 0)
 }
 
 // joined ends a join.
@@ -127,7 +135,7 @@ func (p *Peer) asked(c *actor.Context, from string, down bool) {
 		if p.accept(c, from) {
 			p.joined(c, "")
 			if p.Fitter != "" {
-				c.Set("recover")
+				c.SetAfter("recover", recoveryDelay)
 			}
 		}
 	case p.Parent == "" && from < c.Name():
@@ -160,7 +168,7 @@ type Options struct {
 
 // System is five peers, A to E. B is the first root, and the others ask it.
 func System(o Options) *node.System {
-	return actor.System(actor.Config{
+	s := actor.System(actor.Config{
 		Name: "randtree", Nodes: []string{"A", "B", "C", "D", "E"},
 		New:      func(string) actor.Actor { return &Peer{race: o.Race} },
 		Messages: []any{Join{}, Accepted{}, Redirect{}, Lead{}, Remove{}},
@@ -170,8 +178,15 @@ func System(o Options) *node.System {
 			}
 			return "B"
 		},
+		Stagger: []time.Duration{startWindow, 0, startWindow, startWindow, startWindow},
+		Goal: &node.Goal{Text: "every peer has joined and A is the only root", Reached: func(w *node.World, i int) bool {
+			p := actor.Of[*Peer](w, i)
+			return p.State == Joined && (p.Parent == "") == (i == 0)
+		}},
 		Oracle: func() node.Oracle { return oracle{} },
 	})
+	s.TimedOrder = node.FIFO
+	return s
 }
 
 // oracle demands that there is one root when all have joined, and that all are below it.

@@ -54,6 +54,7 @@ func System(bugs Bugs) *node.System {
 			return nil
 		},
 		Oracle: func() node.Oracle { return oracle{} },
+		Goal:   actor.Goal("every driver has an executor", func(d *Driver) bool { return len(d.Executors) > 0 }),
 		Mask:   mask,
 	})
 	for _, name := range drivers {

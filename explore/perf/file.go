@@ -1,0 +1,51 @@
+package perf
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"strconv"
+	"strings"
+
+	"molly/internal/textfile"
+)
+
+// ReadModel reads a model from a JSON file.
+func ReadModel(file string) (m Model, err error) {
+	err = readJSON(file, &m)
+	return m, err
+}
+
+// ReadBaseline reads a baseline from a JSON file.
+func ReadBaseline(file string) (*Baseline, error) {
+	b := new(Baseline)
+	return b, readJSON(file, b)
+}
+
+// readJSON rejects unknown keys, and reports errors with their line.
+func readJSON(file string, into any) error {
+	text, err := textfile.ReadFile(file, textfile.MaxSize)
+	if err != nil {
+		return err
+	}
+	decoder := json.NewDecoder(bytes.NewReader(text))
+	decoder.DisallowUnknownFields()
+	if err = json.Unmarshal(text, new(any)); err == nil {
+		err = decoder.Decode(into)
+	}
+	if err == nil {
+		return nil
+	}
+	offset, problem := 0, strings.TrimPrefix(err.Error(), "json: ")
+	if e, ok := errors.AsType[*json.SyntaxError](err); ok {
+		offset = int(e.Offset)
+	} else if e, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
+		offset, problem = int(e.Offset), fmt.Sprintf("unexpected %s in %q; see docs/perf.md", e.Value, e.Field)
+	} else if i := strings.IndexByte(problem, '"'); i >= 0 {
+		quoted, _ := strconv.QuotedPrefix(problem[i:]) // the offending key or value
+		offset = max(0, bytes.Index(text, []byte(quoted)))
+	}
+	line := 1 + bytes.Count(text[:min(offset, len(text))], []byte("\n"))
+	return fmt.Errorf("%s:%d: %s", file, line, problem)
+}

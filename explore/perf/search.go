@@ -1,0 +1,180 @@
+package perf
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"molly/internal/nearest"
+	"molly/node"
+)
+
+const (
+	minRuns  = 10     // to learn a bound, to compare, or to give up on a condition
+	maxTimes = 10_000 // bounds the memory of a long search
+)
+
+// findings summarize the search.
+type findings struct {
+	worst, best         *outcome // the worst anomaly and the fastest completed run, or nil
+	worstPlan, bestPlan plan
+	p10, q3             time.Duration
+	truncated           bool // a run reached the event limit within the bound
+	progressed          bool // a run needed more than external events
+	lastEnding          Ending
+}
+
+// search learns the bound and looks for runs that exceed it.
+func (a *analysis) search() *findings {
+	a.phase = "search"
+	f, r := &findings{}, a.result
+	planOf := func(i int) plan { return plan{seed: a.seed(i)} }
+	var unjudged []*outcome
+	a.runs(a.options.Runs, planOf, func(p plan, o *outcome) bool {
+		a.observe(f, p, o)
+		unjudged = append(unjudged, o)
+		// Runs that go on until a limit are expensive, so a hopeless condition ends the search.
+		stop := o.ending == Violation ||
+			f.best == nil && r.Runs >= minRuns && (o.ending != Quiescent || r.Runs >= a.options.Learn)
+		if r.Runs < a.options.Learn && !stop {
+			return true
+		}
+		if r.Rule == "" {
+			a.learn(f, unjudged)
+		}
+		for i, o := range unjudged {
+			index := r.Runs - len(unjudged) + i
+			a.judge(f, planOf(index), o)
+		}
+		unjudged = nil
+		return !stop && (a.options.All || f.worst == nil)
+	})
+	return f
+}
+
+func (a *analysis) observe(f *findings, p plan, o *outcome) {
+	r := a.result
+	if r.Runs++; r.Runs <= maxTimes {
+		r.Times = append(r.Times, o.time)
+	}
+	a.frequencies.add(o, r.Runs <= maxSamples)
+	a.coverage.Merge(o.coverage)
+	f.progressed, f.lastEnding = f.progressed || !o.vacuous && o.events > len(a.externals), o.ending
+	if o.ending != Completed {
+		r.Incomplete++
+	} else if f.best == nil || o.time < f.best.time {
+		f.best, f.bestPlan = o, p
+	}
+}
+
+func (a *analysis) learn(f *findings, runs []*outcome) {
+	var times []float64
+	for _, o := range runs {
+		if o.ending == Completed {
+			times = append(times, float64(o.time))
+		}
+	}
+	p10, q1, q3 := quantile(times, 0.1), quantile(times, 0.25), quantile(times, 0.75)
+	f.p10, f.q3 = nanoseconds(p10), nanoseconds(q3)
+	switch o, r := a.options, a.result; {
+	case o.Deadline > 0:
+		r.Bound, r.Rule = o.Deadline, "deadline"
+	case o.IQR:
+		r.Bound, r.Rule = nanoseconds(q3+1.5*(q3-q1)), "Q3 + 1.5 × IQR"
+	default:
+		r.Bound, r.Rule = nanoseconds(o.Slowdown*p10), fmt.Sprintf("%g × the 10th percentile", o.Slowdown)
+	}
+}
+
+func (a *analysis) exceedsBound(o *outcome) bool {
+	if a.options.Deadline > 0 || a.options.IQR {
+		return o.time > a.result.Bound
+	}
+	return o.time-o.noise > a.result.Bound
+}
+
+func (a *analysis) judge(f *findings, p plan, o *outcome) {
+	if o.ending != Violation && !o.ending.stuck() && !a.exceedsBound(o) {
+		f.truncated = f.truncated || o.ending == EventLimit
+		return
+	}
+	a.result.Anomalies++
+	if f.worst == nil || o.time > f.worst.time || o.ending == Violation {
+		f.worst, f.worstPlan = o, p
+	}
+}
+
+// decide sets the verdict.
+func (a *analysis) decide(f *findings) {
+	r := a.result
+	gaps := append(a.coverage.Gaps(), a.checkModelUse()...)
+	if b := a.options.Baseline; b != nil && len(r.Times) == len(b.Seconds) {
+		r.Comparison = compare(b.Seconds, r.Baseline().Seconds, a.options.Tolerance)
+	}
+	switch {
+	case f.worst != nil && f.worst.ending == Violation:
+		r.Verdict = Violated
+	case f.worst == nil && a.err != nil:
+		gaps = []string{"the search did not finish"}
+	case f.best == nil:
+		gaps = slices.Insert(gaps, 0, "no run met the condition before "+map[Ending]string{
+			Quiescent:  "the system became quiescent",
+			Horizon:    fmt.Sprintf("the horizon of %v", a.horizon),
+			EventLimit: fmt.Sprintf("the limit of %d events", a.maxEvents),
+		}[f.lastEnding])
+	case !f.progressed:
+		gaps = append(gaps, "the condition holds as soon as the nodes are set up")
+	case f.worst != nil && f.worst.ending == Completed:
+		r.Verdict = Slow
+	case f.worst != nil:
+		r.Verdict = Stuck
+	case f.truncated:
+		gaps = append(gaps, fmt.Sprintf("a run reached the limit of %d events", a.maxEvents))
+	case slices.ContainsFunc(r.Comparison, func(c Change) bool { return c.Regressed }):
+		r.Verdict = Regressed
+	case len(gaps) == 0:
+		r.Verdict = Passed
+	}
+	if r.Verdict == "" {
+		r.Verdict, r.Reason = Undecided, strings.Join(gaps, "; ")
+	} else {
+		r.Warnings = append(r.Warnings, gaps...)
+	}
+	delete(a.coverage.Warnings, node.SampledWarning) // sampling is this search's method
+	r.Warnings = append(r.Warnings, slices.Sorted(maps.Keys(a.coverage.Warnings))...)
+}
+
+// checkModelUse warns of timers without a duration and of misspelt handler keys. It returns a gap
+// for each timer duration that had no effect.
+func (a *analysis) checkModelUse() (gaps []string) {
+	warn := func(format string, args ...any) {
+		a.result.Warnings = append(a.result.Warnings, fmt.Sprintf(format, args...))
+	}
+	timers, labels := []string{}, slices.Sorted(maps.Keys(a.frequencies.totals))
+	for _, label := range labels {
+		name, isTimer := strings.CutPrefix(label, "timer ")
+		if isTimer {
+			timers = append(timers, name)
+		}
+		if a.frequencies.totals[label].defaulted {
+			warn("timer %q has no duration; assuming %v", name, defaultTimer)
+		}
+	}
+	unused := func(table map[string]Distribution, known []string) []string {
+		return slices.DeleteFunc(slices.Sorted(maps.Keys(table)), func(key string) bool {
+			if name, rest, ok := strings.Cut(key, "/"); ok && slices.Contains(a.system.Nodes, name) {
+				key = rest
+			}
+			return key == "*" || slices.Contains(known, key)
+		})
+	}
+	for _, key := range unused(a.options.Model.Handlers, labels) {
+		warn("the model's handler %q matches no event%s", key, nearest.Hint(key, labels))
+	}
+	for _, key := range unused(a.model.Timers, timers) {
+		gaps = append(gaps, fmt.Sprintf("timer %q is never set%s", key, nearest.Hint(key, timers)))
+	}
+	return gaps
+}
