@@ -70,6 +70,9 @@ func (c *Campaign) runAll(ctx context.Context) (*Result, error) {
 		}
 	}
 	cancel()
+	if did := l.result.Did; did[node.Deliver]+did[node.Fire]+did[node.Command]+did[node.Stabilize] == 0 {
+		l.result.Coverage.Warnings["no run delivered a message, fired a timer or sent a command"] = true
+	}
 	for name := range c.Plan.Timers {
 		l.result.Coverage.RequireTimer(name)
 	}

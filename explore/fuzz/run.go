@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 
 	"molly/node"
 	"molly/node/trace"
@@ -79,12 +78,6 @@ const (
 func (k *Walker) coverage() *node.Coverage {
 	c := node.NewCoverage()
 	c.Add(k.world, 0)
-	handled := slices.ContainsFunc(k.world.Events(), func(e *node.Event) bool {
-		return e.Kind == node.Deliver || e.Kind == node.Fire || e.Kind == node.Command || len(e.Suffix) > 0
-	})
-	c.Require("events", handled, func() string {
-		return "no run delivered a message, fired a timer or sent a command"
-	})
 	for i, wait := range k.c.plan.Waits {
 		c.Require(fmt.Sprint("wait ", i), i < k.waited, func() string {
 			problem := "the wait for " + wait.For + " never ended, so later external events did not run"
