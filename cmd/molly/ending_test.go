@@ -41,8 +41,8 @@ say("a", "b")@10; got(M)@async :- say(N, M), N != ""; pre(M) :- say(_, M)@10; po
 		{[]string{"verify", late, "--strategy", "exhaustive"}, "counterexample: "},
 		{[]string{"explore", "agreement/paxos", "--eot", "4"}, "undecided: "},
 		{[]string{"explore", "agreement/paxos", "--eot", "4", "--lockstep", "--json"}, `"reason":"interrupted"`},
-		{[]string{"explore", "commit/2pc", "--eot", "6", "--budget", "1000000000"}, "the search for fewer: interrupted"},
-		{[]string{"fuzz", "raft", "--runs", "1000000"}, "no violation"},
+		{[]string{"explore", "commit/2pc", "--eot", "6", "--budget", "1000000000"}, "search for a shorter violation: interrupted"},
+		{[]string{"fuzz", "raft", "--runs", "1000000"}, "undecided: "},
 		{[]string{"fuzz", "lock", "--bug", "any-unlock", "--runs", "1000000", "--until", "0", "--json"}, `"ended":"interrupted"`},
 		{[]string{"fuzz", "lock", "--bug", "any-unlock", "--time", "1h", "--until", "0"}, "two hold the lock"},
 	} {

@@ -69,7 +69,7 @@ func (s *Set) authorize(launches []string, p ExecPolicy) error {
 	if len(launches) == 0 {
 		return nil
 	}
-	s.Complain("executing the recorded target starts:\n  " + strings.Join(launches, "\n  "))
+	s.Complain("the recorded target runs these commands:\n  " + strings.Join(launches, "\n  "))
 	switch {
 	case p.deny:
 		return errors.New("--no-exec forbids starting the recorded commands")
