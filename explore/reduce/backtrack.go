@@ -17,7 +17,7 @@ func (p *run) do(w *node.World, length int) {
 	}
 	for i := p.length; i < length; i++ {
 		if _, err := w.Do(p.own[i-p.length]); err != nil {
-			panic("an execution that cannot be done again: " + err.Error())
+			panic("cannot replay an execution: " + err.Error())
 		}
 	}
 }

@@ -37,7 +37,7 @@ type Stage struct {
 // Internal is how many events do not come from outside.
 func (s Stage) Internal() int { return s.Events - s.Externals }
 
-// Pace says how small the smallest execution was after so many executions.
+// Pace is the length of the shortest failing trace after a number of executions.
 type Pace struct {
 	Executions int `json:"executions"` // so far
 	Events     int `json:"events"`     // of the smallest execution
