@@ -34,6 +34,7 @@ archives:
       - CHANGELOG.md
       - CONTRIBUTING.md
       - docs/*.md
+      - docs/*.ded
       - docs/**/*
       - src: packed/man/*
         dst: man/man1

@@ -107,10 +107,10 @@ func stages(text string) string {
 	for _, m := range regexp.MustCompile(`(?m)^ *(\d+) +\d+ +(\d+) +(\d+) +(.*)$`).FindAllStringSubmatch(text, -1) {
 		var n int
 		fmt.Sscan(m[3], &n)
-		if m[4] == "each event left out once" && events == "" {
+		if m[4] == "minimality check" && events == "" {
 			events = fmt.Sprintf("%s (%s)", m[1], m[2])
 		}
-		if all += n; m[4] != "search near it" && m[4] != "all that are shorter" {
+		if all += n; m[4] != "random search" && m[4] != "exhaustive search" {
 			beside += n
 		}
 	}
@@ -127,7 +127,7 @@ func TestPlants(t *testing.T) {
 	if seeds == 0 {
 		seeds, search = 1, little
 	}
-	table := []string{"| bug | seed | runs | found | at the end | no event alone | executions beside searches | in all | none is shorter |", "|---|---|---|---|---|---|---|---|---|"}
+	table := []string{"| bug | seed | runs | recorded | final | 1-minimal | executions without searches | all executions | shortest |", "|---|---|---|---|---|---|---|---|---|"}
 	for _, b := range Bugs() {
 		if *plants == 0 && b.Name != "log-check" && b.Name != "lazy-disk" {
 			continue
