@@ -36,6 +36,7 @@ archives:
       - docs/*.md
       - docs/*.ded
       - docs/**/*
+      - examples/**/*
       - src: packed/man/*
         dst: man/man1
         strip_parent: true

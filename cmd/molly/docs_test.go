@@ -59,7 +59,7 @@ func TestJSONExamples(t *testing.T) {
 		return "```\n$ molly " + line + "\n" + fold(out.String()) + "```"
 	})
 	for _, c := range wire.Commands() {
-		if c == "version" {
+		if c == "version" || c == "live" {
 			continue // it hangs on the machine
 		}
 		if !commands[c] {

@@ -19,6 +19,7 @@ import (
 	"molly/internal/repro"
 	"molly/internal/repro/demi"
 	"molly/internal/repro/macepc"
+	"molly/internal/repro/sts"
 	"molly/internal/terminal"
 	"molly/protocols"
 )
@@ -35,11 +36,14 @@ type reproFlags struct {
 func (t *tool) reproCommand() *cobra.Command {
 	var f reproFlags
 	c := &cobra.Command{
-		Use:       "repro figure11|figure12|figure13|all|demi|macepc",
-		Short:     "Reproduce the experiments of the LDFI, DEMi and MacePC papers",
-		ValidArgs: append(repro.Names(), "demi", "macepc"),
+		Use:       "repro figure11|figure12|figure13|all|demi|macepc|sts",
+		Short:     "Reproduce the experiments of the LDFI, DEMi, MacePC and STS papers",
+		ValidArgs: append(repro.Names(), "demi", "macepc", "sts"),
 		Args:      cobra.MatchAll(cobra.ExactArgs(1), cobra.OnlyValidArgs),
 		RunE: func(c *cobra.Command, args []string) error {
+			if args[0] == "sts" {
+				return t.reproSTS(c)
+			}
 			if args[0] == "demi" {
 				return t.reproDEMi(c, &f)
 			}
@@ -133,6 +137,20 @@ func (t *tool) reproMacePC(c *cobra.Command, f *reproFlags) error {
 		return err
 	}
 	return t.writeFigures(f, repro.MacePC, fmt.Sprintf("--seeds %d", seeds), figures)
+}
+
+func (t *tool) reproSTS(c *cobra.Command) error {
+	if name := given(c, "for", "draw", "report", "output", "seeds", "executions"); name != "" {
+		return usageError("--%s does not apply to sts", name)
+	}
+	p := terminal.NewProgress(t.Stderr, 0)
+	p.Say("running the experiments; this takes several minutes")
+	figure, err := sts.Measure(c.Context())
+	p.End()
+	if err == nil {
+		t.printFigure(figure)
+	}
+	return err
 }
 
 // given is the first of some flags that is on the command line, or "".

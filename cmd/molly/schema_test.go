@@ -214,6 +214,10 @@ func TestOutputFitsSchema(t *testing.T) {
 		Trace: &trace.Trace{Header: trace.Header{Nodes: []string{"a"}}, Records: []trace.Record{{Do: node.Start, Node: "a"}}}, Violation: &other,
 		Stages: []reduce.Stage{{Name: "initial"}}, Pace: []reduce.Pace{{}}, Left: []reduce.Left{{Violation: &other}},
 	}))
+	j.encode(t, "live", wire.Live{
+		Schema: wire.Schema, Verdict: "failed", Search: &wire.LiveSearch{Strategy: "random", Notes: []string{}},
+		Failures: []wire.LiveFailure{{Seeds: []string{}, Inputs: []string{}, Rates: []wire.LiveRate{{}}}},
+	})
 	for name, def := range j.defs {
 		properties, _ := def["properties"].(map[string]any)
 		for _, key := range slices.Sorted(maps.Keys(properties)) {

@@ -29,7 +29,6 @@ import (
 	"molly/internal/flagvalue"
 	"molly/internal/numeral"
 	"molly/internal/process"
-	"molly/internal/target"
 	"molly/verify/expect"
 )
 
@@ -110,7 +109,7 @@ func (t *tool) test(ctx context.Context, f *testFlags, dirs []string) error {
 	if err != nil {
 		return err
 	}
-	open := command.New(&t.Tool, target.Resolver{Tool: &t.Tool}).Opener(w.traces, f.exec)
+	open := t.nodeCommands().Opener(w.traces, f.exec)
 	var found outcomes
 	var why error
 	found.tested, why = molly.Test(ctx, w.files, f.jobs, func(x expect.Tested) { t.tell(ctx, f, x) })

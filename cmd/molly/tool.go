@@ -15,6 +15,7 @@ import (
 	"molly/internal/cli"
 	"molly/internal/command"
 	"molly/internal/flagvalue"
+	"molly/internal/live/livecmd"
 	"molly/internal/process"
 	"molly/internal/render/sariflog"
 	"molly/internal/target"
@@ -71,7 +72,8 @@ func (t *tool) rootCommand() *cobra.Command {
 		t.newCommand(), t.watchCommand(), t.mcpCommand(), t.lspCommand(), t.fmtCommand(), t.playgroundCommand(),
 		t.protocolsCommand(), t.schemaCommand(), t.completionCommand(), t.versionCommand(), t.manCommand(),
 	)
-	command.New(&t.Tool, target.Resolver{Tool: &t.Tool}).Mount(root)
+	t.nodeCommands().WithLive(livecmd.NewTraces(&t.Tool)).Mount(root)
+	root.AddCommand(livecmd.Command(&t.Tool))
 	describe(root)
 	groupHelp(root)
 	flagvalue.Arguments(root, func(err error) bool {
@@ -79,6 +81,10 @@ func (t *tool) rootCommand() *cobra.Command {
 		return errors.As(err, &said)
 	})
 	return root
+}
+
+func (t *tool) nodeCommands() *command.Set {
+	return command.New(&t.Tool, livecmd.Resolver{Resolver: target.Resolver{Tool: &t.Tool}})
 }
 
 // normalizeFlag lets the prototype's spellings mean the same flags.

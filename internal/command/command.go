@@ -29,6 +29,7 @@ import (
 type Set struct {
 	*cli.Tool
 	resolver Resolver
+	live     Live // nil unless WithLive was called
 
 	// target has the resolver's flags and the common flags that they do not shadow.
 	target *cobra.Command

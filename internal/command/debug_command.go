@@ -35,6 +35,8 @@ func (s *Set) debug(f *debugFlags, args []string) (err error) {
 	var t *Target
 	if f.file == "" {
 		t, err = s.open(s.given(args))
+	} else if s.isLive(f.file) {
+		t, f.Path, err = s.openLive(f.file, args)
 	} else if f.Path, err = trace.ReadFile(f.file); err == nil {
 		t, err = s.openRecorded(f.file, f.Path, args, f.exec)
 	}

@@ -38,12 +38,16 @@ func (s *Set) minimizeCommand() *cobra.Command {
 	f.draw.RegisterWidth(c)
 	usage.Flags(c, "Search", "match", "schedules", "no-diverge", "runs", "seed", "exhaust", "executions")
 	f.exec.Register(c)
+	s.registerLive(c)
 	s.registerJobs(c.Flags())
 	process.TimeFlag(c)
 	return c
 }
 
 func (s *Set) minimize(f *minimizeFlags, file string, args []string) error {
+	if s.isLive(file) {
+		return s.minimizeLive(f, file, args)
+	}
 	tr, err := trace.ReadFile(file)
 	if err := cmp.Or(err, f.draw.Validate()); err != nil {
 		return err

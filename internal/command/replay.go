@@ -24,6 +24,8 @@ type Replay struct {
 	JUnit  string // a file for the results as JUnit has them, or ""
 	// Again is the command that does a trace again.
 	Again func(*replay.Result) string
+
+	live []*LiveResult // for the JUnit report
 }
 
 // Register registers the flags.
@@ -82,6 +84,7 @@ func (o *Replay) Run(ctx context.Context, files []replay.File, open replay.Open,
 	if err == nil && o.JUnit != "" {
 		report := junit.Suites{Name: "molly replay"}
 		report.Add(traces.Suites(list, o.Again)...)
+		report.Add(liveSuites(o.live)...)
 		err = junit.WriteFile(o.JUnit, report)
 	}
 	return list, err

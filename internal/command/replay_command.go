@@ -24,11 +24,17 @@ func (s *Set) replayCommand() *cobra.Command {
 		Use:   "replay DIR…|FILE…",
 		Short: "Replay saved traces as regression tests",
 		Args:  flagvalue.Some("traces: name files or directories"),
-		RunE:  func(_ *cobra.Command, names []string) error { return s.replay(&o, policy, names) },
+		RunE: func(c *cobra.Command, names []string) error {
+			if c.Flags().Changed("jobs") {
+				s.jobs = uint(o.Jobs)
+			}
+			return s.replay(&o, policy, names)
+		},
 	}
 	o.Register(c.Flags())
 	s.RegisterFormat(c, new(bool))
 	policy.Register(c)
+	s.registerLive(c)
 	process.TimeFlag(c)
 	flagvalue.Complete(c, "timeout-each")
 	flagvalue.Complete(c, "shard")
@@ -39,10 +45,11 @@ func (s *Set) replay(o *Replay, policy ExecPolicy, names []string) error {
 	if err := o.Fits(); err != nil {
 		return err
 	}
-	files, err := o.Files(names)
+	files, live, err := s.findTraces(o, names)
 	if err != nil {
 		return err
 	}
+	o.live = s.replayAllLive(o, policy, live)
 	table := nodetext.Traces(unbuffered{s.Tool}, s.Colour(), files)
 	list, err := o.Run(s.Context(), files, s.Opener(files, policy), func(r *replay.Result) {
 		ReportReplay(s.Tool, r)
@@ -53,10 +60,15 @@ func (s *Set) replay(o *Replay, policy ExecPolicy, names []string) error {
 	if err != nil && s.Context().Err() == nil {
 		return err
 	}
+	doc := nodejson.NewReplay(list)
+	for _, r := range o.live {
+		r.addTo(&doc)
+		list = append(list, &replay.Result{Status: r.Status, Accepted: r.Accepted})
+	}
 	end := replayOutcome(list, err)
 	switch {
 	case s.Output.Format == cli.JSON && end.Code != cli.Interrupted:
-		return cmp.Or(nodejson.Encode(&s.Out, nodejson.NewReplay(list)), end.OrNil())
+		return cmp.Or(nodejson.Encode(&s.Out, doc), end.OrNil())
 	case s.Output.IsText():
 		s.Printf("\n%v\n", replay.Sum(list))
 	}

@@ -16,6 +16,7 @@ import (
 	"molly/internal/render/nodejson"
 	"molly/internal/usage"
 	"molly/node/trace"
+	"molly/viz"
 	"molly/viz/lamport"
 	diagram "molly/viz/steps"
 )
@@ -58,11 +59,14 @@ func (s *Set) trace(c *cobra.Command, f *traceFlags, file string, args []string)
 	if f.json && (f.as != "text" || drawsToStdout) {
 		return errors.New("--json cannot be combined with --as or -o -")
 	}
+	if s.isLive(file) {
+		return s.traceLive(c, f, file, args)
+	}
 	tr, err := trace.ReadFile(file)
 	if err != nil {
 		return err
 	}
-	if err := s.drawTrace(c, f, tr); err != nil {
+	if err := s.drawTrace(c, f, func() viz.Trace { return diagram.Trace(tr, f.content) }); err != nil {
 		return err
 	}
 	if drawsToStdout {
@@ -109,7 +113,7 @@ func (s *Set) trace(c *cobra.Command, f *traceFlags, file string, args []string)
 }
 
 // drawTrace writes the diagrams that -o requests, if any.
-func (s *Set) drawTrace(c *cobra.Command, f *traceFlags, tr *trace.Trace) error {
+func (s *Set) drawTrace(c *cobra.Command, f *traceFlags, content func() viz.Trace) error {
 	if len(f.figure.Outputs) == 0 {
 		return nil
 	}
@@ -117,7 +121,7 @@ func (s *Set) drawTrace(c *cobra.Command, f *traceFlags, tr *trace.Trace) error 
 	if err != nil {
 		return err
 	}
-	input := diagram.Trace(tr, f.content)
+	input := content()
 	if c.Flags().Changed("title") {
 		input.Title = f.figure.Title
 	}

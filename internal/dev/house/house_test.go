@@ -119,13 +119,31 @@ var allowed = map[string]string{
 	"node/sample/pastry":           "node node/actor node/sample/internal/overlay",
 
 	// The command layer that molly and node/host share.
-	"internal/command":         "datalog debug dedalus explore explore/fuzz explore/reduce explore/replay explore/schedule export/junit export/junit/traces export/steps internal/atomicfile internal/browse internal/cli internal/flagvalue internal/numeral internal/process internal/render/nodejson internal/render/nodetext internal/render/sariflog internal/shard internal/shell internal/terminal internal/textfile internal/usage node node/predicate node/script node/session node/trace viz/lamport viz/steps node/process explore/perf internal/render/perfview viz/scene viz/svg",
+	"internal/command":         "datalog debug dedalus explore explore/fuzz explore/reduce explore/replay explore/schedule export/junit export/junit/traces export/steps internal/atomicfile internal/browse internal/cli internal/flagvalue internal/numeral internal/process internal/render/nodejson internal/render/nodetext internal/render/sariflog internal/shard internal/shell internal/terminal internal/textfile internal/usage node node/predicate node/script node/session node/trace viz/lamport viz/steps node/process explore/perf internal/render/perfview viz/scene viz/svg internal/walk viz",
 	"internal/cli":             "dedalus export/github internal/flagvalue internal/numeral internal/process internal/render/sariflog internal/shell internal/terminal viz/format viz/scene",
 	"internal/shell":           "",
 	"internal/render/ansi":     "",
 	"internal/render/nodejson": "explore explore/fuzz explore/reduce explore/replay explore/schedule node node/trace explore/perf",
 	"internal/render/nodetext": "datalog dedalus explore/replay internal/render/ansi internal/shell node",
 	"internal/render/sariflog": "datalog dedalus explore/replay node node/trace",
+
+	// Programs with their own threads and clocks.
+	"internal/live":               "history internal/live/check internal/live/workload",
+	"internal/live/adapter":       "explore/fuzz history internal/live internal/live/check internal/live/wasm internal/live/workload node",
+	"internal/live/check":         "history",
+	"internal/live/child":         "",
+	"internal/live/livecmd":       "datalog explore/replay internal/atomicfile internal/cli internal/command internal/flagvalue internal/live internal/live/adapter internal/live/check internal/live/openflow internal/live/search internal/live/stdio internal/live/tcp internal/live/view internal/live/wasm internal/live/workload internal/numeral internal/process internal/render/nodejson internal/shell internal/terminal internal/usage node node/trace viz viz/format viz/lamport viz/lineage",
+	"internal/live/openflow":      "internal/live internal/live/child internal/live/openflow/ofp internal/live/workload",
+	"internal/live/openflow/ofp":  "",
+	"internal/live/search":        "explore/reduce hazard/solver history internal/live internal/live/workload",
+	"internal/live/stdio":         "internal/live internal/live/child",
+	"internal/live/tcp":           "internal/live internal/live/child internal/live/stdio internal/shell",
+	"internal/live/view":          "history internal/live internal/live/check internal/live/workload node node/trace viz",
+	"internal/live/wasm":          "internal/live",
+	"internal/live/workload":      "history internal/live/check",
+	"internal/repro/sts":          "internal/live internal/live/openflow internal/live/openflow/ofp internal/live/search internal/live/workload internal/repro",
+	"internal/dev/livenodes":      "",
+	"internal/dev/livenodes/node": "internal/dev/livenodes",
 
 	"docs": "",
 	"mcp":  "molly dedalus dedalus/format docs export/text export/wire failure internal/nearest internal/numeral internal/process internal/within protocols provenance verify",

@@ -1,0 +1,11 @@
+package wire
+
+import "molly/internal/render/nodejson"
+
+// The documents of molly live.
+type (
+	Live        = nodejson.Live
+	LiveSearch  = nodejson.LiveSearch
+	LiveFailure = nodejson.LiveFailure
+	LiveRate    = nodejson.LiveRate
+)

@@ -1,0 +1,103 @@
+// Package adapter presents a WebAssembly program that speaks Maelstrom's protocol as a node.System,
+// so that the debugger and the searches of package explore work on code with goroutines.
+package adapter
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"slices"
+	"strings"
+
+	"molly/explore/fuzz"
+	"molly/history"
+	"molly/internal/live"
+	"molly/internal/live/wasm"
+	"molly/internal/live/workload"
+	"molly/node"
+)
+
+// System returns the program's nodes, followed by one node for all services.
+func System(ctx context.Context, p *wasm.Program, c live.Config) *node.System {
+	w := workload.Find(c.Workload)
+	s := &node.System{
+		Name: c.Workload, Nodes: append(c.Names(), "services"), Remote: true, Rounds: 20,
+		New: func(i int) node.Node {
+			if i == c.Nodes {
+				return &serviceNode{}
+			}
+			return &programNode{ctx: ctx, program: p, config: c, workload: w, index: i}
+		},
+		Oracle: func() node.Oracle { return newChecker(c) },
+		Decode: func(_ string, body json.RawMessage) (any, error) { return live.ParseEnvelope(body) },
+		// The workload's checker replaces the built-in one.
+		Model: &history.Model{
+			Step: func(v history.Value, _ history.Operation) (history.Value, bool) { return v, true },
+		},
+		StepLimit: -1, // package wasm has a watchdog that can stop the program
+	}
+	for i := range s.Nodes {
+		s.Setup = append(s.Setup, node.Action{Kind: node.Start, Node: i})
+	}
+	return s
+}
+
+// commands has the operations of each workload as templates for the fuzzer.
+var commands = map[string][]string{
+	"echo":       {`echo {"value":"$n"}`},
+	"unique-ids": {`generate {}`},
+	"broadcast":  {`broadcast {"value":"$n"}`},
+	"g-set":      {`add {"value":"$n"}`},
+	"g-counter":  {`add {"value":1}`},
+	"pn-counter": {`add {"value":2}`, `add {"value":-1}`},
+	"lin-kv":     {`write {"key":1,"value":"$n"}`, `read {"key":1}`, `cas {"key":1,"value":[1,"$n"]}`},
+	"kafka":      {`send {"key":"1","value":"$n"}`, `poll {}`},
+
+	"txn-rw-register": transactions("w"),
+	"txn-list-append": transactions("append"),
+}
+
+func transactions(write string) []string {
+	const reads = `txn {"value":[["r",1,null],["r",2,null]`
+	return []string{reads + `]}`, reads + `,["` + write + `",1,"$n"]]}`,
+		reads + `,["` + write + `",2,"$n"]]}`}
+}
+
+// Plan returns the default plan and the types of commands. It has no crashes, which lose all state.
+func Plan(c live.Config) (p fuzz.Plan, types []string) {
+	p = fuzz.Plan{Events: 60, Externals: 8, Timer: 0.05, Drop: 0.05, Command: 0.5, ReliableSelf: true}
+	for _, template := range commands[c.Workload] {
+		f, body, _ := strings.Cut(template, " ")
+		p.Commands = append(p.Commands, fuzz.Command{Type: f, Body: []byte(body), Nodes: c.Names()})
+		types = append(types, f)
+	}
+	return p, slices.Compact(types)
+}
+
+// serviceNode answers requests to the services. Its state survives crashes.
+type serviceNode struct {
+	serve  live.Service
+	digest uint64
+}
+
+func (s *serviceNode) Seed(seed uint64) {
+	if s.serve == nil {
+		s.serve = live.NewService(seed)
+	}
+}
+
+func (s *serviceNode) Deliver(from int, m node.Message) node.Effect {
+	request := m.Body.(live.Envelope)
+	s.digest = node.Combine(s.digest, node.Hash(request.Line()))
+	return node.Effect{Send: []node.Message{wrap(from, s.serve(request))}}
+}
+
+func (*serviceNode) Command(string, json.RawMessage) node.Effect {
+	return node.Effect{Rejected: errors.New("the services take no commands")}
+}
+
+func (*serviceNode) Start(json.RawMessage) node.Effect { return node.Effect{} }
+func (*serviceNode) Fire(node.Timer) node.Effect       { return node.Effect{} }
+func (*serviceNode) Restart(bool) node.Effect          { return node.Effect{} }
+func (*serviceNode) State() any                        { return struct{}{} }
+func (s *serviceNode) Digest() uint64                  { return s.digest }

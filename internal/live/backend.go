@@ -1,0 +1,65 @@
+// Package live runs programs that have their own threads and clocks.
+//
+// One event loop ([Run]) owns the clients, the network, the faults and the trace. A [Backend] runs
+// the nodes, which speak Maelstrom's protocol. A run takes its inputs either at their planned
+// times or in the order of a recorded [Script], as in STS (Scott et al., 2014).
+package live
+
+import (
+	"context"
+	"time"
+)
+
+// Backend runs the nodes of one execution. Only one goroutine calls it.
+type Backend interface {
+	// Start starts a node, or restarts it after Kill.
+	Start(node int) error
+	// Kill stops a node and discards its unread output.
+	Kill(node int)
+	// Pause suspends or resumes a node.
+	Pause(node int, paused bool) error
+	// Send queues a line, without its newline, for a node. It does not block.
+	Send(node int, line []byte) error
+	// Next returns the next output, or false at the deadline or when the context ends.
+	Next(deadline time.Duration) (Output, bool)
+	// Now returns the real or virtual time since the backend was opened.
+	Now() time.Duration
+	// Stderr returns the end of a node's log.
+	Stderr(node int) string
+	Close()
+}
+
+// Network is a Backend whose nodes communicate without passing through the event loop.
+type Network interface {
+	// SetCuts replaces the set of cut links, indexed by sender and receiver.
+	SetCuts(cut [][]bool)
+	// Bypassed reports that no traffic between nodes was seen, so cuts cannot have had an effect.
+	Bypassed() bool
+}
+
+// Opener creates the backend of a run.
+type Opener func(context.Context, Config) (Backend, error)
+
+// Output is something that a node did.
+type Output struct {
+	Node int
+	Kind OutputKind
+	Data []byte
+}
+
+// OutputKind determines the meaning of Output.Data.
+type OutputKind int
+
+// The kinds of output.
+const (
+	Stdout OutputKind = iota // a line
+	Stderr                   // a line; only needed if Config.LogEvents is set
+	Exited                   // the exit status
+	Broken                   // why the node cannot be tested, as a predicate: "wrote …"
+)
+
+// MaxLine limits a line of output, and MaxBacklog the unread input of a node, in bytes.
+const (
+	MaxLine    = 8 << 20
+	MaxBacklog = 16 << 20
+)

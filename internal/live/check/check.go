@@ -1,0 +1,104 @@
+// Package check finds anomalies in the histories of the live workloads. Inputs and outputs of
+// operations must have the shapes that package workload validates.
+package check
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"sort"
+	"strings"
+
+	"molly/history"
+)
+
+// Anomaly is a violation of a workload's specification.
+type Anomaly struct {
+	Kind  string // the same for every instance of the anomaly
+	Text  string
+	Ops   []history.Operation // the witnesses
+	Nodes []string            // whose final reads are wrong
+	// Transient marks replicas that have not converged. Later reads may no longer show it.
+	Transient bool
+}
+
+func anomaly(kind, text string, ops ...history.Operation) *Anomaly {
+	return &Anomaly{Kind: kind, Text: text, Ops: ops}
+}
+
+// Decode converts a validated value.
+func Decode[T any](v history.Value) (out T) {
+	_ = json.Unmarshal([]byte(v), &out) // the output of an incomplete operation is the zero value
+	return out
+}
+
+// Echo checks that every operation returns its input.
+func Echo(ops []history.Operation) *Anomaly {
+	for _, op := range ops {
+		if op.Outcome == history.OK && op.Input != op.Output {
+			return anomaly("wrong-echo", fmt.Sprintf("echo of %s returned %s", op.Input, op.Output), op)
+		}
+	}
+	return nil
+}
+
+// Unique checks that no two operations return the same value.
+func Unique(ops []history.Operation) *Anomaly {
+	seen := map[history.Value]history.Operation{}
+	for _, op := range ops {
+		if op.Outcome != history.OK {
+			continue
+		}
+		if first, ok := seen[op.Output]; ok {
+			return anomaly("duplicate-id", fmt.Sprintf("ID %s was generated twice", op.Output), first, op)
+		}
+		seen[op.Output] = op
+	}
+	return nil
+}
+
+// Registers checks that each key is a linearizable register. It returns an error if it finds no
+// anomaly and some key is too expensive to check.
+func Registers(ops []history.Operation) (found *Anomaly, undecided error) {
+	var keys []string
+	byKey := map[string][]history.Operation{}
+	for _, op := range ops {
+		if byKey[op.Key] == nil {
+			keys = append(keys, op.Key)
+		}
+		byKey[op.Key] = append(byKey[op.Key], op)
+	}
+	for _, key := range keys {
+		if ok, err := history.Register().Linearizable(byKey[key], key); err != nil {
+			undecided = err
+		} else if !ok {
+			return nonlinearizable(byKey[key], key), nil
+		}
+	}
+	return nil, undecided
+}
+
+// nonlinearizable reports the shortest prefix of the history that has no linearization.
+func nonlinearizable(ops []history.Operation, key string) *Anomaly {
+	prefix := func(end int) (list []history.Operation) {
+		for _, op := range ops {
+			if op.Return > end {
+				op.Outcome = history.Unknown
+			}
+			if op.Call <= end {
+				list = append(list, op)
+			}
+		}
+		return list
+	}
+	byReturn := slices.Clone(ops)
+	slices.SortFunc(byReturn, func(a, b history.Operation) int { return a.Return - b.Return })
+	last := byReturn[sort.Search(len(ops)-1, func(i int) bool {
+		ok, err := history.Register().Linearizable(prefix(byReturn[i].Return), key)
+		return !ok && err == nil
+	})]
+	_, text, _ := strings.Cut(last.String(), ": ")
+	return anomaly("nonlinearizable",
+		fmt.Sprintf("no order of the operations on key %s explains `%s` at %s", key, text, last.Client),
+		prefix(last.Return)...)
+}

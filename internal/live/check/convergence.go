@@ -1,0 +1,97 @@
+package check
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	"molly/history"
+)
+
+// LostValue is the kind of anomaly whose only witness added a value that some final read lacks.
+const LostValue = "lost-value"
+
+// Set checks a grow-only set. Reads may only return values that were added, and every final read
+// must have every acknowledged value. The Client of an operation names its replica. A value that
+// no final read has is exempt if its replica crashed, that is, has no final read.
+func Set(ops, final []history.Operation) *Anomaly {
+	added := map[history.Value]history.Operation{}
+	for _, op := range ops {
+		if op.F != history.Read {
+			added[op.Input] = op
+		}
+	}
+	for _, op := range ops {
+		if op.F != history.Read || op.Outcome != history.OK {
+			continue
+		}
+		for _, v := range Decode[[]json.RawMessage](op.Output) {
+			add, ok := added[history.Value(v)]
+			if !ok || add.Outcome == history.Fail || add.Call > op.Return {
+				text := fmt.Sprintf("%s read %s, which had not been added", op.Client, v)
+				return anomaly("unexpected-value", text, op)
+			}
+		}
+	}
+	has := map[string]map[history.Value]bool{}
+	for _, read := range final {
+		has[read.Client] = map[history.Value]bool{}
+		for _, v := range Decode[[]json.RawMessage](read.Output) {
+			has[read.Client][history.Value(v)] = true
+		}
+	}
+	for _, op := range ops {
+		if op.F == history.Read || op.Outcome != history.OK {
+			continue
+		}
+		var missing []string
+		for _, read := range final {
+			if !has[read.Client][op.Input] {
+				missing = append(missing, read.Client)
+			}
+		}
+		if len(missing) > 0 && (has[op.Client] != nil || len(missing) < len(final)) {
+			a := anomaly(LostValue, fmt.Sprintf("%s acknowledged %s, but it is missing from %s",
+				op.Client, op.Input, strings.Join(missing, ", ")), op)
+			a.Nodes, a.Transient = missing, true
+			return a
+		}
+	}
+	return nil
+}
+
+// Counter checks that each final read is the sum of the acknowledged deltas and a subset of the
+// indefinite ones. Deltas acknowledged by a crashed replica (see Set) are indefinite.
+func Counter(ops, final []history.Operation) (a *Anomaly) {
+	sum, extras := 0, []int{0}
+	for _, op := range ops {
+		if op.F == history.Read || op.Outcome == history.Fail {
+			continue
+		}
+		delta := Decode[int](op.Input)
+		sameReplica := func(read history.Operation) bool { return read.Client == op.Client }
+		if op.Outcome == history.OK && slices.ContainsFunc(final, sameReplica) {
+			sum += delta
+			continue
+		}
+		for _, x := range extras {
+			extras = append(extras, x+delta)
+		}
+		slices.Sort(extras)
+		extras = slices.Compact(extras)
+	}
+	for _, read := range final {
+		if !slices.Contains(extras, Decode[int](read.Output)-sum) {
+			text := fmt.Sprintf("%s read %s, but the acknowledged deltas sum to %d",
+				read.Client, read.Output, sum)
+			if len(extras) > 1 {
+				text += " and no subset of the indefinite ones makes up the difference"
+			}
+			a = cmp.Or(a, &Anomaly{Kind: "wrong-count", Text: text, Transient: true})
+			a.Nodes = append(a.Nodes, read.Client)
+		}
+	}
+	return a
+}

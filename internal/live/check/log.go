@@ -1,0 +1,105 @@
+package check
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+
+	"molly/history"
+)
+
+// Offsets maps keys to log offsets.
+type Offsets = map[string]int
+
+// Polled maps keys to [offset, message] pairs.
+type Polled = map[string][][2]int
+
+type logEntry struct {
+	offset, message int
+	witness         history.Operation
+}
+
+// Logs checks Kafka-style logs with unique messages. Offsets may be sparse and polls may be stale.
+func Logs(ops []history.Operation) *Anomaly {
+	entries := map[string][]logEntry{}
+	sends := map[int]history.Operation{}
+	previous := map[[2]string]history.Operation{} // by client and key
+	var polls []history.Operation
+	for _, op := range ops {
+		if op.F == "send" && op.Outcome != history.Fail {
+			sends[Decode[int](op.Input)] = op
+		}
+		switch {
+		case op.Outcome != history.OK:
+		case op.F == "send":
+			offset, producer := Decode[int](op.Output), [2]string{op.Client, op.Key}
+			if p, ok := previous[producer]; ok && Decode[int](p.Output) > offset {
+				return anomaly("nonmonotonic-send", fmt.Sprintf("%s got offset %d of %s after offset %s",
+					op.Client, offset, op.Key, p.Output), p, op)
+			}
+			previous[producer] = op
+			entries[op.Key] = append(entries[op.Key], logEntry{offset, Decode[int](op.Input), op})
+		case op.F == "poll":
+			polls = append(polls, op)
+			for key, pairs := range Decode[Polled](op.Output) {
+				for _, pair := range pairs {
+					entries[key] = append(entries[key], logEntry{pair[0], pair[1], op})
+				}
+			}
+		}
+	}
+	for _, key := range slices.Sorted(maps.Keys(entries)) {
+		log := entries[key]
+		slices.SortStableFunc(log, func(a, b logEntry) int { return cmp.Compare(a.offset, b.offset) })
+		log = slices.CompactFunc(log, func(a, b logEntry) bool {
+			return a.offset == b.offset && a.message == b.message
+		})
+		if a := cmp.Or(checkEntries(key, log, sends), checkPolls(key, log, polls)); a != nil {
+			return a
+		}
+	}
+	return nil
+}
+
+func checkEntries(key string, log []logEntry, sends map[int]history.Operation) *Anomaly {
+	seen := map[int]logEntry{}
+	for i, e := range log {
+		if send, ok := sends[e.message]; !ok || send.Key != key {
+			text := fmt.Sprintf("%s contains %d, which was not sent to it", key, e.message)
+			return anomaly("unexpected-value", text, e.witness)
+		}
+		if i > 0 && log[i-1].offset == e.offset {
+			return anomaly("inconsistent-offset", fmt.Sprintf("offset %d of %s holds both %d and %d",
+				e.offset, key, log[i-1].message, e.message), log[i-1].witness, e.witness)
+		}
+		if first, ok := seen[e.message]; ok {
+			return anomaly("duplicate-value", fmt.Sprintf("%s contains %d at offsets %d and %d",
+				key, e.message, first.offset, e.offset), first.witness, e.witness)
+		}
+		seen[e.message] = e
+	}
+	return nil
+}
+
+func checkPolls(key string, log []logEntry, polls []history.Operation) *Anomaly {
+	for _, poll := range polls {
+		from := Decode[Offsets](poll.Input)[key]
+		next, _ := slices.BinarySearchFunc(log, from, func(e logEntry, offset int) int {
+			return cmp.Compare(e.offset, offset)
+		})
+		for _, pair := range Decode[Polled](poll.Output)[key] {
+			if next == len(log) || pair[0] < log[next].offset {
+				return anomaly("nonmonotonic-poll", fmt.Sprintf(
+					"a poll of %s from offset %d went back to offset %d", key, from, pair[0]), poll)
+			}
+			if e := log[next]; pair[0] > e.offset {
+				return anomaly("poll-skip", fmt.Sprintf(
+					"a poll of %s from offset %d skipped %d at offset %d", key, from, e.message, e.offset),
+					e.witness, poll)
+			}
+			next++
+		}
+	}
+	return nil
+}

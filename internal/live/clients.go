@@ -1,0 +1,167 @@
+package live
+
+import (
+	"encoding/json"
+	"strconv"
+	"time"
+
+	"molly/history"
+	"molly/internal/live/workload"
+)
+
+// A client has at most one outstanding request. Operations that are due meanwhile wait in a queue.
+type client struct {
+	name    string
+	queue   []*Input
+	lastID  int
+	node    int                   // of the outstanding request
+	pending func(json.RawMessage) // takes the reply, or nil if there is none
+}
+
+// admin returns the client that initializes a node and sends its final reads.
+func (r *run) admin(node int) *client { return r.clients[r.Clients+node] }
+
+func (r *run) request(
+	c *client, node int, body map[string]any, timeout time.Duration, then func(json.RawMessage),
+) {
+	c.lastID++
+	r.outstanding++
+	id := c.lastID
+	body["msg_id"], c.node, c.pending = id, node, then
+	r.write(node, encode(Envelope{c.name, r.names[node], encode(body)}))
+	r.after(timeout, func() { r.resolve(c, id, nil) })
+}
+
+// resolve ends a request. It ignores late and repeated replies.
+func (r *run) resolve(c *client, id int, reply json.RawMessage) {
+	if then := c.pending; then != nil && id == c.lastID {
+		c.pending = nil
+		r.outstanding--
+		then(reply)
+		r.dispatch(c)
+	}
+}
+
+func (r *run) dispatch(c *client) {
+	for c.pending == nil && len(c.queue) > 0 && r.status[c.queue[0].Node] != starting {
+		in := c.queue[0]
+		c.queue = c.queue[1:]
+		begin, stats := r.now(), &r.trace.Stats
+		r.invoke(c, in, func(op history.Operation, _ bool) {
+			stats.Succeeded[op.F] = stats.Succeeded[op.F] || op.Outcome == history.OK
+			switch op.Outcome {
+			case history.OK:
+				stats.OK++
+				stats.Latencies = append(stats.Latencies, r.now()-begin)
+			case history.Fail:
+				stats.Failed++
+			default:
+				stats.Unknown++
+			}
+		})
+	}
+}
+
+// invoke runs an operation and records it in the history and the trace.
+func (r *run) invoke(c *client, in *Input, then func(op history.Operation, answered bool)) {
+	node := r.names[in.Node]
+	actor, id := node, strconv.Itoa(len(r.history.Operations()))
+	if r.workload.Sessions {
+		actor = c.name
+	}
+	add := func(e history.Event) history.Operation {
+		op, err := r.history.Add(actor, e)
+		if err != nil {
+			r.err = err
+		}
+		return op
+	}
+	op, body := r.workload.Request(*in.Op, actor, r.history.Operations())
+	call := add(history.Event{Type: history.Invoke, ID: id, F: op.F, Key: op.KeyName(), Value: op.Value})
+	r.inputOf[call.Call] = in.ID
+	ref := r.record(Event{Kind: Invoke, Node: node, Input: in.ID, Text: op.String()})
+	complete := func(outcome history.Type, value json.RawMessage, answered bool) {
+		r.record(Event{
+			Kind: Complete, Node: node, Input: in.ID, Ref: ref, Text: string(outcome), Body: value,
+		})
+		then(add(history.Event{Type: outcome, ID: id, Value: value}), answered)
+	}
+	if r.status[in.Node] == down {
+		complete(history.Fail, nil, false)
+		return
+	}
+	r.request(c, in.Node, body, r.RequestTimeout, func(reply json.RawMessage) {
+		if reply == nil {
+			complete(history.Unknown, nil, false)
+			return
+		}
+		outcome, value, err := r.workload.Reply(op, reply)
+		if err != nil {
+			r.fail(in.Node, "sent an invalid reply to %s: %v\n  %.200s", op.F, err, reply)
+			return
+		}
+		if outcome != history.OK {
+			r.trace.Stats.LastError = r.blame(in.Node, "answered %s with %.200s", op.F, reply)
+		}
+		complete(outcome, value, true)
+	})
+}
+
+// drainClients waits for the remaining operations, and skips those that stay queued too long.
+func (r *run) drainClients() {
+	r.await(r.now()+r.RequestTimeout, r.idle)
+	for _, c := range r.clients {
+		c.queue = nil
+	}
+	r.loop(r.idle)
+}
+
+// boot starts a node and sends init.
+func (r *run) boot(node int, then func()) {
+	if r.stopped() {
+		return
+	}
+	if err := r.backend.Start(node); err != nil {
+		r.fail(node, "cannot start: %v", err)
+		return
+	}
+	r.status[node] = starting
+	r.setUp(node, map[string]any{"type": "init", "node_id": r.names[node], "node_ids": r.names}, then)
+}
+
+// configure sends the topology, if the workload has one, and opens the node to clients.
+func (r *run) configure(node int) {
+	ready := func() {
+		r.status[node] = up
+		if r.started {
+			r.record(Event{Kind: Ready, Node: r.names[node]})
+			for _, c := range r.clients {
+				r.dispatch(c)
+			}
+		}
+	}
+	if r.Workload != "broadcast" || r.stopped() {
+		ready()
+		return
+	}
+	topology := workload.Topology(r.Topology, r.names)
+	r.setUp(node, map[string]any{"type": "topology", "topology": topology}, ready)
+}
+
+func (r *run) setUp(node int, body map[string]any, then func()) {
+	kind := body["type"].(string)
+	r.request(r.admin(node), node, body, r.InitTimeout, func(reply json.RawMessage) {
+		switch {
+		case r.status[node] == down: // killed again
+		case reply == nil && r.OpenFlow():
+			r.fail(0, "did not complete an OpenFlow handshake within --init-timeout %v", r.InitTimeout)
+		case reply == nil:
+			r.fail(node, "did not answer %s within %v: end each message with a newline and flush "+
+				"standard output, or raise --init-timeout", kind, r.InitTimeout)
+		case ParseHead(reply).Type != kind+"_ok":
+			r.fail(node, "answered %s with %.200s: expected type %q", kind, reply, kind+"_ok")
+		default:
+			then()
+		}
+	})
+}

@@ -1,0 +1,129 @@
+package live
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"molly/internal/live/check"
+	"molly/internal/live/workload"
+)
+
+// Config describes the system under test. With a list of inputs, it determines a run.
+type Config struct {
+	Command []string `json:"command,omitempty"` // the program and its arguments
+	Cluster string   `json:"cluster,omitempty"` // or a cluster file
+
+	Workload    string `json:"workload"`
+	Consistency string `json:"consistency"`
+	Topology    string `json:"topology"`
+	Nodes       int    `json:"nodes"`
+	Clients     int    `json:"clients"`
+	Seed        uint64 `json:"seed,string"`
+	Isolate     []int  `json:"isolate,omitempty"` // OpenFlow hosts that must not reach each other
+
+	Latency        time.Duration `json:"latency"`
+	LatencyDist    string        `json:"latency_dist"`
+	InitTimeout    time.Duration `json:"init_timeout"`
+	RequestTimeout time.Duration `json:"request_timeout"`
+	Settle         time.Duration `json:"settle"` // for convergence after the faults end
+	MaxMessages    int           `json:"max_messages"`
+
+	Epsilon   time.Duration `json:"epsilon"`              // how long a replay waits for a late event
+	LogEvents []string      `json:"log_events,omitempty"` // patterns of log lines to record
+	Unmask    []string      `json:"unmask,omitempty"`     // body fields that a replay compares
+
+	// OnReady, if set, is called when the nodes are initialized.
+	OnReady func() `json:"-"`
+}
+
+// Defaults returns a configuration without a program or workload.
+func Defaults() Config {
+	return Config{
+		Consistency: "strict-serializable", Topology: "grid", Nodes: 5, Clients: 10, Seed: 1,
+		LatencyDist: "constant", InitTimeout: 10 * time.Second, RequestTimeout: 5 * time.Second,
+		Settle: 10 * time.Second, MaxMessages: 1_000_000, Epsilon: 200 * time.Millisecond,
+	}
+}
+
+// LatencyDists lists the distributions of message latency.
+var LatencyDists = []string{"constant", "uniform", "exponential"}
+
+// Exact reports whether runs are deterministic and use virtual time.
+func (c Config) Exact() bool { return len(c.Command) > 0 && strings.HasSuffix(c.Command[0], ".wasm") }
+
+// OpenFlow reports whether n0 is a controller and the other nodes are its switches.
+func (c Config) OpenFlow() bool { return c.Workload == workload.OpenFlow }
+
+// Isolation returns the consistency model for transactions.
+func (c Config) Isolation() check.Isolation {
+	return check.Isolation(slices.Index(check.Isolations, c.Consistency))
+}
+
+// Name returns the name of a node.
+func Name(node int) string { return "n" + strconv.Itoa(node) }
+
+// Names returns the names of all nodes.
+func (c Config) Names() []string {
+	names := make([]string, c.Nodes)
+	for i := range names {
+		names[i] = Name(i)
+	}
+	return names
+}
+
+// Validate reports the first invalid setting by the name of its flag.
+func (c Config) Validate() error {
+	switch {
+	case (len(c.Command) == 0) == (c.Cluster == ""):
+		return errors.New("name the system under test with either --bin or --cluster")
+	case c.Workload == "":
+		return errors.New("--workload is required: " + strings.Join(workload.Names(), ", "))
+	case c.Nodes < 1 || c.Nodes > 200:
+		return fmt.Errorf("--nodes %d: must be between 1 and 200", c.Nodes)
+	case c.Clients < 1 || c.Clients > 10_000:
+		return fmt.Errorf("--concurrency %d: must be between 1 and 10000", c.Clients)
+	case c.OpenFlow() && (c.Nodes < 3 || c.Cluster != "" || c.Exact()):
+		return errors.New("--workload openflow needs a native --bin and at least --nodes 3")
+	case len(c.Isolate) > 0 && (!c.OpenFlow() || len(c.Isolate) < 2 ||
+		slices.Min(c.Isolate) < 1 || slices.Max(c.Isolate) >= c.Nodes):
+		return fmt.Errorf("--isolate needs --workload openflow and two or more hosts from 1 to %d", c.Nodes-1)
+	case c.MaxMessages < 1:
+		return fmt.Errorf("--max-messages %d: must be positive", c.MaxMessages)
+	case c.Latency < 0:
+		return fmt.Errorf("--latency %v: must not be negative", c.Latency)
+	}
+	for _, pattern := range c.LogEvents {
+		if _, err := regexp.Compile(pattern); err != nil {
+			return fmt.Errorf("--log-event: %w", err)
+		}
+	}
+	return cmp.Or(
+		OneOf("--workload", c.Workload, workload.Names()),
+		OneOf("--consistency-models", c.Consistency, check.Isolations),
+		OneOf("--topology", c.Topology, workload.Topologies),
+		OneOf("--latency-dist", c.LatencyDist, LatencyDists),
+		positive("--init-timeout", c.InitTimeout), positive("--request-timeout", c.RequestTimeout),
+		positive("--settle", c.Settle), positive("--epsilon", c.Epsilon),
+	)
+}
+
+// OneOf returns an error unless a setting has one of the allowed values.
+func OneOf(setting, value string, allowed []string) error {
+	if slices.Contains(allowed, value) {
+		return nil
+	}
+	return fmt.Errorf("%s %q: expected one of %s", setting, value, strings.Join(allowed, ", "))
+}
+
+func positive(flag string, d time.Duration) error {
+	if d <= 0 {
+		return fmt.Errorf("%s %v: must be positive", flag, d)
+	}
+	return nil
+}

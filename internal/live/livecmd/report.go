@@ -1,0 +1,149 @@
+package livecmd
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"molly/internal/atomicfile"
+	"molly/internal/cli"
+	"molly/internal/live"
+	"molly/internal/live/search"
+	"molly/internal/live/view"
+	"molly/internal/render/nodejson"
+	"molly/viz/format"
+	"molly/viz/lamport"
+	"molly/viz/lineage"
+)
+
+// report is the result of live or minimize.
+type report struct {
+	config   live.Config
+	strategy string
+	search   *search.Result // nil for minimize
+	groups   []*group
+	err      error // why the work stopped early
+}
+
+// A group is a failure with the runs that led to an equal one.
+type group struct {
+	*search.Failure
+	seeds []string
+	file  string
+}
+
+func saveTrace(t *live.Trace, file string) error {
+	text, err := t.Encode()
+	if err != nil {
+		return err
+	}
+	return atomicfile.Write(file, text)
+}
+
+func (g *group) save(file string) error {
+	err := saveTrace(g.Trace, file)
+	if err == nil {
+		g.file = file
+	}
+	return err
+}
+
+// outcome decides the exit code of live. A violation outweighs everything but an interrupt.
+func (r *report) outcome() error {
+	switch end := cli.Classify(r.err); {
+	case len(r.groups) > 0 && end.Code != cli.Interrupted:
+		return cli.Exit(cli.Violation, end.Text)
+	case r.err == nil && r.search.Gap != "":
+		return cli.Exit(cli.Inconclusive, "")
+	}
+	return r.err
+}
+
+func (r *report) document() nodejson.Live {
+	doc := nodejson.Live{
+		Schema: nodejson.Schema, Workload: r.config.Workload, Nodes: r.config.Nodes,
+		Verdict: "passed", Reason: cli.Classify(r.err).Text, Failures: []nodejson.LiveFailure{},
+	}
+	if r.search != nil {
+		doc.Search, doc.Reason = summarize(r.strategy, r.search), cmp.Or(doc.Reason, r.search.Gap)
+	}
+	if doc.Reason != "" {
+		doc.Verdict = "inconclusive"
+	}
+	for _, g := range r.groups {
+		f := nodejson.LiveFailure{
+			Kind: g.Violation.Kind, Text: g.Violation.Text, Seeds: g.seeds, Original: g.Original,
+			Inputs: view.Inputs(g.Trace), Minimality: string(g.Minimality), Runs: g.Runs,
+			Rates: []nodejson.LiveRate{}, File: g.file,
+		}
+		for _, rate := range g.Rates {
+			f.Rates = append(f.Rates, nodejson.LiveRate{
+				Mode: string(rate.Mode), Reproduced: rate.Reproduced, Replays: rate.Replays,
+			})
+		}
+		doc.Verdict, doc.Failures = "failed", append(doc.Failures, f)
+	}
+	return doc
+}
+
+func summarize(strategy string, r *search.Result) *nodejson.LiveSearch {
+	s := r.Stats
+	latencies := slices.Sorted(slices.Values(s.Latencies))
+	quantile := func(q float64) float64 {
+		if len(latencies) == 0 {
+			return 0
+		}
+		return float64(latencies[int(math.Ceil(q*float64(len(latencies))))-1].Microseconds()) / 1000
+	}
+	return &nodejson.LiveSearch{
+		Strategy: strategy, Runs: r.Runs, Exhausted: r.Exhausted, Notes: append([]string{}, r.Notes...),
+		OK: s.OK, Failed: s.Failed, Unknown: s.Unknown,
+		Faults: s.Faults, Messages: s.Messages, Dropped: s.Dropped,
+		PerOp:  math.Round(100*float64(s.Messages)/float64(max(1, s.OK+s.Failed+s.Unknown))) / 100,
+		Median: quantile(0.5), P99: quantile(0.99), Max: quantile(1),
+	}
+}
+
+// output selects how a report is written.
+type output struct {
+	json    bool
+	draw    *cli.DrawFlag
+	lineage string
+	targets []format.Target // of lineage
+}
+
+func (o *output) validate() (err error) {
+	if o.lineage != "" {
+		if o.targets, err = format.Targets([]string{o.lineage}, "svg"); err != nil {
+			return cli.Usagef("--lineage %v", err)
+		}
+	}
+	return o.draw.Validate()
+}
+
+func (o *output) write(t *cli.Tool, r *report) error {
+	if !o.json {
+		printReport(t, r)
+	} else if err := nodejson.Encode(&t.Out, r.document()); err != nil {
+		return err
+	}
+	if len(r.groups) == 0 {
+		return nil
+	}
+	trace, style := r.groups[0].Trace, o.draw.Style()
+	if o.draw.Requested() {
+		figure := lamport.Draw(view.Diagram(trace, false), lamport.Options{Style: style})
+		if err := o.draw.Write(t, figure, ""); err != nil {
+			return err
+		}
+	}
+	if o.lineage == "" {
+		return nil
+	}
+	graph, err := view.Lineage(trace)
+	if err != nil {
+		t.Complain("warning: ignoring --lineage: " + err.Error())
+		return nil
+	}
+	return t.WriteFigure(lineage.Draw(graph, lineage.Options{Style: style}), &cli.FigureFlags{}, o.targets, "")
+}

@@ -1,0 +1,164 @@
+package livecmd
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"molly/explore/replay"
+	"molly/internal/atomicfile"
+	"molly/internal/cli"
+	"molly/internal/command"
+	"molly/internal/live"
+	"molly/internal/live/search"
+	"molly/internal/live/tcp"
+	"molly/internal/live/view"
+	"molly/internal/shell"
+	"molly/internal/textfile"
+	"molly/internal/usage"
+	"molly/node"
+	"molly/node/trace"
+	"molly/viz"
+)
+
+// Traces implements command.Live.
+type Traces struct {
+	tool  *cli.Tool
+	flags replayFlags
+}
+
+// NewTraces returns the reader of live traces.
+func NewTraces(t *cli.Tool) *Traces { return &Traces{t, replayFlags{replays: defaultReplays}} }
+
+// Register implements command.Live.
+func (l *Traces) Register(c *cobra.Command) {
+	l.flags.register(c, "run `program` instead of the recorded one")
+	usage.Flags(c, "Live traces", "bin", "replays", "peek")
+}
+
+// Read implements command.Live.
+func (l *Traces) Read(file string) (command.LiveTrace, error) {
+	const maxSize = 1 << 30
+	text, err := textfile.ReadFileRaw(file, maxSize)
+	if err != nil {
+		return nil, err
+	}
+	t, err := live.Decode(text)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", file, err)
+	}
+	if err := l.flags.apply(&t.Config); err != nil {
+		return nil, err
+	}
+	return &saved{l, t, file}, t.Config.Validate()
+}
+
+// saved implements command.LiveTrace.
+type saved struct {
+	*Traces
+	trace *live.Trace
+	file  string
+}
+
+func (s *saved) Text() string                                  { return view.Text(s.trace) }
+func (s *saved) Diagram(bodies bool) viz.Trace                 { return view.Diagram(s.trace, bodies) }
+func (s *saved) Playback() (*node.System, *trace.Trace, error) { return view.Playback(s.trace) }
+
+func (s *saved) Commands() ([]string, error) {
+	c := s.trace.Config
+	if c.Cluster != "" {
+		cluster, err := tcp.Load(c.Cluster)
+		if err != nil {
+			return nil, err
+		}
+		return cluster.Commands(), nil
+	}
+	if s.flags.bin != "" {
+		return nil, nil
+	}
+	var words []string
+	for _, word := range c.Command {
+		words = append(words, shell.Quote(word))
+	}
+	return []string{strings.Join(words, " ")}, nil
+}
+
+func (s *saved) Minimize(ctx context.Context, o command.LiveMinimize) error {
+	if s.trace.Violation == nil {
+		return errors.New(s.file + ": the trace has no violation")
+	}
+	if o.Output != "" {
+		if !strings.HasSuffix(o.Output, command.LiveExtension) {
+			return fmt.Errorf("-o %s: the name of a live trace must end in %s", o.Output, command.LiveExtension)
+		}
+		if err := atomicfile.Writable(o.Output); err != nil {
+			return fmt.Errorf("-o: %w", err)
+		}
+	}
+	c := s.trace.Config
+	e, done, err := newEngine(ctx, s.tool, c, s.flags, o.Jobs)
+	if err != nil {
+		return err
+	}
+	failure, err := e.Minimize(ctx, s.trace)
+	done()
+	if err != nil && ctx.Err() == nil {
+		return err
+	}
+	g := &group{Failure: failure, seeds: []string{fmt.Sprint(c.Seed)}}
+	r := &report{config: c, groups: []*group{g}, err: err}
+	if failure.Minimality == search.NotReplayable {
+		err = cli.Exit(cli.Inconclusive, "")
+	} else if o.Output != "" {
+		err = cmp.Or(g.save(o.Output), err)
+	}
+	return cmp.Or((&output{json: o.JSON, draw: o.Draw}).write(s.tool, r), err)
+}
+
+func (s *saved) Replay(ctx context.Context, r *command.LiveResult, jobs int, accept bool) error {
+	t := s.trace
+	e, done, err := newEngine(ctx, s.tool, t.Config, s.flags, jobs)
+	if err != nil {
+		return err
+	}
+	m, err := e.Measure(ctx, t)
+	done()
+	if err != nil {
+		return err
+	}
+	r.Status, r.Summary = replay.OK, "reproduced in "+view.Rates(m.Rates)
+	now := cmp.Or(m.Same, m.Other)
+	switch {
+	case now != nil:
+		if m.Same == nil {
+			r.Summary = "a different violation: " + now.Violation.Summary()
+		}
+		if r.Summary = now.Violation.Kind + ", " + r.Summary; m.Same != nil && t.Expected {
+			r.Summary = "expected: " + r.Summary
+		} else {
+			r.Status = replay.Violated
+		}
+	case m.Gap != "":
+		r.Status, r.Summary = replay.Undecided, m.Gap
+	case len(t.Rates) > 0 && t.Rates[0].Reproduced == 0:
+		r.Status, r.Summary = replay.Undecided, "the trace was never replayable, so a pass shows nothing"
+	case t.Expected:
+		r.Status, r.Summary = replay.Gone, "the expected violation no longer occurs: "+r.Summary
+	default:
+		r.Summary = "the violation no longer occurs: " + r.Summary
+	}
+	if !accept || !r.Status.Failed() {
+		return nil
+	}
+	if m.Same == nil && m.Other != nil {
+		t = m.Other
+	}
+	t.Expected = now != nil
+	err = saveTrace(t, s.file)
+	r.Accepted = err == nil
+	return err
+}

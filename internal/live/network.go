@@ -1,0 +1,144 @@
+package live
+
+import (
+	"hash/crc32"
+	"math/rand/v2"
+	"slices"
+	"time"
+)
+
+const (
+	faultProbability = 0.3 // of each message under Loss or Duplicate
+	maxDelay         = 500 * time.Millisecond
+	maxInFlight      = 64 << 20 // bytes
+	// virtualLatency keeps a message loop from freezing virtual time.
+	virtualLatency = time.Millisecond
+)
+
+// A message travels between nodes and services.
+type message struct {
+	Envelope
+	Head
+	line     []byte
+	from, to int // -1 for a service
+	event    int
+	copiedBy int // a Duplicate fault
+	random   *rand.Rand
+}
+
+// faultable reports whether network faults apply. As in Maelstrom, services are always reachable.
+func (m *message) faultable() bool { return m.from >= 0 && m.to >= 0 && m.from != m.to }
+
+// receive handles a line of a node's standard output.
+func (r *run) receive(node int, line []byte) {
+	e, err := ParseEnvelope(line)
+	m := &message{Envelope: e, line: line, from: node, to: -1}
+	if err != nil {
+		r.fail(node, "wrote a line that is not a message: %.200q\nStandard output takes one JSON "+
+			"object with src, dest and body per line; write logs to standard error.", line)
+		return
+	}
+	if r.lines++; r.lines > r.MaxMessages {
+		r.trace.Gap = r.blameAndKill(node, "floods the network: the run exceeds --max-messages %d with %.200s",
+			r.MaxMessages, line)
+		return
+	}
+	m.Head, m.Src = ParseHead(m.Body), r.names[node]
+	if to, ok := r.index[m.Dest]; ok {
+		m.to, m.Dest = to, r.names[to]
+		r.send(m)
+	} else if c := r.clientNamed[m.Dest]; c != nil && m.InReplyTo != nil {
+		r.resolve(c, *m.InReplyTo, m.Body)
+	} else if c != nil {
+		r.fail(node, "sent client %s a message without in_reply_to: %.200s", m.Dest, line)
+	} else if slices.Contains(Services, m.Dest) {
+		r.send(m)
+	} else {
+		r.fail(node, "sent a message to the unknown destination %.40q (the nodes are n0 to n%d): %.200s",
+			m.Dest, r.Nodes-1, line)
+	}
+}
+
+func (r *run) send(m *message) {
+	r.trace.Stats.Messages++
+	e := Event{Kind: Send, Node: m.Src, To: m.Dest, Input: m.copiedBy, Text: m.Type, Body: m.Body}
+	m.event = r.record(e)
+	if r.inFlight += len(m.line); r.inFlight > maxInFlight && m.from >= 0 {
+		r.trace.Gap = r.blameAndKill(m.from, "floods the network: %d MiB are in flight", maxInFlight>>20)
+	}
+	// Seeding by link and time keeps a message's fate when unrelated inputs are removed.
+	link := uint64(crc32.ChecksumIEEE([]byte(m.Src + m.Dest + m.Type)))
+	m.random = rand.New(rand.NewPCG(r.Seed^link<<32, uint64(r.now())))
+	if r.replay.hold(m, e, r.now()) {
+		return
+	}
+	r.after(r.latency(m), func() {
+		r.route(m, func(*Input) bool { return m.random.Float64() < faultProbability })
+	})
+}
+
+func (r *run) latency(m *message) time.Duration {
+	d := r.Latency
+	switch r.LatencyDist {
+	case "uniform":
+		d = scale(d, 2*m.random.Float64())
+	case "exponential":
+		d = scale(d, m.random.ExpFloat64())
+	}
+	delays := func(f *Input) bool { return f.Fault == Delay }
+	if m.copiedBy != 0 || m.faultable() && slices.ContainsFunc(r.faults, delays) {
+		d += scale(maxDelay, m.random.Float64())
+	}
+	if r.Exact() {
+		return max(d, virtualLatency)
+	}
+	return d
+}
+
+// route delivers or drops a message. strikes decides whether a probabilistic fault affects it.
+func (r *run) route(m *message, strikes func(*Input) bool) {
+	r.inFlight -= len(m.line)
+	e := Event{Kind: Deliver, Node: m.Dest, Ref: m.event}
+	if m.to >= 0 && !r.accepts(m) {
+		e.Kind = Drop
+	}
+	if r.OpenFlow() && min(m.from, m.to) == 0 { // control connections are reliable streams
+		strikes = func(*Input) bool { return false }
+	}
+	for _, f := range r.faults {
+		switch {
+		case !m.faultable() || e.Kind == Drop:
+		case f.cuts(m.from, m.to), f.Fault == Loss && strikes(f):
+			e.Kind, e.Input = Drop, f.ID
+		case f.Fault == Duplicate && m.copiedBy == 0 && strikes(f):
+			e.Input = f.ID
+		}
+	}
+	r.record(e)
+	switch {
+	case e.Kind == Drop:
+		r.trace.Stats.Dropped++
+	case m.to < 0:
+		r.serve(m)
+	default:
+		r.write(m.to, m.line)
+		if e.Input != 0 {
+			duplicate := *m
+			duplicate.copiedBy = e.Input
+			r.send(&duplicate)
+		}
+	}
+}
+
+// accepts reports whether the receiver is listening. A restarting node gets no requests from peers.
+func (r *run) accepts(m *message) bool {
+	if r.status[m.to] == starting && r.started && !r.OpenFlow() {
+		return m.InReplyTo != nil || !m.faultable()
+	}
+	return r.status[m.to] != down
+}
+
+func (r *run) serve(m *message) {
+	e := r.service(m.Envelope)
+	r.send(&message{Envelope: e, Head: ParseHead(e.Body), line: e.Line(), from: -1, to: m.from})
+}

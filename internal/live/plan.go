@@ -1,0 +1,95 @@
+package live
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"math/rand/v2"
+	"slices"
+	"time"
+
+	"molly/internal/live/workload"
+)
+
+// Plan describes random inputs.
+type Plan struct {
+	TimeLimit time.Duration
+	Rate      float64 // operations per second
+	Faults    []string
+	Interval  time.Duration // the mean duration of a fault; 0 is a third of TimeLimit
+}
+
+// Validate reports the first invalid setting by the name of its flag.
+func (p Plan) Validate() error {
+	for _, fault := range p.Faults {
+		if err := OneOf("--nemesis", fault, Faults); err != nil {
+			return fmt.Errorf("%w, or none", err)
+		}
+	}
+	switch {
+	case !(p.Rate > 0):
+		return fmt.Errorf("--rate %v: must be positive", p.Rate)
+	case p.Rate*p.TimeLimit.Seconds() > workload.MaxID:
+		return fmt.Errorf("--rate and --time-limit exceed %d operations per run", workload.MaxID)
+	case p.TimeLimit < time.Millisecond:
+		return fmt.Errorf("--time-limit %v: must be at least 1ms", p.TimeLimit)
+	case p.Interval != 0 && p.Interval < p.TimeLimit/10_000:
+		return fmt.Errorf("--nemesis-interval %v: must be at least %v", p.Interval, p.TimeLimit/10_000)
+	}
+	return nil
+}
+
+// Inputs generates the inputs for the seed of a configuration.
+func (p Plan) Inputs(c Config) []Input {
+	r := rand.New(rand.NewPCG(c.Seed, 0))
+	inputs := p.operations(c, r)
+	kinds := slices.DeleteFunc(slices.Clone(p.Faults), func(kind string) bool {
+		return c.Nodes == 1 && kind != Pause && kind != Kill
+	})
+	interval := cmp.Or(p.Interval, p.TimeLimit/3)
+	around := func(d time.Duration) time.Duration { return scale(d, 0.5+r.Float64()) }
+	// The last fault outlasts the operations, because later writes often repair a loss.
+	for until := p.TimeLimit + interval/10; until > 0 && len(kinds) > 0; {
+		in := Input{ID: len(inputs) + 1, At: max(0, until-around(interval)), Until: until}
+		switch in.Fault = kinds[r.IntN(len(kinds))]; in.Fault {
+		case Partition, Cut:
+			nodes, split := r.Perm(c.Nodes), 1+r.IntN(c.Nodes-1)
+			in.From, in.To = nodes[:split], nodes[split:]
+			slices.Sort(in.From)
+			slices.Sort(in.To)
+		case Pause, Kill:
+			in.Node = r.IntN(c.Nodes)
+		}
+		inputs = append(inputs, in)
+		until = in.At - around(interval/2)
+	}
+	SortInputs(inputs)
+	return inputs
+}
+
+func (p Plan) operations(c Config, r *rand.Rand) (inputs []Input) {
+	times := make([]time.Duration, int(math.Ceil(p.Rate*p.TimeLimit.Seconds())))
+	for i := range times {
+		times[i] = scale(p.TimeLimit, r.Float64())
+		if i > 0 && r.IntN(4) == 0 { // bursts provoke races even at low rates
+			times[i] = times[i-1] + scale(time.Millisecond, r.Float64())
+		}
+	}
+	slices.Sort(times)
+	var ops []workload.Op
+	for i, at := range times {
+		op, client := workload.Find(c.Workload).Generate(r, i+1, ops), r.IntN(c.Clients)
+		node := client % c.Nodes
+		if switches := c.Nodes - 1; c.OpenFlow() {
+			node = 1 + client%switches
+			if op.Key = encode(1 + (node+r.IntN(switches-1))%switches); op.F == "migrate" {
+				op.Key = encode(1 + r.IntN(switches))
+			}
+		}
+		ops = append(ops, op)
+		inputs = append(inputs, Input{ID: i + 1, At: at, Op: &op, Client: client, Node: node})
+	}
+	return inputs
+}
+
+func scale(d time.Duration, factor float64) time.Duration { return time.Duration(float64(d) * factor) }

@@ -1,0 +1,261 @@
+package live
+
+import (
+	"cmp"
+	"container/heap"
+	"context"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"time"
+
+	"molly/history"
+	"molly/internal/live/workload"
+)
+
+// run is the state of the event loop.
+type run struct {
+	Config
+	ctx      context.Context
+	backend  Backend
+	workload *workload.Workload
+	trace    *Trace
+	err      error
+
+	timers    timers
+	scheduled int
+	started   bool
+	origin    time.Duration // the backend's time when the nodes were initialized
+	recorded  int           // bytes of internal events
+
+	names    []string
+	index    map[string]int
+	status   []status
+	service  Service
+	faults   []*Input // active
+	inFlight int      // bytes
+	lines    int      // read from standard output
+	patterns []*regexp.Regexp
+	replay   *replayer // nil in a wall-clock run
+
+	clients     []*client // the workload's clients, then one for each node
+	clientNamed map[string]*client
+	outstanding int // requests
+	history     history.History
+	inputOf     map[int]int // by Operation.Call
+}
+
+type status int
+
+const (
+	down status = iota
+	starting
+	up
+)
+
+// NodeError reports a program that cannot be tested, for example because it breaks the protocol.
+type NodeError struct{ Text string }
+
+func (e *NodeError) Error() string { return e.Text }
+
+// Run executes inputs and checks the history. If script is nil, inputs occur at their planned
+// times. The configuration must be valid.
+func Run(ctx context.Context, open Opener, c Config, inputs []Input, script Script) (*Trace, error) {
+	r, err := start(ctx, open, c, inputs)
+	if err != nil {
+		return nil, err
+	}
+	defer r.backend.Close()
+	if script != nil {
+		r.follow(script, len(script))
+	} else {
+		r.followClock()
+	}
+	r.drainClients()
+	r.judge()
+	if network, ok := r.backend.(Network); ok && network.Bypassed() && !r.stopped() {
+		r.trace.Gap = "no server connected to another through a proxy, so partitions have no effect: " +
+			"make the servers advertise their .Proxy ports"
+	}
+	r.trace.Stats.Duration = r.now()
+	if r.err != nil {
+		return nil, r.err
+	}
+	return r.trace, nil
+}
+
+// start opens a backend and initializes the nodes.
+func start(ctx context.Context, open Opener, c Config, inputs []Input) (*run, error) {
+	if err := context.Cause(ctx); err != nil {
+		return nil, err
+	}
+	backend, err := open(ctx, c)
+	if err != nil {
+		return nil, cmp.Or(context.Cause(ctx), err)
+	}
+	r := &run{
+		Config: c, ctx: ctx, backend: backend, workload: workload.Find(c.Workload),
+		trace: &Trace{Config: c, Inputs: inputs, Stats: Stats{Succeeded: map[string]bool{}}},
+		names: c.Names(), index: map[string]int{}, status: make([]status, c.Nodes),
+		service: NewService(c.Seed), clientNamed: map[string]*client{}, inputOf: map[int]int{},
+	}
+	for _, pattern := range c.LogEvents {
+		r.patterns = append(r.patterns, regexp.MustCompile(pattern))
+	}
+	for i := range c.Clients + c.Nodes {
+		cl := &client{name: fmt.Sprint("c", i)}
+		r.clients, r.clientNamed[cl.name] = append(r.clients, cl), cl
+	}
+	for n, name := range r.names {
+		r.index[name] = n
+		r.boot(n, func() {})
+	}
+	r.loop(r.idle)
+	for n := range r.names {
+		r.configure(n)
+	}
+	r.loop(r.idle)
+	r.started, r.origin = true, backend.Now()
+	r.record(Event{Kind: Ready})
+	if c.OnReady != nil {
+		c.OnReady()
+	}
+	return r, nil
+}
+
+func (r *run) idle() bool { return r.outstanding == 0 }
+
+func (r *run) stopped() bool { return r.err != nil || r.trace.Violation != nil || r.trace.Gap != "" }
+
+func (r *run) now() time.Duration {
+	if !r.started {
+		return 0
+	}
+	return r.backend.Now() - r.origin
+}
+
+// loop handles timers and output until done holds or the run stops. A timer must guarantee that.
+func (r *run) loop(done func() bool) {
+	for !r.stopped() && !done() {
+		if r.ctx.Err() != nil {
+			break
+		}
+		if next := r.timers[0]; next.at <= r.backend.Now() {
+			heap.Pop(&r.timers)
+			next.fire()
+		} else if out, ok := r.backend.Next(next.at); ok {
+			r.handle(out)
+		}
+	}
+	r.err = cmp.Or(context.Cause(r.ctx), r.err)
+}
+
+// await is loop with a deadline on the run's clock. It reports whether done holds.
+func (r *run) await(deadline time.Duration, done func() bool) bool {
+	if !done() {
+		expired := false
+		r.at(r.origin+deadline, func() { expired = true })
+		r.loop(func() bool { return expired || done() })
+	}
+	return done()
+}
+
+func (r *run) sleepUntil(t time.Duration) { r.await(t, func() bool { return false }) }
+
+func (r *run) followClock() {
+	var last time.Duration
+	for i := range r.trace.Inputs {
+		in := &r.trace.Inputs[i]
+		r.at(r.origin+in.At, func() { r.inject(in) })
+		if in.Fault != "" && in.Fault != Crash {
+			r.at(r.origin+in.Until, func() { r.endFault(in) })
+		}
+		last = max(last, in.At, in.Until)
+	}
+	r.sleepUntil(last)
+}
+
+func (r *run) inject(in *Input) {
+	if in.Op == nil {
+		r.beginFault(in)
+		return
+	}
+	c := r.clients[in.Client]
+	c.queue = append(c.queue, in)
+	r.dispatch(c)
+}
+
+func (r *run) handle(out Output) {
+	switch out.Kind {
+	case Stdout:
+		r.receive(out.Node, out.Data)
+	case Stderr:
+		matches := func(p *regexp.Regexp) bool { return p.Match(out.Data) }
+		if i := slices.IndexFunc(r.patterns, matches); i >= 0 {
+			r.record(Event{Kind: Log, Node: r.names[out.Node], Text: string(r.patterns[i].Find(out.Data))})
+		}
+	case Broken:
+		r.fail(out.Node, "%s", out.Data)
+	case Exited:
+		if !r.started {
+			r.fail(out.Node, "exited during initialization (%s)", out.Data)
+			return
+		}
+		r.trace.Violation = &Violation{Kind: "node-exit", Text: r.blame(out.Node, "exited (%s)", out.Data)}
+	}
+}
+
+// blame describes a problem of a node, followed by its log.
+func (r *run) blame(node int, format string, args ...any) string {
+	text := r.names[node] + " " + fmt.Sprintf(format, args...)
+	if log := r.backend.Stderr(node); log != "" {
+		text += "\nstandard error of " + r.names[node] + ":" + log
+	}
+	return text
+}
+
+// blameAndKill is blame for a problem that ends the run. The log arrives on its own pipe, so it is
+// only complete once the node is dead.
+func (r *run) blameAndKill(node int, format string, args ...any) string {
+	if r.status[node] != down {
+		r.backend.Kill(node)
+		r.status[node] = down
+	}
+	return r.blame(node, format, args...)
+}
+
+func (r *run) fail(node int, format string, args ...any) {
+	if !r.stopped() {
+		r.err = &NodeError{r.blameAndKill(node, format, args...)}
+	}
+}
+
+func (r *run) write(node int, line []byte) {
+	if err := r.backend.Send(node, line); errors.Is(err, ErrBacklog) {
+		r.trace.Gap = r.blameAndKill(node, "%v", err)
+	} else if err != nil {
+		r.fail(node, "%v", err)
+	}
+}
+
+// maxRecorded bounds the memory of a trace's messages and log lines.
+const maxRecorded = 32 << 20
+
+// record appends an event and returns its index, or -1 if the trace is full.
+func (r *run) record(e Event) int {
+	r.replay.observe(e)
+	if e.Kind == Send || e.Kind == Log {
+		const overhead = 256 // this event and its delivery
+		if r.recorded += overhead + len(e.Body) + len(e.Text); r.recorded > maxRecorded {
+			r.trace.Truncated = true
+			return -1
+		}
+	}
+	if e.Ref < 0 {
+		return -1
+	}
+	e.At = r.now()
+	r.trace.Events = append(r.trace.Events, e)
+	return len(r.trace.Events) - 1
+}

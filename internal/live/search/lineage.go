@@ -1,0 +1,75 @@
+package search
+
+import (
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"time"
+
+	"molly/history"
+	"molly/internal/live"
+	"molly/internal/live/workload"
+)
+
+const (
+	lineageUpdates = 3
+	fallbackRuns   = 5
+)
+
+// Lineage is lineage-driven fault injection. It observes how a few updates reach each node, and
+// injects the smallest set of faults that breaks every path seen so far. Faults end at
+// o.Plan.TimeLimit.
+func (e *Engine) Lineage(ctx context.Context, c live.Config, o Options) (*Result, error) {
+	r := &Result{}
+	defer r.checkCoverage()
+	if !workload.Find(c.Workload).Converges || c.Cluster != "" || c.OpenFlow() {
+		return r, fmt.Errorf("--strategy ldfi needs --bin and a broadcast, g-set or counter workload")
+	}
+	updates := lineageInputs(c, o.Plan.TimeLimit)
+	h := newHypotheses(c, updates, o.Plan.TimeLimit, o.Crash)
+	for faults := []live.Input(nil); !r.Exhausted; {
+		if r.Runs == o.Runs {
+			r.Gap = fmt.Sprintf("hypotheses remain after --runs %d", o.Runs)
+			return r, nil
+		}
+		inputs := slices.Concat(faults, updates)
+		live.SortInputs(inputs)
+		t, err := e.try(ctx, c, inputs, r)
+		if err != nil || r.decided(o) {
+			return r, err
+		}
+		if t.Truncated {
+			r.Gap = "the run has too many messages to record its lineage: lower --time-limit or --nodes"
+			return r, nil
+		}
+		h.observe(t)
+		if faults, err = h.next(ctx); err != nil {
+			return r, err
+		}
+		r.Exhausted = faults == nil
+	}
+	if !h.opaque {
+		return r, nil
+	}
+	r.Notes = append(r.Notes, "The values are not visible in the messages. Lineage used happens-before, "+
+		"which can stop early, so random runs followed.")
+	o.Runs = min(o.Runs, r.Runs+fallbackRuns)
+	return r, e.random(ctx, c, o, r)
+}
+
+// lineageInputs returns early updates at different nodes.
+func lineageInputs(c live.Config, limit time.Duration) (inputs []live.Input) {
+	random := rand.New(rand.NewPCG(c.Seed, 0))
+	nodes := random.Perm(c.Nodes)
+	for len(inputs) < lineageUpdates {
+		id := len(inputs) + 1
+		if op := workload.Find(c.Workload).Generate(random, id, nil); op.F != history.Read {
+			inputs = append(inputs, live.Input{
+				ID: id, At: limit / 50 * time.Duration(id), Op: &op,
+				Client: id % c.Clients, Node: nodes[id%c.Nodes],
+			})
+		}
+	}
+	return inputs
+}

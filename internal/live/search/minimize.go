@@ -1,0 +1,226 @@
+package search
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math"
+	"math/bits"
+	"slices"
+	"time"
+
+	"molly/explore/reduce"
+	"molly/internal/live"
+)
+
+// Minimality states what is known about the size of a failing sequence.
+type Minimality string
+
+// The outcomes of minimization.
+const (
+	NotMinimized  Minimality = "not-minimized"  // skipped, interrupted or not confirmed
+	NotReplayable Minimality = "not-replayable" // no replay of the original trace failed
+	OneMinimal    Minimality = "1-minimal"      // no run without one of the inputs failed
+	Minimal       Minimality = "minimal"        // no proper subsequence fails in an exact replay
+)
+
+// Failure is a failing trace, with its reproduction rates.
+type Failure struct {
+	*live.Trace
+	Original   int // inputs before minimization
+	Runs       int // spent on minimization and measurement
+	Minimality Minimality
+}
+
+const (
+	// quickSettle replaces Config.Settle for candidates, each of which would wait for all of it.
+	quickSettle = time.Second
+	maxRepeats  = 8
+	// maxExhaustive is the longest sequence all of whose subsequences are tried.
+	maxExhaustive = 6
+)
+
+// Minimize finds a minimal causal sequence by delta debugging. After an error, the failure has the
+// smallest trace that is known to fail.
+func (e *Engine) Minimize(ctx context.Context, t *live.Trace) (*Failure, error) {
+	f := &Failure{Trace: t, Original: len(t.Inputs), Minimality: NotMinimized}
+	if t.Violation.Transient && t.Config.Settle > quickSettle && !t.Config.Exact() {
+		// A slow retry looks like a loss within quickSettle. If the result then does not hold up,
+		// start again with the full time.
+		if err := e.minimize(ctx, f, quickSettle); err != nil || f.Minimality != NotMinimized {
+			return f, err
+		}
+	}
+	return f, e.minimize(ctx, f, t.Config.Settle)
+}
+
+func withSettle(t *live.Trace, settle time.Duration) *live.Trace {
+	changed := *t
+	changed.Config.Settle = settle
+	return &changed
+}
+
+func (e *Engine) minimize(ctx context.Context, f *Failure, settle time.Duration) error {
+	measure := func(t *live.Trace, replays int) error {
+		m, err := e.measure(ctx, t, replays)
+		if err == nil {
+			t.Rates = m.Rates
+			f.Runs += len(m.Rates) * m.Rates[0].Replays
+		}
+		return err
+	}
+	full, original := f.Config.Settle, withSettle(f.Trace, settle)
+	// A small sample suffices unless it shows flakiness.
+	err := measure(original, (e.Replays+1)/2)
+	if err == nil && original.Rates[0].Reproduced < original.Rates[0].Replays {
+		err = measure(original, e.Replays)
+	}
+	if err != nil {
+		return err
+	}
+	if original.Rates[0].Reproduced == 0 {
+		f.Trace, f.Minimality = withSettle(original, full), NotReplayable
+		return nil
+	}
+	if settle == full {
+		f.Trace = original
+	}
+	r := &reducer{Engine: e, ctx: ctx, best: original}
+	for _, rate := range original.Rates {
+		if rate.Reproduced > 0 {
+			r.reduce(rate)
+		}
+	}
+	minimality := OneMinimal
+	if f.Config.Exact() && len(r.best.Inputs) <= maxExhaustive {
+		r.exhaust()
+		minimality = Minimal
+	}
+	if f.Runs += r.runs; r.err != nil {
+		if settle == full {
+			f.Trace = r.best
+		}
+		return r.err
+	}
+	// A candidate may have failed by luck. Fall back to earlier ones until one reproduces.
+	for _, candidate := range slices.Backward(append(r.earlier, r.best)) {
+		candidate = withSettle(candidate, full)
+		if err := measure(candidate, e.Replays); err != nil {
+			return err
+		}
+		if candidate.Rates[0].Reproduced > 0 {
+			f.Trace, f.Minimality = candidate, minimality
+			break
+		}
+		if minimality = NotMinimized; settle != full {
+			break
+		}
+	}
+	return nil
+}
+
+// repeats returns how many runs miss a failure with a probability of at most 5%.
+func repeats(rate live.Rate) int {
+	miss := 1 - float64(rate.Reproduced)/float64(rate.Replays)
+	return min(max(1, int(math.Ceil(math.Log(0.05)/math.Log(miss)))), maxRepeats)
+}
+
+type reducer struct {
+	*Engine
+	ctx     context.Context
+	best    *live.Trace
+	earlier []*live.Trace
+	rate    live.Rate
+	passed  map[string]bool // candidates, in the current mode
+	runs    int
+	err     error
+}
+
+func (r *reducer) reduce(rate live.Rate) {
+	r.rate, r.passed = rate, map[string]bool{}
+	// The checker's witnesses are often all the operations that matter.
+	r.fails(r.keep(func(_ int, in live.Input) bool {
+		return in.Op == nil || slices.Contains(r.best.Violation.Inputs, in.ID)
+	}))
+	inputs := r.best.Inputs
+	reduce.Narrow(len(inputs), func(indices []int) bool {
+		var subset []live.Input
+		for _, i := range indices {
+			subset = append(subset, inputs[i])
+		}
+		return r.fails(subset)
+	})
+	for size := 0; size != len(r.best.Inputs); {
+		size = len(r.best.Inputs)
+		for _, removed := range r.best.Inputs {
+			r.fails(r.keep(func(_ int, in live.Input) bool { return in.ID != removed.ID }))
+		}
+	}
+}
+
+// exhaust tries all proper subsequences, shortest first.
+func (r *reducer) exhaust() {
+	n := len(r.best.Inputs)
+	for size := range n {
+		for set := range uint(1) << n {
+			member := func(i int, _ live.Input) bool { return set>>i&1 == 1 }
+			if bits.OnesCount(set) == size && r.fails(r.keep(member)) {
+				return
+			}
+		}
+	}
+}
+
+func (r *reducer) keep(wanted func(int, live.Input) bool) (inputs []live.Input) {
+	for i, in := range r.best.Inputs {
+		if wanted(i, in) {
+			inputs = append(inputs, in)
+		}
+	}
+	return inputs
+}
+
+// fails tests a subsequence of the best trace. If it fails, its run becomes the best trace.
+func (r *reducer) fails(inputs []live.Input) bool {
+	if len(inputs) == len(r.best.Inputs) {
+		return true
+	}
+	var key []byte
+	for _, in := range inputs {
+		key = fmt.Append(key, in.ID, " ")
+	}
+	if r.err != nil || r.passed[string(key)] {
+		return false
+	}
+	for range repeats(r.rate) {
+		r.say("minimizing (%s): %d inputs left after %d runs", r.rate.Mode, len(r.best.Inputs), r.runs)
+		t, err := r.run(inputs)
+		if errors.As(err, new(*live.NodeError)) {
+			continue // a different problem
+		}
+		if r.err = err; err != nil {
+			return false
+		}
+		if reproduces(r.best, t) {
+			r.best, r.earlier = t, append(r.earlier, r.best)
+			return true
+		}
+	}
+	r.passed[string(key)] = true
+	return false
+}
+
+func (r *reducer) run(inputs []live.Input) (*live.Trace, error) {
+	var script live.Script
+	if r.rate.Mode == live.Ordered {
+		script = r.best.Script(inputs)
+		if r.Peek {
+			peeked, runs, err := live.Peek(r.ctx, r.Open, r.best.Config, inputs, script)
+			if script, r.runs = peeked, r.runs+runs; err != nil {
+				return nil, err
+			}
+		}
+	}
+	r.runs++
+	return live.Run(r.ctx, r.Open, r.best.Config, inputs, script)
+}

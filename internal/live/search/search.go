@@ -1,0 +1,112 @@
+// Package search looks for failing runs of live programs, and minimizes them.
+package search
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"molly/history"
+	"molly/internal/live"
+)
+
+// Engine runs one system under test.
+type Engine struct {
+	Open    live.Opener
+	Jobs    int  // concurrent replays
+	Replays int  // for each mode, to measure a reproduction rate
+	Peek    bool // run PEEK before each ordered candidate
+	// Modes restricts the replay modes. By default all that apply are tried.
+	Modes    []live.Mode
+	Progress func(string) // may be nil
+}
+
+// Options bound a search.
+type Options struct {
+	Plan      live.Plan
+	Runs      int
+	KeepGoing bool // after a failure
+	Crash     bool // Lineage may crash one node
+}
+
+// Result is the outcome of a search. It is valid, but partial, after an error.
+type Result struct {
+	Runs     int
+	Stats    live.Stats
+	Failures []*live.Trace
+	Gap      string // why the absence of failures is not a pass
+	Notes    []string
+	// Exhausted reports that Lineage ran out of hypotheses, which is not a proof.
+	Exhausted bool
+}
+
+func (e *Engine) say(format string, args ...any) {
+	if e.Progress != nil {
+		e.Progress(fmt.Sprintf(format, args...))
+	}
+}
+
+// Random runs random inputs with consecutive seeds.
+func (e *Engine) Random(ctx context.Context, c live.Config, o Options) (*Result, error) {
+	r := &Result{}
+	err := e.random(ctx, c, o, r)
+	r.checkCoverage()
+	return r, err
+}
+
+func (e *Engine) random(ctx context.Context, c live.Config, o Options, r *Result) error {
+	for ; r.Runs < o.Runs && !r.decided(o); c.Seed++ {
+		if _, err := e.try(ctx, c, o.Plan.Inputs(c), r); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (r *Result) decided(o Options) bool { return r.Gap != "" || len(r.Failures) > 0 && !o.KeepGoing }
+
+func (e *Engine) try(ctx context.Context, c live.Config, inputs []live.Input, r *Result) (*live.Trace, error) {
+	e.say("run %d: %d inputs", r.Runs+1, len(inputs))
+	t, err := live.Run(ctx, e.Open, c, inputs, nil)
+	if err != nil {
+		return nil, err
+	}
+	r.Runs++
+	r.Stats.Add(t.Stats)
+	if t.Violation != nil {
+		r.Failures = append(r.Failures, t)
+	} else if r.Gap = t.Gap; t.Stats.OK == 0 {
+		r.Gap = cmp.Or(r.Gap, strings.TrimSpace("no operation succeeded\n"+t.Stats.LastError))
+	}
+	return t, nil
+}
+
+// checkCoverage rejects a pass in which some function never worked. A cas may always mismatch.
+func (r *Result) checkCoverage() {
+	for _, f := range slices.Sorted(maps.Keys(r.Stats.Succeeded)) {
+		if !r.Stats.Succeeded[f] && f != history.CAS && r.Gap == "" && len(r.Failures) == 0 {
+			r.Gap = strings.TrimSpace("no " + f + " operation succeeded\n" + r.Stats.LastError)
+		}
+	}
+}
+
+// Signature is equal for failures with the same violation and the same sequence of inputs, up to
+// times, values, the sides of partitions and the names of nodes.
+func Signature(t *live.Trace) string {
+	parts, renamed := []string{t.Violation.Kind}, map[int]int{}
+	for _, in := range t.Inputs {
+		part := in.Fault
+		if in.Op != nil {
+			part = in.Op.F
+		}
+		if in.Op != nil || in.Fault == live.Kill || in.Fault == live.Pause || in.Fault == live.Crash {
+			renamed[in.Node] = cmp.Or(renamed[in.Node], len(renamed)+1)
+			part += fmt.Sprint("@", renamed[in.Node])
+		}
+		parts = append(parts, part)
+	}
+	return strings.Join(parts, " ")
+}

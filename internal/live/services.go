@@ -1,0 +1,156 @@
+package live
+
+import (
+	"encoding/json"
+	"fmt"
+	"math/rand/v2"
+
+	"molly/history"
+	"molly/internal/live/workload"
+)
+
+// Services lists the built-in services that nodes can address.
+var Services = []string{"lin-kv", "seq-kv", "lww-kv", "lin-tso"}
+
+// staleVersions is how many versions of its store seq-kv keeps.
+const staleVersions = 32
+
+// A cell is a version of a key. The zero cell is a missing key.
+type cell struct {
+	value history.Value
+	time  int
+}
+
+type services struct {
+	random    *rand.Rand
+	timestamp int
+	linear    map[history.Value]history.Value
+
+	versions map[history.Value][]cell // of seq-kv, oldest first
+	newest   int
+	observed map[string]int // by caller
+
+	replicas [3]map[history.Value]cell // of lww-kv
+	clock    int
+}
+
+func newServices(seed uint64) *services {
+	return &services{
+		random: rand.New(rand.NewPCG(seed, 1)), linear: map[history.Value]history.Value{},
+		versions: map[history.Value][]cell{}, observed: map[string]int{},
+		replicas: [3]map[history.Value]cell{{}, {}, {}},
+	}
+}
+
+// Service answers a request to one of the Services.
+type Service func(Envelope) Envelope
+
+// NewService returns services with empty stores.
+func NewService(seed uint64) Service {
+	s := newServices(seed)
+	return func(request Envelope) Envelope {
+		body := s.handle(request.Dest, request.Src, request.Body)
+		if id := ParseHead(request.Body).ID; id != nil {
+			body["in_reply_to"] = id
+		}
+		return Envelope{request.Dest, request.Src, encode(body)}
+	}
+}
+
+type reply = map[string]any
+
+func errorReply(code int, format string, args ...any) reply {
+	return reply{"type": "error", "code": code, "text": fmt.Sprintf(format, args...)}
+}
+
+type kvRequest struct {
+	Type                 string
+	Key, Value, From, To json.RawMessage
+	Create               bool `json:"create_if_not_exists"`
+}
+
+func canonical(text json.RawMessage) history.Value {
+	v, _ := history.Canonical(text) // part of a parsed message
+	return v
+}
+
+// apply returns the reply and the key's next value. The empty value is a missing key.
+func (q kvRequest) apply(current history.Value) (reply, history.Value) {
+	ok := reply{"type": q.Type + "_ok"}
+	switch {
+	case q.Type == history.Write:
+		return ok, canonical(q.Value)
+	case q.Type == history.CAS && (current == canonical(q.From) || current == "" && q.Create):
+		return ok, canonical(q.To)
+	case current == "":
+		return errorReply(workload.KeyDoesNotExist, "key does not exist"), current
+	case q.Type == history.CAS:
+		return errorReply(workload.PreconditionFailed, "the value is %.80s", current), current
+	}
+	ok["value"] = json.RawMessage(current)
+	return ok, current
+}
+
+func (s *services) handle(service, caller string, body json.RawMessage) (out reply) {
+	var q kvRequest
+	if err := json.Unmarshal(body, &q); err != nil {
+		return errorReply(workload.MalformedRequest, "%v", err)
+	}
+	key := canonical(q.Key)
+	switch {
+	case service == "lin-tso" && q.Type == "ts":
+		s.timestamp++
+		return reply{"type": "ts_ok", "ts": s.timestamp - 1}
+	case service == "lin-tso" || q.Type != history.Read && q.Type != history.Write && q.Type != history.CAS:
+		return errorReply(workload.NotSupported, "%s does not support %q", service, q.Type)
+	case q.Key == nil:
+		return errorReply(workload.MalformedRequest, "the request has no key")
+	case service == "seq-kv":
+		return s.sequential(caller, key, q)
+	case service == "lww-kv":
+		return s.lastWriteWins(key, q)
+	}
+	out, s.linear[key] = q.apply(s.linear[key])
+	return out
+}
+
+// sequential answers from a random version that the caller has not passed, unless the request
+// would change that version.
+func (s *services) sequential(caller string, key history.Value, q kvRequest) reply {
+	cells := s.versions[key]
+	at := func(version int) (v history.Value) {
+		for _, c := range cells {
+			if c.time <= version {
+				v = c.value
+			}
+		}
+		return v
+	}
+	oldest := max(s.observed[caller], s.newest-staleVersions+1)
+	version := oldest + s.random.IntN(s.newest-oldest+1)
+	out, next := q.apply(at(version))
+	if next != at(version) {
+		out, next = q.apply(at(s.newest))
+		s.newest++
+		version = s.newest
+		s.versions[key] = append(cells[max(0, len(cells)-staleVersions):], cell{next, version})
+	}
+	s.observed[caller] = version
+	return out
+}
+
+// lastWriteWins lets a random replica answer, after one random exchange of the key.
+func (s *services) lastWriteWins(key history.Value, q kvRequest) reply {
+	pick := func() map[history.Value]cell { return s.replicas[s.random.IntN(len(s.replicas))] }
+	if from, to := pick(), pick(); from[key].time > to[key].time {
+		to[key] = from[key]
+	}
+	replica := pick()
+	q.Create = false
+	out, next := q.apply(replica[key].value)
+	if next != replica[key].value || q.Type == history.Write {
+		s.clock++
+		replica[key] = cell{next, s.clock}
+	}
+	return out
+}

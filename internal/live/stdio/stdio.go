@@ -1,0 +1,156 @@
+// Package stdio runs each node as a process that exchanges messages on its standard streams.
+package stdio
+
+import (
+	"context"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"time"
+
+	"molly/internal/live"
+	"molly/internal/live/child"
+)
+
+// Backend implements live.Backend.
+type Backend struct {
+	Group *child.Group
+	// Command returns the command of a node.
+	Command func(node int) (*exec.Cmd, error)
+
+	ctx     context.Context
+	cancel  func()
+	logs    bool
+	began   time.Time
+	timer   *time.Timer
+	outputs chan output
+	nodes   []node
+}
+
+type node struct {
+	log live.Tail
+	// life ends when the node is killed, which invalidates its pending output.
+	life    context.Context
+	end     func()
+	process *child.Process
+	input   *live.Queue
+}
+
+type output struct {
+	live.Output
+	life context.Context
+}
+
+// Open is a live.Opener.
+func Open(ctx context.Context, c live.Config) (live.Backend, error) { return New(ctx, c) }
+
+// New returns a backend without running nodes.
+func New(ctx context.Context, c live.Config) (*Backend, error) {
+	group, err := child.NewGroup()
+	if err != nil {
+		return nil, err
+	}
+	b := &Backend{
+		Group: group, logs: len(c.LogEvents) > 0, began: time.Now(), timer: time.NewTimer(0),
+		outputs: make(chan output, 64), nodes: make([]node, c.Nodes),
+		Command: func(int) (*exec.Cmd, error) { return exec.Command(c.Command[0], c.Command[1:]...), nil },
+	}
+	b.ctx, b.cancel = context.WithCancel(ctx)
+	return b, nil
+}
+
+// Start implements live.Backend.
+func (b *Backend) Start(i int) error {
+	cmd, err := b.Command(i)
+	if err != nil {
+		return err
+	}
+	n, dir := &b.nodes[i], filepath.Join(b.Group.Dir, live.Name(i))
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		return err
+	}
+	n.life, n.end = context.WithCancel(b.ctx)
+	cmd.Env = append(cmd.Environ(), "MOLLY_DATA="+dir)
+	cmd.Stdout = &live.Lines{Node: i, Kind: live.Stdout, Emit: b.emitter(i)}
+	cmd.Stderr = io.MultiWriter(&n.log, b.LogEvents(i))
+	stdin, err := cmd.StdinPipe()
+	if err != nil {
+		return err
+	}
+	if n.process, err = b.Group.Start(cmd); err != nil {
+		return err
+	}
+	n.input = live.NewQueue(n.life, stdin)
+	b.ReportExit(i, n.process, "")
+	return nil
+}
+
+// emitter returns a function that reports output of a started node until the node is killed.
+func (b *Backend) emitter(i int) func(live.Output) {
+	life := b.nodes[i].life
+	return func(out live.Output) {
+		select {
+		case b.outputs <- output{out, life}:
+		case <-life.Done():
+		}
+	}
+}
+
+// LogEvents returns a writer that reports the log lines of a started node, if they are needed.
+func (b *Backend) LogEvents(i int) io.Writer {
+	if !b.logs {
+		return io.Discard
+	}
+	return &live.Lines{Node: i, Kind: live.Stderr, Emit: b.emitter(i)}
+}
+
+// ReportExit treats the exit of a process as that of a started node.
+func (b *Backend) ReportExit(i int, p *child.Process, prefix string) {
+	emit := b.emitter(i)
+	go func() {
+		<-p.Done
+		emit(live.Output{Node: i, Kind: live.Exited, Data: []byte(prefix + p.State().String())})
+	}()
+}
+
+// Kill implements live.Backend.
+func (b *Backend) Kill(i int) {
+	b.nodes[i].end()
+	b.nodes[i].process.Kill()
+}
+
+// Pause implements live.Backend.
+func (b *Backend) Pause(i int, paused bool) error { return b.nodes[i].process.Pause(paused) }
+
+// Send implements live.Backend.
+func (b *Backend) Send(i int, line []byte) error { return b.nodes[i].input.Add(line, '\n') }
+
+// Next implements live.Backend.
+func (b *Backend) Next(deadline time.Duration) (live.Output, bool) {
+	b.timer.Reset(deadline - b.Now())
+	for {
+		select {
+		case out := <-b.outputs:
+			if out.life.Err() == nil {
+				return out.Output, true
+			}
+		case <-b.timer.C:
+			return live.Output{}, false
+		case <-b.ctx.Done():
+			return live.Output{}, false
+		}
+	}
+}
+
+// Now implements live.Backend.
+func (b *Backend) Now() time.Duration { return time.Since(b.began) }
+
+// Stderr implements live.Backend.
+func (b *Backend) Stderr(i int) string { return b.nodes[i].log.String() }
+
+// Close implements live.Backend.
+func (b *Backend) Close() {
+	b.cancel()
+	b.Group.Close()
+}

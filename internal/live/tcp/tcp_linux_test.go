@@ -1,0 +1,70 @@
+package tcp
+
+import (
+	"fmt"
+	"io"
+	"net"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"molly/internal/live"
+)
+
+func must[T any](v T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return v
+}
+
+func TestCutHoldsBytesAndCloses(t *testing.T) {
+	n, listener := newNetwork(), must(net.Listen("tcp4", "127.0.0.1:0"))
+	defer n.close()
+	defer listener.Close()
+	n.members[os.Getpid()] = 0
+	client := must(net.Dial("tcp4", fmt.Sprint("127.0.0.1:", must(n.listen(1, listener.Addr().String())))))
+	server := must(listener.Accept())
+	defer server.Close()
+	if peerInode(server) == 0 {
+		t.Skip("this kernel has no sock_diag")
+	}
+	n.setCuts(map[link]bool{{0, 1}: true})
+	fmt.Fprint(server, "x")
+	must(client.Read(make([]byte, 1))) // the other direction works
+	fmt.Fprint(client, "held")
+	client.Close()
+	server.SetDeadline(time.Now().Add(100 * time.Millisecond))
+	if got, err := io.ReadAll(server); len(got) > 0 || err == nil {
+		t.Fatalf("read %q, %v through a cut", got, err)
+	}
+	n.setCuts(nil)
+	server.SetDeadline(time.Time{})
+	if got := must(io.ReadAll(server)); string(got) != "held" || !n.used.Load() {
+		t.Errorf("read %q after healing", got)
+	}
+}
+
+func TestInvalidClusters(t *testing.T) {
+	const start = "ports: [a]\nclient: cat\nservers:\n- ready: 'false'\n  command: "
+	for text, want := range map[string]string{
+		"":                                  "needs ports",
+		start + "x\nprots: 1":               "line 6: field prots",
+		start + "x\n  files: {../a: b}":     "must not have a directory",
+		start + "x {{.Port.b}}":             `no entry for key "b"`,
+		start + "./missing":                 "cannot start a server",
+		start + "sh -c 'echo oops; exit 3'": "(exit status 3)\n  oops",
+	} {
+		file := filepath.Join(t.TempDir(), "cluster.yaml")
+		must(0, os.WriteFile(file, []byte(text), 0o600))
+		c, err := Load(file)
+		if err == nil {
+			_, err = c.Open(t.Context(), live.Config{Nodes: 1, InitTimeout: time.Hour})
+		}
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%q: got %v, want %q", text, err, want)
+		}
+	}
+}

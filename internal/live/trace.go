@@ -1,0 +1,116 @@
+package live
+
+import (
+	"cmp"
+	"encoding/json"
+	"strings"
+	"time"
+)
+
+// Trace is a recorded run.
+type Trace struct {
+	Config    Config     `json:"config"`
+	Violation *Violation `json:"violation,omitempty"`
+	// Gap is the reason why a run without a violation is not a pass.
+	Gap string `json:"gap,omitempty"`
+	// Truncated reports that later messages and log lines were not recorded, to bound memory.
+	Truncated bool `json:"truncated,omitempty"`
+	// Expected marks a known violation, which a replay must reproduce.
+	Expected bool   `json:"expected,omitempty"`
+	Rates    []Rate `json:"rates,omitempty"` // best first
+
+	Inputs []Input `json:"-"`
+	Events []Event `json:"-"`
+	Stats  Stats   `json:"-"`
+}
+
+// Violation is a failure of the system under test.
+type Violation struct {
+	Kind   string   `json:"kind"`
+	Text   string   `json:"text"`
+	Inputs []int    `json:"inputs,omitempty"` // the operations that witness it
+	Nodes  []string `json:"nodes,omitempty"`  // whose final reads are wrong
+	// Transient marks a failure to converge, which depends on Config.Settle.
+	Transient bool `json:"transient,omitempty"`
+}
+
+// Summary returns the first line of the text.
+func (v *Violation) Summary() string {
+	line, _, _ := strings.Cut(v.Text, "\n")
+	return line
+}
+
+// Mode is a way to replay a trace.
+type Mode string
+
+// The modes.
+const (
+	Ordered   Mode = "ordered"    // inputs and internal events in the recorded order
+	WallClock Mode = "wall-clock" // inputs at their planned times
+	Exact     Mode = "exact"      // the same, on a deterministic backend
+)
+
+// Rate counts the replays that reproduced a violation.
+type Rate struct {
+	Mode       Mode `json:"mode"`
+	Reproduced int  `json:"reproduced"`
+	Replays    int  `json:"replays"`
+}
+
+// The kinds of events.
+const (
+	Ready    = "ready"    // Node has restarted; without Node, all nodes are initialized
+	Invoke   = "invoke"   // operation Input, described by Text, is sent to Node; 0 is a final read
+	Complete = "complete" // the invocation Ref has the outcome Text and the result Body
+	Send     = "send"     // Node sends Body, of type Text, to To; or fault Input duplicates it
+	Deliver  = "deliver"  // message Ref reaches Node; fault Input, if any, duplicates it
+	Drop     = "drop"     // fault Input drops message Ref; 0 if Node is down
+	Log      = "log"      // Node logs a line whose match is Text
+	Begin    = "begin"    // fault Input begins
+	End      = "end"      // fault Input ends
+	Final    = "final"    // a round of final reads begins
+)
+
+// Event is an entry of a trace. Its kind determines the meaning of the other fields.
+type Event struct {
+	At    time.Duration   `json:"at"` // since the nodes were initialized
+	Kind  string          `json:"kind"`
+	Node  string          `json:"node,omitempty"`
+	To    string          `json:"to,omitempty"`
+	Input int             `json:"input,omitempty"`
+	Ref   int             `json:"ref,omitempty"` // the index of an earlier event
+	Text  string          `json:"text,omitempty"`
+	Body  json.RawMessage `json:"body,omitempty"`
+}
+
+// Stats summarizes runs. Final reads do not count as operations.
+type Stats struct {
+	OK, Failed, Unknown int
+	Succeeded           map[string]bool // by invoked function
+	Latencies           []time.Duration // of successful operations
+	Messages, Dropped   int             // among nodes and services
+	Faults              int
+	LastError           string        // the latest error reply, with the log of its node
+	Absent              int           // expected events that a replay gave up on
+	Duration            time.Duration // on the backend's clock
+}
+
+// Add accumulates another run.
+func (s *Stats) Add(run Stats) {
+	s.LastError = cmp.Or(run.LastError, s.LastError)
+	s.OK += run.OK
+	s.Failed += run.Failed
+	s.Unknown += run.Unknown
+	s.Messages += run.Messages
+	s.Dropped += run.Dropped
+	s.Faults += run.Faults
+	s.Absent += run.Absent
+	s.Duration += run.Duration
+	s.Latencies = append(s.Latencies, run.Latencies...)
+	if s.Succeeded == nil {
+		s.Succeeded = map[string]bool{}
+	}
+	for f, ok := range run.Succeeded {
+		s.Succeeded[f] = s.Succeeded[f] || ok
+	}
+}

@@ -1,0 +1,129 @@
+package view
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"molly/internal/live"
+	"molly/internal/live/workload"
+	"molly/viz"
+)
+
+const (
+	// Above readableMessages, a diagram omits retransmissions and heartbeats.
+	readableMessages = 40
+	maxMessages      = 400
+)
+
+// Diagram returns the space-time diagram of a trace. Rows are logical times that respect
+// happens-before, the real-time order of operations, and the start and end of each fault.
+func Diagram(t *live.Trace, bodies bool) viz.Trace {
+	d := viz.Trace{Title: t.Config.Workload, Nodes: places(t), First: 1}
+	shown, total := shownMessages(t)
+	if len(shown) < total {
+		d.Title += fmt.Sprintf(" (%d of %d messages)", len(shown), total)
+	}
+	inputs := live.ByID(t.Inputs)
+	clock, sent, began := map[string]int{}, map[int]int{}, map[int]int{}
+	fault, completed := 0, 0 // the latest rows of these kinds
+	advance := func(node string, row int) int {
+		clock[node] = max(clock[node], row, fault+1)
+		d.Last = max(d.Last, clock[node])
+		return clock[node]
+	}
+	mark := func(node string, after int, text string) int {
+		row := advance(node, max(clock[node], after)+1)
+		d.Inputs = append(d.Inputs, viz.Input{Node: node, Time: row, Text: shorten(text, 60)})
+		return row
+	}
+	var final []viz.Cell
+	for i, e := range t.Events {
+		ref, in := t.Events[e.Ref], inputs[e.Input]
+		switch {
+		case e.Kind == live.Final:
+			final = nil
+		case e.Kind == live.Complete && in == nil:
+			wrong := t.Violation != nil && slices.Contains(t.Violation.Nodes, e.Node)
+			final = append(final, viz.Cell{Node: e.Node, Text: shorten(result(e), 24), Missing: wrong})
+		case e.Kind == live.Complete:
+			completed = max(completed, mark(e.Node, 0, "returns "+result(e)))
+		case e.Kind == live.Invoke && in != nil:
+			mark(e.Node, completed, e.Text)
+		case e.Kind == live.Log:
+			mark(e.Node, 0, e.Text)
+		case e.Kind == live.Begin:
+			d.Last++
+			fault, began[in.ID] = d.Last, d.Last
+			d.Inputs = append(d.Inputs, viz.Input{Node: anchor(in), Time: fault, Text: in.String()})
+			if in.Fault == live.Crash {
+				d.Crashes = append(d.Crashes, viz.Crash{Node: live.Name(in.Node), Time: fault})
+			}
+		case e.Kind == live.End:
+			d.Last++
+			fault = d.Last
+			d.Inputs = append(d.Inputs, viz.Input{Node: anchor(in), Time: fault, Text: recovery(in)})
+			if in.Fault == live.Kill {
+				d.Outages = append(d.Outages,
+					viz.Outage{Node: live.Name(in.Node), From: began[in.ID], Until: fault})
+			} else {
+				d.Bands = append(d.Bands, viz.Band{Nodes: t.Config.Names(), First: began[in.ID], Last: fault - 1})
+			}
+		case e.Kind == live.Send && shown[i]:
+			sent[i] = advance(e.Node, 0)
+		case (e.Kind == live.Deliver || e.Kind == live.Drop) && shown[e.Ref]:
+			m := viz.Message{
+				Label: cmp.Or(ref.Text, "message"), From: ref.Node, To: ref.To,
+				Sent: sent[e.Ref], Copy: ref.Input != 0, Lost: e.Kind == live.Drop,
+			}
+			if m.Lost {
+				m.Arrives = max(m.Sent, fault) + 1
+				d.Last = max(d.Last, m.Arrives)
+			} else {
+				m.Arrives = advance(e.Node, max(m.Sent, clock[e.Node])+1)
+			}
+			if bodies {
+				m.Detail = shorten(string(ref.Body), 60)
+			}
+			d.Messages = append(d.Messages, m)
+		}
+	}
+	d.Last = max(d.Last, 1)
+	if v := t.Violation; v != nil {
+		if v.Transient && !t.Config.OpenFlow() {
+			d.Outcomes = append(d.Outcomes, viz.Outcome{Name: "final read", Cells: final})
+		}
+		verdict := []viz.Cell{{Text: v.Summary(), Missing: true}}
+		d.Outcomes = append(d.Outcomes, viz.Outcome{Name: v.Kind, Cells: verdict})
+	}
+	return d
+}
+
+// anchor returns the node at which a fault is labelled.
+func anchor(in *live.Input) string {
+	side := in.From
+	if in.Fault == live.Partition && len(in.To) < len(side) {
+		side = in.To
+	}
+	if len(side) == 0 {
+		return live.Name(in.Node)
+	}
+	return live.Name(side[0])
+}
+
+// shownMessages selects messages by the index of their Send event.
+func shownMessages(t *live.Trace) (shown map[int]bool, total int) {
+	routed := slices.DeleteFunc(slices.Clone(t.Events), func(e live.Event) bool {
+		return e.Kind != live.Deliver && e.Kind != live.Drop
+	})
+	shown = map[int]bool{}
+	seen := map[string]bool{}
+	for _, e := range routed {
+		send := t.Events[e.Ref]
+		key := fmt.Sprintln(e.Kind, send.Node, send.To, send.Text, workload.Taints(send.Body))
+		if len(shown) < maxMessages && (len(routed) <= readableMessages || !seen[key]) {
+			shown[e.Ref], seen[key] = true, true
+		}
+	}
+	return shown, len(routed)
+}

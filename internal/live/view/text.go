@@ -1,0 +1,136 @@
+// Package view presents live traces as text, as diagrams and to the debugger.
+package view
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"molly/history"
+	"molly/internal/live"
+)
+
+func seconds(d time.Duration) string { return fmt.Sprintf("%.3fs", d.Seconds()) }
+
+func shorten(text string, limit int) string {
+	if runes := []rune(text); len(runes) > limit {
+		return string(runes[:limit]) + "…"
+	}
+	return text
+}
+
+// result formats a completion.
+func result(e live.Event) string {
+	if e.Text == string(history.OK) && e.Body != nil {
+		return shorten(string(e.Body), 60)
+	}
+	return e.Text
+}
+
+func recovery(in *live.Input) string {
+	switch in.Fault {
+	case live.Partition:
+		return "heal"
+	case live.Cut:
+		return "heal" + strings.TrimPrefix(in.String(), live.Cut)
+	case live.Kill:
+		return "restart " + live.Name(in.Node)
+	case live.Pause:
+		return "resume " + live.Name(in.Node)
+	}
+	return "end of " + in.String()
+}
+
+// Inputs describes each input, with its result and the time at which it occurred.
+func Inputs(t *live.Trace) []string {
+	inputs := slices.Clone(t.Inputs)
+	byID, results := live.ByID(inputs), map[int]string{}
+	for _, e := range t.Events {
+		switch in := byID[e.Input]; {
+		case in == nil:
+		case e.Kind == live.Invoke || e.Kind == live.Begin:
+			in.At = e.At
+		case e.Kind == live.End:
+			in.Until = e.At
+		case e.Kind == live.Complete:
+			results[e.Input] = e.Node + ": " + t.Events[e.Ref].Text + " → " + result(e)
+		}
+	}
+	live.SortInputs(inputs)
+	lines := make([]string, len(t.Inputs))
+	for i, in := range inputs {
+		text, ok := results[in.ID]
+		if !ok {
+			text = in.String()
+		}
+		if in.Until > 0 {
+			text += ", until " + seconds(in.Until)
+		}
+		lines[i] = seconds(in.At) + "  " + text
+	}
+	return lines
+}
+
+// Rates formats reproduction rates, as in "5 of 5 ordered and 2 of 5 wall-clock replays".
+func Rates(rates []live.Rate) string {
+	var parts []string
+	for _, r := range rates {
+		parts = append(parts, fmt.Sprintf("%d of %d %s", r.Reproduced, r.Replays, r.Mode))
+	}
+	return strings.Join(parts, " and ") + " replays"
+}
+
+// Text lists the events of a trace and its verdict.
+func Text(t *live.Trace) string {
+	var b strings.Builder
+	inputs := live.ByID(t.Inputs)
+	for _, e := range t.Events {
+		if e.Kind != live.Send {
+			fmt.Fprintf(&b, "%8s  %s\n", seconds(e.At), describe(e, t.Events[e.Ref], inputs[e.Input]))
+		}
+	}
+	if t.Truncated {
+		b.WriteString("The trace reached its size limit; later messages were not recorded.\n")
+	}
+	if v := t.Violation; v != nil {
+		fmt.Fprintf(&b, "%s: %s\n", v.Kind, v.Text)
+	}
+	if t.Rates != nil {
+		fmt.Fprintf(&b, "Reproduced in %s.\n", Rates(t.Rates))
+	}
+	return b.String()
+}
+
+func describe(e, ref live.Event, in *live.Input) string {
+	switch e.Kind {
+	case live.Invoke:
+		return e.Node + ": " + e.Text
+	case live.Complete:
+		return e.Node + ": " + ref.Text + " → " + result(e)
+	case live.Deliver, live.Drop:
+		return fmt.Sprintf("%s %s → %s %s", e.Kind, ref.Node, ref.To, shorten(string(ref.Body), 100))
+	case live.Log:
+		return fmt.Sprintf("%s logs %q", e.Node, e.Text)
+	case live.Begin:
+		return in.String()
+	case live.End:
+		return recovery(in)
+	case live.Final:
+		return "final reads"
+	}
+	return strings.TrimSpace(e.Node + " ready")
+}
+
+// places returns the nodes, followed by the services that they use.
+func places(t *live.Trace) []string {
+	names := t.Config.Names()
+	for _, service := range live.Services {
+		if slices.ContainsFunc(t.Events, func(e live.Event) bool {
+			return e.Node == service || e.To == service
+		}) {
+			names = append(names, service)
+		}
+	}
+	return names
+}

@@ -1,0 +1,33 @@
+//go:build unix
+
+package wasm_test
+
+import (
+	"syscall"
+	"testing"
+	"time"
+
+	"molly/internal/live"
+)
+
+func cpuTime() time.Duration {
+	var usage syscall.Rusage
+	syscall.Getrusage(syscall.RUSAGE_SELF, &usage)
+	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
+}
+
+// BenchmarkRun uses the defaults of molly live.
+func BenchmarkRun(b *testing.B) {
+	p, c := compile(b)
+	plan := live.Plan{TimeLimit: 5 * time.Second, Rate: 10, Faults: []string{live.Partition}}
+	var virtual time.Duration
+	start := cpuTime()
+	for b.Loop() {
+		tr, err := live.Run(b.Context(), p.Open, c, plan.Inputs(c), nil)
+		if err != nil {
+			b.Fatal(err)
+		}
+		virtual += tr.Stats.Duration
+	}
+	b.ReportMetric(virtual.Seconds()/(cpuTime()-start).Seconds(), "virtual-s/CPU-s")
+}

@@ -1,0 +1,77 @@
+package wasm
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"time"
+
+	"molly/internal/live"
+)
+
+// Machine is an instance that a scheduler advances in steps.
+type Machine struct {
+	*instance
+	node    int
+	limit   time.Duration
+	outputs []live.Output
+	written int // bytes of outputs
+}
+
+// Start creates the machine of a node. It first runs in its first step.
+func (p *Program) Start(ctx context.Context, c live.Config, node int, seed uint64, log io.Writer) *Machine {
+	m := &Machine{node: node, limit: p.StepLimit}
+	if len(c.LogEvents) > 0 {
+		log = io.MultiWriter(log, &live.Lines{Node: node, Kind: live.Stderr, Emit: m.emit})
+	}
+	stdout := &live.Lines{Node: node, Kind: live.Stdout, Emit: m.emit}
+	m.instance = p.instantiate(ctx, c.Command[1:], [2]uint64{c.Seed, seed}, stdout, log)
+	return m
+}
+
+func (m *Machine) emit(out live.Output) {
+	if m.written += len(out.Data); m.written > live.MaxBacklog {
+		m.abort(fmt.Errorf("floods the network: it wrote %d MiB without blocking", live.MaxBacklog>>20))
+		return
+	}
+	m.outputs = append(m.outputs, out)
+}
+
+// Send queues a line of input.
+func (m *Machine) Send(line []byte) error {
+	if len(m.input) > live.MaxBacklog {
+		return live.ErrBacklog
+	}
+	m.input = append(append(m.input, line...), '\n')
+	return nil
+}
+
+// Due returns when the machine can next make progress, or Never.
+func (m *Machine) Due() time.Duration {
+	if m.reading && len(m.input) > 0 {
+		return 0
+	}
+	return m.wake
+}
+
+// Step runs the machine at a virtual time until it blocks, and returns its output.
+func (m *Machine) Step(now time.Duration) []live.Output {
+	m.outputs, m.written = nil, 0
+	running, err := m.step(now, m.limit)
+	if err != nil {
+		m.Close()
+		return []live.Output{{Node: m.node, Kind: live.Broken, Data: []byte(err.Error())}}
+	}
+	if !running {
+		m.Close()
+		return append(m.outputs, live.Output{Node: m.node, Kind: live.Exited, Data: []byte(m.status)})
+	}
+	return m.outputs
+}
+
+// Close releases the instance. It is never due again.
+func (m *Machine) Close() {
+	m.stop()
+	m.abort(nil)
+	m.wake, m.reading = Never, false
+}

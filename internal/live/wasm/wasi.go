@@ -1,0 +1,124 @@
+package wasm
+
+import (
+	"context"
+	"encoding/binary"
+	"slices"
+	"time"
+
+	"github.com/tetratelabs/wazero"
+	"github.com/tetratelabs/wazero/api"
+	wasi "github.com/tetratelabs/wazero/imports/wasi_snapshot_preview1"
+)
+
+// Constants of WASI preview 1.
+const (
+	errAgain   = 6
+	errBadFile = 8
+	errFault   = 21
+	errInvalid = 28
+
+	characterDevice = 2
+	nonblocking     = 4
+
+	subscriptionSize = 48 // user data at 0, kind at 8, timeout at 24
+	eventSize        = 32 // user data at 0, kind at 10
+	clockEvent       = 0
+	readEvent        = 1
+)
+
+// exportWASI provides wazero's WASI with a nonblocking standard input and a simulated poll.
+func exportWASI(ctx context.Context, r wazero.Runtime) error {
+	builder := r.NewHostModuleBuilder(wasi.ModuleName)
+	wasi.NewFunctionExporter().ExportFunctions(builder)
+	override := func(name string, arity int, f func(*instance, api.Memory, [4]uint32) uint64) {
+		call := func(ctx context.Context, m api.Module, stack []uint64) {
+			var args [4]uint32
+			for i := range arity {
+				args[i] = uint32(stack[i])
+			}
+			stack[0] = f(ctx.Value(instanceKey{}).(*instance), m.Memory(), args)
+		}
+		i32 := []api.ValueType{api.ValueTypeI32}
+		builder.NewFunctionBuilder().
+			WithGoModuleFunction(api.GoModuleFunc(call), slices.Repeat(i32, arity), i32).Export(name)
+	}
+	override("fd_fdstat_get", 2, (*instance).stat)
+	override("fd_read", 4, (*instance).read)
+	override("poll_oneoff", 4, (*instance).poll)
+	_, err := builder.Instantiate(ctx)
+	return err
+}
+
+func errno(inBounds bool) uint64 {
+	if inBounds {
+		return 0
+	}
+	return errFault
+}
+
+func (*instance) stat(memory api.Memory, args [4]uint32) uint64 {
+	fd, result := args[0], args[1]
+	if fd > 2 {
+		return errBadFile
+	}
+	stat := [24]byte{0: characterDevice}
+	if fd == 0 {
+		stat[2] = nonblocking // the Go runtime then polls, and runs other goroutines meanwhile
+	}
+	return errno(memory.Write(result, stat[:]))
+}
+
+func (in *instance) read(memory api.Memory, args [4]uint32) uint64 {
+	fd, vectors, count, result := args[0], args[1], args[2], args[3]
+	if fd != 0 {
+		return errBadFile
+	}
+	if len(in.input) == 0 {
+		return errAgain
+	}
+	before := len(in.input)
+	for i := range count {
+		vector, ok := memory.ReadUint64Le(vectors + 8*i)
+		buffer, inBounds := memory.Read(uint32(vector), uint32(vector>>32))
+		if !ok || !inBounds {
+			return errFault
+		}
+		in.input = in.input[copy(buffer, in.input):]
+	}
+	return errno(memory.WriteUint32Le(result, uint32(before-len(in.input))))
+}
+
+func (in *instance) poll(memory api.Memory, args [4]uint32) uint64 {
+	address, events, count, result := args[0], args[1], args[2], args[3]
+	if count == 0 || count > 1<<16 {
+		return errInvalid
+	}
+	subscriptions, ok := memory.Read(address, count*subscriptionSize)
+	if !ok {
+		return errFault
+	}
+	for start := in.now; ; in.block() {
+		var ready []byte
+		in.wake, in.reading = Never, false
+		for s := range slices.Chunk(subscriptions, subscriptionSize) {
+			fired := true
+			switch s[8] {
+			case clockEvent:
+				timeout := min(binary.LittleEndian.Uint64(s[24:]), uint64(Never-start))
+				deadline := start + time.Duration(timeout)
+				in.wake, fired = min(in.wake, deadline), deadline <= in.now
+			case readEvent:
+				in.reading, fired = true, len(in.input) > 0
+			}
+			if fired {
+				event := [eventSize]byte{10: s[8]}
+				copy(event[:8], s)
+				ready = append(ready, event[:]...)
+			}
+		}
+		if n := uint32(len(ready) / eventSize); n > 0 {
+			return errno(memory.Write(events, ready) && memory.WriteUint32Le(result, n))
+		}
+	}
+}

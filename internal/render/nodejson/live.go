@@ -1,0 +1,52 @@
+package nodejson
+
+// Live is the result of molly live, and of molly minimize for a live trace.
+type Live struct {
+	Schema   int    `json:"schema"`
+	Workload string `json:"workload"` // the name of the workload
+	Nodes    int    `json:"nodes"`    // the number of nodes
+	Verdict  string `json:"verdict"`  // passed, failed or inconclusive
+	Reason   string `json:"reason"`   // why the search is incomplete, or empty
+
+	Search   *LiveSearch   `json:"search,omitempty"` // absent for minimize
+	Failures []LiveFailure `json:"failures"`         // one for each group of equal sequences
+}
+
+// LiveSearch summarizes the runs of a search, without replays.
+type LiveSearch struct {
+	Strategy  string   `json:"strategy"`  // random or ldfi
+	Runs      int      `json:"runs"`      // completed runs
+	Exhausted bool     `json:"exhausted"` // ldfi has no hypothesis left; this is not a proof
+	Notes     []string `json:"notes"`     // qualifications of the verdict
+
+	OK       int     `json:"ok"`              // successful operations
+	Failed   int     `json:"failed"`          // operations with a definite error
+	Unknown  int     `json:"unknown"`         // operations with an indefinite error or no reply
+	Faults   int     `json:"faults"`          // injected faults
+	Messages int     `json:"messages"`        // messages among nodes and services
+	Dropped  int     `json:"dropped"`         // dropped messages
+	PerOp    float64 `json:"messages_per_op"` // messages divided by operations
+	Median   float64 `json:"median_ms"`       // median latency of successful operations
+	P99      float64 `json:"p99_ms"`          // its 99th percentile
+	Max      float64 `json:"max_ms"`          // its maximum
+}
+
+// LiveFailure is a failing sequence of inputs.
+type LiveFailure struct {
+	Kind       string     `json:"kind"`       // the kind of violation, such as lost-value
+	Text       string     `json:"text"`       // a human-readable description
+	Seeds      []string   `json:"seeds"`      // of the runs that led to an equal sequence
+	Original   int        `json:"original"`   // the number of inputs before minimization
+	Inputs     []string   `json:"inputs"`     // the remaining inputs, human-readable
+	Minimality string     `json:"minimality"` // minimal, 1-minimal, not-minimized or not-replayable
+	Runs       int        `json:"runs"`       // runs spent on minimization
+	Rates      []LiveRate `json:"rates"`      // best first; empty after an interruption
+	File       string     `json:"file"`       // the saved trace, or empty
+}
+
+// LiveRate is a reproduction rate.
+type LiveRate struct {
+	Mode       string `json:"mode"`       // ordered, wall-clock or exact
+	Reproduced int    `json:"reproduced"` // replays with the same kind of violation
+	Replays    int    `json:"replays"`    // all replays in this mode
+}

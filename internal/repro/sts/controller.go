@@ -1,0 +1,158 @@
+package sts
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"math/rand/v2"
+	"net"
+	"sync"
+	"time"
+
+	"molly/internal/live"
+	"molly/internal/live/openflow"
+	"molly/internal/live/openflow/ofp"
+)
+
+// A bug is a defect that the controller can be built with.
+type bug int
+
+const (
+	none          bug = iota
+	floodLoop         // installs a flood rule for unknown destinations
+	premature         // uses the switch of a packet that arrives before the handshake ends
+	inFlight          // learns an unknown host from a packet that is already between switches
+	migration         // ignores that a host has left
+	failover          // keeps the flows of the previous controller
+	overlap           // gives access rules the priority of routes
+	nullPointer       // assumes that the peer of a failed link is connected
+	corruption        // a link failure damages state that a later host move reads
+	leak              // retains every host port, and runs out after leakLimit
+	threadRace        // two connections use a scratch buffer without the lock
+	delicateTimer     // a port changes while a periodic task runs
+)
+
+const leakLimit = 6
+
+// controller routes along shortest paths, with one goroutine for each switch.
+type controller struct {
+	bug       bug
+	isolated  []int
+	exited    func(string)
+	threads   sync.WaitGroup
+	scratch   sync.Mutex
+	firstTask time.Time
+
+	mu       sync.Mutex
+	switches map[uint16]*connection
+	hosts    map[ofp.MAC]location
+	damaged  bool
+	retained int
+}
+
+type connection struct {
+	net.Conn
+	out    *live.Queue
+	id     uint16 // 0 during the handshake
+	ports  map[uint16]bool
+	routes map[ofp.MAC]uint16 // installed
+}
+
+type location struct {
+	at   *connection
+	port uint16
+}
+
+const taskPeriod = 200 * time.Millisecond
+
+func (b bug) launcher() openflow.Launcher {
+	return func(_ context.Context, c live.Config, _ io.Writer, exited func(string)) (openflow.Controller, error) {
+		return &controller{
+			bug: b, isolated: c.Isolate, exited: exited, firstTask: time.Now().Add(-rand.N(taskPeriod)),
+			switches: map[uint16]*connection{}, hosts: map[ofp.MAC]location{},
+		}, nil
+	}
+}
+
+func (c *controller) Stop() { c.threads.Wait() }
+
+func (c *controller) Dial() (net.Conn, error) {
+	ours, theirs := net.Pipe()
+	c.threads.Go(func() { c.serve(&connection{Conn: ours, ports: map[uint16]bool{}}) })
+	return theirs, nil
+}
+
+func (s *connection) send(t ofp.Type, parts ...any) {
+	_ = s.out.Add(ofp.Message{Type: t, Body: ofp.Pack(parts...)}.Bytes()) // the switch always reads
+}
+
+func (c *controller) serve(s *connection) {
+	defer func() {
+		if p := recover(); p != nil {
+			c.exited(fmt.Sprint("panic: ", p))
+		}
+	}()
+	ctx, cancel := context.WithCancel(context.Background())
+	defer cancel()
+	s.out = live.NewQueue(ctx, s)
+	s.send(ofp.Hello)
+	s.send(ofp.FeaturesRequest)
+	for {
+		m, err := ofp.Read(s)
+		if err != nil {
+			break
+		}
+		if c.bug == threadRace && m.Type == ofp.PacketIn {
+			if !c.scratch.TryLock() {
+				panic("concurrent use of the scratch buffer")
+			}
+			time.Sleep(2 * time.Millisecond)
+			c.scratch.Unlock()
+		}
+		c.handle(s, m)
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.switches[s.id] == s {
+		delete(c.switches, s.id)
+	}
+	c.route()
+}
+
+func (c *controller) handle(s *connection, m ofp.Message) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	switch {
+	case m.Type == ofp.FeaturesReply:
+		c.join(s, m.Body)
+	case m.Type == ofp.PacketIn && s.id == 0 && c.bug == premature:
+		panic("packet from an unknown switch")
+	case s.id == 0:
+	case m.Type == ofp.PacketIn:
+		c.packetIn(s, m.Body)
+	case m.Type == ofp.PortStatus:
+		change, _, _ := ofp.Unpack[ofp.PortChange](m.Body)
+		c.portChanged(s, change)
+	}
+	c.route()
+}
+
+func (c *controller) portChanged(s *connection, p ofp.PortChange) {
+	switch linkFailed := p.Reason == ofp.PortModified && p.State != 0; {
+	case c.bug == migration && p.Reason == ofp.PortDeleted:
+		return
+	case c.bug == nullPointer && linkFailed:
+		c.switches[p.Number].ports[s.id] = false
+	case c.bug == corruption && linkFailed:
+		c.damaged = true
+	case c.damaged && p.Reason == ofp.PortAdded:
+		panic("corrupt port table")
+	case c.bug == leak && p.Reason == ofp.PortAdded:
+		if c.retained++; c.retained == leakLimit {
+			panic("out of memory")
+		}
+	case c.bug == delicateTimer && time.Since(c.firstTask)%taskPeriod < time.Millisecond:
+		panic("ports changed during the periodic task")
+	}
+	s.ports[p.Number] = p.State == 0
+}
