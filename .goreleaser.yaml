@@ -33,10 +33,7 @@ archives:
       - README.md
       - CHANGELOG.md
       - CONTRIBUTING.md
-      - docs/*.md
-      - docs/*.ded
-      - docs/**/*
-      - examples/**/*
+      - docs
       - src: packed/man/*
         dst: man/man1
         strip_parent: true

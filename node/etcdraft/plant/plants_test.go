@@ -115,7 +115,7 @@ func stages(text string) string {
 		}
 	}
 	proved := ""
-	if strings.Contains(text, "No execution with these events from outside is shorter") {
+	if strings.Contains(text, "No shorter violation exists") {
 		proved = "yes"
 	}
 	return fmt.Sprintf("%s | %d | %d | %s", events, beside, all, proved)
