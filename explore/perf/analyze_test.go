@@ -191,3 +191,15 @@ func TestComparison(t *testing.T) {
 		t.Error("the tolerance is ignored")
 	}
 }
+
+func TestDistantEventsDoNotRace(t *testing.T) {
+	for after, want := range map[time.Duration]int{20 * ms: 1, 20 * time.Second: 0} {
+		h := sends(0, 0, "b")
+		h["b start"] = func(c *actor.Context) { c.SetAfter("t", after) }
+		a := prepare(t, h.system(), Options{Until: "b.Steps == 3", Model: light})
+		d := diagnosis{analysis: a, slow: a.recorded(plan{seed: 1}), limit: time.Minute}
+		if got := d.overtakers(3); len(got) != want {
+			t.Errorf("timer of %v: overtakers %v, want %d", after, got, want)
+		}
+	}
+}

@@ -2,6 +2,7 @@ package perf
 
 import (
 	"slices"
+	"time"
 
 	"molly/node"
 )
@@ -9,6 +10,9 @@ import (
 const (
 	swapDistance = 6    // later events of the node that may overtake an event
 	swapWindow   = 5000 // events of the run in which they are looked for
+	// swapStretch bounds the gap between the two events, as a multiple of the shorter of their
+	// delays. A message does not race with a timer that fires thousands of round trips later.
+	swapStretch = 50
 )
 
 // findRace swaps pairs of concurrent events at one node. Almost any early change avoids a rare bug,
@@ -101,6 +105,7 @@ func (d *diagnosis) overtakers(first int) (list []int) {
 	steps := d.slow.steps[first:min(len(d.slow.steps), first+swapWindow)]
 	dependent := make([]bool, len(steps))
 	depends := func(i int) bool { return i >= first && dependent[i-first] }
+	delay := func(s step) time.Duration { return s.end - d.slow.steps[s.cause].end }
 	var senders []int
 	for i, s := range steps {
 		dependent[i] = i == 0 || depends(s.cause) || depends(s.previous)
@@ -111,7 +116,8 @@ func (d *diagnosis) overtakers(first int) (list []int) {
 			break
 		}
 		ordered := s.Kind == node.Deliver && d.fifo()
-		if i > 0 && !depends(s.cause) && !(ordered && slices.Contains(senders, s.Item.From)) {
+		near := s.arrival-steps[0].arrival <= swapStretch*min(delay(s), delay(steps[0]))
+		if i > 0 && near && !depends(s.cause) && !(ordered && slices.Contains(senders, s.Item.From)) {
 			list = append(list, first+i)
 		}
 		if ordered {
