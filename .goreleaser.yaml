@@ -34,6 +34,7 @@ archives:
       - CHANGELOG.md
       - CONTRIBUTING.md
       - docs
+      - examples
       - src: packed/man/*
         dst: man/man1
         strip_parent: true
