@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"molly/explore/fuzz"
+	"molly/internal/dev/volume"
 	"molly/node"
 )
 
@@ -22,13 +23,11 @@ func campaign(t testing.TB, s *node.System, plan fuzz.Plan, seed uint64, runs in
 
 func TestDefaultPlan(t *testing.T) {
 	for _, p := range protocols {
-		if p.name == "paxos-subtle" {
-			continue // needs thousands of runs; the benchmark tracks it
-		}
-		if r := campaign(t, p.system(true), fuzz.Default(), 1, 0); len(r.Violations) == 0 {
+		easy := p.name != "paxos-subtle" // that bug needs thousands of runs; the benchmark tracks it
+		if easy && len(campaign(t, p.system(true), fuzz.Default(), 1, 0).Violations) == 0 {
 			t.Errorf("%s: the bug is not found", p.name)
 		}
-		r := campaign(t, p.system(false), fuzz.Default(), 1, 200)
+		r := campaign(t, p.system(false), fuzz.Default(), 1, volume.Of(100, 0))
 		if !r.Passed() {
 			t.Errorf("%s: the fixed version fails: %v %v", p.name, r.Violations, r.Inconclusive())
 		}
