@@ -56,7 +56,7 @@ func TestRandTree(t *testing.T) {
 			t.Errorf("seed %d: the compound event does not correlate", seed)
 		}
 		d := r.Divergence
-		if d.Runs > 2*DefaultContinuations*bits.Len(uint(len(events))) || r.Good.Time > d.Fast ||
+		if d.Runs > 2*DefaultContinuations*bits.Len(uint(len(events))) || r.Good.Time > time.Second ||
 			!reflect.DeepEqual(events[:d.Event], r.Good.Trace.Records[:d.Event]) {
 			t.Errorf("seed %d: divergence %+v, good run of %v", seed, d, r.Good.Time)
 		}
@@ -134,6 +134,10 @@ func TestVerdicts(t *testing.T) {
 			pingpong.System(), Options{Model: Model{Timers: map[string]Distribution{"agian": {ms}}}},
 			Undecided, "never set",
 		},
+		"unused handler": {
+			pingpong.System(), Options{Model: Model{Handlers: map[string]Distribution{"message Pnig": {ms}}}},
+			Undecided, "matches no event",
+		},
 		"panic": {sends(0, 0, "nobody").system(), Options{Until: received}, Violated, ""},
 	} {
 		c.options.Train = -1
@@ -197,9 +201,23 @@ func TestDistantEventsDoNotRace(t *testing.T) {
 		h := sends(0, 0, "b")
 		h["b start"] = func(c *actor.Context) { c.SetAfter("t", after) }
 		a := prepare(t, h.system(), Options{Until: "b.Steps == 3", Model: light})
-		d := diagnosis{analysis: a, slow: a.recorded(plan{seed: 1}), limit: time.Minute}
+		d := diagnosis{analysis: a, slow: a.recorded(plan{seed: 1}), cutoff: time.Minute}
 		if got := d.overtakers(3); len(got) != want {
 			t.Errorf("timer of %v: overtakers %v, want %d", after, got, want)
 		}
+	}
+}
+
+func TestLongStartDelaysHideNothing(t *testing.T) {
+	s := handlers{"a start": func(c *actor.Context) {
+		if c.Rand().IntN(10) == 0 {
+			c.SetAfter("t", 2*time.Second)
+		} else {
+			c.SetAfter("t", ms)
+		}
+	}}.system()
+	s.Stagger = []time.Duration{time.Minute}
+	if r := analyze(t, s, Options{Until: "a.Steps == 2", Model: light}); r.Verdict != Slow || r.Good == nil {
+		t.Errorf("%s with a bound of %v", r.Verdict, r.Bound)
 	}
 }

@@ -14,12 +14,13 @@ import (
 // diagnosis explains one anomalous run.
 type diagnosis struct {
 	*analysis
-	plan  plan
-	slow  *outcome      // with steps
-	limit time.Duration // of a fast run
+	plan   plan
+	slow   *outcome      // with steps
+	limit  time.Duration // of the cost of a fast run
+	cutoff time.Duration // the time by which a fast run is expected to end
 }
 
-func (d *diagnosis) fast(o *outcome) bool { return o.ending == Completed && o.time <= d.limit }
+func (d *diagnosis) fast(o *outcome) bool { return o.ending == Completed && d.cost(o) <= d.limit }
 
 func (a *analysis) diagnose(f *findings) {
 	a.phase = "recording"
@@ -36,9 +37,10 @@ func (a *analysis) diagnose(f *findings) {
 		a.frequencies.add(d.slow, true)
 	}
 	// MacePC's limit, Q3, is itself slow if a quarter of the runs hit the bug.
-	if d.limit = min(r.Bound, (f.p10+d.slow.time)/2); a.options.IQR {
+	if d.limit = min(r.Bound, (f.p10+a.cost(d.slow))/2); a.options.IQR {
 		d.limit = f.q3
 	}
+	d.cutoff = d.limit + 2*max(f.maxNoise, d.slow.time-a.cost(d.slow))
 	if a.options.Effort > 0 && d.fast(f.best) {
 		d.findDivergence(f.bestPlan)
 		d.findRace()

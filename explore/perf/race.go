@@ -22,7 +22,7 @@ func (d *diagnosis) findRace() {
 	if d.err != nil {
 		return
 	}
-	d.phase, d.horizon = "race", min(d.limit, d.horizon)
+	d.phase, d.horizon = "race", min(d.cutoff, d.horizon)
 	defer func() { d.horizon = d.options.Horizon }()
 	d.trySwaps(d.suspects())
 	if d.result.Race == nil {
@@ -88,7 +88,7 @@ func (d *diagnosis) suspects() []int {
 		involved[path[0].node] = true
 	}
 	var likely, others []int
-	for i := from; i < len(steps) && steps[i].end <= d.limit; i++ {
+	for i := from; i < len(steps) && steps[i].end <= d.cutoff; i++ {
 		switch s := steps[i]; {
 		case s.Kind != node.Deliver && s.Kind != node.Fire:
 		case involved[s.Node]:
@@ -112,7 +112,7 @@ func (d *diagnosis) overtakers(first int) (list []int) {
 		if s.Node != steps[0].Node {
 			continue
 		}
-		if s.Item == nil || s.end > d.limit || len(list) == swapDistance {
+		if s.Item == nil || s.end > d.cutoff || len(list) == swapDistance {
 			break
 		}
 		ordered := s.Kind == node.Deliver && d.fifo()

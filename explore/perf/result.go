@@ -99,7 +99,7 @@ type Wait struct {
 // Divergence is the point after which no sampled continuation of the slow run is fast.
 type Divergence struct {
 	Event int           // index of the first event whose delays differ in the good run
-	Fast  time.Duration // the limit for a fast run
+	Fast  time.Duration // the limit for a fast run, applied like Result.Bound
 	Runs  int           // spent on the search
 }
 

@@ -14,13 +14,16 @@ import (
 const (
 	minRuns  = 10     // to learn a bound, to compare, or to give up on a condition
 	maxTimes = 10_000 // bounds the memory of a long search
+	// maxInflation limits how far random delays can raise the learned bound.
+	maxInflation = 30
 )
 
 // findings summarize the search.
 type findings struct {
 	worst, best         *outcome // the worst anomaly and the fastest completed run, or nil
 	worstPlan, bestPlan plan
-	p10, q3             time.Duration
+	p10, q3             time.Duration // of the cost
+	maxNoise            time.Duration
 	truncated           bool // a run reached the event limit within the bound
 	progressed          bool // a run needed more than external events
 	lastEnding          Ending
@@ -64,36 +67,44 @@ func (a *analysis) observe(f *findings, p plan, o *outcome) {
 	f.progressed, f.lastEnding = f.progressed || !o.vacuous && o.events > len(a.externals), o.ending
 	if o.ending != Completed {
 		r.Incomplete++
-	} else if f.best == nil || o.time < f.best.time {
+	} else if f.best == nil || a.cost(o) < a.cost(f.best) {
 		f.best, f.bestPlan = o, p
 	}
 }
 
 func (a *analysis) learn(f *findings, runs []*outcome) {
-	var times []float64
+	var times, costs []float64
 	for _, o := range runs {
 		if o.ending == Completed {
-			times = append(times, float64(o.time))
+			times, costs = append(times, float64(o.time)), append(costs, float64(a.cost(o)))
+			f.maxNoise = max(f.maxNoise, o.time-a.cost(o))
 		}
 	}
 	p10, q1, q3 := quantile(times, 0.1), quantile(times, 0.25), quantile(times, 0.75)
-	f.p10, f.q3 = nanoseconds(p10), nanoseconds(q3)
+	f.p10, f.q3 = nanoseconds(quantile(costs, 0.1)), nanoseconds(q3)
 	switch o, r := a.options, a.result; {
 	case o.Deadline > 0:
 		r.Bound, r.Rule = o.Deadline, "deadline"
 	case o.IQR:
 		r.Bound, r.Rule = nanoseconds(q3+1.5*(q3-q1)), "Q3 + 1.5 × IQR"
+	case f.p10 > 0 && p10 > maxInflation*float64(f.p10):
+		factor := maxInflation * o.Slowdown
+		r.Bound = nanoseconds(factor * float64(f.p10))
+		r.Rule = fmt.Sprintf("%g × the 10th percentile without random delays", factor)
 	default:
 		r.Bound, r.Rule = nanoseconds(o.Slowdown*p10), fmt.Sprintf("%g × the 10th percentile", o.Slowdown)
 	}
 }
 
-func (a *analysis) exceedsBound(o *outcome) bool {
+// cost returns the part of a run's time that counts against the bound.
+func (a *analysis) cost(o *outcome) time.Duration {
 	if a.options.Deadline > 0 || a.options.IQR {
-		return o.time > a.result.Bound
+		return o.time
 	}
-	return o.time-o.noise > a.result.Bound
+	return o.time - o.noise
 }
+
+func (a *analysis) exceedsBound(o *outcome) bool { return a.cost(o) > a.result.Bound }
 
 func (a *analysis) judge(f *findings, p plan, o *outcome) {
 	if o.ending != Violation && !o.ending.stuck() && !a.exceedsBound(o) {
@@ -146,8 +157,8 @@ func (a *analysis) decide(f *findings) {
 	r.Warnings = append(r.Warnings, slices.Sorted(maps.Keys(a.coverage.Warnings))...)
 }
 
-// checkModelUse warns of timers without a duration and of misspelt handler keys. It returns a gap
-// for each timer duration that had no effect.
+// checkModelUse warns of assumptions that the user may have overlooked. It returns a gap
+// for each configured duration that had no effect.
 func (a *analysis) checkModelUse() (gaps []string) {
 	warn := func(format string, args ...any) {
 		a.result.Warnings = append(a.result.Warnings, fmt.Sprintf(format, args...))
@@ -171,7 +182,22 @@ func (a *analysis) checkModelUse() (gaps []string) {
 		})
 	}
 	for _, key := range unused(a.options.Model.Handlers, labels) {
-		warn("the model's handler %q matches no event%s", key, nearest.Hint(key, labels))
+		problem := fmt.Sprintf("the model's handler %q matches no event%s", key, nearest.Hint(key, labels))
+		if len(a.model.Handlers[key]) == trainedQuantiles && !strings.Contains(key, "/") {
+			warn("%s", problem) // trained on a rare event, or on one that a fix has removed
+		} else {
+			gaps = append(gaps, problem)
+		}
+	}
+	if a.result.Anomalies == 0 && slices.Equal(a.model.Handlers["*"], untrainedHandler) {
+		warn("handlers are untrained; their assumed %v can hide races with shorter windows", untrainedHandler)
+	}
+	if b := a.options.Baseline; b != nil {
+		for _, key := range slices.Sorted(maps.Keys(b.Model.Timers)) {
+			if a.model.Timers[key] == nil {
+				warn("the baseline set timer %q to %v; this analysis does not", key, b.Model.Timers[key])
+			}
+		}
 	}
 	for _, key := range unused(a.model.Timers, timers) {
 		gaps = append(gaps, fmt.Sprintf("timer %q is never set%s", key, nearest.Hint(key, timers)))

@@ -14,6 +14,7 @@ import (
 	"molly/internal/process"
 	"molly/internal/render/nodejson"
 	"molly/internal/render/perfview"
+	"molly/internal/usage"
 )
 
 func (s *Set) perfCommand() *cobra.Command {
@@ -24,6 +25,11 @@ func (s *Set) perfCommand() *cobra.Command {
 		RunE:  func(c *cobra.Command, args []string) error { return s.perf(c, &f, args) },
 	}
 	f.register(c)
+	for _, name := range propertyFlags {
+		if s.common.Lookup(name) != nil {
+			usage.Omit(c, name)
+		}
+	}
 	s.registerJobs(c.Flags())
 	process.TimeFlag(c)
 	return c

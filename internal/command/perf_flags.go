@@ -102,6 +102,7 @@ func (f *perfFlags) options(set *pflag.FlagSet) (o perf.Options, err error) {
 			return o, fmt.Errorf("--baseline: %w", err)
 		}
 		o.Model = o.Baseline.Model
+		o.Model.Timers = nil // they would mask changes to the nodes' own durations
 	}
 	if f.model != "" {
 		if o.Model, err = perf.ReadModel(f.model); err != nil {

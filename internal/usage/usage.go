@@ -45,6 +45,9 @@ func Commands(c *cobra.Command, title string, names ...string) {
 	add(c, commandGroups, title, names)
 }
 
+// Omit leaves flags out of the help of c only, which pflag's Hidden cannot do for a shared flag.
+func Omit(c *cobra.Command, names ...string) { Flags(c, "", names...) }
+
 func add(c *cobra.Command, key, title string, names []string) {
 	if c.Annotations == nil {
 		c.Annotations = map[string]string{}
@@ -96,7 +99,7 @@ func group(annotation string, entries []entry) (text string, rest []entry) {
 }
 
 func section(title string, entries []entry) string {
-	if len(entries) == 0 {
+	if len(entries) == 0 || title == "" {
 		return ""
 	}
 	out := "\n" + title + ":\n"

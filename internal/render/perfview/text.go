@@ -174,8 +174,7 @@ func divergence(r *perf.Result) section {
 	s := section{Title: "Divergence point"}
 	if d := r.Divergence; d != nil {
 		s.add("%s", event(r.Slow.Trace, d.Event))
-		s.add("No sampled continuation after it completes within %s. The nearest good run takes %s.",
-			Duration(d.Fast), Duration(r.Good.Time))
+		s.add("No sampled continuation after it is fast. The nearest good run takes %s.", Duration(r.Good.Time))
 	}
 	return s
 }
