@@ -34,7 +34,7 @@ func System(ctx context.Context, p *wasm.Program, c live.Config) *node.System {
 		Model: &history.Model{
 			Step: func(v history.Value, _ history.Operation) (history.Value, bool) { return v, true },
 		},
-		StepLimit: -1, // package wasm has a watchdog that can stop the program
+		StepLimit: -1, // package wasm stops endless loops
 	}
 	for i := range s.Nodes {
 		s.Setup = append(s.Setup, node.Action{Kind: node.Start, Node: i})

@@ -79,7 +79,7 @@ func (r Resolver) Open(
 		return nil, err
 	}
 	t := &command.Target{Close: program.Close, Source: datalog.Position{File: c.Command[0], Line: 1, Column: 1}}
-	t.System = adapter.System(context.WithoutCancel(ctx), program, c)
+	t.System = adapter.System(ctx, program, c)
 	t.Plan, t.Commands = adapter.Plan(c)
 	named := own.Filter(func(x command.Setting) bool { return x.Flag != "" })
 	flags := slices.Concat(named.Words(), common.Settings().Words())

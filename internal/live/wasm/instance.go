@@ -1,6 +1,7 @@
 package wasm
 
 import (
+	"cmp"
 	"context"
 	"encoding/binary"
 	"errors"
@@ -12,6 +13,7 @@ import (
 	"time"
 
 	"github.com/tetratelabs/wazero"
+	"github.com/tetratelabs/wazero/api"
 	"github.com/tetratelabs/wazero/sys"
 )
 
@@ -29,8 +31,10 @@ type instance struct {
 	reading bool          // input wakes it, too
 	status  string        // after it has exited
 
-	ctx    context.Context
-	abort  context.CancelCauseFunc
+	err error // why it was aborted
+
+	budget uint64
+	fuel   api.MutableGlobal
 	yield  func(struct{}) bool
 	resume func() (struct{}, bool)
 	stop   func()
@@ -41,13 +45,13 @@ type instanceKey struct{}
 func (p *Program) instantiate(
 	ctx context.Context, args []string, seed [2]uint64, stdout, stderr io.Writer,
 ) *instance {
-	in := &instance{}
-	in.ctx, in.abort = context.WithCancelCause(context.WithValue(ctx, instanceKey{}, in))
+	in := &instance{budget: p.Fuel}
+	ctx = context.WithValue(ctx, instanceKey{}, in)
 	var key [32]byte
 	binary.LittleEndian.PutUint64(key[:], seed[0])
 	binary.LittleEndian.PutUint64(key[8:], seed[1])
 	config := wazero.NewModuleConfig().WithName("").WithArgs(append([]string{"node"}, args...)...).
-		WithStdout(stdout).WithStderr(stderr).WithRandSource(rand.NewChaCha8(key)).
+		WithStartFunctions().WithStdout(stdout).WithStderr(stderr).WithRandSource(rand.NewChaCha8(key)).
 		WithNanotime(func() int64 { return int64(time.Second + in.now) }, 1). // Go rejects time 0
 		WithWalltime(func() (int64, int32) {
 			t := epoch.Add(in.now)
@@ -55,28 +59,30 @@ func (p *Program) instantiate(
 		}, 1)
 	in.resume, in.stop = iter.Pull(func(yield func(struct{}) bool) {
 		in.yield, in.status = yield, "exit status 0"
-		module, err := p.runtime.InstantiateModule(in.ctx, p.module, config)
+		module, err := p.runtime.InstantiateModule(ctx, p.module, config)
+		if err == nil {
+			defer module.Close(ctx)
+			in.fuel = module.ExportedGlobal(fuelExport).(api.MutableGlobal)
+			in.fuel.Set(in.budget)
+			_, err = module.ExportedFunction("_start").Call(ctx)
+			if in.fuel.Get() == 0 {
+				in.abort(fmt.Errorf("ran %d loop iterations without blocking: WebAssembly has no "+
+					"preemption, and virtual time stands still in a busy loop", in.budget))
+			}
+		}
 		if exit, ok := errors.AsType[*sys.ExitError](err); ok {
 			in.status = fmt.Sprint("exit status ", exit.ExitCode())
 		} else if err != nil {
 			in.status = err.Error()
-		} else {
-			module.Close(in.ctx)
 		}
 	})
 	return in
 }
 
-// step runs the instance until it blocks or exits. The error is the cause of an abort.
-func (in *instance) step(now, limit time.Duration) (running bool, err error) {
-	in.now = now
-	watchdog := time.AfterFunc(limit, func() {
-		in.abort(fmt.Errorf("ran for %v without blocking: WebAssembly has no preemption, "+
-			"and virtual time stands still in a busy loop", limit))
-	})
-	defer watchdog.Stop()
-	_, running = in.resume()
-	return running, context.Cause(in.ctx)
+// abort makes the running instance trap at its next loop.
+func (in *instance) abort(err error) {
+	in.err = cmp.Or(in.err, err)
+	in.fuel.Set(0)
 }
 
 // block returns control to the scheduler. It unwinds the module if the instance is closed.
@@ -84,4 +90,5 @@ func (in *instance) block() {
 	if !in.yield(struct{}{}) {
 		panic(sys.NewExitError(1))
 	}
+	in.fuel.Set(in.budget)
 }

@@ -13,14 +13,13 @@ import (
 type Machine struct {
 	*instance
 	node    int
-	limit   time.Duration
 	outputs []live.Output
 	written int // bytes of outputs
 }
 
 // Start creates the machine of a node. It first runs in its first step.
 func (p *Program) Start(ctx context.Context, c live.Config, node int, seed uint64, log io.Writer) *Machine {
-	m := &Machine{node: node, limit: p.StepLimit}
+	m := &Machine{node: node}
 	if len(c.LogEvents) > 0 {
 		log = io.MultiWriter(log, &live.Lines{Node: node, Kind: live.Stderr, Emit: m.emit})
 	}
@@ -56,11 +55,11 @@ func (m *Machine) Due() time.Duration {
 
 // Step runs the machine at a virtual time until it blocks, and returns its output.
 func (m *Machine) Step(now time.Duration) []live.Output {
-	m.outputs, m.written = nil, 0
-	running, err := m.step(now, m.limit)
-	if err != nil {
+	m.now, m.outputs, m.written = now, nil, 0
+	_, running := m.resume()
+	if m.err != nil {
 		m.Close()
-		return []live.Output{{Node: m.node, Kind: live.Broken, Data: []byte(err.Error())}}
+		return []live.Output{{Node: m.node, Kind: live.Broken, Data: []byte(m.err.Error())}}
 	}
 	if !running {
 		m.Close()
@@ -72,6 +71,5 @@ func (m *Machine) Step(now time.Duration) []live.Output {
 // Close releases the instance. It is never due again.
 func (m *Machine) Close() {
 	m.stop()
-	m.abort(nil)
 	m.wake, m.reading = Never, false
 }

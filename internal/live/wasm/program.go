@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"time"
 
 	"github.com/tetratelabs/wazero"
 )
@@ -19,8 +18,8 @@ const maxPages = 8192
 
 // Program is a compiled module. It is safe for concurrent use.
 type Program struct {
-	// StepLimit is the real time that an instance may compute without blocking.
-	StepLimit time.Duration
+	// Fuel is how many loop iterations an instance may run without blocking.
+	Fuel uint64
 
 	runtime wazero.Runtime
 	module  wazero.CompiledModule
@@ -32,14 +31,17 @@ func Compile(ctx context.Context, file, cacheDir string) (*Program, error) {
 	if err != nil {
 		return nil, err
 	}
-	config := wazero.NewRuntimeConfig().WithCloseOnContextDone(true).WithMemoryLimitPages(maxPages)
+	config := wazero.NewRuntimeConfig().WithMemoryLimitPages(maxPages)
 	if cacheDir != "" {
 		if cache, err := wazero.NewCompilationCacheWithDir(cacheDir); err == nil {
 			config = config.WithCompilationCache(cache)
 		}
 	}
-	p := &Program{StepLimit: 30 * time.Second, runtime: wazero.NewRuntimeWithConfig(ctx, config)}
+	p := &Program{Fuel: 1e9, runtime: wazero.NewRuntimeWithConfig(ctx, config)}
 	if err = exportWASI(ctx, p.runtime); err == nil {
+		code, err = addFuel(code)
+	}
+	if err == nil {
 		p.module, err = p.runtime.CompileModule(ctx, code)
 	}
 	if err == nil && p.module.ExportedFunctions()["_start"] == nil {

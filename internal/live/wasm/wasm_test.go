@@ -27,7 +27,6 @@ func compile(t testing.TB) (*wasm.Program, live.Config) {
 		t.Fatal(err)
 	}
 	t.Cleanup(p.Close)
-	p.StepLimit = 10 * time.Minute
 	c := live.Defaults()
 	c.Workload, c.Command = "broadcast", []string{file, "broadcast", "correct"}
 	return p, c
@@ -77,7 +76,7 @@ func TestPrograms(t *testing.T) {
 		}
 	})
 	t.Run("busy loop", func(t *testing.T) {
-		p.StepLimit = 100 * time.Millisecond
+		p.Fuel = 1e7
 		_, err := live.Run(t.Context(), p.Open, program("echo", "spin"), nil, nil)
 		if err == nil || !strings.Contains(err.Error(), "without blocking") {
 			t.Error(err)
