@@ -48,6 +48,8 @@ func Diagram(t *live.Trace, bodies bool) viz.Trace {
 			final = append(final, viz.Cell{Node: e.Node, Text: shorten(result(e), 24), Missing: wrong})
 		case e.Kind == live.Complete:
 			completed = max(completed, mark(e.Node, 0, "returns "+result(e)))
+		case e.Kind == live.Invoke && in != nil && t.Config.OpenFlow():
+			fault = mark(e.Node, d.Last, e.Text) - 1 // like a fault, it can affect any switch
 		case e.Kind == live.Invoke && in != nil:
 			mark(e.Node, completed, e.Text)
 		case e.Kind == live.Log:
@@ -111,10 +113,11 @@ func anchor(in *live.Input) string {
 	return live.Name(side[0])
 }
 
-// shownMessages selects messages by the index of their Send event.
+// shownMessages selects messages by the index of their Send event. It omits initialization.
 func shownMessages(t *live.Trace) (shown map[int]bool, total int) {
+	ready := slices.IndexFunc(t.Events, func(e live.Event) bool { return e.Kind == live.Ready })
 	routed := slices.DeleteFunc(slices.Clone(t.Events), func(e live.Event) bool {
-		return e.Kind != live.Deliver && e.Kind != live.Drop
+		return e.Kind != live.Deliver && e.Kind != live.Drop || e.Ref < ready
 	})
 	shown = map[int]bool{}
 	seen := map[string]bool{}
