@@ -57,31 +57,29 @@ func inRealTime(order ops) bool {
 }
 
 // agree compares a checker with brute force. If the checker is incomplete, it may miss anomalies.
-func agree(t *testing.T, complete bool, trial func(*rand.Rand, ops) (found *Anomaly, legal bool)) {
-	n, passed, missed := volume.Of(1000, 30_000), 0, 0
+func agree(t *testing.T, trial func(*rand.Rand, ops) (found *Anomaly, legal bool)) {
+	n, passed := volume.Of(1000, 30_000), 0
 	for seed := range n {
 		r := rand.New(rand.NewPCG(uint64(seed), 0))
 		h := randomOps(r)
 		found, legal := trial(r, h)
-		if legal && found != nil || complete && !legal && found == nil {
+		if legal != (found == nil) {
 			t.Fatalf("seed %d: legal = %v, but the checker found %v in %v", seed, legal, found, h)
 		}
 		if legal {
 			passed++
-		} else if found == nil {
-			missed++
 		}
 	}
-	t.Logf("%d histories, %d legal, %d missed", n, passed, missed)
-	if passed < n/20 || passed > n-n/40 || missed > n/50 {
-		t.Error("the histories are one-sided, or the checker misses too many")
+	t.Logf("%d histories, %d legal", n, passed)
+	if passed < n/20 || passed > n-n/40 {
+		t.Error("the histories are one-sided")
 	}
 }
 
 func someOf(r *rand.Rand, n int) []int { return r.Perm(n)[:r.IntN(n+1)] }
 
 func TestEchoAndUnique(t *testing.T) {
-	agree(t, true, func(r *rand.Rand, h ops) (*Anomaly, bool) {
+	agree(t, func(r *rand.Rand, h ops) (*Anomaly, bool) {
 		legal := true
 		for i := range h {
 			h[i].Input, h[i].Output = "0", value(r.IntN(4)/3)
@@ -89,7 +87,7 @@ func TestEchoAndUnique(t *testing.T) {
 		}
 		return Echo(h), legal
 	})
-	agree(t, true, func(r *rand.Rand, h ops) (*Anomaly, bool) {
+	agree(t, func(r *rand.Rand, h ops) (*Anomaly, bool) {
 		legal := true
 		for i := range h {
 			h[i].Output = value(r.IntN(4))
@@ -106,7 +104,7 @@ func finalRead(v any) ops {
 }
 
 func TestSet(t *testing.T) {
-	agree(t, true, func(r *rand.Rand, h ops) (*Anomaly, bool) {
+	agree(t, func(r *rand.Rand, h ops) (*Anomaly, bool) {
 		for i := range h {
 			h[i].F, h[i].Input = "add", value(i)
 		}
@@ -118,7 +116,7 @@ func TestSet(t *testing.T) {
 }
 
 func TestCounter(t *testing.T) {
-	agree(t, true, func(r *rand.Rand, h ops) (*Anomaly, bool) {
+	agree(t, func(r *rand.Rand, h ops) (*Anomaly, bool) {
 		for i := range h {
 			h[i].F, h[i].Input = "add", value(r.IntN(5)-2)
 		}
@@ -134,7 +132,7 @@ func TestCounter(t *testing.T) {
 }
 
 func TestRegisters(t *testing.T) {
-	agree(t, true, func(r *rand.Rand, h ops) (*Anomaly, bool) {
+	agree(t, func(r *rand.Rand, h ops) (*Anomaly, bool) {
 		for i := range h {
 			if h[i].F, h[i].Output = history.Read, value(r.IntN(2)); r.IntN(2) == 0 {
 				h[i].F, h[i].Input = history.Write, value(r.IntN(2))
@@ -160,7 +158,7 @@ func TestRegisters(t *testing.T) {
 
 // The brute force places each message at one of three offsets, or nowhere.
 func TestLogs(t *testing.T) {
-	agree(t, true, func(r *rand.Rand, h ops) (*Anomaly, bool) {
+	agree(t, func(r *rand.Rand, h ops) (*Anomaly, bool) {
 		sends, from := h[1:], r.IntN(2)
 		for i := range sends {
 			s := &sends[i]

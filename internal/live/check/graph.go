@@ -116,22 +116,24 @@ func (g *graph) shortestCycle(start int, model Isolation) []edge {
 	}
 }
 
-// reachability returns the transitive closure of an acyclic graph.
-func (g *graph) reachability() func(from, to int) bool {
-	sets := make([]*big.Int, len(g.ops))
-	var reach func(t int) *big.Int
-	reach = func(t int) *big.Int {
-		if sets[t] == nil {
+// reachability returns the transitive closure of follow, which must have no cycle.
+func (g *graph) reachability(model Isolation) func(from, to int) bool {
+	sets := make([]*big.Int, 2*len(g.ops))
+	var reach func(state int) *big.Int
+	reach = func(state int) *big.Int {
+		if sets[state] == nil {
 			set := new(big.Int)
-			for _, e := range g.out[t] {
-				set.Or(set, reach(e.to)).SetBit(set, e.to, 1)
+			for _, e := range g.out[state/2] {
+				if next, ok := follow(state, e, model); ok {
+					set.Or(set, reach(next)).SetBit(set, next, 1)
+				}
 			}
-			sets[t] = set
+			sets[state] = set
 		}
-		return sets[t]
+		return sets[state]
 	}
-	for t := range sets {
-		reach(t)
+	for state := range sets {
+		reach(state)
 	}
 	return func(from, to int) bool { return sets[from].Bit(to) == 1 }
 }

@@ -101,7 +101,7 @@ func Transactions(ops []history.Operation, lists bool, level Isolation) *Anomaly
 		if model == StrictSerializable {
 			c.addRealTime()
 		}
-		for again := true; again; again = !lists && model >= Serializable && c.inferVersions() {
+		for again := true; again; again = c.infer(model) {
 			if cycle := c.cycle(model); cycle != nil {
 				return c.explain(cycle, model)
 			}
@@ -256,31 +256,4 @@ func (c *txnChecker) addAntiDependency(k *keyHistory, reader, w int) {
 	if k.written[reader] != nil {
 		c.add(reader, w, firstCommitter)
 	}
-}
-
-// inferVersions adds the edges that a serial order forces: no write lies between a read and the
-// write that it observed. It reports whether it added any. The graph must be acyclic.
-func (c *txnChecker) inferVersions() (added bool) {
-	before := c.reachability()
-	for _, k := range c.keys {
-		writers := c.writers(k)
-		for _, r := range k.reads {
-			if len(r.values) == 0 {
-				continue
-			}
-			w := k.writer[r.values[0]]
-			for _, other := range writers {
-				switch {
-				case other == w || other == r.txn:
-				case before(w, other) && !before(r.txn, other):
-					c.add(r.txn, other, readWrite)
-					added = true
-				case before(other, r.txn) && !before(other, w):
-					c.add(other, w, writeWrite)
-					added = true
-				}
-			}
-		}
-	}
-	return added
 }

@@ -85,7 +85,7 @@ func TestTransactions(t *testing.T) {
 	for _, write := range []string{"append", "w"} {
 		for level := ReadCommitted; level <= StrictSerializable; level++ {
 			t.Run(fmt.Sprint(write, " ", Isolations[level]), func(t *testing.T) {
-				agree(t, level != SnapshotIsolation, func(r *rand.Rand, h ops) (*Anomaly, bool) {
+				agree(t, func(r *rand.Rand, h ops) (*Anomaly, bool) {
 					byCall := randomTransactions(r, h, write)
 					return Transactions(h, write == "append", level),
 						anyOrder(nil, h, func(order ops) bool { return explains(order, byCall, level) })
