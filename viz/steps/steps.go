@@ -71,10 +71,10 @@ func (d *drawing) event(i int) {
 		mark(r.Node, strings.TrimSpace(r.Type+" "+d.body(r.Body)))
 	case node.Cut, node.Heal:
 		if i == 0 || d.trace.Records[i-1].Do != r.Do { // those that follow belong to it
-			mark("", d.links(i))
+			mark(r.From, d.links(i))
 		}
 	case node.Stabilize:
-		mark("", "faults heal; fair schedule")
+		mark(d.trace.Nodes[0], "faults end")
 	case node.SetState:
 		mark(r.Node, "state edited")
 	}

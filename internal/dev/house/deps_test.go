@@ -16,7 +16,7 @@ func TestLinked(t *testing.T) {
 	if !strings.Contains(string(out), "molly/viz/svg\n") {
 		t.Fatalf("this is no list of what molly links:\n%s", out)
 	}
-	for _, bad := range []string{"svgo", "go-graphviz", "gonum.org/v1/plot"} {
+	for _, bad := range []string{"svgo", "go-graphviz", "gonum.org/v1/plot", "jepsen-io"} {
 		if strings.Contains(string(out), bad) {
 			t.Errorf("molly links %s", bad)
 		}

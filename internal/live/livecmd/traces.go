@@ -36,7 +36,7 @@ func NewTraces(t *cli.Tool) *Traces { return &Traces{t, replayFlags{replays: def
 
 // Register implements command.Live.
 func (l *Traces) Register(c *cobra.Command) {
-	l.flags.register(c, "run `program` instead of the recorded one")
+	l.flags.register(c, "for .live traces, run `program` instead of the recorded one")
 	usage.Flags(c, "Live traces", "bin", "replays", "peek")
 }
 
