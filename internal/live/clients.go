@@ -47,7 +47,15 @@ func (r *run) dispatch(c *client) {
 		in := c.queue[0]
 		c.queue = c.queue[1:]
 		begin, stats := r.now(), &r.trace.Stats
-		r.invoke(c, in, func(op history.Operation, _ bool) {
+		r.invoke(c, in, func(op history.Operation, answered bool) {
+			if stats.Served == nil {
+				stats.Served = map[string]bool{}
+			}
+			node := r.names[in.Node]
+			stats.Served[node] = stats.Served[node] || op.Outcome == history.OK
+			if !answered && !stats.Succeeded[op.F] {
+				stats.LastError = r.blame(in.Node, "did not answer a %s", op.F)
+			}
 			stats.Succeeded[op.F] = stats.Succeeded[op.F] || op.Outcome == history.OK
 			switch op.Outcome {
 			case history.OK:

@@ -87,10 +87,11 @@ type Event struct {
 type Stats struct {
 	OK, Failed, Unknown int
 	Succeeded           map[string]bool // by invoked function
+	Served              map[string]bool // by node asked: whether an operation succeeded
 	Latencies           []time.Duration // of successful operations
 	Messages, Dropped   int             // among nodes and services
 	Faults              int
-	LastError           string        // the latest error reply, with the log of its node
+	LastError           string        // the latest error reply or timeout, with the log of its node
 	Absent              int           // expected events that a replay gave up on
 	Duration            time.Duration // on the backend's clock
 }
@@ -108,7 +109,10 @@ func (s *Stats) Add(run Stats) {
 	s.Duration += run.Duration
 	s.Latencies = append(s.Latencies, run.Latencies...)
 	if s.Succeeded == nil {
-		s.Succeeded = map[string]bool{}
+		s.Succeeded, s.Served = map[string]bool{}, map[string]bool{}
+	}
+	for node, ok := range run.Served {
+		s.Served[node] = s.Served[node] || ok
 	}
 	for f, ok := range run.Succeeded {
 		s.Succeeded[f] = s.Succeeded[f] || ok

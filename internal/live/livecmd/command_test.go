@@ -73,6 +73,12 @@ func TestBadPrograms(t *testing.T) {
 	expect(t, line+"'SELF bad refuse'", 3, "no operation succeeded", "busy")
 }
 
+func TestRefusingUpdatesIsNotAFix(t *testing.T) {
+	t.Chdir(t.TempDir())
+	expect(t, patient+"-w broadcast --nodes 1 --settle 1ms --no-minimize --save . --bin 'SELF bad forget'", 1, "lost-value")
+	expect(t, "replay . --replays 1 --bin 'SELF bad refuse'", 3, "no broadcast operation succeeded")
+}
+
 func TestInvalidFlags(t *testing.T) {
 	for _, flag := range []string{
 		"--nodes 0", "--rate NaN", "--rate 1e9", "--time-limit 0", "--concurrency x", "--nemesis bomb",

@@ -84,6 +84,17 @@ func misbehave(how string) {
 		}
 		return n.Reply(m, map[string]any{"type": "echo_ok"})
 	})
+	n.Handle("broadcast", func(m maelstrom.Message) error {
+		if how == "refuse" {
+			return maelstrom.NewRPCError(maelstrom.TemporarilyUnavailable, "busy")
+		}
+		return n.Reply(m, map[string]any{"type": "broadcast_ok"})
+	})
+	for _, kind := range []string{"topology", "read"} {
+		n.Handle(kind, func(m maelstrom.Message) error {
+			return n.Reply(m, map[string]any{"type": kind + "_ok", "messages": []int{}})
+		})
+	}
 	switch how {
 	case "exit":
 		os.Exit(7)

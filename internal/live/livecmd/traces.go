@@ -125,7 +125,7 @@ func (s *saved) Replay(ctx context.Context, r *command.LiveResult, jobs int, acc
 	if err != nil {
 		return err
 	}
-	m, err := e.Measure(ctx, t)
+	m, err := e.Retest(ctx, t)
 	done()
 	if err != nil {
 		return err

@@ -11,6 +11,8 @@ import (
 
 // Measurement is the outcome of repeated replays.
 type Measurement struct {
+	passing live.Stats // of the replays without a violation
+
 	Rates []live.Rate // best first
 	Same  *live.Trace // a replay with the recorded kind of violation
 	Other *live.Trace // a replay with another violation
@@ -35,6 +37,26 @@ func reproduces(original, replay *live.Trace) bool {
 // Measure replays a trace in each mode.
 func (e *Engine) Measure(ctx context.Context, t *live.Trace) (Measurement, error) {
 	return e.measure(ctx, t, e.Replays)
+}
+
+// Retest is Measure for a program that may have been fixed. A fix may refuse operations during a
+// fault, but one that also refuses them without faults has only hidden the violation.
+func (e *Engine) Retest(ctx context.Context, t *live.Trace) (Measurement, error) {
+	m, err := e.Measure(ctx, t)
+	if err != nil || m.Same != nil || m.Other != nil || m.Gap != "" || unexercised(m.passing) == "" {
+		return m, err
+	}
+	ops := slices.DeleteFunc(slices.Clone(t.Inputs), func(in live.Input) bool { return in.Op == nil })
+	control, err := live.Run(ctx, e.Open, t.Config, ops, nil)
+	if err != nil {
+		return m, err
+	}
+	if control.Violation != nil {
+		m.Other = control
+	}
+	m.passing.Add(control.Stats)
+	m.Gap = unexercised(m.passing)
+	return m, nil
 }
 
 func (e *Engine) measure(ctx context.Context, t *live.Trace, replays int) (Measurement, error) {
@@ -81,6 +103,7 @@ func (e *Engine) measure(ctx context.Context, t *live.Trace, replays int) (Measu
 					m.Other = replay
 				default:
 					m.Gap = cmp.Or(m.Gap, replay.Gap)
+					m.passing.Add(replay.Stats)
 				}
 			})
 			<-starting.Done()

@@ -84,13 +84,31 @@ func (e *Engine) try(ctx context.Context, c live.Config, inputs []live.Input, r 
 	return t, nil
 }
 
-// checkCoverage rejects a pass in which some function never worked. A cas may always mismatch.
+// checkCoverage rejects a pass in which some function never worked. A cas may always mismatch and a
+// follower may refuse all clients, so those cause only warnings.
 func (r *Result) checkCoverage() {
-	for _, f := range slices.Sorted(maps.Keys(r.Stats.Succeeded)) {
-		if !r.Stats.Succeeded[f] && f != history.CAS && r.Gap == "" && len(r.Failures) == 0 {
-			r.Gap = strings.TrimSpace("no " + f + " operation succeeded\n" + r.Stats.LastError)
+	if r.Gap != "" || len(r.Failures) > 0 {
+		return
+	}
+	r.Gap = unexercised(r.Stats)
+	if ok, invoked := r.Stats.Succeeded[history.CAS]; invoked && !ok {
+		r.Notes = append(r.Notes, strings.TrimSpace("warning: no cas succeeded\n"+r.Stats.LastError))
+	}
+	for _, node := range slices.Sorted(maps.Keys(r.Stats.Served)) {
+		if !r.Stats.Served[node] {
+			r.Notes = append(r.Notes, "warning: no operation succeeded at "+node)
 		}
 	}
+}
+
+// unexercised describes a function other than cas that was invoked but never succeeded, or is "".
+func unexercised(s live.Stats) string {
+	for _, f := range slices.Sorted(maps.Keys(s.Succeeded)) {
+		if !s.Succeeded[f] && f != history.CAS {
+			return strings.TrimSpace("no " + f + " operation succeeded\n" + s.LastError)
+		}
+	}
+	return ""
 }
 
 // Signature is equal for failures with the same violation and the same sequence of inputs, up to
