@@ -85,7 +85,7 @@ func TestInterrupted(t *testing.T) {
 // The pages in docs have the explanations that repro would write today.
 func TestPagesAreExplained(t *testing.T) {
 	pages := map[string]string{}
-	for _, name := range []string{LDFI, DEMi} {
+	for _, name := range []string{LDFI, DEMi, "reproduction-macepc"} {
 		text, err := os.ReadFile("../../docs/" + name + ".md")
 		if err != nil {
 			t.Fatal(err)
@@ -104,6 +104,8 @@ func TestPagesAreExplained(t *testing.T) {
 		page, command := LDFI, "molly repro all -o docs"
 		if strings.Contains(f.Name(), "demi") {
 			page, command = DEMi, "molly repro demi -o docs"
+		} else if strings.Contains(f.Name(), "macepc") {
+			page, command = "reproduction-macepc", "molly repro macepc -o docs"
 		}
 		if !strings.Contains(pages[page], strings.TrimSpace(string(text))) {
 			t.Errorf("docs/%s.md has another text than prose/%s: %s writes it again", page, f.Name(), command)
