@@ -18,13 +18,14 @@ import (
 	"molly/explore"
 	"molly/failure"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 	"molly/node"
 	"molly/node/dedalus"
 	"molly/verify"
 )
 
 var (
-	programs   = flag.Int("programs", 150, "how many random programs to explore in lockstep and to search by circuits")
+	programs   = flag.Int("programs", volume.Of(50, 150), "how many random programs to explore in lockstep and to search by circuits")
 	executions = flag.Int("executions", 100, "how many executions such a program may have")
 	seed       = flag.Uint64("seed", 1, "the first seed of the random programs")
 )
