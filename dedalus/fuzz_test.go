@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"molly/dedalus/rewrite"
+	"molly/internal/dev/volume"
 )
 
 // Whatever the text: no panic, no hang, every diagnostic can be shown, and a
@@ -61,7 +61,7 @@ func holdsUp(t *testing.T, src string) bool {
 // Random clauses, nearly right: many are programs, and many are broken in one
 // place.
 func TestRandomClauses(t *testing.T) {
-	seed := uint64(time.Now().UnixNano())
+	seed := volume.Seed()
 	random := rand.New(rand.NewPCG(seed, 0))
 	programs, pieces := 0, 1500
 	for range pieces {
@@ -81,7 +81,7 @@ func TestRandomClauses(t *testing.T) {
 // The order of clauses decides neither whether a program is accepted nor what is
 // found in it, but for the place at which types clash.
 func TestOrderOfClauses(t *testing.T) {
-	seed := uint64(time.Now().UnixNano())
+	seed := volume.Seed()
 	random := rand.New(rand.NewPCG(seed, 1))
 	for range 500 {
 		src := randomProgram(random)

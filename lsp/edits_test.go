@@ -11,6 +11,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"molly/internal/dev/volume"
 )
 
 // pieces are what random edits put in.
@@ -38,7 +40,7 @@ func randomPosition(random *rand.Rand, text string) Position {
 // After any edits, the server has the text that an editor has, in every encoding, and says of it what it says of a text
 // that it was given at once.
 func TestEditsAreAFreshLoad(t *testing.T) {
-	seed := uint64(time.Now().UnixNano())
+	seed := volume.Seed()
 	random := rand.New(rand.NewPCG(seed, 0))
 	main, err := os.ReadFile("../protocols/delivery/ack.ded")
 	if err != nil {

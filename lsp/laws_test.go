@@ -9,13 +9,13 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/sourcegraph/jsonrpc2"
 
 	"molly"
 	"molly/dedalus/format"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 )
 
 // identifiers are names in a text, keywords too.
@@ -34,7 +34,7 @@ func apply(text string, edits []TextEdit) string {
 // Another name changes nothing else: renamed back in its text, the program is what it was. And a name that means
 // something already is refused, or means it in another place: no two relations become one, and no two variables.
 func TestRenameIsRenaming(t *testing.T) {
-	seed := uint64(time.Now().UnixNano())
+	seed := volume.Seed()
 	random := rand.New(rand.NewPCG(seed, 0))
 	c := connect(t, t.TempDir(), "")
 	renamed := 0
@@ -95,7 +95,7 @@ func TestRenameIsRenaming(t *testing.T) {
 // Of the programs of the library and of damaged ones: semantic tokens are in order and apart; the formatter's edit
 // makes what molly fmt makes; and every request is answered at every place, with a result or a reason.
 func TestRequestsOfAnyText(t *testing.T) {
-	seed := uint64(time.Now().UnixNano())
+	seed := volume.Seed()
 	random := rand.New(rand.NewPCG(seed, 0))
 	dir := t.TempDir()
 	if err := os.CopyFS(dir, os.DirFS("../protocols/delivery")); err != nil {
@@ -135,7 +135,9 @@ func TestRequestsOfAnyText(t *testing.T) {
 		}
 		var edits []TextEdit
 		err = c.try("textDocument/formatting", doc, &edits)
-		if want, wrong := format.Source(name, text); (wrong != nil) != (err != nil) || wrong == nil && apply(text, edits) != want {
+		lf := strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace // the editor owns the line endings
+		want, wrong := format.Source(name, text)
+		if (wrong != nil) != (err != nil) || wrong == nil && lf(apply(text, edits)) != lf(want) {
 			t.Fatalf("seed %d: formatting %s: %v, %v:\n%s", seed, name, err, edits, text)
 		}
 		lines := newLines(text, UTF16)

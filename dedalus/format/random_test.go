@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 	"unicode/utf8"
 
 	"github.com/google/go-cmp/cmp"
@@ -112,7 +111,7 @@ func program(t *testing.T, text string) (*datalog.Program, string) {
 func TestRandomPrograms(t *testing.T) {
 	seed := uint64(1)
 	if !volume.Reduced() {
-		seed = uint64(time.Now().UnixNano())
+		seed = volume.Seed()
 	}
 	random := rand.New(rand.NewPCG(seed, 0))
 	defer func() {

@@ -4,13 +4,14 @@ import (
 	"math/rand/v2"
 	"reflect"
 	"testing"
-	"time"
+
+	"molly/internal/dev/volume"
 )
 
 // After any edits, one after the other, a file that was reparsed is as one that was parsed: its tokens, and of each clause
 // the tree or the problem, with their positions.
 func TestReparseIsParse(t *testing.T) {
-	seed := uint64(time.Now().UnixNano())
+	seed := volume.Seed()
 	random := rand.New(rand.NewPCG(seed, 0))
 	texts := programs(t)
 	for range 60 {

@@ -6,7 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
+
+	"molly/internal/dev/volume"
 
 	"github.com/alecthomas/participle/v2/lexer"
 )
@@ -149,7 +150,7 @@ func randomText(random *rand.Rand) string {
 }
 
 func TestScanIsByTheRules(t *testing.T) {
-	seed := uint64(time.Now().UnixNano())
+	seed := volume.Seed()
 	random := rand.New(rand.NewPCG(seed, 0))
 	for range 5000 {
 		text := randomText(random)

@@ -5,6 +5,7 @@ package volume
 import (
 	"flag"
 	"os"
+	"time"
 )
 
 // Reduced reports whether a test should run only a sample of its inputs.
@@ -31,4 +32,12 @@ func Every[T any](n int, inputs []T) (sample []T) {
 		sample = append(sample, inputs[i])
 	}
 	return sample
+}
+
+// Seed returns a fixed seed in a reduced run, so that it is repeatable, and a new one otherwise.
+func Seed() uint64 {
+	if Reduced() {
+		return 1798170352724946117
+	}
+	return uint64(time.Now().UnixNano())
 }
