@@ -284,6 +284,9 @@ func TestLineageInThePage(t *testing.T) {
 	p.Wait(`document.querySelector('#node-1 .why')`)
 	p.Text(`[...document.querySelectorAll('#node-1 .why')].find(e => e.textContent.startsWith("log")).click()`)
 	p.Wait(`document.getElementById("detail-body").textContent.includes("a message from a arrived")`)
+	p.Expect(`$("detail").offsetWidth > 700 && $("detail-body").scrollWidth <= $("detail").offsetWidth`, "true")
+	p.Expect(`/arrived in step (\d+)/.exec($("detail-body").textContent)[1]`,
+		p.Text(`view.path.find(s => s.kind === "deliver" && s.node === 1).n`))
 	p.Picture("why")
 	p.Text(`explain('bcast("c", _)')`)
 	p.Wait(`document.getElementById("detail-body").textContent.includes("took no step")`)

@@ -40,6 +40,8 @@ type Options struct {
 	Rules func(w *node.World, n int) (any, error)
 	// Save writes a trace to a file of the server's machine; nil offers downloads only.
 	Save func(file string, t *trace.Trace) error
+	// Recorded hides the controls that take new steps, for nodes that only play back a recording.
+	Recorded bool
 }
 
 // maxBody bounds what a page may send, in bytes.

@@ -29,6 +29,7 @@ type view struct {
 	Commands  []string       `json:"commands"`
 	Explains  bool           `json:"explains"`
 	Saves     bool           `json:"saves"`
+	Recorded  bool           `json:"recorded,omitempty"`
 }
 
 type nodeView struct {
@@ -49,6 +50,8 @@ type itemView struct {
 	Body  json.RawMessage `json:"body,omitempty"`
 	Waits string          `json:"waits,omitempty"` // why it cannot be delivered now
 	Cause int             `json:"cause"`
+
+	Summary string `json:"summary,omitempty"` // the start of the body
 }
 
 // stateView is a state of the history and the event that led to it, as the tree and the diagram draw them. It never changes.
@@ -66,6 +69,11 @@ type stateView struct {
 	Bad    string   `json:"bad,omitempty"`
 	Broken string   `json:"broken,omitempty"`
 	Stop   bool     `json:"stop,omitempty"` // a breakpoint held when the state was first seen
+
+	Summary string   `json:"summary,omitempty"` // the start of the message body
+	Ops     []string `json:"ops,omitempty"`     // client operations invoked or completed
+	Clock   string   `json:"clock,omitempty"`   // the time of a Dedalus tick or of a recorded event
+	Gained  []string `json:"gained,omitempty"`  // new persistent tuples of a Dedalus node
 
 	after json.RawMessage // what the node that moved showed then
 }
@@ -108,7 +116,7 @@ func (s *Server) now() *view {
 	v := &view{
 		Title: s.options.Title, Order: x.System.Order.String(), Current: x.Current.Number, Begun: x.Begun.Number,
 		Message: s.message, Cuts: [][2]string{}, Breaks: []string{}, Commands: s.options.Commands, Explains: s.options.Explain != nil, Saves: s.options.Save != nil,
-		States: s.states, Names: map[int]string{},
+		States: s.states, Names: map[int]string{}, Recorded: s.options.Recorded,
 	}
 	for n := range s.named {
 		v.Names[n] = x.States[n].Name
@@ -131,6 +139,7 @@ func (s *Server) now() *view {
 		item := itemView{ID: it.ID, Timer: it.Timer, From: x.System.Nodes[it.From], Type: it.Type, Cause: it.Cause}
 		if it.Body != nil {
 			item.Body = written(it.Body)
+			item.Summary = summarize(item.Body)
 		}
 		if why := w.Why(it); why != nil {
 			item.Waits = why.Error()
@@ -168,6 +177,9 @@ func (s *Server) see(st *session.State, e *node.Event) {
 	v := s.state(st, e)
 	if e.Node >= 0 {
 		v.after = written(s.session.World.State(e.Node))
+		if s.options.Recorded || s.options.Explain != nil && e.Kind == node.Fire {
+			v.Clock, v.Gained = clock(v.after), gained(s.before(st), v.after)
+		}
 	}
 	v.Stop = slices.ContainsFunc(s.breaks, func(b breakpoint) bool { return b.condition.Eval(s.session.World) })
 	s.states = append(s.states, v)
@@ -178,8 +190,14 @@ func (s *Server) state(st *session.State, e *node.Event) stateView {
 		N: st.Number, Parent: st.Parent.Number, Depth: st.Depth, Text: trace.Words(s.session.System.Nodes, e), Kind: e.Kind.String(), Type: st.Type,
 		Node: e.Node, From: -1, Cause: e.Cause, Notes: e.Notes, Broken: st.Broken,
 	}
+	for _, op := range e.Ops {
+		v.Ops = append(v.Ops, abbreviate(op.String()))
+	}
 	if e.Item != nil {
 		v.Node = e.Item.To
+		if e.Item.Body != nil {
+			v.Summary = summarize(written(e.Item.Body))
+		}
 		if !e.Item.Timer {
 			v.From = e.Item.From
 		}

@@ -20,7 +20,7 @@ const waiting = [];
 document.addEventListener("keydown", (event) => {
   if (!isPlain(event) || !working && waiting.length === 0) return;
   if ($("ask").open ? !sending : isField(event.target)) return; // a text is being written
-  if (event.key.length > 1 && !/^(Enter|Backspace|Arrow.*|Escape)$/.test(event.key) || event.key === "Escape" && view.search) return;
+  if (event.key.length > 1 && !/^(Enter|Backspace|Home|End|Arrow.*|Escape)$/.test(event.key) || event.key === "Escape" && view.search) return;
   event.preventDefault();
   event.stopPropagation();
   waiting.push(event.key);
@@ -46,6 +46,9 @@ function write(field, key) {
   else if (key === "Escape") field.blur();
 }
 
+const browsingKeys = /^(Arrow.*|Home|End|Escape|[bfgniI/?])$/;
+const inspectCurrent = () => view.path.length && inspectStep(view.path.at(-1));
+
 // press does what a key means, and reports whether it means something.
 function press(key) {
   const n = view.nodes[selected.node], it = n.items[selected.item];
@@ -69,15 +72,24 @@ function press(key) {
     s: () => post("settle"), z: random, b: back, f: forward, "[": () => across(-1), "]": () => across(1), g: goTo, n: nameState, w: why,
     r: () => view.explains && rules(n), S: saveOnServer, o: () => $("open").click(), B: setBreak,
     u: () => $("condition").focus(), "?": () => $("keys").showModal(),
-    Escape: () => view.search && post("cancel"),
+    i: () => it && inspectItem(selected.node, selected.item), I: inspectCurrent,
+    Home: toStart, End: toEnd, "/": () => $("filter").focus(),
+    Escape: () => (view.search ? post("cancel") : closeDetail()),
   };
-  if (!Object.hasOwn(keys, key)) return false;
+  if (!Object.hasOwn(keys, key) || view.recorded && !browsingKeys.test(key)) return false;
   keys[key]();
   return true;
 }
 
 $("settle").addEventListener("click", () => post("settle"));
 $("back").addEventListener("click", back);
+$("forward").addEventListener("click", forward);
+$("first").addEventListener("click", toStart);
+$("last").addEventListener("click", toEnd);
+$("inspect").addEventListener("click", inspectCurrent);
+$("why").addEventListener("click", why);
+$("detail-close").addEventListener("click", closeDetail);
+$("detail-expand").addEventListener("click", () => $("detail").classList.toggle("full"));
 $("random").addEventListener("click", random);
 $("heal").addEventListener("click", () => post("heal"));
 $("cancel").addEventListener("click", () => post("cancel"));
@@ -116,7 +128,6 @@ events.onmessage = (event) => { if (!view || view.version !== Number(event.data)
 events.addEventListener("end", () => { events.close(); say(problem = "the debugger has exited", true); });
 events.onopen = () => { if (problem === silent) say(problem = ""); };
 events.onerror = () => say(problem = silent, true);
-addEventListener("resize", () => view && (paintTree(), paintDiagram()));
 refresh().then(() => { // what was selected before the page was loaded again
   const [, name, item] = /^#(.*)\.(\d+)$/.exec(location.hash) || [];
   const i = view ? view.nodes.findIndex((n) => encodeURIComponent(n.name) === name) : -1;

@@ -6,7 +6,7 @@ function ask(label, text, kind, send) {
   dialog(label, text, kind, 8, (written, named) => {
     let body;
     try {
-      body = written.trim() === "" ? null : JSON.parse(written);
+      body = written.trim() === "" ? null : parseJSON(written);
     } catch (error) {
       return { error: `Invalid JSON: ${error.message}` };
     }
@@ -67,9 +67,29 @@ async function saveOnServer() {
   });
 }
 
+/** Turns an indented explanation into a collapsible tree. @param {string} text */
+function derivation(text) {
+  const lines = text.trimEnd().split("\n"), indent = (line = "") => line.search(/\S/);
+  const root = el("div", { class: "derivation" }), ancestors = [{ depth: -2, element: root }];
+  lines.forEach((line, k) => {
+    // The server numbers events along the path; the step list numbers them across branches.
+    const content = line.trim().replace(/"(?:\\.|[^"\\])*"|\bevent (\d+)/g, (match, index) => (view.path[index] ? `step ${view.path[index].n}` : match));
+    const depth = indent(line), rule = content.startsWith("by the rule");
+    while (ancestors.at(-1).depth >= depth) ancestors.pop();
+    const parent = ancestors.at(-1).element;
+    if (rule || indent(lines[k + 1]) <= depth) return parent.append(el("p", { class: rule && "rule" }, content));
+    const element = el("details", { open: true, class: ancestors.length > 30 && "deep" }, el("summary", {}, content));
+    parent.append(element);
+    ancestors.push({ depth, element });
+  });
+  return root;
+}
+
 async function explain(tuple) {
   const answer = await post("why", { tuple });
-  if (!answer.error) detail(tuple, () => [el("pre", {}, answer.text)]);
+  if (answer.error) return answer;
+  detail(`Why ${tuple}?`, () => [derivation(answer.text)]);
+  openDetail(true);
   return answer;
 }
 
@@ -82,11 +102,13 @@ async function rules(n) {
   const answer = await post("rules", { node: n.name });
   if (answer.error) return;
   detail(`rules that fired in the last step of ${n.name}`, () => (answer.rules || []).map((r) => el("pre", {}, `${r.head}  ${r.then === "now" ? "" : r.then}\n  ${r.rule}  [${r.place}]\n  from ${(r.premises || []).join(", ")}`)));
+  openDetail(true);
 }
 
 // links shows the links that are cut.
 function links() {
   detail("cut links", () => (view.cuts.length ? view.cuts.map(([from, to]) => el("p", {}, `${from} to ${to} `, el("button", { onclick: async () => { await post("do", { kind: "heal", node: from, to }); } }, "heal"))) : [el("p", {}, "none")]));
+  openDetail();
   const first = document.querySelector("#detail-body button");
   if (first) first.focus();
 }

@@ -9,8 +9,34 @@ let problem = ""; // what was wrong with the last request: it stays until one su
 let restoring = false; // the focus comes back to where it was
 
 const $ = (id) => document.getElementById(id);
-const colours = ["#0072b2", "#d55e00", "#009e73", "#cc79a7", "#b8860b", "#56b4e9", "#7a5195", "#8c564b", "#5d8a00", "#e15759", "#4d5d6c", "#00a0a0"];
-const colour = (name) => colours[view.nodes.findIndex((n) => n.name === name) % colours.length];
+const colours = ["#0072b2", "#c77400", "#009e73", "#c0609a", "#8a63c9", "#3a9bd0", "#8f8a00", "#8c564b", "#5d8a00", "#e15759", "#4d5d6c", "#00a0a0"];
+const laneOf = (name) => view.nodes.findIndex((n) => n.name === name);
+const colour = (name) => colours[laneOf(name) % colours.length];
+
+/**
+ * Parses JSON, keeping the source of integers that a double would round.
+ * JSON.stringify writes them back unchanged.
+ * @param {string} text
+ */
+function parseJSON(text) {
+  if (!/\d{16}/.test(text)) return JSON.parse(text);
+  return JSON.parse(text, (_, value, context) => {
+    if (typeof value !== "number" || Math.abs(value) <= Number.MAX_SAFE_INTEGER) return value;
+    if (JSON.rawJSON) return JSON.rawJSON(context.source);
+    problem = "this browser rounds integers above 2^53: update it to see exact values";
+    return value;
+  });
+}
+
+/** @param {unknown} v */
+const isScalar = (v) => v === null || typeof v !== "object" || Boolean(JSON.isRawJSON?.(v));
+
+/** Formats JSON with spaces, so that lines wrap between values. @param {unknown} v */
+function inline(v) {
+  if (isScalar(v)) return JSON.stringify(v);
+  if (Array.isArray(v)) return `[${v.map(inline).join(", ")}]`;
+  return `{${Object.entries(v).map(([k, x]) => `${k}:\u00a0${inline(x)}`).join(", ")}}`;
+}
 
 function el(tag, attributes = {}, ...children) {
   const e = document.createElement(tag);
@@ -26,7 +52,7 @@ function el(tag, attributes = {}, ...children) {
 function svg(tag, attributes = {}, ...children) {
   const e = document.createElementNS("http://www.w3.org/2000/svg", tag);
   for (const [k, v] of Object.entries(attributes)) {
-    if (k === "onclick" || k === "onmouseenter") e.addEventListener(k.slice(2), v);
+    if (k.startsWith("on")) e.addEventListener(k.slice(2), v);
     else e.setAttribute(k, v);
   }
   e.append(...children);
@@ -75,9 +101,15 @@ async function renew() {
       const states = view ? view.states : [];
       const response = await fetch(`view?since=${states.length}`).catch(() => null);
       if (response === null || !response.ok) break;
-      const next = await response.json();
+      const next = parseJSON(await response.text());
       states.length = next.since;
-      for (const s of next.states) states.push(s);
+      for (const s of next.states) {
+        s.lastBad = s.bad ?? states[s.parent]?.lastBad;
+        s.firstBad = s.lastBad !== states[s.parent]?.lastBad;
+        // A spec's crash reaches a Dedalus node as a command.
+        const crash = next.explains && s.kind === "command" && s.type === "crash";
+        states.push(crash ? { ...s, kind: "crash", type: "" } : s);
+      }
       next.states = states;
       next.path = [];
       for (let n = next.current; n > 0; n = states[n].parent) next.path.push(states[n]);
@@ -98,14 +130,19 @@ function draw() {
   else if (problem) say(problem, true);
   else if (view.violation) say(`violation: ${view.violation}` + (view.message && !view.message.includes(view.violation) ? `\n${view.message}` : ""), true);
   else say(view.message || "");
+  document.body.classList.toggle("recorded", Boolean(view.recorded));
+  $("why").hidden = !view.explains;
   $("cancel").hidden = !view.search;
   $("heal").hidden = view.cuts.length === 0;
-  $("heal").textContent = `heal links (${view.cuts.length} cut)`;
+  $("heal").textContent = `Heal links (${view.cuts.length} cut)`;
   $("breaks").replaceChildren(...view.breaks.map((text) => el("li", {}, `stop at ${text} `, el("button", { title: "remove", onclick: () => post("break", { condition: text }) }, "remove"))));
   $("kinds").replaceChildren(...(view.commands || []).map((kind) => el("option", { value: kind })));
   drawNodes();
   drawTree();
   drawDiagram();
-  if (draw.at !== view.current && view.path.length) detailEvent(view.path.at(-1), view.path.length - 1);
+  if (draw.at !== view.current) {
+    if (view.path.length) detailEvent(view.path.at(-1));
+    else closeDetail();
+  }
   draw.at = view.current;
 }

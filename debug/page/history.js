@@ -1,7 +1,9 @@
 "use strict";
-// The history as a tree: a row a depth, a column a branch. Only what is to be seen is drawn.
+// The history as a list of the current branch's steps, with links to the branches that leave it.
 
 let tree = { states: 0, columns: 0, column: [], rows: [], children: [] }; // grows with view.states
+const visited = new Map(); // by state: the child on the most recently visited branch
+const PAGE = 100; // steps listed on each side of the current one
 
 // layTree gives new states their columns. A column is never given twice, so what is laid stays.
 function layTree() {
@@ -18,55 +20,71 @@ function layTree() {
   tree.states = view.states.length;
 }
 
-const treeX = (n) => 10 + 14 * tree.column[n], treeY = (n) => 8 + 13 * view.states[n].depth;
+/** @param {number} state */
+const travel = (state) => post("travel", { state });
+
+/** @param {number} state */
+const successor = (state) => visited.get(state) ?? tree.children[state].at(-1);
+
+/** Returns the current branch, including the steps after the current state. */
+function branch() {
+  const steps = [view.states[0], ...view.path];
+  for (let n = successor(view.current); n !== undefined; n = successor(n)) steps.push(view.states[n]);
+  return steps;
+}
+
+/** @param {Step} s */
+const stepText = (s) => (view.recorded || s.kind === "crash" ? s.text.replace(": command ", ": ") : s.text);
+
+/** @param {Step} s */
+const stepNotes = (s) => [...(s.ops ?? []), ...(s.notes ?? []), ...(s.gained ? [`+ ${s.gained.join(", ")}`] : [])];
+
+/** @param {Step} s */
+function stepRow(s) {
+  const line = (kind, text) => (text ? el("span", { class: kind }, text) : null);
+  const fault = ["drop", "duplicate", "crash", "cut"].includes(s.kind);
+  const others = (tree.children[s.parent] ?? []).filter((n) => n !== s.n);
+  return el("li", {},
+    el("button", {
+      class: `step${s.depth > view.path.length ? " ahead" : ""}${fault ? " fault" : ""}`, tabindex: "-1",
+      "data-state": s.n, "aria-current": s.n === view.current && "step", onclick: () => travel(s.n),
+      style: { "--c": affectsNetwork(s) ? "transparent" : colour(view.nodes[s.node].name) },
+    }, line("number", String(s.n)), el("span", { class: "what" },
+      line("clock", s.clock && (view.explains ? `@${s.clock}` : s.clock)), stepText(s), line("tag", view.names[s.n]),
+      line("tag", s.stop && "breakpoint"), line("body", s.summary), ...stepNotes(s).map((note) => line("body", note)),
+      line("broken", s.broken || s.firstBad && s.bad.split("\n")[0]))),
+    ...others.map((n) => el("button", { class: "fork", "data-state": n, tabindex: "-1", onclick: () => travel(n) },
+      `↳ other branch: ${n}. ${stepText(view.states[n])}`)));
+}
+
+/** Lists the steps that match the filter. @param {number} depth The step to scroll to. */
+function listSteps(depth) {
+  const words = $("filter").value.toLowerCase().split(/\s+/).filter(Boolean);
+  const steps = branch().filter((s) => words.every((word) =>
+    [s.text, s.summary, s.bad, view.names[s.n], ...stepNotes(s)].join(" ").toLowerCase().includes(word)));
+  const at = Math.max(0, steps.findLastIndex((s) => s.depth <= depth));
+  const first = Math.max(0, at - PAGE), end = Math.min(steps.length, at + PAGE);
+  const rows = steps.slice(first, end).map(stepRow);
+  const more = (text, s) => el("li", {}, el("button", { class: "fork", onclick: () => listSteps(s.depth) }, text));
+  $("tree").replaceChildren(...rows);
+  if (first > 0) $("tree").prepend(more(`Show earlier steps (${first})`, steps[first]));
+  if (end < steps.length) $("tree").append(more(`Show later steps (${steps.length - end})`, steps[end]));
+  if (rows.length === 0) $("tree").append(el("li", { class: "empty" }, "No step matches."));
+  for (const row of [rows[at - first + 1], rows[at - first]]) row?.scrollIntoView({ block: "nearest" });
+}
 
 function drawTree() {
   layTree();
-  const here = $("history"), now = view.current;
-  const width = 90 + 14 * tree.columns, height = 20 + 13 * tree.rows.length;
-  $("tree").style.width = `${width}px`;
-  $("tree").style.height = `${height}px`;
-  const y = treeY(now), x = treeX(now);
-  if (drawTree.at !== now) {
-    if (y < here.scrollTop || y > here.scrollTop + here.clientHeight - 50) here.scrollTop = y - here.clientHeight / 2;
-    if (x < here.scrollLeft || x > here.scrollLeft + here.clientWidth - 20) here.scrollLeft = x - here.clientWidth / 2;
-    drawTree.at = now;
-  }
-  paintTree();
+  for (const s of view.path) visited.set(s.parent, s.n);
+  $("first").disabled = $("back").disabled = view.current === 0;
+  $("last").disabled = $("forward").disabled = successor(view.current) === undefined;
+  listSteps(view.path.length);
 }
 
-function paintTree() {
-  const here = $("history"), on = new Set(view.path.map((e) => e.n)).add(0);
-  const first = Math.max(0, Math.floor(here.scrollTop / 13) - 20), last = Math.min(tree.rows.length - 1, first + Math.ceil(here.clientHeight / 13) + 40);
-  const left = here.scrollLeft - 100, right = here.scrollLeft + here.clientWidth + 20;
-  const top = 13 * first;
-  const root = svg("svg", { width: $("tree").style.width.replace("px", ""), height: 13 * (last - first + 1) + 20, role: "img", "aria-label": "history" });
-  root.style.top = `${top}px`;
-  const dots = [];
-  for (let depth = first; depth <= last; depth++) {
-    for (const n of tree.rows[depth]) {
-      const s = view.states[n], x = treeX(n), y = treeY(n) - top;
-      if (s.parent >= 0 && x >= left && treeX(s.parent) <= right) root.append(svg("path", { class: on.has(n) ? "edge on" : "edge", d: `M${treeX(s.parent)},${treeY(s.parent) - top} L${x},${y}` }));
-      if (x < left || x > right) continue;
-      const dot = svg("circle", { class: `dot${on.has(n) ? " on" : ""}${n === view.current ? " here" : ""}${s.bad || s.broken ? " bad" : s.stop ? " stop" : ""}`, cx: x, cy: y, r: n === view.current ? 5 : 4, "data-state": n, onclick: () => post("travel", { state: n }) });
-      dot.append(svg("title", {}, `${n}: ${s.text}${s.bad ? `\n${s.bad}` : ""}${s.broken ? `\n${s.broken}` : ""}${s.stop ? "\nbreakpoint hit" : ""}`));
-      dots.push(dot);
-      if (view.names[n]) dots.push(svg("text", { x: x + 8, y: y + 3 }, view.names[n]));
-    }
-  }
-  root.append(...dots);
-  $("tree").replaceChildren(root);
-}
-
-async function back() {
-  const s = view.states[view.current];
-  if (s.parent >= 0) await post("travel", { state: s.parent });
-}
-
-async function forward() {
-  const next = tree.children[view.current];
-  if (next.length) await post("travel", { state: next[next.length - 1] });
-}
+const back = () => view.current > 0 && travel(view.states[view.current].parent);
+const forward = () => successor(view.current) !== undefined && travel(successor(view.current));
+const toStart = () => travel(view.current > view.begun ? view.begun : 0);
+const toEnd = () => travel(branch().at(-1).n);
 
 // across goes to the state of the same depth on the branch before or after this one.
 async function across(by) {
@@ -83,4 +101,4 @@ const goTo = () => askText("go to state (name or number)", "", (text) => {
   return post("travel", { state: Number(named ? named[0] : text) });
 });
 
-$("history").addEventListener("scroll", () => view && paintTree());
+$("filter").addEventListener("input", () => view && listSteps(view.path.length));

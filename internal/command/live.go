@@ -112,7 +112,7 @@ func (s *Set) openLive(file string, args []string) (*Target, *trace.Trace, error
 		return nil, nil, err
 	}
 	system, tr, err := t.Playback()
-	return &Target{Subject: Subject{System: system}, Close: func() {}}, tr, s.traceFailure(file, err)
+	return &Target{Subject: Subject{System: system, recorded: true}, Close: func() {}}, tr, s.traceFailure(file, err)
 }
 
 func (s *Set) traceLive(c *cobra.Command, f *traceFlags, file string, args []string) error {

@@ -30,6 +30,8 @@ type Subject struct {
 	Ends bool
 	// Rules lists what fired in a node's last step; nil where there are no rules.
 	Rules func(w *node.World, n int) (any, error)
+
+	recorded bool // the nodes only play back a live trace
 }
 
 // Debug is how a subject is debugged.
@@ -59,7 +61,8 @@ func (s Subject) serve(ctx context.Context, system *node.System, d Debug) error 
 	defer x.Close()
 	server := debug.New(x, debug.Options{
 		Title: s.System.Name, Header: trace.Header{Options: s.Words}, Commands: s.Commands, Explain: s.Explain, Rules: s.Rules,
-		Save: func(file string, t *trace.Trace) error { return t.WriteFile(file) },
+		Save:     func(file string, t *trace.Trace) error { return t.WriteFile(file) },
+		Recorded: s.recorded,
 	})
 	if d.Path != nil {
 		if err := server.Open(d.Path); err != nil {

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"slices"
 
+	"molly/history"
 	"molly/internal/live"
 	"molly/node"
 	"molly/node/trace"
@@ -25,9 +26,10 @@ type recordedStep struct {
 
 // playerState is what can be seen of a black box.
 type playerState struct {
-	Time  string `json:"time"`
-	Reply string `json:"reply,omitempty"`
-	Log   string `json:"log,omitempty"`
+	Time   string          `json:"time"`
+	Reply  string          `json:"reply,omitempty"`
+	Result json.RawMessage `json:"result,omitempty"`
+	Log    string          `json:"log,omitempty"`
 }
 
 // A player is a node that repeats its recorded steps.
@@ -120,8 +122,11 @@ func recordedSteps(t *live.Trace, names []string) (all []*recordedStep, byNode [
 			s.effect.Send, s.sends = append(s.effect.Send, m), append(s.sends, i)
 		case live.Complete:
 			s := latest(n)
-			s.state.Reply = ref.Text + " → " + result(e)
+			s.state.Reply, s.state.Result = ref.Text+" → "+result(e), nil
 			s.effect.Notes = append(s.effect.Notes, s.state.Reply)
+			if e.Text == string(history.OK) && e.Body != nil { // in full, to compare the nodes' reads
+				s.state.Reply, s.state.Result = ref.Text+" → "+e.Text, e.Body
+			}
 		case live.Log:
 			s := latest(n)
 			s.state.Log, s.effect.Notes = e.Text, append(s.effect.Notes, e.Text)
