@@ -126,7 +126,11 @@ func (p *Program) FormatInput(in Input) string {
 		}
 		parts = append(parts, part)
 	}
-	return "may " + FormatTuple(p.Relations[in.Relation].Name, in.Args) + "@" + strings.Join(parts, ",")
+	text := "may " + FormatTuple(p.Relations[in.Relation].Name, in.Args) + "@" + strings.Join(parts, ",")
+	if n := min(in.Repeats+1, len(in.Times)); n > 1 {
+		text += fmt.Sprintf(" up to %d times", n)
+	}
+	return text
 }
 
 // FormatFact writes a fact as Dedalus text, such as log("b", "hello")@4; what holds at every

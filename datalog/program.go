@@ -10,6 +10,13 @@ import (
 type Relation struct {
 	Name  string
 	Types []Type // one a column; its length is the number of columns
+
+	Ghost  bool  // history for invariants, which faults do not affect
+	Claims bool  // its tuples satisfy reachability claims: see [Program.Claims]
+	Key    []int // the key columns of a keyed relation
+	// For names the source relation that a generated helper relation serves; otherwise it is empty.
+	For    string
+	Choice *ChoicePoint // set if the relation's inputs resolve a choose rule
 }
 
 // Arity returns the relation's number of columns.
@@ -29,6 +36,7 @@ type Input struct {
 	Args     []Value
 	Times    []int    // sorted, at least one
 	Pos      Position // of the clause that states it
+	Repeats  int      // as in [failure.Choice]
 }
 
 // Program is a whole checked program.
@@ -62,6 +70,8 @@ type Program struct {
 	// Persistent are the relations that a rule p(X1,…,Xk)@next :- p(X1,…,Xk)
 	// keeps; they are the outcome where there are no Pre and Post and no Never.
 	Persistent []RelID
+
+	choicesAdded bool // by WithChoices
 }
 
 // NewProgram returns a program without anything.
@@ -136,7 +146,9 @@ func (p *Program) Places() []string {
 		add(f.Args)
 	}
 	for _, in := range p.Inputs {
-		add(in.Args)
+		if p.Relations[in.Relation].Choice == nil {
+			add(in.Args)
+		}
 	}
 	return places
 }
@@ -146,7 +158,7 @@ func (p *Program) Places() []string {
 func (p *Program) Choices() *failure.Inputs {
 	list := make([]failure.Choice, len(p.Inputs))
 	for i, in := range p.Inputs {
-		list[i] = failure.Choice{Tuple: FormatTuple(p.Relations[in.Relation].Name, in.Args), Times: in.Times}
+		list[i] = failure.Choice{Tuple: p.InputName(in), Times: in.Times, Repeats: in.Repeats}
 	}
 	return failure.NewInputs(list)
 }

@@ -1,6 +1,7 @@
 package eval
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 
@@ -274,6 +275,9 @@ func (c *compiler) observers() []bool {
 	if c.program.Never != datalog.NoRelation {
 		need(c.program.Never)
 	}
+	if claims := c.program.Sometimes(); claims != datalog.NoRelation {
+		need(claims)
+	}
 	observer := make([]bool, len(needed))
 	for i, n := range needed {
 		observer[i] = !n
@@ -295,6 +299,9 @@ const maxTables = 20_000_000
 
 // check fills in what the program leaves open, and refuses specifications that are not valid.
 func (e *Evaluator) check(spec failure.Spec) (failure.Spec, error) {
+	if e.program.ChoicesMissing() {
+		return spec, errors.New("the program uses choose: call datalog.Program.WithChoices first")
+	}
 	if spec.Inputs == nil {
 		spec.Inputs = e.choices
 	}

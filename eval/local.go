@@ -46,7 +46,7 @@ func observed(p *datalog.Program) []bool {
 		}
 	}
 	for i := range p.Rules {
-		if p.Rules[i].Timing != datalog.Deductive {
+		if p.Rules[i].Timing != datalog.Deductive && !p.GhostRule(&p.Rules[i]) {
 			need(&p.Rules[i])
 		}
 	}

@@ -26,7 +26,7 @@ type residence struct {
 func (c *compiler) residence(r *rule) residence {
 	res := residence{
 		premise:  -1,
-		observer: r.Timing == datalog.Deductive && c.watched[r.Head.Relation],
+		observer: r.Timing == datalog.Deductive && c.watched[r.Head.Relation] || c.program.GhostRule(r.Rule),
 		stable:   slices.Contains(c.program.Stable, r.Head.Relation),
 	}
 	for i, literal := range r.positives {

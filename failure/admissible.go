@@ -80,7 +80,7 @@ func (s Spec) allowsInput(f Fault) error {
 // over the given nodes, or nil.
 func (s Scenario) Admissible(spec Spec, nodes []string) error {
 	ended := map[string]bool{}
-	chosen := map[int]bool{}
+	chosen := map[int]int{}
 	restarts := 0
 	for _, f := range s {
 		if err := spec.Allows(f, nodes); err != nil {
@@ -99,10 +99,12 @@ func (s Scenario) Admissible(spec Spec, nodes []string) error {
 				restarts++
 			}
 		case f.Kind == Input:
-			if chosen[f.D] {
+			chosen[f.D]++
+			if most := spec.Inputs.Most(f); chosen[f.D] > most && most > 1 {
+				return fmt.Errorf("%v: this input occurs more than %d times", f, most)
+			} else if chosen[f.D] > most {
 				return fmt.Errorf("%v: this input is chosen twice", f)
 			}
-			chosen[f.D] = true
 		}
 	}
 	switch {

@@ -65,7 +65,11 @@ func (s Spec) slots(nodes []string, ends Scenario) []slot {
 		for _, f := range one {
 			sl = append(sl, []Fault{f})
 		}
-		list = append(list, sl)
+		if s.Inputs.Most(one[0]) == 1 {
+			list = append(list, sl)
+		} else {
+			list = slices.AppendSeq(list, slices.Chunk(sl, 1)) // each enforces the limit
+		}
 	}
 	slices.SortStableFunc(list, func(a, b slot) int { return a[0][0].Time - b[0][0].Time })
 	return list
@@ -122,6 +126,9 @@ type enumeration struct {
 
 // each yields the scenarios that have the faults, and any of the slots from one on.
 func (e *enumeration) each(from int, faults []Fault) bool {
+	if n := len(faults); n > 0 && e.spec.Inputs.exceeded(faults, faults[n-1]) {
+		return true
+	}
 	if most := e.spec.MaxFaults; most > 0 && Scenario(faults).Size() > most {
 		return true
 	}

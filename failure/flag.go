@@ -88,12 +88,19 @@ func (in *Inputs) Find(f Fault) (Fault, error) {
 	for i, c := range in.List() {
 		if plain(c.Tuple) == plain(f.Node) {
 			found := Choose(c.Tuple, i+1, f.Time)
-			if !in.has(found) {
+			if !in.has(found) && found.IsChoice() {
+				return Fault{}, fmt.Errorf("%s is not an alternative at time %d, only at %s", c.Tuple, f.Time, times(c.Times))
+			} else if !in.has(found) {
 				return Fault{}, fmt.Errorf("%s is not an input at time %d: it is declared at %s", c.Tuple, f.Time, times(c.Times))
 			}
 			return found, nil
 		}
-		offered = append(offered, c.Tuple)
+		if !Choose(c.Tuple, i+1, f.Time).IsChoice() {
+			offered = append(offered, c.Tuple)
+		}
+	}
+	if f.IsChoice() {
+		return Fault{}, fmt.Errorf("%s is not an alternative of a choose rule (the smallest option is the default and needs no input)", f.Node)
 	}
 	if offered == nil {
 		return Fault{}, fmt.Errorf("%s is not an input: the program has no `may` clause", f.Node)

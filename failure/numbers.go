@@ -139,7 +139,7 @@ func (c *counting) scenarios(s Spec, nodes []string) polynomial {
 		}
 	}
 	for _, one := range s.Inputs.Until(s.EOT) {
-		total = c.times(total, polynomial{big.NewInt(int64(1 + len(one)))})
+		total = c.times(total, polynomial{Subsets(len(one), s.Inputs.Most(one[0]))})
 	}
 	return total
 }

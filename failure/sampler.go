@@ -42,8 +42,10 @@ func (s *Sampler) Draw() Scenario {
 			}
 		}
 		for _, one := range s.spec.Inputs.Until(s.spec.EOT) {
-			if s.random.IntN(2) == 0 {
-				faults = append(faults, one[s.random.IntN(len(one))])
+			for range min(len(one), s.spec.Inputs.Most(one[0])) {
+				if s.random.IntN(2) == 0 {
+					faults = append(faults, one[s.random.IntN(len(one))])
+				}
 			}
 		}
 		sc := NewScenario(faults...)

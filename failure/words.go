@@ -20,6 +20,9 @@ func (f Fault) Describe() string {
 		}
 		return fmt.Sprintf("%s is down from time %d to %d and restarts at time %d", f.Node, f.Time, f.Until-1, f.Until)
 	case Input:
+		if f.IsChoice() {
+			return fmt.Sprintf("%s at time %d", f.Node, f.Time)
+		}
 		return fmt.Sprintf("input %s occurs at time %d", f.Node, f.Time)
 	}
 	return fmt.Sprintf("messages from %s to %s at time %d are lost", f.Node, f.To, f.Time)

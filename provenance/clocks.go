@@ -259,7 +259,7 @@ func (w *clocks) firing(id eval.FiringID, to []datalog.Value) circuit.Lit {
 	case f.Rule >= len(w.program.Rules): // stable storage holds it over while the node is down
 		return w.circuit.Or(append(some, w.down(to[0], f.Time).Not())...)
 	}
-	if rule.Timing != datalog.Deductive || !w.watched[rule.Head.Relation] {
+	if rule.Timing != datalog.Deductive && !w.program.GhostRule(rule) || !w.watched[rule.Head.Relation] {
 		vars := bindingOf(w.run.Lineage, f)
 		some = append(some, w.down(location(rule, vars, to[0]), f.Time))
 		if stable := slices.Contains(w.program.Stable, rule.Head.Relation); rule.Timing == datalog.Deductive || rule.Timing == datalog.Inductive && !stable {

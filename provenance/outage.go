@@ -46,7 +46,7 @@ func location(rule *datalog.Rule, vars []datalog.Value, head datalog.Value) data
 
 // observes reports whether a rule is an observer's, which fires whoever is down.
 func (b *builder) observes(rule *datalog.Rule) bool {
-	return rule.Timing == datalog.Deductive && b.watched[rule.Head.Relation]
+	return rule.Timing == datalog.Deductive && b.watched[rule.Head.Relation] || b.program.GhostRule(rule)
 }
 
 // stopped reports whether a rule does not fire, though its premises hold and its message arrives,

@@ -173,6 +173,8 @@ func (t *texter) messages(ids family, one, many string) string {
 func (t *texter) stated(n *Node) string {
 	p := t.graph.Program
 	switch {
+	case n.Fault.IsChoice():
+		return n.Fault.Node + place(n.Fact)
 	case n.Fault.Kind == failure.Input:
 		return "a supplied input" + place(n.Fact)
 	case n.Relation == p.Boot && n.Time == 1:

@@ -41,6 +41,10 @@ func New(p *datalog.Program, o Options) (*Sweep, error) {
 		return nil, fmt.Errorf("crashes from %d to %d: the first must not be larger", o.MinCrashes, o.MaxCrashes)
 	}
 	o.Verify.Spec.EOT, o.Verify.Spec.EFF, o.Verify.Spec.Crashes = o.MaxEOT, o.MaxEOT, o.MaxCrashes
+	p, err := p.WithChoices(o.Verify.Nodes, o.Verify.Spec)
+	if err != nil {
+		return nil, err
+	}
 	o.Verify.Spec.Inputs = p.Choices()
 	h, err := verify.NewHorizons(p, o.Verify)
 	if err != nil {

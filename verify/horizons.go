@@ -35,7 +35,10 @@ func NewHorizons(p *datalog.Program, o Options) (*Horizons, error) {
 	if err := o.Spec.Validate(len(o.Nodes)); err != nil {
 		return nil, err
 	}
-	o.Spec = withInputs(o.Spec, p)
+	p, err := o.bindInputs(p)
+	if err != nil {
+		return nil, err
+	}
 	o.Strategy, o.All = Symbolic, false
 	// Observers are read at more than one time. What o.Spec does not admit, a smaller
 	// specification does not either, so SAT sweeping is right for all.

@@ -119,7 +119,7 @@ func (e *ending) read(r reading) {
 	}
 	e.seen[r] = true
 	persists := slices.Contains(e.program.Persistent, id)
-	if persists && (!e.restarts || slices.Contains(e.program.Stable, id)) {
+	if persists && (!e.restarts || e.program.Relations[id].Ghost || slices.Contains(e.program.Stable, id)) {
 		if e.grows[id] {
 			e.change(r, false)
 		}

@@ -46,7 +46,10 @@ func newWorld(p *datalog.Program, o Options, how eval.Options) (*World, error) {
 	if err := o.Spec.Validate(len(o.Nodes)); err != nil {
 		return nil, err
 	}
-	o.Spec = withInputs(o.Spec, p)
+	p, err := o.bindInputs(p)
+	if err != nil {
+		return nil, err
+	}
 	w := &World{program: p, options: o}
 	how.SATSweep = o.satSweep(func(q *hazard.Search) { w.satSweep = q })
 	how.Progress = func(g eval.Growth) {
@@ -54,9 +57,21 @@ func newWorld(p *datalog.Program, o Options, how eval.Options) (*World, error) {
 			w.tell(Event{Kind: Grounding, Executions: 1, Growth: g})
 		}
 	}
-	var err error
 	w.eval, err = eval.New(p, o.Nodes, how)
 	return w, err
+}
+
+// bindInputs returns p with the inputs of its choose rules, and sets the inputs of o.Spec.
+func (o *Options) bindInputs(p *datalog.Program) (*datalog.Program, error) {
+	bound, err := p.WithChoices(o.Nodes, o.Spec)
+	if err != nil {
+		return nil, err
+	}
+	if bound != p {
+		o.Spec.Inputs = nil
+	}
+	o.Spec = withInputs(o.Spec, bound)
+	return bound, nil
 }
 
 // withInputs is a specification with what a program leaves open.

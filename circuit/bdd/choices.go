@@ -84,12 +84,12 @@ type input struct {
 // inputs lists what may be chosen, by time.
 func (c *choices) inputs() map[int][]input {
 	at := map[int][]input{}
-	byLeft := map[int]*decision{} // by the number of times that are left
+	byLeft := map[[2]int]*decision{} // by the number of times that are left, and the limit
 	for _, one := range c.spec.Inputs.Until(c.spec.EOT) {
 		for i, f := range one {
-			left := len(one) - i
+			left := [2]int{len(one) - i, min(len(one), c.spec.Inputs.Most(f))}
 			if byLeft[left] == nil {
-				byLeft[left] = c.ofInput(left)
+				byLeft[left] = c.ofInput(left[0], left[1])
 			}
 			at[f.Time] = append(at[f.Time], input{f, byLeft[left], c.places})
 		}
@@ -117,13 +117,20 @@ func (c *choices) fault(d *diagram, f failure.Fault) edge {
 	if !admissible {
 		return no
 	}
-	list := []literal{{level, true}}
-	for _, t := range c.spec.Inputs.List()[f.D-1].Times {
-		if t < f.Time {
-			list = append(list, literal{c.first[failure.Choose(f.Node, f.D, t)], false})
+	times := c.spec.Inputs.List()[f.D-1].Times
+	earlier, most := times[:slices.Index(times, f.Time)], c.spec.Inputs.Most(f)
+	occurs := d.cube([]literal{{level, true}})
+	if len(earlier) < most {
+		return occurs
+	}
+	// after[k] is the function once the input has occurred k times.
+	after := append(slices.Repeat([]edge{occurs}, most), no)
+	for _, t := range slices.Backward(earlier) {
+		for k := range most {
+			after[k] = d.branch(uint32(c.first[failure.Choose(f.Node, f.D, t)]), after[k], after[k+1])
 		}
 	}
-	return d.cube(list)
+	return after[0]
 }
 
 // ofLink is fault of what is late, lost or comes twice. The first levels of a message say, each

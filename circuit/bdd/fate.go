@@ -2,6 +2,8 @@ package bdd
 
 import (
 	"math/big"
+
+	"molly/failure"
 )
 
 // The status of a place says what can still happen to it.
@@ -9,7 +11,7 @@ type status byte
 
 const (
 	untouched status = iota
-	gone             // a node has crashed; an input has been chosen
+	gone             // a node has crashed
 	isDown           // a node is down
 	wasDown          // a node is back
 	statuses
@@ -21,7 +23,7 @@ const (
 // true, so a fate is how many of each row are true, from the left.
 type decision struct {
 	rows  [2]int // how many variables they have
-	fates [statuses][]*fate
+	fates [failure.MaxOccurrences + 1][]*fate
 }
 
 // A fate is one way in which a decision may end.
@@ -146,16 +148,21 @@ func (c *choices) ofReturn(later int) *decision {
 	return d
 }
 
-// ofInput decides whether an input that has not been chosen is chosen at a time, one of so many
-// that are left. After the last one its status does not matter.
-func (c *choices) ofInput(left int) *decision {
+// ofInput decides whether an input occurs at the first of the times that are left. Its status is
+// the number of occurrences so far, which does not matter after the last time.
+func (c *choices) ofInput(left, most int) *decision {
 	d := &decision{rows: [2]int{1, 0}}
-	chosen := gone
-	if left == 1 {
-		chosen = untouched
+	for used := range most + 1 {
+		same, more := status(used), status(used+1)
+		if left == 1 {
+			same, more = untouched, untouched
+		}
+		// All sets of times are equally likely.
+		absent := new(big.Rat).SetFrac(failure.Subsets(left-1, most-used), failure.Subsets(left, most-used))
+		if used < most {
+			c.fate(d, status(used), more, [2]int{1, 0}, 0, func(Rates) *big.Rat { return not(absent) })
+		}
+		c.fate(d, status(used), same, [2]int{}, 0, func(Rates) *big.Rat { return absent })
 	}
-	c.fate(d, gone, chosen, [2]int{}, 0, func(Rates) *big.Rat { return one })
-	c.fate(d, untouched, chosen, [2]int{1, 0}, 0, func(Rates) *big.Rat { return part(one, left+1) })
-	c.fate(d, untouched, untouched, [2]int{}, 0, func(Rates) *big.Rat { return not(part(one, left+1)) })
 	return d
 }

@@ -11,6 +11,7 @@ type situations struct {
 	number map[string]int
 	next   []int // by situation, place and status: the situation with that status; 0 for not known yet
 	places int
+	width  int // the number of statuses
 }
 
 // impossible is the situation that is not admissible.
@@ -18,9 +19,13 @@ const impossible = -1
 
 func newSituations(spec failure.Spec, nodes, places int) *situations {
 	first := string(make([]byte, places))
+	width := int(statuses)
+	for _, one := range spec.Inputs.Until(spec.EOT) {
+		width = max(width, min(len(one), spec.Inputs.Most(one[0]))+1)
+	}
 	return &situations{
 		spec: spec, nodes: nodes, places: places, list: []string{first}, number: map[string]int{first: 0},
-		next: make([]int, places*int(statuses)),
+		next: make([]int, places*width), width: width,
 	}
 }
 
@@ -32,7 +37,7 @@ func (s *situations) with(situation, place int, to status) int {
 	if s.of(situation, place) == to {
 		return situation
 	}
-	known := (situation*s.places+place)*int(statuses) + int(to)
+	known := (situation*s.places+place)*s.width + int(to)
 	if next := s.next[known]; next != 0 {
 		return next - 2
 	}
@@ -46,7 +51,7 @@ func (s *situations) with(situation, place int, to status) int {
 		n = len(s.list)
 		s.number[string(changed)] = n
 		s.list = append(s.list, string(changed))
-		s.next = append(s.next, make([]int, s.places*int(statuses))...)
+		s.next = append(s.next, make([]int, s.places*s.width)...)
 	}
 	s.next[known] = n + 2
 	return n

@@ -16,7 +16,7 @@ func feeds(p *datalog.Program) []bool {
 	for changed := true; changed; {
 		changed = false
 		for _, rule := range p.Rules {
-			if rule.Timing == datalog.Deductive && !feeds[rule.Head.Relation] {
+			if rule.Timing == datalog.Deductive && !feeds[rule.Head.Relation] || p.GhostRule(&rule) {
 				continue
 			}
 			for _, l := range rule.Body {
@@ -31,7 +31,7 @@ func feeds(p *datalog.Program) []bool {
 
 // observes reports whether a rule is an observer's.
 func (r *run) observes(rule *datalog.Rule) bool {
-	return rule.Timing == datalog.Deductive && !r.feeds[rule.Head.Relation]
+	return rule.Timing == datalog.Deductive && !r.feeds[rule.Head.Relation] || r.program.GhostRule(rule)
 }
 
 // fires reports whether an instance may fire at a time: the place where it runs is not down, or
@@ -72,7 +72,7 @@ func (r *run) concludesAt(i Instance, args []datalog.Value, now int) []int {
 		return r.send(i, args, now)
 	case datalog.Inductive:
 		stable := slices.Contains(r.program.Stable, rule.Head.Relation)
-		if r.network.down(place, now+1) && !(stable && !r.network.down(place, now)) {
+		if r.network.down(place, now+1) && !(stable && !r.network.down(place, now)) && !r.observes(rule) {
 			return nil
 		}
 		return []int{now + 1}

@@ -10,7 +10,7 @@ import (
 // rule, directly or through other rules. It is no rule of the node where it runs, and fires while
 // that node is down.
 func (p *Program) Observes(r Rule) bool {
-	return r.Source.Timing == datalog.Deductive && !p.protocol[r.Source.Head.Relation]
+	return r.Source.Timing == datalog.Deductive && !p.protocol[r.Source.Head.Relation] || p.Source.GhostRule(r.Source)
 }
 
 // ofProtocol says of each relation whether an @next or @async rule reads it, directly or through
@@ -21,7 +21,7 @@ func ofProtocol(p *datalog.Program) []bool {
 		again = false
 		for i := range p.Rules {
 			r := &p.Rules[i]
-			if r.Timing == datalog.Deductive && !of[r.Head.Relation] {
+			if r.Timing == datalog.Deductive && !of[r.Head.Relation] || p.GhostRule(r) {
 				continue
 			}
 			for _, l := range r.Body {

@@ -66,10 +66,18 @@ func (p *Program) outside(b *strings.Builder) {
 		}
 	}
 	if len(source.Inputs) > 0 {
-		b.WriteString("//\n// Each of these inputs holds at most once, at one of its times:\n")
+		b.WriteString("//\n// Each of these inputs holds at most once, at one of its times, unless it has another limit:\n")
 	}
 	for _, in := range source.Inputs {
 		b.WriteString("//   " + source.FormatInput(in) + ";\n")
+	}
+	for _, r := range source.Relations {
+		if r.Choice != nil {
+			fmt.Fprintf(b, "//\n// %s is an input: at each time, any subset of %s.\n", r.Name, r.Choice.Options)
+		}
+		if r.Ghost && r.For == "" {
+			fmt.Fprintf(b, "//\n// %s is a ghost relation: its rules also fire while a node is down.\n", r.Name)
+		}
 	}
 	if len(source.Stable) > 0 {
 		b.WriteString("//\n// Outages are not in the rules. While a node is down its rules do not fire, and it keeps only the\n// tuples of stable relations that it had:\n")

@@ -56,8 +56,10 @@ func (s *sampler) ends() []failure.Fault {
 // inputs adds some of what the program leaves open.
 func (s *sampler) inputs(faults []failure.Fault) []failure.Fault {
 	for _, one := range s.spec.Inputs.Until(s.spec.EOT) {
-		if s.IntN(2) == 0 {
-			faults = append(faults, one[s.IntN(len(one))])
+		for range min(len(one), s.spec.Inputs.Most(one[0])) {
+			if s.IntN(2) == 0 {
+				faults = append(faults, one[s.IntN(len(one))])
+			}
 		}
 	}
 	return faults

@@ -3,8 +3,6 @@ package asp
 import (
 	"fmt"
 	"strings"
-
-	"molly/datalog"
 )
 
 // faults writes the choice, of scenarios in normal form only.
@@ -132,9 +130,9 @@ func (e *encoder) mostFaults() {
 	}
 }
 
-// inputs writes the choice of what the program leaves open: of each clause one time at most.
+// inputs writes the choice of what the program leaves open.
 func (e *encoder) inputs() {
-	e.section("optional inputs, each at one time at most")
+	e.section("optional inputs")
 	for i, in := range e.Program.Inputs {
 		var times []string
 		for _, t := range in.Times {
@@ -143,13 +141,8 @@ func (e *encoder) inputs() {
 			}
 		}
 		if len(times) > 0 {
-			e.line("{ input(%d,%s,(%s)) } 1.", i+1, text(e.tuple(in)), strings.Join(times, ";"))
+			e.line("{ input(%d,%s,(%s)) } %d.", i+1, text(e.Program.InputName(in)), strings.Join(times, ";"), min(len(times), in.Repeats+1))
 		}
 	}
 	e.line("#defined input/3.")
-}
-
-// tuple writes the tuple of an input as a fault names it.
-func (e *encoder) tuple(in datalog.Input) string {
-	return datalog.FormatTuple(e.Program.Relations[in.Relation].Name, in.Args)
 }

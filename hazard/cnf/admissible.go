@@ -20,6 +20,7 @@ type faults struct {
 	ladders []*ladder // in order of appearance
 	choice  []*rungs  // by clause of inputs; nil where none of it is known
 	inputs  []Variable
+	repeats []bound // by clause of inputs that may occur several times
 
 	ending, returning bound // nodes that crash or go down, and nodes that come back
 	most              solver.Literal
@@ -70,12 +71,18 @@ func (q *Question) variable(f failure.Fault) solver.Literal {
 	return l
 }
 
-// choose says that at most one choice of a clause of inputs is made.
+// choose limits how often an input occurs.
 func (q *Question) choose(v Variable) {
 	f := &q.faults
 	f.inputs = append(f.inputs, v)
 	clauses := q.spec.Inputs.List()
-	if len(clauses[v.D-1].Times) == 1 {
+	if c := clauses[v.D-1]; len(c.Times) <= c.Repeats+1 {
+		return
+	} else if c.Repeats > 0 {
+		if f.repeats == nil {
+			f.repeats = make([]bound, len(clauses))
+		}
+		f.repeats[v.D-1].waiting = append(f.repeats[v.D-1].waiting, v.Happens)
 		return
 	}
 	if f.choice == nil {
@@ -107,6 +114,9 @@ func (b *bound) demand(q *Question, k int) {
 
 // limit brings the bounds on how much may happen up to date.
 func (q *Question) limit() {
+	for i := range q.faults.repeats {
+		q.faults.repeats[i].demand(q, q.spec.Inputs.List()[i].Repeats+1)
+	}
 	q.faults.ending.demand(q, q.spec.Crashes)
 	if q.spec.Restarts < q.spec.Crashes {
 		q.faults.returning.demand(q, q.spec.Restarts)

@@ -82,3 +82,15 @@ func Hint(word string, candidates []string) string {
 	}
 	return " (found: " + strings.Join(candidates, ", ") + ")"
 }
+
+// Typo is a stricter Similar, for words that may well be correct. A candidate must differ only in
+// case, or by one edit in a word of at least four bytes that has no digits.
+func Typo(word string, candidates []string) string {
+	for _, c := range slices.Sorted(slices.Values(candidates)) {
+		slip := len(word) >= 4 && distance(word, c, 2) == 1 && !strings.ContainsAny(word+c, "0123456789")
+		if slip || c != word && strings.EqualFold(c, word) {
+			return c
+		}
+	}
+	return ""
+}

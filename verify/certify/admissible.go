@@ -69,14 +69,22 @@ func (e *Plain) chain(before, literal int) int {
 	return e.some(before, literal)
 }
 
-// inputs says that each input is there at one time at most.
+// inputs says that each input occurs no more often than it may.
 func (e *Plain) inputs() {
 	for i, c := range e.network.spec.Inputs.List() {
-		there := 0
+		var occurs []int
 		for _, t := range c.Times {
 			if t <= e.network.spec.EOT {
-				there = e.chain(there, e.network.fault[failure.Choose(c.Tuple, i+1, t)])
+				occurs = append(occurs, e.network.fault[failure.Choose(c.Tuple, i+1, t)])
 			}
+		}
+		if c.Repeats == 0 {
+			there := 0
+			for _, l := range occurs {
+				there = e.chain(there, l)
+			}
+		} else if len(occurs) > c.Repeats+1 {
+			e.atMost(c.Repeats+1, occurs)
 		}
 	}
 }

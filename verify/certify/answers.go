@@ -110,5 +110,9 @@ func (q *Question) scenario(faults, inputs []string) (failure.Scenario, error) {
 
 // Scenario is that of a counterexample of a program.
 func (c *Certificate) Scenario(p *datalog.Program) (failure.Scenario, error) {
+	p, err := p.WithChoices(c.Nodes, c.Spec)
+	if err != nil {
+		return nil, err
+	}
 	return c.of(p).scenario(c.Faults, c.Inputs)
 }

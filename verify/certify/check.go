@@ -51,7 +51,7 @@ func (c *Certificate) checkVerdict(ctx context.Context, p *datalog.Program, lrat
 	if c.Invariant != InvariantOf(p) {
 		return invalid("its invariant does not match the program")
 	}
-	k, err := newCheck(ctx, p, c.of(p))
+	k, err := newCheck(ctx, p, &c.Question)
 	switch {
 	case err != nil:
 		return err
@@ -93,8 +93,11 @@ func newCheck(ctx context.Context, p *datalog.Program, q *Question) (*check, err
 	if err := cmp.Or(q.contradiction(), q.tooLarge()); err != nil {
 		return nil, err
 	}
-	k := &check{q, p, InvariantOf(p), nil}
-	var err error
+	p, err := p.WithChoices(q.Nodes, q.Spec)
+	if err != nil {
+		return nil, &SizeError{err.Error()}
+	}
+	k := &check{q.of(p), p, InvariantOf(p), nil}
 	k.free, err = k.run(ctx, nil)
 	return k, err
 }
@@ -181,7 +184,7 @@ func (k *check) certified(ctx context.Context, c *Certificate, lrat io.Writer) e
 
 // Ask makes a question plain.
 func Ask(ctx context.Context, p *datalog.Program, q *Question) (*Plain, error) {
-	k, err := newCheck(ctx, p, q.of(p))
+	k, err := newCheck(ctx, p, q)
 	if err != nil {
 		return nil, err
 	}

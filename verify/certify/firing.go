@@ -36,7 +36,7 @@ func (g *grounder) firing(i naive.Instance, now int, read func(datalog.Atom) []n
 // arrive. It reports whether one of them is new.
 func (g *grounder) conclude(i naive.Instance, f *firing) (changed bool) {
 	r, now := i.Rule, f.instance.Time
-	own := r.Timing != datalog.Deductive || g.own[r.Head.Relation]
+	own := r.Timing != datalog.Deductive && !g.program.GhostRule(r) || g.own[r.Head.Relation]
 	home := location(i)
 	if own {
 		f.needs = g.network.ifUp(home, now)
@@ -62,7 +62,7 @@ func (g *grounder) conclude(i naive.Instance, f *firing) (changed bool) {
 			changed = g.enter(r, &received, at, args) || changed
 		}
 		return changed
-	case r.Timing == datalog.Inductive:
+	case r.Timing == datalog.Inductive && own:
 		f.needs = append(f.needs, g.ifKept(r.Head.Relation, home, place(args), then)...)
 	case own:
 		f.needs = append(f.needs, g.network.ifUp(place(args), now)...)

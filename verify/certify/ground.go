@@ -171,7 +171,7 @@ func feeding(p *datalog.Program, set []bool) {
 	for changed := true; changed; {
 		changed = false
 		for _, r := range p.Rules {
-			all := r.Timing != datalog.Deductive || set[r.Head.Relation]
+			all := r.Timing != datalog.Deductive && !p.GhostRule(&r) || set[r.Head.Relation]
 			for _, l := range r.Body {
 				if l.Kind != datalog.Comparison && all && !set[l.Atom.Relation] {
 					set[l.Atom.Relation], changed = true, true

@@ -40,7 +40,11 @@ func happenings(t *viz.Trace, run *eval.Run) {
 		case failure.Input:
 			in := p.Inputs[f.D-1]
 			node, rest, _ := About(run.Nodes(), in.Args)
-			t.Inputs = append(t.Inputs, viz.Input{Node: node, Time: f.Time, Text: p.Relations[in.Relation].Name + "(" + rest + ")"})
+			name := p.Relations[in.Relation].Name
+			if f.IsChoice() {
+				name = "chooses " + p.Relations[in.Relation].For
+			}
+			t.Inputs = append(t.Inputs, viz.Input{Node: node, Time: f.Time, Text: name + "(" + rest + ")"})
 		}
 	}
 }

@@ -100,7 +100,7 @@ func (f *filler) lostIn(run *eval.Run, step int) (faults []string) {
 // or, of what is kept, is so at the next time.
 func (f *filler) downIn(run *eval.Run, step int, p *provenance.Node) (failure.Fault, bool) {
 	rule := f.graph.Program.Rule(p.Rule)
-	if rule.Timing == datalog.Deductive && eval.Observed(f.graph.Program)[rule.Head.Relation] {
+	if rule.Timing == datalog.Deductive && eval.Observed(f.graph.Program)[rule.Head.Relation] || f.graph.Program.GhostRule(rule) {
 		return failure.Fault{}, false
 	}
 	place := f.out.Nodes[step].Place

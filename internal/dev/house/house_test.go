@@ -15,7 +15,7 @@ import (
 // allowed lists which rooms a room may import, outside its tests. docs/how-it-works.md
 // draws the picture. Nothing imports a room that may import everything.
 var allowed = map[string]string{
-	"datalog":             "failure",
+	"datalog":             "failure internal/nearest",
 	"failure":             "internal/numeral",
 	"internal/memlimit":   "",
 	"circuit":             "failure",
