@@ -11,6 +11,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
+	"runtime/debug"
 	"slices"
 	"strings"
 
@@ -83,6 +85,13 @@ func (s *Set) Mount(root *cobra.Command) {
 		c.Flags().AddFlagSet(s.TargetFlags())
 		if strings.HasSuffix(c.Use, " TARGET") {
 			c.ValidArgsFunction = s.target.ValidArgsFunction
+		}
+		if run := c.RunE; c.Name() == "fuzz" && os.Getenv("GOGC") == "" {
+			c.RunE = func(c *cobra.Command, args []string) error {
+				// As in host.Main. With a live heap of about 1 MB, the default collects every few runs.
+				defer debug.SetGCPercent(debug.SetGCPercent(400))
+				return run(c, args)
+			}
 		}
 		root.AddCommand(c)
 	}

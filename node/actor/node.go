@@ -19,6 +19,7 @@ type actor struct {
 	storage storage
 	seed    uint64 // of the current step
 	now     time.Duration
+	context Context // reused, because it would be a quarter of the bytes that a step allocates
 }
 
 var _ node.Editor = (*actor)(nil)
@@ -37,7 +38,8 @@ func Of[T Actor](w *node.World, i int) T { return w.Node(i).(*actor).it.(T) }
 
 // step runs one method.
 func (a *actor) step(do func(c *Context)) node.Effect {
-	c := &Context{n: a}
+	c := &a.context
+	*c = Context{n: a}
 	do(c)
 	c.effect.Err = a.storage.check(reflect.ValueOf(a.it))
 	return c.effect

@@ -114,8 +114,12 @@ func (m Made) equal(other Made) bool {
 
 // String says what was made.
 func (m Made) String() string {
-	if m.To == "" {
-		return m.Type + string(m.Body)
+	text := m.Type
+	if len(m.Body) > 0 {
+		text += " " + string(m.Body)
 	}
-	return m.Type + string(m.Body) + " to " + m.To
+	if m.To != "" {
+		text += " to " + m.To
+	}
+	return text
 }
