@@ -1,6 +1,7 @@
 package node
 
 import (
+	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
@@ -132,6 +133,24 @@ func (c *Coverage) Merge(other *Coverage) {
 	for key, problem := range other.requirements {
 		c.Require(key, problem == "", func() string { return problem })
 	}
+}
+
+// coverageFields is Coverage without its JSON methods.
+type coverageFields Coverage
+
+type coverageJSON struct {
+	*coverageFields
+	Requirements *map[string]string
+}
+
+// MarshalJSON includes the requirements, so that a decoded coverage has the same Gaps.
+func (c *Coverage) MarshalJSON() ([]byte, error) {
+	return json.Marshal(coverageJSON{(*coverageFields)(c), &c.requirements})
+}
+
+// UnmarshalJSON implements json.Unmarshaler.
+func (c *Coverage) UnmarshalJSON(text []byte) error {
+	return json.Unmarshal(text, &coverageJSON{(*coverageFields)(c), &c.requirements})
 }
 
 func mark(set map[string]bool, name string, reached bool) {

@@ -13,7 +13,7 @@ var commandGroups = []struct{ title, commands string }{
 	{"Write a spec", "new protocols check lint fmt watch playground"},
 	{"Verify a spec", "verify sweep test count hazard check-certificate"},
 	{"Inspect a run of a spec", "run explain draw report"},
-	{"Test code and asynchronous nodes", "fuzz explore perf live minimize replay trace debug step"},
+	{"Test code and asynchronous nodes", "fuzz explore perf live merge minimize replay trace debug step"},
 	{"Integrate with other tools", "compile schema lsp mcp completion"},
 }
 
@@ -28,7 +28,7 @@ var flagGroups = []struct{ title, commands, flags string }{
 		"omit crash outage late twice input from-clingo"},
 	{"Diagram content", "draw", "only times lanes arguments fold full title"},
 	{"Diagram style", "draw", "width size font mono neutral outlines"},
-	{"Continuous integration", "test", "format junit werror shard save-baseline changed certificates"},
+	{"Continuous integration", "test", "format junit werror save-baseline changed certificates"},
 	{"Failure model", specCommands,
 		"delay twice fifo no-loss lossy restarts crashable crash-until faults"},
 	{"Program", specCommands, "define include outcomes"},

@@ -314,6 +314,8 @@ const unusual = `
 perf randtree --train 0 --runs 20 --save-baseline baseline.json --json
 perf randtree --bug race --baseline baseline.json --json
 perf randtree --bug race --train 0 --json
+fuzz lock --runs 2 --shard 1/1 --shard-dir shards --json
+merge shards --json
 fuzz lock --bug any-unlock --runs 50 --until 0 --save traces --json
 verify delivery/simple --trace simple.trace --json
 explore lock --never 'c1.Holds > 0' -o held.trace --json

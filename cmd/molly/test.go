@@ -29,6 +29,7 @@ import (
 	"molly/internal/flagvalue"
 	"molly/internal/numeral"
 	"molly/internal/process"
+	"molly/internal/shard/shardfile"
 	"molly/verify/expect"
 )
 
@@ -39,7 +40,7 @@ type testFlags struct {
 	pattern  string
 	jobs     int
 	each     time.Duration
-	shard    expect.Shard
+	shard    shardfile.Flags
 	junit    string
 	baseline baselineFlags
 	exec     command.ExecPolicy
@@ -63,7 +64,7 @@ func (t *tool) testCommand() *cobra.Command {
 	flags.BoolVarP(&f.verbose, "verbose", "v", false, "also list passing expectations")
 	flags.StringVar(&f.pattern, "run", "", `check only expectations whose "FILE:LINE ⟨EOT,EFF,Crashes⟩ `+
 		"→ verdict faults\" matches `regexp`")
-	flags.Var(&f.shard, "shard", "check only shard `K/N` of the expectations, such as 2/4")
+	f.shard.Register(c, "expectations")
 	flags.IntVarP(&f.jobs, "jobs", "j", runtime.GOMAXPROCS(0), "check `N` expectations in parallel")
 	flags.StringVar(&f.junit, "junit", "",
 		"also write JUnit XML to `file` (- replaces the normal output)")
@@ -72,7 +73,6 @@ func (t *tool) testCommand() *cobra.Command {
 	f.baseline.register(c)
 	f.exec.Register(c)
 	flagvalue.Complete(c, "timeout-each")
-	flagvalue.Complete(c, "shard")
 	return c
 }
 
@@ -106,6 +106,9 @@ func (t *tool) test(ctx context.Context, f *testFlags, dirs []string) error {
 		return err
 	}
 	w, err := t.toTest(ctx, f, dirs)
+	if err == nil && f.shard.Given() {
+		err = t.beginTestShard(f, w)
+	}
 	if err != nil {
 		return err
 	}
@@ -133,6 +136,9 @@ func (t *tool) test(ctx context.Context, f *testFlags, dirs []string) error {
 	err = t.result(f, end, found)
 	if err == nil && end.Code != exitInterrupted {
 		err = cmp.Or(t.writeJUnit(f, found), f.baseline.write(found, end))
+	}
+	if cmp.Or(err, why, ctx.Err()) == nil && f.shard.Dir != "" {
+		err = f.finishShard(t.Counted(end.Code), found)
 	}
 	if err != nil {
 		return err
@@ -171,7 +177,7 @@ func (t *tool) toTest(ctx context.Context, f *testFlags, names []string) (w work
 	if len(files)+len(chosen) == 0 {
 		return w, usageError("--run %s: no expectation matches", quote(f.pattern))
 	}
-	w.files, w.traces = expect.Take(f.shard, files), replay.Read(f.ofShard(chosen, expect.Shared(files)))
+	w.files, w.traces = expect.Take(f.shard.Shard, files), replay.Read(f.ofShard(chosen, expect.Shared(files)))
 	return w, nil
 }
 
@@ -285,13 +291,18 @@ func (t *tool) writeJUnit(f *testFlags, found outcomes) error {
 	if f.junit == "" {
 		return nil
 	}
-	report := junit.Suites{Name: "molly test"}
-	report.Add(verdicts.Suites(found.tested, func(x expect.Tested, r expect.Result) string { return text.TestCommand(x.File, f.sources.include, r) })...)
-	report.Add(traces.Suites(found.replayed, text.ReplayCommand)...)
+	report := f.junitReport(found)
 	if f.junit == "-" {
 		return junit.Write(&t.Out, report)
 	}
 	return junit.WriteFile(f.junit, report)
+}
+
+func (f *testFlags) junitReport(found outcomes) junit.Suites {
+	report := junit.Suites{Name: "molly test"}
+	report.Add(verdicts.Suites(found.tested, func(x expect.Tested, r expect.Result) string { return text.TestCommand(x.File, f.sources.include, r) })...)
+	report.Add(traces.Suites(found.replayed, text.ReplayCommand)...)
+	return report
 }
 
 // afterFiles is the end at a bound, or at an interrupt.

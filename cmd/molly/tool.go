@@ -72,7 +72,8 @@ func (t *tool) rootCommand() *cobra.Command {
 		t.newCommand(), t.watchCommand(), t.mcpCommand(), t.lspCommand(), t.fmtCommand(), t.playgroundCommand(),
 		t.protocolsCommand(), t.schemaCommand(), t.completionCommand(), t.versionCommand(), t.manCommand(),
 	)
-	t.nodeCommands().WithLive(livecmd.NewTraces(&t.Tool)).Mount(root)
+	mergers := map[string]command.Merger{"live": livecmd.Merge, "test": mergeTests}
+	t.nodeCommands().WithLive(livecmd.NewTraces(&t.Tool)).WithMergers(mergers).Mount(root)
 	root.AddCommand(livecmd.Command(&t.Tool))
 	describe(root)
 	groupHelp(root)

@@ -38,15 +38,17 @@ func Random(seed uint64, run int) *rand.Rand { return rand.New(rand.NewPCG(seed,
 
 // Run makes the executions. What it returns is that of all runs up to some run; the error is why the context ended, or says that the plan
 // does not fit, that an execution cannot begin, or is that of Keep.
-func (c *Campaign) Run(ctx context.Context) (*Result, error) {
+func (c *Campaign) Run(ctx context.Context) (*Result, error) { return c.runFrom(ctx, 0, nil) }
+
+func (c *Campaign) runFrom(ctx context.Context, first int, shard *Shard) (*Result, error) {
 	return node.Watch(ctx, c.System, func(ctx context.Context, s *node.System) (*Result, error) {
 		watched := *c
 		watched.System = s
-		return watched.runAll(ctx)
+		return watched.runAll(ctx, first, shard)
 	})
 }
 
-func (c *Campaign) runAll(ctx context.Context) (*Result, error) {
+func (c *Campaign) runAll(ctx context.Context, first int, shard *Shard) (*Result, error) {
 	if c.Plan.Events == 0 {
 		return nil, &FieldError{"events", "must be positive: set the maximum number of events per run"}
 	}
@@ -56,6 +58,7 @@ func (c *Campaign) runAll(ctx context.Context) (*Result, error) {
 	}
 	own, cancel := context.WithCancel(ctx)
 	l := &lab{Campaign: c, plan: plan, result: newResult(), stop: cancel, outcomes: make(chan outcome)}
+	l.first, l.shard = first, shard
 	var workers sync.WaitGroup
 	for range l.worlds() {
 		workers.Go(func() { l.work(own) })
@@ -63,19 +66,14 @@ func (c *Campaign) runAll(ctx context.Context) (*Result, error) {
 	go func() { workers.Wait(); close(l.outcomes) }()
 	waiting := map[int]outcome{}
 	for o := range l.outcomes {
-		waiting[o.run] = o
+		waiting[o.run-first] = o
 		for next, ok := waiting[l.result.Runs]; ok && !l.ended; next, ok = waiting[l.result.Runs] {
 			delete(waiting, l.result.Runs)
 			l.take(next)
 		}
 	}
 	cancel()
-	if did := l.result.Did; did[node.Deliver]+did[node.Fire]+did[node.Command]+did[node.Stabilize] == 0 {
-		l.result.Coverage.Warnings["no run delivered a message, fired a timer or sent a command"] = true
-	}
-	for name := range c.Plan.Timers {
-		l.result.Coverage.RequireTimer(name)
-	}
+	c.checkCoverage(l.result)
 	switch {
 	case l.ended:
 		return l.result, l.err
@@ -88,10 +86,22 @@ func (c *Campaign) runAll(ctx context.Context) (*Result, error) {
 	return l.result, nil
 }
 
+// checkCoverage adds the checks that apply to the campaign as a whole.
+func (c *Campaign) checkCoverage(r *Result) {
+	if did := r.Did; did[node.Deliver]+did[node.Fire]+did[node.Command]+did[node.Stabilize] == 0 {
+		r.Coverage.Warnings["no run delivered a message, fired a timer or sent a command"] = true
+	}
+	for name := range c.Plan.Timers {
+		r.Coverage.RequireTimer(name)
+	}
+}
+
 // lab is a campaign that is under way.
 type lab struct {
 	*Campaign
 	plan     *compiled
+	first    int          // the number of the first run
+	shard    *Shard       // records the runs, or is nil
 	next     atomic.Int64 // the run that begins next
 	outcomes chan outcome
 	stop     func() // ends the runs that are under way
@@ -118,7 +128,7 @@ func (l *lab) work(ctx context.Context) {
 		if l.Runs > 0 && run >= l.maxRuns() || l.stopped() || ctx.Err() != nil {
 			return
 		}
-		o := l.run(ctx, run)
+		o := l.run(ctx, l.first+run)
 		if o.ended || ctx.Err() != nil { // cancellation also stops node processes
 			return
 		}
@@ -145,6 +155,12 @@ func (l *lab) take(o outcome) {
 	l.mu.Lock()
 	kept := l.result.add(o, l.All)
 	l.mu.Unlock()
+	if l.shard != nil {
+		if err := l.shard.add(o, kept != nil); err != nil {
+			l.end(err)
+			return
+		}
+	}
 	if kept != nil && l.Keep != nil {
 		if err := l.Keep(*kept); err != nil {
 			l.end(err)
@@ -154,13 +170,20 @@ func (l *lab) take(o outcome) {
 	if l.Tell != nil {
 		l.Tell(*l.result)
 	}
-	if l.Until > 0 && len(l.result.Violations) >= l.Until {
-		l.result.Ended = Enough
-		l.end(nil)
-	} else if r := l.result; l.Runs > 0 && r.Runs >= l.Runs && (r.Events >= l.MinEvents || r.Runs == l.maxRuns()) {
-		r.Ended = AllRuns
+	if l.result.Ended = l.ending(l.result); l.result.Ended != "" {
 		l.end(nil)
 	}
+}
+
+// ending returns why the campaign ends after the runs of r, or "" if it continues.
+func (c *Campaign) ending(r *Result) Ending {
+	switch {
+	case c.Until > 0 && len(r.Violations) >= c.Until:
+		return Enough
+	case c.Runs > 0 && r.Runs >= c.Runs && (r.Events >= c.MinEvents || r.Runs == c.maxRuns()):
+		return AllRuns
+	}
+	return ""
 }
 
 func (c *Campaign) maxRuns() int {

@@ -27,7 +27,7 @@ type Result struct {
 	// Nondeterminism is the first difference between a sampled run and its re-execution, or nil.
 	Nondeterminism error
 
-	shapes map[uint64]bool
+	shapes map[uint64]int // the first run that saw each
 }
 
 // Inconclusive returns the reasons why a campaign without violations is not a pass.
@@ -75,7 +75,7 @@ type Violation struct {
 }
 
 func newResult() *Result {
-	return &Result{Did: map[node.Kind]int{}, Coverage: node.NewCoverage(), shapes: map[uint64]bool{}}
+	return &Result{Did: map[node.Kind]int{}, Coverage: node.NewCoverage(), shapes: map[uint64]int{}}
 }
 
 // find is the violation of a fingerprint, or nil.
@@ -100,10 +100,7 @@ func (r *Result) add(o outcome, all bool) (kept *Violation) {
 		}
 	}
 	for _, shape := range o.shapes {
-		if !r.shapes[shape] {
-			r.shapes[shape] = true
-			r.Shapes, r.LastShape = len(r.shapes), o.run
-		}
+		r.addShape(shape, o.run)
 	}
 	if o.broken != "" {
 		if r.Broken == 0 {
@@ -111,10 +108,20 @@ func (r *Result) add(o outcome, all bool) (kept *Violation) {
 		}
 		r.Broken++
 	}
-	v := o.violation
-	if v == nil {
+	if o.violation == nil {
 		return nil
 	}
+	return r.addViolation(o.violation, all)
+}
+
+func (r *Result) addShape(shape uint64, run int) {
+	if _, seen := r.shapes[shape]; !seen {
+		r.shapes[shape] = run
+		r.Shapes, r.LastShape = len(r.shapes), max(r.LastShape, run)
+	}
+}
+
+func (r *Result) addViolation(v *Violation, all bool) (kept *Violation) {
 	best := r.find(v.Fingerprint)
 	if best == nil {
 		first := *v

@@ -24,11 +24,21 @@ type analysis struct {
 	phase       string
 	coverage    *node.Coverage
 	frequencies frequencies
+	skipped     int // runs of earlier shards, after the learning runs
 }
 
 // Analyze trains the model, searches for an anomalous run and diagnoses it. It does not evaluate
 // the system's invariant checkers. If the context ends, it returns the partial result and the cause.
 func Analyze(ctx context.Context, s *node.System, o Options) (*Result, error) {
+	return analyzeFrom(ctx, s, o, func(a *analysis, visit func(plan, *outcome) bool) {
+		a.runs(a.options.Runs, a.searchPlan, visit)
+	})
+}
+
+// A runSource visits the runs of the search in order, until visit returns false.
+type runSource func(a *analysis, visit func(plan, *outcome) bool)
+
+func analyzeFrom(ctx context.Context, s *node.System, o Options, source runSource) (*Result, error) {
 	return node.Watch(ctx, s, func(ctx context.Context, s *node.System) (*Result, error) {
 		a, err := newAnalysis(ctx, s, o)
 		if err != nil {
@@ -36,11 +46,11 @@ func Analyze(ctx context.Context, s *node.System, o Options) (*Result, error) {
 		}
 		a.train()
 		a.checkDeterminism()
-		found := a.search()
+		found := a.search(source)
 		a.decide(found)
 		switch r := a.result; r.Verdict {
 		case Passed, Regressed:
-			median := plan{seed: a.seed(max(0, slices.Index(r.Times, r.Quantile(0.5))))}
+			median := a.searchPlan(max(0, slices.Index(r.Times, r.Quantile(0.5))))
 			r.Typical = a.export(a.recorded(median), "median run")
 		case Slow, Stuck, Violated:
 			a.diagnose(found)

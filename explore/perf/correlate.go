@@ -28,6 +28,17 @@ type total struct {
 // origin is the timer type that the events descend from, if any.
 type feature struct{ event, sends, origin string }
 
+func (t *eventType) feature(tally tally) feature {
+	x := feature{event: t.label}
+	if tally.sends != nil {
+		x.sends = tally.sends.name
+	}
+	if tally.origin != nil {
+		x.origin = tally.origin.label
+	}
+	return x
+}
+
 func (f *frequencies) add(o *outcome, sample bool) {
 	if f.runs++; f.totals == nil {
 		f.totals, f.counts = map[string]*total{}, map[feature][]float64{}
@@ -48,13 +59,7 @@ func (f *frequencies) add(o *outcome, sample bool) {
 	}
 	for _, t := range o.types {
 		for _, tally := range t.tallies {
-			x := feature{event: t.label}
-			if tally.sends != nil {
-				x.sends = tally.sends.name
-			}
-			if tally.origin != nil {
-				x.origin = tally.origin.label
-			}
+			x := t.feature(tally)
 			missing := make([]float64, len(f.seconds)-len(f.counts[x]))
 			f.counts[x] = append(append(f.counts[x], missing...), float64(tally.count))
 		}

@@ -55,7 +55,7 @@ type Options struct {
 	Tolerance float64 // relative slowdown that is not a regression
 
 	Header   trace.Header                 // of the traces
-	Progress func(phase string, runs int) // called after each run
+	Progress func(phase string, runs int) `json:"-"` // called after each run
 }
 
 func (o *Options) normalize(s *node.System) error {

@@ -30,12 +30,11 @@ type findings struct {
 }
 
 // search learns the bound and looks for runs that exceed it.
-func (a *analysis) search() *findings {
+func (a *analysis) search(source runSource) *findings {
 	a.phase = "search"
 	f, r := &findings{}, a.result
-	planOf := func(i int) plan { return plan{seed: a.seed(i)} }
 	var unjudged []*outcome
-	a.runs(a.options.Runs, planOf, func(p plan, o *outcome) bool {
+	source(a, func(p plan, o *outcome) bool {
 		a.observe(f, p, o)
 		unjudged = append(unjudged, o)
 		// Runs that go on until a limit are expensive, so a hopeless condition ends the search.
@@ -49,13 +48,23 @@ func (a *analysis) search() *findings {
 		}
 		for i, o := range unjudged {
 			index := r.Runs - len(unjudged) + i
-			a.judge(f, planOf(index), o)
+			a.judge(f, a.searchPlan(index), o)
 		}
 		unjudged = nil
 		return !stop && (a.options.All || f.worst == nil)
 	})
 	return f
 }
+
+// runNumber returns the campaign-wide number of the i-th run of the search.
+func (a *analysis) runNumber(i int) int {
+	if i < a.options.Learn {
+		return i
+	}
+	return i + a.skipped
+}
+
+func (a *analysis) searchPlan(i int) plan { return plan{seed: a.seed(a.runNumber(i))} }
 
 func (a *analysis) observe(f *findings, p plan, o *outcome) {
 	r := a.result
@@ -145,6 +154,8 @@ func (a *analysis) decide(f *findings) {
 		gaps = append(gaps, fmt.Sprintf("a run reached the limit of %d events", a.maxEvents))
 	case slices.ContainsFunc(r.Comparison, func(c Change) bool { return c.Regressed }):
 		r.Verdict = Regressed
+	case a.options.Baseline != nil && r.Runs < a.options.Runs:
+		gaps = append(gaps, "the comparison with the baseline needs all shards")
 	case len(gaps) == 0:
 		r.Verdict = Passed
 	}

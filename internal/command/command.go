@@ -32,6 +32,7 @@ type Set struct {
 	*cli.Tool
 	resolver Resolver
 	live     Live // nil unless WithLive was called
+	mergers  map[string]Merger
 
 	// target has the resolver's flags and the common flags that they do not shadow.
 	target *cobra.Command
@@ -67,7 +68,7 @@ func (s *Set) Commands() []*cobra.Command {
 	})
 	list := []*cobra.Command{
 		s.debugCommand(), s.stepCommand(), s.traceCommand(), s.fuzzCommand(),
-		s.minimizeCommand(), s.replayCommand(), s.exploreCommand(), s.perfCommand(),
+		s.minimizeCommand(), s.replayCommand(), s.exploreCommand(), s.perfCommand(), s.mergeCommand(),
 	}
 	for _, c := range list {
 		process.MemoryFlag(c)
@@ -82,7 +83,9 @@ func (s *Set) Commands() []*cobra.Command {
 // Mount adds the commands to root, each with the target flags.
 func (s *Set) Mount(root *cobra.Command) {
 	for _, c := range s.Commands() {
-		c.Flags().AddFlagSet(s.TargetFlags())
+		if c.Name() != "merge" {
+			c.Flags().AddFlagSet(s.TargetFlags())
+		}
 		if strings.HasSuffix(c.Use, " TARGET") {
 			c.ValidArgsFunction = s.target.ValidArgsFunction
 		}

@@ -28,6 +28,9 @@ type Fuzz struct {
 	Tell  func(string)  // hears now and then how far it is; nil: nobody
 
 	minEvents int
+	mark      string // overrides campaignMark
+	// engine replaces Campaign.Run, to run or merge shards.
+	engine func(context.Context, *fuzz.Campaign, *Found) (*fuzz.Result, error)
 }
 
 // Found is what Fuzz did and found.
@@ -74,7 +77,11 @@ func (s Subject) Fuzz(ctx context.Context, o Fuzz) (*Found, error) {
 		c.Stop = over
 	}
 	var err error
-	f.Result, err = c.Run(ctx)
+	if o.engine != nil {
+		f.Result, err = o.engine(ctx, &c, f)
+	} else {
+		f.Result, err = c.Run(ctx)
+	}
 	f.Elapsed = time.Since(begin)
 	if f.Result == nil || err != nil && f.Ended != fuzz.Interrupted {
 		return nil, err
@@ -115,8 +122,11 @@ type saver struct {
 }
 
 func newSaver(s Subject, o Fuzz, files map[string]string) *saver {
-	what := fmt.Sprintf("%q %d %+v", s.Words, o.Seed, o.Plan)
-	return &saver{o.Save, o.All, s.System, node.ID(node.HashString(what)).String()[:6], files}
+	return &saver{o.Save, o.All, s.System, cmp.Or(o.mark, campaignMark(s, o)), files}
+}
+
+func campaignMark(s Subject, o Fuzz) string {
+	return node.ID(node.HashString(fmt.Sprintf("%q %d %+v", s.Words, o.Seed, o.Plan))).String()[:6]
 }
 
 // save writes a trace. Without all it takes the place of the one of the same violation before it.

@@ -32,6 +32,7 @@ func (s *Set) fuzzCommand() *cobra.Command {
 		"events", "externals", "fair", "skew", "wait")
 	usage.Flags(c, "Weights, relative to 1 for a delivery", "timer", "command", "drop", "duplicate",
 		"crash", "restart", "lose", "cut", "heal", "partition", "reunite")
+	f.shard.Register(c, "campaign")
 	return c
 }
 
@@ -41,6 +42,11 @@ func (s *Set) fuzz(f *FuzzFlags, args []string) error {
 		return err
 	}
 	defer t.Close()
+	if f.shard.Given() && !f.show {
+		if err := s.beginFuzzShard(f, t); err != nil {
+			return err
+		}
+	}
 	update, end := s.progress()
 	found, err := f.Run(s.Context(), t.Subject, &s.Out, update)
 	end()

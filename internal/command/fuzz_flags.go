@@ -14,6 +14,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"molly/explore/fuzz"
+	"molly/internal/shard/shardfile"
 	"molly/internal/textfile"
 )
 
@@ -26,6 +27,7 @@ type FuzzFlags struct {
 	waits  []string
 	junit  string
 	given  fuzz.Plan
+	shard  shardfile.Flags
 	flags  *pflag.FlagSet
 }
 
@@ -127,7 +129,7 @@ func (f *FuzzFlags) ask(s Subject) (Fuzz, error) {
 	if err := writable("junit", f.junit); err != nil {
 		return o, err
 	}
-	if o.All && o.Save == "" {
+	if o.All && o.Save == "" && !f.shard.Given() {
 		return o, errors.New("--all requires --save")
 	}
 	var err error

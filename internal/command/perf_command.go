@@ -51,11 +51,18 @@ func (s *Set) perf(c *cobra.Command, f *perfFlags, args []string) error {
 		return err
 	}
 	defer t.Close()
+	if f.shard.Given() {
+		return s.perfShard(f, t, o)
+	}
+	return s.runPerf(f, t, o, perf.Analyze)
+}
+
+func (s *Set) runPerf(f *perfFlags, t *Target, o perf.Options, engine perfEngine) error {
 	if err := f.prepareOutput(); err != nil {
 		return err
 	}
 	begin := time.Now()
-	r, stopped := s.analyze(t, o)
+	r, stopped := s.analyze(t, o, engine)
 	if r == nil {
 		return stopped
 	}
@@ -69,14 +76,14 @@ func (s *Set) perf(c *cobra.Command, f *perfFlags, args []string) error {
 	return cmp.Or(err, perfOutcome(r, stopped))
 }
 
-func (s *Set) analyze(t *Target, o perf.Options) (*perf.Result, error) {
+func (s *Set) analyze(t *Target, o perf.Options, engine perfEngine) (*perf.Result, error) {
 	update, end := s.progress()
 	defer end()
 	if update != nil {
 		o.Progress = func(phase string, runs int) { update(phase + ": " + count(runs, "run")) }
 	}
 	o.Header.Options = t.Words
-	r, err := perf.Analyze(s.Context(), t.System, o)
+	r, err := engine(s.Context(), t.System, o)
 	if errors.Is(err, perf.ErrNoCondition) {
 		err = fmt.Errorf("%w: set one with --until, such as --until 'all.done'", err)
 	}

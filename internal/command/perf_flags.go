@@ -14,6 +14,7 @@ import (
 	"molly/internal/cli"
 	"molly/internal/flagvalue"
 	"molly/internal/render/perfview"
+	"molly/internal/shard/shardfile"
 	"molly/internal/usage"
 )
 
@@ -24,6 +25,7 @@ type perfFlags struct {
 	stagger         time.Duration
 	timers          []string
 	model, baseline string
+	shard           shardfile.Flags
 
 	json                             bool
 	save, report, saveBaseline, plot string
@@ -76,6 +78,7 @@ func (f *perfFlags) register(c *cobra.Command) {
 	f.draw.RegisterWidth(c)
 	flagvalue.Among(c, &f.plot, "plot", "plot for --draw", perfview.PlotNames(), perfview.PlotNames()...)
 	usage.Flags(c, "Output", "json", "save", "report", "draw", "plot", "width")
+	f.shard.Register(c, "search")
 }
 
 // options validates the flags, reads the files and applies the flags to the model.

@@ -22,6 +22,8 @@ type Target struct {
 	Close func()
 	// Source is where the system is defined. SARIF results point there if no trace was saved.
 	Source datalog.Position
+	// Program is nil unless the target is a Dedalus program.
+	Program *dedalus.Program
 }
 
 // A Resolver turns arguments and flags into a target.

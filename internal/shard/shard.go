@@ -51,3 +51,12 @@ func (s Shard) First() bool { return s.Index <= 1 }
 
 // Has reports whether the i-th of a list, from 0, is in the shard.
 func (s Shard) Has(i int) bool { return s.Of == 0 || i%s.Of == s.Index-1 }
+
+// Range returns the shard's part of n consecutive runs, from first to end-1.
+func (s Shard) Range(n int) (first, end int) {
+	if s.Of == 0 {
+		return 0, n
+	}
+	start := func(i int) int { return n/s.Of*i + min(i, n%s.Of) }
+	return start(s.Index - 1), start(s.Index)
+}

@@ -104,7 +104,7 @@ func program(ctx context.Context, files []string, o Options) (*command.Target, e
 	t := Program(s, p)
 	t.Ends = !endless
 	t.Plan = programPlan(p, until)
-	return &command.Target{Subject: t, Close: func() {}}, nil
+	return &command.Target{Subject: t, Close: func() {}, Program: p.Program}, nil
 }
 
 // meansSample makes an error about a file that is not there say which samples there are, where nothing

@@ -1,5 +1,6 @@
 // Package host turns a system of Go nodes into a program with molly's node commands: debug, step,
-// trace, fuzz, minimize, explore, replay and perf. Flags, output formats and exit codes are molly's.
+// trace, fuzz, minimize, explore, replay, perf and merge.
+// Flags, output formats and exit codes are molly's.
 //
 //	func main() {
 //		host.Main(host.Target{Name: "lock", System: func() (*node.System, error) { return lock.System(lock.Options{}), nil }})

@@ -119,7 +119,7 @@ var allowed = map[string]string{
 	"node/sample/pastry":           "node node/actor node/sample/internal/overlay",
 
 	// The command layer that molly and node/host share.
-	"internal/command":         "datalog debug dedalus explore explore/fuzz explore/reduce explore/replay explore/schedule export/junit export/junit/traces export/steps internal/atomicfile internal/browse internal/cli internal/flagvalue internal/numeral internal/process internal/render/nodejson internal/render/nodetext internal/render/sariflog internal/shard internal/shell internal/terminal internal/textfile internal/usage node node/predicate node/script node/session node/trace viz/lamport viz/steps node/process explore/perf internal/render/perfview viz/scene viz/svg internal/walk viz",
+	"internal/command":         "datalog debug dedalus explore explore/fuzz explore/reduce explore/replay explore/schedule export/junit export/junit/traces export/steps internal/atomicfile internal/browse internal/cli internal/flagvalue internal/numeral internal/process internal/render/nodejson internal/render/nodetext internal/render/sariflog internal/shard internal/shard/shardfile internal/shell internal/terminal internal/textfile internal/usage node node/predicate node/script node/session node/trace viz/lamport viz/steps node/process explore/perf internal/render/perfview viz/scene viz/svg internal/walk viz",
 	"internal/cli":             "dedalus export/github internal/flagvalue internal/numeral internal/process internal/render/sariflog internal/shell internal/terminal viz/format viz/scene",
 	"internal/shell":           "",
 	"internal/render/ansi":     "",
@@ -132,7 +132,7 @@ var allowed = map[string]string{
 	"internal/live/adapter":       "explore/fuzz history internal/live internal/live/check internal/live/wasm internal/live/workload node",
 	"internal/live/check":         "history",
 	"internal/live/child":         "",
-	"internal/live/livecmd":       "datalog explore/replay internal/atomicfile internal/cli internal/command internal/flagvalue internal/live internal/live/adapter internal/live/check internal/live/openflow internal/live/search internal/live/stdio internal/live/tcp internal/live/view internal/live/wasm internal/live/workload internal/numeral internal/process internal/render/nodejson internal/shell internal/terminal internal/usage node node/trace viz viz/format viz/lamport viz/lineage",
+	"internal/live/livecmd":       "datalog explore/replay internal/atomicfile internal/cli internal/command internal/flagvalue internal/live internal/live/adapter internal/live/check internal/live/openflow internal/live/search internal/live/stdio internal/live/tcp internal/live/view internal/live/wasm internal/live/workload internal/numeral internal/process internal/render/nodejson internal/shard/shardfile internal/shell internal/terminal internal/usage node node/trace viz viz/format viz/lamport viz/lineage",
 	"internal/live/openflow":      "internal/live internal/live/child internal/live/openflow/ofp internal/live/workload",
 	"internal/live/openflow/ofp":  "",
 	"internal/live/search":        "explore/reduce hazard/solver history internal/live internal/live/workload",
@@ -144,6 +144,11 @@ var allowed = map[string]string{
 	"internal/repro/sts":          "internal/live internal/live/openflow internal/live/openflow/ofp internal/live/search internal/live/workload internal/repro",
 	"internal/dev/livenodes":      "",
 	"internal/dev/livenodes/node": "internal/dev/livenodes",
+
+	// Campaigns on many machines. cluster is a separate module.
+	"internal/shard/shardfile":  "internal/atomicfile internal/cli internal/flagvalue internal/shard internal/shell internal/usage internal/walk",
+	"cluster/internal/campaign": "internal/live/child internal/shard internal/shard/shardfile internal/shell",
+	"cluster/cmd/molly-cluster": "cluster/internal/campaign internal/cli internal/live/child internal/process internal/shard/shardfile internal/terminal internal/usage",
 
 	"docs": "",
 	"mcp":  "molly dedalus dedalus/format docs export/text export/wire failure internal/nearest internal/numeral internal/process internal/within protocols provenance verify",

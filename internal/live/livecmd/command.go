@@ -91,11 +91,23 @@ func newEngine(
 	return e, release, nil
 }
 
-func run(t *cli.Tool, f *flags) error {
-	if f.save != "" {
-		if err := os.MkdirAll(f.save, 0o777); err != nil {
+func makeSaveDir(dir string) error {
+	if dir != "" {
+		if err := os.MkdirAll(dir, 0o777); err != nil {
 			return fmt.Errorf("--save: %w", err)
 		}
+	}
+	return nil
+}
+
+func run(t *cli.Tool, f *flags) error {
+	if f.shard.Given() {
+		if err := f.beginShard(t); err != nil {
+			return err
+		}
+	}
+	if err := makeSaveDir(f.save); err != nil {
+		return err
 	}
 	ctx := t.Context()
 	e, done, err := newEngine(ctx, t, f.config, f.replayFlags, int(f.jobs))
@@ -111,25 +123,35 @@ func run(t *cli.Tool, f *flags) error {
 	for _, trace := range r.search.Failures {
 		failure, err := examine(ctx, e, trace, !f.noMinimize)
 		r.err = cmp.Or(r.err, err)
-		i := slices.IndexFunc(r.groups, func(g *group) bool {
-			return search.Signature(g.Trace) == search.Signature(failure.Trace)
-		})
-		if i < 0 {
-			i, r.groups = len(r.groups), append(r.groups, &group{Failure: failure})
-		}
-		r.groups[i].seeds = append(r.groups[i].seeds, fmt.Sprint(trace.Config.Seed))
+		r.add(failure, fmt.Sprint(trace.Config.Seed))
 	}
 	done()
 	if r.search.Runs == 0 && ctx.Err() == nil {
 		return r.err
 	}
+	return cmp.Or(f.finishShard(r), r.finish(t, &f.output, f.save))
+}
+
+// add groups a failure with equal ones.
+func (r *report) add(failure *search.Failure, seeds ...string) {
+	i := slices.IndexFunc(r.groups, func(g *group) bool {
+		return search.Signature(g.Trace) == search.Signature(failure.Trace)
+	})
+	if i < 0 {
+		i, r.groups = len(r.groups), append(r.groups, &group{Failure: failure})
+	}
+	r.groups[i].seeds = append(r.groups[i].seeds, seeds...)
+}
+
+// finish saves the traces in dir, if it is set, writes the report and decides the exit code.
+func (r *report) finish(t *cli.Tool, o *output, dir string) error {
 	var unsaved error
 	for _, g := range r.groups {
-		if f.save != "" {
-			unsaved = cmp.Or(unsaved, g.save(unusedName(f.save, g.Violation.Kind)))
+		if dir != "" {
+			unsaved = cmp.Or(unsaved, g.save(unusedName(dir, filepath.Base(g.Violation.Kind))))
 		}
 	}
-	return cmp.Or(f.write(t, r), unsaved, r.outcome())
+	return cmp.Or(o.write(t, r), unsaved, r.outcome())
 }
 
 // examine measures the reproduction rate of a failing trace, and optionally minimizes it.

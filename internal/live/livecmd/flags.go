@@ -24,6 +24,7 @@ import (
 	"molly/internal/live/tcp"
 	"molly/internal/live/workload"
 	"molly/internal/process"
+	"molly/internal/shard/shardfile"
 	"molly/internal/shell"
 	"molly/internal/usage"
 )
@@ -102,6 +103,7 @@ type flags struct {
 	noMinimize  bool
 	save        string
 	jobs        uint
+	shard       shardfile.Flags
 }
 
 func (f *flags) register(c *cobra.Command) {
@@ -168,6 +170,7 @@ func (f *flags) register(c *cobra.Command) {
 	process.MemoryFlag(c)
 	usage.Flags(c, "Limits",
 		"init-timeout", "request-timeout", "settle", "max-messages", "timeout", "max-memory")
+	f.shard.Register(c, "seeds")
 
 	flagvalue.Complete(c, "workload", workload.Names()...)
 	flagvalue.Complete(c, "topology", workload.Topologies...)

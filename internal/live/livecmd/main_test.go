@@ -120,7 +120,8 @@ func execute(args []string) (int, string) {
 	var stdout, stderr bytes.Buffer
 	tool := &cli.Tool{Process: process.New("molly", strings.NewReader(""), &stdout, &stderr)}
 	root := &cobra.Command{Use: "molly", SilenceErrors: true, SilenceUsage: true}
-	command.New(tool, Resolver{target.Resolver{Tool: tool}}).WithLive(NewTraces(tool)).Mount(root)
+	command.New(tool, Resolver{target.Resolver{Tool: tool}}).WithLive(NewTraces(tool)).
+		WithMergers(map[string]command.Merger{"live": Merge}).Mount(root)
 	root.AddCommand(Command(tool))
 	code := tool.Run(func(context.Context) int {
 		return tool.Execute(root, args, cli.Classify)

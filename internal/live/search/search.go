@@ -38,6 +38,7 @@ type Result struct {
 	Stats    live.Stats
 	Failures []*live.Trace
 	Gap      string // why the absence of failures is not a pass
+	RunGap   string // Gap, if a single run caused it and ended a random search
 	Notes    []string
 	// Exhausted reports that Lineage ran out of hypotheses, which is not a proof.
 	Exhausted bool
@@ -53,8 +54,21 @@ func (e *Engine) say(format string, args ...any) {
 func (e *Engine) Random(ctx context.Context, c live.Config, o Options) (*Result, error) {
 	r := &Result{}
 	err := e.random(ctx, c, o, r)
+	r.RunGap = r.Gap
 	r.checkCoverage()
 	return r, err
+}
+
+// Merge appends the result of Random for the following seeds, and reports whether a single search
+// with the options would have ended.
+func (r *Result) Merge(next *Result, o Options) (ended bool) {
+	r.Runs += next.Runs
+	r.Stats.Add(next.Stats)
+	r.Failures, r.Gap = append(r.Failures, next.Failures...), next.RunGap
+	if ended = r.Runs == o.Runs || r.decided(o); ended {
+		r.checkCoverage()
+	}
+	return ended
 }
 
 func (e *Engine) random(ctx context.Context, c live.Config, o Options, r *Result) error {

@@ -1,0 +1,94 @@
+package livecmd
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+
+	"molly/internal/cli"
+	"molly/internal/command"
+	"molly/internal/live"
+	"molly/internal/live/search"
+	"molly/internal/shard/shardfile"
+)
+
+type shardSettings struct {
+	Config           live.Config
+	Search           search.Options
+	Replays          int
+	Peek, NoMinimize bool
+}
+
+type shardResult struct {
+	Runs     int
+	Stats    live.Stats
+	RunGap   string
+	Failures []shardFailure
+}
+
+type shardFailure struct {
+	Trace          string
+	Seeds          []string
+	Original, Runs int
+	Minimality     search.Minimality
+}
+
+// beginShard narrows the search to the seeds of the shard.
+func (f *flags) beginShard(t *cli.Tool) error {
+	if f.strategy != "random" {
+		return errors.New("--strategy ldfi cannot be sharded, because each run depends on the earlier ones")
+	}
+	versions := shardfile.VersionsOf(append([]string{f.config.Cluster}, f.config.Command...)...)
+	c := shardfile.Campaign{Command: "live", Runs: f.search.Runs, Versions: versions}
+	err := f.shard.Begin(t, c, shardSettings{f.config, f.search, f.replays, f.peek, f.noMinimize})
+	if err == nil {
+		first, end := f.shard.Range(c.Runs)
+		f.config.Seed, f.search.Runs = f.config.Seed+uint64(first), end-first
+	}
+	return err
+}
+
+func (f *flags) finishShard(r *report) error {
+	if f.shard.Dir == "" || r.err != nil {
+		return nil
+	}
+	s := shardResult{Runs: r.search.Runs, Stats: r.search.Stats, RunGap: r.search.RunGap}
+	for _, g := range r.groups {
+		text, err := g.Encode()
+		if err != nil {
+			return err
+		}
+		s.Failures = append(s.Failures, shardFailure{string(text), g.seeds, g.Original, g.Runs, g.Minimality})
+	}
+	return f.shard.Finish(s)
+}
+
+// Merge is the command.Merger of live.
+func Merge(t *cli.Tool, m *command.Merge) error {
+	var c shardSettings
+	err := cmp.Or(m.Allow("json save draw width"), json.Unmarshal(m.Settings, &c), makeSaveDir(m.Save))
+	if err != nil {
+		return err
+	}
+	r := &report{config: c.Config, strategy: "random", search: &search.Result{}}
+	for s, err := range shardfile.Results[shardResult](m.Set) {
+		if err != nil {
+			return err
+		}
+		next := &search.Result{Runs: s.Runs, Stats: s.Stats, RunGap: s.RunGap}
+		for _, f := range s.Failures {
+			trace, err := live.Decode([]byte(f.Trace))
+			if err != nil || trace.Violation == nil {
+				return errors.Join(fmt.Errorf("invalid trace for seeds %v", f.Seeds), err)
+			}
+			next.Failures = append(next.Failures, trace)
+			failure := &search.Failure{Trace: trace, Original: f.Original, Runs: f.Runs, Minimality: f.Minimality}
+			r.add(failure, f.Seeds...)
+		}
+		if r.search.Merge(next, c.Search) {
+			return r.finish(t, &output{json: m.JSON, draw: &m.Draw}, m.Save)
+		}
+	}
+	return fmt.Errorf("the shards have %d of %d runs", r.search.Runs, m.Runs)
+}
