@@ -20,6 +20,7 @@ jobs:
           go-version-file: go.mod
           cache-dependency-path: |
             go.sum
+            cluster/go.sum
             tools.sum
       - uses: mamba-org/setup-micromamba@v2
       - run: .ci/tools
