@@ -29,6 +29,7 @@ var documents = []document{
 	{"fuzz", []any{Fuzz{}}},
 	{"perf", []any{Perf{}}},
 	{"live", []any{Live{}}},
+	{"merge", []any{Fuzz{}, Perf{}, Live{}}},
 	{"minimize", []any{Minimize{}, Live{}}},
 	{"explore", []any{Explore{}}},
 	{"test", []any{Test{}}},
