@@ -62,7 +62,7 @@ func TestJSONExamples(t *testing.T) {
 		if c == "version" || c == "live" {
 			continue // it hangs on the machine
 		}
-		if !commands[c] {
+		if !commands[c] && c != "merge" { // merge prints the documents of other commands
 			t.Errorf("%s has no example of %s", file, c)
 		}
 	}

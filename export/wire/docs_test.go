@@ -50,6 +50,9 @@ func (d *derivation) sections() map[string]string {
 	users := map[string][]string{} // of each definition: the commands
 	order := map[string][]string{} // of each command: the definitions
 	for _, doc := range documents {
+		if doc.command == "merge" {
+			continue // it prints the documents of other commands
+		}
 		var visit func(name string)
 		visit = func(name string) {
 			if slices.Contains(users[name], doc.command) {
