@@ -1,0 +1,193 @@
+package provenance
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"molly/datalog"
+	"molly/eval"
+	"molly/failure"
+)
+
+// Summary describes how a run came to violate its invariant.
+type Summary struct {
+	Program *datalog.Program
+	// Conflict lists the tuples, present or absent, that together violate the invariant.
+	Conflict []Claim
+	// Invariant is the rule that reads them, or NoRuleID.
+	Invariant int
+	// Steps lead to the conflict. They are sorted by time, then node, then causal order.
+	Steps []Step
+	// Omitted is the number of low-ranked steps that were cut from a very long history.
+	Omitted int
+	// Redundant is a set of faults without which the violation still occurs.
+	Redundant []failure.Fault
+	// Batches lists the rounds in which a FIFO link delivers messages sent at different times.
+	Batches []Batch
+}
+
+// Claim states that a tuple holds in the run at a time, or that nothing matches a pattern.
+type Claim struct {
+	datalog.Fact
+	Holds bool
+}
+
+// StepKind is the type of a [Step].
+type StepKind string
+
+// The kinds of steps.
+const (
+	StepFact       StepKind = "fact"       // the program states the tuple
+	StepInput      StepKind = "input"      // the scenario supplies the tuple
+	StepDerived    StepKind = "derived"    // the rule derives the tuple
+	StepSent       StepKind = "sent"       // the rule sends the tuple, and it arrives
+	StepExpired    StepKind = "expired"    // the tuple held in the previous round but not in this one
+	StepBlocked    StepKind = "blocked"    // the rule fails to derive the tuple, which may be a pattern
+	StepLost       StepKind = "lost"       // the rule sends the tuple, and it is lost
+	StepDelayed    StepKind = "delayed"    // the rule sends the tuple, and it is delayed
+	StepDuplicated StepKind = "duplicated" // the rule sends the tuple, and it is duplicated
+	StepFault      StepKind = "fault"      // a fault without a tuple, such as a crash or an outage
+)
+
+// Step is a state change, message or fault that contributes to a violation.
+type Step struct {
+	Kind StepKind
+	Node string // empty if the step has no single location
+	Time int
+	// Tuple has the time at which it holds or arrives, which may be later than Time.
+	Tuple datalog.Fact
+	// Rule is the rule that fires or fails. KeptBy is the rule that persists the tuple until a
+	// later step reads it. Either may be NoRuleID.
+	Rule, KeptBy int
+	// Premises are the rule's premises, with values for variables. A blocked or expired step
+	// lists only those that fail.
+	Premises []string
+	// State is set if the tuple's relation is carried from round to round.
+	State bool
+	// Conflicting is set if the tuple is part of Summary.Conflict.
+	Conflicting bool
+	// Rank orders steps by importance. Rank 0 is essential; other ranks are unique.
+	Rank int
+
+	// Faults has the step's fault, followed by later losses of this relation on the same link.
+	Faults []failure.Fault
+	// Erased lists the state that an outage erases because it is not stable, most relevant first.
+	Erased []datalog.Fact
+	// Effects is the causal chain from the fault to the violation. Each claim is true in this
+	// run and false in the run without the fault.
+	Effects []Claim
+}
+
+// Batch is two messages that were sent in order on a FIFO link and arrive in the same round,
+// so the receiver cannot observe their order.
+type Batch struct {
+	From, To      string
+	Arrives       int
+	First, Second datalog.Fact // with the times of sending
+}
+
+// Change is a state change to mark on a node's lifeline. By default the node gains the tuple.
+type Change struct {
+	Node        string
+	Time        int
+	Tuple       datalog.Fact
+	Lost        bool // the tuple is erased or expires
+	Missing     bool // the tuple, which may be a pattern, is required but absent
+	Conflicting bool // the tuple is part of Summary.Conflict
+}
+
+// Summarize explains the first of a run's violations, which are given as for [Violations]. It
+// returns nil if there is none. It costs one concrete run per fault, up to 32, and needs no
+// space. The error is the context's.
+func Summarize(ctx context.Context, run *eval.Run, violated ...Goal) (*Summary, error) {
+	if len(violated) == 0 {
+		return nil, nil
+	}
+	s := newSummarizer(ctx, run)
+	s.conflict(violated[0].Fact)
+	s.attributeFaults(violated[0].Fact)
+	s.explainMissing()
+	if err := context.Cause(ctx); err != nil {
+		return nil, err
+	}
+	s.rankSteps()
+	s.out.Batches = batches(run)
+	return s.out, nil
+}
+
+// Changes lists the deciding state changes, most important first. A nil summary has none.
+func (s *Summary) Changes() []Change {
+	if s == nil {
+		return nil
+	}
+	steps := slices.Clone(s.Steps)
+	slices.SortStableFunc(steps, func(a, b Step) int { return cmp.Compare(a.Rank, b.Rank) })
+	var conflicting, others []Change
+	for _, step := range steps {
+		c := Change{Time: step.Tuple.Time, Tuple: step.Tuple, Conflicting: step.Conflicting}
+		switch {
+		case len(step.Erased) > 0:
+			c.Time, c.Tuple, c.Lost = step.Time, step.Erased[0], true
+		case step.Kind == StepBlocked, !step.Conflicting && (!step.State || len(step.Faults) > 0):
+			continue
+		case step.Kind == StepExpired:
+			c.Lost = true
+		}
+		if c.Node = locationOf(c.Tuple); step.Node == "" {
+			continue
+		}
+		if c.Conflicting {
+			conflicting = append(conflicting, c)
+		} else {
+			others = append(others, c)
+		}
+	}
+	for _, claim := range s.Conflict {
+		lost := func(c Change) bool { return c.Lost && covers(claim.Fact, c.Tuple) }
+		if node := locationOf(claim.Fact); !claim.Holds && node != "" && !slices.ContainsFunc(conflicting, lost) {
+			conflicting = append(conflicting,
+				Change{Node: node, Time: claim.Time, Tuple: claim.Fact, Missing: true, Conflicting: true})
+		}
+	}
+	return append(conflicting, others...)
+}
+
+// locationOf returns the first column of a tuple if it is a string.
+func locationOf(f datalog.Fact) string {
+	if len(f.Args) == 0 || f.Args[0].Type() != datalog.Text {
+		return ""
+	}
+	return f.Args[0].Text()
+}
+
+// covers reports whether a pattern matches a tuple, ignoring time.
+func covers(pattern, f datalog.Fact) bool {
+	return pattern.Relation == f.Relation && matches(pattern.Args, f.Args)
+}
+
+// batches finds one pair of messages for each link and round in which FIFO order is invisible.
+func batches(run *eval.Run) (list []Batch) {
+	if !run.Spec.FIFO {
+		return nil
+	}
+	type slot struct {
+		from, to datalog.Value
+		arrives  int
+	}
+	earlier, reported := map[slot][]datalog.Fact{}, map[slot]bool{}
+	for _, m := range run.Messages() {
+		second := datalog.Fact{Relation: m.Relation, Args: m.Args, Time: m.Sent}
+		for _, arrives := range m.Arrivals {
+			at := slot{m.From, m.To, arrives}
+			for _, first := range earlier[at] {
+				if !reported[at] && first.Time < second.Time && !covers(first, second) {
+					reported[at] = true
+					list = append(list, Batch{show(m.From), show(m.To), arrives, first, second})
+				}
+			}
+			earlier[at] = append(earlier[at], second)
+		}
+	}
+	return list
+}

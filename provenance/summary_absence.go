@@ -1,0 +1,286 @@
+package provenance
+
+import (
+	"math"
+	"slices"
+
+	"molly/datalog"
+	"molly/eval"
+)
+
+// A tuple is absent either because it expired or because no rule derived it. In the second case
+// a summary shows each rule's nearest miss: the failed derivation, at any time, with the fewest
+// failing premises beneath it. Derivations that fail by a fault are left to attributeFaults.
+
+const (
+	maxMissSteps = 200_000 // facts matched in the search for nearest misses
+
+	// An expired premise costs more than a false one, which costs 1, and more as it ages. This
+	// prefers the round in which a rule had its inputs and rejected them.
+	expiryCost = 1.5
+	ageCost    = 1.0 / 1024
+)
+
+// lastHeld finds the latest earlier fact that matches a pattern.
+func (s *summarizer) lastHeld(pattern datalog.Fact) (eval.FactID, bool) {
+	for t := min(pattern.Time, s.run.EOT()) - 1; t >= 1; t-- {
+		if found := s.find(atTime(pattern, t)); len(found) > 0 {
+			return found[0], len(s.find(atTime(pattern, t+1))) == 0
+		}
+	}
+	return 0, false
+}
+
+// expired records when and why an absent tuple stopped holding. It returns nil if it never held.
+func (s *summarizer) expired(pattern datalog.Fact) *event {
+	f, held := s.lastHeld(pattern)
+	if !held || s.program.BuiltIn(pattern.Relation) {
+		return nil
+	}
+	e := s.newEvent(StepExpired, atTime(s.run.Fact(f), s.run.Time(f)+1))
+	key := s.program.FormatFact(e.Tuple)
+	if known, ok := s.byKey[key]; ok {
+		return known
+	}
+	s.byKey[key] = nil
+	e.causes = []*event{s.gained(f)}
+	if outage, down := s.run.Scenario.OutageAt(e.Node, e.Time); down && !slices.Contains(s.program.Stable, pattern.Relation) {
+		restart := s.fault(outage)
+		restart.causes = append(restart.causes, e.causes...)
+		if e.State {
+			restart.erases(s.run.Fact(f))
+		}
+		s.byKey[key] = restart
+		return restart
+	}
+	for _, rule := range s.rulesOf(pattern.Relation) {
+		if !persists(rule) || s.holdsOver(rule) || e.Rule != NoRuleID {
+			continue
+		}
+		if failed := s.failedAttempts(rule, e.Tuple); len(failed) > 0 {
+			s.blame(e, failed[0], s.expired)
+		}
+	}
+	if d, ok := s.derive(f); ok && e.Rule == NoRuleID && d.rule.Timing == datalog.Deductive {
+		s.viewExpired(e, d)
+	}
+	s.byKey[key] = s.record(e)
+	return e
+}
+
+// viewExpired explains why a deductive derivation of the previous round no longer applies.
+func (s *summarizer) viewExpired(e *event, d derivation) {
+	e.Rule = d.rule.ID
+	for _, in := range s.deciding(d) {
+		for _, o := range s.obstacles(s.run, in, e.Time) {
+			e.Premises = []string{s.program.FormatLiteral(eval.Shown(in.rule, in.vars), in.rule.Body[o.literal])}
+			if o.Holds {
+				e.causes = append(e.causes, s.gained(s.find(o.Fact)[0]))
+			} else {
+				e.causes = append(e.causes, s.expired(o.Fact))
+			}
+			return
+		}
+	}
+	if now, ok := s.instead(d.rule, e.Time, e.Tuple.Args); ok {
+		e.causes = append(e.causes, s.gained(now))
+	}
+}
+
+// forgottenBinding records the latest expired tuple that would have changed an aggregate.
+func (s *summarizer) forgottenBinding(fact datalog.Fact, d derivation) *event {
+	if d.rule.Timing != datalog.Deductive {
+		return nil
+	}
+	counted := s.counted(d.rule, *d.row)
+	for t := fact.Time - 1; t >= 1; t-- {
+		earlier, _ := s.group(d.rule, t, fact.Args)
+		for _, in := range earlier.firings {
+			if !counted.changedBy(in.vars) {
+				continue
+			}
+			if list := s.obstacles(s.run, in, fact.Time); len(list) == 1 && !list[0].Holds {
+				return s.expired(list[0].Fact)
+			}
+		}
+	}
+	return nil
+}
+
+// attempt is a failed derivation of a goal.
+type attempt struct {
+	failedDerivation
+	rule *datalog.Rule
+	goal datalog.Fact
+	time int
+	cost float64
+}
+
+// failedAttempts lists the derivations of a goal by a rule that fail in the rule's body or head.
+func (s *summarizer) failedAttempts(rule *datalog.Rule, goal datalog.Fact) (list []attempt) {
+	time := goal.Time - concludes(rule, 0)
+	start, unifies := unify(rule, goal.Args)
+	if !unifies || time < 1 {
+		return nil
+	}
+	q := &search{builder: s.builder, rule: rule, time: time, then: goal.Time, seen: map[string]bool{}}
+	q.extend(start)
+	s.steps += q.steps + 1
+	for _, d := range q.failed[:min(len(q.failed), maxShown)] {
+		if kind := d.failures[0].kind; kind != Lost && kind != Down {
+			list = append(list, attempt{failedDerivation: d, rule: rule, goal: goal, time: time})
+		}
+	}
+	return list
+}
+
+// missing lists the positive premises that nothing matches.
+func (a attempt) missing() (list []datalog.Fact) {
+	for _, f := range a.failures {
+		if f.kind == Missing {
+			list = append(list, atomAt(&a.rule.Body[f.premise].Atom, a.vars, a.time))
+		}
+	}
+	return list
+}
+
+// blockers lists a fact for each negated premise that fails.
+func (s *summarizer) blockers(a attempt) (list []eval.FactID) {
+	for _, f := range a.failures {
+		if f.kind == Holds {
+			list = append(list, s.find(atomAt(&a.rule.Body[f.premise].Atom, a.vars, a.time))[0])
+		}
+	}
+	return list
+}
+
+// satisfied lists a fact for each positive premise that matches, except configuration.
+func (s *summarizer) satisfied(a attempt) (list []eval.FactID) {
+	for i := range a.rule.Body {
+		if l := &a.rule.Body[i]; l.Kind == datalog.Positive && !s.static[l.Atom.Relation] {
+			if found := s.find(atomAt(&l.Atom, a.vars, a.time)); len(found) > 0 {
+				list = append(list, found[0])
+			}
+		}
+	}
+	return list
+}
+
+// nearestMisses returns the cheapest attempt of each rule at an absent goal.
+func (s *summarizer) nearestMisses(goal datalog.Fact) []attempt {
+	key := s.program.FormatFact(goal)
+	best, known := s.attempts[key]
+	if known || goal.Time < 1 || s.steps > maxMissSteps || s.ctx.Err() != nil {
+		return best
+	}
+	s.attempts[key] = nil
+	rules := s.rulesOf(goal.Relation)
+	if slices.ContainsFunc(rules, persists) && len(s.find(atTime(goal, goal.Time-1))) == 0 {
+		best = slices.Clone(s.nearestMisses(atTime(goal, goal.Time-1)))
+	}
+	for _, rule := range slices.DeleteFunc(rules, persists) {
+		for _, a := range s.failedAttempts(rule, goal) {
+			if a.cost = s.attemptCost(a); math.IsInf(a.cost, 1) {
+				continue
+			}
+			if i := slices.IndexFunc(best, func(b attempt) bool { return b.rule == rule }); i < 0 {
+				best = append(best, a)
+			} else if a.cost <= best[i].cost {
+				best[i] = a
+			}
+		}
+	}
+	s.attempts[key] = best
+	return best
+}
+
+// attemptCost is infinite for an attempt that was never plausible, such as a coordinator's rule
+// at a participant, or a message from a crashed node.
+func (s *summarizer) attemptCost(a attempt) float64 {
+	if a.rule.Timing == datalog.Asynchronous {
+		from, to := location(a.rule, a.vars, a.goal.Args[0]), a.goal.Args[0]
+		if s.isNode(from) && s.isNode(to) && !s.delivers(from, to, a.time, a.goal.Time) {
+			return math.Inf(1)
+		}
+	}
+	cost := float64(len(a.failures))
+	for _, pattern := range a.missing() {
+		if _, regrouped := s.otherValue(pattern); regrouped {
+			continue
+		}
+		if f, held := s.lastHeld(pattern); held {
+			cost += expiryCost + ageCost*float64(pattern.Time-s.run.Time(f))
+			continue
+		}
+		least := math.Inf(1)
+		for _, below := range s.nearestMisses(pattern) {
+			least = min(least, below.cost)
+		}
+		cost += least
+	}
+	return cost
+}
+
+// otherValue finds the value that an aggregate has instead of the wanted one.
+func (s *summarizer) otherValue(pattern datalog.Fact) (eval.FactID, bool) {
+	for _, rule := range s.rulesOf(pattern.Relation) {
+		if !rule.Aggregates() {
+			continue
+		}
+		if f, ok := s.instead(rule, pattern.Time-concludes(rule, 0), pattern.Args); ok {
+			return f, true
+		}
+	}
+	return 0, false
+}
+
+// explainMissing records why no rule supplied the absent tuples of the conflict.
+func (s *summarizer) explainMissing() {
+	for _, c := range s.out.Conflict {
+		if !c.Holds {
+			s.roots = append(s.roots, s.underived(c.Fact))
+		}
+	}
+}
+
+// underived records why a pattern has no match. Each rule is reported at most once.
+func (s *summarizer) underived(pattern datalog.Fact) *event {
+	if f, ok := s.otherValue(pattern); ok {
+		return s.gained(f)
+	}
+	if e := s.expired(pattern); e != nil {
+		return e
+	}
+	all := &event{} // joins the rules and is not a step
+	for _, a := range s.nearestMisses(pattern) {
+		if s.reported[a.rule.ID] {
+			continue
+		}
+		s.reported[a.rule.ID] = true
+		e := s.newEvent(StepBlocked, a.goal)
+		e.Time = a.time
+		if a.rule.Timing == datalog.Asynchronous {
+			e.Node = ""
+		}
+		if at := location(a.rule, a.vars, datalog.Value{}); s.isNode(at) {
+			e.Node = at.Text()
+		}
+		s.blame(e, a, s.underived)
+		all.causes = append(all.causes, s.record(e))
+	}
+	return all
+}
+
+// blame attaches a failed attempt to an event. absent explains the attempt's missing premises.
+func (s *summarizer) blame(e *event, a attempt, absent func(datalog.Fact) *event) {
+	e.Rule = a.rule.ID
+	for _, f := range a.failures {
+		e.Premises = append(e.Premises, f.text)
+	}
+	for _, f := range slices.Concat(s.blockers(a), s.satisfied(a)) {
+		e.causes = append(e.causes, s.gained(f))
+	}
+	for _, pattern := range a.missing() {
+		e.causes = append(e.causes, absent(pattern))
+	}
+}

@@ -1,0 +1,249 @@
+package provenance
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"molly/datalog"
+	"molly/eval"
+	"molly/failure"
+)
+
+// summarizer collects the steps of a summary by walking a run's lineage backward.
+type summarizer struct {
+	*builder
+	out    *Summary
+	static []bool // by relation: configuration, or a view of it and of the crashes
+	state  []bool // by relation: an @next rule derives it
+
+	events   []*event // causes before their effects
+	roots    []*event
+	byKey    map[string]*event
+	byFact   map[eval.FactID]*event
+	carried  map[eval.FactID]bool
+	unfolded map[eval.FactID]bool
+	attempts map[string][]attempt
+	reported map[int]bool // rules that have a blocked step
+}
+
+// event is a step with the information needed to rank it.
+type event struct {
+	Step
+	causes   []*event // may contain nil
+	affected bool     // it does not occur without one of the faults
+	initial  bool     // it follows from configuration alone
+	depth    int      // distance from a root, starting at 1
+}
+
+func newSummarizer(ctx context.Context, run *eval.Run) *summarizer {
+	b, _ := newBuilder(ctx, run, nil) // only a space can be rejected
+	s := &summarizer{
+		builder: b, out: &Summary{Program: b.program, Invariant: NoRuleID},
+		static: staticRelations(b.program), state: make([]bool, len(b.program.Relations)),
+		byKey: map[string]*event{}, byFact: map[eval.FactID]*event{}, carried: map[eval.FactID]bool{},
+		attempts: map[string][]attempt{}, reported: map[int]bool{}, unfolded: map[eval.FactID]bool{},
+	}
+	for _, r := range b.program.Rules {
+		s.state[r.Head.Relation] = s.state[r.Head.Relation] || r.Timing == datalog.Inductive
+	}
+	return s
+}
+
+// staticRelations marks the relations that do not change while a node is up.
+func staticRelations(p *datalog.Program) []bool {
+	static := make([]bool, len(p.Relations))
+	for r := range static {
+		static[r] = datalog.RelID(r) != p.Now && datalog.RelID(r) != p.Boot
+	}
+	for _, f := range p.Facts {
+		static[f.Relation] = static[f.Relation] && f.Time == 1 && slices.Contains(p.Persistent, f.Relation)
+	}
+	for _, f := range p.Lasting {
+		static[f.Relation] = static[f.Relation] && f.Time == 1
+	}
+	for _, in := range p.Inputs {
+		static[in.Relation] = false
+	}
+	dynamic := func(l datalog.Literal) bool { return l.Kind != datalog.Comparison && !static[l.Atom.Relation] }
+	for changed := true; changed; {
+		changed = false
+		for i := range p.Rules {
+			r := &p.Rules[i]
+			if static[r.Head.Relation] &&
+				(r.Timing != datalog.Deductive && !persists(r) || slices.ContainsFunc(r.Body, dynamic)) {
+				static[r.Head.Relation], changed = false, true
+			}
+		}
+	}
+	return static
+}
+
+// newEvent starts an event that happens at a tuple's own node and time.
+func (s *summarizer) newEvent(kind StepKind, f datalog.Fact) *event {
+	e := &event{Step: Step{
+		Kind: kind, Time: f.Time, Tuple: f, Rule: NoRuleID, KeptBy: NoRuleID, State: s.state[f.Relation],
+	}}
+	if node := locationOf(f); s.nodes[node] {
+		e.Node = node
+	}
+	return e
+}
+
+// record adds an event, or returns the equal one that was added before.
+func (s *summarizer) record(e *event) *event {
+	key := fmt.Sprint(e.Kind, e.Node, e.Time, e.Rule, e.Tuple.Relation, e.Tuple.Args, e.Faults)
+	if s.byKey[key] == nil {
+		s.byKey[key] = e
+		s.events = append(s.events, e)
+	}
+	return s.byKey[key]
+}
+
+// gained records how a fact came to hold, and returns that event. It returns nil for
+// configuration and built-in relations.
+func (s *summarizer) gained(f eval.FactID) *event {
+	if e, known := s.byFact[f]; known || s.ctx.Err() != nil {
+		return e
+	}
+	s.byFact[f] = nil
+	fact := s.run.Fact(f)
+	if s.static[fact.Relation] || s.program.BuiltIn(fact.Relation) {
+		return nil
+	}
+	var e *event
+	switch d, derived := s.derive(f); {
+	case s.unchanged(f):
+		e = s.gained(s.find(atTime(fact, fact.Time-1))[0])
+		if e != nil && derived && d.rule.Timing == datalog.Inductive && !s.holdsOver(d.rule) {
+			e.KeptBy = d.rule.ID
+		}
+	case derived:
+		e = s.derived(fact, d)
+	default:
+		e = s.newEvent(StepFact, fact)
+		for _, stated := range s.factsOf(fact.Relation, fact.Args) {
+			if stated.Time <= fact.Time {
+				e.Tuple.Pos = stated.Pos
+			}
+		}
+		for i, in := range s.program.Inputs {
+			if chosen := s.input(i, Goal{fact}); chosen.Kind == failure.Input && s.run.Scenario.Has(chosen) {
+				e.Kind, e.Tuple.Pos = StepInput, in.Pos
+			}
+		}
+		e = s.record(e)
+	}
+	s.byFact[f] = e
+	return e
+}
+
+// unchanged reports whether a fact merely continues from the previous round. A message that
+// arrives again is a new event, and so is everything derived from it.
+func (s *summarizer) unchanged(f eval.FactID) bool {
+	if same, known := s.carried[f]; known {
+		return same
+	}
+	fact := s.run.Fact(f)
+	if s.static[fact.Relation] || fact.Relation == s.program.Now {
+		return true
+	}
+	s.carried[f] = false
+	before := s.find(atTime(fact, fact.Time-1))
+	if len(before) == 0 {
+		return false
+	}
+	switch d, derived := s.derive(f); {
+	case !derived:
+		s.carried[f] = slices.ContainsFunc(s.program.Lasting, func(l datalog.Fact) bool { return covers(l, fact) })
+	case d.rule.Timing == datalog.Inductive && s.reads(d, before[0], 3):
+		s.carried[f] = true
+	case d.rule.Timing != datalog.Asynchronous:
+		s.carried[f] = !s.anyPremise(d, func(p eval.FactID) bool { return !s.unchanged(p) })
+	}
+	return s.carried[f]
+}
+
+// reads reports whether a derivation uses a fact, directly or through a few deductive rules.
+func (s *summarizer) reads(d derivation, f eval.FactID, levels int) bool {
+	return s.anyPremise(d, func(p eval.FactID) bool {
+		if p == f || levels == 0 {
+			return p == f
+		}
+		below, ok := s.derive(p)
+		return ok && below.rule.Timing == datalog.Deductive && s.reads(below, f, levels-1)
+	})
+}
+
+func (s *summarizer) anyPremise(d derivation, test func(eval.FactID) bool) bool {
+	return slices.ContainsFunc(s.deciding(d), func(in instantiation) bool {
+		return slices.ContainsFunc(in.Premises, test)
+	})
+}
+
+// derived records a derivation of the run.
+func (s *summarizer) derived(fact datalog.Fact, d derivation) *event {
+	if d.row == nil {
+		return s.firing(s.run, d.firings[0])
+	}
+	e := s.newEvent(StepDerived, fact)
+	e.Rule = d.rule.ID
+	for _, in := range s.deciding(d) {
+		e.causes = append(e.causes, s.causesOf(s.run, in)...)
+	}
+	for _, in := range d.firings {
+		for _, text := range s.premiseTexts(s.run, in) {
+			if !slices.Contains(e.Premises, text) {
+				e.Premises = append(e.Premises, text)
+			}
+		}
+	}
+	e.initial = fact.Time == 1 && allInitial(e.causes)
+	e.causes = append(e.causes, s.forgottenBinding(fact, d))
+	return s.record(e)
+}
+
+// firing records a firing of the source run whose premises also hold in the summarized run.
+func (s *summarizer) firing(source *eval.Run, in instantiation) *event {
+	head := datalog.Fact{Relation: in.rule.Head.Relation, Args: s.message(in.rule, in.vars), Time: in.Then}
+	e := s.newEvent(StepDerived, head)
+	e.Time, e.Rule = in.Time, in.Rule
+	e.Premises, e.causes = s.premiseTexts(source, in), s.causesOf(source, in)
+	if in.rule.Timing == datalog.Asynchronous {
+		e.Kind, e.Node = StepSent, show(source.Sender(in.id))
+	}
+	e.initial = in.Then == 1 && allInitial(e.causes)
+	return s.record(e)
+}
+
+func allInitial(causes []*event) bool {
+	return !slices.ContainsFunc(causes, func(e *event) bool { return e != nil && !e.initial })
+}
+
+// causesOf records the history of a firing's premises, including state whose loss let a
+// negated premise pass.
+func (s *summarizer) causesOf(source *eval.Run, in instantiation) (causes []*event) {
+	for _, p := range in.Premises {
+		for _, f := range s.find(source.Fact(p)) {
+			causes = append(causes, s.gained(f))
+		}
+	}
+	for i := range in.rule.Body {
+		if l := &in.rule.Body[i]; l.Kind == datalog.Negative && s.state[l.Atom.Relation] {
+			causes = append(causes, s.expired(atomAt(&l.Atom, in.vars, in.Time)))
+		}
+	}
+	return causes
+}
+
+func (s *summarizer) premiseTexts(source *eval.Run, in instantiation) (texts []string) {
+	shown, premises := eval.Shown(in.rule, in.vars), in.Premises
+	for _, l := range in.rule.Body {
+		if l.Kind == datalog.Positive {
+			texts, premises = append(texts, s.out.tuple(source.Fact(premises[0]))), premises[1:]
+		} else {
+			texts = append(texts, s.program.FormatLiteral(shown, l))
+		}
+	}
+	return texts
+}

@@ -1,0 +1,139 @@
+package provenance
+
+import (
+	"cmp"
+	"slices"
+
+	"molly/datalog"
+	"molly/failure"
+)
+
+// maxRank bounds the number of inessential steps in a summary.
+const maxRank = 200
+
+// Classes of steps, in decreasing order of importance.
+const (
+	classEssential = iota // a fault or a conflicting tuple
+	classDistinct         // an input, or the most relevant use of a rule
+	classChange           // another message or state change
+	classDetail
+)
+
+// rankSteps turns the events into the summary's steps.
+func (s *summarizer) rankSteps() {
+	s.measureDepths()
+	slices.SortStableFunc(s.events, func(a, b *event) int {
+		return cmp.Or(cmp.Compare(a.Time, b.Time), trueFirst(a.Node != "", b.Node != ""),
+			cmp.Compare(a.Node, b.Node), trueFirst(a.Kind == StepFault, b.Kind == StepFault))
+	})
+	s.mergeLosses()
+	s.dropTicks()
+
+	order := slices.Clone(s.events)
+	slices.SortStableFunc(order, func(a, b *event) int {
+		return cmp.Or(trueFirst(a.affected, b.affected), cmp.Compare(a.depth, b.depth))
+	})
+	type use struct {
+		rule     int
+		relation datalog.RelID
+		kind     StepKind
+	}
+	class, used := map[*event]int{}, map[use]bool{}
+	for _, e := range order {
+		switch u := (use{e.Rule, e.Tuple.Relation, e.Kind}); {
+		case e.essential():
+			class[e], used[u] = classEssential, true
+		case e.initial || e.Kind == StepFact:
+			class[e] = classDetail
+		case e.Kind == StepInput || !used[u]:
+			class[e], used[u] = classDistinct, true
+		case e.Kind == StepSent || e.State || e.affected:
+			class[e] = classChange
+		default:
+			class[e] = classDetail
+		}
+	}
+	order = slices.DeleteFunc(order, (*event).essential)
+	slices.SortStableFunc(order, func(a, b *event) int { return cmp.Compare(class[a], class[b]) })
+	for i, e := range order {
+		e.Rank = i + 1
+	}
+	for _, e := range s.events {
+		if e.Rank > maxRank {
+			s.out.Omitted++
+		} else {
+			s.out.Steps = append(s.out.Steps, e.Step)
+		}
+	}
+}
+
+func (e *event) essential() bool { return e.Conflicting || len(e.Faults) > 0 }
+
+func trueFirst(a, b bool) int {
+	switch {
+	case a == b:
+		return 0
+	case a:
+		return -1
+	}
+	return 1
+}
+
+func (s *summarizer) measureDepths() {
+	for queue := []*event{{causes: s.roots}}; len(queue) > 0; queue = queue[1:] {
+		for _, cause := range queue[0].causes {
+			if cause != nil && cause.depth == 0 {
+				cause.depth = queue[0].depth + 1
+				queue = append(queue, cause)
+			}
+		}
+	}
+}
+
+// mergeLosses folds repeated omissions of one relation on one link into the first.
+func (s *summarizer) mergeLosses() {
+	type stream struct {
+		from, to string
+		relation datalog.RelID
+	}
+	first := map[stream]*event{}
+	s.events = slices.DeleteFunc(s.events, func(e *event) bool {
+		if e.Kind != StepLost || e.Faults[0].Kind != failure.Omission {
+			return false
+		}
+		key := stream{e.Node, e.Faults[0].To, e.Tuple.Relation}
+		if first[key] == nil {
+			first[key] = e
+		} else if !slices.Contains(first[key].Faults, e.Faults[0]) {
+			first[key].Faults = append(first[key].Faults, e.Faults[0])
+		}
+		return first[key] != e
+	})
+}
+
+// dropTicks keeps only the last round of a timer: a rule that fires at one node in consecutive
+// rounds with no message or input to trigger it. It also drops initial facts, which the program
+// text shows.
+func (s *summarizer) dropTicks() {
+	type round struct {
+		node string
+		time int
+	}
+	triggered, rules := map[round]bool{}, map[round][]int{}
+	for _, e := range s.events {
+		switch at := (round{e.Node, e.Time}); e.Kind {
+		case StepDerived:
+			rules[at] = append(rules[at], e.Rule)
+		case StepSent, StepDelayed, StepDuplicated, StepInput:
+			triggered[round{locationOf(e.Tuple), e.Tuple.Time}] = true
+		}
+		if e.Kind == StepDuplicated {
+			triggered[round{locationOf(e.Tuple), e.Tuple.Time - e.Faults[0].D}] = true
+		}
+	}
+	s.events = slices.DeleteFunc(s.events, func(e *event) bool {
+		tick := e.Kind == StepDerived && !triggered[round{e.Node, e.Time}] &&
+			slices.Contains(rules[round{e.Node, e.Time + 1}], e.Rule)
+		return !e.essential() && (tick || e.Kind == StepFact && e.Time == 1)
+	})
+}

@@ -1,0 +1,307 @@
+package provenance
+
+import (
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"molly/datalog"
+	"molly/failure"
+	"molly/internal/numeral"
+)
+
+const (
+	timelineWidth = 110 // columns up to which steps share a line
+	mostListed    = 6   // tuples in a conflict or a rule body
+	mostErased    = 3
+)
+
+func (s *Summary) tuple(f datalog.Fact) string {
+	return datalog.FormatTuple(s.Program.Relations[f.Relation].Name, f.Args)
+}
+
+// listOf joins at most limit items and counts the rest.
+func listOf(items []string, limit int) string {
+	if len(items) > limit+1 {
+		return fmt.Sprintf("%s and %d more", strings.Join(items[:limit], ", "), len(items)-limit)
+	}
+	return strings.Join(items, ", ")
+}
+
+// DescribeConflict returns the conflicting tuples as one line.
+func (s *Summary) DescribeConflict() string {
+	var present, absent, parts []string
+	for _, c := range s.Conflict {
+		if c.Holds {
+			present = append(present, s.tuple(c.Fact))
+		} else {
+			absent = append(absent, "no "+s.tuple(c.Fact))
+		}
+	}
+	for _, list := range [][]string{present, absent} {
+		if len(list) == 2 {
+			parts = append(parts, list[0]+" and "+list[1])
+		} else if len(list) > 0 {
+			parts = append(parts, listOf(list, mostListed))
+		}
+	}
+	return "conflict: " + strings.Join(parts, ", but ") + newTimeline(s).cite(Step{Rule: s.Invariant, KeptBy: NoRuleID})
+}
+
+// Timeline prints the steps and notes in at most the given number of lines. If there is room,
+// each step has its own line with its premises. Otherwise the steps of one node and round share
+// lines, and those of least importance are left out. Steps of rank 0 are always printed.
+func (s *Summary) Timeline(lines int) string {
+	t := newTimeline(s)
+	rank := 0
+	for _, step := range s.Steps {
+		rank = max(rank, step.Rank)
+	}
+	text := t.print(rank)
+	t.compact, t.mainFile = true, t.commonestFile()
+	for ; rank >= 0 && strings.Count(text, "\n") > lines; rank-- {
+		text = t.print(rank)
+	}
+	return text
+}
+
+type timeline struct {
+	*Summary
+	compact  bool
+	mainFile string            // cited by line number alone
+	paths    map[string]string // by base name; empty if the name is ambiguous
+}
+
+func newTimeline(s *Summary) *timeline {
+	t := &timeline{Summary: s, paths: map[string]string{}}
+	for _, r := range s.Program.Rules {
+		base := filepath.Base(r.Pos.File)
+		if path, known := t.paths[base]; !known {
+			t.paths[base] = r.Pos.File
+		} else if path != r.Pos.File {
+			t.paths[base] = ""
+		}
+	}
+	return t
+}
+
+// Position returns the source position of a step's rule, fact or input.
+func (s *Summary) Position(step Step) datalog.Position {
+	if step.Rule == NoRuleID {
+		return step.Tuple.Pos
+	}
+	return s.Program.Rule(step.Rule).Pos
+}
+
+func (t *timeline) commonestFile() (file string) {
+	uses := map[string]int{}
+	for _, step := range t.Steps {
+		if pos := t.Position(step); pos.IsValid() {
+			if uses[pos.File]++; uses[pos.File] > uses[file] {
+				file = pos.File
+			}
+		}
+	}
+	return file
+}
+
+// print prints the steps up to a rank.
+func (t *timeline) print(rank int) string {
+	steps := slices.DeleteFunc(slices.Clone(t.Steps), func(s Step) bool { return s.Rank > rank })
+	timeWidth, nodeWidth := 0, 0
+	for _, step := range steps {
+		timeWidth = max(timeWidth, len(fmt.Sprint(step.Time)))
+		nodeWidth = max(nodeWidth, utf8.RuneCountInString(step.Node))
+	}
+	var lines []string
+	for i, step := range steps {
+		text := t.describe(step)
+		label := fmt.Sprintf("@%-*d %-*s", timeWidth, step.Time, nodeWidth, step.Node)
+		if i > 0 && steps[i-1].Time == step.Time && steps[i-1].Node == step.Node {
+			joined := lines[len(lines)-1] + "; " + text
+			if t.compact && marker(step)+marker(steps[i-1]) == "  " && utf8.RuneCountInString(joined) <= timelineWidth {
+				lines[len(lines)-1] = joined
+				continue
+			}
+			label = strings.Repeat(" ", utf8.RuneCountInString(label))
+		}
+		lines = append(lines, label+" "+marker(step)+" "+text)
+	}
+	lines = append(lines, t.notes(t.Omitted+len(t.Steps)-len(steps))...)
+	return strings.Join(append(lines, ""), "\n")
+}
+
+func marker(step Step) string {
+	switch {
+	case len(step.Faults) > 0:
+		return "✗"
+	case step.Conflicting:
+		return "!"
+	}
+	return " "
+}
+
+func (t *timeline) notes(omitted int) (lines []string) {
+	var legend []string
+	if t.mainFile != "" {
+		legend = append(legend, "[:N] is a line of "+t.mainFile)
+	}
+	if omitted > 0 {
+		legend = append(legend, numeral.Count(omitted, "step")+" omitted")
+	}
+	if len(legend) > 0 {
+		lines = append(lines, "("+strings.Join(legend, "; ")+")")
+	}
+	if len(t.Redundant) > 0 {
+		lines = append(lines, "Note: this violation also occurs without "+failure.Names(t.Redundant)+".")
+	}
+	if len(t.Batches) > 0 {
+		b := t.relevantBatch()
+		lines = append(lines,
+			fmt.Sprintf("Note: %s, sent at %d, and %s, sent at %d, both arrive at %d.",
+				t.tuple(b.First), b.First.Time, t.tuple(b.Second), b.Second.Time, b.Arrives),
+			fmt.Sprintf("The FIFO link from %s to %s does not order messages that arrive in the same round.", b.From, b.To))
+	}
+	return lines
+}
+
+// relevantBatch prefers a batch that arrives in a round in which its receiver has a step.
+func (t *timeline) relevantBatch() Batch {
+	return t.Batches[max(0, slices.IndexFunc(t.Batches, func(b Batch) bool {
+		return slices.ContainsFunc(t.Steps, func(s Step) bool { return s.Node == b.To && s.Time == b.Arrives })
+	}))]
+}
+
+// cite returns a step's source positions in brackets.
+func (t *timeline) cite(step Step) string {
+	short := func(pos datalog.Position, implied string) string {
+		base := filepath.Base(pos.File)
+		if path, known := t.paths[base]; pos.File == implied {
+			pos.File = ""
+		} else if !known || path == pos.File {
+			pos.File = base
+		}
+		return pos.Short()
+	}
+	pos := t.Position(step)
+	if !pos.IsValid() {
+		return ""
+	}
+	text := short(pos, t.mainFile)
+	if step.KeptBy != NoRuleID && step.KeptBy != step.Rule {
+		if keeper := t.Program.Rule(step.KeptBy); !t.compact {
+			text += ", kept by " + short(keeper.Pos, pos.File)
+		} else if len(keeper.Body) > 1 {
+			text += ", kept by " + short(keeper.Pos, t.mainFile)
+		}
+	}
+	return " [" + text + "]"
+}
+
+func (t *timeline) describe(step Step) string {
+	if step.Kind == StepFault {
+		return t.describeFault(step) + t.effects(step)
+	}
+	text, premises := t.tuple(step.Tuple), listOf(step.Premises, mostListed)
+	switch step.Kind {
+	case StepFact, StepInput:
+		text = string(step.Kind) + " " + text
+	case StepDerived, StepSent:
+		if step.Kind == StepSent {
+			text = "sends " + text
+		} else if step.Tuple.Time > step.Time {
+			text += "@next"
+		}
+		if step.Tuple.Time > step.Time+1 {
+			text += fmt.Sprintf(" (arrives at %d)", step.Tuple.Time)
+		}
+		if !t.compact || step.Conflicting {
+			text += " :- " + premises
+		}
+	case StepExpired:
+		if text = "loses " + text; premises != "" {
+			text += ": needs " + premises
+		} else if step.Rule == NoRuleID {
+			text += ": not persisted"
+		}
+	case StepBlocked:
+		if t.Program.Rule(step.Rule).Timing == datalog.Asynchronous {
+			text += " is sent"
+		}
+		text = "no " + text + ": needs " + premises
+	case StepDelayed:
+		text += fmt.Sprintf(" is delayed until %d", step.Tuple.Time)
+	case StepDuplicated:
+		text += fmt.Sprintf(" arrives again at %d", step.Tuple.Time)
+	case StepLost:
+		text += " is lost" + lossDetail(step.Faults)
+	}
+	return text + t.cite(step) + t.effects(step)
+}
+
+func lossDetail(faults []failure.Fault) string {
+	switch f := faults[0]; {
+	case f.Kind == failure.Crash:
+		return " in the crash"
+	case f.Kind == failure.Outage:
+		return " because " + f.Node + " is down"
+	case len(faults) == 1:
+		return ""
+	}
+	var times []int
+	for _, f := range faults[1:] {
+		times = append(times, f.Time)
+	}
+	return " (likewise at " + timeRanges(times, "…") + ")"
+}
+
+func (t *timeline) describeFault(step Step) string {
+	f := step.Faults[0]
+	if f.Kind == failure.Crash {
+		return "crashes"
+	}
+	if f.Kind != failure.Outage {
+		return f.Describe()
+	}
+	text := fmt.Sprintf("goes down, restarts at %d", f.Until)
+	var erased []string
+	for _, tuple := range step.Erased {
+		erased = append(erased, t.tuple(tuple))
+	}
+	if len(erased) > 0 {
+		text += " without " + listOf(erased, mostErased) + " (not stable)"
+	}
+	return text
+}
+
+// effects names the turning point in a fault's causal chain: the last tuple that it prevents and
+// the tuple that holds as a result, or the reverse.
+func (t *timeline) effects(step Step) string {
+	p := t.Program
+	chain := slices.DeleteFunc(slices.Clone(step.Effects), func(c Claim) bool {
+		return c.Relation == p.Pre || c.Relation == p.Post || c.Relation == p.Never || p.BuiltIn(c.Relation)
+	})
+	end := slices.IndexFunc(chain, func(c Claim) bool {
+		return slices.ContainsFunc(t.Conflict, func(d Claim) bool { return c.Relation == d.Relation && c.Holds == d.Holds })
+	})
+	if end >= 0 {
+		chain = chain[:end+1]
+	}
+	turn := slices.IndexFunc(chain, func(c Claim) bool { return c.Holds != chain[0].Holds })
+	if turn < 0 {
+		turn = len(chain)
+	}
+	var parts []string
+	for _, c := range chain[max(turn-1, 0):min(turn+1, len(chain))] {
+		switch {
+		case covers(c.Fact, step.Tuple), len(step.Erased) > 0 && covers(c.Fact, step.Erased[0]):
+		case c.Holds:
+			parts = append(parts, p.FormatFact(c.Fact))
+		default:
+			parts = append(parts, "no "+p.FormatFact(c.Fact))
+		}
+	}
+	return strings.Join(slices.Insert(parts, 0, ""), " ⇒ ")
+}
