@@ -92,6 +92,10 @@ func (g *Graph) waysToFaults() *waysToFaults {
 	w := &waysToFaults{graph: g, leads: make([]bool, len(g.Nodes)), parent: make([]NodeID, len(g.Nodes))}
 	above := make([][]NodeID, len(g.Nodes))
 	seen := make([]bool, len(g.Nodes))
+	// The nearest mention of a fault is often not where it made a difference, so goals outside
+	// the faults' causal chains are visited last.
+	decisive := g.decisive()
+	var postponed [][2]NodeID
 	visit := func(id, parent NodeID) {
 		if !seen[id] {
 			seen[id], w.parent[id] = true, parent
@@ -104,7 +108,14 @@ func (g *Graph) waysToFaults() *waysToFaults {
 	for i := 0; i < len(w.order); i++ {
 		for _, ch := range g.Nodes[w.order[i]].Children {
 			above[ch] = append(above[ch], w.order[i])
-			visit(ch, w.order[i])
+			if decisive(g.Node(ch)) {
+				visit(ch, w.order[i])
+			} else {
+				postponed = append(postponed, [2]NodeID{ch, w.order[i]})
+			}
+		}
+		for ; i == len(w.order)-1 && len(postponed) > 0; postponed = postponed[1:] {
+			visit(postponed[0][0], postponed[0][1])
 		}
 	}
 	var queue []NodeID
@@ -125,6 +136,22 @@ func (g *Graph) waysToFaults() *waysToFaults {
 		}
 	}
 	return w
+}
+
+// decisive returns a test for nodes that may lie on the causal chain of a fault.
+func (g *Graph) decisive() func(*Node) bool {
+	if g.Summary == nil {
+		return func(*Node) bool { return true }
+	}
+	var effects []Claim
+	for _, step := range g.Summary.Steps {
+		effects = append(effects, step.Effects...)
+	}
+	return func(n *Node) bool {
+		return !n.IsGoal() || slices.ContainsFunc(effects, func(c Claim) bool {
+			return c.Holds == (n.Kind == Holds) && covers(n.Fact, c.Fact)
+		})
+	}
 }
 
 // shortest marks the shortest way to each of some faults.

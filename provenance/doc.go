@@ -43,5 +43,11 @@
 // still proves the roots, and names every fault of a minimal counterexample.
 // [Graph.Brief] makes it as short as wanted.
 //
+// # Summaries
+//
+// [Summarize] explains a violation from concrete runs alone: the conflicting tuples, the state
+// changes behind them in time order, and the effect of each fault, which it finds by comparing
+// the run with the one that lacks the fault.
+//
 // Left out on purpose: the syntax of programs, and pictures.
 package provenance

@@ -42,7 +42,14 @@ func Violations(ctx context.Context, run *eval.Run, space *eval.Space, violated 
 		}
 		goals = append(goals, g)
 	}
-	return Explain(ctx, run, space, goals...)
+	graph, err := Explain(ctx, run, space, goals...)
+	if err != nil {
+		return nil, err
+	}
+	if graph.Summary, err = Summarize(ctx, run, violated...); err != nil {
+		return nil, err
+	}
+	return graph, nil
 }
 
 // build explains the goals that wait, and those that come up.

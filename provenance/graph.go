@@ -143,6 +143,8 @@ type Graph struct {
 	Space    bool // whether there was a space to tell what is possible
 	Nodes    []Node
 	Roots    []NodeID // goals
+	// Summary explains the first violation. It is nil unless the graph comes from [Violations].
+	Summary *Summary
 }
 
 // Node returns a node. The caller must not change its slices.

@@ -47,8 +47,13 @@ func (t *texter) claimWithPast(ids, all family) string {
 }
 
 // short gives the whole explanation of a goal that needs no lines of its own.
-func (t *texter) short(ways []family) (reason string, ok bool) {
+func (t *texter) short(goals family, ways []family) (reason string, ok bool) {
 	if len(ways) == 0 {
+		for _, id := range goals {
+			if n := t.graph.Node(id); n.Kind == Holds || n.Possible || n.Elided || !t.graph.Space {
+				return " …", true
+			}
+		}
 		return ", and cannot under this specification", true
 	}
 	if len(ways) > 1 {

@@ -216,7 +216,7 @@ func (c *chooser) possible(n *Node) []NodeID {
 // extract makes a graph of what is kept.
 func (c *chooser) extract() *extraction {
 	g := c.graph
-	out := &Graph{Program: g.Program, Spec: g.Spec, Scenario: g.Scenario, Space: g.Space}
+	out := &Graph{Program: g.Program, Spec: g.Spec, Scenario: g.Scenario, Space: g.Space, Summary: g.Summary}
 	x := &extraction{chooser: c, out: out, number: map[NodeID]NodeID{}, wanted: map[NodeID][]NodeID{}}
 	for _, r := range g.Roots {
 		out.Roots = append(out.Roots, x.want(r, c.kept[r]))

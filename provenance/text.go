@@ -54,7 +54,7 @@ func (t *texter) goal(ids family, first, rest, prefix string, depth int) {
 		t.line(first, line+" …")
 		return
 	}
-	if reason, ok := t.short(ways); ok && len(old) == 0 {
+	if reason, ok := t.short(all, ways); ok && len(old) == 0 {
 		t.line(first, line+reason)
 		return
 	}
@@ -171,7 +171,7 @@ func (t *texter) only(n *Node, premises []family) (reason string, ok bool) {
 		if len(t.withPast(child)) > len(child) {
 			return "", false
 		}
-		reason, ok := t.short(t.ways(child, nil))
+		reason, ok := t.short(child, t.ways(child, nil))
 		return t.claim(child) + reason, ok
 	}
 	return t.leaf(child), true
