@@ -8,12 +8,10 @@ import (
 	"molly/verify"
 )
 
-// Explained explains the first counterexample of a verdict, for [text.Verdict]: its run, and one
-// reason for what it violates. Where there is no counterexample it explains nothing.
-//
-// When the context ends, the error is its cause, and there may be a run without a reason. A search
-// that ended early is explained by what it has evaluated.
-func (q *Question) Explained(ctx context.Context, v *Verdict) (why text.Explained, err error) {
+// Summarized returns the run and the summary of a verdict's first counterexample, for
+// [text.Verdict]. Unlike [Question.Explained], it needs only a few concrete runs. When the context
+// ends, the error is its cause, and there may be a run without a summary.
+func (q *Question) Summarized(ctx context.Context, v *Verdict) (why text.Explained, err error) {
 	if len(v.Findings) == 0 {
 		return why, nil
 	}
@@ -21,6 +19,26 @@ func (q *Question) Explained(ctx context.Context, v *Verdict) (why text.Explaine
 	if why.Run, err = q.RunAtEOT(ctx, f.Scenario); err != nil {
 		return why, err
 	}
+	// Only a complete run shows when the invariant's own relations changed, but it can exceed a
+	// limit that the search stayed within.
+	run := why.Run
+	if complete, err := q.Run(ctx, f.Scenario); err == nil {
+		run = complete.Run
+	}
+	why.Summary, err = provenance.Summarize(ctx, run, verify.Goals(f.Violated)...)
+	return why, err
+}
+
+// Explained explains the first counterexample of a verdict, for [text.Verdict]: its run, and one
+// reason for what it violates. Where there is no counterexample it explains nothing.
+//
+// When the context ends, the error is its cause, and there may be a run without a reason. A search
+// that ended early is explained by what it has evaluated.
+func (q *Question) Explained(ctx context.Context, v *Verdict) (why text.Explained, err error) {
+	if why, err = q.Summarized(ctx, v); err != nil || len(v.Findings) == 0 {
+		return why, err
+	}
+	f := v.Findings[0]
 	space := q.KnownSpace()
 	if v.Complete {
 		if space, err = q.SpaceAtEOT(ctx); err != nil {

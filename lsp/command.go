@@ -139,7 +139,7 @@ func verdict(ctx context.Context, q *molly.Question) (string, error) {
 	if v == nil {
 		return "", err
 	}
-	why, e := q.Explained(ctx, v)
+	why, e := q.Summarized(ctx, v)
 	if e != nil {
 		return "", e
 	}

@@ -55,11 +55,20 @@ func verifyTool(ctx context.Context, tell progress, in verifyInput) (answer, err
 	warnings = text.Warned(warnings, q.Program.Program, q.Setting, v.Warnings)
 	ctx, cancel := process.Late(ctx)
 	defer cancel()
-	words, err := verdictInWords(ctx, q, found, warnings)
+	var why text.Explained
+	if !in.All {
+		if why, err = q.Summarized(ctx, v); err != nil && ctx.Err() == nil {
+			return answer{}, err
+		} else if err != nil {
+			why.Unexplained = "the explanation timed out; use the explain tool"
+		}
+	}
+	words, err := verdictInWords(q, found, why, warnings)
 	if err != nil {
 		return answer{}, err
 	}
 	out := verified{Verify: wire.NewVerify(q.Datalog(), v, search, func(n *big.Int) string { return numeral.Exactly(ctx, n) })}
+	out.Cause = wire.NewCause(why.Summary)
 	out.Warnings, out.Elapsed = wire.Diagnostics(warnings), wire.Seconds(found.Elapsed)
 	if in.All {
 		for _, f := range v.Findings[:min(len(v.Findings), mostListed)] {
@@ -70,7 +79,7 @@ func verifyTool(ctx context.Context, tell progress, in verifyInput) (answer, err
 }
 
 // verdictInWords writes a verdict as the command line does.
-func verdictInWords(ctx context.Context, q *molly.Question, found text.Search, warnings dedalus.Diagnostics) (string, error) {
+func verdictInWords(q *molly.Question, found text.Search, why text.Explained, warnings dedalus.Diagnostics) (string, error) {
 	var b strings.Builder
 	b.WriteString(rendered(warnings))
 	if found.Options.All && len(found.Findings) > 0 {
@@ -84,13 +93,6 @@ func verdictInWords(ctx context.Context, q *molly.Question, found text.Search, w
 		err := text.ListEnd(&b, text.Style{}, found)
 		return b.String(), err
 	}
-	why, err := q.Explained(ctx, found.Verdict)
-	if err != nil {
-		if ctx.Err() == nil {
-			return "", err
-		}
-		why.Unexplained = "the explanation timed out; use the explain tool"
-	}
-	err = text.Verdict(&b, text.Style{}, q.Subject(), found, why)
+	err := text.Verdict(&b, text.Style{}, q.Subject(), found, why)
 	return b.String(), err
 }

@@ -87,6 +87,9 @@ func (s *summarizer) trace(other *builder, c Claim, fault failure.Fault) {
 	}
 	slices.Reverse(effects)
 	e := s.faultAt(source, fault, other.run.Scenario)
+	if e.Faults[0] != fault {
+		s.fault(fault) // the chain ends at a redundant fault that this one backs up
+	}
 	if e.Effects == nil {
 		e.Effects = effects
 	}

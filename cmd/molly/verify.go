@@ -20,6 +20,7 @@ import (
 type verifyFlags struct {
 	searchFlags
 	strict      bool
+	diagram     bool
 	certificate certificate
 	picture     cli.DrawFlag
 	page        pageFlag
@@ -47,6 +48,8 @@ func (t *tool) verifyCommand() *cobra.Command {
 	flags.BoolVar(&f.strict, "strict", false, "treat a vacuous result as inconclusive (exit code 3)")
 	flags.BoolVar(&t.style.EachLoss, "each-loss", false,
 		"list lost messages individually instead of grouping them")
+	flags.BoolVar(&f.diagram, "diagram", false,
+		"print the message diagram even if the output exceeds 40 lines")
 	f.certificate.register(c)
 	f.picture.Register(c, "the counterexample")
 	f.page.register(c, "the result")
@@ -70,7 +73,7 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 	}
 	f.options.IgnoreNegation = f.options.IgnoreNegation && f.options.Strategy == verify.LDFI
 	f.unused(c, e)
-	r := &report{session: e, options: f.options, strict: f.strict, certificate: f.certificate}
+	r := &report{session: e, options: f.options, strict: f.strict, diagram: f.diagram, certificate: f.certificate}
 	if f.options.All && t.Output.Format != cli.SARIF {
 		r.list = &listing{report: r, json: f.sources.json}
 		r.options.Progress = r.list.tell
@@ -178,6 +181,7 @@ type report struct {
 	verdict *verify.Verdict
 	err     error // why the search is not complete
 	brief   bool  // print the verdict without its explanation
+	diagram bool  // print the message diagram regardless of length
 	elapsed time.Duration
 
 	list        *listing // of --all

@@ -65,6 +65,13 @@ func (r *report) json(ctx context.Context) error {
 	}
 	out := wire.NewVerify(r.Datalog(), r.verdict, r.options, func(n *big.Int) string { return numeral.Exactly(ctx, n) })
 	out.Certificate, out.Warnings, out.Elapsed = r.certificate.json(), wire.Diagnostics(r.Raise(r.warnings)), wire.Seconds(r.elapsed)
+	if out.Counterexample != nil {
+		why, err := r.explained(ctx)
+		if err != nil {
+			return err
+		}
+		out.Cause = wire.NewCause(why.Summary)
+	}
 	return wire.Encode(&r.Out, out)
 }
 
@@ -92,7 +99,11 @@ func (r *report) explained(ctx context.Context) (why text.Explained, err error) 
 	if r.brief {
 		return text.Explained{Unexplained: "run molly explain for the cause"}, nil
 	}
-	why, err = r.Explained(ctx, r.verdict)
+	if r.diagram {
+		why, err = r.Explained(ctx, r.verdict)
+	} else {
+		why, err = r.Summarized(ctx, r.verdict)
+	}
 	if err != nil && ctx.Err() != nil {
 		why.Unexplained, err = classify(context.Cause(ctx)).Text+" before the cause was found; run molly explain", nil
 	}

@@ -21,7 +21,13 @@ func Explanation(w io.Writer, s Subject, graph *provenance.Graph, violated []ver
 	if full {
 		p.printf("%s", graph.Text(o))
 	} else {
-		p.printf("%s", brief(s, graph, violated, o))
+		if graph.Summary != nil && len(violated) > 0 {
+			p.printf("%s\n", violations(s, violated, graph.Summary))
+			if timeline := graph.Summary.Timeline(briefLines); timeline != "" {
+				p.printf("%s\n", timeline)
+			}
+		}
+		p.printf("%s", brief(graph, o))
 	}
 	if len(graph.Roots) == 0 {
 		p.printf("This run has no violation. To explain a tuple, name it, such as 'log(\"b\", _)@%d'.\n", s.Spec.EOT)
@@ -30,7 +36,7 @@ func Explanation(w io.Writer, s Subject, graph *provenance.Graph, violated []ver
 }
 
 // brief is an explanation in about briefLines.
-func brief(s Subject, graph *provenance.Graph, violated []verify.Violation, o provenance.TextOptions) string {
+func brief(graph *provenance.Graph, o provenance.TextOptions) string {
 	if len(graph.Nodes) <= briefNodes {
 		if text := graph.Text(o); strings.Count(text, "\n") <= briefLines {
 			return text
@@ -41,16 +47,13 @@ func brief(s Subject, graph *provenance.Graph, violated []verify.Violation, o pr
 	if all {
 		return text + "\nShowing one explanation; use --full to see all.\n"
 	}
-	return summary(s, reason, violated) + text + "\nShowing part of one explanation; use --full to see all.\n"
+	return lostMessages(reason) + text + "\nShowing part of one explanation; use --full to see all.\n"
 }
 
-// summary says in a few lines what a reason comes to.
-func summary(s Subject, reason *provenance.Graph, violated []verify.Violation) string {
+// lostMessages lists the losses behind the roots of a reason that has no summary.
+func lostMessages(reason *provenance.Graph) string {
 	var b strings.Builder
-	for i, v := range violated[:min(len(violated), MostViolations)] {
-		b.WriteString(violation(s, v) + indent(reason.Because(reason.RootsOf(i, len(violated)))))
-	}
-	if len(violated) == 0 {
+	if reason.Summary == nil {
 		for _, root := range reason.Roots {
 			b.WriteString(reason.BecauseLost(root))
 		}

@@ -1,11 +1,14 @@
 package text
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"molly/datalog"
 	"molly/eval"
+	"molly/failure"
 	"molly/internal/numeral"
 	"molly/provenance"
 	"molly/verify"
@@ -24,69 +27,101 @@ type Explained struct {
 	// MostViolations allows; nil where there is none. Unexplained says why there is none.
 	Reason      *provenance.Graph
 	Unexplained string
+	// Summary explains the first violation; by default it is that of Reason. With a Summary and
+	// no Reason, the diagram of the run is printed only if the verdict still fits in 40 lines.
+	Summary *provenance.Summary
 }
+
+const (
+	verdictLines  = 40 // of a counterexample, unless its faults alone need more
+	frameLines    = 8  // the headline, the commands and the statistics
+	headingLines  = 2
+	leastTimeline = 12
+	listWidth     = 110
+)
 
 // finding writes one counterexample.
 func (p *printer) finding(s Subject, f verify.Finding, why Explained) {
-	p.section("Faults")
-	if len(f.Scenario) == 0 {
-		p.printf("  none\n")
+	if why.Summary == nil && why.Reason != nil {
+		why.Summary = why.Reason.Summary
 	}
-	for _, words := range p.faults(f.Scenario) {
-		p.printf("  %s\n", words)
+	room := verdictLines - frameLines
+	section := func(title, body string) {
+		if body != "" {
+			p.section(title)
+			p.printf("%s", indent(body))
+			room -= headingLines + strings.Count(body, "\n")
+		}
 	}
+	isInput := func(f failure.Fault) bool { return f.Kind == failure.Input }
+	faults := p.faults(slices.DeleteFunc(slices.Clone(f.Scenario), isInput))
+	section("Faults", cmp.Or(strings.Join(faults, "\n"), "none")+"\n")
+	section("Inputs", inputs(f.Scenario))
+	title, violated := "Violated", violations(s, f.Violated, why.Summary)
 	if s.Program.Never == datalog.NoRelation {
-		p.section(fmt.Sprintf("Violated at time %d", s.Spec.EOT))
-	} else {
-		p.section("Violated")
+		title = fmt.Sprintf("Violated at time %d", s.Spec.EOT)
 	}
-	shown := f.Violated[:min(len(f.Violated), MostViolations)]
-	if why.Reason != nil {
-		p.reasons(s, shown, why.Reason)
-	} else {
-		for _, v := range shown {
-			p.printf("  %s\n", v.Describe(s.Program))
-		}
+	if why.Summary == nil && why.Unexplained != "" {
+		violated += "  (" + why.Unexplained + ")\n"
 	}
-	if more := len(f.Violated) - len(shown); more > 0 {
-		p.printf("  and %s more\n", numeral.Count(more, "tuple"))
+	section(title, violated)
+	if why.Summary != nil {
+		section("Cause", why.Summary.Timeline(max(room-headingLines, leastTimeline)))
 	}
-	if why.Reason == nil && why.Unexplained != "" {
-		p.printf("    (%s)\n", why.Unexplained)
-	}
-	if why.Run != nil {
-		p.section("Execution")
-		picture, without := view.Terminal(why.Run, why.Reason)
-		p.printf("%s", indent(picture))
+	if always := why.Reason != nil || why.Summary == nil; why.Run != nil && (always || room > headingLines) {
+		diagram, without := view.Terminal(why.Run, why.Reason)
 		if without != "" {
-			p.printf("  (%s; molly run shows all messages)\n", without)
+			diagram += "(" + without + "; molly run shows all messages)\n"
+		}
+		if always || without == "" && headingLines+strings.Count(diagram, "\n") <= room {
+			section("Execution", diagram)
 		}
 	}
-	p.section("To reproduce")
-	p.printf("  %s\n  %s\n", s.Command("run", f.Scenario), s.Command("explain", f.Scenario))
+	section("To reproduce", s.Command("run", f.Scenario)+"\n"+s.Command("explain", f.Scenario)+"\n")
 }
 
-// reasons writes violations, and which faults caused them. Those with the same causes are written
-// together.
-func (p *printer) reasons(s Subject, list []verify.Violation, reason *provenance.Graph) {
-	var order []string
-	violated := map[string]string{} // by causes
-	for i, v := range list {
-		causes := reason.Because(reason.RootsOf(i, len(list)))
-		if _, known := violated[causes]; !known {
-			order = append(order, causes)
+// inputs lists the inputs of a scenario in time order, several to a line.
+func inputs(sc failure.Scenario) string {
+	var lines []string
+	for _, in := range sc.Of(failure.Input) {
+		item := fmt.Sprintf("%s at time %d", in.Node, in.Time)
+		if last := len(lines) - 1; last >= 0 && len(lines[last])+len(item) < listWidth {
+			lines[last] += "; " + item
+		} else {
+			lines = append(lines, item)
 		}
-		violated[causes] += violation(s, v)
 	}
-	for _, causes := range order {
-		p.printf("%s%s", indent(violated[causes]), indent(indent(causes)))
-	}
+	return strings.Join(append(lines, ""), "\n")
 }
 
-// violation says in a line what is wrong with a tuple, and in a second one what the run holds
-// in its place, if anything.
-func violation(s Subject, v verify.Violation) string {
-	return v.Describe(s.Program) + "\n" + indent(instead(s, v))
+// violations lists violated tuples. With a summary, the first is shown with its conflict and the
+// others share a line.
+func violations(s Subject, list []verify.Violation, summary *provenance.Summary) (text string) {
+	if summary == nil || len(list) == 0 {
+		for _, v := range list[:min(len(list), MostViolations)] {
+			text += v.Describe(s.Program) + "\n"
+		}
+		if more := len(list) - MostViolations; more > 0 {
+			text += "and " + numeral.Count(more, "tuple") + " more\n"
+		}
+		return text
+	}
+	text = list[0].Describe(s.Program) + "\n" + indent(instead(s, list[0]))
+	if summary.Invariant != provenance.NoRuleID {
+		text += "  " + summary.DescribeConflict() + "\n"
+	}
+	var others []string
+	for i, v := range list[1:] {
+		if len(strings.Join(others, ", ")) > listWidth*2/3 {
+			others = append(others, fmt.Sprintf("and %d more", len(list)-1-i))
+			break
+		}
+		others = append(others, s.tuple(v.Relation, v.Args))
+	}
+	if len(others) > 0 {
+		text += "also violated: " + strings.Join(others, ", ") + "\n"
+	}
+	return text
 }
 
 // instead says in a line what the run holds instead of a missing tuple, if anything.

@@ -13,11 +13,16 @@ type Explain struct {
 	Scenario failure.Faults `json:"scenario"` // the injected faults
 	Graph    Graph          `json:"graph"`    // the lineage
 	Warnings []Diagnostic   `json:"warnings"` // warnings about the program
+	// how the run violates the invariant; omitted if tuples were requested
+	Cause *Cause `json:"cause,omitempty"`
 }
 
 // NewExplain returns a graph that explains a run under a scenario, without warnings.
 func NewExplain(spec failure.Spec, nodes []string, s failure.Scenario, g *provenance.Graph) Explain {
-	return Explain{Schema: Schema, Spec: NewSpec(spec, nodes), Scenario: s.Faults(), Graph: NewGraph(g), Warnings: []Diagnostic{}}
+	return Explain{
+		Schema: Schema, Spec: NewSpec(spec, nodes), Scenario: s.Faults(), Graph: NewGraph(g),
+		Warnings: []Diagnostic{}, Cause: NewCause(g.Summary),
+	}
 }
 
 // Graph is a graph of facts and of the rules that derive them, or do not.

@@ -34,6 +34,8 @@ type Verify struct {
 	Counterexample *Counterexample `json:"counterexample,omitempty"`
 	Listed         *int            `json:"listed,omitempty"` // with --all: the number of counterexamples
 	Groups         *int            `json:"groups,omitempty"` // with --group: the number of lines before this one
+	// how the counterexample violates the invariant; omitted with --all
+	Cause *Cause `json:"cause,omitempty"`
 	// if a search with --all is incomplete, all minimal counterexamples with fewer faults than this
 	// are listed
 	AllBelow *int `json:"all_below,omitempty"`

@@ -68,12 +68,12 @@ func (e *Engine) verify(ctx context.Context, w Wanted, tell Tell) (*Verified, er
 	var b strings.Builder
 	_ = warnings.Render(&b) // a Builder takes everything
 	out.Warnings = b.String()
-	out.Text, err = verdict(ctx, q, text.Search{Verdict: v, Options: o, Err: err, Elapsed: elapsed})
+	out.Text, err = verdict(ctx, q, text.Search{Verdict: v, Options: o, Err: err, Elapsed: elapsed}, &out.Document)
 	return out, err
 }
 
-// verdict is a verdict as molly verify prints it.
-func verdict(ctx context.Context, q *molly.Question, found text.Search) (string, error) {
+// verdict is a verdict as molly verify prints it. It adds a counterexample's cause to the document.
+func verdict(ctx context.Context, q *molly.Question, found text.Search, document *wire.Verify) (string, error) {
 	var b strings.Builder
 	if found.Options.All && len(found.Findings) > 0 {
 		for i, f := range found.Findings {
@@ -84,8 +84,9 @@ func verdict(ctx context.Context, q *molly.Question, found text.Search) (string,
 		err := text.ListEnd(&b, text.Style{}, found)
 		return b.String(), err
 	}
-	why, err := q.Explained(ctx, found.Verdict)
+	why, err := q.Summarized(ctx, found.Verdict)
 	if err == nil {
+		document.Cause = wire.NewCause(why.Summary)
 		err = text.Verdict(&b, text.Style{}, q.Subject(), found, why)
 	}
 	return b.String(), err

@@ -64,17 +64,19 @@ func (f *filler) execution(run sample.Run) (x Execution, err error) {
 // mostViolations is how many violations of an execution are explained.
 const mostViolations = 8
 
+// timelineLines bounds the summary of the first violation.
+const timelineLines = 20
+
 // violations says what is violated, and what took it away.
 func violations(p *datalog.Program, list []verify.Violation, graph *provenance.Graph) []string {
 	var taught []string
-	reason := graph.Reason()
 	for i, v := range list {
 		if i == mostViolations {
 			return append(taught, "and "+numeral.Count(len(list)-i, "tuple")+" more")
 		}
 		text := v.Describe(p)
-		for line := range strings.Lines(reason.Because(reason.RootsOf(i, len(list)))) {
-			text += "\n" + strings.TrimSpace(line)
+		if s := graph.Summary; i == 0 && s != nil {
+			text += strings.TrimRight("\n"+s.DescribeConflict()+"\n"+s.Timeline(timelineLines), "\n")
 		}
 		taught = append(taught, text)
 	}

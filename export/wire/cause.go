@@ -1,0 +1,116 @@
+package wire
+
+import (
+	"molly/datalog"
+	"molly/failure"
+	"molly/provenance"
+)
+
+// Cause summarizes how a run comes to its first violation. Tuples are Dedalus text, in which _
+// matches any value.
+type Cause struct {
+	Conflict  []CauseTuple    `json:"conflict"`            // the tuples that together violate the invariant
+	Invariant *Position       `json:"invariant,omitempty"` // the rule that reads them
+	Steps     []CauseStep     `json:"steps"`               // the steps that lead to the conflict, in time order
+	Omitted   int             `json:"omitted,omitempty"`   // the number of steps cut from a very long history
+	Redundant *failure.Faults `json:"redundant,omitempty"` // faults without which the violation still occurs
+	Batches   []CauseBatch    `json:"batches,omitempty"`   // messages of a FIFO link that arrive in one round
+}
+
+// CauseTuple is a tuple that is present or absent at a time.
+type CauseTuple struct {
+	Tuple string `json:"tuple"` // the tuple or pattern
+	Time  int    `json:"time"`  // the time; 0 for crash and outage
+	Holds bool   `json:"holds"` // whether it holds in the run
+}
+
+// CauseStep is a state change, message or fault that contributes to a violation.
+type CauseStep struct {
+	// fact, input, derived, sent, expired, blocked, lost, delayed, duplicated or fault
+	Kind      string    `json:"kind"`
+	Node      string    `json:"node,omitempty"`       // the node at which it happens
+	Time      int       `json:"time"`                 // the time at which it happens
+	Tuple     string    `json:"tuple,omitempty"`      // the tuple or pattern
+	TupleTime int       `json:"tuple_time,omitempty"` // the time at which the tuple holds or arrives, or would
+	Position  *Position `json:"position,omitempty"`   // the rule, fact or input
+	KeptBy    *Position `json:"kept_by,omitempty"`    // the rule that persists the tuple
+	// the rule's premises; for a blocked or expired step, those that fail
+	Premises    []string        `json:"premises,omitempty"`
+	Conflicting bool            `json:"conflicting,omitempty"` // whether the tuple is part of the conflict
+	Rank        int             `json:"rank"`                  // order of importance; 0 is essential
+	Faults      *failure.Faults `json:"faults,omitempty"`      // the faults that act here
+	Erased      []string        `json:"erased,omitempty"`      // unstable tuples that an outage erases
+	// the causal chain from the first fault to the violation; each differs in the run without it
+	Effects []CauseTuple `json:"effects,omitempty"`
+}
+
+// CauseBatch is two messages sent in order on a FIFO link that arrive in the same round.
+type CauseBatch struct {
+	From    string   `json:"from"`    // the sender
+	To      string   `json:"to"`      // the receiver
+	Tuples  []string `json:"tuples"`  // the two messages
+	Sent    []int    `json:"sent"`    // their times of sending
+	Arrives int      `json:"arrives"` // the time at which both arrive
+}
+
+// NewCause converts a summary, which may be nil.
+func NewCause(s *provenance.Summary) *Cause {
+	if s == nil {
+		return nil
+	}
+	c := causeEncoder{s}
+	out := &Cause{
+		Conflict: c.claims(s.Conflict), Invariant: c.rule(s.Invariant), Steps: []CauseStep{}, Omitted: s.Omitted,
+	}
+	if len(s.Redundant) > 0 {
+		out.Redundant = faults(s.Redundant)
+	}
+	for _, step := range s.Steps {
+		out.Steps = append(out.Steps, c.step(step))
+	}
+	for _, b := range s.Batches {
+		out.Batches = append(out.Batches, CauseBatch{
+			From: b.From, To: b.To, Arrives: b.Arrives,
+			Tuples: []string{c.tuple(b.First), c.tuple(b.Second)}, Sent: []int{b.First.Time, b.Second.Time},
+		})
+	}
+	return out
+}
+
+type causeEncoder struct{ *provenance.Summary }
+
+func (c causeEncoder) step(step provenance.Step) CauseStep {
+	out := CauseStep{
+		Kind: string(step.Kind), Node: step.Node, Time: step.Time,
+		Position: newPosition(c.Position(step)), KeptBy: c.rule(step.KeptBy), Premises: step.Premises,
+		Conflicting: step.Conflicting, Rank: step.Rank, Effects: c.claims(step.Effects),
+	}
+	if step.Kind != provenance.StepFault {
+		out.Tuple, out.TupleTime = c.tuple(step.Tuple), step.Tuple.Time
+	}
+	if len(step.Faults) > 0 {
+		out.Faults = faults(step.Faults)
+	}
+	for _, f := range step.Erased {
+		out.Erased = append(out.Erased, c.tuple(f))
+	}
+	return out
+}
+
+func (c causeEncoder) tuple(f datalog.Fact) string {
+	return datalog.FormatTuple(c.Program.Relations[f.Relation].Name, f.Args)
+}
+
+func (c causeEncoder) rule(id int) *Position {
+	if id == provenance.NoRuleID {
+		return nil
+	}
+	return newPosition(c.Program.Rule(id).Pos)
+}
+
+func (c causeEncoder) claims(list []provenance.Claim) (out []CauseTuple) {
+	for _, claim := range list {
+		out = append(out, CauseTuple{c.tuple(claim.Fact), claim.Time, claim.Holds})
+	}
+	return out
+}

@@ -1,0 +1,194 @@
+package provenance_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"reflect"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"molly/datalog"
+	"molly/eval"
+	"molly/failure"
+	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
+	"molly/provenance"
+)
+
+func holdsIn(run *eval.Run, f datalog.Fact) bool {
+	return len(provenance.Goal{Fact: f}.Matches(run)) > 0
+}
+
+// Every statement of a summary is true of the run, every effect disappears with its fault, and
+// every fault is either placed or redundant.
+func TestSummariesAreTrue(t *testing.T) {
+	kinds := map[provenance.StepKind]int{}
+	for i := range volume.Of(60, 1500) {
+		n := *seed + uint64(i)
+		w, scenarios := newWideWorld(t, n, randprog.Options{})
+		if w == nil {
+			continue
+		}
+		r := rand.New(rand.NewPCG(n, 34))
+		free := w.run(t, nil)
+		for _, sc := range scenarios[:min(4, len(scenarios))] {
+			run, tried := w.run(t, sc), 0
+			for j, goal := range w.goals(r, 200) {
+				if j > 1 && holdsIn(run, goal.Fact) == holdsIn(free, goal.Fact) || tried > 6 {
+					continue
+				}
+				tried++
+				s, err := provenance.Summarize(t.Context(), run, goal)
+				if err != nil {
+					t.Fatal(err)
+				}
+				errs := w.summaryErrors(t, run, s)
+				if again, _ := provenance.Summarize(t.Context(), run, goal); !reflect.DeepEqual(s, again) {
+					errs = append(errs, "not deterministic")
+				}
+				if text := s.DescribeConflict() + "\n" + s.Timeline(12); len(errs) > 0 {
+					t.Fatalf("seed %d, %v, %v: %q\n%s\n%s", n, w.spec, sc, errs, text, w.source)
+				}
+				for _, step := range s.Steps {
+					kinds[step.Kind]++
+				}
+			}
+		}
+	}
+	if len(kinds) < 10 {
+		t.Errorf("some kinds of steps never occurred: %v", kinds)
+	}
+}
+
+func (w *world) summaryErrors(t *testing.T, run *eval.Run, s *provenance.Summary) (errs []string) {
+	expect := func(what string, in *eval.Run, f datalog.Fact, holds bool) {
+		if holdsIn(in, f) != holds {
+			errs = append(errs, fmt.Sprintf("%s: %s under %v", what, w.program.FormatFact(f), in.Scenario))
+		}
+	}
+	for _, c := range s.Conflict {
+		expect("conflict", run, c.Fact, c.Holds)
+	}
+	for _, c := range s.Changes() {
+		c.Tuple.Time = c.Time
+		expect("change", run, c.Tuple, !c.Lost && !c.Missing)
+	}
+	placed := slices.Concat(s.Redundant, run.Scenario.Inputs())
+	for _, step := range s.Steps {
+		switch step.Kind {
+		case provenance.StepFact, provenance.StepInput, provenance.StepDerived, provenance.StepSent:
+			expect("gained", run, step.Tuple, true)
+		case provenance.StepBlocked:
+			expect("blocked", run, step.Tuple, false)
+		case provenance.StepExpired:
+			expect("expired", run, step.Tuple, false)
+			step.Tuple.Time--
+			expect("before expiry", run, step.Tuple, true)
+		case provenance.StepLost, provenance.StepDelayed, provenance.StepDuplicated:
+			if !slices.ContainsFunc(run.Messages(), func(m eval.Message) bool {
+				return m.Sent == step.Time && m.From.Text() == step.Node && slices.Equal(m.Args, step.Tuple.Args)
+			}) {
+				errs = append(errs, "never sent: "+w.program.FormatFact(step.Tuple))
+			}
+		}
+		for _, f := range step.Erased {
+			if slices.Contains(w.program.Stable, f.Relation) {
+				errs = append(errs, "stable but erased: "+w.program.FormatFact(f))
+			}
+		}
+		placed = append(placed, step.Faults...)
+		if len(step.Effects) == 0 {
+			continue
+		}
+		without := w.run(t, slices.DeleteFunc(slices.Clone(run.Scenario),
+			func(f failure.Fault) bool { return f == step.Faults[0] }))
+		for _, c := range step.Effects {
+			expect("effect", run, c.Fact, c.Holds)
+			if len(s.Redundant) == 0 {
+				expect("effect without the fault", without, c.Fact, !c.Holds)
+			}
+		}
+	}
+	for _, f := range run.Scenario {
+		if !slices.Contains(placed, f) {
+			errs = append(errs, fmt.Sprintf("%v is not mentioned", f))
+		}
+	}
+	return errs
+}
+
+const impossible = ", and cannot under this specification"
+
+var impossibleTuple = regexp.MustCompile(`(\w+\([^()]*\))(?:@([\d…, ]*\d))?(?: does not hold)?(?:, so .* has nothing to persist)?` + impossible)
+
+// No form of an explanation calls a tuple impossible if some execution has it.
+func TestImpossibleTuplesAreImpossible(t *testing.T) {
+	claims := 0
+	for i := range volume.Of(40, 600) {
+		n := *seed + uint64(i)
+		w, scenarios := newWideWorld(t, n, randprog.Options{})
+		if w == nil {
+			continue
+		}
+		var runs []*eval.Run
+		for _, sc := range scenarios[:min(len(scenarios), 30)] {
+			runs = append(runs, w.run(t, sc))
+		}
+		g, err := provenance.Explain(t.Context(), runs[0], w.space, w.goals(rand.New(rand.NewPCG(n, 35)), 8)...)
+		if err != nil {
+			t.Fatal(err)
+		}
+		text, reason := g.Text(provenance.TextOptions{}), g.Reason()
+		for _, lines := range []int{5, 20, 30, 45, 1000} {
+			brief, _ := reason.Brief(lines, provenance.TextOptions{})
+			text += brief
+		}
+		for line := range strings.Lines(text) {
+			if !strings.Contains(line, impossible) {
+				continue
+			}
+			m := impossibleTuple.FindStringSubmatch(line)
+			if m == nil {
+				t.Fatalf("seed %d: cannot parse %q", n, line)
+			}
+			for _, tuple := range expandTimes(m[1], m[2]) {
+				goal, err := provenance.ParseGoal(w.program, w.spec.EOT, tuple)
+				if err != nil {
+					t.Fatalf("seed %d: %q: %v", n, line, err)
+				}
+				claims++
+				if count(&w.space.Lineage, &provenance.Node{Goal: goal}) > 0 ||
+					slices.ContainsFunc(runs, func(run *eval.Run) bool { return holdsIn(run, goal.Fact) }) {
+					t.Fatalf("seed %d: %s can hold: %s\n%s", n, tuple, line, w.source)
+				}
+			}
+		}
+	}
+	if claims < 50 {
+		t.Errorf("only %d claims were checked", claims)
+	}
+}
+
+// expandTimes lists a tuple at each of some times, such as "1, 3…5". A crash has its times as
+// the last column.
+func expandTimes(tuple, times string) (list []string) {
+	prefix, suffix := tuple+"@", ""
+	if columns := strings.SplitN(tuple, ", ", 3); strings.HasPrefix(tuple, "crash(") && columns[2] != "_)" {
+		prefix, suffix, times = columns[0]+", "+columns[1]+", ", ")", strings.TrimSuffix(columns[2], ")")
+	}
+	if times == "" {
+		return []string{tuple}
+	}
+	for span := range strings.SplitSeq(times, ", ") {
+		from, to, _ := strings.Cut(span, "…")
+		first, _ := strconv.Atoi(from)
+		last, _ := strconv.Atoi(to)
+		for time := first; time <= max(first, last); time++ {
+			list = append(list, prefix+strconv.Itoa(time)+suffix)
+		}
+	}
+	return list
+}

@@ -1,0 +1,241 @@
+package molly_test
+
+import (
+	"flag"
+	"fmt"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"molly"
+	"molly/eval"
+	"molly/export/text"
+	"molly/internal/dev/volume"
+	"molly/protocols"
+)
+
+var baseline = flag.String("baseline", "", "score this molly binary on the protocol mutants as well")
+
+// Certified protocols and their failure models. Summaries were developed against the tuning set.
+// Do not adjust them to fit the held-out set, which consists of other protocols.
+var mutantSets = []struct {
+	name      string
+	protocols []string
+}{
+	{"tuning", []string{
+		"delivery/ack eot=8 eff=5 crashes=1 restarts=1 nodes=a,b,c",
+		"delivery/counter-once eot=8 eff=4 crashes=0 twice=yes nodes=a,b,s",
+		"agreement/paxos-stable eot=10 eff=9 crashes=1 restarts=1 nodes=a,b,c",
+		"commit/2pc-ctp eot=8 eff=5 crashes=0 nodes=C,a,b,d",
+		"replication/primary-backup eot=10 eff=5 crashes=0 nodes=a,b,u",
+		"replication/kafka-fixed eot=6 eff=4 crashes=1 nodes=a,b,c,z,u",
+		"replication/abd-atomic eot=10 eff=6 crashes=0 nodes=a,b,c",
+	}},
+	{"held-out", []string{
+		"delivery/alternating-bit eot=12 eff=5 crashes=0 nodes=a,b",
+		"agreement/raft-stable eot=10 eff=9 crashes=1 restarts=1 nodes=a,b,c",
+		"agreement/bully eot=10 eff=9 crashes=1 nodes=a,b,c",
+		"commit/3pc eot=9 eff=0 crashes=1 nodes=C,a,b,d",
+		"replication/chain eot=9 eff=0 crashes=1 nodes=a,b,c,m,u",
+		"replication/flux eot=12 eff=11 crashes=1 nodes=s,p,q,d",
+		"replication/lease-fenced eot=14 eff=8 crashes=0 delay=6 nodes=c,d,g,s",
+	}},
+}
+
+// mutant replaces one line of a protocol.
+type mutant struct {
+	file     string
+	line     int
+	text     string
+	relation string
+	forgets  bool // it removes the relation's persistence or stability
+}
+
+var (
+	premisePattern = regexp.MustCompile(`(?:\([^()]*\)|[^,;])+`)
+	ruleEdits      = [][2]string{
+		{" > ", " >= "}, {" >= ", " > "}, {" < ", " <= "}, {" <= ", " < "}, {" > ", " < "}, {" < ", " > "},
+		{" != ", " == "}, {"max<", "min<"}, {"min<", "max<"}, {" + 1", ""}, {" + 1", " + 2"},
+		{"2 * ", "4 * "}, {"notin ", ""}, {`"abort"`, `"commit"`}, {`"commit"`, `"abort"`},
+	}
+)
+
+// mutantsOf edits each one-line rule of a protocol, but not its invariant: it drops a premise,
+// changes an operator or constant, or removes persistence or stability.
+func mutantsOf(program *molly.Program, files fstest.MapFS) (list []mutant) {
+	p := program.Datalog()
+	observed := eval.Observed(p)
+	for _, rule := range p.Rules {
+		m := mutant{file: rule.Pos.File, line: rule.Pos.Line, relation: p.Relations[rule.Head.Relation].Name}
+		line, _, whole := strings.Cut(strings.Split(string(files[m.file].Data), "\n")[m.line-1], ";")
+		head, body, isRule := strings.Cut(line, " :- ")
+		if !whole || !isRule || observed[rule.Head.Relation] {
+			continue
+		}
+		if head == body+"@next" {
+			m.forgets = true
+			list = append(list, m)
+			continue
+		}
+		premises := premisePattern.FindAllString(body, -1)
+		for i := range premises {
+			m.text = head + " :- " + strings.Join(slices.Delete(slices.Clone(premises), i, i+1), ",") + ";"
+			list = append(list, m)
+		}
+		for _, edit := range ruleEdits {
+			if strings.Contains(line, edit[0]) {
+				m.text = strings.Replace(line, edit[0], edit[1], 1) + ";"
+				list = append(list, m)
+			}
+		}
+	}
+	for queue := []string{"main.ded"}; len(queue) > 0; queue = queue[1:] {
+		for i, line := range strings.Split(string(files[queue[0]].Data), "\n") {
+			line, _, _ = strings.Cut(line, ";")
+			if included, ok := strings.CutPrefix(line, "include "); ok {
+				queue = append(queue, strings.Trim(included, `"`))
+			} else if declared, ok := strings.CutPrefix(line, "stable "); ok {
+				names := strings.Split(declared, ", ")
+				for j, name := range names {
+					rest := strings.Join(slices.Delete(slices.Clone(names), j, j+1), ", ")
+					list = append(list, mutant{queue[0], i + 1, strings.TrimPrefix("stable "+rest+";", "stable ;"), name, true})
+				}
+			}
+		}
+	}
+	return list
+}
+
+// shownIn reports whether an output cites the changed line, or reports the state as lost.
+func (m mutant) shownIn(output string) bool {
+	file := regexp.QuoteMeta(m.file)
+	pattern := fmt.Sprintf(`\b%s(:\d+, kept by )?:%d\b`, file, m.line)
+	if m.forgets {
+		pattern = fmt.Sprintf(`loses %s\(|without .*\b%[1]s\(.*\(not stable\)`, m.relation)
+	} else if strings.Contains(output, "is a line of "+m.file) {
+		pattern = fmt.Sprintf(`(\[|kept by ):%d\b`, m.line)
+	}
+	return regexp.MustCompile(pattern).MatchString(output)
+}
+
+type mutantScore struct{ total, shown, named int }
+
+func (s *mutantScore) add(m mutant, output string) (shown bool) {
+	short := strings.Count(output, "\n") <= 40
+	s.total++
+	if short && regexp.MustCompile(`\b`+m.relation+`\b`).MatchString(output) {
+		s.named++
+	}
+	if shown = short && m.shownIn(output); shown {
+		s.shown++
+	}
+	return shown
+}
+
+func (s mutantScore) String() string {
+	return fmt.Sprintf("of %d mutants, %d are shown in 40 lines; %d have their relation named", s.total, s.shown, s.named)
+}
+
+// protocolFiles copies a protocol's directory and adds a main.ded with the failure model.
+func protocolFiles(t *testing.T, protocol string) fstest.MapFS {
+	name, model, _ := strings.Cut(protocol, " ")
+	files := fstest.MapFS{"main.ded": {Data: fmt.Appendf(nil, "// molly: %s\ninclude %q;\n", model, path.Base(name)+".ded")}}
+	names, err := fs.Glob(protocols.Library(), path.Dir(name)+"/*.ded")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, file := range names {
+		source, _ := protocols.Text(file)
+		files[path.Base(file)] = &fstest.MapFile{Data: []byte(source)}
+	}
+	return files
+}
+
+// counterexampleText returns the output of molly verify, or "" if the program is certified.
+func counterexampleText(t *testing.T, p *molly.Program) string {
+	q, err := p.Question(molly.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	v, err := q.Verify(t.Context(), molly.Search{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(v.Findings) == 0 {
+		return ""
+	}
+	why, err := q.Summarized(t.Context(), v)
+	var b strings.Builder
+	if err == nil {
+		err = text.Verdict(&b, text.Style{}, q.Subject(), text.Search{Verdict: v}, why)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return b.String()
+}
+
+func baselineText(t *testing.T, files fs.FS) string {
+	command := exec.CommandContext(t.Context(), *baseline, "verify", "main.ded")
+	command.Dir = t.TempDir()
+	if err := os.CopyFS(command.Dir, files); err != nil {
+		t.Fatal(err)
+	}
+	output, err := command.Output()
+	if command.ProcessState.ExitCode() != 1 {
+		t.Fatalf("the baseline found no counterexample: %v", err)
+	}
+	return string(output)
+}
+
+func TestSummariesShowMutants(t *testing.T) {
+	if volume.Reduced() {
+		t.Skip("set MOLLY_LONG=1 to verify several hundred protocol mutants")
+	}
+	seen := map[mutant]bool{} // a mutant of a shared file counts for the first protocol it breaks
+	for _, set := range mutantSets {
+		t.Run(set.name, func(t *testing.T) {
+			var score, baselineScore mutantScore
+			for _, protocol := range set.protocols {
+				files := protocolFiles(t, protocol)
+				original, err := molly.LoadFS(t.Context(), files, "main.ded")
+				if err != nil || counterexampleText(t, original) != "" {
+					t.Fatalf("%s is not certified: %v", protocol, err)
+				}
+				for _, m := range mutantsOf(original, files) {
+					files := protocolFiles(t, protocol)
+					lines := strings.Split(string(files[m.file].Data), "\n")
+					lines[m.line-1] = m.text
+					files[m.file].Data = []byte(strings.Join(lines, "\n"))
+					p, err := molly.LoadFS(t.Context(), files, "main.ded")
+					if err != nil || seen[m] {
+						continue // many edits leave a variable unbound
+					}
+					output := counterexampleText(t, p)
+					if seen[m] = output != ""; !seen[m] {
+						continue
+					}
+					if !score.add(m, output) {
+						t.Logf("missed in %s: %+v\n%s", protocol, m, output)
+					}
+					if *baseline != "" {
+						baselineScore.add(m, baselineText(t, files))
+					}
+				}
+			}
+			t.Log(score)
+			if *baseline != "" {
+				t.Log("baseline:", baselineScore)
+			}
+			if score.total < 50 || score.shown*10 < score.total*9 {
+				t.Errorf("want at least 50 mutants and 90%% shown")
+			}
+		})
+	}
+}
