@@ -111,7 +111,7 @@ func Summarize(ctx context.Context, run *eval.Run, violated ...Goal) (*Summary, 
 	if err := context.Cause(ctx); err != nil {
 		return nil, err
 	}
-	s.rankSteps()
+	s.rankSteps(violated[0].Fact)
 	s.out.Batches = batches(run)
 	return s.out, nil
 }

@@ -19,6 +19,8 @@ const (
 	// prefers the round in which a rule had its inputs and rejected them.
 	expiryCost = 1.5
 	ageCost    = 1.0 / 1024
+	// A premise that is absent for no visible reason is a last resort.
+	unexplainedCost = 8
 )
 
 // lastHeld finds the latest earlier fact that matches a pattern.
@@ -61,19 +63,24 @@ func (s *summarizer) expired(pattern datalog.Fact) *event {
 			s.blame(e, failed[0], s.expired)
 		}
 	}
-	if d, ok := s.derive(f); ok && e.Rule == NoRuleID && d.rule.Timing == datalog.Deductive {
-		s.viewExpired(e, d)
+	if d, ok := s.derive(f); ok && e.Rule == NoRuleID {
+		s.notRederived(e, d)
 	}
 	s.byKey[key] = s.record(e)
 	return e
 }
 
-// viewExpired explains why a deductive derivation of the previous round no longer applies.
-func (s *summarizer) viewExpired(e *event, d derivation) {
-	e.Rule = d.rule.ID
+// notRederived explains why the last derivation of an expired tuple did not repeat.
+func (s *summarizer) notRederived(e *event, d derivation) {
+	message := d.rule.Timing == datalog.Asynchronous // it lasts one round, whatever its sender does
+	if !message && !s.holdsOver(d.rule) {
+		e.Rule = d.rule.ID
+	}
 	for _, in := range s.deciding(d) {
-		for _, o := range s.obstacles(s.run, in, e.Time) {
-			e.Premises = []string{s.program.FormatLiteral(eval.Shown(in.rule, in.vars), in.rule.Body[o.literal])}
+		for _, o := range s.obstacles(s.run, in, in.Time+1) {
+			if !message {
+				e.Premises = []string{s.literalText(in.rule, in.vars, o.literal)}
+			}
 			if o.Holds {
 				e.causes = append(e.causes, s.gained(s.find(o.Fact)[0]))
 			} else {
@@ -82,7 +89,7 @@ func (s *summarizer) viewExpired(e *event, d derivation) {
 			return
 		}
 	}
-	if now, ok := s.instead(d.rule, e.Time, e.Tuple.Args); ok {
+	if now, ok := s.instead(d.rule, e.Time, e.Tuple.Args); ok && d.rule.Timing == datalog.Deductive {
 		e.causes = append(e.causes, s.gained(now))
 	}
 }
@@ -213,12 +220,52 @@ func (s *summarizer) attemptCost(a attempt) float64 {
 			continue
 		}
 		least := math.Inf(1)
-		for _, below := range s.nearestMisses(pattern) {
-			least = min(least, below.cost)
+		if len(a.failures) == 1 && s.plausible(a, pattern) {
+			least = unexplainedCost
+		}
+		if s.holdsLater(pattern) {
+			least *= 2
+		} else {
+			for _, below := range s.nearestMisses(pattern) {
+				least = min(least, below.cost)
+			}
 		}
 		cost += least
 	}
 	return cost
+}
+
+// plausible reports whether an attempt got under way, and lacks a premise that rules derive.
+func (s *summarizer) plausible(a attempt, missing datalog.Fact) bool {
+	if s.static[missing.Relation] || len(s.rulesOf(missing.Relation)) == 0 {
+		return false
+	}
+	_, stuck := s.counter(missing)
+	return stuck || slices.ContainsFunc(a.rule.Body, func(l datalog.Literal) bool {
+		return l.Kind == datalog.Positive && len(s.find(atomAt(&l.Atom, a.vars, a.time))) > 0
+	})
+}
+
+func (s *summarizer) holdsLater(pattern datalog.Fact) bool {
+	for t := pattern.Time + 1; t <= s.run.EOT(); t++ {
+		if len(s.find(atTime(pattern, t))) > 0 {
+			return true
+		}
+	}
+	return false
+}
+
+// counter finds state that matches a pattern except for the number in its last column.
+func (s *summarizer) counter(pattern datalog.Fact) (eval.FactID, bool) {
+	last := len(pattern.Args) - 1
+	if last < 1 || !s.state[pattern.Relation] || pattern.Args[last].Type() == datalog.Text {
+		return 0, false
+	}
+	pattern.Args = append(pattern.Args[:last:last], datalog.Value{})
+	if found := s.find(pattern); len(found) > 0 {
+		return found[0], true
+	}
+	return 0, false
 }
 
 // otherValue finds the value that an aggregate has instead of the wanted one.
@@ -238,7 +285,7 @@ func (s *summarizer) otherValue(pattern datalog.Fact) (eval.FactID, bool) {
 func (s *summarizer) explainMissing() {
 	for _, c := range s.out.Conflict {
 		if !c.Holds {
-			s.roots = append(s.roots, s.underived(c.Fact))
+			s.misses = append(s.misses, s.underived(c.Fact))
 		}
 	}
 }
@@ -250,6 +297,12 @@ func (s *summarizer) underived(pattern datalog.Fact) *event {
 	}
 	if e := s.expired(pattern); e != nil {
 		return e
+	}
+	if f, ok := s.counter(pattern); ok && len(s.nearestMisses(pattern)) == 0 {
+		return s.gained(f)
+	}
+	if s.holdsLater(pattern) {
+		return nil
 	}
 	all := &event{} // joins the rules and is not a step
 	for _, a := range s.nearestMisses(pattern) {
@@ -266,6 +319,17 @@ func (s *summarizer) underived(pattern datalog.Fact) *event {
 			e.Node = at.Text()
 		}
 		s.blame(e, a, s.underived)
+		for _, cause := range e.causes { // a rule runs where its premises are
+			if e.Node == "" && cause != nil {
+				e.Node = cause.Node
+				if cause.Kind == StepSent || len(cause.Faults) > 0 {
+					e.Node = locationOf(cause.Tuple)
+				}
+			}
+		}
+		if a.rule.Timing != datalog.Asynchronous {
+			all.Node = e.Node
+		}
 		all.causes = append(all.causes, s.record(e))
 	}
 	return all
@@ -275,7 +339,14 @@ func (s *summarizer) underived(pattern datalog.Fact) *event {
 func (s *summarizer) blame(e *event, a attempt, absent func(datalog.Fact) *event) {
 	e.Rule = a.rule.ID
 	for _, f := range a.failures {
-		e.Premises = append(e.Premises, f.text)
+		text := f.text
+		if f.kind == Missing || f.kind == Holds {
+			text = s.literalText(a.rule, a.vars, f.premise)
+		}
+		if f.kind == Missing && s.holdsLater(atomAt(&a.rule.Body[f.premise].Atom, a.vars, a.time)) {
+			text += " (too late)"
+		}
+		e.Premises = append(e.Premises, text)
 	}
 	for _, f := range slices.Concat(s.blockers(a), s.satisfied(a)) {
 		e.causes = append(e.causes, s.gained(f))

@@ -18,13 +18,14 @@ type summarizer struct {
 	state  []bool // by relation: an @next rule derives it
 
 	events   []*event // causes before their effects
-	roots    []*event
+	roots    []*event // the conflict and the faults
+	misses   []*event // why the absent tuples of the conflict were not derived
 	byKey    map[string]*event
 	byFact   map[eval.FactID]*event
 	carried  map[eval.FactID]bool
 	unfolded map[eval.FactID]bool
 	attempts map[string][]attempt
-	reported map[int]bool // rules that have a blocked step
+	reported map[int]bool // rules that have a blocked or configuration step
 }
 
 // event is a step with the information needed to rank it.
@@ -33,7 +34,7 @@ type event struct {
 	causes   []*event // may contain nil
 	affected bool     // it does not occur without one of the faults
 	initial  bool     // it follows from configuration alone
-	depth    int      // distance from a root, starting at 1
+	depth    int      // see measureDepths
 }
 
 func newSummarizer(ctx context.Context, run *eval.Run) *summarizer {
@@ -101,15 +102,18 @@ func (s *summarizer) record(e *event) *event {
 }
 
 // gained records how a fact came to hold, and returns that event. It returns nil for
-// configuration and built-in relations.
+// built-in relations and most configuration.
 func (s *summarizer) gained(f eval.FactID) *event {
 	if e, known := s.byFact[f]; known || s.ctx.Err() != nil {
 		return e
 	}
 	s.byFact[f] = nil
 	fact := s.run.Fact(f)
-	if s.static[fact.Relation] || s.program.BuiltIn(fact.Relation) {
+	if s.program.BuiltIn(fact.Relation) {
 		return nil
+	}
+	if s.static[fact.Relation] {
+		return s.configured(fact)
 	}
 	var e *event
 	switch d, derived := s.derive(f); {
@@ -136,6 +140,18 @@ func (s *summarizer) gained(f eval.FactID) *event {
 	}
 	s.byFact[f] = e
 	return e
+}
+
+// configured records one use of each rule that derives configuration, such as a quorum size.
+func (s *summarizer) configured(fact datalog.Fact) *event {
+	fact.Time = 1
+	for _, f := range s.find(fact) {
+		if d, ok := s.derive(f); ok && !s.watched[fact.Relation] && !s.reported[d.rule.ID] {
+			s.reported[d.rule.ID] = true
+			return s.derived(fact, d)
+		}
+	}
+	return nil
 }
 
 // unchanged reports whether a fact merely continues from the previous round. A message that
@@ -229,7 +245,7 @@ func (s *summarizer) causesOf(source *eval.Run, in instantiation) (causes []*eve
 		}
 	}
 	for i := range in.rule.Body {
-		if l := &in.rule.Body[i]; l.Kind == datalog.Negative && s.state[l.Atom.Relation] {
+		if l := &in.rule.Body[i]; l.Kind == datalog.Negative && l.Atom.At <= in.Time {
 			causes = append(causes, s.expired(atomAt(&l.Atom, in.vars, in.Time)))
 		}
 	}
@@ -237,13 +253,26 @@ func (s *summarizer) causesOf(source *eval.Run, in instantiation) (causes []*eve
 }
 
 func (s *summarizer) premiseTexts(source *eval.Run, in instantiation) (texts []string) {
-	shown, premises := eval.Shown(in.rule, in.vars), in.Premises
-	for _, l := range in.rule.Body {
+	premises := in.Premises
+	for i, l := range in.rule.Body {
 		if l.Kind == datalog.Positive {
 			texts, premises = append(texts, s.out.tuple(source.Fact(premises[0]))), premises[1:]
 		} else {
-			texts = append(texts, s.program.FormatLiteral(shown, l))
+			texts = append(texts, s.literalText(in.rule, in.vars, i))
 		}
 	}
 	return texts
+}
+
+// literalText formats a premise with values for its variables, or _ for unbound ones.
+func (s *summarizer) literalText(rule *datalog.Rule, vars []datalog.Value, literal int) string {
+	l := rule.Body[literal]
+	if l.Kind == datalog.Comparison || l.Atom.At > 0 {
+		return s.program.FormatLiteral(eval.Shown(rule, vars), l)
+	}
+	text := s.out.tuple(atomAt(&l.Atom, vars, 0))
+	if l.Kind == datalog.Negative {
+		return "notin " + text
+	}
+	return text
 }

@@ -20,7 +20,9 @@ const (
 )
 
 // rankSteps turns the events into the summary's steps.
-func (s *summarizer) rankSteps() {
+func (s *summarizer) rankSteps(violated datalog.Fact) {
+	// If faults make a never rule fire, what happened matters more than what did not.
+	unsafe := violated.Relation == s.program.Never && s.run.Scenario.Size() > 0
 	s.measureDepths()
 	slices.SortStableFunc(s.events, func(a, b *event) int {
 		return cmp.Or(cmp.Compare(a.Time, b.Time), trueFirst(a.Node != "", b.Node != ""),
@@ -43,7 +45,7 @@ func (s *summarizer) rankSteps() {
 		switch u := (use{e.Rule, e.Tuple.Relation, e.Kind}); {
 		case e.essential():
 			class[e], used[u] = classEssential, true
-		case e.initial || e.Kind == StepFact:
+		case e.initial, e.Kind == StepFact, e.Kind == StepBlocked && unsafe:
 			class[e] = classDetail
 		case e.Kind == StepInput || !used[u]:
 			class[e], used[u] = classDistinct, true
@@ -79,12 +81,33 @@ func trueFirst(a, b bool) int {
 	return 1
 }
 
+// measureDepths finds each event's distance from the violation. Steps within one node and round
+// are close together, so that a decision is shown along with the conditions that allowed it.
 func (s *summarizer) measureDepths() {
-	for queue := []*event{{causes: s.roots}}; len(queue) > 0; queue = queue[1:] {
-		for _, cause := range queue[0].causes {
-			if cause != nil && cause.depth == 0 {
-				cause.depth = queue[0].depth + 1
-				queue = append(queue, cause)
+	const hop = 4
+	var queue []*event
+	reach := func(e *event, depth int) {
+		if e != nil && (e.depth == 0 || depth < e.depth) {
+			e.depth, queue = depth, append(queue, e)
+		}
+	}
+	for _, e := range s.roots {
+		if e.Conflicting {
+			reach(e, 1)
+		} else {
+			reach(e, hop)
+		}
+	}
+	for _, e := range s.misses {
+		reach(e, 1)
+	}
+	for ; len(queue) > 0; queue = queue[1:] {
+		e := queue[0]
+		for _, cause := range e.causes {
+			if cause != nil && (e.Kind == "" || cause.Node == e.Node && cause.Time == e.Time) {
+				reach(cause, e.depth+1)
+			} else {
+				reach(cause, e.depth+hop)
 			}
 		}
 	}

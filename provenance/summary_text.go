@@ -55,27 +55,31 @@ func (s *Summary) DescribeConflict() string {
 // lines, and those of least importance are left out. Steps of rank 0 are always printed.
 func (s *Summary) Timeline(lines int) string {
 	t := newTimeline(s)
-	rank := 0
-	for _, step := range s.Steps {
-		rank = max(rank, step.Rank)
+	fits := func() bool { return strings.Count(t.print(), "\n") <= lines }
+	if fits() {
+		return t.print()
 	}
-	text := t.print(rank)
 	t.compact, t.mainFile = true, t.commonestFile()
-	for ; rank >= 0 && strings.Count(text, "\n") > lines; rank-- {
-		text = t.print(rank)
+	for _, step := range s.Steps {
+		t.hidden[step.Rank] = step.Rank > 0
 	}
-	return text
+	for rank := 1; t.hidden[rank]; rank++ {
+		t.hidden[rank] = false
+		t.hidden[rank] = !fits()
+	}
+	return t.print()
 }
 
 type timeline struct {
 	*Summary
 	compact  bool
+	hidden   map[int]bool      // by rank
 	mainFile string            // cited by line number alone
 	paths    map[string]string // by base name; empty if the name is ambiguous
 }
 
 func newTimeline(s *Summary) *timeline {
-	t := &timeline{Summary: s, paths: map[string]string{}}
+	t := &timeline{Summary: s, hidden: map[int]bool{}, paths: map[string]string{}}
 	for _, r := range s.Program.Rules {
 		base := filepath.Base(r.Pos.File)
 		if path, known := t.paths[base]; !known {
@@ -107,9 +111,8 @@ func (t *timeline) commonestFile() (file string) {
 	return file
 }
 
-// print prints the steps up to a rank.
-func (t *timeline) print(rank int) string {
-	steps := slices.DeleteFunc(slices.Clone(t.Steps), func(s Step) bool { return s.Rank > rank })
+func (t *timeline) print() string {
+	steps := slices.DeleteFunc(slices.Clone(t.Steps), func(s Step) bool { return t.hidden[s.Rank] })
 	timeWidth, nodeWidth := 0, 0
 	for _, step := range steps {
 		timeWidth = max(timeWidth, len(fmt.Sprint(step.Time)))
@@ -205,6 +208,9 @@ func (t *timeline) describe(step Step) string {
 		return t.describeFault(step) + t.effects(step)
 	}
 	text, premises := t.tuple(step.Tuple), listOf(step.Premises, mostListed)
+	if len(step.Faults) > 0 {
+		text += " to " + locationOf(step.Tuple)
+	}
 	switch step.Kind {
 	case StepFact, StepInput:
 		text = string(step.Kind) + " " + text
@@ -254,7 +260,7 @@ func lossDetail(faults []failure.Fault) string {
 	for _, f := range faults[1:] {
 		times = append(times, f.Time)
 	}
-	return " (likewise at " + timeRanges(times, "…") + ")"
+	return " (also at " + timeRanges(times, "…") + ")"
 }
 
 func (t *timeline) describeFault(step Step) string {
@@ -296,7 +302,7 @@ func (t *timeline) effects(step Step) string {
 	var parts []string
 	for _, c := range chain[max(turn-1, 0):min(turn+1, len(chain))] {
 		switch {
-		case covers(c.Fact, step.Tuple), len(step.Erased) > 0 && covers(c.Fact, step.Erased[0]):
+		case covers(c.Fact, step.Tuple), len(step.Erased) > 0 && !c.Holds && c.Relation == step.Erased[0].Relation:
 		case c.Holds:
 			parts = append(parts, p.FormatFact(c.Fact))
 		default:

@@ -56,7 +56,7 @@ func (p *printer) finding(s Subject, f verify.Finding, why Explained) {
 	isInput := func(f failure.Fault) bool { return f.Kind == failure.Input }
 	faults := p.faults(slices.DeleteFunc(slices.Clone(f.Scenario), isInput))
 	section("Faults", cmp.Or(strings.Join(faults, "\n"), "none")+"\n")
-	section("Inputs", inputs(f.Scenario))
+	section("Inputs", inputLines(f.Scenario))
 	title, violated := "Violated", violations(s, f.Violated, why.Summary)
 	if s.Program.Never == datalog.NoRelation {
 		title = fmt.Sprintf("Violated at time %d", s.Spec.EOT)
@@ -80,8 +80,8 @@ func (p *printer) finding(s Subject, f verify.Finding, why Explained) {
 	section("To reproduce", s.Command("run", f.Scenario)+"\n"+s.Command("explain", f.Scenario)+"\n")
 }
 
-// inputs lists the inputs of a scenario in time order, several to a line.
-func inputs(sc failure.Scenario) string {
+// inputLines lists the inputs of a scenario in time order, several to a line.
+func inputLines(sc failure.Scenario) string {
 	var lines []string
 	for _, in := range sc.Of(failure.Input) {
 		item := fmt.Sprintf("%s at time %d", in.Node, in.Time)
