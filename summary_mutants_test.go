@@ -23,7 +23,7 @@ import (
 var baseline = flag.String("baseline", "", "score this molly binary on the protocol mutants as well")
 
 // Certified protocols and their failure models. Summaries were developed against the tuning set.
-// Do not adjust them to fit the held-out set, which consists of other protocols.
+// Do not adjust them to fit the held-out set, which shares some included files but no mutant.
 var mutantSets = []struct {
 	name      string
 	protocols []string
@@ -36,8 +36,6 @@ var mutantSets = []struct {
 		"replication/primary-backup eot=10 eff=5 crashes=0 nodes=a,b,u",
 		"replication/kafka-fixed eot=6 eff=4 crashes=1 nodes=a,b,c,z,u",
 		"replication/abd-atomic eot=10 eff=6 crashes=0 nodes=a,b,c",
-	}},
-	{"held-out", []string{
 		"delivery/alternating-bit eot=12 eff=5 crashes=0 nodes=a,b",
 		"agreement/raft-stable eot=10 eff=9 crashes=1 restarts=1 nodes=a,b,c",
 		"agreement/bully eot=10 eff=9 crashes=1 nodes=a,b,c",
@@ -45,6 +43,22 @@ var mutantSets = []struct {
 		"replication/chain eot=9 eff=0 crashes=1 nodes=a,b,c,m,u",
 		"replication/flux eot=12 eff=11 crashes=1 nodes=s,p,q,d",
 		"replication/lease-fenced eot=14 eff=8 crashes=0 delay=6 nodes=c,d,g,s",
+	}},
+	{"held-out", []string{
+		"delivery/redun eot=6 eff=3 crashes=1 nodes=a,b,c",
+		"delivery/retry eot=6 eff=3 crashes=0 nodes=a,b,c",
+		"delivery/classic eot=6 eff=0 crashes=2 nodes=a,b,c",
+		"delivery/naive-gossip eot=6 eff=3 crashes=0 nodes=a,b,c",
+		"delivery/counter eot=6 eff=4 crashes=0 delay=2 nodes=a,b,s",
+		"agreement/paxos-progress eot=11 eff=7 crashes=0 nodes=a,b,c",
+		"agreement/raft-progress eot=12 eff=5 crashes=0 nodes=a,b,c",
+		"commit/2pc-timeout eot=8 eff=4 crashes=0 nodes=C,a,b,d",
+		"commit/2pc-log eot=14 eff=8 crashes=1 restarts=1 crashable=C nodes=C,a,b,d",
+		"commit/3pc-patient eot=16 eff=7 crashes=0 loss=no delay=2 nodes=C,a,b,d",
+		"replication/append eot=8 eff=6 crashes=0 loss=no delay=2 fifo=yes nodes=a,b",
+		"replication/append-indexed eot=8 eff=6 crashes=0 delay=2 twice=yes nodes=a,b",
+		"replication/lease eot=14 eff=8 crashes=0 delay=3 nodes=c,d,g,s",
+		"replication/chain-outage eot=14 eff=8 crashes=2 loss=no restarts=2 crashable=a,b,c nodes=a,b,c,m,u",
 	}},
 }
 

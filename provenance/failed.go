@@ -33,6 +33,8 @@ type search struct {
 	rule *datalog.Rule
 	time int // when the premises should hold
 	then int // when the conclusion should
+	// waived is a premise that the search skips, and reports as failing if all others hold.
+	waived *failedPremise
 
 	steps  int // facts that were matched
 	most   int // premises that are satisfied under each of failed
@@ -218,6 +220,9 @@ func (s *search) domain(a *assignment, premise int) (list []assignment, why Kind
 // conclusion is for an assignment that satisfies the whole body: the head has no value, the
 // message does not arrive, or a node is down. Where nothing fails, an aggregate counts the assignment.
 func (s *search) conclusion(a *assignment) []failedPremise {
+	if w := s.waived; w != nil {
+		return []failedPremise{{w.kind, w.premise, s.text(s.rule.Body[w.premise], a.vars)}}
+	}
 	for _, t := range s.rule.Head.Args {
 		if _, ok := eval.Compute(t.Term, a.vars); !ok {
 			return []failedPremise{{Undefined, len(s.rule.Body), t.Term.Format(eval.ShownVars(s.rule, a.vars))}}

@@ -98,8 +98,8 @@ type Change struct {
 }
 
 // Summarize explains the first of a run's violations, which are given as for [Violations]. It
-// returns nil if there is none. It costs one concrete run per fault, up to 32, and needs no
-// space. The error is the context's.
+// returns nil if there is none. It costs about one concrete run per fault, at most 40 in all,
+// and needs no space. The error is the context's.
 func Summarize(ctx context.Context, run *eval.Run, violated ...Goal) (*Summary, error) {
 	if len(violated) == 0 {
 		return nil, nil
@@ -108,6 +108,7 @@ func Summarize(ctx context.Context, run *eval.Run, violated ...Goal) (*Summary, 
 	s.conflict(violated[0].Fact)
 	s.attributeFaults(violated[0].Fact)
 	s.explainMissing()
+	s.probeFacts(violated[0].Fact)
 	if err := context.Cause(ctx); err != nil {
 		return nil, err
 	}

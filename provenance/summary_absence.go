@@ -1,6 +1,7 @@
 package provenance
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -13,6 +14,8 @@ import (
 // failing premises beneath it. Derivations that fail by a fault are left to attributeFaults.
 
 const (
+	maxPerSite   = 2       // blocked steps for one premise of one rule
+	maxProbes    = 8       // extra runs that make a fact persistent
 	maxMissSteps = 200_000 // facts matched in the search for nearest misses
 
 	// An expired premise costs more than a false one, which costs 1, and more as it ages. This
@@ -124,13 +127,40 @@ type attempt struct {
 }
 
 // failedAttempts lists the derivations of a goal by a rule that fail in the rule's body or head.
-func (s *summarizer) failedAttempts(rule *datalog.Rule, goal datalog.Fact) (list []attempt) {
+func (s *summarizer) failedAttempts(rule *datalog.Rule, goal datalog.Fact) []attempt {
+	return s.searchAttempts(rule, goal, nil)
+}
+
+// candidateAttempts adds the derivations that lack exactly one positive premise, because a join
+// can be blamed on either side. It drops derivations of a different tuple.
+func (s *summarizer) candidateAttempts(rule *datalog.Rule, goal datalog.Fact) []attempt {
+	list := s.failedAttempts(rule, goal)
+	for i, l := range rule.Body {
+		if l.Kind != datalog.Positive || s.static[l.Atom.Relation] || len(rule.Body) == 1 {
+			continue
+		}
+		for _, a := range s.searchAttempts(rule, goal, &failedPremise{kind: Missing, premise: i}) {
+			if a.failures[0].premise == i && len(s.find(a.missing()[0])) == 0 {
+				list = append(list, a)
+			}
+		}
+	}
+	return slices.DeleteFunc(list, func(a attempt) bool {
+		last := a.failures[len(a.failures)-1]
+		return last.kind == False && last.premise == len(rule.Body)
+	})
+}
+
+func (s *summarizer) searchAttempts(rule *datalog.Rule, goal datalog.Fact, waived *failedPremise) (list []attempt) {
 	time := goal.Time - concludes(rule, 0)
 	start, unifies := unify(rule, goal.Args)
 	if !unifies || time < 1 {
 		return nil
 	}
 	q := &search{builder: s.builder, rule: rule, time: time, then: goal.Time, seen: map[string]bool{}}
+	if q.waived = waived; waived != nil {
+		start.satisfied[waived.premise] = true
+	}
 	q.extend(start)
 	s.steps += q.steps + 1
 	for _, d := range q.failed[:min(len(q.failed), maxShown)] {
@@ -140,6 +170,11 @@ func (s *summarizer) failedAttempts(rule *datalog.Rule, goal datalog.Fact) (list
 	}
 	return list
 }
+
+// site identifies where an attempt fails.
+type site struct{ rule, premise int }
+
+func (a attempt) site() site { return site{a.rule.ID, a.failures[0].premise} }
 
 // missing lists the positive premises that nothing matches.
 func (a attempt) missing() (list []datalog.Fact) {
@@ -173,7 +208,7 @@ func (s *summarizer) satisfied(a attempt) (list []eval.FactID) {
 	return list
 }
 
-// nearestMisses returns the cheapest attempt of each rule at an absent goal.
+// nearestMisses returns the cheapest attempt at an absent goal for each site, cheapest first.
 func (s *summarizer) nearestMisses(goal datalog.Fact) []attempt {
 	key := s.program.FormatFact(goal)
 	best, known := s.attempts[key]
@@ -186,17 +221,18 @@ func (s *summarizer) nearestMisses(goal datalog.Fact) []attempt {
 		best = slices.Clone(s.nearestMisses(atTime(goal, goal.Time-1)))
 	}
 	for _, rule := range slices.DeleteFunc(rules, persists) {
-		for _, a := range s.failedAttempts(rule, goal) {
+		for _, a := range s.candidateAttempts(rule, goal) {
 			if a.cost = s.attemptCost(a); math.IsInf(a.cost, 1) {
 				continue
 			}
-			if i := slices.IndexFunc(best, func(b attempt) bool { return b.rule == rule }); i < 0 {
+			if i := slices.IndexFunc(best, func(b attempt) bool { return b.site() == a.site() }); i < 0 {
 				best = append(best, a)
 			} else if a.cost <= best[i].cost {
 				best[i] = a
 			}
 		}
 	}
+	slices.SortStableFunc(best, func(a, b attempt) int { return cmp.Compare(a.cost, b.cost) })
 	s.attempts[key] = best
 	return best
 }
@@ -240,10 +276,28 @@ func (s *summarizer) plausible(a attempt, missing datalog.Fact) bool {
 	if s.static[missing.Relation] || len(s.rulesOf(missing.Relation)) == 0 {
 		return false
 	}
-	_, stuck := s.counter(missing)
-	return stuck || slices.ContainsFunc(a.rule.Body, func(l datalog.Literal) bool {
+	if _, stuck := s.counter(missing); stuck {
+		return true
+	}
+	if s.otherRole(missing) || s.holdsLater(missing) && s.run.Scenario.Size() > 0 {
+		return false
+	}
+	return slices.ContainsFunc(a.rule.Body, func(l datalog.Literal) bool {
 		return l.Kind == datalog.Positive && len(s.find(atomAt(&l.Atom, a.vars, a.time))) > 0
 	})
+}
+
+// otherRole reports whether a pattern's relation has tuples, but only ever at other nodes.
+func (s *summarizer) otherRole(pattern datalog.Fact) (elsewhere bool) {
+	for t, node := 1, locationOf(pattern); t <= s.run.EOT() && node != ""; t++ {
+		for _, f := range s.run.At(pattern.Relation, t) {
+			s.steps++
+			if elsewhere = locationOf(s.run.Fact(f)) != node; !elsewhere {
+				return false
+			}
+		}
+	}
+	return elsewhere
 }
 
 func (s *summarizer) holdsLater(pattern datalog.Fact) bool {
@@ -255,15 +309,15 @@ func (s *summarizer) holdsLater(pattern datalog.Fact) bool {
 	return false
 }
 
-// counter finds state that matches a pattern except for the number in its last column.
+// counter finds state that matches a pattern except for one number, such as a term or an index.
 func (s *summarizer) counter(pattern datalog.Fact) (eval.FactID, bool) {
-	last := len(pattern.Args) - 1
-	if last < 1 || !s.state[pattern.Relation] || pattern.Args[last].Type() == datalog.Text {
-		return 0, false
-	}
-	pattern.Args = append(pattern.Args[:last:last], datalog.Value{})
-	if found := s.find(pattern); len(found) > 0 {
-		return found[0], true
+	for column := len(pattern.Args) - 1; column > 0 && s.state[pattern.Relation]; column-- {
+		relaxed := pattern
+		relaxed.Args = slices.Clone(pattern.Args)
+		relaxed.Args[column] = datalog.Value{}
+		if found := s.find(relaxed); len(found) > 0 && pattern.Args[column].Type() != datalog.Text {
+			return found[len(found)-1], true
+		}
 	}
 	return 0, false
 }
@@ -290,7 +344,33 @@ func (s *summarizer) explainMissing() {
 	}
 }
 
-// underived records why a pattern has no match. Each rule is reported at most once.
+// probeFacts records initial facts that hold for one round only, if making them last removes
+// the violation. A forgotten persistence rule often leaves no other trace in the run.
+func (s *summarizer) probeFacts(violated datalog.Fact) {
+	probed := map[datalog.RelID]bool{}
+	for _, f := range s.program.Facts {
+		if f.Time > 1 || s.run.EOT() == 1 || s.state[f.Relation] || probed[f.Relation] || len(probed) == maxProbes {
+			continue
+		}
+		probed[f.Relation] = true
+		p := *s.program
+		p.Lasting = slices.Concat(p.Lasting, s.factsOf(f.Relation, make([]datalog.Value, len(f.Args))))
+		evaluator, err := eval.New(&p, s.run.Nodes(), eval.Options{MaxFacts: 10*s.run.Facts() + 10_000})
+		if err != nil {
+			continue
+		}
+		run, err := evaluator.Run(s.ctx, s.run.Spec, s.run.Scenario)
+		if err != nil {
+			continue
+		}
+		other, _ := newBuilder(s.ctx, run, nil)
+		if _, differs := s.difference(other, violated); differs {
+			s.misses = append(s.misses, s.expired(atTime(f, 2)))
+		}
+	}
+}
+
+// underived records why a pattern has no match.
 func (s *summarizer) underived(pattern datalog.Fact) *event {
 	if f, ok := s.otherValue(pattern); ok {
 		return s.gained(f)
@@ -298,18 +378,19 @@ func (s *summarizer) underived(pattern datalog.Fact) *event {
 	if e := s.expired(pattern); e != nil {
 		return e
 	}
-	if f, ok := s.counter(pattern); ok && len(s.nearestMisses(pattern)) == 0 {
-		return s.gained(f)
+	all := &event{} // joins the rules and is not a step
+	if f, ok := s.counter(pattern); ok {
+		all.causes = append(all.causes, s.gained(f))
 	}
 	if s.holdsLater(pattern) {
-		return nil
+		return all
 	}
-	all := &event{} // joins the rules and is not a step
 	for _, a := range s.nearestMisses(pattern) {
-		if s.reported[a.rule.ID] {
+		goal, reported := s.out.tuple(a.goal), s.blamed[a.site()]
+		if len(reported) == maxPerSite || slices.Contains(reported, goal) {
 			continue
 		}
-		s.reported[a.rule.ID] = true
+		s.blamed[a.site()] = append(reported, goal)
 		e := s.newEvent(StepBlocked, a.goal)
 		e.Time = a.time
 		if a.rule.Timing == datalog.Asynchronous {

@@ -25,7 +25,8 @@ type summarizer struct {
 	carried  map[eval.FactID]bool
 	unfolded map[eval.FactID]bool
 	attempts map[string][]attempt
-	reported map[int]bool // rules that have a blocked or configuration step
+	reported map[int]bool      // rules that have a configuration step
+	blamed   map[site][]string // the goals of blocked steps
 }
 
 // event is a step with the information needed to rank it.
@@ -44,6 +45,7 @@ func newSummarizer(ctx context.Context, run *eval.Run) *summarizer {
 		static: staticRelations(b.program), state: make([]bool, len(b.program.Relations)),
 		byKey: map[string]*event{}, byFact: map[eval.FactID]*event{}, carried: map[eval.FactID]bool{},
 		attempts: map[string][]attempt{}, reported: map[int]bool{}, unfolded: map[eval.FactID]bool{},
+		blamed: map[site][]string{},
 	}
 	for _, r := range b.program.Rules {
 		s.state[r.Head.Relation] = s.state[r.Head.Relation] || r.Timing == datalog.Inductive
@@ -236,8 +238,8 @@ func allInitial(causes []*event) bool {
 	return !slices.ContainsFunc(causes, func(e *event) bool { return e != nil && !e.initial })
 }
 
-// causesOf records the history of a firing's premises, including state whose loss let a
-// negated premise pass.
+// causesOf records the history of a firing's premises, including state that a negated
+// premise misses because it expired or has another number.
 func (s *summarizer) causesOf(source *eval.Run, in instantiation) (causes []*event) {
 	for _, p := range in.Premises {
 		for _, f := range s.find(source.Fact(p)) {
@@ -246,7 +248,12 @@ func (s *summarizer) causesOf(source *eval.Run, in instantiation) (causes []*eve
 	}
 	for i := range in.rule.Body {
 		if l := &in.rule.Body[i]; l.Kind == datalog.Negative && l.Atom.At <= in.Time {
-			causes = append(causes, s.expired(atomAt(&l.Atom, in.vars, in.Time)))
+			pattern := atomAt(&l.Atom, in.vars, in.Time)
+			if e := s.expired(pattern); e != nil {
+				causes = append(causes, e)
+			} else if f, ok := s.counter(pattern); ok {
+				causes = append(causes, s.gained(f))
+			}
 		}
 	}
 	return causes

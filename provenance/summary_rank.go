@@ -45,11 +45,11 @@ func (s *summarizer) rankSteps(violated datalog.Fact) {
 		switch u := (use{e.Rule, e.Tuple.Relation, e.Kind}); {
 		case e.essential():
 			class[e], used[u] = classEssential, true
-		case e.initial, e.Kind == StepFact, e.Kind == StepBlocked && unsafe:
+		case e.initial && used[u], e.Kind == StepBlocked && unsafe:
 			class[e] = classDetail
 		case e.Kind == StepInput || !used[u]:
 			class[e], used[u] = classDistinct, true
-		case e.Kind == StepSent || e.State || e.affected:
+		case e.Kind == StepSent || e.Kind == StepBlocked || e.State || e.affected:
 			class[e] = classChange
 		default:
 			class[e] = classDetail
@@ -104,9 +104,13 @@ func (s *summarizer) measureDepths() {
 	for ; len(queue) > 0; queue = queue[1:] {
 		e := queue[0]
 		for _, cause := range e.causes {
-			if cause != nil && (e.Kind == "" || cause.Node == e.Node && cause.Time == e.Time) {
+			switch {
+			case cause == nil:
+			case cause.initial, cause.Kind == StepExpired && !cause.State && e.Kind == StepDerived:
+				reach(cause, e.depth+4*hop) // usually routine
+			case e.Kind == "", cause.Node == e.Node && cause.Time == e.Time:
 				reach(cause, e.depth+1)
-			} else {
+			default:
 				reach(cause, e.depth+hop)
 			}
 		}
@@ -135,8 +139,8 @@ func (s *summarizer) mergeLosses() {
 }
 
 // dropTicks keeps only the last round of a timer: a rule that fires at one node in consecutive
-// rounds with no message or input to trigger it. It also drops initial facts, which the program
-// text shows.
+// rounds with no message or input to trigger it. It also drops initial facts that last
+// one round.
 func (s *summarizer) dropTicks() {
 	type round struct {
 		node string
@@ -157,6 +161,6 @@ func (s *summarizer) dropTicks() {
 	s.events = slices.DeleteFunc(s.events, func(e *event) bool {
 		tick := e.Kind == StepDerived && !triggered[round{e.Node, e.Time}] &&
 			slices.Contains(rules[round{e.Node, e.Time + 1}], e.Rule)
-		return !e.essential() && (tick || e.Kind == StepFact && e.Time == 1)
+		return !e.essential() && (tick || e.Kind == StepFact && e.Time == 1 && e.KeptBy == NoRuleID)
 	})
 }

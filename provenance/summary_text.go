@@ -1,6 +1,7 @@
 package provenance
 
 import (
+	"cmp"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -119,7 +120,12 @@ func (t *timeline) print() string {
 		nodeWidth = max(nodeWidth, utf8.RuneCountInString(step.Node))
 	}
 	var lines []string
+	cited := map[int]bool{}
 	for i, step := range steps {
+		if cited[step.KeptBy] {
+			step.KeptBy = NoRuleID
+		}
+		cited[step.KeptBy] = true
 		text := t.describe(step)
 		label := fmt.Sprintf("@%-*d %-*s", timeWidth, step.Time, nodeWidth, step.Node)
 		if i > 0 && steps[i-1].Time == step.Time && steps[i-1].Node == step.Node {
@@ -194,11 +200,7 @@ func (t *timeline) cite(step Step) string {
 	}
 	text := short(pos, t.mainFile)
 	if step.KeptBy != NoRuleID && step.KeptBy != step.Rule {
-		if keeper := t.Program.Rule(step.KeptBy); !t.compact {
-			text += ", kept by " + short(keeper.Pos, pos.File)
-		} else if len(keeper.Body) > 1 {
-			text += ", kept by " + short(keeper.Pos, t.mainFile)
-		}
+		text += ", kept by " + short(t.Program.Rule(step.KeptBy).Pos, cmp.Or(t.mainFile, pos.File))
 	}
 	return " [" + text + "]"
 }
@@ -233,10 +235,11 @@ func (t *timeline) describe(step Step) string {
 			text += ": not persisted"
 		}
 	case StepBlocked:
+		verb := "cannot derive "
 		if t.Program.Rule(step.Rule).Timing == datalog.Asynchronous {
-			text += " is sent"
+			verb = "cannot send "
 		}
-		text = "no " + text + ": needs " + premises
+		text = verb + text + ": needs " + premises
 	case StepDelayed:
 		text += fmt.Sprintf(" is delayed until %d", step.Tuple.Time)
 	case StepDuplicated:

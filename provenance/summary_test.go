@@ -1,0 +1,115 @@
+package provenance
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"molly/failure"
+)
+
+// violation explains a violated tuple under some faults.
+func (i instance) violation(t *testing.T, tuple string, faults ...failure.Fault) *Graph {
+	t.Helper()
+	e := i.eval(t)
+	run, err := e.Run(t.Context(), i.spec, failure.NewScenario(faults...))
+	if err != nil {
+		t.Fatal(err)
+	}
+	space, err := e.Space(t.Context(), run.Spec)
+	if err != nil {
+		t.Fatal(err)
+	}
+	goal, err := ParseGoal(run.Program(), i.spec.EOT, tuple)
+	if err != nil {
+		t.Fatal(err)
+	}
+	g, err := Violations(t.Context(), run, space, goal)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return g
+}
+
+func wantText(t *testing.T, text string, parts ...string) {
+	t.Helper()
+	for _, part := range parts {
+		if !strings.Contains(text, part) {
+			t.Errorf("missing %q in\n%s", part, text)
+		}
+	}
+}
+
+// The loss also lowers the count, but the rule would fire with either count.
+func TestSummaryPlacesLossWhereItMatters(t *testing.T) {
+	s := instance{`want("p")@1;
+set(S, C)@async :- want(C), member(C, S), S != C;
+ok(C, S)@async :- set(S, C);
+oks(C, count<S>) :- ok(C, S);
+locked(S) :- set(S, _);
+locked(S)@next :- locked(S);
+free(S) :- now(S, _), notin locked(S);
+never(C) :- oks(C, K), K >= 1, free("x");`, []string{"p", "x", "y"}, failure.Spec{EOT: 4, EFF: 2},
+	}.violation(t, `never("p")@3`, failure.Omit("p", "x", 1), failure.Omit("y", "x", 1)).Summary
+	wantText(t, s.DescribeConflict(), `oks("p", 1) and free("x") [case.ded:8]`)
+	wantText(t, s.Timeline(20), `set("x", "p") to x is lost [case.ded:2] ⇒ no locked("x")@2 ⇒ free("x")@3`,
+		"also occurs without O(y,x,1).")
+	wantText(t, s.Timeline(1), "is lost", `! oks("p", 1)`, "steps omitted")
+}
+
+// The shortest path to the outage goes through name, which survives it.
+func TestSummaryNamesErasedState(t *testing.T) {
+	g := instance{`stable name;
+name("a", "n")@1;
+name(N, X)@next :- name(N, X);
+data("a", 1)@1;
+data(N, K + 1)@next :- data(N, K);
+read("a")@24;
+never(N) :- read(N), name(N, _), notin data(N, _);`,
+		[]string{"a"}, failure.Spec{EOT: 24, EFF: 4, Crashes: 1, Restarts: 1},
+	}.violation(t, `never("a")`, failure.OutageOf("a", 2, 3))
+	wantText(t, g.Summary.Timeline(20), `restarts at 3 without data("a", 1) (not stable)`)
+	tree, _ := g.Reason().Brief(40, TextOptions{})
+	wantText(t, tree, `data("a", 2)@2 does not hold`, "a is down at 2")
+
+	var changes []string
+	for _, c := range g.Summary.Changes() {
+		changes = append(changes, fmt.Sprintln(c.Node, c.Time, g.Summary.tuple(c.Tuple), c.Lost, c.Missing, c.Conflicting))
+	}
+	if want := []string{
+		"a 24 read(\"a\") false false true\n", "a 24 data(\"a\", _) false true true\n", "a 2 data(\"a\", 1) true false false\n",
+	}; !slices.Equal(changes, want) {
+		t.Errorf("changes are %q, want %q", changes, want)
+	}
+}
+
+func TestSummaryNotesSharedFIFORound(t *testing.T) {
+	for _, c := range []struct {
+		fifo  bool
+		delay int
+	}{{true, 1}, {true, 2}, {false, 1}} {
+		text := instance{`put("a", "b", 1)@1; put("a", "b", 2)@2;
+msg(M, X)@async :- put(_N, M, X);
+done(N, X)@next :- msg(N, X);
+never(N) :- msg(N, 2), notin done(N, 1);`,
+			[]string{"a", "b"}, failure.Spec{EOT: 5, EFF: 4, Delay: 2, FIFO: c.fifo},
+		}.violation(t, fmt.Sprintf(`never("b")@%d`, 2+c.delay), failure.LateBy("a", "b", 1, c.delay)).Summary.Timeline(20)
+		note := fmt.Sprintf(`msg("b", 1), sent at 1, and msg("b", 2), sent at 2, both arrive at %d`, 2+c.delay)
+		if strings.Contains(text, note) != c.fifo {
+			t.Errorf("%+v:\n%s", c, text)
+		}
+	}
+}
+
+func TestElidedTuplesAreNotCalledImpossible(t *testing.T) {
+	reason := instance{`peer("b", "a")@1..;
+vote(M, T)@async :- peer(N, M), now(N, T);
+vote(N, T)@next :- leader(N, T);
+leader(N, T) :- vote(N, T);
+pre("x") :- peer(_, _);
+post("x") :- leader(_, _);`, []string{"a", "b"}, failure.Spec{EOT: 16, Crashes: 1},
+	}.why(t, `post("x")`, failure.CrashAt("b", 1)).Reason()
+	text, _ := reason.Brief(40, TextOptions{})
+	wantText(t, text, `leader("a", 1)@16 does not hold …`)
+}
