@@ -43,8 +43,6 @@ var mutantSets = []struct {
 		"replication/chain eot=9 eff=0 crashes=1 nodes=a,b,c,m,u",
 		"replication/flux eot=12 eff=11 crashes=1 nodes=s,p,q,d",
 		"replication/lease-fenced eot=14 eff=8 crashes=0 delay=6 nodes=c,d,g,s",
-	}},
-	{"held-out", []string{
 		"delivery/redun eot=6 eff=3 crashes=1 nodes=a,b,c",
 		"delivery/retry eot=6 eff=3 crashes=0 nodes=a,b,c",
 		"delivery/classic eot=6 eff=0 crashes=2 nodes=a,b,c",

@@ -105,6 +105,7 @@ func Summarize(ctx context.Context, run *eval.Run, violated ...Goal) (*Summary, 
 		return nil, nil
 	}
 	s := newSummarizer(ctx, run)
+	s.horizon = violated[0].Time
 	s.conflict(violated[0].Fact)
 	s.attributeFaults(violated[0].Fact)
 	s.explainMissing()

@@ -15,7 +15,6 @@ import (
 
 const (
 	maxPerSite   = 2       // blocked steps for one premise of one rule
-	maxProbes    = 8       // extra runs that make a fact persistent
 	maxMissSteps = 200_000 // facts matched in the search for nearest misses
 
 	// An expired premise costs more than a false one, which costs 1, and more as it ages. This
@@ -25,97 +24,6 @@ const (
 	// A premise that is absent for no visible reason is a last resort.
 	unexplainedCost = 8
 )
-
-// lastHeld finds the latest earlier fact that matches a pattern.
-func (s *summarizer) lastHeld(pattern datalog.Fact) (eval.FactID, bool) {
-	for t := min(pattern.Time, s.run.EOT()) - 1; t >= 1; t-- {
-		if found := s.find(atTime(pattern, t)); len(found) > 0 {
-			return found[0], len(s.find(atTime(pattern, t+1))) == 0
-		}
-	}
-	return 0, false
-}
-
-// expired records when and why an absent tuple stopped holding. It returns nil if it never held.
-func (s *summarizer) expired(pattern datalog.Fact) *event {
-	f, held := s.lastHeld(pattern)
-	if !held || s.program.BuiltIn(pattern.Relation) {
-		return nil
-	}
-	e := s.newEvent(StepExpired, atTime(s.run.Fact(f), s.run.Time(f)+1))
-	key := s.program.FormatFact(e.Tuple)
-	if known, ok := s.byKey[key]; ok {
-		return known
-	}
-	s.byKey[key] = nil
-	e.causes = []*event{s.gained(f)}
-	if outage, down := s.run.Scenario.OutageAt(e.Node, e.Time); down && !slices.Contains(s.program.Stable, pattern.Relation) {
-		restart := s.fault(outage)
-		restart.causes = append(restart.causes, e.causes...)
-		if e.State {
-			restart.erases(s.run.Fact(f))
-		}
-		s.byKey[key] = restart
-		return restart
-	}
-	for _, rule := range s.rulesOf(pattern.Relation) {
-		if !persists(rule) || s.holdsOver(rule) || e.Rule != NoRuleID {
-			continue
-		}
-		if failed := s.failedAttempts(rule, e.Tuple); len(failed) > 0 {
-			s.blame(e, failed[0], s.expired)
-		}
-	}
-	if d, ok := s.derive(f); ok && e.Rule == NoRuleID {
-		s.notRederived(e, d)
-	}
-	s.byKey[key] = s.record(e)
-	return e
-}
-
-// notRederived explains why the last derivation of an expired tuple did not repeat.
-func (s *summarizer) notRederived(e *event, d derivation) {
-	message := d.rule.Timing == datalog.Asynchronous // it lasts one round, whatever its sender does
-	if !message && !s.holdsOver(d.rule) {
-		e.Rule = d.rule.ID
-	}
-	for _, in := range s.deciding(d) {
-		for _, o := range s.obstacles(s.run, in, in.Time+1) {
-			if !message {
-				e.Premises = []string{s.literalText(in.rule, in.vars, o.literal)}
-			}
-			if o.Holds {
-				e.causes = append(e.causes, s.gained(s.find(o.Fact)[0]))
-			} else {
-				e.causes = append(e.causes, s.expired(o.Fact))
-			}
-			return
-		}
-	}
-	if now, ok := s.instead(d.rule, e.Time, e.Tuple.Args); ok && d.rule.Timing == datalog.Deductive {
-		e.causes = append(e.causes, s.gained(now))
-	}
-}
-
-// forgottenBinding records the latest expired tuple that would have changed an aggregate.
-func (s *summarizer) forgottenBinding(fact datalog.Fact, d derivation) *event {
-	if d.rule.Timing != datalog.Deductive {
-		return nil
-	}
-	counted := s.counted(d.rule, *d.row)
-	for t := fact.Time - 1; t >= 1; t-- {
-		earlier, _ := s.group(d.rule, t, fact.Args)
-		for _, in := range earlier.firings {
-			if !counted.changedBy(in.vars) {
-				continue
-			}
-			if list := s.obstacles(s.run, in, fact.Time); len(list) == 1 && !list[0].Holds {
-				return s.expired(list[0].Fact)
-			}
-		}
-	}
-	return nil
-}
 
 // attempt is a failed derivation of a goal.
 type attempt struct {
@@ -251,7 +159,7 @@ func (s *summarizer) attemptCost(a attempt) float64 {
 		if _, regrouped := s.otherValue(pattern); regrouped {
 			continue
 		}
-		if f, held := s.lastHeld(pattern); held {
+		if f, held := s.lastHeld(pattern); held && !s.program.BuiltIn(pattern.Relation) {
 			cost += expiryCost + ageCost*float64(pattern.Time-s.run.Time(f))
 			continue
 		}
@@ -276,7 +184,7 @@ func (s *summarizer) plausible(a attempt, missing datalog.Fact) bool {
 	if s.static[missing.Relation] || len(s.rulesOf(missing.Relation)) == 0 {
 		return false
 	}
-	if _, stuck := s.counter(missing); stuck {
+	if _, stuck := s.counter(missing); stuck && s.state[missing.Relation] {
 		return true
 	}
 	if s.otherRole(missing) || s.holdsLater(missing) && s.run.Scenario.Size() > 0 {
@@ -309,9 +217,9 @@ func (s *summarizer) holdsLater(pattern datalog.Fact) bool {
 	return false
 }
 
-// counter finds state that matches a pattern except for one number, such as a term or an index.
+// counter finds a tuple that matches a pattern except for one number, such as a term or an index.
 func (s *summarizer) counter(pattern datalog.Fact) (eval.FactID, bool) {
-	for column := len(pattern.Args) - 1; column > 0 && s.state[pattern.Relation]; column-- {
+	for column := len(pattern.Args) - 1; column > 0 && !s.static[pattern.Relation]; column-- {
 		relaxed := pattern
 		relaxed.Args = slices.Clone(pattern.Args)
 		relaxed.Args[column] = datalog.Value{}
@@ -333,106 +241,4 @@ func (s *summarizer) otherValue(pattern datalog.Fact) (eval.FactID, bool) {
 		}
 	}
 	return 0, false
-}
-
-// explainMissing records why no rule supplied the absent tuples of the conflict.
-func (s *summarizer) explainMissing() {
-	for _, c := range s.out.Conflict {
-		if !c.Holds {
-			s.misses = append(s.misses, s.underived(c.Fact))
-		}
-	}
-}
-
-// probeFacts records initial facts that hold for one round only, if making them last removes
-// the violation. A forgotten persistence rule often leaves no other trace in the run.
-func (s *summarizer) probeFacts(violated datalog.Fact) {
-	probed := map[datalog.RelID]bool{}
-	for _, f := range s.program.Facts {
-		if f.Time > 1 || s.run.EOT() == 1 || s.state[f.Relation] || probed[f.Relation] || len(probed) == maxProbes {
-			continue
-		}
-		probed[f.Relation] = true
-		p := *s.program
-		p.Lasting = slices.Concat(p.Lasting, s.factsOf(f.Relation, make([]datalog.Value, len(f.Args))))
-		evaluator, err := eval.New(&p, s.run.Nodes(), eval.Options{MaxFacts: 10*s.run.Facts() + 10_000})
-		if err != nil {
-			continue
-		}
-		run, err := evaluator.Run(s.ctx, s.run.Spec, s.run.Scenario)
-		if err != nil {
-			continue
-		}
-		other, _ := newBuilder(s.ctx, run, nil)
-		if _, differs := s.difference(other, violated); differs {
-			s.misses = append(s.misses, s.expired(atTime(f, 2)))
-		}
-	}
-}
-
-// underived records why a pattern has no match.
-func (s *summarizer) underived(pattern datalog.Fact) *event {
-	if f, ok := s.otherValue(pattern); ok {
-		return s.gained(f)
-	}
-	if e := s.expired(pattern); e != nil {
-		return e
-	}
-	all := &event{} // joins the rules and is not a step
-	if f, ok := s.counter(pattern); ok {
-		all.causes = append(all.causes, s.gained(f))
-	}
-	if s.holdsLater(pattern) {
-		return all
-	}
-	for _, a := range s.nearestMisses(pattern) {
-		goal, reported := s.out.tuple(a.goal), s.blamed[a.site()]
-		if len(reported) == maxPerSite || slices.Contains(reported, goal) {
-			continue
-		}
-		s.blamed[a.site()] = append(reported, goal)
-		e := s.newEvent(StepBlocked, a.goal)
-		e.Time = a.time
-		if a.rule.Timing == datalog.Asynchronous {
-			e.Node = ""
-		}
-		if at := location(a.rule, a.vars, datalog.Value{}); s.isNode(at) {
-			e.Node = at.Text()
-		}
-		s.blame(e, a, s.underived)
-		for _, cause := range e.causes { // a rule runs where its premises are
-			if e.Node == "" && cause != nil {
-				e.Node = cause.Node
-				if cause.Kind == StepSent || len(cause.Faults) > 0 {
-					e.Node = locationOf(cause.Tuple)
-				}
-			}
-		}
-		if a.rule.Timing != datalog.Asynchronous {
-			all.Node = e.Node
-		}
-		all.causes = append(all.causes, s.record(e))
-	}
-	return all
-}
-
-// blame attaches a failed attempt to an event. absent explains the attempt's missing premises.
-func (s *summarizer) blame(e *event, a attempt, absent func(datalog.Fact) *event) {
-	e.Rule = a.rule.ID
-	for _, f := range a.failures {
-		text := f.text
-		if f.kind == Missing || f.kind == Holds {
-			text = s.literalText(a.rule, a.vars, f.premise)
-		}
-		if f.kind == Missing && s.holdsLater(atomAt(&a.rule.Body[f.premise].Atom, a.vars, a.time)) {
-			text += " (too late)"
-		}
-		e.Premises = append(e.Premises, text)
-	}
-	for _, f := range slices.Concat(s.blockers(a), s.satisfied(a)) {
-		e.causes = append(e.causes, s.gained(f))
-	}
-	for _, pattern := range a.missing() {
-		e.causes = append(e.causes, absent(pattern))
-	}
 }

@@ -13,9 +13,10 @@ import (
 // summarizer collects the steps of a summary by walking a run's lineage backward.
 type summarizer struct {
 	*builder
-	out    *Summary
-	static []bool // by relation: configuration, or a view of it and of the crashes
-	state  []bool // by relation: an @next rule derives it
+	out     *Summary
+	horizon int    // the time of the violation
+	static  []bool // by relation: configuration, or a view of it and of the crashes
+	state   []bool // by relation: an @next rule derives it
 
 	events   []*event // causes before their effects
 	roots    []*event // the conflict and the faults
@@ -123,6 +124,14 @@ func (s *summarizer) gained(f eval.FactID) *event {
 		e = s.gained(s.find(atTime(fact, fact.Time-1))[0])
 		if e != nil && derived && d.rule.Timing == datalog.Inductive && !s.holdsOver(d.rule) {
 			e.KeptBy = d.rule.ID
+		} else if e != nil && derived {
+			for _, in := range s.deciding(d) {
+				for _, p := range in.Premises { // a view lasts because its premises are kept
+					if cause := s.gained(p); !slices.Contains(e.causes, cause) {
+						e.causes = append(e.causes, cause)
+					}
+				}
+			}
 		}
 	case derived:
 		e = s.derived(fact, d)
@@ -251,7 +260,7 @@ func (s *summarizer) causesOf(source *eval.Run, in instantiation) (causes []*eve
 			pattern := atomAt(&l.Atom, in.vars, in.Time)
 			if e := s.expired(pattern); e != nil {
 				causes = append(causes, e)
-			} else if f, ok := s.counter(pattern); ok {
+			} else if f, ok := s.counter(pattern); ok && s.state[pattern.Relation] {
 				causes = append(causes, s.gained(f))
 			}
 		}

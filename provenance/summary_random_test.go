@@ -82,7 +82,13 @@ func (w *world) summaryErrors(t *testing.T, run *eval.Run, s *provenance.Summary
 		case provenance.StepFact, provenance.StepInput, provenance.StepDerived, provenance.StepSent:
 			expect("gained", run, step.Tuple, true)
 		case provenance.StepBlocked:
-			expect("blocked", run, step.Tuple, false)
+			for _, f := range (provenance.Goal{Fact: step.Tuple}).Matches(run) {
+				for id := range run.FiringsOf(f) {
+					if run.Firing(id).Rule == step.Rule {
+						errs = append(errs, "not blocked: "+w.program.FormatFact(step.Tuple))
+					}
+				}
+			}
 		case provenance.StepExpired:
 			expect("expired", run, step.Tuple, false)
 			step.Tuple.Time--

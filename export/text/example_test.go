@@ -42,7 +42,13 @@ func ExampleVerdict() {
 	//
 	// Violated at time 4
 	//   pre("b", "hello") holds, post("b", "hello") does not
-	//     the message log from a to b, sent at 1, was lost to the omission O(a,b,1): it would have delivered log("b", "hello") at 2
+	//     conflict: log("a", "hello"), but no log("b", "hello") [invariant.ded:15]
+	//
+	// Cause
+	//   @1 a ! log("a", "hello") :- bcast("a", "hello") [simple.ded:23, kept by network.ded:15]
+	//        ✗ log("b", "hello") to b is lost [simple.ded:24]
+	//   @2 a   loses bcast("a", "hello"): not persisted
+	//          cannot send log("b", "hello"): needs bcast("a", "hello") [simple.ded:24]
 	//
 	// Execution
 	//   time  a           b           c

@@ -1,0 +1,140 @@
+package provenance
+
+import (
+	"cmp"
+	"slices"
+
+	"molly/datalog"
+	"molly/eval"
+)
+
+// explainMissing records why no rule supplied the absent tuples of the conflict.
+func (s *summarizer) explainMissing() {
+	for _, c := range s.out.Conflict {
+		if !c.Holds {
+			s.misses = append(s.misses, s.underived(c.Fact))
+		}
+	}
+}
+
+// join combines causes. The result is not a step.
+func join(causes ...*event) *event { return &event{causes: causes} }
+
+// underived records why a pattern has no match.
+func (s *summarizer) underived(pattern datalog.Fact) *event {
+	if f, ok := s.otherValue(pattern); ok {
+		return join(s.gained(f), s.stalled(f))
+	}
+	if e := s.expired(pattern); e != nil {
+		return e
+	}
+	all := join()
+	if !s.holdsLater(pattern) {
+		all = s.blockedRules(pattern)
+	}
+	if f, ok := s.counter(pattern); ok {
+		all.causes = append(all.causes, s.gained(f))
+	}
+	return all
+}
+
+// stalled records why an aggregate received no further bindings.
+func (s *summarizer) stalled(f eval.FactID) *event {
+	d, ok := s.derive(f)
+	if !ok || d.row == nil {
+		return nil
+	}
+	group, _ := unify(d.rule, s.run.Args(f))
+	for i := range d.rule.Body {
+		if l := &d.rule.Body[i]; l.Kind == datalog.Positive && !s.static[l.Atom.Relation] {
+			return s.blockedRules(atomAt(&l.Atom, group.vars, d.row.Time))
+		}
+	}
+	return nil
+}
+
+// head is the attempt's goal, narrowed by its binding.
+func (s *summarizer) head(a attempt) datalog.Fact {
+	head := a.goal
+	head.Args = groupOf(a.rule, s.message(a.rule, a.vars))
+	for i, v := range a.goal.Args {
+		head.Args[i] = cmp.Or(v, head.Args[i])
+	}
+	return head
+}
+
+// derives reports whether a rule derives a match of a pattern.
+func (s *summarizer) derives(rule *datalog.Rule, pattern datalog.Fact) bool {
+	return slices.ContainsFunc(s.find(pattern), func(f eval.FactID) bool {
+		return rule.Aggregates() || slices.ContainsFunc(slices.Collect(s.run.FiringsOf(f)),
+			func(id eval.FiringID) bool { return s.run.Firing(id).Rule == rule.ID })
+	})
+}
+
+// blockedRules records the nearest misses of a pattern, at its own time if possible.
+func (s *summarizer) blockedRules(pattern datalog.Fact) *event {
+	misses := slices.Clone(s.nearestMisses(pattern))
+	for t := 1; t <= s.horizon && len(s.find(pattern)) == 0; t++ {
+		for _, a := range s.nearestMisses(atTime(pattern, t)) {
+			if len(a.failures) == 1 && !slices.ContainsFunc(misses, func(b attempt) bool { return b.rule == a.rule }) {
+				misses = append(misses, a)
+			}
+		}
+	}
+	all := join()
+	for _, a := range misses {
+		goal, reported := s.out.tuple(s.head(a)), s.blamed[a.site()]
+		if len(reported) == maxPerSite || slices.Contains(reported, goal) || s.derives(a.rule, s.head(a)) {
+			continue
+		}
+		s.blamed[a.site()] = append(reported, goal)
+		e := s.newEvent(StepBlocked, s.head(a))
+		e.Time = a.time
+		if a.rule.Timing == datalog.Asynchronous {
+			e.Node = ""
+		}
+		if at := location(a.rule, a.vars, datalog.Value{}); s.isNode(at) {
+			e.Node = at.Text()
+		}
+		s.blame(e, a, s.underived)
+		if a.failures[0].kind == False {
+			for _, f := range s.satisfied(a) {
+				e.causes = append(e.causes, s.stalled(f))
+			}
+		}
+		for _, cause := range e.causes { // a rule runs where its premises are
+			if e.Node == "" && cause != nil {
+				e.Node = cause.Node
+				if cause.Kind == StepSent || len(cause.Faults) > 0 {
+					e.Node = locationOf(cause.Tuple)
+				}
+			}
+		}
+		if a.rule.Timing != datalog.Asynchronous {
+			all.Node = e.Node
+		}
+		all.causes = append(all.causes, s.record(e))
+	}
+	return all
+}
+
+// blame attaches a failed attempt to an event. absent explains the attempt's missing premises.
+func (s *summarizer) blame(e *event, a attempt, absent func(datalog.Fact) *event) {
+	e.Rule = a.rule.ID
+	for _, f := range a.failures {
+		text := f.text
+		if f.kind == Missing || f.kind == Holds {
+			text = s.literalText(a.rule, a.vars, f.premise)
+		}
+		if f.kind == Missing && s.holdsLater(atomAt(&a.rule.Body[f.premise].Atom, a.vars, a.time)) {
+			text += " (too late)"
+		}
+		e.Premises = append(e.Premises, text)
+	}
+	for _, f := range slices.Concat(s.blockers(a), s.satisfied(a)) {
+		e.causes = append(e.causes, s.gained(f))
+	}
+	for _, pattern := range a.missing() {
+		e.causes = append(e.causes, absent(pattern))
+	}
+}
