@@ -166,12 +166,17 @@ func (b *builder) replaceable(in instantiation, literal int, absent datalog.Fact
 				vars[t.Var] = v
 			}
 		}
-		return !slices.ContainsFunc(in.rule.Body, func(l datalog.Literal) bool {
-			if l.Kind != datalog.Comparison {
-				return false
-			}
-			kind, _ := compare(&l, vars)
-			return kind != Holds
-		})
+		return !contradicts(in.rule, vars)
+	})
+}
+
+// contradicts reports whether a binding, which may be partial, fails a comparison of a rule.
+func contradicts(rule *datalog.Rule, vars []datalog.Value) bool {
+	return slices.ContainsFunc(rule.Body, func(l datalog.Literal) bool {
+		if l.Kind != datalog.Comparison {
+			return false
+		}
+		kind, decided := compare(&l, vars)
+		return decided && kind != Holds
 	})
 }

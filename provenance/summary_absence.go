@@ -42,6 +42,10 @@ func (s *summarizer) failedAttempts(rule *datalog.Rule, goal datalog.Fact) []att
 // candidateAttempts adds the derivations that lack exactly one positive premise, because a join
 // can be blamed on either side. It drops derivations of a different tuple.
 func (s *summarizer) candidateAttempts(rule *datalog.Rule, goal datalog.Fact) []attempt {
+	start, unifies := unify(rule, goal.Args)
+	if !unifies || contradicts(rule, start.vars) {
+		return nil
+	}
 	list := s.failedAttempts(rule, goal)
 	for i, l := range rule.Body {
 		if l.Kind != datalog.Positive || s.static[l.Atom.Relation] || len(rule.Body) == 1 {
@@ -156,7 +160,7 @@ func (s *summarizer) attemptCost(a attempt) float64 {
 	}
 	cost := float64(len(a.failures))
 	for _, pattern := range a.missing() {
-		if _, regrouped := s.otherValue(pattern); regrouped {
+		if _, regrouped := s.otherValue(pattern); regrouped && !s.static[pattern.Relation] {
 			continue
 		}
 		if f, held := s.lastHeld(pattern); held && !s.program.BuiltIn(pattern.Relation) {
@@ -169,7 +173,7 @@ func (s *summarizer) attemptCost(a attempt) float64 {
 		}
 		if s.holdsLater(pattern) {
 			least *= 2
-		} else {
+		} else if !s.static[pattern.Relation] {
 			for _, below := range s.nearestMisses(pattern) {
 				least = min(least, below.cost)
 			}

@@ -71,6 +71,20 @@ func (s *summarizer) derives(rule *datalog.Rule, pattern datalog.Fact) bool {
 	})
 }
 
+// superfluous reports whether an attempt adds nothing: it repeats a recorded step, its rule came
+// closer at another time, or the rule already did its work.
+func (s *summarizer) superfluous(a attempt, misses []attempt) bool {
+	head, reported := s.head(a), s.blamed[a.site()]
+	overlaps := func(f datalog.Fact) bool { return covers(f, head) || covers(head, f) }
+	closer := func(b attempt) bool { return b.rule == a.rule && len(b.failures) < len(a.failures) }
+	spent := func(premise datalog.Fact) bool {
+		_, held := s.lastHeld(premise)
+		return held && len(s.find(head)) > 0
+	}
+	return len(reported) == maxPerSite || slices.ContainsFunc(reported, overlaps) ||
+		slices.ContainsFunc(misses, closer) || slices.ContainsFunc(a.missing(), spent) || s.derives(a.rule, head)
+}
+
 // blockedRules records the nearest misses of a pattern, at its own time if possible.
 func (s *summarizer) blockedRules(pattern datalog.Fact) *event {
 	misses := slices.Clone(s.nearestMisses(pattern))
@@ -83,11 +97,10 @@ func (s *summarizer) blockedRules(pattern datalog.Fact) *event {
 	}
 	all := join()
 	for _, a := range misses {
-		goal, reported := s.out.tuple(s.head(a)), s.blamed[a.site()]
-		if len(reported) == maxPerSite || slices.Contains(reported, goal) || s.derives(a.rule, s.head(a)) {
+		if s.superfluous(a, misses) {
 			continue
 		}
-		s.blamed[a.site()] = append(reported, goal)
+		s.blamed[a.site()] = append(s.blamed[a.site()], s.head(a))
 		e := s.newEvent(StepBlocked, s.head(a))
 		e.Time = a.time
 		if a.rule.Timing == datalog.Asynchronous {

@@ -68,6 +68,9 @@ func (s *summarizer) notRederived(e *event, d derivation) {
 	}
 	for _, in := range s.deciding(d) {
 		for _, o := range s.obstacles(s.run, in, in.Time+1) {
+			if d.rule.Timing == datalog.Inductive && o.Relation == e.Tuple.Relation && !o.Holds {
+				return // a counter moved on; its earlier values are no explanation
+			}
 			if !message {
 				e.Premises = []string{s.literalText(in.rule, in.vars, o.literal)}
 			}

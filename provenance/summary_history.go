@@ -26,8 +26,8 @@ type summarizer struct {
 	carried  map[eval.FactID]bool
 	unfolded map[eval.FactID]bool
 	attempts map[string][]attempt
-	reported map[int]bool      // rules that have a configuration step
-	blamed   map[site][]string // the goals of blocked steps
+	reported map[int]bool            // rules that have a configuration step
+	blamed   map[site][]datalog.Fact // the goals of blocked steps
 }
 
 // event is a step with the information needed to rank it.
@@ -46,7 +46,7 @@ func newSummarizer(ctx context.Context, run *eval.Run) *summarizer {
 		static: staticRelations(b.program), state: make([]bool, len(b.program.Relations)),
 		byKey: map[string]*event{}, byFact: map[eval.FactID]*event{}, carried: map[eval.FactID]bool{},
 		attempts: map[string][]attempt{}, reported: map[int]bool{}, unfolded: map[eval.FactID]bool{},
-		blamed: map[site][]string{},
+		blamed: map[site][]datalog.Fact{},
 	}
 	for _, r := range b.program.Rules {
 		s.state[r.Head.Relation] = s.state[r.Head.Relation] || r.Timing == datalog.Inductive
