@@ -83,7 +83,8 @@ func (w *world) summaryErrors(t *testing.T, run *eval.Run, s *provenance.Summary
 			expect("gained", run, step.Tuple, true)
 		case provenance.StepBlocked:
 			for _, f := range (provenance.Goal{Fact: step.Tuple}).Matches(run) {
-				for id := range run.FiringsOf(f) {
+				fact, _ := run.Find(f.Relation, f.Time, f.Args)
+				for id := range run.FiringsOf(fact) {
 					if run.Firing(id).Rule == step.Rule {
 						errs = append(errs, "not blocked: "+w.program.FormatFact(step.Tuple))
 					}
