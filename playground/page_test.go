@@ -119,6 +119,11 @@ func TestVerify(t *testing.T) {
 	v.Run(area + `.focus()`)
 	v.Do(chromedp.KeyEvent(kb.Enter, chromedp.KeyModifiers(2)))
 	v.verified("counterexample: delivery/simple can violate its invariant under ⟨4,2,0⟩")
+	for _, width := range []int64{1440, 1000, 1280} {
+		v.Do(chromedp.EmulateViewport(width, 1000))
+		v.Expect(`(e => [e.clientWidth > 0, e.scrollWidth - e.clientWidth, e.scrollHeight - e.clientHeight])(
+			document.getElementById("verdict"))`, "true,0,0")
+	}
 	v.Wait(`document.querySelectorAll("#view-diagram .message").length === 2`)
 	var e engine.Engine
 	native := string(e.Call(t.Context(), "verify", []byte(`{"main": "delivery/simple.ded", "settings": {}, "all": false}`), nil))

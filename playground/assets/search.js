@@ -101,11 +101,11 @@ class Search {
     byId("headline").className = mark;
     byId("mark").firstElementChild.setAttribute("href", "#" + mark);
     byId("mark").setAttribute("class", "symbol " + mark);
-    byId("verdict").textContent = text;
+    showOutput(byId("verdict"), text);
     // The picture of a counterexample says most; of what is certified, the words do.
     if (kind === "counterexample") byId("shown").after(byId("words"));
     else byId("said-verdict").after(byId("words"));
     byId("warned").hidden = !warnings;
-    byId("warnings").textContent = warnings || "";
+    showOutput(byId("warnings"), warnings || "");
   }
 }

@@ -56,7 +56,7 @@ const why = {
 
   say(title, text) {
     byId("why-title").textContent = title;
-    byId("why-text").textContent = text;
+    showOutput(byId("why-text"), text);
     byId("why-picture").replaceChildren();
   },
 };
