@@ -3,6 +3,7 @@ package molly
 import (
 	"context"
 
+	"molly/eval"
 	"molly/provenance"
 	"molly/viz/lamport"
 	"molly/viz/lineage"
@@ -17,6 +18,9 @@ type Picture struct {
 	// Difference compares with the failure-free run: it is drawn beside the run; of a lineage in
 	// the failure-free run it is marked what the run does not have any more.
 	Difference bool
+	// Show, if not nil, selects the state changes that Draw marks. The default is those that decide
+	// a violation.
+	Show *view.Selection
 
 	Diagram lamport.Options // of Draw
 	Lineage lineage.Options // of DrawLineage
@@ -29,6 +33,8 @@ func (q *Question) Draw(ctx context.Context, sc Scenario, p Picture) (*scene.Sce
 	if err != nil {
 		return nil, err
 	}
+	// The concrete run is enough here, and evaluating all executions can take minutes.
+	s.Space = func(context.Context) (*eval.Space, error) { return nil, nil }
 	return s.SpaceTime(ctx, p.Diagram)
 }
 
@@ -47,7 +53,7 @@ func (q *Question) DrawLineage(ctx context.Context, sc Scenario, p Picture, goal
 }
 
 func (q *Question) subject(ctx context.Context, sc Scenario, p Picture) (s view.Subject, err error) {
-	s.Space = q.SpaceAtEOT
+	s.Space, s.Show = q.SpaceAtEOT, p.Show
 	if s.Run, err = q.Run(ctx, sc); err != nil {
 		return s, err
 	}
@@ -55,7 +61,10 @@ func (q *Question) subject(ctx context.Context, sc Scenario, p Picture) (s view.
 		if p.Title != nil {
 			return *p.Title
 		}
-		return view.Title(q.Program.Name(), x.Run)
+		if p.Diagram.Neutral || p.Lineage.Neutral {
+			return view.Title(q.Program.Name(), x.Run)
+		}
+		return view.Heading(q.Program.Name(), x.Run)
 	}
 	s.Title = title(s.Run)
 	if !p.Difference {

@@ -13,7 +13,7 @@ import (
 //go:embed go.mod go.sum *.go protocols export/wire/schema.json dedalus/highlight/style.css
 //go:embed circuit/*.go circuit/*/*.go datalog/*.go datalog/*/*.go dedalus/*.go dedalus/*/*.go
 //go:embed eval/*.go eval/*/*.go failure/*.go hazard/*.go hazard/*/*.go provenance/*.go
-//go:embed sweep/*.go verify/*.go verify/*/*.go export/*/*.go viz/*.go viz/*/*.go
+//go:embed sweep/*.go verify/*.go verify/*/*.go export/*/*.go viz/*.go viz/*/*.go viz/internal/*/*.go
 //go:embed explore/*.go explore/*/*.go node/*.go node/dedalus/*.go node/predicate/*.go node/trace/*.go
 //go:embed internal/*/*.go playground/engine/*.go playground/wasm/*.go
 //go:embed history/*.go internal/render/*/*.go verify/certify/released.txt

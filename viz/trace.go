@@ -2,7 +2,7 @@ package viz
 
 // Trace is one execution of a distributed system, as far as a diagram shows it.
 type Trace struct {
-	Title string   // what the execution is, in symbols; it may be empty
+	Title string   // the heading, which may be empty or have several lines
 	Nodes []string // one column each, in this order
 	// Outside, by name, marks nodes that are only names: nothing that they send, or that is
 	// sent to them, arrives.
@@ -22,7 +22,29 @@ type Trace struct {
 	// Faults are those of the execution, in its order. A diagram says which of them it does not
 	// show.
 	Faults []Fault
+	// Changes are marked on the lifelines. The text diagram omits them.
+	Changes []Change
 }
+
+// Change is a change of a node's state.
+type Change struct {
+	Node string
+	Time int
+	Kind ChangeKind
+	Text string
+	// Violating highlights state that violates the invariant.
+	Violating bool
+}
+
+// ChangeKind is the direction of a Change.
+type ChangeKind uint8
+
+// The kinds of changes.
+const (
+	Added ChangeKind = iota
+	Removed
+	Missing // the invariant requires state that the node lacks
+)
 
 // Fault is a fault, in symbols.
 type Fault struct {

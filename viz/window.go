@@ -47,6 +47,12 @@ func (t Trace) Window(first, last int) Trace {
 			w.Marks = append(w.Marks, m)
 		}
 	}
+	w.Changes = nil
+	for _, c := range t.Changes {
+		if first <= c.Time && c.Time <= last {
+			w.Changes = append(w.Changes, c)
+		}
+	}
 	if last < t.Last {
 		w.Outcomes = nil
 	}

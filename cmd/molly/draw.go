@@ -26,6 +26,7 @@ type drawFlags struct {
 	difference     bool
 	only           bool // messages in the lineage
 	arguments      bool
+	show           showFlag
 	times          flagvalue.Times
 	lineage        lineageFlags
 	figure         cli.FigureFlags
@@ -48,6 +49,7 @@ func (t *tool) drawCommand() *cobra.Command {
 	flags.Var(&f.times, "times", "time range to draw, such as 3..9; all includes idle rounds")
 	flagvalue.Complete(c, "times", "all")
 	flagvalue.Among(c, &f.only, "only", "messages to draw", []string{"all", "lineage"}, false, true)
+	f.show.register(c)
 	f.lineage.register(c)
 	f.figure.Register(c)
 	return c
@@ -73,6 +75,9 @@ func (t *tool) draw(c *cobra.Command, f *drawFlags, files []string) error {
 	if err != nil {
 		return err
 	}
+	if err := f.show.resolve(e.Datalog()); err != nil {
+		return err
+	}
 	if f.counterexample {
 		found, err := e.findCounterexample(c)
 		if err != nil {
@@ -94,6 +99,7 @@ func (t *tool) draw(c *cobra.Command, f *drawFlags, files []string) error {
 	if err != nil {
 		return err
 	}
+	f.show.noteEmpty(e, picture)
 	e.Show(e.warnings)
 	return t.WriteFigure(picture, &f.figure, targets, f.smaller())
 }
@@ -110,6 +116,8 @@ func (f *drawFlags) check(c *cobra.Command) error {
 		return usageError("--difference requires a run with faults: add --omit, --crash or --counterexample")
 	case f.lineage.goal != "" && c.Flags().Changed("only"):
 		return usageError("--only cannot be combined with --lineage")
+	case f.lineage.goal != "" && c.Flags().Changed("show"):
+		return usageError("--show cannot be combined with --lineage")
 	case f.lineage.goal != "" && f.arguments:
 		return usageError("--arguments cannot be combined with --lineage")
 	case f.lineage.goal != "" && c.Flags().Changed("times"):
@@ -149,7 +157,7 @@ func (f *drawFlags) smaller() string {
 
 // picture draws what the flags ask for.
 func (f *drawFlags) picture(ctx context.Context, c *cobra.Command, q *molly.Question, sc failure.Scenario, goals []provenance.Goal) (*scene.Scene, error) {
-	style, how := f.figure.Style(c), molly.Picture{Difference: f.difference}
+	style, how := f.figure.Style(c), molly.Picture{Difference: f.difference, Show: f.show.selection}
 	if c.Flags().Changed("title") {
 		how.Title = &f.figure.Title
 	}

@@ -48,7 +48,7 @@ func (s *Set) traceCommand() *cobra.Command {
 	c.Flags().BoolVar(&f.content.Bodies, "arguments", false, "label messages with their bodies")
 	c.Flags().BoolVar(&f.content.Timers, "timers", false, "mark timers that fire")
 	usage.Flags(c, "Diagram", "output", "format", "arguments", "timers", "title", "width", "size",
-		"font", "mono", "neutral", "outlines")
+		"font", "mono", "neutral", "no-legend", "outlines")
 	f.exec.Register(c)
 	process.TimeFlag(c)
 	return c

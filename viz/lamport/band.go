@@ -2,6 +2,7 @@ package lamport
 
 import (
 	"strconv"
+	"strings"
 
 	"molly/viz"
 	"molly/viz/scene"
@@ -30,12 +31,15 @@ func (d *diagram) gatherBands() {
 			continue
 		}
 		g := band{Band: b, left: left, right: right}
-		if b.Text != "" && !d.Neutral && d.band > 0 {
+		if d.explains(b) && d.band > 0 {
 			g.lines = d.face.Wrap(b.Text, d.labelSize(), d.band*d.size, 8)
 		}
 		d.bands = append(d.bands, g)
 	}
 }
+
+// explains reports whether a band needs its text, which the heading may already have.
+func (d *diagram) explains(b viz.Band) bool { return !d.Neutral && !strings.Contains(d.Title, b.Text) }
 
 // saidWidth is how wide is what is said of bands, beside the lanes.
 func (d *diagram) saidWidth() float64 {
@@ -61,7 +65,7 @@ func (d *diagram) right() float64 {
 func (d *diagram) stretch(b band) (top, bottom float64) {
 	top, bottom = d.at(b.First)-0.5*d.size, d.at(b.Last+1)-0.9*d.size
 	if b.Last >= d.Last {
-		bottom = d.at(d.Last) + 0.9*d.size
+		bottom = d.departure(d.Last) + 0.9*d.size
 	}
 	return top, max(bottom, top+d.size)
 }

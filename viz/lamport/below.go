@@ -26,9 +26,9 @@ func (d *diagram) remarks() []remark {
 			list = append(list, remark{"legend", line, d.palette.Ink})
 		}
 	}
-	if d.band == 0 && !d.Neutral {
+	if d.band == 0 {
 		for _, b := range d.bands {
-			if b.Text == "" {
+			if !d.explains(b.Band) {
 				continue
 			}
 			for _, line := range d.face.Wrap(b.Text, d.labelSize(), d.room(), 4) {

@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"molly/viz"
+	"molly/viz/internal/caption"
 	"molly/viz/scene"
 )
 
@@ -40,9 +41,11 @@ type diagram struct {
 	labelled map[int][]*arrow // by the time below which their label is
 	flying   map[int][]*arrow // under way from a time to the next
 	cells    []outcomeRow
-	title    []string       // its lines
-	legend   []string       // what the labels are that are numbers
-	numbers  map[string]int // position in legend, from 1
+	title    []scene.Item
+	states   map[int][]state // by time
+	strip    map[int]float64 // by time: the height from its arrivals to its sends
+	legend   []string        // what the labels are that are numbers
+	numbers  map[string]int  // position in legend, from 1
 	below    []remark
 
 	top  float64   // of the first time
@@ -101,6 +104,7 @@ func planned(t viz.Trace, o Options, s setting, busy map[int]bool) *diagram {
 	}
 	d.gatherInputs()
 	d.bundle()
+	d.gatherStates()
 	d.plan(busy)
 	lines := 1
 	for _, n := range t.Nodes {
@@ -110,11 +114,8 @@ func planned(t viz.Trace, o Options, s setting, busy map[int]bool) *diagram {
 	d.outcomes(func(int) float64 { return d.column * d.size })
 	d.gatherBands()
 	d.columns()
-	d.heads()
-	d.top = d.size * (3.6 + 1.15*float64(lines))
-	if d.title != nil {
-		d.top += d.size * (0.65 + 1.15*float64(len(d.title)))
-	}
+	d.title, d.top = d.caption().Heading(d.Title)
+	d.top += d.size * (3.6 + 1.15*float64(lines))
 	d.below = d.remarks()
 	return d
 }
@@ -134,17 +135,6 @@ func (d *diagram) plan(busy map[int]bool) {
 		}
 		d.rows = append(d.rows, r)
 		t += r.more
-	}
-}
-
-// heads breaks the title into lines.
-func (d *diagram) heads() {
-	switch {
-	case d.Title == "":
-	case d.Width > 0:
-		d.title = d.face.Wrap(d.Title, d.size, 0.92*(max(d.width, d.Width)-d.size), 5)
-	default:
-		d.title = d.face.Wrap(d.Title, d.size, d.width-d.size, 1)
 	}
 }
 
@@ -305,6 +295,11 @@ func (d *diagram) columns() {
 			half[i] = max(half[i], d.outageWidth()+0.9*d.size)
 		}
 	}
+	for _, list := range d.states {
+		for _, s := range list {
+			half[s.lane] = max(half[s.lane], s.w/2+0.4*d.size)
+		}
+	}
 	before := make([]float64, n) // what a lane needs to its left
 	for _, list := range d.inputs {
 		for _, in := range list {
@@ -347,8 +342,11 @@ func (d *diagram) columns() {
 	if n > 0 {
 		d.width = at + max(half[n-1], gap[n]) + 0.8*d.size
 	}
-	if t := d.face.Width(d.Title, d.size, true) + 2*d.size; t > d.width && d.Width <= 0 {
-		d.width = min(t, max(d.width, 40*d.size))
+	if spare := caption.TitleWidth(d.face, d.Title, d.size) - d.width - d.saidWidth(); spare > 0 && d.Width <= 0 {
+		for i := 1; i < n; i++ {
+			d.x[i] += spare * float64(i) / float64(n-1)
+		}
+		d.width += spare
 	}
 	for _, r := range d.cells {
 		for _, c := range r.cells {

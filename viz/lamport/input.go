@@ -56,12 +56,11 @@ func (d *diagram) paintInputs() {
 			d.add(scene.Item{
 				Class: "input", Title: strings.Join(in.texts, "\n") + "\n" + d.Nodes[in.lane] + "@" + strconv.Itoa(time),
 				Data: []scene.Attribute{{Name: "node", Value: d.Nodes[in.lane]}, {Name: "time", Value: strconv.Itoa(time)}},
-				Shapes: []scene.Shape{
-					scene.Rectangle(label.Box(d.face).Grown(0.15*d.size), 1).Filled(scene.White),
+				Shapes: append(d.backdrop(label.Box(d.face).Grown(0.15*d.size), d.around(time)),
 					scene.Polyline(tail, tip).Drawn(pen),
 					scene.Arrowhead(tail, tip, 0.7*d.size).Filled(pen.Colour),
 					label,
-				},
+				),
 				Node: &scene.Node{
 					ID: "i" + strconv.Itoa(in.lane) + "." + strconv.Itoa(time), Label: label.String, Form: "plaintext", Style: pen,
 					Box: scene.Box{X0: x - in.width, Y0: y - 0.5*d.size, X1: x - 0.3*d.size, Y1: y + 0.5*d.size},

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"molly/viz"
 	"molly/viz/scene"
 )
 
@@ -101,7 +100,7 @@ func (d *diagram) settle(heights []float64) {
 			d.y[t-d.First] = y
 		}
 		if i < len(d.rows)-1 {
-			y += r.height
+			y += d.strip[r.time] + r.height
 		}
 	}
 	for _, r := range d.rows {
@@ -118,15 +117,12 @@ func (d *diagram) settle(heights []float64) {
 			}
 		}
 		for i := range list { // from the row's place to the picture's
-			list[i].at.Y += d.at(r.time)
+			list[i].at.Y += d.departure(r.time)
 		}
 		d.tags[r.time] = list
 	}
 	for _, a := range d.arrows { // placing has drawn them row by row
 		d.route(a, d.at)
-		if a.ending == viz.AfterEnd {
-			d.cutOff(a)
-		}
 	}
 }
 
@@ -135,7 +131,7 @@ func (d *diagram) at(time int) float64 {
 	if i := time - d.First; i < len(d.y) {
 		return d.y[max(i, 0)]
 	}
-	return d.y[len(d.y)-1] + d.rows[len(d.rows)-1].height
+	return d.y[len(d.y)-1] + d.strip[d.Last] + d.rows[len(d.rows)-1].height
 }
 
 // grouping is how arrows share labels.
@@ -193,14 +189,19 @@ func (d *diagram) tagsOf(time int, g grouping) []tag {
 func (d *diagram) placed(time int, height float64, g grouping) (list []tag, cost float64, fits bool) {
 	list = d.tagsOf(time, g)
 	w := &placing{diagram: d, height: height, tags: list, marks: d.obstacles(time, height)}
-	at := func(t int) float64 { return float64(t-time) * height }
+	at := func(t int) float64 {
+		if t <= time {
+			return float64(t-time)*height - d.strip[t]
+		}
+		return float64(t-time) * height
+	}
 	if d.y != nil {
-		at = func(t int) float64 { return d.at(t) - d.at(time) }
+		at = func(t int) float64 { return d.at(t) - d.departure(time) }
 	}
 	for _, a := range d.flying[time] {
 		d.route(a, at)
 		w.arrows = append(w.arrows, a)
-		if a.lost {
+		if a.lost || len(d.flying[time]) <= many { // the cross or the arrowhead
 			w.marks = append(w.marks, scene.Around(a.route[len(a.route)-1], 0.9*d.size, 0.9*d.size))
 		}
 	}

@@ -9,9 +9,10 @@
 //	†       a crash: from there on the node's line is dashed
 //	down    an outage is a gap in the node's line, to where it is back
 //	▸│      an input that is there
+//	[+ p]   a state change, between the arrivals and the sends of its round
 //	░       times at which nodes do not hear each other
 //
-// What one node sends another at one time is one arrow. Labels are on their arrows. They
+// What one node sends another at one time is one arrow. Labels are on or beside their arrows. They
 // never cover each other: a row grows until its labels fit (labels.go). Below the last time
 // are the outcomes, each under its node.
 package lamport
@@ -94,7 +95,13 @@ func Compare(left, right viz.Trace, o Options) *scene.Scene {
 			return nil, false
 		}
 		top := max(l.top, r.top)
-		l.top, r.top = top, top
+		if !c.stacked {
+			l.top, r.top = top, top
+		}
+		for time, height := range r.strip {
+			l.strip[time] = max(l.strip[time], height)
+		}
+		r.strip = l.strip
 		heights, others := l.heights(), r.heights()
 		for i := range heights {
 			heights[i] = max(heights[i], others[i])
@@ -169,6 +176,9 @@ func busy(t viz.Trace) map[int]bool {
 	}
 	for _, in := range t.Inputs {
 		times[in.Time] = true
+	}
+	for _, c := range t.Changes {
+		times[c.Time] = true
 	}
 	for _, m := range t.Marks {
 		times[m.Time] = true

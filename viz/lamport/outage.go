@@ -20,7 +20,7 @@ func (d *diagram) downY(o viz.Outage) float64 {
 
 func (d *diagram) backY(o viz.Outage) float64 {
 	if o.Until > d.Last && d.windowed { // to the end
-		return d.at(d.Last) + 0.9*d.size
+		return d.departure(d.Last) + 0.9*d.size
 	}
 	return d.at(min(o.Until, d.Last)) - 0.75*d.size
 }
@@ -66,14 +66,16 @@ func (d *diagram) outagesOf(lane int) {
 			y     float64
 			word  string
 			shown bool
-		}{{d.downY(o), down, o.From >= d.First}, {d.backY(o), back, o.Until <= d.Last || !d.windowed}} {
+			time  int
+		}{{d.downY(o), down, o.From >= d.First, o.From}, {d.backY(o), back, o.Until <= d.Last || !d.windowed, o.Until}} {
 			if !end.shown {
 				continue
 			}
 			shapes = append(shapes, scene.Polyline(scene.Point{X: x - 0.5*d.size, Y: end.y}, scene.Point{X: x + 0.5*d.size, Y: end.y}).Drawn(bar))
 			if end.word != "" {
-				word := scene.Text{String: end.word, At: scene.Point{X: x + 0.75*d.size, Y: end.y + 0.28*d.size}, Size: d.labelSize(), Colour: d.palette.Lost}
-				shapes = append(shapes, scene.Rectangle(word.Box(d.face).Grown(0.1*d.size), 1).Filled(scene.White), word)
+				word := scene.Text{String: end.word, At: scene.Point{X: x + 0.75*d.size, Y: end.y - 0.1*d.size}, Size: d.labelSize(), Colour: d.palette.Lost}
+				shapes = append(shapes, d.backdrop(word.Box(d.face), d.around(end.time))...)
+				shapes = append(shapes, word)
 			}
 		}
 		d.add(scene.Item{
@@ -120,7 +122,7 @@ func (d *diagram) obstacles(time int, height float64) []scene.Box {
 	w := d.outageWidth() + 1.4*d.size
 	for lane := range d.Nodes {
 		if d.switches[[2]int{lane, time + 1}] != nil {
-			list = append(list, scene.Box{X0: d.x[lane] - 0.6*d.size, Y0: height - 1.6*d.size, X1: d.x[lane] - 0.6*d.size + w, Y1: height})
+			list = append(list, scene.Box{X0: d.x[lane] - 0.6*d.size, Y0: height - 1.9*d.size, X1: d.x[lane] - 0.6*d.size + w, Y1: height})
 		}
 	}
 	for i, y := range [...]float64{0, height} {

@@ -12,6 +12,7 @@ func (d *diagram) add(it scene.Item) { d.items = append(d.items, it) }
 // paint adds the items, what lies below first.
 func (d *diagram) paint() {
 	d.heading()
+	d.paintStrips()
 	d.shadeBands()
 	for _, r := range d.rows {
 		d.time(r)
@@ -32,29 +33,20 @@ func (d *diagram) paint() {
 	}
 	for _, r := range d.rows {
 		for _, t := range d.tags[r.time] {
-			d.tag(t)
+			d.tag(t, d.flying[r.time])
 		}
 	}
 	for i := range d.Nodes {
 		d.outagesOf(i)
 	}
 	d.paintInputs()
+	d.paintStates()
 	d.marks()
 	d.end()
 }
 
 func (d *diagram) heading() {
-	y := 1.5 * d.size
-	if d.title != nil {
-		room := max(d.width, d.Width) - d.size
-		bold := d.face.WidthOf(d.title, d.size, true) <= room
-		it := scene.Item{Class: "title", Title: d.Title}
-		for k, line := range d.title {
-			at := scene.Point{X: 0.5*d.size - d.aside, Y: y + 1.15*d.size*float64(k)}
-			it.Shapes = append(it.Shapes, scene.Text{String: line, At: at, Size: d.size, Bold: bold, Colour: d.palette.Ink})
-		}
-		d.add(it)
-	}
+	d.items = append(d.items, scene.Moved(d.title, -d.aside, 0)...)
 	word := "time"
 	if d.Neutral {
 		word = "t"
@@ -109,7 +101,7 @@ func (d *diagram) life(i int) {
 		Class: "node", Title: n, Data: []scene.Attribute{{Name: "node", Value: n}}, Shapes: shapes,
 		Node: &scene.Node{ID: id, Label: n, Box: box, Form: "box", Style: pen},
 	})
-	end := d.at(d.Last) + 0.9*d.size
+	end := d.departure(d.Last) + 0.9*d.size
 	alive := scene.Pen{Colour: d.palette.Ink, Width: 0.9}
 	dead := scene.Pen{Colour: d.palette.Faint, Width: 0.9, Dash: []float64{3, 2.5}}
 	if d.Outside[n] {
@@ -198,7 +190,7 @@ func (d *diagram) events(i int) {
 		}
 		var shapes []scene.Shape
 		if sends[t] {
-			shapes = append(shapes, scene.Circle(scene.Point{X: x, Y: y}, 0.23*d.size).Filled(d.dot(i, t)))
+			shapes = append(shapes, scene.Circle(scene.Point{X: x, Y: d.departure(t)}, 0.23*d.size).Filled(d.dot(i, t)))
 		}
 		id := event(i, t)
 		d.add(scene.Item{
@@ -244,11 +236,19 @@ func (d *diagram) differences() {
 		d.add(scene.Item{
 			Class: "mark", Title: m.Text, Data: []scene.Attribute{{Name: "time", Value: strconv.Itoa(m.Time)}},
 			Shapes: []scene.Shape{
-				scene.Polyline(scene.Point{X: left, Y: y}, scene.Point{X: d.right() - 0.8*d.size, Y: y}).Drawn(scene.Pen{Colour: d.palette.Lost, Width: 0.9, Dash: []float64{6, 2, 1, 2}}),
+				scene.Polyline(scene.Point{X: left, Y: y}, scene.Point{X: d.right() - 0.8*d.size, Y: y}).Drawn(d.differencePen()),
 				scene.Polygon(scene.Point{X: left - 0.1*d.size, Y: y - 0.45*d.size}, scene.Point{X: left + 0.8*d.size, Y: y}, scene.Point{X: left - 0.1*d.size, Y: y + 0.45*d.size}).Filled(d.palette.Lost),
 			},
 		})
 	}
+}
+
+func (d *diagram) differencePen() scene.Pen {
+	return scene.Pen{Colour: d.palette.Lost, Width: 0.9, Dash: []float64{6, 2, 1, 2}}
+}
+
+func (d *diagram) ring(centre scene.Point, radius float64) scene.Shape {
+	return scene.Circle(centre, radius).Drawn(scene.Pen{Colour: d.palette.Lost, Width: 1.2, Dash: []float64{2, 1.2}})
 }
 
 // marks draws the marks of nodes: a ring around the place, with the text beside it.
@@ -259,7 +259,7 @@ func (d *diagram) marks() {
 			continue
 		}
 		c := scene.Point{X: d.x[lane], Y: d.at(m.Time)}
-		shapes := []scene.Shape{scene.Circle(c, 0.62*d.size).Drawn(scene.Pen{Colour: d.palette.Lost, Width: 1.2, Dash: []float64{2, 1.2}})}
+		shapes := []scene.Shape{d.ring(c, 0.62*d.size)}
 		d.add(scene.Item{
 			Class: "mark", Title: m.Text, Shapes: shapes,
 			Data: []scene.Attribute{{Name: "node", Value: m.Node}, {Name: "time", Value: strconv.Itoa(m.Time)}},

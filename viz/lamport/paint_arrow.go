@@ -11,24 +11,32 @@ import (
 	"molly/viz/scene"
 )
 
+// arrowStyle returns an arrow's pen and its meaning for the legend.
+func (d *diagram) arrowStyle(a *arrow) (scene.Pen, string) {
+	faintDashes := scene.Pen{Colour: d.palette.Faint, Width: 0.7, Dash: []float64{2.5, 2}}
+	switch {
+	case a.lost && a.faint && a.ending == viz.AfterEnd:
+		return faintDashes, "still in flight"
+	case a.lost && a.faint:
+		return faintDashes, "lost, but not decisive"
+	case a.ending == viz.AfterEnd:
+		return scene.Pen{Colour: d.palette.Late, Width: 1.3}, "still in flight"
+	case a.lost:
+		return scene.Pen{Colour: d.palette.Lost, Width: 1.1, Dash: []float64{3, 2}}, "lost"
+	case a.faint:
+		return scene.Pen{Colour: d.palette.Faint, Width: 0.7}, "not decisive"
+	case a.copied:
+		return scene.Pen{Colour: d.palette.Late, Width: 1, Dash: []float64{7, 1.5}}, "duplicate"
+	case a.late > 0:
+		return scene.Pen{Colour: d.palette.Late, Width: 1.3}, "delayed"
+	}
+	return scene.Pen{Colour: d.palette.Ink, Width: 1}, "message"
+}
+
 // arrow draws what one node sends another at one time.
 func (d *diagram) arrow(a *arrow) {
-	pen := scene.Pen{Colour: d.palette.Ink, Width: 1}
+	pen, _ := d.arrowStyle(a)
 	class := "message"
-	switch {
-	case a.lost && a.faint:
-		pen = scene.Pen{Colour: d.palette.Faint, Width: 0.7, Dash: []float64{2.5, 2}}
-	case a.ending == viz.AfterEnd:
-		pen = scene.Pen{Colour: d.palette.Late, Width: 1.3}
-	case a.lost:
-		pen = scene.Pen{Colour: d.palette.Lost, Width: 1.1, Dash: []float64{3, 2}}
-	case a.faint:
-		pen = scene.Pen{Colour: d.palette.Faint, Width: 0.7}
-	case a.copied:
-		pen = scene.Pen{Colour: d.palette.Late, Width: 1, Dash: []float64{7, 1.5}}
-	case a.late > 0:
-		pen = scene.Pen{Colour: d.palette.Late, Width: 1.3}
-	}
 	if len(d.flying[a.sent]) > many {
 		pen.Width *= 0.6
 	}
@@ -126,8 +134,33 @@ func arrival(a *arrow) string {
 	return strconv.Itoa(a.arrives)
 }
 
-// tag draws a label on paper, so that no line goes through it.
-func (d *diagram) tag(t tag) {
+// tint mixes a color with white, so that text on it stays legible.
+func tint(c scene.Colour) scene.Colour {
+	r, g, b := c.Parts()
+	mix := func(v uint8) uint32 { return 255 - uint32(255-v)*3/10 }
+	return scene.RGB(mix(r)<<16 | mix(g)<<8 | mix(b))
+}
+
+// backdrop clears a box for text. Arrows that pass through it continue in a lighter color.
+func (d *diagram) backdrop(b scene.Box, arrows []*arrow) []scene.Shape {
+	shapes := []scene.Shape{scene.Rectangle(b, 1).Filled(scene.White)}
+	for _, a := range arrows {
+		for i := 1; i < len(a.route); i++ {
+			if p, q, ok := b.Clip(a.route[i-1], a.route[i]); ok {
+				pen, _ := d.arrowStyle(a)
+				pen.Colour = tint(pen.Colour)
+				shapes = append(shapes, scene.Polyline(p, q).Drawn(pen))
+			}
+		}
+	}
+	return shapes
+}
+
+// around lists the arrows just above and below a time.
+func (d *diagram) around(time int) []*arrow { return slices.Concat(d.flying[time-1], d.sent[time]) }
+
+// tag draws a label among the arrows of its row.
+func (d *diagram) tag(t tag, arrows []*arrow) {
 	if !t.placed {
 		return
 	}
@@ -141,7 +174,10 @@ func (d *diagram) tag(t tag) {
 		colour = d.palette.Late
 	}
 	b := t.box(t.at)
-	shapes := []scene.Shape{scene.Rectangle(b, 1).Filled(scene.White)}
+	if len(arrows) > many { // a mesh of lines would bury the text
+		arrows = t.arrows
+	}
+	shapes := d.backdrop(b, arrows)
 	for k, line := range t.lines {
 		at := scene.Point{X: t.at.X, Y: b.Y0 + d.labelSize()*(0.05+scene.Ascent+scene.Leading*float64(k))}
 		shapes = append(shapes, scene.Text{String: line, At: at, Anchor: scene.Middle, Size: d.labelSize(), Colour: colour})

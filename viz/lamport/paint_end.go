@@ -4,7 +4,7 @@ import "molly/viz/scene"
 
 // end draws the outcomes, below everything.
 func (d *diagram) end() {
-	y := d.at(d.Last) + 1.4*d.size
+	y := d.departure(d.Last) + 1.4*d.size
 	for _, r := range d.cells {
 		h := d.size * (1.25*float64(r.lines) + 0.9)
 		d.add(scene.Item{Class: "outcome", Data: []scene.Attribute{{Name: "outcome", Value: r.name}}, Shapes: []scene.Shape{
@@ -61,7 +61,7 @@ func (d *diagram) cell(r outcomeRow, c outcomeCell, top float64, lanes int) {
 
 // finished returns the picture.
 func (d *diagram) finished() *scene.Scene {
-	h := d.at(d.Last) + 1.9*d.size
+	h := d.departure(d.Last) + 1.9*d.size
 	for _, r := range d.cells {
 		h += d.size * (1.25*float64(r.lines) + 1.25)
 	}
@@ -70,6 +70,9 @@ func (d *diagram) finished() *scene.Scene {
 		h += d.belowHeight()
 	}
 	h = max(h, d.bandEnd)
+	legend, height := d.caption().Legend(d.symbols())
+	d.items = append(d.items, scene.Moved(legend, -d.aside, h)...)
+	h += height
 	s := &scene.Scene{Title: d.Title, W: d.width, H: h, Face: d.face, Items: d.items}
 	if d.Width > 0 {
 		s.W, s.Items = max(d.width, d.Width), scene.Moved(d.items, d.aside, 0)

@@ -19,8 +19,23 @@ type placing struct {
 // shares are the places on an arrow that a label may have, the best first.
 var shares = [...]float64{0.5, 0.44, 0.56, 0.38, 0.62, 0.32, 0.68, 0.26, 0.74, 0.2, 0.8, 0.15}
 
-// asides are how far to the side of its arrow a label's middle may be, in its widths.
-var asides = [...]float64{0, -0.22, 0.22}
+// An offset moves a label away from the middle of its arrow.
+type offset struct {
+	shift float64 // to the right, in label widths
+	side  float64 // -1 or 1 puts the label above or below the arrow, clear of it
+	cost  float64
+}
+
+var offsets = [...]offset{{cost: 0.15}, {side: -1}, {side: 1, cost: 0.05}, {shift: -0.22, cost: 0.5}, {shift: 0.22, cost: 0.5}}
+
+// clearance returns the shortest move that takes a label off a straight arrow, downward.
+func (w *placing) clearance(t *tag, a *arrow) scene.Point {
+	p, q := a.route[0], a.route[1]
+	length := math.Copysign(p.Distance(q), q.X-p.X)
+	nx, ny := (p.Y-q.Y)/length, (q.X-p.X)/length
+	distance := (math.Abs(nx)*t.w+ny*t.h)/2 + 0.03*w.size
+	return scene.Point{X: nx * distance, Y: ny * distance}
+}
 
 // place gives a label the best place that is free, and returns what it crosses there.
 func (w *placing) place(i int) float64 {
@@ -31,12 +46,21 @@ func (w *placing) place(i int) float64 {
 			break
 		}
 		for _, share := range shares {
-			for _, aside := range asides {
-				if aside != 0 && (a.from == a.to || len(w.arrows) > many) {
+			for n, o := range offsets {
+				if n > 0 && (a.from == a.to || len(w.arrows) > many) {
 					break
 				}
 				at, ok := along(a.route, w.within(a, share))
-				if at.X += aside * t.w; a.from == a.to {
+				margin := 0.0
+				if o.side != 0 {
+					if len(a.route) != 2 {
+						continue
+					}
+					move := w.clearance(t, a)
+					at = at.Add(scene.Point{X: o.side * move.X, Y: o.side * move.Y})
+					margin = 0.45 * w.size // so that no other arrow is as close
+				}
+				if at.X += o.shift * t.w; a.from == a.to {
 					at.X = a.route[len(a.route)/2].X + t.w/2 + 0.15*w.size // beside its loop
 				}
 				b := t.box(at)
@@ -44,7 +68,8 @@ func (w *placing) place(i int) float64 {
 					continue
 				}
 				off := share - 0.5
-				cost := 1.5*off*off + float64(k)*0.1 + 2*math.Abs(aside)
+				cost := 1.5*off*off + float64(k)*0.1 + o.cost
+				b = b.Grown(margin)
 				if least < 0 {
 					cost += w.crossing(t, b, math.Inf(1))
 				} else {
@@ -96,7 +121,7 @@ func (w *placing) crossing(t *tag, b scene.Box, enough float64) float64 {
 		}
 		for i := 1; i < len(a.route); i++ {
 			if b.Meets(a.route[i-1], a.route[i]) {
-				cost += 4
+				cost += 6
 				break
 			}
 		}
@@ -104,14 +129,13 @@ func (w *placing) crossing(t *tag, b scene.Box, enough float64) float64 {
 	return cost
 }
 
-// along returns the place at a share of a route's way.
+// along returns the point of a descending route at a share of its height.
 func along(route []scene.Point, share float64) (scene.Point, bool) {
-	if len(route) < 2 {
-		return scene.Point{}, false
+	y := route[0].Between(route[len(route)-1], share).Y
+	for i := 1; i < len(route); i++ {
+		if p, q := route[i-1], route[i]; p.Y < q.Y && y <= q.Y {
+			return p.Between(q, (y-p.Y)/(q.Y-p.Y)), true
+		}
 	}
-	if len(route) == 2 {
-		return route[0].Between(route[1], share), true
-	}
-	i := min(int(share*float64(len(route)-1)), len(route)-2)
-	return route[i].Between(route[i+1], share*float64(len(route)-1)-float64(i)), true
+	return scene.Point{}, false
 }

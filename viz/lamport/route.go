@@ -10,6 +10,28 @@ const loop = 1.7
 
 // route draws the line of an arrow. at is the height of a time.
 func (d *diagram) route(a *arrow, at func(time int) float64) {
+	d.direct(a, at)
+	if d.y == nil { // the other rows have no heights yet
+		return
+	}
+	if a.ending == viz.AfterEnd {
+		a.cutOff(at(d.Last) + d.strip[d.Last] + 0.5*d.size)
+	}
+	if len(d.states) == 0 {
+		return
+	}
+	from, to := a.route[0], a.route[len(a.route)-1]
+	if corners := d.detour(from, to, a.sent+1, a.arrives-1, at); corners != nil {
+		if a.ending == viz.AfterEnd && corners[len(corners)-1].Y > at(d.Last) {
+			to.X = corners[len(corners)-1].X
+		}
+		a.route = append(append([]scene.Point{from}, corners...), to)
+		a.path = scene.Polyline(a.route...)
+	}
+}
+
+// direct routes an arrow as if there were no state boxes.
+func (d *diagram) direct(a *arrow, at func(time int) float64) {
 	from, to := d.ends(a, at)
 	top, bottom := from.Y, to.Y
 	if a.from == a.to {
@@ -37,11 +59,14 @@ func (d *diagram) route(a *arrow, at func(time int) float64) {
 // ends are where an arrow begins, and where it arrives, or would do so. What is sent before the first
 // time comes from above.
 func (d *diagram) ends(a *arrow, at func(time int) float64) (from, to scene.Point) {
-	from = scene.Point{X: d.x[a.from], Y: at(a.sent)}
+	from = scene.Point{X: d.x[a.from], Y: at(a.sent) + d.strip[a.sent]}
 	to = scene.Point{X: d.x[a.to], Y: at(a.sent + a.span())}
 	if a.sent < d.First {
 		from.Y = at(d.First) - 0.8*d.size
 		from = from.Between(to, 0.4)
+		if len(d.states) > 0 { // it must not start inside a box
+			from.Y = at(d.First) - 0.8*d.size
+		}
 	}
 	return from, to
 }
@@ -88,9 +113,8 @@ func (d *diagram) stop(a *arrow, from, to scene.Point, at func(time int) float64
 func (a *arrow) moved() bool { return a.late > 0 || a.copied }
 
 // cutOff ends an arrow where its nodes' lines end.
-func (d *diagram) cutOff(a *arrow) {
+func (a *arrow) cutOff(bottom float64) {
 	from, to := a.route[0], a.route[len(a.route)-1]
-	bottom := d.at(d.Last) + 0.5*d.size
 	if to.Y <= bottom || to.Y <= from.Y {
 		return
 	}

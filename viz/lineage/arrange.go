@@ -16,7 +16,7 @@ func (d *diagram) layers() [][]int {
 		order[i] = i
 	}
 	compare := func(a, b int) int {
-		return cmp.Or(cmp.Compare(d.Nodes[b].Time, d.Nodes[a].Time), cmp.Compare(depth[a], depth[b]))
+		return cmp.Or(cmp.Compare(d.bandOf(b), d.bandOf(a)), cmp.Compare(depth[a], depth[b]))
 	}
 	slices.SortStableFunc(order, compare)
 	var layers [][]int
@@ -32,14 +32,12 @@ func (d *diagram) layers() [][]int {
 // arrange lets the layers be laid out.
 func (d *diagram) arrange(layers [][]int) {
 	d.bands, d.edges, d.lanes = nil, nil, nil
-	d.layer = make([]int, len(d.Nodes))
 	nodes := make([]layered.Node, len(d.Nodes))
 	for k, list := range layers {
 		for _, i := range list {
-			d.layer[i] = k
 			nodes[i] = layered.Node{W: d.cells[i].w, H: d.cells[i].h, Layer: k}
 		}
-		t := d.Nodes[list[0]].Time
+		t := d.bandOf(list[0])
 		if last := len(d.bands) - 1; last >= 0 && d.bands[last].time == t {
 			d.bands[last].last = k
 		} else {
@@ -66,23 +64,13 @@ func (d *diagram) arrange(layers [][]int) {
 	d.layout = layered.Compute(nodes, d.edges, gaps)
 }
 
-// depths finds how deep each node is below others of its time: below all that rest on it; in a
-// circle, which may go through other times, below those that come first.
+// depths finds how deep each node is below the others of its band.
 func (d *diagram) depths() []int {
 	depth := make([]int, len(d.Nodes))
-	order := d.topDown()
-	rank := make([]int, len(d.Nodes))
-	for k, i := range order {
-		rank[i] = k
-	}
+	order, _ := d.topDown()
 	for _, i := range order {
 		for _, c := range d.Nodes[i].Children {
-			if d.Nodes[c].Time == d.Nodes[i].Time && rank[c] < rank[i] {
-				depth[i] = max(depth[i], depth[c]+1)
-			}
-		}
-		for _, c := range d.Nodes[i].Children {
-			if d.Nodes[c].Time == d.Nodes[i].Time && rank[c] > rank[i] {
+			if c != i && d.bandOf(c) == d.bandOf(i) {
 				depth[c] = max(depth[c], depth[i]+1)
 			}
 		}
@@ -90,30 +78,9 @@ func (d *diagram) depths() []int {
 	return depth
 }
 
-// topDown lists the nodes so that what rests on a node comes before it, but for circles:
-// a depth-first walk, backwards.
-func (d *diagram) topDown() []int {
-	var order []int
-	seen := make([]bool, len(d.Nodes))
-	var walk func(i int)
-	walk = func(i int) {
-		if seen[i] {
-			return
-		}
-		seen[i] = true
-		for _, c := range slices.Backward(d.Nodes[i].Children) {
-			walk(c)
-		}
-		order = append(order, i)
-	}
-	for _, r := range slices.Backward(d.Roots) {
-		walk(r)
-	}
-	for i := range d.Nodes {
-		walk(i)
-	}
-	slices.Reverse(order)
-	return order
+// topDown lists conclusions before their premises, and returns each node's position.
+func (d *diagram) topDown() (order, rank []int) {
+	return reversePostorder(len(d.Nodes), d.Roots, func(i int) []int { return d.Nodes[i].Children })
 }
 
 // assign gives each node the lane of its place; what has none goes with what depends on it.
@@ -138,7 +105,8 @@ func (d *diagram) assign(nodes []layered.Node) {
 	for i := range of {
 		of[i] = -1
 	}
-	for _, i := range d.topDown() {
+	order, _ := d.topDown()
+	for _, i := range order {
 		if p := d.Nodes[i].Place; p != "" {
 			add(p)
 			of[i] = lane[p]

@@ -64,7 +64,7 @@ func TestRounds(t *testing.T) {
 	folded, _ := fold(g, 10)
 	for i := range folded.Nodes {
 		n := &folded.Nodes[i]
-		if n.Label == "a → b" && (n.Time != 1 || !slices.Equal(n.Faults, []string{"C(a,1)", "O(a,b,1)"})) {
+		if n.Label == "a → b" && (n.Time != 5 || !slices.Equal(n.Faults, []string{"C(a,1)", "O(a,b,1)"})) {
 			t.Errorf("the message is sent at %d, taken by %v", n.Time, n.Faults)
 		}
 	}
@@ -183,14 +183,14 @@ func TestWaysToFaults(t *testing.T) {
 	}
 }
 
-// A circle that goes through other times is drawn.
+// A circle that goes through other times ends in a reference to its start.
 func TestCircleThroughTimes(t *testing.T) {
 	g := viz.Graph{Roots: []int{0}, Nodes: []viz.GraphNode{
 		{Kind: viz.Goal, Label: "a", Time: 5, Children: []int{1}},
 		{Kind: viz.Sent, Label: "x", Time: 3, Children: []int{2}},
 		{Kind: viz.Goal, Label: "b", Time: 5, Children: []int{0}},
 	}}
-	if labels, edges := drawn(t, svg.Write(Draw(g, Options{}))); edges != 3 || len(labels) != 3 {
+	if labels, edges := drawn(t, svg.Write(Draw(g, Options{}))); edges != 3 || len(labels) != 4 {
 		t.Errorf("%d edges, %d nodes", edges, len(labels))
 	}
 }

@@ -3,6 +3,7 @@
 //
 //	round box   a goal; dashed where it does not hold, with a double bottom where it is given,
 //	            with a dagger where it is a crash
+//	thick box   a root
 //	small box   a rule
 //	hexagon     a message
 //	✗, red      what faults took
@@ -15,6 +16,7 @@ package lineage
 
 import (
 	"fmt"
+	"slices"
 
 	"molly/viz"
 	"molly/viz/layered"
@@ -38,7 +40,12 @@ func Draw(g viz.Graph, o Options) *scene.Scene {
 	d := &diagram{Options: o, face: scene.NewTypeface(o.Family), palette: o.Palette(), total: max(len(g.Nodes), o.Of)}
 	d.Graph, d.folded = fold(g, o.Fold)
 	d.boxes = len(d.Nodes)
+	d.breakCycles()
 	d.addFaults()
+	d.unbanded = !d.chronological()
+	if len(g.Roots) == 1 {
+		d.goalLabel = g.Nodes[g.Roots[0]].Label
+	}
 	if o.Width > 0 {
 		return d.fitted()
 	}
@@ -58,8 +65,10 @@ type diagram struct {
 	boxes   int // those of it that are drawn
 	setting
 
+	goalLabel string // of the root before folding, if there is only one
+	unbanded  bool   // see chronological
+
 	lines  [][]string // of the labels, by node
-	layer  []int      // by node
 	bands  []band     // from the top
 	layout *layered.Layout
 	edges  []layered.Edge
@@ -90,7 +99,7 @@ func (d *diagram) set(s setting) {
 			most = 1000
 		}
 		d.lines[i] = d.face.Wrap(d.labelOf(i), size, width, most)
-		w := d.face.WidthOf(d.lines[i], size, n.Frontier)
+		w := d.face.WidthOf(d.lines[i], size, n.Frontier || slices.Contains(d.Roots, i))
 		h := size * (scene.Leading*float64(len(d.lines[i])-1) + 1)
 		switch n.Kind {
 		case viz.Goal:
@@ -138,6 +147,8 @@ func (d *diagram) labelOf(i int) string {
 		if n.Kind != viz.Goal && n.Faults != nil {
 			label += "  " + d.few(n.Faults)
 		}
+	} else if d.unbanded && n.Kind == viz.Sent && n.Faults == nil {
+		label += "  " + spans([]int{n.Time})
 	} else if k := d.folded.repeated[i]; k > 0 {
 		if d.Neutral {
 			label += fmt.Sprintf(" %d…%d", n.Time, n.Time+k)

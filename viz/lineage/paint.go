@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"molly/viz"
+	"molly/viz/internal/caption"
 	"molly/viz/scene"
 )
 
@@ -20,11 +21,9 @@ func (d *diagram) paint() *scene.Scene {
 	s := &scene.Scene{Title: d.Title, Face: d.face}
 	s.W = margin + d.layout.W + 1.2*d.size
 	notes := d.notes()
-	titleLines := 1
 	if d.Width > 0 {
 		margin += max(d.Width-s.W, 0) / 2
 		s.W = max(s.W, d.Width)
-		titleLines = 5
 		var wrapped []string
 		for _, note := range notes {
 			wrapped = append(wrapped, d.face.Wrap(note, d.small(), s.W-1.2*d.size, 10)...)
@@ -34,15 +33,11 @@ func (d *diagram) paint() *scene.Scene {
 		for _, note := range notes {
 			s.W = max(s.W, margin+d.face.Width(note, d.small(), false)+d.size)
 		}
-		if w := d.face.Width(d.Title, d.size, true) + d.size; w > s.W {
-			s.W = min(w, max(s.W, 60*d.size))
-		}
+		s.W = max(s.W, caption.TitleWidth(d.face, d.Title, d.size))
 	}
-	var title []string
-	if d.Title != "" {
-		title = d.face.Wrap(d.Title, d.size, 0.94*(s.W-d.size), titleLines)
-		top += d.size * (0.75 + 1.15*float64(len(title)))
-	}
+	captions := caption.New(d.Style, d.face, d.size, s.W)
+	title, height := captions.Heading(d.Title)
+	top += height
 	s.H = top + d.layout.H + 1.2*d.size
 	if notes != nil {
 		s.H += d.size * (0.45 + 1.15*float64(len(notes)))
@@ -57,24 +52,16 @@ func (d *diagram) paint() *scene.Scene {
 		items = append(items, d.node(i))
 	}
 	s.Items = scene.Moved(items, margin, top)
-	if title != nil {
-		it := scene.Item{Class: "title", Title: d.Title}
-		bold := d.face.WidthOf(title, d.size, true) <= s.W-d.size
-		for k, line := range title {
-			at := scene.Point{X: 0.5 * d.size, Y: d.size * (1.5 + 1.15*float64(k))}
-			it.Shapes = append(it.Shapes, scene.Text{String: line, At: at, Size: d.size, Bold: bold && (len(title) > 1 || line == d.Title), Colour: d.palette.Ink})
-		}
-		s.Items = append(s.Items, it)
-	}
+	s.Items = append(s.Items, title...)
 	for k, note := range notes {
-		at := scene.Point{X: margin, Y: s.H - d.size*(0.8+1.15*float64(len(notes)-1-k))}
-		if d.Width > 0 {
-			at.X = 0.6 * d.size
-		}
+		at := scene.Point{X: 0.6 * d.size, Y: s.H - d.size*(0.8+1.15*float64(len(notes)-1-k))}
 		s.Items = append(s.Items, scene.Item{Class: "folded", Shapes: []scene.Shape{
 			scene.Text{String: note, At: at, Size: d.small(), Colour: d.palette.Soft},
 		}})
 	}
+	legend, height := captions.Legend(d.symbols())
+	s.Items = append(s.Items, scene.Moved(legend, 0, s.H)...)
+	s.H += height
 	return s
 }
 
@@ -84,7 +71,7 @@ func (d *diagram) notes() []string {
 	if note := d.note(); note != "" {
 		list = append(list, note)
 	}
-	if len(d.Nodes) > d.boxes && !d.Neutral {
+	if len(d.Nodes) > d.boxes && d.isFaults(len(d.Nodes)-1) && !d.Neutral {
 		list = append(list, "unconnected boxes: faults of this run outside the lineage shown")
 	}
 	return list
@@ -175,7 +162,7 @@ func (d *diagram) laneItems() []scene.Item {
 	return items
 }
 
-func (d *diagram) pen(n *viz.GraphNode) scene.Pen {
+func (d *diagram) pen(n *viz.GraphNode, root bool) scene.Pen {
 	pen := scene.Pen{Colour: d.palette.Ink, Width: 0.8}
 	switch {
 	case n.Cut:
@@ -187,6 +174,12 @@ func (d *diagram) pen(n *viz.GraphNode) scene.Pen {
 	}
 	if n.Absent {
 		pen.Dash = []float64{3, 2}
+	}
+	if root {
+		pen.Width = 2
+		if n.Absent {
+			pen.Dash = []float64{5, 3.5}
+		}
 	}
 	return pen
 }
@@ -206,9 +199,6 @@ func (d *diagram) edge(i, from, to int) scene.Item {
 		pen.Dash = []float64{2.5, 2}
 	}
 	tail, tip := start(route)
-	if d.layer[from] > d.layer[to] { // upwards, in a circle: it ends at the lower end
-		tail, tip = end(route)
-	}
 	shapes := []scene.Shape{route.Drawn(pen), scene.Arrowhead(tail, tip, 0.5*d.size).Filled(pen.Colour)}
 	return scene.Item{
 		Class: class, Shapes: shapes,
@@ -226,27 +216,15 @@ func start(p scene.Path) (from, tip scene.Point) {
 	return next.To, p.Steps[0].To
 }
 
-// end is its lower end.
-func end(p scene.Path) (from, tip scene.Point) {
-	last := p.Steps[len(p.Steps)-1]
-	if last.Kind == scene.Curve {
-		return last.C2, last.To
-	}
-	return p.Steps[len(p.Steps)-2].To, last.To
-}
-
 func id(i int) string { return "n" + strconv.Itoa(i) }
 
 var kinds = [...]string{viz.Goal: "goal", viz.Rule: "rule", viz.Sent: "message", viz.Leaf: "leaf"}
 
-// node draws a node.
-func (d *diagram) node(i int) scene.Item {
-	n := &d.Nodes[i]
-	b := d.layout.Boxes[i]
-	pen := d.pen(n)
-	var shapes []scene.Shape
-	form, class := "box", kinds[n.Kind]
-	text := d.palette.Ink
+var forms = [...]string{viz.Goal: "rounded", viz.Rule: "box", viz.Sent: "hexagon", viz.Leaf: "plaintext"}
+
+// outline draws a node without its text.
+func (d *diagram) outline(n *viz.GraphNode, b scene.Box, root bool) (shapes []scene.Shape) {
+	pen := d.pen(n, root)
 	switch n.Kind {
 	case viz.Goal:
 		fill := d.palette.Goal
@@ -254,6 +232,8 @@ func (d *diagram) node(i int) scene.Item {
 			fill = d.palette.Danger
 		} else if n.Given {
 			fill = d.palette.Fact
+		} else if root && !d.Mono {
+			fill = scene.RGB(0xfff3bf)
 		}
 		if n.Frontier {
 			shapes = append(shapes, scene.Rectangle(b.Grown(0.28*d.size), 0.95*d.size).Drawn(scene.Pen{Colour: d.palette.Lost, Width: 1.4}).Filled(scene.White))
@@ -263,9 +243,8 @@ func (d *diagram) node(i int) scene.Item {
 			line := scene.Polyline(scene.Point{X: b.X0 + 0.6*d.size, Y: b.Y1 - 0.22*d.size}, scene.Point{X: b.X1 - 0.6*d.size, Y: b.Y1 - 0.22*d.size})
 			shapes = append(shapes, line.Drawn(scene.Pen{Colour: pen.Colour, Width: 0.7}))
 		}
-		form = "rounded"
 	case viz.Sent:
-		fill, tip := d.palette.Sent, 0.8*d.size
+		fill, tip := d.palette.Sent, min(0.8*d.size, b.Width()/4)
 		switch {
 		case n.Cut:
 			fill = d.palette.Danger
@@ -277,18 +256,31 @@ func (d *diagram) node(i int) scene.Item {
 			scene.Point{X: b.X0, Y: y}, scene.Point{X: b.X0 + tip, Y: b.Y0}, scene.Point{X: b.X1 - tip, Y: b.Y0},
 			scene.Point{X: b.X1, Y: y}, scene.Point{X: b.X1 - tip, Y: b.Y1}, scene.Point{X: b.X0 + tip, Y: b.Y1},
 		).Drawn(pen).Filled(fill))
-		form = "hexagon"
 	case viz.Rule:
-		text = d.palette.Soft
 		shapes = append(shapes, scene.Rectangle(b, 0).Drawn(pen).Filled(scene.White))
 	case viz.Leaf:
-		text = d.palette.Soft
-		if form = "plaintext"; d.isFaults(i) {
+		if n.Alike == faultsAlone {
 			shapes = append(shapes, scene.Rectangle(b, 0).Drawn(pen).Filled(d.palette.Danger))
-			form, class = "box", "fault"
 		} else {
 			shapes = append(shapes, scene.Rectangle(b, 0).Filled(scene.White))
 		}
+	}
+	return shapes
+}
+
+// node draws a node.
+func (d *diagram) node(i int) scene.Item {
+	n := &d.Nodes[i]
+	b := d.layout.Boxes[i]
+	root := slices.Contains(d.Roots, i)
+	pen, shapes := d.pen(n, root), d.outline(n, b, root)
+	form, class := forms[n.Kind], kinds[n.Kind]
+	text := d.palette.Ink
+	if n.Kind == viz.Rule || n.Kind == viz.Leaf {
+		text = d.palette.Soft
+	}
+	if d.isFaults(i) {
+		form, class = "box", "fault"
 	}
 	switch {
 	case n.Cut:
@@ -304,7 +296,7 @@ func (d *diagram) node(i int) scene.Item {
 	if n.Frontier {
 		class += " frontier"
 	}
-	if slices.Contains(d.Roots, i) {
+	if root {
 		class += " root"
 	}
 	size := d.textSize(n)
@@ -326,7 +318,7 @@ func (d *diagram) node(i int) scene.Item {
 	height := size * (scene.Leading*float64(len(d.lines[i])-1) + 1)
 	for k, line := range d.lines[i] {
 		y := b.Centre().Y - height/2 + size*(0.8+scene.Leading*float64(k))
-		shapes = append(shapes, scene.Text{String: line, At: scene.Point{X: x, Y: y}, Anchor: scene.Middle, Size: size, Bold: n.Frontier, Colour: text})
+		shapes = append(shapes, scene.Text{String: line, At: scene.Point{X: x, Y: y}, Anchor: scene.Middle, Size: size, Bold: n.Frontier || root, Colour: text})
 	}
 	data := []scene.Attribute{{Name: "id", Value: id(i)}, {Name: "label", Value: n.Label}, {Name: "time", Value: strconv.Itoa(n.Time)}, {Name: "node", Value: n.Place}}
 	if n.Faults != nil {

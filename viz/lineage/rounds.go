@@ -14,6 +14,9 @@ import (
 // to itself goes: the times in its label say as much.
 func (f *folder) joinRounds() {
 	r := &rounds{folder: f, parent: make([]int, len(f.Nodes)), class: make([]int, len(f.Nodes)), number: map[string]int{}}
+	r.lap = make([]int, len(f.Nodes))
+	r.classify()
+	r.lap = r.laps()
 	r.classify()
 	members := make([][]int, len(r.number))
 	for i := range f.Nodes {
@@ -57,10 +60,12 @@ type rounds struct {
 	*folder
 	parent []int // of steps and leaves
 	class  []int
+	lap    []int          // see laps
 	number map[string]int // of the classes
 }
 
 func (r *rounds) classify() {
+	clear(r.number)
 	for i := range r.Nodes {
 		r.parent[i], r.class[i] = -1, -1
 	}
@@ -111,7 +116,7 @@ func (r *rounds) likeness(i int) string {
 	}
 	key := fmt.Sprintf("%d %v %v %v %q", n.Kind, n.Absent, n.Cut, n.Crash, n.Alike)
 	if n.Kind == viz.Goal {
-		return key
+		return key + strconv.Itoa(r.lap[i])
 	}
 	if n.Kind == viz.Leaf {
 		return key + n.Label
@@ -153,7 +158,7 @@ func (f *folder) join(list []int) {
 	}
 	slices.Sort(f.times[list[0]])
 	f.times[list[0]] = slices.Compact(f.times[list[0]])
-	n.Time = f.times[list[0]][0] // what it depends on represents that time or earlier ones too
+	n.Time = slices.Max(f.times[list[0]]) // keeps the roots on top
 	if more := len(titles) - mostTitles; more > 1 {
 		titles = append(titles[:mostTitles:mostTitles], fmt.Sprintf("and %d more", more))
 	}

@@ -41,17 +41,13 @@ func (d *diagram) scheduled(room float64, most int) (layers [][]int, ok bool) {
 			}
 		}
 	}
-	order := d.topDown()
-	rank := make([]int, len(order))
-	for k, i := range order {
-		rank[i] = k
-	}
-	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(d.Nodes[b].Time, d.Nodes[a].Time) })
+	order, rank := d.topDown()
+	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(d.bandOf(b), d.bandOf(a)) })
 	for len(order) > 0 {
-		time := d.Nodes[order[0]].Time
+		time := d.bandOf(order[0])
 		ready := func(i int) bool {
-			return d.Nodes[i].Time == time && !slices.ContainsFunc(s.beside[i], func(o int) bool {
-				return d.Nodes[o].Time == time && rank[o] < rank[i] && s.layer[o] < 0
+			return d.bandOf(i) == time && !slices.ContainsFunc(s.beside[i], func(o int) bool {
+				return d.bandOf(o) == time && rank[o] < rank[i] && s.layer[o] < 0
 			})
 		}
 		list := s.fill(order, ready, len(layers))

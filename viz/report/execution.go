@@ -35,7 +35,7 @@ func (f *filler) execution(run sample.Run) (x Execution, err error) {
 	if err != nil {
 		return x, err
 	}
-	title := view.Title(f.Name, judged.Run)
+	title := view.Heading(f.Name, judged.Run)
 	x.Trace = view.Trace(title, judged, graph)
 	if graph != nil {
 		x.Lineage.Shown, x.Lineage.Whole = view.LineageWithin(Boxes, title, judged.Run, graph)
@@ -103,7 +103,7 @@ func (f *filler) lost(judged *verify.Judged, x *Execution) error {
 			if err != nil {
 				return err
 			}
-			x.Before = view.Trace(view.Title(f.Name, f.free.Run), f.free, graph)
+			x.Before = view.Trace(view.Heading(f.Name, f.free.Run), f.free, graph)
 		}
 		return nil
 	}
@@ -115,8 +115,8 @@ func (f *filler) lost(judged *verify.Judged, x *Execution) error {
 	if err != nil {
 		return err
 	}
-	x.Before = view.Trace(view.Title(f.Name, f.free.Run), f.free, graph)
-	x.Lost.Whole = view.Difference(view.Title(f.Name, judged.Run), judged.Run, graph)
+	x.Before = view.Trace(view.Heading(f.Name, f.free.Run), f.free, graph)
+	x.Lost.Whole = view.Difference(view.Heading(f.Name, judged.Run), judged.Run, graph)
 	x.Lost.Shown = x.Lost.Whole
 	return nil
 }

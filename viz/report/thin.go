@@ -39,7 +39,7 @@ func thinned(t viz.Trace, beside *viz.Trace) viz.Trace {
 		}
 	}
 	if len(kept) < len(t.Messages) {
-		t.Title += fmt.Sprintf("  (%d of %d messages, filtered by relevance)", len(kept), len(t.Messages))
+		t.Title += fmt.Sprintf("\n(%d of %d messages, filtered by relevance)", len(kept), len(t.Messages))
 	}
 	t.Messages = kept
 	return t

@@ -100,19 +100,25 @@ func (b Box) Meets(p, q Point) bool {
 	if p.X <= b.X0 && q.X <= b.X0 || p.X >= b.X1 && q.X >= b.X1 || p.Y <= b.Y0 && q.Y <= b.Y0 || p.Y >= b.Y1 && q.Y >= b.Y1 {
 		return false
 	}
+	_, _, ok := b.Clip(p, q)
+	return ok
+}
+
+// Clip returns the part of the line from p to q that is inside the box, if there is one.
+func (b Box) Clip(p, q Point) (from, to Point, ok bool) {
 	low, high := 0.0, 1.0
 	for _, side := range [...][4]float64{{p.X, q.X, b.X0, b.X1}, {p.Y, q.Y, b.Y0, b.Y1}} {
 		start, delta := side[0], side[1]-side[0]
 		if delta == 0 {
 			if start <= side[2] || start >= side[3] {
-				return false
+				return p, q, false
 			}
 			continue
 		}
 		s, t := (side[2]-start)/delta, (side[3]-start)/delta
 		low, high = max(low, min(s, t)), min(high, max(s, t))
 	}
-	return low < high
+	return p.Between(q, low), p.Between(q, high), low < high
 }
 
 // Moved returns a scene's items, shifted.

@@ -12,6 +12,8 @@ type Style struct {
 	Mono bool
 	// Neutral leaves words out that are not of the program, for figures in any language.
 	Neutral bool
+	// NoLegend omits the explanation of symbols below a diagram.
+	NoLegend bool
 }
 
 // DefaultSize is the default size of text. Text of the size Legible can be read in print; none is

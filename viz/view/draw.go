@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 
+	"molly/datalog"
 	"molly/internal/within"
 	"molly/provenance"
 	"molly/verify"
@@ -22,6 +23,19 @@ type Subject struct {
 	// of its own.
 	Free      *verify.Judged
 	FreeTitle string
+	// Show, if not nil, selects the state changes to mark. The default is those that decide a violation.
+	Show *Selection
+}
+
+// Selection lists the relations whose changes are marked on the lifelines. It may be empty.
+type Selection struct{ Relations []datalog.RelID }
+
+func (s Subject) trace(title string, judged *verify.Judged, about *provenance.Graph) viz.Trace {
+	t := Trace(title, judged, about)
+	if s.Show != nil {
+		t.Changes = relationChanges(judged.Run, s.Show.Relations, t.Changes)
+	}
+	return t
 }
 
 // SpaceTime draws the run as a space-time diagram; of a difference, next to the failure-free run.
@@ -30,14 +44,14 @@ func (s Subject) SpaceTime(ctx context.Context, o lamport.Options) (*scene.Scene
 	if err != nil {
 		return nil, err
 	}
-	trace := Trace(s.Title, s.Run, about)
+	trace := s.trace(s.Title, s.Run, about)
 	if s.Free == nil {
 		return within.Context(ctx, func() *scene.Scene { return lamport.Draw(trace, o) })
 	}
 	if about, err = Before(ctx, s.Free, s.Run, s.Space); err != nil {
 		return nil, err
 	}
-	before := Trace(s.FreeTitle, s.Free, about)
+	before := s.trace(s.FreeTitle, s.Free, about)
 	return within.Context(ctx, func() *scene.Scene { return lamport.Compare(before, trace, o) })
 }
 

@@ -189,6 +189,9 @@ func TestLineagesOfRandomPrograms(t *testing.T) {
 			switch {
 			case err == nil:
 				drawn++
+				for _, fault := range scenes.Unreadable(picture) {
+					t.Errorf("%v: goal %d: %s", task, k, fault)
+				}
 				if !bytes.Contains(svg.Write(picture), []byte("data-id=")) {
 					t.Errorf("%v: no node for goal %d", task, k)
 				}

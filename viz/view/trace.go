@@ -8,6 +8,7 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
+	"molly/internal/numeral"
 	"molly/provenance"
 	"molly/verify"
 	"molly/viz"
@@ -25,8 +26,10 @@ func Trace(title string, judged *verify.Judged, about *provenance.Graph) viz.Tra
 	t := viz.Trace{
 		Title: title, Nodes: slices.Clone(run.Nodes()), Outside: map[string]bool{},
 		First: 1, Last: run.EOT(), Quiet: longestCalm, Outcomes: outcomes(judged),
+		Changes: decidingChanges(run, about),
 	}
 	matters := messagesOf(about)
+	decided := decidedAt(t.Changes, run.EOT())
 	happenings(&t, run)
 	t.Faults = faultsOf(run.Scenario)
 	t.Bands = bands(run.Scenario)
@@ -34,7 +37,7 @@ func Trace(title string, judged *verify.Judged, about *provenance.Graph) viz.Tra
 	for _, m := range run.Messages() {
 		drawn := viz.Message{
 			Label: p.Relations[m.Relation].Name, Detail: datalog.FormatArgs(m.Args[1:]), From: lane(&t, run, m.From), To: lane(&t, run, m.To),
-			Sent: m.Sent, Arrives: m.Sent + 1, Faint: matters != nil && !matters[keyOf(m)],
+			Sent: m.Sent, Arrives: m.Sent + 1, Faint: matters != nil && !matters[keyOf(m)] || m.Sent >= decided,
 		}
 		for _, d := range run.Deliveries(m) {
 			t.Messages = append(t.Messages, delivered(drawn, d))
@@ -91,6 +94,20 @@ func Title(program string, run *eval.Run) string {
 	text := program + "  " + strings.NewReplacer("⟨", "(", "⟩", ")", ", ", ", ", ",", ", ").Replace(run.Spec.String())
 	for _, f := range run.Scenario {
 		text += "  " + f.String()
+	}
+	return text
+}
+
+// Heading is [Title] in words: the program, the failure model, and one line per fault.
+func Heading(program string, run *eval.Run) string {
+	name := "failure-free run"
+	if n := len(faultsOf(run.Scenario)); n > 0 {
+		name = "run with " + numeral.Count(n, "fault")
+	}
+	text := fmt.Sprintf("%s: %s\nFailure model: %s; %s",
+		program, name, numeral.Count(run.EOT(), "round"), run.Spec.Describe())
+	for _, line := range run.Scenario.Summary() {
+		text += "\n• " + line
 	}
 	return text
 }

@@ -57,9 +57,11 @@ var allowed = map[string]string{
 	"export/junit/verdicts": "export/junit verify/expect",
 	"export/junit/traces":   "explore/replay export/junit",
 
-	"viz/lamport": "viz viz/scene",
+	"viz/internal/caption": "viz/scene",
+
+	"viz/lamport": "viz viz/internal/caption viz/scene",
 	"viz/layered": "viz/scene",
-	"viz/lineage": "viz viz/layered viz/scene",
+	"viz/lineage": "viz viz/internal/caption viz/layered viz/scene",
 	"viz/plot":    "viz/scene",
 	"viz/svg":     "viz/scene",
 	"viz/pdf":     "viz/scene",

@@ -7,7 +7,7 @@ import (
 )
 
 // Unreadable says what cannot be read in a picture: text that leaves the paper, covers other text, or is
-// too small, and boxes of nodes that meet.
+// too small, and boxes of nodes that meet. It includes the faults of misdrawn.
 func Unreadable(s *scene.Scene) (faults []string) {
 	say := func(format string, args ...any) { faults = append(faults, fmt.Sprintf(format, args...)) }
 	if text := s.SmallestText(); text > 0 && text < scene.Legible {
@@ -46,5 +46,5 @@ func Unreadable(s *scene.Scene) (faults []string) {
 			nodes = append(nodes, *n)
 		}
 	}
-	return faults
+	return append(faults, misdrawn(s)...)
 }

@@ -1,0 +1,61 @@
+package lamport
+
+import (
+	"slices"
+
+	"molly/viz"
+	"molly/viz/internal/caption"
+	"molly/viz/scene"
+)
+
+func (d *diagram) caption() caption.Layout {
+	return caption.New(d.Style, d.face, d.size, max(d.width, d.Width))
+}
+
+// symbols lists the legend entries of the symbols that the diagram uses.
+func (d *diagram) symbols() (entries []caption.Entry) {
+	add := func(used bool, text string, sample ...scene.Shape) {
+		if used && !slices.ContainsFunc(entries, func(e caption.Entry) bool { return e.Text == text }) {
+			entries = append(entries, caption.Entry{Text: text, Sample: sample})
+		}
+	}
+	var origin scene.Point
+	left, right := scene.Point{X: -d.size}, scene.Point{X: 0.7 * d.size}
+	line, box := scene.Polyline(left, right), scene.Around(origin, 1.8*d.size, d.size)
+	head := scene.Arrowhead(left, scene.Point{X: d.size}, 0.62*d.size)
+	for _, a := range d.arrows {
+		pen, meaning := d.arrowStyle(a)
+		var end scene.Shape = head.Filled(pen.Colour)
+		if a.ending == viz.AfterEnd {
+			add(true, meaning, scene.Polyline(left, scene.Point{X: -0.3 * d.size}).Drawn(pen),
+				d.onward(left, scene.Point{X: -0.3 * d.size}, pen))
+			continue
+		}
+		if a.lost {
+			end = scene.Cross(right, 0.3*d.size).Drawn(scene.Pen{Colour: pen.Colour, Width: 1.3})
+		}
+		add(true, meaning, line.Drawn(pen), end)
+	}
+	red := scene.Pen{Colour: d.palette.Lost, Width: 1.4}
+	add(len(d.Crashes) > 0, "crash", scene.Dagger(origin, 0.5*d.size).Drawn(red))
+	add(len(d.bands) > 0, "link failure", scene.Rectangle(box, 2).Filled(d.palette.Shade))
+	add(len(d.inputs) > 0, "input or local event", head.Filled(d.palette.Late),
+		scene.Polyline(origin, right).Drawn(scene.Pen{Colour: d.palette.Late, Width: 1.3}))
+	for _, r := range d.rows {
+		for _, s := range d.states[r.time] {
+			meaning := "state change (+ added, − removed)"
+			if s.Violating {
+				meaning = "state that violates the invariant"
+			}
+			add(true, meaning, d.stateFrame(box, s.Violating))
+		}
+	}
+	for _, m := range d.Marks {
+		add(m.Node != "", "violation", d.ring(origin, 0.5*d.size))
+		add(m.Node == "", "first difference", line.Drawn(d.differencePen()))
+	}
+	for _, o := range d.Outcomes {
+		add(o.Name == "pre", "invariant: every pre tuple must be in post at the end")
+	}
+	return entries
+}

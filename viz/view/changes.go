@@ -1,0 +1,97 @@
+package view
+
+import (
+	"cmp"
+	"slices"
+
+	"molly/datalog"
+	"molly/eval"
+	"molly/provenance"
+	"molly/viz"
+)
+
+// maxCauses limits the automatic marks other than the conflicting tuples.
+const maxCauses = 6
+
+// decidingChanges returns the state changes that an explanation blames for a violation.
+func decidingChanges(run *eval.Run, about *provenance.Graph) (list []viz.Change) {
+	if about == nil {
+		return nil
+	}
+	causes := 0
+	for _, c := range about.Summary.Changes() {
+		kind := viz.Added
+		if c.Lost {
+			kind = viz.Removed
+		} else if c.Missing {
+			kind = viz.Missing
+		}
+		mark, ok := change(run, kind, c.Tuple.Relation, c.Tuple.Args, c.Time)
+		if !ok || slices.ContainsFunc(list, sameChange(mark)) || !c.Conflicting && causes == maxCauses {
+			continue
+		}
+		if mark.Violating = c.Conflicting; !c.Conflicting {
+			causes++
+		}
+		list = append(list, mark)
+	}
+	// Within a round, causes precede the violation.
+	rank := map[bool]int{true: 1}
+	slices.SortStableFunc(list, func(a, b viz.Change) int {
+		return cmp.Or(a.Time-b.Time, rank[a.Violating]-rank[b.Violating], int(b.Kind)-int(a.Kind))
+	})
+	return list
+}
+
+// relationChanges returns every change of some relations, highlighted as in deciding.
+func relationChanges(run *eval.Run, relations []datalog.RelID, deciding []viz.Change) (list []viz.Change) {
+	for _, relation := range slices.Compact(slices.Sorted(slices.Values(relations))) {
+		for time := 1; time <= run.EOT(); time++ {
+			add := func(kind viz.ChangeKind, tuples [][]datalog.Value) {
+				for _, tuple := range tuples {
+					if mark, ok := change(run, kind, relation, tuple, time); ok {
+						i := slices.IndexFunc(deciding, sameChange(mark))
+						mark.Violating = i >= 0 && deciding[i].Violating
+						list = append(list, mark)
+					}
+				}
+			}
+			added, removed := run.Changes(relation, time)
+			add(viz.Removed, removed)
+			add(viz.Added, added)
+		}
+	}
+	return list
+}
+
+func sameChange(a viz.Change) func(viz.Change) bool {
+	return func(b viz.Change) bool {
+		b.Violating = a.Violating
+		return a == b
+	}
+}
+
+// change labels a tuple without its node. It reports false if the tuple belongs to no node.
+func change(run *eval.Run, kind viz.ChangeKind, r datalog.RelID, tuple []datalog.Value, time int) (viz.Change, bool) {
+	node, args, ok := About(run.Nodes(), tuple)
+	text := run.Program().Relations[r].Name
+	if args != "" {
+		text += "(" + args + ")"
+	}
+	return viz.Change{Node: node, Time: time, Kind: kind, Text: text}, ok
+}
+
+// decidedAt returns the time from which no message contributes to the violation: that of the last
+// conflicting tuple. If the violation involves a missing tuple, all messages until EOT may matter.
+func decidedAt(changes []viz.Change, eot int) int {
+	last := 0
+	for _, c := range changes {
+		if c.Violating {
+			if c.Kind != viz.Added {
+				return eot
+			}
+			last = max(last, c.Time)
+		}
+	}
+	return cmp.Or(last, eot)
+}
