@@ -173,7 +173,7 @@ func ExampleQuestion_Draw() {
 	picture := svg.Write(s) // or pdf, png, tikz, dot
 	fmt.Printf("%.0f by %.0f points, %v\n", s.W, s.H, bytes.HasPrefix(picture, []byte("<svg")))
 	// Output:
-	// 236 by 195 points, true
+	// 242 by 307 points, true
 }
 
 func ExampleQuestion_DrawLineage() {
@@ -188,7 +188,7 @@ func ExampleQuestion_DrawLineage() {
 	}
 	fmt.Printf("%.0f by %.0f points\n", s.W, s.H)
 	// Output:
-	// 237 by 189 points
+	// 237 by 242 points
 }
 
 func ExampleQuestion_Report() {

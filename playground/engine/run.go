@@ -107,6 +107,9 @@ func relations(run *eval.Run) []Relation {
 	}
 	list := []Relation{}
 	for i, relation := range run.Program().Relations {
+		if relation.For != "" { // generated
+			continue
+		}
 		r := Relation{relation.Name, []Row{}}
 		for _, h := range run.History(datalog.RelID(i), times...) {
 			r.Rows = append(r.Rows, Row{datalog.FormatArgs(h.Tuple), datalog.FormatTuple(relation.Name, h.Tuple), stretches(h.Times)})

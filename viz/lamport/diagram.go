@@ -295,11 +295,6 @@ func (d *diagram) columns() {
 			half[i] = max(half[i], d.outageWidth()+0.9*d.size)
 		}
 	}
-	for _, list := range d.states {
-		for _, s := range list {
-			half[s.lane] = max(half[s.lane], s.w/2+0.4*d.size)
-		}
-	}
 	before := make([]float64, n) // what a lane needs to its left
 	for _, list := range d.inputs {
 		for _, in := range list {
@@ -317,6 +312,7 @@ func (d *diagram) columns() {
 	for i := 1; i < n; i++ {
 		gap[i] = max(d.apart*d.size, half[i-1]+max(half[i], before[i]))
 	}
+	d.spaceStates(gap)
 	for _, a := range d.arrows {
 		w := d.labelWidth(a)
 		switch {
@@ -332,7 +328,7 @@ func (d *diagram) columns() {
 	at := d.margin()
 	for i := range d.x {
 		if i == 0 {
-			at += max(half[0], before[0])
+			at += max(half[0], before[0], gap[0])
 		} else {
 			at += gap[i]
 		}

@@ -45,7 +45,7 @@ func (d *diagram) symbols() (entries []caption.Entry) {
 		for _, s := range d.states[r.time] {
 			meaning := "state change (+ added, − removed)"
 			if s.Violating {
-				meaning = "state that violates the invariant"
+				meaning = "conflicting state"
 			}
 			add(true, meaning, d.stateFrame(box, s.Violating))
 		}

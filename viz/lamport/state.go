@@ -67,6 +67,23 @@ func (d *diagram) gatherStates() {
 	}
 }
 
+// spaceStates widens the gaps left of each lane, so that a message can pass beside every box.
+func (d *diagram) spaceStates(gap []float64) {
+	for _, list := range d.states {
+		half := make([]float64, len(gap)+1) // by lane, from -1
+		for _, s := range list {
+			half[s.lane+1] = max(half[s.lane+1], s.w/2)
+		}
+		for i := range gap {
+			width := half[i] + half[i+1]
+			if i > 0 && i < len(gap)-1 {
+				width += 0.8 * d.size
+			}
+			gap[i] = max(gap[i], width)
+		}
+	}
+}
+
 // departure is the height at which the messages of a time are sent.
 func (d *diagram) departure(time int) float64 { return d.at(time) + d.strip[time] }
 

@@ -16,6 +16,9 @@ func tables(run *eval.Run) []Table {
 	}
 	var list []Table
 	for i, relation := range run.Program().Relations {
+		if relation.For != "" { // generated
+			continue
+		}
 		t := Table{Name: relation.Name}
 		for _, h := range run.History(datalog.RelID(i), times...) {
 			t.Rows = append(t.Rows, Row{Tuple: datalog.FormatArgs(h.Tuple), Times: h.Times})

@@ -11,7 +11,7 @@ import (
 )
 
 // maxCauses limits the automatic marks other than the conflicting tuples.
-const maxCauses = 6
+const maxCauses = 4
 
 // decidingChanges returns the state changes that an explanation blames for a violation.
 func decidingChanges(run *eval.Run, about *provenance.Graph) (list []viz.Change) {
@@ -25,6 +25,11 @@ func decidingChanges(run *eval.Run, about *provenance.Graph) (list []viz.Change)
 			kind = viz.Removed
 		} else if c.Missing {
 			kind = viz.Missing
+		} else {
+			c.Time = heldSince(run, c.Tuple, c.Time)
+		}
+		if run.Program().Relations[c.Tuple.Relation].For != "" || c.Time == 1 && !c.Conflicting {
+			continue // a generated relation, or initial state
 		}
 		mark, ok := change(run, kind, c.Tuple.Relation, c.Tuple.Args, c.Time)
 		if !ok || slices.ContainsFunc(list, sameChange(mark)) || !c.Conflicting && causes == maxCauses {
@@ -41,6 +46,16 @@ func decidingChanges(run *eval.Run, about *provenance.Graph) (list []viz.Change)
 		return cmp.Or(a.Time-b.Time, rank[a.Violating]-rank[b.Violating], int(b.Kind)-int(a.Kind))
 	})
 	return list
+}
+
+// heldSince returns the start of the interval up to time in which a tuple holds. A summary may name
+// a later derivation of a tuple that is derived in every round.
+func heldSince(run *eval.Run, tuple datalog.Fact, time int) int {
+	same := func(h eval.History) bool { return slices.Equal(h.Tuple, tuple.Args) }
+	for time > 1 && slices.ContainsFunc(run.History(tuple.Relation, time-1), same) {
+		time--
+	}
+	return time
 }
 
 // relationChanges returns every change of some relations, highlighted as in deciding.

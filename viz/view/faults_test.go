@@ -96,6 +96,13 @@ func faultsAreDrawn(t *testing.T, name string, p *datalog.Program, o verify.Opti
 		t.Fatal(err)
 	}
 	trace := Trace(name, judged, graph)
+	for _, c := range trace.Changes {
+		relation, _, _ := strings.Cut(c.Text, "(")
+		id, _ := p.Lookup(relation)
+		if c.Kind != viz.Missing && !slices.ContainsFunc(relationChanges(judged.Run, []datalog.RelID{id}, nil), sameChange(c)) {
+			t.Errorf("%s: the marked change %+v does not occur in the run", name, c)
+		}
+	}
 	for _, strong := range []bool{false, true} {
 		o := lamport.Options{Strong: strong}
 		if strong {
