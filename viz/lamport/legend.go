@@ -51,7 +51,7 @@ func (d *diagram) symbols() (entries []caption.Entry) {
 		}
 	}
 	for _, m := range d.Marks {
-		add(m.Node != "", "violation", d.ring(origin, 0.5*d.size))
+		add(m.Node != "", "invariant violated", d.ring(origin, 0.5*d.size))
 		add(m.Node == "", "first difference", line.Drawn(d.differencePen()))
 	}
 	for _, o := range d.Outcomes {
