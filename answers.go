@@ -27,6 +27,7 @@ func (q *Question) Verify(ctx context.Context, o Search) (*Verdict, error) {
 	if err != nil {
 		return nil, err
 	}
+	o.Properties = true
 	return w.Verify(ctx, o)
 }
 
@@ -150,6 +151,9 @@ func (q *Question) SweepAll(ctx context.Context, plan sweep.Plan, tell func(swee
 // OpenJournal opens or begins the journal of a sweep of the question. The error is a
 // *sweep.JournalError, a *sweep.WriteError, or of the file system.
 func (q *Question) OpenJournal(name string) (*sweep.Journal, error) {
+	if len(q.Program.Selected()) > 0 {
+		return nil, errors.New("a journal cannot record a selection of invariants")
+	}
 	constants := ""
 	for _, k := range q.Program.Constants() {
 		if k.Given { // the sources do not say it

@@ -59,38 +59,26 @@ func (s Sources) Lint(ctx context.Context, names ...string) (dedalus.Diagnostics
 	if err != nil {
 		return found, err
 	}
-	var rest []*Program
-	included := map[string]bool{}
-	for _, name := range below {
+	for _, name := range s.programs(ctx, below) {
 		p, more, err := s.load(ctx, []string{name})
-		if add(more); err != nil {
-			return found, err
+		if p != nil {
+			more, err = p.Lint(ctx)
 		}
-		if p == nil {
-			continue
-		}
-		for _, part := range p.Sources() {
-			included[part.Name] = included[part.Name] || !part.Named
-		}
-		if !p.Settings().Pos.IsValid() {
-			rest = append(rest, p)
-			continue
-		}
-		more, err = p.Lint(ctx)
-		if add(more); err != nil {
-			return found, err
-		}
-	}
-	for _, p := range rest {
-		if included[p.Sources()[0].Name] {
-			continue
-		}
-		more, err := p.Lint(ctx)
 		if add(more); err != nil {
 			return found, err
 		}
 	}
 	return found, nil
+}
+
+// programs leaves out the files that have no directive and that another file includes. They may be
+// incomplete by themselves.
+func (s Sources) programs(ctx context.Context, files []string) []string {
+	l, err := s.loader(ctx)
+	if err != nil {
+		return files // loading reports it
+	}
+	return l.Roots(files)
 }
 
 // load is Load, but what is wrong with the program is no error; there is no program, then.

@@ -116,6 +116,22 @@ func (e *DefinitionError) Error() string {
 // in a shorter way.
 func (p *Program) Findings() dedalus.Diagnostics { return p.Program.Findings() }
 
+// Select returns the program with only the named invariants and reachability claims. Without names
+// it returns p.
+func (p *Program) Select(names ...string) (*Program, error) {
+	return p.with(p.Program.Select(names...))
+}
+
+// with returns p with the result of a transformation.
+func (p *Program) with(changed *dedalus.Program, err error) (*Program, error) {
+	if err != nil || changed == p.Program {
+		return p, err
+	}
+	q := *p
+	q.Program = changed
+	return &q, nil
+}
+
 // Name is the program in a sentence: its files.
 func (p *Program) Name() string { return strings.Join(p.Files, " ") }
 

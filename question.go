@@ -96,6 +96,9 @@ func (p *Program) Question(o Options) (*Question, error) {
 	if err != nil {
 		return nil, err
 	}
+	if p, err = p.with(p.WithChoices(s)); err != nil {
+		return nil, err
+	}
 	return &Question{Program: p, Setting: s, Outcomes: o.Outcomes, Solver: o.Solver, MaxFacts: o.MaxFacts}, nil
 }
 
@@ -105,8 +108,15 @@ func (q *Question) Under(s Spec) (*Question, error) {
 	if err := cmp.Or(s.Validate(len(q.Nodes)), s.CheckNames(q.Nodes)); err != nil {
 		return nil, err
 	}
-	s.Inputs = q.Spec.Inputs
+	p, err := q.Program.with(q.Program.WithChoices(dedalus.Setting{Spec: s, Nodes: q.Nodes}))
+	if err != nil {
+		return nil, err
+	}
+	if s.Inputs = q.Spec.Inputs; p != q.Program {
+		s.Inputs = p.Datalog().Choices()
+	}
 	other := *q
+	other.Program = p
 	other.Spec, other.searched, other.shown = s, nil, nil
 	return &other, nil
 }
@@ -206,7 +216,7 @@ func (q *Question) View(names ...string) (eval.View, error) {
 	var known []string
 	for i, r := range q.Datalog().Relations {
 		known = append(known, r.Name)
-		if len(names) == 0 {
+		if len(names) == 0 && r.For == "" {
 			v.Relations = append(v.Relations, datalog.RelID(i))
 		}
 	}

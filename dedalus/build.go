@@ -34,13 +34,23 @@ func (b *builder) clause(n *syntax.Tree) *clause {
 	if c.may && !c.fact {
 		b.fail(spanOf(*n.May), "may", "`may` cannot be applied to a rule", "only facts can be optional: `may p(\"a\")@2;`")
 	}
+	if n.Limit != nil {
+		if c.limit = b.term(&syntax.Expr{Token: *n.Limit}); !c.may {
+			b.fail(c.limit.span, "may", "only an input can have `up to`", "write `may p(\"a\")@1..9 up to 3 times;`")
+		}
+	}
 	for _, a := range h.Args {
 		c.cols = append(c.cols, b.column(a))
 	}
 	if n.Body != nil {
 		for _, l := range n.Body.Literals {
-			c.body = append(c.body, b.literal(l))
+			if l.Tuples != nil {
+				c.body = append(c.body, b.tuples(l.Tuples)...)
+			} else {
+				c.body = append(c.body, b.literal(l))
+			}
 		}
+		b.limitCases(c)
 	}
 	if b.broken {
 		return nil
@@ -78,9 +88,12 @@ func (b *builder) column(n *syntax.Column) column {
 			col.aggregate = a
 		}
 	}
+	if function.Value == chooseName {
+		col.aggregate, col.choose = datalog.Min, true
+	}
 	if col.aggregate == datalog.NoAggregate {
-		hint := "the aggregates are count, sum, min and max"
-		near := nearest.Word(function.Value, []string{"count", "max", "min", "sum"})
+		hint := "the aggregates are count, sum, min, max and choose"
+		near := nearest.Word(function.Value, []string{chooseName, "count", "max", "min", "sum"})
 		if near != "" {
 			hint = fmt.Sprintf("did you mean `%s<%s>`?", near, variable.Value)
 		}

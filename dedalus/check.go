@@ -1,7 +1,10 @@
 package dedalus
 
 func (ch *checker) check() {
-	phases := []func(){ch.shapes, ch.collect, ch.arities, ch.reserved, ch.clauseByClause, ch.inferTypes, ch.observers, ch.stableRelations, ch.inputs, ch.cycles, ch.invariant}
+	phases := []func(){
+		ch.mergeDeclarations, ch.shapes, ch.collect, ch.arities, ch.reserved, ch.clauseByClause, ch.inferTypes,
+		ch.findOffNodes, ch.observers, ch.stableRelations, ch.declaredRelations, ch.ghostReads, ch.inputs, ch.cycles, ch.invariant,
+	}
 	if !ch.broken {
 		phases = append(phases, ch.definitions, ch.beginnings, ch.cases, ch.ordinaryNever)
 	}

@@ -15,6 +15,12 @@ type checker struct {
 	consts   []*constant
 	broken   bool
 	language int
+	nodes    []string // see isNode
+
+	declarations []*declaration
+	declared     map[string]*declaration
+	offNodes     map[string]bool // see findOffNodes
+	misspelled   Diagnostics     // see Program.Misspelled
 
 	relations []*relation // in order of appearance
 	byName    map[string]*relation

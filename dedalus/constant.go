@@ -71,7 +71,7 @@ func (ld *loading) constants() bool {
 		}
 		for _, col := range c.cols {
 			if k := byName[col.name]; k != nil && col.aggregate != datalog.NoAggregate {
-				fail(col.expr.span, fmt.Sprintf("%s is a constant, but %s requires a variable", k.Name, col.aggregate),
+				fail(col.expr.span, fmt.Sprintf("%s is a constant, but %s requires a variable", k.Name, col.aggregateName()),
 					"rename the variable", ld.note(k.span, "the constant"))
 			}
 		}

@@ -23,7 +23,7 @@ func (ch *checker) cycles() {
 		c.atoms(func(a *atom, negated bool) {
 			deps = append(deps, datalog.Dependency{
 				Head: ch.byName[c.name].id, Body: ch.byName[a.name].id,
-				Strict: negated || c.aggregates(), Rule: i, Pos: a.pos,
+				Strict: negated || c.aggregates() || ch.writesAtOnce(c), Rule: i, Pos: a.pos,
 			})
 			premises = append(premises, premise{c, a, negated})
 		})
@@ -42,6 +42,8 @@ func (ch *checker) cycles() {
 			switch {
 			case p.negated:
 				how, mark = "depends negatively on", "notin "
+			case d.Strict && !p.c.aggregates():
+				how = "is replaced depending on"
 			case d.Strict:
 				how, mark = "aggregates over", "all "
 			}
@@ -52,6 +54,8 @@ func (ch *checker) cycles() {
 		what := "aggregation"
 		if first.negated {
 			what = "negation"
+		} else if !first.c.aggregates() {
+			what = "update of a keyed relation"
 		}
 		ch.fail(first.a.span, "cycle",
 			fmt.Sprintf("%s through a cycle of deductive rules: %s", what, strings.Join(path, " ← ")),

@@ -26,7 +26,7 @@ func (p *Program) AllFindings() Diagnostics {
 
 // evaluated are the codes of findings that may take an evaluation, or a command that
 // evaluates.
-var evaluated = []string{"dropped", "inferred-nodes", "no-node", "second-opinion", "silent-node", "unreachable", "vacuous", "wide-excuse"}
+var evaluated = []string{"dropped", "inferred-nodes", "key-conflict", "no-node", "second-opinion", "silent-node", "unreachable", "vacuous", "wide-excuse"}
 
 // Judges reports whether AllFindings has all findings with a code: that it takes no evaluation, and that the directive says what it takes.
 func (p *Program) Judges(code string) bool {
@@ -35,7 +35,7 @@ func (p *Program) Judges(code string) bool {
 		return false
 	case code == "horizon":
 		return p.settings.EOT != nil
-	case code == "forgotten":
+	case code == "forgotten", code == "lost-history":
 		return p.settings.Restarts != nil
 	}
 	return true

@@ -10,7 +10,7 @@ import (
 
 // Forgotten warns about configuration that nodes lose when they come back: relations that
 // have facts of one time and their own persistence only, that some rule reads, and that are not
-// stable. It warns of nothing where no node comes back.
+// stable. It also warns about history that should be ghost. Without restarts it returns nothing.
 func (p *Program) Forgotten(restarts int) Diagnostics { return p.Unignored(p.forgotten(restarts)) }
 
 func (p *Program) forgotten(restarts int) Diagnostics {
@@ -20,7 +20,7 @@ func (p *Program) forgotten(restarts int) Diagnostics {
 	d := p.program
 	var list Diagnostics
 	for _, r := range d.Persistent {
-		if slices.Contains(d.Stable, r) || !p.configuration(r) {
+		if slices.Contains(d.Stable, r) || d.Relations[r].Ghost || !p.configuration(r) {
 			continue
 		}
 		i := slices.IndexFunc(d.Facts, func(f datalog.Fact) bool { return f.Relation == r })
@@ -34,7 +34,7 @@ func (p *Program) forgotten(restarts int) Diagnostics {
 			Hint:    fmt.Sprintf("to store it on disk, write `stable %s;`; to state a fact at every time, write `@1..`", name),
 		})
 	}
-	return list
+	return append(list, p.lostHistory()...)
 }
 
 // configuration reports whether a relation comes from facts and is kept as it is by every rule

@@ -36,7 +36,8 @@ once("a", "b")@1;
 unread("a", "b")@1; unread(N, M)@next :- unread(N, M);
 never(N) :- peer(N, M), disk(N, M), always(N, M), learned(N, M), once(N, M);
 `)
-	const want = "a restarted node loses peer, and no rule restores it"
+	const want = "a restarted node loses peer, and no rule restores it; " +
+		"a restart erases learned, which only invariants read, so a violation can go unnoticed"
 	if got := messages(p.Forgotten(1)); got != want {
 		t.Errorf("%q", got)
 	}

@@ -2,6 +2,7 @@ package dedalus
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 )
 
@@ -40,4 +41,31 @@ func (ld *loading) lookUp(from *source, name string) (f found, text, problem str
 		}
 	}
 	return f, "", fmt.Sprintf("cannot find %q; looked for %s", name, strings.Join(tried, ", "))
+}
+
+// Roots returns the files that are programs of their own: those that have a directive, and those
+// that no other root includes. The files need not be free of errors.
+func (l Loader) Roots(files []string) []string {
+	keys, directed := map[string]string{}, map[string]bool{}
+	reads := map[string]map[string]bool{}
+	for _, name := range files {
+		ld := newLoading(l)
+		if s := ld.open(name); s != nil {
+			for key := range ld.seen { // only the file itself so far
+				keys[name] = key
+			}
+			ld.roots = append(ld.roots, s.folder)
+			ld.read(s)
+		}
+		reads[name], directed[name] = ld.seen, ld.gather.settings.Pos.IsValid()
+	}
+	return slices.DeleteFunc(slices.Clone(files), func(name string) bool {
+		for other, seen := range reads {
+			if !directed[name] && other != name && seen[keys[name]] {
+				delete(reads, name) // one file of an include cycle remains
+				return true
+			}
+		}
+		return false
+	})
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"molly/datalog"
+	"molly/failure"
 )
 
 // inputs checks that no two inputs are the same tuple.
@@ -16,6 +17,9 @@ func (ch *checker) inputs() {
 		if !c.may {
 			continue
 		}
+		if e := c.limit; e != nil && (e.value.Number() < 1 || e.value.Number() > failure.MaxOccurrences) {
+			ch.fail(e.span, "may", fmt.Sprintf("the limit of an input must be a number or constant from 1 to %d", failure.MaxOccurrences), "")
+		}
 		tuple := c.tuple()
 		first := seen[tuple]
 		if first == nil {
@@ -24,7 +28,7 @@ func (ch *checker) inputs() {
 		}
 		hint := "remove one of them"
 		if from, until := min(first.when.time, c.when.time), max(first.when.last(), c.when.last()); from < until {
-			hint = fmt.Sprintf("to choose one of several times, use a range: `may %s@%d..%d`; for independent inputs, make the tuples differ in a column", tuple, from, until)
+			hint = fmt.Sprintf("to choose one of several times, use a range: `may %s@%d..%d`; to let it repeat, add `up to 2 times`", tuple, from, until)
 		}
 		ch.fail(c.span, "may", fmt.Sprintf("optional input %s is declared twice", tuple), hint, ch.note(first.span, "first declared here"))
 	}

@@ -69,9 +69,9 @@ func (ch *checker) judgedByPersistence() {
 			fmt.Sprintf("write the invariant as pre and post, such as `post(%s) :- good(%s);`, with `pre(%s) :- …;` as the precondition", args, args, args))
 		return
 	}
-	if len(persistent) == 0 && !ch.list.HasErrors() {
+	if len(persistent) == 0 && !ch.hasClaims() && !ch.list.HasErrors() {
 		ch.warn(ch.beginning(), "unjudged", "this program has no invariant",
-			"define pre and post, or persist a relation: `log(X, Y)@next :- log(X, Y);`")
+			"write a never rule, define pre and post, or persist a relation: `log(X, Y)@next :- log(X, Y);`")
 	}
 }
 
@@ -97,7 +97,7 @@ func (ch *checker) persistent() []string {
 	}
 	var names []string
 	for _, r := range ch.relations {
-		if keeps[r.name] {
+		if keeps[r.name] || ch.declared[r.name] != nil && !ch.keyed(r.name) {
 			names = append(names, r.name)
 		}
 	}

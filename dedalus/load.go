@@ -9,6 +9,7 @@ import (
 	"iter"
 	"path/filepath"
 	"slices"
+	"sync"
 
 	"molly/datalog"
 	"molly/dedalus/syntax"
@@ -168,6 +169,8 @@ func (ld *loading) read(s *source) {
 			ld.unparsed(c.Problem())
 		case n.Include != nil:
 			ld.include(s, n)
+		case n.Declare != nil:
+			ld.declare(n.Declare)
 		case n.Stable != nil:
 			for _, s := range n.Stable {
 				ld.stable = append(ld.stable, named{spanOf(s.Name), s.Name.Value})
@@ -234,27 +237,35 @@ func (ld *loading) finish() (*Program, Diagnostics) {
 	}
 	ch := &checker{reporter: ld.reporter, clauses: ld.list, stable: ld.stable, consts: ld.consts, broken: ld.broken}
 	ch.language = cmp.Or(ld.gather.language, latestLanguage)
+	ch.declarations, ch.nodes = ld.declarations, ld.gather.settings.Nodes
 	if ch.check(); ld.ended {
 		return nil, givenUp(ld.ctx)
 	}
-	all := ld.sorted()
-	diagnostics := leaveOut(ld.ignore, all)
-	if diagnostics.HasErrors() {
-		return nil, diagnostics
+	if ld.reporter.list.HasErrors() {
+		return nil, leaveOut(ld.ignore, ld.sorted())
 	}
-	p := &Program{settings: ld.gather.settings, times: ch.times, ignores: ld.ignore, warnings: all}
+	p := &Program{settings: ld.gather.settings, times: ch.times, ignores: ld.ignore, offNodes: ch.offNodes, settled: new(sync.Map)}
 	p.byName, p.language = ld.byName, ch.language
 	for _, k := range ld.consts {
 		p.constants = append(p.constants, k.Constant)
 	}
-	if p.program, p.order = ch.lower(); ld.ended {
+	if ch.sugared() {
+		p.program = ch.desugar()
+	} else {
+		p.program, p.order = ch.lower()
+	}
+	if !ld.ended {
+		ch.misspelledPremises(p.program)
+	}
+	if ld.ended {
 		return nil, givenUp(ld.ctx)
 	}
+	p.warnings, p.misspelled = ld.sorted(), ch.misspelled
 	p.inputs = p.program.Choices()
 	for _, s := range ld.sources {
 		p.sources = append(p.sources, s.Source)
 	}
-	return p, diagnostics
+	return p, leaveOut(ld.ignore, p.warnings)
 }
 
 func reason(err error) string { return fmt.Sprintf("cannot be read: %s", plain(err)) }

@@ -48,6 +48,8 @@ type loading struct {
 	stable []named           // the relations that are declared so
 	ignore []Ignore          // of all files
 	broken bool              // some text could not be read or parsed
+
+	declarations []*declaration
 }
 
 func newLoading(l Loader) *loading {

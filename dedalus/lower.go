@@ -34,6 +34,9 @@ func (ch *checker) lower() (*datalog.Program, []clauseRef) {
 	if ch.hasNever() {
 		p.Never = ch.byName[neverName].id
 	}
+	if ch.hasClaims() {
+		p.Relations[ch.byName[sometimesName].id].Claims = true
+	}
 	p.Stable = ch.stableIDs()
 	if ch.defined(preName) && ch.defined(postName) {
 		p.Pre, p.Post = ch.byName[preName].id, ch.byName[postName].id
@@ -57,6 +60,9 @@ func (ch *checker) lowerClause(p *datalog.Program, c *clause) clauseRef {
 	switch first, last := c.when.time, c.when.last(); {
 	case c.may:
 		in := datalog.Input{Relation: f.Relation, Args: f.Args, Pos: f.Pos}
+		if c.limit != nil {
+			in.Repeats = int(c.limit.value.Number()) - 1
+		}
 		for t := first; t <= last; t++ {
 			in.Times = append(in.Times, t)
 		}

@@ -75,6 +75,7 @@ func (ch *checker) definitions() {
 		switch {
 		case ch.over():
 			return
+		case r.name == sometimesName && ch.hasClaims():
 		case r.name == clockName || ch.builtinOf(r.name) != nil:
 		case len(r.defs) == 0 && !(outcome && r.name != neverName && invariant):
 			hint := ""
@@ -88,8 +89,8 @@ func (ch *checker) definitions() {
 			if near != "" && ch.byName[near].columns == r.columns {
 				ch.fix("write `"+near+"`", r.rename(near)...)
 			}
-		case len(r.reads) == 0 && !failed && !outcome && (invariant || r.name != goodName):
-			ch.warn(r.defs[0].span, "unread", fmt.Sprintf("unused relation %s", r.name), "")
+		case len(r.reads) == 0 && !failed && !outcome && (invariant || r.name != goodName && ch.declared[r.name] == nil):
+			ch.unread(r)
 		}
 	}
 	for _, k := range ch.consts {

@@ -28,7 +28,7 @@ func (c *clause) home() *atom {
 
 // places checks where a rule runs and where it concludes.
 func (ch *checker) places(c *clause) {
-	if c.timing == datalog.Deductive || len(c.cols) == 0 {
+	if c.timing == datalog.Deductive || len(c.cols) == 0 || ch.ghost(c.name) {
 		return
 	}
 	home := c.home()
@@ -152,14 +152,20 @@ func (ch *checker) observers() {
 			})
 		}
 	}
+	for _, d := range ch.declarations {
+		if o, global := found[d.name]; global && !d.ghost && !ch.offNodes[d.name] && !ch.observed(d.name) {
+			ch.warn(d.span, "remote-read", fmt.Sprintf("the protocol stores %s, which is global state", d.name),
+				"send the data in a message (@async); if only invariants read it, declare it ghost", ch.note(o.at, o.text))
+		}
+	}
 	for _, c := range ch.clauses {
-		if c.fact || c.timing == datalog.Deductive {
+		if c.fact || c.timing == datalog.Deductive || ch.ghost(c.name) || ch.offNodes[c.name] {
 			continue
 		}
 		c.atoms(func(a *atom, _ bool) {
 			o, ok := found[a.name]
 			switch {
-			case !ok:
+			case !ok || ch.ghost(a.name):
 			case ch.observed(a.name):
 				ch.warn(a.span, "remote-read", "protocol rules cannot observe "+a.name,
 					a.name+" is only for invariants and their helper relations")

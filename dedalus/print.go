@@ -3,6 +3,8 @@ package dedalus
 import (
 	"fmt"
 	"strings"
+
+	"molly/dedalus/syntax"
 )
 
 // String writes the program as Dedalus text, one clause a line, in the order in
@@ -13,6 +15,10 @@ func (p *Program) String() string {
 	b.WriteString(p.settings.String())
 	if p.language != latestLanguage {
 		fmt.Fprintf(&b, "// molly: %s=%d\n", languageKey, p.language)
+	}
+	if p.order == nil {
+		p.writeSources(&b)
+		return b.String()
 	}
 	d := p.program
 	if len(d.Stable) > 0 {
@@ -40,6 +46,29 @@ func (p *Program) String() string {
 		b.WriteByte('\n')
 	}
 	return b.String()
+}
+
+// writeSources writes the clauses as the sources state them.
+func (p *Program) writeSources(b *strings.Builder) {
+	for _, k := range p.constants {
+		fmt.Fprintf(b, "const %s = %v;\n", k.Name, k.Value)
+	}
+	for _, s := range p.sources {
+		for c := range syntax.ScanClauses(s.Name, s.Text) {
+			if n := c.Tree(); n.Include != nil || n.Const != nil {
+				continue
+			}
+			end := c.Tokens[0].Pos.Offset
+			for _, t := range c.Tokens {
+				if t.Pos.Offset > end {
+					b.WriteByte(' ')
+				}
+				b.WriteString(t.Value)
+				end = t.Pos.Offset + len(t.Value)
+			}
+			b.WriteString(";\n")
+		}
+	}
 }
 
 // String writes the settings as a directive line; it is empty when there are none.

@@ -1,6 +1,8 @@
 package dedalus
 
 import (
+	"sync"
+
 	"molly/datalog"
 	"molly/failure"
 )
@@ -8,7 +10,7 @@ import (
 // Program is a checked program.
 type Program struct {
 	program   *datalog.Program
-	order     []clauseRef
+	order     []clauseRef // nil if the rules no longer correspond to the clauses
 	settings  Settings
 	inputs    *failure.Inputs // of program: one value, so that specifications compare
 	sources   []Source
@@ -18,6 +20,11 @@ type Program struct {
 	times     []timed
 	ignores   []Ignore
 	warnings  Diagnostics // of the checks, also those that are ignored
+
+	misspelled Diagnostics
+	offNodes   map[string]bool // as in checker
+	selected   []string
+	settled    *sync.Map // the inputs of each setting, so that equal specifications compare equal
 }
 
 // clauseRef names what a clause of the text became in the lowered program.

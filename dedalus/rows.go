@@ -27,7 +27,7 @@ type row struct {
 // addRow stores a clause as a row if possible, and reports whether it did.
 func (ld *loading) addRow(n *syntax.Tree) bool {
 	h := n.Head
-	if n.Body != nil || n.May != nil || h.Time == nil || h.Time.Minus != nil || h.Time.Range != nil {
+	if n.Body != nil || n.May != nil || n.Limit != nil || h.Time == nil || h.Time.Minus != nil || h.Time.Range != nil {
 		return false
 	}
 	time, err := strconv.Atoi(h.Time.Word.Value)
@@ -49,6 +49,28 @@ func (ld *loading) addRow(n *syntax.Tree) bool {
 	last := ld.list[len(ld.list)-1]
 	last.rows = append(last.rows, &row{spanOf(h.Name), h.Name.Value, values, time, spanOf(h.Time.Word)})
 	return true
+}
+
+// expandRows turns the rows of some relations back into clauses.
+func (ch *checker) expandRows(of func(relation string) bool) {
+	var list []*clause
+	for _, c := range ch.clauses {
+		rows := c.rows
+		c.rows, list = nil, append(list, c)
+		for _, r := range rows {
+			if !of(r.name) {
+				c.rows = append(c.rows, r)
+				continue
+			}
+			c = &clause{span: r.span, name: r.name, fact: true}
+			c.when = moment{span: r.timeAt, word: strconv.Itoa(r.time), time: r.time}
+			for _, v := range r.values {
+				c.cols = append(c.cols, column{expr: &expr{span: r.span, kind: datalog.Constant, value: v}})
+			}
+			list = append(list, c)
+		}
+	}
+	ch.clauses = list
 }
 
 // literalValue returns the value of a valid integer or string literal.

@@ -74,7 +74,25 @@ func (p *Program) Setting(given Settings) (Setting, error) {
 	if s.Spec.EOT > LargestEOT {
 		return s, &SpecError{Problem: fmt.Errorf("EOT is %d: the limit is %d", s.Spec.EOT, LargestEOT)}
 	}
+	bound, err := p.WithChoices(s)
+	if err != nil {
+		return s, &SpecError{Problem: err}
+	}
+	s.Spec.Inputs = bound.inputs
 	return s, nil
+}
+
+// WithChoices returns the program with the inputs that its choose rules need in a setting: see
+// [datalog.Program.WithChoices].
+func (p *Program) WithChoices(s Setting) (*Program, error) {
+	bound, err := p.program.WithChoices(s.Nodes, s.Spec)
+	if err != nil || bound == p.program {
+		return p, err
+	}
+	inputs, _ := p.settled.LoadOrStore(fmt.Sprintf("%q %v", s.Nodes, s.Spec), bound.Choices())
+	q := *p
+	q.program, q.inputs = bound, inputs.(*failure.Inputs)
+	return &q, nil
 }
 
 // setName is how messages call a key.

@@ -18,7 +18,7 @@ func (ch *checker) shape(c *clause) {
 	}
 	ch.headTime(c)
 	for i, col := range c.cols {
-		ch.headColumn(i, col)
+		ch.headColumn(c, i, col)
 	}
 	for _, l := range c.body {
 		if l.atom == nil {
@@ -156,8 +156,11 @@ func (ch *checker) headTime(c *clause) {
 	}
 }
 
-func (ch *checker) headColumn(i int, col column) {
-	if col.aggregate != datalog.NoAggregate && i == 0 {
+func (ch *checker) headColumn(c *clause, i int, col column) {
+	if col.aggregate != datalog.NoAggregate && !col.choose && c.chooses() {
+		ch.fail(col.function, "aggregate", fmt.Sprintf("%s cannot be combined with choose", col.aggregate), "compute it in another rule")
+	}
+	if col.aggregate != datalog.NoAggregate && i == 0 && !(col.choose && c.timing == datalog.Asynchronous) {
 		ch.fail(col.function, "aggregate", "aggregate not allowed in the first column",
 			"the first column is the location, and a location cannot be computed from several bindings")
 	}
@@ -165,7 +168,7 @@ func (ch *checker) headColumn(i int, col column) {
 		if l.kind == datalog.Wildcard {
 			hint := "use a variable that is bound in the body"
 			if col.aggregate != datalog.NoAggregate {
-				hint = fmt.Sprintf("%s needs a variable of the body", col.aggregate)
+				hint = fmt.Sprintf("%s needs a variable of the body", col.aggregateName())
 			}
 			ch.fail(l.span, "wildcard", "wildcard not allowed in a rule head", hint)
 		}

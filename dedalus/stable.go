@@ -14,20 +14,24 @@ func (ch *checker) stableRelations() {
 		case ch.builtinOf(s.name) != nil:
 			ch.fail(s.span, "stable", fmt.Sprintf("%s is built in and cannot be stable", s.name), "copy the tuples into a user-defined relation")
 		case r != nil && len(r.defs) == 0 && !ch.broken, r == nil && !ch.broken:
-			hint := "a stable relation must be defined by the program's rules"
-			near := nearestInAnyCase(s.name, ch.definedNames())
-			if near != "" {
-				hint = fmt.Sprintf("did you mean `%s`?", near)
-			}
-			ch.fail(s.span, "stable", fmt.Sprintf("stable relation %s is not defined", s.name), hint)
-			if near != "" {
-				ch.fix("write `"+near+"`", s.span.replace(near))
-			}
-		case r != nil && !ch.broken && !ch.written(s.name):
+			ch.undefinedDeclaration(s, "stable")
+		case r != nil && !ch.broken && !ch.written(s.name) && ch.declared[s.name] == nil:
 			args := arguments(r.columns)
 			ch.warn(s.span, "unkept", fmt.Sprintf("%s is stable, but no @next rule derives it, so it does not survive a restart", s.name),
 				fmt.Sprintf("only tuples derived by @next rules are stored: `%s(%s)@next :- %s(%s);`", s.name, args, s.name, args))
 		}
+	}
+}
+
+func (ch *checker) undefinedDeclaration(s named, word string) {
+	hint := "a " + word + " relation must be defined by the program's rules"
+	near := nearestInAnyCase(s.name, ch.definedNames())
+	if near != "" {
+		hint = fmt.Sprintf("did you mean `%s`?", near)
+	}
+	ch.fail(s.span, word, fmt.Sprintf("%s relation %s is not defined", word, s.name), hint)
+	if near != "" {
+		ch.fix("write `"+near+"`", s.span.replace(near))
 	}
 }
 

@@ -22,6 +22,7 @@ type column struct {
 	aggregate datalog.Aggregate
 	*expr
 	function span // the aggregate's name
+	choose   bool // the aggregate is choose, which the checks treat as min
 }
 
 // moment is what follows an @. The zero moment is none.
@@ -63,6 +64,7 @@ type literal struct {
 	atom        *atom
 	op          datalog.CompareOp
 	left, right *expr
+	tuple       int // the number of literals, from this one on, that form a tuple comparison
 }
 
 // clause is a fact, an input or a rule.
@@ -73,6 +75,7 @@ type clause struct {
 	when   moment
 	fact   bool           // a fact or an input
 	may    bool           // an input: a fact that may be there or not
+	limit  *expr          // how often an input may occur; nil means once
 	timing datalog.Timing // of a rule
 	body   []*literal
 	last   span   // the last token before the semicolon
@@ -140,6 +143,9 @@ func (c *clause) atoms(yield func(a *atom, negated bool)) {
 func (c *clause) exprs(yield func(*expr)) {
 	for _, col := range c.cols {
 		yield(col.expr)
+	}
+	if c.limit != nil {
+		yield(c.limit)
 	}
 	for _, l := range c.body {
 		if l.atom == nil {

@@ -27,6 +27,7 @@ var groups = map[string]highlight.Class{
 	"dedalusNotin":         highlight.Keyword,
 	"dedalusInclude":       highlight.Keyword,
 	"dedalusMay":           highlight.Keyword,
+	"dedalusModifier":      highlight.Keyword,
 	"dedalusDeclaration":   highlight.Keyword,
 	"dedalusTiming":        highlight.Timing,
 	"dedalusTimingSign":    highlight.Operator,
@@ -52,6 +53,7 @@ var groups = map[string]highlight.Class{
 	"dedalusGroup":         "",
 	"dedalusBody":          "",
 	"dedalusConst":         "",
+	"dedalusLimit":         "",
 	"dedalusStable":        "",
 	"dedalusOtherTime":     "",
 }

@@ -312,7 +312,12 @@ func protocolTask(tb testing.TB, name string) randprog.Task {
 		tb.Fatal(diagnostics)
 	}
 	o := p.Settings()
-	return randprog.Task{Program: p.Datalog(), Nodes: o.Nodes, Spec: failure.Spec{EOT: *o.EOT, EFF: *o.EFF, Crashes: *o.Crashes}}
+	spec := failure.Spec{EOT: *o.EOT, EFF: *o.EFF, Crashes: *o.Crashes}
+	program, err := p.Datalog().GhostsAsStable().WithChoices(o.Nodes, spec)
+	if err != nil {
+		tb.Fatal(err)
+	}
+	return randprog.Task{Program: program, Nodes: o.Nodes, Spec: spec}
 }
 
 // Small local programs for what random ones reach seldom, in every scenario of two nodes

@@ -34,7 +34,7 @@ func wide(r *rand.Rand, nodes int, limit int64) Spec {
 			s.CrashUntil = 1 + r.IntN(4)
 		}
 		if some(3) {
-			s.Inputs = NewInputs([]Choice{{`p("a")`, []int{1, 2, 5}}, {`p("b")`, []int{3}}})
+			s.Inputs = NewInputs([]Choice{{Tuple: `p("a")`, Times: []int{1, 2, 5}}, {Tuple: `p("b")`, Times: []int{3}}})
 		}
 		if s.Scenarios(abc[:nodes]).Cmp(big.NewInt(limit)) <= 0 {
 			return s

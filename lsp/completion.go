@@ -139,7 +139,7 @@ func (c *completing) inClause() {
 		c.constants(1)
 		c.nodes(true)
 		if !body {
-			for _, word := range []string{"count", "sum", "min", "max"} {
+			for _, word := range []string{"count", "sum", "min", "max", "choose"} {
 				c.add(3, word, word+"<${1:X}>", completeFunction, "aggregate", words[word])
 			}
 		}
@@ -154,10 +154,10 @@ func (c *completing) inClause() {
 		c.constants(1)
 	case len(c.tokens) == 0:
 		c.relations(false)
-		for _, word := range []string{"include", "const", "stable", "may"} {
+		for _, word := range []string{"include", "const", "stable", "persistent", "ghost", "may"} {
 			c.add(2, word, word+" ", completeKeyword, "", words[word])
 		}
-	case len(c.tokens) == 1 && (last.Value == "stable" || last.Value == "may"):
+	case len(c.tokens) == 1 && slices.Contains([]string{"stable", "persistent", "ghost", "may"}, last.Value):
 		c.relations(false)
 	}
 }

@@ -41,7 +41,7 @@ func (q *request) renamed(p positionParams) (symbol, error) {
 }
 
 // outcomes are the relations to which the language gives a meaning, if a program defines them.
-var outcomes = []string{"pre", "post", "never"}
+var outcomes = []string{"pre", "post", "never", "sometimes"}
 
 // reserved are words that no name can be.
 var reserved = []string{"notin", "include", "_", "clock"}

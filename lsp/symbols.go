@@ -63,7 +63,7 @@ func clauseSymbol(c *syntax.Clause) (name, detail string, kind int, chosen synta
 	for i, t := range c.Tokens {
 		switch roles[i] {
 		case syntax.RoleStable:
-			return written(c.Tokens), "stable", symbolProperty, t
+			return written(c.Tokens), c.Tokens[0].Value, symbolProperty, t
 		case syntax.RoleHead:
 			end, detail, kind := len(c.Tokens), "fact", symbolKey
 			if roles[0] == syntax.RoleWord {

@@ -17,6 +17,12 @@ var words = map[string]string{
 	"_":       "`_` is any value.",
 	"==":      "Equality. `X == e` also binds `X` if all variables in `e` are bound.",
 	"..":      "`@3..7` means times 3 to 7; `@3..` means from time 3 to the end of the run.",
+
+	"persistent": "`persistent p, q;`: the tuples of `p` and `q` carry over to the next round. Add `stable` to keep them across restarts.",
+	"key":        "`persistent p(N, K, V) key(N, K);`: a new tuple replaces the one with the same key.",
+	"ghost":      "`ghost p;`: `p` records history for invariants. It persists, faults do not affect it, and the protocol cannot read it.",
+	"choose":     "`choose<X>` is any one value of `X` in a group. A search tries all choices.",
+	"times":      "`may p(\"a\")@1..9 up to 3 times;` is an input that holds at no more than 3 of these times.",
 }
 
 // outcomeWords explain the relations that judge a run.
@@ -24,6 +30,8 @@ var outcomeWords = map[string]string{
 	"pre":   "Precondition: a run violates the invariant if a tuple is in `pre` but not in `post` at EOT.",
 	"post":  "Postcondition: a run violates the invariant if a tuple is in `pre` but not in `post` at EOT.",
 	"never": "Safety invariant: a run violates it if `never` holds a tuple at any time.",
+
+	"sometimes": "Reachability claim: `sometimes(\"name\") :- …;` must fire in at least one execution.",
 }
 
 // settingWords explain the keys of directives and expectations.

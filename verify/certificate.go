@@ -19,6 +19,9 @@ import (
 // The error is a *certify.SizeError, where the direct encoding is too large, an
 // *InternalError, where it has another answer than the search, or the context's.
 func Certificate(ctx context.Context, p *dedalus.Program, o Options, v *Verdict) (*certify.Certificate, error) {
+	if len(p.Selected()) > 0 {
+		return nil, errors.New("a certificate cannot cover a selection of invariants")
+	}
 	_, constants := certify.Constants(p)
 	c := &certify.Certificate{
 		Question: certify.Question{

@@ -2,6 +2,7 @@ package verify
 
 import (
 	"iter"
+	"slices"
 
 	"molly/circuit"
 	"molly/datalog"
@@ -16,11 +17,17 @@ import (
 //
 // The literals of the lineage are those of the circuit; those of a run are constants.
 func (j *judge) nearly(l *eval.Lineage, c *circuit.Circuit) circuit.Lit {
+	return j.nearness(l, c, false).near[j.program.Never]
+}
+
+func (j *judge) nearness(l *eval.Lineage, c *circuit.Circuit, precise bool) *nearness {
 	n := &nearness{
 		program: j.program, eot: j.eot, lineage: l, circuit: c, state: stateRelations(j.program),
-		holds: map[datalog.RelID]circuit.Lit{}, near: map[datalog.RelID]circuit.Lit{},
+		holds: map[datalog.RelID]circuit.Lit{}, near: map[datalog.RelID]circuit.Lit{}, precise: precise,
 	}
-	n.visit(j.program.Never)
+	if j.program.Never != datalog.NoRelation {
+		n.visit(j.program.Never)
+	}
 	// Each round brings what one more rule concludes. Where no relation depends on itself, the first has all.
 	for range n.order {
 		changed := false
@@ -33,7 +40,7 @@ func (j *judge) nearly(l *eval.Lineage, c *circuit.Circuit) circuit.Lit {
 			break
 		}
 	}
-	return n.near[j.program.Never]
+	return n
 }
 
 // nearness says when relations have a tuple or, where observers conclude them, nearly have one: the
@@ -43,6 +50,7 @@ type nearness struct {
 	eot         int
 	lineage     *eval.Lineage
 	circuit     *circuit.Circuit
+	precise     bool                          // see premise
 	state       []bool                        // by relation
 	order       []datalog.RelID               // those with an equation, first what others read
 	holds, near map[datalog.RelID]circuit.Lit // of what never depends on: it has a tuple, or nearly
@@ -80,13 +88,59 @@ func (n *nearness) of(r datalog.RelID) circuit.Lit {
 	for i := range n.program.Rules {
 		if rule := &n.program.Rules[i]; rule.Head.Relation == r {
 			var premises []circuit.Lit
-			for premise := range positive(rule) {
-				premises = append(premises, n.near[premise])
+			for _, l := range rule.Body {
+				if l.Kind == datalog.Positive {
+					premises = append(premises, n.premise(rule, l.Atom))
+				}
 			}
 			ways = append(ways, n.circuit.And(premises...))
 		}
 	}
 	return n.circuit.Or(ways...)
+}
+
+// byTime says, for each time, when a relation has a tuple that the filter accepts.
+func (n *nearness) byTime(r datalog.RelID, accept func([]datalog.Value) bool) []circuit.Lit {
+	when := make([]circuit.Lit, n.eot)
+	for t := range when {
+		var tuples []circuit.Lit
+		for _, f := range n.lineage.At(r, t+1) {
+			if accept(n.lineage.Args(f)) {
+				tuples = append(tuples, n.lineage.Lit(f))
+			}
+		}
+		when[t] = n.circuit.Or(tuples...)
+	}
+	return when
+}
+
+// premise says when a premise counts as matched. The precise check, which is that of individual
+// invariants, requires a tuple with the premise's constants. It exempts premises that may themselves
+// describe the forbidden state: the only atom of a rule, and relations that observer rules derive.
+func (n *nearness) premise(r *datalog.Rule, a datalog.Atom) circuit.Lit {
+	if !n.precise {
+		return n.near[a.Relation]
+	}
+	observed := !n.state[a.Relation] && slices.ContainsFunc(n.program.Rules, func(d datalog.Rule) bool {
+		return d.Head.Relation == a.Relation && d.Timing == datalog.Deductive
+	})
+	atoms := 0
+	for _, l := range r.Body {
+		if l.Kind != datalog.Comparison {
+			atoms++
+		}
+	}
+	if atoms == 1 || observed {
+		return n.near[a.Relation]
+	}
+	return n.circuit.Or(n.byTime(a.Relation, func(args []datalog.Value) bool {
+		for i, t := range a.Args {
+			if v, fixed := r.Fixed(t); fixed && v != args[i] {
+				return false
+			}
+		}
+		return true
+	})...)
 }
 
 // positive are the relations that a rule reads without notin.

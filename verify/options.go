@@ -62,6 +62,9 @@ type Options struct {
 	Solver   solver.Backend
 	Outcomes Outcomes
 
+	// Properties adds a verdict on each invariant and reachability claim.
+	Properties bool
+
 	// Width is the dial of LDFI: an OR of at most so many children is justified by all
 	// of them, not only by those that held. 0 is the paper's loop, negative is without
 	// bound.

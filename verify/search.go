@@ -66,7 +66,13 @@ func (w *World) Verify(ctx context.Context, o Options) (*Verdict, error) {
 		o.MaxExecutions = DefaultMaxExecutions
 	}
 	s := w.begin(ctx, o)
-	return s.ended(s.search())
+	v, err := s.ended(s.search())
+	if v != nil && o.Properties {
+		if err := s.decideProperties(); err != nil {
+			return nil, err
+		}
+	}
+	return v, err
 }
 
 // fit refuses options that contradict each other.

@@ -50,6 +50,8 @@ type Verdict struct {
 	// Vacuous means that the program is certified and that no admissible execution owes
 	// anything.
 	Vacuous bool
+	// Properties has the verdict on each invariant and claim, if Options.Properties is set.
+	Properties []PropertyVerdict
 	// Owed says in which executions something is owed.
 	Owed Owed
 	// Unseen says what the verdict may not see because the invariant is read at EOT alone.

@@ -33,6 +33,8 @@ func (v *Verdict) Describe(program string) string {
 		vacuously := ""
 		if v.Vacuous {
 			vacuously = ", but vacuously"
+		} else if v.ClaimsFail() || len(v.PropertiesWith(StatusVacuous)) > 0 {
+			vacuously = ", but in part vacuously"
 		}
 		return fmt.Sprintf("certified%s: no admissible faults violate the invariant of %s under %v", vacuously, program, v.Spec)
 	}

@@ -17,6 +17,8 @@ type sources struct {
 	include []string
 	define  []string
 	json    bool
+
+	invariants []string
 }
 
 func (s *sources) register(c *cobra.Command) {
@@ -27,6 +29,12 @@ func (s *sources) register(c *cobra.Command) {
 		panic(err)
 	}
 	c.ValidArgsFunction = flagvalue.CompleteFiles
+}
+
+// registerInvariant adds --invariant, which load applies.
+func (s *sources) registerInvariant(c *cobra.Command) {
+	c.Flags().StringArrayVar(&s.invariants, "invariant", nil, "check only the invariant or claim called `NAME` (repeatable)")
+	flagvalue.Complete(c, "invariant")
 }
 
 func (s *sources) registerJSON(c *cobra.Command) { cli.RegisterJSON(c, &s.json) }
@@ -54,5 +62,11 @@ func (t *tool) load(s sources, files []string) (*molly.Program, error) {
 	if errors.As(err, &definition) {
 		return nil, usageError("--define: %v", err)
 	}
-	return program, err
+	if err != nil {
+		return nil, err
+	}
+	if program, err = program.Select(s.invariants...); err != nil {
+		return nil, usageError("--invariant: %v", err)
+	}
+	return program, nil
 }

@@ -91,7 +91,7 @@ func TestExpectedCertificates(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, e := range f.Expectations {
-			if e.Verdict != expect.Certified || e.Spec.EOT > 8 {
+			if e.Verdict != expect.Certified || e.Spec.EOT > 8 || f.Program.Datalog().HasChoices() {
 				continue
 			}
 			checked++

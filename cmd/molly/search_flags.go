@@ -21,6 +21,7 @@ type questionFlags struct {
 
 func (f *questionFlags) register(c *cobra.Command) {
 	f.sources.register(c)
+	f.sources.registerInvariant(c)
 	f.spec.Register(c)
 	chooseOutcomes(c, &f.options.Outcomes)
 	boundSize(c, &f.options.MaxFacts)

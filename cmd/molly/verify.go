@@ -45,7 +45,7 @@ func (t *tool) verifyCommand() *cobra.Command {
 	flags := c.Flags()
 	flags.BoolVar(&o.All, "all", false, "list all minimal counterexamples, smallest first")
 	flagvalue.Choose(c, &o.IgnoreNegation, "negation", "ldfi: treatment of negation", verify.ParseIgnoreNegation, "exact", "ignore")
-	flags.BoolVar(&f.strict, "strict", false, "treat a vacuous result as inconclusive (exit code 3)")
+	flags.BoolVar(&f.strict, "strict", false, "treat a vacuous invariant as inconclusive (exit code 3)")
 	flags.BoolVar(&t.style.EachLoss, "each-loss", false,
 		"list lost messages individually instead of grouping them")
 	flags.BoolVar(&f.diagram, "diagram", false,
@@ -65,6 +65,9 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 	}
 	if err := f.listed(); err != nil {
 		return usageError("%v", err)
+	}
+	if f.certificate.file != "" && len(f.sources.invariants) > 0 {
+		return usageError("--certificate cannot be combined with --invariant: a certificate covers all invariants")
 	}
 	for _, fits := range []func() error{f.certificate.fits, f.picture.Validate, f.page.fits} {
 		if err := fits(); err != nil {
@@ -195,6 +198,8 @@ func (r *report) code(ctx context.Context) int {
 		return exitInterrupted
 	case r.verdict.Kind == verify.Counterexample:
 		return exitCounterexample
+	case r.result().Inconclusive(r.Subject()) != "":
+		return exitInconclusive
 	case r.verdict.Kind == verify.Unknown, r.strict && r.verdict.Vacuous, r.certificate.err != nil:
 		return exitInconclusive
 	}

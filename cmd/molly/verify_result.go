@@ -18,6 +18,11 @@ func (r *report) print(ctx context.Context) (err error) {
 	if r.verdict.Vacuous && r.Output.Format <= cli.JSON {
 		r.Raise(dedalus.Diagnostics{r.vacuous()}) // these forms say it in their own way
 	}
+	if found := text.PropertyFindings(r.Program.Program, r.result()); r.Output.Format > cli.JSON {
+		r.Show(found)
+	} else {
+		r.Raise(found)
+	}
 	switch r.Output.Format {
 	case cli.JSON:
 		return r.json(ctx)
@@ -75,9 +80,13 @@ func (r *report) json(ctx context.Context) error {
 	return wire.Encode(&r.Out, out)
 }
 
+func (r *report) result() text.Search {
+	return text.Search{Verdict: r.verdict, Options: r.options, Err: r.err, Elapsed: r.elapsed, Strict: r.strict}
+}
+
 // text prints the report for people.
 func (r *report) text(ctx context.Context) error {
-	found := text.Search{Verdict: r.verdict, Options: r.options, Err: r.err, Elapsed: r.elapsed, Strict: r.strict}
+	found := r.result()
 	err := r.list.rest()
 	if err == nil && r.list != nil && len(r.verdict.Findings) > 0 {
 		err = text.ListEnd(&r.Out, r.style, found)

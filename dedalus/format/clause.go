@@ -96,7 +96,7 @@ func (f *formatter) render(list []element) []row {
 	switch {
 	case forced:
 		layouts = []layout{linesAsWere}
-	case !body && list[1].Type == syntax.Ident && list[0].Value == "stable":
+	case !body && list[1].Type == syntax.Ident && slices.Contains([]string{"stable", "persistent", "ghost"}, list[0].Value):
 		layouts = []layout{onOneLine, nameByName}
 	case !body:
 		layouts = []layout{onOneLine}

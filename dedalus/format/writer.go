@@ -96,7 +96,8 @@ func (w *writer) token(e element, rest []element) {
 		if w.spaced(e.Token) {
 			w.code.WriteByte(' ')
 		}
-		if w.layout == nameByName && e.Type == syntax.Ident && w.indent+width(w.code.String()+e.Value)+len(",") > Width {
+		if w.layout == nameByName && e.Type == syntax.Ident && w.depth == 0 && w.before.Value != ")" &&
+			w.indent+width(w.code.String()+e.Value)+columnsWidth(rest)+len(",") > Width {
 			code := strings.TrimSuffix(w.code.String(), " ")
 			w.code.Reset()
 			w.code.WriteString(code)
@@ -112,6 +113,25 @@ func (w *writer) token(e element, rest []element) {
 	w.code.WriteString(e.Value)
 	w.note(e.Token)
 	w.breaks = w.breaksBehind(e, rest)
+}
+
+// columnsWidth is the width of the column list and key that follow a declared name.
+func columnsWidth(rest []element) (n int) {
+	depth := 0
+	for _, e := range rest {
+		switch {
+		case e.Value == "(":
+			depth++
+		case e.Value == ")":
+			depth--
+		case depth == 0 && e.Value != "key":
+			return n
+		case depth == 0 || e.Value == ",":
+			n++ // a space
+		}
+		n += width(e.Value)
+	}
+	return n
 }
 
 // note remembers a token.
@@ -165,7 +185,7 @@ func (w *writer) spaced(t syntax.Token) bool {
 	case t.Type == syntax.Dots:
 		return p.Type == syntax.Ident // a name can have dots
 	case p.Type == syntax.Dots:
-		return false
+		return t.Type == syntax.Ident
 	case !w.inBody && (t.Type == syntax.Compare || p.Type == syntax.Compare):
 		return false // of an aggregate
 	default:

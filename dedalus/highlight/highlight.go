@@ -23,7 +23,7 @@ const (
 	Timing      Class = "timing"    // next, async
 	Relation    Class = "relation"  // wherever it stands
 	Builtin     Class = "builtin"   // a relation that the language gives
-	Invariant   Class = "invariant" // pre, post, never
+	Invariant   Class = "invariant" // pre, post, never, sometimes
 	Variable    Class = "variable"
 	Wildcard    Class = "wildcard"
 	Constant    Class = "constant" // a name that a const clause of the same file declares
@@ -162,7 +162,7 @@ func relation(name string) Class {
 	switch name {
 	case "crash", "outage", "boot", "member", "now":
 		return Builtin
-	case "pre", "post", "never":
+	case "pre", "post", "never", "sometimes":
 		return Invariant
 	}
 	return Relation

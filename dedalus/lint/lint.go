@@ -18,6 +18,7 @@
 package lint
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -52,7 +53,7 @@ func Program(ctx context.Context, p *dedalus.Program) (dedalus.Diagnostics, erro
 // evaluatedCodes are the codes of findings that take an evaluation; commandCodes those of what commands say
 // about how they are asked.
 var (
-	evaluatedCodes = []string{"dropped", "no-node", "silent-node", "unreachable", "vacuous", "wide-excuse"}
+	evaluatedCodes = []string{"dropped", "key-conflict", "no-node", "silent-node", "unreachable", "vacuous", "wide-excuse"}
 	commandCodes   = []string{"inferred-nodes", "second-opinion"}
 )
 
@@ -63,7 +64,7 @@ func evaluate(ctx context.Context, p *dedalus.Program, expected []expect.Expecta
 		return nil, false, nil // there are no executions, or none of its own
 	}
 	l := &linter{ctx: ctx, program: p, setting: s, expected: expected}
-	for _, check := range []func() error{l.evaluate, l.unreachable, l.outcomes, l.owed} {
+	for _, check := range []func() error{l.evaluate, l.unreachable, l.outcomes, l.owed, l.keyConflicts} {
 		var wrong *verify.ProgramError
 		switch err := check(); {
 		case errors.As(err, &wrong):
@@ -143,7 +144,7 @@ func (l *linter) warning(at datalog.Position, width int, code, message string) d
 
 // name is a relation's name, and how wide it is.
 func (l *linter) name(r datalog.RelID) (string, int) {
-	name := l.datalog().Relations[r].Name
+	name := cmp.Or(l.datalog().Relations[r].For, l.datalog().Relations[r].Name)
 	return name, utf8.RuneCountInString(name)
 }
 

@@ -24,9 +24,11 @@ func (l *linter) unreachable() error {
 	p := l.datalog()
 	bad := onlyBad(p)
 	var dead []int
+	fires := sourceFires(p, reach.Fires)
 	for i := range p.Rules {
-		if r := &p.Rules[i]; !reach.Fires[i] && l.named(r.Pos) && !bad[r.Head.Relation] && begins(r, reach.Holds) {
+		if r := &p.Rules[i]; !fires[r.Pos] && l.named(r.Pos) && !bad[r.Head.Relation] && begins(r, reach.Holds) {
 			dead = append(dead, i)
+			fires[r.Pos] = true // report each source rule once
 		}
 	}
 	settings := []dedalus.Setting{l.setting}
@@ -47,7 +49,8 @@ func (l *linter) unreachable() error {
 		if err != nil {
 			return err
 		}
-		dead = slices.DeleteFunc(dead, func(i int) bool { return other.Fires[i] })
+		fires = sourceFires(p, other.Fires)
+		dead = slices.DeleteFunc(dead, func(i int) bool { return fires[p.Rules[i].Pos] })
 	}
 	if len(dead) == 0 {
 		return nil
@@ -80,6 +83,15 @@ func (l *linter) unreachable() error {
 		l.found = append(l.found, l.neverFires(&p.Rules[i], blocks[i], len(settings)))
 	}
 	return nil
+}
+
+// sourceFires reports which rules of the source fire. Desugaring may turn one into several.
+func sourceFires(p *datalog.Program, fires []bool) map[datalog.Position]bool {
+	at := map[datalog.Position]bool{}
+	for i, r := range p.Rules {
+		at[r.Pos] = at[r.Pos] || fires[i]
+	}
+	return at
 }
 
 // neverFires says that a rule fires in no execution, and which premise keeps it from firing.

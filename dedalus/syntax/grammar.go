@@ -11,17 +11,19 @@ import (
 // the language has (any word after @, an expression in a fact), because the checks that come
 // later can say better what is wrong.
 //
-// The words stable, const and may begin a clause of their own only where a name follows; a
-// relation may be called so.
+// The words stable, persistent, ghost, const and may are keywords only before a name, so
+// relations can have these names.
 //
-// Invariant: one of Include, Stable, Const and Head is set; May and Body come with a Head.
+// Invariant: one of Include, Declare, Stable, Const and Head is set; May, Limit and Body come with a Head.
 type Tree struct {
-	Include *Token  `parser:"  'include' @String"`
-	Stable  []*Name `parser:"| (?= 'stable' Ident ) 'stable' @@ ( ',' @@ )*"`
-	Const   *Const  `parser:"| (?= 'const' Ident ) @@"`
-	May     *Token  `parser:"| ( (?= 'may' Ident ) @'may' )?"`
-	Head    *Head   `parser:"  ( @@"`
-	Body    *Body   `parser:"    ( ':-' @@ )? )"`
+	Include *Token       `parser:"  'include' @String"`
+	Declare *Declaration `parser:"| (?= 'stable'? ( 'persistent' | 'ghost' ) Ident ) @@"`
+	Stable  []*Name      `parser:"| (?= 'stable' Ident ) 'stable' @@ ( ',' @@ )*"`
+	Const   *Const       `parser:"| (?= 'const' Ident ) @@"`
+	May     *Token       `parser:"| ( (?= 'may' Ident ) @'may' )?"`
+	Head    *Head        `parser:"  ( @@"`
+	Limit   *Token       `parser:"    ( 'up' 'to' @( Int | Ident ) 'times' )?"`
+	Body    *Body        `parser:"    ( ':-' @@ )? )"`
 }
 
 // Name is a name in a list. (Of a slice of tokens, participle keeps the last one only.)
@@ -75,9 +77,10 @@ type Body struct {
 
 // Literal is a premise: one of its fields is set.
 type Literal struct {
-	Negated *Atom       `parser:"  'notin' @@"`
-	Atom    *Atom       `parser:"| (?= Ident '(' ) @@"`
-	Compare *Comparison `parser:"| @@"`
+	Negated *Atom            `parser:"  'notin' @@"`
+	Atom    *Atom            `parser:"| (?= Ident '(' ) @@"`
+	Tuples  *TupleComparison `parser:"| @@"`
+	Compare *Comparison      `parser:"| @@"`
 }
 
 // Atom is a relation applied to arguments.

@@ -1,6 +1,7 @@
 package syntax
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"strings"
@@ -152,8 +153,11 @@ func (c *Clause) stopped(err error) *Problem {
 	}
 	s := stuck{before: c.Tokens[:stop], after: c.Tokens[stop:], end: c.End}
 	p := s.place()
-	p.Message = fmt.Sprintf("expected %s, found %s", s.expected(), s.found())
-	p.Hint, p.Fixes = s.hint(), s.fixes()
+	expected, hint := s.sugar()
+	p.Message = fmt.Sprintf("expected %s, found %s", cmp.Or(expected, s.expected()), s.found())
+	if p.Hint = hint; hint == "" {
+		p.Hint, p.Fixes = s.hint(), s.fixes()
+	}
 	return p
 }
 

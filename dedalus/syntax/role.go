@@ -9,7 +9,7 @@ const (
 	RoleHead           // a relation that the clause defines: of a rule, a fact or an input
 	RolePremise        // a relation in a positive premise
 	RoleNegated        // a relation under notin
-	RoleStable         // a relation that a stable clause names
+	RoleStable         // a relation that a stable, persistent or ghost clause names
 	RoleVariable       // a variable; in the file that declares it, a constant's name is RoleConstant
 	RoleWildcard       // _
 	RoleAggregate      // count, sum, min, max, or what stands in the place of one
@@ -18,7 +18,7 @@ const (
 	RoleText           // a string that is a value
 	RoleTime           // what follows an @: a number, or next, async
 	RoleFile           // of an include
-	RoleWord           // notin, include, stable, const, may
+	RoleWord           // notin, include, stable, const, may and the other keywords
 )
 
 // Roles returns the role of each of the clause's Tokens.
@@ -53,7 +53,8 @@ func (r *reader) role(i int) Role {
 		r.depth++
 	case t.Value == ")":
 		r.depth--
-	case t.Type == Keyword, i == 0 && r.declares != "":
+	case t.Type == Keyword, i == 0 && r.declares != "", r.contextual(i):
+		r.inTime = false
 		return RoleWord
 	case r.inTime && (t.Type == Int || t.Type == Ident):
 		return RoleTime
@@ -69,6 +70,19 @@ func (r *reader) role(i int) Role {
 	return NoRole
 }
 
+// contextual reports whether token i is a keyword inside a declaration or an input.
+func (r *reader) contextual(i int) bool {
+	list := r.clause.Tokens
+	switch word := list[i].Value; {
+	case r.depth > 0 || i == 0:
+		return false
+	case isModifier(r.declares):
+		return i < modifiers(list) || word == "key" && list[i-1].Value == ")"
+	default:
+		return r.declares != "const" && !r.inBody && i > 2 && (word == "up" || word == "to" || word == "times")
+	}
+}
+
 // name returns the role of a name.
 func (r *reader) name(i int) Role {
 	list := r.clause.Tokens
@@ -80,7 +94,9 @@ func (r *reader) name(i int) Role {
 		next = list[i+1]
 	}
 	switch t := list[i]; {
-	case r.declares == "stable":
+	case r.declares == "may" && p.Value == "to":
+		return RoleConstant
+	case isModifier(r.declares) && r.depth <= 0:
 		return RoleStable
 	case r.declares == "const" && i == 1:
 		return RoleConstant

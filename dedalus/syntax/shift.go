@@ -41,12 +41,25 @@ func (s shift) tree(t *Tree) *Tree {
 	return maybe(t, func(t Tree) Tree {
 		return Tree{
 			Include: maybe(t.Include, s.token), Stable: each(t.Stable, s.name), Const: maybe(t.Const, s.constant),
+			Declare: maybe(t.Declare, s.declaration), Limit: maybe(t.Limit, s.token),
 			May: maybe(t.May, s.token), Head: maybe(t.Head, s.head), Body: maybe(t.Body, s.body),
 		}
 	})
 }
 
 func (s shift) name(n Name) Name { return Name{s.token(n.Name)} }
+
+func (s shift) declaration(d Declaration) Declaration {
+	return Declaration{each(d.Words, s.name), each(d.Relations, s.declared)}
+}
+
+func (s shift) declared(d Declared) Declared {
+	return Declared{s.token(d.Name), each(d.Columns, s.name), each(d.Key, s.name)}
+}
+
+func (s shift) tuples(c TupleComparison) TupleComparison {
+	return TupleComparison{&Tuple{each(c.Left.Items, s.expr)}, s.token(c.Op), &Tuple{each(c.Right.Items, s.expr)}}
+}
 
 func (s shift) constant(c Const) Const {
 	return Const{Name: s.token(c.Name), Minus: maybe(c.Minus, s.token), Value: s.token(c.Value)}
@@ -75,7 +88,10 @@ func (s shift) until(r Range) Range {
 func (s shift) body(b Body) Body { return Body{Literals: each(b.Literals, s.literal)} }
 
 func (s shift) literal(l Literal) Literal {
-	return Literal{Negated: maybe(l.Negated, s.atom), Atom: maybe(l.Atom, s.atom), Compare: maybe(l.Compare, s.comparison)}
+	return Literal{
+		Negated: maybe(l.Negated, s.atom), Atom: maybe(l.Atom, s.atom),
+		Tuples: maybe(l.Tuples, s.tuples), Compare: maybe(l.Compare, s.comparison),
+	}
 }
 
 func (s shift) atom(a Atom) Atom {

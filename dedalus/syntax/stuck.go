@@ -115,7 +115,7 @@ func (s stuck) afterAtom() bool {
 }
 
 func isAggregate(word string) bool {
-	return strings.Contains(" count sum min max ", " "+word+" ") && word != ""
+	return strings.Contains(" count sum min max choose ", " "+word+" ") && word != ""
 }
 
 func (s stuck) aggregateName() string {

@@ -1,6 +1,6 @@
 package syntax
 
-// declaration returns the word that begins the clause where that is stable, const or may and
+// declaration returns the word that begins the clause where that is a modifier, const or may and
 // a name follows, or could have.
 func (s stuck) declaration() string {
 	if len(s.before) == 0 || s.before[0].Type != Ident {
@@ -11,7 +11,7 @@ func (s stuck) declaration() string {
 		next = s.before[1]
 	}
 	switch word := s.before[0].Value; {
-	case word != "stable" && word != "const" && word != "may":
+	case !isModifier(word) && word != "const" && word != "may":
 		return ""
 	case next.Type == Ident, len(s.before) == 1 && next.Value != "(" && next.Value != "@" && next.Value != ":-":
 		return word

@@ -37,7 +37,7 @@
 
 (defconst molly--builtins '("crash" "outage" "boot" "member" "now"))
 
-(defconst molly--invariants '("pre" "post" "never"))
+(defconst molly--invariants '("pre" "post" "never" "sometimes"))
 
 (defvar molly-mode-syntax-table
   (let ((table (make-syntax-table)))
@@ -94,6 +94,9 @@ A list: the position, how many parentheses are open, whether that is behind
 `:-', how many tokens of the clause come before, the last of them, and the word
 that begins a declaration.")
 
+(defconst molly--modifiers '("stable" "persistent" "ghost")
+  "The words that declare relations.")
+
 (defvar molly--found nil
   "The face of the name that `molly--next-name' has found.")
 
@@ -123,7 +126,7 @@ that begins a declaration.")
             (setq depth 0 body nil count 0 last nil declares nil))
            (t
             (when name
-              (when (and (= count 0) (member token '("const" "stable" "may"))
+              (when (and (= count 0) (member token `("const" "may" ,@molly--modifiers))
                          (looking-at "[ \t]+[A-Za-z_]"))
                 (setq declares token))
               (when (>= from target)
@@ -144,14 +147,19 @@ that begins a declaration.")
 DEPTH, BODY, COUNT, LAST and DECLARES are as in `molly--scan'."
   (let ((next (save-excursion (skip-chars-forward " \t") (char-after))))
     (cond
-     ((or (member name '("notin" "include")) (and (= count 0) declares))
+     ((or (member name '("notin" "include")) (and (= count 0) declares)
+          (and (member declares molly--modifiers)
+               (or (and (member name molly--modifiers) (looking-at "[ \t]+[A-Za-z_]"))
+                   (and (equal name "key") (equal last ")"))))
+          (and (member declares '(nil "may")) (not body) (= depth 0) (> count 2)
+               (member name '("up" "to" "times"))))
       'font-lock-keyword-face)
      ((equal last "@")
       (if (member name '("next" "async")) 'molly-timing-face 'font-lock-variable-name-face))
      ((equal declares "const")
       (if (= count 1) 'font-lock-constant-face 'font-lock-variable-name-face))
-     ((or (equal declares "stable")
-          (and (= depth 0) (or (not body) (eq next ?\())))
+     ((and (equal declares "may") (equal last "to")) 'font-lock-constant-face)
+     ((and (= depth 0) (or (not body) (eq next ?\()))
       (cond ((member name molly--builtins) 'font-lock-builtin-face)
             ((member name molly--invariants) 'font-lock-type-face)
             (t 'font-lock-function-name-face)))
@@ -164,7 +172,7 @@ DEPTH, BODY, COUNT, LAST and DECLARES are as in `molly--scan'."
   "The face of next and async.")
 
 (defface molly-aggregate-face '((t :inherit font-lock-builtin-face))
-  "The face of count, sum, min and max.")
+  "The face of count, sum, min, max and choose.")
 
 (defface molly-wildcard-face '((t :inherit font-lock-comment-delimiter-face))
   "The face of the wildcard.")

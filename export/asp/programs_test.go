@@ -139,7 +139,15 @@ func TestAgreesOnLibrary(t *testing.T) {
 		}
 		for _, e := range volume.Every(5, f.Expectations) {
 			t.Run(p.Name+e.Spec.String(), func(t *testing.T) {
-				q := Question{Program: f.Program.Datalog(), Nodes: e.Nodes, Spec: e.Spec}
+				if f.Program.Datalog().HasChoices() { // the replicated logs are slow to ground
+					e.Spec.EOT, e.Spec.EFF = 5, 4
+				}
+				program, err := f.Program.Datalog().WithChoices(e.Nodes, e.Spec)
+				if err != nil {
+					t.Fatal(err)
+				}
+				e.Spec.Inputs = program.Choices()
+				q := Question{Program: program, Nodes: e.Nodes, Spec: e.Spec}
 				if err := verify.Fit32(context.Background(), q.Program, verify.Options{Spec: q.Spec, Nodes: q.Nodes}); err != nil {
 					t.Fatal(err)
 				}

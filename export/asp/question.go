@@ -7,7 +7,7 @@ import (
 
 // Question is what is asked: whether some admissible scenario violates the invariant.
 type Question struct {
-	Program *datalog.Program
+	Program *datalog.Program // after WithChoices, if it uses choose
 	Nodes   []string
 	Spec    failure.Spec
 	// FailureFree keeps to the tuples that post has in the failure-free run.

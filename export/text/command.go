@@ -29,6 +29,9 @@ func (s Subject) Command(command string, faults failure.Scenario) string {
 	for _, f := range faults {
 		words = append(words, "--"+f.Kind.Flag(), Quote(f.Flag()))
 	}
+	for _, name := range s.Selected {
+		words = append(words, "--invariant", Quote(name))
+	}
 	if s.Outcomes == verify.FailureFree {
 		words = append(words, "--outcomes", "failure-free")
 	}

@@ -23,6 +23,9 @@ type Subject struct {
 	Outcomes verify.Outcomes
 	// Own is what the program's directive says, which command lines must override.
 	Own dedalus.Settings
+
+	Selected   []string            // the names given with --invariant
+	Misspelled dedalus.Diagnostics // see [dedalus.Program.Misspelled]
 }
 
 // Name names the program in a sentence.

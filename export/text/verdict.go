@@ -51,6 +51,7 @@ func (p *printer) headline(s Subject, r Search) string {
 func (p *printer) counterexample(s Subject, r Search, why Explained) {
 	p.printf("%s\n", p.headline(s, r))
 	p.finding(s, r.Findings[0], why)
+	p.properties(s, r)
 	p.printf("\n%s\n", effort(r))
 	switch {
 	case !r.Complete:
@@ -70,10 +71,15 @@ func (p *printer) counterexample(s Subject, r Search, why Explained) {
 
 // certified writes what the certificate covers.
 func (p *printer) certified(s Subject, r Search) {
-	p.printf("%s\n", p.headline(s, r))
-	if r.Vacuous {
+	if why := r.Inconclusive(s); why != "" {
+		p.printf("%s: %s\nNo violation was found in %s under %v.\n", p.Paint(Doubt, "inconclusive"), why, s.Name(), r.Spec)
+	} else {
+		p.printf("%s\n", p.headline(s, r))
+	}
+	if r.Vacuous && len(s.Misspelled) == 0 {
 		p.vacuous(s, r)
 	}
+	p.properties(s, r)
 	p.section("Covered")
 	p.printf("  %s\n", r.DescribeSize())
 	p.printf("  nodes %s: %s\n", strings.Join(r.Nodes, ", "), r.Spec.Describe())
@@ -116,6 +122,8 @@ func (p *printer) covered(s Subject, r Search) {
 	switch {
 	case !r.Spec.AllowsFaults(len(r.Nodes)) && r.Spec.Inputs == nil:
 		p.printf("  No fault is admissible: only the failure-free run was checked.\n")
+	case len(s.Misspelled) > 0, len(r.PropertiesWith(verify.StatusVacuous)) > 0, r.Owed.Nothing():
+	case len(s.Program.Claims()) > 0: // their witnesses show more
 	case r.Owed.OnlyUnderFaults():
 		p.printf("  %s\n", s.onlyUnderFaults(r.Owed))
 		p.printf("  Example: %s\n", s.Command("run", r.Owed.First))

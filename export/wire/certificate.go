@@ -63,6 +63,10 @@ func ValidCertificate(p *datalog.Program, c *certify.Certificate, cnf, lrat *Wri
 	if out.Violated = &c.Violated; len(c.Faults) > 0 { // pointers keep the struct comparable
 		out.Faults = &c.Faults
 	}
+	p, err := p.WithChoices(c.Nodes, c.Spec)
+	if err != nil {
+		return out, err
+	}
 	s, err := c.Scenario(p)
 	if err != nil {
 		return out, err

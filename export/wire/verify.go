@@ -44,6 +44,8 @@ type Verify struct {
 	// possible transient violations that a check at EOT misses
 	Unseen *Unseen `json:"unseen,omitempty"`
 	Owed
+	// the verdict on each invariant and reachability claim
+	Properties []PropertyVerdict `json:"properties,omitempty"`
 	// false if the search was interrupted or exceeded a limit; a counterexample is then valid but
 	// may not be minimal
 	Complete    bool         `json:"complete"`
@@ -88,7 +90,7 @@ func NewVerify(p *datalog.Program, v *verify.Verdict, o verify.Options, digits f
 		Executions: v.Executions, MinimizationExecutions: v.MinimizationExecutions,
 		Scenarios: digits(v.Scenarios), Combinations: digits(v.Combinations),
 		JudgedAt: judgedAt(p), Unseen: newUnseen(p, v.Unseen), Owed: newOwed(v.Vacuous, v.Owed.First), Complete: v.Complete,
-		Warnings: []Diagnostic{},
+		Warnings: []Diagnostic{}, Properties: newProperties(v),
 	}
 	if v.IgnoreNegation {
 		out.Negation = provenance.Ignore

@@ -149,7 +149,9 @@ func programPlan(p *molly.Program, until int) fuzz.Plan {
 func Program(s *node.System, p *molly.Program) command.Subject {
 	t := command.Subject{System: s, Explain: dedalus.Explain, Rules: dedalus.LastRules}
 	for _, r := range p.Datalog().Relations {
-		t.Commands = append(t.Commands, r.Name)
+		if r.For == "" || r.Choice != nil {
+			t.Commands = append(t.Commands, r.Name)
+		}
 	}
 	return t
 }

@@ -78,7 +78,7 @@ func differs(t *testing.T, s *node.System, q *molly.Question, sc failure.Scenari
 	}
 	p := q.Datalog()
 	want, got := []string{}, []string{}
-	observed := eval.Observed(p)
+	observed := eval.Observed(p.GhostsAsStable())
 	recording := *s
 	recording.Oracle = func() node.Oracle {
 		return recorder{s.Oracle(), func(w *node.World, i int) {

@@ -45,6 +45,11 @@ func (o *oracle) Visibility(e *node.Event, externals []node.Action) (v node.Visi
 
 // Cover implements node.Coverer.
 func (o *oracle) Cover(c *node.Coverage) {
+	if o.target.program.HasChoices() {
+		c.Require("choose", c.Single, func() string {
+			return "choose took only its smallest option: use molly verify to cover the others"
+		})
+	}
 	if p := o.target.program; p.Pre != datalog.NoRelation && o.target.options.Until > 0 {
 		c.Conditions["pre"] = c.Conditions["pre"] || o.preHeld
 		c.Require("post", o.judged || c.Single && p.Never != datalog.NoRelation, func() string {

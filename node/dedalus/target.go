@@ -36,11 +36,6 @@ type target struct {
 // System is a program, on some nodes. The error is that of eval.NewStepper, such as an *eval.RemoteRuleError
 // where a node cannot run a rule by itself.
 func System(name string, p *datalog.Program, nodes []string, o Options) (*node.System, error) {
-	for _, r := range p.Relations {
-		if r.Choice != nil {
-			return nil, fmt.Errorf("%s: asynchronous nodes do not support choose: use molly verify", r.Choice.Pos)
-		}
-	}
 	p = p.GhostsAsStable()
 	t := &target{program: p, nodes: nodes, options: o}
 	first, err := t.newStepper()

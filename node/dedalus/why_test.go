@@ -113,7 +113,7 @@ func TestExplanationsAreComplete(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		observed := eval.Observed(q.Datalog())
+		observed := eval.Observed(q.Datalog().GhostsAsStable())
 		all := map[string]datalog.Fact{}
 		for n := range s.Nodes {
 			for _, f := range dedalus.Of(w, n).Holds() {

@@ -71,20 +71,15 @@ func (e *Plain) chain(before, literal int) int {
 
 // inputs says that each input occurs no more often than it may.
 func (e *Plain) inputs() {
-	for i, c := range e.network.spec.Inputs.List() {
-		var occurs []int
-		for _, t := range c.Times {
-			if t <= e.network.spec.EOT {
-				occurs = append(occurs, e.network.fault[failure.Choose(c.Tuple, i+1, t)])
+	for _, group := range e.network.spec.Inputs.Until(e.network.spec.EOT) {
+		there, occurs, most := 0, []int{}, e.network.spec.Inputs.Most(group[0])
+		for _, f := range group {
+			if occurs = append(occurs, e.network.fault[f]); most == 1 {
+				there = e.chain(there, e.network.fault[f])
 			}
 		}
-		if c.Repeats == 0 {
-			there := 0
-			for _, l := range occurs {
-				there = e.chain(there, l)
-			}
-		} else if len(occurs) > c.Repeats+1 {
-			e.atMost(c.Repeats+1, occurs)
+		if 1 < most && most < len(occurs) {
+			e.atMost(most, occurs)
 		}
 	}
 }

@@ -108,11 +108,7 @@ func (q *Question) scenario(faults, inputs []string) (failure.Scenario, error) {
 	return s, nil
 }
 
-// Scenario is that of a counterexample of a program.
+// Scenario is that of a counterexample of a program, after [datalog.Program.WithChoices].
 func (c *Certificate) Scenario(p *datalog.Program) (failure.Scenario, error) {
-	p, err := p.WithChoices(c.Nodes, c.Spec)
-	if err != nil {
-		return nil, err
-	}
 	return c.of(p).scenario(c.Faults, c.Inputs)
 }

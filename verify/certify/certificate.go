@@ -119,10 +119,9 @@ func (c *Certificate) Broken() (lacks, never []string) {
 }
 
 // of returns the question with the inputs of a program.
-func (q *Question) of(p *datalog.Program) *Question {
-	asked := *q
-	asked.Spec.Inputs = p.Choices()
-	return &asked
+func (q Question) of(p *datalog.Program) *Question {
+	q.Spec.Inputs = p.Choices()
+	return &q
 }
 
 // begin is the first line, with the version of the format: the first one that can say this.

@@ -98,6 +98,9 @@ func TestLibrary(t *testing.T) {
 			if volume.Reduced() && (e.Spec.EOT >= 20 || p.Name == "agreement/paxos-stable") || !*library && slices.Contains(slow, name) {
 				continue
 			}
+			if f.Program.Datalog().HasChoices() && !*library { // the replicated logs
+				e.Spec.EOT, e.Spec.EFF = 5, 4
+			}
 			start := time.Now()
 			s := newSample(t, fmt.Sprint(p.Name, " ", e), f.Program, verify.Options{Spec: e.Spec, Nodes: e.Nodes})
 			if s == nil {

@@ -43,7 +43,7 @@ var fuzzSamples = sync.OnceValue(func() (list []*sample) {
 		seen := map[expect.Verdict]bool{}
 		shortest := func(x, y expect.Expectation) int { return x.Spec.EOT - y.Spec.EOT }
 		for _, e := range slices.SortedStableFunc(slices.Values(f.Expectations), shortest) {
-			if !seen[e.Verdict] {
+			if !seen[e.Verdict] && !f.Program.Datalog().HasChoices() { // the replicated logs are too large
 				seen[e.Verdict] = true
 				add(p.Name, f.Program, verify.Options{Spec: e.Spec, Nodes: e.Nodes})
 			}

@@ -39,6 +39,7 @@ func (e Expectation) Check(ctx context.Context, p *datalog.Program) (found Outco
 // search is Check, with the verdict itself, or nil.
 func (e Expectation) search(ctx context.Context, p *datalog.Program) (v *verify.Verdict, found Outcome, difference string, err error) {
 	o := verify.Options{Spec: e.Spec, Nodes: e.Nodes}
+	o.Properties = e.Verdict != Counterexample && len(p.Claims()) > 0
 	w, err := verify.NewSearchWorld(p, o)
 	if err != nil {
 		return nil, found, "", err
@@ -47,7 +48,13 @@ func (e Expectation) search(ctx context.Context, p *datalog.Program) (v *verify.
 		difference, err = tooLarge(err)
 		return nil, found, difference, err
 	}
+	if v.Kind == verify.Certified && len(v.PropertiesWith(verify.StatusUndecided)) > 0 && ctx.Err() != nil {
+		return nil, found, "", context.Cause(ctx)
+	}
 	found = outcome(v)
+	if unreached := v.PropertiesWith(verify.StatusUnreached); len(unreached) > 0 && found.Verdict == Vacuous && e.Verdict == Certified {
+		return v, found, unreached[0].Describe(), nil
+	}
 	if found.Verdict != e.Verdict {
 		return v, found, fmt.Sprintf("expected %s, found %s", e.Verdict, found), nil
 	}
@@ -71,7 +78,7 @@ func outcome(v *verify.Verdict) Outcome {
 	switch {
 	case v.Kind == verify.Counterexample:
 		return Outcome{Counterexample, v.Findings[0].Scenario}
-	case v.Vacuous:
+	case v.Vacuous, v.ClaimsFail():
 		return Outcome{Verdict: Vacuous}
 	}
 	return Outcome{Verdict: Certified}

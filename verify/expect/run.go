@@ -87,6 +87,9 @@ func one(ctx context.Context, f *File, line int) Result {
 	start := time.Now()
 	var v *verify.Verdict
 	v, r.Found, r.Difference, r.Err = r.search(limited, f.Program.Datalog())
+	if wrong := f.Program.Misspelled(); len(wrong) > 0 && r.Found.Verdict == Certified && r.Difference == "" {
+		r.Difference = "a property is not checked as written: " + wrong[0].Message
+	}
 	if r.Err == nil {
 		r.Certificate, r.Err = f.certify(limited, r.Expectation, v)
 	}

@@ -39,7 +39,7 @@ call s:match('dedalusWildcard', '_' . s:stop, 'contained')
 call s:match('dedalusRelation', s:name . '\ze[ \t]*(', 'contained')
 call s:match('dedalusBuiltin', '\%(crash\|outage\|boot\|member\|now\)\ze[ \t]*(', '')
 call s:match('dedalusStableBuiltin', '\%(crash\|outage\|boot\|member\|now\)' . s:stop, 'contained')
-call s:match('dedalusInvariant', '\%(pre\|post\|never\)\ze[ \t]*(', '')
+call s:match('dedalusInvariant', '\%(pre\|post\|never\|sometimes\)\ze[ \t]*(', '')
 call s:match('dedalusAggregate', s:name . '\ze[ \t]*<[ \t]*' . s:name . '[ \t]*>', 'contained')
 call s:match('dedalusOperator', '[-+*%/]\|\.\.\|@', '')
 call s:match('dedalusComparison', '==\|!=\|<=\|>=\|<\|>', '')
@@ -55,6 +55,8 @@ call s:match('dedalusOpenString', s:open, '')
 call s:match('dedalusNotin', 'notin' . s:stop, '')
 call s:match('dedalusInclude', 'include' . s:stop, '')
 call s:match('dedalusMay', 'may\ze[ \t]\+\h', '')
+call s:match('dedalusModifier', '\%(stable\|persistent\|ghost\)\ze[ \t]\+\h\|key\ze[ \t]*(', 'contained')
+call s:region('dedalusLimit', 'dedalusMay', 'up[ \t]\+to' . s:stop, 'dedalusMay', [['times', '']], 'oneline contains=dedalusNumber,dedalusVariable')
 
 " Regions end before what belongs to the clause, so that a missing parenthesis colours one clause.
 let s:unclosed = [[';', 'me=s-1'], [':-', 'me=s-1'], [s:open, 'me=s-1']]
@@ -63,7 +65,7 @@ call s:region('dedalusArguments', 'dedalusParen', '(', 'dedalusParen', [[')', ''
 call s:region('dedalusGroup', 'dedalusParen', '(', 'dedalusParen', [[')', '']] + s:unclosed, 'contained contains=@dedalusTerms')
 call s:region('dedalusBody', 'dedalusImplies', ':-', 'dedalusEnd', s:clause, 'contains=@dedalusTerms,dedalusRelation,dedalusBuiltin,dedalusInvariant,dedalusTiming,dedalusOtherTime')
 call s:region('dedalusConst', 'dedalusDeclaration', 'const\ze[ \t]\+\h', 'dedalusEnd', s:clause, 'contains=@dedalusTerms,dedalusAssign')
-call s:region('dedalusStable', 'dedalusDeclaration', 'stable\ze[ \t]\+\h', 'dedalusEnd', s:clause, 'contains=@dedalusComments,dedalusIllegal,dedalusNumber,dedalusHead,dedalusStableBuiltin,dedalusParenAlone,dedalusOperator,dedalusComma,dedalusNotin,dedalusInclude,dedalusString,dedalusOpenString')
+call s:region('dedalusStable', 'dedalusDeclaration', '\%(stable\|persistent\|ghost\)\ze[ \t]\+\h', 'dedalusEnd', s:clause, 'contains=@dedalusComments,dedalusIllegal,dedalusNumber,dedalusHead,dedalusStableBuiltin,dedalusModifier,dedalusGroup,dedalusParenAlone,dedalusOperator,dedalusComma,dedalusNotin,dedalusInclude,dedalusString,dedalusOpenString')
 
 " Strings and comments come last: nothing begins inside them.
 syntax region dedalusString start=/"\%(\%(\\.\|[^"\\]\)*"\)\@=/ skip=/\\./ end=/"/ oneline contains=dedalusEscape,dedalusBadEscape
@@ -95,6 +97,7 @@ highlight default link dedalusOpenString Error
 highlight default link dedalusNotin Keyword
 highlight default link dedalusInclude Include
 highlight default link dedalusMay StorageClass
+highlight default link dedalusModifier StorageClass
 highlight default link dedalusDeclaration StorageClass
 highlight default link dedalusTiming StorageClass
 highlight default link dedalusTimingSign Operator

@@ -1,0 +1,66 @@
+package dedalus
+
+import (
+	"slices"
+
+	"molly/datalog"
+)
+
+const chooseName = "choose"
+
+func (c *clause) chooses() bool {
+	return slices.ContainsFunc(c.cols, func(col column) bool { return col.choose })
+}
+
+// aggregateName returns the aggregate of a column as the source spells it.
+func (col column) aggregateName() string {
+	if col.choose {
+		return chooseName
+	}
+	return col.aggregate.String()
+}
+
+// choice rewrites p(G, choose<X>) :- body. The input p.choice overrides the smallest option:
+//
+//	p(G, X) :- body, notin p.rejected(G, X);
+//	p.option(G, X) :- body;
+//	p.rejected(G, X) :- p.option(G, X), p.option(G, Y), Y < X, notin p.choice(G, X);
+//	p.rejected(G, X) :- p.option(G, X), p.option(G, Y), X < Y, p.choice(G, Y);
+//
+// In an @async rule each sender chooses, so the helper relations begin with the sender.
+func (s *desugaring) choice(c *clause) []*clause {
+	if !c.chooses() {
+		return []*clause{c}
+	}
+	s.chosen[c.name]++
+	option, choice, rejected := s.helper(c.name, "option"), s.helper(c.name, "choice"), s.helper(c.name, "rejected")
+	point := &datalog.ChoicePoint{
+		Options: option, Sent: c.timing == datalog.Asynchronous, Number: s.chosen[c.name], Pos: c.pos,
+	}
+	s.helpers[choice] = datalog.Relation{For: c.name, Choice: point}
+	args := c.args()
+	if point.Sent {
+		args = slices.Insert(args, 0, c.home().args[0])
+	}
+	this, other := c.variables("X", len(args)), c.variables("Y", len(args))
+	var x, y []*expr
+	for i := range args {
+		if j := i - len(args) + len(c.cols); j >= 0 && c.cols[j].choose {
+			point.Columns, x, y = append(point.Columns, i), append(x, this[i]), append(y, other[i])
+		} else {
+			other[i] = this[i]
+		}
+	}
+	reject := func(smaller, larger []*expr, because *literal) *clause {
+		body := []*literal{c.premise(datalog.Positive, option, this), c.premise(datalog.Positive, option, other)}
+		body = append(body, compareTuples(smaller, datalog.Less, larger)...)
+		return c.rule(rejected, this, append(body, because)...)
+	}
+	result := c.rule(c.name, c.args(), append(slices.Clip(c.body), c.premise(datalog.Negative, rejected, args))...)
+	result.timing = c.timing
+	return []*clause{
+		result, c.rule(option, args, c.body...),
+		reject(y, x, c.premise(datalog.Negative, choice, this)),
+		reject(x, y, c.premise(datalog.Positive, choice, other)),
+	}
+}

@@ -1,0 +1,160 @@
+package dedalus
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"molly/datalog"
+	"molly/dedalus/syntax"
+)
+
+// declaration is a persistent or ghost relation.
+type declaration struct {
+	named
+	ghost   bool
+	columns []string // nil if the declaration does not name them
+	key     []int    // sorted, including the location; nil if tuples accumulate
+}
+
+// word is the keyword of the declaration, and the code of its diagnostics.
+func (d *declaration) word() string {
+	if d.ghost {
+		return "ghost"
+	}
+	return "persistent"
+}
+
+// declare reads a persistent or ghost clause.
+func (ld *loading) declare(n *syntax.Declaration) {
+	has := func(word string) bool {
+		return slices.ContainsFunc(n.Words, func(w *syntax.Name) bool { return w.Name.Value == word })
+	}
+	for _, r := range n.Relations {
+		d := &declaration{named: named{spanOf(r.Name), r.Name.Value}, ghost: has("ghost")}
+		for _, c := range r.Columns {
+			if c.Name.Value != "_" && slices.Contains(d.columns, c.Name.Value) {
+				ld.fail(spanOf(c.Name), d.word(), "duplicate column name "+c.Name.Value, "")
+			}
+			d.columns = append(d.columns, c.Name.Value)
+		}
+		for _, k := range r.Key {
+			i := slices.Index(d.columns, k.Name.Value)
+			if i < 0 || k.Name.Value == "_" {
+				ld.fail(spanOf(k.Name), d.word(), fmt.Sprintf("%s is not a column name of %s", k.Name.Value, d.name),
+					"the columns are "+strings.Join(d.columns, ", "))
+				continue
+			}
+			d.key = append(d.key, 0, i)
+		}
+		slices.Sort(d.key)
+		if d.key = slices.Compact(d.key); len(d.key) == len(d.columns) {
+			d.key = nil // there is no value to replace
+		}
+		if has("stable") {
+			ld.stable = append(ld.stable, d.named)
+		}
+		ld.declarations = append(ld.declarations, d)
+	}
+}
+
+// mergeDeclarations indexes the declarations. A relation may be declared again with the same key.
+func (ch *checker) mergeDeclarations() {
+	ch.declared = map[string]*declaration{}
+	ch.declarations = slices.DeleteFunc(ch.declarations, func(d *declaration) bool {
+		first := ch.declared[d.name]
+		if first == nil {
+			ch.declared[d.name] = d
+			return false
+		}
+		if d.columns != nil && first.columns != nil && (len(d.columns) != len(first.columns) || !slices.Equal(d.key, first.key)) {
+			ch.fail(d.span, d.word(), "conflicting declarations of "+d.name, "", ch.note(first.span, "first declared here"))
+		} else if d.columns != nil {
+			first.columns, first.key = d.columns, d.key
+		}
+		first.ghost = first.ghost || d.ghost
+		return true
+	})
+	if len(ch.declarations) > 0 {
+		ch.expandRows(func(name string) bool { return ch.keyed(name) || ch.ghost(name) })
+	}
+}
+
+func (ch *checker) ghost(name string) bool {
+	return ch.declared[name] != nil && ch.declared[name].ghost
+}
+
+func (ch *checker) keyed(name string) bool {
+	return ch.declared[name] != nil && ch.declared[name].key != nil
+}
+
+func (ch *checker) isStable(name string) bool {
+	return slices.ContainsFunc(ch.stable, func(s named) bool { return s.name == name })
+}
+
+// declaredRelations checks declarations against the clauses that define their relations.
+func (ch *checker) declaredRelations() {
+	for _, d := range ch.declarations {
+		switch r := ch.byName[d.name]; {
+		case ch.builtinOf(d.name) != nil:
+			ch.fail(d.span, d.word(), fmt.Sprintf("%s is built in and cannot be declared %s", d.name, d.word()),
+				"copy the tuples into a user-defined relation")
+		case !ch.defined(d.name):
+			if !ch.broken && !ch.isStable(d.name) {
+				ch.undefinedDeclaration(d.named, d.word())
+			}
+		case d.columns != nil && len(d.columns) != r.columns:
+			ch.fail(d.span, "arity", fmt.Sprintf("%s has %s here, but %d elsewhere", d.name, columns(len(d.columns)), r.columns),
+				"", ch.note(r.first, columns(r.columns)+" here"))
+		case d.ghost && ch.isStable(d.name):
+			ch.fail(d.span, "ghost", "ghost relation "+d.name+" cannot be stable", "remove `stable`: restarts do not affect a ghost relation")
+		}
+	}
+	for _, c := range ch.clauses {
+		if d := ch.declared[c.name]; d != nil && (d.ghost || d.key != nil) {
+			ch.writer(c, d)
+		}
+	}
+}
+
+// writer checks a clause that defines a ghost or keyed relation.
+func (ch *checker) writer(c *clause, d *declaration) {
+	subject := "keyed relation " + d.name
+	if d.ghost {
+		subject = "ghost relation " + d.name
+	}
+	fail := func(problem, hint string) {
+		ch.fail(c.span, d.word(), subject+problem, hint, ch.note(d.span, "declared here"))
+	}
+	switch {
+	case c.may:
+		fail(" cannot be an input", "use another relation for the input, and derive "+d.name+" from it")
+	case c.timing == datalog.Asynchronous:
+		fail(" cannot be a message", "use another relation for the message, and derive "+d.name+" from it")
+	case d.ghost && c.chooses():
+		fail(" cannot use choose", "make the choice in a protocol rule, and record its result")
+	case d.key == nil:
+	case keepsRelation(c):
+		fail(" keeps its old values because of this rule", "remove the rule: the declaration already persists the relation")
+	case ch.isStable(d.name) && ch.writesAtOnce(c):
+		fail(" is stable, so only @next rules can update it", fmt.Sprintf(
+			"add `@next`; for an initial value, use a fact at time 1, or an @next rule with `boot(N), notin %s(N%s)`",
+			d.name, strings.Repeat(", _", len(d.columns)-1)))
+	}
+}
+
+// writesAtOnce reports whether a clause can replace a value of a keyed relation in the same round.
+// Initial values cannot, because nothing is stored yet.
+func (ch *checker) writesAtOnce(c *clause) bool {
+	if !ch.keyed(c.name) || c.timing != datalog.Deductive || len(c.cols) == 0 {
+		return false
+	}
+	if c.fact {
+		return c.when.last() != 1
+	}
+	atBoot := slices.ContainsFunc(c.body, func(l *literal) bool {
+		return l.kind == datalog.Positive && l.atom.name == bootName && !l.atom.when.given() &&
+			len(l.atom.args) == 1 && sameTerm(l.atom.args[0], c.cols[0].expr)
+	})
+	return !atBoot || ch.builtinOf(bootName) == nil || ch.ghost(c.name) || ch.isStable(c.name)
+}

@@ -1,0 +1,90 @@
+package dedalus
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"molly/datalog"
+	"molly/internal/nearest"
+)
+
+const sometimesName = "sometimes"
+
+// hasClaims reports whether sometimes states reachability claims: no rule reads it, and only
+// deductive rules define it, with a name in the first column. Otherwise it is an ordinary relation.
+func (ch *checker) hasClaims() bool {
+	if ch.language < 2 || !ch.defined(sometimesName) || len(ch.byName[sometimesName].reads) > 0 {
+		return false
+	}
+	return !slices.ContainsFunc(ch.clauses, func(c *clause) bool {
+		return c.name == sometimesName && (c.fact || c.timing != datalog.Deductive || len(c.cols) == 0 ||
+			c.cols[0].value.Type() != datalog.Text || ch.isNode(c.cols[0].value))
+	})
+}
+
+// unread warns about a relation that nothing reads, which may have been meant as a property.
+func (ch *checker) unread(r *relation) {
+	at, message := r.defs[0].span, "unused relation "+r.name
+	meant := nearest.Typo(r.name, []string{neverName, sometimesName})
+	switch english := []string{"ever", "fever", "lever", "newer", "sever"}; {
+	case ch.language >= 2 && r.name == sometimesName:
+		ch.warn(at, "unread", message, "a reachability claim is a deductive rule with a name: `sometimes(\"name\") :- …;`")
+	case ch.language < 2 || meant == "" || slices.Contains(english, strings.ToLower(r.name)):
+		ch.warn(at, "unread", message, "")
+	default:
+		ch.warn(at, "unread", message, fmt.Sprintf("did you mean `%s`?", meant))
+		ch.fix("write `"+meant+"`", r.rename(meant)...)
+		ch.misspelled = append(ch.misspelled, ch.list[len(ch.list)-1])
+	}
+}
+
+// misspelledPremises finds the rules of invariants that a spelling mistake keeps from firing.
+func (ch *checker) misspelledPremises(p *datalog.Program) {
+	checked := p.Cone([]datalog.RelID{p.Never, p.Pre}, func(r *datalog.Rule, l *datalog.Literal) bool {
+		return l.Kind == datalog.Positive && (r.Timing == datalog.Deductive || p.GhostRule(r))
+	})
+	for i := range p.Rules {
+		r := &p.Rules[i]
+		if !checked[r.Head.Relation] || ch.over() {
+			continue
+		}
+		m, found := p.Unmatchable(r, nil)
+		if !found {
+			continue
+		}
+		read := ch.byName[p.Relations[m.Relation].Name]
+		switch {
+		case read == nil:
+		case m.Meant != "":
+			ch.warn(span{m.Pos, utf8.RuneCountInString(read.name)}, "misspelled", m.Text, fmt.Sprintf("did you mean %q?", m.Meant))
+			ch.misspelled = append(ch.misspelled, ch.list[len(ch.list)-1])
+		case m.Undefined && (r.Head.Relation == p.Never || r.Head.Relation == p.Pre || nearest.Typo(read.name, ch.definedNames()) != ""):
+			// Other undefined relations may be hooks that an including file need not define.
+			for _, d := range ch.list {
+				if d.Code == "undefined" && d.Pos == read.reads[0].pos {
+					ch.misspelled = append(ch.misspelled, d)
+				}
+			}
+		}
+	}
+}
+
+// Misspelled returns the warnings that show that an invariant or claim is not checked as intended,
+// because a name in it is wrong. A search that finds no violation is then inconclusive.
+func (p *Program) Misspelled() Diagnostics { return p.InOrder(p.Unignored(p.misspelled)) }
+
+// Select returns the program with only the named invariants and claims: see [datalog.Program.Select].
+func (p *Program) Select(names ...string) (*Program, error) {
+	selected, err := p.program.Select(names...)
+	if err != nil || selected == p.program {
+		return p, err
+	}
+	q := *p
+	q.program, q.order, q.selected = selected, nil, names
+	return &q, nil
+}
+
+// Selected returns the names that were passed to Select.
+func (p *Program) Selected() []string { return p.selected }

@@ -1,0 +1,65 @@
+package syntax
+
+import (
+	"github.com/alecthomas/participle/v2"
+	"github.com/alecthomas/participle/v2/lexer"
+)
+
+// Declaration declares persistent or ghost relations: stable persistent log, term(N, T) key(N).
+type Declaration struct {
+	Words     []*Name     `parser:"( (?= ( 'stable' | 'persistent' | 'ghost' ) Ident ) @@ )+"`
+	Relations []*Declared `parser:"@@ ( ',' @@ )*"`
+}
+
+// Declared is a relation in a declaration, with optional column names and a key.
+type Declared struct {
+	Name    Token   `parser:"@Ident"`
+	Columns []*Name `parser:"( '(' @@ ( ',' @@ )* ')'"`
+	Key     []*Name `parser:"  ( 'key' '(' @@ ( ',' @@ )* ')' )? )?"`
+}
+
+// modifiers counts the words stable, persistent and ghost that begin a declaration.
+func modifiers(list []Token) (n int) {
+	for n+1 < len(list) && isModifier(list[n].Value) && list[n+1].Type == Ident {
+		n++
+	}
+	return n
+}
+
+func isModifier(word string) bool { return word == "stable" || word == "persistent" || word == "ghost" }
+
+// TupleComparison compares two tuples lexicographically: (T, I) < (U, J).
+type TupleComparison struct {
+	Left  *Tuple `parser:"@@"`
+	Op    Token  `parser:"@Compare"`
+	Right *Tuple `parser:"@@"`
+}
+
+// Tuple is two or more expressions in parentheses.
+type Tuple struct{ Items []*Expr }
+
+// Parse implements participle.Parseable. It looks ahead for the comma that distinguishes a tuple
+// from a parenthesized expression.
+func (n *Tuple) Parse(lex *lexer.PeekingLexer) error {
+	if lex.Peek().Value != "(" {
+		return participle.NextMatch
+	}
+	start := lex.MakeCheckpoint()
+	for n.Items == nil || lex.Peek().Value == "," {
+		lex.Next()
+		item, err := parseSum(lex)
+		if n.Items == nil && (err != nil || lex.Peek().Value != ",") {
+			lex.LoadCheckpoint(start)
+			return participle.NextMatch
+		}
+		if err != nil {
+			return err
+		}
+		n.Items = append(n.Items, item)
+	}
+	if t := lex.Peek(); t.Value != ")" {
+		return &participle.UnexpectedTokenError{Unexpected: *t}
+	}
+	lex.Next()
+	return nil
+}

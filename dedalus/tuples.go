@@ -1,0 +1,106 @@
+package dedalus
+
+import (
+	"fmt"
+	"slices"
+
+	"molly/datalog"
+	"molly/dedalus/syntax"
+)
+
+// maxCases limits the number of rules that the tuple comparisons of one rule expand to.
+const maxCases = 256
+
+// compareTuples returns one comparison per column, which is all that the checks need to see. Unless
+// they are equalities, the first records how many belong together.
+func compareTuples(left []*expr, op datalog.CompareOp, right []*expr) (list []*literal) {
+	for i, l := range left {
+		list = append(list, &literal{span: l.span, kind: datalog.Comparison, op: op, left: l, right: right[i]})
+	}
+	if op != datalog.Equal {
+		list[0].tuple = len(list)
+	}
+	return list
+}
+
+func (l *literal) lexicographic() bool { return l.tuple > 1 }
+
+func (b *builder) tuples(n *syntax.TupleComparison) []*literal {
+	if l, r := len(n.Left.Items), len(n.Right.Items); l != r {
+		b.fail(spanOf(n.Op), "arity", fmt.Sprintf("cannot compare tuples of %d and %d values", l, r), "")
+		return nil
+	}
+	var left, right []*expr
+	for i, item := range n.Left.Items {
+		left, right = append(left, b.expression(item)), append(right, b.expression(n.Right.Items[i]))
+	}
+	return compareTuples(left, compareOp(n.Op.Value), right)
+}
+
+func (b *builder) limitCases(c *clause) {
+	cases := 1
+	for _, l := range c.body {
+		if cases *= max(1, l.tuple); cases > maxCases {
+			b.fail(l.span, "syntax", fmt.Sprintf("the tuple comparisons of this rule have more than %d cases", maxCases),
+				"move some of them to another rule")
+			return
+		}
+	}
+}
+
+// tuples rewrites a rule with tuple comparisons to one rule per column that can decide them. An
+// aggregate must see all cases together, so they then derive a helper relation.
+func (s *desugaring) tuples(c *clause) []*clause {
+	first := slices.IndexFunc(c.body, (*literal).lexicographic)
+	if first < 0 {
+		return []*clause{c}
+	}
+	pairs := c.body[first:][:c.body[first].tuple]
+	before, after := c.body[:first], c.body[first+len(pairs):]
+	var list []*clause
+	if c.aggregates() {
+		args := c.args()[:1]
+		if c.timing == datalog.Asynchronous {
+			args[0] = c.home().args[0]
+		}
+		for _, l := range pairs {
+			args = append(args, l.left, l.right)
+		}
+		ordered, whole := s.helper(c.name, "ordered"), *c
+		whole.body = slices.Concat(before, after, []*literal{c.premise(datalog.Positive, ordered, args)})
+		list = []*clause{&whole, c.rule(ordered, args, c.body...)}
+	} else {
+		for i := range pairs {
+			part := *c
+			part.body = slices.Concat(before, decidedBy(pairs, i), after)
+			list = append(list, &part)
+		}
+	}
+	return expand(list, s.tuples)
+}
+
+// decidedBy returns the comparisons under which one column makes a tuple comparison true.
+func decidedBy(pairs []*literal, column int) (list []*literal) {
+	add := func(left *expr, op datalog.CompareOp, right *expr) {
+		list = append(list, &literal{span: left.span, kind: datalog.Comparison, op: op, left: left, right: right})
+	}
+	for _, l := range pairs[:column] {
+		add(l.left, datalog.Equal, l.right)
+	}
+	switch l, last := pairs[column], column == len(pairs)-1; {
+	case l.op == datalog.LessEqual && !last:
+		add(l.left, datalog.Less, l.right)
+	case l.op == datalog.GreaterEqual && !last:
+		add(l.left, datalog.Greater, l.right)
+	default:
+		add(l.left, l.op, l.right)
+	}
+	for _, l := range pairs[column+1:] {
+		for _, e := range []*expr{l.left, l.right} {
+			if e.kind == datalog.Expression {
+				add(e, datalog.Equal, e) // division by zero still discards the instance
+			}
+		}
+	}
+	return list
+}

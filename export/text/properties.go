@@ -1,0 +1,83 @@
+package text
+
+import (
+	"fmt"
+	"slices"
+
+	"molly/datalog"
+	"molly/dedalus"
+	"molly/verify"
+)
+
+// properties writes the verdict on each invariant and claim, unless the headline says it all.
+func (p *printer) properties(s Subject, r Search) {
+	if len(r.Properties) < 2 && len(r.PropertiesWith(verify.StatusVacuous)) == 0 && len(s.Program.Claims()) == 0 ||
+		len(r.Properties) == 1 && r.Vacuous && s.Program.HasInvariant() {
+		return
+	}
+	heading := ""
+	for _, q := range r.Properties {
+		title := "Invariants"
+		if q.Kind == datalog.SometimesProperty {
+			if title = "Reachability"; r.Kind != verify.Certified {
+				break // claims guard against a vacuous pass, and this is no pass
+			}
+		}
+		if title != heading {
+			heading = title
+			p.section(title)
+		}
+		p.property(s, r, q)
+	}
+}
+
+func (p *printer) property(s Subject, r Search, q verify.PropertyVerdict) {
+	colour, detail := Doubt, ""
+	switch q.Status {
+	case verify.StatusHolds:
+		colour = Good
+	case verify.StatusReached:
+		colour, detail = Good, fmt.Sprintf(", at time %d of\n%13s%s", q.Time, "", s.Command("run", q.Scenario))
+	case verify.StatusViolated:
+		if colour = Bad; !slices.Equal(q.Scenario, r.Findings[0].Scenario) {
+			detail = ", in another scenario (see --invariant " + Quote(q.Name) + ")"
+		}
+	case verify.StatusUndecided:
+		detail = " (check it with --invariant " + Quote(q.Name) + ")"
+	default:
+		detail = fmt.Sprintf(": %s (%s)", q.Reason, q.ReasonPos.Short())
+	}
+	p.printf("  %s  %s%s\n", p.Paint(colour, fmt.Sprintf("%-9s", q.Status)), q.Name, detail)
+}
+
+// Inconclusive returns why a certified result does not count as a pass, or "". It leaves the case
+// in which the whole program is vacuous to the caller.
+func (r Search) Inconclusive(s Subject) string {
+	switch {
+	case r.Kind != verify.Certified:
+	case len(s.Misspelled) > 0:
+		d := s.Misspelled[0]
+		return fmt.Sprintf("a property is not checked as written: %s (%s)", d.Message, d.Pos.Short())
+	case r.ClaimsFail():
+		return "a sometimes claim was not reached"
+	case r.Strict && !r.Vacuous && len(r.PropertiesWith(verify.StatusVacuous, verify.StatusUndecided)) > 0:
+		return "--strict requires every invariant to be non-vacuous"
+	}
+	return ""
+}
+
+// PropertyFindings reports the vacuous invariants and unreached claims of a certified program.
+func PropertyFindings(p *dedalus.Program, r Search) (list dedalus.Diagnostics) {
+	for _, q := range r.PropertiesWith(verify.StatusVacuous, verify.StatusUnreached) {
+		if r.Kind != verify.Certified || r.Vacuous && q.Status == verify.StatusVacuous {
+			continue
+		}
+		d := dedalus.Warned(CodeVacuous, "%s", q.Describe())
+		d.Pos, d.Line = q.ReasonPos, p.Line(q.ReasonPos)
+		if r.Strict || q.Status == verify.StatusUnreached {
+			d.Severity = dedalus.Error
+		}
+		list = append(list, d)
+	}
+	return list
+}

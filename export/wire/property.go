@@ -1,0 +1,29 @@
+package wire
+
+import (
+	"molly/datalog"
+	"molly/failure"
+	"molly/verify"
+)
+
+// PropertyVerdict is the result for one invariant or reachability claim.
+type PropertyVerdict struct {
+	Name   string               `json:"name"`   // the name that --invariant selects
+	Kind   datalog.PropertyKind `json:"kind"`   // the form in which the program states it
+	Status verify.Status        `json:"status"` // the verdict
+	// the scenario that violates the invariant or reaches the claim
+	Scenario *failure.Faults `json:"scenario,omitempty"`
+	Time     int             `json:"time,omitempty"`   // the first time at which it does so
+	Reason   string          `json:"reason,omitempty"` // why it is vacuous or unreached
+}
+
+func newProperties(v *verify.Verdict) (list []PropertyVerdict) {
+	for _, q := range v.Properties {
+		out := PropertyVerdict{Name: q.Name, Kind: q.Kind, Status: q.Status, Time: q.Time, Reason: q.Reason}
+		if q.Time > 0 {
+			out.Scenario = new(q.Scenario.Faults())
+		}
+		list = append(list, out)
+	}
+	return list
+}

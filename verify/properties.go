@@ -1,0 +1,196 @@
+package verify
+
+import (
+	"fmt"
+	"slices"
+
+	"molly/circuit"
+	"molly/datalog"
+	"molly/eval"
+	"molly/failure"
+	"molly/hazard"
+)
+
+// Status is the verdict on one invariant or reachability claim.
+type Status string
+
+// The statuses. Reached and Unreached are those of claims.
+const (
+	StatusHolds     Status = "holds"
+	StatusViolated  Status = "violated"
+	StatusVacuous   Status = "vacuous"
+	StatusReached   Status = "reached"
+	StatusUnreached Status = "unreached"
+	StatusUndecided Status = "undecided"
+)
+
+// PropertyVerdict is the result for one invariant or claim.
+type PropertyVerdict struct {
+	datalog.Property
+	Status Status
+	// Scenario violates the invariant or reaches the claim, for the first time at Time.
+	Scenario failure.Scenario
+	Time     int
+	// Reason explains a vacuous or unreached property, if possible. ReasonPos is the rule or premise.
+	Reason    string
+	ReasonPos datalog.Position
+}
+
+// Describe explains a vacuous or unreached property in a sentence.
+func (q PropertyVerdict) Describe() string {
+	if q.Kind == datalog.SometimesProperty {
+		return fmt.Sprintf("claim %q is not reached: %s", q.Name, q.Reason)
+	}
+	return fmt.Sprintf("invariant %q is vacuous: %s", q.Name, q.Reason)
+}
+
+// PropertiesWith returns the properties that have one of the statuses.
+func (v *Verdict) PropertiesWith(statuses ...Status) []PropertyVerdict {
+	return slices.DeleteFunc(slices.Clone(v.Properties), func(q PropertyVerdict) bool {
+		return !slices.Contains(statuses, q.Status)
+	})
+}
+
+// ClaimsFail reports whether some reachability claim has no witness.
+func (v *Verdict) ClaimsFail() bool {
+	return slices.ContainsFunc(v.Properties, func(q PropertyVerdict) bool {
+		return q.Kind == datalog.SometimesProperty && q.Status != StatusReached
+	})
+}
+
+// affordableFacts limits the evaluation that decides the remaining properties after a
+// counterexample. Unlike a time limit, it keeps the output deterministic.
+const affordableFacts = 4000
+
+// decideProperties gives each invariant and claim a verdict after the search has ended. A resource
+// limit leaves properties undecided; the error is an internal one.
+func (s *search) decideProperties() error {
+	v, p := s.verdict, s.world.program
+	var checks []*propertyCheck
+	var probes []*probe
+	for _, q := range append(p.Invariants(), p.Claims()...) {
+		c := s.newPropertyCheck(q)
+		checks, probes = append(checks, c), append(probes, c.probes()...)
+	}
+	var err error
+	if v.Complete {
+		err = s.decideProbes(probes)
+	}
+	if fatal(err) {
+		return err
+	}
+	unmatchable := !p.HasInvariant() && p.Never != datalog.NoRelation
+	for _, c := range checks {
+		v.Properties = append(v.Properties, c.verdict())
+		unmatchable = unmatchable && (c.Kind != datalog.NeverProperty || len(c.mismatches) == len(c.Rules))
+	}
+	onlyClaims := p.JudgesPersistence() && len(p.Persistent) == 0 && len(checks) > 0
+	v.Vacuous = v.Kind == Certified && (v.Vacuous || unmatchable) && !onlyClaims
+	return nil
+}
+
+// decideProbes decides as many probes as the strategy and the size of the problem allow.
+func (s *search) decideProbes(probes []*probe) error {
+	if probes = undecided(probes); len(probes) == 0 {
+		return nil
+	}
+	free, err := s.world.Free(s.ctx)
+	if err != nil {
+		return err
+	}
+	s.observe(probes, free)
+	switch probes = undecided(probes); {
+	case len(probes) == 0, s.options.Strategy == Random:
+		return nil
+	case s.options.Strategy == Exhaustive:
+		return s.enumerateProbes(probes)
+	case s.verdict.Kind == Certified:
+		return s.solveProbes(probes, s.space)
+	}
+	space, err := s.affordableSpace()
+	if space == nil {
+		return err
+	}
+	return s.solveProbes(probes, space)
+}
+
+// affordableSpace returns the space of all executions, or nil if it is too large.
+func (s *search) affordableSpace() (*eval.Space, error) {
+	if known := s.world.Known(); known != nil && known.Facts() > affordableFacts {
+		return nil, nil
+	} else if known != nil {
+		return known.Fresh(), nil
+	}
+	o := s.options
+	o.MaxFacts = affordableFacts
+	w, err := NewSearchWorld(s.world.program, o)
+	if err != nil {
+		return nil, err
+	}
+	return w.Space(s.ctx)
+}
+
+// observe records which probes a concrete run satisfies.
+func (s *search) observe(probes []*probe, run *eval.Run) {
+	n := s.judge.nearness(run.Lineage, circuit.New(), true)
+	for _, q := range probes {
+		if !q.improvedBy(run.Scenario) {
+			continue
+		}
+		if t := slices.Index(q.when(n), circuit.True); t >= 0 {
+			q.found, q.scenario, q.time = true, run.Scenario, t+1
+			q.decided = !q.witness || len(run.Scenario) == 0
+		}
+	}
+}
+
+func (s *search) enumerateProbes(probes []*probe) error {
+	run, err := s.eval.Run(s.ctx, s.options.Spec, nil)
+	for sc := range s.options.Spec.Each(s.options.Nodes) {
+		if err == nil && slices.ContainsFunc(probes, func(q *probe) bool { return q.improvedBy(sc) }) {
+			if run, err = s.eval.Resume(s.ctx, run, sc); err == nil {
+				s.observe(probes, run)
+			}
+		}
+		if err != nil {
+			return err
+		}
+	}
+	for _, q := range probes {
+		q.decided = true
+	}
+	return nil
+}
+
+// solveProbes asks the solver about each probe that no earlier answer satisfies, and confirms the
+// answers with concrete runs.
+func (s *search) solveProbes(probes []*probe, space *eval.Space) error {
+	n := s.judge.nearness(&space.Lineage, space.Circuit, true)
+	for _, q := range probes {
+		if q.decided {
+			continue
+		}
+		query := hazard.NewSearch(space.Circuit, s.options.Spec, s.options.Nodes, s.options.Solver).Within(s.ctx)
+		query.Require(space.Circuit.Or(q.when(n)...))
+		solve := query.Any
+		if q.witness {
+			solve = query.Best
+		}
+		sc, found, err := solve(s.ctx)
+		if err != nil {
+			return err
+		}
+		if found {
+			run, err := s.world.run(s.ctx, sc)
+			if err != nil {
+				return err
+			}
+			s.observe(probes, run)
+		}
+		if found != q.found {
+			return &InternalError{fmt.Sprintf("symbolic and concrete evaluation disagree on a property under %v", sc)}
+		}
+		q.decided = true
+	}
+	return nil
+}

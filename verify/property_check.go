@@ -1,0 +1,156 @@
+package verify
+
+import (
+	"slices"
+
+	"molly/circuit"
+	"molly/datalog"
+	"molly/failure"
+)
+
+// probe asks whether some admissible execution satisfies a condition.
+type probe struct {
+	when    func(*nearness) []circuit.Lit // the condition is that one holds; by time if witness is set
+	witness bool                          // the first scenario by Compare is wanted
+
+	decided, found bool
+	scenario       failure.Scenario
+	time           int
+}
+
+func (q *probe) improvedBy(sc failure.Scenario) bool {
+	return !q.decided && (!q.found || sc.Compare(q.scenario) < 0)
+}
+
+func undecided(probes []*probe) []*probe {
+	return slices.DeleteFunc(probes, func(q *probe) bool { return q.decided })
+}
+
+// propertyCheck holds the probes that decide a property.
+type propertyCheck struct {
+	datalog.Property
+	occurs       probe // the invariant is violated, or the claim is reached
+	requirements []*requirement
+	mismatches   []datalog.Mismatch
+}
+
+// requirement is a condition without which an invariant is vacuous.
+type requirement struct {
+	probe
+	pos     datalog.Position
+	problem string
+}
+
+func (s *search) newPropertyCheck(q datalog.Property) *propertyCheck {
+	p := s.world.program
+	c := &propertyCheck{Property: q}
+	c.occurs = probe{witness: true, when: func(n *nearness) []circuit.Lit { return n.byTime(q.Relation, q.Has) }}
+	if q.Kind != datalog.SometimesProperty {
+		if c.learn(s.verdict, p); c.occurs.found {
+			return c
+		}
+	}
+	if q.Kind == datalog.PostProperty {
+		c.checkPost(s.judge)
+		return c
+	}
+	for _, id := range q.Rules {
+		if m, found := p.Unmatchable(&p.Rules[id], s.options.Nodes); found {
+			c.mismatches = append(c.mismatches, m)
+		} else if q.Kind == datalog.NeverProperty {
+			c.exercise(p, &p.Rules[id])
+		}
+	}
+	return c
+}
+
+// learn takes over what the search has established about an invariant.
+func (c *propertyCheck) learn(v *Verdict, p *datalog.Program) {
+	c.occurs.decided = v.Kind == Certified
+	for _, f := range v.Findings {
+		for _, w := range f.Violated {
+			if (w.Relation == p.Never) == (c.Kind == datalog.NeverProperty) && c.Has(w.Args) {
+				c.occurs = probe{decided: true, found: true, scenario: f.Scenario, time: w.Time}
+				return
+			}
+		}
+	}
+}
+
+func (c *propertyCheck) require(pos datalog.Position, problem string, when func(*nearness) circuit.Lit) {
+	q := probe{when: func(n *nearness) []circuit.Lit { return []circuit.Lit{when(n)} }}
+	c.requirements = append(c.requirements, &requirement{q, pos, problem})
+}
+
+func (c *propertyCheck) checkPost(j *judge) {
+	pre := func(n *nearness, withoutPost bool) circuit.Lit {
+		var some []circuit.Lit
+		for _, f := range n.lineage.At(c.Relation, n.eot) {
+			args, lit := n.lineage.Args(f), n.lineage.Lit(f)
+			if post, ok := n.lineage.Find(n.program.Post, n.eot, args); ok && withoutPost {
+				lit = n.circuit.And(lit, n.lineage.Lit(post).Not())
+			}
+			if c.Has(args) && j.counts(args) {
+				some = append(some, lit)
+			}
+		}
+		return n.circuit.Or(some...)
+	}
+	c.occurs.when = func(n *nearness) []circuit.Lit {
+		return append(slices.Repeat([]circuit.Lit{circuit.False}, n.eot-1), pre(n, true))
+	}
+	c.require(c.Pos, "its precondition holds in no execution", func(n *nearness) circuit.Lit { return pre(n, false) })
+}
+
+// exercise requires an execution in which each positive premise of a never rule matches a tuple.
+func (c *propertyCheck) exercise(p *datalog.Program, r *datalog.Rule) {
+	var premises []func(*nearness) circuit.Lit
+	for _, l := range r.Body {
+		if l.Kind == datalog.Positive && p.Relations[l.Atom.Relation].For == "" {
+			matches := func(n *nearness) circuit.Lit { return n.premise(r, l.Atom) }
+			premises = append(premises, matches)
+			c.require(l.Atom.Pos, p.FormatLiteral(r, l)+" matches no tuple in any execution", matches)
+		}
+	}
+	c.require(r.Pos, "no execution has tuples for all premises of this rule", func(n *nearness) circuit.Lit {
+		var all []circuit.Lit
+		for _, matches := range premises {
+			all = append(all, matches(n))
+		}
+		return n.circuit.And(all...)
+	})
+}
+
+func (c *propertyCheck) probes() []*probe {
+	list := []*probe{&c.occurs}
+	for _, r := range slices.Backward(c.requirements) { // an answer for a rule settles its premises
+		list = append(list, &r.probe)
+	}
+	return list
+}
+
+func (c *propertyCheck) verdict() PropertyVerdict {
+	v := PropertyVerdict{Property: c.Property, Scenario: c.occurs.scenario, Time: c.occurs.time}
+	claim := c.Kind == datalog.SometimesProperty
+	unmet := slices.IndexFunc(c.requirements, func(r *requirement) bool { return !r.found })
+	switch {
+	case c.occurs.found && claim:
+		v.Status = StatusReached
+	case c.occurs.found:
+		v.Status = StatusViolated
+	case !c.occurs.decided, unmet >= 0 && !c.requirements[unmet].decided:
+		v.Status = StatusUndecided
+	case len(c.mismatches) > 0:
+		v.Status, v.Reason, v.ReasonPos = StatusVacuous, c.mismatches[0].Text, c.mismatches[0].Pos
+		if claim {
+			v.Status = StatusUnreached
+		}
+	case claim:
+		v.Status, v.Reason, v.ReasonPos = StatusUnreached, "no execution within these bounds satisfies it", c.Pos
+	case unmet >= 0:
+		v.Status, v.Reason, v.ReasonPos = StatusVacuous, c.requirements[unmet].problem, c.requirements[unmet].pos
+	default:
+		v.Status = StatusHolds
+	}
+	return v
+}
