@@ -15,8 +15,9 @@ type Relation struct {
 	Claims bool  // its tuples satisfy reachability claims: see [Program.Claims]
 	Key    []int // the key columns of a keyed relation
 	// For names the source relation that a generated helper relation serves; otherwise it is empty.
-	For    string
-	Choice *ChoicePoint // set if the relation's inputs resolve a choose rule
+	For     string
+	Purpose Purpose      // of a helper relation
+	Choice  *ChoicePoint // set if the relation's inputs resolve a choose rule
 }
 
 // Arity returns the relation's number of columns.

@@ -106,6 +106,7 @@ type Rule struct {
 	// for a rule without positive atoms.
 	Location *Term
 	Pos      Position // of the clause
+	Source   string   // the clause or declaration as written, if the program was desugared
 }
 
 // Aggregates reports whether the rule's head has an aggregate.

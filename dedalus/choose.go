@@ -33,11 +33,12 @@ func (s *desugaring) choice(c *clause) []*clause {
 		return []*clause{c}
 	}
 	s.chosen[c.name]++
-	option, choice, rejected := s.helper(c.name, "option"), s.helper(c.name, "choice"), s.helper(c.name, "rejected")
+	option, choice := s.helper(c.name, datalog.OptionHelper), s.helper(c.name, datalog.ChoiceHelper)
+	rejected := s.helper(c.name, datalog.RejectedHelper)
 	point := &datalog.ChoicePoint{
 		Options: option, Sent: c.timing == datalog.Asynchronous, Number: s.chosen[c.name], Pos: c.pos,
 	}
-	s.helpers[choice] = datalog.Relation{For: c.name, Choice: point}
+	s.helpers[choice] = datalog.Relation{For: c.name, Purpose: datalog.ChoiceHelper, Choice: point}
 	args := c.args()
 	if point.Sent {
 		args = slices.Insert(args, 0, c.home().args[0])

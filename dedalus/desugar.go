@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"molly/datalog"
+	"molly/dedalus/syntax"
 )
 
 // desugaring rewrites checked clauses to plain Dedalus. It runs after all checks, so diagnostics
@@ -43,12 +44,34 @@ func (ch *checker) desugar() *datalog.Program {
 	}
 	for i := range p.Relations {
 		r := &p.Relations[i]
-		r.For, r.Choice, r.Ghost = s.helpers[r.Name].For, s.helpers[r.Name].Choice, ch.ghost(s.owner(r.Name))
+		h := s.helpers[r.Name]
+		r.For, r.Purpose, r.Choice, r.Ghost = h.For, h.Purpose, h.Choice, ch.ghost(s.owner(r.Name))
 		if d := ch.declared[r.Name]; d != nil {
 			r.Key = d.key
 		}
 	}
+	ch.quoteSources(p)
 	return p
+}
+
+// quoteSources records in each rule the clause or declaration that it comes from.
+func (ch *checker) quoteSources(p *datalog.Program) {
+	rules := map[datalog.Position][]*datalog.Rule{}
+	for i, r := range p.Rules {
+		rules[r.Pos] = append(rules[r.Pos], &p.Rules[i])
+	}
+	for _, d := range ch.declarations {
+		for _, r := range rules[d.pos] {
+			r.Source = d.word() + " " + d.name + ";"
+		}
+	}
+	for _, s := range ch.sources {
+		for c := range syntax.ScanClauses(s.name, s.Text) {
+			for _, r := range rules[position(c.Tokens[0].Pos)] {
+				r.Source = oneLine(c)
+			}
+		}
+	}
 }
 
 func expand(list []*clause, rewrite func(*clause) []*clause) (out []*clause) {
@@ -70,13 +93,13 @@ func (s *desugaring) owner(name string) string {
 }
 
 // helper returns an unused name for a relation that serves another.
-func (s *desugaring) helper(of, purpose string) string {
+func (s *desugaring) helper(of string, purpose datalog.Purpose) string {
 	of = s.owner(of)
-	name := of + "." + purpose
+	name := of + "." + string(purpose)
 	for n := 2; s.byName[name] != nil || s.helpers[name].For != ""; n++ {
 		name = fmt.Sprintf("%s.%s%d", of, purpose, n)
 	}
-	s.helpers[name] = datalog.Relation{For: of}
+	s.helpers[name] = datalog.Relation{For: of, Purpose: purpose}
 	return name
 }
 
@@ -112,7 +135,7 @@ func (s *desugaring) persist(list []*clause, d *declaration) []*clause {
 			atOnce = append(atOnce, c)
 		}
 	}
-	notWritten := func(purpose string, writers []*clause) *literal {
+	notWritten := func(purpose datalog.Purpose, writers []*clause) *literal {
 		name := s.helper(d.name, purpose)
 		for _, c := range writers {
 			written := *c
@@ -124,10 +147,10 @@ func (s *desugaring) persist(list []*clause, d *declaration) []*clause {
 	frame := d.rule(d.name, vars, d.premise(datalog.Positive, d.name, vars))
 	frame.timing = datalog.Inductive
 	if later != nil {
-		frame.body = append(frame.body, notWritten("update", later))
+		frame.body = append(frame.body, notWritten(datalog.UpdateHelper, later))
 	}
 	if atOnce != nil {
-		stored, unchanged := s.helper(d.name, "stored"), notWritten("write", atOnce)
+		stored, unchanged := s.helper(d.name, datalog.StoredHelper), notWritten(datalog.WriteHelper, atOnce)
 		for _, c := range append(later, frame) {
 			c.name = stored
 		}
@@ -143,7 +166,7 @@ func (s *desugaring) ghostFact(c *clause) []*clause {
 	}
 	nowhere := &expr{span: c.span, kind: datalog.Constant, value: datalog.Int(0)}
 	fact := *c
-	fact.name, fact.cols = s.helper(c.name, "fact"), []column{{expr: nowhere}}
+	fact.name, fact.cols = s.helper(c.name, datalog.FactHelper), []column{{expr: nowhere}}
 	return []*clause{&fact, c.rule(c.name, c.args(), c.premise(datalog.Positive, fact.name, fact.args()))}
 }
 

@@ -55,20 +55,25 @@ func (p *Program) writeSources(b *strings.Builder) {
 	}
 	for _, s := range p.sources {
 		for c := range syntax.ScanClauses(s.Name, s.Text) {
-			if n := c.Tree(); n.Include != nil || n.Const != nil {
-				continue
+			if n := c.Tree(); n.Include == nil && n.Const == nil {
+				b.WriteString(oneLine(c) + "\n")
 			}
-			end := c.Tokens[0].Pos.Offset
-			for _, t := range c.Tokens {
-				if t.Pos.Offset > end {
-					b.WriteByte(' ')
-				}
-				b.WriteString(t.Value)
-				end = t.Pos.Offset + len(t.Value)
-			}
-			b.WriteString(";\n")
 		}
 	}
+}
+
+// oneLine returns the text of a clause without comments and line breaks.
+func oneLine(c *syntax.Clause) string {
+	var b strings.Builder
+	end := c.Tokens[0].Pos.Offset
+	for _, t := range c.Tokens {
+		if t.Pos.Offset > end {
+			b.WriteByte(' ')
+		}
+		b.WriteString(t.Value)
+		end = t.Pos.Offset + len(t.Value)
+	}
+	return b.String() + ";"
 }
 
 // String writes the settings as a directive line; it is empty when there are none.

@@ -66,7 +66,7 @@ func (s *desugaring) tuples(c *clause) []*clause {
 		for _, l := range pairs {
 			args = append(args, l.left, l.right)
 		}
-		ordered, whole := s.helper(c.name, "ordered"), *c
+		ordered, whole := s.helper(c.name, datalog.OrderedHelper), *c
 		whole.body = slices.Concat(before, after, []*literal{c.premise(datalog.Positive, ordered, args)})
 		list = []*clause{&whole, c.rule(ordered, args, c.body...)}
 	} else {

@@ -15,6 +15,8 @@ func (t *texter) claim(ids family) string {
 	n := t.graph.Node(ids[0])
 	tuple := t.tuple(ids)
 	switch {
+	case t.purpose(n) != "":
+		return t.helperClaim(ids)
 	case n.Kind == Holds:
 		return tuple + " holds"
 	case isPattern(n.Args):
@@ -100,7 +102,7 @@ func (t *texter) rule(id int) string {
 		return "persisted on stable storage while the node is down"
 	}
 	r := &t.graph.Program.Rules[id]
-	text := strings.TrimSuffix(t.graph.Program.FormatRule(r), ";")
+	text := strings.TrimSuffix(t.graph.Program.SourceRule(r), ";")
 	if r.Pos.IsValid() {
 		return text + "  [" + r.Pos.Short() + "]"
 	}

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"molly/datalog"
 )
 
 // Text prints a graph as a tree, from the goals down to what they rest on.
@@ -50,6 +52,12 @@ func (t *texter) goal(ids family, first, rest, prefix string, depth int) {
 		return keeps && k.way == child
 	})
 	line := prefix + t.claimWithPast(ids, all)
+	if t.purpose(t.graph.Node(ids[0])) == datalog.RejectedHelper {
+		if ways = t.choiceReasons(ways); len(ways) == 0 {
+			t.line(first, line)
+			return
+		}
+	}
 	if t.graph.Node(fresh[0]).Elided && len(ways) == 0 {
 		t.line(first, line+" …")
 		return
@@ -117,6 +125,7 @@ func (t *texter) node(parent *Node, ids family, first, rest string, depth int) {
 	case Holds, Missing:
 		prefix := ""
 		switch {
+		case t.purpose(n) != "":
 		case n.Kind == Holds && parent.Kind == Blocked:
 			prefix = "notin fails: "
 		case n.Kind == Holds && parent.Kind == Regrouped:

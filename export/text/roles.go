@@ -49,7 +49,7 @@ func (p *printer) roles(s Subject, r *verify.HazardReport) {
 		for _, u := range r.Rules {
 			if u.Role == role.role {
 				rule := &s.Program.Rules[u.Rule]
-				lines = append(lines, fmt.Sprintf("%s  [%s]", strings.TrimSuffix(s.Program.FormatRule(rule), ";"), rule.Pos.Short()))
+				lines = append(lines, fmt.Sprintf("%s  [%s]", strings.TrimSuffix(s.Program.SourceRule(rule), ";"), rule.Pos.Short()))
 			}
 		}
 		of := messages[role.role]

@@ -112,7 +112,7 @@ func (f *filler) invariant() []string {
 	}
 	for i := range p.Rules {
 		if h := p.Rules[i].Head.Relation; h == p.Pre || h == p.Post || h == p.Never {
-			list = append(list, p.FormatRule(&p.Rules[i]))
+			list = append(list, p.SourceRule(&p.Rules[i]))
 		}
 	}
 	return list

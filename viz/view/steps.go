@@ -71,7 +71,7 @@ func (f *filler) step(parent int, goal, id provenance.NodeID, lacking bool) []pe
 	absent := n.Kind == provenance.Blocked || n.Kind == provenance.Regrouped
 	node := viz.GraphNode{
 		Kind: viz.Rule, Label: f.relation(rule.Head.Relation), Time: n.Time, Absent: absent,
-		Title: strings.TrimSpace(f.graph.Program.FormatRule(rule) + "  " + rule.Pos.Short()),
+		Title: strings.TrimSpace(f.graph.Program.SourceRule(rule) + "  " + rule.Pos.Short()),
 	}
 	if at, ok := f.location(rule, n.Vars); ok {
 		node.Place = at

@@ -1,6 +1,7 @@
 package sugar
 
 import (
+	"bytes"
 	"fmt"
 	"maps"
 	"math/big"
@@ -10,14 +11,17 @@ import (
 	"strings"
 	"testing"
 
+	"molly"
 	"molly/datalog"
 	"molly/datalog/naive"
 	"molly/dedalus"
 	"molly/dedalus/lint"
 	"molly/export/asp"
+	"molly/export/text"
 	"molly/failure"
 	"molly/internal/dev/clingo"
 	"molly/internal/dev/volume"
+	"molly/provenance"
 	"molly/verify"
 	"molly/verify/certify"
 )
@@ -188,9 +192,18 @@ func TestClingoAgrees(t *testing.T) {
 	})
 }
 
-func TestDiagnosticsNameNoHelpers(t *testing.T) {
-	helper := regexp.MustCompile(`r\d\.[a-z]`)
+func TestMessagesNameNoHelpers(t *testing.T) {
+	helper := regexp.MustCompile(`.*r\d\.[a-z].*`)
 	each(t, volume.Of(15, 500), func(k *task) {
+		q := must(must(molly.Parse("random.ded", k.source.String())).Question(molly.Options{}))
+		sc := failure.NewSampler(q.Spec, nodes, 1).Draw()
+		goal := must(q.Goal(fmt.Sprintf(`r%d("a", 1, 1)`, k.random.IntN(relations))))
+		out := bytes.NewBufferString(must(q.Explain(k.Context(), sc, goal)).Text(provenance.TextOptions{}))
+		v := must(q.Verify(k.Context(), molly.Search{}))
+		err := text.Verdict(out, text.Style{}, q.Subject(), text.Search{Verdict: v}, must(q.Explained(k.Context(), v)))
+		if err != nil || helper.Match(out.Bytes()) {
+			k.Fatal(err, helper.FindAllString(out.String(), -1))
+		}
 		for _, d := range must(lint.Program(k.Context(), k.source)) {
 			if helper.MatchString(fmt.Sprint(d.Message, d.Hint, d.Notes, d.Fixes)) {
 				k.Fatal(d.Message, d.Hint, d.Notes)

@@ -1,0 +1,57 @@
+package provenance
+
+import (
+	"slices"
+
+	"molly/datalog"
+)
+
+// helperClaims say what it means that a tuple of a helper relation holds, and that it does not.
+var helperClaims = map[datalog.Purpose][2]string{
+	datalog.OptionHelper:   {"is an option", "is not an option"},
+	datalog.ChoiceHelper:   {"is preferred", "is not preferred to smaller options"},
+	datalog.RejectedHelper: {"is not chosen", "is chosen"},
+	datalog.UpdateHelper:   {"is written for the next round", "is not written for the next round"},
+	datalog.WriteHelper:    {"is written", "is not written"},
+	datalog.StoredHelper:   {"comes from the previous round", "does not come from the previous round"},
+	datalog.OrderedHelper:  {"passes its tuple comparison", "fails its tuple comparison"},
+	datalog.FactHelper:     {"is stated", "is not stated"},
+}
+
+func (t *texter) purpose(n *Node) datalog.Purpose {
+	return t.graph.Program.Relations[n.Relation].Purpose
+}
+
+// helperClaim is claim for a helper relation, in terms of the relation that it serves.
+func (t *texter) helperClaim(ids family) string {
+	n, p := t.graph.Node(ids[0]), t.graph.Program
+	helper := p.Relations[n.Relation]
+	subject := helper.For
+	if helper.Purpose != datalog.OrderedHelper && helper.Purpose != datalog.FactHelper {
+		served, _ := p.Lookup(helper.For)
+		subject = datalog.FormatTuple(subject, n.Args[len(n.Args)-p.Relations[served].Arity():])
+	}
+	predicate := helperClaims[helper.Purpose][0]
+	if n.Kind == Missing {
+		predicate = helperClaims[helper.Purpose][1]
+	}
+	return subject + "@" + t.times(ids) + " " + predicate
+}
+
+// choiceReasons replaces the generated rules that resolve a choice by the options and inputs that
+// they read.
+func (t *texter) choiceReasons(ways []family) (reasons []family) {
+	for _, w := range ways {
+		if kind := t.graph.Node(w[0]).Kind; kind != Fired && kind != Blocked {
+			continue
+		}
+		for _, premise := range t.premises(w) {
+			n := t.graph.Node(premise[0])
+			known := slices.ContainsFunc(reasons, func(f family) bool { return slices.Equal(f, premise) })
+			if !known && (n.Kind == Holds || n.Kind == Missing && t.purpose(n) == datalog.OptionHelper) {
+				reasons = append(reasons, premise)
+			}
+		}
+	}
+	return reasons
+}
