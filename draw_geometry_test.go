@@ -29,9 +29,9 @@ func libraryQuestion(t *testing.T, name string) *molly.Question {
 
 func TestDrawMarksDecisions(t *testing.T) {
 	q := libraryQuestion(t, "commit/3pc")
-	marks := func(show *view.Selection) (violating, others []string) {
+	marks := func(p molly.Picture) (violating, others []string) {
 		faults := molly.Scenario{failure.Omit("C", "a", 3), failure.CrashAt("C", 6)}
-		s, err := q.Draw(t.Context(), faults, molly.Picture{Show: show})
+		s, err := q.Draw(t.Context(), faults, p)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -49,15 +49,18 @@ func TestDrawMarksDecisions(t *testing.T) {
 		return violating, others
 	}
 	want := []string{`+ decided("abort") a@6`, `+ decided("commit") b@8`, `+ decided("commit") d@8`}
-	if violating, _ := marks(nil); len(violating) < 2 || !slices.Equal(violating[:2], want[:2]) {
+	if violating, _ := marks(molly.Picture{}); len(violating) < 2 || !slices.Equal(violating[:2], want[:2]) {
 		t.Errorf("automatic marks: %q", violating)
 	}
+	if _, others := marks(molly.Picture{Difference: true}); !slices.Contains(others, `+ decided("commit") a@6`) {
+		t.Errorf("the failure-free side lacks a's decision: %q", others)
+	}
 	decided, _ := q.Datalog().Lookup("decided")
-	violating, others := marks(&view.Selection{Relations: []datalog.RelID{decided, decided}})
+	violating, others := marks(molly.Picture{Show: &view.Selection{Relations: []datalog.RelID{decided, decided}}})
 	if got := append(violating, others...); !slices.Equal(got, want) {
 		t.Errorf("marks of decided: %q, want %q", got, want)
 	}
-	if violating, others := marks(&view.Selection{}); violating != nil || others != nil {
+	if violating, others := marks(molly.Picture{Show: &view.Selection{}}); violating != nil || others != nil {
 		t.Errorf("an empty selection marks %q and %q", violating, others)
 	}
 }

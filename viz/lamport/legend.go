@@ -38,7 +38,7 @@ func (d *diagram) symbols() (entries []caption.Entry) {
 	}
 	red := scene.Pen{Colour: d.palette.Lost, Width: 1.4}
 	add(len(d.Crashes) > 0, "crash", scene.Dagger(origin, 0.5*d.size).Drawn(red))
-	add(len(d.bands) > 0, "link failure", scene.Rectangle(box, 2).Filled(d.palette.Shade))
+	add(len(d.bands) > 0, "fault in effect", scene.Rectangle(box, 2).Filled(d.palette.Shade))
 	add(len(d.inputs) > 0, "input or local event", head.Filled(d.palette.Late),
 		scene.Polyline(origin, right).Drawn(scene.Pen{Colour: d.palette.Late, Width: 1.3}))
 	for _, r := range d.rows {

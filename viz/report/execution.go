@@ -104,6 +104,7 @@ func (f *filler) lost(judged *verify.Judged, x *Execution) error {
 				return err
 			}
 			x.Before = view.Trace(view.Heading(f.Name, f.free.Run), f.free, graph)
+			x.Before.Changes = view.Counterparts(f.free.Run, x.Trace.Changes)
 		}
 		return nil
 	}
@@ -116,6 +117,7 @@ func (f *filler) lost(judged *verify.Judged, x *Execution) error {
 		return err
 	}
 	x.Before = view.Trace(view.Heading(f.Name, f.free.Run), f.free, graph)
+	x.Before.Changes = view.Counterparts(f.free.Run, x.Trace.Changes)
 	x.Lost.Whole = view.Difference(view.Heading(f.Name, judged.Run), judged.Run, graph)
 	x.Lost.Shown = x.Lost.Whole
 	return nil

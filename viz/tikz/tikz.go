@@ -144,7 +144,7 @@ var special = map[rune]string{
 	'"': `{\ttfamily\char34}`, '-': `{-}`, '`': "{`}", '\'': `{'}`, ',': `{,}`, '?': `{?}`, '!': `{!}`, ' ': `\ `,
 	'[': `{[}`, ']': `{]}`,
 	'→': `$\rightarrow$`, '←': `$\leftarrow$`, '≤': `$\leq$`, '≥': `$\geq$`, '≠': `$\neq$`, '×': `$\times$`, '¬': `$\neg$`,
-	'…': `\ldots{}`, '·': `$\cdot$`, '†': `\dag{}`, '–': `--`,
+	'…': `\ldots{}`, '·': `$\cdot$`, '†': `\dag{}`, '–': `--`, '−': `$-$`, '•': `$\bullet$`, '↑': `$\uparrow$`,
 }
 
 // escape writes a text so that TeX shows it.

@@ -3,6 +3,7 @@ package view
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"molly/datalog"
 	"molly/eval"
@@ -77,6 +78,27 @@ func relationChanges(run *eval.Run, relations []datalog.RelID, deciding []viz.Ch
 		}
 	}
 	return list
+}
+
+// Counterparts returns a run's changes of the tuples that another run marks, for a comparison. A
+// conflicting tuple stands for its whole relation at its node.
+func Counterparts(run *eval.Run, marked []viz.Change) []viz.Change {
+	relation := func(c viz.Change) string {
+		name, _, _ := strings.Cut(c.Text, "(")
+		return name
+	}
+	var relations []datalog.RelID
+	for _, m := range marked {
+		if id, ok := run.Program().Lookup(relation(m)); ok {
+			relations = append(relations, id)
+		}
+	}
+	return slices.DeleteFunc(relationChanges(run, relations, nil), func(c viz.Change) bool {
+		return !slices.ContainsFunc(marked, func(m viz.Change) bool {
+			return m.Node == c.Node &&
+				(m.Text == c.Text && m.Kind == c.Kind || m.Violating && relation(m) == relation(c))
+		})
+	})
 }
 
 func sameChange(a viz.Change) func(viz.Change) bool {

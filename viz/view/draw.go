@@ -52,6 +52,9 @@ func (s Subject) SpaceTime(ctx context.Context, o lamport.Options) (*scene.Scene
 		return nil, err
 	}
 	before := s.trace(s.FreeTitle, s.Free, about)
+	if s.Show == nil {
+		before.Changes = Counterparts(s.Free.Run, trace.Changes)
+	}
 	return within.Context(ctx, func() *scene.Scene { return lamport.Compare(before, trace, o) })
 }
 

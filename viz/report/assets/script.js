@@ -95,6 +95,7 @@ const report = (() => {
     for (const part of ["tried", "taught"]) {
       byId(part).replaceChildren(...e[part].map((text) => element("li", text)));
     }
+    byId("taught").classList.toggle("timeline", e.taught.some((text) => text.includes("\n")));
     byId("command").textContent = e.command;
     const range = byId("time");
     range.min = e.first;
