@@ -56,7 +56,7 @@ function item(n, i, it, k) {
     class: `item${it.timer ? " timer" : ""}${it.waits ? " waits" : ""}`, tabindex: "0", "data-node": i, "data-item": k, "data-id": it.id, "data-type": it.type, "data-from": it.from,
     role: "button", title: can ? (it.timer ? "fire (Enter)" : "deliver (Enter)") : it.waits && `blocked: ${it.waits}`,
     onclick: () => { select(i, k); if (can) take(it); else inspectItem(i, k); },
-  }, text, " ", el("span", { class: "body" }, ...(it.summary ?? "").split(/(?<=,)/).flatMap((part) => [part, el("wbr")])));
+  }, text, " ", el("span", { class: "body" }, ...(it.summary?.split(/(?<=,)/) ?? []).flatMap((part) => [part, el("wbr")])));
   e.addEventListener("focus", () => {
     select(i, k);
     if (!restoring) detailItem(n, it);
