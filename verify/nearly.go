@@ -21,12 +21,16 @@ func (j *judge) nearly(l *eval.Lineage, c *circuit.Circuit) circuit.Lit {
 }
 
 func (j *judge) nearness(l *eval.Lineage, c *circuit.Circuit, precise bool) *nearness {
-	n := &nearness{
-		program: j.program, eot: j.eot, lineage: l, circuit: c, state: stateRelations(j.program),
-		holds: map[datalog.RelID]circuit.Lit{}, near: map[datalog.RelID]circuit.Lit{}, precise: precise,
-	}
-	if j.program.Never != datalog.NoRelation {
-		n.visit(j.program.Never)
+	n := &nearness{program: j.program, eot: j.eot, lineage: l, circuit: c, precise: precise}
+	n.ever = func(r datalog.RelID, p Pattern) circuit.Lit { return c.Or(n.byTime(r, p.Matches)...) }
+	return n.solve()
+}
+
+func (n *nearness) solve() *nearness {
+	n.state = stateRelations(n.program)
+	n.holds, n.near = map[datalog.RelID]circuit.Lit{}, map[datalog.RelID]circuit.Lit{}
+	if n.program.Never != datalog.NoRelation {
+		n.visit(n.program.Never)
 	}
 	// Each round brings what one more rule concludes. Where no relation depends on itself, the first has all.
 	for range n.order {
@@ -50,6 +54,7 @@ type nearness struct {
 	eot         int
 	lineage     *eval.Lineage
 	circuit     *circuit.Circuit
+	ever        func(datalog.RelID, Pattern) circuit.Lit
 	precise     bool                          // see premise
 	state       []bool                        // by relation
 	order       []datalog.RelID               // those with an equation, first what others read
@@ -61,13 +66,7 @@ func (n *nearness) visit(r datalog.RelID) {
 	if _, seen := n.holds[r]; seen {
 		return
 	}
-	var tuples []circuit.Lit
-	for t := 1; t <= n.eot; t++ {
-		for _, f := range n.lineage.At(r, t) {
-			tuples = append(tuples, n.lineage.Lit(f))
-		}
-	}
-	n.holds[r] = n.circuit.Or(tuples...)
+	n.holds[r] = n.ever(r, nil)
 	n.near[r] = n.holds[r]
 	if n.state[r] {
 		return
@@ -133,14 +132,13 @@ func (n *nearness) premise(r *datalog.Rule, a datalog.Atom) circuit.Lit {
 	if atoms == 1 || observed {
 		return n.near[a.Relation]
 	}
-	return n.circuit.Or(n.byTime(a.Relation, func(args []datalog.Value) bool {
-		for i, t := range a.Args {
-			if v, fixed := r.Fixed(t); fixed && v != args[i] {
-				return false
-			}
+	pattern := make(Pattern, len(a.Args))
+	for i, t := range a.Args {
+		if v, fixed := r.Fixed(t); fixed {
+			pattern[i] = v
 		}
-		return true
-	})...)
+	}
+	return n.ever(a.Relation, pattern)
 }
 
 // positive are the relations that a rule reads without notin.

@@ -104,20 +104,14 @@ func (c *propertyCheck) checkPost(j *judge) {
 
 // exercise requires an execution in which each positive premise of a never rule matches a tuple.
 func (c *propertyCheck) exercise(p *datalog.Program, r *datalog.Rule) {
-	var premises []func(*nearness) circuit.Lit
 	for _, l := range r.Body {
 		if l.Kind == datalog.Positive && p.Relations[l.Atom.Relation].For == "" {
 			matches := func(n *nearness) circuit.Lit { return n.premise(r, l.Atom) }
-			premises = append(premises, matches)
 			c.require(l.Atom.Pos, p.FormatLiteral(r, l)+" matches no tuple in any execution", matches)
 		}
 	}
 	c.require(r.Pos, "no execution has tuples for all premises of this rule", func(n *nearness) circuit.Lit {
-		var all []circuit.Lit
-		for _, matches := range premises {
-			all = append(all, matches(n))
-		}
-		return n.circuit.And(all...)
+		return n.exercised(r)
 	})
 }
 

@@ -5,7 +5,9 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"io"
+	"os"
 
 	"github.com/spf13/cobra"
 
@@ -18,6 +20,7 @@ import (
 	"molly/internal/terminal"
 	"molly/verify"
 	"molly/verify/certify"
+	"molly/verify/prove"
 )
 
 // certificateCheck is a call of check-certificate.
@@ -80,11 +83,18 @@ func (t *tool) checkCertificate(ctx context.Context, k *certificateCheck, name s
 	p.Say("checking the certificate")
 	var proof bytes.Buffer
 	c, err := molly.ReadCertificate(name)
-	if err != nil {
+	var unbounded *prove.Certificate
+	if err == nil {
+		err = k.check(ctx, program, c, &proof)
+	} else if errors.Is(err, certify.ErrNoCertificate) {
+		var other error
+		if unbounded, other = k.checkUnbounded(ctx, program, name); !errors.Is(other, prove.ErrOtherFormat) {
+			err = other
+		}
+	} else {
 		p.End()
-		return err
+		return err // an unreadable certificate is bad input, even if its fields contradict each other
 	}
-	err = k.check(ctx, program, c, &proof)
 	p.End()
 	var invalid *certify.InvalidError
 	switch {
@@ -94,6 +104,10 @@ func (t *tool) checkCertificate(ctx context.Context, k *certificateCheck, name s
 		return cmp.Or(text.Invalid(&t.Out, t.style, invalid.Text), ended(exitCounterexample))
 	case err != nil:
 		return err
+	case unbounded != nil && k.sources.json:
+		return wire.Encode(&t.Out, wire.ValidProof(program.Datalog(), unbounded))
+	case unbounded != nil:
+		return text.CheckedProof(&t.Out, t.style, program.Name(), program.Datalog(), unbounded)
 	}
 	if k.version1 {
 		program.Program = program.Version1()
@@ -123,6 +137,25 @@ func (t *tool) checkCertificate(ctx context.Context, k *certificateCheck, name s
 		out.Language = 1
 	}
 	return wire.Encode(&t.Out, out)
+}
+
+// checkUnbounded reads and checks a certificate from prove.
+func (k *certificateCheck) checkUnbounded(ctx context.Context, program *molly.Program, name string) (*prove.Certificate, error) {
+	file, err := os.ReadFile(name) // ReadCertificate has checked its type and size
+	if err != nil {
+		return nil, err
+	}
+	c, err := prove.ParseCertificate(file)
+	if err != nil {
+		return nil, fmt.Errorf("%s cannot be read as a certificate: %w", quote(name), err)
+	}
+	if k.cnf != "" || k.lrat != "" {
+		return nil, usageError("--cnf and --lrat require a certificate from verify; to cross-check prove, use compile --to aiger")
+	}
+	if err = c.Check(ctx, program.Program); err == nil && k.asked {
+		err = c.Covers(k.spec.Settings(), k.outcomes)
+	}
+	return c, err
 }
 
 // check holds a certificate against the program and what is asked, and keeps its proof in LRAT, if that

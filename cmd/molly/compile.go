@@ -7,12 +7,16 @@ import (
 	"github.com/spf13/cobra"
 
 	"molly/internal/flagvalue"
+	"molly/internal/terminal"
+	"molly/verify/prove"
 )
 
 // compileFlags are the flags of compile.
 type compileFlags struct {
 	scenarioFlags
-	engine engine
+	engine    engine
+	unbounded unboundedFlags
+	recovery  int
 }
 
 // engine is whose language a program is compiled to.
@@ -22,22 +26,29 @@ const (
 	toDatalog engine = iota
 	toASP
 	toSouffle
+	toAIGER
 )
 
 func (t *tool) compileCommand() *cobra.Command {
 	var f compileFlags
 	c := &cobra.Command{
 		Use:   "compile FILE…",
-		Short: "Translate a spec to Datalog, clingo or Soufflé",
+		Short: "Translate a spec to Datalog, clingo, Soufflé or AIGER",
 		Args:  needsFiles,
 		RunE:  func(c *cobra.Command, files []string) error { return t.compile(c, &f, files) },
 	}
 	f.register(c)
-	flagvalue.Among(c, &f.engine, "to", "target language", []string{"datalog", "asp", "souffle"}, toDatalog, toASP, toSouffle)
+	flagvalue.Among(c, &f.engine, "to", "target language", []string{"datalog", "asp", "souffle", "aiger"}, toDatalog, toASP, toSouffle, toAIGER)
+	f.unbounded.register(c)
+	c.Flags().IntVar(&f.recovery, "recovery", 0, "check pre and post from `K` rounds after EFF")
 	return c
 }
 
 func (t *tool) compile(c *cobra.Command, f *compileFlags, files []string) error {
+	if f.engine == toAIGER {
+		return t.aiger(c, f, files)
+	}
+	t.Show(unusedFlags(c, "--to aiger", "recovery", "settle", "cap", "max-values"))
 	if f.engine == toDatalog {
 		return t.rewrite(c, f, files)
 	}
@@ -64,6 +75,24 @@ func (t *tool) compile(c *cobra.Command, f *compileFlags, files []string) error 
 	e.Show(e.warnings)
 	t.Printf("%s", program)
 	return nil
+}
+
+// aiger prints the transition system of prove.
+func (t *tool) aiger(c *cobra.Command, f *compileFlags, files []string) error {
+	if terminal.Is(t.Stdout) {
+		return usageError("AIGER is a binary format: redirect the output to a file, as in > model.aig")
+	}
+	f.faults.Prepare()
+	e, err := f.unbounded.begin(t, c, &f.questionFlags, files)
+	if err != nil {
+		return err
+	}
+	e.Show(append(e.warnings, unusedFlags(c, "--to souffle", "omit", "crash", "late", "outage", "input")...))
+	end := f.unbounded.showProgress(t)
+	file, err := prove.AIGER(t.Context(), e.Datalog(), f.unbounded.Options, f.recovery)
+	end()
+	t.Printf("%s", file)
+	return err
 }
 
 // rewrite prints the program as plain Datalog, which no specification changes.

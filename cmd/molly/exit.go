@@ -9,6 +9,7 @@ import (
 	"molly/sweep"
 	"molly/verify"
 	"molly/verify/certify"
+	"molly/verify/prove"
 )
 
 const (
@@ -33,6 +34,7 @@ func classify(err error) *cli.Outcome {
 	var internal *verify.InternalError
 	var limit *eval.LimitError
 	var size *certify.SizeError
+	var unsupported *prove.UnsupportedError
 	var journal *sweep.WriteError
 	switch {
 	case errors.As(err, &o):
@@ -43,7 +45,7 @@ func classify(err error) *cli.Outcome {
 		return cli.Exit(exitInternal, err.Error())
 	case errors.As(err, &limit):
 		return cli.Exit(exitInconclusive, "the program grew too large: "+err.Error()+"\nRaise the limit with --max-facts")
-	case errors.As(err, &size):
+	case errors.As(err, &size), errors.As(err, &unsupported):
 		return cli.Exit(exitInconclusive, err.Error())
 	}
 	return cli.Classify(err)

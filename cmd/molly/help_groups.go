@@ -11,13 +11,13 @@ import (
 // commandGroups lists the commands by task. The rest appear under "Other commands".
 var commandGroups = []struct{ title, commands string }{
 	{"Write a spec", "new protocols check lint fmt watch playground"},
-	{"Verify a spec", "verify sweep test count hazard check-certificate"},
+	{"Verify a spec", "verify prove sweep test count hazard check-certificate"},
 	{"Inspect a run of a spec", "run explain draw report"},
 	{"Test code and asynchronous nodes", "fuzz explore perf live merge minimize replay trace debug step"},
 	{"Integrate with other tools", "compile schema lsp mcp completion"},
 }
 
-const specCommands = "verify sweep test count hazard check-certificate run explain draw report " +
+const specCommands = "verify prove sweep test count hazard check-certificate run explain draw report " +
 	"watch compile"
 
 // flagGroups lists the less common flags of the spec commands. A flag joins the first group that
@@ -28,6 +28,7 @@ var flagGroups = []struct{ title, commands, flags string }{
 		"omit crash outage late twice input from-clingo"},
 	{"Diagram content", "draw", "show only times lanes arguments fold full title"},
 	{"Diagram style", "draw", "width size font mono neutral no-legend outlines"},
+	{"AIGER", "compile", "recovery settle cap max-values"},
 	{"Continuous integration", "test", "format junit werror save-baseline changed certificates"},
 	{"Failure model", specCommands,
 		"delay twice fifo no-loss lossy restarts crashable crash-until faults"},
@@ -35,7 +36,7 @@ var flagGroups = []struct{ title, commands, flags string }{
 	{"Search", "verify report", "strategy solver negation width seed"},
 	{"Output", "verify", "format certificate trace debug each-loss strict werror"},
 	{"Resource limits", specCommands,
-		"timeout timeout-each max-memory max-facts max-executions max-nodes"},
+		"timeout timeout-each max-memory max-facts max-executions max-nodes max-values"},
 }
 
 // groupHelp arranges the commands and flags in the help of root.

@@ -254,6 +254,8 @@ func TestSchemaIsStrict(t *testing.T) {
 
 // rare are programs that make commands print what the protocols do not.
 var rare = map[string]string{
+	"capped.ded": `// expect: cap=t=3 → proved recovery=0
+		t("a", 0)@1; t(N, T + 1)@next :- t(N, T); pre(N) :- t(N, 7); post(N) :- t(N, 8); sometimes("late") :- t(_, 9);`,
 	// A finding that the tool can mend.
 	"mend.ded": `p(X) :- q(X), X = 1;`,
 	// What must never hold, an input that may be there, and a node that may come back.
@@ -327,6 +329,11 @@ version --json
 verify delivery/ack --strategy random --seed 7 --max-executions 5 --certificate none.cert --json
 verify delivery/ack --strategy ldfi --negation ignore --json
 verify delivery/simple --certificate simple.cert --json
+prove delivery/simple --json
+prove replication/lease --json
+prove capped.ded --cap t=3 --settle --show-proof --certificate capped.cert --json
+check-certificate capped.cert capped.ded --json
+test capped.ded --json
 check-certificate simple.cert delivery/simple --json
 check-certificate simple.cert delivery/retry --json
 check-certificate never.cert never.ded --json

@@ -135,7 +135,7 @@ func expectations(ctx context.Context, p *dedalus.Program) (list []expect.Expect
 			list, wrong = append(list, more...), append(wrong, problems...)
 		}
 	}
-	return list, wrong
+	return slices.DeleteFunc(list, expect.Expectation.Unbounded), wrong
 }
 
 // begins reports whether all relations of a rule's positive premises hold something.

@@ -51,6 +51,9 @@ func TestCommand(f *expect.File, include []string, x expect.Result) string {
 	if f.Program != nil {
 		s.Own = f.Program.Settings()
 	}
+	if x.Unbounded() {
+		return s.ProveCommand(x.ProveOptions())
+	}
 	return s.Command("verify", nil)
 }
 

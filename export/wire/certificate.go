@@ -22,6 +22,7 @@ type CheckCertificate struct {
 	Language        int             `json:"language,omitempty"`          // 1 if the certificate holds only under language version 1
 	CNF             *Written        `json:"cnf,omitempty"`               // with --cnf: the file with the clauses
 	LRAT            *Written        `json:"lrat,omitempty"`              // with --lrat: the file with the proof
+	Unbounded       *Unbounded      `json:"unbounded,omitempty"`         // present for a certificate from prove; eot and eff of spec are then 0
 
 	Vacuous  bool      `json:"vacuous"`            // schema 2 form of owed_failure_free, negated; false if invalid
 	Faults   *[]string `json:"faults,omitempty"`   // schema 2 form of the counterexample's faults

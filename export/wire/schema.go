@@ -18,6 +18,7 @@ type document struct {
 // documents are what commands print.
 var documents = []document{
 	{"verify", []any{Verify{}, Listed{}}},
+	{"prove", []any{Prove{}}},
 	{"check-certificate", []any{CheckCertificate{}}},
 	{"run", []any{Run{}}},
 	{"check", []any{Check{}}},

@@ -45,6 +45,7 @@ type Expectation struct {
 // TestedExpectation is an expectation and its result.
 type TestedExpectation struct {
 	Expectation
+	Recovery   *int   `json:"recovery,omitempty"`    // the expected recovery time, if specified
 	OK         bool   `json:"ok"`                    // it holds
 	Problem    string `json:"problem,omitempty"`     // description of the mismatch
 	NotReached bool   `json:"not_reached,omitempty"` // a resource limit stopped the command first
@@ -81,8 +82,8 @@ func NewTest(list []expect.Tested, traces []*replay.Result) Test {
 		file := TestFile{f.Name, f.OK() && f.Held() == len(f.Results), Diagnostics(f.Errors), Diagnostics(f.Warnings), []TestedExpectation{}}
 		for _, x := range f.Results {
 			e := TestedExpectation{
-				Expectation: newExpectation(x.Expectation),
-				OK:          x.Holds(), NotReached: x.NotReached, Undecided: x.Undecided > 0, Certificate: x.Certificate.File, Elapsed: Seconds(x.Elapsed),
+				Expectation: newExpectation(x.Expectation), Recovery: x.Recovery,
+				OK: x.Holds(), NotReached: x.NotReached, Undecided: x.Undecided > 0, Certificate: x.Certificate.File, Elapsed: Seconds(x.Elapsed),
 			}
 			if !x.Holds() && !x.NotReached {
 				e.Problem = x.Problem()

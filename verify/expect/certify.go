@@ -36,11 +36,15 @@ func (f *File) certify(ctx context.Context, e Expectation, v *verify.Verdict) (c
 	if err != nil {
 		return c, err
 	}
+	return f.save(e, made.Bytes())
+}
+
+// save writes the certificate of an expectation.
+func (f *File) save(e Expectation, content []byte) (c Certificate, err error) {
 	name := filepath.Join(f.Certificates, filepath.FromSlash(certificateName(filepath.ToSlash(f.Name), e.Name)))
 	if err := os.MkdirAll(filepath.Dir(name), 0o777); err != nil {
 		return c, err
 	}
-	content := made.Bytes()
 	if err := atomicfile.Write(name, content); err != nil {
 		return c, err
 	}

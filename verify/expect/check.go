@@ -32,7 +32,11 @@ func (o Outcome) String() string {
 // the expectation, in words; "" where it does not. An error is one of the program, of the tool or of the
 // context; a program that is too large for a verdict just differs.
 func (e Expectation) Check(ctx context.Context, p *datalog.Program) (found Outcome, difference string, err error) {
-	_, found, difference, err = e.search(ctx, p)
+	if e.Unbounded() {
+		_, found, difference, err = e.prove(ctx, p)
+	} else {
+		_, found, difference, err = e.search(ctx, p)
+	}
 	return found, difference, err
 }
 

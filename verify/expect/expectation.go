@@ -6,6 +6,7 @@ import (
 
 	"molly/datalog"
 	"molly/failure"
+	"molly/verify/prove"
 )
 
 // Verdict is what an expectation says will come out.
@@ -18,11 +19,11 @@ const (
 	Counterexample Verdict = "counterexample"
 )
 
-var verdicts = []string{string(Certified), string(Vacuous), string(Counterexample)}
+var verdicts = []string{string(Certified), string(Vacuous), string(Counterexample), string(Proved), string(Refuted)}
 
 // Expectation is what a text says of one search.
 //
-// Invariant: Spec is valid over Nodes; Faults is nil but for a Counterexample, is in
+// Invariant: Spec is valid over Nodes, unless Unbounded; Faults is nil but for a Counterexample, is in
 // normal form and admissible.
 type Expectation struct {
 	Pos     datalog.Position // of the comment
@@ -34,15 +35,20 @@ type Expectation struct {
 	// Name tells it from the others of its file, wherever it stands in it and whatever it expects:
 	// the specification, such as "⟨4,2,0⟩", and of those with the same one which it is, "⟨4,2,0⟩ #2".
 	Name string
+
+	// These apply only if the expectation is Unbounded.
+	Settle   bool
+	Caps     prove.Caps
+	Recovery *int // the least recovery time, unless nil
 }
 
 // Setting writes what the expectation says of the run: the specification, and the nodes where it
 // names them.
 func (e Expectation) Setting() string {
 	if e.Own {
-		return e.Spec.String() + " nodes=" + strings.Join(e.Nodes, ",")
+		return e.failureModel() + " nodes=" + strings.Join(e.Nodes, ",")
 	}
-	return e.Spec.String()
+	return e.failureModel()
 }
 
 // name gives the expectations of a file their names.
@@ -62,6 +68,9 @@ func (e Expectation) String() string {
 	text := e.Setting() + " → " + string(e.Verdict)
 	if len(e.Faults) > 0 {
 		text += " " + Written(e.Faults)
+	}
+	if e.Recovery != nil {
+		text += fmt.Sprint(" recovery=", *e.Recovery)
 	}
 	return text
 }

@@ -30,8 +30,13 @@ func Has(comments []dedalus.Comment) bool {
 func misspelled(c dedalus.Comment) (first string, ok bool) {
 	return dedalus.Resembles(c.Text, keyword, func(word string) bool {
 		key, _, assigns := strings.Cut(word, "=")
-		return isArrow(word) || assigns && slices.Contains(dedalus.SettingKeys(), strings.ToLower(key)) || slices.Contains(verdicts, word)
+		return isArrow(word) || assigns && slices.Contains(dedalus.SettingKeys(), strings.ToLower(key)) || boundedVerdict(word)
 	}, concluded)
+}
+
+// boundedVerdict excludes proved and refuted, which existing programs may use in ordinary comments.
+func boundedVerdict(word string) bool {
+	return slices.Contains(verdicts, word) && !Expectation{Verdict: Verdict(word)}.Unbounded()
 }
 
 // concluded reports whether a text has an arrow and a verdict behind it.
@@ -39,7 +44,7 @@ func concluded(text string) bool {
 	return slices.ContainsFunc([]string{"→", "->"}, func(arrow string) bool {
 		_, rest, _ := strings.Cut(text, arrow)
 		words := strings.Fields(rest)
-		return len(words) > 0 && slices.Contains(verdicts, words[0])
+		return len(words) > 0 && boundedVerdict(words[0])
 	})
 }
 
@@ -179,6 +184,15 @@ func (l *line) read(p *dedalus.Program) Expectation {
 		l.fail(whole, "missing → (or ->) before the verdict", example)
 		return e
 	}
+	if len(words) > arrow+1 {
+		e.Verdict = Verdict(words[arrow+1].text)
+	}
+	if e.Unbounded() {
+		l.specification(&e, l.unboundedSettings(&e, words[:arrow]), whole, p)
+		e.Spec.EOT = 0
+		l.recovery(&e, words[arrow+2:])
+		return e
+	}
 	l.specification(&e, words[:arrow], whole, p)
 	if len(words) == arrow+1 {
 		l.fail(words[arrow], "missing verdict after the arrow", "the verdicts are "+strings.Join(verdicts, ", "))
@@ -193,7 +207,6 @@ func (l *line) read(p *dedalus.Program) Expectation {
 		l.fail(verdict, fmt.Sprintf("unknown verdict %s", verdict.text), hint)
 		return e
 	}
-	e.Verdict = Verdict(verdict.text)
 	l.faults(&e, words[arrow+2:])
 	return e
 }

@@ -85,13 +85,18 @@ func one(ctx context.Context, f *File, line int) Result {
 	}
 	defer cancel()
 	start := time.Now()
-	var v *verify.Verdict
-	v, r.Found, r.Difference, r.Err = r.search(limited, f.Program.Datalog())
-	if wrong := f.Program.Misspelled(); len(wrong) > 0 && r.Found.Verdict == Certified && r.Difference == "" {
-		r.Difference = "a property is not checked as written: " + wrong[0].Message
+	if r.Unbounded() {
+		f.prove(limited, &r)
+	} else {
+		var v *verify.Verdict
+		v, r.Found, r.Difference, r.Err = r.search(limited, f.Program.Datalog())
+		if r.Err == nil {
+			r.Certificate, r.Err = f.certify(limited, r.Expectation, v)
+		}
 	}
-	if r.Err == nil {
-		r.Certificate, r.Err = f.certify(limited, r.Expectation, v)
+	passed := r.Found.Verdict == Certified || r.Found.Verdict == Proved
+	if wrong := f.Program.Misspelled(); len(wrong) > 0 && passed && r.Difference == "" {
+		r.Difference = "a property is not checked as written: " + wrong[0].Message
 	}
 	r.Elapsed = time.Since(start)
 	switch {

@@ -1,0 +1,198 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"molly/export/text"
+	"molly/export/wire"
+	"molly/internal/atomicfile"
+	"molly/internal/flagvalue"
+	"molly/internal/numeral"
+	"molly/internal/process"
+	"molly/internal/terminal"
+	"molly/verify"
+	"molly/verify/prove"
+)
+
+// unboundedFlags are the flags that prove and compile --to aiger share.
+type unboundedFlags struct{ prove.Options }
+
+func (f *unboundedFlags) register(c *cobra.Command) {
+	flags := c.Flags()
+	flags.BoolVar(&f.Settle, "settle", false, "allow crashes only until EFF instead of until EOT")
+	flags.Func("cap", "cover only runs in which a counter stays at most N: `RELATION=N` (repeatable)", f.Caps.Set)
+	flags.IntVar(&f.MaxValues, "max-values", prove.DefaultMaxValues, "give up on a counter that takes more than `N` values")
+	flagvalue.Complete(c, "cap")
+}
+
+// begin loads a program without requiring bounds, and completes the options.
+func (f *unboundedFlags) begin(t *tool, c *cobra.Command, q *questionFlags, files []string) (*session, error) {
+	q.spec.EOT, q.spec.EFF = flagvalue.Number{}, flagvalue.Number{}
+	if err := cmp.Or(q.spec.EOT.Set("1"), q.spec.EFF.Set("0")); err != nil {
+		return nil, err
+	}
+	e, err := q.begin(t, c, files)
+	if err != nil {
+		return nil, err
+	}
+	// No fact lies beyond the end of every run, so the warnings about EOT do not apply.
+	e.warnings = slices.Concat(e.Program.Warnings, e.Program.Forgotten(e.Spec.Restarts),
+		unusedFlags(c, "bounded searches such as verify", "eot", "eff"))
+	if e.Inferred {
+		e.warnings = append(e.warnings, text.Inferred(e.Nodes))
+	}
+	f.Spec, f.Nodes, f.Outcomes, f.MaxFacts = e.Spec, e.Nodes, e.Outcomes, e.MaxFacts
+	return e, nil
+}
+
+// showProgress reports progress on a terminal until the returned function is called.
+func (f *unboundedFlags) showProgress(t *tool) (end func()) {
+	line := terminal.NewProgress(t.Stderr, 0)
+	f.Progress = func(p prove.Progress) {
+		line.At(0, func() string {
+			if p.Lemmas == 0 {
+				return p.Phase + ": " + numeral.Count(p.Latches, "state bit")
+			}
+			return fmt.Sprintf("%s: depth %d, %s", p.Phase, p.Depth, numeral.Count(p.Lemmas, "lemma"))
+		})
+	}
+	return line.End
+}
+
+type proveFlags struct {
+	questionFlags
+	unbounded         unboundedFlags
+	strict, showProof bool
+	certificate       certificate
+}
+
+func (t *tool) proveCommand() *cobra.Command {
+	var f proveFlags
+	c := &cobra.Command{
+		Use:   "prove FILE…",
+		Short: "Prove the invariant for every EOT and EFF",
+		Args:  needsFiles,
+		RunE:  func(c *cobra.Command, files []string) error { return t.prove(c, &f, files) },
+	}
+	f.register(c)
+	f.sources.registerJSON(c)
+	f.unbounded.register(c)
+	f.certificate.register(c)
+	flags := c.Flags()
+	flags.BoolVar(&f.strict, "strict", false, "treat a vacuous invariant as inconclusive (exit code 3)")
+	flags.BoolVar(&f.showProof, "show-proof", false, "print the inductive invariant")
+	flags.Lookup("eot").Hidden, flags.Lookup("eff").Hidden = true, true
+	return c
+}
+
+func (t *tool) prove(c *cobra.Command, f *proveFlags, files []string) error {
+	ctx, start := c.Context(), time.Now()
+	e, err := f.unbounded.begin(t, c, &f.questionFlags, files)
+	if err = cmp.Or(err, f.certificate.fits()); err != nil {
+		return err
+	}
+	if f.certificate.file != "" && len(f.sources.invariants) > 0 {
+		return usageError("--certificate cannot be combined with --invariant: a certificate covers all invariants")
+	}
+	end := f.unbounded.showProgress(t)
+	result, err := prove.Prove(ctx, e.Datalog(), f.unbounded.Options)
+	end()
+	if result.Witness != nil {
+		var wrong error
+		if e.Question, wrong = e.Under(result.Witness.Spec); wrong != nil {
+			return wrong
+		}
+	}
+	if process.IsBound(err) {
+		result.Reason = classify(err).Text
+	} else if err != nil {
+		return e.failed(err)
+	}
+	proof := text.Proof{Result: result, ShowInvariant: f.showProof, Elapsed: time.Since(start)}
+	if result.Verdict == prove.Counterexample {
+		err = f.minimize(ctx, e, &proof)
+	} else {
+		err = f.writeCertificate(e, result)
+	}
+	if err != nil {
+		return e.failed(err)
+	}
+	if !f.sources.json {
+		e.Show(e.warnings)
+	}
+	proof.Elapsed = time.Since(start)
+	return cmp.Or(f.print(e, proof), ended(f.code(ctx, e, result)))
+}
+
+// minimize passes the bounds of a counterexample to verify. The verdict stands if that runs out
+// of time or memory.
+func (f *proveFlags) minimize(ctx context.Context, e *session, proof *text.Proof) error {
+	if f.certificate.file != "" {
+		f.certificate.err = errors.New("prove certifies only proofs; use verify --certificate for a counterexample")
+	}
+	if err := f.print(e, *proof); err != nil {
+		return err
+	}
+	e.tool.Settle(exitCounterexample)
+	v, err := e.search(ctx, verify.Options{Spec: e.Spec, Nodes: e.Nodes})
+	switch {
+	case v == nil && !process.IsBound(err):
+		return err
+	case v != nil && v.Kind == verify.Certified:
+		return &verify.InternalError{Text: fmt.Sprintf("verify certifies %v, but %v violates the invariant", e.Spec, proof.Witness.Scenario)}
+	case v == nil || len(v.Findings) == 0:
+		return nil
+	}
+	e.warn(v.Warnings)
+	shown, cancel := process.Late(ctx)
+	defer cancel()
+	proof.Minimized = v
+	proof.Why, err = (&report{session: e, verdict: v, brief: f.sources.json}).explained(shown)
+	return err
+}
+
+func (f *proveFlags) writeCertificate(e *session, r *prove.Result) error {
+	if f.certificate.file == "" {
+		return nil
+	}
+	if r.Verdict != prove.Proved {
+		f.certificate.err = errors.New("there is no verdict")
+		return nil
+	}
+	file := r.Certificate(e.Program.Program).Bytes()
+	f.certificate.bytes = len(file)
+	return atomicfile.Write(f.certificate.file, file)
+}
+
+func (f *proveFlags) print(e *session, proof text.Proof) error {
+	c := f.certificate
+	if f.sources.json {
+		out := wire.NewProve(e.Datalog(), proof.Result, proof.Minimized, f.showProof)
+		out.Certificate, out.Warnings, out.Elapsed = c.json(), wire.Diagnostics(e.warnings), wire.Seconds(proof.Elapsed)
+		return wire.Encode(&e.Out, out)
+	}
+	err := text.Prove(&e.Out, e.style, e.Subject(), proof)
+	if err == nil && c.file != "" {
+		err = text.Certificate(&e.Out, e.style, e.Subject(), text.File{Name: c.file, Bytes: c.bytes}, c.err)
+	}
+	return err
+}
+
+func (f *proveFlags) code(ctx context.Context, e *session, r *prove.Result) int {
+	switch {
+	case errors.Is(context.Cause(ctx), context.Canceled):
+		return exitInterrupted
+	case r.Verdict == prove.Counterexample:
+		return exitCounterexample
+	case r.Verdict == prove.Unknown, len(r.Unreachable()) > 0, len(e.Program.Misspelled()) > 0, f.strict && len(r.Vacuous()) > 0:
+		return exitInconclusive
+	}
+	return exitOK
+}

@@ -1,0 +1,321 @@
+package eval
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"molly/circuit"
+	"molly/datalog"
+)
+
+// Transition evaluates one round of all nodes on a symbolic state, at a symbolic time. It runs
+// the same step as [Evaluator.Space]. It is not safe for concurrent use.
+type Transition struct {
+	evaluator *Evaluator // reads rows of the clock instead of absolute times
+	clock     clock
+	snapshots map[int][]datalog.RelID // relations that rules read at each absolute time
+	// Rules without premises, whose firings bring the state and the program's facts into a round.
+	carry, state *rule
+}
+
+// Conditional is a tuple with the condition under which it holds.
+type Conditional struct {
+	Relation datalog.RelID
+	Args     []datalog.Value
+	At       int // if positive, the tuple is a snapshot of this absolute time
+	Wait     int // if positive, the tuple is a message that arrives this many rounds later
+	Lit      circuit.Lit
+}
+
+// Environment describes the time and the faults of one round. Slices are indexed by node.
+type Environment struct {
+	// Reached is the condition that the current time is t or later.
+	Reached func(t int) circuit.Lit
+	// LastNow is the largest value of now. It stands for all later times.
+	LastNow int
+	// Inputs holds the `may` facts and choices of this round, Faults the tuples of crash and outage.
+	Inputs, Faults []Conditional
+	// Arrives is, by sender and receiver, the condition that a message arrives 0, 1, … rounds
+	// late, whether or not the receiver is up. Aggregates in @async heads must not be delayed.
+	Arrives               [][][]circuit.Lit
+	Down, DownNext, Boots []circuit.Lit
+}
+
+// Round is the result of a transition.
+type Round struct {
+	// Overflow is the condition that a deductive rule overflows. OverflowNext is that for @next
+	// and @async rules, which counts only if the run continues.
+	Overflow, OverflowNext circuit.Lit
+	// Next is the state of the following round, sorted.
+	Next []Conditional
+
+	circuit *circuit.Circuit
+	cases   []timeCase
+}
+
+// timeCase is a round evaluated for some times. At time k, p@k is a read within the round, so
+// each absolute time needs its own case.
+type timeCase struct {
+	*machine
+	when circuit.Lit
+}
+
+// NewTransition prepares a program for symbolic rounds. maxFacts is as in [Options].
+func NewTransition(p *datalog.Program, nodes []string, maxFacts int) (*Transition, error) {
+	t := &Transition{clock: newClock(p), snapshots: map[int][]datalog.RelID{}}
+	e, err := New(t.clock.byRow(p), nodes, Options{MaxFacts: maxFacts})
+	if err != nil {
+		return nil, err
+	}
+	source := func(timing datalog.Timing) *rule {
+		r := &rule{Rule: &datalog.Rule{ID: len(e.rules), Timing: timing}}
+		e.rules = append(e.rules, r)
+		return r
+	}
+	t.evaluator, t.carry, t.state = e, source(datalog.Inductive), source(datalog.Deductive)
+	for _, r := range p.Rules {
+		for _, l := range r.Body {
+			if a := l.Atom; a.At > 0 && !slices.Contains(t.snapshots[a.At], a.Relation) {
+				t.snapshots[a.At] = append(t.snapshots[a.At], a.Relation)
+			}
+		}
+	}
+	return t, nil
+}
+
+// Step evaluates a round. The state of the first round is empty. The error is the context's or a
+// *LimitError.
+func (t *Transition) Step(ctx context.Context, c *circuit.Circuit, env *Environment, state []Conditional) (*Round, error) {
+	r := &Round{circuit: c, Overflow: circuit.False, OverflowNext: circuit.False}
+	var carried []Conditional
+	for _, phase := range t.phases(c, env) {
+		if phase.when == circuit.False {
+			continue
+		}
+		m := t.evaluate(ctx, c, env, state, phase.row)
+		if m.err != nil {
+			return nil, m.err
+		}
+		r.cases = append(r.cases, timeCase{m, phase.when})
+		for _, o := range m.overflows {
+			flag := &r.OverflowNext
+			if m.rules[o.Rule].Timing == datalog.Deductive {
+				flag = &r.Overflow
+			}
+			*flag = c.Or(*flag, c.And(phase.when, o.Lit))
+		}
+		for _, relation := range t.snapshots[phase.time] {
+			for _, id := range m.table(int(relation), m.now).ids {
+				carried = append(carried, Conditional{relation, m.Args(id), phase.time, 0, c.And(phase.when, m.Lit(id))})
+			}
+		}
+	}
+	for _, f := range state {
+		if f.At == 0 && f.Wait == 0 {
+			continue
+		}
+		if f.Wait == 1 {
+			receiver := slices.Index(t.evaluator.nodes, f.Args[0].Text())
+			f.Lit = c.And(f.Lit, env.DownNext[receiver].Not())
+		}
+		f.Wait = max(f.Wait-1, 0)
+		carried = append(carried, f)
+	}
+	r.Next = Unite(c, append(carried, r.combine((*machine).concluded)...))
+	return r, context.Cause(ctx)
+}
+
+// phase is a row of the clock, with the condition that it is the present.
+type phase struct {
+	row, time int // time is 0 between absolute times
+	when      circuit.Lit
+}
+
+// phases partitions time. Snapshots are empty before they are taken, so the last row can serve
+// all times that no rule names, unless a rule reads a timeless relation at an absolute time.
+func (t *Transition) phases(c *circuit.Circuit, env *Environment) []phase {
+	var list []phase
+	p, rest := t.evaluator.program, circuit.True
+	for i, time := range t.clock.absolute {
+		now := env.at(c, time)
+		list, rest = append(list, phase{2*i + 2, time, now}), c.And(rest, now.Not())
+		if read := t.snapshots[time]; slices.Contains(read, p.Crash) || slices.Contains(read, p.Outage) {
+			list = append(list, phase{row: 2*i + 1, when: c.And(rest, env.Reached(time).Not())})
+			rest = c.And(rest, env.Reached(time))
+		}
+	}
+	return append(list, phase{row: 2*len(t.clock.absolute) + 1, when: rest})
+}
+
+func (env *Environment) at(c *circuit.Circuit, time int) circuit.Lit {
+	return c.And(env.Reached(time), env.Reached(time+1).Not())
+}
+
+// evaluate runs the step with the present in the given row.
+func (t *Transition) evaluate(ctx context.Context, c *circuit.Circuit, env *Environment, state []Conditional, row int) *machine {
+	m := newMachine(ctx, t.evaluator, row+len(env.Arrives[0][0]), c)
+	m.net, m.outages = roundNetwork{env: env, machine: m}, true
+	m.begin(row)
+	for _, f := range env.Faults {
+		m.facts[m.enterTuple(f.Relation, 0, f.Args)].lit = f.Lit
+	}
+	for _, f := range state {
+		if f.At == 0 && f.Wait == 0 {
+			m.record(t.carry, m.enterTuple(f.Relation, row, f.Args), row, f.Lit)
+		} else if past, _ := t.clock.row(f.At); f.At > 0 && past < row {
+			m.facts[m.enterTuple(f.Relation, past, f.Args)].lit = f.Lit
+		}
+	}
+	t.receive(m, env)
+	m.complete()
+	m.keepAndSend()
+	return m
+}
+
+// receive is machine.receive at a symbolic time.
+func (t *Transition) receive(m *machine, env *Environment) {
+	c, p := m.circuit, m.program
+	give := func(r datalog.RelID, lit circuit.Lit, args ...datalog.Value) {
+		if r == datalog.NoRelation {
+			return
+		}
+		if lit = c.And(lit, m.isUp(m.values.id(args[0]))); lit != circuit.False {
+			m.record(t.state, m.enterTuple(r, m.now, args), m.now, lit)
+		}
+	}
+	for _, f := range p.Facts {
+		give(f.Relation, env.at(c, f.Time), f.Args...)
+	}
+	for _, f := range p.Lasting {
+		give(f.Relation, env.Reached(f.Time), f.Args...)
+	}
+	for _, in := range env.Inputs {
+		give(in.Relation, in.Lit, in.Args...)
+	}
+	for i, name := range m.nodes {
+		node := datalog.String(name)
+		give(p.Boot, env.Boots[i], node)
+		for _, other := range m.nodes {
+			give(p.Member, circuit.True, node, datalog.String(other))
+		}
+		for time := 1; time < env.LastNow; time++ {
+			give(p.Now, env.at(c, time), node, datalog.Int(int64(time)))
+		}
+		give(p.Now, env.Reached(env.LastNow), node, datalog.Int(int64(env.LastNow)))
+	}
+}
+
+func (m *machine) enterTuple(r datalog.RelID, row int, args []datalog.Value) FactID {
+	m.head = m.head[:0]
+	for _, v := range args {
+		m.head = append(m.head, m.values.id(v))
+	}
+	id, _ := m.insert(m.table(int(r), row), m.head)
+	return id
+}
+
+// concluded lists the tuples that the step derived for later times.
+func (m *machine) concluded() (list []Conditional) {
+	for row := m.next; row <= m.eot; row++ {
+		for r := range m.program.Relations {
+			for _, id := range m.table(r, row).ids {
+				list = append(list, Conditional{datalog.RelID(r), m.Args(id), 0, row - m.next, m.support(id)})
+			}
+		}
+	}
+	return list
+}
+
+// Tuples returns the sorted tuples of a relation in this round; none for datalog.NoRelation.
+func (r *Round) Tuples(relation datalog.RelID) []Conditional {
+	if relation == datalog.NoRelation {
+		return nil
+	}
+	return r.combine(func(m *machine) (list []Conditional) {
+		for _, id := range m.At(relation, m.now) {
+			list = append(list, Conditional{Relation: relation, Args: m.Args(id), Lit: m.Lit(id)})
+		}
+		return list
+	})
+}
+
+// combine selects among the cases by time. A condition on which all cases agree stays as it is.
+func (r *Round) combine(tuples func(*machine) []Conditional) []Conditional {
+	lists := make([][]Conditional, len(r.cases))
+	for i, k := range r.cases {
+		lists[i] = Unite(r.circuit, tuples(k.machine))
+	}
+	if len(lists) == 1 {
+		return lists[0]
+	}
+	var all []Conditional
+	for i, list := range lists {
+		for _, f := range list {
+			if slices.ContainsFunc(lists, func(other []Conditional) bool { return f.In(other) != f.Lit }) {
+				f.Lit = r.circuit.And(f.Lit, r.cases[i].when)
+			}
+			all = append(all, f)
+		}
+	}
+	return Unite(r.circuit, all)
+}
+
+func (f Conditional) compare(g Conditional) int {
+	if order := cmp.Or(cmp.Compare(f.Relation, g.Relation), f.At-g.At, f.Wait-g.Wait); order != 0 {
+		return order
+	}
+	return datalog.CompareTuples(f.Args, g.Args)
+}
+
+// In returns the condition of f's tuple in a sorted list; false if the list lacks the tuple.
+func (f Conditional) In(list []Conditional) circuit.Lit {
+	if i, found := slices.BinarySearchFunc(list, f, Conditional.compare); found {
+		return list[i].Lit
+	}
+	return circuit.False
+}
+
+// Unite sorts tuples in place, joins the conditions of equal tuples and drops false tuples.
+func Unite(c *circuit.Circuit, list []Conditional) []Conditional {
+	slices.SortFunc(list, Conditional.compare)
+	united := list[:0]
+	var lits []circuit.Lit
+	for i, f := range list {
+		lits = append(lits, f.Lit)
+		if i+1 < len(list) && list[i+1].compare(f) == 0 {
+			continue
+		}
+		if f.Lit, lits = c.Or(lits...), lits[:0]; f.Lit != circuit.False {
+			united = append(united, f)
+		}
+	}
+	return united
+}
+
+// roundNetwork presents an Environment to the step. The methods that it leaves out serve
+// machine.receive and machine.enterFaults, which a transition replaces.
+type roundNetwork struct {
+	network
+	env     *Environment
+	machine *machine
+}
+
+func (n roundNetwork) LastArrival(int) int { return n.machine.eot }
+
+func (n roundNetwork) Arrives(from, to string, sent, at int) circuit.Lit {
+	nodes := n.machine.nodes
+	lit := n.env.Arrives[slices.Index(nodes, from)][slices.Index(nodes, to)][at-sent-1]
+	if at > sent+1 {
+		return lit // Step checks the receiver when the message is due
+	}
+	return n.machine.circuit.And(lit, n.Down(to, at).Not())
+}
+
+func (n roundNetwork) Down(node string, time int) circuit.Lit {
+	i := slices.Index(n.machine.nodes, node)
+	if time == n.machine.now {
+		return n.env.Down[i]
+	}
+	return n.env.DownNext[i]
+}

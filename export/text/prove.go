@@ -1,0 +1,210 @@
+package text
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	"molly/datalog"
+	"molly/failure"
+	"molly/internal/numeral"
+	"molly/verify"
+	"molly/verify/prove"
+)
+
+// Proof is the result of prove, with the details to print.
+type Proof struct {
+	*prove.Result
+	Minimized     *verify.Verdict // under the bounds of a counterexample; nil if verify found none in time
+	Why           Explained       // of Minimized
+	ShowInvariant bool
+	Elapsed       time.Duration
+}
+
+// Prove writes the verdict for all bounds. The subject has the bounds of the witness, if any.
+func Prove(w io.Writer, style Style, s Subject, r Proof) error {
+	p := &printer{Style: style, w: w}
+	size := numeral.Count(r.Latches, "state bit")
+	switch r.Verdict {
+	case prove.Proved:
+		p.proved(s, r)
+		size += ", " + numeral.Count(len(r.Invariant.Clauses), "invariant clause")
+	case prove.Counterexample:
+		p.refuted(s, r)
+	default:
+		p.unproved(s, r)
+	}
+	if r.Latches > 0 {
+		p.printf("\n%s, %.3f s\n", size, r.Elapsed.Seconds())
+	}
+	return p.err
+}
+
+// ProveCommand writes the command line that runs prove with the given options.
+func (s Subject) ProveCommand(o prove.Options) string {
+	s.Spec = o.Spec
+	text := strings.Replace(s.Command("prove", nil), fmt.Sprintf(" --eot %d --eff %d", s.Spec.EOT, s.Spec.EFF), "", 1)
+	if o.Settle {
+		text += " --settle"
+	}
+	if len(o.Caps) > 0 {
+		text += " --cap " + Quote(o.Caps.String())
+	}
+	return text
+}
+
+func (s Subject) witnessCommand(w *prove.Witness) string {
+	s.Spec = w.Spec
+	return s.Command("run", w.Scenario)
+}
+
+// theorem states what a proof shows.
+func theorem(program string, o prove.Options, recovery int) string {
+	switch {
+	case len(o.Caps) > 0:
+		return fmt.Sprintf("the invariant of %s holds for every EOT and EFF under the cap %v (safety only)", program, o.Caps)
+	case recovery == 0:
+		return fmt.Sprintf("the invariant of %s holds for every EOT and EFF", program)
+	case o.Settle:
+		return fmt.Sprintf("the invariant of %s holds from %s after all faults stop", program, numeral.Count(recovery, "round"))
+	}
+	return fmt.Sprintf("the invariant of %s holds from %s after message faults stop", program, numeral.Count(recovery, "round"))
+}
+
+// proofScope lists the executions that a proof covers.
+func (p *printer) proofScope(program *datalog.Program, o prove.Options, recovery int) {
+	var faults []string
+	if !o.Spec.NoLoss {
+		faults = append(faults, "any losses before EFF")
+	}
+	crashes := "no crashes"
+	if n := o.Spec.Crashes; n > 0 {
+		crashes = "at most " + numeral.Count(n, "crashed node")
+		if o.Settle {
+			crashes += " and no crash after EFF"
+		}
+	}
+	if faults = append(faults, crashes); o.Spec.More() != "" {
+		faults = append(faults, o.Spec.More())
+	}
+	p.printf("  nodes %s: %s\n", strings.Join(o.Nodes, ", "), strings.Join(faults, "; "))
+	if program.Never != datalog.NoRelation {
+		p.printf("  never: empty at every time, for every EOT and EFF\n")
+	}
+	bounds := "for every EOT and EFF"
+	if recovery > 0 {
+		bounds += fmt.Sprintf(" with EOT − max(EFF, 1) ≥ %d", recovery)
+	}
+	switch {
+	case program.HasInvariant() && o.Outcomes == verify.FailureFree:
+		p.printf("  pre and post, restricted to the failure-free outcomes: %s\n", bounds)
+	case program.HasInvariant():
+		p.printf("  pre and post: %s\n", bounds)
+	case program.JudgesPersistence() && len(program.Persistent) > 0:
+		p.printf("  persistent tuples of the failure-free run: %s\n", bounds)
+	}
+	if len(o.Caps) > 0 {
+		p.printf("  %s executions that exceed the cap %v, and progress\n", p.Paint(Doubt, "Not covered:"), o.Caps)
+	}
+}
+
+func (p *printer) proved(s Subject, r Proof) {
+	verdict := p.Paint(Good, "proved")
+	if len(s.Misspelled) > 0 {
+		verdict += ", but a property is " + p.Paint(Doubt, "misspelled")
+	} else if len(r.Unreachable()) > 0 {
+		verdict += ", but a claim is " + p.Paint(Bad, "unreachable")
+	} else if len(r.Vacuous()) > 0 {
+		verdict += ", but an invariant is " + p.Paint(Doubt, "vacuous")
+	}
+	p.printf("%s: %s\n", verdict, theorem(s.Name(), r.Options, r.Recovery))
+	p.section("Covered")
+	p.proofScope(s.Program, r.Options, r.Recovery)
+	if r.Witness != nil {
+		p.printf("  The recovery time %d is the least possible. This run ends one round too early:\n    %s\n",
+			r.Recovery, s.witnessCommand(r.Witness))
+	}
+	p.section("Properties")
+	for _, q := range r.Properties {
+		name := string(q.Kind)
+		if q.Named() {
+			name += fmt.Sprintf(" %q", q.Name)
+		}
+		switch {
+		case q.Witness != nil:
+			p.printf("  %s: reachable\n    %s\n", name, s.witnessCommand(q.Witness))
+		case q.Reached:
+			p.printf("  %s: holds, non-vacuous\n", name)
+		case q.Kind == datalog.SometimesProperty:
+			p.printf("  %s: %s in every covered execution\n", name, p.Paint(Bad, "UNREACHABLE"))
+		case q.Kind == datalog.NeverProperty:
+			p.printf("  %s: %s one of its rules is not exercised in any covered execution\n", name, p.Paint(Doubt, "VACUOUS:"))
+		default:
+			p.printf("  %s: %s no covered execution requires a tuple at EOT\n", name, p.Paint(Doubt, "VACUOUS:"))
+		}
+	}
+	if r.ShowInvariant {
+		p.section("Inductive invariant")
+		for _, formula := range r.Invariant.Formulas() {
+			p.printf("  %s\n", formula)
+		}
+	}
+}
+
+func (p *printer) refuted(s Subject, r Proof) {
+	w := r.Witness
+	if p.printf("%s: %s ", p.Paint(Bad, "counterexample"), s.Name()); w.Loop.To == 0 {
+		p.printf("violates a never rule under %v\n", w.Spec)
+	} else {
+		p.printf("can violate its invariant arbitrarily long after message faults stop\n")
+		p.printf("\nThis run has the same state at times %d and %d, so no recovery time is enough:\n  %s\n",
+			w.Loop.From, w.Loop.To, s.witnessCommand(w))
+	}
+	if v := r.Minimized; v != nil && v.Complete {
+		p.printf("\nA minimal counterexample under %v follows.\n", w.Spec)
+		p.finding(s, v.Findings[0], r.Why)
+	} else {
+		p.section("Violated")
+		for _, violation := range w.Violated {
+			p.printf("  %s\n", violation.Describe(s.Program))
+		}
+		p.printf("\nTo reproduce: %s\nMinimization did not finish. To repeat it: %s\n", s.witnessCommand(w), s.Command("verify", nil))
+	}
+	note := p.Paint(Doubt, "Note:")
+	if s.Own.EFF != nil && *s.Own.EFF <= 1 && len(w.Scenario.Omissions()) > 0 {
+		p.printf("\n%s the directive has eff=%d, but prove covers every EFF. For a reliable network, use --no-loss or loss=no.\n", note, *s.Own.EFF)
+	}
+	if w.Loop.To > 0 && slices.ContainsFunc(w.Scenario.Crashes(), func(f failure.Fault) bool { return f.Time >= w.Loop.To }) {
+		p.printf("\n%s a node crashes shortly before EOT. To allow time to recover from crashes too, use --settle.\n", note)
+	}
+}
+
+func (p *printer) unproved(s Subject, r Proof) {
+	p.printf("%s: no verdict on %s for every EOT and EFF: %s\n\n", p.Paint(Doubt, "unknown"), s.Name(), r.Reason)
+	if r.Recovery > 0 {
+		p.printf("The recovery time, if there is one, is at least %s.\n", numeral.Count(r.Recovery, "round"))
+	}
+	if len(r.Options.Caps) > 0 && r.Recovery > 0 && len(s.Program.Invariants()) > 1 {
+		p.printf("To prove only the safety invariants, select them with --invariant NAME.\n")
+	}
+	if r.Cap != "" {
+		p.printf("If the values are bounded, raise --max-values. Otherwise, prove safety under a cap:\n  %s --cap %s\n",
+			s.ProveCommand(r.Options), Quote(r.Cap+"=3"))
+	}
+	p.printf("To check particular bounds, use molly verify or molly sweep.\n")
+}
+
+// CheckedProof writes that a certificate from prove is valid, and what it shows.
+func CheckedProof(w io.Writer, style Style, name string, program *datalog.Program, c *prove.Certificate) error {
+	p := &printer{Style: style, w: w}
+	p.printf("%s: %s\n", p.Paint(Good, "valid"), theorem(name, c.Options(), c.Recovery))
+	p.proofScope(program, c.Options(), c.Recovery)
+	if len(c.Constants) > 0 {
+		p.printf("  constants: %s\n", listed(c.Constants))
+	}
+	p.printf("  trusted: the translation of the program to a circuit, and the SAT solver\n")
+	p.printf("  not checked: vacuity, sometimes claims, and whether a shorter recovery time suffices\n")
+	return p.err
+}

@@ -1,0 +1,92 @@
+package wire
+
+import (
+	"molly/datalog"
+	"molly/failure"
+	"molly/verify"
+	"molly/verify/certify"
+	"molly/verify/prove"
+)
+
+// Prove is the result of molly prove.
+type Prove struct {
+	Schema  int           `json:"schema"`
+	Verdict prove.Verdict `json:"verdict"` // the answer for every EOT and EFF
+	// if proved, the least K such that the invariant holds whenever EOT − max(EFF, 1) ≥ K
+	Recovery *int     `json:"recovery,omitempty"`
+	Reason   string   `json:"reason,omitempty"`  // why the verdict is unknown
+	Growing  []string `json:"growing,omitempty"` // relations whose values may grow without bound
+	Spec     Spec     `json:"spec"`              // the failure model; eot and eff are 0
+	Settle   bool     `json:"settle,omitempty"`  // crashes occur only until EFF
+	// caps on counters, such as term=3; a proof then covers only safety, and only within the caps
+	Caps        string   `json:"caps,omitempty"`
+	Vacuous     []string `json:"vacuous_invariants,omitempty"` // invariants that hold only trivially
+	Unreachable []string `json:"unreachable_claims,omitempty"` // sometimes claims that no execution satisfies
+	// the violation that prove found or, if proved with K > 0, a violation K−1 rounds after EFF
+	Witness *ProofWitness `json:"witness,omitempty"`
+	// the minimal counterexample under the bounds of the witness, unless minimization was cut short
+	Counterexample *Counterexample `json:"counterexample,omitempty"`
+	StateBits      int             `json:"state_bits"`            // the number of latches
+	Proof          []string        `json:"proof,omitempty"`       // with --show-proof: the inductive invariant
+	Certificate    *Written        `json:"certificate,omitempty"` // with --certificate: the file
+	Warnings       []Diagnostic    `json:"warnings"`              // warnings about the program
+	Elapsed        float64         `json:"elapsed_s"`             // elapsed time in seconds
+}
+
+// ProofWitness is a violating execution with its bounds.
+type ProofWitness struct {
+	Spec      Spec           `json:"spec"`      // the bounded failure model
+	Execution Counterexample `json:"execution"` // its faults and violations
+	// two times after EFF with the same state; repeating the rounds between them postpones the violation
+	Loop []int `json:"loop,omitempty"`
+}
+
+// Unbounded is the scope of a certificate from molly prove.
+type Unbounded struct {
+	Recovery int    `json:"recovery"`         // the invariant holds whenever EOT − max(EFF, 1) is at least this
+	Settle   bool   `json:"settle,omitempty"` // crashes occur only until EFF
+	Caps     string `json:"caps,omitempty"`   // only executions within these caps are covered
+}
+
+func newCounterexample(p *datalog.Program, s failure.Scenario, violated []verify.Violation) *Counterexample {
+	return &Counterexample{Faults: s.Faults(), Violations: NewViolations(p, violated)}
+}
+
+// NewProve returns the result for p. minimized is the verdict under the bounds of a counterexample,
+// or nil.
+func NewProve(p *datalog.Program, r *prove.Result, minimized *verify.Verdict, showProof bool) Prove {
+	o := r.Options
+	o.Spec.EOT, o.Spec.EFF = 0, 0
+	out := Prove{
+		Schema: Schema, Verdict: r.Verdict, Reason: r.Reason, Growing: r.Growing, Spec: NewSpec(o.Spec, o.Nodes),
+		Settle: o.Settle, Caps: o.Caps.String(), Vacuous: r.Vacuous(), Unreachable: r.Unreachable(), StateBits: r.Latches,
+	}
+	if r.Verdict == prove.Proved {
+		if out.Recovery = &r.Recovery; showProof {
+			out.Proof = r.Invariant.Formulas()
+		}
+	}
+	if w := r.Witness; w != nil {
+		out.Witness = &ProofWitness{Spec: NewSpec(w.Spec, o.Nodes), Execution: *newCounterexample(p, w.Scenario, w.Violated)}
+		if w.Loop.To > 0 {
+			out.Witness.Loop = []int{w.Loop.From, w.Loop.To}
+		}
+	}
+	if minimized != nil && minimized.Complete {
+		out.Counterexample = newCounterexample(p, minimized.Findings[0].Scenario, minimized.Findings[0].Violated)
+	}
+	return out
+}
+
+// ValidProof returns the result for a valid certificate from molly prove.
+func ValidProof(p *datalog.Program, c *prove.Certificate) CheckCertificate {
+	out := CheckCertificate{
+		Schema: Schema, Valid: true, Verdict: verify.Certified, Spec: new(NewSpec(c.Spec, c.Nodes)),
+		Outcomes: certify.AllOutcomes, Invariant: certify.InvariantOf(p),
+		Unbounded: &Unbounded{c.Recovery, c.Settle, c.Caps.String()},
+	}
+	if c.FailureFree {
+		out.Outcomes = certify.FailureFree
+	}
+	return out
+}

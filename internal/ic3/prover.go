@@ -1,0 +1,278 @@
+package ic3
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"molly/circuit"
+)
+
+// Prover answers reachability queries about one system and keeps its lemmas between them. The
+// circuit must not grow while it is in use.
+type Prover struct {
+	*System
+	// Progress, if set, is called after each new lemma.
+	Progress func(depth, lemmas int)
+
+	samples  *Samples
+	frames   []*frame // frame k contains all states that are reachable in at most k steps
+	proved   []Cube   // an inductive invariant
+	lemmas   int
+	activity []float64 // by literal: how often recent lemmas contain it
+	lifter   lifter
+}
+
+// frame excludes its own cubes, those of later frames and the proved ones.
+type frame struct {
+	cubes  []Cube
+	solver *solver
+}
+
+// obligation is a cube whose states all lead to bad.
+type obligation struct {
+	cube   Cube
+	inputs []int // lead into next, or make bad true if next is nil
+	next   *obligation
+}
+
+// NewProver returns a prover that is guided by the given reachable states.
+func NewProver(s *System, samples *Samples) *Prover {
+	nodes := s.Circuit.Len()
+	return &Prover{
+		System: s, samples: samples, frames: []*frame{{}, {}}, activity: make([]float64, 2*len(s.Latches)),
+		lifter: lifter{cost: make([]float32, nodes), needed: make([]bool, nodes)},
+	}
+}
+
+// Invariant returns an inductive invariant that excludes everything Reach found unreachable.
+func (p *Prover) Invariant() []Cube { return slices.Clone(p.proved) }
+
+// Reach returns a trace in whose last step bad holds, or nil if there is none. The error is the
+// context's.
+func (p *Prover) Reach(ctx context.Context, bad circuit.Lit) (Trace, error) {
+	for depth := 1; ; {
+		s := p.solver(depth)
+		found, err := s.solve(ctx, s.lit(bad))
+		if err != nil {
+			return nil, err
+		}
+		if found {
+			goal := &obligation{cube: p.lifter.lift(s, []circuit.Lit{bad}), inputs: s.inputs()}
+			if trace, err := p.block(ctx, goal, depth); trace != nil || err != nil {
+				return trace, err
+			}
+			continue
+		}
+		if depth++; depth < len(p.frames) {
+			continue
+		}
+		p.frames = append(p.frames, &frame{})
+		if done, err := p.propagate(ctx); done || err != nil {
+			return nil, err
+		}
+	}
+}
+
+// recycleAfter is the number of queries after which a solver is replaced, which drops the gates
+// and clauses that current queries do not need.
+const recycleAfter = 300
+
+func (p *Prover) solver(k int) *solver {
+	f := p.frames[k]
+	if f.solver != nil && f.solver.queries < recycleAfter {
+		return f.solver
+	}
+	f.solver = newSolver(p.System)
+	if k == 0 {
+		for i := range p.Latches {
+			f.solver.exclude(Cube{Literal(2 * i)})
+		}
+		return f.solver
+	}
+	f.solver.exclude(p.proved...)
+	for _, later := range p.frames[k:] {
+		f.solver.exclude(later.cubes...)
+	}
+	return f.solver
+}
+
+// block excludes an obligation from a frame, or returns the trace that reaches it.
+func (p *Prover) block(ctx context.Context, goal *obligation, depth int) (Trace, error) {
+	stacks := make([][]*obligation, depth+1)
+	stacks[depth] = []*obligation{goal}
+	for k := depth; k <= depth; {
+		if len(stacks[k]) == 0 {
+			k++
+			continue
+		}
+		o := stacks[k][len(stacks[k])-1]
+		if o.cube.initial() {
+			var trace Trace
+			for ; o != nil; o = o.next {
+				trace = append(trace, o.inputs)
+			}
+			return trace, nil
+		}
+		level := p.excluded(o.cube, k)
+		if level < k {
+			guided := p.samples.find(o.cube) < 0
+			core, err := p.inductive(ctx, o.cube, k-1, guided)
+			if err != nil {
+				return nil, err
+			}
+			if core == nil {
+				k--
+				stacks[k] = append(stacks[k], p.predecessor(o, p.frames[k].solver))
+				continue
+			}
+			if level, err = p.learn(ctx, core, k, guided); err != nil {
+				return nil, err
+			}
+		}
+		stacks[k] = stacks[k][:len(stacks[k])-1]
+		if level < depth {
+			stacks[level+1] = append(stacks[level+1], o)
+		}
+	}
+	return nil, nil
+}
+
+func (p *Prover) predecessor(o *obligation, s *solver) *obligation {
+	roots := []circuit.Lit{p.Enabled}
+	for _, l := range o.cube {
+		roots = append(roots, p.next(l))
+	}
+	return &obligation{p.lifter.lift(s, roots), s.inputs(), o}
+}
+
+// excluded returns the last frame from k on in which a lemma subsumes the cube, or 0.
+func (p *Prover) excluded(c Cube, k int) int {
+	for level := len(p.frames) - 1; level >= k; level-- {
+		for _, lemma := range p.frames[level].cubes {
+			if lemma.subsumes(c) {
+				return level
+			}
+		}
+	}
+	return 0
+}
+
+// byActivity returns the literals of a cube, the most active first.
+func (p *Prover) byActivity(c Cube) []Literal {
+	order := slices.Clone(c)
+	slices.SortStableFunc(order, func(a, b Literal) int { return cmp.Compare(p.activity[b], p.activity[a]) })
+	return order
+}
+
+// reached returns a known reachable state in the cube, or -1. Unless guided, it considers only
+// the initial state.
+func (p *Prover) reached(c Cube, guided bool) int {
+	switch {
+	case c.initial():
+		return 0
+	case guided:
+		return p.samples.find(c)
+	}
+	return -1
+}
+
+// inductive returns nil if a state of frame k outside the cube has a successor in it. Otherwise
+// it returns the literals that the refutation needs. The cube must contain no reached state, and
+// the result contains none.
+func (p *Prover) inductive(ctx context.Context, c Cube, k int, guided bool) (Cube, error) {
+	s, order := p.solver(k), p.byActivity(c)
+	assumptions := s.enters(order)
+	if found, err := s.solve(ctx, slices.Insert(assumptions, 0, s.temporary(s.outside(c)))...); found || err != nil {
+		return nil, err
+	}
+	failed := s.sat.Why(nil)
+	core := slices.DeleteFunc(slices.Clone(c), func(l Literal) bool { return !slices.Contains(failed, s.lit(p.next(l))) })
+	for len(core) < len(c) {
+		state := p.reached(core, guided)
+		if state < 0 {
+			break
+		}
+		core = append(core, order[slices.IndexFunc(order, func(l Literal) bool { return !p.samples.holds(state, l) })])
+	}
+	slices.Sort(core)
+	return core, nil
+}
+
+// learn generalizes a cube that is unreachable in k steps, and excludes it from as many frames
+// as possible. It returns the last of them.
+func (p *Prover) learn(ctx context.Context, c Cube, k int, guided bool) (int, error) {
+	for _, l := range slices.Backward(p.byActivity(c)) {
+		i := slices.Index(c, l)
+		if i < 0 {
+			continue
+		}
+		smaller := slices.Delete(slices.Clone(c), i, i+1)
+		if p.reached(smaller, guided) >= 0 {
+			continue
+		}
+		if core, err := p.inductive(ctx, smaller, k-1, guided); err != nil {
+			return 0, err
+		} else if core != nil {
+			c = core
+		}
+	}
+	for ; k+1 < len(p.frames); k++ {
+		core, err := p.inductive(ctx, c, k, guided)
+		if err != nil {
+			return 0, err
+		}
+		if core == nil {
+			break
+		}
+		c = core
+	}
+	for i := range p.activity {
+		p.activity[i] *= 0.99
+	}
+	for _, l := range c {
+		p.activity[l]++
+	}
+	p.addLemma(c, 1, k)
+	if p.lemmas++; p.Progress != nil {
+		p.Progress(len(p.frames)-1, p.lemmas)
+	}
+	return k, nil
+}
+
+// addLemma excludes a cube from the frames first to last.
+func (p *Prover) addLemma(c Cube, first, last int) {
+	for _, f := range p.frames[first : last+1] {
+		f.cubes = slices.DeleteFunc(f.cubes, c.subsumes)
+		if f.solver != nil {
+			f.solver.exclude(c)
+		}
+	}
+	p.frames[last].cubes = append(p.frames[last].cubes, c)
+}
+
+// propagate moves lemmas to later frames. If two frames become equal, they are an inductive
+// invariant, and it reports true.
+func (p *Prover) propagate(ctx context.Context) (bool, error) {
+	for k := 1; k+1 < len(p.frames); k++ {
+		var kept []Cube
+		for _, c := range p.frames[k].cubes {
+			s := p.solver(k)
+			if found, err := s.solve(ctx, s.enters(c)...); err != nil {
+				return false, err
+			} else if found {
+				kept = append(kept, c)
+			} else {
+				p.addLemma(c, k+1, k+1)
+			}
+		}
+		if p.frames[k].cubes = kept; len(kept) == 0 {
+			for _, f := range p.frames[k+1:] {
+				p.proved = append(p.proved, f.cubes...)
+			}
+			p.frames = p.frames[:k+1]
+			return true, nil
+		}
+	}
+	return false, nil
+}

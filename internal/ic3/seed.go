@@ -1,0 +1,147 @@
+package ic3
+
+import (
+	"context"
+	"math/rand/v2"
+	"slices"
+
+	"github.com/go-air/gini/z"
+
+	"molly/circuit"
+)
+
+// maxSeedLatches limits the quadratic search for candidates.
+const maxSeedLatches = 2500
+
+// Seed collects the cubes of one or two literals that influence root and contain no sample, and
+// keeps their largest inductive subset (Houdini). It must precede the first call of Reach.
+func (p *Prover) Seed(ctx context.Context, root circuit.Lit) error {
+	candidates := p.candidates(ctx, root)
+	sim, random := p.Simulate(), rand.NewPCG(2, 2)
+	for stable := false; !stable; {
+		stable = true
+		p.proved = irredundant(candidates)
+		s := newSolver(p.System)
+		s.exclude(p.proved...)
+		for first := range candidates {
+			for len(candidates[first]) > 0 {
+				var some []z.Lit
+				for _, second := range candidates[first] {
+					some = append(some, s.lit(p.next(second)))
+				}
+				found, err := s.solve(ctx, append(s.enters(Cube{Literal(first)}), s.temporary(some))...)
+				if err != nil {
+					p.proved = nil
+					return err
+				}
+				if !found {
+					break
+				}
+				stable = false
+				refute(candidates, s, sim, random)
+			}
+		}
+	}
+	return context.Cause(ctx)
+}
+
+// candidates returns, for each literal, the later literals with which it holds in no sample. A
+// literal that holds in none is paired with itself.
+func (p *Prover) candidates(ctx context.Context, root circuit.Lit) [][]Literal {
+	candidates := make([][]Literal, 2*len(p.Latches))
+	relevant := p.influence(root)
+	var varying []Literal
+	for i, latch := range p.Latches {
+		switch l := Literal(2 * i); {
+		case !relevant[latch.Lit.Node()]:
+		case p.samples.find(Cube{l}) < 0:
+			candidates[l] = []Literal{l}
+		case len(varying) < 2*maxSeedLatches:
+			varying = append(varying, l, l+1)
+		}
+	}
+	for i, first := range varying {
+		if ctx.Err() != nil {
+			return nil
+		}
+		for _, second := range varying[i|1+1:] {
+			if p.samples.find(Cube{first, second}) < 0 {
+				candidates[first] = append(candidates[first], second)
+			}
+		}
+	}
+	return candidates
+}
+
+// refute drops the candidates that the solver's model enters, at once or after a few random
+// steps. The model's state satisfies every inductive subset, and so do its successors.
+func refute(candidates [][]Literal, s *solver, sim *Simulator, random *rand.PCG) {
+	for i, l := range s.Latches {
+		if sim.State[i] = 0; s.holds(l.Lit) {
+			sim.State[i] = ^uint64(0)
+		}
+	}
+	lanes := func(l Literal) uint64 { return sim.State[l>>1] ^ -uint64(l&1) }
+	inputs := make([]uint64, len(s.Inputs))
+	for step, dropped := 0, true; dropped; step++ {
+		for i, in := range s.Inputs {
+			inputs[i] = random.Uint64() & random.Uint64() &^ 1 // lane 0 follows the model
+			if step == 0 && s.holds(in.Lit) {
+				inputs[i] = ^inputs[i]
+			}
+		}
+		sim.Evaluate(inputs)
+		sim.Advance()
+		dropped = false
+		for first, list := range candidates {
+			if holds := lanes(Literal(first)); holds != 0 {
+				candidates[first] = slices.DeleteFunc(list, func(l Literal) bool { return holds&lanes(l) != 0 })
+				dropped = dropped || len(candidates[first]) < len(list)
+			}
+		}
+	}
+}
+
+// irredundant returns the candidates as cubes, except those that follow from two others.
+func irredundant(candidates [][]Literal) (cubes []Cube) {
+	excludes := make([][]uint64, len(candidates)) // bit sets of literals
+	toggle := func(a, b Literal) {
+		for range 2 {
+			if excludes[a] == nil {
+				excludes[a] = make([]uint64, len(candidates)/64+1)
+			}
+			excludes[a][b/64] ^= 1 << (b % 64)
+			a, b = b, a
+		}
+	}
+	for first, list := range candidates {
+		for _, second := range list {
+			if second != Literal(first) {
+				toggle(Literal(first), second)
+			}
+		}
+	}
+	// If a excludes x and b excludes its negation, then a excludes b.
+	follows := func(a, b Literal) bool {
+		const even = 0x5555555555555555
+		for i, word := range excludes[a] {
+			if (word&even<<1|word>>1&even)&excludes[b][i] != 0 {
+				return true
+			}
+		}
+		return false
+	}
+	for i, list := range candidates {
+		for _, second := range list {
+			switch first := Literal(i); {
+			case first == second:
+				cubes = append(cubes, Cube{first})
+			case follows(first, second):
+				toggle(first, second)
+			default:
+				cubes = append(cubes, Cube{first, second})
+			}
+		}
+	}
+	return cubes
+}

@@ -1,0 +1,93 @@
+// Package ic3 decides reachability in sequential circuits with IC3 (Bradley, 2011), in the form
+// of property directed reachability (Eén, Mishchenko and Brayton, 2011).
+//
+// Reachable states from simulation guide the search: they suggest two-literal invariants
+// (seed.go) and refute generalizations without a SAT query (sample.go). No result depends on
+// them, and [System.Check] checks an invariant without the search.
+package ic3
+
+import "molly/circuit"
+
+// System is a sequential circuit. All latches are initially false.
+type System struct {
+	Circuit *circuit.Circuit
+	Inputs  []Input
+	Latches []Latch
+	// Enabled is the condition under which a step has a successor.
+	Enabled circuit.Lit
+}
+
+// Input is a variable that takes any value in each step.
+type Input struct {
+	Name string
+	Lit  circuit.Lit
+}
+
+// Latch is a state variable with its next-state function.
+type Latch struct {
+	Name      string
+	Lit, Next circuit.Lit
+}
+
+// Literal is twice the index of a latch, plus one if it is negated.
+type Literal int32
+
+// Latch returns the index of the literal's latch.
+func (l Literal) Latch() int { return int(l >> 1) }
+
+// Negated reports whether the literal requires its latch to be false.
+func (l Literal) Negated() bool { return l&1 == 1 }
+
+// Cube is a sorted conjunction of literals. An invariant is a list of unreachable cubes.
+type Cube []Literal
+
+// initial reports whether the cube contains the initial state.
+func (c Cube) initial() bool {
+	for _, l := range c {
+		if !l.Negated() {
+			return false
+		}
+	}
+	return true
+}
+
+// subsumes reports whether all literals of c are in d.
+func (c Cube) subsumes(d Cube) bool {
+	for len(c) > 0 {
+		if len(c) > len(d) || c[0] < d[0] {
+			return false
+		}
+		if c[0] == d[0] {
+			c = c[1:]
+		}
+		d = d[1:]
+	}
+	return true
+}
+
+// Trace lists, for each step from the initial state, the indexes of the true inputs.
+type Trace [][]int
+
+func (s *System) now(l Literal) circuit.Lit  { return s.Latches[l>>1].Lit ^ circuit.Lit(l&1) }
+func (s *System) next(l Literal) circuit.Lit { return s.Latches[l>>1].Next ^ circuit.Lit(l&1) }
+
+// influence marks the circuit nodes on which root or Enabled depends in any number of steps.
+func (s *System) influence(root circuit.Lit) []bool {
+	next := map[int]circuit.Lit{}
+	for _, l := range s.Latches {
+		next[l.Lit.Node()] = l.Next
+	}
+	marked := make([]bool, s.Circuit.Len())
+	for stack := []circuit.Lit{root, s.Enabled}; len(stack) > 0; {
+		l := stack[len(stack)-1]
+		if stack = stack[:len(stack)-1]; marked[l.Node()] {
+			continue
+		}
+		marked[l.Node()] = true
+		stack = append(stack, s.Circuit.Children(l)...)
+		if n, isLatch := next[l.Node()]; isLatch {
+			stack = append(stack, n)
+		}
+	}
+	return marked
+}

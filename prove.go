@@ -1,0 +1,22 @@
+package molly
+
+import (
+	"context"
+
+	"molly/verify/prove"
+)
+
+// Prove decides the program's invariant for every EOT and EFF; those of o and of the directive are
+// ignored. Of how it reads Settle, Caps, MaxValues and Progress. The errors are those of
+// [Program.Question] and [prove.Prove].
+//
+// To minimize and explain a counterexample, verify a question under the Spec of its Witness.
+func (p *Program) Prove(ctx context.Context, o Options, how prove.Options) (*prove.Result, error) {
+	o.EOT, o.EFF = new(1), new(0)
+	s, err := p.Setting(o.Settings())
+	if err != nil {
+		return nil, err
+	}
+	how.Spec, how.Nodes, how.Outcomes, how.MaxFacts = s.Spec, s.Nodes, o.Outcomes, o.MaxFacts
+	return prove.Prove(ctx, p.Datalog(), how)
+}

@@ -1,0 +1,112 @@
+package expect
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"molly/datalog"
+	"molly/verify/prove"
+)
+
+// The verdicts for every EOT and EFF, which package prove decides.
+const (
+	Proved  Verdict = "proved"
+	Refuted Verdict = "refuted"
+)
+
+// Unbounded reports whether the expectation is about every EOT and EFF. Both are then 0 in Spec.
+func (e Expectation) Unbounded() bool { return e.Verdict == Proved || e.Verdict == Refuted }
+
+// ProveOptions returns the verification problem of an unbounded expectation.
+func (e Expectation) ProveOptions() prove.Options {
+	return prove.Options{Spec: e.Spec, Nodes: e.Nodes, Settle: e.Settle, Caps: e.Caps}
+}
+
+// failureModel writes the specification, with stars for the bounds of an unbounded expectation.
+func (e Expectation) failureModel() string {
+	if !e.Unbounded() {
+		return e.Spec.String()
+	}
+	text := strings.Replace(e.Spec.String(), "0,0", "*,*", 1)
+	if e.Settle {
+		text += " settle=yes"
+	}
+	if len(e.Caps) > 0 {
+		text += " cap=" + e.Caps.String()
+	}
+	return text
+}
+
+// unboundedSettings reads the settings that only prove has. It returns the others, with
+// placeholders for the bounds.
+func (l *line) unboundedSettings(e *Expectation, words []word) []word {
+	rest := slices.DeleteFunc(slices.Clone(words), func(w word) bool {
+		switch key, value, _ := strings.Cut(w.text, "="); key {
+		case "eot", "eff":
+			l.fail(w, fmt.Sprintf("%s is a verdict for every EOT and EFF", e.Verdict),
+				"remove "+key+", or expect certified or counterexample")
+		case "settle":
+			if e.Settle = value == "yes"; !e.Settle && value != "no" {
+				l.fail(w, "settle must be yes or no", "")
+			}
+		case "cap":
+			if err := e.Caps.Set(value); err != nil {
+				l.fail(w, err.Error(), "write cap=term=3")
+			}
+		default:
+			return false
+		}
+		return true
+	})
+	return append(rest, word{text: "eot=1"}, word{text: "eff=0"})
+}
+
+// recovery reads what follows an unbounded verdict.
+func (l *line) recovery(e *Expectation, words []word) {
+	for _, w := range words {
+		value, ok := strings.CutPrefix(w.text, "recovery=")
+		k, err := strconv.Atoi(value)
+		if !ok || err != nil || k < 0 || e.Verdict != Proved || e.Recovery != nil {
+			l.fail(w, fmt.Sprintf("unexpected %s after %s", w.text, e.Verdict), "write proved, proved recovery=4, or refuted")
+		}
+		e.Recovery = &k
+	}
+}
+
+// prove is Check for an unbounded expectation.
+func (e Expectation) prove(ctx context.Context, p *datalog.Program) (r *prove.Result, found Outcome, difference string, err error) {
+	r, err = prove.Prove(ctx, p, e.ProveOptions())
+	var detail string
+	switch {
+	case err != nil:
+		return r, found, "", err
+	case r.Verdict == prove.Unknown:
+		return r, found, "no verdict: " + r.Reason, nil
+	case r.Verdict == prove.Counterexample:
+		found.Verdict, detail = Refuted, fmt.Sprintf("under %v%s", r.Witness.Spec, named(r.Witness.Scenario))
+	case len(r.Unreachable()) > 0:
+		return r, found, "unreachable sometimes claims: " + strings.Join(r.Unreachable(), ", "), nil
+	case len(r.Vacuous()) > 0:
+		found.Verdict, detail = Vacuous, "("+strings.Join(r.Vacuous(), ", ")+")"
+	default:
+		found.Verdict, detail = Proved, fmt.Sprint("recovery=", r.Recovery)
+	}
+	if found.Verdict != e.Verdict {
+		difference = fmt.Sprintf("expected %s, found %s %s", e.Verdict, found.Verdict, detail)
+	} else if e.Recovery != nil && *e.Recovery != r.Recovery {
+		difference = fmt.Sprintf("expected recovery=%d, found %s", *e.Recovery, detail)
+	}
+	return r, found, difference, nil
+}
+
+// prove checks an unbounded expectation and saves the certificate of a proof.
+func (f *File) prove(ctx context.Context, r *Result) {
+	var proof *prove.Result
+	proof, r.Found, r.Difference, r.Err = r.prove(ctx, f.Program.Datalog())
+	if f.Certificates != "" && proof.Verdict == prove.Proved {
+		r.Certificate, r.Err = f.save(r.Expectation, proof.Certificate(f.Program).Bytes())
+	}
+}

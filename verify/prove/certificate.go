@@ -1,0 +1,195 @@
+package prove
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"molly/dedalus"
+	"molly/failure"
+	"molly/internal/ic3"
+	"molly/internal/textfile"
+	"molly/verify"
+	"molly/verify/certify"
+)
+
+const (
+	formatName = "molly inductive invariant"
+	header     = formatName + " 1"
+)
+
+// ErrOtherFormat means that a file is not a certificate of Prove.
+var ErrOtherFormat = errors.New("the file does not begin with \"" + formatName + "\"")
+
+// Certificate is a claim for all bounds, with the inductive invariant that proves it.
+type Certificate struct {
+	Program     string       `json:"program"`             // as certify.Identity returns it
+	Constants   []string     `json:"constants,omitempty"` // all of the program's constants
+	Properties  []string     `json:"properties"`          // the invariants covered
+	Nodes       []string     `json:"nodes"`
+	Spec        failure.Spec `json:"spec"` // EOT and EFF are 0
+	FailureFree bool         `json:"failure_free_outcomes,omitempty"`
+	Settle      bool         `json:"settle,omitempty"`
+	Caps        Caps         `json:"caps,omitempty"`
+	Recovery    int          `json:"recovery"`
+	Invariant
+}
+
+// Certificate returns the certificate of a proof of p, or nil for other verdicts.
+func (r *Result) Certificate(p *dedalus.Program) *Certificate {
+	if r.Verdict != Proved {
+		return nil
+	}
+	o := r.Options
+	c := &Certificate{
+		Program: certify.Identity(p), Properties: invariantNames(p), Nodes: o.Nodes, Spec: o.Spec,
+		FailureFree: o.Outcomes == verify.FailureFree, Settle: o.Settle, Caps: o.Caps,
+		Recovery: r.Recovery, Invariant: *r.Invariant,
+	}
+	c.Constants, _ = certify.Constants(p)
+	c.Spec.EOT, c.Spec.EFF, c.Spec.Inputs = 0, 0, nil
+	return c
+}
+
+func invariantNames(p *dedalus.Program) []string {
+	names := []string{}
+	for _, q := range p.Datalog().Invariants() {
+		names = append(names, q.Name)
+	}
+	return names
+}
+
+// Options returns the verification problem that the certificate answers.
+func (c *Certificate) Options() Options {
+	o := Options{Spec: c.Spec, Nodes: c.Nodes, Settle: c.Settle, Caps: c.Caps}
+	if c.FailureFree {
+		o.Outcomes = verify.FailureFree
+	}
+	return o
+}
+
+// Bytes returns the certificate's file: a header line and a JSON object.
+func (c *Certificate) Bytes() []byte {
+	file := bytes.NewBufferString(header + "\n")
+	e := json.NewEncoder(file)
+	e.SetEscapeHTML(false)
+	if err := e.Encode(c); err != nil {
+		panic(err) // it holds only strings and integers
+	}
+	return file.Bytes()
+}
+
+// ParseCertificate reads a file that Certificate.Bytes wrote.
+func ParseCertificate(file []byte) (*Certificate, error) {
+	first, body, _ := bytes.Cut(textfile.Decode(file), []byte("\n"))
+	if !bytes.HasPrefix(first, []byte(formatName)) {
+		return nil, ErrOtherFormat
+	}
+	if string(bytes.TrimSpace(first)) != header {
+		return nil, fmt.Errorf("line 1 is not %q: the file may come from a newer release", header)
+	}
+	c, d := &Certificate{}, json.NewDecoder(bytes.NewReader(body))
+	d.DisallowUnknownFields()
+	if err := d.Decode(c); err != nil {
+		return nil, fmt.Errorf("the JSON after line 1 is malformed or truncated: %w", err)
+	}
+	if len(bytes.TrimSpace(body[d.InputOffset():])) > 0 {
+		return nil, errors.New("there is text after the JSON object")
+	}
+	return c, nil
+}
+
+func invalid(format string, args ...any) error {
+	return &certify.InvalidError{Text: fmt.Sprintf(format, args...)}
+}
+
+// Check returns nil if the certificate proves its claim about p, and a *certify.InvalidError if it
+// does not. It builds the transition system again and trusts that construction, package eval and
+// the SAT solver, but nothing that the search computed. It does not check that the recovery time
+// is the least, nor vacuity, nor sometimes claims.
+func (c *Certificate) Check(ctx context.Context, p *dedalus.Program) error {
+	if err := c.checkClaim(p); err != nil {
+		return invalid("%v", err)
+	}
+	m, err := newModel(p.Datalog(), c.Options())
+	if err != nil {
+		return invalid("%v", err)
+	}
+	if err := m.adopt(&c.Invariant); err != nil {
+		return err
+	}
+	s, err := m.build(ctx)
+	if err != nil {
+		return err
+	}
+	s.extend(max(c.Rounds, c.Recovery))
+	cubes, err := s.cubes(&c.Invariant)
+	if err != nil {
+		return err
+	}
+	err = s.Check(ctx, cubes, s.bad(c.Recovery))
+	if wrong, ok := errors.AsType[*ic3.InvalidError](err); ok {
+		return invalid("%v", wrong)
+	}
+	return err
+}
+
+func (c *Certificate) checkClaim(p *dedalus.Program) error {
+	if c.Program != certify.Identity(p) {
+		return errors.New("the certificate is for another program, or the program has changed; reissue it with prove --certificate")
+	}
+	if constants, _ := certify.Constants(p); !slices.Equal(constants, c.Constants) {
+		return fmt.Errorf("the certificate is for the constants %s; set them with -D", strings.Join(c.Constants, ", "))
+	}
+	if !slices.Equal(invariantNames(p), c.Properties) {
+		return fmt.Errorf("the certificate covers the invariants %q, not %q", c.Properties, invariantNames(p))
+	}
+	if links, err := failure.ParseLinks(string(c.Spec.Lossy)); c.Spec.Lossy != "" && (err != nil || links != c.Spec.Lossy) {
+		return fmt.Errorf("the list of lossy links %q is malformed", c.Spec.Lossy)
+	}
+	if set, err := failure.ParseNodeSet(string(c.Spec.Crashable)); c.Spec.Crashable != "" && (err != nil || set != c.Spec.Crashable) {
+		return fmt.Errorf("the list of crashable nodes %q is malformed", c.Spec.Crashable)
+	}
+	if c.Rounds > maxRecovery {
+		return fmt.Errorf("the state counts %d rounds after EFF; the limit is %d", c.Rounds, maxRecovery)
+	}
+	return c.Options().checkRecovery(c.Recovery)
+}
+
+// Covers returns a *certify.InvalidError unless the certificate's claim includes a verification
+// problem. Settings that are not given are the certificate's. EOT and EFF must be given together
+// or not at all.
+func (c *Certificate) Covers(given dedalus.Settings, outcomes verify.Outcomes) error {
+	if (given.EOT == nil) != (given.EFF == nil) {
+		return errors.New("this certificate is for all bounds: give both EOT and EFF, or neither")
+	}
+	asked := certify.Question{Spec: c.Spec, Nodes: c.Nodes, Outcomes: certify.AllOutcomes}
+	if given.Apply(&asked.Spec); given.EOT == nil {
+		// Compare the failure models at bounds under which every limit has an effect.
+		asked.Spec.EFF = c.Spec.CrashUntil + 2
+		asked.Spec.EOT = asked.Spec.EFF + c.Recovery
+	}
+	if given.Nodes != nil {
+		asked.Nodes = given.Nodes
+	}
+	if err := asked.Spec.Validate(len(asked.Nodes)); err != nil {
+		return err
+	}
+	switch rounds := asked.Spec.EOT - max(asked.Spec.EFF, 1); {
+	case len(c.Caps) > 0:
+		return invalid("the certificate covers only the executions under its cap")
+	case c.Settle && given.EOT == nil:
+		return invalid("the certificate covers crashes only until EFF")
+	case c.FailureFree && outcomes != verify.FailureFree:
+		return invalid("the certificate covers only the failure-free outcomes")
+	case rounds < c.Recovery:
+		return invalid("the certificate requires EOT − max(EFF, 1) ≥ %d, but it is %d", c.Recovery, rounds)
+	}
+	bounded := certify.Certificate{Verdict: certify.Certified, Question: asked}
+	bounded.Spec, bounded.Nodes = c.Options().Bounded(asked.Spec.EOT, asked.Spec.EFF), c.Nodes
+	return bounded.Answers(&asked)
+}

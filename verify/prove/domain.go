@@ -1,0 +1,259 @@
+package prove
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"molly/circuit"
+	"molly/datalog"
+	"molly/eval"
+)
+
+// The state is finite because each column that could grow belongs to a timer or a counter. An
+// execution that leaves their domains escapes. A proof includes that no execution escapes, so
+// the domains can be guessed: each escape that the search finds widens one.
+
+// counter is a set of columns whose stored values are enumerated.
+type counter struct {
+	columns []column
+	values  []int64 // sorted
+}
+
+// escape is the condition under which a round needs a new counter value or a higher timer bound.
+type escape struct {
+	lit     circuit.Lit
+	counter *counter
+	timer   *timer
+	value   int64 // the new value, or the largest one with which the timer is compared
+}
+
+// UnsupportedError reports that a program has no exact finite model.
+type UnsupportedError struct {
+	Reason  string
+	Growing []string // relations whose values kept growing
+	Cap     string   // a relation whose cap would limit them, or ""
+}
+
+func (e *UnsupportedError) Error() string { return e.Reason }
+
+func unsupported(format string, args ...any) *UnsupportedError {
+	return &UnsupportedError{Reason: fmt.Sprintf(format, args...)}
+}
+
+// classify finds the timers and counters.
+func (m *model) classify() error {
+	p := m.program
+	all := cycles(p)
+	if err := m.resolveCaps(slices.Concat(all...)); err != nil {
+		return err
+	}
+	for _, c := range []column{{p.Now, 1}, {p.Crash, 2}, {p.Outage, 2}, {p.Outage, 3}} {
+		if c.relation == datalog.NoRelation {
+			continue
+		}
+		t, r := newTimer(p, []column{c})
+		if t == nil {
+			name := p.Relations[c.relation].Name
+			err := unsupported("the times in %s grow without bound, and the rule at %s depends on their exact values", name, r.Pos.Short())
+			err.Growing = []string{name}
+			return err
+		}
+		m.addTimer(t)
+	}
+	for _, cycle := range all {
+		if t, _ := newTimer(p, cycle); t != nil && !slices.ContainsFunc(t.columns, m.capped) {
+			m.addTimer(t)
+		}
+	}
+	for _, cycle := range all {
+		if m.timerOf(cycle[0]) == nil {
+			m.counters = append(m.counters, &counter{columns: cycle})
+		}
+	}
+	for _, t := range m.timers {
+		if slices.ContainsFunc(t.columns, m.capped) {
+			return unsupported("a cap cannot limit a value that comes from now, crash or outage")
+		}
+		for _, c := range t.columns { // the invariant compares tuples too
+			if c.relation == p.Pre || c.relation == p.Post {
+				t.compare(column{p.Pre, c.index}, column{p.Post, c.index})
+			} else if p.JudgesPersistence() && slices.Contains(p.Persistent, c.relation) {
+				t.compare(c, c)
+			}
+		}
+	}
+	return nil
+}
+
+// addTimer adds a timer, merged with those that share a column with it.
+func (m *model) addTimer(t *timer) {
+	m.timers = slices.DeleteFunc(m.timers, func(other *timer) bool {
+		shared := slices.ContainsFunc(other.columns, t.has)
+		if shared {
+			t, _ = newTimer(m.program, slices.Concat(other.columns, slices.DeleteFunc(t.columns, other.has)))
+		}
+		return shared
+	})
+	m.timers = append(m.timers, t)
+}
+
+func (m *model) timerOf(c column) *timer {
+	for _, t := range m.timers {
+		if t.has(c) {
+			return t
+		}
+	}
+	return nil
+}
+
+// lastTime returns the value at which a built-in time saturates; 1 if the program lacks it.
+func (m *model) lastTime(relation datalog.RelID, index int) int {
+	if relation == datalog.NoRelation {
+		return 1
+	}
+	return int(m.timerOf(column{relation, index}).bound)
+}
+
+func (m *model) capped(c column) bool {
+	_, capped := m.caps[c]
+	return capped
+}
+
+func (m *model) resolveCaps(growing []column) error {
+	names := m.storedNames(growing)
+	for _, name := range slices.Sorted(maps.Keys(m.Caps)) {
+		if !slices.Contains(names, name) {
+			return fmt.Errorf("cannot cap %s: it does not store a counter (relations that do: %s)",
+				name, cmp.Or(strings.Join(names, ", "), "none"))
+		}
+		for _, c := range growing {
+			if m.relationName(c.relation) == name && stored(m.program, c.relation) {
+				m.caps[c] = m.Caps[name]
+			}
+		}
+	}
+	return nil
+}
+
+// relationName returns the name under which the user knows a relation.
+func (m *model) relationName(r datalog.RelID) string {
+	return cmp.Or(m.program.Relations[r].For, m.program.Relations[r].Name)
+}
+
+func (m *model) storedNames(columns []column) (names []string) {
+	for _, c := range columns {
+		if name := m.relationName(c.relation); stored(m.program, c.relation) && !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// confine saturates the timers of a next state and removes the tuples that exceed a cap or escape.
+func (s *system) confine(next []eval.Conditional) []eval.Conditional {
+	c := s.Circuit
+	for i, f := range next {
+		for j, v := range f.Args {
+			if limit, capped := s.caps[column{f.Relation, j}]; capped && v.Number() > limit {
+				s.Enabled, next[i].Lit = c.And(s.Enabled, f.Lit.Not()), circuit.False
+			}
+		}
+	}
+	for i, f := range next {
+		for j, v := range f.Args {
+			at, n := column{f.Relation, j}, v.Number()
+			if t := s.timerOf(at); t != nil && n > t.bound {
+				if f.Args[j] = datalog.Int(t.bound); n > maxSaturated {
+					s.escapes = append(s.escapes, escape{lit: f.Lit, timer: t, value: n})
+				}
+			}
+			for _, k := range s.counters {
+				if slices.Contains(k.columns, at) && !slices.Contains(k.values, n) {
+					s.escapes = append(s.escapes, escape{lit: c.And(f.Lit, s.Enabled), counter: k, value: n})
+					next[i].Lit = circuit.False
+				}
+			}
+		}
+	}
+	return eval.Unite(c, next)
+}
+
+// guardComparisons adds an escape for each comparison that saturation could change.
+func (s *system) guardComparisons(rounds ...*eval.Round) {
+	for _, t := range s.timers {
+		for _, pair := range t.compared {
+			e := escape{lit: circuit.True, timer: t}
+			for _, side := range pair {
+				var large []circuit.Lit
+				for _, f := range s.readable(side.relation, rounds) {
+					if n := f.Args[side.index].Number(); n >= t.bound {
+						if large = append(large, f.Lit); s.timerOf(side) == nil && s.program.Relations[side.relation].Choice == nil {
+							e.value = max(e.value, n)
+						}
+					}
+				}
+				e.lit = s.Circuit.And(e.lit, s.Circuit.Or(large...))
+			}
+			s.escapes = append(s.escapes, e)
+		}
+	}
+}
+
+// readable returns the current tuples of a relation and its snapshots.
+func (s *system) readable(relation datalog.RelID, rounds []*eval.Round) (list []eval.Conditional) {
+	for _, r := range rounds {
+		list = append(list, r.Tuples(relation)...)
+	}
+	for _, v := range s.variables {
+		if v.tuple != nil && v.tuple.At > 0 && v.tuple.Relation == relation {
+			list = append(list, eval.Conditional{Args: v.tuple.Args, Lit: s.get(v.name)})
+		}
+	}
+	return list
+}
+
+// widen extends the domains to cover escapes that an execution reached.
+func (m *model) widen(escapes []escape) error {
+	limit := int64(cmp.Or(m.MaxValues, DefaultMaxValues))
+	raised := map[*timer]bool{}
+	for _, e := range escapes {
+		if t := e.timer; t != nil && !raised[t] {
+			raised[t] = true
+			if e.value >= maxTime || t.bound >= maxTime || t.bound-max(t.least, e.value, int64(m.lastNamed)) > limit {
+				return m.growing(t.columns, fmt.Sprintf("reach %d", max(t.bound, e.value)))
+			}
+			t.bound = min(max(t.bound+t.bound/8, e.value)+1, maxTime)
+		}
+		if k := e.counter; k != nil && !slices.Contains(k.values, e.value) {
+			var underCap int64
+			for _, c := range k.columns {
+				underCap = max(underCap, m.caps[c])
+			}
+			if int64(len(k.values))-underCap >= limit {
+				return m.growing(k.columns, fmt.Sprintf("take more than %d values", len(k.values)))
+			}
+			k.values = append(k.values, e.value)
+			slices.Sort(k.values)
+		}
+	}
+	return nil
+}
+
+func (m *model) growing(columns []column, how string) error {
+	err := &UnsupportedError{Growing: m.storedNames(columns)}
+	if i := slices.IndexFunc(columns, func(c column) bool { return m.program.BuiltIn(c.relation) }); i >= 0 {
+		err.Growing = append(err.Growing, m.relationName(columns[i].relation))
+	} else if names := m.storedNames(slices.DeleteFunc(slices.Concat(cycles(m.program)...), func(c column) bool {
+		return !slices.Contains(columns, c) || m.capped(c)
+	})); len(names) > 0 {
+		err.Cap = names[0]
+	}
+	if len(err.Growing) == 0 {
+		err.Growing = []string{m.relationName(columns[0].relation)}
+	}
+	err.Reason = fmt.Sprintf("the integers in %s %s and may grow without bound", strings.Join(err.Growing, ", "), how)
+	return err
+}

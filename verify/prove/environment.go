@@ -1,0 +1,266 @@
+package prove
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+
+	"molly/circuit"
+	"molly/datalog"
+	"molly/eval"
+	"molly/failure"
+)
+
+// Inputs request faults, and gates grant them only within the failure model. Every input sequence
+// that stops in a round where canEnd holds is therefore an admissible scenario.
+
+// event is a fault or a `may` input without its time, with the condition that it occurs now.
+type event struct {
+	fault failure.Fault
+	lit   circuit.Lit
+}
+
+// budget counts events in unary. A nil budget is unlimited.
+type budget struct {
+	name    string
+	atLeast []circuit.Lit
+}
+
+func (s *system) openBudget(name string, limit int) *budget {
+	b := &budget{name, []circuit.Lit{circuit.True}}
+	for n := 1; n <= limit; n++ {
+		b.atLeast = append(b.atLeast, s.get(b.variable(n)))
+	}
+	return b
+}
+
+func (b *budget) variable(n int) string { return fmt.Sprintf("[%s >= %d]", b.name, n) }
+
+// spend grants a request if no budget is exhausted, and counts it in each.
+func (s *system) spend(request circuit.Lit, budgets ...*budget) circuit.Lit {
+	c := s.Circuit
+	budgets = slices.DeleteFunc(budgets, func(b *budget) bool { return b == nil })
+	for _, b := range budgets {
+		request = c.And(request, b.atLeast[len(b.atLeast)-1].Not())
+	}
+	for _, b := range budgets {
+		for n := len(b.atLeast) - 1; n > 0; n-- {
+			b.atLeast[n] = c.Or(b.atLeast[n], c.And(b.atLeast[n-1], request))
+		}
+	}
+	return request
+}
+
+func (s *system) closeBudgets(budgets ...*budget) {
+	for _, b := range budgets {
+		for n := 1; b != nil && n < len(b.atLeast); n++ {
+			s.set(b.variable(n), b.atLeast[n])
+		}
+	}
+}
+
+// quote keeps the names of variables and inputs distinct, whatever the nodes are called.
+func quote(name string) string {
+	if strings.ContainsFunc(name, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }) {
+		return strconv.Quote(name)
+	}
+	return name
+}
+
+func clockName(time int) string { return fmt.Sprintf("[time >= %d]", time) }
+
+// reached returns the condition that the time is at least the given one.
+func (s *system) reached(time int) circuit.Lit {
+	if time <= 1 {
+		return circuit.True
+	}
+	return s.get(clockName(time))
+}
+
+func (s *system) at(time int) circuit.Lit {
+	return s.Circuit.And(s.reached(time), s.reached(time+1).Not())
+}
+
+// failureFree returns the environment without faults and inputs.
+func (s *system) failureFree() *eval.Environment {
+	n := len(s.Nodes)
+	repeat := func(l circuit.Lit, n int) []circuit.Lit { return slices.Repeat([]circuit.Lit{l}, n) }
+	env := &eval.Environment{
+		Reached: s.reached, LastNow: s.lastTime(s.program.Now, 1),
+		Down: repeat(circuit.False, n), DownNext: repeat(circuit.False, n), Boots: repeat(s.at(1), n),
+	}
+	punctual := repeat(circuit.False, 1+s.Spec.Delay+s.Spec.CopyDelay())
+	punctual[0] = circuit.True
+	for range n {
+		env.Arrives = append(env.Arrives, slices.Repeat([][]circuit.Lit{punctual}, n))
+	}
+	return env
+}
+
+// environment builds the clock, the faults and the inputs of a round.
+func (s *system) environment() *eval.Environment {
+	p, env := s.program, s.failureFree()
+	last := max(s.lastNamed+1, env.LastNow, s.lastTime(p.Crash, 2), s.lastTime(p.Outage, 2), s.lastTime(p.Outage, 3))
+	for time := 2; time <= last; time++ {
+		s.set(clockName(time), s.reached(time-1))
+	}
+	var faults *budget
+	if s.Spec.MaxFaults > 0 {
+		faults = s.openBudget("faults", s.Spec.MaxFaults)
+	}
+	nodes := s.nodeFaults(env, faults)
+	for from := range s.Nodes {
+		for to := range s.Nodes {
+			if from != to {
+				env.Arrives[from][to] = s.link(s.Nodes[from], s.Nodes[to], nodes[from].crashed, env.Down[from], faults)
+			}
+		}
+	}
+	s.closeBudgets(faults)
+	env.Faults = append(s.observe(p.Crash, nodes, s.crashTuples), s.observe(p.Outage, nodes, s.outageTuples)...)
+	for _, in := range s.optional {
+		name := p.InputName(in)
+		lit := s.choose(in, name)
+		env.Inputs = append(env.Inputs, eval.Conditional{Relation: in.Relation, Args: in.Args, Lit: lit})
+		s.events = append(s.events, event{failure.Choose(name, 0, 0), lit})
+	}
+	return env
+}
+
+// choose returns the condition that an input of the program occurs now.
+func (s *system) choose(in datalog.Input, name string) circuit.Lit {
+	request := s.input(freeInput, name)
+	if s.isChoice(in) {
+		return request
+	}
+	var times []circuit.Lit
+	for _, time := range in.Times {
+		times = append(times, s.at(time))
+	}
+	var uses *budget
+	if in.Repeats < len(in.Times)-1 {
+		uses = s.openBudget("uses of "+name, 1+in.Repeats)
+	}
+	defer s.closeBudgets(uses)
+	return s.spend(s.Circuit.And(request, s.Circuit.Or(times...)), uses)
+}
+
+// offerChoices adds an input for each new option of a choose rule.
+func (s *system) offerChoices(run *eval.Round) {
+	for id, r := range s.program.Relations {
+		if r.Choice == nil {
+			continue
+		}
+		options, _ := s.program.Lookup(r.Choice.Options)
+		for _, f := range run.Tuples(options) {
+			in := datalog.Input{Relation: datalog.RelID(id), Args: f.Args}
+			if _, known := s.inputIndex[s.program.InputName(in)]; !known {
+				s.optional = append(s.optional, in)
+			}
+		}
+	}
+}
+
+// nodeState holds the conditions of one node's faults in the current round.
+type nodeState struct {
+	name             string // quoted if necessary
+	crashes, crashed circuit.Lit
+	down, restarts   circuit.Lit
+}
+
+func (n nodeState) variable(text string) string { return "[" + n.name + " " + text + "]" }
+
+// nodeFaults builds crashes, outages and EFF. The rules must know who is down in the next round,
+// so an outage is requested one round ahead, unless it begins at time 1.
+func (s *system) nodeFaults(env *eval.Environment, faults *budget) []nodeState {
+	c, spec := s.Circuit, s.Spec
+	crashes, restarts := s.openBudget("crashes", spec.Crashes), s.openBudget("outages", spec.Restarts)
+	defer s.closeBudgets(crashes, restarts)
+	nodes := make([]nodeState, len(s.Nodes))
+	request := func(i int, verb string, ahead int) circuit.Lit {
+		if spec.Crashes == 0 || !spec.Crashable.Has(s.Nodes[i]) {
+			return circuit.False
+		}
+		lit := s.input(nodeInput, nodes[i].name+" "+verb)
+		if spec.CrashUntil > 0 {
+			lit = c.And(lit, s.reached(spec.CrashUntil+1-ahead).Not())
+		}
+		return lit
+	}
+	for i, name := range s.Nodes {
+		n := &nodes[i]
+		n.name = quote(name)
+		n.down = c.Or(s.get(n.variable("is down")), s.spend(c.And(request(i, "starts down", 0), s.at(1)), restarts, crashes, faults))
+		n.restarts = s.get(n.variable("restarts"))
+		env.Down[i], env.Boots[i] = n.down, c.Or(s.at(1), n.restarts)
+	}
+	calm := s.ever(calmName(1), c.And(s.input(effInput, "EFF"), c.Or(env.Down...).Not()))
+	s.calm, s.canEnd, s.down = []circuit.Lit{calm, s.get(calmName(1))}, calm, env.Down
+
+	for i, name := range s.Nodes {
+		n := &nodes[i]
+		wasDown := s.ever(n.variable("was down"), n.down)
+		crash := c.And(request(i, "crashes", 0), wasDown.Not(), s.get(n.variable("has crashed")).Not())
+		if s.Settle {
+			crash = c.And(crash, s.calm[1].Not())
+		}
+		n.crashes = s.spend(crash, crashes, faults)
+		n.crashed = s.ever(n.variable("has crashed"), n.crashes)
+		s.events = append(s.events, event{failure.CrashAt(name, 0), n.crashes})
+
+		fails := s.spend(c.And(request(i, "goes down", 1), calm.Not(), wasDown.Not(), n.crashed.Not()), restarts, crashes, faults)
+		stays := s.input(freeInput, n.name+" stays down")
+		env.DownNext[i] = c.Or(fails, c.And(n.down, stays))
+		s.set(n.variable("is down"), env.DownNext[i])
+		s.set(n.variable("restarts"), c.And(n.down, stays.Not()))
+	}
+	return nodes
+}
+
+// link returns the conditions that a message sent now arrives 0, 1, … rounds late.
+func (s *system) link(from, to string, crashed, down circuit.Lit, faults *budget) []circuit.Lit {
+	c, spec := s.Circuit, s.Spec
+	name := quote(from) + "->" + quote(to)
+	faulty := circuit.False
+	if spec.Lossy.Has(from, to) {
+		faulty = s.calm[0].Not()
+	}
+	omitted := circuit.False
+	if !spec.NoLoss {
+		omitted = s.spend(c.And(faulty, s.input(linkInput, "omit "+name)), faults)
+		s.events = append(s.events, event{failure.Omit(from, to, 0), omitted})
+	}
+	// rounds returns the conditions that a fault lasts at least 0, 1, … limit+1 rounds.
+	rounds := func(kind failure.Kind, limit int) []circuit.Lit {
+		atLeast := []circuit.Lit{circuit.True}
+		for d := 1; d <= limit; d++ {
+			label := fmt.Sprint(kind.Flag(), " ", name, " ", d)
+			if d == 1 {
+				atLeast = append(atLeast, s.spend(c.And(faulty, omitted.Not(), s.input(linkInput, label)), faults))
+			} else {
+				atLeast = append(atLeast, c.And(atLeast[d-1], s.input(freeInput, label)))
+			}
+			s.events = append(s.events, event{failure.Fault{Kind: kind, Node: from, To: to, D: d}, atLeast[d]})
+		}
+		return append(atLeast, circuit.False)
+	}
+	late, copied := rounds(failure.Late, spec.Delay), rounds(failure.Twice, spec.CopyDelay())
+	if spec.FIFO {
+		backlog := func(d int) string { return fmt.Sprintf("[backlog of %s >= %d]", name, d) }
+		for d := 1; d < spec.Delay; d++ {
+			s.set(backlog(d), c.Or(c.And(late[d+1], down.Not()), s.get(backlog(d+1))))
+			late[d] = c.Or(late[d], s.get(backlog(d)))
+		}
+	}
+	arrives := slices.Repeat([]circuit.Lit{circuit.False}, 1+spec.Delay+spec.CopyDelay())
+	for d := 0; d <= spec.Delay; d++ {
+		first := c.And(omitted.Not(), crashed.Not(), late[d], late[d+1].Not())
+		arrives[d] = c.Or(arrives[d], first)
+		for gap := 1; gap <= spec.CopyDelay(); gap++ {
+			arrives[d+gap] = c.Or(arrives[d+gap], c.And(first, copied[gap], copied[gap+1].Not()))
+		}
+	}
+	return arrives
+}

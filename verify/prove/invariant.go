@@ -1,0 +1,139 @@
+package prove
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"molly/circuit"
+	"molly/internal/ic3"
+)
+
+// Invariant is an inductive invariant over the state at the start of a round. It names state
+// variables rather than gates, so it does not depend on how the circuit is built.
+type Invariant struct {
+	// Timers and Counters hold the saturation bounds and the values of columns, such as "age/2".
+	Timers   map[string]int64   `json:"timers,omitempty"`
+	Counters map[string][]int64 `json:"counters,omitempty"`
+	// Rounds is the number of rounds after EFF that the state counts.
+	Rounds int `json:"rounds"`
+	// State lists groups of variables that are always equal. All others are always false.
+	State [][]string `json:"state"`
+	// Clauses are disjunctions. The number n stands for the nth group of State, −n for its negation.
+	Clauses [][]int `json:"clauses"`
+}
+
+func (s *system) export(cubes []ic3.Cube) *Invariant {
+	inv := &Invariant{
+		Timers: map[string]int64{}, Counters: map[string][]int64{}, Rounds: len(s.calm) - 1,
+		State: s.groups(), Clauses: [][]int{},
+	}
+	for _, t := range s.timers {
+		inv.Timers[t.columns[0].name(s.program)] = t.bound
+	}
+	for _, k := range s.counters {
+		inv.Counters[k.columns[0].name(s.program)] = append([]int64{}, k.values...)
+	}
+	slices.SortFunc(cubes, func(a, b ic3.Cube) int { return cmp.Or(len(a)-len(b), slices.Compare(a, b)) })
+	for _, cube := range cubes {
+		clause := make([]int, len(cube))
+		for i, l := range cube {
+			if clause[i] = l.Latch() + 1; !l.Negated() {
+				clause[i] = -clause[i]
+			}
+		}
+		inv.Clauses = append(inv.Clauses, clause)
+	}
+	return inv
+}
+
+// groups returns the names of the variables of each latch.
+func (s *system) groups() [][]string {
+	groups := make([][]string, s.base)
+	for _, v := range s.variables {
+		groups[v.latch] = append(groups[v.latch], v.name)
+	}
+	for _, l := range s.Latches[s.base:] {
+		groups = append(groups, []string{l.Name})
+	}
+	return groups
+}
+
+// Formulas returns the equivalences and the clauses in readable form.
+func (inv *Invariant) Formulas() (lines []string) {
+	for _, group := range inv.State {
+		for _, name := range group[1:] {
+			lines = append(lines, name+" <-> "+group[0])
+		}
+	}
+	for _, clause := range inv.Clauses {
+		var premises, conclusions []string
+		for _, n := range clause {
+			if n < 0 {
+				premises = append(premises, inv.State[-n-1][0])
+			} else {
+				conclusions = append(conclusions, inv.State[n-1][0])
+			}
+		}
+		lines = append(lines, strings.Join(premises, " & ")+" -> "+cmp.Or(strings.Join(conclusions, " | "), "false"))
+	}
+	return lines
+}
+
+// adopt takes the domains from an invariant. Any domains are sound, provided that each timer
+// saturates above the constants with which it is compared.
+func (m *model) adopt(inv *Invariant) error {
+	for _, t := range m.timers {
+		name := t.columns[0].name(m.program)
+		if t.bound = inv.Timers[name]; t.bound < t.least || t.bound > maxTime {
+			return invalid("the timer %s must saturate between %d and %d", name, t.least, maxTime)
+		}
+	}
+	for _, k := range m.counters {
+		k.values = inv.Counters[k.columns[0].name(m.program)]
+	}
+	return nil
+}
+
+// cubes translates an invariant to the latches of a system: first its clauses, then the
+// equalities and constants that the system does not have built in. The translation need not be
+// trusted, because any cubes that pass the check prove the property.
+func (s *system) cubes(inv *Invariant) ([]ic3.Cube, error) {
+	alwaysFalse := ic3.Literal(2 * len(s.Latches))
+	unlisted := map[string]ic3.Literal{}
+	for i, group := range s.groups() {
+		for _, name := range group {
+			unlisted[name] = ic3.Literal(2 * i)
+		}
+	}
+	s.Latches = append(s.Latches, ic3.Latch{Lit: s.newVar("false", 0), Next: circuit.False})
+	implied, literals := []ic3.Cube{{alwaysFalse}}, map[int]ic3.Literal{}
+	for i, group := range inv.State {
+		for j, name := range group {
+			l, exists := unlisted[name]
+			if delete(unlisted, name); !exists {
+				l = alwaysFalse
+			}
+			if j == 0 {
+				literals[-i-1], literals[i+1] = l, l^1
+			} else if first := literals[-i-1]; l != first {
+				implied = append(implied, ic3.Cube{l, first ^ 1}, ic3.Cube{l ^ 1, first})
+			}
+		}
+	}
+	for _, l := range slices.Sorted(maps.Values(unlisted)) {
+		implied = append(implied, ic3.Cube{l})
+	}
+	cubes := make([]ic3.Cube, len(inv.Clauses))
+	for i, clause := range inv.Clauses {
+		for _, n := range clause {
+			l, exists := literals[n]
+			if !exists {
+				return nil, invalid("clause %d refers to the state variable %d, which is not listed", i+1, n)
+			}
+			cubes[i] = append(cubes[i], l)
+		}
+	}
+	return append(cubes, implied...), nil
+}

@@ -1,0 +1,95 @@
+package prove
+
+import (
+	"slices"
+	"strconv"
+
+	"molly/circuit"
+	"molly/datalog"
+	"molly/eval"
+	"molly/verify"
+)
+
+// goal is a condition that some execution should reach: a sometimes claim, or a condition
+// without which an invariant is vacuous. The goals of one property are adjacent.
+type goal struct {
+	datalog.Property
+	lit circuit.Lit
+}
+
+// judge builds the conditions that verify checks if the current time is EOT.
+func (s *system) judge(run, twin *eval.Round) {
+	c, p := s.Circuit, s.program
+	const failed = "[never held or an integer overflowed]"
+	unsafe := c.Or(s.get(failed), run.Overflow, s.some(run.Tuples(p.Never), nil))
+	s.set(failed, c.Or(unsafe, run.OverflowNext))
+	s.unsafe = c.And(unsafe, s.canEnd)
+
+	required, held := s.requirements(run, twin)
+	var missing []circuit.Lit
+	for _, f := range required {
+		missing = append(missing, c.And(f.Lit, f.In(held).Not()))
+	}
+	s.violation = c.And(c.Or(missing...), s.canEnd)
+
+	for _, q := range append(p.Invariants(), p.Claims()...) {
+		var lit circuit.Lit
+		switch q.Kind {
+		case datalog.PostProperty:
+			lit = s.some(required, q.Has)
+		case datalog.NeverProperty:
+			for _, id := range q.Rules {
+				s.goals = append(s.goals, goal{q, c.And(s.exercised(run, &p.Rules[id]), s.canEnd)})
+			}
+			lit = circuit.True
+		default:
+			lit = s.ever("[sometimes "+strconv.Quote(q.Name)+"]", s.some(run.Tuples(q.Relation), q.Has))
+		}
+		s.goals = append(s.goals, goal{q, c.And(lit, s.canEnd)})
+	}
+	if p.JudgesPersistence() && (len(p.Persistent) > 0 || len(s.goals) == 0) {
+		q := datalog.Property{Name: "persistence", Kind: datalog.PostProperty}
+		s.goals = append(s.goals, goal{q, c.And(s.some(required, nil), s.canEnd)})
+	}
+}
+
+// requirements returns the tuples that must hold at EOT, and the sorted tuples that do.
+func (s *system) requirements(run, twin *eval.Round) (required, held []eval.Conditional) {
+	p := s.program
+	if p.JudgesPersistence() {
+		for _, r := range slices.Sorted(slices.Values(p.Persistent)) {
+			required, held = append(required, twin.Tuples(r)...), append(held, run.Tuples(r)...)
+		}
+		return required, held
+	}
+	expected := twin.Tuples(p.Post)
+	for _, f := range run.Tuples(p.Pre) {
+		if f.Relation = p.Post; s.needsTwin() {
+			f.Lit = s.Circuit.And(f.Lit, f.In(expected))
+		}
+		required = append(required, f)
+	}
+	return required, run.Tuples(p.Post)
+}
+
+// some returns the condition that one of the tuples holds. A nil filter accepts all.
+func (s *system) some(tuples []eval.Conditional, filter func([]datalog.Value) bool) circuit.Lit {
+	var lits []circuit.Lit
+	for _, f := range tuples {
+		if filter == nil || filter(f.Args) {
+			lits = append(lits, f.Lit)
+		}
+	}
+	return s.Circuit.Or(lits...)
+}
+
+// exercised returns the condition that the rounds so far make a never rule non-vacuous.
+func (s *system) exercised(run *eval.Round, r *datalog.Rule) circuit.Lit {
+	if _, found := s.program.Unmatchable(r, s.Nodes); found {
+		return circuit.False
+	}
+	return verify.Exercised(s.program, r, s.Circuit, func(relation datalog.RelID, pattern verify.Pattern) circuit.Lit {
+		name := "[seen " + datalog.FormatTuple(s.program.Relations[relation].Name, pattern) + "]"
+		return s.ever(name, s.some(run.Tuples(relation), pattern.Matches))
+	})
+}

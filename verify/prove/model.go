@@ -1,0 +1,322 @@
+package prove
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"molly/circuit"
+	"molly/datalog"
+	"molly/eval"
+	"molly/failure"
+	"molly/internal/ic3"
+	"molly/verify"
+)
+
+// maxRefinements limits the rounds that build evaluates. A timer needs one for each value.
+const maxRefinements = 2 * maxTime
+
+// model holds what the successive transition systems of one program have in common.
+type model struct {
+	Options
+	program    *datalog.Program
+	transition *eval.Transition
+	early      map[datalog.RelID]bool // relations that matter before EOT
+	lastNamed  int                    // the last time that the program or the failure model names
+
+	timers   []*timer
+	counters []*counter
+	caps     map[column]int64
+	probed   bool // probeGrowth has run
+
+	variables []variable
+	optional  []datalog.Input // the `may` facts, and the options of choose rules found so far
+	// Inputs keep their indexes, so that a trace of one system runs on the next.
+	inputs     []input
+	inputIndex map[string]int
+}
+
+// variable is a bit of state that can become true.
+type variable struct {
+	name  string
+	tuple *eval.Conditional // nil for the state of the clock, the faults and the monitors
+	twin  bool              // the tuple belongs to the failure-free run
+	latch int               // variables that are always equal share a latch
+}
+
+type input struct {
+	name string
+	kind inputKind
+}
+
+// inputKind selects the distribution of an input in random runs.
+type inputKind uint8
+
+const (
+	effInput inputKind = iota
+	linkInput
+	nodeInput
+	freeInput
+)
+
+// system is a transition system in which one step is one round.
+type system struct {
+	*model
+	ic3.System
+	current map[string]circuit.Lit // by variable name
+	fixed   func(inputKind) bool   // if set, gives each input a constant value
+	updates []update
+	base    int // the number of latches without those of extend
+
+	calm      []circuit.Lit // calm[k]: the time is at least EFF+k
+	canEnd    circuit.Lit   // the rounds so far are an admissible execution with this time as EOT
+	unsafe    circuit.Lit   // that execution derives never or overflows
+	violation circuit.Lit   // it violates the invariant at EOT
+	escaped   circuit.Lit
+	escapes   []escape
+	goals     []goal
+
+	events []event
+	down   []circuit.Lit // by node
+}
+
+type update struct {
+	variable
+	next circuit.Lit
+}
+
+func newModel(p *datalog.Program, o Options) (*model, error) {
+	spec := o.Spec
+	spec.EOT, spec.EFF = 1, 0
+	if err := spec.Validate(len(o.Nodes)); err != nil {
+		return nil, err
+	}
+	if err := spec.CheckNames(o.Nodes); err != nil {
+		return nil, err
+	}
+	m := &model{
+		Options: o, program: p, early: readBeforeEnd(p, p.Never, p.Sometimes()),
+		caps: map[column]int64{}, inputIndex: map[string]int{},
+	}
+	m.optional = slices.DeleteFunc(slices.Clone(p.Inputs), m.isChoice)
+	var err error
+	if m.transition, err = eval.NewTransition(p, o.Nodes, o.MaxFacts); err != nil {
+		return nil, err
+	}
+	if err := m.classify(); err != nil {
+		return nil, err
+	}
+	return m, m.checkSupported()
+}
+
+func (m *model) checkSupported() error {
+	p := m.program
+	m.lastNamed = max(m.Spec.CrashUntil, 1)
+	for _, facts := range [][]datalog.Fact{p.Facts, p.Lasting} {
+		for _, f := range facts {
+			m.lastNamed = max(m.lastNamed, f.Time)
+		}
+	}
+	for _, in := range m.optional {
+		m.lastNamed = max(m.lastNamed, in.Times[len(in.Times)-1])
+	}
+	for _, r := range p.Rules {
+		if r.Timing == datalog.Asynchronous && r.Aggregates() && (m.Spec.Delay > 0 || m.Spec.Twice) {
+			return unsupported("the rule at %s aggregates in an @async head, which prove does not model with delay or duplication", r.Pos.Short())
+		}
+		for _, l := range r.Body {
+			m.lastNamed = max(m.lastNamed, l.Atom.At)
+		}
+	}
+	if n := max(m.lastNamed, m.Spec.Delay, m.Spec.MaxFaults); n > maxTime {
+		return unsupported("a time, delay or fault limit is %d, and prove supports at most %d", n, maxTime)
+	}
+	if m.needsTwin() && len(m.caps) > 0 {
+		return unsupported("a cap cannot be combined with an invariant that refers to the failure-free run")
+	}
+	return nil
+}
+
+func (m *model) isChoice(in datalog.Input) bool {
+	return m.program.Relations[in.Relation].Choice != nil
+}
+
+// needsTwin reports whether the invariant refers to the failure-free run, which then runs in
+// lockstep with the execution.
+func (m *model) needsTwin() bool {
+	return m.program.JudgesPersistence() || m.program.HasInvariant() && m.Outcomes == verify.FailureFree
+}
+
+func (m *model) newSystem() *system {
+	s := &system{model: m, current: map[string]circuit.Lit{}}
+	s.Circuit, s.Enabled = circuit.New(), circuit.True
+	return s
+}
+
+// build returns the transition system for the current domains.
+//
+// It assumes that unknown variables are always false and that variables which share a latch are
+// always equal, and splits them until a round preserves the assumption gate for gate. The
+// assumption holds initially, and therefore always. Configuration folds to constants this way.
+func (m *model) build(ctx context.Context) (*system, error) {
+	for range maxRefinements {
+		s := m.newSystem()
+		for _, v := range m.variables {
+			if v.latch == len(s.Latches) {
+				s.Latches = append(s.Latches, ic3.Latch{Name: v.name, Lit: s.newVar(v.name, 0)})
+			}
+			s.current[v.name] = s.Latches[v.latch].Lit
+		}
+		s.base = len(s.Latches)
+		m.report(Progress{Phase: "building the transition system", Latches: s.base})
+		offered := len(m.optional)
+		if err := s.round(ctx); err != nil {
+			return nil, err
+		}
+		if !s.refine() && len(m.optional) == offered {
+			for _, in := range m.inputs {
+				s.Inputs = append(s.Inputs, ic3.Input{Name: in.name, Lit: s.input(in.kind, in.name)})
+			}
+			return s, nil
+		}
+	}
+	return nil, unsupported("the state still grows after %d rounds", maxRefinements)
+}
+
+// refine partitions the variables by latch and next-state function, and reports whether that
+// takes more latches.
+func (s *system) refine() bool {
+	const alwaysFalse = -1
+	next := map[string]circuit.Lit{}
+	for _, u := range s.updates {
+		if _, repeated := next[u.name]; repeated {
+			continue // several rules can ask for the same monitor
+		}
+		next[u.name] = u.next
+		if _, known := s.current[u.name]; !known && u.next != circuit.False {
+			u.latch = alwaysFalse
+			s.variables = append(s.variables, u.variable)
+		}
+	}
+	latches := map[[2]int]int{}
+	for i, v := range s.variables {
+		lit, updated := next[v.name]
+		if !updated {
+			lit = circuit.False
+		}
+		if v.latch != alwaysFalse {
+			s.Latches[v.latch].Next = lit
+		}
+		key := [2]int{v.latch, int(lit)}
+		if _, known := latches[key]; !known {
+			latches[key] = len(latches)
+		}
+		s.variables[i].latch = latches[key]
+	}
+	return len(latches) > len(s.Latches)
+}
+
+func (s *system) newVar(name string, namespace int) circuit.Lit {
+	return s.Circuit.Var(failure.Choose(name, namespace, 0))
+}
+
+func (s *system) input(kind inputKind, name string) circuit.Lit {
+	if _, known := s.inputIndex[name]; !known {
+		s.inputIndex[name] = len(s.inputs)
+		s.inputs = append(s.inputs, input{name, kind})
+	}
+	switch {
+	case s.fixed == nil:
+		return s.newVar(name, 1)
+	case s.fixed(kind):
+		return circuit.True
+	}
+	return circuit.False
+}
+
+// get returns a variable's value at the start of the round.
+func (s *system) get(name string) circuit.Lit {
+	if lit, known := s.current[name]; known {
+		return lit
+	}
+	return circuit.False
+}
+
+// set defines a variable's value in the next round.
+func (s *system) set(name string, next circuit.Lit) {
+	s.updates = append(s.updates, update{variable{name: name}, next})
+}
+
+// ever returns the condition that lit holds now or held earlier, and stores it under name.
+func (s *system) ever(name string, lit circuit.Lit) circuit.Lit {
+	lit = s.Circuit.Or(s.get(name), lit)
+	s.set(name, lit)
+	return lit
+}
+
+// round builds the gates of one round.
+func (s *system) round(ctx context.Context) error {
+	run, err := s.step(ctx, s.environment(), false)
+	if err != nil {
+		return err
+	}
+	s.offerChoices(run)
+	twin := run
+	if s.needsTwin() {
+		if twin, err = s.step(ctx, s.failureFree(), true); err != nil {
+			return err
+		}
+	}
+	s.guardComparisons(run, twin)
+	var escapes []circuit.Lit
+	for _, e := range s.escapes {
+		escapes = append(escapes, e.lit)
+	}
+	s.escaped = s.Circuit.Or(escapes...)
+	s.judge(run, twin)
+	return nil
+}
+
+// step evaluates the program's rules for the execution or for its failure-free twin.
+func (s *system) step(ctx context.Context, env *eval.Environment, twin bool) (*eval.Round, error) {
+	var state []eval.Conditional
+	for _, v := range s.variables {
+		if v.tuple != nil && v.twin == twin {
+			f := *v.tuple
+			f.Lit = s.get(v.name)
+			state = append(state, f)
+		}
+	}
+	round, err := s.transition.Step(ctx, s.Circuit, env, state)
+	if err != nil {
+		return nil, err
+	}
+	for _, f := range s.confine(round.Next) {
+		name := datalog.FormatTuple(s.program.Relations[f.Relation].Name, f.Args)
+		if f.At > 0 {
+			name += fmt.Sprint("@", f.At)
+		} else if f.Wait > 0 {
+			name += fmt.Sprint("@+", f.Wait)
+		}
+		if twin {
+			name = "failure-free " + name
+		}
+		s.updates = append(s.updates, update{variable{name: name, tuple: &f, twin: twin}, f.Lit})
+	}
+	return round, nil
+}
+
+func calmName(rounds int) string { return fmt.Sprintf("[time >= EFF+%d]", rounds) }
+
+// extend adds latches that count up to the given number of rounds after EFF.
+func (s *system) extend(rounds int) {
+	for k := len(s.calm); k <= rounds; k++ {
+		latch := ic3.Latch{Name: calmName(k), Lit: s.newVar(calmName(k), 0), Next: s.calm[k-1]}
+		s.Latches, s.calm = append(s.Latches, latch), append(s.calm, latch.Lit)
+	}
+}
+
+// bad returns the condition that a proof with the given recovery time must exclude.
+func (s *system) bad(recovery int) circuit.Lit {
+	return s.Circuit.Or(s.escaped, s.unsafe, s.Circuit.And(s.calm[recovery], s.violation))
+}

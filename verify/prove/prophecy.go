@@ -1,0 +1,75 @@
+package prove
+
+import (
+	"fmt"
+
+	"molly/circuit"
+	"molly/datalog"
+	"molly/eval"
+)
+
+// observe returns the tuples of crash or outage. They hold at all times, even before the fault.
+//
+// At EOT they are the faults so far, which past returns for one node. If the relation matters
+// earlier, the tuples are guessed at time 1, and the execution can end only while the guess
+// equals the faults so far.
+func (s *system) observe(relation datalog.RelID, nodes []nodeState, past func(nodeState) []eval.Conditional) (list []eval.Conditional) {
+	if relation == datalog.NoRelation {
+		return nil
+	}
+	c, relationName := s.Circuit, s.program.Relations[relation].Name
+	limit := s.Spec.Crashes
+	if relation == s.program.Outage {
+		limit = s.Spec.Restarts
+	}
+	guesses := s.openBudget("guesses", limit) // not closed, because it is spent within time 1
+	for i, n := range nodes {
+		if !s.Spec.Crashable.Has(s.Nodes[i]) {
+			continue
+		}
+		once := s.openBudget("guesses", 1)
+		for _, f := range past(n) {
+			args := append([]datalog.Value{{}, datalog.String(s.Nodes[i])}, f.Args...)
+			if s.early[relation] {
+				name := "guess " + datalog.FormatTuple(relationName, args)
+				guess := s.ever("["+name+"]", s.spend(c.And(s.at(1), s.input(nodeInput, name)), guesses, once))
+				s.canEnd = c.And(s.canEnd, c.Or(guess, f.Lit.Not()), c.Or(guess.Not(), f.Lit))
+				f.Lit = guess
+			}
+			for _, observer := range s.Nodes {
+				tuple := append([]datalog.Value{datalog.String(observer)}, args[1:]...)
+				list = append(list, eval.Conditional{Relation: relation, Args: tuple, Lit: f.Lit})
+			}
+		}
+	}
+	return eval.Unite(c, list)
+}
+
+// timestamps records when an event occurs. The last time stands for all later ones.
+func (s *system) timestamps(n nodeState, verb string, occurs circuit.Lit, last int) (list []eval.Conditional) {
+	for time := 1; time <= last; time++ {
+		now, name := s.at(time), fmt.Sprint(verb, " at ", time)
+		if time == last {
+			now, name = s.reached(time), name+" or later"
+		}
+		lit := s.ever(n.variable(name), s.Circuit.And(occurs, now))
+		list = append(list, eval.Conditional{Args: []datalog.Value{datalog.Int(int64(time))}, Lit: lit})
+	}
+	return list
+}
+
+func (s *system) crashTuples(n nodeState) []eval.Conditional {
+	return s.timestamps(n, "crashed", n.crashes, s.lastTime(s.program.Crash, 2))
+}
+
+func (s *system) outageTuples(n nodeState) (list []eval.Conditional) {
+	begins := s.Circuit.And(n.down, s.get(n.variable("was down")).Not())
+	ends := s.timestamps(n, "restarted", n.restarts, s.lastTime(s.program.Outage, 3))
+	for _, from := range s.timestamps(n, "went down", begins, s.lastTime(s.program.Outage, 2)) {
+		for _, until := range ends {
+			times := []datalog.Value{from.Args[0], until.Args[0]}
+			list = append(list, eval.Conditional{Args: times, Lit: s.Circuit.And(from.Lit, until.Lit)})
+		}
+	}
+	return list
+}

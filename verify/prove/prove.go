@@ -1,0 +1,165 @@
+// Package prove decides a program's invariant for every EOT and EFF.
+//
+// One round of the program becomes a sequential circuit (model.go) whose inputs are the faults
+// (environment.go) and whose state is finite (domain.go). Random runs estimate the recovery time,
+// and IC3 proves it or finds a slower execution (search.go). A concrete run confirms every
+// witness, and a new solver checks every inductive invariant.
+package prove
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"molly/datalog"
+	"molly/eval"
+	"molly/failure"
+	"molly/verify"
+)
+
+// DefaultMaxValues is the default of Options.MaxValues.
+const DefaultMaxValues = 16
+
+// Options describe the verification problem. Nodes must be set.
+type Options struct {
+	Spec     failure.Spec // EOT and EFF are ignored
+	Nodes    []string
+	Outcomes verify.Outcomes
+	// Settle allows crashes only until EFF instead of until EOT.
+	Settle bool
+	// Caps restricts the proof to executions that store or send no larger counter value in the
+	// named relations. A cap hides failures of progress, so the recovery time must then be 0.
+	Caps Caps
+	// MaxValues is the number of values after which a counter is taken to be unbounded.
+	MaxValues int
+	MaxFacts  int // per round, as in eval.Options
+	// Progress, if set, is called often, from the calling goroutine.
+	Progress func(Progress)
+
+	skipSimulation bool // lets tests leave everything to IC3
+}
+
+// Progress describes the current work.
+type Progress struct {
+	Phase                  string
+	Latches, Depth, Lemmas int
+}
+
+func (o *Options) report(p Progress) {
+	if o.Progress != nil {
+		o.Progress(p)
+	}
+}
+
+// Verdict is the answer for all bounds.
+type Verdict string
+
+// The verdicts.
+const (
+	Proved         Verdict = "proved"
+	Counterexample Verdict = "counterexample"
+	Unknown        Verdict = "unknown"
+)
+
+// Result is the outcome of Prove.
+type Result struct {
+	Verdict Verdict
+	Options Options
+	// Recovery is, if proved, the least K such that verify finds no violation whenever
+	// EOT − max(EFF, 1) ≥ K. If the verdict is unknown, it is a lower bound.
+	Recovery int
+	// Witness is the counterexample or, if proved with K > 0, a violation K−1 rounds after EFF.
+	Witness *Witness
+	// Properties and Invariant are set if the verdict is proved.
+	Properties []Property
+	Invariant  *Invariant
+
+	// Reason explains an unknown verdict. Growing and Cap are those of an [UnsupportedError].
+	Reason  string
+	Growing []string
+	Cap     string
+
+	Latches int // the size of the state
+}
+
+// Property is an invariant or a sometimes claim of a proved program.
+type Property struct {
+	datalog.Property
+	// Reached means that the invariant is not vacuous, or that the claim holds.
+	Reached bool
+	Witness *Witness // of a claim that holds
+}
+
+// Vacuous returns the names of the invariants that hold only trivially.
+func (r *Result) Vacuous() []string { return r.unreached(false) }
+
+// Unreachable returns the names of the sometimes claims that no execution satisfies.
+func (r *Result) Unreachable() []string { return r.unreached(true) }
+
+func (r *Result) unreached(claims bool) (names []string) {
+	for _, q := range r.Properties {
+		if !q.Reached && (q.Kind == datalog.SometimesProperty) == claims {
+			names = append(names, q.Name)
+		}
+	}
+	return names
+}
+
+// Prove decides the program's invariant for every EOT and EFF. A program without an exact finite
+// model has the verdict Unknown and no error.
+//
+// The result is never nil. With an error its verdict is Unknown: the error is the context's, a
+// *verify.InternalError, a problem with the options, or a *verify.ProgramError for the overflow
+// that Witness reaches.
+func Prove(ctx context.Context, p *datalog.Program, o Options) (*Result, error) {
+	r := &Result{Verdict: Unknown, Options: o}
+	m, err := newModel(p, o)
+	if err == nil {
+		err = (&search{model: m, result: r}).run(ctx)
+	}
+	if err == nil {
+		return r, nil
+	}
+	r.Reason = err.Error()
+	if u, ok := errors.AsType[*UnsupportedError](err); ok {
+		r.Growing, r.Cap = u.Growing, u.Cap
+		return r, nil
+	}
+	if limit, ok := errors.AsType[*eval.LimitError](err); ok {
+		r.Reason = fmt.Sprintf("one round has more than %d %s%s", limit.Limit, limit.What, eval.NameLargest(limit.Largest))
+		return r, nil
+	}
+	return r, err
+}
+
+// AIGER returns the transition system in the binary AIGER format. Its output is unreachable
+// exactly if the program is correct with the given recovery time. The error is an
+// *UnsupportedError if there is no such system.
+func AIGER(ctx context.Context, p *datalog.Program, o Options, recovery int) ([]byte, error) {
+	if err := o.checkRecovery(recovery); err != nil {
+		return nil, err
+	}
+	m, err := newModel(p, o)
+	if err != nil {
+		return nil, err
+	}
+	s, err := m.closed(ctx)
+	if err != nil {
+		return nil, err
+	}
+	s.extend(recovery)
+	return s.AIGER(s.bad(recovery), fmt.Sprintf("molly: recovery time %d; frame 0 is time 1", recovery)), nil
+}
+
+// maxRecovery limits the latches that count the rounds after EFF.
+const maxRecovery = 4 * maxTime
+
+func (o Options) checkRecovery(recovery int) error {
+	if recovery < 0 || recovery > maxRecovery {
+		return fmt.Errorf("the recovery time is %d: it must be between 0 and %d", recovery, maxRecovery)
+	}
+	if recovery > 0 && len(o.Caps) > 0 {
+		return errors.New("the recovery time must be 0 under a cap, because a cap hides failures of progress")
+	}
+	return nil
+}

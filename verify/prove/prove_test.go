@@ -1,0 +1,223 @@
+package prove
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"molly/dedalus"
+	"molly/internal/dev/volume"
+	"molly/protocols"
+	"molly/verify"
+)
+
+func must(t testing.TB, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func parse(t testing.TB, source string) *dedalus.Program {
+	t.Helper()
+	p, problems := dedalus.Loader{}.ParseString("test.ded", source)
+	if p == nil {
+		t.Fatalf("%v\n%s", problems, source)
+	}
+	return p
+}
+
+// problem reads a library name or a source text, and settings as in a directive.
+func problem(t testing.TB, program, settings string) (*dedalus.Program, Options) {
+	t.Helper()
+	var p *dedalus.Program
+	if strings.Contains(program, ";") {
+		p = parse(t, program)
+	} else {
+		p, _ = dedalus.Loader{Library: protocols.Library()}.Load(program)
+	}
+	var o Options
+	given := dedalus.Settings{EOT: new(1), EFF: new(0)}
+	for _, word := range strings.Fields(settings) {
+		switch key, value, _ := strings.Cut(word, "="); key {
+		case "cap":
+			must(t, o.Caps.Set(value))
+		case "settle":
+			o.Settle = true
+		default:
+			must(t, given.Set(key, value))
+		}
+	}
+	s, err := p.Setting(given)
+	must(t, err)
+	o.Spec, o.Nodes = s.Spec, s.Nodes
+	return p, o
+}
+
+func summary(r *Result, err error) string {
+	_, overflows := errors.AsType[*verify.ProgramError](err)
+	switch {
+	case overflows:
+		return "overflow"
+	case err != nil:
+		return err.Error()
+	case r.Verdict == Unknown && r.Growing != nil:
+		return "grows: " + r.Growing[0]
+	case r.Verdict == Unknown:
+		return "unknown"
+	case r.Verdict == Counterexample && r.Witness.Loop.To > 0:
+		return "no K"
+	case r.Verdict == Counterexample:
+		return "never"
+	}
+	return strings.Join(slices.Concat([]string{fmt.Sprint("K=", r.Recovery)}, r.Vacuous(), r.Unreachable()), " unreached ")
+}
+
+// library lists the verdicts without options. ABC confirms them in BenchmarkLibrary.
+var library = []struct {
+	name, want string
+	slow       bool
+}{
+	{"agreement/bully", "K=1", false},
+	{"agreement/paxos-forgets", "no K", true},
+	{"agreement/paxos-progress", "K=4", true},
+	{"agreement/paxos-stable", "K=0", true},
+	{"agreement/paxos", "K=0", false},
+	{"agreement/raft-election", "grows: current", true},
+	{"agreement/raft-forgets", "no K", true},
+	{"agreement/raft-progress", "grows: current", true},
+	{"agreement/raft-stable", "grows: current", true},
+	{"commit/2pc-ctp", "no K", false},
+	{"commit/2pc-log", "K=4", false},
+	{"commit/2pc-timeout", "no K", false},
+	{"commit/2pc", "no K", false},
+	{"commit/3pc-patient", "K=6", true},
+	{"commit/3pc", "no K", false},
+	{"delivery/ack", "K=1", false},
+	{"delivery/alternating-bit", "K=7", false},
+	{"delivery/classic", "no K", false},
+	{"delivery/counter-once", "K=1", false},
+	{"delivery/counter", "K=0", false},
+	{"delivery/naive-gossip", "K=2", false},
+	{"delivery/redun", "K=1", false},
+	{"delivery/retry", "no K", false},
+	{"delivery/simple", "no K", false},
+	{"replication/abd-atomic", "K=0", true},
+	{"replication/abd", "never", true},
+	{"replication/append-indexed", "K=0", false},
+	{"replication/append", "K=0", false},
+	{"replication/chain-outage", "K=8", true},
+	{"replication/chain", "no K", false},
+	{"replication/flux", "K=0", false},
+	{"replication/kafka-0.8", "no K", true},
+	{"replication/kafka-fixed", "K=0", true},
+	{"replication/lease-fenced", "grows: now", false},
+	{"replication/lease", "grows: now", false},
+	{"replication/primary-backup", "K=4", false},
+}
+
+func TestLibrary(t *testing.T) {
+	for _, test := range library {
+		if test.slow && volume.Reduced() {
+			continue
+		}
+		p, o := problem(t, test.name, "")
+		r, err := Prove(t.Context(), p.Datalog(), o)
+		if got := summary(r, err); got != test.want {
+			t.Errorf("%s: got %s, want %s", test.name, got, test.want)
+		} else if r.Verdict == Proved {
+			must(t, r.Certificate(p).Check(t.Context(), p))
+		}
+	}
+}
+
+const (
+	beats    = `peer("a", "b")@1..; up("b")@1..; beat(M)@async :- peer(N, M);`
+	ticks    = `t("a", 0)@1; t(N, T + 1)@next :- t(N, T);`
+	choice   = `o("a", 1)@1..; o("a", 2)@1..; g(N, choose<X>) :- o(N, X);`
+	history  = `up("a")@1; h(N)@next :- boot(N); h(N)@next :- h(N); never(N) :- h(N), boot(N);`
+	repeated = `may go("a")@1..9 up to 3 times; n("a", 0)@1; n(N, X + 1)@next :- n(N, X), go(N); n(N, X)@next :- n(N, X), notin go(N);`
+	// epochs counts the rounds without a heartbeat.
+	epochs = beats + `e("b", 0)@1; e(N, E + 1)@next :- e(N, E), notin beat(N); e(N, E)@next :- e(N, E), beat(N);`
+	// password changes n only if 24 heartbeats arrive in one pattern, which random runs miss.
+	password = beats + `s("b", 1)@1; want(N) :- s(N, I), I % 3 == 0; n("b", 1)@1; n(N, X)@next :- n(N, X);
+		s(N, J)@next :- s(N, I), I < 24, succ(N, I, J), want(N), beat(N);
+		s(N, J)@next :- s(N, I), I < 24, succ(N, I, J), notin want(N), notin beat(N);
+		succ("b", 1, 2)@1..; succ(N, J, J + 1) :- succ(N, _, J), J < 24; n(N, X * 2)@next :- n(N, X), s(N, 24);`
+)
+
+func TestVerdicts(t *testing.T) {
+	for _, test := range []struct{ name, program, settings, want string }{
+		{"delay", "delivery/ack", "delay=2 twice=yes", "K=3"},
+		{"reliable network", "replication/chain", "loss=no", "K=6"},
+		{"settle", "replication/chain", "loss=no settle", "K=5"},
+		{"late bug", ticks + `never(N) :- t(N, 40);`, "", "never"},
+		{"configured timeout", ticks + `limit("a", 30)@1..; pre(N) :- t(N, _); post(N) :- t(N, T), limit(N, L), T >= L;`, "", "K=30"},
+		{"periodic violation", `t("a", 0)@1; t(N, (T + 1) % 5)@next :- t(N, T); pre(N) :- t(N, _); post(N) :- t(N, T), T != 3;`, "", "no K"},
+		{"racing timers", ticks + `u("a", -90)@1; u(N, U + 2)@next :- u(N, U); never(N) :- t(N, T), u(N, U), U > T + 0;`, "", "grows: t"},
+		{"compared timers", ticks + `u("a", -6)@1; u(N, U + 2)@next :- u(N, U); never(N) :- t(N, T), u(N, U), U > T;`, "", "never"},
+		{"timer near overflow", `t("a", 9223372036854775800)@1; t(N, T + 1)@next :- t(N, T); never(N) :- t(N, 0);`, "", "grows: t"},
+		{"overflow", `t("a", 1)@1; t(N, T * 1000)@next :- t(N, T); never(N) :- t(N, 0);`, "", "overflow"},
+		{"rare value", password + `never(N) :- n(N, 2);`, "", "never"},
+		{"rare harmless value", password + `never(N) :- n(N, 4);`, "", "K=0"},
+		{"growth", epochs + `never(N) :- e(N, E), E % 100 == 99;`, "", "grows: e"},
+		{"below the cap", epochs + `never(N) :- e(N, 4);`, "cap=e=3", "K=0"},
+		{"at the cap", epochs + `never(N) :- e(N, 4);`, "cap=e=4", "never"},
+		{"cap hides progress", epochs + `pre(N) :- up(N); post(N) :- beat(N), e(N, E), E < 5;`, "cap=e=3", "unknown"},
+		{"wrong cap", epochs + `never(N) :- e(N, 4);`, "cap=up=3", "cannot cap up: it does not store a counter (relations that do: e)"},
+		{"future crash", beats + `never(N) :- crash(N, "a", _), beat(N), now(N, 3);`, "crashes=1", "never"},
+		{"early crash only", beats + `never(N) :- crash(N, "a", _), beat(N), now(N, 3);`, "crashes=1 crash-until=2", "K=0"},
+		{"foreseen crash", beats + `was(N)@next :- up(N), notin crash(N, N, _); never(N) :- was(N), crash(N, N, _);`, "crashes=1", "K=0"},
+		{"crash at an absolute time", beats + `never(N) :- now(N, 2), crash(N, _, _)@3;`, "crashes=1", "K=0"},
+		{"crash at EOT", beats + `pre(N) :- up(N), crash(N, "a", _); post(N) :- up(N), notin beat(N);`, "crashes=1", "no K"},
+		{"fault limit", epochs + `never(N) :- e(N, 4);`, "faults=2", "K=0"},
+		{"fault limit reached", epochs + `never(N) :- e(N, 4);`, "faults=3", "never"},
+		{"delayed aggregate", beats + `n(M, count<N>)@async :- peer(N, M); never(N) :- n(N, 2);`, "delay=1", "unknown"},
+		{"distant fact", `p("a")@5000; never(N) :- p(N);`, "", "unknown"},
+		{"precondition only at first", `p("a")@1; q("b")@1; pre(N) :- p(N); post(N) :- q(N);`, "", "K=1 unreached post"},
+		{"volatile history", history, "crashes=1 restarts=1", "K=0"},
+		{"ghost history", "ghost h;" + history, "crashes=1 restarts=1", "never"},
+		{"late choice", ticks + choice + `never(N) :- g(N, 2), t(N, 30);`, "", "never"},
+		{"one choice per round", choice + `never(N) :- g(N, 1), g(N, 2);`, "", "K=0"},
+		{"unfair choice", choice + `pre(N) :- o(N, _); post(N) :- g(N, 1);`, "", "no K"},
+		{"choice per epoch", epochs + `g(N, E, choose<M>) :- e(N, E), member(N, M); never(N) :- g(N, 3, "b");`, "cap=e=3", "never"},
+		{"repeated input", repeated + `never(N) :- n(N, 3);`, "", "never"},
+		{"repetition limit", repeated + `never(N) :- n(N, 4);`, "", "K=0"},
+		{"claims", ticks + `never(N) :- t(N, -1); sometimes("late") :- t(_, 30); sometimes("two") :- t(N, 1), t(N, 2);`, "", "K=0 unreached two"},
+		{"one vacuous invariant", repeated + `never("live") :- n(N, 1), n(N, 2); never("idle") :- n(N, 4), go(N);`, "", "K=0 unreached idle"},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			p, o := problem(t, test.program, test.settings)
+			if got := summary(Prove(t.Context(), p.Datalog(), o)); got != test.want {
+				t.Errorf("got %s, want %s", got, test.want)
+			}
+		})
+	}
+}
+
+// Cancellation at any point yields unknown or the correct verdict.
+func TestCancel(t *testing.T) {
+	p, o := problem(t, "delivery/ack", "")
+	for after := 1; ; after++ {
+		ctx, cancel := context.WithCancel(t.Context())
+		events := 0
+		o.Progress = func(Progress) {
+			if events++; events == after {
+				cancel()
+			}
+		}
+		r, err := Prove(ctx, p.Datalog(), o)
+		if cancel(); events < after {
+			if after < 5 || summary(r, err) != "K=1" {
+				t.Errorf("%s after %d events", summary(r, err), events)
+			}
+			return
+		}
+		if r.Verdict != Unknown || !errors.Is(err, context.Canceled) {
+			t.Fatalf("cancelled at event %d: %s, %v", after, r.Verdict, err)
+		}
+	}
+}

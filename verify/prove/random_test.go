@@ -1,0 +1,202 @@
+package prove
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	"molly/circuit"
+	"molly/datalog"
+	"molly/datalog/naive"
+	"molly/dedalus"
+	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
+	"molly/verify"
+)
+
+// randomProblem returns a program and a failure model. A third are left to IC3 alone.
+func randomProblem(t *testing.T, seed int) (string, *dedalus.Program, Options) {
+	r := rand.New(rand.NewPCG(27, uint64(seed)))
+	source := randprog.Program(r, randprog.Options{Wide: seed%4 > 0})
+	if seed%5 == 0 {
+		source = timerProgram(r)
+	} else if seed%5 == 1 {
+		source = electionProgram(r)
+	}
+	p := parse(t, source)
+	o := Options{Nodes: p.Datalog().Places(), Settle: r.IntN(4) == 0, skipSimulation: seed%3 == 0, MaxValues: 6}
+	if o.Spec = randprog.WideSpec(r, p.Datalog(), o.Nodes, 1<<40); seed%4 == 0 {
+		o.Spec = randprog.Spec(r, len(o.Nodes), 1<<40)
+	}
+	if r.IntN(8) == 0 {
+		o.Outcomes = verify.FailureFree
+	}
+	return source, p, o
+}
+
+// timerProgram uses unbounded integers, which package randprog avoids, in ways that saturation
+// does and does not preserve.
+func timerProgram(r *rand.Rand) string {
+	pick := func(options ...string) string { return options[r.IntN(len(options))] }
+	number := func() string { return fmt.Sprint(1 + r.IntN(6)) }
+	op := func() string { return pick(" < ", " <= ", " == ", " != ", " > ", " >= ") }
+	use := func() string {
+		return pick("t(N, "+number()+")", "t(N, T), T"+op()+number(), "peer(N, _), notin t(N, "+number()+")",
+			"t(N, T), limit(N, L), T"+op()+"L", "t(N, T), limit(N, T)", "limit(N, L), notin t(N, L)",
+			"t(N, T), notin limit(N, T)", "u(N, T), "+number()+op()+"T", "u(N, "+number()+")", "u(N, _)",
+			"t(N, T), u(N, U), T"+op()+"U", "t(N, T), t(N, U)@3, T"+op()+"U", "t(N, T), crash(N, _, U), U < 3, T"+op()+"U",
+			pick("t(N, T), T % 3 == 0", "t(N, T), U == T + 1, U > 4", "limit(N, L), t(N, L + 2)", "t(N, T), notin u(N, T)"))
+	}
+	tick := `t("a", 0)@1; t("b", 1)@2; t(N, T + ` + pick("1", "1", "2") + `)@next :- t(N, T)`
+	return `peer("a", "b")@1..; peer("b", "a")@1..; limit("a", ` + number() + `)@1..; limit("b", 3)@1..;
+		beat(M)@async :- peer(N, M); may poke("a")@2..4;
+		` + pick(tick+";", tick+", T < 7;", tick+", notin beat(N); t(N, 0)@next :- beat(N);",
+		tick+"; t(N, 0) :- poke(N);", tick+"; stable t;", "t(N, T) :- now(N, T);") + `
+		` + pick("u(M, T)@async :- t(N, T), peer(N, M);", "u(N, T) :- t(N, T), poke(N); u(N, T)@next :- u(N, T);",
+		"u(N, "+pick("min", "max", "count", "sum")+"<T>) :- t(N, T);", "u(N, T + 2) :- t(N, T);",
+		"u(N, T - 2) :- t(N, T);", "u(N, T) :- outage(N, _, "+pick("T, _", "_, T")+");") + `
+		x(N) :- ` + use() + "; " + pick("", "x(N)@next :- x(N);") + `
+		y(N) :- ` + use() + "; " + pick("", "y(N)@next :- y(N);") + `
+		` + pick("never(N) :- x(N), y(N);", "pre(N) :- x(N); post(N) :- y(N);", "pre(N) :- x(N); post(N) :- y(N);",
+		"pre(N, T) :- u(N, T), x(N); post(N, T) :- t(N, T);")
+}
+
+// electionProgram combines choices, ghost and keyed relations, repeated inputs, named invariants
+// and claims.
+func electionProgram(r *rand.Rand) string {
+	pick := func(options ...string) string { return options[r.IntN(len(options))] }
+	return strings.Join([]string{
+		`voter("a", "b")@1..; voter("b", "b")@1..; may stand("a", 1)@1..4` + pick(";", " up to 2 times;"),
+		pick(`stand("b", 1)@2;`, `stand("b", 2)@3..;`, `may stand("b", 2)@2..4 up to 2 times;`),
+		"ask(M, N, T)@async :- stand(N, T), voter(N, M);",
+		pick("grant(N, T, choose<C>)", "grant(N, choose<T>, C)", "grant(N, T, choose<C>)@next") +
+			" :- ask(N, C, T)" + pick(";", ", notin voted(N, T, _);", ", notin voted(N, _, _);"),
+		pick("", "stable ") + pick("persistent voted;", "persistent voted(N, T, C) key(N);"),
+		"voted(N, T, C)@next :- grant(N, T, C);",
+		pick("won(C, T)", "won(C, choose<T>)") + "@async :- " + pick("grant", "voted") + "(_N, T, C);",
+		pick("", "ghost past;", "ghost past;") + " past(N, T)@next :- won(N, T); past(N, T)@next :- past(N, T);",
+		pick("", `never("two") :- past(N, T), past(M, T), N != M;`, `never("older") :- won(N, T), past(M, U), (T, N) < (U, M);`),
+		`never("other") :- ` + pick(`won("a", 2), past(_, _);`, "grant(N, T, C), grant(N, T, D), C != D;", `past("b", 2), stand("b", 1);`),
+		pick("", `pre("told", C) :- voted(N, _, C), notin crash(N, N, _); post("told", C) :- past(C, _);`),
+		`sometimes("claim") :- ` + pick(`past("a", _), past("b", _);`, `won("b", 1), ask(_, "a", _);`, `won("a", _), crash(_, "b", _);`),
+	}, "\n")
+}
+
+// TestRandomPrograms compares decided programs with verify at K and K−1 rounds after EFF.
+func TestRandomPrograms(t *testing.T) {
+	counts := map[string]int{}
+	want, seed := volume.Of(30, 5000), 0
+	for ; counts["proved"] < want && seed < 4*want && !t.Failed(); seed++ {
+		source, p, o := randomProblem(t, seed)
+		outcome, err := agreeWithVerify(t.Context(), p, o, counts)
+		if counts[outcome]++; err != nil {
+			t.Errorf("seed %d, %+v: %v\n%s", seed, o, err, source)
+		}
+	}
+	t.Log(seed, "programs:", counts)
+	if counts["proved"] < want || counts["K > 0"] < want/10 || counts["counterexample"] < want/4 {
+		t.Error("too few programs were decided")
+	}
+}
+
+func agreeWithVerify(ctx context.Context, p *dedalus.Program, o Options, counts map[string]int) (string, error) {
+	r, err := Prove(ctx, p.Datalog(), o)
+	_, overflows := errors.AsType[*verify.ProgramError](err)
+	if err != nil && !overflows {
+		return "error", err
+	}
+	// expect accepts an overflow instead of a counterexample, because either ends the search.
+	expect := func(eot, eff int, want verify.Kind) error {
+		v, err := verify.Verify(ctx, p.Datalog(), verify.Options{Spec: o.Bounded(eot, eff), Nodes: o.Nodes, Outcomes: o.Outcomes, Properties: r.Verdict == Proved})
+		switch _, overflow := errors.AsType[*verify.ProgramError](err); {
+		case overflow && r.Verdict != Proved:
+			return nil
+		case err != nil:
+			return err
+		case v.Kind != want || overflows:
+			return fmt.Errorf("prove: %s, K = %d; verify: %s under %v", r.Verdict, r.Recovery, v.Kind, v.Spec)
+		}
+		for i, q := range v.Properties {
+			reached := q.Status == verify.StatusHolds || q.Status == verify.StatusReached
+			if want == verify.Certified && reached && !r.Properties[i].Reached {
+				return fmt.Errorf("prove does not reach %q, but verify does under %v", q.Name, v.Spec)
+			}
+		}
+		return nil
+	}
+	var problems []error
+	if w := r.Witness; w != nil {
+		problems = append(problems, expect(w.Spec.EOT, w.Spec.EFF, verify.Counterexample))
+		if w.Loop.To > 0 {
+			problems = append(problems, expect(w.Spec.EOT+3*(w.Loop.To-w.Loop.From), w.Spec.EFF, verify.Counterexample))
+		}
+	}
+	if overflows {
+		return "overflow", errors.Join(problems...)
+	}
+	if r.Verdict == Proved {
+		if r.Recovery > 0 {
+			if counts["K > 0"]++; r.Witness.Spec.EOT-r.Witness.Spec.EFF != r.Recovery-1 {
+				problems = append(problems, fmt.Errorf("K = %d, but the witness has %v", r.Recovery, r.Witness.Spec))
+			}
+		}
+		for _, b := range [][2]int{{1, 0}, {2, 2}, {3, 3}, {6, 6}, {9, 4}} {
+			problems = append(problems, expect(b[0]+r.Recovery, b[1], verify.Certified))
+		}
+		problems = append(problems, r.Certificate(p).Check(ctx, p))
+	}
+	return string(r.Verdict), errors.Join(problems...)
+}
+
+// TestRunsMatchReference compares long random runs of the circuit with the reference evaluator.
+// Unlike a comparison of verdicts, it notices a violation that is missing among many others.
+func TestRunsMatchReference(t *testing.T) {
+	compared := 0
+	for seed := range volume.Of(40, 2000) {
+		source, p, o := randomProblem(t, seed)
+		o.skipSimulation, o.Outcomes = false, verify.AllRuns
+		var s *system
+		m, err := newModel(p.Datalog(), o)
+		if err == nil {
+			s, err = m.closed(t.Context())
+		}
+		if err != nil {
+			continue
+		}
+		s.simulate(t.Context(), 3, nil, func(b *batch) bool {
+			lanes := b.Lanes(s.canEnd) &^ (1<<b.random.IntN(64) - 1)
+			if lanes == 0 || len(b.inputs) > 20 || b.random.IntN(3) > 0 {
+				return true
+			}
+			x := s.replay(b.trace(lanes), circuit.True, false)
+			w, err := s.confirm(t.Context(), x, func(*verify.Judged) bool { return true })
+			if w == nil {
+				t.Fatalf("seed %d: %v\n%s", seed, err, source)
+			}
+			bad := (b.Lanes(s.unsafe)|b.Lanes(s.violation))&lanes&-lanes != 0
+			if compared++; bad != referenceFails(t, p.Datalog(), o.Nodes, w) {
+				t.Fatalf("seed %d, %v under %v: the circuit has bad = %v\n%s", seed, w.Scenario, w.Spec, bad, source)
+			}
+			return true
+		})
+	}
+	if t.Log(compared, "runs"); compared < 100 {
+		t.Error("too few runs were compared")
+	}
+}
+
+func referenceFails(t *testing.T, p *datalog.Program, nodes []string, w *Witness) bool {
+	p, err := p.WithChoices(nodes, w.Spec)
+	must(t, err)
+	run, err := naive.Run(p, nodes, w.Spec, w.Scenario)
+	must(t, err)
+	free := run
+	if p.JudgesPersistence() {
+		free, err = naive.Run(p, nodes, w.Spec, nil)
+		must(t, err)
+	}
+	return len(run.Overflows) > 0 || run.Breaks(p, free)
+}

@@ -1,0 +1,173 @@
+package prove
+
+import (
+	"context"
+	"math/bits"
+	"math/rand/v2"
+
+	"molly/internal/ic3"
+)
+
+// batch is 64 random executions with the same EFF, unless an outage postpones it.
+type batch struct {
+	*ic3.Simulator
+	inputs [][]uint64 // by round
+	alive  uint64     // lanes that have neither escaped nor exceeded a cap in an earlier round
+	eff    [64]int
+	random *rand.Rand
+}
+
+// trace returns the inputs of the first of some lanes.
+func (b *batch) trace(lanes uint64) ic3.Trace {
+	trace := make(ic3.Trace, len(b.inputs))
+	for time, words := range b.inputs {
+		for i, word := range words {
+			if word&lanes&-lanes != 0 {
+				trace[time] = append(trace[time], i)
+			}
+		}
+	}
+	return trace
+}
+
+// age returns the number of rounds since EFF in the first of some lanes.
+func (b *batch) age(lanes uint64) int { return len(b.inputs) - b.eff[bits.TrailingZeros64(lanes)] }
+
+// rare returns a word in which each bit is set with probability 2^-n.
+func (b *batch) rare(n int) uint64 {
+	word := ^uint64(0)
+	for range n {
+		word &= b.random.Uint64()
+	}
+	return word
+}
+
+// draw returns the inputs of the next round. The style selects the fault rates, and whether link
+// faults come in bursts, like partitions.
+func (b *batch) draw(inputs []input, style int, calm bool) []uint64 {
+	words := make([]uint64, len(inputs))
+	for i, in := range inputs {
+		switch in.kind {
+		case effInput:
+			if calm {
+				words[i] = ^uint64(0)
+			}
+		case linkInput:
+			if words[i] = b.rare(1 + style%3); style%2 == 1 && len(b.inputs) > 0 {
+				change := b.rare(2)
+				words[i] = words[i]&change | b.inputs[len(b.inputs)-1][i]&^change
+			}
+		case nodeInput:
+			words[i] = b.rare(3 + style%5)
+		case freeInput:
+			words[i] = b.rare(1+style%7/3) ^ 0xffff // frequent in a quarter of the lanes
+		}
+	}
+	return words
+}
+
+// horizon estimates how many rounds the protocol needs.
+func (s *system) horizon() int {
+	longest := s.lastNamed
+	for _, t := range s.timers {
+		longest = max(longest, int(t.bound))
+	}
+	for _, k := range s.counters {
+		longest = max(longest, 2*len(k.values))
+	}
+	return longest + 10 + 3*(s.Spec.Delay+s.Spec.CopyDelay())
+}
+
+// simulate runs batches of random executions and calls visit after each round, until it returns
+// false. The first batch begins with the prefix.
+func (s *system) simulate(ctx context.Context, batches int, prefix ic3.Trace, visit func(*batch) bool) {
+	if s.skipSimulation {
+		return
+	}
+	random, horizon := rand.New(rand.NewPCG(3, 3)), s.horizon()
+	const maxWork = 1 << 27 // gate evaluations
+	for style := range min(batches, 2+maxWork/(2*horizon*s.Circuit.Len())) {
+		b := &batch{Simulator: s.Simulate(), alive: ^uint64(0), random: random}
+		eff := 1 + random.IntN(horizon)
+		if style%8 == 0 {
+			eff = len(prefix) + 2*horizon
+		} else if style == 1 {
+			eff = 1
+		}
+		for time := 1; time <= eff+horizon && b.alive != 0 && ctx.Err() == nil; time++ {
+			words := b.draw(s.inputs, style, time >= eff)
+			if time <= len(prefix) {
+				clear(words)
+				for _, i := range prefix[time-1] {
+					words[i] = ^uint64(0)
+				}
+			}
+			b.inputs = append(b.inputs, words)
+			b.Evaluate(words)
+			for lanes := b.Lanes(s.calm[0]) &^ b.Lanes(s.calm[1]); lanes != 0; lanes &= lanes - 1 {
+				b.eff[bits.TrailingZeros64(lanes)] = time
+			}
+			if !visit(b) {
+				return
+			}
+			b.alive &= b.Advance() &^ b.Lanes(s.escaped)
+		}
+		prefix = nil
+	}
+}
+
+// survey is what random executions show about a system.
+type survey struct {
+	escape    ic3.Trace
+	escapes   []escape
+	unsafe    ic3.Trace
+	slowest   ic3.Trace // has the latest violation after EFF
+	transient int       // rounds after EFF within which the executions that recover early do so
+}
+
+// survey simulates until an execution is unsafe or, if widening is possible, escapes.
+func (s *system) survey(ctx context.Context, prefix ic3.Trace, widening bool) (v survey) {
+	latest, horizon := -1, s.horizon()
+	var violated uint64
+	s.simulate(ctx, min(2+s.base/8, 32), prefix, func(b *batch) bool {
+		exact := b.alive &^ b.Lanes(s.escaped)
+		if widening && exact != b.alive {
+			v.escape, v.escapes = b.trace(b.alive&^exact), s.reachedEscapes(b.Simulator)
+			return false
+		}
+		if lanes := exact & b.Lanes(s.unsafe); lanes != 0 {
+			v.unsafe = b.trace(lanes)
+			return false
+		}
+		recovered := violated & b.Lanes(s.calm[1]) & exact &^ b.Lanes(s.violation)
+		for _, e := range s.events {
+			if e.fault.Kind.OfNode() {
+				recovered &^= b.Lanes(e.lit) // a crash can exempt a node at any time
+			}
+		}
+		if recovered != 0 && b.age(recovered) <= horizon {
+			v.transient = max(v.transient, b.age(recovered))
+		}
+		violated = exact & b.Lanes(s.violation)
+		for lanes := violated; lanes != 0; lanes &= lanes - 1 {
+			if b.age(lanes) > latest {
+				latest, v.slowest = b.age(lanes), b.trace(lanes)
+			}
+		}
+		return true
+	})
+	return v
+}
+
+// samples collects reachable states, for as long as new ones are frequent.
+func (s *system) samples(ctx context.Context) *ic3.Samples {
+	set, batches := ic3.NewSamples(&s.System), 0
+	s.simulate(ctx, 256, nil, func(b *batch) bool {
+		if len(b.inputs) == 1 {
+			batches++
+		}
+		set.Add(b.State)
+		return batches < 4+set.Len()/32 && set.Len() < 1<<16 && !b.Holds(s.escaped)
+	})
+	return set
+}

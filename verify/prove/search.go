@@ -1,0 +1,246 @@
+package prove
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"molly/circuit"
+	"molly/datalog"
+	"molly/eval"
+	"molly/internal/ic3"
+	"molly/verify"
+)
+
+// search raises a lower bound on the recovery time until IC3 proves it, or a violation recurs.
+type search struct {
+	*model
+	result    *Result
+	slowest   ic3.Trace // violates the invariant result.Recovery-1 rounds after EFF
+	transient int       // as in survey
+}
+
+// window is the number of recovery times that one prover can try.
+const window = 4
+
+func (h *search) run(ctx context.Context) error {
+	var escaping ic3.Trace
+	for {
+		s, err := h.build(ctx)
+		if err != nil {
+			return err
+		}
+		h.result.Latches = s.base
+		v := s.survey(ctx, escaping, true)
+		if v.escapes == nil {
+			if err = h.review(ctx, s, v); err == nil && !h.decided() {
+				v.escape, v.escapes, err = h.decide(ctx, s)
+			}
+			if err != nil || h.decided() {
+				return err
+			}
+		}
+		if growing := h.widenAfter(ctx, s, v.escapes); growing != nil {
+			// Executions are exact until they escape, so they may still contain a counterexample.
+			if err := h.review(ctx, s, s.survey(ctx, nil, false)); err != nil || h.decided() {
+				return err
+			}
+			return growing
+		}
+		escaping = v.escape
+	}
+}
+
+func (h *search) decided() bool { return h.result.Verdict != Unknown }
+
+// review reports a counterexample among the surveyed executions, or raises the lower bound.
+func (h *search) review(ctx context.Context, s *system, v survey) error {
+	h.transient = max(h.transient, v.transient)
+	if v.unsafe != nil {
+		return h.refute(ctx, s, s.shortest(ctx, v.unsafe, s.unsafe), Loop{})
+	}
+	if v.slowest == nil {
+		return nil
+	}
+	x := s.prolong(v.slowest)
+	if x.recurs() {
+		// At a small EOT, verify would minimize this to a run that merely has not finished yet.
+		x = s.lasso(ctx, x, max(h.transient, h.result.Recovery))
+		return h.refute(ctx, s, x, x.loop)
+	}
+	if x.recovery() > h.result.Recovery {
+		h.result.Recovery, h.slowest = x.recovery(), x.trace[:x.last]
+	}
+	if h.result.Recovery+window > maxRecovery {
+		return unsupported("the recovery time exceeds %d rounds, the most that prove supports", maxRecovery-window)
+	}
+	return nil
+}
+
+func (h *search) refute(ctx context.Context, s *system, x execution, loop Loop) (err error) {
+	if h.result.Witness, err = s.confirm(ctx, x, violates); err == nil {
+		h.result.Verdict, h.result.Recovery, h.result.Witness.Loop = Counterexample, 0, loop
+	}
+	return err
+}
+
+// decide runs IC3 until there is a verdict, an execution escapes, or the lower bound leaves the
+// window.
+func (h *search) decide(ctx context.Context, s *system) (ic3.Trace, []escape, error) {
+	c, r := s.Circuit, h.result
+	s.extend(r.Recovery + window - 1)
+	// The prover needs all gates beforehand.
+	safety := c.Or(s.escaped, s.unsafe)
+	for k := r.Recovery; k < len(s.calm); k++ {
+		s.bad(k)
+		for _, g := range s.goals {
+			s.covered(g, k)
+		}
+	}
+	prover, err := s.newProver(ctx, s.bad(r.Recovery))
+	for err == nil && r.Recovery < len(s.calm) && !h.decided() {
+		bad, phase := s.bad(r.Recovery), fmt.Sprint("proving recovery time ", r.Recovery)
+		progress := len(s.caps) > 0 && r.Recovery > 0
+		if progress {
+			bad, phase = safety, "proving safety"
+		}
+		var trace ic3.Trace
+		switch trace, err = s.reach(ctx, prover, bad, phase); {
+		case err != nil:
+		case trace != nil:
+			x := s.replay(trace, s.unsafe, false)
+			if x.last > 0 {
+				err = h.review(ctx, s, survey{unsafe: trace})
+			} else if x.escapes != nil {
+				return x.trace, x.escapes, nil
+			} else {
+				err = h.review(ctx, s, survey{slowest: trace})
+			}
+		case progress:
+			reason := "pre and post need time to recover, and a cap hides failures of progress"
+			if s.program.Never != datalog.NoRelation {
+				reason = "never is empty under the cap, but " + reason
+			}
+			err = cmp.Or(s.recheck(ctx, prover.Invariant(), bad), error(&UnsupportedError{Reason: reason}))
+		default:
+			err = h.conclude(ctx, s, prover)
+		}
+	}
+	return nil, nil, err
+}
+
+func (s *system) newProver(ctx context.Context, bad circuit.Lit) (*ic3.Prover, error) {
+	s.report(Progress{Phase: "deriving invariants from random runs", Latches: s.base})
+	prover := ic3.NewProver(&s.System, s.samples(ctx))
+	if s.skipSimulation {
+		return prover, nil
+	}
+	return prover, prover.Seed(ctx, bad)
+}
+
+func (s *system) reach(ctx context.Context, prover *ic3.Prover, target circuit.Lit, phase string) (ic3.Trace, error) {
+	prover.Progress = func(depth, lemmas int) { s.report(Progress{phase, s.base, depth, lemmas}) }
+	return prover.Reach(ctx, target)
+}
+
+func (s *system) recheck(ctx context.Context, invariant []ic3.Cube, bad circuit.Lit) error {
+	s.report(Progress{Phase: "checking the inductive invariant", Latches: s.base})
+	err := s.Check(ctx, invariant, bad)
+	if invalid, ok := errors.AsType[*ic3.InvalidError](err); ok {
+		return &verify.InternalError{Text: "IC3 returned a wrong invariant: " + invalid.Reason}
+	}
+	return err
+}
+
+// conclude checks a proof and its minimality, and decides vacuity and the sometimes claims.
+func (h *search) conclude(ctx context.Context, s *system, prover *ic3.Prover) error {
+	r, invariant := h.result, prover.Invariant()
+	if err := s.recheck(ctx, invariant, s.bad(r.Recovery)); err != nil {
+		return err
+	}
+	properties, err := s.reachGoals(ctx, prover, r.Recovery)
+	if err == nil && r.Recovery > 0 {
+		late := s.Circuit.And(s.calm[r.Recovery-1], s.violation)
+		r.Witness, err = s.confirm(ctx, s.shortest(ctx, h.slowest, late), violates)
+	}
+	if err == nil {
+		r.Verdict, r.Properties, r.Invariant = Proved, properties, s.export(invariant)
+	}
+	return err
+}
+
+// covered restricts the precondition of an invariant to the executions that the proof covers.
+func (s *system) covered(g goal, recovery int) circuit.Lit {
+	if g.Kind == datalog.PostProperty {
+		return s.Circuit.And(g.lit, s.calm[recovery])
+	}
+	return g.lit
+}
+
+func (s *system) reachGoals(ctx context.Context, prover *ic3.Prover, recovery int) (list []Property, err error) {
+	traces, open := make([]ic3.Trace, len(s.goals)), len(s.goals)
+	s.simulate(ctx, 2+s.base/8, nil, func(b *batch) bool {
+		for i, g := range s.goals {
+			if lanes := b.alive & b.Lanes(s.covered(g, recovery)); lanes != 0 && traces[i] == nil {
+				traces[i], open = b.trace(lanes), open-1
+			}
+		}
+		return open > 0
+	})
+	for i, g := range s.goals {
+		target := s.covered(g, recovery)
+		if traces[i] == nil {
+			traces[i], err = s.reach(ctx, prover, target, fmt.Sprintf("searching for a run that exercises %q", g.Name))
+		}
+		q := Property{Property: g.Property, Reached: traces[i] != nil}
+		switch {
+		case err != nil:
+		case !q.Reached:
+			err = s.recheck(ctx, prover.Invariant(), target)
+		case g.Kind == datalog.SometimesProperty:
+			q.Witness, err = s.confirm(ctx, s.shortest(ctx, traces[i], target), g.satisfiedBy)
+		}
+		if err != nil {
+			return nil, err
+		}
+		if last := len(list) - 1; last >= 0 && list[last].Name == q.Name && list[last].Kind == q.Kind {
+			list[last].Reached = list[last].Reached && q.Reached
+		} else {
+			list = append(list, q)
+		}
+	}
+	return list, nil
+}
+
+func (g goal) satisfiedBy(x *verify.Judged) bool {
+	for time := 1; time <= x.Run.EOT(); time++ {
+		if slices.ContainsFunc(x.Run.At(g.Relation, time), func(f eval.FactID) bool { return g.Has(x.Run.Args(f)) }) {
+			return true
+		}
+	}
+	return false
+}
+
+// closed widens the domains until no execution escapes, and returns that system.
+func (m *model) closed(ctx context.Context) (*system, error) {
+	for trace := ic3.Trace(nil); ; {
+		s, err := m.build(ctx)
+		if err != nil || s.escaped == circuit.False {
+			return s, err
+		}
+		if trace = s.survey(ctx, trace, true).escape; trace == nil {
+			prover, err := s.newProver(ctx, s.escaped)
+			if err == nil {
+				trace, err = s.reach(ctx, prover, s.escaped, "proving that the state is finite")
+			}
+			if trace == nil {
+				return s, err
+			}
+		}
+		if err := m.widenAfter(ctx, s, s.replay(trace, circuit.False, false).escapes); err != nil {
+			return nil, err
+		}
+	}
+}

@@ -1,0 +1,156 @@
+package prove
+
+import (
+	"slices"
+
+	"molly/datalog"
+	"molly/eval"
+)
+
+const (
+	// maxTime limits the times and timer values that get a latch of their own.
+	maxTime = 1024
+	// Saturation hides the overflow of a timer. Within these limits, a timer needs more than
+	// 2^40 increments to overflow.
+	maxIncrement, maxSaturated = 1 << 20, 1 << 40
+)
+
+// timer is a set of columns in which all values from bound on behave alike, so that the state
+// stores bound instead. Rules may copy the values, add constants, take minima and maxima, and
+// compare them with constants below bound.
+//
+// Rules may also compare or join two columns. That is exact unless both hold a value of at least
+// bound in the same round, which the proof must then rule out.
+type timer struct {
+	columns  []column
+	bound    int64
+	least    int64 // one more than the largest constant compared
+	compared [][2]column
+}
+
+// newTimer returns the timer of all columns to which the sources' values flow, or else the rule
+// that uses a value in another way.
+func newTimer(p *datalog.Program, sources []column) (*timer, *datalog.Rule) {
+	t := &timer{columns: slices.Clone(sources), least: 1}
+	for known := 0; known < len(t.columns); {
+		known = len(t.columns)
+		for i := range p.Rules {
+			if r := &p.Rules[i]; !t.admitRule(r) {
+				return nil, r
+			}
+		}
+	}
+	t.bound = t.least
+	return t, nil
+}
+
+func (t *timer) has(c column) bool { return slices.Contains(t.columns, c) }
+
+func (t *timer) compare(a, b column) {
+	if pair := [2]column{a, b}; (t.has(a) || t.has(b)) && !slices.Contains(t.compared, pair) {
+		t.compared = append(t.compared, pair)
+	}
+}
+
+// constant returns the value of a term without variables.
+func constant(r *datalog.Rule, term datalog.Term) (int64, bool) {
+	v, ok := eval.Compute(term, make([]datalog.Value, len(r.Vars)))
+	return v.Number(), ok
+}
+
+// admitConstant raises the least bound above a term, and reports whether it is a small constant.
+func (t *timer) admitConstant(r *datalog.Rule, term datalog.Term) bool {
+	n, ok := constant(r, term)
+	if ok = ok && n < maxTime; ok {
+		t.least = max(t.least, n+1)
+	}
+	return ok
+}
+
+func (t *timer) admitRule(r *datalog.Rule) bool {
+	sums := slices.ContainsFunc(r.Head.Args, func(h datalog.HeadTerm) bool { return h.Aggregate == datalog.Sum })
+	for _, l := range r.Body {
+		for i, term := range l.Atom.Args {
+			c := column{l.Atom.Relation, i}
+			if !t.has(c) {
+				continue
+			}
+			positive := l.Kind == datalog.Positive
+			if positive && sums {
+				return false // saturation merges bindings that a sum adds separately
+			}
+			switch term.Kind {
+			case datalog.Wildcard:
+			case datalog.Variable:
+				sources := occurrences(r, term.Var, datalog.Positive)
+				if len(sources) == 0 || positive && !(t.admitBody(r, term.Var, c) && t.admitHead(r, term.Var)) {
+					return false
+				}
+				if !positive {
+					t.compare(c, sources[0])
+				}
+			default:
+				if !t.admitConstant(r, term) {
+					return false
+				}
+			}
+		}
+	}
+	return true
+}
+
+// admitBody checks the uses in a rule's body of a variable that a column of the timer binds.
+func (t *timer) admitBody(r *datalog.Rule, v datalog.VarID, source column) bool {
+	joined := append(occurrences(r, v, datalog.Positive), occurrences(r, v, datalog.Negative)...)
+	for i, other := range joined {
+		if i != slices.Index(joined, source) {
+			t.compare(source, other)
+		}
+	}
+	computes := func(term datalog.Term) bool { return term.Kind == datalog.Expression && mentions(term, v) }
+	for _, l := range r.Body {
+		if slices.ContainsFunc(l.Atom.Args, computes) || computes(l.Left) || computes(l.Right) {
+			return false
+		}
+		if l.Kind != datalog.Comparison || !mentions(l.Left, v) && !mentions(l.Right, v) {
+			continue
+		}
+		other := l.Left
+		if mentions(other, v) {
+			other = l.Right
+		}
+		if sources := occurrences(r, other.Var, datalog.Positive); other.Kind == datalog.Variable && len(sources) > 0 {
+			t.compare(source, sources[0])
+		} else if !t.admitConstant(r, other) {
+			return false
+		}
+	}
+	return true
+}
+
+// admitHead adds the head columns that receive the variable's value.
+func (t *timer) admitHead(r *datalog.Rule, v datalog.VarID) bool {
+	for i, head := range r.Head.Args {
+		if !mentions(head.Term, v) {
+			continue
+		}
+		extreme := head.Aggregate == datalog.Min || head.Aggregate == datalog.Max
+		if r.Aggregates() && !extreme || head.Term.Kind == datalog.Expression && !increments(r, head.Term) {
+			return false
+		}
+		if c := (column{r.Head.Relation, i}); !t.has(c) {
+			t.columns = append(t.columns, c)
+		}
+	}
+	return true
+}
+
+// increments reports whether an expression adds a small non-negative constant to a variable.
+func increments(r *datalog.Rule, term datalog.Term) bool {
+	variable, step := term.Left, term.Right
+	if variable.Kind != datalog.Variable {
+		variable, step = step, variable
+	}
+	n, ok := constant(r, *step)
+	return term.Op == datalog.Add && variable.Kind == datalog.Variable && ok && 0 <= n && n <= maxIncrement
+}

@@ -1,0 +1,154 @@
+package prove
+
+import (
+	"context"
+	"slices"
+
+	"molly/circuit"
+	"molly/failure"
+	"molly/internal/ic3"
+)
+
+// execution summarizes the run of a trace. Times count from 1, and 0 means none.
+type execution struct {
+	eff     int
+	last    int      // the last time at which the condition of the replay holds
+	loop    Loop     // the first repetition of a state after EFF
+	escapes []escape // these ended the run
+	trace   ic3.Trace
+}
+
+// recurs reports whether the condition holds after a loop, and so arbitrarily long after EFF.
+func (x execution) recurs() bool { return x.loop.To > 0 && x.last >= x.loop.To }
+
+// recovery returns the least recovery time that is consistent with a violation at time last.
+func (x execution) recovery() int {
+	if x.last == 0 {
+		return 0
+	}
+	return x.last - x.eff + 1
+}
+
+// replay runs a trace until it ends, escapes or exceeds a cap. If idle is set, it then continues
+// without faults and inputs until it has gone twice around a loop.
+func (s *system) replay(trace ic3.Trace, condition circuit.Lit, idle bool) (x execution) {
+	sim, seen, state := s.Simulate(), map[string]int{}, make([]byte, s.base)
+	end := len(trace)
+	if idle {
+		end += maxRefinements
+	}
+	for time := 1; time <= end; time++ {
+		for i := range state {
+			state[i] = byte(sim.State[i])
+		}
+		before := seen[string(state)]
+		seen[string(state)] = time
+		if before > len(trace) {
+			end = min(end, 2*time-before-1)
+		}
+		var step []int
+		if time <= len(trace) {
+			step = trace[time-1]
+		}
+		sim.Apply(step)
+		x.trace = append(x.trace, step)
+		if sim.Holds(s.escaped) {
+			x.escapes = s.reachedEscapes(sim)
+			break
+		}
+		if x.eff == 0 && sim.Holds(s.calm[0]) {
+			x.eff = time
+		}
+		if x.loop.To == 0 && before > 0 && sim.Holds(s.calm[1]) {
+			x.loop = Loop{before, time}
+		}
+		if sim.Holds(condition) {
+			x.last = time
+		}
+		if sim.Advance() == 0 {
+			break
+		}
+	}
+	return x
+}
+
+func (s *system) reachedEscapes(sim *ic3.Simulator) []escape {
+	return slices.DeleteFunc(slices.Clone(s.escapes), func(e escape) bool { return !sim.Holds(e.lit) })
+}
+
+// prolong tries to make a violation recur, by waiting at the end of the trace or before a crash.
+// It returns the execution with the latest violation.
+func (s *system) prolong(trace ic3.Trace) execution {
+	best := s.replay(trace, s.violation, true)
+	for _, crash := range s.faults(trace) {
+		if crash.Kind != failure.Crash || crash.Time <= best.eff || best.recurs() {
+			continue
+		}
+		wait := s.replay(trace[:crash.Time-1], s.violation, true).trace
+		if x := s.replay(append(wait, trace[crash.Time-1:]...), s.violation, true); x.recurs() || x.last > best.last {
+			best = x
+		}
+	}
+	return best
+}
+
+// shrink greedily removes rounds and inputs from a trace and lowers its EFF, as long as it stays
+// acceptable. It stops early if the context ends.
+func (s *system) shrink(ctx context.Context, trace ic3.Trace, acceptable func(ic3.Trace) bool) ic3.Trace {
+	work := 1 << 25 // gate evaluations
+	replace := func(from, to int, steps ...[]int) bool {
+		if work -= len(trace) * s.Circuit.Len(); work < 0 || ctx.Err() != nil {
+			return false
+		}
+		candidate := slices.Concat(trace[:from], steps, trace[to:])
+		ok := acceptable(candidate)
+		if ok {
+			trace = candidate
+		}
+		return ok
+	}
+	for size := len(trace) / 2; size > 0; size /= 2 {
+		for i := len(trace) - size; i >= 0; i -= size {
+			replace(i, i+size)
+		}
+	}
+	for i := len(trace) - 1; i >= 0; i-- {
+		if len(trace[i]) > 1 {
+			replace(i, i+1, nil)
+		}
+		for j := len(trace[i]) - 1; j >= 0; j-- {
+			replace(i, i+1, slices.Delete(slices.Clone(trace[i]), j, j+1))
+		}
+	}
+	for i := range trace {
+		if replace(i, i+1, append(slices.Clip(trace[i]), s.inputIndex["EFF"])) {
+			break
+		}
+	}
+	for i := len(trace) - 1; i >= 0; i-- {
+		replace(i, i+1)
+	}
+	return trace
+}
+
+// faults returns the faults and inputs of a trace. The inputs lack their numbers.
+func (s *system) faults(trace ic3.Trace) (list []failure.Fault) {
+	sim, downSince := s.Simulate(), make([]int, len(s.Nodes))
+	for i, step := range trace {
+		sim.Apply(step)
+		for _, e := range s.events {
+			if e.fault.Time = i + 1; sim.Holds(e.lit) {
+				list = append(list, e.fault)
+			}
+		}
+		for node, since := range downSince {
+			if down := sim.Holds(s.down[node]); down && since == 0 {
+				downSince[node] = i + 1
+			} else if !down && since > 0 {
+				list, downSince[node] = append(list, failure.OutageOf(s.Nodes[node], since, i+1)), 0
+			}
+		}
+		sim.Advance()
+	}
+	return list
+}
