@@ -58,7 +58,7 @@ const showOutput = (place, text) => {
   for (const line of text.match(/[^\n]*\n|[^\n]+/g) ?? []) {
     diagram = /^ *time {2}/.test(line) || diagram && /^[ \d⋮]{4}/.test(line) && /[│╎●†┼]/.test(line);
     const row = element("span", line, diagram ? "" : "wrapped");
-    row.style.setProperty("--indent", Math.min(40, /^[ │├└─]*(\d+ {2,})?/.exec(line)[0].length + 2) + "ch");
+    row.style.setProperty("--indent", Math.min(40, /^[ │├└─]*(@\d+ +\S+ +)?([✗!] )?/.exec(line)[0].length + 2) + "ch");
     place.append(row);
   }
 };

@@ -22,9 +22,9 @@ func decidingChanges(run *eval.Run, about *provenance.Graph) (list []viz.Change)
 	causes := 0
 	for _, c := range about.Summary.Changes() {
 		kind := viz.Added
-		if c.Lost {
+		if c.Lost && heldSince(run, c.Tuple, c.Time) < c.Time {
 			kind = viz.Removed
-		} else if c.Missing {
+		} else if c.Missing || c.Lost { // an outage can erase an @next tuple before it first holds
 			kind = viz.Missing
 		} else {
 			c.Time = heldSince(run, c.Tuple, c.Time)
