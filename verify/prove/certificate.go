@@ -154,6 +154,9 @@ func (c *Certificate) checkClaim(p *dedalus.Program) error {
 	if set, err := failure.ParseNodeSet(string(c.Spec.Crashable)); c.Spec.Crashable != "" && (err != nil || set != c.Spec.Crashable) {
 		return fmt.Errorf("the list of crashable nodes %q is malformed", c.Spec.Crashable)
 	}
+	if c.Spec.EOT != 0 || c.Spec.EFF != 0 {
+		return errors.New("EOT and EFF must be 0 in a certificate for all bounds")
+	}
 	if c.Rounds > maxRecovery {
 		return fmt.Errorf("the state counts %d rounds after EFF; the limit is %d", c.Rounds, maxRecovery)
 	}

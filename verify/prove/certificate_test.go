@@ -49,6 +49,7 @@ func TestTamperedCertificates(t *testing.T) {
 			"stopped timer":     func(c *Certificate) { c.Timers["age/2"] = 2 },
 			"more delay":        func(c *Certificate) { c.Spec.Delay = 1 },
 			"malformed links":   func(c *Certificate) { c.Spec.Lossy = "a" },
+			"bounds":            func(c *Certificate) { c.Spec.EOT = 1 },
 			"no nodes":          func(c *Certificate) { c.Nodes = nil },
 			"other program":     func(c *Certificate) { c.Program += "0" },
 			"other constants":   func(c *Certificate) { c.Constants = []string{"K=1"} },

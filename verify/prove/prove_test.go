@@ -4,11 +4,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
 
 	"molly/dedalus"
+	"molly/failure"
 	"molly/internal/dev/volume"
 	"molly/protocols"
 	"molly/verify"
@@ -195,6 +197,16 @@ func TestVerdicts(t *testing.T) {
 				t.Errorf("got %s, want %s", got, test.want)
 			}
 		})
+	}
+}
+
+// A kind of fault that the transition system ignores would make proofs unsound.
+func TestFailureModelIsCovered(t *testing.T) {
+	modeled := strings.Fields("EOT EFF Crashes Delay NoLoss Twice FIFO Restarts MaxFaults Lossy Crashable CrashUntil Inputs")
+	for field := range reflect.TypeFor[failure.Spec]().Fields() {
+		if !slices.Contains(modeled, field.Name) {
+			t.Errorf("model Spec.%s in environment.go, or reject it in checkSupported", field.Name)
+		}
 	}
 }
 
