@@ -63,7 +63,8 @@ func TestABC(t *testing.T) {
 	run(problem(t, "delivery/ack", ""))
 	run(problem(t, epochs+`never(N) :- e(N, 4);`, "cap=e=3"))
 	run(problem(t, epochs+`never(N) :- e(N, 4);`, "cap=e=4"))
-	for seed := range volume.Of(2, 200) {
+	run(problem(t, `may p("a")@1; p(N)@next :- p(N); never(N) :- p(N), now(N, 2);`, ""))
+	for seed := range volume.Of(1, 200) {
 		_, p, o := randomProblem(t, seed)
 		run(p, o)
 	}

@@ -129,9 +129,12 @@ func (s *system) environment() *eval.Environment {
 	return env
 }
 
+// mayPrefix distinguishes an input from the latch of the same tuple, as ABC requires.
+const mayPrefix = "may "
+
 // choose returns the condition that an input of the program occurs now.
 func (s *system) choose(in datalog.Input, name string) circuit.Lit {
-	request := s.input(freeInput, name)
+	request := s.input(freeInput, mayPrefix+name)
 	if s.isChoice(in) {
 		return request
 	}
@@ -156,7 +159,7 @@ func (s *system) offerChoices(run *eval.Round) {
 		options, _ := s.program.Lookup(r.Choice.Options)
 		for _, f := range run.Tuples(options) {
 			in := datalog.Input{Relation: datalog.RelID(id), Args: f.Args}
-			if _, known := s.inputIndex[s.program.InputName(in)]; !known {
+			if _, known := s.inputIndex[mayPrefix+s.program.InputName(in)]; !known {
 				s.optional = append(s.optional, in)
 			}
 		}
