@@ -23,6 +23,9 @@ func (p *Program) apart() Diagnostics {
 		if !x.separate(r) {
 			continue
 		}
+		if p.program.Relations[r.Head.Relation].For != "" {
+			continue // the source rule has the same premises
+		}
 		found := x.neverTogether(nil, r)
 		for _, l := range found {
 			if !reported[l.atom.Relation] {

@@ -16,7 +16,7 @@ func (t *texter) claim(ids family) string {
 	tuple := t.tuple(ids)
 	switch {
 	case t.purpose(n) != "":
-		return t.helperClaim(ids)
+		return tuple + " " + helperClaims[t.purpose(n)][n.Kind]
 	case n.Kind == Holds:
 		return tuple + " holds"
 	case isPattern(n.Args):
@@ -254,6 +254,8 @@ func (t *texter) noRule(ids family) string {
 	}
 	name := p.Relations[n.Relation].Name
 	switch {
+	case t.purpose(n) != "":
+		return "no clause applies"
 	case !concluded && !stated:
 		return "no rule or fact defines " + name
 	case !concluded:
@@ -267,6 +269,9 @@ func (t *texter) noRule(ids family) string {
 // differ in when the node crashes, and in who sees it.
 func (t *texter) tuple(ids family) string {
 	n := t.graph.Node(ids[0])
+	if t.purpose(n) != "" {
+		return t.helperTuple(ids)
+	}
 	if n.Relation == t.graph.Program.Outage {
 		return t.graph.Program.FormatFact(n.Fact)
 	}

@@ -6,7 +6,7 @@ import (
 	"molly/datalog"
 )
 
-// helperClaims say what it means that a tuple of a helper relation holds, and that it does not.
+// helperClaims phrase the node kinds Holds and Missing for the tuples of helper relations.
 var helperClaims = map[datalog.Purpose][2]string{
 	datalog.OptionHelper:   {"is an option", "is not an option"},
 	datalog.ChoiceHelper:   {"is preferred", "is not preferred to smaller options"},
@@ -22,8 +22,8 @@ func (t *texter) purpose(n *Node) datalog.Purpose {
 	return t.graph.Program.Relations[n.Relation].Purpose
 }
 
-// helperClaim is claim for a helper relation, in terms of the relation that it serves.
-func (t *texter) helperClaim(ids family) string {
+// helperTuple is tuple for a helper relation, in terms of the relation that it serves.
+func (t *texter) helperTuple(ids family) string {
 	n, p := t.graph.Node(ids[0]), t.graph.Program
 	helper := p.Relations[n.Relation]
 	subject := helper.For
@@ -31,11 +31,7 @@ func (t *texter) helperClaim(ids family) string {
 		served, _ := p.Lookup(helper.For)
 		subject = datalog.FormatTuple(subject, n.Args[len(n.Args)-p.Relations[served].Arity():])
 	}
-	predicate := helperClaims[helper.Purpose][0]
-	if n.Kind == Missing {
-		predicate = helperClaims[helper.Purpose][1]
-	}
-	return subject + "@" + t.times(ids) + " " + predicate
+	return subject + "@" + t.times(ids)
 }
 
 // choiceReasons replaces the generated rules that resolve a choice by the options and inputs that

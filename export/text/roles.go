@@ -35,6 +35,25 @@ type roleInWords struct {
 	words string
 }
 
+// representsSource reports whether a rule can stand for its source clause: it is the first that
+// desugaring made of the clause, and the others have the same role.
+func representsSource(p *datalog.Program, r *verify.HazardReport, rule *datalog.Rule) bool {
+	if rule.Source == "" {
+		return true
+	}
+	first, roles := -1, map[verify.Role]bool{}
+	for _, u := range r.Rules {
+		other := &p.Rules[u.Rule]
+		purpose := p.Relations[other.Head.Relation].Purpose
+		if other.Pos == rule.Pos && (purpose == "" || purpose == datalog.StoredHelper) {
+			if roles[u.Role] = true; first < 0 {
+				first = u.Rule
+			}
+		}
+	}
+	return first == rule.ID && len(roles) == 1
+}
+
 // roles writes which rules and messages support no outcome.
 func (p *printer) roles(s Subject, r *verify.HazardReport) {
 	p.section("Rules and messages that support no outcome")
@@ -47,8 +66,7 @@ func (p *printer) roles(s Subject, r *verify.HazardReport) {
 	for _, role := range rolesInWords(s.Program) {
 		var lines []string
 		for _, u := range r.Rules {
-			if u.Role == role.role {
-				rule := &s.Program.Rules[u.Rule]
+			if rule := &s.Program.Rules[u.Rule]; u.Role == role.role && representsSource(s.Program, r, rule) {
 				lines = append(lines, fmt.Sprintf("%s  [%s]", strings.TrimSuffix(s.Program.SourceRule(rule), ";"), rule.Pos.Short()))
 			}
 		}

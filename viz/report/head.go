@@ -111,7 +111,7 @@ func (f *filler) invariant() []string {
 		list = append(list, "never must be empty at every time")
 	}
 	for i := range p.Rules {
-		if h := p.Rules[i].Head.Relation; h == p.Pre || h == p.Post || h == p.Never {
+		if h := p.Rules[i].Head.Relation; (h == p.Pre || h == p.Post || h == p.Never) && !slices.Contains(list, p.SourceRule(&p.Rules[i])) {
 			list = append(list, p.SourceRule(&p.Rules[i]))
 		}
 	}

@@ -168,7 +168,7 @@ func (u rule) fire(x, y tuple) set {
 		holds = holds && strings.ContainsRune(c.op, rune(order)) != (c.op == "!=")
 	}
 	switch head := values(u.args[:]); {
-	case !holds:
+	case !holds, u.aggregates[2] == "count" && head[1] == 3:
 		return 0
 	case u.timing == "@async" || u.head >= view:
 		return tuple{0, head[0], head[1]}.set() | tuple{1, head[0], head[1]}.set()
@@ -195,6 +195,8 @@ func (in *interpreter) aggregate(u rule, results set) (out set) {
 		case g == nil:
 		case u.aggregates[2] == "choose":
 			out |= g[in.decide(len(g))].set()
+		case u.aggregates[2] == "count":
+			out |= tuple{g[0][0], g[0][1], len(g)}.set()
 		case u.aggregates[2] == "max":
 			out |= g[len(g)-1].set()
 		default:

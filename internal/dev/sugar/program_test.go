@@ -138,7 +138,7 @@ func generateRule(r *rand.Rand, head int, d relation) rule {
 			u.aggregates[0] = pick(r, "", "choose")
 		}
 	case n == 2 && u.timing != "@async":
-		u.aggregates[2] = pick(r, "min", "max")
+		u.aggregates[2] = pick(r, "min", "max", "count")
 	}
 	for i := range u.args {
 		if u.aggregates[i+1] != "" {
@@ -192,6 +192,9 @@ func (u rule) String() string {
 	if u.timing == "@async" || u.head >= view {
 		head[0] = "To"
 		body += ", member(" + other + ", To)"
+	}
+	if u.aggregates[2] == "count" {
+		body += ", " + head[2] + " < 3" // so that the result fits into a tuple
 	}
 	if u.boot {
 		body += ", boot(N)"
