@@ -63,6 +63,8 @@ type Step struct {
 	// Premises are the rule's premises, with values for variables. A blocked or expired step
 	// lists only those that fail.
 	Premises []string
+	// ReplacedBy is the new tuple with the same key, if a keyed tuple expires.
+	ReplacedBy *datalog.Fact
 	// State is set if the tuple's relation is carried from round to round.
 	State bool
 	// Conflicting is set if the tuple is part of Summary.Conflict.

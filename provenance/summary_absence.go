@@ -129,10 +129,11 @@ func (s *summarizer) nearestMisses(goal datalog.Fact) []attempt {
 	}
 	s.attempts[key] = nil
 	rules := s.rulesOf(goal.Relation)
-	if slices.ContainsFunc(rules, persists) && len(s.find(atTime(goal, goal.Time-1))) == 0 {
+	carries := func(r *datalog.Rule) bool { return persists(r) || r.Timing == datalog.Inductive && s.relays(r) }
+	if slices.ContainsFunc(rules, carries) && len(s.find(atTime(goal, goal.Time-1))) == 0 {
 		best = slices.Clone(s.nearestMisses(atTime(goal, goal.Time-1)))
 	}
-	for _, rule := range slices.DeleteFunc(rules, persists) {
+	for _, rule := range slices.DeleteFunc(rules, carries) {
 		for _, a := range s.candidateAttempts(rule, goal) {
 			if a.cost = s.attemptCost(a); math.IsInf(a.cost, 1) {
 				continue

@@ -136,7 +136,7 @@ func (s *summarizer) blame(e *event, a attempt, absent func(datalog.Fact) *event
 	e.Rule = a.rule.ID
 	for _, f := range a.failures {
 		text := f.text
-		if f.kind == Missing || f.kind == Holds {
+		if f.kind == Missing || f.kind == Holds || f.premise < len(a.rule.Body) && s.generated(a.rule.Body[f.premise]) {
 			text = s.literalText(a.rule, a.vars, f.premise)
 		}
 		if f.kind == Missing && s.holdsLater(atomAt(&a.rule.Body[f.premise].Atom, a.vars, a.time)) {

@@ -35,7 +35,8 @@ func (s *summarizer) conflict(violated datalog.Fact) {
 }
 
 func (s *summarizer) claim(c Claim) {
-	if !slices.ContainsFunc(s.out.Conflict, func(other Claim) bool { return other.Equal(c.Fact) }) {
+	known := slices.ContainsFunc(s.out.Conflict, func(other Claim) bool { return other.Equal(c.Fact) })
+	if !known && s.purpose(c.Relation) == "" {
 		s.out.Conflict = append(s.out.Conflict, c)
 	}
 }
@@ -83,7 +84,7 @@ func (s *summarizer) partOfInvariant(f eval.FactID) bool {
 	fact := s.run.Fact(f)
 	d, ok := s.derive(f)
 	switch {
-	case !ok || d.row != nil || d.rule.Timing != datalog.Deductive:
+	case !ok || d.row != nil || d.rule.Timing != datalog.Deductive || s.program.Relations[fact.Relation].Ghost:
 		return false
 	case fact.Relation == s.program.Never || fact.Relation == s.program.Pre:
 		return true

@@ -33,7 +33,7 @@ func (s *summarizer) expired(pattern datalog.Fact) *event {
 	}
 	s.byKey[key] = nil
 	e.causes = []*event{s.gained(f)}
-	if outage, down := s.run.Scenario.OutageAt(e.Node, e.Time); down && !slices.Contains(s.program.Stable, pattern.Relation) {
+	if outage, down := s.run.Scenario.OutageAt(e.Node, e.Time); down && s.volatile(pattern.Relation) {
 		restart := s.fault(outage)
 		restart.causes = append(restart.causes, e.causes...)
 		if e.State {
@@ -41,6 +41,11 @@ func (s *summarizer) expired(pattern datalog.Fact) *event {
 		}
 		s.byKey[key] = restart
 		return restart
+	}
+	if e.ReplacedBy = s.replacement(e.Tuple); e.ReplacedBy != nil {
+		e.causes = append(e.causes, s.gained(s.find(*e.ReplacedBy)[0]))
+		s.byKey[key] = s.record(e)
+		return s.byKey[key]
 	}
 	d, derived := s.derive(f)
 	for _, rule := range s.rulesOf(pattern.Relation) {
@@ -57,7 +62,12 @@ func (s *summarizer) expired(pattern datalog.Fact) *event {
 		s.notRederived(e, d)
 	}
 	s.byKey[key] = s.record(e)
-	return e
+	return s.byKey[key]
+}
+
+// volatile reports whether an outage erases a relation.
+func (s *summarizer) volatile(r datalog.RelID) bool {
+	return !slices.Contains(s.program.Stable, r) && !s.program.Relations[r].Ghost
 }
 
 // notRederived explains why the last derivation of an expired tuple did not repeat.

@@ -75,7 +75,9 @@ func (s *summarizer) trace(other *builder, c Claim, fault failure.Fault) {
 		if n := len(effects); n > 0 && effects[n-1].Holds == c.Holds && covers(c.Fact, effects[n-1].Fact) {
 			effects = effects[:n-1] // keep only the first round of a persisted difference
 		}
-		effects = append(effects, c)
+		if s.purpose(c.Relation) == "" {
+			effects = append(effects, c)
+		}
 		if source = diverge(has, lacks, f); source == nil {
 			break
 		}
@@ -150,6 +152,7 @@ func (s *summarizer) faultAt(at *divergence, fault failure.Fault, shared failure
 		return e
 	}
 	erased := at.has.run.Fact(at.Head)
+	erased.Relation = s.source(erased.Relation)
 	if fault.Kind != failure.Outage || erased.Time != fault.Time || locationOf(erased) != fault.Node {
 		return e
 	}
@@ -213,7 +216,7 @@ func (s *summarizer) fault(f failure.Fault) *event {
 	s.roots = append(s.roots, e)
 	for i, relation := range s.program.Relations {
 		r := datalog.RelID(i)
-		if f.Kind != failure.Outage || !s.state[r] || slices.Contains(s.program.Stable, r) {
+		if f.Kind != failure.Outage || !s.state[r] || !s.volatile(r) {
 			continue
 		}
 		for _, id := range matching(s.run.Lineage, r, f.Time-1, make([]datalog.Value, relation.Arity())) {

@@ -49,7 +49,9 @@ func newSummarizer(ctx context.Context, run *eval.Run) *summarizer {
 		blamed: map[site][]datalog.Fact{},
 	}
 	for _, r := range b.program.Rules {
-		s.state[r.Head.Relation] = s.state[r.Head.Relation] || r.Timing == datalog.Inductive
+		if r.Timing == datalog.Inductive {
+			s.state[s.source(r.Head.Relation)] = true
+		}
 	}
 	return s
 }
@@ -96,7 +98,10 @@ func (s *summarizer) newEvent(kind StepKind, f datalog.Fact) *event {
 
 // record adds an event, or returns the equal one that was added before.
 func (s *summarizer) record(e *event) *event {
-	key := fmt.Sprint(e.Kind, e.Node, e.Time, e.Rule, e.Tuple.Relation, e.Tuple.Args, e.Faults)
+	if !s.translate(e) {
+		return join(e.causes...)
+	}
+	key := fmt.Sprint(e.Kind, e.Node, e.Time, s.out.Position(e.Step), e.Tuple.Relation, e.Tuple.Args, e.Faults)
 	if s.byKey[key] == nil {
 		s.byKey[key] = e
 		s.events = append(s.events, e)
@@ -120,6 +125,11 @@ func (s *summarizer) gained(f eval.FactID) *event {
 	}
 	var e *event
 	switch d, derived := s.derive(f); {
+	case derived && s.relays(d.rule):
+		e = s.gained(d.firings[0].Premises[0])
+		if e != nil && d.rule.Timing == datalog.Inductive && !s.holdsOver(d.rule) {
+			e.KeptBy = d.rule.ID
+		}
 	case s.unchanged(f):
 		e = s.gained(s.find(atTime(fact, fact.Time-1))[0])
 		if e != nil && derived && d.rule.Timing == datalog.Inductive && !s.holdsOver(d.rule) {
@@ -183,7 +193,7 @@ func (s *summarizer) unchanged(f eval.FactID) bool {
 	switch d, derived := s.derive(f); {
 	case !derived:
 		s.carried[f] = slices.ContainsFunc(s.program.Lasting, func(l datalog.Fact) bool { return covers(l, fact) })
-	case d.rule.Timing == datalog.Inductive && s.reads(d, before[0], 3):
+	case s.relays(d.rule), d.rule.Timing == datalog.Inductive && s.reads(d, before[0], 3):
 		s.carried[f] = true
 	case d.rule.Timing != datalog.Asynchronous:
 		s.carried[f] = !s.anyPremise(d, func(p eval.FactID) bool { return !s.unchanged(p) })
@@ -256,7 +266,7 @@ func (s *summarizer) causesOf(source *eval.Run, in instantiation) (causes []*eve
 		}
 	}
 	for i := range in.rule.Body {
-		if l := &in.rule.Body[i]; l.Kind == datalog.Negative && l.Atom.At <= in.Time {
+		if l := &in.rule.Body[i]; l.Kind == datalog.Negative && l.Atom.At <= in.Time && !s.generated(*l) {
 			pattern := atomAt(&l.Atom, in.vars, in.Time)
 			if e := s.expired(pattern); e != nil {
 				causes = append(causes, e)
@@ -271,10 +281,12 @@ func (s *summarizer) causesOf(source *eval.Run, in instantiation) (causes []*eve
 func (s *summarizer) premiseTexts(source *eval.Run, in instantiation) (texts []string) {
 	premises := in.Premises
 	for i, l := range in.rule.Body {
+		text := s.literalText(in.rule, in.vars, i)
 		if l.Kind == datalog.Positive {
-			texts, premises = append(texts, s.out.tuple(source.Fact(premises[0]))), premises[1:]
-		} else {
-			texts = append(texts, s.literalText(in.rule, in.vars, i))
+			text, premises = s.out.tuple(source.Fact(premises[0])), premises[1:]
+		}
+		if !s.generated(l) {
+			texts = append(texts, text)
 		}
 	}
 	return texts
@@ -283,6 +295,9 @@ func (s *summarizer) premiseTexts(source *eval.Run, in instantiation) (texts []s
 // literalText formats a premise with values for its variables, or _ for unbound ones.
 func (s *summarizer) literalText(rule *datalog.Rule, vars []datalog.Value, literal int) string {
 	l := rule.Body[literal]
+	if s.generated(l) {
+		return s.helperText(l)
+	}
 	if l.Kind == datalog.Comparison || l.Atom.At > 0 {
 		return s.program.FormatLiteral(eval.Shown(rule, vars), l)
 	}

@@ -225,11 +225,13 @@ func (t *timeline) describe(step Step) string {
 		if step.Tuple.Time > step.Time+1 {
 			text += fmt.Sprintf(" (arrives at %d)", step.Tuple.Time)
 		}
-		if !t.compact || step.Conflicting {
+		if premises != "" && (!t.compact || step.Conflicting) {
 			text += " :- " + premises
 		}
 	case StepExpired:
-		if text = "loses " + text; premises != "" {
+		if text = "loses " + text; step.ReplacedBy != nil {
+			text += ": replaced by " + t.tuple(*step.ReplacedBy)
+		} else if premises != "" {
 			text += ": needs " + premises
 		} else if step.Rule == NoRuleID {
 			text += ": not persisted"

@@ -36,6 +36,7 @@ type CauseStep struct {
 	KeptBy    *Position `json:"kept_by,omitempty"`    // the rule that persists the tuple
 	// the rule's premises; for a blocked or expired step, those that fail
 	Premises    []string        `json:"premises,omitempty"`
+	ReplacedBy  string          `json:"replaced_by,omitempty"` // the new tuple with the key of an expired one
 	Conflicting bool            `json:"conflicting,omitempty"` // whether the tuple is part of the conflict
 	Rank        int             `json:"rank"`                  // order of importance; 0 is essential
 	Faults      *failure.Faults `json:"faults,omitempty"`      // the faults that act here
@@ -87,6 +88,9 @@ func (c causeEncoder) step(step provenance.Step) CauseStep {
 	}
 	if step.Kind != provenance.StepFault {
 		out.Tuple, out.TupleTime = c.tuple(step.Tuple), step.Tuple.Time
+	}
+	if step.ReplacedBy != nil {
+		out.ReplacedBy = c.tuple(*step.ReplacedBy)
 	}
 	if len(step.Faults) > 0 {
 		out.Faults = faults(step.Faults)
