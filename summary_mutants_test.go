@@ -1,6 +1,7 @@
 package molly_test
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"io/fs"
@@ -22,42 +23,51 @@ import (
 
 var baseline = flag.String("baseline", "", "score this molly binary on the protocol mutants as well")
 
-// Certified protocols and their failure models. Summaries were developed against the tuning set.
-// Do not adjust them to fit the held-out set, which shares some included files but no mutant.
+// Summaries were developed against the tuning set. Do not adjust them to fit the held-out sets,
+// which have other kinds of edits and other protocols.
 var mutantSets = []struct {
 	name      string
 	protocols []string
+	edits     func(head, body string) []string
 }{
-	{"tuning", []string{
-		"delivery/ack eot=8 eff=5 crashes=1 restarts=1 nodes=a,b,c",
-		"delivery/counter-once eot=8 eff=4 crashes=0 twice=yes nodes=a,b,s",
-		"agreement/paxos-stable eot=10 eff=9 crashes=1 restarts=1 nodes=a,b,c",
-		"commit/2pc-ctp eot=8 eff=5 crashes=0 nodes=C,a,b,d",
-		"replication/primary-backup eot=10 eff=5 crashes=0 nodes=a,b,u",
-		"replication/kafka-fixed eot=6 eff=4 crashes=1 nodes=a,b,c,z,u",
-		"replication/abd-atomic eot=10 eff=6 crashes=0 nodes=a,b,c",
-		"delivery/alternating-bit eot=12 eff=5 crashes=0 nodes=a,b",
-		"agreement/raft-stable eot=10 eff=9 crashes=1 restarts=1 nodes=a,b,c",
-		"agreement/bully eot=10 eff=9 crashes=1 nodes=a,b,c",
-		"commit/3pc eot=9 eff=0 crashes=1 nodes=C,a,b,d",
-		"replication/chain eot=9 eff=0 crashes=1 nodes=a,b,c,m,u",
-		"replication/flux eot=12 eff=11 crashes=1 nodes=s,p,q,d",
-		"replication/lease-fenced eot=14 eff=8 crashes=0 delay=6 nodes=c,d,g,s",
-		"delivery/redun eot=6 eff=3 crashes=1 nodes=a,b,c",
-		"delivery/retry eot=6 eff=3 crashes=0 nodes=a,b,c",
-		"delivery/classic eot=6 eff=0 crashes=2 nodes=a,b,c",
-		"delivery/naive-gossip eot=6 eff=3 crashes=0 nodes=a,b,c",
-		"delivery/counter eot=6 eff=4 crashes=0 delay=2 nodes=a,b,s",
-		"agreement/paxos-progress eot=11 eff=7 crashes=0 nodes=a,b,c",
-		"agreement/raft-progress eot=12 eff=5 crashes=0 nodes=a,b,c",
-		"commit/2pc-timeout eot=8 eff=4 crashes=0 nodes=C,a,b,d",
-		"commit/2pc-log eot=14 eff=8 crashes=1 restarts=1 crashable=C nodes=C,a,b,d",
-		"commit/3pc-patient eot=16 eff=7 crashes=0 loss=no delay=2 nodes=C,a,b,d",
-		"replication/append eot=8 eff=6 crashes=0 loss=no delay=2 fifo=yes nodes=a,b",
-		"replication/append-indexed eot=8 eff=6 crashes=0 delay=2 twice=yes nodes=a,b",
-		"replication/lease eot=14 eff=8 crashes=0 delay=3 nodes=c,d,g,s",
-		"replication/chain-outage eot=14 eff=8 crashes=2 loss=no restarts=2 crashable=a,b,c nodes=a,b,c,m,u",
-	}},
+	{"tuning", plainProtocols, logicEdits},
+	{"held-out edits", plainProtocols, argumentEdits},
+	{"held-out protocols", []string{
+		"agreement/raft eot=8 eff=7 crashes=0 nodes=a,b,c",
+		"agreement/multi-paxos eot=8 eff=7 crashes=0 nodes=a,b,c",
+	}, logicEdits},
+}
+
+// plainProtocols are certified under these failure models, and earlier releases can read them.
+var plainProtocols = []string{
+	"delivery/ack eot=8 eff=5 crashes=1 restarts=1 nodes=a,b,c",
+	"delivery/counter-once eot=8 eff=4 crashes=0 twice=yes nodes=a,b,s",
+	"agreement/paxos-stable eot=10 eff=9 crashes=1 restarts=1 nodes=a,b,c",
+	"commit/2pc-ctp eot=8 eff=5 crashes=0 nodes=C,a,b,d",
+	"replication/primary-backup eot=10 eff=5 crashes=0 nodes=a,b,u",
+	"replication/kafka-fixed eot=6 eff=4 crashes=1 nodes=a,b,c,z,u",
+	"replication/abd-atomic eot=10 eff=6 crashes=0 nodes=a,b,c",
+	"delivery/alternating-bit eot=12 eff=5 crashes=0 nodes=a,b",
+	"agreement/raft-stable eot=10 eff=9 crashes=1 restarts=1 nodes=a,b,c",
+	"agreement/bully eot=10 eff=9 crashes=1 nodes=a,b,c",
+	"commit/3pc eot=9 eff=0 crashes=1 nodes=C,a,b,d",
+	"replication/chain eot=9 eff=0 crashes=1 nodes=a,b,c,m,u",
+	"replication/flux eot=12 eff=11 crashes=1 nodes=s,p,q,d",
+	"replication/lease-fenced eot=14 eff=8 crashes=0 delay=6 nodes=c,d,g,s",
+	"delivery/redun eot=6 eff=3 crashes=1 nodes=a,b,c",
+	"delivery/retry eot=6 eff=3 crashes=0 nodes=a,b,c",
+	"delivery/classic eot=6 eff=0 crashes=2 nodes=a,b,c",
+	"delivery/naive-gossip eot=6 eff=3 crashes=0 nodes=a,b,c",
+	"delivery/counter eot=6 eff=4 crashes=0 delay=2 nodes=a,b,s",
+	"agreement/paxos-progress eot=11 eff=7 crashes=0 nodes=a,b,c",
+	"agreement/raft-progress eot=12 eff=5 crashes=0 nodes=a,b,c",
+	"commit/2pc-timeout eot=8 eff=4 crashes=0 nodes=C,a,b,d",
+	"commit/2pc-log eot=14 eff=8 crashes=1 restarts=1 crashable=C nodes=C,a,b,d",
+	"commit/3pc-patient eot=16 eff=7 crashes=0 loss=no delay=2 nodes=C,a,b,d",
+	"replication/append eot=8 eff=6 crashes=0 loss=no delay=2 fifo=yes nodes=a,b",
+	"replication/append-indexed eot=8 eff=6 crashes=0 delay=2 twice=yes nodes=a,b",
+	"replication/lease eot=14 eff=8 crashes=0 delay=3 nodes=c,d,g,s",
+	"replication/chain-outage eot=14 eff=8 crashes=2 loss=no restarts=2 crashable=a,b,c nodes=a,b,c,m,u",
 }
 
 // mutant replaces one line of a protocol.
@@ -78,13 +88,42 @@ var (
 	}
 )
 
-// mutantsOf edits each one-line rule of a protocol, but not its invariant: it drops a premise,
-// changes an operator or constant, or removes persistence or stability.
-func mutantsOf(program *molly.Program, files fstest.MapFS) (list []mutant) {
+// logicEdits drops a premise, or changes an operator or a decision.
+func logicEdits(head, body string) (rules []string) {
+	premises := premisePattern.FindAllString(body, -1)
+	for i := range premises {
+		rules = append(rules, head+" :- "+strings.Join(slices.Delete(slices.Clone(premises), i, i+1), ",")+";")
+	}
+	for _, edit := range ruleEdits {
+		if rule := head + " :- " + body + ";"; strings.Contains(rule, edit[0]) {
+			rules = append(rules, strings.Replace(rule, edit[0], edit[1], 1))
+		}
+	}
+	return rules
+}
+
+// argumentEdits ignores a column, swaps two arguments, changes a number or delays a rule.
+func argumentEdits(head, body string) (rules []string) {
+	rule := head + " :- " + body + ";"
+	for _, edit := range [][2]string{
+		{`, [A-Z]\b`, ", _"}, {`\b([A-Z]), ([A-Z])\b`, "$2, $1"}, {`\b(\d+)\b`, "($1 + 1)"}, {`\) :-`, ")@next :-"},
+	} {
+		pattern := regexp.MustCompile(edit[0])
+		for _, at := range pattern.FindAllStringIndex(rule, -1) {
+			rules = append(rules, rule[:at[0]]+pattern.ReplaceAllString(rule[at[0]:at[1]], edit[1])+rule[at[1]:])
+		}
+	}
+	return rules
+}
+
+// mutantsOf edits each one-line rule of a protocol, but not its invariant. It also removes each
+// persistence rule and stable declaration.
+func mutantsOf(program *molly.Program, files fstest.MapFS, edits func(head, body string) []string) (list []mutant) {
 	p := program.Datalog()
 	observed := eval.Observed(p)
 	for _, rule := range p.Rules {
-		m := mutant{file: rule.Pos.File, line: rule.Pos.Line, relation: p.Relations[rule.Head.Relation].Name}
+		derived := p.Relations[rule.Head.Relation]
+		m := mutant{file: rule.Pos.File, line: rule.Pos.Line, relation: cmp.Or(derived.For, derived.Name)}
 		line, _, whole := strings.Cut(strings.Split(string(files[m.file].Data), "\n")[m.line-1], ";")
 		head, body, isRule := strings.Cut(line, " :- ")
 		if !whole || !isRule || observed[rule.Head.Relation] {
@@ -95,14 +134,8 @@ func mutantsOf(program *molly.Program, files fstest.MapFS) (list []mutant) {
 			list = append(list, m)
 			continue
 		}
-		premises := premisePattern.FindAllString(body, -1)
-		for i := range premises {
-			m.text = head + " :- " + strings.Join(slices.Delete(slices.Clone(premises), i, i+1), ",") + ";"
-			list = append(list, m)
-		}
-		for _, edit := range ruleEdits {
-			if strings.Contains(line, edit[0]) {
-				m.text = strings.Replace(line, edit[0], edit[1], 1) + ";"
+		for _, m.text = range edits(head, body) {
+			if !slices.Contains(list, m) {
 				list = append(list, m)
 			}
 		}
@@ -112,7 +145,7 @@ func mutantsOf(program *molly.Program, files fstest.MapFS) (list []mutant) {
 			line, _, _ = strings.Cut(line, ";")
 			if included, ok := strings.CutPrefix(line, "include "); ok {
 				queue = append(queue, strings.Trim(included, `"`))
-			} else if declared, ok := strings.CutPrefix(line, "stable "); ok {
+			} else if declared, ok := strings.CutPrefix(line, "stable "); ok && !strings.Contains(line, "persistent") {
 				names := strings.Split(declared, ", ")
 				for j, name := range names {
 					rest := strings.Join(slices.Delete(slices.Clone(names), j, j+1), ", ")
@@ -220,7 +253,7 @@ func TestSummariesShowMutants(t *testing.T) {
 				if err != nil || counterexampleText(t, original) != "" {
 					t.Fatalf("%s is not certified: %v", protocol, err)
 				}
-				for _, m := range mutantsOf(original, files) {
+				for _, m := range mutantsOf(original, files, set.edits) {
 					files := protocolFiles(t, protocol)
 					lines := strings.Split(string(files[m.file].Data), "\n")
 					lines[m.line-1] = m.text
@@ -236,13 +269,13 @@ func TestSummariesShowMutants(t *testing.T) {
 					if !score.add(m, output) {
 						t.Logf("missed in %s: %+v\n%s", protocol, m, output)
 					}
-					if *baseline != "" {
+					if *baseline != "" && slices.Contains(plainProtocols, protocol) {
 						baselineScore.add(m, baselineText(t, files))
 					}
 				}
 			}
 			t.Log(score)
-			if *baseline != "" {
+			if baselineScore.total > 0 {
 				t.Log("baseline:", baselineScore)
 			}
 			if score.total < 50 || score.shown*10 < score.total*9 {

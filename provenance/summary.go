@@ -110,12 +110,12 @@ func Summarize(ctx context.Context, run *eval.Run, violated ...Goal) (*Summary, 
 	s.horizon = violated[0].Time
 	s.conflict(violated[0].Fact)
 	s.attributeFaults(violated[0].Fact)
-	s.explainMissing()
+	s.explainMissing(violated[0].Fact)
 	s.probeFacts(violated[0].Fact)
 	if err := context.Cause(ctx); err != nil {
 		return nil, err
 	}
-	s.rankSteps(violated[0].Fact)
+	s.rankSteps()
 	s.out.Batches = batches(run)
 	return s.out, nil
 }

@@ -9,7 +9,11 @@ import (
 )
 
 // explainMissing records why no rule supplied the absent tuples of the conflict.
-func (s *summarizer) explainMissing() {
+func (s *summarizer) explainMissing(violated datalog.Fact) {
+	const longHistory = 30
+	if violated.Relation == s.program.Never && s.run.Scenario.Size() > 0 && len(s.events) > longHistory {
+		return // for a safety violation, what happened matters more than what did not
+	}
 	for _, c := range s.out.Conflict {
 		if !c.Holds {
 			s.misses = append(s.misses, s.underived(c.Fact))

@@ -162,6 +162,9 @@ func (s *summarizer) faultAt(at *divergence, fault failure.Fault, shared failure
 			break
 		}
 	}
+	e.Erased = slices.DeleteFunc(e.Erased, func(f datalog.Fact) bool {
+		return len(at.has.find(atTime(f, fault.Time))) == 0 // it would have expired anyway
+	})
 	e.erases(erased)
 	for _, cause := range s.causesOf(at.has.run, at.instantiation) {
 		if cause != nil {

@@ -224,7 +224,9 @@ func (s *summarizer) derived(fact datalog.Fact, d derivation) *event {
 		return s.firing(s.run, d.firings[0])
 	}
 	e := s.newEvent(StepDerived, fact)
-	e.Rule = d.rule.ID
+	if e.Rule = d.rule.ID; d.rule.Timing == datalog.Inductive {
+		e.Time--
+	}
 	for _, in := range s.deciding(d) {
 		e.causes = append(e.causes, s.causesOf(s.run, in)...)
 	}

@@ -11,18 +11,19 @@ import (
 // maxRank bounds the number of inessential steps in a summary.
 const maxRank = 200
 
+// hop is the distance between steps of different nodes or rounds.
+const hop = 4
+
 // Classes of steps, in decreasing order of importance.
 const (
 	classEssential = iota // a fault or a conflicting tuple
-	classDistinct         // an input, or the most relevant use of a rule
+	classDistinct         // the most relevant use of a rule
 	classChange           // another message or state change
 	classDetail
 )
 
 // rankSteps turns the events into the summary's steps.
-func (s *summarizer) rankSteps(violated datalog.Fact) {
-	// If faults make a never rule fire, what happened matters more than what did not.
-	unsafe := violated.Relation == s.program.Never && s.run.Scenario.Size() > 0
+func (s *summarizer) rankSteps() {
 	s.measureDepths()
 	slices.SortStableFunc(s.events, func(a, b *event) int {
 		return cmp.Or(cmp.Compare(a.Time, b.Time), trueFirst(a.Node != "", b.Node != ""),
@@ -33,7 +34,7 @@ func (s *summarizer) rankSteps(violated datalog.Fact) {
 
 	order := slices.Clone(s.events)
 	slices.SortStableFunc(order, func(a, b *event) int {
-		return cmp.Or(trueFirst(a.affected, b.affected), cmp.Compare(a.depth, b.depth))
+		return cmp.Or(cmp.Compare(a.depth, b.depth), trueFirst(a.affected, b.affected))
 	})
 	type use struct {
 		rule     int
@@ -45,11 +46,11 @@ func (s *summarizer) rankSteps(violated datalog.Fact) {
 		switch u := (use{e.Rule, e.Tuple.Relation, e.Kind}); {
 		case e.essential():
 			class[e], used[u] = classEssential, true
-		case e.initial && used[u], e.Kind == StepBlocked && unsafe:
+		case e.initial && used[u]:
 			class[e] = classDetail
-		case e.Kind == StepInput || !used[u]:
+		case !used[u]:
 			class[e], used[u] = classDistinct, true
-		case e.Kind == StepSent || e.Kind == StepBlocked || e.State || e.affected:
+		case e.Kind == StepSent, e.Kind == StepInput, e.Kind == StepBlocked, e.State, e.affected:
 			class[e] = classChange
 		default:
 			class[e] = classDetail
@@ -84,15 +85,20 @@ func trueFirst(a, b bool) int {
 // measureDepths finds each event's distance from the violation. Steps within one node and round
 // are close together, so that a decision is shown along with the conditions that allowed it.
 func (s *summarizer) measureDepths() {
-	const hop = 4
 	var queue []*event
 	reach := func(e *event, depth int) {
 		if e != nil && (e.depth == 0 || depth < e.depth) {
 			e.depth, queue = depth, append(queue, e)
 		}
 	}
+	last := 0 // the step that completes the conflict is the likeliest mistake
 	for _, e := range s.roots {
 		if e.Conflicting {
+			last = max(last, e.Time)
+		}
+	}
+	for _, e := range s.roots {
+		if e.Conflicting && e.Time == last {
 			reach(e, 1)
 		} else {
 			reach(e, hop)
@@ -108,7 +114,8 @@ func (s *summarizer) measureDepths() {
 			case cause == nil:
 			case cause.initial, cause.Kind == StepExpired && !cause.State && e.Kind == StepDerived:
 				reach(cause, e.depth+4*hop) // usually routine
-			case e.Kind == "", cause.Node == e.Node && cause.Time == e.Time:
+			case e.Kind == "", e.Kind == StepBlocked && (cause.Kind == "" || cause.Kind == StepExpired),
+				cause.Node == e.Node && cause.Time == e.Time:
 				reach(cause, e.depth+1)
 			default:
 				reach(cause, e.depth+hop)

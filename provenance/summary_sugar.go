@@ -2,7 +2,6 @@ package provenance
 
 import (
 	"slices"
-	"strings"
 
 	"molly/datalog"
 )
@@ -10,13 +9,12 @@ import (
 // Keyed relations, choose rules and tuple comparisons compile to helper relations. A summary
 // walks through the helpers but speaks only of the source program.
 
-// purpose returns the role of a helper relation, such as "update", or "" for a source relation.
-func (s *summarizer) purpose(r datalog.RelID) string {
-	if r == datalog.NoRelation || s.program.Relations[r].For == "" {
+// purpose returns the role of a helper relation, or "" for a source relation.
+func (s *summarizer) purpose(r datalog.RelID) datalog.Purpose {
+	if r == datalog.NoRelation {
 		return ""
 	}
-	relation := s.program.Relations[r]
-	return strings.TrimRight(strings.TrimPrefix(relation.Name, relation.For+"."), "0123456789")
+	return s.program.Relations[r].Purpose
 }
 
 // source returns the relation that a helper serves, or the relation itself.
@@ -34,8 +32,8 @@ func (s *summarizer) relays(r *datalog.Rule) bool {
 	}
 	renamed := *r
 	renamed.Head.Relation, renamed.Body = s.source(r.Head.Relation), r.Body[:1]
-	return s.purpose(r.Body[0].Atom.Relation) == "stored" ||
-		s.purpose(r.Head.Relation) == "stored" && persists(&renamed)
+	return s.purpose(r.Body[0].Atom.Relation) == datalog.StoredHelper ||
+		s.purpose(r.Head.Relation) == datalog.StoredHelper && persists(&renamed)
 }
 
 // translate restates an event in source relations. It reports false if there is no equivalent.
@@ -46,11 +44,11 @@ func (s *summarizer) translate(e *event) bool {
 		return false
 	case purpose == "":
 		return true
-	case e.Kind == StepExpired, e.Kind == StepBlocked && purpose != "stored":
+	case e.Kind == StepExpired, e.Kind == StepBlocked && purpose != datalog.StoredHelper:
 		return false
-	case purpose == "update":
+	case purpose == datalog.UpdateHelper:
 		e.Tuple.Time++
-	case purpose != "write" && purpose != "stored":
+	case purpose != datalog.WriteHelper && purpose != datalog.StoredHelper:
 		return false
 	}
 	e.Tuple.Relation, e.State = s.source(e.Tuple.Relation), true
@@ -65,9 +63,9 @@ func (s *summarizer) generated(l datalog.Literal) bool {
 // helperText describes what a generated premise requires.
 func (s *summarizer) helperText(l datalog.Literal) string {
 	switch s.purpose(l.Atom.Relation) {
-	case "rejected":
+	case datalog.RejectedHelper:
 		return "to be chosen"
-	case "ordered":
+	case datalog.OrderedHelper:
 		return "its tuple comparison"
 	}
 	return "to be the current value"

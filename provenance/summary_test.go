@@ -113,3 +113,26 @@ post("x") :- leader(_, _);`, []string{"a", "b"}, failure.Spec{EOT: 16, Crashes: 
 	text, _ := reason.Brief(40, TextOptions{})
 	wantText(t, text, `leader("a", 1)@16 does not hold …`)
 }
+
+func TestSummaryHidesGeneratedRelations(t *testing.T) {
+	for _, timing := range []string{"", "@next"} {
+		i := instance{`persistent kv(N, K, V) key(N, K);
+ghost acked;
+put("a", "k", 1)@1; put("a", "k", 2)@2;
+set("s", K, V)@async :- put(_N, K, V);
+kv(S, K, choose<V>)` + timing + ` :- set(S, K, V);
+acked(S, K, V) :- kv(S, K, V);
+never(K) :- acked(S, K, 2), notin kv(S, K, 2);`,
+			[]string{"a", "s"}, failure.Spec{EOT: 7, EFF: 6, Delay: 2, Crashes: 1, Restarts: 1}}
+		for fault, want := range map[failure.Fault]string{
+			failure.LateBy("a", "s", 1, 2): `loses kv("s", "k", 2): replaced by kv("s", "k", 1)`,
+			failure.OutageOf("s", 5, 6):    `without kv("s", "k", 2) (not stable)`,
+		} {
+			text := i.violation(t, `never("k")`, fault).Summary.Timeline(20)
+			wantText(t, text, want, `kv("s", "k", 2)`+timing+` :- set("s", "k", 2) [case.ded:5`)
+			if strings.Contains(text, "kv.") {
+				t.Errorf("a generated name is visible:\n%s", text)
+			}
+		}
+	}
+}

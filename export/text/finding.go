@@ -40,12 +40,11 @@ const (
 	listWidth     = 110
 )
 
-// finding writes one counterexample.
-func (p *printer) finding(s Subject, f verify.Finding, why Explained) {
+// finding writes one counterexample, if possible in room lines plus the commands.
+func (p *printer) finding(s Subject, f verify.Finding, why Explained, room int) {
 	if why.Summary == nil && why.Reason != nil {
 		why.Summary = why.Reason.Summary
 	}
-	room := verdictLines - frameLines
 	section := func(title, body string) {
 		if body != "" {
 			p.section(title)

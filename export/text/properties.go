@@ -16,7 +16,7 @@ func (p *printer) properties(s Subject, r Search) {
 		return
 	}
 	heading := ""
-	for _, q := range r.Properties {
+	for _, q := range tableRows(r) {
 		title := "Invariants"
 		if q.Kind == datalog.SometimesProperty {
 			if title = "Reachability"; r.Kind != verify.Certified {
@@ -29,6 +29,20 @@ func (p *printer) properties(s Subject, r Search) {
 		}
 		p.property(s, r, q)
 	}
+}
+
+// tableRows lists the properties. Below a counterexample, which needs the room, the invariants
+// that hold share a row.
+func tableRows(r Search) (rows []verify.PropertyVerdict) {
+	holds := func(q verify.PropertyVerdict) bool { return q.Status == verify.StatusHolds }
+	for _, q := range r.Properties {
+		if i := slices.IndexFunc(rows, holds); i >= 0 && holds(q) && len(r.Findings) > 0 {
+			rows[i].Name += "; " + q.Name
+		} else {
+			rows = append(rows, q)
+		}
+	}
+	return rows
 }
 
 func (p *printer) property(s Subject, r Search, q verify.PropertyVerdict) {

@@ -50,8 +50,10 @@ func (p *printer) headline(s Subject, r Search) string {
 // counterexample writes what was found.
 func (p *printer) counterexample(s Subject, r Search, why Explained) {
 	p.printf("%s\n", p.headline(s, r))
-	p.finding(s, r.Findings[0], why)
-	p.properties(s, r)
+	var table strings.Builder
+	(&printer{Style: p.Style, w: &table}).properties(s, r)
+	p.finding(s, r.Findings[0], why, verdictLines-frameLines-strings.Count(table.String(), "\n"))
+	p.printf("%s", table.String())
 	p.printf("\n%s\n", effort(r))
 	switch {
 	case !r.Complete:
