@@ -17,8 +17,11 @@ func (s *summarizer) explainMissing(violated datalog.Fact) {
 	for _, c := range s.out.Conflict {
 		if !c.Holds {
 			s.misses = append(s.misses, s.underived(c.Fact))
+		} else {
+			s.misses = append(s.misses, s.misplaced(c.Relation))
 		}
 	}
+	s.followLeads()
 }
 
 // join combines causes. The result is not a step.
@@ -39,10 +42,12 @@ func (s *summarizer) underived(pattern datalog.Fact) *event {
 	if f, ok := s.counter(pattern); ok {
 		all.causes = append(all.causes, s.gained(f))
 	}
+	all.causes = append(all.causes, s.misplaced(pattern.Relation))
+	s.leads = append(s.leads, lead{pattern, all})
 	return all
 }
 
-// stalled records why an aggregate received no further bindings.
+// stalled records why an aggregate neither gained nor lost a binding.
 func (s *summarizer) stalled(f eval.FactID) *event {
 	d, ok := s.derive(f)
 	if !ok || d.row == nil {
@@ -51,7 +56,8 @@ func (s *summarizer) stalled(f eval.FactID) *event {
 	group, _ := unify(d.rule, s.run.Args(f))
 	for i := range d.rule.Body {
 		if l := &d.rule.Body[i]; l.Kind == datalog.Positive && !s.static[l.Atom.Relation] {
-			return s.blockedRules(atomAt(&l.Atom, group.vars, d.row.Time))
+			more := s.blockedRules(atomAt(&l.Atom, group.vars, d.row.Time))
+			return join(more, s.unrevoked(s.deciding(d)[0].Premises[0]))
 		}
 	}
 	return nil
@@ -105,34 +111,45 @@ func (s *summarizer) blockedRules(pattern datalog.Fact) *event {
 			continue
 		}
 		s.blamed[a.site()] = append(s.blamed[a.site()], s.head(a))
-		e := s.newEvent(StepBlocked, s.head(a))
-		e.Time = a.time
-		if a.rule.Timing == datalog.Asynchronous {
-			e.Node = ""
-		}
-		if at := location(a.rule, a.vars, datalog.Value{}); s.isNode(at) {
-			e.Node = at.Text()
-		}
-		s.blame(e, a, s.underived)
-		if a.failures[0].kind == False {
-			for _, f := range s.satisfied(a) {
-				e.causes = append(e.causes, s.stalled(f))
-			}
-		}
-		for _, cause := range e.causes { // a rule runs where its premises are
-			if e.Node == "" && cause != nil {
-				e.Node = cause.Node
-				if cause.Kind == StepSent || len(cause.Faults) > 0 {
-					e.Node = locationOf(cause.Tuple)
-				}
-			}
-		}
+		e := s.blockedStep(a)
 		if a.rule.Timing != datalog.Asynchronous {
 			all.Node = e.Node
 		}
-		all.causes = append(all.causes, s.record(e))
+		all.causes = append(all.causes, e)
 	}
 	return all
+}
+
+// blockedStep records an attempt, and why its premises fail.
+func (s *summarizer) blockedStep(a attempt) *event {
+	e := s.newEvent(StepBlocked, s.head(a))
+	e.Time = a.time
+	if a.rule.Timing == datalog.Asynchronous {
+		e.Node = ""
+	}
+	if at := location(a.rule, a.vars, datalog.Value{}); s.isNode(at) {
+		e.Node = at.Text()
+	}
+	s.blame(e, a, s.underived)
+	if a.failures[0].kind == False {
+		for _, f := range s.satisfied(a) {
+			e.causes = append(e.causes, s.stalled(f))
+		}
+	}
+	for _, cause := range e.causes { // a rule runs where its premises are
+		if e.Node == "" && cause != nil {
+			e.Node = cause.Node
+			if cause.Kind == StepSent || len(cause.Faults) > 0 {
+				e.Node = locationOf(cause.Tuple)
+			}
+		}
+	}
+	for _, f := range s.satisfied(a) { // why a fault-free run makes no later attempt
+		if later := atTime(s.run.Fact(f), s.horizon); s.run.Scenario.Size() == 0 && len(s.find(later)) == 0 {
+			e.causes = append(e.causes, s.expired(later))
+		}
+	}
+	return s.record(e)
 }
 
 // blame attaches a failed attempt to an event. absent explains the attempt's missing premises.

@@ -21,6 +21,7 @@ type summarizer struct {
 	events   []*event // causes before their effects
 	roots    []*event // the conflict and the faults
 	misses   []*event // why the absent tuples of the conflict were not derived
+	leads    []lead
 	byKey    map[string]*event
 	byFact   map[eval.FactID]*event
 	carried  map[eval.FactID]bool

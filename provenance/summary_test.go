@@ -6,13 +6,26 @@ import (
 	"strings"
 	"testing"
 
+	"molly/dedalus"
+	"molly/eval"
 	"molly/failure"
 )
 
 // violation explains a violated tuple under some faults.
 func (i instance) violation(t *testing.T, tuple string, faults ...failure.Fault) *Graph {
 	t.Helper()
-	e := i.eval(t)
+	parsed, diagnostics := dedalus.ParseString("case.ded", i.source)
+	if diagnostics.HasErrors() {
+		t.Fatal(diagnostics)
+	}
+	p, err := parsed.Datalog().WithChoices(i.nodes, i.spec)
+	if err != nil {
+		t.Fatal(err)
+	}
+	e, err := eval.New(p, i.nodes, eval.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
 	run, err := e.Run(t.Context(), i.spec, failure.NewScenario(faults...))
 	if err != nil {
 		t.Fatal(err)
