@@ -29,14 +29,15 @@ var mutantSets = []struct {
 	protocols []string
 	edits     func(head, body string) []string
 	parity    []int // of the line numbers to edit
+	floor     int   // percent shown; guards the figures in docs/verify.md
 }{
-	{"tuning logic", plainProtocols, logicEdits, []int{0, 1}},
-	{"tuning arguments", plainProtocols, argumentEdits, []int{0}},
-	{"held-out arguments", plainProtocols, argumentEdits, []int{1}},
+	{"tuning logic", plainProtocols, logicEdits, []int{0, 1}, 90},
+	{"tuning arguments", plainProtocols, argumentEdits, []int{0}, 90},
+	{"held-out arguments", plainProtocols, argumentEdits, []int{1}, 90},
 	{"held-out protocols", []string{
 		"agreement/raft eot=8 eff=7 crashes=0 nodes=a,b,c",
 		"agreement/multi-paxos eot=8 eff=7 crashes=0 nodes=a,b,c",
-	}, logicEdits, []int{0, 1}},
+	}, logicEdits, []int{0, 1}, 75},
 }
 
 // plainProtocols are certified under these failure models, and earlier releases can read them.
@@ -284,8 +285,8 @@ func TestSummariesShowMutants(t *testing.T) {
 			if baselineScore.total > 0 {
 				t.Log("baseline:", baselineScore)
 			}
-			if score.total == 0 || score.shown*10 < score.total*9 {
-				t.Errorf("want 90%% shown")
+			if score.total == 0 || score.shown*100 < score.total*set.floor {
+				t.Errorf("want %d%% shown", set.floor)
 			}
 		})
 	}

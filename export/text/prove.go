@@ -164,7 +164,7 @@ func (p *printer) refuted(s Subject, r Proof) {
 	}
 	if v := r.Minimized; v != nil && v.Complete {
 		p.printf("\nA minimal counterexample under %v follows.\n", w.Spec)
-		p.finding(s, v.Findings[0], r.Why)
+		p.finding(s, v.Findings[0], r.Why, verdictLines-frameLines)
 	} else {
 		p.section("Violated")
 		for _, violation := range w.Violated {
