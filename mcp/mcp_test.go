@@ -110,7 +110,7 @@ func TestFiles(t *testing.T) {
 	}
 	more := filepath.Join(folder, "more.ded")
 	spec := map[string]any{"eot": 4, "eff": 2, "nodes": []string{"a", "b"}}
-	if text, _, wrong := call(t, s, "verify", map[string]any{"files": []string{more}, "spec": spec}); wrong || !strings.Contains(text, `pre("a", "pong")`) {
+	if text, _, wrong := call(t, s, "verify", map[string]any{"files": []string{more}, "spec": spec}); wrong || !strings.Contains(text, `post("a", "pong")`) {
 		t.Errorf("a file: %s", text)
 	}
 	if text, _, wrong := call(t, s, "run", map[string]any{"files": []string{more}, "spec": spec, "define": []string{"Who=a"}, "relations": []string{"question"}}); wrong || !strings.Contains(text, `"a", "a", "pong"`) {

@@ -214,12 +214,8 @@ func (s *summarizer) otherRole(pattern datalog.Fact) (elsewhere bool) {
 }
 
 func (s *summarizer) holdsLater(pattern datalog.Fact) bool {
-	for t := pattern.Time + 1; t <= s.run.EOT(); t++ {
-		if len(s.find(atTime(pattern, t))) > 0 {
-			return true
-		}
-	}
-	return false
+	times := s.timesOf(pattern)
+	return len(times) > 0 && times[len(times)-1] > pattern.Time
 }
 
 // counter finds a tuple that matches a pattern except for one number, such as a term or an index.

@@ -10,14 +10,27 @@ import (
 // maxProbes bounds the extra runs of probeFacts.
 const maxProbes = 8
 
-// lastHeld finds the latest earlier fact that matches a pattern.
-func (s *summarizer) lastHeld(pattern datalog.Fact) (eval.FactID, bool) {
-	for t := min(pattern.Time, s.run.EOT()) - 1; t >= 1; t-- {
-		if found := s.find(atTime(pattern, t)); len(found) > 0 {
-			return found[0], len(s.find(atTime(pattern, t+1))) == 0
+// timesOf lists the times at which a pattern has a match. The cache keeps long runs linear.
+func (s *summarizer) timesOf(pattern datalog.Fact) []int {
+	key := s.out.tuple(pattern)
+	times, known := s.times[key]
+	for t := 1; !known && t <= s.run.EOT() && s.ctx.Err() == nil; t++ {
+		if len(s.find(atTime(pattern, t))) > 0 {
+			times = append(times, t)
 		}
 	}
-	return 0, false
+	s.times[key] = times
+	return times
+}
+
+// lastHeld finds the latest earlier fact that matches an absent pattern.
+func (s *summarizer) lastHeld(pattern datalog.Fact) (eval.FactID, bool) {
+	times := s.timesOf(pattern)
+	i, holds := slices.BinarySearch(times, min(pattern.Time, s.run.EOT()))
+	if i == 0 || holds {
+		return 0, false
+	}
+	return s.find(atTime(pattern, times[i-1]))[0], true
 }
 
 // expired records when and why an absent tuple stopped holding. It returns nil if it never held.

@@ -22,6 +22,7 @@ type summarizer struct {
 	roots    []*event // the conflict and the faults
 	misses   []*event // why the absent tuples of the conflict were not derived
 	leads    []lead
+	times    map[string][]int
 	byKey    map[string]*event
 	byFact   map[eval.FactID]*event
 	carried  map[eval.FactID]bool
@@ -47,7 +48,7 @@ func newSummarizer(ctx context.Context, run *eval.Run) *summarizer {
 		static: staticRelations(b.program), state: make([]bool, len(b.program.Relations)),
 		byKey: map[string]*event{}, byFact: map[eval.FactID]*event{}, carried: map[eval.FactID]bool{},
 		attempts: map[string][]attempt{}, reported: map[int]bool{}, unfolded: map[eval.FactID]bool{},
-		blamed: map[site][]datalog.Fact{},
+		times: map[string][]int{}, blamed: map[site][]datalog.Fact{},
 	}
 	for _, r := range b.program.Rules {
 		if r.Timing == datalog.Inductive {
