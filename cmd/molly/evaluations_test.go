@@ -14,6 +14,7 @@ import (
 // A command evaluates a program once: so many evaluators are made, spaces built, and executions run.
 // Two evaluators are needed where something is shown at every time, since that of a search leaves
 // out what the invariant alone reads before EOT. A binary that counts its statements tells.
+// Each summary adds a run without the fault, and an evaluator and a run in which bcast lasts.
 func TestEvaluations(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it builds a binary")
@@ -33,12 +34,12 @@ func TestEvaluations(t *testing.T) {
 		command                  string
 		evaluators, spaces, runs int
 	}{
-		{"verify delivery/simple", 1, 1, 2},
-		{"verify delivery/simple --draw DIR/a.svg --report DIR/a", 2, 1, 4},
-		{"draw delivery/simple --counterexample --difference -o DIR/b.svg", 2, 1, 4},
-		{"report delivery/simple -o DIR/c", 2, 1, 6},
+		{"verify delivery/simple", 3, 1, 5},
+		{"verify delivery/simple --draw DIR/a.svg --report DIR/a", 5, 1, 10},
+		{"draw delivery/simple --counterexample --difference -o DIR/b.svg", 3, 1, 6},
+		{"report delivery/simple -o DIR/c", 4, 1, 10},
 		{"run delivery/simple --omit a:b:1", 1, 0, 1},
-		{"explain delivery/simple --omit a:b:1", 1, 1, 1},
+		{"explain delivery/simple --omit a:b:1", 2, 1, 3},
 		{"hazard delivery/simple", 1, 1, 3},
 		{"count delivery/simple", 1, 1, 1},
 		{"test delivery/simple", 5, 5, 7}, // five expectations
