@@ -274,5 +274,9 @@ func (s *search) record(a assignment, failures []failedPremise) {
 
 // text is a literal with values instead of variables.
 func (s *search) text(l datalog.Literal, vars []datalog.Value) string {
+	if l.Kind != datalog.Comparison && s.program.Relations[l.Atom.Relation].For != "" {
+		l.Kind = datalog.Positive // a generated premise repeats terms of the source rule
+		l.Atom.Relation, _ = s.program.Lookup(s.program.Relations[l.Atom.Relation].For)
+	}
 	return s.program.FormatLiteral(eval.Shown(s.rule, vars), l)
 }
