@@ -273,13 +273,15 @@ func (p *program) canonical() string {
 
 // titleOf says a verdict in a line.
 func titleOf(v *molly.Verdict) string {
-	switch {
+	switch unchecked := v.PropertiesWith(verify.StatusVacuous, verify.StatusUnreached); {
 	case v.Kind == verify.Counterexample && len(v.Findings[0].Scenario) == 0:
 		return "✗ counterexample without any fault"
 	case v.Kind == verify.Counterexample:
 		return "✗ counterexample: " + expect.Written(v.Findings[0].Scenario)
 	case v.Kind == verify.Certified && v.Vacuous:
 		return "vacuous: the precondition never holds under " + v.Spec.String()
+	case v.Kind == verify.Certified && len(unchecked) > 0:
+		return unchecked[0].Describe()
 	case v.Kind == verify.Certified:
 		return "✓ certified under " + v.Spec.String() + ": " + numeral.CountBig(v.Scenarios, "scenario")
 	}

@@ -313,6 +313,7 @@ var rare = map[string]string{
 
 // unusual are commands that print what is there in some cases only.
 const unusual = `
+verify agreement/raft --eot 3 --eff 2 --json
 perf randtree --train 0 --runs 20 --save-baseline baseline.json --json
 perf randtree --bug race --baseline baseline.json --json
 perf randtree --bug race --train 0 --json

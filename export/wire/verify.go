@@ -44,14 +44,14 @@ type Verify struct {
 	// possible transient violations that a check at EOT misses
 	Unseen *Unseen `json:"unseen,omitempty"`
 	Owed
-	// the verdict on each invariant and reachability claim
-	Properties []PropertyVerdict `json:"properties,omitempty"`
 	// false if the search was interrupted or exceeded a limit; a counterexample is then valid but
 	// may not be minimal
-	Complete    bool         `json:"complete"`
-	Certificate *Written     `json:"certificate,omitempty"` // with --certificate
-	Warnings    []Diagnostic `json:"warnings"`              // warnings about the program
-	Elapsed     float64      `json:"elapsed_s"`             // search time in seconds
+	Complete    bool     `json:"complete"`
+	Certificate *Written `json:"certificate,omitempty"` // with --certificate
+	// the verdict on each invariant and reachability claim
+	Properties []PropertyVerdict `json:"properties,omitempty"`
+	Warnings   []Diagnostic      `json:"warnings"`  // warnings about the program
+	Elapsed    float64           `json:"elapsed_s"` // search time in seconds
 }
 
 // Counterexample is a scenario and its violations.

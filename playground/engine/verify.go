@@ -60,6 +60,9 @@ func (e *Engine) verify(ctx context.Context, w Wanted, tell Tell) (*Verified, er
 	}
 	warnings = text.Warned(warnings, q.Program.Program, q.Setting, v.Warnings)
 	out := &Verified{Kind: v.Kind, Vacuous: v.Vacuous, Found: []Found{}}
+	if v.Kind == verify.Certified && (v.ClaimsFail() || len(v.PropertiesWith(verify.StatusVacuous))+len(q.Program.Misspelled()) > 0) {
+		out.Vacuous = true // the page must not show a clean pass
+	}
 	for _, f := range v.Findings {
 		out.Found = append(out.Found, Found{f.Scenario.String(), f.Scenario.Summary(), f.Scenario.Faults(), max(f.Alike, 1)})
 	}

@@ -21,6 +21,10 @@ func (f *filler) head(without []string) Report {
 	}
 	if v.Vacuous {
 		p.Notes = append(p.Notes, fmt.Sprintf("Vacuous: %s. The invariant holds trivially.", f.Outcomes.DescribeVacuous(program)))
+	} else {
+		for _, q := range v.PropertiesWith(verify.StatusVacuous, verify.StatusUnreached) {
+			p.Notes = append(p.Notes, "The "+q.Describe()+".")
+		}
 	}
 	if len(v.Owed.First) > 0 {
 		p.Notes = append(p.Notes, fmt.Sprintf("%s Example: %v.", f.Outcomes.DescribeOnlyUnderFaults(program, v.Owed), v.Owed.First))

@@ -1,6 +1,7 @@
 package view
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -28,7 +29,19 @@ func newFiller(title string, run *eval.Run, graph *provenance.Graph) *filler {
 }
 
 // relation is the name of a relation.
-func (f *filler) relation(r datalog.RelID) string { return f.graph.Program.Relations[r].Name }
+func (f *filler) relation(r datalog.RelID) string {
+	relation := f.graph.Program.Relations[r]
+	return cmp.Or(relation.For, relation.Name)
+}
+
+// fact is the label of a tuple. That of a helper relation reads like "rejected: p(…)@2".
+func (f *filler) fact(fact datalog.Fact) string {
+	text, r := f.graph.Program.FormatFact(fact), f.graph.Program.Relations[fact.Relation]
+	if r.For == "" {
+		return text
+	}
+	return string(r.Purpose) + ": " + r.For + strings.TrimPrefix(text, r.Name)
+}
 
 func (f *filler) add(id provenance.NodeID, n viz.GraphNode) int {
 	f.out.Nodes = append(f.out.Nodes, n)
@@ -52,7 +65,7 @@ func (f *filler) goal(id provenance.NodeID, lacking bool) (number int, fresh boo
 		return k, false
 	}
 	n := f.graph.Node(id)
-	text := f.graph.Program.FormatFact(n.Fact)
+	text := f.fact(n.Fact)
 	place, _, _ := About(f.nodes, n.Args)
 	k := f.add(id, viz.GraphNode{
 		Kind: viz.Goal, Label: text, Title: text, Place: place, Time: n.Time,

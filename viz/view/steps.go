@@ -165,10 +165,10 @@ func (f *filler) leaf(parent int, id provenance.NodeID) {
 		label = n.From.String() + " → " + n.To.String()
 		title = label + ": endpoint is not a node"
 	case provenance.Stated, provenance.NotYet:
-		label = f.graph.Program.FormatFact(n.Fact)
+		label = f.fact(n.Fact)
 		title = label + ": only at that time"
 	case provenance.Unchosen:
-		label = f.graph.Program.FormatFact(n.Fact)
+		label = f.fact(n.Fact)
 		title = label + ": input not supplied"
 	case provenance.Down:
 		label = n.From.Text() + " is down"
