@@ -1,6 +1,10 @@
 package solver
 
-import "fmt"
+import (
+	"fmt"
+
+	"molly/internal/cdcl"
+)
 
 // Backend names a SAT solver.
 type Backend uint8
@@ -10,14 +14,18 @@ type Backend uint8
 const (
 	Gini Backend = iota
 	Gophersat
+	CDCL // Molly's own, which has budgets and proofs
 )
 
-var backendNames = [...]string{Gini: "gini", Gophersat: "gophersat"}
+var backendNames = [...]string{Gini: "gini", Gophersat: "gophersat", CDCL: "cdcl"}
 
 // String returns the solver's name.
 func (b Backend) String() string {
 	if int(b) < len(backendNames) {
 		return backendNames[b]
+	}
+	if c := b.command(); c != nil {
+		return c[0]
 	}
 	return fmt.Sprintf("Backend(%d)", uint8(b))
 }
@@ -29,7 +37,7 @@ func ParseBackend(name string) (Backend, error) {
 			return Backend(b), nil
 		}
 	}
-	return 0, fmt.Errorf("%q is not a solver: choose gini or gophersat", name)
+	return 0, fmt.Errorf("%q is not a solver: choose gini, gophersat or cdcl", name)
 }
 
 // New returns a solver without clauses.
@@ -37,8 +45,13 @@ func New(b Backend) Solver {
 	switch b {
 	case Gini:
 		return newGini()
+	case CDCL:
+		return &cdclSolver{Solver: cdcl.New(), budget: Unlimited}
 	case Gophersat:
-		return &gophersatSolver{}
+		return &oneShot{solve: runGophersat}
+	}
+	if c := b.command(); c != nil {
+		return &oneShot{solve: c.solve}
 	}
 	panic(fmt.Sprintf("solver: no solver has number %d", uint8(b)))
 }

@@ -1,43 +1,71 @@
 package solver
 
-import "context"
+import (
+	"cmp"
+	"context"
+	"fmt"
 
-// gophersatSolver keeps the clauses and gives them to a fresh gophersat for each
-// question, the assumptions among them as unit clauses: gophersat's own assumptions
-// answer wrongly beside added or unit clauses.
-type gophersatSolver struct {
-	variables int
-	clauses   [][]int
-	model     []bool
-}
+	gophersat "github.com/crillab/gophersat/solver"
+)
 
-func (s *gophersatSolver) NewVar() Literal {
-	s.variables++
-	return Literal(s.variables)
-}
+// gophersatTurn lets one gophersat run at a time in the process: gophersat learns
+// clauses in a package-level buffer. It is a channel, not a sync.Mutex, so that
+// waiting for it can end with a context.
+var gophersatTurn = make(chan struct{}, 1)
 
-func (s *gophersatSolver) Add(clause ...Literal) {
-	ints := make([]int, len(clause))
-	for i, l := range clause {
-		ints[i] = int(l)
+// runGophersat returns a model of the clauses, or nil if there is none.
+// If ctx ends, the search stops at its next conflict and releases its turn.
+func runGophersat(ctx context.Context, variables int, clauses [][]int) ([]bool, error) {
+	if err := context.Cause(ctx); err != nil {
+		return nil, err
 	}
-	s.clauses = append(s.clauses, ints)
+	select {
+	case gophersatTurn <- struct{}{}:
+	case <-ctx.Done():
+		return nil, context.Cause(ctx)
+	}
+	var model []bool
+	var failure error
+	proof, closed := make(chan string, 256), make(chan string)
+	close(closed)
+	go func() {
+		defer func() {
+			if p := recover(); p != nil {
+				failure = fmt.Errorf("gophersat failed: %v", p)
+			}
+			close(proof)
+			<-gophersatTurn
+		}()
+		instance := gophersat.New(gophersat.ParseSliceNb(clauses, variables))
+		instance.Certified, instance.CertChan = true, proof
+		defer context.AfterFunc(ctx, func() {
+			interrupt(instance, closed)
+			for range proof { // unblock a send that has already begun
+			}
+		})()
+		if instance.Solve() == gophersat.Sat {
+			model = instance.Model()
+		}
+	}()
+	for {
+		select {
+		case _, more := <-proof:
+			if !more {
+				if err := cmp.Or(context.Cause(ctx), failure); err != nil {
+					return nil, err
+				}
+				return model, nil
+			}
+		case <-ctx.Done():
+			return nil, context.Cause(ctx)
+		}
+	}
 }
 
-func (s *gophersatSolver) Solve(ctx context.Context, assumptions ...Literal) (bool, error) {
-	question := make([][]int, 0, len(assumptions)+len(s.clauses))
-	for _, l := range assumptions {
-		question = append(question, []int{int(l)})
-	}
-	question = append(question, s.clauses...)
-	var err error
-	s.model, err = runGophersat(ctx, s.variables, question, func(string) {})
-	return s.model != nil, err
-}
-
-func (s *gophersatSolver) Holds(l Literal) bool {
-	if l < 0 {
-		return !s.model[-l-1]
-	}
-	return s.model[l-1]
-}
+// interrupt makes a running solver panic when it next reports a learned clause; gophersat offers
+// no other way to stop a search. The unsynchronized write is a single word, so the solver sees
+// either channel, and draining the old one eventually makes the new one visible.
+//
+//go:norace
+//go:noinline
+func interrupt(instance *gophersat.Solver, closed chan string) { instance.CertChan = closed }

@@ -2,7 +2,8 @@ package solver
 
 import (
 	"context"
-	"strings"
+
+	"molly/internal/cdcl"
 )
 
 // Prove decides clauses over the variables 1 … variables, which are numbered as in
@@ -10,19 +11,59 @@ import (
 // variable, from 0. Else proof is a refutation, a clause a line as in DRAT, whose steps
 // follow by unit propagation; the last one is the empty clause.
 //
-// It is gophersat's answer. The error is the context's.
+// It uses the [CDCL] backend. The error is the context's.
 func Prove(ctx context.Context, variables int, clauses [][]int) (model []bool, proof string, err error) {
-	var b strings.Builder
-	last := ""
-	model, err = runGophersat(ctx, variables, clauses, func(clause string) {
-		b.WriteString(clause + "\n")
-		last = clause
-	})
-	if model != nil || err != nil {
-		return model, "", err
+	return CDCL.Prove(ctx, variables, clauses, nil)
+}
+
+// A Lemma is a clause of one or two literals that is believed to follow from a formula.
+type Lemma struct {
+	Clause []Literal
+	After  int       // how many of the first clauses imply it; the others would slow down propagation
+	Focus  []Literal // variables that its proof is likely to need
+}
+
+// lemmaBudget is the work after which the solver skips a lemma.
+const lemmaBudget = 2_000_000
+
+// Prove is the function [Prove] with lemmas, which the solver tries to derive first, in order. An
+// external backend ignores them, and its proof may have steps that need more than unit propagation.
+// All other backends use [CDCL].
+func (b Backend) Prove(
+	ctx context.Context, variables int, clauses [][]int, lemmas []Lemma,
+) (model []bool, proof string, err error) {
+	if c := b.command(); c != nil {
+		return c.run(ctx, variables, clauses, true)
 	}
-	if last != "0" { // gophersat often leaves it out
-		b.WriteString("0\n")
+	s := cdcl.NewProving()
+	for range variables {
+		s.NewVar()
 	}
-	return nil, b.String(), nil
+	var literals []cdcl.Literal
+	added := 0
+	addUpTo := func(n int) { // if ctx ends, so does the next call of the solver
+		for ; added < n && (added%4096 != 0 || ctx.Err() == nil); added++ {
+			literals = convert(literals[:0], clauses[added])
+			s.Add(literals...)
+		}
+	}
+	for _, l := range lemmas {
+		addUpTo(l.After)
+		if err := s.Derive(ctx, lemmaBudget, convert(nil, l.Clause), convert(nil, l.Focus)); err != nil {
+			return nil, "", err
+		}
+	}
+	addUpTo(len(clauses))
+	sat, err := s.Solve(ctx, cdcl.Unlimited)
+	if err != nil {
+		return nil, "", err
+	}
+	if !sat {
+		return nil, s.Proof(), nil
+	}
+	model = make([]bool, variables)
+	for v := range model {
+		model[v] = s.Holds(cdcl.Literal(v + 1))
+	}
+	return model, "", nil
 }

@@ -1,5 +1,5 @@
-// Package solver is the seam to the SAT solvers: gini and gophersat, which decide growing sets
-// of clauses, and gophersat once more where a proof is wanted ([Prove]).
+// Package solver gives the SAT solvers one interface: gini, gophersat, the internal CDCL solver and
+// external programs. [Prove] also produces proofs.
 //
 // The solvers answer the same for the same questions in the same order; nothing depends on time
 // or the number of cores, unless a context ends.

@@ -15,7 +15,7 @@ import (
 func TestSolversAgainstBruteForce(t *testing.T) {
 	sequences := volume.Of(500, 1500)
 	beyond := 0
-	for _, b := range []Backend{Gini, Gophersat} {
+	for _, b := range []Backend{Gini, Gophersat, CDCL} {
 		for seed := range uint64(sequences) {
 			r := rand.New(rand.NewPCG(seed, 21))
 			n := 2 + r.IntN(7)
@@ -105,22 +105,22 @@ func TestSolversAgainstBruteForce(t *testing.T) {
 }
 
 func TestBackendNames(t *testing.T) {
-	for _, b := range []Backend{Gini, Gophersat} {
+	for _, b := range []Backend{Gini, Gophersat, CDCL} {
 		if got, err := ParseBackend(b.String()); got != b || err != nil {
 			t.Errorf("%v is read as %v, %v", b, got, err)
 		}
 	}
-	if got := Backend(2).String(); got != "Backend(2)" {
+	if got := Backend(3).String(); got != "Backend(3)" {
 		t.Errorf("no solver is called %s", got)
 	}
-	if got, err := ParseBackend("minisat"); got != 0 || err == nil || err.Error() != `"minisat" is not a solver: choose gini or gophersat` {
+	if got, err := ParseBackend("minisat"); got != 0 || err == nil || err.Error() != `"minisat" is not a solver: choose gini, gophersat or cdcl` {
 		t.Errorf("%v, %v", got, err)
 	}
 }
 
 // Under a context that has ended nothing is found, and the next question is answered.
 func TestEndedContext(t *testing.T) {
-	for _, b := range []Backend{Gini, Gophersat} {
+	for _, b := range []Backend{Gini, Gophersat, CDCL} {
 		s := New(b)
 		s.Add(s.NewVar())
 		ctx, cancel := context.WithCancel(t.Context())

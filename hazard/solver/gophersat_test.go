@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"testing"
+	"time"
 )
 
 // The pigeonhole formula takes far longer to refute than any test may run, so the second query is
@@ -21,12 +22,12 @@ func TestCancellationReleasesGophersat(t *testing.T) {
 		}
 		clauses = append(clauses, somewhere)
 	}
-	ctx, cancel := context.WithCancel(t.Context())
+	ctx, cancel := context.WithTimeout(t.Context(), 30*time.Millisecond)
 	defer cancel()
-	if _, err := runGophersat(ctx, holes*(holes+1), clauses, func(string) { cancel() }); !errors.Is(err, context.Canceled) {
+	if _, err := runGophersat(ctx, holes*(holes+1), clauses); !errors.Is(err, context.DeadlineExceeded) {
 		t.Fatalf("got %v, want cancellation", err)
 	}
-	if model, _, err := Prove(t.Context(), 2, [][]int{{1, 2}, {-1}}); err != nil || model[0] || !model[1] {
+	if model, err := runGophersat(t.Context(), 2, [][]int{{1, 2}, {-1}}); err != nil || model[0] || !model[1] {
 		t.Errorf("got %v, %v", model, err)
 	}
 }

@@ -1,0 +1,63 @@
+package cdcl
+
+import (
+	"context"
+	"errors"
+)
+
+// Derive tries to prove a clause within a budget, and keeps it if it succeeds. The search starts
+// with the variables of focus. The error is the context's.
+func (s *Solver) Derive(ctx context.Context, budget int64, lemma, focus []Literal) error {
+	negated := make([]Literal, len(lemma))
+	for i, l := range lemma {
+		if negated[i] = -l; s.Holds(l) && s.vars[internal(l)>>1].level == 0 {
+			return nil
+		}
+	}
+	s.focus = focus
+	conflicts := s.conflicts
+	sat, err := s.Solve(ctx, budget, negated...)
+	s.focus = nil
+	if errors.Is(err, ErrBudget) {
+		return nil
+	}
+	if sat || err != nil || s.refuted || s.conflicts == conflicts { // propagation suffices
+		return err
+	}
+	// The next assumption is false. Collect the assumptions and clauses that imply this.
+	lits := []lit{s.assumed[len(s.levels)] ^ 1}
+	s.mark(lits[0]>>1, implied)
+	for i := 0; i < len(s.marked); i++ {
+		v := s.marked[i]
+		switch at := s.vars[v]; {
+		case at.level == 0:
+		case at.reason == 0:
+			lits = append(lits, s.assumed[at.level-1]^1)
+		default:
+			s.proof.use(s.arena[at.reason+lemmaWord])
+			for _, l := range s.literals(at.reason) {
+				if s.marks[l>>1] == 0 {
+					s.mark(l>>1, implied)
+				}
+			}
+		}
+	}
+	s.unmark()
+	if len(lits) > 1 { // watching the two latest literals keeps the trail valid
+		s.store(lits, 1, s.proof.derive(lits))
+	}
+	return nil
+}
+
+// choose returns the next decision variable, or 0 if all are assigned.
+func (s *Solver) choose() uint32 {
+	if s.focus != nil {
+		for _, l := range s.focus {
+			if v := internal(l) >> 1; s.value[v<<1] == 0 {
+				s.order.promote(v)
+			}
+		}
+		s.focus = nil
+	}
+	return s.order.best(s.value)
+}

@@ -1,0 +1,184 @@
+// Package cdcl is an incremental SAT solver with conflict-driven clause learning.
+//
+// Molly needs three features that gini and gophersat do not offer together: assumptions on a live
+// instance, a work budget that does not depend on the clock, and trimmed DRUP proofs. The design
+// is the usual one; see "Conflict-Driven Clause Learning SAT Solvers" in the Handbook of
+// Satisfiability. The same calls in the same order give the same results.
+package cdcl
+
+import "slices"
+
+// A Literal is a variable, numbered from 1, or its negation, as in DIMACS.
+type Literal = int32
+
+// lit is twice the variable, plus one if negated.
+type lit = uint32
+
+func internal(l Literal) lit {
+	if l < 0 {
+		return lit(-l)<<1 | 1
+	}
+	return lit(l) << 1
+}
+
+// variable holds what conflict analysis reads about an assigned variable.
+type variable struct {
+	level  int32
+	reason clause // 0 for a decision
+}
+
+// Solver decides a growing set of clauses. It is not safe for concurrent use.
+type Solver struct {
+	database
+	value  []int8 // by literal: 1 true, -1 false, 0 unassigned
+	vars   []variable
+	phase  []uint8 // by variable: the sign of its last assignment
+	trail  []lit
+	levels []int // where each decision level starts in trail
+	head   int   // trail[:head] has been propagated
+	order  order
+
+	analysis
+	schedule
+	assumed []lit
+	focus   []Literal // variables to prefer at the next decision
+	refuted bool      // the clauses are unsatisfiable without assumptions
+	proof   *proof    // nil unless a proof is recorded
+	work    int64
+}
+
+// New returns a solver without clauses.
+func New() *Solver {
+	s := &Solver{}
+	s.arena = make([]uint32, 1, 1024) // no clause has offset 0
+	s.order.increment = 1
+	s.nextReduce = firstReduce
+	s.NewVar()
+	s.value[0], s.value[1] = 1, -1 // variable 0 is never decided
+	return s
+}
+
+// NewVar returns a new variable.
+func (s *Solver) NewVar() Literal {
+	v := len(s.vars)
+	s.vars = append(room(s.vars, 1), variable{})
+	s.value = append(room(s.value, 2), 0, 0)
+	s.watches = append(room(s.watches, 2), watchList{}, watchList{})
+	s.phase = append(room(s.phase, 1), 1)
+	s.marks = append(room(s.marks, 1), 0)
+	s.order.add()
+	return Literal(v)
+}
+
+// room doubles a full slice. The smaller steps of append copy large slices many times.
+func room[T any](list []T, n int) []T {
+	if len(list)+n > cap(list) {
+		return slices.Grow(list, len(list)+n)
+	}
+	return list
+}
+
+// Add adds a clause in which no literal occurs twice. It invalidates the model.
+func (s *Solver) Add(literals ...Literal) {
+	s.backtrack(0)
+	open := s.learned[:0]
+	for _, l := range literals {
+		switch l := internal(l); s.value[l] {
+		case 1:
+			return
+		case 0:
+			open = append(open, l)
+		}
+	}
+	s.learned = open
+	switch len(open) {
+	case 0:
+		s.refuted = true
+	case 1:
+		s.assign(open[0], 0)
+	default:
+		s.store(open, 0, 0)
+	}
+}
+
+// Holds returns the value of a literal in the model that the last Solve found.
+func (s *Solver) Holds(l Literal) bool { return s.value[internal(l)] > 0 }
+
+// Work counts the literals propagated and the clauses visited so far. It is roughly proportional
+// to CPU time.
+func (s *Solver) Work() int64 { return s.work }
+
+func (s *Solver) assign(l lit, reason clause) {
+	s.value[l], s.value[l^1] = 1, -1
+	s.vars[l>>1] = variable{int32(len(s.levels)), reason}
+	s.trail = append(s.trail, l)
+}
+
+func (s *Solver) backtrack(level int) {
+	if len(s.levels) <= level {
+		return
+	}
+	start := s.levels[level]
+	for _, l := range s.trail[start:] {
+		s.value[l], s.value[l^1] = 0, 0
+		s.phase[l>>1] = uint8(l & 1)
+		s.order.restore(l >> 1)
+	}
+	s.trail, s.levels, s.head = s.trail[:start], s.levels[:level], start
+}
+
+// propagate assigns all implied literals. It returns a falsified clause, or 0.
+func (s *Solver) propagate() (conflict clause) {
+	value, arena, work := s.value, s.arena, 0
+	for s.head < len(s.trail) && conflict == 0 {
+		falsified := s.trail[s.head] ^ 1
+		s.head++
+		header := s.watches[falsified]
+		list := s.pool[header.start : header.start+header.size]
+		work += 1 + len(list)/8
+		kept := 0
+		for i := 0; i < len(list); i++ {
+			w := list[i]
+			list[kept] = w
+			kept++
+			if value[w.blocker] > 0 {
+				continue
+			}
+			c, other := w.clause&^binary, w.blocker
+			if c == w.clause {
+				work++
+				lits := arena[c+headerSize : c+headerSize+clause(arena[c])]
+				other = lits[0] ^ lits[1] ^ falsified
+				if value[other] > 0 {
+					list[kept-1].blocker = other
+					continue
+				}
+				k := 2
+				for k < len(lits) && value[lits[k]] < 0 {
+					k++
+				}
+				if k < len(lits) {
+					next := lits[k]
+					if value[next] > 0 {
+						list[kept-1].blocker = next
+						continue
+					}
+					lits[0], lits[1], lits[k] = other, next, falsified
+					s.watch(next, watch{other, c})
+					list = s.pool[header.start : header.start+header.size] // the pool may move
+					kept--
+					continue
+				}
+			}
+			if value[other] < 0 {
+				conflict = c
+				kept += copy(list[kept:], list[i+1:])
+				break
+			}
+			s.assign(other, c)
+		}
+		s.watches[falsified].size = uint32(kept)
+	}
+	s.work += int64(work)
+	return conflict
+}
