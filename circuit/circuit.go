@@ -2,6 +2,7 @@ package circuit
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 
 	"molly/failure"
@@ -43,6 +44,8 @@ type Circuit struct {
 	table  []uint32 // open addressing: AND nodes by their children; 0 is free
 	ands   int
 	buf    []Lit
+
+	reduction *Reduction // nil if there is none
 }
 
 // New returns a circuit that holds only the constant.
@@ -65,6 +68,14 @@ func (c *Circuit) Prefix(n int) *Circuit {
 	p.start = slices.Clone(c.start[:n+1])
 	p.lits = slices.Clone(c.lits[:c.start[n]])
 	p.varOf = slices.Clone(c.varOf[:n])
+	if r := c.reduction; r != nil && r.frozen && len(r.Images) <= n {
+		p.reduction = r
+	}
+	if n == c.Len() {
+		p.fault, p.byName = slices.Clip(c.fault), maps.Clone(c.byName)
+		p.table, p.ands = slices.Clone(c.table), c.ands
+		return p
+	}
 	for node := 1; node < n; node++ {
 		if v := p.varOf[node]; v >= 0 {
 			p.byName[c.fault[v]] = Lit(node << 1)

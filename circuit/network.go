@@ -67,6 +67,17 @@ func (n *Network) Lost(from, to string, time int) Lit {
 	return n.circuit.Or(n.omitted(from, to, time), by[time])
 }
 
+// Crashed returns, for each node that has sent a message, the function "it crashed before or at the
+// time of its latest message".
+func (n *Network) Crashed(nodes []string) (lits []Lit) {
+	for _, node := range nodes {
+		if by := n.begun[node]; by != nil {
+			lits = append(lits, by[len(by)-1])
+		}
+	}
+	return lits
+}
+
 // omitted says when a message is lost by an omission.
 func (n *Network) omitted(from, to string, time int) Lit {
 	if n.spec.NoLoss || !n.suffers(from, to, time) {

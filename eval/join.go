@@ -16,6 +16,7 @@ func (m *machine) apply(p *plan) {
 	}
 	m.matched = m.matched[:len(p.rule.positives)]
 	m.absent, m.lits = m.absent[:0], m.lits[:0]
+	m.project(p)
 	m.join(p, 0)
 	m.running = nil
 }
@@ -144,7 +145,13 @@ func (m *machine) extend(p *plan, i int, t *table, local int) {
 	id := t.ids[local]
 	m.matched[s.premise] = id
 	absent, lits := len(m.absent), len(m.lits)
-	if l := m.facts[id].lit; l != circuit.True {
+	l := m.facts[id].lit
+	if i < len(m.projections) && m.projections[i] != nil {
+		if l = m.projections[i][local]; l == circuit.False {
+			return
+		}
+	}
+	if l != circuit.True {
 		m.lits = append(m.lits, l)
 	}
 	m.join(p, i+1)

@@ -46,6 +46,11 @@ type machine struct {
 	past       int64     // bytes of the tables of times that are complete
 	satSweep   *satSweep // nil where nothing is swept
 	marks      []mark    // by time: after the deductive rules of that time
+
+	build       BuildOptions
+	reduction   *reduction      // nil if the circuit is not reduced
+	projections [][]circuit.Lit // by step of the running join; see project
+	projected   bool            // some join was projected
 }
 
 type windowBounds struct{ old, all int }

@@ -48,6 +48,7 @@ type step struct {
 	index    int // which index of the relation finds the key; -1: none needed
 	binds    []columnSlot
 	same     []columnPair // columns that hold a variable bound by this very atom
+	read     []int        // the columns that the rule reads, if the others can be projected away
 	scratch  int          // where this step's key is in the plan's scratch space
 
 	// Of a comparison or a binding.
@@ -240,7 +241,7 @@ func (p *planner) placeAtom(literal int, plainOnly bool) {
 	p.drop(literal)
 	atom := &p.rule.Body[literal].Atom
 	s := p.atomStep(atom, matchStep)
-	s.window = p.windows[literal]
+	s.window, s.read = p.windows[literal], readColumns(p.rule, atom)
 	s.premise = slices.Index(p.rule.positives, literal)
 	here := map[int]int{} // slot → column of this atom that binds it
 	for c, a := range atom.Args {

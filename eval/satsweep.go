@@ -17,10 +17,12 @@ import (
 // sweeping is tried depends on counts only, so the space does not depend on the solver.
 
 // Sweeping begins after a time at which many rules fired that do not fire without faults:
-// beginRatio times as many as do, and beginFirings.
+// beginRatio times as many as do, and beginFirings. The space must also still be growing, because
+// sweeping pays by preventing growth.
 const (
 	beginRatio   = 10
-	beginFirings = 500
+	beginFirings = 1000
+	beginGrowth  = 115 // percent of the previous round's firings
 )
 
 // A sample of a stratum's candidates is asked about first. If one in worthOf of them is
@@ -36,11 +38,13 @@ const (
 // satSweep is the sweeping of a space under way.
 type satSweep struct {
 	*satsweep.Sweeper
-	always  bool
-	begun   bool
-	strata  []gain
-	without circuit.Valuation // no faults
-	known   int               // firings that have been counted
+	spec     failure.Spec
+	always   bool
+	begun    bool
+	strata   []gain
+	without  circuit.Valuation // no faults
+	previous int               // firings of the previous round
+	known    int               // firings that have been counted
 }
 
 // gain is what sweeping a stratum has brought so far.
@@ -53,6 +57,7 @@ type gain struct {
 func newSATSweep(o satsweep.Options, c *circuit.Circuit, spec failure.Spec, nodes []string, strata int) *satSweep {
 	return &satSweep{
 		Sweeper: satsweep.New(c, spec, nodes, o.Ask(c, spec, nodes)),
+		spec:    spec,
 		always:  o.Always, begun: o.Always, strata: make([]gain, strata), without: *c.Evaluate(nil),
 	}
 }
@@ -65,7 +70,8 @@ func (m *machine) considerSATSweep() {
 	}
 	last := m.firings[w.known:]
 	w.known = len(m.firings)
-	if len(last) < beginFirings {
+	previous := w.previous
+	if w.previous = len(last); len(last) < beginFirings || 100*len(last) < beginGrowth*previous {
 		return
 	}
 	m.circuit.Extend(&w.without)
@@ -91,8 +97,8 @@ func (m *machine) satSweepStratum(number int) {
 	if w == nil || !w.begun || m.err != nil || m.now < w.strata[number].until {
 		return
 	}
-	if m.now == m.eot && !w.always && !w.Complete() {
-		return // little reads it any more, and the last time is the hardest to ask about
+	if m.now >= m.eot-1 && !w.always && !w.Complete() {
+		return // little reads it any more, and the last times are the hardest to ask about
 	}
 	s := &m.strata[number]
 	candidates := m.candidates(s)
@@ -174,6 +180,9 @@ func (m *machine) replace(s *stratum, constants []candidate) {
 		return
 	}
 	for _, c := range constants {
+		if r := m.reduction; r != nil && r.Reducer != nil {
+			r.Refute(c.lit)
+		}
 		f := &m.facts[c.fact]
 		if f.lit != c.lit {
 			f.lit = circuit.True

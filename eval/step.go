@@ -12,6 +12,10 @@ func (m *machine) step(t int) {
 	m.receive()
 	m.complete()
 	m.marks[t] = m.mark()
+	m.reduceRound()
+	if m.build.Round != nil && m.err == nil {
+		m.fail(m.ended(m.build.Round(t, &m.Lineage, m.circuit)))
+	}
 	if t < m.eot { // what is kept or sent at EOT does not matter
 		m.keepAndSend()
 	}

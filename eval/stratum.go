@@ -30,6 +30,7 @@ func (m *machine) closeStratum(number int) {
 			m.settle(m.table(relation, m.now))
 		}
 	}
+	m.reduceStratum(s)
 	m.satSweepStratum(number)
 	m.inspectOverflows()
 }

@@ -78,8 +78,8 @@ func (s *Search) First(ctx context.Context, least failure.Scenario, cases []circ
 		}
 	}
 	value := s.circuit.Evaluate(among.best)
-	for _, l := range cases {
-		l = s.clauses.Fold(l)
+	for _, original := range cases {
+		l := s.encoded(original)
 		if l == circuit.False {
 			continue
 		}
@@ -87,7 +87,7 @@ func (s *Search) First(ctx context.Context, least failure.Scenario, cases []circ
 		if l != circuit.True {
 			in.assume = append(in.assume[:len(in.assume):len(in.assume)], s.clauses.Either(l))
 		}
-		if !value.Holds(l) {
+		if !value.Holds(original) {
 			found, err := in.earlier(ctx)
 			if err != nil {
 				return nil, err

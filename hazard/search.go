@@ -15,6 +15,11 @@ type Search struct {
 	circuit *circuit.Circuit
 	spec    failure.Spec
 	clauses *cnf.Question
+	solver  solver.Solver
+
+	reduction *circuit.Reduction // the circuit that is encoded instead, or nil
+	hinted    int                // how many of its exclusions the clauses know
+	observe   func(failure.Scenario)
 
 	// Invariants: no scenario that answers the question has fewer than fewest faults, and
 	// none comes before last, which was the first one when last asked for. What is asked only
@@ -33,7 +38,35 @@ func NewSearch(c *circuit.Circuit, spec failure.Spec, nodes []string, b solver.B
 }
 
 func newSearch(c *circuit.Circuit, spec failure.Spec, nodes []string, s solver.Solver) *Search {
-	return &Search{circuit: c, spec: spec, clauses: cnf.New(c, spec, nodes, s)}
+	search := &Search{circuit: c, spec: spec, solver: s, reduction: c.Reduction()}
+	if search.reduction != nil {
+		c = search.reduction.Reduced
+	}
+	search.clauses = cnf.New(c, spec, nodes, s)
+	return search
+}
+
+// encoded returns the form of a literal that the clauses describe.
+func (s *Search) encoded(l circuit.Lit) circuit.Lit {
+	if s.reduction != nil {
+		l = s.reduction.Image(s.circuit, l)
+	}
+	return s.clauses.Fold(l)
+}
+
+// Observe passes each scenario that the solver finds to f, including those that minimization
+// later improves on. It returns s.
+func (s *Search) Observe(f func(failure.Scenario)) *Search {
+	s.observe = f
+	return s
+}
+
+// Limit gives the following queries a shared budget, after which they return [solver.ErrBudget].
+// It has no effect unless the solver is [solver.Limited].
+func (s *Search) Limit(work int64) {
+	if limited, ok := s.solver.(solver.Limited); ok {
+		limited.Limit(work)
+	}
 }
 
 // Within lets ctx end the making of clauses, which can take as long, and as much memory, as
@@ -48,7 +81,7 @@ func (s *Search) Stats() Stats { return s.clauses.Stats() }
 
 // Require demands from now on that l holds. l may be of a node that is newer than
 // the search.
-func (s *Search) Require(l circuit.Lit) { s.clauses.Require(l) }
+func (s *Search) Require(l circuit.Lit) { s.clauses.Require(s.encoded(l)) }
 
 // Exclude demands from now on that m is not at most the scenario (failure.Scenario.AtMost).
 func (s *Search) Exclude(m failure.Scenario) { s.clauses.Exclude(m) }
@@ -70,11 +103,19 @@ func (s *Search) Any(ctx context.Context) (failure.Scenario, bool, error) { retu
 
 // assuming is Any under assumptions.
 func (s *Search) assuming(ctx context.Context, assumptions ...solver.Literal) (failure.Scenario, bool, error) {
+	if r := s.reduction; r != nil {
+		s.clauses.Hint(r.Exclusions[s.hinted:])
+		s.hinted = len(r.Exclusions)
+	}
 	found, err := s.clauses.Solve(ctx, assumptions...)
 	if !found || err != nil {
 		return nil, false, err
 	}
-	return s.clauses.Scenario(), true, nil
+	answer := s.clauses.Scenario()
+	if s.observe != nil {
+		s.observe(answer)
+	}
+	return answer, true, nil
 }
 
 // Fewest returns a number of faults that no answer to the question is below, as far as

@@ -15,7 +15,7 @@ func (s *Search) Some(ctx context.Context, lits []circuit.Lit) (failure.Scenario
 	s.Within(ctx)
 	var folded []circuit.Lit
 	for _, l := range lits {
-		switch l = s.clauses.Fold(l); l {
+		switch l = s.encoded(l); l {
 		case circuit.True:
 			return s.Any(ctx)
 		case circuit.False:

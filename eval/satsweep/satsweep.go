@@ -17,6 +17,7 @@ package satsweep
 
 import (
 	"context"
+	"errors"
 
 	"molly/circuit"
 	"molly/failure"
@@ -35,6 +36,9 @@ type Options struct {
 // Question returns an admissible scenario in which some of the given functions are true,
 // or false when there is none. The error is the context's.
 type Question func(ctx context.Context, some []circuit.Lit) (failure.Scenario, bool, error)
+
+// ErrUndecided is the error of a Question that gives up. Its candidates count as refuted.
+var ErrUndecided = errors.New("satsweep: undecided")
 
 // Sweeper finds constants in a circuit that grows.
 type Sweeper struct {
@@ -88,6 +92,10 @@ func (s *Sweeper) Refuted(ctx context.Context, candidates []circuit.Lit) ([]bool
 	refute(func(l circuit.Lit) bool { return !never(s.learned, l) })
 	for len(left) > 0 {
 		sc, found, err := s.ask(ctx, left)
+		if errors.Is(err, ErrUndecided) {
+			refute(func(circuit.Lit) bool { return true })
+			break
+		}
 		if err != nil {
 			return nil, err
 		}

@@ -7,10 +7,12 @@ import (
 
 // encoding remembers which nodes of the circuit the solver knows.
 type encoding struct {
-	variable []solver.Literal // by node; 0 when it has none
-	halves   []half           // by node: what is defined or waits for it
-	waiting  []circuit.Lit    // needed literals whose half is not defined yet
-	clause   []solver.Literal // scratch
+	variable []solver.Literal  // by node; 0 when it has none
+	halves   []half            // by node: what is defined or waits for it
+	waiting  []circuit.Lit     // needed literals whose half is not defined yet
+	clause   []solver.Literal  // scratch
+	pair     [2]solver.Literal // scratch
+	grown    bool              // a node was encoded since hints were last added
 }
 
 // half says which implications of a node's definition are clauses.
@@ -40,7 +42,7 @@ func (q *Question) need(l circuit.Lit) solver.Literal {
 		} else {
 			v = q.NewVar()
 		}
-		e.variable[n] = v
+		e.variable[n], e.grown = v, true
 	}
 	h := whenTrue
 	if l.Negated() {
@@ -65,7 +67,7 @@ func (q *Question) define() {
 			continue
 		}
 		for _, ch := range q.children(l) {
-			q.Add(-v, q.need(ch))
+			q.addPair(-v, q.need(ch))
 		}
 	}
 }

@@ -108,14 +108,20 @@ func pairs(x, y string, of map[string][]failure.Fault, counts func(failure.Fault
 		return n
 	}
 	var list []pair
-	for _, f := range slices.Concat(of[x], of[y]) {
-		if !counts(f) {
-			continue
-		}
-		if image := f.Rename(exchange); f.Compare(image) < 0 {
-			list = append(list, pair{f, image})
-		} else {
-			list = append(list, pair{image, f})
+	// An exchange keeps times and lists a pair at most four times, so the first maxPairs pairs are
+	// known once whole rounds have given four times as many.
+	sides := [][]failure.Fault{of[x], of[y]}
+	for time := 1; len(sides[0])+len(sides[1]) > 0 && len(list) < 4*maxPairs; time++ {
+		for i := range sides {
+			for ; len(sides[i]) > 0 && sides[i][0].Time <= time; sides[i] = sides[i][1:] {
+				switch f, image := sides[i][0], sides[i][0].Rename(exchange); {
+				case !counts(f):
+				case f.Compare(image) < 0:
+					list = append(list, pair{f, image})
+				default:
+					list = append(list, pair{image, f})
+				}
+			}
 		}
 	}
 	slices.SortFunc(list, func(p, q pair) int { return p.first.Compare(q.first) })

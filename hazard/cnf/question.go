@@ -27,6 +27,7 @@ type Question struct {
 	fold   fold
 	encode encoding
 	faults faults
+	hints  [][2]circuit.Lit // not yet added
 
 	count     counter    // faults: messages that suffer, and nodes that crash or go down
 	uncounted []Variable // those that count lacks as yet
@@ -61,17 +62,11 @@ func (q *Question) Stats() Stats { return q.stats }
 // the question.
 func (q *Question) Require(l circuit.Lit) {
 	l = q.Fold(l)
-	switch {
-	case l == circuit.True:
-	case l == circuit.False:
+	switch l {
+	case circuit.True:
+	case circuit.False:
 		q.dead = true
-	case l.Negated() && len(q.children(l)) > 0:
-		q.assertOr(l)
-	case len(q.children(l)) > 0:
-		for _, ch := range q.children(l) {
-			q.Require(ch)
-		}
-	default:
+	default: // a unit clause also reaches the other gates that share the nodes of l
 		q.Add(q.need(l))
 	}
 	q.define()
@@ -136,6 +131,7 @@ func (q *Question) Solve(ctx context.Context, assumptions ...solver.Literal) (bo
 	}
 	q.order()
 	q.limit()
+	q.addHints()
 	q.stats.Calls++
 	sat, err := q.solver.Solve(ctx, assumptions...)
 	if err == nil && !sat && len(assumptions) == 0 {

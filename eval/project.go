@@ -1,0 +1,89 @@
+package eval
+
+import (
+	"slices"
+
+	"molly/circuit"
+	"molly/datalog"
+)
+
+// Projection before joins. If a rule ignores some columns of an atom, the facts that agree on the
+// other columns lead to the same conclusions. The join then visits only the first of them, with
+// the OR of their literals.
+
+// An atom is projected if it has more than projectAbove facts and the space has more than
+// projectAfter firings. A small space keeps its complete lineage, so explanations can reuse it.
+const (
+	projectAbove = 24
+	projectAfter = 3000
+)
+
+// readColumns returns the columns of a positive atom that matter to its rule, or nil if the atom
+// cannot be projected.
+func readColumns(r *rule, atom *datalog.Atom) []int {
+	sums := func(a datalog.HeadTerm) bool { return a.Aggregate == datalog.Sum }
+	if len(r.positives) < 2 || slices.ContainsFunc(r.Head.Args, sums) { // a sum counts each binding
+		return nil
+	}
+	uses := make([]int, len(r.Vars))
+	r.EachVariable(func(v datalog.VarID) { uses[v]++ })
+	columns := []int{}
+	for c, a := range atom.Args {
+		unread := a.Kind == datalog.Wildcard || a.Kind == datalog.Variable && uses[a.Var] == 1
+		// The location determines the sender, and whether the rule's node is down.
+		if !unread || c == 0 && !r.residence.observer {
+			columns = append(columns, c)
+		}
+	}
+	if len(columns) == len(atom.Args) {
+		return nil
+	}
+	return columns
+}
+
+// project sets, for each large atom of a plan, the literal with which each fact enters the join.
+func (m *machine) project(p *plan) {
+	m.projections = m.projections[:0]
+	if !m.build.Project || p.late || len(p.rule.deltas) > 0 { // recursive literals are not final
+		return
+	}
+	for i := range p.steps {
+		s := &p.steps[i]
+		var lits []circuit.Lit
+		if s.read != nil {
+			t := m.tableFor(s.relation, s.at)
+			large := t != nil && t.n > projectAbove && len(m.firings) > projectAfter
+			if large || t != nil && m.options.SATSweep.Always {
+				lits = m.projection(t, s.read)
+			}
+		}
+		m.projections = append(m.projections, lits)
+	}
+}
+
+// projection returns a literal for each fact: the OR of its group for the first fact of a group,
+// and False for the others. It returns nil unless that halves the table.
+func (m *machine) projection(t *table, columns []int) []circuit.Lit {
+	keys, key := tupleSet{arity: len(columns)}, make([]valueID, len(columns))
+	var first []int
+	var groups [][]circuit.Lit
+	for local, id := range t.ids {
+		for k, c := range columns {
+			key[k] = t.row(local)[c]
+		}
+		group, added := keys.add(key)
+		if added {
+			first, groups = append(first, local), append(groups, nil)
+		}
+		groups[group] = append(groups[group], m.facts[id].lit)
+	}
+	if m.tick(t.n); t.n == 0 || 2*len(groups) > t.n {
+		return nil
+	}
+	m.projected = true
+	lits := slices.Repeat([]circuit.Lit{circuit.False}, t.n)
+	for group, local := range first {
+		lits[local] = m.circuit.Or(groups[group]...)
+	}
+	return lits
+}

@@ -1,0 +1,94 @@
+package eval
+
+import (
+	"molly/circuit"
+	"molly/internal/mutex"
+)
+
+// Reduction by mutual exclusions (package mutex) starts after the first round with reduceFirings
+// firings and catches up from round 1. Its cost is quadratic in the size of a round, so it ends for
+// good once it does not pay.
+const reduceFirings = 120
+
+// reduction is the state of the reducer of a space.
+type reduction struct {
+	*mutex.Reducer // nil until it starts
+	network        *circuit.Network
+	rounds         []mutex.Round // not yet reduced
+	firings        int           // before the current round
+}
+
+// reduceStratum settles the facts of a complete stratum that the exclusions show to be constant.
+func (m *machine) reduceStratum(s *stratum) {
+	r := m.reduction
+	if r == nil || r.Reducer == nil || m.err != nil {
+		return
+	}
+	if err := r.Read(m.ctx, m.circuit.Len()); err != nil {
+		m.fail(m.ended(err))
+		return
+	}
+	var constants []candidate
+	for _, relation := range s.relations {
+		for _, id := range m.table(relation, m.now).ids {
+			switch l := m.facts[id].lit; {
+			case l == circuit.True:
+			case r.Image(m.circuit, l) == circuit.False:
+				constants = append(constants, candidate{id, l})
+			case r.Image(m.circuit, l) == circuit.True:
+				constants = append(constants, candidate{id, l.Not()})
+			}
+		}
+	}
+	m.replace(s, constants)
+}
+
+// reduceRound passes the round whose facts are complete to the reducer.
+func (m *machine) reduceRound() {
+	r := m.reduction
+	if r == nil || m.err != nil {
+		return
+	}
+	r.rounds = append(r.rounds, m.completeRound(r.network))
+	if r.Reducer == nil {
+		fired := len(m.firings) - r.firings
+		if r.firings = len(m.firings); fired < reduceFirings && !m.satSweep.always {
+			return
+		}
+		r.Reducer = mutex.New(m.circuit, m.satSweep.spec)
+	}
+	for _, round := range r.rounds {
+		if err := r.EndRound(m.ctx, round); err != nil {
+			m.fail(m.ended(err))
+			return
+		}
+		if !r.Pays() {
+			m.circuit.DropReduction()
+			m.reduction = nil
+			return
+		}
+	}
+	r.rounds = r.rounds[:0]
+}
+
+// completeRound collects the literals that later rounds can build on.
+func (m *machine) completeRound(network *circuit.Network) mutex.Round {
+	round := mutex.Round{Time: m.now}
+	for at := m.now; at <= min(network.LastArrival(m.now), m.eot); at++ {
+		for _, t := range m.tablesOf(at) {
+			for _, id := range t.ids {
+				if at == m.now {
+					round.State = append(round.State, m.facts[id].lit)
+					continue
+				}
+				for f := range m.FiringsOf(id) {
+					round.Pending = append(round.Pending, m.firings[f].lit)
+				}
+			}
+		}
+	}
+	round.Pending = append(append(round.Pending, m.downNow...), m.downNext...)
+	round.Pending = append(round.Pending, network.Crashed(m.nodes)...)
+	round.Nodes = m.circuit.Len()
+	return round
+}

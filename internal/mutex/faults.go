@@ -1,0 +1,71 @@
+package mutex
+
+import (
+	"molly/circuit"
+	"molly/failure"
+)
+
+// subject groups the faults whose variables constrain each other: those of one message, of one
+// input, or of one node.
+type subject struct {
+	node, to    string
+	time, input int
+}
+
+// subjectOf reports false for a fault that is not pairwise related to any other.
+func (r *Reducer) subjectOf(f failure.Fault) (subject, bool) {
+	switch {
+	case f.Kind.OfLink():
+		return subject{node: f.Node, to: f.To, time: f.Time}, r.spec.Delay > 0
+	case f.Kind == failure.Input:
+		return subject{input: f.D}, r.spec.Inputs.List()[f.D-1].Repeats == 0
+	case r.spec.Crashes == 1:
+		return subject{}, true
+	}
+	return subject{node: f.Node}, true
+}
+
+// variable returns the variable of a fault, and relates it to the variables in the window.
+func (r *Reducer) variable(f failure.Fault) circuit.Lit {
+	l := r.Reduced.Var(f)
+	if _, known := r.index(l); known || len(r.nodes) >= maxSlots {
+		return l
+	}
+	i := r.enter(l)
+	key, related := r.subjectOf(f)
+	if !related {
+		return l
+	}
+	for _, other := range r.faults[key] {
+		g, _ := r.Reduced.Fault(other)
+		switch j, inWindow := r.index(other); {
+		case !inWindow || i == j:
+		case !f.Kind.OfLink():
+			r.exclude(i, j)
+		case implies(f, g):
+			r.exclude(i, j^1)
+		case implies(g, f):
+			r.exclude(j, i^1)
+		}
+	}
+	r.faults[key] = append(r.faults[key], l)
+	return l
+}
+
+// implies reports whether one variable of a message implies another; see [circuit.Network].
+func implies(f, g failure.Fault) bool {
+	return f.Kind == g.Kind && f.D > g.D || f.Kind == failure.Omission && g.Kind == failure.Late
+}
+
+// declare enters the inputs of all rounds in advance, so that a tuple can exclude a later
+// occurrence of the input that it came from.
+func (r *Reducer) declare() {
+	for _, times := range r.spec.Inputs.Until(r.spec.EOT) {
+		for _, f := range times {
+			if _, related := r.subjectOf(f); related && len(r.nodes) < maxSlots/8 {
+				r.variable(f)
+			}
+		}
+	}
+	r.settle()
+}

@@ -1,0 +1,135 @@
+package mutex
+
+import "math/bits"
+
+// A bitset has one bit per literal of the window: twice the slot, plus one if negated.
+type bitset []uint64
+
+func (s bitset) has(i int32) bool { return s[i>>6]>>(i&63)&1 == 1 }
+func (s bitset) set(i int32)      { s[i>>6] |= 1 << (i & 63) }
+
+func (s bitset) union(t bitset) {
+	for i, w := range t[:len(s)] {
+		s[i] |= w
+	}
+}
+
+func (s bitset) intersect(t bitset) {
+	for i, w := range t[:len(s)] {
+		s[i] &= w
+	}
+}
+
+func (s bitset) each(yield func(int32) bool) {
+	for i, w := range s {
+		for ; w != 0; w &= w - 1 {
+			if !yield(int32(64*i + bits.TrailingZeros64(w))) {
+				return
+			}
+		}
+	}
+}
+
+// opposite returns the first literal of s whose negation is in t.
+func (s bitset) opposite(t bitset) (int32, bool) {
+	const even = 0x5555555555555555
+	for i, w := range t[:len(s)] {
+		if w = s[i] & (w&even<<1 | w>>1&even); w != 0 {
+			return int32(64*i + bits.TrailingZeros64(w)), true
+		}
+	}
+	return 0, false
+}
+
+// matrix is a square bit matrix of 64 × words rows.
+type matrix struct {
+	bits          []uint64
+	words, stride int
+}
+
+func (m *matrix) row(i int32) bitset { return m.bits[int(i)*m.stride:][:m.words] }
+
+// grow adds 64 empty rows and columns.
+func (m *matrix) grow() {
+	if m.words == m.stride {
+		old := *m
+		m.stride = (m.stride*3/2 + 8) | 1 // an odd stride spreads a column over the cache
+		m.bits = make([]uint64, 64*m.stride*m.stride)
+		for i := range int32(64 * m.words) {
+			copy(m.row(i), old.row(i))
+		}
+	}
+	m.words++
+}
+
+// restrict keeps the given rows and columns of a symmetric matrix.
+func (m *matrix) restrict(keep []int32) {
+	words := (len(keep) + 63) / 64
+	kept, columns := make([]uint64, len(keep)*words), make([]uint64, 64*m.words)
+	for w := range words {
+		clear(columns)
+		for k, i := range keep[64*w : min(64*w+64, len(keep))] {
+			for b, word := range m.row(i) {
+				columns[64*b+k] = word
+			}
+		}
+		transposeBlocks(columns)
+		for k, i := range keep {
+			kept[k*words+w] = columns[i]
+		}
+	}
+	clear(m.bits[:64*m.words*m.stride])
+	m.words = words
+	for k := range keep {
+		copy(m.row(int32(k)), kept[k*words:])
+	}
+}
+
+// transposeBlocks transposes each run of 64 words as a square of bits.
+func transposeBlocks(words []uint64) {
+	for ; len(words) > 0; words = words[64:] {
+		block := (*[64]uint64)(words)
+		if *block == [64]uint64{} {
+			continue
+		}
+		for i := range 8 {
+			a, b, c, d := block[i], block[i+8], block[i+16], block[i+24]
+			e, f, g, h := block[i+32], block[i+40], block[i+48], block[i+56]
+			const m32, m16, m8 = 0x00000000ffffffff, 0x0000ffff0000ffff, 0x00ff00ff00ff00ff
+			a, e = swap(a, e, 32, m32)
+			b, f = swap(b, f, 32, m32)
+			c, g = swap(c, g, 32, m32)
+			d, h = swap(d, h, 32, m32)
+			a, c = swap(a, c, 16, m16)
+			b, d = swap(b, d, 16, m16)
+			e, g = swap(e, g, 16, m16)
+			f, h = swap(f, h, 16, m16)
+			block[i], block[i+8] = swap(a, b, 8, m8)
+			block[i+16], block[i+24] = swap(c, d, 8, m8)
+			block[i+32], block[i+40] = swap(e, f, 8, m8)
+			block[i+48], block[i+56] = swap(g, h, 8, m8)
+		}
+		for i := range 8 {
+			r := (*[8]uint64)(block[8*i:])
+			const m4, m2, m1 = 0x0f0f0f0f0f0f0f0f, 0x3333333333333333, 0x5555555555555555
+			a, e := swap(r[0], r[4], 4, m4)
+			b, f := swap(r[1], r[5], 4, m4)
+			c, g := swap(r[2], r[6], 4, m4)
+			d, h := swap(r[3], r[7], 4, m4)
+			a, c = swap(a, c, 2, m2)
+			b, d = swap(b, d, 2, m2)
+			e, g = swap(e, g, 2, m2)
+			f, h = swap(f, h, 2, m2)
+			r[0], r[1] = swap(a, b, 1, m1)
+			r[2], r[3] = swap(c, d, 1, m1)
+			r[4], r[5] = swap(e, f, 1, m1)
+			r[6], r[7] = swap(g, h, 1, m1)
+		}
+	}
+}
+
+// swap exchanges the bits of y under the mask with those of x that are shift places higher.
+func swap(x, y uint64, shift uint, mask uint64) (uint64, uint64) {
+	t := (x>>shift ^ y) & mask
+	return x ^ t<<shift, y ^ t
+}

@@ -1,0 +1,170 @@
+// Package mutex simplifies a growing circuit by propagating mutual exclusions, as planning graphs
+// do (Blum and Furst, 1997).
+//
+// For the nodes of the current round it keeps a bit matrix of the pairs of literals that no
+// admissible scenario makes true together. An AND excludes whatever one child excludes; an OR
+// excludes what all its children exclude; unit propagation adds more. Invariants such as "one term
+// per node" thus pass from round to round without search. They expose constant and equivalent
+// nodes, and serve the SAT solver as lemmas.
+package mutex
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"molly/circuit"
+	"molly/failure"
+)
+
+// maxSlots bounds the window, whose matrix is quadratic.
+const maxSlots = 10240
+
+// Reducer fills the reduction of a circuit as the circuit grows.
+type Reducer struct {
+	*circuit.Reduction
+	window
+	source *circuit.Circuit
+	spec   failure.Spec
+	faults map[subject][]circuit.Lit // the variables that can constrain each other
+
+	constants             int    // among the nodes of complete rounds
+	sourceLen, reducedLen int    // at the end of the last round
+	whenTrue, whenFalse   bitset // scratch space of and
+}
+
+// New attaches a reduction to c. It has read no node yet.
+func New(c *circuit.Circuit, spec failure.Spec) *Reducer {
+	r := &Reducer{Reduction: c.Reduce(), source: c, spec: spec, faults: map[subject][]circuit.Lit{}}
+	r.declare()
+	r.reducedLen = r.Reduced.Len()
+	return r
+}
+
+// merge records that two literals of the reduced circuit are equivalent.
+func (r *Reducer) merge(a, b circuit.Lit) {
+	r.Merge(a, b)
+	if i, ok := r.index(a); ok && b.Node() == 0 {
+		r.impossible.set(i ^ int32(b.Not()))
+	}
+}
+
+// Refute records that a literal of the source is false in every admissible scenario.
+func (r *Reducer) Refute(l circuit.Lit) { r.merge(r.Image(r.source, l), circuit.False) }
+
+// Read reduces the first n nodes of the circuit. After an error the reducer is unusable.
+func (r *Reducer) Read(ctx context.Context, n int) error {
+	first := len(r.Images)
+	if n <= first {
+		return nil
+	}
+	// Nodes of one depth are independent, so they can share a probe.
+	depth, order := make([]int32, n-first), make([]int, n-first)
+	for i := range order {
+		order[i] = i
+		for _, c := range r.source.Children(circuit.Lit(2 * (first + i))) {
+			if c.Node() >= first {
+				depth[i] = max(depth[i], depth[c.Node()-first]+1)
+			}
+		}
+	}
+	slices.SortFunc(order, func(i, j int) int { return cmp.Or(int(depth[i]-depth[j]), i-j) })
+	r.Images = append(r.Images, make([]circuit.Lit, n-first)...)
+	var children []circuit.Lit
+	for k, i := range order {
+		node := circuit.Lit(2 * (first + i))
+		if f, ok := r.source.Fault(node); ok {
+			r.Images[first+i] = r.variable(f)
+		} else {
+			children = children[:0]
+			for _, c := range r.source.Children(node) {
+				children = append(children, r.Image(r.source, c))
+			}
+			r.Images[first+i] = r.and(r.joinCases(children))
+		}
+		if k+1 == len(order) || depth[order[k+1]] != depth[i] || len(r.nodes)/32 > r.probed/32 {
+			r.settle()
+			if err := context.Cause(ctx); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// and returns the simplest known form of a conjunction.
+func (r *Reducer) and(lits []circuit.Lit) circuit.Lit {
+	for i, l := range lits {
+		lits[i] = r.Oldest(l)
+	}
+	slices.Sort(lits)
+	lits = slices.Compact(lits)
+	if lits[0] == circuit.True {
+		lits = lits[1:]
+	}
+	if len(lits) < 2 || lits[0] == circuit.False {
+		return r.Reduced.And(lits...)
+	}
+	children := make([]int32, 0, 16)
+	for _, l := range lits {
+		if _, ok := r.index(l); !ok && len(r.nodes) >= maxSlots {
+			return r.Reduced.And(lits...)
+		}
+		children = append(children, r.enter(l))
+	}
+	r.whenTrue = append(r.whenTrue[:0], r.impossible...)
+	r.whenFalse = append(r.whenFalse[:0], r.excludes.row(children[0]^1)...)
+	for _, c := range children {
+		if r.whenTrue.has(c) {
+			return circuit.False
+		}
+		r.whenTrue.union(r.excludes.row(c))
+		r.whenFalse.intersect(r.excludes.row(c ^ 1))
+	}
+	if l, ok := r.equivalent(r.whenTrue, r.whenFalse); ok {
+		return l
+	}
+	for i := len(children) - 1; i >= 0; i-- {
+		c := children[i]
+		without := r.excludes.row(c ^ 1)
+		if slices.ContainsFunc(children, func(d int32) bool { return d != c && without.has(d) }) {
+			children, lits = slices.Delete(children, i, i+1), slices.Delete(lits, i, i+1)
+		}
+	}
+	l := r.Oldest(r.Reduced.And(lits...))
+	if _, known := r.index(l); !known && l.Node() > 0 && len(r.nodes) < maxSlots {
+		i := r.enter(l)
+		r.excludes.row(i)[:len(r.whenTrue)].union(r.whenTrue)
+		r.excludes.row(i ^ 1)[:len(r.whenFalse)].union(r.whenFalse)
+		r.define(i, children)
+	}
+	return l
+}
+
+// equivalent returns a constant or the oldest literal that equals a function, given the literals
+// that the function excludes when it is true and when it is false.
+func (r *Reducer) equivalent(whenTrue, whenFalse bitset) (circuit.Lit, bool) {
+	if _, ok := whenTrue.opposite(whenTrue); ok {
+		return circuit.False, true
+	}
+	if _, ok := whenFalse.opposite(whenFalse); ok {
+		return circuit.True, true
+	}
+	i, ok := whenFalse.opposite(whenTrue)
+	return r.literal(i), ok
+}
+
+// settle probes the new slots and merges those that turn out redundant.
+func (r *Reducer) settle() {
+	for from := 2 * r.probed; from < 2*len(r.nodes); from = from&^63 + 64 {
+		to := min(from&^63+64, 2*len(r.nodes))
+		if r.probe(from, to, r.thorough()) {
+			r.probe(from, to, false)
+		}
+	}
+	for ; r.probed < len(r.nodes); r.probed++ {
+		i := int32(2 * r.probed)
+		l, _ := r.equivalent(r.excludes.row(i), r.excludes.row(i+1)) // at worst the node itself
+		r.merge(r.literal(i), l)
+	}
+}

@@ -1,0 +1,184 @@
+package mutex
+
+import (
+	"math/bits"
+	"slices"
+
+	"molly/circuit"
+)
+
+// window knows which pairs of literals exclude each other, among the recent nodes of a circuit.
+type window struct {
+	excludes   matrix // symmetric after probe
+	impossible bitset
+	nodes      []circuit.Lit // by slot
+	slots      []int32       // by node: its slot plus one, or 0
+	gates      []gate        // children first
+	children   []int32
+	probed     int // slots whose columns are complete
+
+	retained int // slots that the current round started with
+	work     int // blocks of the matrix probed so far
+
+	falsified, before []uint64 // scratch space of probe
+}
+
+// gate says that a literal of the window is the AND of children[from:to].
+type gate struct{ output, from, to int32 }
+
+// index returns the position of a literal in the window.
+func (w *window) index(l circuit.Lit) (int32, bool) {
+	if l.Node() >= len(w.slots) || w.slots[l.Node()] == 0 {
+		return 0, false
+	}
+	return 2*(w.slots[l.Node()]-1) + int32(l&1), true
+}
+
+func (w *window) literal(i int32) circuit.Lit { return w.nodes[i>>1] ^ circuit.Lit(i&1) }
+
+// enter is index, and adds a missing node with nothing known about it.
+func (w *window) enter(l circuit.Lit) int32 {
+	if i, ok := w.index(l); ok {
+		return i
+	}
+	i := int32(2 * len(w.nodes))
+	if i%64 == 0 {
+		w.excludes.grow()
+		w.impossible = append(w.impossible, 0)
+	}
+	for len(w.slots) <= l.Node() {
+		w.slots = append(w.slots, 0)
+	}
+	w.nodes = append(w.nodes, l.Positive())
+	w.slots[l.Node()] = int32(len(w.nodes))
+	w.exclude(i, i+1)
+	return i + int32(l&1)
+}
+
+func (w *window) exclude(i, j int32) {
+	w.excludes.row(i).set(j)
+	w.excludes.row(j).set(i)
+}
+
+func (w *window) define(output int32, children []int32) {
+	from := int32(len(w.children))
+	w.children = append(w.children, children...)
+	w.gates = append(w.gates, gate{output, from, int32(len(w.children))})
+}
+
+// probe assumes each of the literals from..to-1, which share a word, at once. It runs unit
+// propagation from what they are known to exclude, and stores the result in their rows and columns.
+// If transitive is set, their rows also inherit from the newly implied literals, and probe reports
+// whether there were any.
+func (w *window) probe(from, to int, transitive bool) (again bool) {
+	m := &w.excludes
+	w.work += m.words
+	w.falsified = slices.Grow(w.falsified[:0], 64*m.words)[:64*m.words]
+	falsified := w.falsified // by literal: the assumptions under which it is false
+	clear(falsified)
+	for i := from; i < to; i++ {
+		for b, word := range m.row(int32(i)) {
+			falsified[64*b+i&63] = word
+		}
+	}
+	transposeBlocks(falsified)
+	for i := range w.impossible.each {
+		falsified[i] = 1<<(to-from) - 1
+		falsified[i] <<= from & 63
+	}
+	w.before = append(w.before[:0], falsified...)
+	w.backward(falsified)
+	w.forward(falsified)
+	if transitive {
+		w.backward(falsified)
+		w.forward(falsified)
+	}
+	var failed uint64
+	for j, word := range falsified {
+		if word != 0 {
+			m.bits[j*m.stride+from/64] |= word
+			failed |= word & falsified[j^1]
+		}
+	}
+	for j, word := range falsified {
+		for word &^= w.before[j] | failed; word != 0; word &= word - 1 {
+			row := m.row(int32(from&^63 + bits.TrailingZeros64(word)))
+			if transitive && !row.has(int32(j)) {
+				row.union(m.row(int32(j ^ 1)))
+				again = true
+			}
+			row.set(int32(j))
+		}
+	}
+	for ; failed != 0; failed &= failed - 1 {
+		i := int32(from&^63 + bits.TrailingZeros64(failed))
+		w.exclude(i, i)
+	}
+	return again
+}
+
+// forward derives gates from their children.
+func (w *window) forward(falsified []uint64) {
+	for _, g := range w.gates {
+		someFalse, allTrue := uint64(0), ^uint64(0)
+		for _, c := range w.children[g.from:g.to] {
+			someFalse |= falsified[c]
+			allTrue &= falsified[c^1]
+		}
+		falsified[g.output] |= someFalse
+		falsified[g.output^1] |= allTrue
+	}
+}
+
+// backward derives children from their gates.
+func (w *window) backward(falsified []uint64) {
+	for _, g := range slices.Backward(w.gates) {
+		isTrue, isFalse := falsified[g.output^1], falsified[g.output]
+		if isTrue|isFalse == 0 {
+			continue
+		}
+		var one, two uint64 // at least so many children are not known to be true
+		children := w.children[g.from:g.to]
+		for _, c := range children {
+			falsified[c^1] |= isTrue
+			two |= one &^ falsified[c^1]
+			one |= ^falsified[c^1]
+		}
+		if last := isFalse &^ two; last != 0 {
+			for _, c := range children {
+				falsified[c] |= last &^ falsified[c^1]
+			}
+		}
+	}
+}
+
+// retain drops all slots that are not marked. Every slot must have been probed.
+func (w *window) retain(marked []bool) {
+	old := *w
+	w.nodes, w.gates, w.children = nil, nil, nil
+	var keep []int32
+	for slot, node := range old.nodes {
+		if w.slots[node.Node()] = 0; marked[slot] {
+			keep = append(keep, int32(2*slot), int32(2*slot+1))
+			w.nodes = append(w.nodes, node)
+			w.slots[node.Node()] = int32(len(w.nodes))
+		}
+	}
+	w.excludes.restrict(keep)
+	w.impossible, w.probed = make(bitset, w.excludes.words), len(w.nodes)
+	for i, was := range keep {
+		if old.impossible.has(was) {
+			w.impossible.set(int32(i))
+		}
+	}
+	for _, g := range old.gates {
+		output, whole := w.index(old.literal(g.output))
+		children := old.children[g.from:g.to]
+		for i := 0; whole && i < len(children); i++ {
+			children[i], whole = w.index(old.literal(children[i]))
+		}
+		if whole {
+			w.define(output, children)
+		}
+	}
+}
