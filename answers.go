@@ -65,7 +65,7 @@ func (q *Question) Explain(ctx context.Context, sc Scenario, goals ...provenance
 	}
 	var space *eval.Space
 	if len(goals) > 0 || len(x.Violated) > 0 {
-		if space, err = q.Space(ctx); err != nil {
+		if space, err = q.cheapSpace(ctx); err != nil {
 			return nil, err
 		}
 	}

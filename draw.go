@@ -47,13 +47,13 @@ func (q *Question) DrawLineage(ctx context.Context, sc Scenario, p Picture, goal
 		return nil, err
 	}
 	if len(goals) > 0 { // which may be before EOT
-		s.Space = q.Space
+		s.Space = q.cheapSpace
 	}
 	return s.Lineage(ctx, goals, p.Lineage)
 }
 
 func (q *Question) subject(ctx context.Context, sc Scenario, p Picture) (s view.Subject, err error) {
-	s.Space, s.Show = q.SpaceAtEOT, p.Show
+	s.Space, s.Show = q.cheapSpaceAtEOT, p.Show
 	if s.Run, err = q.Run(ctx, sc); err != nil {
 		return s, err
 	}

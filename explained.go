@@ -41,7 +41,7 @@ func (q *Question) Explained(ctx context.Context, v *Verdict) (why text.Explaine
 	f := v.Findings[0]
 	space := q.KnownSpace()
 	if v.Complete {
-		if space, err = q.SpaceAtEOT(ctx); err != nil {
+		if space, err = q.cheapSpaceAtEOT(ctx); err != nil {
 			return why, err
 		}
 	}

@@ -188,6 +188,26 @@ func (q *Question) SpaceAtEOT(ctx context.Context) (*eval.Space, error) {
 	return q.Space(ctx)
 }
 
+// cheapSpace is Space, or nil if that looks expensive. Explanations then use one run alone.
+func (q *Question) cheapSpace(ctx context.Context) (*eval.Space, error) {
+	w, err := q.show()
+	if err != nil {
+		return nil, err
+	}
+	return w.CheapSpace(ctx)
+}
+
+// cheapSpaceAtEOT is SpaceAtEOT, or nil if that looks expensive.
+func (q *Question) cheapSpaceAtEOT(ctx context.Context) (*eval.Space, error) {
+	if known := q.KnownSpace(); known != nil {
+		return known, nil
+	}
+	if q.searched != nil {
+		return q.searched.CheapSpace(ctx)
+	}
+	return q.cheapSpace(ctx)
+}
+
 // KnownSpace is what SpaceAtEOT returns where that needs no evaluation, else nil.
 func (q *Question) KnownSpace() *eval.Space {
 	for _, w := range []*verify.World{q.searched, q.shown} {

@@ -62,7 +62,7 @@ func (q *Question) Report(ctx context.Context, folder string, v *Verdict, o Repo
 			o.Begun(w.Abandon)
 		}
 	}
-	source := sample.Source{Name: q.Program.Name(), Run: q.Run, Space: q.SpaceAtEOT}
+	source := sample.Source{Name: q.Program.Name(), Run: q.Run, Space: q.cheapSpaceAtEOT}
 	if o.KnownOnly {
 		source.Space = func(context.Context) (*eval.Space, error) { return q.KnownSpace(), nil }
 	}

@@ -2,6 +2,7 @@ package sweep
 
 import (
 	"context"
+	"errors"
 	"slices"
 )
 
@@ -49,6 +50,9 @@ type Path struct {
 func (s *Sweep) Path(ctx context.Context, crashes int, visit func(Cell)) *Path {
 	p := &walk{sweep: s, ctx: ctx, path: &Path{Crashes: crashes}, visit: visit}
 	p.path.Ending, p.path.Err = p.follow()
+	if errors.Is(p.path.Err, errNever) {
+		p.path.Ending, p.path.Err = Broken, nil
+	}
 	return p.path
 }
 
@@ -63,6 +67,9 @@ type walk struct {
 	underFaults bool
 }
 
+// errNever ends a path at a violation of never, which every longer run also has.
+var errNever = errors.New("never is violated")
+
 // look decides a cell of the path.
 func (w *walk) look(eot, eff, crashes int) (Cell, error) {
 	c, err := w.sweep.decide(w.ctx, w.sweep.spec(eot, eff, crashes))
@@ -76,7 +83,14 @@ func (w *walk) look(eot, eff, crashes int) (Cell, error) {
 	if w.visit != nil {
 		w.visit(c)
 	}
-	return c, nil
+	if c.Answer != Breaks {
+		return c, nil
+	}
+	never, err := w.sweep.horizons.ViolatesNever(w.ctx, c.Spec, c.Scenario)
+	if never {
+		w.path.Minimal, err = &c, errNever
+	}
+	return c, err
 }
 
 // good reports whether a cell holds and something is owed.

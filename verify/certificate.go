@@ -9,7 +9,6 @@ import (
 	"molly/datalog"
 	"molly/dedalus"
 	"molly/failure"
-	"molly/hazard/solver"
 	"molly/verify/certify"
 )
 
@@ -51,7 +50,8 @@ func Certificate(ctx context.Context, p *dedalus.Program, o Options, v *Verdict)
 		}
 		slices.Sort(c.Violated)
 	case Certified:
-		err = prove(ctx, p.Datalog(), c)
+		o.Spec, o.Nodes = v.Spec, v.Nodes
+		err = prove(ctx, p.Datalog(), o, c)
 	default:
 		err = fmt.Errorf("an %s verdict has no certificate", v.Kind)
 	}
@@ -62,19 +62,27 @@ func Certificate(ctx context.Context, p *dedalus.Program, o Options, v *Verdict)
 }
 
 // prove adds the question, made plain, and the proof that it has no answer.
-func prove(ctx context.Context, p *datalog.Program, c *certify.Certificate) error {
+func prove(ctx context.Context, p *datalog.Program, o Options, c *certify.Certificate) error {
 	plain, err := certify.Ask(ctx, p, &c.Question)
 	if err != nil {
 		return err
 	}
+	lemmas, err := guide(ctx, p, o, plain)
+	if err != nil {
+		return err
+	}
 	for {
-		model, proof, err := solver.Prove(ctx, plain.Variables, plain.Clauses)
+		model, proof, err := o.Solver.Prove(ctx, plain.Variables, plain.Clauses, lemmas)
 		if err != nil {
 			return err
 		}
 		if model == nil {
 			c.CNF, c.Proof = plain.DIMACS(), proof
-			return sound(plain.CheckProof(ctx, proof, nil))
+			err := plain.CheckProof(ctx, proof, nil)
+			if _, invalid := errors.AsType[*certify.InvalidError](err); invalid && o.Solver.IsExternal() {
+				return fmt.Errorf("the proof from %v is invalid or uses RAT steps: %w", o.Solver, err)
+			}
+			return sound(err)
 		}
 		loops := selfSupporting(plain, model)
 		if len(loops) == 0 {

@@ -17,7 +17,7 @@ func hasCertificate(t randprog.Task, outcomes Outcomes, v *Verdict) error {
 		return fmt.Errorf("%v", diagnostics)
 	}
 	ctx := context.Background()
-	c, err := Certificate(ctx, p, Options{Spec: t.Spec, Nodes: t.Nodes, Outcomes: outcomes}, v)
+	c, err := Certificate(ctx, p, Options{Spec: t.Spec, Nodes: t.Nodes, Outcomes: outcomes, satSweepAlways: len(t.Source)%2 == 0}, v)
 	if err != nil {
 		return err
 	}

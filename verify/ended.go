@@ -30,8 +30,11 @@ func (s *search) ended(err error) (*Verdict, error) {
 		if fatal(err) {
 			return nil, err
 		}
+		if unconfirmed := s.salvage(); fatal(unconfirmed) {
+			return nil, unconfirmed
+		}
 		err = s.memory(err)
-		v.Complete, v.Reason = false, reason(err)
+		v.Complete, v.Reason, v.Partial = false, reason(err), s.partial()
 	}
 	if len(v.Findings) > 0 {
 		v.Kind = Counterexample

@@ -12,7 +12,7 @@ import (
 
 // ground builds the space of all executions and takes it up.
 func (s *search) ground(free Judged) error {
-	space, swept, err := s.world.spaceOf(s.ctx)
+	space, swept, err := s.world.spaceOf(s.ctx, eval.BuildOptions{Project: s.rounds.check, Round: s.round})
 	if err != nil {
 		return tooLarge(err)
 	}

@@ -8,7 +8,6 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
-	"molly/hazard"
 	"molly/verify/symmetry"
 )
 
@@ -42,7 +41,7 @@ func NewHorizons(p *datalog.Program, o Options) (*Horizons, error) {
 	o.Strategy, o.All = Symbolic, false
 	// Observers are read at more than one time. What o.Spec does not admit, a smaller
 	// specification does not either, so SAT sweeping is right for all.
-	ev, err := eval.New(p, o.Nodes, eval.Options{MaxFacts: o.MaxFacts, SATSweep: o.satSweep(func(*hazard.Search) {}), Progress: o.growth()})
+	ev, err := eval.New(p, o.Nodes, eval.Options{MaxFacts: o.MaxFacts, SATSweep: o.satSweep(func(*sweeper) {}), Progress: o.growth()})
 	if err != nil {
 		return nil, err
 	}
@@ -86,6 +85,16 @@ func (h *Horizons) decide(s *search) error {
 	return s.askAll(free)
 }
 
+// ViolatesNever reports whether a scenario derives a tuple of never. No larger EOT can fix that.
+func (h *Horizons) ViolatesNever(ctx context.Context, spec failure.Spec, sc failure.Scenario) (bool, error) {
+	j := judge{program: h.eval.Program(), eot: spec.EOT}
+	if j.program.Never == datalog.NoRelation {
+		return false, nil
+	}
+	run, err := h.eval.Run(ctx, spec, sc)
+	return err == nil && len(j.had(run.Lineage)) > 0, err
+}
+
 // reach makes the horizon at least eot. It goes further than asked, so that a sweep that
 // goes on by single steps does not pay for each of them; where that would be too
 // large, it goes just as far as asked.
@@ -93,7 +102,11 @@ func (h *Horizons) reach(ctx context.Context, eot int) error {
 	if h.space != nil && h.space.Spec.EOT >= eot {
 		return nil
 	}
-	err := h.ground(ctx, min(max(2*eot, 8), h.largest.EOT))
+	horizon := max(2*eot, 8)
+	if h.space != nil && h.space.Firings() > smallSpace {
+		horizon = eot + eot/4 // the cost of a large space can double with each round
+	}
+	err := h.ground(ctx, min(horizon, h.largest.EOT))
 	var limit *eval.LimitError
 	if errors.As(err, &limit) && eot < h.largest.EOT {
 		err = h.ground(ctx, eot)
@@ -108,7 +121,7 @@ func (h *Horizons) ground(ctx context.Context, eot int) error {
 	if err != nil {
 		return err
 	}
-	space, err := h.eval.Space(ctx, spec)
+	space, err := h.eval.Build(ctx, spec, eval.BuildOptions{Project: true})
 	if err != nil {
 		return tooLarge(err)
 	}

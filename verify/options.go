@@ -64,6 +64,9 @@ type Options struct {
 
 	// Properties adds a verdict on each invariant and reachability claim.
 	Properties bool
+	// Earliest lets Symbolic stop at an early violation of never if the remaining rounds are
+	// expensive. See Verdict.MinimalUntil.
+	Earliest bool
 
 	// Width is the dial of LDFI: an OR of at most so many children is justified by all
 	// of them, not only by those that held. 0 is the paper's loop, negative is without

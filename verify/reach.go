@@ -6,6 +6,7 @@ import (
 
 	"molly/circuit"
 	"molly/datalog"
+	"molly/eval"
 	"molly/hazard"
 )
 
@@ -21,7 +22,7 @@ type Reach struct {
 //
 // In a world for searches, what only the invariant reads is there at EOT alone.
 func (w *World) Reach(ctx context.Context) (*Reach, error) {
-	space, _, err := w.spaceOf(ctx)
+	space, _, err := w.spaceOf(ctx, eval.BuildOptions{})
 	if err != nil {
 		return nil, err
 	}

@@ -127,7 +127,7 @@ func (s *search) smallest(r *representatives) (least failure.Scenario, found boo
 	questions := make([]*hazard.Search, len(r.parts))
 	for i, p := range r.parts {
 		q := hazard.NewSearch(s.space.Circuit, s.options.Spec, s.options.Nodes, s.options.Solver)
-		q.Exchangeable(p.equal)
+		q.Within(s.ctx).Observe(s.violating).Exchangeable(p.equal)
 		q.Require(p.bad)
 		questions[i] = q
 	}
@@ -203,7 +203,7 @@ func (s *search) firstOfAll() (sc failure.Scenario, found bool, err error) {
 	if err != nil || len(bad) == 0 {
 		return nil, false, err
 	}
-	q := s.ask(s.space.Circuit.Or(bad...))
+	q := s.ask(s.space.Circuit.Or(bad...)).Observe(s.violating)
 	s.tell(Event{Kind: Encoded})
 	s.asked = append(s.asked, q)
 	if sc, found, err = q.Any(s.ctx); err != nil {

@@ -6,10 +6,8 @@ import (
 	"fmt"
 	"slices"
 
-	"molly/circuit"
 	"molly/datalog"
 	"molly/eval"
-	"molly/eval/satsweep"
 	"molly/failure"
 	"molly/hazard"
 	"molly/verify/symmetry"
@@ -35,7 +33,11 @@ type search struct {
 	// Of Symbolic, and of Group.
 	group    *symmetry.Group  // of the program; nil until it is needed
 	asked    []*hazard.Search // questions about what may be lacking
-	satSweep *hazard.Search   // what the evaluator asks while it sweeps, or nil
+	satSweep *sweeper         // what the evaluator asks while it sweeps, or nil
+
+	rounds    rounds
+	incumbent incumbent
+	clock     phaseClock
 }
 
 // Verify searches for counterexamples with the strategy that o chooses.
@@ -103,18 +105,8 @@ func (o Options) growth() func(eval.Growth) {
 	return func(g eval.Growth) { o.Progress(Event{Kind: Grounding, Executions: 1, Growth: g}) }
 }
 
-// satSweep lets the solver tell eval which facts no admissible scenario has. Each space has a
-// search of its own, which begun gets.
-func (o Options) satSweep(begun func(*hazard.Search)) satsweep.Options {
-	return satsweep.Options{Always: o.satSweepAlways, Ask: func(c *circuit.Circuit, spec failure.Spec, nodes []string) satsweep.Question {
-		q := hazard.NewSearch(c, spec, nodes, o.Solver)
-		begun(q)
-		return q.Some
-	}}
-}
-
 func startSearch(ctx context.Context, w *World, o Options) *search {
-	return &search{ctx: ctx, options: o, world: w, eval: w.eval, bits: 64, verdict: &Verdict{
+	return &search{ctx: ctx, options: o, world: w, eval: w.eval, bits: 64, clock: startClock(), verdict: &Verdict{
 		Kind: Unknown, Spec: o.Spec, Nodes: slices.Clone(o.Nodes), Strategy: o.Strategy, IgnoreNegation: o.IgnoreNegation,
 		Unseen: unseen(w.program, o.Spec),
 	}}
@@ -200,6 +192,7 @@ func (s *search) judged(run *eval.Run) (Judged, error) {
 }
 
 func (s *search) tell(e Event) {
+	s.clock.note(e.Kind)
 	if s.options.Progress != nil {
 		e.Executions = s.verdict.Executions + s.verdict.MinimizationExecutions
 		e.Candidates = s.candidates

@@ -1,6 +1,7 @@
 package verify
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 
@@ -11,7 +12,10 @@ import (
 
 // symbolic asks one question about all executions at once.
 func (s *search) symbolic(free Judged) error {
-	if err := s.ground(free); err != nil {
+	s.rounds.check = true
+	if err := s.ground(free); errors.Is(err, errShallow) {
+		return s.shallow()
+	} else if err != nil {
 		return err
 	}
 	return s.askAll(free)
@@ -48,7 +52,7 @@ func (s *search) askMinimal(free Judged) error {
 			return s.done()
 		}
 	}
-	q := s.ask(s.question.any)
+	q := s.ask(s.question.any).Observe(s.violating)
 	s.asked = append(s.asked, q)
 	return s.askTies(q, free)
 }

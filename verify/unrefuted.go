@@ -1,24 +1,32 @@
 package verify
 
-import "molly/circuit"
+import (
+	"molly/circuit"
+	"molly/hazard/solver"
+)
 
-// unrefuted is what may be bad, without what the search that swept can refute. That one has
-// proved much about the program already, and what it refutes here helps it with the next
-// tuple. At the first tuple that can be lacking it stops. Where nothing was swept, it refutes
-// nothing.
+// unrefuted returns the possible violations, without the leading ones that the sweeper refutes.
+// The sweeper has already proved much about the program, and each refutation helps with the next.
+// A solver other than the two defaults gets the whole query, because the user asked for it.
 func (s *search) unrefuted() (bad []circuit.Lit, err error) {
-	q := s.satSweep
-	s.satSweep = nil
-	if bad = s.question.bad; q == nil || q.Stats().Calls == 0 {
+	w, backend := s.satSweep, s.options.Solver
+	s.satSweep, bad = nil, s.question.bad
+	if w == nil || w.search == nil || backend != solver.CDCL && backend != solver.Gini {
 		return bad, nil
 	}
 	s.tell(Event{Kind: Encoded})
-	s.asked = append(s.asked, q)
-	for ; len(bad) > 0; bad = bad[1:] {
-		if _, found, err := q.Some(s.ctx, bad[:1]); err != nil || found {
-			return bad, err
+	s.asked = append(s.asked, w.search)
+	for i, f := range s.question.facts {
+		if f.Relation == s.judge.program.Never { // these facts are sorted by time
+			s.rounds.safe = max(s.rounds.safe, f.Time-1)
 		}
-		q.Require(bad[0].Not())
+		sc, found, err := w.some(s.ctx, bad[i:i+1], solver.Unlimited)
+		if found {
+			s.violating(sc)
+		}
+		if err != nil || found {
+			return bad[i:], err
+		}
 	}
 	s.tell(Event{Kind: Answered})
 	return nil, nil

@@ -35,8 +35,12 @@ func TestSweptSearchRefutes(t *testing.T) {
 		}
 		o.satSweepAlways = true
 		swept, ok := groundedSearch(t, task, o)
-		if !ok || swept.satSweep.Stats().Calls == 0 {
+		if !ok {
 			continue
+		}
+		// Exclusions leave little to sweep in a small program, so start the sweeper's solver here.
+		if _, _, err := swept.satSweep.some(t.Context(), nil, solver.Unlimited); err != nil {
+			t.Fatal(err)
 		}
 		want, found, err := plain.firstOfAll()
 		if err != nil {

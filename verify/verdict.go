@@ -43,6 +43,14 @@ type Verdict struct {
 	Complete bool
 	// Reason says, where Complete is false, what ended the search.
 	Reason string
+	// Partial says how far a search came before a limit ended it. It is nil if the search did not
+	// evaluate the program symbolically.
+	Partial *Partial
+	// MinimalUntil is the time of the earliest violation of never if Options.Earliest ended the
+	// search there, else 0. No scenario with fewer faults violates never by that time.
+	MinimalUntil int
+	// Salvaged means that a limit ended the search before its only finding was proved minimal.
+	Salvaged bool
 	// AllBelow is, where all counterexamples were asked for, a number of faults: Findings
 	// has all minimal ones that have fewer, also where Complete is false.
 	AllBelow int

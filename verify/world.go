@@ -5,10 +5,10 @@ import (
 	"errors"
 	"slices"
 
+	"molly/circuit"
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
-	"molly/hazard"
 )
 
 // A World is a program under a specification, with what has been evaluated of it: one execution
@@ -26,8 +26,9 @@ type World struct {
 	free, last *eval.Run // nil until there is one
 	judge      *judge    // nil until it is needed
 	space      *eval.Space
-	spaced     bool           // space is what there is
-	satSweep   *hazard.Search // what the evaluator asked while it swept the last space, or nil
+	spaced     bool     // space is final and not projected
+	expensive  bool     // CheapSpace has given up
+	satSweep   *sweeper // what the evaluator asked while it swept the last space, or nil
 }
 
 // NewWorld prepares to run a program. Of the options it reads Spec, Nodes, Outcomes, Solver and
@@ -51,7 +52,7 @@ func newWorld(p *datalog.Program, o Options, how eval.Options) (*World, error) {
 		return nil, err
 	}
 	w := &World{program: p, options: o}
-	how.SATSweep = o.satSweep(func(q *hazard.Search) { w.satSweep = q })
+	how.SATSweep = o.satSweep(func(q *sweeper) { w.satSweep = q })
 	how.Progress = func(g eval.Growth) {
 		if w.tell != nil {
 			w.tell(Event{Kind: Grounding, Executions: 1, Growth: g})
@@ -158,17 +159,47 @@ func (w *World) learn(ctx context.Context) error {
 	return err
 }
 
-// Known is the space if it has been built, else nil.
-func (w *World) Known() *eval.Space { return w.space }
+// Known is the space if it has been built with its complete lineage, else nil.
+func (w *World) Known() *eval.Space {
+	if !w.spaced {
+		return nil
+	}
+	return w.space
+}
 
 // Space is all executions at once, swept as that of a search is. It is nil where they are
 // more than Options.MaxFacts. The error is the context's.
 func (w *World) Space(ctx context.Context) (*eval.Space, error) {
+	return w.build(ctx, eval.BuildOptions{})
+}
+
+// CheapSpace is [World.Space], but also nil if building the space looks expensive. It is for
+// explanations, which can do without one.
+func (w *World) CheapSpace(ctx context.Context) (*eval.Space, error) {
+	if w.expensive {
+		return w.Known(), nil
+	}
+	var r rounds
+	errExpensive := errors.New("the space is expensive")
+	round := func(time int, l *eval.Lineage, _ *circuit.Circuit) error {
+		if r.advance(time, l, w.satSweep) {
+			return errExpensive
+		}
+		return nil
+	}
+	space, err := w.build(ctx, eval.BuildOptions{Round: round})
+	if w.expensive = errors.Is(err, errExpensive); w.expensive {
+		err = nil
+	}
+	return space, err
+}
+
+func (w *World) build(ctx context.Context, o eval.BuildOptions) (*eval.Space, error) {
 	if w.spaced {
 		return w.space, nil
 	}
 	w.tell = nil // no search is going on
-	space, err := w.eval.Space(ctx, w.options.Spec)
+	space, err := w.eval.Build(ctx, w.options.Spec, o)
 	var limit *eval.LimitError
 	if errors.As(err, &limit) {
 		err = nil
@@ -176,21 +207,21 @@ func (w *World) Space(ctx context.Context) (*eval.Space, error) {
 	if err == nil {
 		w.space, w.spaced = space, true
 	}
-	return w.space, err
+	return space, err
 }
 
 // spaceOf is the space that a search may add to: one that is just built, or else a fresh one, so
 // that its answer does not depend on what was asked before. With the former comes what swept it,
 // or nil. The errors are those of the evaluation.
-func (w *World) spaceOf(ctx context.Context) (*eval.Space, *hazard.Search, error) {
-	if w.space != nil {
+func (w *World) spaceOf(ctx context.Context, o eval.BuildOptions) (*eval.Space, *sweeper, error) {
+	if w.space != nil && (o.Project || w.spaced) {
 		return w.space.Fresh(), nil, nil
 	}
-	space, err := w.eval.Space(ctx, w.options.Spec)
+	space, err := w.eval.Build(ctx, w.options.Spec, o)
 	if err != nil {
 		return nil, nil, err
 	}
-	w.space, w.spaced = space, true
+	w.space, w.spaced = space, !space.Projected
 	swept := w.satSweep
 	w.satSweep = nil
 	return space, swept, nil

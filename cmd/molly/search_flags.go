@@ -1,6 +1,8 @@
 package main
 
 import (
+	"cmp"
+	"errors"
 	"fmt"
 
 	"github.com/spf13/cobra"
@@ -9,6 +11,7 @@ import (
 	"molly/hazard/solver"
 	"molly/internal/flagvalue"
 	"molly/internal/process"
+	shellwords "molly/internal/shell"
 	"molly/verify"
 )
 
@@ -51,7 +54,7 @@ func (f *searchFlags) register(c *cobra.Command) {
 // registerSearch is register without --json.
 func (f *searchFlags) registerSearch(c *cobra.Command) {
 	f.questionFlags.register(c)
-	flagvalue.Choose(c, &f.options.Solver, "solver", "SAT solver", solver.ParseBackend, "gini", "gophersat")
+	chooseSolver(c, &f.options.Solver)
 }
 
 // registerStrategy adds what says how a search chooses the next scenario, and what --group means.
@@ -93,4 +96,22 @@ func chooseOutcomes(c *cobra.Command, outcomes *verify.Outcomes) {
 	flagvalue.Among(c, outcomes, "outcomes",
 		"tuples of pre that must be in post: all, or only those in post in the failure-free run",
 		[]string{"all", "failure-free"}, verify.AllRuns, verify.FailureFree)
+}
+
+// chooseSolver adds --solver, which takes a built-in solver or a command.
+func chooseSolver(c *cobra.Command, backend *solver.Backend) {
+	parse := func(text string) (solver.Backend, error) {
+		builtIn, unknown := solver.ParseBackend(text)
+		words, err := shellwords.Split(text)
+		if unknown == nil || len(words) == 0 {
+			return builtIn, cmp.Or(err, unknown)
+		}
+		external, err := solver.External(words[0], words[1:]...)
+		if err != nil {
+			err = fmt.Errorf("%w, or an installed program (%w)", unknown, errors.Unwrap(err))
+		}
+		return external, err
+	}
+	flagvalue.Choose(c, backend, "solver", "SAT solver, or a command that reads DIMACS, such as cadical",
+		parse, "gini", "gophersat", "cdcl")
 }

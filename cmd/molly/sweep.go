@@ -15,7 +15,6 @@ import (
 	"molly/export/text"
 	"molly/export/wire"
 	"molly/failure"
-	"molly/hazard/solver"
 	"molly/internal/cli"
 	"molly/internal/flagvalue"
 	"molly/internal/process"
@@ -57,7 +56,7 @@ func (t *tool) sweepCommand() *cobra.Command {
 	flags.Var(&f.shifts, "shift",
 		"vary the time of a relation's facts, such as 'bcast@1..4' (repeat for all combinations)")
 	flags.StringVar(&f.journal, "journal", "", "record results in `file` and resume from it")
-	flagvalue.Choose(c, &f.options.Solver, "solver", "SAT solver", solver.ParseBackend, "gini", "gophersat")
+	chooseSolver(c, &f.options.Solver)
 	chooseOutcomes(c, &f.options.Outcomes)
 	boundSize(c, &f.options.MaxFacts)
 	process.TimeFlag(c)

@@ -20,6 +20,7 @@ import (
 type verifyFlags struct {
 	searchFlags
 	strict      bool
+	allRounds   bool
 	diagram     bool
 	certificate certificate
 	picture     cli.DrawFlag
@@ -46,6 +47,8 @@ func (t *tool) verifyCommand() *cobra.Command {
 	flags.BoolVar(&o.All, "all", false, "list all minimal counterexamples, smallest first")
 	flagvalue.Choose(c, &o.IgnoreNegation, "negation", "ldfi: treatment of negation", verify.ParseIgnoreNegation, "exact", "ignore")
 	flags.BoolVar(&f.strict, "strict", false, "treat a vacuous invariant as inconclusive (exit code 3)")
+	flags.BoolVar(&f.allRounds, "all-rounds", false,
+		"minimize over all rounds, even if a large spec violates never early")
 	flags.BoolVar(&t.style.EachLoss, "each-loss", false,
 		"list lost messages individually instead of grouping them")
 	flags.BoolVar(&f.diagram, "diagram", false,
@@ -75,6 +78,7 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 		}
 	}
 	f.options.IgnoreNegation = f.options.IgnoreNegation && f.options.Strategy == verify.LDFI
+	f.options.Earliest = !f.allRounds
 	f.unused(c, e)
 	r := &report{session: e, options: f.options, strict: f.strict, diagram: f.diagram, certificate: f.certificate}
 	if f.options.All && t.Output.Format != cli.SARIF {

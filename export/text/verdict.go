@@ -56,8 +56,13 @@ func (p *printer) counterexample(s Subject, r Search, why Explained) {
 	p.printf("%s", table.String())
 	p.printf("\n%s\n", effort(r))
 	switch {
+	case r.MinimalUntil > 0:
+		p.printf("Minimal up to time %d: no violation of a never rule is earlier, and none that early "+
+			"has fewer faults.\nA later violation may need fewer; --all-rounds searches up to EOT.\n",
+			r.MinimalUntil)
 	case !r.Complete:
-		p.printf("%s The search ended early: %s.\nThere may be counterexamples with fewer faults.\n", p.Paint(Doubt,
+		p.printf("%s The search ended early: %s.\nA run confirms this counterexample, but it is not proved minimal.\n"+
+			"There may be counterexamples with fewer faults.\n", p.Paint(Doubt,
 			"Incomplete."), r.Reason)
 	case len(r.Findings[0].Scenario) == 0:
 		p.printf("The program violates its invariant without faults.\n")
@@ -167,6 +172,7 @@ func (p *printer) unknown(s Subject, r Search) {
 	p.printf("  %s\n", effort(r))
 	p.printf("  of %s\n", r.DescribeSize())
 	p.printf("  No violation was found, but the search is incomplete.\n")
+	p.partial(r)
 	if r.Executions > 0 && r.Owed.Nothing() {
 		p.printf("  %s all of these executions were vacuous.\n", p.Paint(Doubt, "Note:"))
 	}

@@ -46,8 +46,12 @@ type Verify struct {
 	Owed
 	// false if the search was interrupted or exceeded a limit; a counterexample is then valid but
 	// may not be minimal
-	Complete    bool     `json:"complete"`
-	Certificate *Written `json:"certificate,omitempty"` // with --certificate
+	Complete bool `json:"complete"`
+	// if the search stopped at the earliest violation of never, its time; the counterexample is
+	// minimal among those that violate never by then
+	MinimalUntil int      `json:"minimal_until,omitempty"`
+	Partial      *Partial `json:"partial,omitempty"`     // how far the search came, if a limit ended it
+	Certificate  *Written `json:"certificate,omitempty"` // with --certificate
 	// the verdict on each invariant and reachability claim
 	Properties []PropertyVerdict `json:"properties,omitempty"`
 	Warnings   []Diagnostic      `json:"warnings"`  // warnings about the program
@@ -90,6 +94,7 @@ func NewVerify(p *datalog.Program, v *verify.Verdict, o verify.Options, digits f
 		Executions: v.Executions, MinimizationExecutions: v.MinimizationExecutions,
 		Scenarios: digits(v.Scenarios), Combinations: digits(v.Combinations),
 		JudgedAt: judgedAt(p), Unseen: newUnseen(p, v.Unseen), Owed: newOwed(v.Vacuous, v.Owed.First), Complete: v.Complete,
+		MinimalUntil: v.MinimalUntil, Partial: newPartial(v.Partial),
 		Warnings: []Diagnostic{}, Properties: newProperties(v),
 	}
 	if v.IgnoreNegation {

@@ -12,12 +12,12 @@ import (
 // refutation is clauses with what unit propagation draws from them.
 //
 // Invariant between calls: trail holds the literals that are true, and all that they imply is
-// among them. A clause of two literals or more is watched by its first two: one of them is
-// true, or neither is false.
+// among them. A clause of two literals or more is watched by its first two: neither is
+// false, or the clause has a true literal.
 type refutation struct {
-	zero    int     // where literal 0 would be in holds and watches
-	holds   []bool  // by literal
-	watches [][]int // by literal: the clauses that watch it
+	zero    int       // where literal 0 would be in holds and watches
+	holds   []bool    // by literal
+	watches [][]watch // by literal: the clauses that watch it
 	trail   []int
 	clauses [][]int
 	closed  bool  // there is a conflict, whatever else holds
@@ -28,12 +28,19 @@ type refutation struct {
 	err     error // why what is drawn is incomplete
 }
 
+// A watch names a clause and one of its other literals. While that literal is true, the clause
+// need not be read. For a binary clause it is the only other one.
+type watch struct {
+	clause, other int32
+	binary        bool
+}
+
 // assumed marks what a step assumes, where others have a clause.
 const assumed = -1
 
 func newRefutation(ctx context.Context, variables int) *refutation {
 	return &refutation{
-		zero: variables, holds: make([]bool, 2*variables+1), watches: make([][]int, 2*variables+1),
+		zero: variables, holds: make([]bool, 2*variables+1), watches: make([][]watch, 2*variables+1),
 		why: make([]int, variables+1), ctx: ctx,
 	}
 }
@@ -65,7 +72,7 @@ func (r *refutation) add(clause []int) {
 	}
 	for i := 0; i < 2 && len(c) > 1; i++ {
 		at := r.zero + c[i]
-		r.watches[at] = append(r.watches[at], len(r.clauses))
+		r.watches[at] = append(r.watches[at], watch{int32(len(r.clauses)), int32(c[1-i]), len(c) == 2})
 	}
 	id, from := len(r.clauses), len(r.trail)
 	r.clauses = append(r.clauses, c)
@@ -90,22 +97,24 @@ func (r *refutation) propagate(from int) bool {
 				return true
 			}
 		}
-		for n, id := range list {
-			c := r.clauses[id]
-			if c[0] == falsified {
-				c[0], c[1] = c[1], c[0]
+		for n, w := range list {
+			if !w.binary && !r.isTrue(int(w.other)) {
+				c := r.clauses[w.clause]
+				if c[0] == falsified {
+					c[0], c[1] = c[1], c[0]
+				}
+				next := 2
+				for next < len(c) && r.isFalse(c[next]) {
+					next++
+				}
+				if w.other = int32(c[0]); next < len(c) && !r.isTrue(c[0]) { // watch another one
+					c[1], c[next] = c[next], c[1]
+					r.watches[r.zero+c[1]] = append(r.watches[r.zero+c[1]], w)
+					continue
+				}
 			}
-			next := 2
-			for next < len(c) && r.isFalse(c[next]) {
-				next++
-			}
-			if next < len(c) && !r.isTrue(c[0]) { // watch another one
-				c[1], c[next] = c[next], c[1]
-				r.watches[r.zero+c[1]] = append(r.watches[r.zero+c[1]], id)
-				continue
-			}
-			kept = append(kept, id)
-			if !r.set(c[0], id) {
+			kept = append(kept, w)
+			if !r.isTrue(int(w.other)) && !r.set(int(w.other), int(w.clause)) {
 				r.watches[r.zero+falsified] = append(kept, list[n+1:]...)
 				return false
 			}

@@ -1,0 +1,97 @@
+package verify
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"molly/circuit"
+	"molly/failure"
+)
+
+// Time limits for reporting the incumbent after a limit has ended the search.
+const (
+	shrinkGrace  = 150 * time.Millisecond
+	confirmGrace = 5 * time.Second
+)
+
+// incumbent is the smallest counterexample that a solver has found so far.
+type incumbent struct {
+	circuit    *circuit.Circuit // nil if there is none yet
+	violations []circuit.Lit    // the scenario makes one of them true
+	scenario   failure.Scenario
+}
+
+func (in *incumbent) offer(sc failure.Scenario) {
+	if sc.Compare(in.scenario) < 0 {
+		in.scenario = sc
+	}
+}
+
+// violating records a scenario that violates the invariant in the complete space.
+func (s *search) violating(sc failure.Scenario) {
+	in := &s.incumbent
+	if in.circuit == nil {
+		in.scenario = sc
+	}
+	in.circuit, in.violations = s.space.Circuit, s.question.bad
+	in.offer(sc)
+}
+
+// shrink greedily removes faults and inputs that the violation does not need. A solver's model
+// often has hundreds of them.
+func (in *incumbent) shrink(deadline time.Time) failure.Scenario {
+	sc := in.scenario
+	for chunk := len(sc); chunk > 0; chunk /= 2 {
+		for end := len(sc); end > 0 && time.Now().Before(deadline); end -= chunk {
+			smaller := slices.Concat(sc[:max(0, end-chunk)], sc[end:])
+			if slices.ContainsFunc(in.violations, in.circuit.Evaluate(smaller).Holds) {
+				sc = smaller
+			}
+		}
+	}
+	return sc
+}
+
+// salvage reports the incumbent of a search that a limit ended before it had a finding.
+func (s *search) salvage() error {
+	limit := s.options.MaxExecutions
+	if len(s.verdict.Findings) > 0 || limit > 0 && s.verdict.Executions >= limit {
+		return nil
+	}
+	if free := s.world.free; free != nil && s.judge != nil && len(s.judge.violated(free)) > 0 {
+		s.found(s.judge.judge(free), 1)
+		return nil
+	}
+	if s.incumbent.circuit == nil {
+		return nil
+	}
+	deadline := time.Now().Add(confirmGrace) // a size limit should give a repeatable result
+	if s.ctx.Err() != nil {
+		deadline = time.Now().Add(shrinkGrace)
+	}
+	sc := s.incumbent.shrink(deadline)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(s.ctx), confirmGrace)
+	defer cancel()
+	err := s.report(ctx, sc)
+	s.verdict.Salvaged = err == nil
+	return err
+}
+
+// report confirms a counterexample by a concrete run and adds it to the verdict.
+func (s *search) report(ctx context.Context, sc failure.Scenario) error {
+	defer func(outer context.Context) { s.ctx = outer }(s.ctx)
+	s.ctx = ctx
+	s.propose(sc)
+	j, err := s.run(sc)
+	if err != nil {
+		return err
+	}
+	if len(j.Violated) == 0 {
+		return &InternalError{fmt.Sprintf(
+			"the concrete run of %v satisfies the invariant, but symbolic evaluation disagrees", sc)}
+	}
+	s.found(j, 1)
+	return nil
+}

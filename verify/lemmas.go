@@ -1,0 +1,131 @@
+package verify
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"molly/circuit"
+	"molly/datalog"
+	"molly/eval"
+	"molly/hazard/solver"
+	"molly/verify/certify"
+)
+
+// lemmas translates what the engine knows about a space into clauses over the facts of a
+// certificate: constants, equivalences and exclusions, in the order of evaluation. They guide the
+// solver, which must prove each one, so the certificate does not depend on them being right.
+func lemmas(space *eval.Space, plain *certify.Plain) (list []solver.Lemma) {
+	reduction := space.Circuit.Reduction()
+	excluded := map[int][][2]circuit.Lit{} // by either node
+	if reduction != nil {
+		for _, pair := range reduction.Exclusions {
+			a, b := reduction.Oldest(pair[0]), reduction.Oldest(pair[1])
+			excluded[a.Node()] = append(excluded[a.Node()], [2]circuit.Lit{a, b})
+			excluded[b.Node()] = append(excluded[b.Node()], [2]circuit.Lit{b, a})
+		}
+	}
+	type signed struct {
+		*certify.Fact
+		sign int
+	}
+	known := map[circuit.Lit]signed{} // the latest fact with each function
+	ends, time := roundEnds(plain, space.Spec.EOT), 0
+	add := func(clause ...signed) {
+		lemma := solver.Lemma{After: ends[time]}
+		for _, f := range clause {
+			lemma.Clause = append(lemma.Clause, solver.Literal(f.sign*f.Literal))
+			for _, s := range f.Supports {
+				lemma.Focus = append(lemma.Focus, solver.Literal(s.Literal))
+			}
+		}
+		list = append(list, lemma)
+	}
+	for _, f := range inEvaluationOrder(space, plain.Facts) {
+		time = f.Time
+		l := circuit.False
+		if id, possible := space.Find(f.Relation, f.Time, f.Args); possible {
+			l = space.Lit(id)
+		} else if space.Skips(f.Relation, f.Time) {
+			continue
+		}
+		if reduction != nil {
+			l = reduction.Image(space.Circuit, l)
+		}
+		holds, fails := signed{f, 1}, signed{f, -1}
+		if l.Negated() {
+			l, holds, fails = l.Not(), fails, holds
+		}
+		if l == circuit.True {
+			add(holds)
+			continue
+		}
+		if same, seen := known[l]; seen {
+			add(fails, same)
+			add(holds, known[l.Not()])
+			known[l], known[l.Not()] = holds, fails
+			continue
+		}
+		known[l], known[l.Not()] = holds, fails
+		pairs := excluded[l.Node()]
+		slices.SortFunc(pairs, func(a, b [2]circuit.Lit) int { return slices.Compare(a[:], b[:]) })
+		for _, pair := range slices.Compact(pairs) {
+			if other, seen := known[pair[1].Not()]; seen && other.Fact != f {
+				add(known[pair[0].Not()], other)
+			}
+		}
+	}
+	return list
+}
+
+// roundEnds returns, for each time, the number of clauses before the first with a later fact.
+func roundEnds(plain *certify.Plain, eot int) []int {
+	times := make([]int, plain.Variables+1)
+	for _, f := range plain.Facts {
+		times[f.Literal] = f.Time
+	}
+	var ends []int
+	for i, clause := range plain.Clauses {
+		for _, l := range clause {
+			for len(ends) < times[max(l, -l)] {
+				ends = append(ends, i)
+			}
+		}
+	}
+	for len(ends) <= eot {
+		ends = append(ends, len(plain.Clauses))
+	}
+	return ends
+}
+
+// inEvaluationOrder sorts facts by time and stratum.
+func inEvaluationOrder(space *eval.Space, facts []*certify.Fact) []*certify.Fact {
+	stratum := make([]int, len(space.Program().Relations))
+	for i, s := range space.Program().Strata {
+		for _, r := range s.Relations {
+			stratum[r] = i
+		}
+	}
+	return slices.SortedStableFunc(slices.Values(facts), func(f, g *certify.Fact) int {
+		return cmp.Or(f.Time-g.Time, stratum[f.Relation]-stratum[g.Relation])
+	})
+}
+
+// guide evaluates the program again and returns its lemmas.
+func guide(
+	ctx context.Context, p *datalog.Program, o Options, plain *certify.Plain,
+) ([]solver.Lemma, error) {
+	const easy = 20_000 // clauses
+	if o.Solver.IsExternal() || len(plain.Clauses) < easy && !o.satSweepAlways {
+		return nil, nil
+	}
+	w, err := NewSearchWorld(p, o)
+	if err != nil {
+		return nil, err
+	}
+	space, _, err := w.spaceOf(ctx, eval.BuildOptions{Project: true})
+	if err != nil {
+		return nil, context.Cause(ctx) // a size limit only leaves the solver without guidance
+	}
+	return lemmas(space, plain), nil
+}

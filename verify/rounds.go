@@ -1,0 +1,107 @@
+package verify
+
+import (
+	"errors"
+	"fmt"
+
+	"molly/circuit"
+	"molly/datalog"
+	"molly/eval"
+	"molly/eval/satsweep"
+	"molly/hazard"
+)
+
+// Sizes of a space, in rule firings.
+const (
+	// A space below smallSpace is checked once, when it is complete.
+	smallSpace = 3000
+	// A space is expensive if it is expected to exceed hugeSpace, or hardSpace if it
+	// needs SAT sweeping.
+	hardSpace = 16_000
+	hugeSpace = 1_000_000
+)
+
+// roundBudget is the solver work that the check of one round may cost per node of the circuit. The
+// final query decides the rest, and can also use symmetry.
+const roundBudget = 500
+
+// errShallow ends the evaluation after an early violation.
+var errShallow = errors.New("never is violated before EOT")
+
+// rounds is the state of the check of never while the space is built.
+type rounds struct {
+	check    bool          // false if the search only records how far evaluation came
+	lineage  *eval.Lineage // nil until the first round is complete
+	complete int           // the last complete round
+	firings  int           // up to that round
+	safe     int           // never is empty up to this time in every admissible execution
+	violated int           // the earliest time at which never can hold, or 0 if unknown
+	retry    int           // the next round at which to check, after a query ran out of budget
+}
+
+// advance records a complete round, and reports whether the whole space looks expensive.
+func (r *rounds) advance(time int, l *eval.Lineage, w *sweeper) bool {
+	expected := l.Firings() + (l.EOT()-time)*(l.Firings()-r.firings)
+	r.lineage, r.complete, r.firings = l, time, l.Firings()
+	return time < l.EOT() && (expected > hugeSpace || w.swept && expected > hardSpace)
+}
+
+// round is called when the facts of a time are final.
+func (s *search) round(time int, l *eval.Lineage, c *circuit.Circuit) error {
+	r, w, left := &s.rounds, s.world.satSweep, s.options.Spec.EOT-time
+	expensive := r.advance(time, l, w) || s.options.satSweepAlways
+	if !r.check || l.Program().Never == datalog.NoRelation || left == 0 {
+		return nil
+	}
+	for r.violated == 0 && r.safe < time && time >= r.retry {
+		var lits []circuit.Lit
+		for _, f := range l.At(l.Program().Never, r.safe+1) {
+			lits = append(lits, l.Lit(f))
+		}
+		if len(lits) == 0 {
+			r.safe++
+			continue
+		}
+		if r.firings < smallSpace && !s.options.satSweepAlways {
+			break
+		}
+		sc, found, err := w.some(s.ctx, lits, roundBudget*int64(c.Len()))
+		switch {
+		case errors.Is(err, satsweep.ErrUndecided):
+			r.retry = 2*time - r.safe // exponential back-off
+		case err != nil:
+			return err
+		case found:
+			r.violated = r.safe + 1
+			s.incumbent = incumbent{c, lits, sc}
+		default:
+			r.safe++
+		}
+	}
+	if r.violated > 0 && expensive && s.options.Earliest && !s.options.All {
+		return errShallow
+	}
+	return nil
+}
+
+// shallow reports the first scenario among those that violate never earliest.
+func (s *search) shallow() error {
+	s.tell(Event{Kind: Answered})
+	in, v := &s.incumbent, s.verdict
+	q := hazard.NewSearch(in.circuit, s.options.Spec, s.options.Nodes, s.options.Solver)
+	q.Within(s.ctx).Observe(in.offer).Require(in.circuit.Or(in.violations...))
+	s.asked = append(s.asked, q)
+	sc, _, err := q.Best(s.ctx)
+	if err != nil {
+		return err
+	}
+	if err := s.report(s.ctx, sc); err != nil {
+		return err
+	}
+	v.Warnings = misdirected(s.rounds.lineage)
+	if v.Complete = len(sc) == 0; !v.Complete {
+		v.MinimalUntil = s.rounds.violated
+		v.Reason = fmt.Sprintf("stopped at the earliest violation, at time %d", v.MinimalUntil)
+	}
+	return nil
+}

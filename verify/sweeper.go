@@ -1,0 +1,60 @@
+package verify
+
+import (
+	"context"
+	"errors"
+
+	"molly/circuit"
+	"molly/eval/satsweep"
+	"molly/failure"
+	"molly/hazard"
+	"molly/hazard/solver"
+)
+
+// sweepBudget is the solver work that one sweeping query may cost per node of the circuit.
+const sweepBudget = 2000
+
+// sweeper answers queries about a space that is being built. They share one solver, so that the
+// proofs for one round serve the next. The solver is always CDCL, because only that has a
+// deterministic budget; the space therefore does not depend on Options.Solver.
+type sweeper struct {
+	circuit *circuit.Circuit
+	spec    failure.Spec
+	nodes   []string
+	search  *hazard.Search // nil until the first query, by when the circuit has its reduction
+	swept   bool           // the evaluator has asked
+}
+
+// satSweep lets the evaluator ask which facts are constant. begun receives each space's sweeper.
+func (o Options) satSweep(begun func(*sweeper)) satsweep.Options {
+	ask := func(c *circuit.Circuit, spec failure.Spec, nodes []string) satsweep.Question {
+		w := &sweeper{circuit: c, spec: spec, nodes: nodes}
+		begun(w)
+		return func(ctx context.Context, lits []circuit.Lit) (failure.Scenario, bool, error) {
+			w.swept = true
+			return w.some(ctx, lits, sweepBudget*int64(c.Len()))
+		}
+	}
+	return satsweep.Options{Always: o.satSweepAlways, Ask: ask}
+}
+
+// some finds a scenario in which one of the literals holds. The error is satsweep.ErrUndecided if
+// the budget runs out, or the context's.
+func (w *sweeper) some(
+	ctx context.Context, lits []circuit.Lit, budget int64,
+) (failure.Scenario, bool, error) {
+	if w.search == nil {
+		w.search = hazard.NewSearch(w.circuit, w.spec, w.nodes, solver.CDCL)
+	}
+	w.search.Limit(budget)
+	sc, found, err := w.search.Some(ctx, lits)
+	if errors.Is(err, solver.ErrBudget) {
+		err = satsweep.ErrUndecided
+	}
+	if err == nil && !found {
+		for _, l := range lits {
+			w.search.Require(l.Not())
+		}
+	}
+	return sc, found, err
+}
