@@ -161,7 +161,7 @@ func ExampleQuestion_Explain() {
 	// nothing matches log("b", _)@2
 	// └─ log("b", "hello")@1…2 does not hold, so log(N, P)@next :- log(N, P)  [delivery/network.ded:15] has nothing to persist
 	//    ├─ log(M, P)@async :- bcast(N, P), peer(N, M)  [delivery/simple.ded:24], but ✗ the message from a to b, sent at 1, is lost to the omission O(a,b,1)
-	//    └─ log(N, P) :- bcast(N, P)  [delivery/simple.ded:23], but bcast("b", "hello")@2 does not hold, and cannot under this specification
+	//    └─ log(N, P) :- bcast(N, P)  [delivery/simple.ded:23], but bcast("b", "hello")@2 does not hold, and cannot under this failure model
 }
 
 func ExampleQuestion_Draw() {

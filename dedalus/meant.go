@@ -32,7 +32,7 @@ func (ld *loading) meant(name string, err error) string {
 	}
 	folder := path.Clean(filepath.ToSlash(name))
 	if list := programsIn(library, folder); len(list) > 0 {
-		return folder + " is a library directory containing: " + listed(folder, list, ".ded")
+		return folder + " is a directory of bundled protocols: " + listed(folder, list, ".ded")
 	}
 	if !absent(err) {
 		return ""

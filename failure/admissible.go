@@ -27,7 +27,7 @@ func (s Spec) Allows(f Fault, nodes []string) error {
 	case f.Kind == Crash:
 		return nil
 	case s.Restarts == 0:
-		return fmt.Errorf("%v: the specification %v allows no restarts", f, s)
+		return fmt.Errorf("%v: the failure model %v allows no restarts", f, s)
 	case f.Until <= f.Time:
 		return fmt.Errorf("%v: a restart must come after the crash", f)
 	case f.Until > s.EFF:
@@ -49,11 +49,11 @@ func (s Spec) allowsOfLink(f Fault, nodes []string) error {
 	case !s.Lossy.Has(f.Node, f.To):
 		return fmt.Errorf("%v: only these links lose, delay or duplicate messages: %s", f, s.Lossy)
 	case f.Kind == Omission && s.NoLoss:
-		return fmt.Errorf("%v: the specification %v allows no message loss", f, s)
+		return fmt.Errorf("%v: the failure model %v allows no message loss", f, s)
 	case f.Kind == Late && s.Delay == 0:
-		return fmt.Errorf("%v: the specification %v allows no delay", f, s)
+		return fmt.Errorf("%v: the failure model %v allows no delay", f, s)
 	case f.Kind == Twice && !s.Twice:
-		return fmt.Errorf("%v: the specification %v allows no duplication", f, s)
+		return fmt.Errorf("%v: the failure model %v allows no duplication", f, s)
 	case f.Kind != Omission && f.D < 1:
 		return fmt.Errorf("%v: the number of rounds must be at least 1", f)
 	case f.Kind == Late && f.D > s.Delay, f.Kind == Twice && f.D > s.CopyDelay():
@@ -61,7 +61,7 @@ func (s Spec) allowsOfLink(f Fault, nodes []string) error {
 		if f.Kind == Twice {
 			most = s.CopyDelay()
 		}
-		return fmt.Errorf("%v: the specification %v allows at most %s", f, s, rounds(most))
+		return fmt.Errorf("%v: the failure model %v allows at most %s", f, s, rounds(most))
 	}
 	return nil
 }
@@ -109,11 +109,11 @@ func (s Scenario) Admissible(spec Spec, nodes []string) error {
 	}
 	switch {
 	case len(ended) > spec.Crashes:
-		return fmt.Errorf("%s, but the specification %v allows %d", howMany(len(ended)), spec, spec.Crashes)
+		return fmt.Errorf("%s, but the failure model %v allows %d", howMany(len(ended)), spec, spec.Crashes)
 	case restarts > spec.Restarts:
-		return fmt.Errorf("%d nodes restart, but the specification %v allows %d", restarts, spec, spec.Restarts)
+		return fmt.Errorf("%d nodes restart, but the failure model %v allows %d", restarts, spec, spec.Restarts)
 	case spec.MaxFaults > 0 && s.Size() > spec.MaxFaults:
-		return fmt.Errorf("there are %d faults, but the specification %v allows %d", s.Size(), spec, spec.MaxFaults)
+		return fmt.Errorf("there are %d faults, but the failure model %v allows %d", s.Size(), spec, spec.MaxFaults)
 	}
 	return nil
 }

@@ -32,7 +32,7 @@ A protocol is a program in Dedalus: Datalog in which every tuple has a location 
 A program is given as text, or as files. Its comment "// molly: eot=6 eff=3 crashes=1 nodes=a,b,c" sets the run length and
 the failure model; the argument spec overrides it.
 Usual order: lint until there are no diagnostics; format; verify; for a counterexample, run and explain with its faults.
-"certified" is a proof for these nodes, this input and this bound, not for longer runs.`
+"certified" is a proof for these nodes, inputs and bounds, not for longer runs.`
 
 // Serve answers a client until it closes its stream, and what it has asked until then. The error is the context's, or
 // of the streams.

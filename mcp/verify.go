@@ -34,7 +34,7 @@ type verified struct {
 
 func addVerify(s *sdk.Server, w *worker) {
 	add(s, w, "verify", "Verify a protocol",
-		"Search a failure specification for the fewest faults that violate the program's invariant (pre and post at the end, never at every time), "+
+		"Search a failure model for the fewest faults that violate the program's invariant (pre and post at the end, never at every time), "+
 			"or prove that no admissible faults do. The answer is exact. A counterexample comes with its faults, the reason, and a space-time diagram.",
 		func(in verifyInput) float64 { return in.Timeout }, verifyTool)
 }

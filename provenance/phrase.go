@@ -56,7 +56,7 @@ func (t *texter) short(goals family, ways []family) (reason string, ok bool) {
 				return " …", true
 			}
 		}
-		return ", and cannot under this specification", true
+		return ", and cannot under this failure model", true
 	}
 	if len(ways) > 1 {
 		return "", false

@@ -127,7 +127,7 @@ func (w *world) summaryErrors(t *testing.T, run *eval.Run, s *provenance.Summary
 	return errs
 }
 
-const impossible = ", and cannot under this specification"
+const impossible = ", and cannot under this failure model"
 
 var impossibleTuple = regexp.MustCompile(`(\w+\([^()]*\))(?:@([\d…, ]*\d))?(?: does not hold)?(?:, so .* has nothing to persist)?` + impossible)
 

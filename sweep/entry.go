@@ -7,7 +7,7 @@ import (
 	"molly/failure"
 )
 
-// Entry is a specification and its answer, a cell of a path or of the table, in JSON: in a journal
+// Entry is a failure model and its verdict: one cell of a path or grid, as stored in a journal
 // and in the result of a sweep. An EFF of 1 also represents 0.
 type Entry struct {
 	failure.Bounds

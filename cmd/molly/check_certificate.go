@@ -40,7 +40,7 @@ func (t *tool) checkCertificateCommand() *cobra.Command {
 		Short: "Check a certificate independently of the verifier",
 		Args: func(c *cobra.Command, args []string) error {
 			if len(args) < 2 {
-				return usageError("%s needs a certificate and a file: a path, a name such as delivery/ack, or - for standard input\nSee: %s --help", c.CommandPath(), c.CommandPath())
+				return usageError("%s needs a certificate and a file: a path, a name such as delivery/ack, or - for standard input\nSee: %s --help", c.Name(), c.CommandPath())
 			}
 			return nil
 		},

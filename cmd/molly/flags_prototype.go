@@ -22,8 +22,8 @@ var prototypeFlags = flagvalue.Foreign{
 			"pcausal": "unsupported strategy: use --strategy ldfi, which follows lineage, or --strategy random",
 		},
 		"solver": {
-			"z3":    "the solvers are built in: remove the flag, or use --solver gini or gophersat",
-			"sat4j": "the solvers are built in: remove the flag, or use --solver gini or gophersat",
+			"z3":    "remove the flag, or use --solver gini, gophersat, cdcl or a DIMACS solver",
+			"sat4j": "remove the flag, or use --solver gini, gophersat, cdcl or a DIMACS solver",
 		},
 	},
 }

@@ -16,7 +16,7 @@ import (
 func (t *tool) protocolsCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "protocols",
-		Short: "List, show or copy the built-in protocols",
+		Short: "List, show or copy the bundled protocols",
 		Args: func(c *cobra.Command, args []string) error {
 			if len(args) == 0 {
 				return nil

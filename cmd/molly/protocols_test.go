@@ -46,7 +46,7 @@ func TestProtocolsPage(t *testing.T) {
 			t.Errorf("the page has no row for %s", name)
 		}
 	}
-	for _, row := range rows(t, page, "| Name in the paper | Protocol | Specification | Verdict |") {
+	for _, row := range rows(t, page, "| Name in the paper | Protocol | Failure model | Verdict |") {
 		says(row[1], row[2], expect.Verdict(row[3]), "")
 	}
 }

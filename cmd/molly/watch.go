@@ -58,7 +58,7 @@ func (w *watching) run(c *cobra.Command, files []string) error {
 		if _, err := w.load(w.flags.sources, files); err != nil {
 			return err
 		}
-		return usageError("cannot watch the built-in protocol %s\nCopy it first: molly protocols copy %[1]s .", quote(files[0]))
+		return usageError("cannot watch the bundled protocol %s\nCopy it first: molly protocols copy %[1]s .", quote(files[0]))
 	}
 	w.files, w.watcher = files, watch.New()
 	defer w.watcher.Close()

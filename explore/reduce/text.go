@@ -79,11 +79,11 @@ func (r *Result) without(b *bytes.Buffer) {
 		events[text] = append(events[text], i)
 	}
 	for _, text := range said {
-		fmt.Fprintf(b, "  without %s: %s\n", ranges(events[text]), text)
+		fmt.Fprintf(b, "  without event %s: %s\n", ranges(events[text]), text)
 	}
 }
 
-// ranges writes numbers that ascend, such as 1, 3-5 or 8.
+// ranges writes numbers that ascend, such as 1, 2, 4 to 7 or 9.
 func ranges(list []int) string {
 	var parts []string
 	for i := 0; i < len(list); {
@@ -91,9 +91,12 @@ func ranges(list []int) string {
 		for j+1 < len(list) && list[j+1] == list[j]+1 {
 			j++
 		}
+		if j-i < 3 {
+			j = i
+		}
 		part := fmt.Sprint(list[i])
 		if j > i {
-			part += fmt.Sprintf("-%d", list[j])
+			part += fmt.Sprintf(" to %d", list[j])
 		}
 		parts = append(parts, part)
 		i = j + 1

@@ -95,7 +95,7 @@ func one(ctx context.Context, f File, all *targets, limit time.Duration) *Result
 	case ctx.Err() != nil:
 		r.Status = NotReached
 	case limited.Err() == nil:
-		r.Status, r.Err = Unreadable, err
+		r.Status, r.Err = Unreadable, fmt.Errorf("the trace was read, but running it failed: %w", err)
 	default:
 		r.Status, r.Limit = Undecided, limit
 	}

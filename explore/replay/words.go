@@ -89,6 +89,11 @@ func short(text string) string {
 	return text
 }
 
+// matchedBy names the part of a message that each level compares.
+var matchedBy = map[schedule.Level]string{
+	schedule.Identity: "event ID", schedule.Bytes: "body", schedule.Masked: "masked body", schedule.Type: "type",
+}
+
 // followed says how far the trace could be followed.
 func (r *Result) followed() string {
 	of := numeral.Count(len(r.Trace.Records), "event")
@@ -101,10 +106,10 @@ func (r *Result) followed() string {
 			how = append(how, fmt.Sprintf("%d %s", n, what))
 		}
 	}
-	say(r.Exact, "exactly")
+	say(r.Exact, "unchanged")
 	say(r.Outside, "external")
 	for _, level := range schedule.Levels() {
-		say(r.Like[level], "by "+level.String())
+		say(r.Like[level], "matched by "+matchedBy[level])
 	}
 	text := fmt.Sprintf("%d of %s followed", r.Followed(), of)
 	if len(how) > 0 {

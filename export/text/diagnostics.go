@@ -98,7 +98,7 @@ func Disagreement() dedalus.Diagnostic {
 	return dedalus.Diagnostic{
 		Severity: dedalus.Warning, Code: "second-opinion", Width: 1,
 		Message: "clingo's scenario does not violate the invariant",
-		Hint:    "was the program compiled from the same files, with the same specification, nodes and --outcomes?",
+		Hint:    "was the program compiled from the same files, with the same failure model, nodes and --outcomes?",
 	}
 }
 

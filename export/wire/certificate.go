@@ -17,7 +17,7 @@ type CheckCertificate struct {
 	Spec            *Spec           `json:"spec,omitempty"`              // the failure model covered
 	Outcomes        string          `json:"outcomes,omitempty"`          // required outcomes: all or failure-free
 	Invariant       string          `json:"invariant,omitempty"`         // kind of invariant: pre-post, never, both, or persistent
-	OwedFailureFree *bool           `json:"owed_failure_free,omitempty"` // whether the precondition holds in the fault-free run
+	OwedFailureFree *bool           `json:"owed_failure_free,omitempty"` // whether the precondition holds in the failure-free run
 	Counterexample  *Counterexample `json:"counterexample,omitempty"`    // the confirmed counterexample
 	Language        int             `json:"language,omitempty"`          // 1 if the certificate holds only under language version 1
 	CNF             *Written        `json:"cnf,omitempty"`               // with --cnf: the file with the clauses

@@ -7,13 +7,13 @@ import (
 	"molly/verify"
 )
 
-// Hazard is the result of molly hazard: the fault sets suggested by the fault-free run, and the
+// Hazard is the result of molly hazard: the fault sets suggested by the failure-free run, and the
 // result of testing each.
 type Hazard struct {
 	Schema     int                 `json:"schema"`
 	Spec       Spec                `json:"spec"`       // the failure model
 	Negation   provenance.Negation `json:"negation"`   // how the formulas treat negation
-	Outcomes   []Outcome           `json:"outcomes"`   // tuples that the invariant depends on in the fault-free run
+	Outcomes   []Outcome           `json:"outcomes"`   // tuples that the invariant depends on in the failure-free run
 	Formula    string              `json:"formula"`    // true for the faults that may break the invariant; nK are shared parts
 	Candidates []Candidate         `json:"candidates"` // the minimal admissible solutions of the formula, smallest first
 	// role of each rule over all admissible executions; empty if a resource limit was exceeded
@@ -27,7 +27,7 @@ type Hazard struct {
 	Warnings []Diagnostic `json:"warnings"`         // warnings about the program
 }
 
-// Outcome is a tuple that the invariant depends on in the fault-free run.
+// Outcome is a tuple that the invariant depends on in the failure-free run.
 type Outcome struct {
 	Fact
 	// true for the faults that cut every support that the failure-free run shows

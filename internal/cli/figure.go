@@ -34,7 +34,7 @@ func (f *FigureFlags) Register(c *cobra.Command) {
 	flags.Float64Var(&f.style.Size, "size", scene.DefaultSize,
 		"font size in `points`; if not set, --width may reduce it to 7")
 	flags.Var(&f.width, "width", "fit the figure to this width, such as 84mm, 3.3in or 240pt")
-	flags.BoolVar(&f.style.Mono, "mono", false, "draw in greyscale")
+	flags.BoolVar(&f.style.Mono, "mono", false, "draw in grayscale")
 	flags.BoolVar(&f.style.NoLegend, "no-legend", false, "omit the legend")
 	flags.BoolVar(&f.style.Neutral, "neutral", false,
 		"omit English labels and use only names from the program")

@@ -20,7 +20,7 @@ import (
 
 const execHelp = `A trace records its target; target flags on the command line take precedence. If the trace names
 commands to start or an address to listen on, they are printed first, and on a terminal you are
-asked to confirm. --exec skips the question. Use --no-exec for traces that you do not trust.`
+asked to confirm. --exec skips the prompt. Use --no-exec for traces that you do not trust.`
 
 const executesAnnotation = "command.executes"
 

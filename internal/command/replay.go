@@ -33,7 +33,7 @@ func (o *Replay) Register(f *pflag.FlagSet) {
 	f.IntVarP(&o.Jobs, "jobs", "j", runtime.GOMAXPROCS(0), "replay `N` traces in parallel")
 	f.DurationVar(&o.Each, "timeout-each", 0, "`time` limit for each trace, such as 30s")
 	f.Var(&o.Shard, "shard", "replay only shard `K/N` of the traces, such as 2/4")
-	f.BoolVar(&o.Accept, "accept", false, "rewrite failing traces to expect the current behaviour")
+	f.BoolVar(&o.Accept, "accept", false, "rewrite failing traces to expect the current behavior")
 	f.StringVar(&o.JUnit, "junit", "", "write a JUnit XML report to `file`")
 }
 

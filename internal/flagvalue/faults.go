@@ -26,7 +26,7 @@ func (f *Faults) Register(c *cobra.Command, wider *Wider) {
 		failure.Late:     "delay a message: `from:to:time:rounds`, such as a:b:1:2 (repeatable)",
 		failure.Twice:    "duplicate a message: `from:to:time:rounds`, such as a:b:1:1 (repeatable)",
 		failure.Outage:   "crash and restart a node: `node@from..until`, such as b@2..4 (repeatable)",
-		failure.Input:    "supply an input declared with may: `tuple@time`, such as 'p(\"a\")@2' (repeatable)",
+		failure.Input:    "supply a may input or a choice: `tuple@time`, such as 'p(\"a\")@2' (repeatable)",
 	}
 	for _, k := range []failure.Kind{failure.Omission, failure.Crash, failure.Late, failure.Twice, failure.Outage, failure.Input} {
 		c.Flags().StringArrayVar(&f.texts[k], k.Flag(), nil, usage[k])

@@ -3,6 +3,7 @@ package flagvalue
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -49,13 +50,18 @@ func (e *seeHelp) Error() string { return fmt.Sprintf("%s\nSee: %s --help", e.pr
 
 func see(problem string, c *cobra.Command) error { return &seeHelp{problem, c.CommandPath()} }
 
+// subcommand names c without the program, which already prefixes every error.
+func subcommand(c *cobra.Command) string {
+	return strings.TrimPrefix(c.CommandPath(), c.Root().Name()+" ")
+}
+
 // Exactly is the check of a command that needs just these arguments.
 func Exactly(names ...string) cobra.PositionalArgs {
 	return func(c *cobra.Command, args []string) error {
 		if len(args) == len(names) {
 			return nil
 		}
-		return see(fmt.Sprintf("%s needs exactly %s", c.CommandPath(), strings.Join(names, " and ")), c)
+		return see(fmt.Sprintf("%s needs exactly %s", subcommand(c), strings.Join(names, " and ")), c)
 	}
 }
 
@@ -65,7 +71,7 @@ func Some(what string) cobra.PositionalArgs {
 		if len(args) > 0 {
 			return nil
 		}
-		return see(c.CommandPath()+" needs "+what, c)
+		return see(subcommand(c)+" needs "+what, c)
 	}
 }
 
@@ -96,11 +102,11 @@ func Arguments(c *cobra.Command, said func(error) bool) {
 		case err == nil || said(err) || errors.As(err, &own):
 			return err
 		case len(c.ValidArgs) > 0:
-			return see(c.CommandPath()+" needs one of "+strings.Join(c.ValidArgs, ", "), c)
+			return see(subcommand(c)+" needs one of "+strings.Join(c.ValidArgs, ", "), c)
 		case c.ValidArgsFunction != nil && len(args) == 0:
-			return see(c.CommandPath()+" needs a file: a path, a name such as delivery/ack, or - for standard input", c)
+			return see(subcommand(c)+" needs a file: a path, a name such as delivery/ack, or - for standard input", c)
 		case len(args) > 0:
-			return see(c.CommandPath()+" takes no arguments, got "+shell.Quote(args[0]), c)
+			return see(subcommand(c)+" takes no arguments, got "+shell.Quote(args[0]), c)
 		}
 		return see(err.Error(), c)
 	}
@@ -112,7 +118,13 @@ func Unknown(root *cobra.Command, args []string) error {
 		return nil
 	}
 	problem := "unknown command " + shell.Quote(args[0])
-	switch near := root.SuggestionsFor(args[0]); {
+	near := root.SuggestionsFor(args[0])
+	if closest := nearest.Word(args[0], near); closest != "" {
+		near = slices.DeleteFunc(near, func(name string) bool {
+			return name != closest && !strings.HasPrefix(name, args[0])
+		})
+	}
+	switch {
 	case len(near) > 0:
 		problem += "\nDid you mean " + strings.Join(near, " or ") + "?"
 	case strings.HasSuffix(args[0], ".ded"):

@@ -59,7 +59,7 @@ func (r Resolver) Open(ctx context.Context, own command.Settings, common command
 // Help implements [command.Resolver].
 func (Resolver) Help() command.Help {
 	return command.Help{Program: "molly", Examples: examples, Targets: `TARGET is one of:
-  a Dedalus program   a file or built-in protocol, run asynchronously with one clock per node
+  a Dedalus program   a file or bundled protocol, run asynchronously with one clock per node
   a sample            ` + strings.Join(sampleNames(), ", ") + `
   processes           one --process flag per node, or --listen (docs/processes.md)`}
 }

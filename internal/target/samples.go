@@ -40,7 +40,7 @@ func Samples() []Sample {
 			make: func(Options, map[string]bool) (*node.System, error) { return pingpong.System(), nil },
 		},
 		{
-			Name: "lock", About: "a lock server and its clients, the example of docs/nodes.md",
+			Name: "lock", About: "a lock server and its clients",
 			Bugs: []Bug{{"any-unlock", "the server accepts a stale Unlock"}},
 			Plan: crashes(network(500), 0.005),
 			make: func(_ Options, bugs map[string]bool) (*node.System, error) {
@@ -50,7 +50,7 @@ func Samples() []Sample {
 			},
 		},
 		{
-			Name: "primarybackup", About: "a register with a primary, a backup and a view server, as in courses",
+			Name: "primarybackup", About: "a register with a primary, a backup and a view server",
 			Bugs: primaryBackupBugs(),
 			Plan: crashes(network(1500), 0.0005),
 			make: func(_ Options, bugs map[string]bool) (*node.System, error) {
@@ -62,7 +62,7 @@ func Samples() []Sample {
 			},
 		},
 		{
-			Name: "randtree", About: "peers that join a tree, whose root is the fittest",
+			Name: "randtree", About: "peers that form a tree and agree on its root",
 			Bugs: []Bug{{"race", "an incoming join request cancels the peer's own join"}},
 			Plan: network(500),
 			make: func(_ Options, bugs map[string]bool) (*node.System, error) {

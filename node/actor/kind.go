@@ -76,7 +76,7 @@ func newRegistry(values []any) registry {
 	for _, v := range values {
 		t := reflect.TypeOf(v)
 		if t == nil || t.Name() == "" {
-			panic(fmt.Sprintf("a message of type %T: it needs a type with a name", v))
+			panic(fmt.Sprintf("message type %T must be a named type", v))
 		}
 		if _, twice := r[t.Name()]; twice {
 			panic("two types are called " + t.Name())

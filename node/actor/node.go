@@ -28,7 +28,7 @@ func newActor(s *system, i int) *actor {
 	name := s.config.Nodes[i]
 	it := s.config.New(name)
 	if t := reflect.TypeOf(it); t == nil || t.Kind() != reflect.Pointer || t.Elem().Kind() != reflect.Struct {
-		panic(fmt.Sprintf("an actor of type %T: it must be a pointer to a struct", it))
+		panic(fmt.Sprintf("actor type %T must be a pointer to a struct", it))
 	}
 	return &actor{system: s, name: name, it: it, storage: storageOf(reflect.TypeOf(it))}
 }

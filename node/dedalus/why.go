@@ -94,7 +94,7 @@ func (x *explainer) stated(s *step, f datalog.Fact, i int) error {
 		}
 	}
 	if slices.Contains([]datalog.RelID{p.Boot, p.Member, p.Now, p.Crash, p.Outage}, f.Relation) {
-		x.child(i, x.add(Reason{Kind: Given, Event: -1, Text: p.Relations[f.Relation].Name + " is a builtin relation"}))
+		x.child(i, x.add(Reason{Kind: Given, Event: -1, Text: p.Relations[f.Relation].Name + " is a built-in relation"}))
 	}
 	return nil
 }

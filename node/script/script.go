@@ -173,7 +173,7 @@ func words(rest, usage string, least, most int) ([]string, error) {
 func body(text string) (json.RawMessage, error) {
 	var b bytes.Buffer
 	if err := json.Compact(&b, []byte(text)); err != nil {
-		return nil, fmt.Errorf("%s is no JSON: %w", text, err)
+		return nil, fmt.Errorf("%s is not valid JSON: %w", text, err)
 	}
 	return b.Bytes(), nil
 }

@@ -83,7 +83,7 @@ func TestErrors(t *testing.T) {
 		"fire a":                      "usage: fire NODE TYPE",
 		"restart a":                   "restart a: it is up",
 		"restart a now":               "usage: restart NODE [lost]",
-		"change a b Ping {":           "{ is no JSON",
+		"change a b Ping {":           "{ is not valid JSON",
 		"change a b Ping":             "usage: change FROM TO TYPE JSON",
 		"expect a.Sent == 2":          "expectation failed: a.Sent == 2",
 		"expect a.Sent = 2":           "equality is written ==",

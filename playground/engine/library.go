@@ -47,5 +47,5 @@ func (*Engine) open(_ context.Context, n Name, _ Tell) (Text, error) {
 	for _, p := range protocols.All() {
 		names = append(names, p.Name)
 	}
-	return Text{}, &Failure{Message: "the library has no file " + n.Name + nearest.Question(nearest.Word(n.Name, names))}
+	return Text{}, &Failure{Message: "unknown bundled file " + n.Name + nearest.Question(nearest.Word(n.Name, names))}
 }

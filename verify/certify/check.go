@@ -177,7 +177,7 @@ func (k *check) certified(ctx context.Context, c *Certificate, lrat io.Writer) e
 		}
 	}
 	if cnf := e.DIMACS(); cnf != c.CNF {
-		return invalid("its clauses do not match this program and specification: they differ in line %d", differ(cnf, c.CNF))
+		return invalid("its clauses do not match this program and failure model: they differ in line %d", differ(cnf, c.CNF))
 	}
 	return e.CheckProof(ctx, c.Proof, lrat)
 }

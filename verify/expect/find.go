@@ -53,5 +53,5 @@ func find(library fs.FS, name string) ([]string, error) {
 			return walk.Files(candidate, extension, func(walk fs.WalkDirFunc) error { return fs.WalkDir(library, candidate, walk) })
 		}
 	}
-	return nil, fmt.Errorf("%s: no such file, directory or built-in protocol", name)
+	return nil, fmt.Errorf("%s: no such file, directory or bundled protocol", name)
 }

@@ -74,7 +74,7 @@ func New(t Tool, list []Finding, end Ending) Log {
 		run.Results = append(run.Results, r)
 	}
 	if b.shipped {
-		run.OriginalURIBaseIDs = map[string]Base{library: {Message{Text: "Built-in protocols. Run molly protocols copy NAME DIR to get the source."}}}
+		run.OriginalURIBaseIDs = map[string]Base{library: {Message{Text: "Bundled protocols. Run molly protocols copy NAME DIR to get the source."}}}
 	}
 	return Log{schema, version, []Run{run}}
 }

@@ -18,7 +18,7 @@ var summaries = map[string]string{
 	string(replay.Violated):   "a saved trace violates an invariant",
 	string(replay.Gone):       "a saved trace no longer reproduces its expected violation",
 	string(replay.Differs):    "replay diverges from a saved trace",
-	string(replay.Unreadable): "a trace cannot be read, or its target cannot be started",
+	string(replay.Unreadable): "a trace cannot be read, or its target cannot be run",
 }
 
 // rules are the kinds of some findings, by name.
