@@ -43,12 +43,16 @@ func (s *search) violating(sc failure.Scenario) {
 // often has hundreds of them.
 func (in *incumbent) shrink(deadline time.Time) failure.Scenario {
 	sc := in.scenario
-	for chunk := len(sc); chunk > 0; chunk /= 2 {
+	for chunk := len(sc); chunk > 0; {
+		before := len(sc)
 		for end := len(sc); end > 0 && time.Now().Before(deadline); end -= chunk {
 			smaller := slices.Concat(sc[:max(0, end-chunk)], sc[end:])
 			if slices.ContainsFunc(in.violations, in.circuit.Evaluate(smaller).Holds) {
 				sc = smaller
 			}
+		}
+		if len(sc) == before {
+			chunk /= 2
 		}
 	}
 	return sc

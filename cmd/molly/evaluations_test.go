@@ -96,5 +96,5 @@ func evaluations(t *testing.T, covdata, counters string) string {
 		return n
 	}
 	runs := entered("run.go", "(e *Evaluator) Run") + entered("run.go", "(e *Evaluator) Resume")
-	return fmt.Sprint(entered("compile.go", "New"), entered("space.go", "(e *Evaluator) Space"), runs)
+	return fmt.Sprint(entered("compile.go", "New"), entered("space.go", "(e *Evaluator) Build"), runs)
 }

@@ -61,6 +61,10 @@ func (r *Reducer) Pays() bool {
 	return r.work <= advance+perConstant*r.constants
 }
 
+// maxLemmas bounds the lemmas of one literal. A literal with more, such as one value of a wide
+// counter, gets none, because their number would be quadratic.
+const maxLemmas = 128
+
 // recordLemmas adds the transitive reduction of the implications among the marked slots.
 func (r *Reducer) recordLemmas(marked []bool) {
 	among, direct := make(bitset, r.excludes.words), make(bitset, r.excludes.words)
@@ -74,12 +78,18 @@ func (r *Reducer) recordLemmas(marked []bool) {
 		copy(direct, r.excludes.row(i))
 		direct.intersect(among)
 		direct[i>>6] &^= 3 << (i & 62)
+		steps := 0
 		for j := range direct.each {
+			if steps > maxLemmas {
+				clear(direct)
+				break
+			}
 			if direct.has(j) { // i implies not j, and so excludes what not j excludes
 				for k, bits := range r.excludes.row(j ^ 1) {
 					direct[k] &^= bits
 				}
 				direct.set(j)
+				steps++
 			}
 		}
 		for j := range direct.each {
