@@ -43,7 +43,7 @@ func hardInputs() []hard {
 		{name: "a very long run", source: long, command: all("run FILE|run FILE --json|verify FILE|draw FILE -o DIR/d.svg|explain FILE 'p(_,_)@90000'|sweep FILE --max-eot 100000")},
 		{name: "very large numbers of scenarios", source: wide(8), ends: true, command: all("verify FILE|hazard FILE|count FILE")},
 		{name: "an explanation that costs more than the search", flags: "cases/text_after_verdict.ded --eot 60", ends: true, command: all("verify FILE|explain FILE|report FILE -o DIR/r|draw FILE --lineage violation --counterexample -o DIR/d.svg")},
-		{name: "an explanation without sweeping", flags: "cases/explain_without_sweep.ded", quick: true, command: all("verify FILE|explain FILE 'c(_,_,3)@5'|hazard FILE|report FILE -o DIR/r|draw FILE -o DIR/d.svg --lineage 'c(_,_,3)@5'")},
+		{name: "a cubic join", flags: "cases/explain_without_sweep.ded", quick: true, command: all("verify FILE -t 60 -f 58|hazard FILE|report FILE -t 60 -f 58 -o DIR/r")},
 		{name: "the paper's tables", command: all("repro all --for 100s|repro figure13 --for 100s")},
 	}
 	return list

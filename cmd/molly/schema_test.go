@@ -214,6 +214,12 @@ func TestOutputFitsSchema(t *testing.T) {
 		Trace: &trace.Trace{Header: trace.Header{Nodes: []string{"a"}}, Records: []trace.Record{{Do: node.Start, Node: "a"}}}, Violation: &other,
 		Stages: []reduce.Stage{{Name: "initial"}}, Pace: []reduce.Pace{{}}, Left: []reduce.Left{{Violation: &other}},
 	}))
+	// These need a large spec.
+	j.encode(t, "verify", wire.Verify{
+		Schema: wire.Schema, Verdict: "counterexample", Spec: wire.NewSpec(failure.Spec{EOT: 9}, []string{"a"}),
+		Scenarios: "1", Combinations: "1", JudgedAt: "every time", MinimalUntil: 7, Warnings: []wire.Diagnostic{},
+		Cause: &wire.Cause{Conflict: []wire.CauseTuple{}, Steps: []wire.CauseStep{{Kind: "expired", ReplacedBy: "p(1)"}}, Omitted: 1},
+	})
 	j.encode(t, "live", wire.Live{
 		Schema: wire.Schema, Verdict: "failed", Search: &wire.LiveSearch{Strategy: "random", Notes: []string{}},
 		Failures: []wire.LiveFailure{{Seeds: []string{}, Inputs: []string{}, Rates: []wire.LiveRate{{}}}},
@@ -302,6 +308,10 @@ var rare = map[string]string{
 		got(N)@next :- got(N);
 		pre("got") :- send(_, _)@1;
 		post("got") :- got(_);`,
+	"fifo.ded": `// molly: eot=5 eff=4 crashes=0 nodes=a,b delay=1 fifo=yes loss=no
+		put("a", "b", 1)@1; put("a", "b", 2)@2;
+		msg(M, X)@async :- put(_N, M, X);
+		never("together") :- msg(N, 1), msg(N, 2);`,
 	"large.ded": `
 		p("a", 5000000000000000000)@1;
 		p(N, V + V)@next :- p(N, V);
@@ -313,6 +323,9 @@ var rare = map[string]string{
 
 // unusual are commands that print what is there in some cases only.
 const unusual = `
+verify agreement/paxos-forgets --json
+verify fifo.ded --json
+explain delivery/simple --omit a:b:1 --omit b:c:1 --json
 verify agreement/raft --eot 3 --eff 2 --json
 perf randtree --train 0 --runs 20 --save-baseline baseline.json --json
 perf randtree --bug race --baseline baseline.json --json

@@ -97,6 +97,9 @@ func (g *golden) verdict(s text.Subject, o verify.Options, explain, strict bool)
 	if v == nil {
 		g.Fatal(err)
 	}
+	if v.Partial != nil {
+		v.Partial.Evaluation, v.Partial.Solving = 0, 0
+	}
 	found := text.Search{Verdict: v, Options: o, Err: err, Elapsed: 1234567 * time.Microsecond, Strict: strict}
 	if o.All {
 		for i, f := range v.Findings {
