@@ -195,3 +195,40 @@ func TestLogs(t *testing.T) {
 		return Logs(h), false
 	})
 }
+
+func TestCommittedOffsets(t *testing.T) {
+	agree(t, func(r *rand.Rand, h ops) (*Anomaly, bool) {
+		entries, all := someOf(r, 4), ops{}
+		for _, offset := range entries {
+			all = append(all, history.Operation{
+				Client: fmt.Sprint(offset), F: "send", Key: "k", Outcome: history.OK,
+				Input: value(offset), Output: value(offset), Call: -2, Return: -1,
+			})
+		}
+		for i := range h {
+			offsets := value(Offsets{[]string{"k", "other"}[r.IntN(4)/3]: r.IntN(5)})
+			if h[i].F = "commit_offsets"; r.IntN(2) == 0 {
+				h[i].Input = offsets
+			} else {
+				h[i].F, h[i].Output = "list_committed_offsets", offsets
+			}
+		}
+		legal := true
+		for _, list := range h {
+			for _, entry := range entries {
+				if list.Outcome != history.OK || entry >= Decode[Offsets](list.Output)["k"] {
+					continue
+				}
+				// A consumer skips the entry, so some order must commit it before the listing.
+				legal = legal && anyOrder(nil, h, func(order ops) bool {
+					before := order[:slices.Index(order, list)]
+					return inRealTime(order) && slices.ContainsFunc(before, func(op history.Operation) bool {
+						offset, ok := Decode[Offsets](op.Input)["k"]
+						return ok && offset >= entry
+					})
+				})
+			}
+		}
+		return Logs(append(all, h...)), legal
+	})
+}

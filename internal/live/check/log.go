@@ -55,7 +55,8 @@ func Logs(ops []history.Operation) *Anomaly {
 		log = slices.CompactFunc(log, func(a, b logEntry) bool {
 			return a.offset == b.offset && a.message == b.message
 		})
-		if a := cmp.Or(checkEntries(key, log, sends), checkPolls(key, log, polls)); a != nil {
+		a := cmp.Or(checkEntries(key, log, sends), checkPolls(key, log, polls), checkCommits(key, log, ops))
+		if a != nil {
 			return a
 		}
 	}
@@ -99,6 +100,31 @@ func checkPolls(key string, log []logEntry, polls []history.Operation) *Anomaly 
 					e.witness, poll)
 			}
 			next++
+		}
+	}
+	return nil
+}
+
+// checkCommits finds a listed offset from which a consumer would miss an entry that no client has
+// committed. A stale offset is legal, because it only makes the consumer repeat entries.
+func checkCommits(key string, log []logEntry, ops []history.Operation) *Anomaly {
+	lists := slices.DeleteFunc(slices.Clone(ops), func(op history.Operation) bool {
+		return op.F != "list_committed_offsets" || op.Outcome != history.OK
+	})
+	slices.SortFunc(lists, func(a, b history.Operation) int { return a.Return - b.Return })
+	for _, list := range lists {
+		for ; len(ops) > 0 && ops[0].Call < list.Return; ops = ops[1:] {
+			if op := ops[0]; op.F == "commit_offsets" && op.Outcome != history.Fail {
+				committed, ok := Decode[Offsets](op.Input)[key]
+				for ok && len(log) > 0 && log[0].offset <= committed {
+					log = log[1:]
+				}
+			}
+		}
+		if listed, ok := Decode[Offsets](list.Output)[key]; ok && len(log) > 0 && log[0].offset < listed {
+			return anomaly("uncommitted-offset", fmt.Sprintf(
+				"the committed offset of %s was listed as %d, but no client had committed %d at offset %d",
+				key, listed, log[0].message, log[0].offset), log[0].witness, list)
 		}
 	}
 	return nil
