@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"molly/internal/live"
+	"molly/internal/live/wasm"
+	"molly/internal/live/workload"
 )
 
 func cpuTime() time.Duration {
@@ -16,9 +18,17 @@ func cpuTime() time.Duration {
 	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
 }
 
-// BenchmarkRun uses the defaults of molly live.
+// BenchmarkRun uses the defaults of molly live, with the correct program of each workload.
 func BenchmarkRun(b *testing.B) {
 	p, c := compile(b)
+	for _, name := range workload.Names() {
+		if c.Workload, c.Command[1] = name, name; !c.OpenFlow() {
+			b.Run(name, func(b *testing.B) { measureSpeed(b, p, c) })
+		}
+	}
+}
+
+func measureSpeed(b *testing.B, p *wasm.Program, c live.Config) {
 	plan := live.Plan{TimeLimit: 5 * time.Second, Rate: 10, Faults: []string{live.Partition}}
 	var virtual time.Duration
 	start := cpuTime()

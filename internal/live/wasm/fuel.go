@@ -18,6 +18,9 @@ const (
 	globalSection, exportSection, codeSection = 6, 7, 10
 
 	opUnreachable, opLoop, opIf, opEnd, opBranchTable = 0x00, 0x03, 0x04, 0x0b, 0x0e
+	opBlock, opBranch, opBranchIf                     = 0x02, 0x0c, 0x0d
+	opLocalGet, opLocalSet                            = 0x20, 0x21
+	opI32Const, opI32IsZero                           = 0x41, 0x45
 	opGlobalGet, opGlobalSet                          = 0x23, 0x24
 	opI64Const, opI64IsZero, opI64Sub                 = 0x42, 0x50, 0x7d
 
@@ -26,7 +29,8 @@ const (
 
 // addFuel makes every loop of a module decrement a counter and trap at zero. Machine code cannot be
 // preempted, so an endless loop would otherwise hang Molly. wazero's own check leaves the machine
-// code on every iteration, which halves the speed, and depends on real time.
+// code on every iteration, which halves the speed, and depends on real time. addFuel also applies
+// threadJumps, so that forward jumps use no fuel.
 func addFuel(module []byte) ([]byte, error) {
 	rest, ok := bytes.CutPrefix(module, []byte(magic))
 	if !ok {
@@ -51,7 +55,7 @@ func addFuel(module []byte) ([]byte, error) {
 				get, []byte{opI64IsZero, opIf, typeEmpty, opUnreachable, opEnd},
 				get, []byte{opI64Const, 1, opI64Sub, opGlobalSet}, global)
 			for content = leb(section.number()); section.more(); {
-				content = append(content, sized(chargeLoops(section.block(), charge))...)
+				content = append(content, sized(chargeLoops(threadJumps(section.block()), charge))...)
 			}
 		}
 		out = append(append(out, id), sized(content)...)
