@@ -39,6 +39,7 @@ type testFlags struct {
 	verbose  bool
 	pattern  string
 	jobs     int
+	liveJobs int // --jobs, if it is given
 	each     time.Duration
 	shard    shardfile.Flags
 	junit    string
@@ -53,7 +54,12 @@ func (t *tool) testCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "test [DIR…]",
 		Short: "Check specs against their // expect: comments",
-		RunE:  func(c *cobra.Command, dirs []string) error { return t.test(c.Context(), &f, dirs) },
+		RunE: func(c *cobra.Command, dirs []string) error {
+			if c.Flags().Changed("jobs") {
+				f.liveJobs = f.jobs
+			}
+			return t.test(c.Context(), &f, dirs)
+		},
 	}
 	f.sources.register(c)
 	t.RegisterOutput(c, &f.sources.json)
@@ -122,7 +128,7 @@ func (t *tool) test(ctx context.Context, f *testFlags, dirs []string) error {
 		}
 	}
 	if len(w.traces) > 0 {
-		found.replayed, why = replay.Run(ctx, w.traces, open, replay.Options{Jobs: f.jobs, Limit: f.each}, func(r *replay.Result) { t.tellTrace(f, r) })
+		found.replayed, why = t.replayTraces(ctx, f, w.traces, open)
 		t.tellFolders(f, found.replayed)
 	}
 	end := f.end(found, why)
@@ -162,7 +168,7 @@ func (t *tool) toTest(ctx context.Context, f *testFlags, names []string) (w work
 		return w, usageError("--run: %v", err)
 	}
 	programs, traces := split(names)
-	if w.saved, err = replay.Find(traces...); err != nil {
+	if w.saved, err = t.nodeCommands().FindTraces(traces); err != nil {
 		return w, err
 	}
 	if len(programs) > 0 {
@@ -177,7 +183,7 @@ func (t *tool) toTest(ctx context.Context, f *testFlags, names []string) (w work
 	if len(files)+len(chosen) == 0 {
 		return w, usageError("--run %s: no expectation matches", quote(f.pattern))
 	}
-	w.files, w.traces = expect.Take(f.shard.Shard, files), replay.Read(f.ofShard(chosen, expect.Shared(files)))
+	w.files, w.traces = expect.Take(f.shard.Shard, files), t.nodeCommands().ReadTraces(f.ofShard(chosen, expect.Shared(files)))
 	return w, nil
 }
 

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"context"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -16,7 +17,8 @@ import (
 func split(names []string) (programs, traces []string) {
 	for _, name := range names {
 		info, err := os.Stat(name)
-		folder, saved := err == nil && info.IsDir(), filepath.Ext(name) == replay.Extension
+		ext := filepath.Ext(name)
+		folder, saved := err == nil && info.IsDir(), ext == replay.Extension || ext == command.LiveExtension
 		if folder || !saved {
 			programs = append(programs, name)
 		}
@@ -45,6 +47,14 @@ func (f *testFlags) ofShard(traces []string, before int) (list []string) {
 		}
 	}
 	return list
+}
+
+func (t *tool) replayTraces(
+	ctx context.Context, f *testFlags, files []replay.File, open replay.Open,
+) ([]*replay.Result, error) {
+	run := t.nodeCommands().Runner(command.LiveReplay{Exec: f.exec, Jobs: f.liveJobs})
+	report := func(r *replay.Result) { t.tellTrace(f, r) }
+	return run(ctx, files, open, replay.Options{Jobs: f.jobs, Limit: f.each}, report)
 }
 
 // tellTrace shows what came of a trace.

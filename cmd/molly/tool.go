@@ -73,7 +73,7 @@ func (t *tool) rootCommand() *cobra.Command {
 		t.protocolsCommand(), t.schemaCommand(), t.completionCommand(), t.versionCommand(), t.manCommand(),
 	)
 	mergers := map[string]command.Merger{"live": livecmd.Merge, "test": mergeTests}
-	t.nodeCommands().WithLive(livecmd.NewTraces(&t.Tool)).WithMergers(mergers).Mount(root)
+	t.nodeCommands().WithMergers(mergers).Mount(root)
 	root.AddCommand(livecmd.Command(&t.Tool))
 	describe(root)
 	groupHelp(root)
@@ -85,7 +85,8 @@ func (t *tool) rootCommand() *cobra.Command {
 }
 
 func (t *tool) nodeCommands() *command.Set {
-	return command.New(&t.Tool, livecmd.Resolver{Resolver: target.Resolver{Tool: &t.Tool}})
+	return command.New(&t.Tool, livecmd.Resolver{Resolver: target.Resolver{Tool: &t.Tool}}).
+		WithLive(livecmd.NewTraces(&t.Tool))
 }
 
 // normalizeFlag lets the prototype's spellings mean the same flags.

@@ -64,6 +64,7 @@ type Result struct {
 	Limit      time.Duration     // of Undecided
 	Elapsed    time.Duration
 	Gap        string // of Undecided: why the property was not evaluated
+	Summary    string // of a trace of molly live, which has reproduction rates instead of a Trace
 }
 
 // Followed counts the steps that were done, exactly or not.

@@ -11,6 +11,9 @@ import (
 
 // Problem says in a line why a trace is not as expected, or why nothing is known of it; it is "" where all is well.
 func (r *Result) Problem() string {
+	if r.Summary != "" && r.Status != OK {
+		return r.Summary
+	}
 	switch r.Status {
 	case Violated:
 		return r.violated()
@@ -33,6 +36,8 @@ func (r *Result) String() string {
 	switch {
 	case r.Status != OK:
 		return r.Problem()
+	case r.Summary != "":
+		return r.Summary
 	case r.Violation != nil:
 		return "expected: " + r.violated()
 	case r.recorded() != nil:

@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"molly/explore/replay"
 	"molly/export/steps"
 	"molly/internal/cli"
 	"molly/internal/render/nodejson"
@@ -41,7 +42,7 @@ type LiveTrace interface {
 	Commands() ([]string, error)
 	Minimize(context.Context, LiveMinimize) error
 	// Replay fills in a result. With accept, it rewrites a trace that fails.
-	Replay(ctx context.Context, r *LiveResult, jobs int, accept bool) error
+	Replay(ctx context.Context, r *replay.Result, jobs int, accept bool) error
 }
 
 // LiveMinimize has the flags of minimize that apply to a live trace.

@@ -1,134 +1,112 @@
 package command
 
 import (
+	"context"
+	"errors"
 	"fmt"
-	"path/filepath"
 	"slices"
 	"strings"
 	"time"
 
-	"molly/datalog"
-	"molly/dedalus"
+	"github.com/spf13/pflag"
+
 	"molly/explore/replay"
-	"molly/export/junit"
-	"molly/internal/cli"
 	"molly/internal/process"
-	"molly/internal/render/nodejson"
-	"molly/internal/render/sariflog"
 	"molly/internal/walk"
 )
 
-// LiveResult is the outcome of replaying a live trace. It has rates where a replay.Result has steps.
-type LiveResult struct {
-	Status   replay.Status
-	Summary  string
-	Accepted bool
-
-	file    string
-	elapsed time.Duration
+// FindTraces is replay.Find, and also finds live traces, which it lists last.
+func (s *Set) FindTraces(names []string) ([]string, error) {
+	found, err := replay.Find(names...)
+	if err != nil || s.live == nil {
+		return found, err
+	}
+	var live []string
+	for _, name := range names {
+		inside, _ := walk.OnDisk(name, LiveExtension) // a file, or an error that replay.Find has reported
+		live = append(live, inside...)
+	}
+	live = slices.DeleteFunc(append(live, found...), func(file string) bool { return !s.isLive(file) })
+	slices.Sort(live)
+	return append(slices.DeleteFunc(found, s.isLive), slices.Compact(live)...), nil
 }
 
-func (r *LiveResult) ok() bool { return r.Status == replay.OK || r.Accepted }
-
-// findTraces is o.Files, and also returns the live traces of the shard.
-func (s *Set) findTraces(o *Replay, names []string) (files []replay.File, live []string, err error) {
-	var all, others []string
+// ReadTraces is replay.Read, but leaves live traces to be read when they are replayed.
+func (s *Set) ReadTraces(names []string) (files []replay.File) {
 	for _, name := range names {
 		if s.isLive(name) {
-			all = append(all, filepath.Clean(name))
-			continue
-		}
-		if others = append(others, name); s.live != nil {
-			found, _ := walk.OnDisk(name, LiveExtension) // o.Files reports the error
-			all = append(all, found...)
+			files = append(files, replay.File{Name: name})
+		} else {
+			files = append(files, replay.Read([]string{name})...)
 		}
 	}
-	slices.Sort(all)
-	for i, file := range slices.Compact(all) {
-		if o.Shard.Has(i) {
-			live = append(live, file)
-		}
-	}
-	if found, err := replay.Find(others...); err != nil || len(found) == 0 && len(all) > 0 {
-		return nil, live, err
-	}
-	files, err = o.Files(others)
-	return files, live, err
+	return files
 }
 
-func (s *Set) replayAllLive(o *Replay, p ExecPolicy, files []string) (list []*LiveResult) {
-	width := 0
-	for _, file := range files {
-		width = max(width, len([]rune(file)))
-	}
-	for _, file := range files {
-		r := s.replayLive(o, p, file)
-		list = append(list, r)
-		if s.Output.IsText() {
-			fmt.Fprintf(unbuffered{s.Tool}, "%-*s  %-10s  %s\n",
-				width, file, r.Status, strings.ReplaceAll(r.Summary, "\n", "\n    "))
-		}
-		if s.Output.Format >= cli.SARIF && !r.ok() && r.Status != replay.NotReached {
-			s.AddFindings(sariflog.Finding{Diagnostic: dedalus.Diagnostic{
-				Severity: dedalus.Error, Code: string(r.Status), Message: r.Summary,
-				Pos: datalog.Position{File: file, Line: 1, Column: 1}, Width: 1,
-			}})
-		}
-	}
-	return list
-}
-
-func (s *Set) replayLive(o *Replay, p ExecPolicy, file string) *LiveResult {
-	r := &LiveResult{file: file, Status: replay.NotReached, Summary: "stopped early"}
-	if s.Context().Err() != nil {
-		return r
-	}
-	t, err := s.readLive(file, s.given(nil))
-	if err == nil {
-		err = s.authorizeLive(t, p)
-	}
-	start := time.Now()
-	ctx, cancel := process.WithTimeout(s.Context(), o.Each)
-	defer cancel()
-	if err == nil {
-		err = t.Replay(ctx, r, int(min(s.jobs, maxJobs)), o.Accept)
-	}
-	switch r.elapsed = time.Since(start); {
-	case r.Accepted:
-		r.Summary += "; accepted"
-	case err == nil || s.Context().Err() != nil:
-	case ctx.Err() != nil:
-		r.Status, r.Summary = replay.Undecided, fmt.Sprintf("timed out after %v", o.Each)
-	default:
-		r.Status, r.Summary = replay.Unreadable, strings.TrimPrefix(err.Error(), file+": ")
-	}
-	return r
-}
-
-func (r *LiveResult) addTo(doc *nodejson.Replay) {
-	doc.OK = doc.OK && r.ok()
-	doc.Traces = append(doc.Traces, nodejson.ReplayedTrace{
-		File: r.file, OK: r.ok(), Status: r.Status, Text: r.Summary, Accepted: r.Accepted,
-		Elapsed: nodejson.Seconds(r.elapsed),
-	})
-}
-
-func liveSuites(list []*LiveResult) []junit.Suite {
-	if len(list) == 0 {
+// checkLiveFlags rejects flags that would be ignored. --bin must apply to every file, because a
+// pass with the recorded program would be mistaken for a pass with the given one.
+func (s *Set) checkLiveFlags(flags *pflag.FlagSet, files ...string) error {
+	other := slices.IndexFunc(files, func(file string) bool { return !s.isLive(file) })
+	if s.live == nil || other < 0 {
 		return nil
 	}
-	suite := junit.Suite{Name: "live"}
-	for _, r := range list {
-		file := filepath.ToSlash(r.file)
-		c := junit.Case{Name: file, Class: suite.Name, File: file, Line: 1, Time: junit.Seconds(r.elapsed)}
-		switch problem := (&junit.Problem{Message: r.Summary, Type: string(r.Status), Text: r.Summary}); {
-		case r.ok():
-		case r.Status.Failed():
-			c.Failure = problem
-		default:
-			c.Error = problem
+	for _, name := range []string{"bin", "replays", "peek"} {
+		if flags.Changed(name) && (name == "bin" || !slices.ContainsFunc(files, s.isLive)) {
+			return fmt.Errorf("--%s applies only to %s traces, not to %s", name, LiveExtension, files[other])
 		}
-		suite.Add(c)
 	}
-	return []junit.Suite{suite}
+	return nil
+}
+
+// LiveReplay has the settings for replays of live traces.
+type LiveReplay struct {
+	Exec   ExecPolicy
+	Jobs   int // concurrent replays of one trace; 0 is the default of molly live
+	Accept bool
+}
+
+// Runner extends replay.Run to the files of ReadTraces. It runs live traces last and one at a time,
+// because they depend on timing.
+func (s *Set) Runner(live LiveReplay) Runner {
+	return func(
+		ctx context.Context, files []replay.File, open replay.Open, o replay.Options,
+		report func(*replay.Result),
+	) ([]*replay.Result, error) {
+		others := slices.DeleteFunc(slices.Clone(files), func(f replay.File) bool { return s.isLive(f.Name) })
+		list, err := replay.Run(ctx, others, open, o, report)
+		for _, f := range files {
+			if s.isLive(f.Name) {
+				r := s.replayLive(ctx, live, f, o.Limit)
+				report(r)
+				list, err = append(list, r), context.Cause(ctx)
+			}
+		}
+		return list, err
+	}
+}
+
+func (s *Set) replayLive(ctx context.Context, o LiveReplay, f replay.File, limit time.Duration) *replay.Result {
+	r := &replay.Result{File: f, Status: replay.NotReached}
+	if ctx.Err() != nil {
+		return r
+	}
+	t, err := s.readLive(f.Name, s.given(nil))
+	if err == nil {
+		err = s.authorizeLive(t, o.Exec)
+	}
+	start := time.Now()
+	limited, cancel := process.WithTimeout(ctx, limit)
+	defer cancel()
+	if err == nil {
+		err = t.Replay(limited, r, o.Jobs, o.Accept)
+	}
+	switch r.Elapsed = time.Since(start); {
+	case err == nil || ctx.Err() != nil:
+	case limited.Err() != nil:
+		r.Status, r.Summary, r.Limit = replay.Undecided, "", limit
+	default:
+		r.Status, r.Summary = replay.Unreadable, ""
+		r.Err = errors.New(strings.TrimPrefix(err.Error(), f.Name+": "))
+	}
+	return r
 }

@@ -49,7 +49,7 @@ func (s *Set) minimize(f *minimizeFlags, file string, args []string) error {
 		return s.minimizeLive(f, file, args)
 	}
 	tr, err := trace.ReadFile(file)
-	if err := cmp.Or(err, f.draw.Validate()); err != nil {
+	if err := cmp.Or(err, s.checkLiveFlags(f.flags, file), f.draw.Validate()); err != nil {
 		return err
 	}
 	t, err := s.openRecorded(file, tr, args, f.exec)

@@ -24,8 +24,6 @@ type Replay struct {
 	JUnit  string // a file for the results as JUnit has them, or ""
 	// Again is the command that does a trace again.
 	Again func(*replay.Result) string
-
-	live []*LiveResult // for the JUnit report
 }
 
 // Register registers the flags.
@@ -54,6 +52,10 @@ func (o *Replay) Files(names []string) ([]replay.File, error) {
 	if err != nil {
 		return nil, err
 	}
+	return o.readShard(found, replay.Read)
+}
+
+func (o *Replay) readShard(found []string, read func([]string) []replay.File) ([]replay.File, error) {
 	if len(found) == 0 {
 		return nil, errors.New("no traces found: trace file names must end in " + replay.Extension)
 	}
@@ -63,15 +65,26 @@ func (o *Replay) Files(names []string) ([]replay.File, error) {
 			mine = append(mine, name)
 		}
 	}
-	return replay.Read(mine), nil
+	return read(mine), nil
 }
 
 // Run does traces again, tells of each in the order of the files, and writes what is to be written. The error is the
 // context's, with which there are files that were not reached, or says what cannot be written.
 func (o *Replay) Run(ctx context.Context, files []replay.File, open replay.Open, tell func(*replay.Result)) ([]*replay.Result, error) {
+	return o.run(ctx, replay.Run, files, open, tell)
+}
+
+// A Runner is replay.Run or an extension of it.
+type Runner func(
+	context.Context, []replay.File, replay.Open, replay.Options, func(*replay.Result),
+) ([]*replay.Result, error)
+
+func (o *Replay) run(
+	ctx context.Context, run Runner, files []replay.File, open replay.Open, tell func(*replay.Result),
+) ([]*replay.Result, error) {
 	var unwritten error
-	list, err := replay.Run(ctx, files, open, replay.Options{Jobs: o.Jobs, Limit: o.Each}, func(r *replay.Result) {
-		if o.Accept && r.Status.Failed() {
+	list, err := run(ctx, files, open, replay.Options{Jobs: o.Jobs, Limit: o.Each}, func(r *replay.Result) {
+		if o.Accept && r.Status.Failed() && r.Trace != nil { // a live trace is rewritten by its replay
 			if _, err := r.Accept(); err != nil && unwritten == nil {
 				unwritten = fmt.Errorf("--accept: %w", err)
 			}
@@ -84,7 +97,6 @@ func (o *Replay) Run(ctx context.Context, files []replay.File, open replay.Open,
 	if err == nil && o.JUnit != "" {
 		report := junit.Suites{Name: "molly replay"}
 		report.Add(traces.Suites(list, o.Again)...)
-		report.Add(liveSuites(o.live)...)
 		err = junit.WriteFile(o.JUnit, report)
 	}
 	return list, err

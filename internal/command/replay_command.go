@@ -28,7 +28,7 @@ func (s *Set) replayCommand() *cobra.Command {
 			if c.Flags().Changed("jobs") {
 				s.jobs = uint(o.Jobs)
 			}
-			return s.replay(&o, policy, names)
+			return s.replay(c, &o, policy, names)
 		},
 	}
 	o.Register(c.Flags())
@@ -41,17 +41,21 @@ func (s *Set) replayCommand() *cobra.Command {
 	return c
 }
 
-func (s *Set) replay(o *Replay, policy ExecPolicy, names []string) error {
+func (s *Set) replay(c *cobra.Command, o *Replay, policy ExecPolicy, names []string) error {
 	if err := o.Fits(); err != nil {
 		return err
 	}
-	files, live, err := s.findTraces(o, names)
+	found, err := s.FindTraces(names)
+	if err := cmp.Or(err, s.checkLiveFlags(c.Flags(), found...)); err != nil {
+		return err
+	}
+	files, err := o.readShard(found, s.ReadTraces)
 	if err != nil {
 		return err
 	}
-	o.live = s.replayAllLive(o, policy, live)
 	table := nodetext.Traces(unbuffered{s.Tool}, s.Colour(), files)
-	list, err := o.Run(s.Context(), files, s.Opener(files, policy), func(r *replay.Result) {
+	run := s.Runner(LiveReplay{policy, int(min(s.jobs, maxJobs)), o.Accept})
+	list, err := o.run(s.Context(), run, files, s.Opener(files, policy), func(r *replay.Result) {
 		ReportReplay(s.Tool, r)
 		if s.Output.IsText() {
 			_ = table.Add(r) // the final flush reports write errors
@@ -61,10 +65,6 @@ func (s *Set) replay(o *Replay, policy ExecPolicy, names []string) error {
 		return err
 	}
 	doc := nodejson.NewReplay(list)
-	for _, r := range o.live {
-		r.addTo(&doc)
-		list = append(list, &replay.Result{Status: r.Status, Accepted: r.Accepted})
-	}
 	end := replayOutcome(list, err)
 	switch {
 	case s.Output.Format == cli.JSON && end.Code != cli.Interrupted:

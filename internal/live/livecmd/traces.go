@@ -3,6 +3,7 @@ package livecmd
 import (
 	"cmp"
 	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"strings"
@@ -54,7 +55,7 @@ func (l *Traces) Read(file string) (command.LiveTrace, error) {
 	if err := l.flags.apply(&t.Config); err != nil {
 		return nil, err
 	}
-	return &saved{l, t, file}, t.Config.Validate()
+	return &saved{l, t, file, fmt.Sprintf("sha256:%x", sha256.Sum256(text))}, t.Config.Validate()
 }
 
 // saved implements command.LiveTrace.
@@ -62,6 +63,7 @@ type saved struct {
 	*Traces
 	trace *live.Trace
 	file  string
+	hash  string
 }
 
 func (s *saved) Text() string                                  { return view.Text(s.trace) }
@@ -119,8 +121,9 @@ func (s *saved) Minimize(ctx context.Context, o command.LiveMinimize) error {
 	return cmp.Or((&output{json: o.JSON, draw: o.Draw}).write(s.tool, r), err)
 }
 
-func (s *saved) Replay(ctx context.Context, r *command.LiveResult, jobs int, accept bool) error {
+func (s *saved) Replay(ctx context.Context, r *replay.Result, jobs int, accept bool) error {
 	t := s.trace
+	r.Hash = s.hash
 	e, done, err := newEngine(ctx, s.tool, t.Config, s.flags, jobs)
 	if err != nil {
 		return err
