@@ -37,6 +37,12 @@ type Network interface {
 	Bypassed() bool
 }
 
+// Serializer is a Backend that can keep the message handlers of a node from racing.
+type Serializer interface {
+	// Serialize makes each later line wait until its node is idle, for a limited time.
+	Serialize(patience time.Duration)
+}
+
 // Opener creates the backend of a run.
 type Opener func(context.Context, Config) (Backend, error)
 

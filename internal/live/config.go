@@ -60,6 +60,9 @@ func (c Config) Exact() bool { return len(c.Command) > 0 && strings.HasSuffix(c.
 // OpenFlow reports whether n0 is a controller and the other nodes are its switches.
 func (c Config) OpenFlow() bool { return c.Workload == workload.OpenFlow }
 
+// Processes reports whether the nodes are native programs that speak Maelstrom's protocol.
+func (c Config) Processes() bool { return c.Cluster == "" && !c.Exact() && !c.OpenFlow() }
+
 // Isolation returns the consistency model for transactions.
 func (c Config) Isolation() check.Isolation {
 	return check.Isolation(slices.Index(check.Isolations, c.Consistency))

@@ -37,6 +37,9 @@ func (r *run) follow(script Script, n int) Script {
 	for _, steps := range p.expected {
 		slices.SortFunc(steps, func(a, b int) int { return script[a].Ref - script[b].Ref })
 	}
+	if s, ok := r.backend.(Serializer); ok && r.Processes() {
+		s.Serialize(r.Epsilon / 2)
+	}
 	r.replay = p
 	defer func() { r.replay = nil }()
 

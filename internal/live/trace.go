@@ -22,6 +22,8 @@ type Trace struct {
 	Inputs []Input `json:"-"`
 	Events []Event `json:"-"`
 	Stats  Stats   `json:"-"`
+	// Repeatable reports that an ordered replay repeated every message and reply, and the violation.
+	Repeatable bool `json:"-"`
 }
 
 // Violation is a failure of the system under test.

@@ -1,6 +1,7 @@
 package search
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -44,7 +45,12 @@ const (
 // smallest trace that is known to fail.
 func (e *Engine) Minimize(ctx context.Context, t *live.Trace) (*Failure, error) {
 	f := &Failure{Trace: t, Original: len(t.Inputs), Minimality: NotMinimized}
-	if t.Violation.Transient && t.Config.Settle > quickSettle && !t.Config.Exact() {
+	if t.Repeatable && e.Modes == nil {
+		if err := e.minimizeRepeatable(ctx, f); err != nil || f.Minimality != NotMinimized {
+			return f, err
+		}
+	}
+	if candidateSettle(t) != t.Config.Settle {
 		// A slow retry looks like a loss within quickSettle. If the result then does not hold up,
 		// start again with the full time.
 		if err := e.minimize(ctx, f, quickSettle); err != nil || f.Minimality != NotMinimized {
@@ -52,6 +58,36 @@ func (e *Engine) Minimize(ctx context.Context, t *live.Trace) (*Failure, error) 
 		}
 	}
 	return f, e.minimize(ctx, f, t.Config.Settle)
+}
+
+func candidateSettle(t *live.Trace) time.Duration {
+	if t.Violation.Transient && !t.Config.Exact() {
+		return min(t.Config.Settle, quickSettle)
+	}
+	return t.Config.Settle
+}
+
+// minimizeRepeatable runs each candidate once, without measuring flakiness first. It keeps the
+// result only if every replay of it in one mode fails.
+func (e *Engine) minimizeRepeatable(ctx context.Context, f *Failure) error {
+	r := &reducer{Engine: e, ctx: ctx, best: withSettle(f.Trace, candidateSettle(f.Trace))}
+	r.reduce(live.Rate{Mode: live.Ordered, Reproduced: 1, Replays: 1})
+	if len(r.best.Inputs) > 2 { // the modes hardly differ for the single inputs of a pair
+		r.reduce(live.Rate{Mode: live.WallClock, Reproduced: 1, Replays: 1})
+	}
+	result := withSettle(r.best, f.Config.Settle)
+	m, err := e.Measure(ctx, result)
+	f.Runs += r.runs
+	if err := cmp.Or(r.err, err); err != nil {
+		if r.best.Config.Settle == f.Config.Settle {
+			f.Trace = result
+		}
+		return err
+	}
+	if f.Runs += len(m.Rates) * e.Replays; m.Rates[0].Reproduced == e.Replays {
+		f.Trace, f.Minimality, result.Rates = result, OneMinimal, m.Rates
+	}
+	return nil
 }
 
 func withSettle(t *live.Trace, settle time.Duration) *live.Trace {

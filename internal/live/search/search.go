@@ -91,7 +91,7 @@ func (e *Engine) try(ctx context.Context, c live.Config, inputs []live.Input, r 
 	r.Runs++
 	r.Stats.Add(t.Stats)
 	if t.Violation != nil {
-		r.Failures = append(r.Failures, t)
+		r.Failures = append(r.Failures, e.learnOrder(ctx, t))
 	} else if r.Gap = t.Gap; t.Stats.OK == 0 {
 		r.Gap = cmp.Or(r.Gap, strings.TrimSpace("no operation succeeded\n"+t.Stats.LastError))
 	}

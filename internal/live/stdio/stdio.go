@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"sync/atomic"
 	"time"
 
 	"molly/internal/live"
@@ -26,6 +27,8 @@ type Backend struct {
 	timer   *time.Timer
 	outputs chan output
 	nodes   []node
+
+	patience atomic.Int64 // of the gates
 }
 
 type node struct {
@@ -35,6 +38,7 @@ type node struct {
 	end     func()
 	process *child.Process
 	input   *live.Queue
+	gate    *gate
 }
 
 type output struct {
@@ -81,7 +85,10 @@ func (b *Backend) Start(i int) error {
 	if n.process, err = b.Group.Start(cmd); err != nil {
 		return err
 	}
-	n.input = live.NewQueue(n.life, stdin)
+	process := n.process
+	busy := func() bool { return process.Busy(stdin) }
+	n.gate = &gate{life: n.life, pipe: stdin, busy: busy, patience: &b.patience}
+	n.input = live.NewQueue(n.life, n.gate)
 	b.ReportExit(i, n.process, "")
 	return nil
 }
@@ -121,7 +128,13 @@ func (b *Backend) Kill(i int) {
 }
 
 // Pause implements live.Backend.
-func (b *Backend) Pause(i int, paused bool) error { return b.nodes[i].process.Pause(paused) }
+func (b *Backend) Pause(i int, paused bool) error {
+	b.nodes[i].gate.paused.Store(paused)
+	return b.nodes[i].process.Pause(paused)
+}
+
+// Serialize implements live.Serializer.
+func (b *Backend) Serialize(patience time.Duration) { b.patience.Store(int64(patience)) }
 
 // Send implements live.Backend.
 func (b *Backend) Send(i int, line []byte) error { return b.nodes[i].input.Add(line, '\n') }
