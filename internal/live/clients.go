@@ -2,7 +2,10 @@ package live
 
 import (
 	"encoding/json"
+	"errors"
+	"io/fs"
 	"strconv"
+	"syscall"
 	"time"
 
 	"molly/history"
@@ -54,7 +57,7 @@ func (r *run) dispatch(c *client) {
 			node := r.names[in.Node]
 			stats.Served[node] = stats.Served[node] || op.Outcome == history.OK
 			if !answered && !stats.Succeeded[op.F] {
-				stats.LastError = r.blame(in.Node, "did not answer a %s", op.F)
+				stats.LastError = r.blame(in.Node, "did not answer the request %s", op.F)
 			}
 			stats.Succeeded[op.F] = stats.Succeeded[op.F] || op.Outcome == history.OK
 			switch op.Outcome {
@@ -130,7 +133,11 @@ func (r *run) boot(node int, then func()) {
 		return
 	}
 	if err := r.backend.Start(node); err != nil {
-		r.fail(node, "cannot start: %v", err)
+		hint := ""
+		if r.Processes() && (errors.Is(err, fs.ErrPermission) || errors.Is(err, syscall.ENOEXEC)) {
+			hint = "\nA script needs a #! line and chmod +x, or its interpreter: --bin 'python3 node.py'"
+		}
+		r.fail(node, "cannot start: %v%s", err, hint)
 		return
 	}
 	r.status[node] = starting

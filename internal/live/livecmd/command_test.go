@@ -3,6 +3,7 @@ package livecmd
 import (
 	"bytes"
 	"os"
+	"runtime"
 	"strings"
 	"testing"
 )
@@ -52,6 +53,9 @@ func TestEqualFailuresAreGrouped(t *testing.T) {
 func TestBadPrograms(t *testing.T) {
 	const line = patient + "-w echo --nodes 1 --rate 5 --settle 1ms --no-minimize --bin "
 	expect(t, line+"./missing", 2, "n0 cannot start")
+	if runtime.GOOS != "windows" {
+		expect(t, line+"command.go", 2, "chmod +x")
+	}
 	expect(t, line+"'SELF bad mute' --init-timeout 50ms", 2, "did not answer init")
 	expect(t, line+"'SELF bad mute {port}' -w openflow --nodes 3 --init-timeout 50ms", 2, "handshake")
 	for _, c := range []struct {
