@@ -27,8 +27,10 @@ func measureRun(b *testing.B, c live.Config, inputs []live.Input) {
 	messages := 0
 	for b.Loop() {
 		t, err := live.Run(b.Context(), stdio.Open, c, inputs, nil)
-		if err != nil || t.Violation != nil {
-			b.Fatal("the run failed: ", err)
+		if err != nil {
+			b.Fatal(err)
+		} else if t.Violation != nil {
+			b.Fatalf("after %d messages: %s", t.Stats.Messages, t.Violation.Text)
 		}
 		messages += t.Stats.Messages
 	}

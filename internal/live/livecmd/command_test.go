@@ -80,6 +80,10 @@ func TestBadPrograms(t *testing.T) {
 func TestRefusingUpdatesIsNotAFix(t *testing.T) {
 	t.Chdir(t.TempDir())
 	expect(t, patient+"-w broadcast --nodes 1 --settle 1ms --no-minimize --save . --bin 'SELF bad forget'", 1, "lost-value")
+	text := expect(t, "trace lost-value-1.live", 0, "final reads")
+	if _, final, _ := strings.Cut(text, "final reads"); strings.Count(final, "n0: read") != 1 {
+		t.Errorf("an unchanged final read is repeated:\n%s", text)
+	}
 	expect(t, "replay . --replays 1 --bin 'SELF bad refuse'", 3, "no broadcast operation succeeded")
 }
 

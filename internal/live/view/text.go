@@ -81,12 +81,21 @@ func Rates(rates []live.Rate) string {
 	return strings.Join(parts, " and ") + " replays"
 }
 
-// Text lists the events of a trace and its verdict.
+// Text lists the events of a trace and its verdict. It omits final reads whose result is unchanged.
 func Text(t *live.Trace) string {
 	var b strings.Builder
 	inputs := live.ByID(t.Inputs)
+	final := map[string]string{} // the latest result, by node
 	for _, e := range t.Events {
-		if e.Kind != live.Send {
+		if e.Kind == live.Complete && e.Input == 0 {
+			if final[e.Node] == e.Text+string(e.Body) {
+				continue
+			}
+			final[e.Node] = e.Text + string(e.Body)
+		}
+		if e.Kind == live.Final && len(final) > 0 {
+			fmt.Fprintf(&b, "%8s  final reads again (changes only)\n", seconds(e.At))
+		} else if e.Kind != live.Send && (e.Kind != live.Invoke || e.Input != 0) {
 			fmt.Fprintf(&b, "%8s  %s\n", seconds(e.At), describe(e, t.Events[e.Ref], inputs[e.Input]))
 		}
 	}
