@@ -28,7 +28,11 @@ func (q *Question) Verify(ctx context.Context, o Search) (*Verdict, error) {
 		return nil, err
 	}
 	o.Properties = true
-	return w.Verify(ctx, o)
+	v, err := w.Verify(ctx, o)
+	if v != nil {
+		v.Unchecked = q.Program.Unchecked()
+	}
+	return v, err
 }
 
 // Run runs one scenario and judges the run. The error is a *verify.ProgramError, an

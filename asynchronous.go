@@ -12,7 +12,9 @@ import (
 // System is the program as nodes that take steps in any order, each with a clock of its own; the last step of each is
 // that of EOT. The error is an *eval.RemoteRuleError where a node cannot run a rule by itself.
 func (q *Question) System(order node.Order) (*node.System, error) {
-	return dedalus.System(strings.Join(q.Program.Files, " "), q.Datalog(), q.Nodes, dedalus.Options{Until: q.Spec.EOT, Order: order, MaxFacts: q.MaxFacts})
+	return dedalus.System(strings.Join(q.Program.Files, " "), q.Datalog(), q.Nodes, dedalus.Options{
+		Until: q.Spec.EOT, Order: order, MaxFacts: q.MaxFacts, Unchecked: q.Program.Unchecked(),
+	})
 }
 
 // Trace is the execution under a scenario as steps of nodes: what a debugger opens, to go elsewhere from there. In it

@@ -134,6 +134,7 @@ func (q *Question) Warnings() dedalus.Diagnostics {
 			list = append(list, d)
 		}
 	}
+	list = append(list, q.Program.Misplaced(q.Nodes)...)
 	return append(list, q.Program.Forgotten(q.Spec.Restarts)...)
 }
 

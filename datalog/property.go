@@ -53,6 +53,12 @@ func (p *Program) Invariants() []Property {
 // Claims returns the reachability claims.
 func (p *Program) Claims() []Property { return p.properties(SometimesProperty, p.Sometimes()) }
 
+// OnlyClaims reports whether the program has reachability claims but no invariant, not even the
+// default one.
+func (p *Program) OnlyClaims() bool {
+	return p.JudgesPersistence() && len(p.Persistent) == 0 && p.Sometimes() != NoRelation
+}
+
 func (p *Program) properties(kind PropertyKind, id RelID) (list []Property) {
 	if id == NoRelation {
 		return nil

@@ -25,8 +25,8 @@ func (p *Program) horizon(eot int) Diagnostics {
 	return append(list, p.dropped(eot)...)
 }
 
-// OwnHorizon is Horizon for the EOT of the program's directive, and Forgotten for its restarts; it
-// warns of nothing where that has none.
+// OwnHorizon is Horizon for the EOT of the program's directive, Forgotten for its restarts and
+// Misplaced for its nodes. It skips the settings that the directive lacks.
 func (p *Program) OwnHorizon() Diagnostics { return p.Unignored(p.ownHorizon()) }
 
 func (p *Program) ownHorizon() Diagnostics {
@@ -43,5 +43,5 @@ func (p *Program) ownHorizon() Diagnostics {
 	if p.settings.Restarts != nil {
 		list = append(list, p.forgotten(*p.settings.Restarts)...)
 	}
-	return list
+	return append(list, p.misplaced(p.settings.Nodes)...)
 }

@@ -256,6 +256,7 @@ func (ld *loading) finish() (*Program, Diagnostics) {
 	}
 	if !ld.ended {
 		ch.misspelledPremises(p.program)
+		ch.expiredPremises(p.program)
 	}
 	if ld.ended {
 		return nil, givenUp(ld.ctx)

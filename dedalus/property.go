@@ -18,10 +18,37 @@ func (ch *checker) hasClaims() bool {
 	if ch.language < 2 || !ch.defined(sometimesName) || len(ch.byName[sometimesName].reads) > 0 {
 		return false
 	}
-	return !slices.ContainsFunc(ch.clauses, func(c *clause) bool {
-		return c.name == sometimesName && (c.fact || c.timing != datalog.Deductive || len(c.cols) == 0 ||
-			c.cols[0].value.Type() != datalog.Text || ch.isNode(c.cols[0].value))
-	})
+	return !slices.ContainsFunc(ch.clauses, ch.disablesClaims)
+}
+
+// claimShaped reports whether a clause is a deductive rule for sometimes that begins with a string.
+func (c *clause) claimShaped() bool {
+	return c.name == sometimesName && !c.fact && c.timing == datalog.Deductive &&
+		len(c.cols) > 0 && c.cols[0].value.Type() == datalog.Text
+}
+
+func (ch *checker) disablesClaims(c *clause) bool {
+	return c.name == sometimesName && (!c.claimShaped() || ch.isNode(c.cols[0].value))
+}
+
+// disabledClaims warns about the clause that makes an unused sometimes an ordinary relation.
+func (ch *checker) disabledClaims() {
+	c := ch.clauses[slices.IndexFunc(ch.clauses, ch.disablesClaims)]
+	if c.claimShaped() {
+		ch.warn(c.cols[0].span, "unread",
+			fmt.Sprintf("%v is a node, so sometimes is an unused relation instead of a claim", c.cols[0].value),
+			"give the claim a name that is not a node name")
+	} else {
+		ch.warn(c.span, "unread", "unused relation sometimes",
+			"a reachability claim is a deductive rule with a name: `sometimes(\"name\") :- …;`")
+	}
+	// A program that predates claims has no sugar, and may derive the relation at a node.
+	sugared := ch.sugared()
+	if slices.ContainsFunc(ch.clauses, func(c *clause) bool {
+		return c.claimShaped() && (sugared || c.home() == nil || !sameTerm(c.home().args[0], c.cols[0].expr))
+	}) {
+		ch.misspelled = append(ch.misspelled, ch.list[len(ch.list)-1])
+	}
 }
 
 // unread warns about a relation that nothing reads, which may have been meant as a property.
@@ -29,9 +56,9 @@ func (ch *checker) unread(r *relation) {
 	at, message := r.defs[0].span, "unused relation "+r.name
 	meant := nearest.Typo(r.name, []string{neverName, sometimesName})
 	switch english := []string{"ever", "fever", "lever", "newer", "sever"}; {
-	case ch.language >= 2 && r.name == sometimesName:
-		ch.warn(at, "unread", message, "a reachability claim is a deductive rule with a name: `sometimes(\"name\") :- …;`")
-	case ch.language < 2 || meant == "" || slices.Contains(english, strings.ToLower(r.name)):
+	case ch.language >= 2 && r.name == sometimesName && slices.ContainsFunc(ch.clauses, ch.disablesClaims):
+		ch.disabledClaims()
+	case ch.language < 2 || meant == "" || meant == r.name || slices.Contains(english, strings.ToLower(r.name)):
 		ch.warn(at, "unread", message, "")
 	default:
 		ch.warn(at, "unread", message, fmt.Sprintf("did you mean `%s`?", meant))
@@ -72,8 +99,18 @@ func (ch *checker) misspelledPremises(p *datalog.Program) {
 }
 
 // Misspelled returns the warnings that show that an invariant or claim is not checked as intended,
-// because a name in it is wrong. A search that finds no violation is then inconclusive.
+// because a name in it is wrong or a ghost declaration is missing.
 func (p *Program) Misspelled() Diagnostics { return p.InOrder(p.Unignored(p.misspelled)) }
+
+// Unchecked describes the first warning of Misspelled, or returns "". A search that finds no
+// violation is inconclusive for this reason.
+func (p *Program) Unchecked() string {
+	list := p.Misspelled()
+	if len(list) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("a property is not checked as written: %s (%s)", list[0].Message, list[0].Pos.Short())
+}
 
 // Select returns the program with only the named invariants and claims: see [datalog.Program.Select].
 func (p *Program) Select(names ...string) (*Program, error) {

@@ -227,7 +227,7 @@ func (n *snapshot) jobsOf(s *Server, path string) []job {
 		return nil
 	}
 	var list []job
-	text := p.canonical()
+	text := p.canonical() + p.Unchecked() // a lint:ignore comment can change the verdict
 	if at := p.Settings().Pos; at.IsValid() {
 		list = append(list, job{key: text, line: at.Line, name: path, ask: func(ctx context.Context) (outcome, error) {
 			q, err := p.Question(molly.Options{})
@@ -244,12 +244,14 @@ func (n *snapshot) jobsOf(s *Server, path string) []job {
 	for _, e := range p.expected {
 		list = append(list, job{key: text + "\x00" + e.String() + "\x00" + strings.Join(e.Nodes, ","), line: e.Pos.Line, name: e.Place(),
 			ask: func(ctx context.Context) (outcome, error) {
-				_, difference, err := e.Check(ctx, p.Datalog())
+				found, difference, err := e.Check(ctx, p.Datalog())
 				switch {
 				case err != nil:
 					return outcome{}, err
 				case difference != "":
 					return outcome{title: "✗ " + difference}, nil
+				case found.Unchecked(p.Program.Program) != "":
+					return outcome{title: "✗ " + p.Unchecked()}, nil
 				}
 				return outcome{title: "✓ " + string(e.Verdict)}, nil
 			}})
@@ -278,10 +280,14 @@ func titleOf(v *molly.Verdict) string {
 		return "✗ counterexample without any fault"
 	case v.Kind == verify.Counterexample:
 		return "✗ counterexample: " + expect.Written(v.Findings[0].Scenario)
+	case v.Kind == verify.Certified && v.Unchecked != "":
+		return "inconclusive: " + v.Unchecked
 	case v.Kind == verify.Certified && v.Vacuous:
 		return "vacuous: the precondition never holds under " + v.Spec.String()
 	case v.Kind == verify.Certified && len(unchecked) > 0:
 		return unchecked[0].Describe()
+	case v.Kind == verify.Certified && v.OnlyClaims:
+		return "claims reached; " + verify.NoInvariant
 	case v.Kind == verify.Certified:
 		return "✓ certified under " + v.Spec.String() + ": " + numeral.CountBig(v.Scenarios, "scenario")
 	}

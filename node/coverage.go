@@ -63,6 +63,11 @@ func (c *Coverage) RequireTimer(name string) {
 	})
 }
 
+// RequireCommand requires that some execution has a command of a type that its node accepts.
+func (c *Coverage) RequireCommand(name string, problem func() string) {
+	c.Require("command "+name, false, problem)
+}
+
 // Gaps returns the reasons why the executions do not amount to a pass, sorted.
 func (c *Coverage) Gaps() []string {
 	if c == nil {

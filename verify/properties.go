@@ -58,6 +58,20 @@ func (v *Verdict) ClaimsFail() bool {
 	})
 }
 
+// NoInvariant is the caveat of a result that covers only claims.
+const NoInvariant = "no invariant was checked"
+
+// Inconclusive returns why a certified verdict does not count as a pass, or "".
+func (v *Verdict) Inconclusive() string {
+	switch {
+	case v.Kind != Certified:
+		return ""
+	case v.Unchecked == "" && v.ClaimsFail():
+		return "a sometimes claim was not reached"
+	}
+	return v.Unchecked
+}
+
 // affordableFacts limits the evaluation that decides the remaining properties after a
 // counterexample. Unlike a time limit, it keeps the output deterministic.
 const affordableFacts = 4000
@@ -84,8 +98,8 @@ func (s *search) decideProperties() error {
 		v.Properties = append(v.Properties, c.verdict())
 		unmatchable = unmatchable && (c.Kind != datalog.NeverProperty || len(c.mismatches) == len(c.Rules))
 	}
-	onlyClaims := p.JudgesPersistence() && len(p.Persistent) == 0 && len(checks) > 0
-	v.Vacuous = v.Kind == Certified && (v.Vacuous || unmatchable) && !onlyClaims
+	v.OnlyClaims = p.OnlyClaims()
+	v.Vacuous = v.Kind == Certified && (v.Vacuous || unmatchable) && !v.OnlyClaims
 	return nil
 }
 

@@ -60,6 +60,11 @@ type Verdict struct {
 	Vacuous bool
 	// Properties has the verdict on each invariant and claim, if Options.Properties is set.
 	Properties []PropertyVerdict
+	// OnlyClaims means that Properties has claims, and that there was no invariant to check.
+	OnlyClaims bool
+	// Unchecked describes a mistake in the source that disables a property. The caller sets it,
+	// because the search does not see the source.
+	Unchecked string
 	// Owed says in which executions something is owed.
 	Owed Owed
 	// Unseen says what the verdict may not see because the invariant is read at EOT alone.

@@ -16,7 +16,8 @@ func (s *search) warn() {
 	for _, n := range s.space.Silent() {
 		s.verdict.Warnings = append(s.verdict.Warnings, Warning{
 			Code: "silent-node", Node: n,
-			Text: fmt.Sprintf("node %q neither sends nor receives: no rule has a message from or to it", n),
+			Text: fmt.Sprintf("node %q neither sends nor receives: no message from or to it can arrive by time %d (EOT)",
+				n, s.options.Spec.EOT),
 		})
 	}
 }

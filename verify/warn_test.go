@@ -32,7 +32,7 @@ post(N) :- to(_, N);`)
 		`no-node 4: a message got from "c" to "a" never arrives: sender or receiver is not a node`,
 		`no-node 5: a message far from "b" to "zz" never arrives: sender or receiver is not a node`,
 	}
-	silent := `silent-node 0: node "d" neither sends nor receives: no rule has a message from or to it`
+	silent := `silent-node 0: node "d" neither sends nor receives: no message from or to it can arrive by time 4 (EOT)`
 	for _, strategy := range []Strategy{Symbolic, LDFI, Exhaustive, Random} {
 		for _, eot := range []int{1, 4} {
 			o := Options{Spec: failure.Spec{EOT: eot, EFF: min(eot, 2)}, Nodes: []string{"a", "b", "d"}, Strategy: strategy, Solver: solver.Gini, MaxExecutions: 100}

@@ -30,10 +30,16 @@ func (v *Verdict) Describe(program string) string {
 	case Counterexample:
 		return fmt.Sprintf("counterexample: %s can violate its invariant under %v", program, v.Spec)
 	case Certified:
+		if why := v.Inconclusive(); why != "" {
+			return fmt.Sprintf("inconclusive: no violation was found in %s under %v, but %s", program, v.Spec, why)
+		}
+		if v.OnlyClaims {
+			return fmt.Sprintf("reached: every checked claim of %s has a witness under %v; %s", program, v.Spec, NoInvariant)
+		}
 		vacuously := ""
 		if v.Vacuous {
 			vacuously = ", but vacuously"
-		} else if v.ClaimsFail() || len(v.PropertiesWith(StatusVacuous)) > 0 {
+		} else if len(v.PropertiesWith(StatusVacuous)) > 0 {
 			vacuously = ", but in part vacuously"
 		}
 		return fmt.Sprintf("certified%s: no admissible faults violate the invariant of %s under %v", vacuously, program, v.Spec)
@@ -74,6 +80,8 @@ func Goals(list []Violation) []provenance.Goal {
 // DescribeJudged says which relations are read when.
 func DescribeJudged(p *datalog.Program, eot int) string {
 	switch {
+	case p.OnlyClaims():
+		return NoInvariant
 	case p.JudgesPersistence():
 		return fmt.Sprintf("persistent relations are checked at time %d only", eot)
 	case !p.HasInvariant():

@@ -41,17 +41,20 @@ func canWrite(flag, file string) error {
 
 // make makes the certificate of a verdict and writes it. Only an internal error is
 // returned: it leaves no verdict.
-func (c *certificate) make(ctx context.Context, e *session, v *verify.Verdict) error {
+func (c *certificate) make(ctx context.Context, e *session, r text.Search) error {
 	if c.file == "" {
 		return nil
 	}
-	if v.Kind == verify.Unknown {
+	if r.Kind == verify.Unknown {
 		c.err = errors.New("there is no verdict")
+		return nil
+	}
+	if c.withhold(e, r.Inconclusive()) {
 		return nil
 	}
 	p := terminal.NewProgress(e.Stderr, 0)
 	p.Say("generating the certificate")
-	made, err := e.Certify(ctx, v)
+	made, err := e.Certify(ctx, r.Verdict)
 	p.End()
 	var internal *verify.InternalError
 	if errors.As(err, &internal) {
@@ -64,6 +67,16 @@ func (c *certificate) make(ctx context.Context, e *session, v *verify.Verdict) e
 	}
 	c.err = err
 	return nil
+}
+
+// withhold reports whether a certificate would overstate the result, and records why.
+func (c *certificate) withhold(e *session, inconclusive string) bool {
+	if inconclusive != "" {
+		c.err = errors.New("the result is inconclusive")
+	} else if e.Datalog().OnlyClaims() {
+		c.err = errors.New(verify.NoInvariant)
+	}
+	return c.err != nil
 }
 
 // json is what became of --certificate, for the JSON of verify.

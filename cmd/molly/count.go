@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"time"
@@ -98,13 +99,13 @@ func (t *tool) count(c *cobra.Command, f *countFlags, files []string) error {
 	if f.sources.json {
 		out := wire.NewCount(tally, chances)
 		out.Warnings, out.Elapsed = wire.Diagnostics(e.warnings), wire.Seconds(elapsed)
-		return wire.Encode(&t.Out, out)
+		return cmp.Or(wire.Encode(&t.Out, out), e.passed())
 	}
 	e.Show(e.warnings)
 	if f.curve.String() != "" {
-		return text.Curve(&t.Out, chances)
+		return cmp.Or(text.Curve(&t.Out, chances), e.passed())
 	}
-	return text.Count(&t.Out, t.style, e.Subject(), tally, chances, elapsed)
+	return cmp.Or(text.Count(&t.Out, t.style, e.Subject(), tally, chances, elapsed), e.passed())
 }
 
 // count counts, and weighs what it counted at the rates that the flags give.

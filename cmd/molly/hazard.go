@@ -70,5 +70,5 @@ func (t *tool) hazard(c *cobra.Command, f *hazardFlags, files []string) error {
 	case !found.Complete:
 		return ended(exitInconclusive)
 	}
-	return nil
+	return e.passed()
 }

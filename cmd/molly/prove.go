@@ -43,7 +43,7 @@ func (f *unboundedFlags) begin(t *tool, c *cobra.Command, q *questionFlags, file
 		return nil, err
 	}
 	// No fact lies beyond the end of every run, so the warnings about EOT do not apply.
-	e.warnings = slices.Concat(e.Program.Warnings, e.Program.Forgotten(e.Spec.Restarts),
+	e.warnings = slices.Concat(e.Program.Warnings, e.Program.Forgotten(e.Spec.Restarts), e.Program.Misplaced(e.Nodes),
 		unusedFlags(c, "bounded searches such as verify", "eot", "eff"))
 	if e.Inferred {
 		e.warnings = append(e.warnings, text.Inferred(e.Nodes))
@@ -166,6 +166,9 @@ func (f *proveFlags) writeCertificate(e *session, r *prove.Result) error {
 		f.certificate.err = errors.New("there is no verdict")
 		return nil
 	}
+	if f.certificate.withhold(e, f.inconclusive(e, r)) {
+		return nil
+	}
 	file := r.Certificate(e.Program.Program).Bytes()
 	f.certificate.bytes = len(file)
 	return atomicfile.Write(f.certificate.file, file)
@@ -176,6 +179,7 @@ func (f *proveFlags) print(e *session, proof text.Proof) error {
 	if f.sources.json {
 		out := wire.NewProve(e.Datalog(), proof.Result, proof.Minimized, f.showProof)
 		out.Certificate, out.Warnings, out.Elapsed = c.json(), wire.Diagnostics(e.warnings), wire.Seconds(proof.Elapsed)
+		out.Inconclusive = f.inconclusive(e, proof.Result)
 		return wire.Encode(&e.Out, out)
 	}
 	err := text.Prove(&e.Out, e.style, e.Subject(), proof)
@@ -191,8 +195,22 @@ func (f *proveFlags) code(ctx context.Context, e *session, r *prove.Result) int 
 		return exitInterrupted
 	case r.Verdict == prove.Counterexample:
 		return exitCounterexample
-	case r.Verdict == prove.Unknown, len(r.Unreachable()) > 0, len(e.Program.Misspelled()) > 0, f.strict && len(r.Vacuous()) > 0:
+	case r.Verdict == prove.Unknown, f.inconclusive(e, r) != "", f.certificate.err != nil:
 		return exitInconclusive
 	}
 	return exitOK
+}
+
+// inconclusive returns why a proof does not count as a pass, or "".
+func (f *proveFlags) inconclusive(e *session, r *prove.Result) string {
+	switch {
+	case r.Verdict != prove.Proved:
+	case e.Program.Unchecked() != "":
+		return e.Program.Unchecked()
+	case len(r.Unreachable()) > 0:
+		return "a sometimes claim is unreachable"
+	case f.strict && len(r.Vacuous()) > 0:
+		return "--strict requires every invariant to be non-vacuous"
+	}
+	return ""
 }

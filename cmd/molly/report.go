@@ -101,7 +101,7 @@ func (t *tool) report(c *cobra.Command, f *reportFlags, files []string) error {
 	if err := text.Report(&e.Out, e.Program.Name(), v, written); err != nil {
 		return err
 	}
-	if searchErr != nil || page.written.Cut != nil {
+	if searchErr != nil || page.written.Cut != nil || v.Inconclusive() != "" {
 		return ended(exitInconclusive)
 	}
 	return nil

@@ -71,5 +71,16 @@ func (e *session) failed(err error) error {
 	return err
 }
 
+// passed ends a command that checks only invariants and would otherwise exit with code 0.
+func (e *session) passed() error {
+	if why := e.Program.Unchecked(); why != "" {
+		return cli.Exit(exitInconclusive, "inconclusive: "+why)
+	}
+	if e.Datalog().OnlyClaims() {
+		return cli.Exit(exitInconclusive, "inconclusive: "+verify.NoInvariant+"; use molly verify to check claims")
+	}
+	return nil
+}
+
 // needsFiles is the check of the arguments of all commands that read a program.
 func needsFiles(c *cobra.Command, args []string) error { return cobra.MinimumNArgs(1)(c, args) }

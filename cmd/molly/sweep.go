@@ -132,7 +132,7 @@ func (t *tool) sweep(c *cobra.Command, f *sweepFlags, files []string) error {
 			return err
 		}
 	}
-	return ended(sweepCode(result))
+	return cmp.Or(ended(sweepCode(result)), e.passed())
 }
 
 // pictures reports and draws the first specification that breaks, if there is one.

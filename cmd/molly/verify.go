@@ -103,7 +103,7 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 	f.page.hurried = process.IsBound(r.err)
 	shown, cancel := process.Late(ctx)
 	defer cancel()
-	if err := r.certificate.make(shown, e, r.verdict); err != nil {
+	if err := r.certificate.make(shown, e, r.result()); err != nil {
 		return err
 	}
 	if err := e.drawFound(shown, &f.picture, firstFound(r.verdict)); err != nil {
@@ -202,7 +202,7 @@ func (r *report) code(ctx context.Context) int {
 		return exitInterrupted
 	case r.verdict.Kind == verify.Counterexample:
 		return exitCounterexample
-	case r.result().Inconclusive(r.Subject()) != "":
+	case r.result().Inconclusive() != "":
 		return exitInconclusive
 	case r.verdict.Kind == verify.Unknown, r.strict && r.verdict.Vacuous, r.certificate.err != nil:
 		return exitInconclusive

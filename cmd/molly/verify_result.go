@@ -70,6 +70,7 @@ func (r *report) json(ctx context.Context) error {
 	}
 	out := wire.NewVerify(r.Datalog(), r.verdict, r.options, func(n *big.Int) string { return numeral.Exactly(ctx, n) })
 	out.Certificate, out.Warnings, out.Elapsed = r.certificate.json(), wire.Diagnostics(r.Raise(r.warnings)), wire.Seconds(r.elapsed)
+	out.Inconclusive = r.result().Inconclusive()
 	if out.Counterexample != nil {
 		why, err := r.explained(ctx)
 		if err != nil {

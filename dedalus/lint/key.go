@@ -5,43 +5,94 @@ import (
 	"slices"
 
 	"molly/datalog"
+	"molly/dedalus"
 )
 
 // keyConflicts warns about keyed relations that some execution gives two values for one key.
 func (l *linter) keyConflicts() error {
 	p := *l.datalog()
-	keyed := map[datalog.RelID]datalog.RelID{} // by the relation that detects a conflict
-	for id, r := range l.datalog().Relations {
-		for column := range r.Arity() {
-			if r.Key != nil && !slices.Contains(r.Key, column) {
-				keyed[addRule(&p, []datalog.Type{datalog.Text}, conflict(datalog.RelID(id), r, column))] = datalog.RelID(id)
-			}
+	var detectors []detector
+	for i, r := range l.datalog().Relations {
+		if id := datalog.RelID(i); r.Key != nil {
+			detectors = append(detectors, addDetectors(&p, id, id, id, p.Defined(id))...)
 		}
 	}
-	if len(keyed) == 0 {
-		return nil
-	}
-	w, err := l.worldOf(&p, l.setting)
+	conflicts, err := l.detected(&p, detectors)
 	if err != nil {
 		return err
 	}
-	reach, err := w.Reach(l.ctx)
-	if err != nil {
-		return err
-	}
-	for detector, holds := range reach.Holds {
-		if id, ok := keyed[datalog.RelID(detector)]; ok && holds {
-			name, width := l.name(id)
-			d := l.warning(p.Defined(id), width, "key-conflict", name+" can get several values for one key in the same round, and keeps them all")
-			d.Hint = "select one value with choose<X>, min<X> or max<X>"
-			l.found = append(l.found, d)
+	for _, c := range conflicts {
+		writers, err := l.conflictingWriters(c.keyed)
+		if len(writers) == 0 {
+			writers = []detector{c} // facts conflict, or the search ended
+		}
+		name, width := l.name(c.keyed)
+		d := l.warning(writers[0].pos, width, "key-conflict", name+" can get several values for one key in the same round, and keeps them all")
+		d.Hint = "select one value with choose<X>, min<X> or max<X>"
+		for _, w := range writers[1:] {
+			d.Notes = append(d.Notes, dedalus.Note{Pos: w.pos, Text: "this rule also writes a conflicting value", Line: l.program.Line(w.pos)})
+		}
+		if l.found = append(l.found, d); err != nil {
+			return err
 		}
 	}
 	return nil
 }
 
-// conflict returns a rule that fires if two tuples have the same key and differ in a column.
-func conflict(id datalog.RelID, r datalog.Relation, column int) datalog.Rule {
+// detector is a relation that holds if a keyed relation has a conflict, to be reported at pos.
+type detector struct {
+	relation, keyed datalog.RelID
+	pos             datalog.Position
+}
+
+// conflictingWriters finds the rules whose writes conflict with a write of the same round.
+func (l *linter) conflictingWriters(keyed datalog.RelID) ([]detector, error) {
+	p := *l.datalog()
+	var detectors []detector
+	for _, r := range l.datalog().Rules {
+		h := p.Relations[r.Head.Relation]
+		if h.For == p.Relations[keyed].Name && (h.Purpose == datalog.UpdateHelper || h.Purpose == datalog.WriteHelper) {
+			written := addRule(&p, h.Types, r)
+			detectors = append(detectors, addDetectors(&p, keyed, written, r.Head.Relation, r.Pos)...)
+		}
+	}
+	return l.detected(&p, detectors)
+}
+
+// addDetectors adds a detector for each value column. Relations a and b have the columns of keyed.
+func addDetectors(p *datalog.Program, keyed, a, b datalog.RelID, pos datalog.Position) (list []detector) {
+	r := p.Relations[keyed]
+	for column := range r.Arity() {
+		if !slices.Contains(r.Key, column) {
+			list = append(list, detector{addRule(p, []datalog.Type{datalog.Text}, conflict(a, b, r, column)), keyed, pos})
+		}
+	}
+	return list
+}
+
+// detected returns the detectors that hold in some execution, one for each position.
+func (l *linter) detected(p *datalog.Program, list []detector) ([]detector, error) {
+	if len(list) == 0 {
+		return nil, nil
+	}
+	w, err := l.worldOf(p, l.setting)
+	if err != nil {
+		return nil, err
+	}
+	reach, err := w.Reach(l.ctx)
+	if err != nil {
+		return nil, err
+	}
+	list = slices.DeleteFunc(list, func(d detector) bool { return !reach.Holds[d.relation] })
+	return slices.CompactFunc(list, func(a, b detector) bool { return a.pos == b.pos }), nil
+}
+
+// conflict returns a rule that fires if tuples of a and b have the same key and differ in a column.
+func conflict(a, b datalog.RelID, r datalog.Relation, column int) datalog.Rule {
+	op := datalog.NotEqual
+	if a == b {
+		op = datalog.Less // each pair once
+	}
 	rule := datalog.Rule{Head: datalog.Head{Args: []datalog.HeadTerm{nowhere}}}
 	var terms []datalog.Term
 	for i := range 2 * r.Arity() {
@@ -53,9 +104,9 @@ func conflict(id datalog.RelID, r datalog.Relation, column int) datalog.Rule {
 		y[i] = x[i]
 	}
 	rule.Location, rule.Body = &x[0], []datalog.Literal{
-		{Atom: datalog.Atom{Relation: id, Args: x}},
-		{Atom: datalog.Atom{Relation: id, Args: y}},
-		{Kind: datalog.Comparison, Op: datalog.Less, Left: x[column], Right: y[column]},
+		{Atom: datalog.Atom{Relation: a, Args: x}},
+		{Atom: datalog.Atom{Relation: b, Args: y}},
+		{Kind: datalog.Comparison, Op: op, Left: x[column], Right: y[column]},
 	}
 	return rule
 }

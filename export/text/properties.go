@@ -66,14 +66,11 @@ func (p *printer) property(s Subject, r Search, q verify.PropertyVerdict) {
 
 // Inconclusive returns why a certified result does not count as a pass, or "". It leaves the case
 // in which the whole program is vacuous to the caller.
-func (r Search) Inconclusive(s Subject) string {
+func (r Search) Inconclusive() string {
 	switch {
 	case r.Kind != verify.Certified:
-	case len(s.Misspelled) > 0:
-		d := s.Misspelled[0]
-		return fmt.Sprintf("a property is not checked as written: %s (%s)", d.Message, d.Pos.Short())
-	case r.ClaimsFail():
-		return "a sometimes claim was not reached"
+	case r.Verdict.Inconclusive() != "":
+		return r.Verdict.Inconclusive()
 	case r.Strict && !r.Vacuous && len(r.PropertiesWith(verify.StatusVacuous, verify.StatusUndecided)) > 0:
 		return "--strict requires every invariant to be non-vacuous"
 	}

@@ -112,14 +112,21 @@ func (p *printer) proofScope(program *datalog.Program, o prove.Options, recovery
 
 func (p *printer) proved(s Subject, r Proof) {
 	verdict := p.Paint(Good, "proved")
-	if len(s.Misspelled) > 0 {
-		verdict += ", but a property is " + p.Paint(Doubt, "misspelled")
-	} else if len(r.Unreachable()) > 0 {
+	if len(r.Unreachable()) > 0 {
 		verdict += ", but a claim is " + p.Paint(Bad, "unreachable")
 	} else if len(r.Vacuous()) > 0 {
 		verdict += ", but an invariant is " + p.Paint(Doubt, "vacuous")
 	}
-	p.printf("%s: %s\n", verdict, theorem(s.Name(), r.Options, r.Recovery))
+	switch {
+	case s.Unchecked != "":
+		p.printf("%s: %s\nNo violation was found in %s.\n", p.Paint(Doubt, "inconclusive"), s.Unchecked, s.Name())
+	case !s.Program.OnlyClaims():
+		p.printf("%s: %s\n", verdict, theorem(s.Name(), r.Options, r.Recovery))
+	case len(r.Unreachable()) > 0:
+		p.printf("%s: a claim of %s is unreachable; %s\n", p.Paint(Doubt, "inconclusive"), s.Name(), verify.NoInvariant)
+	default:
+		p.printf("reached: every checked claim of %s has a witness; %s\n", s.Name(), verify.NoInvariant)
+	}
 	p.section("Covered")
 	p.proofScope(s.Program, r.Options, r.Recovery)
 	if r.Witness != nil {
@@ -135,6 +142,8 @@ func (p *printer) proved(s Subject, r Proof) {
 		switch {
 		case q.Witness != nil:
 			p.printf("  %s: reachable\n    %s\n", name, s.witnessCommand(q.Witness))
+		case q.Reached && s.Unchecked != "":
+			p.printf("  %s: holds as written\n", name)
 		case q.Reached:
 			p.printf("  %s: holds, non-vacuous\n", name)
 		case q.Kind == datalog.SometimesProperty:

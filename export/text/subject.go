@@ -24,8 +24,8 @@ type Subject struct {
 	// Own is what the program's directive says, which command lines must override.
 	Own dedalus.Settings
 
-	Selected   []string            // the names given with --invariant
-	Misspelled dedalus.Diagnostics // see [dedalus.Program.Misspelled]
+	Selected  []string // the names given with --invariant
+	Unchecked string   // see [dedalus.Program.Unchecked]
 }
 
 // Name names the program in a sentence.

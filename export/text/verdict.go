@@ -78,12 +78,12 @@ func (p *printer) counterexample(s Subject, r Search, why Explained) {
 
 // certified writes what the certificate covers.
 func (p *printer) certified(s Subject, r Search) {
-	if why := r.Inconclusive(s); why != "" {
+	if why := r.Inconclusive(); why != "" {
 		p.printf("%s: %s\nNo violation was found in %s under %v.\n", p.Paint(Doubt, "inconclusive"), why, s.Name(), r.Spec)
 	} else {
 		p.printf("%s\n", p.headline(s, r))
 	}
-	if r.Vacuous && len(s.Misspelled) == 0 {
+	if r.Vacuous && r.Unchecked == "" {
 		p.vacuous(s, r)
 	}
 	p.properties(s, r)
@@ -129,7 +129,7 @@ func (p *printer) covered(s Subject, r Search) {
 	switch {
 	case !r.Spec.AllowsFaults(len(r.Nodes)) && r.Spec.Inputs == nil:
 		p.printf("  No fault is admissible: only the failure-free run was checked.\n")
-	case len(s.Misspelled) > 0, len(r.PropertiesWith(verify.StatusVacuous)) > 0, r.Owed.Nothing():
+	case r.Unchecked != "", len(r.PropertiesWith(verify.StatusVacuous)) > 0, r.Owed.Nothing():
 	case len(s.Program.Claims()) > 0: // their witnesses show more
 	case r.Owed.OnlyUnderFaults():
 		p.printf("  %s\n", s.onlyUnderFaults(r.Owed))

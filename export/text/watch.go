@@ -45,6 +45,10 @@ func (p *printer) standing(v *verify.Verdict) string {
 		return ""
 	case v.Kind == verify.Counterexample && len(v.Findings) > 0:
 		return fmt.Sprintf("%s %v under %v", p.Paint(Bad, "counterexample"), v.Findings[0].Scenario, v.Spec)
+	case v.Inconclusive() != "":
+		return fmt.Sprintf("%s under %v: %s", p.Paint(Doubt, "inconclusive"), v.Spec, v.Inconclusive())
+	case v.Kind == verify.Certified && v.OnlyClaims:
+		return fmt.Sprintf("reached under %v; %s", v.Spec, verify.NoInvariant)
 	case v.Kind == verify.Certified && v.Vacuous:
 		return fmt.Sprintf("%s under %v", p.Paint(Doubt, "vacuous"), v.Spec)
 	case v.Kind == verify.Certified:

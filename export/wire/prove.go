@@ -12,6 +12,9 @@ import (
 type Prove struct {
 	Schema  int           `json:"schema"`
 	Verdict prove.Verdict `json:"verdict"` // the answer for every EOT and EFF
+	// why the result is not a pass although no violation was found
+	Inconclusive string `json:"inconclusive,omitempty"`
+	OnlyClaims   bool   `json:"only_claims,omitempty"` // claims were checked, but no invariant
 	// if proved, the least K such that the invariant holds whenever EOT − max(EFF, 1) ≥ K
 	Recovery *int     `json:"recovery,omitempty"`
 	Reason   string   `json:"reason,omitempty"`  // why the verdict is unknown
@@ -60,6 +63,7 @@ func NewProve(p *datalog.Program, r *prove.Result, minimized *verify.Verdict, sh
 	out := Prove{
 		Schema: Schema, Verdict: r.Verdict, Reason: r.Reason, Growing: r.Growing, Spec: NewSpec(o.Spec, o.Nodes),
 		Settle: o.Settle, Caps: o.Caps.String(), Vacuous: r.Vacuous(), Unreachable: r.Unreachable(), StateBits: r.Latches,
+		OnlyClaims: p.OnlyClaims(),
 	}
 	if r.Verdict == prove.Proved {
 		if out.Recovery = &r.Recovery; showProof {

@@ -14,6 +14,9 @@ import (
 type Verify struct {
 	Schema  int         `json:"schema"`
 	Verdict verify.Kind `json:"verdict"` // the answer; never certified with --negation ignore
+	// why the result is not a pass although no violation was found
+	Inconclusive string `json:"inconclusive,omitempty"`
+	OnlyClaims   bool   `json:"only_claims,omitempty"` // claims were checked, but no invariant
 	// why the search is incomplete, or "negation ignored"
 	Reason   string          `json:"reason,omitempty"`
 	Spec     Spec            `json:"spec"`     // the failure model
@@ -96,6 +99,7 @@ func NewVerify(p *datalog.Program, v *verify.Verdict, o verify.Options, digits f
 		JudgedAt: judgedAt(p), Unseen: newUnseen(p, v.Unseen), Owed: newOwed(v.Vacuous, v.Owed.First), Complete: v.Complete,
 		MinimalUntil: v.MinimalUntil, Partial: newPartial(v.Partial),
 		Warnings: []Diagnostic{}, Properties: newProperties(v),
+		Inconclusive: v.Inconclusive(), OnlyClaims: v.OnlyClaims,
 	}
 	if v.IgnoreNegation {
 		out.Negation = provenance.Ignore

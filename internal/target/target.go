@@ -97,7 +97,7 @@ func program(ctx context.Context, files []string, o Options) (*command.Target, e
 	if endless {
 		until = 0
 	}
-	s, err := dedalus.System(p.Name(), p.Datalog(), q.Nodes, dedalus.Options{Until: until})
+	s, err := dedalus.System(p.Name(), p.Datalog(), q.Nodes, dedalus.Options{Until: until, Unchecked: p.Unchecked()})
 	if err != nil {
 		return nil, err
 	}

@@ -2,6 +2,7 @@ package dedalus
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"slices"
 
@@ -45,6 +46,12 @@ func (o *oracle) Visibility(e *node.Event, externals []node.Action) (v node.Visi
 
 // Cover implements node.Coverer.
 func (o *oracle) Cover(c *node.Coverage) {
+	if why := o.target.options.Unchecked; why != "" {
+		c.Require("properties", false, func() string { return why })
+	}
+	if !c.Single {
+		o.requireInputs(c)
+	}
 	if o.target.program.HasChoices() {
 		c.Require("choose", c.Single, func() string {
 			return "choose took only its smallest option: use molly verify to cover the others"
@@ -57,6 +64,22 @@ func (o *oracle) Cover(c *node.Coverage) {
 		})
 	} else if p.Pre != datalog.NoRelation {
 		c.Warnings["pre and post are not evaluated without an EOT"] = true
+	}
+}
+
+// requireInputs requires a command for each relation with may inputs, because nodes do not supply them.
+func (o *oracle) requireInputs(c *node.Coverage) {
+	p, until := o.target.program, o.target.options.Until
+	for _, in := range p.Inputs {
+		r, at := &p.Relations[in.Relation], in.Args[0].Text()
+		if r.For != "" || until > 0 && in.Times[0] > until {
+			continue
+		}
+		c.RequireCommand(r.Name, func() string {
+			body, _ := json.Marshal(in.Args) // integers and strings always encode
+			return fmt.Sprintf("may input %s is never supplied: use molly verify, or add it as a command "+
+				"(explore --do 'command %s %s %s', or fuzz --plan)", r.Name, at, r.Name, body)
+		})
 	}
 }
 

@@ -21,6 +21,8 @@ type Options struct {
 	Until    int
 	Order    node.Order
 	MaxFacts int // of a step; 0 is eval.DefaultMaxFacts
+	// Unchecked describes a mistake in the source that disables a property. It is a coverage gap.
+	Unchecked string
 }
 
 // target is a program that is run asynchronously.
@@ -64,7 +66,7 @@ func System(name string, p *datalog.Program, nodes []string, o Options) (*node.S
 		},
 	}
 	s.Commute = func(a, b *node.Item) bool { return !a.Timer && !b.Timer } // what is in an inbox has no order
-	if t.judges() {
+	if t.judges() || o.Unchecked != "" {
 		s.Oracle = func() node.Oracle { return &oracle{target: t} }
 	}
 	for i := range nodes {

@@ -60,7 +60,7 @@ func (e *Engine) verify(ctx context.Context, w Wanted, tell Tell) (*Verified, er
 	}
 	warnings = text.Warned(warnings, q.Program.Program, q.Setting, v.Warnings)
 	out := &Verified{Kind: v.Kind, Vacuous: v.Vacuous, Found: []Found{}}
-	if v.Kind == verify.Certified && (v.ClaimsFail() || len(v.PropertiesWith(verify.StatusVacuous))+len(q.Program.Misspelled()) > 0) {
+	if v.Kind == verify.Certified && (v.Inconclusive() != "" || v.OnlyClaims || len(v.PropertiesWith(verify.StatusVacuous)) > 0) {
 		out.Vacuous = true // the page must not show a clean pass
 	}
 	for _, f := range v.Findings {

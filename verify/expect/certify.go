@@ -28,6 +28,9 @@ func (f *File) certify(ctx context.Context, e Expectation, v *verify.Verdict) (c
 	if f.Certificates == "" || v == nil {
 		return c, nil
 	}
+	if v.Unchecked = f.Program.Unchecked(); v.Inconclusive() != "" || v.OnlyClaims {
+		return c, nil
+	}
 	made, err := verify.Certificate(ctx, f.Program, verify.Options{Spec: e.Spec, Nodes: e.Nodes}, v)
 	var size *certify.SizeError
 	if errors.As(err, &size) || err != nil && ctx.Err() != nil {

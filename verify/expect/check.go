@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"molly/datalog"
+	"molly/dedalus"
 	"molly/eval"
 	"molly/failure"
 	"molly/verify"
@@ -26,6 +27,14 @@ func (o Outcome) String() string {
 		return string(o.Verdict) + named(o.Faults)
 	}
 	return string(o.Verdict)
+}
+
+// Unchecked returns why a certified or proved outcome of p does not count as a pass, or "".
+func (o Outcome) Unchecked(p *dedalus.Program) string {
+	if o.Verdict != Certified && o.Verdict != Proved {
+		return ""
+	}
+	return p.Unchecked()
 }
 
 // Check searches as the expectation says, and returns what it found, and in what that differs from

@@ -94,9 +94,8 @@ func one(ctx context.Context, f *File, line int) Result {
 			r.Certificate, r.Err = f.certify(limited, r.Expectation, v)
 		}
 	}
-	passed := r.Found.Verdict == Certified || r.Found.Verdict == Proved
-	if wrong := f.Program.Misspelled(); len(wrong) > 0 && passed && r.Difference == "" {
-		r.Difference = "a property is not checked as written: " + wrong[0].Message
+	if r.Difference == "" {
+		r.Difference = r.Found.Unchecked(f.Program)
 	}
 	r.Elapsed = time.Since(start)
 	switch {

@@ -106,7 +106,8 @@ func (e Expectation) prove(ctx context.Context, p *datalog.Program) (r *prove.Re
 func (f *File) prove(ctx context.Context, r *Result) {
 	var proof *prove.Result
 	proof, r.Found, r.Difference, r.Err = r.prove(ctx, f.Program.Datalog())
-	if f.Certificates != "" && proof.Verdict == prove.Proved {
+	if f.Certificates != "" && r.Found.Verdict != "" && proof.Verdict == prove.Proved &&
+		f.Program.Unchecked() == "" && !f.Program.Datalog().OnlyClaims() {
 		r.Certificate, r.Err = f.save(r.Expectation, proof.Certificate(f.Program).Bytes())
 	}
 }

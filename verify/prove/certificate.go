@@ -173,7 +173,7 @@ func (c *Certificate) Covers(given dedalus.Settings, outcomes verify.Outcomes) e
 	asked := certify.Question{Spec: c.Spec, Nodes: c.Nodes, Outcomes: certify.AllOutcomes}
 	if given.Apply(&asked.Spec); given.EOT == nil {
 		// Compare the failure models at bounds under which every limit has an effect.
-		asked.Spec.EFF = c.Spec.CrashUntil + 2
+		asked.Spec.EFF = max(c.Spec.CrashUntil, asked.Spec.CrashUntil) + 2
 		asked.Spec.EOT = asked.Spec.EFF + c.Recovery
 	}
 	if given.Nodes != nil {
@@ -194,5 +194,17 @@ func (c *Certificate) Covers(given dedalus.Settings, outcomes verify.Outcomes) e
 	}
 	bounded := certify.Certificate{Verdict: certify.Certified, Question: asked}
 	bounded.Spec, bounded.Nodes = c.Options().Bounded(asked.Spec.EOT, asked.Spec.EFF), c.Nodes
-	return bounded.Answers(&asked)
+	err := bounded.Answers(&asked)
+	var mismatch *certify.InvalidError
+	if errors.As(err, &mismatch) { // the bounds served only the comparison
+		mismatch.Text = strings.NewReplacer(
+			bounded.Spec.String(), withoutBounds(c.Spec), asked.Spec.String(), withoutBounds(asked.Spec),
+		).Replace(mismatch.Text)
+	}
+	return err
+}
+
+func withoutBounds(s failure.Spec) string {
+	settings := strings.TrimSuffix(fmt.Sprintf("crashes %d, %s", s.Crashes, s.More()), ", ")
+	return "the failure model (" + settings + ")"
 }

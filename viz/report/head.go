@@ -68,7 +68,9 @@ func kindOf(v *verify.Verdict) Kind {
 	case verify.Counterexample:
 		return Bad
 	case verify.Certified:
-		return Good
+		if v.Inconclusive() == "" {
+			return Good
+		}
 	}
 	return Doubt
 }
@@ -95,6 +97,9 @@ func (f *filler) files() []File {
 // invariant says what an execution must have, with the rules that say it.
 func (f *filler) invariant() []string {
 	p, eot := f.Program.Datalog(), f.Verdict.Spec.EOT
+	if p.OnlyClaims() {
+		return []string{verify.NoInvariant}
+	}
 	if p.JudgesPersistence() {
 		var names []string
 		for _, id := range p.Persistent {
