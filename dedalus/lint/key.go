@@ -51,7 +51,11 @@ func (l *linter) conflictingWriters(keyed datalog.RelID) ([]detector, error) {
 	var detectors []detector
 	for _, r := range l.datalog().Rules {
 		h := p.Relations[r.Head.Relation]
-		if h.For == p.Relations[keyed].Name && (h.Purpose == datalog.UpdateHelper || h.Purpose == datalog.WriteHelper) {
+		carries := slices.ContainsFunc(r.Body, func(lit datalog.Literal) bool {
+			return lit.Kind == datalog.Positive && p.Relations[lit.Atom.Relation].Purpose == datalog.StoredHelper
+		})
+		writesNow := r.Head.Relation == keyed && r.Timing == datalog.Deductive && !carries
+		if writesNow || h.For == p.Relations[keyed].Name && h.Purpose == datalog.UpdateHelper {
 			written := addRule(&p, h.Types, r)
 			detectors = append(detectors, addDetectors(&p, keyed, written, r.Head.Relation, r.Pos)...)
 		}
@@ -75,15 +79,11 @@ func (l *linter) detected(p *datalog.Program, list []detector) ([]detector, erro
 	if len(list) == 0 {
 		return nil, nil
 	}
-	w, err := l.worldOf(p, l.setting)
+	holds, err := l.holds(p)
 	if err != nil {
 		return nil, err
 	}
-	reach, err := w.Reach(l.ctx)
-	if err != nil {
-		return nil, err
-	}
-	list = slices.DeleteFunc(list, func(d detector) bool { return !reach.Holds[d.relation] })
+	list = slices.DeleteFunc(list, func(d detector) bool { return !holds[d.relation] })
 	return slices.CompactFunc(list, func(a, b detector) bool { return a.pos == b.pos }), nil
 }
 

@@ -64,7 +64,7 @@ func evaluate(ctx context.Context, p *dedalus.Program, expected []expect.Expecta
 		return nil, false, nil // there are no executions, or none of its own
 	}
 	l := &linter{ctx: ctx, program: p, setting: s, expected: expected}
-	for _, check := range []func() error{l.evaluate, l.unreachable, l.outcomes, l.owed, l.keyConflicts} {
+	for _, check := range []func() error{l.evaluate, l.unreachable, l.outcomes, l.owed, l.keyConflicts, l.uncompared} {
 		var wrong *verify.ProgramError
 		switch err := check(); {
 		case errors.As(err, &wrong):
@@ -152,4 +152,17 @@ func (l *linter) name(r datalog.RelID) (string, int) {
 // other programs, too.
 func (l *linter) named(at datalog.Position) bool {
 	return slices.ContainsFunc(l.program.Sources(), func(s dedalus.Source) bool { return s.Named && s.Name == at.File })
+}
+
+// holds marks the relations of an extended program that hold in some admissible execution.
+func (l *linter) holds(p *datalog.Program) ([]bool, error) {
+	w, err := l.worldOf(p, l.setting)
+	if err != nil {
+		return nil, err
+	}
+	reach, err := w.Reach(l.ctx)
+	if err != nil {
+		return nil, err
+	}
+	return reach.Holds, nil
 }

@@ -47,7 +47,15 @@ func next(a, b *[]eval.History) (tuple []datalog.Value, inA, inB bool) {
 
 // judgement writes whether the run keeps the invariant, and what it violates.
 func (r *runText) judgement(x *verify.Judged) {
-	if len(x.Violated) == 0 {
+	switch {
+	case len(x.Violated) > 0:
+	case r.Unchecked != "":
+		r.printf("\nno violation in this run, but %s\n", r.Paint(Doubt, r.Unchecked))
+		return
+	case r.Program.OnlyClaims():
+		r.printf("\n%s\n", verify.NoInvariant)
+		return
+	default:
 		r.printf("\n%s: the invariant holds in this run", r.Paint(Good, "holds"))
 		if x.Vacuous {
 			r.printf(", %s", r.Paint(Doubt, "but vacuously: "+r.nothingOwed()))
