@@ -261,7 +261,8 @@ func TestSchemaIsStrict(t *testing.T) {
 // rare are programs that make commands print what the protocols do not.
 var rare = map[string]string{
 	"capped.ded": `// expect: cap=t=3 → proved recovery=0
-		t("a", 0)@1; t(N, T + 1)@next :- t(N, T); pre(N) :- t(N, 7); post(N) :- t(N, 8); sometimes("late") :- t(_, 9);`,
+		t("a", 0)@1; t(N, T + 1)@next :- t(N, T); pre(N) :- t(N, 7); post(N) :- t(N, 8); sometimes("late") :- t(_, Late);
+		const Late = 9;`,
 	// A finding that the tool can mend.
 	"mend.ded": `p(X) :- q(X), X = 1;`,
 	// What must never hold, an input that may be there, and a node that may come back.
@@ -345,8 +346,11 @@ verify delivery/ack --strategy ldfi --negation ignore --json
 verify delivery/simple --certificate simple.cert --json
 prove delivery/simple --json
 prove replication/lease --json
-prove capped.ded --cap t=3 --settle --show-proof --certificate capped.cert --json
-check-certificate capped.cert capped.ded --json
+verify capped.ded --eot 2 --eff 0 --crashes 0 --invariant late --json
+prove capped.ded --cap t=3 --invariant late --json
+prove capped.ded --cap t=3 --json
+prove capped.ded --cap t=3 --settle -D Late=2 --show-proof --certificate capped.cert --json
+check-certificate capped.cert capped.ded -D Late=2 --json
 test capped.ded --json
 check-certificate simple.cert delivery/simple --json
 check-certificate simple.cert delivery/retry --json

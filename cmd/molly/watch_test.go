@@ -40,7 +40,7 @@ func TestWatch(t *testing.T) {
 	}
 
 	// An included file, saved as editors do: a new one takes its name.
-	put(t, part+".new", "never(C, C) :- has(C, _);\n")
+	put(t, part+".new", "never(C, C, X) :- has(C, X);\n")
 	if err := os.Rename(part+".new", part); err != nil {
 		t.Fatal(err)
 	}
