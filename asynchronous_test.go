@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"molly"
+	"molly/internal/dev/volume"
 	"molly/node"
 	"molly/node/trace"
 	"molly/protocols"
@@ -12,7 +13,7 @@ import (
 // The counterexample of every protocol opens as steps of nodes, and violates the invariant there, too.
 func TestCounterexamplesAsTraces(t *testing.T) {
 	opened := 0
-	for _, p := range protocols.All() {
+	for _, p := range volume.Every(3, protocols.All()) {
 		program, err := molly.Load(t.Context(), p.Name)
 		if err != nil {
 			t.Fatal(err)
@@ -45,7 +46,7 @@ func TestCounterexamplesAsTraces(t *testing.T) {
 		}
 		opened++
 	}
-	if opened < 8 {
+	if opened < volume.Of(3, 8) {
 		t.Errorf("only %d counterexamples", opened)
 	}
 }

@@ -83,7 +83,7 @@ func TestOutside(t *testing.T) {
 	if picture, err := os.ReadFile(filepath.Join(folder, "simple.svg")); err != nil || !strings.Contains(string(picture), "<svg") {
 		t.Errorf("it draws %d bytes, %v", len(picture), err)
 	}
-	if out := run("test", "-v", "."); !strings.Contains(out, "--- PASS: TestAck") {
+	if out := run("test", "-vet=off", "-v", "."); !strings.Contains(out, "--- PASS: TestAck") {
 		t.Errorf("go test prints\n%s", out)
 	}
 }

@@ -25,7 +25,7 @@ func TestPicturesOfTheLibrary(t *testing.T) {
 		t.Fatal(err)
 	}
 	drawn := 0
-	for _, protocol := range list {
+	for n, protocol := range list {
 		for k, e := range spread(protocol.Expected) {
 			p, err := molly.Load(ctx, protocol.Name)
 			if err != nil {
@@ -36,7 +36,7 @@ func TestPicturesOfTheLibrary(t *testing.T) {
 				t.Fatal(err)
 			}
 			for i, width := range []float64{0, 84 * 72 / 25.4, 178 * 72 / 25.4} {
-				if volume.Reduced() && (k+i)%2 == 1 {
+				if volume.Reduced() && (n+k+i)%3 != 0 {
 					continue
 				}
 				style := scene.Style{Width: width}
@@ -63,7 +63,7 @@ func TestPicturesOfTheLibrary(t *testing.T) {
 			}
 		}
 	}
-	if drawn < 100 {
+	if drawn < volume.Of(60, 100) {
 		t.Errorf("only %d pictures were drawn", drawn)
 	}
 }

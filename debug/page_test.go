@@ -29,7 +29,7 @@ func browser(t *testing.T) context.Context {
 	if testing.Short() {
 		t.Skip("the page is not opened in -short")
 	}
-	return chromium.Start(t, "the page of molly debug", 3*time.Minute)
+	return chromium.Shared(t, "the page of molly debug", 3*time.Minute)
 }
 
 // tab is a page that is open.

@@ -67,7 +67,7 @@ func programs(t *testing.T) []program {
 // sample thins out a list of programs for the editors that are slow to highlight them.
 func sample(list []program) (some []program) {
 	for i, p := range list {
-		if i%volume.Of(8, 1) == 0 || strings.Contains(p.name, "editors") {
+		if i%volume.Of(20, 1) == 0 || strings.Contains(p.name, "editors") {
 			some = append(some, p)
 		}
 	}

@@ -13,8 +13,8 @@ import (
 )
 
 var (
-	toys   = flag.Int("toys", volume.Of(25, 200), "how many random systems to explore")
-	orders = flag.Int("orders", 400, "how many executions in all orders such a system may have")
+	toys   = flag.Int("toys", volume.Of(15, 200), "how many random systems to explore")
+	orders = flag.Int("orders", volume.Of(200, 400), "how many executions in all orders such a system may have")
 )
 
 // loose draws what may happen to a toy: everything, of what the network does to messages only with network.

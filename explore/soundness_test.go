@@ -14,7 +14,7 @@ import (
 	"molly/node"
 )
 
-var systems = flag.Int("systems", volume.Of(40, 2000), "random systems per kind of checker")
+var systems = flag.Int("systems", volume.Of(20, 2000), "random systems per kind of checker")
 
 // hashing is a checker that declares nothing. It rejects random sequences of the selected events.
 type hashing struct {

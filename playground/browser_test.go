@@ -18,7 +18,7 @@ import (
 
 // browser starts a headless Chromium, or skips the test where there is none.
 func browser(t *testing.T) context.Context {
-	return chromium.Start(t, "the playground", 10*time.Minute)
+	return chromium.Shared(t, "the playground", 10*time.Minute)
 }
 
 // visit is a page that is open.

@@ -14,6 +14,7 @@ import (
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 	"molly/protocols"
 	"molly/sweep"
 	"molly/verify"
@@ -21,7 +22,7 @@ import (
 
 var (
 	seed     = flag.Uint64("seed", 1, "the first seed of the random tests")
-	programs = flag.Int("programs", 40, "how many random programs to sweep")
+	programs = flag.Int("programs", volume.Of(15, 40), "how many random programs to sweep")
 )
 
 func load(t *testing.T, name string) *dedalus.Program {
@@ -130,7 +131,7 @@ var errEnough = errors.New("enough")
 // and asks nothing twice.
 func TestResume(t *testing.T) {
 	p := load(t, "delivery/ack")
-	o := sweep.Options{MaxEOT: 7, MaxCrashes: 1, Verify: verify.Options{Nodes: p.Settings().Nodes}}
+	o := sweep.Options{MaxEOT: volume.Of(5, 7), MaxCrashes: 1, Verify: verify.Options{Nodes: p.Settings().Nodes}}
 	resume(t, p.Datalog(), o)
 	// Payloads may be there or not, and messages are late.
 	open := *p.Datalog()

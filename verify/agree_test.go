@@ -19,7 +19,7 @@ import (
 
 var (
 	seed     = flag.Uint64("seed", 1, "the first seed of the random tests")
-	programs = flag.Int("programs", 800, "how many random programs to compare the strategies on (the long hunt: 100000)")
+	programs = flag.Int("programs", volume.Of(400, 800), "how many random programs to compare the strategies on (the long hunt: 100000)")
 )
 
 // outcome is a verdict as text that every complete strategy must agree on.

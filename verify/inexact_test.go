@@ -67,7 +67,7 @@ func TestNegationIgnored(t *testing.T) {
 		}
 	}
 	t.Logf("%d counterexamples found, %d missed; without negation %d found, and %d hold", found, missed, plain, held)
-	if n := *programs / 4; n >= 200 && (10*found < n || 100*missed < n || 50*plain < n || 50*held < n) {
+	if n := *programs / 4; n >= 100 && (10*found < n || 100*missed < n || 50*plain < n || 50*held < n) {
 		t.Error("one kind is rare")
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"molly/datalog/naive"
 	"molly/failure"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 )
 
 // The judge is the same for all strategies, so comparing them does not judge it. The
@@ -59,7 +60,7 @@ func TestJudgeAgreesWithReference(t *testing.T) {
 	}
 	for _, kind := range []string{"invariant true, outcomes 0", "invariant true, outcomes 1", "invariant false, outcomes 0", "never"} {
 		for _, violated := range []string{"true", "false"} {
-			if name := kind + ", violated " + violated; counted[name] < 20 {
+			if name := kind + ", violated " + violated; counted[name] < volume.Of(10, 20) {
 				t.Errorf("%s: only %d runs", name, counted[name])
 			}
 		}

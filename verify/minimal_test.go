@@ -8,13 +8,14 @@ import (
 
 	"molly/failure"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 )
 
 // Minimal says of each scenario what running them all says.
 func TestMinimalAgreesWithEnumeration(t *testing.T) {
 	ctx := context.Background()
 	asked, minimal, above := 0, 0, 0
-	for seed := range uint64(150) {
+	for seed := range uint64(volume.Of(75, 150)) {
 		r := rand.New(rand.NewPCG(seed, 11))
 		task := randprog.NewTask(r, randprog.Options{}, 300)
 		if seed%2 == 1 {
@@ -62,7 +63,7 @@ func TestMinimalAgreesWithEnumeration(t *testing.T) {
 		}
 	}
 	t.Logf("%d scenarios, %d minimal, %d above a smaller one", asked, minimal, above)
-	if minimal < 50 || above < 20 {
+	if minimal < volume.Of(25, 50) || above < volume.Of(10, 20) {
 		t.Error("that is too few to tell")
 	}
 }

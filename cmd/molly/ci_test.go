@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -14,6 +15,7 @@ import (
 	"molly/explore/replay"
 	"molly/export/text"
 	"molly/internal/dev/sarifschema"
+	"molly/internal/dev/volume"
 )
 
 // workflow is a workflow of GitHub.
@@ -111,6 +113,7 @@ func TestGitHubWorkflow(t *testing.T) {
 	s := newShell(t, !testing.Short())
 	temp := t.TempDir()
 	s.env = []string{"RUNNER_TEMP=" + temp, "GITHUB_PATH=" + filepath.Join(temp, "path")}
+	s.env = append(s.env, strippedBuilds())
 	var lint, tests string
 	for _, job := range []string{"lint", "test"} {
 		for _, step := range w.Jobs[job].Steps {
@@ -170,6 +173,12 @@ func TestGitHubWorkflow(t *testing.T) {
 	}
 }
 
+// strippedBuilds is a GOFLAGS setting that omits debug information, which is slow to link.
+func strippedBuilds() string {
+	flags, _ := exec.Command("go", "env", "GOFLAGS").Output()
+	return "GOFLAGS=" + strings.TrimSpace(string(flags)) + " -ldflags=-s"
+}
+
 // withCorpus adds a trace to the repository.
 func (s *shell) withCorpus(t *testing.T) {
 	t.Helper()
@@ -179,7 +188,9 @@ func (s *shell) withCorpus(t *testing.T) {
 }
 
 // shortened are the commands of a job for the night, for a test.
-func shortened(script string) string { return strings.ReplaceAll(script, "--time 20m", "--runs 200") }
+func shortened(script string) string {
+	return strings.ReplaceAll(script, "--time 20m", fmt.Sprint("--runs ", volume.Of(20, 200)))
+}
 
 // The workflow for the night does the saved traces again, searches, and reduces what it finds.
 func TestNightlyWorkflow(t *testing.T) {

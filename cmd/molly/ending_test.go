@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"molly/eval"
+	"molly/internal/dev/volume"
 	"molly/verify"
 )
 
@@ -32,7 +33,7 @@ say("a", "b")@10; got(M)@async :- say(N, M), N != ""; pre(M) :- say(_, M)@10; po
 	if err := os.WriteFile(late, []byte(program), 0o666); err != nil {
 		t.Fatal(err)
 	}
-	for _, c := range []struct {
+	for i, c := range []struct {
 		args []string
 		want string
 	}{
@@ -46,7 +47,10 @@ say("a", "b")@10; got(M)@async :- say(N, M), N != ""; pre(M) :- say(_, M)@10; po
 		{[]string{"fuzz", "lock", "--bug", "any-unlock", "--runs", "1000000", "--until", "0", "--json"}, `"ended":"interrupted"`},
 		{[]string{"fuzz", "lock", "--bug", "any-unlock", "--time", "1h", "--until", "0"}, "two hold the lock"},
 	} {
-		for _, signal := range []os.Signal{os.Interrupt, syscall.SIGTERM} {
+		for j, signal := range []os.Signal{os.Interrupt, syscall.SIGTERM} {
+			if volume.Reduced() && i%2 != j {
+				continue // both signals cancel the same context
+			}
 			problem := patiently(func(patience time.Duration) string { return interrupted(t, patience, signal, c.want, c.args) })
 			if problem != "" {
 				t.Errorf("%v: %v %s", c.args, signal, problem)
@@ -181,7 +185,7 @@ func TestTerminal(t *testing.T) {
 	}
 	terminal := func(command string, env ...string) string {
 		cmd := exec.Command("script", "-qec", "stty cols 100 rows 30; "+command, "/dev/null")
-		cmd.Env = append(append(os.Environ(), "TERM=xterm", "NO_COLOR="), env...)
+		cmd.Env = append(append(os.Environ(), "TERM=xterm", "NO_COLOR=", "GOMAXPROCS=1"), env...)
 		out, _ := cmd.CombinedOutput() // the code is that of the command
 		return string(out)
 	}

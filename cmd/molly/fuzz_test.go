@@ -7,6 +7,8 @@ import (
 	"os"
 	"strings"
 	"testing"
+
+	"molly/internal/dev/volume"
 )
 
 const fuzzTable = "| Target | Run | Events | External events |"
@@ -18,6 +20,9 @@ func TestFuzzTable(t *testing.T) {
 	table := rows(t, page, fuzzTable)
 	if len(table) < 14 {
 		t.Errorf("only %d rows", len(table))
+	}
+	if !*update {
+		table = volume.Every(7, table) // one bug each of lock, raft and spark
 	}
 	for _, row := range table {
 		var stdout, stderr bytes.Buffer

@@ -8,17 +8,32 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"runtime/debug"
 	"slices"
 	"strconv"
 	"testing"
 
 	"github.com/rogpeppe/go-internal/testscript"
+
+	"molly/internal/dev/chromium"
+	"molly/internal/dev/python"
+	"molly/internal/dev/volume"
 )
 
 var update = flag.Bool("update", false, "rewrite the expected output in testdata/script and docs/json.md")
 
 func TestMain(m *testing.M) {
-	testscript.Main(m, map[string]func(){"molly": recorded, "locks": locksMain})
+	testscript.Main(suite{m}, map[string]func(){"molly": recorded, "locks": locksMain})
+}
+
+// suite holds the setup that only the test process needs, not the commands that it starts.
+type suite struct{ *testing.M }
+
+func (s suite) Run() int {
+	debug.SetGCPercent(400) // the tests allocate a lot and retain little
+	python.SkipShim()
+	defer chromium.Stop()
+	return s.M.Run()
 }
 
 // recorded is main, but the JSON that it prints is also written to the folder that
@@ -51,6 +66,12 @@ func TestScripts(t *testing.T) {
 			"exits":   exits,
 			"settled": settled,
 			"cut":     cut,
+		},
+		Condition: func(name string) (bool, error) {
+			if name != "long" {
+				return false, errors.New("unknown condition " + name)
+			}
+			return !volume.Reduced(), nil
 		},
 		Setup: func(e *testscript.Env) error {
 			e.Setenv("MOLLY_RECORD", record)

@@ -23,7 +23,7 @@ import (
 
 // browser starts a headless Chromium, or skips the test where there is none.
 func browser(t *testing.T) context.Context {
-	return chromium.Start(t, "the page of molly report", 2*time.Minute)
+	return chromium.Shared(t, "the page of molly report", 2*time.Minute)
 }
 
 // visit is a page that is open.

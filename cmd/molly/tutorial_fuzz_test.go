@@ -138,7 +138,7 @@ func patched(t *testing.T, program, diff string) string {
 // opens opens the short execution in the debugger.
 func opens(t *testing.T, flags string) {
 	t.Helper()
-	if out, err := exec.Command("go", "build", "-o", "program", ".").CombinedOutput(); err != nil {
+	if out, err := exec.Command("go", "build", "-ldflags=-s", "-o", "program", ".").CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
 	cmd := exec.Command("./program", append([]string{"debug", "--browser=false"}, words(flags)...)...)

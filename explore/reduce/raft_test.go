@@ -51,7 +51,7 @@ func TestRaft(t *testing.T) {
 			s := cluster(c.bug, c.nodes, c.order)
 			recorded, _ := (&subject{c.bug, s, requests(), c.seed}).next(t, c.seed)
 			o := Options{Exhaust: 100_000}
-			if testing.Short() {
+			if testing.Short() || volume.Reduced() {
 				o = Options{Runs: 20_000, Exhaust: 10_000}
 			}
 			r, err := Reduce(t.Context(), s, recorded, o)

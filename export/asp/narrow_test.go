@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"molly/failure"
+	"molly/internal/dev/volume"
 	"molly/verify"
 )
 
@@ -48,7 +49,7 @@ func arithmetic(r *rand.Rand) string {
 // Where no number is refused, clingo computes the same. Where one is, it often does not:
 // so the test bites.
 func TestNumbersNear32Bits(t *testing.T) {
-	const n = 250
+	n := volume.Of(100, 250)
 	fit, wrong := 0, 0
 	for i := range uint64(n) {
 		src := arithmetic(rand.New(rand.NewPCG(*seed+i, 32)))

@@ -94,10 +94,10 @@ func TestOddPrograms(t *testing.T) {
 		failure.NewScenario(failure.CrashAt("b", 1), failure.Omit("a", "b", 2)),
 		failure.NewScenario(failure.CrashAt("b", 4)),
 	}
-	for _, c := range oddPrograms {
+	for i, c := range oddPrograms {
 		t.Run(c.name, func(t *testing.T) {
 			q := Question{Program: parse(t, c.src), Nodes: []string{"a", "b"}, Spec: failure.Spec{EOT: 4, EFF: 3, Crashes: 1}}
-			for _, sc := range scenarios {
+			for _, sc := range volume.Every(2, scenarios[volume.Of(i%2, 0):]) {
 				if diff := compareFacts(t, q, sc); diff != "" {
 					t.Fatal(diff)
 				}

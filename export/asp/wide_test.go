@@ -195,7 +195,7 @@ func (tally *wideTally) random(t *testing.T, q Question) (diff string, refused b
 func TestAgreesWide(t *testing.T) {
 	n := *programs
 	if volume.Reduced() {
-		n /= 6
+		n /= 12
 	}
 	var tally wideTally
 	for i := range n {

@@ -8,6 +8,7 @@ import (
 	"molly/failure"
 	"molly/hazard/solver"
 	"molly/internal/dev/randcircuit"
+	"molly/internal/dev/volume"
 )
 
 // What is folded has the same value in every admissible scenario, and keeps the invariants
@@ -15,7 +16,7 @@ import (
 // not complementary.
 func TestFoldInvariants(t *testing.T) {
 	folded := 0
-	for seed := range uint64(300) {
+	for seed := range uint64(volume.Of(80, 300)) {
 		r := rand.New(rand.NewPCG(seed, 51))
 		w := randcircuit.New(3, failure.Spec{EOT: 3, EFF: 3, Crashes: 1})
 		spec := []failure.Spec{{EOT: 3, EFF: 2, Crashes: 1}, {EOT: 3, EFF: 3}, {EOT: 2, EFF: 0, Crashes: 1}}[r.IntN(3)]
@@ -53,7 +54,7 @@ func TestFoldInvariants(t *testing.T) {
 			}
 		}
 	}
-	if folded < 300 {
+	if folded < volume.Of(80, 300) {
 		t.Errorf("only %d nodes were folded", folded)
 	}
 }

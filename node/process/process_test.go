@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"molly/explore/fuzz"
+	"molly/internal/dev/python"
 	"molly/node"
 	"molly/node/nodetest"
 )
@@ -26,6 +27,7 @@ func TestMain(m *testing.M) {
 		behave(how)
 		return
 	}
+	python.SkipShim()
 	os.Exit(m.Run())
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"molly/failure"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 	"molly/verify"
 	"molly/verify/certify"
 )
@@ -68,7 +69,7 @@ func TestAnswers(t *testing.T) {
 // Where a certificate answers another question, a search of that one has the same verdict.
 func TestAnswersAreVerdicts(t *testing.T) {
 	answers := map[string]int{}
-	for seed := range uint64(150) {
+	for seed := range uint64(volume.Of(60, 150)) {
 		r := rand.New(rand.NewPCG(seed, 18))
 		task := randprog.NewTask(r, randprog.Options{WithInvariant: true}, 700)
 		outcomes := verify.Outcomes(r.IntN(2))
@@ -107,7 +108,7 @@ func TestAnswersAreVerdicts(t *testing.T) {
 		}
 	}
 	t.Log(answers)
-	if answers[certify.Certified] < 50 || answers[certify.Counterexample] < 50 {
+	if answers[certify.Certified] < volume.Of(20, 50) || answers[certify.Counterexample] < volume.Of(20, 50) {
 		t.Error("that is too few")
 	}
 }

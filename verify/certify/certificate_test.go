@@ -202,6 +202,9 @@ func TestProofMutations(t *testing.T) {
 	for _, s := range samples(t) {
 		lines := slices.Collect(strings.Lines(s.certificate.Proof))
 		for i, line := range lines {
+			if i%volume.Of(3, 1) != 0 {
+				continue
+			}
 			words := strings.Fields(line)
 			var mutants []string
 			mutants = append(mutants, without(lines, i))
@@ -318,7 +321,7 @@ func TestClauseMutations(t *testing.T) {
 	tried := 0
 	for _, s := range samples(t) {
 		lines := slices.Collect(strings.Lines(s.certificate.CNF))
-		for range min(20, len(lines)) {
+		for range min(volume.Of(6, 20), len(lines)) {
 			i := r.IntN(len(lines))
 			words := strings.Fields(lines[i])
 			k := r.IntN(len(words))

@@ -12,6 +12,7 @@ import (
 	"molly/failure"
 	"molly/hazard/solver"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 	"molly/verify"
 	"molly/verify/certify"
 )
@@ -32,7 +33,7 @@ func TestLostFirings(t *testing.T) {
 		p := load(t, x.name)
 		list = append(list, newSample(t, x.name, p, verify.Options{Spec: x.spec, Nodes: p.Settings().Nodes}))
 	}
-	for seed := uint64(1); len(list) < 40; seed++ {
+	for seed := uint64(1); len(list) < volume.Of(16, 40); seed++ {
 		task := randprog.NewTask(rand.New(rand.NewPCG(seed, 15)), randprog.Options{WithInvariant: true}, 300)
 		s := newSample(t, task.String(), parse(t, task.Source), verify.Options{Spec: task.Spec, Nodes: task.Nodes})
 		if s != nil && s.certificate.Verdict == certify.Counterexample && len(s.certificate.Faults) > 0 {
@@ -55,7 +56,7 @@ func TestLostFirings(t *testing.T) {
 		}
 	}
 	t.Logf("%d firings lost; %d of them turn a counterexample into certified", lost, turned)
-	if turned < 50 {
+	if turned < volume.Of(20, 50) {
 		t.Errorf("only %d lost firings matter", turned)
 	}
 }

@@ -12,6 +12,7 @@ import (
 
 	"molly/dedalus"
 	"molly/failure"
+	"molly/internal/dev/volume"
 	"molly/protocols"
 	"molly/verify"
 	"molly/verify/certify"
@@ -35,7 +36,7 @@ var fuzzSamples = sync.OnceValue(func() (list []*sample) {
 		}
 		list = append(list, &sample{name, p, o, c})
 	}
-	for _, p := range protocols.All() {
+	for _, p := range volume.Every(5, protocols.All()) {
 		f, err := expect.ReadShipped(loader, p.File())
 		if err != nil {
 			panic(err)

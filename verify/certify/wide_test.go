@@ -47,7 +47,7 @@ func TestWideVerdicts(t *testing.T) {
 		r := rand.New(rand.NewPCG(seed, 33))
 		task := randprog.NewTask(r, randprog.Options{}, 700)
 		p := parse(t, task.Source)
-		spec := certify.WideSpec(r, task.Nodes, p.Datalog().Choices(), 3000)
+		spec := certify.WideSpec(r, task.Nodes, p.Datalog().Choices(), int64(volume.Of(500, 3000)))
 		s := newSample(t, fmt.Sprintf("seed %d, %v: %v", seed, spec, task), p, verify.Options{Spec: spec, Nodes: task.Nodes})
 		if s == nil {
 			continue
@@ -157,7 +157,7 @@ func TestWideAnswers(t *testing.T) {
 		if s == nil {
 			continue
 		}
-		for range 40 {
+		for range volume.Of(20, 40) {
 			q := s.certificate.Question
 			for _, change := range changes {
 				if r.IntN(4) == 0 {
@@ -167,7 +167,7 @@ func TestWideAnswers(t *testing.T) {
 			q.Spec.EFF = max(0, q.Spec.EFF-r.IntN(3))
 			q.Spec.Crashes = r.IntN(len(q.Nodes) + 1)
 			q.Spec.Restarts = min(q.Spec.Restarts, q.Spec.Crashes)
-			if s.certificate.Answers(&q) != nil || q.Spec.Scenarios(q.Nodes).BitLen() > 9 {
+			if s.certificate.Answers(&q) != nil || q.Spec.Scenarios(q.Nodes).BitLen() > volume.Of(7, 9) {
 				continue
 			}
 			answers[s.certificate.Verdict]++

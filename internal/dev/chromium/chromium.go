@@ -20,21 +20,35 @@ import (
 // Start starts a browser, for so long at most, or skips the test; what says what is not tested then.
 func Start(t *testing.T, what string, limit time.Duration) context.Context {
 	t.Helper()
+	ctx, cancel := context.WithTimeout(t.Context(), limit)
+	t.Cleanup(cancel)
+	ctx, stop := allocate(ctx, find(t, what))
+	t.Cleanup(stop)
+	return ctx
+}
+
+// find returns the path of the browser, or skips the test.
+func find(t *testing.T, what string) string {
+	t.Helper()
 	for _, name := range []string{"chromium", "chromium-browser", "google-chrome"} {
-		path, err := exec.LookPath(name)
-		if err != nil {
-			continue
+		if path, err := exec.LookPath(name); err == nil {
+			return path
 		}
-		ctx, cancel := context.WithTimeout(t.Context(), limit)
-		t.Cleanup(cancel)
-		ctx, cancel = chromedp.NewExecAllocator(ctx, append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(path), chromedp.NoSandbox)...)
-		t.Cleanup(cancel)
-		ctx, cancel = chromedp.NewContext(ctx)
-		t.Cleanup(cancel)
-		return ctx
 	}
 	t.Skipf("NO BROWSER: %s is not opened. Debian has one: apt-get install chromium", what)
-	return nil
+	return ""
+}
+
+// unusedFeatures extends chromedp's default list with features that start extra renderers.
+const unusedFeatures = "Translate,BlinkGenPropertyTrees,SpareRendererForSitePerProcess," +
+	"WebUIOmniboxPopup,WebUIOmniboxAimPopup,PreloadTopChromeWebUI,InitialWebUI"
+
+func allocate(ctx context.Context, path string) (_ context.Context, stop func()) {
+	ctx, release := chromedp.NewExecAllocator(ctx, append(chromedp.DefaultExecAllocatorOptions[:],
+		chromedp.ExecPath(path), chromedp.NoSandbox, chromedp.DisableGPU,
+		chromedp.Flag("disable-features", unusedFeatures))...)
+	ctx, cancel := chromedp.NewContext(ctx)
+	return ctx, func() { cancel(); release() }
 }
 
 // Page is a page that is open.
@@ -50,9 +64,10 @@ type Page struct {
 }
 
 // Open opens an address in a tab of its own, of so many pixels, and notes what the page asks for and complains of.
+// The context must come from Shared. Pages do not share cookies or storage.
 func Open(t *testing.T, ctx context.Context, address string, width, height int64) *Page {
 	t.Helper()
-	ctx, cancel := chromedp.NewContext(ctx)
+	ctx, cancel := chromedp.NewContext(ctx, chromedp.WithNewBrowserContext())
 	t.Cleanup(cancel)
 	p := &Page{T: t, Ctx: ctx}
 	requests, console := chromedp.Events(ctx, network.RequestWillBeSent), chromedp.Console(ctx)

@@ -30,10 +30,13 @@ func flagProblems(line string, run Program) (problems []string) {
 	if run(help, &usage) != 0 || !strings.Contains(usage.String(), "Usage:\n  "+command) {
 		return []string{command + ": command was removed"}
 	}
+	// Each run builds the whole command tree, so try flags singly only to locate a failure.
+	accepted := run(slices.Concat(help, strings.Fields(flags)), io.Discard) == 0
 	for flag := range strings.FieldsSeq(flags) {
 		var out strings.Builder
 		name, _, takesValue := strings.Cut(flag, "=")
-		if run(slices.Concat(help, []string{flag}), &out) != 0 {
+		// In the combined run, a switch that now takes a value would consume the next flag.
+		if !(accepted && takesValue) && run(slices.Concat(help, []string{flag}), &out) != 0 {
 			problems = append(problems, fmt.Sprintf("%s: %s is rejected: %s", command, flag, &out))
 		} else if takesValue && run(slices.Concat(help, []string{name}), io.Discard) == 0 {
 			problems = append(problems, fmt.Sprintf("%s: %s no longer takes a value", command, name))

@@ -193,6 +193,7 @@ var allowed = map[string]string{
 
 	// Tools of the tests.
 	"internal/dev/volume":         "",
+	"internal/dev/python":         "",
 	"internal/dev/clingo":         "",
 	"internal/dev/compat":         "",
 	"internal/dev/randprog":       "datalog failure datalog/naive dedalus",

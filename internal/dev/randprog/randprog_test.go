@@ -11,11 +11,12 @@ import (
 	"molly/datalog/naive"
 	"molly/dedalus"
 	"molly/failure"
+	"molly/internal/dev/volume"
 )
 
 // The shares of verdicts are measured on few small tasks, unless asked otherwise.
 var (
-	tasks = flag.Int("tasks", 150, "how many tasks to search exhaustively for the shares of verdicts")
+	tasks = flag.Int("tasks", volume.Of(50, 150), "how many tasks to search exhaustively for the shares of verdicts")
 	limit = flag.Int64("limit", 120, "how many scenarios they have at most")
 )
 
@@ -38,7 +39,7 @@ func TestProgramsPassTheChecks(t *testing.T) {
 		"division by what may be zero": {NoArithmetic: true, Nodes: 4},
 	}
 	for absent, o := range without {
-		for i := range uint64(120) {
+		for i := range uint64(volume.Of(30, 120)) {
 			src := Program(seeded(i), o)
 			p, diagnostics := dedalus.ParseString("random.ded", src)
 			if diagnostics.HasErrors() {
@@ -75,7 +76,7 @@ var leastShares = map[string]float64{
 }
 
 func TestFeatures(t *testing.T) {
-	const n = 400
+	n := volume.Of(150, 400)
 	count := map[string]int{}
 	r := seeded(1)
 	for range n {
@@ -86,7 +87,7 @@ func TestFeatures(t *testing.T) {
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(leastShares)) {
-		share := 100 * float64(count[name]) / n
+		share := 100 * float64(count[name]) / float64(n)
 		t.Logf("%5.1f %% %s", share, name)
 		if share < leastShares[name] {
 			t.Errorf("only %.1f %% of the programs have: %s", share, name)

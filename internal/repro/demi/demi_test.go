@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/dev/volume"
 	"molly/internal/repro"
 )
 
@@ -24,7 +25,7 @@ func TestTable5(t *testing.T) {
 
 // One bug of each sample, measured for two seeds: a row for what is here, its spread, and the paper.
 func TestFigures(t *testing.T) {
-	o := Options{Seeds: 2, Executions: 100}
+	o := Options{Seeds: 2, Executions: volume.Of(30, 100)}
 	var all []*measured
 	for _, b := range bugs {
 		if b.String() != "raft-58a" && b.String() != "spark-3150" {

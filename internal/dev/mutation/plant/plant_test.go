@@ -15,6 +15,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"molly/internal/dev/volume"
 )
 
 // sample finds the mutants of the sample.
@@ -34,7 +36,7 @@ func sample(t *testing.T) []*mutant {
 		t.Fatal(err)
 	}
 	info := &types.Info{Types: map[ast.Expr]types.TypeAndValue{}, Uses: map[*ast.Ident]types.Object{}}
-	config := types.Config{Importer: importer.ForCompiler(set, "source", nil)}
+	config := types.Config{Importer: sharedImporter}
 	pkg, err := config.Check("sample", set, []*ast.File{f.tree}, info)
 	if err != nil {
 		t.Fatal(err)
@@ -105,9 +107,9 @@ func TestSelectedIsWritten(t *testing.T) {
 	var edits []edit
 	main, cases := "package main\n\nimport (\n\t\"fmt\"\n\t\"os\"\n\tall \"x/sample\"\n", ""
 	written := map[int]bool{}
-	for _, m := range list {
+	for i, m := range list {
 		edits = append(edits, m.edits(strconv.Itoa(m.id))...)
-		if m.file.set == nil || strings.TrimSpace(lines[m.line-1]) != m.was {
+		if i%volume.Of(4, 1) != 0 || m.file.set == nil || strings.TrimSpace(lines[m.line-1]) != m.was {
 			continue
 		}
 		changed := slices.Clone(lines)
@@ -128,7 +130,7 @@ func TestSelectedIsWritten(t *testing.T) {
 	selection, reached := filepath.Join(dir, "selection"), filepath.Join(dir, "reached")
 	write("sample/selector.go", strings.NewReplacer("PACKAGE", "sample", "COUNT", strconv.Itoa(len(list)),
 		"SELECTION", strconv.Quote(selection), "REACHED", strconv.Quote(reached)).Replace(selectorSource))
-	build := exec.Command("go", "build", "-o", "x", ".")
+	build := exec.Command("go", "build", "-ldflags=-s", "-o", "x", ".")
 	build.Dir = dir
 	if out, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
@@ -160,7 +162,7 @@ func TestSelectedIsWritten(t *testing.T) {
 			differ++
 		}
 	}
-	if len(written) < 60 || differ < 50 {
+	if len(written) < volume.Of(15, 60) || differ < volume.Of(12, 50) {
 		t.Errorf("%d of %d written, %d of them differ", len(written), len(list), differ)
 	}
 	if got := run("all", -1); got != plain {
