@@ -7,13 +7,14 @@ import (
 
 	"molly/eval"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 )
 
 // What becomes of each message is what the run says of its arrivals, and every delivery that
 // does not arrive has a reason.
 func TestDeliveries(t *testing.T) {
 	n := *programs
-	if testing.Short() {
+	if volume.Reduced() {
 		n /= 6
 	}
 	late, twice, down, after := 0, 0, 0, 0
@@ -48,7 +49,7 @@ func TestDeliveries(t *testing.T) {
 		}
 	}
 	t.Logf("%d messages are late, %d come twice, %d meet a node that is down, %d come after the end", late, twice, down, after)
-	if !testing.Short() && min(late, twice, down, after) < n/10 {
+	if min(late, twice, down, after) < n/10 {
 		t.Errorf("of %d programs only %d messages are late, %d come twice, %d meet a node that is down, %d come after the end", n, late, twice, down, after)
 	}
 }

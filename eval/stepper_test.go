@@ -294,7 +294,7 @@ func TestStepsOfProtocols(t *testing.T) {
 			}
 			r := rand.New(rand.NewPCG(*seed, 12))
 			var sc failure.Scenario
-			for range 6 {
+			for range volume.Of(2, 6) {
 				if d := lockstepDiffers(task, stepper, ev, sc); d != "" {
 					t.Fatal(d)
 				}

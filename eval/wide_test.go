@@ -85,7 +85,7 @@ func widened(r *rand.Rand, p *datalog.Program) *datalog.Program {
 func TestWideSpace(t *testing.T) {
 	n := *programs
 	if volume.Reduced() {
-		n /= 8
+		n /= 12
 	}
 	ctx := context.Background()
 	for i := range n {

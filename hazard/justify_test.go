@@ -8,6 +8,7 @@ import (
 	"molly/circuit"
 	"molly/failure"
 	"molly/internal/dev/randcircuit"
+	"molly/internal/dev/volume"
 )
 
 // A justification holds where it was made, and implies the literal everywhere; it
@@ -15,7 +16,7 @@ import (
 func TestJustifyLaws(t *testing.T) {
 	spec := failure.Spec{EOT: 3, EFF: 2, Crashes: 1}
 	narrower := 0
-	for seed := range uint64(300) {
+	for seed := range uint64(volume.Of(90, 300)) {
 		r := rand.New(rand.NewPCG(seed, 9))
 		w := randcircuit.New(3, spec)
 		l := w.Random(r, 4)
@@ -54,7 +55,7 @@ func TestJustifyLaws(t *testing.T) {
 			narrower++
 		}
 	}
-	if narrower < 100 {
+	if narrower < volume.Of(30, 100) {
 		t.Errorf("only %d justifications were narrower than the literal", narrower)
 	}
 }

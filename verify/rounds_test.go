@@ -31,7 +31,7 @@ func earliestByEnumeration(t *testing.T, task randprog.Task) (time int, first fa
 }
 
 func TestEarliestAgreesWithEnumeration(t *testing.T) {
-	for seed, stopped := uint64(0), 0; stopped < volume.Of(6, 200); seed++ {
+	for seed, stopped := uint64(0), 0; stopped < volume.Of(3, 200); seed++ {
 		r := rand.New(rand.NewPCG(seed, 77))
 		task := randprog.NewTask(r, randprog.Options{Wide: true, NoOverflow: true}, 150)
 		if task.Program.Never == datalog.NoRelation {

@@ -213,6 +213,7 @@ func TestNightlyWorkflow(t *testing.T) {
 	}
 	// With a bug, the night is red, and what is found is short.
 	search := strings.ReplaceAll(scripts["Search"], "specs/ack.ded", "lock --bug any-unlock")
+	search = regexp.MustCompile(`--runs \d+`).ReplaceAllString(search, "--runs 200")
 	if code, output := s.run(t, search); code != exitCounterexample {
 		t.Errorf("a bug: %s ends with %d:\n%s", search, code, output)
 	}

@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"molly/internal/dev/volume"
 )
 
 // untimed runs a command line and returns its output without wall-clock times.
@@ -61,7 +63,7 @@ func TestMergeEqualsOneMachine(t *testing.T) {
 				}
 				return files
 			}
-			if diff := cmp.Diff(result(line), result("merge "+runShards(t, line, 6))); diff != "" {
+			if diff := cmp.Diff(result(line), result("merge "+runShards(t, line, volume.Of(3, 6)))); diff != "" {
 				t.Error(diff)
 			}
 		})

@@ -13,12 +13,13 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
+	"molly/internal/dev/volume"
 	"molly/node"
 	"molly/node/dedalus"
 	"molly/protocols"
 )
 
-var scenarios = flag.Int("scenarios", 20, "how many scenarios of each protocol to hold against runs in lockstep")
+var scenarios = flag.Int("scenarios", volume.Of(5, 20), "how many scenarios of each protocol to hold against runs in lockstep")
 
 // A program whose nodes are stepped in lockstep does what its run does: every protocol of the library under
 // random scenarios of all kinds of faults, fact by fact, and with the same judgement.
@@ -65,7 +66,7 @@ func TestLockstep(t *testing.T) {
 			}
 		}
 	}
-	if violated < 20 {
+	if violated < *scenarios {
 		t.Errorf("only %d executions violate anything", violated)
 	}
 }

@@ -202,7 +202,7 @@ func TestProofMutations(t *testing.T) {
 	for _, s := range samples(t) {
 		lines := slices.Collect(strings.Lines(s.certificate.Proof))
 		for i, line := range lines {
-			if i%volume.Of(3, 1) != 0 {
+			if i%volume.Of(2, 1) != 0 {
 				continue
 			}
 			words := strings.Fields(line)

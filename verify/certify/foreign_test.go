@@ -149,6 +149,9 @@ func TestSecondEncoder(t *testing.T) {
 	}
 	for name, text := range programs {
 		p := parse(t, text)
+		if volume.Reduced() && (name == "redun" || name == "classic") {
+			continue
+		}
 		for _, spec := range []failure.Spec{
 			{EOT: 4, EFF: 2, Crashes: 1}, {EOT: 3, EFF: 3},
 			{EOT: 4, EFF: 3, Crashes: 1, Delay: 2, Twice: true, FIFO: true, Restarts: 1},
