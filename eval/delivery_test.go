@@ -15,7 +15,7 @@ import (
 func TestDeliveries(t *testing.T) {
 	n := *programs
 	if volume.Reduced() {
-		n /= 6
+		n /= 2
 	}
 	late, twice, down, after := 0, 0, 0, 0
 	for i := range n {

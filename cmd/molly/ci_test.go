@@ -189,6 +189,9 @@ func (s *shell) withCorpus(t *testing.T) {
 
 // shortened are the commands of a job for the night, for a test.
 func shortened(script string) string {
+	if volume.Reduced() {
+		script = strings.ReplaceAll(script, "molly minimize ", "molly minimize --runs 200 --exhaust 2000 ")
+	}
 	return strings.ReplaceAll(script, "--time 20m", fmt.Sprint("--runs ", volume.Of(20, 200)))
 }
 
