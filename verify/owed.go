@@ -39,7 +39,7 @@ func (s *search) askOwed() error {
 		if s.question.pre() == circuit.False {
 			return nil
 		}
-		first, found, err := s.ask(s.question.pre()).Best(s.ctx)
+		first, found, err := s.witness(s.space.Circuit, s.question.pre(), true)
 		if err != nil {
 			return err
 		}

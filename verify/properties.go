@@ -8,7 +8,6 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
-	"molly/hazard"
 )
 
 // Status is the verdict on one invariant or reachability claim.
@@ -184,13 +183,7 @@ func (s *search) solveProbes(probes []*probe, space *eval.Space) error {
 		if q.decided {
 			continue
 		}
-		query := hazard.NewSearch(space.Circuit, s.options.Spec, s.options.Nodes, s.options.Solver).Within(s.ctx)
-		query.Require(space.Circuit.Or(q.when(n)...))
-		solve := query.Any
-		if q.witness {
-			solve = query.Best
-		}
-		sc, found, err := solve(s.ctx)
+		sc, found, err := s.witness(space.Circuit, space.Circuit.Or(q.when(n)...), q.witness)
 		if err != nil {
 			return err
 		}

@@ -183,6 +183,9 @@ func (r *representatives) earlier(sc failure.Scenario) failure.Scenario {
 // representatives answer whether there is one and how small it is; the whole question is
 // only put when there is one.
 func (s *search) first() (sc failure.Scenario, found bool, err error) {
+	if s.lastRoundRefuted() {
+		return nil, false, nil
+	}
 	r := s.representatives()
 	if len(r.parts) == 0 {
 		return s.firstOfAll()

@@ -7,11 +7,9 @@ import (
 
 // unrefuted returns the possible violations, without the leading ones that the sweeper refutes.
 // The sweeper has already proved much about the program, and each refutation helps with the next.
-// A solver other than the two defaults gets the whole query, because the user asked for it.
 func (s *search) unrefuted() (bad []circuit.Lit, err error) {
-	w, backend := s.satSweep, s.options.Solver
-	s.satSweep, bad = nil, s.question.bad
-	if w == nil || w.search == nil || backend != solver.CDCL && backend != solver.Gini {
+	w := s.warmSweeper()
+	if s.satSweep, bad = nil, s.question.bad; w == nil {
 		return bad, nil
 	}
 	s.tell(Event{Kind: Encoded})
@@ -30,4 +28,34 @@ func (s *search) unrefuted() (bad []circuit.Lit, err error) {
 	}
 	s.tell(Event{Kind: Answered})
 	return nil, nil
+}
+
+// warmSweeper returns the sweeper if it has answered a query, else nil. It also returns nil if the
+// user chose another solver, which then gets the whole query.
+func (s *search) warmSweeper() *sweeper {
+	w, backend := s.satSweep, s.options.Solver
+	if w == nil || w.search == nil || backend != solver.CDCL && backend != solver.Gini {
+		return nil
+	}
+	return w
+}
+
+// lastRoundRefuted reports whether the sweeper, having checked all earlier rounds within their
+// budgets, can do the same for the last. That is cheaper than a new query with symmetry.
+func (s *search) lastRoundRefuted() bool {
+	w := s.warmSweeper()
+	if w == nil || w.swept || s.rounds.safe < s.options.Spec.EOT-1 {
+		return false
+	}
+	sc, found, err := w.some(s.ctx, s.question.bad, roundBudget*int64(s.space.Circuit.Len()))
+	if found {
+		s.violating(sc)
+	}
+	if found || err != nil {
+		return false
+	}
+	s.asked = append(s.asked, w.search)
+	s.tell(Event{Kind: Encoded})
+	s.tell(Event{Kind: Answered})
+	return true
 }

@@ -101,7 +101,7 @@ func BenchmarkBaseline(b *testing.B) {
 	const hard = "cmd/molly/testdata/manifests/hard/"
 	for name, args := range map[string][]string{
 		"raft":     {hard + "raft.ded", "-t", "13", "-f", "12"},
-		"sweeping": {hard + "sweeping.ded", "-t", "12", "-f", "10"},
+		"sweeping": {hard + "sweeping.ded", "-t", "13", "-f", "11"},
 		"ack":      ack,
 	} {
 		b.Run(name, func(b *testing.B) {
