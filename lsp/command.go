@@ -132,7 +132,7 @@ func (q *request) verify(t target) (string, error) {
 // verdict verifies and says what came of it.
 func verdict(ctx context.Context, q *molly.Question) (string, error) {
 	start := time.Now()
-	v, err := q.Verify(ctx, molly.Search{})
+	v, err := q.Verify(ctx, molly.Search{Earliest: true})
 	if ended := context.Cause(ctx); ended != nil {
 		return "", ended
 	}

@@ -234,7 +234,7 @@ func (n *snapshot) jobsOf(s *Server, path string) []job {
 			if err != nil {
 				return outcome{}, err
 			}
-			v, err := q.Verify(ctx, molly.Search{})
+			v, err := q.Verify(ctx, molly.Search{Earliest: true})
 			if err != nil {
 				return outcome{}, err
 			}

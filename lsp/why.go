@@ -61,7 +61,7 @@ func (q *request) explain(t target, holds bool) (string, error) {
 			break
 		}
 		if t.Faults == nil && i == 0 {
-			v, err := ask.Verify(q.ctx, molly.Search{})
+			v, err := ask.Verify(q.ctx, molly.Search{Earliest: true})
 			if ended := context.Cause(q.ctx); ended != nil {
 				return "", ended
 			}

@@ -44,7 +44,7 @@ func verifyTool(ctx context.Context, tell progress, in verifyInput) (answer, err
 	if err != nil {
 		return answer{}, err
 	}
-	search := molly.Search{All: in.All, Progress: tell(ctx)}
+	search := molly.Search{All: in.All, Earliest: true, Progress: tell(ctx)}
 	start := time.Now()
 	v, err := q.Verify(ctx, search)
 	if v == nil {

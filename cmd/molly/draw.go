@@ -128,7 +128,7 @@ func (f *drawFlags) check(c *cobra.Command) error {
 
 // findCounterexample searches for the faults that are drawn.
 func (e *session) findCounterexample(c *cobra.Command) (*verify.Verdict, error) {
-	v, err := e.search(c.Context(), verify.Options{})
+	v, err := e.search(c.Context(), verify.Options{Earliest: true})
 	switch {
 	case v == nil:
 		return nil, e.failed(err)

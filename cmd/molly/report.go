@@ -158,6 +158,7 @@ func (f *pageFlag) search(searching, ctx context.Context, e *session, o verify.O
 		return nil
 	}
 	log := f.watch(&o)
+	o.Earliest = true
 	v, err := e.search(searching, o)
 	switch {
 	case v == nil:

@@ -49,6 +49,7 @@ func (e *Engine) verify(ctx context.Context, w Wanted, tell Tell) (*Verified, er
 	}
 	o := verify.Options{All: w.All, Group: w.All, Progress: progress(tell)}
 	start := time.Now()
+	o.Earliest = true
 	v, err := q.Verify(ctx, o)
 	elapsed := time.Since(start)
 	if v == nil {
