@@ -35,8 +35,10 @@ reproduction rate. minimize, replay, trace and debug --open accept the saved .li
 PROGRAM speaks Maelstrom's protocol on standard input and output. A Go program built with
 GOOS=wasip1 GOARCH=wasm runs deterministically, in virtual time. --cluster runs TCP servers.
 
-The exit code is 0 if all runs pass, 1 for a violation, 2 if the program does not start or breaks
-the protocol, and 3 if there is no verdict. The guide is docs/live.md.`,
+The guide is docs/live.md.
+
+Exit codes: 0 all runs pass, 1 violation, 2 invalid command line, or the program does not start or
+breaks the protocol, 3 inconclusive, 130 interrupted.`,
 		Example: `  molly live -w broadcast --bin ./node --save traces --draw failure.svg
   molly live -w lin-kv --bin "python3 raft.py" --nodes 3 --nemesis partition,pause
   molly live -w broadcast --bin node.wasm --strategy ldfi --lineage lineage.svg
