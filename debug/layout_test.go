@@ -89,8 +89,8 @@ func TestReadablePage(t *testing.T) {
 func TestStepSummaries(t *testing.T) {
 	before := json.RawMessage(`{"time":1,"holds":{"log":[["a",1]]}}`)
 	after := json.RawMessage(`{"time":2,
-		"holds":{"log":[["a",1],["a",9007199254740993]],"done":[["a"]],"age":[["a",2]]},
-		"next": {"log":[["a",1],["a",9007199254740993]],"done":[["a"]],"age":[["a",3]]}}`)
+		"holds":{"log":[["a",1],["a",9007199254740993]],"done":[["a"]],"age":[["a",2]],"done.stored":[["a"]]},
+		"next": {"log":[["a",1],["a",9007199254740993]],"done.stored":[["a"]],"age":[["a",3]]}}`)
 	if got := gained(before, after); !slices.Equal(got, []string{"done", "log(9007199254740993)"}) {
 		t.Errorf("gained %q", got)
 	}

@@ -37,10 +37,17 @@ func clock(state json.RawMessage) string {
 // relations has the tuples of a Dedalus node by relation name.
 type relations map[string][][]json.RawMessage
 
-// tuples formats each tuple without its location.
-func (r relations) tuples() map[string]bool {
+// tuples formats each tuple without its location. It hides generated relations, whose names
+// have a dot, but for the next tick it lists a keyed relation's storage under that relation.
+func (r relations) tuples(next bool) map[string]bool {
 	set := map[string]bool{}
 	for name, rows := range r {
+		if next {
+			name = strings.TrimSuffix(name, ".stored")
+		}
+		if strings.Contains(name, ".") {
+			continue
+		}
 		for _, row := range rows {
 			text := name
 			if len(row) > 1 {
@@ -63,8 +70,8 @@ func gained(before, after json.RawMessage) (list []string) {
 	if json.Unmarshal(before, &old) != nil || json.Unmarshal(after, &now) != nil || old.Time == 0 {
 		return nil
 	}
-	held, kept := old.Holds.tuples(), now.Next.tuples()
-	for tuple := range now.Holds.tuples() {
+	held, kept := old.Holds.tuples(false), now.Next.tuples(true)
+	for tuple := range now.Holds.tuples(false) {
 		if kept[tuple] && !held[tuple] {
 			list = append(list, tuple)
 		}

@@ -124,8 +124,11 @@ function pairs(v, old) {
  * @param {object} state @param {object} [before]
  */
 function dedalusState(state, before) {
-  const tuples = (relations) => new Set(Object.entries(relations ?? {}).flatMap(([name, rows]) =>
-    rows.map((row) => `${name}(${row.map(inline).join(", ")})`)));
+  // Generated relations have a dot in their names. A keyed relation p may be kept as p.stored.
+  const tuples = (relations) => new Set(Object.entries(relations ?? {}).flatMap(([key, rows]) => {
+    const name = relations === state.next ? key.replace(/\.stored$/, "") : key;
+    return name.includes(".") ? [] : rows.map((row) => `${name}(${row.map(inline).join(", ")})`);
+  }));
   const holds = tuples(state.holds), held = before ? tuples(before.holds) : holds;
   const link = (tuple, kind) => el("div", { class: `tuple ${kind}` },
     el("button", { class: "why", title: `Explain ${tuple}`, tabindex: "-1", onclick: () => explain(tuple) }, tuple));
