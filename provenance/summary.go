@@ -43,6 +43,7 @@ const (
 	StepDerived    StepKind = "derived"    // the rule derives the tuple
 	StepSent       StepKind = "sent"       // the rule sends the tuple, and it arrives
 	StepExpired    StepKind = "expired"    // the tuple held in the previous round but not in this one
+	StepDiscarded  StepKind = "discarded"  // the rule writes the tuple @next, but the node goes down
 	StepBlocked    StepKind = "blocked"    // the rule fails to derive the tuple, which may be a pattern
 	StepLost       StepKind = "lost"       // the rule sends the tuple, and it is lost
 	StepDelayed    StepKind = "delayed"    // the rule sends the tuple, and it is delayed
@@ -61,10 +62,12 @@ type Step struct {
 	// later step reads it. Either may be NoRuleID.
 	Rule, KeptBy int
 	// Premises are the rule's premises, with values for variables. A blocked or expired step
-	// lists only those that fail.
+	// lists only those that fail. Routine comparisons that hold are left out.
 	Premises []string
 	// ReplacedBy is the new tuple with the same key, if a keyed tuple expires.
 	ReplacedBy *datalog.Fact
+	// Replaces is the tuple that this step overwrites without reading it.
+	Replaces *datalog.Fact
 	// State is set if the tuple's relation is carried from round to round.
 	State bool
 	// Conflicting is set if the tuple is part of Summary.Conflict.
@@ -79,6 +82,8 @@ type Step struct {
 	// Effects is the causal chain from the fault to the violation. Each claim is true in this
 	// run and false in the run without the fault.
 	Effects []Claim
+
+	aside bool // it explains why a guard was absent
 }
 
 // Batch is two messages that were sent in order on a FIFO link and arrive in the same round,
@@ -110,8 +115,11 @@ func Summarize(ctx context.Context, run *eval.Run, violated ...Goal) (*Summary, 
 	s.horizon = violated[0].Time
 	s.conflict(violated[0].Fact)
 	s.attributeFaults(violated[0].Fact)
-	s.explainMissing(violated[0].Fact)
+	s.long = violated[0].Relation == s.program.Never && len(s.events) > longHistory
+	s.noteOverwrites()
+	s.explainMissing()
 	s.probeFacts(violated[0].Fact)
+	s.explainGuards()
 	if err := context.Cause(ctx); err != nil {
 		return nil, err
 	}
@@ -133,7 +141,8 @@ func (s *Summary) Changes() []Change {
 		switch {
 		case len(step.Erased) > 0:
 			c.Time, c.Tuple, c.Lost = step.Time, step.Erased[0], true
-		case step.Kind == StepBlocked, !step.Conflicting && (!step.State || len(step.Faults) > 0):
+		case step.Kind == StepBlocked, step.Kind == StepDiscarded, step.aside,
+			!step.Conflicting && (!step.State || len(step.Faults) > 0):
 			continue
 		case step.Kind == StepExpired:
 			c.Lost = true

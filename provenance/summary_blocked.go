@@ -9,16 +9,15 @@ import (
 )
 
 // explainMissing records why no rule supplied the absent tuples of the conflict.
-func (s *summarizer) explainMissing(violated datalog.Fact) {
-	const longHistory = 30
-	if violated.Relation == s.program.Never && s.run.Scenario.Size() > 0 && len(s.events) > longHistory {
-		return // for a safety violation, what happened matters more than what did not
-	}
+func (s *summarizer) explainMissing() {
 	for _, c := range s.out.Conflict {
-		if !c.Holds {
-			s.misses = append(s.misses, s.underived(c.Fact))
-		} else {
+		switch {
+		case c.Holds:
 			s.misses = append(s.misses, s.misplaced(c.Relation))
+		case s.long && s.run.Scenario.Size() > 0: // what happened matters more than what did not
+			s.misses = append(s.misses, s.unwritten(c.Fact, guardLevels))
+		default:
+			s.misses = append(s.misses, s.underived(c.Fact))
 		}
 	}
 	s.followLeads()
@@ -120,8 +119,8 @@ func (s *summarizer) blockedRules(pattern datalog.Fact) *event {
 	return all
 }
 
-// blockedStep records an attempt, and why its premises fail.
-func (s *summarizer) blockedStep(a attempt) *event {
+// attemptEvent starts an event at the node and time of an attempt.
+func (s *summarizer) attemptEvent(a attempt) *event {
 	e := s.newEvent(StepBlocked, s.head(a))
 	e.Time = a.time
 	if a.rule.Timing == datalog.Asynchronous {
@@ -130,6 +129,12 @@ func (s *summarizer) blockedStep(a attempt) *event {
 	if at := location(a.rule, a.vars, datalog.Value{}); s.isNode(at) {
 		e.Node = at.Text()
 	}
+	return e
+}
+
+// blockedStep records an attempt, and why its premises fail.
+func (s *summarizer) blockedStep(a attempt) *event {
+	e := s.attemptEvent(a)
 	s.blame(e, a, s.underived)
 	if a.failures[0].kind == False {
 		for _, f := range s.satisfied(a) {
@@ -154,6 +159,16 @@ func (s *summarizer) blockedStep(a attempt) *event {
 
 // blame attaches a failed attempt to an event. absent explains the attempt's missing premises.
 func (s *summarizer) blame(e *event, a attempt, absent func(datalog.Fact) *event) {
+	s.describeFailures(e, a)
+	for _, f := range slices.Concat(s.blockers(a), s.satisfied(a)) {
+		e.causes = append(e.causes, s.gained(f))
+	}
+	for _, pattern := range a.missing() {
+		e.causes = append(e.causes, absent(pattern))
+	}
+}
+
+func (s *summarizer) describeFailures(e *event, a attempt) {
 	e.Rule = a.rule.ID
 	for _, f := range a.failures {
 		text := f.text
@@ -164,11 +179,5 @@ func (s *summarizer) blame(e *event, a attempt, absent func(datalog.Fact) *event
 			text += " (too late)"
 		}
 		e.Premises = append(e.Premises, text)
-	}
-	for _, f := range slices.Concat(s.blockers(a), s.satisfied(a)) {
-		e.causes = append(e.causes, s.gained(f))
-	}
-	for _, pattern := range a.missing() {
-		e.causes = append(e.causes, absent(pattern))
 	}
 }

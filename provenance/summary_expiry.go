@@ -49,7 +49,11 @@ func (s *summarizer) expired(pattern datalog.Fact) *event {
 	if outage, down := s.run.Scenario.OutageAt(e.Node, e.Time); down && s.volatile(pattern.Relation) {
 		restart := s.fault(outage)
 		restart.causes = append(restart.causes, e.causes...)
-		if e.State {
+		// A pending write supersedes the value of the last round.
+		superseded := func(c *event) bool {
+			return c != nil && c.Kind == StepDiscarded && covers(pattern, c.Tuple)
+		}
+		if e.State && !slices.ContainsFunc(restart.causes, superseded) {
 			restart.erases(s.run.Fact(f))
 		}
 		s.byKey[key] = restart

@@ -28,6 +28,9 @@ func (s *summarizer) attributeFaults(violated datalog.Fact) {
 			continue
 		}
 		other, _ := newBuilder(s.ctx, run, nil)
+		if f.Kind == failure.Outage {
+			s.correctErased(s.fault(f), other)
+		}
 		if start, differs := s.difference(other, violated); differs {
 			s.trace(other, start, f)
 			continue
@@ -148,24 +151,25 @@ func (s *summarizer) faultAt(at *divergence, fault failure.Fault, shared failure
 		}
 	}
 	e := s.fault(fault)
-	if at == nil || at.has == s.builder || at.rule.Timing != datalog.Inductive || at.Head < 0 {
+	if at == nil || at.has == s.builder || at.rule.Timing != datalog.Inductive {
 		return e
 	}
-	erased := at.has.run.Fact(at.Head)
+	head := at.Head
+	if at.rule.Aggregates() {
+		if d, ok := at.has.group(at.rule, at.Time, s.message(at.rule, at.vars)); ok {
+			head = d.row.Head
+		}
+	}
+	if head < 0 {
+		return e
+	}
+	erased := at.has.run.Fact(head)
 	erased.Relation = s.source(erased.Relation)
 	if fault.Kind != failure.Outage || erased.Time != fault.Time || locationOf(erased) != fault.Node {
 		return e
 	}
-	for _, p := range at.Premises {
-		if old := at.has.run.Fact(p); old.Relation == erased.Relation && locationOf(old) == fault.Node {
-			erased = old
-			break
-		}
-	}
-	e.Erased = slices.DeleteFunc(e.Erased, func(f datalog.Fact) bool {
-		return len(at.has.find(atTime(f, fault.Time))) == 0 // it would have expired anyway
-	})
 	e.erases(erased)
+	e.causes = append(e.causes, s.erasedWrite(at.has.run, at.instantiation, erased))
 	for _, cause := range s.causesOf(at.has.run, at.instantiation) {
 		if cause != nil {
 			cause.affected = true

@@ -15,6 +15,7 @@ type summarizer struct {
 	*builder
 	out     *Summary
 	horizon int    // the time of the violation
+	long    bool   // a safety violation has far more steps than a timeline has room for
 	static  []bool // by relation: configuration, or a view of it and of the crashes
 	state   []bool // by relation: an @next rule derives it
 
@@ -22,6 +23,7 @@ type summarizer struct {
 	roots    []*event // the conflict and the faults
 	misses   []*event // why the absent tuples of the conflict were not derived
 	leads    []lead
+	guards   []lead
 	times    map[string][]int
 	byKey    map[string]*event
 	byFact   map[eval.FactID]*event
@@ -35,10 +37,12 @@ type summarizer struct {
 // event is a step with the information needed to rank it.
 type event struct {
 	Step
-	causes   []*event // may contain nil
-	affected bool     // it does not occur without one of the faults
-	initial  bool     // it follows from configuration alone
-	depth    int      // see measureDepths
+	causes      []*event // may contain nil
+	affected    bool     // it does not occur without one of the faults
+	initial     bool     // it follows from configuration alone
+	overwritten bool     // it writes a value that is then lost
+	reader      *event   // the effect on the shortest path to the violation
+	depth       int      // see measureDepths
 }
 
 func newSummarizer(ctx context.Context, run *eval.Run) *summarizer {
@@ -136,6 +140,9 @@ func (s *summarizer) gained(f eval.FactID) *event {
 		e = s.gained(s.find(atTime(fact, fact.Time-1))[0])
 		if e != nil && derived && d.rule.Timing == datalog.Inductive && !s.holdsOver(d.rule) {
 			e.KeptBy = d.rule.ID
+			for _, in := range s.deciding(d) {
+				s.noteGuards(e, in)
+			}
 		} else if e != nil && derived {
 			for _, in := range s.deciding(d) {
 				for _, p := range in.Premises { // a view lasts because its premises are kept
@@ -231,6 +238,7 @@ func (s *summarizer) derived(fact datalog.Fact, d derivation) *event {
 	}
 	for _, in := range s.deciding(d) {
 		e.causes = append(e.causes, s.causesOf(s.run, in)...)
+		s.noteGuards(e, in)
 	}
 	for _, in := range d.firings {
 		for _, text := range s.premiseTexts(s.run, in) {
@@ -246,15 +254,23 @@ func (s *summarizer) derived(fact datalog.Fact, d derivation) *event {
 
 // firing records a firing of the source run whose premises also hold in the summarized run.
 func (s *summarizer) firing(source *eval.Run, in instantiation) *event {
+	e := s.firingEvent(source, in)
+	e.causes = s.causesOf(source, in)
+	e.initial = in.Then == 1 && allInitial(e.causes)
+	e = s.record(e)
+	s.noteGuards(e, in)
+	return e
+}
+
+func (s *summarizer) firingEvent(source *eval.Run, in instantiation) *event {
 	head := datalog.Fact{Relation: in.rule.Head.Relation, Args: s.message(in.rule, in.vars), Time: in.Then}
 	e := s.newEvent(StepDerived, head)
 	e.Time, e.Rule = in.Time, in.Rule
-	e.Premises, e.causes = s.premiseTexts(source, in), s.causesOf(source, in)
+	e.Premises = s.premiseTexts(source, in)
 	if in.rule.Timing == datalog.Asynchronous {
 		e.Kind, e.Node = StepSent, show(source.Sender(in.id))
 	}
-	e.initial = in.Then == 1 && allInitial(e.causes)
-	return s.record(e)
+	return e
 }
 
 func allInitial(causes []*event) bool {
@@ -275,7 +291,7 @@ func (s *summarizer) causesOf(source *eval.Run, in instantiation) (causes []*eve
 			if e := s.expired(pattern); e != nil {
 				causes = append(causes, e)
 			} else if f, ok := s.counter(pattern); ok && s.state[pattern.Relation] {
-				causes = append(causes, s.gained(f))
+				causes = append(causes, join(s.gained(f)))
 			}
 		}
 	}
@@ -289,11 +305,29 @@ func (s *summarizer) premiseTexts(source *eval.Run, in instantiation) (texts []s
 		if l.Kind == datalog.Positive {
 			text, premises = s.out.tuple(source.Fact(premises[0])), premises[1:]
 		}
-		if !s.generated(l) {
+		if !s.generated(l) && !s.routine(in, l) {
 			texts = append(texts, text)
 		}
 	}
 	return texts
+}
+
+// routine reports whether a true comparison adds nothing to the tuples beside it. Thresholds and
+// the protocol's ties, which may be the mistake, are not routine.
+func (s *summarizer) routine(in instantiation, l datalog.Literal) bool {
+	if l.Kind != datalog.Comparison || l.Left.Kind == datalog.Expression || l.Right.Kind == datalog.Expression {
+		return false
+	}
+	switch l.Op {
+	case datalog.Equal, datalog.NotEqual:
+		return true
+	case datalog.Less:
+		return l.Left.Value == datalog.Int(0)
+	case datalog.Greater:
+		return l.Right.Value == datalog.Int(0)
+	}
+	return s.watched[in.rule.Head.Relation] && l.Left.Kind == datalog.Variable &&
+		l.Right.Kind == datalog.Variable && in.vars[l.Left.Var] == in.vars[l.Right.Var]
 }
 
 // literalText formats a premise with values for its variables, or _ for unbound ones.

@@ -90,6 +90,8 @@ func (w *world) summaryErrors(t *testing.T, run *eval.Run, s *provenance.Summary
 					}
 				}
 			}
+		case provenance.StepDiscarded:
+			expect("discarded", run, step.Tuple, false)
 		case provenance.StepExpired:
 			expect("expired", run, step.Tuple, false)
 			step.Tuple.Time--
@@ -100,6 +102,10 @@ func (w *world) summaryErrors(t *testing.T, run *eval.Run, s *provenance.Summary
 			}) {
 				errs = append(errs, "never sent: "+w.program.FormatFact(step.Tuple))
 			}
+		}
+		if old := step.Replaces; old != nil {
+			expect("before the write", run, *old, true)
+			expect("replaced", run, datalog.Fact{Relation: old.Relation, Args: old.Args, Time: step.Tuple.Time}, false)
 		}
 		for _, f := range step.Erased {
 			if slices.Contains(w.program.Stable, f.Relation) {

@@ -11,6 +11,9 @@ import (
 // maxRank bounds the number of inessential steps in a summary.
 const maxRank = 200
 
+// longHistory is the number of steps above which a summary leaves out configuration.
+const longHistory = 40
+
 // hop is the distance between steps of different nodes or rounds.
 const hop = 4
 
@@ -25,6 +28,9 @@ const (
 // rankSteps turns the events into the summary's steps.
 func (s *summarizer) rankSteps() {
 	s.measureDepths()
+	if s.long {
+		s.dropSetup()
+	}
 	slices.SortStableFunc(s.events, func(a, b *event) int {
 		return cmp.Or(cmp.Compare(a.Time, b.Time), trueFirst(a.Node != "", b.Node != ""),
 			cmp.Compare(a.Node, b.Node), trueFirst(a.Kind == StepFault, b.Kind == StepFault))
@@ -37,17 +43,22 @@ func (s *summarizer) rankSteps() {
 		return cmp.Or(cmp.Compare(a.depth, b.depth), trueFirst(a.affected, b.affected))
 	})
 	type use struct {
-		rule     int
-		relation datalog.RelID
-		kind     StepKind
+		rule        int
+		relation    datalog.RelID
+		kind        StepKind
+		overwritten bool
 	}
 	class, used := map[*event]int{}, map[use]bool{}
 	for _, e := range order {
-		switch u := (use{e.Rule, e.Tuple.Relation, e.Kind}); {
+		switch u := (use{e.Rule, e.Tuple.Relation, e.Kind, e.overwritten}); {
 		case e.essential():
 			class[e], used[u] = classEssential, true
 		case e.initial && used[u]:
 			class[e] = classDetail
+		case e.Kind == StepInput && s.long: // inputs are also listed on their own
+			class[e] = classChange
+		case e.Kind == StepBlocked && len(s.find(e.Tuple)) > 0 && s.run.Scenario.Size() > 0:
+			class[e] = classChange
 		case !used[u]:
 			class[e], used[u] = classDistinct, true
 		case e.Kind == StepSent, e.Kind == StepInput, e.Kind == StepBlocked, e.State, e.affected:
@@ -86,9 +97,10 @@ func trueFirst(a, b bool) int {
 // are close together, so that a decision is shown along with the conditions that allowed it.
 func (s *summarizer) measureDepths() {
 	var queue []*event
+	var reader *event
 	reach := func(e *event, depth int) {
 		if e != nil && (e.depth == 0 || depth < e.depth) {
-			e.depth, queue = depth, append(queue, e)
+			e.depth, e.reader, queue = depth, reader, append(queue, e)
 		}
 	}
 	last := 0 // the step that completes the conflict is the likeliest mistake
@@ -100,6 +112,8 @@ func (s *summarizer) measureDepths() {
 	for _, e := range s.roots {
 		if e.Conflicting && e.Time == last {
 			reach(e, 1)
+		} else if s.long && !e.Conflicting && e.Kind != StepFault {
+			reach(e, 4*hop) // the origin of a lost message matters less than that of the conflict
 		} else {
 			reach(e, hop)
 		}
@@ -107,11 +121,23 @@ func (s *summarizer) measureDepths() {
 	for _, e := range s.misses {
 		reach(e, 1)
 	}
+	for _, e := range s.events { // what a node wrote instead of a missing tuple
+		if s.long && slices.ContainsFunc(s.out.Conflict, func(c Claim) bool {
+			return !c.Holds && c.Relation == e.Tuple.Relation && !e.initial
+		}) {
+			reach(e, hop)
+		}
+	}
 	for ; len(queue) > 0; queue = queue[1:] {
 		e := queue[0]
+		reader = e
 		for _, cause := range e.causes {
 			switch {
 			case cause == nil:
+			case cause.overwritten, s.long && s.initialView(cause):
+				reach(cause, e.depth+1)
+			case cause.aside && !e.aside:
+				reach(cause, e.depth+hop)
 			case cause.initial, cause.Kind == StepExpired && !cause.State && e.Kind == StepDerived:
 				reach(cause, e.depth+4*hop) // usually routine
 			case e.Kind == "", e.Kind == StepBlocked && (cause.Kind == "" || cause.Kind == StepExpired),
@@ -122,6 +148,27 @@ func (s *summarizer) measureDepths() {
 			}
 		}
 	}
+}
+
+// initialView reports whether an event derives a view of a node's initial state.
+func (s *summarizer) initialView(e *event) bool {
+	return e.initial && !e.State && !e.essential() && !s.static[e.Tuple.Relation]
+}
+
+// dropSetup removes configuration, and moves each view of the initial state to the round that
+// reads it.
+func (s *summarizer) dropSetup() {
+	for _, e := range slices.Backward(s.events) {
+		if !s.initialView(e) || e.reader == nil || e.reader.Node != e.Node {
+			continue
+		}
+		if read := atTime(e.Tuple, e.reader.Time); read.Time > e.Time && s.derives(s.program.Rule(e.Rule), read) {
+			e.Time, e.Tuple, e.Premises = read.Time, read, nil
+		}
+	}
+	s.events = slices.DeleteFunc(s.events, func(e *event) bool {
+		return e.Kind == StepDerived && s.static[e.Tuple.Relation] && !e.essential()
+	})
 }
 
 // mergeLosses folds repeated omissions of one relation on one link into the first.
@@ -166,7 +213,7 @@ func (s *summarizer) dropTicks() {
 		}
 	}
 	s.events = slices.DeleteFunc(s.events, func(e *event) bool {
-		tick := e.Kind == StepDerived && !triggered[round{e.Node, e.Time}] &&
+		tick := e.Kind == StepDerived && !e.overwritten && !triggered[round{e.Node, e.Time}] &&
 			slices.Contains(rules[round{e.Node, e.Time + 1}], e.Rule)
 		return !e.essential() && (tick || e.Kind == StepFact && e.Time == 1 && e.KeptBy == NoRuleID)
 	})

@@ -82,7 +82,7 @@ read("a")@24;
 never(N) :- read(N), name(N, _), notin data(N, _);`,
 		[]string{"a"}, failure.Spec{EOT: 24, EFF: 4, Crashes: 1, Restarts: 1},
 	}.violation(t, `never("a")`, failure.OutageOf("a", 2, 3))
-	wantText(t, g.Summary.Timeline(20), `restarts at 3 without data("a", 1) (not stable)`)
+	wantText(t, g.Summary.Timeline(20), `restarts at 3 without data("a", 2) (not stable)`)
 	tree, _ := g.Reason().Brief(40, TextOptions{})
 	wantText(t, tree, `data("a", 2)@2 does not hold`, "a is down at 2")
 
@@ -91,7 +91,7 @@ never(N) :- read(N), name(N, _), notin data(N, _);`,
 		changes = append(changes, fmt.Sprintln(c.Node, c.Time, g.Summary.tuple(c.Tuple), c.Lost, c.Missing, c.Conflicting))
 	}
 	if want := []string{
-		"a 24 read(\"a\") false false true\n", "a 24 data(\"a\", _) false true true\n", "a 2 data(\"a\", 1) true false false\n",
+		"a 24 read(\"a\") false false true\n", "a 24 data(\"a\", _) false true true\n", "a 2 data(\"a\", 2) true false false\n",
 	}; !slices.Equal(changes, want) {
 		t.Errorf("changes are %q, want %q", changes, want)
 	}
@@ -147,5 +147,47 @@ never(K) :- acked(S, K, 2), notin kv(S, K, 2);`,
 				t.Errorf("a generated name is visible:\n%s", text)
 			}
 		}
+	}
+}
+
+func TestSummaryShowsWriteErasedByOutage(t *testing.T) {
+	for _, value := range []string{"T", "max<T>"} {
+		for _, down := range []int{3, 4} {
+			text := instance{`persistent high(N, T) key(N);
+high(N, 0)@next :- boot(N), notin high(N, _);
+write("s", 2)@2; write("s", 1)@6;
+accept(S, T) :- write(S, T), high(S, H), T >= H, T > 0;
+high(S, ` + value + `)@next :- accept(S, T);
+never(S) :- accept(S, 1);`, []string{"s"}, failure.Spec{EOT: 6, EFF: 5, Crashes: 1, Restarts: 1},
+			}.violation(t, `never("s")`, failure.OutageOf("s", down, 5)).Summary.Timeline(20)
+			wantText(t, text, `without high("s", 2) (not stable)`, `high("s", 2)@next`, `1 >= 0 [case.ded:4]`)
+		}
+	}
+}
+
+func TestSummaryShowsOverwrittenValue(t *testing.T) {
+	for _, persistence := range []string{
+		"persistent val(N, V) key(N);", "val(N, V)@next :- val(N, V), notin put(N, _);",
+	} {
+		text := instance{persistence + `
+put("x", 2)@1; put("x", 1)@3; get("x")@5;
+val(N, V)@next :- put(N, V);
+never(N) :- get(N), val(N, 1);`, []string{"x"}, failure.Spec{EOT: 5},
+		}.violation(t, `never("x")`).Summary.Timeline(20)
+		wantText(t, text, `val("x", 2)@next :- put("x", 2)`, `val("x", 1)@next (replaces val("x", 2))`)
+	}
+}
+
+func TestSummaryExplainsAbsentGuard(t *testing.T) {
+	for rule, want := range map[string]string{
+		"busy(N) :- load(N, K), K > 5;": `cannot derive busy("x"): needs 5 > 5 [case.ded:1]`,
+		"busy(N)@next :- load(N, _);":   `busy("x")@next :- load("x", 5) [case.ded:1]`,
+	} {
+		text := instance{rule + `
+load("x", 5)@2;
+admit(N) :- load(N, _), notin busy(N);
+never(N) :- admit(N);`, []string{"x"}, failure.Spec{EOT: 3},
+		}.violation(t, `never("x")@2`).Summary.Timeline(20)
+		wantText(t, text, want)
 	}
 }

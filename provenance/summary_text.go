@@ -216,7 +216,7 @@ func (t *timeline) describe(step Step) string {
 	switch step.Kind {
 	case StepFact, StepInput:
 		text = string(step.Kind) + " " + text
-	case StepDerived, StepSent:
+	case StepDerived, StepSent, StepDiscarded:
 		if step.Kind == StepSent {
 			text = "sends " + text
 		} else if step.Tuple.Time > step.Time {
@@ -224,6 +224,9 @@ func (t *timeline) describe(step Step) string {
 		}
 		if step.Tuple.Time > step.Time+1 {
 			text += fmt.Sprintf(" (arrives at %d)", step.Tuple.Time)
+		}
+		if step.Replaces != nil {
+			text += " (replaces " + t.tuple(*step.Replaces) + ")"
 		}
 		if premises != "" && (!t.compact || step.Conflicting) {
 			text += " :- " + premises

@@ -218,7 +218,7 @@ func TestOutputFitsSchema(t *testing.T) {
 	j.encode(t, "verify", wire.Verify{
 		Schema: wire.Schema, Verdict: "counterexample", Spec: wire.NewSpec(failure.Spec{EOT: 9}, []string{"a"}),
 		Scenarios: "1", Combinations: "1", JudgedAt: "every time", MinimalUntil: 7, Warnings: []wire.Diagnostic{},
-		Cause: &wire.Cause{Conflict: []wire.CauseTuple{}, Steps: []wire.CauseStep{{Kind: "expired", ReplacedBy: "p(1)"}}, Omitted: 1},
+		Cause: &wire.Cause{Conflict: []wire.CauseTuple{}, Steps: []wire.CauseStep{{Kind: "expired", ReplacedBy: "p(1)", Replaces: "p(0)"}}, Omitted: 1},
 	})
 	j.encode(t, "live", wire.Live{
 		Schema: wire.Schema, Verdict: "failed", Search: &wire.LiveSearch{Strategy: "random", Notes: []string{}},

@@ -32,11 +32,13 @@ func (p *printer) properties(s Subject, r Search) {
 }
 
 // tableRows lists the properties. Below a counterexample, which needs the room, the invariants
-// that hold share a row.
+// that hold share a row, and so do those that are undecided.
 func tableRows(r Search) (rows []verify.PropertyVerdict) {
-	holds := func(q verify.PropertyVerdict) bool { return q.Status == verify.StatusHolds }
 	for _, q := range r.Properties {
-		if i := slices.IndexFunc(rows, holds); i >= 0 && holds(q) && len(r.Findings) > 0 {
+		i := slices.IndexFunc(rows, func(row verify.PropertyVerdict) bool {
+			return row.Status == q.Status && (row.Kind == datalog.SometimesProperty) == (q.Kind == datalog.SometimesProperty)
+		})
+		if i >= 0 && (q.Status == verify.StatusHolds || q.Status == verify.StatusUndecided) && len(r.Findings) > 0 {
 			rows[i].Name += "; " + q.Name
 		} else {
 			rows = append(rows, q)
@@ -58,6 +60,9 @@ func (p *printer) property(s Subject, r Search, q verify.PropertyVerdict) {
 		}
 	case verify.StatusUndecided:
 		detail = " (check it with --invariant " + Quote(q.Name) + ")"
+		if !slices.ContainsFunc(r.Properties, func(o verify.PropertyVerdict) bool { return o.Name == q.Name }) {
+			detail = " (check each with --invariant NAME)"
+		}
 	default:
 		detail = fmt.Sprintf(": %s (%s)", q.Reason, q.ReasonPos.Short())
 	}

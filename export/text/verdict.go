@@ -52,7 +52,11 @@ func (p *printer) counterexample(s Subject, r Search, why Explained) {
 	p.printf("%s\n", p.headline(s, r))
 	var table strings.Builder
 	(&printer{Style: p.Style, w: &table}).properties(s, r)
-	p.finding(s, r.Findings[0], why, verdictLines-frameLines-strings.Count(table.String(), "\n"))
+	room := verdictLines - frameLines - strings.Count(table.String(), "\n")
+	if r.MinimalUntil > 0 {
+		room-- // its note has a second line
+	}
+	p.finding(s, r.Findings[0], why, room)
 	p.printf("%s", table.String())
 	p.printf("\n%s\n", effort(r))
 	switch {

@@ -26,7 +26,7 @@ type CauseTuple struct {
 
 // CauseStep is a state change, message or fault that contributes to a violation.
 type CauseStep struct {
-	// fact, input, derived, sent, expired, blocked, lost, delayed, duplicated or fault
+	// fact, input, derived, sent, expired, discarded, blocked, lost, delayed, duplicated or fault
 	Kind      string    `json:"kind"`
 	Node      string    `json:"node,omitempty"`       // the node at which it happens
 	Time      int       `json:"time"`                 // the time at which it happens
@@ -37,6 +37,7 @@ type CauseStep struct {
 	// the rule's premises; for a blocked or expired step, those that fail
 	Premises    []string        `json:"premises,omitempty"`
 	ReplacedBy  string          `json:"replaced_by,omitempty"` // the new tuple with the key of an expired one
+	Replaces    string          `json:"replaces,omitempty"`    // the tuple that this step overwrites
 	Conflicting bool            `json:"conflicting,omitempty"` // whether the tuple is part of the conflict
 	Rank        int             `json:"rank"`                  // order of importance; 0 is essential
 	Faults      *failure.Faults `json:"faults,omitempty"`      // the faults that act here
@@ -91,6 +92,9 @@ func (c causeEncoder) step(step provenance.Step) CauseStep {
 	}
 	if step.ReplacedBy != nil {
 		out.ReplacedBy = c.tuple(*step.ReplacedBy)
+	}
+	if step.Replaces != nil {
+		out.Replaces = c.tuple(*step.Replaces)
 	}
 	if len(step.Faults) > 0 {
 		out.Faults = faults(step.Faults)
