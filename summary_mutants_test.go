@@ -29,14 +29,14 @@ var mutantSets = []struct {
 	protocols []string
 	edits     func(head, body string) []string
 	multiline bool // edit the rules that span several lines instead of the others
-	floor     int  // percent shown; guards the figures in docs/verify.md
+	floor     int  // percent shown; guards the figures in docs/analyses.md
 }{
 	{"tuning logic", plainProtocols, logicEdits, false, 90},
 	{"tuning arguments", plainProtocols, argumentEdits, false, 90},
-	{"tuning consensus logic", consensusProtocols, logicEdits, false, 75},
-	{"held-out polarity", plainProtocols, polarityEdits, false, 0},
-	{"held-out consensus arguments", consensusProtocols, argumentEdits, false, 0},
-	{"held-out multiline", slices.Concat(plainProtocols, consensusProtocols), allEdits, true, 0},
+	{"tuning consensus logic", consensusProtocols, logicEdits, false, 90},
+	{"held-out polarity", plainProtocols, polarityEdits, false, 85},
+	{"held-out consensus arguments", consensusProtocols, argumentEdits, false, 80},
+	{"held-out multiline", slices.Concat(plainProtocols, consensusProtocols), allEdits, true, 50},
 }
 
 var consensusProtocols = []string{
