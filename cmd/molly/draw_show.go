@@ -48,7 +48,7 @@ func (f *showFlag) resolve(p *datalog.Program) error {
 func (f *showFlag) noteEmpty(e *session, picture *scene.Scene) {
 	isChange := func(it scene.Item) bool { return strings.HasPrefix(it.Class, "change") }
 	if f.selection != nil && f.selection.Relations != nil && !slices.ContainsFunc(picture.Items, isChange) {
-		e.note("nothing-drawn", "--show: no node gains or loses a tuple of "+
+		e.note("nothing-drawn", "%s", "--show: no node gains or loses a tuple of "+
 			strings.Join(f.names, " or ")+" in the rounds drawn")
 	}
 }
