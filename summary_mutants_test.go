@@ -5,9 +5,11 @@ import (
 	"flag"
 	"fmt"
 	"io/fs"
+	"math/rand/v2"
 	"os"
 	"os/exec"
 	"path"
+	"reflect"
 	"regexp"
 	"slices"
 	"strings"
@@ -34,10 +36,21 @@ var mutantSets = []struct {
 	{"tuning logic", plainProtocols, logicEdits, false, 90},
 	{"tuning arguments", plainProtocols, argumentEdits, false, 90},
 	{"tuning consensus logic", consensusProtocols, logicEdits, false, 90},
-	{"held-out polarity", plainProtocols, polarityEdits, false, 85},
-	{"held-out consensus arguments", consensusProtocols, argumentEdits, false, 80},
-	{"held-out multiline", slices.Concat(plainProtocols, consensusProtocols), allEdits, true, 50},
+	{"tuning polarity", plainProtocols, polarityEdits, false, 85},
+	{"tuning consensus arguments", consensusProtocols, argumentEdits, false, 80},
+	{"tuning multiline", allProtocols, allEdits, true, 50},
+	{"held-out one-line", allProtocols, substitutionEdits, false, 0},
+	{"held-out multiline", allProtocols, substitutionEdits, true, 0},
 }
+
+// A held-out set shuffles each protocol's mutants and takes the first with a counterexample.
+const (
+	sampleSeed     = 1
+	sampleSize     = 4  // mutants with a counterexample per protocol
+	sampleAttempts = 16 // mutants verified per protocol
+)
+
+var allProtocols = slices.Concat(plainProtocols, consensusProtocols)
 
 var consensusProtocols = []string{
 	"agreement/raft eot=8 eff=7 crashes=0 nodes=a,b,c",
@@ -110,11 +123,15 @@ func logicEdits(head, body string) (rules []string) {
 }
 
 // argumentEdits ignores a column, swaps two arguments, changes a number or delays a rule.
-func argumentEdits(head, body string) (rules []string) {
-	rule := head + " :- " + body + ";"
-	for _, edit := range [][2]string{
+func argumentEdits(head, body string) []string {
+	return replaceEach(head+" :- "+body+";", [][2]string{
 		{`, [A-Z]\b`, ", _"}, {`\b([A-Z]), ([A-Z])\b`, "$2, $1"}, {`\b(\d+)\b`, "($1 + 1)"}, {`\) :-`, ")@next :-"},
-	} {
+	})
+}
+
+// replaceEach returns one rule for each match of each pair of pattern and replacement.
+func replaceEach(rule string, edits [][2]string) (rules []string) {
+	for _, edit := range edits {
 		pattern := regexp.MustCompile(edit[0])
 		for _, at := range pattern.FindAllStringIndex(rule, -1) {
 			rules = append(rules, rule[:at[0]]+pattern.ReplaceAllString(rule[at[0]:at[1]], edit[1])+rule[at[1]:])
@@ -133,6 +150,21 @@ func polarityEdits(head, body string) (rules []string) {
 
 func allEdits(head, body string) []string {
 	return slices.Concat(logicEdits(head, body), argumentEdits(head, body), polarityEdits(head, body))
+}
+
+// substitutionEdits replaces a variable with another of the rule, adds one to a variable, lowers
+// a number, changes a comparison or removes @next. It leaves out the results of allEdits.
+func substitutionEdits(head, body string) []string {
+	rule := head + " :- " + body + ";"
+	const variable = `\b[A-Z]\w*\b`
+	edits := [][2]string{
+		{variable, "($0 + 1)"}, {`\b\d+\b`, "($0 - 1)"}, {` [<>]=? `, " == "}, {` (==|[<>]=?) `, " != "}, {"@next", ""},
+	}
+	for _, other := range regexp.MustCompile(variable).FindAllString(rule, -1) {
+		edits = append(edits, [2]string{variable, other})
+	}
+	known := append(allEdits(head, body), rule)
+	return slices.DeleteFunc(replaceEach(rule, edits), func(r string) bool { return slices.Contains(known, r) })
 }
 
 // clauseAt returns the lines of the clause that starts at a line.
@@ -274,20 +306,27 @@ func TestSummariesShowMutants(t *testing.T) {
 	for _, set := range mutantSets {
 		t.Run(set.name, func(t *testing.T) {
 			var score, baselineScore mutantScore
+			heldOut, random := strings.HasPrefix(set.name, "held-out"), rand.New(rand.NewPCG(sampleSeed, 0))
 			for _, protocol := range set.protocols {
 				files := protocolFiles(t, protocol)
 				original, err := molly.LoadFS(t.Context(), files, "main.ded")
 				if err != nil || counterexampleText(t, original) != "" {
 					t.Fatalf("%s is not certified: %v", protocol, err)
 				}
-				for _, m := range mutantsOf(original, files, set.edits) {
-					files := protocolFiles(t, protocol)
+				mutants, before, attempts := mutantsOf(original, files, set.edits), score.total, 0
+				if heldOut {
+					random.Shuffle(len(mutants), reflect.Swapper(mutants))
+				}
+				for _, m := range mutants {
+					if heldOut && (score.total-before == sampleSize || attempts == sampleAttempts) {
+						break
+					}
 					lines := strings.Split(string(files[m.file].Data), "\n")
 					clause := clauseAt(lines, m.line)
-					tuned := m.forgets && strings.HasPrefix(set.name, "held-out")
-					if seen[m] || tuned || set.multiline != (len(clause) > 1) {
+					if seen[m] || m.forgets && heldOut || set.multiline != (len(clause) > 1) {
 						continue
 					}
+					files := protocolFiles(t, protocol)
 					clear(clause)
 					clause[0] = m.text
 					files[m.file].Data = []byte(strings.Join(lines, "\n"))
@@ -295,6 +334,7 @@ func TestSummariesShowMutants(t *testing.T) {
 					if err != nil {
 						continue // many edits leave a variable unbound
 					}
+					attempts++
 					output := counterexampleText(t, p)
 					if seen[m] = output != ""; !seen[m] {
 						continue
