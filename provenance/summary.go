@@ -83,7 +83,8 @@ type Step struct {
 	// run and false in the run without the fault.
 	Effects []Claim
 
-	aside bool // it explains why a guard was absent
+	aside       bool // it explains why a guard was absent or a rule was idle
+	overwritten bool // it writes a value that is then lost
 }
 
 // Batch is two messages that were sent in order on a FIFO link and arrive in the same round,
@@ -120,6 +121,7 @@ func Summarize(ctx context.Context, run *eval.Run, violated ...Goal) (*Summary, 
 	s.explainMissing()
 	s.probeFacts(violated[0].Fact)
 	s.explainGuards()
+	s.explainStall()
 	if err := context.Cause(ctx); err != nil {
 		return nil, err
 	}

@@ -68,11 +68,15 @@ func (s *summarizer) expired(pattern datalog.Fact) *event {
 	for _, rule := range s.rulesOf(pattern.Relation) {
 		// An initial fact may be carried by any @next rule, for example through a view.
 		carries := persists(rule) || !derived && rule.Timing == datalog.Inductive
-		if !carries || s.holdsOver(rule) || e.Rule != NoRuleID {
+		if !carries || s.holdsOver(rule) || e.Rule != NoRuleID && (!persists(rule) || s.mentions(rule)) {
 			continue
 		}
-		if failed := s.failedAttempts(rule, e.Tuple); len(failed) > 0 {
+		if failed := s.failedAttempts(rule, e.Tuple); len(failed) > 0 && e.Rule == NoRuleID {
 			s.blame(e, failed[0], s.expired)
+		} else if len(failed) > 0 {
+			other := s.attemptEvent(failed[0])
+			s.describeFailures(other, failed[0])
+			e.causes = append(e.causes, s.record(other))
 		}
 	}
 	if derived && e.Rule == NoRuleID {

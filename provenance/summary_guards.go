@@ -31,7 +31,11 @@ func (s *summarizer) explainGuards() {
 	slices.SortStableFunc(guards, func(a, b lead) int { return b.pattern.Time - a.pattern.Time })
 	for _, g := range guards[:min(len(guards), maxGuards)] {
 		if _, held := s.lastHeld(g.pattern); !held {
-			g.event.causes = append(g.event.causes, s.unwritten(g.pattern, guardLevels))
+			why := s.unwritten(g.pattern, guardLevels)
+			g.event.causes = append(g.event.causes, why)
+			if why != nil && g.event.Conflicting { // this guard alone would have prevented the conflict
+				s.misses = append(s.misses, why.causes...)
+			}
 		}
 	}
 	for _, e := range s.events[known:] {
@@ -49,8 +53,7 @@ func (s *summarizer) unwritten(pattern datalog.Fact, levels int) *event {
 	for _, rule := range s.writers(pattern.Relation) {
 		goal := pattern
 		goal.Relation = rule.Head.Relation
-		mentioned := slices.ContainsFunc(s.events, func(e *event) bool { return s.out.Position(e.Step) == rule.Pos })
-		if mentioned {
+		if s.mentions(rule) {
 			continue
 		}
 		if e := s.similarWrite(rule, goal); e != nil {

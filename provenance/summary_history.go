@@ -37,12 +37,11 @@ type summarizer struct {
 // event is a step with the information needed to rank it.
 type event struct {
 	Step
-	causes      []*event // may contain nil
-	affected    bool     // it does not occur without one of the faults
-	initial     bool     // it follows from configuration alone
-	overwritten bool     // it writes a value that is then lost
-	reader      *event   // the effect on the shortest path to the violation
-	depth       int      // see measureDepths
+	causes   []*event // may contain nil
+	affected bool     // it does not occur without one of the faults
+	initial  bool     // it follows from configuration alone
+	reader   *event   // the effect on the shortest path to the violation
+	depth    int      // see measureDepths
 }
 
 func newSummarizer(ctx context.Context, run *eval.Run) *summarizer {

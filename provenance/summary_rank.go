@@ -25,6 +25,16 @@ const (
 	classDetail
 )
 
+// ruleUse is equal for steps that show the same behavior of a rule.
+type ruleUse struct {
+	rule        int
+	relation    datalog.RelID
+	kind        StepKind
+	overwritten bool
+}
+
+func (s Step) use() ruleUse { return ruleUse{s.Rule, s.Tuple.Relation, s.Kind, s.overwritten} }
+
 // rankSteps turns the events into the summary's steps.
 func (s *summarizer) rankSteps() {
 	s.measureDepths()
@@ -42,15 +52,9 @@ func (s *summarizer) rankSteps() {
 	slices.SortStableFunc(order, func(a, b *event) int {
 		return cmp.Or(cmp.Compare(a.depth, b.depth), trueFirst(a.affected, b.affected))
 	})
-	type use struct {
-		rule        int
-		relation    datalog.RelID
-		kind        StepKind
-		overwritten bool
-	}
-	class, used := map[*event]int{}, map[use]bool{}
+	class, used := map[*event]int{}, map[ruleUse]bool{}
 	for _, e := range order {
-		switch u := (use{e.Rule, e.Tuple.Relation, e.Kind, e.overwritten}); {
+		switch u := e.use(); {
 		case e.essential():
 			class[e], used[u] = classEssential, true
 		case e.initial && used[u]:
@@ -136,6 +140,10 @@ func (s *summarizer) measureDepths() {
 			case cause == nil:
 			case cause.overwritten, s.long && s.initialView(cause):
 				reach(cause, e.depth+1)
+			case s.repeatsFault(cause):
+				reach(cause, e.depth+3*hop)
+			case cause.initial && e.Kind == StepExpired:
+				reach(cause, e.depth+hop)
 			case cause.aside && !e.aside:
 				reach(cause, e.depth+hop)
 			case cause.initial, cause.Kind == StepExpired && !cause.State && e.Kind == StepDerived:
@@ -148,6 +156,12 @@ func (s *summarizer) measureDepths() {
 			}
 		}
 	}
+}
+
+// repeatsFault reports whether an event is a failure to derive a tuple that a fault prevents.
+func (s *summarizer) repeatsFault(e *event) bool {
+	return e.Kind == StepBlocked && !slices.Contains(e.Tuple.Args, datalog.Value{}) &&
+		s.preventedByFault(e.Tuple)
 }
 
 // initialView reports whether an event derives a view of a node's initial state.

@@ -61,12 +61,21 @@ func (s *Summary) Timeline(lines int) string {
 		return t.print()
 	}
 	t.compact, t.mainFile = true, t.commonestFile()
-	for _, step := range s.Steps {
+	ranked := slices.Clone(s.Steps)
+	slices.SortStableFunc(ranked, func(a, b Step) int { return a.Rank - b.Rank })
+	for _, step := range ranked {
 		t.hidden[step.Rank] = step.Rank > 0
 	}
-	for rank := 1; t.hidden[rank]; rank++ {
-		t.hidden[rank] = false
-		t.hidden[rank] = !fits()
+	// Another use of a rule whose best use does not fit comes before any repetition.
+	shown := map[ruleUse]bool{}
+	for _, repeat := range []bool{false, true} {
+		for _, step := range ranked {
+			if t.hidden[step.Rank] && (repeat || !shown[step.use()]) {
+				t.hidden[step.Rank] = false
+				t.hidden[step.Rank] = !fits()
+			}
+			shown[step.use()] = shown[step.use()] || !t.hidden[step.Rank]
+		}
 	}
 	return t.print()
 }
