@@ -63,6 +63,8 @@ func (s *summarizer) rankSteps() {
 			class[e] = classChange
 		case e.Kind == StepBlocked && len(s.find(e.Tuple)) > 0 && s.run.Scenario.Size() > 0:
 			class[e] = classChange
+		case e.Kind == StepBlocked && len(s.find(e.Tuple)) > 0 && len(s.program.Rule(e.Rule).Body) == 1:
+			class[e] = classDetail // one more source of a tuple that holds anyway
 		case !used[u]:
 			class[e], used[u] = classDistinct, true
 		case e.Kind == StepSent, e.Kind == StepInput, e.Kind == StepBlocked, e.State, e.affected:

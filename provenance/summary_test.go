@@ -191,3 +191,22 @@ never(N) :- admit(N);`, []string{"x"}, failure.Spec{EOT: 3},
 		wantText(t, text, want)
 	}
 }
+
+// Neither recovery rule is in the lineage of the faulty or the fault-free run.
+func TestSummaryShowsFailedRecovery(t *testing.T) {
+	for recovery, want := range map[string]string{
+		`vote("b", N)@async :- retry(N, K), K > 5;`: `cannot send vote("b", "a"): needs 1 > 5 [case.ded:1]`,
+		`vote(N, "b")@async :- retry(N, _);`:        `sends vote("a", "b") :- retry("a", 1) [case.ded:1]`,
+	} {
+		s := instance{recovery + `
+start("a")@1; start("b")@1; retry("a", 1)@2; check("b")@4;
+vote("b", N)@async :- start(N);
+vote(N, M)@next :- vote(N, M);
+votes(N, count<M>) :- vote(N, M);
+won(N) :- votes(N, K), K > 1;
+won(N)@next :- won(N);
+never(N) :- check(N), notin won(N);`, []string{"a", "b"}, failure.Spec{EOT: 4, EFF: 2},
+		}.violation(t, `never("b")@4`, failure.Omit("a", "b", 1)).Summary
+		wantText(t, s.Timeline(30), want)
+	}
+}
