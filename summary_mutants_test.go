@@ -38,7 +38,7 @@ var mutantSets = []struct {
 	{"tuning consensus logic", consensusProtocols, logicEdits, false, 90},
 	{"tuning polarity", plainProtocols, polarityEdits, false, 85},
 	{"tuning consensus arguments", consensusProtocols, argumentEdits, false, 80},
-	{"tuning multiline", allProtocols, allEdits, true, 50},
+	{"tuning multiline", tuningProtocols, allEdits, true, 50},
 	{"held-out one-line", allProtocols, substitutionEdits, false, 0},
 	{"held-out multiline", allProtocols, substitutionEdits, true, 0},
 }
@@ -50,7 +50,19 @@ const (
 	sampleAttempts = 16 // mutants verified per protocol
 )
 
-var allProtocols = slices.Concat(plainProtocols, consensusProtocols)
+var tuningProtocols = slices.Concat(plainProtocols, consensusProtocols)
+
+// allProtocols has every bundled protocol that is certified under some failure model.
+var allProtocols = slices.Concat(tuningProtocols, []string{
+	"agreement/paxos eot=7 eff=6 crashes=1 nodes=a,b,c",
+	"agreement/paxos-forgets eot=10 eff=9 crashes=1 restarts=0 nodes=a,b,c",
+	"agreement/raft-election eot=10 eff=9 crashes=1 nodes=a,b,c",
+	"agreement/raft-forgets eot=10 eff=9 crashes=1 restarts=0 nodes=a,b,c",
+	"commit/2pc eot=5 eff=0 crashes=0 nodes=C,a,b,d",
+	"delivery/simple eot=4 eff=0 crashes=3 nodes=a,b,c",
+	"replication/abd eot=12 eff=0 crashes=1 nodes=a,b,c,d,e",
+	"replication/kafka-0.8 eot=6 eff=3 crashes=1 nodes=a,b,c,z,u",
+})
 
 var consensusProtocols = []string{
 	"agreement/raft eot=8 eff=7 crashes=0 nodes=a,b,c",
