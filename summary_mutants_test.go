@@ -2,6 +2,7 @@ package molly_test
 
 import (
 	"cmp"
+	"errors"
 	"flag"
 	"fmt"
 	"io/fs"
@@ -36,11 +37,11 @@ var mutantSets = []struct {
 	{"tuning logic", plainProtocols, logicEdits, false, 90},
 	{"tuning arguments", plainProtocols, argumentEdits, false, 90},
 	{"tuning consensus logic", consensusProtocols, logicEdits, false, 90},
-	{"tuning polarity", plainProtocols, polarityEdits, false, 85},
-	{"tuning consensus arguments", consensusProtocols, argumentEdits, false, 80},
-	{"tuning multiline", tuningProtocols, allEdits, true, 50},
-	{"held-out one-line", allProtocols, substitutionEdits, false, 0},
-	{"held-out multiline", allProtocols, substitutionEdits, true, 0},
+	{"tuning polarity", plainProtocols, polarityEdits, false, 90},
+	{"tuning consensus arguments", consensusProtocols, argumentEdits, false, 85},
+	{"tuning multiline", tuningProtocols, allEdits, true, 90},
+	{"held-out one-line", allProtocols, substitutionEdits, false, 85},
+	{"held-out multiline", allProtocols, substitutionEdits, true, 75},
 }
 
 // A held-out set shuffles each protocol's mutants and takes the first with a counterexample.
@@ -280,6 +281,9 @@ func counterexampleText(t *testing.T, p *molly.Program) string {
 		return ""
 	}
 	v, err := q.Verify(t.Context(), molly.Search{})
+	if errors.As(err, new(*eval.LimitError)) {
+		return "" // an edit can make a recursion infinite
+	}
 	if err != nil {
 		t.Fatal(err)
 	}
