@@ -47,7 +47,7 @@ func TestNeovimServer(t *testing.T) {
 		t.Errorf("%+v\n%s", seen, complaint.Bytes())
 	}
 	for _, c := range []struct{ got, want string }{
-		{seen.Verify, "O(a,b,1)"},
+		{seen.Verify, "messages from a to b at time 1 are lost"},
 		{seen.Why, `answer("a", "b", "ping")@4`},
 		{seen.Here, `ask("a", "b", "ping")`},
 		{strings.Join(seen.Diagnostics, "\n"), "expected"},

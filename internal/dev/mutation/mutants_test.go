@@ -340,7 +340,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "with --all, images are left out", file: "verify/symbolic.go",
-		old: "\tq := s.ask(s.question.any)\n", new: "\tq := s.ask(s.question.any)\n\tq.FirstOfExchangeable(s.representatives().group.Interchangeable())\n",
+		old: "\tq := s.ask(s.question.any).Observe(s.violating)\n", new: "\tq := s.ask(s.question.any).Observe(s.violating)\n\tq.FirstOfExchangeable(s.representatives().group.Interchangeable())\n",
 		packages: "./verify",
 	},
 	{
