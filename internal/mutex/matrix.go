@@ -67,13 +67,11 @@ func (m *matrix) restrict(keep []int32) {
 	words := (len(keep) + 63) / 64
 	kept, columns := make([]uint64, len(keep)*words), make([]uint64, 64*m.words)
 	for w := range words {
-		clear(columns)
-		for k, i := range keep[64*w : min(64*w+64, len(keep))] {
-			for b, word := range m.row(i) {
-				columns[64*b+k] = word
-			}
+		rows := make([]bitset, 0, 64)
+		for _, i := range keep[64*w : min(64*w+64, len(keep))] {
+			rows = append(rows, m.row(i))
 		}
-		transposeBlocks(columns)
+		transpose(columns, rows, 0)
 		for k, i := range keep {
 			kept[k*words+w] = columns[i]
 		}
@@ -85,46 +83,65 @@ func (m *matrix) restrict(keep []int32) {
 	}
 }
 
-// transposeBlocks transposes each run of 64 words as a square of bits.
-func transposeBlocks(words []uint64) {
-	for ; len(words) > 0; words = words[64:] {
-		block := (*[64]uint64)(words)
-		if *block == [64]uint64{} {
-			continue
+// transpose sets bit first+k of columns[j] to bit j of rows[k], and clears the other bits.
+func transpose(columns []uint64, rows []bitset, first int) {
+	const sparse = 128 // bits of a block that are cheaper to move one by one
+	clear(columns)
+	for b := range len(columns) / 64 {
+		block, count := (*[64]uint64)(columns[64*b:]), 0
+		for _, row := range rows {
+			count += bits.OnesCount64(row[b])
 		}
-		for i := range 8 {
-			a, b, c, d := block[i], block[i+8], block[i+16], block[i+24]
-			e, f, g, h := block[i+32], block[i+40], block[i+48], block[i+56]
-			const m32, m16, m8 = 0x00000000ffffffff, 0x0000ffff0000ffff, 0x00ff00ff00ff00ff
-			a, e = swap(a, e, 32, m32)
-			b, f = swap(b, f, 32, m32)
-			c, g = swap(c, g, 32, m32)
-			d, h = swap(d, h, 32, m32)
-			a, c = swap(a, c, 16, m16)
-			b, d = swap(b, d, 16, m16)
-			e, g = swap(e, g, 16, m16)
-			f, h = swap(f, h, 16, m16)
-			block[i], block[i+8] = swap(a, b, 8, m8)
-			block[i+16], block[i+24] = swap(c, d, 8, m8)
-			block[i+32], block[i+40] = swap(e, f, 8, m8)
-			block[i+48], block[i+56] = swap(g, h, 8, m8)
+		switch {
+		case count > sparse:
+			for k, row := range rows {
+				block[first+k] = row[b]
+			}
+			transposeBlock(block)
+		case count > 0:
+			for k, row := range rows {
+				for word := row[b]; word != 0; word &= word - 1 {
+					block[bits.TrailingZeros64(word)&63] |= 1 << uint(first+k)
+				}
+			}
 		}
-		for i := range 8 {
-			r := (*[8]uint64)(block[8*i:])
-			const m4, m2, m1 = 0x0f0f0f0f0f0f0f0f, 0x3333333333333333, 0x5555555555555555
-			a, e := swap(r[0], r[4], 4, m4)
-			b, f := swap(r[1], r[5], 4, m4)
-			c, g := swap(r[2], r[6], 4, m4)
-			d, h := swap(r[3], r[7], 4, m4)
-			a, c = swap(a, c, 2, m2)
-			b, d = swap(b, d, 2, m2)
-			e, g = swap(e, g, 2, m2)
-			f, h = swap(f, h, 2, m2)
-			r[0], r[1] = swap(a, b, 1, m1)
-			r[2], r[3] = swap(c, d, 1, m1)
-			r[4], r[5] = swap(e, f, 1, m1)
-			r[6], r[7] = swap(g, h, 1, m1)
-		}
+	}
+}
+
+// transposeBlock transposes a square of bits.
+func transposeBlock(block *[64]uint64) {
+	for i := range 8 {
+		a, b, c, d := block[i], block[i+8], block[i+16], block[i+24]
+		e, f, g, h := block[i+32], block[i+40], block[i+48], block[i+56]
+		const m32, m16, m8 = 0x00000000ffffffff, 0x0000ffff0000ffff, 0x00ff00ff00ff00ff
+		a, e = swap(a, e, 32, m32)
+		b, f = swap(b, f, 32, m32)
+		c, g = swap(c, g, 32, m32)
+		d, h = swap(d, h, 32, m32)
+		a, c = swap(a, c, 16, m16)
+		b, d = swap(b, d, 16, m16)
+		e, g = swap(e, g, 16, m16)
+		f, h = swap(f, h, 16, m16)
+		block[i], block[i+8] = swap(a, b, 8, m8)
+		block[i+16], block[i+24] = swap(c, d, 8, m8)
+		block[i+32], block[i+40] = swap(e, f, 8, m8)
+		block[i+48], block[i+56] = swap(g, h, 8, m8)
+	}
+	for i := range 8 {
+		r := (*[8]uint64)(block[8*i:])
+		const m4, m2, m1 = 0x0f0f0f0f0f0f0f0f, 0x3333333333333333, 0x5555555555555555
+		a, e := swap(r[0], r[4], 4, m4)
+		b, f := swap(r[1], r[5], 4, m4)
+		c, g := swap(r[2], r[6], 4, m4)
+		d, h := swap(r[3], r[7], 4, m4)
+		a, c = swap(a, c, 2, m2)
+		b, d = swap(b, d, 2, m2)
+		e, g = swap(e, g, 2, m2)
+		f, h = swap(f, h, 2, m2)
+		r[0], r[1] = swap(a, b, 1, m1)
+		r[2], r[3] = swap(c, d, 1, m1)
+		r[4], r[5] = swap(e, f, 1, m1)
+		r[6], r[7] = swap(g, h, 1, m1)
 	}
 }
 

@@ -22,7 +22,7 @@ func (r *Reducer) EndRound(ctx context.Context, round Round) error {
 	}
 	for n := r.sourceLen; n < round.Nodes; n++ {
 		if r.Oldest(r.Images[n]).Node() == 0 {
-			r.constants++
+			r.constants, r.paidAt = r.constants+1, r.work
 		}
 	}
 	r.sourceLen = round.Nodes
@@ -55,10 +55,11 @@ func (r *Reducer) thorough() bool {
 	return len(r.nodes) < smallWindow || 8*r.constants > r.sourceLen && r.retained < maxSlots/2
 }
 
-// Pays reports whether the constants found so far justify the work.
+// Pays reports whether the constants found so far justify the work, and the latest one is not
+// long ago.
 func (r *Reducer) Pays() bool {
 	const advance, perConstant = 10_000, 1000 // blocks of the matrix
-	return r.work <= advance+perConstant*r.constants
+	return r.work <= advance+perConstant*r.constants && r.work <= r.paidAt+max(r.paidAt, advance/2)
 }
 
 // maxLemmas bounds the lemmas of one literal. A literal with more, such as one value of a wide

@@ -75,13 +75,11 @@ func (w *window) probe(from, to int, transitive bool) (again bool) {
 	w.work += m.words
 	w.falsified = slices.Grow(w.falsified[:0], 64*m.words)[:64*m.words]
 	falsified := w.falsified // by literal: the assumptions under which it is false
-	clear(falsified)
+	var rows [64]bitset
 	for i := from; i < to; i++ {
-		for b, word := range m.row(int32(i)) {
-			falsified[64*b+i&63] = word
-		}
+		rows[i-from] = m.row(int32(i))
 	}
-	transposeBlocks(falsified)
+	transpose(falsified, rows[:to-from], from&63)
 	for i := range w.impossible.each {
 		falsified[i] = 1<<(to-from) - 1
 		falsified[i] <<= from & 63
