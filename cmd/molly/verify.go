@@ -61,6 +61,7 @@ func (t *tool) verifyCommand() *cobra.Command {
 }
 
 func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
+	defer relaxCollector()()
 	ctx := c.Context()
 	e, err := f.begin(t, c, files)
 	if err != nil {

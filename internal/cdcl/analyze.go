@@ -31,7 +31,6 @@ func (s *Solver) unmark() {
 // clause's glue.
 func (s *Solver) learn(conflict clause) uint32 {
 	learned := s.resolve(conflict)
-	s.order.bump(s.marked)
 	s.glue(learned) // stamps the levels for redundant
 	kept := learned[:1]
 	for _, l := range learned[1:] {
@@ -39,6 +38,7 @@ func (s *Solver) learn(conflict clause) uint32 {
 			kept = append(kept, l)
 		}
 	}
+	s.order.bump(s.marked)
 	s.unmark()
 	glue, level := max(1, s.glue(kept)-1), int32(0)
 	for i := 1; i < len(kept); i++ {

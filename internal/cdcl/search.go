@@ -23,7 +23,7 @@ type schedule struct {
 const (
 	firstReduce     = 2000
 	reduceStep      = 100 // added after each reduction
-	restartInterval = 20  // at least
+	restartInterval = 5   // at least
 )
 
 func (s *schedule) conflict(glue uint32) {

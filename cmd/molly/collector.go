@@ -1,0 +1,20 @@
+package main
+
+import (
+	"os"
+	"runtime/debug"
+	"sync"
+	"time"
+)
+
+// relaxCollector collects garbage less often for a moment, and returns a function that ends this.
+// Most searches finish in that time, and would spend a quarter of it collecting a tiny heap.
+func relaxCollector() (restore func()) {
+	if os.Getenv("GOGC") != "" {
+		return func() {}
+	}
+	usual := debug.SetGCPercent(400)
+	restore = sync.OnceFunc(func() { debug.SetGCPercent(usual) })
+	time.AfterFunc(300*time.Millisecond, restore)
+	return restore
+}
