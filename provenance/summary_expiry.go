@@ -98,7 +98,8 @@ func (s *summarizer) notRederived(e *event, d derivation) {
 		e.Rule = d.rule.ID
 	}
 	for _, in := range s.deciding(d) {
-		for _, o := range s.obstacles(s.run, in, in.Time+1) {
+		if obstacles := s.obstacles(s.run, in, in.Time+1); len(obstacles) > 0 {
+			o := obstacles[0]
 			if d.rule.Timing == datalog.Inductive && o.Relation == e.Tuple.Relation && !o.Holds {
 				return // a counter moved on; its earlier values are no explanation
 			}

@@ -85,7 +85,8 @@ func refute(candidates [][]Literal, s *solver, sim *Simulator, random *rand.PCG)
 	inputs := make([]uint64, len(s.Inputs))
 	for step, dropped := 0, true; dropped; step++ {
 		for i, in := range s.Inputs {
-			inputs[i] = random.Uint64() & random.Uint64() &^ 1 // lane 0 follows the model
+			half := random.Uint64()
+			inputs[i] = half & random.Uint64() &^ 1 // lane 0 follows the model
 			if step == 0 && s.holds(in.Lit) {
 				inputs[i] = ^inputs[i]
 			}
