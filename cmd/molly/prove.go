@@ -13,6 +13,7 @@ import (
 	"molly/export/text"
 	"molly/export/wire"
 	"molly/internal/atomicfile"
+	"molly/internal/cli"
 	"molly/internal/flagvalue"
 	"molly/internal/numeral"
 	"molly/internal/process"
@@ -100,6 +101,10 @@ func (t *tool) prove(c *cobra.Command, f *proveFlags, files []string) error {
 	}
 	if f.certificate.file != "" && len(f.sources.invariants) > 0 {
 		return usageError("--certificate cannot be combined with --invariant: a certificate covers all invariants")
+	}
+	if p := e.Datalog(); p.JudgesPersistence() && len(p.Persistent) == 0 && len(p.Claims()) == 0 {
+		e.Show(e.warnings)
+		return cli.Exit(exitInconclusive, "nothing to prove: the program has no invariant")
 	}
 	end := f.unbounded.showProgress(t)
 	result, err := prove.Prove(ctx, e.Datalog(), f.unbounded.Options)
