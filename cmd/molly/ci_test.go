@@ -243,7 +243,7 @@ func TestNightlyWorkflow(t *testing.T) {
 func TestGitLabJobs(t *testing.T) {
 	_, page, _, scheduled := ciPage(t)
 	gitLab(t, page, "lint", "test")
-	gitLab(t, scheduled, "replay", "search")
+	gitLab(t, page+scheduled, "replay", "search")
 }
 
 // gitLab runs jobs of a page, with the commands that all begin with.

@@ -70,7 +70,7 @@ func TestSessions(t *testing.T) {
 			got := console.ReplaceAllStringFunc(page, func(block string) string {
 				shown := console.FindStringSubmatch(block)[1]
 				printed := screened(t, shown)
-				if speed.ReplaceAllString(settle(printed), "-") == speed.ReplaceAllString(settle(shown), "-") {
+				if showsOutput(shown, printed) {
 					return block // with the times that it shows
 				}
 				t.Logf("shown:\n%s\nprinted:\n%s", shown, printed)
@@ -86,6 +86,29 @@ func TestSessions(t *testing.T) {
 				t.Errorf("%s does not show what molly prints; go test ./cmd/molly -update rewrites it", name)
 			}
 		})
+	}
+}
+
+// showsOutput reports whether a console block matches the real output, apart from timings.
+// A line "…" stands for one or more lines.
+func showsOutput(shown, printed string) bool {
+	untimed := func(s string) string { return speed.ReplaceAllString(settle(s), "-") }
+	pattern := strings.ReplaceAll(regexp.QuoteMeta(untimed(shown)), "\n…\n", `\n(?:.*\n)+`)
+	return regexp.MustCompile("^" + pattern + "$").MatchString(untimed(printed))
+}
+
+func TestShowsOutput(t *testing.T) {
+	const printed = "$ molly\na\nb\nc 0.123 s\n"
+	for shown, want := range map[string]bool{
+		"$ molly\n…\nc 0.456 s\n": true,
+		"$ molly\na\n…\n":         true,
+		"$ molly\na\n":            false,
+		"$ molly\nb\n…\n":         false,
+		"$ molly\n…\na\n…\n":      false,
+	} {
+		if got := showsOutput(shown, printed); got != want {
+			t.Errorf("showsOutput(%q) = %v, want %v", shown, got, want)
+		}
 	}
 }
 

@@ -41,7 +41,7 @@ func (t *tool) sweepCommand() *cobra.Command {
 	f := sweepFlags{crashes: flagvalue.Interval{From: 0, To: 1}}
 	c := &cobra.Command{
 		Use:   "sweep FILE…",
-		Short: "Find the smallest failure model that breaks a spec",
+		Short: "Verify a spec under increasing bounds",
 		Args:  needsFiles,
 		RunE:  func(c *cobra.Command, files []string) error { return t.sweep(c, &f, files) },
 	}

@@ -50,7 +50,7 @@ func TestTutorialFuzz(t *testing.T) {
 		case "console":
 			sessions++
 			printed := screened(t, m[2])
-			if speed.ReplaceAllString(printed, "-") != speed.ReplaceAllString(m[2], "-") {
+			if !showsOutput(m[2], printed) {
 				t.Logf("shown:\n%s\nprinted:\n%s", m[2], printed)
 				return "```console\n" + printed + "```"
 			}

@@ -11,7 +11,7 @@ import (
 	"molly/dedalus/lint"
 )
 
-// sections are those of docs/lint.md: by code, the texts between its programs' fences.
+// sections are those of docs/lint.md: by code, the programs before and after its diff.
 func sections(t *testing.T) map[string][]string {
 	t.Helper()
 	page, err := os.ReadFile("../../docs/lint.md")
@@ -26,17 +26,23 @@ func sections(t *testing.T) map[string][]string {
 			t.Errorf("docs/lint.md has two sections on %s", code)
 		}
 		found[code] = []string{}
-		for _, block := range strings.Split(text, "\n```dedalus")[1:] {
-			mark, program, _ := strings.Cut(block, "\n")
-			program, _, closed := strings.Cut(program, "\n```")
-			bad := len(found[code]) == 0
-			if !closed || bad != (mark == " wrong") {
-				t.Errorf("%s: the first program is the wrong one, then come others", code)
-			}
-			found[code] = append(found[code], program+"\n")
+		if _, block, ok := strings.Cut(text, "\n```diff\n"); ok {
+			diff, _, _ := strings.Cut(block, "```")
+			found[code] = []string{without(diff, '+'), without(diff, '-')}
 		}
 	}
 	return found
+}
+
+// without returns one side of a diff by dropping the lines that have the given marker.
+func without(diff string, marker byte) string {
+	var side strings.Builder
+	for line := range strings.Lines(diff) {
+		if line[0] != marker {
+			side.WriteString(line[1:])
+		}
+	}
+	return side.String()
 }
 
 // codesOf are the codes of what lint finds in a program, each once, sorted.
@@ -73,16 +79,19 @@ func TestPage(t *testing.T) {
 		if slices.Contains(outside, c.Name) {
 			continue
 		}
-		if len(programs) < 2 && c.Name != "include" || len(programs) == 0 {
+		if len(programs) != 2 {
 			t.Errorf("%s has %d programs", c.Name, len(programs))
 			continue
 		}
-		if got, found := codesOf(t, programs[0]); !slices.Equal(got, []string{c.Name}) {
+		got, found := codesOf(t, programs[0])
+		if !slices.Equal(got, []string{c.Name}) {
 			t.Errorf("the wrong program of %s has %v\n%v", c.Name, got, found)
 		}
-		for _, good := range programs[1:] {
-			if got, found := codesOf(t, good); len(got) > 0 {
-				t.Errorf("the right program of %s has %v\n%v", c.Name, got, found)
+		fragment := len(found.Errors()) > 0 // the example of an error needs no invariant
+		got, found = codesOf(t, programs[1])
+		for _, code := range got {
+			if !fragment || code != "unjudged" && code != "unread" {
+				t.Errorf("the right program of %s has %s\n%v", c.Name, code, found)
 			}
 		}
 	}

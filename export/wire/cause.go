@@ -6,7 +6,7 @@ import (
 	"molly/provenance"
 )
 
-// Cause summarizes how a run comes to its first violation. Tuples are Dedalus text, in which _
+// Cause summarizes the steps that lead to the first violation. Tuples are Dedalus text, in which _
 // matches any value.
 type Cause struct {
 	Conflict  []CauseTuple    `json:"conflict"`            // the tuples that together violate the invariant
@@ -41,7 +41,7 @@ type CauseStep struct {
 	Conflicting bool            `json:"conflicting,omitempty"` // whether the tuple is part of the conflict
 	Rank        int             `json:"rank"`                  // order of importance; 0 is essential
 	Faults      *failure.Faults `json:"faults,omitempty"`      // the faults that act here
-	Erased      []string        `json:"erased,omitempty"`      // unstable tuples that an outage erases
+	Erased      []string        `json:"erased,omitempty"`      // volatile tuples that an outage erases
 	// the causal chain from the first fault to the violation; each differs in the run without it
 	Effects []CauseTuple `json:"effects,omitempty"`
 }

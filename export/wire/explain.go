@@ -25,7 +25,7 @@ func NewExplain(spec failure.Spec, nodes []string, s failure.Scenario, g *proven
 	}
 }
 
-// Graph is a graph of facts and of the rules that derive them, or do not.
+// Graph is a graph of tuples and their successful and failed derivations.
 type Graph struct {
 	// the requested nodes; by default, the pre and post tuples of each violation
 	Roots []provenance.NodeID `json:"roots"`

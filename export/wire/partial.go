@@ -2,7 +2,7 @@ package wire
 
 import "molly/verify"
 
-// Partial describes how far a symbolic search came before a limit ended it.
+// Partial describes the progress of a symbolic search that exceeded a resource limit.
 type Partial struct {
 	Evaluated int `json:"evaluated"` // the last round that was evaluated for all scenarios
 	// no admissible execution violates a never rule up to this time; 0 without such rules

@@ -8,7 +8,7 @@ type Protocols struct {
 	Protocols []Protocol `json:"protocols"` // the selected protocols
 }
 
-// Protocol is a protocol that ships with molly.
+// Protocol is a bundled protocol.
 type Protocol struct {
 	Name     string        `json:"name"`     // its name, such as delivery/ack
 	Title    string        `json:"title"`    // one-line description

@@ -53,7 +53,7 @@ type Verify struct {
 	// if the search stopped at the earliest violation of never, its time; the counterexample is
 	// minimal among those that violate never by then
 	MinimalUntil int      `json:"minimal_until,omitempty"`
-	Partial      *Partial `json:"partial,omitempty"`     // how far the search came, if a limit ended it
+	Partial      *Partial `json:"partial,omitempty"`     // search progress, if a limit was exceeded
 	Certificate  *Written `json:"certificate,omitempty"` // with --certificate
 	// the verdict on each invariant and reachability claim
 	Properties []PropertyVerdict `json:"properties,omitempty"`

@@ -18,7 +18,7 @@ const longest = 15
 // them, for two programs that hold. A program that takes longer than Options.For ends
 // there. On an error it returns what was measured before.
 func Figure11(ctx context.Context, o Options) (*Figure, error) {
-	f := &Figure{Name: "figure11", Title: "Figure 11: executions and combinations as EFF grows"}
+	f := &Figure{Name: "figure11", Title: "Figure 11: executions and combinations as EFF grows", LinkTable: true}
 	f.Table.Head = []string{"EFF", "program", "specification", "combinations", "ldfi: executions", "ldfi: s"}
 	chart := plot.Lines{Title: "LDFI executions and fault combinations", X: plot.Axis{Label: "EFF"}, Y: plot.Axis{Label: "executions or combinations", Log: true}}
 	defer func() { f.Plots = []Plot{{"figure11", chart.Draw(scene.Style{})}} }()

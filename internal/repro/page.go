@@ -27,7 +27,11 @@ func Page(name, about, folder string, figures []*Figure) (string, error) {
 			return "", err
 		}
 		fmt.Fprintf(&b, "\n## %s\n\n%s\n", f.Title, text)
-		b.WriteString(f.Table.Markdown())
+		if f.LinkTable {
+			fmt.Fprintf(&b, "See the [full table](%s/%s.md).\n", folder, f.Name)
+		} else {
+			b.WriteString(f.Table.Markdown())
+		}
 		if len(f.Notes) > 0 {
 			b.WriteString("\n")
 		}

@@ -18,6 +18,8 @@ type Figure struct {
 	Table Table
 	Notes []string // on rows of the table
 	Plots []Plot
+	// LinkTable makes the page link to the table, because the plots or notes summarize it.
+	LinkTable bool
 	// Searched are the programs with the specifications at which they were searched.
 	Searched []Searched
 }

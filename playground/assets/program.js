@@ -80,7 +80,7 @@ class Program {
     const files = this.files;
     byId("files").replaceChildren(...names.map((name) => {
       const b = button(base(name), () => this.show(name));
-      b.title = name + (this.shipped.has(name) && !(name in files) ? " (built-in)" : "");
+      b.title = name + (this.shipped.has(name) && !(name in files) ? " (bundled)" : "");
       b.setAttribute("role", "tab");
       b.setAttribute("aria-selected", String(name === this.shown));
       b.classList.toggle("edited", name in files && this.shipped.has(name));

@@ -12,7 +12,7 @@ import (
 
 // pace is Figure 2: how the length goes down with the executions, of the first seed of each bug; and how soon the most of it is done.
 func (o Options) pace(all []*measured) *repro.Figure {
-	f := &repro.Figure{Name: "demi-pace", Title: "Figure 2: minimization progress"}
+	f := &repro.Figure{Name: "demi-pace", Title: "Figure 2: minimization progress", LinkTable: true}
 	f.Table.Head = []string{"bug", "executions to halve the trace", "to a tenth", "to twice the final size", "to the final size"}
 	for _, m := range all {
 		row := []string{m.String()}

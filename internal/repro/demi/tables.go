@@ -84,7 +84,7 @@ func sizes(all []*measured) *repro.Figure {
 
 // effortOf is Table 2.
 func effortOf(all []*measured) *repro.Figure {
-	f := &repro.Figure{Name: "demi-effort", Title: "Table 2: minimization cost"}
+	f := &repro.Figure{Name: "demi-effort", Title: "Table 2: minimization cost", LinkTable: true}
 	f.Table.Head = []string{"bug", "", "STSSched: executions", "s", "TFB: executions", "s", "no search: executions", "s", "all: executions", "s"}
 	few, total, longest := 0, 0, time.Duration(0)
 	for _, m := range all {
