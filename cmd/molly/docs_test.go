@@ -143,7 +143,7 @@ func TestCertificatePage(t *testing.T) {
 func TestTrustedLines(t *testing.T) {
 	page := readPage(t, "docs/certificates.md")
 	trusted := regexp.MustCompile(`\*\*([\d,]+) lines\*\* \(package verify/certify\)`)
-	relied := regexp.MustCompile("([\\d,]+) of the [^,(]*\\(`([\\w/]+)`\\)")
+	relied := regexp.MustCompile("([\\d,]+)(?: lines)? of the [^,(]*\\(`([\\w/]+)`\\)")
 	lines := func(room string) int {
 		files, err := filepath.Glob(filepath.Join("../..", room, "*.go"))
 		if err != nil {
