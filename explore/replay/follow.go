@@ -12,7 +12,7 @@ import (
 )
 
 // follow does the trace of a result again on its system. The error is the context's.
-func (r *Result) follow(ctx context.Context, s *node.System) error {
+func (r *Result) follow(ctx context.Context, s *node.System, names *renames) error {
 	t := r.Trace
 	if !slices.Equal(s.Nodes, t.Nodes) || s.Order.String() != t.Order {
 		r.Difference = &trace.Difference{
@@ -34,12 +34,17 @@ func (r *Result) follow(ctx context.Context, s *node.System) error {
 		if err := context.Cause(ctx); err != nil {
 			return err
 		}
+		before := len(w.Events())
 		if r.Difference == nil {
 			r.exactly(w, &steps[i], i)
-		} else if m.Do(w, &steps[i]) {
+		} else if m.Do(w, &steps[i]) || names.do(&m, w, steps[i]) {
 			r.level(&steps[i], w.Events()[len(w.Events())-1])
 		} else {
 			r.Skipped++
+		}
+		for _, e := range w.Events()[before:] {
+			names.learn(t.Records[i].Sent, e.Sent)
+			names.learn(t.Records[i].Set, e.Set)
 		}
 		if err := w.Err(); err != nil {
 			return err

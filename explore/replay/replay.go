@@ -65,6 +65,8 @@ type Result struct {
 	Elapsed    time.Duration
 	Gap        string // of Undecided: why the property was not evaluated
 	Summary    string // of a trace of molly live, which has reproduction rates instead of a Trace
+
+	renamed string // see renames.used
 }
 
 // Followed counts the steps that were done, exactly or not.

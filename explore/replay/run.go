@@ -84,8 +84,7 @@ func one(ctx context.Context, f File, all *targets, limit time.Duration) *Result
 	}
 	defer cancel()
 	followed, err := node.Watch(limited, s, func(ctx context.Context, s *node.System) (*Result, error) {
-		r := &Result{File: f}
-		return r, r.follow(ctx, s)
+		return replayFile(ctx, s, f)
 	})
 	r = cmp.Or(followed, r)
 	r.Elapsed = time.Since(start)

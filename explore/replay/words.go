@@ -3,10 +3,13 @@ package replay
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"molly/explore/schedule"
 	"molly/internal/numeral"
+	"molly/node"
+	"molly/node/trace"
 )
 
 // Problem says in a line why a trace is not as expected, or why nothing is known of it; it is "" where all is well.
@@ -120,5 +123,19 @@ func (r *Result) followed() string {
 	if len(how) > 0 {
 		text += " (" + strings.Join(how, ", ") + ")"
 	}
+	if r.Weak() {
+		text += "; warning: no recorded message was delivered, so fuzz again"
+	}
+	if r.renamed != "" {
+		text += "; " + r.renamed
+	}
 	return text
+}
+
+// Weak reports whether a trace passed although none of its deliveries ran. That is not a failure,
+// because a fix can consist of not sending a message.
+func (r *Result) Weak() bool {
+	delivery := func(x trace.Record) bool { return x.Do == node.Deliver }
+	return r.Status == OK && r.Violation == nil && r.Now != nil &&
+		slices.ContainsFunc(r.Trace.Records, delivery) && !slices.ContainsFunc(r.Now.Records, delivery)
 }

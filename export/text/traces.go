@@ -39,7 +39,7 @@ func Traces(w io.Writer, style Style, files []replay.File) *replay.Table {
 func Traced(w io.Writer, style Style, r *replay.Result, verbose bool) error {
 	p := &printer{Style: style, w: w}
 	switch {
-	case r.Status == replay.OK && !verbose:
+	case r.Status == replay.OK && !verbose && !r.Weak():
 	case r.Status == replay.OK:
 		p.printf("%s %s: %v (%.3f s)\n", p.Paint(Good, "--- PASS:"), r.Name, r, r.Elapsed.Seconds())
 	default:
