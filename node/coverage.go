@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"molly/history"
 	"molly/internal/nearest"
@@ -54,6 +55,23 @@ func (c *Coverage) Require(key string, met bool, problem func() string) {
 	}
 }
 
+// advisory begins the keys of the requirements that Expect adds.
+const advisory = "advisory "
+
+// Expect is like Require, but the problem is a warning instead of a gap.
+func (c *Coverage) Expect(key string, met bool, problem func() string) {
+	c.Require(advisory+key, met, problem)
+}
+
+// AllWarnings returns Warnings and the unmet expectations. Gaps supersede the latter.
+func (c *Coverage) AllWarnings() []string {
+	list := slices.Sorted(maps.Keys(c.Warnings))
+	if len(c.Gaps()) > 0 {
+		return list
+	}
+	return append(list, c.unmet(true)...)
+}
+
 // RequireTimer requires that some node has set a timer of a type. Call it after all executions.
 func (c *Coverage) RequireTimer(name string) {
 	_, set := c.Timers[name]
@@ -73,8 +91,17 @@ func (c *Coverage) Gaps() []string {
 	if c == nil {
 		return nil
 	}
-	gaps := slices.Compact(slices.Sorted(maps.Values(c.requirements)))
-	return slices.DeleteFunc(gaps, func(problem string) bool { return problem == "" })
+	return c.unmet(false)
+}
+
+func (c *Coverage) unmet(expectations bool) (problems []string) {
+	for key, problem := range c.requirements {
+		if problem != "" && strings.HasPrefix(key, advisory) == expectations {
+			problems = append(problems, problem)
+		}
+	}
+	slices.Sort(problems)
+	return slices.Compact(problems)
 }
 
 // Add adds the events of a world from an index on, and what its checkers have evaluated.

@@ -32,7 +32,7 @@ func (f *Found) Text(w io.Writer) error {
 	if f.Broken > 0 {
 		fmt.Fprintf(&b, "  in %s a node stopped responding, first in run %d: %s\n", count(f.Broken, "run"), f.FirstBroken, f.WhyBroken)
 	}
-	if len(f.Violations) == 0 {
+	if len(f.Violations) == 0 && f.Runs > 0 {
 		b.WriteString(nodetext.Coverage(f.Coverage))
 	}
 	switch f.Ended {

@@ -15,8 +15,9 @@ type termUse struct {
 	held      bool
 	paths     [2]pathUse
 	wellTyped bool
-	mismatch  [2]string      // the operand types of an undefined comparison
-	arities   map[string]int // the relations of a Dedalus program
+	mismatch  [2]string         // the operand types of an undefined comparison
+	arities   map[string]int    // the relations of a Dedalus program
+	closest   map[string]string // by string literal: an equal or similar value
 }
 
 // pathUse records whether a path resolved, or else how far it got.
@@ -56,6 +57,9 @@ func (u *termUse) fits(cells []any, args []*argNode) bool {
 	var row termUse
 	fits := true
 	for i, a := range args {
+		if !a.Any {
+			u.noteString(cells[i], a.Value.value())
+		}
 		fits = (a.Any || row.compare(cells[i], "==", a.Value.value())) && fits
 	}
 	if row.mismatch[0] != "" {
@@ -85,7 +89,9 @@ func (c *Cache) Cover(coverage *node.Coverage) {
 		}
 		for side, path := range term.paths() {
 			use.paths[side].cover(coverage, path)
+			c.coverAll(coverage, path)
 		}
+		use.coverStrings(coverage, term)
 	}
 }
 

@@ -17,13 +17,14 @@ type Cache struct {
 	p      *Predicate
 	states []any // decoded JSON
 	known  []bool
-	terms  []termUse // by term index
+	terms  []termUse         // by term index
+	fields []map[string]bool // by node; see noteFields
 }
 
 // NewCache returns an empty cache.
 func (p *Predicate) NewCache() *Cache {
 	n := len(p.nodes)
-	return &Cache{p, make([]any, n), make([]bool, n), make([]termUse, len(p.terms))}
+	return &Cache{p, make([]any, n), make([]bool, n), make([]termUse, len(p.terms)), make([]map[string]bool, n)}
 }
 
 // Eval reports whether the predicate holds now. Only the node moved has taken steps since the last
@@ -95,6 +96,9 @@ func (c *Cache) compare(w *node.World, n *compareNode, use *termUse) bool {
 		case n.Op == "":
 			return found && use.compare(left, "==", true)
 		case n.Want != nil:
+			if found && (n.Op == "==" || n.Op == "!=") {
+				use.noteString(left, n.Want.value())
+			}
 			return found && use.compare(left, n.Op, n.Want.value())
 		}
 		// any.x == any.x would always hold if a node were compared with itself.
@@ -141,6 +145,9 @@ func (c *Cache) resolve(
 	if path.suffix == ".status" && literal.isStatus() {
 		use.resolved, use.ambiguous = true, use.ambiguous || found
 		return w.Status(i).String(), true
+	}
+	if path.Node == "all" {
+		c.noteFields(w, i)
 	}
 	if found {
 		use.resolved = true

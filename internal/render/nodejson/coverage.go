@@ -1,11 +1,6 @@
 package nodejson
 
-import (
-	"maps"
-	"slices"
-
-	"molly/node"
-)
+import "molly/node"
 
 // NodeCoverage is what the executions of a search exercised.
 type NodeCoverage struct {
@@ -21,6 +16,5 @@ func newCoverage(c *node.Coverage) *NodeCoverage {
 	if c == nil {
 		return nil
 	}
-	warnings := slices.Sorted(maps.Keys(c.Warnings))
-	return &NodeCoverage{c.Messages, c.Timers, c.Operations, c.Conditions, c.Checked, warnings}
+	return &NodeCoverage{c.Messages, c.Timers, c.Operations, c.Conditions, c.Checked, c.AllWarnings()}
 }

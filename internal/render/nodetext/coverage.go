@@ -37,7 +37,7 @@ func Coverage(c *node.Coverage) string {
 	if !c.Checked {
 		b.WriteString("  warning: no property is given, so only node failures are detected\n")
 	}
-	for _, warning := range slices.Sorted(maps.Keys(c.Warnings)) {
+	for _, warning := range c.AllWarnings() {
 		fmt.Fprintf(&b, "  warning: %s\n", warning)
 	}
 	return b.String()
