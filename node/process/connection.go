@@ -13,11 +13,12 @@ import (
 
 // connection asks one process. It has at most one request on its way.
 type connection struct {
-	out   io.WriteCloser
-	lines chan line
-	limit Limits
-	end   func() error // closes all, and says how the process ended
-	gone  atomic.Bool  // nothing will come any more
+	out       io.WriteCloser
+	lines     chan line
+	limit     Limits
+	end       func() error // closes all, and says how the process ended
+	gone      atomic.Bool  // nothing will come any more
+	finishing atomic.Bool  // end lets the process complete its step
 
 	dir    string // the directory of its node
 	stderr *tail  // nil over TCP

@@ -58,6 +58,8 @@ func (n *Node) ask(r request) node.Effect {
 			return e
 		}
 	}
+	// The node may restart. Killing it in mid-step would make its files depend on timing.
+	n.c.finishing.Store(n.allowExit && !errors.Is(err, errSilent))
 	err, n.c = n.c.abandon(err), nil
 	return n.failure(r, err)
 }

@@ -46,6 +46,10 @@ func behave(how string) {
 		switch how {
 		case "garbage":
 			fmt.Println("hello, world")
+		case "stray":
+			fmt.Println("log line")
+			time.Sleep(20 * time.Millisecond)
+			fmt.Fprintln(os.Stderr, "step finished")
 		case "other":
 			fmt.Println(`{"msgtype":"start"}`)
 		case "nobody":
@@ -201,6 +205,20 @@ for line in sys.stdin:
 	w.Close()
 	if e, err := w.Do(node.Action{Kind: node.Restart, Node: 0}); err != nil || e.Broken == nil || !strings.Contains(e.Broken.Error(), errClosed.Error()) {
 		t.Errorf("%v, %+v", err, e)
+	}
+}
+
+func TestStrayOutputDoesNotCutAStepShort(t *testing.T) {
+	self := []string{"env", "MOLLY_TEST_PROCESS=stray", os.Args[0]}
+	s, closeAll, err := System("stray", []Program{{"a", self}}, 0, Limits{Answer: time.Minute, AllowExit: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer closeAll()
+	n := s.New(0)
+	n.Start(nil)
+	if e := n.Fire(node.Timer{Type: "t"}); e.Broken == nil || !strings.Contains(e.Broken.Error(), "step finished") {
+		t.Errorf("got %v", e.Broken)
 	}
 }
 

@@ -128,7 +128,7 @@ func (p *programSource) open(i int, dir string) (_ *connection, err error) {
 			_ = in.Close()
 			// A process that has closed its output is exiting: let it finish its last words.
 			grace := time.Duration(0)
-			if c.gone.Load() {
+			if c.gone.Load() || c.finishing.Load() {
 				grace = time.Second
 			}
 			kill := time.AfterFunc(grace, func() { endGroup(cmd) })
