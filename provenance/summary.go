@@ -140,11 +140,13 @@ func (s *Summary) Changes() []Change {
 	var conflicting, others []Change
 	for _, step := range steps {
 		c := Change{Time: step.Tuple.Time, Tuple: step.Tuple, Conflicting: step.Conflicting}
+		// An event that recurs in the conflict matters as much as state.
+		recurs := slices.ContainsFunc(steps, func(o Step) bool { return o.Conflicting && covers(o.Tuple, step.Tuple) })
 		switch {
 		case len(step.Erased) > 0:
 			c.Time, c.Tuple, c.Lost = step.Time, step.Erased[0], true
 		case step.Kind == StepBlocked, step.Kind == StepDiscarded, step.aside,
-			!step.Conflicting && (!step.State || len(step.Faults) > 0):
+			!step.Conflicting && (!step.State && !recurs || len(step.Faults) > 0):
 			continue
 		case step.Kind == StepExpired:
 			c.Lost = true

@@ -126,10 +126,35 @@ func (s *summarizer) attemptEvent(a attempt) *event {
 	if a.rule.Timing == datalog.Asynchronous {
 		e.Node = ""
 	}
-	if at := location(a.rule, a.vars, datalog.Value{}); s.isNode(at) {
+	if at := s.locate(a); s.isNode(at) {
 		e.Node = at.Text()
 	}
 	return e
+}
+
+// locate returns the location of an attempt. If the attempt failed before binding it, that is the
+// only location at which one of its premises ever holds, or the zero value.
+func (s *summarizer) locate(a attempt) datalog.Value {
+	at := location(a.rule, a.vars, datalog.Value{})
+	if at.Type() != datalog.Unknown || a.rule.Location == nil {
+		return at
+	}
+	for _, l := range a.rule.Body {
+		if l.Kind != datalog.Positive || l.Atom.Args[0] != *a.rule.Location {
+			continue
+		}
+		pattern, places := atomAt(&l.Atom, a.vars, a.time), map[datalog.Value]bool{}
+		for _, t := range s.timesOf(pattern) {
+			for _, f := range s.find(atTime(pattern, t)) {
+				at = s.run.Args(f)[0]
+				places[at] = true
+			}
+		}
+		if len(places) == 1 {
+			return at
+		}
+	}
+	return datalog.Value{}
 }
 
 // blockedStep records an attempt, and why its premises fail.
@@ -170,6 +195,14 @@ func (s *summarizer) blame(e *event, a attempt, absent func(datalog.Fact) *event
 
 func (s *summarizer) describeFailures(e *event, a attempt) {
 	e.Rule = a.rule.ID
+	if a.rule.Timing == datalog.Asynchronous {
+		for _, end := range []datalog.Value{s.locate(a), s.head(a).Args[0]} {
+			if end.Type() != datalog.Unknown && !s.isNode(end) { // no premise would help
+				e.Premises = append(e.Premises, end.String()+" to be a node")
+				return
+			}
+		}
+	}
 	for _, f := range a.failures {
 		text := f.text
 		if f.kind == Missing || f.kind == Holds || f.premise < len(a.rule.Body) && s.generated(a.rule.Body[f.premise]) {

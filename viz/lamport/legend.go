@@ -54,8 +54,14 @@ func (d *diagram) symbols() (entries []caption.Entry) {
 		add(m.Node != "", "invariant violated", d.ring(origin, 0.5*d.size))
 		add(m.Node == "", "first difference", line.Drawn(d.differencePen()))
 	}
+	violated := func(name string) bool {
+		return slices.ContainsFunc(d.Outcomes, func(o viz.Outcome) bool {
+			return o.Name == name && slices.ContainsFunc(o.Cells, func(c viz.Cell) bool { return c.Missing })
+		})
+	}
 	for _, o := range d.Outcomes {
-		add(o.Name == "pre", "invariant: every pre tuple must be in post at the end")
+		add(o.Name == "pre" && (violated("post") || !violated("never")), "invariant: every pre tuple must be in post at the end")
+		add(o.Name == "pre" && violated("never"), "invariant: never must be empty at every time")
 	}
 	return entries
 }

@@ -55,9 +55,19 @@ func (d *diagram) symbols() (entries []caption.Entry) {
 		add(referencePrefix + "recursive use of a tuple above")
 	}
 	for _, text := range faultNotation {
-		if slices.ContainsFunc(d.Faults, func(f viz.Fault) bool { return strings.HasPrefix(f.Text, text[:2]) }) {
+		if slices.ContainsFunc(d.Faults, func(f viz.Fault) bool { return strings.HasPrefix(f.Text, text[:2]) && d.names(f) }) {
 			add(text)
 		}
 	}
 	return entries
+}
+
+// names reports whether a label contains a fault's notation.
+func (d *diagram) names(f viz.Fault) bool {
+	for i := range d.Nodes {
+		if strings.Contains(d.labelOf(i), f.Text) {
+			return true
+		}
+	}
+	return false
 }

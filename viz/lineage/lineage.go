@@ -17,6 +17,7 @@ package lineage
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"molly/viz"
 	"molly/viz/layered"
@@ -147,6 +148,8 @@ func (d *diagram) labelOf(i int) string {
 		if n.Kind != viz.Goal && n.Faults != nil {
 			label += "  " + d.few(n.Faults)
 		}
+	} else if n.Cut && n.Kind != viz.Goal && n.Kind != viz.Leaf && slices.ContainsFunc(n.Faults, isOutage) {
+		label += "  " + d.few(n.Faults) // it would otherwise look like a message loss
 	} else if d.unbanded && n.Kind == viz.Sent && n.Faults == nil {
 		label += "  " + spans([]int{n.Time})
 	} else if k := d.folded.repeated[i]; k > 0 {
@@ -161,3 +164,5 @@ func (d *diagram) labelOf(i int) string {
 	}
 	return label
 }
+
+func isOutage(fault string) bool { return strings.HasPrefix(fault, "D(") }
