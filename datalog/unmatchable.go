@@ -134,3 +134,15 @@ func (f *flow) term(r *Rule, t Term) {
 	}
 	f.open = true
 }
+
+// Strings returns a superset of the strings that a column can hold, or nil if none is known.
+func (p *Program) Strings(id RelID, column int, nodes []string) map[string]bool {
+	if p.Relations[id].Types[column] != Text {
+		return nil
+	}
+	f := flow{program: p, nodes: nodes, seen: map[[2]int]bool{}, strings: map[string]bool{}}
+	if f.column(id, column); f.open {
+		return nil
+	}
+	return f.strings
+}

@@ -60,12 +60,29 @@ func (p *Program) dropped(eot int) Diagnostics {
 	var list Diagnostics
 	reported := map[datalog.RelID]bool{}
 	for _, l := range found {
-		if !reported[l.atom.Relation] {
+		if !reported[l.atom.Relation] && !p.resent(l, reported) {
 			reported[l.atom.Relation] = true
 			list = append(list, p.droppedDiagnostic(x, l))
 		}
 	}
 	return list
+}
+
+// resent reports whether a rule misses a message that depends on a reported relation. Persisting
+// that relation may repeat the message.
+func (p *Program) resent(l lost, reported map[datalog.RelID]bool) bool {
+	sends := func(r datalog.Rule) bool {
+		return r.Head.Relation == l.atom.Relation && r.Timing == datalog.Asynchronous
+	}
+	if l.with == nil || !slices.ContainsFunc(p.program.Rules, sends) {
+		return false
+	}
+	for id, source := range p.program.Cone([]datalog.RelID{l.atom.Relation}, nil) {
+		if source && reported[datalog.RelID(id)] {
+			return true
+		}
+	}
+	return false
 }
 
 // neverTogether finds what is lost of a rule whose premises hold at different times only.

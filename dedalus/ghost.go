@@ -75,6 +75,10 @@ func (ch *checker) findOffNodes() {
 
 // isNode reports whether the directive lists a node or, if it lists none, a fact is located there.
 func (ch *checker) isNode(v datalog.Value) bool {
+	return v.Type() == datalog.Text && slices.Contains(ch.nodeNames(), v.Text())
+}
+
+func (ch *checker) nodeNames() []string {
 	if ch.nodes == nil {
 		ch.nodes = []string{}
 		for _, c := range ch.clauses {
@@ -85,7 +89,7 @@ func (ch *checker) isNode(v datalog.Value) bool {
 		slices.Sort(ch.nodes)
 		ch.nodes = slices.Compact(ch.nodes)
 	}
-	return v.Type() == datalog.Text && slices.Contains(ch.nodes, v.Text())
+	return ch.nodes
 }
 
 // lostHistory warns about volatile state that only invariants read, if losing it can hide a violation.

@@ -7,10 +7,11 @@ import (
 	"unicode/utf8"
 
 	"molly/datalog"
+	"molly/internal/nearest"
 )
 
 // Misplaced warns about inputs that are located at none of the nodes. Facts often use such a
-// location for global data, so it reports them only if it differs from a node in case alone.
+// location for global data, so it reports facts and messages only if it resembles a node.
 func (p *Program) Misplaced(nodes []string) Diagnostics { return p.Unignored(p.misplaced(nodes)) }
 
 func (p *Program) misplaced(nodes []string) (list Diagnostics) {
@@ -27,12 +28,15 @@ func (p *Program) misplaced(nodes []string) (list Diagnostics) {
 		}
 		seen[location.Text()] = true
 		meant, similar := byLowerCase[strings.ToLower(location.Text())]
-		if !similar && kind == "fact" {
+		if !similar {
+			meant, similar = misspelledNode(location.Text(), nodes)
+		}
+		if !similar && kind != "input" {
 			return
 		}
 		hint := "the first column is the location; the nodes are " + strings.Join(nodes, ", ")
 		if similar {
-			hint = fmt.Sprintf("did you mean %q?", meant)
+			hint = fmt.Sprintf("%s %q?", didYouMean, meant)
 		}
 		name := p.program.Relations[id].Name
 		list = append(list, Diagnostic{
@@ -50,5 +54,37 @@ func (p *Program) misplaced(nodes []string) (list Diagnostics) {
 			check("fact", f.Relation, f.Args[0], f.Pos)
 		}
 	}
+	for i := range p.program.Rules {
+		if r := &p.program.Rules[i]; r.Timing == datalog.Asynchronous {
+			if to, fixed := r.Fixed(r.Head.Args[0].Term); fixed {
+				check("receiver of", r.Head.Relation, to, r.Pos)
+			}
+		}
+	}
 	return list
+}
+
+const didYouMean = "did you mean the node"
+
+// misspelledNode finds a node that is one edit away from a name. A different last letter does not
+// count, because it usually marks a plural or another member of a series.
+func misspelledNode(name string, nodes []string) (string, bool) {
+	for _, n := range nodes {
+		long, short := n, name
+		if len(long) < len(short) {
+			long, short = short, long
+		}
+		if nearest.Typo(long, []string{short}) != "" && !strings.HasPrefix(short, long[:len(long)-1]) {
+			return n, true
+		}
+	}
+	return "", false
+}
+
+// MisspelledNode describes the first location that resembles a node but is none, or returns "".
+// A vacuous result is inconclusive for this reason.
+func (p *Program) MisspelledNode(nodes []string) string {
+	return slices.DeleteFunc(p.Misplaced(nodes), func(d Diagnostic) bool {
+		return !strings.HasPrefix(d.Hint, didYouMean)
+	}).Doubt()
 }

@@ -59,7 +59,11 @@ func (ch *checker) unread(r *relation) {
 	case ch.language >= 2 && r.name == sometimesName && slices.ContainsFunc(ch.clauses, ch.disablesClaims):
 		ch.disabledClaims()
 	case ch.language < 2 || meant == "" || meant == r.name || slices.Contains(english, strings.ToLower(r.name)):
-		ch.warn(at, "unread", message, "")
+		hint := ""
+		if ch.language >= 2 && ch.invariantShaped(r) {
+			hint = unusedInvariantHint
+		}
+		ch.warn(at, "unread", message, hint)
 	default:
 		ch.warn(at, "unread", message, fmt.Sprintf("did you mean `%s`?", meant))
 		ch.fix("write `"+meant+"`", r.rename(meant)...)
@@ -67,11 +71,35 @@ func (ch *checker) unread(r *relation) {
 	}
 }
 
+const unusedInvariantHint = "it is not checked: only `never`, `pre` and `post` state invariants"
+
+// invariantShaped reports whether a deductive rule gives a relation the name of a property, or a
+// phrase instead of a location.
+func (ch *checker) invariantShaped(r *relation) bool {
+	names := []string{"always", "assert", "bad", "forbidden", "invariant", "unsafe", "violated", "violation"}
+	return slices.ContainsFunc(ch.clauses, func(c *clause) bool {
+		return c.name == r.name && !c.fact && c.timing == datalog.Deductive && (slices.Contains(names, r.name) ||
+			len(c.cols) > 0 && strings.Contains(c.cols[0].value.Text(), " ") && !ch.isNode(c.cols[0].value))
+	})
+}
+
+// Doubt describes the first warning that may hide a violation, or returns "". Unlike those of
+// [Program.Unchecked], such a warning can also apply to a correct program.
+func (ds Diagnostics) Doubt() string {
+	for _, d := range ds {
+		if d.Code == "swapped" || d.Code == "lost-history" || d.Code == "no-node" || d.Hint == unusedInvariantHint {
+			return fmt.Sprintf("%s (%s)", d.Message, d.Pos.Short())
+		}
+	}
+	return ""
+}
+
 // misspelledPremises finds the rules of invariants that a spelling mistake keeps from firing.
 func (ch *checker) misspelledPremises(p *datalog.Program) {
 	checked := p.Cone([]datalog.RelID{p.Never, p.Pre}, func(r *datalog.Rule, l *datalog.Literal) bool {
 		return l.Kind == datalog.Positive && (r.Timing == datalog.Deductive || p.GhostRule(r))
 	})
+	values := ch.columnStrings(p)
 	for i := range p.Rules {
 		r := &p.Rules[i]
 		if !checked[r.Head.Relation] || ch.over() {
@@ -79,6 +107,7 @@ func (ch *checker) misspelledPremises(p *datalog.Program) {
 		}
 		m, found := p.Unmatchable(r, nil)
 		if !found {
+			ch.swappedColumns(p, r, values)
 			continue
 		}
 		read := ch.byName[p.Relations[m.Relation].Name]

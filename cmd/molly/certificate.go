@@ -49,7 +49,7 @@ func (c *certificate) make(ctx context.Context, e *session, r text.Search) error
 		c.err = errors.New("there is no verdict")
 		return nil
 	}
-	if c.withhold(e, r.Inconclusive()) {
+	if c.withhold(e, r.Inconclusive() != "" || r.Strict && r.Vacuous) {
 		return nil
 	}
 	p := terminal.NewProgress(e.Stderr, 0)
@@ -70,8 +70,8 @@ func (c *certificate) make(ctx context.Context, e *session, r text.Search) error
 }
 
 // withhold reports whether a certificate would overstate the result, and records why.
-func (c *certificate) withhold(e *session, inconclusive string) bool {
-	if inconclusive != "" {
+func (c *certificate) withhold(e *session, inconclusive bool) bool {
+	if inconclusive {
 		c.err = errors.New("the result is inconclusive")
 	} else if e.Datalog().OnlyClaims() {
 		c.err = errors.New(verify.NoInvariant)

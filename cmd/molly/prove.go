@@ -87,7 +87,7 @@ func (t *tool) proveCommand() *cobra.Command {
 	f.unbounded.register(c)
 	f.certificate.register(c)
 	flags := c.Flags()
-	flags.BoolVar(&f.strict, "strict", false, "treat a vacuous invariant as inconclusive (exit code 3)")
+	flags.BoolVar(&f.strict, "strict", false, "exit with code 3 on vacuity, or a warning that may hide a violation")
 	flags.BoolVar(&f.showProof, "show-proof", false, "print the inductive invariant")
 	flags.Lookup("eot").Hidden, flags.Lookup("eff").Hidden = true, true
 	return c
@@ -120,7 +120,7 @@ func (t *tool) prove(c *cobra.Command, f *proveFlags, files []string) error {
 	} else if err != nil {
 		return e.failed(err)
 	}
-	proof := text.Proof{Result: result, ShowInvariant: f.showProof, Elapsed: time.Since(start)}
+	proof := text.Proof{Result: result, Doubt: e.warnings.Doubt(), ShowInvariant: f.showProof, Elapsed: time.Since(start)}
 	if result.Verdict == prove.Counterexample {
 		err = f.minimize(ctx, e, &proof)
 	} else {
@@ -171,7 +171,7 @@ func (f *proveFlags) writeCertificate(e *session, r *prove.Result) error {
 		f.certificate.err = errors.New("there is no verdict")
 		return nil
 	}
-	if f.certificate.withhold(e, f.inconclusive(e, r)) {
+	if f.certificate.withhold(e, f.inconclusive(e, r) != "") {
 		return nil
 	}
 	file := r.Certificate(e.Program.Program).Bytes()
@@ -187,7 +187,9 @@ func (f *proveFlags) print(e *session, proof text.Proof) error {
 		out.Inconclusive = f.inconclusive(e, proof.Result)
 		return wire.Encode(&e.Out, out)
 	}
-	err := text.Prove(&e.Out, e.style, e.Subject(), proof)
+	subject := e.Subject()
+	subject.Unchecked = f.unchecked(e, proof.Result)
+	err := text.Prove(&e.Out, e.style, subject, proof)
 	if err == nil && c.file != "" {
 		err = text.Certificate(&e.Out, e.style, e.Subject(), text.File{Name: c.file, Bytes: c.bytes}, c.err)
 	}
@@ -210,12 +212,24 @@ func (f *proveFlags) code(ctx context.Context, e *session, r *prove.Result) int 
 func (f *proveFlags) inconclusive(e *session, r *prove.Result) string {
 	switch {
 	case r.Verdict != prove.Proved:
-	case e.Program.Unchecked() != "":
-		return e.Program.Unchecked()
+	case f.unchecked(e, r) != "":
+		return f.unchecked(e, r)
 	case len(r.Unreachable()) > 0:
 		return "a sometimes claim is unreachable"
 	case f.strict && len(r.Vacuous()) > 0:
 		return "--strict requires every invariant to be non-vacuous"
 	}
 	return ""
+}
+
+// unchecked returns the mistake in the source that makes a proof inconclusive, or "".
+func (f *proveFlags) unchecked(e *session, r *prove.Result) string {
+	why := e.Program.Unchecked()
+	if why == "" && len(r.Vacuous()) > 0 {
+		why = e.Program.MisspelledNode(e.Nodes)
+	}
+	if doubt := e.warnings.Doubt(); why == "" && f.strict && doubt != "" {
+		why = text.StrictDoubt + doubt
+	}
+	return why
 }

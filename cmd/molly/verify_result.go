@@ -82,7 +82,10 @@ func (r *report) json(ctx context.Context) error {
 }
 
 func (r *report) result() text.Search {
-	return text.Search{Verdict: r.verdict, Options: r.options, Err: r.err, Elapsed: r.elapsed, Strict: r.strict}
+	return text.Search{
+		Verdict: r.verdict, Options: r.options, Err: r.err, Elapsed: r.elapsed,
+		Strict: r.strict, Doubt: r.warnings.Doubt(),
+	}
 }
 
 // text prints the report for people.

@@ -69,6 +69,9 @@ func Checked(w io.Writer, style Style, program string, c *certify.Certificate, c
 	case c.Invariant == certify.PrePostNever:
 		p.printf("  checked: never at every time; pre and post at time %d only\n", c.Spec.EOT)
 	}
+	if c.Verdict != certify.Counterexample {
+		p.printf("  not checked: vacuity and sometimes claims\n")
+	}
 	p.printf("  nodes: %s\n", failure.QuoteNodes(c.Nodes))
 	if len(c.Constants) > 0 {
 		p.printf("  constants: %s\n", listed(c.Constants))

@@ -47,7 +47,11 @@ func Warned(warnings dedalus.Diagnostics, p *dedalus.Program, s dedalus.Setting,
 			}
 		}
 	}
+	static := warnings
 	for _, w := range list {
+		if w.Code == "no-node" && slices.ContainsFunc(static, func(d dedalus.Diagnostic) bool { return d.Code == w.Code && d.Pos == w.Pos }) {
+			continue
+		}
 		d := dedalus.Diagnostic{Severity: dedalus.Warning, Code: w.Code, Message: w.Text, Pos: w.Pos, Line: p.Line(w.Pos), Width: 1}
 		switch {
 		case w.Node != "":

@@ -25,7 +25,7 @@ func columnWidth(o sweep.Options, crashes int) int {
 }
 
 // tableRow writes a row of the table: a sign for each EFF from 1 on.
-func tableRow(w io.Writer, style Style, o sweep.Options, r sweep.Row) error {
+func tableRow(w io.Writer, style Style, o sweep.Options, r sweep.Row, checked bool) error {
 	alone := false
 	for _, cells := range r.Cells {
 		for _, c := range cells {
@@ -36,7 +36,7 @@ func tableRow(w io.Writer, style Style, o sweep.Options, r sweep.Row) error {
 	for i, cells := range r.Cells {
 		line += "  "
 		for _, c := range cells {
-			line += sign(style, c, alone)
+			line += sign(style, c, alone, checked)
 		}
 		if i+1 < len(r.Cells) {
 			line += strings.Repeat(" ", columnWidth(o, o.MinCrashes+i)-len(cells))
@@ -48,10 +48,11 @@ func tableRow(w io.Writer, style Style, o sweep.Options, r sweep.Row) error {
 
 // sign is a cell of the table. alone means that the failure-free run of the row violates the
 // invariant.
-func sign(style Style, c sweep.Cell, alone bool) string {
+func sign(style Style, c sweep.Cell, alone, checked bool) string {
 	switch {
 	case c.Answer == sweep.Holds && c.Vacuous:
 		return style.Paint(Doubt, "-")
+	case c.Answer == sweep.Holds && !checked:
 	case c.Answer == sweep.Holds && len(c.OnlyUnder) > 0:
 		return style.Paint(Good, "f")
 	case c.Answer == sweep.Holds:

@@ -19,6 +19,7 @@ type Proof struct {
 	*prove.Result
 	Minimized     *verify.Verdict // under the bounds of a counterexample; nil if verify found none in time
 	Why           Explained       // of Minimized
+	Doubt         string          // see [dedalus.Diagnostics.Doubt]
 	ShowInvariant bool
 	Elapsed       time.Duration
 }
@@ -122,6 +123,7 @@ func (p *printer) proved(s Subject, r Proof) {
 		p.printf("%s: %s\nNo violation was found in %s.\n", p.Paint(Doubt, "inconclusive"), s.Unchecked, s.Name())
 	case !s.Program.OnlyClaims():
 		p.printf("%s: %s\n", verdict, theorem(s.Name(), r.Options, r.Recovery))
+		p.doubt(r.Doubt)
 	case len(r.Unreachable()) > 0:
 		p.printf("%s: a claim of %s is unreachable; %s\n", p.Paint(Doubt, "inconclusive"), s.Name(), verify.NoInvariant)
 	default:
@@ -142,7 +144,7 @@ func (p *printer) proved(s Subject, r Proof) {
 		switch {
 		case q.Witness != nil:
 			p.printf("  %s: reachable\n    %s\n", name, s.witnessCommand(q.Witness))
-		case q.Reached && s.Unchecked != "":
+		case q.Reached && (s.Unchecked != "" || r.Doubt != ""):
 			p.printf("  %s: holds as written\n", name)
 		case q.Reached:
 			p.printf("  %s: holds, non-vacuous\n", name)

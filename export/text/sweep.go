@@ -12,6 +12,7 @@ import (
 
 // Swept writes what a sweep has just done. The options are those that [SweepTitle] reads.
 func Swept(w io.Writer, style Style, s Subject, o sweep.Options, e sweep.Event) error {
+	checked := s.Unchecked == "" && (s.Program == nil || !s.Program.OnlyClaims())
 	switch e.Kind {
 	case sweep.VariantBegins:
 		if len(e.Variant) == 0 {
@@ -22,9 +23,9 @@ func Swept(w io.Writer, style Style, s Subject, o sweep.Options, e sweep.Event) 
 		title := crashCount(e.Crashes)
 		return Section(w, style, strings.ToUpper(title[:1])+title[1:])
 	case sweep.CellLooked:
-		return pathStep(w, style, e.Cell)
+		return pathStep(w, style, e.Cell, checked)
 	case sweep.PathEnded:
-		err := pathEnd(w, style, o.MaxEOT, e.Path)
+		err := pathEnd(w, style, o.MaxEOT, e.Path, checked)
 		if err != nil || e.Path.Minimal == nil || len(e.Variant) > 0 { // the file has other times than the variant
 			return err
 		}
@@ -34,7 +35,7 @@ func Swept(w io.Writer, style Style, s Subject, o sweep.Options, e sweep.Event) 
 	case sweep.TableBegins:
 		return tableHead(w, o)
 	case sweep.RowDecided:
-		return tableRow(w, style, o, e.Row)
+		return tableRow(w, style, o, e.Row, checked)
 	}
 	return nil
 }
@@ -65,9 +66,11 @@ func crashCount(n int) string {
 }
 
 // pathStep writes a cell of a path.
-func pathStep(w io.Writer, style Style, c sweep.Cell) error {
+func pathStep(w io.Writer, style Style, c sweep.Cell, checked bool) error {
 	text := answer(style, c)
 	switch {
+	case c.Answer == sweep.Holds && !c.Vacuous && !checked:
+		text = style.Paint(Doubt, "inconclusive")
 	case c.Answer == sweep.Overflow:
 		text += ": " + c.Error
 	case c.Answer == sweep.Breaks && !c.Alone():
@@ -105,10 +108,12 @@ func answer(style Style, c sweep.Cell) string {
 }
 
 // pathEnd writes what a path came to.
-func pathEnd(w io.Writer, style Style, maxEOT int, path *sweep.Path) error {
+func pathEnd(w io.Writer, style Style, maxEOT int, path *sweep.Path, checked bool) error {
 	p := &printer{Style: style, w: w}
-	held := "none certified"
-	if path.Largest != nil {
+	held, passed := "none certified", p.Paint(Good, "certified")
+	if !checked {
+		passed = p.Paint(Doubt, "inconclusive")
+	} else if path.Largest != nil {
 		held = "last certified: " + pathSpec(*path.Largest)
 	}
 	if n := len(path.Transient); n > 0 {
@@ -118,7 +123,7 @@ func pathEnd(w io.Writer, style Style, maxEOT int, path *sweep.Path) error {
 	case sweep.Broken:
 		p.printf("  %s from %s on: the violation persists up to EOT %d; %s\n", p.Paint(Bad, "broken"), pathSpec(*path.Minimal), maxEOT, held)
 	case sweep.Certified:
-		p.printf("  %s up to %s\n", p.Paint(Good, "certified"), pathSpec(*path.Largest))
+		p.printf("  %s up to %s\n", passed, pathSpec(*path.Largest))
 	case sweep.NoGoodRun:
 		p.printf("  %s: every EOT up to %d is vacuous or violates the invariant without faults\n", p.Paint(Doubt, "nothing to sweep"), maxEOT)
 	case sweep.Overflows:

@@ -17,7 +17,8 @@ type Search struct {
 	Options verify.Options // Seed, All and Group are read
 	Err     error          // what ended the search early; verify.ErrNegationIgnored is told apart
 	Elapsed time.Duration
-	Strict  bool // a vacuous certificate counts as inconclusive
+	Strict  bool   // a vacuous certificate counts as inconclusive
+	Doubt   string // see [dedalus.Diagnostics.Doubt]
 }
 
 // Verdict writes the answer of a search, what it rests on, and what to do next. why explains the
@@ -56,6 +57,10 @@ func (p *printer) counterexample(s Subject, r Search, why Explained) {
 	if r.MinimalUntil > 0 {
 		room-- // its note has a second line
 	}
+	if s.Program.JudgesPersistence() {
+		p.printf("No invariant is stated, so the default applies: persistent tuples of the failure-free run must hold.\n")
+		room--
+	}
 	p.finding(s, r.Findings[0], why, room)
 	p.printf("%s", table.String())
 	p.printf("\n%s\n", effort(r))
@@ -86,6 +91,7 @@ func (p *printer) certified(s Subject, r Search) {
 		p.printf("%s: %s\nNo violation was found in %s under %v.\n", p.Paint(Doubt, "inconclusive"), why, s.Name(), r.Spec)
 	} else {
 		p.printf("%s\n", p.headline(s, r))
+		p.doubt(r.Doubt)
 	}
 	if r.Vacuous && r.Unchecked == "" {
 		p.vacuous(s, r)
@@ -104,6 +110,13 @@ func (p *printer) certified(s Subject, r Search) {
 	}
 	p.printf("\n%s\nThe result applies to these nodes, %s and these bounds, %s; %s.\n",
 		effort(r), input, rounds, verify.DescribeJudged(s.Program, r.Spec.EOT))
+}
+
+// doubt qualifies a pass.
+func (p *printer) doubt(warning string) {
+	if warning != "" {
+		p.printf("%s a warning may hide a violation: %s\n", p.Paint(Doubt, "Note:"), warning)
+	}
 }
 
 // vacuous warns of a certificate that says nothing.
@@ -133,7 +146,7 @@ func (p *printer) covered(s Subject, r Search) {
 	switch {
 	case !r.Spec.AllowsFaults(len(r.Nodes)) && r.Spec.Inputs == nil:
 		p.printf("  No fault is admissible: only the failure-free run was checked.\n")
-	case r.Unchecked != "", len(r.PropertiesWith(verify.StatusVacuous)) > 0, r.Owed.Nothing():
+	case r.Unchecked != "", r.Doubt != "", len(r.PropertiesWith(verify.StatusVacuous)) > 0, r.Owed.Nothing():
 	case len(s.Program.Claims()) > 0: // their witnesses show more
 	case r.Owed.OnlyUnderFaults():
 		p.printf("  %s\n", s.onlyUnderFaults(r.Owed))
