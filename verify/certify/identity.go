@@ -77,7 +77,7 @@ func (c *Certificate) checkProgram(p *dedalus.Program) error {
 	}
 	cause := "the clauses or directives have changed"
 	if first := p.Sources()[0]; first.Library {
-		cause = "the bundled protocol " + strings.TrimSuffix(first.Name, ".ded") + " has changed"
+		cause = "the bundled protocol " + strings.TrimSuffix(first.Name, ".ded") + " has changed in the library"
 	} else if legacy {
 		cause = "the source text (including comments, for this certificate version) has changed"
 	}
