@@ -7,6 +7,8 @@ type analysis struct {
 	learned []lit
 	stamps  []int64 // by level: equal to stamp if the level occurs in the current clause
 	stamp   int64
+	visits  []int64 // by variable: equal to visit if implicationPoint has reached it
+	visit   int64
 }
 
 // Marks of variables.
@@ -38,13 +40,12 @@ func (s *Solver) learn(conflict clause) uint32 {
 			kept = append(kept, l)
 		}
 	}
+	kept = s.shrink(kept)
 	s.order.bump(s.marked)
 	s.unmark()
 	glue, level := max(1, s.glue(kept)-1), int32(0)
-	for i := 1; i < len(kept); i++ {
-		if at := s.vars[kept[i]>>1].level; at > level {
-			level, kept[1], kept[i] = at, kept[i], kept[1]
-		}
+	if len(kept) > 1 {
+		level = s.vars[kept[1]>>1].level
 	}
 	s.backtrack(int(level))
 	lemma, reason := s.proof.derive(kept), clause(0)

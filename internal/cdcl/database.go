@@ -17,10 +17,7 @@ const (
 	headerSize            // words before the literals
 )
 
-const (
-	binary  clause = 1 << 31 // in a watch: the blocker is the only other literal
-	deleted        = 1 << 31 // in the glue word
-)
+const deleted = 1 << 31 // in the glue word
 
 type watch struct {
 	blocker lit // if it is true, the clause need not be read
@@ -34,7 +31,7 @@ type watchList struct{ start, size, capacity uint32 }
 // database stores the clauses.
 type database struct {
 	arena   []uint32
-	watches []watchList // by literal
+	watches []watchList // two per literal
 	pool    []watch
 	lemmas  []clause // learned clauses that may be deleted
 }
@@ -43,8 +40,25 @@ func (d *database) literals(c clause) []lit {
 	return d.arena[c+headerSize : c+headerSize+clause(d.arena[c])]
 }
 
-func (d *database) watch(l lit, w watch) {
-	list := &d.watches[l]
+// binaries and longer number the two watch lists of a literal.
+func binaries(l lit) uint32 { return 2 * l }
+func longer(l lit) uint32   { return 2*l + 1 }
+
+// listsOf returns the watch lists that hold a clause.
+func listsOf(lits []lit) (first, second uint32) {
+	if len(lits) == 2 {
+		return binaries(lits[0]), binaries(lits[1])
+	}
+	return longer(lits[0]), longer(lits[1])
+}
+
+func (d *database) list(number uint32) []watch {
+	list := &d.watches[number]
+	return d.pool[list.start : list.start+list.size]
+}
+
+func (d *database) watch(number uint32, w watch) {
+	list := &d.watches[number]
 	if list.size == list.capacity {
 		start := len(d.pool)
 		list.capacity = max(2, 2*list.capacity)
@@ -59,7 +73,7 @@ func (d *database) watch(l lit, w watch) {
 // store adds a clause of at least two literals.
 func (d *database) store(lits []lit, glue, lemma uint32) clause {
 	c := clause(len(d.arena))
-	if c >= binary {
+	if c >= 1<<31 {
 		panic("cdcl: more than 8 GiB of clauses")
 	}
 	d.arena = append(room(d.arena, headerSize+len(lits)), uint32(len(lits)), glue, 1, lemma)
@@ -70,13 +84,12 @@ func (d *database) store(lits []lit, glue, lemma uint32) clause {
 
 func (d *database) attach(c clause) {
 	lits := d.literals(c)
-	if len(lits) == 2 {
-		c |= binary
-	} else if d.arena[c+glueWord] > coreGlue {
+	if len(lits) > 2 && d.arena[c+glueWord] > coreGlue {
 		d.lemmas = append(d.lemmas, c)
 	}
-	d.watch(lits[0], watch{lits[1], c})
-	d.watch(lits[1], watch{lits[0], c})
+	first, second := listsOf(lits)
+	d.watch(first, watch{lits[1], c})
+	d.watch(second, watch{lits[0], c})
 }
 
 // Learned clauses up to coreGlue stay forever; those up to usefulGlue stay longer than the rest.
@@ -119,8 +132,9 @@ func (s *Solver) compact() {
 		}
 		lits = slices.DeleteFunc(lits, func(l lit) bool { return s.value[l] < 0 })
 		s.arena[from] = uint32(len(lits))
-		s.watches[lits[0]].capacity++
-		s.watches[lits[1]].capacity++
+		first, second := listsOf(lits)
+		s.watches[first].capacity++
+		s.watches[second].capacity++
 		end += clause(copy(s.arena[end:], s.arena[from:from+headerSize+clause(len(lits))]))
 	}
 	s.arena, s.lemmas = s.arena[:end], s.lemmas[:0]
@@ -131,11 +145,7 @@ func (s *Solver) compact() {
 		total += list.capacity
 	}
 	s.pool = slices.Grow(s.pool[:0], int(total))[:total]
-	for _, short := range []bool{true, false} { // binary clauses propagate first
-		for c := clause(1); c < end; c += headerSize + clause(s.arena[c]) {
-			if short == (s.arena[c] == 2) {
-				s.attach(c)
-			}
-		}
+	for c := clause(1); c < end; c += headerSize + clause(s.arena[c]) {
+		s.attach(c)
 	}
 }

@@ -16,7 +16,11 @@ const (
 	inactive = -2
 )
 
-const decay = 0.95
+const (
+	decay = 0.95
+	// queryBoost is how much more the conflicts of a new query count than those of the previous one.
+	queryBoost = 20
+)
 
 func (o *order) add() {
 	o.activity = append(room(o.activity, 1), 0)

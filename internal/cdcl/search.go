@@ -15,6 +15,7 @@ const Unlimited = math.MaxInt64
 // schedule decides when to restart and when to delete learned clauses.
 type schedule struct {
 	conflicts, lastRestart int64
+	lastQuery              int64 // conflicts before the current call of Solve
 	nextReduce, reductions int64
 	recentGlue, usualGlue  int64 // moving averages in fixed point, equal on every platform
 }
@@ -40,6 +41,10 @@ func (s *schedule) shouldRestart() bool {
 // about that much [Solver.Work], or the context's. The solver remains usable after an error.
 func (s *Solver) Solve(ctx context.Context, budget int64, assumptions ...Literal) (bool, error) {
 	s.assume(assumptions)
+	if s.conflicts > s.lastQuery {
+		s.lastQuery = s.conflicts
+		s.order.increment *= queryBoost
+	}
 	start, poll := s.work, s.work
 	for !s.refuted {
 		if s.work >= poll {

@@ -6,8 +6,6 @@
 // Satisfiability. The same calls in the same order give the same results.
 package cdcl
 
-import "slices"
-
 // A Literal is a variable, numbered from 1, or its negation, as in DIMACS.
 type Literal = int32
 
@@ -23,8 +21,9 @@ func internal(l Literal) lit {
 
 // variable holds what conflict analysis reads about an assigned variable.
 type variable struct {
-	level  int32
-	reason clause // 0 for a decision
+	level    int32
+	reason   clause // 0 for a decision
+	position int32  // in the trail
 }
 
 // Solver decides a growing set of clauses. It is not safe for concurrent use.
@@ -63,9 +62,10 @@ func (s *Solver) NewVar() Literal {
 	v := len(s.vars)
 	s.vars = append(room(s.vars, 1), variable{})
 	s.value = append(room(s.value, 2), 0, 0)
-	s.watches = append(room(s.watches, 2), watchList{}, watchList{})
+	s.watches = append(room(s.watches, 4), make([]watchList, 4)...)
 	s.phase = append(room(s.phase, 1), 1)
 	s.marks = append(room(s.marks, 1), 0)
+	s.visits = append(room(s.visits, 1), 0)
 	s.order.add()
 	return Literal(v)
 }
@@ -73,7 +73,7 @@ func (s *Solver) NewVar() Literal {
 // room doubles a full slice. The smaller steps of append copy large slices many times.
 func room[T any](list []T, n int) []T {
 	if len(list)+n > cap(list) {
-		return slices.Grow(list, len(list)+n)
+		return append(make([]T, 0, 2*len(list)+n), list...)
 	}
 	return list
 }
@@ -110,7 +110,7 @@ func (s *Solver) Work() int64 { return s.work }
 
 func (s *Solver) assign(l lit, reason clause) {
 	s.value[l], s.value[l^1] = 1, -1
-	s.vars[l>>1] = variable{int32(len(s.levels)), reason}
+	s.vars[l>>1] = variable{int32(len(s.levels)), reason, int32(len(s.trail))}
 	s.trail = append(s.trail, l)
 }
 
@@ -125,60 +125,4 @@ func (s *Solver) backtrack(level int) {
 		s.order.restore(l >> 1)
 	}
 	s.trail, s.levels, s.head = s.trail[:start], s.levels[:level], start
-}
-
-// propagate assigns all implied literals. It returns a falsified clause, or 0.
-func (s *Solver) propagate() (conflict clause) {
-	value, arena, work := s.value, s.arena, 0
-	for s.head < len(s.trail) && conflict == 0 {
-		falsified := s.trail[s.head] ^ 1
-		s.head++
-		header := s.watches[falsified]
-		list := s.pool[header.start : header.start+header.size]
-		work += 1 + len(list)/8
-		kept := 0
-		for i := 0; i < len(list); i++ {
-			w := list[i]
-			list[kept] = w
-			kept++
-			if value[w.blocker] > 0 {
-				continue
-			}
-			c, other := w.clause&^binary, w.blocker
-			if c == w.clause {
-				work++
-				lits := arena[c+headerSize : c+headerSize+clause(arena[c])]
-				other = lits[0] ^ lits[1] ^ falsified
-				if value[other] > 0 {
-					list[kept-1].blocker = other
-					continue
-				}
-				k := 2
-				for k < len(lits) && value[lits[k]] < 0 {
-					k++
-				}
-				if k < len(lits) {
-					next := lits[k]
-					if value[next] > 0 {
-						list[kept-1].blocker = next
-						continue
-					}
-					lits[0], lits[1], lits[k] = other, next, falsified
-					s.watch(next, watch{other, c})
-					list = s.pool[header.start : header.start+header.size] // the pool may move
-					kept--
-					continue
-				}
-			}
-			if value[other] < 0 {
-				conflict = c
-				kept += copy(list[kept:], list[i+1:])
-				break
-			}
-			s.assign(other, c)
-		}
-		s.watches[falsified].size = uint32(kept)
-	}
-	s.work += int64(work)
-	return conflict
 }
