@@ -24,6 +24,10 @@ func (m *machine) reduceStratum(s *stratum) {
 	if r == nil || r.Reducer == nil || m.err != nil {
 		return
 	}
+	if r.Swamped() {
+		m.dropReduction()
+		return
+	}
 	if err := r.Read(m.ctx, m.circuit.Len()); err != nil {
 		m.fail(m.ended(err))
 		return
@@ -63,12 +67,16 @@ func (m *machine) reduceRound() {
 			return
 		}
 		if !r.Pays() {
-			m.circuit.DropReduction()
-			m.reduction = nil
+			m.dropReduction()
 			return
 		}
 	}
 	r.rounds = r.rounds[:0]
+}
+
+func (m *machine) dropReduction() {
+	m.circuit.DropReduction()
+	m.reduction = nil
 }
 
 // completeRound collects the literals that later rounds can build on.

@@ -8,6 +8,9 @@ type bitset []uint64
 func (s bitset) has(i int32) bool { return s[i>>6]>>(i&63)&1 == 1 }
 func (s bitset) set(i int32)      { s[i>>6] |= 1 << (i & 63) }
 
+// setSlot adds both literals of a slot.
+func (s bitset) setSlot(slot int) { s[slot>>5] |= 3 << (2 * slot & 63) }
+
 func (s bitset) union(t bitset) {
 	for i, w := range t[:len(s)] {
 		s[i] |= w
@@ -59,28 +62,66 @@ func (m *matrix) grow() {
 			copy(m.row(i), old.row(i))
 		}
 	}
+	clear(m.bits[64*m.words*m.stride:][:64*m.stride])
 	m.words++
 }
 
-// restrict keeps the given rows and columns of a symmetric matrix.
-func (m *matrix) restrict(keep []int32) {
-	words := (len(keep) + 63) / 64
-	kept, columns := make([]uint64, len(keep)*words), make([]uint64, 64*m.words)
-	for w := range words {
-		rows := make([]bitset, 0, 64)
-		for _, i := range keep[64*w : min(64*w+64, len(keep))] {
-			rows = append(rows, m.row(i))
-		}
-		transpose(columns, rows, 0)
-		for k, i := range keep {
-			kept[k*words+w] = columns[i]
+// restrict keeps the given rows and columns.
+func (m *matrix) restrict(keep bitset) {
+	packers, size := make([]packer, 0, len(keep)), 0
+	for word, mask := range keep {
+		if mask != 0 {
+			packers = append(packers, newPacker(mask, word, size))
+			size += bits.OnesCount64(mask)
 		}
 	}
-	clear(m.bits[:64*m.words*m.stride])
-	m.words = words
-	for k := range keep {
-		copy(m.row(int32(k)), kept[k*words:])
+	packed, rows := make(bitset, m.words+1), int32(0)
+	for i := range keep.each {
+		clear(packed)
+		row := m.row(i)
+		for k := range packers {
+			if p := &packers[k]; row[p.word]&p.mask != 0 {
+				word, shift := p.pack(row[p.word]), uint(p.to&63)
+				packed[p.to>>6] |= word << shift
+				packed[p.to>>6+1] |= word >> (64 - shift)
+			}
+		}
+		copy(m.row(rows), packed)
+		rows++
 	}
+	m.words = (size + 63) / 64
+	clear(m.bits[size*m.stride : 64*m.words*m.stride])
+}
+
+// A packer closes the gaps between the kept bits of one word of a row. Each bit moves right by the
+// number of dropped bits below it, in steps of 2, 4, 8, 16 and 32; bits are dropped in pairs.
+type packer struct {
+	mask     uint64
+	moves    [5]uint64 // the bits that take each step
+	word, to int       // its index, and the new position of its first kept bit
+}
+
+func newPacker(mask uint64, word, to int) packer {
+	p := packer{mask: mask, word: word, to: to}
+	for kept := 0; mask != 0; kept, mask = kept+1, mask&(mask-1) {
+		at := bits.TrailingZeros64(mask)
+		for step := range p.moves {
+			if (at-kept)&(2<<step) != 0 {
+				p.moves[step] |= 1 << at
+				at -= 2 << step
+			}
+		}
+	}
+	return p
+}
+
+func (p *packer) pack(w uint64) uint64 {
+	w &= p.mask
+	w = w&^p.moves[0] | w&p.moves[0]>>2
+	w = w&^p.moves[1] | w&p.moves[1]>>4
+	w = w&^p.moves[2] | w&p.moves[2]>>8
+	w = w&^p.moves[3] | w&p.moves[3]>>16
+	return w&^p.moves[4] | w&p.moves[4]>>32
 }
 
 // transpose sets bit first+k of columns[j] to bit j of rows[k], and clears the other bits.

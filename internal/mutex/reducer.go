@@ -44,9 +44,31 @@ func New(c *circuit.Circuit, spec failure.Spec) *Reducer {
 
 // merge records that two literals of the reduced circuit are equivalent.
 func (r *Reducer) merge(a, b circuit.Lit) {
+	if a, b = r.Oldest(a), r.Oldest(b); a == b {
+		return
+	}
 	r.Merge(a, b)
-	if i, ok := r.index(a); ok && b.Node() == 0 {
-		r.impossible.set(i ^ int32(b.Not()))
+	if b.Node() == 0 {
+		r.falsify(a ^ b.Not())
+	}
+}
+
+// falsify draws the consequences of an impossible literal. They outlast its gate in the window.
+func (r *Reducer) falsify(l circuit.Lit) {
+	if i, ok := r.index(l); ok {
+		r.impossible.set(i)
+	}
+	switch children := r.Reduced.Children(l); {
+	case l.Negated():
+		for _, c := range children {
+			r.merge(c, circuit.True)
+		}
+	case len(children) == 2:
+		i, first := r.index(r.Oldest(children[0]))
+		j, second := r.index(r.Oldest(children[1]))
+		if first && second {
+			r.learn(i, j)
+		}
 	}
 }
 
@@ -123,6 +145,9 @@ func (r *Reducer) and(lits []circuit.Lit) circuit.Lit {
 		r.whenFalse.intersect(r.excludes.row(c ^ 1))
 	}
 	if l, ok := r.equivalent(r.whenTrue, r.whenFalse); ok {
+		if l == circuit.False && len(children) == 2 {
+			r.learn(children[0], children[1])
+		}
 		return l
 	}
 	for i := len(children) - 1; i >= 0; i-- {

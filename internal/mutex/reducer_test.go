@@ -26,7 +26,17 @@ func TestReductionAgreesWithEnumeration(t *testing.T) {
 		scenarios := slices.Collect(spec.Each(nodes))
 		for seed := range uint64(volume.Of(12, 1000)) {
 			c := circuit.New()
-			r := reduceRandom(t, rand.New(rand.NewPCG(seed, 5)), c, spec, spec.Faults(nodes))
+			var lanes []*circuit.Lanes
+			for some := range slices.Chunk(scenarios, circuit.LaneCount) {
+				lanes = append(lanes, circuit.NewLanes(some))
+			}
+			impossible := func(l circuit.Lit) bool {
+				return seed%2 == 1 && !slices.ContainsFunc(lanes, func(some *circuit.Lanes) bool {
+					c.Simulate(some)
+					return some.Holds(l) != 0
+				})
+			}
+			r := reduceRandom(t, rand.New(rand.NewPCG(seed, 5)), c, spec, spec.Faults(nodes), impossible)
 			constants, exclusions = constants+r.constants, exclusions+len(r.Exclusions)
 			for some := range slices.Chunk(scenarios, circuit.LaneCount) {
 				want, got := circuit.NewLanes(some), circuit.NewLanes(some)
@@ -52,6 +62,7 @@ func TestReductionAgreesWithEnumeration(t *testing.T) {
 
 func reduceRandom(
 	t *testing.T, random *rand.Rand, c *circuit.Circuit, spec failure.Spec, faults []failure.Fault,
+	impossible func(circuit.Lit) bool,
 ) *Reducer {
 	r := New(c, spec)
 	var all []circuit.Lit
@@ -68,6 +79,14 @@ func reduceRandom(
 			all = append(all, [...]circuit.Lit{
 				c.And(x, y), c.And(x, y, z), c.Or(c.And(x, y), c.And(x, y.Not()), z),
 			}[random.IntN(3)])
+		}
+		if err := r.Read(t.Context(), c.Len()); err != nil {
+			t.Fatal(err)
+		}
+		for _, l := range all {
+			if impossible(l) { // as SAT sweeping would find
+				r.Refute(l)
+			}
 		}
 		round := Round{Time: time, Nodes: c.Len(), State: all[len(all)-30:]}
 		if err := r.EndRound(t.Context(), round); err != nil {

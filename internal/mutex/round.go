@@ -2,6 +2,7 @@ package mutex
 
 import (
 	"context"
+	"math/bits"
 
 	"molly/circuit"
 )
@@ -52,14 +53,22 @@ func (r *Reducer) EndRound(ctx context.Context, round Round) error {
 // 2.5 times as much, and pays if the window is small or many nodes are impossible.
 func (r *Reducer) thorough() bool {
 	const smallWindow = 400
-	return len(r.nodes) < smallWindow || 8*r.constants > r.sourceLen && r.retained < maxSlots/2
+	return len(r.nodes) < smallWindow || r.manyConstants() && r.retained < maxSlots/2
 }
+
+func (r *Reducer) manyConstants() bool { return 8*r.constants > r.sourceLen }
 
 // Pays reports whether the constants found so far justify the work, and the latest one is not
 // long ago.
 func (r *Reducer) Pays() bool {
 	const advance, perConstant = 10_000, 1000 // blocks of the matrix
 	return r.work <= advance+perConstant*r.constants && r.work <= r.paidAt+max(r.paidAt, advance/2)
+}
+
+// Swamped reports whether the unread nodes alone would fill the window, and too few of the earlier
+// nodes were constant to justify that work.
+func (r *Reducer) Swamped() bool {
+	return !r.manyConstants() && r.source.Len()-len(r.Images) > maxSlots
 }
 
 // maxLemmas bounds the lemmas of one literal. A literal with more, such as one value of a wide
@@ -71,27 +80,20 @@ func (r *Reducer) recordLemmas(marked []bool) {
 	among, direct := make(bitset, r.excludes.words), make(bitset, r.excludes.words)
 	for slot, is := range marked {
 		if is {
-			among.set(int32(2 * slot))
-			among.set(int32(2*slot + 1))
+			among.setSlot(slot)
 		}
 	}
+	var words []int // where direct can be non-zero
 	for i := range among.each {
-		copy(direct, r.excludes.row(i))
-		direct.intersect(among)
+		words = words[:0]
+		for k, word := range r.excludes.row(i) {
+			if direct[k] = word & among[k]; direct[k] != 0 {
+				words = append(words, k)
+			}
+		}
 		direct[i>>6] &^= 3 << (i & 62)
-		steps := 0
-		for j := range direct.each {
-			if steps > maxLemmas {
-				clear(direct)
-				break
-			}
-			if direct.has(j) { // i implies not j, and so excludes what not j excludes
-				for k, bits := range r.excludes.row(j ^ 1) {
-					direct[k] &^= bits
-				}
-				direct.set(j)
-				steps++
-			}
+		if !r.dropImplied(direct, words) {
+			continue
 		}
 		for j := range direct.each {
 			if j < i {
@@ -99,4 +101,24 @@ func (r *Reducer) recordLemmas(marked []bool) {
 			}
 		}
 	}
+}
+
+// dropImplied removes from a set of excluded literals those that imply another one. The set is zero
+// outside the given words. It reports false if it gives up after maxLemmas.
+func (r *Reducer) dropImplied(set bitset, words []int) bool {
+	steps := 0
+	for _, k := range words {
+		for rest := set[k]; rest != 0; rest &= (rest - 1) & set[k] {
+			if steps++; steps > maxLemmas {
+				return false
+			}
+			j := int32(64*k + bits.TrailingZeros64(rest))
+			implying := r.excludes.row(j ^ 1)
+			for _, w := range words {
+				set[w] &^= implying[w]
+			}
+			set.set(j)
+		}
+	}
+	return true
 }

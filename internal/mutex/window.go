@@ -21,6 +21,7 @@ type window struct {
 	work     int // blocks of the matrix probed so far
 
 	falsified, before []uint64 // scratch space of probe
+	touched           []int32
 }
 
 // gate says that a literal of the window is the AND of children[from:to].
@@ -60,6 +61,20 @@ func (w *window) exclude(i, j int32) {
 	w.excludes.row(j).set(i)
 }
 
+// learn is exclude for all pairs of literals that imply i and j.
+func (w *window) learn(i, j int32) {
+	if w.excludes.row(i).has(j) {
+		return
+	}
+	implyI, implyJ := w.excludes.row(i^1), w.excludes.row(j^1)
+	for k := range implyI.each {
+		w.excludes.row(k).union(implyJ)
+	}
+	for k := range implyJ.each {
+		w.excludes.row(k).union(implyI)
+	}
+}
+
 func (w *window) define(output int32, children []int32) {
 	from := int32(len(w.children))
 	w.children = append(w.children, children...)
@@ -91,21 +106,20 @@ func (w *window) probe(from, to int, transitive bool) (again bool) {
 		w.backward(falsified)
 		w.forward(falsified)
 	}
+	w.touched = nonZero(w.touched, falsified)
 	var failed uint64
-	for j, word := range falsified {
-		if word != 0 {
-			m.bits[j*m.stride+from/64] |= word
-			failed |= word & falsified[j^1]
-		}
+	for _, j := range w.touched {
+		m.bits[int(j)*m.stride+from/64] |= falsified[j]
+		failed |= falsified[j] & falsified[j^1]
 	}
-	for j, word := range falsified {
-		for word &^= w.before[j] | failed; word != 0; word &= word - 1 {
+	for _, j := range w.touched {
+		for word := falsified[j] &^ (w.before[j] | failed); word != 0; word &= word - 1 {
 			row := m.row(int32(from&^63 + bits.TrailingZeros64(word)))
-			if transitive && !row.has(int32(j)) {
-				row.union(m.row(int32(j ^ 1)))
+			if transitive && !row.has(j) {
+				row.union(m.row(j ^ 1))
 				again = true
 			}
-			row.set(int32(j))
+			row.set(j)
 		}
 	}
 	for ; failed != 0; failed &= failed - 1 {
@@ -113,6 +127,16 @@ func (w *window) probe(from, to int, transitive bool) (again bool) {
 		w.exclude(i, i)
 	}
 	return again
+}
+
+// nonZero lists the indexes of the non-zero words, without a branch that would be mispredicted.
+func nonZero(list []int32, words []uint64) []int32 {
+	list, n := slices.Grow(list[:0], len(words))[:len(words)], 0
+	for i, word := range words {
+		list[n] = int32(i)
+		n += int((word | -word) >> 63)
+	}
+	return list[:n]
 }
 
 // forward derives gates from their children.
@@ -154,19 +178,19 @@ func (w *window) backward(falsified []uint64) {
 func (w *window) retain(marked []bool) {
 	old := *w
 	w.nodes, w.gates, w.children = nil, nil, nil
-	var keep []int32
+	keep := make(bitset, w.excludes.words)
 	for slot, node := range old.nodes {
 		if w.slots[node.Node()] = 0; marked[slot] {
-			keep = append(keep, int32(2*slot), int32(2*slot+1))
+			keep.setSlot(slot)
 			w.nodes = append(w.nodes, node)
 			w.slots[node.Node()] = int32(len(w.nodes))
 		}
 	}
 	w.excludes.restrict(keep)
 	w.impossible, w.probed = make(bitset, w.excludes.words), len(w.nodes)
-	for i, was := range keep {
-		if old.impossible.has(was) {
-			w.impossible.set(int32(i))
+	for was := range old.impossible.each {
+		if i, kept := w.index(old.literal(was)); kept {
+			w.impossible.set(i)
 		}
 	}
 	for _, g := range old.gates {
