@@ -13,7 +13,7 @@ type Valuation struct {
 // Normal form drops the omissions of crashed nodes: a circuit must not tell them
 // apart, as lineage never does.
 func (c *Circuit) Evaluate(s failure.Scenario) *Valuation {
-	v := &Valuation{happens: happens{}}
+	v := &Valuation{happens: happens{}, value: make([]bool, 0, c.Len())}
 	v.happens.add(s, 1)
 	c.Extend(v)
 	return v

@@ -40,3 +40,26 @@ func (s *Search) Some(ctx context.Context, lits []circuit.Lit) (failure.Scenario
 	}
 	return sc, found, err
 }
+
+// SomeInTurn is [Search.Some] with one query per literal, oldest first. That suits an incremental
+// solver and literals that are mostly impossible: each refutation is small and helps with the next.
+func (s *Search) SomeInTurn(ctx context.Context, lits []circuit.Lit) (failure.Scenario, bool, error) {
+	s.Within(ctx)
+	folded := make([]circuit.Lit, len(lits))
+	for i, l := range lits {
+		folded[i] = s.encoded(l)
+	}
+	slices.Sort(folded)
+	for _, l := range slices.Compact(folded) {
+		switch l {
+		case circuit.True:
+			return s.Any(ctx)
+		case circuit.False:
+			continue
+		}
+		if sc, found, err := s.assuming(ctx, s.clauses.Either(l)); found || err != nil {
+			return sc, found, err
+		}
+	}
+	return nil, false, context.Cause(ctx)
+}

@@ -47,7 +47,11 @@ func (w *sweeper) some(
 		w.search = hazard.NewSearch(w.circuit, w.spec, w.nodes, solver.CDCL)
 	}
 	w.search.Limit(budget)
-	sc, found, err := w.search.Some(ctx, lits)
+	ask := w.search.Some
+	if w.swept { // the queries are hard enough to gain from being split
+		ask = w.search.SomeInTurn
+	}
+	sc, found, err := ask(ctx, lits)
 	if errors.Is(err, solver.ErrBudget) {
 		err = satsweep.ErrUndecided
 	}

@@ -35,7 +35,6 @@ type Variable struct {
 }
 
 func (f *faults) init() {
-	f.literal = map[failure.Fault]solver.Literal{}
 	f.ladder = map[string]*ladder{}
 }
 
@@ -51,6 +50,10 @@ func (q *Question) admits(f failure.Fault) bool {
 
 // variable returns the variable that circuits have for an admissible fault.
 func (q *Question) variable(f failure.Fault) solver.Literal {
+	if n := q.fold.faults; q.faults.list == nil { // the first query brings most of the faults
+		q.faults.literal, q.faults.list = make(map[failure.Fault]solver.Literal, n), make([]Variable, 0, n)
+		q.uncounted = slices.Grow(q.uncounted, n)
+	}
 	l, known := q.faults.literal[f]
 	switch {
 	case known:

@@ -12,7 +12,15 @@ type encoding struct {
 	waiting  []circuit.Lit     // needed literals whose half is not defined yet
 	clause   []solver.Literal  // scratch
 	pair     [2]solver.Literal // scratch
-	grown    bool              // a node was encoded since hints were last added
+	hints    []int32           // by node: the first hint that waits for it, from 1
+}
+
+// cover makes room for the nodes that the circuit has gained.
+func (e *encoding) cover(c *circuit.Circuit) {
+	if n := c.Len(); len(e.variable) < n {
+		e.variable, e.halves = extend(e.variable, n, 0), extend(e.halves, n, 0)
+		e.hints = extend(e.hints, n, 0)
+	}
 }
 
 // half says which implications of a node's definition are clauses.
@@ -28,10 +36,7 @@ const (
 // follow.
 func (q *Question) need(l circuit.Lit) solver.Literal {
 	e := &q.encode
-	for len(e.variable) < q.circuit.Len() {
-		e.variable = append(e.variable, 0)
-		e.halves = append(e.halves, 0)
-	}
+	e.cover(q.circuit)
 	n := l.Node()
 	v := e.variable[n]
 	if v == 0 {
@@ -42,7 +47,8 @@ func (q *Question) need(l circuit.Lit) solver.Literal {
 		} else {
 			v = q.NewVar()
 		}
-		e.variable[n], e.grown = v, true
+		e.variable[n] = v
+		q.wakeHints(n)
 	}
 	h := whenTrue
 	if l.Negated() {

@@ -12,9 +12,11 @@ type fold struct {
 	// image maps nodes to what they fold to: a constant, another literal, or
 	// themselves; unknown until it is asked for.
 	image []circuit.Lit
-	// kids holds the folded children of nodes that fold to themselves and lost or
-	// exchanged some. They are sorted, distinct, not complementary, at least two.
-	kids map[int][]circuit.Lit
+	// kids holds the folded children of nodes that fold to themselves and lost or exchanged some,
+	// each list after its length. They are sorted, distinct, not complementary, at least two.
+	kids   []circuit.Lit
+	kidsAt []uint32 // by node: where its list starts, or 0
+	faults int      // admissible variables met so far
 }
 
 const unknown = ^circuit.Lit(0)
@@ -24,11 +26,8 @@ func (q *Question) Fold(l circuit.Lit) circuit.Lit {
 	f := &q.fold
 	if f.image == nil {
 		f.image = []circuit.Lit{circuit.True}
-		f.kids = map[int][]circuit.Lit{}
 	}
-	for len(f.image) < q.circuit.Len() {
-		f.image = append(f.image, unknown)
-	}
+	f.image, f.kidsAt = extend(f.image, q.circuit.Len(), unknown), extend(f.kidsAt, q.circuit.Len(), 0)
 	// Depth first with an explicit stack: circuits are as deep as runs are long.
 	stack := []circuit.Lit{l.Positive()}
 	for len(stack) > 0 {
@@ -52,6 +51,14 @@ func (q *Question) Fold(l circuit.Lit) circuit.Lit {
 	return f.of(l)
 }
 
+// extend fills a list up to length n, with one allocation at most.
+func extend[T any](list []T, n int, fill T) []T {
+	for list = slices.Grow(list, n-len(list)); len(list) < n; {
+		list = append(list, fill)
+	}
+	return list
+}
+
 // of returns what l folds to, when that is known.
 func (f *fold) of(l circuit.Lit) circuit.Lit {
 	image := f.image[l.Node()]
@@ -65,6 +72,7 @@ func (f *fold) of(l circuit.Lit) circuit.Lit {
 func (q *Question) foldNode(n circuit.Lit) circuit.Lit {
 	if fault, ok := q.circuit.Fault(n); ok {
 		if q.admits(fault) {
+			q.fold.faults++
 			return n
 		}
 		return circuit.False
@@ -77,7 +85,7 @@ func (q *Question) foldNode(n circuit.Lit) circuit.Lit {
 	if same {
 		return n
 	}
-	kids := make([]circuit.Lit, 0, len(children))
+	kids := make([]circuit.Lit, 0, 16)
 	for _, ch := range children {
 		switch l := q.fold.of(ch); l {
 		case circuit.True:
@@ -100,15 +108,17 @@ func (q *Question) foldNode(n circuit.Lit) circuit.Lit {
 	case 1:
 		return kids[0]
 	}
-	q.fold.kids[n.Node()] = kids
+	f := &q.fold
+	f.kidsAt[n.Node()] = uint32(len(f.kids) + 1)
+	f.kids = append(append(f.kids, circuit.Lit(len(kids))), kids...)
 	return n
 }
 
 // children returns the folded children of a node that folds to itself; none for a
 // variable.
 func (q *Question) children(l circuit.Lit) []circuit.Lit {
-	if kids, ok := q.fold.kids[l.Node()]; ok {
-		return kids
+	if at := q.fold.kidsAt[l.Node()]; at != 0 {
+		return q.fold.kids[at:][:q.fold.kids[at-1]]
 	}
 	return q.circuit.Children(l)
 }

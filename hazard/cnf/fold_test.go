@@ -23,11 +23,12 @@ func TestFoldInvariants(t *testing.T) {
 		l := w.Random(r, 4)
 		q := New(w.Circuit, spec, w.Nodes, solver.New(solver.Gini))
 		image := q.Fold(l)
-		folded += len(q.fold.kids)
-		for n, kids := range q.fold.kids {
+		for node, at := range q.fold.kidsAt {
+			folded += min(1, int(at))
+			kids := q.children(circuit.Lit(2 * node))
 			for i, k := range kids {
 				if len(kids) < 2 || k == circuit.True || k == circuit.False || i > 0 && (kids[i-1] >= k || kids[i-1] == k.Not()) {
-					t.Fatalf("seed %d: node %d folds to the conjunction of %v", seed, n, kids)
+					t.Fatalf("seed %d: node %d folds to the conjunction of %v", seed, node, kids)
 				}
 			}
 		}

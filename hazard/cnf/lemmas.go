@@ -1,38 +1,54 @@
 package cnf
 
 import (
-	"slices"
-
 	"molly/circuit"
 	"molly/hazard/solver"
 )
 
+// A hint is an exclusion that waits until both of its nodes are encoded.
+type hint struct {
+	pair [2]circuit.Lit
+	next int32 // the next hint that waits for the same node, from 1
+}
+
 // Hint states that no admissible scenario makes both literals of a pair true. It speeds up the
 // solver and changes no answer.
 func (q *Question) Hint(exclusions [][2]circuit.Lit) {
-	q.hints = append(q.hints, exclusions...)
+	e := &q.encode
+	e.cover(q.circuit)
+	for _, pair := range exclusions {
+		if node, waits := q.tryHint(pair); waits {
+			q.hints = append(q.hints, hint{pair, e.hints[node]})
+			e.hints[node] = int32(len(q.hints))
+		}
+	}
 }
 
-// addHints adds the hints whose nodes are encoded by now.
-func (q *Question) addHints() {
-	e := &q.encode
-	if !e.grown {
-		return
-	}
-	e.grown = false
-	q.hints = slices.DeleteFunc(q.hints, func(pair [2]circuit.Lit) bool {
-		var clause [2]solver.Literal
-		for i, l := range pair {
-			if l.Node() >= len(e.variable) || e.variable[l.Node()] == 0 {
-				return false
-			}
-			if clause[i] = e.variable[l.Node()]; !l.Negated() {
-				clause[i] = -clause[i]
-			}
+// tryHint adds the clause of an exclusion, or returns a node of it that is not encoded.
+func (q *Question) tryHint(pair [2]circuit.Lit) (node int, waits bool) {
+	var clause [2]solver.Literal
+	for i, l := range pair {
+		if clause[i] = q.encode.variable[l.Node()]; clause[i] == 0 {
+			return l.Node(), true
 		}
-		q.addPair(clause[0], clause[1])
-		return true
-	})
+		if !l.Negated() {
+			clause[i] = -clause[i]
+		}
+	}
+	q.addPair(clause[0], clause[1])
+	return 0, false
+}
+
+// wakeHints retries the hints that wait for a node that has just been encoded.
+func (q *Question) wakeHints(node int) {
+	for first := q.encode.hints; first[node] != 0; {
+		number := first[node]
+		h := &q.hints[number-1]
+		first[node] = h.next
+		if other, waits := q.tryHint(h.pair); waits {
+			h.next, first[other] = first[other], number
+		}
+	}
 }
 
 // addPair adds a binary clause without the allocation that a variadic call costs.

@@ -50,7 +50,7 @@ func (q *Question) Exchangeable(sets [][]string) {
 func (q *Question) order() {
 	sets := q.equal
 	q.equal = nil
-	q.eachNeighbours(sets, func(x, y string, of map[string][]failure.Fault) {
+	q.eachNeighbours(sets, func(x, y string, of map[string][]*failure.Fault) {
 		if equal, ok := q.crashInOrder(x, y); ok {
 			counts := func(f failure.Fault) bool {
 				return f.Kind.OfLink() || f.Kind == failure.Outage && !q.spared[y]
@@ -65,25 +65,27 @@ func (q *Question) order() {
 // failure.Scenario.Compare is wanted, among those with the same measure and the same inputs. That
 // one is the lex-leader where the sequence is of all faults by failure.Fault.Compare.
 func (q *Question) FirstOfExchangeable(sets [][]string) {
-	q.eachNeighbours(sets, func(x, y string, of map[string][]failure.Fault) {
+	q.eachNeighbours(sets, func(x, y string, of map[string][]*failure.Fault) {
 		q.lexLeader(pairs(x, y, of, func(failure.Fault) bool { return true }), q.happens, 0)
 	})
 }
 
 // eachNeighbours calls do for any two neighbours of a set, with the known faults that each node
 // has a part in.
-func (q *Question) eachNeighbours(sets [][]string, do func(x, y string, of map[string][]failure.Fault)) {
+func (q *Question) eachNeighbours(sets [][]string, do func(x, y string, of map[string][]*failure.Fault)) {
 	if len(sets) == 0 {
 		return
 	}
-	of := map[string][]failure.Fault{}
-	for _, f := range q.Variables() {
+	of := map[string][]*failure.Fault{}
+	variables := q.Variables()
+	for i := range variables {
+		f := &variables[i].Fault
 		if f.Kind == failure.Input {
 			continue
 		}
-		of[f.Node] = append(of[f.Node], f.Fault)
+		of[f.Node] = append(of[f.Node], f)
 		if f.Kind.OfLink() {
-			of[f.To] = append(of[f.To], f.Fault)
+			of[f.To] = append(of[f.To], f)
 		}
 	}
 	for _, nodes := range sets {
@@ -97,7 +99,7 @@ func (q *Question) eachNeighbours(sets [][]string, do func(x, y string, of map[s
 type pair struct{ first, second failure.Fault }
 
 // pairs lists those that the exchange of x and y makes of the faults that count, in order.
-func pairs(x, y string, of map[string][]failure.Fault, counts func(failure.Fault) bool) []pair {
+func pairs(x, y string, of map[string][]*failure.Fault, counts func(failure.Fault) bool) []pair {
 	exchange := func(n string) string {
 		switch n {
 		case x:
@@ -110,11 +112,11 @@ func pairs(x, y string, of map[string][]failure.Fault, counts func(failure.Fault
 	var list []pair
 	// An exchange keeps times and lists a pair at most four times, so the first maxPairs pairs are
 	// known once whole rounds have given four times as many.
-	sides := [][]failure.Fault{of[x], of[y]}
+	sides := [][]*failure.Fault{of[x], of[y]}
 	for time := 1; len(sides[0])+len(sides[1]) > 0 && len(list) < 4*maxPairs; time++ {
 		for i := range sides {
 			for ; len(sides[i]) > 0 && sides[i][0].Time <= time; sides[i] = sides[i][1:] {
-				switch f, image := sides[i][0], sides[i][0].Rename(exchange); {
+				switch f, image := *sides[i][0], sides[i][0].Rename(exchange); {
 				case !counts(f):
 				case f.Compare(image) < 0:
 					list = append(list, pair{f, image})

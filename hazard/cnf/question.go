@@ -27,7 +27,7 @@ type Question struct {
 	fold   fold
 	encode encoding
 	faults faults
-	hints  [][2]circuit.Lit // not yet added
+	hints  []hint
 
 	count     counter    // faults: messages that suffer, and nodes that crash or go down
 	uncounted []Variable // those that count lacks as yet
@@ -131,7 +131,6 @@ func (q *Question) Solve(ctx context.Context, assumptions ...solver.Literal) (bo
 	}
 	q.order()
 	q.limit()
-	q.addHints()
 	q.stats.Calls++
 	sat, err := q.solver.Solve(ctx, assumptions...)
 	if err == nil && !sat && len(assumptions) == 0 {
