@@ -7,7 +7,6 @@ import (
 	"molly/circuit"
 	"molly/datalog"
 	"molly/eval"
-	"molly/failure"
 	"molly/hazard"
 )
 
@@ -53,28 +52,4 @@ func (s *search) agree(j Judged, v *circuit.Valuation) error {
 		return nil
 	}
 	return &InternalError{fmt.Sprintf("under %v the concrete run lacks %d tuples, but symbolic evaluation predicts %d", j.Scenario, len(j.Violated), len(predicted))}
-}
-
-// witness finds a scenario in which l holds: the first by Compare if best is set. It tries inputs
-// without faults first, which usually succeeds and folds most of the circuit away.
-func (s *search) witness(
-	c *circuit.Circuit, l circuit.Lit, best bool,
-) (sc failure.Scenario, found bool, err error) {
-	specs := []failure.Spec{s.options.Spec}
-	if quiet := s.options.Spec; quiet.Inputs != nil {
-		quiet.EFF, quiet.Crashes, quiet.Restarts = 0, 0, 0
-		specs = slices.Insert(specs, 0, quiet)
-	}
-	for _, spec := range specs {
-		q := hazard.NewSearch(c, spec, s.options.Nodes, s.options.Solver).Within(s.ctx)
-		q.Require(l)
-		solve := q.Any
-		if best {
-			solve = q.Best
-		}
-		if sc, found, err = solve(s.ctx); found || err != nil {
-			break
-		}
-	}
-	return sc, found, err
 }

@@ -64,19 +64,16 @@ func (s *search) owedUnderFaults() (bool, error) {
 	if !spec.AllowsFaults(len(s.options.Nodes)) && spec.Inputs == nil {
 		return false, nil
 	}
-	faults := spec.Faults(s.options.Nodes)
 	owes := s.question.pre()
-	switch {
-	case len(faults) == 0 || owes == circuit.False:
-		return false, nil
-	case owes == circuit.True:
-		return true, nil
-	}
-	for _, f := range faults[:min(3, len(faults))] {
-		if c.Evaluate(failure.Scenario{f}).Holds(owes) {
-			return true, nil
+	// The circuit's variables are much cheaper to list than all admissible faults.
+	for node, tries := c.Len()-1, 3; node > 0 && tries > 0; node-- {
+		if f, ok := c.Fault(circuit.Lit(2 * node)); ok && (failure.Scenario{f}).Admissible(spec, s.options.Nodes) == nil {
+			if tries--; c.Evaluate(failure.Scenario{f}).Holds(owes) {
+				return true, nil
+			}
 		}
 	}
+	faults := spec.Faults(s.options.Nodes)
 	some := make([]circuit.Lit, len(faults))
 	for i, f := range faults {
 		some[i] = c.Var(f)

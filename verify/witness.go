@@ -1,0 +1,67 @@
+package verify
+
+import (
+	"math/bits"
+	"math/rand/v2"
+	"slices"
+
+	"molly/circuit"
+	"molly/failure"
+	"molly/hazard"
+)
+
+// witness finds a scenario in which l holds: the first by Compare if best is set. It tries inputs
+// without faults first, which usually succeeds and folds most of the circuit away.
+func (s *search) witness(
+	c *circuit.Circuit, l circuit.Lit, best bool,
+) (sc failure.Scenario, found bool, err error) {
+	if sc, found = s.simpleWitness(c, l, best); found {
+		return sc, true, nil
+	}
+	specs := []failure.Spec{s.options.Spec}
+	if quiet := s.options.Spec; quiet.Inputs != nil {
+		quiet.EFF, quiet.Crashes, quiet.Restarts = 0, 0, 0
+		specs = slices.Insert(specs, 0, quiet)
+	}
+	for _, spec := range specs {
+		q := hazard.NewSearch(c, spec, s.options.Nodes, s.options.Solver).Within(s.ctx)
+		q.Require(l)
+		solve := q.Any
+		if best {
+			solve = q.Best
+		}
+		if sc, found, err = solve(s.ctx); found || err != nil {
+			break
+		}
+	}
+	return sc, found, err
+}
+
+// simpleWitness simulates scenarios without faults: the first ones by Compare, which have at most
+// one input, and unless the best is wanted, some with all inputs at random times.
+func (s *search) simpleWitness(
+	c *circuit.Circuit, l circuit.Lit, best bool,
+) (failure.Scenario, bool) {
+	inputs := s.options.Spec.Inputs.Until(s.options.Spec.EOT)
+	list := []failure.Scenario{nil}
+	for _, f := range slices.Concat(inputs...) {
+		list = append(list, failure.Scenario{f})
+	}
+	slices.SortFunc(list, failure.Scenario.Compare)
+	list = list[:min(4*circuit.LaneCount, len(list))]
+	random := rand.New(rand.NewPCG(1, 0))
+	for i := 0; i < circuit.LaneCount/2 && len(inputs) > 1 && !best; i++ {
+		var chosen []failure.Fault
+		for _, times := range inputs {
+			chosen = append(chosen, times[random.IntN(len(times))])
+		}
+		list = append(list, failure.NewScenario(chosen...))
+	}
+	for part := range slices.Chunk(list, circuit.LaneCount) {
+		lanes := circuit.NewLanes(part)
+		if c.Simulate(lanes); lanes.Holds(l) != 0 {
+			return part[bits.TrailingZeros64(lanes.Holds(l))], true
+		}
+	}
+	return nil, false
+}
