@@ -2,6 +2,7 @@ package verify
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -41,11 +42,11 @@ func (s *search) violating(sc failure.Scenario) {
 
 // shrink greedily removes faults and inputs that the violation does not need. A solver's model
 // often has hundreds of them.
-func (in *incumbent) shrink(deadline time.Time) failure.Scenario {
+func (in *incumbent) shrink(more func() bool) failure.Scenario {
 	sc := in.scenario
 	for chunk := len(sc); chunk > 0; {
 		before := len(sc)
-		for end := len(sc); end > 0 && time.Now().Before(deadline); end -= chunk {
+		for end := len(sc); end > 0 && more(); end -= chunk {
 			smaller := slices.Concat(sc[:max(0, end-chunk)], sc[end:])
 			if slices.ContainsFunc(in.violations, in.circuit.Evaluate(smaller).Holds) {
 				sc = smaller
@@ -56,6 +57,26 @@ func (in *incumbent) shrink(deadline time.Time) failure.Scenario {
 		}
 	}
 	return sc
+}
+
+// errUnminimized ends a search at its first counterexample; see Options.NoMinimize.
+var errUnminimized = errors.New("minimization is disabled")
+
+func (s *search) skipsMinimization() bool { return s.options.NoMinimize && !s.options.All }
+
+// unminimized reports the incumbent.
+func (s *search) unminimized() error {
+	sc := s.incumbent.shrink(func() bool { return s.ctx.Err() == nil })
+	if err := s.report(s.ctx, sc); err != nil {
+		return err
+	}
+	if s.space == nil {
+		s.verdict.Warnings = misdirected(s.rounds.lineage)
+	}
+	if s.verdict.Complete = len(sc) == 0; !s.verdict.Complete {
+		s.verdict.Reason = errUnminimized.Error()
+	}
+	return nil
 }
 
 // salvage reports the incumbent of a search that a limit ended before it had a finding.
@@ -75,7 +96,7 @@ func (s *search) salvage() error {
 	if s.ctx.Err() != nil {
 		deadline = time.Now().Add(shrinkGrace)
 	}
-	sc := s.incumbent.shrink(deadline)
+	sc := s.incumbent.shrink(func() bool { return time.Now().Before(deadline) })
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(s.ctx), confirmGrace)
 	defer cancel()
 	err := s.report(ctx, sc)

@@ -67,6 +67,9 @@ type Options struct {
 	// Earliest lets Symbolic stop at an early violation of never if the remaining rounds are
 	// expensive. See Verdict.MinimalUntil.
 	Earliest bool
+	// NoMinimize lets Symbolic report the first counterexample that the solver finds, after removing
+	// unnecessary faults greedily. Verdict.Complete is then false. All overrides it.
+	NoMinimize bool
 
 	// Width is the dial of LDFI: an OR of at most so many children is justified by all
 	// of them, not only by those that held. 0 is the paper's loop, negative is without

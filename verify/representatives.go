@@ -150,6 +150,9 @@ func (s *search) smallest(r *representatives) (least failure.Scenario, found boo
 		if !found {
 			s.tell(Event{Kind: Answered})
 		}
+		if s.skipsMinimization() {
+			return nil, false, errUnminimized
+		}
 		if sc, err = q.Smallest(s.ctx, sc); err != nil {
 			return nil, false, err
 		}
@@ -206,6 +209,9 @@ func (s *search) firstOfAll() (sc failure.Scenario, found bool, err error) {
 	if err != nil || len(bad) == 0 {
 		return nil, false, err
 	}
+	if s.incumbent.circuit != nil && s.skipsMinimization() {
+		return nil, false, errUnminimized
+	}
 	q := s.ask(s.space.Circuit.Or(bad...)).Observe(s.violating)
 	s.tell(Event{Kind: Encoded})
 	s.asked = append(s.asked, q)
@@ -213,6 +219,9 @@ func (s *search) firstOfAll() (sc failure.Scenario, found bool, err error) {
 		return nil, false, err
 	}
 	s.tell(Event{Kind: Answered})
+	if found && s.skipsMinimization() {
+		return nil, false, errUnminimized
+	}
 	if found {
 		sc, err = q.Least(s.ctx, sc)
 	}

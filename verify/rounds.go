@@ -78,6 +78,9 @@ func (s *search) round(time int, l *eval.Lineage, c *circuit.Circuit) error {
 			r.safe++
 		}
 	}
+	if r.violated > 0 && s.skipsMinimization() {
+		return errUnminimized
+	}
 	if r.violated > 0 && expensive && s.options.Earliest && !s.options.All {
 		return errShallow
 	}

@@ -101,3 +101,24 @@ func TestInterruptionKeepsCounterexample(t *testing.T) {
 		}
 	}
 }
+
+func TestNoMinimizeKeepsTheVerdict(t *testing.T) {
+	for seed, stopped := uint64(0), 0; stopped < volume.Of(25, 2000); seed++ {
+		r := rand.New(rand.NewPCG(seed, 78))
+		task := randprog.NewTask(r, randprog.Options{Wide: seed%3 > 0, NoOverflow: true}, 150)
+		o := Options{Spec: task.Spec, Nodes: task.Nodes, Strategy: Exhaustive}
+		want, err := Verify(t.Context(), task.Program, o)
+		if err != nil {
+			t.Fatalf("seed %d: %v\n%s", seed, err, task)
+		}
+		o.Strategy, o.NoMinimize, o.satSweepAlways = Symbolic, true, seed%2 == 0
+		got, err := Verify(t.Context(), task.Program, o)
+		if err != nil || got.Kind != want.Kind ||
+			got.Complete != (got.Kind == Certified || len(got.Findings[0].Scenario) == 0) {
+			t.Fatalf("seed %d: got %+v, %v; want %v\n%s", seed, got, err, want.Kind, task)
+		}
+		if !got.Complete {
+			stopped++
+		}
+	}
+}

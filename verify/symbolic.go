@@ -13,12 +13,17 @@ import (
 // symbolic asks one question about all executions at once.
 func (s *search) symbolic(free Judged) error {
 	s.rounds.check = true
-	if err := s.ground(free); errors.Is(err, errShallow) {
-		return s.shallow()
-	} else if err != nil {
-		return err
+	err := s.ground(free)
+	if err == nil {
+		err = s.askAll(free)
 	}
-	return s.askAll(free)
+	switch {
+	case errors.Is(err, errShallow):
+		return s.shallow()
+	case errors.Is(err, errUnminimized):
+		return s.unminimized()
+	}
+	return err
 }
 
 // askAll asks the question about the space, and runs what is found.

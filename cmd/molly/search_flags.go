@@ -73,7 +73,10 @@ func (f *searchFlags) unused(c *cobra.Command, e *session) {
 	for _, flag := range []struct {
 		name   string
 		usedBy verify.Strategy
-	}{{"width", verify.LDFI}, {"negation", verify.LDFI}, {"seed", verify.Random}} {
+	}{
+		{"width", verify.LDFI}, {"negation", verify.LDFI}, {"seed", verify.Random},
+		{"no-minimize", verify.Symbolic},
+	} {
 		if f.options.Strategy != flag.usedBy {
 			e.warnings = append(e.warnings, unusedFlags(c, "--strategy "+flag.usedBy.String(), flag.name)...)
 		}

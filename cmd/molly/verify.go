@@ -49,6 +49,10 @@ func (t *tool) verifyCommand() *cobra.Command {
 	flags.BoolVar(&f.strict, "strict", false, "exit with code 3 on vacuity, or a warning that may hide a violation")
 	flags.BoolVar(&f.allRounds, "all-rounds", false,
 		"minimize over all rounds, even if a large spec violates never early")
+	flags.BoolVar(&o.NoMinimize, "no-minimize", false,
+		"report the first counterexample found, without proving it minimal")
+	c.MarkFlagsMutuallyExclusive("no-minimize", "all")
+	c.MarkFlagsMutuallyExclusive("no-minimize", "all-rounds")
 	flags.BoolVar(&t.style.EachLoss, "each-loss", false,
 		"list lost messages individually instead of grouping them")
 	flags.BoolVar(&f.diagram, "diagram", false,

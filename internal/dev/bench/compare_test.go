@@ -48,6 +48,7 @@ func benchmarkTools(b *testing.B) *tools {
 }
 
 // BenchmarkClingo compares whole processes on problems with delays, duplication and restarts.
+// Neither tool minimizes a counterexample.
 func BenchmarkClingo(b *testing.B) {
 	t := benchmarkTools(b)
 	if t.clingo == "" {
@@ -74,7 +75,7 @@ func BenchmarkClingo(b *testing.B) {
 			if err != nil {
 				b.Fatal(err)
 			}
-			verify := slices.Clip(append([]string{t.molly, "verify"}, args...))
+			verify := slices.Clip(append([]string{t.molly, "verify", "--no-minimize"}, args...))
 			cpu := medianCPU(b, verify, []string{t.clingo, "--quiet=2", file},
 				append(verify, "--certificate", filepath.Join(t.dir, "proof")))
 			b.ReportMetric(cpu[1], "clingo-s")
