@@ -51,8 +51,6 @@ func (t *tool) verifyCommand() *cobra.Command {
 		"minimize over all rounds, even if a large spec violates never early")
 	flags.BoolVar(&o.NoMinimize, "no-minimize", false,
 		"report the first counterexample found, without proving it minimal")
-	c.MarkFlagsMutuallyExclusive("no-minimize", "all")
-	c.MarkFlagsMutuallyExclusive("no-minimize", "all-rounds")
 	flags.BoolVar(&t.style.EachLoss, "each-loss", false,
 		"list lost messages individually instead of grouping them")
 	flags.BoolVar(&f.diagram, "diagram", false,
@@ -76,6 +74,9 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 	}
 	if f.certificate.file != "" && len(f.sources.invariants) > 0 {
 		return usageError("--certificate cannot be combined with --invariant: a certificate covers all invariants")
+	}
+	if f.options.NoMinimize && (f.options.All || f.allRounds) {
+		return usageError("--no-minimize cannot be combined with --all or --all-rounds")
 	}
 	for _, fits := range []func() error{f.certificate.fits, f.picture.Validate, f.page.fits} {
 		if err := fits(); err != nil {
