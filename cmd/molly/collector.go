@@ -13,7 +13,7 @@ func relaxCollector() (restore func()) {
 	if os.Getenv("GOGC") != "" {
 		return func() {}
 	}
-	usual := debug.SetGCPercent(400)
+	usual := debug.SetGCPercent(800)
 	restore = sync.OnceFunc(func() { debug.SetGCPercent(usual) })
 	time.AfterFunc(300*time.Millisecond, restore)
 	return restore
