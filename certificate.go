@@ -20,7 +20,11 @@ import (
 // The error is a *certify.SizeError, where the direct encoding is too large, an
 // *verify.InternalError, where it has another answer than the search, or the context's.
 func (q *Question) Certify(ctx context.Context, v *Verdict) (*certify.Certificate, error) {
-	return verify.Certificate(ctx, q.Program.Program, q.options(), v)
+	w, err := q.search()
+	if err != nil {
+		return nil, err
+	}
+	return w.Certificate(ctx, q.Program.Program, v)
 }
 
 // largestCertificate is the size of a file up to which it is read as a certificate.

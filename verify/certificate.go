@@ -8,6 +8,7 @@ import (
 
 	"molly/datalog"
 	"molly/dedalus"
+	"molly/eval"
 	"molly/failure"
 	"molly/verify/certify"
 )
@@ -18,6 +19,24 @@ import (
 // The error is a *certify.SizeError, where the direct encoding is too large, an
 // *InternalError, where it has another answer than the search, or the context's.
 func Certificate(ctx context.Context, p *dedalus.Program, o Options, v *Verdict) (*certify.Certificate, error) {
+	return certificate(ctx, p, o, v, nil)
+}
+
+// Certificate is the function [Certificate] for the program of this world. It reuses the space that
+// the search has built.
+func (w *World) Certificate(
+	ctx context.Context, p *dedalus.Program, v *Verdict,
+) (*certify.Certificate, error) {
+	if v.Spec != w.options.Spec || !slices.Equal(v.Nodes, w.options.Nodes) {
+		return certificate(ctx, p, w.options, v, nil)
+	}
+	return certificate(ctx, p, w.options, v, w.space)
+}
+
+// certificate builds the space if it needs one and none is given.
+func certificate(
+	ctx context.Context, p *dedalus.Program, o Options, v *Verdict, space *eval.Space,
+) (*certify.Certificate, error) {
 	if len(p.Selected()) > 0 {
 		return nil, errors.New("a certificate cannot cover a selection of invariants")
 	}
@@ -51,7 +70,9 @@ func Certificate(ctx context.Context, p *dedalus.Program, o Options, v *Verdict)
 		slices.Sort(c.Violated)
 	case Certified:
 		o.Spec, o.Nodes = v.Spec, v.Nodes
-		err = prove(ctx, p.Datalog(), o, c)
+		if space, err = guide(ctx, p.Datalog(), o, space); err == nil {
+			err = prove(ctx, p.Datalog(), o, space, c)
+		}
 	default:
 		err = fmt.Errorf("an %s verdict has no certificate", v.Kind)
 	}
@@ -62,23 +83,32 @@ func Certificate(ctx context.Context, p *dedalus.Program, o Options, v *Verdict)
 }
 
 // prove adds the question, made plain, and the proof that it has no answer.
-func prove(ctx context.Context, p *datalog.Program, o Options, c *certify.Certificate) error {
-	plain, err := certify.Ask(ctx, p, &c.Question)
+func prove(
+	ctx context.Context, p *datalog.Program, o Options, guide *eval.Space, c *certify.Certificate,
+) error {
+	plain, err := certify.AskPruned(ctx, p, &c.Question, func(f *certify.Fact) bool {
+		if guide == nil || guide.Skips(f.Relation, f.Time) {
+			return false
+		}
+		_, possible := guide.Find(f.Relation, f.Time, f.Args)
+		return !possible
+	})
 	if err != nil {
 		return err
 	}
-	lemmas, err := guide(ctx, p, o, plain)
-	if err != nil {
-		return err
-	}
+	c.Impossible = plain.Impossible
+	lemmas := lemmas(guide, plain)
 	for {
 		model, proof, err := o.Solver.Prove(ctx, plain.Variables, plain.Clauses, lemmas)
 		if err != nil {
 			return err
 		}
 		if model == nil {
-			c.CNF, c.Proof = plain.DIMACS(), proof
-			err := plain.CheckProof(ctx, proof, nil)
+			c.CNF, c.Proof = plain.DIMACS(), proof.Steps
+			if guide != nil { // a small proof is checked quickly without hints
+				c.Hints = proof.Hints
+			}
+			err := plain.CheckHintedProof(ctx, c.Proof, c.Hints, nil)
 			if _, invalid := errors.AsType[*certify.InvalidError](err); invalid && o.Solver.IsExternal() {
 				return fmt.Errorf("the proof from %v is invalid or uses RAT steps: %w", o.Solver, err)
 			}

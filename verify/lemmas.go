@@ -16,6 +16,9 @@ import (
 // certificate: constants, equivalences and exclusions, in the order of evaluation. They guide the
 // solver, which must prove each one, so the certificate does not depend on them being right.
 func lemmas(space *eval.Space, plain *certify.Plain) (list []solver.Lemma) {
+	if space == nil {
+		return nil
+	}
 	reduction := space.Circuit.Reduction()
 	excluded := map[int][][2]circuit.Lit{} // by either node
 	if reduction != nil {
@@ -49,6 +52,9 @@ func lemmas(space *eval.Space, plain *certify.Plain) (list []solver.Lemma) {
 		} else if space.Skips(f.Relation, f.Time) {
 			continue
 		}
+		if f.Relation == space.Program().Never { // each refutation helps with the next round's
+			l = circuit.False
+		}
 		if reduction != nil {
 			l = reduction.Image(space.Circuit, l)
 		}
@@ -67,6 +73,9 @@ func lemmas(space *eval.Space, plain *certify.Plain) (list []solver.Lemma) {
 			continue
 		}
 		known[l], known[l.Not()] = holds, fails
+		if f.Time == space.Spec.EOT && space.Program().Pre == datalog.NoRelation {
+			continue // the last round's exclusions are the most expensive, and little uses them
+		}
 		pairs := excluded[l.Node()]
 		slices.SortFunc(pairs, func(a, b [2]circuit.Lit) int { return slices.Compare(a[:], b[:]) })
 		for _, pair := range slices.Compact(pairs) {
@@ -111,21 +120,22 @@ func inEvaluationOrder(space *eval.Space, facts []*certify.Fact) []*certify.Fact
 	})
 }
 
-// guide evaluates the program again and returns its lemmas.
+// guide returns the space that prunes and guides a proof, or nil if the proof is easy without one.
 func guide(
-	ctx context.Context, p *datalog.Program, o Options, plain *certify.Plain,
-) ([]solver.Lemma, error) {
-	const easy = 20_000 // clauses
-	if o.Solver.IsExternal() || len(plain.Clauses) < easy && !o.satSweepAlways {
+	ctx context.Context, p *datalog.Program, o Options, space *eval.Space,
+) (*eval.Space, error) {
+	const easy = 1000 // rule firings
+	if space == nil {
+		w, err := NewSearchWorld(p, o)
+		if err != nil {
+			return nil, err
+		}
+		if space, _, err = w.spaceOf(ctx, eval.BuildOptions{Project: true}); err != nil {
+			return nil, context.Cause(ctx) // a size limit only leaves the solver without guidance
+		}
+	}
+	if space.Firings() < easy && !o.satSweepAlways {
 		return nil, nil
 	}
-	w, err := NewSearchWorld(p, o)
-	if err != nil {
-		return nil, err
-	}
-	space, _, err := w.spaceOf(ctx, eval.BuildOptions{Project: true})
-	if err != nil {
-		return nil, context.Cause(ctx) // a size limit only leaves the solver without guidance
-	}
-	return lemmas(space, plain), nil
+	return space, nil
 }

@@ -43,7 +43,7 @@ func checkAnswers(t *testing.T, b solver.Backend, formulas, variables int) {
 		if err == nil && model == nil {
 			proofs++
 			plain := certify.Plain{Variables: variables, Clauses: clauses}
-			err = plain.CheckProof(t.Context(), proof, nil)
+			err = plain.CheckHintedProof(t.Context(), proof.Steps, proof.Hints, nil)
 		}
 		if err != nil {
 			t.Fatalf("seed %d: %v", seed, err)

@@ -13,7 +13,14 @@ import (
 //
 // It uses the [CDCL] backend. The error is the context's.
 func Prove(ctx context.Context, variables int, clauses [][]int) (model []bool, proof string, err error) {
-	return CDCL.Prove(ctx, variables, clauses, nil)
+	model, refutation, err := CDCL.Prove(ctx, variables, clauses, nil)
+	return model, refutation.Steps, err
+}
+
+// A Proof refutes a formula.
+type Proof struct {
+	Steps string // in DRAT
+	Hints string // empty, or a line per step; see docs/certificate-format.md
 }
 
 // A Lemma is a clause of one or two literals that is believed to follow from a formula.
@@ -24,16 +31,17 @@ type Lemma struct {
 }
 
 // lemmaBudget is the work after which the solver skips a lemma.
-const lemmaBudget = 2_000_000
+const lemmaBudget = 20_000_000
 
 // Prove is the function [Prove] with lemmas, which the solver tries to derive first, in order. An
 // external backend ignores them, and its proof may have steps that need more than unit propagation.
 // All other backends use [CDCL].
 func (b Backend) Prove(
 	ctx context.Context, variables int, clauses [][]int, lemmas []Lemma,
-) (model []bool, proof string, err error) {
+) (model []bool, proof Proof, err error) {
 	if c := b.command(); c != nil {
-		return c.run(ctx, variables, clauses, true)
+		model, proof.Steps, err = c.run(ctx, variables, clauses, true)
+		return model, proof, err
 	}
 	s := cdcl.NewProving()
 	for range variables {
@@ -50,20 +58,21 @@ func (b Backend) Prove(
 	for _, l := range lemmas {
 		addUpTo(l.After)
 		if err := s.Derive(ctx, lemmaBudget, convert(nil, l.Clause), convert(nil, l.Focus)); err != nil {
-			return nil, "", err
+			return nil, proof, err
 		}
 	}
 	addUpTo(len(clauses))
 	sat, err := s.Solve(ctx, cdcl.Unlimited)
 	if err != nil {
-		return nil, "", err
+		return nil, proof, err
 	}
 	if !sat {
-		return nil, s.Proof(), nil
+		proof.Steps, proof.Hints = s.Proof()
+		return nil, proof, nil
 	}
 	model = make([]bool, variables)
 	for v := range model {
 		model[v] = s.Holds(cdcl.Literal(v + 1))
 	}
-	return model, "", nil
+	return model, proof, nil
 }

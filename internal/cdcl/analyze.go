@@ -84,7 +84,7 @@ func (s *Solver) resolve(c clause) []lit {
 
 // use protects a clause that took part in a conflict from the next reduction.
 func (s *Solver) use(c clause) {
-	s.proof.use(s.arena[c+lemmaWord])
+	s.resolveWith(c)
 	if glue := s.arena[c+glueWord]; glue > coreGlue {
 		glue = min(glue, s.glue(s.literals(c)))
 		s.arena[c+glueWord], s.arena[c+usedWord] = glue, 1
@@ -129,6 +129,6 @@ func (s *Solver) redundant(v uint32, depth int) bool {
 			return false
 		}
 	}
-	s.proof.use(s.arena[reason+lemmaWord])
+	s.resolveWith(reason)
 	return true
 }

@@ -34,7 +34,7 @@ func (s *Solver) Derive(ctx context.Context, budget int64, lemma, focus []Litera
 		case at.reason == 0:
 			lits = append(lits, s.assumed[at.level-1]^1)
 		default:
-			s.proof.use(s.arena[at.reason+lemmaWord])
+			s.resolveWith(at.reason)
 			for _, l := range s.literals(at.reason) {
 				if s.marks[l>>1] == 0 {
 					s.mark(l>>1, implied)

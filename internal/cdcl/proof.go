@@ -1,6 +1,7 @@
 package cdcl
 
 import (
+	"slices"
 	"strconv"
 )
 
@@ -9,11 +10,13 @@ import (
 type proof struct {
 	literals    []lit
 	antecedents []uint32
+	variables   []uint32   // of each lemma's derivation
+	seen        []uint32   // by variable: the latest lemma whose derivation has it
 	ends        []lemmaEnd // by lemma, from 1
 	units       int        // how much of the level 0 trail has lemmas
 }
 
-type lemmaEnd struct{ literals, antecedents int }
+type lemmaEnd struct{ literals, antecedents, variables int }
 
 // NewProving returns a solver that records a proof.
 func NewProving() *Solver {
@@ -29,13 +32,31 @@ func (p *proof) use(lemma uint32) {
 	}
 }
 
+// resolveWith records that the next lemma depends on a clause.
+func (s *Solver) resolveWith(c clause) {
+	if s.proof != nil {
+		s.record(c)
+	}
+}
+
+func (s *Solver) record(c clause) {
+	p, next := s.proof, uint32(len(s.proof.ends))
+	p.use(s.arena[c+lemmaWord])
+	p.seen = append(p.seen, make([]uint32, len(s.vars)-len(p.seen))...)
+	for _, l := range s.literals(c) {
+		if v := l >> 1; p.seen[v] != next && s.vars[v].level > 0 {
+			p.seen[v], p.variables = next, append(room(p.variables, 1), v)
+		}
+	}
+}
+
 // derive records a lemma and returns its number.
 func (p *proof) derive(lits []lit) uint32 {
 	if p == nil {
 		return 0
 	}
 	p.literals = append(p.literals, lits...)
-	p.ends = append(p.ends, lemmaEnd{len(p.literals), len(p.antecedents)})
+	p.ends = append(p.ends, lemmaEnd{len(p.literals), len(p.antecedents), len(p.variables)})
 	return uint32(len(p.ends) - 1)
 }
 
@@ -60,8 +81,9 @@ func (s *Solver) proveUnits(conflict clause) {
 }
 
 // Proof returns a DRUP refutation, after Solve has found the clauses unsatisfiable without
-// assumptions. It omits the lemmas that the refutation does not use.
-func (s *Solver) Proof() string {
+// assumptions. It omits the lemmas that the refutation does not use. For each step, hints has
+// a line with the variables that unit propagation needs to check it.
+func (s *Solver) Proof() (steps, hints string) {
 	p := s.proof
 	empty := p.derive(nil)
 	used := make([]bool, empty+1)
@@ -73,11 +95,12 @@ func (s *Solver) Proof() string {
 			}
 		}
 	}
-	var text []byte
+	var text, hint []byte
 	for i := uint32(1); i <= empty; i++ {
 		if !used[i] {
 			continue
 		}
+		hint = appendHint(hint, p.variables[p.ends[i-1].variables:p.ends[i].variables])
 		lits, _ := p.lemma(i)
 		for _, l := range lits {
 			if l&1 == 1 {
@@ -87,5 +110,18 @@ func (s *Solver) Proof() string {
 		}
 		text = append(text, "0\n"...)
 	}
-	return string(text)
+	return string(text), string(hint)
+}
+
+// appendHint writes a set of variables as the differences of its sorted members.
+func appendHint(text []byte, variables []uint32) []byte {
+	slices.Sort(variables)
+	previous := uint32(0)
+	for _, v := range variables {
+		if previous > 0 {
+			text = append(text, ' ')
+		}
+		text, previous = strconv.AppendUint(text, uint64(v-previous), 10), v
+	}
+	return append(text, '\n')
 }

@@ -48,7 +48,7 @@ func (s *Solver) implicationPoint(block []lit) (lit, bool) {
 			return s.trail[at] ^ 1, true
 		}
 		reason := s.vars[v].reason
-		s.proof.use(s.arena[reason+lemmaWord])
+		s.resolveWith(reason)
 		for _, l := range s.literals(reason) {
 			switch u := &s.vars[l>>1]; {
 			case u.level == last.level:

@@ -93,9 +93,6 @@ func (e *Plain) ends(node string) (ever, comesBack int) {
 		ever = e.chain(ever, n.fault[failure.CrashAt(node, k)])
 		n.crashed[at{node, k}] = ever
 	}
-	for k := last + 1; k <= n.spec.EOT; k++ {
-		n.crashed[at{node, k}] = ever
-	}
 	var outages []int
 	for from := 1; from <= last && n.spec.Restarts > 0; from++ {
 		for until := from + 1; until <= n.spec.EFF; until++ {

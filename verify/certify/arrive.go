@@ -71,7 +71,7 @@ func (n *network) delivers(l link, sent int) (needs []int) {
 	if o := n.fault[failure.Omit(l.from, l.to, sent)]; o != 0 {
 		needs = append(needs, -o)
 	}
-	if c := n.crashed[at{l.from, sent}]; c != 0 {
+	if c := n.crashed[at{l.from, min(sent, n.spec.LastCrash())}]; c != 0 {
 		needs = append(needs, -c)
 	}
 	return needs

@@ -42,12 +42,17 @@ type Certificate struct {
 	Inputs   []string `json:"inputs,omitempty"`
 	Violated []string `json:"violated,omitempty"`
 
+	// Impossible names facts that no admissible run holds, in the order of their variables. No rule
+	// reads them, and the proof must rule them out.
+	Impossible []string `json:"impossible,omitempty"`
+
 	// Of a certified program: sets of facts, by name, of which none holds itself up; the
 	// question in DIMACS; and that it has no answer, in DRAT.
 	Loops [][]string `json:"loops,omitempty"`
 	Seal  string     `json:"seal"` // over the header without it, against slips of the hand
 	CNF   string     `json:"-"`
 	Proof string     `json:"-"`
+	Hints string     `json:"-"` // optional; see [Plain.CheckHintedProof]
 }
 
 // The words of a certificate.
@@ -67,8 +72,10 @@ const (
 	begin         = "molly certificate 1\n"
 	beginWide     = "molly certificate 2\n" // where the first version has no words for the question
 	beginIdentity = "molly certificate 3\n" // the program is named by its Identity
+	beginPruned   = "molly certificate 4\n" // it has impossible facts or hints
 	cnfStart      = "-- cnf\n"
 	proofStart    = "-- proof\n"
+	hintsStart    = "-- hints\n"
 	end           = "-- end\n"
 )
 
@@ -126,6 +133,9 @@ func (q Question) of(p *datalog.Program) *Question {
 
 // begin is the first line, with the version of the format: the first one that can say this.
 func (c *Certificate) begin() string {
+	if len(c.Impossible)+len(c.Hints) > 0 {
+		return beginPruned
+	}
 	if strings.HasPrefix(c.Program, identityPrefix) {
 		return beginIdentity
 	}
@@ -145,6 +155,9 @@ func (c *Certificate) Bytes() []byte {
 	file := append([]byte(c.begin()), sealed.header()...)
 	if c.Verdict == Certified {
 		file = append(file, cnfStart+c.CNF+proofStart+c.Proof...)
+		if c.Hints != "" {
+			file = append(file, hintsStart+c.Hints...)
+		}
 	}
 	return append(file, end...)
 }
@@ -161,7 +174,7 @@ func (c *Certificate) header() []byte {
 }
 
 // ErrNoCertificate says that a text is no certificate that this package can read.
-var ErrNoCertificate = errors.New(`the first line must be "molly certificate N", with N from 1 to 3`)
+var ErrNoCertificate = errors.New(`the first line must be "molly certificate N", with N from 1 to 4`)
 
 // Parse reads a certificate's file. There is one way to write a certificate: what is read
 // must be printed as the same bytes again, apart from encoding, line endings and final newlines.
@@ -176,7 +189,7 @@ func Parse(file []byte) (*Certificate, error) {
 	if bytes.HasPrefix(first, []byte("molly certificate ")) && len(bytes.TrimSpace(first)) < len(first)-1 {
 		return nil, errors.New("line 1 has trailing white space, which the format does not allow")
 	}
-	if !slices.Contains([]string{begin, beginWide, beginIdentity}, string(first)) {
+	if !slices.Contains([]string{begin, beginWide, beginIdentity, beginPruned}, string(first)) {
 		return nil, ErrNoCertificate
 	}
 	header, complete := bytes.CutSuffix(file[len(first):], []byte(end))
@@ -186,7 +199,8 @@ func Parse(file []byte) (*Certificate, error) {
 	c := &Certificate{}
 	header, rest, _ := bytes.Cut(header, []byte("\n"+cnfStart))
 	cnf, proof, _ := bytes.Cut(rest, []byte(proofStart))
-	c.CNF, c.Proof = string(cnf), string(proof)
+	proof, hints, _ := bytes.Cut(proof, []byte(hintsStart))
+	c.CNF, c.Proof, c.Hints = string(cnf), string(proof), string(hints)
 	fields := json.NewDecoder(bytes.NewReader(header))
 	fields.DisallowUnknownFields()
 	if err := fields.Decode(c); err != nil {
@@ -205,6 +219,9 @@ func Parse(file []byte) (*Certificate, error) {
 			return nil, fmt.Errorf("line %d of the proof is malformed: %.40q", n, line)
 		}
 	}
+	if c.Hints != "" && (strings.Count(c.Hints, "\n") != n || !strings.HasSuffix(c.Hints, "\n")) {
+		return nil, errors.New("the hints must have one line for each line of the proof")
+	}
 	return c, nil
 }
 
@@ -220,8 +237,8 @@ func (c *Certificate) contradiction() error {
 		return invalid("its verdict is %s, but it lists faults, inputs or violations", c.Verdict)
 	case !certified && len(c.Violated) == 0:
 		return invalid("its verdict is %s, but it lists no violation", c.Verdict)
-	case !certified && len(c.Loops) > 0:
-		return invalid("its verdict is %s, but it has loops", c.Verdict)
+	case !certified && len(c.Loops)+len(c.Impossible) > 0:
+		return invalid("its verdict is %s, but it has loops or impossible facts", c.Verdict)
 	}
 	for i, l := range c.Loops {
 		if len(l) == 0 || repeats(l) {

@@ -87,6 +87,7 @@ type check struct {
 	program   *datalog.Program
 	invariant string // its kind
 	free      *naive.Result
+	prunes    func(*Fact) bool // nil, or whether a fact is claimed to be impossible
 }
 
 func newCheck(ctx context.Context, p *datalog.Program, q *Question) (*check, error) {
@@ -97,7 +98,7 @@ func newCheck(ctx context.Context, p *datalog.Program, q *Question) (*check, err
 	if err != nil {
 		return nil, &SizeError{err.Error()}
 	}
-	k := &check{q.of(p), p, InvariantOf(p), nil}
+	k := &check{q.of(p), p, InvariantOf(p), nil, nil}
 	k.free, err = k.run(ctx, nil)
 	return k, err
 }
@@ -167,9 +168,17 @@ func (k *check) violations(r *naive.Result) (list []naive.Tuple) {
 
 // certified derives the question again and checks the proof that it has no answer.
 func (k *check) certified(ctx context.Context, c *Certificate, lrat io.Writer) error {
+	listed := map[string]bool{}
+	for _, name := range c.Impossible {
+		listed[name] = true
+	}
+	k.prunes = func(f *Fact) bool { return listed[f.Name] }
 	e, err := k.plain(ctx)
 	if err != nil {
 		return err
+	}
+	if !slices.Equal(e.Impossible, c.Impossible) {
+		return invalid("its impossible facts are out of order or do not match this program")
 	}
 	for i, l := range c.Loops {
 		if err := e.AddLoop(l); err != nil {
@@ -179,14 +188,23 @@ func (k *check) certified(ctx context.Context, c *Certificate, lrat io.Writer) e
 	if cnf := e.DIMACS(); cnf != c.CNF {
 		return invalid("its clauses do not match this program and failure model: they differ in line %d", differ(cnf, c.CNF))
 	}
-	return e.CheckProof(ctx, c.Proof, lrat)
+	return e.CheckHintedProof(ctx, c.Proof, c.Hints, lrat)
 }
 
 // Ask makes a question plain.
 func Ask(ctx context.Context, p *datalog.Program, q *Question) (*Plain, error) {
+	return AskPruned(ctx, p, q, nil)
+}
+
+// AskPruned is [Ask] without the consequences of the facts that are claimed to be impossible. Each
+// of those facts counts as a violation, so a wrong claim makes the clauses satisfiable.
+func AskPruned(
+	ctx context.Context, p *datalog.Program, q *Question, impossible func(*Fact) bool,
+) (*Plain, error) {
 	k, err := newCheck(ctx, p, q)
 	if err != nil {
 		return nil, err
 	}
+	k.prunes = impossible
 	return k.plain(ctx)
 }

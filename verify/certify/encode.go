@@ -18,10 +18,11 @@ import (
 // model for every admissible scenario that violates the invariant or overflows. A
 // literal is a variable, from 1, or its negation, as in DIMACS.
 type Plain struct {
-	Faults    []failure.Fault // variable i+1 says that Faults[i] happens
-	Facts     []*Fact         // those of crash excepted; their variables come next
-	Variables int
-	Clauses   [][]int
+	Faults     []failure.Fault // variable i+1 says that Faults[i] happens
+	Facts      []*Fact         // those of crash excepted; their variables come next
+	Variables  int
+	Clauses    [][]int
+	Impossible []string // see Certificate.Impossible
 
 	network   *network
 	byName    map[string]*Fact
@@ -225,6 +226,8 @@ func (e *Plain) violations(g *grounder) (list []int) {
 	p := g.program
 	for _, f := range e.Facts {
 		switch {
+		case f.pruned:
+			list, e.Impossible = append(list, f.Literal), append(e.Impossible, f.Name)
 		case f.Relation == p.Never:
 			list = append(list, e.both(f.Literal))
 		case f.Time != g.Spec.EOT:
@@ -343,9 +346,4 @@ func (e *Plain) clause(literals ...int) {
 }
 
 // index is a place for each literal.
-func index(literal int) int {
-	if literal < 0 {
-		return -2*literal + 1
-	}
-	return 2 * literal
-}
+func index(literal int) int { return max(2*literal, 1-2*literal) }

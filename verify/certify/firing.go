@@ -73,23 +73,13 @@ func (g *grounder) conclude(i naive.Instance, f *firing) (changed bool) {
 // location is where the rule of an instance runs: at the first column of its first positive atom
 // that reads now, or of its first one; without positive atoms, at the first column of its head.
 func location(i naive.Instance) string {
-	home := -1
-	positive := 0
-	for _, l := range i.Rule.Body {
-		if l.Kind != datalog.Positive {
-			continue
-		}
-		if l.Atom.At == 0 {
-			home = positive
-			break
-		}
-		home = 0
-		positive++
-	}
-	if home < 0 {
+	if len(i.Premises) == 0 {
 		return place(i.Head())
 	}
-	return place(i.Premises[home].Args)
+	other := func(l datalog.Literal) bool { return l.Kind != datalog.Positive }
+	atoms := slices.DeleteFunc(slices.Clone(i.Rule.Body), other)
+	current := slices.IndexFunc(atoms, func(l datalog.Literal) bool { return l.Atom.At == 0 })
+	return place(i.Premises[max(current, 0)].Args)
 }
 
 // ifKept is what a conclusion of an inductive rule at a place needs of that place: that it is up,

@@ -31,6 +31,7 @@ type Fact struct {
 	Supports []*Support
 	Literal  int  // its variable; for a fact of crash or outage that of the fault
 	sure     bool // every admissible run holds it
+	pruned   bool // it is claimed to be impossible, so no rule reads it
 
 	// Supports without a rule, nil where there are none: that it is stated of a node that is up,
 	// that it is an input that is chosen, that it is kept while its node is down.
@@ -123,8 +124,11 @@ func (g *grounder) fact(t naive.Tuple) (f *Fact, known bool) {
 	if !known {
 		f = &Fact{Tuple: t, Name: factName(g.program, t)}
 		g.facts[t.Key()] = f
-		at := naive.Where{Relation: t.Relation, Time: t.Time}
-		g.tuples[at] = append(g.tuples[at], t)
+		// Timeless facts are faults, which the violation clause does not cover.
+		if f.pruned = t.Time > 0 && g.prunes != nil && g.prunes(f); !f.pruned {
+			at := naive.Where{Relation: t.Relation, Time: t.Time}
+			g.tuples[at] = append(g.tuples[at], t)
+		}
 	}
 	return f, known
 }

@@ -23,6 +23,8 @@ type refutation struct {
 	closed  bool  // there is a conflict, whatever else holds
 	why     []int // by variable, where it is true or false: the clause that says so, or assumed
 	broken  int   // the clause that the last conflict left no literal, or assumed
+	hinted  []int // by variable: the last step whose hint names it
+	scope   int   // the step whose hint limits propagation, or 0
 	ctx     context.Context
 	looked  int   // watches, since the context was asked
 	err     error // why what is drawn is incomplete
@@ -41,7 +43,7 @@ const assumed = -1
 func newRefutation(ctx context.Context, variables int) *refutation {
 	return &refutation{
 		zero: variables, holds: make([]bool, 2*variables+1), watches: make([][]watch, 2*variables+1),
-		why: make([]int, variables+1), ctx: ctx,
+		why: make([]int, variables+1), hinted: make([]int, variables+1), ctx: ctx,
 	}
 }
 
@@ -52,12 +54,14 @@ func (r *refutation) isFalse(literal int) bool { return r.holds[r.zero-literal] 
 func (r *refutation) set(literal, clause int) bool {
 	if r.isFalse(literal) {
 		r.broken = clause
-	} else if !r.isTrue(literal) {
+		return false
+	}
+	if v := max(literal, -literal); !r.isTrue(literal) && r.hinted[v] >= r.scope {
 		r.holds[r.zero+literal] = true
-		r.why[max(literal, -literal)] = clause
+		r.why[v] = clause
 		r.trail = append(r.trail, literal)
 	}
-	return r.isTrue(literal)
+	return true
 }
 
 // add adds a clause for good, with what it implies.
@@ -148,6 +152,12 @@ func (r *refutation) implies(clause []int, t *tracer) bool {
 // the context's. Where lrat is not nil, the steps are written to it in LRAT, and an error of
 // writing is returned, too.
 func (e *Plain) CheckProof(ctx context.Context, proof string, lrat io.Writer) error {
+	return e.CheckHintedProof(ctx, proof, "", lrat)
+}
+
+// CheckHintedProof is [Plain.CheckProof] with a line of hints for each step, or with none. A step
+// then assigns only the variables that its hint names, which can hide a conflict but not cause one.
+func (e *Plain) CheckHintedProof(ctx context.Context, proof, hints string, lrat io.Writer) error {
 	r := newRefutation(ctx, e.Variables)
 	t := newTracer(lrat, e)
 	for _, c := range e.Clauses {
@@ -169,11 +179,15 @@ func (e *Plain) CheckProof(ctx context.Context, proof string, lrat io.Writer) er
 		if !ok {
 			return invalid("line %d of the proof is not a clause over the formula's variables: %.60q", n, line)
 		}
-		if deletes || r.closed {
+		var hint string
+		if hint, hints, _ = strings.Cut(hints, "\n"); deletes || r.closed {
 			continue
 		}
+		if !r.limit(n, hint) {
+			return invalid("line %d of the hints is not a list of the formula's variables: %.60q", n, hint)
+		}
 		follows := r.implies(clause, t)
-		if r.err != nil {
+		if r.scope = 0; r.err != nil {
 			return r.err
 		}
 		if !follows {
@@ -189,6 +203,20 @@ func (e *Plain) CheckProof(ctx context.Context, proof string, lrat io.Writer) er
 		return invalid("the proof ends after %d lines without a contradiction", n)
 	}
 	return t.end()
+}
+
+// limit confines a step to the variables of its hint, if it names any.
+func (r *refutation) limit(step int, hint string) (ok bool) {
+	v := 0
+	for word := range strings.FieldsSeq(hint) {
+		gap, err := strconv.Atoi(word)
+		if err != nil || gap <= 0 || gap > r.zero-v {
+			return false
+		}
+		v += gap
+		r.hinted[v], r.scope = step, step
+	}
+	return true
 }
 
 // step reads a line of a proof: its literals, no variable twice, and whether it deletes.
