@@ -83,6 +83,11 @@ func (ch *checker) invariantShaped(r *relation) bool {
 	})
 }
 
+// DeadInvariant is [Diagnostics.Doubt] for the warnings that prove that an invariant cannot fire.
+func (ds Diagnostics) DeadInvariant() string {
+	return slices.DeleteFunc(slices.Clone(ds), func(d Diagnostic) bool { return d.Code != "swapped" }).Doubt()
+}
+
 // Doubt describes the first warning that may hide a violation, or returns "". Unlike those of
 // [Program.Unchecked], such a warning can also apply to a correct program.
 func (ds Diagnostics) Doubt() string {

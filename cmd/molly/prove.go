@@ -87,7 +87,7 @@ func (t *tool) proveCommand() *cobra.Command {
 	f.unbounded.register(c)
 	f.certificate.register(c)
 	flags := c.Flags()
-	flags.BoolVar(&f.strict, "strict", false, "exit with code 3 on vacuity, or a warning that may hide a violation")
+	flags.BoolVar(&f.strict, "strict", false, "treat a vacuous invariant as inconclusive (exit code 3)")
 	flags.BoolVar(&f.showProof, "show-proof", false, "print the inductive invariant")
 	flags.Lookup("eot").Hidden, flags.Lookup("eff").Hidden = true, true
 	return c
@@ -228,8 +228,8 @@ func (f *proveFlags) unchecked(e *session, r *prove.Result) string {
 	if why == "" && len(r.Vacuous()) > 0 {
 		why = e.Program.MisspelledNode(e.Nodes)
 	}
-	if doubt := e.warnings.Doubt(); why == "" && f.strict && doubt != "" {
-		why = text.StrictDoubt + doubt
+	if dead := e.warnings.DeadInvariant(); why == "" && f.strict && dead != "" {
+		why = text.StrictVacuous + dead
 	}
 	return why
 }

@@ -46,7 +46,7 @@ func (t *tool) verifyCommand() *cobra.Command {
 	flags := c.Flags()
 	flags.BoolVar(&o.All, "all", false, "list all minimal counterexamples, smallest first")
 	flagvalue.Choose(c, &o.IgnoreNegation, "negation", "ldfi: treatment of negation", verify.ParseIgnoreNegation, "exact", "ignore")
-	flags.BoolVar(&f.strict, "strict", false, "exit with code 3 on vacuity, or a warning that may hide a violation")
+	flags.BoolVar(&f.strict, "strict", false, "treat a vacuous invariant as inconclusive (exit code 3)")
 	flags.BoolVar(&f.allRounds, "all-rounds", false,
 		"minimize over all rounds, even if a large spec violates never early")
 	flags.BoolVar(&o.NoMinimize, "no-minimize", false,

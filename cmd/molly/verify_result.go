@@ -84,7 +84,7 @@ func (r *report) json(ctx context.Context) error {
 func (r *report) result() text.Search {
 	return text.Search{
 		Verdict: r.verdict, Options: r.options, Err: r.err, Elapsed: r.elapsed,
-		Strict: r.strict, Doubt: r.warnings.Doubt(),
+		Strict: r.strict, Doubt: r.warnings.Doubt(), DeadInvariant: r.warnings.DeadInvariant(),
 	}
 }
 

@@ -69,8 +69,8 @@ func (p *printer) property(s Subject, r Search, q verify.PropertyVerdict) {
 	p.printf("  %s  %s%s\n", p.Paint(colour, fmt.Sprintf("%-9s", q.Status)), q.Name, detail)
 }
 
-// StrictDoubt precedes a warning that makes a result inconclusive.
-const StrictDoubt = "--strict rejects a warning that may hide a violation: "
+// StrictVacuous precedes a warning that makes a result inconclusive.
+const StrictVacuous = "--strict rejects a vacuous invariant: "
 
 // Inconclusive returns why a certified result does not count as a pass, or "". It leaves the case
 // in which the whole program is vacuous to the caller.
@@ -81,8 +81,8 @@ func (r Search) Inconclusive() string {
 		return r.Verdict.Inconclusive()
 	case r.Strict && !r.Vacuous && len(r.PropertiesWith(verify.StatusVacuous, verify.StatusUndecided)) > 0:
 		return "--strict requires every invariant to be non-vacuous"
-	case r.Strict && r.Doubt != "":
-		return StrictDoubt + r.Doubt
+	case r.Strict && r.DeadInvariant != "":
+		return StrictVacuous + r.DeadInvariant
 	}
 	return ""
 }

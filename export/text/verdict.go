@@ -19,6 +19,8 @@ type Search struct {
 	Elapsed time.Duration
 	Strict  bool   // a vacuous certificate counts as inconclusive
 	Doubt   string // see [dedalus.Diagnostics.Doubt]
+
+	DeadInvariant string // see [dedalus.Diagnostics.DeadInvariant]
 }
 
 // Verdict writes the answer of a search, what it rests on, and what to do next. why explains the
@@ -115,7 +117,8 @@ func (p *printer) certified(s Subject, r Search) {
 // doubt qualifies a pass.
 func (p *printer) doubt(warning string) {
 	if warning != "" {
-		p.printf("%s a warning may hide a violation: %s\n", p.Paint(Doubt, "Note:"), warning)
+		p.printf("%s a warning may hide a violation: %s\nTo fail on warnings, run molly verify --werror.\n",
+			p.Paint(Doubt, "Note:"), warning)
 	}
 }
 
