@@ -57,6 +57,9 @@ func (s *Search) SomeInTurn(ctx context.Context, lits []circuit.Lit) (failure.Sc
 		case circuit.False:
 			continue
 		}
+		if solver, ok := s.solver.(interface{ Refocus() }); ok {
+			solver.Refocus()
+		}
 		if sc, found, err := s.assuming(ctx, s.clauses.Either(l)); found || err != nil {
 			return sc, found, err
 		}

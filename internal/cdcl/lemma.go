@@ -14,6 +14,7 @@ func (s *Solver) Derive(ctx context.Context, budget int64, lemma, focus []Litera
 			return nil
 		}
 	}
+	s.Refocus()
 	s.focus = focus
 	conflicts := s.conflicts
 	sat, err := s.Solve(ctx, budget, negated...)

@@ -15,7 +15,7 @@ const Unlimited = math.MaxInt64
 // schedule decides when to restart and when to delete learned clauses.
 type schedule struct {
 	conflicts, lastRestart int64
-	lastQuery              int64 // conflicts before the current call of Solve
+	lastQuery              int64 // conflicts before the last call of Refocus
 	nextReduce, reductions int64
 	recentGlue, usualGlue  int64 // moving averages in fixed point, equal on every platform
 }
@@ -41,10 +41,6 @@ func (s *schedule) shouldRestart() bool {
 // about that much [Solver.Work], or the context's. The solver remains usable after an error.
 func (s *Solver) Solve(ctx context.Context, budget int64, assumptions ...Literal) (bool, error) {
 	s.assume(assumptions)
-	if s.conflicts > s.lastQuery {
-		s.lastQuery = s.conflicts
-		s.order.increment *= queryBoost
-	}
 	start, poll := s.work, s.work
 	for !s.refuted {
 		if s.work >= poll {
@@ -86,6 +82,15 @@ func (s *Solver) Solve(ctx context.Context, budget int64, assumptions ...Literal
 		}
 	}
 	return false, context.Cause(ctx)
+}
+
+// Refocus makes the coming conflicts outweigh earlier ones in the choice of decisions. That helps if
+// the next query concerns another part of the formula, and hurts if it resembles the previous one.
+func (s *Solver) Refocus() {
+	if s.conflicts > s.lastQuery {
+		s.lastQuery = s.conflicts
+		s.order.increment *= queryBoost
+	}
 }
 
 // assume replaces the assumptions, and keeps the consequences of their common prefix.

@@ -70,10 +70,11 @@ func (s *Solver) NewVar() Literal {
 	return Literal(v)
 }
 
-// room doubles a full slice. The smaller steps of append copy large slices many times.
+// room grows a full slice in larger steps than append, which copies it many times. Unused capacity
+// is not touched, so it costs little.
 func room[T any](list []T, n int) []T {
 	if len(list)+n > cap(list) {
-		return append(make([]T, 0, 2*len(list)+n), list...)
+		return append(make([]T, 0, 2*len(list)+min(2*len(list), 1<<18)+n), list...)
 	}
 	return list
 }

@@ -81,7 +81,8 @@ func (r *Reducer) Read(ctx context.Context, n int) error {
 	if n <= first {
 		return nil
 	}
-	// Nodes of one depth are independent, so they can share a probe.
+	// A probe costs the same for 1 node as for 32, so it waits until a gate needs its result.
+	// Nodes of one depth are independent.
 	depth, order := make([]int32, n-first), make([]int, n-first)
 	for i := range order {
 		order[i] = i
@@ -103,9 +104,12 @@ func (r *Reducer) Read(ctx context.Context, n int) error {
 			for _, c := range r.source.Children(node) {
 				children = append(children, r.Image(r.source, c))
 			}
+			if slices.ContainsFunc(children, r.unprobed) {
+				r.settle()
+			}
 			r.Images[first+i] = r.and(r.joinCases(children))
 		}
-		if k+1 == len(order) || depth[order[k+1]] != depth[i] || len(r.nodes)/32 > r.probed/32 {
+		if k+1 == len(order) && r.thorough() || len(r.nodes)/32 > r.probed/32 {
 			r.settle()
 			if err := context.Cause(ctx); err != nil {
 				return err

@@ -21,6 +21,7 @@ func (r *Reducer) EndRound(ctx context.Context, round Round) error {
 	if err := r.Read(ctx, round.Nodes); err != nil {
 		return err
 	}
+	r.settle()
 	for n := r.sourceLen; n < round.Nodes; n++ {
 		if r.Oldest(r.Images[n]).Node() == 0 {
 			r.constants, r.paidAt = r.constants+1, r.work

@@ -35,6 +35,12 @@ func (w *window) index(l circuit.Lit) (int32, bool) {
 	return 2*(w.slots[l.Node()]-1) + int32(l&1), true
 }
 
+// unprobed reports whether a literal is in the window, but its exclusions are incomplete.
+func (w *window) unprobed(l circuit.Lit) bool {
+	i, ok := w.index(l)
+	return ok && int(i>>1) >= w.probed
+}
+
 func (w *window) literal(i int32) circuit.Lit { return w.nodes[i>>1] ^ circuit.Lit(i&1) }
 
 // enter is index, and adds a missing node with nothing known about it.
