@@ -3,8 +3,10 @@ package verify
 import (
 	"context"
 	"fmt"
+	"testing"
 
 	"molly/dedalus"
+	"molly/failure"
 	"molly/internal/dev/randprog"
 	"molly/verify/certify"
 )
@@ -26,4 +28,30 @@ func hasCertificate(t randprog.Task, outcomes Outcomes, v *Verdict) error {
 		return err
 	}
 	return certify.Check(ctx, p, read, nil)
+}
+
+// A world's space lacks the facts of a larger failure model, so it must not prune that model's proof.
+func TestWorldCertificateForOtherBounds(t *testing.T) {
+	p, _ := dedalus.ParseString("heartbeats.ded", heartbeats)
+	o := Options{Spec: failure.Spec{EOT: 6, EFF: 2}, Nodes: []string{"a", "b"}, satSweepAlways: true}
+	w, err := NewSearchWorld(p.Datalog(), o)
+	if err == nil {
+		_, err = w.Verify(t.Context(), o)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	for ; o.Spec.EFF <= 3; o.Spec.EFF++ {
+		v, err := Verify(t.Context(), p.Datalog(), o)
+		if err != nil || v.Kind != Certified {
+			t.Fatalf("got %v, %v", v, err)
+		}
+		c, err := w.Certificate(t.Context(), p, v)
+		if err == nil {
+			err = certify.Check(t.Context(), p, c, nil)
+		}
+		if err != nil {
+			t.Errorf("%v: %v", o.Spec, err)
+		}
+	}
 }

@@ -4,8 +4,10 @@ import (
 	"context"
 	"errors"
 	"math/rand/v2"
+	"slices"
 	"testing"
 
+	"molly/circuit"
 	"molly/datalog"
 	"molly/datalog/naive"
 	"molly/failure"
@@ -120,5 +122,13 @@ func TestNoMinimizeKeepsTheVerdict(t *testing.T) {
 		if !got.Complete {
 			stopped++
 		}
+	}
+}
+
+func TestShrinkRemovesUnnecessaryFaults(t *testing.T) {
+	all, c := failure.Spec{EOT: 9, EFF: 9}.Faults([]string{"a", "b"}), circuit.New()
+	in := incumbent{c, []circuit.Lit{c.And(c.Var(all[0]), c.Var(all[11]))}, all}
+	if got := in.shrink(func() bool { return true }); !slices.Equal(got, []failure.Fault{all[0], all[11]}) {
+		t.Errorf("got %v", got)
 	}
 }

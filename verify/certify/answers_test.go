@@ -24,6 +24,8 @@ func TestAnswers(t *testing.T) {
 	}
 	free, alsoFree, lossless := *certified, *violated, *certified
 	lossless.Spec.EFF = 0
+	twoFaults := *certified
+	twoFaults.Spec.MaxFaults = 2
 	free.Outcomes, alsoFree.Outcomes = certify.FailureFree, certify.FailureFree
 	for _, c := range []struct {
 		name string
@@ -46,6 +48,9 @@ func TestAnswers(t *testing.T) {
 		{"fewer nodes", certified, func(q *certify.Question) { q.Nodes = abc[:2] }, false},
 		{"more nodes", certified, func(q *certify.Question) { q.Nodes = append([]string{"d"}, abc...) }, false},
 		{"more outcomes", &free, func(q *certify.Question) { q.Outcomes = certify.AllOutcomes }, false},
+		{"a lower fault limit", &twoFaults, func(q *certify.Question) { q.Spec.MaxFaults = 1 }, true},
+		{"a higher fault limit", &twoFaults, func(q *certify.Question) { q.Spec.MaxFaults = 3 }, false},
+		{"no fault limit", &twoFaults, func(q *certify.Question) { q.Spec.MaxFaults = 0 }, false},
 		{"no nodes", certified, func(q *certify.Question) { q.Nodes = nil }, false},
 
 		{"the same", violated, func(q *certify.Question) {}, true},
