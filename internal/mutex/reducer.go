@@ -111,9 +111,9 @@ func (r *Reducer) Read(ctx context.Context, n int) error {
 		}
 		if k+1 == len(order) && r.thorough() || len(r.nodes)/32 > r.probed/32 {
 			r.settle()
-			if err := context.Cause(ctx); err != nil {
-				return err
-			}
+		}
+		if k%32 == 0 && ctx.Err() != nil {
+			return context.Cause(ctx)
 		}
 	}
 	return nil

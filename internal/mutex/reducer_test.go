@@ -1,6 +1,8 @@
 package mutex
 
 import (
+	"context"
+	"errors"
 	"math/rand/v2"
 	"slices"
 	"testing"
@@ -117,5 +119,23 @@ func TestOneValuePerCounter(t *testing.T) {
 	both := c.And(values[17], values[18])
 	if err := r.Read(t.Context(), c.Len()); err != nil || r.Image(c, both) != circuit.False {
 		t.Errorf("two values reduce to literal %d, error %v", r.Image(c, both), err)
+	}
+}
+
+// A full window needs no more probes, so cancellation must not wait for one.
+func TestCancellationWithFullWindow(t *testing.T) {
+	c := circuit.New()
+	r := New(c, failure.Spec{EOT: 2 * maxSlots, EFF: 2 * maxSlots})
+	for time := 1; time < 2*maxSlots; time++ {
+		c.Var(failure.Omit("a", "b", time))
+	}
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	if err := r.Read(ctx, maxSlots+1); err != nil {
+		t.Fatal(err)
+	}
+	cancel()
+	if err := r.Read(ctx, c.Len()); !errors.Is(err, context.Canceled) {
+		t.Errorf("got %v", err)
 	}
 }
