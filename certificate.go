@@ -9,7 +9,7 @@ import (
 	"os"
 
 	"molly/export/text"
-	"molly/internal/textfile"
+	"molly/internal/base/textfile"
 	"molly/verify"
 	"molly/verify/certify"
 )

@@ -11,8 +11,8 @@ import (
 
 	"molly/dedalus"
 	"molly/export/text"
-	"molly/internal/atomicfile"
-	"molly/internal/nearest"
+	"molly/internal/base/atomicfile"
+	"molly/internal/base/nearest"
 	"molly/protocols"
 	"molly/verify/expect"
 )

@@ -12,7 +12,7 @@ import (
 	"molly/export/text"
 	"molly/failure"
 	"molly/hazard/solver"
-	"molly/internal/nearest"
+	"molly/internal/base/nearest"
 	"molly/verify"
 )
 

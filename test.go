@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"regexp"
 
-	"molly/internal/numeral"
+	"molly/internal/base/numeral"
 	"molly/protocols"
 	"molly/verify/expect"
 )

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"molly/internal/nearest"
+	"molly/internal/base/nearest"
 )
 
 // PropertyKind is the form in which a program states a property.

@@ -6,7 +6,7 @@ import (
 	"maps"
 	"slices"
 
-	"molly/internal/nearest"
+	"molly/internal/base/nearest"
 )
 
 // Mismatch is a positive premise that matches no tuple in any run of any length.

@@ -7,7 +7,7 @@ import (
 
 	"molly/datalog"
 	"molly/dedalus/syntax"
-	"molly/internal/nearest"
+	"molly/internal/base/nearest"
 )
 
 // maxOperators is the greatest number of operators in one expression.

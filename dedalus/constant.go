@@ -8,7 +8,7 @@ import (
 
 	"molly/datalog"
 	"molly/dedalus/syntax"
-	"molly/internal/nearest"
+	"molly/internal/base/nearest"
 )
 
 // Constant is a name that a program gives to a value: const K = 3;

@@ -9,7 +9,7 @@ import (
 	"unicode/utf8"
 
 	"molly/dedalus/syntax"
-	"molly/internal/nearest"
+	"molly/internal/base/nearest"
 )
 
 // directives collects the settings of several lines, which must not disagree.

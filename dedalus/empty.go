@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"molly/datalog"
-	"molly/internal/nearest"
+	"molly/internal/base/nearest"
 )
 
 // beginnings warns about relations that can never hold a tuple, because only rules

@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"syscall"
 
-	"molly/internal/textfile"
+	"molly/internal/base/textfile"
 )
 
 // folder is where a file's includes are looked up first; a folder of the library

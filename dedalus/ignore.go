@@ -9,7 +9,7 @@ import (
 
 	"molly/datalog"
 	"molly/dedalus/syntax"
-	"molly/internal/nearest"
+	"molly/internal/base/nearest"
 )
 
 // Ignore is a comment that leaves out warnings, and says why:

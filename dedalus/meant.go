@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"molly/internal/nearest"
+	"molly/internal/base/nearest"
 )
 
 // meant is a hint for a name that is no file's: what is in the folder of that name, or

@@ -7,7 +7,7 @@ import (
 	"unicode/utf8"
 
 	"molly/datalog"
-	"molly/internal/nearest"
+	"molly/internal/base/nearest"
 )
 
 // Misplaced warns about inputs that are located at none of the nodes. Facts often use such a

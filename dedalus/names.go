@@ -5,7 +5,7 @@ import (
 
 	"molly/datalog"
 	"molly/dedalus/syntax"
-	"molly/internal/nearest"
+	"molly/internal/base/nearest"
 )
 
 // collect finds the relations of the program.

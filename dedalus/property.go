@@ -7,7 +7,7 @@ import (
 	"unicode/utf8"
 
 	"molly/datalog"
-	"molly/internal/nearest"
+	"molly/internal/base/nearest"
 )
 
 const sometimesName = "sometimes"

@@ -5,7 +5,7 @@ import (
 	"strconv"
 
 	"molly/datalog"
-	"molly/internal/nearest"
+	"molly/internal/base/nearest"
 )
 
 // shape checks what a single clause shows: its times, its wildcards, its

@@ -9,7 +9,7 @@ import (
 
 	"molly/datalog"
 	"molly/dedalus/syntax"
-	"molly/internal/textfile"
+	"molly/internal/base/textfile"
 )
 
 // Source is a text that a program was read from.

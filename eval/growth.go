@@ -4,7 +4,7 @@ import (
 	"errors"
 	"fmt"
 
-	"molly/internal/memlimit"
+	"molly/internal/base/memlimit"
 )
 
 // Growth is how far the evaluation of a space has come, and how large it is.

@@ -8,7 +8,7 @@ import (
 
 	"molly/eval"
 	"molly/failure"
-	"molly/internal/memlimit"
+	"molly/internal/base/memlimit"
 )
 
 // forecast is what Growth documents, computed from the sizes of the times so far alone.

@@ -11,7 +11,7 @@ import (
 	"molly/datalog"
 	"molly/dedalus"
 	"molly/failure"
-	"molly/internal/memlimit"
+	"molly/internal/base/memlimit"
 )
 
 func programOf(t *testing.T, src string) *datalog.Program {

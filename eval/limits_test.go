@@ -12,7 +12,7 @@ import (
 	"molly/dedalus"
 	"molly/eval"
 	"molly/failure"
-	"molly/internal/memlimit"
+	"molly/internal/base/memlimit"
 )
 
 // numbers are the facts p(place, 0), …, p(place, n-1), and so on for every place.

@@ -2,7 +2,7 @@ package eval
 
 import (
 	"molly/circuit"
-	"molly/internal/mutex"
+	"molly/eval/internal/mutex"
 )
 
 // Reduction by mutual exclusions (package mutex) starts after the first round with reduceFirings

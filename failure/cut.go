@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"molly/internal/numeral"
+	"molly/internal/base/numeral"
 )
 
 // Cut is a set of omissions that belong together: at each of some times, nothing that nodes of one

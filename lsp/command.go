@@ -14,7 +14,7 @@ import (
 
 	"molly"
 	"molly/export/text"
-	"molly/internal/memlimit"
+	"molly/internal/base/memlimit"
 )
 
 // The commands of workspace/executeCommand.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"molly/internal/memlimit"
+	"molly/internal/base/memlimit"
 )
 
 func TestUNCPaths(t *testing.T) {

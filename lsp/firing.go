@@ -11,8 +11,8 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/export/text"
-	"molly/internal/memlimit"
-	"molly/internal/numeral"
+	"molly/internal/base/memlimit"
+	"molly/internal/base/numeral"
 )
 
 // A failureFree is the run of a program without faults, under its own directive, or why there is none.

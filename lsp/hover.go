@@ -7,7 +7,7 @@ import (
 
 	"molly/datalog"
 	"molly/dedalus/syntax"
-	"molly/internal/numeral"
+	"molly/internal/base/numeral"
 )
 
 // hover explains what is at a place.

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"molly"
-	"molly/internal/memlimit"
-	"molly/internal/numeral"
+	"molly/internal/base/memlimit"
+	"molly/internal/base/numeral"
 	"molly/verify"
 	"molly/verify/expect"
 )

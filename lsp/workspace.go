@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"molly/dedalus/syntax"
-	"molly/internal/textfile"
+	"molly/internal/base/textfile"
 )
 
 // maxFiles is how many programs of a folder are looked at; those that come later in the order of their

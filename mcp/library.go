@@ -11,7 +11,7 @@ import (
 	"molly/docs"
 	"molly/export/text"
 	"molly/export/wire"
-	"molly/internal/nearest"
+	"molly/internal/base/nearest"
 	"molly/protocols"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
 
-	"molly/internal/numeral"
+	"molly/internal/base/numeral"
 	"molly/verify"
 )
 

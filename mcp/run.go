@@ -9,7 +9,7 @@ import (
 
 	"molly/export/text"
 	"molly/export/wire"
-	"molly/internal/process"
+	"molly/internal/front/process"
 	"molly/provenance"
 )
 

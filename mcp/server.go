@@ -12,8 +12,8 @@ import (
 
 	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
 
-	"molly/internal/process"
-	"molly/internal/within"
+	"molly/internal/base/within"
+	"molly/internal/front/process"
 )
 
 // Options say how a server works.

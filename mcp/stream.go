@@ -10,7 +10,7 @@ import (
 
 	"github.com/modelcontextprotocol/go-sdk/jsonrpc"
 
-	"molly/internal/textfile"
+	"molly/internal/base/textfile"
 )
 
 // maxMessage is the size limit of one message, in bytes.

@@ -13,8 +13,8 @@ import (
 	"molly/dedalus"
 	"molly/export/text"
 	"molly/export/wire"
-	"molly/internal/numeral"
-	"molly/internal/process"
+	"molly/internal/base/numeral"
+	"molly/internal/front/process"
 )
 
 type verifyInput struct {

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"molly/history"
-	"molly/internal/nearest"
+	"molly/internal/base/nearest"
 )
 
 // Coverage records what a set of executions exercised. A search without a violation passes only

@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"molly/internal/browse"
+	"molly/internal/front/browse"
 )
 
 // Open opens a file in the system's browser, and does not wait until it is closed. The error says

@@ -17,7 +17,7 @@ import (
 	"strings"
 	"time"
 
-	"molly/internal/atomicfile"
+	"molly/internal/base/atomicfile"
 )
 
 // NoGoError says that there is no Go here to compile with.

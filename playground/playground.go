@@ -19,7 +19,7 @@ import (
 	"strings"
 
 	"molly/dedalus/highlight"
-	"molly/internal/skeleton"
+	"molly/internal/front/skeleton"
 )
 
 //go:embed assets

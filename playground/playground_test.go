@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"molly/dedalus"
-	"molly/internal/atomicfile"
+	"molly/internal/base/atomicfile"
 )
 
 // nothing is a module that nothing can run.

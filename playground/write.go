@@ -4,7 +4,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"molly/internal/atomicfile"
+	"molly/internal/base/atomicfile"
 )
 
 // file is the name of the page in its folder.

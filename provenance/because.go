@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"molly/failure"
-	"molly/internal/numeral"
+	"molly/internal/base/numeral"
 )
 
 // mostLosses is how many lost messages are named for one goal.

@@ -8,7 +8,7 @@ import (
 
 	"molly/datalog"
 	"molly/eval"
-	"molly/internal/nearest"
+	"molly/internal/base/nearest"
 )
 
 // Goal is a fact, or a pattern of facts: the zero Value in Args means any value.

@@ -7,7 +7,7 @@ import (
 
 	"molly/datalog"
 	"molly/failure"
-	"molly/internal/numeral"
+	"molly/internal/base/numeral"
 )
 
 // claim says whether a goal holds, and when.

@@ -10,7 +10,7 @@ import (
 
 	"molly/datalog"
 	"molly/failure"
-	"molly/internal/numeral"
+	"molly/internal/base/numeral"
 )
 
 const (

@@ -9,8 +9,8 @@ import (
 	"os"
 	"slices"
 
-	"molly/internal/atomicfile"
-	"molly/internal/textfile"
+	"molly/internal/base/atomicfile"
+	"molly/internal/base/textfile"
 	"molly/verify"
 )
 

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"molly/failure"
-	"molly/internal/textfile/textfiletest"
+	"molly/internal/base/textfile/textfiletest"
 	"molly/sweep"
 )
 

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"molly/eval"
-	"molly/internal/memlimit"
+	"molly/internal/base/memlimit"
 )
 
 // errBound ends a search at Options.MaxExecutions.

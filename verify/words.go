@@ -6,7 +6,7 @@ import (
 
 	"molly/datalog"
 	"molly/failure"
-	"molly/internal/numeral"
+	"molly/internal/base/numeral"
 	"molly/provenance"
 )
 

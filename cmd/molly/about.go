@@ -9,9 +9,9 @@ import (
 
 	"molly/export/text"
 	"molly/export/wire"
-	"molly/internal/cli"
-	"molly/internal/man"
-	"molly/internal/nearest"
+	"molly/internal/base/nearest"
+	"molly/internal/front/cli"
+	"molly/internal/front/usage"
 )
 
 // release is the version of a release, set by the linker: -ldflags "-X main.release=1.2.0".
@@ -67,7 +67,7 @@ func (t *tool) manCommand() *cobra.Command {
 		Short:  "Write man pages to a directory",
 		Hidden: true,
 		Args:   cobra.ExactArgs(1),
-		RunE:   func(c *cobra.Command, args []string) error { return man.Write(args[0], c.Root()) },
+		RunE:   func(c *cobra.Command, args []string) error { return usage.WriteManPages(args[0], c.Root()) },
 	}
 }
 

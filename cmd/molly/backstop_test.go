@@ -11,9 +11,9 @@ import (
 	"testing"
 
 	"molly"
-	"molly/internal/cli"
 	"molly/internal/dev/sarifschema"
-	"molly/internal/process"
+	"molly/internal/front/cli"
+	"molly/internal/front/process"
 	"molly/verify"
 	pages "molly/viz/report"
 )

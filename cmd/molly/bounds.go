@@ -7,7 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"molly/eval"
-	"molly/internal/process"
+	"molly/internal/front/process"
 )
 
 // checkBounds refuses bounds that mean nothing, where they were given.

@@ -8,8 +8,8 @@ import (
 
 	"molly/export/text"
 	"molly/export/wire"
-	"molly/internal/atomicfile"
-	"molly/internal/terminal"
+	"molly/internal/base/atomicfile"
+	"molly/internal/front/terminal"
 	"molly/verify"
 )
 

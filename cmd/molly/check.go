@@ -10,9 +10,9 @@ import (
 	"molly/dedalus"
 	"molly/export/text"
 	"molly/export/wire"
-	"molly/internal/cli"
-	"molly/internal/numeral"
-	"molly/internal/process"
+	"molly/internal/base/numeral"
+	"molly/internal/front/cli"
+	"molly/internal/front/process"
 )
 
 func (t *tool) checkCommand() *cobra.Command {

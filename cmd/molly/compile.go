@@ -6,8 +6,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"molly/internal/flagvalue"
-	"molly/internal/terminal"
+	"molly/internal/front/flagvalue"
+	"molly/internal/front/terminal"
 	"molly/verify/prove"
 )
 

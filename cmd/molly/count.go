@@ -12,8 +12,8 @@ import (
 	"molly/circuit/bdd"
 	"molly/export/text"
 	"molly/export/wire"
-	"molly/internal/cli"
-	"molly/internal/flagvalue"
+	"molly/internal/front/cli"
+	"molly/internal/front/flagvalue"
 	"molly/verify"
 	"molly/viz/view"
 )

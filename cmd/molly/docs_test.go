@@ -14,7 +14,7 @@ import (
 	"unicode"
 
 	"molly/export/wire"
-	"molly/internal/numeral"
+	"molly/internal/base/numeral"
 )
 
 var example = regexp.MustCompile("(?s)```\n\\$ molly ([^\n]*)\n(.*?)```")

@@ -8,8 +8,8 @@ import (
 
 	"molly"
 	"molly/failure"
-	"molly/internal/cli"
-	"molly/internal/flagvalue"
+	"molly/internal/front/cli"
+	"molly/internal/front/flagvalue"
 	"molly/provenance"
 	"molly/verify"
 	"molly/viz/lamport"

@@ -3,7 +3,7 @@ package main
 import (
 	"github.com/spf13/cobra"
 
-	"molly/internal/flagvalue"
+	"molly/internal/front/flagvalue"
 	"molly/provenance"
 	"molly/viz/lineage"
 )

@@ -7,8 +7,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"molly/datalog"
-	"molly/internal/flagvalue"
-	"molly/internal/nearest"
+	"molly/internal/base/nearest"
+	"molly/internal/front/flagvalue"
 	"molly/viz/scene"
 	"molly/viz/view"
 )

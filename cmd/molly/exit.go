@@ -5,7 +5,7 @@ import (
 
 	"molly/eval"
 	"molly/export/text"
-	"molly/internal/cli"
+	"molly/internal/front/cli"
 	"molly/sweep"
 	"molly/verify"
 	"molly/verify/certify"

@@ -10,8 +10,8 @@ import (
 	"molly/export/text"
 	"molly/export/wire"
 	"molly/failure"
-	"molly/internal/flagvalue"
-	"molly/internal/process"
+	"molly/internal/front/flagvalue"
+	"molly/internal/front/process"
 	"molly/provenance"
 )
 

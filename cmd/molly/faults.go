@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"molly/failure"
-	"molly/internal/flagvalue"
+	"molly/internal/front/flagvalue"
 )
 
 // scenarioFlags are the flags of commands that run a program under one scenario.

@@ -1,6 +1,6 @@
 package main
 
-import "molly/internal/flagvalue"
+import "molly/internal/front/flagvalue"
 
 // prototypeFlags says what to use instead of flags, and of words for flags, of Molly's prototype.
 var prototypeFlags = flagvalue.Foreign{

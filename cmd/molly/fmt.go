@@ -10,9 +10,9 @@ import (
 
 	"molly"
 	"molly/dedalus/format"
-	"molly/internal/atomicfile"
-	"molly/internal/cli"
-	"molly/internal/numeral"
+	"molly/internal/base/atomicfile"
+	"molly/internal/base/numeral"
+	"molly/internal/front/cli"
 )
 
 // fmtFlags say what becomes of a file that is not formatted. Where none is set, the result is printed.

@@ -9,7 +9,7 @@ import (
 	"molly"
 	"molly/export/text"
 	"molly/export/wire"
-	"molly/internal/flagvalue"
+	"molly/internal/front/flagvalue"
 	"molly/provenance"
 	"molly/verify"
 )

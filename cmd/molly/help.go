@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	manual "molly/docs"
-	"molly/internal/nearest"
+	"molly/internal/base/nearest"
 )
 
 // helpTexts says what each command does, in a file for each: help/protocols-copy.txt is that of

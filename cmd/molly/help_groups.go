@@ -5,7 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"molly/internal/usage"
+	"molly/internal/front/usage"
 )
 
 // commandGroups lists the commands by task. The rest appear under "Other commands".

@@ -11,8 +11,8 @@ import (
 	"testing"
 
 	"molly/export/junit"
-	"molly/internal/memlimit"
-	"molly/internal/process"
+	"molly/internal/base/memlimit"
+	"molly/internal/front/process"
 )
 
 // What molly writes for CI systems is XML that says how many cases there are, whatever the

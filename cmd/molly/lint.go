@@ -6,8 +6,8 @@ import (
 	"molly"
 	"molly/export/text"
 	"molly/export/wire"
-	"molly/internal/cli"
-	"molly/internal/process"
+	"molly/internal/front/cli"
+	"molly/internal/front/process"
 )
 
 func (t *tool) lintCommand() *cobra.Command {

@@ -6,9 +6,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"molly"
-	"molly/internal/cli"
-	"molly/internal/flagvalue"
-	"molly/internal/numeral"
+	"molly/internal/base/numeral"
+	"molly/internal/front/cli"
+	"molly/internal/front/flagvalue"
 	"molly/verify"
 )
 

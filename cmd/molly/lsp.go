@@ -3,8 +3,8 @@ package main
 import (
 	"github.com/spf13/cobra"
 
-	"molly/internal/cli"
-	"molly/internal/process"
+	"molly/internal/front/cli"
+	"molly/internal/front/process"
 	"molly/lsp"
 )
 

@@ -5,7 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"molly/internal/process"
+	"molly/internal/front/process"
 	"molly/mcp"
 )
 

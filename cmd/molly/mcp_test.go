@@ -10,7 +10,7 @@ import (
 
 	"github.com/modelcontextprotocol/go-sdk/mcp"
 
-	"molly/internal/skeleton"
+	"molly/internal/front/skeleton"
 )
 
 // An official client starts molly mcp, asks it about a file, and ends it.

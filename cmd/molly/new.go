@@ -4,8 +4,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"molly/export/text"
-	"molly/internal/flagvalue"
-	"molly/internal/skeleton"
+	"molly/internal/front/flagvalue"
+	"molly/internal/front/skeleton"
 )
 
 func (t *tool) newCommand() *cobra.Command {

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"molly/internal/textfile/textfiletest"
+	"molly/internal/base/textfile/textfiletest"
 )
 
 // Plans, scripts and traces give the same result however an editor saved them.

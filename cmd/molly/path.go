@@ -4,8 +4,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"molly/failure"
-	"molly/internal/command"
-	"molly/internal/target"
+	"molly/internal/front/command"
+	"molly/internal/front/target"
 	"molly/node"
 )
 

@@ -8,8 +8,8 @@ import (
 
 	"molly"
 	"molly/export/text"
-	"molly/internal/flagvalue"
-	"molly/internal/process"
+	"molly/internal/front/flagvalue"
+	"molly/internal/front/process"
 	"molly/playground"
 )
 

@@ -3,8 +3,8 @@ package main
 import (
 	"io"
 
-	"molly/internal/numeral"
-	"molly/internal/terminal"
+	"molly/internal/base/numeral"
+	"molly/internal/front/terminal"
 	"molly/verify"
 )
 

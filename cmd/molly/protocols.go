@@ -8,8 +8,8 @@ import (
 	"molly"
 	"molly/export/text"
 	"molly/export/wire"
-	"molly/internal/cli"
-	"molly/internal/flagvalue"
+	"molly/internal/front/cli"
+	"molly/internal/front/flagvalue"
 	"molly/protocols"
 )
 

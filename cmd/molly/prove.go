@@ -12,12 +12,12 @@ import (
 
 	"molly/export/text"
 	"molly/export/wire"
-	"molly/internal/atomicfile"
-	"molly/internal/cli"
-	"molly/internal/flagvalue"
-	"molly/internal/numeral"
-	"molly/internal/process"
-	"molly/internal/terminal"
+	"molly/internal/base/atomicfile"
+	"molly/internal/base/numeral"
+	"molly/internal/front/cli"
+	"molly/internal/front/flagvalue"
+	"molly/internal/front/process"
+	"molly/internal/front/terminal"
 	"molly/verify"
 	"molly/verify/prove"
 )

@@ -13,14 +13,14 @@ import (
 
 	"molly"
 	"molly/export/text"
-	"molly/internal/cli"
-	"molly/internal/numeral"
-	"molly/internal/process"
-	"molly/internal/repro"
-	"molly/internal/repro/demi"
-	"molly/internal/repro/macepc"
-	"molly/internal/repro/sts"
-	"molly/internal/terminal"
+	"molly/internal/base/numeral"
+	"molly/internal/front/cli"
+	"molly/internal/front/process"
+	"molly/internal/front/repro"
+	"molly/internal/front/repro/demi"
+	"molly/internal/front/repro/macepc"
+	"molly/internal/front/repro/sts"
+	"molly/internal/front/terminal"
 	"molly/protocols"
 )
 

@@ -9,8 +9,8 @@ import (
 	"molly/eval"
 	"molly/export/text"
 	"molly/failure"
-	"molly/internal/flagvalue"
-	"molly/internal/process"
+	"molly/internal/front/flagvalue"
+	"molly/internal/front/process"
 	"molly/verify"
 )
 

@@ -9,7 +9,7 @@ import (
 	"molly/export/shiviz"
 	"molly/export/text"
 	"molly/export/wire"
-	"molly/internal/flagvalue"
+	"molly/internal/front/flagvalue"
 )
 
 // runFormat is how run prints a run.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"molly/internal/textfile/textfiletest"
+	"molly/internal/base/textfile/textfiletest"
 )
 
 // Programs, certificates and baselines give the same output however they were saved.

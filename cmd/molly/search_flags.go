@@ -9,9 +9,9 @@ import (
 
 	"molly/dedalus"
 	"molly/hazard/solver"
-	"molly/internal/flagvalue"
-	"molly/internal/process"
-	shellwords "molly/internal/shell"
+	shellwords "molly/internal/base/shell"
+	"molly/internal/front/flagvalue"
+	"molly/internal/front/process"
 	"molly/verify"
 )
 

@@ -9,7 +9,7 @@ import (
 	"molly"
 	"molly/dedalus"
 	"molly/export/text"
-	"molly/internal/cli"
+	"molly/internal/front/cli"
 	"molly/verify"
 )
 

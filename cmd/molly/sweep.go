@@ -15,9 +15,9 @@ import (
 	"molly/export/text"
 	"molly/export/wire"
 	"molly/failure"
-	"molly/internal/cli"
-	"molly/internal/flagvalue"
-	"molly/internal/process"
+	"molly/internal/front/cli"
+	"molly/internal/front/flagvalue"
+	"molly/internal/front/process"
 	"molly/sweep"
 	"molly/verify"
 )

@@ -24,12 +24,12 @@ import (
 	"molly/export/sarif"
 	"molly/export/text"
 	"molly/export/wire"
-	"molly/internal/cli"
-	"molly/internal/command"
-	"molly/internal/flagvalue"
-	"molly/internal/numeral"
-	"molly/internal/process"
-	"molly/internal/shard/shardfile"
+	"molly/internal/base/numeral"
+	"molly/internal/front/cli"
+	"molly/internal/front/command"
+	"molly/internal/front/flagvalue"
+	"molly/internal/front/process"
+	"molly/internal/front/shardfile"
 	"molly/verify/expect"
 )
 

@@ -10,8 +10,8 @@ import (
 	"molly/explore/replay"
 	"molly/export/text"
 	"molly/export/wire"
-	"molly/internal/atomicfile"
-	"molly/internal/cli"
+	"molly/internal/base/atomicfile"
+	"molly/internal/front/cli"
 	"molly/verify/expect"
 )
 

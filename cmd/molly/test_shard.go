@@ -7,10 +7,10 @@ import (
 
 	"molly/export/junit"
 	"molly/export/text"
-	"molly/internal/cli"
-	"molly/internal/command"
-	"molly/internal/numeral"
-	"molly/internal/shard/shardfile"
+	"molly/internal/base/numeral"
+	"molly/internal/front/cli"
+	"molly/internal/front/command"
+	"molly/internal/front/shardfile"
 )
 
 // testShard is the result of a shard of test.

@@ -9,7 +9,7 @@ import (
 	"molly/datalog"
 	"molly/explore/replay"
 	"molly/export/text"
-	"molly/internal/command"
+	"molly/internal/front/command"
 	"molly/verify/expect"
 )
 

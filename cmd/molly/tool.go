@@ -12,14 +12,14 @@ import (
 	"github.com/spf13/pflag"
 
 	"molly/export/text"
-	"molly/internal/cli"
-	"molly/internal/command"
-	"molly/internal/flagvalue"
+	"molly/internal/front/cli"
+	"molly/internal/front/command"
+	"molly/internal/front/flagvalue"
+	"molly/internal/front/process"
+	"molly/internal/front/render/sariflog"
+	"molly/internal/front/target"
+	"molly/internal/front/terminal"
 	"molly/internal/live/livecmd"
-	"molly/internal/process"
-	"molly/internal/render/sariflog"
-	"molly/internal/target"
-	"molly/internal/terminal"
 	"molly/protocols"
 )
 

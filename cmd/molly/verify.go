@@ -7,12 +7,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"molly/internal/cli"
-	"molly/internal/flagvalue"
-	"molly/internal/numeral"
-	"molly/internal/process"
-	"molly/internal/terminal"
-	"molly/internal/watch"
+	"molly/internal/base/numeral"
+	"molly/internal/front/cli"
+	"molly/internal/front/flagvalue"
+	"molly/internal/front/process"
+	"molly/internal/front/terminal"
+	"molly/internal/front/watch"
 	"molly/verify"
 )
 

@@ -8,8 +8,8 @@ import (
 	"molly/export/sarif"
 	"molly/export/text"
 	"molly/export/wire"
-	"molly/internal/cli"
-	"molly/internal/numeral"
+	"molly/internal/base/numeral"
+	"molly/internal/front/cli"
 	"molly/verify"
 )
 

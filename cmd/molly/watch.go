@@ -11,9 +11,9 @@ import (
 
 	"molly"
 	"molly/export/text"
-	"molly/internal/process"
-	"molly/internal/terminal"
-	"molly/internal/watch"
+	"molly/internal/front/process"
+	"molly/internal/front/terminal"
+	"molly/internal/front/watch"
 	"molly/verify"
 	"molly/verify/expect"
 )

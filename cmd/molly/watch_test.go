@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"molly/internal/skeleton"
+	"molly/internal/front/skeleton"
 )
 
 // A session with molly watch: saves of all kinds, and what it says of them.

@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"molly/dedalus"
-	"molly/internal/textfile"
+	"molly/internal/base/textfile"
 )
 
 // Markdown formats the programs in a text of Markdown: its blocks that are fenced as dedalus.

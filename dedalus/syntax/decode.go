@@ -3,7 +3,7 @@ package syntax
 import (
 	"strings"
 
-	"molly/internal/textfile"
+	"molly/internal/base/textfile"
 )
 
 // Decode converts the content of a source file to UTF-8 with LF line endings. In a UTF-8 file

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"molly/internal/excerpt"
-	"molly/internal/textfile"
+	"molly/internal/base/excerpt"
+	"molly/internal/base/textfile"
 )
 
 // FileError says what is wrong with the file of a plan, and where.

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"molly/internal/textfile"
+	"molly/internal/base/textfile"
 )
 
 // ReadModel reads a model from a JSON file.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"molly/internal/nearest"
+	"molly/internal/base/nearest"
 	"molly/node"
 )
 

@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"molly/internal/walk"
+	"molly/internal/base/walk"
 	"molly/node/trace"
 )
 

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"molly/internal/numeral"
+	"molly/internal/base/numeral"
 )
 
 // Summary is how many traces have each status.

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"molly/explore/schedule"
-	"molly/internal/numeral"
+	"molly/internal/base/numeral"
 	"molly/node"
 	"molly/node/trace"
 )

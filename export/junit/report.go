@@ -10,7 +10,7 @@ import (
 	"strconv"
 	"time"
 
-	"molly/internal/atomicfile"
+	"molly/internal/base/atomicfile"
 )
 
 // Suites is the whole report.

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"regexp"
 
-	"molly/internal/atomicfile"
+	"molly/internal/base/atomicfile"
 	"molly/viz/dot"
 	"molly/viz/scene"
 	"molly/viz/svg"

@@ -11,7 +11,7 @@ import (
 
 	"molly/dedalus"
 	"molly/explore/replay"
-	"molly/internal/render/sariflog"
+	"molly/internal/front/render/sariflog"
 	"molly/node"
 	"molly/node/trace"
 )

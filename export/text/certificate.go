@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"molly/failure"
-	"molly/internal/numeral"
+	"molly/internal/base/numeral"
 	"molly/verify/certify"
 )
 

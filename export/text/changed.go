@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"molly/dedalus"
-	"molly/internal/numeral"
+	"molly/internal/base/numeral"
 	"molly/verify/expect"
 )
 

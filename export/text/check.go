@@ -6,7 +6,7 @@ import (
 
 	"molly/datalog"
 	"molly/dedalus"
-	"molly/internal/numeral"
+	"molly/internal/base/numeral"
 )
 
 // Sound writes that a program has no errors, and how large it is.

@@ -6,7 +6,7 @@ import (
 
 	"molly/dedalus"
 	"molly/failure"
-	"molly/internal/shell"
+	"molly/internal/base/shell"
 	"molly/verify"
 )
 

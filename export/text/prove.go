@@ -9,7 +9,7 @@ import (
 
 	"molly/datalog"
 	"molly/failure"
-	"molly/internal/numeral"
+	"molly/internal/base/numeral"
 	"molly/verify"
 	"molly/verify/prove"
 )

@@ -4,7 +4,7 @@ import (
 	"io"
 	"path/filepath"
 
-	"molly/internal/numeral"
+	"molly/internal/base/numeral"
 	"molly/verify"
 	"molly/viz/sample"
 )

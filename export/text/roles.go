@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"molly/datalog"
-	"molly/internal/numeral"
+	"molly/internal/base/numeral"
 	"molly/verify"
 )
 

@@ -11,7 +11,7 @@ import (
 
 	"molly/datalog"
 	"molly/eval"
-	"molly/internal/numeral"
+	"molly/internal/base/numeral"
 	"molly/verify"
 )
 

@@ -2,7 +2,7 @@ package text
 
 import (
 	"molly/failure"
-	"molly/internal/render/ansi"
+	"molly/internal/front/render/ansi"
 )
 
 // Style says how text may look. The zero value is plain: for files, pipes and tests.

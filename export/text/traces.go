@@ -8,8 +8,8 @@ import (
 
 	"molly/dedalus"
 	"molly/explore/replay"
-	"molly/internal/numeral"
-	"molly/internal/render/nodetext"
+	"molly/internal/base/numeral"
+	"molly/internal/front/render/nodetext"
 	"molly/node"
 )
 

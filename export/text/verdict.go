@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"molly/internal/numeral"
+	"molly/internal/base/numeral"
 	"molly/verify"
 )
 

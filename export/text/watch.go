@@ -5,7 +5,7 @@ import (
 	"io"
 	"strings"
 
-	"molly/internal/numeral"
+	"molly/internal/base/numeral"
 	"molly/verify"
 )
 

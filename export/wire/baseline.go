@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"io"
 
-	"molly/internal/textfile"
+	"molly/internal/base/textfile"
 	"molly/verify/expect"
 )
 

@@ -11,8 +11,8 @@ import (
 	"io"
 	"time"
 
-	"molly/internal/render/nodejson"
-	"molly/internal/within"
+	"molly/internal/base/within"
+	"molly/internal/front/render/nodejson"
 )
 
 // Schema is the version of all documents. It grows when a key that was there changes its

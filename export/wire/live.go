@@ -1,6 +1,6 @@
 package wire
 
-import "molly/internal/render/nodejson"
+import "molly/internal/front/render/nodejson"
 
 // The documents of molly live.
 type (

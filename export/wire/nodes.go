@@ -7,7 +7,7 @@ import (
 	"molly/explore/fuzz"
 	"molly/explore/reduce"
 	"molly/explore/replay"
-	"molly/internal/render/nodejson"
+	"molly/internal/front/render/nodejson"
 )
 
 // The documents of the node commands. docs/json.md describes their fields.

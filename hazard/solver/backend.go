@@ -3,7 +3,7 @@ package solver
 import (
 	"fmt"
 
-	"molly/internal/cdcl"
+	"molly/hazard/internal/cdcl"
 )
 
 // Backend names a SAT solver.

@@ -3,7 +3,7 @@ package solver
 import (
 	"context"
 
-	"molly/internal/cdcl"
+	"molly/hazard/internal/cdcl"
 )
 
 // Prove decides clauses over the variables 1 … variables, which are numbered as in

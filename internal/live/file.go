@@ -8,7 +8,7 @@ import (
 	"fmt"
 	"slices"
 
-	"molly/internal/textfile"
+	"molly/internal/base/textfile"
 )
 
 const (

@@ -7,8 +7,8 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"molly/internal/cli"
-	"molly/internal/flagvalue"
+	"molly/internal/front/cli"
+	"molly/internal/front/flagvalue"
 )
 
 // coreFlags take precedence over a program's own flags of the same name. All other flags yield, so

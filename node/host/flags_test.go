@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"molly/internal/cli"
+	"molly/internal/front/cli"
 	"molly/node"
 	"molly/node/sample/lock"
 )
@@ -60,7 +60,7 @@ func TestTimeoutEndsBlockedProgram(t *testing.T) {
 func TestVerifierIsNotLinked(t *testing.T) {
 	out, err := exec.Command("go", "list", "-deps", ".").Output()
 	deps := strings.Fields(string(out))
-	if err != nil || !slices.Contains(deps, "molly/internal/command") {
+	if err != nil || !slices.Contains(deps, "molly/internal/front/command") {
 		t.Fatalf("go list: %v: %s", err, out)
 	}
 	for _, name := range []string{"verify", "eval", "hazard", "hazard/solver", "circuit", "provenance"} {

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"molly/internal/cli"
+	"molly/internal/front/cli"
 )
 
 // A program of one's own makes random executions, saves what they violate, and replays that.

@@ -17,11 +17,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"molly/explore/fuzz"
-	"molly/internal/cli"
-	"molly/internal/command"
-	"molly/internal/flagvalue"
-	"molly/internal/process"
-	"molly/internal/usage"
+	"molly/internal/front/cli"
+	"molly/internal/front/command"
+	"molly/internal/front/flagvalue"
+	"molly/internal/front/process"
+	"molly/internal/front/usage"
 	"molly/node"
 )
 

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"molly/internal/cli"
+	"molly/internal/front/cli"
 	"molly/node"
 	"molly/node/sample/lock"
 )

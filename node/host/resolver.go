@@ -16,7 +16,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"molly/datalog"
-	"molly/internal/command"
+	"molly/internal/front/command"
 )
 
 // resolver opens a program's only target.

@@ -1,6 +1,6 @@
 package host
 
-import "molly/internal/command"
+import "molly/internal/front/command"
 
 // Subject is a system under test. Its methods Debug, Step, Check, Fuzz, Minimize and Explore do
 // the work of the commands without a command line.

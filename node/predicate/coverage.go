@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"molly/internal/nearest"
+	"molly/internal/base/nearest"
 	"molly/node"
 )
 

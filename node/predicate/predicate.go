@@ -28,7 +28,7 @@ import (
 	"github.com/alecthomas/participle/v2"
 	"github.com/alecthomas/participle/v2/lexer"
 
-	"molly/internal/excerpt"
+	"molly/internal/base/excerpt"
 )
 
 // Predicate is a question about the states of a world.

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"molly/internal/nearest"
+	"molly/internal/base/nearest"
 	"molly/node"
 )
 

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"molly/internal/nearest"
+	"molly/internal/base/nearest"
 )
 
 // responseKeys lists the keys of a response, and of the elements of its lists.

@@ -12,8 +12,8 @@ import (
 	"strings"
 	"unicode"
 
-	"molly/internal/excerpt"
-	"molly/internal/textfile"
+	"molly/internal/base/excerpt"
+	"molly/internal/base/textfile"
 	"molly/node"
 	"molly/node/session"
 	"molly/node/trace"

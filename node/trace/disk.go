@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"os"
 
-	"molly/internal/atomicfile"
+	"molly/internal/base/atomicfile"
 )
 
 // WriteFile writes the trace to a file, whole or not at all.

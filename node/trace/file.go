@@ -9,7 +9,7 @@ import (
 	"io"
 	"slices"
 
-	"molly/internal/textfile"
+	"molly/internal/base/textfile"
 )
 
 // maxLine is the greatest length of a line of a trace file, in bytes.

@@ -7,7 +7,7 @@ import (
 	"molly"
 	"molly/dedalus"
 	"molly/failure"
-	"molly/internal/numeral"
+	"molly/internal/base/numeral"
 )
 
 // Asked is a program to be checked.

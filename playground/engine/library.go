@@ -4,7 +4,7 @@ import (
 	"context"
 	"strings"
 
-	"molly/internal/nearest"
+	"molly/internal/base/nearest"
 	"molly/protocols"
 )
 

@@ -3,7 +3,7 @@ package engine
 import (
 	"time"
 
-	"molly/internal/numeral"
+	"molly/internal/base/numeral"
 	"molly/verify"
 )
 

@@ -12,7 +12,7 @@ import (
 	"molly/dedalus"
 	"molly/export/text"
 	"molly/failure"
-	"molly/internal/numeral"
+	"molly/internal/base/numeral"
 	"molly/protocols"
 )
 

@@ -13,7 +13,7 @@ import (
 	"molly/export/text"
 	"molly/export/wire"
 	"molly/failure"
-	"molly/internal/numeral"
+	"molly/internal/base/numeral"
 	"molly/verify"
 )
 

@@ -15,7 +15,7 @@ import (
 	"molly/datalog"
 	"molly/dedalus"
 	"molly/failure"
-	"molly/internal/textfile"
+	"molly/internal/base/textfile"
 )
 
 // Question is what a certificate answers. The inputs of its specification are those of the

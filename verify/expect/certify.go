@@ -11,7 +11,7 @@ import (
 	"strings"
 	"unicode"
 
-	"molly/internal/atomicfile"
+	"molly/internal/base/atomicfile"
 	"molly/verify"
 	"molly/verify/certify"
 )

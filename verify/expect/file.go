@@ -8,7 +8,7 @@ import (
 	"unicode/utf8"
 
 	"molly/dedalus"
-	"molly/internal/textfile"
+	"molly/internal/base/textfile"
 )
 
 // File is a program with what its text expects.

@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"molly/internal/walk"
+	"molly/internal/base/walk"
 )
 
 // extension is that of programs.

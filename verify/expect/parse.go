@@ -10,7 +10,7 @@ import (
 
 	"molly/dedalus"
 	"molly/failure"
-	"molly/internal/nearest"
+	"molly/internal/base/nearest"
 )
 
 // keyword begins an expectation, with a colon behind it.

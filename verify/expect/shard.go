@@ -4,7 +4,7 @@ import (
 	"regexp"
 
 	"molly/dedalus"
-	"molly/internal/shard"
+	"molly/internal/base/shard"
 )
 
 // Shard is a part of all expectations, for several machines that share the work: every one of them is in exactly one of

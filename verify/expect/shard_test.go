@@ -8,7 +8,7 @@ import (
 
 	"molly/datalog"
 	"molly/dedalus"
-	"molly/internal/shard"
+	"molly/internal/base/shard"
 	"molly/verify/expect"
 )
 

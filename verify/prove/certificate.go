@@ -11,10 +11,10 @@ import (
 
 	"molly/dedalus"
 	"molly/failure"
-	"molly/internal/ic3"
-	"molly/internal/textfile"
+	"molly/internal/base/textfile"
 	"molly/verify"
 	"molly/verify/certify"
+	"molly/verify/prove/internal/ic3"
 )
 
 const (

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"molly/circuit"
-	"molly/internal/ic3"
+	"molly/verify/prove/internal/ic3"
 )
 
 // Invariant is an inductive invariant over the state at the start of a round. It names state

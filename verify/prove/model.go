@@ -9,8 +9,8 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
-	"molly/internal/ic3"
 	"molly/verify"
+	"molly/verify/prove/internal/ic3"
 )
 
 // maxRefinements limits the rounds that build evaluates. A timer needs one for each value.

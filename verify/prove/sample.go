@@ -5,7 +5,7 @@ import (
 	"math/bits"
 	"math/rand/v2"
 
-	"molly/internal/ic3"
+	"molly/verify/prove/internal/ic3"
 )
 
 // batch is 64 random executions with the same EFF, unless an outage postpones it.

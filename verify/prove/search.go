@@ -10,8 +10,8 @@ import (
 	"molly/circuit"
 	"molly/datalog"
 	"molly/eval"
-	"molly/internal/ic3"
 	"molly/verify"
+	"molly/verify/prove/internal/ic3"
 )
 
 // search raises a lower bound on the recovery time until IC3 proves it, or a violation recurs.

@@ -6,7 +6,7 @@ import (
 
 	"molly/circuit"
 	"molly/failure"
-	"molly/internal/ic3"
+	"molly/verify/prove/internal/ic3"
 )
 
 // execution summarizes the run of a trace. Times count from 1, and 0 means none.

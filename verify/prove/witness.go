@@ -7,8 +7,8 @@ import (
 
 	"molly/circuit"
 	"molly/failure"
-	"molly/internal/ic3"
 	"molly/verify"
+	"molly/verify/prove/internal/ic3"
 )
 
 // Witness is an execution that a concrete run has confirmed. It is not necessarily minimal.

@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"molly/internal/atomicfile"
+	"molly/internal/base/atomicfile"
 	"molly/viz/scene"
 	"slices"
 )

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"molly/datalog"
-	"molly/internal/numeral"
+	"molly/internal/base/numeral"
 	"molly/provenance"
 	"molly/verify"
 	"molly/viz/sample"

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"molly/internal/atomicfile"
+	"molly/internal/base/atomicfile"
 	"molly/viz"
 	"molly/viz/scene"
 )

@@ -5,7 +5,7 @@ import (
 
 	"molly/datalog"
 	"molly/eval"
-	"molly/internal/numeral"
+	"molly/internal/base/numeral"
 )
 
 // tables are the relations of a run, with the times at which their tuples hold.

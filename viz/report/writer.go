@@ -6,7 +6,7 @@ import (
 	"fmt"
 
 	"molly/dedalus/highlight"
-	"molly/internal/atomicfile"
+	"molly/internal/base/atomicfile"
 	"molly/viz"
 	"molly/viz/lamport"
 	"molly/viz/lineage"

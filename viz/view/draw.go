@@ -5,7 +5,7 @@ import (
 	"errors"
 
 	"molly/datalog"
-	"molly/internal/within"
+	"molly/internal/base/within"
 	"molly/provenance"
 	"molly/verify"
 	"molly/viz"

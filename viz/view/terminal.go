@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"molly/eval"
-	"molly/internal/numeral"
+	"molly/internal/base/numeral"
 	"molly/provenance"
 	"molly/viz"
 )

@@ -8,7 +8,7 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
-	"molly/internal/numeral"
+	"molly/internal/base/numeral"
 	"molly/provenance"
 	"molly/verify"
 	"molly/viz"

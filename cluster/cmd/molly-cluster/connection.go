@@ -13,7 +13,7 @@ import (
 	"github.com/spf13/cobra"
 	"go.temporal.io/sdk/client"
 
-	"molly/internal/usage"
+	"molly/internal/front/usage"
 )
 
 // connection describes how to reach a Temporal server.

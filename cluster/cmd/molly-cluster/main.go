@@ -13,9 +13,9 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"molly/cluster/internal/campaign"
-	"molly/internal/cli"
-	"molly/internal/process"
-	"molly/internal/usage"
+	"molly/internal/front/cli"
+	"molly/internal/front/process"
+	"molly/internal/front/usage"
 )
 
 type tool struct {

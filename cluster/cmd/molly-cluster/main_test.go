@@ -10,9 +10,9 @@ import (
 	"testing"
 	"time"
 
+	"molly/internal/base/shell"
 	"molly/internal/dev/volume"
 	"molly/internal/live/child"
-	"molly/internal/shell"
 )
 
 // patience bounds every wait. No test depends on the speed of the machine otherwise.

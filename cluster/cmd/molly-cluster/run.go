@@ -17,10 +17,10 @@ import (
 	"go.temporal.io/sdk/client"
 
 	"molly/cluster/internal/campaign"
-	"molly/internal/cli"
+	"molly/internal/front/cli"
+	"molly/internal/front/shardfile"
+	"molly/internal/front/terminal"
 	"molly/internal/live/child"
-	"molly/internal/shard/shardfile"
-	"molly/internal/terminal"
 )
 
 // run is one invocation of the run command.

@@ -12,7 +12,7 @@ import (
 	"go.temporal.io/sdk/converter"
 	"go.temporal.io/sdk/workflow"
 
-	"molly/internal/shard"
+	"molly/internal/base/shard"
 )
 
 // Result is the file that an activity produced.

@@ -9,9 +9,9 @@ import (
 	"slices"
 	"strings"
 
+	"molly/internal/base/shard"
+	"molly/internal/base/shell"
 	"molly/internal/live/child"
-	"molly/internal/shard"
-	"molly/internal/shell"
 )
 
 // Target is a command line of molly, or of a program built on node/host.

@@ -16,8 +16,8 @@ import (
 	"go.temporal.io/sdk/worker"
 	"go.temporal.io/sdk/workflow"
 
-	"molly/internal/shard"
-	"molly/internal/shard/shardfile"
+	"molly/internal/base/shard"
+	"molly/internal/front/shardfile"
 )
 
 // finalAttempt is the attempt from which a failure of the program fails the campaign.

@@ -10,7 +10,7 @@ import (
 	"go.temporal.io/sdk/temporal"
 	"go.temporal.io/sdk/workflow"
 
-	"molly/internal/shard"
+	"molly/internal/base/shard"
 )
 
 // Temporal allows 51,200 events and 50 MB in a history, and 2 MB in a payload.

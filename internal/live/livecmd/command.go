@@ -11,15 +11,15 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"molly/internal/cli"
-	"molly/internal/command"
+	"molly/internal/front/cli"
+	"molly/internal/front/command"
+	"molly/internal/front/terminal"
 	"molly/internal/live"
 	"molly/internal/live/openflow"
 	"molly/internal/live/search"
 	"molly/internal/live/stdio"
 	"molly/internal/live/tcp"
 	"molly/internal/live/wasm"
-	"molly/internal/terminal"
 )
 
 // Command returns molly live.

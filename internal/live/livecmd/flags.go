@@ -16,17 +16,17 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"molly/internal/cli"
-	"molly/internal/flagvalue"
+	"molly/internal/base/shell"
+	"molly/internal/front/cli"
+	"molly/internal/front/flagvalue"
+	"molly/internal/front/process"
+	"molly/internal/front/shardfile"
+	"molly/internal/front/usage"
 	"molly/internal/live"
 	"molly/internal/live/check"
 	"molly/internal/live/search"
 	"molly/internal/live/tcp"
 	"molly/internal/live/workload"
-	"molly/internal/process"
-	"molly/internal/shard/shardfile"
-	"molly/internal/shell"
-	"molly/internal/usage"
 )
 
 // duration is a flag that also accepts a bare number in the unit that Maelstrom uses.

@@ -14,12 +14,12 @@ import (
 	maelstrom "github.com/jepsen-io/maelstrom/demo/go"
 	"github.com/spf13/cobra"
 
-	"molly/internal/cli"
-	"molly/internal/command"
+	"molly/internal/base/shell"
 	"molly/internal/dev/livenodes"
-	"molly/internal/process"
-	"molly/internal/shell"
-	"molly/internal/target"
+	"molly/internal/front/cli"
+	"molly/internal/front/command"
+	"molly/internal/front/process"
+	"molly/internal/front/target"
 )
 
 // The test binary also serves as molly and as the programs under test.

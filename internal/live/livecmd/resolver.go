@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"molly/datalog"
-	"molly/internal/command"
+	"molly/internal/front/command"
 	"molly/internal/live"
 	"molly/internal/live/adapter"
 	"molly/internal/live/wasm"

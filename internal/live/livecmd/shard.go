@@ -6,11 +6,11 @@ import (
 	"errors"
 	"fmt"
 
-	"molly/internal/cli"
-	"molly/internal/command"
+	"molly/internal/front/cli"
+	"molly/internal/front/command"
+	"molly/internal/front/shardfile"
 	"molly/internal/live"
 	"molly/internal/live/search"
-	"molly/internal/shard/shardfile"
 )
 
 type shardSettings struct {

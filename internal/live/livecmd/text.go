@@ -3,11 +3,11 @@ package livecmd
 import (
 	"strings"
 
-	"molly/internal/cli"
+	"molly/internal/base/numeral"
+	"molly/internal/base/shell"
+	"molly/internal/front/cli"
 	"molly/internal/live/search"
 	"molly/internal/live/view"
-	"molly/internal/numeral"
-	"molly/internal/shell"
 )
 
 func printReport(t *cli.Tool, r *report) {

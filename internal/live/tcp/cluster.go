@@ -14,9 +14,9 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"molly/internal/base/shell"
+	"molly/internal/base/textfile"
 	"molly/internal/live"
-	"molly/internal/shell"
-	"molly/internal/textfile"
 )
 
 // Faults lists the faults that apply to byte streams.

@@ -1,0 +1,168 @@
+// Package architecture tests the structure that docs/architecture.md describes.
+package architecture
+
+import (
+	"go/parser"
+	"go/token"
+	"io/fs"
+	"path"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+)
+
+// A package may import its own layer and lower layers. Base packages import only each other, and
+// nothing imports the development tools.
+type layer int
+
+const (
+	base layer = iota + 1
+	engine
+	output
+	front
+	dev
+)
+
+func (l layer) String() string {
+	return [...]string{"none", "base", "engine", "output", "front", "dev"}[l]
+}
+
+// directories assigns directory trees to layers. The longest match wins; "." is only the root.
+var directories = map[layer][]string{
+	base: {"internal/base"},
+	engine: {
+		"circuit", "datalog", "dedalus", "eval", "explore", "failure", "hazard", "history",
+		"internal/live", "node", "protocols", "provenance", "sweep", "verify",
+	},
+	output: {"export", "internal/front/render", "internal/live/view", "viz"},
+	front: {
+		".", "cluster", "cmd", "debug", "docs", "internal/front", "internal/live/livecmd", "lsp",
+		"mcp", "node/etcdraft/cmd", "node/host", "playground",
+	},
+	dev: {"internal/dev"},
+}
+
+// independent lists packages that cross-check the optimized engine. They must not import it,
+// directly or indirectly, or they would inherit its bugs.
+var (
+	independent = []string{"datalog/naive", "verify/certify", "export/asp", "export/souffle"}
+	optimized   = []string{"circuit", "eval", "hazard", "provenance"}
+)
+
+func within(pkg, directory string) bool {
+	return pkg == directory || strings.HasPrefix(pkg, directory+"/")
+}
+
+func layerOf(pkg string) (found layer) {
+	longest := 0
+	for l, list := range directories {
+		for _, directory := range list {
+			if within(pkg, directory) && len(directory) > longest {
+				found, longest = l, len(directory)
+			}
+		}
+	}
+	return found
+}
+
+// importGraph returns the Molly packages that each package's source imports, for all platforms.
+func importGraph(t *testing.T) map[string][]string {
+	const root = "../../.."
+	graph := map[string][]string{}
+	err := filepath.WalkDir(root, func(name string, d fs.DirEntry, err error) error {
+		if err != nil || name == root {
+			return err
+		}
+		if d.IsDir() && (strings.HasPrefix(d.Name(), ".") || d.Name() == "testdata") {
+			return filepath.SkipDir
+		}
+		if !strings.HasSuffix(name, ".go") || strings.HasSuffix(name, "_test.go") {
+			return nil
+		}
+		file, err := parser.ParseFile(token.NewFileSet(), name, nil, parser.ImportsOnly)
+		if err != nil {
+			return err
+		}
+		pkg := path.Dir(strings.TrimPrefix(filepath.ToSlash(name), root+"/"))
+		imports := graph[pkg]
+		for _, spec := range file.Imports {
+			imported, _ := strconv.Unquote(spec.Path.Value)
+			if within(imported, "molly") {
+				imports = append(imports, path.Clean("."+strings.TrimPrefix(imported, "molly")))
+			}
+		}
+		slices.Sort(imports)
+		graph[pkg] = slices.Compact(imports)
+		return nil
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !slices.Contains(graph["cmd/molly"], ".") || !slices.Contains(graph["verify"], "eval") {
+		t.Fatalf("the import graph is incomplete: %v", graph)
+	}
+	return graph
+}
+
+// layerViolations returns the packages without a layer and the upward imports.
+func layerViolations(graph map[string][]string) (found []string) {
+	for pkg, imports := range graph {
+		from := layerOf(pkg)
+		if from == 0 {
+			found = append(found, pkg+" belongs to no layer")
+			continue
+		}
+		for _, imported := range imports {
+			if to := layerOf(imported); to > from {
+				found = append(found, pkg+" ("+from.String()+") imports "+imported+" ("+to.String()+")")
+			}
+		}
+	}
+	slices.Sort(found)
+	return found
+}
+
+func TestLayers(t *testing.T) {
+	for _, violation := range layerViolations(importGraph(t)) {
+		t.Error(violation)
+	}
+}
+
+func TestLayerViolationsAreFound(t *testing.T) {
+	got := layerViolations(map[string][]string{
+		"eval":                {"datalog", "viz/scene"},
+		"internal/base/shell": {"failure"},
+		"export/text":         {"internal/front/render/ansi", "internal/front/cli"},
+		"newcomer":            nil,
+	})
+	want := []string{
+		"eval (engine) imports viz/scene (output)",
+		"export/text (output) imports internal/front/cli (front)",
+		"internal/base/shell (base) imports failure (engine)",
+		"newcomer belongs to no layer",
+	}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestCrossChecksAreIndependent(t *testing.T) {
+	graph := importGraph(t)
+	for _, start := range independent {
+		if len(graph[start]) == 0 {
+			t.Errorf("package %s does not exist", start)
+		}
+		reached := []string{start}
+		for i := 0; i < len(reached); i++ {
+			for _, imported := range graph[reached[i]] {
+				if slices.ContainsFunc(optimized, func(dir string) bool { return within(imported, dir) }) {
+					t.Errorf("%s depends on %s through %s", start, imported, reached[i])
+				} else if !slices.Contains(reached, imported) {
+					reached = append(reached, imported)
+				}
+			}
+		}
+	}
+}

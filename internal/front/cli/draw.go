@@ -1,0 +1,46 @@
+package cli
+
+import (
+	"github.com/spf13/cobra"
+
+	"molly/internal/front/flagvalue"
+	"molly/viz/format"
+	"molly/viz/scene"
+)
+
+// DrawFlag is --draw, of commands that search.
+type DrawFlag struct {
+	paths   []string
+	width   flagvalue.Length
+	targets []format.Target
+}
+
+func (f *DrawFlag) Register(c *cobra.Command, what string) {
+	c.Flags().StringArrayVar(&f.paths, "draw", nil,
+		"draw "+what+" to `file`; the extension selects the format (repeatable)")
+}
+
+// RegisterWidth adds how wide the picture is.
+func (f *DrawFlag) RegisterWidth(c *cobra.Command) {
+	c.Flags().Var(&f.width, "width", "fit the figure to this width, such as 84mm, 3.3in or 240pt")
+	flagvalue.Complete(c, "width")
+}
+
+// Style is that of the picture.
+func (f *DrawFlag) Style() scene.Style { return scene.Style{Width: f.width.Points} }
+
+// Validate reads where the picture goes.
+func (f *DrawFlag) Validate() (err error) {
+	if f.targets, err = format.Targets(f.paths, "svg"); err != nil {
+		return Usagef("--draw %v", err)
+	}
+	return nil
+}
+
+// Write writes a figure to the requested files. smaller is as for [Tool.WriteFigure].
+func (f *DrawFlag) Write(t *Tool, s *scene.Scene, smaller string) error {
+	return t.WriteFigure(s, &FigureFlags{width: f.width}, f.targets, smaller)
+}
+
+// Requested reports whether the flag was given.
+func (f *DrawFlag) Requested() bool { return len(f.paths) > 0 }

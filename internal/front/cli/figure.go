@@ -1,0 +1,103 @@
+package cli
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"molly/dedalus"
+	"molly/internal/base/shell"
+	"molly/internal/front/flagvalue"
+	"molly/viz/format"
+	"molly/viz/scene"
+)
+
+// FigureFlags say how a picture looks and where it goes.
+type FigureFlags struct {
+	Outputs []string
+	format  string
+	style   scene.Style
+	width   flagvalue.Length
+	Title   string
+	letters bool // are outlines
+}
+
+func (f *FigureFlags) Register(c *cobra.Command) {
+	flags := c.Flags()
+	flags.StringArrayVarP(&f.Outputs, "output", "o", nil,
+		"write the figure to `file`; the extension selects the format: "+strings.Join(format.Names(), ", ")+"; - is standard output (repeatable)")
+	flags.StringVar(&f.format, "format", "", "figure format for -o -")
+	flagvalue.Choose(c, &f.style.Family, "font", "font family", scene.ParseFamily, "sans", "serif", "mono")
+	flags.Float64Var(&f.style.Size, "size", scene.DefaultSize,
+		"font size in `points`; if not set, --width may reduce it to 7")
+	flags.Var(&f.width, "width", "fit the figure to this width, such as 84mm, 3.3in or 240pt")
+	flags.BoolVar(&f.style.Mono, "mono", false, "draw in grayscale")
+	flags.BoolVar(&f.style.NoLegend, "no-legend", false, "omit the legend")
+	flags.BoolVar(&f.style.Neutral, "neutral", false,
+		"omit English labels and use only names from the program")
+	flags.BoolVar(&f.letters, "outlines", false,
+		"convert text to outlines, which need no fonts but are not searchable")
+	flags.StringVar(&f.Title, "title", "", "replace the generated title")
+	flagvalue.Complete(c, "format", format.Names()...)
+	for _, flag := range []string{"size", "width", "title"} {
+		flagvalue.Complete(c, flag)
+	}
+}
+
+// Style is the style of a picture: one that is laid out for a width chooses its size of text, unless that is given.
+func (f *FigureFlags) Style(c *cobra.Command) scene.Style {
+	style := f.style
+	if style.Width = f.width.Points; style.Width > 0 && !c.Flags().Changed("size") {
+		style.Size = 0
+	}
+	return style
+}
+
+// Targets reads where a picture goes, before anything is drawn.
+func (f *FigureFlags) Targets() ([]format.Target, error) {
+	if len(f.Outputs) == 0 {
+		return nil, Usagef("no output file: use -o out.svg, or -o - --format svg")
+	}
+	if s := f.style.Size; !(s >= 1 && s <= 100) {
+		return nil, Usagef("--size %v: must be between 1 and 100 points", s)
+	}
+	if f.format != "" && !slices.Contains(f.Outputs, "-") {
+		return nil, Usagef("--format requires -o -; for files, the extension selects the format")
+	}
+	list, err := format.Targets(f.Outputs, f.format)
+	if err != nil {
+		return nil, Usagef("-o %v", err)
+	}
+	return list, nil
+}
+
+// WriteFigure writes a picture to all of its targets. Where it is too large for a format, it says
+// so, and what makes it smaller, if anything does.
+func (t *Tool) WriteFigure(s *scene.Scene, f *FigureFlags, targets []format.Target, smaller string) error {
+	if w := f.width.Points; w > 0 && s.W > w+0.01 {
+		text, ways := s.SmallestText(), "increase the width"
+		if size := math.Floor(text*w/s.W*10) / 10; size >= 3 { // such text can be read, on a screen
+			ways += fmt.Sprintf(", or use --size %.1f", size)
+		}
+		if smaller != "" {
+			ways += "; " + smaller
+		}
+		return Usagef("--width %s: at font size %.3g the figure needs %.0fmm: %s", f.width.String(), text, math.Ceil(s.W*25.4/72), ways)
+	}
+	written := s
+	if f.letters {
+		written = s.Outlined()
+	}
+	if err := format.Write(written, targets, &t.Out); err != nil {
+		return Usagef("%v", err)
+	}
+	for _, to := range targets {
+		if problem := to.Format.TooLarge(s); problem != "" {
+			t.Show(dedalus.Diagnostics{dedalus.Warned("large-picture", "%s: the figure measures %.0f by %.0f points: %s; %s", shell.Quote(to.Path), s.W, s.H, problem, strings.TrimPrefix(smaller+", and SVG has no such limit", ", "))})
+		}
+	}
+	return nil
+}

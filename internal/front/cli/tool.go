@@ -1,0 +1,59 @@
+// Package cli holds the parts of a command line that molly shares with programs built on
+// node/host: exit codes, output formats and figure flags. It does not import the verifier.
+package cli
+
+import (
+	"fmt"
+	"os"
+	"runtime/debug"
+
+	"github.com/spf13/cobra"
+
+	"molly/internal/front/process"
+	"molly/internal/front/render/sariflog"
+	"molly/internal/front/terminal"
+)
+
+// Tool is one invocation of a program.
+type Tool struct {
+	*process.Process
+	Output    Output
+	About     sariflog.Tool // describes the program in SARIF logs
+	PanicHint string        // printed with the stack of a panic
+}
+
+// Colour reports whether standard output may use colours.
+func (t *Tool) Colour() bool { return terminal.Dynamic(t.Stdout) && os.Getenv("NO_COLOR") == "" }
+
+// Execute runs a command line, writes its remaining output and returns the exit code.
+// classify is [Classify] or an extension of it.
+func (t *Tool) Execute(root *cobra.Command, args []string, classify func(error) *Outcome) (code int) {
+	defer func() {
+		if p := recover(); p != nil {
+			t.Complain(fmt.Sprintf("internal error: %v\n%s\n\n%s", p, t.PanicHint, debug.Stack()))
+			code = Internal
+		}
+	}()
+	root.SetArgs(args)
+	root.SetIn(t.Stdin)
+	root.SetOut(&t.Out)
+	root.SetErr(t.Stderr)
+	end := t.finish(classify(root.ExecuteContext(t.Context())))
+	if err := t.Flush(); err != nil {
+		end = Exit(Internal, "cannot write the result: "+err.Error())
+	}
+	if end.Text != "" {
+		t.Complain(end.Text)
+	}
+	return end.Code
+}
+
+// Abandon ends the process while the command is still running.
+func (t *Tool) Abandon(cause error) (code int) {
+	ending := Classify(cause)
+	if code, settled := t.Backstop.Abandon(t.Stdout); settled {
+		ending.Code = code
+	}
+	t.Complain(ending.Text + ", and the work in progress did not stop")
+	return ending.Code
+}

@@ -1,0 +1,101 @@
+package command
+
+import (
+	"bufio"
+	"errors"
+	"fmt"
+	"os"
+	"strconv"
+	"strings"
+	"unicode"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"molly/internal/base/shell"
+	"molly/internal/front/process"
+	"molly/internal/front/terminal"
+	"molly/internal/front/usage"
+)
+
+const execHelp = `A trace records its target; target flags on the command line take precedence. If the trace names
+commands to start or an address to listen on, they are printed first, and on a terminal you are
+asked to confirm. --exec skips the prompt. Use --no-exec for traces that you do not trust.`
+
+const executesAnnotation = "command.executes"
+
+// Executes marks target flags that start a command or open a socket. Values for them that come
+// from a trace header are subject to the [ExecPolicy].
+func Executes(flags *pflag.FlagSet, names ...string) {
+	for _, name := range names {
+		if err := flags.SetAnnotation(name, executesAnnotation, []string{"true"}); err != nil {
+			panic(err)
+		}
+	}
+}
+
+// ExecPolicy decides whether the commands in a trace header may start.
+type ExecPolicy struct {
+	allow, deny bool
+	explicit    bool // the user does not expect execution, so only --exec permits it
+}
+
+// Register adds --exec and --no-exec.
+func (p *ExecPolicy) Register(c *cobra.Command) {
+	c.Flags().BoolVar(&p.allow, "exec", false, "start the commands that a trace names without asking")
+	c.Flags().BoolVar(&p.deny, "no-exec", false,
+		"refuse traces that start commands or listen on an address; overrides --exec")
+	usage.Flags(c, "Commands in traces", "exec", "no-exec")
+}
+
+// launches formats the recorded settings that start a command or open a socket.
+func (s *Set) launches(all Settings) (list []string) {
+	for _, x := range all {
+		f := s.TargetFlags().Lookup(x.Flag)
+		if !x.Recorded || f == nil || f.Annotations[executesAnnotation] == nil {
+			continue
+		}
+		value := shell.Quote(x.Value)
+		if strings.ContainsFunc(value, func(r rune) bool { return !unicode.IsPrint(r) }) {
+			value = strconv.Quote(x.Value) // control characters could hide part of the command
+		}
+		list = append(list, "--"+x.Flag+" "+value)
+	}
+	return list
+}
+
+// authorize prints the launches and returns an error unless they may start.
+func (s *Set) authorize(launches []string, p ExecPolicy) error {
+	if len(launches) == 0 {
+		return nil
+	}
+	s.Complain("the recorded target runs these commands:\n  " + strings.Join(launches, "\n  "))
+	switch {
+	case p.deny:
+		return errors.New("--no-exec forbids starting the recorded commands")
+	case p.allow:
+		return nil
+	case p.explicit:
+		return errors.New("this conversion must start the recorded commands; pass --exec if you trust them")
+	case !s.interactive():
+		return nil
+	}
+	fmt.Fprint(s.Stderr, "Continue? [y/N] ")
+	answer, err := bufio.NewReader(s.Stdin).ReadString('\n')
+	if err != nil {
+		fmt.Fprintln(s.Stderr)
+	} else if a := strings.ToLower(strings.TrimSpace(answer)); a == "y" || a == "yes" {
+		return nil
+	}
+	return errors.New("the recorded commands were not confirmed; answer y or pass --exec")
+}
+
+// interactive reports whether the user can see a question and answer it.
+func (s *Set) interactive() bool {
+	in := s.Stdin
+	if wrapped, ok := in.(process.PatientReader); ok {
+		in = wrapped.Reader
+	}
+	file, ok := in.(*os.File)
+	return ok && terminal.Is(file) && terminal.Is(s.Stderr)
+}

@@ -1,0 +1,103 @@
+package command
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"runtime"
+	"time"
+
+	"github.com/spf13/pflag"
+
+	"molly/explore/replay"
+	"molly/export/junit"
+	"molly/export/junit/traces"
+	"molly/internal/base/shard"
+)
+
+// Replay is how saved traces are done again as regression tests.
+type Replay struct {
+	Jobs   int           // so many at a time
+	Each   time.Duration // for each of them; 0 is no bound
+	Shard  shard.Shard
+	Accept bool   // traces that are not as expected are written again, so that they are
+	JUnit  string // a file for the results as JUnit has them, or ""
+	// Again is the command that does a trace again.
+	Again func(*replay.Result) string
+}
+
+// Register registers the flags.
+func (o *Replay) Register(f *pflag.FlagSet) {
+	f.IntVarP(&o.Jobs, "jobs", "j", runtime.GOMAXPROCS(0), "replay `N` traces in parallel")
+	f.DurationVar(&o.Each, "timeout-each", 0, "`time` limit for each trace, such as 30s")
+	f.Var(&o.Shard, "shard", "replay only shard `K/N` of the traces, such as 2/4")
+	f.BoolVar(&o.Accept, "accept", false, "rewrite failing traces to expect the current behavior")
+	f.StringVar(&o.JUnit, "junit", "", "write a JUnit XML report to `file`")
+}
+
+// Fits refuses flags that mean nothing, before any work is done.
+func (o *Replay) Fits() error {
+	switch {
+	case o.Jobs < 1:
+		return fmt.Errorf("--jobs %d: must be at least 1", o.Jobs)
+	case o.Each < 0:
+		return fmt.Errorf("--timeout-each %v: must be positive", o.Each)
+	}
+	return writable("junit", o.JUnit)
+}
+
+// Files are the traces that names lead to, as far as they are of the shard. It is an error that there are none.
+func (o *Replay) Files(names []string) ([]replay.File, error) {
+	found, err := replay.Find(names...)
+	if err != nil {
+		return nil, err
+	}
+	return o.readShard(found, replay.Read)
+}
+
+func (o *Replay) readShard(found []string, read func([]string) []replay.File) ([]replay.File, error) {
+	if len(found) == 0 {
+		return nil, errors.New("no traces found: trace file names must end in " + replay.Extension)
+	}
+	var mine []string
+	for i, name := range found {
+		if o.Shard.Has(i) {
+			mine = append(mine, name)
+		}
+	}
+	return read(mine), nil
+}
+
+// Run does traces again, tells of each in the order of the files, and writes what is to be written. The error is the
+// context's, with which there are files that were not reached, or says what cannot be written.
+func (o *Replay) Run(ctx context.Context, files []replay.File, open replay.Open, tell func(*replay.Result)) ([]*replay.Result, error) {
+	return o.run(ctx, replay.Run, files, open, tell)
+}
+
+// A Runner is replay.Run or an extension of it.
+type Runner func(
+	context.Context, []replay.File, replay.Open, replay.Options, func(*replay.Result),
+) ([]*replay.Result, error)
+
+func (o *Replay) run(
+	ctx context.Context, run Runner, files []replay.File, open replay.Open, tell func(*replay.Result),
+) ([]*replay.Result, error) {
+	var unwritten error
+	list, err := run(ctx, files, open, replay.Options{Jobs: o.Jobs, Limit: o.Each}, func(r *replay.Result) {
+		if o.Accept && r.Status.Failed() && r.Trace != nil { // a live trace is rewritten by its replay
+			if _, err := r.Accept(); err != nil && unwritten == nil {
+				unwritten = fmt.Errorf("--accept: %w", err)
+			}
+		}
+		tell(r)
+	})
+	if err == nil {
+		err = unwritten
+	}
+	if err == nil && o.JUnit != "" {
+		report := junit.Suites{Name: "molly replay"}
+		report.Add(traces.Suites(list, o.Again)...)
+		err = junit.WriteFile(o.JUnit, report)
+	}
+	return list, err
+}

@@ -1,0 +1,130 @@
+package command
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"molly/export/steps"
+	"molly/internal/base/numeral"
+	"molly/internal/front/cli"
+	"molly/internal/front/flagvalue"
+	"molly/internal/front/process"
+	"molly/internal/front/render/nodejson"
+	"molly/internal/front/usage"
+	"molly/node/trace"
+	"molly/viz"
+	"molly/viz/lamport"
+	diagram "molly/viz/steps"
+)
+
+type traceFlags struct {
+	check, json bool
+	as          string
+	figure      cli.FigureFlags
+	content     diagram.Options
+	exec        ExecPolicy
+}
+
+var needsTrace = flagvalue.Some("a trace file, such as one written by fuzz --save")
+
+func (s *Set) traceCommand() *cobra.Command {
+	var f traceFlags
+	c := &cobra.Command{
+		Use:   "trace FILE [TARGET]",
+		Short: "Print, draw, convert or check a trace",
+		Args:  needsTrace,
+		RunE:  func(c *cobra.Command, args []string) error { return s.trace(c, &f, args[0], args[1:]) },
+	}
+	c.Flags().BoolVar(&f.check, "check", false,
+		"replay the trace and report the first step that differs")
+	formats := []string{"text", "shiviz", "itf"}
+	flagvalue.Among(c, &f.as, "as", "print as text, a ShiViz log or Informal Trace Format", formats, formats...)
+	cli.RegisterJSON(c, &f.json)
+	f.figure.Register(c)
+	c.Flags().BoolVar(&f.content.Bodies, "arguments", false, "label messages with their bodies")
+	c.Flags().BoolVar(&f.content.Timers, "timers", false, "mark timers that fire")
+	usage.Flags(c, "Diagram", "output", "format", "arguments", "timers", "title", "width", "size",
+		"font", "mono", "neutral", "no-legend", "outlines")
+	f.exec.Register(c)
+	process.TimeFlag(c)
+	return c
+}
+
+func (s *Set) trace(c *cobra.Command, f *traceFlags, file string, args []string) error {
+	drawsToStdout := slices.Contains(f.figure.Outputs, "-")
+	if f.json && (f.as != "text" || drawsToStdout) {
+		return errors.New("--json cannot be combined with --as or -o -")
+	}
+	if s.isLive(file) {
+		return s.traceLive(c, f, file, args)
+	}
+	tr, err := trace.ReadFile(file)
+	if err != nil {
+		return err
+	}
+	if err := s.drawTrace(c, f, func() viz.Trace { return diagram.Trace(tr, f.content) }); err != nil {
+		return err
+	}
+	if drawsToStdout {
+		f.as = "text"
+	}
+
+	var difference *trace.Difference
+	var mismatch error
+	if f.check || f.as == "itf" {
+		f.exec.explicit = !f.check
+		t, err := s.openRecorded(file, tr, args, f.exec)
+		if err != nil {
+			return err
+		}
+		defer t.Close()
+		if f.as == "itf" {
+			return s.traceFailure(file, steps.ITF(&s.Out, t.System, tr))
+		}
+		_, err = t.Check(tr)
+		mismatch = s.traceFailure(file, err)
+		if err != nil && !(f.json && errors.As(err, &difference)) {
+			return mismatch
+		}
+	} else if given := s.given(args); len(given) > 0 {
+		s.Complain("warning: ignoring " + strings.Join(given.Words(), " ") +
+			": only --check and --as itf use the target")
+	}
+
+	switch {
+	case f.json:
+		doc := nodejson.NewTrace(file, tr)
+		if f.check {
+			doc.Checked(difference)
+		}
+		return cmp.Or(nodejson.Encode(&s.Out, doc), mismatch)
+	case f.as == "shiviz":
+		return steps.ShiViz(&s.Out, tr)
+	case f.check && !drawsToStdout:
+		s.Printf("%s, all as recorded\n", numeral.Count(len(tr.Records), "event"))
+	case len(f.figure.Outputs) == 0:
+		return tr.Text(&s.Out)
+	}
+	return nil
+}
+
+// drawTrace writes the diagrams that -o requests, if any.
+func (s *Set) drawTrace(c *cobra.Command, f *traceFlags, content func() viz.Trace) error {
+	if len(f.figure.Outputs) == 0 {
+		return nil
+	}
+	files, err := f.figure.Targets()
+	if err != nil {
+		return err
+	}
+	input := content()
+	if c.Flags().Changed("title") {
+		input.Title = f.figure.Title
+	}
+	figure := lamport.Draw(input, lamport.Options{Style: f.figure.Style(c), Details: f.content.Bodies})
+	return s.WriteFigure(figure, &f.figure, files, "")
+}

@@ -1,0 +1,62 @@
+// Package nodetext presents replay results and violations as tables and diagnostics. Unlike
+// export/text, it does not import the verifier. Hints use program as the name of the binary.
+package nodetext
+
+import (
+	"fmt"
+	"io"
+
+	"molly/datalog"
+	"molly/dedalus"
+	"molly/explore/replay"
+	"molly/internal/base/shell"
+	"molly/internal/front/render/ansi"
+	"molly/node"
+)
+
+// Violated is the finding that an execution violates something after event n; file is the trace to which it was saved, or "".
+func Violated(program, file string, n int, v *node.Violation) dedalus.Diagnostic {
+	d := dedalus.Diagnostic{Severity: dedalus.Error, Code: string(replay.Violated), Width: 1, Message: fmt.Sprintf("%s: %s", v.Fingerprint, v.Text)}
+	if file != "" {
+		d.Pos = datalog.Position{File: file, Line: replay.LineOf(n), Column: 1}
+		d.Hint = program + " trace " + shell.Quote(file)
+	}
+	return d
+}
+
+// Replayed is a trace that is not as expected, or was given up, as a finding about its file; it is false of one that is well,
+// or was not reached.
+func Replayed(program string, r *replay.Result) (d dedalus.Diagnostic, ok bool) {
+	if r.Status == replay.OK || r.Status == replay.NotReached || r.Accepted {
+		return d, false
+	}
+	return dedalus.Diagnostic{
+		Severity: dedalus.Error, Code: string(r.Status), Width: 1, Pos: datalog.Position{File: r.Name, Line: r.Line(), Column: 1},
+		Message: r.Problem(), Hint: ReplayCommand(program, r),
+	}, true
+}
+
+// ReplayCommand writes the command line that does a trace again.
+func ReplayCommand(program string, r *replay.Result) string {
+	return program + " replay " + shell.Quote(r.Name)
+}
+
+// Colour is the colour of a status.
+func Colour(s replay.Status) string {
+	switch {
+	case s == replay.OK:
+		return ansi.Good
+	case s == replay.Undecided, s == replay.NotReached:
+		return ansi.Doubt
+	}
+	return ansi.Bad
+}
+
+// Traces is a table of what comes of traces.
+func Traces(w io.Writer, colour bool, files []replay.File) *replay.Table {
+	t := replay.NewTable(w, files)
+	if colour {
+		t.Paint = func(s replay.Status, text string) string { return ansi.Paint(Colour(s), text) }
+	}
+	return t
+}

@@ -1,0 +1,201 @@
+// Package target finds what a command line names as something that takes steps: a Dedalus program, one of the
+// samples, or processes.
+package target
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"path/filepath"
+	"strings"
+
+	"molly"
+	"molly/datalog"
+	"molly/explore/fuzz"
+	"molly/internal/base/nearest"
+	"molly/internal/base/shell"
+	"molly/internal/front/command"
+	"molly/node"
+	"molly/node/dedalus"
+	"molly/node/process"
+)
+
+// Options say which target, and how it is run.
+type Options struct {
+	command.Common
+	Include, Define []string // of a Dedalus program
+	EOT             *int     // of a Dedalus program: the last step of each node; nil is the directive's, 0 no end
+	Nodes           []string // names; of raft, their number, such as 5, is enough
+	Members         int      // of raft: how many are members at first; 0: all
+	Bugs            []string // of a sample
+	Processes       []string // NAME=COMMAND, with its arguments
+	Listen          string   // an address at which processes register
+	AllowExit       bool
+	Stdin           io.Reader
+	Tell            func(string) // what happens while processes are waited for
+}
+
+// Open finds a target. The error says what is wrong with what was asked for; of a program it is a *molly.LoadError.
+func Open(ctx context.Context, args []string, o Options) (*command.Target, error) {
+	t, err := open(ctx, args, o)
+	if err != nil {
+		return nil, err
+	}
+	t.Words = o.Words(args)
+	t.Source = datalog.Position{File: cmp.Or(o.source(args), t.System.Name), Line: 1, Column: 1}
+	if err := o.Apply(ctx, t); err != nil {
+		t.Close()
+		return nil, err
+	}
+	return t, nil
+}
+
+func open(ctx context.Context, args []string, o Options) (*command.Target, error) {
+	limits := process.Limits{Answer: o.Answer, AllowExit: o.AllowExit}
+	switch {
+	case len(o.Processes) > 0 || o.Listen != "":
+		if len(args) > 0 || len(o.Processes) > 0 && o.Listen != "" {
+			return nil, errors.New("name one target: a program, a sample, --process or --listen")
+		}
+		if o.Listen != "" {
+			return listen(ctx, o, limits)
+		}
+		return processes(ctx, o, limits)
+	case len(args) == 0:
+		return nil, fmt.Errorf("name a target: a Dedalus file or protocol, one of %s, --process NAME=COMMAND or --listen ADDRESS", strings.Join(sampleNames(), ", "))
+	}
+	if len(args) == 1 {
+		if s, ok := sample(args[0]); ok {
+			return s.open(o)
+		}
+	}
+	if len(o.Bugs) > 0 || o.Members > 0 {
+		return nil, errors.New("--bug and --members apply only to samples, not to Dedalus programs")
+	}
+	return program(ctx, args, o)
+}
+
+func program(ctx context.Context, files []string, o Options) (*command.Target, error) {
+	p, err := molly.Sources{Include: o.Include, Define: o.Define, Stdin: o.Stdin}.Load(ctx, files...)
+	if err != nil {
+		meansSample(err, files[0])
+		return nil, err
+	}
+	asked := molly.Options{EOT: o.EOT, EFF: new(int), Nodes: o.Nodes} // what is lost is for whoever steps to say
+	endless := o.EOT != nil && *o.EOT == 0
+	if endless {
+		asked.EOT = new(1)
+	}
+	q, err := p.Question(asked)
+	if err != nil {
+		return nil, err
+	}
+	until := q.Spec.EOT
+	if endless {
+		until = 0
+	}
+	s, err := dedalus.System(p.Name(), p.Datalog(), q.Nodes, dedalus.Options{Until: until, Unchecked: p.Unchecked()})
+	if err != nil {
+		return nil, err
+	}
+	t := Program(s, p)
+	t.Ends = !endless
+	t.Plan = programPlan(p, until)
+	return &command.Target{Subject: t, Close: func() {}, Program: p.Program}, nil
+}
+
+// meansSample makes an error about a file that is not there say which samples there are, where nothing
+// else may be meant and the name has no folder.
+func meansSample(err error, name string) {
+	var load *molly.LoadError
+	if !errors.As(err, &load) || len(load.Diagnostics) != 1 || filepath.Base(name) != name {
+		return
+	}
+	if d := &load.Diagnostics[0]; d.Code == "file" && d.Hint == "" {
+		d.Hint = "the samples are " + strings.Join(sampleNames(), ", ")
+		if near := nearest.Word(name, sampleNames()); near != "" {
+			d.Hint = "did you mean the sample " + near + "?"
+		}
+	}
+}
+
+// programPlan returns the plan of a program whose last step is until, or 0 for none. Delays, clock
+// skew, and the losses and crashes that its directive allows last until its EFF, or half of the steps.
+func programPlan(p *molly.Program, until int) fuzz.Plan {
+	plan := fuzz.Plan{Events: 1000, Timer: 0.2, Skew: 2}
+	if until == 0 {
+		return plan
+	}
+	plan.Events, plan.Fair = 10_000, max(1, until/2)
+	if own := p.Settings().EFF; own != nil && *own > 0 && *own < until {
+		plan.Fair = *own
+	}
+	// A plan cannot restrict faults to some links, nodes or times, so such faults stay off.
+	s := p.Settings()
+	lossy := s.EFF != nil && *s.EFF > 1 && (s.NoLoss == nil || !*s.NoLoss)
+	if lossy && s.Lossy == nil && s.MaxFaults == nil {
+		plan.Drop, plan.ReliableSelf = 0.1, true
+	}
+	if s.Crashes != nil && *s.Crashes > 0 && s.Crashable == nil && s.CrashUntil == nil && s.MaxFaults == nil {
+		plan.Crash, plan.Down = 0.01, *s.Crashes
+	}
+	return plan
+}
+
+// Program is a program that was made a system, with its lineage.
+func Program(s *node.System, p *molly.Program) command.Subject {
+	t := command.Subject{System: s, Explain: dedalus.Explain, Rules: dedalus.LastRules}
+	for _, r := range p.Datalog().Relations {
+		if r.For == "" || r.Choice != nil {
+			t.Commands = append(t.Commands, r.Name)
+		}
+	}
+	return t
+}
+
+func processes(ctx context.Context, o Options, limits process.Limits) (*command.Target, error) {
+	var programs []process.Program
+	for _, text := range o.Processes {
+		name, command, ok := strings.Cut(text, "=")
+		if !ok || name == "" || strings.TrimSpace(command) == "" {
+			return nil, fmt.Errorf("--process %q: expected NAME=COMMAND, such as a=\"python3 node.py\"", text)
+		}
+		words, err := shell.Split(command)
+		if err != nil {
+			return nil, fmt.Errorf("--process %q: %w", text, err)
+		}
+		programs = append(programs, process.Program{Name: name, Command: words})
+	}
+	s, done, err := process.System("processes", programs, node.Any, limits)
+	if err != nil {
+		return nil, err
+	}
+	return untilDone(ctx, s, done), nil
+}
+
+func listen(ctx context.Context, o Options, limits process.Limits) (*command.Target, error) {
+	if len(o.Nodes) == 0 {
+		return nil, errors.New("--listen needs the names of the nodes that will register: --nodes a,b,c")
+	}
+	l, err := net.Listen("tcp", o.Listen)
+	if err != nil {
+		return nil, fmt.Errorf("--listen %s: %w", o.Listen, err)
+	}
+	if o.Tell != nil {
+		o.Tell(fmt.Sprintf("waiting at %v for %s to register", l.Addr(), strings.Join(o.Nodes, ", ")))
+	}
+	s, done, err := process.Listen(ctx, l, o.Nodes, node.Any, limits, o.Tell)
+	if err != nil {
+		return nil, err
+	}
+	return untilDone(ctx, s, done), nil
+}
+
+// untilDone is a target whose processes end with a context, also while one is waited for.
+func untilDone(ctx context.Context, s *node.System, done func()) *command.Target {
+	stop := context.AfterFunc(ctx, done)
+	return &command.Target{Subject: command.Subject{System: s}, Close: func() { stop(); done() }}
+}
