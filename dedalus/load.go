@@ -205,6 +205,9 @@ func (ld *loading) parse(s *source) (comments []syntax.Token, clauses iter.Seq[*
 
 // include reads the file that an include clause names.
 func (ld *loading) include(from *source, n *syntax.Tree) {
+	if ld.reloading {
+		return
+	}
 	at := spanOf(*n.Include)
 	ld.build.broken = false
 	name := ld.build.text(*n.Include)

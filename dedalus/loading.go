@@ -50,6 +50,7 @@ type loading struct {
 	broken bool              // some text could not be read or parsed
 
 	declarations []*declaration
+	reloading    bool // the sources are given, so include clauses are ignored
 }
 
 func newLoading(l Loader) *loading {
