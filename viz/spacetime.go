@@ -26,6 +26,10 @@ import (
 // leaves as ↘ or ↙ and arrives as label@sent; ┴ and ┬ are the ends of an outage, a gap in the
 // node's line; ◆ is an input.
 func SpaceTime(t Trace) string {
+	t.Inputs = slices.Clip(t.Inputs)
+	for _, p := range t.Pauses {
+		t.Inputs = append(t.Inputs, Input{Node: p.Node, Time: p.From, Text: fmt.Sprint("paused until ", p.Until), Fault: true})
+	}
 	d := newDiagram(t)
 	d.heading()
 	for time := t.First; time <= t.Last; {

@@ -52,7 +52,7 @@ func (d *diagram) switches(rows [][]rune, time int) [][]rune {
 	}
 	for _, in := range d.Inputs {
 		if column, ok := d.column[in.Node]; ok && in.Time == time {
-			rows = d.sign(rows, time, column, '◆', in.Text)
+			rows = d.sign(rows, time, column, map[bool]rune{false: '◆', true: '↯'}[in.Fault], in.Text)
 		}
 	}
 	return rows
@@ -100,8 +100,10 @@ func (d *diagram) legend() {
 	if len(d.Outages) > 0 {
 		add("┴ crash, ┬ restart")
 	}
-	if slices.ContainsFunc(d.Inputs, func(in Input) bool { _, ok := d.column[in.Node]; return ok }) {
-		add("◆ an input")
+	for i, meaning := range []string{"◆ an input", "↯ a fault"} {
+		if slices.ContainsFunc(d.Inputs, func(in Input) bool { _, ok := d.column[in.Node]; return ok && in.Fault == (i == 1) }) {
+			add("%s", meaning)
+		}
 	}
 	if parts != nil {
 		d.line(fmt.Sprintf(margin, "") + strings.Join(parts, "; "))

@@ -24,6 +24,10 @@ type Trace struct {
 	Faults []Fault
 	// Changes are marked on the lifelines. The text diagram omits them.
 	Changes []Change
+	// Pauses are the intervals in which a node takes no step but keeps its state.
+	Pauses []Outage
+	// TimeLabels replace the numbers on the time axis. The text diagram ignores them.
+	TimeLabels map[int]string
 }
 
 // Change is a change of a node's state.
@@ -44,6 +48,7 @@ const (
 	Added ChangeKind = iota
 	Removed
 	Missing // the invariant requires state that the node lacks
+	Note    // a remark about the event, not a change
 )
 
 // Fault is a fault, in symbols.
@@ -100,6 +105,8 @@ type Input struct {
 	Node string // or "", where it is at none
 	Time int
 	Text string
+	// Fault marks a fault at the node, such as a clock change, instead of an input.
+	Fault bool
 }
 
 // Band shades the nodes from the first to the last of some ones at a stretch of times: what is

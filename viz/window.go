@@ -31,6 +31,12 @@ func (t Trace) Window(first, last int) Trace {
 			w.Outages = append(w.Outages, o)
 		}
 	}
+	w.Pauses = nil
+	for _, p := range t.Pauses {
+		if p.From <= last && p.Until > first {
+			w.Pauses = append(w.Pauses, p)
+		}
+	}
 	for _, in := range t.Inputs {
 		if first <= in.Time && in.Time <= last {
 			w.Inputs = append(w.Inputs, in)

@@ -27,7 +27,7 @@ func diagnose(t *testing.T, flags string, want ...string) {
 			t.Errorf("the output or the page lacks %q:\n%s", text, &out)
 		}
 	}
-	for _, name := range []string{"times.svg", "nodes.svg", "correlation1.svg", "plot.tex"} {
+	for _, name := range []string{"times.svg", "nodes.svg", "correlation1.svg", "cause1.svg", "plot.tex"} {
 		if _, err := os.Stat(filepath.Join(dir, name)); err != nil {
 			t.Error(err)
 		}

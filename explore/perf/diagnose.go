@@ -18,6 +18,9 @@ type diagnosis struct {
 	slow   *outcome      // with steps
 	limit  time.Duration // of the cost of a fast run
 	cutoff time.Duration // the time by which a fast run is expected to end
+	// The runs that avoid the bug:
+	good    plan
+	swapped *swap // nil without a race
 }
 
 func (d *diagnosis) fast(o *outcome) bool { return o.ending == Completed && d.cost(o) <= d.limit }
@@ -79,6 +82,7 @@ func (d *diagnosis) findDivergence(good plan) {
 		}
 	}
 	runs := d.result.Simulations - before
+	d.good = good
 	if d.result.Good = d.export(d.recorded(good), "nearest good run"); d.err == nil {
 		d.result.Divergence = &Divergence{Event: low, Fast: d.limit, Runs: runs}
 	}

@@ -13,6 +13,8 @@ type plan struct {
 	redraw bool // the fork also moves the external events that are still to come
 	// If random is not nil, events outside it get median delays.
 	random map[node.ID]bool
+	// withheld messages and timers stay pending.
+	withheld map[node.ID]bool
 
 	record  bool // keep the steps
 	measure bool // time the handlers

@@ -1,58 +1,169 @@
 package perf
 
 import (
+	"maps"
 	"slices"
 
 	"molly/explore/reduce"
 	"molly/node"
 )
 
-// minimize uses delta debugging to replace random delays with medians while the run stays slow,
-// gains no events and waits longest for the same event type.
-// It does not delete deliveries: withholding a message makes any system slow.
+// minimization simplifies a slow run by delta debugging. Every accepted run is slow, has no more
+// events than the previous one, and waits longest for the same event type.
+type minimization struct {
+	*diagnosis
+	best     plan
+	current  *outcome // of best, with steps
+	budget   int      // the value of Result.Events at which the search stops
+	stopped bool // the budget ended a phase
+}
+
+// minimize removes activity first, which makes the runs of the second phase short, and then
+// replaces random delays with medians.
 func (d *diagnosis) minimize() {
 	if d.err != nil || d.slow.ending != Completed {
 		return
 	}
-	d.phase, d.maxEvents = "minimization", d.slow.events
+	d.phase = "minimization"
 	defer func() { d.maxEvents = d.options.Events }()
-	budget := d.result.Events + d.options.Effort
-	m, best := &Minimal{Complete: true}, d.plan
-	for i := range d.slow.steps {
-		m.Delays = append(m.Delays, i)
+	end := d.result.Events + d.options.Effort
+	m := &minimization{diagnosis: d, best: d.plan, current: d.slow, budget: end - d.options.Effort/2}
+	type class struct {
+		node  int
+		label string
 	}
-	staysSlow := func(events []int) bool {
-		if m.Complete = d.err == nil && d.result.Events < budget; !m.Complete {
-			return false
-		}
-		p := plan{seed: d.plan.seed, random: map[node.ID]bool{}}
-		for _, i := range events {
-			p.random[d.slow.steps[i].key] = true
-		}
-		o := d.recorded(p)
-		if o.ending != Completed || !d.exceedsBound(o) ||
-			criticalPath(d.system.Nodes, o.steps)[0].eventType != d.result.Slow.Path[0].eventType {
-			return false
-		}
-		best, m.Delays = p, events
-		return true
+	m.withhold(func(s step) any { return class{s.Node, s.kind.label} })
+	m.withhold(func(s step) any { return s.key })
+	m.budget = max(end, d.result.Events+d.options.Effort/2)
+	m.useMedians()
+
+	result := &Minimal{Time: m.current.time, Complete: !m.stopped}
+	ran := map[node.ID]bool{}
+	for _, s := range m.current.steps {
+		ran[s.key] = true
 	}
-	if !staysSlow(nil) {
-		reduce.Narrow(len(d.slow.steps), staysSlow)
+	for i, s := range d.slow.steps {
+		if ran[s.key] && (m.best.random == nil || m.best.random[s.key]) {
+			result.Delays = append(result.Delays, i)
+		}
 	}
-	o := d.recorded(best)
-	m.Time, m.Trace = o.time, d.replay(causalPast(o.steps), "minimized slow run")
-	if d.err == nil {
-		d.result.Minimal = m
+	if result.Trace = d.replay(m.causalPast(), "minimized slow run"); d.err == nil {
+		d.result.Minimal = result
 	}
 }
 
-// causalPast returns the steps that happen before the last one, with their drops and link faults.
-func causalPast(steps []step) (past []step) {
+// narrow finds a small subset of n elements whose plan is accepted.
+func (m *minimization) narrow(n int, planOf func(kept []int) plan) {
+	try := func(kept []int) bool {
+		if m.err != nil || m.result.Events >= m.budget {
+			m.stopped = true
+			return false
+		}
+		return m.accept(planOf(kept))
+	}
+	if !try(nil) {
+		reduce.Narrow(n, try)
+	}
+}
+
+func (m *minimization) accept(p plan) bool {
+	m.maxEvents = m.current.events
+	o := m.recorded(p)
+	if o.ending != Completed || !m.exceedsBound(o) ||
+		criticalPath(m.system.Nodes, o.steps)[0].eventType != m.result.Slow.Path[0].eventType ||
+		len(p.withheld) > 0 && !m.controlIsFast(p) {
+		return false
+	}
+	m.best, m.current = p, o
+	return true
+}
+
+// controlIsFast withholds the same events from a run that avoids the bug: the run with the race
+// swapped, or else the nearest good run. Withholding a message can make any system slow, and the
+// control shows that the removed events are not the reason.
+func (m *minimization) controlIsFast(p plan) bool {
+	if m.swapped != nil {
+		p.swap = m.swapped
+	} else {
+		withheld, prefix := p.withheld, m.slow.steps[:m.good.prefix]
+		p = m.good
+		p.withheld = withheld
+		gone := map[int]bool{}
+		for i, s := range prefix {
+			if gone[i] = withheld[s.key] || gone[s.cause]; gone[i] {
+				p.prefix--
+			}
+		}
+	}
+	m.maxEvents = m.options.Events
+	horizon := m.horizon
+	m.horizon = min(m.cutoff, horizon)
+	defer func() { m.horizon = horizon }()
+	return m.fast(m.once(p))
+}
+
+// withhold removes groups of deliveries and timer firings, and with them everything they cause.
+// The race and the chain of causes of the last event stay.
+func (m *minimization) withhold(groupOf func(step) any) {
+	steps, base := m.current.steps, m.best
+	pinned := map[int]bool{lastStep(steps): true}
+	var groups [][]node.ID
+	number := map[any]int{}
+	for i, s := range slices.Backward(steps) {
+		if pinned[i] || m.races(s) {
+			pinned[i], pinned[s.cause], pinned[s.Cause] = true, true, true
+		}
+	}
+	for i, s := range steps {
+		if pinned[i] || s.Kind != node.Deliver && s.Kind != node.Fire {
+			continue
+		}
+		g, known := number[groupOf(s)]
+		if !known {
+			g, groups = len(groups), append(groups, nil)
+			number[groupOf(s)] = g
+		}
+		groups[g] = append(groups[g], s.key)
+	}
+	m.narrow(len(groups), func(kept []int) plan {
+		p := base
+		p.withheld = map[node.ID]bool{}
+		maps.Copy(p.withheld, base.withheld)
+		for g, ids := range groups {
+			if _, keep := slices.BinarySearch(kept, g); !keep {
+				for _, id := range ids {
+					p.withheld[id] = true
+				}
+			}
+		}
+		return p
+	})
+}
+
+func (m *minimization) useMedians() {
+	steps, base := m.current.steps, m.best
+	m.narrow(len(steps), func(kept []int) plan {
+		p := base
+		p.random = map[node.ID]bool{}
+		for _, i := range kept {
+			p.random[steps[i].key] = true
+		}
+		return p
+	})
+}
+
+func (m *minimization) races(s step) bool {
+	return m.swapped != nil && (s.key == m.swapped.first || s.key == m.swapped.second)
+}
+
+// causalPast returns the steps up to the race or the last step in happens-before order, with their
+// drops and link faults.
+func (m *minimization) causalPast() (past []step) {
+	steps := m.current.steps
 	needed := map[int]bool{lastStep(steps): true}
 	for i, s := range slices.Backward(steps) {
-		if needed[i] {
-			needed[s.cause], needed[s.Cause], needed[s.previous] = true, true, true
+		if needed[i] || m.races(s) {
+			needed[i], needed[s.cause], needed[s.Cause], needed[s.previous] = true, true, true, true
 		}
 	}
 	for i, s := range steps {

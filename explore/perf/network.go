@@ -38,6 +38,9 @@ func (s *simulation) send(it *node.Item, cause *entry, step int) error {
 		if ahead := s.lastOnLink[key]; ahead.at > at {
 			at, noise = ahead.at, ahead.noise
 		}
+		if s.withheld[it.ID] {
+			at = never // later messages must not overtake it
+		}
 		s.lastOnLink[key] = linkTail{at, noise}
 	}
 	s.enqueue(at, &entry{

@@ -20,7 +20,7 @@ func criticalPath(names []string, steps []step) (path []Wait) {
 		activity := fmt.Sprintf(format, args...)
 		if _, known := index[activity]; !known {
 			index[activity] = len(path)
-			path = append(path, Wait{Activity: activity, node: s.Node, eventType: s.kind.label})
+			path = append(path, Wait{Activity: activity, Event: s.Index, node: s.Node, eventType: s.kind.label})
 		}
 		w := &path[index[activity]]
 		w.Time, w.Count, w.Note = w.Time+d, w.Count+1, cmp.Or(note, w.Note)

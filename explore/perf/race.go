@@ -35,6 +35,9 @@ func (d *diagnosis) findRace() {
 		}
 		d.trySwaps(earlier)
 	}
+	if r := d.result.Race; r != nil {
+		r.Trace = d.replay(d.recorded(plan{seed: d.plan.seed, swap: d.swapped}).steps, "race swapped")
+	}
 }
 
 func (d *diagnosis) trySwaps(suspects []int) {
@@ -57,7 +60,7 @@ func (d *diagnosis) trySwaps(suspects []int) {
 			r.FastAsRecorded = d.countFast(plan{seed: p.seed, prefix: second})
 			effect, old := r.FastSwapped-r.FastAsRecorded, d.result.Race
 			if d.err == nil && (effect > best || effect == best && (old == nil || first > old.First)) {
-				best, d.result.Race = effect, r
+				best, d.result.Race, d.swapped = effect, r, p.swap
 			}
 		}
 	}

@@ -91,6 +91,7 @@ type Wait struct {
 	Time     time.Duration
 	Count    int
 	Note     string // the node's first note when such a timer fired
+	Event    int    // index of the event that ends the last such wait
 
 	node      int
 	eventType string
@@ -109,14 +110,17 @@ type Race struct {
 	Swapped       time.Duration // completion time if only their order changes
 	// Of Trials random continuations of each order, these were fast.
 	Trials, FastAsRecorded, FastSwapped int
+	// Trace is the run with only their order changed. It is nil if the analysis was interrupted.
+	Trace *trace.Trace
 }
 
-// Minimal is a simplified slow run.
+// Minimal is a simplified slow run. Messages and timers on which the slow path does not depend stay
+// pending in it.
 type Minimal struct {
 	// Delays are the events of the slow run that keep their random delays. All others get medians.
 	Delays   []int
 	Time     time.Duration
-	Trace    *trace.Trace // the events that happen before the last one
+	Trace    *trace.Trace // the race, the last event, and the events that happen before them
 	Complete bool         // false if Options.Effort ran out
 }
 

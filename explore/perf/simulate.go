@@ -121,6 +121,9 @@ func (m *simulator) run(ctx context.Context, p plan) (*outcome, error) {
 }
 
 func (s *simulation) enqueue(at time.Duration, e *entry) {
+	if e.external == nil && s.withheld[e.id] {
+		return
+	}
 	s.sequence++
 	e.sequence = s.sequence
 	s.queue.push(at, e)

@@ -1,6 +1,7 @@
 package lamport
 
 import (
+	"slices"
 	"strings"
 
 	"molly/viz"
@@ -104,7 +105,9 @@ func (d *diagram) shows(f viz.Fault) bool {
 				return true
 			}
 		}
-		return false
+		return !f.Crash && slices.ContainsFunc(d.inputs[f.Time], func(in input) bool {
+			return in.fault && d.Nodes[in.lane] == f.Place
+		})
 	}
 	for _, a := range d.arrows {
 		for _, m := range a.messages {

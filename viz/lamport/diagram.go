@@ -20,33 +20,33 @@ type diagram struct {
 	face    *scene.Typeface
 	palette scene.Palette
 
-	lane     map[string]int
-	x        []float64 // by lane
-	width    float64
-	needs    float64 // the least width
-	aside    float64 // what is left of everything, where the picture is wider than it has to be
-	crammed  bool    // there is a label that has no place
-	windowed bool    // the execution goes on after the last time
-	crashed  map[string]int
-	outages  [][]viz.Outage          // by lane
-	switches map[[2]int][]viz.Outage // by lane and the time at which they begin or end
-	gapWidth float64                 // of the widest axis label of a gap
-	inputs   map[int][]input
-	bands    []band
-	said     float64    // where what is said of bands is
-	bandEnd  float64    // and where it ends
-	names    [][]string // of the lanes, wrapped
-	arrows   []*arrow   // by time of sending, then lane
-	sent     map[int][]*arrow
-	labelled map[int][]*arrow // by the time below which their label is
-	flying   map[int][]*arrow // under way from a time to the next
-	cells    []outcomeRow
-	title    []scene.Item
-	states   map[int][]state // by time
-	strip    map[int]float64 // by time: the height from its arrivals to its sends
-	legend   []string        // what the labels are that are numbers
-	numbers  map[string]int  // position in legend, from 1
-	below    []remark
+	lane      map[string]int
+	x         []float64 // by lane
+	width     float64
+	needs     float64 // the least width
+	aside     float64 // what is left of everything, where the picture is wider than it has to be
+	crammed   bool    // there is a label that has no place
+	windowed  bool    // the execution goes on after the last time
+	crashed   map[string]int
+	outages   [][]viz.Outage          // by lane
+	switches  map[[2]int][]viz.Outage // by lane and the time at which they begin or end
+	axisWidth float64                 // of the widest label on the time axis
+	inputs    map[int][]input
+	bands     []band
+	said      float64    // where what is said of bands is
+	bandEnd   float64    // and where it ends
+	names     [][]string // of the lanes, wrapped
+	arrows    []*arrow   // by time of sending, then lane
+	sent      map[int][]*arrow
+	labelled  map[int][]*arrow // by the time below which their label is
+	flying    map[int][]*arrow // under way from a time to the next
+	cells     []outcomeRow
+	title     []scene.Item
+	states    map[int][]state // by time
+	strip     map[int]float64 // by time: the height from its arrivals to its sends
+	legend    []string        // what the labels are that are numbers
+	numbers   map[string]int  // position in legend, from 1
+	below     []remark
 
 	top  float64   // of the first time
 	rows []row     // from top to bottom
@@ -59,8 +59,9 @@ type diagram struct {
 // row is what is between a time and the next that is drawn.
 type row struct {
 	time   int
-	more   int  // times after this one that it represents, too
-	gap    bool // it represents times at which there is nothing to show
+	label  string // replaces the time on the axis
+	more   int    // times after this one that it represents, too
+	gap    bool   // it represents times at which there is nothing to show
 	height float64
 	labels grouping
 	tried  []tag // its labels, placed in this height; nil where they are to be placed
@@ -69,7 +70,7 @@ type row struct {
 // name is what the axis says of a row.
 func (r row) name() string {
 	if r.more == 0 {
-		return strconv.Itoa(r.time)
+		return cmp.Or(r.label, strconv.Itoa(r.time))
 	}
 	return fmt.Sprintf("%d…%d", r.time, r.time+r.more)
 }
@@ -128,11 +129,11 @@ func (d *diagram) plan(busy map[int]bool) {
 		for t+empty < d.Last && !busy[t+empty] {
 			empty++
 		}
-		r := row{time: t}
+		r := row{time: t, label: d.TimeLabels[t]}
 		if d.Quiet > 0 && empty > d.Quiet {
 			r.more, r.gap = empty-1, true
-			d.gapWidth = max(d.gapWidth, d.face.Width(r.name(), d.labelSize(), false))
 		}
+		d.axisWidth = max(d.axisWidth, d.face.Width(r.name(), d.labelSize(), false))
 		d.rows = append(d.rows, r)
 		t += r.more
 	}
@@ -282,7 +283,7 @@ func (d *diagram) margin() float64 {
 	for _, r := range d.cells {
 		w = max(w, d.face.Width(r.name, d.size, false))
 	}
-	return max(w, d.gapWidth) + d.side*d.size
+	return max(w, d.axisWidth) + d.side*d.size
 }
 
 // columns finds the places of the lanes: as close as names, labels and outcomes let them be.

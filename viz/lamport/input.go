@@ -1,40 +1,35 @@
 package lamport
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
 	"molly/viz/scene"
 )
 
-// input is what is chosen at a node and a time.
+// input groups the inputs and local faults of one node in one round.
 type input struct {
 	lane  int
 	texts []string
-	width float64 // from the node's line to the left
+	fault bool
+	width float64 // to the left of the lifeline
 }
 
-// gatherInputs puts those of one node and time together.
 func (d *diagram) gatherInputs() {
-next:
-	for _, in := range d.Inputs {
+	for _, in := range slices.Concat(d.Inputs, d.pauseLabels()) {
 		lane, ok := d.lane[in.Node]
 		if !ok {
 			continue
 		}
-		for i := range d.inputs[in.Time] {
-			if known := &d.inputs[in.Time][i]; known.lane == lane {
-				known.texts = append(known.texts, in.Text)
-				known.width = d.inputWidth(known.texts)
-				continue next
-			}
+		i := slices.IndexFunc(d.inputs[in.Time], func(g input) bool { return g.lane == lane })
+		if i < 0 {
+			i, d.inputs[in.Time] = len(d.inputs[in.Time]), append(d.inputs[in.Time], input{lane: lane})
 		}
-		d.inputs[in.Time] = append(d.inputs[in.Time], input{lane, []string{in.Text}, d.inputWidth([]string{in.Text})})
+		g := &d.inputs[in.Time][i]
+		g.texts, g.fault = append(g.texts, in.Text), g.fault || in.Fault
+		g.width = d.face.Width(d.inputLabel(g.texts), d.labelSize(), false) + 2*d.size
 	}
-}
-
-func (d *diagram) inputWidth(texts []string) float64 {
-	return d.face.Width(d.inputLabel(texts), d.labelSize(), false) + 2*d.size
 }
 
 func (d *diagram) inputLabel(texts []string) string {
@@ -45,22 +40,34 @@ func (d *diagram) inputLabel(texts []string) string {
 	return d.face.Wrap(text, d.labelSize(), d.input*d.size, 1)[0]
 }
 
-// paintInputs draws inputs: their text, and an arrow from it to the node's line.
+// inputArrow returns a short arrow that points right: straight for an input, a bolt for a fault.
+func (d *diagram) inputArrow(tip scene.Point, fault bool) (scene.Pen, []scene.Shape) {
+	at := func(x, y float64) scene.Point { return tip.Add(scene.Point{X: x * d.size, Y: y * d.size}) }
+	pen, line := scene.Pen{Colour: d.palette.Late, Width: 1.3}, scene.Polyline(at(-1.25, 0), tip)
+	if fault {
+		pen = scene.Pen{Colour: d.palette.Lost, Width: 1}
+		line = scene.Polyline(at(-1.35, 0.1), at(-1.1, -0.35), at(-0.9, 0.35), at(-0.7, 0), tip)
+	}
+	return pen, []scene.Shape{line.Drawn(pen), scene.Arrowhead(at(-1.25, 0), tip, 0.7*d.size).Filled(pen.Colour)}
+}
+
 func (d *diagram) paintInputs() {
 	for time := d.First; time <= d.Last; time++ {
 		for _, in := range d.inputs[time] {
-			x, y := d.x[in.lane], d.at(time)
-			tip, tail := scene.Point{X: x - 0.25*d.size, Y: y}, scene.Point{X: x - 1.5*d.size, Y: y}
-			pen := scene.Pen{Colour: d.palette.Late, Width: 1.3}
-			label := scene.Text{String: d.inputLabel(in.texts), At: scene.Point{X: x - 1.7*d.size, Y: y + 0.28*d.size}, Anchor: scene.End, Size: d.labelSize(), Colour: d.palette.Late}
+			x, y, class := d.x[in.lane], d.at(time), "input"
+			if in.fault {
+				class = "fault"
+			}
+			pen, arrow := d.inputArrow(scene.Point{X: x - 0.25*d.size, Y: y}, in.fault)
+			label := scene.Text{
+				String: d.inputLabel(in.texts), At: scene.Point{X: x - 1.7*d.size, Y: y + 0.28*d.size},
+				Anchor: scene.End, Size: d.labelSize(), Colour: pen.Colour,
+			}
+			shapes := append(d.backdrop(label.Box(d.face).Grown(0.15*d.size), d.around(time)), arrow...)
 			d.add(scene.Item{
-				Class: "input", Title: strings.Join(in.texts, "\n") + "\n" + d.Nodes[in.lane] + "@" + strconv.Itoa(time),
-				Data: []scene.Attribute{{Name: "node", Value: d.Nodes[in.lane]}, {Name: "time", Value: strconv.Itoa(time)}},
-				Shapes: append(d.backdrop(label.Box(d.face).Grown(0.15*d.size), d.around(time)),
-					scene.Polyline(tail, tip).Drawn(pen),
-					scene.Arrowhead(tail, tip, 0.7*d.size).Filled(pen.Colour),
-					label,
-				),
+				Class: class, Title: strings.Join(in.texts, "\n") + "\n" + d.Nodes[in.lane] + "@" + strconv.Itoa(time),
+				Data:   []scene.Attribute{{Name: "node", Value: d.Nodes[in.lane]}, {Name: "time", Value: strconv.Itoa(time)}},
+				Shapes: append(shapes, label),
 				Node: &scene.Node{
 					ID: "i" + strconv.Itoa(in.lane) + "." + strconv.Itoa(time), Label: label.String, Form: "plaintext", Style: pen,
 					Box: scene.Box{X0: x - in.width, Y0: y - 0.5*d.size, X1: x - 0.3*d.size, Y1: y + 0.5*d.size},

@@ -113,16 +113,10 @@ func Compare(left, right viz.Trace, o Options) *scene.Scene {
 		}
 		l.paint()
 		r.paint()
-		a, b := l.finished(), r.finished()
 		if c.stacked {
-			a.Items = append(a.Items, scene.Moved(named(b.Items, "r"), 0, a.H+gap/2)...)
-			a.W, a.H = max(a.W, b.W), a.H+gap/2+b.H
-		} else {
-			a.Items = append(a.Items, scene.Moved(named(b.Items, "r"), a.W+gap, 0)...)
-			a.W, a.H = a.W+gap+b.W, max(a.H, b.H)
+			return scene.Below(l.finished(), r.finished(), gap/2), true
 		}
-		a.Title = left.Title + " | " + right.Title
-		return a, true
+		return scene.Beside(l.finished(), r.finished(), gap), true
 	}
 	if o.Width <= 0 {
 		s, _ := draw(candidate{o, natural(), false})
@@ -171,7 +165,7 @@ func busy(t viz.Trace) map[int]bool {
 	for _, c := range t.Crashes {
 		times[c.Time] = true
 	}
-	for _, o := range t.Outages {
+	for _, o := range slices.Concat(t.Outages, t.Pauses) {
 		times[o.From], times[o.Until] = true, true
 	}
 	for _, in := range t.Inputs {
@@ -184,25 +178,6 @@ func busy(t viz.Trace) map[int]bool {
 		times[m.Time] = true
 	}
 	return times
-}
-
-// named makes the names of nodes different from those of another diagram.
-func named(items []scene.Item, prefix string) []scene.Item {
-	list := make([]scene.Item, len(items))
-	for i, it := range items {
-		if it.Node != nil {
-			n := *it.Node
-			n.ID = prefix + n.ID
-			it.Node = &n
-		}
-		if it.Edge != nil {
-			e := *it.Edge
-			e.From, e.To = prefix+e.From, prefix+e.To
-			it.Edge = &e
-		}
-		list[i] = it
-	}
-	return list
 }
 
 // difference returns the first time at which something happens in one trace and not in the
@@ -220,7 +195,7 @@ func difference(left, right viz.Trace) (time int, differ bool) {
 			count[c] += sign
 			when[c] = c.Time
 		}
-		for _, o := range t.Outages {
+		for _, o := range slices.Concat(t.Outages, t.Pauses) {
 			count[o] += sign
 			when[o] = o.From
 		}

@@ -39,15 +39,21 @@ func (d *diagram) symbols() (entries []caption.Entry) {
 	red := scene.Pen{Colour: d.palette.Lost, Width: 1.4}
 	add(len(d.Crashes) > 0, "crash", scene.Dagger(origin, 0.5*d.size).Drawn(red))
 	add(len(d.bands) > 0, "fault in effect", scene.Rectangle(box, 2).Filled(d.palette.Shade))
-	add(len(d.inputs) > 0, "input or local event", head.Filled(d.palette.Late),
-		scene.Polyline(origin, right).Drawn(scene.Pen{Colour: d.palette.Late, Width: 1.3}))
+	for _, r := range d.rows {
+		for _, in := range d.inputs[r.time] {
+			_, arrow := d.inputArrow(scene.Point{X: d.size}, in.fault)
+			add(in.fault, "fault", arrow...)
+			add(!in.fault, "input or local event", arrow...)
+		}
+	}
+	add(len(d.Pauses) > 0, "pause", d.pauseBar(scene.Around(origin, 0.5*d.size, 1.1*d.size)))
 	for _, r := range d.rows {
 		for _, s := range d.states[r.time] {
 			meaning := "state change (+ added, − removed)"
 			if s.Violating {
 				meaning = "conflicting state"
 			}
-			add(true, meaning, d.stateFrame(box, s.Violating))
+			add(s.Kind != viz.Note, meaning, d.stateFrame(box, s.Change))
 		}
 	}
 	for _, m := range d.Marks {

@@ -21,6 +21,7 @@ func (d *diagram) paint() {
 	for i := range d.Nodes {
 		d.life(i)
 	}
+	d.paintPauses()
 	for _, faint := range []bool{true, false} {
 		for _, a := range d.arrows {
 			if a.faint == faint {

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"molly/viz"
+	"molly/viz/internal/caption"
 	"molly/viz/scene"
 )
 
@@ -42,7 +43,9 @@ func (d *diagram) gatherStates() {
 		if groups[at] == nil {
 			order = append(order, at)
 		}
-		c.Text = prefix + "\u00a0" + c.Text
+		if c.Kind != viz.Note {
+			c.Text = prefix + "\u00a0" + c.Text
+		}
 		groups[at] = append(groups[at], c)
 	}
 	for _, at := range order {
@@ -92,8 +95,11 @@ func (d *diagram) stateBox(s state, y float64) scene.Box {
 	return scene.Around(scene.Point{X: d.x[s.lane], Y: y + s.top + s.h/2}, s.w, s.h)
 }
 
-func (d *diagram) stateFrame(b scene.Box, violating bool) scene.Shape {
-	if violating {
+func (d *diagram) stateFrame(b scene.Box, c viz.Change) scene.Shape {
+	if c.Kind == viz.Note {
+		return caption.NoteFrame(d.Style, b)
+	}
+	if c.Violating {
 		return scene.Rectangle(b, 2).Filled(d.palette.Danger).Drawn(scene.Pen{Colour: d.palette.Lost, Width: 1.3})
 	}
 	return scene.Rectangle(b, 2).Filled(d.palette.Sent).Drawn(scene.Pen{Colour: d.palette.Soft, Width: 0.5})
@@ -115,8 +121,10 @@ func (d *diagram) paintStates() {
 			b, class, colour := d.stateBox(s, d.at(s.Time)), "change", d.palette.Ink
 			if s.Violating {
 				class, colour = "change violating", d.palette.Lost
+			} else if s.Kind == viz.Note {
+				class = "note"
 			}
-			shapes := []scene.Shape{d.stateFrame(b, s.Violating)}
+			shapes := []scene.Shape{d.stateFrame(b, s.Change)}
 			for k, line := range s.lines {
 				y := b.Y0 + 0.22*d.size + d.labelSize()*(scene.Ascent+scene.Leading*float64(k))
 				shapes = append(shapes, scene.Text{

@@ -35,16 +35,12 @@ func Page(target string, r *perf.Result, plots []Plot, debug func(file string) s
 	p.line(`<!doctype html><html lang="en"><meta charset="utf-8"><title>Performance of %v</title>`, target)
 	p.line(`<meta name="viewport" content="width=device-width, initial-scale=1">`)
 	p.WriteString("<style>" + styleSheet + "</style>")
-	p.line(`<h1>Performance of <code>%v</code></h1><div class="columns %v">`, target, r.Verdict)
-	for _, s := range sections(r) {
-		p.line(`<section><h2>%v</h2><pre>%v</pre></section>`, s.Title, strings.Join(s.Lines, "\n"))
-	}
-	p.line(`</div><div class="plots">`)
-	for _, x := range plots {
-		p.line(`<figure><figcaption>%v <a href="%v.svg" download>SVG</a></figcaption>`, x.Scene.Title, x.Name)
-		p.line(`<img src="%v.svg" alt="%v"></figure>`, x.Name, x.Scene.Title)
-	}
+	all, answer := sections(r), []section{race(r), criticalPath(r)}
+	p.line(`<h1>Performance of <code>%v</code></h1><p class="verdict %v">%v</p>`, target, r.Verdict, all[0].Title)
+	p.line(`<div class="columns">`)
+	p.sections(answer)
 	p.line(`</div>`)
+	p.figure(plots, "race", "")
 	if r.Divergence != nil {
 		p.line(`<h2>The runs at the divergence point</h2><p>A line ends the common prefix. ` +
 			`<span class="race">Racing events</span> are highlighted, and ` +
@@ -53,7 +49,48 @@ func Page(target string, r *perf.Result, plots []Plot, debug func(file string) s
 		p.run(r, "Nearest good run", r.Good, r.Slow, debug("good.trace"))
 		p.line(`</div>`)
 	}
+	p.line(`<div class="plots">`)
+	if r.Slow != nil {
+		for i, group := range causes(r) {
+			var symptoms []string
+			for _, c := range group[1:] {
+				symptoms = append(symptoms, c.Event)
+			}
+			p.figure(plots, fmt.Sprintf("cause%d", i+1), strings.Join(abridge(symptoms), "; "))
+		}
+	}
+	p.figure(plots, "times", "")
+	p.figure(plots, "nodes", "")
+	p.line(`</div><div class="columns">`)
+	all[0].Title = "Search"
+	p.sections(slices.DeleteFunc(all, func(s section) bool {
+		return s.Title == answer[0].Title || s.Title == answer[1].Title
+	}))
+	p.line(`</div>`)
 	return []byte(p.String())
+}
+
+func (p *page) sections(list []section) {
+	for _, s := range list {
+		if s.Lines != nil {
+			p.line(`<section><h2>%v</h2><pre>%v</pre></section>`, s.Title, strings.Join(s.Lines, "\n"))
+		}
+	}
+}
+
+// figure shows the named plot, if the result has it.
+func (p *page) figure(plots []Plot, name, symptoms string) {
+	i := slices.IndexFunc(plots, func(x Plot) bool { return x.Name == name })
+	if i < 0 {
+		return
+	}
+	title := plots[i].Scene.Title
+	p.line(`<figure id="%v"><figcaption>%v <a href="%v.svg" download>SVG</a></figcaption>`, name, title, name)
+	p.line(`<img src="%v.svg" alt="%v">`, name, title)
+	if symptoms != "" {
+		p.line(`<p>These counts vary with it: %v.</p>`, symptoms)
+	}
+	p.line(`</figure>`)
 }
 
 // run lists the events of a run around the divergence point and the race.

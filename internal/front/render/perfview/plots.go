@@ -2,8 +2,12 @@ package perfview
 
 import (
 	"fmt"
+	"math"
 	"slices"
+	"strings"
 	"time"
+
+	"gonum.org/v1/gonum/stat"
 
 	"molly/explore/perf"
 	"molly/viz/plot"
@@ -22,30 +26,79 @@ func PlotNames() []string {
 	for i := range maxRows {
 		names = append(names, fmt.Sprintf("correlation%d", i+1))
 	}
-	return names
+	for i := range maxRows {
+		names = append(names, fmt.Sprintf("cause%d", i+1))
+	}
+	return append(names, "race")
 }
 
 var timeAxis = plot.Axis{Label: "completion time (s)"}
 
 // Plots returns the distribution of completion times and, after an anomaly, the other plots.
 func Plots(r *perf.Result, style scene.Style) (plots []Plot) {
-	add := func(s *scene.Scene) { plots = append(plots, Plot{PlotNames()[len(plots)], s}) }
-	add(Distribution("Distribution of completion times", Cumulative("runs", r.Times)).Draw(style))
+	add := func(name string, s *scene.Scene) { plots = append(plots, Plot{name, s}) }
+	add("times", Distribution("Distribution of completion times", Cumulative("runs", r.Times)).Draw(style))
 	if r.Slow == nil {
 		return plots
 	}
-	add(completion(r).Draw(style))
-	for _, c := range strongest(r) {
-		series := plot.Series{Name: c.Event}
-		for i, n := range c.Counts {
-			series.Points = append(series.Points, scene.Point{X: n, Y: c.Seconds[i]})
-		}
-		add(plot.Scatter{
-			Title: fmt.Sprintf("%s (r = %.2f)", c.Event, c.R),
-			X:     plot.Axis{Label: "count of " + c.Event, Whole: true}, Y: timeAxis, Series: []plot.Series{series},
-		}.Draw(style))
+	add("nodes", completion(r).Draw(style))
+	if r.Race != nil && r.Race.Trace != nil {
+		add("race", raceDiagram(r, style))
+	}
+	for i, group := range causes(r) {
+		add(fmt.Sprintf("cause%d", i+1), scatter(group[0]).Draw(style))
+	}
+	for i, c := range strongest(r) {
+		add(fmt.Sprintf("correlation%d", i+1), scatter(c).Draw(style))
 	}
 	return plots
+}
+
+func scatter(c perf.Correlation) plot.Scatter {
+	series := plot.Series{Name: c.Event}
+	for i, n := range c.Counts {
+		series.Points = append(series.Points, scene.Point{X: n, Y: c.Seconds[i]})
+	}
+	return plot.Scatter{
+		Title: fmt.Sprintf("%s (r = %.2f)", c.Event, c.R),
+		X:     plot.Axis{Label: "count of " + c.Event, Whole: true}, Y: timeAxis, Series: []plot.Series{series},
+	}
+}
+
+// causes groups the event types whose counts rise and fall together, because they are symptoms of
+// one cause. The event for which the critical path waits longest represents its group.
+func causes(r *perf.Result) (groups [][]perf.Correlation) {
+	const together = 0.9
+	for _, c := range correlated(r) {
+		i := slices.IndexFunc(groups, func(g []perf.Correlation) bool {
+			return math.Abs(stat.Correlation(g[0].Counts, c.Counts, nil)) >= together
+		})
+		if i >= 0 {
+			groups[i] = append(groups[i], c)
+		} else if len(groups) < maxRows && (groups == nil || explainsMore(c, groups)) {
+			groups = append(groups, []perf.Correlation{c})
+		}
+	}
+	for _, g := range groups {
+		for i, c := range g {
+			if len(r.Slow.Path) > 0 && strings.HasSuffix(r.Slow.Path[0].Activity, " "+c.Event) {
+				g[0], g[i] = c, g[0]
+			}
+		}
+	}
+	return groups
+}
+
+// explainsMore reports whether an event count still correlates with completion time after each
+// known cause is accounted for. It uses first-order partial correlations.
+func explainsMore(c perf.Correlation, known [][]perf.Correlation) bool {
+	return !slices.ContainsFunc(known, func(g []perf.Correlation) bool {
+		shared := stat.Correlation(g[0].Counts, c.Counts, nil)
+		first, own := stat.Correlation(g[0].Counts, c.Seconds, nil), stat.Correlation(c.Counts, c.Seconds, nil)
+		const explained = 0.98 // then the rest of the variance is noise
+		return math.Abs(first) >= explained ||
+			math.Abs(own-first*shared) < minCorrelation*math.Sqrt((1-first*first)*(1-shared*shared))
+	})
 }
 
 // Cumulative returns the empirical distribution function of completion times.

@@ -179,10 +179,17 @@ func divergence(r *perf.Result) section {
 	return s
 }
 
-// strongest returns the correlations worth showing. Periodic ones appear only if all are periodic.
-func strongest(r *perf.Result) (list []perf.Correlation) {
+const minCorrelation = 0.3
+
+func strongest(r *perf.Result) []perf.Correlation {
+	list := correlated(r)
+	return list[:min(len(list), maxRows)]
+}
+
+// correlated returns the correlations worth showing. Periodic ones appear only if all are periodic.
+func correlated(r *perf.Result) (list []perf.Correlation) {
 	for _, c := range r.Correlations {
-		if len(list) < maxRows && math.Abs(c.R) >= 0.3 && c.Periodic == r.Correlations[0].Periodic {
+		if math.Abs(c.R) >= minCorrelation && c.Periodic == r.Correlations[0].Periodic {
 			list = append(list, c)
 		}
 	}
