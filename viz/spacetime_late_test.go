@@ -43,7 +43,7 @@ time  C               a               b               d
 			"twice, an outage and inputs",
 			Trace{
 				Nodes: []string{"a", "b", "c"}, First: 1, Last: 6,
-				Outages: []Outage{{"b", 2, 4}}, Inputs: []Input{{"a", 1, `bcast("x")`}, {"c", 3, `go()`}},
+				Outages: []Outage{{"b", 2, 4}}, Inputs: []Input{{Node: "a", Time: 1, Text: `bcast("x")`}, {Node: "c", Time: 3, Text: `go()`}},
 				Messages: []Message{
 					{Label: "log", From: "a", To: "b", Sent: 1, Arrives: 2, Lost: true, Ending: AtReceiver}, {Label: "log", From: "a", To: "c", Sent: 1, Arrives: 2}, {Label: "log", From: "a", To: "c", Sent: 1, Arrives: 4, Copy: true},
 					{Label: "log", From: "c", To: "b", Sent: 1, Arrives: 3, Late: 1, Lost: true, Ending: AtReceiver},

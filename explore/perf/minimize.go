@@ -47,7 +47,7 @@ func (d *diagnosis) minimize() {
 			result.Delays = append(result.Delays, i)
 		}
 	}
-	if result.Trace = d.replay(m.causalPast(), "minimized slow run"); d.err == nil {
+	if result.Trace = d.replay(causalPast(m.current.steps, m.races), "minimized slow run"); d.err == nil {
 		d.result.Minimal = result
 	}
 }
@@ -158,11 +158,10 @@ func (m *minimization) races(s step) bool {
 
 // causalPast returns the steps up to the race or the last step in happens-before order, with their
 // drops and link faults.
-func (m *minimization) causalPast() (past []step) {
-	steps := m.current.steps
+func causalPast(steps []step, races func(step) bool) (past []step) {
 	needed := map[int]bool{lastStep(steps): true}
 	for i, s := range slices.Backward(steps) {
-		if needed[i] || m.races(s) {
+		if needed[i] || races(s) {
 			needed[i], needed[s.cause], needed[s.Cause], needed[s.previous] = true, true, true, true
 		}
 	}

@@ -134,7 +134,7 @@ func TestSchedulesAreLegal(t *testing.T) {
 	for seed := range 150 {
 		o := a.recorded(plan{seed: a.seed(seed)})
 		run := a.export(o, "")
-		if a.replay(causalPast(o.steps), ""); a.err != nil || o.ending != Completed {
+		if a.replay(causalPast(o.steps, func(step) bool { return false }), ""); a.err != nil || o.ending != Completed {
 			t.Fatalf("seed %d: %s, %v", seed, o.ending, a.err)
 		}
 		var sum time.Duration
