@@ -12,10 +12,10 @@ import (
 // events than the previous one, and waits longest for the same event type.
 type minimization struct {
 	*diagnosis
-	best     plan
-	current  *outcome // of best, with steps
-	budget   int      // the value of Result.Events at which the search stops
-	stopped bool // the budget ended a phase
+	best    plan
+	current *outcome // of best, with steps
+	budget  int      // the value of Result.Events at which the search stops
+	stopped bool     // the budget ended a phase
 }
 
 // minimize removes activity first, which makes the runs of the second phase short, and then
