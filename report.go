@@ -9,6 +9,7 @@ import (
 	"molly/eval"
 	"molly/export/prototype"
 	"molly/failure"
+	"molly/verify/coverage"
 	"molly/viz/report"
 	"molly/viz/sample"
 )
@@ -26,6 +27,8 @@ type ReportOptions struct {
 	Search Search
 	// Warnings are named on the page.
 	Warnings dedalus.Diagnostics
+	// Coverage, if set, adds the result of [Question.Coverage] to the page.
+	Coverage *coverage.Result
 	// KnownOnly explains executions by what has been evaluated already.
 	KnownOnly bool
 
@@ -83,7 +86,8 @@ func (q *Question) Report(ctx context.Context, folder string, v *Verdict, o Repo
 	subject := q.Subject()
 	return w.Fill(ctx, report.Search{
 		Source: source, Program: q.Program.Program, Outcomes: q.Outcomes, Seed: o.Search.Seed, Verdict: v, Warnings: o.Warnings,
-		Command: subject.SearchCommand(o.Search),
-		Replay:  func(sc failure.Scenario) string { return subject.Command("run", sc) },
+		Coverage: o.Coverage,
+		Command:  subject.SearchCommand(o.Search),
+		Replay:   func(sc failure.Scenario) string { return subject.Command("run", sc) },
 	}, runs, bounds)
 }

@@ -18,6 +18,7 @@ import (
 	"molly/internal/front/process"
 	"molly/internal/front/terminal"
 	"molly/verify"
+	"molly/verify/coverage"
 	pages "molly/viz/report"
 	"molly/viz/sample"
 )
@@ -117,6 +118,7 @@ type pageFlag struct {
 	prototype bool
 	hurried   bool // a bound ended the search: what is not known already is not evaluated
 	written   sample.Result
+	coverage  *coverage.Result // shown on the page, if set
 }
 
 func (f *pageFlag) register(c *cobra.Command, what string) {
@@ -180,7 +182,7 @@ func (f *pageFlag) write(ctx context.Context, e *session, o verify.Options, v *v
 	f.written, err = e.Report(ctx, f.folder, v, molly.ReportOptions{
 		Limit: f.limit, Prototype: f.prototype, Log: log, Search: o, Warnings: e.warnings, KnownOnly: f.hurried,
 		Progress: func(number, of int) { p.Say(fmt.Sprintf("writing execution %d of %d", number, of)) },
-		Large:    e.announce, Begun: e.Backstop.Unfinished,
+		Large:    e.announce, Begun: e.Backstop.Unfinished, Coverage: f.coverage,
 	})
 	var refused *atomicfile.Refused
 	var wrong *verify.ProgramError

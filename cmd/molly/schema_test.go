@@ -375,6 +375,10 @@ hazard sum.ded --eot 3 --eff 2 --nodes a,b,c --json
 hazard takeover.ded --json
 hazard delivery/ack --max-executions 2 --json
 count takeover.ded --json
+coverage agreement/paxos --eot 7 --eff 6 --extra-rounds 1 --json
+coverage delivery/counter --json
+coverage delivery/ack --max-facts 50 --json
+coverage delivery/simple --json
 count delivery/simple --crashes 1 --restarts 1 --delay 1 --late 0.1 --twice 0.1 --restart 0.5 --json
 sweep takeover.ded --max-eot 5 --grid --json
 sweep delivery/ack --max-eot 9 --max-facts 200 --json

@@ -26,6 +26,7 @@ var documents = []document{
 	{"explain", []any{Explain{}}},
 	{"hazard", []any{Hazard{}}},
 	{"count", []any{Count{}}},
+	{"coverage", []any{SpecCoverage{}}},
 	{"sweep", []any{Sweep{}}},
 	{"fuzz", []any{Fuzz{}}},
 	{"perf", []any{Perf{}}},

@@ -58,7 +58,7 @@ func (f *filler) head(without []string) Report {
 		{Name: "search", Text: effort},
 		{Name: "command", Text: f.Command},
 	}
-	p.Files = f.files()
+	p.Files, p.Coverage = f.files(), f.Coverage
 	return p
 }
 

@@ -20,6 +20,7 @@ type pageData struct {
 	Mark       template.HTML
 	Executions []entry
 	Programs   []program
+	Covered    *coverageData
 }
 
 // program is a file of the program, cut where rules begin and end.
@@ -39,7 +40,7 @@ func index(r Report, list []entry) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	d := pageData{Report: r, Mark: template.HTML(mark), Executions: list}
+	d := pageData{Report: r, Mark: template.HTML(mark), Executions: list, Covered: newCoverage(r.Coverage)}
 	for _, f := range r.Files {
 		d.Programs = append(d.Programs, program{f.Name, pieces(f)})
 	}

@@ -16,7 +16,10 @@
 // [Writer.Fill] makes of a search what the page shows. The same input gives the same bytes.
 package report
 
-import "molly/viz"
+import (
+	"molly/verify/coverage"
+	"molly/viz"
+)
 
 // Report is all but the executions, which [Writer.Add] takes one by one.
 type Report struct {
@@ -31,6 +34,8 @@ type Report struct {
 	// Without says what the page leaves out.
 	Without []string
 	Files   []File
+	// Coverage, if set, adds a section with the annotated rules.
+	Coverage *coverage.Result
 }
 
 // Kind tells how a verdict or an execution is marked.

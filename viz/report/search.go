@@ -6,6 +6,7 @@ import (
 	"molly/dedalus"
 	"molly/failure"
 	"molly/verify"
+	"molly/verify/coverage"
 	"molly/viz/sample"
 )
 
@@ -17,6 +18,8 @@ type Search struct {
 	Seed     uint64 // of a random search
 	Verdict  *verify.Verdict
 	Warnings dedalus.Diagnostics
+	// Coverage, if set, adds a section with the annotated rules.
+	Coverage *coverage.Result
 	// Command is the command line that searches again; Replay returns the one that runs a
 	// scenario.
 	Command string

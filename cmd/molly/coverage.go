@@ -1,0 +1,91 @@
+package main
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"molly/export/text"
+	"molly/export/wire"
+	"molly/internal/front/process"
+	"molly/internal/front/terminal"
+	"molly/verify"
+	"molly/verify/coverage"
+	"molly/viz/sample"
+)
+
+type coverageFlags struct {
+	searchFlags
+	extraRounds   int
+	brief, strict bool
+	page          pageFlag
+}
+
+func (t *tool) coverageCommand() *cobra.Command {
+	var f coverageFlags
+	c := &cobra.Command{
+		Use:   "coverage FILE…",
+		Short: "Show that a certified spec can fail, by deleting rules and premises",
+		Args:  needsFiles,
+		RunE:  func(c *cobra.Command, files []string) error { return t.coverage(c, &f, files) },
+	}
+	f.register(c)
+	flags := c.Flags()
+	flags.IntVar(&f.extraRounds, "extra-rounds", coverage.DefaultExtraRounds,
+		"verify surviving mutants again with `N` more rounds (0: do not)")
+	flags.BoolVar(&f.brief, "brief", false, "omit the annotated source")
+	flags.BoolVar(&f.strict, "strict", false, "exit with code 3 if larger bounds reveal a violation")
+	f.page.register(c, "the result")
+	return c
+}
+
+func (t *tool) coverage(c *cobra.Command, f *coverageFlags, files []string) error {
+	defer relaxCollector()()
+	if f.extraRounds < 0 || f.extraRounds > 1000 {
+		return usageError("--extra-rounds %d: must be between 0 and 1000", f.extraRounds)
+	}
+	if err := f.page.fits(); err != nil {
+		return err
+	}
+	e, err := f.begin(t, c, files)
+	if err != nil {
+		return err
+	}
+	start, p := time.Now(), terminal.NewProgress(t.Stderr, 0)
+	r, limit := e.Coverage(c.Context(), coverage.Options{ExtraRounds: cmp.Or(f.extraRounds, -1), Progress: phases(p)})
+	p.End()
+	if r == nil || limit != nil && classify(limit).Code == exitInternal {
+		return e.failed(limit)
+	}
+	e.warn(r.Verdict.Warnings)
+	if f.sources.json {
+		out := wire.NewSpecCoverage(r)
+		out.Warnings, out.Elapsed = wire.Diagnostics(e.warnings), wire.Seconds(time.Since(start))
+		err = wire.Encode(&t.Out, out)
+	} else {
+		e.Show(e.warnings)
+		err = text.Coverage(&t.Out, t.style, e.Subject(), r, f.brief)
+	}
+	shown, cancel := process.Late(c.Context())
+	defer cancel()
+	f.page.coverage, f.page.hurried = r, limit != nil
+	if err := cmp.Or(err, f.page.write(shown, e, f.options, r.Verdict, &sample.Log{Limit: f.page.limit})); err != nil {
+		return err
+	}
+	switch {
+	case r.Verdict.Kind == verify.Counterexample:
+		return ended(exitCounterexample)
+	case limit != nil:
+		return limit
+	case r.Inconclusive() != "", f.strict && r.BoundsTooSmall():
+		return ended(exitInconclusive)
+	}
+	return nil
+}
+
+// phases shows the progress of an analysis that processes mutants in phases.
+func phases(p *terminal.Progress) func(phase string, done, total int) {
+	return func(phase string, done, total int) { p.Say(fmt.Sprintf("%s: %d of %d", phase, done, total)) }
+}

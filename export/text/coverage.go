@@ -1,0 +1,105 @@
+package text
+
+import (
+	"fmt"
+	"io"
+	"strings"
+
+	"github.com/mattn/go-runewidth"
+
+	"molly/internal/base/numeral"
+	"molly/verify"
+	"molly/verify/coverage"
+)
+
+// Coverage writes the result of a coverage analysis, with the annotated source unless brief is set.
+func Coverage(w io.Writer, style Style, s Subject, r *coverage.Result, brief bool) error {
+	p := &printer{Style: style, w: w}
+	if v := r.Verdict; v.Kind != verify.Certified {
+		p.printf("%s\nCoverage requires a certified spec. Run: %s\n", v.Describe(s.Name()), s.Command("verify", nil))
+		return p.err
+	}
+	p.printf("%s is certified under %v. Each of %s deletes one part of it.\n",
+		s.Name(), s.Spec, numeral.Count(len(r.Mutants), "mutant"))
+	file := ""
+	for _, mutants := range r.Clauses() {
+		if at := mutants[0].Clause.Pos; !brief {
+			if at.File != file {
+				file = at.File
+				p.section(file)
+			}
+			p.annotate(mutants)
+		}
+	}
+	p.mutants("Premises that no invariant needs", r, func(m *coverage.Mutant) bool {
+		return m.Part == coverage.Premise && m.Status.Survived()
+	})
+	p.mutants("Undecided", r, func(m *coverage.Mutant) bool { return m.Status == coverage.Undecided && r.Complete })
+	p.mutants("Needed only at larger bounds", r, func(m *coverage.Mutant) bool { return m.Status == coverage.ViolatesLater })
+	p.section("Invariants")
+	for _, q := range r.Invariants {
+		if m := q.Mutant; m != nil {
+			p.printf("  %q fails without the %s  [%s]\n", q.Name, m.Name(), m.Deleted.Pos.Short())
+			if len(q.Scenario) == 0 {
+				p.printf("    in the failure-free run under %v\n", m.Spec)
+			} else {
+				p.printf("    with %v under %v\n", q.Scenario, m.Spec)
+			}
+		} else if r.Complete {
+			p.printf("  %q %s: check its rules, the inputs and the failure model\n", q.Name, p.Paint(Doubt, "holds in every mutant"))
+		} else {
+			p.printf("  %q is undecided\n", q.Name)
+		}
+	}
+	p.printf("\n")
+	if note := r.DescribeBounds(); note != "" {
+		p.printf("%s\n", note)
+	}
+	if why := r.Inconclusive(); why != "" {
+		p.printf("%s: %s\n", p.Paint(Doubt, "inconclusive"), why)
+	} else {
+		p.printf("%s: every invariant is violated by some mutant\n", p.Paint(Good, "covered"))
+	}
+	return p.err
+}
+
+// annotate prints a clause and underlines each part that a mutant deletes.
+func (p *printer) annotate(mutants []*coverage.Mutant) {
+	clause := mutants[0].Clause
+	number, start := clause.Pos.Line, clause.Offset
+	for line := range strings.Lines(clause.Text) {
+		line, end := strings.ReplaceAll(strings.TrimSuffix(line, "\n"), "\t", " "), start+len(line)
+		p.printf("%5d  %s\n", number, line)
+		for _, m := range mutants {
+			if at := m.Deleted.Offset; start <= at && at < end {
+				marked := line[at-start : min(len(line), at-start+len(m.Deleted.Text))]
+				mark, colour, note := "^", Doubt, m.Describe()
+				if m.Status == coverage.Violates || m.Status == coverage.Disables {
+					mark, colour = "-", Good
+				}
+				if m.Part == coverage.Rule {
+					marked, _, _ = strings.Cut(marked, " :-")
+					note = "rule " + note
+				}
+				p.printf("%*s%s\n", 7+runewidth.StringWidth(line[:at-start]), "",
+					p.Paint(colour, strings.Repeat(mark, runewidth.StringWidth(marked))+" "+note))
+			}
+		}
+		number, start = number+1, end
+	}
+}
+
+// mutants prints a section that lists some mutants, if there are any.
+func (p *printer) mutants(title string, r *coverage.Result, listed func(*coverage.Mutant) bool) {
+	var lines []string
+	for _, m := range r.Mutants {
+		if listed(m) {
+			note := strings.TrimPrefix(strings.TrimPrefix(m.Describe(), "not needed, but "), "not needed, ")
+			lines = append(lines, fmt.Sprintf("  %s  %s: %s\n", m.Deleted.Pos.Short(), strings.TrimPrefix(m.Name(), "premise "), note))
+		}
+	}
+	if lines != nil {
+		p.section(title)
+		p.printf("%s", strings.Join(lines, ""))
+	}
+}

@@ -1,0 +1,278 @@
+package coverage
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"molly/datalog"
+	"molly/dedalus"
+	"molly/verify"
+	"molly/verify/internal/mutate"
+)
+
+// DefaultExtraRounds is the default of Options.ExtraRounds.
+const DefaultExtraRounds = 2
+
+// defaultInvariant names the invariant of a program that states none.
+const defaultInvariant = "default invariant"
+
+// Options configure an analysis.
+type Options struct {
+	// ExtraRounds is added to EOT and EFF to verify surviving mutants again. 0 means
+	// DefaultExtraRounds; a negative value skips that phase.
+	ExtraRounds int
+	// Progress, if set, is called from one goroutine at a time.
+	Progress func(phase string, done, total int)
+}
+
+// mutant is a Mutant with its program.
+type mutant struct {
+	*Mutant
+	edit    mutate.Edit
+	program *dedalus.Program // nil if the deletion makes the program invalid
+	// observer is set if no message depends on the edited clause.
+	observer bool
+}
+
+type analysis struct {
+	Options
+	*Result
+	ctx      context.Context
+	search   verify.Options
+	original *mutate.Model
+	source   *mutate.Source
+	roles    mutate.Roles
+	mutants  []*mutant
+}
+
+// Analyze verifies p and its mutants. Of search it reads Spec, Nodes, Outcomes, Solver and MaxFacts.
+// The errors are those of [verify.Verify]. If a limit ends the analysis, the result is partial.
+func Analyze(ctx context.Context, p *dedalus.Program, search verify.Options, o Options) (*Result, error) {
+	original, err := mutate.NewModel(p, search)
+	if err != nil {
+		return nil, err
+	}
+	v, err := original.Check(ctx, true)
+	if v == nil {
+		return nil, err
+	}
+	v.Unchecked = cmp.Or(v.Unchecked, p.Unchecked())
+	a := &analysis{Options: o, Result: &Result{Verdict: v}, ctx: ctx, search: search, original: original}
+	if v.Kind != verify.Certified {
+		a.Complete = err == nil
+		return a.Result, err
+	}
+	a.source, a.search.MaxFacts = mutate.Parse(p), mutate.FactLimit(v, search.MaxFacts)
+	for _, q := range original.Program.Invariants() {
+		a.Invariants = append(a.Invariants, Invariant{Name: q.Name})
+	}
+	if len(a.Invariants) == 0 && !v.OnlyClaims {
+		a.Invariants = []Invariant{{Name: defaultInvariant}}
+	}
+	larger := func() error { return a.verifyLarger(search) }
+	for _, phase := range []func() error{a.generate, a.verify, a.findWitnesses, larger, a.classify} {
+		if err = phase(); err != nil {
+			return a.Result, err
+		}
+	}
+	a.Complete = true
+	return a.Result, nil
+}
+
+// generate lists the deletions that leave a valid program.
+func (a *analysis) generate() (err error) {
+	if a.roles, err = a.source.Roles(a.ctx, a.original); err != nil {
+		return err
+	}
+	excerpt := func(at mutate.Span) Excerpt {
+		return Excerpt{a.source.Position(at), at.Start, a.source.Text(at)}
+	}
+	add := func(relation string, part Part, clause, deleted mutate.Span, e mutate.Edit) {
+		if !a.roles.Frozen[relation] {
+			m := &Mutant{Part: part, Deleted: excerpt(deleted), Clause: excerpt(clause), Spec: a.Verdict.Spec}
+			m.Status, m.Reason = Undecided, "not verified"
+			a.mutants = append(a.mutants, &mutant{Mutant: m, edit: e, observer: !a.roles.Sending[relation]})
+		}
+	}
+	for _, r := range a.source.Rules {
+		add(r.Head.Name, Rule, r.Span, r.Span, r.Disable())
+		for i := 0; i < len(r.Premises) && len(r.Premises) > 1; i++ {
+			add(r.Head.Name, Premise, r.Span, r.Premises[i], mutate.DeleteItem(r.Premises, i))
+		}
+	}
+	for _, d := range a.source.Declarations {
+		for i, name := range d.Names {
+			add(name, Declaration, d.Span, d.Items[i], d.Delete(i))
+		}
+	}
+	slices.SortStableFunc(a.mutants, func(m, n *mutant) int {
+		return cmp.Or(cmp.Compare(m.edit.File, n.edit.File), cmp.Compare(m.Clause.Offset, n.Clause.Offset))
+	})
+	err = a.each("loading mutants", a.mutants, func(m *mutant) error {
+		m.program, _ = a.source.Apply(a.ctx, m.edit)
+		return nil
+	})
+	a.mutants = a.filter(func(m *mutant) bool { return m.program != nil })
+	for _, m := range a.mutants {
+		a.Mutants = append(a.Mutants, m.Mutant)
+	}
+	return err
+}
+
+func (a *analysis) verify() error {
+	return a.each("verifying mutants", a.mutants, func(m *mutant) error {
+		v, err := a.check(m.program, a.search, false)
+		switch {
+		case v != nil && v.Kind == verify.Counterexample:
+			m.Status, m.Names = Violates, violated(v)
+		case err != nil:
+			m.Reason = err.Error()
+			return err
+		default:
+			m.Status = Survives
+			for _, q := range v.PropertiesWith(verify.StatusVacuous, verify.StatusUnreached) {
+				if slices.ContainsFunc(a.Verdict.PropertiesWith(verify.StatusHolds, verify.StatusReached), sameAs(q)) {
+					m.Status, m.Names = Disables, append(m.Names, q.Name)
+				}
+			}
+			if v.Vacuous && !a.Verdict.Vacuous && len(v.Properties) == 0 {
+				m.Status, m.Names = Disables, []string{defaultInvariant}
+			}
+		}
+		m.Reason = ""
+		return nil
+	})
+}
+
+func sameAs(q verify.PropertyVerdict) func(verify.PropertyVerdict) bool {
+	return func(r verify.PropertyVerdict) bool { return q.Name == r.Name && q.Kind == r.Kind }
+}
+
+// findWitnesses names a mutant for each invariant that lacks one. A counterexample may show only one
+// of the invariants that its mutant violates, so the others are verified separately.
+func (a *analysis) findWitnesses() error {
+	for i := range a.Invariants {
+		q := &a.Invariants[i]
+		candidates := a.filter(func(m *mutant) bool {
+			return q.Mutant == nil && (m.Status == Violates || m.Status == ViolatesLater)
+		})
+		// Prefer known violations, then edits that change what nodes send, then premises.
+		rank := func(m *mutant) int {
+			return 8*bit(m.Status != Violates) + 4*bit(!slices.Contains(m.Names, q.Name)) +
+				2*bit(m.observer) + bit(m.Part != Premise)
+		}
+		slices.SortStableFunc(candidates, func(m, n *mutant) int { return rank(m) - rank(n) })
+		for done, m := range candidates {
+			a.progress("finding a mutant for "+q.Name, done, len(candidates))
+			p, search := m.program, a.search
+			if search.Spec = m.Spec; len(a.Invariants) > 1 {
+				p, _ = p.Select(q.Name) // properties are frozen, so the name exists
+			}
+			v, err := a.check(p, search, true)
+			if v != nil && v.Kind == verify.Counterexample {
+				if q.Mutant, q.Scenario = m.Mutant, v.Findings[0].Scenario; !slices.Contains(m.Names, q.Name) {
+					m.Names = append(m.Names, q.Name)
+				}
+				break
+			}
+			if err := mutate.Fatal(a.ctx, err); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func bit(b bool) int {
+	if b {
+		return 1
+	}
+	return 0
+}
+
+// verifyLarger verifies the surviving mutants with more rounds, if the original is certified there.
+func (a *analysis) verifyLarger(search verify.Options) error {
+	rounds := cmp.Or(a.ExtraRounds, DefaultExtraRounds)
+	if rounds < 0 {
+		return nil
+	}
+	a.progress("verifying at larger bounds", 0, 1)
+	search.Spec = mutate.Longer(search.Spec, rounds)
+	v, err := a.check(a.source.Program, search, true)
+	if a.Larger = v; v == nil || v.Kind != verify.Certified {
+		return mutate.Fatal(a.ctx, err)
+	}
+	a.search.MaxFacts = mutate.FactLimit(v, search.MaxFacts)
+	search.MaxFacts = a.search.MaxFacts
+	survivors := a.filter(func(m *mutant) bool { return m.Status.Survived() })
+	err = a.each("verifying at larger bounds", survivors, func(m *mutant) error {
+		v, err := a.check(m.program, search, false)
+		if v != nil && v.Kind == verify.Counterexample {
+			m.Status, m.Names, m.Spec = ViolatesLater, violated(v), v.Spec
+		} else if err != nil && a.ctx.Err() == nil {
+			m.Status, m.Names, m.Spec, m.Reason = Undecided, nil, search.Spec, err.Error()
+		}
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	return a.findWitnesses()
+}
+
+func (a *analysis) check(p *dedalus.Program, search verify.Options, minimize bool) (*verify.Verdict, error) {
+	m, err := mutate.NewModel(p, search)
+	if err != nil {
+		return nil, err
+	}
+	if !minimize {
+		// Many mutants fail without faults, and some of those are expensive to evaluate symbolically.
+		if run, err := m.Judge(a.ctx, nil); err != nil {
+			return nil, err
+		} else if len(run.Violated) > 0 {
+			return freeViolation(m, run), nil
+		}
+	}
+	return m.Check(a.ctx, minimize)
+}
+
+// freeViolation returns the verdict for a violation in the failure-free run.
+func freeViolation(m *mutate.Model, run *verify.Judged) *verify.Verdict {
+	v := &verify.Verdict{Kind: verify.Counterexample, Spec: m.Spec}
+	for _, q := range m.Program.Invariants() {
+		if slices.ContainsFunc(run.Violated, func(w verify.Violation) bool {
+			return (w.Relation == m.Program.Never) == (q.Kind == datalog.NeverProperty) && q.Has(w.Args)
+		}) {
+			v.Properties = append(v.Properties, verify.PropertyVerdict{Property: q, Status: verify.StatusViolated})
+		}
+	}
+	return v
+}
+
+// violated returns the names of the invariants that a verdict shows to be violated.
+func violated(v *verify.Verdict) (names []string) {
+	for _, q := range v.PropertiesWith(verify.StatusViolated) {
+		names = append(names, q.Name)
+	}
+	if names == nil {
+		return []string{defaultInvariant}
+	}
+	return names
+}
+
+func (a *analysis) filter(keep func(*mutant) bool) []*mutant {
+	return slices.DeleteFunc(slices.Clone(a.mutants), func(m *mutant) bool { return !keep(m) })
+}
+
+// each processes mutants in parallel. It ignores errors that concern only one mutant.
+func (a *analysis) each(phase string, list []*mutant, do func(*mutant) error) error {
+	return mutate.Each(len(list), func(done int) { a.progress(phase, done, len(list)) },
+		func(i int) error { return mutate.Fatal(a.ctx, do(list[i])) })
+}
+
+func (a *analysis) progress(phase string, done, total int) {
+	if a.Progress != nil {
+		a.Progress(phase, done, total)
+	}
+}

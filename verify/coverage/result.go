@@ -1,0 +1,190 @@
+// Package coverage shows that a certified spec is able to fail. It deletes each rule, premise and
+// declaration of the protocol in turn, and verifies the resulting mutant.
+//
+// It computes no score, because correct protocols have many rules that no invariant needs.
+package coverage
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"molly/datalog"
+	"molly/failure"
+	"molly/verify"
+)
+
+// Part is the kind of source text that a mutant lacks.
+type Part string
+
+// The parts.
+const (
+	Rule        Part = "rule"
+	Premise     Part = "premise"
+	Declaration Part = "declaration"
+)
+
+// Status is the effect of a deletion.
+type Status string
+
+// The statuses. A mutant survives if its status is one of the last four.
+const (
+	Undecided      Status = "undecided"       // a limit was exceeded, or the mutant overflows
+	Violates       Status = "violates"        // it violates an invariant
+	Disables       Status = "disables"        // an invariant becomes vacuous or a claim unreached
+	ViolatesLater  Status = "violates-later"  // it violates an invariant only at larger bounds
+	ChangesOutcome Status = "changes-outcome" // a relation that a property reads changes
+	ChangesState   Status = "changes-state"   // only other relations change
+	Equivalent     Status = "equivalent"      // no execution changes
+	Survives       Status = "survives"        // the comparison with the original was too expensive
+)
+
+// Survived reports whether the mutant is certified and no property reveals the deletion.
+func (s Status) Survived() bool {
+	return s == ChangesOutcome || s == ChangesState || s == Equivalent || s == Survives
+}
+
+// Excerpt is a part of a source file.
+type Excerpt struct {
+	Pos    datalog.Position
+	Offset int // in bytes
+	Text   string
+}
+
+// Mutant is the program without one part.
+type Mutant struct {
+	Part    Part
+	Deleted Excerpt
+	Clause  Excerpt // the clause that contains the deleted part
+	Status  Status
+	// Names lists the violated or disabled properties, or the changed outcome. The mutant may also
+	// violate other invariants.
+	Names  []string
+	Spec   failure.Spec // the bounds at which the status was established
+	Reason string       // why the mutant is undecided
+}
+
+// Invariant is the evidence that an invariant can fail.
+type Invariant struct {
+	Name string
+	// Mutant violates the invariant in Scenario. It is nil if no mutant is known to.
+	Mutant   *Mutant
+	Scenario failure.Scenario
+}
+
+// Result is the outcome of an analysis.
+type Result struct {
+	// Verdict is that of the original program. There are mutants only if it is certified.
+	Verdict    *verify.Verdict
+	Mutants    []*Mutant // in source order
+	Invariants []Invariant
+	// Larger is the verdict of the original at the larger bounds, or nil if there is none.
+	Larger *verify.Verdict
+	// Complete is false if a time limit, a memory limit or an interrupt ended the analysis.
+	Complete bool
+}
+
+// Inconclusive returns why the result does not show that every invariant can fail, or "".
+func (r *Result) Inconclusive() string {
+	if !r.Complete {
+		return "the analysis is incomplete"
+	}
+	var names []string
+	for _, q := range r.Invariants {
+		if q.Mutant == nil || q.Mutant.Status != Violates {
+			names = append(names, q.Name)
+		}
+	}
+	vacuous := r.Verdict.PropertiesWith(verify.StatusVacuous)
+	switch {
+	case len(names) > 0:
+		return fmt.Sprintf("no mutant violates %s under %v", quoted(names), r.Verdict.Spec)
+	case len(vacuous) > 0:
+		return vacuous[0].Describe()
+	case r.Verdict.Vacuous:
+		return "the invariant is vacuous"
+	case len(r.Invariants) == 0:
+		return verify.NoInvariant
+	}
+	return r.Verdict.Inconclusive()
+}
+
+// BoundsTooSmall reports whether larger bounds reveal a violation by the original or by a mutant.
+func (r *Result) BoundsTooSmall() bool {
+	return r.Larger != nil && r.Larger.Kind == verify.Counterexample ||
+		slices.ContainsFunc(r.Mutants, func(m *Mutant) bool { return m.Status == ViolatesLater })
+}
+
+// Clauses groups the mutants by clause.
+func (r *Result) Clauses() (groups [][]*Mutant) {
+	for i, m := range r.Mutants {
+		if i == 0 || m.Clause != r.Mutants[i-1].Clause {
+			groups = append(groups, nil)
+		}
+		groups[len(groups)-1] = append(groups[len(groups)-1], m)
+	}
+	return groups
+}
+
+// Name describes the deleted part, such as "premise notin voted(N)".
+func (m *Mutant) Name() string {
+	text := strings.Join(strings.Fields(m.Deleted.Text), " ")
+	switch m.Part {
+	case Rule:
+		head, _, _ := strings.Cut(text, ":-")
+		return "rule for " + strings.TrimSpace(head)
+	case Declaration:
+		return "declaration of " + text
+	}
+	return "premise " + text
+}
+
+// Describe explains the status from the point of view of the deleted part.
+func (m *Mutant) Describe() string {
+	switch m.Status {
+	case Violates:
+		return "needed by " + quoted(m.Names)
+	case Disables:
+		return "needed to exercise " + quoted(m.Names)
+	case ViolatesLater:
+		return fmt.Sprintf("needed by %s only under %v", quoted(m.Names), m.Spec)
+	case ChangesOutcome:
+		return "not needed, but affects " + m.Names[0]
+	case ChangesState:
+		return "not needed, affects only internal state"
+	case Equivalent:
+		return "not needed, no effect"
+	case Survives:
+		return "not needed"
+	}
+	return "undecided: " + m.Reason
+}
+
+func quoted(names []string) string {
+	list := make([]string, len(names))
+	for i, name := range names {
+		list[i] = strconv.Quote(name)
+	}
+	return strings.Join(list, ", ")
+}
+
+// DescribeBounds explains what the larger bounds showed, or returns "" if they were not tried.
+func (r *Result) DescribeBounds() string {
+	switch v := r.Larger; {
+	case v == nil || !r.Complete && !r.BoundsTooSmall():
+		return ""
+	case v.Kind == verify.Counterexample:
+		scenario := "the failure-free run"
+		if sc := v.Findings[0].Scenario; len(sc) > 0 {
+			scenario = sc.String()
+		}
+		return fmt.Sprintf("The spec itself has a counterexample under %v: %s.", v.Spec, scenario)
+	case v.Kind == verify.Unknown:
+		return fmt.Sprintf("The spec could not be verified under %v: %s.", v.Spec, v.Reason)
+	case r.BoundsTooSmall():
+		return fmt.Sprintf("The bounds are too small to catch some mistakes: use --eot %d --eff %d.", v.Spec.EOT, v.Spec.EFF)
+	default:
+		return fmt.Sprintf("No further mutant fails under %v.", v.Spec)
+	}
+}

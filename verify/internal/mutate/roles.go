@@ -1,0 +1,138 @@
+package mutate
+
+import (
+	"context"
+	"slices"
+
+	"molly/circuit"
+	"molly/datalog"
+)
+
+// Roles separates the protocol from its specification. The sets hold names of source relations.
+type Roles struct {
+	// Sending relations are messages, or relations on which a message depends.
+	Sending map[string]bool
+	// Frozen relations state properties or the failure model, and must not be edited.
+	Frozen map[string]bool
+	// Outcomes are the protocol's relations that a property reads.
+	Outcomes map[string]bool
+}
+
+// observable lists the built-in relations that only properties may read.
+var observable = []string{"crash", "outage", "paused"}
+
+// Roles classifies the relations. A relation that no message depends on belongs to the
+// specification if it is a property or a ghost, joins several nodes, reads the specification, or is
+// empty in every execution of the model: it then describes a forbidden state.
+func (s *Source) Roles(ctx context.Context, m *Model) (Roles, error) {
+	roles := Roles{Frozen: map[string]bool{}, Outcomes: map[string]bool{}}
+	var messages, properties []string
+	for _, r := range s.Rules {
+		if r.Timing == "async" {
+			messages = append(messages, r.Head.Name)
+		}
+	}
+	roles.Sending = s.Cone(messages...)
+	p := m.Program
+	for _, r := range p.Relations {
+		property := slices.Contains([]string{"pre", "post", "never"}, r.Name) || r.Claims
+		if roles.Frozen[r.Name] = r.Ghost || property && !roles.Sending[r.Name]; property {
+			properties = append(properties, r.Name)
+		}
+	}
+	read := s.Cone(properties...)
+	decided := map[string]bool{}
+	for _, r := range s.Rules {
+		name := r.Head.Name
+		if roles.Sending[name] || roles.Frozen[name] {
+			continue
+		}
+		roles.Frozen[name] = r.Keyword != "fault" && s.joinsNodes(r)
+		if id, ok := p.Lookup(name); ok && read[name] && !decided[name] && !roles.Frozen[name] && r.Keyword == "" {
+			empty, err := m.empty(ctx, id)
+			if err != nil {
+				return roles, err
+			}
+			roles.Frozen[name], decided[name] = empty, true
+		}
+	}
+	for changed := true; changed; {
+		changed = false
+		for _, r := range s.Rules {
+			name := r.Head.Name
+			if !roles.Sending[name] && !roles.Frozen[name] &&
+				slices.ContainsFunc(r.Atoms, func(a Atom) bool { return roles.Frozen[a.Name] }) {
+				roles.Frozen[name], changed = true, true
+			}
+		}
+	}
+	for _, r := range s.Rules {
+		for _, a := range r.Atoms {
+			if roles.Frozen[r.Head.Name] && !roles.Frozen[a.Name] && !slices.Contains(observable, a.Name) {
+				roles.Outcomes[a.Name] = true
+			}
+		}
+	}
+	if p.JudgesPersistence() {
+		for _, id := range p.Persistent {
+			roles.Outcomes[p.Relations[id].Name] = true
+		}
+	}
+	for _, r := range s.Rules {
+		if r.Keyword == "fault" {
+			roles.Frozen[r.Head.Name] = true
+		}
+	}
+	return roles, nil
+}
+
+// Cone returns the roots and all relations on which they depend.
+func (s *Source) Cone(roots ...string) map[string]bool {
+	reads := map[string][]string{}
+	for _, r := range s.Rules {
+		for _, a := range r.Atoms {
+			reads[r.Head.Name] = append(reads[r.Head.Name], a.Name)
+		}
+	}
+	cone := map[string]bool{}
+	for todo := slices.Clone(roots); len(todo) > 0; todo = todo[1:] {
+		if !cone[todo[0]] {
+			cone[todo[0]], todo = true, append(todo, reads[todo[0]]...)
+		}
+	}
+	return cone
+}
+
+func (s *Source) joinsNodes(r *Rule) bool {
+	return slices.ContainsFunc(r.Atoms, func(a Atom) bool {
+		builtIn := slices.Contains(observable, a.Name) &&
+			!slices.ContainsFunc(s.Rules, func(r *Rule) bool { return r.Head.Name == a.Name })
+		return builtIn || s.Text(a.Args[0]) != s.Text(r.Head.Args[0])
+	})
+}
+
+// empty reports whether a relation is known to be empty in every admissible execution.
+func (m *Model) empty(ctx context.Context, id datalog.RelID) (bool, error) {
+	free, err := m.Free(ctx)
+	if err != nil {
+		return false, err
+	}
+	for t := 1; t <= m.Spec.EOT; t++ {
+		if len(free.At(id, t)) > 0 {
+			return false, nil
+		}
+	}
+	space, err := m.Space(ctx)
+	if space == nil {
+		return false, err
+	}
+	var lits []circuit.Lit
+	for t := 1; t <= m.Spec.EOT; t++ {
+		for _, f := range space.At(id, t) {
+			lits = append(lits, space.Lit(f))
+		}
+	}
+	c := space.Fresh().Circuit
+	_, answer, err := m.Solve(ctx, c, c.Or(lits...))
+	return answer == Unsatisfiable, err
+}
