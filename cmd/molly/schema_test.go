@@ -318,8 +318,9 @@ var rare = map[string]string{
 		p(N, V + V)@next :- p(N, V);
 		pre(N) :- p(N, _);
 		post(N) :- p(N, _);`,
-	"wrong.ded":   "p(\"a\", 1)@1;\np(X) :- p(X, 1), Y > 2;\nr(X :- p(X);",
-	"expects.ded": "// expect: eot=2 eff=1 → counterexample\n// expect: eot=x\np(\"a\")@1; p(N)@next :- p(N); q(N) :- p(N); pre(N) :- p(N); post(N) :- p(N);",
+	"counting.ded": `n("a", 0)@1; n(N, K + 1) :- n(N, K), K < 3; never("negative") :- n(_, K), K < 0;`,
+	"wrong.ded":    "p(\"a\", 1)@1;\np(X) :- p(X, 1), Y > 2;\nr(X :- p(X);",
+	"expects.ded":  "// expect: eot=2 eff=1 → counterexample\n// expect: eot=x\np(\"a\")@1; p(N)@next :- p(N); q(N) :- p(N); pre(N) :- p(N); post(N) :- p(N);",
 }
 
 // unusual are commands that print what is there in some cases only.
@@ -377,7 +378,7 @@ hazard delivery/ack --max-executions 2 --json
 count takeover.ded --json
 coverage agreement/paxos --eot 7 --eff 6 --extra-rounds 1 --json
 coverage delivery/counter --json
-coverage delivery/ack --max-facts 50 --json
+coverage counting.ded --eot 1 --eff 0 --max-facts 50 --json
 coverage delivery/simple --json
 count delivery/simple --crashes 1 --restarts 1 --delay 1 --late 0.1 --twice 0.1 --restart 0.5 --json
 sweep takeover.ded --max-eot 5 --grid --json

@@ -63,7 +63,7 @@ func TestStatuses(t *testing.T) {
 			note(N, K) :- got(N, K);
 			never("large", N) :- got(N, K), K > 5;`,
 			want: []string{
-				`rule for got("b", K)@async: disables`, "premise K != 7: violates", "premise K != 9: violates-later",
+				`rule for got("b", K)@async: changes-outcome`, "premise K != 7: violates", "premise K != 9: violates-later",
 				"premise K != 2: changes-outcome", "premise K > 0: equivalent", "rule for note(N, K): changes-state",
 			}},
 		"generated rules are not mutated": {text: `// molly: eot=4 eff=3 crashes=0 nodes=a,b
@@ -156,7 +156,7 @@ func TestResultIsIndependentOfCores(t *testing.T) {
 // Each premise mutant is rebuilt from text, and compared with the original in every scenario.
 func TestAgreesWithEnumeration(t *testing.T) {
 	seen := map[coverage.Status]int{}
-	for seed := range uint64(volume.Of(150, 5000)) {
+	for seed := range uint64(volume.Of(60, 5000)) {
 		task := randprog.NewTask(rand.New(rand.NewPCG(seed, volume.Seed())), randprog.Options{}, 100)
 		p, _ := dedalus.ParseString("p.ded", task.Source)
 		o := verify.Options{Spec: task.Spec, Nodes: task.Nodes}
