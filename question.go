@@ -121,6 +121,42 @@ func (q *Question) Under(s Spec) (*Question, error) {
 	return &other, nil
 }
 
+// Allowing prepares the replay of parsed faults. It returns the question under
+// [failure.Spec.Allowing], and the faults as completed by [failure.Inputs.Find].
+func (q *Question) Allowing(faults []Fault) (_ *Question, found []Fault, err error) {
+	if wider := q.Spec.Allowing(faults); wider != q.Spec {
+		if q, err = q.Under(wider); err != nil {
+			return nil, nil, err
+		}
+	}
+	for _, f := range faults {
+		if f, err = q.Spec.Inputs.Find(f); err != nil {
+			return nil, nil, err
+		}
+		found = append(found, f)
+	}
+	return q, found, nil
+}
+
+// Replay is [Question.Allowing] and [Question.Scenario] for faults in the form that
+// [failure.ParseFault] reads, such as omit=a:b:1.
+func (q *Question) Replay(words ...string) (*Question, Scenario, error) {
+	var faults []Fault
+	for _, word := range words {
+		f, err := failure.ParseFault(word, q.Nodes)
+		if err != nil {
+			return nil, nil, err
+		}
+		faults = append(faults, f)
+	}
+	q, faults, err := q.Allowing(faults)
+	if err != nil {
+		return nil, nil, err
+	}
+	sc, err := q.Scenario(faults...)
+	return q, sc, err
+}
+
 // Datalog is the program that is run.
 func (q *Question) Datalog() *datalog.Program { return q.Program.Datalog() }
 

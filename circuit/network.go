@@ -231,3 +231,6 @@ func (n *Network) Boots(node string, time int) Lit {
 func (n *Network) Chosen(tuple string, number, time int) Lit {
 	return n.circuit.Var(failure.Choose(tuple, number, time))
 }
+
+// Occurs returns the condition for a fault for which [failure.Kind.OfInput] holds.
+func (n *Network) Occurs(f failure.Fault) Lit { return n.circuit.Var(f) }

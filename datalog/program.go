@@ -159,7 +159,22 @@ func (p *Program) Places() []string {
 func (p *Program) Choices() *failure.Inputs {
 	list := make([]failure.Choice, len(p.Inputs))
 	for i, in := range p.Inputs {
-		list[i] = failure.Choice{Tuple: p.InputName(in), Times: in.Times, Repeats: in.Repeats}
+		list[i] = p.choice(in)
 	}
 	return failure.NewInputs(list)
+}
+
+// InputFault returns the occurrence of Inputs[i] at a time, as it appears in scenarios.
+func (p *Program) InputFault(i, time int) failure.Fault { return p.choice(p.Inputs[i]).At(i, time) }
+
+// InputOf returns the input that f is an occurrence of. It reports false for other faults.
+func (p *Program) InputOf(f failure.Fault) (in Input, ok bool) {
+	if f.Kind == failure.Input && f.D >= 1 && f.D <= len(p.Inputs) {
+		return p.Inputs[f.D-1], true
+	}
+	return Input{}, false
+}
+
+func (p *Program) choice(in Input) failure.Choice {
+	return failure.Choice{Tuple: p.InputName(in), Times: in.Times, Repeats: in.Repeats}
 }

@@ -3,6 +3,7 @@ package eval
 import (
 	"molly/circuit"
 	"molly/datalog"
+	"molly/failure"
 )
 
 // What the program states: facts at a time, facts from a time on, inputs, and the builtin
@@ -22,8 +23,7 @@ type lastingFact struct {
 // inputFact may be there at a time.
 type inputFact struct {
 	givenFact
-	name   string // as a fault has it
-	number int    // of its clause, from 1
+	occurrence failure.Fault
 }
 
 // state makes the program's facts and inputs ready.
@@ -41,10 +41,10 @@ func (e *Evaluator) state(p *datalog.Program) {
 	for _, f := range p.Lasting {
 		e.lasting = append(e.lasting, lastingFact{given(f.Relation, f.Args), f.Time})
 	}
-	for i, c := range e.choices.List() {
+	for i := range e.choices.List() {
 		in := &p.Inputs[i]
 		for _, t := range in.Times {
-			e.inputs[t] = append(e.inputs[t], inputFact{given(in.Relation, in.Args), c.Tuple, i + 1})
+			e.inputs[t] = append(e.inputs[t], inputFact{given(in.Relation, in.Args), e.choices.At(i, t)})
 		}
 	}
 }
@@ -60,7 +60,7 @@ func (m *machine) receive() {
 		}
 	}
 	for _, in := range m.inputs[m.now] {
-		m.give(in.givenFact, m.circuit.And(m.net.Chosen(in.name, in.number, m.now), m.isUp(in.tuple[0])))
+		m.give(in.givenFact, m.circuit.And(m.net.Occurs(in.occurrence), m.isUp(in.tuple[0])))
 	}
 	m.receiveBuiltins()
 }

@@ -99,7 +99,7 @@ func (s *Stepper) give(time int, faults []failure.Fault, here func(place valueID
 		}
 	}
 	for _, in := range m.inputs[time] {
-		if here(in.tuple[0]) && slices.Contains(faults, failure.Choose(in.name, in.number, time)) {
+		if here(in.tuple[0]) && slices.Contains(faults, in.occurrence) {
 			m.give(in.givenFact, circuit.True)
 		}
 	}

@@ -24,8 +24,8 @@ type network interface {
 	Crash(node string, time int) circuit.Lit
 	// Outage says whether a node is down from just the one time on, and back at the other.
 	Outage(node string, from, until int) circuit.Lit
-	// Chosen says whether an input is there at a time.
-	Chosen(tuple string, number, time int) circuit.Lit
+	// Occurs returns the condition that an input of the program occurs.
+	Occurs(failure.Fault) circuit.Lit
 }
 
 // givenFaults are those of one scenario.
@@ -68,9 +68,7 @@ func (g givenFaults) Outage(node string, from, until int) circuit.Lit {
 	return constant(g.Has(failure.OutageOf(node, from, until)))
 }
 
-func (g givenFaults) Chosen(tuple string, number, time int) circuit.Lit {
-	return constant(g.Has(failure.Choose(tuple, number, time)))
-}
+func (g givenFaults) Occurs(f failure.Fault) circuit.Lit { return constant(g.Has(f)) }
 
 func constant(holds bool) circuit.Lit {
 	if holds {

@@ -99,6 +99,7 @@ func (e *Evaluator) shows(f failure.Fault, spec failure.Spec) int {
 		return f.Time - 1 - spec.Delay - spec.CopyDelay()
 	case failure.Input:
 		return f.Time - 1
+	case failure.Late, failure.Omission, failure.Twice:
 	}
 	return f.Time
 }

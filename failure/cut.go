@@ -8,22 +8,21 @@ import (
 	"molly/internal/base/numeral"
 )
 
-// Cut is a set of omissions that belong together: at each of some times, nothing that nodes of one
-// side send those of another arrives.
+// Cut groups the omissions of a network partition: at each of its times, all messages between its
+// sides are lost.
 type Cut struct {
-	// Sides are disjoint sets of nodes, each sorted. What the first side sends the second is
-	// lost, and nothing else; or, where Mutual is set, what any side sends any other one.
+	// Sides are disjoint sets of nodes, each sorted. Messages from the first side to the second
+	// are lost; if Mutual is set, so are all messages between different sides.
 	Sides  [][]string
 	Mutual bool
-	Times  []int // of sending, sorted
+	Times  []int // send times, sorted
 }
 
-// fewestLosses is how many omissions a cut has at least: fewer are as short one by one.
-const fewestLosses = 3
+// minCutSize is the minimum number of omissions in a cut; fewer are shorter to list one by one.
+const minCutSize = 3
 
-// Cuts groups the omissions of a scenario, the largest cuts first, and returns those that are left
-// over in order. Each omission is in one cut, or left over. The same scenario always has the same
-// cuts; that no other cuts are fewer is not promised.
+// Cuts groups the omissions of a scenario into disjoint cuts, largest first, and returns the
+// remaining omissions in order. The result is deterministic, but need not have the fewest cuts.
 func (s Scenario) Cuts() (cuts []Cut, rest []Fault) {
 	list := s.Omissions()
 	grouped := map[Fault]bool{}
@@ -53,7 +52,7 @@ func (s Scenario) Cuts() (cuts []Cut, rest []Fault) {
 	return cuts, rest
 }
 
-// Omissions lists what the cut loses, in order.
+// Omissions lists the omissions of the cut, in order.
 func (c Cut) Omissions() []Fault {
 	var list []Fault
 	for i, side := range c.Sides {
@@ -74,7 +73,7 @@ func (c Cut) Omissions() []Fault {
 	return list
 }
 
-// Describe says in words what the cut loses. The times are those at which it would be sent.
+// Describe returns the cut in prose. The times are send times.
 func (c Cut) Describe() string {
 	first, last := c.Times[0], c.Times[len(c.Times)-1]
 	when := "at " + numeral.Ranges(c.Times)
@@ -94,7 +93,7 @@ func (c Cut) Describe() string {
 	}
 }
 
-// names are the sides as text, in braces where one of them has several nodes.
+// names returns the sides as text, in braces if any side has several nodes.
 func (c Cut) names() []string {
 	single := !slices.ContainsFunc(c.Sides, func(side []string) bool { return len(side) > 1 })
 	var list []string
@@ -124,8 +123,8 @@ func and(words []string) string {
 	return words[0]
 }
 
-// Summary says in words what the faults do, as Describe does, where those that are a cut have one
-// line together. It is in the order of what comes first in each line.
+// Summary is [Scenario.Describe] with one line for each cut. Lines are ordered by their first
+// fault.
 func (s Scenario) Summary() []string {
 	type line struct {
 		first Fault

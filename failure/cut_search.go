@@ -6,7 +6,7 @@ import (
 	"slices"
 )
 
-// Of more nodes or omissions than these, only the omissions of one link are grouped.
+// Beyond these limits, omissions are grouped only by link.
 const (
 	mostCutNodes  = 64
 	mostCutLosses = 500
@@ -17,17 +17,17 @@ type bitset uint64
 
 func (b bitset) has(i int) bool { return b>>i&1 == 1 }
 
-// lostLinks has for each node those to which what it sends is lost.
+// lostLinks holds, for each sender, the receivers to which its messages are lost.
 type lostLinks []bitset
 
-// lossTable has the omissions that no cut has yet.
+// lossTable holds the omissions that are not yet in a cut.
 type lossTable struct {
 	nodes []string    // sorted
 	times []int       // at which something is lost, sorted
 	lost  []lostLinks // by time
 }
 
-// newLossTable returns nil where there is too much to look at.
+// newLossTable returns nil if there are too many nodes or omissions.
 func newLossTable(list []Fault) *lossTable {
 	t := &lossTable{}
 	for _, f := range list {
@@ -69,7 +69,7 @@ type bitCut struct {
 	times  []int
 }
 
-// losses is how many omissions the cut has.
+// losses returns the number of omissions in the cut.
 func (c *bitCut) losses() int {
 	links, all := 0, 0
 	for _, side := range c.sides {
@@ -83,9 +83,8 @@ func (c *bitCut) losses() int {
 	return links * len(c.times)
 }
 
-// better reports whether a cut is taken rather than another one: the one that has more
-// omissions; then one in both directions; then the one that begins earlier; then the one with
-// the smaller sides.
+// better reports whether c is preferred to d: more omissions first, then mutual cuts, then earlier
+// cuts, then smaller sides.
 func (c *bitCut) better(d *bitCut) bool {
 	if d == nil {
 		return true
@@ -99,7 +98,7 @@ func (c *bitCut) better(d *bitCut) bool {
 	return cmp.Or(cmp.Compare(d.losses(), c.losses()), mutual, slices.Compare(c.times, d.times), slices.Compare(c.sides, d.sides)) < 0
 }
 
-// largest returns the largest cut that the omissions have, or nil where all are too small.
+// largest returns the largest cut in the table, or nil if all are too small.
 func (t *lossTable) largest() *bitCut {
 	var best *bitCut
 	try := func(sides []bitset, mutual bool) {
@@ -109,7 +108,7 @@ func (t *lossTable) largest() *bitCut {
 				c.times = append(c.times, at)
 			}
 		}
-		if c.losses() >= fewestLosses && c.better(best) {
+		if c.losses() >= minCutSize && c.better(best) {
 			best = c
 		}
 	}
@@ -131,7 +130,7 @@ func (t *lossTable) largest() *bitCut {
 	return best
 }
 
-// within reports whether what the cut loses is lost at a time.
+// within reports whether all links of the cut are lost in a round.
 func (c *bitCut) within(lost lostLinks) bool {
 	for i, side := range c.sides {
 		var others bitset
@@ -149,8 +148,8 @@ func (c *bitCut) within(lost lostLinks) bool {
 	return true
 }
 
-// cuts tries the cuts that links have: for each two senders those to which both send in vain,
-// for each two receivers those that send to both in vain, and the same in both directions.
+// cuts tries candidate cuts: the receivers that each pair of senders cannot reach, the senders that
+// cannot reach each pair of receivers, and the same in both directions.
 func (l lostLinks) cuts(try func(sides []bitset, mutual bool)) {
 	back := make(lostLinks, len(l)) // from receivers to senders
 	for from := range l {
@@ -169,8 +168,8 @@ func (l lostLinks) cuts(try func(sides []bitset, mutual bool)) {
 	mutual.pairs(func(a, b bitset) { try(mutual.parts(a|b), true) })
 }
 
-// pairs calls f for what each one or two nodes have in common: with all nodes that have it, and
-// with it.
+// pairs calls f with the intersection of the sets of each one or two nodes, and with all nodes
+// whose sets contain it.
 func (l lostLinks) pairs(f func(nodes, common bitset)) {
 	for i := range l {
 		for j := i; j < len(l); j++ {
@@ -189,7 +188,7 @@ func (l lostLinks) pairs(f func(nodes, common bitset)) {
 	}
 }
 
-// parts splits nodes so that all links between different parts are there.
+// parts splits nodes so that all links between different parts are lost.
 func (l lostLinks) parts(nodes bitset) []bitset {
 	var list []bitset
 	for left := nodes; left != 0; {
@@ -240,5 +239,5 @@ func linkCuts(list []Fault) []Cut {
 		}
 		cuts[i].Times = append(cuts[i].Times, f.Time)
 	}
-	return slices.DeleteFunc(cuts, func(c Cut) bool { return len(c.Times) < fewestLosses })
+	return slices.DeleteFunc(cuts, func(c Cut) bool { return len(c.Times) < minCutSize })
 }

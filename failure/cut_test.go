@@ -74,7 +74,7 @@ func TestCutsAreExact(t *testing.T) {
 		all := slices.Clone(rest)
 		for _, c := range cuts {
 			list := c.Omissions()
-			if len(list) < fewestLosses {
+			if len(list) < minCutSize {
 				t.Errorf("%v: the cut %+v is small", s, c)
 			}
 			grouped += len(list)
@@ -136,7 +136,7 @@ func TestFirstCutIsTheLargest(t *testing.T) {
 		if cuts, _ := s.Cuts(); len(cuts) > 0 {
 			first = len(cuts[0].Omissions())
 		}
-		if most >= fewestLosses && first < most {
+		if most >= minCutSize && first < most {
 			t.Errorf("%v: the first cut has %d losses, another one has %d", s, first, most)
 		}
 	}

@@ -5,24 +5,23 @@ import (
 	"strings"
 )
 
-// Delivery is what becomes of a message, or of its second copy, on the way to its receiver.
+// Delivery is the outcome of sending a message, or of its duplicate.
 type Delivery struct {
-	Time int  // at which it gets to the receiver, or would get there if nothing took it
-	Copy bool // it is the second one
-	Late int  // by how many rounds the first one is late
-	// By is what lets it arrive when it does: of a second copy its Twice; of what is late its own
-	// Late, or where links keep order, that of what was sent before it. It is the zero Fault where
-	// the message is in time.
+	Time int  // the arrival time, or the time at which a lost message would have arrived
+	Copy bool // this is the duplicate
+	Late int  // the delay of the original, in rounds
+	// By is the fault that determines the arrival time: the duplication, the message's own delay,
+	// or on a FIFO link the delay of an earlier message. It is zero if the message is on time.
 	By       Fault
 	Lost     bool
-	Taken    Fault // what it is lost by: an omission, a crash, or an outage of the receiver
-	AfterEnd bool  // it is not lost, and gets there only after the end of the run
+	Taken    Fault // the cause of the loss: an omission, a crash, or an outage of the receiver
+	AfterEnd bool  // the message is not lost, but arrives after EOT
 }
 
-// Arrived reports whether it arrives during the run.
+// Arrived reports whether the message arrives during the run.
 func (d Delivery) Arrived() bool { return !d.Lost && !d.AfterEnd }
 
-// Faults lists the faults that decide what becomes of it.
+// Faults lists the faults that affect the delivery.
 func (d Delivery) Faults() (list []Fault) {
 	for _, f := range [...]Fault{d.By, d.Taken} {
 		if f != (Fault{}) {
@@ -32,13 +31,13 @@ func (d Delivery) Faults() (list []Fault) {
 	return list
 }
 
-// Deliveries returns what becomes of what from sends to at a time: of the message, and of its
-// second copy where there is one. Both must be nodes.
+// Deliveries returns the outcome of a message, followed by that of its duplicate, if any. Both ends
+// must be nodes.
 func (s Scenario) Deliveries(spec Spec, from, to string, time int) []Delivery {
 	if f, lost := s.LostBy(from, to, time); lost {
 		return []Delivery{{Time: time + 1, Lost: true, Taken: f}}
 	}
-	times := []int{time + 1} // what a node sends itself
+	times := []int{time + 1} // a message from a node to itself
 	if from != to {
 		times = s.Arrivals(spec, from, to, time)
 	}
@@ -57,7 +56,8 @@ func (s Scenario) Deliveries(spec Spec, from, to string, time int) []Delivery {
 	return list
 }
 
-// lateUntil returns the lateness that makes what is sent at a time, or before, arrive at another.
+// lateUntil returns the delay, of this message or an earlier one, that causes the given arrival
+// time.
 func (s Scenario) lateUntil(from, to string, sent, arrives int) Fault {
 	for t := sent; t >= 1; t-- {
 		if f, late := s.OfMessage(Late, from, to, t); late && t+1+f.D == arrives {
@@ -67,7 +67,7 @@ func (s Scenario) lateUntil(from, to string, sent, arrives int) Fault {
 	panic(fmt.Sprintf("failure: nothing makes %s → %s of %d arrive at %d in %v", from, to, sent, arrives, s))
 }
 
-// Describe says in words what becomes of what was sent at a time.
+// Describe returns the outcome in prose, given the send time.
 func (d Delivery) Describe(sent int) string {
 	what := "arrived"
 	if d.Copy {

@@ -5,17 +5,16 @@ import (
 	"slices"
 )
 
-// Each yields every admissible scenario in normal form exactly once, the
-// failure-free one first. Scenarios that follow each other share as long a prefix
-// of time as possible: what comes last changes fastest.
+// Each yields every admissible scenario in normal form exactly once, starting with the failure-free
+// one. Later faults vary fastest, so consecutive scenarios share as many initial rounds as
+// possible.
 func (s Spec) Each(nodes []string) iter.Seq[Scenario] {
 	return func(yield func(Scenario) bool) {
 		s.eachEnding(nodes, make([]Fault, 0, s.Crashes), yield)
 	}
 }
 
-// eachEnding yields the scenarios whose crashes and outages are those given and any of the
-// nodes that follow the last one given.
+// eachEnding yields the scenarios with the given crashes and outages, plus any of later nodes.
 func (s Spec) eachEnding(nodes []string, ends []Fault, yield func(Scenario) bool) bool {
 	e := &enumeration{spec: s, slots: s.slots(nodes, NewScenario(ends...)), yield: yield}
 	if !e.each(0, ends) {
@@ -49,23 +48,21 @@ func (s Spec) eachEnding(nodes []string, ends []Fault, yield func(Scenario) bool
 	return true
 }
 
-// A slot is one thing that may go wrong, or be chosen, in one of some ways: each is a set of
-// faults of which none excludes another.
+// A slot lists mutually exclusive alternatives, each a set of faults. A scenario takes at most one.
 type slot [][]Fault
 
-// slots lists what may go wrong, or be chosen, beside the crashes and outages of a scenario, by
-// time.
+// slots lists the remaining decisions once crashes and outages are fixed, by time.
 func (s Spec) slots(nodes []string, ends Scenario) []slot {
 	var list []slot
 	for _, m := range s.messages(nodes, ends) {
 		list = append(list, s.ofMessage(m))
 	}
-	for _, one := range s.Inputs.Until(s.EOT) {
+	for _, g := range s.Groups() {
 		var sl slot
-		for _, f := range one {
+		for _, f := range g.Faults {
 			sl = append(sl, []Fault{f})
 		}
-		if s.Inputs.Most(one[0]) == 1 {
+		if g.Max == 1 {
 			list = append(list, sl)
 		} else {
 			list = slices.AppendSeq(list, slices.Chunk(sl, 1)) // each enforces the limit
@@ -75,27 +72,27 @@ func (s Spec) slots(nodes []string, ends Scenario) []slot {
 	return list
 }
 
-// ofMessage lists what may happen to a message, given as its omission.
+// ofMessage lists the possible faults of a message, which is identified by its omission.
 func (s Spec) ofMessage(m Fault) slot {
-	var fates slot // but that of a message that arrives once and in time
+	var outcomes slot // excluding normal delivery
 	for late := 0; late <= s.Delay; late++ {
-		var fate []Fault
+		var outcome []Fault
 		if late > 0 {
-			fate = append(fate, LateBy(m.Node, m.To, m.Time, late))
-			fates = append(fates, fate)
+			outcome = append(outcome, LateBy(m.Node, m.To, m.Time, late))
+			outcomes = append(outcomes, outcome)
 		}
 		for d := 1; d <= s.CopyDelay(); d++ {
-			fates = append(fates, append(slices.Clone(fate), TwiceBy(m.Node, m.To, m.Time, d)))
+			outcomes = append(outcomes, append(slices.Clone(outcome), TwiceBy(m.Node, m.To, m.Time, d)))
 		}
 	}
 	if !s.NoLoss {
-		fates = append(fates, []Fault{m})
+		outcomes = append(outcomes, []Fault{m})
 	}
-	return fates
+	return outcomes
 }
 
-// messages lists what may suffer beside the crashes and outages of a scenario, each as its
-// omission, sorted.
+// messages lists the messages that can have link faults, given the crashes and outages. Each is
+// identified by its omission, and the list is sorted.
 func (s Spec) messages(nodes []string, ends Scenario) []Fault {
 	if latenesses, copies := s.perMessage(); latenesses+copies == 0 {
 		return nil
@@ -117,19 +114,19 @@ func (s Spec) messages(nodes []string, ends Scenario) []Fault {
 	return list
 }
 
-// enumeration yields the scenarios of some crashes and outages.
+// enumeration yields the scenarios for fixed crashes and outages.
 type enumeration struct {
 	spec  Spec
 	slots []slot
 	yield func(Scenario) bool
 }
 
-// each yields the scenarios that have the faults, and any of the slots from one on.
+// each yields the scenarios that extend the faults with alternatives from slots[from:].
 func (e *enumeration) each(from int, faults []Fault) bool {
 	if n := len(faults); n > 0 && e.spec.Inputs.exceeded(faults, faults[n-1]) {
 		return true
 	}
-	if most := e.spec.MaxFaults; most > 0 && Scenario(faults).Size() > most {
+	if limit := e.spec.MaxFaults; limit > 0 && Scenario(faults).Size() > limit {
 		return true
 	}
 	if from == len(e.slots) {
@@ -140,22 +137,21 @@ func (e *enumeration) each(from int, faults []Fault) bool {
 	if !e.each(from+1, faults) {
 		return false
 	}
-	for _, fate := range e.slots[from] {
-		if !e.each(from+1, append(faults[:len(faults):len(faults)], fate...)) {
+	for _, outcome := range e.slots[from] {
+		if !e.each(from+1, append(faults[:len(faults):len(faults)], outcome...)) {
 			return false
 		}
 	}
 	return true
 }
 
-// Faults lists every fault that spec allows over the nodes, and every input that may be chosen,
-// sorted.
+// Faults lists every admissible fault and input occurrence on the given nodes, sorted.
 func (s Spec) Faults(nodes []string) []Fault {
 	var list []Fault
 	for _, sl := range s.slots(nodes, nil) {
-		for _, fate := range sl {
-			if len(fate) == 1 { // the others are made of these
-				list = append(list, fate[0])
+		for _, outcome := range sl {
+			if len(outcome) == 1 { // the others are combinations of these
+				list = append(list, outcome[0])
 			}
 		}
 	}

@@ -8,72 +8,51 @@ import (
 	"unicode"
 )
 
-// Kind tells the kinds of faults apart.
-type Kind uint8
-
-// The kinds of faults, in the order in which they are sorted. An Input is no fault: it is the
-// adversary's choice of what the program leaves open.
-const (
-	Late Kind = iota
-	Omission
-	Twice
-	Crash
-	Outage
-	Input
-)
-
-// Kinds lists all kinds, in order.
-var Kinds = [...]Kind{Late, Omission, Twice, Crash, Outage, Input}
-
-// OfLink reports whether faults of this kind are faults of what a node sends another one at a
-// time: late, lost or twice.
-func (k Kind) OfLink() bool { return k <= Twice }
-
-// OfNode reports whether faults of this kind are those of a node: a crash or an outage.
-func (k Kind) OfNode() bool { return k == Crash || k == Outage }
-
-// Fault is one fault, or the choice of an input. Faults are comparable with ==.
+// Fault is a fault or an occurrence of an optional input. Faults are comparable with ==.
 type Fault struct {
 	Time int
 	Kind Kind
-	// Node is the sender of what is late, lost or doubled, the node that crashes or is down, or
-	// the tuple of an input, such as `bcast("a", "x")`.
+	// Node is the affected node, or the sender for a link fault. If [Kind.OfTuple] holds, it is a
+	// tuple such as `bcast("a", "x")`.
 	Node string
-	To   string // the receiver of what is late, lost or doubled; "" for the rest
-	// D is by how many rounds a message is late, or its second copy comes after the first: at
-	// least 1. Of an input it is the number of its clause, from 1. Else it is 0.
+	To   string // the receiver for a link fault; otherwise empty
+	// D is the delay in rounds, or the rounds between an original and its duplicate; it is at least
+	// 1. For an Input it is the number of the clause, from 1. Otherwise it is 0.
 	D     int
-	Until int // the time at which a node is back from an outage; 0 for the rest
+	Until int // the restart time of an outage; otherwise 0
 }
 
-// Omit is the omission O(from, to, time): what from sends to at the time is lost.
+// Omit returns the omission O(from, to, time), which drops the messages sent on that link at that
+// time.
 func Omit(from, to string, time int) Fault {
 	return Fault{Time: time, Kind: Omission, Node: from, To: to}
 }
 
-// LateBy is L(from, to, time, rounds): what from sends to at the time arrives so many rounds late.
+// LateBy returns L(from, to, time, rounds), which delays the messages sent on that link at that
+// time.
 func LateBy(from, to string, time, rounds int) Fault {
 	return Fault{Time: time, Kind: Late, Node: from, To: to, D: rounds}
 }
 
-// TwiceBy is T(from, to, time, rounds): what from sends to at the time arrives a second time, so
-// many rounds after the first.
+// TwiceBy returns T(from, to, time, rounds), which delivers the messages sent on that link at that
+// time again, the given number of rounds after the originals.
 func TwiceBy(from, to string, time, rounds int) Fault {
 	return Fault{Time: time, Kind: Twice, Node: from, To: to, D: rounds}
 }
 
-// CrashAt is the crash C(node, time).
+// CrashAt returns the crash C(node, time).
 func CrashAt(node string, time int) Fault {
 	return Fault{Time: time, Kind: Crash, Node: node}
 }
 
-// OutageOf is the outage D(node, from, until): the node is down from the one time on, and back at
-// the other.
+// OutageOf returns the outage D(node, from, until): the node goes down at from and restarts at
+// until.
 func OutageOf(node string, from, until int) Fault {
 	return Fault{Time: from, Kind: Outage, Node: node, Until: until}
 }
 
-// Choose is the choice of an input at a time: the tuple of the number-th clause of inputs, from 1.
+// Choose returns an occurrence of an optional input. Inputs are numbered from 1, in the order of
+// [Inputs.List].
 func Choose(tuple string, number, time int) Fault {
 	return Fault{Time: time, Kind: Input, Node: tuple, D: number}
 }
@@ -90,27 +69,19 @@ func (f Fault) Compare(g Fault) int {
 	)
 }
 
-// String writes L(from,to,time,rounds), O(from,to,time), T(from,to,time,rounds), C(node,time) or
-// D(node,from,until), and an input as its tuple with its time. Names that could be misread there
-// are quoted.
-func (f Fault) String() string {
-	node, to := quoted(f.Node), quoted(f.To)
-	switch f.Kind {
-	case Late:
-		return fmt.Sprintf("L(%s,%s,%d,%d)", node, to, f.Time, f.D)
-	case Twice:
-		return fmt.Sprintf("T(%s,%s,%d,%d)", node, to, f.Time, f.D)
-	case Crash:
-		return fmt.Sprintf("C(%s,%d)", node, f.Time)
-	case Outage:
-		return fmt.Sprintf("D(%s,%d,%d)", node, f.Time, f.Until)
-	case Input:
-		return fmt.Sprintf("%s@%d", f.Node, f.Time)
+// String returns the notation of the fault, such as O(a,b,1) or C(a,2); an input is written as
+// tuple@time. Node names are quoted if they could be misread.
+func (f Fault) String() string { return f.format(descriptions[f.Kind].notation, quoted) }
+
+// format fills in a format of a [Description].
+func (f Fault) format(format string, quote func(string) string) string {
+	if !f.Kind.OfTuple() {
+		f.Node, f.To = quote(f.Node), quote(f.To)
 	}
-	return fmt.Sprintf("O(%s,%s,%d)", node, to, f.Time)
+	return fmt.Sprintf(format, f.Node, f.To, f.Time, f.D, f.Until)
 }
 
-// Names lists faults as String writes them, with commas between them.
+// Names returns the notations of the faults, separated by commas.
 func Names(list []Fault) string {
 	parts := make([]string, len(list))
 	for i, f := range list {
@@ -129,9 +100,9 @@ func quoted(node string) string {
 	return node
 }
 
-// Rename returns the fault with other names of nodes. An input stays what it is.
+// Rename returns the fault with its nodes renamed. Tuples are not changed.
 func (f Fault) Rename(name func(string) string) Fault {
-	if f.Kind == Input {
+	if f.Kind.OfTuple() {
 		return f
 	}
 	f.Node = name(f.Node)

@@ -8,81 +8,66 @@ import (
 	"strings"
 )
 
-// Flag is the word by which the command line and expectations name faults of this kind: late,
-// omit, twice, crash, outage or input.
-func (k Kind) Flag() string {
-	return [...]string{"late", "omit", "twice", "crash", "outage", "input"}[k]
-}
+// Flag returns the fault as a value of its kind's flag, which [Kind.Parse] reads.
+func (f Fault) Flag() string { return f.format(descriptions[f.Kind].value, QuoteNode) }
 
-// Flag writes a fault as the flag of its kind reads it: from:to:time, from:to:time:rounds,
-// node@time, node@from..until, or tuple@time. [Kind.Parse] reads it.
-func (f Fault) Flag() string {
-	switch f.Kind {
-	case Late, Twice:
-		return fmt.Sprintf("%s:%s:%d:%d", QuoteNode(f.Node), QuoteNode(f.To), f.Time, f.D)
-	case Crash:
-		return fmt.Sprintf("%s@%d", QuoteNode(f.Node), f.Time)
-	case Outage:
-		return fmt.Sprintf("%s@%d..%d", QuoteNode(f.Node), f.Time, f.Until)
-	case Input:
-		return fmt.Sprintf("%s@%d", f.Node, f.Time)
-	}
-	return fmt.Sprintf("%s:%s:%d", QuoteNode(f.Node), QuoteNode(f.To), f.Time)
-}
-
-// Parse reads a fault of this kind as [Fault.Flag] writes it, over some nodes. An input's number
-// is left open, for the text does not say it: see [Inputs.Find].
+// Parse reads a fault of this kind in the form that [Fault.Flag] returns. Pass the result to
+// [Inputs.Find], because the text does not give the number of an input.
 //
-// Names of nodes may be in double quotes. Others may have colons where only one reading names two
-// of the nodes; where none does, the sender's name has them.
+// Node names may be in double quotes. An unquoted name may contain colons if exactly one reading
+// names two of the given nodes; if none does, the colons belong to the sender's name.
 func (k Kind) Parse(text string, nodes []string) (Fault, error) {
-	switch k {
-	case Late, Twice:
-		return k.parseRounds(text, nodes)
-	case Crash, Outage:
-		return k.parseOfNode(text)
-	case Input:
-		return parseInput(text)
-	}
-	return ParseOmission(text, nodes)
+	return descriptions[k].parse(k, text, nodes)
 }
 
-// parseRounds reads from:to:time:rounds, and from:to:time as 1 round.
-func (k Kind) parseRounds(text string, nodes []string) (Fault, error) {
-	problem := fmt.Errorf("%q is not a delay or duplication: write from:to:time:rounds, such as a:b:1:2", text)
-	at := strings.LastIndexByte(text, ':')
-	if at < 0 {
-		return Fault{}, problem
+// ParseFault reads a fault in the form flag=value, such as omit=a:b:1; see [Kind.Parse].
+func ParseFault(word string, nodes []string) (Fault, error) {
+	flag, value, _ := strings.Cut(word, "=")
+	k, ok := KindOfFlag(strings.TrimSpace(flag))
+	if !ok {
+		return Fault{}, fmt.Errorf("%s is not a fault: faults are written %s", word, Examples())
 	}
-	rounds, err := strconv.Atoi(text[at+1:])
-	if err != nil {
-		return Fault{}, problem
+	return k.Parse(strings.TrimSpace(value), nodes)
+}
+
+// cutNumber splits a text at its last separator, which an integer must follow.
+func cutNumber(text, separator string) (before string, n int, ok bool) {
+	at := strings.LastIndex(text, separator)
+	if at <= 0 {
+		return "", 0, false
 	}
-	f, err := ParseOmission(text[:at], nodes)
-	if err != nil {
-		return Fault{}, problem
+	n, err := strconv.Atoi(text[at+len(separator):])
+	return text[:at], n, err == nil
+}
+
+func parseLink(_ Kind, text string, nodes []string) (Fault, error) { return ParseOmission(text, nodes) }
+
+// parseRounds reads from:to:time:rounds.
+func parseRounds(k Kind, text string, nodes []string) (Fault, error) {
+	link, rounds, ok := cutNumber(text, ":")
+	f, err := ParseOmission(link, nodes)
+	if !ok || err != nil {
+		return Fault{}, k.syntaxError(text)
 	}
 	f.Kind, f.D = k, rounds
 	return f, nil
 }
 
-// parseInput reads tuple@time.
-func parseInput(text string) (Fault, error) {
-	at := strings.LastIndexByte(text, '@')
-	problem := fmt.Errorf("%q is not an input: write tuple@time, such as 'bcast(\"a\", \"x\")@2'", text)
-	if at <= 0 {
-		return Fault{}, problem
+// parseTuple reads tuple@time.
+func parseTuple(k Kind, text string, _ []string) (Fault, error) {
+	tuple, time, ok := cutNumber(text, "@")
+	if !ok {
+		return Fault{}, k.syntaxError(text)
 	}
-	time, err := strconv.Atoi(text[at+1:])
-	if err != nil {
-		return Fault{}, problem
-	}
-	return Choose(strings.TrimSpace(text[:at]), 0, time), nil
+	return Fault{Kind: k, Node: strings.TrimSpace(tuple), Time: time}, nil
 }
 
-// Find returns the choice of an input whose tuple and time are given, spaces apart: with its
-// number, and with the tuple as the program writes it.
+// Find completes a parsed fault: it matches its tuple against the inputs, ignoring spaces, and
+// returns it with the input's number and spelling. A fault without a tuple is returned unchanged.
 func (in *Inputs) Find(f Fault) (Fault, error) {
+	if !f.Kind.OfTuple() {
+		return f, nil
+	}
 	plain := func(tuple string) string { return strings.ReplaceAll(tuple, " ", "") }
 	var offered []string
 	for i, c := range in.List() {
@@ -125,7 +110,7 @@ func ParseOmission(text string, nodes []string) (Fault, error) {
 	last := len(fields) - 1
 	time, err := strconv.Atoi(fields[last])
 	if err != nil || last < 2 || quoted && last > 2 {
-		return noOmission(text)
+		return Fault{}, Omission.syntaxError(text)
 	}
 	if quoted {
 		return Omit(fields[0], fields[1], time), nil
@@ -141,7 +126,7 @@ func ParseOmission(text string, nodes []string) (Fault, error) {
 	case 0:
 		f := Omit(name(0, last-1), fields[last-1], time)
 		if f.Node == "" || f.To == "" {
-			return noOmission(text)
+			return Fault{}, Omission.syntaxError(text)
 		}
 		return f, nil
 	case 1:
@@ -151,51 +136,43 @@ func ParseOmission(text string, nodes []string) (Fault, error) {
 		text, readings[0].Flag(), readings[1].Flag())
 }
 
-func noOmission(text string) (Fault, error) {
-	return Fault{}, fmt.Errorf("%q is not an omission: write from:to:time, such as a:b:1", text)
+// ParseCrash reads node@time. The name may be in double quotes.
+func ParseCrash(text string) (Fault, error) { return Crash.Parse(text, nil) }
+
+// parseNodeTime reads node@time.
+func parseNodeTime(k Kind, text string, _ []string) (Fault, error) {
+	return k.parseNode(text, text)
 }
 
-// ParseCrash reads node@time. The name may be in double quotes.
-func ParseCrash(text string) (Fault, error) { return Crash.parseOfNode(text) }
+// parseInterval reads node@from..until.
+func parseInterval(k Kind, text string, _ []string) (Fault, error) {
+	start, until, ok := cutNumber(text, "..")
+	if !ok {
+		return Fault{}, k.syntaxError(text)
+	}
+	f, err := k.parseNode(start, text)
+	f.Until = until
+	return f, err
+}
 
-// parseOfNode reads node@time, or node@from..until.
-func (k Kind) parseOfNode(text string) (Fault, error) {
-	problem := fmt.Errorf("%q is not a crash: write node@time, such as a@2", text)
-	if k == Outage {
-		problem = fmt.Errorf("%q is not an outage: write node@from..until, such as b@2..4", text)
-	}
-	at := strings.LastIndexByte(text, '@')
-	if at <= 0 {
-		return Fault{}, problem
-	}
-	node := text[:at]
-	if node[0] == '"' {
-		fields, _, err := split(text, '@')
+// parseNode reads the prefix node@time of a text.
+func (k Kind) parseNode(prefix, text string) (Fault, error) {
+	node, time, ok := cutNumber(prefix, "@")
+	if strings.HasPrefix(prefix, `"`) && strings.Contains(prefix, "@") {
+		fields, _, err := split(prefix, '@')
 		if err != nil {
 			return Fault{}, err
 		}
-		if len(fields) != 2 {
-			return Fault{}, problem
-		}
-		node = fields[0]
+		node, ok = fields[0], ok && len(fields) == 2
 	}
-	from, until, ranged := strings.Cut(text[at+1:], "..")
-	time, err := strconv.Atoi(from)
-	if err != nil || ranged != (k == Outage) {
-		return Fault{}, problem
+	if !ok {
+		return Fault{}, k.syntaxError(text)
 	}
-	if k == Crash {
-		return CrashAt(node, time), nil
-	}
-	back, err := strconv.Atoi(until)
-	if err != nil {
-		return Fault{}, problem
-	}
-	return OutageOf(node, time, back), nil
+	return Fault{Kind: k, Node: node, Time: time}, nil
 }
 
-// QuoteNode writes the name of a node as the command line and the directive of a program read
-// it: in double quotes where it has a character that separates names there.
+// QuoteNode returns a node name as flags and directives accept it: in double quotes if it contains
+// a separator.
 func QuoteNode(name string) string {
 	if name == "" || strings.ContainsAny(name, `,:@"\`) || strings.TrimSpace(name) != name {
 		return strconv.Quote(name)
@@ -203,7 +180,7 @@ func QuoteNode(name string) string {
 	return name
 }
 
-// QuoteNodes writes a list of nodes as the flag --nodes reads it.
+// QuoteNodes returns a node list as the --nodes flag accepts it.
 func QuoteNodes(names []string) string {
 	list := make([]string, len(names))
 	for i, n := range names {
@@ -232,8 +209,8 @@ func ParseNodes(text string) ([]string, error) {
 	return list, nil
 }
 
-// split cuts a text at a separator, but not inside of a name in double quotes, and takes
-// the quotes off. It reports whether there were any.
+// split splits a text at each separator outside double quotes, and unquotes the parts. It reports
+// whether any part was quoted.
 func split(text string, separator byte) (names []string, quoted bool, err error) {
 	for {
 		rest := strings.TrimLeft(text, " ")

@@ -7,11 +7,11 @@ import (
 	"strings"
 )
 
-// Choice is one thing that a program leaves open: a tuple that may be there at one of some times.
+// Choice is an optional input of a program: a tuple that may occur at some of the given times.
 type Choice struct {
 	Tuple string // such as `bcast("a", "x")`
 	Times []int  // sorted
-	// Repeats is how often the tuple may occur again, at another of its times.
+	// Repeats is the number of occurrences allowed after the first.
 	Repeats int
 }
 
@@ -42,11 +42,11 @@ func Subsets(n, k int) *big.Int {
 	return sum
 }
 
-// Inputs is what a program leaves open, in the order of its source. It must not be changed. A nil
-// *Inputs has none.
+// Inputs lists the optional inputs of a program, in source order. It is immutable. A nil *Inputs is
+// empty.
 type Inputs struct{ list []Choice }
 
-// NewInputs returns the inputs of a list; nil where it is empty.
+// NewInputs returns the inputs in a list, or nil if the list is empty.
 func NewInputs(list []Choice) *Inputs {
 	if len(list) == 0 {
 		return nil
@@ -62,8 +62,45 @@ func (in *Inputs) List() []Choice {
 	return in.list
 }
 
-// Most returns how often the input of f may occur.
-func (in *Inputs) Most(f Fault) int { return in.list[f.D-1].Repeats + 1 }
+// At returns the occurrence of List()[i] at a time.
+func (in *Inputs) At(i, time int) Fault { return in.list[i].At(i, time) }
+
+// At returns the occurrence at a time of a choice that has index i in its list.
+func (c Choice) At(i, time int) Fault { return Choose(c.Tuple, i+1, time) }
+
+// Index returns the index in List of the input that f is an occurrence of, or -1. It ignores
+// whether the input can occur at that time.
+func (in *Inputs) Index(f Fault) int {
+	if list := in.List(); f.Kind == Input && f.D >= 1 && f.D <= len(list) && list[f.D-1].Tuple == f.Node {
+		return f.D - 1
+	}
+	return -1
+}
+
+// Budget returns the limit that f counts toward: a scenario has at most limit occurrences with the
+// same id. The id is an index in List.
+func (in *Inputs) Budget(f Fault) (id, limit int) { return f.D - 1, in.list[f.D-1].Repeats + 1 }
+
+// Most returns the maximum number of occurrences of the input of f.
+func (in *Inputs) Most(f Fault) int {
+	_, limit := in.Budget(f)
+	return limit
+}
+
+// Group is a cardinality limit: a scenario contains at most Max of the Faults.
+type Group struct {
+	Faults []Fault // sorted by time
+	Max    int     // from 1 to len(Faults)
+}
+
+// Groups partitions the admissible faults for which [Kind.OfInput] holds. The groups are
+// independent, except that MaxFaults limits their total.
+func (s Spec) Groups() (groups []Group) {
+	for _, list := range s.Inputs.Until(s.EOT) {
+		groups = append(groups, Group{list, min(len(list), s.Inputs.Most(list[0]))})
+	}
+	return groups
+}
 
 // Until lists the occurrences of inputs up to a time, in independent groups. A scenario has at most
 // [Inputs.Most] of each group.
@@ -85,22 +122,24 @@ func (in *Inputs) Until(eot int) [][]Fault {
 	return list
 }
 
-// has reports whether a choice is one of the inputs.
+// has reports whether f is an occurrence of an input at one of its times.
 func (in *Inputs) has(f Fault) bool {
-	list := in.List()
-	return f.D >= 1 && f.D <= len(list) && list[f.D-1].Tuple == f.Node && slices.Contains(list[f.D-1].Times, f.Time)
+	i := in.Index(f)
+	return i >= 0 && slices.Contains(in.list[i].Times, f.Time)
 }
 
-// exceeded reports whether f is an input that occurs too often in a list.
+// exceeded reports whether a list exceeds the budget that f counts toward.
 func (in *Inputs) exceeded(list []Fault, f Fault) bool {
-	if f.Kind != Input {
+	if !f.Kind.OfInput() {
 		return false
 	}
-	n := 0
+	id, left := in.Budget(f)
 	for _, g := range list {
-		if g.Kind == Input && g.D == f.D {
-			n++
+		if g.Kind == f.Kind {
+			if other, _ := in.Budget(g); other == id {
+				left--
+			}
 		}
 	}
-	return n > in.Most(f)
+	return left < 0
 }

@@ -17,8 +17,8 @@ type Bounds struct {
 	CrashUntil int    `json:"crashUntil,omitempty"` // the last time at which a node crashes or goes down
 }
 
-// Bounds returns the specification as it is written to JSON: without the inputs, which are the
-// program's.
+// Bounds returns the JSON form of the failure model. It omits the inputs, which belong to the
+// program.
 func (s Spec) Bounds() Bounds {
 	return Bounds{
 		EOT: s.EOT, EFF: s.EFF, Crashes: s.Crashes, Delay: s.Delay, NoLoss: s.NoLoss, Twice: s.Twice, FIFO: s.FIFO,
@@ -26,7 +26,7 @@ func (s Spec) Bounds() Bounds {
 	}
 }
 
-// Spec returns the specification that was written to JSON.
+// Spec is the inverse of [Spec.Bounds].
 func (j Bounds) Spec() Spec {
 	return Spec{
 		EOT: j.EOT, EFF: j.EFF, Crashes: j.Crashes, Delay: j.Delay, NoLoss: j.NoLoss, Twice: j.Twice, FIFO: j.FIFO,
@@ -88,7 +88,7 @@ type ChosenInput struct {
 	Time   int    `json:"time"`   // the time at which it occurs
 }
 
-// Faults returns the scenario as it is written to JSON.
+// Faults returns the JSON form of the scenario.
 func (s Scenario) Faults() Faults {
 	j := Faults{Omissions: []OmissionFault{}, Crashes: []CrashFault{}}
 	for _, f := range s {
@@ -110,7 +110,7 @@ func (s Scenario) Faults() Faults {
 	return j
 }
 
-// Scenario returns the scenario that was written to JSON.
+// Scenario is the inverse of [Scenario.Faults].
 func (j Faults) Scenario() Scenario {
 	var list []Fault
 	for _, l := range j.Late {

@@ -1,11 +1,12 @@
 package failure
 
-// What a fault does to messages and nodes is said here once, for given faults; package circuit
-// says it as functions of all faults that a specification allows (circuit.Network).
+import "slices"
 
-// Loses reports whether f loses what one node sends another at a time: it is the omission
-// of just that, or a crash of the sender then or earlier. What a node sends itself is
-// never lost on its way.
+// This file defines the effect of concrete faults on messages and nodes. circuit.Network defines
+// the same effects as Boolean functions of all admissible faults.
+
+// Loses reports whether f drops a message: f is its omission, or a crash of the sender at or before
+// the send time. A message from a node to itself is never dropped.
 func (f Fault) Loses(from, to string, time int) bool {
 	switch {
 	case f.Node != from || from == to:
@@ -18,9 +19,8 @@ func (f Fault) Loses(from, to string, time int) bool {
 	return false
 }
 
-// LostBy returns the fault that loses what from sends to at a time: of several, the
-// sender's crash. Both must be nodes. Whether the receiver is down when it arrives is another
-// question: see [Scenario.OutageAt].
+// LostBy returns the fault that drops a message in transit, preferring the sender's crash. Both
+// ends must be nodes. It ignores outages of the receiver; see [Scenario.OutageAt].
 func (s Scenario) LostBy(from, to string, time int) (f Fault, lost bool) {
 	for _, g := range s {
 		if g.Time > time {
@@ -36,16 +36,15 @@ func (s Scenario) LostBy(from, to string, time int) (f Fault, lost bool) {
 	return f, lost
 }
 
-// Delivers reports whether a message that from sends to at the given time is not lost on its way.
-// Both must be nodes.
+// Delivers reports whether a message is not dropped in transit. Both ends must be nodes.
 func (s Scenario) Delivers(from, to string, time int) bool {
 	_, lost := s.LostBy(from, to, time)
 	return !lost
 }
 
-// Arrivals returns the times at which what from sends to at a time gets there: once, and once
-// more where it comes twice; never where it is lost on its way. Both must be nodes. What gets to
-// a node that is down is lost there, and the times may lie after the end of the run.
+// Arrivals returns the arrival times of a message: none if it is dropped in transit, and two if it
+// is duplicated. Both ends must be nodes. The times may be after EOT, or fall in an outage of the
+// receiver, which loses the message.
 func (s Scenario) Arrivals(spec Spec, from, to string, time int) []int {
 	if _, lost := s.LostBy(from, to, time); lost {
 		return nil
@@ -64,13 +63,13 @@ func (s Scenario) Arrivals(spec Spec, from, to string, time int) []int {
 	return []int{first}
 }
 
-// arrival is when what is sent, and is not lost, arrives by itself, whatever was sent before.
+// arrival returns the arrival time of a message that is not lost, ignoring FIFO order.
 func (s Scenario) arrival(from, to string, time int) int {
-	late, _ := s.OfMessage(Late, from, to, time) // D is 0 where it is on time
+	late, _ := s.OfMessage(Late, from, to, time) // D is 0 if there is no delay
 	return time + 1 + late.D
 }
 
-// OfMessage returns the fault of a kind of link that what from sends to at a time suffers.
+// OfMessage returns the link fault of the given kind that affects a message.
 func (s Scenario) OfMessage(k Kind, from, to string, time int) (f Fault, there bool) {
 	for _, f := range s {
 		if f.Kind == k && f.Time == time && f.Node == from && f.To == to {
@@ -80,7 +79,7 @@ func (s Scenario) OfMessage(k Kind, from, to string, time int) (f Fault, there b
 	return Fault{}, false
 }
 
-// OutageAt returns the outage by which a node is down at a time.
+// OutageAt returns the outage during which a node is down at a time.
 func (s Scenario) OutageAt(node string, time int) (f Fault, down bool) {
 	for _, f := range s {
 		if f.Kind == Outage && f.Node == node && f.Time <= time && time < f.Until {
@@ -90,8 +89,7 @@ func (s Scenario) OutageAt(node string, time int) (f Fault, down bool) {
 	return Fault{}, false
 }
 
-// Boots reports whether a node starts at a time: at time 1 where it is not down then, and when
-// it comes back from an outage.
+// Boots reports whether a node starts at a time: at time 1 unless it is down, and when it restarts.
 func (s Scenario) Boots(node string, time int) bool {
 	for _, f := range s {
 		if f.Kind == Outage && f.Node == node && f.Until == time {
@@ -102,19 +100,17 @@ func (s Scenario) Boots(node string, time int) bool {
 	return time == 1 && !down
 }
 
-// Holds reports whether a fault's variable is true in the scenario. That of a lateness, or of a
-// second copy, says "so many rounds or more", where a message that is lost is late without end;
-// that of any other fault says that the scenario has it.
+// Holds reports whether a solver variable is true in the scenario. The variable of a delay or
+// duplicate means "at least D rounds", and an omission is an infinite delay. Any other variable
+// means that the scenario has the fault.
 func (s Scenario) Holds(variable Fault) bool {
-	switch variable.Kind {
-	case Late:
-		if _, lost := s.OfMessage(Omission, variable.Node, variable.To, variable.Time); lost {
-			return true
-		}
-		fallthrough
-	case Twice:
-		f, there := s.OfMessage(variable.Kind, variable.Node, variable.To, variable.Time)
-		return there && f.D >= variable.D
+	if variable.Kind != Late && variable.Kind != Twice {
+		return s.Has(variable)
 	}
-	return s.Has(variable)
+	return slices.ContainsFunc(s, func(f Fault) bool { return f == variable || f.Implies(variable) })
+}
+
+// Implies reports whether the solver variable of f implies that of a different fault g.
+func (f Fault) Implies(g Fault) bool {
+	return f.sameMessage(g) && (f.Kind == g.Kind && f.D > g.D || f.Kind == Omission && g.Kind == Late)
 }

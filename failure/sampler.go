@@ -2,27 +2,27 @@ package failure
 
 import "math/rand/v2"
 
-// Sampler draws admissible scenarios of few faults at random, as the LDFI paper's §5.2 does:
-// dense ones lose so much that little can go wrong.
+// Sampler draws random admissible scenarios with few faults, as in §5.2 of the LDFI paper. Dense
+// scenarios drop so many messages that they rarely violate an invariant.
 //
-// The number of crashes is uniform between 0 and Crashes, nodes and times are uniform; where
-// nodes may come back, half of the crashes are outages. The number of messages that suffer is 0,
-// 1 or 2 with equal chance (0 where nothing can happen to any), each uniform, and so is what
-// happens to it. Each input is chosen or not with equal chance, at a uniform time. A draw without
-// any fault or input is drawn again, where there can be some, and so is one with too many.
+// The number of crashes is uniform from 0 to Crashes, with uniform nodes and times. If restarts are
+// allowed, half of the crashes are outages. Zero, one or two uniformly chosen messages have a
+// uniformly chosen link fault. Each input occurs with probability 1/2, at a uniform time. A draw is
+// repeated if it is inadmissible, or if it is empty although other scenarios exist.
 type Sampler struct {
 	random   *rand.Rand
 	spec     Spec
 	nodes    []string
-	messages []Fault // what may suffer, as omissions
-	some     bool    // there are faults or inputs
+	messages []Fault // the messages that can have faults, as omissions
+	groups   []Group
+	some     bool // a nonempty scenario exists
 }
 
-// NewSampler returns a sampler of the scenarios that a seed determines.
+// NewSampler returns a sampler whose draws are determined by the seed.
 func NewSampler(spec Spec, nodes []string, seed uint64) *Sampler {
 	return &Sampler{
 		random: rand.New(rand.NewPCG(seed, 0)), spec: spec, nodes: nodes,
-		messages: spec.messages(nodes, nil), some: len(spec.Faults(nodes)) > 0,
+		messages: spec.messages(nodes, nil), groups: spec.Groups(), some: len(spec.Faults(nodes)) > 0,
 	}
 }
 
@@ -38,13 +38,13 @@ func (s *Sampler) Draw() Scenario {
 		}
 		if len(s.messages) > 0 {
 			for range s.random.IntN(3) {
-				faults = append(faults, s.suffering(s.messages[s.random.IntN(len(s.messages))])...)
+				faults = append(faults, s.linkFaults(s.messages[s.random.IntN(len(s.messages))])...)
 			}
 		}
-		for _, one := range s.spec.Inputs.Until(s.spec.EOT) {
-			for range min(len(one), s.spec.Inputs.Most(one[0])) {
+		for _, g := range s.groups {
+			for range g.Max {
 				if s.random.IntN(2) == 0 {
-					faults = append(faults, one[s.random.IntN(len(one))])
+					faults = append(faults, g.Faults[s.random.IntN(len(g.Faults))])
 				}
 			}
 		}
@@ -64,11 +64,11 @@ func (s *Sampler) end(node string) Fault {
 	return CrashAt(node, 1+s.random.IntN(s.spec.LastCrash()))
 }
 
-// suffering draws what happens to a message.
-func (s *Sampler) suffering(m Fault) []Fault {
-	fates := s.spec.ofMessage(m)
-	if len(fates) == 1 {
-		return fates[0]
+// linkFaults draws the faults of a message.
+func (s *Sampler) linkFaults(m Fault) []Fault {
+	outcomes := s.spec.ofMessage(m)
+	if len(outcomes) == 1 {
+		return outcomes[0]
 	}
-	return fates[s.random.IntN(len(fates))]
+	return outcomes[s.random.IntN(len(outcomes))]
 }

@@ -5,17 +5,16 @@ import (
 	"slices"
 )
 
-// Scenario is a set of faults, and of the inputs that are chosen.
+// Scenario is a set of faults and input occurrences. The nil Scenario is failure-free.
 //
-// Invariant of a Scenario made by [NewScenario]: sorted by [Fault.Compare], no
-// repetition, and in normal form: no fault of what a node sends while it is down or has crashed;
-// what is lost is neither late nor comes twice; a message has one lateness, and one second copy
-// at most. The nil Scenario is the failure-free one.
+// A Scenario from [NewScenario] is sorted by [Fault.Compare], has no repetitions, and is in normal
+// form: a node that is down or has crashed has no link faults as a sender, a lost message is
+// neither delayed nor duplicated, and a message has at most one delay and one duplicate.
 type Scenario []Fault
 
-// NewScenario makes a scenario in normal form. Of several latenesses of a message it keeps the
-// largest, and of several second copies the one that comes last. It keeps several crashes and
-// outages of one node, which [Scenario.Admissible] refuses.
+// NewScenario returns a scenario in normal form. Of several delays or duplicates of a message it
+// keeps the latest. It keeps several crashes and outages of one node, which [Scenario.Admissible]
+// rejects.
 func NewScenario(faults ...Fault) Scenario {
 	s := Scenario(slices.Clone(faults))
 	slices.SortFunc(s, Fault.Compare)
@@ -40,7 +39,7 @@ func NewScenario(faults ...Fault) Scenario {
 			if silent(f) || f.Kind != Omission && s.lostAt(f) {
 				continue
 			}
-			// Of faults that differ in D alone the largest comes last.
+			// Faults that differ only in D are adjacent, with the largest last.
 			if i+1 < len(s) && f.Kind != Omission && s[i+1].sameMessage(f) && s[i+1].Kind == f.Kind {
 				continue
 			}
@@ -53,16 +52,15 @@ func NewScenario(faults ...Fault) Scenario {
 	return slices.Clip(kept)
 }
 
-// lostAt reports whether the omission of what a fault is about is there.
+// lostAt reports whether the scenario omits the message that f affects.
 func (s Scenario) lostAt(f Fault) bool { return s.Has(Omit(f.Node, f.To, f.Time)) }
 
-// sameMessage reports whether two faults are about what the same node sends the same other one
-// at the same time.
+// sameMessage reports whether two faults affect the same link in the same round.
 func (f Fault) sameMessage(g Fault) bool {
 	return f.Time == g.Time && f.Node == g.Node && f.To == g.To && f.Kind.OfLink() && g.Kind.OfLink()
 }
 
-// Of returns the scenario's faults of some kinds, in order.
+// Of returns the faults of the given kinds, in order.
 func (s Scenario) Of(kinds ...Kind) []Fault {
 	var out []Fault
 	for _, f := range s {
@@ -79,18 +77,18 @@ func (s Scenario) Omissions() []Fault { return s.Of(Omission) }
 // Crashes returns the scenario's crashes in order.
 func (s Scenario) Crashes() []Fault { return s.Of(Crash) }
 
-// Inputs returns the inputs that are chosen, in the order of their clauses.
+// Inputs returns the input occurrences, ordered by clause and time.
 func (s Scenario) Inputs() []Fault {
 	chosen := s.Of(Input)
 	slices.SortFunc(chosen, func(f, g Fault) int { return cmp.Or(cmp.Compare(f.D, g.D), cmp.Compare(f.Time, g.Time)) })
 	return chosen
 }
 
-// Size returns how many faults there are; inputs are none.
+// Size returns the number of faults. Inputs do not count.
 func (s Scenario) Size() int {
 	n := 0
 	for _, f := range s {
-		if f.Kind != Input {
+		if f.Kind.IsFault() {
 			n++
 		}
 	}
@@ -113,10 +111,13 @@ func (s Scenario) CrashTime(node string) (time int, crashes bool) {
 	return 0, false
 }
 
-// AtMost reports whether s ≤ t: every message of s that is late is at least as late in t, or
-// lost; every one that is lost is lost in t; every second copy of s is in t, no sooner after the
-// first; every crash of s is in t at the same time or earlier; every outage of s lies within
-// one of t, or the node has crashed by its beginning in t; every input of s is in t.
+// AtMost reports whether s ≤ t in the severity order:
+//
+//   - a delay in s is at least as long in t, or the message is lost in t;
+//   - a duplicate in s is in t, at least as long after the original;
+//   - a crash in s occurs in t at the same time or earlier;
+//   - an outage in s lies within an outage in t, or follows a crash of that node in t;
+//   - every other fault and input in s is also in t.
 func (s Scenario) AtMost(t Scenario) bool {
 	for _, f := range s {
 		if !t.covers(f) {
@@ -142,23 +143,23 @@ func (s Scenario) covers(f Fault) bool {
 	return false
 }
 
-// Compare is the order in which counterexamples are preferred:
+// Compare orders scenarios by preference as counterexamples:
 //
 //  1. fewest faults;
-//  2. fewest inputs, then the smallest list of them by clause and time;
-//  3. most messages that are late: what is lost is late without end;
-//  4. the least sum of rounds by which messages are late, and copies come after the first;
-//  5. the largest sum of the times at which crashes and outages begin;
-//  6. most outages: a crash is an outage without end;
-//  7. the shortest outages in sum;
+//  2. fewest inputs, then the smallest list of inputs by clause and time;
+//  3. most delays, because an omission is an infinite delay;
+//  4. the smallest total of delays and of gaps before duplicates;
+//  5. the largest sum of the start times of crashes and outages;
+//  6. most outages, because a crash is an infinite outage;
+//  7. the shortest total downtime;
 //  8. the smallest sorted list of faults.
 //
-// A scenario that is smaller by [Scenario.AtMost] always comes first.
+// A scenario that is smaller by [Scenario.AtMost] comes first.
 func (s Scenario) Compare(t Scenario) int {
 	return cmp.Or(s.CompareSize(t), slices.CompareFunc(s, t, Fault.Compare))
 }
 
-// CompareSize is Compare, but for the last of these.
+// CompareSize is [Scenario.Compare] without the last criterion.
 func (s Scenario) CompareSize(t Scenario) int {
 	a, b := s.Measure(), t.Measure()
 	return cmp.Or(
@@ -182,18 +183,18 @@ func (s Scenario) compareInputs(t Scenario, inputs int) int {
 	})
 }
 
-// Measure is what Compare looks at before it looks at lists. Of two scenarios with the same
-// measure none is below the other by [Scenario.AtMost].
+// Measure holds the numbers that [Scenario.Compare] compares before the lists of faults. Scenarios
+// with equal measures are incomparable by [Scenario.AtMost].
 type Measure struct {
 	Faults, Inputs int
-	Late           int // messages that are late
-	Rounds         int // by which they are, and copies come after the first, in sum
-	Begins         int // the times of crashes and of the beginnings of outages, in sum
+	Late           int // number of delays
+	Rounds         int // total of the delays and of the gaps before duplicates
+	Begins         int // sum of the start times of crashes and outages
 	Outages        int
-	Down           int // the lengths of outages, in sum
+	Down           int // total length of the outages
 }
 
-// Measure measures the scenario.
+// Measure returns the measure of the scenario.
 func (s Scenario) Measure() Measure {
 	var m Measure
 	for _, f := range s {
@@ -213,15 +214,16 @@ func (s Scenario) Measure() Measure {
 		case Input:
 			m.Faults--
 			m.Inputs++
+		case Omission:
 		}
 	}
 	return m
 }
 
-// CrashTimes returns the sum of the times of crashes, and of those at which outages begin.
+// CrashTimes returns the sum of the start times of crashes and outages.
 func (s Scenario) CrashTimes() int { return s.Measure().Begins }
 
-// Rename returns the scenario with other names of nodes, in normal form.
+// Rename returns the scenario with its nodes renamed, in normal form.
 func (s Scenario) Rename(name func(string) string) Scenario {
 	renamed := make([]Fault, len(s))
 	for i, f := range s {
@@ -230,13 +232,13 @@ func (s Scenario) Rename(name func(string) string) Scenario {
 	return NewScenario(renamed...)
 }
 
-// String writes the faults between braces, such as {O(a,b,1), C(c,2)}.
+// String returns the faults in braces, such as {O(a,b,1), C(c,2)}.
 func (s Scenario) String() string {
 	return "{" + Names(s) + "}"
 }
 
-// Minimal returns the scenarios of list that no other one of list is below,
-// sorted by [Scenario.Compare]. It sorts list.
+// Minimal returns the scenarios that are minimal by [Scenario.AtMost], sorted by
+// [Scenario.Compare]. It sorts list in place.
 func Minimal(list []Scenario) []Scenario {
 	slices.SortFunc(list, Scenario.Compare)
 	var minimal []Scenario

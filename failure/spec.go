@@ -1,33 +1,34 @@
 package failure
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 )
 
-// Spec is an Fspec, the failure specification ⟨EOT, EFF, Crashes⟩ of the LDFI paper (§2.1.1), with
-// what else may go wrong. Specifications are comparable with ==. Certificates have their fields in JSON.
+// Spec is a failure model: the failure specification ⟨EOT, EFF, Crashes⟩ of the LDFI paper (§2.1.1),
+// extended with more kinds of faults. Specs are comparable with ==. Certificates store them as JSON.
 type Spec struct {
-	EOT     int // the last time of a run; runs start at time 1
-	EFF     int // the first time at which nothing is lost, delayed or doubled any more; 0 means 1
-	Crashes int // how many nodes may crash, those that come back included
+	EOT     int // end of time: the last round of a run; the first is 1
+	EFF     int // end of finite failures: the first round without message faults; 0 means 1
+	Crashes int // maximum number of nodes that crash, including those that restart
 
-	Delay    int  `json:",omitempty"` // by how many rounds messages may be late
-	NoLoss   bool `json:",omitempty"` // no message is lost but by crashes and outages
-	Twice    bool `json:",omitempty"` // messages may arrive a second time
-	FIFO     bool `json:",omitempty"` // links keep order: what is late holds up what is sent later
-	Restarts int  `json:",omitempty"` // how many of the nodes that crash may come back
+	Delay    int  `json:",omitempty"` // maximum message delay, in rounds
+	NoLoss   bool `json:",omitempty"` // messages are lost only through crashes and outages
+	Twice    bool `json:",omitempty"` // messages may be duplicated
+	FIFO     bool `json:",omitempty"` // a delayed message holds up later messages on its link
+	Restarts int  `json:",omitempty"` // maximum number of crashed nodes that restart
 
-	MaxFaults  int     `json:",omitempty"` // how many faults there may be in all; 0: any number
-	Lossy      Links   `json:",omitempty"` // the links that lose, delay and double messages
+	MaxFaults  int     `json:",omitempty"` // maximum total number of faults; 0 means unlimited
+	Lossy      Links   `json:",omitempty"` // the links that may lose, delay or duplicate messages
 	Crashable  NodeSet `json:",omitempty"` // the nodes that may crash or go down
-	CrashUntil int     `json:",omitempty"` // the last time at which a node crashes or goes down; 0: EOT
+	CrashUntil int     `json:",omitempty"` // the last round in which a node crashes or goes down; 0 means EOT
 
-	Inputs *Inputs `json:"-"` // what the program leaves open: no fault, but part of every scenario
+	Inputs *Inputs `json:"-"` // the optional inputs of the program
 }
 
-// String writes ⟨EOT,EFF,Crashes⟩, with what else may go wrong behind a semicolon.
+// String returns ⟨EOT,EFF,Crashes⟩, with any other settings after a semicolon.
 func (s Spec) String() string {
 	if more := s.More(); more != "" {
 		return fmt.Sprintf("⟨%d,%d,%d; %s⟩", s.EOT, s.EFF, s.Crashes, more)
@@ -35,8 +36,8 @@ func (s Spec) String() string {
 	return fmt.Sprintf("⟨%d,%d,%d⟩", s.EOT, s.EFF, s.Crashes)
 }
 
-// More writes what may go wrong besides ⟨EOT,EFF,Crashes⟩, such as "delay 2, twice"; nothing where
-// that is all.
+// More returns the settings other than ⟨EOT,EFF,Crashes⟩, such as "delay 2, twice", or "" if there
+// are none.
 func (s Spec) More() string {
 	var more []string
 	add := func(there bool, format string, args ...any) {
@@ -56,15 +57,14 @@ func (s Spec) More() string {
 	return strings.Join(more, ", ")
 }
 
-// Classic reports whether only losses and crashes may go wrong, anywhere and at any time, and
-// nothing is left open: the specification is no more than ⟨EOT, EFF, Crashes⟩.
+// Classic reports whether the failure model is just ⟨EOT, EFF, Crashes⟩: unrestricted omissions and
+// crashes, and no inputs.
 func (s Spec) Classic() bool {
 	return s == Spec{EOT: s.EOT, EFF: s.EFF, Crashes: s.Crashes}
 }
 
-// Validate checks 1 ≤ EOT, 0 ≤ EFF ≤ EOT, 0 ≤ Crashes ≤ nodes, 0 ≤ Restarts ≤ Crashes, and that no
-// other number is negative or over its limit.
-// Names are another question: see [Spec.CheckNames].
+// Validate checks that 1 ≤ EOT, 0 ≤ EFF ≤ EOT, 0 ≤ Crashes ≤ nodes and 0 ≤ Restarts ≤ Crashes, and
+// that no other number is negative or exceeds its limit. [Spec.CheckNames] checks the node names.
 func (s Spec) Validate(nodes int) error {
 	switch {
 	case s.EOT < 1:
@@ -101,8 +101,8 @@ const (
 	maxLinkRounds = 100_000_000 // each adds a bit to the number of scenarios
 )
 
-// CheckNames returns an error that says which name in Lossy or Crashable is no node of a run, or
-// nil.
+// CheckNames returns an error if a set of links or nodes in the failure model names an unknown
+// node.
 func (s Spec) CheckNames(nodes []string) error {
 	for _, limit := range []struct {
 		key   string
@@ -117,7 +117,8 @@ func (s Spec) CheckNames(nodes []string) error {
 	return nil
 }
 
-// CopyDelay is by how many rounds a second copy may come after the first.
+// CopyDelay returns the maximum number of rounds between a message and its duplicate, or 0 if
+// duplication is disabled.
 func (s Spec) CopyDelay() int {
 	if !s.Twice {
 		return 0
@@ -125,7 +126,7 @@ func (s Spec) CopyDelay() int {
 	return max(s.Delay, 1)
 }
 
-// LastCrash is the last time at which a node may crash or go down.
+// LastCrash returns the last round in which a node may crash or go down.
 func (s Spec) LastCrash() int {
 	if s.CrashUntil == 0 {
 		return s.EOT
@@ -133,11 +134,10 @@ func (s Spec) LastCrash() int {
 	return min(s.CrashUntil, s.EOT)
 }
 
-// lossTimes is the number of times at which what is sent may be lost, late or doubled.
+// lossTimes returns the number of rounds in which link faults can occur.
 func (s Spec) lossTimes() int { return max(s.EFF-1, 0) }
 
-// perMessage is the number of faults that one message may suffer in turn: those of its
-// lateness, and those of its second copy.
+// perMessage returns the lengths of [Spec.Latenesses] and [Spec.Copies] for a faulty link.
 func (s Spec) perMessage() (latenesses, copies int) {
 	latenesses = s.Delay
 	if !s.NoLoss {
@@ -146,17 +146,17 @@ func (s Spec) perMessage() (latenesses, copies int) {
 	return latenesses, s.CopyDelay()
 }
 
-// AllowsFaults reports whether some fault is admissible among so many nodes.
+// AllowsFaults reports whether any fault is admissible with the given number of nodes.
 func (s Spec) AllowsFaults(nodes int) bool {
 	latenesses, copies := s.perMessage()
 	return s.Crashes > 0 || nodes > 1 && s.lossTimes() > 0 && latenesses+copies > 0
 }
 
-// Latenesses lists the variables of a message's lateness: late by 1 round or more, by 2, and so
-// on, and lost, which is late without end. Each implies those before it. There are none where the
-// message cannot be late or lost.
+// Latenesses lists the solver variables for the delay of a message: at least 1 round, at least 2,
+// and so on, and finally its omission, which is an infinite delay. Each implies its predecessors.
+// The list is empty if the message can be neither delayed nor lost.
 func (s Spec) Latenesses(from, to string, time int) []Fault {
-	if !s.suffers(from, to, time) {
+	if !s.faultyLink(from, to, time) {
 		return nil
 	}
 	var list []Fault
@@ -169,10 +169,11 @@ func (s Spec) Latenesses(from, to string, time int) []Fault {
 	return list
 }
 
-// Copies lists the variables of a message's second copy: it comes 1 round or more after the
-// first, 2 or more, and so on. Each implies those before it, and that the message is not lost.
+// Copies lists the solver variables for the duplicate of a message: it arrives at least 1 round
+// after the original, at least 2, and so on. Each implies its predecessors, and that the message is
+// not lost.
 func (s Spec) Copies(from, to string, time int) []Fault {
-	if !s.suffers(from, to, time) {
+	if !s.faultyLink(from, to, time) {
 		return nil
 	}
 	var list []Fault
@@ -182,34 +183,26 @@ func (s Spec) Copies(from, to string, time int) []Fault {
 	return list
 }
 
-// suffers reports whether a message may be late, lost or doubled by a fault of its own. Both ends
-// must be nodes.
-func (s Spec) suffers(from, to string, time int) bool {
+// faultyLink reports whether link faults can affect a message. Both ends must be nodes.
+func (s Spec) faultyLink(from, to string, time int) bool {
 	return from != to && time >= 1 && time < s.EFF && s.Lossy.Has(from, to)
 }
 
-// Allowing returns the specification for one run under some faults: where it says nothing of
-// delay, second copies or restarts, it allows as much of them as the faults need.
+// Allowing returns the failure model for replaying the given faults: it enables each disabled kind
+// as far as the faults need it.
 func (s Spec) Allowing(faults []Fault) Spec {
-	delay, copyDelay, outages := 0, 0, 0
+	var count, longest [kindCount]int
 	for _, f := range faults {
-		switch f.Kind {
-		case Late:
-			delay = max(delay, f.D)
-		case Twice:
-			copyDelay = max(copyDelay, f.D)
-		case Outage:
-			outages++
-		}
+		count[f.Kind]++
+		longest[f.Kind] = max(longest[f.Kind], f.D)
 	}
+	delay, copyDelay := longest[Late], longest[Twice]
 	s.Twice = s.Twice || copyDelay > 0
 	if s.Delay == 0 && max(delay, copyDelay) > 1 {
 		s.Delay = max(delay, copyDelay)
 	} else if s.Delay == 0 {
 		s.Delay = delay
 	}
-	if s.Restarts == 0 {
-		s.Restarts = outages
-	}
+	s.Restarts = cmp.Or(s.Restarts, count[Outage])
 	return s
 }

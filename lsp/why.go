@@ -92,21 +92,14 @@ func describeRun(sc failure.Scenario) string {
 func faultsOf(q *molly.Question, written string) (failure.Scenario, error) {
 	var faults []failure.Fault
 	for _, word := range strings.Fields(written) {
-		key, value, _ := strings.Cut(word, "=")
-		known := false
-		for _, k := range failure.Kinds {
-			if k.Flag() != key {
-				continue
-			}
-			f, err := k.Parse(value, q.Nodes)
-			if err != nil {
-				return nil, invalid("%s: %v", word, err)
-			}
-			faults, known = append(faults, f), true
+		f, err := failure.ParseFault(word, q.Nodes)
+		if err == nil {
+			f, err = q.Spec.Inputs.Find(f)
 		}
-		if !known {
-			return nil, invalid("%s is not a fault: faults are written omit=a:b:1, crash=c@2", word)
+		if err != nil {
+			return nil, invalid("%v", err)
 		}
+		faults = append(faults, f)
 	}
 	return q.Scenario(faults...)
 }

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"molly"
 	"molly/dedalus"
@@ -118,48 +117,6 @@ func (a asked) execution(ctx context.Context, faults []string) (*molly.Question,
 	if err != nil {
 		return nil, nil, nil, err
 	}
-	q, sc, err := scenario(q, faults)
+	q, sc, err := q.Replay(faults...)
 	return q, warnings, sc, err
-}
-
-// scenario reads faults. What the specification says nothing about, it allows as far as they need it.
-func scenario(q *molly.Question, words []string) (*molly.Question, molly.Scenario, error) {
-	var faults []failure.Fault
-	for _, word := range words {
-		f, err := parseFault(q, word)
-		if err != nil {
-			return nil, nil, err
-		}
-		faults = append(faults, f)
-	}
-	if wider := q.Spec.Allowing(faults); wider != q.Spec {
-		var err error
-		if q, err = q.Under(wider); err != nil {
-			return nil, nil, err
-		}
-	}
-	sc, err := q.Scenario(faults...)
-	return q, sc, err
-}
-
-// faultsUsage says how faults are written.
-const faultsUsage = `the faults of the run, each as one of omit=FROM:TO:TIME, crash=NODE@TIME, late=FROM:TO:TIME:ROUNDS, twice=FROM:TO:TIME:ROUNDS, outage=NODE@FROM..UNTIL, input=TUPLE@TIME`
-
-func parseFault(q *molly.Question, word string) (failure.Fault, error) {
-	name, value, _ := strings.Cut(word, "=")
-	for i := range failure.Kinds {
-		k := failure.Kind(i)
-		if k.Flag() != strings.TrimSpace(name) {
-			continue
-		}
-		f, err := k.Parse(strings.TrimSpace(value), q.Nodes)
-		if err == nil && k == failure.Input {
-			f, err = q.Spec.Inputs.Find(f)
-		}
-		if err != nil {
-			return f, fmt.Errorf("fault %s: %w", word, err)
-		}
-		return f, nil
-	}
-	return failure.Fault{}, fmt.Errorf("invalid fault %q: expected %s", word, faultsUsage[len("the faults of the run, each as "):])
 }

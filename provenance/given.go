@@ -50,7 +50,7 @@ func (b *builder) input(i int, g Goal) failure.Fault {
 	if in.Relation != g.Relation || datalog.CompareTuples(in.Args, g.Args) != 0 {
 		return failure.Fault{}
 	}
-	return failure.Choose(b.run.Spec.Inputs.List()[i].Tuple, i+1, g.Time)
+	return b.run.Spec.Inputs.At(i, g.Time)
 }
 
 // notGiven adds to a tuple that does not hold why it is not stated, where it may be: it is an input

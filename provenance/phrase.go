@@ -182,7 +182,7 @@ func (t *texter) stated(n *Node) string {
 	switch {
 	case n.Fault.IsChoice():
 		return n.Fault.Node + place(n.Fact)
-	case n.Fault.Kind == failure.Input:
+	case n.Fault.Kind.OfInput():
 		return "a supplied input" + place(n.Fact)
 	case n.Relation == p.Boot && n.Time == 1:
 		return "initial boot"

@@ -198,10 +198,9 @@ func (s *summarizer) messageFault(at *divergence, shared failure.Scenario) *even
 				s.events = append(s.events, e)
 			}
 			e.Kind, e.Faults, e.Tuple.Time = StepLost, []failure.Fault{f}, d.Time
-			switch f.Kind {
-			case failure.Late:
+			if f.Kind == failure.Late {
 				e.Kind = StepDelayed
-			case failure.Twice:
+			} else if f.Kind == failure.Twice {
 				e.Kind = StepDuplicated
 			}
 			s.roots = append(s.roots, e)

@@ -7,7 +7,6 @@ import (
 
 	"molly/datalog"
 	"molly/eval"
-	"molly/failure"
 )
 
 // summarizer collects the steps of a summary by walking a run's lineage backward.
@@ -161,7 +160,7 @@ func (s *summarizer) gained(f eval.FactID) *event {
 			}
 		}
 		for i, in := range s.program.Inputs {
-			if chosen := s.input(i, Goal{fact}); chosen.Kind == failure.Input && s.run.Scenario.Has(chosen) {
+			if chosen := s.input(i, Goal{fact}); chosen.Kind.OfInput() && s.run.Scenario.Has(chosen) {
 				e.Kind, e.Tuple.Pos = StepInput, in.Pos
 			}
 		}

@@ -26,13 +26,12 @@ func show(v datalog.Value) string {
 
 // faultWords names a fault in a sentence.
 func faultWords(f failure.Fault) string {
-	switch f.Kind {
-	case failure.Crash:
+	if f.Kind == failure.Crash {
 		return fmt.Sprintf("the crash of %s at %d", f.Node, f.Time)
-	case failure.Outage:
+	} else if f.Kind == failure.Outage {
 		return fmt.Sprintf("the outage of %s, which restarts at %d", f.Node, f.Until)
 	}
-	return fmt.Sprintf("the omission %v", f)
+	return fmt.Sprintf("the %s %v", f.Kind.Description().Name, f)
 }
 
 // faultsWords names one fault, or omissions of one link.

@@ -70,5 +70,5 @@ func (e Entry) cell(nodes []string) (Cell, error) {
 
 // faults is a scenario without its inputs. Which there are the program says, not the entry.
 func faults(s failure.Scenario) failure.Scenario {
-	return slices.DeleteFunc(slices.Clone(s), func(f failure.Fault) bool { return f.Kind == failure.Input })
+	return slices.DeleteFunc(slices.Clone(s), func(f failure.Fault) bool { return f.Kind.OfInput() })
 }

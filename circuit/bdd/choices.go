@@ -19,6 +19,8 @@ type choices struct {
 	fates  []*fate // all, by number
 	// first is the first level of a step, by what it decides: see at, down and back.
 	first map[failure.Fault]int
+	// earlier holds, for each input occurrence, the part of its group that precedes it.
+	earlier map[failure.Fault]failure.Group
 }
 
 // A step decides one thing, of which its place's status says what is possible.
@@ -35,6 +37,7 @@ func back(node string, time int) failure.Fault { return failure.OutageOf(node, 0
 
 func newChoices(spec failure.Spec, nodes []string) *choices {
 	c := &choices{spec: spec, names: nodes, places: len(nodes), first: map[failure.Fault]int{}}
+	c.earlier = map[failure.Fault]failure.Group{}
 	messages, ends, inputs := c.ofMessage(), c.ofEnds(), c.inputs()
 	for t := 1; t <= spec.EOT; t++ {
 		for i, n := range nodes {
@@ -84,13 +87,14 @@ type input struct {
 // inputs lists what may be chosen, by time.
 func (c *choices) inputs() map[int][]input {
 	at := map[int][]input{}
-	byLeft := map[[2]int]*decision{} // by the number of times that are left, and the limit
-	for _, one := range c.spec.Inputs.Until(c.spec.EOT) {
-		for i, f := range one {
-			left := [2]int{len(one) - i, min(len(one), c.spec.Inputs.Most(f))}
+	byLeft := map[[3]int]*decision{} // by the arguments of ofInput
+	for _, g := range c.spec.Groups() {
+		for i, f := range g.Faults {
+			left := [3]int{len(g.Faults) - i, g.Max, failure.Scenario{f}.Size()}
 			if byLeft[left] == nil {
-				byLeft[left] = c.ofInput(left[0], left[1])
+				byLeft[left] = c.ofInput(left[0], left[1], left[2])
 			}
+			c.earlier[f] = failure.Group{Faults: g.Faults[:i], Max: g.Max}
 			at[f.Time] = append(at[f.Time], input{f, byLeft[left], c.places})
 		}
 		c.places++
@@ -101,33 +105,27 @@ func (c *choices) inputs() map[int][]input {
 // fault returns the function of the variable of f, which Holds of [failure.Scenario] defines.
 // What is not admissible never happens.
 func (c *choices) fault(d *diagram, f failure.Fault) edge {
-	switch f.Kind {
-	case failure.Late, failure.Omission, failure.Twice:
-		return c.ofLink(d, f)
-	case failure.Crash:
-		level, admissible := c.first[f]
-		if !admissible {
-			return no
-		}
-		return d.cube(append(c.untouched(f), literal{level, true}))
-	case failure.Outage:
-		return c.outage(d, f)
-	}
 	level, admissible := c.first[f]
-	if !admissible {
+	switch {
+	case f.Kind.OfLink():
+		return c.ofLink(d, f)
+	case f.Kind == failure.Outage:
+		return c.outage(d, f)
+	case !admissible:
 		return no
+	case f.Kind == failure.Crash:
+		return d.cube(append(c.untouched(f), literal{level, true}))
 	}
-	times := c.spec.Inputs.List()[f.D-1].Times
-	earlier, most := times[:slices.Index(times, f.Time)], c.spec.Inputs.Most(f)
+	earlier, most := c.earlier[f].Faults, c.earlier[f].Max
 	occurs := d.cube([]literal{{level, true}})
 	if len(earlier) < most {
 		return occurs
 	}
 	// after[k] is the function once the input has occurred k times.
 	after := append(slices.Repeat([]edge{occurs}, most), no)
-	for _, t := range slices.Backward(earlier) {
+	for _, g := range slices.Backward(earlier) {
 		for k := range most {
-			after[k] = d.branch(uint32(c.first[failure.Choose(f.Node, f.D, t)]), after[k], after[k+1])
+			after[k] = d.branch(uint32(c.first[g]), after[k], after[k+1])
 		}
 	}
 	return after[0]

@@ -150,7 +150,7 @@ func (c *choices) ofReturn(later int) *decision {
 
 // ofInput decides whether an input occurs at the first of the times that are left. Its status is
 // the number of occurrences so far, which does not matter after the last time.
-func (c *choices) ofInput(left, most int) *decision {
+func (c *choices) ofInput(left, most, faults int) *decision {
 	d := &decision{rows: [2]int{1, 0}}
 	for used := range most + 1 {
 		same, more := status(used), status(used+1)
@@ -160,7 +160,7 @@ func (c *choices) ofInput(left, most int) *decision {
 		// All sets of times are equally likely.
 		absent := new(big.Rat).SetFrac(failure.Subsets(left-1, most-used), failure.Subsets(left, most-used))
 		if used < most {
-			c.fate(d, status(used), more, [2]int{1, 0}, 0, func(Rates) *big.Rat { return not(absent) })
+			c.fate(d, status(used), more, [2]int{1, 0}, faults, func(Rates) *big.Rat { return not(absent) })
 		}
 		c.fate(d, status(used), same, [2]int{}, 0, func(Rates) *big.Rat { return absent })
 	}

@@ -20,8 +20,8 @@ const impossible = -1
 func newSituations(spec failure.Spec, nodes, places int) *situations {
 	first := string(make([]byte, places))
 	width := int(statuses)
-	for _, one := range spec.Inputs.Until(spec.EOT) {
-		width = max(width, min(len(one), spec.Inputs.Most(one[0]))+1)
+	for _, g := range spec.Groups() {
+		width = max(width, g.Max+1)
 	}
 	return &situations{
 		spec: spec, nodes: nodes, places: places, list: []string{first}, number: map[string]int{first: 0},

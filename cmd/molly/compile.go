@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -58,7 +59,7 @@ func (t *tool) compile(c *cobra.Command, f *compileFlags, files []string) error 
 	}
 	var program string
 	if f.engine == toASP {
-		e.warnings = append(e.warnings, unusedFlags(c, "--to souffle", "omit", "crash", "late", "outage", "input")...)
+		e.warnings = append(e.warnings, unusedFlags(c, "--to souffle", faultFlags()...)...)
 		program, err = e.ASP(t.Context())
 	} else {
 		e.single = true
@@ -87,7 +88,7 @@ func (t *tool) aiger(c *cobra.Command, f *compileFlags, files []string) error {
 	if err != nil {
 		return err
 	}
-	e.Show(append(e.warnings, unusedFlags(c, "--to souffle", "omit", "crash", "late", "outage", "input")...))
+	e.Show(append(e.warnings, unusedFlags(c, "--to souffle", faultFlags()...)...))
 	end := f.unbounded.showProgress(t)
 	file, err := prove.AIGER(t.Context(), e.Datalog(), f.unbounded.Options, f.recovery)
 	end()
@@ -104,7 +105,8 @@ func (t *tool) rewrite(c *cobra.Command, f *compileFlags, files []string) error 
 	if err != nil {
 		return err
 	}
-	unused := unusedFlags(c, "--to asp or souffle", "eot", "eff", "crashes", "nodes", "omit", "crash", "late", "twice", "outage", "input", "delay", "no-loss", "fifo", "restarts", "outcomes", "max-facts")
+	unused := unusedFlags(c, "--to asp or souffle", slices.Concat([]string{"eot", "eff", "crashes", "nodes"},
+		faultFlags(), []string{"twice", "delay", "no-loss", "fifo", "restarts", "outcomes", "max-facts"})...)
 	t.Show(append(append(program.Warnings, unused...), program.OwnHorizon()...))
 	t.Printf("%s", program.Rewritten())
 	return context.Cause(t.Context())

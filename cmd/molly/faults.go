@@ -28,18 +28,17 @@ func (f *scenarioFlags) begin(t *tool, c *cobra.Command, files []string) (*sessi
 	return f.questionFlags.begin(t, c, files)
 }
 
-// scenario reads the faults and holds them against the question. What the specification says
-// nothing about, it allows as far as the faults need it.
+// scenario parses the faults, and widens the session's failure model as far as they need it.
 func (f *scenarioFlags) scenario(e *session) (failure.Scenario, error) {
-	faults, err := f.faults.Parse(e.Nodes, e.Spec.Inputs)
+	faults, err := f.faults.Parse(e.Nodes)
 	if err != nil {
 		return nil, usageError("%v", err)
 	}
-	if wider := e.Spec.Allowing(faults); wider != e.Spec {
-		if e.Question, err = e.Under(wider); err != nil {
-			return nil, usageError("%v", err)
-		}
+	q, faults, err := e.Allowing(faults)
+	if err != nil {
+		return nil, usageError("%v", err)
 	}
+	e.Question = q
 	return e.Scenario(faults...)
 }
 
@@ -62,4 +61,14 @@ func bareTwice(args []string) []string {
 		}
 	}
 	return args
+}
+
+// faultFlags lists the flags that name faults, except --twice, which also sets the failure model.
+func faultFlags() (names []string) {
+	for k := range failure.AllKinds() {
+		if k != failure.Twice {
+			names = append(names, k.Flag())
+		}
+	}
+	return names
 }

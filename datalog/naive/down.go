@@ -124,10 +124,9 @@ func (r *run) timeless() {
 	for _, observer := range r.network.nodes {
 		for _, f := range r.network.scenario {
 			args := []datalog.Value{datalog.String(observer), datalog.String(f.Node), datalog.Int(int64(f.Time))}
-			switch f.Kind {
-			case failure.Crash:
+			if f.Kind == failure.Crash {
 				r.addBuiltin(r.program.Crash, 0, args...)
-			case failure.Outage:
+			} else if f.Kind == failure.Outage {
 				r.addBuiltin(r.program.Outage, 0, append(args, datalog.Int(int64(f.Until)))...)
 			}
 		}
@@ -149,7 +148,7 @@ func (r *run) state(now int) {
 		stated(f, f.Time <= now)
 	}
 	for i, in := range r.program.Inputs {
-		stated(datalog.Fact{Relation: in.Relation, Args: in.Args}, r.network.chosen(i+1, now))
+		stated(datalog.Fact{Relation: in.Relation, Args: in.Args}, r.network.chosen(in, i+1, now))
 	}
 	for _, name := range r.network.nodes {
 		node := datalog.String(name)

@@ -10,13 +10,14 @@ import (
 // candidates, never which are constant. It draws the same ones for the same specification.
 type sampler struct {
 	*rand.Rand
-	spec  failure.Spec
-	nodes []string
-	same  int // where not 0, what happens to each message of the scenario that is drawn
+	spec   failure.Spec
+	nodes  []string
+	groups []failure.Group
+	same   int // where not 0, what happens to each message of the scenario that is drawn
 }
 
 func newSampler(spec failure.Spec, nodes []string) *sampler {
-	return &sampler{Rand: rand.New(rand.NewPCG(1, 0)), spec: spec, nodes: nodes}
+	return &sampler{Rand: rand.New(rand.NewPCG(1, 0)), spec: spec, nodes: nodes, groups: spec.Groups()}
 }
 
 // lossy reports whether messages can be lost, late or doubled at all.
@@ -55,10 +56,10 @@ func (s *sampler) ends() []failure.Fault {
 
 // inputs adds some of what the program leaves open.
 func (s *sampler) inputs(faults []failure.Fault) []failure.Fault {
-	for _, one := range s.spec.Inputs.Until(s.spec.EOT) {
-		for range min(len(one), s.spec.Inputs.Most(one[0])) {
+	for _, g := range s.groups {
+		for range g.Max {
 			if s.IntN(2) == 0 {
-				faults = append(faults, one[s.IntN(len(one))])
+				faults = append(faults, g.Faults[s.IntN(len(g.Faults))])
 			}
 		}
 	}
@@ -70,7 +71,7 @@ func (s *sampler) bounded(faults []failure.Fault) failure.Scenario {
 	sc := failure.NewScenario(faults...)
 	for s.spec.MaxFaults > 0 && sc.Size() > s.spec.MaxFaults {
 		kept := append([]failure.Fault(nil), sc...)
-		if i := s.IntN(len(kept)); kept[i].Kind != failure.Input {
+		if i := s.IntN(len(kept)); kept[i].Kind.IsFault() {
 			sc = failure.NewScenario(append(kept[:i], kept[i+1:]...)...)
 		}
 	}

@@ -111,8 +111,8 @@ func (l *log) step(node string, time int, arriving, sent []eval.Message) {
 			words = append(words, "down")
 		case f.Kind == failure.Outage && f.Node == node && f.Until == time:
 			words = append(words, "back")
-		case f.Kind == failure.Input && f.Time == time && l.at(f) == node:
-			words = append(words, "input "+f.Node)
+		case f.Kind.OfTuple() && f.Time == time && l.at(f) == node:
+			words = append(words, f.Kind.Flag()+" "+f.Node)
 		}
 	}
 	for _, m := range arriving {
@@ -163,7 +163,8 @@ func fate(list []failure.Delivery) string {
 
 // at is the node of an input: the first where it is at none.
 func (l *log) at(f failure.Fault) string {
-	if node, _, ok := view.About(l.nodes, l.program.Inputs[f.D-1].Args); ok {
+	in, _ := l.program.InputOf(f)
+	if node, _, ok := view.About(l.nodes, in.Args); ok {
 		return node
 	}
 	return l.nodes[0]

@@ -141,8 +141,8 @@ func (e *encoder) facts(time int) {
 			state(f.Relation, f.Args)
 		}
 	}
-	for _, chosen := range e.Scenario.Inputs() {
-		if in := e.Program.Inputs[chosen.D-1]; chosen.Time == time {
+	for _, chosen := range e.Scenario {
+		if in, ok := e.Program.InputOf(chosen); ok && chosen.Time == time {
 			state(in.Relation, in.Args)
 		}
 	}

@@ -163,19 +163,16 @@ func newRule(p *datalog.Program, r *datalog.Rule) Rule {
 }
 
 func newFault(f failure.Fault) *Fault {
-	switch f.Kind {
-	case failure.Crash:
-		return &Fault{Kind: Crash, Node: f.Node, Time: f.Time}
-	case failure.Outage:
-		return &Fault{Kind: Outage, Node: f.Node, Time: f.Time, Until: f.Until}
-	case failure.Late:
-		return &Fault{Kind: Late, From: f.Node, To: f.To, Time: f.Time, Rounds: f.D}
-	case failure.Twice:
-		return &Fault{Kind: Twice, From: f.Node, To: f.To, Time: f.Time, Rounds: f.D}
-	case failure.Input:
-		return &Fault{Kind: Input, Tuple: f.Node, Clause: f.D, Time: f.Time}
+	j := &Fault{Kind: FaultKind(f.Kind.Description().Name), Time: f.Time, Until: f.Until}
+	switch {
+	case f.Kind.OfLink():
+		j.From, j.To, j.Rounds = f.Node, f.To, f.D
+	case f.Kind.OfTuple():
+		j.Tuple, j.Clause = f.Node, f.D
+	default:
+		j.Node = f.Node
 	}
-	return &Fault{Kind: Omission, From: f.Node, To: f.To, Time: f.Time}
+	return j
 }
 
 // plain is a value, or nil where it is none.

@@ -66,7 +66,7 @@ func (q *Question) variable(f failure.Fault) solver.Literal {
 	q.faults.literal[f] = l
 	happens := Variable{f, l}
 	q.faults.list = append(q.faults.list, happens)
-	if f.Kind == failure.Input {
+	if f.Kind.OfInput() {
 		q.choose(happens)
 	} else {
 		q.end(happens)

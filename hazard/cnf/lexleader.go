@@ -80,7 +80,7 @@ func (q *Question) eachNeighbours(sets [][]string, do func(x, y string, of map[s
 	variables := q.Variables()
 	for i := range variables {
 		f := &variables[i].Fault
-		if f.Kind == failure.Input {
+		if f.Kind.OfInput() {
 			continue
 		}
 		of[f.Node] = append(of[f.Node], f)

@@ -88,9 +88,9 @@ func (g *grounder) give(relation datalog.RelID, now int, args []datalog.Value) {
 
 // mayGive adds what an input is at a time, where it is chosen and its place is up.
 func (g *grounder) mayGive(number, now int) {
-	in, choice := g.program.Inputs[number], g.Spec.Inputs.List()[number]
+	in, fault := g.program.Inputs[number], g.Spec.Inputs.At(number, now)
 	f, s := g.support(naive.Tuple{Relation: in.Relation, Time: now, Args: in.Args})
-	s.needs = []need{{what: chosen, fact: failure.Choose(choice.Tuple, number+1, now)}}
+	s.needs = []need{{what: chosen, fact: fault}}
 	s.needs = append(s.needs, g.network.ifUp(place(in.Args), now)...)
 	f.input = s
 }

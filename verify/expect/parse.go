@@ -225,7 +225,7 @@ func (l *line) specification(e *Expectation, words []word, whole word, p *dedalu
 			continue
 		case !slices.Contains(keys, key):
 			hint := before
-			if slices.ContainsFunc(failure.Kinds[:], func(k failure.Kind) bool { return k.Flag() == key }) {
+			if _, isFault := failure.KindOfFlag(key); isFault {
 				hint = "faults come after the verdict"
 			} else if near := nearest.Word(strings.ToLower(key), keys); near != "" {
 				hint = fmt.Sprintf("did you mean `%s`?", near)
@@ -273,17 +273,16 @@ func (l *line) unset(whole word, err error) {
 
 // faults reads what follows the verdict.
 func (l *line) faults(e *Expectation, words []word) {
-	kinds := failure.Kinds[:]
 	var faults []failure.Fault
 	for _, w := range words {
 		key, value, _ := strings.Cut(w.text, "=")
-		i := slices.IndexFunc(kinds, func(k failure.Kind) bool { return k.Flag() == key })
-		if i < 0 {
-			l.fail(w, w.text+" is not a fault", "faults are written omit=a:b:1, crash=c@2, late=a:b:1:2, twice=a:b:1:1 and outage=b@2..4, inputs input=bcast(\"b\",\"y\")@2")
+		kind, ok := failure.KindOfFlag(key)
+		if !ok {
+			l.fail(w, w.text+" is not a fault", "faults are written "+failure.Examples())
 			continue
 		}
-		f, err := kinds[i].Parse(value, e.Nodes)
-		if err == nil && f.Kind == failure.Input {
+		f, err := kind.Parse(value, e.Nodes)
+		if err == nil {
 			f, err = e.Spec.Inputs.Find(f)
 		}
 		if e.Verdict != Counterexample {

@@ -64,7 +64,7 @@ func (s *system) confirm(ctx context.Context, x execution, shows func(*verify.Ju
 	w.Spec.Inputs = p.Choices()
 	var faults []failure.Fault
 	for _, f := range s.faults(x.trace[:x.last]) {
-		if f.Kind == failure.Input {
+		if f.Kind.OfInput() {
 			if f, err = w.Spec.Inputs.Find(f); err != nil || w.Spec.Allows(f, s.Nodes) != nil {
 				continue // the default option of a choice, or a tuple that is no option at that time
 			}

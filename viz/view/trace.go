@@ -58,7 +58,7 @@ func Trace(title string, judged *verify.Judged, about *provenance.Graph) viz.Tra
 // outcome. faults are those of each message.
 func showFaults(scenario failure.Scenario, messages []viz.Message, faults [][]failure.Fault) {
 	for _, f := range scenario {
-		if f.Kind == failure.Outage || f.Kind == failure.Input {
+		if f.Kind == failure.Outage || f.Kind.OfInput() {
 			continue // they are drawn by themselves
 		}
 		first, strong := 0, false
@@ -78,9 +78,9 @@ func showFaults(scenario failure.Scenario, messages []viz.Message, faults [][]fa
 // faults.
 func faultsOf(scenario failure.Scenario) (list []viz.Fault) {
 	for _, f := range scenario {
-		switch f.Kind {
-		case failure.Input:
-		case failure.Crash, failure.Outage:
+		switch {
+		case !f.Kind.IsFault():
+		case f.Kind.OfNode():
 			list = append(list, viz.Fault{Text: f.String(), Time: f.Time, Place: f.Node, Crash: f.Kind == failure.Crash})
 		default:
 			list = append(list, viz.Fault{Text: f.String(), Time: f.Time})

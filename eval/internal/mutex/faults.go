@@ -17,8 +17,9 @@ func (r *Reducer) subjectOf(f failure.Fault) (subject, bool) {
 	switch {
 	case f.Kind.OfLink():
 		return subject{node: f.Node, to: f.To, time: f.Time}, r.spec.Delay > 0
-	case f.Kind == failure.Input:
-		return subject{input: f.D}, r.spec.Inputs.List()[f.D-1].Repeats == 0
+	case f.Kind.OfInput():
+		budget, limit := r.spec.Inputs.Budget(f)
+		return subject{input: budget + 1}, limit == 1
 	case r.spec.Crashes == 1:
 		return subject{}, true
 	}
@@ -42,9 +43,9 @@ func (r *Reducer) variable(f failure.Fault) circuit.Lit {
 		case !inWindow || i == j:
 		case !f.Kind.OfLink():
 			r.exclude(i, j)
-		case implies(f, g):
+		case f.Implies(g):
 			r.exclude(i, j^1)
-		case implies(g, f):
+		case g.Implies(f):
 			r.exclude(j, i^1)
 		}
 	}
@@ -52,16 +53,11 @@ func (r *Reducer) variable(f failure.Fault) circuit.Lit {
 	return l
 }
 
-// implies reports whether one variable of a message implies another; see [circuit.Network].
-func implies(f, g failure.Fault) bool {
-	return f.Kind == g.Kind && f.D > g.D || f.Kind == failure.Omission && g.Kind == failure.Late
-}
-
 // declare enters the inputs of all rounds in advance, so that a tuple can exclude a later
 // occurrence of the input that it came from.
 func (r *Reducer) declare() {
-	for _, times := range r.spec.Inputs.Until(r.spec.EOT) {
-		for _, f := range times {
+	for _, group := range r.spec.Groups() {
+		for _, f := range group.Faults {
 			if _, related := r.subjectOf(f); related && len(r.nodes) < maxSlots/8 {
 				r.variable(f)
 			}

@@ -47,7 +47,8 @@ func (w *World) suffering(r *rand.Rand) circuit.Lit {
 	if len(all) == 0 {
 		return w.happening(r)
 	}
-	switch f := all[r.IntN(len(all))]; f.Kind {
+	f := all[r.IntN(len(all))]
+	switch f.Kind {
 	case failure.Crash:
 		return w.net.Crash(f.Node, f.Time)
 	case failure.Outage:
@@ -56,12 +57,12 @@ func (w *World) suffering(r *rand.Rand) circuit.Lit {
 		}
 		return w.net.Outage(f.Node, f.Time, f.Until)
 	case failure.Input:
-		return w.net.Chosen(f.Node, f.D, f.Time)
+		return w.net.Occurs(f)
 	case failure.Omission:
 		return w.Arrives(f.Node, f.To, f.Time, f.Time+1).Not()
-	default:
-		return w.Arrives(f.Node, f.To, f.Time, f.Time+1+f.D)
+	case failure.Late, failure.Twice:
 	}
+	return w.Arrives(f.Node, f.To, f.Time, f.Time+1+f.D)
 }
 
 // sufferings is Losses where more may go wrong.

@@ -18,7 +18,7 @@ func (s Spec) CountScenarios(ctx context.Context, nodes []string) (*big.Int, err
 		total := s.classic(ctx, len(nodes))
 		return total, context.Cause(ctx)
 	}
-	c := &counting{ctx: ctx, together: s.MaxFaults == 0, most: s.MaxFaults}
+	c := &counting{ctx: ctx, totalOnly: s.MaxFaults == 0, limit: s.MaxFaults}
 	total := new(big.Int)
 	for _, n := range c.scenarios(s, nodes) {
 		total.Add(total, n)
@@ -26,7 +26,7 @@ func (s Spec) CountScenarios(ctx context.Context, nodes []string) (*big.Int, err
 	return total, context.Cause(ctx)
 }
 
-// classic is Scenarios of a classic specification.
+// classic counts the scenarios of a classic failure model in closed form.
 func (s Spec) classic(ctx context.Context, nodes int) *big.Int {
 	others := nodes - 1
 	alive := others * s.lossTimes() // a power of 2
@@ -50,13 +50,13 @@ func (s Spec) Combinations(nodes int) *big.Int {
 	return total.Lsh(total, uint(others*s.EFF*(nodes-s.Crashes)))
 }
 
-// powers adds up 2^(step·min(t, most)) for t = 0 … times-1. Those with t < most are a bit
-// each, where step is not 0: the sum takes no longer than its digits.
-func powers(step, most, times int) *big.Int {
+// powers sums 2^(step·min(t, limit)) for t = 0 … times-1. If step is positive, each term with t <
+// limit is a distinct bit, so the time is linear in the size of the result.
+func powers(step, limit, times int) *big.Int {
 	if step <= 0 {
 		return big.NewInt(int64(times))
 	}
-	apart := min(most, times)
+	apart := min(limit, times)
 	bits := make([]byte, step*apart/8+1)
 	for t := range apart {
 		i := step * t
@@ -64,18 +64,17 @@ func powers(step, most, times int) *big.Int {
 	}
 	sum := new(big.Int).SetBytes(bits)
 	rest := big.NewInt(int64(times - apart))
-	return sum.Add(sum, rest.Lsh(rest, uint(step*most)))
+	return sum.Add(sum, rest.Lsh(rest, uint(step*limit)))
 }
 
 func power(base *big.Int, exponent int) *big.Int {
 	return new(big.Int).Exp(base, big.NewInt(int64(exponent)), nil)
 }
 
-// ScenariosByFaults returns the number of admissible scenarios in normal form by their
-// number of faults, from none to as many as there can be. They add up to Scenarios. The numbers
-// may be many and long: the error is the context's.
+// ScenariosByFaults returns the number of admissible scenarios in normal form with 0, 1, 2, …
+// faults. They sum to [Spec.Scenarios]. This can take long; the error is the context's.
 func (s Spec) ScenariosByFaults(ctx context.Context, nodes []string) ([]*big.Int, error) {
-	c := &counting{ctx: ctx, most: s.MaxFaults}
+	c := &counting{ctx: ctx, limit: s.MaxFaults}
 	total := c.scenarios(s, nodes)
 	if err := context.Cause(ctx); err != nil {
 		return nil, err
@@ -83,14 +82,13 @@ func (s Spec) ScenariosByFaults(ctx context.Context, nodes []string) ([]*big.Int
 	return total, nil
 }
 
-// scenarios counts the admissible scenarios. For each node it adds up the ways to live, to crash
-// and to be down for some time, each with all that may happen to what the node sends meanwhile;
-// then it combines the nodes.
+// scenarios counts the admissible scenarios. For each node it counts the ways to stay up, crash or
+// have an outage, each with the link faults of its messages. It then combines the nodes.
 func (c *counting) scenarios(s Spec, nodes []string) polynomial {
 	type ended struct{ crashes, outages int }
 	ways := map[ended]polynomial{{}: {big.NewInt(1)}}
 	crashes := func(e ended) bool { return e.crashes+e.outages <= s.Crashes && e.outages <= s.Restarts }
-	byLinks := map[int][3]polynomial{} // the ways to live, crash and be down, by the number of links
+	byLinks := map[int][3]polynomial{} // the results of ofNode
 	for _, n := range nodes {
 		if c.ctx.Err() != nil {
 			return nil
@@ -112,7 +110,7 @@ func (c *counting) scenarios(s Spec, nodes []string) polynomial {
 				next[e] = c.plus(next[e], p)
 			}
 		}
-		for k := 0; k <= s.Crashes; k++ { // in order, so that the sums are made in one order
+		for k := 0; k <= s.Crashes; k++ { // not in map order, for determinism
 			for r := 0; r <= s.Restarts; r++ {
 				e := ended{k, r}
 				p, reached := ways[e]
@@ -138,24 +136,24 @@ func (c *counting) scenarios(s Spec, nodes []string) polynomial {
 			total = c.plus(total, ways[ended{k, r}])
 		}
 	}
-	for _, one := range s.Inputs.Until(s.EOT) {
-		total = c.times(total, polynomial{Subsets(len(one), s.Inputs.Most(one[0]))})
+	for _, g := range s.Groups() {
+		total = c.times(total, polynomial{Subsets(len(g.Faults), g.Max)})
 	}
 	return total
 }
 
-// ofNode counts what may happen to a node with so many links that lose, and to what it sends:
-// where it lives, where it crashes, and where it is down for some time.
+// ofNode counts the faults of a node and its faulty outgoing links if it stays up, if it crashes,
+// and if it has an outage.
 func (c *counting) ofNode(s Spec, links int) (ways [3]polynomial) {
 	latenesses, copies := s.perMessage()
-	inTime := s.Delay // latenesses of what arrives
+	inTime := s.Delay // the delays that can be combined with a duplicate
 	message := polynomial{big.NewInt(1), big.NewInt(int64(latenesses + copies)), big.NewInt(int64(inTime * copies))}
 	c.fit(&message)
-	round := polynomial{big.NewInt(1)} // what is sent at one time
+	round := polynomial{big.NewInt(1)} // the messages of one round
 	for range links {
 		round = c.times(round, message)
 	}
-	sent := []polynomial{{big.NewInt(1)}} // by the number of times at which it sends
+	sent := []polynomial{{big.NewInt(1)}} // by the number of rounds in which the node sends
 	for range s.lossTimes() {
 		sent = append(sent, c.times(sent[len(sent)-1], round))
 	}
@@ -184,24 +182,24 @@ func (c *counting) ofNode(s Spec, links int) (ways [3]polynomial) {
 // with k members.
 type polynomial []*big.Int
 
-// counting computes polynomials. When its context has ended, it returns anything.
+// counting computes with polynomials. Its results are meaningless once its context is canceled.
 type counting struct {
-	ctx      context.Context
-	together bool // sizes do not matter: each polynomial is its value at 1
-	most     int  // sizes above do not count; 0: all do
+	ctx       context.Context
+	totalOnly bool // each polynomial is represented by its value at 1
+	limit     int  // the largest size that is counted; 0 means unlimited
 }
 
-// fit makes a polynomial one that is computed with.
+// fit collapses or truncates a polynomial as the options require.
 func (c *counting) fit(p *polynomial) {
-	if c.together {
+	if c.totalOnly {
 		sum := new(big.Int)
 		for _, n := range *p {
 			sum.Add(sum, n)
 		}
 		*p = polynomial{sum}
 	}
-	if c.most > 0 && len(*p) > c.most+1 {
-		*p = (*p)[:c.most+1]
+	if c.limit > 0 && len(*p) > c.limit+1 {
+		*p = (*p)[:c.limit+1]
 	}
 	for n := len(*p); n > 1 && (*p)[n-1].Sign() == 0; n-- {
 		*p = (*p)[:n-1]
@@ -227,8 +225,8 @@ func (c *counting) times(p, q polynomial) polynomial {
 		return nil
 	}
 	size := len(p) + len(q) - 1
-	if c.most > 0 {
-		size = min(size, c.most+1)
+	if c.limit > 0 {
+		size = min(size, c.limit+1)
 	}
 	product := make(polynomial, size)
 	for k := range product {

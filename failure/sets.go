@@ -8,12 +8,12 @@ import (
 	"strings"
 )
 
-// Links is a set of links between nodes, in one text such as "a->b,b->*", as [ParseLinks]
-// writes it. The empty text is the set of all links.
+// Links is a set of links in the canonical text form that [ParseLinks] returns, such as
+// "a->b,b->*". The empty string is the set of all links.
 type Links string
 
-// NodeSet is a set of nodes, in one text such as "a,b", as [ParseNodeSet] writes it. The empty
-// text is the set of all nodes.
+// NodeSet is a set of nodes in the canonical text form that [ParseNodeSet] returns, such as "a,b".
+// The empty string is the set of all nodes.
 type NodeSet string
 
 // anyNode stands for every node in a set of links.
@@ -46,7 +46,7 @@ func quoteEnd(name string) string {
 	return QuoteNode(name)
 }
 
-// links reads the two ends of each link. An end in quotes is a name, whatever it is.
+// links parses the two ends of each link.
 func links(text string) (list [][2]string, err error) {
 	for {
 		var l [2]string
@@ -70,7 +70,7 @@ func links(text string) (list [][2]string, err error) {
 	}
 }
 
-// linkEnd reads a name, which ends at a separator where it is not in quotes.
+// linkEnd parses a quoted name, or an unquoted name up to the separator.
 func linkEnd(text, separator string) (name, rest string, err error) {
 	text = strings.TrimSpace(text)
 	if prefix, err := strconv.QuotedPrefix(text); err == nil {
@@ -100,7 +100,7 @@ func (l Links) Has(from, to string) bool {
 	})
 }
 
-// Names lists the nodes that the set names, sorted, each once.
+// Names lists the distinct nodes that the set names, sorted.
 func (l Links) Names() []string {
 	if l == "" {
 		return nil

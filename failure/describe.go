@@ -5,30 +5,45 @@ import (
 	"strings"
 )
 
-// Describe says in words what a fault does, or that an input is there.
-func (f Fault) Describe() string {
-	switch f.Kind {
-	case Late:
-		return fmt.Sprintf("messages from %s to %s at time %d are delayed by %s", f.Node, f.To, f.Time, rounds(f.D))
-	case Twice:
-		return fmt.Sprintf("messages from %s to %s at time %d are duplicated %s after the original", f.Node, f.To, f.Time, rounds(f.D))
-	case Crash:
-		return fmt.Sprintf("%s crashes at time %d: its messages are lost from then on", f.Node, f.Time)
-	case Outage:
-		if f.Until == f.Time+1 {
-			return fmt.Sprintf("%s is down at time %d and restarts at time %d", f.Node, f.Time, f.Until)
-		}
-		return fmt.Sprintf("%s is down from time %d to %d and restarts at time %d", f.Node, f.Time, f.Until-1, f.Until)
-	case Input:
-		if f.IsChoice() {
-			return fmt.Sprintf("%s at time %d", f.Node, f.Time)
-		}
-		return fmt.Sprintf("input %s occurs at time %d", f.Node, f.Time)
-	}
+// Describe returns a sentence that states the effect of the fault.
+func (f Fault) Describe() string { return descriptions[f.Kind].describe(f) }
+
+func describeOmission(f Fault) string {
 	return fmt.Sprintf("messages from %s to %s at time %d are lost", f.Node, f.To, f.Time)
 }
 
-// Describe says in words what each fault does.
+func describeDelay(f Fault) string {
+	return fmt.Sprintf("messages from %s to %s at time %d are delayed by %s", f.Node, f.To, f.Time, rounds(f.D))
+}
+
+func describeDuplicate(f Fault) string {
+	return fmt.Sprintf("messages from %s to %s at time %d are duplicated %s after the original", f.Node, f.To, f.Time, rounds(f.D))
+}
+
+func describeCrash(f Fault) string {
+	return fmt.Sprintf("%s crashes at time %d: its messages are lost from then on", f.Node, f.Time)
+}
+
+func describeOutage(f Fault) string {
+	return fmt.Sprintf("%s is down %s and restarts at time %d", f.Node, f.interval(), f.Until)
+}
+
+// interval names the rounds from Time to Until-1.
+func (f Fault) interval() string {
+	if f.Until == f.Time+1 {
+		return fmt.Sprintf("at time %d", f.Time)
+	}
+	return fmt.Sprintf("from time %d to %d", f.Time, f.Until-1)
+}
+
+func describeInput(f Fault) string {
+	if f.IsChoice() {
+		return fmt.Sprintf("%s at time %d", f.Node, f.Time)
+	}
+	return fmt.Sprintf("input %s occurs at time %d", f.Node, f.Time)
+}
+
+// Describe returns [Fault.Describe] for each fault.
 func (s Scenario) Describe() []string {
 	list := make([]string, len(s))
 	for i, f := range s {
@@ -37,7 +52,7 @@ func (s Scenario) Describe() []string {
 	return list
 }
 
-// Describe says in words which faults a specification admits.
+// Describe lists the faults that the failure model allows, in prose.
 func (s Spec) Describe() string {
 	times := ""
 	switch {

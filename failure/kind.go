@@ -1,0 +1,152 @@
+package failure
+
+import (
+	"fmt"
+	"iter"
+	"strings"
+)
+
+// Kind is a kind of fault.
+type Kind uint8
+
+// The kinds, in sort order. An Input is not a fault: it is an optional input of the program, or an
+// option of a choose rule.
+const (
+	Late Kind = iota
+	Omission
+	Twice
+	Crash
+	Outage
+	Input
+	kindCount = iota
+)
+
+// Kinds lists the kinds up to Input. Its length is part of its type, so it does not grow; use
+// [AllKinds].
+var Kinds = [...]Kind{Late, Omission, Twice, Crash, Outage, Input}
+
+// AllKinds yields every kind, in sort order.
+func AllKinds() iter.Seq[Kind] {
+	return func(yield func(Kind) bool) {
+		for k := Kind(0); k < kindCount && yield(k); k++ {
+		}
+	}
+}
+
+// Description holds the names and the flag syntax of a kind.
+type Description struct {
+	Name    string // in JSON, such as "omission"
+	Flag    string // in flags and expectations, such as "omit"
+	Noun    string // with its article, such as "an omission"
+	Usage   string // the help text of the flag
+	Syntax  string // of the flag's value, such as "from:to:time"
+	Example string // a value of the flag
+
+	subject  subject
+	notation string // a format with the arguments node, receiver, time, D and Until
+	value    string // the flag's value, with the same arguments
+	parse    func(k Kind, text string, nodes []string) (Fault, error)
+	describe func(Fault) string
+	// check returns an error if a fault exceeds the bounds that are specific to its kind.
+	check func(Spec, Fault) error
+}
+
+// subject is the object that a fault affects. It selects the encoding in solvers and counters.
+type subject uint8
+
+const (
+	linkSubject  subject = iota // the messages on one link in one round
+	nodeSubject                 // a node, which fails at most once
+	inputSubject                // a tuple of the program
+)
+
+var descriptions [kindCount]Description
+
+// The table is filled here because its functions refer back to it.
+func init() {
+	descriptions = [...]Description{
+		Late: {
+			Name: "late", Flag: "late", Noun: "a delay or duplication", Usage: "delay a message",
+			Syntax: "from:to:time:rounds", Example: "a:b:1:2", subject: linkSubject,
+			notation: "L(%s,%s,%d,%[4]d)", value: "%s:%s:%d:%[4]d",
+			parse: parseRounds, describe: describeDelay, check: checkDelay,
+		},
+		Omission: {
+			Name: "omission", Flag: "omit", Noun: "an omission", Usage: "drop the messages on a link in one round",
+			Syntax: "from:to:time", Example: "a:b:1", subject: linkSubject,
+			notation: "O(%s,%s,%[3]d)", value: "%s:%s:%[3]d",
+			parse: parseLink, describe: describeOmission, check: checkOmission,
+		},
+		Twice: {
+			Name: "twice", Flag: "twice", Noun: "a delay or duplication", Usage: "duplicate a message",
+			Syntax: "from:to:time:rounds", Example: "a:b:1:1", subject: linkSubject,
+			notation: "T(%s,%s,%d,%[4]d)", value: "%s:%s:%d:%[4]d",
+			parse: parseRounds, describe: describeDuplicate, check: checkDuplicate,
+		},
+		Crash: {
+			Name: "crash", Flag: "crash", Noun: "a crash", Usage: "crash a node",
+			Syntax: "node@time", Example: "a@2", subject: nodeSubject,
+			notation: "C(%s,%[3]d)", value: "%s@%[3]d",
+			parse: parseNodeTime, describe: describeCrash, check: checkCrash,
+		},
+		Outage: {
+			Name: "outage", Flag: "outage", Noun: "an outage", Usage: "crash and restart a node",
+			Syntax: "node@from..until", Example: "b@2..4", subject: nodeSubject,
+			notation: "D(%s,%[3]d,%[5]d)", value: "%s@%[3]d..%[5]d",
+			parse: parseInterval, describe: describeOutage, check: checkOutage,
+		},
+		Input: {
+			Name: "input", Flag: "input", Noun: "an input", Usage: "supply a may input or a choice",
+			Syntax: "tuple@time", Example: `'p("a")@2'`, subject: inputSubject,
+			notation: "%s@%[3]d", value: "%s@%[3]d",
+			parse: parseTuple, describe: describeInput, check: checkInput,
+		},
+	}
+}
+
+// Description returns the description of the kind.
+func (k Kind) Description() Description { return descriptions[k] }
+
+// Flag returns the name of the kind in flags and expectations, such as omit or crash.
+func (k Kind) Flag() string { return descriptions[k].Flag }
+
+// KindOfFlag returns the kind with the given [Kind.Flag].
+func KindOfFlag(flag string) (k Kind, ok bool) {
+	for k := range AllKinds() {
+		if k.Flag() == flag {
+			return k, true
+		}
+	}
+	return 0, false
+}
+
+// Examples returns a key=value example of each kind, for error messages and help texts.
+func Examples() string {
+	var list []string
+	for _, d := range descriptions {
+		list = append(list, d.Flag+"="+strings.Trim(d.Example, "'"))
+	}
+	return and(list)
+}
+
+// OfLink reports whether the kind affects the messages on one link in one round: a delay, an
+// omission or a duplication.
+func (k Kind) OfLink() bool { return descriptions[k].subject == linkSubject }
+
+// OfNode reports whether the kind is a crash or an outage.
+func (k Kind) OfNode() bool { return descriptions[k].subject == nodeSubject }
+
+// OfInput reports whether the kind takes effect by supplying a tuple to the program; see [Inputs].
+func (k Kind) OfInput() bool { return descriptions[k].subject == inputSubject }
+
+// IsFault reports whether the kind counts as a fault, which all kinds except Input do.
+func (k Kind) IsFault() bool { return k != Input }
+
+// OfTuple reports whether [Fault.Node] holds a tuple instead of a node name.
+func (k Kind) OfTuple() bool { return strings.HasPrefix(descriptions[k].Syntax, "tuple") }
+
+// syntaxError reports that a text is not a flag value of the kind.
+func (k Kind) syntaxError(text string) error {
+	d := &descriptions[k]
+	return fmt.Errorf("%q is not %s: write %s, such as %s", text, d.Noun, d.Syntax, d.Example)
+}
