@@ -8,35 +8,53 @@ import (
 	"molly/failure"
 )
 
-// ChoicePoint describes the input relation that resolves a rule with choose<X> in its head. The
-// rule derives the largest option that is also an input, or else the smallest option.
+// ChoicePoint describes the input relation that resolves a nondeterministic rule. A rule with
+// choose<X> in its head derives the largest option that is also an input, or else the smallest
+// option. A may rule derives the options that are also inputs.
 type ChoicePoint struct {
 	Options string // the relation of all tuples that the rule could derive
 	Columns []int  // the chosen columns of Options; the others identify a group
 	Sent    bool   // the rule is asynchronous, and Options has the sender as an extra first column
-	Number  int    // among the choose rules of one relation, from 1
+	Number  int    // among the rules whose inputs would have the same names, from 1
 	Pos     Position
+
+	Optional bool // the rule is a may rule, and Columns is empty
+	Deletes  bool // the may rule deletes its tuples
+	Repeats  int  // of each input, as in [failure.Choice]
+	// WhileDown makes an input hold even if its location is down, as rules need that can fire then.
+	WhileDown bool
 }
 
-// maxChoices limits the tuples and times that the choose rules of a program expand to.
+// HoldsWhileDown reports whether the inputs of a relation hold even at a node that is down.
+func (p *Program) HoldsWhileDown(r RelID) bool {
+	c := p.Relations[r].Choice
+	return c != nil && c.WhileDown
+}
+
+// maxChoices limits the tuples and times that the choose and may rules of a program expand to.
 const maxChoices = 200_000
 
-// HasChoices reports whether a rule of the program uses choose.
+// HasChoices reports whether the program has a choose rule or a may rule.
 func (p *Program) HasChoices() bool {
 	return slices.ContainsFunc(p.Relations, func(r Relation) bool { return r.Choice != nil })
 }
 
-// ChoicesMissing reports whether the program uses choose, but [Program.WithChoices] has not added
-// the inputs. Evaluating it would cover only the smallest options.
-func (p *Program) ChoicesMissing() bool { return !p.choicesAdded && p.HasChoices() }
+// ChoicesMissing reports whether the program needs [Program.WithChoices], which has not been
+// called. Evaluating it would cover only some of its behaviors.
+func (p *Program) ChoicesMissing() bool { return !p.choicesAdded && p.inputsDependOnBounds() }
+
+func (p *Program) inputsDependOnBounds() bool {
+	return p.HasChoices() || slices.ContainsFunc(p.Inputs, func(in Input) bool { return in.Open })
+}
 
 // WithChoices returns the program with an input for every option that a choose rule can take
-// instead of its smallest. It returns p itself if nothing changes.
+// instead of its smallest, and for every tuple that a may rule can derive. It extends open input
+// windows to EOT. It returns p itself if nothing changes.
 //
 // If spec.EOT is 0, the inputs cover runs of any length. Their Times are then meaningless, and the
 // caller must allow each of them in every round.
 func (p *Program) WithChoices(nodes []string, spec failure.Spec) (*Program, error) {
-	if !p.HasChoices() {
+	if !p.inputsDependOnBounds() {
 		return p, nil
 	}
 	q := *p
@@ -44,6 +62,14 @@ func (p *Program) WithChoices(nodes []string, spec failure.Spec) (*Program, erro
 	q.Inputs = slices.DeleteFunc(slices.Clone(p.Inputs), func(in Input) bool {
 		return p.Relations[in.Relation].Choice != nil
 	})
+	for i, in := range q.Inputs {
+		if in.Open {
+			q.Inputs[i].Times = []int{in.Times[0]}
+			for t := in.Times[0] + 1; t <= spec.EOT; t++ {
+				q.Inputs[i].Times = append(q.Inputs[i].Times, t)
+			}
+		}
+	}
 	d := newDomains(&q, nodes, spec)
 	var added []Input
 	index, room := map[string]int{}, maxChoices
@@ -57,17 +83,19 @@ func (p *Program) WithChoices(nodes []string, spec failure.Spec) (*Program, erro
 			options, _ := p.Lookup(r.Choice.Options)
 			tuples, ok := r.Choice.alternatives(d.at(options, t), room)
 			if !ok || d.exhausted() {
-				return nil, fmt.Errorf("%s: too many options for choose in this rule for %s: "+
-					"take its columns from relations with few values, or shorten the run", r.Choice.Pos, r.For)
+				problem := "options for choose in this rule"
+				if r.Choice.Optional {
+					problem = "possible tuples in this may rule"
+				}
+				return nil, fmt.Errorf("%s: too many %s for %s: "+
+					"take its columns from relations with few values, or shorten the run", r.Choice.Pos, problem, r.For)
 			}
 			room -= len(tuples)
 			for _, args := range tuples {
 				name := FormatTuple(r.Name, args)
 				if _, known := index[name]; !known {
 					index[name] = len(added)
-					added = append(added, Input{
-						Relation: RelID(id), Args: args, Repeats: failure.Unlimited, Pos: r.Choice.Pos,
-					})
+					added = append(added, r.Choice.Input(RelID(id), args))
 				}
 				in := &added[index[name]]
 				in.Times = append(in.Times, t)
@@ -84,8 +112,17 @@ func (p *Program) WithChoices(nodes []string, spec failure.Spec) (*Program, erro
 	return &q, nil
 }
 
-// alternatives lists the options in order, except the smallest of each group. It fails if a
-// location has more options than there is room for.
+// Input returns the input, without its times, that takes an option.
+func (c *ChoicePoint) Input(r RelID, option []Value) Input {
+	in := Input{Relation: r, Args: option, Repeats: failure.Unlimited, Pos: c.Pos}
+	if c.Optional {
+		in.Repeats = c.Repeats
+	}
+	return in
+}
+
+// alternatives lists the options in order, except those that a choose rule takes by default. It
+// fails if a location has more options than there is room for.
 func (c *ChoicePoint) alternatives(options table, room int) (list [][]Value, ok bool) {
 	for _, location := range slices.SortedFunc(maps.Keys(options), Value.Compare) {
 		b := options[location]
@@ -103,7 +140,7 @@ func (c *ChoicePoint) alternatives(options table, room int) (list [][]Value, ok 
 			tuples = longer
 		}
 		for _, args := range tuples {
-			if slices.ContainsFunc(c.Columns, func(i int) bool { return args[i] != b[i].values[0] }) {
+			if c.Optional || slices.ContainsFunc(c.Columns, func(i int) bool { return args[i] != b[i].values[0] }) {
 				list = append(list, args)
 			}
 		}
@@ -127,6 +164,12 @@ func (p *Program) InputName(in Input) string {
 	}
 	if r.Choice.Number > 1 {
 		name += fmt.Sprintf("#%d", r.Choice.Number)
+	}
+	if r.Choice.Deletes {
+		name = "delete " + name
+	}
+	if r.Choice.Optional && !r.Choice.Sent {
+		return FormatTuple(name, args)
 	}
 	return failure.ChoiceName(chooser, FormatTuple(name, args))
 }

@@ -9,8 +9,8 @@ import (
 // maxDomainWork bounds the number of values that the analysis of one program visits.
 const maxDomainWork = 100_000_000
 
-// domains over-approximates, round by round, the tuples that the options of choose rules depend
-// on. It ignores negation and the correlation between columns other than the location.
+// domains over-approximates, round by round, the tuples that the options of choose and may rules
+// depend on. It ignores negation and the correlation between columns other than the location.
 type domains struct {
 	program *Program
 	nodes   domain
@@ -190,6 +190,9 @@ func (d *domains) narrow(r *Rule, vars box, now int) bool {
 				restrict(l.Left, l.Op, vars.term(l.Right))
 				restrict(l.Right, converse[l.Op], vars.term(l.Left))
 			case Positive:
+				if d.program.Relations[l.Atom.Relation].Choice != nil {
+					continue // the input of a may rule, which can hold whenever the other premises do
+				}
 				for i, column := range d.matching(l.Atom, vars, now) {
 					restrict(l.Atom.Args[i], Equal, column)
 				}

@@ -91,17 +91,8 @@ func (d domain) apply(op Operator, e domain) domain {
 	var results []Value
 	for _, v := range d.values {
 		for _, w := range e.values {
-			switch x, y := v.Number(), w.Number(); {
-			case op == Add:
-				results = append(results, Int(x+y))
-			case op == Sub:
-				results = append(results, Int(x-y))
-			case op == Mul:
-				results = append(results, Int(x*y))
-			case op == Div && y != 0:
-				results = append(results, Int(x/y))
-			case op == Rem && y != 0:
-				results = append(results, Int(x%y))
+			if n, defined := op.Apply(v.Number(), w.Number()); defined {
+				results = append(results, Int(n))
 			}
 		}
 	}

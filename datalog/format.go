@@ -126,8 +126,12 @@ func (p *Program) FormatInput(in Input) string {
 		}
 		parts = append(parts, part)
 	}
+	n := min(in.Repeats+1, len(in.Times))
+	if in.Open {
+		parts, n = []string{strconv.Itoa(in.Times[0]) + ".."}, in.Repeats+1
+	}
 	text := "may " + FormatTuple(p.Relations[in.Relation].Name, in.Args) + "@" + strings.Join(parts, ",")
-	if n := min(in.Repeats+1, len(in.Times)); n > 1 {
+	if n > 1 {
 		text += fmt.Sprintf(" up to %d times", n)
 	}
 	return text

@@ -17,7 +17,7 @@ type Relation struct {
 	// For names the source relation that a generated helper relation serves; otherwise it is empty.
 	For     string
 	Purpose Purpose      // of a helper relation
-	Choice  *ChoicePoint // set if the relation's inputs resolve a choose rule
+	Choice  *ChoicePoint // set if the relation's inputs resolve a choose rule or a may rule
 }
 
 // Arity returns the relation's number of columns.
@@ -38,6 +38,8 @@ type Input struct {
 	Times    []int    // sorted, at least one
 	Pos      Position // of the clause that states it
 	Repeats  int      // as in [failure.Choice]
+	// Open marks a window without an end. [Program.WithChoices] extends Times to EOT.
+	Open bool
 }
 
 // Program is a whole checked program.

@@ -107,6 +107,8 @@ type Rule struct {
 	Location *Term
 	Pos      Position // of the clause
 	Source   string   // the clause or declaration as written, if the program was desugared
+	// Everywhere marks the rule that a fact at every node, such as p(*, 1)@3, is rewritten to.
+	Everywhere bool
 }
 
 // Aggregates reports whether the rule's head has an aggregate.

@@ -76,3 +76,20 @@ type HeadTerm struct {
 	Aggregate Aggregate
 	Term      Term // a Variable where Aggregate is set
 }
+
+// Apply returns x op y, which wraps on overflow. It reports false for a division by zero.
+func (op Operator) Apply(x, y int64) (int64, bool) {
+	switch {
+	case op == Add:
+		return x + y, true
+	case op == Sub:
+		return x - y, true
+	case op == Mul:
+		return x * y, true
+	case y == 0:
+		return 0, false
+	case op == Div:
+		return x / y, true
+	}
+	return x % y, true
+}

@@ -10,6 +10,7 @@ import (
 // bound checks that something binds every variable of a rule: a plain column of a
 // positive atom, or an equality whose other side is bound.
 func (ch *checker) bound(c *clause) {
+	ch.boundCounts(c)
 	isBound := boundVariables(c)
 	reported := map[string]bool{}
 	check := func(e *expr, where, hint string) {
@@ -45,6 +46,9 @@ func (ch *checker) bound(c *clause) {
 // boundVariables returns the variables that the body of a rule binds.
 func boundVariables(c *clause) map[string]bool {
 	bound := map[string]bool{}
+	for _, k := range c.counts {
+		bound[k.result.name] = true
+	}
 	var equalities []*literal
 	for _, l := range c.body {
 		switch {
@@ -94,6 +98,9 @@ func (ch *checker) singletons(c *clause) {
 	c.exprs(func(e *expr) {
 		e.variables(func(v *expr) { uses[v.name]++ })
 	})
+	for _, k := range c.counts {
+		uses[k.result.name]++
+	}
 	bound := boundVariables(c)
 	once := func(e *expr, hint, instead string) {
 		e.variables(func(v *expr) {

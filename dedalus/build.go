@@ -17,8 +17,9 @@ const maxOperators = 1000
 // and a single token shows to be wrong is reported here.
 type builder struct {
 	*reporter
-	broken    bool // something of this clause was reported
-	operators int  // in the expression at hand
+	broken    bool    // something of this clause was reported
+	operators int     // in the expression at hand
+	counting  *clause // receives the counts; nil where none is allowed
 }
 
 func (b *builder) fail(at span, code, message, hint string) {
@@ -30,32 +31,36 @@ func (b *builder) fail(at span, code, message, hint string) {
 func (b *builder) clause(n *syntax.Tree) *clause {
 	b.broken = false
 	h := n.Head
-	c := &clause{span: spanOf(h.Name), name: h.Name.Value, fact: n.Body == nil, may: n.May != nil, when: b.moment(h.Time)}
-	if c.may && !c.fact {
-		b.fail(spanOf(*n.May), "may", "`may` cannot be applied to a rule", "only facts can be optional: `may p(\"a\")@2;`")
-	}
-	if n.Limit != nil {
-		if c.limit = b.term(&syntax.Expr{Token: *n.Limit}); !c.may {
-			b.fail(c.limit.span, "may", "only an input can have `up to`", "write `may p(\"a\")@1..9 up to 3 times;`")
+	c := &clause{span: spanOf(h.Name), name: h.Name.Value, fact: n.Body == nil, when: b.moment(h.Time)}
+	b.prefixes(c, n)
+	for i, a := range h.Args {
+		if a.Star != nil {
+			c.cols = append(c.cols, b.star(c, i, spanOf(*a.Star)))
+		} else {
+			c.cols = append(c.cols, b.column(a))
 		}
-	}
-	for _, a := range h.Args {
-		c.cols = append(c.cols, b.column(a))
 	}
 	if n.Body != nil {
-		for _, l := range n.Body.Literals {
-			if l.Tuples != nil {
-				c.body = append(c.body, b.tuples(l.Tuples)...)
-			} else {
-				c.body = append(c.body, b.literal(l))
-			}
-		}
+		b.counting = c
+		premises := b.premises(n.Body)
+		c.body, b.counting = append(premises, c.body...), nil
 		b.limitCases(c)
 	}
 	if b.broken {
 		return nil
 	}
 	return c
+}
+
+func (b *builder) premises(n *syntax.Body) (list []*literal) {
+	for _, l := range n.Literals {
+		if l.Tuples != nil {
+			list = append(list, b.tuples(l.Tuples)...)
+		} else {
+			list = append(list, b.literal(l))
+		}
+	}
+	return list
 }
 
 // constant builds a const clause; it returns nil for one that cannot be used.
@@ -199,6 +204,8 @@ func (b *builder) term(n *syntax.Expr) *expr {
 			span: left.to(right.span), kind: datalog.Expression,
 			op: datalog.Operator(n.Token.Value[0]), left: left, right: right,
 		}
+	case n.Count != nil:
+		return b.count(n)
 	case n.Token.Type == syntax.String:
 		return &expr{span: at, kind: datalog.Constant, value: datalog.String(b.text(n.Token))}
 	case n.Token.Type == syntax.Ident:

@@ -61,7 +61,9 @@ func Builtins() []Builtin {
 // builtinOf returns the builtin that a relation of the program is; nil where it is none.
 func (ch *checker) builtinOf(name string) *builtin {
 	for i := range builtins {
-		if b := &builtins[i]; b.name == name {
+		if b := &builtins[i]; ch.aliases[b.name] == name {
+			return b
+		} else if b.name == name {
 			if b.since > ch.language || b.free() && ch.defined(name) {
 				return nil
 			}

@@ -2,7 +2,7 @@ package dedalus
 
 func (ch *checker) check() {
 	phases := []func(){
-		ch.mergeDeclarations, ch.shapes, ch.collect, ch.arities, ch.reserved, ch.clauseByClause, ch.inferTypes,
+		ch.mergeDeclarations, ch.unimplemented, ch.shapes, ch.collect, ch.arities, ch.reserved, ch.clauseByClause, ch.inferTypes,
 		ch.findOffNodes, ch.observers, ch.stableRelations, ch.declaredRelations, ch.ghostReads, ch.inputs, ch.cycles, ch.invariant,
 	}
 	if !ch.broken {

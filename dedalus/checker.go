@@ -19,8 +19,9 @@ type checker struct {
 
 	declarations []*declaration
 	declared     map[string]*declaration
-	offNodes     map[string]bool // see findOffNodes
-	misspelled   Diagnostics     // see Program.Misspelled
+	aliases      map[string]string // see desugaring.builtin
+	offNodes     map[string]bool   // see findOffNodes
+	misspelled   Diagnostics       // see Program.Misspelled
 
 	relations []*relation // in order of appearance
 	byName    map[string]*relation

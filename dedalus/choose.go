@@ -58,10 +58,31 @@ func (s *desugaring) choice(c *clause) []*clause {
 		return c.rule(rejected, this, append(body, because)...)
 	}
 	result := c.rule(c.name, c.args(), append(slices.Clip(c.body), c.premise(datalog.Negative, rejected, args))...)
-	result.timing = c.timing
+	result.timing, result.deletes = c.timing, c.deletes
 	return []*clause{
 		result, c.rule(option, args, c.body...),
 		reject(y, x, c.premise(datalog.Negative, choice, this)),
 		reject(x, y, c.premise(datalog.Positive, choice, other)),
+	}
+}
+
+// markObserverChoices lets the choose rules of observers choose at nodes that are down.
+func markObserverChoices(p *datalog.Program) {
+	if !p.HasChoices() {
+		return
+	}
+	var read []datalog.RelID // by @next and @async rules
+	for i, r := range p.Rules {
+		for _, l := range r.Body {
+			if r.Timing != datalog.Deductive && !p.GhostRule(&p.Rules[i]) && l.Kind != datalog.Comparison {
+				read = append(read, l.Atom.Relation)
+			}
+		}
+	}
+	protocol := p.Cone(read, func(r *datalog.Rule, _ *datalog.Literal) bool { return !p.GhostRule(r) })
+	for id, r := range p.Relations {
+		if r.Choice != nil && !protocol[id] {
+			r.Choice.WhileDown = true
+		}
 	}
 }

@@ -2,6 +2,7 @@ package dedalus
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"molly/datalog"
@@ -10,9 +11,9 @@ import (
 // cycles reports negation and aggregation through a cycle of deductive rules.
 func (ch *checker) cycles() {
 	type premise struct {
-		c       *clause
-		a       *atom
-		negated bool
+		c                   *clause
+		a                   *atom
+		negated, aggregated bool
 	}
 	var deps []datalog.Dependency
 	var premises []premise
@@ -20,13 +21,19 @@ func (ch *checker) cycles() {
 		if c.fact || c.timing != datalog.Deductive {
 			continue
 		}
-		c.atoms(func(a *atom, negated bool) {
+		// A count that can be 0 aggregates over the other premises too.
+		aggregates := c.aggregates() || slices.ContainsFunc(c.counts, func(k *count) bool { return !k.binds })
+		for _, l := range c.body {
+			if l.atom == nil {
+				continue
+			}
+			p := premise{c, l.atom, l.kind == datalog.Negative, aggregates || l.count != nil}
 			deps = append(deps, datalog.Dependency{
-				Head: ch.byName[c.name].id, Body: ch.byName[a.name].id,
-				Strict: negated || c.aggregates() || ch.writesAtOnce(c), Rule: i, Pos: a.pos,
+				Head: ch.byName[c.name].id, Body: ch.byName[l.atom.name].id,
+				Strict: p.negated || p.aggregated || ch.competes(c), Rule: i, Pos: l.atom.pos,
 			})
-			premises = append(premises, premise{c, a, negated})
-		})
+			premises = append(premises, p)
+		}
 	}
 	byDependency := map[datalog.Dependency]premise{}
 	for i, d := range deps {
@@ -42,7 +49,7 @@ func (ch *checker) cycles() {
 			switch {
 			case p.negated:
 				how, mark = "depends negatively on", "notin "
-			case d.Strict && !p.c.aggregates():
+			case d.Strict && !p.aggregated:
 				how = "is replaced depending on"
 			case d.Strict:
 				how, mark = "aggregates over", "all "
@@ -54,7 +61,7 @@ func (ch *checker) cycles() {
 		what := "aggregation"
 		if first.negated {
 			what = "negation"
-		} else if !first.c.aggregates() {
+		} else if !first.aggregated {
 			what = "update of a keyed relation"
 		}
 		ch.fail(first.a.span, "cycle",

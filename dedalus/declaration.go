@@ -1,6 +1,7 @@
 package dedalus
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -15,6 +16,11 @@ type declaration struct {
 	ghost   bool
 	columns []string // nil if the declaration does not name them
 	key     []int    // sorted, including the location; nil if tuples accumulate
+
+	extreme datalog.Aggregate // Max or Min if the column outside the key keeps such a value
+	initial *clause           // the default, as a fact at every node; or nil
+	synced  *named            // the relation after "synced by", or nil
+	deleted bool              // some rule deletes its tuples
 }
 
 // word is the keyword of the declaration, and the code of its diagnostics.
@@ -48,7 +54,16 @@ func (ld *loading) declare(n *syntax.Declaration) {
 			d.key = append(d.key, 0, i)
 		}
 		slices.Sort(d.key)
-		if d.key = slices.Compact(d.key); len(d.key) == len(d.columns) {
+		d.key = slices.Compact(d.key)
+		ld.extremeColumn(d, r)
+		ld.defaultValue(d, r)
+		for _, n := range r.SyncedBy {
+			if d.synced != nil {
+				ld.fail(spanOf(n.Name), "stable", d.name+" is synced by two relations", "")
+			}
+			d.synced = &named{spanOf(n.Name), n.Name.Value}
+		}
+		if len(d.key) == len(d.columns) {
 			d.key = nil // there is no value to replace
 		}
 		if has("stable") {
@@ -67,12 +82,15 @@ func (ch *checker) mergeDeclarations() {
 			ch.declared[d.name] = d
 			return false
 		}
-		if d.columns != nil && first.columns != nil && (len(d.columns) != len(first.columns) || !slices.Equal(d.key, first.key)) {
+		differs := len(d.columns) != len(first.columns) || !slices.Equal(d.key, first.key) || d.extreme != first.extreme
+		if d.columns != nil && first.columns != nil && differs || d.initial != nil && first.initial != nil ||
+			d.synced != nil && first.synced != nil && d.synced.name != first.synced.name {
 			ch.fail(d.span, d.word(), "conflicting declarations of "+d.name, "", ch.note(first.span, "first declared here"))
 		} else if d.columns != nil {
-			first.columns, first.key = d.columns, d.key
+			first.columns, first.key, first.extreme = d.columns, d.key, d.extreme
 		}
 		first.ghost = first.ghost || d.ghost
+		first.initial, first.synced = cmp.Or(first.initial, d.initial), cmp.Or(first.synced, d.synced)
 		return true
 	})
 	if len(ch.declarations) > 0 {
@@ -113,6 +131,9 @@ func (ch *checker) declaredRelations() {
 	for _, c := range ch.clauses {
 		if d := ch.declared[c.name]; d != nil && (d.ghost || d.key != nil) {
 			ch.writer(c, d)
+		} else if d != nil && d.deleted && keepsRelation(c) {
+			ch.fail(c.span, "delete", "this rule keeps every tuple of "+d.name+", so `delete` has no effect",
+				"remove the rule: the declaration already persists the relation", ch.note(d.span, "declared here"))
 		}
 	}
 }
@@ -127,19 +148,18 @@ func (ch *checker) writer(c *clause, d *declaration) {
 		ch.fail(c.span, d.word(), subject+problem, hint, ch.note(d.span, "declared here"))
 	}
 	switch {
-	case c.may:
+	case c.may && (c.fact || d.ghost):
 		fail(" cannot be an input", "use another relation for the input, and derive "+d.name+" from it")
 	case c.timing == datalog.Asynchronous:
 		fail(" cannot be a message", "use another relation for the message, and derive "+d.name+" from it")
 	case d.ghost && c.chooses():
 		fail(" cannot use choose", "make the choice in a protocol rule, and record its result")
-	case d.key == nil:
+	case d.key == nil && !d.deleted:
 	case keepsRelation(c):
 		fail(" keeps its old values because of this rule", "remove the rule: the declaration already persists the relation")
 	case ch.isStable(d.name) && ch.writesAtOnce(c):
-		fail(" is stable, so only @next rules can update it", fmt.Sprintf(
-			"add `@next`; for an initial value, use a fact at time 1, or an @next rule with `boot(N), notin %s(N%s)`",
-			d.name, strings.Repeat(", _", len(d.columns)-1)))
+		fail(" is stable, so only @next rules can update it",
+			"add `@next`; for an initial value, use a fact at time 1, or add `default 0` to the declaration")
 	}
 }
 
@@ -157,4 +177,11 @@ func (ch *checker) writesAtOnce(c *clause) bool {
 			len(l.atom.args) == 1 && sameTerm(l.atom.args[0], c.cols[0].expr)
 	})
 	return !atBoot || ch.builtinOf(bootName) == nil || ch.ghost(c.name) || ch.isStable(c.name)
+}
+
+// competes reports whether a clause writes a value in the current round that can displace another.
+func (ch *checker) competes(c *clause) bool {
+	d := ch.declared[c.name]
+	return ch.writesAtOnce(c) ||
+		d != nil && c.timing == datalog.Deductive && (d.initial != nil || d.extreme != datalog.NoAggregate)
 }

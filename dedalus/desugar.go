@@ -13,26 +13,37 @@ import (
 type desugaring struct {
 	*checker
 	helpers map[string]datalog.Relation // without their types
-	chosen  map[string]int              // the number of choose rules of each relation so far
+	chosen  map[string]int              // how many rules so far have inputs with each name
 }
 
 // sugared reports whether the program needs desugaring.
 func (ch *checker) sugared() bool {
 	return len(ch.declarations) > 0 || slices.ContainsFunc(ch.clauses, func(c *clause) bool {
-		return c.chooses() || slices.ContainsFunc(c.body, (*literal).lexicographic)
+		return c.chooses() || c.everywhere || c.counts != nil || c.may && !c.fact ||
+			slices.ContainsFunc(c.body, (*literal).lexicographic)
 	})
 }
 
 // desugar is lower for a sugared program.
 func (ch *checker) desugar() *datalog.Program {
 	s := &desugaring{checker: ch, helpers: map[string]datalog.Relation{}, chosen: map[string]int{}}
-	list := expand(ch.clauses, s.choice)
+	ch.aliases = map[string]string{}
+	for _, c := range ch.clauses {
+		if c.may && c.fact && !c.everywhere {
+			s.chosen["may "+c.name] = 1
+		}
+	}
+	list := ch.clauses
+	for _, rewrite := range []func(*clause) []*clause{s.counts, s.deletedPattern, s.optional, s.choice} {
+		list = expand(list, rewrite)
+	}
 	for _, d := range ch.declarations {
 		list = s.persist(list, d)
 	}
-	list = expand(expand(list, s.ghostFact), s.tuples)
+	list = expand(expand(expand(list, s.atEveryNode), s.ghostFact), s.tuples)
 
 	plain := &checker{reporter: ch.reporter, clauses: list, stable: ch.stable, language: ch.language, nodes: ch.nodes}
+	plain.aliases = ch.aliases
 	for _, phase := range []func(){plain.collect, plain.arities, plain.inferTypes} {
 		if phase(); ch.ended {
 			return nil
@@ -50,6 +61,7 @@ func (ch *checker) desugar() *datalog.Program {
 			r.Key = d.key
 		}
 	}
+	markObserverChoices(p)
 	ch.quoteSources(p)
 	return p
 }
@@ -95,68 +107,17 @@ func (s *desugaring) owner(name string) string {
 // helper returns an unused name for a relation that serves another.
 func (s *desugaring) helper(of string, purpose datalog.Purpose) string {
 	of = s.owner(of)
-	name := of + "." + string(purpose)
-	for n := 2; s.byName[name] != nil || s.helpers[name].For != ""; n++ {
-		name = fmt.Sprintf("%s.%s%d", of, purpose, n)
-	}
+	name := s.unusedName(of + "." + string(purpose))
 	s.helpers[name] = datalog.Relation{For: of, Purpose: purpose}
 	return name
 }
 
-// persist adds the rules that carry a declared relation p into the next round. With a key K:
-//
-//	p.update(K, V) :- the body of each @next rule for p;
-//	p(K, V)@next :- p(K, V), notin p.update(K, _);
-//
-// If p is also written within a round, the @next rules derive p.stored instead, and:
-//
-//	p.write(K, V) :- the body of each other rule for p;
-//	p(K, V) :- p.stored(K, V), notin p.write(K, _);
-func (s *desugaring) persist(list []*clause, d *declaration) []*clause {
-	vars := d.variables("X", s.byName[d.name].columns)
-	key := slices.Repeat([]*expr{{span: d.span, kind: datalog.Wildcard}}, len(vars))
-	for _, i := range d.key {
-		key[i] = vars[i]
+func (s *desugaring) unusedName(base string) string {
+	name := base
+	for n := 2; s.byName[name] != nil || s.helpers[name].For != ""; n++ {
+		name = fmt.Sprint(base, n)
 	}
-	if !slices.Contains(d.columns, "_") {
-		for i, name := range d.columns {
-			vars[i].name = name
-		}
-	}
-	var later, atOnce []*clause
-	for _, c := range list {
-		switch {
-		case c.name != d.name:
-		case keepsRelation(c):
-			return list
-		case d.key != nil && c.timing == datalog.Inductive:
-			later = append(later, c)
-		case s.writesAtOnce(c):
-			atOnce = append(atOnce, c)
-		}
-	}
-	notWritten := func(purpose datalog.Purpose, writers []*clause) *literal {
-		name := s.helper(d.name, purpose)
-		for _, c := range writers {
-			written := *c
-			written.name, written.timing, written.rows = name, datalog.Deductive, nil
-			list = append(list, &written)
-		}
-		return d.premise(datalog.Negative, name, key)
-	}
-	frame := d.rule(d.name, vars, d.premise(datalog.Positive, d.name, vars))
-	frame.timing = datalog.Inductive
-	if later != nil {
-		frame.body = append(frame.body, notWritten(datalog.UpdateHelper, later))
-	}
-	if atOnce != nil {
-		stored, unchanged := s.helper(d.name, datalog.StoredHelper), notWritten(datalog.WriteHelper, atOnce)
-		for _, c := range append(later, frame) {
-			c.name = stored
-		}
-		list = append(list, d.rule(d.name, vars, d.premise(datalog.Positive, stored, vars), unchanged))
-	}
-	return append(list, frame)
+	return name
 }
 
 // ghostFact derives a fact of a ghost relation from a fact at location 0, which is never down.
@@ -164,9 +125,8 @@ func (s *desugaring) ghostFact(c *clause) []*clause {
 	if !c.fact || !s.ghost(s.owner(c.name)) {
 		return []*clause{c}
 	}
-	nowhere := &expr{span: c.span, kind: datalog.Constant, value: datalog.Int(0)}
 	fact := *c
-	fact.name, fact.cols = s.helper(c.name, datalog.FactHelper), []column{{expr: nowhere}}
+	fact.name, fact.cols = s.helper(c.name, datalog.FactHelper), []column{{expr: c.constant(datalog.Int(0))}}
 	return []*clause{&fact, c.rule(c.name, c.args(), c.premise(datalog.Positive, fact.name, fact.args()))}
 }
 
@@ -192,7 +152,17 @@ func (s span) premise(kind datalog.LiteralKind, name string, args []*expr) *lite
 
 func (s span) variables(prefix string, n int) (list []*expr) {
 	for i := range n {
-		list = append(list, &expr{span: s, kind: datalog.Variable, name: fmt.Sprint(prefix, i+1)})
+		list = append(list, s.variable(fmt.Sprint(prefix, i+1)))
 	}
 	return list
+}
+
+func (s span) variable(name string) *expr { return &expr{span: s, kind: datalog.Variable, name: name} }
+
+func (s span) constant(v datalog.Value) *expr {
+	return &expr{span: s, kind: datalog.Constant, value: v}
+}
+
+func (s span) comparison(left *expr, op datalog.CompareOp, right *expr) *literal {
+	return &literal{span: s, kind: datalog.Comparison, op: op, left: left, right: right}
 }

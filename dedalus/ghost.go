@@ -59,7 +59,7 @@ func (ch *checker) findOffNodes() {
 			continue
 		}
 		so, seen := nowhere[c.name]
-		nowhere[c.name] = (so || !seen) && c.cols[0].kind == datalog.Constant && !ch.isNode(c.cols[0].value)
+		nowhere[c.name] = (so || !seen) && !c.everywhere && c.cols[0].kind == datalog.Constant && !ch.isNode(c.cols[0].value)
 	}
 	for _, c := range ch.clauses {
 		stored := c.timing == datalog.Inductive || ch.declared[c.name] != nil
@@ -82,7 +82,7 @@ func (ch *checker) nodeNames() []string {
 	if ch.nodes == nil {
 		ch.nodes = []string{}
 		for _, c := range ch.clauses {
-			if c.fact && len(c.cols) > 0 {
+			if c.fact && len(c.cols) > 0 && !c.everywhere {
 				ch.nodes = append(ch.nodes, c.cols[0].value.Text())
 			}
 		}

@@ -2,6 +2,7 @@ package dedalus
 
 import (
 	"fmt"
+	"strings"
 
 	"molly/datalog"
 	"molly/failure"
@@ -19,6 +20,9 @@ func (ch *checker) inputs() {
 		}
 		if e := c.limit; e != nil && (e.value.Number() < 1 || e.value.Number() > failure.MaxOccurrences) {
 			ch.fail(e.span, "may", fmt.Sprintf("the limit of an input must be a number or constant from 1 to %d", failure.MaxOccurrences), "")
+		}
+		if !c.fact {
+			continue
 		}
 		tuple := c.tuple()
 		first := seen[tuple]
@@ -40,5 +44,9 @@ func (c *clause) tuple() string {
 	for _, col := range c.cols {
 		args = append(args, col.value)
 	}
-	return datalog.FormatTuple(c.name, args)
+	text := datalog.FormatTuple(c.name, args)
+	if c.everywhere {
+		return strings.Replace(text, `""`, "*", 1)
+	}
+	return text
 }

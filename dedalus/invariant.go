@@ -97,7 +97,7 @@ func (ch *checker) persistent() []string {
 	}
 	var names []string
 	for _, r := range ch.relations {
-		if keeps[r.name] || ch.declared[r.name] != nil && !ch.keyed(r.name) {
+		if keeps[r.name] || ch.declared[r.name] != nil && !ch.keyed(r.name) && !ch.declared[r.name].deleted {
 			names = append(names, r.name)
 		}
 	}
@@ -106,7 +106,7 @@ func (ch *checker) persistent() []string {
 
 // keepsRelation recognizes p(X1, …, Xk)@next :- p(X1, …, Xk).
 func keepsRelation(c *clause) bool {
-	if c.fact || c.timing != datalog.Inductive || len(c.body) != 1 || c.body[0].kind != datalog.Positive {
+	if c.fact || c.may || c.deletes || c.timing != datalog.Inductive || len(c.body) != 1 || c.body[0].kind != datalog.Positive {
 		return false
 	}
 	from := c.body[0].atom

@@ -1,6 +1,8 @@
 package dedalus
 
 import (
+	"cmp"
+
 	"molly/datalog"
 )
 
@@ -27,6 +29,7 @@ func (ch *checker) lower() (*datalog.Program, []clauseRef) {
 	for name, id := range map[string]*datalog.RelID{
 		crashName: &p.Crash, bootName: &p.Boot, outageName: &p.Outage, memberName: &p.Member, nowName: &p.Now,
 	} {
+		name = cmp.Or(ch.aliases[name], name)
 		if r := ch.byName[name]; r != nil && ch.builtinOf(name) != nil {
 			*id = r.id
 		}
@@ -59,11 +62,11 @@ func (ch *checker) lowerClause(p *datalog.Program, c *clause) clauseRef {
 	}
 	switch first, last := c.when.time, c.when.last(); {
 	case c.may:
-		in := datalog.Input{Relation: f.Relation, Args: f.Args, Pos: f.Pos}
+		in := datalog.Input{Relation: f.Relation, Args: f.Args, Pos: f.Pos, Open: c.when.open()}
 		if c.limit != nil {
 			in.Repeats = int(c.limit.value.Number()) - 1
 		}
-		for t := first; t <= last; t++ {
+		for t := first; t <= max(first, last); t++ {
 			in.Times = append(in.Times, t)
 		}
 		p.Inputs = append(p.Inputs, in)
@@ -81,7 +84,7 @@ func (ch *checker) lowerClause(p *datalog.Program, c *clause) clauseRef {
 }
 
 func (ch *checker) lowerRule(id int, c *clause) datalog.Rule {
-	r := datalog.Rule{ID: id, Timing: c.timing, Pos: c.pos}
+	r := datalog.Rule{ID: id, Timing: c.timing, Pos: c.pos, Everywhere: c.everywhere && !c.may}
 	numbers := map[string]datalog.VarID{}
 	c.exprs(func(e *expr) {
 		e.variables(func(v *expr) {

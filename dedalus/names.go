@@ -25,7 +25,11 @@ func (ch *checker) collect() {
 			return
 		}
 		r := get(c.name)
-		r.defs = append(r.defs, use{c.span, len(c.cols)})
+		if head := (use{c.span, len(c.cols)}); c.deletes {
+			r.reads = append(r.reads, head)
+		} else {
+			r.defs = append(r.defs, head)
+		}
 		c.atoms(func(a *atom, _ bool) {
 			r := get(a.name)
 			r.reads = append(r.reads, use{a.span, len(a.args)})

@@ -13,7 +13,7 @@ import (
 func (c *clause) home() *atom {
 	var timed *atom
 	for _, l := range c.body {
-		if l.kind != datalog.Positive || len(l.atom.args) == 0 {
+		if l.kind != datalog.Positive || len(l.atom.args) == 0 || l.count != nil && (!l.count.binds || l.count.location() == nil) {
 			continue
 		}
 		if !l.atom.when.given() {

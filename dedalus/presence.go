@@ -45,6 +45,9 @@ func presenceOf(p *datalog.Program, end int) *presence {
 		for _, t := range in.Times {
 			state(in.Relation, t)
 		}
+		if first := lasting[in.Relation]; in.Open && (first == 0 || in.Times[0] < first) {
+			lasting[in.Relation] = in.Times[0]
+		}
 	}
 	for i := range p.Rules {
 		given[p.Rules[i].Head.Relation] = false

@@ -9,9 +9,6 @@ const maxRangeFacts = 1_000_000
 func (ch *checker) rangeShape(c *clause) {
 	m := c.when
 	switch {
-	case m.open() && c.may:
-		ch.fail(m.whole, "time", "the time range of an input must have an end",
-			fmt.Sprintf("an input holds at most once within a closed range: write `@%d..%d`", m.time, m.time+4))
 	case m.open():
 	case m.until < m.time:
 		ch.fail(m.whole, "time", fmt.Sprintf("the range %d..%d is empty", m.time, m.until),

@@ -27,7 +27,8 @@ type row struct {
 // addRow stores a clause as a row if possible, and reports whether it did.
 func (ld *loading) addRow(n *syntax.Tree) bool {
 	h := n.Head
-	if n.Body != nil || n.May != nil || n.Limit != nil || h.Time == nil || h.Time.Minus != nil || h.Time.Range != nil {
+	if n.Body != nil || n.May != nil || n.Fault != nil || n.Delete != nil || n.Limit != nil ||
+		h.Time == nil || h.Time.Minus != nil || h.Time.Range != nil {
 		return false
 	}
 	time, err := strconv.Atoi(h.Time.Word.Value)

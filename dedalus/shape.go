@@ -17,8 +17,19 @@ func (ch *checker) shape(c *clause) {
 		return
 	}
 	ch.headTime(c)
+	if c.counts != nil {
+		ch.scopeCounts(c)
+	}
+	if c.may {
+		ch.mayRule(c)
+	}
+	if c.deletes {
+		ch.deleteRule(c)
+	}
 	for i, col := range c.cols {
-		ch.headColumn(c, i, col)
+		if !c.deletes || col.kind != datalog.Wildcard {
+			ch.headColumn(c, i, col)
+		}
 	}
 	for _, l := range c.body {
 		if l.atom == nil {
@@ -52,6 +63,10 @@ func (ch *checker) noWildcard(e *expr, where string) {
 }
 
 func (ch *checker) factShape(c *clause) {
+	if c.defaultOf != nil {
+		ch.defaultShape(c)
+		return
+	}
 	switch m := c.when; {
 	case !m.given() && c.may:
 		ch.fail(c.span, "fact-time", fmt.Sprintf("this input of %s has no time", c.name),
@@ -83,7 +98,7 @@ func (ch *checker) factShape(c *clause) {
 				fmt.Sprintf("the arguments of a fact must be constants; for a string, write %q", col.name))
 			ch.fix(fmt.Sprintf("write `%q`", col.name), col.span.replace(strconv.Quote(col.name)))
 		case col.kind == datalog.Wildcard:
-			ch.fail(col.span, "fact", "wildcard not allowed in a fact", "the arguments of a fact must be constants")
+			ch.fail(col.span, "fact", "wildcard not allowed in a fact", "the arguments of a fact must be constants; for every node, write `*`")
 		case col.kind == datalog.Expression:
 			ch.fail(col.span, "fact", "expression not allowed in a fact", "the arguments of a fact must be constants")
 		}

@@ -64,22 +64,28 @@ type literal struct {
 	atom        *atom
 	op          datalog.CompareOp
 	left, right *expr
-	tuple       int // the number of literals, from this one on, that form a tuple comparison
+	tuple       int    // the number of literals, from this one on, that form a tuple comparison
+	count       *count // the count that contains the literal, or nil
 }
 
 // clause is a fact, an input or a rule.
 type clause struct {
-	span   // of the head's name
-	name   string
-	cols   []column
-	when   moment
-	fact   bool           // a fact or an input
-	may    bool           // an input: a fact that may be there or not
-	limit  *expr          // how often an input may occur; nil means once
-	timing datalog.Timing // of a rule
-	body   []*literal
-	last   span   // the last token before the semicolon
-	rows   []*row // the compactly stored facts between this clause and the next
+	span       // of the head's name
+	name       string
+	cols       []column
+	when       moment
+	fact       bool           // a fact or an input
+	may        bool           // an input or a may rule
+	fault      bool           // a may rule that declares a fault
+	deletes    bool           // a rule that deletes the tuples of its head
+	everywhere bool           // a fact or an input whose location is *
+	limit      *expr          // what follows "up to", or nil
+	defaultOf  *declaration   // set if the fact stands for the default of a declaration
+	timing     datalog.Timing // of a rule
+	body       []*literal     // the premises of the counts come last
+	counts     []*count
+	last       span   // the last token before the semicolon
+	rows       []*row // the compactly stored facts between this clause and the next
 }
 
 // sameTerm reports whether two terms are written the same; two wildcards are not
@@ -148,13 +154,20 @@ func (c *clause) exprs(yield func(*expr)) {
 		yield(c.limit)
 	}
 	for _, l := range c.body {
-		if l.atom == nil {
-			yield(l.left)
-			yield(l.right)
-			continue
-		}
-		for _, a := range l.atom.args {
-			yield(a)
-		}
+		l.exprs(yield)
+	}
+	for _, k := range c.counts {
+		yield(k.variable)
+	}
+}
+
+func (l *literal) exprs(yield func(*expr)) {
+	if l.atom == nil {
+		yield(l.left)
+		yield(l.right)
+		return
+	}
+	for _, a := range l.atom.args {
+		yield(a)
 	}
 }

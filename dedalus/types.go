@@ -98,6 +98,9 @@ func (ch *checker) clauseTypes(c *clause) {
 		}
 		ch.unify(side{node: r.types[i], known: true, relation: name, column: i}, s, e.span)
 	}
+	for _, k := range c.counts {
+		integer(k.result, "count gives an integer here")
+	}
 	// The body comes first: it is where a head's variables have their types from.
 	for _, l := range c.body {
 		if l.atom == nil {

@@ -300,7 +300,7 @@ const maxTables = 20_000_000
 // check fills in what the program leaves open, and refuses specifications that are not valid.
 func (e *Evaluator) check(spec failure.Spec) (failure.Spec, error) {
 	if e.program.ChoicesMissing() {
-		return spec, errors.New("the program uses choose: call datalog.Program.WithChoices first")
+		return spec, errors.New("the program has choose rules, may rules or open input windows: call datalog.Program.WithChoices first")
 	}
 	if spec.Inputs == nil {
 		spec.Inputs = e.choices

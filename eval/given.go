@@ -60,7 +60,11 @@ func (m *machine) receive() {
 		}
 	}
 	for _, in := range m.inputs[m.now] {
-		m.give(in.givenFact, m.circuit.And(m.net.Occurs(in.occurrence), m.isUp(in.tuple[0])))
+		lit := m.net.Occurs(in.occurrence)
+		if !m.program.HoldsWhileDown(datalog.RelID(in.relation)) {
+			lit = m.circuit.And(lit, m.isUp(in.tuple[0]))
+		}
+		m.give(in.givenFact, lit)
 	}
 	m.receiveBuiltins()
 }

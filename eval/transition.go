@@ -180,7 +180,10 @@ func (t *Transition) receive(m *machine, env *Environment) {
 		if r == datalog.NoRelation {
 			return
 		}
-		if lit = c.And(lit, m.isUp(m.values.id(args[0]))); lit != circuit.False {
+		if !p.HoldsWhileDown(r) {
+			lit = c.And(lit, m.isUp(m.values.id(args[0])))
+		}
+		if lit != circuit.False {
 			m.record(t.state, m.enterTuple(r, m.now, args), m.now, lit)
 		}
 	}

@@ -16,6 +16,14 @@ var helperClaims = map[datalog.Purpose][2]string{
 	datalog.StoredHelper:   {"comes from the previous round", "does not come from the previous round"},
 	datalog.OrderedHelper:  {"passes its tuple comparison", "fails its tuple comparison"},
 	datalog.FactHelper:     {"is stated", "is not stated"},
+	datalog.PossibleHelper: {"can occur", "cannot occur"},
+	datalog.OccursHelper:   {"occurs", "does not occur"},
+	datalog.DeleteHelper:   {"is deleted", "is not deleted"},
+	datalog.BeatenHelper:   {"loses to another value", "loses to no other value"},
+	datalog.KeptHelper:     {"has a value from the previous round", "has no value from the previous round"},
+	datalog.GroupHelper:    {"needs its count", "needs no count"},
+	datalog.NonzeroHelper:  {"counts something", "counts nothing"},
+	datalog.CountHelper:    {"has this count", "does not have this count"},
 }
 
 func (t *texter) purpose(n *Node) datalog.Purpose {
@@ -27,7 +35,7 @@ func (t *texter) helperTuple(ids family) string {
 	n, p := t.graph.Node(ids[0]), t.graph.Program
 	helper := p.Relations[n.Relation]
 	subject := helper.For
-	if helper.Purpose != datalog.OrderedHelper && helper.Purpose != datalog.FactHelper {
+	if helper.Purpose.HasTuples() {
 		served, _ := p.Lookup(helper.For)
 		subject = datalog.FormatTuple(subject, n.Args[len(n.Args)-p.Relations[served].Arity():])
 	}

@@ -137,7 +137,7 @@ func (r *run) timeless() {
 // chosen, and what a node is told of itself, of the others and of the time.
 func (r *run) state(now int) {
 	stated := func(f datalog.Fact, there bool) {
-		if there && !r.network.down(f.Args[0], now) {
+		if there && (!r.network.down(f.Args[0], now) || r.program.HoldsWhileDown(f.Relation)) {
 			r.add(Tuple{f.Relation, now, f.Args})
 		}
 	}

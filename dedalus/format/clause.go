@@ -25,6 +25,8 @@ type element struct {
 	starts  bool // it is the first one of its line
 	comment bool
 	forces  bool // a comment behind which a new line begins
+	opens   bool // a parenthesis, or the < of a count
+	closes  bool
 }
 
 // clause adds the rows of a clause. A fact that stands on the same line as the one before it, last,
@@ -60,10 +62,13 @@ func hasBody(c *syntax.Clause) bool {
 // comments between it and what it follows, where one of them ends its line. Comments behind the
 // semicolon are then outside the clause.
 func (f *formatter) elements(c *syntax.Clause) (list []element, outside []int) {
+	counts := c.Tree().Body.Counts()
 	for i := c.First; i < c.Last; i++ {
 		t := f.Tokens[i]
 		e := element{Token: t, index: i, starts: f.StartsLine(i), comment: t.Type == syntax.Comment}
 		e.forces = e.comment && (strings.HasPrefix(t.Value, "//") || lines(t) > 1)
+		e.opens = t.Value == "(" || slices.ContainsFunc(counts, func(n *syntax.Count) bool { return n.Open == t })
+		e.closes = t.Value == ")" || slices.ContainsFunc(counts, func(n *syntax.Count) bool { return n.Close == t })
 		at := len(list)
 		if t.Value == "," || t.Value == ";" || t.Type == syntax.Implies {
 			for at > 0 && list[at-1].comment {

@@ -18,11 +18,12 @@ type writer struct {
 	blank  bool // blank lines before it count
 	breaks bool // the row at hand ends before the next token
 
-	before syntax.Token // the last token that is no comment
-	last   syntax.Token // the last token or comment of the row at hand
-	sign   bool         // before is a sign, not an operator
+	before element // the last token that is no comment
+	last   element // the last token or comment of the row at hand
+	sign   bool    // before is a sign, not an operator
 	inBody bool
-	depth  int // of parentheses
+	depth  int  // of parentheses and counts
+	value  bool // before is the keyword default
 }
 
 // write lays a clause out in one way. It returns a formatter that has the clause's rows only.
@@ -93,10 +94,10 @@ func (w *writer) token(e element, rest []element) {
 	if w.code.Len() == 0 {
 		w.begin(e)
 	} else {
-		if w.spaced(e.Token) {
+		if w.spaced(e) {
 			w.code.WriteByte(' ')
 		}
-		if w.layout == nameByName && e.Type == syntax.Ident && w.depth == 0 && w.before.Value != ")" &&
+		if w.layout == nameByName && e.Type == syntax.Ident && w.depth == 0 && w.before.Value == "," &&
 			w.indent+width(w.code.String()+e.Value)+columnsWidth(rest)+len(",") > Width {
 			code := strings.TrimSuffix(w.code.String(), " ")
 			w.code.Reset()
@@ -107,15 +108,15 @@ func (w *writer) token(e element, rest []element) {
 	}
 	if e.comment {
 		w.code.WriteString(tidy(e.Value))
-		w.last = e.Token
+		w.last = e
 		return
 	}
 	w.code.WriteString(e.Value)
-	w.note(e.Token)
+	w.note(e)
 	w.breaks = w.breaksBehind(e, rest)
 }
 
-// columnsWidth is the width of the column list and key that follow a declared name.
+// columnsWidth is the width of the columns, key and options that follow a declared name.
 func columnsWidth(rest []element) (n int) {
 	depth := 0
 	for _, e := range rest {
@@ -124,7 +125,7 @@ func columnsWidth(rest []element) (n int) {
 			depth++
 		case e.Value == ")":
 			depth--
-		case depth == 0 && e.Value != "key":
+		case depth == 0 && (e.Value == "," || e.Value == ";" || e.comment):
 			return n
 		case depth == 0 || e.Value == ",":
 			n++ // a space
@@ -135,13 +136,14 @@ func columnsWidth(rest []element) (n int) {
 }
 
 // note remembers a token.
-func (w *writer) note(t syntax.Token) {
-	w.sign = t.Value == "-" && !operand(w.before)
+func (w *writer) note(t element) {
+	w.sign = t.Value == "-" && (w.value || !operand(w.before))
+	w.value = t.Value == "default" && w.before.Value == ")" && w.depth == 0 && !w.inBody
 	w.before, w.last = t, t
 	switch {
-	case t.Value == "(":
+	case t.opens:
 		w.depth++
-	case t.Value == ")":
+	case t.closes:
 		w.depth--
 	case t.Type == syntax.Implies:
 		w.inBody = true
@@ -166,22 +168,22 @@ func (w *writer) breaksBehind(e element, rest []element) bool {
 }
 
 // operand reports whether an operand ends with a token.
-func operand(t syntax.Token) bool {
-	return t.Type == syntax.Ident || t.Type == syntax.Int || t.Type == syntax.String || t.Value == ")"
+func operand(t element) bool {
+	return t.Type == syntax.Ident || t.Type == syntax.Int || t.Type == syntax.String || t.closes
 }
 
 // spaced reports whether a space comes before a token.
-func (w *writer) spaced(t syntax.Token) bool {
+func (w *writer) spaced(t element) bool {
 	p := w.last
 	switch {
-	case t.Value == ")" || t.Value == "," || t.Value == ";":
+	case t.closes || t.Value == "," || t.Value == ";":
 		return false
 	case p.Type == syntax.Comment:
 		return true
-	case p.Value == "(" || p.Value == "@" || t.Value == "@" || w.sign && p.Value == "-":
+	case p.opens || p.Value == "@" || t.Value == "@" || w.sign && p.Value == "-":
 		return false
-	case t.Value == "(":
-		return p.Type != syntax.Ident
+	case t.opens:
+		return p.Type != syntax.Ident || w.value
 	case t.Type == syntax.Dots:
 		return p.Type == syntax.Ident // a name can have dots
 	case p.Type == syntax.Dots:

@@ -11,11 +11,46 @@ type Declaration struct {
 	Relations []*Declared `parser:"@@ ( ',' @@ )*"`
 }
 
-// Declared is a relation in a declaration, with optional column names and a key.
+// Declared is a relation in a declaration. Everything after its name is optional.
 type Declared struct {
-	Name    Token   `parser:"@Ident"`
-	Columns []*Name `parser:"( '(' @@ ( ',' @@ )* ')'"`
-	Key     []*Name `parser:"  ( 'key' '(' @@ ( ',' @@ )* ')' )? )?"`
+	Name     Token      `parser:"@Ident"`
+	Fields   []*Field   `parser:"( '(' @@ ( ',' @@ )* ')'"`
+	Key      []*Name    `parser:"  ( 'key' '(' @@ ( ',' @@ )* ')' )? )?"`
+	Defaults []*Default `parser:"( 'default' @@"`
+	SyncedBy []*Name    `parser:"| 'synced' 'by' @@ )*"`
+	Columns  []*Name    // the names of Fields
+}
+
+// Field is a column of a declared relation: a name, or an aggregate such as max<I>.
+type Field struct {
+	Aggregate *Aggregate `parser:"  (?= Ident '<' ) @@"`
+	Name      *Token     `parser:"| @Ident"`
+}
+
+// Default is the default of a declared relation, with one value for each column after the first.
+type Default struct {
+	Tuple *Tuple `parser:"  @@"`
+	Value *Expr  `parser:"| @@"`
+}
+
+// Values returns the values in the order of the columns.
+func (d *Default) Values() []*Expr {
+	if d.Tuple != nil {
+		return d.Tuple.Items
+	}
+	return []*Expr{d.Value}
+}
+
+func (d *Declaration) nameColumns() {
+	for _, r := range d.Relations {
+		for _, f := range r.Fields {
+			name := f.Name
+			if f.Aggregate != nil {
+				name = &f.Aggregate.Variable
+			}
+			r.Columns = append(r.Columns, &Name{*name})
+		}
+	}
 }
 
 // modifiers counts the words stable, persistent and ghost that begin a declaration.

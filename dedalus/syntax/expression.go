@@ -9,7 +9,7 @@ import (
 //
 //	expr    = product { ( "+" | "-" ) product } .
 //	product = factor { ( "*" | "/" | "%" ) factor } .
-//	factor  = [ "-" ] Int | String | Ident | "(" expr ")" .
+//	factor  = [ "-" ] Int | String | Ident | count | "(" expr ")" .
 //
 // written by hand as participle allows, because it gives the tree of operators
 // at once; both rows of operators associate to the left.
@@ -19,6 +19,7 @@ type Expr struct {
 	Minus       *Token // the sign of a number
 	Token       Token  // a leaf's, or the operator's
 	Left, Right *Expr
+	Count       *Count // set if the leaf is a count; Token is then the word count
 }
 
 // Parse implements participle.Parseable.
@@ -67,7 +68,11 @@ func parseFactor(lex *lexer.PeekingLexer) (*Expr, error) {
 		}
 		n.Token = *lex.Next()
 	case t.Type == Int, t.Type == String, t.Type == Ident:
-		n.Token = *lex.Next()
+		if n.Token = *lex.Next(); n.Token.Value == "count" {
+			var err error
+			n.Count, err = parseCount(lex)
+			return n, err
+		}
 	case t.Value == "(":
 		lex.Next()
 		inner, err := parseSum(lex)

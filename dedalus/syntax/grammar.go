@@ -11,19 +11,23 @@ import (
 // the language has (any word after @, an expression in a fact), because the checks that come
 // later can say better what is wrong.
 //
-// The words stable, persistent, ghost, const and may are keywords only before a name, so
-// relations can have these names.
+// The words stable, persistent, ghost, const, may, fault and delete are keywords only before a
+// name, so relations can have these names.
 //
-// Invariant: one of Include, Declare, Stable, Const and Head is set; May, Limit and Body come with a Head.
+// Invariant: one of Include, Declare, Stable, Const and Head is set; the other fields need a Head.
 type Tree struct {
 	Include *Token       `parser:"  'include' @String"`
 	Declare *Declaration `parser:"| (?= 'stable'? ( 'persistent' | 'ghost' ) Ident ) @@"`
 	Stable  []*Name      `parser:"| (?= 'stable' Ident ) 'stable' @@ ( ',' @@ )*"`
 	Const   *Const       `parser:"| (?= 'const' Ident ) @@"`
 	May     *Token       `parser:"| ( (?= 'may' Ident ) @'may' )?"`
+	Fault   *Token       `parser:"  ( (?= 'fault' Ident ) @'fault' )?"`
+	Delete  *Token       `parser:"  ( (?= 'delete' Ident ) @'delete' )?"`
 	Head    *Head        `parser:"  ( @@"`
 	Limit   *Token       `parser:"    ( 'up' 'to' @( Int | Ident ) 'times' )?"`
-	Body    *Body        `parser:"    ( ':-' @@ )? )"`
+	Body    *Body        `parser:"    ( ':-' @@"`
+	// LastLimit is a Limit that follows the body.
+	LastLimit *Token `parser:"      ( 'up' 'to' @( Int | Ident ) 'times' )? )? )"`
 }
 
 // Name is a name in a list. (Of a slice of tokens, participle keeps the last one only.)
@@ -45,9 +49,10 @@ type Head struct {
 	Time *Time     `parser:"( '@' @@ )?"`
 }
 
-// Column is a column of a head: an expression, or an aggregate.
+// Column is a column of a head: an expression, an aggregate, or * for every node.
 type Column struct {
 	Aggregate *Aggregate `parser:"  (?= Ident '<' ) @@"`
+	Star      *Token     `parser:"| @'*'"`
 	Expr      *Expr      `parser:"| @@"`
 }
 
@@ -110,5 +115,9 @@ func parseTokens(list []Token, end lexer.Position) (*Tree, error) {
 	if err != nil {
 		return nil, err
 	}
-	return parser().ParseFromLexer(lex)
+	tree, err := parser().ParseFromLexer(lex)
+	if err == nil && tree.Declare != nil {
+		tree.Declare.nameColumns()
+	}
+	return tree, err
 }

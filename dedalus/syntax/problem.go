@@ -58,7 +58,7 @@ func (c *Clause) parse() {
 	if c.problem = brokenToken(c.Tokens); c.problem != nil {
 		return
 	}
-	if c.problem = tooDeep(c.Tokens); c.problem != nil {
+	if c.problem = cmp.Or(tooDeep(c.Tokens), tooManyCounts(c.Tokens)); c.problem != nil {
 		return
 	}
 	tree, err := parseTokens(c.Tokens, c.End.Pos)
@@ -258,6 +258,8 @@ func (s stuck) hint() string {
 		return fmt.Sprintf("`%s` is a reserved word", t.Value)
 	case p.Value == "include" && t.Value == "(":
 		return "`include` is a reserved word; a relation needs another name"
+	case (t.Value == "<" || t.Value == "(") && p.Value == "count" && s.inBody():
+		return countHint
 	case (t.Value == "<" || t.Value == "(") && isAggregate(p.Value) && s.inBody():
 		return "aggregates are only for heads"
 	case t.Value == "(" && isAggregate(p.Value):

@@ -34,7 +34,7 @@ func (c *Clause) Roles() []Role {
 // reader goes over the tokens of a clause.
 type reader struct {
 	clause   *Clause
-	declares string // stable, const or may, where that begins the clause
+	declares string // the keyword that begins the clause, if any
 	inBody   bool   // behind :-
 	inTime   bool   // behind @
 	depth    int    // of parentheses
@@ -77,9 +77,17 @@ func (r *reader) contextual(i int) bool {
 	case r.depth > 0 || i == 0:
 		return false
 	case isModifier(r.declares):
-		return i < modifiers(list) || word == "key" && list[i-1].Value == ")"
+		before := list[i-1].Value
+		named := i > modifiers(list) && before != "," && before != "by" && before != "default"
+		return i < modifiers(list) || word == "key" && before == ")" ||
+			named && (word == "default" || word == "synced") || word == "by" && before == "synced"
+	case isPrefix(word) && i+1 < len(list) && list[i+1].Type == Ident:
+		return isPrefix(list[i-1].Value)
+	case r.inBody:
+		limit := len(list) - 4 // up to N times
+		return i >= limit && i != limit+2 && limit > 0 && list[limit].Value == "up" && list[limit+1].Value == "to"
 	default:
-		return r.declares != "const" && !r.inBody && i > 2 && (word == "up" || word == "to" || word == "times")
+		return r.declares != "const" && i > 2 && (word == "up" || word == "to" || word == "times")
 	}
 }
 
@@ -94,8 +102,10 @@ func (r *reader) name(i int) Role {
 		next = list[i+1]
 	}
 	switch t := list[i]; {
-	case r.declares == "may" && p.Value == "to":
+	case isPrefix(r.declares) && p.Value == "to", isModifier(r.declares) && p.Value == "default":
 		return RoleConstant
+	case isModifier(r.declares) && p.Value == "by":
+		return RolePremise
 	case isModifier(r.declares) && r.depth <= 0:
 		return RoleStable
 	case r.declares == "const" && i == 1:
@@ -106,7 +116,7 @@ func (r *reader) name(i int) Role {
 		return RoleNegated
 	case r.depth <= 0 && (next.Value == "(" || startsPremise(p) && (next.Value == "," || next.Value == "")):
 		return RolePremise // perhaps without its columns yet
-	case !r.inBody && next.Value == "<":
+	case !r.inBody && next.Value == "<", startsCount(list[i:]):
 		return RoleAggregate
 	case t.Value == "_":
 		return RoleWildcard

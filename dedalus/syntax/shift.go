@@ -42,6 +42,7 @@ func (s shift) tree(t *Tree) *Tree {
 		return Tree{
 			Include: maybe(t.Include, s.token), Stable: each(t.Stable, s.name), Const: maybe(t.Const, s.constant),
 			Declare: maybe(t.Declare, s.declaration), Limit: maybe(t.Limit, s.token),
+			Fault: maybe(t.Fault, s.token), Delete: maybe(t.Delete, s.token), LastLimit: maybe(t.LastLimit, s.token),
 			May: maybe(t.May, s.token), Head: maybe(t.Head, s.head), Body: maybe(t.Body, s.body),
 		}
 	})
@@ -54,11 +55,28 @@ func (s shift) declaration(d Declaration) Declaration {
 }
 
 func (s shift) declared(d Declared) Declared {
-	return Declared{s.token(d.Name), each(d.Columns, s.name), each(d.Key, s.name)}
+	return Declared{
+		Name: s.token(d.Name), Fields: each(d.Fields, s.field), Columns: each(d.Columns, s.name),
+		Key: each(d.Key, s.name), Defaults: each(d.Defaults, s.defaultValue), SyncedBy: each(d.SyncedBy, s.name),
+	}
+}
+
+func (s shift) field(f Field) Field {
+	return Field{maybe(f.Aggregate, s.aggregate), maybe(f.Name, s.token)}
+}
+
+func (s shift) defaultValue(d Default) Default {
+	return Default{maybe(d.Tuple, s.tuple), maybe(d.Value, s.expr)}
+}
+
+func (s shift) tuple(t Tuple) Tuple { return Tuple{each(t.Items, s.expr)} }
+
+func (s shift) count(c Count) Count {
+	return Count{s.token(c.Open), s.token(c.Variable), maybe(c.Body, s.body), s.token(c.Close)}
 }
 
 func (s shift) tuples(c TupleComparison) TupleComparison {
-	return TupleComparison{&Tuple{each(c.Left.Items, s.expr)}, s.token(c.Op), &Tuple{each(c.Right.Items, s.expr)}}
+	return TupleComparison{maybe(c.Left, s.tuple), s.token(c.Op), maybe(c.Right, s.tuple)}
 }
 
 func (s shift) constant(c Const) Const {
@@ -70,7 +88,7 @@ func (s shift) head(h Head) Head {
 }
 
 func (s shift) column(c Column) Column {
-	return Column{Aggregate: maybe(c.Aggregate, s.aggregate), Expr: maybe(c.Expr, s.expr)}
+	return Column{Aggregate: maybe(c.Aggregate, s.aggregate), Star: maybe(c.Star, s.token), Expr: maybe(c.Expr, s.expr)}
 }
 
 func (s shift) aggregate(a Aggregate) Aggregate {
@@ -103,7 +121,10 @@ func (s shift) comparison(c Comparison) Comparison {
 }
 
 func (s shift) expr(e Expr) Expr {
-	return Expr{Minus: maybe(e.Minus, s.token), Token: s.token(e.Token), Left: maybe(e.Left, s.expr), Right: maybe(e.Right, s.expr)}
+	return Expr{
+		Minus: maybe(e.Minus, s.token), Token: s.token(e.Token), Count: maybe(e.Count, s.count),
+		Left: maybe(e.Left, s.expr), Right: maybe(e.Right, s.expr),
+	}
 }
 
 func (s shift) problem(p *Problem) *Problem {

@@ -1,7 +1,6 @@
 package syntax
 
-// declaration returns the word that begins the clause where that is a modifier, const or may and
-// a name follows, or could have.
+// declaration returns the keyword that begins the clause, if a name follows or could follow it.
 func (s stuck) declaration() string {
 	if len(s.before) == 0 || s.before[0].Type != Ident {
 		return ""
@@ -11,7 +10,7 @@ func (s stuck) declaration() string {
 		next = s.before[1]
 	}
 	switch word := s.before[0].Value; {
-	case !isModifier(word) && word != "const" && word != "may":
+	case !isModifier(word) && word != "const" && !isPrefix(word):
 		return ""
 	case next.Type == Ident, len(s.before) == 1 && next.Value != "(" && next.Value != "@" && next.Value != ":-":
 		return word
@@ -78,3 +77,6 @@ func (s stuck) inRange() bool { return s.previous(1).Type == Dots && s.opener() 
 func isOperator(t Token) bool {
 	return len(t.Value) == 1 && (t.Value == "+" || t.Value == "-" || t.Value == "*" || t.Value == "/" || t.Value == "%")
 }
+
+// isPrefix reports whether a word can precede the head of a clause.
+func isPrefix(word string) bool { return word == "may" || word == "fault" || word == "delete" }

@@ -5,21 +5,38 @@ import "slices"
 const (
 	persistentHint = "write `persistent p, q;`, or with a key `persistent p(N, K, V) key(N, K);`"
 	limitHint      = "a repeated input is written `may p(\"a\")@1..9 up to 3 times;`"
+	defaultHint    = "write `persistent term(N, T) key(N) default 0;`, or `default (0, \"none\")` for several columns"
+	extremeHint    = "write `persistent commit(N, max<I>);`"
+	syncedHint     = "write `stable persistent log synced by flush;`"
+	deleteHint     = "write `delete lock(S, C)@next :- lock(S, C), expire(S);`"
 	tupleHint      = "a tuple can only be compared with another tuple: `(T, I) < (U, J)`"
 )
 
-// sugar explains an error in a declaration, an input limit or a tuple comparison. Either result is
-// empty if the general explanation applies.
+// sugar explains an error in a declaration, an input limit, a count or a tuple comparison. Either
+// result is empty if the general explanation applies.
 func (s stuck) sugar() (expected, hint string) {
 	t, p, inside := s.token(), s.previous(1), s.opener() >= 0
 	switch n := modifiers(s.before); {
 	case n > 1, n == 1 && s.before[0].Value != "stable":
-		return s.inDeclaration(), persistentHint
+		return s.inDeclaration()
+	case n == 1 && t.Value == "synced":
+		return "", syncedHint
 	case len(s.before) == 1 && t.Type == Ident:
 		if slices.Contains([]string{"persist", "persistant", "table", "state", "keyed", "key"}, p.Value) {
 			return "", persistentHint
 		}
-	case s.declaration() == "may" && !inside && !s.inBody() && len(s.before) > 2:
+		if slices.Contains([]string{"remove", "retract", "del", "erase", "drop"}, p.Value) {
+			return "", deleteHint
+		}
+	case s.previous(2).Value == "delete" && p.Value == "may" && t.Type == Ident:
+		return "", "write `may delete`"
+	case t.Value == "*" && inside && s.inBody() && !s.operandBefore():
+		return "", "write `_` for any value; `*` stands for every node only in the first column of a fact"
+	case s.inCount() && (t.Value == "=" && p.Value == ">=" || t.Value == ">=" && p.Value == ")"):
+		return "`>` after the premises of the count", countHint
+	case s.inCount() && !inside && t.Value != "=":
+		return "", countHint
+	case isPrefix(s.declaration()) && !inside && len(s.before) > 2:
 		switch {
 		case p.Value == "up":
 			return "`to`", limitHint
@@ -29,7 +46,7 @@ func (s stuck) sugar() (expected, hint string) {
 			return "`times`", limitHint
 		case p.Value == "times":
 			return "`;`", ""
-		case p.Type == Int && t.Pos.Line == p.Pos.Line && (t.Type == Ident || t.Type == Int || t.Value == "*"):
+		case !s.inBody() && p.Type == Int && t.Pos.Line == p.Pos.Line && (t.Type == Ident || t.Type == Int || t.Value == "*"):
 			return "`up to` or `;`", limitHint
 		}
 	case t.Value == "," && s.inGroup():
@@ -43,16 +60,31 @@ func (s stuck) sugar() (expected, hint string) {
 	return "", ""
 }
 
-func (s stuck) inDeclaration() string {
-	switch p, inside := s.previous(1), s.opener() >= 0; {
-	case inside && p.Type == Ident:
-		return "`,` or `)`"
+func (s stuck) inDeclaration() (expected, hint string) {
+	t, p, inside := s.token(), s.previous(1), s.opener() >= 0
+	switch {
+	case inside && s.opener() > 0 && s.before[s.opener()-1].Value == "default":
+		return "values separated by `,`, and `)`", defaultHint
+	case inside && s.previous(2).Value == "<":
+		return "`>`", extremeHint
+	case inside && t.Value == "(" && isAggregate(p.Value):
+		return "`<`", extremeHint
+	case inside && (p.Type == Ident || p.Value == ">"):
+		return "`,` or `)`", persistentHint
 	case inside:
-		return "a column name"
+		return "a column name", persistentHint
 	case p.Value == ",":
-		return "a relation"
+		return "a relation", persistentHint
 	case p.Value == "key":
-		return "`(`"
+		return "`(`", persistentHint
+	case p.Value == "default":
+		return "a value", defaultHint
+	case p.Value == "synced":
+		return "`by`", syncedHint
+	case p.Value == "by":
+		return "a relation", syncedHint
+	case t.Value == "=" || t.Value == "key" && p.Value != ")" && s.previous(2).Value == "default":
+		return "`,` or `;`", defaultHint
 	}
-	return "`,` or `;`"
+	return "`,` or `;`", persistentHint
 }

@@ -24,7 +24,11 @@ func (e *encoder) facts() {
 	}
 	if e.faulty() {
 		for i, in := range e.Program.Inputs {
-			e.fact(in.Relation, in.Args, "T", append([]string{fmt.Sprintf("input(%d,Tuple,T)", i+1)}, e.awake(in.Args, "T")...)...)
+			premises := []string{fmt.Sprintf("input(%d,Tuple,T)", i+1)}
+			if !e.Program.HoldsWhileDown(in.Relation) {
+				premises = append(premises, e.awake(in.Args, "T")...)
+			}
+			e.fact(in.Relation, in.Args, "T", premises...)
 		}
 	}
 }

@@ -122,7 +122,7 @@ func (e *encoder) builtins(time int) {
 // facts writes what the program states of a time, and the inputs that are chosen.
 func (e *encoder) facts(time int) {
 	state := func(r datalog.RelID, tuple []datalog.Value) {
-		if e.isDown(tuple[0], time) {
+		if e.isDown(tuple[0], time) && !e.Program.HoldsWhileDown(r) {
 			return
 		}
 		args := make([]string, len(tuple))

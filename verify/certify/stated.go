@@ -91,7 +91,9 @@ func (g *grounder) mayGive(number, now int) {
 	in, fault := g.program.Inputs[number], g.Spec.Inputs.At(number, now)
 	f, s := g.support(naive.Tuple{Relation: in.Relation, Time: now, Args: in.Args})
 	s.needs = []need{{what: chosen, fact: fault}}
-	s.needs = append(s.needs, g.network.ifUp(place(in.Args), now)...)
+	if !g.program.HoldsWhileDown(in.Relation) {
+		s.needs = append(s.needs, g.network.ifUp(place(in.Args), now)...)
+	}
 	f.input = s
 }
 

@@ -135,22 +135,24 @@ const mayPrefix = "may "
 // choose returns the condition that an input of the program occurs now.
 func (s *system) choose(in datalog.Input, name string) circuit.Lit {
 	request := s.input(freeInput, mayPrefix+name)
-	if s.isChoice(in) {
-		return request
-	}
-	var times []circuit.Lit
-	for _, time := range in.Times {
-		times = append(times, s.at(time))
+	times, occasions := []circuit.Lit{circuit.True}, failure.Unlimited
+	if in.Open {
+		times[0] = s.reached(in.Times[0])
+	} else if !s.isChoice(in) {
+		times, occasions = nil, len(in.Times)
+		for _, time := range in.Times {
+			times = append(times, s.at(time))
+		}
 	}
 	var uses *budget
-	if in.Repeats < len(in.Times)-1 {
+	if in.Repeats < occasions-1 {
 		uses = s.openBudget("uses of "+name, 1+in.Repeats)
 	}
 	defer s.closeBudgets(uses)
 	return s.spend(s.Circuit.And(request, s.Circuit.Or(times...)), uses)
 }
 
-// offerChoices adds an input for each new option of a choose rule.
+// offerChoices adds an input for each new option of a choose rule or a may rule.
 func (s *system) offerChoices(run *eval.Round) {
 	for id, r := range s.program.Relations {
 		if r.Choice == nil {
@@ -158,7 +160,7 @@ func (s *system) offerChoices(run *eval.Round) {
 		}
 		options, _ := s.program.Lookup(r.Choice.Options)
 		for _, f := range run.Tuples(options) {
-			in := datalog.Input{Relation: datalog.RelID(id), Args: f.Args}
+			in := r.Choice.Input(datalog.RelID(id), f.Args)
 			if _, known := s.inputIndex[mayPrefix+s.program.InputName(in)]; !known {
 				s.optional = append(s.optional, in)
 			}

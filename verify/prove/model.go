@@ -118,7 +118,9 @@ func (m *model) checkSupported() error {
 		}
 	}
 	for _, in := range m.optional {
-		m.lastNamed = max(m.lastNamed, in.Times[len(in.Times)-1])
+		if m.lastNamed = max(m.lastNamed, in.Times[0]); !in.Open {
+			m.lastNamed = max(m.lastNamed, in.Times[len(in.Times)-1])
+		}
 	}
 	for _, r := range p.Rules {
 		if r.Timing == datalog.Asynchronous && r.Aggregates() && (m.Spec.Delay > 0 || m.Spec.Twice) {

@@ -2,6 +2,7 @@ package sugar
 
 import (
 	"bytes"
+	"flag"
 	"fmt"
 	"maps"
 	"math/big"
@@ -15,6 +16,7 @@ import (
 	"molly/datalog"
 	"molly/datalog/naive"
 	"molly/dedalus"
+	"molly/dedalus/format"
 	"molly/dedalus/lint"
 	"molly/export/asp"
 	"molly/export/text"
@@ -30,6 +32,7 @@ import (
 type task struct {
 	*testing.T
 	*program
+	text    string
 	random  *rand.Rand
 	source  *dedalus.Program
 	lowered *datalog.Program
@@ -41,9 +44,12 @@ var models = []string{
 	"eot=4 eff=3 delay=1 faults=1 lossy=a->b",
 	"eot=3 eff=3 crashes=1 restarts=1 loss=no crashable=a",
 	"eot=4 eff=4 crashes=1 restarts=1 loss=no crashable=a crash-until=2",
+	"eot=3 eff=3 crashes=2 restarts=2 loss=no crash-until=2",
 }
 
-const maxInputChoices = 32
+const maxInputChoices = 64
+
+var firstSeed = flag.Uint64("seed", 0, "the seed of the first random program")
 
 func must[T any](v T, err error) T {
 	if err != nil {
@@ -60,16 +66,15 @@ func each(t *testing.T, n int, check func(*task)) {
 		}
 	}()
 	choices := 0
-	for seed, done := uint64(0), 0; done < n; seed++ {
+	for seed, done := *firstSeed, 0; done < n; seed++ {
 		r := rand.New(rand.NewPCG(seed, 0))
-		p := generate(r, 3)
-		text = "// molly: nodes=a,b " + pick(r, models...) + "\n" + p.String()
+		text = fmt.Sprintf("// molly: nodes=a,b %s\n// seed %d\n%s", pick(r, models...), seed, generate(r))
 		source, found := dedalus.ParseString("random.ded", text)
 		if source == nil {
 			t.Fatal(found.Errors())
 		}
 		s := must(source.Setting(dedalus.Settings{}))
-		k := &task{t, p, r, source, must(source.WithChoices(s)).Datalog(), verify.Options{Spec: s.Spec, Nodes: nodes, Properties: true}}
+		k := &task{t, parse(text), text, r, source, must(source.WithChoices(s)).Datalog(), verify.Options{Spec: s.Spec, Nodes: nodes, Properties: true}}
 		if k.inputs().Scenarios(nodes).Cmp(big.NewInt(maxInputChoices)) > 0 {
 			continue
 		}
@@ -98,10 +103,11 @@ func (k *task) faults() []failure.Scenario {
 }
 
 // reference runs the desugared program with the reference evaluator.
-func (k *task) reference(sc failure.Scenario) (t trace) {
+func (k *task) reference(sc failure.Scenario) trace {
+	t := trace{}
 	for _, f := range must(naive.Run(k.lowered, nodes, k.options.Spec, sc)).Tuples {
-		if name := k.lowered.Relations[f.Relation].Name; len(name) == 2 {
-			t[f.Time][name[1]-'0'] |= tuple{slices.Index(nodes, f.Args[0].Text()), int(f.Args[1].Number()), int(f.Args[2].Number())}.set()
+		if name := k.lowered.Relations[f.Relation].Name; k.byName[name] != nil {
+			t[slot{name, f.Time}] = append(t[slot{name, f.Time}], f.Args)
 		}
 	}
 	return t
@@ -113,6 +119,32 @@ func (k *task) verify(strategy verify.Strategy) *verify.Verdict {
 	return must(verify.Verify(k.Context(), k.source.Datalog(), o))
 }
 
+// first returns the first time at which a trace has a tuple of a property, or 0.
+func (t trace) first(property string) (time int) {
+	for at, tuples := range t {
+		if slices.ContainsFunc(tuples, func(u tuple) bool { return u.node() == property }) && (time == 0 || at.time < time) {
+			time = at.time
+		}
+	}
+	return time
+}
+
+// sameBehaviors compares the interpreter with the desugared program under some faults.
+func (k *task) sameBehaviors(faults failure.Scenario) {
+	got, want := map[string]bool{}, k.traces(faults, k.options.Spec.EOT)
+	for inputs := range k.inputs().Each(nodes) {
+		run := k.reference(failure.NewScenario(slices.Concat(faults, inputs)...)).String()
+		if got[run] = true; want[run] == nil {
+			k.Fatalf("under %v and %v the interpreter lacks:\n%s\nIt has:\n%s", faults, inputs, run, slices.Min(slices.Collect(maps.Keys(want))))
+		}
+	}
+	for run := range want {
+		if !got[run] {
+			k.Fatalf("under %v only the interpreter has:\n%s", faults, run)
+		}
+	}
+}
+
 // The desugared program has exactly the behaviors of the source, and the search decides each
 // property as they do.
 func TestInterpreterAndReferenceAgree(t *testing.T) {
@@ -120,29 +152,33 @@ func TestInterpreterAndReferenceAgree(t *testing.T) {
 		if err := k.lowered.Check(); err != nil {
 			k.Fatal(err)
 		}
-		all, eot := k.faults(), k.options.Spec.EOT
-		faults, got := pick(k.random, all...), map[trace]bool{}
-		for inputs := range k.inputs().Each(nodes) {
-			got[k.reference(failure.NewScenario(slices.Concat(faults, inputs)...))] = true
-		}
-		if want := k.traces(faults, eot); !maps.Equal(got, want) {
-			k.Fatalf("under %v: got %x, want %x", faults, slices.Collect(maps.Keys(got)), slices.Collect(maps.Keys(want)))
-		}
-		occurs := make([]bool, len(k.properties))
+		all := k.faults()
+		k.sameBehaviors(pick(k.random, all...))
+		properties, occurs := k.verify(verify.Symbolic).Properties, map[string]bool{}
 		for _, sc := range all {
-			for run := range k.traces(sc, eot) {
-				for i, q := range k.properties {
-					occurs[i] = occurs[i] || q.first(run) > 0
+			for _, run := range k.traces(sc, k.options.Spec.EOT) {
+				for _, q := range properties {
+					occurs[q.Name] = occurs[q.Name] || run.first(q.Name) > 0
 				}
 			}
 		}
-		v := k.verify(verify.Symbolic)
-		for i, q := range k.properties {
-			got := v.Properties[i]
-			if got.Status == verify.StatusUndecided || occurs[i] != (got.Status == verify.StatusViolated || got.Status == verify.StatusReached) ||
-				occurs[i] && q.first(k.reference(got.Scenario)) != got.Time {
-				k.Fatalf("got %+v, want occurs = %t", got, occurs[i])
+		for _, q := range properties {
+			found := q.Status == verify.StatusViolated || q.Status == verify.StatusReached
+			if len(properties) != 3 || q.Status == verify.StatusUndecided || found != occurs[q.Name] ||
+				found && k.reference(q.Scenario).first(q.Name) != q.Time {
+				k.Fatalf("got %+v, want occurs = %t", q, occurs[q.Name])
 			}
+		}
+	})
+}
+
+// Formatting changes no token, and a second pass changes nothing.
+func TestFormatting(t *testing.T) {
+	each(t, volume.Of(30, 2000), func(k *task) {
+		once := must(format.Source("random.ded", k.text))
+		same := dedalus.Source{Text: once}.Identity() == dedalus.Source{Text: k.text}.Identity()
+		if !same || must(format.Source("random.ded", once)) != once {
+			k.Fatal(once)
 		}
 	})
 }
@@ -197,7 +233,8 @@ func TestMessagesNameNoHelpers(t *testing.T) {
 	each(t, volume.Of(15, 500), func(k *task) {
 		q := must(must(molly.Parse("random.ded", k.source.String())).Question(molly.Options{}))
 		sc := failure.NewSampler(q.Spec, nodes, 1).Draw()
-		goal := must(q.Goal(fmt.Sprintf(`r%d("a", 1, 1)`, k.random.IntN(relations))))
+		name := fmt.Sprint("r", 1+k.random.IntN(history))
+		goal := must(q.Goal(name + `("a"` + strings.Repeat(", 1", len(k.byName[name].rules[0].Head.Args)-1) + ")"))
 		out := bytes.NewBufferString(must(q.Explain(k.Context(), sc, goal)).Text(provenance.TextOptions{}))
 		v := must(q.Verify(k.Context(), molly.Search{}))
 		err := text.Verdict(out, text.Style{}, q.Subject(), text.Search{Verdict: v}, must(q.Explained(k.Context(), v)))

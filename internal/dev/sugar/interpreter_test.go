@@ -1,58 +1,88 @@
 package sugar
 
 import (
-	"math/bits"
+	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
+	"molly/datalog"
+	"molly/dedalus/syntax"
 	"molly/failure"
 )
 
-// set has one bit per tuple.
-type set uint32
+var nodes = []string{"a", "b"}
 
-func (t tuple) set() set { return 1 << (t[0]<<4 | t[1]<<2 | t[2]) }
+type tuple []datalog.Value
 
-// prefix returns all tuples that share the first n columns with t.
-func (t tuple) prefix(n int) set {
-	clear(t[n:])
-	return t.set() * []set{0, 0xffff, 0xf}[n]
+func (t tuple) node() string { return t[0].Text() }
+
+func (t tuple) compare(u tuple) int { return datalog.CompareTuples(t, u) }
+
+func (t tuple) equal(u tuple) bool { return slices.Equal(t, u) }
+
+// table is a sorted set of tuples.
+type table []tuple
+
+func union(tables ...table) table {
+	all := slices.Concat(tables...)
+	slices.SortFunc(all, tuple.compare)
+	return slices.CompactFunc(all, tuple.equal)
 }
 
-func (s set) each(yield func(tuple) bool) {
-	for ; s != 0; s &= s - 1 {
-		if i := bits.TrailingZeros32(uint32(s)); !yield(tuple{i >> 4, i >> 2 & 3, i & 3}) {
-			return
+func (s table) where(keep func(tuple) bool) table {
+	return slices.DeleteFunc(slices.Clone(s), func(t tuple) bool { return !keep(t) })
+}
+
+// slot is a relation at a time.
+type slot struct {
+	relation string
+	time     int
+}
+
+// trace holds the relations of a run.
+type trace map[slot]table
+
+func (t trace) String() string {
+	var lines []string
+	for at, tuples := range t {
+		for _, args := range tuples {
+			lines = append(lines, fmt.Sprint(at.time, " ", datalog.FormatTuple(at.relation, args)))
 		}
 	}
+	slices.Sort(lines)
+	return strings.Join(lines, "\n")
 }
-
-// write adds tuples, which replace those with the same key.
-func (s set) write(tuples set, key int) set {
-	for t := range tuples.each {
-		s &^= t.prefix(key)
-	}
-	return s | tuples
-}
-
-// trace holds the relations at each time. It has room for messages that arrive after the end.
-type trace [8][relations]set
 
 // interpreter runs a program under fixed faults. It explores choices and inputs by backtracking.
 type interpreter struct {
 	*program
 	faults    failure.Scenario
 	decisions []decision
-	next      int
+	next      int // the index of the next decision
+
+	// The state of one run:
+	time     int
+	holds    trace
+	stored   trace // from @next rules and persistence
+	arriving trace // messages
+	uses     map[occurrence]int
 }
 
 type decision struct{ taken, options int }
 
-// traces returns every behavior of a program under some faults.
-func (p *program) traces(faults failure.Scenario, eot int) map[trace]bool {
-	all := map[trace]bool{}
+// occurrence is what the limit of a may clause counts.
+type occurrence struct {
+	clause        *syntax.Tree
+	sender, tuple string
+}
+
+// traces returns every behavior of a program under some faults, by its text.
+func (p *program) traces(faults failure.Scenario, eot int) map[string]trace {
+	all := map[string]trace{}
 	for in := (&interpreter{program: p, faults: faults}); ; in.next = 0 {
-		all[in.run(eot)] = true
+		in.run(eot)
+		all[in.holds.String()] = in.holds
 		for {
 			last := len(in.decisions) - 1
 			if last < 0 {
@@ -66,6 +96,7 @@ func (p *program) traces(faults failure.Scenario, eot int) map[trace]bool {
 	}
 }
 
+// decide returns a number below options. Later runs take the other numbers.
 func (in *interpreter) decide(options int) int {
 	if in.next++; in.next > len(in.decisions) {
 		in.decisions = append(in.decisions, decision{0, options})
@@ -73,142 +104,159 @@ func (in *interpreter) decide(options int) int {
 	return in.decisions[in.next-1].taken
 }
 
-// down returns the tuples of the nodes that are down.
-func (in *interpreter) down(time int) (s set) {
-	for i, n := range nodes {
-		if _, down := in.faults.OutageAt(n, time); down {
-			s |= tuple{i}.prefix(1)
-		}
+// occurs decides whether a may clause yields a tuple now.
+func (in *interpreter) occurs(n *syntax.Tree, sender string, t tuple) bool {
+	key, most := occurrence{n, sender, fmt.Sprint(t)}, failure.Unlimited
+	if limit := cmp.Or(n.Limit, n.LastLimit); limit != nil {
+		most = number(*limit)
+	} else if n.Body == nil {
+		most = 1
 	}
-	return s
+	if in.uses[key] == most || in.decide(2) == 0 {
+		return false
+	}
+	in.uses[key]++
+	return true
 }
 
-func (in *interpreter) run(eot int) (state trace) {
-	var arriving, stored trace
-	for _, f := range in.facts {
-		for t, left := f.from, f.most; t <= f.until; t++ {
-			if f.most == 0 || left > 0 && in.decide(2) == 1 {
-				arriving[t][f.relation] |= f.set()
-				left--
+func (in *interpreter) isDown(node string, time int) bool {
+	_, down := in.faults.OutageAt(node, time)
+	return down
+}
+
+func (in *interpreter) isUp(t tuple) bool { return !in.isDown(t.node(), in.time) }
+
+func (in *interpreter) run(eot int) {
+	in.holds, in.stored, in.arriving, in.uses = trace{}, trace{}, trace{}, map[occurrence]int{}
+	for in.time = 1; ; in.time++ {
+		for _, r := range in.relations {
+			in.read(r.name)
+		}
+		if in.time == eot {
+			return
+		}
+		for _, r := range in.relations {
+			in.store(r)
+			in.send(r)
+		}
+	}
+}
+
+// read returns a relation in the current round, and computes it on first use.
+func (in *interpreter) read(name string) table {
+	r, at := in.byName[name], slot{name, in.time}
+	if r == nil {
+		return in.builtin(name)
+	}
+	if tuples, known := in.holds[at]; known {
+		return tuples
+	}
+	written := union(in.arriving[at].where(in.isUp), in.stated(r))
+	for _, rule := range r.rules {
+		if timing(rule) == "" {
+			derived := in.derive(r, rule, "")
+			written = union(written, derived.where(func(t tuple) bool { return r.observer || in.isUp(t) }))
+		}
+	}
+	tuples := r.write(in.stored[at], written)
+	for _, n := range nodes {
+		t := append(tuple{datalog.String(n)}, in.constants(r.initial)...)
+		if r.initial != nil && in.isUp(t) && !slices.ContainsFunc(tuples, func(u tuple) bool { return u.node() == n }) {
+			tuples = union(tuples, table{t})
+		}
+	}
+	in.holds[at] = tuples
+	return tuples
+}
+
+func (in *interpreter) builtin(name string) (tuples table) {
+	for _, n := range nodes {
+		switch node := datalog.String(n); name {
+		case "now":
+			tuples = append(tuples, tuple{node, datalog.Int(int64(in.time))})
+		case "member":
+			for _, m := range nodes {
+				tuples = append(tuples, tuple{node, datalog.String(m)})
+			}
+		case "boot":
+			if in.time == 1 || in.isDown(n, in.time-1) {
+				tuples = append(tuples, tuple{node})
 			}
 		}
 	}
-	for t := 1; t <= eot; t++ {
-		now := &state[t]
-		for id, d := range in.relations {
-			old, written := stored[t][id], arriving[t][id]
-			if id < view {
-				if written &^= in.down(t); !d.stable {
-					old &^= in.down(t)
+	return tuples.where(in.isUp)
+}
+
+// stated returns the facts and inputs of the current round.
+func (in *interpreter) stated(r *relation) (tuples table) {
+	for _, f := range r.facts {
+		var rest tuple
+		for _, column := range f.Head.Args[1:] {
+			rest = append(rest, in.constants([]*syntax.Expr{column.Expr})...)
+		}
+		for _, n := range nodes {
+			t, location := append(tuple{datalog.String(n)}, rest...), f.Head.Args[0]
+			here := location.Star != nil || location.Expr.Token.Value == t[0].String()
+			present := in.isUp(t) || r.ghost && location.Star == nil
+			if here && present && covers(f.Head.Time, in.time) && (f.May == nil || in.occurs(f, "", t)) {
+				tuples = append(tuples, t)
+			}
+		}
+	}
+	return tuples
+}
+
+// write returns the tuples of a relation after some writes.
+func (r *relation) write(old, written table) table {
+	// rivals reports whether a table has a tuple with t's key that satisfies a condition.
+	rivals := func(others table, t tuple, wins func(order int) bool) bool {
+		return r.key != nil && slices.ContainsFunc(others, func(u tuple) bool {
+			return wins(u.compare(t)) && !slices.ContainsFunc(r.key, func(i int) bool { return u[i] != t[i] })
+		})
+	}
+	if r.extreme == "" {
+		return union(written, old.where(func(t tuple) bool { return !rivals(written, t, func(int) bool { return true }) }))
+	}
+	all := union(old, written)
+	return all.where(func(t tuple) bool {
+		return !rivals(all, t, func(order int) bool { return order != 0 && order > 0 == (r.extreme == "max") })
+	})
+}
+
+// store computes what the next round inherits of a relation.
+func (in *interpreter) store(r *relation) {
+	var written, deleted table
+	for _, rule := range r.rules {
+		if timing(rule) == "next" && rule.Delete != nil {
+			deleted = union(deleted, in.derive(r, rule, ""))
+		} else if timing(rule) == "next" {
+			written = union(written, in.derive(r, rule, ""))
+		}
+	}
+	kept := in.read(r.name).where(func(t tuple) bool {
+		if !r.ghost && !in.isUp(t) {
+			return r.stable && slices.ContainsFunc(in.stored[slot{r.name, in.time}], t.equal)
+		}
+		return r.persistent && !slices.ContainsFunc(deleted, t.equal)
+	})
+	in.stored[slot{r.name, in.time + 1}] = r.write(kept, written).where(func(t tuple) bool {
+		return r.stable || r.ghost || !in.isDown(t.node(), in.time+1)
+	})
+}
+
+// send fires the @async rules of a relation.
+func (in *interpreter) send(r *relation) {
+	for _, rule := range r.rules {
+		for i := 0; i < len(nodes) && timing(rule) == "async"; i++ {
+			for _, m := range in.derive(r, rule, nodes[i]) {
+				from, at := nodes[i], slot{r.name, in.time + 1}
+				if in.faults.Has(failure.LateBy(from, m.node(), in.time, 1)) {
+					at.time++
+				} else if from != m.node() && !in.faults.Delivers(from, m.node(), in.time) {
+					continue
 				}
-			}
-			now[id] = old.write(written|in.derive(id, "", now, t, ^set(0)), d.key)
-		}
-		for id, d := range in.relations {
-			if t == eot {
-				break
-			}
-			kept := now[id]
-			if !d.persistent {
-				kept &= in.down(t)
-			}
-			if id != view {
-				stored[t+1][id] = kept.write(in.derive(id, "@next", now, t, ^set(0)), d.key)
-			}
-			for i, from := range nodes {
-				for m := range in.derive(id, "@async", now, t, tuple{i}.prefix(1)).each {
-					switch to := nodes[m[0]]; {
-					case in.faults.Has(failure.LateBy(from, to, t, 1)):
-						arriving[t+2][id] |= m.set()
-					case from == to || in.faults.Delivers(from, to, t):
-						arriving[t+1][id] |= m.set()
-					}
-				}
+				in.arriving[at] = append(in.arriving[at], m)
 			}
 		}
 	}
-	return state
-}
-
-// derive fires the rules of one timing for a relation at some locations.
-func (in *interpreter) derive(id int, timing string, now *[relations]set, time int, at set) (out set) {
-	for _, u := range in.rules {
-		if u.head != id || u.timing != timing {
-			continue
-		}
-		firsts, results := now[u.first]&at, set(0)
-		if u.boot && time > 1 {
-			firsts &= in.down(time - 1)
-		}
-		for x := range firsts.each {
-			// The second premise is at the rule's node or at the node of member, which must be up.
-			for y := range (now[u.second] &^ in.down(time)).each {
-				if (x[0] == y[0] || id >= view) && (u.negated < 0 || now[u.negated]&x.prefix(2) == 0) {
-					results |= u.fire(x, y)
-				}
-			}
-		}
-		out |= in.aggregate(u, results)
-	}
-	return out
-}
-
-func (u rule) fire(x, y tuple) set {
-	holds := true
-	values := func(terms []term) (list []int) {
-		for _, t := range terms {
-			v := []int{x[1], x[2], y[1], y[2]}[t.variable]
-			holds = holds && (t.form != 2 || v != 0)
-			list = append(list, []int{v, (v + 1) % 4, 2 / max(v, 1)}[t.form])
-		}
-		return list
-	}
-	for _, c := range u.comparisons {
-		order := "<=>"[1+slices.Compare(values(c.left), values(c.right))]
-		holds = holds && strings.ContainsRune(c.op, rune(order)) != (c.op == "!=")
-	}
-	switch head := values(u.args[:]); {
-	case !holds, u.aggregates[2] == "count" && head[1] == 3:
-		return 0
-	case u.timing == "@async" || u.head >= view:
-		return tuple{0, head[0], head[1]}.set() | tuple{1, head[0], head[1]}.set()
-	default:
-		return tuple{x[0], head[0], head[1]}.set()
-	}
-}
-
-// aggregate keeps one tuple of each group.
-func (in *interpreter) aggregate(u rule, results set) (out set) {
-	var groups [32][]tuple
-	for t := range results.each {
-		key := t
-		for i, a := range u.aggregates {
-			if a != "" {
-				key[i] = 0
-			}
-		}
-		i := bits.TrailingZeros32(uint32(key.set()))
-		groups[i] = append(groups[i], t)
-	}
-	for _, g := range groups {
-		switch {
-		case g == nil:
-		case u.aggregates[2] == "choose":
-			out |= g[in.decide(len(g))].set()
-		case u.aggregates[2] == "count":
-			out |= tuple{g[0][0], g[0][1], len(g)}.set()
-		case u.aggregates[2] == "max":
-			out |= g[len(g)-1].set()
-		default:
-			out |= g[0].set()
-		}
-	}
-	return out
-}
-
-// first returns the first time at which a trace has the tuple that a property is about, or 0.
-func (q property) first(t trace) int {
-	return max(0, slices.IndexFunc(t[:], func(state [relations]set) bool {
-		return state[q.relation]&(0x11111111<<q.value) != 0
-	}))
 }

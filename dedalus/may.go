@@ -1,0 +1,90 @@
+package dedalus
+
+import (
+	"cmp"
+	"slices"
+
+	"molly/datalog"
+	"molly/dedalus/syntax"
+	"molly/failure"
+)
+
+// prefixes reads the words may, fault and delete, and the limit of a clause.
+func (b *builder) prefixes(c *clause, n *syntax.Tree) {
+	c.may, c.fault, c.deletes = n.May != nil || n.Fault != nil, n.Fault != nil, n.Delete != nil
+	switch {
+	case c.fault && n.May != nil:
+		b.fail(spanOf(*n.May), "may", "`may` cannot be combined with `fault`", "remove `may`: a fault is always optional")
+	case c.fault && c.fact:
+		b.fail(spanOf(*n.Fault), "may", "`fault` needs a rule", "state where the fault can occur: `fault corrupt(N) :- value(N, _);`")
+	case c.deletes && c.fact:
+		b.fail(spanOf(*n.Delete), "delete", "`delete` needs a rule", deleteExample)
+	case n.Limit != nil && n.LastLimit != nil:
+		b.fail(spanOf(*n.LastLimit), "may", "this rule has two limits", "remove one of them")
+	}
+	if limit := cmp.Or(n.Limit, n.LastLimit); limit != nil {
+		if c.limit = b.term(&syntax.Expr{Token: *limit}); !c.may {
+			b.fail(c.limit.span, "may", "only an input can have `up to`", "write `may p(\"a\")@1..9 up to 3 times;`")
+		}
+	}
+}
+
+// unimplemented rejects the forms that parse but have no meaning yet.
+func (ch *checker) unimplemented() {
+	for _, c := range ch.clauses {
+		if c.fault {
+			ch.fail(c.span, "may", "fault rules are not supported", "use a `may` rule")
+		}
+	}
+	for _, d := range ch.declarations {
+		if d.synced != nil {
+			ch.fail(d.synced.span, "stable", "`synced by` is not supported", "")
+		}
+	}
+}
+
+// mayRule checks the head of a may rule.
+func (ch *checker) mayRule(c *clause) {
+	for _, col := range c.cols {
+		if col.aggregate != datalog.NoAggregate {
+			ch.fail(col.function, "may", col.aggregateName()+" is not allowed in the head of an optional rule",
+				"compute it in another rule, and read that relation here")
+		}
+	}
+}
+
+// optional rewrites may p(X) :- body. The input p.occurs has the tuples of p.possible as options:
+//
+//	p(X) :- body, p.occurs(X);
+//	p.possible(X) :- body;
+//
+// In an @async rule each sender decides, so the helper relations begin with the sender.
+func (s *desugaring) optional(c *clause) []*clause {
+	if c.may && c.everywhere {
+		c = s.atEveryNode(c)[0]
+		c.limit = cmp.Or(c.limit, c.constant(datalog.Int(1)))
+	}
+	if !c.may || c.fact {
+		return []*clause{c}
+	}
+	possible, occurs := s.helper(c.name, datalog.PossibleHelper), s.helper(c.name, datalog.OccursHelper)
+	point := &datalog.ChoicePoint{
+		Options: possible, Sent: c.timing == datalog.Asynchronous, Pos: c.pos,
+		Optional: true, Deletes: c.deletes, Repeats: failure.Unlimited, WhileDown: true,
+	}
+	if c.limit != nil {
+		point.Repeats = int(c.limit.value.Number()) - 1
+	}
+	args, names := c.args(), "may "+c.name
+	if point.Sent { // the inputs are named like those of choose
+		args, names = slices.Insert(args, 0, c.home().args[0]), c.name
+	} else if c.deletes {
+		names = "delete " + c.name
+	}
+	s.chosen[names]++
+	point.Number = s.chosen[names]
+	s.helpers[occurs] = datalog.Relation{For: c.name, Purpose: datalog.OccursHelper, Choice: point}
+	result := *c
+	result.limit, result.body = nil, append(slices.Clip(c.body), c.premise(datalog.Positive, occurs, args))
+	return []*clause{&result, c.rule(possible, args, c.body...)}
+}

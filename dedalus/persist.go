@@ -1,0 +1,272 @@
+package dedalus
+
+import (
+	"fmt"
+	"slices"
+
+	"molly/datalog"
+	"molly/dedalus/syntax"
+)
+
+const deleteExample = "write `delete lock(S, C)@next :- lock(S, C), expire(S);`"
+
+// extremeColumn reads the max or min column of a declaration. The other columns are the key.
+func (ld *loading) extremeColumn(d *declaration, r *syntax.Declared) {
+	var others []int
+	for i, f := range r.Fields {
+		if f.Aggregate == nil {
+			others = append(others, i)
+			continue
+		}
+		at, function := spanOf(f.Aggregate.Function), f.Aggregate.Function.Value
+		switch {
+		case function != "max" && function != "min":
+			ld.fail(at, d.word(), function+" is not allowed in a declaration", "a column can keep its max or its min")
+		case i == 0:
+			ld.fail(at, d.word(), function+" is not allowed in the first column", "the first column is the location")
+		case d.extreme != datalog.NoAggregate:
+			ld.fail(at, d.word(), d.name+" has two max or min columns", "declare one relation for each")
+		case function == "max":
+			d.extreme = datalog.Max
+		default:
+			d.extreme = datalog.Min
+		}
+	}
+	if d.extreme == datalog.NoAggregate {
+		return
+	}
+	if r.Key != nil && !slices.Equal(d.key, others) {
+		ld.fail(spanOf(r.Key[0].Name), d.word(), fmt.Sprintf("the key of %s must have every column except the %s column", d.name, d.extreme),
+			"remove `key(…)`")
+	}
+	d.key = others
+}
+
+// defaultValue reads the default of a declaration. The checks see it as a fact at every node.
+func (ld *loading) defaultValue(d *declaration, r *syntax.Declared) {
+	for _, n := range r.Defaults {
+		values := n.Values()
+		switch at := spanOf(values[0].Token); {
+		case d.initial != nil:
+			ld.fail(at, d.word(), d.name+" has two defaults", "")
+		case len(d.key) != 1 || len(d.columns) == 1:
+			ld.broken = true
+			ld.fail(at, d.word(), "a default requires that the location is the only key of "+d.name,
+				fmt.Sprintf("write `%s %s(N, V) key(N) default 0;`; for a larger key, state facts such as `%[2]s(*, \"x\", 0)@1;`", d.word(), d.name))
+		case len(values) != len(d.columns)-1:
+			ld.broken = true
+			ld.fail(at, d.word(), fmt.Sprintf("the default of %s has %s, but needs %d", d.name, columns(len(values)), len(d.columns)-1),
+				"give one value for each column after the first, as in `default 0` or `default (0, \"none\")`")
+		default:
+			c := &clause{span: d.span, name: d.name, fact: true, defaultOf: d, when: moment{span: at, word: "1", time: 1}}
+			c.cols = []column{ld.build.star(c, 0, d.span)}
+			for _, v := range values {
+				c.cols = append(c.cols, column{expr: ld.build.expression(v)})
+			}
+			d.initial, ld.list = c, append(ld.list, c)
+		}
+	}
+}
+
+func (ch *checker) defaultShape(c *clause) {
+	for _, col := range c.cols {
+		if col.kind != datalog.Constant {
+			ch.fail(col.span, c.defaultOf.word(), "a default must be a number, a string or a constant", "strings need double quotes")
+		}
+	}
+}
+
+// deleteRule checks the head of a delete rule.
+func (ch *checker) deleteRule(c *clause) {
+	if c.timing != datalog.Inductive {
+		ch.fail(c.span, "delete", "a delete rule needs @next", deleteExample)
+	}
+	for i, col := range c.cols {
+		if col.aggregate != datalog.NoAggregate && !col.choose {
+			ch.fail(col.function, "delete", col.aggregateName()+" is not allowed in the head of a delete rule", "compute it in another rule")
+		} else if i == 0 && col.kind == datalog.Wildcard {
+			ch.fail(col.span, "wildcard", "the location of a deleted tuple cannot be a wildcard", deleteExample)
+		}
+	}
+	if d := ch.declared[c.name]; d != nil {
+		d.deleted = true
+	} else if !ch.broken {
+		ch.fail(c.span, "delete", "cannot delete from "+c.name+", which is not declared persistent",
+			fmt.Sprintf("declare `persistent %s;`, and remove any @next rule that only keeps its tuples", c.name))
+	}
+}
+
+// deletedPattern rewrites delete p(N, _)@next :- body to delete p(N, X)@next :- body, p(N, X).
+func (s *desugaring) deletedPattern(c *clause) []*clause {
+	if !c.deletes || !slices.ContainsFunc(c.cols, func(col column) bool { return col.kind == datalog.Wildcard }) {
+		return []*clause{c}
+	}
+	taken := c.variableNames()
+	for i, col := range c.cols {
+		if col.kind == datalog.Wildcard {
+			c.cols[i].expr = col.variable(freshName(taken, "Any"))
+		}
+	}
+	c.body = append(slices.Clip(c.body), c.premise(datalog.Positive, c.name, c.args()))
+	return []*clause{c}
+}
+
+// storage is the rewriting of one declaration.
+type storage struct {
+	*desugaring
+	*declaration
+	list    []*clause // of the whole program
+	tuple   []*expr   // a variable for each column
+	pattern []*expr   // tuple, with wildcards outside the key
+}
+
+// persist adds the rules that carry a declared relation p into the next round. With a key K:
+//
+//	p.delete(K, V) :- the body of each delete rule;
+//	p.update(K, V) :- the body of each @next rule for p;
+//	p(K, V)@next :- p(K, V), notin p.delete(K, V), notin p.update(K, _);
+//
+// If p is also written within a round, the @next rules derive p.stored instead, and:
+//
+//	p.write(K, V) :- the body of each other rule for p;
+//	p(K, V) :- p.stored(K, V), notin p.write(K, _);
+func (s *desugaring) persist(list []*clause, d *declaration) []*clause {
+	p := &storage{desugaring: s, declaration: d, list: list, tuple: d.variables("X", s.byName[d.name].columns)}
+	p.pattern = slices.Repeat([]*expr{{span: d.span, kind: datalog.Wildcard}}, len(p.tuple))
+	for _, i := range d.key {
+		p.pattern[i] = p.tuple[i]
+	}
+	if !slices.Contains(d.columns, "_") {
+		for i, name := range d.columns {
+			p.tuple[i].name = name
+		}
+	}
+	var deletes, later, now []*clause
+	for _, c := range list {
+		switch {
+		case c.name != d.name, c == d.initial:
+		case c.deletes:
+			deletes = append(deletes, c)
+		case keepsRelation(c):
+			return list
+		case d.key != nil && c.timing == datalog.Inductive:
+			later = append(later, c)
+		case s.competes(c):
+			now = append(now, c)
+		}
+	}
+	frame := d.rule(d.name, p.tuple, p.holds(d.name, p.tuple))
+	frame.timing = datalog.Inductive
+	if deletes != nil {
+		name := s.helper(d.name, datalog.DeleteHelper)
+		for _, c := range deletes {
+			c.name, c.timing, c.deletes = name, datalog.Deductive, false
+		}
+		frame.body = append(frame.body, p.lacks(name, p.tuple))
+	}
+	survives := slices.Clip(frame.body)
+	var update, write string
+	if later != nil {
+		update = p.copyWriters(datalog.UpdateHelper, later)
+		frame.body = append(frame.body, p.displace(update, later, survives))
+	}
+	switch {
+	case slices.ContainsFunc(now, s.writesAtOnce):
+		stored := s.helper(d.name, datalog.StoredHelper)
+		write = p.copyWriters(datalog.WriteHelper, now)
+		for _, c := range append(later, frame) {
+			c.name = stored
+		}
+		old := p.holds(stored, p.tuple)
+		current := d.rule(d.name, p.tuple, old, p.displace(write, now, []*literal{old}))
+		p.list = append(p.list, current)
+	case now != nil: // initial values
+		write = p.copyWriters(datalog.WriteHelper, now)
+		p.displace(write, now, nil)
+	}
+	if d.initial != nil {
+		p.applyDefault(survives, update, write)
+	}
+	return append(p.list, frame)
+}
+
+func (p *storage) holds(name string, args []*expr) *literal {
+	return p.premise(datalog.Positive, name, args)
+}
+
+func (p *storage) lacks(name string, args []*expr) *literal {
+	return p.premise(datalog.Negative, name, args)
+}
+
+// copyWriters returns a helper relation with the tuples that some clauses write.
+func (p *storage) copyWriters(purpose datalog.Purpose, writers []*clause) string {
+	name := p.helper(p.name, purpose)
+	for _, c := range writers {
+		written := *c
+		written.name, written.timing, written.rows = name, datalog.Deductive, nil
+		p.list = append(p.list, &written)
+	}
+	return name
+}
+
+// displace returns the premise under which an old value survives some writes. The premises old
+// bind p.tuple to the old values. With a max column, the writers get the premise too:
+//
+//	p.beaten(K, V) :- V and W are old or written values of K, V < W;
+func (p *storage) displace(written string, writers []*clause, old []*literal) *literal {
+	if p.extreme == datalog.NoAggregate {
+		return p.lacks(written, p.pattern)
+	}
+	beaten, other := p.helper(p.name, datalog.BeatenHelper), slices.Clone(p.tuple)
+	i := slices.IndexFunc(p.pattern, func(e *expr) bool { return e.kind == datalog.Wildcard })
+	other[i] = p.variable(freshName(p.rule("", p.tuple).variableNames(), "Other"))
+	worse, better := datalog.Less, datalog.Greater
+	if p.extreme == datalog.Min {
+		worse, better = better, worse
+	}
+	versus := func(loser []*expr, op datalog.CompareOp, premises ...*literal) {
+		p.list = append(p.list, p.rule(beaten, loser,
+			append(slices.Clip(premises), p.holds(written, other), p.comparison(p.tuple[i], op, other[i]))...))
+	}
+	versus(p.tuple, worse, p.holds(written, p.tuple))
+	if old != nil {
+		versus(p.tuple, worse, old...)
+		versus(other, better, old...)
+	}
+	for _, c := range writers {
+		if c.fact || c.aggregates() { // there is no body that binds the written tuple
+			rule := c.rule(c.name, p.tuple, p.holds(written, p.tuple))
+			rule.timing, rule.rows = c.timing, c.rows
+			*c = *rule
+		}
+		c.body = append(slices.Clip(c.body), p.lacks(beaten, c.args()))
+	}
+	return p.lacks(beaten, p.tuple)
+}
+
+// applyDefault turns the default D into a rule:
+//
+//	p.kept(N)@next :- N has a value that is not deleted, or an update;
+//	p(N, D) :- member(N, N), notin p.kept(N), notin p.write(N, _);
+func (p *storage) applyDefault(survives []*literal, update, write string) {
+	kept, node := p.helper(p.name, datalog.KeptHelper), p.tuple[:1]
+	reasons := [][]*literal{{p.isUp(node[0])}} // without deletion, a node that is up keeps some value
+	if p.deleted || p.ghost {
+		if reasons[0] = survives; update != "" {
+			reasons = append(reasons, []*literal{p.holds(update, p.pattern)})
+		}
+	}
+	for _, body := range reasons {
+		rule := p.rule(kept, node, body...)
+		rule.timing, p.list = datalog.Inductive, append(p.list, rule)
+	}
+	if p.isStable(p.name) {
+		p.stable = append(p.stable, named{p.span, kept})
+	}
+	c := p.initial
+	c.fact, c.everywhere, c.cols[0].expr = false, false, node[0]
+	c.body = []*literal{p.isUp(node[0]), p.lacks(kept, node)}
+	if write != "" {
+		c.body = append(c.body, p.lacks(write, p.pattern))
+	}
+}

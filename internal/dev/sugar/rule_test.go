@@ -1,0 +1,217 @@
+package sugar
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"molly/datalog"
+	"molly/dedalus/syntax"
+)
+
+// binding holds the values of variables. Under the name "" it holds the rule's location.
+type binding map[string]datalog.Value
+
+// derive returns the head tuples of a rule in the current round, of one sender if that is given.
+func (in *interpreter) derive(r *relation, rule *syntax.Tree, sender string) (tuples table) {
+	observes := r.ghost || r.observer && timing(rule) == ""
+	for _, b := range in.solve(rule.Body.Literals, binding{}) {
+		if at := b[""].Text(); (observes || !in.isDown(at, in.time)) && (sender == "" || sender == at) {
+			tuples = append(tuples, in.head(rule.Head, b)...)
+		}
+	}
+	tuples = in.aggregate(rule.Head, union(tuples))
+	if rule.May != nil {
+		tuples = tuples.where(func(t tuple) bool { return in.occurs(rule, sender, t) })
+	}
+	return tuples
+}
+
+// head returns the head's tuple under a binding. A wildcard selects the tuples that exist.
+func (in *interpreter) head(h *syntax.Head, b binding) table {
+	var args []*syntax.Expr
+	for _, column := range h.Args {
+		if args = append(args, column.Expr); column.Aggregate != nil {
+			args[len(args)-1] = &syntax.Expr{Token: column.Aggregate.Variable}
+		}
+	}
+	if slices.ContainsFunc(args, func(e *syntax.Expr) bool { return e.Token.Value == "_" }) {
+		return in.read(h.Name.Value).where(func(t tuple) bool { return in.match(args, t, b) != nil })
+	}
+	if t, defined := in.values(args, b); defined {
+		return table{t}
+	}
+	return nil
+}
+
+// aggregate returns one tuple for each group. A head has choose columns or one other aggregate.
+func (in *interpreter) aggregate(h *syntax.Head, tuples table) (results table) {
+	groups, function, column := map[string]table{}, "", 0
+	for _, t := range tuples {
+		key := slices.Clone(t)
+		for i, c := range h.Args {
+			if c.Aggregate != nil {
+				key[i], function, column = datalog.Int(0), c.Aggregate.Function.Value, i
+			}
+		}
+		groups[fmt.Sprint(key)] = append(groups[fmt.Sprint(key)], t)
+	}
+	for _, key := range slices.Sorted(maps.Keys(groups)) {
+		group := groups[key]
+		result := slices.Clone(group[0])
+		switch function {
+		case "choose":
+			result = group[in.decide(len(group))]
+		case "max":
+			result = group[len(group)-1]
+		case "count":
+			result[column] = datalog.Int(int64(len(group)))
+		}
+		results = append(results, result)
+	}
+	return results
+}
+
+// solve returns the extensions of a binding that satisfy premises, from left to right.
+func (in *interpreter) solve(premises []*syntax.Literal, b binding) (all []binding) {
+	if len(premises) == 0 {
+		return []binding{b}
+	}
+	var next []binding
+	switch l := premises[0]; {
+	case l.Atom != nil:
+		next = in.matches(l.Atom, b)
+	case l.Negated != nil:
+		if in.matches(l.Negated, b) == nil {
+			next = []binding{b}
+		}
+	case l.Tuples != nil:
+		if in.compare(l.Tuples.Left.Items, l.Tuples.Op, l.Tuples.Right.Items, b) {
+			next = []binding{b}
+		}
+	case l.Compare.Op.Value == "==" && l.Compare.Left.Count == nil && l.Compare.Left.Token.Type == syntax.Ident:
+		if v, defined := in.value(l.Compare.Right, b); defined {
+			if extended := in.match([]*syntax.Expr{l.Compare.Left}, tuple{v}, b); extended != nil {
+				next = []binding{extended}
+			}
+		}
+	default:
+		next = slices.DeleteFunc(in.groups(l.Compare.Left.Count, b), func(b binding) bool {
+			return !in.compare([]*syntax.Expr{l.Compare.Left}, l.Compare.Op, []*syntax.Expr{l.Compare.Right}, b)
+		})
+	}
+	for _, extended := range next {
+		all = append(all, in.solve(premises[1:], extended)...)
+	}
+	return all
+}
+
+// groups extends a binding by the variables that only a count binds. By the convention of the
+// generator, the variables that are local to a count begin with L.
+func (in *interpreter) groups(count *syntax.Count, b binding) []binding {
+	all := []binding{b}
+	if count == nil {
+		return all
+	}
+	for _, group := range in.solve(count.Body.Literals, b) {
+		group = maps.Clone(group)
+		maps.DeleteFunc(group, func(name string, _ datalog.Value) bool { return strings.HasPrefix(name, "L") })
+		if len(group) > len(b) {
+			all = append(slices.DeleteFunc(all, func(other binding) bool { return len(other) == len(b) }), group)
+		}
+	}
+	return all
+}
+
+func (in *interpreter) matches(a *syntax.Atom, b binding) (all []binding) {
+	for _, t := range in.read(a.Name.Value) {
+		if extended := in.match(a.Args, t, b); extended != nil {
+			if _, located := extended[""]; !located {
+				extended[""] = t[0]
+			}
+			all = append(all, extended)
+		}
+	}
+	return all
+}
+
+// match returns the extension of a binding under which arguments equal a tuple, or nil.
+func (in *interpreter) match(args []*syntax.Expr, t tuple, b binding) binding {
+	b = maps.Clone(b)
+	for i, e := range args {
+		name := e.Token.Value
+		if _, bound := b[name]; e.Token.Type == syntax.Ident && !bound {
+			if name != "_" {
+				b[name] = t[i]
+			}
+		} else if v, defined := in.value(e, b); !defined || v != t[i] {
+			return nil
+		}
+	}
+	return b
+}
+
+func (in *interpreter) compare(left []*syntax.Expr, op syntax.Token, right []*syntax.Expr, b binding) bool {
+	x, definedX := in.values(left, b)
+	y, definedY := in.values(right, b)
+	if !definedX || !definedY {
+		return false
+	}
+	order := "<=>"[1+max(-1, min(1, x.compare(y)))]
+	return strings.ContainsRune(op.Value, rune(order)) != (op.Value == "!=")
+}
+
+func (in *interpreter) constants(exprs []*syntax.Expr) tuple {
+	t, _ := in.values(exprs, nil)
+	return t
+}
+
+func (in *interpreter) values(exprs []*syntax.Expr, b binding) (t tuple, defined bool) {
+	for _, e := range exprs {
+		v, defined := in.value(e, b)
+		if !defined {
+			return nil, false
+		}
+		t = append(t, v)
+	}
+	return t, true
+}
+
+// value evaluates an expression. It is undefined after a division by zero.
+func (in *interpreter) value(e *syntax.Expr, b binding) (v datalog.Value, defined bool) {
+	switch {
+	case e.Count != nil:
+		distinct := map[datalog.Value]bool{}
+		for _, inner := range in.solve(e.Count.Body.Literals, b) {
+			distinct[inner[e.Count.Variable.Value]] = true
+		}
+		return datalog.Int(int64(len(distinct))), true
+	case e.Token.Type == syntax.String:
+		return datalog.String(must(strconv.Unquote(e.Token.Value))), true
+	case e.Token.Type == syntax.Int:
+		return datalog.Int(int64(number(e.Token))), true
+	case e.Token.Type == syntax.Ident:
+		v, defined = b[e.Token.Value]
+		return v, defined
+	}
+	operands, defined := in.values([]*syntax.Expr{e.Left, e.Right}, b)
+	if !defined || strings.Contains("/%", e.Token.Value) && operands[1].Number() == 0 {
+		return v, false
+	}
+	x, y := operands[0].Number(), operands[1].Number()
+	switch e.Token.Value {
+	case "+":
+		x += y
+	case "-":
+		x -= y
+	case "*":
+		x *= y
+	case "/":
+		x /= y
+	default:
+		x %= y
+	}
+	return datalog.Int(x), true
+}

@@ -1,0 +1,133 @@
+// Package sugar tests the forms of the language that Molly rewrites to plain Dedalus. Its
+// interpreter runs syntax trees directly, as docs/language.md defines them, and shares only the
+// parser with Molly. It does not support recursion within a round, absolute times in premises, sum,
+// or aggregates other than choose in @async heads.
+//
+// To test a new form, read it in source_test.go, give it a meaning in interpreter_test.go (rounds,
+// storage and faults) or rule_test.go (premises and heads), and generate it in generator_test.go.
+package sugar
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	"molly/dedalus/syntax"
+)
+
+// relation holds the declaration and the clauses of one relation.
+type relation struct {
+	name                      string
+	persistent, stable, ghost bool
+	observer                  bool           // no message or node state depends on it
+	key                       []int          // nil if tuples accumulate
+	extreme                   string         // "max" or "min" if the last column is declared so
+	initial                   []*syntax.Expr // the default
+	facts, rules              []*syntax.Tree
+}
+
+type program struct {
+	relations []*relation // in order of appearance
+	byName    map[string]*relation
+}
+
+func (p *program) relation(name string) *relation {
+	if p.byName[name] == nil {
+		p.byName[name] = &relation{name: name, observer: true}
+		p.relations = append(p.relations, p.byName[name])
+	}
+	return p.byName[name]
+}
+
+func parse(text string) *program {
+	p := &program{byName: map[string]*relation{}}
+	for _, c := range syntax.Parse("random.ded", text).Clauses {
+		switch n := c.Tree(); {
+		case n.Declare != nil:
+			for _, d := range n.Declare.Relations {
+				p.relation(d.Name.Value).declare(n.Declare.Words, d)
+			}
+		case n.Stable != nil:
+			for _, name := range n.Stable {
+				p.relation(name.Name.Value).stable = true
+			}
+		case n.Body == nil:
+			r := p.relation(n.Head.Name.Value)
+			r.facts = append(r.facts, n)
+		default:
+			r := p.relation(n.Head.Name.Value)
+			r.rules = append(r.rules, n)
+		}
+	}
+	for _, r := range p.relations {
+		if r.persistent && !r.ghost {
+			p.markProtocol(r)
+		}
+		for _, rule := range r.rules {
+			if timing(rule) != "" && !r.ghost {
+				p.markPremises(rule.Body)
+			}
+		}
+	}
+	return p
+}
+
+func (r *relation) declare(words []*syntax.Name, d *syntax.Declared) {
+	has := func(list []*syntax.Name, word string) bool {
+		return slices.ContainsFunc(list, func(w *syntax.Name) bool { return w.Name.Value == word })
+	}
+	r.persistent, r.stable, r.ghost = true, has(words, "stable"), has(words, "ghost")
+	if d.Fields != nil && d.Fields[len(d.Fields)-1].Aggregate != nil {
+		r.extreme = d.Fields[len(d.Fields)-1].Aggregate.Function.Value
+	}
+	for i, f := range d.Fields {
+		if f.Name != nil && (r.extreme != "" || has(d.Key, f.Name.Value)) {
+			r.key = append(r.key, i)
+		}
+	}
+	for _, n := range d.Defaults {
+		r.initial = n.Values()
+	}
+}
+
+// markProtocol records that messages or node state depend on a relation.
+func (p *program) markProtocol(r *relation) {
+	if r == nil || !r.observer {
+		return
+	}
+	r.observer = false
+	for _, rule := range r.rules {
+		if timing(rule) == "" {
+			p.markPremises(rule.Body)
+		}
+	}
+}
+
+func (p *program) markPremises(body *syntax.Body) {
+	for _, l := range body.Literals {
+		if a := cmp.Or(l.Atom, l.Negated); a != nil {
+			p.markProtocol(p.byName[a.Name.Value])
+		}
+	}
+	for _, count := range body.Counts() {
+		p.markPremises(count.Body)
+	}
+}
+
+// timing returns "", "next" or "async".
+func timing(rule *syntax.Tree) string {
+	if rule.Head.Time == nil {
+		return ""
+	}
+	return rule.Head.Time.Word.Value
+}
+
+func number(t syntax.Token) int { return must(strconv.Atoi(t.Value)) }
+
+// covers reports whether the time or range of a fact includes a time.
+func covers(when *syntax.Time, time int) bool {
+	if when.Range == nil {
+		return time == number(when.Word)
+	}
+	return time >= number(when.Word) && (when.Range.Last == nil || time <= number(*when.Range.Last))
+}
