@@ -1,9 +1,12 @@
 package molly
 
 import (
+	"cmp"
 	"context"
+	"strings"
 
 	"molly/eval"
+	"molly/failure"
 	"molly/provenance"
 	"molly/viz/lamport"
 	"molly/viz/lineage"
@@ -22,6 +25,11 @@ type Picture struct {
 	// a violation.
 	Show *view.Selection
 
+	// Edits, if not nil, hide, rename and annotate parts of the figure.
+	Edits *view.Edits
+	// LDFI, if not nil, draws a lineage in the style of the LDFI paper.
+	LDFI *view.LDFIStyle
+
 	Diagram lamport.Options // of Draw
 	Lineage lineage.Options // of DrawLineage
 }
@@ -29,6 +37,7 @@ type Picture struct {
 // Draw draws the run of a scenario as a space-time diagram. The packages viz/svg, viz/pdf, viz/png,
 // viz/tikz and viz/dot write it. The errors are those of Run.
 func (q *Question) Draw(ctx context.Context, sc Scenario, p Picture) (*scene.Scene, error) {
+	p.LDFI = nil
 	s, err := q.subject(ctx, sc, p)
 	if err != nil {
 		return nil, err
@@ -52,8 +61,46 @@ func (q *Question) DrawLineage(ctx context.Context, sc Scenario, p Picture, goal
 	return s.Lineage(ctx, goals, p.Lineage)
 }
 
+// DrawPair draws a lineage, as DrawLineage does, and the run's space-time diagram beside it or, in a
+// narrow figure, below it. Both use the style of p.Diagram, and only the second has the notes.
+func (q *Question) DrawPair(ctx context.Context, sc Scenario, p Picture, goals ...provenance.Goal) (*scene.Scene, error) {
+	titles := [2]string{"(a) Lineage", "(b) Execution"}
+	if p.Title != nil {
+		titles[0], titles[1], _ = strings.Cut(*p.Title, "|")
+	} else if p.Diagram.Neutral {
+		titles = [2]string{"(a)", "(b)"}
+	}
+	var failed error
+	keep := func(s *scene.Scene, err error) *scene.Scene {
+		failed = cmp.Or(failed, err)
+		return cmp.Or(s, &scene.Scene{})
+	}
+	pair := scene.Pair(p.Diagram.Style, func(style scene.Style) *scene.Scene {
+		half := p
+		if half.Title, half.Lineage.Style = &titles[0], style; p.Edits != nil {
+			edits := *p.Edits
+			half.Edits, edits.Notes = &edits, nil
+		}
+		return keep(q.DrawLineage(ctx, sc, half, goals...))
+	}, func(style scene.Style) *scene.Scene {
+		half := p
+		half.Title, half.Diagram.Style, half.Difference = &titles[1], style, false
+		return keep(q.Draw(ctx, sc, half))
+	})
+	if failed != nil {
+		return nil, failed
+	}
+	return pair, nil
+}
+
 func (q *Question) subject(ctx context.Context, sc Scenario, p Picture) (s view.Subject, err error) {
 	s.Space, s.Show = q.cheapSpaceAtEOT, p.Show
+	s.Edits, s.LDFI, s.Difference = p.Edits, p.LDFI, p.Difference
+	if p.Edits != nil {
+		if err := p.Edits.Check(q.Datalog(), q.Nodes, q.Spec.EOT); err != nil {
+			return s, err
+		}
+	}
 	if s.Run, err = q.Run(ctx, sc); err != nil {
 		return s, err
 	}
@@ -67,7 +114,11 @@ func (q *Question) subject(ctx context.Context, sc Scenario, p Picture) (s view.
 		return view.Heading(q.Program.Name(), x.Run)
 	}
 	s.Title = title(s.Run)
-	if !p.Difference {
+	if inputs := failure.NewScenario(sc.Of(failure.Input)...); p.LDFI != nil && len(inputs) < len(sc) {
+		s.Free, err = q.Run(ctx, inputs)
+		return s, err
+	}
+	if !p.Difference || p.LDFI != nil {
 		return s, nil
 	}
 	if s.Free, err = q.Run(ctx, nil); err != nil {

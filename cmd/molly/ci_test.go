@@ -42,15 +42,15 @@ func ciPage(t *testing.T) (github, gitlab, nightly, scheduled string) {
 	return blocks[0][1], blocks[1][1], blocks[2][1], blocks[3][1]
 }
 
-// shell runs the commands of CI jobs in a folder with a repository of protocols, and molly's source in
+// ciShell runs the commands of CI jobs in a folder with a repository of protocols, and molly's source in
 // .molly.
-type shell struct {
+type ciShell struct {
 	folder, path string
 	env          []string
 	builds       bool // molly, by the job's own commands
 }
 
-func newShell(t *testing.T, builds bool) *shell {
+func newShell(t *testing.T, builds bool) *ciShell {
 	t.Helper()
 	if _, err := exec.LookPath("bash"); err != nil {
 		t.Skip("there is no bash here")
@@ -59,7 +59,7 @@ func newShell(t *testing.T, builds bool) *shell {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := &shell{folder: t.TempDir(), path: os.Getenv("PATH"), builds: builds}
+	s := &ciShell{folder: t.TempDir(), path: os.Getenv("PATH"), builds: builds}
 	if err := os.CopyFS(filepath.Join(s.folder, "specs"), os.DirFS(filepath.Join(source, "protocols", "delivery"))); err != nil {
 		t.Fatal(err)
 	}
@@ -83,7 +83,7 @@ func newShell(t *testing.T, builds bool) *shell {
 }
 
 // run runs commands as CI does, ending at the first that fails, and returns the exit code.
-func (s *shell) run(t *testing.T, script string) (code int, output string) {
+func (s *ciShell) run(t *testing.T, script string) (code int, output string) {
 	t.Helper()
 	if !s.builds {
 		script = regexp.MustCompile(`(?m)^go build .*$`).ReplaceAllString(script, "")
@@ -180,7 +180,7 @@ func strippedBuilds() string {
 }
 
 // withCorpus adds a trace to the repository.
-func (s *shell) withCorpus(t *testing.T) {
+func (s *ciShell) withCorpus(t *testing.T) {
 	t.Helper()
 	if code, output := s.run(t, "mkdir corpus; echo 'until some log(\"c\", _)' | molly step specs/simple.ded --save corpus/reached.trace"); code != exitOK {
 		t.Fatalf("%d: %s", code, output)

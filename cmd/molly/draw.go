@@ -29,16 +29,28 @@ type drawFlags struct {
 	show           showFlag
 	times          flagvalue.Times
 	lineage        lineageFlags
+	edits          editFlags
+	stored         string // the name of a figure in the spec
 	figure         cli.FigureFlags
 }
 
 func (t *tool) drawCommand() *cobra.Command {
+	c, _ := t.newDrawCommand()
+	return c
+}
+
+func (t *tool) newDrawCommand() (*cobra.Command, *drawFlags) {
 	var f drawFlags
 	c := &cobra.Command{
 		Use:   "draw FILE…",
 		Short: "Draw a space-time diagram or a lineage graph",
 		Args:  needsFiles,
-		RunE:  func(c *cobra.Command, files []string) error { return t.draw(c, &f, files) },
+		RunE: func(c *cobra.Command, files []string) error {
+			if c.Flags().Changed("figure") {
+				return t.drawStored(c, &f, files)
+			}
+			return t.draw(c, &f, files)
+		},
 	}
 	f.register(c)
 	flags := c.Flags()
@@ -51,8 +63,11 @@ func (t *tool) drawCommand() *cobra.Command {
 	flagvalue.Among(c, &f.only, "only", "messages to draw", []string{"all", "lineage"}, false, true)
 	f.show.register(c)
 	f.lineage.register(c)
+	f.edits.register(c)
+	flags.StringVar(&f.stored, "figure", "", "use the flags that the spec stores under this `name`; all draws every stored figure")
+	flagvalue.Complete(c, "figure", "all")
 	f.figure.Register(c)
-	return c
+	return c, &f
 }
 
 func (t *tool) draw(c *cobra.Command, f *drawFlags, files []string) error {
@@ -76,6 +91,9 @@ func (t *tool) draw(c *cobra.Command, f *drawFlags, files []string) error {
 		return err
 	}
 	if err := f.show.resolve(e.Datalog()); err != nil {
+		return err
+	}
+	if err := f.edits.resolve(e); err != nil {
 		return err
 	}
 	if f.counterexample {
@@ -114,6 +132,7 @@ func (f *drawFlags) check(c *cobra.Command) error {
 		return usageError("--failure-free cannot be combined with --omit, --crash or --counterexample")
 	case f.difference && !faults && !f.counterexample:
 		return usageError("--difference requires a run with faults: add --omit, --crash or --counterexample")
+	case f.lineage.pair: // the second half uses the flags of space-time diagrams
 	case f.lineage.goal != "" && c.Flags().Changed("only"):
 		return usageError("--only cannot be combined with --lineage")
 	case f.lineage.goal != "" && c.Flags().Changed("show"):
@@ -159,19 +178,31 @@ func (f *drawFlags) smaller() string {
 
 // picture draws what the flags ask for.
 func (f *drawFlags) picture(ctx context.Context, c *cobra.Command, q *molly.Question, sc failure.Scenario, goals []provenance.Goal) (*scene.Scene, error) {
-	style, how := f.figure.Style(c), molly.Picture{Difference: f.difference, Show: f.show.selection}
+	style, how := f.figure.Style(c), molly.Picture{Difference: f.difference, Show: f.show.selection, Edits: &f.edits.Edits}
 	if c.Flags().Changed("title") {
 		how.Title = &f.figure.Title
 	}
+	if first := f.times.First; first >= q.Spec.EOT && (f.lineage.goal == "" || f.lineage.pair) {
+		return nil, usageError("--times %v: the run ends at time EOT = %d", &f.times, q.Spec.EOT)
+	}
+	how.Diagram = lamport.Options{Style: style, Details: f.arguments, Strong: f.only, Times: [2]int{f.times.First, f.times.Last}, Every: f.times.All}
 	if f.lineage.goal == "" {
-		if first := f.times.First; first >= q.Spec.EOT {
-			return nil, usageError("--times %v: the run ends at time EOT = %d", &f.times, q.Spec.EOT)
-		}
-		how.Diagram = lamport.Options{Style: style, Details: f.arguments, Strong: f.only, Times: [2]int{f.times.First, f.times.Last}, Every: f.times.All}
 		return q.Draw(ctx, sc, how)
 	}
 	how.Lineage = lineage.Options{Style: style, Fold: f.lineage.fold, Lanes: f.lineage.lanes}
-	picture, err := q.DrawLineage(ctx, sc, how, goals...)
+	if f.lineage.ldfi {
+		how.LDFI = &view.LDFIStyle{Support: f.lineage.support}
+	}
+	draw := q.DrawLineage
+	if f.lineage.pair {
+		draw = q.DrawPair
+	}
+	picture, err := draw(ctx, sc, how, goals...)
+	if _, ok := errors.AsType[*view.NoteError](err); ok {
+		return nil, usageError("--note: %v", err)
+	} else if _, ok := errors.AsType[view.StyleError](err); ok {
+		return nil, usageError("--style ldfi: %v", err)
+	}
 	if errors.Is(err, view.ErrNothingViolated) {
 		err = usageError(`this run has no violation: name a tuple, as in --lineage 'log("b", _)@%d'`, q.Spec.EOT)
 	}

@@ -14,6 +14,9 @@ type lineageFlags struct {
 	lanes bool
 	fold  int
 	full  bool
+
+	ldfi, pair bool
+	support    int
 }
 
 // violation is the word for what the run violates, instead of a tuple.
@@ -27,16 +30,23 @@ func (f *lineageFlags) register(c *cobra.Command) {
 	flags.IntVar(&f.fold, "fold", lineage.Readable, "collapse the lineage graph to about `N` boxes")
 	flags.BoolVar(&f.full, "full", false, "draw the complete lineage graph")
 	flagvalue.Complete(c, "lineage", violation)
+	flagvalue.Among(c, &f.ldfi, "style", "lineage style; ldfi draws only tuples, as in the LDFI paper",
+		[]string{"default", "ldfi"}, false, true)
+	flags.IntVar(&f.support, "support", 1, "with --style ldfi, highlight the `N`th smallest support (0: none)")
+	flags.BoolVar(&f.pair, "pair", false, "draw the lineage and the space-time diagram in one figure")
+	flagvalue.Complete(c, "support")
 	flagvalue.Complete(c, "fold")
 }
 
 func (f *lineageFlags) check(c *cobra.Command) error {
-	for _, flag := range []string{"lanes", "fold", "full"} {
+	for _, flag := range []string{"lanes", "fold", "full", "style", "support", "pair"} {
 		if c.Flags().Changed(flag) && f.goal == "" {
 			return usageError("--%s requires --lineage", flag)
 		}
 	}
 	switch {
+	case c.Flags().Changed("support") && !f.ldfi:
+		return usageError("--support requires --style ldfi")
 	case f.fold < 0:
 		return usageError("--fold %d: must be at least 1", f.fold)
 	case f.full && f.fold > 0 && c.Flags().Changed("fold"):

@@ -27,6 +27,7 @@ import (
 type tool struct {
 	cli.Tool
 	style text.Style // of standard output
+	args  []string   // the command line
 }
 
 func newTool(p *process.Process) *tool {
@@ -39,8 +40,9 @@ func newTool(p *process.Process) *tool {
 // run runs a command line and returns the exit code.
 func run(args []string, stdin io.Reader, stdout, stderr io.Writer) (code int) {
 	t := newTool(process.New("molly", stdin, stdout, stderr))
+	t.args = bareTwice(goFlags(args))
 	return t.Run(func(context.Context) int {
-		return t.Execute(t.rootCommand(), bareTwice(goFlags(args)), classify)
+		return t.Execute(t.rootCommand(), t.args, classify)
 	}, t.Abandon)
 }
 

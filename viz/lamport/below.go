@@ -89,7 +89,7 @@ func (d *diagram) unseen() []string {
 		}
 		return list
 	}
-	return append(say("at other times", elsewhere), say("without a message", idle)...)
+	return append(say("at other times", elsewhere), say("not shown", idle)...)
 }
 
 // shows reports whether a fault has a mark.

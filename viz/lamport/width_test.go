@@ -143,7 +143,7 @@ func TestTimes(t *testing.T) {
 			t.Errorf("%v: %v", c.times, count)
 		}
 		got := strings.Join(unseen, "|")
-		for words, faults := range map[string]string{"at other times: ": c.elsewhere, "without a message: ": c.withoutOne} {
+		for words, faults := range map[string]string{"at other times: ": c.elsewhere, "not shown: ": c.withoutOne} {
 			if has := strings.Contains(got, words); has != (faults != "") || has && !strings.Contains(strings.ReplaceAll(got, "|", " "), words+faults) {
 				t.Errorf("%v: it says %q, and not %q", c.times, got, words+faults)
 			}

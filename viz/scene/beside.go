@@ -27,12 +27,15 @@ func joined(a, b *Scene, dx, dy float64) *Scene {
 // Pair draws two figures side by side if each fits half of the style's width, and otherwise one
 // below the other.
 func Pair(style Style, first, second func(Style) *Scene) *Scene {
+	if style.Width > 0 && style.Size <= 0 {
+		style.Size = Legible // otherwise each figure would choose its own size
+	}
 	gap, half := 1.5*style.Points(), style
 	if style.Width > 0 {
 		half.Width = max((style.Width-gap)/2, 1)
 	}
 	// Below this width, labels wrap so much that a stacked pair is easier to read.
-	const narrowest = 18
+	const narrowest = 22
 	if style.Width <= 0 || half.Width >= narrowest*style.Points() {
 		if a, b := first(half), second(half); style.Width <= 0 || max(a.W, b.W) <= half.Width+0.01 {
 			return Beside(a, b, gap)

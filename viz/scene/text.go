@@ -13,6 +13,8 @@ type Text struct {
 	Size   float64
 	Bold   bool
 	Colour Colour
+	// Formulas, if not empty, is the text for LaTeX. Each formula's source is between two NUL bytes.
+	Formulas string
 }
 
 // Anchor says which part of a text is at its place.
@@ -72,6 +74,7 @@ func (f *Typeface) Wrap(text string, size, width float64, lines int) []string {
 // fitting returns the beginning of a text that fits, and at least one character.
 func (f *Typeface) fitting(text string, size, width float64) string {
 	space, part, used := 0, 0, 0.0
+	inFormula := false
 	for i, r := range text {
 		used += f.advance(r, false) * size
 		if used > width && i > 0 {
@@ -84,6 +87,9 @@ func (f *Typeface) fitting(text string, size, width float64) string {
 			return text[:i]
 		}
 		switch {
+		case r >= EndFormula:
+			inFormula = r != EndFormula
+		case inFormula:
 		case r == ' ':
 			space = i + 1
 		case strings.ContainsRune(",_-./(:@", r) && i > 0:

@@ -70,6 +70,9 @@ const unit = fixed.Int26_6(1000 << 6)
 
 // advance is a character's width in a font of size 1.
 func (f *Typeface) advance(r rune, bold bool) float64 {
+	if r >= EndFormula {
+		return 0
+	}
 	c := f.face(bold)
 	w, known := c.advances[r]
 	if !known {
@@ -90,7 +93,7 @@ func (f *Typeface) advance(r rune, bold bool) float64 {
 // Has reports whether the font has a character.
 func (f *Typeface) Has(r rune, bold bool) bool {
 	f.advance(r, bold)
-	return f.face(bold).advances[r] >= 0
+	return r < EndFormula && f.face(bold).advances[r] >= 0
 }
 
 // Width returns the width of a text.
@@ -127,6 +130,9 @@ func (f *Typeface) Runs(t Text) []Run {
 
 // Box returns the shapes of a character that the font lacks: a box with its number.
 func (f *Typeface) Box(t Text, r Run) []Shape {
+	if shape, ok := connective(t, r); ok {
+		return []Shape{shape}
+	}
 	b := Box{r.X + 0.06*t.Size, t.At.Y - 0.76*t.Size, r.X + 0.94*t.Size, t.At.Y + 0.12*t.Size}
 	shapes := []Shape{Rectangle(b, 0).Drawn(Pen{t.Colour, 0.04 * t.Size, nil})}
 	digits := fmt.Sprintf("%04X", []rune(r.Text)[0])

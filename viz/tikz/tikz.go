@@ -112,8 +112,17 @@ func (w *writer) text(out *bytes.Buffer, t scene.Text) {
 	if t.Bold {
 		font += `\bfseries`
 	}
+	width, source := w.face.Width(t.String, t.Size, t.Bold), escape(t.String)
+	if t.Formulas != "" {
+		parts := strings.Split(t.Formulas, "\x00")
+		for i := 0; i < len(parts); i += 2 {
+			parts[i] = escape(parts[i])
+		}
+		// Math is a little wider than its approximation, and labels have that much padding.
+		width, source = width+0.5*t.Size, strings.Join(parts, "$")
+	}
 	fmt.Fprintf(out, "  \\node[anchor=%s, text=%s, font=%s] at %s {\\mollytext{%sbp}{%s}};\n",
-		anchors[t.Anchor], w.colour(t.Colour), font, place(t.At), number(w.face.Width(t.String, t.Size, t.Bold)), escape(t.String))
+		anchors[t.Anchor], w.colour(t.Colour), font, place(t.At), number(width), source)
 }
 
 func place(p scene.Point) string { return "(" + number(p.X) + "," + number(p.Y) + ")" }
@@ -145,6 +154,7 @@ var special = map[rune]string{
 	'[': `{[}`, ']': `{]}`,
 	'→': `$\rightarrow$`, '←': `$\leftarrow$`, '≤': `$\leq$`, '≥': `$\geq$`, '≠': `$\neq$`, '×': `$\times$`, '¬': `$\neg$`,
 	'…': `\ldots{}`, '·': `$\cdot$`, '†': `\dag{}`, '–': `--`, '−': `$-$`, '•': `$\bullet$`, '↑': `$\uparrow$`,
+	'∨': `$\vee$`, '∧': `$\wedge$`, '\u00a0': `~`, '′': `$'$`,
 }
 
 // escape writes a text so that TeX shows it.

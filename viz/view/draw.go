@@ -25,6 +25,12 @@ type Subject struct {
 	FreeTitle string
 	// Show, if not nil, selects the state changes to mark. The default is those that decide a violation.
 	Show *Selection
+	// Edits, if not nil, must have passed Edits.Check.
+	Edits *Edits
+	// LDFI, if not nil, selects the style of Lineage. Free is then needed in every run with faults, and
+	// Difference marks the lost derivations even of a goal that still holds.
+	LDFI       *LDFIStyle
+	Difference bool
 }
 
 // Selection lists the relations whose changes are marked on the lifelines. It may be empty.
@@ -44,9 +50,10 @@ func (s Subject) SpaceTime(ctx context.Context, o lamport.Options) (*scene.Scene
 	if err != nil {
 		return nil, err
 	}
+	e := newEditor(s.Edits)
 	trace := s.trace(s.Title, s.Run, about)
 	if s.Free == nil {
-		return within.Context(ctx, func() *scene.Scene { return lamport.Draw(trace, o) })
+		return within.Context(ctx, func() *scene.Scene { return e.formulas.Resolve(lamport.Draw(e.trace(trace), o)) })
 	}
 	if about, err = Before(ctx, s.Free, s.Run, s.Space); err != nil {
 		return nil, err
@@ -55,7 +62,8 @@ func (s Subject) SpaceTime(ctx context.Context, o lamport.Options) (*scene.Scene
 	if s.Show == nil {
 		before.Changes = Counterparts(s.Free.Run, trace.Changes)
 	}
-	return within.Context(ctx, func() *scene.Scene { return lamport.Compare(before, trace, o) })
+	trace, e.Notes = e.trace(trace), nil // the notes are about the run with faults
+	return within.Context(ctx, func() *scene.Scene { return e.formulas.Resolve(lamport.Compare(e.trace(before), trace, o)) })
 }
 
 // ErrNothingViolated means that a run has no violation whose lineage could be drawn.
@@ -65,6 +73,24 @@ var ErrNothingViolated = errors.New("the run has no violation")
 // what it does. Of a difference, it draws why they hold in the failure-free run, and what of that
 // is left.
 func (s Subject) Lineage(ctx context.Context, goals []provenance.Goal, o lineage.Options) (*scene.Scene, error) {
+	e := newEditor(s.Edits)
+	draw := s.ruleGoalGraph
+	if s.LDFI != nil {
+		if draw = s.ldfi; len(goals) == 0 {
+			if goals = verify.Goals(s.Run.Violated); len(goals) == 0 {
+				return nil, ErrNothingViolated
+			}
+			goals = goals[:1]
+		}
+	}
+	picture, err := draw(ctx, e, goals, o)
+	if err != nil {
+		return nil, err
+	}
+	return e.formulas.Resolve(picture), nil
+}
+
+func (s Subject) ruleGoalGraph(ctx context.Context, e *editor, goals []provenance.Goal, o lineage.Options) (*scene.Scene, error) {
 	how, run := explainer(provenance.Explain), s.Run.Run
 	if len(goals) == 0 {
 		if goals = verify.Goals(s.Run.Violated); len(goals) == 0 {
@@ -79,8 +105,8 @@ func (s Subject) Lineage(ctx context.Context, goals []provenance.Goal, o lineage
 	if err != nil {
 		return nil, err
 	}
-	return within.Context(ctx, func() *scene.Scene {
-		var shown, whole viz.Graph
+	shown, err := within.Context(ctx, func() (shown viz.Graph) {
+		var whole viz.Graph
 		if s.Free != nil {
 			whole = Difference(s.Title, s.Run.Run, graph)
 			shown = whole
@@ -88,6 +114,14 @@ func (s Subject) Lineage(ctx context.Context, goals []provenance.Goal, o lineage
 			shown, whole = LineageWithin(o.Fold, s.Title, run, graph)
 		}
 		o.Of = len(whole.Nodes)
-		return lineage.Draw(shown, o)
+		return shown
 	})
+	if err == nil {
+		shown, err = e.graph(shown)
+	}
+	if err != nil {
+		return nil, err
+	}
+	o.Lanes = o.Lanes || e.Order != nil
+	return within.Context(ctx, func() *scene.Scene { return lineage.Draw(shown, o) })
 }

@@ -1,0 +1,56 @@
+package main
+
+import (
+	"regexp"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"molly/internal/front/flagvalue"
+	"molly/viz/view"
+)
+
+// editFlags are an author's changes to a figure.
+type editFlags struct {
+	view.Edits
+	renames, notes []string
+}
+
+func (f *editFlags) register(c *cobra.Command) {
+	flags := c.Flags()
+	flags.StringSliceVar(&f.Hide, "hide", nil, "leave out this `relation`; '*' hides all that are not kept (repeatable)")
+	flags.StringSliceVar(&f.Keep, "keep", nil, "draw this `relation` even if it would be left out (repeatable)")
+	flags.StringArrayVar(&f.renames, "rename", nil, "label a node or relation: `NAME=LABEL`, such as 'a=$p_1$' (repeatable)")
+	flags.StringSliceVar(&f.Order, "order", nil, "put these `nodes` first, from left to right")
+	flags.StringArrayVar(&f.notes, "note", nil, "annotate an event: `NODE@TIME=TEXT`, such as 'b@3=votes again' (repeatable)")
+	for _, name := range []string{"hide", "keep", "rename", "order", "note"} {
+		flagvalue.Complete(c, name)
+	}
+}
+
+var noteSyntax = regexp.MustCompile(`(?s)^(.+?)@(\d{1,9})=(.*\S.*)$`)
+
+// resolve parses the flags and checks their names against the program.
+func (f *editFlags) resolve(e *session) error {
+	f.Labels = map[string]string{}
+	for _, text := range f.renames {
+		name, label, _ := strings.Cut(text, "=")
+		if strings.TrimSpace(label) == "" {
+			return usageError("--rename %q: expected NAME=LABEL, such as 'a=$p_1$' in single quotes", text)
+		}
+		f.Labels[name] = label
+	}
+	for _, text := range f.notes {
+		m := noteSyntax.FindStringSubmatch(text)
+		if m == nil {
+			return usageError("--note %q: expected NODE@TIME=TEXT, such as 'b@3=votes again'", text)
+		}
+		time, _ := strconv.Atoi(m[2])
+		f.Notes = append(f.Notes, view.Note{Node: m[1], Time: time, Text: m[3]})
+	}
+	if err := f.Check(e.Datalog(), e.Nodes, e.Spec.EOT); err != nil {
+		return usageError("--%v", err)
+	}
+	return nil
+}

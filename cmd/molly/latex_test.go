@@ -1,0 +1,49 @@
+package main
+
+import (
+	"bytes"
+	"fmt"
+	"os"
+	"os/exec"
+	"regexp"
+	"testing"
+)
+
+// Each kind of figure compiles with pdfLaTeX and fits the columns of a two-column article.
+func TestFiguresInArticle(t *testing.T) {
+	if _, err := exec.LookPath("pdflatex"); err != nil {
+		t.Skip(err)
+	}
+	t.Chdir(t.TempDir())
+	const math = ` --rename 'a=$p_1$' --rename 'b=$\beta^\prime$' --note 'b@2=100% $\forall x \in \{1\}$ & \$5'`
+	document := `\documentclass[twocolumn]{article}\usepackage{tikz}
+\setlength\textwidth{178mm}\setlength\columnsep{10mm}\setlength\oddsidemargin{-9mm}\begin{document}`
+	for i, figure := range []struct{ environment, command string }{
+		{"figure", "draw agreement/raft-forgets --counterexample --width 84mm" + math},
+		{"figure", "draw commit/3pc --eot 9 --eff 7 --crashes 0 --no-loss --delay 2 --counterexample --width 84mm --font serif"},
+		{"figure", "draw commit/2pc --counterexample --lineage violation --width 84mm --mono"},
+		{"figure", `draw delivery/redun --eot 4 --lineage 'log("b", _)' --style ldfi --support 5 --width 84mm` + math},
+		{"figure*", "draw delivery/retry --counterexample --lineage violation --style ldfi --pair --width 178mm" + math},
+	} {
+		var out bytes.Buffer
+		file := fmt.Sprintf("figure%d.tikz", i)
+		if run(append(words(figure.command), "-o", file), nil, &out, &out) != exitOK {
+			t.Fatalf("molly %s: %s", figure.command, &out)
+		}
+		if source, _ := os.ReadFile(file); bytes.Contains(source, []byte("}{U+")) {
+			t.Errorf("molly %s uses a character that pdfLaTeX lacks", figure.command)
+		}
+		document += fmt.Sprintf("Text.\n\\begin{%s}\\input{%s}\\caption{Figure}\\end{%[1]s}\n", figure.environment, file)
+	}
+	if err := os.WriteFile("article.tex", []byte(document+`\end{document}`), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	log, err := exec.Command("pdflatex", "-interaction=nonstopmode", "-halt-on-error", "article.tex").CombinedOutput()
+	if err != nil {
+		t.Fatalf("%v\n%s", err, log)
+	}
+	// TeX's 84 mm and ours differ by rounding, far below a point.
+	if problem := regexp.MustCompile(`Overfull \\.box \([1-9].*|Float too large.*`).Find(log); problem != nil {
+		t.Errorf("%s", problem)
+	}
+}

@@ -1,0 +1,127 @@
+// Package tuples draws lineage in the style of the LDFI paper (Alvaro et al., SIGMOD 2015): the nodes
+// are tuples, time runs upward, and an edge is dashed if it is a message.
+package tuples
+
+import (
+	"fmt"
+	"slices"
+)
+
+// Graph is the input of Draw.
+type Graph struct {
+	Title string
+	Nodes []Node
+	Edges []Edge
+	Lanes []string // if not nil, each of these places gets a column
+	// Support names the strong nodes and edges, and Falsifier is the formula that removes them.
+	Support, Falsifier string
+	Remark             string
+}
+
+// Node is a tuple that holds from Time to Until.
+type Node struct {
+	Tuple, Place, Note string
+	Time, Until        int
+	Root, Strong, Lost bool
+}
+
+func (n Node) label() string {
+	if n.Until > n.Time {
+		return fmt.Sprintf("%s@%d..%d", n.Tuple, n.Time, n.Until)
+	}
+	return fmt.Sprintf("%s@%d", n.Tuple, n.Time)
+}
+
+// Edge leads from a tuple to one of its premises.
+type Edge struct {
+	From, To        int
+	Message, Strong bool
+	Fault           string // that loses the message
+}
+
+// Connect adds an edge, or merges it with a parallel one.
+func (g *Graph) Connect(e Edge) {
+	for i := len(g.Edges) - 1; i >= 0 && g.Edges[i].From == e.From; i-- {
+		if old := &g.Edges[i]; old.To == e.To && old.Message == e.Message && old.Fault == e.Fault {
+			old.Strong = old.Strong || e.Strong
+			return
+		}
+	}
+	if e.From != e.To {
+		g.Edges = append(g.Edges, e)
+	}
+}
+
+// MergeRounds joins each tuple that merely persists with its previous round, unless the graph is
+// small enough to show every round.
+func (g *Graph) MergeRounds() {
+	const smallLayers, smallNodes = 8, 16
+	if layers, _ := g.layers(); len(g.Nodes) <= smallNodes && slices.Max(layers) < smallLayers {
+		return
+	}
+	premises := make([][]Edge, len(g.Nodes))
+	for _, e := range g.Edges {
+		premises[e.From] = append(premises[e.From], e)
+	}
+	first := func(i int) int {
+		for len(premises[i]) == 1 {
+			e := premises[i][0]
+			n, before := g.Nodes[i], g.Nodes[e.To]
+			if n.Root || e.Message || n.Tuple != before.Tuple || n.Lost != before.Lost || before.Time >= n.Time {
+				break
+			}
+			i = e.To
+		}
+		return i
+	}
+	old, number := *g, map[int]int{}
+	var nodes []Node
+	for i, n := range old.Nodes {
+		if first(i) == i {
+			number[i], nodes = len(nodes), append(nodes, n)
+		}
+	}
+	for i, n := range old.Nodes {
+		number[i] = number[first(i)]
+		nodes[number[i]].Until = max(nodes[number[i]].Until, n.Until)
+	}
+	g.Nodes, g.Edges = nodes, nil
+	for _, e := range old.Edges {
+		e.From, e.To = number[e.From], number[e.To]
+		g.Connect(e)
+	}
+}
+
+// layers puts later tuples above earlier ones, and a tuple above its premises of the same round.
+// It also returns the time of each layer.
+func (g *Graph) layers() (layerOf, times []int) {
+	users := make([][]int, len(g.Nodes))
+	for _, e := range g.Edges {
+		if g.Nodes[e.From].Time == g.Nodes[e.To].Time {
+			users[e.To] = append(users[e.To], e.From)
+		}
+	}
+	depth, seen, deepest := make([]int, len(g.Nodes)), make([]bool, len(g.Nodes)), map[int]int{}
+	var visit func(i int) int
+	visit = func(i int) int {
+		if !seen[i] {
+			seen[i] = true
+			for _, u := range users[i] {
+				depth[i] = max(depth[i], visit(u)+1)
+			}
+		}
+		return depth[i]
+	}
+	for i, n := range g.Nodes {
+		deepest[n.Time] = max(deepest[n.Time], visit(i))
+	}
+	for time, d := range deepest {
+		times = append(times, slices.Repeat([]int{time}, d+1)...)
+	}
+	slices.Sort(times)
+	slices.Reverse(times)
+	for i, n := range g.Nodes {
+		layerOf = append(layerOf, slices.Index(times, n.Time)+depth[i])
+	}
+	return layerOf, times
+}

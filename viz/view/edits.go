@@ -1,0 +1,235 @@
+package view
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"molly/datalog"
+	"molly/internal/base/nearest"
+	"molly/viz"
+	"molly/viz/internal/formula"
+)
+
+// Edits are an author's changes to a figure. They use the names of the program. Labels may contain
+// LaTeX math between dollar signs.
+type Edits struct {
+	// Hide lists relations to leave out; "*" matches all. Keep lists relations to draw even if Hide
+	// or the diagram's defaults would leave them out.
+	Hide, Keep []string
+	Labels     map[string]string // by node or relation
+	Order      []string          // the leftmost nodes
+	Notes      []Note
+}
+
+// Note is a remark about the step of a node in one round.
+type Note struct {
+	Node string
+	Time int
+	Text string
+}
+
+// Check reports unknown names and malformed labels. The error begins with the name of the option.
+func (e *Edits) Check(p *datalog.Program, nodes []string, eot int) error {
+	var relations []string
+	for _, r := range p.Relations {
+		if r.For == "" {
+			relations = append(relations, r.Name)
+		}
+	}
+	var errs []error
+	known := func(option, kind string, valid []string, names ...string) {
+		for _, name := range names {
+			if !slices.Contains(valid, name) && !(option == "hide" && name == "*") {
+				errs = append(errs, fmt.Errorf("%s: unknown %s %q%s", option, kind, name, nearest.Hint(name, valid)))
+			}
+		}
+	}
+	wellFormed := func(option, label string) {
+		if _, err := new(formula.Table).Embed(label); err != nil {
+			errs = append(errs, fmt.Errorf("%s: %s: %w", option, label, err))
+		}
+	}
+	known("hide", "relation", relations, e.Hide...)
+	known("keep", "relation", relations, e.Keep...)
+	known("order", "node", nodes, e.Order...)
+	labelled := map[string]string{}
+	for _, name := range slices.Sorted(maps.Keys(e.Labels)) {
+		known("rename", "node or relation", slices.Concat(nodes, relations), name)
+		wellFormed("rename", e.Labels[name])
+	}
+	for _, n := range nodes {
+		label := cmp.Or(e.Labels[n], n)
+		if other, taken := labelled[label]; taken {
+			errs = append(errs, fmt.Errorf("rename: nodes %s and %s would both be called %s", other, n, label))
+		}
+		labelled[label] = n
+	}
+	for _, n := range e.Notes {
+		known("note", "node", nodes, n.Node)
+		if wellFormed("note", n.Text); n.Time < 1 || n.Time > eot {
+			errs = append(errs, fmt.Errorf("note: time %d is outside the run, which lasts from 1 to %d", n.Time, eot))
+		}
+	}
+	return cmp.Or(errs...)
+}
+
+// editor applies checked edits to the inputs of the diagrams.
+type editor struct {
+	Edits
+	formulas formula.Table
+	words    *regexp.Regexp // matches a renamed name or a quoted string; nil without labels
+}
+
+func newEditor(edits *Edits) *editor {
+	e := &editor{}
+	if edits == nil {
+		return e
+	}
+	e.Edits, e.Labels, e.Notes = *edits, map[string]string{}, slices.Clone(edits.Notes)
+	names := slices.SortedFunc(maps.Keys(edits.Labels), func(a, b string) int {
+		return cmp.Or(len(b)-len(a), cmp.Compare(a, b)) // the longest match wins
+	})
+	pattern := `"(?:[^"\\]|\\.)*"`
+	for _, name := range names {
+		e.Labels[name] = e.embed(edits.Labels[name])
+		pattern += "|" + regexp.QuoteMeta(name)
+	}
+	if names != nil {
+		e.words = regexp.MustCompile(pattern)
+	}
+	for i, n := range e.Notes {
+		e.Notes[i].Text = e.embed(n.Text)
+	}
+	return e
+}
+
+// embed leaves a label that is not valid math as it is.
+func (e *editor) embed(label string) string {
+	if marked, err := e.formulas.Embed(label); err == nil {
+		return marked
+	}
+	return label
+}
+
+func inWord(r rune) bool { return r == '_' || unicode.IsLetter(r) || unicode.IsDigit(r) }
+
+// text renames whole words and whole quoted strings.
+func (e *editor) text(text string) string {
+	if e.words == nil {
+		return text
+	}
+	var b strings.Builder
+	done := 0
+	for _, at := range e.words.FindAllStringIndex(text, -1) {
+		name := text[at[0]:at[1]]
+		if unquoted, err := strconv.Unquote(name); err == nil {
+			name = unquoted
+		}
+		before, _ := utf8.DecodeLastRuneInString(text[:at[0]])
+		after, _ := utf8.DecodeRuneInString(text[at[1]:])
+		// A node called C is not the C of a fault such as C(a,1).
+		symbol := after == '(' && len(name) == 1 && unicode.IsUpper(rune(name[0]))
+		if label, ok := e.Labels[name]; ok && !inWord(before) && !inWord(after) && !symbol {
+			b.WriteString(text[done:at[0]] + label)
+			done = at[1]
+		}
+	}
+	return b.String() + text[done:]
+}
+
+func (e *editor) node(name string) string { return cmp.Or(e.Labels[name], name) }
+
+func (e *editor) kept(relation string) bool { return slices.Contains(e.Keep, relation) }
+
+func (e *editor) hidden(relation string) bool {
+	return !e.kept(relation) && (slices.Contains(e.Hide, relation) || slices.Contains(e.Hide, "*"))
+}
+
+// hides reports whether a label such as p("a") starts with a hidden relation.
+func (e *editor) hides(label string) bool {
+	if i := strings.IndexAny(label, "(@"); i >= 0 {
+		label = label[:i]
+	}
+	return e.hidden(label[strings.LastIndexFunc(label, unicode.IsSpace)+1:])
+}
+
+// lanes orders and renames nodes.
+func (e *editor) lanes(nodes []string) (names []string) {
+	for _, n := range slices.Concat(e.Order, nodes) {
+		if slices.Contains(nodes, n) && !slices.Contains(names, e.node(n)) {
+			names = append(names, e.node(n))
+		}
+	}
+	return names
+}
+
+// edited returns a changed copy of a list, without the elements for which edit returns false.
+func edited[T any](list []T, edit func(*T) bool) (out []T) {
+	for _, x := range list {
+		if edit(&x) {
+			out = append(out, x)
+		}
+	}
+	return out
+}
+
+func (e *editor) texts(list []string) []string {
+	return edited(list, func(s *string) bool { *s = e.text(*s); return true })
+}
+
+func (e *editor) faults(list []viz.Fault) []viz.Fault {
+	return edited(list, func(f *viz.Fault) bool { f.Text, f.Place = e.text(f.Text), e.node(f.Place); return true })
+}
+
+// heading renames in all lines but the first, which has the file's name.
+func (e *editor) heading(title string) string {
+	if first, rest, ok := strings.Cut(title, "\n"); ok {
+		return first + "\n" + e.text(rest)
+	} else if first, rest, ok := strings.Cut(title, "  "); ok {
+		return first + "  " + e.text(rest)
+	}
+	return title
+}
+
+func (e *editor) trace(t viz.Trace) viz.Trace {
+	at := func(node, text *string) { *node, *text = e.node(*node), e.text(*text) }
+	interval := func(o *viz.Outage) bool { o.Node = e.node(o.Node); return true }
+	t.Title, t.Nodes, t.Faults = e.heading(t.Title), e.lanes(t.Nodes), e.faults(t.Faults)
+	t.Outages, t.Pauses = edited(t.Outages, interval), edited(t.Pauses, interval)
+	t.Crashes = edited(t.Crashes, func(c *viz.Crash) bool { c.Node = e.node(c.Node); return true })
+	t.Marks = edited(t.Marks, func(m *viz.Mark) bool { at(&m.Node, &m.Text); return true })
+	t.Bands = edited(t.Bands, func(b *viz.Band) bool { b.Nodes, b.Text = e.lanes(b.Nodes), e.text(b.Text); return true })
+	t.Messages = edited(t.Messages, func(m *viz.Message) bool {
+		shown := !e.hidden(m.Label)
+		at(&m.From, &m.Label)
+		at(&m.To, &m.Detail)
+		m.Cause = e.text(m.Cause)
+		return shown
+	})
+	t.Inputs = edited(t.Inputs, func(in *viz.Input) bool {
+		shown := in.Fault || !e.hides(in.Text)
+		at(&in.Node, &in.Text)
+		return shown
+	})
+	t.Changes = edited(t.Changes, func(c *viz.Change) bool {
+		shown := !e.hides(c.Text)
+		at(&c.Node, &c.Text)
+		return shown
+	})
+	t.Outcomes = edited(t.Outcomes, func(o *viz.Outcome) bool {
+		shown := e.kept(o.Name) || !slices.Contains(e.Hide, o.Name)
+		o.Name, o.Cells = e.text(o.Name), edited(o.Cells, func(c *viz.Cell) bool { at(&c.Node, &c.Text); return true })
+		return shown
+	})
+	for _, n := range e.Notes {
+		t.Changes = append(t.Changes, viz.Change{Node: e.node(n.Node), Time: n.Time, Kind: viz.Note, Text: n.Text})
+	}
+	return t
+}

@@ -1,0 +1,267 @@
+package view
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"molly/datalog"
+	"molly/eval"
+	"molly/internal/base/within"
+	"molly/provenance"
+	"molly/viz/internal/tuples"
+	"molly/viz/lineage"
+	"molly/viz/scene"
+)
+
+// LDFIStyle selects the lineage diagram of the LDFI paper: tuples only, with messages as dashed edges.
+type LDFIStyle struct {
+	// Support is the number of the highlighted support, from 1 to MaxSupport, or 0 for none.
+	// Supports with fewer messages come first.
+	Support int
+}
+
+// MaxSupport is the number of supports that are enumerated.
+const MaxSupport = 32
+
+// A StyleError explains why a lineage cannot be drawn in the requested style.
+type StyleError string
+
+func (e StyleError) Error() string { return string(e) }
+
+// ldfi draws the derivations of the goals. If the faults remove a goal, it draws the failure-free
+// derivations and marks the parts that are lost.
+func (s Subject) ldfi(ctx context.Context, e *editor, goals []provenance.Goal, o lineage.Options) (*scene.Scene, error) {
+	run := s.Run.Run
+	absent := func(g provenance.Goal) bool { return len(g.Matches(run)) == 0 }
+	b := &tupleBuilder{editor: e, number: map[provenance.NodeID]int{}}
+	if s.Free != nil && (s.Difference || slices.ContainsFunc(goals, absent)) {
+		run, b.faulty = s.Free.Run, s.Run.Run
+	}
+	var facts []provenance.Goal
+	for _, g := range goals {
+		for _, f := range g.Matches(run) {
+			facts = append(facts, provenance.Goal{Fact: f})
+		}
+	}
+	if facts == nil {
+		return nil, StyleError("the tuple has no derivation, with or without the faults; the default style shows why")
+	}
+	graph, err := provenance.Explain(ctx, run, nil, facts...)
+	if err != nil {
+		return nil, err
+	}
+	search := newSupportSearch(graph)
+	supports, err := within.Context(ctx, func() []support { return search.all(graph.Roots) })
+	if err != nil {
+		return nil, err
+	}
+	n := s.LDFI.Support
+	if n < 0 || n > len(supports) {
+		return nil, StyleError(fmt.Sprintf("there is no support %d: choose from 1 to %d", n, len(supports)))
+	}
+	b.graph, b.run, b.affected = graph, run, affectedRelations(run)
+	if n > 0 {
+		b.support = supports[n-1].nodes()
+	}
+	caption := tuples.Graph{Title: e.heading(s.Title)}
+	if o.Lanes || e.Order != nil {
+		caption.Lanes = e.lanes(run.Nodes())
+	}
+	if n > 0 {
+		var terms []string
+		for _, f := range supports[n-1].falsifier(run.Spec, run.Nodes()) {
+			terms = append(terms, e.text(f.String()))
+		}
+		caption.Support, caption.Falsifier = fmt.Sprintf("support %d of %d", n, len(supports)), strings.Join(terms, " ∨ ")
+		if search.truncated {
+			caption.Support = fmt.Sprintf("support %d of at least %d", n, len(supports))
+		}
+	}
+	return b.fit(ctx, caption, o)
+}
+
+// fit draws the most detailed graph that has at most o.Fold tuples and fits the width.
+func (b *tupleBuilder) fit(ctx context.Context, g tuples.Graph, o lineage.Options) (*scene.Scene, error) {
+	details := []struct {
+		onlySupport, onlyMessages bool
+		remark                    string
+	}{
+		{}, {false, true, "Only the tuples that are sent are drawn."},
+		{true, false, "Only this support is drawn."}, {true, true, "Only the messages of this support are drawn."},
+	}
+	if b.support == nil {
+		details = details[:2]
+	}
+	for i := 0; ; i++ {
+		last := o.Fold == 0 || i == len(details)-1
+		b.onlySupport, b.onlyMessages, g.Remark = details[i].onlySupport, details[i].onlyMessages, details[i].remark
+		g.Nodes, g.Edges = b.build(o.Fold)
+		if !last && len(g.Nodes) > o.Fold {
+			continue
+		}
+		for _, note := range b.Notes {
+			k := slices.IndexFunc(g.Nodes, func(n tuples.Node) bool {
+				return n.Place == b.node(note.Node) && n.Time <= note.Time && note.Time <= n.Until
+			})
+			if k < 0 {
+				return nil, &NoteError{note}
+			}
+			g.Nodes[k].Note = strings.TrimSpace(g.Nodes[k].Note + " " + note.Text)
+		}
+		picture, err := within.Context(ctx, func() *scene.Scene { return tuples.Draw(g, o.Style) })
+		if err != nil || last || o.Width <= 0 || picture.W <= o.Width+0.01 {
+			return picture, err
+		}
+	}
+}
+
+// affectedRelations marks the relations that depend on a message or a crash, or, if nodes can
+// restart, on state that a restart erases.
+func affectedRelations(run *eval.Run) []bool {
+	p := run.Program()
+	affected := make([]bool, len(p.Relations))
+	for _, r := range []datalog.RelID{p.Crash, p.Outage} {
+		if r != datalog.NoRelation {
+			affected[r] = true
+		}
+	}
+	for _, in := range p.Inputs {
+		affected[in.Relation] = true
+	}
+	for changed := true; changed; {
+		changed = false
+		for _, r := range p.Rules {
+			reads := func(l datalog.Literal) bool { return l.Kind != datalog.Comparison && affected[l.Atom.Relation] }
+			if !affected[r.Head.Relation] && (r.Timing == datalog.Asynchronous ||
+				r.Timing == datalog.Inductive && run.Spec.Restarts > 0 || slices.ContainsFunc(r.Body, reads)) {
+				affected[r.Head.Relation], changed = true, true
+			}
+		}
+	}
+	return affected
+}
+
+// tupleBuilder reduces a provenance graph to its visible tuples.
+type tupleBuilder struct {
+	*editor
+	graph                     *provenance.Graph
+	run, faulty               *eval.Run // faulty is nil unless run is the failure-free run that it is compared with
+	affected                  []bool
+	support                   map[provenance.NodeID]bool
+	onlySupport, onlyMessages bool
+
+	out    tuples.Graph
+	number map[provenance.NodeID]int
+	source []provenance.NodeID
+}
+
+func (b *tupleBuilder) build(fold int) ([]tuples.Node, []tuples.Edge) {
+	b.out, b.source = tuples.Graph{}, nil
+	clear(b.number)
+	for _, r := range b.graph.Roots {
+		b.out.Nodes[b.add(r)].Root = true
+	}
+	for k := 0; k < len(b.source); k++ {
+		id := b.source[k]
+		b.link(id, tuples.Edge{From: k, Strong: b.support[id]}, map[visit]bool{})
+	}
+	if fold > 0 {
+		b.out.MergeRounds()
+	}
+	return b.out.Nodes, b.out.Edges
+}
+
+func (b *tupleBuilder) add(id provenance.NodeID) int {
+	if k, known := b.number[id]; known {
+		return k
+	}
+	n := b.graph.Node(id)
+	place, _, _ := About(b.run.Nodes(), n.Args)
+	b.out.Nodes = append(b.out.Nodes, tuples.Node{
+		Tuple: b.text(b.name(n.Relation) + "(" + compactArgs(n.Args) + ")"), Place: b.node(place),
+		Time: n.Time, Until: n.Time, Strong: b.support[id], Lost: b.faulty != nil && len(n.Matches(b.faulty)) == 0,
+	})
+	b.number[id], b.source = len(b.source), append(b.source, id)
+	return b.number[id]
+}
+
+func (b *tupleBuilder) visible(n *provenance.Node) bool {
+	r := b.graph.Program.Relations[n.Relation]
+	sent := slices.ContainsFunc(b.graph.Program.Rules, func(rule datalog.Rule) bool {
+		return rule.Timing == datalog.Asynchronous && b.name(rule.Head.Relation) == r.Name
+	})
+	return b.kept(r.Name) || b.affected[n.Relation] && r.For == "" && !b.hidden(r.Name) && (sent || !b.onlyMessages)
+}
+
+// name returns the name of a relation, or of the relation that a helper serves.
+func (b *tupleBuilder) name(id datalog.RelID) string {
+	r := b.graph.Program.Relations[id]
+	return cmp.Or(r.For, r.Name)
+}
+
+// visit is a hidden node, reached by an edge of one kind.
+type visit struct {
+	id   provenance.NodeID
+	edge tuples.Edge
+}
+
+// link adds edges to the nearest visible tuples below a node, and reports whether there are any.
+func (b *tupleBuilder) link(id provenance.NodeID, edge tuples.Edge, seen map[visit]bool) (linked bool) {
+	if linked, ok := seen[visit{id, edge}]; ok {
+		return linked
+	}
+	seen[visit{id, edge}] = false
+	defer func(v visit) { seen[v] = linked }(visit{id, edge})
+	children, sends := b.graph.Node(id).Children, false
+	for _, c := range children {
+		if m := b.graph.Node(c); m.Kind == provenance.Arrived {
+			sends, edge.Message = true, true
+			if b.faulty != nil {
+				if f, lost := b.faulty.Scenario.LostBy(m.From.Text(), m.To.Text(), m.Time); lost {
+					edge.Fault = b.text(f.String())
+				}
+			}
+		}
+	}
+	connect := func(to provenance.NodeID) {
+		e := edge
+		e.To, linked = b.add(to), true
+		b.out.Connect(e)
+	}
+	for _, c := range children {
+		switch n := b.graph.Node(c); {
+		case b.onlySupport && !b.support[c]:
+		case n.Kind == provenance.Holds && b.visible(n):
+			connect(c)
+		case n.Kind == provenance.Holds || n.Kind == provenance.Fired || n.Kind == provenance.Grouped:
+			below := edge
+			below.Strong = edge.Strong && b.support[c]
+			linked = b.link(c, below, seen) || linked
+		}
+	}
+	// A message needs a tail, even if no fault can affect its premises.
+	for _, c := range children {
+		if n := b.graph.Node(c); sends && !linked && n.Kind == provenance.Holds &&
+			!slices.Contains(b.Hide, b.graph.Program.Relations[n.Relation].Name) {
+			connect(c)
+		}
+	}
+	return linked
+}
+
+// compactArgs formats values without the quotes around plain words.
+func compactArgs(args []datalog.Value) string {
+	parts := make([]string, len(args))
+	for i, v := range args {
+		parts[i] = v.String()
+		_, notNumber := strconv.ParseFloat(v.Text(), 64)
+		if t := v.Text(); t != "" && t != "_" && notNumber != nil && !strings.ContainsFunc(t, func(r rune) bool { return !inWord(r) }) {
+			parts[i] = t
+		}
+	}
+	return strings.Join(parts, ", ")
+}
