@@ -76,7 +76,7 @@ func (f *perfFlags) register(c *cobra.Command) {
 	set.StringVar(&f.report, "report", "", "write those files and a web page with plots to `dir`")
 	f.draw.Register(c, "a plot")
 	f.draw.RegisterWidth(c)
-	flagvalue.Among(c, &f.plot, "plot", "plot for --draw", perfview.PlotNames(), perfview.PlotNames()...)
+	flagvalue.Among(c, &f.plot, "plot", "`name` of the plot for --draw: times, nodes, race, cause1 to cause5, or correlation1 to correlation5", perfview.PlotNames(), perfview.PlotNames()...)
 	usage.Flags(c, "Output", "json", "save", "report", "draw", "plot", "width")
 	f.shard.Register(c, "search")
 }
