@@ -57,6 +57,27 @@ func TestMistakesAreCaught(t *testing.T) {
 	}
 }
 
+// The default bounds and invariants expose the mistakes that textbooks warn of.
+func TestDefaultsCatchBasicMistakes(t *testing.T) {
+	for _, m := range []struct{ protocol, file, right, wrong string }{
+		{"agreement/paxos", "agreement/paxos", "reported(N, B, 0), ", ""},
+		{"agreement/multi-paxos", "agreement/multi-paxos", "stable persistent accepted(N, Slot, Round, Proposer, Value) key(N, Slot);", ""},
+		{"agreement/raft", "agreement/raft", "term(N, T), log(N, I, U, _);", "term(N, T);"},
+		{"commit/2pc-log-veto", "commit/2pc-log", ":- unanimous(C), notin late(C)", ":- age(C, 3)"},
+		{"commit/3pc-veto", "commit/3pc", "@async :- unanimous(C), notin", "@async :- age(C, 3), notin"},
+	} {
+		p := changed(t, m.protocol, m.file, m.right, m.wrong)
+		s, err := p.Setting(dedalus.Settings{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		v, err := verify.Verify(t.Context(), p.Datalog(), verify.Options{Spec: s.Spec, Nodes: s.Nodes, NoMinimize: true})
+		if v == nil || v.Kind != verify.Counterexample {
+			t.Errorf("%s with %q for %q: %v, %v", m.protocol, m.wrong, m.right, v, err)
+		}
+	}
+}
+
 // changed loads a protocol after a change to one of the library's files.
 func changed(t *testing.T, protocol, file, right, then string) *dedalus.Program {
 	t.Helper()

@@ -1,6 +1,7 @@
 package certify
 
 import (
+	"cmp"
 	_ "embed"
 	"slices"
 	"strings"
@@ -14,7 +15,24 @@ const identityPrefix = "tokens:"
 // Identity identifies a program by its tokens and directives, independently of other comments
 // and of formatting. Certificates of version 3 store it; earlier versions store a [Digest].
 func Identity(p *dedalus.Program) string {
-	return identityPrefix + hashSources(p, dedalus.Source.Identity)
+	return identityPrefix + hashSources(p, sourceIdentity)
+}
+
+// raisedBounds maps the identities of bundled files to those that they had when they were released
+// with smaller default bounds. Only the directive differs, and certificates and journals record
+// their own bounds, so they remain valid.
+var raisedBounds = map[string]string{
+	// agreement/multi-paxos.ded
+	"d055ac3968e89b7ac0e28272d11013fb6b00d321f396c9d55f8d5319269fff6b": "be3778a55ae2d280737635ed940badee05179dda475de06b299e92761501ba65",
+	// agreement/paxos.ded
+	"9975c25870bb84b7d010ac9f8e98fc40413e147e886660c7b75d2e8daa62c7df": "4fecbc7c6610f3ed3ecbd1ecd3e52ea4a3e9f5b6a14074da920adce963e58aca",
+	// agreement/raft.ded
+	"632bf1fc93c87ba71f3e7a24069ed59aeca653521e22119a9eb708f62b28a1b2": "b3e6103b60560198a9c16448ea57580fd44b76c5a8c10f370603c9b0f2e05db7",
+}
+
+func sourceIdentity(s dedalus.Source) string {
+	identity := s.Identity()
+	return cmp.Or(raisedBounds[identity], identity)
 }
 
 func hashSources(p *dedalus.Program, hashOf func(dedalus.Source) string) string {
@@ -60,7 +78,7 @@ func hasLoneCR(s dedalus.Source) bool {
 // releasedHash returns the hash of a release's library file with the same tokens as s, or else
 // the hash of s itself.
 func releasedHash(release string, s dedalus.Source) string {
-	identity := s.Identity()
+	identity := sourceIdentity(s)
 	for line := range strings.Lines(released) {
 		if f := strings.Fields(line); f[0] == release && f[3] == identity && (!s.Library || f[1] == s.Name) {
 			return f[2]

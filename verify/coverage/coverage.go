@@ -53,7 +53,7 @@ func Analyze(ctx context.Context, p *dedalus.Program, search verify.Options, o O
 	if err != nil {
 		return nil, err
 	}
-	v, err := original.Check(ctx, true)
+	v, err := mutate.Check(ctx, p, search, mutate.Minimal)
 	if v == nil {
 		return nil, err
 	}
@@ -122,10 +122,10 @@ func (a *analysis) generate() (err error) {
 
 func (a *analysis) verify() error {
 	return a.each("verifying mutants", a.mutants, func(m *mutant) error {
-		v, err := a.check(m.program, a.search, false)
+		v, err := mutate.Check(a.ctx, m.program, a.search, mutate.Properties)
 		switch {
 		case v != nil && v.Kind == verify.Counterexample:
-			m.Status, m.Names = Violates, violated(v)
+			m.Status, m.Names = Violates, violated(m.program.Datalog(), v)
 		case err != nil:
 			m.Reason = err.Error()
 			return err
@@ -169,7 +169,7 @@ func (a *analysis) findWitnesses() error {
 			if search.Spec = m.Spec; len(a.Invariants) > 1 {
 				p, _ = p.Select(q.Name) // properties are frozen, so the name exists
 			}
-			v, err := a.check(p, search, true)
+			v, err := mutate.Check(a.ctx, p, search, mutate.Minimal)
 			if v != nil && v.Kind == verify.Counterexample {
 				if q.Mutant, q.Scenario = m.Mutant, v.Findings[0].Scenario; !slices.Contains(m.Names, q.Name) {
 					m.Names = append(m.Names, q.Name)
@@ -199,7 +199,7 @@ func (a *analysis) verifyLarger(search verify.Options) error {
 	}
 	a.progress("verifying at larger bounds", 0, 1)
 	search.Spec = mutate.Longer(search.Spec, rounds)
-	v, err := a.check(a.source.Program, search, true)
+	v, err := mutate.Check(a.ctx, a.source.Program, search, mutate.Minimal)
 	if a.Larger = v; v == nil || v.Kind != verify.Certified {
 		return mutate.Fatal(a.ctx, err)
 	}
@@ -207,9 +207,9 @@ func (a *analysis) verifyLarger(search verify.Options) error {
 	search.MaxFacts = a.search.MaxFacts
 	survivors := a.filter(func(m *mutant) bool { return m.Status.Survived() })
 	err = a.each("verifying at larger bounds", survivors, func(m *mutant) error {
-		v, err := a.check(m.program, search, false)
+		v, err := mutate.Check(a.ctx, m.program, search, mutate.AnyViolation)
 		if v != nil && v.Kind == verify.Counterexample {
-			m.Status, m.Names, m.Spec = ViolatesLater, violated(v), v.Spec
+			m.Status, m.Names, m.Spec = ViolatesLater, violated(m.program.Datalog(), v), v.Spec
 		} else if err != nil && a.ctx.Err() == nil {
 			m.Status, m.Names, m.Spec, m.Reason = Undecided, nil, search.Spec, err.Error()
 		}
@@ -221,39 +221,14 @@ func (a *analysis) verifyLarger(search verify.Options) error {
 	return a.findWitnesses()
 }
 
-func (a *analysis) check(p *dedalus.Program, search verify.Options, minimize bool) (*verify.Verdict, error) {
-	m, err := mutate.NewModel(p, search)
-	if err != nil {
-		return nil, err
-	}
-	if !minimize {
-		// Many mutants fail without faults, and some of those are expensive to evaluate symbolically.
-		if run, err := m.Judge(a.ctx, nil); err != nil {
-			return nil, err
-		} else if len(run.Violated) > 0 {
-			return freeViolation(m, run), nil
-		}
-	}
-	return m.Check(a.ctx, minimize)
-}
-
-// freeViolation returns the verdict for a violation in the failure-free run.
-func freeViolation(m *mutate.Model, run *verify.Judged) *verify.Verdict {
-	v := &verify.Verdict{Kind: verify.Counterexample, Spec: m.Spec}
-	for _, q := range m.Program.Invariants() {
-		if slices.ContainsFunc(run.Violated, func(w verify.Violation) bool {
-			return (w.Relation == m.Program.Never) == (q.Kind == datalog.NeverProperty) && q.Has(w.Args)
+// violated returns the names of the invariants that a counterexample of p violates.
+func violated(p *datalog.Program, v *verify.Verdict) (names []string) {
+	for _, q := range p.Invariants() {
+		if slices.ContainsFunc(v.Findings[0].Violated, func(w verify.Violation) bool {
+			return (w.Relation == p.Never) == (q.Kind == datalog.NeverProperty) && q.Has(w.Args)
 		}) {
-			v.Properties = append(v.Properties, verify.PropertyVerdict{Property: q, Status: verify.StatusViolated})
+			names = append(names, q.Name)
 		}
-	}
-	return v
-}
-
-// violated returns the names of the invariants that a verdict shows to be violated.
-func violated(v *verify.Verdict) (names []string) {
-	for _, q := range v.PropertiesWith(verify.StatusViolated) {
-		names = append(names, q.Name)
 	}
 	if names == nil {
 		return []string{defaultInvariant}

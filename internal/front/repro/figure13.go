@@ -14,6 +14,12 @@ import (
 // deepest is the EOT at which a sweep of Figure 13 ends, if nothing ended it before.
 const deepest = 400
 
+// boundsMiss notes the mistakes that the paper's bounds do not expose.
+var boundsMiss = map[string]string{
+	"agreement/paxos": "agreement/paxos: the paper's ⟨7,6,1⟩ also certifies a proposer that proposes its own value " +
+		"although another was accepted; ⟨8,7,1⟩ refutes it (see molly coverage).",
+}
+
 // Figure13 measures the programs that have no counterexample: how many executions ldfi
 // takes to certify the paper's specification, with the paper's loop and with a little more
 // taken from each run; how many it takes where negation is ignored, until no candidate is left;
@@ -73,6 +79,9 @@ func Figure13(ctx context.Context, o Options) (*Figure, error) {
 			fmt.Sprintf("%s (%d)", ignoring.text(), p.executions), seconds(ignoring.Seconds), wide.text(), seconds(wide.Seconds), seconds(symbolic.Seconds),
 			reached, times, wall(path),
 		})
+		if note := boundsMiss[p.name]; note != "" {
+			f.Notes = append(f.Notes, note)
+		}
 		f.Searched = append(f.Searched, Searched{p.name, p.spec})
 		chart.Rows = append(chart.Rows, plot.RowOf{Name: p.name, Numbers: []float64{float64(p.spec.EFF), float64(eff)}})
 	}

@@ -3,6 +3,7 @@ package mutate
 import (
 	"context"
 	"errors"
+	"math/bits"
 	"runtime"
 	"slices"
 	"sync"
@@ -17,17 +18,30 @@ import (
 	"molly/verify"
 )
 
-// Model is a program under a failure model. Its World evaluates all relations in every round.
-// It is not safe for concurrent use.
+// Model is a program under a failure model. Its World is not safe for concurrent use.
 type Model struct {
 	*verify.World
 	verify.Options
 	Program *datalog.Program
+
+	sampled sync.Once
+	samples []failure.Scenario
 }
 
-// NewModel prepares to evaluate p. It reads Spec, Nodes, Outcomes, Solver and MaxFacts, and replaces
-// the inputs of Spec with those of p.
+// NewModel prepares to evaluate all relations of p in every round. It reads Spec, Nodes, Outcomes,
+// Solver and MaxFacts, and replaces the inputs of Spec with those of p.
 func NewModel(p *dedalus.Program, o verify.Options) (*Model, error) {
+	return newModel(p, o, verify.NewWorld)
+}
+
+// NewSearchModel is NewModel for verification: see [verify.NewSearchWorld].
+func NewSearchModel(p *dedalus.Program, o verify.Options) (*Model, error) {
+	return newModel(p, o, verify.NewSearchWorld)
+}
+
+func newModel(
+	p *dedalus.Program, o verify.Options, world func(*datalog.Program, verify.Options) (*verify.World, error),
+) (*Model, error) {
 	o.Spec.Inputs = nil
 	p, err := p.WithChoices(dedalus.Setting{Spec: o.Spec, Nodes: o.Nodes})
 	if err != nil {
@@ -37,15 +51,35 @@ func NewModel(p *dedalus.Program, o verify.Options) (*Model, error) {
 		Spec: o.Spec, Nodes: o.Nodes, Outcomes: o.Outcomes, Solver: o.Solver, MaxFacts: o.MaxFacts,
 	}}
 	m.Spec.Inputs = m.Program.Choices()
-	m.World, err = verify.NewWorld(m.Program, m.Options)
+	m.World, err = world(m.Program, m.Options)
 	return m, err
 }
 
-// Check verifies the model. Unless minimize is set, it stops at the first counterexample.
-func (m *Model) Check(ctx context.Context, minimize bool) (*verify.Verdict, error) {
-	o := m.Options
-	o.Properties, o.Earliest, o.NoMinimize = true, true, !minimize
-	return verify.Verify(ctx, m.Program, o)
+// Depth selects how much of a verdict [Check] computes.
+type Depth int
+
+// The depths. Each includes the ones before it.
+const (
+	AnyViolation Depth = iota // the kind of the verdict, and some counterexample
+	Properties                // the status of each property of a certified program
+	Minimal                   // a minimal counterexample
+)
+
+// Check verifies p. The errors are those of [verify.Verify].
+func Check(ctx context.Context, p *dedalus.Program, o verify.Options, depth Depth) (*verify.Verdict, error) {
+	m, err := NewSearchModel(p, o)
+	if err != nil {
+		return nil, err
+	}
+	if depth < Minimal {
+		// Many mutants fail without faults, and some of those are expensive to evaluate symbolically.
+		if run, err := m.Judge(ctx, nil); err != nil {
+			return nil, err
+		} else if len(run.Violated) > 0 {
+			return &verify.Verdict{Kind: verify.Counterexample, Spec: m.Spec, Findings: []verify.Finding{{Judged: *run}}}, nil
+		}
+	}
+	return m.Verify(ctx, verify.Options{Properties: depth >= Properties, Earliest: true, NoMinimize: depth < Minimal})
 }
 
 // Translate renumbers an input of another version of the program. It reports false if this version
@@ -72,15 +106,28 @@ const (
 
 // queryBudget limits the solver's work on an auxiliary query. Unlike a time limit, it keeps results
 // deterministic.
-const queryBudget = 5_000_000
+const queryBudget = 2_000_000
+
+// Samples returns the failure-free scenario, followed by a fixed sequence of random ones.
+func (m *Model) Samples() []failure.Scenario {
+	m.sampled.Do(func() {
+		m.samples = []failure.Scenario{nil}
+		for sampler := failure.NewSampler(m.Spec, m.Nodes, 1); len(m.samples) < circuit.LaneCount; {
+			m.samples = append(m.samples, sampler.Draw())
+		}
+	})
+	return m.samples
+}
 
 // Solve looks for an admissible scenario in which l holds.
 func (m *Model) Solve(ctx context.Context, c *circuit.Circuit, l circuit.Lit) (failure.Scenario, Answer, error) {
 	if l == circuit.False {
 		return nil, Unsatisfiable, nil
 	}
-	if c.Evaluate(nil).Holds(l) {
-		return nil, Satisfiable, nil
+	samples := m.Samples()
+	lanes := circuit.NewLanes(samples)
+	if c.Simulate(lanes); lanes.Holds(l) != 0 {
+		return samples[bits.TrailingZeros64(lanes.Holds(l))], Satisfiable, nil
 	}
 	q := hazard.NewSearch(c, m.Spec, m.Nodes, solver.CDCL).Within(ctx)
 	q.Require(l)
