@@ -171,7 +171,7 @@ func (q *Question) Warnings() dedalus.Diagnostics {
 		}
 	}
 	list = append(list, q.Program.Misplaced(q.Nodes)...)
-	return append(list, q.Program.Forgotten(q.Spec.Restarts)...)
+	return slices.Concat(list, q.Program.ForgottenUnder(q.Setting), q.Program.Inadmissible(q.Setting))
 }
 
 // options are what a world depends on.

@@ -23,7 +23,7 @@ func (p *Program) apart() Diagnostics {
 		if !x.separate(r) {
 			continue
 		}
-		if p.program.Relations[r.Head.Relation].For != "" {
+		if p.program.Relations[r.Head.Relation].For != "" || r.Generated() {
 			continue // the source rule has the same premises
 		}
 		found := x.neverTogether(nil, r)

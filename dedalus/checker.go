@@ -22,6 +22,7 @@ type checker struct {
 	aliases      map[string]string // see desugaring.builtin
 	offNodes     map[string]bool   // see findOffNodes
 	misspelled   Diagnostics       // see Program.Misspelled
+	overwrites   []overwrite
 
 	relations []*relation // in order of appearance
 	byName    map[string]*relation

@@ -17,7 +17,7 @@ func (p *Program) Findings() Diagnostics {
 
 // AllFindings are Findings with those that comments ignore, and without unused comments.
 func (p *Program) AllFindings() Diagnostics {
-	found := slices.Concat(p.warnings, p.ownHorizon(), p.latched())
+	found := slices.Concat(p.warnings, p.ownHorizon(), p.latched(), p.trivialInvariants())
 	if p.settings.EOT == nil {
 		found = append(found, p.apart()...)
 	}
@@ -33,7 +33,7 @@ func (p *Program) Judges(code string) bool {
 	switch {
 	case slices.Contains(evaluated, code):
 		return false
-	case code == "horizon":
+	case code == "horizon", code == codeNoEffect, code == codeInadmissible:
 		return p.settings.EOT != nil
 	case code == "forgotten", code == "lost-history":
 		return p.settings.Restarts != nil

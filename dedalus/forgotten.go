@@ -2,25 +2,36 @@ package dedalus
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"unicode/utf8"
 
 	"molly/datalog"
+	"molly/failure"
 )
 
 // Forgotten warns about configuration that nodes lose when they come back: relations that
 // have facts of one time and their own persistence only, that some rule reads, and that are not
 // stable. It also warns about history that should be ghost. Without restarts it returns nothing.
-func (p *Program) Forgotten(restarts int) Diagnostics { return p.Unignored(p.forgotten(restarts)) }
+func (p *Program) Forgotten(restarts int) Diagnostics {
+	return p.ForgottenUnder(Setting{Spec: failure.Spec{Restarts: restarts}})
+}
 
-func (p *Program) forgotten(restarts int) Diagnostics {
-	if restarts == 0 {
+// ForgottenUnder is [Program.Forgotten] for the relations at the nodes that may crash in a setting.
+func (p *Program) ForgottenUnder(s Setting) Diagnostics { return p.Unignored(p.forgotten(s)) }
+
+func (p *Program) forgotten(s Setting) Diagnostics {
+	if s.Spec.Restarts == 0 {
 		return nil
 	}
 	d := p.program
+	erasable := func(r datalog.RelID) bool {
+		locations := d.Strings(r, 0, s.Nodes)
+		return len(locations) == 0 || slices.ContainsFunc(slices.Collect(maps.Keys(locations)), s.Spec.Crashable.Has)
+	}
 	var list Diagnostics
 	for _, r := range d.Persistent {
-		if slices.Contains(d.Stable, r) || d.Relations[r].Ghost || !p.configuration(r) {
+		if slices.Contains(d.Stable, r) || d.Relations[r].Ghost || !p.configuration(r) || !erasable(r) {
 			continue
 		}
 		i := slices.IndexFunc(d.Facts, func(f datalog.Fact) bool { return f.Relation == r })
@@ -34,7 +45,7 @@ func (p *Program) forgotten(restarts int) Diagnostics {
 			Hint:    fmt.Sprintf("to store it on disk, write `stable %s;`; to state a fact at every time, write `@1..`", name),
 		})
 	}
-	return append(list, p.lostHistory()...)
+	return append(list, p.lostHistory(erasable)...)
 }
 
 // configuration reports whether a relation comes from facts and is kept as it is by every rule

@@ -93,7 +93,8 @@ func (ch *checker) nodeNames() []string {
 }
 
 // lostHistory warns about volatile state that only invariants read, if losing it can hide a violation.
-func (p *Program) lostHistory() (list Diagnostics) {
+// A relation whose tuples expire is current state instead of history.
+func (p *Program) lostHistory(erasable func(datalog.RelID) bool) (list Diagnostics) {
 	d := p.program
 	owner := func(r datalog.RelID) datalog.RelID {
 		if id, generated := d.Lookup(d.Relations[r].For); generated {
@@ -121,11 +122,15 @@ func (p *Program) lostHistory() (list Diagnostics) {
 			continue
 		}
 		used[id] = true // one warning is enough
+		if !slices.Contains(d.Persistent, id) && d.Relations[id].Key == nil || !erasable(id) {
+			continue
+		}
 		list = append(list, Diagnostic{
 			Severity: Warning, Pos: r.Pos, Code: "lost-history", Line: p.Line(r.Pos), Width: utf8.RuneCountInString(name),
 			Message: fmt.Sprintf("a restart erases %s, which only invariants read, so a violation can go unnoticed", name),
-			Hint:    fmt.Sprintf("if it records history, declare `ghost %s;`", name),
-			Fixes:   p.InsertAbove(r.Pos, "ghost "+name+";"),
+			Hint: fmt.Sprintf("if it records past events, declare `ghost %s;`; if it is a status that ends "+
+				"with a crash, such as leadership, ignore this warning", name),
+			Fixes: p.InsertAbove(r.Pos, "ghost "+name+";"),
 		})
 	}
 	return list

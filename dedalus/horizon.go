@@ -22,6 +22,11 @@ func (p *Program) horizon(eot int) Diagnostics {
 			Message: fmt.Sprintf("the run ends at time %d, before %d, so %s", eot, t.time, t.what),
 		})
 	}
+	for _, o := range p.overwrites {
+		if o.until >= eot {
+			list = append(list, o.Diagnostic)
+		}
+	}
 	return append(list, p.dropped(eot)...)
 }
 
@@ -31,17 +36,18 @@ func (p *Program) OwnHorizon() Diagnostics { return p.Unignored(p.ownHorizon()) 
 
 func (p *Program) ownHorizon() Diagnostics {
 	var list Diagnostics
+	var own failure.Spec
+	p.settings.Apply(&own)
+	setting := Setting{Spec: own, Nodes: p.settings.Nodes}
+	if p.settings.EFF != nil && setting.Nodes != nil && own.Validate(len(setting.Nodes)) == nil {
+		list = p.inadmissible(setting)
+	}
 	if p.settings.EOT != nil {
-		list = p.horizon(*p.settings.EOT)
-		var own failure.Spec
-		p.settings.Apply(&own)
+		list = append(list, p.horizon(*p.settings.EOT)...)
 		if own.Delay > 0 || own.Twice {
 			// What holds once in the usual run may hold again.
 			list = slices.DeleteFunc(list, func(d Diagnostic) bool { return d.Code == "dropped" })
 		}
 	}
-	if p.settings.Restarts != nil {
-		list = append(list, p.forgotten(*p.settings.Restarts)...)
-	}
-	return append(list, p.misplaced(p.settings.Nodes)...)
+	return slices.Concat(list, p.forgotten(setting), p.misplaced(setting.Nodes))
 }

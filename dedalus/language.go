@@ -70,3 +70,6 @@ func (p *Program) Version1() *Program {
 	old.program, old.language = &d, 1
 	return &old
 }
+
+// Language returns the language version under which the program was read.
+func (p *Program) Language() int { return p.language }

@@ -260,11 +260,12 @@ func (ld *loading) finish() (*Program, Diagnostics) {
 	if !ld.ended {
 		ch.misspelledPremises(p.program)
 		ch.expiredPremises(p.program)
+		ch.ineffectiveRules(p.program)
 	}
 	if ld.ended {
 		return nil, givenUp(ld.ctx)
 	}
-	p.warnings, p.misspelled = ld.sorted(), ch.misspelled
+	p.warnings, p.misspelled, p.overwrites = ld.sorted(), ch.misspelled, ch.overwrites
 	p.inputs = p.program.Choices()
 	for _, s := range ld.sources {
 		p.sources = append(p.sources, s.Source)

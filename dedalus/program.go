@@ -22,6 +22,7 @@ type Program struct {
 	warnings  Diagnostics // of the checks, also those that are ignored
 
 	misspelled Diagnostics
+	overwrites []overwrite
 	offNodes   map[string]bool // as in checker
 	selected   []string
 	settled    *sync.Map // the inputs of each setting, so that equal specifications compare equal

@@ -91,8 +91,12 @@ func (ds Diagnostics) DeadInvariant() string {
 // Doubt describes the first warning that may hide a violation, or returns "". Unlike those of
 // [Program.Unchecked], such a warning can also apply to a correct program.
 func (ds Diagnostics) Doubt() string {
+	doubtful := []string{"swapped", "lost-history", "no-node", codeNoEffect, codeInadmissible}
 	for _, d := range ds {
-		if d.Code == "swapped" || d.Code == "lost-history" || d.Code == "no-node" || d.Hint == unusedInvariantHint {
+		if slices.Contains(doubtful, d.Code) || d.Hint == unusedInvariantHint {
+			if !d.Pos.IsValid() {
+				return d.Message
+			}
 			return fmt.Sprintf("%s (%s)", d.Message, d.Pos.Short())
 		}
 	}

@@ -133,7 +133,7 @@ type compiler struct {
 }
 
 func (c *compiler) compile() {
-	c.watched = observed(c.program)
+	c.watched = c.program.Observed()
 	stratumOf := make([]int, len(c.program.Relations))
 	for i, s := range c.program.Strata {
 		st := stratum{recursive: s.Recursive}

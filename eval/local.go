@@ -24,35 +24,6 @@ func (e *RemoteRuleError) Error() string {
 	return fmt.Sprintf("the rule at %s spans several locations, so no single node can run it", e.Pos.Short())
 }
 
-// observed returns by relation whether it is left to observers: no rule that keeps or sends
-// depends on it.
-func observed(p *datalog.Program) []bool {
-	observer := make([]bool, len(p.Relations))
-	for i := range observer {
-		observer[i] = true
-	}
-	var need func(r *datalog.Rule)
-	need = func(r *datalog.Rule) {
-		for _, l := range r.Body {
-			if l.Kind == datalog.Comparison || !observer[l.Atom.Relation] {
-				continue
-			}
-			observer[l.Atom.Relation] = false
-			for i := range p.Rules {
-				if d := &p.Rules[i]; d.Timing == datalog.Deductive && d.Head.Relation == l.Atom.Relation {
-					need(d)
-				}
-			}
-		}
-	}
-	for i := range p.Rules {
-		if p.Rules[i].Timing != datalog.Deductive && !p.GhostRule(&p.Rules[i]) {
-			need(&p.Rules[i])
-		}
-	}
-	return observer
-}
-
 // home returns the term that is the first column of all of a local rule.
 func home(r *datalog.Rule) (place datalog.Term, local bool) {
 	if r.Location != nil {
@@ -141,4 +112,4 @@ func (c *clock) byRow(p *datalog.Program) *datalog.Program {
 
 // Observed returns by relation whether it is left to observers: no rule that keeps or sends
 // depends on it. Rules that conclude it fire also while a node is down.
-func Observed(p *datalog.Program) []bool { return observed(p) }
+func Observed(p *datalog.Program) []bool { return p.Observed() }

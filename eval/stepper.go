@@ -35,7 +35,7 @@ type Stepper struct {
 // *RemoteRuleError where a rule of the protocol is not local to one node. Of the options, the
 // bounds matter.
 func NewStepper(p *datalog.Program, nodes []string, o Options) (*Stepper, error) {
-	s := &Stepper{program: p, clock: newClock(p), observer: observed(p), history: map[int][]datalog.RelID{}}
+	s := &Stepper{program: p, clock: newClock(p), observer: p.Observed(), history: map[int][]datalog.RelID{}}
 	s.protocol = make([]bool, len(s.observer))
 	for i, o := range s.observer {
 		s.protocol[i] = !o

@@ -282,6 +282,8 @@ func titleOf(v *molly.Verdict) string {
 		return "✗ counterexample: " + expect.Written(v.Findings[0].Scenario)
 	case v.Kind == verify.Certified && v.Unchecked != "":
 		return "inconclusive: " + v.Unchecked
+	case len(v.Trivial) > 0:
+		return "vacuous: " + v.Trivial[0].Reason.Text
 	case v.Kind == verify.Certified && v.Vacuous:
 		return "vacuous: the precondition never holds under " + v.Spec.String()
 	case v.Kind == verify.Certified && len(unchecked) > 0:

@@ -39,7 +39,9 @@ func (s *search) ended(err error) (*Verdict, error) {
 	if len(v.Findings) > 0 {
 		v.Kind = Counterexample
 	} else if v.Complete {
-		v.Kind, v.Vacuous = Certified, v.Owed.Nothing()
+		var all bool
+		v.Trivial, all = s.world.program.TrivialInvariants()
+		v.Kind, v.Vacuous = Certified, all || v.Owed.Nothing()
 	}
 	return v, err
 }

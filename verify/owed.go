@@ -7,33 +7,52 @@ import (
 	"molly/failure"
 )
 
-// Owed says in which admissible executions the invariant owes anything: there is a tuple in
-// pre; for failure-free outcomes, one that post has in the failure-free run; where persistent
-// relations judge, they have a tuple in the failure-free run; or, where never is all that the
-// program states, there is what it is about (nearly.go). Where nothing is owed in any
-// execution, nothing can be violated.
+// Owed describes the admissible executions in which the invariant is not vacuous. That requires:
 //
-// It is exact for a certified program. For other verdicts it says what the runs of the search
-// have shown.
+//   - for pre and post, a tuple in pre; with failure-free outcomes, one that is in post in the
+//     failure-free run;
+//   - for the default invariant, a persistent tuple in the failure-free run;
+//   - for a program with only never, a rule whose positive premises all match tuples.
+//
+// It is exact for a certified program. For other verdicts it covers the runs of the search.
 type Owed struct {
-	// FailureFree means that the failure-free run owes something.
+	// FailureFree means that the failure-free run is not vacuous.
 	FailureFree bool
-	// UnderFaults means that some other execution does: one with a fault or an input.
+	// UnderFaults means that some execution with a fault or an input is not vacuous.
 	UnderFaults bool
-	// First is, of a certified program that owes something in other executions alone, the first
-	// scenario by failure.Scenario.Compare that does.
+	// First is the first such scenario by [failure.Scenario.Compare], if the program is certified
+	// and FailureFree is false.
 	First failure.Scenario
+	// Separately means that neither is the case, but each positive premise of some never rule
+	// matches a tuple in some execution. The protocol then keeps the premises apart.
+	Separately bool
 }
 
-// Nothing reports whether no execution owes anything.
-func (o Owed) Nothing() bool { return !o.FailureFree && !o.UnderFaults }
+// Nothing reports whether the invariant is vacuous.
+func (o Owed) Nothing() bool { return !o.FailureFree && !o.UnderFaults && !o.Separately }
 
-// OnlyUnderFaults reports whether something is owed when something fails or an input is chosen, and
-// else nothing.
+// OnlyUnderFaults reports whether only executions with a fault or an input are not vacuous.
 func (o Owed) OnlyUnderFaults() bool { return !o.FailureFree && o.UnderFaults }
 
-// askOwed asks the space of all executions what is owed.
+// askOwed decides vacuity from the space of all executions.
 func (s *search) askOwed() error {
+	if err := s.askOwedInOneExecution(); err != nil {
+		return err
+	}
+	return s.askOwedSeparately()
+}
+
+func (s *search) askOwedSeparately() error {
+	p, o := s.world.program, &s.verdict.Owed
+	if !o.Nothing() || p.HasInvariant() || p.JudgesPersistence() {
+		return nil
+	}
+	n, err := s.separately(false)
+	o.Separately = n != nil && n.matched[p.Never] == circuit.True
+	return err
+}
+
+func (s *search) askOwedInOneExecution() error {
 	o := &s.verdict.Owed
 	if !o.FailureFree {
 		if s.question.pre() == circuit.False {
@@ -57,8 +76,8 @@ func (s *search) askOwed() error {
 	return err
 }
 
-// owedUnderFaults reports whether something is owed in some execution with a fault or an input.
-// Single faults answer almost always; else the solver does.
+// owedUnderFaults reports whether some execution with a fault or an input is not vacuous. A single
+// fault almost always suffices; otherwise the solver decides.
 func (s *search) owedUnderFaults() (bool, error) {
 	c, spec := s.space.Circuit, s.options.Spec
 	if !spec.AllowsFaults(len(s.options.Nodes)) && spec.Inputs == nil {

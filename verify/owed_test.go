@@ -26,7 +26,7 @@ func owes(p *datalog.Program, outcomes Outcomes, free, run *naive.Result) bool {
 	case !p.HasInvariant() && p.Never == datalog.NoRelation:
 		return len(free.Outcomes(p)) > 0
 	case !p.HasInvariant():
-		return comesNear(p, run, p.Never, nil)
+		return comesNear(p, []*naive.Result{run}, p.Never, nil)
 	}
 	for _, t := range run.Outcomes(p) {
 		if outcomes == AllRuns || free.Holds(p.Post, t.Time, t.Args) {
@@ -36,12 +36,18 @@ func owes(p *datalog.Program, outcomes Outcomes, free, run *naive.Result) bool {
 	return false
 }
 
+func exercisedSeparately(p *datalog.Program, runs []*naive.Result) bool {
+	return !p.HasInvariant() && p.Never != datalog.NoRelation && comesNear(p, runs, p.Never, nil)
+}
+
 // comesNear reports whether a run has what never is about: by its definition, looking for a way
 // down from never, through rules of observers, to relations that have tuples.
-func comesNear(p *datalog.Program, run *naive.Result, r datalog.RelID, above []datalog.RelID) bool {
-	for t := 1; t <= run.EOT; t++ {
-		if len(run.At(r, t)) > 0 {
-			return true
+func comesNear(p *datalog.Program, runs []*naive.Result, r datalog.RelID, above []datalog.RelID) bool {
+	for _, run := range runs {
+		for t := 1; t <= run.EOT; t++ {
+			if len(run.At(r, t)) > 0 {
+				return true
+			}
 		}
 	}
 	if slices.Contains(above, r) || r != p.Never && readByState(p, r, nil) {
@@ -49,7 +55,7 @@ func comesNear(p *datalog.Program, run *naive.Result, r datalog.RelID, above []d
 	}
 	return slices.ContainsFunc(p.Rules, func(rule datalog.Rule) bool {
 		return rule.Head.Relation == r && !slices.ContainsFunc(rule.Body, func(l datalog.Literal) bool {
-			return l.Kind == datalog.Positive && !comesNear(p, run, l.Atom.Relation, append(above, r))
+			return l.Kind == datalog.Positive && !comesNear(p, runs, l.Atom.Relation, append(above, r))
 		})
 	})
 }
@@ -77,8 +83,10 @@ func owedByAll(t *testing.T, task randprog.Task, outcomes Outcomes) (o Owed, ove
 		return r
 	}
 	free := run(nil)
+	var runs []*naive.Result
 	for sc := range task.Spec.Each(task.Nodes) {
 		r := run(sc)
+		runs = append(runs, r)
 		overflows = overflows || len(r.Overflows) > 0
 		switch {
 		case !owes(task.Program, outcomes, free, r):
@@ -94,6 +102,7 @@ func owedByAll(t *testing.T, task randprog.Task, outcomes Outcomes) (o Owed, ove
 	if o.FailureFree {
 		o.First = nil
 	}
+	o.Separately = o.Nothing() && exercisedSeparately(task.Program, runs)
 	return o, overflows
 }
 
@@ -166,7 +175,8 @@ func TestOwed(t *testing.T) {
 				continue
 			}
 			held = true
-			if fmt.Sprint(v.Owed) != fmt.Sprint(want) || v.Vacuous != want.Nothing() {
+			_, trivial := task.Program.TrivialInvariants()
+			if fmt.Sprint(v.Owed) != fmt.Sprint(want) || v.Vacuous != (trivial || want.Nothing()) {
 				t.Fatalf("seed %d: %v says %+v, vacuous %v; all runs show %+v\n%v", *seed+i, s, v.Owed, v.Vacuous, want, task)
 			}
 			if s == Symbolic && i%8 == 0 && task.Spec.Classic() {

@@ -33,7 +33,12 @@ type PropertyVerdict struct {
 	// Reason explains a vacuous or unreached property, if possible. ReasonPos is the rule or premise.
 	Reason    string
 	ReasonPos datalog.Position
+	// Note qualifies an invariant that holds.
+	Note string
 }
+
+// NeverTogether is the note on an invariant whose premises hold only in different executions.
+const NeverTogether = "its premises hold only in different executions"
 
 // Describe explains a vacuous or unreached property in a sentence.
 func (q PropertyVerdict) Describe() string {
@@ -89,6 +94,13 @@ func (s *search) decideProperties() error {
 	if v.Complete {
 		err = s.decideProbes(probes)
 	}
+	if err == nil && slices.ContainsFunc(checks, (*propertyCheck).needsPremises) {
+		var n *antecedents
+		n, err = s.separately(true)
+		for _, c := range checks {
+			c.matchPremises(n)
+		}
+	}
 	if fatal(err) {
 		return err
 	}
@@ -117,7 +129,7 @@ func (s *search) decideProbes(probes []*probe) error {
 		return nil
 	case s.options.Strategy == Exhaustive:
 		return s.enumerateProbes(probes)
-	case s.verdict.Kind == Certified:
+	case len(s.verdict.Findings) == 0 && s.space != nil:
 		return s.solveProbes(probes, s.space)
 	}
 	space, err := s.affordableSpace()
@@ -145,7 +157,7 @@ func (s *search) affordableSpace() (*eval.Space, error) {
 
 // observe records which probes a concrete run satisfies.
 func (s *search) observe(probes []*probe, run *eval.Run) {
-	n := s.judge.nearness(run.Lineage, circuit.New(), true)
+	n := s.judge.antecedents(run.Lineage, circuit.New(), true)
 	for _, q := range probes {
 		if !q.improvedBy(run.Scenario) {
 			continue
@@ -178,7 +190,7 @@ func (s *search) enumerateProbes(probes []*probe) error {
 // solveProbes asks the solver about each probe that no earlier answer satisfies, and confirms the
 // answers with concrete runs.
 func (s *search) solveProbes(probes []*probe, space *eval.Space) error {
-	n := s.judge.nearness(&space.Lineage, space.Circuit, true)
+	n := s.judge.antecedents(&space.Lineage, space.Circuit, true)
 	for _, q := range probes {
 		if q.decided {
 			continue

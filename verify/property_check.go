@@ -10,8 +10,8 @@ import (
 
 // probe asks whether some admissible execution satisfies a condition.
 type probe struct {
-	when    func(*nearness) []circuit.Lit // the condition is that one holds; by time if witness is set
-	witness bool                          // the first scenario by Compare is wanted
+	when    func(*antecedents) []circuit.Lit // the condition is that one holds; by time if witness is set
+	witness bool                             // the first scenario by Compare is wanted
 
 	decided, found bool
 	scenario       failure.Scenario
@@ -32,6 +32,8 @@ type propertyCheck struct {
 	occurs       probe // the invariant is violated, or the claim is reached
 	requirements []*requirement
 	mismatches   []datalog.Mismatch
+	trivial      *datalog.Contradiction
+	note         string
 }
 
 // requirement is a condition without which an invariant is vacuous.
@@ -39,14 +41,21 @@ type requirement struct {
 	probe
 	pos     datalog.Position
 	problem string
+	rule    *datalog.Rule // of a never invariant
 }
 
 func (s *search) newPropertyCheck(q datalog.Property) *propertyCheck {
 	p := s.world.program
 	c := &propertyCheck{Property: q}
-	c.occurs = probe{witness: true, when: func(n *nearness) []circuit.Lit { return n.byTime(q.Relation, q.Has) }}
+	c.occurs = probe{witness: true, when: func(n *antecedents) []circuit.Lit { return n.byTime(q.Relation, q.Has) }}
 	if q.Kind != datalog.SometimesProperty {
 		if c.learn(s.verdict, p); c.occurs.found {
+			return c
+		}
+	}
+	for _, t := range s.verdict.Trivial {
+		if t.Kind == q.Kind && t.Name == q.Name {
+			c.trivial = &t.Reason
 			return c
 		}
 	}
@@ -58,7 +67,7 @@ func (s *search) newPropertyCheck(q datalog.Property) *propertyCheck {
 		if m, found := p.Unmatchable(&p.Rules[id], s.options.Nodes); found {
 			c.mismatches = append(c.mismatches, m)
 		} else if q.Kind == datalog.NeverProperty {
-			c.exercise(p, &p.Rules[id])
+			c.exercise(&p.Rules[id])
 		}
 	}
 	return c
@@ -77,13 +86,13 @@ func (c *propertyCheck) learn(v *Verdict, p *datalog.Program) {
 	}
 }
 
-func (c *propertyCheck) require(pos datalog.Position, problem string, when func(*nearness) circuit.Lit) {
-	q := probe{when: func(n *nearness) []circuit.Lit { return []circuit.Lit{when(n)} }}
-	c.requirements = append(c.requirements, &requirement{q, pos, problem})
+func (c *propertyCheck) require(r requirement, when func(*antecedents) circuit.Lit) {
+	r.when = func(n *antecedents) []circuit.Lit { return []circuit.Lit{when(n)} }
+	c.requirements = append(c.requirements, &r)
 }
 
 func (c *propertyCheck) checkPost(j *judge) {
-	pre := func(n *nearness, withoutPost bool) circuit.Lit {
+	pre := func(n *antecedents, withoutPost bool) circuit.Lit {
 		var some []circuit.Lit
 		for _, f := range n.lineage.At(c.Relation, n.eot) {
 			args, lit := n.lineage.Args(f), n.lineage.Lit(f)
@@ -96,28 +105,50 @@ func (c *propertyCheck) checkPost(j *judge) {
 		}
 		return n.circuit.Or(some...)
 	}
-	c.occurs.when = func(n *nearness) []circuit.Lit {
+	c.occurs.when = func(n *antecedents) []circuit.Lit {
 		return append(slices.Repeat([]circuit.Lit{circuit.False}, n.eot-1), pre(n, true))
 	}
-	c.require(c.Pos, "its precondition holds in no execution", func(n *nearness) circuit.Lit { return pre(n, false) })
+	c.require(requirement{pos: c.Pos, problem: "its precondition holds in no execution"},
+		func(n *antecedents) circuit.Lit { return pre(n, false) })
 }
 
 // exercise requires an execution in which each positive premise of a never rule matches a tuple.
-func (c *propertyCheck) exercise(p *datalog.Program, r *datalog.Rule) {
-	for _, l := range r.Body {
-		if l.Kind == datalog.Positive && p.Relations[l.Atom.Relation].For == "" {
-			matches := func(n *nearness) circuit.Lit { return n.premise(r, l.Atom) }
-			c.require(l.Atom.Pos, p.FormatLiteral(r, l)+" matches no tuple in any execution", matches)
+func (c *propertyCheck) exercise(r *datalog.Rule) {
+	c.require(requirement{rule: r}, func(n *antecedents) circuit.Lit { return n.exercised(r) })
+}
+
+// needsPremises reports whether the invariant holds, but no one execution exercises one of its rules.
+func (c *propertyCheck) needsPremises() bool {
+	return c.occurs.decided && !c.occurs.found && slices.ContainsFunc(c.requirements, (*requirement).unexercised)
+}
+
+func (r *requirement) unexercised() bool { return r.rule != nil && r.decided && !r.found }
+
+// matchPremises accepts such a rule if each premise matches in some execution: see search.separately.
+func (c *propertyCheck) matchPremises(n *antecedents) {
+	for _, r := range c.requirements {
+		if !r.unexercised() {
+			continue
+		}
+		if r.decided = n != nil; !r.decided {
+			continue
+		}
+		i := slices.IndexFunc(r.rule.Body, func(l datalog.Literal) bool {
+			return l.Kind == datalog.Positive && n.program.Relations[l.Atom.Relation].For == "" &&
+				n.premise(r.rule, l.Atom) == circuit.False
+		})
+		if r.found = i < 0; r.found {
+			c.note = NeverTogether
+		} else {
+			l := r.rule.Body[i]
+			r.pos, r.problem = l.Atom.Pos, n.program.FormatLiteral(r.rule, l)+" matches no tuple in any execution"
 		}
 	}
-	c.require(r.Pos, "no execution has tuples for all premises of this rule", func(n *nearness) circuit.Lit {
-		return n.exercised(r)
-	})
 }
 
 func (c *propertyCheck) probes() []*probe {
 	list := []*probe{&c.occurs}
-	for _, r := range slices.Backward(c.requirements) { // an answer for a rule settles its premises
+	for _, r := range c.requirements {
 		list = append(list, &r.probe)
 	}
 	return list
@@ -134,6 +165,8 @@ func (c *propertyCheck) verdict() PropertyVerdict {
 		v.Status = StatusViolated
 	case !c.occurs.decided, unmet >= 0 && !c.requirements[unmet].decided:
 		v.Status = StatusUndecided
+	case c.trivial != nil:
+		v.Status, v.Reason, v.ReasonPos = StatusVacuous, c.trivial.Text, c.trivial.Pos
 	case len(c.mismatches) > 0:
 		v.Status, v.Reason, v.ReasonPos = StatusVacuous, c.mismatches[0].Text, c.mismatches[0].Pos
 		if claim {
@@ -144,7 +177,7 @@ func (c *propertyCheck) verdict() PropertyVerdict {
 	case unmet >= 0:
 		v.Status, v.Reason, v.ReasonPos = StatusVacuous, c.requirements[unmet].problem, c.requirements[unmet].pos
 	default:
-		v.Status = StatusHolds
+		v.Status, v.Note = StatusHolds, c.note
 	}
 	return v
 }

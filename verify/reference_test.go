@@ -37,6 +37,7 @@ func tryAll(t randprog.Task) (*tried, error) {
 		return nil, err
 	}
 	out := &tried{violated: map[string]string{}, byFaults: map[int]int64{}}
+	var vacuous []*naive.Result
 	for sc := range t.Spec.Each(t.Nodes) {
 		r, err := naive.Run(t.Program, t.Nodes, t.Spec, sc)
 		if err != nil {
@@ -55,8 +56,11 @@ func tryAll(t randprog.Task) (*tried, error) {
 				out.owed.First = sc
 			}
 			out.owed.UnderFaults = true
+		} else if out.owed.Nothing() {
+			vacuous = append(vacuous, r)
 		}
 	}
+	out.owed.Separately = out.owed.Nothing() && exercisedSeparately(t.Program, vacuous)
 	if out.owed.FailureFree {
 		out.owed.First = nil
 	}
@@ -101,7 +105,7 @@ func referenceOwes(p *datalog.Program, r, free *naive.Result) bool {
 	case naive.ByPersistence(p):
 		return len(free.Outcomes(p)) > 0
 	}
-	return comesNear(p, r, p.Never, nil)
+	return comesNear(p, []*naive.Result{r}, p.Never, nil)
 }
 
 // differsFromReference says where a strategy finds something else than running every scenario.
@@ -132,7 +136,7 @@ func differsFromReference(t randprog.Task, want *tried, o Options) string {
 		return fmt.Sprintf("%s: %v, complete %v\n%v\nby the reference\n%v", name, v.Kind, v.Complete, lineEach(got), lineEach(wanted))
 	}
 	if v.Kind == Certified {
-		if nothing := !want.owed.FailureFree && !want.owed.UnderFaults; v.Vacuous != nothing || fmt.Sprint(v.Owed) != fmt.Sprint(want.owed) {
+		if _, trivial := t.Program.TrivialInvariants(); v.Vacuous != (trivial || want.owed.Nothing()) || fmt.Sprint(v.Owed) != fmt.Sprint(want.owed) {
 			return fmt.Sprintf("%s: vacuous %v, owed %+v; by the reference %+v", name, v.Vacuous, v.Owed, want.owed)
 		}
 	}

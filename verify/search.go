@@ -209,8 +209,12 @@ func (s *search) found(j Judged, alike int) {
 
 // done marks the search as complete, and asks what a certificate should tell.
 func (s *search) done() error {
-	if len(s.verdict.Findings) == 0 && s.space != nil {
-		if err := s.askOwed(); err != nil {
+	if len(s.verdict.Findings) == 0 {
+		ask := s.askOwedSeparately // the runs have shown the rest
+		if s.space != nil {
+			ask = s.askOwed
+		}
+		if err := ask(); err != nil {
 			return err
 		}
 	}

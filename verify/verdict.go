@@ -55,9 +55,11 @@ type Verdict struct {
 	// has all minimal ones that have fewer, also where Complete is false.
 	AllBelow int
 
-	// Vacuous means that the program is certified and that no admissible execution owes
-	// anything.
+	// Vacuous means that the program is certified, but its invariants are vacuous (see [Owed]) or
+	// all trivial.
 	Vacuous bool
+	// Trivial lists the invariants of a certified program that no state at all violates.
+	Trivial []datalog.TrivialInvariant
 	// Properties has the verdict on each invariant and claim, if Options.Properties is set.
 	Properties []PropertyVerdict
 	// OnlyClaims means that Properties has claims, and that there was no invariant to check.

@@ -95,7 +95,9 @@ func DescribeJudged(p *datalog.Program, eot int) string {
 // DescribeVacuous says why nothing could be violated, where no admissible execution owes
 // anything.
 func (o Outcomes) DescribeVacuous(p *datalog.Program) string {
-	switch {
+	switch trivial, all := p.TrivialInvariants(); {
+	case all:
+		return fmt.Sprintf("no state at all violates invariant %q: %s", trivial[0].Name, trivial[0].Reason.Text)
 	case p.JudgesPersistence():
 		return "no persistent relation has a tuple in the failure-free run"
 	case !p.HasInvariant():

@@ -44,7 +44,7 @@ func (f *unboundedFlags) begin(t *tool, c *cobra.Command, q *questionFlags, file
 		return nil, err
 	}
 	// No fact lies beyond the end of every run, so the warnings about EOT do not apply.
-	e.warnings = slices.Concat(e.Program.Warnings, e.Program.Forgotten(e.Spec.Restarts), e.Program.Misplaced(e.Nodes),
+	e.warnings = slices.Concat(e.Program.Warnings, e.Program.ForgottenUnder(e.Setting), e.Program.Misplaced(e.Nodes),
 		unusedFlags(c, "bounded searches such as verify", "eot", "eff"))
 	if e.Inferred {
 		e.warnings = append(e.warnings, text.Inferred(e.Nodes))
@@ -84,10 +84,11 @@ func (t *tool) proveCommand() *cobra.Command {
 	}
 	f.register(c)
 	f.sources.registerJSON(c)
+	t.RegisterWerror(c)
 	f.unbounded.register(c)
 	f.certificate.register(c)
 	flags := c.Flags()
-	flags.BoolVar(&f.strict, "strict", false, "treat a vacuous invariant as inconclusive (exit code 3)")
+	flags.BoolVar(&f.strict, "strict", false, strictUsage)
 	flags.BoolVar(&f.showProof, "show-proof", false, "print the inductive invariant")
 	flags.Lookup("eot").Hidden, flags.Lookup("eff").Hidden = true, true
 	return c
@@ -142,10 +143,12 @@ func (f *proveFlags) minimize(ctx context.Context, e *session, proof *text.Proof
 	if f.certificate.file != "" {
 		f.certificate.err = errors.New("prove certifies only proofs; use verify --certificate for a counterexample")
 	}
+	before := e.Output // the final result counts the warnings again
 	if err := f.print(e, *proof); err != nil {
 		return err
 	}
-	e.tool.Settle(exitCounterexample)
+	e.tool.Settle(e.Counted(exitCounterexample))
+	e.Output = before
 	v, err := e.search(ctx, verify.Options{Spec: e.Spec, Nodes: e.Nodes})
 	switch {
 	case v == nil && !process.IsBound(err):
@@ -183,7 +186,7 @@ func (f *proveFlags) print(e *session, proof text.Proof) error {
 	c := f.certificate
 	if f.sources.json {
 		out := wire.NewProve(e.Datalog(), proof.Result, proof.Minimized, f.showProof)
-		out.Certificate, out.Warnings, out.Elapsed = c.json(), wire.Diagnostics(e.warnings), wire.Seconds(proof.Elapsed)
+		out.Certificate, out.Warnings, out.Elapsed = c.json(), wire.Diagnostics(e.Raise(e.warnings)), wire.Seconds(proof.Elapsed)
 		out.Inconclusive = f.inconclusive(e, proof.Result)
 		return wire.Encode(&e.Out, out)
 	}
@@ -230,6 +233,9 @@ func (f *proveFlags) unchecked(e *session, r *prove.Result) string {
 	}
 	if dead := e.warnings.DeadInvariant(); why == "" && f.strict && dead != "" {
 		why = text.StrictVacuous + dead
+	}
+	if rule := e.warnings.NoEffect(); why == "" && f.strict && rule != "" {
+		why = text.StrictNoEffect + rule
 	}
 	return why
 }

@@ -16,6 +16,8 @@ import (
 	"molly/verify"
 )
 
+const strictUsage = "treat a vacuous invariant or a rule without effect as inconclusive (exit code 3)"
+
 // verifyFlags are the flags of verify.
 type verifyFlags struct {
 	searchFlags
@@ -46,7 +48,7 @@ func (t *tool) verifyCommand() *cobra.Command {
 	flags := c.Flags()
 	flags.BoolVar(&o.All, "all", false, "list all minimal counterexamples, smallest first")
 	flagvalue.Choose(c, &o.IgnoreNegation, "negation", "ldfi: treatment of negation", verify.ParseIgnoreNegation, "exact", "ignore")
-	flags.BoolVar(&f.strict, "strict", false, "treat a vacuous invariant as inconclusive (exit code 3)")
+	flags.BoolVar(&f.strict, "strict", false, strictUsage)
 	flags.BoolVar(&f.allRounds, "all-rounds", false,
 		"minimize over all rounds, even if a large spec violates never early")
 	flags.BoolVar(&o.NoMinimize, "no-minimize", false,

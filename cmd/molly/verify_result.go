@@ -85,6 +85,7 @@ func (r *report) result() text.Search {
 	return text.Search{
 		Verdict: r.verdict, Options: r.options, Err: r.err, Elapsed: r.elapsed,
 		Strict: r.strict, Doubt: r.warnings.Doubt(), DeadInvariant: r.warnings.DeadInvariant(),
+		NoEffect: r.warnings.NoEffect(),
 	}
 }
 

@@ -11,7 +11,7 @@ import (
 // fails, or nothing that a lost message could take away.
 func (l *linter) owed() error {
 	p := l.datalog()
-	if p.JudgesPersistence() || l.expectsVacuous() {
+	if _, trivial := p.TrivialInvariants(); trivial || p.JudgesPersistence() || l.expectsVacuous() {
 		return nil
 	}
 	about := p.Pre

@@ -129,7 +129,7 @@ func outcomesOf(run *eval.Run, p *datalog.Program) string {
 func TestFindingsAgree(t *testing.T) {
 	n := volume.Of(50, 100)
 	tally := map[string]int{}
-	base := rand.Uint64()
+	base := volume.Seed()
 	for i := range n {
 		seed := 30 + uint64(i) // among these is something of everything
 		if i >= n/2 {
@@ -159,7 +159,7 @@ func TestFindingsAgree(t *testing.T) {
 		bad := onlyBad(d)
 		for i := range d.Rules {
 			r := &d.Rules[i]
-			said, late := at("unreachable", r.Pos), at("horizon", r.Pos)
+			said, late := at("unreachable", r.Pos) || at("no-effect", r.Pos) && !e.fires[i], at("horizon", r.Pos)
 			ends := e.fires[i] && !e.early[i]
 			switch {
 			case said && e.fires[i]:
@@ -179,11 +179,12 @@ func TestFindingsAgree(t *testing.T) {
 			}
 		}
 		vacuous := has("vacuous")
+		trivial, _ := d.TrivialInvariants()
 		wide := slices.DeleteFunc(slices.Clone(found), func(d dedalus.Diagnostic) bool { return d.Code != "wide-excuse" })
 		switch {
 		case d.HasInvariant() && !e.owes && !vacuous && len(wide) == 0:
 			fatal("nothing is owed, and that is not reported")
-		case vacuous && e.owes && e.losses:
+		case vacuous && e.owes && e.losses && trivial == nil:
 			fatal("the invariant is said to be vacuous, and a loss changes it")
 		}
 		if vacuous {

@@ -25,8 +25,11 @@ func (l *linter) unreachable() error {
 	bad := onlyBad(p)
 	var dead []int
 	fires := sourceFires(p, reach.Fires)
+	for _, d := range l.program.AllFindings() {
+		fires[d.Pos] = fires[d.Pos] || d.Code == "no-effect" // already reported
+	}
 	for i := range p.Rules {
-		if r := &p.Rules[i]; !fires[r.Pos] && l.named(r.Pos) && !bad[r.Head.Relation] && begins(r, reach.Holds) {
+		if r := &p.Rules[i]; !fires[r.Pos] && !r.Generated() && l.named(r.Pos) && !bad[r.Head.Relation] && begins(r, reach.Holds) {
 			dead = append(dead, i)
 			fires[r.Pos] = true // report each source rule once
 		}

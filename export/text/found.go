@@ -61,6 +61,9 @@ func Vacuous(s Subject, p *dedalus.Program, strict bool) dedalus.Diagnostic {
 	if s.Program.HasInvariant() {
 		at = s.Program.Defined(s.Program.Pre)
 	}
+	if trivial, all := s.Program.TrivialInvariants(); all {
+		at, d.Hint = trivial[0].Reason.Pos, trivial[0].Reason.Hint()
+	}
 	d.Pos, d.Line = at, p.Line(at)
 	return d
 }

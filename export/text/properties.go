@@ -12,7 +12,7 @@ import (
 // properties writes the verdict on each invariant and claim, unless the headline says it all.
 func (p *printer) properties(s Subject, r Search) {
 	if len(r.Properties) < 2 && len(r.PropertiesWith(verify.StatusVacuous)) == 0 && len(s.Program.Claims()) == 0 ||
-		len(r.Properties) == 1 && r.Vacuous && s.Program.HasInvariant() {
+		len(r.Properties) == 1 && r.Vacuous && (s.Program.HasInvariant() || r.Trivial != nil) {
 		return
 	}
 	heading := ""
@@ -51,7 +51,9 @@ func (p *printer) property(s Subject, r Search, q verify.PropertyVerdict) {
 	colour, detail := Doubt, ""
 	switch q.Status {
 	case verify.StatusHolds:
-		colour = Good
+		if colour = Good; q.Note != "" && r.Kind == verify.Certified {
+			detail = " (" + q.Note + ")"
+		}
 	case verify.StatusReached:
 		colour, detail = Good, fmt.Sprintf(", at time %d of\n%13s%s", q.Time, "", s.Command("run", q.Scenario))
 	case verify.StatusViolated:
@@ -72,6 +74,9 @@ func (p *printer) property(s Subject, r Search, q verify.PropertyVerdict) {
 // StrictVacuous precedes a warning that makes a result inconclusive.
 const StrictVacuous = "--strict rejects a vacuous invariant: "
 
+// StrictNoEffect precedes a warning about a rule that makes a result inconclusive.
+const StrictNoEffect = "--strict rejects a rule without effect: "
+
 // Inconclusive returns why a certified result does not count as a pass, or "". It leaves the case
 // in which the whole program is vacuous to the caller.
 func (r Search) Inconclusive() string {
@@ -79,6 +84,8 @@ func (r Search) Inconclusive() string {
 	case r.Kind != verify.Certified:
 	case r.Verdict.Inconclusive() != "":
 		return r.Verdict.Inconclusive()
+	case r.Strict && r.NoEffect != "":
+		return StrictNoEffect + r.NoEffect
 	case r.Strict && !r.Vacuous && len(r.PropertiesWith(verify.StatusVacuous, verify.StatusUndecided)) > 0:
 		return "--strict requires every invariant to be non-vacuous"
 	case r.Strict && r.DeadInvariant != "":

@@ -91,6 +91,7 @@ func (p *printer) proofScope(program *datalog.Program, o prove.Options, recovery
 		faults = append(faults, o.Spec.More())
 	}
 	p.printf("  nodes %s: %s\n", strings.Join(o.Nodes, ", "), strings.Join(faults, "; "))
+	p.inputWindows(program)
 	if program.Never != datalog.NoRelation {
 		p.printf("  never: empty at every time, for every EOT and EFF\n")
 	}
@@ -108,6 +109,23 @@ func (p *printer) proofScope(program *datalog.Program, o prove.Options, recovery
 	}
 	if len(o.Caps) > 0 {
 		p.printf("  %s executions that exceed the cap %v, and progress\n", p.Paint(Doubt, "Not covered:"), o.Caps)
+	}
+}
+
+// inputWindows lists the may facts, because a proof for every EOT does not extend their ranges.
+func (p *printer) inputWindows(program *datalog.Program) {
+	const maxListed = 8
+	inputs := slices.DeleteFunc(slices.Clone(program.Inputs), func(in datalog.Input) bool {
+		return program.Relations[in.Relation].For != ""
+	})
+	if len(inputs) > 0 {
+		p.printf("  inputs, only within these windows:\n")
+	}
+	for _, in := range inputs[:min(len(inputs), maxListed)] {
+		p.printf("    %s\n", program.FormatInput(in))
+	}
+	if len(inputs) > maxListed {
+		p.printf("    and %d more\n", len(inputs)-maxListed)
 	}
 }
 
@@ -146,6 +164,10 @@ func (p *printer) proved(s Subject, r Proof) {
 			p.printf("  %s: reachable\n    %s\n", name, s.witnessCommand(q.Witness))
 		case q.Reached && (s.Unchecked != "" || r.Doubt != ""):
 			p.printf("  %s: holds as written\n", name)
+		case q.Reached && q.Separately:
+			p.printf("  %s: holds; %s\n", name, verify.NeverTogether)
+		case q.Trivial != nil:
+			p.printf("  %s: %s no state at all violates it: %s (%s)\n", name, p.Paint(Doubt, "VACUOUS:"), q.Trivial.Text, q.Trivial.Pos.Short())
 		case q.Reached:
 			p.printf("  %s: holds, non-vacuous\n", name)
 		case q.Kind == datalog.SometimesProperty:

@@ -141,7 +141,7 @@ const onlyCrashes = `watch("a", "b")@1;
 watch(N, M)@next :- watch(N, M);
 alarm(N, M) :- watch(N, M), crash(N, M, _);
 pre(M) :- alarm(_, M);
-post(M) :- alarm(_, M);
+post(M) :- alarm("a", M);
 `
 
 // alone violates its invariant without faults: it gets another number than it owes.

@@ -21,6 +21,7 @@ type Search struct {
 	Doubt   string // see [dedalus.Diagnostics.Doubt]
 
 	DeadInvariant string // see [dedalus.Diagnostics.DeadInvariant]
+	NoEffect      string // see [dedalus.Diagnostics.NoEffect]
 }
 
 // Verdict writes the answer of a search, what it rests on, and what to do next. why explains the
@@ -117,7 +118,7 @@ func (p *printer) certified(s Subject, r Search) {
 // doubt qualifies a pass.
 func (p *printer) doubt(warning string) {
 	if warning != "" {
-		p.printf("%s a warning may hide a violation: %s\nTo fail on warnings, run molly verify --werror.\n",
+		p.printf("%s a warning may hide a violation: %s\nTo fail on warnings, add --werror.\n",
 			p.Paint(Doubt, "Note:"), warning)
 	}
 }
@@ -125,12 +126,18 @@ func (p *printer) doubt(warning string) {
 // vacuous warns of a certificate that says nothing.
 func (p *printer) vacuous(s Subject, r Search) {
 	p.printf("\n%s %s.\n", p.Paint(Doubt, "!!! VACUOUS:"), s.Outcomes.DescribeVacuous(s.Program))
-	if !s.Program.HasInvariant() && !s.Program.JudgesPersistence() {
-		p.printf("!!! No never rule was exercised.")
-	} else {
-		p.printf("!!! The invariant holds trivially.")
+	advice := " Lengthen the run (--eot),\n!!! allow more faults (--eff, --crashes), or inspect the run: " + s.Command("run", nil)
+	switch trivial, all := s.Program.TrivialInvariants(); {
+	case all:
+		p.printf("!!! The result says nothing about the protocol, under any bounds. Fix the rule at %s.\n", trivial[0].Reason.Pos.Short())
+		if hint := trivial[0].Reason.Hint(); hint != "" {
+			p.printf("!!! Hint: %s.\n", hint)
+		}
+	case !s.Program.HasInvariant() && !s.Program.JudgesPersistence():
+		p.printf("!!! No never rule was exercised.%s\n", advice)
+	default:
+		p.printf("!!! The invariant holds trivially.%s\n", advice)
 	}
-	p.printf(" Lengthen the run (--eot),\n!!! allow more faults (--eff, --crashes), or inspect the run: %s\n", s.Command("run", nil))
 	if r.Strict {
 		p.printf("!!! --strict: this counts as inconclusive.\n")
 	}
@@ -149,8 +156,10 @@ func (p *printer) covered(s Subject, r Search) {
 	switch {
 	case !r.Spec.AllowsFaults(len(r.Nodes)) && r.Spec.Inputs == nil:
 		p.printf("  No fault is admissible: only the failure-free run was checked.\n")
-	case r.Unchecked != "", r.Doubt != "", len(r.PropertiesWith(verify.StatusVacuous)) > 0, r.Owed.Nothing():
+	case r.Unchecked != "", r.Doubt != "", len(r.PropertiesWith(verify.StatusVacuous)) > 0, r.Vacuous:
 	case len(s.Program.Claims()) > 0: // their witnesses show more
+	case r.Owed.Separately:
+		p.printf("  Non-vacuous: each premise of a never rule holds in some execution, but no execution has them all.\n")
 	case r.Owed.OnlyUnderFaults():
 		p.printf("  %s\n", s.onlyUnderFaults(r.Owed))
 		p.printf("  Example: %s\n", s.Command("run", r.Owed.First))

@@ -15,11 +15,12 @@ type PropertyVerdict struct {
 	Scenario *failure.Faults `json:"scenario,omitempty"`
 	Time     int             `json:"time,omitempty"`   // the first time at which it does so
 	Reason   string          `json:"reason,omitempty"` // why it is vacuous or unreached
+	Note     string          `json:"note,omitempty"`   // a remark on an invariant that holds
 }
 
 func newProperties(v *verify.Verdict) (list []PropertyVerdict) {
 	for _, q := range v.Properties {
-		out := PropertyVerdict{Name: q.Name, Kind: q.Kind, Status: q.Status, Time: q.Time, Reason: q.Reason}
+		out := PropertyVerdict{Name: q.Name, Kind: q.Kind, Status: q.Status, Time: q.Time, Reason: q.Reason, Note: q.Note}
 		if q.Time > 0 {
 			out.Scenario = new(q.Scenario.Faults())
 		}

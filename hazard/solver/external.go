@@ -88,15 +88,19 @@ func (c command) run(
 	if ctx.Err() != nil {
 		return nil, "", context.Cause(ctx)
 	}
+	code := 0
 	if exit, ok := errors.AsType[*exec.ExitError](failure); ok {
-		if code := exit.ExitCode(); code == 10 || code == 20 { // satisfiable, unsatisfiable
+		if code = exit.ExitCode(); statusOfCode[code] != "" {
 			failure = nil
 		} else if stderr := bytes.TrimSpace(exit.Stderr); len(stderr) > 0 {
 			failure = fmt.Errorf("%w: %.200q", failure, stderr)
 		}
 	}
 	if failure == nil {
-		model, failure = parseAnswer(string(out), variables, clauses)
+		model, failure = parseAnswer(string(out), code, variables, clauses)
+	}
+	if failure == ErrUnknown {
+		return nil, "", fmt.Errorf("the SAT solver %q %w", c[0], failure)
 	}
 	if failure == nil && model == nil && prove {
 		proof, failure = readProof(proofFile)
@@ -118,8 +122,14 @@ func dimacs(variables int, clauses [][]int) []byte {
 	return text
 }
 
+// ErrUnknown means that an external solver gave up, for example at its own time limit.
+var ErrUnknown = errors.New(`gave up with "s UNKNOWN"`)
+
+// statusOfCode has the exit codes that are answers. Code 0 fits any status line.
+var statusOfCode = map[int]string{10: "SATISFIABLE", 20: "UNSATISFIABLE"}
+
 // parseAnswer returns the model that a solver printed, or nil if the clauses are unsatisfiable.
-func parseAnswer(out string, variables int, clauses [][]int) ([]bool, error) {
+func parseAnswer(out string, code, variables int, clauses [][]int) ([]bool, error) {
 	model, status := make([]bool, variables), ""
 	for line := range strings.Lines(out) {
 		if rest, ok := strings.CutPrefix(line, "s "); ok {
@@ -132,7 +142,12 @@ func parseAnswer(out string, variables int, clauses [][]int) ([]bool, error) {
 			}
 		}
 	}
+	if meant := statusOfCode[code]; meant != "" && status != "" && status != meant {
+		return nil, fmt.Errorf(`its exit code %d means %s, but it printed "s %.40s"`, code, meant, status)
+	}
 	switch status {
+	case "UNKNOWN":
+		return nil, ErrUnknown
 	case "UNSATISFIABLE":
 		return nil, nil
 	case "SATISFIABLE":
@@ -144,7 +159,7 @@ func parseAnswer(out string, variables int, clauses [][]int) ([]bool, error) {
 		}
 		return model, nil
 	}
-	return nil, errors.New(`expected one line "s SATISFIABLE" or "s UNSATISFIABLE" in its output`)
+	return nil, errors.New(`expected one line "s SATISFIABLE", "s UNSATISFIABLE" or "s UNKNOWN" in its output`)
 }
 
 // readProof reads textual or binary DRAT, and returns the added clauses as text.

@@ -103,12 +103,15 @@ func TestBrokenExternalSolver(t *testing.T) {
 		t.Skip(err)
 	}
 	for script, want := range map[string]string{
-		"true":                            "expected one line",
-		"echo s UNKNOWN":                  "expected one line",
-		"echo s SATISFIABLE; echo v -1 0": "violates clause 1",
-		"echo s UNSATISFIABLE; exit 1":    "exit status 1",
-		"echo bad option >&2; exit 1":     "bad option",
-		"echo s UNSATISFIABLE; exit 20":   "wrote no proof",
+		"true":                                    "expected one line",
+		"echo s UNKNOWN":                          "gave up",
+		"echo s UNKNOWN; exit 20":                 "exit code 20 means UNSATISFIABLE",
+		"echo s UNSATISFIABLE; exit 10":           "exit code 10 means SATISFIABLE",
+		"echo s SATISFIABLE; echo v 1 0; exit 20": "exit code 20 means UNSATISFIABLE",
+		"echo s SATISFIABLE; echo v -1 0":         "violates clause 1",
+		"echo s UNSATISFIABLE; exit 1":            "exit status 1",
+		"echo bad option >&2; exit 1":             "bad option",
+		"echo s UNSATISFIABLE; exit 20":           "wrote no proof",
 	} {
 		b, err := solver.External("sh", "-c", script)
 		if err == nil {

@@ -64,9 +64,16 @@ func (e Expectation) search(ctx context.Context, p *datalog.Program) (v *verify.
 	if v.Kind == verify.Certified && len(v.PropertiesWith(verify.StatusUndecided)) > 0 && ctx.Err() != nil {
 		return nil, found, "", context.Cause(ctx)
 	}
+	if e.acceptsTrivial && v.Trivial != nil {
+		v.Trivial, v.Vacuous = nil, v.Owed.Nothing()
+	}
 	found = outcome(v)
 	if unreached := v.PropertiesWith(verify.StatusUnreached); len(unreached) > 0 && found.Verdict == Vacuous && e.Verdict == Certified {
 		return v, found, unreached[0].Describe(), nil
+	}
+	if len(v.Trivial) > 0 && e.Verdict == Certified {
+		q := v.Trivial[0]
+		return v, found, fmt.Sprintf("invariant %q is trivial: %s (%s)", q.Name, q.Reason.Text, q.Reason.Pos.Short()), nil
 	}
 	if found.Verdict != e.Verdict {
 		return v, found, fmt.Sprintf("expected %s, found %s", e.Verdict, found), nil
@@ -91,7 +98,7 @@ func outcome(v *verify.Verdict) Outcome {
 	switch {
 	case v.Kind == verify.Counterexample:
 		return Outcome{Counterexample, v.Findings[0].Scenario}
-	case v.Vacuous, v.ClaimsFail():
+	case v.Vacuous, len(v.Trivial) > 0, v.ClaimsFail():
 		return Outcome{Verdict: Vacuous}
 	}
 	return Outcome{Verdict: Certified}

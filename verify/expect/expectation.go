@@ -40,6 +40,8 @@ type Expectation struct {
 	Settle   bool
 	Caps     prove.Caps
 	Recovery *int // the least recovery time, unless nil
+
+	acceptsTrivial bool // under language version 1, a trivial invariant counts as certified
 }
 
 // Setting writes what the expectation says of the run: the specification, and the nodes where it

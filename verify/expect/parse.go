@@ -176,7 +176,7 @@ func isArrow(word string) bool { return word == "→" || word == "->" }
 
 // read reads the line.
 func (l *line) read(p *dedalus.Program) Expectation {
-	e := Expectation{Pos: l.comment.Pos}
+	e := Expectation{Pos: l.comment.Pos, acceptsTrivial: p.Language() == 1}
 	words := l.words()
 	whole := word{strings.TrimSpace(l.comment.Text[l.start-len(keyword)-1:]), l.start - len(keyword) - 1}
 	arrow := slices.IndexFunc(words, func(w word) bool { return isArrow(w.text) })

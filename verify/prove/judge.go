@@ -15,6 +15,9 @@ import (
 type goal struct {
 	datalog.Property
 	lit circuit.Lit
+	// For a never rule: the rule, and the condition that each atom has matched a tuple so far.
+	rule  *datalog.Rule
+	atoms map[string]circuit.Lit
 }
 
 // judge builds the conditions that verify checks if the current time is EOT.
@@ -39,17 +42,17 @@ func (s *system) judge(run, twin *eval.Round) {
 			lit = s.some(required, q.Has)
 		case datalog.NeverProperty:
 			for _, id := range q.Rules {
-				s.goals = append(s.goals, goal{q, c.And(s.exercised(run, &p.Rules[id]), s.canEnd)})
+				s.goals = append(s.goals, s.exercised(run, q, &p.Rules[id]))
 			}
 			lit = circuit.True
 		default:
 			lit = s.ever("[sometimes "+strconv.Quote(q.Name)+"]", s.some(run.Tuples(q.Relation), q.Has))
 		}
-		s.goals = append(s.goals, goal{q, c.And(lit, s.canEnd)})
+		s.goals = append(s.goals, goal{Property: q, lit: c.And(lit, s.canEnd)})
 	}
 	if p.JudgesPersistence() && (len(p.Persistent) > 0 || len(s.goals) == 0) {
 		q := datalog.Property{Name: "persistence", Kind: datalog.PostProperty}
-		s.goals = append(s.goals, goal{q, c.And(s.some(required, nil), s.canEnd)})
+		s.goals = append(s.goals, goal{Property: q, lit: c.And(s.some(required, nil), s.canEnd)})
 	}
 }
 
@@ -83,13 +86,27 @@ func (s *system) some(tuples []eval.Conditional, filter func([]datalog.Value) bo
 	return s.Circuit.Or(lits...)
 }
 
-// exercised returns the condition that the rounds so far make a never rule non-vacuous.
-func (s *system) exercised(run *eval.Round, r *datalog.Rule) circuit.Lit {
+// exercised returns the goal that the rounds so far make a never rule non-vacuous.
+func (s *system) exercised(run *eval.Round, q datalog.Property, r *datalog.Rule) goal {
 	if _, found := s.program.Unmatchable(r, s.Nodes); found {
-		return circuit.False
+		return goal{Property: q, lit: circuit.False}
 	}
-	return verify.Exercised(s.program, r, s.Circuit, func(relation datalog.RelID, pattern verify.Pattern) circuit.Lit {
-		name := "[seen " + datalog.FormatTuple(s.program.Relations[relation].Name, pattern) + "]"
-		return s.ever(name, s.some(run.Tuples(relation), pattern.Matches))
+	g := goal{Property: q, rule: r, atoms: map[string]circuit.Lit{}}
+	g.lit = verify.Exercised(s.program, r, s.Circuit, func(relation datalog.RelID, pattern verify.Pattern) circuit.Lit {
+		atom := datalog.FormatTuple(s.program.Relations[relation].Name, pattern)
+		g.atoms[atom] = s.ever("[seen "+atom+"]", s.some(run.Tuples(relation), pattern.Matches))
+		return g.atoms[atom]
+	})
+	g.lit = s.Circuit.And(g.lit, s.canEnd)
+	return g
+}
+
+// exercisedSeparately reports whether each premise of a never rule matches in some execution.
+func (s *system) exercisedSeparately(g goal, reachable func(circuit.Lit) bool) bool {
+	return circuit.True == verify.Exercised(s.program, g.rule, circuit.New(), func(relation datalog.RelID, pattern verify.Pattern) circuit.Lit {
+		if reachable(g.atoms[datalog.FormatTuple(s.program.Relations[relation].Name, pattern)]) {
+			return circuit.True
+		}
+		return circuit.False
 	})
 }

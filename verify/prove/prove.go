@@ -88,6 +88,10 @@ type Property struct {
 	// Reached means that the invariant is not vacuous, or that the claim holds.
 	Reached bool
 	Witness *Witness // of a claim that holds
+	// Trivial explains why no state at all violates the invariant, or is nil.
+	Trivial *datalog.Contradiction
+	// Separately means that the premises of a never rule hold only in different executions.
+	Separately bool
 }
 
 // Vacuous returns the names of the invariants that hold only trivially.

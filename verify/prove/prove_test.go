@@ -188,7 +188,7 @@ func TestVerdicts(t *testing.T) {
 		{"volatile history", history, "crashes=1 restarts=1", "K=0"},
 		{"ghost history", "ghost h;" + history, "crashes=1 restarts=1", "never"},
 		{"late choice", ticks + choice + `never(N) :- g(N, 2), t(N, 30);`, "", "never"},
-		{"one choice per round", choice + `never(N) :- g(N, 1), g(N, 2);`, "", "K=0"},
+		{"one choice per round", choice + `never(N) :- g(N, 1), g(N, 2);`, "", "K=0 unreached never"},
 		{"unfair choice", choice + `pre(N) :- o(N, _); post(N) :- g(N, 1);`, "", "no K"},
 		{"choice per epoch", epochs + `g(N, E, choose<M>) :- e(N, E), member(N, M); never(N) :- g(N, 3, "b");`, "cap=e=3", "never"},
 		{"repeated input", repeated + `never(N) :- n(N, 3);`, "", "never"},

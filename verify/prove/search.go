@@ -189,10 +189,12 @@ func (s *system) reachGoals(ctx context.Context, prover *ic3.Prover, recovery in
 		}
 		return open > 0
 	})
+	trivial, _ := s.program.TrivialInvariants()
+	reached := map[circuit.Lit]bool{}
 	for i, g := range s.goals {
-		target := s.covered(g, recovery)
+		target, phase := s.covered(g, recovery), fmt.Sprintf("searching for a run that exercises %q", g.Name)
 		if traces[i] == nil {
-			traces[i], err = s.reach(ctx, prover, target, fmt.Sprintf("searching for a run that exercises %q", g.Name))
+			traces[i], err = s.reach(ctx, prover, target, phase)
 		}
 		q := Property{Property: g.Property, Reached: traces[i] != nil}
 		switch {
@@ -202,11 +204,28 @@ func (s *system) reachGoals(ctx context.Context, prover *ic3.Prover, recovery in
 		case g.Kind == datalog.SometimesProperty:
 			q.Witness, err = s.confirm(ctx, s.shortest(ctx, traces[i], target), g.satisfiedBy)
 		}
+		if !q.Reached && g.rule != nil {
+			q.Separately = s.exercisedSeparately(g, func(atom circuit.Lit) bool {
+				if _, known := reached[atom]; !known && err == nil {
+					var trace ic3.Trace
+					trace, err = s.reach(ctx, prover, atom, phase)
+					reached[atom] = trace != nil
+				}
+				return reached[atom]
+			})
+			q.Reached = q.Separately
+		}
 		if err != nil {
 			return nil, err
 		}
+		for _, t := range trivial {
+			if t.Kind == q.Kind && t.Name == q.Name {
+				q.Reached, q.Trivial = false, &t.Reason
+			}
+		}
 		if last := len(list) - 1; last >= 0 && list[last].Name == q.Name && list[last].Kind == q.Kind {
 			list[last].Reached = list[last].Reached && q.Reached
+			list[last].Separately = list[last].Separately || q.Separately
 		} else {
 			list = append(list, q)
 		}

@@ -35,6 +35,11 @@ type Output struct {
 // RegisterOutput adds --format, --json and --werror.
 func (t *Tool) RegisterOutput(c *cobra.Command, json *bool) {
 	t.RegisterFormat(c, json)
+	t.RegisterWerror(c)
+}
+
+// RegisterWerror adds --werror.
+func (t *Tool) RegisterWerror(c *cobra.Command) {
 	c.Flags().BoolVar(&t.Output.Werror, "werror", false, "treat warnings as errors (exit code 2)")
 }
 

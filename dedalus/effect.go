@@ -1,0 +1,246 @@
+package dedalus
+
+import (
+	"fmt"
+	"slices"
+	"unicode/utf8"
+
+	"molly/datalog"
+)
+
+const codeNoEffect = "no-effect"
+
+// ineffectiveRules warns about rules that cannot do what they appear to do. Each such rule removes
+// behavior from the protocol, so a pass may not cover the executions that its author has in mind.
+func (ch *checker) ineffectiveRules(p *datalog.Program) {
+	for _, c := range p.DeadRules() {
+		if !slices.ContainsFunc(c.Premises, ch.testsConstant) {
+			ch.warn(ch.headSpan(c.Pos), codeNoEffect, "this rule never fires: "+c.Text, c.Hint())
+		}
+	}
+	ch.cancelledKeeps(p)
+	ch.overwrittenChanges(p)
+}
+
+// testsConstant reports whether a comparison may use a named constant, which can switch a rule off.
+func (ch *checker) testsConstant(l datalog.Literal) bool {
+	var uses func(t datalog.Term) bool
+	uses = func(t datalog.Term) bool {
+		if t.Kind == datalog.Expression {
+			return uses(*t.Left) || uses(*t.Right)
+		}
+		return t.Kind == datalog.Constant && slices.ContainsFunc(ch.consts, func(k *constant) bool { return k.Value == t.Value })
+	}
+	return l.Kind == datalog.Comparison && (uses(l.Left) || uses(l.Right))
+}
+
+// headSpan returns the name at the start of a clause.
+func (ch *checker) headSpan(at datalog.Position) span {
+	for _, c := range ch.clauses {
+		if c.pos == at {
+			return span{at, utf8.RuneCountInString(c.name)}
+		}
+	}
+	return span{at, 1}
+}
+
+// cancelledKeeps warns about rules that keep tuples conditionally, in a relation that keeps them anyway.
+func (ch *checker) cancelledKeeps(p *datalog.Program) {
+	kept := func(id datalog.RelID) bool {
+		return ch.declared[p.Relations[id].Name] != nil || slices.Contains(p.Persistent, id)
+	}
+	reported := map[datalog.Position]bool{}
+	for _, r := range p.RestatingRules(kept) {
+		if r.Generated() || persists(r) || reported[r.Pos] {
+			continue
+		}
+		reported[r.Pos] = true
+		name := sourceName(p, r.Head.Relation)
+		message := fmt.Sprintf("this rule has no effect: %s keeps its tuples even if the condition fails", name)
+		if d := ch.declared[name]; d != nil {
+			ch.warn(ch.headSpan(r.Pos), codeNoEffect, message,
+				fmt.Sprintf("to let the rule decide which tuples stay, remove %s from the declaration", name),
+				ch.note(d.span, "declared "+d.word()+" here"))
+		}
+		for _, keep := range p.Rules {
+			if ch.declared[name] == nil && keep.Head.Relation == r.Head.Relation && persists(&keep) {
+				ch.warn(ch.headSpan(r.Pos), codeNoEffect, message, "remove one of the two rules",
+					ch.note(ch.headSpan(keep.Pos), "this rule keeps all tuples"))
+				break
+			}
+		}
+	}
+}
+
+func sourceName(p *datalog.Program, id datalog.RelID) string {
+	if r := p.Relations[id]; r.For != "" {
+		return r.For
+	}
+	return p.Relations[id].Name
+}
+
+// A steadyWriter is a ranged fact, or a rule that fires in every round.
+type steadyWriter struct {
+	pos      datalog.Position
+	relation datalog.RelID
+	rule     *datalog.Rule // for a fact, one without a body
+	until    int           // the end of a range, or 0
+}
+
+// An overwrite is a warning that applies only if the run ends within a fact's range.
+type overwrite struct {
+	Diagnostic
+	until int
+}
+
+// overwrittenChanges warns about steady writers that undo the updates or removals of other rules.
+// Such a writer is usually meant as an initial value.
+func (ch *checker) overwrittenChanges(p *datalog.Program) {
+	changes := map[datalog.RelID][]*datalog.Rule{}
+	steady := steadyRules(p)
+	for i := range p.Rules {
+		r := &p.Rules[i]
+		switch h := p.Relations[r.Head.Relation]; {
+		case h.Purpose == datalog.UpdateHelper, h.Purpose == datalog.WriteHelper && !steady[i]:
+			id, _ := p.Lookup(h.For)
+			changes[id] = append(changes[id], r)
+		case h.For == "" && h.Key == nil && r.Keeps() && !slices.Contains(p.Persistent, r.Head.Relation):
+			changes[r.Head.Relation] = append(changes[r.Head.Relation], r)
+		}
+	}
+	reported := map[datalog.RelID]bool{}
+	for _, w := range steadyWriters(p, steady, func(id datalog.RelID) bool { return changes[id] != nil }) {
+		if reported[w.relation] || ch.over() {
+			continue
+		}
+		i := slices.IndexFunc(changes[w.relation], func(r *datalog.Rule) bool { return ch.mayChange(p, r, w) })
+		if i < 0 {
+			continue
+		}
+		reported[w.relation] = w.until == 0
+		relation, subject, hint := p.Relations[w.relation], "fact holds", "for an initial value, write `@1`"
+		if w.rule.Body != nil {
+			subject, hint = "rule fires", "for an initial value, add the premise `boot(N)`"
+		}
+		effect, victim := "overwrites each update of "+relation.Name, "this update is lost"
+		if relation.Key == nil {
+			effect, victim = "undoes each removal from "+relation.Name, "the condition for keeping the tuple has no effect"
+		}
+		ch.warn(ch.headSpan(w.pos), codeNoEffect, fmt.Sprintf("this %s in every round, so it %s", subject, effect), hint,
+			ch.note(ch.headSpan(changes[w.relation][i].Pos), victim))
+		if last := len(ch.list) - 1; w.until > 0 {
+			ch.overwrites, ch.list = append(ch.overwrites, overwrite{ch.list[last], w.until}), ch.list[:last]
+		}
+	}
+}
+
+// mayChange reports whether a rule's head can have the key of a writer's tuple.
+func (ch *checker) mayChange(p *datalog.Program, r *datalog.Rule, w steadyWriter) bool {
+	key := p.Relations[w.relation].Key
+	for i, h := range r.Head.Args {
+		if key != nil && !slices.Contains(key, i) {
+			continue
+		}
+		written := w.rule.Head.Args[i].Term
+		if !ch.mayEqual(p, r, h.Term, w.rule, written) || !ch.mayEqual(p, w.rule, written, r, h.Term) {
+			return false
+		}
+	}
+	return true
+}
+
+// mayEqual reports whether a term of r can have the value of a term of another rule, if that is fixed.
+func (ch *checker) mayEqual(p *datalog.Program, r *datalog.Rule, t datalog.Term, other *datalog.Rule, u datalog.Term) bool {
+	value, fixed := other.Fixed(u)
+	if own, alsoFixed := r.Fixed(t); !fixed || alsoFixed {
+		return !fixed || own == value
+	}
+	return !slices.ContainsFunc(r.Body, func(l datalog.Literal) bool {
+		if l.Kind == datalog.Comparison {
+			constant := datalog.Term{Kind: datalog.Constant, Value: value}
+			return l.Op == datalog.NotEqual && l.Left == t && l.Right == constant
+		}
+		column := slices.Index(l.Atom.Args, t)
+		if l.Kind != datalog.Positive || column < 0 {
+			return false
+		}
+		strings := p.Strings(l.Atom.Relation, column, ch.nodeNames())
+		return strings != nil && !strings[value.Text()]
+	})
+}
+
+// steadyWriters lists the steady writers of the accepted relations.
+func steadyWriters(p *datalog.Program, steady []bool, accept func(datalog.RelID) bool) (list []steadyWriter) {
+	fact := func(f datalog.Fact, until int) {
+		r := &datalog.Rule{}
+		for _, v := range f.Args {
+			r.Head.Args = append(r.Head.Args, datalog.HeadTerm{Term: datalog.Term{Kind: datalog.Constant, Value: v}})
+		}
+		list = append(list, steadyWriter{f.Pos, f.Relation, r, until})
+	}
+	for _, f := range p.Lasting {
+		if accept(f.Relation) {
+			fact(f, 0)
+		}
+	}
+	for i, f := range p.Facts { // a range has become consecutive facts
+		if i > 0 && p.Facts[i-1].Pos == f.Pos && (i+1 == len(p.Facts) || p.Facts[i+1].Pos != f.Pos) && accept(f.Relation) {
+			fact(f, f.Time)
+		}
+	}
+	for i := range p.Rules {
+		if r := &p.Rules[i]; steady[i] && accept(r.Head.Relation) {
+			list = append(list, steadyWriter{r.Pos, r.Head.Relation, r, 0})
+		}
+	}
+	return list
+}
+
+// steadyRules marks the deductive rules that read only configuration: facts that last, the built-in
+// member, and relations that such rules derive.
+func steadyRules(p *datalog.Program) []bool {
+	varies := make([]bool, len(p.Relations))
+	for _, f := range p.Facts {
+		varies[f.Relation] = varies[f.Relation] || !slices.Contains(p.Persistent, f.Relation)
+	}
+	for _, in := range p.Inputs {
+		varies[in.Relation] = true
+	}
+	for id, r := range p.Relations {
+		varies[id] = varies[id] || r.Choice != nil || p.BuiltIn(datalog.RelID(id)) && datalog.RelID(id) != p.Member
+	}
+	readsVarying := func(l datalog.Literal) bool {
+		everyRound := l.Atom.Relation == p.Now && l.Kind == datalog.Positive && l.Atom.Args[1].Kind == datalog.Wildcard
+		return l.Kind != datalog.Comparison && varies[l.Atom.Relation] && !everyRound
+	}
+	steady := make([]bool, len(p.Rules))
+	for changed := true; changed; {
+		changed = false
+		for i := range p.Rules {
+			r := &p.Rules[i]
+			steady[i] = r.Timing == datalog.Deductive && len(r.Body) > 0 && !slices.ContainsFunc(r.Body, readsVarying)
+			if !steady[i] && !persists(r) && !varies[r.Head.Relation] {
+				varies[r.Head.Relation], changed = true, true
+			}
+		}
+	}
+	return steady
+}
+
+// NoEffect describes the first warning about a rule without effect, or returns "".
+func (ds Diagnostics) NoEffect() string {
+	return slices.DeleteFunc(slices.Clone(ds), func(d Diagnostic) bool { return d.Code != codeNoEffect }).Doubt()
+}
+
+// trivialInvariants warns about the invariants that no state violates. A search reports them itself.
+func (p *Program) trivialInvariants() (list Diagnostics) {
+	trivial, _ := p.program.TrivialInvariants()
+	for _, q := range trivial {
+		at := q.Reason.Pos
+		list = append(list, Diagnostic{
+			Severity: Warning, Pos: at, Code: "vacuous", Line: p.Line(at), Width: len(p.program.Relations[q.Relation].Name),
+			Message: fmt.Sprintf("invariant %q is trivial: %s", q.Name, q.Reason.Text), Hint: q.Reason.Hint(),
+		})
+	}
+	return list
+}

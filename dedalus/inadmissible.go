@@ -1,0 +1,63 @@
+package dedalus
+
+import (
+	"fmt"
+	"strings"
+
+	"molly/failure"
+)
+
+const codeInadmissible = "inadmissible"
+
+// Inadmissible warns about each kind of fault that a setting requests but its other bounds exclude.
+func (p *Program) Inadmissible(s Setting) Diagnostics { return p.Unignored(p.inadmissible(s)) }
+
+func (p *Program) inadmissible(s Setting) (list Diagnostics) {
+	spec := s.Spec
+	// A kind is admissible if its earliest fault is, at some node or on some link.
+	for _, kind := range []struct {
+		requested bool
+		name      string
+		earliest  failure.Fault
+	}{
+		{spec.Crashes > 0 || spec.Crashable != "", "crash", failure.Fault{Kind: failure.Crash, Time: 1}},
+		{spec.Restarts > 0, "restart", failure.Fault{Kind: failure.Outage, Time: 1, Until: 2}},
+		{spec.Lossy != "" && !spec.NoLoss, "message loss", failure.Fault{Kind: failure.Omission, Time: 1}},
+		{spec.Delay > 0, "delay", failure.Fault{Kind: failure.Late, Time: 1, D: 1}},
+		{spec.Twice, "duplication", failure.Fault{Kind: failure.Twice, Time: 1, D: 1}},
+	} {
+		if !kind.requested {
+			continue
+		}
+		if reason := excluded(s, kind.earliest); reason != "" {
+			at := p.settings.Pos
+			list = append(list, Diagnostic{
+				Severity: Warning, Pos: at, Code: codeInadmissible, Line: p.Line(at), Width: 1,
+				Message: fmt.Sprintf("no %s is admissible under %v: %s", kind.name, spec, reason),
+			})
+		}
+	}
+	return list
+}
+
+// excluded returns why a fault is inadmissible wherever it occurs, or "".
+func excluded(s Setting, f failure.Fault) string {
+	reason := "no node or link may fail"
+	for _, f.Node = range s.Nodes {
+		receivers := []string{""}
+		if f.Kind.OfLink() {
+			receivers = s.Nodes
+		}
+		for _, f.To = range receivers {
+			if f.Kind.OfLink() && (f.To == f.Node || !s.Spec.Lossy.Has(f.Node, f.To)) ||
+				!f.Kind.OfLink() && !s.Spec.Crashable.Has(f.Node) {
+				continue
+			}
+			if err := (failure.Scenario{f}).Admissible(s.Spec, s.Nodes); err != nil {
+				return strings.TrimPrefix(err.Error(), f.String()+": ")
+			}
+			return ""
+		}
+	}
+	return reason
+}

@@ -1,0 +1,222 @@
+package verify
+
+import (
+	"slices"
+
+	"molly/circuit"
+	"molly/datalog"
+	"molly/eval"
+)
+
+// Pattern selects tuples. A zero value or a missing column matches anything.
+type Pattern []datalog.Value
+
+// Matches reports whether a tuple has the pattern's values.
+func (p Pattern) Matches(args []datalog.Value) bool {
+	for i, v := range p {
+		if v.Type() != datalog.Unknown && v != args[i] {
+			return false
+		}
+	}
+	return true
+}
+
+// Exercised returns the condition under which an execution makes a never rule non-vacuous. The
+// function ever returns the condition that a relation has a matching tuple at some time.
+func Exercised(p *datalog.Program, r *datalog.Rule, c *circuit.Circuit, ever func(datalog.RelID, Pattern) circuit.Lit) circuit.Lit {
+	n := &antecedents{program: p, circuit: c, precise: true, ever: ever}
+	return n.solve().exercised(r)
+}
+
+// antecedents holds the conditions under which the premises of never rules match tuples, whatever
+// their values and times. A relation that observer rules derive may itself describe the forbidden
+// state, so it also counts as matched if all positive premises of one of its rules do. The
+// conditions are the least solution of one such equation per relation.
+type antecedents struct {
+	program *datalog.Program
+	eot     int
+	lineage *eval.Lineage
+	circuit *circuit.Circuit
+	ever    func(datalog.RelID, Pattern) circuit.Lit // a matching tuple holds at some time
+	precise bool                                     // see premise
+	state   []bool                                   // by relation: see stateRelations
+	order   []datalog.RelID                          // the relations with an equation, premises first
+
+	nonempty, matched map[datalog.RelID]circuit.Lit // for the relations that never depends on
+}
+
+// antecedentHolds returns the condition under which every positive premise of some never rule
+// matches a tuple. The lineage's literals belong to the circuit; those of a run are constants.
+func (j *judge) antecedentHolds(l *eval.Lineage, c *circuit.Circuit) circuit.Lit {
+	return j.antecedents(l, c, false).matched[j.program.Never]
+}
+
+func (j *judge) antecedents(l *eval.Lineage, c *circuit.Circuit, precise bool) *antecedents {
+	n := &antecedents{program: j.program, eot: j.eot, lineage: l, circuit: c, precise: precise}
+	n.ever = func(r datalog.RelID, p Pattern) circuit.Lit { return c.Or(n.byTime(r, p.Matches)...) }
+	return n.solve()
+}
+
+func (n *antecedents) solve() *antecedents {
+	n.state = stateRelations(n.program)
+	n.nonempty, n.matched = map[datalog.RelID]circuit.Lit{}, map[datalog.RelID]circuit.Lit{}
+	if n.program.Never != datalog.NoRelation {
+		n.visit(n.program.Never)
+	}
+	// Each pass adds one more rule application. Without recursion, the first pass is complete.
+	for range n.order {
+		changed := false
+		for _, r := range n.order {
+			now := n.equation(r)
+			changed = changed || now != n.matched[r]
+			n.matched[r] = now
+		}
+		if !changed {
+			break
+		}
+	}
+	return n
+}
+
+// visit appends a relation to the order, after the relations that its rules read.
+func (n *antecedents) visit(r datalog.RelID) {
+	if _, seen := n.nonempty[r]; seen {
+		return
+	}
+	n.nonempty[r] = n.ever(r, nil)
+	n.matched[r] = n.nonempty[r]
+	if n.state[r] {
+		return
+	}
+	for i := range n.program.Rules {
+		for _, l := range n.program.Rules[i].Body {
+			if n.program.Rules[i].Head.Relation == r && l.Kind == datalog.Positive {
+				n.visit(l.Atom.Relation)
+			}
+		}
+	}
+	n.order = append(n.order, r)
+}
+
+// equation evaluates the right-hand side of a relation's equation.
+func (n *antecedents) equation(r datalog.RelID) circuit.Lit {
+	ways := []circuit.Lit{n.nonempty[r]}
+	for i := range n.program.Rules {
+		if rule := &n.program.Rules[i]; rule.Head.Relation == r {
+			var premises []circuit.Lit
+			for _, l := range rule.Body {
+				if l.Kind == datalog.Positive {
+					premises = append(premises, n.premise(rule, l.Atom))
+				}
+			}
+			ways = append(ways, n.circuit.And(premises...))
+		}
+	}
+	return n.circuit.Or(ways...)
+}
+
+// exercised returns the condition that all positive premises of a source rule are matched.
+func (n *antecedents) exercised(r *datalog.Rule) circuit.Lit {
+	var all []circuit.Lit
+	for _, l := range r.Body {
+		if l.Kind == datalog.Positive && n.program.Relations[l.Atom.Relation].For == "" {
+			all = append(all, n.premise(r, l.Atom))
+		}
+	}
+	return n.circuit.And(all...)
+}
+
+// byTime returns, for each time, the condition that a relation has a tuple that the filter accepts.
+func (n *antecedents) byTime(r datalog.RelID, accept func([]datalog.Value) bool) []circuit.Lit {
+	when := make([]circuit.Lit, n.eot)
+	for t := range when {
+		var tuples []circuit.Lit
+		for _, f := range n.lineage.At(r, t+1) {
+			if accept(n.lineage.Args(f)) {
+				tuples = append(tuples, n.lineage.Lit(f))
+			}
+		}
+		when[t] = n.circuit.Or(tuples...)
+	}
+	return when
+}
+
+// premise returns the condition that a premise is matched. The precise check, which is that of
+// individual invariants, requires a tuple with the premise's constants. It exempts premises that may
+// themselves describe the forbidden state: the only atom of a rule, and relations that observer
+// rules derive.
+func (n *antecedents) premise(r *datalog.Rule, a datalog.Atom) circuit.Lit {
+	if !n.precise {
+		return n.matched[a.Relation]
+	}
+	observed := !n.state[a.Relation] && slices.ContainsFunc(n.program.Rules, func(d datalog.Rule) bool {
+		return d.Head.Relation == a.Relation && d.Timing == datalog.Deductive
+	})
+	atoms := 0
+	for _, l := range r.Body {
+		if l.Kind != datalog.Comparison {
+			atoms++
+		}
+	}
+	if atoms == 1 || observed {
+		return n.matched[a.Relation]
+	}
+	pattern := make(Pattern, len(a.Args))
+	for i, t := range a.Args {
+		if v, fixed := r.Fixed(t); fixed {
+			pattern[i] = v
+		}
+	}
+	return n.ever(a.Relation, pattern)
+}
+
+// stateRelations marks the relations that @next and @async rules read, directly or through
+// deductive rules. The rules of never do not count.
+func stateRelations(p *datalog.Program) []bool {
+	var roots []datalog.RelID
+	for i := range p.Rules {
+		for _, l := range p.Rules[i].Body {
+			if r := &p.Rules[i]; l.Kind != datalog.Comparison && r.Timing != datalog.Deductive && r.Head.Relation != p.Never {
+				roots = append(roots, l.Atom.Relation)
+			}
+		}
+	}
+	state := p.Cone(roots, func(r *datalog.Rule, _ *datalog.Literal) bool { return r.Head.Relation != p.Never })
+	if p.Never != datalog.NoRelation {
+		state[p.Never] = false
+	}
+	return state
+}
+
+// separately evaluates the antecedents over all executions at once: each premise may be matched in
+// a different execution. This is all that a correct protocol allows if the premises exclude each
+// other, as commit and abort do. The result has constant conditions; it is nil if the strategy cannot
+// decide them.
+func (s *search) separately(precise bool) (*antecedents, error) {
+	p := s.world.program
+	var probes []*probe
+	byAtom := map[string]*probe{}
+	evaluate := func() *antecedents {
+		n := &antecedents{program: p, circuit: circuit.New(), precise: precise}
+		n.ever = func(r datalog.RelID, pattern Pattern) circuit.Lit {
+			if r == p.Never {
+				return circuit.False // the search has shown it
+			}
+			atom := datalog.FormatTuple(p.Relations[r].Name, pattern)
+			if byAtom[atom] == nil {
+				byAtom[atom] = &probe{when: func(n *antecedents) []circuit.Lit { return n.byTime(r, pattern.Matches) }}
+				probes = append(probes, byAtom[atom])
+			}
+			if byAtom[atom].found {
+				return circuit.True
+			}
+			return circuit.False
+		}
+		return n.solve()
+	}
+	evaluate() // collects the probes
+	if err := s.decideProbes(slices.Clone(probes)); err != nil || len(undecided(probes)) > 0 {
+		return nil, err
+	}
+	return evaluate(), nil
+}
