@@ -13,6 +13,14 @@ type Eventual interface {
 	Unmet(w *World) *Violation
 }
 
+// Concluder is an Eventual checker that continues the fair schedule once all goals have held, for
+// example to send final requests.
+type Concluder interface {
+	Eventual
+	// Conclude runs actions with do, which ignores those that are not enabled.
+	Conclude(w *World, do func(Action)) *Violation
+}
+
 // DefaultRounds is the default of System.Rounds.
 const DefaultRounds = 100
 
@@ -49,18 +57,24 @@ func (w *World) stabilize(a Action) *Event {
 		s.checking = round >= rounds/10
 		s.round()
 	}
+	reason := fmt.Sprintf("after faults heal and %d fair rounds run", rounds)
+	if len(w.Enabled(nil)) == 0 {
+		s.open, reason = w.goals(), "and no message or timer is pending (deadlock)"
+	}
+	var unmet *Violation
+	if s.check(); len(s.open) > 0 {
+		unmet = s.open[0].Unmet(w)
+	} else {
+		unmet, reason = s.conclude(), "after faults heal"
+	}
 	if s.violated != nil {
 		return s.violated
 	}
 	a.ID = cmp.Or(a.ID, a.Name(0))
 	e := &Event{Action: a, ID: a.ID, Index: s.begin, Node: -1, Cause: -1}
 	e.Suffix = slices.Clone(w.events[s.begin:])
-	reason := fmt.Sprintf("after faults heal and %d fair rounds run", rounds)
-	if len(w.Enabled(nil)) == 0 {
-		s.open, reason = w.goals(), "and no message or timer is pending (deadlock)"
-	}
-	if s.check(); len(s.open) > 0 && w.err == nil {
-		v := *s.open[0].Unmet(w)
+	if unmet != nil && w.err == nil {
+		v := *unmet
 		v.Text += " " + reason
 		e.Violation, e.Notes = &v, w.summarize(e.Suffix)
 	}
@@ -102,7 +116,7 @@ func (s *suffix) do(a Action) {
 	if s.done() {
 		return
 	}
-	if a.Kind.External() && a.Kind != Start {
+	if a.Kind.External() && a.Kind != Start && a.ID == 0 {
 		// The default ID counts earlier actions, which differs between a run and its replay.
 		a.ID = named(uint64(Stabilize), uint64(a.Name(0)))
 	}
@@ -116,6 +130,22 @@ func (s *suffix) do(a Action) {
 	case s.checking:
 		s.check()
 	}
+}
+
+// conclude returns the first violation of a Concluder.
+func (s *suffix) conclude() (v *Violation) {
+	for _, goal := range s.world.goals() {
+		s.open, s.checking = []Eventual{goal}, false
+		if c, ok := goal.(Concluder); ok && v == nil && !s.done() {
+			v = c.Conclude(s.world, func(a Action) {
+				if a.Kind.External() { // the same action may occur many times
+					a.ID = named(uint64(Stabilize), uint64(len(s.world.events)-s.begin))
+				}
+				s.do(a)
+			})
+		}
+	}
+	return v
 }
 
 // heal brings up all nodes and links.

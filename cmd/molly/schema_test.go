@@ -221,8 +221,9 @@ func TestOutputFitsSchema(t *testing.T) {
 		Cause: &wire.Cause{Conflict: []wire.CauseTuple{}, Steps: []wire.CauseStep{{Kind: "expired", ReplacedBy: "p(1)", Replaces: "p(0)"}}, Omitted: 1},
 	})
 	j.encode(t, "live", wire.Live{
-		Schema: wire.Schema, Verdict: "failed", Search: &wire.LiveSearch{Strategy: "random", Notes: []string{}},
-		Failures: []wire.LiveFailure{{Seeds: []string{}, Inputs: []string{}, Rates: []wire.LiveRate{{}}}},
+		Schema: wire.Schema, Verdict: "failed", Search: &wire.LiveSearch{Strategy: "random", Notes: []string{}, Stable: &wire.LiveQuantiles{}},
+		Store:    "store",
+		Failures: []wire.LiveFailure{{Seeds: []string{}, Inputs: []string{}, Witnesses: []string{}, Rates: []wire.LiveRate{{}}}},
 	})
 	for name, def := range j.defs {
 		properties, _ := def["properties"].(map[string]any)

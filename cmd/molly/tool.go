@@ -77,7 +77,7 @@ func (t *tool) rootCommand() *cobra.Command {
 	)
 	mergers := map[string]command.Merger{"live": livecmd.Merge, "test": mergeTests}
 	t.nodeCommands().WithMergers(mergers).Mount(root)
-	root.AddCommand(livecmd.Command(&t.Tool))
+	root.AddCommand(livecmd.Command(&t.Tool), livecmd.Maelstrom(&t.Tool))
 	describe(root)
 	groupHelp(root)
 	flagvalue.Arguments(root, func(err error) bool {

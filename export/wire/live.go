@@ -4,8 +4,9 @@ import "molly/internal/front/render/nodejson"
 
 // The documents of molly live.
 type (
-	Live        = nodejson.Live
-	LiveSearch  = nodejson.LiveSearch
-	LiveFailure = nodejson.LiveFailure
-	LiveRate    = nodejson.LiveRate
+	Live          = nodejson.Live
+	LiveSearch    = nodejson.LiveSearch
+	LiveFailure   = nodejson.LiveFailure
+	LiveRate      = nodejson.LiveRate
+	LiveQuantiles = nodejson.LiveQuantiles
 )

@@ -31,7 +31,9 @@ func (r *run) request(
 	r.outstanding++
 	id := c.lastID
 	body["msg_id"], c.node, c.pending = id, node, then
-	r.write(node, encode(Envelope{c.name, r.names[node], encode(body)}))
+	line := Envelope{c.name, r.names[node], encode(body)}.Line()
+	tap(r.Tap.Sent, line)
+	r.write(node, line)
 	r.after(timeout, func() { r.resolve(c, id, nil) })
 }
 
@@ -89,8 +91,8 @@ func (r *run) invoke(c *client, in *Input, then func(op history.Operation, answe
 	}
 	op, body := r.workload.Request(*in.Op, actor, r.history.Operations())
 	call := add(history.Event{Type: history.Invoke, ID: id, F: op.F, Key: op.KeyName(), Value: op.Value})
-	r.inputOf[call.Call] = in.ID
 	ref := r.record(Event{Kind: Invoke, Node: node, Input: in.ID, Text: op.String()})
+	r.invocations[call.Call] = ref
 	complete := func(outcome history.Type, value json.RawMessage, answered bool) {
 		r.record(Event{
 			Kind: Complete, Node: node, Input: in.ID, Ref: ref, Text: string(outcome), Body: value,

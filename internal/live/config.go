@@ -4,12 +4,14 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"io"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
+	"molly/internal/base/nearest"
 	"molly/internal/live/check"
 	"molly/internal/live/workload"
 )
@@ -19,13 +21,14 @@ type Config struct {
 	Command []string `json:"command,omitempty"` // the program and its arguments
 	Cluster string   `json:"cluster,omitempty"` // or a cluster file
 
-	Workload    string `json:"workload"`
-	Consistency string `json:"consistency"`
-	Topology    string `json:"topology"`
-	Nodes       int    `json:"nodes"`
-	Clients     int    `json:"clients"`
-	Seed        uint64 `json:"seed,string"`
-	Isolate     []int  `json:"isolate,omitempty"` // OpenFlow hosts that must not reach each other
+	Workload    string   `json:"workload"`
+	Consistency string   `json:"consistency"` // models, separated by commas
+	Topology    string   `json:"topology"`
+	Nodes       int      `json:"nodes"`
+	NodeNames   []string `json:"node_names,omitempty"` // by default n0, n1, …
+	Clients     int      `json:"clients"`
+	Seed        uint64   `json:"seed,string"`
+	Isolate     []int    `json:"isolate,omitempty"` // OpenFlow hosts that must not reach each other
 
 	Latency        time.Duration `json:"latency"`
 	LatencyDist    string        `json:"latency_dist"`
@@ -34,12 +37,40 @@ type Config struct {
 	Settle         time.Duration `json:"settle"` // for convergence after the faults end
 	MaxMessages    int           `json:"max_messages"`
 
+	// Linger repeats the final reads after all of Settle. Runs in virtual time always do.
+	Linger bool `json:"linger,omitempty"`
+	// Idle is the duration of a run without planned operations.
+	Idle time.Duration `json:"idle,omitempty"`
+	// Availability is the fraction of the operations that must succeed.
+	Availability float64 `json:"availability,omitempty"`
+
 	Epsilon   time.Duration `json:"epsilon"`              // how long a replay waits for a late event
 	LogEvents []string      `json:"log_events,omitempty"` // patterns of log lines to record
 	Unmask    []string      `json:"unmask,omitempty"`     // body fields that a replay compares
 
 	// OnReady, if set, is called when the nodes are initialized.
 	OnReady func() `json:"-"`
+	// Tap observes one run. Its trace does not keep it.
+	Tap Tap `json:"-"`
+}
+
+// Tap receives the logs and messages of a run. Each field may be nil.
+type Tap struct {
+	Stderr         func(node int) io.Writer // called at each start of a node
+	Sent, Received func(line []byte)
+}
+
+// LogWriter returns the destination of a node's standard error: emit gets the lines that may be
+// events, and the tap gets everything.
+func (c Config) LogWriter(node int, emit func(Output)) io.Writer {
+	var writers []io.Writer
+	if c.Tap.Stderr != nil {
+		writers = append(writers, c.Tap.Stderr(node))
+	}
+	if len(c.LogEvents) > 0 {
+		writers = append(writers, &Lines{Node: node, Kind: Stderr, Emit: emit})
+	}
+	return io.MultiWriter(writers...)
 }
 
 // Defaults returns a configuration without a program or workload.
@@ -63,19 +94,25 @@ func (c Config) OpenFlow() bool { return c.Workload == workload.OpenFlow }
 // Processes reports whether the nodes are native programs that speak Maelstrom's protocol.
 func (c Config) Processes() bool { return c.Cluster == "" && !c.Exact() && !c.OpenFlow() }
 
-// Isolation returns the consistency model for transactions.
-func (c Config) Isolation() check.Isolation {
-	return check.Isolation(slices.Index(check.Isolations, c.Consistency))
-}
+// Models returns the consistency models for transactions.
+func (c Config) Models() []string { return strings.Split(c.Consistency, ",") }
+
+// Name returns the default name of a node.
+func Name(node int) string { return "n" + strconv.Itoa(node) }
 
 // Name returns the name of a node.
-func Name(node int) string { return "n" + strconv.Itoa(node) }
+func (c Config) Name(node int) string {
+	if c.NodeNames != nil {
+		return c.NodeNames[node]
+	}
+	return Name(node)
+}
 
 // Names returns the names of all nodes.
 func (c Config) Names() []string {
 	names := make([]string, c.Nodes)
 	for i := range names {
-		names[i] = Name(i)
+		names[i] = c.Name(i)
 	}
 	return names
 }
@@ -98,6 +135,8 @@ func (c Config) Validate() error {
 		return fmt.Errorf("--isolate needs --workload openflow and two or more hosts from 1 to %d", c.Nodes-1)
 	case c.MaxMessages < 1:
 		return fmt.Errorf("--max-messages %d: must be positive", c.MaxMessages)
+	case !(c.Availability >= 0 && c.Availability <= 1):
+		return fmt.Errorf("--availability %v: must be total or between 0 and 1", c.Availability)
 	case c.Latency < 0:
 		return fmt.Errorf("--latency %v: must not be negative", c.Latency)
 	}
@@ -108,12 +147,45 @@ func (c Config) Validate() error {
 	}
 	return cmp.Or(
 		OneOf("--workload", c.Workload, workload.Names()),
-		OneOf("--consistency-models", c.Consistency, check.Isolations),
+		c.validateModels(), c.validateNames(),
 		OneOf("--topology", c.Topology, workload.Topologies),
 		OneOf("--latency-dist", c.LatencyDist, LatencyDists),
 		positive("--init-timeout", c.InitTimeout), positive("--request-timeout", c.RequestTimeout),
 		positive("--settle", c.Settle), positive("--epsilon", c.Epsilon),
 	)
+}
+
+func (c Config) validateModels() error {
+	for _, name := range c.Models() {
+		if !slices.Contains(check.Models(), name) {
+			return fmt.Errorf("%w, or another name that Elle has%s",
+				OneOf("--consistency-models", name, check.Isolations), nearest.Hint(name, check.Models()))
+		}
+	}
+	return nil
+}
+
+// Node names become file names, and must differ from those of clients.
+var (
+	nodeName     = regexp.MustCompile(`^\w[\w.-]{0,63}$`)
+	reservedName = regexp.MustCompile(`^(c\d+|nemesis)$`)
+)
+
+func (c Config) validateNames() error {
+	if c.NodeNames != nil && (len(c.NodeNames) != c.Nodes || c.OpenFlow()) {
+		return errors.New("--nodes: each node needs a name, and --workload openflow takes none")
+	}
+	for i, name := range c.NodeNames {
+		switch {
+		case !nodeName.MatchString(name):
+			return fmt.Errorf("--nodes: invalid name %q: use letters, digits, '_', '.' and '-'", name)
+		case reservedName.MatchString(name) || slices.Contains(Services, name):
+			return fmt.Errorf("--nodes: the name %s is reserved for a client or service", name)
+		case slices.Contains(c.NodeNames[:i], name):
+			return fmt.Errorf("--nodes: %s is listed twice", name)
+		}
+	}
+	return nil
 }
 
 // OneOf returns an error unless a setting has one of the allowed values.

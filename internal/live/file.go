@@ -78,6 +78,11 @@ func Decode(text []byte) (*Trace, error) {
 			return nil, fmt.Errorf("line %d: %w", 2+len(t.Inputs)+i, err)
 		}
 	}
+	if v := t.Violation; v != nil && slices.ContainsFunc(v.Witnesses, func(i int) bool {
+		return i < 0 || i >= len(t.Events) || t.Events[i].Kind != Invoke
+	}) {
+		return nil, errors.New("line 1: a witness of the violation is not an invoke event")
+	}
 	return t, nil
 }
 

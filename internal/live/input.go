@@ -42,23 +42,24 @@ type Input struct {
 	To    []int         `json:"to,omitempty"`
 }
 
-func (in Input) String() string {
+// Describe formats the input with the node names of a configuration.
+func (in Input) Describe(c Config) string {
 	names := func(nodes []int) string {
 		var list []string
 		for _, n := range nodes {
-			list = append(list, Name(n))
+			list = append(list, c.Name(n))
 		}
 		return strings.Join(list, " ")
 	}
 	switch in.Fault {
 	case "":
-		return Name(in.Node) + ": " + in.Op.String()
+		return c.Name(in.Node) + ": " + in.Op.String()
 	case Partition:
 		return "partition " + names(in.From) + " | " + names(in.To)
 	case Cut:
 		return "cut " + names(in.From) + " → " + names(in.To)
 	case Pause, Kill, Crash:
-		return in.Fault + " " + Name(in.Node)
+		return in.Fault + " " + c.Name(in.Node)
 	case Duplicate:
 		return "message duplication"
 	}

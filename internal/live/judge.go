@@ -1,6 +1,7 @@
 package live
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -10,41 +11,89 @@ import (
 	"molly/internal/live/workload"
 )
 
-// judge repeats the final reads until the history passes or Settle has elapsed. A silent network
-// proves nothing, because a node may be waiting to retry.
+// judge decides a run whose inputs and faults have ended.
 func (r *run) judge() {
 	if r.OpenFlow() {
 		r.awaitReaction()
 	}
-	deadline := r.now() + r.Settle
-	level := r.Isolation()
-	for pause := 50 * time.Millisecond; !r.stopped(); pause = min(2*pause, 2*time.Second) {
-		last := r.now() >= deadline
-		final, silent := r.finalReads()
-		if r.stopped() {
-			return
+	if r.stopped() {
+		return
+	}
+	if a := r.unavailable(); a != nil {
+		r.report(a, false)
+		return
+	}
+	audit := workload.Audit{
+		Workload: r.workload, Subject: subject{r}, Models: r.Models(), Settle: r.Settle,
+		Linger: r.Linger || r.Exact(),
+	}
+	var v workload.Verdict
+	if r.Idle > 0 { // the final reads need something to check
+		subject{r}.BeginRound()
+		v.Stalled = audit.Probe(func(string) bool { return true })
+	}
+	if v.Stalled == "" {
+		v = audit.Run()
+	}
+	switch stats := &r.trace.Stats; {
+	case r.stopped():
+	case v.Anomaly != nil:
+		r.report(v.Anomaly, v.Late)
+	case v.Undecided != nil:
+		r.trace.Gap = v.Undecided.Error()
+	case v.Silent != "":
+		r.trace.Gap = r.blameAndKill(r.index[v.Silent], "completed no final %s within %v after the faults "+
+			"ended: it is stuck, returns errors or has stopped reading its input", r.workload.Final.F, r.Settle)
+	case v.Stalled != "" && stats.OK == 0:
+		r.trace.Gap = strings.TrimSpace("no operation succeeded\n" + stats.LastError)
+	case v.Stalled != "":
+		r.trace.Gap = strings.TrimSpace(fmt.Sprintf("no %s operation succeeded at any node within %v after "+
+			"the faults ended\n%s", v.Stalled, r.Settle, stats.LastError))
+	default:
+		stats.Warning, stats.Stable = v.Warning, r.stableLatencies()
+	}
+}
+
+// salvage looks for a violation in the history of a run that was cut short. The command must end
+// promptly, so it checks growing prefixes for a moment.
+func (r *run) salvage() {
+	const patience = 200 * time.Millisecond
+	all, began := r.history.Operations(), time.Now()
+	for n := 0; r.trace.Violation == nil && n < len(all) && time.Since(began) < patience; {
+		n = min(2*n+64, len(all))
+		ops := slices.Clone(all[:n])
+		for i := range ops {
+			if n < len(all) && ops[i].Return > all[n].Call {
+				ops[i].Outcome = history.Unknown
+			}
 		}
-		ops := r.history.Operations()
-		anomaly, undecided := r.workload.Check(workload.History{Ops: ops, Final: final, Level: level})
-		succeeded := slices.ContainsFunc(ops, func(op history.Operation) bool {
-			return op.Outcome == history.OK
-		})
-		switch {
-		case anomaly != nil && (last || !anomaly.Transient):
-			r.report(anomaly)
-		case undecided != nil:
-			r.trace.Gap = undecided.Error()
-		case anomaly == nil && silent < 0 && succeeded:
-			return
-		case !last:
-			r.sleepUntil(min(r.now()+pause, deadline))
-		case silent >= 0:
-			r.trace.Gap = r.blameAndKill(silent, "completed no final %s within %v after the faults ended: "+
-				"it is stuck, returns errors or has stopped reading its input", r.workload.Final.F, r.Settle)
-		default:
-			r.trace.Gap = strings.TrimSpace("no operation succeeded\n" + r.trace.Stats.LastError)
+		if a, _ := r.workload.Check(workload.History{Ops: ops, Models: r.Models()}); a != nil {
+			r.report(a, false)
 		}
 	}
+	if r.trace.Violation != nil {
+		r.err = nil
+	}
+}
+
+// unavailable returns an anomaly if too few operations succeeded. It prefers one of the workload.
+func (r *run) unavailable() *check.Anomaly {
+	ops, ok := r.history.Operations(), r.trace.Stats.OK
+	if len(ops) == 0 || float64(ok)/float64(len(ops)) >= r.Availability {
+		return nil
+	}
+	if a, _ := r.workload.Check(workload.History{Ops: ops, Models: r.Models()}); a != nil {
+		return a
+	}
+	a := &check.Anomaly{Kind: "unavailable", Text: strings.TrimSpace(fmt.Sprintf(
+		"%d of %d operations succeeded, but --availability requires %.4g%%\n%s",
+		ok, len(ops), 100*r.Availability, r.trace.Stats.LastError))}
+	for _, op := range ops {
+		if op.Outcome != history.OK {
+			a.Ops = append(a.Ops, op)
+		}
+	}
+	return a
 }
 
 // awaitReaction gives a controller time to install its flows. Unlike a read, a check of the flow
@@ -59,34 +108,52 @@ func (r *run) awaitReaction() {
 	}
 }
 
-// finalReads returns the successful reads, and a node without a usable answer or -1.
-func (r *run) finalReads() (reads []history.Operation, silent int) {
-	silent = -1
-	r.record(Event{Kind: Final})
-	for n, status := range r.status {
-		if status == down {
-			continue
-		}
-		in := &Input{Node: n, Op: &r.workload.Final}
-		r.invoke(r.admin(n), in, func(op history.Operation, answered bool) {
-			if op.Outcome == history.OK {
-				reads = append(reads, op)
-			} else if silent < 0 && (r.workload.Converges || !answered) {
-				silent = n
-			}
-		})
-	}
-	r.loop(r.idle)
-	slices.SortFunc(reads, func(a, b history.Operation) int { return a.Call - b.Call })
-	return reads, silent
-}
-
-func (r *run) report(a *check.Anomaly) {
-	v := &Violation{Kind: a.Kind, Text: a.Text, Nodes: a.Nodes, Transient: a.Transient}
+func (r *run) report(a *check.Anomaly, late bool) {
+	v := &Violation{Kind: a.Kind, Text: a.Text, Nodes: a.Nodes, Transient: a.Transient, Late: late}
 	for _, op := range a.Ops {
-		if id := r.inputOf[op.Call]; id != 0 {
+		event := r.invocations[op.Call]
+		v.Witnesses = append(v.Witnesses, event)
+		if id := r.trace.Events[event].Input; id != 0 {
 			v.Inputs = append(v.Inputs, id)
 		}
 	}
 	r.trace.Violation = v
+}
+
+// subject implements workload.Subject.
+type subject struct{ *run }
+
+func (s subject) Operations() []history.Operation { return s.history.Operations() }
+func (s subject) Now() time.Duration              { return s.now() }
+func (s subject) Stopped() bool                   { return s.stopped() }
+
+func (s subject) Running() (names []string) {
+	for n, status := range s.status {
+		if status != down {
+			names = append(names, s.names[n])
+		}
+	}
+	return names
+}
+
+func (s subject) BeginRound() {
+	s.record(Event{Kind: Final})
+	s.stores.BeStale(s.workload.Converges)
+}
+
+func (s subject) SleepUntil(t time.Duration) {
+	s.stores.BeStale(false)
+	s.sleepUntil(t)
+}
+
+func (s subject) Invoke(requests []workload.Request) []workload.Response {
+	responses := make([]workload.Response, len(requests))
+	for i, q := range requests {
+		n := s.index[q.Node]
+		s.invoke(s.admin(n), &Input{Node: n, Op: &q.Op}, func(op history.Operation, answered bool) {
+			responses[i] = workload.Response{Operation: op, Answered: answered}
+		})
+	}
+	s.loop(s.idle)
+	return responses
 }

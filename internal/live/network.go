@@ -43,19 +43,21 @@ func (r *run) receive(node int, line []byte) {
 			r.MaxMessages, line)
 		return
 	}
+	tap(r.Tap.Sent, line)
 	m.Head, m.Src = ParseHead(m.Body), r.names[node]
 	if to, ok := r.index[m.Dest]; ok {
 		m.to, m.Dest = to, r.names[to]
 		r.send(m)
 	} else if c := r.clientNamed[m.Dest]; c != nil && m.InReplyTo != nil {
+		tap(r.Tap.Received, line)
 		r.resolve(c, *m.InReplyTo, m.Body)
 	} else if c != nil {
 		r.fail(node, "sent client %s a message without in_reply_to: %.200s", m.Dest, line)
 	} else if slices.Contains(Services, m.Dest) {
 		r.send(m)
 	} else {
-		r.fail(node, "sent a message to the unknown destination %.40q (the nodes are n0 to n%d): %.200s",
-			m.Dest, r.Nodes-1, line)
+		r.fail(node, "sent a message to the unknown destination %.40q (the nodes are %s to %s): %.200s",
+			m.Dest, r.names[0], r.names[r.Nodes-1], line)
 	}
 }
 
@@ -139,6 +141,9 @@ func (r *run) accepts(m *message) bool {
 }
 
 func (r *run) serve(m *message) {
-	e := r.service(m.Envelope)
-	r.send(&message{Envelope: e, Head: ParseHead(e.Body), line: e.Line(), from: -1, to: m.from})
+	tap(r.Tap.Received, m.line)
+	e := r.stores.Serve(m.Envelope)
+	line := e.Line()
+	tap(r.Tap.Sent, line)
+	r.send(&message{Envelope: e, Head: ParseHead(e.Body), line: line, from: -1, to: m.from})
 }

@@ -17,6 +17,8 @@ type Plan struct {
 	Rate      float64 // operations per second
 	Faults    []string
 	Interval  time.Duration // the mean duration of a fault; 0 is a third of TimeLimit
+	Recovery  time.Duration `json:",omitempty"` // the mean time between faults; 0 is half of Interval
+	workload.Mix
 }
 
 // Validate reports the first invalid setting by the name of its flag.
@@ -27,16 +29,16 @@ func (p Plan) Validate() error {
 		}
 	}
 	switch {
-	case !(p.Rate > 0):
-		return fmt.Errorf("--rate %v: must be positive", p.Rate)
-	case p.Rate*p.TimeLimit.Seconds() > workload.MaxID:
-		return fmt.Errorf("--rate and --time-limit exceed %d operations per run", workload.MaxID)
+	case !(p.Rate >= 0):
+		return fmt.Errorf("--rate %v: must not be negative", p.Rate)
+	case p.Rate*p.TimeLimit.Seconds() > float64(workload.MaxID/p.Stride()):
+		return fmt.Errorf("--rate and --time-limit exceed %d operations per run", workload.MaxID/p.Stride())
 	case p.TimeLimit < time.Millisecond:
 		return fmt.Errorf("--time-limit %v: must be at least 1ms", p.TimeLimit)
 	case p.Interval != 0 && p.Interval < p.TimeLimit/10_000:
 		return fmt.Errorf("--nemesis-interval %v: must be at least %v", p.Interval, p.TimeLimit/10_000)
 	}
-	return nil
+	return p.Mix.Validate()
 }
 
 // Inputs generates the inputs for the seed of a configuration.
@@ -50,7 +52,7 @@ func (p Plan) Inputs(c Config) []Input {
 	around := func(d time.Duration) time.Duration { return scale(d, 0.5+r.Float64()) }
 	// The last fault outlasts the operations, because later writes often repair a loss.
 	for until := p.TimeLimit + interval/10; until > 0 && len(kinds) > 0; {
-		in := Input{ID: len(inputs) + 1, At: max(0, until-around(interval)), Until: until}
+		in := Input{ID: len(inputs)*p.Stride() + 1, At: max(0, until-around(interval)), Until: until}
 		switch in.Fault = kinds[r.IntN(len(kinds))]; in.Fault {
 		case Partition, Cut:
 			nodes, split := r.Perm(c.Nodes), 1+r.IntN(c.Nodes-1)
@@ -61,7 +63,7 @@ func (p Plan) Inputs(c Config) []Input {
 			in.Node = r.IntN(c.Nodes)
 		}
 		inputs = append(inputs, in)
-		until = in.At - around(interval/2)
+		until = in.At - around(cmp.Or(p.Recovery, interval/2))
 	}
 	SortInputs(inputs)
 	return inputs
@@ -76,9 +78,10 @@ func (p Plan) operations(c Config, r *rand.Rand) (inputs []Input) {
 		}
 	}
 	slices.Sort(times)
-	var ops []workload.Op
+	generator := workload.Find(c.Workload).Generator(r, p.Mix)
 	for i, at := range times {
-		op, client := workload.Find(c.Workload).Generate(r, i+1, ops), r.IntN(c.Clients)
+		id := 1 + i*p.Stride()
+		op, client := generator.Next(id), r.IntN(c.Clients)
 		node := client % c.Nodes
 		if switches := c.Nodes - 1; c.OpenFlow() {
 			node = 1 + client%switches
@@ -86,8 +89,7 @@ func (p Plan) operations(c Config, r *rand.Rand) (inputs []Input) {
 				op.Key = encode(1 + r.IntN(switches))
 			}
 		}
-		ops = append(ops, op)
-		inputs = append(inputs, Input{ID: i + 1, At: at, Op: &op, Client: client, Node: node})
+		inputs = append(inputs, Input{ID: id, At: at, Op: &op, Client: client, Node: node})
 	}
 	return inputs
 }

@@ -1,8 +1,10 @@
 package live
 
 import (
+	"bytes"
 	"encoding/json"
 	"errors"
+	"fmt"
 )
 
 // Envelope is a message of Maelstrom's protocol.
@@ -22,6 +24,16 @@ func ParseEnvelope(line []byte) (e Envelope, err error) {
 
 // Line encodes the message, without a newline.
 func (e Envelope) Line() []byte { return encode(e) }
+
+// WithID returns the line of a message with the top-level id that Maelstrom assigns on delivery.
+func WithID(line []byte, id int) []byte {
+	var fields map[string]json.RawMessage
+	if bytes.Contains(line, []byte(`"id"`)) && json.Unmarshal(line, &fields) == nil && fields["id"] != nil {
+		fields["id"] = encode(id)
+		return encode(fields)
+	}
+	return append(fmt.Appendf(nil, `{"id":%d,`, id), line[1:]...)
+}
 
 // Head has the reserved fields of a body.
 type Head struct {

@@ -31,6 +31,16 @@ func (t *Trace) Divergence(replay *Trace) int {
 	return len(t.Events)
 }
 
+// Follows reports whether a replay had the recorded schedule, up to the final reads.
+func (t *Trace) Follows(replay *Trace) bool {
+	if !t.Config.Exact() {
+		return replay.Stats.Absent == 0
+	}
+	return slices.EqualFunc(t.Script(t.Inputs), replay.Script(replay.Inputs), func(a, b step) bool {
+		return a.At == b.At && a.Kind == b.Kind && a.Input == b.Input && a.key == b.key
+	})
+}
+
 // output identifies a message, or a reply with its result. It is "" for other events.
 func (m mask) output(e Event) string {
 	switch e.Kind {

@@ -32,7 +32,7 @@ type run struct {
 	names    []string
 	index    map[string]int
 	status   []status
-	service  Service
+	stores   *Stores
 	faults   []*Input // active
 	inFlight int      // bytes
 	lines    int      // read from standard output
@@ -43,7 +43,8 @@ type run struct {
 	clientNamed map[string]*client
 	outstanding int // requests
 	history     history.History
-	inputOf     map[int]int // by Operation.Call
+	invocations map[int]int // by Operation.Call: the index of its event
+	delivered   int         // lines, which numbers them
 }
 
 type status int
@@ -72,13 +73,20 @@ func Run(ctx context.Context, open Opener, c Config, inputs []Input, script Scri
 	} else {
 		r.followClock()
 	}
+	r.sleepUntil(r.Idle)
 	r.drainClients()
 	r.judge()
 	if network, ok := r.backend.(Network); ok && network.Bypassed() && !r.stopped() {
 		r.trace.Gap = "no server connected to another through a proxy, so partitions have no effect: " +
 			"make the servers advertise their .Proxy ports"
 	}
+	if r.err != nil && ctx.Err() != nil {
+		r.salvage()
+	}
 	r.trace.Stats.Duration = r.now()
+	if v := r.trace.Violation; v != nil {
+		r.trace.Config.Linger = v.Late // replays need not wait otherwise
+	}
 	if r.err != nil {
 		return nil, r.err
 	}
@@ -98,8 +106,9 @@ func start(ctx context.Context, open Opener, c Config, inputs []Input) (*run, er
 		Config: c, ctx: ctx, backend: backend, workload: workload.Find(c.Workload),
 		trace: &Trace{Config: c, Inputs: inputs, Stats: Stats{Succeeded: map[string]bool{}}},
 		names: c.Names(), index: map[string]int{}, status: make([]status, c.Nodes),
-		service: NewService(c.Seed), clientNamed: map[string]*client{}, inputOf: map[int]int{},
+		stores: NewStores(c.Seed), clientNamed: map[string]*client{}, invocations: map[int]int{},
 	}
+	r.trace.Config.Tap = Tap{}
 	for _, pattern := range c.LogEvents {
 		r.patterns = append(r.patterns, regexp.MustCompile(pattern))
 	}
@@ -232,10 +241,19 @@ func (r *run) fail(node int, format string, args ...any) {
 }
 
 func (r *run) write(node int, line []byte) {
+	line = WithID(line, r.delivered)
+	r.delivered++
+	tap(r.Tap.Received, line)
 	if err := r.backend.Send(node, line); errors.Is(err, ErrBacklog) {
 		r.trace.Gap = r.blameAndKill(node, "%v", err)
 	} else if err != nil {
 		r.fail(node, "%v", err)
+	}
+}
+
+func tap(observe func([]byte), line []byte) {
+	if observe != nil {
+		observe(line)
 	}
 }
 

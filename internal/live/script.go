@@ -125,7 +125,8 @@ func (t *Trace) causes() []int {
 			latest[e.Node] = e.Input
 		case End:
 			if in := inputs[e.Input]; in.Fault == Kill {
-				latest[Name(in.Node)], restarted[Name(in.Node)] = in.ID, in.ID
+				name := t.Config.Name(in.Node)
+				latest[name], restarted[name] = in.ID, in.ID
 			}
 		case Ready:
 			causes[i] = restarted[e.Node]

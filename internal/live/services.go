@@ -21,7 +21,8 @@ type cell struct {
 	time  int
 }
 
-type services struct {
+// Stores is the state of the Services.
+type Stores struct {
 	random    *rand.Rand
 	timestamp int
 	linear    map[history.Value]history.Value
@@ -29,32 +30,37 @@ type services struct {
 	versions map[history.Value][]cell // of seq-kv, oldest first
 	newest   int
 	observed map[string]int // by caller
+	// stale is not nil during a round of final reads. It has the callers and keys that seq-kv has
+	// served since the round began.
+	stale map[[2]string]bool
 
 	replicas [3]map[history.Value]cell // of lww-kv
 	clock    int
 }
 
-func newServices(seed uint64) *services {
-	return &services{
+// NewStores returns empty stores.
+func NewStores(seed uint64) *Stores {
+	return &Stores{
 		random: rand.New(rand.NewPCG(seed, 1)), linear: map[history.Value]history.Value{},
 		versions: map[history.Value][]cell{}, observed: map[string]int{},
 		replicas: [3]map[history.Value]cell{{}, {}, {}},
 	}
 }
 
-// Service answers a request to one of the Services.
-type Service func(Envelope) Envelope
-
-// NewService returns services with empty stores.
-func NewService(seed uint64) Service {
-	s := newServices(seed)
-	return func(request Envelope) Envelope {
-		body := s.handle(request.Dest, request.Src, request.Body)
-		if id := ParseHead(request.Body).ID; id != nil {
-			body["in_reply_to"] = id
-		}
-		return Envelope{request.Dest, request.Src, encode(body)}
+// BeStale begins or ends a round of final reads, in which seq-kv is as stale as it may be.
+func (s *Stores) BeStale(stale bool) {
+	if s.stale = nil; stale {
+		s.stale = map[[2]string]bool{}
 	}
+}
+
+// Serve answers a request to one of the Services.
+func (s *Stores) Serve(request Envelope) Envelope {
+	body := s.handle(request.Dest, request.Src, request.Body)
+	if id := ParseHead(request.Body).ID; id != nil {
+		body["in_reply_to"] = id
+	}
+	return Envelope{request.Dest, request.Src, encode(body)}
 }
 
 type reply = map[string]any
@@ -91,7 +97,7 @@ func (q kvRequest) apply(current history.Value) (reply, history.Value) {
 	return ok, current
 }
 
-func (s *services) handle(service, caller string, body json.RawMessage) (out reply) {
+func (s *Stores) handle(service, caller string, body json.RawMessage) (out reply) {
 	var q kvRequest
 	if err := json.Unmarshal(body, &q); err != nil {
 		return errorReply(workload.MalformedRequest, "%v", err)
@@ -116,7 +122,7 @@ func (s *services) handle(service, caller string, body json.RawMessage) (out rep
 
 // sequential answers from a random version that the caller has not passed, unless the request
 // would change that version.
-func (s *services) sequential(caller string, key history.Value, q kvRequest) reply {
+func (s *Stores) sequential(caller string, key history.Value, q kvRequest) reply {
 	cells := s.versions[key]
 	at := func(version int) (v history.Value) {
 		for _, c := range cells {
@@ -128,6 +134,11 @@ func (s *services) sequential(caller string, key history.Value, q kvRequest) rep
 	}
 	oldest := max(s.observed[caller], s.newest-staleVersions+1)
 	version := oldest + s.random.IntN(s.newest-oldest+1)
+	// The first request of a final read gets the oldest legal version. Otherwise a program that
+	// ignores staleness would pass by luck, or because the read is repeated.
+	if request := [2]string{caller, string(key)}; s.stale != nil && !s.stale[request] {
+		version, s.stale[request] = oldest, true
+	}
 	out, next := q.apply(at(version))
 	if next != at(version) {
 		out, next = q.apply(at(s.newest))
@@ -140,7 +151,7 @@ func (s *services) sequential(caller string, key history.Value, q kvRequest) rep
 }
 
 // lastWriteWins lets a random replica answer, after one random exchange of the key.
-func (s *services) lastWriteWins(key history.Value, q kvRequest) reply {
+func (s *Stores) lastWriteWins(key history.Value, q kvRequest) reply {
 	pick := func() map[history.Value]cell { return s.replicas[s.random.IntN(len(s.replicas))] }
 	if from, to := pick(), pick(); from[key].time > to[key].time {
 		to[key] = from[key]

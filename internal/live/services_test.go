@@ -7,7 +7,7 @@ import (
 )
 
 func TestLinearServices(t *testing.T) {
-	s := newServices(1)
+	s := NewStores(1)
 	for _, c := range [][3]string{
 		{"lin-kv", `{"type":"read","key":1}`, `"code":20`},
 		{"lin-kv", `{"type":"cas","key":1,"from":0,"to":1}`, `"code":20`},
@@ -29,7 +29,7 @@ func TestLinearServices(t *testing.T) {
 
 func TestWeakServices(t *testing.T) {
 	for _, service := range []string{"seq-kv", "lww-kv"} {
-		s := newServices(1)
+		s := NewStores(1)
 		read := func(caller string) (v int) {
 			fmt.Sscan(string(encode(s.handle(service, caller, []byte(`{"type":"read","key":1}`))["value"])), &v)
 			return v

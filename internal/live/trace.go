@@ -28,12 +28,15 @@ type Trace struct {
 
 // Violation is a failure of the system under test.
 type Violation struct {
-	Kind   string   `json:"kind"`
-	Text   string   `json:"text"`
-	Inputs []int    `json:"inputs,omitempty"` // the operations that witness it
-	Nodes  []string `json:"nodes,omitempty"`  // whose final reads are wrong
+	Kind      string   `json:"kind"`
+	Text      string   `json:"text"`
+	Inputs    []int    `json:"inputs,omitempty"`    // the operations that witness it
+	Witnesses []int    `json:"witnesses,omitempty"` // their Invoke events, including final reads
+	Nodes     []string `json:"nodes,omitempty"`     // whose final reads are wrong
 	// Transient marks a failure to converge, which depends on Config.Settle.
 	Transient bool `json:"transient,omitempty"`
+	// Late marks a violation that only the reads after Config.Settle showed.
+	Late bool `json:"late,omitempty"`
 }
 
 // Summary returns the first line of the text.
@@ -91,9 +94,11 @@ type Stats struct {
 	Succeeded           map[string]bool // by invoked function
 	Served              map[string]bool // by node asked: whether an operation succeeded
 	Latencies           []time.Duration // of successful operations
+	Stable              []time.Duration // for each value of a set: how long reads could still miss it
 	Messages, Dropped   int             // among nodes and services
 	Faults              int
 	LastError           string        // the latest error reply or timeout, with the log of its node
+	Warning             string        // about legal but suspicious behavior
 	Absent              int           // expected events that a replay gave up on
 	Duration            time.Duration // on the backend's clock
 }
@@ -101,6 +106,8 @@ type Stats struct {
 // Add accumulates another run.
 func (s *Stats) Add(run Stats) {
 	s.LastError = cmp.Or(run.LastError, s.LastError)
+	s.Warning = cmp.Or(s.Warning, run.Warning)
+	s.Stable = append(s.Stable, run.Stable...)
 	s.OK += run.OK
 	s.Failed += run.Failed
 	s.Unknown += run.Unknown

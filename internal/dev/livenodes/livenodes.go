@@ -18,7 +18,7 @@ type body = map[string]any
 
 // request has the fields of all messages.
 type request struct {
-	Echo                         string
+	Type, Echo                   string
 	Message, Element, Delta, Msg int
 	Key, Value, From, To         any
 	Values                       []int
@@ -27,6 +27,7 @@ type request struct {
 	Txn                          [][3]any
 
 	sender string
+	raw    json.RawMessage
 }
 
 type server struct {
@@ -37,7 +38,7 @@ type server struct {
 }
 
 // Serve runs the program for a workload until its input ends. The variant is "correct", "wrong",
-// or a further variant of broadcast. Background work stops with the context.
+// "log:" with one of the Defects, or specific to a workload. Background work stops with the context.
 func Serve(ctx context.Context, n *maelstrom.Node, workload, variant string) error {
 	s := &server{Node: n, ctx: ctx, variant: variant}
 	install := map[string]func(){
@@ -48,6 +49,9 @@ func Serve(ctx context.Context, n *maelstrom.Node, workload, variant string) err
 	if install == nil {
 		return fmt.Errorf("unknown workload %q", workload)
 	}
+	if defect, ok := strings.CutPrefix(variant, "log:"); ok {
+		install = func() { s.sharedLog(workload, defect) }
+	}
 	install()
 	return n.Run()
 }
@@ -57,7 +61,7 @@ func (s *server) wrong() bool { return s.variant == "wrong" }
 // on handles a type of message. A nil body sends no reply.
 func (s *server) on(kind string, handle func(request) (body, error)) {
 	s.Handle(kind, func(m maelstrom.Message) error {
-		q := request{sender: m.Src}
+		q := request{sender: m.Src, raw: m.Body}
 		if err := json.Unmarshal(m.Body, &q); err != nil {
 			return err
 		}

@@ -3,6 +3,7 @@ package livenodes
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 
 	maelstrom "github.com/jepsen-io/maelstrom/demo/go"
 )
@@ -38,6 +39,14 @@ func (s *server) storedCounter() {
 		state["sum"] += q.Delta
 		return body{}
 	})
+	if s.variant == "stale" {
+		s.on("read", func(request) (body, error) {
+			var state map[string]int
+			_ = kv.ReadInto(s.ctx, "state", &state) // a missing key is 0
+			return body{"value": state["sum"]}, nil
+		})
+		return
+	}
 	onStored(s, kv, "read", func(_ request, state map[string]int) body {
 		state["reads"]++ // a change forces seq-kv to use the newest version
 		return body{"value": state["sum"]}
@@ -78,21 +87,22 @@ func (s *server) logs() {
 	})
 }
 
-func (s *server) transactions() {
-	onStored(s, maelstrom.NewLinKV(s.Node), "txn", func(q request, store map[string]any) body {
-		for i, step := range q.Txn {
-			switch key := fmt.Sprint(step[1]); step[0] {
-			case "r":
-				q.Txn[i][2] = store[key]
-			case "w":
-				store[key] = step[2]
-			default:
-				list, _ := store[key].([]any)
-				store[key] = append(list, step[2])
-			}
+func (s *server) transactions() { onStored(s, maelstrom.NewLinKV(s.Node), "txn", transact) }
+
+func transact(q request, store map[string]any) body {
+	txn := slices.Clone(q.Txn)
+	for i, step := range txn {
+		switch key := fmt.Sprint(step[1]); step[0] {
+		case "r":
+			txn[i][2] = store[key]
+		case "w":
+			store[key] = step[2]
+		default:
+			list, _ := store[key].([]any)
+			store[key] = append(list, step[2])
 		}
-		return body{"txn": q.Txn}
-	})
+	}
+	return body{"txn": txn}
 }
 
 // registers forwards requests to a service. It is wrong if that is only sequentially consistent.

@@ -16,7 +16,10 @@ type checker struct {
 	node.StateInvariant // events with operations are ordered anyway
 	config              live.Config
 	workload            *workload.Workload
-	ops                 []history.Operation
+	ops                 []history.Operation // before the audit
+
+	auditing bool   // the audit checks its own operations
+	stall    string // the audit's failure to make progress
 }
 
 // convergence adds the liveness goal of an eventually consistent workload.
@@ -31,23 +34,31 @@ func newChecker(config live.Config) node.Oracle {
 }
 
 func (c *checker) Check(w *node.World, e *node.Event) *node.Violation {
-	if len(e.Ops) == 0 {
+	if len(e.Ops) == 0 || c.auditing {
 		return nil
 	}
-	c.ops = slices.Clone(w.Operations())
-	for i := range c.ops {
-		if c.workload.Sessions {
-			c.ops[i].Client = fmt.Sprint(i) // each request has its own client
-		}
-	}
+	c.ops = c.operations(w)
 	return c.judge(w, nil)
 }
+
+func (c *checker) operations(w *node.World) []history.Operation {
+	ops := slices.Clone(w.Operations())
+	for i := range ops {
+		if c.workload.Sessions {
+			ops[i].Client = fmt.Sprint(i) // each request has its own client
+		}
+	}
+	return ops
+}
+
+// Unmet implements node.Eventual. The goals of every workload are those of Conclude.
+func (*checker) Unmet(*node.World) *node.Violation { return nil }
 
 func (c *checker) judge(w *node.World, final []history.Operation) *node.Violation {
 	if c.ambiguous() {
 		return nil
 	}
-	a, err := c.workload.Check(workload.History{Ops: c.ops, Final: final, Level: c.config.Isolation()})
+	a, err := c.workload.Check(workload.History{Ops: c.ops, Final: final, Models: c.config.Models()})
 	if err != nil {
 		w.Fail(err)
 	}
@@ -69,7 +80,7 @@ func (c *checker) ambiguous() bool {
 					values = append(values, fmt.Sprint(m.Key, m.Values))
 				}
 			}
-		case op.F == "send", op.F == "broadcast", op.F == "add" && c.workload.Name == "g-set":
+		case op.F == "send", op.F == "broadcast":
 			values = append(values, string(op.Input))
 		}
 	}
@@ -82,6 +93,7 @@ func (c *checker) Cover(coverage *node.Coverage) {
 		return op.Outcome == history.OK && op.F != history.Read && op.F != "poll"
 	})
 	coverage.Require("update", updated || coverage.Single, func() string { return "no update succeeded" })
+	coverage.Require("progress", c.stall == "", func() string { return c.stall + " after the faults end" })
 	coverage.Require("unique", !c.ambiguous(), func() string { return "commands must write distinct values" })
 }
 

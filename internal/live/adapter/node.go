@@ -49,6 +49,7 @@ type programNode struct {
 	now, wake    time.Duration
 	timed        bool
 	requests     int
+	received     int                              // lines
 	pending      map[string]func(json.RawMessage) // by client
 	state        state
 	effect       node.Effect // of the current step
@@ -183,7 +184,8 @@ func (n *programNode) send(m live.Envelope) {
 	}
 	line := m.Line()
 	n.digest = node.Combine(n.Digest(), node.Hash(line))
-	if err := n.machine.Send(line); err != nil {
+	n.received++
+	if err := n.machine.Send(live.WithID(line, n.received*n.config.Nodes+n.index)); err != nil {
 		n.effect.Err = n.problem("%v", err)
 	}
 }

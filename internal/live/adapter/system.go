@@ -76,20 +76,20 @@ func Plan(c live.Config) (p fuzz.Plan, types []string) {
 
 // serviceNode answers requests to the services. Its state survives crashes.
 type serviceNode struct {
-	serve  live.Service
+	stores *live.Stores
 	digest uint64
 }
 
 func (s *serviceNode) Seed(seed uint64) {
-	if s.serve == nil {
-		s.serve = live.NewService(seed)
+	if s.stores == nil {
+		s.stores = live.NewStores(seed)
 	}
 }
 
 func (s *serviceNode) Deliver(from int, m node.Message) node.Effect {
 	request := m.Body.(live.Envelope)
 	s.digest = node.Combine(s.digest, node.Hash(request.Line()))
-	return node.Effect{Send: []node.Message{wrap(from, s.serve(request))}}
+	return node.Effect{Send: []node.Message{wrap(from, s.stores.Serve(request))}}
 }
 
 func (*serviceNode) Command(string, json.RawMessage) node.Effect {

@@ -20,6 +20,8 @@ type Anomaly struct {
 	Nodes []string            // whose final reads are wrong
 	// Transient marks replicas that have not converged. Later reads may no longer show it.
 	Transient bool
+	// Legal marks behavior that the specification allows, and that only deserves a warning.
+	Legal bool
 }
 
 func anomaly(kind, text string, ops ...history.Operation) *Anomaly {
@@ -100,5 +102,35 @@ func nonlinearizable(ops []history.Operation, key string) *Anomaly {
 	_, text, _ := strings.Cut(last.String(), ": ")
 	return anomaly("nonlinearizable",
 		fmt.Sprintf("no order of the operations on key %s explains `%s` at %s", key, text, last.Client),
-		prefix(last.Return)...)
+		witnesses(prefix(last.Return), key)...)
+}
+
+// witnesses removes operations while the rest has no linearization. It keeps the writes whose value
+// another operation observes, so the rest would be linearizable if the whole history were.
+func witnesses(ops []history.Operation, key string) []history.Operation {
+	values := func(op history.Operation) (observed, written history.Value) {
+		switch op.F {
+		case history.Read:
+			return op.Output, ""
+		case history.Write:
+			return "", op.Input
+		}
+		pair := Decode[[2]json.RawMessage](op.Input)
+		return history.Value(pair[0]), history.Value(pair[1])
+	}
+	for i := len(ops) - 1; i >= 0; i-- {
+		rest := slices.Concat(ops[:i], ops[i+1:])
+		if _, written := values(ops[i]); written != "" && slices.ContainsFunc(rest, func(op history.Operation) bool {
+			observed, _ := values(op)
+			return observed == written && op.Outcome != history.Fail
+		}) {
+			continue
+		}
+		if ok, err := history.Register().Linearizable(rest, key); err != nil {
+			break
+		} else if !ok {
+			ops = rest
+		}
+	}
+	return ops
 }

@@ -10,29 +10,34 @@ import (
 	"molly/history"
 )
 
-// LostValue is the kind of anomaly whose only witness added a value that some final read lacks.
+// LostValue is the kind of anomaly whose first witness added a value that some final read lacks.
 const LostValue = "lost-value"
 
-// Set checks a grow-only set. Reads may only return values that were added, and every final read
-// must have every acknowledged value. The Client of an operation names its replica. A value that
-// no final read has is exempt if its replica crashed, that is, has no final read.
+// Set checks a grow-only set. Reads may only return values that were added, each once, and every
+// final read must have every acknowledged value. The Client of an operation names its replica. A
+// value that no final read has is exempt if its replica crashed, that is, has no final read.
 func Set(ops, final []history.Operation) *Anomaly {
 	added := map[history.Value]history.Operation{}
 	for _, op := range ops {
-		if op.F != history.Read {
+		if _, again := added[op.Input]; !again && op.F != history.Read && op.Outcome != history.Fail {
 			added[op.Input] = op
 		}
 	}
+	lastRead := map[history.Value]int{} // by value: the Return of the latest read that had it
 	for _, op := range ops {
 		if op.F != history.Read || op.Outcome != history.OK {
 			continue
 		}
 		for _, v := range Decode[[]json.RawMessage](op.Output) {
 			add, ok := added[history.Value(v)]
-			if !ok || add.Outcome == history.Fail || add.Call > op.Return {
+			if !ok || add.Call > op.Return {
 				text := fmt.Sprintf("%s read %s, which had not been added", op.Client, v)
 				return anomaly("unexpected-value", text, op)
 			}
+			if lastRead[add.Input] == op.Return {
+				return anomaly("duplicate-value", fmt.Sprintf("a read at %s has %s twice", op.Client, v), add, op)
+			}
+			lastRead[add.Input] = op.Return
 		}
 	}
 	has := map[string]map[history.Value]bool{}
@@ -47,14 +52,15 @@ func Set(ops, final []history.Operation) *Anomaly {
 			continue
 		}
 		var missing []string
+		witnesses := []history.Operation{op}
 		for _, read := range final {
 			if !has[read.Client][op.Input] {
-				missing = append(missing, read.Client)
+				missing, witnesses = append(missing, read.Client), append(witnesses, read)
 			}
 		}
 		if len(missing) > 0 && (has[op.Client] != nil || len(missing) < len(final)) {
 			a := anomaly(LostValue, fmt.Sprintf("%s acknowledged %s, but it is missing from %s",
-				op.Client, op.Input, strings.Join(missing, ", ")), op)
+				op.Client, op.Input, strings.Join(missing, ", ")), witnesses...)
 			a.Nodes, a.Transient = missing, true
 			return a
 		}
@@ -65,12 +71,13 @@ func Set(ops, final []history.Operation) *Anomaly {
 // Counter checks that each final read is the sum of the acknowledged deltas and a subset of the
 // indefinite ones. Deltas acknowledged by a crashed replica (see Set) are indefinite.
 func Counter(ops, final []history.Operation) (a *Anomaly) {
-	sum, extras := 0, []int{0}
+	sum, extras, low, high := 0, []int{0}, 0, 0
 	for _, op := range ops {
 		if op.F == history.Read || op.Outcome == history.Fail {
 			continue
 		}
 		delta := Decode[int](op.Input)
+		low, high = low+min(0, delta), high+max(0, delta)
 		sameReplica := func(read history.Operation) bool { return read.Client == op.Client }
 		if op.Outcome == history.OK && slices.ContainsFunc(final, sameReplica) {
 			sum += delta
@@ -90,7 +97,10 @@ func Counter(ops, final []history.Operation) (a *Anomaly) {
 				text += " and no subset of the indefinite ones makes up the difference"
 			}
 			a = cmp.Or(a, &Anomaly{Kind: "wrong-count", Text: text, Transient: true})
-			a.Nodes = append(a.Nodes, read.Client)
+			if n := Decode[int](read.Output); n < low || n > high {
+				a.Transient = false // no lagging replica has such a value
+			}
+			a.Nodes, a.Ops = append(a.Nodes, read.Client), append(a.Ops, read)
 		}
 	}
 	return a

@@ -16,9 +16,11 @@ const (
 	readWrite
 	firstCommitter // a write dependency that snapshot isolation forces
 	realTime
+	process // the order of one client
 )
 
-// dependencies has the name of each kind of edge and the weakest model that considers it.
+// dependencies has the name of each kind of edge and the weakest model that considers it. The
+// last two kinds are only added for models that have that order.
 var dependencies = [...]struct {
 	name  string
 	model Isolation
@@ -27,7 +29,8 @@ var dependencies = [...]struct {
 	writeRead:      {"wr", ReadCommitted},
 	readWrite:      {"rw", SnapshotIsolation},
 	firstCommitter: {"ww", SnapshotIsolation},
-	realTime:       {"real time", StrictSerializable},
+	realTime:       {"real time", ReadUncommitted},
+	process:        {"same client", ReadUncommitted},
 }
 
 type edge struct {
@@ -61,6 +64,19 @@ func (g *graph) addRealTime() {
 					horizon = b.Return
 				}
 			}
+		}
+	}
+}
+
+// addProcessOrder orders each transaction after the last acknowledged one of its client.
+func (g *graph) addProcessOrder() {
+	last := map[string]int{}
+	for t, op := range g.ops {
+		if previous, ok := last[op.Client]; ok {
+			g.add(previous, t, process)
+		}
+		if op.Outcome == history.OK {
+			last[op.Client] = t
 		}
 	}
 }
@@ -138,9 +154,11 @@ func (g *graph) reachability(model Isolation) func(from, to int) bool {
 	return func(from, to int) bool { return sets[from].Bit(to) == 1 }
 }
 
-func (g *graph) explain(cycle []edge, model Isolation) *Anomaly {
-	kinds := [...]string{"G0", "G1c", "G-nonadjacent", "G2", "G-realtime"}
-	a := anomaly(kinds[model], fmt.Sprintf("a dependency cycle violates %s", Isolations[model]))
+func (g *graph) explain(cycle []edge, m model) *Anomaly {
+	kind := [...]string{"G0", "G1c", "G-nonadjacent", "G2", "G-realtime"}[m.level]
+	kind += map[dependency]string{process: "-process", realTime: "-realtime"}[m.order]
+	prefix := map[dependency]string{process: "strong-session-", realTime: "strong-"}[m.order]
+	a := anomaly(kind, "a dependency cycle violates "+prefix+Isolations[m.level])
 	for i, e := range cycle {
 		op := g.ops[e.from]
 		steps := op.Output

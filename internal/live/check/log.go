@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"molly/history"
 )
@@ -20,18 +21,73 @@ type logEntry struct {
 	witness         history.Operation
 }
 
+// A keyPoll is the part of a poll that concerns one key.
+type keyPoll struct {
+	op    history.Operation
+	from  int
+	pairs [][2]int
+}
+
+// Delivered checks that each node whose final polls cover a key returns every acknowledged message
+// of that key.
+func Delivered(ops, final []history.Operation) *Anomaly {
+	type replica struct {
+		messages map[int]bool
+		lastPoll history.Operation
+	}
+	replicas := map[string]map[string]*replica{} // by key and node
+	for _, poll := range final {
+		for key := range Decode[Offsets](poll.Input) {
+			if replicas[key] == nil {
+				replicas[key] = map[string]*replica{}
+			}
+			r := cmp.Or(replicas[key][poll.Client], &replica{messages: map[int]bool{}})
+			replicas[key][poll.Client], r.lastPoll = r, poll
+			for _, pair := range Decode[Polled](poll.Output)[key] {
+				r.messages[pair[1]] = true
+			}
+		}
+	}
+	for _, op := range ops {
+		if op.F != "send" || op.Outcome != history.OK {
+			continue
+		}
+		a := &Anomaly{Kind: LostValue, Ops: []history.Operation{op}, Transient: true}
+		for _, node := range slices.Sorted(maps.Keys(replicas[op.Key])) {
+			if r := replicas[op.Key][node]; !r.messages[Decode[int](op.Input)] {
+				a.Nodes, a.Ops = append(a.Nodes, node), append(a.Ops, r.lastPoll)
+			}
+		}
+		if a.Nodes != nil {
+			a.Text = fmt.Sprintf("%s was acknowledged at offset %s of %s, but polls at %s do not return it",
+				op.Input, op.Output, op.Key, strings.Join(a.Nodes, ", "))
+			return a
+		}
+	}
+	return nil
+}
+
 // Logs checks Kafka-style logs with unique messages. Offsets may be sparse and polls may be stale.
 func Logs(ops []history.Operation) *Anomaly {
 	entries := map[string][]logEntry{}
 	sends := map[int]history.Operation{}
 	previous := map[[2]string]history.Operation{} // by client and key
-	var polls []history.Operation
+	polls := map[string][]keyPoll{}
+	commits := map[string][]history.Operation{} // and listings, by key
 	for _, op := range ops {
 		if op.F == "send" && op.Outcome != history.Fail {
 			sends[Decode[int](op.Input)] = op
 		}
 		switch {
+		case op.F == "commit_offsets":
+			for key := range Decode[Offsets](op.Input) {
+				commits[key] = append(commits[key], op)
+			}
 		case op.Outcome != history.OK:
+		case op.F == "list_committed_offsets":
+			for key := range Decode[Offsets](op.Output) {
+				commits[key] = append(commits[key], op)
+			}
 		case op.F == "send":
 			offset, producer := Decode[int](op.Output), [2]string{op.Client, op.Key}
 			if p, ok := previous[producer]; ok && Decode[int](p.Output) > offset {
@@ -41,8 +97,9 @@ func Logs(ops []history.Operation) *Anomaly {
 			previous[producer] = op
 			entries[op.Key] = append(entries[op.Key], logEntry{offset, Decode[int](op.Input), op})
 		case op.F == "poll":
-			polls = append(polls, op)
+			from := Decode[Offsets](op.Input)
 			for key, pairs := range Decode[Polled](op.Output) {
+				polls[key] = append(polls[key], keyPoll{op, from[key], pairs})
 				for _, pair := range pairs {
 					entries[key] = append(entries[key], logEntry{pair[0], pair[1], op})
 				}
@@ -55,7 +112,8 @@ func Logs(ops []history.Operation) *Anomaly {
 		log = slices.CompactFunc(log, func(a, b logEntry) bool {
 			return a.offset == b.offset && a.message == b.message
 		})
-		a := cmp.Or(checkEntries(key, log, sends), checkPolls(key, log, polls), checkCommits(key, log, ops))
+		a := cmp.Or(checkEntries(key, log, sends), checkPolls(key, log, polls[key]),
+			checkCommits(key, log, commits[key]))
 		if a != nil {
 			return a
 		}
@@ -83,13 +141,13 @@ func checkEntries(key string, log []logEntry, sends map[int]history.Operation) *
 	return nil
 }
 
-func checkPolls(key string, log []logEntry, polls []history.Operation) *Anomaly {
-	for _, poll := range polls {
-		from := Decode[Offsets](poll.Input)[key]
+func checkPolls(key string, log []logEntry, polls []keyPoll) *Anomaly {
+	for _, p := range polls {
+		poll, from := p.op, p.from
 		next, _ := slices.BinarySearchFunc(log, from, func(e logEntry, offset int) int {
 			return cmp.Compare(e.offset, offset)
 		})
-		for _, pair := range Decode[Polled](poll.Output)[key] {
+		for _, pair := range p.pairs {
 			if next == len(log) || pair[0] < log[next].offset {
 				return anomaly("nonmonotonic-poll", fmt.Sprintf(
 					"a poll of %s from offset %d went back to offset %d", key, from, pair[0]), poll)

@@ -77,9 +77,13 @@ type txnChecker struct {
 // Transactions checks transactions over lists or registers. Written values are unique per key.
 // Every anomaly is real. Some go undetected if reads do not reveal the order of writes.
 func Transactions(ops []history.Operation, lists bool, level Isolation) *Anomaly {
+	return transactions(ops, lists, model{level: level})
+}
+
+func transactions(ops []history.Operation, lists bool, m model) *Anomaly {
 	c := &txnChecker{
 		graph: graph{ops, make([][]edge, len(ops))},
-		level: level, lists: lists, committed: make([]bool, len(ops)),
+		level: m.level, lists: lists, committed: make([]bool, len(ops)),
 	}
 	if a := c.index(); a != nil {
 		return a
@@ -97,14 +101,26 @@ func Transactions(ops []history.Operation, lists bool, level Isolation) *Anomaly
 		}
 	}
 	// The weakest violated model gives the most specific anomaly.
-	for model := range level + 1 {
-		if model == StrictSerializable {
-			c.addRealTime()
+	for level := range m.level + 1 {
+		if a := c.checkCycles(model{level: level}); a != nil {
+			return a
 		}
-		for again := true; again; again = c.infer(model) {
-			if cycle := c.cycle(model); cycle != nil {
-				return c.explain(cycle, model)
-			}
+	}
+	if m.order != 0 {
+		return c.checkCycles(m)
+	}
+	return nil
+}
+
+func (c *txnChecker) checkCycles(m model) *Anomaly {
+	if m.order == process {
+		c.addProcessOrder()
+	} else if m.order == realTime || m.level == StrictSerializable {
+		c.addRealTime()
+	}
+	for again := true; again; again = c.infer(m.level) {
+		if cycle := c.cycle(m.level); cycle != nil {
+			return c.explain(cycle, m)
 		}
 	}
 	return nil

@@ -13,7 +13,6 @@ import (
 
 	"molly/internal/front/cli"
 	"molly/internal/front/command"
-	"molly/internal/front/terminal"
 	"molly/internal/live"
 	"molly/internal/live/openflow"
 	"molly/internal/live/search"
@@ -21,6 +20,9 @@ import (
 	"molly/internal/live/tcp"
 	"molly/internal/live/wasm"
 )
+
+const exitCodes = `Exit codes: 0 all runs pass, 1 violation, 2 invalid command line, or the program does not start or
+breaks the protocol, 3 inconclusive, 130 interrupted.`
 
 // Command returns molly live.
 func Command(t *cli.Tool) *cobra.Command {
@@ -35,10 +37,10 @@ reproduction rate. minimize, replay, trace and debug --open accept the saved .li
 PROGRAM speaks Maelstrom's protocol on standard input and output. A Go program built with
 GOOS=wasip1 GOARCH=wasm runs deterministically, in virtual time. --cluster runs TCP servers.
 
-The guide is docs/live.md.
+The last run waits for all of --settle and reads again. A run has at most 200 nodes, 10,000 clients
+and 299,999 operations. The guide is docs/live.md, which lists the other limits.
 
-Exit codes: 0 all runs pass, 1 violation, 2 invalid command line, or the program does not start or
-breaks the protocol, 3 inconclusive, 130 interrupted.`,
+` + exitCodes,
 		Example: `  molly live -w broadcast --bin ./node --save traces --draw failure.svg
   molly live -w lin-kv --bin "python3 raft.py" --nodes 3 --nemesis partition,pause
   molly live -w broadcast --bin node.wasm --strategy ldfi --lineage lineage.svg
@@ -63,7 +65,7 @@ breaks the protocol, 3 inconclusive, 130 interrupted.`,
 
 // newEngine selects the backend of a configuration.
 func newEngine(
-	ctx context.Context, t *cli.Tool, c live.Config, f replayFlags, jobs int,
+	ctx context.Context, out *console, c live.Config, f replayFlags, jobs int,
 ) (e *search.Engine, done func(), err error) {
 	const concurrentNodes = 50 // they mostly wait
 	e = &search.Engine{
@@ -86,20 +88,8 @@ func newEngine(
 		}
 		e.Open, release = program.Open, program.Close
 	}
-	if p := terminal.NewProgress(t.Stderr, 0); p != nil {
-		e.Progress = p.Say
-		return e, func() { p.End(); release() }, nil
-	}
-	return e, release, nil
-}
-
-func makeSaveDir(dir string) error {
-	if dir != "" {
-		if err := os.MkdirAll(dir, 0o777); err != nil {
-			return fmt.Errorf("--save: %w", err)
-		}
-	}
-	return nil
+	e.Progress = out.showProgress
+	return e, func() { out.printf(""); release() }, nil
 }
 
 func run(t *cli.Tool, f *flags) error {
@@ -108,11 +98,11 @@ func run(t *cli.Tool, f *flags) error {
 			return err
 		}
 	}
-	if err := makeSaveDir(f.save); err != nil {
+	if err := makeDirs("--save", f.save, "--store", f.store); err != nil {
 		return err
 	}
-	ctx := t.Context()
-	e, done, err := newEngine(ctx, t, f.config, f.replayFlags, int(f.jobs))
+	ctx, out := t.Context(), &console{stderr: t.Stderr}
+	e, done, err := newEngine(ctx, out, f.config, f.replayFlags, int(f.jobs))
 	if err != nil {
 		return err
 	}
@@ -120,22 +110,29 @@ func run(t *cli.Tool, f *flags) error {
 	if f.strategy == "ldfi" {
 		strategy = e.Lineage
 	}
-	r := &report{config: f.config, strategy: f.strategy}
+	r := &report{config: f.config, strategy: f.strategy, search: &search.Result{}}
+	o := &observer{flags: f, tool: t, console: out, soFar: *r}
+	e.Observe = o.observe
 	r.search, r.err = strategy(ctx, f.config, f.search)
-	for _, trace := range r.search.Failures {
-		failure, err := examine(ctx, e, trace, !f.noMinimize)
-		r.err = cmp.Or(r.err, err)
-		r.add(failure, fmt.Sprint(trace.Config.Seed))
+	for i, trace := range r.search.Failures {
+		if err := context.Cause(ctx); err != nil {
+			r.err = cmp.Or(r.err, err)
+		} else if f.replays > 0 {
+			failure, err := examine(ctx, e, trace, !f.noMinimize)
+			r.err = cmp.Or(r.err, err)
+			o.update(i, failure)
+		}
 	}
 	done()
 	if r.search.Runs == 0 && ctx.Err() == nil {
 		return r.err
 	}
-	return cmp.Or(f.finishShard(r), r.finish(t, &f.output, f.save))
+	r.groups, r.store = o.groups(), o.soFar.store
+	return cmp.Or(f.finishShard(r), f.output.write(t, r), o.err, r.outcome())
 }
 
-// add groups a failure with equal ones.
-func (r *report) add(failure *search.Failure, seeds ...string) {
+// add groups a failure with equal ones, and returns the group.
+func (r *report) add(failure *search.Failure, seeds ...string) *group {
 	i := slices.IndexFunc(r.groups, func(g *group) bool {
 		return search.Signature(g.Trace) == search.Signature(failure.Trace)
 	})
@@ -143,17 +140,7 @@ func (r *report) add(failure *search.Failure, seeds ...string) {
 		i, r.groups = len(r.groups), append(r.groups, &group{Failure: failure})
 	}
 	r.groups[i].seeds = append(r.groups[i].seeds, seeds...)
-}
-
-// finish saves the traces in dir, if it is set, writes the report and decides the exit code.
-func (r *report) finish(t *cli.Tool, o *output, dir string) error {
-	var unsaved error
-	for _, g := range r.groups {
-		if dir != "" {
-			unsaved = cmp.Or(unsaved, g.save(unusedName(dir, filepath.Base(g.Violation.Kind))))
-		}
-	}
-	return cmp.Or(o.write(t, r), unsaved, r.outcome())
+	return r.groups[i]
 }
 
 // examine measures the reproduction rate of a failing trace, and optionally minimizes it.
@@ -161,7 +148,7 @@ func examine(ctx context.Context, e *search.Engine, t *live.Trace, minimize bool
 	if minimize {
 		return e.Minimize(ctx, t)
 	}
-	f := &search.Failure{Trace: t, Original: len(t.Inputs), Minimality: search.NotMinimized}
+	f := search.Unminimized(t)
 	m, err := e.Measure(ctx, t)
 	if err == nil {
 		if t.Rates = m.Rates; m.Same == nil {
@@ -173,7 +160,7 @@ func examine(ctx context.Context, e *search.Engine, t *live.Trace, minimize bool
 
 func unusedName(dir, kind string) string {
 	for n := 1; ; n++ {
-		name := filepath.Join(dir, fmt.Sprintf("%s-%d%s", kind, n, command.LiveExtension))
+		name := filepath.Join(dir, fmt.Sprintf("%s-%d%s", filepath.Base(kind), n, command.LiveExtension))
 		if _, err := os.Lstat(name); err != nil {
 			return name
 		}

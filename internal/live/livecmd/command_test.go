@@ -90,7 +90,9 @@ func TestRefusingUpdatesIsNotAFix(t *testing.T) {
 func TestInvalidFlags(t *testing.T) {
 	for _, flag := range []string{
 		"--nodes 0", "--rate NaN", "--rate 1e9", "--time-limit 0", "--concurrency x", "--nemesis bomb",
-		"--topology ring", "--consistency-models causal", "--workload queue", "--strategy ldfi",
+		"--topology ring", "--consistency-models casual", "--workload queue", "--strategy ldfi",
+		"--availability 2", "--availability most", "--key-count 0", "--test-count 0", "--nodes a,a", "--nodes c1",
+		"--nodes ../x", "--lineage missing/x.svg", "--save command.go", "--store command.go",
 		"--crash", "--log-event (", "--replays 0", "--runs 0", "--latency -1", "--lineage x.doc",
 	} {
 		expect(t, "live -w echo --bin SELF "+flag, 2, strings.Fields(flag)[0])
@@ -106,7 +108,8 @@ func TestOtherLanguages(t *testing.T) {
 			need(t, c.interpreter)
 			line := patient + "--nodes 2 --latency 5 --no-minimize -w " + c.workload + " --bin " + c.interpreter
 			script := " -- ../../../examples/live/" + c.script + " "
-			expect(t, line+" --runs 1 --settle 5m"+script+c.fix, 0, "No violation found")
+			// The first shard has no last run, which would wait for all of --settle.
+			expect(t, line+" --runs 2 --shard 1/2 --settle 5m"+script+c.fix, 0, "No violation found")
 			expect(t, line+" --runs 100 --settle 300ms"+script, 1, c.kind)
 		})
 	}

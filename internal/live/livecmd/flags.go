@@ -95,15 +95,24 @@ func (f *replayFlags) apply(c *live.Config) (err error) {
 type flags struct {
 	replayFlags
 	output
-	config      live.Config
-	search      search.Options
-	concurrency string
-	models      []string
-	strategy    string
-	noMinimize  bool
-	save        string
-	jobs        uint
-	shard       shardfile.Flags
+	config       live.Config
+	search       search.Options
+	nodes        string
+	nodeCount    int
+	availability string
+	concurrency  string
+	models       []string
+	strategy     string
+	noMinimize   bool
+	save         string
+	jobs         uint
+	shard        shardfile.Flags
+
+	store                          string
+	logStderr, logSend, logReceive bool
+
+	maelstrom bool // the command is maelstrom test
+	minimize  bool
 }
 
 func (f *flags) register(c *cobra.Command) {
@@ -115,8 +124,8 @@ func (f *flags) register(c *cobra.Command) {
 	f.replayFlags.register(c, "run `program` as each node: a file, a command line or a .wasm module")
 	set.StringVar(&config.Cluster, "cluster", "", "run the TCP servers of a cluster `file` instead")
 	set.StringVarP(&config.Workload, "workload", "w", "", "`name` of the workload: "+list(workload.Names()))
-	set.IntVar(&config.Nodes, "nodes", config.Nodes, "run `N` nodes")
-	set.IntVar(&config.Nodes, "node-count", config.Nodes, "same as --nodes `N`")
+	set.StringVar(&f.nodes, "nodes", fmt.Sprint(config.Nodes), "run `N` nodes, or a list of named ones")
+	set.IntVar(&f.nodeCount, "node-count", 0, "run `N` nodes named n0, n1, …, whatever --nodes is")
 	seconds(&plan.TimeLimit, "time-limit", "duration of a run's operations and faults")
 	set.StringVar(&f.save, "save", "", "save failing traces in `dir`")
 	f.draw = &cli.DrawFlag{}
@@ -125,6 +134,12 @@ func (f *flags) register(c *cobra.Command) {
 	set.StringVar(&f.lineage, "lineage", "", "draw the lineage of a lost value to `file`")
 	cli.RegisterJSON(c, &f.json)
 
+	set.StringVar(&f.store, "store", "", "write the logs, history, results and plots of each run to `dir`")
+	set.BoolVar(&f.logStderr, "log-stderr", false, "print the standard error of the nodes")
+	set.BoolVar(&f.logSend, "log-net-send", false, "print each message when it is sent")
+	set.BoolVar(&f.logReceive, "log-net-recv", false, "print each message when it is delivered")
+	usage.Flags(c, "Logs", "store", "log-stderr", "log-net-send", "log-net-recv")
+
 	set.Float64Var(&plan.Rate, "rate", 10, "invoke `N` operations per second")
 	set.StringVar(&f.concurrency, "concurrency", "2n", "run `N` clients; 2n is two for each node")
 	set.StringVar(&config.Topology, "topology", config.Topology,
@@ -132,10 +147,19 @@ func (f *flags) register(c *cobra.Command) {
 	set.StringSliceVar(&f.models, "consistency-models", []string{config.Consistency},
 		"`models` for transactions: "+list(check.Isolations))
 	set.IntSliceVar(&config.Isolate, "isolate", nil, "openflow: `hosts` that must not reach each other")
-	usage.Flags(c, "Workload",
-		"node-count", "rate", "concurrency", "topology", "consistency-models", "isolate")
+	set.StringVar(&f.availability, "availability", "",
+		"require a `fraction` of the operations to succeed: 0 to 1, or total")
+	set.IntVar(&plan.KeyCount, "key-count", 0, "kafka, txn: use `N` keys at a time (default: 2 or 3)")
+	set.IntVar(&plan.MaxWritesPerKey, "max-writes-per-key", 0,
+		"kafka, txn: retire a key after `N` writes (default: 128)")
+	set.IntVar(&plan.MaxTxnLength, "max-txn-length", 4, "put at most `N` steps in a transaction")
+	usage.Flags(c, "Workload", "node-count", "rate", "concurrency", "topology", "consistency-models", "isolate",
+		"availability", "key-count", "max-writes-per-key", "max-txn-length")
 
-	set.StringSliceVar(&plan.Faults, "nemesis", []string{live.Partition},
+	if !f.maelstrom {
+		plan.Faults = []string{live.Partition}
+	}
+	set.StringSliceVar(&plan.Faults, "nemesis", plan.Faults,
 		"`faults` to inject: "+list(live.Faults)+", or none")
 	seconds(&plan.Interval, "nemesis-interval", "mean duration of a fault (default: a third of --time-limit)")
 	set.Var(duration{&config.Latency, time.Millisecond}, "latency", "mean message latency; a number is in ms")
@@ -145,11 +169,12 @@ func (f *flags) register(c *cobra.Command) {
 
 	set.StringVar(&f.strategy, "strategy", "random", "`name` of the search: random or ldfi")
 	set.IntVar(&f.search.Runs, "runs", 0, "stop after `N` runs (default: 3, or 100 for ldfi)")
+	set.IntVar(&f.search.Runs, "test-count", 0, "stop after `N` runs (default: as --runs)")
 	set.Uint64Var(&config.Seed, "seed", config.Seed, "`seed` of the first run")
 	set.BoolVar(&f.search.KeepGoing, "keep-going", false,
 		"continue after a failure, and group equal failures")
 	set.BoolVar(&f.search.Crash, "crash", false, "ldfi: allow one node to crash permanently")
-	usage.Flags(c, "Search", "strategy", "runs", "seed", "keep-going", "crash")
+	usage.Flags(c, "Search", "strategy", "runs", "test-count", "seed", "keep-going", "crash")
 
 	set.BoolVar(&f.noMinimize, "no-minimize", false, "only measure the reproduction rate of a failure")
 	set.UintVarP(&f.jobs, "jobs", "j", 0,
@@ -182,6 +207,7 @@ func (f *flags) register(c *cobra.Command) {
 
 // clusterOptions are the flags that a cluster file may set.
 var clusterOptions = strings.Fields("workload nodes time-limit rate concurrency consistency-models " +
+	"availability key-count max-writes-per-key max-txn-length " +
 	"nemesis nemesis-interval runs replays epsilon log-event init-timeout request-timeout settle")
 
 func (f *flags) applyCluster(set *pflag.FlagSet) error {
@@ -190,15 +216,22 @@ func (f *flags) applyCluster(set *pflag.FlagSet) error {
 		return err
 	}
 	for _, name := range slices.Sorted(maps.Keys(cluster.Options)) {
-		err := live.OneOf("option", name, clusterOptions)
-		if err == nil && !set.Changed(name) && !(name == "nodes" && set.Changed("node-count")) {
-			err = set.Set(name, cluster.Options[name])
+		option, err := cluster.Options[name], live.OneOf("option", name, clusterOptions)
+		values := []string{strings.Join(option.Values, ",")}
+		if name == "log-event" {
+			values = option.Values
+		}
+		if set.Changed(name) || name == "runs" && set.Changed("test-count") {
+			values = nil
+		}
+		for _, value := range values {
+			err = cmp.Or(err, set.Set(name, value))
 		}
 		if err != nil {
-			return fmt.Errorf("%s: %w", f.config.Cluster, err)
+			return fmt.Errorf("%s: line %d: %w", f.config.Cluster, option.Line, err)
 		}
 	}
-	for _, fault := range f.search.Plan.Faults {
+	for _, fault := range splitList(f.search.Plan.Faults...) {
 		if err := live.OneOf("--cluster with --nemesis", fault, tcp.Faults); err != nil && fault != "none" {
 			return err
 		}
@@ -221,8 +254,23 @@ func (f *flags) resolve(set *pflag.FlagSet, args []string) error {
 		return err
 	}
 	c.Command = append(c.Command, args...)
-	if slices.Equal(plan.Faults, []string{"none"}) {
+	if plan.Faults = splitList(plan.Faults...); slices.Equal(plan.Faults, []string{"none"}) {
 		plan.Faults = nil
+	}
+	if plan.Rate == 0 {
+		c.Idle = plan.TimeLimit
+	}
+	if f.maelstrom && !f.minimize && !set.Changed("replays") {
+		f.replays = 0
+	}
+	f.noMinimize = f.noMinimize || f.maelstrom && !f.minimize
+	if err := cmp.Or(f.resolveNodes(set), f.resolveAvailability()); err != nil {
+		return err
+	}
+	for _, name := range strings.Fields("runs test-count key-count max-writes-per-key max-txn-length") {
+		if n, _ := set.GetInt(name); n < 1 && set.Changed(name) {
+			return fmt.Errorf("--%s %d: must be at least 1", name, n)
+		}
 	}
 	count, perNode := strings.CutSuffix(f.concurrency, "n")
 	clients, err := strconv.ParseInt(count, 10, 32)
@@ -232,19 +280,12 @@ func (f *flags) resolve(set *pflag.FlagSet, args []string) error {
 	if c.Clients = int(clients); perNode {
 		c.Clients *= c.Nodes
 	}
-	for i, model := range f.models {
-		if err := live.OneOf("--consistency-models", model, check.Isolations); err != nil {
-			return err
-		}
-		if i == 0 || slices.Index(check.Isolations, model) > slices.Index(check.Isolations, c.Consistency) {
-			c.Consistency = model
-		}
-	}
+	c.Consistency = strings.Join(splitList(f.models...), ",")
 	switch {
 	case f.search.Crash && f.strategy != "ldfi":
 		return errors.New("--crash requires --strategy ldfi; random runs have --nemesis kill")
-	case set.Changed("runs") && f.search.Runs < 1:
-		return fmt.Errorf("--runs %d: must be at least 1", f.search.Runs)
+	case c.Idle > 0 && c.OpenFlow():
+		return errors.New("--rate 0 does not apply to --workload openflow")
 	case f.strategy == "ldfi":
 		f.search.Runs = cmp.Or(f.search.Runs, 100)
 	default:
@@ -252,4 +293,28 @@ func (f *flags) resolve(set *pflag.FlagSet, args []string) error {
 	}
 	return cmp.Or(c.Validate(), plan.Validate(), f.output.validate(),
 		live.OneOf("--strategy", f.strategy, []string{"random", "ldfi"}))
+}
+
+// resolveNodes interprets --nodes as a number or a list of names.
+func (f *flags) resolveNodes(set *pflag.FlagSet) error {
+	c := &f.config
+	if set.Changed("node-count") {
+		c.Nodes = f.nodeCount
+	} else if n, err := strconv.Atoi(f.nodes); err == nil {
+		c.Nodes = n
+	} else if c.NodeNames = splitList(f.nodes); len(c.NodeNames) > 0 {
+		c.Nodes = len(c.NodeNames)
+	} else {
+		return errors.New("--nodes: expected a number or a list of names, such as n1,n2")
+	}
+	return nil
+}
+
+func (f *flags) resolveAvailability() (err error) {
+	if f.availability == "total" {
+		f.config.Availability = 1
+	} else if f.config.Availability, err = strconv.ParseFloat(cmp.Or(f.availability, "0"), 64); err != nil {
+		return fmt.Errorf("--availability %q: must be total or between 0 and 1", f.availability)
+	}
+	return nil
 }

@@ -75,7 +75,7 @@ func misbehave(how string) {
 	n := maelstrom.NewNode()
 	n.Handle("echo", func(m maelstrom.Message) error {
 		switch how {
-		case "crash":
+		case "crash", "once":
 			os.Exit(7)
 		case "refuse":
 			return maelstrom.NewRPCError(maelstrom.TemporarilyUnavailable, "busy")
@@ -94,6 +94,11 @@ func misbehave(how string) {
 		n.Handle(kind, func(m maelstrom.Message) error {
 			return n.Reply(m, map[string]any{"type": kind + "_ok", "messages": []int{}})
 		})
+	}
+	if how == "once" && os.Mkdir("first", 0o700) != nil && os.Mkdir("second", 0o700) == nil {
+		for err := os.Mkdir("waiting", 0o700); err == nil; _, err = os.Stat("waiting") {
+			time.Sleep(10 * time.Millisecond)
+		}
 	}
 	switch how {
 	case "exit":
@@ -122,7 +127,7 @@ func execute(args []string) (int, string) {
 	root := &cobra.Command{Use: "molly", SilenceErrors: true, SilenceUsage: true}
 	command.New(tool, Resolver{target.Resolver{Tool: tool}}).WithLive(NewTraces(tool)).
 		WithMergers(map[string]command.Merger{"live": Merge}).Mount(root)
-	root.AddCommand(Command(tool))
+	root.AddCommand(Command(tool), Maelstrom(tool))
 	code := tool.Run(func(context.Context) int {
 		return tool.Execute(root, args, cli.Classify)
 	}, tool.Abandon)
@@ -130,7 +135,7 @@ func execute(args []string) (int, string) {
 }
 
 // patient starts a command line whose verdict does not depend on the machine's load.
-const patient = "live --init-timeout 5m --request-timeout 5m --time-limit 200ms --rate 50 --replays 1 "
+const patient = "live --init-timeout 5m --request-timeout 5m --time-limit 200ms --rate 50 --replays 1 --settle 1ms "
 
 // expect runs a command line, in which SELF is the test binary.
 func expect(t testing.TB, line string, code int, texts ...string) string {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"time"
 
 	"molly/internal/base/atomicfile"
 	"molly/internal/front/cli"
@@ -22,14 +23,16 @@ type report struct {
 	strategy string
 	search   *search.Result // nil for minimize
 	groups   []*group
-	err      error // why the work stopped early
+	store    string // the directory of the last run
+	err      error  // why the work stopped early
 }
 
 // A group is a failure with the runs that led to an equal one.
 type group struct {
 	*search.Failure
-	seeds []string
-	file  string
+	seeds  []string
+	file   string
+	stored string // the trace as it was found, in the store
 }
 
 func saveTrace(t *live.Trace, file string) error {
@@ -63,6 +66,7 @@ func (r *report) document() nodejson.Live {
 	doc := nodejson.Live{
 		Schema: nodejson.Schema, Workload: r.config.Workload, Nodes: r.config.Nodes,
 		Verdict: "passed", Reason: cli.Classify(r.err).Text, Failures: []nodejson.LiveFailure{},
+		Store: r.store,
 	}
 	if r.search != nil {
 		doc.Search, doc.Reason = summarize(r.strategy, r.search), cmp.Or(doc.Reason, r.search.Gap)
@@ -74,7 +78,7 @@ func (r *report) document() nodejson.Live {
 		f := nodejson.LiveFailure{
 			Kind: g.Violation.Kind, Text: g.Violation.Text, Seeds: g.seeds, Original: g.Original,
 			Inputs: view.Inputs(g.Trace), Minimality: string(g.Minimality), Runs: g.Runs,
-			Rates: []nodejson.LiveRate{}, File: g.file,
+			Rates: []nodejson.LiveRate{}, File: g.file, Witnesses: view.Witnesses(g.Trace),
 		}
 		for _, rate := range g.Rates {
 			f.Rates = append(f.Rates, nodejson.LiveRate{
@@ -86,21 +90,28 @@ func (r *report) document() nodejson.Live {
 	return doc
 }
 
+// quantiles summarizes durations in milliseconds. It returns nil if there are none.
+func quantiles(durations []time.Duration) *nodejson.LiveQuantiles {
+	if len(durations) == 0 {
+		return nil
+	}
+	sorted := slices.Sorted(slices.Values(durations))
+	at := func(q float64) float64 {
+		return float64(sorted[max(1, int(math.Ceil(q*float64(len(sorted)))))-1].Microseconds()) / 1000
+	}
+	return &nodejson.LiveQuantiles{Min: at(0), Median: at(0.5), P95: at(0.95), P99: at(0.99), Max: at(1)}
+}
+
 func summarize(strategy string, r *search.Result) *nodejson.LiveSearch {
 	s := r.Stats
-	latencies := slices.Sorted(slices.Values(s.Latencies))
-	quantile := func(q float64) float64 {
-		if len(latencies) == 0 {
-			return 0
-		}
-		return float64(latencies[int(math.Ceil(q*float64(len(latencies))))-1].Microseconds()) / 1000
-	}
+	latency := cmp.Or(quantiles(s.Latencies), &nodejson.LiveQuantiles{})
+	ops := float64(max(1, s.OK+s.Failed+s.Unknown))
 	return &nodejson.LiveSearch{
 		Strategy: strategy, Runs: r.Runs, Exhausted: r.Exhausted, Notes: append([]string{}, r.Notes...),
-		OK: s.OK, Failed: s.Failed, Unknown: s.Unknown,
+		OK: s.OK, Failed: s.Failed, Unknown: s.Unknown, Availability: 1 - float64(s.Failed+s.Unknown)/ops,
 		Faults: s.Faults, Messages: s.Messages, Dropped: s.Dropped,
-		PerOp:  math.Round(100*float64(s.Messages)/float64(max(1, s.OK+s.Failed+s.Unknown))) / 100,
-		Median: quantile(0.5), P99: quantile(0.99), Max: quantile(1),
+		PerOp:  math.Round(100*float64(s.Messages)/ops) / 100,
+		Median: latency.Median, P99: latency.P99, Max: latency.Max, Stable: quantiles(s.Stable),
 	}
 }
 
@@ -117,19 +128,27 @@ func (o *output) validate() (err error) {
 		if o.targets, err = format.Targets([]string{o.lineage}, "svg"); err != nil {
 			return cli.Usagef("--lineage %v", err)
 		}
+		if err := atomicfile.Writable(o.lineage); err != nil && o.lineage != "-" {
+			return cli.Usagef("--lineage %s: %v", o.lineage, err)
+		}
 	}
 	return o.draw.Validate()
 }
 
+func (o *output) print(t *cli.Tool, r *report) error {
+	if o.json {
+		return nodejson.Encode(&t.Out, r.document())
+	}
+	printReport(t, r)
+	return nil
+}
+
+// write prints the report, and then draws the figures, which can take long.
 func (o *output) write(t *cli.Tool, r *report) error {
-	if !o.json {
-		printReport(t, r)
-	} else if err := nodejson.Encode(&t.Out, r.document()); err != nil {
+	if err := o.print(t, r); err != nil || len(r.groups) == 0 {
 		return err
 	}
-	if len(r.groups) == 0 {
-		return nil
-	}
+	_ = t.Flush() // the error is reported at exit
 	trace, style := r.groups[0].Trace, o.draw.Style()
 	if o.draw.Requested() {
 		figure := lamport.Draw(view.Diagram(trace, false), lamport.Options{Style: style})

@@ -45,6 +45,7 @@ func (f *flags) beginShard(t *cli.Tool) error {
 	if err == nil {
 		first, end := f.shard.Range(c.Runs)
 		f.config.Seed, f.search.Runs = f.config.Seed+uint64(first), end-first
+		f.search.Partial = end < c.Runs
 	}
 	return err
 }
@@ -67,7 +68,7 @@ func (f *flags) finishShard(r *report) error {
 // Merge is the command.Merger of live.
 func Merge(t *cli.Tool, m *command.Merge) error {
 	var c shardSettings
-	err := cmp.Or(m.Allow("json save draw width"), json.Unmarshal(m.Settings, &c), makeSaveDir(m.Save))
+	err := cmp.Or(m.Allow("json save draw width"), json.Unmarshal(m.Settings, &c), makeDirs("--save", m.Save))
 	if err != nil {
 		return err
 	}
@@ -86,9 +87,16 @@ func Merge(t *cli.Tool, m *command.Merge) error {
 			failure := &search.Failure{Trace: trace, Original: f.Original, Runs: f.Runs, Minimality: f.Minimality}
 			r.add(failure, f.Seeds...)
 		}
-		if r.search.Merge(next, c.Search) {
-			return r.finish(t, &output{json: m.JSON, draw: &m.Draw}, m.Save)
+		if !r.search.Merge(next, c.Search) {
+			continue
 		}
+		var unsaved error
+		for _, g := range r.groups {
+			if m.Save != "" {
+				unsaved = cmp.Or(unsaved, g.save(unusedName(m.Save, g.Violation.Kind)))
+			}
+		}
+		return cmp.Or((&output{json: m.JSON, draw: &m.Draw}).write(t, r), unsaved, r.outcome())
 	}
 	return fmt.Errorf("the shards have %d of %d runs", r.search.Runs, m.Runs)
 }

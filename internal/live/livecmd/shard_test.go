@@ -12,7 +12,7 @@ func TestMerge(t *testing.T) {
 		{"-w echo --bin 'SELF bad crash'", 1, []string{"1 run,", "seed 1."}},
 		{"-w echo --bin 'SELF bad crash' --keep-going", 1, []string{"3 runs", "seed 1, 2, 3."}},
 		{"-w echo --bin 'SELF bad refuse'", 3, []string{"1 run,", "no operation succeeded"}},
-		{"-w broadcast --bin 'SELF bad refuse'", 3, []string{"3 runs", "no broadcast operation succeeded"}},
+		{"-w broadcast --bin 'SELF bad refuse'", 3, []string{"1 run,", "no broadcast operation succeeded"}},
 	} {
 		t.Run(c.flags, func(t *testing.T) {
 			t.Parallel()

@@ -19,8 +19,16 @@ func printReport(t *cli.Tool, r *report) {
 		if s.OK > 0 {
 			t.Printf("  latency     median %.1f ms, p99 %.1f ms, max %.1f ms\n", s.Median, s.P99, s.Max)
 		}
+		if q := s.Stable; q != nil {
+			t.Printf("  stable      median %.0f ms, p95 %.0f ms, p99 %.0f ms, max %.0f ms until all reads have a value\n",
+				q.Median, q.P95, q.P99, q.Max)
+		}
 		if r.config.Cluster == "" {
-			t.Printf("  messages    %d (%.1f per operation), %d dropped\n", s.Messages, s.PerOp, s.Dropped)
+			t.Printf("  messages    %d between servers (%.1f per operation), %d dropped\n",
+				s.Messages, s.PerOp, s.Dropped)
+		}
+		if r.store != "" {
+			t.Printf("  store       %s\n", r.store)
 		}
 		t.Printf("\n")
 		for _, note := range s.Notes {
@@ -41,20 +49,31 @@ func printReport(t *cli.Tool, r *report) {
 	case r.search.Exhausted:
 		t.Printf("No violation found, and the observed lineage suggests no further faults. " +
 			"This is not a proof.\n")
+	case r.config.Idle > 0:
+		t.Printf("No violation found. With --rate 0, only the final operations were checked.\n")
 	default:
 		t.Printf("No violation found.\n")
 	}
 }
 
 func printFailure(t *cli.Tool, g *group) {
-	const maxListed = 20
-	t.Printf("%s: %s\n", g.Violation.Kind, g.Violation.Text)
-	inputs := view.Inputs(g.Trace)
-	for _, line := range inputs[:min(len(inputs), maxListed)] {
-		t.Printf("  %s\n", line)
+	const maxInputs, maxWitnesses = 20, 10
+	list := func(lines []string, limit int) {
+		for _, line := range lines[:min(len(lines), limit)] {
+			t.Printf("  %s\n", line)
+		}
+		if len(lines) > limit {
+			t.Printf("  … and %d more\n", len(lines)-limit)
+		}
 	}
-	if len(inputs) > maxListed {
-		t.Printf("  … and %d more\n", len(inputs)-maxListed)
+	t.Printf("%s: %s\n", g.Violation.Kind, g.Violation.Text)
+	inputs, witnesses := view.Inputs(g.Trace), view.Witnesses(g.Trace)
+	if len(inputs) <= maxInputs || len(witnesses) == 0 {
+		list(inputs, maxInputs)
+	}
+	if len(witnesses) > 0 {
+		t.Printf("Witnesses:\n")
+		list(witnesses, maxWitnesses)
 	}
 	t.Printf("Found with seed %s.", strings.Join(g.seeds, ", "))
 	switch {
@@ -73,6 +92,9 @@ func printFailure(t *cli.Tool, g *group) {
 		t.Printf("\nThe reproduction rate was not measured.\n")
 	} else {
 		t.Printf("\nReproduced in %s.\n", view.Rates(g.Rates))
+	}
+	if g.stored != "" && g.Rates == nil {
+		t.Printf("Minimize it with: %s minimize %s\n", t.Name, shell.Quote(g.stored))
 	}
 	if g.file != "" {
 		t.Printf("Replay it with: %s replay %s\n", t.Name, shell.Quote(g.file))

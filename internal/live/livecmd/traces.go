@@ -102,7 +102,7 @@ func (s *saved) Minimize(ctx context.Context, o command.LiveMinimize) error {
 		}
 	}
 	c := s.trace.Config
-	e, done, err := newEngine(ctx, s.tool, c, s.flags, o.Jobs)
+	e, done, err := newEngine(ctx, &console{stderr: s.tool.Stderr}, c, s.flags, o.Jobs)
 	if err != nil {
 		return err
 	}
@@ -124,7 +124,7 @@ func (s *saved) Minimize(ctx context.Context, o command.LiveMinimize) error {
 func (s *saved) Replay(ctx context.Context, r *replay.Result, jobs int, accept bool) error {
 	t := s.trace
 	r.Hash = s.hash
-	e, done, err := newEngine(ctx, s.tool, t.Config, s.flags, jobs)
+	e, done, err := newEngine(ctx, &console{stderr: s.tool.Stderr}, t.Config, s.flags, jobs)
 	if err != nil {
 		return err
 	}
@@ -134,11 +134,24 @@ func (s *saved) Replay(ctx context.Context, r *replay.Result, jobs int, accept b
 		return err
 	}
 	r.Status, r.Summary = replay.OK, "reproduced in "+view.Rates(m.Rates)
-	now := cmp.Or(m.Same, m.Other)
+	now, violation := cmp.Or(m.Same, m.Other), "the violation"
+	if t.Expected {
+		violation = "the expected violation"
+	}
+	absence := violation + " no longer occurs: " + r.Summary
+	if m.Diverged {
+		absence = "the run diverged from the trace, and " + violation + " was " + r.Summary
+	}
+	if m.Seeds > 0 {
+		absence += fmt.Sprintf(" and with 0 of %d other seeds", m.Seeds)
+	}
 	switch {
 	case now != nil:
 		if m.Same == nil {
 			r.Summary = "a different violation: " + now.Violation.Summary()
+		} else if m.Seeds > 0 {
+			r.Summary = fmt.Sprintf("the run diverged from the trace, but its inputs fail with seed %d",
+				now.Config.Seed)
 		}
 		if r.Summary = now.Violation.Kind + ", " + r.Summary; m.Same != nil && t.Expected {
 			r.Summary = "expected: " + r.Summary
@@ -150,9 +163,9 @@ func (s *saved) Replay(ctx context.Context, r *replay.Result, jobs int, accept b
 	case len(t.Rates) > 0 && t.Rates[0].Reproduced == 0:
 		r.Status, r.Summary = replay.Undecided, "the trace was never replayable, so a pass shows nothing"
 	case t.Expected:
-		r.Status, r.Summary = replay.Gone, "the expected violation no longer occurs: "+r.Summary
+		r.Status, r.Summary = replay.Gone, absence
 	default:
-		r.Summary = "the violation no longer occurs: " + r.Summary
+		r.Summary = absence
 	}
 	if !accept || !r.Status.Failed() {
 		return nil

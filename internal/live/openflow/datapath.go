@@ -57,7 +57,7 @@ func (s *datapath) updatePorts() {
 
 // handle executes a message of the controller.
 func (s *datapath) handle(m ofp.Message) {
-	const badRequest, badType = 1, 1
+	refuse := func(f ofp.Failure) { s.notify(ofp.Error, m.XID, f, m.Bytes()[:min(64, len(m.Bytes()))]) }
 	switch m.Type {
 	case ofp.Hello, ofp.Error, ofp.EchoReply, ofp.SetConfig:
 	case ofp.EchoRequest, ofp.BarrierRequest:
@@ -75,7 +75,9 @@ func (s *datapath) handle(m ofp.Message) {
 		}
 	case ofp.FlowMod:
 		f, actions, ok := ofp.Unpack[ofp.Flow](m.Body)
-		s.table.apply(f, s.decodeActions(m, actions, ok), s.Now())
+		if failure := s.table.apply(f, s.decodeActions(m, actions, ok), s.Now()); failure != nil {
+			refuse(*failure)
+		}
 	case ofp.PacketOut:
 		d, rest, ok := ofp.Unpack[ofp.Departure](m.Body)
 		size := min(len(rest), int(d.ActionBytes))
@@ -85,8 +87,16 @@ func (s *datapath) handle(m ofp.Message) {
 		}
 	case ofp.PortMod: // ignoring it could produce loops that a real switch would not have
 		s.reject("sent port_mod, which the simulated switches do not support")
+	case ofp.Vendor:
+		refuse(ofp.BadVendor)
+	case ofp.StatsRequest:
+		if kind, _, _ := ofp.Unpack[uint16](m.Body); kind == 0xffff { // a vendor's statistics
+			refuse(ofp.BadVendor)
+		} else {
+			refuse(ofp.BadStat)
+		}
 	default:
-		s.notify(ofp.Error, m.XID, [2]uint16{badRequest, badType}, m.Bytes()[:min(64, len(m.Bytes()))])
+		refuse(ofp.BadType)
 	}
 }
 

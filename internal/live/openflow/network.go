@@ -119,10 +119,7 @@ func (n *network) Start(node int) (err error) {
 	var life context.Context
 	life, n.stop = context.WithCancel(n.ctx)
 	emit := func(out live.Output) { n.post(life, func() { n.outputs = append(n.outputs, out) }) }
-	var log io.Writer = &n.log
-	if len(n.config.LogEvents) > 0 {
-		log = io.MultiWriter(log, &live.Lines{Kind: live.Stderr, Emit: emit})
-	}
+	log := io.MultiWriter(&n.log, n.config.LogWriter(0, emit))
 	n.controller, err = n.launch(life, n.config, log, func(status string) {
 		emit(live.Output{Kind: live.Exited, Data: []byte(status)})
 	})

@@ -22,14 +22,25 @@ type table struct {
 	entries []*entry
 }
 
-func (t *table) apply(f ofp.Flow, outputs []uint16, now time.Duration) {
+// apply executes a FlowMod, or returns why it is refused.
+func (t *table) apply(f ofp.Flow, outputs []uint16, now time.Duration) *ofp.Failure {
 	t.expire(now)
+	deletes := f.Command == ofp.Delete || f.Command == ofp.DeleteStrict
+	overlaps := func(e *entry) bool {
+		return priority(e.Flow) == priority(f) && e.Match.Overlaps(f.Match)
+	}
 	selected := func(e *entry) bool {
 		loose := f.Command == ofp.Modify || f.Command == ofp.Delete
 		return f.Match.Covers(e.Match) && (loose || e.Priority == f.Priority && e.Match.Covers(f.Match))
 	}
 	switch {
-	case f.Command == ofp.Delete || f.Command == ofp.DeleteStrict:
+	case f.Command > ofp.DeleteStrict:
+		return &ofp.BadCommand
+	case f.Flags&ofp.Emergency != 0: // the emergency table has no capacity
+		if !deletes {
+			return &ofp.TablesFull
+		}
+	case deletes:
 		t.entries = slices.DeleteFunc(t.entries, func(e *entry) bool {
 			return selected(e) && (f.OutPort == ofp.PortNone || slices.Contains(e.outputs, f.OutPort))
 		})
@@ -39,16 +50,22 @@ func (t *table) apply(f ofp.Flow, outputs []uint16, now time.Duration) {
 				e.outputs = outputs
 			}
 		}
+	case f.Flags&ofp.CheckOverlap != 0 && slices.ContainsFunc(t.entries, overlaps):
+		return &ofp.Overlap
 	default:
 		// The specification leaves ties undefined, so the seed decides them.
 		tie := rand.NewPCG(t.seed, uint64(crc32.ChecksumIEEE(ofp.Pack(f.Match)))).Uint64() >> 32
-		priority := uint64(f.Priority)
-		if f.Match.Wildcards == 0 {
-			priority = 1 << 16 // exact matches always win
-		}
 		t.entries = append(slices.DeleteFunc(t.entries, selected),
-			&entry{f, outputs, priority<<32 | tie, now, now})
+			&entry{f, outputs, priority(f)<<32 | tie, now, now})
 	}
+	return nil
+}
+
+func priority(f ofp.Flow) uint64 {
+	if f.Match.Wildcards == 0 {
+		return 1 << 16 // exact matches always win
+	}
+	return uint64(f.Priority)
 }
 
 func (t *table) expire(now time.Duration) {

@@ -1,6 +1,7 @@
 package openflow
 
 import (
+	"encoding/json"
 	"testing"
 	"time"
 
@@ -44,5 +45,48 @@ func TestFlowTable(t *testing.T) {
 		if got != step.want {
 			t.Errorf("step %d: port %d, want %d", i, got, step.want)
 		}
+	}
+}
+
+func TestRefusals(t *testing.T) {
+	s := &datapath{network: &network{}, id: 1, channel: &channel{}}
+	to := ofp.Match{Wildcards: ofp.Any &^ ofp.AnyDst, Dst: Address(2)}
+	from := ofp.Match{Wildcards: ofp.Any &^ ofp.AnySrc, Src: Address(1)}
+	subnet := func(ip uint32) ofp.Match { return ofp.Match{Wildcards: ofp.Any&^(63<<14) | 8<<14, DstIP: ip} }
+	flow := func(f ofp.Flow) ofp.Message {
+		f.OutPort = ofp.PortNone
+		return ofp.Message{Type: ofp.FlowMod, Body: ofp.Pack(f)}
+	}
+	for i, step := range []struct {
+		message ofp.Message
+		want    ofp.Failure
+		entries int
+	}{
+		{flow(ofp.Flow{Match: to, Flags: ofp.CheckOverlap}), ofp.Failure{}, 1},
+		{flow(ofp.Flow{Match: from, Flags: ofp.CheckOverlap}), ofp.Overlap, 1},
+		{flow(ofp.Flow{Match: from, Flags: ofp.CheckOverlap, Priority: 1}), ofp.Failure{}, 2},
+		{flow(ofp.Flow{Match: from, Flags: ofp.Emergency}), ofp.TablesFull, 2},
+		{flow(ofp.Flow{Match: from, Flags: ofp.Emergency, Command: ofp.Delete}), ofp.Failure{}, 2},
+		{flow(ofp.Flow{Match: from, Command: 9}), ofp.BadCommand, 2},
+		{ofp.Message{Type: ofp.Vendor}, ofp.BadVendor, 2},
+		{ofp.Message{Type: ofp.StatsRequest, Body: []byte{0, 1, 0, 0}}, ofp.BadStat, 2},
+		{ofp.Message{Type: 99}, ofp.BadType, 2},
+	} {
+		s.outputs = nil
+		s.handle(step.message)
+		var got ofp.Failure
+		for _, out := range s.outputs {
+			var e envelope
+			if err := json.Unmarshal(out.Data, &e); err != nil || e.Body.Control.Type != ofp.Error {
+				t.Fatalf("step %d: %s", i, out.Data)
+			}
+			got, _, _ = ofp.Unpack[ofp.Failure](e.Body.Control.Body)
+		}
+		if got != step.want || len(s.table.entries) != step.entries {
+			t.Errorf("step %d: failure %v, %d entries", i, got, len(s.table.entries))
+		}
+	}
+	if !subnet(0x0a000001).Overlaps(subnet(0x0a0000ff)) || subnet(0x0a000001).Overlaps(subnet(0x0a000101)) {
+		t.Error("prefixes are not compared")
 	}
 }

@@ -26,14 +26,16 @@ func (e *Engine) Lineage(ctx context.Context, c live.Config, o Options) (*Result
 	if !workload.Find(c.Workload).Converges || c.Cluster != "" || c.OpenFlow() {
 		return r, fmt.Errorf("--strategy ldfi needs --bin and a broadcast, g-set or counter workload")
 	}
+	c.Idle = 0 // the rate does not apply
 	updates := lineageInputs(c, o.Plan.TimeLimit)
 	h := newHypotheses(c, updates, o.Plan.TimeLimit, o.Crash)
+	var inputs []live.Input
 	for faults := []live.Input(nil); !r.Exhausted; {
 		if r.Runs == o.Runs {
 			r.Gap = fmt.Sprintf("hypotheses remain after --runs %d", o.Runs)
 			return r, nil
 		}
-		inputs := slices.Concat(faults, updates)
+		inputs = slices.Concat(faults, updates)
 		live.SortInputs(inputs)
 		t, err := e.try(ctx, c, inputs, r)
 		if err != nil || r.decided(o) {
@@ -49,8 +51,13 @@ func (e *Engine) Lineage(ctx context.Context, c live.Config, o Options) (*Result
 		}
 		r.Exhausted = faults == nil
 	}
-	if !h.opaque {
+	if !h.opaque && c.Exact() {
 		return r, nil
+	}
+	if !h.opaque { // the last run was not known to be the last
+		c.Linger = true
+		_, err := e.try(ctx, c, inputs, r)
+		return r, err
 	}
 	r.Notes = append(r.Notes, "The values are not visible in the messages. Lineage used happens-before, "+
 		"which can stop early, so random runs followed.")
@@ -64,7 +71,7 @@ func lineageInputs(c live.Config, limit time.Duration) (inputs []live.Input) {
 	nodes := random.Perm(c.Nodes)
 	for len(inputs) < lineageUpdates {
 		id := len(inputs) + 1
-		if op := workload.Find(c.Workload).Generate(random, id, nil); op.F != history.Read {
+		if op := workload.Find(c.Workload).Generator(random, workload.Mix{}).Next(id); op.F != history.Read {
 			inputs = append(inputs, live.Input{
 				ID: id, At: limit / 50 * time.Duration(id), Op: &op,
 				Client: id % c.Clients, Node: nodes[id%c.Nodes],

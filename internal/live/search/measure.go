@@ -17,6 +17,12 @@ type Measurement struct {
 	Same  *live.Trace // a replay with the recorded kind of violation
 	Other *live.Trace // a replay with another violation
 	Gap   string      // of an inconclusive replay
+
+	// Diverged reports that no replay had the recorded messages in the recorded order, so that a
+	// pass says little about the violation.
+	Diverged bool
+	// Seeds counts the other seeds that Retest tried. If Same is set, the last one found it.
+	Seeds int
 }
 
 func (e *Engine) modes(c live.Config) []live.Mode {
@@ -43,6 +49,9 @@ func (e *Engine) Measure(ctx context.Context, t *live.Trace) (Measurement, error
 // fault, but one that also refuses them without faults has only hidden the violation.
 func (e *Engine) Retest(ctx context.Context, t *live.Trace) (Measurement, error) {
 	m, err := e.Measure(ctx, t)
+	if err == nil && t.Violation != nil && (m.Diverged || t.Config.Exact()) {
+		err = e.reseed(ctx, t, &m)
+	}
 	if err != nil || m.Same != nil || m.Other != nil || m.Gap != "" || unexercised(m.passing) == "" {
 		return m, err
 	}
@@ -59,12 +68,50 @@ func (e *Engine) Retest(ctx context.Context, t *live.Trace) (Measurement, error)
 	return m, nil
 }
 
+// reseed runs the inputs of a trace under other seeds, until one fails. An unrelated edit can change
+// a program's random numbers and goroutine schedule, and so move a bug to another seed. Every
+// second run also imposes the recorded order and losses.
+func (e *Engine) reseed(ctx context.Context, t *live.Trace, m *Measurement) error {
+	seeds := e.Replays
+	if t.Config.Exact() {
+		seeds *= 4 // they take no real time
+	}
+	for c := t.Config; m.Seeds < seeds && m.Same == nil && m.Other == nil && m.Gap == ""; {
+		m.Seeds++
+		c.Seed++
+		e.say("other seed %d of %d", m.Seeds, seeds)
+		var script live.Script
+		if m.Seeds%2 == 1 {
+			script = t.Script(t.Inputs)
+		}
+		replay, err := live.Run(ctx, e.Open, c, t.Inputs, script)
+		if err != nil {
+			return err
+		}
+		m.add(t, replay)
+	}
+	return nil
+}
+
+func (m *Measurement) add(original, replay *live.Trace) {
+	switch {
+	case reproduces(original, replay):
+		m.Same = replay
+	case replay.Violation != nil:
+		m.Other = replay
+	default:
+		m.Gap = cmp.Or(m.Gap, replay.Gap)
+		m.passing.Add(replay.Stats)
+	}
+}
+
 func (e *Engine) measure(ctx context.Context, t *live.Trace, replays int) (Measurement, error) {
 	var (
-		m       Measurement
-		failure error
-		mu      sync.Mutex
-		wait    sync.WaitGroup
+		m        Measurement
+		failure  error
+		followed bool
+		mu       sync.Mutex
+		wait     sync.WaitGroup
 	)
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -92,24 +139,22 @@ func (e *Engine) measure(ctx context.Context, t *live.Trace, replays int) (Measu
 				replay, err := live.Run(ctx, e.Open, config, t.Inputs, script)
 				mu.Lock()
 				defer mu.Unlock()
-				switch {
-				case err != nil:
+				if err != nil {
 					failure = cmp.Or(failure, err)
 					cancel()
-				case reproduces(t, replay):
+					return
+				}
+				if m.add(t, replay); reproduces(t, replay) {
 					m.Rates[i].Reproduced++
-					m.Same = replay
-				case replay.Violation != nil:
-					m.Other = replay
-				default:
-					m.Gap = cmp.Or(m.Gap, replay.Gap)
-					m.passing.Add(replay.Stats)
+				} else if mode != live.WallClock && t.Follows(replay) {
+					followed = true
 				}
 			})
 			<-starting.Done()
 		}
 	}
 	wait.Wait()
+	m.Diverged = m.Same == nil && !followed
 	slices.SortStableFunc(m.Rates, func(a, b live.Rate) int { return b.Reproduced - a.Reproduced })
 	return m, failure
 }

@@ -33,6 +33,11 @@ type Failure struct {
 	Minimality Minimality
 }
 
+// Unminimized returns a failing trace as it was found.
+func Unminimized(t *live.Trace) *Failure {
+	return &Failure{Trace: t, Original: len(t.Inputs), Minimality: NotMinimized}
+}
+
 const (
 	// quickSettle replaces Config.Settle for candidates, each of which would wait for all of it.
 	quickSettle = time.Second
@@ -44,7 +49,7 @@ const (
 // Minimize finds a minimal causal sequence by delta debugging. After an error, the failure has the
 // smallest trace that is known to fail.
 func (e *Engine) Minimize(ctx context.Context, t *live.Trace) (*Failure, error) {
-	f := &Failure{Trace: t, Original: len(t.Inputs), Minimality: NotMinimized}
+	f := Unminimized(t)
 	if t.Repeatable && e.Modes == nil {
 		if err := e.minimizeRepeatable(ctx, f); err != nil || f.Minimality != NotMinimized {
 			return f, err
@@ -61,7 +66,7 @@ func (e *Engine) Minimize(ctx context.Context, t *live.Trace) (*Failure, error) 
 }
 
 func candidateSettle(t *live.Trace) time.Duration {
-	if t.Violation.Transient && !t.Config.Exact() {
+	if t.Violation.Transient && !t.Violation.Late && !t.Config.Exact() {
 		return min(t.Config.Settle, quickSettle)
 	}
 	return t.Config.Settle

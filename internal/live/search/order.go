@@ -16,7 +16,8 @@ const maxOrderRuns = 24
 // the first output that a replay does not repeat, and keeps each change that repeats more.
 func (e *Engine) learnOrder(ctx context.Context, t *live.Trace) *live.Trace {
 	c := t.Config
-	if !c.Processes() || !slices.Contains(e.modes(c), live.Ordered) {
+	// Each replay of a late violation takes all of Settle, and its cause is a timer, not a race.
+	if e.Replays == 0 || t.Violation.Late || !c.Processes() || !slices.Contains(e.modes(c), live.Ordered) {
 		return t
 	}
 	c.Settle = candidateSettle(t)

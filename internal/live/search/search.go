@@ -17,11 +17,14 @@ import (
 type Engine struct {
 	Open    live.Opener
 	Jobs    int  // concurrent replays
-	Replays int  // for each mode, to measure a reproduction rate
+	Replays int  // for each mode, to measure a reproduction rate; a search with 0 replays nothing
 	Peek    bool // run PEEK before each ordered candidate
 	// Modes restricts the replay modes. By default all that apply are tried.
 	Modes    []live.Mode
 	Progress func(string) // may be nil
+	// Observe, if set, may tap each run of a search. The function that it returns gets the trace, or
+	// nil after an error, before anything is replayed.
+	Observe func(*live.Config) func(*live.Trace)
 }
 
 // Options bound a search.
@@ -30,6 +33,8 @@ type Options struct {
 	Runs      int
 	KeepGoing bool // after a failure
 	Crash     bool // Lineage may crash one node
+	// Partial marks a shard that does not have the last run of its campaign.
+	Partial bool `json:"-"`
 }
 
 // Result is the outcome of a search. It is valid, but partial, after an error.
@@ -59,6 +64,15 @@ func (e *Engine) Random(ctx context.Context, c live.Config, o Options) (*Result,
 	return r, err
 }
 
+// ResultOf returns the result of a search that consists of one run.
+func ResultOf(t *live.Trace) *Result {
+	r := &Result{Runs: 1, Stats: t.Stats, Gap: t.Gap}
+	if t.Violation == nil {
+		r.checkCoverage()
+	}
+	return r
+}
+
 // Merge appends the result of Random for the following seeds, and reports whether a single search
 // with the options would have ended.
 func (r *Result) Merge(next *Result, o Options) (ended bool) {
@@ -73,6 +87,7 @@ func (r *Result) Merge(next *Result, o Options) (ended bool) {
 
 func (e *Engine) random(ctx context.Context, c live.Config, o Options, r *Result) error {
 	for ; r.Runs < o.Runs && !r.decided(o); c.Seed++ {
+		c.Linger = r.Runs == o.Runs-1 && !o.Partial
 		if _, err := e.try(ctx, c, o.Plan.Inputs(c), r); err != nil {
 			return err
 		}
@@ -84,7 +99,15 @@ func (r *Result) decided(o Options) bool { return r.Gap != "" || len(r.Failures)
 
 func (e *Engine) try(ctx context.Context, c live.Config, inputs []live.Input, r *Result) (*live.Trace, error) {
 	e.say("run %d: %d inputs", r.Runs+1, len(inputs))
+	observed := func(*live.Trace) {}
+	if e.Observe != nil {
+		observed = e.Observe(&c)
+	}
 	t, err := live.Run(ctx, e.Open, c, inputs, nil)
+	if err == nil && t.Violation == nil && t.Stats.OK == 0 && c.Idle == 0 {
+		t.Gap = cmp.Or(t.Gap, strings.TrimSpace("no operation succeeded\n"+t.Stats.LastError))
+	}
+	observed(t)
 	if err != nil {
 		return nil, err
 	}
@@ -92,21 +115,24 @@ func (e *Engine) try(ctx context.Context, c live.Config, inputs []live.Input, r 
 	r.Stats.Add(t.Stats)
 	if t.Violation != nil {
 		r.Failures = append(r.Failures, e.learnOrder(ctx, t))
-	} else if r.Gap = t.Gap; t.Stats.OK == 0 {
-		r.Gap = cmp.Or(r.Gap, strings.TrimSpace("no operation succeeded\n"+t.Stats.LastError))
+	} else {
+		r.Gap = t.Gap
 	}
 	return t, nil
 }
 
-// checkCoverage rejects a pass in which some function never worked. A cas may always mismatch and a
-// follower may refuse all clients, so those cause only warnings.
+// checkCoverage rejects a pass in which some function never worked. A cas may always mismatch before
+// the final one, and a follower may refuse all clients, so those cause only warnings.
 func (r *Result) checkCoverage() {
 	if r.Gap != "" || len(r.Failures) > 0 {
 		return
 	}
 	r.Gap = unexercised(r.Stats)
 	if ok, invoked := r.Stats.Succeeded[history.CAS]; invoked && !ok {
-		r.Notes = append(r.Notes, strings.TrimSpace("warning: no cas succeeded\n"+r.Stats.LastError))
+		r.Notes = append(r.Notes, "warning: no cas succeeded except the final one")
+	}
+	if r.Stats.Warning != "" {
+		r.Notes = append(r.Notes, "warning: "+r.Stats.Warning)
 	}
 	for _, node := range slices.Sorted(maps.Keys(r.Stats.Served)) {
 		if !r.Stats.Served[node] {

@@ -22,7 +22,7 @@ type Backend struct {
 
 	ctx     context.Context
 	cancel  func()
-	logs    bool
+	config  live.Config
 	began   time.Time
 	timer   *time.Timer
 	outputs chan output
@@ -56,7 +56,7 @@ func New(ctx context.Context, c live.Config) (*Backend, error) {
 		return nil, err
 	}
 	b := &Backend{
-		Group: group, logs: len(c.LogEvents) > 0, began: time.Now(), timer: time.NewTimer(0),
+		Group: group, config: c, began: time.Now(), timer: time.NewTimer(0),
 		outputs: make(chan output, 64), nodes: make([]node, c.Nodes),
 		Command: func(int) (*exec.Cmd, error) { return exec.Command(c.Command[0], c.Command[1:]...), nil },
 	}
@@ -77,7 +77,7 @@ func (b *Backend) Start(i int) error {
 	n.life, n.end = context.WithCancel(b.ctx)
 	cmd.Env = append(cmd.Environ(), "MOLLY_DATA="+dir)
 	cmd.Stdout = &live.Lines{Node: i, Kind: live.Stdout, Emit: b.emitter(i)}
-	cmd.Stderr = io.MultiWriter(&n.log, b.LogEvents(i))
+	cmd.Stderr = io.MultiWriter(&n.log, b.LogWriter(i))
 	stdin, err := cmd.StdinPipe()
 	if err != nil {
 		return err
@@ -104,13 +104,8 @@ func (b *Backend) emitter(i int) func(live.Output) {
 	}
 }
 
-// LogEvents returns a writer that reports the log lines of a started node, if they are needed.
-func (b *Backend) LogEvents(i int) io.Writer {
-	if !b.logs {
-		return io.Discard
-	}
-	return &live.Lines{Node: i, Kind: live.Stderr, Emit: b.emitter(i)}
-}
+// LogWriter returns the destination of a started node's log.
+func (b *Backend) LogWriter(i int) io.Writer { return b.config.LogWriter(i, b.emitter(i)) }
 
 // ReportExit treats the exit of a process as that of a started node.
 func (b *Backend) ReportExit(i int, p *child.Process, prefix string) {

@@ -105,16 +105,21 @@ func (b *backend) launchAll() error {
 			}
 		}
 		for _, h := range b.hosts {
-			if _, err := b.poll(s.Ready, h); err != nil {
+			if _, err := b.run(s.Ready, true, h); err != nil {
 				return err
 			}
+		}
+	}
+	if b.cluster.Setup != "" {
+		if _, err := b.run(b.cluster.Setup, false, b.hosts[0]); err != nil {
+			return fmt.Errorf("setup: %w", err)
 		}
 	}
 	if b.cluster.Leader == "" {
 		return nil
 	}
 	// Naming nodes by role makes a trace independent of who wins the first election.
-	leader, err := b.poll(b.cluster.Leader, b.hosts...)
+	leader, err := b.run(b.cluster.Leader, true, b.hosts...)
 	b.hosts[0], b.hosts[leader] = b.hosts[leader], b.hosts[0]
 	return err
 }
@@ -136,8 +141,9 @@ func (b *backend) launch(h *host, s Server) error {
 	return nil
 }
 
-// poll repeats a command on hosts in turn, and returns the index of the first where it succeeds.
-func (b *backend) poll(command string, hosts ...*host) (int, error) {
+// run runs a command, if necessary repeatedly on the hosts in turn, and returns the index of the
+// host on which it succeeded.
+func (b *backend) run(command string, repeat bool, hosts ...*host) (int, error) {
 	ctx, cancel := context.WithTimeout(b.ctx, b.timeout)
 	defer cancel()
 	var output live.Tail
@@ -158,6 +164,9 @@ func (b *backend) poll(command string, hosts ...*host) (int, error) {
 		case <-p.Done:
 			if p.State().Success() {
 				return i, nil
+			}
+			if !repeat {
+				return 0, &live.NodeError{Text: fmt.Sprintf("`%s` failed (%v)%s", cmd, p.State(), &output)}
 			}
 			time.Sleep(100 * time.Millisecond)
 		case <-ctx.Done():
@@ -186,7 +195,7 @@ func (b *backend) Start(node int) error {
 		return err
 	}
 	h.logMu.Lock()
-	h.events = b.LogEvents(node)
+	h.events = b.LogWriter(node)
 	h.logMu.Unlock()
 	for _, s := range b.cluster.Servers[len(h.servers):] {
 		if err := b.launch(h, s); err != nil {

@@ -24,17 +24,38 @@ var Faults = []string{live.Partition, live.Cut, live.Pause, live.Kill}
 
 // Cluster is a cluster file. Commands and file contents are templates over a member.
 type Cluster struct {
+	Version int // 1 if absent
 	// Options are defaults for the flags of molly live.
-	Options map[string]string
+	Options map[string]Option
 	Ports   []string
 	// Servers run on every node. Each starts when the previous one is ready everywhere.
 	Servers []Server
+	// Setup runs once on the first member, when all servers of a new cluster are ready. It is optional.
+	Setup string
 	// Leader succeeds on the member that is to be called n0. It is optional.
 	Leader string
 	// Client translates Maelstrom requests for one node.
 	Client string
 
 	dir string
+}
+
+// version is the latest version of the file format.
+const version = 1
+
+// Option is a value or a list of values.
+type Option struct {
+	Values []string
+	Line   int
+}
+
+// UnmarshalYAML implements yaml.Unmarshaler.
+func (o *Option) UnmarshalYAML(n *yaml.Node) error {
+	o.Line, o.Values = n.Line, []string{n.Value}
+	if n.Kind != yaml.ScalarNode && n.Decode(&o.Values) != nil {
+		return fmt.Errorf("line %d: an option must be a value or a list of values", n.Line)
+	}
+	return nil
 }
 
 // Server is a process of a node.
@@ -58,6 +79,12 @@ func Load(file string) (*Cluster, error) {
 	if err != nil {
 		return nil, err
 	}
+	// A newer file may have unknown keys, so its version is the better explanation.
+	var header struct{ Version *int }
+	if yaml.Unmarshal(text, &header) == nil && header.Version != nil && *header.Version != version {
+		return nil, fmt.Errorf("%s: unsupported version %d of cluster files: this release reads version %d",
+			file, *header.Version, version)
+	}
 	c := &Cluster{dir: filepath.Dir(file)}
 	decoder := yaml.NewDecoder(bytes.NewReader(text))
 	decoder.KnownFields(true)
@@ -73,6 +100,11 @@ func Load(file string) (*Cluster, error) {
 func (c *Cluster) validate() error {
 	if len(c.Ports) == 0 || len(c.Servers) == 0 || c.Client == "" {
 		return errors.New("a cluster needs ports, servers and client")
+	}
+	for _, name := range slices.Sorted(maps.Keys(c.Options)) {
+		if c.Options[name].Line == 0 {
+			return fmt.Errorf("option %s has no value", name)
+		}
 	}
 	for i, s := range c.Servers {
 		if s.Command == "" || s.Ready == "" {
@@ -92,7 +124,7 @@ func (c *Cluster) Commands() (list []string) {
 	for _, s := range c.Servers {
 		list = append(list, s.Command, s.Ready)
 	}
-	return slices.DeleteFunc(append(list, c.Leader, c.Client), func(s string) bool { return s == "" })
+	return slices.DeleteFunc(append(list, c.Setup, c.Leader, c.Client), func(s string) bool { return s == "" })
 }
 
 func (m *member) expand(text string) (string, error) {

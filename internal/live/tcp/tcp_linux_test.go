@@ -50,10 +50,14 @@ func TestCutHoldsBytesAndCloses(t *testing.T) {
 func TestInvalidClusters(t *testing.T) {
 	const start = "ports: [a]\nclient: cat\nservers:\n- ready: 'false'\n  command: "
 	for text, want := range map[string]string{
-		"":                                  "needs ports",
-		start + "x\nprots: 1":               "line 6: field prots",
-		start + "x\n  files: {../a: b}":     "must not have a directory",
-		start + "x {{.Port.b}}":             `no entry for key "b"`,
+		"":                                "needs ports",
+		start + "x\nprots: 1":             "line 6: field prots",
+		start + "x\n  files: {../a: b}":   "must not have a directory",
+		start + "x {{.Port.b}}":           `no entry for key "b"`,
+		start + "x\nversion: 2\nnew: 1":   "unsupported version 2",
+		start + "x\noptions: {a: {b: c}}": "line 6: an option must be",
+		start + "x\noptions: {a: }":       "option a has no value",
+		strings.Replace(start, "false", "true", 1) + "sleep 600\nversion: 1\nsetup: sh -c 'echo m{{.Index}}; exit 4'": "failed (exit status 4)\n  m0",
 		start + "./missing":                 "cannot start a server",
 		start + "sh -c 'echo oops; exit 3'": "(exit status 3)\n  oops",
 	} {

@@ -38,14 +38,17 @@ func Diagram(t *live.Trace, bodies bool) viz.Trace {
 		return row
 	}
 	var final []viz.Cell
+	converges := workload.Find(t.Config.Workload).Converges
 	for i, e := range t.Events {
 		ref, in := t.Events[e.Ref], inputs[e.Input]
 		switch {
-		case e.Kind == live.Final:
+		case e.Kind == live.Final && converges:
 			final = nil
 		case e.Kind == live.Complete && in == nil:
 			wrong := t.Violation != nil && slices.Contains(t.Violation.Nodes, e.Node)
-			final = append(final, viz.Cell{Node: e.Node, Text: shorten(result(e), 24), Missing: wrong})
+			if v := t.Violation; converges || v != nil && slices.Contains(v.Witnesses, e.Ref) {
+				final = append(final, viz.Cell{Node: e.Node, Text: shorten(result(e), 24), Missing: wrong})
+			}
 		case e.Kind == live.Complete:
 			completed = max(completed, mark(e.Node, 0, "returns "+result(e)))
 		case e.Kind == live.Invoke && in != nil && t.Config.OpenFlow():
@@ -57,17 +60,17 @@ func Diagram(t *live.Trace, bodies bool) viz.Trace {
 		case e.Kind == live.Begin:
 			d.Last++
 			fault, began[in.ID] = d.Last, d.Last
-			d.Inputs = append(d.Inputs, viz.Input{Node: anchor(in), Time: fault, Text: in.String()})
+			d.Inputs = append(d.Inputs, viz.Input{Node: t.Config.Name(anchor(in)), Time: fault, Text: in.Describe(t.Config)})
 			if in.Fault == live.Crash {
-				d.Crashes = append(d.Crashes, viz.Crash{Node: live.Name(in.Node), Time: fault})
+				d.Crashes = append(d.Crashes, viz.Crash{Node: t.Config.Name(in.Node), Time: fault})
 			}
 		case e.Kind == live.End:
 			d.Last++
 			fault = d.Last
-			d.Inputs = append(d.Inputs, viz.Input{Node: anchor(in), Time: fault, Text: recovery(in)})
+			d.Inputs = append(d.Inputs, viz.Input{Node: t.Config.Name(anchor(in)), Time: fault, Text: recovery(in, t.Config)})
 			if in.Fault == live.Kill {
 				d.Outages = append(d.Outages,
-					viz.Outage{Node: live.Name(in.Node), From: began[in.ID], Until: fault})
+					viz.Outage{Node: t.Config.Name(in.Node), From: began[in.ID], Until: fault})
 			} else {
 				d.Bands = append(d.Bands, viz.Band{Nodes: t.Config.Names(), First: began[in.ID], Last: fault - 1})
 			}
@@ -92,7 +95,7 @@ func Diagram(t *live.Trace, bodies bool) viz.Trace {
 	}
 	d.Last = max(d.Last, 1)
 	if v := t.Violation; v != nil {
-		if v.Transient && !t.Config.OpenFlow() {
+		if len(final) > 0 && (v.Transient || !converges) && !t.Config.OpenFlow() {
 			d.Outcomes = append(d.Outcomes, viz.Outcome{Name: "final read", Cells: final})
 		}
 		verdict := []viz.Cell{{Text: v.Summary(), Missing: true}}
@@ -102,15 +105,15 @@ func Diagram(t *live.Trace, bodies bool) viz.Trace {
 }
 
 // anchor returns the node at which a fault is labelled.
-func anchor(in *live.Input) string {
+func anchor(in *live.Input) int {
 	side := in.From
 	if in.Fault == live.Partition && len(in.To) < len(side) {
 		side = in.To
 	}
 	if len(side) == 0 {
-		return live.Name(in.Node)
+		return in.Node
 	}
-	return live.Name(side[0])
+	return side[0]
 }
 
 // shownMessages selects messages by the index of their Send event. It omits initialization.

@@ -19,8 +19,12 @@ func Lineage(t *live.Trace) (viz.Graph, error) {
 		return viz.Graph{}, errors.New("only a lost-value violation has a lineage diagram")
 	}
 	origin := inputs[v.Inputs[0]]
-	value := workload.Value(origin.ID)
-	carries := func(e live.Event) bool { return slices.Contains(workload.Taints(e.Body), origin.ID) }
+	id := origin.ID
+	if origin.Op != nil { // it may repeat the value of an earlier operation
+		id = append(workload.Taints(origin.Op.Value), id)[0]
+	}
+	value := workload.Value(id)
+	carries := func(e live.Event) bool { return slices.Contains(workload.Taints(e.Body), id) }
 	g := viz.Graph{Title: v.Summary(), Places: places(t)}
 	add := func(n viz.GraphNode, children ...int) int {
 		n.Title, n.Children = n.Label, children
@@ -28,7 +32,7 @@ func Lineage(t *live.Trace) (viz.Graph, error) {
 		return len(g.Nodes) - 1
 	}
 
-	first := map[string]live.Event{live.Name(origin.Node): {}} // by node: the send that informed it
+	first := map[string]live.Event{t.Config.Name(origin.Node): {}} // by node: the send that informed it
 	drops := map[string][]live.Event{}
 	for _, e := range t.Events {
 		send := t.Events[e.Ref]
@@ -55,7 +59,7 @@ func Lineage(t *live.Trace) (viz.Graph, error) {
 			if send := first[node]; send.Node != "" {
 				goals[node] = add(goal, add(message(send), received(send.Node)))
 			} else {
-				goal.Label, goal.Given = origin.String(), true
+				goal.Label, goal.Given = origin.Describe(t.Config), true
 				goals[node] = add(goal)
 			}
 		}
@@ -67,7 +71,7 @@ func Lineage(t *live.Trace) (viz.Graph, error) {
 			lost := message(t.Events[drop.Ref])
 			lost.Absent, lost.Cut, lost.Faults = true, true, []string{node + " is down"}
 			if fault := inputs[drop.Input]; fault != nil {
-				lost.Faults[0] = fault.String()
+				lost.Faults[0] = fault.Describe(t.Config)
 			}
 			lost.Label += ": " + lost.Faults[0]
 			reasons = append(reasons, add(lost, received(lost.Place)))
@@ -83,7 +87,7 @@ func Lineage(t *live.Trace) (viz.Graph, error) {
 	}
 	for _, in := range t.Inputs {
 		if in.Op == nil {
-			g.Faults = append(g.Faults, viz.Fault{Text: in.String()})
+			g.Faults = append(g.Faults, viz.Fault{Text: in.Describe(t.Config)})
 		}
 	}
 	return g, nil

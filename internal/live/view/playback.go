@@ -111,7 +111,7 @@ func recordedSteps(t *live.Trace, names []string) (all []*recordedStep, byNode [
 		case live.Invoke:
 			command(n, e.Text)
 		case live.Begin, live.End, live.Final:
-			command(nemesis, describe(e, ref, inputs[e.Input]))
+			command(nemesis, describe(e, ref, inputs[e.Input], t.Config))
 		case live.Deliver:
 			add(n, &recordedStep{action: node.Action{Kind: node.Deliver}, ref: e.Ref, body: ref.Body})
 		case live.Drop:

@@ -28,18 +28,18 @@ func result(e live.Event) string {
 	return e.Text
 }
 
-func recovery(in *live.Input) string {
+func recovery(in *live.Input, c live.Config) string {
 	switch in.Fault {
 	case live.Partition:
 		return "heal"
 	case live.Cut:
-		return "heal" + strings.TrimPrefix(in.String(), live.Cut)
+		return "heal" + strings.TrimPrefix(in.Describe(c), live.Cut)
 	case live.Kill:
-		return "restart " + live.Name(in.Node)
+		return "restart " + c.Name(in.Node)
 	case live.Pause:
-		return "resume " + live.Name(in.Node)
+		return "resume " + c.Name(in.Node)
 	}
-	return "end of " + in.String()
+	return "end of " + in.Describe(c)
 }
 
 // Inputs describes each input, with its result and the time at which it occurred.
@@ -62,12 +62,31 @@ func Inputs(t *live.Trace) []string {
 	for i, in := range inputs {
 		text, ok := results[in.ID]
 		if !ok {
-			text = in.String()
+			text = in.Describe(t.Config)
 		}
 		if in.Until > 0 {
 			text += ", until " + seconds(in.Until)
 		}
 		lines[i] = seconds(in.At) + "  " + text
+	}
+	return lines
+}
+
+// Witnesses describes the operations that show the violation, in the order of invocation.
+func Witnesses(t *live.Trace) []string {
+	results := map[int]string{}
+	for _, e := range t.Events {
+		if e.Kind == live.Complete {
+			results[e.Ref] = " → " + result(e)
+		}
+	}
+	lines := []string{}
+	for _, i := range slices.Compact(slices.Sorted(slices.Values(t.Violation.Witnesses))) {
+		e, text := t.Events[i], t.Events[i].Text+results[i]
+		if e.Input == 0 {
+			text = "final " + text
+		}
+		lines = append(lines, seconds(e.At)+"  "+e.Node+": "+text)
 	}
 	return lines
 }
@@ -85,18 +104,19 @@ func Rates(rates []live.Rate) string {
 func Text(t *live.Trace) string {
 	var b strings.Builder
 	inputs := live.ByID(t.Inputs)
-	final := map[string]string{} // the latest result, by node
+	final := map[string]string{} // the latest result, by node and operation
 	for _, e := range t.Events {
 		if e.Kind == live.Complete && e.Input == 0 {
-			if final[e.Node] == e.Text+string(e.Body) {
+			read := e.Node + " " + t.Events[e.Ref].Text
+			if final[read] == e.Text+string(e.Body) {
 				continue
 			}
-			final[e.Node] = e.Text + string(e.Body)
+			final[read] = e.Text + string(e.Body)
 		}
 		if e.Kind == live.Final && len(final) > 0 {
 			fmt.Fprintf(&b, "%8s  final reads again (changes only)\n", seconds(e.At))
 		} else if e.Kind != live.Send && (e.Kind != live.Invoke || e.Input != 0) {
-			fmt.Fprintf(&b, "%8s  %s\n", seconds(e.At), describe(e, t.Events[e.Ref], inputs[e.Input]))
+			fmt.Fprintf(&b, "%8s  %s\n", seconds(e.At), describe(e, t.Events[e.Ref], inputs[e.Input], t.Config))
 		}
 	}
 	if t.Truncated {
@@ -104,6 +124,9 @@ func Text(t *live.Trace) string {
 	}
 	if v := t.Violation; v != nil {
 		fmt.Fprintf(&b, "%s: %s\n", v.Kind, v.Text)
+		for _, line := range Witnesses(t) {
+			fmt.Fprintf(&b, "  %s\n", line)
+		}
 	}
 	if t.Rates != nil {
 		fmt.Fprintf(&b, "Reproduced in %s.\n", Rates(t.Rates))
@@ -111,7 +134,7 @@ func Text(t *live.Trace) string {
 	return b.String()
 }
 
-func describe(e, ref live.Event, in *live.Input) string {
+func describe(e, ref live.Event, in *live.Input, c live.Config) string {
 	switch e.Kind {
 	case live.Invoke:
 		return e.Node + ": " + e.Text
@@ -122,9 +145,9 @@ func describe(e, ref live.Event, in *live.Input) string {
 	case live.Log:
 		return fmt.Sprintf("%s logs %q", e.Node, e.Text)
 	case live.Begin:
-		return in.String()
+		return in.Describe(c)
 	case live.End:
-		return recovery(in)
+		return recovery(in, c)
 	case live.Final:
 		return "final reads"
 	}

@@ -1,9 +1,12 @@
 package wasm_test
 
 import (
+	"fmt"
 	"math/rand/v2"
+	"strings"
 	"testing"
 
+	"molly/internal/dev/livenodes"
 	"molly/internal/dev/volume"
 	"molly/internal/live"
 	"molly/internal/live/adapter"
@@ -18,14 +21,15 @@ func testAdapter(t *testing.T, p *wasm.Program, program func(workload, variant s
 	fuzz := func(c live.Config, runs int) string {
 		system, coverage := adapter.System(t.Context(), p, c), node.NewCoverage()
 		plan, _ := adapter.Plan(c)
+		if c.Command[2] == "log:forgets-at-restart" {
+			plan.Crash, plan.Restart, plan.Drop = 0.2, 1, 0
+		}
 		for seed := range uint64(runs) {
 			w, err := node.Begin(system)
 			if err != nil {
 				t.Fatal(err)
 			}
-			if plan.Run(w, rand.New(rand.NewPCG(seed, 0))); w.Violation() == nil && w.HasLiveness() {
-				w.Do(node.Action{Kind: node.Stabilize})
-			}
+			plan.Run(w, rand.New(rand.NewPCG(seed, 0)))
 			if w.Close(); w.Err() != nil {
 				t.Fatal(w.Err())
 			}
@@ -39,7 +43,7 @@ func testAdapter(t *testing.T, p *wasm.Program, program func(workload, variant s
 			}
 		}
 		if gaps := coverage.Gaps(); len(gaps) > 0 {
-			t.Errorf("%s: %q", c.Workload, gaps)
+			return fmt.Sprint("gaps ", gaps)
 		}
 		return ""
 	}
@@ -49,6 +53,25 @@ func testAdapter(t *testing.T, p *wasm.Program, program func(workload, variant s
 		}
 		if got := fuzz(program(name, "correct"), volume.Of(1, 20)); got != "" {
 			t.Errorf("the correct %s program fails with %s", name, got)
+		}
+	}
+	var cells [][2]string
+	for _, name := range workload.Names() {
+		for _, defect := range append(livenodes.Defects(name), "") {
+			if name != workload.OpenFlow {
+				cells = append(cells, [2]string{name, defect})
+			}
+		}
+	}
+	for _, cell := range volume.Every(13, cells) {
+		legal, runs := cell[1] == "" || livenodes.Legal(cell[0], cell[1]) != "", 40
+		if legal || strings.HasPrefix(cell[1], "ignores") {
+			runs = volume.Of(2, 6)
+		}
+		if got := fuzz(program(cell[0], "log:"+cell[1]), runs); (got == "") != legal {
+			t.Errorf("%s with the defect %q: got %q", cell[0], cell[1], got)
+		} else {
+			t.Log(cell, got)
 		}
 	}
 	for name, want := range map[string]string{"broadcast": "lost-value", "kafka": "inconsistent-offset"} {

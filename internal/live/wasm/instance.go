@@ -23,6 +23,9 @@ const Never = time.Duration(math.MaxInt64)
 // epoch is the virtual wall-clock time at the start of a run.
 var epoch = time.Date(2020, 1, 1, 0, 0, 0, 0, time.UTC)
 
+// monotonicOrigin is the monotonic time at the start of a run. Go rejects time 0.
+const monotonicOrigin = time.Second
+
 // An instance is a running module, as a coroutine.
 type instance struct {
 	now     time.Duration
@@ -52,7 +55,7 @@ func (p *Program) instantiate(
 	binary.LittleEndian.PutUint64(key[8:], seed[1])
 	config := wazero.NewModuleConfig().WithName("").WithArgs(append([]string{"node"}, args...)...).
 		WithStartFunctions().WithStdout(stdout).WithStderr(stderr).WithRandSource(rand.NewChaCha8(key)).
-		WithNanotime(func() int64 { return int64(time.Second + in.now) }, 1). // Go rejects time 0
+		WithNanotime(func() int64 { return int64(monotonicOrigin + in.now) }, 1).
 		WithWalltime(func() (int64, int32) {
 			t := epoch.Add(in.now)
 			return t.Unix(), int32(t.Nanosecond())

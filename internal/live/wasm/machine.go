@@ -20,9 +20,7 @@ type Machine struct {
 // Start creates the machine of a node. It first runs in its first step.
 func (p *Program) Start(ctx context.Context, c live.Config, node int, seed uint64, log io.Writer) *Machine {
 	m := &Machine{node: node}
-	if len(c.LogEvents) > 0 {
-		log = io.MultiWriter(log, &live.Lines{Node: node, Kind: live.Stderr, Emit: m.emit})
-	}
+	log = io.MultiWriter(log, c.LogWriter(node, m.emit))
 	stdout := &live.Lines{Node: node, Kind: live.Stdout, Emit: m.emit}
 	m.instance = p.instantiate(ctx, c.Command[1:], [2]uint64{c.Seed, seed}, stdout, log)
 	return m

@@ -21,10 +21,15 @@ const (
 	characterDevice = 2
 	nonblocking     = 4
 
-	subscriptionSize = 48 // user data at 0, kind at 8, timeout at 24
-	eventSize        = 32 // user data at 0, kind at 10
+	subscriptionSize = 48 // user data at 0, kind at 8, clock or descriptor at 16, time at 24, flags at 40
+	eventSize        = 32 // user data at 0, error at 8, kind at 10, readable bytes at 16
 	clockEvent       = 0
 	readEvent        = 1
+	writeEvent       = 2
+
+	realtimeClock  = 0
+	monotonicClock = 1
+	absoluteTime   = 1 // a flag
 )
 
 // exportWASI provides wazero's WASI with a nonblocking standard input and a simulated poll.
@@ -102,17 +107,22 @@ func (in *instance) poll(memory api.Memory, args [4]uint32) uint64 {
 		var ready []byte
 		in.wake, in.reading = Never, false
 		for s := range slices.Chunk(subscriptions, subscriptionSize) {
-			fired := true
-			switch s[8] {
-			case clockEvent:
-				timeout := min(binary.LittleEndian.Uint64(s[24:]), uint64(Never-start))
-				deadline := start + time.Duration(timeout)
-				in.wake, fired = min(in.wake, deadline), deadline <= in.now
-			case readEvent:
+			event, fired := [eventSize]byte{10: s[8]}, true
+			switch id := binary.LittleEndian.Uint32(s[16:]); {
+			case s[8] > writeEvent:
+				return errInvalid
+			case s[8] == clockEvent && id > monotonicClock:
+				event[8] = errInvalid // there are no CPU-time clocks
+			case s[8] == clockEvent:
+				at := deadline(s, id, start)
+				in.wake, fired = min(in.wake, at), at <= in.now
+			case s[8] == readEvent && id == 0:
 				in.reading, fired = true, len(in.input) > 0
+				binary.LittleEndian.PutUint64(event[16:], uint64(len(in.input)))
+			case s[8] == readEvent || id == 0 || id > 2: // only the output streams are writable
+				event[8] = errBadFile
 			}
 			if fired {
-				event := [eventSize]byte{10: s[8]}
 				copy(event[:8], s)
 				ready = append(ready, event[:]...)
 			}
@@ -121,4 +131,17 @@ func (in *instance) poll(memory api.Memory, args [4]uint32) uint64 {
 			return errno(memory.Write(events, ready) && memory.WriteUint32Le(result, n))
 		}
 	}
+}
+
+// deadline returns the virtual time at which a clock subscription expires.
+func deadline(subscription []byte, clock uint32, start time.Duration) time.Duration {
+	t := binary.LittleEndian.Uint64(subscription[24:])
+	if subscription[40]&absoluteTime != 0 {
+		origin := uint64(monotonicOrigin)
+		if clock == realtimeClock {
+			origin = uint64(epoch.UnixNano())
+		}
+		t, start = t-min(t, origin), 0
+	}
+	return start + time.Duration(min(t, uint64(Never-start)))
 }

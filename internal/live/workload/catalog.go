@@ -1,9 +1,9 @@
 package workload
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
-	"math/rand/v2"
 	"slices"
 
 	"molly/history"
@@ -12,7 +12,8 @@ import (
 
 var all = []*Workload{
 	echo, uniqueIDs,
-	set("broadcast", "broadcast", "message", "messages"), set("g-set", "add", "element", "value"),
+	set("broadcast", "broadcast", "message", "messages", newValue),
+	set("g-set", "add", "element", "value", anyValue),
 	counter("g-counter", false), counter("pn-counter", true),
 	linKV, kafka,
 	transactions("txn-rw-register", "w"), transactions("txn-list-append", "append"),
@@ -21,9 +22,9 @@ var all = []*Workload{
 
 var echo = &Workload{
 	Name: "echo",
-	Generate: func(r *rand.Rand, id int, _ []Op) Op {
+	generate: func(g *Generator) Op {
 		suffixes := []string{"", "", ` "quoted"`, " naïve"}
-		return Op{F: "echo", Value: encode(fmt.Sprint("Echo ", Value(id), suffixes[r.IntN(4)]))}
+		return Op{F: "echo", Value: encode(fmt.Sprint("Echo ", Value(g.id), suffixes[g.IntN(4)]))}
 	},
 	Final: Op{F: "echo", Value: encode("final")},
 	Check: func(h History) (*check.Anomaly, error) { return check.Echo(h.Ops), nil },
@@ -32,26 +33,40 @@ var echo = &Workload{
 
 var uniqueIDs = &Workload{
 	Name:     "unique-ids",
-	Generate: func(*rand.Rand, int, []Op) Op { return Op{F: "generate"} },
+	generate: func(*Generator) Op { return Op{F: "generate"} },
 	Final:    Op{F: "generate"},
 	Check:    func(h History) (*check.Anomaly, error) { return check.Unique(h.Ops), nil },
 	calls:    map[string]call{"generate": {result: "id"}},
 }
 
 // readsAnd mixes reads and updates equally, starting with an update.
-func readsAnd(f string, value func(r *rand.Rand, id int) int) func(*rand.Rand, int, []Op) Op {
-	return func(r *rand.Rand, id int, earlier []Op) Op {
-		if len(earlier) > 0 && r.IntN(2) == 0 {
+func readsAnd(f string, value func(*Generator) json.RawMessage) func(*Generator) Op {
+	return func(g *Generator) Op {
+		if len(g.earlier) > 0 && g.IntN(2) == 0 {
 			return Op{F: history.Read}
 		}
-		return Op{F: f, Value: encode(value(r, id))}
+		return Op{F: f, Value: value(g)}
 	}
 }
 
-func set(name, add, argument, result string) *Workload {
+// newValue is for broadcast, whose programs may rely on unique messages.
+func newValue(g *Generator) json.RawMessage { return encode(Value(g.id)) }
+
+// anyValue sometimes repeats a value, which a set must absorb.
+func anyValue(g *Generator) json.RawMessage {
+	if len(g.earlier) > 0 && g.IntN(3) == 0 {
+		if op := g.earlier[g.IntN(len(g.earlier))]; op.Value != nil {
+			return op.Value
+		}
+	}
+	return newValue(g)
+}
+
+func set(name, add, argument, result string, value func(*Generator) json.RawMessage) *Workload {
 	return &Workload{
-		Name: name, Final: Op{F: history.Read}, Converges: true,
-		Generate: readsAnd(add, func(_ *rand.Rand, id int) int { return Value(id) }),
+		Name: name, Final: Op{F: history.Read}, Converges: true, Set: true,
+		generate: readsAnd(add, value),
+		updates:  func(value int) []Op { return []Op{{F: add, Value: encode(value)}} },
 		Check:    func(h History) (*check.Anomaly, error) { return check.Set(h.Ops, h.Final), nil },
 		calls: map[string]call{
 			add:          {argument: argument, takes: integer},
@@ -63,13 +78,14 @@ func set(name, add, argument, result string) *Workload {
 func counter(name string, negative bool) *Workload {
 	return &Workload{
 		Name: name, Final: Op{F: history.Read}, Converges: true,
-		Generate: readsAnd("add", func(r *rand.Rand, _ int) int {
-			if negative && r.IntN(2) == 0 {
-				return -1 - r.IntN(5)
+		generate: readsAnd("add", func(g *Generator) json.RawMessage {
+			if negative && g.IntN(2) == 0 {
+				return encode(-1 - g.IntN(5))
 			}
-			return 1 + r.IntN(5)
+			return encode(1 + g.IntN(5))
 		}),
-		Check: func(h History) (*check.Anomaly, error) { return check.Counter(h.Ops, h.Final), nil },
+		updates: func(int) []Op { return []Op{{F: "add", Value: encode(1)}} },
+		Check:   func(h History) (*check.Anomaly, error) { return check.Counter(h.Ops, h.Final), nil },
 		calls: map[string]call{
 			"add":        {argument: "delta", takes: integer},
 			history.Read: {result: "value", returns: integer},
@@ -77,25 +93,38 @@ func counter(name string, negative bool) *Workload {
 	}
 }
 
-// activeKey picks from a sliding window of keys, which keeps the history of each key short.
-// Key 0 is never written.
-func activeKey(r *rand.Rand, id, window int) int { return 1 + id/50 + r.IntN(window) }
-
 var linKV = &Workload{
 	Name: "lin-kv",
-	Generate: func(r *rand.Rand, id int, earlier []Op) Op {
-		key, choice := encode(activeKey(r, id, 2)), r.IntN(5)
-		if choice < 2 && len(earlier) > 0 {
+	generate: func(g *Generator) Op {
+		key, choice := encode(g.slidingKey(2)), g.IntN(5)
+		if choice < 2 && len(g.earlier) > 0 {
 			return Op{F: history.Read, Key: key}
 		}
 		if choice == 2 {
-			for _, op := range slices.Backward(earlier) {
+			for _, op := range slices.Backward(g.earlier) {
 				if op.F == history.Write && slices.Equal(op.Key, key) {
-					return Op{history.CAS, key, encode([]any{op.Value, Value(id)})}
+					return Op{history.CAS, key, encode([]any{op.Value, Value(g.id)})}
 				}
 			}
 		}
-		return Op{history.Write, key, encode(Value(id))}
+		return Op{history.Write, key, encode(Value(g.id))}
+	},
+	readAll: func(ops []history.Operation) (reads []finalRead) {
+		seen := map[string]bool{}
+		for _, op := range ops {
+			if op.F != history.Read && !seen[op.Key] {
+				key := json.RawMessage(op.Key)
+				if !is[int](key) {
+					key = encode(op.Key)
+				}
+				seen[op.Key], reads = true, append(reads, finalRead{op: Op{F: history.Read, Key: key}})
+			}
+		}
+		return reads
+	},
+	updates: func(value int) []Op {
+		key := encode(0)
+		return []Op{{history.Write, key, encode(value)}, {history.CAS, key, encode([]int{value, value + 1})}}
 	},
 	Final: Op{F: history.Read, Key: encode(0)},
 	Check: func(h History) (*check.Anomaly, error) { return check.Registers(h.Ops) },
@@ -118,23 +147,53 @@ func transactions(name, write string) *Workload {
 		})
 	}}
 	return &Workload{
-		Name: name,
-		Generate: func(r *rand.Rand, id int, _ []Op) Op {
-			txn := make([][3]any, 1+r.IntN(4))
+		Name: name, Sessions: true,
+		generate: func(g *Generator) Op {
+			const keys = 3
+			txn := make([][3]any, 1+g.IntN(cmp.Or(g.MaxTxnLength, 4)))
 			for i := range txn {
-				txn[i] = [3]any{"r", activeKey(r, id, 3), nil}
-				if r.IntN(2) == 0 {
-					txn[i][0], txn[i][2] = write, Value(id)+i
+				txn[i] = [3]any{"r", g.slidingKey(keys), nil}
+				writes := g.IntN(2) == 0
+				if writes {
+					txn[i][0], txn[i][2] = write, Value(g.id)+i
+				}
+				if g.KeyCount+g.MaxWritesPerKey > 0 {
+					txn[i][1] = g.useKey(keys, writes)
 				}
 			}
 			return Op{F: "txn", Value: encode(txn)}
 		},
-		Final: Op{F: "txn", Value: encode([][3]any{{"r", 0, nil}})},
+		readAll: readTransactions,
+		updates: func(value int) []Op { return []Op{{F: "txn", Value: encode([][3]any{{write, 0, value}})}} },
+		Final:   Op{F: "txn", Value: encode([][3]any{{"r", 0, nil}})},
 		Check: func(h History) (*check.Anomaly, error) {
-			return check.Transactions(h.Ops, lists, h.Level), nil
+			a, undecided := check.Consistent(h.Ops, lists, h.Models)
+			if a == nil && h.Final != nil {
+				a = check.Durable(h.Ops, h.Final, h.Nodes, lists)
+			}
+			return a, undecided
 		},
 		calls: map[string]call{"txn": {"txn", "txn", steps, steps}},
 	}
+}
+
+// readTransactions reads the written keys in transactions no longer than those of the history.
+func readTransactions(ops []history.Operation) (reads []finalRead) {
+	var steps [][3]any
+	seen, longest := map[int]bool{}, 1
+	for _, op := range ops {
+		txn := check.Decode[[]check.Micro](op.Input)
+		longest = max(longest, len(txn))
+		for _, m := range txn {
+			if m.F != "r" && !seen[m.Key] {
+				seen[m.Key], steps = true, append(steps, [3]any{"r", m.Key, nil})
+			}
+		}
+	}
+	for txn := range slices.Chunk(steps, longest) {
+		reads = append(reads, finalRead{op: Op{F: "txn", Value: encode(txn)}})
+	}
+	return reads
 }
 
 // sameSteps reports whether a reply differs from its request only in the values of reads.

@@ -1,33 +1,51 @@
 package workload
 
 import (
-	"math/rand/v2"
+	"maps"
 	"slices"
+	"strconv"
 
 	"molly/history"
 	"molly/internal/live/check"
 )
 
-// The keys are numerals because programs written for Maelstrom may parse them.
-var logKeys = []string{"1", "2"}
-
-func logStart() check.Offsets { return check.Offsets{"1": 0, "2": 0} }
+// firstKeys are the keys of a poll that names none. Keys are numerals because programs written for
+// Maelstrom may parse them.
+var firstKeys = []string{"1", "2"}
 
 var kafka = &Workload{
 	Name: "kafka", Sessions: true,
-	Generate: func(r *rand.Rand, id int, earlier []Op) Op {
-		switch choice := r.IntN(10); {
-		case choice < 5 || len(earlier) == 0:
-			return Op{"send", encode(logKeys[r.IntN(len(logKeys))]), encode(Value(id))}
+	generate: func(g *Generator) Op {
+		choice := g.IntN(10)
+		if choice < 5 || len(g.earlier) == 0 {
+			return Op{"send", encode(strconv.Itoa(g.useKey(len(firstKeys), true))), encode(Value(g.id))}
+		}
+		var keys []string
+		for _, key := range g.activeKeys(len(firstKeys)) {
+			keys = append(keys, strconv.Itoa(key.name))
+		}
+		switch {
 		case choice < 8:
-			return Op{F: "poll"}
+			return Op{F: "poll", Key: encode(keys)}
 		case choice < 9:
 			return Op{F: "commit_offsets"}
 		}
-		return Op{F: "list_committed_offsets", Value: encode(logKeys)}
+		return Op{F: "list_committed_offsets", Value: encode(keys)}
 	},
-	Final: Op{F: "poll", Value: encode(logStart())},
-	Check: func(h History) (*check.Anomaly, error) { return check.Logs(h.Ops), nil },
+	readAll: pollAll,
+	updates: func(value int) []Op {
+		return []Op{
+			{"send", encode("0"), encode(value)}, {F: "commit_offsets"},
+			{F: "list_committed_offsets", Value: encode([]string{"0"})},
+		}
+	},
+	Final: Op{F: "poll", Value: encode(check.Offsets{"1": 0, "2": 0})},
+	Check: func(h History) (*check.Anomaly, error) {
+		if a := check.Logs(h.Ops); a != nil {
+			return a, nil
+		}
+		return check.Delivered(h.Ops, h.Final), nil
+	},
 	calls: map[string]call{
 		"send": {"msg", "offset", integer, integer},
 		"poll": {argument: "offsets", result: "msgs",
@@ -39,35 +57,65 @@ var kafka = &Workload{
 	bind: bindOffsets,
 }
 
+// pollAll polls each log from its start until it is exhausted, and at least up to its last
+// acknowledged entry.
+func pollAll(ops []history.Operation) (reads []finalRead) {
+	ends := check.Offsets{}
+	for _, op := range ops {
+		if op.F == "send" && op.Outcome == history.OK {
+			ends[op.Key] = max(ends[op.Key], check.Decode[int](op.Output))
+		}
+	}
+	for _, key := range slices.Sorted(maps.Keys(ends)) {
+		poll := func(from int) Op { return Op{F: "poll", Value: encode(check.Offsets{key: from})} }
+		reads = append(reads, finalRead{poll(0), func(last history.Operation) (Op, bool) {
+			from := check.Decode[check.Offsets](last.Input)[key]
+			next := from
+			for _, entry := range check.Decode[check.Polled](last.Output)[key] {
+				next = max(next, entry[0]+1)
+			}
+			// The second bound stops a log that invents entries.
+			return poll(next), next <= ends[key] || next > from && next <= ends[key]+len(ops)
+		}})
+	}
+	return reads
+}
+
 // bindOffsets makes a consumer commit the entries of its last poll, and resume after them or from
-// the committed offsets that it has listed since.
+// the committed offsets that it has listed since. The Key of a poll lists the keys to consume.
 func bindOffsets(op Op, client string, earlier []history.Operation) Op {
 	if op.Value != nil {
 		return op
 	}
-	next, consumed := logStart(), check.Offsets{}
+	position, consumed := check.Offsets{}, check.Offsets{}
 	for _, last := range slices.Backward(earlier) {
 		if last.Client != client || last.Outcome != history.OK {
 			continue
 		}
 		if last.F == "list_committed_offsets" {
-			for _, key := range logKeys {
-				next[key] = max(0, check.Decode[check.Offsets](last.Output)[key])
-			}
+			position = check.Decode[check.Offsets](last.Output)
 			break
 		}
 		if last.F == "poll" {
-			for _, key := range logKeys {
-				next[key] = check.Decode[check.Offsets](last.Input)[key]
-				for _, entry := range check.Decode[check.Polled](last.Output)[key] {
-					consumed[key], next[key] = entry[0], entry[0]+1
+			position = check.Decode[check.Offsets](last.Input)
+			polled := check.Decode[check.Polled](last.Output)
+			for key := range position {
+				for _, entry := range polled[key] {
+					consumed[key], position[key] = entry[0], entry[0]+1
 				}
 			}
 			break
 		}
 	}
-	if op.F == "poll" {
-		return Op{F: op.F, Value: encode(next)}
+	if op.F != "poll" {
+		return Op{F: op.F, Value: encode(consumed)}
 	}
-	return Op{F: op.F, Value: encode(consumed)}
+	keys, next := check.Decode[[]string](history.Value(op.Key)), check.Offsets{}
+	if keys == nil {
+		keys = firstKeys
+	}
+	for _, key := range keys {
+		next[key] = max(0, position[key])
+	}
+	return Op{F: op.F, Value: encode(next)}
 }

@@ -1,7 +1,6 @@
 package workload
 
 import (
-	"math/rand/v2"
 	"strings"
 
 	"molly/internal/live/check"
@@ -13,11 +12,11 @@ const OpenFlow = "openflow"
 
 var openFlow = &Workload{
 	Name: OpenFlow, Final: Op{F: "check"}, Converges: true,
-	Generate: func(r *rand.Rand, id int, _ []Op) Op {
-		if r.IntN(4) == 0 {
+	generate: func(g *Generator) Op {
+		if g.IntN(4) == 0 {
 			return Op{F: "migrate"}
 		}
-		return Op{F: "ping", Value: encode(Value(id))}
+		return Op{F: "ping", Value: encode(Value(g.id))}
 	},
 	Check: func(h History) (*check.Anomaly, error) {
 		for _, op := range h.Final {

@@ -5,13 +5,14 @@ import "slices"
 // Operation i writes the values base+10i to base+10i+9. They are distinctive enough to recognize
 // in messages of an unknown format.
 const (
-	base = 7_000_000
+	base        = 7_000_000
+	valuesPerID = 10
 	// MaxID is the largest operation ID.
 	MaxID = 299_999
 )
 
 // Value returns the first value that an operation writes.
-func Value(id int) int { return base + 10*id }
+func Value(id int) int { return base + valuesPerID*id }
 
 // Taints returns the sorted IDs of the operations whose values occur in a text.
 func Taints(text []byte) (ids []int) {
@@ -21,7 +22,7 @@ func Taints(text []byte) (ids []int) {
 			n = 10*n + int(text[i]-'0')
 		}
 		if i-start == 7 && n >= Value(1) {
-			ids = append(ids, (n-base)/10)
+			ids = append(ids, (n-base)/valuesPerID)
 		}
 	}
 	slices.Sort(ids)

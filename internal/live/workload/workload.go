@@ -4,7 +4,6 @@ package workload
 import (
 	"encoding/json"
 	"fmt"
-	"math/rand/v2"
 	"strings"
 
 	"molly/history"
@@ -27,27 +26,32 @@ func (o Op) String() string {
 
 // History is the input of a checker.
 type History struct {
-	Ops   []history.Operation
-	Final []history.Operation // the last successful final read of each running node
-	Level check.Isolation
+	Ops []history.Operation
+	// Final has the latest successful final reads. Their Client is the name of the node.
+	Final  []history.Operation
+	Nodes  int      // running
+	Models []string // for transactions, from check.Models
 }
 
 // Workload is a kind of service under test.
 type Workload struct {
 	Name string
-	// Generate returns the operation with an ID, given the earlier ones.
-	Generate func(r *rand.Rand, id int, earlier []Op) Op
-	// Final is sent to every node after the faults end.
+	// Final is sent to every node after the faults end, unless there are written keys to read.
 	Final Op
 	// Converges marks eventual consistency: Final repeats until its results pass Check.
 	Converges bool
+	// Set marks a workload that adds values to a set.
+	Set bool
 	// Sessions marks a checker that needs client names. The others get the names of the nodes.
 	Sessions bool
 	// Check returns an error if it cannot decide.
 	Check func(History) (*check.Anomaly, error)
 
-	calls map[string]call
-	bind  func(op Op, client string, earlier []history.Operation) Op
+	generate func(*Generator) Op
+	readAll  func([]history.Operation) []finalRead // of the written keys
+	updates  func(value int) []Op                  // of each kind, which succeed in this order
+	calls    map[string]call
+	bind     func(op Op, client string, earlier []history.Operation) Op
 }
 
 // A call names the fields that carry the argument and the result of a function, if it has them.

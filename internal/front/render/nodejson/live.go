@@ -10,6 +10,7 @@ type Live struct {
 
 	Search   *LiveSearch   `json:"search,omitempty"` // absent for minimize
 	Failures []LiveFailure `json:"failures"`         // one for each group of equal sequences
+	Store    string        `json:"store,omitempty"`  // the directory of the last run, with --store
 }
 
 // LiveSearch summarizes the runs of a search, without replays.
@@ -29,6 +30,18 @@ type LiveSearch struct {
 	Median   float64 `json:"median_ms"`       // median latency of successful operations
 	P99      float64 `json:"p99_ms"`          // its 99th percentile
 	Max      float64 `json:"max_ms"`          // its maximum
+
+	Availability float64        `json:"availability"`             // the fraction of the operations that succeeded
+	Stable       *LiveQuantiles `json:"stable_latency,omitempty"` // for sets: how long reads could miss a value
+}
+
+// LiveQuantiles summarizes durations.
+type LiveQuantiles struct {
+	Min    float64 `json:"min_ms"`    // the minimum
+	Median float64 `json:"median_ms"` // the median
+	P95    float64 `json:"p95_ms"`    // the 95th percentile
+	P99    float64 `json:"p99_ms"`    // the 99th percentile
+	Max    float64 `json:"max_ms"`    // the maximum
 }
 
 // LiveFailure is a failing sequence of inputs.
@@ -38,6 +51,7 @@ type LiveFailure struct {
 	Seeds      []string   `json:"seeds"`      // of the runs that led to an equal sequence
 	Original   int        `json:"original"`   // the number of inputs before minimization
 	Inputs     []string   `json:"inputs"`     // the remaining inputs, human-readable
+	Witnesses  []string   `json:"witnesses"`  // the operations that show the violation, human-readable
 	Minimality string     `json:"minimality"` // minimal, 1-minimal, not-minimized or not-replayable
 	Runs       int        `json:"runs"`       // runs spent on minimization
 	Rates      []LiveRate `json:"rates"`      // best first; empty after an interruption

@@ -66,6 +66,25 @@ const (
 	DeleteStrict
 )
 
+// The flags of a FlowMod that change its effect.
+const (
+	CheckOverlap = 1 << 1
+	Emergency    = 1 << 2
+)
+
+// Failure is the type and code of an Error.
+type Failure [2]uint16
+
+// The failures that a switch reports.
+var (
+	BadType    = Failure{1, 1}
+	BadStat    = Failure{1, 2}
+	BadVendor  = Failure{1, 3}
+	TablesFull = Failure{3, 0}
+	Overlap    = Failure{3, 1}
+	BadCommand = Failure{3, 4}
+)
+
 // The reasons of a PortStatus.
 const (
 	PortAdded = iota

@@ -1,0 +1,113 @@
+package livecmd
+
+import (
+	"errors"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"molly/internal/base/textfile"
+	"molly/internal/front/cli"
+	"molly/internal/front/flagvalue"
+	"molly/internal/front/usage"
+)
+
+// maelstromDefaults are the settings in which Maelstrom differs from molly live.
+var maelstromDefaults = map[string]string{
+	"workload": "lin-kv", "nodes": "n1,n2,n3,n4,n5", "time-limit": "60", "rate": "5", "concurrency": "1n",
+	"nemesis-interval": "10", "test-count": "1", "key-count": "10",
+	"max-writes-per-key": "16", "store": "store", "max-messages": "100000000",
+}
+
+// Maelstrom returns molly maelstrom, which is molly live with Maelstrom's command line.
+func Maelstrom(t *cli.Tool) *cobra.Command {
+	const example = `  molly maelstrom test -w echo --bin ./echo --node-count 1 --time-limit 10
+  molly maelstrom test -w broadcast --bin ./node --node-count 25 --time-limit 20 --rate 100 --latency 100`
+	f := flags{maelstrom: true}
+	var nodes []string
+	var nodesFile string
+	test := &cobra.Command{
+		Use:   "test --workload NAME --bin PROGRAM [ARG…]",
+		Short: "Test a program with Maelstrom's flags and defaults",
+		Long: `Run molly live with the flags and defaults of Maelstrom's test command: one run of 60 s, without
+faults. The logs, history, results and plots of each run are written to store/, and store/latest
+links to the last run. A failure is minimized only with --minimize, or later by molly minimize.
+
+The guide is docs/maelstrom.md.
+
+` + exitCodes,
+		Example: example,
+		RunE: func(c *cobra.Command, args []string) error {
+			if err := mergeNodes(c.Flags(), &f, nodes, nodesFile); err != nil {
+				return err
+			}
+			if f.bin == "" {
+				return errors.New("--bin is required: name the program that runs a node")
+			}
+			if err := f.resolve(c.Flags(), args); err != nil {
+				return err
+			}
+			if f.config.Workload == "lin-kv" && !c.Flags().Changed("request-timeout") {
+				f.config.RequestTimeout = max(time.Second, 10*f.config.Latency)
+			}
+			f.search.Plan.Skewed, f.search.Plan.Recovery = true, f.search.Plan.Interval
+			return run(t, &f)
+		},
+	}
+	f.register(test)
+	set := test.Flags()
+	set.StringArrayVarP(&nodes, "node", "n", nil, "`name` of a node (repeatable)")
+	set.StringVar(&nodesFile, "nodes-file", "", "read the names of the nodes from `file`, one on each line")
+	set.BoolVar(&f.minimize, "minimize", false, "minimize a failure and measure its reproduction rate")
+	usage.Flags(test, "Workload", "node", "nodes-file")
+	usage.Flags(test, "Replay and minimization", "minimize")
+	for name, value := range maelstromDefaults {
+		flag := set.Lookup(name)
+		_ = flag.Value.Set(value) // a test checks the values
+		flag.DefValue = flag.Value.String()
+		flag.Usage, _, _ = strings.Cut(flag.Usage, " (default")
+	}
+	// Maelstrom inherits these from Jepsen, and has no use for them either.
+	for _, name := range []string{"username", "password", "ssh-private-key"} {
+		set.String(name, "", "")
+		set.Lookup(name).Hidden = true
+	}
+	for _, name := range []string{"no-ssh", "strict-host-key-checking"} {
+		set.Bool(name, false, "")
+		set.Lookup(name).Hidden = true
+	}
+	for _, name := range strings.Fields("cluster isolate runs no-minimize shard shard-dir campaign-id") {
+		set.Lookup(name).Hidden = true
+	}
+
+	c := &cobra.Command{
+		Use:     "maelstrom",
+		Short:   "Run Maelstrom's test command line unchanged",
+		Long:    "Replace ./maelstrom with molly maelstrom in a command. Only the command test is provided.",
+		Example: example,
+		Args:    flagvalue.Unknown,
+		RunE:    func(c *cobra.Command, _ []string) error { return c.Help() },
+	}
+	c.AddCommand(test)
+	return c
+}
+
+// mergeNodes combines the three ways to name nodes into --nodes.
+func mergeNodes(set *pflag.FlagSet, f *flags, names []string, file string) error {
+	if set.Changed("nodes") {
+		names = append([]string{f.nodes}, names...)
+	}
+	if file != "" {
+		text, err := textfile.ReadFile(file, textfile.MaxSize)
+		if err != nil {
+			return err
+		}
+		names = append(strings.Fields(string(text)), names...)
+	}
+	if names != nil || file != "" {
+		f.nodes = strings.Join(names, ",")
+	}
+	return nil
+}

@@ -1,0 +1,181 @@
+package livecmd
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+
+	"molly/internal/front/cli"
+	"molly/internal/front/terminal"
+	"molly/internal/live"
+	"molly/internal/live/search"
+)
+
+// console shares standard error between progress and lines of text. It is safe for concurrent use.
+type console struct {
+	mu       sync.Mutex
+	stderr   io.Writer
+	progress *terminal.Progress
+}
+
+func (c *console) showProgress(text string) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.progress == nil {
+		c.progress = terminal.NewProgress(c.stderr, 0)
+	}
+	c.progress.Say(text)
+}
+
+// printf removes the progress display until its next update.
+func (c *console) printf(format string, args ...any) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.progress.End()
+	if c.progress = nil; format != "" {
+		fmt.Fprintf(c.stderr, format, args...)
+	}
+}
+
+// An observer logs and stores the runs of a search, and secures each violation at once.
+type observer struct {
+	*flags
+	tool    *cli.Tool
+	console *console
+	// soFar is the report if the work does not end in time. Its groups are in the order of the runs.
+	soFar report
+	err   error // of the first write that failed
+}
+
+func (o *observer) observe(c *live.Config) func(*live.Trace) {
+	var dir *runDir
+	if o.store != "" {
+		var err error
+		dir, err = newRunDir(o.store, *c)
+		o.fail("--store", err)
+	}
+	logNet := func(enabled bool, verb string) func([]byte) {
+		if !enabled {
+			return nil
+		}
+		return func(line []byte) { o.console.printf("%s %s\n", verb, line) }
+	}
+	c.Tap = live.Tap{Sent: logNet(o.logSend, "send"), Received: logNet(o.logReceive, "recv")}
+	c.Tap.Stderr = func(node int) io.Writer {
+		var writers []io.Writer
+		if dir != nil {
+			writers = append(writers, dir.log(node))
+		}
+		if name := c.Name(node); o.logStderr {
+			writers = append(writers, &live.Lines{Kind: live.Stderr, Emit: func(out live.Output) {
+				o.console.printf("%s: %s\n", name, out.Data)
+			}})
+		}
+		return io.MultiWriter(writers...)
+	}
+	return func(t *live.Trace) {
+		if t != nil {
+			o.record(t)
+		}
+		if dir == nil {
+			return
+		}
+		err := dir.finish(t)
+		if o.fail("--store", err); err == nil && t != nil && t.Violation != nil {
+			g := o.soFar.groups[len(o.soFar.groups)-1]
+			g.stored = filepath.Join(dir.path, traceName)
+		}
+		o.soFar.store = dir.path
+	}
+}
+
+func (o *observer) fail(flag string, err error) {
+	if err != nil && o.err == nil {
+		o.err = fmt.Errorf("%s: %w", flag, err)
+	}
+}
+
+// record saves and prints a violation before any replay starts.
+func (o *observer) record(t *live.Trace) {
+	o.soFar.search.Runs++
+	o.soFar.search.Stats.Add(t.Stats)
+	if t.Violation == nil {
+		return
+	}
+	g := &group{Failure: search.Unminimized(t), seeds: []string{fmt.Sprint(t.Config.Seed)}}
+	o.soFar.groups = append(o.soFar.groups, g)
+	notice := fmt.Sprintf("seed %d found %s: %s\n", t.Config.Seed, t.Violation.Kind, t.Violation.Summary())
+	if o.save != "" {
+		if o.fail("--save", g.save(unusedName(o.save, t.Violation.Kind))); g.file != "" {
+			notice += "saved as " + g.file + "\n"
+		}
+	}
+	o.settle()
+	if o.replays > 0 || o.search.KeepGoing {
+		o.console.printf("%s", notice)
+	}
+}
+
+// settle makes soFar the result if a limit or an interrupt ends the process abruptly.
+func (o *observer) settle() {
+	if o.output.print(o.tool, &o.soFar) == nil {
+		o.tool.Settle(cli.Violation)
+	}
+}
+
+// update replaces violation i of the search by its examined form.
+func (o *observer) update(i int, failure *search.Failure) {
+	g := o.soFar.groups[i]
+	if g.Failure = failure; g.file != "" {
+		o.fail("--save", g.save(g.file))
+	}
+	o.settle()
+}
+
+// groups merges equal failures, and keeps one saved trace of each.
+func (o *observer) groups() []*group {
+	var r report
+	for _, g := range o.soFar.groups {
+		if first := r.add(g.Failure, g.seeds...); slices.Equal(first.seeds, g.seeds) && first.file == "" {
+			first.file, first.stored = g.file, g.stored
+		} else if g.file != "" {
+			o.fail("--save", os.Remove(g.file))
+		}
+	}
+	return r.groups
+}
+
+// makeDirs creates the directories that flags name, as "--flag", "dir", and checks that they are
+// writable.
+func makeDirs(pairs ...string) error {
+	for pair := range slices.Chunk(pairs, 2) {
+		flag, dir := pair[0], pair[1]
+		if dir == "" {
+			continue
+		}
+		err := os.MkdirAll(dir, 0o777)
+		if err == nil {
+			var probe string
+			if probe, err = os.MkdirTemp(dir, ".molly-"); err != nil {
+				err = fmt.Errorf("cannot write to %s: %w", dir, cmp.Or(errors.Unwrap(err), err))
+			} else {
+				err = os.Remove(probe)
+			}
+		}
+		if err != nil {
+			return fmt.Errorf("%s: %w", flag, err)
+		}
+	}
+	return nil
+}
+
+// splitList splits at commas and ignores surrounding spaces.
+func splitList(items ...string) []string {
+	return strings.FieldsFunc(strings.Join(items, ","), func(r rune) bool { return r == ',' || r == ' ' })
+}

@@ -1,0 +1,147 @@
+package search
+
+import (
+	"context"
+	"strings"
+	"testing"
+	"time"
+
+	"molly/internal/dev/livenodes"
+	"molly/internal/dev/volume"
+	"molly/internal/live"
+	"molly/internal/live/view"
+	"molly/internal/live/workload"
+)
+
+// outcome is "pass", "inconclusive" or the kind of violation.
+func outcome(t *testing.T, e *Engine, c live.Config, o Options) string {
+	e.Replays = 0
+	switch r := must(e.Random(t.Context(), c, o)); {
+	case len(r.Failures) > 0:
+		if tr := r.Failures[0]; len(view.Witnesses(tr)) == 0 {
+			t.Errorf("%s has no witness", tr.Violation.Text)
+		}
+		return r.Failures[0].Violation.Kind
+	case r.Gap != "":
+		return "inconclusive"
+	}
+	return "pass"
+}
+
+// Wrong results must be violations. Missing ones must be inconclusive.
+func TestDefects(t *testing.T) {
+	for _, name := range workload.Names() {
+		if name == workload.OpenFlow {
+			continue
+		}
+		for _, defect := range append(livenodes.Defects(name), "") {
+			bubble(t, name+"/"+defect, func(t *testing.T) {
+				e, c, o := setup(name, "log:"+defect)
+				if c.Nodes, o.Runs, o.Plan.Rate = 2, 2, 12; defect == "forgets-at-restart" || defect == "" {
+					o.Plan.Faults = []string{live.Kill}
+				}
+				legal := defect == "" || livenodes.Legal(name, defect) != ""
+				stalls := strings.HasPrefix(defect, "refuses") || strings.HasPrefix(defect, "ignores")
+				if !legal && !stalls {
+					o.Runs = 3
+				}
+				for range volume.Of(1, 5) {
+					got := outcome(t, e, c, o)
+					if (got == "pass") != legal || (got == "inconclusive") != (stalls && !legal) {
+						t.Errorf("seed %d: %s", c.Seed, got)
+					}
+					c.Seed += 10
+				}
+			})
+		}
+	}
+}
+
+func TestWeakIsolationStillNeedsDurability(t *testing.T) {
+	for _, name := range []string{"txn-rw-register", "txn-list-append"} {
+		bubble(t, name, func(t *testing.T) {
+			e, c, o := setup(name, "log:drops-all")
+			c.Consistency, o.Runs = "read-committed", 1
+			if got := outcome(t, e, c, o); got != "lost-write" {
+				t.Error(got)
+			}
+		})
+	}
+	bubble(t, "diverged replicas", func(t *testing.T) {
+		e, c, o := setup("txn-rw-register", "log:never-replicates")
+		c.Consistency, o.Runs = "read-committed", 1
+		if r := must(e.Random(t.Context(), c, o)); len(r.Notes) != 1 || !strings.Contains(r.Notes[0], "disagree") {
+			t.Errorf("%+v", r)
+		}
+	})
+}
+
+func TestLateViolationIsMinimized(t *testing.T) {
+	bubble(t, "counter", func(t *testing.T) {
+		e, c, o := setup("g-counter", "log:repeats-later")
+		o.Runs, o.Plan.Rate = 2, 4
+		tr := firstFailure(t, e, c, o)
+		if !tr.Violation.Late || tr.Config.Seed != 2 {
+			t.Errorf("seed %d: %+v", tr.Config.Seed, tr.Violation)
+		}
+		if f := must(e.Minimize(t.Context(), tr)); len(f.Inputs) != 1 || f.Rates[0].Reproduced != e.Replays {
+			t.Error(view.Inputs(f.Trace), f.Rates)
+		}
+	})
+}
+
+func TestRepeatedReadsDoNotHideStaleness(t *testing.T) {
+	bubble(t, "counter", func(t *testing.T) {
+		e, c, o := setup("g-counter", "stale")
+		o.Runs, o.Partial = 3, true
+		if got := outcome(t, e, c, o); got != "wrong-count" {
+			t.Error(got)
+		}
+	})
+}
+
+// On a line of three nodes, a value needs two hops to reach the far end.
+func TestStableLatency(t *testing.T) {
+	bubble(t, "line", func(t *testing.T) {
+		e, c, o := setup("broadcast", "correct")
+		c.Topology, c.Latency, o.Runs, o.Plan.Rate = "line", 100*time.Millisecond, 1, 100
+		var longest time.Duration
+		for _, d := range must(e.Random(t.Context(), c, o)).Stats.Stable {
+			longest = max(longest, d)
+		}
+		if longest < 170*time.Millisecond || longest > 201*time.Millisecond {
+			t.Error(longest)
+		}
+	})
+}
+
+func TestTimeoutKeepsViolation(t *testing.T) {
+	bubble(t, "echo", func(t *testing.T) {
+		e, c, o := setup("echo", "wrong")
+		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+		defer cancel()
+		if r, _ := e.Random(ctx, c, o); len(r.Failures) != 1 || r.Stats.OK > 30 {
+			t.Errorf("%+v", r)
+		}
+	})
+}
+
+// A program that reads the seed stands for one whose schedule an unrelated edit has changed.
+func TestRetestTriesOtherSeeds(t *testing.T) {
+	bubble(t, "broadcast", func(t *testing.T) {
+		e, c, o := setup("broadcast", "wrong", live.Partition)
+		tr := must(e.Minimize(t.Context(), firstFailure(t, e, c, o))).Trace
+		for _, failing := range []uint64{tr.Config.Seed + 2, 0} {
+			e.Open = func(ctx context.Context, c live.Config) (live.Backend, error) {
+				if c.Seed != failing {
+					c.Command = []string{"log:"}
+				}
+				return openGoroutines(ctx, c)
+			}
+			m := must(e.Retest(t.Context(), tr))
+			if !m.Diverged || (m.Same != nil) != (failing != 0) || m.Seeds < 2 {
+				t.Errorf("%+v", m)
+			}
+		}
+	})
+}

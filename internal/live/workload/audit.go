@@ -1,0 +1,251 @@
+package workload
+
+import (
+	"slices"
+	"time"
+
+	"molly/history"
+	"molly/internal/live/check"
+)
+
+// Subject is a system under test whose faults have ended.
+type Subject interface {
+	// Running returns the names of the nodes that are up.
+	Running() []string
+	// BeginRound announces a round of final reads.
+	BeginRound()
+	// Invoke runs operations concurrently, at most one at each node, and adds them to Operations.
+	Invoke([]Request) []Response
+	Operations() []history.Operation
+	Now() time.Duration
+	SleepUntil(time.Duration)
+	// Stopped reports that the run has ended for another reason, which voids the Verdict.
+	Stopped() bool
+}
+
+// Request is an operation for a node.
+type Request struct {
+	Node string
+	Op   Op
+}
+
+// Response is the result of a Request.
+type Response struct {
+	history.Operation
+	Answered bool
+}
+
+// Audit decides a run. It reads every written key at every node, checks the history, and then
+// requires each kind of update to succeed once more. The updates come last because a write often
+// repairs an earlier loss.
+type Audit struct {
+	Workload *Workload
+	Subject
+	Models []string // see History
+	// Settle is the time that the nodes get to converge, and to complete an operation.
+	Settle time.Duration
+	// Linger reads again after Settle even if the first reads pass, because a late retry or an
+	// expiry can still corrupt the state.
+	Linger bool
+}
+
+// Verdict is the result of an Audit. At most one of the first four fields is set.
+type Verdict struct {
+	Anomaly   *check.Anomaly
+	Undecided error
+	Silent    string // a node without a usable answer to a final read
+	Stalled   string // a function that succeeded at no node
+
+	Late    bool // earlier final reads had passed
+	Warning string
+}
+
+func (v Verdict) passed() bool {
+	return v.Anomaly == nil && v.Undecided == nil && v.Silent == "" && v.Stalled == ""
+}
+
+// Run returns the verdict.
+func (a Audit) Run() Verdict {
+	ops, deadline := a.Operations(), a.Now()+a.Settle
+	reads := a.Workload.finalReads(ops)
+	v := a.read(reads, deadline, deadline)
+	if v.passed() && a.Linger {
+		// Reads in between are cheap here, and end the wait if they show an impossible value.
+		for step := a.Settle / 5; a.Workload.Converges && step > 0 && a.Now()+step < deadline && !a.Stopped(); {
+			a.SleepUntil(a.Now() + step)
+			if v = a.read(reads, deadline, 0); v.Anomaly != nil {
+				return Verdict{Anomaly: v.Anomaly, Late: true}
+			}
+		}
+		a.SleepUntil(deadline)
+		v = a.read(reads, deadline, a.Now()+a.Settle)
+		v.Late = true
+	}
+	if v.passed() {
+		v.Stalled = a.Probe(func(f string) bool {
+			return slices.ContainsFunc(ops, func(op history.Operation) bool {
+				return op.F == f || op.F == history.CAS // which needs the write
+			})
+		})
+	}
+	return v
+}
+
+// A finalRead reads one part of the state.
+type finalRead struct {
+	op Op
+	// resume, if set, returns the read of the rest after a partial result.
+	resume func(history.Operation) (rest Op, more bool)
+}
+
+func (w *Workload) finalReads(ops []history.Operation) (reads []finalRead) {
+	if w.readAll != nil {
+		reads = w.readAll(ops)
+	}
+	if len(reads) == 0 {
+		return []finalRead{{op: w.Final}}
+	}
+	return reads
+}
+
+// A reading is the progress of a finalRead at a node.
+type reading struct {
+	finalRead
+	results []history.Operation
+	ok      bool // the latest attempt succeeded
+	done    bool
+}
+
+// retry calls attempt at growing intervals until it returns true. A silent network proves nothing,
+// because a node may be waiting to retransmit.
+func (a Audit) retry(deadline time.Duration, attempt func(last bool) bool) {
+	for pause := 50 * time.Millisecond; !a.Stopped(); pause = min(2*pause, 2*time.Second) {
+		if last := a.Now() >= deadline; attempt(last) || last {
+			return
+		}
+		a.SleepUntil(min(a.Now()+pause, deadline))
+	}
+}
+
+// read repeats the final reads until the history passes. A transient anomaly counts from the time
+// converged on, and missing results from the time deadline on.
+func (a Audit) read(reads []finalRead, converged, deadline time.Duration) (v Verdict) {
+	nodes, restart := a.Running(), true
+	readings := make([][]reading, len(nodes))
+	a.retry(deadline, func(bool) bool {
+		for n := 0; restart && n < len(nodes); n++ {
+			readings[n] = nil
+			for _, r := range reads {
+				readings[n] = append(readings[n], reading{finalRead: r})
+			}
+		}
+		settled := a.Now() >= converged
+		if v = (Verdict{Silent: a.round(nodes, readings)}); a.Stopped() {
+			return true
+		}
+		h := History{Ops: a.Operations(), Nodes: len(nodes), Models: a.Models}
+		for i := range reads {
+			before := len(h.Final)
+			for n := range nodes {
+				if r := readings[n][i]; r.ok {
+					h.Final = append(h.Final, r.results...)
+				}
+			}
+			// A follower may refuse all clients, so one node suffices.
+			if len(h.Final) == before && v.Silent == "" {
+				v.Stalled = reads[i].op.F
+			}
+		}
+		anomaly, undecided := a.Workload.Check(h)
+		if anomaly != nil && anomaly.Legal {
+			if settled {
+				v.Warning = anomaly.Text
+			}
+			anomaly = nil
+		}
+		switch {
+		case anomaly != nil && (settled || !anomaly.Transient):
+			v = Verdict{Anomaly: anomaly}
+			return true
+		case undecided != nil:
+			v = Verdict{Undecided: undecided}
+			return true
+		}
+		restart = a.Workload.Converges || anomaly != nil && reads[0].resume == nil
+		return anomaly == nil && v.passed()
+	})
+	return v
+}
+
+// round attempts each unfinished reading, and returns a node without a usable answer or "".
+func (a Audit) round(nodes []string, readings [][]reading) (silent string) {
+	a.BeginRound()
+	todo := slices.Clone(readings)
+	for !a.Stopped() {
+		var requests []Request
+		var asked []int
+		for n, name := range nodes {
+			for len(todo[n]) > 0 && todo[n][0].done {
+				todo[n] = todo[n][1:]
+			}
+			if len(todo[n]) > 0 {
+				requests, asked = append(requests, Request{name, todo[n][0].op}), append(asked, n)
+			}
+		}
+		if requests == nil {
+			break
+		}
+		for i, response := range a.Invoke(requests) {
+			n := asked[i]
+			response.Client = nodes[n]
+			switch advanced := todo[n][0].record(response.Operation); {
+			case response.Outcome != history.OK && (a.Workload.Converges || !response.Answered):
+				if todo[n] = nil; silent == "" {
+					silent = nodes[n]
+				}
+			case !advanced:
+				todo[n] = todo[n][1:]
+			}
+		}
+	}
+	return silent
+}
+
+// record adds a result, and reports whether the reading should continue at once.
+func (r *reading) record(result history.Operation) (advanced bool) {
+	if r.ok = result.Outcome == history.OK; !r.ok {
+		return false
+	}
+	r.results, r.done = append(r.results, result), true
+	if r.resume != nil {
+		rest, more := r.resume(result)
+		advanced, r.op, r.done = more && !slices.Equal(rest.Value, r.op.Value), rest, !more
+	}
+	return advanced
+}
+
+// Probe tries the wanted updates at one node after another, for up to Settle. It returns "" once a
+// node has completed them all, and otherwise the furthest function that failed.
+func (a Audit) Probe(wanted func(f string) bool) (stalled string) {
+	if a.Workload.updates == nil {
+		return ""
+	}
+	id, furthest := MaxID, 0
+	a.retry(a.Now()+a.Settle, func(bool) bool {
+		return slices.ContainsFunc(a.Running(), func(node string) bool {
+			id--
+			for i, op := range a.Workload.updates(Value(id)) {
+				if a.Stopped() || !wanted(op.F) || a.Invoke([]Request{{node, op}})[0].Outcome == history.OK {
+					continue
+				}
+				if i >= furthest {
+					furthest, stalled = i, op.F
+				}
+				return false
+			}
+			stalled = ""
+			return true
+		})
+	})
+	return stalled
+}

@@ -1,0 +1,89 @@
+package workload
+
+import (
+	"cmp"
+	"fmt"
+	"math/bits"
+	"math/rand/v2"
+)
+
+// Mix describes the keys and transactions of the kafka and txn workloads. A zero field selects the
+// workload's default.
+type Mix struct {
+	KeyCount        int  `json:",omitempty"` // keys in use at a time
+	MaxWritesPerKey int  `json:",omitempty"` // before a new key replaces it
+	MaxTxnLength    int  `json:",omitempty"`
+	Skewed          bool `json:",omitempty"` // each key is twice as likely as the next
+}
+
+// Validate reports the first invalid setting by the name of its flag.
+func (m Mix) Validate() error {
+	within := func(flag string, n, limit int) error {
+		if n < 0 || n > limit {
+			return fmt.Errorf("--%s %d: must be between 1 and %d", flag, n, limit)
+		}
+		return nil
+	}
+	return cmp.Or(within("key-count", m.KeyCount, 10_000), within("max-txn-length", m.MaxTxnLength, 1000),
+		within("max-writes-per-key", m.MaxWritesPerKey, 10*MaxID))
+}
+
+// Stride returns the distance between operation IDs that keeps written values distinct.
+func (m Mix) Stride() int { return max(1, (m.MaxTxnLength+valuesPerID-1)/valuesPerID) }
+
+// Generator produces the operations of one run.
+type Generator struct {
+	*rand.Rand
+	Mix
+	workload *Workload
+	id       int
+	earlier  []Op
+	keys     []activeKey
+	lastKey  int
+}
+
+type activeKey struct{ name, writes int }
+
+// Generator returns a generator whose first operation is an update.
+func (w *Workload) Generator(r *rand.Rand, m Mix) *Generator {
+	return &Generator{Rand: r, Mix: m, workload: w}
+}
+
+// Next returns the operation with an ID.
+func (g *Generator) Next(id int) Op {
+	g.id = id
+	op := g.workload.generate(g)
+	g.earlier = append(g.earlier, op)
+	return op
+}
+
+// slidingKey picks from a window that advances with the operations, which keeps the history of each
+// key short. Keys start at 1.
+func (g *Generator) slidingKey(window int) int { return 1 + g.id/50 + g.IntN(window) }
+
+// activeKeys returns the keys in use. count is the default of KeyCount.
+func (g *Generator) activeKeys(count int) []activeKey {
+	for len(g.keys) < cmp.Or(g.KeyCount, count) {
+		g.lastKey++
+		g.keys = append(g.keys, activeKey{name: g.lastKey})
+	}
+	return g.keys
+}
+
+// useKey picks an active key, and retires it after its last write.
+func (g *Generator) useKey(count int, write bool) int {
+	const defaultWrites = 128 // a poll of a whole log then fits the line buffer of any library
+	keys := g.activeKeys(count)
+	key := &keys[g.IntN(len(keys))]
+	if g.Skewed {
+		key = &keys[bits.TrailingZeros64(g.Uint64())%len(keys)]
+	}
+	name := key.name
+	if write {
+		if key.writes++; key.writes == cmp.Or(g.MaxWritesPerKey, defaultWrites) {
+			g.lastKey++
+			*key = activeKey{name: g.lastKey}
+		}
+	}
+	return name
+}
