@@ -13,6 +13,8 @@ import (
 const (
 	recheckInterval = 256 // executions between full re-executions
 	recheckEvents   = 500 // spent on an execution that covers a new handler
+	realRestarts    = 4   // per audited execution
+	maxRestartPairs = 256 // bounds the number of processes that audits start
 )
 
 // handler identifies a piece of node code.
@@ -33,18 +35,47 @@ func handlerOf(e *node.Event) handler {
 func (x *walk) collect() {
 	x.coverage.Add(x.world, min(x.covered, len(x.world.Events())))
 	x.covered = len(x.world.Events())
+	x.readClock = x.readClock || x.world.ReadClock()
 }
 
 // recheck re-executes a sample of the executions, including each that runs a new handler.
 func (x *walk) recheck(ctx context.Context) error {
-	budget := 0
+	audit := trace.Audit{Clock: !x.readClock}
+	if x.recheckBudget > 0 && x.newRestart(x.world) {
+		audit.Restarts = realRestarts
+	}
 	if x.newHandler {
-		budget = x.recheckBudget
-	} else if x.resets%recheckInterval != 0 && x.resets&(x.resets-1) != 0 {
+		audit.Budget = x.recheckBudget
+	} else if audit.Restarts == 0 && x.resets%recheckInterval != 0 && x.resets&(x.resets-1) != 0 {
 		return nil
 	}
 	x.newHandler = false
-	return trace.CheckDeterminism(ctx, x.world, budget)
+	read, err := audit.Run(ctx, x.world)
+	x.readClock = x.readClock || read
+	return err
+}
+
+// newRestart reports whether an execution is worth repeating with real restarts: a process runs a
+// handler after a restart, and another before it, in a combination that has not been tested.
+func (x *walk) newRestart(w *node.World) (found bool) {
+	if len(x.restarts) >= maxRestartPairs || !w.HasProcesses() {
+		return false
+	}
+	before, since := map[int][]handler{}, map[int][]handler{}
+	for _, e := range w.Events() {
+		if e.Kind == node.Restart {
+			before[e.Node], since[e.Node] = append(before[e.Node], since[e.Node]...), nil
+		}
+		if e.Node < 0 || e.Kind == node.Crash {
+			continue
+		}
+		since[e.Node] = append(since[e.Node], handlerOf(e))
+		for _, earlier := range before[e.Node] {
+			pair := [2]handler{earlier, handlerOf(e)}
+			found, x.restarts[pair] = found || !x.restarts[pair], true
+		}
+	}
+	return found
 }
 
 // sameOutputs is the inexpensive comparison that every replayed step gets.
@@ -58,6 +89,9 @@ func sameOutputs(a, b *node.Event) bool {
 func (x *walk) requireBounds() {
 	x.coverage.Require("events", x.count.Events > 0, func() string {
 		return "no event is enabled after the setup: raise --fires, or add a command with --do"
+	})
+	x.coverage.Require("clock", !x.readClock, func() string {
+		return "the nodes read the clock, which explore does not model: use fuzz, or express timeouts as timers"
 	})
 	for _, f := range x.space.Fires {
 		if f.Type == "" {

@@ -146,7 +146,7 @@ func TestHandlerMistakes(t *testing.T) {
 		"slip.Typo has the tag":               func(s *slip, _ *actor.Context) { s.Typo++ },
 		"slip.voted is stable but":            func(s *slip, _ *actor.Context) { s.voted++ },
 		"Secret.hidden is unexported":         func(_ *slip, c *actor.Context) { c.Send("b", Secret{hidden: 1}) },
-		"no client operation":                 func(_ *slip, c *actor.Context) { c.Invoke(1, "read", "x", nil) },
+		"no read operation":                   func(_ *slip, c *actor.Context) { c.Invoke(1, "read", "x", nil) },
 		`unknown function "get"`:              func(_ *slip, c *actor.Context) { c.Invoke(1, "get", "x", nil) },
 		"(a: timer t) changed the state of a": func(s *slip, _ *actor.Context) { s.F = rand.Float64() },
 		"(a: timer t) changed the messages sent": func(_ *slip, c *actor.Context) {

@@ -31,10 +31,15 @@ type Answer struct {
 	Tried int
 	// Exhausted says that no execution has more events than Tried.
 	Exhausted bool
+	// ReadClock reports that the nodes read the clock. The search does not model time, so a shorter
+	// execution may exist.
+	ReadClock bool
 }
 
 // None reports whether there is no execution as was looked for.
-func (a *Answer) None(g Goal) bool { return a.Found == nil && (a.Exhausted || a.Tried >= g.Events) }
+func (a *Answer) None(g Goal) bool {
+	return a.Found == nil && !a.ReadClock && (a.Exhausted || a.Tried >= g.Events)
+}
 
 // Fewest looks for an execution of fewest events in which something is violated: among all of the space, first those of as
 // many events as the prefix, then one more, and so on (iterative deepening of [States]). So the first that it finds is of
@@ -54,6 +59,7 @@ func Fewest(ctx context.Context, s *Space, g Goal) (*Answer, error) {
 	if _, hung := errors.AsType[*node.HangError](err); hung {
 		return &Answer{}, err // the abandoned search still owns a
 	}
+	a.ReadClock = r != nil && r.readClock
 	if r != nil && len(r.Violations) > 0 {
 		a.Found = &r.Violations[0]
 	}

@@ -67,6 +67,8 @@ type Result struct {
 	Cut bool
 	// Coverage is what the executions exercised.
 	Coverage *node.Coverage
+
+	readClock bool
 }
 
 // Certified reports whether the search was complete, evaluated its properties and found no
@@ -117,12 +119,12 @@ func runSearch(ctx context.Context, s *Space, o Options, run func(*search) error
 	}
 	x.collect()
 	if err == nil {
-		x.requireBounds()
 		err = x.recheck(ctx)
+		x.requireBounds()
 	} else if errors.Is(err, errEnough) && len(x.result.Violations) > 0 {
 		err = cmp.Or(trace.CheckDeterminism(ctx, x.world, 0), err) // the trace must replay
 	}
-	x.result.Count = x.count
+	x.result.Count, x.result.readClock = x.count, x.readClock
 	x.result.Complete = err == nil
 	if errors.Is(err, errEnough) {
 		err = nil
@@ -173,18 +175,50 @@ func (x *search) judge(e *node.Event) error {
 	}
 	list := x.result.Violations
 	i := slices.IndexFunc(list, func(g Found) bool { return g.Violation.Fingerprint == v.Fingerprint })
-	switch {
+	if i >= 0 && len(f.Actions) >= len(list[i].Actions) {
+		return nil
+	}
+	switch f.Trace = x.record(e); {
+	case !x.confirmInTime(&f):
+		return nil
 	case i < 0:
-		f.Trace = x.record(e)
 		x.result.Violations = append(list, f)
-	case len(f.Actions) < len(list[i].Actions):
-		f.Trace = x.record(e)
+	default:
 		list[i] = f
 	}
 	if !x.options.All {
 		return errEnough
 	}
 	return nil
+}
+
+// confirmInTime reports whether a violation also occurs if timers move the clock. With a stopped
+// clock, a lease can expire by one node's timer and still be valid by another node's clock.
+func (x *search) confirmInTime(f *Found) bool {
+	lasts := func(e *node.Event) bool {
+		return slices.ContainsFunc(e.Timers, func(t node.Timer) bool { return t.After+t.Jitter > 0 })
+	}
+	w := x.world
+	if w.Timed() || !w.ReadClock() && !w.HasProcesses() || w.System.Worlds == 1 ||
+		!slices.ContainsFunc(w.Events(), lasts) {
+		return true
+	}
+	timed := node.NewWorld(w.System)
+	defer timed.Close()
+	for _, a := range f.Actions {
+		a.Timed = a.Kind == node.Start
+		if _, err := timed.Do(a); err != nil || timed.Violation() != nil && !x.options.All {
+			break
+		}
+	}
+	last := timed.Events()[len(timed.Events())-1].Violation
+	if last == nil || last.Fingerprint != f.Violation.Fingerprint {
+		x.readClock = x.readClock || x.ctx.Err() == nil
+		return x.ctx.Err() != nil // cancellation stops processes, and must not lose the violation
+	}
+	f.Trace = trace.Of(timed, trace.Header{})
+	f.Actions, _ = f.Trace.Actions() // it names only the system's nodes
+	return true
 }
 
 // record returns the trace of the current execution up to an event.

@@ -37,6 +37,8 @@ type walk struct {
 	newHandler    bool // since the last recheck
 	recheckBudget int
 	resets        int
+	restarts      map[[2]handler]bool // see newRestart
+	readClock     bool
 }
 
 func newWalk(s *Space) (*walk, error) {
@@ -46,6 +48,7 @@ func newWalk(s *Space) (*walk, error) {
 	}
 	x := &walk{space: s, world: node.NewWorld(s.System), externals: slices.Concat(s.Prefix, s.Externals)}
 	x.coverage, x.handlers, x.newHandler = node.NewCoverage(), map[handler]bool{}, true
+	x.restarts = map[[2]handler]bool{}
 	if err := x.prefix(); err != nil {
 		x.world.Close()
 		return nil, err
@@ -85,10 +88,10 @@ func (x *walk) arrive(ctx context.Context) error {
 	}
 	x.collect()
 	x.resets++
+	before := x.world.Events()
 	if err := x.recheck(ctx); err != nil {
 		return err
 	}
-	before := x.world.Events()
 	x.world.Reset()
 	err := x.prefix()
 	for i := 0; i < len(x.path) && err == nil; i++ {

@@ -74,12 +74,17 @@ type Action struct {
 	Lost bool            // restart: stable storage is lost, too
 	Seed uint64          // start: seeds the node's random numbers (see Seeded); other steps: overrides that seed
 	At   time.Duration   // virtual time, in a timed execution; see Clocked
+	Skew time.Duration   // how far the clock of the step's node is ahead of At
+	// Timed makes the world advance its clock from this action on. At is then a lower bound: the
+	// clock never goes back, and firing a timer moves it to the timer's deadline.
+	Timed bool
 }
 
 // Equal reports whether two actions are the same.
 func (a Action) Equal(b Action) bool {
 	return a.Kind == b.Kind && a.ID == b.ID && a.Item == b.Item && a.Node == b.Node && a.To == b.To &&
-		a.Type == b.Type && a.Lost == b.Lost && a.Seed == b.Seed && a.At == b.At && bytes.Equal(a.Body, b.Body)
+		a.Type == b.Type && a.Lost == b.Lost && a.Seed == b.Seed && a.At == b.At &&
+		a.Skew == b.Skew && a.Timed == b.Timed && bytes.Equal(a.Body, b.Body)
 }
 
 // Name is the name of the n-th external action like this one, from 0 on, or of one on an item.

@@ -19,6 +19,7 @@ type Coverage struct {
 	Operations map[string]bool // by function invoked: whether one completed with ok
 	Conditions map[string]bool // by comparison in a condition: whether it held in some state
 	Warnings   map[string]bool // a set of messages for the user
+	Mistakes   map[string]bool // a set; see Effect.Mistakes
 	// Checked is false if there was neither an invariant checker nor a client operation.
 	Checked bool
 	// Single marks the coverage of one replayed execution, which need not reach everything.
@@ -40,7 +41,7 @@ type Coverer interface {
 func NewCoverage() *Coverage {
 	return &Coverage{
 		Messages: map[string]bool{}, Timers: map[string]bool{}, Operations: map[string]bool{},
-		Conditions: map[string]bool{}, Warnings: map[string]bool{},
+		Conditions: map[string]bool{}, Warnings: map[string]bool{}, Mistakes: map[string]bool{},
 		requirements: map[string]string{},
 	}
 }
@@ -109,12 +110,10 @@ func (c *Coverage) Add(w *World, from int) {
 	for _, e := range w.events[from:] {
 		c.AddEvent(e)
 	}
-	c.Checked = c.Checked || len(w.oracles)+len(w.Operations()) > 0
-	for _, op := range w.Operations() {
-		mark(c.Operations, op.F, op.Outcome == history.OK)
-		c.Require("operations", op.Outcome == history.OK || c.Single, func() string {
-			return "no client operation completed with ok, so linearizability was not checked"
-		})
+	c.Checked = c.Checked || len(w.oracles) > 0
+	c.AddOperations(w.Operations())
+	for _, mistake := range w.mistakes {
+		c.Mistakes[mistake] = true
 	}
 	for _, warning := range w.warnings {
 		c.Warnings[warning] = true
@@ -123,6 +122,20 @@ func (c *Coverage) Add(w *World, from int) {
 		if coverer, ok := o.(Coverer); ok {
 			coverer.Cover(c)
 		}
+	}
+}
+
+// AddOperations adds a client history. Each function that is invoked must succeed in some history,
+// because a store that never answers a read is trivially linearizable.
+func (c *Coverage) AddOperations(ops []history.Operation) {
+	for _, op := range ops {
+		if c.Checked = true; c.Operations[op.F] {
+			continue
+		}
+		mark(c.Operations, op.F, op.Outcome == history.OK)
+		c.Require("operation "+op.F, op.Outcome == history.OK || c.Single, func() string {
+			return fmt.Sprintf("no %s operation completed with ok, so its results were not checked", op.F)
+		})
 	}
 }
 
@@ -162,6 +175,7 @@ func (c *Coverage) Merge(other *Coverage) {
 	merge(c.Operations, other.Operations)
 	merge(c.Conditions, other.Conditions)
 	merge(c.Warnings, other.Warnings)
+	merge(c.Mistakes, other.Mistakes)
 	for key, problem := range other.requirements {
 		c.Require(key, problem == "", func() string { return problem })
 	}

@@ -3,6 +3,7 @@ package node
 import (
 	"fmt"
 	"strings"
+	"time"
 
 	"molly/history"
 )
@@ -18,6 +19,8 @@ type Item struct {
 	Cause    int // the index of the event that made it
 
 	Size, QueueLimit int // see Message
+
+	due time.Duration // of a timer in a timed world, by its node's clock
 }
 
 // Event is an action that was done, and what came of it.
@@ -42,6 +45,8 @@ type Event struct {
 	Ops    []history.Event // client operations that the node invoked or completed
 	Timers []Timer         // Effect.Set, with the durations
 	Suffix []*Event        // stabilize: the events of the fair schedule
+	// ReadClock reports that the node read its clock in the step or in the suffix.
+	ReadClock bool
 
 	rejected error
 }

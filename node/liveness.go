@@ -73,6 +73,7 @@ func (w *World) stabilize(a Action) *Event {
 	a.ID = cmp.Or(a.ID, a.Name(0))
 	e := &Event{Action: a, ID: a.ID, Index: s.begin, Node: -1, Cause: -1}
 	e.Suffix = slices.Clone(w.events[s.begin:])
+	e.ReadClock = slices.ContainsFunc(e.Suffix, func(step *Event) bool { return step.ReadClock })
 	if unmet != nil && w.err == nil {
 		v := *unmet
 		v.Text += " " + reason

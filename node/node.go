@@ -61,6 +61,18 @@ type Effect struct {
 	Rejected error
 	// Warnings are shown once each, with the coverage of a search.
 	Warnings []string
+	// Mistakes are warnings about likely programming errors. They are shown whatever the verdict.
+	Mistakes []string
+	// ReadClock reports that the step read the clock. A search in which the clock cannot advance
+	// is then inconclusive.
+	ReadClock bool
+}
+
+// Process is a node that runs in another process, where Molly sees neither its memory nor whether
+// it reads the clock. Searches test both by re-executing a sample of their runs.
+type Process interface {
+	// Kill ends the process of a crashed node, if possible, so that Restart starts a new one.
+	Kill()
 }
 
 // Seeded is a node that uses random numbers.
@@ -90,7 +102,7 @@ type Timer struct {
 
 	// In a timed simulation, the timer fires after After plus a random part of Jitter. If both are
 	// zero, the simulation chooses. A pending timer with the same body keeps its deadline unless
-	// Reset is true. Untimed searches ignore all three.
+	// Reset is true. Other searches fire timers in any order; see Action.Timed.
 	After, Jitter time.Duration
 	Reset         bool
 }

@@ -69,20 +69,27 @@ func (w *World) record(e *Event, effect *Effect) {
 	if effect.Err != nil {
 		w.Fail(fmt.Errorf("%s: %w", w.describe(e), effect.Err))
 	}
-	for _, warning := range effect.Warnings {
-		if !slices.Contains(w.warnings, warning) {
-			w.warnings = append(w.warnings, warning)
-		}
-	}
+	e.ReadClock = effect.ReadClock
+	w.warnings, w.mistakes = addNew(w.warnings, effect.Warnings), addNew(w.mistakes, effect.Mistakes)
 	w.checkOperations(e)
 }
 
-// set sets a timer. One that is set already, with the same body, keeps its ID. Its deadline is
-// up to the scheduler.
+func addNew(list, more []string) []string {
+	for _, text := range more {
+		if !slices.Contains(list, text) {
+			list = append(list, text)
+		}
+	}
+	return list
+}
+
+// set sets a timer. A pending timer with the same body keeps its ID.
 func (w *World) set(e *Event, t Timer) {
 	if it := w.Timer(e.Node, t.Type); it != nil {
 		if keyOf(it.Key, it.Body).Bytes == keyOf(t.Key, t.Body).Bytes {
-			e.Renewed = append(e.Renewed, it)
+			if e.Renewed = append(e.Renewed, it); t.Reset {
+				it.due = w.deadline(e, t)
+			}
 			return
 		}
 		w.remove(it)
@@ -91,6 +98,7 @@ func (w *World) set(e *Event, t Timer) {
 	it := &Item{
 		ID:    named(uint64(e.ID), 1, HashString(t.Type)),
 		Timer: true, From: e.Node, To: e.Node, Type: t.Type, Body: t.Body, Key: t.Key, Cause: e.Index,
+		due: w.deadline(e, t),
 	}
 	w.insert(it, len(w.pending))
 	e.Set = append(e.Set, it)

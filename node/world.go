@@ -32,12 +32,15 @@ type World struct {
 	seeds      []uint64 // by node
 	history    history.History
 	warnings   []string
+	mistakes   []string
 	err        error
 	stabilized bool
 	cleanups   []func()
 	running    atomic.Pointer[Event] // the step in progress, for the watchdog
 
 	clocks    []time.Duration // by node; nil until a step has a time
+	timed     bool
+	now       time.Duration // if timed
 	streaming bool
 	timers    [][]*Item // by node, if streaming
 	discarded int       // events, if streaming
@@ -94,9 +97,9 @@ func (w *World) begin() {
 	w.pending, w.byID, w.times = nil, map[ID]*Item{}, map[ID]int{}
 	w.events, w.oracles, w.first = nil, nil, nil
 	w.seeds, w.history = make([]uint64, n), history.History{}
-	w.warnings, w.err, w.stabilized = nil, nil, false
+	w.warnings, w.mistakes, w.err, w.stabilized = nil, nil, nil, false
 	w.System.watchdog.track(w, true)
-	w.clocks, w.discarded = nil, 0
+	w.clocks, w.timed, w.now, w.discarded = nil, false, 0, 0
 	if w.streaming {
 		w.timers = make([][]*Item, n)
 	} else if w.System.Oracle != nil {
@@ -162,6 +165,11 @@ func (w *World) Broken(i int) error { return w.broken[i] }
 
 // Node is one of the nodes, for an oracle that knows what it is.
 func (w *World) Node(i int) Node { return w.nodes[i] }
+
+// HasProcesses reports whether a node is a Process.
+func (w *World) HasProcesses() bool {
+	return slices.ContainsFunc(w.nodes, func(n Node) bool { _, ok := n.(Process); return ok })
+}
 
 // State is what there is to see of a node; nil before it starts.
 func (w *World) State(i int) any {
@@ -247,6 +255,7 @@ func (w *World) Do(a Action) (*Event, error) {
 		return nil, err
 	}
 	e.Index = w.nextIndex()
+	w.advance(e)
 	w.running.Store(e)
 	if step != nil {
 		w.step(e, step)

@@ -179,7 +179,8 @@ func (f *proveFlags) writeCertificate(e *session, r *prove.Result) error {
 	}
 	file := r.Certificate(e.Program.Program).Bytes()
 	f.certificate.bytes = len(file)
-	return atomicfile.Write(f.certificate.file, file)
+	f.certificate.err = atomicfile.Write(f.certificate.file, file) // the verdict is still printed
+	return nil
 }
 
 func (f *proveFlags) print(e *session, proof text.Proof) error {

@@ -2,7 +2,9 @@ package fuzz
 
 import (
 	"context"
+	"maps"
 	"math/rand/v2"
+	"slices"
 	"sync"
 	"sync/atomic"
 
@@ -43,7 +45,9 @@ func (c *Campaign) Run(ctx context.Context) (*Result, error) { return c.runFrom(
 func (c *Campaign) runFrom(ctx context.Context, first int, shard *Shard) (*Result, error) {
 	return node.Watch(ctx, c.System, func(ctx context.Context, s *node.System) (*Result, error) {
 		watched := *c
-		watched.System = s
+		if watched.System = s; c.Plan.Clock {
+			watched.System = timedSetup(s)
+		}
 		return watched.runAll(ctx, first, shard)
 	})
 }
@@ -73,9 +77,17 @@ func (c *Campaign) runAll(ctx context.Context, first int, shard *Shard) (*Result
 		}
 	}
 	cancel()
+	// An interrupt must not lose the only violation because its run overtook an unfinished one.
+	for _, run := range slices.Sorted(maps.Keys(waiting)) {
+		if v := waiting[run].violation; v != nil && !l.ended && len(l.result.Violations) == 0 {
+			if v = l.result.addViolation(v, false); l.Keep != nil {
+				l.err = l.Keep(*v)
+			}
+		}
+	}
 	c.checkCoverage(l.result)
 	switch {
-	case l.ended:
+	case l.ended, l.err != nil:
 		return l.result, l.err
 	case ctx.Err() != nil:
 		l.result.Ended = Interrupted

@@ -35,7 +35,7 @@ type compiled struct {
 
 	timer                                  uint64
 	timers                                 map[string]uint64
-	drop, duplicate, crash, restart        uint64
+	drop, duplicate, crash, restart, pause uint64
 	cut, heal, partition, reunite, command uint64
 	commands                               []command
 	names                                  [][]byte               // of the nodes, as they stand in a string of JSON
@@ -59,6 +59,7 @@ func (p *Plan) compile(s *node.System) (*compiled, error) {
 		plan: p, system: s, timer: scaled(p.Timer), timers: map[string]uint64{},
 		drop: scaled(p.Drop), duplicate: scaled(p.Duplicate), crash: scaled(p.Crash), restart: scaled(p.Restart),
 		cut: scaled(p.Cut), heal: scaled(p.Heal), partition: scaled(p.Partition), reunite: scaled(p.Reunite), command: scaled(p.Command),
+		pause: scaled(p.Pause),
 	}
 	for kind, weight := range p.Timers {
 		c.timers[kind] = scaled(weight)
@@ -135,7 +136,7 @@ func (p *Plan) check() error {
 	}
 	weights := map[string]float64{
 		"timer": p.Timer, "drop": p.Drop, "duplicate": p.Duplicate, "crash": p.Crash, "restart": p.Restart, "cut": p.Cut, "heal": p.Heal,
-		"partition": p.Partition, "reunite": p.Reunite, "command": p.Command,
+		"partition": p.Partition, "reunite": p.Reunite, "command": p.Command, "pause": p.Pause,
 	}
 	for kind, weight := range p.Timers {
 		weights["timers."+kind] = weight
@@ -153,6 +154,14 @@ func (p *Plan) check() error {
 	}
 	if p.Lose < 0 || p.Lose > 1 || p.Lose != p.Lose {
 		return &FieldError{"lose", fmt.Sprintf("invalid probability %v: expected 0 to 1", p.Lose)}
+	}
+	switch skew := p.ClockSkewMS; {
+	case !(skew >= 0 && skew <= float64(node.MaxDuration.Milliseconds())):
+		return &FieldError{"clock_skew_ms", fmt.Sprintf("invalid duration %v: expected 0 to a year", skew)}
+	case skew > 0 && !p.Clock:
+		return &FieldError{"clock_skew_ms", `requires "clock": true`}
+	case p.Pause > 0 && !p.Clock:
+		return &FieldError{"pause", `requires "clock": true`}
 	}
 	return checkWeights(weights)
 }

@@ -52,6 +52,7 @@ const (
 	partition
 	reunite
 	ask
+	pause
 	kinds
 )
 
@@ -70,6 +71,10 @@ func (k *Walker) kinds() (weights [kinds]uint64) {
 	}
 	if c.plan.Down > 0 && len(k.down) >= c.plan.Down {
 		weights[crash] = 0
+	}
+	// A pause is no event, so something else must be possible for the run to go on.
+	if k.inside()+weights[ask] > 0 {
+		weights[pause] = uint64(len(k.up)) * c.pause
 	}
 	if k.recovering {
 		weights[crash], weights[cut], weights[partition] = 0, 0, 0
@@ -92,6 +97,10 @@ func (k *Walker) external(at uint64) {
 		}
 		at -= weight
 		kind++
+	}
+	if kind == pause {
+		k.pause(k.up[at/k.c.pause])
+		return
 	}
 	k.externals++
 	if k.inside() == 0 && (kind == crash || kind == cut || kind == partition) {

@@ -51,6 +51,15 @@ type Plan struct {
 	Down int `json:"down,omitempty"`
 	// ReliableSelf exempts the messages that a node sends to itself from drops and duplication.
 	ReliableSelf bool `json:"reliable_self,omitempty"`
+
+	// Version is the version of the file format. 0 means 1.
+	Version int `json:"version,omitempty"`
+	// Clock advances virtual time: firing a timer moves the clock to the timer's deadline.
+	Clock bool `json:"clock,omitempty"`
+	// Pause is the weight of pausing a running node while time passes. It requires Clock.
+	Pause float64 `json:"pause,omitempty"`
+	// ClockSkewMS bounds the difference between two clocks, in milliseconds. It requires Clock.
+	ClockSkewMS float64 `json:"clock_skew_ms,omitempty"`
 }
 
 // Command is a kind of command that is given to nodes.
@@ -76,12 +85,12 @@ type Wait struct {
 // Quiescence is a wait until no message can be delivered.
 const Quiescence = "quiescence"
 
-// Default is a plan for a system of which nothing is known: messages are late, lost and doubled, nodes crash now and then and keep
-// what is on their disks, the network splits. It has the commands without bodies.
+// Default returns a plan for an unknown system. It delays, drops and duplicates messages, partitions
+// the network, and pauses and crashes nodes, which keep their disks. Its commands have no bodies.
 func Default(commands ...string) Plan {
 	p := Plan{
 		Events: 1000, Timer: 0.1, Drop: 0.02, Duplicate: 0.02, Crash: 0.002, Restart: 0.05,
-		Partition: 0.002, Reunite: 0.05, Swarm: true, Idle: 2,
+		Partition: 0.002, Reunite: 0.05, Swarm: true, Idle: 2, Clock: true, Pause: 0.005,
 	}
 	for _, kind := range commands {
 		p.Command = 0.1

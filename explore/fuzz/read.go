@@ -11,6 +11,7 @@ import (
 	"unicode/utf8"
 
 	"molly/internal/base/excerpt"
+	"molly/internal/base/jsonfile"
 	"molly/internal/base/textfile"
 )
 
@@ -31,6 +32,9 @@ func (e *FileError) Error() string {
 func Read(file []byte) (Plan, error) {
 	file = textfile.Decode(file)
 	r := reader{text: file, in: json.NewDecoder(bytes.NewReader(file)), fields: map[string]int64{}}
+	if problem := (jsonfile.Rules{Version: 1}).Check(file); problem != nil {
+		return Plan{}, r.wrong(int64(problem.Offset), problem.Text)
+	}
 	var p Plan
 	err := r.object("", reflect.ValueOf(&p).Elem())
 	if err == nil && len(bytes.TrimSpace(file[r.in.InputOffset():])) > 0 {

@@ -59,12 +59,31 @@ func (l *lab) run(ctx context.Context, run int) outcome {
 		o.err = fmt.Errorf("run %d: %w", run, w.Err())
 	case w.Violation() != nil:
 		o.violation = l.examine(w, run)
-	case run < recheckFirst || run%recheckInterval == 0:
-		if err := trace.CheckDeterminism(ctx, w, recheckEvents); err != nil {
-			o.nondeterminism = fmt.Errorf("run %d: %w", run, err)
-		}
+	default:
+		l.audit(ctx, w, &o)
 	}
 	return o
+}
+
+// audit re-executes a sample of the runs, and requires a moving clock if the nodes read it.
+func (l *lab) audit(ctx context.Context, w *node.World, o *outcome) {
+	readClock, moved := w.ReadClock(), w.Now() > 0
+	restarts := o.did[node.Restart] > 0 && w.HasProcesses()
+	if o.run < recheckFirst || o.run%recheckInterval == 0 || restarts && o.run < restartFirst {
+		audit := trace.Audit{Budget: recheckEvents, Restarts: realRestarts, Clock: !moved}
+		read, err := audit.Run(ctx, w)
+		if readClock = readClock || read; err != nil {
+			o.nondeterminism = fmt.Errorf("run %d: %w", o.run, err)
+		}
+	}
+	if readClock || moved {
+		o.coverage.Require("clock", moved, func() string {
+			if l.Plan.Clock {
+				return "the nodes read the clock, but it never advanced: give timers durations, or raise --pause"
+			}
+			return "the nodes read the clock, but the plan does not advance it: add --clock"
+		})
+	}
 }
 
 // These select the runs that are re-executed to detect nondeterminism.
@@ -72,6 +91,8 @@ const (
 	recheckFirst    = 4
 	recheckInterval = 128
 	recheckEvents   = 500
+	restartFirst    = 12 // for runs that restart processes
+	realRestarts    = 4  // per run, because starting a process is slow
 )
 
 // coverage returns what a run exercised.

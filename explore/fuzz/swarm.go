@@ -16,6 +16,9 @@ func (c *compiled) vary(r *rand.Rand) *compiled {
 	} {
 		*weight *= pick[uint64](r, 0, 0, 1, 6, 20)
 	}
+	if c.pause > 0 {
+		varied.pause *= pick[uint64](r, 0, 1, 6)
+	}
 	varied.restart *= pick[uint64](r, 1, 16, 256)
 	factor := pick[uint64](r, 1, 4, 16)
 	scale := func(weight uint64) uint64 { return (weight*factor + 3) / 4 }

@@ -30,6 +30,7 @@ type Walker struct {
 	ticks []int // by node: how many timers it has fired
 	most  int   // of these
 
+	clock
 	priorities *priorities // nil: uniform scheduling
 	idleFaults int
 	recovering bool // no more faults while the system is idle
@@ -77,6 +78,15 @@ func (k *Walker) over() bool {
 
 // Step does a random action of any kind, or the next one of the fair part, and reports whether there was one.
 func (k *Walker) Step() bool {
+	for before := k.world.Events(); k.step(); {
+		if len(k.world.Events()) > len(before) || k.c.pause == 0 { // a pause is no event
+			return true
+		}
+	}
+	return false
+}
+
+func (k *Walker) step() bool {
 	k.begin()
 	if fair := k.c.plan.Fair; fair > 0 && k.most >= fair {
 		return k.fair()
@@ -105,7 +115,7 @@ func (k *Walker) Inside() bool {
 
 // begin lists what can be done with what is pending.
 func (k *Walker) begin() {
-	k.enabled = k.world.Enabled(k.enabled[:0])
+	k.enabled = k.holdPaused(k.world.Enabled(k.enabled[:0]))
 	k.messages, k.timers, k.weights, k.fired = k.messages[:0], k.timers[:0], k.weights[:0], 0
 	for _, it := range k.enabled {
 		if !it.Timer {
@@ -227,6 +237,9 @@ func (k *Walker) happened(condition *predicate.Predicate) bool {
 
 // do does an action that can be done.
 func (k *Walker) do(a node.Action) {
+	if k.c.plan.Clock {
+		k.stamp(&a)
+	}
 	if _, err := k.world.Do(a); err != nil {
 		panic("an action that should be possible: " + err.Error())
 	}

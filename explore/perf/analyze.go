@@ -55,7 +55,7 @@ func analyzeFrom(ctx context.Context, s *node.System, o Options, source runSourc
 		case Slow, Stuck, Violated:
 			a.diagnose(found)
 		}
-		if a.err != nil && ctx.Err() == nil {
+		if a.err != nil && ctx.Err() == nil && a.result.Slow == nil {
 			return nil, a.err
 		}
 		return a.result, a.err
@@ -81,6 +81,13 @@ func newAnalysis(ctx context.Context, s *node.System, o Options) (*analysis, err
 		a.result.Condition = s.Goal.Text
 	} else if a.until, err = predicate.Parse(o.Until, s.Nodes); err != nil {
 		return nil, err
+	}
+	for _, text := range o.Never {
+		holder := node.System{Nodes: s.Nodes}
+		if err := predicate.NeverAll(&holder, []string{text}); err != nil {
+			return nil, err
+		}
+		a.invariants = append(a.invariants, holder.Oracle)
 	}
 	if b := o.Baseline; b != nil && b.Condition != a.result.Condition {
 		return nil, fmt.Errorf("the baseline has a different stopping condition: %s", b.Condition)

@@ -17,7 +17,8 @@ type Baseline struct {
 	Condition string    `json:"condition"`
 	Seed      uint64    `json:"seed"`
 	Model     Model     `json:"model"`
-	Seconds   []float64 `json:"seconds"` // completion time by run
+	Seconds   []float64 `json:"seconds"`           // completion time by run
+	Version   int       `json:"version,omitempty"` // of the file format; 0 means 1
 }
 
 // Baseline returns the baseline of a result. Use Options.All, or the sample ends at an anomaly.

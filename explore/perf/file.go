@@ -8,26 +8,31 @@ import (
 	"strconv"
 	"strings"
 
+	"molly/internal/base/jsonfile"
 	"molly/internal/base/textfile"
 )
 
 // ReadModel reads a model from a JSON file.
 func ReadModel(file string) (m Model, err error) {
-	err = readJSON(file, &m)
+	err = readJSON(file, &m, nil)
 	return m, err
 }
 
 // ReadBaseline reads a baseline from a JSON file.
 func ReadBaseline(file string) (*Baseline, error) {
 	b := new(Baseline)
-	return b, readJSON(file, b)
+	return b, readJSON(file, b, []string{"condition", "seed", "model", "seconds"})
 }
 
-// readJSON rejects unknown keys, and reports errors with their line.
-func readJSON(file string, into any) error {
+// readJSON rejects unknown keys, nulls and missing fields, and reports errors with their line.
+func readJSON(file string, into any, required []string) error {
 	text, err := textfile.ReadFile(file, textfile.MaxSize)
 	if err != nil {
 		return err
+	}
+	rules := jsonfile.Rules{Version: 1, Required: map[string][]string{"": required, "events": {"at"}}}
+	if p := rules.Check(text); p != nil {
+		return fmt.Errorf("%s:%d: %s", file, p.Line(text), p.Text)
 	}
 	decoder := json.NewDecoder(bytes.NewReader(text))
 	decoder.DisallowUnknownFields()

@@ -25,9 +25,11 @@ type Model struct {
 	Links []Link `json:"links,omitempty"`
 	// Events are injected in addition to the system's setup.
 	Events []External `json:"events,omitempty"`
+	// Version is the version of the file format. 0 means 1.
+	Version int `json:"version,omitempty"`
 }
 
-// Link configures the links that match From and To. An empty name matches every node.
+// Link configures the links that match From and To. An empty name or "*" matches every node.
 type Link struct {
 	From    string       `json:"from,omitempty"`
 	To      string       `json:"to,omitempty"`
@@ -48,6 +50,15 @@ type External struct {
 	Body json.RawMessage `json:"body,omitempty"` // command
 }
 
+// MarshalJSON always writes the time, which a file must have.
+func (e External) MarshalJSON() ([]byte, error) {
+	type fields External
+	if len(e.At) == 0 {
+		e.At = Distribution{0}
+	}
+	return json.Marshal(fields(e))
+}
+
 var (
 	untrainedHandler = Distribution{time.Millisecond, 10 * time.Millisecond}
 	defaultTimer     = Distribution{100 * time.Millisecond, 200 * time.Millisecond}
@@ -57,10 +68,12 @@ var (
 	}
 )
 
+func matches(pattern, name string) bool { return pattern == "" || pattern == "*" || pattern == name }
+
 func (m *Model) link(from, to string) Link {
 	l := defaultLink
 	for _, o := range m.Links {
-		if o.From != "" && o.From != from || o.To != "" && o.To != to {
+		if !matches(o.From, from) || !matches(o.To, to) {
 			continue
 		}
 		if len(o.Latency) > 0 {
@@ -89,8 +102,8 @@ func lookup(table map[string]Distribution, name, kind string) Distribution {
 
 func (m *Model) validate(s *node.System) error {
 	var problems []error
-	known := func(name, wildcard string) {
-		if _, err := s.Index(name); name != wildcard {
+	known := func(name string) {
+		if _, err := s.Index(name); name != "*" {
 			problems = append(problems, err)
 		}
 	}
@@ -100,11 +113,11 @@ func (m *Model) validate(s *node.System) error {
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(m.Starts)) {
-		known(name, "*")
+		known(name)
 	}
 	for _, l := range m.Links {
-		known(l.From, "")
-		known(l.To, "")
+		known(cmp.Or(l.From, "*"))
+		known(cmp.Or(l.To, "*"))
 		problems = append(problems, l.validate())
 	}
 	return cmp.Or(problems...)

@@ -25,6 +25,8 @@ type Options struct {
 	// Until is the stopping condition, in the syntax of package predicate. The default is the
 	// system's Goal.
 	Until string
+	// Never lists conditions that must not hold in any state.
+	Never []string `json:",omitempty"`
 	Model Model
 	Seed  uint64
 

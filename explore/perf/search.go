@@ -165,6 +165,7 @@ func (a *analysis) decide(f *findings) {
 		r.Warnings = append(r.Warnings, gaps...)
 	}
 	delete(a.coverage.Warnings, node.SampledWarning) // sampling is this search's method
+	maps.Copy(a.coverage.Warnings, a.coverage.Mistakes)
 	r.Warnings = append(r.Warnings, slices.Sorted(maps.Keys(a.coverage.Warnings))...)
 }
 

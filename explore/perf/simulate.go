@@ -16,12 +16,13 @@ const never = 2 * node.MaxDuration
 
 // simulator holds what the runs of an analysis share.
 type simulator struct {
-	system    *node.System
-	model     Model
-	externals []scheduled
-	until     *predicate.Predicate // nil selects the system's goal
-	horizon   time.Duration
-	maxEvents int
+	system     *node.System
+	model      Model
+	externals  []scheduled
+	until      *predicate.Predicate // nil selects the system's goal
+	invariants []func() node.Oracle // from Options.Never
+	horizon    time.Duration
+	maxEvents  int
 }
 
 // step is an executed event. Its handler ran from Event.At to end.
@@ -55,6 +56,7 @@ type host struct {
 	noise     time.Duration // of its last step
 	last      int
 	digest    uint64
+	worked    bool // it was up without having reached the goal
 	timers    []*entry
 	transfers []transfer
 	parked    []*entry // waiting for a start, restart or heal
@@ -68,6 +70,7 @@ type simulation struct {
 	*outcome
 	world      *node.World
 	condition  *predicate.Cache
+	checkers   []node.Oracle
 	now        time.Duration
 	queue      queue
 	sequence   int
@@ -93,6 +96,11 @@ func (m *simulator) run(ctx context.Context, p plan) (*outcome, error) {
 	if m.until != nil {
 		s.condition = m.until.NewCache()
 		defer s.condition.Cover(s.coverage)
+	}
+	for _, create := range m.invariants {
+		checker := create()
+		s.checkers = append(s.checkers, checker)
+		defer checker.(node.Coverer).Cover(s.coverage)
 	}
 	for i := range m.externals {
 		x, id := &m.externals[i], node.ID(i+1)
@@ -275,9 +283,12 @@ func (s *simulation) execute(e *entry) error {
 	case node.Heal:
 		s.unpark(event.To, event.Index, e.noise)
 	}
+	for _, checker := range s.checkers {
+		event.Violation = cmp.Or(event.Violation, checker.Check(s.world, event))
+	}
 	if s.violation = event.Violation; s.violation != nil {
 		s.ending = Violation
-	} else if s.world.Err() == nil && s.holds(e.node) && s.uninjected == 0 {
+	} else if s.world.Err() == nil && s.holds(e.node) && s.uninjected == 0 && s.survived() {
 		s.ending, s.vacuous = Completed, event.Kind == node.Start
 	}
 	return s.world.Err()
@@ -334,6 +345,7 @@ func (s *simulation) holds(i int) bool {
 	status := s.world.Status(i)
 	reached := status == node.Down && s.world.Broken(i) == nil ||
 		status == node.Up && s.system.Goal.Reached(s.world, i)
+	s.hosts[i].worked = s.hosts[i].worked || status == node.Up && !reached
 	if was := s.completed[i] >= 0; reached && !was {
 		s.completed[i] = s.now
 		s.incomplete--
@@ -342,4 +354,18 @@ func (s *simulation) holds(i int) bool {
 		s.incomplete++
 	}
 	return s.incomplete == 0
+}
+
+// survived reports whether the condition holds for another reason than crashes: some node is up,
+// and it is not one to which the goal never applied.
+func (s *simulation) survived() bool {
+	crashed := false
+	for i, h := range s.hosts {
+		up := s.world.Status(i) == node.Up
+		if up && (h.worked || s.condition != nil) {
+			return true
+		}
+		crashed = crashed || !up
+	}
+	return !crashed
 }

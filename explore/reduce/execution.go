@@ -30,7 +30,7 @@ func contentOf(s *schedule.Step) uint64 {
 	}
 	a := &s.Action
 	return node.Combine(uint64(a.Kind), uint64(a.ID), uint64(a.Item), uint64(a.Node), uint64(a.To), node.HashString(a.Type), node.Hash(a.Body), lost,
-		uint64(s.From), uint64(s.To), node.HashString(s.Type), s.Key.Bytes, s.Key.Masked)
+		uint64(s.From), uint64(s.To), node.HashString(s.Type), s.Key.Bytes, s.Key.Masked, uint64(a.At), uint64(a.Skew))
 }
 
 // size is how large an execution is: by its events, and then by what comes with those from outside.

@@ -23,6 +23,7 @@ type reduction struct {
 	stage   Stage // under way
 	round   int   // how many searches near the minimum have found something
 	begun   time.Time
+	pauses  bool // the smallest execution needs pauses or clock skew
 }
 
 // Reduce reduces an execution of a system that violates something. The context ends it early, which is no error once the
@@ -118,6 +119,7 @@ func (r *reduction) run(v *node.Violation) {
 	}
 	for {
 		r.alternate()
+		r.simplifyTime()
 		r.settle()
 		found := r.asked(Again) && r.again(r.options.Runs)
 		if !found {

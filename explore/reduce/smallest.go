@@ -52,6 +52,9 @@ func (r *reduction) smallest() bool {
 		}
 		return r.attempt.fails()
 	}
+	if a.ReadClock || r.pauses {
+		return false // the search does not model time, so it proves nothing
+	}
 	r.result.Lower = Lower{Tried: a.Tried, Proved: a.None(g), Events: a.Events}
 	return false
 }

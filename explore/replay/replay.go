@@ -60,6 +60,7 @@ type Result struct {
 	Outside    int               // of the steps after them: how many that come from outside were done
 	Skipped    int               // of the steps after them: how many could not be done
 	Now        *trace.Trace      // the execution as it is now, where it differs
+	Retries    int               // variations of a diverged execution that were tried
 	Accepted   bool              // the file was written again, so that what happens now is expected
 	Limit      time.Duration     // of Undecided
 	Elapsed    time.Duration

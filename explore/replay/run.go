@@ -84,7 +84,11 @@ func one(ctx context.Context, f File, all *targets, limit time.Duration) *Result
 	}
 	defer cancel()
 	followed, err := node.Watch(limited, s, func(ctx context.Context, s *node.System) (*Result, error) {
-		return replayFile(ctx, s, f)
+		r, err := replayFile(ctx, s, f)
+		if err == nil && r.Violation == nil && r.recorded() != nil && r.Now != nil && r.Gap == "" {
+			err = r.retry(ctx, s)
+		}
+		return r, err
 	})
 	r = cmp.Or(followed, r)
 	r.Elapsed = time.Since(start)

@@ -21,7 +21,7 @@ func (r *Result) Problem() string {
 	case Violated:
 		return r.violated()
 	case Gone:
-		return "the expected violation no longer occurs: " + r.followed()
+		return r.absent("the expected violation")
 	case Differs:
 		return r.differs()
 	case Unreadable:
@@ -44,15 +44,29 @@ func (r *Result) String() string {
 	case r.Violation != nil:
 		return "expected: " + r.violated()
 	case r.recorded() != nil:
-		return "the violation no longer occurs: " + r.followed()
+		return r.absent("the violation")
 	case r.Difference != nil:
 		return "no violation: " + r.followed()
 	}
 	return numeral.Count(r.Exact, "event") + ", all as recorded"
 }
 
+// absent describes a recorded violation that did not recur. Only an execution that is unchanged up
+// to the violating step shows that it no longer occurs.
+func (r *Result) absent(subject string) string {
+	if d := r.Difference; d != nil && r.recorded() != nil && d.N < r.Trace.Violation().N {
+		return fmt.Sprintf("the run diverged at event %d, and %s did not recur in it or in %s under other seeds: %s",
+			d.N, subject, numeral.Count(r.Retries, "variation"), r.followed())
+	}
+	return subject + " no longer occurs: " + r.followed()
+}
+
 // violated says what is violated now, where, and what was.
 func (r *Result) violated() string {
+	if r.Retries > 0 {
+		return fmt.Sprintf("%s, in variation %d under another seed; the run diverged at event %d",
+			r.Violation.Fingerprint, r.Retries, r.Difference.N)
+	}
 	text := fmt.Sprintf("%s, at event %d", r.Violation.Fingerprint, r.At)
 	was := r.Trace.Violation()
 	switch {

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 
+	"molly/internal/base/jsonfile"
 	"molly/internal/base/textfile"
 	"molly/verify/expect"
 )
@@ -88,6 +89,9 @@ func ReadBaseline(text []byte) (expect.Baseline, error) {
 	}
 	if file.Version != baselineVersion {
 		return nil, fmt.Errorf("unsupported baseline version %d (expected %d): recreate it with --save-baseline", file.Version, baselineVersion)
+	}
+	if p := (jsonfile.Rules{Required: map[string][]string{"": {"verdicts"}}}).Check(text); p != nil {
+		return nil, fmt.Errorf("line %d: %s", p.Line(text), p.Text)
 	}
 	var b expect.Baseline
 	for i, v := range file.Verdicts {

@@ -1,6 +1,7 @@
 package actor
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -12,25 +13,23 @@ import (
 
 // actor is an Actor as a node.
 type actor struct {
-	system  *system
-	name    string
-	content json.RawMessage
-	it      Actor
-	storage storage
-	seed    uint64 // of the current step
-	now     time.Duration
-	context Context // reused, because it would be a quarter of the bytes that a step allocates
+	system    *system
+	blueprint *blueprint
+	name      string
+	content   json.RawMessage
+	it        Actor
+	storage   storage
+	seed      uint64 // of the current step
+	now       time.Duration
+	context   Context // reused, because it would be a quarter of the bytes that a step allocates
 }
 
 var _ node.Editor = (*actor)(nil)
 
 func newActor(s *system, i int) *actor {
 	name := s.config.Nodes[i]
-	it := s.config.New(name)
-	if t := reflect.TypeOf(it); t == nil || t.Kind() != reflect.Pointer || t.Elem().Kind() != reflect.Struct {
-		panic(fmt.Sprintf("actor type %T must be a pointer to a struct", it))
-	}
-	return &actor{system: s, name: name, it: it, storage: storageOf(reflect.TypeOf(it))}
+	b, it := s.blueprints[i](), s.config.New(name)
+	return &actor{system: s, blueprint: b, name: name, it: it, storage: storageOf(reflect.TypeOf(it))}
 }
 
 // Of is the actor of a node of a world, for an oracle.
@@ -57,7 +56,9 @@ func (a *actor) StableState() any {
 
 func (a *actor) Start(content json.RawMessage) node.Effect {
 	a.content = content
-	return a.step(a.it.Start)
+	e := a.step(a.it.Start)
+	e.Err, e.Mistakes = cmp.Or(a.blueprint.err, e.Err), append(e.Mistakes, a.blueprint.mistakes...)
+	return e
 }
 
 func (a *actor) Deliver(from int, m node.Message) node.Effect {
@@ -87,6 +88,9 @@ func (a *actor) Command(kind string, body json.RawMessage) node.Effect {
 func (a *actor) Restart(lost bool) node.Effect {
 	old := reflect.ValueOf(a.it).Elem()
 	a.it = a.system.config.New(a.name)
+	if err := a.blueprint.checkErased(a.it); err != nil {
+		return node.Effect{Err: err}
+	}
 	if !lost {
 		a.storage.restore(reflect.ValueOf(a.it), old)
 	}

@@ -3,6 +3,7 @@ package actor
 import (
 	"encoding/json"
 	"reflect"
+	"sync"
 	"time"
 
 	"molly/history"
@@ -13,8 +14,8 @@ import (
 type Config struct {
 	Name  string   // of the protocol
 	Nodes []string // names, none twice
-	// New makes the actor of a node, which must be a pointer to a struct. All that it makes for a node are
-	// equal.
+	// New makes the actor of a node, which must be a pointer to a struct. Each call for a node must
+	// allocate a new actor with the same initial state.
 	New func(name string) Actor
 	// Messages and Commands have one value of each type that is sent, or asked for. The type's name is
 	// that of the message.
@@ -41,6 +42,7 @@ type system struct {
 	config             Config
 	number             map[string]int
 	messages, commands registry
+	blueprints         []func() *blueprint // by node
 }
 
 // System makes a system of actors. It panics where the config cannot be one: this is a mistake in the
@@ -58,6 +60,9 @@ func System(c Config) *node.System {
 			panic("two nodes are called " + name)
 		}
 		s.number[name] = i
+		s.blueprints = append(s.blueprints, sync.OnceValue(func() *blueprint {
+			return inspect(func() Actor { return c.New(name) })
+		}))
 		start := node.Action{Kind: node.Start, Node: i}
 		if c.Content != nil {
 			start.Body = Body(c.Content(name))

@@ -7,8 +7,12 @@ import (
 	"molly/node"
 )
 
-// Now returns the virtual time at which the step began. It is zero in untimed searches.
-func (c *Context) Now() time.Duration { return c.n.now }
+// Now returns the virtual time at which the step began. An exhaustive search does not model time,
+// so it is inconclusive once a node has called Now.
+func (c *Context) Now() time.Duration {
+	c.effect.ReadClock = true
+	return c.n.now
+}
 
 // SetAfter is like Set with a duration, which untimed searches ignore. A pending timer keeps its
 // deadline.
@@ -21,6 +25,12 @@ func (c *Context) Reset(timer string, after, jitter time.Duration) {
 }
 
 func (c *Context) setTimed(timer string, after, jitter time.Duration, reset bool) {
+	for _, t := range c.effect.Set {
+		if t.Type == timer && !reset && t.After != max(after, time.Nanosecond) {
+			c.effect.Mistakes = append(c.effect.Mistakes, fmt.Sprintf("timer %q is set twice in one step, "+
+				"but a node has only one timer of each name: use different names, or Reset", timer))
+		}
+	}
 	c.Set(timer)
 	t := &c.effect.Set[len(c.effect.Set)-1]
 	t.After, t.Jitter, t.Reset = max(after, time.Nanosecond), jitter, reset // zero means unspecified

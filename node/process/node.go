@@ -122,6 +122,14 @@ func (n *Node) Restart(lost bool) node.Effect {
 	return n.start(request{Restart: true, Lost: lost})
 }
 
+// Kill implements node.Process. A process that connected over TCP cannot be started again.
+func (n *Node) Kill() {
+	if _, ours := n.source.(*programSource); ours && n.c != nil {
+		_ = n.c.end() // it reports the signal
+		n.c = nil
+	}
+}
+
 // Deliver hands a message over.
 func (n *Node) Deliver(from int, m node.Message) node.Effect {
 	return n.ask(request{Kind: "message", From: n.names[from], Type: m.Type, Body: raw(m.Body)})

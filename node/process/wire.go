@@ -136,6 +136,10 @@ func effect(line []byte, nodes []string) (e node.Effect, state json.RawMessage, 
 		if t.After != nil {
 			timer.After = max(milliseconds(*t.After), time.Nanosecond) // zero means unspecified
 		}
+		if slices.ContainsFunc(e.Set, func(other node.Timer) bool { return other.Type == t.Type }) {
+			e.Mistakes = append(e.Mistakes, fmt.Sprintf("timer %q is set twice in one response, "+
+				"but a node has only one timer of each type: use different types", t.Type))
+		}
 		e.Set = append(e.Set, timer)
 	}
 	e.Clear, e.Notes = r.Cleared, r.Notes

@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"molly/internal/base/textfile"
+	"molly/node"
 )
 
 // maxLine is the greatest length of a line of a trace file, in bytes.
@@ -150,6 +151,8 @@ func (t *Trace) readRecord(text []byte) (Record, error) {
 		return r, errors.New("the event has no \"do\" field")
 	case !r.Do.External() && r.Item == 0:
 		return r, fmt.Errorf("%v has no item", r.Do)
+	case r.Skew < 0 || r.Skew > node.MaxDuration:
+		return r, fmt.Errorf("invalid skew_ns %d: expected 0 to a year", r.Skew)
 	case r.Cause != nil && (*r.Cause < 0 || *r.Cause >= r.N):
 		return r, fmt.Errorf("cause %d is not an earlier event", *r.Cause)
 	}

@@ -44,18 +44,20 @@ const (
 
 // Record is one event: an action, and what came of it.
 type Record struct {
-	N    int             `json:"n"` // its place, from 0
-	Do   node.Kind       `json:"do"`
-	ID   node.ID         `json:"id"`
-	Item node.ID         `json:"item,omitzero"`   // deliver, fire, drop, duplicate, change
-	Node string          `json:"node,omitempty"`  // the node that takes the step, or is meant
-	From string          `json:"from,omitempty"`  // of a message: its sender; of a cut: the sender's side
-	To   string          `json:"to,omitempty"`    // of a message that is dropped, duplicated or changed, and of a cut
-	Type string          `json:"type,omitempty"`  // of the message, timer or command
-	Body json.RawMessage `json:"body,omitempty"`  // of the message, timer or command; of a change: the new one; of a start: its content
-	Lost bool            `json:"lost,omitempty"`  // restart: stable storage is lost, too
-	Seed node.ID         `json:"seed,omitzero"`   // start: seeds the node's random numbers
-	At   time.Duration   `json:"at_ns,omitempty"` // virtual time, in a timed execution
+	N     int             `json:"n"` // its place, from 0
+	Do    node.Kind       `json:"do"`
+	ID    node.ID         `json:"id"`
+	Item  node.ID         `json:"item,omitzero"`     // deliver, fire, drop, duplicate, change
+	Node  string          `json:"node,omitempty"`    // the node that takes the step, or is meant
+	From  string          `json:"from,omitempty"`    // of a message: its sender; of a cut: the sender's side
+	To    string          `json:"to,omitempty"`      // of a message that is dropped, duplicated or changed, and of a cut
+	Type  string          `json:"type,omitempty"`    // of the message, timer or command
+	Body  json.RawMessage `json:"body,omitempty"`    // of the message, timer or command; of a change: the new one; of a start: its content
+	Lost  bool            `json:"lost,omitempty"`    // restart: stable storage is lost, too
+	Seed  node.ID         `json:"seed,omitzero"`     // start: seeds the node's random numbers
+	At    time.Duration   `json:"at_ns,omitempty"`   // virtual time, in a timed execution
+	Skew  time.Duration   `json:"skew_ns,omitempty"` // how far the node's clock is ahead of At
+	Timed bool            `json:"timed,omitempty"`   // timers move the clock from this event on
 	// Cause is the place of the event that made the item, where there is one.
 	Cause *int `json:"cause,omitempty"`
 
@@ -101,7 +103,7 @@ func Of(w *node.World, h Header) *Trace {
 func RecordOf(names []string, e *node.Event) Record {
 	r := head(names, e)
 	r.Notes, r.Digest, r.Violation = e.Notes, node.ID(e.Digest), e.Violation
-	r.Seed, r.At, r.Ops = node.ID(e.Seed), e.At, e.Ops
+	r.Seed, r.At, r.Skew, r.Timed, r.Ops = node.ID(e.Seed), e.At, e.Skew, e.Timed, e.Ops
 	if e.Item != nil && e.Kind != node.Change {
 		r.Body = body(e.Item.Body)
 	}
@@ -177,7 +179,7 @@ func (t *Trace) Actions() ([]node.Action, error) {
 	number := t.numbers()
 	var list []node.Action
 	for i, r := range t.Records {
-		a := node.Action{Kind: r.Do, Item: r.Item, Seed: uint64(r.Seed), At: r.At}
+		a := node.Action{Kind: r.Do, Item: r.Item, Seed: uint64(r.Seed), At: r.At, Skew: r.Skew, Timed: r.Timed}
 		if r.Do == node.Stabilize {
 			a.ID = r.ID
 		} else if r.Do.External() {

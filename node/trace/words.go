@@ -125,7 +125,9 @@ func (t *Trace) Text(w io.Writer) error {
 func (r Record) Text(w io.Writer) error {
 	var b bytes.Buffer
 	fmt.Fprintf(&b, "%d  %s", r.N, r)
-	if r.At > 0 {
+	if r.Skew != 0 {
+		fmt.Fprintf(&b, "  (at %.6f s, clock %+.6f s)", r.At.Seconds(), r.Skew.Seconds())
+	} else if r.At > 0 {
 		fmt.Fprintf(&b, "  (at %.6f s)", r.At.Seconds())
 	}
 	b.WriteByte('\n')

@@ -1,11 +1,10 @@
 package command
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"os"
-	"path/filepath"
 	"strconv"
 	"strings"
 
@@ -28,6 +27,8 @@ type Explore struct {
 	drops, duplicates int
 	fires, outside    []string
 	after             string
+	announce          func(string)    // reports a violation while a shorter one is sought
+	settle            func(*Explored) // keeps a result in case that search does not stop
 }
 
 // Verdict is what an exploration says.
@@ -53,6 +54,8 @@ type Explored struct {
 	Trace  *trace.Trace
 	Fewest *explore.Answer
 	Least  bool // no execution of fewer events violates anything
+
+	unsaved bool // writing the trace failed
 }
 
 // defaultBudget is how many events the search for fewer events executes where nothing else is said.
@@ -84,10 +87,8 @@ func (x *Explore) space(s Subject) (*explore.Space, error) {
 			return nil, fmt.Errorf("--%s %d: must not be negative", flag, n)
 		}
 	}
-	if x.Output != "" {
-		if _, err := os.Stat(filepath.Dir(x.Output)); err != nil {
-			return nil, fmt.Errorf("-o %s: %w", x.Output, err)
-		}
+	if err := checkOutput(x.Output); err != nil {
+		return nil, fmt.Errorf("-o %s: %w", x.Output, err)
 	}
 	p := &explore.Space{System: s.System, Ordered: x.ordered, Lockstep: x.lockstep, Drops: x.drops, Duplicates: x.duplicates}
 	for _, text := range x.outside {
@@ -171,8 +172,8 @@ func (s Subject) Explore(ctx context.Context, x *Explore) (*Explored, error) {
 	switch {
 	case len(r.Violations) > 0:
 		out.Verdict = Violated
-		if failed := s.fewest(ctx, x, out); failed != nil {
-			return nil, failed
+		if err := s.fewest(ctx, x, out); err != nil {
+			return out, err
 		}
 	case r.Certified():
 		out.Verdict = Certified
@@ -198,33 +199,50 @@ func ending(cause error) string {
 	return cause.Error()
 }
 
-// fewest looks for a violation of fewer events than the one that was found, and writes down the shorter one.
+// announceAfter is how many events the search for a shorter violation executes before the first
+// violation is announced. A quicker search prints only its own result.
+const announceAfter = 5000
+
+// fewest saves the violation that was found, and then replaces it with a shorter one if possible.
+// The violation stands even if that search or a write fails.
 func (s Subject) fewest(ctx context.Context, x *Explore, out *Explored) error {
 	found := &out.Violations[0]
+	save := func(t *trace.Trace) error {
+		out.Trace, t.Options, t.About = t, s.Words, "found by molly explore"
+		if x.Output == "" {
+			return nil
+		}
+		err := t.WriteFile(x.Output)
+		if out.unsaved = err != nil; err != nil {
+			return fmt.Errorf("-o: %w", err)
+		}
+		return nil
+	}
+	unsaved, announce := save(found.Trace), x.announce
 	g := explore.Goal{Events: len(found.Actions) - 1, Budget: x.Budget}
-	if x.Tell != nil {
-		g.Progress = func(events int, c explore.Count) {
+	g.Progress = func(events int, c explore.Count) {
+		if announce != nil && c.Events >= announceAfter {
+			announce(fmt.Sprintf("found a violation in %s, searching for a shorter one: %s",
+				count(len(found.Actions), "event"), found.Violation.Summary()))
+			announce = nil
+		}
+		if x.Tell != nil {
 			x.Tell(fmt.Sprintf("searching executions of %d events: %d events executed", events, c.Events))
 		}
 	}
+	out.Fewest = &explore.Answer{}
+	if x.settle != nil {
+		x.settle(out)
+	}
 	a, err := explore.Fewest(ctx, out.Space, g)
-	if err != nil && ctx.Err() == nil {
-		return err
+	if ctx.Err() != nil {
+		err = nil
 	}
-	out.Fewest = a
-	if a.Found != nil {
-		found = a.Found
+	if out.Fewest = a; a.Found != nil {
+		unsaved = save(a.Found.Trace)
 	}
-	out.Least = a.Found != nil || a.None(g)
-	out.Trace = found.Trace
-	out.Trace.Options, out.Trace.About = s.Words, "found by molly explore"
-	if x.Output == "" {
-		return nil
-	}
-	if err := out.Trace.WriteFile(x.Output); err != nil {
-		return fmt.Errorf("-o: %w", err)
-	}
-	return nil
+	out.Least = a.Found != nil && !a.ReadClock || a.None(g)
+	return cmp.Or(unsaved, err)
 }
 
 // Hint says what can be done with the output.

@@ -35,10 +35,25 @@ func (s *Set) explore(x *Explore, args []string) error {
 	defer t.Close()
 	update, end := s.progress()
 	x.Tell = update
+	x.announce = func(text string) {
+		end()
+		s.Complain(text)
+		x.Tell, end = s.progress()
+	}
+	if s.Output.IsText() {
+		x.settle = func(r *Explored) {
+			_ = r.Text(&s.Out) // a buffer cannot fail
+			s.Settle(cli.Violation)
+		}
+	}
 	r, err := t.Explore(s.Context(), x)
 	end()
 	if r == nil {
 		return s.failure(err)
+	}
+	s.warnOfMistakes(r.Coverage)
+	if r.unsaved {
+		x.Output = ""
 	}
 	return cmp.Or(s.printExplore(x, r), s.printed(exploreOutcome(r, err)))
 }
@@ -46,7 +61,7 @@ func (s *Set) explore(x *Explore, args []string) error {
 // exploreOutcome decides the exit code of explore. err is the reason for an early stop, if any.
 func exploreOutcome(r *Explored, err error) error {
 	switch {
-	case r.Verdict == Violated && !errors.Is(err, context.Canceled):
+	case r.Verdict == Violated && (err == nil || process.IsBound(err) && !errors.Is(err, context.Canceled)):
 		return cli.Exit(cli.Violation, "") // even if a limit stopped the search for a shorter one
 	case r.Verdict == Undecided && err == nil:
 		return cli.Exit(cli.Inconclusive, r.Reason)

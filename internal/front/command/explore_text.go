@@ -49,7 +49,7 @@ func (x *Explored) least() string {
 		return fmt.Sprintf("%s; search for a shorter violation: %s", n, x.Reason)
 	case x.Least:
 		return fmt.Sprintf("%s; no shorter execution has a violation", n)
-	case x.Fewest.Tried > 0:
+	case x.Fewest.Tried > 0 && !x.Fewest.ReadClock:
 		return fmt.Sprintf("%s; no violation within %s; --budget ran out before longer executions were checked", n, numeral.Count(x.Fewest.Tried, "event"))
 	}
 	return n

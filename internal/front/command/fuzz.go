@@ -3,11 +3,13 @@ package command
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"math/big"
 	"os"
 	"path/filepath"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"molly/explore/fuzz"
@@ -43,32 +45,42 @@ type Found struct {
 	Elapsed time.Duration
 
 	first   time.Duration // up to the first violation
-	stopped string        // why the context ended the campaign, or ""
+	saving  bool
+	stopped string // why the context ended the campaign, or ""
 }
 
-// Fuzz makes random executions, and saves what they violate. Where the context ends first, the result is what there is by then, with the
-// error of the context beside it.
+// Fuzz runs random executions and saves their violations. It returns both a result and an error if
+// the context ends first, or if something fails after a violation was found.
 func (s Subject) Fuzz(ctx context.Context, o Fuzz) (*Found, error) {
 	if o.Save != "" {
-		if err := os.MkdirAll(o.Save, 0o777); err != nil {
+		if err := prepareDirectory(o.Save); err != nil {
 			return nil, fmt.Errorf("--save: %w", err)
 		}
 	}
 	begin := time.Now()
-	f := &Found{System: s.System.Name, Target: s.Words, Seed: o.Seed, Files: map[string]string{}}
+	f := &Found{System: s.System.Name, Target: s.Words, Seed: o.Seed, Files: map[string]string{}, saving: o.Save != ""}
 	saver := newSaver(s, o, f.Files)
 	c := fuzz.Campaign{
 		System: s.System, Plan: o.Plan, Seed: o.Seed, Runs: o.Runs, Until: o.Until, All: o.All, Header: trace.Header{Options: s.Words},
 	}
 	c.MinEvents = o.minEvents
+	var unsaved error
+	var latest atomic.Pointer[fuzz.Result] // with a violation, in case a later run hangs
 	c.Keep = func(v fuzz.Violation) error {
 		if f.first == 0 {
 			f.first = time.Since(begin)
 		}
-		return saver.save(v)
+		unsaved = cmp.Or(unsaved, saver.save(v))
+		return nil
 	}
-	if o.Tell != nil {
-		c.Tell = teller(begin, o.Tell)
+	progress := teller(begin, o.Tell)
+	c.Tell = func(r fuzz.Result) {
+		if len(r.Violations) > 0 {
+			latest.Store(&r)
+		}
+		if o.Tell != nil {
+			progress(r)
+		}
 	}
 	if o.Time > 0 {
 		over := make(chan struct{})
@@ -83,13 +95,16 @@ func (s Subject) Fuzz(ctx context.Context, o Fuzz) (*Found, error) {
 		f.Result, err = c.Run(ctx)
 	}
 	f.Elapsed = time.Since(begin)
-	if f.Result == nil || err != nil && f.Ended != fuzz.Interrupted {
+	if f.Result == nil && errors.As(err, new(*node.HangError)) {
+		f.Result = latest.Load()
+	}
+	if f.Result == nil || err != nil && f.Ended != fuzz.Interrupted && len(f.Violations) == 0 {
 		return nil, err
 	}
-	if err != nil {
+	if err != nil && f.Ended == fuzz.Interrupted {
 		f.stopped = ending(cmp.Or(context.Cause(ctx), err))
 	}
-	return f, err
+	return f, cmp.Or(unsaved, err)
 }
 
 // count is a number with what it counts.
@@ -126,7 +141,10 @@ func newSaver(s Subject, o Fuzz, files map[string]string) *saver {
 }
 
 func campaignMark(s Subject, o Fuzz) string {
-	return node.ID(node.HashString(fmt.Sprintf("%q %d %+v", s.Words, o.Seed, o.Plan))).String()[:6]
+	// A plan that uses no field from Version on keeps the file names of earlier releases.
+	_, unused, _ := strings.Cut(fmt.Sprintf("%+v", fuzz.Plan{}), " Version:")
+	plan := strings.Replace(fmt.Sprintf("%+v", o.Plan), " Version:"+unused, "}", 1)
+	return node.ID(node.HashString(fmt.Sprintf("%q %d %s", s.Words, o.Seed, plan))).String()[:6]
 }
 
 // save writes a trace. Without all it takes the place of the one of the same violation before it.

@@ -29,9 +29,9 @@ func (s *Set) fuzzCommand() *cobra.Command {
 	s.RegisterFormat(c, new(bool))
 	process.TimeFlag(c)
 	usage.Flags(c, "Plan", "plan", "show-plan", "swarm", "idle", "down",
-		"events", "externals", "fair", "skew", "wait")
+		"events", "externals", "fair", "skew", "wait", "clock", "clock-skew")
 	usage.Flags(c, "Weights, relative to 1 for a delivery", "timer", "command", "drop", "duplicate",
-		"crash", "restart", "lose", "cut", "heal", "partition", "reunite")
+		"crash", "restart", "pause", "lose", "cut", "heal", "partition", "reunite")
 	f.shard.Register(c, "campaign")
 	return c
 }
@@ -68,6 +68,7 @@ func fuzzOutcome(found *Found, err error) error {
 }
 
 func (s *Set) printFuzz(t *Target, f *Found) (err error) {
+	s.warnOfMistakes(f.Coverage)
 	if s.Output.Format == cli.JSON {
 		doc := nodejson.NewFuzz(f.Target, f.Seed, t.System.Nodes, f.Result, f.Files, f.Elapsed)
 		return nodejson.Encode(&s.Out, doc)

@@ -10,6 +10,7 @@ import (
 	"maps"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/spf13/pflag"
 
@@ -20,15 +21,16 @@ import (
 
 // FuzzFlags are the flags of fuzz, for molly and for programs of one's own.
 type FuzzFlags struct {
-	fuzz   Fuzz
-	show   bool
-	file   string
-	timers []string
-	waits  []string
-	junit  string
-	given  fuzz.Plan
-	shard  shardfile.Flags
-	flags  *pflag.FlagSet
+	fuzz      Fuzz
+	show      bool
+	file      string
+	timers    []string
+	waits     []string
+	junit     string
+	given     fuzz.Plan
+	clockSkew time.Duration
+	shard     shardfile.Flags
+	flags     *pflag.FlagSet
 }
 
 // defaultRuns is how many runs there are where nothing bounds them.
@@ -55,6 +57,8 @@ func (f *FuzzFlags) Register(flags *pflag.FlagSet) {
 	p := &f.given
 	flags.BoolVar(&p.Swarm, "swarm", false,
 		"vary the weights and the scheduling policy per run (on in the default plan)")
+	flags.BoolVar(&p.Clock, "clock", false, "advance the nodes' clocks (on in the default plan)")
+	flags.DurationVar(&f.clockSkew, "clock-skew", 0, "let two clocks differ by at most this `time`")
 	for name, n := range integers(p) {
 		flags.IntVar(n, name, 0, planUsage[name])
 	}
@@ -75,6 +79,7 @@ var planUsage = map[string]string{
 	"duplicate": "`weight` of duplicating a message",
 	"crash":     "`weight` of a crash, per running node",
 	"restart":   "`weight` of a restart, per crashed node",
+	"pause":     "`weight` of a pause in which time passes, per running node",
 	"lose":      "`probability` that a restart loses stable storage",
 	"cut":       "`weight` of cutting a link",
 	"heal":      "`weight` of healing a link",
@@ -95,7 +100,7 @@ func integers(p *fuzz.Plan) map[string]*int {
 func weights(p *fuzz.Plan) map[string]*float64 {
 	return map[string]*float64{
 		"drop": &p.Drop, "duplicate": &p.Duplicate, "crash": &p.Crash, "restart": &p.Restart, "lose": &p.Lose, "cut": &p.Cut, "heal": &p.Heal,
-		"partition": &p.Partition, "reunite": &p.Reunite, "command": &p.Command,
+		"partition": &p.Partition, "reunite": &p.Reunite, "command": &p.Command, "pause": &p.Pause,
 	}
 }
 
@@ -173,10 +178,28 @@ func (f *FuzzFlags) plan(s Subject) (fuzz.Plan, error) {
 	if f.flags.Changed("swarm") {
 		p.Swarm = f.given.Swarm
 	}
+	f.setClock(&p)
 	for _, condition := range f.waits {
 		p.Waits = append(p.Waits, fuzz.Wait{For: condition})
 	}
 	return p, f.weighTimers(&p)
+}
+
+// setClock applies the flags about time. Each of them turns the clock on, except --clock=false.
+func (f *FuzzFlags) setClock(p *fuzz.Plan) {
+	if f.flags.Changed("clock-skew") {
+		p.ClockSkewMS = float64(f.clockSkew) / float64(time.Millisecond)
+	}
+	switch {
+	case !f.flags.Changed("clock"):
+		p.Clock = p.Clock || p.Pause > 0 || p.ClockSkewMS > 0
+	case !f.given.Clock:
+		p.Clock, p.Pause, p.ClockSkewMS = false, f.given.Pause, float64(f.clockSkew.Milliseconds())
+	case !p.Clock && !f.flags.Changed("pause"):
+		p.Clock, p.Pause = true, fuzz.Default().Pause
+	default:
+		p.Clock = true
+	}
 }
 
 // weighTimers sets what --timer says.

@@ -78,12 +78,12 @@ func (s *Set) mergeFuzz(m *Merge) error {
 	}
 	t := &Target{Subject: Subject{System: &node.System{Name: c.System, Nodes: c.Nodes}, Words: c.Target}}
 	found, err := t.Fuzz(s.Context(), o)
-	if err != nil {
-		return err
+	if found == nil || s.Context().Err() != nil {
+		return cmp.Or(err, context.Cause(s.Context()))
 	}
 	found.Elapsed, found.first = elapsed, first
 	if m.JUnit != "" {
-		err = found.junit(m.JUnit)
+		err = cmp.Or(err, found.junit(m.JUnit))
 	}
 	return cmp.Or(s.printFuzz(t, found), s.printed(fuzzOutcome(found, err)))
 }

@@ -81,11 +81,14 @@ func (f *Found) table(b *strings.Builder) {
 	b.WriteByte('\n')
 	for _, v := range f.Violations {
 		fmt.Fprintf(b, "run %d: %s\n", v.Run, v.Text)
+		if v.Fingerprint == "not linearizable" && v.Trace != nil {
+			b.WriteString(nodetext.Witness(v.Trace))
+		}
 		if v.Differs != nil {
 			fmt.Fprintf(b, "  NOT DETERMINISTIC: replaying the run does not reproduce the violation: %v\n", v.Differs)
 		}
 	}
-	if len(f.Files) == 0 {
+	if len(f.Files) == 0 && !f.saving {
 		b.WriteString("Use --save DIR to keep the failing traces.\n")
 	}
 }

@@ -8,7 +8,6 @@ import (
 	"molly/explore/replay"
 	"molly/export/junit"
 	"molly/export/junit/traces"
-	"molly/internal/base/atomicfile"
 )
 
 // writable says, before any work is done, that the file of a flag cannot be written.
@@ -16,7 +15,7 @@ func writable(flag, file string) error {
 	if file == "" {
 		return nil
 	}
-	if err := atomicfile.Writable(file); err != nil {
+	if err := checkOutput(file); err != nil {
 		return fmt.Errorf("--%s %s: %w", flag, file, err)
 	}
 	return nil

@@ -3,8 +3,6 @@ package command
 import (
 	"context"
 	"fmt"
-	"os"
-	"path/filepath"
 	"slices"
 
 	"github.com/spf13/pflag"
@@ -86,16 +84,14 @@ func (m *Minimize) options() (reduce.Options, error) {
 	if m.flags != nil && !m.flags.Changed("exhaust") && o.Exhaust == reduce.DefaultExhaust {
 		o.Exhaust = 0
 	}
-	if m.Output != "" {
-		if _, err := os.Stat(filepath.Dir(m.Output)); err != nil {
-			return o, fmt.Errorf("-o %s: %w", m.Output, err)
-		}
+	if err := checkOutput(m.Output); err != nil {
+		return o, fmt.Errorf("-o %s: %w", m.Output, err)
 	}
 	return o, nil
 }
 
-// Minimize reduces an execution and writes what is left to the output. The result is nil where there is an error; that it was
-// ended early is none.
+// Minimize minimizes an execution and saves the result. Stopping early is not an error. If only
+// saving fails, it returns both the result and the error.
 func (s Subject) Minimize(ctx context.Context, t *trace.Trace, m *Minimize) (*reduce.Result, error) {
 	o, err := m.options()
 	if err != nil {
@@ -113,7 +109,7 @@ func (s Subject) Minimize(ctx context.Context, t *trace.Trace, m *Minimize) (*re
 	r.Trace.Options = s.Words
 	if m.Output != "" {
 		if err := r.Trace.WriteFile(m.Output); err != nil {
-			return nil, fmt.Errorf("-o: %w", err)
+			return r, fmt.Errorf("-o: %w", err)
 		}
 	}
 	return r, nil

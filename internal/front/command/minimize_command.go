@@ -61,10 +61,13 @@ func (s *Set) minimize(f *minimizeFlags, file string, args []string) error {
 	f.Tell = update
 	r, err := t.Minimize(s.Context(), tr, &f.Minimize)
 	end()
-	if err != nil {
+	if r == nil {
 		return s.traceFailure(file, err)
 	}
-	return cmp.Or(s.printMinimize(f, file, r), minimizeOutcome(s.Context(), r, f.Executions))
+	if err != nil {
+		f.Output = "" // it was not saved
+	}
+	return cmp.Or(s.printMinimize(f, file, r), err, minimizeOutcome(s.Context(), r, f.Executions))
 }
 
 // minimizeOutcome decides the exit code of minimize.
@@ -79,20 +82,19 @@ func minimizeOutcome(ctx context.Context, r *reduce.Result, limit int) error {
 }
 
 func (s *Set) printMinimize(f *minimizeFlags, file string, r *reduce.Result) error {
+	var undrawn error
 	if f.draw.Requested() {
 		input := diagram.Trace(r.Trace, diagram.Options{Timers: true})
 		figure := lamport.Draw(input, lamport.Options{Style: f.draw.Style()})
-		if err := f.draw.Write(s.Tool, figure, ""); err != nil {
-			return err
-		}
+		undrawn = f.draw.Write(s.Tool, figure, "")
 	}
 	if f.Timing {
 		_ = r.Timing(s.Stderr) // a failure of standard error cannot be reported
 	}
 	if f.json {
-		return nodejson.Encode(&s.Out, nodejson.NewMinimize(file, f.Output, r))
+		return cmp.Or(nodejson.Encode(&s.Out, nodejson.NewMinimize(file, f.Output, r)), undrawn)
 	}
 	err := r.Text(&s.Out)
 	s.Out.WriteString(f.Hint(s.Name))
-	return err
+	return cmp.Or(err, undrawn)
 }

@@ -26,7 +26,7 @@ func (s *Set) perfCommand() *cobra.Command {
 	}
 	f.register(c)
 	for _, name := range propertyFlags {
-		if s.common.Lookup(name) != nil {
+		if name != "never" && s.common.Lookup(name) != nil {
 			usage.Omit(c, name)
 		}
 	}
@@ -38,13 +38,16 @@ func (s *Set) perfCommand() *cobra.Command {
 func (s *Set) perf(c *cobra.Command, f *perfFlags, args []string) error {
 	given := s.given(args)
 	for _, name := range propertyFlags {
-		if given.Filter(s.isCommon).Has(name) {
+		if name != "never" && given.Filter(s.isCommon).Has(name) {
 			return fmt.Errorf("--%s does not apply to perf: set the stopping condition with --until", name)
 		}
 	}
 	o, err := f.options(c.Flags())
 	if err != nil {
 		return err
+	}
+	for _, never := range given.Filter(func(x Setting) bool { return s.isCommon(x) && x.Flag == "never" }) {
+		o.Never = append(o.Never, never.Value)
 	}
 	t, err := s.open(given)
 	if err != nil {

@@ -23,12 +23,12 @@ func (f *perfFlags) path(name string) string { return filepath.Join(f.directory(
 // prepareOutput reports unusable destinations before the analysis.
 func (f *perfFlags) prepareOutput() error {
 	if dir := f.directory(); dir != "" {
-		if err := os.MkdirAll(dir, 0o777); err != nil {
+		if err := prepareDirectory(dir); err != nil {
 			return err
 		}
 	}
 	if f.saveBaseline != "" {
-		if err := atomicfile.Writable(f.saveBaseline); err != nil {
+		if err := checkOutput(f.saveBaseline); err != nil {
 			return fmt.Errorf("--save-baseline: %w", err)
 		}
 	}

@@ -125,11 +125,7 @@ func (s *Server) Timer(c *actor.Context, name string) {
 }
 
 // postponeElection restarts the pending election timer, which matters only in a timed simulation.
-func postponeElection(c *actor.Context) {
-	if c.Now() > 0 {
-		c.Reset("election", electionTimeout, electionTimeout)
-	}
-}
+func postponeElection(c *actor.Context) { c.Reset("election", electionTimeout, electionTimeout) }
 
 // stand asks all for their votes.
 func (s *Server) stand(c *actor.Context) {
