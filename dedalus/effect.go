@@ -183,8 +183,11 @@ func steadyWriters(p *datalog.Program, steady []bool, accept func(datalog.RelID)
 			fact(f, 0)
 		}
 	}
-	for i, f := range p.Facts { // a range has become consecutive facts
-		if i > 0 && p.Facts[i-1].Pos == f.Pos && (i+1 == len(p.Facts) || p.Facts[i+1].Pos != f.Pos) && accept(f.Relation) {
+	continues := func(i int) bool { // a range has become consecutive facts
+		return i > 0 && i < len(p.Facts) && p.Facts[i].Pos == p.Facts[i-1].Pos && p.Facts[i].Time == p.Facts[i-1].Time+1
+	}
+	for i, f := range p.Facts {
+		if continues(i) && !continues(i+1) && accept(f.Relation) {
 			fact(f, f.Time)
 		}
 	}

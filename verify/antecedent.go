@@ -144,7 +144,7 @@ func (n *antecedents) byTime(r datalog.RelID, accept func([]datalog.Value) bool)
 // premise returns the condition that a premise is matched. The precise check, which is that of
 // individual invariants, requires a tuple with the premise's constants. It exempts premises that may
 // themselves describe the forbidden state: the only atom of a rule, and relations that observer
-// rules derive.
+// rules derive. A relation that the rule joins with itself is not such a state, and must hold.
 func (n *antecedents) premise(r *datalog.Rule, a datalog.Atom) circuit.Lit {
 	if !n.precise {
 		return n.matched[a.Relation]
@@ -152,11 +152,17 @@ func (n *antecedents) premise(r *datalog.Rule, a datalog.Atom) circuit.Lit {
 	observed := !n.state[a.Relation] && slices.ContainsFunc(n.program.Rules, func(d datalog.Rule) bool {
 		return d.Head.Relation == a.Relation && d.Timing == datalog.Deductive
 	})
-	atoms := 0
+	atoms, occurrences := 0, 0
 	for _, l := range r.Body {
 		if l.Kind != datalog.Comparison {
 			atoms++
 		}
+		if l.Kind == datalog.Positive && l.Atom.Relation == a.Relation {
+			occurrences++
+		}
+	}
+	if observed && occurrences > 1 {
+		return n.nonempty[a.Relation]
 	}
 	if atoms == 1 || observed {
 		return n.matched[a.Relation]
