@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"math/rand/v2"
 	"net"
 	"sync"
 	"time"
@@ -27,27 +26,22 @@ const (
 	overlap           // gives access rules the priority of routes
 	nullPointer       // assumes that the peer of a failed link is connected
 	corruption        // a link failure damages state that a later host move reads
-	leak              // retains every host port, and runs out after leakLimit
 	threadRace        // two connections use a scratch buffer without the lock
-	delicateTimer     // a port changes while a periodic task runs
+	delicateTimer     // a host is forgotten while a periodic audit of it awaits a reply
 )
-
-const leakLimit = 6
 
 // controller routes along shortest paths, with one goroutine for each switch.
 type controller struct {
-	bug       bug
-	isolated  []int
-	exited    func(string)
-	threads   sync.WaitGroup
-	scratch   sync.Mutex
-	firstTask time.Time
+	bug      bug
+	isolated []int
+	exited   func(string)
+	threads  sync.WaitGroup
+	scratch  sync.Mutex
 
 	mu       sync.Mutex
 	switches map[uint16]*connection
 	hosts    map[ofp.MAC]location
 	damaged  bool
-	retained int
 }
 
 type connection struct {
@@ -56,6 +50,7 @@ type connection struct {
 	id     uint16 // 0 during the handshake
 	ports  map[uint16]bool
 	routes map[ofp.MAC]uint16 // installed
+	audits [][]ofp.MAC        // for each unanswered barrier, the hosts that were attached
 }
 
 type location struct {
@@ -63,14 +58,41 @@ type location struct {
 	port uint16
 }
 
-const taskPeriod = 200 * time.Millisecond
+const auditPeriod = 200 * time.Millisecond
 
 func (b bug) launcher() openflow.Launcher {
-	return func(_ context.Context, c live.Config, _ io.Writer, exited func(string)) (openflow.Controller, error) {
-		return &controller{
-			bug: b, isolated: c.Isolate, exited: exited, firstTask: time.Now().Add(-rand.N(taskPeriod)),
+	return func(ctx context.Context, config live.Config, _ io.Writer, exited func(string)) (openflow.Controller, error) {
+		c := &controller{
+			bug: b, isolated: config.Isolate, exited: exited,
 			switches: map[uint16]*connection{}, hosts: map[ofp.MAC]location{},
-		}, nil
+		}
+		if b == delicateTimer {
+			c.threads.Go(func() { c.audit(ctx) })
+		}
+		return c, nil
+	}
+}
+
+// audit periodically notes the hosts of each switch, and confirms them when a barrier returns.
+func (c *controller) audit(ctx context.Context) {
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(auditPeriod):
+		}
+		c.mu.Lock()
+		for _, s := range c.switches {
+			var hosts []ofp.MAC
+			for host, l := range c.hosts {
+				if l.at == s {
+					hosts = append(hosts, host)
+				}
+			}
+			s.audits = append(s.audits, hosts)
+			s.send(ofp.BarrierRequest)
+		}
+		c.mu.Unlock()
 	}
 }
 
@@ -130,6 +152,12 @@ func (c *controller) handle(s *connection, m ofp.Message) {
 	case s.id == 0:
 	case m.Type == ofp.PacketIn:
 		c.packetIn(s, m.Body)
+	case m.Type == ofp.BarrierReply:
+		for _, host := range s.audits[0] {
+			l := c.hosts[host]
+			l.at.ports[l.port] = true // the host may be gone by now
+		}
+		s.audits = s.audits[1:]
 	case m.Type == ofp.PortStatus:
 		change, _, _ := ofp.Unpack[ofp.PortChange](m.Body)
 		c.portChanged(s, change)
@@ -147,12 +175,6 @@ func (c *controller) portChanged(s *connection, p ofp.PortChange) {
 		c.damaged = true
 	case c.damaged && p.Reason == ofp.PortAdded:
 		panic("corrupt port table")
-	case c.bug == leak && p.Reason == ofp.PortAdded:
-		if c.retained++; c.retained == leakLimit {
-			panic("out of memory")
-		}
-	case c.bug == delicateTimer && time.Since(c.firstTask)%taskPeriod < time.Millisecond:
-		panic("ports changed during the periodic task")
 	}
 	s.ports[p.Number] = p.State == 0
 }

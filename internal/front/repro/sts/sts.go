@@ -37,7 +37,6 @@ var experiments = []experiment{
 	{"Overlapping flow entries", overlap, 3, allFaults, [3]string{"27", "2", "3"}},
 	{"Null pointer", nullPointer, 4, allFaults, [3]string{"62", "2", "2"}},
 	{"Multithreaded race", threadRace, 4, allFaults, [3]string{"1596", "2", "2"}},
-	{"Memory leak", leak, 2, allFaults, [3]string{"719", "32", "33"}},
 	{"Memory corruption", corruption, 4, allFaults, [3]string{"341", "2", "2"}},
 }
 
@@ -99,6 +98,7 @@ func Measure(ctx context.Context) (*repro.Figure, error) {
 			"Published sizes are in parentheses. NR: not replayable.",
 		"Every row is an analogue: the same kind of bug in a built-in controller, on a mesh of 2 to 4 " +
 			"switches. A fault and its recovery count as one input.",
+		"The paper's memory leak has no analogue, because the controller has no heap of its own.",
 	}}
 	g.Table.Head = []string{"bug", "violation", "inputs", "with PEEK", "without PEEK", "without interposition"}
 	g.Table.Rows = make([][]string, len(experiments))

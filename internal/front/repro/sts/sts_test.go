@@ -1,6 +1,7 @@
 package sts
 
 import (
+	"strings"
 	"testing"
 	"testing/synctest"
 
@@ -21,7 +22,13 @@ func TestCorrectControllerPasses(t *testing.T) {
 }
 
 func TestBugsAreFound(t *testing.T) {
-	kinds := map[bug]string{floodLoop: "loop", migration: "blackhole", overlap: "isolation", leak: "node-exit"}
+	const exit = "node-exit: n0 exited (panic: "
+	const nilPointer = exit + "runtime error: invalid memory address"
+	violations := map[bug]string{
+		floodLoop: "loop: ", inFlight: "blackhole: ", migration: "blackhole: ", failover: "blackhole: ",
+		overlap: "isolation: ", premature: exit + "packet from an unknown switch", nullPointer: nilPointer,
+		delicateTimer: nilPointer, threadRace: exit + "concurrent use", corruption: exit + "corrupt port table",
+	}
 	for _, x := range experiments {
 		t.Run(x.name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
@@ -31,11 +38,12 @@ func TestBugsAreFound(t *testing.T) {
 				}
 				tr := r.Failures[0]
 				t.Log(r.Runs, "runs:", tr.Violation.Text)
-				if want := kinds[x.bug]; want != "" && tr.Violation.Kind != want {
-					t.Errorf("got %s, want %s", tr.Violation.Kind, want)
+				got, want := tr.Violation.Kind+": "+tr.Violation.Text, violations[x.bug]
+				if want == "" || !strings.HasPrefix(got, want) {
+					t.Errorf("got %q, want %q", got, want)
 				}
-				if x.bug == floodLoop || x.bug == leak {
-					if f, err := x.engine().Minimize(t.Context(), tr); err != nil || len(f.Inputs) > leakLimit+3 {
+				if x.bug == floodLoop || x.bug == corruption {
+					if f, err := x.engine().Minimize(t.Context(), tr); err != nil || len(f.Inputs) > 4 {
 						t.Error(view.Inputs(f.Trace), err)
 					}
 				}
