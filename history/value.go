@@ -17,6 +17,10 @@ func Canonical(text json.RawMessage) (Value, error) {
 	if len(text) == 0 {
 		return Null, nil
 	}
+	// Lists of integers, which can be long, need no sorting.
+	if len(bytes.Trim(text, "0123456789,[]")) == 0 && json.Valid(text) {
+		return Value(text), nil
+	}
 	var value any
 	decoder := json.NewDecoder(bytes.NewReader(text))
 	decoder.UseNumber()

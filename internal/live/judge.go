@@ -146,6 +146,24 @@ func (s subject) SleepUntil(t time.Duration) {
 	s.sleepUntil(t)
 }
 
+func (s subject) Compute(f func()) {
+	if s.Exact() {
+		f()
+		return
+	}
+	done := make(chan struct{})
+	go func() { defer close(done); f() }()
+	for !s.stopped() {
+		select {
+		case <-done:
+			return
+		case <-time.After(time.Microsecond): // f finishes first if a test has replaced the clock
+			s.sleepUntil(s.now() + time.Millisecond)
+		}
+	}
+	<-done
+}
+
 func (s subject) Invoke(requests []workload.Request) []workload.Response {
 	responses := make([]workload.Response, len(requests))
 	for i, q := range requests {

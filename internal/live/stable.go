@@ -1,7 +1,6 @@
 package live
 
 import (
-	"encoding/json"
 	"time"
 
 	"molly/history"
@@ -40,8 +39,8 @@ func (r *run) stableLatencies() (latencies []time.Duration) {
 		case !reads:
 			observe(elements[value])
 		default:
-			for _, v := range check.Decode[[]json.RawMessage](history.Value(e.Body)) {
-				if x := elements[history.Value(v)]; x != nil {
+			for _, v := range check.Elements(history.Value(e.Body)) {
+				if x := elements[v]; x != nil {
 					observe(x)
 				}
 			}

@@ -68,6 +68,7 @@ func (s *subject) program(name string) *programNode {
 func (s *subject) Operations() []history.Operation { return s.operations(s.world) }
 func (s *subject) Now() time.Duration              { return s.now }
 func (s *subject) Stopped() bool                   { return s.world.Err() != nil || s.world.Violation() != nil }
+func (s *subject) Compute(f func())                { f() }
 func (s *subject) BeginRound()                     { s.beStale(s.workload.Converges) }
 
 func (s *subject) beStale(stale bool) {

@@ -34,6 +34,22 @@ func Decode[T any](v history.Value) (out T) {
 	return out
 }
 
+// Elements returns the elements of a validated list. It is fast for lists of numbers, which make up
+// most of a history of sets.
+func Elements(list history.Value) (elements []history.Value) {
+	if inner := strings.Trim(string(list), "[]"); len(inner) == len(list)-2 && inner != "" &&
+		!strings.ContainsAny(inner, "\"[{ \t") {
+		for v := range strings.SplitSeq(inner, ",") {
+			elements = append(elements, history.Value(v))
+		}
+		return elements
+	}
+	for _, v := range Decode[[]json.RawMessage](list) {
+		elements = append(elements, history.Value(v))
+	}
+	return elements
+}
+
 // Echo checks that every operation returns its input.
 func Echo(ops []history.Operation) *Anomaly {
 	for _, op := range ops {

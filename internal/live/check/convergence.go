@@ -2,7 +2,6 @@ package check
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -28,8 +27,8 @@ func Set(ops, final []history.Operation) *Anomaly {
 		if op.F != history.Read || op.Outcome != history.OK {
 			continue
 		}
-		for _, v := range Decode[[]json.RawMessage](op.Output) {
-			add, ok := added[history.Value(v)]
+		for _, v := range Elements(op.Output) {
+			add, ok := added[v]
 			if !ok || add.Call > op.Return {
 				text := fmt.Sprintf("%s read %s, which had not been added", op.Client, v)
 				return anomaly("unexpected-value", text, op)
@@ -43,8 +42,8 @@ func Set(ops, final []history.Operation) *Anomaly {
 	has := map[string]map[history.Value]bool{}
 	for _, read := range final {
 		has[read.Client] = map[history.Value]bool{}
-		for _, v := range Decode[[]json.RawMessage](read.Output) {
-			has[read.Client][history.Value(v)] = true
+		for _, v := range Elements(read.Output) {
+			has[read.Client][v] = true
 		}
 	}
 	for _, op := range ops {

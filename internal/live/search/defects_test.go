@@ -145,3 +145,17 @@ func TestRetestTriesOtherSeeds(t *testing.T) {
 		}
 	})
 }
+
+// A value needs 800 ms for the line of nodes, and reaches another node every 200 ms.
+func TestSettleExtendsWhileNodesCatchUp(t *testing.T) {
+	for latency, want := range map[time.Duration]string{200 * time.Millisecond: "pass", time.Second: "lost-value"} {
+		bubble(t, want, func(t *testing.T) {
+			e, c, _ := setup("broadcast", "correct")
+			c.Nodes, c.Topology, c.Latency, c.Settle = 5, "line", latency, 600*time.Millisecond
+			inputs := []live.Input{{ID: 1, Op: &workload.Op{F: "broadcast", Value: []byte("7000010")}}}
+			if v := must(live.Run(t.Context(), e.Open, c, inputs, nil)).Violation; (v == nil) != (want == "pass") {
+				t.Error(v)
+			}
+		})
+	}
+}

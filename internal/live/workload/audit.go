@@ -19,6 +19,8 @@ type Subject interface {
 	Operations() []history.Operation
 	Now() time.Duration
 	SleepUntil(time.Duration)
+	// Compute calls f, which may take long. Nodes that run in real time keep communicating.
+	Compute(f func())
 	// Stopped reports that the run has ended for another reason, which voids the Verdict.
 	Stopped() bool
 }
@@ -120,19 +122,24 @@ type reading struct {
 // because a node may be waiting to retransmit.
 func (a Audit) retry(deadline time.Duration, attempt func(last bool) bool) {
 	for pause := 50 * time.Millisecond; !a.Stopped(); pause = min(2*pause, 2*time.Second) {
-		if last := a.Now() >= deadline; attempt(last) || last {
+		last := a.Now() >= deadline
+		if attempt(last) {
 			return
 		}
-		a.SleepUntil(min(a.Now()+pause, deadline))
+		if next := a.Now() + pause; last {
+			a.SleepUntil(next)
+		} else {
+			a.SleepUntil(min(next, deadline))
+		}
 	}
 }
 
 // read repeats the final reads until the history passes. A transient anomaly counts from the time
-// converged on, and missing results from the time deadline on.
+// converged on, once two rounds agree on it, and missing results count from the time deadline on.
 func (a Audit) read(reads []finalRead, converged, deadline time.Duration) (v Verdict) {
-	nodes, restart := a.Running(), true
+	nodes, restart, previous := a.Running(), true, ""
 	readings := make([][]reading, len(nodes))
-	a.retry(deadline, func(bool) bool {
+	a.retry(deadline, func(last bool) bool {
 		for n := 0; restart && n < len(nodes); n++ {
 			readings[n] = nil
 			for _, r := range reads {
@@ -156,15 +163,22 @@ func (a Audit) read(reads []finalRead, converged, deadline time.Duration) (v Ver
 				v.Stalled = reads[i].op.F
 			}
 		}
-		anomaly, undecided := a.Workload.Check(h)
+		var anomaly *check.Anomaly
+		var undecided error
+		a.Compute(func() { anomaly, undecided = a.Workload.Check(h) })
 		if anomaly != nil && anomaly.Legal {
 			if settled {
 				v.Warning = anomaly.Text
 			}
 			anomaly = nil
 		}
+		// On an overloaded machine, the nodes may still be working through a backlog.
+		catchingUp := anomaly != nil && a.Now() < converged+2*a.Settle && previous != "" && anomaly.Text != previous
+		if previous = ""; anomaly != nil {
+			previous = anomaly.Text
+		}
 		switch {
-		case anomaly != nil && (settled || !anomaly.Transient):
+		case anomaly != nil && (settled && !catchingUp || !anomaly.Transient):
 			v = Verdict{Anomaly: anomaly}
 			return true
 		case undecided != nil:
@@ -172,7 +186,7 @@ func (a Audit) read(reads []finalRead, converged, deadline time.Duration) (v Ver
 			return true
 		}
 		restart = a.Workload.Converges || anomaly != nil && reads[0].resume == nil
-		return anomaly == nil && v.passed()
+		return anomaly == nil && v.passed() || last && !(settled && catchingUp)
 	})
 	return v
 }
@@ -231,7 +245,7 @@ func (a Audit) Probe(wanted func(f string) bool) (stalled string) {
 		return ""
 	}
 	id, furthest := MaxID, 0
-	a.retry(a.Now()+a.Settle, func(bool) bool {
+	a.retry(a.Now()+a.Settle, func(last bool) bool {
 		return slices.ContainsFunc(a.Running(), func(node string) bool {
 			id--
 			for i, op := range a.Workload.updates(Value(id)) {
@@ -245,7 +259,7 @@ func (a Audit) Probe(wanted func(f string) bool) (stalled string) {
 			}
 			stalled = ""
 			return true
-		})
+		}) || last
 	})
 	return stalled
 }
