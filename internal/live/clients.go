@@ -124,6 +124,7 @@ func (r *run) invoke(c *client, in *Input, then func(op history.Operation, answe
 func (r *run) drainClients() {
 	r.await(r.now()+r.RequestTimeout, r.idle)
 	for _, c := range r.clients {
+		r.trace.Stats.Skipped += len(c.queue)
 		c.queue = nil
 	}
 	r.loop(r.idle)

@@ -91,6 +91,7 @@ type Event struct {
 // Stats summarizes runs. Final reads do not count as operations.
 type Stats struct {
 	OK, Failed, Unknown int
+	Skipped             int             // operations that were still queued at the end
 	Succeeded           map[string]bool // by invoked function
 	Served              map[string]bool // by node asked: whether an operation succeeded
 	Latencies           []time.Duration // of successful operations
@@ -110,6 +111,7 @@ func (s *Stats) Add(run Stats) {
 	s.Stable = append(s.Stable, run.Stable...)
 	s.OK += run.OK
 	s.Failed += run.Failed
+	s.Skipped += run.Skipped
 	s.Unknown += run.Unknown
 	s.Messages += run.Messages
 	s.Dropped += run.Dropped

@@ -159,3 +159,13 @@ func TestSettleExtendsWhileNodesCatchUp(t *testing.T) {
 		})
 	}
 }
+
+func TestSkippedOperationsAreReported(t *testing.T) {
+	bubble(t, "slow", func(t *testing.T) {
+		e, c, o := setup("lin-kv", "correct")
+		c.Latency, c.Clients, o.Runs = time.Second, 1, 1
+		if r := must(e.Random(t.Context(), c, o)); !strings.Contains(strings.Join(r.Notes, ""), "skipped 3") {
+			t.Errorf("%+v", r)
+		}
+	})
+}

@@ -131,6 +131,10 @@ func (r *Result) checkCoverage() {
 	if ok, invoked := r.Stats.Succeeded[history.CAS]; invoked && !ok {
 		r.Notes = append(r.Notes, "warning: no cas succeeded except the final one")
 	}
+	if s := r.Stats; s.Skipped > s.OK+s.Failed+s.Unknown {
+		r.Notes = append(r.Notes, fmt.Sprintf("warning: the clients could not keep up with --rate, and skipped "+
+			"%d operations", s.Skipped))
+	}
 	if r.Stats.Warning != "" {
 		r.Notes = append(r.Notes, "warning: "+r.Stats.Warning)
 	}
