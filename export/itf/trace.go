@@ -6,19 +6,14 @@ package itf
 import (
 	"context"
 	"slices"
-	"strconv"
 
 	"molly/datalog"
 	"molly/eval"
+	"molly/export/internal/viewer"
 )
 
-// Trace is a trace in the format, ready to be written as JSON.
-type Trace struct {
-	Meta   Meta             `json:"#meta"`
-	Params []string         `json:"params"`
-	Vars   []string         `json:"vars"`
-	States []map[string]any `json:"states"`
-}
+// Trace is an ITF trace, ready to be encoded as JSON. Its fields are Meta, Params, Vars and States.
+type Trace viewer.ITF[Meta]
 
 // Meta says what a trace is.
 type Meta struct {
@@ -28,20 +23,18 @@ type Meta struct {
 	Status      string `json:"status"` // ok or violation
 }
 
-// New returns the trace of a run of p: each relation is the set of its tuples, as lists; time
-// is the time, messages what is sent at it, with the times at which it arrives where those may be
-// others than the next; down, where nodes may come back, is the set of nodes that are down. The trace says the name of its source, and whether
-// the run violates the invariant. It ends with ctx.
+// New returns the trace of a run of p, with a state for each round. Each relation is a set of
+// tuples. The variable time is the round, messages holds the messages sent in it, and down, if
+// restarts are allowed, holds the nodes that are down. Unless the failure model is classic, a
+// message lists its arrival times. The error is the context's.
 func New(ctx context.Context, p *datalog.Program, run *eval.Run, relations []datalog.RelID, source string, violated bool) (*Trace, error) {
 	status := "ok"
 	if violated {
 		status = "violation"
 	}
 	vars, timeVar, messagesVar, downVar := names(p)
-	out := &Trace{
-		Meta:   Meta{Format: "ITF", Description: "https://apalache-mc.org/docs/adr/015adr-trace.html", Source: source, Status: status},
-		Params: []string{}, Vars: []string{timeVar},
-	}
+	meta := Meta{Format: "ITF", Description: "https://apalache-mc.org/docs/adr/015adr-trace.html", Source: source, Status: status}
+	out := viewer.NewITF(meta, []string{timeVar})
 	for _, r := range relations {
 		out.Vars = append(out.Vars, vars[r])
 	}
@@ -59,13 +52,14 @@ func New(ctx context.Context, p *datalog.Program, run *eval.Run, relations []dat
 		if ctx.Err() != nil {
 			return nil, context.Cause(ctx)
 		}
-		state := map[string]any{"#meta": map[string]int{"index": t - 1}, timeVar: t, messagesVar: set(sent[t])}
+		state := out.AddState()
+		state[timeVar], state[messagesVar] = t, viewer.Set(sent[t])
 		for _, r := range relations {
 			var tuples []any
 			for _, h := range run.History(r, t) {
 				tuples = append(tuples, tuple(h.Tuple))
 			}
-			state[vars[r]] = set(tuples)
+			state[vars[r]] = viewer.Set(tuples)
 		}
 		if run.Spec.Restarts > 0 {
 			var down []any
@@ -74,11 +68,10 @@ func New(ctx context.Context, p *datalog.Program, run *eval.Run, relations []dat
 					down = append(down, n)
 				}
 			}
-			state[downVar] = set(down)
+			state[downVar] = viewer.Set(down)
 		}
-		out.States = append(out.States, state)
 	}
-	return out, nil
+	return (*Trace)(out), nil
 }
 
 func message(p *datalog.Program, run *eval.Run, m eval.Message) map[string]any {
@@ -93,30 +86,22 @@ func message(p *datalog.Program, run *eval.Run, m eval.Message) map[string]any {
 				times = append(times, d.Time)
 			}
 		}
-		j["arrivals"] = set(times)
+		j["arrivals"] = viewer.Set(times)
 	}
 	return j
 }
 
-func set(list []any) map[string]any {
-	if list == nil {
-		list = []any{}
-	}
-	return map[string]any{"#set": list}
-}
-
-func tuple(args []datalog.Value) map[string]any {
-	list := []any{}
+func tuple(args []datalog.Value) any {
+	var list []any
 	for _, v := range args {
 		list = append(list, value(v))
 	}
-	return map[string]any{"#tup": list}
+	return viewer.Tuple(list)
 }
 
-// value writes integers in the way that keeps large ones.
 func value(v datalog.Value) any {
 	if v.Type() == datalog.Integer {
-		return map[string]string{"#bigint": strconv.FormatInt(v.Number(), 10)}
+		return viewer.Integer(v.String())
 	}
 	return v.Text()
 }

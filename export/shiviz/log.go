@@ -4,9 +4,7 @@
 package shiviz
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
 	"fmt"
 	"io"
 	"maps"
@@ -15,14 +13,14 @@ import (
 
 	"molly/datalog"
 	"molly/eval"
+	"molly/export/internal/viewer"
 	"molly/failure"
 	"molly/verify"
 	"molly/viz/view"
 )
 
-// Parser is the regular expression by which ShiViz reads the log: an event takes two lines.
-// Names of nodes may have spaces, so they come last.
-const Parser = `(?<event>.*)\n(?<clock>\{.*\}) (?<host>.+)`
+// Parser is the regular expression with which ShiViz reads the log.
+const Parser = viewer.ShiVizParser
 
 // Note is what is to be said of a node at a time.
 type Note struct {
@@ -50,7 +48,7 @@ func Violations(p *datalog.Program, nodes []string, violated []verify.Violation)
 // nothing.
 func Write(ctx context.Context, w io.Writer, p *datalog.Program, nodes []string, run *eval.Run, notes []Note) error {
 	l := &log{program: p, nodes: nodes, run: run, notes: notes, clocks: map[string]clock{}, sent: map[nodeTime]clock{}}
-	fmt.Fprintf(&l.text, "%s\n\n", Parser)
+	l.out.Nodes = nodes
 	for _, n := range nodes {
 		l.clocks[n] = clock{}
 		l.event(n, 0, "start")
@@ -76,8 +74,7 @@ func Write(ctx context.Context, w io.Writer, p *datalog.Program, nodes []string,
 			l.step(n, t, arriving[nodeTime{n, t}], sent[nodeTime{n, t}])
 		}
 	}
-	_, err := w.Write(l.text.Bytes())
-	return err
+	return l.out.Write(w)
 }
 
 type nodeTime struct {
@@ -96,7 +93,7 @@ type log struct {
 	notes   []Note
 	clocks  map[string]clock   // of each node
 	sent    map[nodeTime]clock // as they were when something was sent
-	text    bytes.Buffer
+	out     viewer.ShiVizLog
 }
 
 // step is what a node does at a time, if anything.
@@ -175,18 +172,7 @@ func (l *log) event(node string, time int, text string) {
 	c := l.clocks[node]
 	c[node]++
 	l.sent[nodeTime{node, time}] = maps.Clone(c)
-	var parts []string
-	for _, n := range l.nodes {
-		if c[n] == 0 {
-			continue
-		}
-		name, err := json.Marshal(n)
-		if err != nil {
-			panic(err) // a string has JSON
-		}
-		parts = append(parts, fmt.Sprintf("%s:%d", name, c[n]))
-	}
-	fmt.Fprintf(&l.text, "%s\n{%s} %s\n", text, strings.Join(parts, ","), node)
+	l.out.Event(node, text, func(i int) int { return c[l.nodes[i]] })
 }
 
 func (l *log) tuple(m eval.Message) string {

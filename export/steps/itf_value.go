@@ -6,6 +6,8 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"molly/export/internal/viewer"
 )
 
 type object = map[string]any
@@ -30,12 +32,12 @@ func itfState(state any) (any, error) {
 func itfValue(value any) any {
 	switch v := value.(type) {
 	case nil:
-		return object{"tag": "None", "value": object{"#tup": []any{}}}
+		return object{"tag": "None", "value": viewer.Tuple(nil)}
 	case json.Number:
 		if strings.ContainsAny(v.String(), ".eE") {
 			return v.String()
 		}
-		return object{"#bigint": v.String()}
+		return viewer.Integer(v.String())
 	case []any:
 		for i := range v {
 			v[i] = itfValue(v[i])
