@@ -233,4 +233,9 @@ func (n *Network) Chosen(tuple string, number, time int) Lit {
 }
 
 // Occurs returns the condition for a fault for which [failure.Kind.OfInput] holds.
-func (n *Network) Occurs(f failure.Fault) Lit { return n.circuit.Var(f) }
+func (n *Network) Occurs(f failure.Fault) Lit {
+	if f.Kind.IsFault() && !n.spec.InBounds(f) {
+		return False
+	}
+	return n.circuit.Var(f)
+}

@@ -23,6 +23,8 @@ type ChoicePoint struct {
 	Repeats  int  // of each input, as in [failure.Choice]
 	// WhileDown makes an input hold even if its location is down, as rules need that can fire then.
 	WhileDown bool
+	// Fault is the kind of the inputs if they are faults, and Repeats then limits their total.
+	Fault failure.Kind
 }
 
 // HoldsWhileDown reports whether the inputs of a relation hold even at a node that is down.
@@ -85,7 +87,7 @@ func (p *Program) WithChoices(nodes []string, spec failure.Spec) (*Program, erro
 			if !ok || d.exhausted() {
 				problem := "options for choose in this rule"
 				if r.Choice.Optional {
-					problem = "possible tuples in this may rule"
+					problem = "possible tuples in this rule"
 				}
 				return nil, fmt.Errorf("%s: too many %s for %s: "+
 					"take its columns from relations with few values, or shorten the run", r.Choice.Pos, problem, r.For)
@@ -95,7 +97,7 @@ func (p *Program) WithChoices(nodes []string, spec failure.Spec) (*Program, erro
 				name := FormatTuple(r.Name, args)
 				if _, known := index[name]; !known {
 					index[name] = len(added)
-					added = append(added, r.Choice.Input(RelID(id), args))
+					added = append(added, p.OptionInput(RelID(id), args))
 				}
 				in := &added[index[name]]
 				in.Times = append(in.Times, t)
@@ -112,11 +114,15 @@ func (p *Program) WithChoices(nodes []string, spec failure.Spec) (*Program, erro
 	return &q, nil
 }
 
-// Input returns the input, without its times, that takes an option.
-func (c *ChoicePoint) Input(r RelID, option []Value) Input {
+// OptionInput returns the input of r, without its times, that takes an option of r's choice point.
+func (p *Program) OptionInput(r RelID, option []Value) Input {
+	c := p.Relations[r].Choice
 	in := Input{Relation: r, Args: option, Repeats: failure.Unlimited, Pos: c.Pos}
 	if c.Optional {
 		in.Repeats = c.Repeats
+	}
+	if c.Fault.IsDeclared() {
+		in.Fault = failure.Fault{Kind: c.Fault, Node: p.InputName(in)}
 	}
 	return in
 }

@@ -2,6 +2,7 @@ package datalog
 
 import (
 	"fmt"
+	"slices"
 
 	"molly/failure"
 )
@@ -40,6 +41,9 @@ type Input struct {
 	Repeats  int      // as in [failure.Choice]
 	// Open marks a window without an end. [Program.WithChoices] extends Times to EOT.
 	Open bool
+	// Fault is set if the input is a fault, as in [failure.Choice]. The faults of one relation share
+	// their limit.
+	Fault failure.Fault
 }
 
 // Program is a whole checked program.
@@ -174,9 +178,15 @@ func (p *Program) InputOf(f failure.Fault) (in Input, ok bool) {
 	if f.Kind == failure.Input && f.D >= 1 && f.D <= len(p.Inputs) {
 		return p.Inputs[f.D-1], true
 	}
+	if i := slices.IndexFunc(p.Inputs, func(in Input) bool { return in.Fault == f.At(0) }); i >= 0 {
+		return p.Inputs[i], true
+	}
 	return Input{}, false
 }
 
 func (p *Program) choice(in Input) failure.Choice {
-	return failure.Choice{Tuple: p.InputName(in), Times: in.Times, Repeats: in.Repeats}
+	return failure.Choice{
+		Tuple: p.InputName(in), Times: in.Times, Repeats: in.Repeats,
+		Fault: in.Fault, Budget: p.Relations[in.Relation].Name,
+	}
 }

@@ -31,11 +31,6 @@ func (b *builder) prefixes(c *clause, n *syntax.Tree) {
 
 // unimplemented rejects the forms that parse but have no meaning yet.
 func (ch *checker) unimplemented() {
-	for _, c := range ch.clauses {
-		if c.fault {
-			ch.fail(c.span, "may", "fault rules are not supported", "use a `may` rule")
-		}
-	}
 	for _, d := range ch.declarations {
 		if d.synced != nil {
 			ch.fail(d.synced.span, "stable", "`synced by` is not supported", "")
@@ -71,6 +66,9 @@ func (s *desugaring) optional(c *clause) []*clause {
 	point := &datalog.ChoicePoint{
 		Options: possible, Sent: c.timing == datalog.Asynchronous, Pos: c.pos,
 		Optional: true, Deletes: c.deletes, Repeats: failure.Unlimited, WhileDown: true,
+	}
+	if c.fault {
+		point.Fault, point.Repeats = failure.Declared, 0
 	}
 	if c.limit != nil {
 		point.Repeats = int(c.limit.value.Number()) - 1

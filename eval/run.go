@@ -87,19 +87,13 @@ func (e *Evaluator) firstDifference(s, t failure.Scenario, spec failure.Spec) in
 // shows is the first time at which what is kept or sent may depend on a fault. What would arrive
 // at a node that is down was sent before.
 func (e *Evaluator) shows(f failure.Fault, spec failure.Spec) int {
-	switch f.Kind {
-	case failure.Crash:
-		if e.readCrash {
-			return 0
-		}
-	case failure.Outage:
-		if e.readOutage {
-			return 0
-		}
+	switch {
+	case f.Kind == failure.Crash && e.readCrash, f.Kind == failure.Outage && e.readOutage:
+		return 0
+	case f.Kind == failure.Outage:
 		return f.Time - 1 - spec.Delay - spec.CopyDelay()
-	case failure.Input:
+	case f.Kind.OfInput():
 		return f.Time - 1
-	case failure.Late, failure.Omission, failure.Twice:
 	}
 	return f.Time
 }

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"molly/internal/base/numeral"
 )
 
 // Allows returns an error if the failure model does not allow the fault on the given nodes.
@@ -96,6 +98,19 @@ func checkInput(s Spec, f Fault) error {
 	return nil
 }
 
+func checkDeclared(s Spec, f Fault) error {
+	switch {
+	case f.Time >= s.EFF:
+		return fmt.Errorf("faults occur only at times before EFF, which is %d", s.EFF)
+	case !s.Inputs.has(f):
+		return errors.New("the program cannot have this fault at this time")
+	}
+	return nil
+}
+
+// InBounds reports whether the failure model allows a fault that is known to name only nodes.
+func (s Spec) InBounds(f Fault) bool { return descriptions[f.Kind].check(s, f) == nil }
+
 // Admissible returns an error that names the first fault or limit that violates the failure model
 // on the given nodes.
 func (s Scenario) Admissible(spec Spec, nodes []string) error {
@@ -120,7 +135,9 @@ func (s Scenario) Admissible(spec Spec, nodes []string) error {
 			}
 		case f.Kind.OfInput():
 			budget, limit := spec.Inputs.Budget(f)
-			if used[budget]++; used[budget] > limit && limit > 1 {
+			if used[budget]++; used[budget] > limit && f.Kind.IsFault() {
+				return fmt.Errorf("%v: a run can have at most %s", f, numeral.Count(limit, "such fault"))
+			} else if used[budget] > limit && limit > 1 {
 				return fmt.Errorf("%v: this input occurs more than %d times", f, limit)
 			} else if used[budget] > limit {
 				return fmt.Errorf("%v: this input is chosen twice", f)

@@ -137,7 +137,15 @@ func (c *counting) scenarios(s Spec, nodes []string) polynomial {
 		}
 	}
 	for _, g := range s.Groups() {
-		total = c.times(total, polynomial{Subsets(len(g.Faults), g.Max)})
+		ways := polynomial{Subsets(len(g.Faults), g.Max)}
+		if g.Faults[0].Kind.IsFault() {
+			ways = nil
+			for k := range g.Max + 1 {
+				ways = append(ways, new(big.Int).Binomial(int64(len(g.Faults)), int64(k)))
+			}
+			c.fit(&ways)
+		}
+		total = c.times(total, ways)
 	}
 	return total
 }

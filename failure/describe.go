@@ -3,6 +3,8 @@ package failure
 import (
 	"fmt"
 	"strings"
+
+	"molly/internal/base/numeral"
 )
 
 // Describe returns a sentence that states the effect of the fault.
@@ -42,6 +44,8 @@ func describeInput(f Fault) string {
 	}
 	return fmt.Sprintf("input %s occurs at time %d", f.Node, f.Time)
 }
+
+func describeDeclared(f Fault) string { return fmt.Sprintf("%s occurs at time %d", f.Node, f.Time) }
 
 // Describe returns [Fault.Describe] for each fault.
 func (s Scenario) Describe() []string {
@@ -97,6 +101,10 @@ func (s Spec) Describe() string {
 		parts = append(parts, fmt.Sprintf("with restarts up to time %d", s.EFF))
 	case s.Restarts > 0:
 		parts = append(parts, fmt.Sprintf("of which %d may restart up to time %d", s.Restarts, s.EFF))
+	}
+	for _, g := range s.declaredGroups(Declared) {
+		name, _, _ := strings.Cut(g.Faults[0].Node, "(")
+		parts = append(parts, fmt.Sprintf("fault %s at most %s%s", name, numeral.Count(g.Max, "time"), times))
 	}
 	if s.MaxFaults > 0 {
 		parts = append(parts, fmt.Sprintf("at most %d faults in total", s.MaxFaults))

@@ -57,6 +57,18 @@ func Choose(tuple string, number, time int) Fault {
 	return Fault{Time: time, Kind: Input, Node: tuple, D: number}
 }
 
+// Declare returns an occurrence of a declared fault, such as `corrupt("a")`.
+func Declare(tuple string, time int) Fault { return Fault{Time: time, Kind: Declared, Node: tuple} }
+
+// At returns the fault moved to another time, with the same duration.
+func (f Fault) At(time int) Fault {
+	if f.Until > 0 {
+		f.Until += time - f.Time
+	}
+	f.Time = time
+	return f
+}
+
 // Compare orders faults by time, kind, sender or node, receiver, D and Until.
 func (f Fault) Compare(g Fault) int {
 	return cmp.Or(

@@ -1,6 +1,7 @@
 package failure
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -71,18 +72,30 @@ func (in *Inputs) Find(f Fault) (Fault, error) {
 	plain := func(tuple string) string { return strings.ReplaceAll(tuple, " ", "") }
 	var offered []string
 	for i, c := range in.List() {
-		if plain(c.Tuple) == plain(f.Node) {
-			found := Choose(c.Tuple, i+1, f.Time)
-			if !in.has(found) && found.IsChoice() {
+		found := c.At(i, f.Time)
+		if found.Kind != f.Kind {
+			continue
+		}
+		if plain(found.Node) == plain(f.Node) {
+			if f.Kind.IsFault() {
+				return found, nil // Spec.Allows checks the time
+			} else if !in.has(found) && found.IsChoice() {
 				return Fault{}, fmt.Errorf("%s is not an alternative at time %d, only at %s", c.Tuple, f.Time, times(c.Times))
 			} else if !in.has(found) {
 				return Fault{}, fmt.Errorf("%s is not an input at time %d: it is declared at %s", c.Tuple, f.Time, times(c.Times))
 			}
 			return found, nil
 		}
-		if !Choose(c.Tuple, i+1, f.Time).IsChoice() {
-			offered = append(offered, c.Tuple)
+		if !found.IsChoice() {
+			offered = append(offered, found.Node)
 		}
+	}
+	if f.Kind.IsFault() {
+		if len(offered) > maxListed {
+			offered = append(offered[:maxListed], "…")
+		}
+		return Fault{}, fmt.Errorf("%s is not %s that this program can have (possible: %s)",
+			f.Node, descriptions[f.Kind].Noun, cmp.Or(strings.Join(offered, ", "), "none"))
 	}
 	if f.IsChoice() {
 		return Fault{}, fmt.Errorf("%s is not an alternative of a choose rule (the smallest option is the default and needs no input)", f.Node)
@@ -92,6 +105,9 @@ func (in *Inputs) Find(f Fault) (Fault, error) {
 	}
 	return Fault{}, fmt.Errorf("%s is not an input: the program declares %s", f.Node, strings.Join(offered, ", "))
 }
+
+// maxListed limits the alternatives in an error message.
+const maxListed = 8
 
 func times(list []int) string {
 	words := make([]string, len(list))

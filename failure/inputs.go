@@ -13,6 +13,11 @@ type Choice struct {
 	Times []int  // sorted
 	// Repeats is the number of occurrences allowed after the first.
 	Repeats int
+	// Fault is set if the occurrences are faults. It is the occurrence at time 0, and
+	// [Kind.IsDeclared] holds for its kind.
+	Fault Fault
+	// Budget names a limit that declared faults share: Repeats applies to their total.
+	Budget string
 }
 
 // Unlimited is the value of Repeats for an input that may occur at all of its times.
@@ -42,16 +47,26 @@ func Subsets(n, k int) *big.Int {
 	return sum
 }
 
-// Inputs lists the optional inputs of a program, in source order. It is immutable. A nil *Inputs is
-// empty.
-type Inputs struct{ list []Choice }
+// Inputs lists the optional inputs and declared faults of a program. It is immutable. A nil *Inputs
+// is empty.
+type Inputs struct {
+	list     []Choice
+	declared map[Fault]int  // the index of each Choice.Fault
+	budgets  map[string]int // the index of the first choice with each Budget
+}
 
 // NewInputs returns the inputs in a list, or nil if the list is empty.
 func NewInputs(list []Choice) *Inputs {
 	if len(list) == 0 {
 		return nil
 	}
-	return &Inputs{slices.Clone(list)}
+	in := &Inputs{slices.Clone(list), map[Fault]int{}, map[string]int{}}
+	for i, c := range slices.Backward(list) {
+		if c.Fault.Kind.IsDeclared() {
+			in.declared[c.Fault], in.budgets[c.Budget] = i, i
+		}
+	}
+	return in
 }
 
 // List returns the inputs. The caller must not change them.
@@ -62,24 +77,43 @@ func (in *Inputs) List() []Choice {
 	return in.list
 }
 
+// HasOptional reports whether there is an input that is not a fault.
+func (in *Inputs) HasOptional() bool { return in != nil && len(in.declared) < len(in.list) }
+
 // At returns the occurrence of List()[i] at a time.
 func (in *Inputs) At(i, time int) Fault { return in.list[i].At(i, time) }
 
 // At returns the occurrence at a time of a choice that has index i in its list.
-func (c Choice) At(i, time int) Fault { return Choose(c.Tuple, i+1, time) }
+func (c Choice) At(i, time int) Fault {
+	if c.Fault.Kind.IsDeclared() {
+		return c.Fault.At(time)
+	}
+	return Choose(c.Tuple, i+1, time)
+}
 
 // Index returns the index in List of the input that f is an occurrence of, or -1. It ignores
 // whether the input can occur at that time.
 func (in *Inputs) Index(f Fault) int {
-	if list := in.List(); f.Kind == Input && f.D >= 1 && f.D <= len(list) && list[f.D-1].Tuple == f.Node {
+	if in == nil {
+		return -1
+	}
+	if f.Kind == Input && f.D >= 1 && f.D <= len(in.list) && in.At(f.D-1, f.Time) == f {
 		return f.D - 1
+	}
+	if i, ok := in.declared[f.At(0)]; ok {
+		return i
 	}
 	return -1
 }
 
 // Budget returns the limit that f counts toward: a scenario has at most limit occurrences with the
 // same id. The id is an index in List.
-func (in *Inputs) Budget(f Fault) (id, limit int) { return f.D - 1, in.list[f.D-1].Repeats + 1 }
+func (in *Inputs) Budget(f Fault) (id, limit int) {
+	if id = f.D - 1; f.Kind.IsDeclared() {
+		id = in.budgets[in.list[in.Index(f)].Budget]
+	}
+	return id, in.list[id].Repeats + 1
+}
 
 // Most returns the maximum number of occurrences of the input of f.
 func (in *Inputs) Most(f Fault) int {
@@ -99,17 +133,59 @@ func (s Spec) Groups() (groups []Group) {
 	for _, list := range s.Inputs.Until(s.EOT) {
 		groups = append(groups, Group{list, min(len(list), s.Inputs.Most(list[0]))})
 	}
+	for k := range AllKinds() {
+		for _, g := range s.declaredGroups(k) {
+			if g.Max < len(g.Faults) {
+				groups = append(groups, g)
+				continue
+			}
+			for single := range slices.Chunk(g.Faults, 1) {
+				groups = append(groups, Group{single, 1})
+			}
+		}
+	}
 	return groups
 }
 
+// declaredGroups lists the admissible faults of a kind by budget.
+func (s Spec) declaredGroups(k Kind) (groups []Group) {
+	if !k.IsDeclared() {
+		return nil
+	}
+	index := map[string]int{}
+	for _, c := range s.Inputs.List() {
+		for _, t := range c.Times {
+			if c.Fault.Kind != k || t >= s.EFF || !s.InBounds(c.Fault.At(t)) {
+				continue
+			}
+			if _, known := index[c.Budget]; !known {
+				index[c.Budget], groups = len(groups), append(groups, Group{})
+			}
+			g := &groups[index[c.Budget]]
+			g.Faults, g.Max = append(g.Faults, c.Fault.At(t)), min(len(g.Faults), c.Repeats)+1
+		}
+	}
+	for _, g := range groups {
+		slices.SortFunc(g.Faults, Fault.Compare)
+	}
+	return groups
+}
+
+// AllowsDeclared reports whether a fault for which [Kind.IsDeclared] holds is admissible.
+func (s Spec) AllowsDeclared() bool {
+	return slices.ContainsFunc(s.Inputs.List(), func(c Choice) bool {
+		return c.Fault.Kind.IsDeclared() && s.InBounds(c.Fault.At(c.Times[0]))
+	})
+}
+
 // Until lists the occurrences of inputs up to a time, in independent groups. A scenario has at most
-// [Inputs.Most] of each group.
+// [Inputs.Most] of each group. [Spec.Groups] also lists the declared faults.
 func (in *Inputs) Until(eot int) [][]Fault {
 	var list [][]Fault
 	for i, c := range in.List() {
 		var one []Fault
 		for _, t := range c.Times {
-			if t <= eot {
+			if t <= eot && !c.Fault.Kind.IsDeclared() {
 				one = append(one, Choose(c.Tuple, i+1, t))
 			}
 		}

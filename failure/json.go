@@ -43,6 +43,8 @@ type Faults struct {
 	Twice     []TwiceFault    `json:"twice,omitempty"`   // duplicated messages
 	Outages   []OutageFault   `json:"outages,omitempty"` // the nodes that are down for some time
 	Inputs    []ChosenInput   `json:"inputs,omitempty"`  // chosen inputs, which do not count as faults
+
+	Declared []TupleFault `json:"declared,omitempty"` // instances of the program's fault rules
 }
 
 // OmissionFault is the loss of the messages sent on one link in one round.
@@ -81,6 +83,12 @@ type OutageFault struct {
 	Until int    `json:"until"` // restart time
 }
 
+// TupleFault is a fault that is identified by a tuple.
+type TupleFault struct {
+	Tuple string `json:"tuple"` // the tuple, such as corrupt("a")
+	Time  int    `json:"time"`  // the time at which the fault occurs
+}
+
 // ChosenInput is an optional input that occurs in the scenario.
 type ChosenInput struct {
 	Tuple  string `json:"tuple"`  // the tuple, such as bcast("a", "x")
@@ -105,6 +113,8 @@ func (s Scenario) Faults() Faults {
 			j.Outages = append(j.Outages, OutageFault{f.Node, f.Time, f.Until})
 		case Input:
 			j.Inputs = append(j.Inputs, ChosenInput{f.Node, f.D, f.Time})
+		case Declared:
+			j.Declared = append(j.Declared, TupleFault{f.Node, f.Time})
 		}
 	}
 	return j
@@ -130,6 +140,9 @@ func (j Faults) Scenario() Scenario {
 	}
 	for _, in := range j.Inputs {
 		list = append(list, Choose(in.Tuple, in.Clause, in.Time))
+	}
+	for _, d := range j.Declared {
+		list = append(list, Declare(d.Tuple, d.Time))
 	}
 	return NewScenario(list...)
 }

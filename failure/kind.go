@@ -18,6 +18,7 @@ const (
 	Crash
 	Outage
 	Input
+	Declared  // an instance of a fault rule of the program
 	kindCount = iota
 )
 
@@ -101,6 +102,12 @@ func init() {
 			notation: "%s@%[3]d", value: "%s@%[3]d",
 			parse: parseTuple, describe: describeInput, check: checkInput,
 		},
+		Declared: {
+			Name: "declared", Flag: "fault", Noun: "a declared fault", Usage: "inject a fault that the program declares",
+			Syntax: "tuple@time", Example: `'corrupt("a")@2'`, subject: inputSubject,
+			notation: "F(%s,%[3]d)", value: "%s@%[3]d",
+			parse: parseTuple, describe: describeDeclared, check: checkDeclared,
+		},
 	}
 }
 
@@ -141,6 +148,10 @@ func (k Kind) OfInput() bool { return descriptions[k].subject == inputSubject }
 
 // IsFault reports whether the kind counts as a fault, which all kinds except Input do.
 func (k Kind) IsFault() bool { return k != Input }
+
+// IsDeclared reports whether the kind is both a fault and an input of the program. Such a fault
+// occurs before EFF, counts toward MaxFaults and is minimized; the program's rules give its effect.
+func (k Kind) IsDeclared() bool { return k.OfInput() && k.IsFault() }
 
 // OfTuple reports whether [Fault.Node] holds a tuple instead of a node name.
 func (k Kind) OfTuple() bool { return strings.HasPrefix(descriptions[k].Syntax, "tuple") }

@@ -7,23 +7,32 @@ import "math/rand/v2"
 //
 // The number of crashes is uniform from 0 to Crashes, with uniform nodes and times. If restarts are
 // allowed, half of the crashes are outages. Zero, one or two uniformly chosen messages have a
-// uniformly chosen link fault. Each input occurs with probability 1/2, at a uniform time. A draw is
-// repeated if it is inadmissible, or if it is empty although other scenarios exist.
+// uniformly chosen link fault, and up to three declared faults occur. Each input occurs with
+// probability 1/2, at a uniform time. A draw is repeated if it is inadmissible, or if it is empty
+// although other scenarios exist.
 type Sampler struct {
-	random   *rand.Rand
-	spec     Spec
-	nodes    []string
-	messages []Fault // the messages that can have faults, as omissions
-	groups   []Group
-	some     bool // a nonempty scenario exists
+	random           *rand.Rand
+	spec             Spec
+	nodes            []string
+	messages         []Fault // the messages that can have faults, as omissions
+	inputs, declared []Group
+	some             bool // a nonempty scenario exists
 }
 
 // NewSampler returns a sampler whose draws are determined by the seed.
 func NewSampler(spec Spec, nodes []string, seed uint64) *Sampler {
-	return &Sampler{
+	s := &Sampler{
 		random: rand.New(rand.NewPCG(seed, 0)), spec: spec, nodes: nodes,
-		messages: spec.messages(nodes, nil), groups: spec.Groups(), some: len(spec.Faults(nodes)) > 0,
+		messages: spec.messages(nodes, nil), some: len(spec.Faults(nodes)) > 0,
 	}
+	for _, g := range spec.Groups() {
+		if g.Faults[0].Kind.IsFault() {
+			s.declared = append(s.declared, g)
+		} else {
+			s.inputs = append(s.inputs, g)
+		}
+	}
+	return s
 }
 
 // Draw returns the next scenario.
@@ -41,7 +50,13 @@ func (s *Sampler) Draw() Scenario {
 				faults = append(faults, s.linkFaults(s.messages[s.random.IntN(len(s.messages))])...)
 			}
 		}
-		for _, g := range s.groups {
+		if len(s.declared) > 0 {
+			for range s.random.IntN(4) {
+				g := s.declared[s.random.IntN(len(s.declared))]
+				faults = append(faults, g.Faults[s.random.IntN(len(g.Faults))])
+			}
+		}
+		for _, g := range s.inputs {
 			for range g.Max {
 				if s.random.IntN(2) == 0 {
 					faults = append(faults, g.Faults[s.random.IntN(len(g.Faults))])

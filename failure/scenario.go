@@ -214,7 +214,7 @@ func (s Scenario) Measure() Measure {
 		case Input:
 			m.Faults--
 			m.Inputs++
-		case Omission:
+		case Omission, Declared:
 		}
 	}
 	return m

@@ -149,7 +149,7 @@ func (s Spec) perMessage() (latenesses, copies int) {
 // AllowsFaults reports whether any fault is admissible with the given number of nodes.
 func (s Spec) AllowsFaults(nodes int) bool {
 	latenesses, copies := s.perMessage()
-	return s.Crashes > 0 || nodes > 1 && s.lossTimes() > 0 && latenesses+copies > 0
+	return s.Crashes > 0 || nodes > 1 && s.lossTimes() > 0 && latenesses+copies > 0 || s.AllowsDeclared()
 }
 
 // Latenesses lists the solver variables for the delay of a message: at least 1 round, at least 2,

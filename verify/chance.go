@@ -3,6 +3,7 @@ package verify
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"math/big"
 
@@ -21,6 +22,10 @@ type Chance struct {
 
 // Chance weighs the scenarios that were counted. The error is the context's.
 func (t *Tally) Chance(ctx context.Context, rates bdd.Rates) (Chance, error) {
+	if t.Spec.AllowsDeclared() {
+		return Chance{}, errors.New("pauses, clock faults, lost writes and declared faults have no rates: " +
+			"omit the probabilities to count scenarios instead")
+	}
 	violating, err := t.Function.Probability(ctx, rates)
 	if err != nil {
 		return Chance{}, err

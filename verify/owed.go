@@ -80,7 +80,7 @@ func (s *search) askOwedInOneExecution() error {
 // fault almost always suffices; otherwise the solver decides.
 func (s *search) owedUnderFaults() (bool, error) {
 	c, spec := s.space.Circuit, s.options.Spec
-	if !spec.AllowsFaults(len(s.options.Nodes)) && spec.Inputs == nil {
+	if !spec.AllowsFaults(len(s.options.Nodes)) && !spec.Inputs.HasOptional() {
 		return false, nil
 	}
 	owes := s.question.pre()

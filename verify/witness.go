@@ -19,7 +19,7 @@ func (s *search) witness(
 		return sc, true, nil
 	}
 	specs := []failure.Spec{s.options.Spec}
-	if quiet := s.options.Spec; quiet.Inputs != nil {
+	if quiet := s.options.Spec; quiet.Inputs.HasOptional() {
 		quiet.EFF, quiet.Crashes, quiet.Restarts = 0, 0, 0
 		specs = slices.Insert(specs, 0, quiet)
 	}

@@ -40,7 +40,10 @@ func (n *network) starts(node string, time int) bool {
 }
 
 // chosen reports whether an input, numbered from 1, is there at a time.
-func (n *network) chosen(_ datalog.Input, number, time int) bool {
+func (n *network) chosen(in datalog.Input, number, time int) bool {
+	if in.Fault != (failure.Fault{}) {
+		return slices.Contains(n.scenario, in.Fault.At(time))
+	}
 	for _, f := range n.scenario {
 		if f.Kind == failure.Input && f.D == number && f.Time == time {
 			return true

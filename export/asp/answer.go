@@ -138,6 +138,9 @@ func (a atom) fault() (failure.Fault, bool) {
 		return failure.OutageOf(text(0), number(1), number(2)), true
 	case "input: integer string integer ":
 		return failure.Choose(text(1), number(0), number(2)), true
+	case "fault: integer string integer ":
+		f, err := failure.ParseFault(text(1), nil)
+		return f, err == nil
 	}
 	return failure.Fault{}, false
 }

@@ -23,8 +23,15 @@ func (e *encoder) facts() {
 		}
 	}
 	if e.faulty() {
+		faults := len(e.declared()) > 0
 		for i, in := range e.Program.Inputs {
-			premises := []string{fmt.Sprintf("input(%d,Tuple,T)", i+1)}
+			atom := "input"
+			if in.Fault.Kind.IsDeclared() {
+				if atom = "fault"; !faults {
+					continue
+				}
+			}
+			premises := []string{fmt.Sprintf("%s(%d,Tuple,T)", atom, i+1)}
 			if !e.Program.HoldsWhileDown(in.Relation) {
 				premises = append(premises, e.awake(in.Args, "T")...)
 			}

@@ -3,6 +3,8 @@ package asp
 import (
 	"fmt"
 	"strings"
+
+	"molly/failure"
 )
 
 // faults writes the choice, of scenarios in normal form only.
@@ -20,8 +22,24 @@ func (e *encoder) faults() {
 	if e.Spec.MaxFaults > 0 {
 		e.mostFaults()
 	}
-	if len(e.Program.Inputs) > 0 {
+	if e.Program.Choices().HasOptional() {
 		e.inputs()
+	}
+	if groups := e.declared(); len(groups) > 0 {
+		e.declaredFaults(groups)
+	}
+}
+
+// declaredFaults writes the choice of declared faults, each named as in an expectation.
+func (e *encoder) declaredFaults(groups []failure.Group) {
+	e.section("faults that take effect through the program's rules")
+	inputs := e.Program.Choices()
+	for _, g := range groups {
+		var atoms []string
+		for _, f := range g.Faults {
+			atoms = append(atoms, fmt.Sprintf("fault(%d,%s,%d)", inputs.Index(f)+1, text(f.Kind.Flag()+"="+f.Flag()), f.Time))
+		}
+		e.line("{ %s } %d.", strings.Join(atoms, "; "), g.Max)
 	}
 }
 
@@ -116,7 +134,7 @@ func (e *encoder) copies() {
 func (e *encoder) mostFaults() {
 	each := map[string]string{
 		"omit": `"lost",X,Y,T : omit(X,Y,T)`, "late": `"late",X,Y,T : late(X,Y,T,D)`, "twice": `"twice",X,Y,T : twice(X,Y,T,D)`,
-		"crash": `"crash",N : crash(N,T)`, "outage": `"outage",N : outage(N,T,U)`,
+		"crash": `"crash",N : crash(N,T)`, "outage": `"outage",N : outage(N,T,U)`, "fault": `"fault",F : fault(C,F,T)`,
 	}
 	var count []string
 	for _, a := range e.faultAtoms() {
@@ -136,7 +154,7 @@ func (e *encoder) inputs() {
 	for i, in := range e.Program.Inputs {
 		var times []string
 		for _, t := range in.Times {
-			if t <= e.Spec.EOT {
+			if t <= e.Spec.EOT && !in.Fault.Kind.IsDeclared() {
 				times = append(times, fmt.Sprint(t))
 			}
 		}

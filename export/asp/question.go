@@ -1,6 +1,8 @@
 package asp
 
 import (
+	"slices"
+
 	"molly/datalog"
 	"molly/failure"
 )
@@ -64,6 +66,13 @@ func (q Question) faultAtoms() []faultAtom {
 		{"twice", append(message[:3:3], "Rounds"), "messages from From to To sent at Time are duplicated Rounds later", q.doubles()},
 		{"crash", []string{"Node", "Time"}, "Node crashes", q.Spec.Crashes > 0},
 		{"outage", []string{"Node", "From", "Until"}, "Node goes down at From and restarts at Until", q.restarts()},
-		{"input", []string{"Clause", "Tuple", "Time"}, "the tuple of that may clause, counted from 1, holds at Time", len(q.Program.Inputs) > 0},
+		{"input", []string{"Clause", "Tuple", "Time"}, "the tuple of that may clause, counted from 1, holds at Time", q.Program.Choices().HasOptional()},
+		{"fault", []string{"Clause", "Fault", "Time"}, "that fault supplies the tuple of that clause at Time", len(q.declared()) > 0},
 	}
+}
+
+// declared lists the limits on declared faults.
+func (q Question) declared() []failure.Group {
+	q.Spec.Inputs = q.Program.Choices()
+	return slices.DeleteFunc(q.Spec.Groups(), func(g failure.Group) bool { return !g.Faults[0].Kind.IsFault() })
 }

@@ -80,7 +80,7 @@ func found(r Search) string {
 
 // inputs says that a specification leaves some open.
 func inputs(spec failure.Spec) string {
-	if spec.Inputs == nil {
+	if !spec.Inputs.HasOptional() {
 		return ""
 	}
 	return " and inputs"

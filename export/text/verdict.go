@@ -105,7 +105,7 @@ func (p *printer) certified(s Subject, r Search) {
 	p.printf("  nodes %s: %s\n", strings.Join(r.Nodes, ", "), r.Spec.Describe())
 	p.covered(s, r)
 	input, rounds := "this input", "in synchronous rounds"
-	if r.Spec.Inputs != nil {
+	if r.Spec.Inputs.HasOptional() {
 		input = "every choice of inputs"
 	}
 	if r.Spec.Delay > 0 {
@@ -150,11 +150,11 @@ const everyTimeHint = "To check a property at every time, write a never rule (se
 // see.
 func (p *printer) covered(s Subject, r Search) {
 	with := "with faults"
-	if r.Spec.Inputs != nil {
+	if r.Spec.Inputs.HasOptional() {
 		with = "with faults or inputs"
 	}
 	switch {
-	case !r.Spec.AllowsFaults(len(r.Nodes)) && r.Spec.Inputs == nil:
+	case !r.Spec.AllowsFaults(len(r.Nodes)) && !r.Spec.Inputs.HasOptional():
 		p.printf("  No fault is admissible: only the failure-free run was checked.\n")
 	case r.Unchecked != "", r.Doubt != "", len(r.PropertiesWith(verify.StatusVacuous)) > 0, r.Vacuous:
 	case len(s.Program.Claims()) > 0: // their witnesses show more

@@ -76,7 +76,7 @@ type Fault struct {
 	From   string    `json:"from,omitempty"`   // sender of a lost, delayed or duplicated message
 	To     string    `json:"to,omitempty"`     // receiver of a lost, delayed or duplicated message
 	Node   string    `json:"node,omitempty"`   // node of a crash or outage
-	Tuple  string    `json:"tuple,omitempty"`  // tuple of an input
+	Tuple  string    `json:"tuple,omitempty"`  // tuple of an input, a declared fault or a lost write
 	Clause int       `json:"clause,omitempty"` // number of an input's may clause
 	Time   int       `json:"time"`             // time of the send, crash, start of the outage, or input
 	Rounds int       `json:"rounds,omitempty"` // delay in rounds; for a duplicate, relative to the original
@@ -94,6 +94,7 @@ const (
 	Twice    FaultKind = "twice"
 	Outage   FaultKind = "outage"
 	Input    FaultKind = "input"
+	Declared FaultKind = "declared"
 )
 
 // NewGraph returns a graph as it is written to JSON.

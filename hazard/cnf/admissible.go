@@ -16,11 +16,12 @@ type faults struct {
 
 	chains []*chain // in order of appearance
 
-	ladder  map[string]*ladder
-	ladders []*ladder // in order of appearance
-	choice  []*rungs  // by clause of inputs; nil where none of it is known
-	inputs  []Variable
-	repeats []bound // by clause of inputs that may occur several times
+	ladder   map[string]*ladder
+	ladders  []*ladder // in order of appearance
+	choice   []*rungs  // by clause of inputs; nil where none of it is known
+	inputs   []Variable
+	declared []Variable // the faults for which failure.Kind.IsDeclared holds
+	repeats  []bound    // by failure.Inputs.Budget, except for inputs that occur at most once
 
 	ending, returning bound // nodes that crash or go down, and nodes that come back
 	most              solver.Literal
@@ -74,18 +75,23 @@ func (q *Question) variable(f failure.Fault) solver.Literal {
 	return l
 }
 
-// choose limits how often an input occurs.
+// choose limits how often an input or a declared fault occurs.
 func (q *Question) choose(v Variable) {
 	f := &q.faults
-	f.inputs = append(f.inputs, v)
+	if v.Kind.IsFault() {
+		f.declared, q.uncounted = append(f.declared, v), append(q.uncounted, v)
+	} else {
+		f.inputs = append(f.inputs, v)
+	}
 	clauses := q.spec.Inputs.List()
-	if c := clauses[v.D-1]; len(c.Times) <= c.Repeats+1 {
+	budget, limit := q.spec.Inputs.Budget(v.Fault)
+	if limit > failure.Unlimited || !v.Kind.IsFault() && len(clauses[budget].Times) <= limit {
 		return
-	} else if c.Repeats > 0 {
+	} else if limit > 1 || v.Kind.IsFault() {
 		if f.repeats == nil {
 			f.repeats = make([]bound, len(clauses))
 		}
-		f.repeats[v.D-1].waiting = append(f.repeats[v.D-1].waiting, v.Happens)
+		f.repeats[budget].waiting = append(f.repeats[budget].waiting, v.Happens)
 		return
 	}
 	if f.choice == nil {

@@ -29,7 +29,7 @@ func (m Measure) Of(s failure.Scenario) int {
 func (m Measure) Matters(spec failure.Spec) bool {
 	switch m {
 	case Inputs:
-		return spec.Inputs != nil
+		return spec.Inputs.HasOptional()
 	case NotLate:
 		return spec.Delay > 0
 	case Rounds:
@@ -42,8 +42,8 @@ func (m Measure) Matters(spec failure.Spec) bool {
 
 // measured counts what makes up a measure, as far as it is known.
 type measured struct {
-	counter                 counter
-	chains, ladders, inputs int // how many of them the counter knows
+	counter                           counter
+	chains, ladders, inputs, declared int // how many of them the counter knows
 }
 
 // AtMostOf returns a literal that is true only where a measure is at most k; false where it
@@ -83,6 +83,12 @@ func (q *Question) unitsOf(m Measure, of *measured) (units []solver.Literal) {
 		}
 	}
 	of.ladders = len(f.ladders)
+	for _, v := range f.declared[of.declared:] {
+		if m == NotLate || m == NotBack {
+			units = append(units, v.Happens)
+		}
+	}
+	of.declared = len(f.declared)
 	return units
 }
 

@@ -14,6 +14,7 @@ func (e *Plain) admissible() {
 		}
 	}
 	e.inputs()
+	faults = append(faults, e.declared()...)
 	if n.spec.Crashes > 0 {
 		var ever, restarts []int
 		for _, node := range n.nodes {
@@ -82,6 +83,24 @@ func (e *Plain) inputs() {
 			e.atMost(most, occurs)
 		}
 	}
+}
+
+// declared limits the declared faults that share a budget, and returns all their variables.
+func (e *Plain) declared() (faults []int) {
+	inputs, budgets := e.network.spec.Inputs, map[string][]int{}
+	for _, f := range e.Faults {
+		if f.Kind.IsDeclared() {
+			budget := inputs.List()[inputs.Index(f)].Budget
+			budgets[budget], faults = append(budgets[budget], e.network.fault[f]), append(faults, e.network.fault[f])
+		}
+	}
+	for _, c := range inputs.List() {
+		if occurs := budgets[c.Budget]; c.Repeats+1 < len(occurs) {
+			e.atMost(c.Repeats+1, occurs)
+		}
+		delete(budgets, c.Budget)
+	}
+	return faults
 }
 
 // ends says that a node crashes or goes down once at most. It returns what says that it does, and

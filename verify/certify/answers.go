@@ -30,6 +30,14 @@ func (c *Certificate) Answers(q *Question) error {
 	case certified:
 		return c.covers(q)
 	}
+	// Only the program can tell which declared faults exist, and Check does that for c.Spec. They
+	// remain admissible under a failure model that includes it.
+	if slices.ContainsFunc(c.Faults, declared) {
+		if (&Certificate{Question: *q}).covers(&c.Question) != nil {
+			return invalid("the certificate covers %v, which %v does not include", c.Spec, q.Spec)
+		}
+		return nil
+	}
 	s, err := q.scenario(c.Faults, nil)
 	if err != nil {
 		return invalid("the certificate covers %v, and under %v %v", c.Spec, q.Spec, err)
@@ -39,6 +47,9 @@ func (c *Certificate) Answers(q *Question) error {
 	}
 	return nil
 }
+
+// declared reports whether the notation of a fault is not that of a link fault, crash or outage.
+func declared(notation string) bool { return strings.IndexAny(notation, "LOTCD") != 0 }
 
 // covers reports why some scenario that a question about runs of the same length on the same nodes admits is
 // not admissible here, or has another run.

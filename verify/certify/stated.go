@@ -89,6 +89,9 @@ func (g *grounder) give(relation datalog.RelID, now int, args []datalog.Value) {
 // mayGive adds what an input is at a time, where it is chosen and its place is up.
 func (g *grounder) mayGive(number, now int) {
 	in, fault := g.program.Inputs[number], g.Spec.Inputs.At(number, now)
+	if fault.Kind.IsFault() && !g.Spec.InBounds(fault) {
+		return
+	}
 	f, s := g.support(naive.Tuple{Relation: in.Relation, Time: now, Args: in.Args})
 	s.needs = []need{{what: chosen, fact: fault}}
 	if !g.program.HoldsWhileDown(in.Relation) {

@@ -118,9 +118,13 @@ func (s *system) environment() *eval.Environment {
 			}
 		}
 	}
+	s.declaredFaults(env, faults)
 	s.closeBudgets(faults)
 	env.Faults = append(s.observe(p.Crash, nodes, s.crashTuples), s.observe(p.Outage, nodes, s.outageTuples)...)
 	for _, in := range s.optional {
+		if in.Fault.Kind.IsDeclared() {
+			continue
+		}
 		name := p.InputName(in)
 		lit := s.choose(in, name)
 		env.Inputs = append(env.Inputs, eval.Conditional{Relation: in.Relation, Args: in.Args, Lit: lit})
@@ -160,7 +164,7 @@ func (s *system) offerChoices(run *eval.Round) {
 		}
 		options, _ := s.program.Lookup(r.Choice.Options)
 		for _, f := range run.Tuples(options) {
-			in := r.Choice.Input(datalog.RelID(id), f.Args)
+			in := s.program.OptionInput(datalog.RelID(id), f.Args)
 			if _, known := s.inputIndex[mayPrefix+s.program.InputName(in)]; !known {
 				s.optional = append(s.optional, in)
 			}

@@ -137,8 +137,8 @@ func (s *system) faults(trace ic3.Trace) (list []failure.Fault) {
 	for i, step := range trace {
 		sim.Apply(step)
 		for _, e := range s.events {
-			if e.fault.Time = i + 1; sim.Holds(e.lit) {
-				list = append(list, e.fault)
+			if sim.Holds(e.lit) {
+				list = append(list, e.fault.At(i+1))
 			}
 		}
 		for node, since := range downSince {

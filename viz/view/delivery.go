@@ -38,14 +38,14 @@ func happenings(t *viz.Trace, run *eval.Run) {
 			t.Crashes = append(t.Crashes, viz.Crash{Node: f.Node, Time: f.Time})
 		case failure.Outage:
 			t.Outages = append(t.Outages, viz.Outage{Node: f.Node, From: f.Time, Until: f.Until})
-		case failure.Input:
-			in := p.Inputs[f.D-1]
+		case failure.Input, failure.Declared:
+			in, _ := p.InputOf(f)
 			node, rest, _ := About(run.Nodes(), in.Args)
 			name := p.Relations[in.Relation].Name
 			if f.IsChoice() {
 				name = "chooses " + p.Relations[in.Relation].For
 			}
-			t.Inputs = append(t.Inputs, viz.Input{Node: node, Time: f.Time, Text: name + "(" + rest + ")"})
+			t.Inputs = append(t.Inputs, viz.Input{Node: node, Time: f.Time, Text: name + "(" + rest + ")", Fault: f.Kind.IsFault()})
 		}
 	}
 }

@@ -31,7 +31,7 @@ func Trace(title string, judged *verify.Judged, about *provenance.Graph) viz.Tra
 	matters := messagesOf(about)
 	decided := decidedAt(t.Changes, run.EOT())
 	happenings(&t, run)
-	t.Faults = faultsOf(run.Scenario)
+	t.Faults = faultsOf(run)
 	t.Bands = bands(run.Scenario)
 	var faults [][]failure.Fault // of each message
 	for _, m := range run.Messages() {
@@ -76,10 +76,14 @@ func showFaults(scenario failure.Scenario, messages []viz.Message, faults [][]fa
 
 // faultsOf are the faults of a scenario that a picture has to show: all but its inputs, which are no
 // faults.
-func faultsOf(scenario failure.Scenario) (list []viz.Fault) {
-	for _, f := range scenario {
+func faultsOf(run *eval.Run) (list []viz.Fault) {
+	for _, f := range run.Scenario {
 		switch {
 		case !f.Kind.IsFault():
+		case f.Kind.OfInput():
+			in, _ := run.Program().InputOf(f)
+			node, _, _ := About(run.Nodes(), in.Args)
+			list = append(list, viz.Fault{Text: f.String(), Time: f.Time, Place: node})
 		case f.Kind.OfNode():
 			list = append(list, viz.Fault{Text: f.String(), Time: f.Time, Place: f.Node, Crash: f.Kind == failure.Crash})
 		default:

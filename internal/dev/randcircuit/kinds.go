@@ -48,19 +48,18 @@ func (w *World) suffering(r *rand.Rand) circuit.Lit {
 		return w.happening(r)
 	}
 	f := all[r.IntN(len(all))]
-	switch f.Kind {
-	case failure.Crash:
+	switch {
+	case f.Kind == failure.Crash:
 		return w.net.Crash(f.Node, f.Time)
-	case failure.Outage:
+	case f.Kind == failure.Outage:
 		if r.IntN(2) == 0 {
 			return w.net.Down(f.Node, f.Time)
 		}
 		return w.net.Outage(f.Node, f.Time, f.Until)
-	case failure.Input:
+	case f.Kind.OfInput():
 		return w.net.Occurs(f)
-	case failure.Omission:
+	case f.Kind == failure.Omission:
 		return w.Arrives(f.Node, f.To, f.Time, f.Time+1).Not()
-	case failure.Late, failure.Twice:
 	}
 	return w.Arrives(f.Node, f.To, f.Time, f.Time+1+f.D)
 }
