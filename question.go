@@ -31,6 +31,8 @@ type Options struct {
 	NoLoss, Twice, FIFO                    *bool
 	Lossy                                  *failure.Links
 	Crashable                              *failure.NodeSet
+	Pauses, Skew                           *int
+	Pausable                               *failure.NodeSet
 
 	Outcomes verify.Outcomes // what a run must have: all of pre, or what post has in the failure-free run
 	Solver   solver.Backend
@@ -43,6 +45,7 @@ func (o Options) Settings() dedalus.Settings {
 		EOT: o.EOT, EFF: o.EFF, Crashes: o.Crashes, Nodes: o.Nodes,
 		Delay: o.Delay, Restarts: o.Restarts, MaxFaults: o.MaxFaults, CrashUntil: o.CrashUntil,
 		NoLoss: o.NoLoss, Twice: o.Twice, FIFO: o.FIFO, Lossy: o.Lossy, Crashable: o.Crashable,
+		Pauses: o.Pauses, Pausable: o.Pausable, Skew: o.Skew,
 	}
 }
 
@@ -63,6 +66,9 @@ func (o Options) With(s dedalus.Settings) Options {
 	or(&o.FIFO, s.FIFO)
 	or(&o.Lossy, s.Lossy)
 	or(&o.Crashable, s.Crashable)
+	or(&o.Pauses, s.Pauses)
+	or(&o.Pausable, s.Pausable)
+	or(&o.Skew, s.Skew)
 	return o
 }
 

@@ -51,13 +51,14 @@ func (p *Program) inputsDependOnBounds() bool {
 
 // WithChoices returns the program with an input for every option that a choose rule can take
 // instead of its smallest, and for every tuple that a may rule can derive. It extends open input
-// windows to EOT. It returns p itself if nothing changes.
+// windows to EOT. It applies [Program.WithFaults] first, and returns p itself if nothing changes.
 //
 // If spec.EOT is 0, the inputs cover runs of any length. Their Times are then meaningless, and the
 // caller must allow each of them in every round.
 func (p *Program) WithChoices(nodes []string, spec failure.Spec) (*Program, error) {
-	if !p.inputsDependOnBounds() {
-		return p, nil
+	p, err := p.WithFaults(nodes, spec)
+	if err != nil || !p.inputsDependOnBounds() {
+		return p, err
 	}
 	q := *p
 	q.choicesAdded = true
@@ -89,11 +90,17 @@ func (p *Program) WithChoices(nodes []string, spec failure.Spec) (*Program, erro
 				if r.Choice.Optional {
 					problem = "possible tuples in this rule"
 				}
+				if r.Choice.Fault == failure.LostWrite {
+					problem = "possible unsynced writes"
+				}
 				return nil, fmt.Errorf("%s: too many %s for %s: "+
 					"take its columns from relations with few values, or shorten the run", r.Choice.Pos, problem, r.For)
 			}
 			room -= len(tuples)
 			for _, args := range tuples {
+				if r.Choice.Fault == failure.LostWrite && (!spec.Crashable.Has(args[0].Text()) || spec.CrashUntil > 0 && t >= spec.CrashUntil) {
+					continue // no outage can follow
+				}
 				name := FormatTuple(r.Name, args)
 				if _, known := index[name]; !known {
 					index[name] = len(added)
@@ -104,7 +111,8 @@ func (p *Program) WithChoices(nodes []string, spec failure.Spec) (*Program, erro
 			}
 		}
 	}
-	q.Inputs = append(q.Inputs, added...)
+	// Pauses and clock faults come last, because their number depends on EFF.
+	q.Inputs = slices.Insert(q.Inputs, len(q.Inputs)-len(q.rewritten.inputs), added...)
 	same := func(a, b Input) bool {
 		return a.Relation == b.Relation && slices.Equal(a.Args, b.Args) && slices.Equal(a.Times, b.Times)
 	}
@@ -159,7 +167,7 @@ func (c *ChoicePoint) alternatives(options table, room int) (list [][]Value, ok 
 func (p *Program) InputName(in Input) string {
 	r := p.Relations[in.Relation]
 	if r.Choice == nil {
-		return FormatTuple(r.Name, in.Args)
+		return FormatTuple(p.Relations[p.Delivered(in.Relation)].Name, in.Args)
 	}
 	chooser, name, args := in.Args[0].String(), r.For, in.Args
 	if args[0].Type() == Text {
@@ -170,6 +178,9 @@ func (p *Program) InputName(in Input) string {
 	}
 	if r.Choice.Number > 1 {
 		name += fmt.Sprintf("#%d", r.Choice.Number)
+	}
+	if r.Purpose == RevertsHelper {
+		name = failure.OldPrefix + name
 	}
 	if r.Choice.Deletes {
 		name = "delete " + name

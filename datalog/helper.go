@@ -1,5 +1,7 @@
 package datalog
 
+import "cmp"
+
 // Purpose is the role of a helper relation that desugaring generates, and the suffix of its name.
 type Purpose string
 
@@ -23,10 +25,46 @@ const (
 	CountHelper    Purpose = "count"    // the results of a count in a premise
 )
 
+// The purposes of the helpers that [Program.WithFaults] adds.
+const (
+	InboxHelper      Purpose = "inbox"      // messages and facts that wait while their node is paused
+	OfferedHelper    Purpose = "offered"    // inputs, which a paused node ignores
+	CarriedHelper    Purpose = "carried"    // the tuples that @next rules brought into this round
+	NextHelper       Purpose = "next"       // the tuples that @next rules store
+	VersionHelper    Purpose = "version"    // the tuples that were stored at some time since the last sync
+	FreshHelper      Purpose = "fresh"      // the keys that were absent at some time since the last sync
+	UnsyncedHelper   Purpose = "unsynced"   // the tuples that an outage in the next round can lose
+	LosesHelper      Purpose = "loses"      // the fault that loses such a tuple
+	LostHelper       Purpose = "lost"       // the tuples that it loses
+	RevertibleHelper Purpose = "revertible" // the tuples that an outage in the next round can bring back
+	RevertsHelper    Purpose = "reverts"    // the fault that brings back such a tuple
+	RevertedHelper   Purpose = "reverted"   // the tuples that it brings back
+	AmbiguousHelper  Purpose = "ambiguous"  // the keys for which faults name several old values
+	FailingHelper    Purpose = "failing"    // the nodes whose outage begins in the next round
+	BuiltinHelper    Purpose = "builtin"    // a built-in relation that only generated rules read
+	BeginsHelper     Purpose = "begins"     // the fault that begins a pause, with its length
+	RemainingHelper  Purpose = "remaining"  // the rounds that remain of a pause
+	StepHelper       Purpose = "step"       // the fault that changes a clock offset
+	OffsetHelper     Purpose = "offset"     // a clock offset other than 0
+)
+
+// SourceName returns the name of a relation or, for a helper, of the relation that it serves.
+func (p *Program) SourceName(r RelID) string { return cmp.Or(p.Relations[r].For, p.Relations[r].Name) }
+
+// Delivered returns the relation that the tuples of r become unless their node is paused. For most
+// relations that is r itself.
+func (p *Program) Delivered(r RelID) RelID {
+	if h := &p.Relations[r]; h.Purpose == InboxHelper || h.Purpose == OfferedHelper {
+		r, _ = p.Lookup(h.For)
+	}
+	return r
+}
+
 // HasTuples reports whether a helper ends with the columns of the relation that it serves.
 func (p Purpose) HasTuples() bool {
 	switch p {
-	case OrderedHelper, FactHelper, KeptHelper, GroupHelper, NonzeroHelper, CountHelper:
+	case OrderedHelper, FactHelper, KeptHelper, GroupHelper, NonzeroHelper, CountHelper,
+		FreshHelper, AmbiguousHelper, FailingHelper, BuiltinHelper, BeginsHelper, RemainingHelper, StepHelper, OffsetHelper:
 		return false
 	}
 	return true

@@ -15,6 +15,9 @@ type Relation struct {
 	Ghost  bool  // history for invariants, which faults do not affect
 	Claims bool  // its tuples satisfy reachability claims: see [Program.Claims]
 	Key    []int // the key columns of a keyed relation
+	// SyncedBy names the one-column relation that makes changes to this stable relation durable. If
+	// it is empty, every change is durable at once.
+	SyncedBy string
 	// For names the source relation that a generated helper relation serves; otherwise it is empty.
 	For     string
 	Purpose Purpose      // of a helper relation
@@ -68,6 +71,9 @@ type Program struct {
 	// NoRelation where the program does not read it. No rule and no fact defines them: a program
 	// that defines member or now itself has relations of its own.
 	Boot, Outage, Member, Now RelID
+	// Paused and LocalTime name the relations that stand for the built-ins paused(Node) and
+	// localtime(Node, Time), or are empty. [Program.WithFaults] defines them by rules.
+	Paused, LocalTime string
 	// Pre and Post are the invariant's relations.
 	Pre, Post RelID
 	// Never is the invariant's relation that must be empty at every time, or NoRelation.
@@ -78,7 +84,8 @@ type Program struct {
 	// keeps; they are the outcome where there are no Pre and Post and no Never.
 	Persistent []RelID
 
-	choicesAdded bool // by WithChoices
+	choicesAdded bool      // by WithChoices
+	rewritten    rewritten // by WithFaults
 }
 
 // NewProgram returns a program without anything.
@@ -128,7 +135,8 @@ func (p *Program) JudgesPersistence() bool { return p.Pre == NoRelation && p.Nev
 
 // BuiltIn reports whether a relation is one that the language gives.
 func (p *Program) BuiltIn(r RelID) bool {
-	return r != NoRelation && (r == p.Crash || r == p.Boot || r == p.Outage || r == p.Member || r == p.Now)
+	return r != NoRelation && (r == p.Crash || r == p.Boot || r == p.Outage || r == p.Member || r == p.Now ||
+		p.Paused != "" && p.Relations[r].Name == p.Paused && !p.rewritten.pauses)
 }
 
 // Places returns the strings in the first columns of facts and inputs, each once: the nodes of
@@ -153,7 +161,7 @@ func (p *Program) Places() []string {
 		add(f.Args)
 	}
 	for _, in := range p.Inputs {
-		if p.Relations[in.Relation].Choice == nil {
+		if p.Relations[in.Relation].Choice == nil && !in.Fault.Kind.IsDeclared() {
 			add(in.Args)
 		}
 	}

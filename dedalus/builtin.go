@@ -7,11 +7,13 @@ import (
 )
 
 const (
-	crashName  = "crash"
-	bootName   = "boot"
-	outageName = "outage"
-	memberName = "member"
-	nowName    = "now"
+	crashName     = "crash"
+	bootName      = "boot"
+	outageName    = "outage"
+	memberName    = "member"
+	nowName       = "now"
+	pausedName    = "paused"
+	localTimeName = "localtime"
 )
 
 // builtin is a relation that every program can read.
@@ -40,6 +42,10 @@ var builtins = []builtin{
 		"holds for all nodes of the run, at every time", 2, false},
 	{nowName, "now(Node, Time)", []datalog.Type{datalog.Text, datalog.Integer},
 		"holds the current time at every node", 2, false},
+	{localTimeName, "localtime(Node, Time)", []datalog.Type{datalog.Text, datalog.Integer},
+		"holds the time on each node's own clock", 2, false},
+	{pausedName, "paused(Node)", []datalog.Type{datalog.Text},
+		"describes the faults of the scenario", 2, true},
 }
 
 // Builtin is a relation that every program can read, for people.

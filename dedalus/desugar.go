@@ -58,7 +58,9 @@ func (ch *checker) desugar() *datalog.Program {
 		h := s.helpers[r.Name]
 		r.For, r.Purpose, r.Choice, r.Ghost = h.For, h.Purpose, h.Choice, ch.ghost(s.owner(r.Name))
 		if d := ch.declared[r.Name]; d != nil {
-			r.Key = d.key
+			if r.Key = d.key; d.synced != nil {
+				r.SyncedBy = d.synced.name
+			}
 		}
 	}
 	markObserverChoices(p)

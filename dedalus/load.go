@@ -13,6 +13,7 @@ import (
 
 	"molly/datalog"
 	"molly/dedalus/syntax"
+	"molly/failure"
 )
 
 // standardInput is the name of standard input in positions.
@@ -266,6 +267,8 @@ func (ld *loading) finish() (*Program, Diagnostics) {
 		return nil, givenUp(ld.ctx)
 	}
 	p.warnings, p.misspelled, p.overwrites = ld.sorted(), ch.misspelled, ch.overwrites
+	// This defines localtime as now, and cannot fail without faults.
+	p.program, _ = p.program.WithFaults(nil, failure.Spec{})
 	p.inputs = p.program.Choices()
 	for _, s := range ld.sources {
 		p.sources = append(p.sources, s.Source)

@@ -34,6 +34,11 @@ func (ch *checker) lower() (*datalog.Program, []clauseRef) {
 			*id = r.id
 		}
 	}
+	for name, field := range map[string]*string{pausedName: &p.Paused, localTimeName: &p.LocalTime} {
+		if ch.byName[name] != nil && ch.builtinOf(name) != nil {
+			*field = name
+		}
+	}
 	if ch.hasNever() {
 		p.Never = ch.byName[neverName].id
 	}

@@ -29,15 +29,6 @@ func (b *builder) prefixes(c *clause, n *syntax.Tree) {
 	}
 }
 
-// unimplemented rejects the forms that parse but have no meaning yet.
-func (ch *checker) unimplemented() {
-	for _, d := range ch.declarations {
-		if d.synced != nil {
-			ch.fail(d.synced.span, "stable", "`synced by` is not supported", "")
-		}
-	}
-}
-
 // mayRule checks the head of a may rule.
 func (ch *checker) mayRule(c *clause) {
 	for _, col := range c.cols {

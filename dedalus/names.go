@@ -2,6 +2,7 @@ package dedalus
 
 import (
 	"fmt"
+	"slices"
 
 	"molly/datalog"
 	"molly/dedalus/syntax"
@@ -93,6 +94,7 @@ func (ch *checker) definitions() {
 			if near != "" && ch.byName[near].columns == r.columns {
 				ch.fix("write `"+near+"`", r.rename(near)...)
 			}
+		case slices.ContainsFunc(ch.declarations, func(d *declaration) bool { return d.synced != nil && d.synced.name == r.name }):
 		case len(r.reads) == 0 && !failed && !outcome && (invariant || r.name != goodName && ch.declared[r.name] == nil):
 			ch.unread(r)
 		}

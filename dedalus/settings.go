@@ -29,6 +29,8 @@ type Settings struct {
 	NoLoss, Twice, FIFO                    *bool
 	Lossy                                  *failure.Links
 	Crashable                              *failure.NodeSet
+	Pauses, Skew                           *int
+	Pausable                               *failure.NodeSet
 
 	Pos datalog.Position // of the first such line; zero when there is none
 }
@@ -57,6 +59,9 @@ var settingKeys = []settingKey{
 	list("lossy", failure.ParseLinks, func(s *Settings) **failure.Links { return &s.Lossy }, func(f *failure.Spec) *failure.Links { return &f.Lossy }),
 	list("crashable", failure.ParseNodeSet, func(s *Settings) **failure.NodeSet { return &s.Crashable }, func(f *failure.Spec) *failure.NodeSet { return &f.Crashable }),
 	number("crash-until", func(s *Settings) **int { return &s.CrashUntil }, func(f *failure.Spec) *int { return &f.CrashUntil }),
+	number("pauses", func(s *Settings) **int { return &s.Pauses }, func(f *failure.Spec) *int { return &f.Pauses }),
+	list("pausable", failure.ParseNodeSet, func(s *Settings) **failure.NodeSet { return &s.Pausable }, func(f *failure.Spec) *failure.NodeSet { return &f.Pausable }),
+	number("skew", func(s *Settings) **int { return &s.Skew }, func(f *failure.Spec) *int { return &f.Skew }),
 	{
 		name: "nodes",
 		list: func(s *Settings, value string) (err error) {
@@ -188,6 +193,7 @@ func SettingsOf(spec failure.Spec, nodes []string) Settings {
 	s.MaxFaults, s.CrashUntil = unlessZero(spec.MaxFaults), unlessZero(spec.CrashUntil)
 	s.NoLoss, s.Twice, s.FIFO = unlessZero(spec.NoLoss), unlessZero(spec.Twice), unlessZero(spec.FIFO)
 	s.Lossy, s.Crashable = unlessZero(spec.Lossy), unlessZero(spec.Crashable)
+	s.Pauses, s.Pausable, s.Skew = unlessZero(spec.Pauses), unlessZero(spec.Pausable), unlessZero(spec.Skew)
 	return s
 }
 

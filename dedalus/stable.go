@@ -23,6 +23,31 @@ func (ch *checker) stableRelations() {
 	}
 }
 
+// syncedRelations checks the declarations with synced by.
+func (ch *checker) syncedRelations() {
+	for _, d := range ch.declarations {
+		if d.synced == nil || ch.broken {
+			continue
+		}
+		switch flush := ch.byName[d.synced.name]; {
+		case !ch.isStable(d.name):
+			ch.fail(d.synced.span, "stable", d.name+" is not stable, so it cannot be synced",
+				fmt.Sprintf("write `stable persistent %s synced by %s;`", d.name, d.synced.name))
+		case !ch.defined(d.synced.name):
+			hint := fmt.Sprintf("define it with a rule such as `%s(N) :- commit(N, _);`", d.synced.name)
+			if near := nearestInAnyCase(d.synced.name, ch.definedNames()); near != "" {
+				hint = fmt.Sprintf("did you mean `%s`?", near)
+			}
+			ch.fail(d.synced.span, "stable", fmt.Sprintf("%s is synced by %s, which is not defined", d.name, d.synced.name), hint)
+		case flush.columns != 1 || ch.types.typeOf(flush.types[0]) == datalog.Integer:
+			ch.fail(d.synced.span, "stable", d.synced.name+" must have one column: the node that syncs",
+				"derive a relation such as `flush(N)` from it", ch.note(flush.first, "defined here"))
+		case ch.ghost(d.synced.name):
+			ch.fail(d.synced.span, "ghost", "the protocol cannot read ghost relation "+d.synced.name, "")
+		}
+	}
+}
+
 func (ch *checker) undefinedDeclaration(s named, word string) {
 	hint := "a " + word + " relation must be defined by the program's rules"
 	near := nearestInAnyCase(s.name, ch.definedNames())

@@ -302,6 +302,9 @@ func (e *Evaluator) check(spec failure.Spec) (failure.Spec, error) {
 	if e.program.ChoicesMissing() {
 		return spec, errors.New("the program has choose rules, may rules or open input windows: call datalog.Program.WithChoices first")
 	}
+	if e.program.FaultsMissing(spec) {
+		return spec, errors.New("the failure model has pauses, skew or lost writes: call datalog.Program.WithChoices first")
+	}
 	if spec.Inputs == nil {
 		spec.Inputs = e.choices
 	}

@@ -18,6 +18,6 @@ type View struct {
 func (v View) Messages(r *Run) []Message {
 	return slices.DeleteFunc(r.Messages(), func(m Message) bool {
 		_, shown := slices.BinarySearch(v.Times, m.Sent)
-		return !shown || !slices.Contains(v.Relations, m.Relation)
+		return !shown || !slices.Contains(v.Relations, r.Program().Delivered(m.Relation))
 	})
 }

@@ -108,6 +108,40 @@ func checkDeclared(s Spec, f Fault) error {
 	return nil
 }
 
+func checkPause(s Spec, f Fault) error {
+	switch {
+	case s.Pauses == 0:
+		return s.allowsNo("pauses")
+	case !s.Pausable.Has(f.Node):
+		return fmt.Errorf("only these nodes pause: %s", s.Pausable)
+	case f.Until <= f.Time:
+		return errors.New("a pause must end after it begins")
+	case f.Until > s.EFF:
+		return fmt.Errorf("a node must resume by EFF, which is %d", s.EFF)
+	}
+	return checkDeclared(s, f)
+}
+
+func checkClock(s Spec, f Fault) error {
+	switch {
+	case s.Skew == 0:
+		return s.allowsNo("clock skew")
+	case f.Time < s.EFF && s.Inputs.Index(f) < 0:
+		return errors.New("the program does not read localtime")
+	}
+	return checkDeclared(s, f)
+}
+
+func checkLostWrite(s Spec, f Fault) error {
+	switch {
+	case s.Restarts == 0:
+		return s.allowsNo("restarts")
+	case f.Time+1 >= s.EFF:
+		return fmt.Errorf("a write is lost in the round before an outage, which must begin before EFF, which is %d", s.EFF)
+	}
+	return checkDeclared(s, f)
+}
+
 // InBounds reports whether the failure model allows a fault that is known to name only nodes.
 func (s Spec) InBounds(f Fault) bool { return descriptions[f.Kind].check(s, f) == nil }
 

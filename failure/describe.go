@@ -47,6 +47,24 @@ func describeInput(f Fault) string {
 
 func describeDeclared(f Fault) string { return fmt.Sprintf("%s occurs at time %d", f.Node, f.Time) }
 
+func describePause(f Fault) string {
+	return fmt.Sprintf("%s is paused %s and resumes at time %d", f.Node, f.interval(), f.Until)
+}
+
+func describeClock(f Fault) string {
+	if f.Step > 0 {
+		return fmt.Sprintf("the clock of %s gains a tick after time %d", f.Node, f.Time)
+	}
+	return fmt.Sprintf("the clock of %s loses a tick after time %d", f.Node, f.Time)
+}
+
+func describeLostWrite(f Fault) string {
+	if tuple, old := strings.CutPrefix(f.Node, OldPrefix); old {
+		return fmt.Sprintf("a change to %s is not synced at time %d, and the outage undoes it", tuple, f.Time)
+	}
+	return fmt.Sprintf("%s is not synced at time %d, and the outage loses it", f.Node, f.Time)
+}
+
 // Describe returns [Fault.Describe] for each fault.
 func (s Scenario) Describe() []string {
 	list := make([]string, len(s))
@@ -101,6 +119,19 @@ func (s Spec) Describe() string {
 		parts = append(parts, fmt.Sprintf("with restarts up to time %d", s.EFF))
 	case s.Restarts > 0:
 		parts = append(parts, fmt.Sprintf("of which %d may restart up to time %d", s.Restarts, s.EFF))
+	}
+	if s.declaredGroups(LostWrite) != nil {
+		parts = append(parts, "a restart may undo unsynced writes")
+	}
+	if times != "" && s.Pauses > 0 {
+		of := ""
+		if s.Pausable != "" {
+			of = " of " + string(s.Pausable)
+		}
+		parts = append(parts, fmt.Sprintf("at most %s%s ending by time %d", numeral.Count(s.Pauses, "pause"), of, s.EFF))
+	}
+	if s.declaredGroups(Clock) != nil {
+		parts = append(parts, fmt.Sprintf("clocks up to %s ahead", numeral.Count(s.Skew, "tick")))
 	}
 	for _, g := range s.declaredGroups(Declared) {
 		name, _, _ := strings.Cut(g.Faults[0].Node, "(")

@@ -12,6 +12,7 @@ import (
 type Fault struct {
 	Time int
 	Kind Kind
+	Step int8 // the change of a clock offset, +1 or -1; otherwise 0
 	// Node is the affected node, or the sender for a link fault. If [Kind.OfTuple] holds, it is a
 	// tuple such as `bcast("a", "x")`.
 	Node string
@@ -19,7 +20,7 @@ type Fault struct {
 	// D is the delay in rounds, or the rounds between an original and its duplicate; it is at least
 	// 1. For an Input it is the number of the clause, from 1. Otherwise it is 0.
 	D     int
-	Until int // the restart time of an outage; otherwise 0
+	Until int // the first round after an outage or a pause; otherwise 0
 }
 
 // Omit returns the omission O(from, to, time), which drops the messages sent on that link at that
@@ -60,6 +61,36 @@ func Choose(tuple string, number, time int) Fault {
 // Declare returns an occurrence of a declared fault, such as `corrupt("a")`.
 func Declare(tuple string, time int) Fault { return Fault{Time: time, Kind: Declared, Node: tuple} }
 
+// PauseOf returns the pause P(node, from, until): the node takes no step in rounds from to until-1.
+func PauseOf(node string, from, until int) Fault {
+	return Fault{Time: from, Kind: Pause, Node: node, Until: until}
+}
+
+// ClockStep returns S(node, time, step), which changes the node's clock offset by +1 or -1 from the
+// next round on.
+func ClockStep(node string, time int, step int8) Fault {
+	return Fault{Time: time, Kind: Clock, Node: node, Step: step}
+}
+
+// LoseWrite returns W(tuple, time): the tuple is not synced at that time, and the outage that
+// begins in the next round loses it. With [OldPrefix], the outage brings back the tuple instead.
+func LoseWrite(tuple string, time int) Fault { return Fault{Time: time, Kind: LostWrite, Node: tuple} }
+
+// OldPrefix marks the tuple of a lost write as one that was deleted or overwritten, and returns.
+const OldPrefix = "old:"
+
+// Location returns the node at which a fault occurs: the sender of a message, or the first column
+// of a tuple. It is empty if that column is not a string.
+func (f Fault) Location() string {
+	if !f.Kind.OfTuple() {
+		return f.Node
+	}
+	_, columns, _ := strings.Cut(f.Node, "(")
+	first, _ := strconv.QuotedPrefix(columns)
+	node, _ := strconv.Unquote(first)
+	return node
+}
+
 // At returns the fault moved to another time, with the same duration.
 func (f Fault) At(time int) Fault {
 	if f.Until > 0 {
@@ -69,7 +100,7 @@ func (f Fault) At(time int) Fault {
 	return f
 }
 
-// Compare orders faults by time, kind, sender or node, receiver, D and Until.
+// Compare orders faults by time, kind, sender or node, receiver, D and Until; a clock gain precedes a loss.
 func (f Fault) Compare(g Fault) int {
 	return cmp.Or(
 		cmp.Compare(f.Time, g.Time),
@@ -78,6 +109,7 @@ func (f Fault) Compare(g Fault) int {
 		strings.Compare(f.To, g.To),
 		cmp.Compare(f.D, g.D),
 		cmp.Compare(f.Until, g.Until),
+		cmp.Compare(g.Step, f.Step),
 	)
 }
 
@@ -90,7 +122,7 @@ func (f Fault) format(format string, quote func(string) string) string {
 	if !f.Kind.OfTuple() {
 		f.Node, f.To = quote(f.Node), quote(f.To)
 	}
-	return fmt.Sprintf(format, f.Node, f.To, f.Time, f.D, f.Until)
+	return fmt.Sprintf(format, f.Node, f.To, f.Time, f.D, f.Until, f.Step)
 }
 
 // Names returns the notations of the faults, separated by commas.

@@ -171,6 +171,17 @@ func parseInterval(k Kind, text string, _ []string) (Fault, error) {
 	return f, err
 }
 
+// parseStep reads node@time:+1 or node@time:-1.
+func parseStep(k Kind, text string, _ []string) (Fault, error) {
+	start, step, ok := cutNumber(text, ":")
+	if !ok || step != 1 && step != -1 {
+		return Fault{}, k.syntaxError(text)
+	}
+	f, err := k.parseNode(start, text)
+	f.Step = int8(step)
+	return f, err
+}
+
 // parseNode reads the prefix node@time of a text.
 func (k Kind) parseNode(prefix, text string) (Fault, error) {
 	node, time, ok := cutNumber(prefix, "@")

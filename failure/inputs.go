@@ -174,7 +174,7 @@ func (s Spec) declaredGroups(k Kind) (groups []Group) {
 // AllowsDeclared reports whether a fault for which [Kind.IsDeclared] holds is admissible.
 func (s Spec) AllowsDeclared() bool {
 	return slices.ContainsFunc(s.Inputs.List(), func(c Choice) bool {
-		return c.Fault.Kind.IsDeclared() && s.InBounds(c.Fault.At(c.Times[0]))
+		return c.Fault.Kind.IsDeclared() && len(c.Times) > 0 && s.InBounds(c.Fault.At(c.Times[0]))
 	})
 }
 

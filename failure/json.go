@@ -15,6 +15,10 @@ type Bounds struct {
 	Lossy      string `json:"lossy,omitempty"`      // links that may lose, delay or duplicate messages, such as a->b,b->*
 	Crashable  string `json:"crashable,omitempty"`  // the nodes that may crash or go down, such as a,b
 	CrashUntil int    `json:"crashUntil,omitempty"` // the last time at which a node crashes or goes down
+
+	Pauses   int    `json:"pauses,omitempty"`   // maximum number of pauses
+	Pausable string `json:"pausable,omitempty"` // the nodes that may pause, such as a,b
+	Skew     int    `json:"skew,omitempty"`     // maximum offset of a node's clock, in ticks
 }
 
 // Bounds returns the JSON form of the failure model. It omits the inputs, which belong to the
@@ -23,6 +27,7 @@ func (s Spec) Bounds() Bounds {
 	return Bounds{
 		EOT: s.EOT, EFF: s.EFF, Crashes: s.Crashes, Delay: s.Delay, NoLoss: s.NoLoss, Twice: s.Twice, FIFO: s.FIFO,
 		Restarts: s.Restarts, MaxFaults: s.MaxFaults, Lossy: string(s.Lossy), Crashable: string(s.Crashable), CrashUntil: s.CrashUntil,
+		Pauses: s.Pauses, Pausable: string(s.Pausable), Skew: s.Skew,
 	}
 }
 
@@ -31,6 +36,7 @@ func (j Bounds) Spec() Spec {
 	return Spec{
 		EOT: j.EOT, EFF: j.EFF, Crashes: j.Crashes, Delay: j.Delay, NoLoss: j.NoLoss, Twice: j.Twice, FIFO: j.FIFO,
 		Restarts: j.Restarts, MaxFaults: j.MaxFaults, Lossy: Links(j.Lossy), Crashable: NodeSet(j.Crashable), CrashUntil: j.CrashUntil,
+		Pauses: j.Pauses, Pausable: NodeSet(j.Pausable), Skew: j.Skew,
 	}
 }
 
@@ -44,7 +50,10 @@ type Faults struct {
 	Outages   []OutageFault   `json:"outages,omitempty"` // the nodes that are down for some time
 	Inputs    []ChosenInput   `json:"inputs,omitempty"`  // chosen inputs, which do not count as faults
 
-	Declared []TupleFault `json:"declared,omitempty"` // instances of the program's fault rules
+	Declared   []TupleFault `json:"declared,omitempty"`   // instances of the program's fault rules
+	Pauses     []PauseFault `json:"pauses,omitempty"`     // the nodes that are paused for some time
+	Clocks     []ClockFault `json:"clocks,omitempty"`     // changes of clock offsets
+	LostWrites []TupleFault `json:"lostWrites,omitempty"` // unsynced tuples that an outage in the next round loses or, with the prefix old:, brings back
 }
 
 // OmissionFault is the loss of the messages sent on one link in one round.
@@ -83,6 +92,20 @@ type OutageFault struct {
 	Until int    `json:"until"` // restart time
 }
 
+// PauseFault is a pause in JSON.
+type PauseFault struct {
+	Node  string `json:"node"`  // the node that is paused
+	From  int    `json:"from"`  // the first time at which it is paused
+	Until int    `json:"until"` // the time at which it resumes
+}
+
+// ClockFault is a change of a node's clock offset.
+type ClockFault struct {
+	Node string `json:"node"` // the node whose clock changes
+	Time int    `json:"time"` // the last time with the old offset
+	Step int    `json:"step"` // the change: 1 or -1
+}
+
 // TupleFault is a fault that is identified by a tuple.
 type TupleFault struct {
 	Tuple string `json:"tuple"` // the tuple, such as corrupt("a")
@@ -115,6 +138,12 @@ func (s Scenario) Faults() Faults {
 			j.Inputs = append(j.Inputs, ChosenInput{f.Node, f.D, f.Time})
 		case Declared:
 			j.Declared = append(j.Declared, TupleFault{f.Node, f.Time})
+		case Pause:
+			j.Pauses = append(j.Pauses, PauseFault{f.Node, f.Time, f.Until})
+		case Clock:
+			j.Clocks = append(j.Clocks, ClockFault{f.Node, f.Time, int(f.Step)})
+		case LostWrite:
+			j.LostWrites = append(j.LostWrites, TupleFault{f.Node, f.Time})
 		}
 	}
 	return j
@@ -143,6 +172,15 @@ func (j Faults) Scenario() Scenario {
 	}
 	for _, d := range j.Declared {
 		list = append(list, Declare(d.Tuple, d.Time))
+	}
+	for _, p := range j.Pauses {
+		list = append(list, PauseOf(p.Node, p.From, p.Until))
+	}
+	for _, c := range j.Clocks {
+		list = append(list, ClockStep(c.Node, c.Time, int8(c.Step)))
+	}
+	for _, w := range j.LostWrites {
+		list = append(list, LoseWrite(w.Tuple, w.Time))
 	}
 	return NewScenario(list...)
 }

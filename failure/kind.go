@@ -19,6 +19,9 @@ const (
 	Outage
 	Input
 	Declared  // an instance of a fault rule of the program
+	Pause     // a node takes no steps for some rounds
+	Clock     // the clock of a node gains or loses a tick
+	LostWrite // a restart undoes a change to unsynced storage
 	kindCount = iota
 )
 
@@ -44,7 +47,7 @@ type Description struct {
 	Example string // a value of the flag
 
 	subject  subject
-	notation string // a format with the arguments node, receiver, time, D and Until
+	notation string // a format with the arguments node, receiver, time, D, Until and Step
 	value    string // the flag's value, with the same arguments
 	parse    func(k Kind, text string, nodes []string) (Fault, error)
 	describe func(Fault) string
@@ -107,6 +110,24 @@ func init() {
 			Syntax: "tuple@time", Example: `'corrupt("a")@2'`, subject: inputSubject,
 			notation: "F(%s,%[3]d)", value: "%s@%[3]d",
 			parse: parseTuple, describe: describeDeclared, check: checkDeclared,
+		},
+		Pause: {
+			Name: "pause", Flag: "pause", Noun: "a pause", Usage: "pause a node",
+			Syntax: "node@from..until", Example: "a@2..5", subject: inputSubject,
+			notation: "P(%s,%[3]d,%[5]d)", value: "%s@%[3]d..%[5]d",
+			parse: parseInterval, describe: describePause, check: checkPause,
+		},
+		Clock: {
+			Name: "clock", Flag: "clock", Noun: "a clock fault", Usage: "let a node's clock gain or lose a tick",
+			Syntax: "node@time:step", Example: "a@2:+1", subject: inputSubject,
+			notation: "S(%s,%[3]d,%+[6]d)", value: "%s@%[3]d:%+[6]d",
+			parse: parseStep, describe: describeClock, check: checkClock,
+		},
+		LostWrite: {
+			Name: "lost-write", Flag: "lost-write", Noun: "a lost write", Usage: "lose an unsynced write in the round before an outage",
+			Syntax: "tuple@time", Example: `'log("a",1)@2'`, subject: inputSubject,
+			notation: "W(%s,%[3]d)", value: "%s@%[3]d",
+			parse: parseTuple, describe: describeLostWrite, check: checkLostWrite,
 		},
 	}
 }

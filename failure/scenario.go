@@ -117,6 +117,7 @@ func (s Scenario) CrashTime(node string) (time int, crashes bool) {
 //   - a duplicate in s is in t, at least as long after the original;
 //   - a crash in s occurs in t at the same time or earlier;
 //   - an outage in s lies within an outage in t, or follows a crash of that node in t;
+//   - a pause in s lies within a pause in t;
 //   - every other fault and input in s is also in t.
 func (s Scenario) AtMost(t Scenario) bool {
 	for _, f := range s {
@@ -129,6 +130,9 @@ func (s Scenario) AtMost(t Scenario) bool {
 
 // covers reports whether {f} ≤ s.
 func (s Scenario) covers(f Fault) bool {
+	if f.Kind == Pause {
+		return slices.ContainsFunc(s, f.Within)
+	}
 	if !f.Kind.OfNode() {
 		return s.Holds(f)
 	}
@@ -143,6 +147,12 @@ func (s Scenario) covers(f Fault) bool {
 	return false
 }
 
+// Within reports whether f and g are faults of the same kind and node, and g lasts at least for
+// the rounds of f.
+func (f Fault) Within(g Fault) bool {
+	return f.Kind == g.Kind && f.Node == g.Node && g.Time <= f.Time && f.Until <= g.Until
+}
+
 // Compare orders scenarios by preference as counterexamples:
 //
 //  1. fewest faults;
@@ -151,7 +161,7 @@ func (s Scenario) covers(f Fault) bool {
 //  4. the smallest total of delays and of gaps before duplicates;
 //  5. the largest sum of the start times of crashes and outages;
 //  6. most outages, because a crash is an infinite outage;
-//  7. the shortest total downtime;
+//  7. the fewest rounds that nodes are down or paused;
 //  8. the smallest sorted list of faults.
 //
 // A scenario that is smaller by [Scenario.AtMost] comes first.
@@ -191,13 +201,13 @@ type Measure struct {
 	Rounds         int // total of the delays and of the gaps before duplicates
 	Begins         int // sum of the start times of crashes and outages
 	Outages        int
-	Down           int // total length of the outages
+	Down           int // total number of rounds that nodes are down or paused
 }
 
 // Measure returns the measure of the scenario.
 func (s Scenario) Measure() Measure {
 	var m Measure
-	for _, f := range s {
+	for i, f := range s {
 		m.Faults++
 		switch f.Kind {
 		case Late:
@@ -214,7 +224,14 @@ func (s Scenario) Measure() Measure {
 		case Input:
 			m.Faults--
 			m.Inputs++
-		case Omission, Declared:
+		case Pause:
+			for t := f.Time; t < f.Until; t++ {
+				// Count a round once, even if pauses overlap.
+				if !s[:i].covers(PauseOf(f.Node, t, t+1)) {
+					m.Down++
+				}
+			}
+		case Omission, Declared, Clock, LostWrite:
 		}
 	}
 	return m

@@ -25,7 +25,11 @@ type Spec struct {
 	Crashable  NodeSet `json:",omitempty"` // the nodes that may crash or go down
 	CrashUntil int     `json:",omitempty"` // the last round in which a node crashes or goes down; 0 means EOT
 
-	Inputs *Inputs `json:"-"` // the optional inputs of the program
+	Pauses   int     `json:",omitempty"` // maximum number of pauses
+	Pausable NodeSet `json:",omitempty"` // the nodes that may pause
+	Skew     int     `json:",omitempty"` // maximum offset of a node's clock, in ticks
+
+	Inputs *Inputs `json:"-"` // the optional inputs and declared faults of the program
 }
 
 // String returns ⟨EOT,EFF,Crashes⟩, with any other settings after a semicolon.
@@ -54,6 +58,9 @@ func (s Spec) More() string {
 	add(s.Lossy != "", "lossy %s", s.Lossy)
 	add(s.Crashable != "", "crashable %s", s.Crashable)
 	add(s.CrashUntil > 0, "crash-until %d", s.CrashUntil)
+	add(s.Pauses > 0, "pauses %d", s.Pauses)
+	add(s.Pausable != "", "pausable %s", s.Pausable)
+	add(s.Skew > 0, "skew %d", s.Skew)
 	return strings.Join(more, ", ")
 }
 
@@ -87,6 +94,10 @@ func (s Spec) Validate(nodes int) error {
 		return fmt.Errorf("faults is %d: it must not be negative", s.MaxFaults)
 	case s.CrashUntil < 0:
 		return fmt.Errorf("crash-until is %d: it must not be negative", s.CrashUntil)
+	case s.Pauses < 0 || s.Pauses > MaxOccurrences:
+		return fmt.Errorf("pauses is %d: it must be between 0 and %d", s.Pauses, MaxOccurrences)
+	case s.Skew < 0 || s.Skew > maxSkew:
+		return fmt.Errorf("skew is %d: it must be between 0 and %d", s.Skew, maxSkew)
 	case s.Delay > maxDelay:
 		return fmt.Errorf("delay is %d: the limit is %d, and a delay of EOT already outlasts the run", s.Delay, maxDelay)
 	case float64(nodes)*float64(nodes-1)*float64(s.EFF) > maxLinkRounds:
@@ -98,6 +109,7 @@ func (s Spec) Validate(nodes int) error {
 // Limits on steps that cannot be interrupted.
 const (
 	maxDelay      = 10_000      // each round of delay adds a solver variable per message
+	maxSkew       = 100         // each tick adds four rules to the program
 	maxLinkRounds = 100_000_000 // each adds a bit to the number of scenarios
 )
 
@@ -107,7 +119,7 @@ func (s Spec) CheckNames(nodes []string) error {
 	for _, limit := range []struct {
 		key   string
 		names []string
-	}{{"lossy", s.Lossy.Names()}, {"crashable", s.Crashable.Names()}} {
+	}{{"lossy", s.Lossy.Names()}, {"crashable", s.Crashable.Names()}, {"pausable", s.Pausable.Names()}} {
 		for _, n := range limit.names {
 			if !slices.Contains(nodes, n) {
 				return fmt.Errorf("%s names %q, which is not a node of this run (nodes: %s)", limit.key, n, strings.Join(nodes, ", "))
@@ -204,5 +216,6 @@ func (s Spec) Allowing(faults []Fault) Spec {
 		s.Delay = delay
 	}
 	s.Restarts = cmp.Or(s.Restarts, count[Outage])
+	s.Pauses, s.Skew = cmp.Or(s.Pauses, count[Pause]), cmp.Or(s.Skew, min(count[Clock], maxSkew))
 	return s
 }

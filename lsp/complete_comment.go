@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"molly/dedalus"
+	"molly/failure"
 )
 
 // comment completes a directive or an expectation.
@@ -39,8 +40,8 @@ func (c *completing) comment(typed string) {
 		for i, verdict := range []string{"certified", "counterexample", "vacuous"} {
 			c.add(i, verdict, verdict, completeKeyword, "verdict", "")
 		}
-		for i, kind := range []string{"omit=", "crash=", "late=", "twice=", "outage="} {
-			c.add(3+i, kind, kind, completeProperty, "fault", "")
+		for kind := range failure.AllKinds() {
+			c.add(3, kind.Flag()+"=", kind.Flag()+"=", completeProperty, kind.Description().Usage, "")
 		}
 		return
 	}

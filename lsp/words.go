@@ -49,13 +49,18 @@ var settingWords = map[string]string{
 	"lossy":       "the only links that lose messages: `lossy=a->b,b->*`",
 	"crashable":   "the only nodes that may crash",
 	"crash-until": "the last time at which a node may crash",
+	"pauses":      "maximum number of pauses",
+	"pausable":    "the only nodes that may pause",
+	"skew":        "maximum number of ticks that `localtime` is ahead of `now`",
 }
 
 // builtinWords explain the relations that the language gives.
 var builtinWords = map[string]string{
-	"crash":  "Built in. Lists every crash of the scenario at all times, even before the crash. Use it only in invariants, to exempt crashed nodes.",
-	"outage": "Built in, unless the program defines it. Lists every outage of the scenario at all times. Use it only in invariants, to exempt restarted nodes.",
-	"boot":   "Built in, unless the program defines it. Holds when a node starts: at time 1 and after a restart.",
-	"member": "Built in, unless the program defines it. Lists all nodes of the run at each node that is up.",
-	"now":    "Built in, unless the program defines it. Holds the current time at each node that is up.",
+	"localtime": "The node's own clock: the round plus an offset from 0 to `skew`.",
+	"paused":    "The node is paused in this round. Only invariants should read it.",
+	"crash":     "Built in. Lists every crash of the scenario at all times, even before the crash. Use it only in invariants, to exempt crashed nodes.",
+	"outage":    "Built in, unless the program defines it. Lists every outage of the scenario at all times. Use it only in invariants, to exempt restarted nodes.",
+	"boot":      "Built in, unless the program defines it. Holds when a node starts: at time 1 and after a restart.",
+	"member":    "Built in, unless the program defines it. Lists all nodes of the run at each node that is up.",
+	"now":       "Built in, unless the program defines it. Holds the current time at each node that is up.",
 }

@@ -9,7 +9,6 @@ import (
 	"molly"
 	"molly/dedalus"
 	"molly/export/text"
-	"molly/failure"
 )
 
 // source says which program is meant.
@@ -55,32 +54,30 @@ type spec struct {
 	Lossy      string   `json:"lossy,omitempty" jsonschema:"only these links lose, delay or duplicate messages, such as a->b,b->*"`
 	Crashable  string   `json:"crashable,omitempty" jsonschema:"only these nodes crash or go down, such as a,b"`
 	CrashUntil *int     `json:"crash_until,omitempty" jsonschema:"the last time at which a node crashes or goes down"`
+	Pauses     *int     `json:"pauses,omitempty" jsonschema:"maximum number of pauses"`
+	Pausable   string   `json:"pausable,omitempty" jsonschema:"only these nodes pause, such as a,b"`
+	Skew       *int     `json:"skew,omitempty" jsonschema:"maximum number of ticks that localtime is ahead of now"`
 }
 
 // options are the specification for a question.
 func (s spec) options() (molly.Options, error) {
 	o := molly.Options{
 		EOT: s.EOT, EFF: s.EFF, Crashes: s.Crashes, Nodes: s.Nodes, Delay: s.Delay, Restarts: s.Restarts, MaxFaults: s.Faults,
-		CrashUntil: s.CrashUntil, Twice: s.Twice, FIFO: s.FIFO,
+		CrashUntil: s.CrashUntil, Twice: s.Twice, FIFO: s.FIFO, Pauses: s.Pauses, Skew: s.Skew,
 	}
 	if s.Loss != nil {
 		o.NoLoss = new(!*s.Loss)
 	}
-	if s.Lossy != "" {
-		links, err := failure.ParseLinks(s.Lossy)
-		if err != nil {
-			return o, fmt.Errorf("lossy: %w", err)
+	var sets dedalus.Settings
+	for _, set := range [][2]string{{"lossy", s.Lossy}, {"crashable", s.Crashable}, {"pausable", s.Pausable}} {
+		if set[1] == "" {
+			continue
 		}
-		o.Lossy = &links
-	}
-	if s.Crashable != "" {
-		nodes, err := failure.ParseNodeSet(s.Crashable)
-		if err != nil {
-			return o, fmt.Errorf("crashable: %w", err)
+		if err := sets.Set(set[0], set[1]); err != nil {
+			return o, fmt.Errorf("%s: %w", set[0], err)
 		}
-		o.Crashable = &nodes
 	}
-	return o, nil
+	return o.With(sets), nil
 }
 
 // asked is what all tools that ask about a program take.

@@ -46,7 +46,7 @@ func load(t *testing.T, name string) *expect.File {
 // many.
 var unbreakable = []string{
 	"agreement/paxos", "agreement/paxos-stable", "agreement/raft-election", "agreement/raft-stable",
-	"agreement/multi-paxos", "agreement/raft",
+	"agreement/multi-paxos", "agreement/raft", "agreement/pbft", "replication/wal-batch",
 	"replication/abd-atomic", "replication/append-indexed", "replication/lease-fenced",
 }
 
@@ -99,6 +99,10 @@ func TestExpectations(t *testing.T) {
 // naivelyBroken runs an expectation's faults with the reference evaluator.
 func naivelyBroken(t *testing.T, p *datalog.Program, e expect.Expectation) bool {
 	t.Helper()
+	p, err := p.WithChoices(e.Nodes, e.Spec)
+	if err != nil {
+		t.Fatal(err)
+	}
 	free, err := naive.Run(p, e.Nodes, e.Spec, nil)
 	if err != nil {
 		t.Fatal(err)

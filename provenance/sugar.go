@@ -24,6 +24,26 @@ var helperClaims = map[datalog.Purpose][2]string{
 	datalog.GroupHelper:    {"needs its count", "needs no count"},
 	datalog.NonzeroHelper:  {"counts something", "counts nothing"},
 	datalog.CountHelper:    {"has this count", "does not have this count"},
+
+	datalog.InboxHelper:      {"is ready for delivery", "is not ready for delivery"},
+	datalog.OfferedHelper:    {"is offered", "is not offered"},
+	datalog.CarriedHelper:    {"comes from the previous round", "does not come from the previous round"},
+	datalog.NextHelper:       {"is stored for the next round", "is not stored for the next round"},
+	datalog.VersionHelper:    {"was stored since the last sync", "was not stored since the last sync"},
+	datalog.FreshHelper:      {"has an unsynced insertion", "has no unsynced insertion"},
+	datalog.UnsyncedHelper:   {"is unsynced at an outage", "is not unsynced at an outage"},
+	datalog.LosesHelper:      {"has a lost write", "has no lost write"},
+	datalog.LostHelper:       {"is lost in the outage", "is not lost in an outage"},
+	datalog.RevertibleHelper: {"has an unsynced change at an outage", "has no unsynced change at an outage"},
+	datalog.RevertsHelper:    {"has a lost change", "has no lost change"},
+	datalog.RevertedHelper:   {"returns in the outage", "does not return in an outage"},
+	datalog.AmbiguousHelper:  {"reverts to several values", "reverts to at most one value"},
+	datalog.FailingHelper:    {"is about to have an outage", "is not about to have an outage"},
+	datalog.BuiltinHelper:    {"depends on the time", "does not have this time"},
+	datalog.BeginsHelper:     {"begins", "does not begin"},
+	datalog.RemainingHelper:  {"continues", "does not continue"},
+	datalog.StepHelper:       {"has a clock fault", "has no clock fault"},
+	datalog.OffsetHelper:     {"is ahead", "is not ahead by that much"},
 }
 
 func (t *texter) purpose(n *Node) datalog.Purpose {

@@ -18,7 +18,7 @@ type Shifted struct {
 // at s.Time, and the others as long after it as before.
 func (s Shifted) Shift(p *datalog.Program) (*datalog.Program, error) {
 	earliest := 0
-	is := func(r datalog.RelID) bool { return p.Relations[r].Name == s.Relation }
+	is := func(r datalog.RelID) bool { return p.Relations[p.Delivered(r)].Name == s.Relation }
 	for _, f := range slices.Concat(p.Facts, p.Lasting) {
 		if is(f.Relation) && (earliest == 0 || f.Time < earliest) {
 			earliest = f.Time

@@ -7,6 +7,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"molly/dedalus/rewrite"
+	"molly/failure"
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/terminal"
 	"molly/verify/prove"
@@ -96,7 +98,8 @@ func (t *tool) aiger(c *cobra.Command, f *compileFlags, files []string) error {
 	return err
 }
 
-// rewrite prints the program as plain Datalog, which no specification changes.
+// rewrite prints the program as plain Datalog. Of the failure model, only the faults that are
+// rewritten to rules change it.
 func (t *tool) rewrite(c *cobra.Command, f *compileFlags, files []string) error {
 	if err := checkBounds(c); err != nil {
 		return err
@@ -105,9 +108,19 @@ func (t *tool) rewrite(c *cobra.Command, f *compileFlags, files []string) error 
 	if err != nil {
 		return err
 	}
-	unused := unusedFlags(c, "--to asp or souffle", slices.Concat([]string{"eot", "eff", "crashes", "nodes"},
-		faultFlags(), []string{"twice", "delay", "no-loss", "fifo", "restarts", "outcomes", "max-facts"})...)
+	ignored := slices.Concat([]string{"eot", "eff", "crashes", "nodes"}, faultFlags(), []string{"twice", "delay", "no-loss", "fifo"})
+	if !program.Datalog().HasUnsynced() {
+		ignored = append(ignored, "restarts")
+	}
+	unused := unusedFlags(c, "--to asp or souffle", append(ignored, "outcomes", "max-facts")...)
 	t.Show(append(append(program.Warnings, unused...), program.OwnHorizon()...))
-	t.Printf("%s", program.Rewritten())
+	spec, own, given := failure.Spec{EOT: 1}, program.Settings(), f.spec.Settings()
+	own.Apply(&spec)
+	given.Apply(&spec)
+	withFaults, err := program.Datalog().WithFaults(nil, spec)
+	if err != nil {
+		return err
+	}
+	t.Printf("%s", rewrite.New(withFaults))
 	return context.Cause(t.Context())
 }

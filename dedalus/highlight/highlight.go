@@ -160,7 +160,7 @@ func named(t syntax.Token, r syntax.Role) Class {
 
 func relation(name string) Class {
 	switch name {
-	case "crash", "outage", "boot", "member", "now":
+	case "crash", "outage", "boot", "member", "now", "localtime", "paused":
 		return Builtin
 	case "pre", "post", "never", "sometimes":
 		return Invariant

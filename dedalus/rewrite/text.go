@@ -73,7 +73,16 @@ func (p *Program) outside(b *strings.Builder) {
 	}
 	for _, r := range source.Relations {
 		if r.Choice != nil {
-			fmt.Fprintf(b, "//\n// %s is an input: at each time, any subset of %s.\n", r.Name, r.Choice.Options)
+			role := "an input: at each time"
+			if r.Choice.Fault.IsDeclared() {
+				role = "a fault: at each time before EFF and within its limit"
+			}
+			fmt.Fprintf(b, "//\n// %s is %s, any subset of %s.\n", r.Name, role, r.Choice.Options)
+		}
+		if r.Purpose == datalog.BeginsHelper {
+			fmt.Fprintf(b, "//\n// %s(Node, Rounds) is a fault: Node pauses for that many rounds.\n", r.Name)
+		} else if r.Purpose == datalog.StepHelper {
+			fmt.Fprintf(b, "//\n// %s(Node, Step) is a fault: the clock offset of Node changes by 1 or -1.\n", r.Name)
 		}
 		if r.Ghost && r.For == "" {
 			fmt.Fprintf(b, "//\n// %s is a ghost relation: its rules also fire while a node is down.\n", r.Name)

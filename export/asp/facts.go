@@ -23,13 +23,11 @@ func (e *encoder) facts() {
 		}
 	}
 	if e.faulty() {
-		faults := len(e.declared()) > 0
 		for i, in := range e.Program.Inputs {
 			atom := "input"
 			if in.Fault.Kind.IsDeclared() {
-				if atom = "fault"; !faults {
-					continue
-				}
+				atom = "fault"
+				e.use(atom, 3)
 			}
 			premises := []string{fmt.Sprintf("%s(%d,Tuple,T)", atom, i+1)}
 			if !e.Program.HoldsWhileDown(in.Relation) {

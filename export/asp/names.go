@@ -32,7 +32,7 @@ func relation(name string) string {
 // relation is the name of a relation in this question: more names are taken where more may happen
 // than losses and crashes.
 func (q Question) relation(name string) string {
-	ownOutage := name == "outage" && q.Program.Outage == datalog.NoRelation
+	ownOutage := name == "outage" && (q.Program.Outage == datalog.NoRelation || q.Program.Relations[q.Program.Outage].Name != name)
 	if ownOutage || q.wide() && takenWide.MatchString(name) {
 		return "r_" + flat.Spelled(name)
 	}

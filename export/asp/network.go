@@ -84,7 +84,7 @@ func (e *encoder) builtins() {
 	}
 	if e.down() && p.Outage != datalog.NoRelation {
 		e.section("outages, visible to observers at all times")
-		e.line("outage(O,N,K,U) :- node(O), outage(N,K,U).")
+		e.line("%s(O,N,K,U) :- node(O), outage(N,K,U).", e.name(p.Outage))
 	}
 	up := func(time string) string {
 		if !e.down() {

@@ -44,7 +44,7 @@ func New(ctx context.Context, p *datalog.Program, run *eval.Run, relations []dat
 	}
 	sent := map[int][]any{}
 	for _, m := range run.Messages() {
-		if slices.Contains(relations, m.Relation) {
+		if slices.Contains(relations, p.Delivered(m.Relation)) {
 			sent[m.Sent] = append(sent[m.Sent], message(p, run, m))
 		}
 	}
@@ -76,7 +76,7 @@ func New(ctx context.Context, p *datalog.Program, run *eval.Run, relations []dat
 
 func message(p *datalog.Program, run *eval.Run, m eval.Message) map[string]any {
 	j := map[string]any{
-		"relation": p.Relations[m.Relation].Name, "sender": value(m.From), "receiver": value(m.To),
+		"relation": p.SourceName(m.Relation), "sender": value(m.From), "receiver": value(m.To),
 		"tuple": tuple(m.Args), "arrives": m.Arrived,
 	}
 	if !run.Spec.Classic() {

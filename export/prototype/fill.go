@@ -102,7 +102,7 @@ func entry(judged *verify.Judged) Run {
 			receive = Never
 		}
 		x.Messages = append(x.Messages, Message{
-			Table: run.Program().Relations[m.Relation].Name, From: plainValue(m.From), To: plainValue(m.To), SendTime: m.Sent, ReceiveTime: receive,
+			Table: run.Program().SourceName(m.Relation), From: plainValue(m.From), To: plainValue(m.To), SendTime: m.Sent, ReceiveTime: receive,
 		})
 	}
 	return x

@@ -31,7 +31,7 @@ func Steps(p *dedalus.Program, x *verify.Judged) []Step {
 		at := d.Rules[m.Rule].Pos
 		list = append(list, Step{
 			Kind: MessageStep, Time: m.Sent, Pos: at, Line: p.Line(at), Decides: decides,
-			Text: fmt.Sprintf("%s sends %s to %s at %d: %s", place(m.From), datalog.FormatTuple(d.Relations[m.Relation].Name, m.Args), place(m.To), m.Sent, strings.Join(fates, "; ")),
+			Text: fmt.Sprintf("%s sends %s to %s at %d: %s", place(m.From), datalog.FormatTuple(d.SourceName(m.Relation), m.Args), place(m.To), m.Sent, strings.Join(fates, "; ")),
 		})
 	}
 	slices.SortStableFunc(list, func(a, b Step) int { return cmp.Compare(a.Time, b.Time) })

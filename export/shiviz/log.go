@@ -108,6 +108,10 @@ func (l *log) step(node string, time int, arriving, sent []eval.Message) {
 			words = append(words, "down")
 		case f.Kind == failure.Outage && f.Node == node && f.Until == time:
 			words = append(words, "back")
+		case f.Kind == failure.Pause && f.Node == node && f.Until == time:
+			words = append(words, "resume")
+		case f.Kind.OfInput() && !f.Kind.OfTuple() && f.Node == node && f.Time == time:
+			words = append(words, f.Kind.Flag()+" "+f.Flag())
 		case f.Kind.OfTuple() && f.Time == time && l.at(f) == node:
 			words = append(words, f.Kind.Flag()+" "+f.Node)
 		}
@@ -176,7 +180,7 @@ func (l *log) event(node string, time int, text string) {
 }
 
 func (l *log) tuple(m eval.Message) string {
-	return datalog.FormatTuple(l.program.Relations[m.Relation].Name, m.Args)
+	return datalog.FormatTuple(l.program.SourceName(m.Relation), m.Args)
 }
 
 // place names a node; another place is written as in a program.

@@ -1,6 +1,7 @@
 package text
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
@@ -80,6 +81,11 @@ func WiderFlags(spec failure.Spec, own dedalus.Settings) (words []string) {
 		words = append(words, "--crashable", "*")
 	}
 	number("--crash-until", said.CrashUntil, own.CrashUntil)
+	number("--pauses", said.Pauses, own.Pauses)
+	if spec.Pausable != "" || own.Pausable != nil {
+		words = append(words, "--pausable", cmp.Or(string(spec.Pausable), "*"))
+	}
+	number("--skew", said.Skew, own.Skew)
 	return words
 }
 

@@ -98,5 +98,8 @@ func larger(spec failure.Spec) string {
 	if spec.Restarts > 0 {
 		ways = append(ways, "an outage may be longer or permanent")
 	}
+	if spec.Pauses > 0 {
+		ways = append(ways, "a pause may be longer")
+	}
 	return strings.Join(ways, ", ")
 }

@@ -189,7 +189,7 @@ func (r *runText) messages() {
 	}
 	w := r.newTable("sent", "from", "to", "message", "")
 	for _, m := range list {
-		w.AppendRow([]any{m.Sent, r.place(m.From), r.place(m.To), r.tuple(m.Relation, m.Args), r.fate(m)})
+		w.AppendRow([]any{m.Sent, r.place(m.From), r.place(m.To), r.tuple(r.Program.Delivered(m.Relation), m.Args), r.fate(m)})
 	}
 	r.table(w)
 }

@@ -75,12 +75,13 @@ type Fault struct {
 	Kind   FaultKind `json:"kind"`             // fault kind
 	From   string    `json:"from,omitempty"`   // sender of a lost, delayed or duplicated message
 	To     string    `json:"to,omitempty"`     // receiver of a lost, delayed or duplicated message
-	Node   string    `json:"node,omitempty"`   // node of a crash or outage
+	Node   string    `json:"node,omitempty"`   // node of a crash, outage, pause or clock fault
 	Tuple  string    `json:"tuple,omitempty"`  // tuple of an input, a declared fault or a lost write
 	Clause int       `json:"clause,omitempty"` // number of an input's may clause
 	Time   int       `json:"time"`             // time of the send, crash, start of the outage, or input
 	Rounds int       `json:"rounds,omitempty"` // delay in rounds; for a duplicate, relative to the original
-	Until  int       `json:"until,omitempty"`  // restart time of an outage
+	Until  int       `json:"until,omitempty"`  // the first time after an outage or a pause
+	Step   int       `json:"step,omitempty"`   // change of a clock offset: 1 or -1
 }
 
 // FaultKind tells the kinds of faults apart.
@@ -88,13 +89,16 @@ type FaultKind string
 
 // The kinds of faults.
 const (
-	Omission FaultKind = "omission"
-	Crash    FaultKind = "crash"
-	Late     FaultKind = "late"
-	Twice    FaultKind = "twice"
-	Outage   FaultKind = "outage"
-	Input    FaultKind = "input"
-	Declared FaultKind = "declared"
+	Omission  FaultKind = "omission"
+	Crash     FaultKind = "crash"
+	Late      FaultKind = "late"
+	Twice     FaultKind = "twice"
+	Outage    FaultKind = "outage"
+	Input     FaultKind = "input"
+	Declared  FaultKind = "declared"
+	Pause     FaultKind = "pause"
+	Clock     FaultKind = "clock"
+	LostWrite FaultKind = "lost-write"
 )
 
 // NewGraph returns a graph as it is written to JSON.
@@ -164,7 +168,7 @@ func newRule(p *datalog.Program, r *datalog.Rule) Rule {
 }
 
 func newFault(f failure.Fault) *Fault {
-	j := &Fault{Kind: FaultKind(f.Kind.Description().Name), Time: f.Time, Until: f.Until}
+	j := &Fault{Kind: FaultKind(f.Kind.Description().Name), Time: f.Time, Until: f.Until, Step: int(f.Step)}
 	switch {
 	case f.Kind.OfLink():
 		j.From, j.To, j.Rounds = f.Node, f.To, f.D

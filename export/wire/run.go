@@ -86,7 +86,7 @@ func NewRun(ctx context.Context, p *datalog.Program, nodes []string, x *verify.J
 		out.Relations = relations(ctx, p, x.Run, view)
 	}
 	for _, m := range view.Messages(x.Run) {
-		out.Messages = append(out.Messages, Message{p.Relations[m.Relation].Name, m.From, m.To, m.Sent, m.Arrived, m.Args, arrivals(x.Run, m)})
+		out.Messages = append(out.Messages, Message{p.SourceName(m.Relation), m.From, m.To, m.Sent, m.Arrived, m.Args, arrivals(x.Run, m)})
 	}
 	if p.HasInvariant() {
 		out.Pre, out.Post = atEnd(x.Run, p.Pre), atEnd(x.Run, p.Post)

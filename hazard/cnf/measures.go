@@ -34,8 +34,10 @@ func (m Measure) Matters(spec failure.Spec) bool {
 		return spec.Delay > 0
 	case Rounds:
 		return spec.Delay > 0 || spec.Twice
-	case NotBack, Down:
+	case NotBack:
 		return spec.Restarts > 0
+	case Down:
+		return spec.Restarts > 0 || spec.Pauses > 0
 	}
 	return true
 }
@@ -43,7 +45,8 @@ func (m Measure) Matters(spec failure.Spec) bool {
 // measured counts what makes up a measure, as far as it is known.
 type measured struct {
 	counter                           counter
-	chains, ladders, inputs, declared int // how many of them the counter knows
+	chains, ladders, inputs, declared int                              // how many of them the counter knows
+	paused                            map[failure.Fault]solver.Literal // by pause of one round: a pause includes that round
 }
 
 // AtMostOf returns a literal that is true only where a measure is at most k; false where it
@@ -86,6 +89,17 @@ func (q *Question) unitsOf(m Measure, of *measured) (units []solver.Literal) {
 	for _, v := range f.declared[of.declared:] {
 		if m == NotLate || m == NotBack {
 			units = append(units, v.Happens)
+		}
+		for t := v.Time; m == Down && t < v.Until; t++ {
+			round := failure.PauseOf(v.Node, t, t+1)
+			if of.paused == nil {
+				of.paused = map[failure.Fault]solver.Literal{}
+			}
+			if of.paused[round] == 0 {
+				of.paused[round] = q.NewVar()
+				units = append(units, of.paused[round])
+			}
+			q.Add(-v.Happens, of.paused[round])
 		}
 	}
 	of.declared = len(f.declared)

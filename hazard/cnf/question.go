@@ -98,6 +98,16 @@ func (q *Question) lessThan(f failure.Fault) (some []solver.Literal, ok bool) {
 			}
 		}
 		return nil, false
+	case f.Kind == failure.Pause:
+		uncovered := q.NewVar()
+		for from := 1; from <= f.Time; from++ {
+			for until := f.Until; until <= q.spec.EFF; until++ {
+				if longer := failure.PauseOf(f.Node, from, until); q.admits(longer) {
+					q.Add(-uncovered, -q.variable(longer))
+				}
+			}
+		}
+		return []solver.Literal{uncovered}, true
 	case !f.Kind.OfNode():
 		if !q.admits(f) {
 			return nil, false

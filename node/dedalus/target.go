@@ -2,6 +2,7 @@ package dedalus
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"slices"
 	"sync"
@@ -38,6 +39,9 @@ type target struct {
 // System is a program, on some nodes. The error is that of eval.NewStepper, such as an *eval.RemoteRuleError
 // where a node cannot run a rule by itself.
 func System(name string, p *datalog.Program, nodes []string, o Options) (*node.System, error) {
+	if p.HasUnsynced() {
+		return nil, errors.New("asynchronous nodes do not lose unsynced writes, so `synced by` is not supported: use molly verify")
+	}
 	p = p.GhostsAsStable()
 	t := &target{program: p, nodes: nodes, options: o}
 	first, err := t.newStepper()

@@ -6,9 +6,9 @@ const settings = {
   changed: () => {},
 
   sliders: ["eot", "eff", "crashes"],
-  numbers: ["delay", "restarts", "faults", "crashUntil"],
+  numbers: ["delay", "restarts", "faults", "crashUntil", "pauses", "skew"],
   boxes: ["twice", "fifo", "noLoss"],
-  lists: ["nodes", "lossy", "crashable"],
+  lists: ["nodes", "lossy", "crashable", "pausable"],
 
   begin() {
     for (const key of [...this.sliders, ...this.numbers]) {

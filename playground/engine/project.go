@@ -36,6 +36,8 @@ type Settings struct {
 	Restarts   *int  `json:"restarts,omitempty"`
 	MaxFaults  *int  `json:"faults,omitempty"`
 	CrashUntil *int  `json:"crashUntil,omitempty"`
+	Pauses     *int  `json:"pauses,omitempty"`
+	Skew       *int  `json:"skew,omitempty"`
 	NoLoss     *bool `json:"noLoss,omitempty"`
 	Twice      *bool `json:"twice,omitempty"`
 	FIFO       *bool `json:"fifo,omitempty"`
@@ -44,6 +46,7 @@ type Settings struct {
 	Nodes     *string `json:"nodes,omitempty"`     // a,b,c
 	Lossy     *string `json:"lossy,omitempty"`     // a->b,b->*
 	Crashable *string `json:"crashable,omitempty"` // a,b
+	Pausable  *string `json:"pausable,omitempty"`  // a,b
 }
 
 // options are the settings as package molly takes them.
@@ -51,11 +54,13 @@ func (s Settings) options() (molly.Options, error) {
 	o := molly.Options{
 		EOT: s.EOT, EFF: s.EFF, Crashes: s.Crashes, Delay: s.Delay, Restarts: s.Restarts,
 		MaxFaults: s.MaxFaults, CrashUntil: s.CrashUntil, NoLoss: s.NoLoss, Twice: s.Twice, FIFO: s.FIFO,
+		Pauses: s.Pauses, Skew: s.Skew,
 	}
 	err := cmp.Or(
 		read("nodes", s.Nodes, func(text string) (err error) { o.Nodes, err = failure.ParseNodes(text); return err }),
 		read("lossy links", s.Lossy, func(text string) error { return set(&o.Lossy)(failure.ParseLinks(text)) }),
 		read("crashable nodes", s.Crashable, func(text string) error { return set(&o.Crashable)(failure.ParseNodeSet(text)) }),
+		read("pausable nodes", s.Pausable, func(text string) error { return set(&o.Pausable)(failure.ParseNodeSet(text)) }),
 	)
 	return o, err
 }

@@ -67,6 +67,7 @@ func (c *Certificate) covers(q *Question) error {
 	}{
 		{"EFF", s.EFF, t.EFF}, {"Crashes", s.Crashes, t.Crashes}, {"delay", s.Delay, t.Delay},
 		{"restarts", s.Restarts, t.Restarts}, {"crash-until", s.LastCrash(), t.LastCrash()},
+		{"pauses", s.Pauses, t.Pauses}, {"skew", s.Skew, t.Skew},
 	} {
 		if bound.here < bound.asked {
 			return invalid("the certificate covers %v: %s is %d, but %d was requested", s, bound.name, bound.here, bound.asked)
@@ -85,6 +86,9 @@ func (c *Certificate) covers(q *Question) error {
 	for _, from := range q.Nodes {
 		if t.Crashes > 0 && t.Crashable.Has(from) && !s.Crashable.Has(from) {
 			return invalid("the certificate covers %v, but crashes of %s were requested", s, failure.QuoteNode(from))
+		}
+		if t.Pauses > 0 && t.Pausable.Has(from) && !s.Pausable.Has(from) {
+			return invalid("the certificate covers %v, but pauses of %s were requested", s, failure.QuoteNode(from))
 		}
 		for _, to := range q.Nodes {
 			if from != to && t.Lossy.Has(from, to) && !s.Lossy.Has(from, to) && t.EFF > 1 {

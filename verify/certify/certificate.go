@@ -267,8 +267,10 @@ func (q *Question) contradiction() error {
 	if l, err := failure.ParseLinks(string(q.Spec.Lossy)); q.Spec.Lossy != "" && (err != nil || l != q.Spec.Lossy) {
 		return invalid("invalid link list %.40q", q.Spec.Lossy)
 	}
-	if n, err := failure.ParseNodeSet(string(q.Spec.Crashable)); q.Spec.Crashable != "" && (err != nil || n != q.Spec.Crashable) {
-		return invalid("invalid node list %.40q", q.Spec.Crashable)
+	for _, set := range []failure.NodeSet{q.Spec.Crashable, q.Spec.Pausable} {
+		if n, err := failure.ParseNodeSet(string(set)); set != "" && (err != nil || n != set) {
+			return invalid("invalid node list %.40q", set)
+		}
 	}
 	if err := cmp.Or(q.Spec.Validate(len(q.Nodes)), q.Spec.CheckNames(q.Nodes)); err != nil {
 		return invalid("%v", err)

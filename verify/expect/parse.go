@@ -125,10 +125,11 @@ func (l *line) words() []word {
 			continue
 		}
 		n := dedalus.SettingLength(text[i:])
-		switch {
+		key, _, _ := strings.Cut(text[i:i+n], "=")
+		switch kind, isFault := failure.KindOfFlag(key); {
 		case strings.HasPrefix(text[i:], "lossy="): // its links have arrows, too
 			n = lossyWord(text[i : i+n])
-		case strings.HasPrefix(text[i:], "input="): // its tuple may have spaces
+		case isFault && kind.OfTuple(): // its tuple may have spaces
 			n = inputWord(text[i:], n)
 		default:
 			n = beforeArrow(text[i:], n)

@@ -151,8 +151,10 @@ func (c *Certificate) checkClaim(p *dedalus.Program) error {
 	if links, err := failure.ParseLinks(string(c.Spec.Lossy)); c.Spec.Lossy != "" && (err != nil || links != c.Spec.Lossy) {
 		return fmt.Errorf("the list of lossy links %q is malformed", c.Spec.Lossy)
 	}
-	if set, err := failure.ParseNodeSet(string(c.Spec.Crashable)); c.Spec.Crashable != "" && (err != nil || set != c.Spec.Crashable) {
-		return fmt.Errorf("the list of crashable nodes %q is malformed", c.Spec.Crashable)
+	for key, nodes := range map[string]failure.NodeSet{"crashable": c.Spec.Crashable, "pausable": c.Spec.Pausable} {
+		if set, err := failure.ParseNodeSet(string(nodes)); nodes != "" && (err != nil || set != nodes) {
+			return fmt.Errorf("the list of %s nodes %q is malformed", key, nodes)
+		}
 	}
 	if c.Spec.EOT != 0 || c.Spec.EFF != 0 {
 		return errors.New("EOT and EFF must be 0 in a certificate for all bounds")

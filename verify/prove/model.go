@@ -76,8 +76,9 @@ type system struct {
 	escapes   []escape
 	goals     []goal
 
-	events []event
-	down   []circuit.Lit // by node
+	events    []event
+	prolonged []event       // the latest pause of a node lasts for this round too
+	down      []circuit.Lit // by node
 }
 
 type update struct {
@@ -94,12 +95,16 @@ func newModel(p *datalog.Program, o Options) (*model, error) {
 	if err := spec.CheckNames(o.Nodes); err != nil {
 		return nil, err
 	}
+	spec.EOT = 0
+	p, err := p.WithFaults(o.Nodes, spec)
+	if err != nil {
+		return nil, err
+	}
 	m := &model{
 		Options: o, program: p, early: readBeforeEnd(p, p.Never, p.Sometimes()),
 		caps: map[column]int64{}, inputIndex: map[string]int{},
 	}
 	m.optional = slices.DeleteFunc(slices.Clone(p.Inputs), m.isChoice)
-	var err error
 	if m.transition, err = eval.NewTransition(p, o.Nodes, o.MaxFacts); err != nil {
 		return nil, err
 	}

@@ -141,6 +141,13 @@ func (s *system) faults(trace ic3.Trace) (list []failure.Fault) {
 				list = append(list, e.fault.At(i+1))
 			}
 		}
+		for _, e := range s.prolonged {
+			for j, f := range list {
+				if f.Kind == e.fault.Kind && f.Node == e.fault.Node && f.Until == i+1 && sim.Holds(e.lit) {
+					list[j].Until++
+				}
+			}
+		}
 		for node, since := range downSince {
 			if down := sim.Holds(s.down[node]); down && since == 0 {
 				downSince[node] = i + 1

@@ -61,7 +61,7 @@ func firings(ctx context.Context, run *eval.Run) ([]Firing, error) {
 			if d.Arrived() {
 				continue
 			}
-			head := run.Program().FormatFact(datalog.Fact{Relation: m.Relation, Args: m.Args, Time: d.Time})
+			head := run.Program().FormatFact(datalog.Fact{Relation: run.Program().Delivered(m.Relation), Args: m.Args, Time: d.Time})
 			if d.AfterEnd {
 				head += ", after the end"
 			}

@@ -1,6 +1,9 @@
 package view
 
 import (
+	"fmt"
+	"strings"
+
 	"molly/eval"
 	"molly/failure"
 	"molly/viz"
@@ -38,12 +41,21 @@ func happenings(t *viz.Trace, run *eval.Run) {
 			t.Crashes = append(t.Crashes, viz.Crash{Node: f.Node, Time: f.Time})
 		case failure.Outage:
 			t.Outages = append(t.Outages, viz.Outage{Node: f.Node, From: f.Time, Until: f.Until})
-		case failure.Input, failure.Declared:
+		case failure.Pause:
+			t.Pauses = append(t.Pauses, viz.Outage{Node: f.Node, From: f.Time, Until: f.Until})
+		case failure.Clock:
+			t.Inputs = append(t.Inputs, viz.Input{Node: f.Node, Time: f.Time, Text: fmt.Sprintf("clock %+d", f.Step), Fault: true})
+		case failure.Input, failure.Declared, failure.LostWrite:
 			in, _ := p.InputOf(f)
 			node, rest, _ := About(run.Nodes(), in.Args)
-			name := p.Relations[in.Relation].Name
+			name := p.SourceName(in.Relation)
 			if f.IsChoice() {
-				name = "chooses " + p.Relations[in.Relation].For
+				name = "chooses " + name
+			}
+			if f.Kind == failure.LostWrite && strings.HasPrefix(f.Node, failure.OldPrefix) {
+				name = "reverts to " + name
+			} else if f.Kind == failure.LostWrite {
+				name = "loses " + name
 			}
 			t.Inputs = append(t.Inputs, viz.Input{Node: node, Time: f.Time, Text: name + "(" + rest + ")", Fault: f.Kind.IsFault()})
 		}

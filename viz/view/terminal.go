@@ -120,7 +120,7 @@ func terminalTrace(run *eval.Run, reason *provenance.Graph) viz.Trace {
 			continue
 		}
 		for _, d := range run.Deliveries(m) {
-			drawn := delivered(viz.Message{Label: run.Program().Relations[m.Relation].Name, From: m.From.Text(), To: m.To.Text(), Sent: m.Sent}, d)
+			drawn := delivered(viz.Message{Label: run.Program().SourceName(m.Relation), From: m.From.Text(), To: m.To.Text(), Sent: m.Sent}, d)
 			drawn.Faint = reason != nil && !changed(drawn) && !matters[keyOf(m)]
 			t.Messages = append(t.Messages, drawn)
 		}

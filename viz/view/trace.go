@@ -31,12 +31,12 @@ func Trace(title string, judged *verify.Judged, about *provenance.Graph) viz.Tra
 	matters := messagesOf(about)
 	decided := decidedAt(t.Changes, run.EOT())
 	happenings(&t, run)
-	t.Faults = faultsOf(run)
+	t.Faults = faultsOf(run.Scenario)
 	t.Bands = bands(run.Scenario)
 	var faults [][]failure.Fault // of each message
 	for _, m := range run.Messages() {
 		drawn := viz.Message{
-			Label: p.Relations[m.Relation].Name, Detail: datalog.FormatArgs(m.Args[1:]), From: lane(&t, run, m.From), To: lane(&t, run, m.To),
+			Label: p.SourceName(m.Relation), Detail: datalog.FormatArgs(m.Args[1:]), From: lane(&t, run, m.From), To: lane(&t, run, m.To),
 			Sent: m.Sent, Arrives: m.Sent + 1, Faint: matters != nil && !matters[keyOf(m)] || m.Sent >= decided,
 		}
 		for _, d := range run.Deliveries(m) {
@@ -76,16 +76,12 @@ func showFaults(scenario failure.Scenario, messages []viz.Message, faults [][]fa
 
 // faultsOf are the faults of a scenario that a picture has to show: all but its inputs, which are no
 // faults.
-func faultsOf(run *eval.Run) (list []viz.Fault) {
-	for _, f := range run.Scenario {
+func faultsOf(scenario failure.Scenario) (list []viz.Fault) {
+	for _, f := range scenario {
 		switch {
 		case !f.Kind.IsFault():
-		case f.Kind.OfInput():
-			in, _ := run.Program().InputOf(f)
-			node, _, _ := About(run.Nodes(), in.Args)
-			list = append(list, viz.Fault{Text: f.String(), Time: f.Time, Place: node})
-		case f.Kind.OfNode():
-			list = append(list, viz.Fault{Text: f.String(), Time: f.Time, Place: f.Node, Crash: f.Kind == failure.Crash})
+		case !f.Kind.OfLink():
+			list = append(list, viz.Fault{Text: f.String(), Time: f.Time, Place: f.Location(), Crash: f.Kind == failure.Crash})
 		default:
 			list = append(list, viz.Fault{Text: f.String(), Time: f.Time})
 		}

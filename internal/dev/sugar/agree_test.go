@@ -37,7 +37,20 @@ type task struct {
 	source  *dedalus.Program
 	lowered *datalog.Program
 	options verify.Options
+	fixed   failure.Scenario // see drawFaults
+	free    failure.Spec
 }
+
+// family is a distribution of programs and failure models.
+type family struct {
+	models []string
+	faults bool             // see generator
+	fits   func(*task) bool // whether the task is small enough
+}
+
+var plain = family{models: models, fits: func(k *task) bool {
+	return k.inputs().Scenarios(nodes).Cmp(big.NewInt(maxInputChoices)) <= 0
+}}
 
 var models = []string{
 	"eot=3 eff=2",
@@ -59,6 +72,11 @@ func must[T any](v T, err error) T {
 }
 
 func each(t *testing.T, n int, check func(*task)) {
+	plain.each(t, n, check)
+	faulty.each(t, volume.Of(n/2, n), check)
+}
+
+func (f family) each(t *testing.T, n int, check func(*task)) {
 	var text string
 	defer func() {
 		if text != "" {
@@ -68,14 +86,14 @@ func each(t *testing.T, n int, check func(*task)) {
 	choices := 0
 	for seed, done := *firstSeed, 0; done < n; seed++ {
 		r := rand.New(rand.NewPCG(seed, 0))
-		text = fmt.Sprintf("// molly: nodes=a,b %s\n// seed %d\n%s", pick(r, models...), seed, generate(r))
+		text = fmt.Sprintf("// molly: nodes=a,b %s\n// seed %d\n%s", pick(r, f.models...), seed, generate(r, f.faults))
 		source, found := dedalus.ParseString("random.ded", text)
 		if source == nil {
 			t.Fatal(found.Errors())
 		}
 		s := must(source.Setting(dedalus.Settings{}))
-		k := &task{t, parse(text), text, r, source, must(source.WithChoices(s)).Datalog(), verify.Options{Spec: s.Spec, Nodes: nodes, Properties: true}}
-		if k.inputs().Scenarios(nodes).Cmp(big.NewInt(maxInputChoices)) > 0 {
+		k := &task{t, parse(text), text, r, source, must(source.WithChoices(s)).Datalog(), verify.Options{Spec: s.Spec, Nodes: nodes, Properties: true}, nil, failure.Spec{}}
+		if !f.fits(k) {
 			continue
 		}
 		if len(k.lowered.Inputs) > len(source.Datalog().Inputs) {
@@ -130,9 +148,9 @@ func (t trace) first(property string) (time int) {
 }
 
 // sameBehaviors compares the interpreter with the desugared program under some faults.
-func (k *task) sameBehaviors(faults failure.Scenario) {
-	got, want := map[string]bool{}, k.traces(faults, k.options.Spec.EOT)
-	for inputs := range k.inputs().Each(nodes) {
+func (k *task) sameBehaviors(faults failure.Scenario, explored failure.Spec) {
+	got, want := map[string]bool{}, k.traces(faults, k.options.Spec)
+	for inputs := range explored.Each(nodes) {
 		run := k.reference(failure.NewScenario(slices.Concat(faults, inputs)...)).String()
 		if got[run] = true; want[run] == nil {
 			k.Fatalf("under %v and %v the interpreter lacks:\n%s\nIt has:\n%s", faults, inputs, run, slices.Min(slices.Collect(maps.Keys(want))))
@@ -148,15 +166,15 @@ func (k *task) sameBehaviors(faults failure.Scenario) {
 // The desugared program has exactly the behaviors of the source, and the search decides each
 // property as they do.
 func TestInterpreterAndReferenceAgree(t *testing.T) {
-	each(t, volume.Of(60, 20_000), func(k *task) {
+	plain.each(t, volume.Of(60, 20_000), func(k *task) {
 		if err := k.lowered.Check(); err != nil {
 			k.Fatal(err)
 		}
 		all := k.faults()
-		k.sameBehaviors(pick(k.random, all...))
+		k.sameBehaviors(pick(k.random, all...), k.inputs())
 		properties, occurs := k.verify(verify.Symbolic).Properties, map[string]bool{}
 		for _, sc := range all {
-			for _, run := range k.traces(sc, k.options.Spec.EOT) {
+			for _, run := range k.traces(sc, k.options.Spec) {
 				for _, q := range properties {
 					occurs[q.Name] = occurs[q.Name] || run.first(q.Name) > 0
 				}

@@ -23,6 +23,7 @@ type generator struct {
 	*rand.Rand
 	text   strings.Builder
 	shapes [relations]shape
+	faults bool // use fault rules, synced by, localtime and paused
 }
 
 func pick[T any](r *rand.Rand, list ...T) T { return list[r.IntN(len(list))] }
@@ -41,8 +42,11 @@ func (g *generator) atom(id int, node string, key, value any) string {
 }
 
 // generate returns a random program with the properties p0, p1 and p2.
-func generate(r *rand.Rand) string {
-	g := &generator{Rand: r}
+func generate(r *rand.Rand, faults bool) string {
+	g := &generator{Rand: r, faults: faults}
+	if faults {
+		g.clause("flush(N) :- %s", g.of("now(N, 1)", "now(N, 2)", "now(N, 3)", "now(N, 9)", "r0(N, 0, _)"))
+	}
 	for id := 1; id < relations; id++ {
 		g.declare(id)
 	}
@@ -79,6 +83,9 @@ func (g *generator) tuple(id int) string {
 func (g *generator) declare(id int) {
 	s := &g.shapes[id]
 	s.persistent, s.stable = id == history || id < view && !g.oneIn(3), id < view && g.oneIn(2)
+	if g.faults && id == 1 {
+		s.persistent, s.stable = true, true
+	}
 	words := ""
 	if s.stable {
 		words = "stable "
@@ -97,6 +104,9 @@ func (g *generator) declare(id int) {
 	s.keyed, s.narrow = columns != "", columns != "" && !strings.Contains(columns, "K")
 	if words += "persistent"; id == history {
 		words = "ghost"
+	}
+	if g.faults && s.stable {
+		columns += g.of("", " synced by flush", " synced by flush", " synced by flush")
 	}
 	g.clause("%s r%d%s", words, id, columns)
 }
@@ -150,8 +160,11 @@ func (g *generator) rule(id int, deletes bool) {
 		}
 	case n == 3 && timing != "@async" && !deletes && value != "G":
 		value = g.of("min", "max", "count") + "<" + variable() + ">"
-	case n == 4 && id != history:
+	case (n == 4 || g.faults && n == 5) && id != history:
 		prefix, limit = "may ", g.of("", " up to 1 times", " up to 2 times")
+		if g.faults && !g.oneIn(3) {
+			prefix = "fault "
+		}
 		body = append(body, g.of(`N == "a"`, `N == "a", A == 0`))
 		if g.oneIn(2) {
 			limit, suffix = "", limit
@@ -193,6 +206,12 @@ func (g *generator) count(readable int, node, value string) (premise, term strin
 }
 
 func (g *generator) guards(id, readable int) (list []string) {
+	if g.faults && g.oneIn(4) {
+		list = append(list, "localtime(N, Clock), Clock "+g.of("== 3", "> 2", "< 4", "!= 4", "!= 3"))
+	}
+	if g.faults && id >= view && g.oneIn(4) {
+		list = append(list, g.of("paused(N)", "notin paused(N)"))
+	}
 	if id < view && g.oneIn(10) {
 		list = append(list, "boot(N)")
 	}

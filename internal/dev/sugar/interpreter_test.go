@@ -57,6 +57,7 @@ func (t trace) String() string {
 // interpreter runs a program under fixed faults. It explores choices and inputs by backtracking.
 type interpreter struct {
 	*program
+	spec      failure.Spec
 	faults    failure.Scenario
 	decisions []decision
 	next      int // the index of the next decision
@@ -67,6 +68,7 @@ type interpreter struct {
 	stored   trace // from @next rules and persistence
 	arriving trace // messages
 	uses     map[occurrence]int
+	syncedAt map[slot]int // the last round whose stored tuples are durable
 }
 
 type decision struct{ taken, options int }
@@ -78,10 +80,10 @@ type occurrence struct {
 }
 
 // traces returns every behavior of a program under some faults, by its text.
-func (p *program) traces(faults failure.Scenario, eot int) map[string]trace {
+func (p *program) traces(faults failure.Scenario, spec failure.Spec) map[string]trace {
 	all := map[string]trace{}
-	for in := (&interpreter{program: p, faults: faults}); ; in.next = 0 {
-		in.run(eot)
+	for in := (&interpreter{program: p, spec: spec, faults: faults}); ; in.next = 0 {
+		in.run(spec.EOT)
 		all[in.holds.String()] = in.holds
 		for {
 			last := len(in.decisions) - 1
@@ -128,7 +130,9 @@ func (in *interpreter) isUp(t tuple) bool { return !in.isDown(t.node(), in.time)
 
 func (in *interpreter) run(eot int) {
 	in.holds, in.stored, in.arriving, in.uses = trace{}, trace{}, trace{}, map[occurrence]int{}
+	in.syncedAt = map[slot]int{}
 	for in.time = 1; ; in.time++ {
+		in.read("boot") // it waits during a pause even if no rule reads it now
 		for _, r := range in.relations {
 			in.read(r.name)
 		}
@@ -151,7 +155,8 @@ func (in *interpreter) read(name string) table {
 	if tuples, known := in.holds[at]; known {
 		return tuples
 	}
-	written := union(in.arriving[at].where(in.isUp), in.stated(r))
+	direct, events := in.stated(r)
+	written := union(direct, in.deliver(name, events))
 	for _, rule := range r.rules {
 		if timing(rule) == "" {
 			derived := in.derive(r, rule, "")
@@ -174,6 +179,12 @@ func (in *interpreter) builtin(name string) (tuples table) {
 		switch node := datalog.String(n); name {
 		case "now":
 			tuples = append(tuples, tuple{node, datalog.Int(int64(in.time))})
+		case "localtime":
+			tuples = append(tuples, localTime(n, in.time+in.clockOffset(n)))
+		case "paused":
+			if in.isPaused(n) {
+				tuples = append(tuples, tuple{node})
+			}
 		case "member":
 			for _, m := range nodes {
 				tuples = append(tuples, tuple{node, datalog.String(m)})
@@ -184,11 +195,14 @@ func (in *interpreter) builtin(name string) (tuples table) {
 			}
 		}
 	}
+	if name == "boot" {
+		return in.deliver(name, tuples)
+	}
 	return tuples.where(in.isUp)
 }
 
-// stated returns the facts and inputs of the current round.
-func (in *interpreter) stated(r *relation) (tuples table) {
+// stated returns the facts and inputs of the current round. A pause holds back the events.
+func (in *interpreter) stated(r *relation) (tuples, events table) {
 	for _, f := range r.facts {
 		var rest tuple
 		for _, column := range f.Head.Args[1:] {
@@ -198,12 +212,18 @@ func (in *interpreter) stated(r *relation) (tuples table) {
 			t, location := append(tuple{datalog.String(n)}, rest...), f.Head.Args[0]
 			here := location.Star != nil || location.Expr.Token.Value == t[0].String()
 			present := in.isUp(t) || r.ghost && location.Star == nil
-			if here && present && covers(f.Head.Time, in.time) && (f.May == nil || in.occurs(f, "", t)) {
+			if !here || !present || !covers(f.Head.Time, in.time) {
+				continue
+			}
+			if f.May == nil && !r.ghost {
+				events = append(events, t)
+			}
+			if f.May == nil && (r.ghost || !isEvent(f.Head.Time)) || f.May != nil && in.isRunning(t) && in.occurs(f, "", t) {
 				tuples = append(tuples, t)
 			}
 		}
 	}
-	return tuples
+	return tuples, events
 }
 
 // write returns the tuples of a relation after some writes.
@@ -237,11 +257,18 @@ func (in *interpreter) store(r *relation) {
 		if !r.ghost && !in.isUp(t) {
 			return r.stable && slices.ContainsFunc(in.stored[slot{r.name, in.time}], t.equal)
 		}
+		if !r.ghost && !in.isRunning(t) {
+			return false
+		}
 		return r.persistent && !slices.ContainsFunc(deleted, t.equal)
 	})
-	in.stored[slot{r.name, in.time + 1}] = r.write(kept, written).where(func(t tuple) bool {
+	frozen := in.stored[slot{r.name, in.time}].where(func(t tuple) bool { return !r.ghost && !in.isRunning(t) })
+	in.stored[slot{r.name, in.time + 1}] = union(r.write(kept, written), frozen).where(func(t tuple) bool {
 		return r.stable || r.ghost || !in.isDown(t.node(), in.time+1)
 	})
+	if r.syncedBy != "" {
+		in.loseWrites(r)
+	}
 }
 
 // send fires the @async rules of a relation.

@@ -18,13 +18,19 @@ type binding map[string]datalog.Value
 func (in *interpreter) derive(r *relation, rule *syntax.Tree, sender string) (tuples table) {
 	observes := r.ghost || r.observer && timing(rule) == ""
 	for _, b := range in.solve(rule.Body.Literals, binding{}) {
-		if at := b[""].Text(); (observes || !in.isDown(at, in.time)) && (sender == "" || sender == at) {
+		at := b[""].Text()
+		if isStep := timing(rule) != "" || rule.May != nil || rule.Fault != nil; isStep && !r.ghost && in.isPaused(at) {
+			continue
+		}
+		if (observes || !in.isDown(at, in.time)) && (sender == "" || sender == at) {
 			tuples = append(tuples, in.head(rule.Head, b)...)
 		}
 	}
 	tuples = in.aggregate(rule.Head, union(tuples))
 	if rule.May != nil {
 		tuples = tuples.where(func(t tuple) bool { return in.occurs(rule, sender, t) })
+	} else if rule.Fault != nil {
+		tuples = tuples.where(func(tuple) bool { return in.faultOccurs(rule) })
 	}
 	return tuples
 }

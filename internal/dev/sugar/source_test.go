@@ -23,6 +23,7 @@ type relation struct {
 	key                       []int          // nil if tuples accumulate
 	extreme                   string         // "max" or "min" if the last column is declared so
 	initial                   []*syntax.Expr // the default
+	syncedBy                  string
 	facts, rules              []*syntax.Tree
 }
 
@@ -84,6 +85,9 @@ func (r *relation) declare(words []*syntax.Name, d *syntax.Declared) {
 		if f.Name != nil && (r.extreme != "" || has(d.Key, f.Name.Value)) {
 			r.key = append(r.key, i)
 		}
+	}
+	for _, n := range d.SyncedBy {
+		r.syncedBy = n.Name.Value
 	}
 	for _, n := range d.Defaults {
 		r.initial = n.Values()

@@ -19,10 +19,10 @@ type Setting struct {
 
 // Wider is the flags that say what may go wrong besides losses and crashes, and where and when.
 type Wider struct {
-	delay, restarts, faults, until Number
-	noLoss, twice, fifo            YesNo
-	lossy                          Text[failure.Links]
-	crashable                      Text[failure.NodeSet]
+	delay, restarts, faults, until, pauses, skew Number
+	noLoss, twice, fifo                          YesNo
+	lossy                                        Text[failure.Links]
+	crashable, pausable                          Text[failure.NodeSet]
 }
 
 // Register adds all flags.
@@ -56,7 +56,11 @@ func (w *Wider) Register(c *cobra.Command) {
 	w.crashable.parse, w.crashable.word = failure.ParseNodeSet, "a,b"
 	f.Var(&w.crashable, "crashable", "restrict crashes and outages to these nodes")
 	f.Var(&w.until, "crash-until", "last round in which a node can crash (0: EOT)")
-	for _, flag := range []string{"delay", "restarts", "faults", "lossy", "crashable", "crash-until"} {
+	f.Var(&w.pauses, "pauses", "pause nodes at most `N` times")
+	w.pausable.parse, w.pausable.word = failure.ParseNodeSet, "a,b"
+	f.Var(&w.pausable, "pausable", "restrict pauses to these nodes")
+	f.Var(&w.skew, "skew", "let localtime run at most `N` ticks ahead of now")
+	for _, flag := range []string{"delay", "restarts", "faults", "lossy", "crashable", "crash-until", "pauses", "pausable", "skew"} {
 		Complete(c, flag)
 	}
 }
@@ -78,6 +82,7 @@ func (w *Wider) Settings() dedalus.Settings {
 		Delay: w.delay.OrNil(), Restarts: w.restarts.OrNil(), MaxFaults: w.faults.OrNil(), CrashUntil: w.until.OrNil(),
 		NoLoss: w.noLoss.OrNil(), Twice: w.twice.OrNil(), FIFO: w.fifo.OrNil(),
 		Lossy: w.lossy.OrNil(), Crashable: w.crashable.OrNil(),
+		Pauses: w.pauses.OrNil(), Pausable: w.pausable.OrNil(), Skew: w.skew.OrNil(),
 	}
 }
 

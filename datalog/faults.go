@@ -1,0 +1,170 @@
+package datalog
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"molly/failure"
+)
+
+// rewritten records the work of [Program.WithFaults]. Pauses and unsynced storage are rewritten
+// once, because without their faults the result behaves like the source. The rules and inputs that
+// depend on the bounds are replaced by each call.
+type rewritten struct {
+	pauses, storage, clocks bool
+	skew                    int
+	unbounded               bool
+	inputs                  []Input // the pauses and clock faults, which end Program.Inputs
+
+	begins, step, offset, failing, outage RelID // helpers, valid if their rewriting was applied
+	// If the program is result, it is an unmodified rewriting of source.
+	source, result *Program
+}
+
+// FaultsMissing reports whether the program needs [Program.WithFaults] for a failure model.
+func (p *Program) FaultsMissing(spec failure.Spec) bool {
+	done := &p.rewritten
+	return spec.Pauses > 0 && !done.pauses ||
+		p.LocalTime != "" && (!done.clocks || done.skew != spec.Skew) ||
+		spec.Restarts > 0 && !done.storage && p.HasUnsynced()
+}
+
+// HasUnsynced reports whether a restart can undo writes to a stable relation.
+func (p *Program) HasUnsynced() bool {
+	return slices.ContainsFunc(p.Relations, func(r Relation) bool { return r.SyncedBy != "" })
+}
+
+// Failing returns the relation of the nodes whose outage begins in the next round, or NoRelation.
+func (p *Program) Failing() RelID {
+	if !p.rewritten.storage {
+		return NoRelation
+	}
+	return p.rewritten.failing
+}
+
+// WithFaults rewrites the pauses, clock skew and lost writes of a failure model to plain rules and
+// declared faults. Relations and rules of p keep their numbers. It returns p itself if nothing
+// changes. [Program.WithChoices] calls it.
+//
+// If spec.EOT is 0, the result is for runs of any length. The caller must then allow each fault in
+// every round, build longer pauses from those of one round, and supply [Program.Failing].
+func (p *Program) WithFaults(nodes []string, spec failure.Spec) (*Program, error) {
+	done := p.rewritten
+	if !p.FaultsMissing(spec) && !done.pauses && !done.storage && !done.clocks {
+		return p, nil
+	}
+	if err := (failure.Spec{EOT: 1, Pauses: spec.Pauses, Skew: spec.Skew}).Validate(0); err != nil {
+		return nil, err
+	}
+	if spec.Pauses > 0 && !done.pauses && done.storage { // pauses must be rewritten first
+		if done.result != p {
+			return nil, errors.New("pauses cannot be added to a program that was prepared for restarts without them")
+		}
+		return done.source.WithFaults(nodes, spec)
+	}
+	w := newRewriter(p)
+	if spec.Pauses > 0 && !done.pauses {
+		w.pauses()
+	}
+	if spec.Restarts > 0 && !done.storage && p.HasUnsynced() {
+		w.storage()
+	}
+	if p.LocalTime != "" {
+		w.clocks(spec.Skew)
+	}
+	if w.rewritten.storage {
+		w.defineFailing(spec.EOT == 0)
+	}
+	inputs, err := w.faultInputs(nodes, spec)
+	if err != nil {
+		return nil, err
+	}
+	same := func(a, b Input) bool {
+		return a.Fault == b.Fault && a.Repeats == b.Repeats && len(a.Times) == len(b.Times)
+	}
+	if !p.FaultsMissing(spec) && done.unbounded == w.rewritten.unbounded && slices.EqualFunc(inputs, done.inputs, same) {
+		return p, nil
+	}
+	q := w.Program
+	q.Inputs, q.rewritten.inputs = append(q.Inputs, inputs...), inputs
+	q.rewritten.source, q.rewritten.result, q.choicesAdded = p, q, false
+	for i := range q.Rules {
+		q.Rules[i].ID = i
+	}
+	slices.Sort(q.Stable)
+	q.Strata, _ = Stratify(len(q.Relations), q.Dependencies())
+	return q, nil
+}
+
+// faultInputs lists the pauses and clock faults of a failure model.
+func (w *rewriter) faultInputs(nodes []string, spec failure.Spec) (list []Input, err error) {
+	eff, room := spec.EFF, maxChoices
+	if spec.EOT == 0 {
+		eff = 2
+	}
+	add := func(r RelID, f failure.Fault, value, repeats int) {
+		in := Input{Relation: r, Args: []Value{String(f.Node), Int(int64(value))}, Repeats: repeats, Fault: f}
+		for t := 1; t+max(1, f.Until) <= eff && room >= 0; t++ {
+			in.Times, room = append(in.Times, t), room-1
+		}
+		list = append(list, in)
+	}
+	for _, n := range nodes {
+		for length := 1; length < eff && spec.Pauses > 0 && spec.Pausable.Has(n); length++ {
+			add(w.rewritten.begins, failure.PauseOf(n, 0, length), length, spec.Pauses-1)
+		}
+		if w.rewritten.skew > 0 && eff > 1 {
+			add(w.rewritten.step, failure.ClockStep(n, 0, 1), 1, failure.Unlimited)
+			add(w.rewritten.step, failure.ClockStep(n, 0, -1), -1, failure.Unlimited)
+		}
+		if room < 0 {
+			return nil, fmt.Errorf("%d nodes with EFF %d have too many possible pauses and clock faults: the limit is %d",
+				len(nodes), spec.EFF, maxChoices)
+		}
+	}
+	return list, nil
+}
+
+// clocks defines localtime. For each offset K from 1 to skew, and likewise for 0, which is not stored:
+//
+//	localtime(N, T + K) :- now(N, T), offset(N, K);
+//	offset(N, K + 1)@next :- offset(N, K), step(N, 1);                           // if K < skew
+//	offset(N, K - 1)@next :- offset(N, K), step(N, -1), notin step(N, 1);
+//	offset(N, K)@next :- offset(N, K), notin step(N, -1), notin step(N, 1);
+//
+// The offsets are constants so that localtime has the form now + c, which prove can abstract.
+func (w *rewriter) clocks(skew int) {
+	done := &w.rewritten
+	local, _ := w.Lookup(w.LocalTime)
+	if !done.clocks {
+		done.step, done.offset = w.helper(local, StepHelper, Text, Integer), w.helper(local, OffsetHelper, Text, Integer)
+		w.builtin(&w.Now, "now", local, Text, Integer)
+		w.Stable = append(w.Stable, done.offset)
+	}
+	done.clocks, done.skew = true, skew
+	w.source = "localtime is now plus the node's clock offset"
+	node, time := variableTerm(0), variableTerm(1)
+	now := holds(w.Now, node, time)
+	if skew == 0 {
+		w.add(Deductive, holds(local, node, time), now)
+		return
+	}
+	offset := func(k int) Literal { return holds(done.offset, node, integerTerm(k)) }
+	gains, loses := holds(done.step, node, integerTerm(1)), holds(done.step, node, integerTerm(-1))
+	noOffset := not(holds(done.offset, node, Term{Kind: Wildcard}))
+	w.add(Deductive, holds(local, node, time), now, noOffset)
+	w.add(Inductive, offset(1), gains, noOffset)
+	for k := 1; k <= skew; k++ {
+		w.add(Deductive, holds(local, node, plus(time, k)), now, offset(k))
+		noGain := []Literal{offset(k)}
+		if k < skew {
+			w.add(Inductive, offset(k+1), offset(k), gains)
+			noGain = append(noGain, not(gains))
+		}
+		if k > 1 {
+			w.add(Inductive, offset(k-1), append(slices.Clip(noGain), loses)...)
+		}
+		w.add(Inductive, offset(k), append(noGain, not(loses))...)
+	}
+}

@@ -1,0 +1,262 @@
+package sugar
+
+import (
+	"fmt"
+	"maps"
+	"math/big"
+	"slices"
+	"testing"
+
+	"molly/datalog"
+	"molly/datalog/naive"
+	"molly/dedalus/syntax"
+	"molly/failure"
+	"molly/internal/dev/volume"
+	"molly/verify"
+)
+
+// This file gives the interpreter pauses, clocks, fault rules and lost writes, as docs/failures.md
+// defines them. Pauses and clock faults are fixed; the interpreter explores the other two itself.
+
+func (in *interpreter) isPaused(node string) bool {
+	return slices.ContainsFunc(in.faults.Of(failure.Pause), func(f failure.Fault) bool {
+		for t := f.Time; t <= in.time; t++ {
+			if in.isDown(node, t) { // an outage ends a pause
+				return false
+			}
+		}
+		return f.Node == node && f.Time <= in.time && in.time < f.Until
+	})
+}
+
+func (in *interpreter) isRunning(t tuple) bool { return !in.isPaused(t.node()) }
+
+// deliver returns the events of a relation that are due now, and keeps those of paused nodes for
+// the next round.
+func (in *interpreter) deliver(name string, events table) table {
+	now, next := slot{name, in.time}, slot{name, in.time + 1}
+	events = union(events, in.arriving[now]).where(in.isUp)
+	in.arriving[next] = union(in.arriving[next], events.where(func(t tuple) bool { return !in.isRunning(t) }))
+	return events.where(in.isRunning)
+}
+
+// isEvent reports whether a fact has a single time.
+func isEvent(when *syntax.Time) bool {
+	return when.Range == nil || when.Range.Last != nil && number(*when.Range.Last) == number(when.Word)
+}
+
+func (in *interpreter) clockOffset(node string) (offset int) {
+	for t := 1; t < in.time; t++ {
+		switch {
+		case in.isDown(node, t):
+		case in.faults.Has(failure.ClockStep(node, t, 1)) && offset < in.spec.Skew:
+			offset++
+		case in.faults.Has(failure.ClockStep(node, t, -1)) && offset > 0:
+			offset--
+		}
+	}
+	return offset
+}
+
+// faultOccurs decides whether a fault rule yields a tuple now.
+func (in *interpreter) faultOccurs(rule *syntax.Tree) bool {
+	key, limit := occurrence{clause: rule}, 1
+	for _, l := range []*syntax.Token{rule.Limit, rule.LastLimit} {
+		if l != nil {
+			limit = number(*l)
+		}
+	}
+	if in.time >= in.spec.EFF || in.uses[key] == limit || in.decide(2) == 0 {
+		return false
+	}
+	in.uses[key]++
+	return true
+}
+
+// loseWrites resets each key at a node that goes down to one of its states since the last sync.
+func (in *interpreter) loseWrites(r *relation) {
+	next := slot{r.name, in.time + 1}
+	for _, n := range nodes {
+		here := func(t tuple) bool { return t.node() == n }
+		durable := slot{r.name + " at " + n, 0}
+		if in.isDown(n, in.time) || slices.ContainsFunc(in.read(r.syncedBy), here) {
+			in.syncedAt[durable] = next.time
+			continue
+		}
+		if !in.isDown(n, next.time) {
+			continue
+		}
+		keyOf := func(t tuple) string {
+			if r.key == nil {
+				return fmt.Sprint(t)
+			}
+			var key tuple
+			for _, i := range r.key {
+				key = append(key, t[i])
+			}
+			return fmt.Sprint(key)
+		}
+		var versions []table
+		keys := map[string]bool{}
+		for time := max(1, in.syncedAt[durable]); time <= next.time; time++ {
+			versions = append(versions, in.stored[slot{r.name, time}].where(here))
+		}
+		for _, t := range union(versions...) {
+			keys[keyOf(t)] = true
+		}
+		result := in.stored[next].where(func(t tuple) bool { return !here(t) })
+		for _, key := range slices.Sorted(maps.Keys(keys)) {
+			hasKey := func(t tuple) bool { return keyOf(t) == key }
+			current := in.stored[next].where(hasKey)
+			states := []table{current}
+			if slices.ContainsFunc(versions, func(v table) bool { return len(v.where(hasKey)) == 0 }) {
+				states = append(states, nil)
+			}
+			for _, old := range union(versions...).where(hasKey) {
+				if !slices.ContainsFunc(current, old.equal) {
+					states = append(states, table{old})
+				}
+			}
+			result = union(result, states[in.decide(len(states))])
+		}
+		in.stored[next] = result
+	}
+}
+
+// faulty is the family of programs with the additional faults. The limit on faults keeps their
+// scenarios enumerable.
+var faulty = family{
+	models: []string{
+		"eot=4 eff=4 loss=no pauses=1 faults=2",
+		"eot=4 eff=4 lossy=b->a pauses=2 pausable=a faults=2",
+		"eot=4 eff=3 loss=no skew=2 faults=2",
+		"eot=4 eff=4 loss=no crashes=1 restarts=1 crashable=a faults=2",
+		"eot=4 eff=4 loss=no crashes=1 restarts=1 crashable=a pauses=1 pausable=a skew=1 faults=2",
+		"eot=3 eff=3 delay=1 lossy=a->b faults=2",
+	},
+	faults: true,
+	fits:   func(k *task) bool { return k.options.Spec.Scenarios(nodes).Cmp(big.NewInt(400)) <= 0 },
+}
+
+// explored returns the inputs and faults that the interpreter explores itself, without the limit on
+// faults. It keeps only the lost writes for which keep reports true.
+func (k *task) explored(keep func(failure.Fault) bool) failure.Spec {
+	spec := k.options.Spec
+	list := slices.Clone(spec.Inputs.List())
+	for i, c := range list {
+		list[i].Times = slices.DeleteFunc(slices.Clone(c.Times), func(time int) bool {
+			f := c.At(i, time)
+			return f.Kind == failure.Pause || f.Kind == failure.Clock || f.Kind == failure.LostWrite && !keep(f)
+		})
+	}
+	return failure.Spec{EOT: spec.EOT, EFF: spec.EFF, NoLoss: true, Restarts: spec.Restarts, Inputs: failure.NewInputs(list)}
+}
+
+// drawFaults fixes some faults, and reports whether the rest are few enough to explore. Most lost
+// writes have no effect, so it keeps those whose tuple the reference evaluator offers in some run.
+func (k *task) drawFaults() bool {
+	spec, few := k.options.Spec, func(s failure.Spec, n int64) bool { return s.Scenarios(nodes).Cmp(big.NewInt(n)) <= 0 }
+	inputs := k.explored(func(failure.Fault) bool { return false })
+	if !few(inputs, 16) {
+		return false
+	}
+	all := failure.Scenario(spec.Faults(nodes))
+	for _, kind := range []failure.Kind{failure.Outage, failure.Pause, failure.Pause, failure.Omission, failure.Late, failure.Clock, failure.Clock, failure.Clock, failure.Clock} {
+		if list := all.Of(kind); list != nil {
+			f := pick(k.random, list...)
+			if other := pick(k.random, list...); kind == failure.Outage && other.Time > f.Time {
+				f = other // a late outage finds more unsynced writes
+			}
+			if sc := failure.NewScenario(append(slices.Clip(k.fixed), f)...); sc.Admissible(spec, nodes) == nil {
+				k.fixed = sc
+			}
+		}
+	}
+	offered, writes := map[failure.Fault]bool{}, all.Of(failure.LostWrite)
+	for sc := range inputs.Each(nodes) {
+		if writes == nil {
+			break
+		}
+		run := must(naive.Run(k.lowered, nodes, spec, failure.NewScenario(slices.Concat(k.fixed, sc)...)))
+		for _, f := range writes {
+			in := k.lowered.Inputs[spec.Inputs.Index(f)]
+			options, _ := k.lowered.Lookup(k.lowered.Relations[in.Relation].Choice.Options)
+			offered[f] = offered[f] || run.Holds(options, f.Time, in.Args)
+		}
+	}
+	k.free = k.explored(func(f failure.Fault) bool { return offered[f] })
+	return few(k.free, 32)
+}
+
+// The rewritten program has exactly the behaviors of the source under pauses, skew, fault rules and
+// lost writes.
+func TestFaultsAgreeWithInterpreter(t *testing.T) {
+	matters := map[failure.Kind]int{}
+	longer := family{
+		models: []string{
+			"eot=4 eff=4 pauses=2 skew=1",
+			"eot=5 eff=5 delay=1 pauses=1 skew=2",
+			"eot=5 eff=5 crashes=1 restarts=1 loss=no crashable=a",
+			"eot=5 eff=5 crashes=1 restarts=1 loss=no crashable=a pauses=1 pausable=a skew=1",
+		},
+		faults: true,
+		fits:   (*task).drawFaults,
+	}
+	n := volume.Of(40, 20_000)
+	longer.each(t, n, func(k *task) {
+		if err := k.lowered.Check(); err != nil {
+			k.Fatal(err)
+		}
+		k.sameBehaviors(k.fixed, k.free)
+		for kind := range k.kindsThatMatter() {
+			matters[kind]++
+		}
+	})
+	for kind := range failure.AllKinds() {
+		if kind.IsDeclared() {
+			if t.Logf("%s changes a run of %d programs", kind.Description().Noun, matters[kind]); matters[kind] == 0 {
+				t.Fail()
+			}
+		}
+	}
+}
+
+// kindsThatMatter returns the kinds of which one fault changes the run of the fixed faults.
+func (k *task) kindsThatMatter() map[failure.Kind]bool {
+	kinds, run := map[failure.Kind]bool{}, k.reference(k.fixed).String()
+	for _, f := range slices.Concat(k.fixed, k.free.Faults(nodes)) {
+		toggled := slices.DeleteFunc(append(slices.Clone(k.fixed), f), func(g failure.Fault) bool { return g == f && k.fixed.Has(f) })
+		if f.Kind.IsDeclared() && !kinds[f.Kind] && k.reference(failure.NewScenario(toggled...)).String() != run {
+			kinds[f.Kind] = true
+		}
+	}
+	return kinds
+}
+
+// All strategies list the same minimal counterexamples, and the evaluator agrees with the
+// reference evaluator on each.
+func TestMinimalFaultSetsAgree(t *testing.T) {
+	faulty.each(t, volume.Of(8, 1000), func(k *task) {
+		list := func(strategy verify.Strategy) (all []failure.Scenario) {
+			o := k.options
+			o.Strategy, o.All, o.Properties = strategy, true, false
+			for _, f := range must(verify.Verify(k.Context(), k.lowered, o)).Findings {
+				if run := k.reference(f.Scenario); run.first("p0")+run.first("p1") == 0 {
+					k.Fatalf("%v violates nothing", f.Scenario)
+				}
+				all = append(all, f.Scenario)
+			}
+			return all
+		}
+		want := list(verify.Exhaustive)
+		for _, strategy := range []verify.Strategy{verify.Symbolic, verify.LDFI} {
+			if got := list(strategy); fmt.Sprint(got) != fmt.Sprint(want) {
+				k.Fatalf("%v: got %v, want %v", strategy, got, want)
+			}
+		}
+	})
+}
+
+func localTime(node string, time int) tuple {
+	return tuple{datalog.String(node), datalog.Int(int64(time))}
+}
