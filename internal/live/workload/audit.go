@@ -138,6 +138,9 @@ func (a Audit) retry(deadline time.Duration, attempt func(last bool) bool) {
 // converged on, once two rounds agree on it, and missing results count from the time deadline on.
 func (a Audit) read(reads []finalRead, converged, deadline time.Duration) (v Verdict) {
 	nodes, restart, previous := a.Running(), true, ""
+	if len(nodes) == 0 {
+		return Verdict{Stalled: reads[0].op.F}
+	}
 	readings := make([][]reading, len(nodes))
 	a.retry(deadline, func(last bool) bool {
 		for n := 0; restart && n < len(nodes); n++ {
@@ -150,19 +153,7 @@ func (a Audit) read(reads []finalRead, converged, deadline time.Duration) (v Ver
 		if v = (Verdict{Silent: a.round(nodes, readings)}); a.Stopped() {
 			return true
 		}
-		h := History{Ops: a.Operations(), Nodes: len(nodes), Models: a.Models}
-		for i := range reads {
-			before := len(h.Final)
-			for n := range nodes {
-				if r := readings[n][i]; r.ok {
-					h.Final = append(h.Final, r.results...)
-				}
-			}
-			// A follower may refuse all clients, so one node suffices.
-			if len(h.Final) == before && v.Silent == "" {
-				v.Stalled = reads[i].op.F
-			}
-		}
+		h := History{Ops: a.Operations(), Final: v.collect(nodes, readings), Nodes: len(nodes), Models: a.Models}
 		var anomaly *check.Anomaly
 		var undecided error
 		a.Compute(func() { anomaly, undecided = a.Workload.Check(h) })
@@ -189,6 +180,24 @@ func (a Audit) read(reads []finalRead, converged, deadline time.Duration) (v Ver
 		return anomaly == nil && v.passed() || last && !(settled && catchingUp)
 	})
 	return v
+}
+
+// collect returns the results of the readings, and notes the missing ones.
+func (v *Verdict) collect(nodes []string, readings [][]reading) (results []history.Operation) {
+	succeeded := func(r reading) bool { return r.ok }
+	for n, node := range nodes {
+		if !slices.ContainsFunc(readings[n], succeeded) {
+			v.Warning = node + " refused every final " + readings[n][0].op.F
+		}
+		for i, r := range readings[n] {
+			if r.ok {
+				results = append(results, r.results...)
+			} else if v.Silent == "" && !slices.ContainsFunc(readings, func(rs []reading) bool { return rs[i].ok }) {
+				v.Stalled = r.op.F // a follower may refuse all clients, but some node must not
+			}
+		}
+	}
+	return results
 }
 
 // round attempts each unfinished reading, and returns a node without a usable answer or "".
