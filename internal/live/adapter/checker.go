@@ -90,7 +90,8 @@ func (c *checker) ambiguous() bool {
 
 func (c *checker) Cover(coverage *node.Coverage) {
 	updated := slices.ContainsFunc(c.ops, func(op history.Operation) bool {
-		return op.Outcome == history.OK && op.F != history.Read && op.F != "poll"
+		return op.Outcome == history.OK && op.F != history.Read &&
+			(c.workload.Name != "kafka" || op.F == "send")
 	})
 	coverage.Require("update", updated || coverage.Single, func() string { return "no update succeeded" })
 	coverage.Require("progress", c.stall == "", func() string { return c.stall + " after the faults end" })

@@ -51,7 +51,10 @@ var commands = map[string][]string{
 	"g-counter":  {`add {"value":1}`},
 	"pn-counter": {`add {"value":2}`, `add {"value":-1}`},
 	"lin-kv":     {`write {"key":1,"value":"$n"}`, `read {"key":1}`, `cas {"key":1,"value":[1,"$n"]}`},
-	"kafka":      {`send {"key":"1","value":"$n"}`, `poll {}`},
+	"kafka": {
+		`send {"key":"1","value":"$n"}`, `poll {}`,
+		`commit_offsets {"value":{"1":0}}`, `list_committed_offsets {"value":["1"]}`,
+	},
 
 	"txn-rw-register": transactions("w"),
 	"txn-list-append": transactions("append"),

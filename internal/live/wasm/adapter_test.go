@@ -70,11 +70,9 @@ func testAdapter(t *testing.T, p *wasm.Program, program func(workload, variant s
 		}
 		if got := fuzz(program(cell[0], "log:"+cell[1]), runs); (got == "") != legal {
 			t.Errorf("%s with the defect %q: got %q", cell[0], cell[1], got)
-		} else {
-			t.Log(cell, got)
 		}
 	}
-	for name, want := range map[string]string{"broadcast": "lost-value", "kafka": "inconsistent-offset"} {
+	for name, want := range map[string]string{"broadcast": "lost-value", "kafka": "lost-value"} {
 		if got := fuzz(program(name, "wrong"), 100); got != want {
 			t.Errorf("%s: got %q, want %s", name, got, want)
 		}
