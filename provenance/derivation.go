@@ -100,6 +100,9 @@ func (b *builder) find(pattern datalog.Fact) []eval.FactID {
 	return matching(b.run.Lineage, pattern.Relation, pattern.Time, pattern.Args)
 }
 
+// has reports whether a fact of the run matches a pattern.
+func (b *builder) has(pattern datalog.Fact) bool { return len(b.find(pattern)) > 0 }
+
 // atomAt is the pattern that an atom reads under a binding.
 func atomAt(a *datalog.Atom, vars []datalog.Value, now int) datalog.Fact {
 	return datalog.Fact{Relation: a.Relation, Args: eval.Pattern(a, vars), Time: readTime(a, now)}

@@ -45,9 +45,11 @@
 //
 // # Summaries
 //
-// [Summarize] explains a violation from concrete runs alone: the conflicting tuples, the state
-// changes behind them in time order, and the effect of each fault, which it finds by comparing
-// the run with the one that lacks the fault.
+// [Summarize] computes the causal slice of a violation from concrete runs alone. It starts from
+// the conflicting tuples and takes one derivation of each. It follows an absence if a fault or an
+// input causes it, which it finds by comparing the run with the run that lacks that fault or input.
+// If a required tuple stays absent, it adds the guards that block the tuple. [Summary.Outline]
+// selects the steps that fit on a slide, for [Summary.Cause] and for lineage diagrams.
 //
 // Left out on purpose: the syntax of programs, and pictures.
 package provenance

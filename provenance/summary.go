@@ -1,7 +1,6 @@
 package provenance
 
 import (
-	"cmp"
 	"context"
 	"slices"
 
@@ -10,9 +9,11 @@ import (
 	"molly/failure"
 )
 
-// Summary describes how a run came to violate its invariant.
+// Summary is the causal slice of a violation: the steps of a run that lead to the conflict.
 type Summary struct {
 	Program *datalog.Program
+	// Violated is the tuple of never that holds, or the required tuple that does not.
+	Violated Claim
 	// Conflict lists the tuples, present or absent, that together violate the invariant.
 	Conflict []Claim
 	// Invariant is the rule that reads them, or NoRuleID.
@@ -45,6 +46,7 @@ const (
 	StepExpired    StepKind = "expired"    // the tuple held in the previous round but not in this one
 	StepDiscarded  StepKind = "discarded"  // the rule writes the tuple @next, but the node goes down
 	StepBlocked    StepKind = "blocked"    // the rule fails to derive the tuple, which may be a pattern
+	StepMissing    StepKind = "missing"    // a later step or the invariant depends on the tuple's absence
 	StepLost       StepKind = "lost"       // the rule sends the tuple, and it is lost
 	StepDelayed    StepKind = "delayed"    // the rule sends the tuple, and it is delayed
 	StepDuplicated StepKind = "duplicated" // the rule sends the tuple, and it is duplicated
@@ -64,9 +66,9 @@ type Step struct {
 	// Premises are the rule's premises, with values for variables. A blocked or expired step
 	// lists only those that fail. Routine comparisons that hold are left out.
 	Premises []string
-	// ReplacedBy is the new tuple with the same key, if a keyed tuple expires.
+	// ReplacedBy is the new tuple with the key of an expired tuple.
 	ReplacedBy *datalog.Fact
-	// Replaces is the tuple that this step overwrites without reading it.
+	// Replaces is the tuple that this step overwrites, unless a number merely increases.
 	Replaces *datalog.Fact
 	// State is set if the tuple's relation is carried from round to round.
 	State bool
@@ -77,14 +79,35 @@ type Step struct {
 
 	// Faults has the step's fault, followed by later losses of this relation on the same link.
 	Faults []failure.Fault
-	// Erased lists the state that an outage erases because it is not stable, most relevant first.
+	// Erased lists the state that matters and that an outage erases because it is not stable.
 	Erased []datalog.Fact
 	// Effects is the causal chain from the fault to the violation. Each claim is true in this
 	// run and false in the run without the fault.
 	Effects []Claim
 
-	aside       bool // it explains why a guard was absent or a rule was idle
-	overwritten bool // it writes a value that is then lost
+	// Causes are the steps that this step depends on, as indices into Summary.Steps.
+	Causes []int
+	// View is set if a deductive rule computes the tuple from the node's state and messages.
+	View bool
+	// Input is the scenario's entry for an input step.
+	Input failure.Fault
+	// Repeats lists the later times at which the rule of a blocked step fails in the same way.
+	Repeats []int
+
+	reads     []read   // the positive premises that hold
+	obstacles []Claim  // the atoms that fail; of a crash, the tuples that no longer count
+	tests     []string // the comparisons that hold; of a blocked or expired step, those that fail
+	affected  bool     // it does not occur without one of the faults or inputs
+	final     bool     // the receiver gets no later message of this relation from the sender
+	setup     bool     // it only establishes the initial state
+	distance  float64  // from the nearest essential step; see rank
+}
+
+// read is a premise with the step that established it.
+type read struct {
+	datalog.Fact
+	from *event // only during slicing
+	step int    // an index into Summary.Steps, or -1 for configuration
 }
 
 // Batch is two messages that were sent in order on a FIFO link and arrive in the same round,
@@ -112,20 +135,16 @@ func Summarize(ctx context.Context, run *eval.Run, violated ...Goal) (*Summary, 
 	if len(violated) == 0 {
 		return nil, nil
 	}
-	s := newSummarizer(ctx, run)
-	s.horizon = violated[0].Time
-	s.conflict(violated[0].Fact)
-	s.attributeFaults(violated[0].Fact)
-	s.long = violated[0].Relation == s.program.Never && len(s.events) > longHistory
-	s.noteOverwrites()
-	s.explainMissing()
-	s.probeFacts(violated[0].Fact)
-	s.explainGuards()
+	goal := violated[0].Fact
+	s := newSlicer(ctx, run, goal.Time)
+	s.out.Violated = Claim{goal, s.has(goal)}
+	s.conflict(goal)
+	s.attributeFaults(goal)
 	s.explainStall()
 	if err := context.Cause(ctx); err != nil {
 		return nil, err
 	}
-	s.rankSteps()
+	s.finish()
 	s.out.Batches = batches(run)
 	return s.out, nil
 }
@@ -135,21 +154,25 @@ func (s *Summary) Changes() []Change {
 	if s == nil {
 		return nil
 	}
-	steps := slices.Clone(s.Steps)
-	slices.SortStableFunc(steps, func(a, b Step) int { return cmp.Compare(a.Rank, b.Rank) })
+	steps := s.ranked()
 	var conflicting, others []Change
 	for _, step := range steps {
 		c := Change{Time: step.Tuple.Time, Tuple: step.Tuple, Conflicting: step.Conflicting}
 		// An event that recurs in the conflict matters as much as state.
-		recurs := slices.ContainsFunc(steps, func(o Step) bool { return o.Conflicting && covers(o.Tuple, step.Tuple) })
+		recurs := slices.ContainsFunc(s.Conflict, func(claim Claim) bool { return covers(claim.Fact, step.Tuple) })
 		switch {
 		case len(step.Erased) > 0:
 			c.Time, c.Tuple, c.Lost = step.Time, step.Erased[0], true
-		case step.Kind == StepBlocked, step.Kind == StepDiscarded, step.aside,
+		case step.Kind == StepBlocked, step.Kind == StepDiscarded, step.Kind == StepMissing,
 			!step.Conflicting && (!step.State && !recurs || len(step.Faults) > 0):
 			continue
 		case step.Kind == StepExpired:
 			c.Lost = true
+		}
+		if c.Lost { // the loss of a required tuple is part of the conflict
+			c.Conflicting = step.Kind == StepExpired && slices.ContainsFunc(s.Conflict, func(claim Claim) bool {
+				return !claim.Holds && covers(claim.Fact, c.Tuple)
+			})
 		}
 		if c.Node = locationOf(c.Tuple); step.Node == "" {
 			continue

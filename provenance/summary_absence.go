@@ -1,28 +1,10 @@
 package provenance
 
 import (
-	"cmp"
-	"math"
 	"slices"
 
 	"molly/datalog"
 	"molly/eval"
-)
-
-// A tuple is absent either because it expired or because no rule derived it. In the second case
-// a summary shows each rule's nearest miss: the failed derivation, at any time, with the fewest
-// failing premises beneath it. Derivations that fail by a fault are left to attributeFaults.
-
-const (
-	maxPerSite   = 2       // blocked steps for one premise of one rule
-	maxMissSteps = 200_000 // facts matched in the search for nearest misses
-
-	// An expired premise costs more than a false one, which costs 1, and more as it ages. This
-	// prefers the round in which a rule had its inputs and rejected them.
-	expiryCost = 1.5
-	ageCost    = 1.0 / 1024
-	// A premise that is absent for no visible reason is a last resort.
-	unexplainedCost = 8
 )
 
 // attempt is a failed derivation of a goal.
@@ -31,208 +13,158 @@ type attempt struct {
 	rule *datalog.Rule
 	goal datalog.Fact
 	time int
-	cost float64
 }
 
-// failedAttempts lists the derivations of a goal by a rule that fail in the rule's body or head.
-func (s *summarizer) failedAttempts(rule *datalog.Rule, goal datalog.Fact) []attempt {
-	return s.searchAttempts(rule, goal, nil)
-}
-
-// candidateAttempts adds the derivations that lack exactly one positive premise, because a join
-// can be blamed on either side. It drops derivations of a different tuple.
-func (s *summarizer) candidateAttempts(rule *datalog.Rule, goal datalog.Fact) []attempt {
-	start, unifies := unify(rule, goal.Args)
-	if !unifies || contradicts(rule, start.vars) {
-		return nil
-	}
-	list := s.failedAttempts(rule, goal)
-	for i, l := range rule.Body {
-		if l.Kind != datalog.Positive || s.static[l.Atom.Relation] || len(rule.Body) == 1 {
-			continue
-		}
-		for _, a := range s.searchAttempts(rule, goal, &failedPremise{kind: Missing, premise: i}) {
-			if a.failures[0].premise == i && len(s.find(a.missing()[0])) == 0 {
-				list = append(list, a)
-			}
-		}
-	}
-	return slices.DeleteFunc(list, func(a attempt) bool {
-		last := a.failures[len(a.failures)-1]
-		return last.kind == False && last.premise == len(rule.Body)
-	})
-}
-
-func (s *summarizer) searchAttempts(rule *datalog.Rule, goal datalog.Fact, waived *failedPremise) (list []attempt) {
+// failedAttempts lists the derivations of a goal by a rule that fail in the rule's body. Those
+// that fail by a fault are left to attributeFaults. bind, if not nil, restricts the binding.
+func (s *slicer) failedAttempts(rule *datalog.Rule, goal datalog.Fact, bind func(*assignment) bool) (list []attempt) {
 	time := goal.Time - concludes(rule, 0)
 	start, unifies := unify(rule, goal.Args)
-	if !unifies || time < 1 {
+	if !unifies || time < 1 || bind != nil && !bind(&start) || contradicts(rule, start.vars) {
 		return nil
 	}
 	q := &search{builder: s.builder, rule: rule, time: time, then: goal.Time, seen: map[string]bool{}}
-	if q.waived = waived; waived != nil {
-		start.satisfied[waived.premise] = true
-	}
 	q.extend(start)
 	s.steps += q.steps + 1
 	for _, d := range q.failed[:min(len(q.failed), maxShown)] {
-		if kind := d.failures[0].kind; kind != Lost && kind != Down {
-			list = append(list, attempt{failedDerivation: d, rule: rule, goal: goal, time: time})
+		if d.failures[len(d.failures)-1].premise < len(rule.Body) {
+			list = append(list, attempt{d, rule, goal, time})
 		}
 	}
 	return list
 }
 
-// site identifies where an attempt fails.
-type site struct{ rule, premise int }
-
-func (a attempt) site() site { return site{a.rule.ID, a.failures[0].premise} }
+func (a attempt) atom(premise int) datalog.Fact {
+	return atomAt(&a.rule.Body[premise].Atom, a.vars, a.time)
+}
 
 // missing lists the positive premises that nothing matches.
 func (a attempt) missing() (list []datalog.Fact) {
 	for _, f := range a.failures {
 		if f.kind == Missing {
-			list = append(list, atomAt(&a.rule.Body[f.premise].Atom, a.vars, a.time))
+			list = append(list, a.atom(f.premise))
 		}
 	}
 	return list
 }
 
 // blockers lists a fact for each negated premise that fails.
-func (s *summarizer) blockers(a attempt) (list []eval.FactID) {
+func (s *slicer) blockers(a attempt) (list []eval.FactID) {
 	for _, f := range a.failures {
 		if f.kind == Holds {
-			list = append(list, s.find(atomAt(&a.rule.Body[f.premise].Atom, a.vars, a.time))[0])
+			list = append(list, s.find(a.atom(f.premise))[0])
 		}
 	}
 	return list
 }
 
-// satisfied lists a fact for each positive premise that matches, except configuration.
-func (s *summarizer) satisfied(a attempt) (list []eval.FactID) {
-	for i := range a.rule.Body {
-		if l := &a.rule.Body[i]; l.Kind == datalog.Positive && !s.static[l.Atom.Relation] {
-			if found := s.find(atomAt(&l.Atom, a.vars, a.time)); len(found) > 0 {
-				list = append(list, found[0])
-			}
+// satisfied lists a fact for each positive premise that matches.
+func (s *slicer) satisfied(a attempt) (list []eval.FactID) {
+	for i, l := range a.rule.Body {
+		if l.Kind == datalog.Positive {
+			found := s.find(a.atom(i))
+			list = append(list, found[:min(len(found), 1)]...)
 		}
 	}
 	return list
 }
 
-// nearestMisses returns the cheapest attempt at an absent goal for each site, cheapest first.
-func (s *summarizer) nearestMisses(goal datalog.Fact) []attempt {
-	key := s.program.FormatFact(goal)
-	best, known := s.attempts[key]
-	if known || goal.Time < 1 || s.steps > maxMissSteps || s.ctx.Err() != nil {
-		return best
-	}
-	s.attempts[key] = nil
-	rules := s.rulesOf(goal.Relation)
-	carries := func(r *datalog.Rule) bool { return persists(r) || r.Timing == datalog.Inductive && s.relays(r) }
-	if slices.ContainsFunc(rules, carries) && len(s.find(atTime(goal, goal.Time-1))) == 0 {
-		best = slices.Clone(s.nearestMisses(atTime(goal, goal.Time-1)))
-	}
-	for _, rule := range slices.DeleteFunc(rules, carries) {
-		for _, a := range s.candidateAttempts(rule, goal) {
-			if a.cost = s.attemptCost(a); math.IsInf(a.cost, 1) {
-				continue
-			}
-			if i := slices.IndexFunc(best, func(b attempt) bool { return b.site() == a.site() }); i < 0 {
-				best = append(best, a)
-			} else if a.cost <= best[i].cost {
-				best[i] = a
-			}
+// blocked records a failed attempt, and what the node has instead of the missing premises.
+// It returns nil if another rule or binding derives the tuple.
+func (s *slicer) blocked(a attempt, levels int) *event {
+	head := a.goal
+	head.Args = groupOf(a.rule, s.message(a.rule, a.vars))
+	for i, v := range a.goal.Args {
+		if v != (datalog.Value{}) {
+			head.Args[i] = v
 		}
 	}
-	slices.SortStableFunc(best, func(a, b attempt) int { return cmp.Compare(a.cost, b.cost) })
-	s.attempts[key] = best
-	return best
+	e := s.newEvent(StepBlocked, head)
+	if s.has(e.Tuple) {
+		return nil
+	}
+	e.Time, e.Rule = a.time, a.rule.ID
+	if at := location(a.rule, a.vars, datalog.Value{}); s.isNode(at) {
+		e.Node = at.Text()
+	} else if a.rule.Timing == datalog.Asynchronous {
+		e.Node = ""
+	}
+	for _, f := range s.satisfied(a) {
+		s.addRead(e, f)
+	}
+	s.addObstacles(e, a, func(pattern datalog.Fact) *event { return s.lacking(pattern, levels-1) })
+	return s.record(e)
 }
 
-// attemptCost is infinite for an attempt that was never plausible, such as a coordinator's rule
-// at a participant, or a message from a crashed node.
-func (s *summarizer) attemptCost(a attempt) float64 {
-	if a.rule.Timing == datalog.Asynchronous {
-		from, to := location(a.rule, a.vars, a.goal.Args[0]), a.goal.Args[0]
-		if s.isNode(from) && s.isNode(to) && !s.delivers(from, to, a.time, a.goal.Time) {
-			return math.Inf(1)
+// addObstacles adds the failing premises of an attempt to an event.
+func (s *slicer) addObstacles(e *event, a attempt, absent func(datalog.Fact) *event) {
+	e.Rule = a.rule.ID
+	for _, f := range a.failures {
+		text := f.text
+		switch f.kind {
+		case Missing:
+			text = s.literalText(a.rule, a.vars, f.premise)
+			e.causes = append(e.causes, absent(a.atom(f.premise)))
+			s.addObstacle(e, Claim{a.atom(f.premise), false})
+		case Holds:
+			blocker := s.find(a.atom(f.premise))[0]
+			text = s.literalText(a.rule, a.vars, f.premise)
+			e.causes = append(e.causes, s.gained(blocker))
+			s.addObstacle(e, Claim{s.run.Fact(blocker), true})
+		default:
+			e.tests = append(e.tests, text)
 		}
+		e.Premises = append(e.Premises, text)
 	}
-	cost := float64(len(a.failures))
-	for _, pattern := range a.missing() {
-		if _, regrouped := s.otherValue(pattern); regrouped && !s.static[pattern.Relation] {
-			continue
-		}
-		if f, held := s.lastHeld(pattern); held && !s.program.BuiltIn(pattern.Relation) {
-			cost += expiryCost + ageCost*float64(pattern.Time-s.run.Time(f))
-			continue
-		}
-		least := math.Inf(1)
-		if len(a.failures) == 1 && s.plausible(a, pattern) {
-			least = unexplainedCost
-		}
-		if s.holdsLater(pattern) {
-			least *= 2
-		} else if !s.static[pattern.Relation] {
-			for _, below := range s.nearestMisses(pattern) {
-				least = min(least, below.cost)
-			}
-		}
-		cost += least
-	}
-	return cost
 }
 
-// plausible reports whether an attempt got under way, and lacks a premise that rules derive.
-func (s *summarizer) plausible(a attempt, missing datalog.Fact) bool {
-	if s.static[missing.Relation] || len(s.rulesOf(missing.Relation)) == 0 {
-		return false
+func (s *slicer) addObstacle(e *event, c Claim) {
+	if s.purpose(c.Relation) == "" {
+		e.obstacles = append(e.obstacles, c)
 	}
-	if _, stuck := s.counter(missing); stuck && s.state[missing.Relation] {
-		return true
-	}
-	if s.otherRole(missing) || s.holdsLater(missing) && s.run.Scenario.Size() > 0 {
-		return false
-	}
-	return slices.ContainsFunc(a.rule.Body, func(l datalog.Literal) bool {
-		return l.Kind == datalog.Positive && len(s.find(atomAt(&l.Atom, a.vars, a.time))) > 0
-	})
 }
 
-// otherRole reports whether a pattern's relation has tuples, but only ever at other nodes.
-func (s *summarizer) otherRole(pattern datalog.Fact) (elsewhere bool) {
-	for t, node := 1, locationOf(pattern); t <= s.run.EOT() && node != ""; t++ {
-		for _, f := range s.run.At(pattern.Relation, t) {
-			s.steps++
-			if elsewhere = locationOf(s.run.Fact(f)) != node; !elsewhere {
-				return false
+// lacking explains an absent pattern by the node's current state: an aggregate or a counter has another value,
+// the tuple has expired, or a guard blocks it. It returns nil if none of these applies.
+func (s *slicer) lacking(pattern datalog.Fact, levels int) *event {
+	if f, ok := s.otherValue(pattern); ok {
+		return s.gained(f)
+	}
+	if s.state[pattern.Relation] || levels <= 0 {
+		if other := s.find(withoutNumbers(pattern)); len(other) == 1 && len(s.timesOf(pattern)) == 0 {
+			return s.gained(other[0])
+		}
+		return s.ended(pattern)
+	}
+	for _, rule := range s.rulesOf(pattern.Relation) {
+		for _, a := range s.failedAttempts(rule, pattern, nil) {
+			if rule.Timing == datalog.Deductive && len(a.missing()) == 0 {
+				return s.blocked(a, levels)
 			}
 		}
 	}
-	return elsewhere
+	return nil
 }
 
-func (s *summarizer) holdsLater(pattern datalog.Fact) bool {
-	times := s.timesOf(pattern)
-	return len(times) > 0 && times[len(times)-1] > pattern.Time
-}
-
-// counter finds a tuple that matches a pattern except for one number, such as a term or an index.
-func (s *summarizer) counter(pattern datalog.Fact) (eval.FactID, bool) {
-	for column := len(pattern.Args) - 1; column > 0 && !s.static[pattern.Relation]; column-- {
-		relaxed := pattern
-		relaxed.Args = slices.Clone(pattern.Args)
-		relaxed.Args[column] = datalog.Value{}
-		if found := s.find(relaxed); len(found) > 0 && pattern.Args[column].Type() != datalog.Text {
-			return found[len(found)-1], true
+// nearMiss records that a view would hold, and so disable a rule, but for one comparison.
+func (s *slicer) nearMiss(pattern datalog.Fact) *event {
+	if s.static[pattern.Relation] || s.purpose(pattern.Relation) != "" || s.steps > maxStallSteps {
+		return nil
+	}
+	for _, rule := range s.rulesOf(pattern.Relation) {
+		for _, a := range s.failedAttempts(rule, pattern, nil) {
+			first := a.failures[0]
+			if rule.Timing == datalog.Deductive && len(a.failures) == 1 && first.kind == False &&
+				rule.Body[first.premise].Op != datalog.NotEqual {
+				return s.blocked(a, 0)
+			}
 		}
 	}
-	return 0, false
+	return nil
 }
 
 // otherValue finds the value that an aggregate has instead of the wanted one.
-func (s *summarizer) otherValue(pattern datalog.Fact) (eval.FactID, bool) {
+func (s *slicer) otherValue(pattern datalog.Fact) (eval.FactID, bool) {
 	for _, rule := range s.rulesOf(pattern.Relation) {
 		if !rule.Aggregates() {
 			continue
@@ -242,4 +174,96 @@ func (s *summarizer) otherValue(pattern datalog.Fact) (eval.FactID, bool) {
 		}
 	}
 	return 0, false
+}
+
+// timesOf lists the times at which a pattern has a match. The cache keeps long runs linear.
+func (s *slicer) timesOf(pattern datalog.Fact) []int {
+	key := s.out.tuple(pattern)
+	times, known := s.times[key]
+	for t := 1; !known && t <= s.run.EOT() && s.ctx.Err() == nil; t++ {
+		if s.has(atTime(pattern, t)) {
+			times = append(times, t)
+		}
+	}
+	s.times[key] = times
+	return times
+}
+
+// lastHeld finds the latest earlier fact that matches an absent pattern.
+func (s *slicer) lastHeld(pattern datalog.Fact) (eval.FactID, bool) {
+	times := s.timesOf(pattern)
+	i, holds := slices.BinarySearch(times, min(pattern.Time, s.run.EOT()))
+	if i == 0 || holds {
+		return 0, false
+	}
+	return s.find(atTime(pattern, times[i-1]))[0], true
+}
+
+// ended records when and why an absent tuple stopped holding. It returns nil if the tuple never
+// held, or if it is a message or an input, which lasts one round in any case.
+func (s *slicer) ended(pattern datalog.Fact) *event {
+	f, held := s.lastHeld(pattern)
+	if !held || s.program.BuiltIn(pattern.Relation) {
+		return nil
+	}
+	d, derived := s.derive(f)
+	last := s.run.Fact(f)
+	if !s.state[last.Relation] && (last.Time > 1 && !derived || derived && d.rule.Timing == datalog.Asynchronous) {
+		return nil
+	}
+	gone := atTime(last, last.Time+1)
+	key := s.program.FormatFact(gone)
+	if known, ok := s.byKey[key]; ok {
+		return known
+	}
+	e := s.newEvent(StepExpired, gone)
+	s.byKey[key] = nil
+	defer func() { s.byKey[key] = e }()
+	e.causes, e.View = []*event{s.gained(f)}, derived && !e.State
+	if outage, down := s.run.Scenario.OutageAt(e.Node, e.Time); down && e.State && s.volatile(last.Relation) {
+		e.erasedBy = s.fault(outage)
+		return e
+	}
+	if next, ok := s.counterpart(last, gone.Time); ok && (s.kept[last.Relation] || derived && d.row != nil) {
+		e.ReplacedBy, e.causes = new(s.run.Fact(next)), append(e.causes, s.gained(next))
+		return e
+	}
+	// The best reason is a rule that would keep the tuple if a guard did not stop it.
+	for _, rule := range s.rulesOf(last.Relation) {
+		for _, a := range s.failedAttempts(rule, gone, nil) {
+			if rule.Timing == datalog.Inductive && len(a.missing()) == 0 || persists(rule) && !s.holdsOver(rule) {
+				e.Time = a.time
+				s.addObstacles(e, a, s.ended)
+				return e
+			}
+		}
+	}
+	if !derived || s.holdsOver(d.rule) {
+		return e
+	}
+	in := s.deciding(d)[0]
+	for _, o := range s.obstacles(s.run, in, in.Time+1) {
+		if o.Relation == last.Relation && !o.Holds { // a counter has run out
+			e.Rule = in.Rule
+			break
+		}
+		e.Rule, e.Premises = in.Rule, []string{s.literalText(in.rule, in.vars, o.literal)}
+		if s.addObstacle(e, o.Claim); o.Holds {
+			e.causes = append(e.causes, s.gained(s.find(o.Fact)[0]))
+		} else {
+			e.causes = append(e.causes, s.ended(o.Fact))
+		}
+		break
+	}
+	return e
+}
+
+// volatile reports whether an outage erases a relation.
+func (s *slicer) volatile(r datalog.RelID) bool {
+	return !slices.Contains(s.program.Stable, r) && !s.program.Relations[r].Ghost
+}
+
+// missing records that a later step, or the invariant, depends on the absence of a pattern.
+func (s *slicer) missing(pattern datalog.Fact) *event {
+	return s.record(s.newEvent(StepMissing, pattern))
 }

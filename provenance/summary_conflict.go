@@ -8,7 +8,7 @@ import (
 )
 
 // conflict finds the protocol's tuples behind a violation and records their history.
-func (s *summarizer) conflict(violated datalog.Fact) {
+func (s *slicer) conflict(violated datalog.Fact) {
 	switch violated.Relation {
 	case s.program.Never:
 		for _, f := range s.find(violated) {
@@ -18,14 +18,33 @@ func (s *summarizer) conflict(violated datalog.Fact) {
 		s.postcondition(violated)
 	}
 	if len(s.out.Conflict) == 0 {
-		s.claim(Claim{violated, len(s.find(violated)) > 0})
+		s.claim(Claim{violated, s.has(violated)})
 	}
 	for _, c := range s.out.Conflict {
 		var e *event
 		if c.Holds {
-			e = s.gained(s.find(c.Fact)[0])
+			f := s.find(c.Fact)[0]
+			if e = s.gained(f); e != nil && !covers(c.Fact, e.Tuple) {
+				first := c.Fact // the value of a counter matters here
+				for s.has(atTime(first, first.Time-1)) && first.Time > 1 {
+					first.Time--
+				}
+				if d, ok := s.derive(s.find(first)[0]); ok {
+					e = s.derived(first, d)
+				}
+			}
+			s.nearRemoval(f)
 		} else {
-			e = s.expired(c.Fact)
+			e = s.missing(c.Fact)
+			loss := s.ended(c.Fact)
+			e.causes = append(e.causes, loss)
+			// The change of state behind the loss is essential.
+			for loss != nil && loss.Kind == StepExpired && (loss.View || loss.ReplacedBy != nil) && len(loss.causes) > 1 {
+				loss = loss.causes[len(loss.causes)-1]
+			}
+			if loss != nil {
+				loss.guard = true
+			}
 		}
 		if e != nil {
 			e.Conflicting = e.Kind != StepFault
@@ -34,7 +53,27 @@ func (s *summarizer) conflict(violated datalog.Fact) {
 	}
 }
 
-func (s *summarizer) claim(c Claim) {
+// nearRemoval records the last round in which a rule nearly removed a persisted fact.
+func (s *slicer) nearRemoval(f eval.FactID) {
+	for range maxStallRounds {
+		d, derived := s.derive(f)
+		if !derived || !persists(d.rule) {
+			return
+		}
+		in := d.firings[0]
+		for i := range d.rule.Body {
+			if l := &d.rule.Body[i]; l.Kind == datalog.Negative {
+				if e := s.nearMiss(atomAt(&l.Atom, in.vars, in.Time)); e != nil {
+					e.guard, s.roots = true, append(s.roots, e)
+					return
+				}
+			}
+		}
+		f = s.find(atTime(s.run.Fact(f), in.Time))[0]
+	}
+}
+
+func (s *slicer) claim(c Claim) {
 	known := slices.ContainsFunc(s.out.Conflict, func(other Claim) bool { return other.Equal(c.Fact) })
 	if !known && s.purpose(c.Relation) == "" {
 		s.out.Conflict = append(s.out.Conflict, c)
@@ -42,10 +81,10 @@ func (s *summarizer) claim(c Claim) {
 }
 
 // postcondition finds the conflict behind a missing tuple of post.
-func (s *summarizer) postcondition(post datalog.Fact) {
+func (s *slicer) postcondition(post datalog.Fact) {
 	var best *attempt
 	for _, rule := range s.rulesOf(post.Relation) {
-		for _, a := range s.failedAttempts(rule, post) {
+		for _, a := range s.failedAttempts(rule, post, nil) {
 			if rule.Timing == datalog.Deductive && (best == nil || len(a.failures) < len(best.failures)) {
 				best = &a
 			}
@@ -63,7 +102,7 @@ func (s *summarizer) postcondition(post datalog.Fact) {
 		s.unfold(f)
 	}
 	if best == nil || s.state[post.Relation] {
-		s.claim(Claim{post, len(s.find(post)) > 0})
+		s.claim(Claim{post, s.has(post)})
 		return
 	}
 	for _, f := range s.satisfied(*best) {
@@ -80,7 +119,7 @@ func (s *summarizer) postcondition(post datalog.Fact) {
 
 // partOfInvariant reports whether a fact is the invariant's own, as opposed to a node's state.
 // That includes helper relations that look at several nodes.
-func (s *summarizer) partOfInvariant(f eval.FactID) bool {
+func (s *slicer) partOfInvariant(f eval.FactID) bool {
 	fact := s.run.Fact(f)
 	d, ok := s.derive(f)
 	switch {
@@ -98,7 +137,7 @@ func (s *summarizer) partOfInvariant(f eval.FactID) bool {
 }
 
 // unfold adds a fact to the conflict, or its premises if it is part of the invariant.
-func (s *summarizer) unfold(f eval.FactID) {
+func (s *slicer) unfold(f eval.FactID) {
 	if s.unfolded[f] {
 		return
 	}

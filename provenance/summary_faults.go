@@ -1,6 +1,7 @@
 package provenance
 
 import (
+	"cmp"
 	"slices"
 
 	"molly/datalog"
@@ -9,28 +10,36 @@ import (
 )
 
 // maxComparisons bounds the number of extra runs for one summary.
-const maxComparisons = 32
+const maxComparisons = 40
 
-// attributeFaults finds where each fault made a difference. It runs the scenario without the
-// fault and follows the difference between the two runs from the violation back to its source.
-func (s *summarizer) attributeFaults(violated datalog.Fact) {
-	scenario := s.run.Scenario
-	faults := scenario.Of(failure.Crash, failure.Outage)
+// attributeFaults finds where each fault and input makes a difference. It runs the scenario without
+// the fault and follows the difference between the two runs from the violation back to its source.
+// An input that is already in the slice needs no comparison.
+func (s *slicer) attributeFaults(violated datalog.Fact) {
+	scenario, comparisons := s.run.Scenario, 0
+	// Faults of nodes come first because they can mask faults of links. Inputs come last.
+	order := func(f failure.Fault) bool { return !f.Kind.OfLink() && f.Kind != failure.Input }
+	faults := slices.Clone(scenario)
+	slices.SortStableFunc(faults, func(f, g failure.Fault) int {
+		return 2*trueFirst(order(f), order(g)) + trueFirst(f.Kind.OfLink(), g.Kind.OfLink())
+	})
 	for _, f := range faults {
-		s.fault(f)
-	}
-	faults = append(faults, scenario.Of(failure.Late, failure.Omission, failure.Twice)...)
-	for _, f := range faults[:min(len(faults), maxComparisons)] {
+		if f.Kind == failure.Input && slices.ContainsFunc(s.slice(), func(e *event) bool { return e.Input == f }) {
+			continue
+		}
+		if order(f) {
+			s.roots = append(s.roots, s.fault(f))
+		}
 		without := slices.DeleteFunc(slices.Clone(scenario), func(g failure.Fault) bool { return g == f })
-		run, err := s.run.Evaluator.Run(s.ctx, s.run.Spec, without)
-		if err != nil {
-			s.fault(f) // the other run exceeds a limit, so the effect stays unknown
+		var run *eval.Run
+		if comparisons++; comparisons <= maxComparisons {
+			run, _ = s.run.Evaluator.Run(s.ctx, s.run.Spec, without)
+		}
+		if run == nil { // a limit was exceeded, so the effect stays unknown
+			s.roots = append(s.roots, s.fault(f))
 			continue
 		}
 		other, _ := newBuilder(s.ctx, run, nil)
-		if f.Kind == failure.Outage {
-			s.correctErased(s.fault(f), other)
-		}
 		if start, differs := s.difference(other, violated); differs {
 			s.trace(other, start, f)
 			continue
@@ -43,13 +52,13 @@ func (s *summarizer) attributeFaults(violated datalog.Fact) {
 }
 
 // difference finds the part of a violation that the other run does not share.
-func (s *summarizer) difference(other *builder, violated datalog.Fact) (Claim, bool) {
+func (s *slicer) difference(other *builder, violated datalog.Fact) (Claim, bool) {
 	parts := []datalog.Fact{violated}
 	if violated.Relation == s.program.Post {
 		parts = append(parts, datalog.Fact{Relation: s.program.Pre, Args: violated.Args, Time: violated.Time})
 	}
 	for _, f := range parts {
-		if holds := len(s.find(f)) > 0; holds != (len(other.find(f)) > 0) {
+		if holds := s.has(f); holds != other.has(f) {
 			return Claim{f, holds}, true
 		}
 	}
@@ -62,12 +71,18 @@ type divergence struct {
 	has, lacks *builder
 }
 
+// effect is a claim that is true in the sliced run and false in the run without a fault.
+type effect struct {
+	Claim
+	by      *divergence // the firing that derives the tuple in one of the runs, if any
+	literal int         // the premise of that firing that fails in the other run
+}
+
 // trace follows a tuple that only one run has back to a firing whose premises hold in both
 // runs. That is where the fault acts. Each step goes down a well-founded derivation, a stratum
 // or a round, so the walk ends.
-func (s *summarizer) trace(other *builder, c Claim, fault failure.Fault) {
-	var effects []Claim
-	var source *divergence
+func (s *slicer) trace(other *builder, c Claim, fault failure.Fault) {
+	var chain []effect
 	for {
 		has, lacks := s.builder, other
 		if !c.Holds {
@@ -75,38 +90,136 @@ func (s *summarizer) trace(other *builder, c Claim, fault failure.Fault) {
 		}
 		f := has.find(c.Fact)[0]
 		c.Fact = has.run.Fact(f)
-		if n := len(effects); n > 0 && effects[n-1].Holds == c.Holds && covers(c.Fact, effects[n-1].Fact) {
-			effects = effects[:n-1] // keep only the first round of a persisted difference
-		}
-		if s.purpose(c.Relation) == "" {
-			effects = append(effects, c)
-		}
-		if source = diverge(has, lacks, f); source == nil {
+		by := diverge(has, lacks, f)
+		chain = append(chain, effect{Claim: c, by: by})
+		if by == nil {
 			break
 		}
-		list := source.lacks.obstacles(source.has.run, source.instantiation, source.Time)
+		list := by.lacks.obstacles(by.has.run, by.instantiation, by.Time)
 		if len(list) == 0 {
 			break
 		}
-		c = Claim{list[0].Fact, list[0].Holds == (source.lacks == s.builder)}
+		chain[len(chain)-1].literal = list[0].literal
+		c = Claim{list[0].Fact, list[0].Holds == (by.lacks == s.builder)}
 	}
-	slices.Reverse(effects)
-	e := s.faultAt(source, fault, other.run.Scenario)
-	if e.Faults[0] != fault {
-		s.fault(fault) // the chain ends at a redundant fault that this one backs up
-	}
-	if e.Effects == nil {
-		e.Effects = effects
-	}
-	for _, c := range effects {
-		if !c.Holds || s.partOfInvariant(s.find(c.Fact)[0]) {
-			continue
-		}
-		if effect := s.gained(s.find(c.Fact)[0]); effect != nil {
-			effect.affected = true
-			e.causes = append(e.causes, effect)
+	slices.Reverse(chain)
+	e := s.faultAt(chain[0].by, fault, other.run.Scenario)
+	if len(e.Faults) > 0 && e.Faults[0] != fault {
+		s.roots = append(s.roots, s.fault(fault)) // the chain ends at a redundant fault that this one backs up
+	} else if e.Effects == nil {
+		for i, c := range chain { // a persisted difference is listed once
+			repeated := i > 0 && chain[i-1].Holds == c.Holds && covers(c.Fact, chain[i-1].Fact)
+			if !repeated && s.purpose(c.Relation) == "" {
+				e.Effects = append(e.Effects, c.Claim)
+			}
 		}
 	}
+	if fault.Kind == failure.Outage {
+		outage := s.fault(fault)
+		if s.noteErased(outage, other, chain); e.Time < outage.Time { // the message was in flight
+			outage.causes, e = append(outage.causes, e), outage
+		}
+	}
+	s.addEffects(e, chain)
+}
+
+// addEffects adds a causal chain to the slice. Of a series of absences it keeps the first if a
+// tuple blocks it, and one that represents the series.
+func (s *slicer) addEffects(cause *event, chain []effect) {
+	s.roots = append(s.roots, cause)
+	add := func(e *event) {
+		if e == nil || e.Time < cause.Time || cause.follows(e) {
+			return
+		}
+		if !e.follows(cause) {
+			e.causes = append(e.causes, cause)
+		}
+		e.affected, cause = true, e
+		s.roots = append(s.roots, e)
+	}
+	var absences []datalog.Fact
+	flush := func() {
+		if len(absences) > 0 {
+			add(s.missing(s.telling(absences)))
+		}
+		absences = nil
+	}
+	for i, c := range chain {
+		if !c.Holds && i > 0 && chain[i-1].Holds && c.by.rule.Body[c.literal].Kind == datalog.Negative {
+			if s.program.BuiltIn(chain[i-1].Relation) && s.watched[c.Relation] {
+				s.disqualify(cause, c.by)
+			} else {
+				add(s.prevented(c))
+			}
+		}
+		if tuple, public := s.public(c.Fact); !c.Holds && public && !s.has(tuple) && !s.verdict(tuple.Relation) {
+			absences = append(absences, tuple)
+		}
+		for _, claim := range s.out.Conflict {
+			if !claim.Holds && !c.Holds && claim.Time == c.Time && covers(claim.Fact, c.Fact) {
+				if cause.Kind != StepBlocked && cause.Kind != StepExpired {
+					flush()
+				}
+				add(s.missing(claim.Fact))
+				return
+			}
+		}
+		if c.Holds {
+			if flush(); !s.partOfInvariant(s.find(c.Fact)[0]) {
+				add(s.gained(s.find(c.Fact)[0]))
+			}
+		}
+	}
+	flush()
+}
+
+// telling picks the absence that best represents a series: the last persistent state at the node
+// where the series begins, or else the last persistent state, or else the last tuple.
+func (s *slicer) telling(absences []datalog.Fact) datalog.Fact {
+	weight := func(f datalog.Fact) int {
+		switch {
+		case !s.kept[f.Relation]:
+			return 0
+		case locationOf(f) != locationOf(absences[0]) || s.sent(f.Relation):
+			return 1
+		}
+		return 2
+	}
+	best := absences[0]
+	for _, f := range absences {
+		if weight(f) >= weight(best) {
+			best = f
+		}
+	}
+	return best
+}
+
+// disqualify notes the tuples that an invariant ignores because their node has crashed.
+func (s *slicer) disqualify(crash *event, at *divergence) {
+	for _, p := range at.Premises {
+		f := at.has.run.Fact(p)
+		if crash.Kind == StepFault && crash.obstacles == nil && locationOf(f) == crash.Node && s.has(f) && !s.static[f.Relation] {
+			s.addObstacle(crash, Claim{f, true})
+		}
+	}
+}
+
+// verdict reports whether a relation is pre, post or never.
+func (s *slicer) verdict(r datalog.RelID) bool {
+	return r == s.program.Pre || r == s.program.Post || r == s.program.Never
+}
+
+// prevented records that a tuple blocks a firing of the other run.
+func (s *slicer) prevented(c effect) *event {
+	tuple, public := s.public(c.Fact)
+	switch {
+	case !public || s.has(tuple) || s.verdict(tuple.Relation) || c.by.has == s.builder:
+		return nil
+	case s.state[tuple.Relation] && s.has(atTime(tuple, tuple.Time-1)):
+		return s.ended(tuple)
+	}
+	failures := []failedPremise{{kind: Holds, premise: c.literal}}
+	return s.blocked(attempt{failedDerivation{c.by.vars, failures}, c.by.rule, c.Fact, c.by.Time}, 1)
 }
 
 // diverge finds the firing that explains why only one run has a fact. For an aggregate, that may
@@ -144,43 +257,51 @@ func extraBinding(has, lacks *builder, group, other derivation) *divergence {
 }
 
 // faultAt records a fault at the firing that it disturbs. shared are the faults of both runs.
-func (s *summarizer) faultAt(at *divergence, fault failure.Fault, shared failure.Scenario) *event {
+func (s *slicer) faultAt(at *divergence, fault failure.Fault, shared failure.Scenario) *event {
 	if at != nil && at.rule.Timing == datalog.Asynchronous {
 		if e := s.messageFault(at, shared); e != nil {
 			return e
 		}
 	}
-	e := s.fault(fault)
-	if at == nil || at.has == s.builder || at.rule.Timing != datalog.Inductive {
-		return e
-	}
-	head := at.Head
-	if at.rule.Aggregates() {
-		if d, ok := at.has.group(at.rule, at.Time, s.message(at.rule, at.vars)); ok {
-			head = d.row.Head
+	return s.fault(fault)
+}
+
+// noteErased lists the state that an outage erases and that its causal chain involves. The other
+// run shows what the node would have had in its first round down.
+func (s *slicer) noteErased(outage *event, other *builder, chain []effect) {
+	for _, c := range chain {
+		tuple, public := s.public(c.Fact)
+		if !public || !s.state[tuple.Relation] || !s.volatile(tuple.Relation) || locationOf(tuple) != outage.Node {
+			continue
+		}
+		found := other.find(atTime(tuple, outage.Time))
+		if c.Holds { // the node started over with another value
+			found = other.find(s.slot(atTime(tuple, outage.Time)))
+		}
+		if len(found) != 1 || s.has(other.run.Fact(found[0])) {
+			continue
+		}
+		erased := other.run.Fact(found[0])
+		d, derived := other.derive(found[0])
+		if derived && d.rule.Timing == datalog.Deductive && len(d.firings[0].Premises) > 0 &&
+			s.purpose(other.run.Relation(d.firings[0].Premises[0])) == datalog.StoredHelper {
+			d, derived = other.derive(d.firings[0].Premises[0])
+		}
+		if !derived || d.rule.Timing != datalog.Inductive {
+			continue
+		}
+		if held := s.find(atTime(erased, outage.Time-1)); len(held) > 0 {
+			outage.erases(erased, s.gained(held[0]))
+		} else if in := other.deciding(d)[0]; len(s.obstacles(other.run, in, in.Time)) == 0 {
+			write := s.firing(other.run, in)
+			write.Kind, write.Tuple = StepDiscarded, erased
+			outage.erases(erased, cmp.Or(ticks(write), s.record(write)))
 		}
 	}
-	if head < 0 {
-		return e
-	}
-	erased := at.has.run.Fact(head)
-	erased.Relation = s.source(erased.Relation)
-	if fault.Kind != failure.Outage || erased.Time != fault.Time || locationOf(erased) != fault.Node {
-		return e
-	}
-	e.erases(erased)
-	e.causes = append(e.causes, s.erasedWrite(at.has.run, at.instantiation, erased))
-	for _, cause := range s.causesOf(at.has.run, at.instantiation) {
-		if cause != nil {
-			cause.affected = true
-			e.causes = append(e.causes, cause)
-		}
-	}
-	return e
 }
 
 // messageFault records the fault that disturbs a message. It returns nil if there is none.
-func (s *summarizer) messageFault(at *divergence, shared failure.Scenario) *event {
+func (s *slicer) messageFault(at *divergence, shared failure.Scenario) *event {
 	from, to := show(at.has.run.Sender(at.id)), show(s.message(at.rule, at.vars)[0])
 	if _, down := s.run.Scenario.OutageAt(from, at.Time); down {
 		return nil
@@ -191,51 +312,45 @@ func (s *summarizer) messageFault(at *divergence, shared failure.Scenario) *even
 				continue
 			}
 			e := s.firing(at.has.run, at.instantiation)
-			if len(e.Faults) > 0 || d.Copy && d.Lost { // the message has two fates
-				second := *e
-				second.Effects, second.Conflicting = nil, false
-				e = &second
-				s.events = append(s.events, e)
+			if e.suffers(f, d); !f.Kind.OfLink() && f.Time <= e.Time {
+				e.causes = append(e.causes, s.fault(f))
 			}
-			e.Kind, e.Faults, e.Tuple.Time = StepLost, []failure.Fault{f}, d.Time
-			if f.Kind == failure.Late {
-				e.Kind = StepDelayed
-			} else if f.Kind == failure.Twice {
-				e.Kind = StepDuplicated
-			}
-			s.roots = append(s.roots, e)
-			return e
+			e.final = !s.out.Violated.Holds && at.Time+1 < s.horizon && s.live(from, s.horizon) &&
+				!slices.ContainsFunc(s.run.Messages(), func(m eval.Message) bool {
+					return m.Sent > at.Time && show(m.From) == from && m.Relation == e.Tuple.Relation && show(m.To) == to
+				})
+			return s.record(e)
 		}
 	}
 	return nil
 }
 
-// fault records a fault as a step of its own. An outage lists the state that it erases.
-func (s *summarizer) fault(f failure.Fault) *event {
-	e := &event{Step: Step{
-		Kind: StepFault, Node: f.Node, Time: f.Time, Faults: []failure.Fault{f},
-		Tuple: datalog.Fact{Relation: datalog.NoRelation}, Rule: NoRuleID, KeptBy: NoRuleID,
-	}}
-	if known := s.record(e); known != e {
-		return known
+// suffers makes a message the victim of a fault.
+func (e *event) suffers(f failure.Fault, d failure.Delivery) {
+	e.Kind, e.Faults, e.Tuple.Time = StepLost, []failure.Fault{f}, d.Time
+	if f.Kind == failure.Late {
+		e.Kind = StepDelayed
+	} else if f.Kind == failure.Twice {
+		e.Kind = StepDuplicated
 	}
-	s.roots = append(s.roots, e)
-	for i, relation := range s.program.Relations {
-		r := datalog.RelID(i)
-		if f.Kind != failure.Outage || !s.state[r] || !s.volatile(r) {
-			continue
-		}
-		for _, id := range matching(s.run.Lineage, r, f.Time-1, make([]datalog.Value, relation.Arity())) {
-			if held := s.run.Fact(id); locationOf(held) == f.Node && len(s.find(atTime(held, f.Time))) == 0 {
-				e.Erased = append(e.Erased, held)
-			}
-		}
-	}
-	return e
 }
 
-// erases puts a tuple first among those that an outage erases.
-func (e *event) erases(f datalog.Fact) {
-	others := slices.DeleteFunc(e.Erased, func(g datalog.Fact) bool { return covers(f, g) })
-	e.Erased = slices.Insert(others, 0, f)
+// fault records a fault or an input as a step of its own.
+func (s *slicer) fault(f failure.Fault) *event {
+	for i, in := range s.program.Inputs {
+		if fact := (datalog.Fact{Relation: in.Relation, Args: in.Args, Time: f.Time}); s.input(i, Goal{fact}) == f {
+			return s.given(fact)
+		}
+	}
+	return s.record(&event{Step: Step{
+		Kind: StepFault, Node: f.Node, Time: f.Time, Faults: []failure.Fault{f},
+		Tuple: datalog.Fact{Relation: datalog.NoRelation}, Rule: NoRuleID, KeptBy: NoRuleID,
+	}})
+}
+
+// erases notes that an outage erases a tuple that matters, and the event that wrote the tuple.
+func (e *event) erases(f datalog.Fact, write *event) {
+	if !slices.ContainsFunc(e.Erased, func(g datalog.Fact) bool { return covers(withoutNumbers(g), f) }) {
+		e.Erased, e.causes = append(e.Erased, f), append(e.causes, write)
+	}
 }

@@ -49,7 +49,7 @@ func TestSummariesAreTrue(t *testing.T) {
 				if again, _ := provenance.Summarize(t.Context(), run, goal); !reflect.DeepEqual(s, again) {
 					errs = append(errs, "not deterministic")
 				}
-				if text := s.DescribeConflict() + "\n" + s.Timeline(12); len(errs) > 0 {
+				if text := s.DescribeConflict() + "\n" + s.Timeline(12) + s.Cause(); len(errs) > 0 {
 					t.Fatalf("seed %d, %v, %v: %q\n%s\n%s", n, w.spec, sc, errs, text, w.source)
 				}
 				for _, step := range s.Steps {
@@ -58,7 +58,7 @@ func TestSummariesAreTrue(t *testing.T) {
 			}
 		}
 	}
-	if len(kinds) < 10 {
+	if len(kinds) < 11 {
 		t.Errorf("some kinds of steps never occurred: %v", kinds)
 	}
 }
@@ -76,22 +76,43 @@ func (w *world) summaryErrors(t *testing.T, run *eval.Run, s *provenance.Summary
 		c.Tuple.Time = c.Time
 		expect("change", run, c.Tuple, !c.Lost && !c.Missing)
 	}
-	placed := slices.Concat(s.Redundant, run.Scenario.Inputs())
+	// Even the smallest outline has every fault and input, and no outline has a false statement.
+	for _, size := range []int{1, 100} {
+		told := slices.Clone(s.Redundant)
+		moments := s.Outline(provenance.OutlineOptions{Lines: size, Tuples: 2 * size, Width: 100}).Moments
+		for _, m := range moments {
+			for _, c := range m.Clauses {
+				for _, claim := range c.Claims {
+					expect(c.Text, run, claim.Fact, claim.Holds)
+				}
+				told = append(told, c.Faults...)
+			}
+			for _, l := range m.Links {
+				if moments[l.Moment].Time > m.Time {
+					errs = append(errs, fmt.Sprintf("time %d depends on time %d", m.Time, moments[l.Moment].Time))
+				}
+			}
+		}
+		for _, f := range run.Scenario {
+			if f.Kind == failure.Input && !strings.Contains(s.Cause(), f.Node) || f.Kind != failure.Input && !slices.Contains(told, f) {
+				errs = append(errs, fmt.Sprintf("%v is not in the outline", f))
+			}
+		}
+	}
+	placed := slices.Clone(s.Redundant)
 	for _, step := range s.Steps {
 		switch step.Kind {
 		case provenance.StepFact, provenance.StepInput, provenance.StepDerived, provenance.StepSent:
 			expect("gained", run, step.Tuple, true)
 		case provenance.StepBlocked:
-			for _, f := range (provenance.Goal{Fact: step.Tuple}).Matches(run) {
-				fact, _ := run.Find(f.Relation, f.Time, f.Args)
-				for id := range run.FiringsOf(fact) {
-					if run.Firing(id).Rule == step.Rule {
-						errs = append(errs, "not blocked: "+w.program.FormatFact(step.Tuple))
-					}
-				}
+			expect("blocked", run, step.Tuple, false)
+			for _, time := range step.Repeats {
+				again := step.Tuple
+				again.Time += time - step.Time
+				expect("blocked again", run, again, false)
 			}
-		case provenance.StepDiscarded:
-			expect("discarded", run, step.Tuple, false)
+		case provenance.StepDiscarded, provenance.StepMissing:
+			expect(string(step.Kind), run, step.Tuple, false)
 		case provenance.StepExpired:
 			expect("expired", run, step.Tuple, false)
 			step.Tuple.Time--
@@ -112,12 +133,13 @@ func (w *world) summaryErrors(t *testing.T, run *eval.Run, s *provenance.Summary
 				errs = append(errs, "stable but erased: "+w.program.FormatFact(f))
 			}
 		}
-		placed = append(placed, step.Faults...)
+		faults := append(slices.Clone(step.Faults), step.Input)
+		placed = append(placed, faults...)
 		if len(step.Effects) == 0 {
 			continue
 		}
 		without := w.run(t, slices.DeleteFunc(slices.Clone(run.Scenario),
-			func(f failure.Fault) bool { return f == step.Faults[0] }))
+			func(f failure.Fault) bool { return f == faults[0] }))
 		for _, c := range step.Effects {
 			expect("effect", run, c.Fact, c.Holds)
 			if len(s.Redundant) == 0 {

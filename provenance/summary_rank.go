@@ -4,90 +4,121 @@ import (
 	"cmp"
 	"slices"
 
-	"molly/datalog"
 	"molly/failure"
 )
 
-// maxRank bounds the number of inessential steps in a summary.
+// maxRank bounds the number of steps in a summary, other than the essential ones.
 const maxRank = 200
 
-// longHistory is the number of steps above which a summary leaves out configuration.
-const longHistory = 40
-
-// hop is the distance between steps of different nodes or rounds.
-const hop = 4
-
-// Classes of steps, in decreasing order of importance.
-const (
-	classEssential = iota // a fault or a conflicting tuple
-	classDistinct         // the most relevant use of a rule
-	classChange           // another message or state change
-	classDetail
-)
-
-// ruleUse is equal for steps that show the same behavior of a rule.
-type ruleUse struct {
-	rule        int
-	relation    datalog.RelID
-	kind        StepKind
-	overwritten bool
+// slice lists the roots and their transitive causes, causes first.
+func (s *slicer) slice() (list []*event) {
+	seen := map[*event]bool{nil: true}
+	var visit func(*event)
+	visit = func(e *event) {
+		if !seen[e] {
+			seen[e] = true
+			for _, cause := range slices.Concat(e.causes, e.nearMisses) {
+				visit(cause)
+			}
+			list = append(list, e)
+		}
+	}
+	for _, e := range s.roots {
+		visit(e)
+	}
+	return list
 }
 
-func (s Step) use() ruleUse { return ruleUse{s.Rule, s.Tuple.Relation, s.Kind, s.overwritten} }
-
-// rankSteps turns the events into the summary's steps.
-func (s *summarizer) rankSteps() {
-	s.measureDepths()
-	if s.long {
-		s.dropSetup()
+// follows reports whether an event is another one or depends on it.
+func (e *event) follows(cause *event) bool {
+	seen := map[*event]bool{nil: true}
+	var visit func(*event) bool
+	visit = func(e *event) bool {
+		if seen[e] || e.Time < cause.Time {
+			return false
+		}
+		seen[e] = true
+		return e == cause || visit(e.erasedBy) || slices.ContainsFunc(e.causes, visit)
 	}
-	slices.SortStableFunc(s.events, func(a, b *event) int {
+	return visit(e)
+}
+
+// finish turns the slice into the summary's steps.
+func (s *slicer) finish() {
+	for _, e := range s.slice() {
+		if e.causes, e.nearMisses = append(e.causes, e.nearMisses...), nil; e.erasedBy != nil {
+			e.erasedBy.erases(atTime(e.Tuple, e.Time-1), e.causes[0])
+			e.causes, e.internal = []*event{e.erasedBy}, true
+		}
+	}
+	events := s.slice()
+	standIn := mergeLosses(events)
+	for _, e := range events { // causes first, so one level of inlining is enough
+		var causes []*event
+		for _, cause := range e.causes {
+			if cause != nil && cause.internal {
+				causes = append(causes, cause.causes...)
+			} else {
+				causes = append(causes, cmp.Or(standIn[cause], cause))
+			}
+		}
+		e.causes = slices.DeleteFunc(causes, func(c *event) bool { return c == nil || c == e })
+	}
+	for i, e := range s.roots {
+		s.roots[i] = cmp.Or(standIn[e], e)
+	}
+	events = slices.DeleteFunc(s.slice(), func(e *event) bool { return e.internal })
+	slices.SortStableFunc(events, func(a, b *event) int {
 		return cmp.Or(cmp.Compare(a.Time, b.Time), trueFirst(a.Node != "", b.Node != ""),
 			cmp.Compare(a.Node, b.Node), trueFirst(a.Kind == StepFault, b.Kind == StepFault))
 	})
-	s.mergeLosses()
-	s.dropTicks()
+	rank(events)
 
-	order := slices.Clone(s.events)
-	slices.SortStableFunc(order, func(a, b *event) int {
-		return cmp.Or(cmp.Compare(a.depth, b.depth), trueFirst(a.affected, b.affected))
-	})
-	class, used := map[*event]int{}, map[ruleUse]bool{}
-	for _, e := range order {
-		switch u := e.use(); {
-		case e.essential():
-			class[e], used[u] = classEssential, true
-		case e.initial && used[u]:
-			class[e] = classDetail
-		case e.Kind == StepInput && s.long: // inputs are also listed on their own
-			class[e] = classChange
-		case e.Kind == StepBlocked && len(s.find(e.Tuple)) > 0 && s.run.Scenario.Size() > 0:
-			class[e] = classChange
-		case e.Kind == StepBlocked && len(s.find(e.Tuple)) > 0 && len(s.program.Rule(e.Rule).Body) == 1:
-			class[e] = classDetail // one more source of a tuple that holds anyway
-		case !used[u]:
-			class[e], used[u] = classDistinct, true
-		case e.Kind == StepSent, e.Kind == StepInput, e.Kind == StepBlocked, e.State, e.affected:
-			class[e] = classChange
-		default:
-			class[e] = classDetail
-		}
-	}
-	order = slices.DeleteFunc(order, (*event).essential)
-	slices.SortStableFunc(order, func(a, b *event) int { return cmp.Compare(class[a], class[b]) })
-	for i, e := range order {
-		e.Rank = i + 1
-	}
-	for _, e := range s.events {
+	index := map[*event]int{}
+	for _, e := range events {
 		if e.Rank > maxRank {
 			s.out.Omitted++
 		} else {
-			s.out.Steps = append(s.out.Steps, e.Step)
+			index[e] = len(index)
 		}
+	}
+	for _, e := range events {
+		if e.Rank > maxRank {
+			continue
+		}
+		for _, cause := range e.causes {
+			if i, ok := index[cause]; ok && !slices.Contains(e.Causes, i) {
+				e.Causes = append(e.Causes, i)
+			}
+		}
+		for i, r := range e.reads {
+			step, ok := index[cmp.Or(standIn[r.from], r.from)]
+			if !ok {
+				step = -1
+			}
+			e.reads[i] = read{Fact: r.Fact, step: step}
+		}
+		s.out.Steps = append(s.out.Steps, e.Step)
 	}
 }
 
-func (e *event) essential() bool { return e.Conflicting || len(e.Faults) > 0 }
+// mergeLosses adds the omissions of a retransmitted message to its first loss, and maps the later
+// losses to that one.
+func mergeLosses(events []*event) map[*event]*event {
+	losses := slices.DeleteFunc(slices.Clone(events), func(e *event) bool {
+		return e.Kind != StepLost || e.Faults[0].Kind != failure.Omission
+	})
+	slices.SortStableFunc(losses, func(a, b *event) int { return a.Time - b.Time })
+	first := map[*event]*event{}
+	for i, e := range losses {
+		same := slices.IndexFunc(losses[:i], func(o *event) bool { return o.Node == e.Node && covers(o.Tuple, e.Tuple) })
+		if same >= 0 {
+			first[e] = losses[same]
+			losses[same].Faults = append(losses[same].Faults, e.Faults...)
+		}
+	}
+	return first
+}
 
 func trueFirst(a, b bool) int {
 	switch {
@@ -99,138 +130,86 @@ func trueFirst(a, b bool) int {
 	return 1
 }
 
-// measureDepths finds each event's distance from the violation. Steps within one node and round
-// are close together, so that a decision is shown along with the conditions that allowed it.
-func (s *summarizer) measureDepths() {
-	var queue []*event
-	var reader *event
-	reach := func(e *event, depth int) {
-		if e != nil && (e.depth == 0 || depth < e.depth) {
-			e.depth, e.reader, queue = depth, reader, append(queue, e)
-		}
-	}
-	last := 0 // the step that completes the conflict is the likeliest mistake
-	for _, e := range s.roots {
-		if e.Conflicting {
-			last = max(last, e.Time)
-		}
-	}
-	for _, e := range s.roots {
-		if e.Conflicting && e.Time == last {
-			reach(e, 1)
-		} else if s.long && !e.Conflicting && e.Kind != StepFault {
-			reach(e, 4*hop) // the origin of a lost message matters less than that of the conflict
-		} else {
-			reach(e, hop)
-		}
-	}
-	for _, e := range s.misses {
-		reach(e, 1)
-	}
-	for _, e := range s.events { // what a node wrote instead of a missing tuple
-		if s.long && slices.ContainsFunc(s.out.Conflict, func(c Claim) bool {
-			return !c.Holds && c.Relation == e.Tuple.Relation && !e.initial
-		}) {
-			reach(e, hop)
-		}
-	}
-	for ; len(queue) > 0; queue = queue[1:] {
-		e := queue[0]
-		reader = e
+// rank orders the steps by their distance from the conflict and from the faults, inputs and guards,
+// measured in rounds of a node, so that the steps between the two come first. Steps that repeat a
+// nearer step or only set up the initial state count as further.
+func rank(events []*event) {
+	neighbours := map[*event][]*event{}
+	connect := func(a, b *event) { neighbours[a], neighbours[b] = append(neighbours[a], b), append(neighbours[b], a) }
+	fromConflict, fromFaults := map[*event]float64{}, map[*event]float64{}
+	for i, e := range events {
+		e.setup = e.Time == 1 && (e.Kind == StepDerived || e.Kind == StepFact)
 		for _, cause := range e.causes {
-			switch {
-			case cause == nil:
-			case cause.overwritten, s.long && s.initialView(cause):
-				reach(cause, e.depth+1)
-			case s.repeatsFault(cause):
-				reach(cause, e.depth+3*hop)
-			case cause.initial && e.Kind == StepExpired:
-				reach(cause, e.depth+hop)
-			case cause.aside && !e.aside:
-				reach(cause, e.depth+hop)
-			case cause.initial, cause.Kind == StepExpired && !cause.State && e.Kind == StepDerived:
-				reach(cause, e.depth+4*hop) // usually routine
-			case e.Kind == "", e.Kind == StepBlocked && (cause.Kind == "" || cause.Kind == StepExpired),
-				cause.Node == e.Node && cause.Time == e.Time:
-				reach(cause, e.depth+1)
-			default:
-				reach(cause, e.depth+hop)
+			connect(e, cause)
+			e.setup = e.setup && cause.setup
+		}
+		if i > 0 && events[i-1].Node == e.Node && events[i-1].Time == e.Time {
+			connect(e, events[i-1])
+		}
+		switch {
+		case e.Conflicting:
+			fromConflict[e] = 0
+		case e.Kind == StepInput:
+			fromFaults[e] = 1
+		case e.essential():
+			fromFaults[e] = 0
+		}
+	}
+	spread(fromConflict, events, neighbours)
+	spread(fromFaults, events, neighbours)
+	for _, e := range events {
+		near, far := min(fromConflict[e], fromFaults[e]), max(fromConflict[e], fromFaults[e])
+		if e.distance = near + min(far, 6)/3; e.essential() {
+			e.distance = min(near, 0.5)
+		}
+	}
+	order := slices.DeleteFunc(slices.Clone(events), (*event).essential)
+	byDistance := func(a, b *event) int { return cmp.Compare(a.distance, b.distance) }
+	slices.SortStableFunc(order, byDistance)
+	uses := map[[2]int]int{}
+	for _, e := range order {
+		if use := [2]int{e.Rule, int(e.Tuple.Relation)}; e.setup || e.IsMessage() && e.Node == e.Receiver() {
+			e.distance += 3
+		} else {
+			e.distance += 0.5 * float64(min(uses[use], 4))
+			uses[use]++
+		}
+		if e.affected {
+			e.distance -= 0.5
+		}
+	}
+	slices.SortStableFunc(order, byDistance)
+	for i, e := range order {
+		e.Rank = i + 1
+	}
+}
+
+// spread extends the distances of some events to all events (Bellman-Ford with a queue).
+func spread(distance map[*event]float64, events []*event, neighbours map[*event][]*event) {
+	const unconnected = 3
+	queue := slices.DeleteFunc(slices.Clone(events), func(e *event) bool { _, known := distance[e]; return !known })
+	for ; len(queue) > 0; queue = queue[1:] {
+		from := queue[0]
+		for _, to := range neighbours[from] {
+			length := 1.0
+			if from.Node == to.Node && from.Time == to.Time {
+				length = 0.25
+			} else if from.View || to.View {
+				length = 0.75
+			}
+			if old, known := distance[to]; !known || distance[from]+length < old {
+				distance[to], queue = distance[from]+length, append(queue, to)
 			}
 		}
 	}
-}
-
-// repeatsFault reports whether an event is a failure to derive a tuple that a fault prevents.
-func (s *summarizer) repeatsFault(e *event) bool {
-	return e.Kind == StepBlocked && !slices.Contains(e.Tuple.Args, datalog.Value{}) &&
-		s.preventedByFault(e.Tuple)
-}
-
-// initialView reports whether an event derives a view of a node's initial state.
-func (s *summarizer) initialView(e *event) bool {
-	return e.initial && !e.State && !e.essential() && !s.static[e.Tuple.Relation]
-}
-
-// dropSetup removes configuration, and moves each view of the initial state to the round that
-// reads it.
-func (s *summarizer) dropSetup() {
-	for _, e := range slices.Backward(s.events) {
-		if !s.initialView(e) || e.reader == nil || e.reader.Node != e.Node {
-			continue
-		}
-		if read := atTime(e.Tuple, e.reader.Time); read.Time > e.Time && s.derives(s.program.Rule(e.Rule), read) {
-			e.Time, e.Tuple, e.Premises = read.Time, read, nil
+	for _, e := range events {
+		if _, known := distance[e]; !known {
+			distance[e] = unconnected
 		}
 	}
-	s.events = slices.DeleteFunc(s.events, func(e *event) bool {
-		return e.Kind == StepDerived && s.static[e.Tuple.Relation] && !e.essential()
-	})
 }
 
-// mergeLosses folds repeated omissions of one relation on one link into the first.
-func (s *summarizer) mergeLosses() {
-	type stream struct {
-		from, to string
-		relation datalog.RelID
-	}
-	first := map[stream]*event{}
-	s.events = slices.DeleteFunc(s.events, func(e *event) bool {
-		if e.Kind != StepLost || e.Faults[0].Kind != failure.Omission {
-			return false
-		}
-		key := stream{e.Node, e.Faults[0].To, e.Tuple.Relation}
-		if first[key] == nil {
-			first[key] = e
-		} else if !slices.Contains(first[key].Faults, e.Faults[0]) {
-			first[key].Faults = append(first[key].Faults, e.Faults[0])
-		}
-		return first[key] != e
-	})
-}
-
-// dropTicks keeps only the last round of a timer: a rule that fires at one node in consecutive
-// rounds with no message or input to trigger it. It also drops initial facts that last
-// one round.
-func (s *summarizer) dropTicks() {
-	type round struct {
-		node string
-		time int
-	}
-	triggered, rules := map[round]bool{}, map[round][]int{}
-	for _, e := range s.events {
-		switch at := (round{e.Node, e.Time}); e.Kind {
-		case StepDerived:
-			rules[at] = append(rules[at], e.Rule)
-		case StepSent, StepDelayed, StepDuplicated, StepInput:
-			triggered[round{locationOf(e.Tuple), e.Tuple.Time}] = true
-		}
-		if e.Kind == StepDuplicated {
-			triggered[round{locationOf(e.Tuple), e.Tuple.Time - e.Faults[0].D}] = true
-		}
-	}
-	s.events = slices.DeleteFunc(s.events, func(e *event) bool {
-		tick := e.Kind == StepDerived && !e.overwritten && !triggered[round{e.Node, e.Time}] &&
-			slices.Contains(rules[round{e.Node, e.Time + 1}], e.Rule)
-		return !e.essential() && (tick || e.Kind == StepFact && e.Time == 1 && e.KeptBy == NoRuleID)
-	})
+// essential reports whether a step is in every account of the violation.
+func (e *event) essential() bool {
+	return e.Conflicting || len(e.Faults) > 0 || e.Kind == StepInput || e.guard
 }

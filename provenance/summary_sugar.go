@@ -1,67 +1,58 @@
 package provenance
 
-import (
-	"slices"
+import "molly/datalog"
 
-	"molly/datalog"
-)
-
-// Keyed relations, choose rules and tuple comparisons compile to helper relations. A summary
-// walks through the helpers but speaks only of the source program.
+// Keyed relations, choose rules and other forms compile to helper relations. A slice passes
+// through the helpers but names only the relations of the source program.
 
 // purpose returns the role of a helper relation, or "" for a source relation.
-func (s *summarizer) purpose(r datalog.RelID) datalog.Purpose {
+func (s *slicer) purpose(r datalog.RelID) datalog.Purpose {
 	if r == datalog.NoRelation {
 		return ""
 	}
 	return s.program.Relations[r].Purpose
 }
 
-// source returns the relation that a helper serves, or the relation itself.
-func (s *summarizer) source(r datalog.RelID) datalog.RelID {
-	if s.purpose(r) != "" {
-		r, _ = s.program.Lookup(s.program.Relations[r].For)
+// public restates a tuple in a source relation. It reports false if there is no equivalent.
+func (s *slicer) public(f datalog.Fact) (datalog.Fact, bool) {
+	switch s.purpose(f.Relation) {
+	case "":
+		return f, true
+	case datalog.UpdateHelper:
+		f.Time++
+	case datalog.WriteHelper, datalog.StoredHelper:
+	default:
+		return f, false
 	}
-	return r
+	f.Relation, _ = s.program.Lookup(s.program.Relations[f.Relation].For)
+	return f, true
 }
 
-// relays reports whether a rule only moves a keyed tuple into or out of its storage.
-func (s *summarizer) relays(r *datalog.Rule) bool {
-	if len(r.Body) == 0 || r.Body[0].Kind != datalog.Positive {
-		return false
+// offered returns the source tuple for an input. A helper's input ends with that tuple's columns.
+func (s *slicer) offered(input datalog.Fact) datalog.Fact {
+	if served, ok := s.program.Lookup(s.program.Relations[input.Relation].For); ok {
+		if extra := len(input.Args) - s.program.Relations[served].Arity(); extra >= 0 {
+			input.Relation, input.Args = served, input.Args[extra:]
+		}
 	}
+	return input
+}
+
+// carries reports whether a rule copies a tuple to the next round, possibly through a helper.
+func (s *slicer) carries(r *datalog.Rule) bool {
 	renamed := *r
-	renamed.Head.Relation, renamed.Body = s.source(r.Head.Relation), r.Body[:1]
-	return s.purpose(r.Body[0].Atom.Relation) == datalog.StoredHelper ||
-		s.purpose(r.Head.Relation) == datalog.StoredHelper && persists(&renamed)
-}
-
-// translate restates an event in source relations. It reports false if there is no equivalent.
-func (s *summarizer) translate(e *event) bool {
-	purpose := s.purpose(e.Tuple.Relation)
-	switch {
-	case e.Kind == StepBlocked && s.relays(s.program.Rule(e.Rule)):
-		return false
-	case purpose == "":
-		return true
-	case e.Kind == StepExpired, e.Kind == StepBlocked && purpose != datalog.StoredHelper:
-		return false
-	case purpose == datalog.UpdateHelper:
-		e.Tuple.Time++
-	case purpose != datalog.WriteHelper && purpose != datalog.StoredHelper:
-		return false
-	}
-	e.Tuple.Relation, e.State = s.source(e.Tuple.Relation), true
-	return true
+	head, _ := s.public(datalog.Fact{Relation: r.Head.Relation})
+	renamed.Head.Relation = head.Relation
+	return persists(r) || persists(&renamed)
 }
 
 // generated reports whether the compiler added a premise.
-func (s *summarizer) generated(l datalog.Literal) bool {
+func (s *slicer) generated(l datalog.Literal) bool {
 	return l.Kind != datalog.Comparison && s.purpose(l.Atom.Relation) != ""
 }
 
 // helperText describes what a generated premise requires.
-func (s *summarizer) helperText(l datalog.Literal) string {
+func (s *slicer) helperText(l datalog.Literal) string {
 	switch s.purpose(l.Atom.Relation) {
 	case datalog.RejectedHelper:
 		return "to be chosen"
@@ -69,22 +60,4 @@ func (s *summarizer) helperText(l datalog.Literal) string {
 		return "its tuple comparison"
 	}
 	return "to be the current value"
-}
-
-// replacement finds the tuple of a keyed relation that has the key of an absent one.
-func (s *summarizer) replacement(absent datalog.Fact) *datalog.Fact {
-	key := s.program.Relations[absent.Relation].Key
-	if key == nil {
-		return nil
-	}
-	absent.Args = slices.Clone(absent.Args)
-	for column := range absent.Args {
-		if !slices.Contains(key, column) {
-			absent.Args[column] = datalog.Value{}
-		}
-	}
-	if found := s.find(absent); len(found) > 0 {
-		return new(s.run.Fact(found[0]))
-	}
-	return nil
 }

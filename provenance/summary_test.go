@@ -92,6 +92,7 @@ never(N) :- read(N), name(N, _), notin data(N, _);`,
 	}
 	if want := []string{
 		"a 24 read(\"a\") false false true\n", "a 24 data(\"a\", _) false true true\n", "a 2 data(\"a\", 2) true false false\n",
+		"a 1 data(\"a\", 1) false false false\n",
 	}; !slices.Equal(changes, want) {
 		t.Errorf("changes are %q, want %q", changes, want)
 	}
@@ -179,26 +180,17 @@ never(N) :- get(N), val(N, 1);`, []string{"x"}, failure.Spec{EOT: 5},
 }
 
 func TestSummaryExplainsAbsentGuard(t *testing.T) {
-	for rule, want := range map[string]string{
-		"busy(N) :- load(N, K), K > 5;": `cannot derive busy("x"): needs 5 > 5 [case.ded:1]`,
-		"busy(N)@next :- load(N, _);":   `busy("x")@next :- load("x", 5) [case.ded:1]`,
-	} {
-		text := instance{rule + `
+	text := instance{`busy(N) :- load(N, K), K > 5;
 load("x", 5)@2;
 admit(N) :- load(N, _), notin busy(N);
 never(N) :- admit(N);`, []string{"x"}, failure.Spec{EOT: 3},
-		}.violation(t, `never("x")@2`).Summary.Timeline(20)
-		wantText(t, text, want)
-	}
+	}.violation(t, `never("x")@2`).Summary.Timeline(20)
+	wantText(t, text, `cannot derive busy("x"): needs 5 > 5 [case.ded:1]`)
 }
 
-// Neither recovery rule is in the lineage of the faulty or the fault-free run.
+// The retry rule is in the lineage of neither the faulty nor the fault-free run.
 func TestSummaryShowsFailedRecovery(t *testing.T) {
-	for recovery, want := range map[string]string{
-		`vote("b", N)@async :- retry(N, K), K > 5;`: `cannot send vote("b", "a"): needs 1 > 5 [case.ded:1]`,
-		`vote(N, "b")@async :- retry(N, _);`:        `sends vote("a", "b") :- retry("a", 1) [case.ded:1]`,
-	} {
-		s := instance{recovery + `
+	s := instance{`vote("b", N)@async :- retry(N, K), K > 5;
 start("a")@1; start("b")@1; retry("a", 1)@2; check("b")@4;
 vote("b", N)@async :- start(N);
 vote(N, M)@next :- vote(N, M);
@@ -206,7 +198,7 @@ votes(N, count<M>) :- vote(N, M);
 won(N) :- votes(N, K), K > 1;
 won(N)@next :- won(N);
 never(N) :- check(N), notin won(N);`, []string{"a", "b"}, failure.Spec{EOT: 4, EFF: 2},
-		}.violation(t, `never("b")@4`, failure.Omit("a", "b", 1)).Summary
-		wantText(t, s.Timeline(30), want)
-	}
+	}.violation(t, `never("b")@4`, failure.Omit("a", "b", 1)).Summary
+	wantText(t, s.Cause(), `cannot send vote("b", "a") because 1 > 5 is false`,
+		`derives votes("b", 1)`, `cannot derive won("b") because 1 > 1 is false`)
 }

@@ -33,6 +33,10 @@ func listOf(items []string, limit int) string {
 
 // DescribeConflict returns the conflicting tuples as one line.
 func (s *Summary) DescribeConflict() string {
+	return "conflict: " + s.conflictText() + newTimeline(s).cite(Step{Rule: s.Invariant, KeptBy: NoRuleID})
+}
+
+func (s *Summary) conflictText() string {
 	var present, absent, parts []string
 	for _, c := range s.Conflict {
 		if c.Holds {
@@ -48,7 +52,7 @@ func (s *Summary) DescribeConflict() string {
 			parts = append(parts, listOf(list, mostListed))
 		}
 	}
-	return "conflict: " + strings.Join(parts, ", but ") + newTimeline(s).cite(Step{Rule: s.Invariant, KeptBy: NoRuleID})
+	return strings.Join(parts, ", but ")
 }
 
 // Timeline prints the steps and notes in at most the given number of lines. If there is room,
@@ -61,20 +65,14 @@ func (s *Summary) Timeline(lines int) string {
 		return t.print()
 	}
 	t.compact, t.mainFile = true, t.commonestFile()
-	ranked := slices.Clone(s.Steps)
-	slices.SortStableFunc(ranked, func(a, b Step) int { return a.Rank - b.Rank })
+	ranked := s.ranked()
 	for _, step := range ranked {
 		t.hidden[step.Rank] = step.Rank > 0
 	}
-	// Another use of a rule whose best use does not fit comes before any repetition.
-	shown := map[ruleUse]bool{}
-	for _, repeat := range []bool{false, true} {
-		for _, step := range ranked {
-			if t.hidden[step.Rank] && (repeat || !shown[step.use()]) {
-				t.hidden[step.Rank] = false
-				t.hidden[step.Rank] = !fits()
-			}
-			shown[step.use()] = shown[step.use()] || !t.hidden[step.Rank]
+	for _, step := range ranked {
+		if t.hidden[step.Rank] {
+			t.hidden[step.Rank] = false
+			t.hidden[step.Rank] = !fits()
 		}
 	}
 	return t.print()
@@ -147,7 +145,7 @@ func (t *timeline) print() string {
 		}
 		lines = append(lines, label+" "+marker(step)+" "+text)
 	}
-	lines = append(lines, t.notes(t.Omitted+len(t.Steps)-len(steps))...)
+	lines = slices.Concat(lines, t.legend(t.Omitted+len(t.Steps)-len(steps)), t.notes())
 	return strings.Join(append(lines, ""), "\n")
 }
 
@@ -161,7 +159,7 @@ func marker(step Step) string {
 	return " "
 }
 
-func (t *timeline) notes(omitted int) (lines []string) {
+func (t *timeline) legend(omitted int) (lines []string) {
 	var legend []string
 	if t.mainFile != "" {
 		legend = append(legend, "[:N] is a line of "+t.mainFile)
@@ -172,6 +170,10 @@ func (t *timeline) notes(omitted int) (lines []string) {
 	if len(legend) > 0 {
 		lines = append(lines, "("+strings.Join(legend, "; ")+")")
 	}
+	return lines
+}
+
+func (t *timeline) notes() (lines []string) {
 	if len(t.Redundant) > 0 {
 		lines = append(lines, "Note: this violation also occurs without "+failure.Names(t.Redundant)+".")
 	}
@@ -223,8 +225,12 @@ func (t *timeline) describe(step Step) string {
 		text += " to " + locationOf(step.Tuple)
 	}
 	switch step.Kind {
-	case StepFact, StepInput:
-		text = string(step.Kind) + " " + text
+	case StepFact:
+		text = "fact " + text
+	case StepInput:
+		text = inputVerb(step) + " " + text
+	case StepMissing:
+		text = "no " + text
 	case StepDerived, StepSent, StepDiscarded:
 		if step.Kind == StepSent {
 			text = "sends " + text
@@ -277,7 +283,17 @@ func lossDetail(faults []failure.Fault) string {
 	for _, f := range faults[1:] {
 		times = append(times, f.Time)
 	}
-	return " (also at " + timeRanges(times, "…") + ")"
+	return " (also at " + timeList(times) + ")"
+}
+
+func timeList(times []int) string {
+	if len(times) == 1 {
+		return fmt.Sprint("time ", times[0])
+	}
+	if len(times) == 2 {
+		return fmt.Sprint("times ", times[0], " and ", times[1])
+	}
+	return "times " + timeRanges(times, " to ")
 }
 
 func (t *timeline) describeFault(step Step) string {
@@ -327,4 +343,11 @@ func (t *timeline) effects(step Step) string {
 		}
 	}
 	return strings.Join(slices.Insert(parts, 0, ""), " ⇒ ")
+}
+
+func inputVerb(step Step) string {
+	if step.Input.IsChoice() {
+		return "chooses"
+	}
+	return "input"
 }

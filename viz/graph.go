@@ -46,4 +46,32 @@ type GraphNode struct {
 	Frontier bool
 	// Children are what it rests on: indices into Nodes.
 	Children []int
+	// In a causal slice, Edges has the kind of the edge to each child, and Roles has the role of
+	// each line of Label. Missing entries are zero.
+	Edges []EdgeKind
+	Roles []LineRole
 }
+
+// EdgeKind is the way in which a step of a causal slice depends on an earlier one.
+type EdgeKind uint8
+
+// The kinds of edges.
+const (
+	StateEdge    EdgeKind = iota // through the state of a node
+	MessageEdge                  // through a message
+	LateEdge                     // through a delayed or duplicated message
+	FaultEdge                    // through a tuple that a fault removes
+	IndirectEdge                 // through steps that are not shown
+)
+
+// LineRole is the role of a line in a box of a causal slice.
+type LineRole uint8
+
+// The roles of lines.
+const (
+	PlainLine   LineRole = iota // a message or a change of state
+	PremiseLine                 // a tuple that the step reads
+	InputLine
+	FaultLine
+	KeyLine // a conflicting tuple, or the guard that blocks progress
+)

@@ -189,7 +189,7 @@ func (f *drawFlags) picture(ctx context.Context, c *cobra.Command, q *molly.Ques
 	if f.lineage.goal == "" {
 		return q.Draw(ctx, sc, how)
 	}
-	how.Lineage = lineage.Options{Style: style, Fold: f.lineage.fold, Lanes: f.lineage.lanes}
+	how.Lineage = lineage.Options{Style: style, Fold: f.lineage.fold, Lanes: f.lineage.lanes, Rules: f.lineage.rules}
 	if f.lineage.ldfi {
 		how.LDFI = &view.LDFIStyle{Support: f.lineage.support}
 	}

@@ -13,6 +13,7 @@ type lineageFlags struct {
 	goal  string
 	lanes bool
 	fold  int
+	rules bool // --fold was given, and so asks for the rule/goal graph
 	full  bool
 
 	ldfi, pair bool
@@ -39,6 +40,7 @@ func (f *lineageFlags) register(c *cobra.Command) {
 }
 
 func (f *lineageFlags) check(c *cobra.Command) error {
+	f.rules = c.Flags().Changed("fold")
 	for _, flag := range []string{"lanes", "fold", "full", "style", "support", "pair"} {
 		if c.Flags().Changed(flag) && f.goal == "" {
 			return usageError("--%s requires --lineage", flag)

@@ -24,6 +24,7 @@ type verifyFlags struct {
 	strict      bool
 	allRounds   bool
 	diagram     bool
+	verbose     bool
 	certificate certificate
 	picture     cli.DrawFlag
 	page        pageFlag
@@ -57,6 +58,7 @@ func (t *tool) verifyCommand() *cobra.Command {
 		"list lost messages individually instead of grouping them")
 	flags.BoolVar(&f.diagram, "diagram", false,
 		"print the message diagram even if the output exceeds 40 lines")
+	flags.BoolVar(&f.verbose, "verbose", false, "print every step of the cause with its rule and premises")
 	f.certificate.register(c)
 	f.picture.Register(c, "the counterexample")
 	f.page.register(c, "the result")
@@ -89,6 +91,7 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 	f.options.Earliest = !f.allRounds
 	f.unused(c, e)
 	r := &report{session: e, options: f.options, strict: f.strict, diagram: f.diagram, certificate: f.certificate}
+	r.verbose = f.verbose
 	if f.options.All && t.Output.Format != cli.SARIF {
 		r.list = &listing{report: r, json: f.sources.json}
 		r.options.Progress = r.list.tell
@@ -197,6 +200,7 @@ type report struct {
 	err     error // why the search is not complete
 	brief   bool  // print the verdict without its explanation
 	diagram bool  // print the message diagram regardless of length
+	verbose bool  // print every step of the cause
 	elapsed time.Duration
 
 	list        *listing // of --all

@@ -118,6 +118,7 @@ func (r *report) explained(ctx context.Context) (why text.Explained, err error) 
 	} else {
 		why, err = r.Summarized(ctx, r.verdict)
 	}
+	why.Verbose = r.verbose
 	if err != nil && ctx.Err() != nil {
 		why.Unexplained, err = classify(context.Cause(ctx)).Text+" before the cause was found; run molly explain", nil
 	}

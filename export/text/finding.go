@@ -3,6 +3,7 @@ package text
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
@@ -30,14 +31,15 @@ type Explained struct {
 	// Summary explains the first violation; by default it is that of Reason. With a Summary and
 	// no Reason, the diagram of the run is printed only if the verdict still fits in 40 lines.
 	Summary *provenance.Summary
+	// Verbose prints every step of the summary with its rule and premises instead of the outline.
+	Verbose bool
 }
 
 const (
-	verdictLines  = 40 // of a counterexample, unless its faults alone need more
-	frameLines    = 8  // the headline, the commands and the statistics
-	headingLines  = 2
-	leastTimeline = 12
-	listWidth     = 110
+	verdictLines = 40 // of a counterexample, unless its faults alone need more
+	frameLines   = 8  // the headline, the commands and the statistics
+	headingLines = 2
+	listWidth    = 110
 )
 
 // finding writes one counterexample, if possible in room lines plus the commands.
@@ -64,8 +66,10 @@ func (p *printer) finding(s Subject, f verify.Finding, why Explained, room int) 
 		violated += "  (" + why.Unexplained + ")\n"
 	}
 	section(title, violated)
-	if why.Summary != nil {
-		section("Cause", why.Summary.Timeline(max(room-headingLines, leastTimeline)))
+	if why.Summary != nil && why.Verbose {
+		section("Cause", why.Summary.Timeline(math.MaxInt))
+	} else if why.Summary != nil {
+		section("Cause", why.Summary.Cause())
 	}
 	if always := why.Reason != nil || why.Summary == nil; why.Run != nil && (always || room > headingLines) {
 		diagram, without := view.Terminal(why.Run, why.Reason)

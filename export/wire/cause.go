@@ -26,7 +26,7 @@ type CauseTuple struct {
 
 // CauseStep is a state change, message or fault that contributes to a violation.
 type CauseStep struct {
-	// fact, input, derived, sent, expired, discarded, blocked, lost, delayed, duplicated or fault
+	// fact, input, derived, sent, expired, discarded, blocked, missing, lost, delayed, duplicated or fault
 	Kind      string    `json:"kind"`
 	Node      string    `json:"node,omitempty"`       // the node at which it happens
 	Time      int       `json:"time"`                 // the time at which it happens
@@ -41,7 +41,7 @@ type CauseStep struct {
 	Conflicting bool            `json:"conflicting,omitempty"` // whether the tuple is part of the conflict
 	Rank        int             `json:"rank"`                  // order of importance; 0 is essential
 	Faults      *failure.Faults `json:"faults,omitempty"`      // the faults that act here
-	Erased      []string        `json:"erased,omitempty"`      // volatile tuples that an outage erases
+	Erased      []string        `json:"erased,omitempty"`      // relevant volatile tuples that an outage erases
 	// the causal chain from the first fault to the violation; each differs in the run without it
 	Effects []CauseTuple `json:"effects,omitempty"`
 }

@@ -30,7 +30,7 @@ func newFolding() folding {
 
 func times(n int) string { return fmt.Sprintf(" ×%d", n) }
 
-func more(n int) string { return fmt.Sprintf(" …%d", n) }
+func more(n int) string { return fmt.Sprintf(" [+%d]", n) }
 
 // fold makes a graph smaller, unless the limit is 0: steps that only keep a goal from time to time
 // become one; where there are many nodes, what is the same at several times does. If it has more

@@ -33,6 +33,9 @@ type Options struct {
 	Of int
 	// Lanes gives each place a separate column.
 	Lanes bool
+	// Rules asks for the rule/goal graph of a violation. Its diagram is otherwise that of
+	// [DrawSlice] if Fold is [Readable] and neither Lanes nor Neutral is set.
+	Rules bool
 }
 
 // Draw returns the diagram of a graph. Where it cannot be as narrow as the options have it, it is as

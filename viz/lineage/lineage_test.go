@@ -160,7 +160,7 @@ func TestFolding(t *testing.T) {
 		if c.note && !bytes.Contains(picture, []byte("next, held from 1 to 101")) {
 			t.Errorf("folded at %d: no step stands for 100", c.limit)
 		}
-		if c.limit == 8 && !bytes.Contains(picture, []byte("quiet@1 …2")) {
+		if c.limit == 8 && !bytes.Contains(picture, []byte("quiet@1 [+2]")) {
 			t.Error("what is left out is not counted")
 		}
 	}

@@ -94,7 +94,7 @@ func (d *diagram) note() string {
 		signs = append(signs, "×n: repeated n times")
 	}
 	if len(d.folded.hidden) > 0 {
-		signs = append(signs, "…n: n boxes hidden")
+		signs = append(signs, "[+n]: n boxes hidden")
 	}
 	if signs != nil {
 		note += "; " + strings.Join(signs, ", ")

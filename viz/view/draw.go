@@ -96,6 +96,9 @@ func (s Subject) ruleGoalGraph(ctx context.Context, e *editor, goals []provenanc
 		if goals = verify.Goals(s.Run.Violated); len(goals) == 0 {
 			return nil, ErrNothingViolated
 		}
+		if s.Free == nil && drawsSlice(o) {
+			return s.slice(ctx, goals, o)
+		}
 		how = provenance.Violations
 	}
 	if s.Free != nil {

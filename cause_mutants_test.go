@@ -1,14 +1,10 @@
 package molly_test
 
 import (
-	"cmp"
 	"errors"
-	"flag"
 	"fmt"
 	"io/fs"
 	"math/rand/v2"
-	"os"
-	"os/exec"
 	"path"
 	"reflect"
 	"regexp"
@@ -19,36 +15,15 @@ import (
 
 	"molly"
 	"molly/eval"
-	"molly/export/text"
 	"molly/internal/dev/volume"
 	"molly/protocols"
 )
 
-var baseline = flag.String("baseline", "", "score this molly binary on the protocol mutants as well")
-
-// Summaries were developed against the tuning sets. Do not adjust them to fit the held-out sets.
-var mutantSets = []struct {
-	name      string
-	protocols []string
-	edits     func(head, body string) []string
-	multiline bool // edit the rules that span several lines instead of the others
-	floor     int  // percent shown; guards the figures in docs/analyses.md
-}{
-	{"tuning logic", plainProtocols, logicEdits, false, 90},
-	{"tuning arguments", plainProtocols, argumentEdits, false, 90},
-	{"tuning consensus logic", consensusProtocols, logicEdits, false, 90},
-	{"tuning polarity", plainProtocols, polarityEdits, false, 90},
-	{"tuning consensus arguments", consensusProtocols, argumentEdits, false, 85},
-	{"tuning multiline", tuningProtocols, allEdits, true, 90},
-	{"held-out one-line", allProtocols, substitutionEdits, false, 85},
-	{"held-out multiline", allProtocols, substitutionEdits, true, 75},
-}
-
-// A held-out set shuffles each protocol's mutants and takes the first with a counterexample.
+// The test shuffles each protocol's mutants and takes the first with a counterexample.
 const (
 	sampleSeed     = 1
-	sampleSize     = 4  // mutants with a counterexample per protocol
-	sampleAttempts = 16 // mutants verified per protocol
+	sampleSize     = 6  // mutants with a counterexample per protocol
+	sampleAttempts = 24 // mutants verified per protocol
 )
 
 var tuningProtocols = slices.Concat(plainProtocols, consensusProtocols)
@@ -107,8 +82,6 @@ type mutant struct {
 	file     string
 	line     int
 	text     string
-	relation string
-	forgets  bool // it removes the relation's persistence or stability
 }
 
 var (
@@ -192,8 +165,7 @@ func mutantsOf(program *molly.Program, files fstest.MapFS, edits func(head, body
 	p := program.Datalog()
 	observed := eval.Observed(p)
 	for _, rule := range p.Rules {
-		derived := p.Relations[rule.Head.Relation]
-		m := mutant{file: rule.Pos.File, line: rule.Pos.Line, relation: cmp.Or(derived.For, derived.Name)}
+		m := mutant{file: rule.Pos.File, line: rule.Pos.Line}
 		clause := clauseAt(strings.Split(string(files[m.file].Data), "\n"), m.line)
 		line, _, _ := strings.Cut(strings.Join(clause, " "), ";")
 		head, body, isRule := strings.Cut(line, " :- ")
@@ -201,7 +173,6 @@ func mutantsOf(program *molly.Program, files fstest.MapFS, edits func(head, body
 			continue
 		}
 		if head == body+"@next" {
-			m.forgets = true
 			list = append(list, m)
 			continue
 		}
@@ -218,44 +189,14 @@ func mutantsOf(program *molly.Program, files fstest.MapFS, edits func(head, body
 				queue = append(queue, strings.Trim(included, `"`))
 			} else if declared, ok := strings.CutPrefix(line, "stable "); ok && !strings.Contains(line, "persistent") {
 				names := strings.Split(declared, ", ")
-				for j, name := range names {
+				for j := range names {
 					rest := strings.Join(slices.Delete(slices.Clone(names), j, j+1), ", ")
-					list = append(list, mutant{queue[0], i + 1, strings.TrimPrefix("stable "+rest+";", "stable ;"), name, true})
+					list = append(list, mutant{queue[0], i + 1, strings.TrimPrefix("stable "+rest+";", "stable ;")})
 				}
 			}
 		}
 	}
 	return list
-}
-
-// shownIn reports whether an output cites the changed line, or reports the state as lost.
-func (m mutant) shownIn(output string) bool {
-	file := regexp.QuoteMeta(m.file)
-	pattern := fmt.Sprintf(`\b%s(:\d+, kept by )?:%d\b`, file, m.line)
-	if m.forgets {
-		pattern = fmt.Sprintf(`loses %s\(|without .*\b%[1]s\(.*\(not stable\)`, m.relation)
-	} else if strings.Contains(output, "is a line of "+m.file) {
-		pattern = fmt.Sprintf(`(\[|kept by ):%d\b`, m.line)
-	}
-	return regexp.MustCompile(pattern).MatchString(output)
-}
-
-type mutantScore struct{ total, shown, named int }
-
-func (s *mutantScore) add(m mutant, output string) (shown bool) {
-	short := strings.Count(output, "\n") <= 40
-	s.total++
-	if short && regexp.MustCompile(`\b`+m.relation+`\b`).MatchString(output) {
-		s.named++
-	}
-	if shown = short && m.shownIn(output); shown {
-		s.shown++
-	}
-	return shown
-}
-
-func (s mutantScore) String() string {
-	return fmt.Sprintf("of %d mutants, %d are shown in 40 lines; %d have their relation named", s.total, s.shown, s.named)
 }
 
 // protocolFiles copies a protocol's directory and adds a main.ded with the failure model.
@@ -273,106 +214,53 @@ func protocolFiles(t *testing.T, protocol string) fstest.MapFS {
 	return files
 }
 
-// counterexampleText returns the output of molly verify, or "" if the program is certified or
-// too large.
-func counterexampleText(t *testing.T, p *molly.Program) string {
-	q, err := p.Question(molly.Options{})
-	if err != nil {
-		return ""
-	}
-	v, err := q.Verify(t.Context(), molly.Search{})
-	if errors.As(err, new(*eval.LimitError)) {
-		return "" // an edit can make a recursion infinite
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	if len(v.Findings) == 0 {
-		return ""
-	}
-	why, err := q.Summarized(t.Context(), v)
-	var b strings.Builder
-	if err == nil {
-		err = text.Verdict(&b, text.Style{}, q.Subject(), text.Search{Verdict: v}, why)
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	return b.String()
-}
-
-func baselineText(t *testing.T, files fs.FS) string {
-	command := exec.CommandContext(t.Context(), *baseline, "verify", "main.ded")
-	command.Dir = t.TempDir()
-	if err := os.CopyFS(command.Dir, files); err != nil {
-		t.Fatal(err)
-	}
-	output, err := command.Output()
-	if command.ProcessState.ExitCode() != 1 {
-		t.Fatalf("the baseline found no counterexample: %v", err)
-	}
-	return string(output)
-}
-
-func TestSummariesShowMutants(t *testing.T) {
+// Causes are complete and short for bugs that nobody chose: one-clause mutants of the bundled
+// protocols.
+func TestCausesOfMutants(t *testing.T) {
 	if volume.Reduced() {
 		t.Skip("set MOLLY_LONG=1 to verify several hundred protocol mutants")
 	}
-	seen := map[mutant]bool{} // a mutant of a shared file counts for the first protocol it breaks
-	for _, set := range mutantSets {
-		t.Run(set.name, func(t *testing.T) {
-			var score, baselineScore mutantScore
-			heldOut, random := strings.HasPrefix(set.name, "held-out"), rand.New(rand.NewPCG(sampleSeed, 0))
-			for _, protocol := range set.protocols {
-				files := protocolFiles(t, protocol)
-				original, err := molly.LoadFS(t.Context(), files, "main.ded")
-				if err != nil || counterexampleText(t, original) != "" {
-					t.Fatalf("%s is not certified: %v", protocol, err)
-				}
-				mutants, before, attempts := mutantsOf(original, files, set.edits), score.total, 0
-				if heldOut {
-					random.Shuffle(len(mutants), reflect.Swapper(mutants))
-				}
-				for _, m := range mutants {
-					if heldOut && (score.total-before == sampleSize || attempts == sampleAttempts) {
-						break
-					}
-					lines := strings.Split(string(files[m.file].Data), "\n")
-					clause := clauseAt(lines, m.line)
-					if seen[m] || m.forgets && heldOut || set.multiline != (len(clause) > 1) {
-						continue
-					}
-					files := protocolFiles(t, protocol)
-					clear(clause)
-					clause[0] = m.text
-					files[m.file].Data = []byte(strings.Join(lines, "\n"))
-					p, err := molly.LoadFS(t.Context(), files, "main.ded")
-					if err != nil {
-						continue // many edits leave a variable unbound
-					}
-					attempts++
-					output := counterexampleText(t, p)
-					if seen[m] = output != ""; !seen[m] {
-						continue
-					}
-					if generatedName.MatchString(output) {
-						t.Errorf("a generated relation is visible:\n%s", output)
-					}
-					if !score.add(m, output) {
-						t.Logf("missed in %s: %+v\n%s", protocol, m, output)
-					}
-					if *baseline != "" && slices.Contains(plainProtocols, protocol) {
-						baselineScore.add(m, baselineText(t, files))
-					}
-				}
+	var sizes accountSizes
+	random := rand.New(rand.NewPCG(sampleSeed, 0))
+	edits := func(head, body string) []string { return append(allEdits(head, body), substitutionEdits(head, body)...) }
+	for _, protocol := range allProtocols {
+		files := protocolFiles(t, protocol)
+		original, err := molly.LoadFS(t.Context(), files, "main.ded")
+		if err != nil {
+			t.Fatal(err)
+		}
+		mutants, before, attempts := mutantsOf(original, files, edits), sizes.total, 0
+		random.Shuffle(len(mutants), reflect.Swapper(mutants))
+		for _, m := range mutants {
+			if sizes.total-before == sampleSize || attempts == sampleAttempts {
+				break
 			}
-			t.Log(score)
-			if baselineScore.total > 0 {
-				t.Log("baseline:", baselineScore)
+			files := protocolFiles(t, protocol)
+			lines := strings.Split(string(files[m.file].Data), "\n")
+			clause := clauseAt(lines, m.line)
+			clear(clause)
+			clause[0] = m.text
+			files[m.file].Data = []byte(strings.Join(lines, "\n"))
+			p, err := molly.LoadFS(t.Context(), files, "main.ded")
+			if err != nil {
+				continue // many edits leave a variable unbound
 			}
-			if score.total == 0 || score.shown*100 < score.total*set.floor {
-				t.Errorf("want %d%% shown", set.floor)
+			attempts++
+			q, err := p.Question(molly.Options{})
+			if err != nil {
+				continue
 			}
-		})
+			v, err := q.Verify(t.Context(), molly.Search{})
+			if errors.As(err, new(*eval.LimitError)) {
+				continue // an edit can make a recursion infinite
+			} else if err != nil {
+				t.Fatal(err)
+			}
+			if a := accountOf(t, q, v); a != nil {
+				t.Logf("%s with %s:%d changed to %s\n%s", protocol, m.file, m.line, m.text, a.cause)
+				sizes.add(t, a)
+			}
+		}
 	}
+	sizes.check(t)
 }

@@ -1,0 +1,323 @@
+package provenance
+
+import (
+	"cmp"
+	"slices"
+
+	"molly/datalog"
+	"molly/failure"
+)
+
+// Outline is the part of a slice that fits on a slide: what each node does in each round that
+// matters. Text and lineage diagrams both present it.
+type Outline struct {
+	Moments []Moment // in time order
+	// Conflict parallels Summary.Conflict: the moments that lead directly to each tuple.
+	Conflict [][]Link
+
+	lines  int
+	tuples int // the number of tuples that the clauses spell out
+}
+
+// Moment is what one node does in one round.
+type Moment struct {
+	Node    string // empty for an observer's rule
+	Time    int
+	Clauses []Clause
+	Links   []Link // to the moments that this one depends on
+}
+
+// Link is a dependency on an earlier moment.
+type Link struct {
+	Moment int
+	// Kind is that of the step in that moment: a message, a fault, or a change of local state.
+	Kind StepKind
+	// Indirect is set if the dependency passes through omitted steps at other nodes.
+	Indirect bool
+	// Prevents is set if the dependency is on a tuple that a fault in that moment makes absent.
+	Prevents bool
+}
+
+// Clause is one statement about a moment.
+type Clause struct {
+	Text string
+	// Step is the step that the clause describes, or nil if it describes a premise.
+	Step *Step
+	// Claims are the tuples that the clause states to be present or absent.
+	Claims []Claim
+	// Redundant is set if the clause only repeats a link, as "receives vote from a" does.
+	Redundant bool
+	// Faults are the faults that the clause describes.
+	Faults []failure.Fault
+
+	verb    string // empty if the clause cannot be extended
+	objects []string
+}
+
+// OutlineOptions limit an outline. Faults, inputs, their effects and guards exceed the limits if
+// they must.
+type OutlineOptions struct {
+	Lines, Tuples int
+	// Width, if not 0, is the number of characters after which a moment needs another line.
+	Width int
+	// Tuple formats a tuple in a moment of a node. The default is Dedalus syntax.
+	// node is empty for an input or a conflicting tuple.
+	Tuple func(f datalog.Fact, node string) string
+}
+
+// item is a candidate for an outline: a step, or a premise that the step reads.
+type item struct {
+	step     int
+	premise  *read
+	tested   bool // a comparison depends on the premise
+	distance float64
+}
+
+// outliner selects the items of an outline.
+type outliner struct {
+	*Summary
+	OutlineOptions
+	effects  [][]int  // by step: the inverse of Causes
+	homes    []string // by step: its node, or for an observer's rule the node that it observes
+	shown    []bool   // by step
+	premises []item   // those that are shown
+}
+
+// Outline selects the most important steps and premises that fit, nearest to the conflict and the
+// faults first.
+func (s *Summary) Outline(options OutlineOptions) *Outline {
+	n := len(s.Steps)
+	o := &outliner{s, options, make([][]int, n), make([]string, n), make([]bool, n), nil}
+	if o.Tuple == nil {
+		o.Tuple = func(f datalog.Fact, _ string) string { return s.tuple(f) }
+	}
+	for i, step := range s.Steps {
+		o.homes[i] = step.Node
+		for _, cause := range step.Causes {
+			o.effects[cause] = append(o.effects[cause], i)
+			if c := s.Steps[cause]; step.Node == "" && c.Time == step.Time && step.Kind == StepDerived {
+				o.homes[i] = cmp.Or(o.homes[i], o.homes[cause])
+			}
+		}
+	}
+	var items []item
+	for i, step := range s.Steps {
+		if !o.standsAlone(i) {
+			continue
+		}
+		items = append(items, item{step: i, distance: step.distance})
+		for _, it := range o.premisesOf(i) {
+			// A failed comparison means nothing without the tuples that it tests.
+			if step.Rank == 0 && step.Kind == StepBlocked && it.tested {
+				o.premises = append(o.premises, it)
+			}
+			items = append(items, it)
+		}
+		if step.Rank == 0 && (!step.Conflicting || len(step.Faults) > 0 || step.Kind == StepInput) {
+			o.show(i)
+			if next, ok := o.nextEffect(i); ok {
+				o.show(next)
+			}
+		}
+	}
+	slices.SortStableFunc(items, func(a, b item) int { return cmp.Compare(a.distance, b.distance) })
+	best := o.render()
+	for range 2 { // a later item can make an earlier one cheaper
+		for _, it := range items {
+			if o.shown[it.step] == (it.premise == nil) || slices.Contains(o.premises, it) {
+				continue
+			}
+			shown, premises, lines := slices.Clone(o.shown), o.premises, max(o.Lines, best.lines)
+			if o.show(it.step); it.premise != nil {
+				o.premises = append(o.premises, it)
+			}
+			next, step := o.render(), &o.Steps[it.step]
+			// Only a message or a conflicting tuple is worth a continuation line.
+			if it.premise != nil || !step.IsMessage() && !step.Conflicting {
+				lines = min(lines, best.lines+len(next.Moments)-len(best.Moments))
+			}
+			if step.setup && !step.Conflicting {
+				lines = best.lines
+			}
+			if next.lines <= lines && next.tuples <= max(o.Tuples, best.tuples) {
+				best = next
+			} else {
+				o.shown, o.premises = shown, premises
+			}
+		}
+	}
+	o.link(best)
+	return best
+}
+
+// show selects a step. A message brings the other messages of its broadcast.
+func (o *outliner) show(i int) {
+	o.shown[i] = true
+	for j := range o.Steps {
+		if a, b := &o.Steps[i], &o.Steps[j]; a.Node == b.Node && a.Time == b.Time && broadcast(a, b) {
+			o.shown[j] = true
+		}
+	}
+}
+
+// standsAlone reports whether a step can have a clause of its own. Views and absences are folded
+// into the steps that use or cause them.
+func (o *outliner) standsAlone(i int) bool {
+	step := &o.Steps[i]
+	return step.Kind != StepMissing && (!step.View || step.Rank == 0) && step.ReplacedBy == nil
+}
+
+// nextEffect finds the most important direct effect of a fault or an input, unless that is an
+// absence, which the fault's own clause names.
+func (o *outliner) nextEffect(i int) (best int, ok bool) {
+	if _, named := o.absence(i); named || len(o.Steps[i].Faults) == 0 && o.Steps[i].Kind != StepInput {
+		return 0, false
+	}
+	seen := map[int]bool{}
+	for queue := slices.Clone(o.effects[i]); len(queue) > 0; queue = queue[1:] {
+		switch next := queue[0]; {
+		case seen[next]:
+		case !o.standsAlone(next):
+			seen[next], queue = true, append(queue, o.effects[next]...)
+		case !ok || cmp.Or(o.Steps[next].Time-o.Steps[best].Time, o.Steps[next].Rank-o.Steps[best].Rank) < 0:
+			best, ok = next, true
+		}
+	}
+	return best, ok
+}
+
+// absence finds the missing tuple that a step causes. The absence of the step's own message is
+// obvious, and is skipped unless it is part of the conflict.
+func (o *outliner) absence(i int) (*Step, bool) {
+	for _, next := range o.effects[i] {
+		if step := &o.Steps[next]; step.Kind == StepMissing {
+			if covers(step.Tuple, o.Steps[i].Tuple) && !step.Conflicting {
+				return o.absence(next)
+			}
+			return step, true
+		}
+	}
+	return nil, false
+}
+
+// walk visits the premises of a step, and those of the views that it computes in the same round.
+func (o *outliner) walk(i int, visit func(reader *Step, premise *read, depth int)) {
+	seen := map[int]bool{}
+	var from func(int, int)
+	from = func(j, depth int) {
+		for k := range o.Steps[j].reads {
+			r := &o.Steps[j].reads[k]
+			if r.step >= 0 && !seen[r.step] && o.Steps[r.step].View && o.Steps[r.step].Time == o.Steps[i].Time {
+				seen[r.step] = true
+				from(r.step, depth+1)
+			}
+			visit(&o.Steps[j], r, depth)
+		}
+	}
+	from(i, 0)
+}
+
+// premisesOf lists the premises that could be shown with a step. A premise matters more if a fault
+// affects it or a comparison tests it, and less if it has no value that the step's tuple lacks.
+func (o *outliner) premisesOf(i int) (list []item) {
+	step := &o.Steps[i]
+	o.walk(i, func(reader *Step, r *read, depth int) {
+		tested := reader.tested(o.Program, r.Relation)
+		if r.step < 0 && !tested || r.step >= 0 && o.Steps[r.step].IsMessage() {
+			return
+		}
+		novel := slices.ContainsFunc(r.Args, func(v datalog.Value) bool {
+			return v.Type() != datalog.Text && !slices.Contains(step.Tuple.Args, v)
+		})
+		current := r.step >= 0 && o.Steps[r.step].Time == step.Time
+		affected := r.step >= 0 && o.Steps[r.step].affected
+		distance := step.distance + 3.5 + 0.25*float64(depth)
+		for _, bonus := range []bool{tested && r.step >= 0, novel, novel && current, affected} {
+			if bonus {
+				distance -= 0.75
+			}
+		}
+		if tested || novel || affected || step.Rank == 0 && len(r.Args) > 1 {
+			list = append(list, item{i, r, tested && depth == 0, distance})
+		}
+	})
+	return list
+}
+
+// tested reports whether a comparison that a step lists uses a column of a relation.
+func (s *Step) tested(p *datalog.Program, r datalog.RelID) bool {
+	if len(s.tests) == 0 {
+		return false
+	}
+	compared, found, body := map[datalog.VarID]bool{}, false, p.Rule(s.Rule).Body
+	for _, l := range body {
+		if l.Kind == datalog.Comparison && (l.Op != datalog.NotEqual || s.Kind == StepBlocked) {
+			l.Left.Variables(func(v datalog.VarID) { compared[v] = true })
+			l.Right.Variables(func(v datalog.VarID) { compared[v] = true })
+		}
+	}
+	for _, l := range body {
+		if l.Kind == datalog.Positive && l.Atom.Relation == r {
+			for _, t := range l.Atom.Args {
+				t.Variables(func(v datalog.VarID) { found = found || compared[v] })
+			}
+		}
+	}
+	return found
+}
+
+// link connects each moment, and each tuple of the conflict, to the nearest moments that it
+// depends on.
+func (o *outliner) link(out *Outline) {
+	momentOf := func(i int) int {
+		return slices.IndexFunc(out.Moments, func(m Moment) bool { return m.Node == o.homes[i] && m.Time == o.Steps[i].Time })
+	}
+	type visit struct {
+		step     int
+		indirect bool
+		absent   bool
+	}
+	nearest := func(self int, queue []visit) (links []Link) {
+		for seen := map[int]bool{}; len(queue) > 0; queue = queue[1:] {
+			v, step := queue[0], &o.Steps[queue[0].step]
+			if seen[v.step] {
+				continue
+			}
+			seen[v.step] = true
+			if at := momentOf(v.step); at >= 0 && at != self && (o.shown[v.step] || step.IsMessage()) {
+				// The arrival of a delayed message shows its effect better than its absence does.
+				prevents := v.absent && len(step.Faults) > 0
+				arrives := prevents && step.Kind == StepDelayed && slices.ContainsFunc(o.effects[v.step], func(e int) bool {
+					return o.Steps[e].Kind != StepMissing && momentOf(e) >= 0
+				})
+				if !arrives && !slices.ContainsFunc(links, func(l Link) bool { return l.Moment == at }) {
+					links = append(links, Link{at, step.Kind, v.indirect, prevents})
+				}
+				continue
+			}
+			for _, cause := range step.Causes {
+				indirect := v.indirect || step.IsMessage() && momentOf(v.step) != self
+				queue = append(queue, visit{cause, indirect, step.Kind == StepMissing})
+			}
+		}
+		return links
+	}
+	for at := range out.Moments {
+		var start []visit
+		for i := range o.Steps {
+			if o.shown[i] && momentOf(i) == at {
+				start = append(start, visit{step: i})
+			}
+		}
+		out.Moments[at].Links = nearest(at, start)
+	}
+	for _, c := range o.Conflict {
+		var start []visit
+		for i, step := range o.Steps {
+			if step.Conflicting && covers(c.Fact, step.Tuple) {
+				start = append(start, visit{step: i})
+			}
+		}
+		out.Conflict = append(out.Conflict, nearest(-1, start))
+	}
+}

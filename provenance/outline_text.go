@@ -1,0 +1,484 @@
+package provenance
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"molly/datalog"
+	"molly/failure"
+)
+
+// The size of the default cause.
+const (
+	causeLines  = 15
+	causeTuples = 24
+	causeWidth  = 120
+)
+
+// Cause returns the default account of the violation: one line for each node and round that
+// matters, and then the conflict. It has at most 15 lines unless the faults and inputs need more.
+func (s *Summary) Cause() string {
+	nodeWidth, timeWidth := 0, len(fmt.Sprint(s.Violated.Time))
+	for _, step := range s.Steps {
+		nodeWidth = max(nodeWidth, utf8.RuneCountInString(step.Node))
+	}
+	notes, margin := newTimeline(s).notes(), len("time ")+timeWidth+nodeWidth+4
+	options := OutlineOptions{
+		Lines: causeLines - 1 - len(notes), Tuples: causeTuples - 1 - min(len(s.Conflict), mostListed+1),
+		Width: max(causeWidth-margin, causeWidth/2),
+	}
+	var b strings.Builder
+	for _, m := range s.Outline(options).Moments {
+		fmt.Fprintf(&b, "time %-*d  %-*s  %s\n", timeWidth, m.Time, nodeWidth, m.Node,
+			strings.Join(m.wrap(options.Width), "\n"+strings.Repeat(" ", margin+2)))
+	}
+	verdict := s.tuple(s.Violated.Fact)
+	if !s.Violated.Holds {
+		verdict += " fails"
+	}
+	if len(s.Conflict) != 1 || !s.Conflict[0].Equal(s.Violated.Fact) {
+		verdict += ": " + s.conflictText()
+	}
+	fmt.Fprintf(&b, "time %d  violation: %s\n", s.Violated.Time, verdict)
+	for _, note := range notes {
+		b.WriteString(note + "\n")
+	}
+	return b.String()
+}
+
+// wrap joins the clauses into lines of about a width, if that is not 0.
+func (m Moment) wrap(width int) (lines []string) {
+	for _, c := range m.Clauses {
+		if last := len(lines) - 1; last < 0 {
+			lines = append(lines, c.Text)
+		} else if lines[last] += ";"; width > 0 && utf8.RuneCountInString(lines[last]+c.Text) >= width {
+			lines = append(lines, c.Text)
+		} else {
+			lines[last] += " " + c.Text
+		}
+	}
+	return lines
+}
+
+// phraser writes the clauses of one moment.
+type phraser struct {
+	*outliner
+	out         *Outline
+	moment      Moment
+	claims      []Claim // of the clause under construction
+	lastMissing *Step   // the absence that was named last
+}
+
+// render phrases the selected steps and premises.
+func (o *outliner) render() *Outline {
+	p := &phraser{outliner: o, out: &Outline{}}
+	var order []int
+	for i := range o.Steps {
+		if o.shown[i] {
+			order = append(order, i)
+		}
+	}
+	byMoment := func(i, j int) int {
+		return cmp.Or(o.Steps[i].Time-o.Steps[j].Time, trueFirst(o.homes[i] != "", o.homes[j] != ""),
+			cmp.Compare(o.homes[i], o.homes[j]))
+	}
+	slices.SortStableFunc(order, byMoment)
+	for len(order) > 0 {
+		n := 1
+		for n < len(order) && byMoment(order[0], order[n]) == 0 {
+			n++
+		}
+		p.phrase(order[:n])
+		order = order[n:]
+	}
+	return p.out
+}
+
+// phrase adds a moment: what triggers the node, what it knows, and what it does.
+func (p *phraser) phrase(steps []int) {
+	p.moment = Moment{Node: p.homes[steps[0]], Time: p.Steps[steps[0]].Time}
+	// A node that crashes still acts in that round, but its messages are lost.
+	crashes := func(i int) bool { return p.Steps[i].Kind == StepFault && p.Steps[i].Faults[0].Kind == failure.Crash }
+	trigger := func(i int) bool {
+		return slices.Contains([]StepKind{StepFact, StepInput, StepFault}, p.Steps[i].Kind) && !crashes(i)
+	}
+	for _, i := range steps {
+		if trigger(i) {
+			p.describe([]int{i})
+		}
+	}
+	p.receipts(steps)
+	p.knowledge(steps)
+	actions := slices.DeleteFunc(slices.Clone(steps), func(i int) bool { return trigger(i) || crashes(i) })
+	slices.SortStableFunc(actions, func(i, j int) int {
+		a, b := &p.Steps[i], &p.Steps[j]
+		return cmp.Or(trueFirst(!a.IsMessage(), !b.IsMessage()), trueFirst(len(a.Faults) == 0, len(b.Faults) == 0))
+	})
+	for len(actions) > 0 {
+		first, group := &p.Steps[actions[0]], []int(nil)
+		actions = slices.DeleteFunc(actions, func(i int) bool {
+			same := group == nil || broadcast(first, &p.Steps[i])
+			if same {
+				group = append(group, i)
+			}
+			return same
+		})
+		p.describe(group)
+	}
+	if i := slices.IndexFunc(steps, crashes); i >= 0 {
+		lost := slices.IndexFunc(p.moment.Clauses, func(c Clause) bool { return c.Faults != nil && c.Step.Kind == StepLost })
+		p.describe(steps[i : i+1])
+		if last := len(p.moment.Clauses) - 1; lost >= 0 {
+			p.moment.Clauses = slices.Insert(p.moment.Clauses[:last:last], lost, p.moment.Clauses[last])
+		}
+	}
+	p.out.Moments = append(p.out.Moments, p.moment)
+	p.out.lines += len(p.moment.wrap(p.Width))
+}
+
+// broadcast reports whether two messages differ only in their receivers.
+func broadcast(a, b *Step) bool {
+	return a.IsMessage() && b.IsMessage() && a.Tuple.Relation == b.Tuple.Relation &&
+		slices.Equal(a.Tuple.Args[1:], b.Tuple.Args[1:])
+}
+
+// add appends a clause. Plain clauses with the same verb are joined, as in "stores a and b".
+func (p *phraser) add(step *Step, verb, object string) *Clause {
+	claims, clauses := p.claims, p.moment.Clauses
+	p.claims = nil
+	// A diagram, which has no width, highlights a conflicting tuple on a line of its own.
+	plain := func(c *Step) bool { return c == nil || !c.Conflicting || p.Width > 0 }
+	if n := len(clauses); n > 0 && verb != "" && clauses[n-1].verb == verb && plain(step) == plain(clauses[n-1].Step) &&
+		len(clauses[n-1].objects) < 3 {
+		c := &clauses[n-1]
+		c.objects, c.Claims = append(c.objects, object), append(c.Claims, claims...)
+		c.Text = verb + and(c.objects)
+		return c
+	}
+	p.moment.Clauses = append(clauses, Clause{Text: verb + object, Step: step, Claims: claims, verb: verb, objects: []string{object}})
+	return &p.moment.Clauses[len(clauses)]
+}
+
+// spell formats a tuple and counts it.
+func (p *phraser) spell(f datalog.Fact) string {
+	p.out.tuples++
+	if slices.ContainsFunc(p.Conflict, func(c Claim) bool { return c.Holds && covers(c.Fact, f) }) {
+		return p.Tuple(f, "")
+	}
+	return p.Tuple(f, p.moment.Node)
+}
+
+// state formats a tuple that the clause claims to be present or absent.
+func (p *phraser) state(f datalog.Fact, holds bool) string {
+	p.claims = append(p.claims, Claim{f, holds})
+	return p.spell(f)
+}
+
+func (p *phraser) name(f datalog.Fact) string { return p.Program.Relations[f.Relation].Name }
+
+// receipts names the messages that the steps read. A message is spelled out only if the sender's
+// clause is omitted.
+func (p *phraser) receipts(steps []int) {
+	var messages []int
+	for _, i := range steps {
+		p.walk(i, func(_ *Step, r *read, _ int) {
+			if r.step >= 0 && p.Steps[r.step].IsMessage() && p.Steps[r.step].Receiver() == p.moment.Node {
+				messages = append(messages, r.step)
+			}
+		})
+	}
+	messages = slices.Compact(slices.Sorted(slices.Values(messages)))
+	for len(messages) > 0 {
+		first, senders, hidden := &p.Steps[messages[0]], []string(nil), []*Step(nil)
+		messages = slices.DeleteFunc(messages, func(i int) bool {
+			m := &p.Steps[i]
+			if m.Tuple.Relation != first.Tuple.Relation || m.Kind != first.Kind ||
+				(m.Tuple.Time == p.moment.Time) != (first.Tuple.Time == p.moment.Time) {
+				return false
+			}
+			if p.claims = append(p.claims, Claim{m.Tuple, true}); !p.shown[i] {
+				hidden = append(hidden, m)
+			}
+			senders = append(senders, m.Node)
+			return true
+		})
+		verb, object := "receives ", p.name(first.Tuple)
+		if first.Tuple.Time < p.moment.Time {
+			verb = "has received "
+		}
+		if len(hidden) == len(senders) { // print the columns that the messages share
+			shared := hidden[0].Tuple
+			shared.Args = slices.Clone(shared.Args)
+			for _, m := range hidden {
+				for column, v := range m.Tuple.Args {
+					if v != shared.Args[column] {
+						shared.Args[column] = datalog.Value{}
+					}
+				}
+			}
+			object = p.spell(shared)
+		}
+		if first.Kind == StepDelayed {
+			object = "the delayed " + object
+		} else if first.Kind == StepDuplicated {
+			object = "the duplicate " + object
+		}
+		senders = slices.Compact(slices.Sorted(slices.Values(senders)))
+		p.add(nil, "", verb+object+" from "+and(senders)).Redundant = hidden == nil && first.Kind == StepSent
+	}
+}
+
+// knowledge names the selected premises of the steps.
+func (p *phraser) knowledge(steps []int) {
+	var had, derived []datalog.Fact
+	for _, i := range steps {
+		p.walk(i, func(_ *Step, r *read, _ int) {
+			switch {
+			case !p.selected(i, r) || p.stated(r) || slices.ContainsFunc(slices.Concat(had, derived), r.Fact.Equal):
+			case r.step >= 0 && p.Steps[r.step].View && p.Steps[r.step].Time == p.moment.Time:
+				derived = append(derived, r.Fact)
+			default:
+				had = append(had, r.Fact)
+			}
+		})
+	}
+	for _, f := range had {
+		p.add(nil, "has ", p.state(f, true))
+	}
+	for _, f := range derived {
+		p.add(nil, "derives ", p.state(f, true))
+	}
+}
+
+func (p *phraser) selected(step int, premise *read) bool {
+	return slices.ContainsFunc(p.premises, func(it item) bool { return it.step == step && it.premise == premise })
+}
+
+// stated reports whether a premise is the tuple of a selected step.
+func (p *phraser) stated(r *read) bool {
+	return r.step >= 0 && p.shown[r.step] && covers(p.Steps[r.step].Tuple, r.Fact)
+}
+
+// describe adds the clauses for a step, or for the messages of a broadcast.
+func (p *phraser) describe(group []int) {
+	step := &p.Steps[group[0]]
+	verb, object, rest := "derives ", "", ""
+	switch {
+	case step.IsMessage():
+		p.sends(group)
+		return
+	case step.Kind == StepFault:
+		verb, object = "", p.fault(step)
+	case step.Kind == StepInput:
+		if verb, object = "input ", p.Tuple(step.Tuple, ""); step.Input.IsChoice() {
+			verb = "chooses "
+		}
+		p.out.tuples++
+	case step.Kind == StepFact:
+		if verb, object = "is given ", p.state(step.Tuple, true); step.Time == 1 {
+			verb = "starts with "
+		}
+	case step.Kind == StepExpired:
+		p.claims = append(p.claims, Claim{atTime(step.Tuple, step.Tuple.Time-1), true})
+		verb, object, rest = "loses ", p.state(step.Tuple, false), p.reason(step)
+	case step.Kind == StepBlocked:
+		verb = [...]string{"cannot derive ", "cannot store ", "cannot send "}[p.Program.Rule(step.Rule).Timing]
+		object, rest = p.state(step.Tuple, false), p.reason(step)+repeats(step, p.Violated.Time)
+	case step.Kind == StepDiscarded:
+		verb, object = "stores ", p.spell(step.Tuple)
+	case step.State:
+		if verb, object = "stores ", p.state(step.Tuple, true); step.Replaces != nil {
+			rest = ", replacing " + p.state(*step.Replaces, true)
+		}
+	default:
+		object = p.state(step.Tuple, true)
+	}
+	if step.Conflicting && step.Kind == StepDerived && len(step.tests) > 0 && p.testsInContext(group[0]) {
+		rest += " because " + and(step.tests)
+	}
+	if rest += p.consequence(group); rest != "" {
+		verb, object = "", verb+object+rest
+	}
+	p.add(step, verb, object).Faults = step.Faults
+}
+
+// testsInContext reports whether the outline has the tuples that a step's comparisons test.
+func (p *phraser) testsInContext(i int) bool {
+	for k := range p.Steps[i].reads {
+		if r := &p.Steps[i].reads[k]; p.Steps[i].tested(p.Program, r.Relation) && !p.selected(i, r) && !p.stated(r) {
+			return false
+		}
+	}
+	return true
+}
+
+// sends describes a broadcast, and what happens to each of its messages.
+func (p *phraser) sends(group []int) {
+	first, receivers := &p.Steps[group[0]], []string(nil)
+	for _, i := range group {
+		if to := p.Steps[i].Receiver(); !slices.Contains(receivers, to) {
+			receivers = append(receivers, to)
+		}
+	}
+	slices.Sort(receivers)
+	message := first.Tuple
+	if len(receivers) > 1 {
+		message.Args = slices.Concat([]datalog.Value{{}}, message.Args[1:])
+	}
+	p.out.tuples++
+	p.add(first, "", "sends "+p.Tuple(message, first.Receiver())+" to "+and(receivers))
+	faulty := slices.DeleteFunc(slices.Clone(group), func(i int) bool { return len(p.Steps[i].Faults) == 0 })
+	for len(faulty) > 0 {
+		var same []int
+		var to []string
+		var faults []failure.Fault
+		step := faulty[0]
+		faulty = slices.DeleteFunc(faulty, func(i int) bool {
+			if fate(&p.Steps[i]) != fate(&p.Steps[step]) || !p.sameEffect(i, step) {
+				return false
+			}
+			same, to, faults = append(same, i), append(to, p.Steps[i].Receiver()), append(faults, p.Steps[i].Faults...)
+			return true
+		})
+		subject := "the message is "
+		if slices.Sort(to); len(to) > 1 {
+			subject = "the messages to " + and(to) + " are "
+		} else if len(receivers) > 1 {
+			subject = "the message to " + to[0] + " is "
+		}
+		p.add(&p.Steps[step], "", subject+fate(&p.Steps[step])+p.consequence(same)).Faults = faults
+	}
+}
+
+// fate describes what a fault does to a message.
+func fate(step *Step) string {
+	switch f := step.Faults[0]; {
+	case step.Kind == StepDelayed:
+		return fmt.Sprintf("delayed until time %d", step.Tuple.Time)
+	case step.Kind == StepDuplicated:
+		return fmt.Sprintf("delivered twice, again at time %d", step.Tuple.Time)
+	case f.Kind == failure.Crash && f.Time < step.Time:
+		return "lost because " + f.Node + " has crashed"
+	case f.Kind == failure.Crash:
+		return "lost"
+	}
+	if step.final {
+		return "lost" + lossDetail(step.Faults) + " and never resent"
+	}
+	return "lost" + lossDetail(step.Faults)
+}
+
+// sameEffect reports whether two faults cause the same absence, except for its node.
+func (p *phraser) sameEffect(i, j int) bool {
+	a, aOK := p.absence(i)
+	b, bOK := p.absence(j)
+	return aOK == bOK && (!aOK || a == b || a.Node != "" && b.Node != "" && a.Time == b.Time &&
+		a.Tuple.Relation == b.Tuple.Relation && slices.Equal(a.Tuple.Args[1:], b.Tuple.Args[1:]))
+}
+
+func (p *phraser) fault(step *Step) (text string) {
+	switch f := step.Faults[0]; {
+	case f.Kind == failure.Crash:
+		text = "crashes"
+	case f.Kind == failure.Outage:
+		text = fmt.Sprintf("goes down and restarts at time %d", f.Until)
+		var erased []string
+		for _, tuple := range step.Erased[:min(len(step.Erased), 2)] {
+			erased = append(erased, p.state(atTime(tuple, f.Time), false))
+		}
+		if erased != nil {
+			text += ", having lost " + and(erased)
+		}
+	default:
+		text = f.Describe()
+	}
+	for _, c := range step.obstacles {
+		text += ", so " + p.state(c.Fact, true) + " no longer counts"
+	}
+	return text
+}
+
+// consequence names the tuple that is missing because of some faults that have the same effect.
+func (p *phraser) consequence(steps []int) string {
+	step := &p.Steps[steps[0]]
+	missing, ok := p.absence(steps[0])
+	if !ok || len(step.Faults) == 0 && step.Kind != StepInput || step.obstacles != nil {
+		return ""
+	}
+	erased := func(f datalog.Fact) bool { return covers(withoutNumbers(f), missing.Tuple) || covers(missing.Tuple, f) }
+	if slices.ContainsFunc(step.Erased, erased) {
+		return ""
+	}
+	var nodes []string
+	for _, i := range steps {
+		m, _ := p.absence(i)
+		nodes, p.claims = append(nodes, m.Node), append(p.claims, Claim{m.Tuple, false})
+	}
+	if len(steps) == 1 && p.lastMissing == missing {
+		return ", with the same effect"
+	}
+	p.lastMissing, nodes = missing, slices.Compact(slices.Sorted(slices.Values(nodes)))
+	p.out.tuples++
+	tuple, verb := missing.Tuple, "lacks"
+	if missing.Node == "" {
+		return fmt.Sprintf(", so there is no %s at time %d", p.Tuple(tuple, ""), missing.Time)
+	}
+	if len(nodes) > 1 {
+		tuple.Args, verb = slices.Concat([]datalog.Value{{}}, tuple.Args[1:]), "lack"
+	}
+	return fmt.Sprintf(", so %s %s %s at time %d", and(nodes), verb, p.Tuple(tuple, missing.Node), missing.Time)
+}
+
+// reason names the premises that fail in a blocked or expired step.
+func (p *phraser) reason(step *Step) string {
+	var parts []string
+	for _, c := range step.obstacles {
+		if c.Holds {
+			parts = append(parts, p.state(c.Fact, true)+" holds")
+		} else {
+			parts = append(parts, p.state(c.Fact, false)+" is missing")
+		}
+	}
+	for _, test := range step.tests {
+		parts = append(parts, test+" is false")
+	}
+	switch {
+	case parts != nil:
+		return " because " + and(parts)
+	case step.Kind == StepExpired && step.Premises == nil && step.Rule == NoRuleID:
+		return ", which no rule keeps"
+	case step.Kind == StepExpired && step.Premises == nil:
+		return ", which has run out"
+	}
+	return ""
+}
+
+// repeats describes when a blocked step recurs before the end of the run.
+func repeats(step *Step, end int) string {
+	times := step.Repeats
+	if len(times) == 0 {
+		return ""
+	}
+	last, period := times[len(times)-1], times[0]-step.Time
+	regular := last-step.Time == period*len(times) && last+period >= end
+	switch {
+	case regular && period == 1:
+		return ", in this and every later round"
+	case regular && len(times) > 1:
+		return fmt.Sprintf(", and this repeats every %d rounds", period)
+	case len(times) > 3:
+		return fmt.Sprintf(", and this repeats %d times until time %d", len(times), last)
+	}
+	return ", and again at " + timeList(times)
+}
+
+// and joins words as an English list.
+func and(words []string) string {
+	if n := len(words); n > 1 {
+		return strings.Join(words[:n-1], ", ") + " and " + words[n-1]
+	}
+	return strings.Join(words, "")
+}

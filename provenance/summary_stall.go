@@ -1,0 +1,311 @@
+package provenance
+
+import (
+	"slices"
+
+	"molly/datalog"
+	"molly/eval"
+)
+
+// A required tuple may be missing although no fault prevents it directly. The slice then shows
+// where the system is stuck. The search goes backward from the tuple through each rule's nearest
+// miss at each live node, following the premises that stay absent, until it reaches a guard: a
+// rule whose trigger occurs but whose other premises fail.
+
+const (
+	maxGuards      = 3
+	maxStallRounds = 64      // the last rounds of a run, in which attempts are examined
+	maxStallSteps  = 300_000 // facts matched in the search
+	guardLevels    = 2       // of views that explain a guard's missing premise
+)
+
+// guard is an attempt that got under way, or state that was lost.
+type guard struct {
+	attempts []attempt // the same failure in successive rounds
+	lost     *event
+	class    int // lower is more telling
+}
+
+// The classes of guards.
+const (
+	rejectsMessage = iota
+	losesState
+	failsTest     // a negated premise holds, or a count is too small
+	comparesFalse // another comparison fails, or an initial fact is gone
+	waits
+)
+
+type stallSearch struct {
+	*slicer
+	settled int // the first round after the last fault and input
+	queue   []datalog.Fact
+	seen    map[string]bool
+	guards  []guard
+}
+
+// explainStall adds the guards that keep the absent tuples of the conflict absent.
+func (s *slicer) explainStall() {
+	var absent []*event
+	for _, c := range s.out.Conflict {
+		// A safety invariant needs no more than the step that removes or blocks the tuple.
+		removes := func(e *event) bool { return e != nil && (e.Kind == StepExpired || e.Kind == StepBlocked) }
+		if !c.Holds && !(s.out.Violated.Holds && slices.ContainsFunc(s.missing(c.Fact).causes, removes)) {
+			absent = append(absent, s.missing(c.Fact))
+		}
+	}
+	q := &stallSearch{slicer: s, seen: map[string]bool{}, settled: 1}
+	for _, f := range s.run.Scenario {
+		q.settled = max(q.settled, f.Time+1, f.Until)
+	}
+	for _, e := range absent {
+		q.guards, q.queue = nil, nil
+		q.push(e.Tuple)
+		for i := 0; i < len(q.queue) && s.steps < maxStallSteps && s.ctx.Err() == nil; i++ {
+			q.examine(q.queue[i])
+		}
+		unexplained := !slices.ContainsFunc(e.causes, notNil)
+		e.causes = append(e.causes, q.best(unexplained)...)
+		if unexplained && (len(q.guards) == 0 || q.guards[0].class >= comparesFalse) {
+			e.causes = append(e.causes, q.nearest()...)
+		}
+	}
+}
+
+// nearest records how far the run did get: for the first absent patterns whose relations have other
+// tuples, the latest tuple that shares the most values with the pattern.
+func (q *stallSearch) nearest() (list []*event) {
+	for _, pattern := range q.queue {
+		var best *event
+		most := -1
+		for t := max(1, q.horizon-maxStallRounds); t <= q.horizon; t++ {
+			for _, f := range q.run.At(pattern.Relation, t) {
+				args, shared := q.run.Args(f), 0
+				for _, v := range pattern.Args {
+					if slices.Contains(args, v) {
+						shared++
+					}
+				}
+				if shared >= most && !q.partOfInvariant(f) {
+					if e := q.gained(f); e != nil && !e.Conflicting && (shared > most || e.Time > best.Time) {
+						best, most = e, shared
+					}
+				}
+			}
+		}
+		if best != nil && len(list) < maxGuards-1 {
+			best.guard, list = true, append(list, best)
+		}
+	}
+	return list
+}
+
+func notNil(e *event) bool { return e != nil }
+
+// best records the most telling guards, one for each rule. A node that only waits is shown if
+// nothing else explains the absence.
+func (q *stallSearch) best(unexplained bool) (list []*event) {
+	slices.SortStableFunc(q.guards, func(a, b guard) int { return a.class - b.class })
+	telling := false // a rejected message or lost state makes the other guards superfluous
+	for _, g := range q.guards {
+		if len(list) == maxGuards || g.class >= failsTest && telling || g.class == waits && (!unexplained || list != nil) {
+			break
+		}
+		e := g.lost
+		if e == nil {
+			first := max(0, slices.IndexFunc(g.attempts, func(a attempt) bool { return a.time >= q.settled }))
+			if e = q.blocked(g.attempts[first], guardLevels); e == nil {
+				continue
+			}
+			prompted := func(c *event) bool { return c != nil && c.Time > 1 }
+			if g.class == comparesFalse && !unexplained && e.tests != nil && !slices.ContainsFunc(e.causes, prompted) {
+				continue // it only tests the initial state
+			}
+			e.Repeats = nil
+			for _, a := range g.attempts[first+1:] {
+				e.Repeats = append(e.Repeats, a.time)
+			}
+		}
+		if !slices.ContainsFunc(list, func(o *event) bool { return o.Rule == e.Rule && o.Tuple.Relation == e.Tuple.Relation || o.Node == e.Node && covers(o.Tuple, e.Tuple) }) {
+			e.guard, list, telling = true, append(list, e), g.class < failsTest
+			for _, cause := range e.causes {
+				if cause != nil && cause.Kind == StepBlocked {
+					cause.guard = true
+				}
+			}
+		}
+	}
+	return list
+}
+
+func (q *stallSearch) push(pattern datalog.Fact) {
+	if key := q.out.tuple(pattern); !q.seen[key] && !q.static[pattern.Relation] {
+		q.seen[key] = true
+		q.queue = append(q.queue, pattern)
+	}
+}
+
+// staysAbsent reports whether a pattern has no match in the second half of the fault-free rounds.
+func (q *stallSearch) staysAbsent(pattern datalog.Fact) bool {
+	times := q.timesOf(pattern)
+	i, _ := slices.BinarySearch(times, min(q.horizon, (q.settled+q.horizon)/2))
+	return i == len(times) || times[i] > q.horizon
+}
+
+// examine looks for the guards of the rules that could derive a pattern.
+func (q *stallSearch) examine(pattern datalog.Fact) {
+	if stated := len(q.rulesOf(pattern.Relation)) == 0; stated || q.kept[pattern.Relation] {
+		if e := q.ended(atTime(pattern, q.horizon)); e != nil && e.ReplacedBy == nil && q.live(e.Node, q.horizon) {
+			class := losesState
+			if stated { // the author may have forgotten to persist an initial fact
+				class = comparesFalse
+			}
+			q.guards = append(q.guards, guard{lost: e, class: class})
+		}
+	}
+	for i := range q.program.Rules {
+		rule := &q.program.Rules[i]
+		if head, _ := q.public(datalog.Fact{Relation: rule.Head.Relation}); head.Relation == pattern.Relation &&
+			q.purpose(rule.Head.Relation) == datalog.StoredHelper || rule.Head.Relation == pattern.Relation {
+			if goal := pattern; !q.carries(rule) {
+				goal.Relation = rule.Head.Relation
+				q.examineRule(rule, goal, rule.Location)
+			}
+		}
+	}
+}
+
+// examineRule follows a rule's nearest miss, separately for each node as the value of a term.
+func (q *stallSearch) examineRule(rule *datalog.Rule, goal datalog.Fact, each *datalog.Term) {
+	for _, node := range q.run.Nodes() {
+		bind := func(a *assignment) bool {
+			for i, t := range rule.Head.Args { // only a binding with the wanted extreme helps
+				extreme := t.Aggregate == datalog.Min || t.Aggregate == datalog.Max
+				if extreme && goal.Args[i] != (datalog.Value{}) && !a.equate(t.Term, goal.Args[i], len(rule.Body)) {
+					return false
+				}
+			}
+			return each == nil || a.equate(*each, datalog.String(node), len(rule.Body))
+		}
+		var nearest []attempt
+		for t := max(1, q.horizon-maxStallRounds); t <= q.horizon && q.live(node, q.horizon); t++ {
+			for _, a := range q.failedAttempts(rule, atTime(goal, t), bind) {
+				if slices.ContainsFunc(a.missing(), func(f datalog.Fact) bool { return q.static[f.Relation] }) {
+					continue // the rule is meant for another role
+				}
+				switch {
+				case len(nearest) > 0 && q.remoteness(a) > q.remoteness(nearest[0]):
+				case len(nearest) == 0 || q.remoteness(a) < q.remoteness(nearest[0]):
+					nearest = []attempt{a}
+				case nearest[len(nearest)-1].time == a.time:
+				case a.failures[0].premise == nearest[0].failures[0].premise:
+					nearest = append(nearest, a)
+				default:
+					nearest = []attempt{a}
+				}
+			}
+		}
+		if len(nearest) > 0 {
+			q.follow(nearest)
+		}
+	}
+}
+
+// remoteness orders attempts by their number of failing premises. Among equals it prefers the
+// round in which a rule had its premises, or at least its message, and rejected them.
+func (q *stallSearch) remoteness(a attempt) int {
+	n := 3*len(a.failures) + min(len(a.missing()), 1)
+	if q.awaitsMessage(a) {
+		n++
+	}
+	return n
+}
+
+func (q *stallSearch) awaitsMessage(a attempt) bool {
+	return slices.ContainsFunc(a.missing(), func(f datalog.Fact) bool { return q.sent(f.Relation) })
+}
+
+// follow classifies a nearest miss and queues what it lacks.
+func (q *stallSearch) follow(attempts []attempt) {
+	a, class := attempts[len(attempts)-1], waits
+	for _, pattern := range a.missing() {
+		if q.staysAbsent(pattern) {
+			q.push(pattern)
+		}
+	}
+	satisfied := q.satisfied(a)
+	message := func(f eval.FactID) bool { return q.sent(q.run.Relation(f)) && !q.kept[q.run.Relation(f)] }
+	switch {
+	case slices.ContainsFunc(satisfied, func(f eval.FactID) bool { return message(f) && q.handles(a, f) }):
+		return
+	case len(a.failures) == 1 && !q.awaitsMessage(a) && slices.ContainsFunc(satisfied, message):
+		class = rejectsMessage
+	case len(a.missing()) == 0:
+		class = comparesFalse
+		counts := func(f eval.FactID) bool { return q.countedNodes(f) != nil }
+		if len(q.blockers(a)) > 0 || slices.ContainsFunc(satisfied, counts) {
+			class = failsTest
+		}
+	case len(a.failures) > 1:
+		return
+	case q.state[a.missing()[0].Relation] && !q.sent(a.missing()[0].Relation) &&
+		q.has(withoutNumbers(a.missing()[0])) && len(q.timesOf(a.missing()[0])) == 0:
+		class = comparesFalse // a counter skips the value
+	case !slices.ContainsFunc(satisfied, func(f eval.FactID) bool { return !q.static[q.run.Relation(f)] }):
+		return
+	}
+	if !q.watched[a.rule.Head.Relation] || class != waits || len(q.guards) == 0 {
+		q.guards = append(q.guards, guard{attempts: attempts, class: class})
+	}
+	// A count that is too small lacks the bindings of some nodes.
+	for _, f := range satisfied {
+		if term := q.countedNodes(f); term != nil && class == failsTest {
+			d, _ := q.derive(f)
+			goal := q.run.Fact(f)
+			goal.Args = groupOf(d.rule, goal.Args)
+			if key := q.out.tuple(goal); !q.seen[key] {
+				q.seen[key] = true
+				q.examineRule(d.rule, goal, term)
+			}
+		}
+	}
+}
+
+// countedNodes returns the counted term if a fact is a count of nodes and not configuration.
+func (s *slicer) countedNodes(f eval.FactID) *datalog.Term {
+	if d, ok := s.derive(f); ok && d.row != nil && !s.static[s.run.Relation(f)] {
+		for i, t := range d.rule.Head.Args {
+			if t.Aggregate == datalog.Count && s.isNode(s.message(d.rule, d.firings[0].vars)[i]) {
+				return &t.Term
+			}
+		}
+	}
+	return nil
+}
+
+// handles reports whether the rule of an attempt fires for a message under another binding.
+func (s *slicer) handles(a attempt, message eval.FactID) bool {
+	anyHead := datalog.Fact{Relation: a.goal.Relation, Args: make([]datalog.Value, len(a.goal.Args)), Time: a.goal.Time}
+	for _, head := range s.find(anyHead) {
+		firings := slices.Collect(s.run.FiringsOf(head))
+		for row := range s.run.RowsOf(head) {
+			firings = append(firings, row.Bindings...)
+		}
+		for _, id := range firings {
+			if f := s.run.Firing(id); f.Rule == a.rule.ID && slices.Contains(f.Premises, message) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// sent reports whether a relation's tuples are messages.
+func (s *slicer) sent(r datalog.RelID) bool {
+	return slices.ContainsFunc(s.rulesOf(r), func(rule *datalog.Rule) bool { return rule.Timing == datalog.Asynchronous })
+}
+
+// live reports whether a node has not crashed by a time.
+func (s *slicer) live(node string, time int) bool {
+	at, crashes := s.run.Scenario.CrashTime(node)
+	return !crashes || at > time
+}
