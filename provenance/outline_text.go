@@ -66,10 +66,10 @@ func (m Moment) wrap(width int) (lines []string) {
 // phraser writes the clauses of one moment.
 type phraser struct {
 	*outliner
-	out         *Outline
-	moment      Moment
-	claims      []Claim // of the clause under construction
-	lastMissing *Step   // the absence that was named last
+	out        *Outline
+	moment     Moment
+	claims     []Claim // of the clause under construction
+	lastEffect *Step   // the effect of a fault that was named last
 }
 
 // render phrases the selected steps and premises.
@@ -405,8 +405,11 @@ func (p *phraser) fault(step *Step) (text string) {
 func (p *phraser) consequence(steps []int) string {
 	step := &p.Steps[steps[0]]
 	missing, ok := p.absence(steps[0])
-	if !ok || len(step.Faults) == 0 && step.Kind != StepInput || step.obstacles != nil {
+	if len(step.Faults) == 0 && step.Kind != StepInput || step.obstacles != nil {
 		return ""
+	}
+	if !ok {
+		return p.enabled(steps[0])
 	}
 	erased := func(f datalog.Fact) bool { return covers(withoutNumbers(f), missing.Tuple) || covers(missing.Tuple, f) }
 	if slices.ContainsFunc(step.Erased, erased) {
@@ -417,10 +420,10 @@ func (p *phraser) consequence(steps []int) string {
 		m, _ := p.absence(i)
 		nodes, p.claims = append(nodes, m.Node), append(p.claims, Claim{m.Tuple, false})
 	}
-	if len(steps) == 1 && p.lastMissing == missing {
+	if len(steps) == 1 && p.lastEffect == missing {
 		return ", with the same effect"
 	}
-	p.lastMissing, nodes = missing, slices.Compact(slices.Sorted(slices.Values(nodes)))
+	p.lastEffect, nodes = missing, slices.Compact(slices.Sorted(slices.Values(nodes)))
 	p.out.tuples++
 	tuple, verb := missing.Tuple, "lacks"
 	if missing.Node == "" {
@@ -430,6 +433,23 @@ func (p *phraser) consequence(steps []int) string {
 		tuple.Args, verb = slices.Concat([]datalog.Value{{}}, tuple.Args[1:]), "lack"
 	}
 	return fmt.Sprintf(", so %s %s %s at time %d", and(nodes), verb, p.Tuple(tuple, missing.Node), missing.Time)
+}
+
+// enabled names the tuple that holds because a message is absent.
+func (p *phraser) enabled(i int) string {
+	for _, absence := range p.effects[i] {
+		for _, next := range p.effects[absence] {
+			if step := &p.Steps[next]; p.Steps[absence].Kind == StepMissing && step.Kind == StepDerived && step.Node != "" {
+				if p.lastEffect == step {
+					return ", with the same effect"
+				}
+				p.lastEffect, p.claims = step, append(p.claims, Claim{step.Tuple, true})
+				p.out.tuples++
+				return fmt.Sprintf(", so %s derives %s at time %d", step.Node, p.Tuple(step.Tuple, step.Node), step.Time)
+			}
+		}
+	}
+	return ""
 }
 
 // reason names the premises that fail in a blocked or expired step.

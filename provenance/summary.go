@@ -158,13 +158,20 @@ func (s *Summary) Changes() []Change {
 	var conflicting, others []Change
 	for _, step := range steps {
 		c := Change{Time: step.Tuple.Time, Tuple: step.Tuple, Conflicting: step.Conflicting}
+		for _, reader := range steps { // a counter matters when it is read, not when it starts
+			for _, r := range reader.reads {
+				if r.step >= 0 && step.State && s.Steps[r.step].Rank == step.Rank && step.Rank > 0 && !covers(r.Fact, step.Tuple) {
+					c.Time, c.Tuple = r.Time, r.Fact
+				}
+			}
+		}
 		// An event that recurs in the conflict matters as much as state.
 		recurs := slices.ContainsFunc(s.Conflict, func(claim Claim) bool { return covers(claim.Fact, step.Tuple) })
 		switch {
 		case len(step.Erased) > 0:
 			c.Time, c.Tuple, c.Lost = step.Time, step.Erased[0], true
 		case step.Kind == StepBlocked, step.Kind == StepDiscarded, step.Kind == StepMissing,
-			!step.Conflicting && (!step.State && !recurs || len(step.Faults) > 0):
+			!step.Conflicting && ((!step.State || step.IsMessage()) && !recurs || len(step.Faults) > 0):
 			continue
 		case step.Kind == StepExpired:
 			c.Lost = true

@@ -125,7 +125,9 @@ func (q *stallSearch) best(unexplained bool) (list []*event) {
 				e.Repeats = append(e.Repeats, a.time)
 			}
 		}
-		if !slices.ContainsFunc(list, func(o *event) bool { return o.Rule == e.Rule && o.Tuple.Relation == e.Tuple.Relation || o.Node == e.Node && covers(o.Tuple, e.Tuple) }) {
+		if !slices.ContainsFunc(list, func(o *event) bool {
+			return o.Rule == e.Rule && o.Tuple.Relation == e.Tuple.Relation || o.Node == e.Node && covers(o.Tuple, e.Tuple)
+		}) {
 			e.guard, list, telling = true, append(list, e), g.class < failsTest
 			for _, cause := range e.causes {
 				if cause != nil && cause.Kind == StepBlocked {

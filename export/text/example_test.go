@@ -45,10 +45,10 @@ func ExampleVerdict() {
 	//     conflict: log("a", "hello"), but no log("b", "hello") [invariant.ded:15]
 	//
 	// Cause
-	//   @1 a ! log("a", "hello") :- bcast("a", "hello") [simple.ded:23, kept by network.ded:15]
-	//        ✗ log("b", "hello") to b is lost [simple.ded:24]
-	//   @2 a   loses bcast("a", "hello"): not persisted
-	//          cannot send log("b", "hello"): needs bcast("a", "hello") [simple.ded:24]
+	//   time 1  a  starts with bcast("a", "hello"); stores log("a", "hello"); sends log("b", "hello") to b;
+	//                the message is lost and never resent, so b lacks log("b", "hello") at time 4
+	//   time 2  a  loses bcast("a", "hello"), which no rule keeps
+	//   time 4  violation: post("b", "hello") fails: log("a", "hello"), but no log("b", "hello")
 	//
 	// Execution
 	//   time  a           b           c
