@@ -79,9 +79,9 @@ var plainProtocols = []string{
 
 // mutant replaces one clause of a protocol.
 type mutant struct {
-	file     string
-	line     int
-	text     string
+	file string
+	line int
+	text string
 }
 
 var (
@@ -222,7 +222,9 @@ func TestCausesOfMutants(t *testing.T) {
 	}
 	var sizes accountSizes
 	random := rand.New(rand.NewPCG(sampleSeed, 0))
-	edits := func(head, body string) []string { return append(allEdits(head, body), substitutionEdits(head, body)...) }
+	edits := func(head, body string) []string {
+		return append(allEdits(head, body), substitutionEdits(head, body)...)
+	}
 	for _, protocol := range allProtocols {
 		files := protocolFiles(t, protocol)
 		original, err := molly.LoadFS(t.Context(), files, "main.ded")

@@ -46,7 +46,9 @@ func (s Subject) slice(ctx context.Context, violated []provenance.Goal, o lineag
 
 // drawsSlice reports whether options leave the form of a violation's diagram open. The others ask
 // for features of the rule/goal graph.
-func drawsSlice(o lineage.Options) bool { return o.Fold == lineage.Readable && !o.Rules && !o.Lanes && !o.Neutral }
+func drawsSlice(o lineage.Options) bool {
+	return o.Fold == lineage.Readable && !o.Rules && !o.Lanes && !o.Neutral
+}
 
 // Slice returns the outline of a violation for [lineage.DrawSlice]: the violated tuple, the
 // conflicting tuples, and a box for each node and round, with at most about the given numbers of
