@@ -3,6 +3,7 @@ package cli
 import (
 	"github.com/spf13/cobra"
 
+	"molly/internal/base/atomicfile"
 	"molly/internal/front/flagvalue"
 	"molly/viz/format"
 	"molly/viz/scene"
@@ -29,10 +30,15 @@ func (f *DrawFlag) RegisterWidth(c *cobra.Command) {
 // Style is that of the picture.
 func (f *DrawFlag) Style() scene.Style { return scene.Style{Width: f.width.Points} }
 
-// Validate reads where the picture goes.
+// Validate parses the file names, and checks before the search that they can be written.
 func (f *DrawFlag) Validate() (err error) {
 	if f.targets, err = format.Targets(f.paths, "svg"); err != nil {
 		return Usagef("--draw %v", err)
+	}
+	for _, path := range f.paths {
+		if err := atomicfile.Writable(path); err != nil && path != "-" {
+			return Usagef("--draw %s: %v", path, err)
+		}
 	}
 	return nil
 }

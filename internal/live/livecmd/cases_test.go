@@ -66,6 +66,7 @@ func TestMaelstromStore(t *testing.T) {
 	contains("history.txt", "ok\tcas")
 	expect(t, test+"--rate 0 -w echo --node-count 1 --bin SELF bad refuse", 3, "no operation succeeded")
 	expect(t, "maelstrom test -w echo", 2, "--bin is required")
+	expect(t, "maelstrom test --bin ./missing –-nemesis partition", 2, "typographic dash")
 	expect(t, "maelstrom serve", 2, "unknown command")
 }
 

@@ -92,7 +92,8 @@ func TestInvalidFlags(t *testing.T) {
 		"--nodes 0", "--rate NaN", "--rate 1e9", "--time-limit 0", "--concurrency x", "--nemesis bomb",
 		"--topology ring", "--consistency-models casual", "--workload queue", "--strategy ldfi",
 		"--availability 2", "--availability most", "--key-count 0", "--test-count 0", "--nodes a,a", "--nodes c1",
-		"--nodes ../x", "--lineage missing/x.svg", "--save command.go", "--store command.go",
+		"--nodes ../x", "--lineage missing/x.svg", "--draw missing/x.svg",
+		"--save command.go", "--store command.go",
 		"--crash", "--log-event (", "--replays 0", "--runs 0", "--latency -1", "--lineage x.doc",
 	} {
 		expect(t, "live -w echo --bin SELF "+flag, 2, strings.Fields(flag)[0])

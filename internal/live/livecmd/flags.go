@@ -113,6 +113,8 @@ type flags struct {
 
 	maelstrom bool // the command is maelstrom test
 	minimize  bool
+	nodeNames []string
+	nodesFile string
 }
 
 func (f *flags) register(c *cobra.Command) {
@@ -127,6 +129,15 @@ func (f *flags) register(c *cobra.Command) {
 	set.StringVar(&f.nodes, "nodes", fmt.Sprint(config.Nodes), "run `N` nodes, or a list of named ones")
 	set.IntVar(&f.nodeCount, "node-count", 0, "run `N` nodes named n0, n1, …, whatever --nodes is")
 	seconds(&plan.TimeLimit, "time-limit", "duration of a run's operations and faults")
+	runs := "as --runs"
+	if f.maelstrom {
+		runs = "1, or 100 for ldfi"
+		set.StringArrayVarP(&f.nodeNames, "node", "n", nil, "`name` of a node (repeatable)")
+		set.StringVar(&f.nodesFile, "nodes-file", "", "read the names of the nodes from `file`, one on each line")
+		set.BoolVar(&f.minimize, "minimize", false, "minimize a failure and measure its reproduction rate")
+	} else {
+		plan.Faults = []string{live.Partition}
+	}
 	set.StringVar(&f.save, "save", "", "save failing traces in `dir`")
 	f.draw = &cli.DrawFlag{}
 	f.draw.Register(c, "the first failure")
@@ -156,9 +167,6 @@ func (f *flags) register(c *cobra.Command) {
 	usage.Flags(c, "Workload", "node-count", "rate", "concurrency", "topology", "consistency-models", "isolate",
 		"availability", "key-count", "max-writes-per-key", "max-txn-length")
 
-	if !f.maelstrom {
-		plan.Faults = []string{live.Partition}
-	}
 	set.StringSliceVar(&plan.Faults, "nemesis", plan.Faults,
 		"`faults` to inject: "+list(live.Faults)+", or none")
 	seconds(&plan.Interval, "nemesis-interval", "mean duration of a fault (default: a third of --time-limit)")
@@ -169,7 +177,7 @@ func (f *flags) register(c *cobra.Command) {
 
 	set.StringVar(&f.strategy, "strategy", "random", "`name` of the search: random or ldfi")
 	set.IntVar(&f.search.Runs, "runs", 0, "stop after `N` runs (default: 3, or 100 for ldfi)")
-	set.IntVar(&f.search.Runs, "test-count", 0, "stop after `N` runs (default: as --runs)")
+	set.IntVar(&f.search.Runs, "test-count", 0, "stop after `N` runs (default: "+runs+")")
 	set.Uint64Var(&config.Seed, "seed", config.Seed, "`seed` of the first run")
 	set.BoolVar(&f.search.KeepGoing, "keep-going", false,
 		"continue after a failure, and group equal failures")
@@ -288,6 +296,8 @@ func (f *flags) resolve(set *pflag.FlagSet, args []string) error {
 		return errors.New("--rate 0 does not apply to --workload openflow")
 	case f.strategy == "ldfi":
 		f.search.Runs = cmp.Or(f.search.Runs, 100)
+	case f.maelstrom:
+		f.search.Runs = cmp.Or(f.search.Runs, 1)
 	default:
 		f.search.Runs = cmp.Or(f.search.Runs, 3)
 	}

@@ -11,13 +11,12 @@ import (
 	"molly/internal/base/textfile"
 	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
-	"molly/internal/front/usage"
 )
 
 // maelstromDefaults are the settings in which Maelstrom differs from molly live.
 var maelstromDefaults = map[string]string{
 	"workload": "lin-kv", "nodes": "n1,n2,n3,n4,n5", "time-limit": "60", "rate": "5", "concurrency": "1n",
-	"nemesis-interval": "10", "test-count": "1", "key-count": "10",
+	"nemesis-interval": "10", "key-count": "10",
 	"max-writes-per-key": "16", "store": "store", "max-messages": "100000000",
 }
 
@@ -26,8 +25,6 @@ func Maelstrom(t *cli.Tool) *cobra.Command {
 	const example = `  molly maelstrom test -w echo --bin ./echo --node-count 1 --time-limit 10
   molly maelstrom test -w broadcast --bin ./node --node-count 25 --time-limit 20 --rate 100 --latency 100`
 	f := flags{maelstrom: true}
-	var nodes []string
-	var nodesFile string
 	test := &cobra.Command{
 		Use:   "test --workload NAME --bin PROGRAM [ARG…]",
 		Short: "Test a program with Maelstrom's flags and defaults",
@@ -40,11 +37,16 @@ The guide is docs/maelstrom.md.
 ` + exitCodes,
 		Example: example,
 		RunE: func(c *cobra.Command, args []string) error {
-			if err := mergeNodes(c.Flags(), &f, nodes, nodesFile); err != nil {
+			if err := f.mergeNodes(c.Flags()); err != nil {
 				return err
 			}
 			if f.bin == "" {
 				return errors.New("--bin is required: name the program that runs a node")
+			}
+			for _, arg := range args {
+				if strings.HasPrefix(arg, "–") || strings.HasPrefix(arg, "—") { // copied from a web page
+					t.Complain("warning: " + arg + " has a typographic dash, so it is passed to the program")
+				}
 			}
 			if err := f.resolve(c.Flags(), args); err != nil {
 				return err
@@ -58,11 +60,6 @@ The guide is docs/maelstrom.md.
 	}
 	f.register(test)
 	set := test.Flags()
-	set.StringArrayVarP(&nodes, "node", "n", nil, "`name` of a node (repeatable)")
-	set.StringVar(&nodesFile, "nodes-file", "", "read the names of the nodes from `file`, one on each line")
-	set.BoolVar(&f.minimize, "minimize", false, "minimize a failure and measure its reproduction rate")
-	usage.Flags(test, "Workload", "node", "nodes-file")
-	usage.Flags(test, "Replay and minimization", "minimize")
 	for name, value := range maelstromDefaults {
 		flag := set.Lookup(name)
 		_ = flag.Value.Set(value) // a test checks the values
@@ -95,7 +92,8 @@ The guide is docs/maelstrom.md.
 }
 
 // mergeNodes combines the three ways to name nodes into --nodes.
-func mergeNodes(set *pflag.FlagSet, f *flags, names []string, file string) error {
+func (f *flags) mergeNodes(set *pflag.FlagSet) error {
+	names, file := f.nodeNames, f.nodesFile
 	if set.Changed("nodes") {
 		names = append([]string{f.nodes}, names...)
 	}

@@ -150,8 +150,11 @@ func (s *saved) Replay(ctx context.Context, r *replay.Result, jobs int, accept b
 		if m.Same == nil {
 			r.Summary = "a different violation: " + now.Violation.Summary()
 		} else if m.Seeds > 0 {
-			r.Summary = fmt.Sprintf("the run diverged from the trace, but its inputs fail with seed %d",
-				now.Config.Seed)
+			r.Summary = "the recorded run passes"
+			if m.Diverged {
+				r.Summary = "the run diverged from the trace"
+			}
+			r.Summary += fmt.Sprintf(", but its inputs fail with seed %d", now.Config.Seed)
 		}
 		if r.Summary = now.Violation.Kind + ", " + r.Summary; m.Same != nil && t.Expected {
 			r.Summary = "expected: " + r.Summary
