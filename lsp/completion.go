@@ -145,7 +145,7 @@ func (c *completing) inClause() {
 		}
 	case last.Value == "notin":
 		c.relations(true)
-	case body && (last.Type == syntax.Implies || last.Value == ","):
+	case body && (last.Type == syntax.Implies || last.Value == "," || last.Value == ":"):
 		c.relations(true)
 		c.add(2, "notin", "notin ", completeKeyword, "", words["notin"])
 		c.variables(3)
@@ -154,10 +154,10 @@ func (c *completing) inClause() {
 		c.constants(1)
 	case len(c.tokens) == 0:
 		c.relations(false)
-		for _, word := range []string{"include", "const", "stable", "persistent", "ghost", "may"} {
+		for _, word := range []string{"include", "const", "stable", "persistent", "ghost", "may", "fault", "delete"} {
 			c.add(2, word, word+" ", completeKeyword, "", words[word])
 		}
-	case len(c.tokens) == 1 && slices.Contains([]string{"stable", "persistent", "ghost", "may"}, last.Value):
+	case len(c.tokens) <= 2 && slices.Contains([]string{"stable", "persistent", "ghost", "may", "fault", "delete"}, last.Value):
 		c.relations(false)
 	}
 }

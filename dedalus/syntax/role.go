@@ -104,7 +104,7 @@ func (r *reader) name(i int) Role {
 	switch t := list[i]; {
 	case isPrefix(r.declares) && p.Value == "to", isModifier(r.declares) && p.Value == "default":
 		return RoleConstant
-	case isModifier(r.declares) && p.Value == "by":
+	case isModifier(r.declares) && p.Value == "by", r.inBody && p.Value == ":":
 		return RolePremise
 	case isModifier(r.declares) && r.depth <= 0:
 		return RoleStable
@@ -114,6 +114,8 @@ func (r *reader) name(i int) Role {
 		return RoleHead
 	case p.Value == "notin":
 		return RoleNegated
+	case next.Value == "(" && r.inBody && p.Value == ",": // also in a count in parentheses
+		return RolePremise
 	case r.depth <= 0 && (next.Value == "(" || startsPremise(p) && (next.Value == "," || next.Value == "")):
 		return RolePremise // perhaps without its columns yet
 	case !r.inBody && next.Value == "<", startsCount(list[i:]):

@@ -29,7 +29,7 @@ syntax sync fromstart
 
 " Of matches at the same place, the last one that is defined here wins.
 syntax cluster dedalusComments contains=dedalusComment,dedalusSetting,dedalusLint,dedalusBlockComment
-syntax cluster dedalusTerms contains=@dedalusComments,dedalusImplies,dedalusParenAlone,dedalusIllegal,dedalusNumber,dedalusString,dedalusVariable,dedalusWildcard,dedalusOperator,dedalusComparison,dedalusGroup,dedalusNotin,dedalusInclude,dedalusComma,dedalusOpenString
+syntax cluster dedalusTerms contains=@dedalusComments,dedalusImplies,dedalusParenAlone,dedalusIllegal,dedalusNumber,dedalusString,dedalusVariable,dedalusWildcard,dedalusOperator,dedalusComparison,dedalusGroup,dedalusNotin,dedalusInclude,dedalusComma,dedalusOpenString,dedalusCount,dedalusColon
 
 call s:match('dedalusIllegal', '[^ \t\r\n]', '')
 call s:match('dedalusNumber', '[0-9]\+', '')
@@ -41,6 +41,8 @@ call s:match('dedalusBuiltin', '\%(crash\|outage\|boot\|member\|now\)\ze[ \t]*('
 call s:match('dedalusStableBuiltin', '\%(crash\|outage\|boot\|member\|now\)' . s:stop, 'contained')
 call s:match('dedalusInvariant', '\%(pre\|post\|never\|sometimes\)\ze[ \t]*(', '')
 call s:match('dedalusAggregate', s:name . '\ze[ \t]*<[ \t]*' . s:name . '[ \t]*>', 'contained')
+call s:match('dedalusCount', 'count\ze[ \t]*<[ \t]*' . s:name . '[ \t]*:-\@!', 'contained')
+call s:match('dedalusColon', '\%(count[ \t]*<[ \t]*' . s:name . '[ \t]*\)\@80<=:-\@!', 'contained')
 call s:match('dedalusOperator', '[-+*%/]\|\.\.\|@', '')
 call s:match('dedalusComparison', '==\|!=\|<=\|>=\|<\|>', '')
 call s:match('dedalusImplies', ':-', 'contained')
@@ -54,18 +56,20 @@ call s:match('dedalusTimingSign', '[-@]', 'contained')
 call s:match('dedalusOpenString', s:open, '')
 call s:match('dedalusNotin', 'notin' . s:stop, '')
 call s:match('dedalusInclude', 'include' . s:stop, '')
-call s:match('dedalusMay', 'may\ze[ \t]\+\h', '')
-call s:match('dedalusModifier', '\%(stable\|persistent\|ghost\)\ze[ \t]\+\h\|key\ze[ \t]*(', 'contained')
+call s:match('dedalusMay', '\%(may\|fault\|delete\)\ze[ \t]\+\h', '')
+call s:match('dedalusModifier', '\%(stable\|persistent\|ghost\)\ze[ \t]\+\h\|key\ze[ \t]*(\|synced[ \t]\+by\ze[ \t]', 'contained')
+call s:match('dedalusDefault', 'default\ze\%([ \t]*[-0-9"]\|[ \t]\+\%((\|\%(synced\)\@!\h\)\)', 'contained skipwhite nextgroup=dedalusVariable')
 call s:region('dedalusLimit', 'dedalusMay', 'up[ \t]\+to' . s:stop, 'dedalusMay', [['times', '']], 'oneline contains=dedalusNumber,dedalusVariable')
 
 " Regions end before what belongs to the clause, so that a missing parenthesis colours one clause.
 let s:unclosed = [[';', 'me=s-1'], [':-', 'me=s-1'], [s:open, 'me=s-1']]
 let s:clause = [[';', ''], [s:open, 'me=s-1']]
 call s:region('dedalusArguments', 'dedalusParen', '(', 'dedalusParen', [[')', '']] + s:unclosed, 'contains=@dedalusTerms,dedalusAggregate')
-call s:region('dedalusGroup', 'dedalusParen', '(', 'dedalusParen', [[')', '']] + s:unclosed, 'contained contains=@dedalusTerms')
-call s:region('dedalusBody', 'dedalusImplies', ':-', 'dedalusEnd', s:clause, 'contains=@dedalusTerms,dedalusRelation,dedalusBuiltin,dedalusInvariant,dedalusTiming,dedalusOtherTime')
+call s:region('dedalusGroup', 'dedalusParen', '(', 'dedalusParen', [[')', '']] + s:unclosed, 'contained contains=@dedalusTerms,dedalusRelation,dedalusBuiltin')
+call s:region('dedalusColumns', 'dedalusParen', '(', 'dedalusParen', [[')', '']] + s:unclosed, 'contained contains=@dedalusTerms,dedalusAggregate')
+call s:region('dedalusBody', 'dedalusImplies', ':-', 'dedalusEnd', s:clause, 'contains=@dedalusTerms,dedalusRelation,dedalusBuiltin,dedalusInvariant,dedalusTiming,dedalusOtherTime,dedalusLimit')
 call s:region('dedalusConst', 'dedalusDeclaration', 'const\ze[ \t]\+\h', 'dedalusEnd', s:clause, 'contains=@dedalusTerms,dedalusAssign')
-call s:region('dedalusStable', 'dedalusDeclaration', '\%(stable\|persistent\|ghost\)\ze[ \t]\+\h', 'dedalusEnd', s:clause, 'contains=@dedalusComments,dedalusIllegal,dedalusNumber,dedalusHead,dedalusStableBuiltin,dedalusModifier,dedalusGroup,dedalusParenAlone,dedalusOperator,dedalusComma,dedalusNotin,dedalusInclude,dedalusString,dedalusOpenString')
+call s:region('dedalusStable', 'dedalusDeclaration', '\%(stable\|persistent\|ghost\)\ze[ \t]\+\h', 'dedalusEnd', s:clause, 'contains=@dedalusComments,dedalusIllegal,dedalusNumber,dedalusHead,dedalusStableBuiltin,dedalusModifier,dedalusDefault,dedalusColumns,dedalusParenAlone,dedalusOperator,dedalusComma,dedalusNotin,dedalusInclude,dedalusString,dedalusOpenString')
 
 " Strings and comments come last: nothing begins inside them.
 syntax region dedalusString start=/"\%(\%(\\.\|[^"\\]\)*"\)\@=/ skip=/\\./ end=/"/ oneline contains=dedalusEscape,dedalusBadEscape
@@ -89,6 +93,9 @@ highlight default link dedalusInvariant Structure
 highlight default link dedalusVariable Identifier
 highlight default link dedalusWildcard SpecialChar
 highlight default link dedalusAggregate Special
+highlight default link dedalusCount dedalusAggregate
+highlight default link dedalusColon dedalusOperator
+highlight default link dedalusDefault dedalusModifier
 highlight default link dedalusNumber Number
 highlight default link dedalusString String
 highlight default link dedalusEscape SpecialChar
