@@ -49,7 +49,9 @@ func (s Sources) Lint(ctx context.Context, names ...string) (dedalus.Diagnostics
 	if len(files) > 0 {
 		p, more, err := s.load(ctx, files)
 		if p != nil {
-			more, err = p.Lint(ctx)
+			if more, err = p.Lint(ctx); s.Suggest != nil {
+				s.Suggest(p.Suggestions())
+			}
 		}
 		if add(more); err != nil {
 			return found, err

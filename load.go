@@ -38,6 +38,8 @@ type Sources struct {
 	Syntax func(name, text string) *syntax.File
 	// FS, where set, holds all files instead of the disk and the library.
 	FS fs.FS
+	// Suggest, if set, receives from Lint the suggestions for the program that the files form.
+	Suggest func(dedalus.Diagnostics)
 }
 
 // Load reads and checks a program of one or more files, from the disk or the library.

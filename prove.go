@@ -7,7 +7,8 @@ import (
 )
 
 // Prove decides the program's invariant for every EOT and EFF; those of o and of the directive are
-// ignored. Of how it reads Settle, Caps, MaxValues and Progress. The errors are those of
+// ignored. Of how it reads Settle, Caps, MaxValues, Progress and the bounds to search, which
+// default to those of the directive. The errors are those of
 // [Program.Question] and [prove.Prove].
 //
 // To minimize and explain a counterexample, verify a question under the Spec of its Witness.
@@ -18,5 +19,8 @@ func (p *Program) Prove(ctx context.Context, o Options, how prove.Options) (*pro
 		return nil, err
 	}
 	how.Spec, how.Nodes, how.Outcomes, how.MaxFacts = s.Spec, s.Nodes, o.Outcomes, o.MaxFacts
+	if how.SearchEOT == 0 {
+		how.SearchEOT, how.SearchEFF = p.Settings().Bounds()
+	}
 	return prove.Prove(ctx, p.Datalog(), how)
 }

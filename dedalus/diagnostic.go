@@ -16,11 +16,15 @@ type Severity int
 const (
 	Error Severity = iota
 	Warning
+	Suggestion // only in [Program.Suggestions]
 )
 
 func (s Severity) String() string {
-	if s == Warning {
+	switch s {
+	case Warning:
 		return "warning"
+	case Suggestion:
+		return "suggestion"
 	}
 	return "error"
 }

@@ -181,3 +181,11 @@ type SpecError struct {
 func (e *SpecError) Error() string { return e.Problem.Error() }
 
 func (e *SpecError) Unwrap() error { return e.Problem }
+
+// Bounds returns EOT and EFF, or zeros unless both are set.
+func (s Settings) Bounds() (eot, eff int) {
+	if s.EOT == nil || s.EFF == nil {
+		return 0, 0
+	}
+	return *s.EOT, *s.EFF
+}

@@ -50,6 +50,10 @@ var groups = map[string]highlight.Class{
 	"dedalusParen":         highlight.Punctuation,
 	"dedalusParenAlone":    highlight.Punctuation,
 	"dedalusArguments":     "", // what is in a region and has no group of its own
+	"dedalusColumns":       "",
+	"dedalusCount":         highlight.Aggregate,
+	"dedalusColon":         highlight.Operator,
+	"dedalusDefault":       highlight.Keyword,
 	"dedalusGroup":         "",
 	"dedalusBody":          "",
 	"dedalusConst":         "",

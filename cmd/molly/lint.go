@@ -1,9 +1,12 @@
 package main
 
 import (
+	"fmt"
+
 	"github.com/spf13/cobra"
 
 	"molly"
+	"molly/dedalus"
 	"molly/export/text"
 	"molly/export/wire"
 	"molly/internal/front/cli"
@@ -27,7 +30,9 @@ func (t *tool) lintCommand() *cobra.Command {
 
 // lint prints what was found, also where a bound came first.
 func (t *tool) lint(s sources, names []string) error {
-	found, err := molly.Sources{Include: s.include, Define: s.define, Stdin: t.Stdin}.Lint(t.Context(), names...)
+	var suggestions dedalus.Diagnostics
+	suggest := func(list dedalus.Diagnostics) { suggestions = list }
+	found, err := molly.Sources{Include: s.include, Define: s.define, Stdin: t.Stdin, Suggest: suggest}.Lint(t.Context(), names...)
 	found = t.Raise(found)
 	code := exitOK
 	if found.HasErrors() {
@@ -40,6 +45,9 @@ func (t *tool) lint(s sources, names []string) error {
 	} else {
 		t.Show(found)
 		if err == nil && t.Output.Format != cli.SARIF {
+			for _, d := range suggestions {
+				fmt.Fprintf(&t.Out, "%v: %v: %s\n", d.Pos, d.Severity, d.Message)
+			}
 			err = text.Linted(&t.Out, found)
 		}
 	}

@@ -50,6 +50,7 @@ func (f *unboundedFlags) begin(t *tool, c *cobra.Command, q *questionFlags, file
 		e.warnings = append(e.warnings, text.Inferred(e.Nodes))
 	}
 	f.Spec, f.Nodes, f.Outcomes, f.MaxFacts = e.Spec, e.Nodes, e.Outcomes, e.MaxFacts
+	f.SearchEOT, f.SearchEFF = e.Program.Settings().Bounds()
 	return e, nil
 }
 

@@ -69,7 +69,8 @@ func Spans(f *syntax.File) []Span {
 			switch {
 			case class == Builtin && own[t.Value]:
 				class = Relation
-			case t.Value == "=" && next == 2 && c.Tokens[0].Value == "const":
+			case t.Value == "=" && next == 2 && c.Tokens[0].Value == "const",
+				t.Value == ":" && next > 2 && roles[next-3] == syntax.RoleAggregate && c.Tokens[next-3].Value == "count":
 				class = Operator
 			}
 			if class != "" {

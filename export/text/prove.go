@@ -219,6 +219,13 @@ func (p *printer) unproved(s Subject, r Proof) {
 	if r.Recovery > 0 {
 		p.printf("The recovery time, if there is one, is at least %s.\n", numeral.Count(r.Recovery, "round"))
 	}
+	if w := r.Witness; w != nil {
+		p.printf("%s %s violates its invariant under %v. That does not rule out a longer recovery time.\n  %s\n",
+			p.Paint(Bad, "Note:"), s.Name(), w.Spec, s.Command("verify", nil))
+	}
+	if r.Searched > 0 {
+		p.printf("A bounded search found no violation of a never rule up to time %d.\n", r.Searched)
+	}
 	if len(r.Options.Caps) > 0 && r.Recovery > 0 && len(s.Program.Invariants()) > 1 {
 		p.printf("To prove only the safety invariants, select them with --invariant NAME.\n")
 	}

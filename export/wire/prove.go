@@ -19,13 +19,16 @@ type Prove struct {
 	Recovery *int     `json:"recovery,omitempty"`
 	Reason   string   `json:"reason,omitempty"`  // why the verdict is unknown
 	Growing  []string `json:"growing,omitempty"` // relations whose values may grow without bound
-	Spec     Spec     `json:"spec"`              // the failure model; eot and eff are 0
-	Settle   bool     `json:"settle,omitempty"`  // crashes occur only until EFF
+	// if unknown, the largest EOT for which a bounded search found no violation of never
+	Searched int  `json:"searched_eot,omitempty"`
+	Spec     Spec `json:"spec"`             // the failure model; eot and eff are 0
+	Settle   bool `json:"settle,omitempty"` // crashes occur only until EFF
 	// caps on counters, such as term=3; a proof then covers only safety, and only within the caps
 	Caps        string   `json:"caps,omitempty"`
 	Vacuous     []string `json:"vacuous_invariants,omitempty"` // invariants that hold only trivially
 	Unreachable []string `json:"unreachable_claims,omitempty"` // sometimes claims that no execution satisfies
-	// the violation that prove found or, if proved with K > 0, a violation K−1 rounds after EFF
+	// the violation that prove found or, if proved with K > 0, a violation K−1 rounds after EFF; if unknown, a
+	// violation of pre and post under the directive's bounds
 	Witness *ProofWitness `json:"witness,omitempty"`
 	// the minimal counterexample under the bounds of the witness, unless minimization was cut short
 	Counterexample *Counterexample `json:"counterexample,omitempty"`
@@ -63,7 +66,7 @@ func NewProve(p *datalog.Program, r *prove.Result, minimized *verify.Verdict, sh
 	out := Prove{
 		Schema: Schema, Verdict: r.Verdict, Reason: r.Reason, Growing: r.Growing, Spec: NewSpec(o.Spec, o.Nodes),
 		Settle: o.Settle, Caps: o.Caps.String(), Vacuous: r.Vacuous(), Unreachable: r.Unreachable(), StateBits: r.Latches,
-		OnlyClaims: p.OnlyClaims(),
+		OnlyClaims: p.OnlyClaims(), Searched: r.Searched,
 	}
 	if r.Verdict == prove.Proved {
 		if out.Recovery = &r.Recovery; showProof {

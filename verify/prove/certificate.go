@@ -65,7 +65,7 @@ func invariantNames(p *dedalus.Program) []string {
 
 // Options returns the verification problem that the certificate answers.
 func (c *Certificate) Options() Options {
-	o := Options{Spec: c.Spec, Nodes: c.Nodes, Settle: c.Settle, Caps: c.Caps}
+	o := Options{Spec: c.Spec, Nodes: c.Nodes, Settle: c.Settle, Caps: c.Caps, relativeTimes: c.Relative}
 	if c.FailureFree {
 		o.Outcomes = verify.FailureFree
 	}

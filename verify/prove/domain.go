@@ -43,6 +43,8 @@ func unsupported(format string, args ...any) *UnsupportedError {
 	return &UnsupportedError{Reason: fmt.Sprintf(format, args...)}
 }
 
+var errNoDeadlines = unsupported("the program's times cannot be made relative to now")
+
 // classify finds the timers and counters.
 func (m *model) classify() error {
 	p := m.program
@@ -52,6 +54,15 @@ func (m *model) classify() error {
 	}
 	for _, c := range []column{{p.Now, 1}, {p.Crash, 2}, {p.Outage, 2}, {p.Outage, 3}} {
 		if c.relation == datalog.NoRelation {
+			continue
+		}
+		if c.relation == p.Now && m.relativeTimes {
+			t := newDeadlines(p)
+			if t == nil || m.needsTwin() {
+				return errNoDeadlines
+			}
+			m.timers = append(m.timers, t)
+			all = slices.DeleteFunc(all, func(cycle []column) bool { return slices.ContainsFunc(cycle, t.has) })
 			continue
 		}
 		t, r := newTimer(p, []column{c})
@@ -78,7 +89,9 @@ func (m *model) classify() error {
 			return unsupported("a cap cannot limit a value that comes from now, crash or outage")
 		}
 		for _, c := range t.columns { // the invariant compares tuples too
-			if c.relation == p.Pre || c.relation == p.Post {
+			if t.relative != nil {
+				break
+			} else if c.relation == p.Pre || c.relation == p.Post {
 				t.compare(column{p.Pre, c.index}, column{p.Post, c.index})
 			} else if p.JudgesPersistence() && slices.Contains(p.Persistent, c.relation) {
 				t.compare(c, c)
@@ -165,7 +178,7 @@ func (s *system) confine(next []eval.Conditional) []eval.Conditional {
 	for i, f := range next {
 		for j, v := range f.Args {
 			at, n := column{f.Relation, j}, v.Number()
-			if t := s.timerOf(at); t != nil && n > t.bound {
+			if t := s.timerOf(at); t != nil && t.relative == nil && n > t.bound {
 				if f.Args[j] = datalog.Int(t.bound); n > maxSaturated {
 					s.escapes = append(s.escapes, escape{lit: f.Lit, timer: t, value: n})
 				}
@@ -177,6 +190,9 @@ func (s *system) confine(next []eval.Conditional) []eval.Conditional {
 				}
 			}
 		}
+	}
+	if s.relativeTimes {
+		next = s.age(s.timerOf(column{s.program.Now, 1}), next)
 	}
 	return eval.Unite(c, next)
 }
@@ -223,6 +239,9 @@ func (m *model) widen(escapes []escape) error {
 		if t := e.timer; t != nil && !raised[t] {
 			raised[t] = true
 			if e.value >= maxTime || t.bound >= maxTime || t.bound-max(t.least, e.value, int64(m.lastNamed)) > limit {
+				if t.relative != nil {
+					return m.growing(t.columns, "hold too many different past times")
+				}
 				return m.growing(t.columns, fmt.Sprintf("reach %d", max(t.bound, e.value)))
 			}
 			t.bound = min(max(t.bound+t.bound/8, e.value)+1, maxTime)

@@ -20,12 +20,27 @@ func (m *model) probeGrowth(ctx context.Context) error {
 		return err
 	}
 	random := rand.New(rand.NewPCG(4, 4))
-	for run := range runs {
+	total := runs
+	if m.relativeTimes { // a lease is renewed forever only if the same links keep failing
+		total *= 4
+	}
+	for run := range total {
 		rates := map[inputKind]float64{linkInput: 1 - float64(run)/runs, freeInput: 0.5}
+		// In the later runs, each link either always fails or never does.
+		cut := map[string]bool{}
+		fixed := func(in input) bool {
+			if run < runs || in.kind != linkInput {
+				return random.Float64() < rates[in.kind]
+			}
+			if _, known := cut[in.name]; !known {
+				cut[in.name] = random.IntN(2) == 0
+			}
+			return cut[in.name]
+		}
 		probe.variables = nil
 		for range rounds {
 			s := probe.newSystem()
-			s.fixed = func(kind inputKind) bool { return random.Float64() < rates[kind] }
+			s.fixed = fixed
 			for _, v := range probe.variables {
 				s.current[v.name] = circuit.True
 			}
@@ -54,7 +69,7 @@ func (m *model) probeGrowth(ctx context.Context) error {
 
 // widenAfter widens the domains of a system to cover escapes, unless they may grow forever.
 func (m *model) widenAfter(ctx context.Context, s *system, escapes []escape) error {
-	if err := m.widen(escapes); err != nil || m.probed || s.Circuit.Len() < largeCircuit {
+	if err := m.widen(escapes); err != nil || m.probed || s.Circuit.Len() < largeCircuit && !m.relativeTimes {
 		return err
 	}
 	m.probed = true

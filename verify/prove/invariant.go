@@ -16,6 +16,8 @@ type Invariant struct {
 	// Timers and Counters hold the saturation bounds and the values of columns, such as "age/2".
 	Timers   map[string]int64   `json:"timers,omitempty"`
 	Counters map[string][]int64 `json:"counters,omitempty"`
+	// Relative means that the stored times are relative to now.
+	Relative bool `json:"relative_times,omitempty"`
 	// Rounds is the number of rounds after EFF that the state counts.
 	Rounds int `json:"rounds"`
 	// State lists groups of variables that are always equal. All others are always false.
@@ -27,7 +29,7 @@ type Invariant struct {
 func (s *system) export(cubes []ic3.Cube) *Invariant {
 	inv := &Invariant{
 		Timers: map[string]int64{}, Counters: map[string][]int64{}, Rounds: len(s.calm) - 1,
-		State: s.groups(), Clauses: [][]int{},
+		Relative: s.relativeTimes, State: s.groups(), Clauses: [][]int{},
 	}
 	for _, t := range s.timers {
 		inv.Timers[t.columns[0].name(s.program)] = t.bound

@@ -64,7 +64,7 @@ type system struct {
 	*model
 	ic3.System
 	current map[string]circuit.Lit // by variable name
-	fixed   func(inputKind) bool   // if set, gives each input a constant value
+	fixed   func(input) bool       // if set, gives each input a constant value
 	updates []update
 	base    int // the number of latches without those of extend
 
@@ -105,6 +105,7 @@ func newModel(p *datalog.Program, o Options) (*model, error) {
 		caps: map[column]int64{}, inputIndex: map[string]int{},
 	}
 	m.optional = slices.DeleteFunc(slices.Clone(p.Inputs), m.isChoice)
+	m.relativeTimes = o.relativeTimes && p.Now != datalog.NoRelation
 	if m.transition, err = eval.NewTransition(p, o.Nodes, o.MaxFacts); err != nil {
 		return nil, err
 	}
@@ -235,7 +236,7 @@ func (s *system) input(kind inputKind, name string) circuit.Lit {
 	switch {
 	case s.fixed == nil:
 		return s.newVar(name, 1)
-	case s.fixed(kind):
+	case s.fixed(input{name, kind}):
 		return circuit.True
 	}
 	return circuit.False

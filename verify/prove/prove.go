@@ -10,6 +10,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"molly/datalog"
 	"molly/eval"
@@ -36,6 +37,11 @@ type Options struct {
 	// Progress, if set, is called often, from the calling goroutine.
 	Progress func(Progress)
 
+	// SearchEOT and SearchEFF, if set, are the first bounds that are searched for a violation before
+	// the verdict is Unknown.
+	SearchEOT, SearchEFF int
+
+	relativeTimes  bool // see deadlines
 	skipSimulation bool // lets tests leave everything to IC3
 }
 
@@ -68,7 +74,8 @@ type Result struct {
 	// Recovery is, if proved, the least K such that verify finds no violation whenever
 	// EOT − max(EFF, 1) ≥ K. If the verdict is unknown, it is a lower bound.
 	Recovery int
-	// Witness is the counterexample or, if proved with K > 0, a violation K−1 rounds after EFF.
+	// Witness is the counterexample or, if proved with K > 0, a violation K−1 rounds after EFF. If
+	// the verdict is unknown, it can be a violation of pre and post under Options.SearchEOT.
 	Witness *Witness
 	// Properties and Invariant are set if the verdict is proved.
 	Properties []Property
@@ -78,6 +85,8 @@ type Result struct {
 	Reason  string
 	Growing []string
 	Cap     string
+	// Searched is the largest EOT for which a bounded search then found no violation of never, or 0.
+	Searched int
 
 	Latches int // the size of the state
 }
@@ -117,23 +126,42 @@ func (r *Result) unreached(claims bool) (names []string) {
 // that Witness reaches.
 func Prove(ctx context.Context, p *datalog.Program, o Options) (*Result, error) {
 	r := &Result{Verdict: Unknown, Options: o}
-	m, err := newModel(p, o)
-	if err == nil {
-		err = (&search{model: m, result: r}).run(ctx)
-	}
+	proving, cancel := leaveTimeForSearch(ctx)
+	defer cancel()
+	err := withModel(p, o, func(m *model) error { return (&search{model: m, result: r}).run(proving) })
 	if err == nil {
 		return r, nil
 	}
 	r.Reason = err.Error()
 	if u, ok := errors.AsType[*UnsupportedError](err); ok {
-		r.Growing, r.Cap = u.Growing, u.Cap
-		return r, nil
-	}
-	if limit, ok := errors.AsType[*eval.LimitError](err); ok {
+		r.Growing, r.Cap, err = u.Growing, u.Cap, nil
+	} else if limit, ok := errors.AsType[*eval.LimitError](err); ok {
 		r.Reason = fmt.Sprintf("one round has more than %d %s%s", limit.Limit, limit.What, eval.NameLargest(limit.Largest))
-		return r, nil
+		err = nil
+	}
+	if err == nil || errors.Is(err, context.DeadlineExceeded) {
+		if r.searchBounded(ctx, p); r.Verdict == Counterexample {
+			return r, nil
+		}
 	}
 	return r, err
+}
+
+// withModel calls use with a model whose times are absolute. If these grow without bound, it tries
+// times that are relative to now.
+func withModel(p *datalog.Program, o Options, use func(*model) error) error {
+	m, err := newModel(p, o)
+	if err == nil {
+		err = use(m)
+	}
+	u, grows := errors.AsType[*UnsupportedError](err)
+	if grows && !o.relativeTimes && p.Now != datalog.NoRelation && slices.Contains(u.Growing, p.Relations[p.Now].Name) {
+		o.relativeTimes = true
+		if relative := withModel(p, o, use); !errors.Is(relative, errNoDeadlines) {
+			return relative
+		}
+	}
+	return err
 }
 
 // AIGER returns the transition system in the binary AIGER format. Its output is unreachable
@@ -143,11 +171,11 @@ func AIGER(ctx context.Context, p *datalog.Program, o Options, recovery int) ([]
 	if err := o.checkRecovery(recovery); err != nil {
 		return nil, err
 	}
-	m, err := newModel(p, o)
-	if err != nil {
-		return nil, err
-	}
-	s, err := m.closed(ctx)
+	var s *system
+	err := withModel(p, o, func(m *model) (err error) {
+		s, err = m.closed(ctx)
+		return err
+	})
 	if err != nil {
 		return nil, err
 	}

@@ -7,6 +7,7 @@ import (
 	"math/rand/v2"
 	"strings"
 	"testing"
+	"time"
 
 	"molly/circuit"
 	"molly/datalog"
@@ -17,7 +18,8 @@ import (
 	"molly/verify"
 )
 
-// randomProblem returns a program and a failure model. A third are left to IC3 alone.
+// randomProblem returns a program and a failure model. A third are left to IC3 alone. Negative
+// seeds give programs with deadlines.
 func randomProblem(t *testing.T, seed int) (string, *dedalus.Program, Options) {
 	r := rand.New(rand.NewPCG(27, uint64(seed)))
 	source := randprog.Program(r, randprog.Options{Wide: seed%4 > 0})
@@ -26,12 +28,18 @@ func randomProblem(t *testing.T, seed int) (string, *dedalus.Program, Options) {
 	} else if seed%5 == 1 {
 		source = electionProgram(r)
 	}
+	if seed < 0 {
+		source = deadlineProgram(r)
+	}
 	p := parse(t, source)
 	o := Options{Nodes: p.Datalog().Places(), Settle: r.IntN(4) == 0, skipSimulation: seed%3 == 0, MaxValues: 6}
 	if o.Spec = randprog.WideSpec(r, p.Datalog(), o.Nodes, 1<<40); seed%4 == 0 {
 		o.Spec = randprog.Spec(r, len(o.Nodes), 1<<40)
 	}
-	if r.IntN(8) == 0 {
+	if seed < 0 {
+		o.relativeTimes, o.MaxValues, o.Spec.Delay, o.Spec.Twice = true, 3, min(o.Spec.Delay, 1), false
+		o.Spec.FIFO = false
+	} else if r.IntN(8) == 0 {
 		o.Outcomes = verify.FailureFree
 	}
 	return source, p, o
@@ -62,6 +70,33 @@ func timerProgram(r *rand.Rand) string {
 		y(N) :- ` + use() + "; " + pick("", "y(N)@next :- y(N);") + `
 		` + pick("never(N) :- x(N), y(N);", "pre(N) :- x(N); post(N) :- y(N);", "pre(N) :- x(N); post(N) :- y(N);",
 		"pre(N, T) :- u(N, T), x(N); post(N, T) :- t(N, T);")
+}
+
+// deadlineProgram stores times and compares them later.
+func deadlineProgram(r *rand.Rand) string {
+	pick := func(options ...string) string { return options[r.IntN(len(options))] }
+	plus := func() string { return pick("", "", " + 1", " + 2", " + 3", " - 1") }
+	op := func() string { return pick(" < ", " <= ", " == ", " != ", " > ", " >= ") }
+	use := func() string {
+		stored := pick("d", "e") + "(N, D), "
+		return stored + pick("now(N, T), T"+plus()+op()+"D", "now(N, T), T - D"+op()+pick("0", "2", "3"), "now(N, D)",
+			"e(N, E), D"+plus()+op()+"E", "notin e(N, D"+plus()+")", "D"+op()+pick("0", "4"),
+			"now(N, T), U == D"+plus()+", U"+op()+"T", "e(N, E), E - D"+op()+"2", "count<E : e(N, E)> > 1",
+			"now(N, T), notin e(N, T"+plus()+")")
+	}
+	declare := func(name string) string {
+		return "persistent " + name + pick("(N, T) key(N)", "(N, T) key(N) default 0", "(N, max<T>)", "(N, min<T>)", "") + ";"
+	}
+	return strings.Join([]string{
+		`peer("a", "b")@1..; peer("b", "a")@1..;`, declare("d"), declare("e"),
+		pick(`may set("a")@1.. up to 2 times;`, `may set(N) :- peer(N, "b");`, `may set(*)@2..;`),
+		"d(N, T" + plus() + ")@next :- set(N), now(N, T);",
+		pick("", "", "d(N, D + 3)@next :- d(N, D), now(N, D);", "delete d(N, D)@next :- d(N, D), now(N, T), T > D + 1;"),
+		pick("m(M, D"+plus()+")@async :- d(N, D), peer(N, M);", "m(N, T"+plus()+")@async :- set(N), now(N, T);"),
+		"e(N, D" + plus() + ")@next :- m(N, D)" + pick(";", ", notin e(N, _);"),
+		"x(N) :- " + use() + ";", "y(N) :- " + use() + ";" + pick("", " y(N)@next :- y(N);"),
+		pick("never(N) :- x(N), y(N);", "never(N) :- x(N), notin y(N);", "pre(N) :- x(N); post(N) :- y(N);"),
+	}, "\n")
 }
 
 // electionProgram combines choices, ghost and keyed relations, repeated inputs, named invariants
@@ -98,6 +133,24 @@ func TestRandomPrograms(t *testing.T) {
 	}
 	t.Log(seed, "programs:", counts)
 	if counts["proved"] < want || counts["K > 0"] < want/10 || counts["counterexample"] < want/4 {
+		t.Error("too few programs were decided")
+	}
+}
+
+func TestRandomDeadlines(t *testing.T) {
+	counts, programs := map[string]int{}, volume.Of(10, 300)
+	for seed := -1; seed >= -programs && !t.Failed(); seed-- {
+		source, p, o := randomProblem(t, seed)
+		ctx, cancel := context.WithTimeout(t.Context(), 5*time.Second)
+		outcome, err := agreeWithVerify(ctx, p, o, counts)
+		if cancel(); errors.Is(err, context.DeadlineExceeded) {
+			outcome, err = "timeout", nil
+		}
+		if counts[outcome]++; err != nil {
+			t.Errorf("seed %d, %+v: %v\n%s", seed, o, err, source)
+		}
+	}
+	if t.Log(counts); counts["proved"] < programs/10 || counts["counterexample"] < programs/10 {
 		t.Error("too few programs were decided")
 	}
 }
@@ -155,7 +208,7 @@ func agreeWithVerify(ctx context.Context, p *dedalus.Program, o Options, counts 
 // Unlike a comparison of verdicts, it notices a violation that is missing among many others.
 func TestRunsMatchReference(t *testing.T) {
 	compared := 0
-	for seed := range volume.Of(40, 2000) {
+	for seed := -volume.Of(5, 150); seed < volume.Of(40, 2000); seed++ {
 		source, p, o := randomProblem(t, seed)
 		o.skipSimulation, o.Outcomes = false, verify.AllRuns
 		var s *system
@@ -168,7 +221,7 @@ func TestRunsMatchReference(t *testing.T) {
 		}
 		s.simulate(t.Context(), 3, nil, func(b *batch) bool {
 			lanes := b.Lanes(s.canEnd) &^ (1<<b.random.IntN(64) - 1)
-			if lanes == 0 || len(b.inputs) > 20 || b.random.IntN(3) > 0 {
+			if lanes == 0 || len(b.inputs) > 20 && seed >= 0 || len(b.inputs) > 40 || b.random.IntN(3) > 0 {
 				return true
 			}
 			x := s.replay(b.trace(lanes), circuit.True, false)

@@ -26,6 +26,7 @@ type timer struct {
 	bound    int64
 	least    int64 // one more than the largest constant compared
 	compared [][2]column
+	relative *deadlines // if set, the timer holds times that are relative to now, and bound is now
 }
 
 // newTimer returns the timer of all columns to which the sources' values flow, or else the rule
@@ -68,7 +69,7 @@ func (t *timer) admitConstant(r *datalog.Rule, term datalog.Term) bool {
 }
 
 func (t *timer) admitRule(r *datalog.Rule) bool {
-	sums := slices.ContainsFunc(r.Head.Args, func(h datalog.HeadTerm) bool { return h.Aggregate == datalog.Sum })
+	sums := aggregates(r, datalog.Sum)
 	for _, l := range r.Body {
 		for i, term := range l.Atom.Args {
 			c := column{l.Atom.Relation, i}

@@ -1,0 +1,68 @@
+package prove
+
+import (
+	"cmp"
+	"context"
+	"time"
+
+	"molly/datalog"
+	"molly/verify"
+)
+
+// The limits of the bounded search. It normally ends at a size, so that its result is deterministic.
+const (
+	searchEOT   = 32
+	searchFacts = 10_000
+	searchTime  = 10 * time.Second
+)
+
+// leaveTimeForSearch ends the proof shortly before the context's deadline.
+func leaveTimeForSearch(ctx context.Context) (context.Context, context.CancelFunc) {
+	deadline, limited := ctx.Deadline()
+	if !limited {
+		return ctx, func() {}
+	}
+	return context.WithDeadline(ctx, deadline.Add(-min(time.Until(deadline)/4, 2*time.Second)))
+}
+
+// searchBounded looks for a violation under some small bounds. A violation of never refutes the
+// program. One of pre and post only shows that the recovery time exceeds what the bounds allow.
+func (r *Result) searchBounded(ctx context.Context, p *datalog.Program) {
+	ctx, cancel := context.WithTimeout(ctx, searchTime)
+	defer cancel()
+	o := r.Options
+	o.report(Progress{Phase: "searching for a violation within bounds", Latches: r.Latches})
+	find := func(p *datalog.Program, eot, eff, facts int) (w *Witness, decided bool) {
+		v, _ := verify.Verify(ctx, p, verify.Options{
+			Spec: o.Bounded(eot, eff), Nodes: o.Nodes, Outcomes: o.Outcomes,
+			NoMinimize: true, MaxFacts: min(facts, cmp.Or(o.MaxFacts, facts)),
+		})
+		if v != nil && len(v.Findings) > 0 {
+			return &Witness{Spec: v.Spec, Scenario: v.Findings[0].Scenario, Violated: v.Findings[0].Violated}, true
+		}
+		return nil, v != nil && v.Kind == verify.Certified
+	}
+	if p.Never != datalog.NoRelation {
+		safety := *p
+		safety.Pre, safety.Post = datalog.NoRelation, datalog.NoRelation
+		var w *Witness
+		if o.SearchEOT > 0 {
+			w, _ = find(&safety, o.SearchEOT, o.SearchEFF, 20*searchFacts)
+		}
+		for eot, decided := 4, true; w == nil && decided && r.Searched < searchEOT; eot += eot / 2 {
+			eot = min(eot, searchEOT)
+			if w, decided = find(&safety, eot, eot, searchFacts); decided {
+				r.Searched = eot
+			}
+		}
+		if w != nil {
+			*r = Result{Verdict: Counterexample, Options: o, Witness: w, Latches: r.Latches}
+			return
+		}
+	}
+	if o.SearchEOT > 0 && (p.HasInvariant() || p.JudgesPersistence()) {
+		if r.Witness, _ = find(p, o.SearchEOT, o.SearchEFF, 20*searchFacts); r.Witness != nil {
+			r.Recovery = max(r.Recovery, o.SearchEOT-max(o.SearchEFF, 1)+1)
+		}
+	}
+}
