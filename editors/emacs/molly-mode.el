@@ -35,7 +35,7 @@
 (defconst molly--name "[A-Za-z_][A-Za-z0-9_.?]*"
   "A regular expression for names.")
 
-(defconst molly--builtins '("crash" "outage" "boot" "member" "now"))
+(defconst molly--builtins '("crash" "outage" "boot" "member" "now" "localtime" "paused"))
 
 (defconst molly--invariants '("pre" "post" "never" "sometimes"))
 

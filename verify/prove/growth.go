@@ -20,47 +20,60 @@ func (m *model) probeGrowth(ctx context.Context) error {
 		return err
 	}
 	random := rand.New(rand.NewPCG(4, 4))
-	total := runs
-	if m.relativeTimes { // a lease is renewed forever only if the same links keep failing
-		total *= 4
-	}
-	for run := range total {
+	for run := range runs {
 		rates := map[inputKind]float64{linkInput: 1 - float64(run)/runs, freeInput: 0.5}
-		// In the later runs, each link either always fails or never does.
+		if err := probe.runFixed(ctx, rounds, func(in input, _ int) bool { return random.Float64() < rates[in.kind] }); err != nil {
+			return err
+		}
+	}
+	// Lease numbers grow while some links keep failing, and are compared after the links recover.
+	for run := 0; run < 3*runs && m.relativeTimes; run++ {
 		cut := map[string]bool{}
-		fixed := func(in input) bool {
-			if run < runs || in.kind != linkInput {
-				return random.Float64() < rates[in.kind]
-			}
+		fails := func(in input, time int) bool {
 			if _, known := cut[in.name]; !known {
 				cut[in.name] = random.IntN(2) == 0
 			}
-			return cut[in.name]
+			return cut[in.name] && (in.kind == freeInput || in.kind == linkInput && time < rounds/3)
 		}
-		probe.variables = nil
-		for range rounds {
-			s := probe.newSystem()
-			s.fixed = fixed
-			for _, v := range probe.variables {
-				s.current[v.name] = circuit.True
-			}
-			if err := s.round(ctx); err != nil {
+		for before := int64(-1); before != probe.timerBounds(); {
+			before = probe.timerBounds()
+			if err := probe.runFixed(ctx, rounds/2, fails); err != nil {
 				return err
 			}
-			if s.Enabled == circuit.False {
-				break
+		}
+	}
+	return nil
+}
+
+func (m *model) timerBounds() (sum int64) {
+	for _, t := range m.timers {
+		sum += t.bound
+	}
+	return sum
+}
+
+// runFixed runs one execution with the given inputs, and widens the domains whenever it escapes.
+func (m *model) runFixed(ctx context.Context, rounds int, value func(in input, time int) bool) error {
+	m.variables = nil
+	for time := range rounds {
+		s := m.newSystem()
+		s.fixed = func(in input) bool { return value(in, time) }
+		for _, v := range m.variables {
+			s.current[v.name] = circuit.True
+		}
+		if err := s.round(ctx); err != nil || s.Enabled == circuit.False {
+			return err
+		}
+		if s.escaped == circuit.True { // widen, and repeat the round
+			if err := m.widen(slices.DeleteFunc(s.escapes, func(e escape) bool { return e.lit != circuit.True })); err != nil {
+				return err
 			}
-			if s.escaped == circuit.True { // widen, and repeat the round
-				if err := probe.widen(slices.DeleteFunc(s.escapes, func(e escape) bool { return e.lit != circuit.True })); err != nil {
-					return err
-				}
-				continue
-			}
-			probe.variables = nil
-			for _, u := range s.updates {
-				if u.next == circuit.True {
-					probe.variables = append(probe.variables, u.variable)
-				}
+			continue
+		}
+		m.variables = nil
+		for _, u := range s.updates {
+			if u.next == circuit.True {
+				m.variables = append(m.variables, u.variable)
 			}
 		}
 	}
