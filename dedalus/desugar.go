@@ -81,7 +81,11 @@ func (ch *checker) quoteSources(p *datalog.Program) {
 	}
 	for _, s := range ch.sources {
 		for c := range syntax.ScanClauses(s.name, s.Text) {
-			for _, r := range rules[position(c.Tokens[0].Pos)] {
+			head := max(0, slices.IndexFunc(c.Tokens, func(t syntax.Token) bool { return t.Value == "(" })-1)
+			if word := c.Tokens[0].Value; head > 0 && word != "may" && word != "fault" && word != "delete" {
+				continue // a declaration
+			}
+			for _, r := range rules[position(c.Tokens[head].Pos)] {
 				r.Source = oneLine(c)
 			}
 		}

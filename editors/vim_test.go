@@ -52,7 +52,6 @@ var groups = map[string]highlight.Class{
 	"dedalusArguments":     "", // what is in a region and has no group of its own
 	"dedalusColumns":       "",
 	"dedalusCount":         highlight.Aggregate,
-	"dedalusColon":         highlight.Operator,
 	"dedalusDefault":       highlight.Keyword,
 	"dedalusGroup":         "",
 	"dedalusBody":          "",

@@ -69,8 +69,7 @@ func Spans(f *syntax.File) []Span {
 			switch {
 			case class == Builtin && own[t.Value]:
 				class = Relation
-			case t.Value == "=" && next == 2 && c.Tokens[0].Value == "const",
-				t.Value == ":" && next > 2 && roles[next-3] == syntax.RoleAggregate && c.Tokens[next-3].Value == "count":
+			case t.Value == "=" && next == 2 && c.Tokens[0].Value == "const":
 				class = Operator
 			}
 			if class != "" {
@@ -119,6 +118,9 @@ func token(t syntax.Token) Class {
 		if strings.Contains("(),;", t.Value) {
 			return Punctuation
 		}
+		return Operator
+	}
+	if t.Value == ":" { // of a count
 		return Operator
 	}
 	return Broken

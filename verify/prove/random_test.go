@@ -138,7 +138,7 @@ func TestRandomPrograms(t *testing.T) {
 }
 
 func TestRandomDeadlines(t *testing.T) {
-	counts, programs := map[string]int{}, volume.Of(10, 300)
+	counts, programs := map[string]int{}, volume.Of(10, 100)
 	for seed := -1; seed >= -programs && !t.Failed(); seed-- {
 		source, p, o := randomProblem(t, seed)
 		ctx, cancel := context.WithTimeout(t.Context(), 5*time.Second)

@@ -29,7 +29,7 @@ syntax sync fromstart
 
 " Of matches at the same place, the last one that is defined here wins.
 syntax cluster dedalusComments contains=dedalusComment,dedalusSetting,dedalusLint,dedalusBlockComment
-syntax cluster dedalusTerms contains=@dedalusComments,dedalusImplies,dedalusParenAlone,dedalusIllegal,dedalusNumber,dedalusString,dedalusVariable,dedalusWildcard,dedalusOperator,dedalusComparison,dedalusGroup,dedalusNotin,dedalusInclude,dedalusComma,dedalusOpenString,dedalusCount,dedalusColon
+syntax cluster dedalusTerms contains=@dedalusComments,dedalusImplies,dedalusParenAlone,dedalusIllegal,dedalusNumber,dedalusString,dedalusVariable,dedalusWildcard,dedalusOperator,dedalusComparison,dedalusGroup,dedalusNotin,dedalusInclude,dedalusComma,dedalusOpenString,dedalusCount
 
 call s:match('dedalusIllegal', '[^ \t\r\n]', '')
 call s:match('dedalusNumber', '[0-9]\+', '')
@@ -42,8 +42,7 @@ call s:match('dedalusStableBuiltin', '\%(crash\|outage\|boot\|member\|now\|local
 call s:match('dedalusInvariant', '\%(pre\|post\|never\|sometimes\)\ze[ \t]*(', '')
 call s:match('dedalusAggregate', s:name . '\ze[ \t]*<[ \t]*' . s:name . '[ \t]*>', 'contained')
 call s:match('dedalusCount', 'count\ze[ \t]*<[ \t]*' . s:name . '[ \t]*:-\@!', 'contained')
-call s:match('dedalusColon', '\%(count[ \t]*<[ \t]*' . s:name . '[ \t]*\)\@80<=:-\@!', 'contained')
-call s:match('dedalusOperator', '[-+*%/]\|\.\.\|@', '')
+call s:match('dedalusOperator', '[-+*%/:]\|\.\.\|@', '')
 call s:match('dedalusComparison', '==\|!=\|<=\|>=\|<\|>', '')
 call s:match('dedalusImplies', ':-', 'contained')
 call s:match('dedalusParenAlone', '[()]', '')
@@ -94,7 +93,6 @@ highlight default link dedalusVariable Identifier
 highlight default link dedalusWildcard SpecialChar
 highlight default link dedalusAggregate Special
 highlight default link dedalusCount dedalusAggregate
-highlight default link dedalusColon dedalusOperator
 highlight default link dedalusDefault dedalusModifier
 highlight default link dedalusNumber Number
 highlight default link dedalusString String
