@@ -77,6 +77,11 @@ func (ch *checker) quoteSources(p *datalog.Program) {
 	for _, d := range ch.declarations {
 		for _, r := range rules[d.pos] {
 			r.Source = d.word() + " " + d.name + ";"
+			if slices.ContainsFunc(r.Body, func(l datalog.Literal) bool {
+				return l.Kind == datalog.Negative && p.Relations[l.Atom.Relation].Purpose == datalog.KeptHelper
+			}) {
+				r.Source = "the default of " + d.name + ";"
+			}
 		}
 	}
 	for _, s := range ch.sources {

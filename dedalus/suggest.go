@@ -22,7 +22,7 @@ func (p *Program) Suggestions() (list Diagnostics) {
 	for i := range d.Rules {
 		r := &d.Rules[i]
 		head := d.Relations[r.Head.Relation]
-		if head.For != "" && head.Purpose != datalog.StoredHelper || strings.HasPrefix(r.Source, "persistent ") {
+		if head.For != "" && head.Purpose != datalog.StoredHelper || r.Generated() {
 			continue
 		}
 		id := r.Head.Relation

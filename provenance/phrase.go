@@ -16,7 +16,7 @@ func (t *texter) claim(ids family) string {
 	tuple := t.tuple(ids)
 	switch {
 	case t.purpose(n) != "":
-		return tuple + " " + helperClaims[t.purpose(n)][n.Kind]
+		return tuple + " " + t.helperClaim(n)
 	case n.Kind == Holds:
 		return tuple + " holds"
 	case isPattern(n.Args):

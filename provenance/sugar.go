@@ -1,7 +1,9 @@
 package provenance
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 
 	"molly/datalog"
 )
@@ -21,9 +23,9 @@ var helperClaims = map[datalog.Purpose][2]string{
 	datalog.DeleteHelper:   {"is deleted", "is not deleted"},
 	datalog.BeatenHelper:   {"loses to another value", "loses to no other value"},
 	datalog.KeptHelper:     {"has a value from the previous round", "has no value from the previous round"},
-	datalog.GroupHelper:    {"needs its count", "needs no count"},
-	datalog.NonzeroHelper:  {"counts something", "counts nothing"},
-	datalog.CountHelper:    {"has this count", "does not have this count"},
+	datalog.GroupHelper:    {"is needed", "is not needed"},
+	datalog.NonzeroHelper:  {"", "is 0"},
+	datalog.CountHelper:    {"", "has no value that satisfies the rule"},
 
 	datalog.InboxHelper:      {"is ready for delivery", "is not ready for delivery"},
 	datalog.OfferedHelper:    {"is offered", "is not offered"},
@@ -46,6 +48,55 @@ var helperClaims = map[datalog.Purpose][2]string{
 	datalog.OffsetHelper:     {"is ahead", "is not ahead by that much"},
 }
 
+// helperClaim is the predicate for a tuple of a helper relation.
+func (t *texter) helperClaim(n *Node) string {
+	if claim := helperClaims[t.purpose(n)][n.Kind]; claim != "" {
+		return claim
+	}
+	return "is " + n.Args[len(n.Args)-1].String()
+}
+
+// countText formats the count that a helper relation serves, with the values of one of its tuples.
+// It returns "" for other relations.
+func countText(p *datalog.Program, id datalog.RelID, args []datalog.Value) string {
+	purpose := p.Relations[id].Purpose
+	if purpose != datalog.CountHelper && purpose != datalog.NonzeroHelper && purpose != datalog.GroupHelper {
+		return ""
+	}
+	for i := range p.Rules {
+		r := &p.Rules[i]
+		first := r.Body[0]
+		grouped := first.Kind == datalog.Positive && p.Relations[first.Atom.Relation].Purpose == datalog.GroupHelper
+		switch {
+		case r.Head.Relation == id && purpose == datalog.CountHelper && !r.Aggregates():
+			return countText(p, first.Atom.Relation, args)
+		case !r.Aggregates() || r.Head.Relation != id && !(grouped && first.Atom.Relation == id):
+			continue
+		}
+		last, values := len(r.Head.Args)-1, make([]datalog.Value, len(r.Vars))
+		for j, column := range r.Head.Args[:last] {
+			if column.Term.Kind == datalog.Variable {
+				values[column.Term.Var] = args[j]
+			}
+		}
+		shown := *r
+		shown.Vars = slices.Clone(r.Vars)
+		for v, value := range values {
+			if value.Type() != datalog.Unknown {
+				shown.Vars[v] = value.String()
+			}
+		}
+		var premises []string
+		for j, l := range r.Body {
+			if j > 0 || !grouped {
+				premises = append(premises, p.FormatLiteral(&shown, l))
+			}
+		}
+		return "count<" + r.Head.Args[last].Term.Format(r.Vars) + " : " + strings.Join(premises, ", ") + ">"
+	}
+	return ""
+}
+
 func (t *texter) purpose(n *Node) datalog.Purpose {
 	return t.graph.Program.Relations[n.Relation].Purpose
 }
@@ -54,7 +105,7 @@ func (t *texter) purpose(n *Node) datalog.Purpose {
 func (t *texter) helperTuple(ids family) string {
 	n, p := t.graph.Node(ids[0]), t.graph.Program
 	helper := p.Relations[n.Relation]
-	subject := helper.For
+	subject := cmp.Or(countText(p, n.Relation, n.Args), helper.For)
 	if helper.Purpose.HasTuples() {
 		served, _ := p.Lookup(helper.For)
 		subject = datalog.FormatTuple(subject, n.Args[len(n.Args)-p.Relations[served].Arity():])

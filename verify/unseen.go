@@ -143,7 +143,11 @@ func (e *ending) read(r reading) {
 
 // change notes a relation that may get tuples, and perhaps lose some.
 func (e *ending) change(r reading, loses bool) {
+	if helper := e.program.Relations[r.relation]; helper.Purpose == datalog.StoredHelper {
+		r.relation, _ = e.program.Lookup(helper.For)
+	}
 	switch {
+	case e.program.Relations[r.relation].For != "":
 	case r.harms && loses:
 		e.out.Forgotten = append(e.out.Forgotten, r.relation)
 	case !r.harms && r.negated:

@@ -35,6 +35,8 @@ type UnsupportedError struct {
 	Reason  string
 	Growing []string // relations whose values kept growing
 	Cap     string   // a relation whose cap would limit them, or ""
+
+	times bool // the values that grow come from now
 }
 
 func (e *UnsupportedError) Error() string { return e.Reason }
@@ -69,7 +71,7 @@ func (m *model) classify() error {
 		if t == nil {
 			name := p.Relations[c.relation].Name
 			err := unsupported("the times in %s grow without bound, and the rule at %s depends on their exact values", name, r.Pos.Short())
-			err.Growing = []string{name}
+			err.Growing, err.times = []string{name}, c.relation == p.Now
 			return err
 		}
 		m.addTimer(t)
@@ -262,7 +264,7 @@ func (m *model) widen(escapes []escape) error {
 }
 
 func (m *model) growing(columns []column, how string) error {
-	err := &UnsupportedError{Growing: m.storedNames(columns)}
+	err := &UnsupportedError{Growing: m.storedNames(columns), times: slices.Contains(columns, column{m.program.Now, 1})}
 	if i := slices.IndexFunc(columns, func(c column) bool { return m.program.BuiltIn(c.relation) }); i >= 0 {
 		err.Growing = append(err.Growing, m.relationName(columns[i].relation))
 	} else if names := m.storedNames(slices.DeleteFunc(slices.Concat(cycles(m.program)...), func(c column) bool {

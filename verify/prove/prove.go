@@ -10,7 +10,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 
 	"molly/datalog"
 	"molly/eval"
@@ -154,8 +153,7 @@ func withModel(p *datalog.Program, o Options, use func(*model) error) error {
 	if err == nil {
 		err = use(m)
 	}
-	u, grows := errors.AsType[*UnsupportedError](err)
-	if grows && !o.relativeTimes && p.Now != datalog.NoRelation && slices.Contains(u.Growing, p.Relations[p.Now].Name) {
+	if u, ok := errors.AsType[*UnsupportedError](err); ok && u.times && !o.relativeTimes {
 		o.relativeTimes = true
 		if relative := withModel(p, o, use); !errors.Is(relative, errNoDeadlines) {
 			return relative
