@@ -17,7 +17,7 @@ import (
 //go:embed sweep/*.go verify/*.go verify/*/*.go verify/internal/*/*.go export/*/*.go viz/*.go viz/*/*.go viz/internal/*/*.go
 //go:embed explore/*.go explore/*/*.go node/*.go node/dedalus/*.go node/predicate/*.go node/trace/*.go
 //go:embed internal/base/*/*.go playground/engine/*.go playground/wasm/*.go
-//go:embed history/*.go internal/front/render/*/*.go verify/certify/released.txt
+//go:embed history/*.go internal/front/render/*/*.go internal/front/verification/*.go verify/certify/released.txt
 var engineSource embed.FS
 
 // EngineSource returns the source files from which package playground compiles its WebAssembly

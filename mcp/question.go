@@ -8,7 +8,7 @@ import (
 
 	"molly"
 	"molly/dedalus"
-	"molly/export/text"
+	"molly/internal/front/verification"
 )
 
 // source says which program is meant.
@@ -101,11 +101,7 @@ func (a asked) question(ctx context.Context) (*molly.Question, dedalus.Diagnosti
 	if err != nil {
 		return nil, nil, err
 	}
-	warnings := q.Warnings()
-	if q.Inferred {
-		warnings = append(warnings, text.Inferred(q.Nodes))
-	}
-	return q, warnings, nil
+	return q, verification.Warnings(q), nil
 }
 
 // execution is the question, with its warnings and the faults of one execution, which the specification is widened to allow.

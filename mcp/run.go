@@ -15,7 +15,7 @@ import (
 
 type runInput struct {
 	asked
-	FaultList []string `json:"faults,omitempty" jsonschema:"the faults of the run, each as one of omit=FROM:TO:TIME, crash=NODE@TIME, late=FROM:TO:TIME:ROUNDS, twice=FROM:TO:TIME:ROUNDS, outage=NODE@FROM..UNTIL, input=TUPLE@TIME. Without any it is the failure-free run"`
+	FaultList []string `json:"faults,omitempty" jsonschema:"the faults of the run, each as one of omit=FROM:TO:TIME, crash=NODE@TIME, late=FROM:TO:TIME:ROUNDS, twice=FROM:TO:TIME:ROUNDS, outage=NODE@FROM..UNTIL, pause=NODE@FROM..UNTIL, clock=NODE@TIME:+1, lost-write=TUPLE@TIME, fault=TUPLE@TIME, input=TUPLE@TIME. Without any it is the failure-free run"`
 	Relations []string `json:"relations,omitempty" jsonschema:"show only these relations"`
 }
 

@@ -2,19 +2,13 @@ package mcp
 
 import (
 	"context"
-	"fmt"
-	"math/big"
-	"strings"
-	"time"
 
 	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
 
 	"molly"
-	"molly/dedalus"
-	"molly/export/text"
 	"molly/export/wire"
-	"molly/internal/base/numeral"
 	"molly/internal/front/process"
+	"molly/internal/front/verification"
 )
 
 type verifyInput struct {
@@ -22,8 +16,8 @@ type verifyInput struct {
 	All bool `json:"all,omitempty" jsonschema:"list all minimal counterexamples, smallest first (at most 50)"`
 }
 
-// mostListed is how many counterexamples a list has.
-const mostListed = 50
+// maxListed limits the counterexamples in a list.
+const maxListed = 50
 
 // verified is the JSON of molly verify, with the counterexamples of a list, which the command line prints one
 // by one.
@@ -44,55 +38,18 @@ func verifyTool(ctx context.Context, tell progress, in verifyInput) (answer, err
 	if err != nil {
 		return answer{}, err
 	}
-	search := molly.Search{All: in.All, Earliest: true, Progress: tell(ctx)}
-	start := time.Now()
-	v, err := q.Verify(ctx, search)
-	if v == nil {
-		return answer{}, ofProgram(q, warnings, err)
+	r := verification.Run(ctx, q, warnings, molly.Search{All: in.All, Earliest: true, Progress: tell(ctx)})
+	if r.Verdict == nil {
+		return answer{}, ofProgram(q, warnings, r.Err)
 	}
-	search.Spec, search.Nodes = q.Spec, q.Nodes
-	found := text.Search{Verdict: v, Options: search, Err: err, Elapsed: time.Since(start)}
-	warnings = text.Warned(warnings, q.Program.Program, q.Setting, v.Warnings)
 	ctx, cancel := process.Late(ctx)
 	defer cancel()
-	var why text.Explained
-	if !in.All {
-		if why, err = q.Summarized(ctx, v); err != nil && ctx.Err() == nil {
-			return answer{}, err
-		} else if err != nil {
-			why.Unexplained = "the explanation timed out; use the explain tool"
-		}
-	}
-	words, err := verdictInWords(q, found, why, warnings)
-	if err != nil {
-		return answer{}, err
-	}
-	out := verified{Verify: wire.NewVerify(q.Datalog(), v, search, func(n *big.Int) string { return numeral.Exactly(ctx, n) })}
-	out.Cause = wire.NewCause(why.Summary)
-	out.Warnings, out.Elapsed = wire.Diagnostics(warnings), wire.Seconds(found.Elapsed)
+	report, document, err := r.Report(ctx, maxListed)
+	out := verified{Verify: document}
 	if in.All {
-		for _, f := range v.Findings[:min(len(v.Findings), mostListed)] {
+		for _, f := range r.Findings[:min(len(r.Findings), maxListed)] {
 			out.Counterexamples = append(out.Counterexamples, wire.NewListed(q.Datalog(), f, false).Counterexample)
 		}
 	}
-	return answer{words, out}, nil
-}
-
-// verdictInWords writes a verdict as the command line does.
-func verdictInWords(q *molly.Question, found text.Search, why text.Explained, warnings dedalus.Diagnostics) (string, error) {
-	var b strings.Builder
-	b.WriteString(rendered(warnings))
-	if found.Options.All && len(found.Findings) > 0 {
-		shown := found.Findings[:min(len(found.Findings), mostListed)]
-		for i, f := range shown {
-			_ = text.Listed(&b, text.Style{}, q.Subject(), i+1, f, false) // a Builder takes everything
-		}
-		if more := len(found.Findings) - len(shown); more > 0 {
-			fmt.Fprintf(&b, "\nand %d more, which are not shown\n", more)
-		}
-		err := text.ListEnd(&b, text.Style{}, found)
-		return b.String(), err
-	}
-	err := text.Verdict(&b, text.Style{}, q.Subject(), found, why)
-	return b.String(), err
+	return answer{rendered(r.Warnings) + report, out}, err
 }

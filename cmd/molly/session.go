@@ -10,6 +10,7 @@ import (
 	"molly/dedalus"
 	"molly/export/text"
 	"molly/internal/front/cli"
+	"molly/internal/front/verification"
 	"molly/verify"
 )
 
@@ -32,11 +33,7 @@ func (t *tool) begin(s sources, o molly.Options, files []string) (*session, erro
 		t.Show(program.Warnings)
 		return nil, usageError("%s", text.SettingError(err))
 	}
-	e := &session{tool: t, Question: q, warnings: q.Warnings()}
-	if e.Inferred {
-		e.warnings = append(e.warnings, text.Inferred(e.Nodes))
-	}
-	return e, nil
+	return &session{tool: t, Question: q, warnings: verification.Warnings(q)}, nil
 }
 
 // warn adds what executions have shown.

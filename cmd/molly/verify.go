@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"errors"
-	"time"
 
 	"github.com/spf13/cobra"
 
@@ -12,6 +11,7 @@ import (
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/process"
 	"molly/internal/front/terminal"
+	"molly/internal/front/verification"
 	"molly/internal/front/watch"
 	"molly/verify"
 )
@@ -97,21 +97,18 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 		r.options.Progress = r.list.tell
 	}
 	log := f.page.watch(&r.options)
-	start := time.Now()
-	r.verdict, r.err = e.search(ctx, r.options)
-	r.elapsed = time.Since(start)
-	if r.verdict == nil {
-		return e.failed(r.err)
+	r.outcome = e.verify(ctx, r.options)
+	if r.verdict, r.outcome.Strict = r.outcome.Verdict, f.strict; r.verdict == nil {
+		return e.failed(r.outcome.Err)
 	}
-	f.found = r
-	e.warn(r.verdict.Warnings)
+	f.found, e.warnings = r, r.outcome.Warnings
 	if errors.Is(context.Cause(ctx), watch.ErrChanged) {
 		return watch.ErrChanged
 	}
 	if err := r.settle(ctx); err != nil {
 		return err
 	}
-	f.page.hurried = process.IsBound(r.err)
+	f.page.hurried = process.IsBound(r.outcome.Err)
 	shown, cancel := process.Late(ctx)
 	defer cancel()
 	if err := r.certificate.make(shown, e, r.result()); err != nil {
@@ -174,8 +171,14 @@ func (e *session) givenUp(code, flag string, why error) {
 	e.note(code, "%s: nothing was written: %s", flag, classify(why).Text)
 }
 
-// search verifies and shows how far it is.
+// search is verify for commands that need only the verdict.
 func (e *session) search(ctx context.Context, o verify.Options) (*verify.Verdict, error) {
+	r := e.verify(ctx, o)
+	return r.Verdict, r.Err
+}
+
+// verify searches for counterexamples and shows its progress.
+func (e *session) verify(ctx context.Context, o verify.Options) verification.Result {
 	tell := o.Progress
 	var p progress
 	if tell == nil || !terminal.Is(e.Stdout) { // else a list shows how far it is
@@ -188,7 +191,7 @@ func (e *session) search(ctx context.Context, o verify.Options) (*verify.Verdict
 			tell(ev)
 		}
 	}
-	return e.Verify(ctx, o)
+	return verification.Run(ctx, e.Question, e.warnings, o)
 }
 
 // report is how a search ended.
@@ -197,11 +200,10 @@ type report struct {
 	options verify.Options
 	strict  bool
 	verdict *verify.Verdict
-	err     error // why the search is not complete
-	brief   bool  // print the verdict without its explanation
-	diagram bool  // print the message diagram regardless of length
-	verbose bool  // print every step of the cause
-	elapsed time.Duration
+	outcome verification.Result
+	brief   bool // print the verdict without its explanation
+	diagram bool // print the message diagram regardless of length
+	verbose bool // print every step of the cause
 
 	list        *listing // of --all
 	certificate certificate

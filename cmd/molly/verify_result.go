@@ -2,13 +2,11 @@ package main
 
 import (
 	"context"
-	"math/big"
 
 	"molly/dedalus"
 	"molly/export/sarif"
 	"molly/export/text"
 	"molly/export/wire"
-	"molly/internal/base/numeral"
 	"molly/internal/front/cli"
 	"molly/verify"
 )
@@ -68,26 +66,19 @@ func (r *report) json(ctx context.Context) error {
 	if err := r.list.rest(); err != nil {
 		return err
 	}
-	out := wire.NewVerify(r.Datalog(), r.verdict, r.options, func(n *big.Int) string { return numeral.Exactly(ctx, n) })
-	out.Certificate, out.Warnings, out.Elapsed = r.certificate.json(), wire.Diagnostics(r.Raise(r.warnings)), wire.Seconds(r.elapsed)
-	out.Inconclusive = r.result().Inconclusive()
-	if out.Counterexample != nil {
-		why, err := r.explained(ctx)
-		if err != nil {
+	var why text.Explained
+	if r.list == nil && len(r.verdict.Findings) > 0 {
+		var err error
+		if why, err = r.explained(ctx); err != nil {
 			return err
 		}
-		out.Cause = wire.NewCause(why.Summary)
 	}
+	out := r.outcome.Document(ctx, why)
+	out.Certificate, out.Warnings = r.certificate.json(), wire.Diagnostics(r.Raise(r.warnings))
 	return wire.Encode(&r.Out, out)
 }
 
-func (r *report) result() text.Search {
-	return text.Search{
-		Verdict: r.verdict, Options: r.options, Err: r.err, Elapsed: r.elapsed,
-		Strict: r.strict, Doubt: r.warnings.Doubt(), DeadInvariant: r.warnings.DeadInvariant(),
-		NoEffect: r.warnings.NoEffect(),
-	}
-}
+func (r *report) result() text.Search { return r.outcome.Search }
 
 // text prints the report for people.
 func (r *report) text(ctx context.Context) error {

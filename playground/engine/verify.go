@@ -4,16 +4,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math/big"
 	"strings"
-	"time"
 
 	"molly"
 	"molly/dedalus"
 	"molly/export/text"
 	"molly/export/wire"
 	"molly/failure"
-	"molly/internal/base/numeral"
+	"molly/internal/front/verification"
 	"molly/verify"
 )
 
@@ -47,53 +45,22 @@ func (e *Engine) verify(ctx context.Context, w Wanted, tell Tell) (*Verified, er
 	if err != nil {
 		return nil, err
 	}
-	o := verify.Options{All: w.All, Group: w.All, Progress: progress(tell)}
-	start := time.Now()
-	o.Earliest = true
-	v, err := q.Verify(ctx, o)
-	elapsed := time.Since(start)
-	if v == nil {
-		return nil, w.inProgram(q, err)
+	r := verification.Run(ctx, q, verification.Warnings(q), verify.Options{All: w.All, Group: w.All, Earliest: true, Progress: progress(tell)})
+	if r.Verdict == nil {
+		return nil, w.inProgram(q, r.Err)
 	}
-	warnings := q.Warnings()
-	if q.Inferred {
-		warnings = append(warnings, text.Inferred(q.Nodes))
-	}
-	warnings = text.Warned(warnings, q.Program.Program, q.Setting, v.Warnings)
-	out := &Verified{Kind: v.Kind, Vacuous: v.Vacuous, Found: []Found{}}
-	if v.Kind == verify.Certified && (v.Inconclusive() != "" || v.OnlyClaims || len(v.PropertiesWith(verify.StatusVacuous)) > 0) {
+	out := &Verified{Kind: r.Kind, Vacuous: r.Vacuous, Found: []Found{}}
+	if r.Kind == verify.Certified && (r.Inconclusive() != "" || r.OnlyClaims || len(r.PropertiesWith(verify.StatusVacuous)) > 0) {
 		out.Vacuous = true // the page must not show a clean pass
 	}
-	for _, f := range v.Findings {
+	for _, f := range r.Findings {
 		out.Found = append(out.Found, Found{f.Scenario.String(), f.Scenario.Summary(), f.Scenario.Faults(), max(f.Alike, 1)})
 	}
-	out.Document = wire.NewVerify(q.Datalog(), v, o, func(n *big.Int) string { return numeral.Exactly(ctx, n) })
-	out.Document.Warnings, out.Document.Elapsed = wire.Diagnostics(warnings), wire.Seconds(elapsed)
 	var b strings.Builder
-	_ = warnings.Render(&b) // a Builder takes everything
+	_ = r.Warnings.Render(&b) // writing to a Builder cannot fail
 	out.Warnings = b.String()
-	out.Text, err = verdict(ctx, q, text.Search{Verdict: v, Options: o, Err: err, Elapsed: elapsed}, &out.Document)
+	out.Text, out.Document, err = r.Report(ctx, len(r.Findings))
 	return out, err
-}
-
-// verdict is a verdict as molly verify prints it. It adds a counterexample's cause to the document.
-func verdict(ctx context.Context, q *molly.Question, found text.Search, document *wire.Verify) (string, error) {
-	var b strings.Builder
-	if found.Options.All && len(found.Findings) > 0 {
-		for i, f := range found.Findings {
-			if err := text.Listed(&b, text.Style{}, q.Subject(), i+1, f, true); err != nil {
-				return "", err
-			}
-		}
-		err := text.ListEnd(&b, text.Style{}, found)
-		return b.String(), err
-	}
-	why, err := q.Summarized(ctx, found.Verdict)
-	if err == nil {
-		document.Cause = wire.NewCause(why.Summary)
-		err = text.Verdict(&b, text.Style{}, q.Subject(), found, why)
-	}
-	return b.String(), err
 }
 
 // inProgram is an error of an execution, with the place in the program that it is about, where it
