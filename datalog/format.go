@@ -130,7 +130,7 @@ func (p *Program) FormatInput(in Input) string {
 	if in.Open {
 		parts, n = []string{strconv.Itoa(in.Times[0]) + ".."}, in.Repeats+1
 	}
-	text := "may " + FormatTuple(p.Relations[in.Relation].Name, in.Args) + "@" + strings.Join(parts, ",")
+	text := "may " + FormatTuple(p.Relations[p.Delivered(in.Relation)].Name, in.Args) + "@" + strings.Join(parts, ",")
 	if n > 1 {
 		text += fmt.Sprintf(" up to %d times", n)
 	}

@@ -14,6 +14,12 @@ func (p *Program) Inadmissible(s Setting) Diagnostics { return p.Unignored(p.ina
 
 func (p *Program) inadmissible(s Setting) (list Diagnostics) {
 	spec := s.Spec
+	var declared failure.Fault // the first instance of a fault rule
+	for _, c := range spec.Inputs.List() {
+		if c.Fault.Kind == failure.Declared && (declared.Time == 0 || c.Times[0] < declared.Time) {
+			declared = c.Fault.At(c.Times[0])
+		}
+	}
 	// A kind is admissible if its earliest fault is, at some node or on some link.
 	for _, kind := range []struct {
 		requested bool
@@ -25,6 +31,9 @@ func (p *Program) inadmissible(s Setting) (list Diagnostics) {
 		{spec.Lossy != "" && !spec.NoLoss, "message loss", failure.Fault{Kind: failure.Omission, Time: 1}},
 		{spec.Delay > 0, "delay", failure.Fault{Kind: failure.Late, Time: 1, D: 1}},
 		{spec.Twice, "duplication", failure.Fault{Kind: failure.Twice, Time: 1, D: 1}},
+		{spec.Pauses > 0 || spec.Pausable != "", "pause", failure.PauseOf("", 1, 2)},
+		{spec.Skew > 0, "clock fault", failure.ClockStep("", 1, 1)},
+		{declared.Time > 0, "declared fault", declared},
 	} {
 		if !kind.requested {
 			continue
@@ -43,14 +52,18 @@ func (p *Program) inadmissible(s Setting) (list Diagnostics) {
 // excluded returns why a fault is inadmissible wherever it occurs, or "".
 func excluded(s Setting, f failure.Fault) string {
 	reason := "no node or link may fail"
-	for _, f.Node = range s.Nodes {
+	nodes := s.Nodes
+	if f.Kind.OfTuple() {
+		nodes = []string{f.Node}
+	}
+	for _, f.Node = range nodes {
 		receivers := []string{""}
 		if f.Kind.OfLink() {
 			receivers = s.Nodes
 		}
 		for _, f.To = range receivers {
 			if f.Kind.OfLink() && (f.To == f.Node || !s.Spec.Lossy.Has(f.Node, f.To)) ||
-				!f.Kind.OfLink() && !s.Spec.Crashable.Has(f.Node) {
+				f.Kind.OfNode() && !s.Spec.Crashable.Has(f.Node) || f.Kind == failure.Pause && !s.Spec.Pausable.Has(f.Node) {
 				continue
 			}
 			if err := (failure.Scenario{f}).Admissible(s.Spec, s.Nodes); err != nil {

@@ -85,3 +85,26 @@ func BenchmarkVerifyClosure(b *testing.B) {
 		}
 	}
 }
+
+// BenchmarkPauses compares one pause with one restart, at the default bounds of each protocol.
+func BenchmarkPauses(b *testing.B) {
+	for _, name := range []string{"raft", "paxos"} {
+		p, diagnostics := dedalus.Loader{}.Load("../protocols/agreement/" + name + ".ded")
+		if p == nil {
+			b.Fatal(diagnostics)
+		}
+		for _, given := range []dedalus.Settings{{Crashes: new(1), Restarts: new(1)}, {Pauses: new(1)}} {
+			b.Run(name+"/"+strings.Join(given.Words(), ","), func(b *testing.B) {
+				s, err := p.Setting(given)
+				for b.Loop() {
+					if err == nil {
+						_, err = Verify(b.Context(), p.Datalog(), Options{Spec: s.Spec, Nodes: s.Nodes, Properties: true})
+					}
+				}
+				if err != nil {
+					b.Fatal(err)
+				}
+			})
+		}
+	}
+}

@@ -39,6 +39,11 @@ func (f *scenarioFlags) scenario(e *session) (failure.Scenario, error) {
 		return nil, usageError("%v", err)
 	}
 	e.Question = q
+	for _, f := range failure.Scenario(faults).Of(failure.LostWrite) {
+		if outage, _ := failure.Scenario(faults).OutageAt(f.Location(), f.Time+1); outage.Time != f.Time+1 {
+			e.note("unused-flag", "--lost-write %s has no effect: no outage of %s begins at time %d", f.Flag(), f.Location(), f.Time+1)
+		}
+	}
 	return e.Scenario(faults...)
 }
 

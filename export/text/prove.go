@@ -90,6 +90,13 @@ func (p *printer) proofScope(program *datalog.Program, o prove.Options, recovery
 	if faults = append(faults, crashes); o.Spec.More() != "" {
 		faults = append(faults, o.Spec.More())
 	}
+	for _, r := range program.Relations {
+		if r.SyncedBy != "" && o.Spec.Restarts > 0 {
+			faults = append(faults, "unsynced writes to "+r.Name+" may be lost")
+		} else if r.Choice != nil && r.Choice.Fault == failure.Declared {
+			faults = append(faults, fmt.Sprintf("fault %s at most %s", r.For, numeral.Count(r.Choice.Repeats+1, "time")))
+		}
+	}
 	p.printf("  nodes %s: %s\n", strings.Join(o.Nodes, ", "), strings.Join(faults, "; "))
 	p.inputWindows(program)
 	if program.Never != datalog.NoRelation {
@@ -116,7 +123,7 @@ func (p *printer) proofScope(program *datalog.Program, o prove.Options, recovery
 func (p *printer) inputWindows(program *datalog.Program) {
 	const maxListed = 8
 	inputs := slices.DeleteFunc(slices.Clone(program.Inputs), func(in datalog.Input) bool {
-		return program.Relations[in.Relation].For != ""
+		return program.Relations[program.Delivered(in.Relation)].For != ""
 	})
 	if len(inputs) > 0 {
 		p.printf("  inputs, only within these windows:\n")

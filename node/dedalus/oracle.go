@@ -54,6 +54,9 @@ func (o *oracle) Cover(c *node.Coverage) {
 	}
 	if o.target.program.HasChoices() {
 		c.Require("choose", c.Single, func() string {
+			if slices.ContainsFunc(o.target.program.Relations, func(r datalog.Relation) bool { return r.Choice != nil && r.Choice.Optional }) {
+				return "may and fault rules do not fire in asynchronous runs: use molly verify to cover them"
+			}
 			return "choose took only its smallest option: use molly verify to cover the others"
 		})
 	}

@@ -13,6 +13,7 @@ import (
 	"molly/failure"
 	"molly/internal/dev/volume"
 	"molly/verify"
+	"molly/verify/prove"
 )
 
 // This file gives the interpreter pauses, clocks, fault rules and lost writes, as docs/failures.md
@@ -255,6 +256,20 @@ func TestMinimalFaultSetsAgree(t *testing.T) {
 			}
 		}
 	})
+}
+
+// A proof for all bounds implies the bounded verdict. Prove confirms its counterexamples itself.
+func TestProofsCoverFaults(t *testing.T) {
+	verdicts := map[prove.Verdict]int{}
+	faulty.each(t, volume.Of(8, 500), func(k *task) {
+		r := must(prove.Prove(k.Context(), k.source.Datalog(), prove.Options{Spec: k.options.Spec, Nodes: nodes}))
+		if verdicts[r.Verdict]++; r.Verdict == prove.Proved && k.verify(verify.Symbolic).Kind != verify.Certified {
+			k.Fatal("proved, but verify finds a counterexample")
+		}
+	})
+	if t.Log(verdicts); verdicts[prove.Proved] == 0 || verdicts[prove.Proved] == volume.Of(8, 500) {
+		t.Error("the verdicts do not vary")
+	}
 }
 
 func localTime(node string, time int) tuple {
