@@ -300,3 +300,16 @@ func TestPage(t *testing.T) {
 		t.Errorf("docs/mcp.md has %d tools, there are %d", got, len(tools.Tools))
 	}
 }
+
+// A pass is qualified as it is on the command line.
+func TestPassIsQualified(t *testing.T) {
+	swapped := `// molly: eot=3 eff=2 crashes=0 nodes=bank,shop
+order("shop", "o1")@1;
+ledger("bank", "o1")@1..;
+charge("bank", O)@async :- order(_N, O);
+never(B, O) :- charge(B, O), ledger(O, B);`
+	text, _, _ := call(t, session(t, bounded, nil), "verify", map[string]any{"program": swapped})
+	if !strings.Contains(text, "a warning may hide a violation") {
+		t.Error(text)
+	}
+}
