@@ -103,7 +103,11 @@ func (r *run) invoke(c *client, in *Input, then func(op history.Operation, answe
 		complete(history.Fail, nil, false)
 		return
 	}
-	r.request(c, in.Node, body, r.RequestTimeout, func(reply json.RawMessage) {
+	timeout := r.RequestTimeout
+	if in.ID == 0 { // a short timeout suits faults, but a final operation should get its answer
+		timeout = max(timeout, r.Settle/2)
+	}
+	r.request(c, in.Node, body, timeout, func(reply json.RawMessage) {
 		if reply == nil {
 			complete(history.Unknown, nil, false)
 			return

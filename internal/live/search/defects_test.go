@@ -169,3 +169,32 @@ func TestSkippedOperationsAreReported(t *testing.T) {
 		}
 	})
 }
+
+// slowFollower loses the requests to n1 after the workload has ended, except the first.
+type slowFollower struct {
+	live.Backend
+	requests int
+}
+
+func (s *slowFollower) Send(node int, line []byte) error {
+	if node == 1 && s.Now() > 3*time.Second && strings.Contains(string(line), `"src":"c`) {
+		if s.requests++; s.requests > 1 {
+			return nil
+		}
+	}
+	return s.Backend.Send(node, line)
+}
+
+func TestOtherNodesStandInForASlowOne(t *testing.T) {
+	for requests, want := range []string{"pass", "inconclusive"} {
+		bubble(t, want, func(t *testing.T) {
+			e, c, o := setup("lin-kv", "correct")
+			e.Open = func(ctx context.Context, c live.Config) (live.Backend, error) {
+				return &slowFollower{must(openGoroutines(ctx, c)), requests}, nil
+			}
+			if o.Runs = 1; outcome(t, e, c, o) != want {
+				t.Fail()
+			}
+		})
+	}
+}

@@ -119,41 +119,50 @@ type reading struct {
 }
 
 // retry calls attempt at growing intervals until it returns true. A silent network proves nothing,
-// because a node may be waiting to retransmit.
-func (a Audit) retry(deadline time.Duration, attempt func(last bool) bool) {
-	for pause := 50 * time.Millisecond; !a.Stopped(); pause = min(2*pause, 2*time.Second) {
-		last := a.Now() >= deadline
-		if attempt(last) {
-			return
+// because a node may be waiting to retransmit. One attempt begins at the deadline.
+func (a Audit) retry(deadline time.Duration, attempt func() bool) {
+	for pause := 50 * time.Millisecond; !a.Stopped() && !attempt(); pause = min(2*pause, 2*time.Second) {
+		next := a.Now() + pause
+		if a.Now() < deadline {
+			next = min(next, deadline)
 		}
-		if next := a.Now() + pause; last {
-			a.SleepUntil(next)
-		} else {
-			a.SleepUntil(min(next, deadline))
-		}
+		a.SleepUntil(next)
 	}
 }
 
 // read repeats the final reads until the history passes. A transient anomaly counts from the time
-// converged on, once two rounds agree on it, and missing results count from the time deadline on.
+// converged on, once two rounds agree on it. Missing results count from the time deadline on, or
+// Settle after the last new result, because reading many keys takes time.
 func (a Audit) read(reads []finalRead, converged, deadline time.Duration) (v Verdict) {
-	nodes, restart, previous := a.Running(), true, ""
+	nodes, restart, previous, mostDone := a.Running(), true, "", 0
 	if len(nodes) == 0 {
 		return Verdict{Stalled: reads[0].op.F}
 	}
-	readings := make([][]reading, len(nodes))
-	a.retry(deadline, func(last bool) bool {
+	readings, answered := make([][]reading, len(nodes)), map[string]bool{}
+	a.retry(deadline, func() bool {
 		for n := 0; restart && n < len(nodes); n++ {
 			readings[n] = nil
 			for _, r := range reads {
 				readings[n] = append(readings[n], reading{finalRead: r})
 			}
 		}
-		settled := a.Now() >= converged
-		if v = (Verdict{Silent: a.round(nodes, readings)}); a.Stopped() {
+		began := a.Now()
+		silent := a.round(nodes, readings, answered)
+		if a.Stopped() {
 			return true
 		}
+		if done := countDone(readings); done > mostDone && !a.Workload.Converges {
+			mostDone, deadline = done, max(deadline, a.Now()+a.Settle)
+		}
+		v = Verdict{}
+		settled, last := began >= converged, began >= deadline
 		h := History{Ops: a.Operations(), Final: v.collect(nodes, readings), Nodes: len(nodes), Models: a.Models}
+		for _, node := range slices.Backward(silent) {
+			// In the end, other nodes may stand in for one that is slow but not stuck.
+			if !last || a.Workload.Converges || !answered[node] {
+				v.Silent, v.Stalled = node, ""
+			}
+		}
 		var anomaly *check.Anomaly
 		var undecided error
 		a.Compute(func() { anomaly, undecided = a.Workload.Check(h) })
@@ -163,23 +172,31 @@ func (a Audit) read(reads []finalRead, converged, deadline time.Duration) (v Ver
 			}
 			anomaly = nil
 		}
-		// On an overloaded machine, the nodes may still be working through a backlog.
-		catchingUp := anomaly != nil && a.Now() < converged+2*a.Settle && previous != "" && anomaly.Text != previous
-		if previous = ""; anomaly != nil {
-			previous = anomaly.Text
+		restart = a.Workload.Converges || anomaly != nil && reads[0].resume == nil
+		if anomaly == nil {
+			if previous = ""; undecided != nil {
+				v = Verdict{Undecided: undecided}
+			}
+			return undecided != nil || v.passed() || last
 		}
-		switch {
-		case anomaly != nil && (settled && !catchingUp || !anomaly.Transient):
+		// On an overloaded machine, the nodes may still be working through a backlog.
+		catchingUp := previous != "" && anomaly.Text != previous && began < converged+2*a.Settle
+		if previous = anomaly.Text; !anomaly.Transient || settled && !catchingUp {
 			v = Verdict{Anomaly: anomaly}
 			return true
-		case undecided != nil:
-			v = Verdict{Undecided: undecided}
-			return true
 		}
-		restart = a.Workload.Converges || anomaly != nil && reads[0].resume == nil
-		return anomaly == nil && v.passed() || last && !(settled && catchingUp)
+		return last && !settled
 	})
 	return v
+}
+
+func countDone(readings [][]reading) (done int) {
+	for _, r := range slices.Concat(readings...) {
+		if r.done {
+			done++
+		}
+	}
+	return done
 }
 
 // collect returns the results of the readings, and notes the missing ones.
@@ -192,7 +209,7 @@ func (v *Verdict) collect(nodes []string, readings [][]reading) (results []histo
 		for i, r := range readings[n] {
 			if r.ok {
 				results = append(results, r.results...)
-			} else if v.Silent == "" && !slices.ContainsFunc(readings, func(rs []reading) bool { return rs[i].ok }) {
+			} else if !slices.ContainsFunc(readings, func(rs []reading) bool { return rs[i].ok }) {
 				v.Stalled = r.op.F // a follower may refuse all clients, but some node must not
 			}
 		}
@@ -200,8 +217,8 @@ func (v *Verdict) collect(nodes []string, readings [][]reading) (results []histo
 	return results
 }
 
-// round attempts each unfinished reading, and returns a node without a usable answer or "".
-func (a Audit) round(nodes []string, readings [][]reading) (silent string) {
+// round attempts each unfinished reading, and returns the nodes that gave no usable answer to one.
+func (a Audit) round(nodes []string, readings [][]reading, answered map[string]bool) (silent []string) {
 	a.BeginRound()
 	todo := slices.Clone(readings)
 	for !a.Stopped() {
@@ -220,12 +237,13 @@ func (a Audit) round(nodes []string, readings [][]reading) (silent string) {
 		}
 		for i, response := range a.Invoke(requests) {
 			n := asked[i]
-			response.Client = nodes[n]
+			response.Client, answered[nodes[n]] = nodes[n], answered[nodes[n]] || response.Answered
 			switch advanced := todo[n][0].record(response.Operation); {
 			case response.Outcome != history.OK && (a.Workload.Converges || !response.Answered):
-				if todo[n] = nil; silent == "" {
-					silent = nodes[n]
+				for j := range todo[n] { // their partial results are out of date
+					todo[n][j].ok = todo[n][j].done
 				}
+				todo[n], silent = nil, append(silent, nodes[n])
 			case !advanced:
 				todo[n] = todo[n][1:]
 			}
@@ -253,8 +271,9 @@ func (a Audit) Probe(wanted func(f string) bool) (stalled string) {
 	if a.Workload.updates == nil {
 		return ""
 	}
-	id, furthest := MaxID, 0
-	a.retry(a.Now()+a.Settle, func(last bool) bool {
+	id, furthest, deadline := MaxID, 0, a.Now()+a.Settle
+	a.retry(deadline, func() bool {
+		last := a.Now() >= deadline
 		return slices.ContainsFunc(a.Running(), func(node string) bool {
 			id--
 			for i, op := range a.Workload.updates(Value(id)) {
