@@ -25,6 +25,7 @@ const millimetre = 72 / 25.4
 type account struct {
 	cause  string
 	figure *scene.Scene
+	run    *scene.Scene // the space-time diagram
 }
 
 // accountOf explains a program's counterexample, and checks that both forms have every fault,
@@ -75,7 +76,7 @@ func accountOf(t *testing.T, q *molly.Question, v *molly.Verdict) *account {
 	if generatedName.MatchString(cause) {
 		t.Errorf("a generated relation is visible:\n%s", cause)
 	}
-	return &account{cause, figure}
+	return &account{cause, figure, spaceTimeOf(t, q, scenario, why.Summary)}
 }
 
 func explainProgram(t *testing.T, files fs.FS, name string) *account {
@@ -98,7 +99,7 @@ func explainProgram(t *testing.T, files fs.FS, name string) *account {
 var tuplePattern = regexp.MustCompile(`\w+\(`)
 
 // accountSizes counts the accounts that fit a slide or a column.
-type accountSizes struct{ total, causes, figures int }
+type accountSizes struct{ total, causes, figures, runs int }
 
 func (s *accountSizes) add(t *testing.T, a *account) {
 	s.total++
@@ -106,6 +107,9 @@ func (s *accountSizes) add(t *testing.T, a *account) {
 		s.causes++
 	} else {
 		t.Logf("a long cause:\n%s", a.cause)
+	}
+	if a.run.H <= 150*millimetre {
+		s.runs++
 	}
 	if a.figure.W <= 84.01*millimetre && a.figure.H <= 150*millimetre {
 		s.figures++
@@ -115,8 +119,9 @@ func (s *accountSizes) add(t *testing.T, a *account) {
 }
 
 func (s accountSizes) check(t *testing.T) {
-	t.Logf("of %d counterexamples, %d causes and %d diagrams fit", s.total, s.causes, s.figures)
-	if s.total == 0 || min(s.causes, s.figures)*10 < s.total*9 {
+	t.Logf("of %d counterexamples, %d causes, %d lineage and %d space-time diagrams fit",
+		s.total, s.causes, s.figures, s.runs)
+	if s.total == 0 || min(s.causes, s.figures, s.runs)*10 < s.total*9 {
 		t.Error("want 90% to fit")
 	}
 }

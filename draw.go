@@ -25,6 +25,9 @@ type Picture struct {
 	// a violation.
 	Show *view.Selection
 
+	// AllMessages also draws a counterexample's retransmissions and irrelevant self-messages. It
+	// still ends at the conflict, unless Diagram selects the times.
+	AllMessages bool
 	// Edits, if not nil, hide, rename and annotate parts of the figure.
 	Edits *view.Edits
 	// LDFI, if not nil, draws a lineage in the style of the LDFI paper.
@@ -38,6 +41,10 @@ type Picture struct {
 // viz/tikz and viz/dot write it. The errors are those of Run.
 func (q *Question) Draw(ctx context.Context, sc Scenario, p Picture) (*scene.Scene, error) {
 	p.LDFI = nil
+	if x, err := q.Run(ctx, sc); err == nil && len(x.Violated) > 0 &&
+		p.Title == nil && p.Diagram.Width > 0 && !p.Diagram.Neutral && !p.Difference {
+		p.Title = new(q.Program.Name() + ": counterexample") // the diagram shows the faults and inputs
+	}
 	s, err := q.subject(ctx, sc, p)
 	if err != nil {
 		return nil, err
@@ -80,6 +87,9 @@ func (q *Question) DrawPair(ctx context.Context, sc Scenario, p Picture, goals .
 		if half.Title, half.Lineage.Style = &titles[0], style; p.Edits != nil {
 			edits := *p.Edits
 			half.Edits, edits.Notes = &edits, nil
+			if !p.Lineage.Lanes {
+				edits.Order = nil
+			}
 		}
 		return keep(q.DrawLineage(ctx, sc, half, goals...))
 	}, func(style scene.Style) *scene.Scene {
@@ -95,7 +105,7 @@ func (q *Question) DrawPair(ctx context.Context, sc Scenario, p Picture, goals .
 
 func (q *Question) subject(ctx context.Context, sc Scenario, p Picture) (s view.Subject, err error) {
 	s.Space, s.Show = q.cheapSpaceAtEOT, p.Show
-	s.Edits, s.LDFI, s.Difference = p.Edits, p.LDFI, p.Difference
+	s.Edits, s.LDFI, s.Difference, s.AllMessages = p.Edits, p.LDFI, p.Difference, p.AllMessages
 	if p.Edits != nil {
 		if err := p.Edits.Check(q.Datalog(), q.Nodes, q.Spec.EOT); err != nil {
 			return s, err

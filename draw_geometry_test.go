@@ -48,7 +48,7 @@ func TestDrawMarksDecisions(t *testing.T) {
 		}
 		return violating, others
 	}
-	want := []string{`+ decided("abort") a@6`, `+ decided("commit") b@8`, `+ decided("commit") d@8`}
+	want := []string{"+ decided(abort) a@6", "+ decided(commit) b@8", "+ decided(commit) d@8"}
 	if violating, _ := marks(molly.Picture{}); len(violating) < 2 || !slices.Equal(violating[:2], want[:2]) {
 		t.Errorf("automatic marks: %q", violating)
 	}

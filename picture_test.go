@@ -10,6 +10,7 @@ import (
 	"molly/failure"
 	"molly/internal/dev/scenes"
 	"molly/internal/dev/volume"
+	"molly/provenance"
 	"molly/verify/expect"
 	"molly/viz/lamport"
 	"molly/viz/lineage"
@@ -93,6 +94,7 @@ func options(e expect.Expectation) molly.Options {
 	return molly.Options{
 		EOT: &s.EOT, EFF: &s.EFF, Crashes: &s.Crashes, Nodes: e.Nodes, Delay: &s.Delay, Restarts: &s.Restarts, MaxFaults: &s.MaxFaults,
 		CrashUntil: &s.CrashUntil, NoLoss: &s.NoLoss, Twice: &s.Twice, FIFO: &s.FIFO, Lossy: &s.Lossy, Crashable: &s.Crashable,
+		Pauses: &s.Pauses, Pausable: &s.Pausable, Skew: &s.Skew,
 	}
 }
 
@@ -112,13 +114,13 @@ func faultsShown(t *testing.T, name string, s *scene.Scene, faults failure.Scena
 	t.Helper()
 	for _, f := range faults {
 		shown := slices.ContainsFunc(s.Items, func(it scene.Item) bool {
-			switch f.Kind {
-			case failure.Crash:
+			switch {
+			case f.Kind == failure.Crash:
 				return it.Class == "crash" && it.Title == fmt.Sprintf("† %s@%d", f.Node, f.Time)
-			case failure.Outage:
+			case f.Kind == failure.Outage:
 				return it.Class == "outage" && strings.HasPrefix(it.Title, fmt.Sprintf("%s is down from %d,", f.Node, f.Time))
-			case failure.Input:
-				return it.Class == "input" && strings.HasSuffix(it.Title, fmt.Sprintf("@%d", f.Time))
+			case f.Kind.OfInput():
+				return (it.Class == "fault" || it.Class == "input" && !f.Kind.IsFault()) && strings.HasSuffix(it.Title, fmt.Sprintf("@%d", f.Time))
 			}
 			return strings.HasPrefix(it.Class, "message") && strings.Contains(it.Title, f.String()) && !strings.Contains(it.Class, "faint")
 		})
@@ -131,19 +133,43 @@ func faultsShown(t *testing.T, name string, s *scene.Scene, faults failure.Scena
 // faultsNamed fails where no box of a lineage names a fault of the run.
 func faultsNamed(t *testing.T, name string, s *scene.Scene, faults failure.Scenario) {
 	t.Helper()
-	named := map[string]bool{}
+	named := ""
 	for _, it := range s.Items {
 		for _, a := range it.Data {
 			if a.Name == "faults" {
-				for _, f := range strings.Fields(a.Value) {
-					named[f] = true
-				}
+				named += a.Value + " "
 			}
 		}
 	}
 	for _, f := range faults {
-		if f.Kind != failure.Input && !named[f.String()] {
+		if f.Kind != failure.Input && !strings.Contains(named, f.String()) {
 			t.Errorf("%s: no box names %v", name, f)
 		}
 	}
+}
+
+// spaceTimeOf draws a counterexample for a column, and checks that the diagram is readable and has
+// every fault, input and conflicting tuple.
+func spaceTimeOf(t *testing.T, q *molly.Question, faults failure.Scenario, why *provenance.Summary) *scene.Scene {
+	t.Helper()
+	name, style := fmt.Sprint(q.Program.Name(), faults), scene.Style{Width: 84 * millimetre}
+	s, err := q.Draw(t.Context(), faults, molly.Picture{Diagram: lamport.Options{Style: style}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	readable(t, name, s, style.Width)
+	faultsShown(t, name, s, faults)
+	for _, c := range why.Conflict {
+		if c.Relation == why.Program.Crash || c.Equal(why.Violated.Fact) {
+			continue
+		}
+		relation := why.Program.SourceName(c.Relation)
+		if !slices.ContainsFunc(s.Items, func(it scene.Item) bool {
+			marked := it.Class == "change violating" || strings.HasPrefix(it.Title, "why(")
+			return marked && strings.Contains(it.Title, relation)
+		}) {
+			t.Errorf("%s: the conflicting %s has no mark", name, why.Program.FormatFact(c.Fact))
+		}
+	}
+	return s
 }

@@ -63,6 +63,8 @@ type OutlineOptions struct {
 	// Tuple formats a tuple in a moment of a node. The default is Dedalus syntax.
 	// node is empty for an input or a conflicting tuple.
 	Tuple func(f datalog.Fact, node string) string
+	// Hide, if not nil, selects relations to leave out, unless a fault affects them.
+	Hide func(datalog.RelID) bool
 }
 
 // item is a candidate for an outline: a step, or a premise that the step reads.
@@ -107,6 +109,9 @@ func (s *Summary) Outline(options OutlineOptions) *Outline {
 		}
 		items = append(items, item{step: i, distance: step.distance})
 		for _, it := range o.premisesOf(i) {
+			if o.hides(it.premise.Relation) {
+				continue
+			}
 			// A failed comparison means nothing without the tuples that it tests.
 			if step.Rank == 0 && step.Kind == StepBlocked && it.tested {
 				o.premises = append(o.premises, it)
@@ -164,8 +169,11 @@ func (o *outliner) show(i int) {
 // into the steps that use or cause them.
 func (o *outliner) standsAlone(i int) bool {
 	step := &o.Steps[i]
-	return step.Kind != StepMissing && (!step.View || step.Rank == 0) && step.ReplacedBy == nil
+	return step.Kind != StepMissing && (!step.View || step.Rank == 0) && step.ReplacedBy == nil &&
+		(len(step.Faults) > 0 || !o.hides(step.Tuple.Relation))
 }
+
+func (o *outliner) hides(r datalog.RelID) bool { return o.Hide != nil && o.Hide(r) }
 
 // nextEffect finds the most important direct effect of a fault or an input, unless that is an
 // absence, which the fault's own clause names.

@@ -73,5 +73,6 @@ const (
 	PremiseLine                 // a tuple that the step reads
 	InputLine
 	FaultLine
-	KeyLine // a conflicting tuple, or the guard that blocks progress
+	KeyLine  // a conflicting tuple, or the guard that blocks progress
+	NoteLine // an author's note
 )

@@ -28,6 +28,10 @@ type Trace struct {
 	Pauses []Outage
 	// TimeLabels replace the numbers on the time axis. The text diagram ignores them.
 	TimeLabels map[int]string
+	// Omitted and OmittedNodes count the messages and nodes that were left out. Unfinished is set
+	// if the run continues after Last.
+	Omitted, OmittedNodes int
+	Unfinished            bool
 }
 
 // Change is a change of a node's state.
@@ -49,6 +53,8 @@ const (
 	Removed
 	Missing // the invariant requires state that the node lacks
 	Note    // a remark about the event, not a change
+	Held    // state that a blocked rule reads
+	Blocked // a rule that does not fire, with the reason
 )
 
 // Fault is a fault, in symbols.
@@ -77,6 +83,10 @@ type Message struct {
 	Cause string
 	// Faint marks what does not matter for what the diagram is about.
 	Faint bool
+	// Brief is the part of Detail that every label shows.
+	Brief string
+	// Resent counts the later transmissions that this message stands for. They had the same fate.
+	Resent int
 }
 
 // Ending says where the way of a message that is lost ends.

@@ -24,7 +24,7 @@ type drawFlags struct {
 	counterexample bool
 	failureFree    bool
 	difference     bool
-	only           bool // messages in the lineage
+	only           string
 	arguments      bool
 	show           showFlag
 	times          flagvalue.Times
@@ -58,9 +58,10 @@ func (t *tool) newDrawCommand() (*cobra.Command, *drawFlags) {
 	flags.BoolVar(&f.failureFree, "failure-free", false, "draw the failure-free run (default)")
 	flags.BoolVar(&f.difference, "difference", false, "compare with the failure-free run")
 	flags.BoolVar(&f.arguments, "arguments", false, "include arguments in message labels")
-	flags.Var(&f.times, "times", "time range to draw, such as 3..9; all includes idle rounds")
+	flags.Var(&f.times, "times", "time range to draw, such as 3..9; all includes idle rounds and those after the conflict")
 	flagvalue.Complete(c, "times", "all")
-	flagvalue.Among(c, &f.only, "only", "messages to draw", []string{"all", "lineage"}, false, true)
+	kinds := []string{"relevant", "all", "lineage"}
+	flagvalue.Among(c, &f.only, "only", "messages to draw", kinds, kinds...)
 	f.show.register(c)
 	f.lineage.register(c)
 	f.edits.register(c)
@@ -185,7 +186,8 @@ func (f *drawFlags) picture(ctx context.Context, c *cobra.Command, q *molly.Ques
 	if first := f.times.First; first >= q.Spec.EOT && (f.lineage.goal == "" || f.lineage.pair) {
 		return nil, usageError("--times %v: the run ends at time EOT = %d", &f.times, q.Spec.EOT)
 	}
-	how.Diagram = lamport.Options{Style: style, Details: f.arguments, Strong: f.only, Times: [2]int{f.times.First, f.times.Last}, Every: f.times.All}
+	how.AllMessages = f.only == "all"
+	how.Diagram = lamport.Options{Style: style, Details: f.arguments, Strong: f.only == "lineage", Times: [2]int{f.times.First, f.times.Last}, Every: f.times.All}
 	if f.lineage.goal == "" {
 		return q.Draw(ctx, sc, how)
 	}

@@ -19,9 +19,9 @@ func TestFiguresInArticle(t *testing.T) {
 	document := `\documentclass[twocolumn]{article}\usepackage{tikz}
 \setlength\textwidth{178mm}\setlength\columnsep{10mm}\setlength\oddsidemargin{-9mm}\begin{document}`
 	for i, figure := range []struct{ environment, command string }{
-		{"figure", "draw agreement/raft-forgets --counterexample --times 1..6 --width 84mm" + math},
-		{"figure", "draw commit/3pc --eot 9 --eff 7 --crashes 0 --no-loss --delay 2 --counterexample --times 1..6 --width 84mm --font serif"},
-		{"figure", "draw delivery/simple --counterexample --lineage violation --width 84mm --mono"},
+		{"figure", "draw agreement/raft-forgets --counterexample --width 84mm" + math},
+		{"figure", "draw commit/3pc --eot 9 --eff 7 --crashes 0 --no-loss --delay 2 --counterexample --width 84mm --font serif"},
+		{"figure", "draw commit/2pc --counterexample --lineage violation --width 84mm --mono --rename 'C=$\\mathcal{C}$'"},
 		{"figure", `draw delivery/redun --eot 4 --lineage 'log("b", _)' --style ldfi --support 5 --width 84mm` + math},
 		{"figure*", "draw delivery/retry --counterexample --lineage violation --style ldfi --pair --width 178mm" + math},
 	} {

@@ -2,6 +2,7 @@ package lamport
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"molly/viz"
@@ -89,7 +90,13 @@ func (d *diagram) unseen() []string {
 		}
 		return list
 	}
-	return append(say("at other times", elsewhere), say("not shown", idle)...)
+	var global []string // inputs at no node
+	for _, in := range d.Inputs {
+		if _, ok := d.lane[in.Node]; !ok {
+			global = append(global, in.Text+"@"+strconv.Itoa(in.Time))
+		}
+	}
+	return slices.Concat(say("at other times", elsewhere), say("not shown", idle), say("at no node", global))
 }
 
 // shows reports whether a fault has a mark.

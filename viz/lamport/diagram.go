@@ -312,6 +312,9 @@ func (d *diagram) columns() {
 	gap := make([]float64, n+1) // gap[i] is left of lane i
 	for i := 1; i < n; i++ {
 		gap[i] = max(d.apart*d.size, half[i-1]+max(half[i], before[i]))
+		if d.row > 0 { // names and inputs are at different heights
+			gap[i] = max(d.apart*d.size, half[i-1]+half[i], before[i]-0.5*d.size)
+		}
 	}
 	d.spaceStates(gap)
 	for _, a := range d.arrows {
@@ -329,7 +332,7 @@ func (d *diagram) columns() {
 	at := d.margin()
 	for i := range d.x {
 		if i == 0 {
-			at += max(half[0], before[0], gap[0])
+			at += max(half[0], before[0]-min(d.row, 1.5)*d.size, gap[0])
 		} else {
 			at += gap[i]
 		}

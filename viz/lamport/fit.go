@@ -2,21 +2,25 @@ package lamport
 
 import "molly/viz/scene"
 
-// candidate is a way to draw a diagram of some width.
+// candidate is one way to fit a diagram to a width.
 type candidate struct {
 	Options
 	setting
-	stacked bool // of two traces: the second one is below the first one
+	stacked bool // in a comparison, the second trace is below the first
 }
 
-// candidates are the ways to draw a diagram of some width, the best first: with larger text, with
-// more room, with names on the arrows and not in a legend.
+// candidates lists the layouts from best to worst: large text and wide spacing come first, and
+// numbered labels last.
 func candidates(o Options, stacked bool) []candidate {
 	sizes := o.Sizes()
 	var list []candidate
 	add := func(s setting, sizes []float64) {
 		for _, size := range sizes {
 			o.Size = size
+			list = append(list, candidate{o, s, stacked})
+		}
+		if o.Height > 0 {
+			s.row = flatRow
 			list = append(list, candidate{o, s, stacked})
 		}
 	}
@@ -31,13 +35,24 @@ func candidates(o Options, stacked bool) []candidate {
 	return list
 }
 
-// fitted draws in the first way that fits. Where none does, it draws in the last one, as narrow as
-// that can be.
+// fitted returns the first layout that fits the width and the height, or else the lowest that fits
+// the width. If none does, it widens the last one until it fits.
 func fitted(ways []candidate, draw func(candidate) (s *scene.Scene, fits bool)) *scene.Scene {
+	var lowest *scene.Scene
 	for _, c := range ways {
-		if s, fits := draw(c); fits {
-			return s
+		if c.keys && lowest != nil {
+			break // a taller figure is easier to read than numbered labels
 		}
+		switch s, fits := draw(c); {
+		case !fits:
+		case c.Height <= 0 || s.H <= c.Height:
+			return s
+		case lowest == nil || s.H < lowest.H:
+			lowest = s
+		}
+	}
+	if lowest != nil {
+		return lowest
 	}
 	c := ways[len(ways)-1]
 	const step, most = 1.05, 200

@@ -12,6 +12,7 @@ import (
 type input struct {
 	lane  int
 	texts []string
+	lines []string // the last one is level with the arrow
 	fault bool
 	width float64 // to the left of the lifeline
 }
@@ -28,7 +29,8 @@ func (d *diagram) gatherInputs() {
 		}
 		g := &d.inputs[in.Time][i]
 		g.texts, g.fault = append(g.texts, in.Text), g.fault || in.Fault
-		g.width = d.face.Width(d.inputLabel(g.texts), d.labelSize(), false) + 2*d.size
+		g.lines = strings.Split(d.inputLabel(g.texts), "\n")
+		g.width = d.face.WidthOf(g.lines, d.labelSize(), false) + 2*d.size
 	}
 }
 
@@ -37,8 +39,10 @@ func (d *diagram) inputLabel(texts []string) string {
 	if d.keys {
 		return d.key(text)
 	}
-	return d.face.Wrap(text, d.labelSize(), d.input*d.size, 1)[0]
+	return strings.Join(d.face.Wrap(text, d.labelSize(), d.input*d.size, maxInputLines), "\n")
 }
+
+const maxInputLines = 2
 
 // inputArrow returns a short arrow that points right: straight for an input, a bolt for a fault.
 func (d *diagram) inputArrow(tip scene.Point, fault bool) (scene.Pen, []scene.Shape) {
@@ -59,17 +63,22 @@ func (d *diagram) paintInputs() {
 				class = "fault"
 			}
 			pen, arrow := d.inputArrow(scene.Point{X: x - 0.25*d.size, Y: y}, in.fault)
-			label := scene.Text{
-				String: d.inputLabel(in.texts), At: scene.Point{X: x - 1.7*d.size, Y: y + 0.28*d.size},
-				Anchor: scene.End, Size: d.labelSize(), Colour: pen.Colour,
+			var shapes, labels []scene.Shape
+			for k, line := range in.lines {
+				above := scene.Leading * d.labelSize() * float64(len(in.lines)-1-k)
+				label := scene.Text{
+					String: line, At: scene.Point{X: x - 1.7*d.size, Y: y + 0.28*d.size - above},
+					Anchor: scene.End, Size: d.labelSize(), Colour: pen.Colour,
+				}
+				shapes = append(shapes, d.backdrop(label.Box(d.face).Grown(0.15*d.size), d.around(time))...)
+				labels = append(labels, label)
 			}
-			shapes := append(d.backdrop(label.Box(d.face).Grown(0.15*d.size), d.around(time)), arrow...)
 			d.add(scene.Item{
 				Class: class, Title: strings.Join(in.texts, "\n") + "\n" + d.Nodes[in.lane] + "@" + strconv.Itoa(time),
 				Data:   []scene.Attribute{{Name: "node", Value: d.Nodes[in.lane]}, {Name: "time", Value: strconv.Itoa(time)}},
-				Shapes: append(shapes, label),
+				Shapes: slices.Concat(shapes, arrow, labels),
 				Node: &scene.Node{
-					ID: "i" + strconv.Itoa(in.lane) + "." + strconv.Itoa(time), Label: label.String, Form: "plaintext", Style: pen,
+					ID: "i" + strconv.Itoa(in.lane) + "." + strconv.Itoa(time), Label: strings.Join(in.lines, "\n"), Form: "plaintext", Style: pen,
 					Box: scene.Box{X0: x - in.width, Y0: y - 0.5*d.size, X1: x - 0.3*d.size, Y1: y + 0.5*d.size},
 				},
 			})

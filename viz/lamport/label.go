@@ -44,6 +44,11 @@ func (d *diagram) namesOf(a *arrow) []string {
 			name := m.Label
 			if d.Details {
 				name = full(m)
+			} else if m.Brief != "" {
+				name += "(" + m.Brief + ")"
+			}
+			if m.Resent > 0 {
+				name += fmt.Sprintf(" ×%d", m.Resent+1)
 			}
 			if times[name] == 0 {
 				names = append(names, name)

@@ -1,9 +1,11 @@
 package lamport
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
+	"molly/viz"
 	"molly/viz/scene"
 )
 
@@ -35,15 +37,28 @@ const (
 	quiet = 1.9 // and of one in which nothing is
 )
 
+// idleHeight is the height of a row without messages. A flat layout leaves only the space that the
+// round's number and the marks of the next round need.
+func (d *diagram) idleHeight(r *row) float64 {
+	next := r.time + r.more + 1
+	marked := slices.ContainsFunc(d.Crashes, func(c viz.Crash) bool { return c.Time == next }) ||
+		slices.ContainsFunc(d.Outages, func(o viz.Outage) bool { return o.From == next || o.Until == next })
+	if d.row == 0 || r.gap || marked {
+		return quiet * d.size
+	}
+	return max(1.3*d.size-d.strip[r.time], 0.6*d.size)
+}
+
 // height tries heights, from low to high, until the labels of a row fit: without crossing
 // other arrows, if that takes little more room.
 func (d *diagram) height(r *row) float64 {
-	if len(d.flying[r.time]) == 0 {
-		return quiet * d.size
+	passing := d.row > 0 && len(d.labelled[r.time]) == 0 && len(d.sent[r.time]) == 0
+	if len(d.flying[r.time]) == 0 || passing {
+		return d.idleHeight(r)
 	}
-	base := usual * d.size * (1 + min(1, float64(max(0, len(d.flying[r.time])-10))/90)) // steeper, where there are many
+	base := cmp.Or(d.row, usual) * d.size * (1 + min(1, float64(max(0, len(d.flying[r.time])-10))/90)) // steeper, where there are many
 	for _, t := range d.tagsOf(r.time, byArrow) {
-		base = max(base, t.h+1.6*d.size)
+		base = max(base, t.h+cmp.Or(d.row, usual)/usual*1.6*d.size)
 	}
 	best, least := 0.0, 0.0
 	ways := []grouping{byArrow, byFan}
@@ -188,7 +203,7 @@ func (d *diagram) tagsOf(time int, g grouping) []tag {
 // reports how much they cross, and whether all that matter have one.
 func (d *diagram) placed(time int, height float64, g grouping) (list []tag, cost float64, fits bool) {
 	list = d.tagsOf(time, g)
-	w := &placing{diagram: d, height: height, tags: list, marks: d.obstacles(time, height)}
+	w := &placing{diagram: d, height: height, axis: d.margin() - d.size, tags: list, marks: d.obstacles(time, height)}
 	at := func(t int) float64 {
 		if t <= time {
 			return float64(t-time)*height - d.strip[t]

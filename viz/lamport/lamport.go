@@ -37,6 +37,8 @@ type Options struct {
 	Times [2]int
 	// Every draws every time, also those at which there is nothing to show.
 	Every bool
+	// Height, with a width, is the height in points above which Draw tries more compact layouts.
+	Height float64
 }
 
 // part is what the options show of a trace.
@@ -58,7 +60,7 @@ func Draw(t viz.Trace, o Options) *scene.Scene {
 	t = o.part(t)
 	draw := func(c candidate) (*scene.Scene, bool) {
 		d := planned(t, c.Options, c.setting, busy(t))
-		d.windowed = t.Last < whole.Last
+		d.windowed = t.Last < whole.Last || t.Unfinished
 		if d.needs > d.Width && d.Width > 0 {
 			return nil, false
 		}

@@ -3,6 +3,7 @@ package lamport
 import (
 	"slices"
 
+	"molly/internal/base/numeral"
 	"molly/viz"
 	"molly/viz/internal/caption"
 	"molly/viz/scene"
@@ -53,13 +54,16 @@ func (d *diagram) symbols() (entries []caption.Entry) {
 			if s.Violating {
 				meaning = "conflicting state"
 			}
-			add(s.Kind != viz.Note, meaning, d.stateFrame(box, s.Change))
+			add(s.Kind != viz.Note && s.Kind != viz.Blocked, meaning, d.stateFrame(box, s.Change))
 		}
 	}
 	for _, m := range d.Marks {
 		add(m.Node != "", "invariant violated", d.ring(origin, 0.5*d.size))
 		add(m.Node == "", "first difference", line.Drawn(d.differencePen()))
 	}
+	add(slices.ContainsFunc(d.Messages, func(m viz.Message) bool { return m.Resent > 0 }), "×n: lost in n rounds")
+	add(d.OmittedNodes > 0, "omitted: "+numeral.Count(d.Omitted, "message")+", "+numeral.Count(d.OmittedNodes, "node"))
+	add(d.OmittedNodes == 0 && d.Omitted > 0, "omitted: "+numeral.Count(d.Omitted, "message"))
 	violated := func(name string) bool {
 		return slices.ContainsFunc(d.Outcomes, func(o viz.Outcome) bool {
 			return o.Name == name && slices.ContainsFunc(o.Cells, func(c viz.Cell) bool { return c.Missing })

@@ -176,6 +176,8 @@ func (d *diagram) tag(t tag, arrows []*arrow) {
 	b := t.box(t.at)
 	if len(arrows) > many { // a mesh of lines would bury the text
 		arrows = t.arrows
+	} else if d.row > 0 { // a flat arrow would strike through the whole label
+		arrows = slices.DeleteFunc(slices.Clone(arrows), func(a *arrow) bool { return slices.Contains(t.arrows, a) })
 	}
 	shapes := d.backdrop(b, arrows)
 	for k, line := range t.lines {

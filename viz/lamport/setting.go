@@ -13,6 +13,7 @@ type setting struct {
 	lines  int     // of an outcome under a node
 	input  float64 // what is said of an input
 	band   float64 // a line of what is said of a band, beside it; 0 is below the picture
+	row    float64 // the least height of a round with messages; 0 is usual
 	keys   bool    // labels are numbers, which a legend explains
 }
 
@@ -27,10 +28,14 @@ func natural() setting {
 func closer() []setting {
 	return []setting{
 		{side: 1.7, apart: 6, share: 1.2, beside: 1.6, widest: 9, joined: 7, name: 8, column: 7, lines: 3, input: 9, band: 8},
+		{side: 1.5, apart: 4, share: 0.6, beside: 0.6, widest: 10, joined: 7, name: 6, column: 6, lines: 4, input: 9},
 		{side: 1.6, apart: 4.5, share: 0.9, beside: 1.2, widest: 6.5, joined: 5, name: 6, column: 5, lines: 4, input: 6},
 		{side: 1.6, apart: 3, share: 1, beside: 1, widest: 6, joined: 5, name: 5, column: 3.6, lines: 6, input: 5, keys: true},
 	}
 }
+
+// flatRow is the least height of a round in a figure that would otherwise be too tall.
+const flatRow = 2.5
 
 // mostTall is how much higher than usual a row is at most, unless there is no closer setting.
 const mostTall = 3

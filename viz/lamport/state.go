@@ -24,7 +24,7 @@ type state struct {
 // maxStates limits the boxes of one node in one round. The last one counts the rest.
 const maxStates = 6
 
-var changePrefix = map[viz.ChangeKind]string{viz.Added: "+", viz.Removed: "−", viz.Missing: "no"}
+var changePrefix = map[viz.ChangeKind]string{viz.Added: "+", viz.Removed: "−", viz.Missing: "no", viz.Held: "has"}
 
 // gatherStates sizes the boxes and the strips.
 func (d *diagram) gatherStates() {
@@ -39,17 +39,22 @@ func (d *diagram) gatherStates() {
 		at, prefix := [2]int{lane, c.Time}, changePrefix[c.Kind]
 		if c.Kind == viz.Missing && d.Neutral {
 			prefix = "¬"
+		} else if c.Kind == viz.Held && d.Neutral {
+			prefix = ""
 		}
 		if groups[at] == nil {
 			order = append(order, at)
 		}
-		if c.Kind != viz.Note {
+		if prefix != "" {
 			c.Text = prefix + "\u00a0" + c.Text
 		}
 		groups[at] = append(groups[at], c)
 	}
 	for _, at := range order {
-		group, top := groups[at], 0.75*d.size
+		group, top, bottom := groups[at], 0.75*d.size, 0.35*d.size
+		if d.row > 0 && d.inputs[at[1]] == nil && !slices.ContainsFunc(d.Marks, func(m viz.Mark) bool { return m.Time == at[1] }) {
+			top, bottom = 0.55*d.size, 0.2*d.size
+		}
 		for i, c := range group[:min(len(group), maxStates)] {
 			label := c.Text
 			if i == maxStates-1 && len(group) > maxStates {
@@ -60,12 +65,12 @@ func (d *diagram) gatherStates() {
 			} else if d.keys {
 				label = d.key(label)
 			}
-			s := state{Change: c, lane: at[0], top: top, lines: d.face.Wrap(label, d.labelSize(), d.widest*d.size, 4)}
+			s := state{Change: c, lane: at[0], top: top, lines: d.face.Wrap(label, d.labelSize(), d.widest*d.size, 8)}
 			s.w = d.face.WidthOf(s.lines, d.labelSize(), c.Violating) + 0.7*d.size
 			s.h = scene.Leading*d.labelSize()*float64(len(s.lines)) + 0.3*d.size
 			top += s.h + 0.2*d.size
 			d.states[c.Time] = append(d.states[c.Time], s)
-			d.strip[c.Time] = max(d.strip[c.Time], top+0.35*d.size)
+			d.strip[c.Time] = max(d.strip[c.Time], top+bottom)
 		}
 	}
 }
@@ -81,6 +86,8 @@ func (d *diagram) spaceStates(gap []float64) {
 			width := half[i] + half[i+1]
 			if i > 0 && i < len(gap)-1 {
 				width += 0.8 * d.size
+			} else if i == 0 && d.row > 0 && width > 0 {
+				width -= d.margin() - 0.5*d.size // below the round's number, a box may reach into the axis
 			}
 			gap[i] = max(gap[i], width)
 		}
@@ -98,6 +105,9 @@ func (d *diagram) stateBox(s state, y float64) scene.Box {
 func (d *diagram) stateFrame(b scene.Box, c viz.Change) scene.Shape {
 	if c.Kind == viz.Note {
 		return caption.NoteFrame(d.Style, b)
+	}
+	if c.Kind == viz.Blocked {
+		return scene.Rectangle(b, 2).Filled(scene.White).Drawn(scene.Pen{Colour: d.palette.Ink, Width: 0.7, Dash: []float64{2, 1.2}})
 	}
 	if c.Violating {
 		return scene.Rectangle(b, 2).Filled(d.palette.Danger).Drawn(scene.Pen{Colour: d.palette.Lost, Width: 1.3})

@@ -133,6 +133,8 @@ func (d *sliceDiagram) box(i int) scene.Item {
 			text.Colour, shapes = d.palette.Lost, append(shapes, ground.Filled(d.palette.Shade))
 		case line.role == viz.InputLine:
 			shapes = append(shapes, ground.Filled(d.palette.Fact))
+		case line.role == viz.NoteLine:
+			shapes = append(shapes, ground.Filled(caption.NoteColour(d.Style)))
 		case line.role == viz.PremiseLine:
 			text.Colour = d.palette.Soft
 		}

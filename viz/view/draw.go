@@ -31,6 +31,8 @@ type Subject struct {
 	// Difference marks the lost derivations even of a goal that still holds.
 	LDFI       *LDFIStyle
 	Difference bool
+	// AllMessages also draws a counterexample's retransmissions and irrelevant self-messages.
+	AllMessages bool
 }
 
 // Selection lists the relations whose changes are marked on the lifelines. It may be empty.
@@ -52,7 +54,10 @@ func (s Subject) SpaceTime(ctx context.Context, o lamport.Options) (*scene.Scene
 	}
 	e := newEditor(s.Edits)
 	trace := s.trace(s.Title, s.Run, about)
-	if s.Free == nil {
+	if s.Free == nil && about != nil && about.Summary != nil {
+		f := newFocus(trace, s.Run.Run, about.Summary, e)
+		return within.Context(ctx, func() *scene.Scene { return e.formulas.Resolve(s.counterexample(f, o)) })
+	} else if s.Free == nil {
 		return within.Context(ctx, func() *scene.Scene { return e.formulas.Resolve(lamport.Draw(e.trace(trace), o)) })
 	}
 	if about, err = Before(ctx, s.Free, s.Run, s.Space); err != nil {
@@ -92,12 +97,13 @@ func (s Subject) Lineage(ctx context.Context, goals []provenance.Goal, o lineage
 
 func (s Subject) ruleGoalGraph(ctx context.Context, e *editor, goals []provenance.Goal, o lineage.Options) (*scene.Scene, error) {
 	how, run := explainer(provenance.Explain), s.Run.Run
+	o.Lanes = o.Lanes || e.Order != nil
 	if len(goals) == 0 {
 		if goals = verify.Goals(s.Run.Violated); len(goals) == 0 {
 			return nil, ErrNothingViolated
 		}
 		if s.Free == nil && drawsSlice(o) {
-			return s.slice(ctx, goals, o)
+			return s.slice(ctx, e, goals, o)
 		}
 		how = provenance.Violations
 	}
@@ -125,6 +131,5 @@ func (s Subject) ruleGoalGraph(ctx context.Context, e *editor, goals []provenanc
 	if err != nil {
 		return nil, err
 	}
-	o.Lanes = o.Lanes || e.Order != nil
 	return within.Context(ctx, func() *scene.Scene { return lineage.Draw(shown, o) })
 }

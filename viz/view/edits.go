@@ -96,7 +96,7 @@ func newEditor(edits *Edits) *editor {
 	names := slices.SortedFunc(maps.Keys(edits.Labels), func(a, b string) int {
 		return cmp.Or(len(b)-len(a), cmp.Compare(a, b)) // the longest match wins
 	})
-	pattern := `"(?:[^"\\]|\\.)*"`
+	pattern := quotedString.String()
 	for _, name := range names {
 		e.Labels[name] = e.embed(edits.Labels[name])
 		pattern += "|" + regexp.QuoteMeta(name)
@@ -150,6 +150,10 @@ func (e *editor) kept(relation string) bool { return slices.Contains(e.Keep, rel
 
 func (e *editor) hidden(relation string) bool {
 	return !e.kept(relation) && (slices.Contains(e.Hide, relation) || slices.Contains(e.Hide, "*"))
+}
+
+func (e *editor) hiddenIn(p *datalog.Program) func(datalog.RelID) bool {
+	return func(r datalog.RelID) bool { return e.hidden(p.SourceName(r)) }
 }
 
 // hides reports whether a label such as p("a") starts with a hidden relation.
@@ -210,7 +214,7 @@ func (e *editor) trace(t viz.Trace) viz.Trace {
 		shown := !e.hidden(m.Label)
 		at(&m.From, &m.Label)
 		at(&m.To, &m.Detail)
-		m.Cause = e.text(m.Cause)
+		m.Cause, m.Brief = e.text(m.Cause), e.text(m.Brief)
 		return shown
 	})
 	t.Inputs = edited(t.Inputs, func(in *viz.Input) bool {
@@ -219,7 +223,7 @@ func (e *editor) trace(t viz.Trace) viz.Trace {
 		return shown
 	})
 	t.Changes = edited(t.Changes, func(c *viz.Change) bool {
-		shown := !e.hides(c.Text)
+		shown := c.Kind == viz.Blocked || !e.hides(c.Text)
 		at(&c.Node, &c.Text)
 		return shown
 	})

@@ -3,6 +3,7 @@ package view
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"molly/viz"
 )
@@ -59,4 +60,27 @@ func (e *editor) graph(g viz.Graph) (viz.Graph, error) {
 		out.Nodes = append(out.Nodes, viz.GraphNode{Kind: viz.Leaf, Label: note.Text, Title: note.Text, Place: n.Place, Time: n.Time})
 	}
 	return out, nil
+}
+
+// slice edits the graph of a causal slice, whose outline already lacks the hidden relations.
+func (e *editor) slice(g viz.Graph) (viz.Graph, error) {
+	for _, note := range e.Notes {
+		i := slices.IndexFunc(g.Nodes, func(n viz.GraphNode) bool { return n.Place == note.Node && n.Time == note.Time })
+		if i < 0 {
+			return g, &NoteError{note}
+		}
+	}
+	g.Title, g.Places = e.heading(g.Title), e.lanes(g.Places)
+	g.Nodes = edited(g.Nodes, func(n *viz.GraphNode) bool {
+		n.Label = e.text(n.Label)
+		for _, note := range e.Notes {
+			if n.Place == note.Node && n.Time == note.Time {
+				n.Label = strings.TrimPrefix(n.Label+"\n"+strings.ReplaceAll(note.Text, "\n", " "), "\n")
+				n.Roles = append(n.Roles, viz.NoteLine)
+			}
+		}
+		n.Place = e.node(n.Place)
+		return true
+	})
+	return g, nil
 }

@@ -1,11 +1,9 @@
 package view
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"molly/datalog"
@@ -182,7 +180,7 @@ func (b *tupleBuilder) add(id provenance.NodeID) int {
 	n := b.graph.Node(id)
 	place, _, _ := About(b.run.Nodes(), n.Args)
 	b.out.Nodes = append(b.out.Nodes, tuples.Node{
-		Tuple: b.text(b.name(n.Relation) + "(" + compactArgs(n.Args) + ")"), Place: b.node(place),
+		Tuple: b.text(terse(datalog.FormatTuple(b.graph.Program.SourceName(n.Relation), n.Args))), Place: b.node(place),
 		Time: n.Time, Until: n.Time, Strong: b.support[id], Lost: b.faulty != nil && len(n.Matches(b.faulty)) == 0,
 	})
 	b.number[id], b.source = len(b.source), append(b.source, id)
@@ -192,15 +190,9 @@ func (b *tupleBuilder) add(id provenance.NodeID) int {
 func (b *tupleBuilder) visible(n *provenance.Node) bool {
 	r := b.graph.Program.Relations[n.Relation]
 	sent := slices.ContainsFunc(b.graph.Program.Rules, func(rule datalog.Rule) bool {
-		return rule.Timing == datalog.Asynchronous && b.name(rule.Head.Relation) == r.Name
+		return rule.Timing == datalog.Asynchronous && b.graph.Program.SourceName(rule.Head.Relation) == r.Name
 	})
 	return b.kept(r.Name) || b.affected[n.Relation] && r.For == "" && !b.hidden(r.Name) && (sent || !b.onlyMessages)
-}
-
-// name returns the name of a relation, or of the relation that a helper serves.
-func (b *tupleBuilder) name(id datalog.RelID) string {
-	r := b.graph.Program.Relations[id]
-	return cmp.Or(r.For, r.Name)
 }
 
 // visit is a hidden node, reached by an edge of one kind.
@@ -251,17 +243,4 @@ func (b *tupleBuilder) link(id provenance.NodeID, edge tuples.Edge, seen map[vis
 		}
 	}
 	return linked
-}
-
-// compactArgs formats values without the quotes around plain words.
-func compactArgs(args []datalog.Value) string {
-	parts := make([]string, len(args))
-	for i, v := range args {
-		parts[i] = v.String()
-		_, notNumber := strconv.ParseFloat(v.Text(), 64)
-		if t := v.Text(); t != "" && t != "_" && notNumber != nil && !strings.ContainsFunc(t, func(r rune) bool { return !inWord(r) }) {
-			parts[i] = t
-		}
-	}
-	return strings.Join(parts, ", ")
 }

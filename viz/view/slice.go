@@ -24,7 +24,7 @@ const (
 )
 
 // slice draws as much of a violation's causal slice as fits a column.
-func (s Subject) slice(ctx context.Context, violated []provenance.Goal, o lineage.Options) (*scene.Scene, error) {
+func (s Subject) slice(ctx context.Context, e *editor, violated []provenance.Goal, o lineage.Options) (*scene.Scene, error) {
 	summary, err := provenance.Summarize(ctx, s.Run.Run, violated...)
 	if err != nil {
 		return nil, err
@@ -33,15 +33,24 @@ func (s Subject) slice(ctx context.Context, violated []provenance.Goal, o lineag
 	if len(summary.Redundant) == 0 { // the boxes have all faults and inputs
 		title, _, _ = strings.Cut(title, "\n• ")
 	}
-	return within.Context(ctx, func() (figure *scene.Scene) {
+	var misplaced error
+	figure, err := within.Context(ctx, func() (figure *scene.Scene) {
 		for n := sliceMoments; n >= leastMoments; n-- {
-			g := Slice(title, summary, n, sliceTuples-2*(sliceMoments-n))
+			g, err := e.slice(sliceGraph(title, summary, n, sliceTuples-2*(sliceMoments-n), e))
+			if err != nil { // a smaller diagram would lose the box of a note
+				misplaced = err
+				break
+			}
 			if figure = lineage.DrawSlice(g, o.Style); figure.H <= sliceAspect*figure.W {
 				break
 			}
 		}
 		return figure
 	})
+	if err == nil && figure == nil {
+		err = misplaced
+	}
+	return figure, err
 }
 
 // drawsSlice reports whether options leave the form of a violation's diagram open. The others ask
@@ -54,6 +63,10 @@ func drawsSlice(o lineage.Options) bool {
 // conflicting tuples, and a box for each node and round, with at most about the given numbers of
 // such boxes and of tuples in them.
 func Slice(title string, s *provenance.Summary, moments, tuples int) viz.Graph {
+	return sliceGraph(title, s, moments, tuples, newEditor(nil))
+}
+
+func sliceGraph(title string, s *provenance.Summary, moments, tuples int, e *editor) viz.Graph {
 	format := func(f datalog.Fact, node string) string {
 		name := s.Program.Relations[f.Relation].Name
 		switch {
@@ -64,7 +77,7 @@ func Slice(title string, s *provenance.Summary, moments, tuples int) viz.Graph {
 		}
 		return datalog.FormatTuple(name, f.Args[1:])
 	}
-	outline := s.Outline(provenance.OutlineOptions{Lines: moments, Tuples: tuples, Tuple: format})
+	outline := s.Outline(provenance.OutlineOptions{Lines: moments, Tuples: tuples, Tuple: format, Hide: e.hiddenIn(s.Program)})
 	g := viz.Graph{Title: title}
 	for _, m := range outline.Moments {
 		g.Nodes = append(g.Nodes, momentNode(m))

@@ -155,6 +155,8 @@ func messagesOf(graph *provenance.Graph) map[messageKey]bool {
 	return found
 }
 
+const violatedAt = " at time "
+
 // outcomes are pre and post at EOT, or where the program has none, the relations of which tuples
 // are missing; and what must never hold and does, with its first time.
 func outcomes(judged *verify.Judged) []viz.Outcome {
@@ -189,7 +191,7 @@ func outcomes(judged *verify.Judged) []viz.Outcome {
 		for _, v := range judged.Violated {
 			if v.Relation == r {
 				if r == p.Never {
-					when = fmt.Sprintf(" at time %d", v.Time)
+					when = fmt.Sprint(violatedAt, v.Time)
 				}
 				cell(v.Args, true, when)
 			}

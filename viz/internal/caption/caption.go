@@ -92,14 +92,19 @@ func (l Layout) Legend(entries []Entry) (items []scene.Item, height float64) {
 	return items, y + leading
 }
 
+// NoteColour returns the background of an author's note.
+func NoteColour(style scene.Style) scene.Colour {
+	if style.Mono {
+		return style.Palette().Band
+	}
+	return scene.RGB(0xfff6cc)
+}
+
 // NoteFrame returns the frame of an author's note: a box with a folded corner.
 func NoteFrame(style scene.Style, b scene.Box) scene.Shape {
-	fold, fill := 0.35*style.Points(), scene.RGB(0xfff6cc)
-	if style.Mono {
-		fill = scene.White
-	}
+	fold := 0.35 * style.Points()
 	return scene.Polygon(
 		scene.Point{X: b.X0, Y: b.Y0}, scene.Point{X: b.X1 - fold, Y: b.Y0}, scene.Point{X: b.X1, Y: b.Y0 + fold},
 		scene.Point{X: b.X1, Y: b.Y1}, scene.Point{X: b.X0, Y: b.Y1},
-	).Filled(fill).Drawn(scene.Pen{Colour: style.Palette().Soft, Width: 0.5})
+	).Filled(NoteColour(style)).Drawn(scene.Pen{Colour: style.Palette().Soft, Width: 0.5})
 }

@@ -1,0 +1,181 @@
+package view
+
+import (
+	"slices"
+	"strings"
+
+	"molly/datalog"
+	"molly/eval"
+	"molly/failure"
+	"molly/provenance"
+	"molly/viz"
+)
+
+// focus reduces the trace of a counterexample to its causal slice and some context.
+type focus struct {
+	*editor
+	neutral bool
+	whole   viz.Trace
+	run     *eval.Run
+	summary *provenance.Summary
+	sent    []eval.Message // by index into whole.Messages
+}
+
+func newFocus(t viz.Trace, run *eval.Run, summary *provenance.Summary, e *editor) *focus {
+	f := &focus{editor: e, whole: t, run: run, summary: summary}
+	for _, m := range run.Messages() {
+		f.sent = append(f.sent, slices.Repeat([]eval.Message{m}, len(run.Deliveries(m)))...)
+	}
+	f.markDecisive()
+	return f
+}
+
+// content is equal for a message and its retransmissions.
+type content struct{ label, detail, from, to string }
+
+func contentOf(m viz.Message) content { return content{m.Label, m.Detail, m.From, m.To} }
+
+// markDecisive makes the messages faint, except those of the slice and one for each other link fault.
+func (f *focus) markDecisive() {
+	type send struct {
+		relation, from, args string
+		time                 int
+	}
+	decisive := map[send]bool{}
+	for _, s := range f.summary.Messages() {
+		decisive[send{f.run.Program().SourceName(s.Tuple.Relation), s.Node, datalog.FormatArgs(s.Tuple.Args), s.Time}] = true
+	}
+	messages := slices.Clone(f.whole.Messages)
+	for i, m := range f.sent {
+		messages[i].Faint = !decisive[send{f.run.Program().SourceName(m.Relation), m.From.Text(), datalog.FormatArgs(m.Args), m.Sent}]
+	}
+	lost := map[content]bool{} // a retransmission that is lost as well matters as much
+	for i, m := range messages {
+		if m.Lost && (!m.Faint || lost[contentOf(m)]) {
+			messages[i].Faint, lost[contentOf(m)] = false, true
+		}
+	}
+	for _, fault := range f.run.Scenario {
+		hit := func(m viz.Message) bool { return fault.Kind.OfLink() && strings.Contains(m.Cause, fault.String()) }
+		if i := slices.IndexFunc(messages, hit); i >= 0 &&
+			!slices.ContainsFunc(messages, func(m viz.Message) bool { return !m.Faint && hit(m) }) {
+			messages[i].Faint = false
+		}
+	}
+	f.whole.Messages = messages
+}
+
+// relevant returns the trace without retransmissions and without the self-messages outside the
+// slice. The detail may leave out more, but never a decisive message that a fault affects.
+func (f *focus) relevant(last int, d detail, outline *provenance.Outline) viz.Trace {
+	t := f.whole
+	t.Messages = nil
+	type fate struct {
+		content
+		fault failure.Kind
+	}
+	type step struct {
+		label, node string
+		time        int
+	}
+	outlined, broadcast := map[step]bool{}, map[step]bool{}
+	for _, moment := range outline.Moments {
+		for _, c := range moment.Clauses {
+			if c.Step != nil && c.Step.IsMessage() {
+				outlined[step{f.run.Program().SourceName(c.Step.Tuple.Relation), c.Step.Node, c.Step.Time}] = true
+			}
+		}
+	}
+	drawn, firstLoss := map[content]bool{}, map[fate]int{}
+	for _, m := range f.whole.Messages {
+		if !m.Faint {
+			drawn[contentOf(m)] = true
+			if m.From != m.To { // the receiver's own share has the same label and round
+				broadcast[step{m.Label, m.From, m.Sent}], broadcast[step{m.Label, m.To, m.Sent}] = true, true
+			}
+		}
+	}
+	var sent []eval.Message
+	for i, m := range f.whole.Messages {
+		c, at := contentOf(m), step{m.Label, m.From, m.Sent}
+		switch {
+		case m.Sent >= last:
+			continue
+		case f.kept(m.Label):
+		case m.Faint && (!d.context || m.From == m.To || drawn[c] || m.Arrives > last),
+			m.Cause == "" && (d.outlined && !outlined[at] || d.compact && m.From == m.To && broadcast[at]):
+			t.Omitted++
+			continue
+		case !m.Faint && m.Lost && m.Ending == viz.OnItsWay:
+			fault, _ := f.run.Scenario.LostBy(m.From, m.To, m.Sent)
+			if k, again := firstLoss[fate{c, fault.Kind}]; again {
+				first := &t.Messages[k]
+				if first.Resent++; !strings.Contains(first.Cause, m.Cause) {
+					first.Cause += " " + m.Cause
+				}
+				continue
+			}
+			firstLoss[fate{c, fault.Kind}] = len(t.Messages)
+		}
+		drawn[c] = true
+		t.Messages, sent = append(t.Messages, m), append(sent, f.sent[i])
+	}
+	f.distinguish(t.Messages, sent, d.compact)
+	return t
+}
+
+// maxArguments limits the arguments in a label, unless more are needed to tell two messages apart.
+const maxArguments = 4
+
+// distinguish labels the decisive messages with their arguments, except the sender and the receiver.
+// If there are too many, it prefers those that vary within the relation.
+func (f *focus) distinguish(messages []viz.Message, sent []eval.Message, compact bool) {
+	columns := map[datalog.RelID][]int{}
+	for i, m := range sent {
+		if messages[i].Faint {
+			continue
+		}
+		if _, known := columns[m.Relation]; !known {
+			other := func(x eval.Message) bool { return x.Relation != m.Relation }
+			all, drawn := slices.DeleteFunc(slices.Clone(f.sent), other), slices.DeleteFunc(slices.Clone(sent), other)
+			columns[m.Relation] = labelColumns(all, drawn, compact)
+		}
+		messages[i].Brief = terse(datalog.FormatArgs(project(m.Args, columns[m.Relation])))
+	}
+}
+
+func project(args []datalog.Value, columns []int) (values []datalog.Value) {
+	for _, c := range columns {
+		values = append(values, args[c])
+	}
+	return values
+}
+
+// labelColumns selects the columns to show for the messages of one relation.
+func labelColumns(all, drawn []eval.Message, compact bool) (columns []int) {
+	for c := 1; c < len(all[0].Args); c++ {
+		if slices.ContainsFunc(all, func(m eval.Message) bool { return m.Args[c] != m.From }) &&
+			slices.ContainsFunc(all, func(m eval.Message) bool { return m.Args[c] != m.To }) {
+			columns = append(columns, c)
+		}
+	}
+	varying := slices.DeleteFunc(slices.Clone(columns), func(c int) bool {
+		return !slices.ContainsFunc(all, func(m eval.Message) bool { return m.Args[c] != all[0].Args[c] })
+	})
+	if len(columns) > maxArguments || compact && len(columns) > maxArguments/2 {
+		columns = varying
+	}
+	distinct := func(columns []int) int {
+		labels := map[string]bool{}
+		for _, m := range drawn {
+			labels[datalog.FormatArgs(project(m.Args, columns))] = true
+		}
+		return len(labels)
+	}
+	for i := len(columns) - 1; i >= 0 && len(columns) > maxArguments; i-- {
+		if fewer := slices.Delete(slices.Clone(columns), i, i+1); distinct(fewer) == distinct(columns) {
+			columns = fewer
+		}
+	}
+	return columns
+}
