@@ -1,6 +1,11 @@
 package reduce
 
-import "molly/node"
+import (
+	"slices"
+
+	"molly/explore/schedule"
+	"molly/node"
+)
 
 // run is an execution of Alg. 1 (TFB): one that did what another one did up to a branch, and then went on. So what executions
 // have in common is kept once.
@@ -28,6 +33,7 @@ type point struct {
 	length int     // of the execution before it
 	item   node.ID // the other message
 	prefix uint64  // a hash of the execution before it, and the other message
+	places []int   // of the steps up to and including the delivery
 	rest   []step  // what is expected after it
 }
 
@@ -41,11 +47,28 @@ type backtracking struct {
 	items  []*node.Item
 }
 
+// withoutBacktracking minimizes with one schedule per event set: first as STSSched does, which TFB
+// extends, and then with matching by type alone. Backtracking multiplies the cost of every failed
+// test, so it would spend the budget while the trace is still long.
+func (r *reduction) withoutBacktracking() {
+	schedules, all := r.options.Schedules, r.options.Levels
+	r.options.Schedules = 1
+	strict := slices.DeleteFunc(slices.Clone(all), func(l schedule.Level) bool { return l == schedule.Type })
+	for _, levels := range slices.CompactFunc([][]schedule.Level{strict, all}, slices.Equal) {
+		if r.attempt.matcher.Levels = levels; len(levels) > 0 {
+			r.roughly()
+			r.alternate()
+			clear(r.failed)
+		}
+	}
+	r.options.Schedules = schedules
+}
+
 // backtrack tries some steps in so many ways as the options allow, and reports whether one violates the same.
 func (r *reduction) backtrack(steps []step) bool {
 	b := &backtracking{reduction: r, seen: map[uint64]bool{}}
 	r.attempt.begin()
-	if b.follow(&run{}, 0, steps) {
+	if b.follow(&run{}, 0, nil, steps) {
 		return true
 	}
 	for n := 1; n < r.options.Schedules && len(b.points) > 0 && !r.over(); {
@@ -62,7 +85,7 @@ func (r *reduction) backtrack(steps []step) bool {
 			panic("a message that was pending is not: " + err.Error())
 		}
 		b.seen[p.prefix] = true
-		if b.follow(branch, p.prefix, p.rest) {
+		if b.follow(branch, p.prefix, p.places, p.rest) {
 			return true
 		}
 	}
@@ -70,7 +93,7 @@ func (r *reduction) backtrack(steps []step) bool {
 }
 
 // follow does the expected steps in the world, which has done the run so far, and remembers the points on the way.
-func (b *backtracking) follow(at *run, prefix uint64, steps []step) bool {
+func (b *backtracking) follow(at *run, prefix uint64, places []int, steps []step) bool {
 	w := b.attempt.world
 	b.spend()
 	events := len(w.Events())
@@ -79,23 +102,31 @@ func (b *backtracking) follow(at *run, prefix uint64, steps []step) bool {
 			at.own = append(at.own, e.Action)
 			prefix = node.Combine(prefix, uint64(e.ID))
 			b.seen[prefix] = true
+			places = append(places, steps[i-1].place)
 		}
 		events = len(w.Events())
-		b.branch(at, prefix, steps[i:])
+		b.branch(at, prefix, places, steps[i:])
 	}
 	if w.Violation() == nil {
-		b.attempt.follow(steps, note)
+		if done := b.attempt.follow(steps, note); len(w.Events()) > events {
+			places = append(places, steps[done[len(done)-1]].place)
+		}
 	}
 	if !b.attempt.fails() {
 		return false
 	}
-	b.adopt(numbered(stepsOf(w.Events())))
+	// Delta debugging is under way, and its groups refer to the old positions.
+	list := stepsOf(w.Events())
+	for i, place := range places {
+		list[i].place = place
+	}
+	b.adopt(list)
 	return true
 }
 
 // branch remembers the other messages to the same node and of the same type as the first step, where their bytes differ from
 // those of the one that stands for it, or, where there is none, from those that were expected.
-func (b *backtracking) branch(at *run, prefix uint64, steps []step) {
+func (b *backtracking) branch(at *run, prefix uint64, places []int, steps []step) {
 	s := &steps[0]
 	if s.Action.Kind != node.Deliver {
 		return // a node has one timer of a type at most
@@ -112,6 +143,7 @@ func (b *backtracking) branch(at *run, prefix uint64, steps []step) {
 		}
 		b.points = append(b.points, point{
 			run: at, length: len(w.Events()), item: it.ID, prefix: node.Combine(prefix, uint64(it.ID)), rest: steps[1:],
+			places: append(slices.Clip(places), s.place),
 		})
 	}
 }

@@ -114,6 +114,9 @@ const entangled = 60
 // run does the stages.
 func (r *reduction) run(v *node.Violation) {
 	r.do(Provenance, "provenance", func() { r.provenance(v) })
+	if r.options.Schedules > 1 {
+		r.withoutBacktracking()
+	}
 	for r.roughly(); len(r.best) >= entangled && r.asked(Again) && r.again(r.options.Runs/10); r.roughly() {
 		r.round++
 	}

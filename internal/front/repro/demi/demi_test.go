@@ -71,3 +71,28 @@ func TestInterrupted(t *testing.T) {
 		t.Errorf("%v after %v", err, told)
 	}
 }
+
+// TFB begins as STSSched does, so with the same budget its result is never longer.
+func TestTFBExtendsSTSSched(t *testing.T) {
+	o := Options{Seeds: 1, Executions: volume.Of(250, 2000)}
+	for _, b := range bugs {
+		if volume.Reduced() && b.String() != "raft-58b" {
+			continue
+		}
+		l, err := o.find(t.Context(), b)
+		if err != nil {
+			t.Fatal(err)
+		}
+		sizes := map[string]int{}
+		for _, m := range o.methods()[:2] {
+			r, err := m.reduce(t.Context(), l.system, l.traces[0])
+			if err != nil {
+				t.Fatal(err)
+			}
+			sizes[m.name] = r.events
+		}
+		if t.Log(b, sizes); sizes["TFB"] == 0 || sizes["TFB"] > sizes["STSSched"] {
+			t.Errorf("%v: %v", b, sizes)
+		}
+	}
+}
