@@ -46,7 +46,7 @@ func TestKnownCounts(t *testing.T) {
 	for _, c := range []struct {
 		spec      Spec
 		nodes     int
-		scenarios string // "" where SEMANTICS gives none
+		scenarios string // "" if the count is not checked
 		combos    string // with three digits where it has more than five
 	}{
 		{Spec{EOT: 4, EFF: 2, Crashes: 0}, 3, "64", "4096"},

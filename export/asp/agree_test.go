@@ -57,7 +57,7 @@ func compareFacts(t *testing.T, q Question, sc failure.Scenario) (diff string) {
 	t.Helper()
 	run, err := naive.Run(q.Program, q.Nodes, q.Spec, sc)
 	if err != nil {
-		t.Skip(err)
+		t.Fatal(err)
 	}
 	var want, got []string
 	for _, tuple := range run.Tuples {
@@ -109,13 +109,13 @@ func compareAnswers(t *testing.T, q Question) string {
 	t.Helper()
 	free, err := naive.Run(q.Program, q.Nodes, q.Spec, nil)
 	if err != nil {
-		t.Skip(err)
+		t.Fatal(err)
 	}
 	var want []string
 	for sc := range q.Spec.Each(q.Nodes) {
 		run, err := naive.Run(q.Program, q.Nodes, q.Spec, sc)
 		if err != nil {
-			t.Skip(err)
+			t.Fatal(err)
 		}
 		if q.breaks(run, free) {
 			want = append(want, sc.String())

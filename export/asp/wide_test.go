@@ -89,7 +89,7 @@ func (tally *wideTally) compare(t *testing.T, q Question) string {
 	q.Spec.Inputs = q.Program.Choices()
 	free, err := naive.Run(q.Program, q.Nodes, q.Spec, nil)
 	if err != nil {
-		t.Skip(err)
+		t.Fatal(err)
 	}
 	text := q.everything()
 	got := models(t, text)
@@ -103,7 +103,7 @@ func (tally *wideTally) compare(t *testing.T, q Question) string {
 		}
 		run, err := naive.Run(q.Program, q.Nodes, q.Spec, sc)
 		if err != nil {
-			t.Skip(err)
+			t.Fatal(err)
 		}
 		want := factsOf(q, run)
 		diff := ""

@@ -98,7 +98,7 @@ func compare(t *testing.T, x Execution) string {
 	t.Helper()
 	run, err := naive.Run(x.Program, x.Nodes, x.Spec, x.Scenario)
 	if err != nil {
-		t.Skip(err)
+		t.Fatal(err)
 	}
 	text := x.Text()
 	want := wanted(x, run)

@@ -17,14 +17,19 @@ import (
 
 func options() Options { return Options{Library: protocols.Library(), For: time.Minute, Seeds: 3} }
 
-// The programs break where the paper's do, with the paper's number of combinations, and
-// ldfi takes the executions that the last published table has.
+// The programs fail at the paper's bounds, with the paper's number of combinations, and both searches
+// finish after the executions that docs/reproduction.md lists.
 func TestFigure12(t *testing.T) {
-	f, err := Figure12(context.Background(), Options{Library: protocols.Library(), For: 3 * time.Second, Seeds: 1})
+	ldfi := map[string]string{
+		"delivery/simple": "2", "delivery/retry": "3", "delivery/classic": "2", "commit/2pc": "2",
+		"commit/2pc-ctp": "2", "commit/3pc": "34", "replication/kafka-0.8": "101",
+	}
+	// Random search is left out because it runs until the time limit on kafka-0.8.
+	f, err := Figure12(context.Background(), Options{Library: protocols.Library(), For: time.Hour})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if len(f.Table.Rows) != len(figure12) {
+	if len(f.Table.Rows) != len(ldfi) {
 		t.Fatalf("%d rows", len(f.Table.Rows))
 	}
 	for i, p := range figure12 {
@@ -35,8 +40,9 @@ func TestFigure12(t *testing.T) {
 		if ours, _, _ := strings.Cut(row[3], " "); ours != p.combinations && row[3] != "4096 (4.10e3)" {
 			t.Errorf("%s: combinations %s", p.name, row[3])
 		}
-		if strings.Contains(row[7], "certified") || strings.Contains(row[9], "certified") {
-			t.Errorf("%s: ldfi %s, symbolic %s", p.name, row[7], row[9])
+		// A search that is incomplete or finds nothing has a remark after its count.
+		if ours, _, _ := strings.Cut(row[7], " ("); ours != ldfi[p.name] || row[9] != "2" {
+			t.Errorf("%s: ldfi %s, symbolic %s; want %s and 2", p.name, row[7], row[9], ldfi[p.name])
 		}
 	}
 }
