@@ -122,7 +122,7 @@ func (p *Program) lostHistory(erasable func(datalog.RelID) bool) (list Diagnosti
 			continue
 		}
 		used[id] = true // one warning is enough
-		if !slices.Contains(d.Persistent, id) && d.Relations[id].Key == nil || !erasable(id) {
+		if expires(d, id) || !erasable(id) {
 			continue
 		}
 		list = append(list, Diagnostic{
@@ -134,6 +134,15 @@ func (p *Program) lostHistory(erasable func(datalog.RelID) bool) (list Diagnosti
 		})
 	}
 	return list
+}
+
+// expires reports whether a relation's own @next rules decide how long its tuples last.
+func expires(d *datalog.Program, id datalog.RelID) bool {
+	reads := func(l datalog.Literal) bool { return l.Kind == datalog.Positive && l.Atom.Relation == id }
+	return !slices.Contains(d.Persistent, id) && d.Relations[id].Key == nil &&
+		slices.ContainsFunc(d.Rules, func(r datalog.Rule) bool {
+			return r.Head.Relation == id && r.Timing == datalog.Inductive && slices.ContainsFunc(r.Body, reads)
+		})
 }
 
 // violationEvidence marks the relations whose tuples a violation needs. It leaves out those that

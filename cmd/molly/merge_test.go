@@ -106,7 +106,7 @@ func TestMergeTests(t *testing.T) {
 	dir := t.TempDir()
 	write := func(name, text string) { os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600) }
 	spec := "// molly: eot=2 eff=0 nodes=a\n// expect: eot=2 -> certified\n// expect: eot=3 -> certified\n" +
-		"include \"rules.inc\";\np(\"a\", 1)@1;\np(N, X)@next :- p(N, X);\npre(X) :- p(_, X);\n"
+		"include \"rules.inc\";\np(\"a\", 1)@1;\np(N, X)@next :- p(N, X);\npre(X) :- p(_, X)@1;\n"
 	write("a.ded", spec)
 	write("rules.inc", "post(X) :- p(_, X);\n")
 	good, id := runShards(t, "test "+dir, 3), untimed(t, 0, "fuzz %s/a.ded --campaign-id", dir)
