@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
-	"math/big"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -14,7 +13,6 @@ import (
 	"unicode"
 
 	"molly/export/wire"
-	"molly/internal/base/numeral"
 )
 
 var example = regexp.MustCompile("(?s)```\n\\$ molly ([^\n]*)\n(.*?)```")
@@ -137,4 +135,3 @@ func TestCertificatePage(t *testing.T) {
 		t.Errorf("%s does not show the certificate; go test ./cmd/molly -update rewrites it", file)
 	}
 }
-
