@@ -9,16 +9,16 @@ import (
 	"molly/node/trace"
 )
 
-// System is the program as nodes that take steps in any order, each with a clock of its own; the last step of each is
-// that of EOT. The error is an *eval.RemoteRuleError where a node cannot run a rule by itself.
+// System returns the program as asynchronous nodes, each of which steps its own clock up to EOT. It
+// fails with an *eval.RemoteRuleError if a rule spans several nodes.
 func (q *Question) System(order node.Order) (*node.System, error) {
 	return dedalus.System(strings.Join(q.Program.Files, " "), q.Datalog(), q.Nodes, dedalus.Options{
 		Until: q.Spec.EOT, Order: order, MaxFacts: q.MaxFacts, Unchecked: q.Program.Unchecked(),
 	})
 }
 
-// Trace is the execution under a scenario as steps of nodes: what a debugger opens, to go elsewhere from there. In it
-// every node holds what it holds in the run, and the invariant is violated where the run violates it.
+// Trace converts the run of a scenario to a trace of node steps, which a debugger can open and
+// branch from. The node states and violations are the same as in the run.
 func (q *Question) Trace(ctx context.Context, sc Scenario) (*trace.Trace, error) {
 	s, err := q.System(node.Any)
 	if err != nil {

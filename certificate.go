@@ -14,11 +14,11 @@ import (
 	"molly/verify/certify"
 )
 
-// Certify makes a certificate of a verdict that Verify reached: for a counterexample the first one,
-// for a certified program a proof. CheckCertificate checks it.
+// Certify creates a certificate for a verdict from Verify: the first counterexample, or a proof for
+// a certified program. CheckCertificate checks it.
 //
-// The error is a *certify.SizeError, where the direct encoding is too large, an
-// *verify.InternalError, where it has another answer than the search, or the context's.
+// It fails with a *certify.SizeError if the direct encoding is too large, a *verify.InternalError
+// if that encoding disagrees with the search, or the context's error.
 func (q *Question) Certify(ctx context.Context, v *Verdict) (*certify.Certificate, error) {
 	w, err := q.search()
 	if err != nil {
@@ -27,16 +27,16 @@ func (q *Question) Certify(ctx context.Context, v *Verdict) (*certify.Certificat
 	return w.Certificate(ctx, q.Program.Program, v)
 }
 
-// largestCertificate is the size of a file up to which it is read as a certificate.
-const largestCertificate = 4 << 30
+// maxCertificateSize is the size limit for certificate files, in bytes.
+const maxCertificateSize = 4 << 30
 
-// ReadCertificate reads the file of a certificate. The error says why it cannot be read as one.
+// ReadCertificate reads and parses a certificate file.
 func ReadCertificate(name string) (*certify.Certificate, error) {
 	info, err := os.Stat(name)
 	if err == nil && !info.Mode().IsRegular() {
 		return nil, fmt.Errorf("%s is not a regular file", text.Quote(name))
 	}
-	file, err := textfile.ReadFileRaw(name, largestCertificate)
+	file, err := textfile.ReadFileRaw(name, maxCertificateSize)
 	if err != nil {
 		return nil, err
 	}
@@ -50,21 +50,19 @@ func ReadCertificate(name string) (*certify.Certificate, error) {
 	return c, nil
 }
 
-// CheckCertificate reports with nil that a certificate shows what it says about a program, by the
-// reference evaluator and a proof checker alone. The proof of a certified program is written to
-// lrat, in LRAT, unless that is nil. The error is a *certify.InvalidError where the certificate
-// does not show it.
+// CheckCertificate checks a certificate against a program, using only the reference evaluator and a
+// proof checker. If lrat is not nil, it receives the proof of a certified program in LRAT format.
+// An invalid certificate returns a *certify.InvalidError.
 func CheckCertificate(ctx context.Context, p *Program, c *certify.Certificate, lrat io.Writer) error {
 	return certify.Check(ctx, p.Program, c, lrat)
 }
 
-// CertificateAnswers reports with nil that a certificate, if it is valid, answers what the options
-// ask about the program; what is nil there is taken from the certificate. A certified program may
-// have more faults admitted than are asked for, in runs of the same length and on the same nodes. A
-// counterexample's faults must be admissible.
+// CertificateAnswers checks that a certificate, assumed valid, covers the failure model in o. Nil
+// options default to the certificate's values. A proof may cover more faults than o allows, with
+// the same EOT and nodes. A counterexample's faults must be admissible under o.
 //
-// The error is a *certify.InvalidError where it does not answer, a *certify.SizeError, or says that
-// the question is none.
+// It fails with a *certify.InvalidError if the model is not covered, with a *certify.SizeError, or
+// if the options are invalid.
 func CertificateAnswers(c *certify.Certificate, o Options) error {
 	q := c.Question
 	given := o.Settings()
@@ -77,7 +75,7 @@ func CertificateAnswers(c *certify.Certificate, o Options) error {
 		q.Outcomes = certify.FailureFree
 	}
 	same := c.Question.Spec
-	same.EOT = q.Spec.EOT // another EOT is no question that the certificate answers, whatever else is asked
+	same.EOT = q.Spec.EOT // a different EOT is never covered, so it needs no validation
 	if q.Spec != same {
 		if err := cmp.Or(q.Spec.Validate(len(q.Nodes)), q.Spec.CheckNames(q.Nodes)); err != nil {
 			return err

@@ -29,11 +29,11 @@ func (q *Question) Summarized(ctx context.Context, v *Verdict) (why text.Explain
 	return why, err
 }
 
-// Explained explains the first counterexample of a verdict, for [text.Verdict]: its run, and one
-// reason for what it violates. Where there is no counterexample it explains nothing.
+// Explained returns the run of a verdict's first counterexample and one cause of its violations,
+// for [text.Verdict]. Without a counterexample the result is empty.
 //
-// When the context ends, the error is its cause, and there may be a run without a reason. A search
-// that ended early is explained by what it has evaluated.
+// If the context ends, the error is its cause, and the result may have a run but no Reason. An
+// incomplete search is explained from cached evaluations only.
 func (q *Question) Explained(ctx context.Context, v *Verdict) (why text.Explained, err error) {
 	if why, err = q.Summarized(ctx, v); err != nil || len(v.Findings) == 0 {
 		return why, err

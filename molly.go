@@ -1,26 +1,29 @@
 // Package molly finds the faults that break a distributed protocol, or proves that none do.
 //
-// A protocol is a program in Dedalus. [Load] reads one; [Program.Question] says under which
-// failures it is asked about, ⟨EOT, EFF, Crashes⟩ over some nodes; the methods of [Question] answer:
+// A protocol is a Dedalus program. [Load] reads it, and [Program.Question] combines it with a node
+// list and a failure model ⟨EOT, EFF, Crashes⟩: runs end at time EOT (end of time), messages sent
+// before EFF (end of finite failures) may be lost, and at most Crashes nodes crash. A scenario is a
+// set of faults; it is admissible if the failure model allows it. The methods of [Question] are:
 //
-//	Verify   the fewest faults that violate the invariant, or a certificate that none do
-//	Run      one execution, judged
-//	Explain  why a tuple holds in an execution, or why it does not
-//	Hazard   which faults the failure-free run suggests, and what becomes of them
-//	Count    how many scenarios violate the invariant, and how likely that is
-//	Sweep    which specifications break the program
-//	Draw     a run, or a lineage, as a picture; Report: a verdict as a page
-//	Certify  a certificate of a verdict, which CheckCertificate checks
-//	ASP      the question for clingo, whose answer Answer reads; Souffle: a run for Soufflé
+//	Verify   find a minimal counterexample, or show that there is none
+//	Run      execute one scenario and check the invariant
+//	Explain  explain why a tuple holds, or does not hold, in a run
+//	Hazard   derive candidate faults from the failure-free run and try them
+//	Count    count the violating scenarios and compute their probability
+//	Sweep    verify a range of failure models
+//	Draw     draw a run as a space-time diagram
+//	Report   write a verdict as an HTML report
+//	Certify  create a certificate, which CheckCertificate checks
+//	ASP      export the problem to clingo; Souffle exports a run to Soufflé
 //
-// [Test] holds programs against what their comments expect. docs/library.md shows all in short programs.
+// [Test] checks the "// expect:" comments of programs. docs/library.md has short examples.
 //
-// A question evaluates the program once, on demand, and all its answers share what was evaluated.
-// All that takes long takes a context, and says how far it came when the context ends.
+// A Question evaluates the program on demand and caches the results for all its methods. Long
+// operations take a context and return partial results if it ends.
 //
-// What goes in and out are the values of the packages below: a program is a [dedalus.Program], a
-// scenario a [failure.Scenario], a verdict a [verify.Verdict], an execution an [eval.Run], an
-// explanation a [provenance.Graph].
+// Arguments and results use the types of lower-level packages: [dedalus.Program],
+// [failure.Scenario], [verify.Verdict], [eval.Run] for an execution, and [provenance.Graph] for an
+// explanation.
 package molly
 
 import (
@@ -29,7 +32,7 @@ import (
 	"molly/verify"
 )
 
-// The values that a user of this package writes down most often, or names in a signature.
+// Aliases for the most commonly used types of other packages.
 type (
 	Spec        = failure.Spec
 	Scenario    = failure.Scenario

@@ -17,11 +17,11 @@ import (
 	"molly/verify/expect"
 )
 
-// Protocol is a protocol of the library, with its own setting and what its comments expect.
+// Protocol is a bundled protocol with its default failure model and its expectations.
 type Protocol = expect.Protocol
 
-// Protocols lists the protocols of these names, and those of folders of the library; without a name
-// all. The error is an *UnknownProtocolError.
+// Protocols lists the named bundled protocols or directories of them, or all if no name is given.
+// An unknown name returns an *UnknownProtocolError.
 func Protocols(names ...string) ([]Protocol, error) {
 	chosen := protocols.All()
 	if len(names) > 0 {
@@ -60,20 +60,20 @@ func named(name string) ([]protocols.Protocol, error) {
 	return nil, &UnknownProtocolError{name, nearest.Word(name, names)}
 }
 
-// UnknownProtocolError says that the library has no protocol of a name.
+// UnknownProtocolError reports a name that matches no bundled protocol.
 type UnknownProtocolError struct {
 	Name string
-	Near string // what may be meant, or ""
+	Near string // a similar name to suggest, or ""
 }
 
 func (e *UnknownProtocolError) Error() string {
 	return "unknown bundled protocol " + text.Quote(e.Name) + nearest.Question(e.Near)
 }
 
-// CopyProtocol copies a protocol, or those of a folder of the library, with the files that they
-// include, into a folder, which is made where there is none. It returns the paths of the copies.
-// Nothing is overwritten: where there is another file of such a name, nothing is copied, and the
-// error is an *OtherFileError. Else it is an *UnknownProtocolError, or of the file system.
+// CopyProtocol copies a bundled protocol, or a directory of them, and their includes into a
+// directory, creating it if necessary. It returns the paths of the copies. If a target exists with
+// different content, it copies nothing and returns an *OtherFileError. It can also fail with an
+// *UnknownProtocolError or a file system error.
 func CopyProtocol(name, folder string) ([]string, error) {
 	chosen, err := named(name)
 	if err != nil {
@@ -84,7 +84,7 @@ func CopyProtocol(name, folder string) ([]string, error) {
 		return nil, err
 	}
 	var paths []string
-	texts := map[string][]byte{} // by the path to write
+	texts := map[string][]byte{} // by target path
 	for _, f := range files {
 		content, err := fs.ReadFile(protocols.Library(), f)
 		if err != nil {
@@ -115,15 +115,15 @@ func CopyProtocol(name, folder string) ([]string, error) {
 	return paths, nil
 }
 
-// OtherFileError says that there is another file where a protocol would be copied to.
+// OtherFileError reports that the target of a copy exists with different content.
 type OtherFileError struct{ Path string }
 
 func (e *OtherFileError) Error() string {
 	return e.Path + " already exists with different content: nothing was copied"
 }
 
-// withIncludes lists the files of protocols and all that they include, sorted. They are
-// of one folder, so that they can be copied to one folder.
+// withIncludes lists the files of the protocols and their includes, sorted. They share one
+// directory, so they can be copied into one.
 func withIncludes(list []protocols.Protocol) ([]string, error) {
 	var files []string
 	for _, p := range list {

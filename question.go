@@ -16,17 +16,17 @@ import (
 	"molly/verify"
 )
 
-// Options say under which specification a program is asked about. What is nil is taken from the program's directive
-// ("// molly: eot=4 eff=2 crashes=0 nodes=a,b,c"); without a directive no node crashes, and the nodes
-// are those that the facts begin with.
+// Options select the failure model. Nil fields default to the program's directive ("// molly: eot=4
+// eff=2 crashes=0 nodes=a,b,c"). Without a directive, no node crashes and the nodes are inferred
+// from the first column of the facts.
 type Options struct {
-	// EOT is the last time of a run; EFF is the first time at which messages are no longer lost;
-	// so many nodes may crash.
+	// EOT is the last time of a run. EFF is the first time at which messages are no longer lost.
+	// Crashes is the maximum number of nodes that crash.
 	EOT, EFF, Crashes *int
 	Nodes             []string
 
-	// What else may go wrong, and its limits: the fields of Spec of these names. A set of links is
-	// made by failure.ParseLinks, a set of nodes by failure.ParseNodeSet.
+	// Other fault kinds and their limits; see the fields of Spec with the same names. Use
+	// failure.ParseLinks and failure.ParseNodeSet to build Lossy and Crashable.
 	Delay, Restarts, MaxFaults, CrashUntil *int
 	NoLoss, Twice, FIFO                    *bool
 	Lossy                                  *failure.Links
@@ -34,12 +34,12 @@ type Options struct {
 	Pauses, Skew                           *int
 	Pausable                               *failure.NodeSet
 
-	Outcomes verify.Outcomes // what a run must have: all of pre, or what post has in the failure-free run
+	Outcomes verify.Outcomes // require post for all of pre, or only for the failure-free run's post tuples
 	Solver   solver.Backend
-	MaxFacts int // 0 is eval.DefaultMaxFacts
+	MaxFacts int // 0 means eval.DefaultMaxFacts
 }
 
-// Settings are what the options say of the setting: those of dedalus.Program.Setting.
+// Settings converts the options to the argument of dedalus.Program.Setting.
 func (o Options) Settings() dedalus.Settings {
 	return dedalus.Settings{
 		EOT: o.EOT, EFF: o.EFF, Crashes: o.Crashes, Nodes: o.Nodes,
@@ -49,40 +49,41 @@ func (o Options) Settings() dedalus.Settings {
 	}
 }
 
-// With returns the options with what some settings say.
+// With returns o with the non-nil fields of s applied.
 func (o Options) With(s dedalus.Settings) Options {
-	or(&o.EOT, s.EOT)
-	or(&o.EFF, s.EFF)
-	or(&o.Crashes, s.Crashes)
+	override(&o.EOT, s.EOT)
+	override(&o.EFF, s.EFF)
+	override(&o.Crashes, s.Crashes)
 	if s.Nodes != nil {
 		o.Nodes = s.Nodes
 	}
-	or(&o.Delay, s.Delay)
-	or(&o.Restarts, s.Restarts)
-	or(&o.MaxFaults, s.MaxFaults)
-	or(&o.CrashUntil, s.CrashUntil)
-	or(&o.NoLoss, s.NoLoss)
-	or(&o.Twice, s.Twice)
-	or(&o.FIFO, s.FIFO)
-	or(&o.Lossy, s.Lossy)
-	or(&o.Crashable, s.Crashable)
-	or(&o.Pauses, s.Pauses)
-	or(&o.Pausable, s.Pausable)
-	or(&o.Skew, s.Skew)
+	override(&o.Delay, s.Delay)
+	override(&o.Restarts, s.Restarts)
+	override(&o.MaxFaults, s.MaxFaults)
+	override(&o.CrashUntil, s.CrashUntil)
+	override(&o.NoLoss, s.NoLoss)
+	override(&o.Twice, s.Twice)
+	override(&o.FIFO, s.FIFO)
+	override(&o.Lossy, s.Lossy)
+	override(&o.Crashable, s.Crashable)
+	override(&o.Pauses, s.Pauses)
+	override(&o.Pausable, s.Pausable)
+	override(&o.Skew, s.Skew)
 	return o
 }
 
-// or sets an option where something sets it.
-func or[T any](option **T, given *T) {
+// override sets an option if a value is given.
+func override[T any](option **T, given *T) {
 	if given != nil {
 		*option = given
 	}
 }
 
-// Question is a program under a failure specification. What its answers evaluate is evaluated once
-// and shared: the failure-free run, the last other run, and the space of all executions.
+// Question is a verification problem: a program, a failure model and a node list. It caches the
+// failure-free run, the latest other run and the symbolic space of all executions.
 //
-// Its fields must not be changed. It is not safe for concurrent use; several questions are.
+// Its fields must not be changed. A Question is not safe for concurrent use, but separate Questions
+// can be used concurrently.
 type Question struct {
 	Program *Program
 	dedalus.Setting
@@ -90,13 +91,12 @@ type Question struct {
 	Solver   solver.Backend
 	MaxFacts int
 
-	// What was evaluated; nil until it is needed. A search leaves out of its runs, and of its
-	// space, what only the invariant reads, before EOT; what shows a run at every time does not.
+	// Lazily created evaluators. searched derives relations that only the invariant reads at EOT
+	// only; shown derives them at every time.
 	searched, shown *verify.World
 }
 
-// Question asks about the program under a failure specification. The error is one of those of
-// dedalus.Program.Setting.
+// Question combines the program with a failure model. It fails like dedalus.Program.Setting.
 func (p *Program) Question(o Options) (*Question, error) {
 	s, err := p.Setting(o.Settings())
 	if err != nil {
@@ -108,8 +108,7 @@ func (p *Program) Question(o Options) (*Question, error) {
 	return &Question{Program: p, Setting: s, Outcomes: o.Outcomes, Solver: o.Solver, MaxFacts: o.MaxFacts}, nil
 }
 
-// Under is the question of the same program, nodes and options under another specification. It
-// shares nothing with q.
+// Under returns a Question like q with a different failure model. It shares no caches with q.
 func (q *Question) Under(s Spec) (*Question, error) {
 	if err := cmp.Or(s.Validate(len(q.Nodes)), s.CheckNames(q.Nodes)); err != nil {
 		return nil, err
@@ -163,15 +162,15 @@ func (q *Question) Replay(words ...string) (*Question, Scenario, error) {
 	return q, sc, err
 }
 
-// Datalog is the program that is run.
+// Datalog returns the program's intermediate representation.
 func (q *Question) Datalog() *datalog.Program { return q.Program.Datalog() }
 
-// Warnings are those of the checks, of what lies beyond the end of a run, and of what nodes that
-// come back have forgotten.
+// Warnings returns the program's warnings plus those that depend on the failure model, such as
+// times beyond EOT and state that a restart loses.
 func (q *Question) Warnings() dedalus.Diagnostics {
 	list := append(dedalus.Diagnostics{}, q.Program.Warnings...)
 	for _, d := range q.Program.Horizon(q.Spec.EOT) {
-		// Where messages may be late or come twice, what holds once in the usual run may hold again.
+		// With delay or duplication, a tuple that normally holds once may hold again.
 		if d.Code != "dropped" || q.Spec.Delay == 0 && !q.Spec.Twice {
 			list = append(list, d)
 		}
@@ -180,12 +179,12 @@ func (q *Question) Warnings() dedalus.Diagnostics {
 	return slices.Concat(list, q.Program.ForgottenUnder(q.Setting), q.Program.Inadmissible(q.Setting))
 }
 
-// options are what a world depends on.
+// options returns the options that configure a verify.World.
 func (q *Question) options() verify.Options {
 	return verify.Options{Spec: q.Spec, Nodes: q.Nodes, Outcomes: q.Outcomes, Solver: q.Solver, MaxFacts: q.MaxFacts}
 }
 
-// search is the world of searches.
+// search returns the evaluator for searches.
 func (q *Question) search() (*verify.World, error) {
 	if q.searched == nil {
 		w, err := verify.NewSearchWorld(q.Datalog(), q.options())
@@ -197,7 +196,7 @@ func (q *Question) search() (*verify.World, error) {
 	return q.searched, nil
 }
 
-// show is the world of complete runs.
+// show returns the evaluator for complete runs.
 func (q *Question) show() (*verify.World, error) {
 	if q.shown == nil {
 		w, err := verify.NewWorld(q.Datalog(), q.options())
@@ -209,8 +208,8 @@ func (q *Question) show() (*verify.World, error) {
 	return q.shown, nil
 }
 
-// Space is all executions at once, at every time. It is nil where they have more than MaxFacts
-// facts. The error is the context's.
+// Space returns the symbolic evaluation of all executions, or nil if it exceeds MaxFacts. It fails
+// only with the context's error.
 func (q *Question) Space(ctx context.Context) (*eval.Space, error) {
 	w, err := q.show()
 	if err != nil {
@@ -219,8 +218,8 @@ func (q *Question) Space(ctx context.Context) (*eval.Space, error) {
 	return w.Space(ctx)
 }
 
-// SpaceAtEOT is a space that explains what is, or is not, at EOT: that of a search where there
-// was one. It is nil where there are more than MaxFacts facts. The error is the context's.
+// SpaceAtEOT is like Space, but the result may only explain tuples at EOT, because it reuses the
+// space of an earlier search.
 func (q *Question) SpaceAtEOT(ctx context.Context) (*eval.Space, error) {
 	if known := q.KnownSpace(); known != nil {
 		return known, nil
@@ -231,7 +230,8 @@ func (q *Question) SpaceAtEOT(ctx context.Context) (*eval.Space, error) {
 	return q.Space(ctx)
 }
 
-// cheapSpace is Space, or nil if that looks expensive. Explanations then use one run alone.
+// cheapSpace is like Space, but returns nil if that looks expensive. Explanations then use a single
+// run.
 func (q *Question) cheapSpace(ctx context.Context) (*eval.Space, error) {
 	w, err := q.show()
 	if err != nil {
@@ -251,7 +251,7 @@ func (q *Question) cheapSpaceAtEOT(ctx context.Context) (*eval.Space, error) {
 	return q.cheapSpace(ctx)
 }
 
-// KnownSpace is what SpaceAtEOT returns where that needs no evaluation, else nil.
+// KnownSpace returns the result of SpaceAtEOT if it is cached, or nil.
 func (q *Question) KnownSpace() *eval.Space {
 	for _, w := range []*verify.World{q.searched, q.shown} {
 		if w != nil && w.Known() != nil {
@@ -261,7 +261,7 @@ func (q *Question) KnownSpace() *eval.Space {
 	return nil
 }
 
-// Scenario is the scenario of some faults. The error says which of them is not admissible.
+// Scenario returns the faults as a normalized scenario, or an error if they are not admissible.
 func (q *Question) Scenario(faults ...Fault) (Scenario, error) {
 	if err := Scenario(faults).Admissible(q.Spec, q.Nodes); err != nil {
 		return nil, fmt.Errorf("this scenario is not admissible under %v: %v", q.Spec, err)
@@ -269,7 +269,7 @@ func (q *Question) Scenario(faults ...Fault) (Scenario, error) {
 	return failure.NewScenario(faults...), nil
 }
 
-// View shows the relations of these names, or without a name all, at every time. The error is an
+// View selects the named relations, or all by default, at every time. An unknown name returns an
 // *UnknownRelationError.
 func (q *Question) View(names ...string) (eval.View, error) {
 	var v eval.View
@@ -295,7 +295,7 @@ func (q *Question) View(names ...string) (eval.View, error) {
 	return v, nil
 }
 
-// UnknownRelationError says that the program has no relation of a name.
+// UnknownRelationError reports a name that matches no relation of the program.
 type UnknownRelationError struct {
 	Name string
 	Near string // what may be meant, or ""

@@ -14,45 +14,44 @@ import (
 	"molly/viz/sample"
 )
 
-// ReportOptions say what a report has.
+// ReportOptions configure [Question.Report].
 type ReportOptions struct {
-	// Limit is how many executions it has at most; 0 is DefaultReported.
+	// Limit is the maximum number of executions to show; 0 means DefaultReported.
 	Limit int
-	// Prototype writes the files of Molly's prototype, for tools that read those, instead of
-	// a page.
+	// Prototype writes the output files of the original Molly prototype instead of an HTML page.
 	Prototype bool
-	// Log has what the search ran; nil means the counterexamples of the verdict.
+	// Log records the scenarios that the search ran. It defaults to the verdict's counterexamples.
 	Log *sample.Log
-	// Search are the options of the search, which the page names.
+	// Search holds the options of the search, to display on the page.
 	Search Search
-	// Warnings are named on the page.
+	// Warnings are displayed on the page.
 	Warnings dedalus.Diagnostics
 	// Coverage, if set, adds the result of [Question.Coverage] to the page.
 	Coverage *coverage.Result
-	// KnownOnly explains executions by what has been evaluated already.
+	// KnownOnly explains executions from cached evaluations only.
 	KnownOnly bool
 
-	// Progress, where set, is told which execution is about to be written; Large about how many
-	// bytes there will be, where these are many; Begun how to take back what is not complete.
+	// Optional callbacks. Progress is called before each execution is written. Large receives the
+	// estimated size of a large report. Begun receives a function that removes incomplete output.
 	Progress func(number, of int)
 	Large    func(bytes, executions int)
 	Begun    func(abandon func())
 }
 
-// DefaultReported is how many executions a report has where nothing is said.
+// DefaultReported is the default number of executions in a report.
 const DefaultReported = 20
 
-// writer is a folder that is being written.
+// writer is an output directory that is being written.
 type writer interface {
 	Abandon()
 }
 
-// Report writes a folder with a page that shows a verdict and its executions; index.html opens in a
-// browser without a server. The folder is there whole or not at all. What is there is replaced if
-// it is an earlier report; else the error is an *atomicfile.Refused.
+// Report writes a directory whose index.html shows a verdict and its executions, and needs no
+// server. The directory is written atomically. It may replace an earlier report; any other content
+// returns an *atomicfile.Refused.
 //
-// When the context ends, the page has the executions that could be written, as the result says. The
-// other errors are those of Run.
+// If the context ends, the page has the executions written so far, as the result records. Otherwise
+// it fails like Run.
 func (q *Question) Report(ctx context.Context, folder string, v *Verdict, o ReportOptions) (sample.Result, error) {
 	if o.Limit == 0 {
 		o.Limit = DefaultReported

@@ -2,8 +2,7 @@ package molly
 
 import "molly/export/text"
 
-// Subject is what answers are about, for package text, which writes them for people, and the command
-// lines that ask again.
+// Subject describes q for package text, which prints results and the commands that reproduce them.
 func (q *Question) Subject() text.Subject {
 	return text.Subject{
 		Files: q.Program.Files, Include: q.Program.Include, Define: q.Program.Define, Own: q.Program.Settings(),

@@ -10,13 +10,13 @@ import (
 	"molly/verify/expect"
 )
 
-// Tests reads the .ded files that names lead to, files and folders, on the disk or of the library,
-// and keeps those with expectations in comments that the pattern matches, such as
+// Tests loads the named files and directories, on disk or bundled. It keeps the .ded files with
+// errors or with an expectation that matches the pattern, such as
 //
 //	// expect: eot=6 eff=3 crashes=1 → certified
 //
-// and those with errors. A nil pattern matches everything. The error is a *NoTestsError, an error of
-// the file system, or, where it has read some files only, an *UnreadError.
+// A nil pattern matches everything. It fails with a *NoTestsError, a file system error, or an
+// *UnreadError if the context ends.
 func (s Sources) Tests(ctx context.Context, pattern *regexp.Regexp, names ...string) ([]*expect.File, error) {
 	files, err := expect.Find(protocols.Library(), names...)
 	if err != nil {
@@ -52,18 +52,17 @@ func (s Sources) Tests(ctx context.Context, pattern *regexp.Regexp, names ...str
 	return list, nil
 }
 
-// Test holds programs against what their text expects, several at a time. It gives what came of
-// each file to tell, in the order of the files, as soon as that file and all before it are done, and
-// returns it for all files. The error is the context's: then there are expectations that were not
-// reached.
+// Test checks the expectations of the files, up to jobs at a time, and returns all results. It
+// passes each file's results to tell, in order, as soon as they are available. It fails only with
+// the context's error, and then some expectations are unchecked.
 func Test(ctx context.Context, files []*expect.File, jobs int, tell func(expect.Tested)) ([]expect.Tested, error) {
 	return expect.Run(ctx, files, jobs, tell)
 }
 
-// NoTestsError says that no file expects anything that was asked for.
+// NoTestsError reports that no file has a matching expectation.
 type NoTestsError struct {
-	Files     int // that were looked at
-	Expecting int // that expect something
+	Files     int // files read
+	Expecting int // files with expectations
 }
 
 func (e *NoTestsError) Error() string {
@@ -75,9 +74,9 @@ func (e *NoTestsError) Error() string {
 		"to a .ded file (" + numeral.Count(e.Files, "file") + " read)"
 }
 
-// UnreadError says that the context ended while files were read.
+// UnreadError reports that the context ended before all files were read.
 type UnreadError struct {
-	Files int // there are
+	Files int // total number of files
 	Err   error
 }
 

@@ -8,12 +8,10 @@ import (
 	"molly/hazard/solver"
 )
 
-// Best returns the first scenario that answers the question in the order of
-// failure.Scenario.Compare, or false when there is none. The error is the context's.
-//
-// It is minimal in the order of failure.Scenario.AtMost.
+// Best returns the first solution in the order of failure.Scenario.Compare, or false if there is
+// none. The solution is minimal by failure.Scenario.AtMost. It fails only with the context's error.
 func (s *Search) Best(ctx context.Context) (failure.Scenario, bool, error) {
-	if s.fewest > 0 { // the next answer often has as many faults as the last one
+	if s.fewest > 0 { // the next solution often has as many faults as the last
 		answer, found, err := s.AtMost(ctx, s.fewest)
 		if err != nil {
 			return nil, false, err
@@ -32,10 +30,9 @@ func (s *Search) Best(ctx context.Context) (failure.Scenario, bool, error) {
 	return best, err == nil, err
 }
 
-// Least is Best where some answer is at hand: what Any has returned, with nothing
-// required or excluded since.
+// Least is like Best but starts from a solution that Any returned, with no constraints added since.
 func (s *Search) Least(ctx context.Context, answer failure.Scenario) (failure.Scenario, error) {
-	among := &choice{search: s, best: answer}
+	among := &minimizer{search: s, best: answer}
 	if err := among.smallest(ctx); err != nil {
 		return nil, err
 	}
@@ -46,8 +43,8 @@ func (s *Search) Least(ctx context.Context, answer failure.Scenario) (failure.Sc
 	return among.best, nil
 }
 
-// AtMost returns some answer with at most the given number of faults, or false when there
-// is none. The error is the context's.
+// AtMost returns any solution with at most the given number of faults, or false if there is none.
+// It fails only with the context's error.
 func (s *Search) AtMost(ctx context.Context, faults int) (failure.Scenario, bool, error) {
 	if few, ok := s.clauses.AtMost(faults); ok {
 		return s.assuming(ctx, few)
@@ -55,24 +52,22 @@ func (s *Search) AtMost(ctx context.Context, faults int) (failure.Scenario, bool
 	return s.Any(ctx)
 }
 
-// Smallest returns an answer that only the list of its faults may keep from being the first: its
-// inputs and its measure (failure.Measure) are those of the first. As for Least, some answer is at
-// hand.
+// Smallest returns a solution with the same inputs and failure.Measure as the first one; only its
+// faults may differ. Like Least, it starts from a known solution.
 func (s *Search) Smallest(ctx context.Context, answer failure.Scenario) (failure.Scenario, error) {
-	among := &choice{search: s, best: answer}
+	among := &minimizer{search: s, best: answer}
 	if err := among.smallest(ctx); err != nil {
 		return nil, err
 	}
 	return among.best, nil
 }
 
-// First is Best for a caller that knows an answer with the inputs and the measure of the first, as
-// Smallest finds, and that one of the given cases holds in every answer. One case at a time is
-// easier than all together.
+// First is like Best, given a result of Smallest and cases of which at least one holds in every
+// solution. Solving one case at a time is easier than solving their disjunction.
 func (s *Search) First(ctx context.Context, least failure.Scenario, cases []circuit.Lit) (failure.Scenario, error) {
 	s.fewest = max(s.fewest, least.Size())
-	among := &choice{search: s, best: least}
-	for _, step := range []func(context.Context) error{among.fewest, among.asSmall} {
+	among := &minimizer{search: s, best: least}
+	for _, step := range []func(context.Context) error{among.fewest, among.fixSize} {
 		if err := step(ctx); err != nil {
 			return nil, err
 		}
@@ -106,21 +101,20 @@ func (s *Search) First(ctx context.Context, least failure.Scenario, cases []circ
 	return among.best, nil
 }
 
-// A choice narrows the answers down to one.
+// A minimizer adds assumptions until only the first solution remains.
 //
-// Invariant: best answers the question under the assumptions.
-type choice struct {
+// Invariant: best is a solution under the assumptions.
+type minimizer struct {
 	search *Search
 	best   failure.Scenario
 	assume []solver.Literal
-	// beyond means that best is not like the search's last answer in what has been assumed so
-	// far. While it is like that, nothing before the last answer needs to be tried.
+	// beyond means that best differs from the search's previous solution in a criterion fixed so
+	// far. Until it does, that solution is a lower bound.
 	beyond bool
 }
 
-// ask looks for an answer that also satisfies the given literals, and makes it the
-// best one.
-func (c *choice) ask(ctx context.Context, also ...solver.Literal) (bool, error) {
+// ask looks for a solution that also satisfies the given literals, and stores it in best.
+func (c *minimizer) ask(ctx context.Context, also ...solver.Literal) (bool, error) {
 	answer, found, err := c.search.assuming(ctx, append(c.assume[:len(c.assume):len(c.assume)], also...)...)
 	if found {
 		c.best = answer
@@ -128,11 +122,11 @@ func (c *choice) ask(ctx context.Context, also ...solver.Literal) (bool, error) 
 	return found, err
 }
 
-// fewest assumes that there are as few faults as possible.
+// fewest minimizes the number of faults and assumes that minimum.
 //
-// Answers with that few are in normal form by themselves: dropping a fault would leave an answer
-// with fewer.
-func (c *choice) fewest(ctx context.Context) error {
+// Such solutions are always in normal form: otherwise, dropping a redundant fault would give a
+// smaller one.
+func (c *minimizer) fewest(ctx context.Context) error {
 	s := c.search
 	for ; s.fewest < c.best.Size(); s.fewest++ {
 		few, ok := s.clauses.AtMost(s.fewest)

@@ -7,17 +7,15 @@ import (
 	"molly/hazard/solver"
 )
 
-// CountFewest counts the answers that have as few faults as any, with whatever inputs, up to a
-// limit; more is true when there are more. Answers that it has counted do not come back.
-//
-// The error is the context's.
+// CountFewest counts the solutions with the minimum number of faults, over all inputs, and blocks
+// each one. more reports that the count exceeds limit. It fails only with the context's error.
 func (s *Search) CountFewest(ctx context.Context, limit int) (n int, more bool, err error) {
 	s.clauses.EachInput()
 	answer, found, err := s.Any(ctx)
 	if !found || err != nil {
 		return 0, false, err
 	}
-	among := &choice{search: s, best: answer}
+	among := &minimizer{search: s, best: answer}
 	if err := among.fewest(ctx); err != nil {
 		return 0, false, err
 	}
@@ -26,8 +24,8 @@ func (s *Search) CountFewest(ctx context.Context, limit int) (n int, more bool, 
 			return n, true, nil
 		}
 		n++
-		// All have equally many faults, so none of the others has all of these, and chooses no other
-		// input.
+		// All solutions have equally many faults, so any other lacks one of these faults or inputs,
+		// or has an additional input.
 		var clause []solver.Literal
 		for _, v := range s.clauses.Variables() {
 			switch has := among.best.Has(v.Fault); {

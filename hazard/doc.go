@@ -1,27 +1,23 @@
-// Package hazard asks a SAT solver which admissible faults make circuits true: the
-// hazard of an invariant is the circuit "it is violated" (LDFI paper, §4.3, with the
-// exact lineage of all executions instead of one execution's).
+// Package hazard uses a SAT solver to find admissible faults that make a circuit true. It is
+// low-level: most users need only package molly. The hazard of an invariant is the circuit "it is
+// violated" (§4.3 of the LDFI paper, with the exact lineage of all executions instead of one).
 //
-// A [Search] holds one growing question: every literal given to [Search.Require]
-// holds, no scenario given to [Search.Exclude] or above it comes back, and the
-// scenario is admissible under a specification. Package hazard/cnf makes clauses of it, and
-// package hazard/solver has the solvers.
+// A [Search] is an incremental query. A solution is an admissible scenario that satisfies every
+// literal given to [Search.Require] and contains no scenario given to [Search.Exclude]. Package
+// hazard/cnf encodes the query, and package hazard/solver provides the solvers.
 //
-// [Search.Best] finds the first scenario in the order of failure.Scenario.Compare.
-// After one question without a bound, which settles the unsatisfiable case, it asks
-// for at most k faults, k = 0, 1, 2, …; among those
-// with k faults it raises the sum of the crash times by bisection; among those it
-// fixes the sorted list of faults position by position, each by bisection between
-// the last position's fault and the best known one (best.go, latest.go, first.go).
-// Scenarios that exclude each other's successors in turn enumerate all minimal ones:
-// [Search.Ties] does so for all at once that are equal in the first two respects.
+// [Search.Best] finds the first solution in the order of failure.Scenario.Compare. One unbounded
+// query settles the unsatisfiable case. Best then tries at most k faults for k = 0, 1, 2, …,
+// maximizes the sum of the crash times by bisection, and fixes the sorted fault list position by
+// position, also by bisection (best.go, latest.go, first.go). Excluding each solution in turn
+// enumerates all minimal ones; [Search.Ties] does so for all that tie on the first two criteria.
 //
-// Where nodes may be exchanged ([Search.Exchangeable], [Search.FirstOfExchangeable]),
-// [Search.Smallest] finds how small an answer can be in one question, and [Search.First] the
-// first of that size in another.
+// With symmetric nodes ([Search.Exchangeable], [Search.FirstOfExchangeable]), [Search.Smallest]
+// finds the minimum size with one query, and [Search.First] the first solution of that size with
+// another.
 //
-// [Justify] is the other half of the paper's loop: why a literal holds in one
-// scenario, as a formula that suffices everywhere.
+// [Justify] is the other half of the paper's loop: it generalizes why a literal holds in one
+// scenario to a sufficient condition.
 //
-// Left out on purpose: anything that knows of facts, rules or invariants.
+// The package knows nothing about facts, rules or invariants.
 package hazard

@@ -9,38 +9,38 @@ import (
 	"molly/hazard/solver"
 )
 
-// first makes best the smallest sorted list of faults and inputs.
-func (c *choice) first(ctx context.Context) error {
+// first minimizes best's sorted list of faults and inputs lexicographically.
+func (c *minimizer) first(ctx context.Context) error {
 	return c.firstList(ctx, c.whole())
 }
 
-// whole is the list of all faults and inputs.
-func (c *choice) whole() list {
+// whole returns the ordering of all faults and inputs.
+func (c *minimizer) whole() list {
 	return list{c.search.clauses.Variables(), failure.Fault.Compare, func(s failure.Scenario) []failure.Fault { return s }}
 }
 
-// A list is what makes up the list of a scenario: all that may be on it, in an order.
+// A list defines a lexicographic order on scenarios: the possible elements, sorted, and how to
+// extract them from a scenario.
 type list struct {
 	all     []cnf.Variable
 	compare func(f, g failure.Fault) int
 	of      func(failure.Scenario) []failure.Fault
 }
 
-// firstList makes best the one with the smallest list.
+// firstList minimizes best lexicographically under l.
 //
-// Position by position: with all earlier positions fixed, and nothing possible
-// between them, the fault at this position is the smallest that occurs at all beyond
-// the last fixed one. Every answer has a list of the same length.
-func (c *choice) firstList(ctx context.Context, l list) error {
+// It fixes one position at a time, to the smallest fault after the previous position's that occurs
+// in any remaining solution. All solutions have lists of the same length.
+func (c *minimizer) firstList(ctx context.Context, l list) error {
 	all, best := l.all, l.of(c.best)
 	low := 0
-	// After last, where it begins as the list found so far, and is no better otherwise.
+	// The previous solution is a lower bound while it shares the prefix fixed so far.
 	last := l.of(c.search.last)
 	for position := range best {
 		// Invariant: best's fault here is all[high]; none of all[:low] can come here.
-		high := l.place(best[position])
+		high := l.index(best[position])
 		if !c.beyond {
-			low = max(low, l.place(last[position]))
+			low = max(low, l.index(last[position]))
 		}
 		for middle := high; low < high; middle = low + (high-low+1)/2 {
 			found, err := c.some(ctx, all[low:middle])
@@ -49,7 +49,7 @@ func (c *choice) firstList(ctx context.Context, l list) error {
 			}
 			if found {
 				best = l.of(c.best)
-				high = l.place(best[position])
+				high = l.index(best[position])
 			} else {
 				low = middle
 			}
@@ -61,8 +61,8 @@ func (c *choice) firstList(ctx context.Context, l list) error {
 	return nil
 }
 
-// place returns the index of a fault among all that are known.
-func (l list) place(f failure.Fault) int {
+// index returns the position of a fault in l.all.
+func (l list) index(f failure.Fault) int {
 	i, ok := slices.BinarySearchFunc(l.all, f, func(k cnf.Variable, f failure.Fault) int { return l.compare(k.Fault, f) })
 	if !ok {
 		panic("hazard: a scenario has the fault " + f.String() + ", which the search does not know")
@@ -70,23 +70,23 @@ func (l list) place(f failure.Fault) int {
 	return i
 }
 
-// earlier looks for an answer with a smaller sorted list of faults than the best, which
-// need not be one itself, and makes it the best.
+// earlier looks for a solution that is lexicographically smaller than best, and stores it in best.
+// The old best need not be a solution.
 //
-// Such a list begins like the best, and goes on with a fault that comes before the best
-// one's next. Every answer has equally many faults, and the same inputs.
-func (c *choice) earlier(ctx context.Context) (bool, error) {
+// Such a solution shares a prefix with best and continues with a smaller fault. All solutions have
+// the same inputs and number of faults.
+func (c *minimizer) earlier(ctx context.Context) (bool, error) {
 	clauses := c.search.clauses
 	whole := c.whole()
 	all := whole.all
 	earlier := clauses.NewVar()
 	somewhere := []solver.Literal{-earlier}
 	next := 0
-	var before solver.Literal // the faults of best so far happen; 0: there are none
+	var before solver.Literal // implies the prefix of best so far; 0 if it is empty
 	for _, f := range c.best {
 		here := clauses.NewVar()
 		clause := []solver.Literal{-here}
-		at := whole.place(f)
+		at := whole.index(f)
 		for _, between := range all[next:at] {
 			clause = append(clause, between.Happens)
 		}
@@ -111,8 +111,8 @@ func (c *choice) earlier(ctx context.Context) (bool, error) {
 	return found, err
 }
 
-// some asks for an answer with one of the given faults.
-func (c *choice) some(ctx context.Context, faults []cnf.Variable) (bool, error) {
+// some looks for a solution that has one of the given faults.
+func (c *minimizer) some(ctx context.Context, faults []cnf.Variable) (bool, error) {
 	clauses := c.search.clauses
 	if len(faults) == 1 {
 		return c.ask(ctx, faults[0].Happens)

@@ -6,15 +6,14 @@ import (
 	"molly/circuit"
 )
 
-// Justify returns why l holds under v's scenario: a literal that holds there, too,
-// and that implies l in every scenario. It may add nodes to c.
+// Justify returns a literal that holds in v's scenario and implies l in every scenario. It may add
+// nodes to c.
 //
-// A true AND is justified by all children, an OR by those of its children that are
-// true, each justified in turn. Where an OR has at most width children, those that
-// are false in this scenario also count, as whole formulas. So width 0 is the LDFI
-// paper's loop made exact, and any negative width gives l itself.
+// An AND is justified by all its children and an OR by its true children, recursively. An OR with
+// at most width children also keeps its false children unchanged. Width 0 thus gives an exact
+// version of the LDFI paper's loop, and a negative width gives l itself.
 //
-// v must know all of l's nodes: after building, call c.Extend(v). l must hold in v.
+// l must hold in v, and v must cover all of l's nodes: call c.Extend(v) after building.
 func Justify(c *circuit.Circuit, v *circuit.Valuation, l circuit.Lit, width int) circuit.Lit {
 	if !v.Holds(l) {
 		panic(fmt.Sprintf("hazard: literal %d has no justification: it does not hold", l))
@@ -29,7 +28,7 @@ func Justify(c *circuit.Circuit, v *circuit.Valuation, l circuit.Lit, width int)
 	return j.justify(l)
 }
 
-// unjustified represents what is not known yet.
+// unjustified marks a node whose justification has not been computed.
 const unjustified = ^circuit.Lit(0)
 
 type justifier struct {

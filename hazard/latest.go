@@ -2,16 +2,15 @@ package hazard
 
 import "context"
 
-// latest assumes that the sum of the times at which nodes crash or go down is as large as
-// possible.
-func (c *choice) latest(ctx context.Context) error {
+// latest maximizes the sum of the crash and outage start times, and assumes that maximum.
+func (c *minimizer) latest(ctx context.Context) error {
 	crashes := c.search.clauses.MaxCrashes(c.best.Size())
-	// Invariant: best reaches low; nothing reaches more than high.
+	// Invariant: best has the sum low, and no solution exceeds high.
 	low, high := c.best.CrashTimes(), crashes*c.search.spec.EOT
 	try := low + 1
 	if !c.beyond {
 		high = c.search.last.CrashTimes()
-		try = high // the next answer often has the sum of the last one
+		try = high // the next solution often has the same sum as the last
 	}
 	for ; low < high; try = low + (high-low+1)/2 {
 		reached, ok, err := c.search.clauses.CrashTimes(ctx, crashes, try)
@@ -33,14 +32,14 @@ func (c *choice) latest(ctx context.Context) error {
 		}
 	}
 	c.beyond = c.beyond || c.best.CrashTimes() != c.search.last.CrashTimes()
-	return c.asLate(ctx)
+	return c.fixCrashTimes(ctx)
 }
 
-// asLate assumes that this sum is as large as that of the best answer.
-func (c *choice) asLate(ctx context.Context) error {
+// fixCrashTimes assumes that the sum of the crash times is at least that of best.
+func (c *minimizer) fixCrashTimes(ctx context.Context) error {
 	sum := c.best.CrashTimes()
 	if sum == 0 {
-		return nil // every answer reaches that
+		return nil // trivially true
 	}
 	reached, ok, err := c.search.clauses.CrashTimes(ctx, c.search.clauses.MaxCrashes(c.best.Size()), sum)
 	if ok {

@@ -7,20 +7,19 @@ import (
 	"molly/circuit"
 )
 
-// Possible reports for each function whether it is true in some admissible scenario. The search
-// must be new, and requires something afterwards. The error is the context's.
+// Possible reports for each function whether it is true in some admissible scenario. It needs a new
+// Search and leaves constraints in it. It fails only with the context's error.
 //
-// It asks for a scenario in which one of the functions is true that was false in all scenarios
-// before, until there is none.
+// It repeatedly solves for a scenario that satisfies a function that no earlier scenario did.
 func (s *Search) Possible(ctx context.Context, functions []circuit.Lit) ([]bool, error) {
 	possible := make([]bool, len(functions))
-	var open []int // those that are not known to be possible
+	var open []int // functions not yet known to be satisfiable
 	for i, l := range functions {
 		if l != circuit.False {
 			open = append(open, i)
 		}
 	}
-	v := s.circuit.Evaluate(nil) // where most protocols do most
+	v := s.circuit.Evaluate(nil) // the failure-free run usually satisfies most of them
 	for {
 		rest := open[:0]
 		for _, i := range open {
@@ -37,7 +36,7 @@ func (s *Search) Possible(ctx context.Context, functions []circuit.Lit) ([]bool,
 			some[k] = functions[i]
 		}
 		any := s.circuit.Or(some...)
-		s.Require(any) // which implies the one before
+		s.Require(any) // implies the previous constraint
 		answer, found, err := s.Any(ctx)
 		if !found || err != nil {
 			return possible, err

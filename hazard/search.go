@@ -9,8 +9,8 @@ import (
 	"molly/hazard/solver"
 )
 
-// Search asks for admissible scenarios in which required circuits hold. What it asks
-// only grows. It is not safe for concurrent use, nor while its circuit is built.
+// Search is an incremental SAT query for admissible scenarios. Constraints can only be added. It
+// must not be used concurrently, or while another goroutine extends its circuit.
 type Search struct {
 	circuit *circuit.Circuit
 	spec    failure.Spec
@@ -18,21 +18,20 @@ type Search struct {
 	solver  solver.Solver
 
 	reduction *circuit.Reduction // the circuit that is encoded instead, or nil
-	hinted    int                // how many of its exclusions the clauses know
+	hinted    int                // number of the reduction's exclusions passed to clauses
 	observe   func(failure.Scenario)
 
-	// Invariants: no scenario that answers the question has fewer than fewest faults, and
-	// none comes before last, which was the first one when last asked for. What is asked only
-	// grows, so the first answer only moves on.
+	// Invariants: no solution has fewer than fewest faults, and none precedes last, the previous
+	// result of Best. Both stay valid because constraints are only added.
 	fewest int
 	last   failure.Scenario
 }
 
-// Stats tells how large a question has become.
+// Stats is the size of a SAT query.
 type Stats = cnf.Stats
 
-// NewSearch returns a search that as yet requires nothing: every scenario that spec
-// admits over the nodes answers it. The specification must be valid.
+// NewSearch returns an unconstrained search, whose solutions are all admissible scenarios. The
+// failure model must be valid.
 func NewSearch(c *circuit.Circuit, spec failure.Spec, nodes []string, b solver.Backend) *Search {
 	return newSearch(c, spec, nodes, solver.New(b))
 }
@@ -69,36 +68,34 @@ func (s *Search) Limit(work int64) {
 	}
 }
 
-// Within lets ctx end the making of clauses, which can take as long, and as much memory, as
-// an answer. After that, no question has an answer but ctx's error. It returns s.
+// Within lets ctx cancel CNF encoding, which can cost as much time and memory as solving. After
+// cancellation, every query returns ctx's error. It returns s.
 func (s *Search) Within(ctx context.Context) *Search {
 	s.clauses.Within(ctx)
 	return s
 }
 
-// Stats returns the size of the question so far.
+// Stats returns the current size of the query.
 func (s *Search) Stats() Stats { return s.clauses.Stats() }
 
-// Require demands from now on that l holds. l may be of a node that is newer than
-// the search.
+// Require adds the constraint that l holds. l may have been created after the search.
 func (s *Search) Require(l circuit.Lit) { s.clauses.Require(s.encoded(l)) }
 
-// Exclude demands from now on that m is not at most the scenario (failure.Scenario.AtMost).
+// Exclude blocks m and every scenario that contains it (failure.Scenario.AtMost).
 func (s *Search) Exclude(m failure.Scenario) { s.clauses.Exclude(m) }
 
-// Exchangeable says that in each of the sets any two nodes may be exchanged
-// ([cnf.Question.Exchangeable]). Of the answers that are each other's images, only some are
-// found then; if there is an answer, one is left with the inputs and the measure of the first. The
-// exchanges must leave all inputs as they are. This must be said before anything is required, and nothing may
-// be required or excluded after the first question.
+// Exchangeable adds symmetry breaking for sets of interchangeable nodes
+// ([cnf.Question.Exchangeable]). If there is a solution, one with the inputs and measure of the
+// first remains. The symmetries must fix all inputs. Call it before Require, and add no constraints
+// after the first query.
 func (s *Search) Exchangeable(sets [][]string) { s.clauses.Exchangeable(sets) }
 
-// FirstOfExchangeable is Exchangeable for a search for the first answer by
-// failure.Scenario.Compare: that one is left.
+// FirstOfExchangeable is like Exchangeable but preserves the first solution by
+// failure.Scenario.Compare.
 func (s *Search) FirstOfExchangeable(sets [][]string) { s.clauses.FirstOfExchangeable(sets) }
 
-// Any returns some scenario that answers the question, in normal form, or false when
-// there is none. The error is the context's.
+// Any returns any solution, in normal form, or false if there is none. It fails only with the
+// context's error.
 func (s *Search) Any(ctx context.Context) (failure.Scenario, bool, error) { return s.assuming(ctx) }
 
 // assuming is Any under assumptions.
@@ -118,6 +115,5 @@ func (s *Search) assuming(ctx context.Context, assumptions ...solver.Literal) (f
 	return answer, true, nil
 }
 
-// Fewest returns a number of faults that no answer to the question is below, as far as
-// that has been proved.
+// Fewest returns the proved lower bound on the number of faults in a solution.
 func (s *Search) Fewest() int { return s.fewest }

@@ -9,8 +9,8 @@ import (
 	"molly/hazard/cnf"
 )
 
-// smallest makes best one with the inputs and the measure of the first, and assumes them.
-func (c *choice) smallest(ctx context.Context) error {
+// smallest minimizes best's measure and inputs, and assumes the results.
+func (c *minimizer) smallest(ctx context.Context) error {
 	if err := c.fewest(ctx); err != nil {
 		return err
 	}
@@ -28,19 +28,19 @@ func (c *choice) smallest(ctx context.Context) error {
 	return nil
 }
 
-// least assumes that a measure is as small as possible.
-func (c *choice) least(m cnf.Measure) func(context.Context) error {
+// least returns a step that minimizes one measure and assumes the minimum.
+func (c *minimizer) least(m cnf.Measure) func(context.Context) error {
 	return func(ctx context.Context) error {
 		s := c.search
 		if !m.Matters(s.spec) {
 			return nil
 		}
-		// Invariant: nothing is below low, and best reaches high.
+		// Invariant: no solution is below low, and best has the value high.
 		low, high := 0, m.Of(c.best)
 		if !c.beyond {
 			low = m.Of(s.last)
 		}
-		// The counter for a bound is quadratic in it, so bounds grow from below.
+		// The counter's size is quadratic in the bound, so try small bounds first.
 		for try := low; low < high; try = low + min(low+8, (high-low)/2) {
 			few, ok := s.clauses.AtMostOf(m, try)
 			if !ok {
@@ -57,13 +57,13 @@ func (c *choice) least(m cnf.Measure) func(context.Context) error {
 			}
 		}
 		c.beyond = c.beyond || high != m.Of(s.last)
-		c.asLittle(m)
+		c.fixMeasure(m)
 		return nil
 	}
 }
 
-// asLittle assumes that a measure is as small as that of the best answer.
-func (c *choice) asLittle(m cnf.Measure) {
+// fixMeasure assumes that a measure is at most that of best.
+func (c *minimizer) fixMeasure(m cnf.Measure) {
 	if !m.Matters(c.search.spec) {
 		return
 	}
@@ -72,16 +72,16 @@ func (c *choice) asLittle(m cnf.Measure) {
 	}
 }
 
-// firstInputs assumes that the list of inputs is the smallest.
-func (c *choice) firstInputs(ctx context.Context) error {
+// firstInputs minimizes the list of inputs lexicographically and assumes the result.
+func (c *minimizer) firstInputs(ctx context.Context) error {
 	if c.search.spec.Inputs == nil {
 		return nil
 	}
 	return c.firstList(ctx, c.inputs())
 }
 
-// inputs is the list of the inputs that are chosen, by clause.
-func (c *choice) inputs() list {
+// inputs returns the ordering of the inputs, by clause and time.
+func (c *minimizer) inputs() list {
 	compare := func(f, g failure.Fault) int {
 		return cmp.Or(cmp.Compare(f.D, g.D), cmp.Compare(f.Time, g.Time))
 	}
@@ -95,18 +95,18 @@ func (c *choice) inputs() list {
 	return list{all, compare, failure.Scenario.Inputs}
 }
 
-// asSmall assumes the inputs and the measure of the best answer, which has the fewest faults.
-func (c *choice) asSmall(ctx context.Context) error {
+// fixSize assumes the inputs and the measure of best, which has the fewest faults.
+func (c *minimizer) fixSize(ctx context.Context) error {
 	if c.search.spec.Inputs != nil {
 		in := c.inputs()
 		for _, f := range c.best.Inputs() {
-			c.assume = append(c.assume, in.all[in.place(f)].Happens)
+			c.assume = append(c.assume, in.all[in.index(f)].Happens)
 		}
 	}
 	for _, m := range []cnf.Measure{cnf.Inputs, cnf.NotLate, cnf.Rounds, cnf.NotBack, cnf.Down} {
-		c.asLittle(m)
+		c.fixMeasure(m)
 	}
 	last := c.search.last
 	c.beyond = c.best.Measure() != last.Measure() || !slices.Equal(c.best.Inputs(), last.Inputs())
-	return c.asLate(ctx)
+	return c.fixCrashTimes(ctx)
 }

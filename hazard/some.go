@@ -8,9 +8,8 @@ import (
 	"molly/failure"
 )
 
-// Some returns a scenario that answers the question and makes some of the literals true, or
-// false when there is none. Unlike [Search.Require] it demands nothing for later. The error
-// is the context's.
+// Some returns a solution in which one of the literals is true, or false if there is none. Unlike
+// [Search.Require], it does not constrain later queries. It fails only with the context's error.
 func (s *Search) Some(ctx context.Context, lits []circuit.Lit) (failure.Scenario, bool, error) {
 	s.Within(ctx)
 	var folded []circuit.Lit
@@ -36,7 +35,7 @@ func (s *Search) Some(ctx context.Context, lits []circuit.Lit) (failure.Scenario
 	either := s.clauses.Either(folded...)
 	sc, found, err := s.assuming(ctx, either)
 	if len(folded) > 1 {
-		s.clauses.Add(-either) // its clause is done with
+		s.clauses.Add(-either) // retire the clause
 	}
 	return sc, found, err
 }

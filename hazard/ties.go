@@ -6,21 +6,19 @@ import (
 	"molly/failure"
 )
 
-// Ties finds all answers that have the inputs and the measure of the best one (failure.Measure).
-// It hands each to found, in no certain order, and excludes it, and what is above it, from now on;
-// none is found where nothing answers the question any more.
+// Ties enumerates the solutions with the same inputs and failure.Measure as the best one, if any.
+// It passes each to found, in no particular order, and excludes it.
 //
-// No tie is above another one, so each is minimal in the order of
-// failure.Scenario.AtMost, as the best one is. One question for each is enough, where
-// [Search.Best] needs dozens to know which comes first.
+// No tie contains another, so each is minimal by failure.Scenario.AtMost. Each costs one SAT call,
+// whereas [Search.Best] needs dozens to order them.
 //
-// The error is found's, which ends it, or the context's.
+// It stops at the first error from found or the context.
 func (s *Search) Ties(ctx context.Context, found func(failure.Scenario) error) error {
 	answer, some, err := s.Any(ctx)
 	if !some || err != nil {
 		return err
 	}
-	among := &choice{search: s, best: answer}
+	among := &minimizer{search: s, best: answer}
 	if err := among.smallest(ctx); err != nil {
 		return err
 	}

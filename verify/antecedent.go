@@ -47,11 +47,11 @@ type antecedents struct {
 
 // antecedentHolds returns the condition under which every positive premise of some never rule
 // matches a tuple. The lineage's literals belong to the circuit; those of a run are constants.
-func (j *judge) antecedentHolds(l *eval.Lineage, c *circuit.Circuit) circuit.Lit {
+func (j *checker) antecedentHolds(l *eval.Lineage, c *circuit.Circuit) circuit.Lit {
 	return j.antecedents(l, c, false).matched[j.program.Never]
 }
 
-func (j *judge) antecedents(l *eval.Lineage, c *circuit.Circuit, precise bool) *antecedents {
+func (j *checker) antecedents(l *eval.Lineage, c *circuit.Circuit, precise bool) *antecedents {
 	n := &antecedents{program: j.program, eot: j.eot, lineage: l, circuit: c, precise: precise}
 	n.ever = func(r datalog.RelID, p Pattern) circuit.Lit { return c.Or(n.byTime(r, p.Matches)...) }
 	return n.solve()
@@ -206,7 +206,7 @@ func (s *search) separately(precise bool) (*antecedents, error) {
 		n := &antecedents{program: p, circuit: circuit.New(), precise: precise}
 		n.ever = func(r datalog.RelID, pattern Pattern) circuit.Lit {
 			if r == p.Never {
-				return circuit.False // the search has shown it
+				return circuit.False // the search has proved that never is empty
 			}
 			atom := datalog.FormatTuple(p.Relations[r].Name, pattern)
 			if byAtom[atom] == nil {

@@ -13,17 +13,16 @@ import (
 	"molly/verify/certify"
 )
 
-// Certificate makes a certificate of a verdict, which Verify reached with the same
-// options: for a counterexample the first one, for a certified program a proof.
+// Certificate creates a certificate for a verdict that Verify reached with the same options: the
+// first counterexample, or a proof for a certified program.
 //
-// The error is a *certify.SizeError, where the direct encoding is too large, an
-// *InternalError, where it has another answer than the search, or the context's.
+// It fails with a *certify.SizeError if the direct encoding is too large, an *InternalError if that
+// encoding disagrees with the search, or the context's error.
 func Certificate(ctx context.Context, p *dedalus.Program, o Options, v *Verdict) (*certify.Certificate, error) {
 	return certificate(ctx, p, o, v, nil)
 }
 
-// Certificate is the function [Certificate] for the program of this world. It reuses the space that
-// the search has built.
+// Certificate is like the function [Certificate] but reuses the space that the search built.
 func (w *World) Certificate(
 	ctx context.Context, p *dedalus.Program, v *Verdict,
 ) (*certify.Certificate, error) {
@@ -46,7 +45,7 @@ func certificate(
 			Program: certify.Identity(p), Constants: constants, Nodes: v.Nodes, Spec: v.Spec, Outcomes: certify.AllOutcomes,
 		},
 		Invariant: certify.InvariantOf(p.Datalog()), Verdict: string(v.Kind),
-		// Where there is never, something is owed in every execution: that it is empty.
+		// A never invariant applies to every execution, so the flag is not set for it.
 		Vacuous: !v.Owed.FailureFree && p.Datalog().Never == datalog.NoRelation,
 	}
 	if o.Outcomes == FailureFree {
@@ -82,7 +81,7 @@ func certificate(
 	return c, nil
 }
 
-// prove adds the question, made plain, and the proof that it has no answer.
+// prove adds the direct CNF encoding of the problem to c, with a proof that it is unsatisfiable.
 func prove(
 	ctx context.Context, p *datalog.Program, o Options, guide *eval.Space, c *certify.Certificate,
 ) error {
@@ -112,7 +111,7 @@ func prove(
 			if _, invalid := errors.AsType[*certify.InvalidError](err); invalid && o.Solver.IsExternal() {
 				return fmt.Errorf("the proof from %v is invalid or uses RAT steps: %w", o.Solver, err)
 			}
-			return sound(err)
+			return invalidProofAsInternal(err)
 		}
 		loops := selfSupporting(plain, model)
 		if len(loops) == 0 {
@@ -127,8 +126,8 @@ func prove(
 	}
 }
 
-// sound makes a proof that its check refuses an error of the tool itself.
-func sound(err error) error {
+// invalidProofAsInternal converts a rejection by the proof checker to an InternalError.
+func invalidProofAsInternal(err error) error {
 	var invalid *certify.InvalidError
 	if errors.As(err, &invalid) {
 		return &InternalError{"the solver's proof is invalid: " + invalid.Text}
@@ -146,20 +145,19 @@ func faultsOf(plain *certify.Plain, model []bool) failure.Scenario {
 	return failure.NewScenario(happen...)
 }
 
-// selfSupporting returns sets of facts that hold in a model only because they hold each
-// other up: the strongly connected ones among those that no derivation reaches. There is
-// none exactly where the model is a run.
+// selfSupporting returns the unfounded loops of a SAT model: strongly connected sets of true facts
+// that have no well-founded derivation. There is none if and only if the model is a run.
 func selfSupporting(plain *certify.Plain, model []bool) [][]string {
 	holds := func(literal int) bool { return model[literal-1] }
 	founded := map[*certify.Fact]bool{}
 	grounded := func(s *certify.Support) bool {
 		return holds(s.Literal) && !slices.ContainsFunc(s.Premises, func(f *certify.Fact) bool {
-			return f.Time > 0 && !founded[f] // crashes and outages, of time 0, are free
+			return f.Time > 0 && !founded[f] // crash and outage facts, at time 0, need no derivation
 		})
 	}
 	for changed := true; changed; {
 		changed = false
-		for _, f := range plain.Facts { // by time, so few rounds are needed
+		for _, f := range plain.Facts { // sorted by time, so few passes are needed
 			if !founded[f] && (f.Given || slices.ContainsFunc(f.Supports, grounded)) {
 				founded[f], changed = true, true
 			}

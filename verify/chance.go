@@ -11,16 +11,15 @@ import (
 	"molly/failure"
 )
 
-// Chance says how likely a violation is, where faults happen independently.
+// Chance is the probability of a violation, assuming independent faults.
 type Chance struct {
-	Violating  *big.Float // that the scenario is admissible and violates the invariant
-	Admissible *big.Float // that the scenario is admissible
-	// Quotient is the chance that an admissible scenario violates the invariant; 0 where none
-	// is possible.
+	Violating  *big.Float // P(admissible and violating)
+	Admissible *big.Float // P(admissible)
+	// Quotient is P(violating | admissible), or 0 if Admissible is 0.
 	Quotient *big.Float
 }
 
-// Chance weighs the scenarios that were counted. The error is the context's.
+// Chance computes the probability of the counted scenarios. It fails only with the context's error.
 func (t *Tally) Chance(ctx context.Context, rates bdd.Rates) (Chance, error) {
 	if t.Spec.AllowsDeclared() {
 		return Chance{}, errors.New("pauses, clock faults, lost writes and declared faults have no rates: " +
@@ -37,21 +36,20 @@ func (t *Tally) Chance(ctx context.Context, rates bdd.Rates) (Chance, error) {
 	return c, nil
 }
 
-// Rates are the rates of faults (see bdd.Rates) as they were written: decimal numbers, such as
-// 0.01. "" is a rate that was not given.
+// Rates holds fault probabilities (see bdd.Rates) as decimal text, such as 0.01, or "" if unset.
 type Rates struct{ Loss, Crash, Late, Copy, Restart string }
 
-// ChanceAt is how likely a violation is at some rates.
+// ChanceAt is the probability of a violation at given rates.
 type ChanceAt struct {
-	// Rates are those of all that the specification allows, and of losses and crashes; the others
-	// are "".
+	// Rates has the crash rate and the rates of the fault kinds that the failure model allows. The
+	// others are "".
 	Rates
 	Chance
 }
 
-// Curve weighs the scenarios at each of some loss rates, and at one rate of everything else. What is
-// not given is 0. The error is the context's, or says that a rate is not a number, or is one
-// of something that the specification does not allow.
+// Curve computes the probability of a violation at each loss rate, with the other rates fixed.
+// Unset rates are 0. It fails if a rate is not a number or its fault kind is disabled, or with the
+// context's error.
 func (t *Tally) Curve(ctx context.Context, losses []string, rates Rates) ([]ChanceAt, error) {
 	var list []ChanceAt
 	for _, loss := range losses {
@@ -69,7 +67,7 @@ func (t *Tally) Curve(ctx context.Context, losses []string, rates Rates) ([]Chan
 	return list, nil
 }
 
-// read reads the rates of what a specification allows.
+// read parses the rates of the fault kinds that spec allows.
 func (r Rates) read(spec failure.Spec) (written Rates, exact bdd.Rates, err error) {
 	for _, rate := range []struct {
 		text       string

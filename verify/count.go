@@ -10,21 +10,21 @@ import (
 	"molly/failure"
 )
 
-// Tally is how many scenarios violate the invariant.
+// Tally counts the scenarios that violate the invariant.
 type Tally struct {
 	Spec  failure.Spec
 	Nodes []string
-	// Violating and Scenarios are the numbers of admissible scenarios in normal form that
-	// violate the invariant, and of all, by their number of faults.
+	// Violating and Scenarios count the violating and all admissible scenarios in normal form,
+	// indexed by number of faults.
 	Violating, Scenarios []*big.Int
-	// Function is the invariant's violation, ready to be weighed with probabilities.
+	// Function is the BDD of the violation condition, for computing probabilities.
 	Function *bdd.Compiled
 
-	Owed     Owed // exact, as of a certified program
+	Owed     Owed // exact, as for a certified program
 	Warnings []Warning
 }
 
-// Total adds up the numbers by faults.
+// Total sums counts that are indexed by number of faults.
 func Total(byFaults []*big.Int) *big.Int {
 	sum := new(big.Int)
 	for _, n := range byFaults {
@@ -33,12 +33,11 @@ func Total(byFaults []*big.Int) *big.Int {
 	return sum
 }
 
-// Count counts the admissible scenarios that violate the invariant. Of o it reads what
-// the space of all executions depends on, Outcomes and Progress; maxNodes bounds the
-// decision diagram, 0 is bdd.DefaultMaxNodes.
+// Count counts the admissible scenarios that violate the invariant. It uses the options of
+// [NewWorld] and Progress. maxNodes limits the BDD; 0 means bdd.DefaultMaxNodes.
 //
-// The error is a *ProgramError, an *InternalError, an *eval.LimitError, a
-// *bdd.TooLargeError or the context's.
+// It fails with a *ProgramError, an *InternalError, an *eval.LimitError, a *bdd.TooLargeError or
+// the context's error.
 func Count(ctx context.Context, p *datalog.Program, o Options, maxNodes int) (*Tally, error) {
 	w, err := NewSearchWorld(p, o)
 	if err != nil {
@@ -47,7 +46,7 @@ func Count(ctx context.Context, p *datalog.Program, o Options, maxNodes int) (*T
 	return w.Count(ctx, o, maxNodes)
 }
 
-// Count is the function Count in this world. Of the options it reads Progress.
+// Count is like the function [Count] but reuses w. It uses only o.Progress.
 func (w *World) Count(ctx context.Context, o Options, maxNodes int) (*Tally, error) {
 	s := w.begin(ctx, o)
 	free, err := s.begin()
@@ -57,7 +56,7 @@ func (w *World) Count(ctx context.Context, o Options, maxNodes int) (*Tally, err
 	if err := s.ground(free); err != nil {
 		return nil, err
 	}
-	if err := s.askOwed(); err != nil {
+	if err := s.checkVacuity(); err != nil {
 		return nil, err
 	}
 	scenarios, err := s.options.Spec.ScenariosByFaults(ctx, s.options.Nodes)
@@ -68,7 +67,7 @@ func (w *World) Count(ctx context.Context, o Options, maxNodes int) (*Tally, err
 		Spec: s.options.Spec, Nodes: s.verdict.Nodes, Scenarios: scenarios,
 		Owed: s.verdict.Owed, Warnings: s.verdict.Warnings,
 	}
-	if t.Function, err = s.compile(s.question.any, maxNodes); err != nil {
+	if t.Function, err = s.compile(s.query.any, maxNodes); err != nil {
 		return nil, err
 	}
 	if t.Violating, err = t.Function.ByFaults(ctx); err != nil {
@@ -77,10 +76,10 @@ func (w *World) Count(ctx context.Context, o Options, maxNodes int) (*Tally, err
 	return t, nil
 }
 
-// compile makes a function of the space ready to be counted.
+// compile converts a circuit literal to a BDD for model counting.
 func (s *search) compile(l circuit.Lit, maxNodes int) (*bdd.Compiled, error) {
 	return bdd.Compile(s.ctx, s.space.Circuit, l, s.options.Spec, s.options.Nodes, bdd.Options{
 		MaxNodes: maxNodes,
-		Progress: func(nodes int) { s.tell(Event{Kind: Compiling, DiagramNodes: nodes}) },
+		Progress: func(nodes int) { s.emit(Event{Kind: Compiling, DiagramNodes: nodes}) },
 	})
 }

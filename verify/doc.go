@@ -1,24 +1,23 @@
-// Package verify searches a failure specification for an execution that violates
-// the invariant, and proves that there is none.
+// Package verify searches a failure model for an execution that violates the invariant, or proves
+// that there is none. It is low-level: most users need only package molly.
 //
-// A strategy chooses which scenario to run next, or proves that none is left; all
-// else is shared: running a scenario, judging the run, minimizing, progress.
+// A strategy chooses the next scenario to run, or proves that none is left. Running, invariant
+// checking, minimization and progress reporting are shared.
 //
-//   - Symbolic evaluates the program once over functions of the faults and asks one
-//     question: is there an admissible scenario in which some pre tuple holds and its
-//     post tuple does not? The answer is confirmed by a run.
-//   - LDFI plays the LDFI paper's loop (§3, Figure 1) made exact: run, justify why
-//     the invariant held, ask for a scenario outside all justifications so far.
-//   - Exhaustive runs every admissible scenario: the judge of the other two.
+//   - Symbolic evaluates the program once over Boolean functions of the faults, which gives the
+//     space of all executions ([eval.Space]). One SAT query asks for an admissible scenario with a
+//     pre tuple whose post tuple is missing. A concrete run confirms the answer.
+//   - LDFI is an exact version of the LDFI paper's loop (§3, Figure 1): run, justify why the
+//     invariant held, and solve for a scenario outside all justifications so far.
+//   - Exhaustive runs every admissible scenario. It is the reference for the other two.
 //   - Random runs random scenarios and never certifies.
 //
-// LDFI can also play with formulas that ignore negation (inexact.go); then it never certifies.
+// LDFI can also use formulas that ignore negation (inexact.go), but then never certifies.
 //
 // Otherwise the first three are exact and report the same counterexample: the first by
-// failure.Scenario.Compare. All minimal ones can be asked for, and those that a symmetry of
-// the program maps to each other put together.
+// failure.Scenario.Compare. They can also list all minimal counterexamples, optionally grouped by
+// symmetry.
 //
-// [Count] asks how many scenarios violate the invariant, [Hypotheses] what the
-// failure-free run alone suggests, and what supports the outcomes at all (support.go,
-// role.go).
+// [Count] counts the violating scenarios. [Hypotheses] derives candidate faults from the
+// failure-free run and classifies rules and messages (support.go, role.go).
 package verify

@@ -61,7 +61,7 @@ func BenchmarkExecution(b *testing.B) {
 						b.Fatal(err)
 					}
 					c := s.space.Circuit
-					why = append(why, hazard.Justify(c, c.Evaluate(sc), s.question.any.Not(), 0))
+					why = append(why, hazard.Justify(c, c.Evaluate(sc), s.query.any.Not(), 0))
 					q := hazard.NewSearch(c, bb.spec, nodes, solver.Gini)
 					for _, l := range why {
 						q.Require(l.Not())

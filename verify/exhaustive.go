@@ -11,10 +11,10 @@ import (
 	"molly/failure"
 )
 
-// chunk is how many scenarios a worker takes at a time; they share prefixes of time.
+// chunk is the number of scenarios per job. Consecutive scenarios share their first rounds.
 const chunk = 256
 
-// exhaustive runs every admissible scenario. It looks at no circuit.
+// exhaustive runs every admissible scenario, without using circuits.
 func (s *search) exhaustive(free Judged) error {
 	s.verdict.Warnings = free.Warnings()
 	e := &enumeration{search: s}
@@ -25,25 +25,25 @@ func (s *search) exhaustive(free Judged) error {
 	}
 	e.report()
 	owed := &s.verdict.Owed
-	owed.UnderFaults = e.owed != nil
+	owed.UnderFaults = e.nonVacuous != nil
 	if err != nil {
 		return err
 	}
 	if owed.OnlyUnderFaults() && len(s.verdict.Findings) == 0 {
-		owed.First = e.owed
+		owed.First = e.nonVacuous
 	}
 	return s.done()
 }
 
-// enumeration gathers what the workers find.
+// enumeration collects the workers' results.
 type enumeration struct {
 	*search
-	bad      []Judged         // the best one, or all
-	overflow *reached         // in the first scenario by Compare
-	owed     failure.Scenario // the first by Compare that owes something, of those with a fault
+	bad        []Judged         // the first violation by Compare, or all
+	overflow   *reachedOverflow // in the first scenario by Compare
+	nonVacuous failure.Scenario // the first non-vacuous scenario with a fault, by Compare
 }
 
-// job is a chunk of scenarios, numbered in the order of dealing.
+// job is a chunk of scenarios, numbered in dispatch order.
 type job struct {
 	number    int
 	scenarios []failure.Scenario
@@ -51,18 +51,17 @@ type job struct {
 
 // batch is a worker's result for a job.
 type batch struct {
-	number   int
-	executed int
-	bad      []Judged
-	overflow *reached
-	owed     failure.Scenario // the first by Compare that owes something
-	err      error
-	panicked any // what a worker panicked with
+	number     int
+	executed   int
+	bad        []Judged
+	overflow   *reachedOverflow
+	nonVacuous failure.Scenario // the first non-vacuous scenario by Compare
+	err        error
+	panicked   any // the worker's panic value
 }
 
-// all runs every scenario but the failure-free one on all cores, and gathers the results in
-// the order of dealing, up to the first error: what comes out does not depend on
-// which worker runs what.
+// all runs every scenario except the failure-free one on all cores. It merges the results in
+// dispatch order, up to the first error, so the outcome does not depend on scheduling.
 func (e *enumeration) all() error {
 	work := make(chan job)
 	results := make(chan batch)
@@ -78,12 +77,12 @@ func (e *enumeration) all() error {
 	}
 	bounded := false
 	go func() {
-		bounded = e.deal(work, stop)
+		bounded = e.dispatch(work, stop)
 		close(work)
 		workers.Wait()
 		close(results)
 	}()
-	early := map[int]batch{} // by number: those that an earlier one is missing for
+	early := map[int]batch{} // by number: batches that arrived out of order
 	next := 0
 	var err error
 	var panicked any
@@ -91,7 +90,7 @@ func (e *enumeration) all() error {
 	for b := range results {
 		if b.err != nil && !stopped {
 			stopped = true
-			close(stop) // what comes before it has been dealt
+			close(stop) // all earlier jobs have been dispatched
 		}
 		early[b.number] = b
 		for b, ready := early[next]; ready && err == nil; b, ready = early[next] {
@@ -105,31 +104,30 @@ func (e *enumeration) all() error {
 		panic(panicked)
 	}
 	if err == nil && bounded {
-		err = errBound
+		err = errExecutionLimit
 	}
 	return err
 }
 
-// gather adds a batch to what has been found.
+// gather merges a batch into the results.
 func (e *enumeration) gather(b batch) {
 	e.verdict.Executions += b.executed
 	for _, j := range b.bad {
 		e.take(j)
 	}
-	if b.owed != nil && (e.owed == nil || b.owed.Compare(e.owed) < 0) {
-		e.owed = b.owed
+	if b.nonVacuous != nil && (e.nonVacuous == nil || b.nonVacuous.Compare(e.nonVacuous) < 0) {
+		e.nonVacuous = b.nonVacuous
 	}
 	if o := b.overflow; o != nil && (e.overflow == nil || o.scenario.Compare(e.overflow.scenario) < 0) {
 		e.overflow = o
 	}
-	e.tell(Event{Kind: Executed, Violated: len(e.bad) > 0})
+	e.emit(Event{Kind: Executed, Violated: len(e.bad) > 0})
 }
 
 // errPanicked stops the other workers when one panics.
 var errPanicked = errors.New("a worker panicked")
 
-// guarded does a job and takes a panic along, so that the caller's goroutine can go on
-// with it.
+// guarded runs a job and captures any panic, so that the caller's goroutine can re-raise it.
 func (w *worker) guarded(j job) (b batch) {
 	defer func() {
 		if p := recover(); p != nil {
@@ -140,8 +138,8 @@ func (w *worker) guarded(j job) (b batch) {
 	return w.run(j.scenarios)
 }
 
-// deal hands the scenarios out in chunks. It reports whether a bound ended it.
-func (e *enumeration) deal(work chan<- job, stop <-chan struct{}) (bounded bool) {
+// dispatch sends the scenarios to the workers in chunks. It reports whether it hit MaxExecutions.
+func (e *enumeration) dispatch(work chan<- job, stop <-chan struct{}) (bounded bool) {
 	var j job
 	send := func() bool {
 		select {
@@ -172,7 +170,7 @@ func (e *enumeration) deal(work chan<- job, stop <-chan struct{}) (bounded bool)
 	return bounded
 }
 
-// worker runs scenarios one after the other, each from the first difference on.
+// worker runs scenarios in sequence, resuming each from the first round that differs from the last.
 type worker struct {
 	*search
 	last *eval.Run
@@ -192,20 +190,20 @@ func (w *worker) run(list []failure.Scenario) batch {
 			return b
 		}
 		b.executed++
-		if (b.owed == nil || sc.Compare(b.owed) < 0) && w.judge.owes(w.last) {
-			b.owed = sc
+		if (b.nonVacuous == nil || sc.Compare(b.nonVacuous) < 0) && w.checker.nonVacuous(w.last) {
+			b.nonVacuous = sc
 		}
 		if o := w.last.Overflows(); len(o) > 0 && (b.overflow == nil || sc.Compare(b.overflow.scenario) < 0) {
-			b.overflow = &reached{sc, o[0]}
+			b.overflow = &reachedOverflow{sc, o[0]}
 		}
-		if violated := w.judge.violated(w.last); len(violated) > 0 {
-			b.bad = append(b.bad, Judged{Scenario: sc, Violated: violated, Vacuous: !w.judge.owes(w.last)})
+		if violated := w.checker.violated(w.last); len(violated) > 0 {
+			b.bad = append(b.bad, Judged{Scenario: sc, Violated: violated, Vacuous: !w.checker.nonVacuous(w.last)})
 		}
 	}
 	return b
 }
 
-// take keeps a violation: the first by Compare, or every one.
+// take records a violation if it is the first by Compare or all are wanted.
 func (e *enumeration) take(j Judged) {
 	switch {
 	case len(j.Violated) == 0:
@@ -216,7 +214,7 @@ func (e *enumeration) take(j Judged) {
 	}
 }
 
-// report turns the violations into counterexamples: the minimal ones.
+// report adds the minimal violations to the verdict.
 func (e *enumeration) report() {
 	list := make([]failure.Scenario, len(e.bad))
 	judged := map[string]Judged{}

@@ -12,30 +12,28 @@ import (
 	"molly/failure"
 )
 
-// NarrowError says that a program does not fit an engine whose integers have 32 bits.
+// NarrowError reports that a program cannot be exported to an engine with 32-bit integers.
 type NarrowError struct {
 	Text string
 	Pos  datalog.Position
-	// Reached means that Scenario is an admissible one in which it happens; a constant is
-	// too large in all of them.
+	// Reached means that the overflow occurs in the admissible Scenario. Otherwise a constant is
+	// too large.
 	Reached  bool
 	Scenario failure.Scenario
 }
 
 func (e *NarrowError) Error() string { return fmt.Sprintf("%s: %s", e.Pos, e.Text) }
 
-// narrow is the largest integer of 32 bits. The smallest, -1-narrow, is left out: no
-// such engine can negate it.
-const narrow = math.MaxInt32
+// maxInt32 is the largest allowed magnitude. MinInt32 is excluded because it cannot be negated.
+const maxInt32 = math.MaxInt32
 
-// Fit32 looks for a number beyond 32 bits: a constant, or what a rule computes in some
-// admissible scenario, in between or in the end. Of the options it reads Spec, Nodes,
-// Solver and MaxFacts.
+// Fit32 checks that all constants, and all intermediate and final results in admissible scenarios,
+// fit in 32 bits. It uses the options Spec, Nodes, Solver and MaxFacts.
 //
-// The error is a *NarrowError, or a *ProgramError where a number does not even fit 64
-// bits, or says that a bound or the context ended the search.
+// It fails with a *NarrowError, with a *ProgramError if an integer does not even fit in 64 bits, or
+// if a resource limit or the context ends the search.
 func Fit32(ctx context.Context, p *datalog.Program, o Options) error {
-	if err := narrowConstants(p, o.Spec.EOT); err != nil {
+	if err := checkConstants32(p, o.Spec.EOT); err != nil {
 		return err
 	}
 	if !computes(p) {
@@ -46,13 +44,13 @@ func Fit32(ctx context.Context, p *datalog.Program, o Options) error {
 		if s.space, err = s.eval.Space(ctx, o.Spec); err != nil {
 			return err
 		}
-		return s.askOverflow()
+		return s.checkOverflow()
 	})
 }
 
 // Fit32Run is Fit32 for a single scenario.
 func Fit32Run(ctx context.Context, p *datalog.Program, o Options, sc failure.Scenario) error {
-	if err := narrowConstants(p, o.Spec.EOT); err != nil {
+	if err := checkConstants32(p, o.Spec.EOT); err != nil {
 		return err
 	}
 	return o.fit32(ctx, p, func(s *search) error {
@@ -61,15 +59,15 @@ func Fit32Run(ctx context.Context, p *datalog.Program, o Options, sc failure.Sce
 			return err
 		}
 		if over := run.Overflows(); len(over) > 0 {
-			return s.overflowAt(reached{sc, over[0]})
+			return s.overflowAt(reachedOverflow{sc, over[0]})
 		}
 		return nil
 	})
 }
 
-// fit32 looks with 32 bits, and if that finds an overflow, then with 64.
+// fit32 searches for a 32-bit overflow and, if there is one, for a 64-bit overflow.
 func (o Options) fit32(ctx context.Context, p *datalog.Program, look func(*search) error) error {
-	how := eval.Options{MaxFacts: o.MaxFacts, SkipObservers: true, MaxInteger: narrow}
+	how := eval.Options{MaxFacts: o.MaxFacts, SkipObservers: true, MaxInteger: maxInt32}
 	s, err := newSearch(ctx, p, o, how)
 	if err != nil {
 		return err
@@ -90,10 +88,10 @@ func (o Options) fit32(ctx context.Context, p *datalog.Program, look func(*searc
 	return &NarrowError{Text: program.Text, Pos: program.Pos, Reached: true, Scenario: program.Scenario}
 }
 
-// narrowConstants looks at the facts until EOT, and at all rules.
-func narrowConstants(p *datalog.Program, eot int) error {
+// checkConstants32 checks the constants in all rules and in the facts up to EOT.
+func checkConstants32(p *datalog.Program, eot int) error {
 	check := func(v datalog.Value, pos datalog.Position) error {
-		if n := v.Number(); n > narrow || n < -narrow {
+		if n := v.Number(); n > maxInt32 || n < -maxInt32 {
 			return &NarrowError{Text: fmt.Sprintf("the integer %d overflows 32 bits", n), Pos: pos}
 		}
 		return nil
@@ -124,7 +122,7 @@ func narrowConstants(p *datalog.Program, eot int) error {
 	return nil
 }
 
-// computes reports whether a rule makes numbers that may be large.
+// computes reports whether any rule uses arithmetic or sum.
 func computes(p *datalog.Program) bool {
 	for i := range p.Rules {
 		r := &p.Rules[i]
@@ -142,7 +140,7 @@ func computes(p *datalog.Program) bool {
 	return false
 }
 
-// terms yields all terms of a rule, those inside expressions too.
+// terms yields all terms of a rule, including subexpressions.
 func terms(r *datalog.Rule) func(yield func(datalog.Term) bool) {
 	return func(yield func(datalog.Term) bool) {
 		var walk func(t datalog.Term) bool

@@ -10,43 +10,43 @@ import (
 	"molly/hazard"
 )
 
-// ground builds the space of all executions and takes it up.
+// ground builds the symbolic space and installs it in the search.
 func (s *search) ground(free Judged) error {
 	space, swept, err := s.world.spaceOf(s.ctx, eval.BuildOptions{Project: s.rounds.check, Round: s.round})
 	if err != nil {
 		return tooLarge(err)
 	}
 	s.satSweep = swept
-	if err := s.take(space, free); err != nil {
+	if err := s.useSpace(space, free); err != nil {
 		return err
 	}
 	s.warn()
 	return nil
 }
 
-// take makes a space the one of the search, and checks it against the failure-free run.
-// An overflow that some admissible scenario reaches is an error of the program.
-func (s *search) take(space *eval.Space, free Judged) error {
+// useSpace installs a space and cross-checks it against the failure-free run. An overflow in any
+// admissible scenario is a ProgramError.
+func (s *search) useSpace(space *eval.Space, free Judged) error {
 	s.space = space
-	s.question = s.judge.question(space)
+	s.query = s.checker.query(space)
 	s.verdict.Size = Size{Facts: space.Facts(), Firings: space.Firings(), Nodes: space.Circuit.Len()}
-	s.tell(Event{Kind: Grounded})
-	if err := s.askOverflow(); err != nil {
+	s.emit(Event{Kind: Grounded})
+	if err := s.checkOverflow(); err != nil {
 		return err
 	}
-	return s.agree(free, space.Circuit.Evaluate(nil))
+	return s.crossCheck(free, space.Circuit.Evaluate(nil))
 }
 
-// ask starts a question to the solver.
+// ask starts a SAT query for scenarios in which l holds.
 func (s *search) ask(l circuit.Lit) *hazard.Search {
 	q := hazard.NewSearch(s.space.Circuit, s.options.Spec, s.options.Nodes, s.options.Solver).Within(s.ctx)
 	q.Require(l)
 	return q
 }
 
-// agree compares what a run lacks with what the circuits say.
-func (s *search) agree(j Judged, v *circuit.Valuation) error {
-	predicted := s.question.predicted(v)
+// crossCheck compares a concrete run's violations with those that the circuit predicts.
+func (s *search) crossCheck(j Judged, v *circuit.Valuation) error {
+	predicted := s.query.predicted(v)
 	same := slices.EqualFunc(j.Violated, predicted, func(v Violation, f datalog.Fact) bool { return v.Equal(f) })
 	if same {
 		return nil

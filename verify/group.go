@@ -8,8 +8,8 @@ import (
 	"molly/verify/symmetry"
 )
 
-// orbit lists, sorted, the scenarios that are the same as sc up to a renaming of nodes
-// under which the program is the same. Where nothing is grouped, sc is alone.
+// orbit returns the images of sc under the program's symmetries, sorted. Without Options.Group it
+// returns only sc.
 func (s *search) orbit(sc failure.Scenario) []failure.Scenario {
 	if !s.options.Group {
 		return []failure.Scenario{sc}
@@ -20,7 +20,7 @@ func (s *search) orbit(sc failure.Scenario) []failure.Scenario {
 	return list
 }
 
-// symmetries are those of the program.
+// symmetries returns the program's symmetry group, computing it on first use.
 func (s *search) symmetries() *symmetry.Group {
 	if s.group == nil {
 		s.group = symmetriesOf(s.eval.Program(), s.options)

@@ -11,10 +11,10 @@ import (
 	"molly/verify/symmetry"
 )
 
-// Horizons decides many failure specifications of one program, which differ in EOT, EFF, Crashes and
-// Restarts. They share one space of all executions: an EFF or a number of crashes is a restriction
-// of the faults, and an EOT is another time to read pre and post at. Its verdicts are those of Verify with the
-// strategy Symbolic, warnings apart.
+// Horizons verifies one program under many failure models that differ in EOT, EFF, Crashes and
+// Restarts. They share one symbolic space: EFF and Crashes only restrict the faults, and EOT only
+// selects the time at which pre and post are read. Except for warnings, the verdicts equal those of
+// Verify with the Symbolic strategy.
 //
 // It is not safe for concurrent use.
 type Horizons struct {
@@ -23,13 +23,13 @@ type Horizons struct {
 	eval    *eval.Evaluator
 	group   *symmetry.Group
 
-	// What all executions have up to the horizon, which grows; nil at first.
+	// The failure-free run and the space up to the largest EOT evaluated so far; initially nil.
 	free  *eval.Run
 	space *eval.Space
 }
 
-// NewHorizons prepares to decide specifications up to o.Spec: none of these numbers of it may be
-// exceeded. Of the other options, those of Symbolic count, without All.
+// NewHorizons prepares to verify failure models whose bounds do not exceed those of o.Spec. It uses
+// the options of the Symbolic strategy, except All.
 func NewHorizons(p *datalog.Program, o Options) (*Horizons, error) {
 	if err := o.Spec.Validate(len(o.Nodes)); err != nil {
 		return nil, err
@@ -39,8 +39,8 @@ func NewHorizons(p *datalog.Program, o Options) (*Horizons, error) {
 		return nil, err
 	}
 	o.Strategy, o.All = Symbolic, false
-	// Observers are read at more than one time. What o.Spec does not admit, a smaller
-	// specification does not either, so SAT sweeping is right for all.
+	// Observer relations are read at several times, so none are skipped. Smaller models admit a
+	// subset of o.Spec's scenarios, so SAT sweeping under o.Spec is sound for all of them.
 	ev, err := eval.New(p, o.Nodes, eval.Options{MaxFacts: o.MaxFacts, SATSweep: o.satSweep(func(*sweeper) {}), Progress: o.growth()})
 	if err != nil {
 		return nil, err
@@ -48,7 +48,7 @@ func NewHorizons(p *datalog.Program, o Options) (*Horizons, error) {
 	return &Horizons{options: o, largest: o.Spec, eval: ev, group: symmetriesOf(p, o)}, nil
 }
 
-// Verify decides one specification, with the errors of the function Verify.
+// Verify verifies one failure model. It fails like the function [Verify].
 func (h *Horizons) Verify(ctx context.Context, spec failure.Spec) (*Verdict, error) {
 	if err := spec.Validate(len(h.options.Nodes)); err != nil {
 		return nil, err
@@ -68,18 +68,18 @@ func (h *Horizons) Verify(ctx context.Context, spec failure.Spec) (*Verdict, err
 	o.Spec = spec
 	s := startSearch(ctx, &World{program: h.eval.Program(), options: o, eval: h.eval}, o)
 	s.group = h.group
-	return s.ended(h.decide(s))
+	return s.finish(h.decide(s))
 }
 
 func (h *Horizons) decide(s *search) error {
-	if err := h.reach(s.ctx, s.options.Spec.EOT); err != nil {
+	if err := h.extendTo(s.ctx, s.options.Spec.EOT); err != nil {
 		return err
 	}
-	s.judge = newJudge(h.free, s.options.Spec.EOT, s.options.Outcomes)
-	free := s.judge.judge(h.free).dropRun() // which may go on after EOT
+	s.checker = newChecker(h.free, s.options.Spec.EOT, s.options.Outcomes)
+	free := s.checker.check(h.free).dropRun() // the run may extend past EOT
 	s.verdict.Owed.FailureFree = !free.Vacuous
 	s.verdict.Executions++ // the failure-free run, though it was shared
-	if err := s.take(h.space, free); err != nil {
+	if err := s.useSpace(h.space, free); err != nil {
 		return err
 	}
 	return s.askAll(free)
@@ -87,18 +87,17 @@ func (h *Horizons) decide(s *search) error {
 
 // ViolatesNever reports whether a scenario derives a tuple of never. No larger EOT can fix that.
 func (h *Horizons) ViolatesNever(ctx context.Context, spec failure.Spec, sc failure.Scenario) (bool, error) {
-	j := judge{program: h.eval.Program(), eot: spec.EOT}
+	j := checker{program: h.eval.Program(), eot: spec.EOT}
 	if j.program.Never == datalog.NoRelation {
 		return false, nil
 	}
 	run, err := h.eval.Run(ctx, spec, sc)
-	return err == nil && len(j.had(run.Lineage)) > 0, err
+	return err == nil && len(j.neverFacts(run.Lineage)) > 0, err
 }
 
-// reach makes the horizon at least eot. It goes further than asked, so that a sweep that
-// goes on by single steps does not pay for each of them; where that would be too
-// large, it goes just as far as asked.
-func (h *Horizons) reach(ctx context.Context, eot int) error {
+// extendTo evaluates the space at least up to eot. It goes further so that a sweep does not rebuild
+// the space at every step, unless that would exceed the size limit.
+func (h *Horizons) extendTo(ctx context.Context, eot int) error {
 	if h.space != nil && h.space.Spec.EOT >= eot {
 		return nil
 	}

@@ -14,16 +14,16 @@ import (
 	"molly/provenance"
 )
 
-// HazardReport is the backward half of the LDFI paper's loop, for the failure-free run
-// alone: the formula of the faults that may break the invariant, as far as this run shows
-// (§4.3), and what becomes of its minimal solutions.
+// HazardReport is one backward step of LDFI (§4.3 of the paper) on the failure-free run: the
+// formula of the faults that may break the invariant, and the results of running its minimal
+// solutions.
 type HazardReport struct {
 	Spec     failure.Spec
 	Nodes    []string
 	Negation provenance.Negation
 
-	// Outcomes are the tuples that the invariant rests on: those of post in the
-	// failure-free run that may be in pre, or the persistent tuples. They are sorted.
+	// Outcomes are the failure-free tuples that the invariant requires, sorted: the post tuples
+	// that can be in pre, or the persistent tuples.
 	Outcomes []Outcome
 	// Formula is true for the faults that may break the invariant.
 	Formula string
@@ -31,20 +31,19 @@ type HazardReport struct {
 	// order of failure.Scenario.Compare.
 	Hypotheses []Hypothesis
 
-	// Rules says what each rule does for the outcomes over all admissible executions, and
-	// Messages what each message does; nil where a bound ended the search before.
+	// Rules and Messages give the role of each rule and message over all admissible executions.
+	// They are nil if a resource limit ended the search first.
 	Rules    []RuleRole
 	Messages []MessageRole
 
 	// Executions counts the concrete runs, the failure-free one included.
 	Executions int
-	// Complete means that Hypotheses are all there are, and that all were run; else Reason
-	// says why not.
+	// Complete means that all hypotheses were found and run. Otherwise Reason explains why not.
 	Complete bool
 	Reason   string
 
-	// Vacuous means that no admissible execution owes anything; Owed says which do. A bound
-	// may have come first: then Vacuous is false.
+	// Vacuous means that the invariant is vacuous in every admissible execution; Owed has the
+	// details. It is false if a resource limit ended the search first.
 	Vacuous  bool
 	Owed     Owed
 	Warnings []Warning
@@ -58,48 +57,47 @@ type Outcome struct {
 	Formula    string
 	Breakable  bool
 	Hypothesis failure.Scenario
-	// Cut is the first admissible scenario in whose run the tuple is really absent, if
-	// Cuttable: the least number of faults that cuts it is Cut.Size().
+	// Cut is the first admissible scenario in whose run the tuple is absent, if Cuttable. It is a
+	// minimum cut set.
 	Cuttable bool
 	Cut      failure.Scenario
-	// Cuts is the number of admissible scenarios in normal form with as many faults as Cut that
-	// cut it; nil for more than MostCuts, where a diagram of them would be too large.
+	// Cuts counts the admissible cut sets in normal form that are as small as Cut. It is nil if
+	// there are more than MostCuts and their BDD is too large.
 	Cuts *big.Int
 }
 
-// MostCuts is how many least cuts of an outcome are counted one by one. More are counted
-// by a decision diagram of at most mostCutNodes.
+// MostCuts is the number of minimum cut sets that are counted by enumeration. Larger counts use a
+// BDD of at most maxCutNodes nodes.
 const (
-	MostCuts     = 1000
-	mostCutNodes = 100_000
+	MostCuts    = 1000
+	maxCutNodes = 100_000
 )
 
 // Hypothesis is a scenario that may break the invariant (§4.3 of the paper).
 type Hypothesis struct {
-	Judged // Scenario alone, where it was not run
+	Judged // only Scenario is set if it was not run
 	Fate   Fate
 }
 
-// Fate is what became of a hypothesis.
+// Fate is the result of running a hypothesis.
 type Fate string
 
-// The fates.
+// The results of a hypothesis.
 const (
-	FateNotRun    Fate = "not run"   // a bound ended the search
+	FateNotRun    Fate = "not run"   // a resource limit ended the search
 	FateConfirmed Fate = "confirmed" // its run violates the invariant
 	FateRefuted   Fate = "refuted"   // its run does not
 )
 
 // MarshalText writes the fate as one word.
-func (f Fate) MarshalText() ([]byte, error) { return []byte(word(string(f))), nil }
+func (f Fate) MarshalText() ([]byte, error) { return []byte(hyphenate(string(f))), nil }
 
-// Hypotheses asks in which ways the failure-free run of a program could break its invariant,
-// as far as its lineage shows, and runs them. negation says how the formula treats what the
-// lineage negates; Exact is the negation of the justification of the invariant. limit bounds
-// the number of hypotheses; 0 is no limit. The strategy and width of o are not used.
+// Hypotheses derives candidate scenarios from the lineage of the failure-free run and runs them.
+// negation selects how the formula treats negated premises; with Exact, the formula is the
+// complement of the invariant's justification. limit is the maximum number of hypotheses, or 0 for
+// no limit. o.Strategy and o.Width are ignored.
 //
-// The error is as that of [Verify]; where a bound ended the search, the report says how
-// far it came.
+// It fails like [Verify]. If a resource limit ends the search, the report is partial.
 func Hypotheses(ctx context.Context, p *datalog.Program, o Options, negation provenance.Negation, limit int) (*HazardReport, error) {
 	w, err := NewSearchWorld(p, o)
 	if err != nil {
@@ -108,17 +106,17 @@ func Hypotheses(ctx context.Context, p *datalog.Program, o Options, negation pro
 	return w.Hypotheses(ctx, o, negation, limit)
 }
 
-// Hypotheses is the function Hypotheses in this world. Of the options it reads MaxExecutions and
-// Progress.
+// Hypotheses is like the function [Hypotheses] but reuses w. It uses only o.MaxExecutions and
+// o.Progress.
 func (w *World) Hypotheses(ctx context.Context, o Options, negation provenance.Negation, limit int) (*HazardReport, error) {
 	if negation != provenance.Exact {
-		if err := w.fitsInexact(); err != nil {
+		if err := w.supportsInexact(); err != nil {
 			return nil, err
 		}
 	}
 	s := w.begin(ctx, o)
 	r := &HazardReport{Spec: s.options.Spec, Nodes: s.verdict.Nodes, Negation: negation}
-	h := &hypothesizing{search: s, negation: negation, limit: limit, report: r}
+	h := &hazardBuilder{search: s, negation: negation, limit: limit, report: r}
 	err := h.all()
 	if err != nil {
 		if fatal(err) {
@@ -130,8 +128,8 @@ func (w *World) Hypotheses(ctx context.Context, o Options, negation provenance.N
 	return r, err
 }
 
-// hypothesizing is the making of a report.
-type hypothesizing struct {
+// hazardBuilder builds a HazardReport.
+type hazardBuilder struct {
 	*search
 	negation provenance.Negation
 	limit    int
@@ -140,14 +138,14 @@ type hypothesizing struct {
 	free Judged // the failure-free run
 }
 
-func (h *hypothesizing) all() (err error) {
+func (h *hazardBuilder) all() (err error) {
 	if h.free, err = h.begin(); err != nil {
 		return err
 	}
 	if err := h.ground(h.free); err != nil {
 		return err
 	}
-	if err := h.askOwed(); err != nil {
+	if err := h.checkVacuity(); err != nil {
 		return err
 	}
 	h.report.Vacuous = h.verdict.Owed.Nothing()
@@ -161,7 +159,7 @@ func (h *hypothesizing) all() (err error) {
 	joint := h.joint(formulas)
 	h.report.Formula = h.space.Circuit.Format(joint)
 	ended := h.solutions(joint)
-	if ended != nil && !errors.Is(ended, errBound) {
+	if ended != nil && !errors.Is(ended, errExecutionLimit) {
 		return ended
 	}
 	rules, messages, err := h.roles()
@@ -173,8 +171,8 @@ func (h *hypothesizing) all() (err error) {
 	return ended
 }
 
-// formulas says for each outcome which faults may break it.
-func (h *hypothesizing) formulas(outcomes []eval.FactID) []circuit.Lit {
+// formulas returns, for each outcome, the formula of the faults that may remove it.
+func (h *hazardBuilder) formulas(outcomes []eval.FactID) []circuit.Lit {
 	if h.negation != provenance.Exact {
 		return provenance.Clocks(h.free.Run, outcomes, h.options.Spec, h.negation, h.space.Circuit)
 	}
@@ -185,8 +183,8 @@ func (h *hypothesizing) formulas(outcomes []eval.FactID) []circuit.Lit {
 	return list
 }
 
-// literal says in which scenarios a fact of the failure-free run holds.
-func (h *hypothesizing) literal(f eval.FactID) circuit.Lit {
+// literal returns the condition under which a fact of the failure-free run holds.
+func (h *hazardBuilder) literal(f eval.FactID) circuit.Lit {
 	held := h.free.Run.Fact(f)
 	may, ok := h.space.Find(held.Relation, held.Time, held.Args)
 	if !ok {
@@ -195,8 +193,8 @@ func (h *hypothesizing) literal(f eval.FactID) circuit.Lit {
 	return h.space.Lit(may)
 }
 
-// unjustified is the negation of why l holds in the failure-free run.
-func (h *hypothesizing) unjustified(l circuit.Lit) circuit.Lit {
+// unjustified returns the complement of l's justification in the failure-free run.
+func (h *hazardBuilder) unjustified(l circuit.Lit) circuit.Lit {
 	c := h.space.Circuit
 	v := c.Evaluate(nil)
 	if !v.Holds(l) {
@@ -205,20 +203,20 @@ func (h *hypothesizing) unjustified(l circuit.Lit) circuit.Lit {
 	return hazard.Justify(c, v, l, 0).Not()
 }
 
-// joint says which faults may break the invariant.
-func (h *hypothesizing) joint(formulas []circuit.Lit) circuit.Lit {
+// joint returns the formula of the faults that may break the invariant.
+func (h *hazardBuilder) joint(formulas []circuit.Lit) circuit.Lit {
 	switch {
 	case len(h.free.Violated) > 0:
 		return circuit.True
 	case h.negation == provenance.Exact:
-		return h.unjustified(h.question.any.Not())
+		return h.unjustified(h.query.any.Not())
 	default:
 		return h.space.Circuit.Or(formulas...)
 	}
 }
 
-// outcome reports on one outcome.
-func (h *hypothesizing) outcome(f eval.FactID, formula circuit.Lit) (err error) {
+// outcome adds one outcome to the report.
+func (h *hazardBuilder) outcome(f eval.FactID, formula circuit.Lit) (err error) {
 	o := Outcome{
 		Fact:    h.free.Run.Fact(f),
 		Formula: h.space.Circuit.Format(formula),
@@ -238,9 +236,8 @@ func (h *hypothesizing) outcome(f eval.FactID, formula circuit.Lit) (err error) 
 	return nil
 }
 
-// cuts counts the scenarios with the given number of faults, the least possible, in which l
-// holds.
-func (h *hypothesizing) cuts(l circuit.Lit, faults int) (*big.Int, error) {
+// cuts counts the scenarios that satisfy l with the given number of faults, which is the minimum.
+func (h *hazardBuilder) cuts(l circuit.Lit, faults int) (*big.Int, error) {
 	n, more, err := h.ask(l).CountFewest(h.ctx, MostCuts)
 	if err != nil {
 		return nil, err
@@ -248,7 +245,7 @@ func (h *hypothesizing) cuts(l circuit.Lit, faults int) (*big.Int, error) {
 	if !more {
 		return big.NewInt(int64(n)), nil
 	}
-	function, err := h.compile(l, mostCutNodes)
+	function, err := h.compile(l, maxCutNodes)
 	if err == nil {
 		var byFaults []*big.Int
 		if byFaults, err = function.ByFaults(h.ctx); err == nil {
@@ -263,7 +260,7 @@ func (h *hypothesizing) cuts(l circuit.Lit, faults int) (*big.Int, error) {
 }
 
 // solutions runs the minimal solutions of a formula.
-func (h *hypothesizing) solutions(formula circuit.Lit) error {
+func (h *hazardBuilder) solutions(formula circuit.Lit) error {
 	q := h.ask(formula)
 	var ended error
 	for {
@@ -280,14 +277,14 @@ func (h *hypothesizing) solutions(formula circuit.Lit) error {
 			return ended
 		}
 		h.search.candidates++
-		h.tell(Event{Kind: Proposed, Scenario: sc})
+		h.emit(Event{Kind: Proposed, Scenario: sc})
 		c := Hypothesis{Judged{Scenario: sc}, FateNotRun}
 		if ended == nil {
 			err = h.try(&c)
 		}
 		h.report.Hypotheses = append(h.report.Hypotheses, c)
 		switch {
-		case errors.Is(err, errBound):
+		case errors.Is(err, errExecutionLimit):
 			ended = err
 		case err != nil:
 			return err
@@ -296,8 +293,8 @@ func (h *hypothesizing) solutions(formula circuit.Lit) error {
 	}
 }
 
-// try runs a hypothesis. The failure-free run is there.
-func (h *hypothesizing) try(c *Hypothesis) error {
+// try runs a hypothesis, reusing the failure-free run if it has no faults.
+func (h *hazardBuilder) try(c *Hypothesis) error {
 	j := h.free
 	if len(c.Scenario) > 0 {
 		var err error
@@ -305,7 +302,7 @@ func (h *hypothesizing) try(c *Hypothesis) error {
 			return err
 		}
 	}
-	if err := h.agree(j, h.space.Circuit.Evaluate(c.Scenario)); err != nil {
+	if err := h.crossCheck(j, h.space.Circuit.Evaluate(c.Scenario)); err != nil {
 		return err
 	}
 	c.Judged, c.Fate = j.dropRun(), FateRefuted
@@ -315,7 +312,7 @@ func (h *hypothesizing) try(c *Hypothesis) error {
 	return nil
 }
 
-// Number is the number of hypotheses with a fate.
+// Number counts the hypotheses with the given result.
 func (r *HazardReport) Number(f Fate) int {
 	n := 0
 	for _, c := range r.Hypotheses {

@@ -36,7 +36,7 @@ func (s *search) violating(sc failure.Scenario) {
 	if in.circuit == nil {
 		in.scenario = sc
 	}
-	in.circuit, in.violations = s.space.Circuit, s.question.bad
+	in.circuit, in.violations = s.space.Circuit, s.query.bad
 	in.offer(sc)
 }
 
@@ -85,8 +85,8 @@ func (s *search) salvage() error {
 	if len(s.verdict.Findings) > 0 || limit > 0 && s.verdict.Executions >= limit {
 		return nil
 	}
-	if free := s.world.free; free != nil && s.judge != nil && len(s.judge.violated(free)) > 0 {
-		s.found(s.judge.judge(free), 1)
+	if free := s.world.free; free != nil && s.checker != nil && len(s.checker.violated(free)) > 0 {
+		s.found(s.checker.check(free), 1)
 		return nil
 	}
 	if s.incumbent.circuit == nil {

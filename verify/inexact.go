@@ -13,13 +13,13 @@ import (
 	"molly/provenance"
 )
 
-// ErrNegationIgnored says that LDFI has tried all that its formulas suggest, and that this is no
-// proof, for they ignore negation.
+// ErrNegationIgnored reports that LDFI ran out of candidates. That proves nothing, because its
+// formulas ignored negation.
 var ErrNegationIgnored = errors.New("negation ignored")
 
-// fitsInexact refuses a question that formulas which are not exact cannot put: they know losses
-// and crashes alone, and the end of a run.
-func (w *World) fitsInexact() error {
+// supportsInexact rejects problems that the inexact formulas cannot express. They cover only
+// message loss and crashes, and only invariants that are checked at EOT.
+func (w *World) supportsInexact() error {
 	switch {
 	case !w.options.Spec.Classic():
 		return fmt.Errorf("%v: inexact negation supports only message loss and crashes: remove --negation", w.options.Spec)
@@ -29,38 +29,36 @@ func (w *World) fitsInexact() error {
 	return nil
 }
 
-// cutting is the LDFI paper's loop (§4.3 and Appendix B, Algorithm 2) as it is printed, without a
-// lineage of absence. Each outcome has a question of its own: which faults cut all supports
-// that the runs have shown so far? The next candidate is the first scenario by
-// failure.Scenario.Compare that answers one of the questions.
+// inexactLDFI is the LDFI loop as published (§4.3 and Appendix B, Algorithm 2), without why-not
+// provenance. Each outcome has its own query: which faults cut all supports seen so far? The next
+// candidate is the first scenario by failure.Scenario.Compare that satisfies any query.
 //
-// A run that keeps the invariant has an outcome, and shows supports that are left; or it has
-// neither the outcome nor a pre tuple that asks for it. Then more faults are taken to bring
-// neither back, which is true where nothing is negated. A run may have an outcome that the runs
-// with fewer faults did not have: then there is a question about its faults and more.
-type cutting struct {
+// A run that satisfies the invariant either has an outcome and reveals more supports, or has
+// neither the outcome nor its pre tuple. In the latter case, more faults are assumed to restore
+// neither, which is true without negation. If a run has an outcome that runs with fewer faults
+// lacked, a new query covers the supersets of its faults.
+type inexactLDFI struct {
 	*search
-	runs       []shown
+	runs       []passedRun
 	open       []openOutcome
 	candidates *hazard.Search
 }
 
-// shown is what a run that keeps the invariant showed: for each outcome that it has, what cuts
-// all supports of it.
-type shown struct {
+// passedRun records, for each outcome of a passing run, the condition that cuts all its supports.
+type passedRun struct {
 	scenario failure.Scenario
 	cut      map[string]circuit.Lit
 }
 
-// openOutcome asks how an outcome may break, with at least the faults of base.
+// openOutcome is the query for supersets of base that may remove an outcome.
 type openOutcome struct {
 	outcome string
 	base    failure.Scenario
 	faults  circuit.Lit
 }
 
-// inexact plays the game with formulas that ignore negation. What it finds is real; when no
-// candidate is left, nothing is proved.
+// inexact runs LDFI with formulas that ignore negation. Its counterexamples are real, but running
+// out of candidates proves nothing.
 func (s *search) inexact(free Judged) error {
 	if err := s.ground(free); err != nil {
 		return err
@@ -69,15 +67,15 @@ func (s *search) inexact(free Judged) error {
 		s.found(free, 1)
 		return s.done()
 	}
-	return (&cutting{search: s}).play(free.Run)
+	return (&inexactLDFI{search: s}).play(free.Run)
 }
 
-func (c *cutting) play(run *eval.Run) error {
+func (c *inexactLDFI) play(run *eval.Run) error {
 	for {
 		known := len(c.open)
 		c.learn(run)
-		if left := c.left(); c.candidates == nil || len(c.open) > known {
-			c.candidates = c.ask(left) // what is asked of one search only grows
+		if left := c.untried(); c.candidates == nil || len(c.open) > known {
+			c.candidates = c.ask(left) // a Search cannot be weakened, so start a new one
 			c.asked = append(c.asked, c.candidates)
 		} else {
 			c.candidates.Require(left)
@@ -90,19 +88,19 @@ func (c *cutting) play(run *eval.Run) error {
 			return ErrNegationIgnored
 		}
 		c.propose(sc)
-		j, err := c.runAgreed(sc)
+		j, err := c.runCrossChecked(sc)
 		if err != nil {
 			return err
 		}
 		if len(j.Violated) > 0 {
-			return c.lessen(j)
+			return c.reportMinimal(j)
 		}
 		run = j.Run
 	}
 }
 
-// left is true for the faults that are left to try.
-func (c *cutting) left() circuit.Lit {
+// untried returns the formula of the remaining candidates.
+func (c *inexactLDFI) untried() circuit.Lit {
 	some := make([]circuit.Lit, len(c.open))
 	for i, a := range c.open {
 		some[i] = a.faults
@@ -110,14 +108,15 @@ func (c *cutting) left() circuit.Lit {
 	return c.space.Circuit.Or(some...)
 }
 
-// learn narrows the questions by what a run shows that keeps the invariant, and asks new ones.
-func (c *cutting) learn(run *eval.Run) {
+// learn strengthens the queries with the lineage of a passing run, and adds queries for new
+// outcomes.
+func (c *inexactLDFI) learn(run *eval.Run) {
 	outcomes := c.outcomes(run)
 	cuts := provenance.Clocks(run, outcomes, c.options.Spec, provenance.Ignore, c.space.Circuit)
-	r := shown{run.Scenario, map[string]circuit.Lit{}}
+	r := passedRun{run.Scenario, map[string]circuit.Lit{}}
 	var names []string
 	for i, f := range outcomes {
-		name := datalog.FormatTuple(c.judge.program.Relations[run.Relation(f)].Name, run.Args(f))
+		name := datalog.FormatTuple(c.checker.program.Relations[run.Relation(f)].Name, run.Args(f))
 		names = append(names, name)
 		r.cut[name] = cuts[i]
 	}
@@ -134,12 +133,12 @@ func (c *cutting) learn(run *eval.Run) {
 			c.open = append(c.open, a)
 		}
 	}
-	left := c.left()
-	c.tell(Event{Kind: Learned, Scenario: run.Scenario, Lesson: func() string { return c.space.Circuit.Format(left) }})
+	left := c.untried()
+	c.emit(Event{Kind: Learned, Scenario: run.Scenario, Lesson: func() string { return c.space.Circuit.Format(left) }})
 }
 
-// narrow takes from a question what a run answers.
-func (c *cutting) narrow(a *openOutcome, r shown) {
+// narrow removes the candidates that a run rules out from a query.
+func (c *inexactLDFI) narrow(a *openOutcome, r passedRun) {
 	if cut, held := r.cut[a.outcome]; held {
 		a.faults = c.space.Circuit.And(a.faults, cut)
 	} else if a.base.AtMost(r.scenario) {
@@ -147,8 +146,8 @@ func (c *cutting) narrow(a *openOutcome, r shown) {
 	}
 }
 
-// above is true for the scenarios that have all faults of one, a crash perhaps earlier.
-func (c *cutting) above(sc failure.Scenario) circuit.Lit {
+// above returns the condition that all faults of sc occur, with crashes possibly earlier.
+func (c *inexactLDFI) above(sc failure.Scenario) circuit.Lit {
 	all := c.space.Circuit
 	parts := make([]circuit.Lit, len(sc))
 	for i, f := range sc {
@@ -162,8 +161,8 @@ func (c *cutting) above(sc failure.Scenario) circuit.Lit {
 	return all.And(parts...)
 }
 
-// crashed says that a node crashes at a time or before.
-func (c *cutting) crashed(node string, by int) circuit.Lit {
+// crashed returns the condition that a node crashes at or before a time.
+func (c *inexactLDFI) crashed(node string, by int) circuit.Lit {
 	if c.options.Spec.Crashes == 0 {
 		return circuit.False
 	}
@@ -174,11 +173,11 @@ func (c *cutting) crashed(node string, by int) circuit.Lit {
 	return c.space.Circuit.Or(some...)
 }
 
-// lessen reports a violation, made minimal below what was run.
-func (c *cutting) lessen(j Judged) error {
+// reportMinimal reports the first counterexample that is a subset of j's scenario.
+func (c *inexactLDFI) reportMinimal(j Judged) error {
 	least, found, err := c.upTo(j.Scenario).Best(c.ctx)
 	if err != nil {
-		c.found(j, 1) // a violation all the same, though not a minimal one
+		c.found(j, 1) // still a counterexample, though not minimal
 		return err
 	}
 	if !found {
@@ -199,20 +198,20 @@ func (c *cutting) lessen(j Judged) error {
 	return c.done()
 }
 
-// outcomes are a run's facts that the invariant rests on, sorted: what post holds at EOT, or the
-// persistent tuples of the failure-free run, as far as pre may ask for them.
+// outcomes returns the facts of a run that the invariant may require, sorted: the post tuples at
+// EOT that can be in pre, or the persistent tuples of the failure-free run.
 func (s *search) outcomes(run *eval.Run) []eval.FactID {
 	var list []eval.FactID
-	if pre := s.judge.program.Pre; pre != datalog.NoRelation {
-		for _, f := range run.At(s.judge.program.Post, s.judge.eot) {
-			if _, may := s.space.Find(pre, s.judge.eot, run.Args(f)); may && s.judge.counts(run.Args(f)) {
+	if pre := s.checker.program.Pre; pre != datalog.NoRelation {
+		for _, f := range run.At(s.checker.program.Post, s.checker.eot) {
+			if _, may := s.space.Find(pre, s.checker.eot, run.Args(f)); may && s.checker.counts(run.Args(f)) {
 				list = append(list, f)
 			}
 		}
 		slices.SortFunc(list, func(a, b eval.FactID) int { return datalog.CompareTuples(run.Args(a), run.Args(b)) })
 		return list
 	}
-	for _, v := range s.judge.expected {
+	for _, v := range s.checker.expected {
 		if f, ok := run.Find(v.Relation, v.Time, v.Args); ok {
 			list = append(list, f)
 		}

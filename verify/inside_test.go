@@ -90,7 +90,7 @@ func TestWrongWithoutFaults(t *testing.T) {
 // A search that ends early says why.
 func TestReasons(t *testing.T) {
 	for want, err := range map[string]error{
-		"timed out": context.DeadlineExceeded, "interrupted": context.Canceled, errBound.Error(): errBound,
+		"timed out": context.DeadlineExceeded, "interrupted": context.Canceled, errExecutionLimit.Error(): errExecutionLimit,
 		"the program grew too large: more than 7 facts at time 2": &eval.LimitError{What: "facts", Limit: 7, Time: 2, Rule: -1},
 	} {
 		if got := reason(err); got != want {
@@ -122,7 +122,7 @@ func TestFalseProposals(t *testing.T) {
 		t.Errorf("%+v, %v", f, err)
 	}
 	// A run that lacks what the circuits do not know of is one as well.
-	if err := s.agree(Judged{Violated: []Violation{{}}}, s.space.Circuit.Evaluate(nil)); !errors.As(err, &internal) {
+	if err := s.crossCheck(Judged{Violated: []Violation{{}}}, s.space.Circuit.Evaluate(nil)); !errors.As(err, &internal) {
 		t.Errorf("%v", err)
 	}
 }

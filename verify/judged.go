@@ -8,19 +8,18 @@ import (
 	"molly/failure"
 )
 
-// Judged is an execution, judged by the invariant.
+// Judged is an execution with the result of checking its invariant.
 type Judged struct {
 	Scenario failure.Scenario
-	// Run is the execution itself; nil where a search did not keep it.
+	// Run is the execution, or nil if the search discarded it.
 	Run *eval.Run
-	// Violated is what it lacks at EOT, by relation name and tuple.
+	// Violated lists the tuples missing at EOT, by relation name and tuple, then the never tuples.
 	Violated []Violation
-	// Vacuous means that it owes nothing.
+	// Vacuous means that the invariant's precondition does not hold in this execution.
 	Vacuous bool
 }
 
-// Warnings are what the run shows about the program, in a stable order; none where it was not
-// kept.
+// Warnings returns the run's warnings in a stable order, or nil if the run was discarded.
 func (j *Judged) Warnings() []Warning {
 	if j.Run == nil {
 		return nil
@@ -28,18 +27,18 @@ func (j *Judged) Warnings() []Warning {
 	return misdirected(j.Run.Lineage)
 }
 
-// dropRun is the same without the run, which takes memory.
+// dropRun returns j without the run, to save memory.
 func (j Judged) dropRun() Judged {
 	j.Run = nil
 	return j
 }
 
-// Judge runs a program under one scenario and judges the run as a search with the same
-// options would. Of the options it reads Spec, Nodes, Outcomes and MaxFacts. The run is
-// complete: observers have their tuples at every time.
+// Judge runs one scenario and checks the invariant as a search with the same options would. It uses
+// the options Spec, Nodes, Outcomes and MaxFacts. The run is complete: observer relations are
+// derived at every time.
 //
-// The error is a *ProgramError, an *eval.LimitError or the context's, or it says that
-// the scenario is not admissible.
+// It fails with a *ProgramError, an *eval.LimitError or the context's error, or if the scenario is
+// not admissible.
 func Judge(ctx context.Context, p *datalog.Program, o Options, sc failure.Scenario) (*Judged, error) {
 	w, err := NewWorld(p, o)
 	if err != nil {

@@ -5,14 +5,13 @@ import (
 	"molly/hazard"
 )
 
-// ldfi plays the game of the LDFI paper's §3: the programmer's run shows why the
-// invariant held; the adversary looks for admissible faults that cut everything shown
-// so far; they are run. A justification is sufficient for the invariant wherever it
-// is true, so that no candidate is left only when no scenario violates it.
+// ldfi plays the game of §3 of the LDFI paper. Each run yields a justification of the invariant,
+// and the adversary solves for admissible faults that falsify all justifications so far. A
+// justification implies the invariant, so the candidates run out only if there is no violation.
 //
-// The adversary proposes the first candidate by failure.Scenario.Compare. So the game
-// does not depend on the taste of a solver, and the first violation is the first of
-// all: what comes before it was a candidate, or justified.
+// The adversary always proposes the first candidate by failure.Scenario.Compare. The result is thus
+// independent of the solver, and the first violation found is the first overall: every earlier
+// scenario was run or justified.
 func (s *search) ldfi(free Judged) error {
 	if err := s.ground(free); err != nil {
 		return err
@@ -20,12 +19,12 @@ func (s *search) ldfi(free Judged) error {
 	return s.play(free)
 }
 
-// play plays the game in the space of all executions.
+// play runs the LDFI loop on the symbolic space.
 func (s *search) play(free Judged) error {
 	candidates := hazard.NewSearch(s.space.Circuit, s.options.Spec, s.options.Nodes, s.options.Solver).Within(s.ctx)
 	defer func() { s.verdict.Size.Question, s.verdict.AllBelow = candidates.Stats(), candidates.Fewest() }()
 	for last := free; ; {
-		if err := s.answer(candidates, last); err != nil {
+		if err := s.learnFromRun(candidates, last); err != nil {
 			return err
 		}
 		if len(last.Violated) > 0 && !s.options.All {
@@ -45,29 +44,29 @@ func (s *search) play(free Judged) error {
 	}
 }
 
-// answer learns from a run: a violation, or why there is none.
-func (s *search) answer(candidates *hazard.Search, j Judged) error {
+// learnFromRun records a run's violation, or excludes all scenarios that share its justification.
+func (s *search) learnFromRun(candidates *hazard.Search, j Judged) error {
 	c := s.space.Circuit
 	v := c.Evaluate(j.Scenario)
-	if err := s.agree(j, v); err != nil {
+	if err := s.crossCheck(j, v); err != nil {
 		return err
 	}
 	if len(j.Violated) > 0 {
-		alike := s.orbit(j.Scenario) // of them it is the first candidate
+		alike := s.orbit(j.Scenario) // j is the first of its orbit
 		s.found(j, len(alike))
 		for _, other := range alike {
 			candidates.Exclude(other)
 		}
 		return nil
 	}
-	why := hazard.Justify(c, v, s.question.any.Not(), s.options.Width)
+	why := hazard.Justify(c, v, s.query.any.Not(), s.options.Width)
 	candidates.Require(why.Not())
-	s.tell(Event{Kind: Learned, Scenario: j.Scenario, Lesson: func() string { return c.Format(why.Not()) }})
+	s.emit(Event{Kind: Learned, Scenario: j.Scenario, Lesson: func() string { return c.Format(why.Not()) }})
 	return nil
 }
 
-// propose notes a scenario that the solver proposes.
+// propose counts and reports a candidate from the solver.
 func (s *search) propose(sc failure.Scenario) {
 	s.candidates++
-	s.tell(Event{Kind: Proposed, Scenario: sc})
+	s.emit(Event{Kind: Proposed, Scenario: sc})
 }

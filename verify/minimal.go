@@ -8,22 +8,20 @@ import (
 	"molly/hazard"
 )
 
-// Minimality is what a scenario is among the counterexamples. Where its run lacks nothing it
-// is none.
+// Minimality is the result of checking whether a scenario is a minimal counterexample.
 type Minimality struct {
 	Judged
-	// Minimal means that it is a counterexample, and no admissible scenario below it is
-	// one. Else, of a counterexample, Below is the first smaller one.
+	// Minimal means that the scenario is a counterexample and no smaller admissible one is. For a
+	// counterexample that is not minimal, Below is the first smaller one.
 	Minimal bool
 	Below   failure.Scenario
 }
 
-// Minimal runs one scenario, and asks whether it is a minimal counterexample: one of
-// those that Verify reports with Options.All, which there may be too many of to list
-// them. Of the options it reads Spec, Nodes, Solver, Outcomes and MaxFacts.
+// Minimal runs one scenario and checks whether it is a minimal counterexample, without listing them
+// all as Options.All does. It uses the options Spec, Nodes, Solver, Outcomes and MaxFacts.
 //
-// The error is a *ProgramError, an *InternalError, an *eval.LimitError or the
-// context's, or it says that the scenario is not admissible.
+// It fails with a *ProgramError, an *InternalError, an *eval.LimitError or the context's error, or
+// if the scenario is not admissible.
 func Minimal(ctx context.Context, p *datalog.Program, o Options, sc failure.Scenario) (*Minimality, error) {
 	w, err := NewSearchWorld(p, o)
 	if err != nil {
@@ -32,7 +30,7 @@ func Minimal(ctx context.Context, p *datalog.Program, o Options, sc failure.Scen
 	return w.Minimal(ctx, o, sc)
 }
 
-// Minimal is the function Minimal in this world. Of the options it reads Progress.
+// Minimal is like the function [Minimal] but reuses w. It uses only o.Progress.
 func (w *World) Minimal(ctx context.Context, o Options, sc failure.Scenario) (*Minimality, error) {
 	s := w.begin(ctx, o)
 	if err := sc.Admissible(s.options.Spec, s.options.Nodes); err != nil {
@@ -46,7 +44,7 @@ func (w *World) Minimal(ctx context.Context, o Options, sc failure.Scenario) (*M
 		return nil, err
 	}
 	if len(sc) > 0 {
-		if judged, err = s.runAgreed(sc); err != nil {
+		if judged, err = s.runCrossChecked(sc); err != nil {
 			return nil, err
 		}
 	}
@@ -64,9 +62,9 @@ func (w *World) Minimal(ctx context.Context, o Options, sc failure.Scenario) (*M
 	return m, nil
 }
 
-// upTo asks for a violation at most sc.
+// upTo starts a query for counterexamples that are subsumed by sc (failure.Scenario.AtMost).
 func (s *search) upTo(sc failure.Scenario) *hazard.Search {
-	q := s.ask(s.question.any)
+	q := s.ask(s.query.any)
 	for _, f := range s.options.Spec.Faults(s.options.Nodes) {
 		if !(failure.Scenario{f}).AtMost(sc) {
 			q.Require(s.space.Circuit.Var(f).Not())

@@ -37,17 +37,17 @@ func ParseStrategy(name string) (Strategy, error) {
 	return 0, fmt.Errorf("unknown strategy %q: choose symbolic, ldfi, exhaustive or random", name)
 }
 
-// Outcomes says which tuples an execution must have.
+// Outcomes selects which post tuples an execution must have.
 type Outcomes uint8
 
 const (
-	// AllRuns is the default: a run is wrong when some tuple is in pre and not in post.
+	// AllRuns, the default, requires every pre tuple to be in post.
 	AllRuns Outcomes = iota
-	// FailureFree keeps to tuples that post held in the failure-free run.
+	// FailureFree requires only the tuples that are in post in the failure-free run.
 	FailureFree
 )
 
-// DefaultMaxExecutions bounds Random where Options do not.
+// DefaultMaxExecutions is the default limit for the Random strategy.
 const DefaultMaxExecutions = 1000
 
 // Options of a search. Spec and Nodes must be set.
@@ -56,8 +56,8 @@ type Options struct {
 	Nodes    []string
 	Strategy Strategy
 	All      bool // every minimal counterexample, not just the first
-	// Group reports, with All, one counterexample for all that are the same up
-	// to a symmetry of the program: the first by failure.Scenario.Compare.
+	// Group, with All, reports one counterexample per symmetry class: the first by
+	// failure.Scenario.Compare.
 	Group    bool
 	Solver   solver.Backend
 	Outcomes Outcomes
@@ -71,50 +71,47 @@ type Options struct {
 	// unnecessary faults greedily. Verdict.Complete is then false. All overrides it.
 	NoMinimize bool
 
-	// Width is the dial of LDFI: an OR of at most so many children is justified by all
-	// of them, not only by those that held. 0 is the paper's loop, negative is without
-	// bound.
+	// Width tunes LDFI: an OR with at most Width children is justified by all of them, not only by
+	// the true ones. 0 gives the paper's loop, and a negative value means no limit.
 	Width int
-	// IgnoreNegation lets the formulas of LDFI take for granted what rules read under notin, as
-	// the first one of the paper's Appendix B does. It may miss counterexamples, so it never
-	// certifies.
+	// IgnoreNegation makes LDFI assume that notin premises stay true, like the first formula in
+	// Appendix B of the paper. It may miss counterexamples, so it never certifies.
 	IgnoreNegation bool
-	Seed           uint64 // of Random
-	// MaxExecutions bounds the concrete runs of the search; 0 is no bound, but
-	// DefaultMaxExecutions for Random.
+	Seed           uint64 // for Random
+	// MaxExecutions limits the concrete runs. 0 means no limit, or DefaultMaxExecutions for Random.
 	MaxExecutions int
 	MaxFacts      int // as in eval.Options
 
 	satSweepAlways bool // for tests: as satsweep.Options.Always
 
-	// Progress, where set, is told what happens, from one goroutine.
+	// Progress, if set, receives progress events, all from one goroutine.
 	Progress func(Event)
 }
 
-// Event is something that a search did.
+// Event reports the progress of a search.
 type Event struct {
 	Kind EventKind
-	// Executions is the number of concrete runs so far, those for minimizing included.
+	// Executions is the number of concrete runs so far, including those for minimization.
 	Executions int
 	// Candidates is the number of scenarios that the solver has proposed so far.
 	Candidates int
-	// Scenario is what was run, or what is about to be run. Exhaustive tells of its
-	// runs only now and then, and then without it.
+	// Scenario is the scenario that was run or is about to be. Exhaustive reports its runs in
+	// batches and leaves it unset.
 	Scenario failure.Scenario
-	// Violated tells of an Executed scenario whether it broke the invariant.
+	// Violated reports whether an Executed scenario violated the invariant.
 	Violated bool
-	// Finding is what was Confirmed.
+	// Finding is the counterexample of a Confirmed event.
 	Finding Finding
-	// Growth is, while Grounding, how large the space of all executions is.
+	// Growth is the size of the symbolic space, for a Grounding event.
 	Growth eval.Growth
-	// Lesson returns, of what LDFI Learned, the formula of the faults that are left to try:
-	// those that it is false for keep the invariant, for the reason that the run shows.
+	// Lesson returns the formula of the remaining candidates, for a Learned event. Scenarios that
+	// falsify it satisfy the invariant for the same reason as the run.
 	Lesson func() string
-	// DiagramNodes is, while Compiling, how large the decision diagram is.
+	// DiagramNodes is the size of the BDD, for a Compiling event.
 	DiagramNodes int
 }
 
-// EventKind tells events apart.
+// EventKind is the type of an Event.
 type EventKind uint8
 
 // The kinds of events.
@@ -122,15 +119,15 @@ const (
 	Executed  EventKind = iota // a scenario was run
 	Grounding                  // the space of all executions is complete up to some time
 	Grounded                   // the space of all executions has been built
-	Encoded                    // Symbolic: its question has become clauses
-	Answered                   // Symbolic: the solver knows a scenario, not yet the first by Compare, or that none is left
+	Encoded                    // Symbolic: the query has been encoded as CNF
+	Answered                   // Symbolic: the solver found a scenario, not yet minimized, or proved that there is none
 	Proposed                   // the solver proposed a scenario
-	Confirmed                  // a minimal counterexample is established; they come in the order of the verdict
+	Confirmed                  // a minimal counterexample was confirmed; in the order of Verdict.Findings
 	Compiling                  // a decision diagram is growing
-	Learned                    // LDFI: a run kept the invariant, and showed why
+	Learned                    // LDFI: a run satisfied the invariant and yielded a justification
 )
 
-// ParseIgnoreNegation reads whether the formulas of LDFI ignore negation: exact or ignore.
+// ParseIgnoreNegation parses LDFI's negation mode, "exact" or "ignore".
 func ParseIgnoreNegation(name string) (ignore bool, err error) {
 	n, err := provenance.ParseNegation(name)
 	if err != nil || n == provenance.Conservative {

@@ -9,17 +9,17 @@ import (
 	"molly/failure"
 )
 
-// reached is an overflow with the scenario whose run showed it.
-type reached struct {
+// reachedOverflow is an integer overflow and the scenario that triggers it.
+type reachedOverflow struct {
 	scenario failure.Scenario
 	overflow eval.Overflow
 }
 
-func (s *search) overflowAt(r reached) error {
+func (s *search) overflowAt(r reachedOverflow) error {
 	return overflowError(s.eval.Program(), r, s.bits)
 }
 
-func overflowError(p *datalog.Program, r reached, bits int) error {
+func overflowError(p *datalog.Program, r reachedOverflow, bits int) error {
 	return &ProgramError{
 		Text:     fmt.Sprintf("%d-bit integer overflow in this rule at time %d", bits, r.overflow.Time),
 		Pos:      p.Rules[r.overflow.Rule].Pos,
@@ -27,8 +27,8 @@ func overflowError(p *datalog.Program, r reached, bits int) error {
 	}
 }
 
-// overflows returns those of the space that a run to EOT may reach. The space may go on
-// after EOT, where a run does not take the step to the next time.
+// overflows returns the space's overflows that a run up to EOT can reach. The space may extend past
+// EOT, but a run does not evaluate @next and @async rules at EOT.
 func (s *search) overflows() []eval.Overflow {
 	var out []eval.Overflow
 	for _, o := range s.space.Overflows() {
@@ -43,8 +43,8 @@ func (s *search) overflows() []eval.Overflow {
 	return out
 }
 
-// askOverflow asks for the first scenario that reaches an overflow.
-func (s *search) askOverflow() error {
+// checkOverflow returns an error for the first scenario that reaches an overflow, if any.
+func (s *search) checkOverflow() error {
 	overflows := s.overflows()
 	if len(overflows) == 0 {
 		return nil
@@ -61,7 +61,7 @@ func (s *search) askOverflow() error {
 	v := s.space.Circuit.Evaluate(sc)
 	for _, o := range overflows {
 		if v.Holds(o.Lit) {
-			return s.overflowAt(reached{sc, o})
+			return s.overflowAt(reachedOverflow{sc, o})
 		}
 	}
 	return &InternalError{fmt.Sprintf("the solver predicted an overflow under %v, but the concrete run has none", sc)}

@@ -8,7 +8,7 @@ import (
 	"molly/datalog"
 )
 
-// Partial describes how far an incomplete search came.
+// Partial describes the progress of an incomplete search.
 type Partial struct {
 	// Evaluated is the last round that was evaluated for all scenarios.
 	Evaluated int

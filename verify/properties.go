@@ -157,7 +157,7 @@ func (s *search) affordableSpace() (*eval.Space, error) {
 
 // observe records which probes a concrete run satisfies.
 func (s *search) observe(probes []*probe, run *eval.Run) {
-	n := s.judge.antecedents(run.Lineage, circuit.New(), true)
+	n := s.checker.antecedents(run.Lineage, circuit.New(), true)
 	for _, q := range probes {
 		if !q.improvedBy(run.Scenario) {
 			continue
@@ -190,7 +190,7 @@ func (s *search) enumerateProbes(probes []*probe) error {
 // solveProbes asks the solver about each probe that no earlier answer satisfies, and confirms the
 // answers with concrete runs.
 func (s *search) solveProbes(probes []*probe, space *eval.Space) error {
-	n := s.judge.antecedents(&space.Lineage, space.Circuit, true)
+	n := s.checker.antecedents(&space.Lineage, space.Circuit, true)
 	for _, q := range probes {
 		if q.decided {
 			continue

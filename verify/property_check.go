@@ -8,9 +8,9 @@ import (
 	"molly/failure"
 )
 
-// probe asks whether some admissible execution satisfies a condition.
+// probe is a query for an admissible execution that satisfies a condition.
 type probe struct {
-	when    func(*antecedents) []circuit.Lit // the condition is that one holds; by time if witness is set
+	when    func(*antecedents) []circuit.Lit // a disjunction, indexed by time if witness is set
 	witness bool                             // the first scenario by Compare is wanted
 
 	decided, found bool
@@ -60,7 +60,7 @@ func (s *search) newPropertyCheck(q datalog.Property) *propertyCheck {
 		}
 	}
 	if q.Kind == datalog.PostProperty {
-		c.checkPost(s.judge)
+		c.checkPost(s.checker)
 		return c
 	}
 	for _, id := range q.Rules {
@@ -73,7 +73,7 @@ func (s *search) newPropertyCheck(q datalog.Property) *propertyCheck {
 	return c
 }
 
-// learn takes over what the search has established about an invariant.
+// learn copies the search's result for an invariant.
 func (c *propertyCheck) learn(v *Verdict, p *datalog.Program) {
 	c.occurs.decided = v.Kind == Certified
 	for _, f := range v.Findings {
@@ -91,7 +91,7 @@ func (c *propertyCheck) require(r requirement, when func(*antecedents) circuit.L
 	c.requirements = append(c.requirements, &r)
 }
 
-func (c *propertyCheck) checkPost(j *judge) {
+func (c *propertyCheck) checkPost(j *checker) {
 	pre := func(n *antecedents, withoutPost bool) circuit.Lit {
 		var some []circuit.Lit
 		for _, f := range n.lineage.At(c.Relation, n.eot) {

@@ -2,8 +2,8 @@ package verify
 
 import "molly/failure"
 
-// random runs the scenarios of a [failure.Sampler], as the LDFI paper's §5.2 does for
-// comparison. What it finds is made minimal below what was found; it never certifies.
+// random runs scenarios from a [failure.Sampler], like the baseline in §5.2 of the LDFI paper. It
+// minimizes each counterexample and never certifies.
 func (s *search) random(free Judged) error {
 	s.verdict.Warnings = free.Warnings()
 	if len(free.Violated) > 0 {
@@ -17,7 +17,7 @@ func (s *search) random(free Judged) error {
 		if err != nil {
 			return err
 		}
-		if len(j.Violated) == 0 || s.knownAbove(sc) {
+		if len(j.Violated) == 0 || s.subsumed(sc) {
 			continue
 		}
 		known := len(s.verdict.Findings)
@@ -25,7 +25,7 @@ func (s *search) random(free Judged) error {
 		err = s.minimize(sc, free)
 		s.minimizing = false
 		if err != nil && len(s.verdict.Findings) == known {
-			s.found(j, 1) // a violation all the same, though not a minimal one
+			s.found(j, 1) // still a counterexample, though not minimal
 		}
 		if err != nil || !s.options.All {
 			return err
@@ -33,8 +33,8 @@ func (s *search) random(free Judged) error {
 	}
 }
 
-// knownAbove reports whether a counterexample below sc is known already.
-func (s *search) knownAbove(sc failure.Scenario) bool {
+// subsumed reports whether sc contains a known counterexample.
+func (s *search) subsumed(sc failure.Scenario) bool {
 	for _, f := range s.verdict.Findings {
 		if f.Scenario.AtMost(sc) {
 			return true
@@ -43,7 +43,7 @@ func (s *search) knownAbove(sc failure.Scenario) bool {
 	return false
 }
 
-// minimize finds the first violation at most sc.
+// minimize reports the first counterexample that sc contains.
 func (s *search) minimize(sc failure.Scenario, free Judged) error {
 	if s.space == nil {
 		if err := s.ground(free); err != nil {
@@ -57,7 +57,7 @@ func (s *search) minimize(sc failure.Scenario, free Judged) error {
 	if !found {
 		return &InternalError{"the concrete run of " + sc.String() + " violates the invariant, but symbolic evaluation disagrees"}
 	}
-	j, err := s.runAgreed(least)
+	j, err := s.runCrossChecked(least)
 	if err != nil {
 		return err
 	}

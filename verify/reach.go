@@ -10,17 +10,17 @@ import (
 	"molly/hazard"
 )
 
-// Reach says what of a program is reached in some admissible execution, at any time.
+// Reach records which rules and relations are reachable in some admissible execution.
 type Reach struct {
-	Fires []bool // by rule: it fires; a rule that keeps or sends something does so before EOT
+	Fires []bool // by rule: it fires; before EOT for @next and @async rules
 	Early []bool // by rule: it fires before EOT
 	Holds []bool // by relation: it holds a tuple
 }
 
-// Reach asks what some admissible execution reaches. The error is an *eval.LimitError or the
-// context's.
+// Reach computes the reachable rules and relations. It fails with an *eval.LimitError or the
+// context's error.
 //
-// In a world for searches, what only the invariant reads is there at EOT alone.
+// In a World from NewSearchWorld, relations that only the invariant reads are derived only at EOT.
 func (w *World) Reach(ctx context.Context) (*Reach, error) {
 	space, _, err := w.spaceOf(ctx, eval.BuildOptions{})
 	if err != nil {
@@ -30,7 +30,7 @@ func (w *World) Reach(ctx context.Context) (*Reach, error) {
 	fires, early := make([][]circuit.Lit, rules), make([][]circuit.Lit, rules)
 	for p := range newSupport(space).firings {
 		if p.Rule >= rules {
-			continue // what is stable is held over, by no rule of the program
+			continue // a built-in rule that carries stable tuples through an outage
 		}
 		fires[p.Rule] = append(fires[p.Rule], p.Lit)
 		if p.Time < space.Spec.EOT {
@@ -53,17 +53,17 @@ func (w *World) Reach(ctx context.Context) (*Reach, error) {
 	return &Reach{possible[:rules], possible[rules : 2*rules], possible[2*rules:]}, nil
 }
 
-// Owing is what a program's invariant rests on.
+// Owing describes when the invariant is non-vacuous and which messages it depends on.
 type Owing struct {
 	Owed
-	// AfterFailure means that something is owed in some execution in which a node crashes or is down.
+	// AfterFailure means that some execution with a crash or an outage is non-vacuous.
 	AfterFailure bool
-	// Messages are those that may be sent and may arrive, with what they do for the invariant.
+	// Messages lists the messages that can be sent and delivered, with their roles.
 	Messages []MessageRole
-	Warnings []Warning // what the executions show about the program
+	Warnings []Warning // from the symbolic evaluation
 }
 
-// Owing asks what the invariant rests on. The error is that of Verify.
+// Owing analyzes the invariant's vacuity and dependencies. It fails like Verify.
 func (w *World) Owing(ctx context.Context) (*Owing, error) {
 	s := w.begin(ctx, Options{})
 	free, err := s.begin()
@@ -71,7 +71,7 @@ func (w *World) Owing(ctx context.Context) (*Owing, error) {
 		err = s.ground(free)
 	}
 	if err == nil {
-		err = s.askOwed()
+		err = s.checkVacuity()
 	}
 	if err != nil {
 		return nil, err
@@ -81,7 +81,7 @@ func (w *World) Owing(ctx context.Context) (*Owing, error) {
 		return nil, err
 	}
 	any := s.failures(func(string) bool { return true })
-	possible, err := s.ask(circuit.True).Possible(ctx, []circuit.Lit{s.space.Circuit.And(s.question.pre(), any)})
+	possible, err := s.ask(circuit.True).Possible(ctx, []circuit.Lit{s.space.Circuit.And(s.query.pre(), any)})
 	if err != nil {
 		return nil, err
 	}
@@ -89,7 +89,7 @@ func (w *World) Owing(ctx context.Context) (*Owing, error) {
 	return o, nil
 }
 
-// failures says when some of the nodes has crashed, or was down.
+// failures returns the condition that one of the selected nodes crashes or has an outage.
 func (s *search) failures(of func(node string) bool) circuit.Lit {
 	var some []circuit.Lit
 	for _, f := range s.options.Spec.Faults(s.options.Nodes) {
@@ -100,8 +100,8 @@ func (s *search) failures(of func(node string) bool) circuit.Lit {
 	return s.space.Circuit.Or(some...)
 }
 
-// WhileOthersFail reports whether a relation has a tuple, at EOT of some admissible execution,
-// that names no node that fails. The error is that of Verify.
+// WhileOthersFail reports whether, in some admissible execution, r has a tuple at EOT that mentions
+// no failed node. It fails like Verify.
 func (w *World) WhileOthersFail(ctx context.Context, r datalog.RelID) (bool, error) {
 	s := w.begin(ctx, Options{})
 	free, err := s.begin()

@@ -11,38 +11,36 @@ import (
 	"molly/verify/symmetry"
 )
 
-// representatives are the tuples of the question that represent all others where the
-// program is symmetric: each tuple of the question is the image of one of them under a
-// symmetry. So if some scenario lacks a tuple, another one, with as many faults at the
-// same times, lacks a representative.
+// representatives holds one possible violation per orbit of the program's symmetry group. If a
+// scenario causes any violation, a symmetric scenario with as many faults at the same times causes
+// a representative one.
 type representatives struct {
 	group *symmetry.Group
-	parts []part // none where nothing is gained
+	parts []part // empty if symmetry does not help
 }
 
-// A part is some representatives that name the same nodes.
+// A part is a group of representatives that mention the same nodes.
 type part struct {
-	bad circuit.Lit // one of them is lacking
-	// equal are sets of nodes that none of them names, and that may be exchanged.
+	bad circuit.Lit // one of these violations occurs
+	// equal lists sets of interchangeable nodes that no representative in the part mentions.
 	equal [][]string
 }
 
-// manyEqual is how many nodes must be interchangeable for a question of its own to pay:
-// each part is encoded and solved anew. With fewer there is one part, whose equal nodes no
-// representative names. (Paxos with five nodes, two of them equal: 1.4 s in parts, 0.6 s
-// in one.)
-const manyEqual = 4
+// minNodesToSplit is the number of interchangeable nodes from which a separate query per part pays
+// off, since each is encoded and solved from scratch. With fewer, there is a single part. (Paxos
+// with five nodes, two of them symmetric: 1.4 s in parts, 0.6 s in one.)
+const minNodesToSplit = 4
 
-// representatives looks for symmetries of the program.
+// representatives reduces the possible violations by symmetry.
 func (s *search) representatives() *representatives {
 	r := &representatives{group: s.symmetries()}
-	if r.group.Trivial() || len(s.question.facts) == 0 {
+	if r.group.Trivial() || len(s.query.facts) == 0 {
 		return r
 	}
-	firsts := s.firsts(r.group)
+	firsts := s.orbitLeaders(r.group)
 	sets := r.group.Interchangeable()
-	named := func(i int) []datalog.Value { return s.question.facts[i].Args }
-	if !slices.ContainsFunc(sets, func(set []string) bool { return len(set) >= manyEqual }) {
+	named := func(i int) []datalog.Value { return s.query.facts[i].Args }
+	if !slices.ContainsFunc(sets, func(set []string) bool { return len(set) >= minNodesToSplit }) {
 		var all []datalog.Value
 		for _, i := range firsts {
 			all = append(all, named(i)...)
@@ -51,7 +49,7 @@ func (s *search) representatives() *representatives {
 	}
 	at := map[string]int{}
 	var bad [][]circuit.Lit
-	gain := len(firsts) < len(s.question.facts)
+	gain := len(firsts) < len(s.query.facts)
 	for _, i := range firsts {
 		equal := withoutNamed(sets, named(i))
 		key := strings.Join(slices.Concat(equal...), "\x00")
@@ -63,7 +61,7 @@ func (s *search) representatives() *representatives {
 			bad = append(bad, nil)
 			gain = gain || len(equal) > 0
 		}
-		bad[n] = append(bad[n], s.question.bad[i])
+		bad[n] = append(bad[n], s.query.bad[i])
 	}
 	for n := range r.parts {
 		r.parts[n].bad = s.space.Circuit.Or(bad[n]...)
@@ -74,16 +72,16 @@ func (s *search) representatives() *representatives {
 	return r
 }
 
-// firsts returns the first tuple, by number, of each orbit.
-func (s *search) firsts(group *symmetry.Group) []int {
-	key := s.judge.program.FormatFact
-	number := make(map[string]int, len(s.question.facts))
-	for i, f := range s.question.facts {
+// orbitLeaders returns the index of the first possible violation in each orbit.
+func (s *search) orbitLeaders(group *symmetry.Group) []int {
+	key := s.checker.program.FormatFact
+	number := make(map[string]int, len(s.query.facts))
+	for i, f := range s.query.facts {
 		number[key(f)] = i
 	}
-	covered := make([]bool, len(s.question.facts))
+	covered := make([]bool, len(s.query.facts))
 	var firsts []int
-	for i, f := range s.question.facts {
+	for i, f := range s.query.facts {
 		if covered[i] {
 			continue
 		}
@@ -107,8 +105,7 @@ func renameFact(p symmetry.Permutation, f datalog.Fact) datalog.Fact {
 	return f
 }
 
-// withoutNamed leaves the nodes out that a tuple names, and sets that then have less than
-// two.
+// withoutNamed removes a tuple's nodes from the sets, and drops sets with fewer than two nodes.
 func withoutNamed(sets [][]string, tuple []datalog.Value) [][]string {
 	var left [][]string
 	for _, set := range sets {
@@ -122,7 +119,8 @@ func withoutNamed(sets [][]string, tuple []datalog.Value) [][]string {
 	return left
 }
 
-// smallest finds a counterexample that failure.Scenario.CompareSize puts before none. It may be the image of the first one by Compare, or of another.
+// smallest finds a counterexample that is minimal by failure.Scenario.CompareSize. It need not be
+// the first by Compare, or even symmetric to it.
 func (s *search) smallest(r *representatives) (least failure.Scenario, found bool, err error) {
 	questions := make([]*hazard.Search, len(r.parts))
 	for i, p := range r.parts {
@@ -131,7 +129,7 @@ func (s *search) smallest(r *representatives) (least failure.Scenario, found boo
 		q.Require(p.bad)
 		questions[i] = q
 	}
-	s.tell(Event{Kind: Encoded})
+	s.emit(Event{Kind: Encoded})
 	s.asked = append(s.asked, questions...)
 	for _, q := range questions {
 		var sc failure.Scenario
@@ -148,7 +146,7 @@ func (s *search) smallest(r *representatives) (least failure.Scenario, found boo
 			continue
 		}
 		if !found {
-			s.tell(Event{Kind: Answered})
+			s.emit(Event{Kind: Answered})
 		}
 		if s.skipsMinimization() {
 			return nil, false, errUnminimized
@@ -161,14 +159,13 @@ func (s *search) smallest(r *representatives) (least failure.Scenario, found boo
 		}
 	}
 	if !found {
-		s.tell(Event{Kind: Answered})
+		s.emit(Event{Kind: Answered})
 		return nil, false, nil
 	}
 	return r.earlier(least), true, nil
 }
 
-// earlier returns an image of a scenario that no generator of the group maps to an earlier
-// one by Compare.
+// earlier applies generators of the group to sc until none makes it smaller by Compare.
 func (r *representatives) earlier(sc failure.Scenario) failure.Scenario {
 	generators := r.group.Generators()
 	for again := true; again; {
@@ -182,9 +179,8 @@ func (r *representatives) earlier(sc failure.Scenario) failure.Scenario {
 	return sc
 }
 
-// first finds the first counterexample by Compare. Where the program is symmetric, the
-// representatives answer whether there is one and how small it is; the whole question is
-// only put when there is one.
+// first finds the first counterexample by Compare. For a symmetric program, the representatives
+// decide whether one exists and its size; the full query runs only if one does.
 func (s *search) first() (sc failure.Scenario, found bool, err error) {
 	if s.lastRoundRefuted() {
 		return nil, false, nil
@@ -196,14 +192,14 @@ func (s *search) first() (sc failure.Scenario, found bool, err error) {
 	if sc, found, err = s.smallest(r); !found || err != nil {
 		return nil, false, err
 	}
-	q := s.ask(s.question.any)
+	q := s.ask(s.query.any)
 	s.asked = append(s.asked, q)
 	q.FirstOfExchangeable(r.group.Interchangeable())
-	sc, err = q.First(s.ctx, sc, s.question.bad)
+	sc, err = q.First(s.ctx, sc, s.query.bad)
 	return sc, err == nil, err
 }
 
-// firstOfAll is first by the whole question alone.
+// firstOfAll is like first, without symmetry reduction.
 func (s *search) firstOfAll() (sc failure.Scenario, found bool, err error) {
 	bad, err := s.unrefuted()
 	if err != nil || len(bad) == 0 {
@@ -213,12 +209,12 @@ func (s *search) firstOfAll() (sc failure.Scenario, found bool, err error) {
 		return nil, false, errUnminimized
 	}
 	q := s.ask(s.space.Circuit.Or(bad...)).Observe(s.violating)
-	s.tell(Event{Kind: Encoded})
+	s.emit(Event{Kind: Encoded})
 	s.asked = append(s.asked, q)
 	if sc, found, err = q.Any(s.ctx); err != nil {
 		return nil, false, err
 	}
-	s.tell(Event{Kind: Answered})
+	s.emit(Event{Kind: Answered})
 	if found && s.skipsMinimization() {
 		return nil, false, errUnminimized
 	}

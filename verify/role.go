@@ -10,31 +10,30 @@ import (
 	"molly/eval"
 )
 
-// Role is what a rule or a message does for the outcomes, over all admissible executions.
+// Role classifies how a rule or message affects the invariant, over all admissible executions.
 type Role string
 
-// The roles; what fits several has the first of them.
+// The roles. If several apply, the first one is used.
 const (
 	// RoleSupports: in some admissible execution it is in the lineage of an outcome.
 	RoleSupports Role = "supports"
-	// RoleObliges: in some admissible execution it is in the lineage of a pre tuple, of one of
-	// never, or of one that a rule for never reads. Rules for never have this role, too.
+	// RoleObliges: in some admissible execution it is in the lineage of a pre tuple, a never tuple
+	// or a premise of a never rule. The never rules also have this role.
 	RoleObliges Role = "obliges"
-	// RoleGuards: it fires, and its conclusions feed a relation that a rule with one of
-	// the roles above reads under notin or in an aggregate: what it makes hold can hold
-	// something else back.
+	// RoleGuards: it fires and feeds a relation that a rule with one of the above roles negates or
+	// aggregates, so it can block another derivation.
 	RoleGuards Role = "guards"
-	// RoleIdle: it fires, and nothing rests on it.
+	// RoleIdle: it fires, but the invariant does not depend on it.
 	RoleIdle Role = "idle"
 	// RoleNever: it fires in no admissible execution.
 	RoleNever Role = "never fires"
 )
 
 // MarshalText writes the role as one word.
-func (r Role) MarshalText() ([]byte, error) { return []byte(word(string(r))), nil }
+func (r Role) MarshalText() ([]byte, error) { return []byte(hyphenate(string(r))), nil }
 
-// word joins words by hyphens.
-func word(text string) string { return strings.ReplaceAll(text, " ", "-") }
+// hyphenate replaces spaces with hyphens.
+func hyphenate(text string) string { return strings.ReplaceAll(text, " ", "-") }
 
 // RuleRole is the role of a rule.
 type RuleRole struct {
@@ -42,8 +41,7 @@ type RuleRole struct {
 	Role Role
 }
 
-// MessageRole is the role of the messages of a relation from one place to another that
-// are sent at one time.
+// MessageRole is the role of a relation's messages on one link at one send time.
 type MessageRole struct {
 	Relation datalog.RelID
 	From, To datalog.Value
@@ -51,13 +49,12 @@ type MessageRole struct {
 	Role     Role
 }
 
-// roles finds out what each rule, and each message that may be sent and may arrive, does
-// for the outcomes. Without the rules that are idle or never fire, every admissible
-// execution has the same outcomes, pre tuples and tuples of never.
+// roles classifies each rule and each message that can be delivered. Deleting the rules that are
+// idle or never fire changes no outcome, pre tuple or never tuple in any admissible execution.
 func (s *search) roles() ([]RuleRole, []MessageRole, error) {
 	lineage := newSupport(s.space)
-	outcomes, obliging := lineage.reach(s.outcomeFacts()), lineage.reach(s.obligingFacts())
-	rules := make([]*usage, len(s.judge.program.Rules))
+	outcomes, obliging := lineage.reach(s.outcomeFacts()), lineage.reach(s.antecedentFacts())
+	rules := make([]*usage, len(s.checker.program.Rules))
 	for i := range rules {
 		rules[i] = &usage{}
 	}
@@ -71,11 +68,11 @@ func (s *search) roles() ([]RuleRole, []MessageRole, error) {
 	c := s.space.Circuit
 	for p := range lineage.firings {
 		if p.Rule >= len(rules) {
-			continue // what is stable is held over, by no rule of the program
+			continue // a built-in rule that carries stable tuples through an outage
 		}
 		supports, obliges := c.And(p.Lit, outcomes[p.serves]), c.And(p.Lit, obliging[p.serves])
 		rules[p.Rule].add(p.Lit, supports, obliges)
-		r := &s.judge.program.Rules[p.Rule]
+		r := &s.checker.program.Rules[p.Rule]
 		if r.Timing != datalog.Asynchronous {
 			continue
 		}
@@ -89,7 +86,7 @@ func (s *search) roles() ([]RuleRole, []MessageRole, error) {
 	slices.SortFunc(order, func(a, b message) int {
 		return cmp.Or(cmp.Compare(a.relation, b.relation), a.from.Compare(b.from), a.to.Compare(b.to), cmp.Compare(a.sent, b.sent))
 	})
-	var all []*chance
+	var all []*possibility
 	for _, u := range rules {
 		all = append(all, &u.fires, &u.supports, &u.obliges)
 	}
@@ -97,16 +94,16 @@ func (s *search) roles() ([]RuleRole, []MessageRole, error) {
 		u := messages[m]
 		all = append(all, &u.fires, &u.supports, &u.obliges)
 	}
-	if err := s.settle(all); err != nil {
+	if err := s.decidePossibilities(all); err != nil {
 		return nil, nil, err
 	}
 	guarding := s.guarding(rules)
 	var ofRules []RuleRole
 	for i, u := range rules {
-		head := s.judge.program.Rules[i].Head.Relation
+		head := s.checker.program.Rules[i].Head.Relation
 		role := u.role(guarding[head])
-		if head == s.judge.program.Never {
-			role = RoleObliges // that it never fires is its purpose
+		if head == s.checker.program.Never {
+			role = RoleObliges // a never rule is not supposed to fire
 		}
 		ofRules = append(ofRules, RuleRole{i, role})
 	}
@@ -119,32 +116,32 @@ func (s *search) roles() ([]RuleRole, []MessageRole, error) {
 	return ofRules, ofMessages, nil
 }
 
-// outcomeFacts are the facts at EOT that the invariant rests on.
+// outcomeFacts returns the facts at EOT that the invariant may require.
 func (s *search) outcomeFacts() []eval.FactID {
-	p := s.judge.program
+	p := s.checker.program
 	var list []eval.FactID
-	if !p.HasInvariant() { // then nothing is expected where it has never
-		for _, v := range s.judge.expected {
+	if !p.HasInvariant() { // expected is empty if there are never rules
+		for _, v := range s.checker.expected {
 			if f, may := s.space.Find(v.Relation, v.Time, v.Args); may {
 				list = append(list, f)
 			}
 		}
 		return list
 	}
-	for _, f := range s.space.At(p.Post, s.judge.eot) {
-		if s.judge.counts(s.space.Args(f)) {
+	for _, f := range s.space.At(p.Post, s.checker.eot) {
+		if s.checker.counts(s.space.Args(f)) {
 			list = append(list, f)
 		}
 	}
 	return list
 }
 
-// obligingFacts are the facts at EOT that ask for outcomes, those of never, and those that its rules
-// read as positive premises.
-func (s *search) obligingFacts() (list []eval.FactID) {
-	p := s.judge.program
+// antecedentFacts returns the pre facts at EOT, the never facts, and the facts of the positive
+// premises of never rules.
+func (s *search) antecedentFacts() (list []eval.FactID) {
+	p := s.checker.program
 	if p.HasInvariant() {
-		list = append(list, s.space.At(p.Pre, s.judge.eot)...)
+		list = append(list, s.space.At(p.Pre, s.checker.eot)...)
 	}
 	if p.Never == datalog.NoRelation {
 		return list
@@ -162,18 +159,17 @@ func (s *search) obligingFacts() (list []eval.FactID) {
 			list = append(list, s.space.At(r, 0)...)
 			continue
 		}
-		for t := 1; t <= s.judge.eot; t++ {
+		for t := 1; t <= s.checker.eot; t++ {
 			list = append(list, s.space.At(r, t)...)
 		}
 	}
 	return list
 }
 
-// guarding marks the relations that may hold something back: those that rules which
-// support or oblige read where absence counts, and all that these depend on through rules
-// that fire.
+// guarding marks the relations that can block a derivation: those negated or aggregated by a rule
+// with RoleSupports or RoleObliges, and their dependencies through rules that fire.
 func (s *search) guarding(rules []*usage) []bool {
-	p := s.judge.program
+	p := s.checker.program
 	marked := make([]bool, len(p.Relations))
 	var waiting []datalog.RelID
 	mark := func(r datalog.RelID) {
@@ -209,9 +205,9 @@ func (s *search) guarding(rules []*usage) []bool {
 	return marked
 }
 
-// usage is whether something fires, supports an outcome, and is in the lineage of a pre tuple.
+// usage records whether a rule or message fires, supports an outcome, and supports a pre tuple.
 type usage struct {
-	fires, supports, obliges chance
+	fires, supports, obliges possibility
 }
 
 func (u *usage) add(fires, supports, obliges circuit.Lit) {
@@ -234,14 +230,14 @@ func (u *usage) role(guards bool) Role {
 	return RoleIdle
 }
 
-// A chance is whether one of some functions is true in an admissible scenario.
-type chance struct {
+// A possibility records whether any of its conditions holds in some admissible scenario.
+type possibility struct {
 	when    []circuit.Lit
 	happens bool
 }
 
-// settle finds out which chances happen.
-func (s *search) settle(list []*chance) error {
+// decidePossibilities sets the happens field of each possibility.
+func (s *search) decidePossibilities(list []*possibility) error {
 	functions := make([]circuit.Lit, len(list))
 	for i, o := range list {
 		functions[i] = s.space.Circuit.Or(o.when...)

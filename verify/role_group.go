@@ -2,16 +2,15 @@ package verify
 
 import "molly/datalog"
 
-// A MessageGroup is the messages of a relation from one place to another that have one role.
+// A MessageGroup holds a relation's messages on one link that have the same role.
 type MessageGroup struct {
 	Relation datalog.RelID
 	From, To datalog.Value
 	Role     Role
-	Times    []int // of sending
+	Times    []int // send times
 }
 
-// GroupMessages gathers the times of messages that differ in nothing else, in the order in
-// which the first of each comes.
+// GroupMessages merges messages that differ only in their send time, in order of first occurrence.
 func GroupMessages(list []MessageRole) []*MessageGroup {
 	var groups []*MessageGroup
 	at := map[MessageRole]*MessageGroup{}

@@ -207,11 +207,11 @@ func roleProblem(task randprog.Task, o Options) (string, []RuleRole) {
 		if err != nil {
 			return err.Error(), nil
 		}
-		ofRun := search{space: &eval.Space{Lineage: *run.Lineage}, judge: s.judge}
+		ofRun := search{space: &eval.Space{Lineage: *run.Lineage}, checker: s.checker}
 		for name := range lineageOf(run, ofRun.outcomeFacts()) {
 			wantSupports[name] = true
 		}
-		for name := range lineageOf(run, ofRun.obligingFacts()) {
+		for name := range lineageOf(run, ofRun.antecedentFacts()) {
 			wantObliges[name] = true
 		}
 		for f := range facts(ofRun.space) {
@@ -259,25 +259,25 @@ func roleProblem(task randprog.Task, o Options) (string, []RuleRole) {
 func (s *search) everyFiring() (supports, obliges map[string]bool, err error) {
 	c := s.space.Circuit
 	lineage := newSupport(s.space)
-	reach := [2][]circuit.Lit{lineage.reach(s.outcomeFacts()), lineage.reach(s.obligingFacts())}
+	reach := [2][]circuit.Lit{lineage.reach(s.outcomeFacts()), lineage.reach(s.antecedentFacts())}
 	in := [2]map[string]bool{{}, {}}
 	for i := range reach {
-		chances := map[string]*chance{}
+		chances := map[string]*possibility{}
 		var names []string
 		for p := range lineage.firings {
 			for _, name := range namesOf(&s.space.Lineage, p.id, p.head) {
 				if chances[name] == nil {
-					chances[name] = &chance{}
+					chances[name] = &possibility{}
 					names = append(names, name)
 				}
 				chances[name].when = append(chances[name].when, c.And(p.Lit, reach[i][p.serves]))
 			}
 		}
-		var open []*chance
+		var open []*possibility
 		for _, name := range names {
 			open = append(open, chances[name])
 		}
-		if err := s.settle(open); err != nil {
+		if err := s.decidePossibilities(open); err != nil {
 			return nil, nil, err
 		}
 		for k, o := range open {
@@ -331,7 +331,7 @@ func without(task randprog.Task, rules []RuleRole) (*datalog.Program, string) {
 // runsDiffer compares what the invariant looks at in the runs of two programs.
 func runsDiffer(ctx context.Context, task randprog.Task, o Options, reduced *datalog.Program, sc failure.Scenario) string {
 	texts := make([]string, 2)
-	var original *judge
+	var original *checker
 	for i, p := range []*datalog.Program{task.Program, reduced} {
 		ev, err := eval.New(p, task.Nodes, eval.Options{})
 		if err != nil {
@@ -346,7 +346,7 @@ func runsDiffer(ctx context.Context, task randprog.Task, o Options, reduced *dat
 			return err.Error()
 		}
 		if i == 0 {
-			original = newJudge(free, task.Spec.EOT, o.Outcomes)
+			original = newChecker(free, task.Spec.EOT, o.Outcomes)
 		}
 		var list []string
 		if !p.HasInvariant() { // what persists is what the original program keeps
@@ -359,8 +359,8 @@ func runsDiffer(ctx context.Context, task randprog.Task, o Options, reduced *dat
 				}
 			}
 		} else {
-			s := search{space: &eval.Space{Lineage: *run.Lineage}, judge: newJudge(free, task.Spec.EOT, o.Outcomes)}
-			for _, f := range append(slices.Clone(s.outcomeFacts()), s.obligingFacts()...) {
+			s := search{space: &eval.Space{Lineage: *run.Lineage}, checker: newChecker(free, task.Spec.EOT, o.Outcomes)}
+			for _, f := range append(slices.Clone(s.outcomeFacts()), s.antecedentFacts()...) {
 				list = append(list, fmt.Sprint(p.Relations[run.Relation(f)].Name, run.Args(f)))
 			}
 			slices.Sort(list)

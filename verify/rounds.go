@@ -30,7 +30,7 @@ var errShallow = errors.New("never is violated before EOT")
 
 // rounds is the state of the check of never while the space is built.
 type rounds struct {
-	check    bool          // false if the search only records how far evaluation came
+	check    bool          // false if the search only records evaluation progress
 	lineage  *eval.Lineage // nil until the first round is complete
 	complete int           // the last complete round
 	firings  int           // up to that round
@@ -89,7 +89,7 @@ func (s *search) round(time int, l *eval.Lineage, c *circuit.Circuit) error {
 
 // shallow reports the first scenario among those that violate never earliest.
 func (s *search) shallow() error {
-	s.tell(Event{Kind: Answered})
+	s.emit(Event{Kind: Answered})
 	in, v := &s.incumbent, s.verdict
 	q := hazard.NewSearch(in.circuit, s.options.Spec, s.options.Nodes, s.options.Solver)
 	q.Within(s.ctx).Observe(in.offer).Require(in.circuit.Or(in.violations...))

@@ -13,38 +13,38 @@ import (
 	"molly/verify/symmetry"
 )
 
-// search is what all strategies share.
+// search is the state shared by all strategies.
 type search struct {
 	ctx     context.Context
 	options Options
 	world   *World
-	eval    *eval.Evaluator // of the world
-	judge   *judge
+	eval    *eval.Evaluator // the world's evaluator
+	checker *checker
 	verdict *Verdict
-	bits    int // of the integers
+	bits    int // integer width
 
 	candidates int
 	minimizing bool
 
-	// Of the strategies that ask a solver.
-	space    *eval.Space
-	question *question
+	// For strategies that use a solver.
+	space *eval.Space
+	query *violationQuery
 
-	// Of Symbolic, and of Group.
-	group    *symmetry.Group  // of the program; nil until it is needed
-	asked    []*hazard.Search // questions about what may be lacking
-	satSweep *sweeper         // what the evaluator asks while it sweeps, or nil
+	// For Symbolic and Options.Group.
+	group    *symmetry.Group  // the program's symmetries, computed lazily
+	asked    []*hazard.Search // the violation queries, for statistics
+	satSweep *sweeper         // answers the evaluator's SAT sweeping queries, or nil
 
 	rounds    rounds
 	incumbent incumbent
 	clock     phaseClock
 }
 
-// Verify searches for counterexamples with the strategy that o chooses.
+// Verify searches for counterexamples with o.Strategy.
 //
-// The error is a *ProgramError, an *InternalError, or says that a bound ended the
-// search, or is ErrNegationIgnored: then the verdict is not nil and says how far it came. A search whose
-// context ends returns the context's cause as such an error.
+// A *ProgramError or *InternalError comes without a verdict. If a resource limit or the context
+// ends the search, or the error is ErrNegationIgnored, the verdict is partial. For the context, the
+// error is its cause.
 func Verify(ctx context.Context, p *datalog.Program, o Options) (*Verdict, error) {
 	w, err := NewSearchWorld(p, o)
 	if err != nil {
@@ -53,14 +53,14 @@ func Verify(ctx context.Context, p *datalog.Program, o Options) (*Verdict, error
 	return w.Verify(ctx, o)
 }
 
-// Verify is the function Verify in this world. Of the options it reads those of the search: Strategy,
+// Verify is like the function [Verify] but reuses w. It uses only the search options: Strategy,
 // All, Group, Width, IgnoreNegation, Seed, MaxExecutions and Progress.
 func (w *World) Verify(ctx context.Context, o Options) (*Verdict, error) {
-	if err := o.fit(); err != nil {
+	if err := o.validate(); err != nil {
 		return nil, err
 	}
 	if o.IgnoreNegation {
-		if err := w.fitsInexact(); err != nil {
+		if err := w.supportsInexact(); err != nil {
 			return nil, err
 		}
 	}
@@ -68,7 +68,7 @@ func (w *World) Verify(ctx context.Context, o Options) (*Verdict, error) {
 		o.MaxExecutions = DefaultMaxExecutions
 	}
 	s := w.begin(ctx, o)
-	v, err := s.ended(s.search())
+	v, err := s.finish(s.search())
 	if v != nil && o.Properties {
 		if err := s.decideProperties(); err != nil {
 			return nil, err
@@ -77,8 +77,8 @@ func (w *World) Verify(ctx context.Context, o Options) (*Verdict, error) {
 	return v, err
 }
 
-// fit refuses options that contradict each other.
-func (o Options) fit() error {
+// validate rejects conflicting options.
+func (o Options) validate() error {
 	if o.Group && (!o.All || o.Strategy == Random) {
 		return errors.New("grouping requires a complete search for all counterexamples")
 	}
@@ -88,7 +88,7 @@ func (o Options) fit() error {
 	return nil
 }
 
-// newSearch makes a search ready that has not run anything, in a world of its own.
+// newSearch creates a search with its own World.
 func newSearch(ctx context.Context, p *datalog.Program, o Options, how eval.Options) (*search, error) {
 	w, err := newWorld(p, o, how)
 	if err != nil {
@@ -97,7 +97,7 @@ func newSearch(ctx context.Context, p *datalog.Program, o Options, how eval.Opti
 	return w.begin(ctx, o), nil
 }
 
-// growth passes on how large a space becomes.
+// growth returns a callback that reports the size of the space to o.Progress.
 func (o Options) growth() func(eval.Growth) {
 	if o.Progress == nil {
 		return nil
@@ -112,14 +112,14 @@ func startSearch(ctx context.Context, w *World, o Options) *search {
 	}}
 }
 
-// begin runs and judges the failure-free execution.
+// begin runs and checks the failure-free execution.
 func (s *search) begin() (Judged, error) {
 	free, err := s.world.Free(s.ctx)
 	if err != nil {
 		return Judged{}, err
 	}
-	s.judge = newJudge(free, s.options.Spec.EOT, s.options.Outcomes)
-	return s.judged(free)
+	s.checker = newChecker(free, s.options.Spec.EOT, s.options.Outcomes)
+	return s.checkRun(free)
 }
 
 func (s *search) search() error {
@@ -142,10 +142,10 @@ func (s *search) search() error {
 	}
 }
 
-// run runs one scenario, unless the bound on executions is reached, and judges it.
+// run runs and checks one scenario, unless MaxExecutions is reached.
 func (s *search) run(sc failure.Scenario) (Judged, error) {
 	if limit := s.options.MaxExecutions; limit > 0 && s.verdict.Executions >= limit && !s.minimizing {
-		return Judged{}, errBound
+		return Judged{}, errExecutionLimit
 	}
 	if err := sc.Admissible(s.options.Spec, s.options.Nodes); err != nil {
 		return Judged{}, &InternalError{fmt.Sprintf("the proposed scenario %v is not admissible: %v", sc, err)}
@@ -154,44 +154,44 @@ func (s *search) run(sc failure.Scenario) (Judged, error) {
 	if err != nil {
 		return Judged{}, err
 	}
-	j, err := s.judged(run)
+	j, err := s.checkRun(run)
 	if len(j.Violated) > 0 {
 		s.world.last = run
 	}
 	return j, err
 }
 
-// runAgreed is run, where the circuits must say the same of the scenario.
-func (s *search) runAgreed(sc failure.Scenario) (Judged, error) {
+// runCrossChecked is like run, and also checks that the circuit predicts the same violations.
+func (s *search) runCrossChecked(sc failure.Scenario) (Judged, error) {
 	j, err := s.run(sc)
 	if err != nil {
 		return Judged{}, err
 	}
-	return j, s.agree(j, s.space.Circuit.Evaluate(sc))
+	return j, s.crossCheck(j, s.space.Circuit.Evaluate(sc))
 }
 
-// judged counts a run, and judges it.
-func (s *search) judged(run *eval.Run) (Judged, error) {
+// checkRun counts a run and checks its invariant.
+func (s *search) checkRun(run *eval.Run) (Judged, error) {
 	if s.minimizing {
 		s.verdict.MinimizationExecutions++
 	} else {
 		s.verdict.Executions++
 	}
 	if o := run.Overflows(); len(o) > 0 && s.space == nil {
-		// A strategy with a space has looked for overflow in all scenarios at once.
-		return Judged{}, s.overflowAt(reached{run.Scenario, o[0]})
+		// A strategy with a space has already checked all scenarios for overflow.
+		return Judged{}, s.overflowAt(reachedOverflow{run.Scenario, o[0]})
 	}
-	j := s.judge.judge(run)
+	j := s.checker.check(run)
 	if len(run.Scenario) == 0 {
 		s.verdict.Owed.FailureFree = !j.Vacuous
 	} else if !j.Vacuous {
 		s.verdict.Owed.UnderFaults = true
 	}
-	s.tell(Event{Kind: Executed, Scenario: run.Scenario, Violated: len(j.Violated) > 0})
+	s.emit(Event{Kind: Executed, Scenario: run.Scenario, Violated: len(j.Violated) > 0})
 	return j, nil
 }
 
-func (s *search) tell(e Event) {
+func (s *search) emit(e Event) {
 	s.clock.note(e.Kind)
 	if s.options.Progress != nil {
 		e.Executions = s.verdict.Executions + s.verdict.MinimizationExecutions
@@ -200,19 +200,19 @@ func (s *search) tell(e Event) {
 	}
 }
 
-// found adds a counterexample, which represents so many.
+// found adds a counterexample that represents an orbit of the given size.
 func (s *search) found(j Judged, alike int) {
 	f := Finding{j.dropRun(), alike}
 	s.verdict.Findings = append(s.verdict.Findings, f)
-	s.tell(Event{Kind: Confirmed, Scenario: f.Scenario, Violated: true, Finding: f})
+	s.emit(Event{Kind: Confirmed, Scenario: f.Scenario, Violated: true, Finding: f})
 }
 
-// done marks the search as complete, and asks what a certificate should tell.
+// done marks the search as complete. If there is no counterexample, it first decides vacuity.
 func (s *search) done() error {
 	if len(s.verdict.Findings) == 0 {
-		ask := s.askOwedSeparately // the runs have shown the rest
+		ask := s.checkVacuitySeparately // the concrete runs have decided the rest
 		if s.space != nil {
-			ask = s.askOwed
+			ask = s.checkVacuity
 		}
 		if err := ask(); err != nil {
 			return err

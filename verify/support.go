@@ -6,24 +6,24 @@ import (
 	"molly/eval"
 )
 
-// A support says what serves what in a space. Its vertices are facts, by number, and then
-// the groups of aggregates.
+// A support is the dependency graph of a space. Its vertices are the fact IDs, followed by the
+// aggregate groups.
 //
-// The lineage of a fact in a run is the firings that conclude it, and the lineage of
-// their positive premises; an aggregate rests on all bindings of its group.
+// The lineage of a fact in a run consists of the firings that derive it and the lineage of their
+// positive premises. An aggregate depends on all bindings of its group.
 type support struct {
 	space  *eval.Space
 	groups map[*eval.FiringID]int // by the first binding
 	uses   [][]use                // by vertex
 }
 
-// A use is that a vertex serves another one in some scenarios.
+// A use is an edge from a premise to the vertex that it helps derive, under a condition.
 type use struct {
 	when circuit.Lit
 	by   int
 }
 
-// reach says by vertex in which scenarios it is in the lineage of one of the targets.
+// reach returns, for each vertex, the condition that it is in the lineage of a target.
 func (s *support) reach(targets []eval.FactID) []circuit.Lit {
 	reach := make([]circuit.Lit, len(s.uses))
 	target := make([]circuit.Lit, len(s.uses))
@@ -44,8 +44,8 @@ func (s *support) reach(targets []eval.FactID) []circuit.Lit {
 		reach[v] = l
 		return changed
 	}
-	// What uses a vertex comes before it. Facts that support each other reach a target by
-	// a way on which none occurs twice.
+	// A vertex is processed after its users. Within a cycle, one pass per member suffices, because
+	// a target is reachable by a simple path.
 	datalog.Components(len(s.uses), func(v int, yield func(int)) {
 		for _, u := range s.uses[v] {
 			yield(u.by)
@@ -104,7 +104,7 @@ func facts(space *eval.Space) func(yield func(eval.FactID) bool) {
 			for r := range space.Program().Relations {
 				p := space.Program()
 				if timeless := datalog.RelID(r) == p.Crash || datalog.RelID(r) == p.Outage; timeless != (t == 0) {
-					continue // crash and outage hold at every time, and are at 0
+					continue // crash and outage facts are timeless and stored at time 0
 				}
 				for _, f := range space.At(datalog.RelID(r), t) {
 					if !yield(f) {
@@ -116,21 +116,21 @@ func facts(space *eval.Space) func(yield func(eval.FactID) bool) {
 	}
 }
 
-// A possible is a firing of the space.
-type possible struct {
+// A possibleFiring is a firing in some execution of the space.
+type possibleFiring struct {
 	eval.Firing
 	id   eval.FiringID
-	head eval.FactID // that it concludes, or that its group does
-	// serves is the vertex of the fact, or of the group.
+	head eval.FactID // the fact that it or its aggregate group derives
+	// serves is the vertex of that fact or group.
 	serves int
 }
 
 // firings yields every firing, and every binding of an aggregate, once.
-func (s *support) firings(yield func(possible) bool) {
+func (s *support) firings(yield func(possibleFiring) bool) {
 	seen := map[int]bool{} // groups
 	for head := range facts(s.space) {
 		for id := range s.space.FiringsOf(head) {
-			if !yield(possible{s.space.Firing(id), id, head, int(head)}) {
+			if !yield(possibleFiring{s.space.Firing(id), id, head, int(head)}) {
 				return
 			}
 		}
@@ -144,7 +144,7 @@ func (s *support) firings(yield func(possible) bool) {
 			}
 			seen[group] = true
 			for _, id := range row.Bindings {
-				if !yield(possible{s.space.Firing(id), id, head, group}) {
+				if !yield(possibleFiring{s.space.Firing(id), id, head, group}) {
 					return
 				}
 			}

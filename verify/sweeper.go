@@ -21,8 +21,8 @@ type sweeper struct {
 	circuit *circuit.Circuit
 	spec    failure.Spec
 	nodes   []string
-	search  *hazard.Search // nil until the first query, by when the circuit has its reduction
-	swept   bool           // the evaluator has asked
+	search  *hazard.Search // nil until the first query, when the circuit's reduction is available
+	swept   bool           // the evaluator has made a query
 }
 
 // satSweep lets the evaluator ask which facts are constant. begun receives each space's sweeper.

@@ -10,7 +10,7 @@ import (
 	"molly/hazard"
 )
 
-// symbolic asks one question about all executions at once.
+// symbolic checks all executions with one SAT query.
 func (s *search) symbolic(free Judged) error {
 	s.rounds.check = true
 	err := s.ground(free)
@@ -26,9 +26,9 @@ func (s *search) symbolic(free Judged) error {
 	return err
 }
 
-// askAll asks the question about the space, and runs what is found.
+// askAll solves the violation query and confirms the result with a concrete run.
 func (s *search) askAll(free Judged) error {
-	if s.question.any == circuit.False {
+	if s.query.any == circuit.False {
 		return s.done()
 	}
 	if s.options.All {
@@ -48,7 +48,7 @@ func (s *search) askAll(free Judged) error {
 	return s.done()
 }
 
-// askMinimal asks for all minimal counterexamples, where there is one.
+// askMinimal finds all minimal counterexamples.
 func (s *search) askMinimal(free Judged) error {
 	if r := s.representatives(); len(r.parts) > 0 {
 		if _, found, err := s.smallest(r); err != nil {
@@ -57,13 +57,13 @@ func (s *search) askMinimal(free Judged) error {
 			return s.done()
 		}
 	}
-	q := s.ask(s.question.any).Observe(s.violating)
+	q := s.ask(s.query.any).Observe(s.violating)
 	s.asked = append(s.asked, q)
 	return s.askTies(q, free)
 }
 
-// askTies asks for all minimal answers, level by level: those with equally many faults and
-// equally late crashes come together. What a bound leaves of a level is reported, too.
+// askTies enumerates the minimal counterexamples level by level; a level has the same number of
+// faults and equally late crashes. A level that a resource limit interrupts is reported in part.
 func (s *search) askTies(q *hazard.Search, free Judged) error {
 	defer func() { s.verdict.AllBelow = q.Fewest() }()
 	for {
@@ -92,11 +92,11 @@ func (s *search) askTies(q *hazard.Search, free Judged) error {
 	}
 }
 
-// confirm runs what the circuits say to violate the invariant.
+// confirm checks a predicted counterexample with a concrete run.
 func (s *search) confirm(sc failure.Scenario, free Judged) (Judged, error) {
 	s.propose(sc)
 	j := free
-	if len(sc) > 0 { // the failure-free run is there
+	if len(sc) > 0 { // otherwise reuse the failure-free run
 		var err error
 		if j, err = s.run(sc); err != nil {
 			return Judged{}, err
@@ -105,5 +105,5 @@ func (s *search) confirm(sc failure.Scenario, free Judged) (Judged, error) {
 	if len(j.Violated) == 0 {
 		return Judged{}, &InternalError{fmt.Sprintf("the concrete run of %v satisfies the invariant, but symbolic evaluation disagrees", sc)}
 	}
-	return j, s.agree(j, s.space.Circuit.Evaluate(sc))
+	return j, s.crossCheck(j, s.space.Circuit.Evaluate(sc))
 }

@@ -9,13 +9,13 @@ import (
 // The sweeper has already proved much about the program, and each refutation helps with the next.
 func (s *search) unrefuted() (bad []circuit.Lit, err error) {
 	w := s.warmSweeper()
-	if s.satSweep, bad = nil, s.question.bad; w == nil {
+	if s.satSweep, bad = nil, s.query.bad; w == nil {
 		return bad, nil
 	}
-	s.tell(Event{Kind: Encoded})
+	s.emit(Event{Kind: Encoded})
 	s.asked = append(s.asked, w.search)
-	for i, f := range s.question.facts {
-		if f.Relation == s.judge.program.Never { // these facts are sorted by time
+	for i, f := range s.query.facts {
+		if f.Relation == s.checker.program.Never { // these facts are sorted by time
 			s.rounds.safe = max(s.rounds.safe, f.Time-1)
 		}
 		sc, found, err := w.some(s.ctx, bad[i:i+1], solver.Unlimited)
@@ -26,7 +26,7 @@ func (s *search) unrefuted() (bad []circuit.Lit, err error) {
 			return bad[i:], err
 		}
 	}
-	s.tell(Event{Kind: Answered})
+	s.emit(Event{Kind: Answered})
 	return nil, nil
 }
 
@@ -47,7 +47,7 @@ func (s *search) lastRoundRefuted() bool {
 	if w == nil || w.swept || s.rounds.safe < s.options.Spec.EOT-1 {
 		return false
 	}
-	sc, found, err := w.some(s.ctx, s.question.bad, roundBudget*int64(s.space.Circuit.Len()))
+	sc, found, err := w.some(s.ctx, s.query.bad, roundBudget*int64(s.space.Circuit.Len()))
 	if found {
 		s.violating(sc)
 	}
@@ -55,7 +55,7 @@ func (s *search) lastRoundRefuted() bool {
 		return false
 	}
 	s.asked = append(s.asked, w.search)
-	s.tell(Event{Kind: Encoded})
-	s.tell(Event{Kind: Answered})
+	s.emit(Event{Kind: Encoded})
+	s.emit(Event{Kind: Answered})
 	return true
 }

@@ -53,7 +53,7 @@ func TestSweptSearchRefutes(t *testing.T) {
 		asked++
 		if found {
 			broken++
-		} else if len(swept.question.bad) > 0 {
+		} else if len(swept.query.bad) > 0 {
 			refuted++
 		}
 	}

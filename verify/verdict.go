@@ -9,10 +9,10 @@ import (
 	"molly/hazard"
 )
 
-// Kind is a verdict's answer.
+// Kind is the overall result of a search.
 type Kind string
 
-// The answers (docs/language.md has their meaning).
+// The verdict kinds, which docs/language.md defines.
 const (
 	Certified      Kind = "certified"
 	Counterexample Kind = "counterexample"
@@ -27,38 +27,38 @@ type Verdict struct {
 	Strategy       Strategy
 	IgnoreNegation bool // as in Options
 
-	// Executions counts the concrete runs of the search, the failure-free one included;
-	// MinimizationExecutions those that only made a counterexample smaller.
+	// Executions counts the search's concrete runs, including the failure-free one.
+	// MinimizationExecutions counts the runs that only minimized a counterexample.
 	Executions             int
 	MinimizationExecutions int
 	Scenarios              *big.Int // admissible scenarios in normal form
 	Combinations           *big.Int // the LDFI paper's count
 	Size                   Size
 
-	// Findings holds the counterexamples, in the order of failure.Scenario.Compare: one,
-	// or all minimal ones where they were asked for.
+	// Findings holds the first counterexample by failure.Scenario.Compare or, with Options.All, all
+	// minimal ones in that order.
 	Findings []Finding
-	// Complete means that no bound cut the search short: the counterexample is proved
-	// minimal, the list has all minimal ones, the certificate covers everything.
+	// Complete means that no limit ended the search: the counterexample is proved minimal, the list
+	// has all minimal ones, or the certification covers all scenarios.
 	Complete bool
-	// Reason says, where Complete is false, what ended the search.
+	// Reason describes what ended the search if Complete is false.
 	Reason string
-	// Partial says how far a search came before a limit ended it. It is nil if the search did not
-	// evaluate the program symbolically.
+	// Partial describes the progress of a search that a limit ended. It is nil if the search did
+	// not evaluate the program symbolically.
 	Partial *Partial
 	// MinimalUntil is the time of the earliest violation of never if Options.Earliest ended the
 	// search there, else 0. No scenario with fewer faults violates never by that time.
 	MinimalUntil int
 	// Salvaged means that a limit ended the search before its only finding was proved minimal.
 	Salvaged bool
-	// AllBelow is, where all counterexamples were asked for, a number of faults: Findings
-	// has all minimal ones that have fewer, also where Complete is false.
+	// With Options.All, Findings has all minimal counterexamples with fewer than AllBelow faults,
+	// even if Complete is false.
 	AllBelow int
 
 	// Vacuous means that the program is certified, but its invariants are vacuous (see [Owed]) or
 	// all trivial.
 	Vacuous bool
-	// Trivial lists the invariants of a certified program that no state at all violates.
+	// Trivial lists the invariants of a certified program that no state can violate.
 	Trivial []datalog.TrivialInvariant
 	// Properties has the verdict on each invariant and claim, if Options.Properties is set.
 	Properties []PropertyVerdict
@@ -67,54 +67,51 @@ type Verdict struct {
 	// Unchecked describes a mistake in the source that disables a property. The caller sets it,
 	// because the search does not see the source.
 	Unchecked string
-	// Owed says in which executions something is owed.
+	// Owed describes the executions in which the invariant is non-vacuous.
 	Owed Owed
-	// Unseen says what the verdict may not see because the invariant is read at EOT alone.
+	// Unseen describes transient violations that a check at EOT may miss.
 	Unseen Unseen
-	// Warnings are what the execution showed about the program, in a stable order.
+	// Warnings are the warnings from evaluation, in a stable order.
 	Warnings []Warning
 }
 
-// Size tells how large a search has become, as far as it came. It is zero for strategies that
-// run one scenario at a time.
+// Size is the size of a symbolic search. It is zero for strategies that use only concrete runs.
 type Size struct {
-	// Facts, Firings and Nodes are those of the space of all executions, and of its circuit.
+	// Facts and Firings measure the symbolic space, and Nodes its circuit.
 	Facts, Firings, Nodes int
-	// Question is what the solver was asked by Symbolic, all questions together, or by LDFI in
-	// the end.
+	// Question is the total size of Symbolic's SAT queries, or the final size of LDFI's.
 	Question hazard.Stats
 }
 
-// Finding is a counterexample. Its run is not kept: Verdict.World runs it again.
+// Finding is a counterexample without its run. [World.Run] recreates the run.
 type Finding struct {
 	Judged
-	// Alike is the number of minimal counterexamples that this one represents: itself, and
-	// with Options.Group those that are the same but for the names of nodes.
+	// Alike is the number of minimal counterexamples that this one represents: 1, or with
+	// Options.Group the size of its symmetry class.
 	Alike int
 }
 
-// Violation is a tuple that must hold at EOT and does not.
+// Violation is a required tuple that is missing at EOT, or a never tuple that holds.
 type Violation struct {
-	datalog.Fact // of post, or of a persistent relation
-	// Instead are tuples of that relation that the run holds instead of the missing
-	// one: with the same first column, and another value in one column. They are few, and
-	// none where it holds nothing like it.
+	datalog.Fact // in post, never or a persistent relation
+	// Instead lists a few tuples of the run that differ from the missing one in exactly one column,
+	// other than the first.
 	Instead [][]datalog.Value
 }
 
-// Warning is something that a user should know about the program.
+// Warning is a likely mistake in the program, found by evaluation.
 type Warning struct {
-	Code string // stable
+	Code string // a stable identifier
 	Text string
-	Pos  datalog.Position // the rule, where there is one
-	Node string           // the node, where it is about one
+	Pos  datalog.Position // the rule, if any
+	Node string           // the node, if any
 }
 
-// ProgramError is an error of the program that only evaluation can find.
+// ProgramError is a runtime error in the program, such as an integer overflow.
 type ProgramError struct {
 	Text     string
 	Pos      datalog.Position
-	Scenario failure.Scenario // in which it happens
+	Scenario failure.Scenario // the scenario that triggers it
 }
 
 func (e *ProgramError) Error() string {
@@ -124,8 +121,7 @@ func (e *ProgramError) Error() string {
 	return fmt.Sprintf("%s: %s, when %v", e.Pos, e.Text, e.Scenario)
 }
 
-// InternalError means that the tool contradicted itself. It must never happen, and
-// no verdict survives it.
+// InternalError reports a bug in Molly: two computations disagree. It invalidates the verdict.
 type InternalError struct{ Text string }
 
 func (e *InternalError) Error() string { return "internal error: " + e.Text }

@@ -6,12 +6,12 @@ import (
 	"molly/eval"
 )
 
-// warn notes what the space of all executions shows about the program: messages to
-// places that are no nodes, and nodes that take no part.
+// warn records warnings from the space: messages to unknown nodes, and nodes that never
+// communicate.
 func (s *search) warn() {
 	s.verdict.Warnings = misdirected(&s.space.Lineage)
 	if s.options.Spec.EOT == 1 {
-		return // what is sent at EOT does not matter, so nothing is sent
+		return // messages sent at EOT are never delivered, so none are sent
 	}
 	for _, n := range s.space.Silent() {
 		s.verdict.Warnings = append(s.verdict.Warnings, Warning{
@@ -22,8 +22,8 @@ func (s *search) warn() {
 	}
 }
 
-// misdirected warns of the messages to places that are no nodes that a lineage shows. One
-// run cannot show that a node never takes part.
+// misdirected warns about messages in a lineage whose sender or receiver is not a node. It omits
+// silent nodes, which a single run cannot establish.
 func misdirected(l *eval.Lineage) []Warning {
 	var list []Warning
 	p := l.Program()

@@ -11,34 +11,32 @@ import (
 	"molly/failure"
 )
 
-// A World is a program under a specification, with what has been evaluated of it: one execution
-// after another, and all at once. Searches and what shows executions share it. It keeps the
-// failure-free run, the last other one that was asked for, or that a search found to
-// violate something, and the space of all executions.
+// A World is a caching evaluator for a program under a failure model, shared by searches and
+// output. It caches the failure-free run, the latest other run that was requested or violated the
+// invariant, and the symbolic space.
 //
 // It is not safe for concurrent use.
 type World struct {
-	program *datalog.Program
-	options Options // Spec, Nodes, Outcomes, Solver and the bounds
-	eval    *eval.Evaluator
-	tell    func(Event) // of the search that is going on, or nil
+	program  *datalog.Program
+	options  Options // Spec, Nodes, Outcomes, Solver and the limits
+	eval     *eval.Evaluator
+	progress func(Event) // the current search's progress callback, or nil
 
-	free, last *eval.Run // nil until there is one
-	judge      *judge    // nil until it is needed
+	free, last *eval.Run // nil until evaluated
+	checker    *checker  // nil until it is needed
 	space      *eval.Space
-	spaced     bool     // space is final and not projected
+	spaceFinal bool     // space is final and not projected
 	expensive  bool     // CheapSpace has given up
-	satSweep   *sweeper // what the evaluator asked while it swept the last space, or nil
+	satSweep   *sweeper // answered the SAT sweeping queries for the last space, or nil
 }
 
-// NewWorld prepares to run a program. Of the options it reads Spec, Nodes, Outcomes, Solver and
-// MaxFacts.
+// NewWorld creates an evaluator. It uses the options Spec, Nodes, Outcomes, Solver and MaxFacts.
 func NewWorld(p *datalog.Program, o Options) (*World, error) {
 	return newWorld(p, o, eval.Options{MaxFacts: o.MaxFacts})
 }
 
-// NewSearchWorld is NewWorld for searches, and for what explains their verdicts: relations that
-// nothing but the invariant reads have tuples at EOT alone.
+// NewSearchWorld is like NewWorld, but derives relations that only the invariant reads at EOT only.
+// That is enough to search and to explain verdicts.
 func NewSearchWorld(p *datalog.Program, o Options) (*World, error) {
 	return newWorld(p, o, eval.Options{MaxFacts: o.MaxFacts, SkipObservers: true})
 }
@@ -54,8 +52,8 @@ func newWorld(p *datalog.Program, o Options, how eval.Options) (*World, error) {
 	w := &World{program: p, options: o}
 	how.SATSweep = o.satSweep(func(q *sweeper) { w.satSweep = q })
 	how.Progress = func(g eval.Growth) {
-		if w.tell != nil {
-			w.tell(Event{Kind: Grounding, Executions: 1, Growth: g})
+		if w.progress != nil {
+			w.progress(Event{Kind: Grounding, Executions: 1, Growth: g})
 		}
 	}
 	w.eval, err = eval.New(p, o.Nodes, how)
@@ -75,7 +73,7 @@ func (o *Options) bindInputs(p *datalog.Program) (*datalog.Program, error) {
 	return bound, nil
 }
 
-// withInputs is a specification with what a program leaves open.
+// withInputs returns spec with its inputs defaulting to those of the program.
 func withInputs(spec failure.Spec, p *datalog.Program) failure.Spec {
 	if spec.Inputs == nil {
 		spec.Inputs = p.Choices()
@@ -83,15 +81,15 @@ func withInputs(spec failure.Spec, p *datalog.Program) failure.Spec {
 	return spec
 }
 
-// begin makes a search ready that has not run anything. Of o it reads what the world does not
-// have. The search must end before another one begins.
+// begin creates a search. The World's options override those in o. Only one search may be active at
+// a time.
 func (w *World) begin(ctx context.Context, o Options) *search {
 	o.Spec, o.Nodes, o.Outcomes, o.Solver, o.MaxFacts = w.options.Spec, w.options.Nodes, w.options.Outcomes, w.options.Solver, w.options.MaxFacts
-	w.tell = o.Progress
+	w.progress = o.Progress
 	return startSearch(ctx, w, o)
 }
 
-// Free is the failure-free run. The error is an *eval.LimitError or the context's.
+// Free returns the failure-free run. It fails with an *eval.LimitError or the context's error.
 func (w *World) Free(ctx context.Context) (*eval.Run, error) {
 	if w.free == nil {
 		free, err := w.eval.Run(ctx, w.options.Spec, nil)
@@ -103,8 +101,8 @@ func (w *World) Free(ctx context.Context) (*eval.Run, error) {
 	return w.free, nil
 }
 
-// Run is the run of one scenario, not judged. The error is an *eval.LimitError or the
-// context's, or it says that the scenario is not admissible.
+// Run executes one scenario without checking the invariant. It fails with an *eval.LimitError or
+// the context's error, or if the scenario is not admissible.
 func (w *World) Run(ctx context.Context, sc failure.Scenario) (*eval.Run, error) {
 	run, err := w.run(ctx, sc)
 	if err == nil && len(sc) > 0 {
@@ -113,7 +111,7 @@ func (w *World) Run(ctx context.Context, sc failure.Scenario) (*eval.Run, error)
 	return run, err
 }
 
-// run is Run for a search, which decides by itself what is worth keeping.
+// run is like Run but does not cache the result; the search decides what to keep.
 func (w *World) run(ctx context.Context, sc failure.Scenario) (*eval.Run, error) {
 	switch {
 	case len(sc) == 0:
@@ -124,10 +122,9 @@ func (w *World) run(ctx context.Context, sc failure.Scenario) (*eval.Run, error)
 	return w.eval.Run(ctx, w.options.Spec, sc)
 }
 
-// Judge runs one scenario and judges the run as a search with the same options would. The
-// errors are those of the function Judge.
+// Judge is like the function [Judge] but reuses w.
 func (w *World) Judge(ctx context.Context, sc failure.Scenario) (*Judged, error) {
-	if err := w.learn(ctx); err != nil {
+	if err := w.initChecker(ctx); err != nil {
 		return nil, err
 	}
 	run, err := w.Run(ctx, sc)
@@ -135,40 +132,40 @@ func (w *World) Judge(ctx context.Context, sc failure.Scenario) (*Judged, error)
 		return nil, err
 	}
 	if over := run.Overflows(); len(over) > 0 {
-		return nil, overflowError(w.program, reached{sc, over[0]}, 64)
+		return nil, overflowError(w.program, reachedOverflow{sc, over[0]}, 64)
 	}
-	j := w.judge.judge(run)
+	j := w.checker.check(run)
 	return &j, nil
 }
 
-// learn makes the judge ready. Only where what persists is judged, or not all of pre must be in
-// post, does it take the failure-free run.
-func (w *World) learn(ctx context.Context) error {
-	if w.judge != nil {
+// initChecker creates the invariant checker. It needs the failure-free run only for the default
+// invariant or for FailureFree outcomes.
+func (w *World) initChecker(ctx context.Context) error {
+	if w.checker != nil {
 		return nil
 	}
 	eot, outcomes := w.options.Spec.EOT, w.options.Outcomes
 	if !w.program.JudgesPersistence() && (outcomes == AllRuns || !w.program.HasInvariant()) {
-		w.judge = &judge{program: w.program, eot: eot, expectAll: true}
+		w.checker = &checker{program: w.program, eot: eot, expectAll: true}
 		return nil
 	}
 	free, err := w.Free(ctx)
 	if err == nil {
-		w.judge = newJudge(free, eot, outcomes)
+		w.checker = newChecker(free, eot, outcomes)
 	}
 	return err
 }
 
 // Known is the space if it has been built with its complete lineage, else nil.
 func (w *World) Known() *eval.Space {
-	if !w.spaced {
+	if !w.spaceFinal {
 		return nil
 	}
 	return w.space
 }
 
-// Space is all executions at once, swept as that of a search is. It is nil where they are
-// more than Options.MaxFacts. The error is the context's.
+// Space returns the symbolic space, with the same SAT sweeping as in a search, or nil if it exceeds
+// Options.MaxFacts. It fails only with the context's error.
 func (w *World) Space(ctx context.Context) (*eval.Space, error) {
 	return w.build(ctx, eval.BuildOptions{})
 }
@@ -195,33 +192,32 @@ func (w *World) CheapSpace(ctx context.Context) (*eval.Space, error) {
 }
 
 func (w *World) build(ctx context.Context, o eval.BuildOptions) (*eval.Space, error) {
-	if w.spaced {
+	if w.spaceFinal {
 		return w.space, nil
 	}
-	w.tell = nil // no search is going on
+	w.progress = nil // no search is active
 	space, err := w.eval.Build(ctx, w.options.Spec, o)
 	var limit *eval.LimitError
 	if errors.As(err, &limit) {
 		err = nil
 	}
 	if err == nil {
-		w.space, w.spaced = space, true
+		w.space, w.spaceFinal = space, true
 	}
 	return space, err
 }
 
-// spaceOf is the space that a search may add to: one that is just built, or else a fresh one, so
-// that its answer does not depend on what was asked before. With the former comes what swept it,
-// or nil. The errors are those of the evaluation.
+// spaceOf returns a space that a search may extend: a new one, or a fresh copy of the cached one,
+// so that results do not depend on earlier queries. A new space comes with its sweeper, if any.
 func (w *World) spaceOf(ctx context.Context, o eval.BuildOptions) (*eval.Space, *sweeper, error) {
-	if w.space != nil && (o.Project || w.spaced) {
+	if w.space != nil && (o.Project || w.spaceFinal) {
 		return w.space.Fresh(), nil, nil
 	}
 	space, err := w.eval.Build(ctx, w.options.Spec, o)
 	if err != nil {
 		return nil, nil, err
 	}
-	w.space, w.spaced = space, !space.Projected
+	w.space, w.spaceFinal = space, !space.Projected
 	swept := w.satSweep
 	w.satSweep = nil
 	return space, swept, nil

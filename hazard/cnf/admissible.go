@@ -7,31 +7,30 @@ import (
 	"molly/hazard/solver"
 )
 
-// faults are the admissible faults that the solver knows, and the inputs. The others do not
-// happen.
+// faults holds the admissible faults and inputs that have been encoded. All others are false.
 type faults struct {
-	literal map[failure.Fault]solver.Literal // of the variables that circuits have
-	list    []Variable                       // sorted up to sorted, the rest in order of appearance
+	literal map[failure.Fault]solver.Literal // by circuit variable
+	list    []Variable                       // list[:sorted] is sorted; the rest is in order of appearance
 	sorted  int
 
 	chains []*chain // in order of appearance
 
 	ladder   map[string]*ladder
 	ladders  []*ladder // in order of appearance
-	choice   []*rungs  // by clause of inputs; nil where none of it is known
+	choice   []*rungs  // by input clause; nil until encoded
 	inputs   []Variable
 	declared []Variable // the faults for which failure.Kind.IsDeclared holds
 	repeats  []bound    // by failure.Inputs.Budget, except for inputs that occur at most once
 
-	ending, returning bound // nodes that crash or go down, and nodes that come back
+	ending, returning bound // limits on failed nodes and on restarted nodes
 	most              solver.Literal
 }
 
-// A Variable is a fault, or an input, that the clauses know.
+// A Variable is an encoded fault or input.
 type Variable struct {
 	failure.Fault
-	// Happens is true exactly where a scenario has it. That of what is late, or comes twice, is
-	// not the variable of circuits, which says "so many rounds or more".
+	// Happens is true if and only if the scenario has the fault. For delays and duplicates it
+	// differs from the circuit variable, which means "by D rounds or more".
 	Happens solver.Literal
 }
 
@@ -39,17 +38,17 @@ func (f *faults) init() {
 	f.ladder = map[string]*ladder{}
 }
 
-// admits reports whether the fault is in some admissible scenario, and looked for.
+// admits reports whether the fault is admissible and not removed by symmetry breaking.
 func (q *Question) admits(f failure.Fault) bool {
 	switch {
 	case f.Kind.OfLink() && f.Time >= q.spec.EFF,
 		f.Kind.OfNode() && (q.spec.Crashes == 0 || f.Time > q.spec.EOT || q.spared[f.Node]):
-		return false // most of those that are not admitted, and the quick ones
+		return false // fast path for the common cases
 	}
 	return q.spec.Allows(f, q.nodes) == nil
 }
 
-// variable returns the variable that circuits have for an admissible fault.
+// variable returns the solver literal for an admissible fault's circuit variable.
 func (q *Question) variable(f failure.Fault) solver.Literal {
 	if n := q.fold.faults; q.faults.list == nil { // the first query brings most of the faults
 		q.faults.literal, q.faults.list = make(map[failure.Fault]solver.Literal, n), make([]Variable, 0, n)
@@ -60,7 +59,7 @@ func (q *Question) variable(f failure.Fault) solver.Literal {
 	case known:
 		return l
 	case f.Kind.OfLink():
-		q.suffer(f)
+		q.addChain(f)
 		return q.faults.literal[f]
 	}
 	l = q.NewVar()
@@ -70,7 +69,7 @@ func (q *Question) variable(f failure.Fault) solver.Literal {
 	if f.Kind.OfInput() {
 		q.choose(happens)
 	} else {
-		q.end(happens)
+		q.addNodeFault(happens)
 	}
 	return l
 }
@@ -103,14 +102,14 @@ func (q *Question) choose(v Variable) {
 	q.first(v, *f.choice[v.D-1], v.Time)
 }
 
-// bound keeps a counter of what may happen a few times at most.
+// bound is an incremental at-most-k constraint.
 type bound struct {
 	counter counter
-	waiting []solver.Literal // what the counter does not know yet
+	waiting []solver.Literal // literals not yet added to the counter
 }
 
-// demand demands that at most k of the literals so far are true.
-func (b *bound) demand(q *Question, k int) {
+// atMost requires that at most k of the literals so far are true.
+func (b *bound) atMost(q *Question, k int) {
 	if b.waiting == nil {
 		return
 	}
@@ -121,14 +120,14 @@ func (b *bound) demand(q *Question, k int) {
 	}
 }
 
-// limit brings the bounds on how much may happen up to date.
+// limit updates the cardinality constraints of the failure model.
 func (q *Question) limit() {
 	for i := range q.faults.repeats {
-		q.faults.repeats[i].demand(q, q.spec.Inputs.List()[i].Repeats+1)
+		q.faults.repeats[i].atMost(q, q.spec.Inputs.List()[i].Repeats+1)
 	}
-	q.faults.ending.demand(q, q.spec.Crashes)
+	q.faults.ending.atMost(q, q.spec.Crashes)
 	if q.spec.Restarts < q.spec.Crashes {
-		q.faults.returning.demand(q, q.spec.Restarts)
+		q.faults.returning.atMost(q, q.spec.Restarts)
 	}
 	if q.spec.MaxFaults == 0 {
 		return
@@ -139,19 +138,18 @@ func (q *Question) limit() {
 	}
 }
 
-// Variables returns the faults and inputs that the clauses know, in order. The caller must not
-// change the slice.
+// Variables returns the encoded faults and inputs, sorted. The caller must not modify the slice.
 func (q *Question) Variables() []Variable {
 	f := &q.faults
 	if f.sorted < len(f.list) {
-		q.tellApart()
+		q.defineExactDelays()
 		slices.SortFunc(f.list, func(a, b Variable) int { return a.Compare(b.Fault) })
 		f.sorted = len(f.list)
 	}
 	return f.list
 }
 
-// Scenario reads the model of the last question that had an answer.
+// Scenario decodes the model of the last satisfiable query.
 func (q *Question) Scenario() failure.Scenario {
 	var happened []failure.Fault
 	for _, f := range q.faults.list {

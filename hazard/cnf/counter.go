@@ -9,10 +9,10 @@ type counter struct {
 	root *tally
 }
 
-// A tally counts the inputs below it.
+// A tally is a totalizer node.
 //
-// Invariant: output[j-1] is true when at least j of the inputs are; it may be true
-// otherwise, too, so outputs must only be required to be false.
+// Invariant: output[j-1] is true if at least j inputs are. The converse is not encoded, so outputs
+// may only be constrained to be false.
 type tally struct {
 	inputs      int
 	left, right *tally // nil for a single input, which is then output[0]
@@ -57,7 +57,7 @@ func join(left, right *tally) *tally {
 	return &tally{inputs: left.inputs + right.inputs, left: left, right: right}
 }
 
-// extend gives t the outputs up to k, as far as it has inputs.
+// extend creates t's outputs up to k, or up to its number of inputs.
 func (t *tally) extend(g gate, k int) {
 	k = min(k, t.inputs)
 	if k <= len(t.output) {

@@ -8,30 +8,29 @@ import (
 	"molly/hazard/solver"
 )
 
-// sums holds the definitions of "the crash times sum up to at least": a decision diagram over
-// the ladders, in which a path adds up crash times. The time of an outage is that at which it
-// begins.
+// sums encodes "the crash times sum to at least n" as a decision diagram with one level per ladder.
+// An outage counts with its start time.
 type sums struct {
 	defined map[need]solver.Literal
-	ends    int // variables of crashes and outages that the definitions know
+	ends    int // number of crash and outage variables covered
 }
 
-// A need is a sum of crash times that the ladders from one on must reach, where at most
-// left of them crash or go down.
+// A need is a node of that diagram: the ladders from this index on must reach sum with at most left
+// crashes or outages.
 type need struct {
 	ladder int
 	sum    int
 	left   int
 }
 
-// MaxCrashes is how many nodes can crash or go down in an answer with so many faults.
+// MaxCrashes returns how many nodes can fail in a solution with the given number of faults.
 func (q *Question) MaxCrashes(faults int) int {
 	return min(q.spec.Crashes, faults, len(q.faults.ladders))
 }
 
-// CrashTimes returns a literal that is true only when the crash times sum up to at
-// least sum ≥ 1, where at most the given number of nodes crash or go down; false when they
-// cannot. The error is the context's.
+// CrashTimes returns a literal that implies that the crash times total at least sum ≥ 1, assuming
+// at most the given number of crashes and outages. ok is false if that is impossible. It fails only
+// with the context's error.
 func (q *Question) CrashTimes(ctx context.Context, crashes, sum int) (reached solver.Literal, ok bool, err error) {
 	if crashes <= 1 {
 		reached, ok = q.crashAt(sum)
@@ -46,13 +45,13 @@ func (q *Question) CrashTimes(ctx context.Context, crashes, sum int) (reached so
 	}
 	reached, ok = q.reach(ctx, need{0, sum, crashes})
 	if err := context.Cause(ctx); err != nil {
-		q.sums.defined = nil // some of it is not finished
+		q.sums.defined = nil // some definitions are incomplete
 		return 0, false, err
 	}
 	return reached, ok, nil
 }
 
-// crashAt is CrashTimes where only one node crashes.
+// crashAt is CrashTimes for at most one crash.
 func (q *Question) crashAt(time int) (reached solver.Literal, ok bool) {
 	clause := []solver.Literal{0}
 	for _, l := range q.faults.ladders {
@@ -74,10 +73,10 @@ func (q *Question) crashAt(time int) (reached solver.Literal, ok bool) {
 	return reached, true
 }
 
-// reach returns a literal that is true only when the ladders reach the need: the
-// first of them crashes, and the others reach the rest, or they reach all. It returns
-// false when they cannot; that so few may crash rules most crashes out, which spares the
-// solver a search that can take minutes. When ctx has ended it returns anything.
+// reach returns a literal that implies n: either the first node crashes and the others supply the
+// rest of the sum, or they supply all of it. ok is false if that is impossible. Pruning by the
+// crash limit here saves the solver a search that can take minutes. The result is undefined if ctx
+// has ended.
 func (q *Question) reach(ctx context.Context, n need) (reached solver.Literal, ok bool) {
 	if context.Cause(ctx) != nil || n.ladder == len(q.faults.ladders) || n.sum > n.left*q.spec.EOT {
 		return 0, false

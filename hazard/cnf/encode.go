@@ -5,14 +5,14 @@ import (
 	"molly/hazard/solver"
 )
 
-// encoding remembers which nodes of the circuit the solver knows.
+// encoding tracks which circuit nodes have been encoded.
 type encoding struct {
 	variable []solver.Literal  // by node; 0 when it has none
-	halves   []half            // by node: what is defined or waits for it
-	waiting  []circuit.Lit     // needed literals whose half is not defined yet
+	halves   []half            // by node: the directions that are encoded or pending
+	waiting  []circuit.Lit     // literals whose definition is pending
 	clause   []solver.Literal  // scratch
 	pair     [2]solver.Literal // scratch
-	hints    []int32           // by node: the first hint that waits for it, from 1
+	hints    []int32           // by node: 1-based index of the first hint that waits for it
 }
 
 // cover makes room for the nodes that the circuit has gained.
@@ -23,7 +23,7 @@ func (e *encoding) cover(c *circuit.Circuit) {
 	}
 }
 
-// half says which implications of a node's definition are clauses.
+// half is a set of directions of a node's definition.
 type half uint8
 
 const (
@@ -40,7 +40,7 @@ func (q *Question) need(l circuit.Lit) solver.Literal {
 	n := l.Node()
 	v := e.variable[n]
 	if v == 0 {
-		// A fault brings in all delays of its message, which is wasted work after cancellation.
+		// Encoding a fault encodes all delays of its message, which is wasted after cancellation.
 		if fault, ok := q.circuit.Fault(l); ok && !q.broken {
 			v = q.variable(fault)
 			e.halves[n] = whenTrue | whenFalse
@@ -61,7 +61,7 @@ func (q *Question) need(l circuit.Lit) solver.Literal {
 	return v
 }
 
-// define writes the clauses of all halves that wait.
+// define adds the clauses of all pending definitions.
 func (q *Question) define() {
 	e := &q.encode
 	for len(e.waiting) > 0 {
@@ -78,8 +78,7 @@ func (q *Question) define() {
 	}
 }
 
-// assertOr adds the clause that some complement of l's children holds, or one of
-// the given literals.
+// assertOr adds the clause "some child of l is false, or one of the given literals holds".
 func (q *Question) assertOr(l circuit.Lit, unless ...solver.Literal) {
 	clause := append(q.encode.clause[:0], unless...)
 	for _, ch := range q.children(l) {
@@ -89,8 +88,8 @@ func (q *Question) assertOr(l circuit.Lit, unless ...solver.Literal) {
 	q.Add(clause...)
 }
 
-// Either returns a literal that is true only where one of some functions is; they are folded
-// and not constant. Nothing is demanded.
+// Either returns a literal that implies the disjunction of lits, which must be folded and not
+// constant. It adds no constraint.
 func (q *Question) Either(lits ...circuit.Lit) solver.Literal {
 	if len(lits) == 1 {
 		either := q.need(lits[0])

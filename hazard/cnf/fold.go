@@ -6,14 +6,12 @@ import (
 	"molly/circuit"
 )
 
-// fold is the circuit as the specification sees it: with false for every
-// fault variable that is not admissible.
+// fold is the circuit simplified by setting every inadmissible fault variable to false.
 type fold struct {
-	// image maps nodes to what they fold to: a constant, another literal, or
-	// themselves; unknown until it is asked for.
+	// image maps each node to a constant, another literal or itself; unknown until computed.
 	image []circuit.Lit
-	// kids holds the folded children of nodes that fold to themselves and lost or exchanged some,
-	// each list after its length. They are sorted, distinct, not complementary, at least two.
+	// kids holds the length-prefixed child lists of nodes that fold to themselves but whose
+	// children changed. Each has at least two literals, sorted, distinct and not complementary.
 	kids   []circuit.Lit
 	kidsAt []uint32 // by node: where its list starts, or 0
 	faults int      // admissible variables met so far
@@ -21,7 +19,7 @@ type fold struct {
 
 const unknown = ^circuit.Lit(0)
 
-// Fold returns what l folds to: a function that is the same in every admissible scenario.
+// Fold returns a simplified literal that is equivalent to l in every admissible scenario.
 func (q *Question) Fold(l circuit.Lit) circuit.Lit {
 	f := &q.fold
 	if f.image == nil {
@@ -59,7 +57,7 @@ func extend[T any](list []T, n int, fill T) []T {
 	return list
 }
 
-// of returns what l folds to, when that is known.
+// of returns the image of l, which must already be folded.
 func (f *fold) of(l circuit.Lit) circuit.Lit {
 	image := f.image[l.Node()]
 	if l.Negated() {

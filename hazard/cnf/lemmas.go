@@ -8,7 +8,7 @@ import (
 // A hint is an exclusion that waits until both of its nodes are encoded.
 type hint struct {
 	pair [2]circuit.Lit
-	next int32 // the next hint that waits for the same node, from 1
+	next int32 // 1-based index of the next hint that waits for the same node
 }
 
 // Hint states that no admissible scenario makes both literals of a pair true. It speeds up the

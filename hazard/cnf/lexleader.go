@@ -7,35 +7,31 @@ import (
 	"molly/hazard/solver"
 )
 
-// Symmetry breaking by lex-leader constraints (Crawford, Ginsberg, Luks and Roy, "Symmetry-
-// breaking predicates for search problems", KR 1996), for exchanges of two neighbours, in the
-// chained clauses of Aloul, Markov and Sakallah ("Shatter", DAC 2003).
+// Symmetry breaking by lex-leader constraints (Crawford, Ginsberg, Luks and Roy, "Symmetry-breaking
+// predicates for search problems", KR 1996) for swaps of adjacent nodes, with the chained clauses
+// of Aloul, Markov and Sakallah ("Shatter", DAC 2003).
 //
-// Let the answers be closed under all permutations of some sets of nodes. Fix an order of the
-// variables, and write an answer as the sequence of their values, true before false.
+// Let the solutions be closed under all permutations of some sets of nodes. Fix a variable order,
+// and write a solution as the sequence of its values, with true before false.
 //
-// Claim. The demand that exchanging two neighbours of a set makes no answer's sequence smaller
-// leaves an answer of each orbit.
+// Claim. Requiring that no adjacent swap makes the sequence smaller keeps a solution in each orbit.
 //
-// Proof. It leaves the one with the smallest sequence of the orbit, the lex-leader: no
-// permutation makes that smaller. ∎
+// Proof. No permutation makes the orbit's smallest sequence, the lex-leader, smaller. ∎
 //
-// So there is an answer if there was one. Since a permutation changes no measure of a scenario
-// (failure.Measure), the smallest ones by measure stay, too. To compare only a prefix of the sequences demands less, so it is allowed: the clauses
-// compare the first maxPairs pairs, and end at the first fault that the question does not know.
+// Satisfiability is thus preserved, and so is the minimum failure.Measure, which permutations do
+// not change. Comparing only a prefix is weaker and therefore sound: the clauses compare the first
+// maxPairs pairs and stop at the first fault that is not encoded.
 
-// maxPairs bounds how many pairs of faults an exchange is followed through.
+// maxPairs limits the pairs of faults that a lex-leader constraint compares.
 const maxPairs = 64
 
-// Exchangeable says that in each of the sets any two nodes may be exchanged: this maps answers
-// to answers. One answer of each orbit is left at least. The sets are sorted and have no node in
-// common. This must be said before anything is required, and nothing may be required or
-// excluded after the first question.
+// Exchangeable declares that swapping any two nodes of a set maps solutions to solutions, and
+// breaks that symmetry, keeping at least one solution per orbit. The sets must be sorted and
+// disjoint. Call it before Require, and add no constraints after the first query.
 //
-// The sequence begins with the times at which the nodes crash or go down, where one that does
-// not is last of all, and goes on with the circuits' variables for all other faults, by
-// failure.Fault.Compare. So the nodes of a set crash in order, and only as many of them as may
-// crash in all: crashes and outages of the others are folded away.
+// The variable order starts with the nodes' failure times, with no failure last, followed by the
+// other fault variables by failure.Fault.Compare. The nodes of a set thus fail in order, so only
+// the first Crashes of them can; the crashes and outages of the others are folded away.
 func (q *Question) Exchangeable(sets [][]string) {
 	q.equal = sets
 	q.spared = map[string]bool{}
@@ -46,8 +42,8 @@ func (q *Question) Exchangeable(sets [][]string) {
 	}
 }
 
-// order makes the demands of Exchangeable, when all faults are known.
-func (q *Question) order() {
+// breakSymmetry adds the constraints of Exchangeable once all faults are encoded.
+func (q *Question) breakSymmetry() {
 	sets := q.equal
 	q.equal = nil
 	q.eachNeighbours(sets, func(x, y string, of map[string][]*failure.Fault) {
@@ -61,17 +57,16 @@ func (q *Question) order() {
 	})
 }
 
-// FirstOfExchangeable is Exchangeable for a question of which the first answer by
-// failure.Scenario.Compare is wanted, among those with the same measure and the same inputs. That
-// one is the lex-leader where the sequence is of all faults by failure.Fault.Compare.
+// FirstOfExchangeable is like Exchangeable but preserves the first solution by
+// failure.Scenario.Compare among those with the same measure and inputs. That is the lex-leader if
+// the variables are ordered by failure.Fault.Compare.
 func (q *Question) FirstOfExchangeable(sets [][]string) {
 	q.eachNeighbours(sets, func(x, y string, of map[string][]*failure.Fault) {
 		q.lexLeader(pairs(x, y, of, func(failure.Fault) bool { return true }), q.happens, 0)
 	})
 }
 
-// eachNeighbours calls do for any two neighbours of a set, with the known faults that each node
-// has a part in.
+// eachNeighbours calls do for each adjacent pair in a set, with the encoded faults by node.
 func (q *Question) eachNeighbours(sets [][]string, do func(x, y string, of map[string][]*failure.Fault)) {
 	if len(sets) == 0 {
 		return
@@ -95,10 +90,10 @@ func (q *Question) eachNeighbours(sets [][]string, do func(x, y string, of map[s
 	}
 }
 
-// A pair is two faults that an exchange maps to each other, the earlier one first.
+// A pair is two faults that a swap maps to each other, the smaller one first.
 type pair struct{ first, second failure.Fault }
 
-// pairs lists those that the exchange of x and y makes of the faults that count, in order.
+// pairs returns the sorted pairs that swapping x and y forms from the faults that counts selects.
 func pairs(x, y string, of map[string][]*failure.Fault, counts func(failure.Fault) bool) []pair {
 	exchange := func(n string) string {
 		switch n {
@@ -110,8 +105,8 @@ func pairs(x, y string, of map[string][]*failure.Fault, counts func(failure.Faul
 		return n
 	}
 	var list []pair
-	// An exchange keeps times and lists a pair at most four times, so the first maxPairs pairs are
-	// known once whole rounds have given four times as many.
+	// A swap preserves times and yields each pair at most four times, so the first maxPairs pairs
+	// are known once complete rounds have yielded four times as many.
 	sides := [][]*failure.Fault{of[x], of[y]}
 	for time := 1; len(sides[0])+len(sides[1]) > 0 && len(list) < 4*maxPairs; time++ {
 		for i := range sides {
@@ -130,9 +125,8 @@ func pairs(x, y string, of map[string][]*failure.Fault, counts func(failure.Faul
 	return slices.Compact(list)
 }
 
-// lexLeader demands that in the first of the pairs whose faults do not both happen, or both not,
-// the first one happens. A fault that the question does not know has literal 0. equal, where it
-// is not 0, says when the demand applies.
+// lexLeader requires that, in the first pair whose faults differ in value, the first fault is true.
+// An unencoded fault has literal 0. If equal is not 0, the constraint is conditional on it.
 func (q *Question) lexLeader(list []pair, of func(failure.Fault) solver.Literal, equal solver.Literal) {
 	for _, p := range list[:min(maxPairs, len(list))] {
 		first, second := of(p.first), of(p.second)
@@ -150,7 +144,7 @@ func (q *Question) lexLeader(list []pair, of func(failure.Fault) solver.Literal,
 	}
 }
 
-// happens returns the literal of the very fault, or 0 where the question does not know it.
+// happens returns the literal for exactly this fault, or 0 if it is not encoded.
 func (q *Question) happens(f failure.Fault) solver.Literal {
 	list := q.Variables()
 	i, known := slices.BinarySearchFunc(list, f, func(v Variable, f failure.Fault) int { return v.Compare(f) })
@@ -160,10 +154,9 @@ func (q *Question) happens(f failure.Fault) solver.Literal {
 	return list[i].Happens
 }
 
-// crashInOrder demands that x crashes or goes down no later than y. It returns a literal that
-// must be true where they do so at the same time or never; 0 for one that always is, since
-// neither can. It returns false when it cannot tell, because the question knows crashes of one of
-// them only.
+// crashInOrder requires that x fails no later than y. It returns a literal that is true if they
+// fail at the same time or never, or 0 if neither can fail. ok is false if only one of them has its
+// crashes encoded.
 func (q *Question) crashInOrder(x, y string) (equal solver.Literal, ok bool) {
 	first, second := q.faults.ladder[x], q.faults.ladder[y]
 	switch {
@@ -190,8 +183,8 @@ func (q *Question) crashInOrder(x, y string) (equal solver.Literal, ok bool) {
 	return equal, true
 }
 
-// exact makes the rungs false where the node has not crashed or gone down. No crash or outage of
-// it may become known later.
+// exact forces the rungs to be false until the node fails. No crash or outage of the node may be
+// encoded afterwards.
 func (q *Question) exact(l *ladder) {
 	if l.exact {
 		return

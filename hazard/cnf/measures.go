@@ -5,16 +5,16 @@ import (
 	"molly/hazard/solver"
 )
 
-// A Measure is a number of a scenario that counterexamples should have small (failure.Measure).
+// A Measure is one component of failure.Measure, which counterexamples minimize.
 type Measure uint8
 
-// The measures, in the order in which they count.
+// The measures, in order of priority.
 const (
 	Faults Measure = iota
 	Inputs
-	NotLate // faults but late messages
+	NotLate // faults other than delays
 	Rounds
-	NotBack // faults but outages
+	NotBack // faults other than outages
 	Down
 	measures
 )
@@ -25,7 +25,7 @@ func (m Measure) Of(s failure.Scenario) int {
 	return [measures]int{of.Faults, of.Inputs, of.Faults - of.Late, of.Rounds, of.Faults - of.Outages, of.Down}[m]
 }
 
-// Matters reports whether scenarios with equal measures before this one may differ in it.
+// Matters reports whether scenarios that tie on the earlier measures can differ in this one.
 func (m Measure) Matters(spec failure.Spec) bool {
 	switch m {
 	case Inputs:
@@ -42,15 +42,14 @@ func (m Measure) Matters(spec failure.Spec) bool {
 	return true
 }
 
-// measured counts what makes up a measure, as far as it is known.
+// measured is the incremental counter for one measure.
 type measured struct {
 	counter                           counter
-	chains, ladders, inputs, declared int                              // how many of them the counter knows
+	chains, ladders, inputs, declared int                              // how many of each the counter covers
 	paused                            map[failure.Fault]solver.Literal // by pause of one round: a pause includes that round
 }
 
-// AtMostOf returns a literal that is true only where a measure is at most k; false where it
-// always is.
+// AtMostOf returns a literal that implies that a measure is at most k. ok is false if it always is.
 func (q *Question) AtMostOf(m Measure, k int) (few solver.Literal, ok bool) {
 	if m == Faults {
 		return q.AtMost(k)
@@ -61,7 +60,7 @@ func (q *Question) AtMostOf(m Measure, k int) (few solver.Literal, ok bool) {
 	return -over, ok
 }
 
-// unitsOf returns literals that count for a measure, each by one, and that it does not know yet.
+// unitsOf returns the literals that each add one to a measure and are not yet in its counter.
 func (q *Question) unitsOf(m Measure, of *measured) (units []solver.Literal) {
 	f := &q.faults
 	if m == Inputs {
@@ -80,7 +79,7 @@ func (q *Question) unitsOf(m Measure, of *measured) (units []solver.Literal) {
 		case NotLate:
 			units = append(units, l.rung.top())
 		case NotBack:
-			units = append(units, q.lasting(l))
+			units = append(units, q.permanentCrash(l))
 		case Down:
 			units = append(units, q.downAt(l)...)
 		}
@@ -109,7 +108,7 @@ func (q *Question) unitsOf(m Measure, of *measured) (units []solver.Literal) {
 func (q *Question) unitsOfChain(m Measure, c *chain) []solver.Literal {
 	lost := c.lost()
 	switch {
-	case m == NotBack, m == NotLate && !c.ofLateness():
+	case m == NotBack, m == NotLate && !c.isDelay():
 		return c.literals[:1]
 	case m == NotLate && lost != 0:
 		return []solver.Literal{lost}
@@ -118,7 +117,7 @@ func (q *Question) unitsOfChain(m Measure, c *chain) []solver.Literal {
 	case m == Rounds:
 		var units []solver.Literal
 		for _, l := range c.literals[:len(c.literals)-1] {
-			unit := q.NewVar() // late by so much, and not lost
+			unit := q.NewVar() // delayed by at least this much, and not lost
 			q.Add(-l, lost, unit)
 			units = append(units, unit)
 		}
@@ -127,7 +126,7 @@ func (q *Question) unitsOfChain(m Measure, c *chain) []solver.Literal {
 	return nil
 }
 
-// EachInput makes all inputs known, those that nothing asked for depends on, too.
+// EachInput encodes all inputs, including those that no constraint depends on.
 func (q *Question) EachInput() {
 	for _, c := range q.spec.Inputs.Until(q.spec.EOT) {
 		for _, f := range c {

@@ -5,20 +5,20 @@ import (
 	"molly/hazard/solver"
 )
 
-// A chain is one message's latenesses, or those of its second copy, each of which is the one
-// before and more: late by one round or more, by two, and so on, and lost.
+// A chain is the order encoding of the delay of a message or its duplicate: delayed by at least one
+// round, by at least two, and so on, and lost.
 //
-// Invariant: a literal implies the one before it. No copy is there of what is lost. Where more
-// than losses and crashes is admissible, a sender that has crashed or is down makes all false:
-// models are scenarios in normal form. (Elsewhere a model may have omissions of a crashed node,
-// which no function tells apart.)
+// Invariant: each literal implies the previous one, and a lost message has no duplicate. If the
+// failure model has more than loss and crashes, all literals are false while the sender is down, so
+// models are in normal form. (Otherwise a model may include omissions by a crashed node, which no
+// circuit depends on.)
 type chain struct {
 	faults   []failure.Fault
 	literals []solver.Literal
-	apart    bool // Variables have a literal for just this lateness
+	apart    bool // Variables has a literal for each exact delay
 }
 
-// lost is the literal of the omission, or 0 where it is none of the chain.
+// lost returns the literal of the omission, or 0 if the chain has none.
 func (c *chain) lost() solver.Literal {
 	last := len(c.faults) - 1
 	if c.faults[last].Kind == failure.Omission {
@@ -27,11 +27,11 @@ func (c *chain) lost() solver.Literal {
 	return 0
 }
 
-// ofLateness reports whether it is a chain of latenesses, rather than of second copies.
-func (c *chain) ofLateness() bool { return c.faults[0].Kind != failure.Twice }
+// isDelay reports whether the chain is for the original message rather than its duplicate.
+func (c *chain) isDelay() bool { return c.faults[0].Kind != failure.Twice }
 
-// suffer makes the chain known that a fault is one of.
-func (q *Question) suffer(of failure.Fault) {
+// addChain encodes the chain that contains a fault.
+func (q *Question) addChain(of failure.Fault) {
 	c := &chain{faults: q.chainOf(of)}
 	for i, f := range c.faults {
 		l := q.NewVar()
@@ -55,8 +55,7 @@ func (q *Question) suffer(of failure.Fault) {
 	}
 }
 
-// silence says that nothing is late, lost or doubled of what a node sends while it is down or has
-// crashed.
+// silence forbids delay, loss and duplication of a message whose sender is down or has crashed.
 func (q *Question) silence(c *chain, sender *ladder) {
 	if q.spec.Classic() {
 		return
@@ -69,7 +68,7 @@ func (q *Question) silence(c *chain, sender *ladder) {
 	q.Add(clause...)
 }
 
-// chainOf lists the faults of the chain of a fault.
+// chainOf lists the faults in the same chain as f.
 func (q *Question) chainOf(f failure.Fault) []failure.Fault {
 	if f.Kind == failure.Twice {
 		return q.spec.Copies(f.Node, f.To, f.Time)
@@ -77,15 +76,15 @@ func (q *Question) chainOf(f failure.Fault) []failure.Fault {
 	return q.spec.Latenesses(f.Node, f.To, f.Time)
 }
 
-// tellApart gives the faults of chains literals that are true for just that lateness.
-func (q *Question) tellApart() {
+// defineExactDelays gives each fault in a chain a literal for exactly that delay.
+func (q *Question) defineExactDelays() {
 	just := map[failure.Fault]solver.Literal{}
 	for _, c := range q.faults.chains {
 		if c.apart {
 			continue
 		}
 		c.apart = true
-		for i, f := range c.faults[:len(c.faults)-1] { // the last one's variable is that literal
+		for i, f := range c.faults[:len(c.faults)-1] { // the last variable is already exact
 			l, more := c.literals[i], c.literals[i+1]
 			exact := q.NewVar()
 			q.Add(-exact, l)

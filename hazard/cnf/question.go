@@ -8,8 +8,8 @@ import (
 	"molly/hazard/solver"
 )
 
-// Question is the CNF of a growing question: which admissible scenarios make the required
-// functions true? It is not safe for concurrent use, nor while its circuit is built.
+// Question is the CNF of an incremental query for admissible scenarios that satisfy the required
+// circuits. It must not be used concurrently, or while another goroutine extends its circuit.
 type Question struct {
 	circuit *circuit.Circuit
 	spec    failure.Spec
@@ -17,49 +17,48 @@ type Question struct {
 
 	solver solver.Solver
 	stats  Stats
-	dead   bool            // the question, assumptions apart, is known to be unsatisfiable
-	within context.Context // ends what has no context of its own; nil: nothing does
-	broken bool            // that has happened: clauses are missing
+	dead   bool            // known to be unsatisfiable without assumptions
+	within context.Context // cancels encoding; may be nil
+	broken bool            // encoding was canceled, so clauses are missing
 
-	equal  [][]string      // sets of nodes whose order is not demanded yet
-	spared map[string]bool // nodes that do not crash, because equal ones do instead
+	equal  [][]string      // symmetric node sets whose constraints are pending
+	spared map[string]bool // nodes whose crashes symmetry breaking rules out
 
 	fold   fold
 	encode encoding
 	faults faults
 	hints  []hint
 
-	count     counter    // faults: messages that suffer, and nodes that crash or go down
-	uncounted []Variable // those that count lacks as yet
+	count     counter    // counts faulty messages and failed nodes
+	uncounted []Variable // faults not yet added to count
 	measured  [measures]measured
-	sums      sums // of the times at which nodes crash or go down
+	sums      sums // sums of the crash and outage start times
 }
 
-// Stats tells how large a question has become.
+// Stats is the size of a SAT query.
 type Stats struct {
 	Variables int // solver variables
 	Clauses   int
-	Calls     int // questions put to the solver
+	Calls     int // solver calls
 }
 
-// New returns a question that as yet requires nothing: every scenario that spec admits over
-// the nodes answers it. The specification must be valid, the solver without clauses. The circuit
-// must know the specification's delay, and no more.
+// New returns an unconstrained query, whose solutions are all admissible scenarios. The failure
+// model must be valid and the solver empty. The circuit must be built for exactly spec's maximum
+// delay.
 func New(c *circuit.Circuit, spec failure.Spec, nodes []string, s solver.Solver) *Question {
 	q := &Question{circuit: c, spec: spec, solver: s, nodes: nodes}
 	q.faults.init()
 	return q
 }
 
-// Within lets ctx end the making of clauses, which can take as long, and as much memory, as
-// an answer. After that, no question has an answer but ctx's error.
+// Within lets ctx cancel encoding, which can cost as much time and memory as solving. After
+// cancellation, every query returns ctx's error.
 func (q *Question) Within(ctx context.Context) { q.within = ctx }
 
-// Stats returns the size of the question so far.
+// Stats returns the current size of the query.
 func (q *Question) Stats() Stats { return q.stats }
 
-// Require demands from now on that l holds. l may be of a node that is newer than
-// the question.
+// Require adds the constraint that l holds. l may have been created after the query.
 func (q *Question) Require(l circuit.Lit) {
 	l = q.Fold(l)
 	switch l {
@@ -72,23 +71,23 @@ func (q *Question) Require(l circuit.Lit) {
 	q.define()
 }
 
-// Exclude demands from now on that m is not at most the scenario (failure.Scenario.AtMost): what m
-// loses, delays, doubles or chooses does not happen, or not as late, or a node does not crash or
-// go down as early as in m, or is back sooner.
+// Exclude blocks m and every scenario that contains it (failure.Scenario.AtMost). A solution must
+// lack a fault or input of m, or have a shorter delay, a later crash or outage, or an earlier
+// restart.
 func (q *Question) Exclude(m failure.Scenario) {
 	clause := make([]solver.Literal, 0, len(m))
 	for _, f := range m {
 		less, ok := q.lessThan(f)
 		if !ok {
-			return // no admissible scenario is above m
+			return // no admissible scenario contains m
 		}
 		clause = append(clause, less...)
 	}
 	q.Add(clause...)
 }
 
-// lessThan returns literals one of which is true only where the scenario is not above {f}, and
-// may be true wherever it is not; false where none that is admissible is.
+// lessThan returns literals whose disjunction can be true exactly if the scenario does not contain
+// f. ok is false if no admissible scenario contains f.
 func (q *Question) lessThan(f failure.Fault) (some []solver.Literal, ok bool) {
 	switch {
 	case f.Kind == failure.Late || f.Kind == failure.Twice:
@@ -118,7 +117,7 @@ func (q *Question) lessThan(f failure.Fault) (some []solver.Literal, ok bool) {
 	if !q.admits(failure.CrashAt(f.Node, f.Time)) {
 		return nil, false
 	}
-	l := q.climb(f.Node)
+	l := q.ladderOf(f.Node)
 	some = []solver.Literal{-l.rung[f.Time-1]}
 	switch {
 	case l.back == nil:
@@ -130,8 +129,8 @@ func (q *Question) lessThan(f failure.Fault) (some []solver.Literal, ok bool) {
 	return some, true
 }
 
-// Solve asks the solver for an answer under assumptions, and reports whether there is one.
-// The error is the context's.
+// Solve reports whether the query is satisfiable under the assumptions. It fails only with the
+// context's error.
 func (q *Question) Solve(ctx context.Context, assumptions ...solver.Literal) (bool, error) {
 	if q.broken {
 		return false, context.Cause(q.within)
@@ -139,7 +138,7 @@ func (q *Question) Solve(ctx context.Context, assumptions ...solver.Literal) (bo
 	if q.dead {
 		return false, context.Cause(ctx)
 	}
-	q.order()
+	q.breakSymmetry()
 	q.limit()
 	q.stats.Calls++
 	sat, err := q.solver.Solve(ctx, assumptions...)
@@ -155,7 +154,7 @@ func (q *Question) NewVar() solver.Literal {
 	return q.solver.NewVar()
 }
 
-// Add demands a clause from now on.
+// Add adds a clause permanently.
 func (q *Question) Add(clause ...solver.Literal) {
 	if len(clause) == 0 {
 		q.dead = true

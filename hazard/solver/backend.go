@@ -9,8 +9,7 @@ import (
 // Backend names a SAT solver.
 type Backend uint8
 
-// The solvers. Gini is the default: it takes assumptions on a live instance and is
-// faster on large questions.
+// The solvers. Gini is the default because it is incremental and faster on large queries.
 const (
 	Gini Backend = iota
 	Gophersat

@@ -7,13 +7,13 @@ import (
 	"github.com/go-air/gini/z"
 )
 
-// giniSolver is one live gini instance; assumptions last for one question.
+// giniSolver is an incremental gini instance. Assumptions last for one query.
 type giniSolver struct {
 	g *gini.Gini
-	// dead means that the clauses are unsatisfiable, whatever is assumed. gini itself
-	// forgets that, and then ends the process on a model that is none.
+	// dead means that the clauses are unsatisfiable without assumptions. gini does not remember
+	// that, and would exit the process on an invalid model.
 	dead bool
-	some z.Lit // a variable, or 0
+	some z.Lit // any variable, or 0 if there is none
 }
 
 func newGini() *giniSolver { return &giniSolver{g: gini.New()} }
@@ -38,7 +38,7 @@ func (s *giniSolver) Solve(ctx context.Context, assumptions ...Literal) (bool, e
 		return false, nil
 	}
 	if s.some != z.LitNull {
-		s.forget()
+		s.backtrack()
 	}
 	for _, l := range assumptions {
 		s.g.Assume(z.Dimacs2Lit(int(l)))
@@ -47,24 +47,22 @@ func (s *giniSolver) Solve(ctx context.Context, assumptions ...Literal) (bool, e
 	if answer == 0 {
 		return false, context.Cause(ctx)
 	}
-	s.dead = answer == -1 && len(s.g.Why(nil)) == 0 // no assumption is to blame
+	s.dead = answer == -1 && len(s.g.Why(nil)) == 0 // the unsat core has no assumption
 	return answer == 1, nil
 }
 
-// forget takes gini back to what it knows without assumptions. Left to itself, it would
-// learn from the last refutation first, which goes wrong where that leads to a conflict
-// without assumptions. To add what is always true changes nothing else.
-func (s *giniSolver) forget() {
+// backtrack resets gini to its state without assumptions by adding a tautology. Otherwise gini
+// would first learn from the last refutation, which fails if that leads to a top-level conflict.
+func (s *giniSolver) backtrack() {
 	for _, l := range []z.Lit{s.some, s.some.Not(), z.LitNull} {
 		s.g.Add(l)
 	}
 }
 
-// run solves and returns gini's answer: 1 satisfiable, -1 not, 0 when ctx ended.
+// run returns gini's result: 1 if satisfiable, -1 if not, 0 if ctx ended.
 //
-// gini looks for messages every 20,000 propagations. Pausing and going on there
-// changes nothing in its search, unlike a time limit, and is the chance to see that
-// the context has ended.
+// gini polls for control messages every 20,000 propagations. Pausing there to check ctx, unlike a
+// time limit, does not affect the search.
 func (s *giniSolver) run(ctx context.Context) int {
 	if ctx.Done() == nil {
 		return s.g.Solve()

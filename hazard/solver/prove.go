@@ -6,12 +6,11 @@ import (
 	"molly/hazard/internal/cdcl"
 )
 
-// Prove decides clauses over the variables 1 … variables, which are numbered as in
-// DIMACS; no clause has a literal twice. Where they can hold together, model says how, by
-// variable, from 0. Else proof is a refutation, a clause a line as in DRAT, whose steps
-// follow by unit propagation; the last one is the empty clause.
+// Prove solves DIMACS clauses over the variables 1 … variables. No clause may repeat a literal. If
+// they are satisfiable, model[v-1] is the value of v. Otherwise proof is a DRAT refutation whose
+// steps follow by unit propagation and end in the empty clause.
 //
-// It uses the [CDCL] backend. The error is the context's.
+// It uses the [CDCL] backend and fails only with the context's error.
 func Prove(ctx context.Context, variables int, clauses [][]int) (model []bool, proof string, err error) {
 	model, refutation, err := CDCL.Prove(ctx, variables, clauses, nil)
 	return model, refutation.Steps, err

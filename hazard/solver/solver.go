@@ -1,8 +1,8 @@
-// Package solver gives the SAT solvers one interface: gini, gophersat, the internal CDCL solver and
-// external programs. [Prove] also produces proofs.
+// Package solver provides one interface to gini, gophersat, the internal CDCL solver and external
+// SAT solvers. [Prove] also produces proofs. It is low-level: most users need only package molly.
 //
-// The solvers answer the same for the same questions in the same order; nothing depends on time
-// or the number of cores, unless a context ends.
+// Each solver is deterministic: unless a context ends, its answers depend only on the sequence of
+// queries.
 package solver
 
 import "context"
@@ -10,17 +10,16 @@ import "context"
 // A Literal is a solver's variable, from 1, or its negation, as in DIMACS.
 type Literal int32
 
-// A Solver decides growing sets of clauses.
+// A Solver is an incremental SAT solver.
 //
-// No clause has repeated or complementary literals (gophersat breaks on them).
+// No clause may have repeated or complementary literals, which break gophersat.
 type Solver interface {
 	// NewVar returns a fresh variable.
 	NewVar() Literal
-	// Add adds a clause for good. The solver does not keep the slice.
+	// Add adds a clause permanently. The solver does not keep the slice.
 	Add(clause ...Literal)
-	// Solve reports whether all clauses and assumptions can hold together. It
-	// returns ctx's error, and promptly, when ctx ends first; the solver then remains
-	// usable.
+	// Solve reports whether the clauses are satisfiable under the assumptions. If ctx ends, it
+	// returns ctx's error promptly, and the solver remains usable.
 	Solve(ctx context.Context, assumptions ...Literal) (bool, error)
 	// Holds reports the value of l in the model of the last Solve, which must have
 	// been satisfiable, with nothing added since.

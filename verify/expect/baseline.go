@@ -12,33 +12,32 @@ import (
 	"molly/dedalus"
 )
 
-// Baseline is what searches found at some time, to be compared with later.
+// Baseline is a saved set of results to compare later runs with.
 type Baseline []Known
 
-// Known is what a search found. It is that of a later search where the file and the name are the same.
+// Known is the recorded result of one expectation, identified by File and Name.
 type Known struct {
 	File string // with slashes
-	Name string // of the expectation
-	// Program identifies what the program says: a hash of its clauses, which does not depend on comments,
-	// nor on how the text is laid out.
+	Name string // the expectation's name
+	// Program is a hash of the program's clauses, independent of comments and formatting.
 	Program string
-	Verdict Verdict // NoVerdict where there was none; of a trace, its status
+	Verdict Verdict // NoVerdict if undecided; for a trace, its status
 	Faults  []string
-	// Certificate is the hash of the verdict's certificate, or "". It says nothing of what is known.
+	// Certificate is the hash of the verdict's certificate, or "". Comparisons ignore it.
 	Certificate string
 }
 
-// NoVerdict is the verdict of a search that ended before it had one.
+// NoVerdict is the verdict of a search that did not finish.
 const NoVerdict Verdict = "undecided"
 
-// Judged is what there is a verdict on, or is none yet.
+// Judged is the current result of an expectation, with its source position.
 type Judged struct {
 	Known
 	Pos  datalog.Position
-	Open bool // it was not reached, or something is wrong with its file: nothing is known of it
+	Open bool // no result: it was not run, or its file has errors
 }
 
-// Judge returns what was found in files.
+// Judge lists the results of all expectations in the files.
 func Judge(list []Tested) (all []Judged) {
 	for _, t := range list {
 		program := ""
@@ -59,7 +58,7 @@ func Judge(list []Tested) (all []Judged) {
 	return all
 }
 
-// NewBaseline is what was found. What is open is not in it.
+// NewBaseline returns a baseline of the results that are not Open.
 func NewBaseline(list []Judged) Baseline {
 	b := Baseline{}
 	for _, j := range list {
@@ -70,14 +69,14 @@ func NewBaseline(list []Judged) Baseline {
 	return b
 }
 
-// Identity is a hash of what a program says, but for its directive.
+// Identity returns a hash of a program, excluding its directive.
 func Identity(p *dedalus.Program) string {
 	text := strings.TrimPrefix(p.String(), p.Settings().String())
 	return fmt.Sprintf("sha256:%x", sha256.Sum256([]byte(text)))
 }
 
-// number is how many faults there are; inputs are none.
-func (k Known) number() int {
+// faultCount counts the faults, excluding inputs.
+func (k Known) faultCount() int {
 	n := 0
 	for _, f := range k.Faults {
 		if !strings.HasPrefix(f, "input=") {
@@ -87,7 +86,7 @@ func (k Known) number() int {
 	return n
 }
 
-// String writes what was found in one line.
+// String formats the result on one line.
 func (k Known) String() string {
 	if k.Verdict == Counterexample && len(k.Faults) == 0 {
 		return string(k.Verdict) + " without any fault"
@@ -95,7 +94,7 @@ func (k Known) String() string {
 	return strings.Join(append([]string{string(k.Verdict)}, k.Faults...), " ")
 }
 
-// ChangeKind says in what a verdict differs from that of a baseline.
+// ChangeKind classifies a difference from a baseline.
 type ChangeKind string
 
 // The kinds of changes.
@@ -104,27 +103,27 @@ const (
 	FewerFaults    ChangeKind = "fewer faults"
 	MoreFaults     ChangeKind = "more faults"
 	OtherFaults    ChangeKind = "other faults"
-	Gone           ChangeKind = "gone"    // the baseline has it, and nothing expects it any more
-	New            ChangeKind = "new"     // the baseline does not have it
-	ProgramChanged ChangeKind = "program" // the verdict is the same, of a program that is not
+	Gone           ChangeKind = "gone"    // the expectation is only in the baseline
+	New            ChangeKind = "new"     // the expectation is not in the baseline
+	ProgramChanged ChangeKind = "program" // same verdict, but the program changed
 )
 
 // Change is a difference from a baseline.
 type Change struct {
 	Kind          ChangeKind
-	Pos           datalog.Position // of the expectation; none where it is gone
-	Before, After *Known           // nil where it is new, and where it is gone
+	Pos           datalog.Position // the expectation's position; unset for Gone
+	Before, After *Known           // nil for New and for Gone, respectively
 }
 
-// Now is what the change is about, as it is, or was.
+// Now returns the current result, or the old one if it is gone.
 func (c Change) Now() *Known { return cmp.Or(c.After, c.Before) }
 
-// Matters reports whether something that was known is not so any more.
+// Matters reports whether the change invalidates a recorded result.
 func (c Change) Matters() bool { return c.Kind != New && c.Kind != ProgramChanged }
 
-// Compare returns in what verdicts differ from a baseline, by file, in the order of the baseline, then what is new. Of those
-// that the baseline has and the verdicts do not, those that gone reports are gone; the others were not asked for. What is
-// open differs in nothing.
+// Compare returns the differences from the baseline, sorted by file, then in baseline order with
+// new entries last. A baseline entry without a result counts as Gone only if gone returns true;
+// otherwise it was just not selected. Open results never differ.
 func (b Baseline) Compare(list []Judged, gone func(Known) bool) []Change {
 	type key struct{ file, name string }
 	places := map[key]datalog.Position{}
@@ -143,7 +142,7 @@ func (b Baseline) Compare(list []Judged, gone func(Known) bool) []Change {
 	for i := range b {
 		old, at := &b[i], key{b[i].File, b[i].Name}
 		if before[at] {
-			continue // of several baselines, the first one that has it
+			continue // in merged baselines, the first entry wins
 		}
 		before[at] = true
 		switch found := now[at]; {
@@ -164,14 +163,14 @@ func (b Baseline) Compare(list []Judged, gone func(Known) bool) []Change {
 	return changes
 }
 
-// differs is "" where nothing does.
+// differs returns the kind of change, or "" if there is none.
 func (k Known) differs(now Known) ChangeKind {
 	switch {
 	case k.Verdict != now.Verdict:
 		return VerdictChanged
-	case now.number() < k.number():
+	case now.faultCount() < k.faultCount():
 		return FewerFaults
-	case now.number() > k.number():
+	case now.faultCount() > k.faultCount():
 		return MoreFaults
 	case !slices.Equal(k.Faults, now.Faults):
 		return OtherFaults
@@ -181,8 +180,8 @@ func (k Known) differs(now Known) ChangeKind {
 	return ""
 }
 
-// Missing reports whether a verdict is of an expectation that none of the files has, which names have
-// led to, and that would be among them. A file with which something is wrong may still have it.
+// Missing reports whether k's expectation was removed: names cover its file, but no loaded file has
+// it. A file with errors may still have it.
 func Missing(k Known, files []*File, names []string) bool {
 	for _, f := range files {
 		if filepath.ToSlash(f.Name) == k.File {
@@ -192,8 +191,7 @@ func Missing(k Known, files []*File, names []string) bool {
 	return Within(k.File, names)
 }
 
-// Within reports whether a file, with slashes, is one of those that names lead to (Find), were it
-// there.
+// Within reports whether Find would list the slash-separated path for these names, if it existed.
 func Within(file string, names []string) bool {
 	return slices.ContainsFunc(names, func(name string) bool {
 		name = filepath.ToSlash(filepath.Clean(name))

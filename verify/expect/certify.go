@@ -16,14 +16,14 @@ import (
 	"molly/verify/certify"
 )
 
-// Certificate is a certificate that was written. The zero Certificate is none.
+// Certificate identifies a saved certificate. The zero value means none.
 type Certificate struct {
 	File string
 	Hash string // of the file
 }
 
-// certify writes a certificate of a verdict below the file's folder for them. There is none where it would
-// be too large, or the context ends before: the verdict stands without one.
+// certify saves a verdict's certificate under f.Certificates. It skips the certificate if it is too
+// large or the context ends; the verdict remains valid.
 func (f *File) certify(ctx context.Context, e Expectation, v *verify.Verdict) (c Certificate, err error) {
 	if f.Certificates == "" || v == nil {
 		return c, nil
@@ -54,19 +54,18 @@ func (f *File) save(e Expectation, content []byte) (c Certificate, err error) {
 	return Certificate{name, fmt.Sprintf("sha256:%x", sha256.Sum256(content))}, nil
 }
 
-// certificateName is the path of the certificate of an expectation: a folder for each file, and in it
-// 4-2-0.cert for ⟨4,2,0⟩. What has more to say than that has a hash of its name behind it, so that no two
-// have the same path.
+// certificateName returns the path of an expectation's certificate: one directory per file, with
+// 4-2-0.cert for ⟨4,2,0⟩. Longer names get a hash suffix to keep paths unique.
 func certificateName(file, name string) string {
 	var parts []string
 	for _, part := range strings.Split(strings.TrimSuffix(file, ".ded"), "/") {
 		switch part {
 		case "":
-			part = "_root" // of an absolute path
+			part = "_root" // the leading slash of an absolute path
 		case "..":
 			part = "_up"
 		}
-		parts = append(parts, strings.ReplaceAll(part, ":", "_")) // of a drive
+		parts = append(parts, strings.ReplaceAll(part, ":", "_")) // a Windows drive letter
 	}
 	plain := strings.FieldsFunc(name, func(c rune) bool { return !unicode.IsLetter(c) && !unicode.IsDigit(c) })
 	short := strings.Join(plain, "-")

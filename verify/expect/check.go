@@ -12,19 +12,19 @@ import (
 	"molly/verify"
 )
 
-// Outcome is what a search found. The zero Outcome is that of a search without an answer.
+// Outcome is the result of a search. The zero value means no verdict.
 type Outcome struct {
 	Verdict Verdict
 	Faults  failure.Scenario // the counterexample that is reported first
 }
 
-// String writes the outcome as an expectation has it.
+// String formats the outcome in the syntax of expectations.
 func (o Outcome) String() string {
 	switch {
 	case o.Verdict == "":
 		return "no verdict"
 	case o.Verdict == Counterexample:
-		return string(o.Verdict) + named(o.Faults)
+		return string(o.Verdict) + faultSuffix(o.Faults)
 	}
 	return string(o.Verdict)
 }
@@ -37,9 +37,9 @@ func (o Outcome) Unchecked(p *dedalus.Program) string {
 	return p.Unchecked()
 }
 
-// Check searches as the expectation says, and returns what it found, and in what that differs from
-// the expectation, in words; "" where it does not. An error is one of the program, of the tool or of the
-// context; a program that is too large for a verdict just differs.
+// Check runs the expectation's search. It returns the outcome and a description of any mismatch, or
+// "". Errors are runtime errors, internal errors or the context's; an exceeded size limit is
+// reported as a mismatch.
 func (e Expectation) Check(ctx context.Context, p *datalog.Program) (found Outcome, difference string, err error) {
 	if e.Unbounded() {
 		_, found, difference, err = e.prove(ctx, p)
@@ -49,7 +49,7 @@ func (e Expectation) Check(ctx context.Context, p *datalog.Program) (found Outco
 	return found, difference, err
 }
 
-// search is Check, with the verdict itself, or nil.
+// search is like Check but also returns the verdict, if any.
 func (e Expectation) search(ctx context.Context, p *datalog.Program) (v *verify.Verdict, found Outcome, difference string, err error) {
 	o := verify.Options{Spec: e.Spec, Nodes: e.Nodes}
 	o.Properties = e.Verdict != Counterexample && len(p.Claims()) > 0
@@ -86,14 +86,14 @@ func (e Expectation) search(ctx context.Context, p *datalog.Program) (v *verify.
 	case err != nil:
 		difference, err = tooLarge(err)
 	case len(m.Violated) == 0:
-		difference = "these faults do not violate the invariant; a minimal counterexample is" + named(found.Faults)
+		difference = "these faults do not violate the invariant; a minimal counterexample is" + faultSuffix(found.Faults)
 	case !m.Minimal:
-		difference = "these faults are not minimal; a smaller counterexample is" + named(m.Below)
+		difference = "these faults are not minimal; a smaller counterexample is" + faultSuffix(m.Below)
 	}
 	return v, found, difference, err
 }
 
-// outcome is a verdict in the words of expectations.
+// outcome converts a verdict to an Outcome.
 func outcome(v *verify.Verdict) Outcome {
 	switch {
 	case v.Kind == verify.Counterexample:
@@ -104,15 +104,15 @@ func outcome(v *verify.Verdict) Outcome {
 	return Outcome{Verdict: Certified}
 }
 
-// named writes faults after a space.
-func named(s failure.Scenario) string {
+// faultSuffix formats faults with a leading space.
+func faultSuffix(s failure.Scenario) string {
 	if len(s) == 0 {
 		return " without any fault"
 	}
 	return " " + Written(s)
 }
 
-// tooLarge makes a difference of an error that says that a program is too large.
+// tooLarge converts a size limit error to a mismatch description.
 func tooLarge(err error) (string, error) {
 	var limit *eval.LimitError
 	if errors.As(err, &limit) {

@@ -9,7 +9,7 @@ import (
 	"molly/verify/prove"
 )
 
-// Verdict is what an expectation says will come out.
+// Verdict is an expected result.
 type Verdict string
 
 // The verdicts, as they are written.
@@ -21,10 +21,10 @@ const (
 
 var verdicts = []string{string(Certified), string(Vacuous), string(Counterexample), string(Proved), string(Refuted)}
 
-// Expectation is what a text says of one search.
+// Expectation is a parsed "// expect:" comment.
 //
-// Invariant: Spec is valid over Nodes, unless Unbounded; Faults is nil but for a Counterexample, is in
-// normal form and admissible.
+// Invariant: Spec is valid over Nodes, unless Unbounded. Faults is admissible, in normal form, and
+// nil unless Verdict is Counterexample.
 type Expectation struct {
 	Pos     datalog.Position // of the comment
 	Spec    failure.Spec
@@ -32,8 +32,8 @@ type Expectation struct {
 	Own     bool // Nodes are given in the line itself
 	Verdict Verdict
 	Faults  failure.Scenario // must be a minimal counterexample, unless empty
-	// Name tells it from the others of its file, wherever it stands in it and whatever it expects:
-	// the specification, such as "⟨4,2,0⟩", and of those with the same one which it is, "⟨4,2,0⟩ #2".
+	// Name identifies the expectation in its file, regardless of line and verdict. It is the
+	// failure model, such as "⟨4,2,0⟩", numbered if repeated: "⟨4,2,0⟩ #2".
 	Name string
 
 	// These apply only if the expectation is Unbounded.
@@ -44,8 +44,7 @@ type Expectation struct {
 	acceptsTrivial bool // under language version 1, a trivial invariant counts as certified
 }
 
-// Setting writes what the expectation says of the run: the specification, and the nodes where it
-// names them.
+// Setting formats the failure model, and the nodes if the expectation lists them.
 func (e Expectation) Setting() string {
 	if e.Own {
 		return e.failureModel() + " nodes=" + strings.Join(e.Nodes, ",")
@@ -53,8 +52,8 @@ func (e Expectation) Setting() string {
 	return e.failureModel()
 }
 
-// name gives the expectations of a file their names.
-func name(list []Expectation) {
+// assignNames sets the Name of each expectation in a file.
+func assignNames(list []Expectation) {
 	same := map[string]int{}
 	for i := range list {
 		list[i].Name = list[i].Setting()
@@ -77,10 +76,10 @@ func (e Expectation) String() string {
 	return text
 }
 
-// Place is where the expectation is, short enough for a list.
+// Place returns the expectation's position as file:line.
 func (e Expectation) Place() string { return fmt.Sprintf("%s:%d", e.Pos.File, e.Pos.Line) }
 
-// Written writes faults as an expectation names them.
+// Written formats faults in the syntax of expectations.
 func Written(s failure.Scenario) string {
 	words := make([]string, len(s))
 	for i, f := range s {

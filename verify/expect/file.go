@@ -11,30 +11,30 @@ import (
 	"molly/internal/base/textfile"
 )
 
-// File is a program with what its text expects.
+// File is a program with its expectations.
 //
-// Invariant: Program is nil exactly where Errors has what is wrong with the program;
-// Errors may also be about single expectations, which are not in the list then.
+// Invariant: Program is nil if and only if it failed to load, and Errors then has the reasons.
+// Errors also lists invalid expectations, which Expectations omits.
 type File struct {
 	Name         string
 	Program      *dedalus.Program
 	Expectations []Expectation
 	Errors       dedalus.Diagnostics
-	Warnings     dedalus.Diagnostics // of the checks, under the file's own directive
-	Limit        time.Duration       // for each of its expectations; 0 is none
-	Define       []string            // constants that were given instead of the program's own, as NAME=VALUE
-	Certificates string              // the folder in which a certificate of each verdict is written; "" is none
+	Warnings     dedalus.Diagnostics // static warnings under the file's directive
+	Limit        time.Duration       // time limit per expectation; 0 means none
+	Define       []string            // overridden constants, as NAME=VALUE
+	Certificates string              // output directory for certificates; "" disables them
 }
 
-// Protocol is a program that ships with the tool, with its own setting and what its text expects.
+// Protocol is a bundled program with its default failure model and its expectations.
 type Protocol struct {
 	Name, Title string
 	dedalus.Setting
 	Expected []Expectation
 }
 
-// Read loads a single file, from the disk or else from the library. It is nil where
-// the file expects nothing.
+// Read loads a file from disk, or else from the bundled protocols. It returns nil if the file has
+// no expectations.
 func Read(l dedalus.Loader, name string) (*File, error) {
 	text, err := textfile.ReadFile(name, textfile.MaxSize)
 	if err == nil {
@@ -46,7 +46,7 @@ func Read(l dedalus.Loader, name string) (*File, error) {
 	return nil, err
 }
 
-// ReadShipped loads a file of the library, which the disk cannot hide.
+// ReadShipped loads a bundled file, ignoring any file of that name on disk.
 func ReadShipped(l dedalus.Loader, name string) (*File, error) {
 	if l.Library == nil {
 		return nil, fs.ErrNotExist

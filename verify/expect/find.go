@@ -12,13 +12,12 @@ import (
 	"molly/internal/base/walk"
 )
 
-// extension is that of programs.
+// extension is the file name extension of Dedalus programs.
 const extension = ".ded"
 
-// Find lists the .ded files that names lead to: files, folders with all that is below
-// them (but for what is below a name that begins with a dot), and files and folders of the
-// library where the disk has nothing of that name. They come in the order of the names,
-// those of a folder sorted, each once.
+// Find lists the named files and the .ded files under the named directories, skipping entries that
+// begin with a dot. Names that do not exist on disk are looked up in the library. The list has no
+// duplicates, follows the order of the arguments, and is sorted within each directory.
 func Find(library fs.FS, names ...string) ([]string, error) {
 	var list []string
 	for _, name := range names {

@@ -50,7 +50,7 @@ func TestNotReached(t *testing.T) {
 	}{
 		{t.Context(), good, false, false}, {t.Context(), wrong, true, false}, {ended, good, true, true}, {&late{Context: context.Background()}, good, true, true},
 	} {
-		r := one(c.ctx, c.file, 0)
+		r := checkOne(c.ctx, c.file, 0)
 		if (r.Err != nil) != c.err || r.NotReached != c.notReached {
 			t.Errorf("%+v, want an error: %v, not reached: %v", r, c.err, c.notReached)
 		}

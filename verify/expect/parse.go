@@ -13,11 +13,11 @@ import (
 	"molly/internal/base/nearest"
 )
 
-// keyword begins an expectation, with a colon behind it.
+// keyword, followed by a colon, begins an expectation.
 const keyword = "expect"
 
-// Has reports whether some comment is an expectation, well written or not, or a directive
-// that is not well written.
+// Has reports whether any comment is an expectation, even a malformed one, or a malformed
+// directive.
 func Has(comments []dedalus.Comment) bool {
 	return slices.ContainsFunc(comments, func(c dedalus.Comment) bool {
 		_, meant := misspelled(c)
@@ -25,13 +25,13 @@ func Has(comments []dedalus.Comment) bool {
 	})
 }
 
-// misspelled reports whether a comment was meant to be an expectation and is none, and
-// the word that it begins with.
+// misspelled reports whether a comment looks like a mistyped expectation, and returns its first
+// word.
 func misspelled(c dedalus.Comment) (first string, ok bool) {
 	return dedalus.Resembles(c.Text, keyword, func(word string) bool {
 		key, _, assigns := strings.Cut(word, "=")
 		return isArrow(word) || assigns && slices.Contains(dedalus.SettingKeys(), strings.ToLower(key)) || boundedVerdict(word)
-	}, concluded)
+	}, hasVerdict)
 }
 
 // boundedVerdict excludes proved and refuted, which existing programs may use in ordinary comments.
@@ -39,8 +39,8 @@ func boundedVerdict(word string) bool {
 	return slices.Contains(verdicts, word) && !Expectation{Verdict: Verdict(word)}.Unbounded()
 }
 
-// concluded reports whether a text has an arrow and a verdict behind it.
-func concluded(text string) bool {
+// hasVerdict reports whether text contains an arrow followed by a verdict.
+func hasVerdict(text string) bool {
 	return slices.ContainsFunc([]string{"→", "->"}, func(arrow string) bool {
 		_, rest, _ := strings.Cut(text, arrow)
 		words := strings.Fields(rest)
@@ -48,8 +48,8 @@ func concluded(text string) bool {
 	})
 }
 
-// Parse reads the expectations among a file's comments, in order. What they do not say is
-// taken from the program that the file is. The diagnostics are all errors.
+// Parse parses the expectations in a file's comments, in order. Omitted settings default to those
+// of p. All diagnostics are errors.
 func Parse(comments []dedalus.Comment, p *dedalus.Program) ([]Expectation, dedalus.Diagnostics) {
 	var list []Expectation
 	var found dedalus.Diagnostics
@@ -59,7 +59,7 @@ func Parse(comments []dedalus.Comment, p *dedalus.Program) ([]Expectation, dedal
 			l := &line{comment: c}
 			l.fail(word{first, len(c.Text) - len(text)},
 				`this comment is ignored: an expectation begins with "// expect:"`, "did you mean `expect:`? "+example)
-			l.mend(first, len(c.Text)-len(text))
+			l.suggestKeyword(first, len(c.Text)-len(text))
 			found = append(found, l.found...)
 			continue
 		}
@@ -74,13 +74,13 @@ func Parse(comments []dedalus.Comment, p *dedalus.Program) ([]Expectation, dedal
 			list = append(list, e)
 		}
 	}
-	name(list)
+	assignNames(list)
 	return list, found
 }
 
-// mend gives what was found the edit that makes the line an expectation: the first word, and a colon after
-// it, become the keyword with its colon.
-func (l *line) mend(first string, at int) {
+// suggestKeyword attaches a fix to the last diagnostic that replaces the first word, and any colon
+// after it, with "expect:".
+func (l *line) suggestKeyword(first string, at int) {
 	d := &l.found[len(l.found)-1]
 	edit := dedalus.Edit{Pos: d.Pos, Width: d.Width, Text: keyword + ":"}
 	if rest := l.comment.Text[at+len(first):]; strings.HasPrefix(strings.TrimLeftFunc(rest, unicode.IsSpace), ":") {
@@ -89,20 +89,20 @@ func (l *line) mend(first string, at int) {
 	d.Fixes = []dedalus.Fix{{Title: "write `" + keyword + ":`", Edits: []dedalus.Edit{edit}}}
 }
 
-// line is the reading of one expectation.
+// line is the parser state for one expectation.
 type line struct {
 	comment dedalus.Comment
-	start   int // the byte of comment.Text after the keyword
+	start   int // offset in comment.Text after the keyword
 	found   dedalus.Diagnostics
 }
 
-// word is a word of the line and its position: a byte of comment.Text.
+// word is a token with its byte offset in comment.Text.
 type word struct {
 	text string
 	at   int
 }
 
-// fail reports what is wrong with a word.
+// fail records an error at a word.
 func (l *line) fail(w word, message, hint string) {
 	at := l.comment.Pos
 	at.Column += len("//") + utf8.RuneCountInString(l.comment.Text[:w.at])
@@ -114,7 +114,7 @@ func (l *line) fail(w word, message, hint string) {
 
 const example = "such as // expect: eot=4 eff=2 crashes=0 → certified"
 
-// words cuts the line at spaces; an arrow is a separate word.
+// words splits the line at spaces. An arrow is a separate word.
 func (l *line) words() []word {
 	var list []word
 	text := l.comment.Text
@@ -140,8 +140,8 @@ func (l *line) words() []word {
 	return list
 }
 
-// beforeArrow is the length of the word of n bytes that a text begins with, which ends at an
-// arrow or is one.
+// beforeArrow shortens the leading n-byte word of text so that an arrow is a separate word, and
+// returns its length.
 func beforeArrow(text string, n int) int {
 	for _, arrow := range []string{"→", "->"} {
 		if strings.HasPrefix(text, arrow) {
@@ -153,7 +153,7 @@ func beforeArrow(text string, n int) int {
 	return n
 }
 
-// lossyWord is the length of lossy=a->b,b->* without an arrow that is not one of a link.
+// lossyWord returns the length of a word such as lossy=a->b,b->*, excluding a following →.
 func lossyWord(word string) int {
 	if cut := strings.Index(word, "→"); cut > 0 {
 		return cut
@@ -161,7 +161,7 @@ func lossyWord(word string) int {
 	return len(word)
 }
 
-// inputWord is the length of input=p("a", "b")@2, or n where no such word is there.
+// inputWord returns the length of a leading word such as input=p("a", "b")@2, or else n.
 func inputWord(text string, n int) int {
 	end := strings.Index(text, ")@")
 	if end < 0 {
@@ -175,7 +175,7 @@ func inputWord(text string, n int) int {
 
 func isArrow(word string) bool { return word == "→" || word == "->" }
 
-// read reads the line.
+// read parses the expectation.
 func (l *line) read(p *dedalus.Program) Expectation {
 	e := Expectation{Pos: l.comment.Pos, acceptsTrivial: p.Language() == 1}
 	words := l.words()
@@ -212,7 +212,7 @@ func (l *line) read(p *dedalus.Program) Expectation {
 	return e
 }
 
-// specification reads what is before the arrow, and takes the rest from the program.
+// specification parses the settings before the arrow, with defaults from the program.
 func (l *line) specification(e *Expectation, words []word, whole word, p *dedalus.Program) {
 	var given dedalus.Settings
 	set := map[string]bool{}
@@ -249,12 +249,12 @@ func (l *line) specification(e *Expectation, words []word, whole word, p *dedalu
 	s, err := p.Setting(given)
 	e.Spec, e.Nodes = s.Spec, s.Nodes
 	if err != nil && len(l.found) == 0 {
-		l.unset(whole, err)
+		l.settingError(whole, err)
 	}
 }
 
-// unset reports what is wrong with the setting of an expectation.
-func (l *line) unset(whole word, err error) {
+// settingError reports an incomplete or invalid failure model.
+func (l *line) settingError(whole word, err error) {
 	var missing *dedalus.MissingError
 	var none *dedalus.NoNodesError
 	switch {
@@ -272,7 +272,7 @@ func (l *line) unset(whole word, err error) {
 	}
 }
 
-// faults reads what follows the verdict.
+// faults parses the faults after the verdict.
 func (l *line) faults(e *Expectation, words []word) {
 	var faults []failure.Fault
 	for _, w := range words {

@@ -8,18 +8,18 @@ import (
 	"molly/verify"
 )
 
-// Result is what came of an expectation.
+// Result is the result of checking an expectation.
 //
-// Invariant: Err is nil where Difference is not empty. It holds where both are empty, and it was
-// reached and decided.
+// Invariant: at most one of Err and Difference is set. The expectation holds if neither is and the
+// search finished.
 type Result struct {
 	Expectation
 	Found       Outcome
-	Certificate Certificate // of what was found
+	Certificate Certificate // for the verdict found
 	Difference  string
-	Err         error // of the program, of the tool or of the context
-	NotReached  bool  // the context ended before there was an answer, which Err says
-	// Undecided is the file's Limit, where there was no answer within it; else 0.
+	Err         error // a runtime, internal or context error
+	NotReached  bool  // the context ended before a verdict; Err is its cause
+	// Undecided is the file's time limit if the search exceeded it, else 0.
 	Undecided time.Duration
 	Elapsed   time.Duration
 }
@@ -29,13 +29,12 @@ func (r Result) Holds() bool {
 	return r.Difference == "" && r.Err == nil && r.Answered()
 }
 
-// Answered reports whether the search came to its end.
+// Answered reports whether the search finished.
 func (r Result) Answered() bool { return !r.NotReached && r.Undecided == 0 }
 
-// Run checks the expectations of all files, several at a time. It gives what came of each file's to
-// tell, in the order of the files and of their lines, as soon as that file and all before it are
-// done, and returns it for all files. It ends early where the context ends, with its cause: then
-// there are expectations that were not reached.
+// Run checks the expectations of the files, up to jobs at a time, and returns all results. It
+// passes each file's results to tell, in order, as soon as they are available. If the context ends,
+// it returns the cause, and the remaining results are NotReached.
 func Run(ctx context.Context, files []*File, jobs int, tell func(Tested)) ([]Tested, error) {
 	type place struct{ file, line int }
 	var places []place
@@ -52,7 +51,7 @@ func Run(ctx context.Context, files []*File, jobs int, tell func(Tested)) ([]Tes
 	for range min(max(jobs, 1), len(places)) {
 		go func() {
 			for p := range queue {
-				results[p.file][p.line] = one(ctx, files[p.file], p.line)
+				results[p.file][p.line] = checkOne(ctx, files[p.file], p.line)
 				pending[p.file].Done()
 			}
 		}()
@@ -72,8 +71,8 @@ func Run(ctx context.Context, files []*File, jobs int, tell func(Tested)) ([]Tes
 	return list, context.Cause(ctx)
 }
 
-// one checks an expectation.
-func one(ctx context.Context, f *File, line int) Result {
+// checkOne checks one expectation of a file.
+func checkOne(ctx context.Context, f *File, line int) Result {
 	r := Result{Expectation: f.Expectations[line]}
 	if r.Err = context.Cause(ctx); r.Err != nil {
 		r.NotReached = true

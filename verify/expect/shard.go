@@ -7,12 +7,12 @@ import (
 	"molly/internal/base/shard"
 )
 
-// Shard is a part of all expectations, for several machines that share the work: every one of them is in exactly one of
-// the shards 1 to Of, and no shard has two more than another. The zero Shard has all.
+// Shard selects a subset of the expectations, to split work across machines. The shards 1 to Of
+// form a partition, and their sizes differ by at most one. The zero Shard selects everything.
 type Shard = shard.Shard
 
-// Take keeps what is of a shard, and leaves the files as they are: expectations in turn, and what is wrong with a file as if
-// it were one. Files of which nothing is left are left out.
+// Take returns copies of the files with only the shard's expectations, assigned round-robin. A
+// file's errors count as one item. Files with nothing left are omitted.
 func Take(s Shard, files []*File) []*File {
 	if s.Of == 0 {
 		return files
@@ -41,7 +41,7 @@ func Take(s Shard, files []*File) []*File {
 	return list
 }
 
-// Shared counts what files have for shards.
+// Shared counts the items that Take distributes across shards.
 func Shared(files []*File) int {
 	n := 0
 	for _, f := range files {
@@ -53,9 +53,8 @@ func Shared(files []*File) int {
 	return n
 }
 
-// Matching keeps the expectations whose place and text, such as "simple.ded:5 ⟨4,2,0⟩ → certified", the
-// pattern matches, and what is wrong with files. It leaves the files as they are; those of which
-// nothing is left are left out.
+// Matching returns copies of the files with their errors and only the expectations whose position
+// and text match, such as "simple.ded:5 ⟨4,2,0⟩ → certified". Files with nothing left are omitted.
 func Matching(files []*File, pattern *regexp.Regexp) []*File {
 	var list []*File
 	for _, f := range files {
@@ -73,7 +72,7 @@ func Matching(files []*File, pattern *regexp.Regexp) []*File {
 	return list
 }
 
-// Once leaves out warnings that a file before has, too: two files may include a third one.
+// Once removes warnings that an earlier file also has, as happens with shared includes.
 func Once(files []*File) {
 	seen := map[string]bool{}
 	for _, f := range files {
@@ -88,7 +87,7 @@ func Once(files []*File) {
 	}
 }
 
-// WarningsAsErrors makes the warnings errors of their files.
+// WarningsAsErrors converts the files' warnings to errors.
 func WarningsAsErrors(files []*File) {
 	for _, f := range files {
 		f.Errors = append(f.Errors, f.Warnings.WarningsAsErrors()...)

@@ -1,18 +1,18 @@
 package expect
 
-// Summary is what came of files together.
+// Summary totals the results of several files.
 type Summary struct {
 	Files int
-	Bad   int // files with which something is wrong: Tested.Bad
-	Done  int // files of which every expectation was reached
+	Bad   int // files with errors; see Tested.Bad
+	Done  int // files whose expectations were all run
 
 	Expectations, Reached, Held, Undecided int
 }
 
-// Failed counts the expectations that have an answer, and do not hold.
+// Failed counts the expectations that were decided and do not hold.
 func (s Summary) Failed() int { return s.Reached - s.Undecided - s.Held }
 
-// Sum adds up what came of files.
+// Sum totals the results of the files.
 func Sum(list []Tested) Summary {
 	s := Summary{Files: len(list)}
 	for _, f := range list {
@@ -30,5 +30,5 @@ func Sum(list []Tested) Summary {
 	return s
 }
 
-// OK reports whether nothing is wrong, as far as it was reached and decided.
+// OK reports whether there are no errors and no decided expectation failed.
 func (s Summary) OK() bool { return s.Bad == 0 && s.Failed() == 0 }

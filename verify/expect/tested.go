@@ -9,14 +9,13 @@ import (
 	"molly/verify"
 )
 
-// Tested is a file with what came of its expectations.
+// Tested is a file with the results of its expectations.
 type Tested struct {
 	*File
 	Results []Result
 }
 
-// Bad reports whether something is wrong with the file: not with an expectation's verdict, but
-// with its text or with the program.
+// Bad reports whether the file has a source or runtime error, as opposed to an unexpected verdict.
 func (t Tested) Bad() bool {
 	return len(t.Errors) > 0 || slices.ContainsFunc(t.Results, func(r Result) bool { return r.Err != nil && !r.NotReached })
 }
@@ -24,10 +23,10 @@ func (t Tested) Bad() bool {
 // Held counts the expectations that hold.
 func (t Tested) Held() int { return t.count(Result.Holds) }
 
-// Reached counts the expectations that were reached before the context ended.
+// Reached counts the expectations that were run before the context ended.
 func (t Tested) Reached() int { return t.count(func(r Result) bool { return !r.NotReached }) }
 
-// Undecided counts the expectations that were given up.
+// Undecided counts the expectations that exceeded the time limit.
 func (t Tested) Undecided() int { return t.count(func(r Result) bool { return r.Undecided > 0 }) }
 
 func (t Tested) count(is func(Result) bool) int {
@@ -40,13 +39,13 @@ func (t Tested) count(is func(Result) bool) int {
 	return n
 }
 
-// Failed counts the expectations that have an answer, and do not hold.
+// Failed counts the expectations that were decided and do not hold.
 func (t Tested) Failed() int { return t.Reached() - t.Undecided() - t.Held() }
 
-// OK reports whether nothing is wrong, as far as it was reached and decided.
+// OK reports whether there are no errors and no decided expectation failed.
 func (t Tested) OK() bool { return !t.Bad() && t.Failed() == 0 }
 
-// Elapsed is the time that the expectations took together.
+// Elapsed returns the total time spent on the expectations.
 func (t Tested) Elapsed() time.Duration {
 	var sum time.Duration
 	for _, r := range t.Results {
@@ -55,8 +54,7 @@ func (t Tested) Elapsed() time.Duration {
 	return sum
 }
 
-// Broken is the first error of the tool itself: of two strategies that have different answers. It is
-// nil where there is none.
+// Broken returns the first *verify.InternalError among the results, or nil.
 func (t Tested) Broken() error {
 	for _, r := range t.Results {
 		var internal *verify.InternalError
@@ -67,7 +65,7 @@ func (t Tested) Broken() error {
 	return nil
 }
 
-// Problem says why an expectation does not hold.
+// Problem describes why an expectation does not hold.
 func (r Result) Problem() string {
 	switch {
 	case r.Undecided > 0:

@@ -86,7 +86,7 @@ func (e Expectation) prove(ctx context.Context, p *datalog.Program) (r *prove.Re
 	case r.Verdict == prove.Unknown:
 		return r, found, "no verdict: " + r.Reason, nil
 	case r.Verdict == prove.Counterexample:
-		found.Verdict, detail = Refuted, fmt.Sprintf("under %v%s", r.Witness.Spec, named(r.Witness.Scenario))
+		found.Verdict, detail = Refuted, fmt.Sprintf("under %v%s", r.Witness.Spec, faultSuffix(r.Witness.Scenario))
 	case len(r.Unreachable()) > 0:
 		return r, found, "unreachable sometimes claims: " + strings.Join(r.Unreachable(), ", "), nil
 	case len(r.Vacuous()) > 0:

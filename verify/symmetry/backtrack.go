@@ -1,11 +1,10 @@
 package symmetry
 
-// stabilizers adds generators until they generate all symmetries: for each node, from the
-// last one on, those that leave all earlier nodes alone and take it to each place that
-// they can (Schreier and Sims's strong generating set).
+// stabilizers extends the generators to a strong generating set (Schreier-Sims). For each node,
+// last first, it adds symmetries that fix all earlier nodes and map it to each possible image.
 //
-// Where the work becomes too much, it takes back what it added: exchanges inside classes
-// are a group by themselves.
+// If the work limit is exceeded, it discards the additions: the transpositions within classes still
+// generate a group.
 func (s *search) stabilizers(g *Group, colours colouring) {
 	if s.settled(g, colours) {
 		g.complete = true
@@ -38,7 +37,7 @@ func (s *search) stabilizers(g *Group, colours colouring) {
 	}
 }
 
-// settled reports whether all nodes of a colour may be exchanged already.
+// settled reports whether the nodes of each colour are already known to be interchangeable.
 func (s *search) settled(g *Group, colours colouring) bool {
 	first := map[uint64]int{}
 	for n, c := range colours {
@@ -52,10 +51,10 @@ func (s *search) settled(g *Group, colours colouring) bool {
 	return true
 }
 
-// extend looks for a symmetry that maps each node to one whose colour in to is its colour
-// in from. marks is how many nodes have been marked in both.
+// extend searches for a symmetry that maps the colouring from onto the colouring to. marks is the
+// number of nodes individualized in both.
 func (s *search) extend(from, to colouring, marks int) []int {
-	if s.work <= 0 || !alike(from, to) {
+	if s.work <= 0 || !sameColours(from, to) {
 		return nil
 	}
 	n := firstShared(from)

@@ -8,24 +8,22 @@ import (
 	"molly/datalog"
 )
 
-// maxLabellings bounds the work on one rule. A rule that needs more has variables that
-// occur in many similar premises; its text then depends on the order of its premises, and a
-// symmetry may be missed, but none is found wrongly.
+// maxLabellings limits the work to canonicalize a rule. Beyond it, the canonical form depends on
+// the order of premises, so a symmetry may be missed, but none is reported wrongly.
 const maxLabellings = 200
 
-// canonical writes a rule, with the nodes renamed, as a text that is the same for rules
-// that differ only in the names of variables and the order of premises. Different rules
-// have different texts.
+// canonical serializes a rule with its nodes renamed. Rules that differ only in variable names and
+// premise order get the same text; other rules get different texts.
 //
-// Variables are distinguished by where they occur, as far as possible; of those that remain
-// alike, each in turn is made the first, and the least text counts.
+// Variables are distinguished by their occurrences. Remaining ties are broken in every possible
+// way, and the smallest text wins.
 func canonical(r *datalog.Rule, rename func(string) string) string {
 	w := &labelling{rule: r, rename: rename, left: maxLabellings}
 	return w.least(make([]int, len(r.Vars)))
 }
 
-// labelling writes a rule with numbers instead of variables. Equal numbers are
-// variables that are not told apart yet.
+// labelling serializes a rule with numeric labels for variables. Variables with equal labels are
+// not distinguished yet.
 type labelling struct {
 	rule   *datalog.Rule
 	rename func(string) string
@@ -35,7 +33,7 @@ type labelling struct {
 // marked is the label of the variable whose occurrences are compared.
 const marked = -1
 
-// least returns the least text among the ways to tell all variables apart.
+// least returns the smallest text over all ways to break ties between labels.
 func (w *labelling) least(labels []int) string {
 	labels = w.refine(labels)
 	alike := -1 // the first label that several variables have
@@ -58,7 +56,7 @@ func (w *labelling) least(labels []int) string {
 		if l != alike || best != "" && w.left <= 0 {
 			continue
 		}
-		// The others with this label come after v: labels are ranks, with room above.
+		// Rank the other variables with this label after v. Tied ranks leave a gap above them.
 		chosen := slices.Clone(labels)
 		for u, m := range chosen {
 			if m == alike && u != v {
@@ -72,8 +70,8 @@ func (w *labelling) least(labels []int) string {
 	return best
 }
 
-// refine distinguishes variables by the literals in which they occur. A label is the number
-// of variables with lower ones.
+// refine distinguishes variables by the literals in which they occur. A variable's label is its
+// rank: the number of variables with lower labels.
 func (w *labelling) refine(labels []int) []int {
 	for {
 		places := make([]string, len(labels))
@@ -98,8 +96,8 @@ func (w *labelling) refine(labels []int) []int {
 	}
 }
 
-// text writes the rule with labels: the head, where it runs, if that matters, and the
-// premises in the order of their texts.
+// text serializes the labelled rule: the head, the location of an @async rule, and the sorted
+// premises.
 func (w *labelling) text(labels []int) string {
 	b := binary.AppendVarint(nil, int64(w.rule.Head.Relation))
 	b = append(b, byte(w.rule.Timing))
@@ -153,7 +151,7 @@ func (w *labelling) term(b []byte, t datalog.Term, labels []int) []byte {
 	return b
 }
 
-// appendValue writes a value, renamed, so that no other value's text begins with it.
+// appendValue appends a prefix-free encoding of the renamed value.
 func appendValue(b []byte, v datalog.Value, rename func(string) string) []byte {
 	b = append(b, byte(v.Type()))
 	if v.Type() == datalog.Integer {

@@ -6,22 +6,21 @@ import (
 	"molly/datalog"
 )
 
-// clause is a fact or a rule as the colours see it: its head, which is literals[0], and
-// its premises.
+// clause is a fact or rule prepared for colour refinement. literals[0] is the head.
 type clause struct {
 	literals []literal
 }
 
-// literal is a literal, or a side of a comparison, with a hole for each node's name.
+// literal is an atom or one side of a comparison, with node names replaced by holes.
 type literal struct {
-	shape uint64  // a hash of all else, variables told apart by nothing
+	shape uint64  // a hash of everything else, with all variables treated as equal
 	nodes []int32 // the nodes in the holes, from left to right
 }
 
 // reader turns a program into clauses.
 type reader struct {
-	number map[string]int32 // of the nodes
-	nodes  []int32          // of the literal being read
+	number map[string]int32 // node index by name
+	nodes  []int32          // in the current literal
 	shape  uint64
 }
 
@@ -103,8 +102,7 @@ func (r *reader) rule(rule *datalog.Rule) clause {
 	return clause{literals}
 }
 
-// comparison reads the sides of a comparison as literals of their own, for those of some
-// operators may be exchanged.
+// comparison reads each side as a separate literal, because some operators are commutative.
 func (r *reader) comparison(l datalog.Literal) []literal {
 	var sides []literal
 	for i, t := range []datalog.Term{l.Left, l.Right} {
@@ -118,7 +116,7 @@ func (r *reader) comparison(l datalog.Literal) []literal {
 	return sides
 }
 
-// holes reports whether the clause has a node's name.
+// holes reports whether the clause mentions a node.
 func (c clause) holes() bool {
 	for _, l := range c.literals {
 		if len(l.nodes) > 0 {

@@ -2,13 +2,11 @@ package symmetry
 
 import "slices"
 
-// colouring gives each node a colour: a hash of what is known about its place in the
-// program. It does not depend on the numbers or names of nodes, so that a symmetry maps a
-// node to one of the same colour.
+// colouring gives each node a colour: a hash of its occurrences in the program. Colours do not
+// depend on node names or indices, so symmetries preserve them.
 type colouring []uint64
 
-// refine recolours the nodes by the clauses in which they occur until that distinguishes no
-// further nodes apart.
+// refine runs colour refinement until the number of colours stops growing.
 func (s *search) refine(c colouring) colouring {
 	count := c.distinct()
 	for count < len(c) {
@@ -28,8 +26,8 @@ func (c colouring) distinct() int {
 	return len(slices.Compact(sorted))
 }
 
-// recolour is one round: the new colour of a node is its old one, with those of all that
-// it occurs with. Occurrences are summed up, so their order does not matter.
+// recolour is one refinement round: it hashes each node's colour with those of the clauses that
+// mention it. The hashes are summed, so their order does not matter.
 func (s *search) recolour(c colouring) colouring {
 	s.work -= s.size
 	sums := make(colouring, len(c))
@@ -67,16 +65,16 @@ func (l literal) hash(c colouring) uint64 {
 	return h
 }
 
-// mark gives one node a unique colour, the same in every colouring that has marked as
-// many nodes.
+// mark individualizes a node: it gets a unique colour that depends only on its old colour and the
+// number of earlier marks.
 func (c colouring) mark(node, marks int) colouring {
 	marked := slices.Clone(c)
 	marked[node] = mix(mix(c[node], 11), uint64(marks))
 	return marked
 }
 
-// alike reports whether two colourings have the same colours, each as often.
-func alike(c, d colouring) bool {
+// sameColours reports whether two colourings are equal as multisets.
+func sameColours(c, d colouring) bool {
 	c, d = slices.Clone(c), slices.Clone(d)
 	slices.Sort(c)
 	slices.Sort(d)

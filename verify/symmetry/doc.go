@@ -1,31 +1,25 @@
-// Package symmetry finds the permutations of the nodes that leave a program as it is.
+// Package symmetry finds the node permutations that leave a program unchanged. It is low-level:
+// most users need only package molly.
 //
-// A permutation π of the nodes renames every string of a program that is the name of a
-// node, in facts and in rules. It is a symmetry when this yields the same program: the
-// same set of facts and the same set of rules, up to the names of variables and the order
-// of premises. Then π maps the run under a scenario to the run under the renamed
-// scenario, tuple by tuple: nothing that the language can do tells one name from another,
-// but to compare names by order ("<" and its like, min, max). So a symmetry must also
-// leave every node alone whose name may come to such a place (ordered.go). It must also
-// map the limits of a specification, which say what links lose and which nodes may crash, to
-// themselves, and leave every node alone that an input names (statement.go).
-// docs/symmetry.md has the proof.
+// A permutation π renames every node name in facts and rules. It is a symmetry if the result has
+// the same sets of facts and rules, up to variable names and premise order. Then π maps the run of
+// a scenario to the run of the renamed scenario, tuple by tuple, because the language can
+// distinguish names only by order (comparisons such as "<", min and max). A symmetry must therefore
+// fix every node whose name can reach such an operation (ordered.go). It must also preserve the
+// failure model's lossy links and crashable nodes, and fix every node that an input mentions
+// (statement.go). docs/symmetry.md has the proof.
 //
 // [Find] works in three steps.
 //
-//  1. Facts and rules become clauses: literals with holes instead of nodes' names
-//     (clause.go). Colours of nodes are refined by the clauses in which they occur, and
-//     where, and with which colours, until nothing changes (colour.go). Nodes of
-//     different colours are not exchanged by any symmetry.
-//  2. Transpositions inside a colour are tried first. Nodes that each may be exchanged
-//     with each other form classes: thirty equal nodes cost twenty-nine trials
-//     (find.go).
-//  3. What is left is searched by backtracking: where the first nodes stay, can the next
-//     one go to that place? Nodes already in its orbit need no search, so at most n-1
-//     searches succeed (backtrack.go).
+//  1. Facts and rules become clauses with holes for node names (clause.go). Colour refinement over
+//     the clauses (colour.go) separates nodes that no symmetry exchanges.
+//  2. Transpositions within a colour are tried first. They partition the nodes into classes of
+//     interchangeable nodes: thirty symmetric nodes cost twenty-nine trials (find.go).
+//  3. Backtracking finds the rest: with the earlier nodes fixed, can the next node map to a given
+//     one? Nodes already in its orbit need no search, so at most n-1 searches succeed
+//     (backtrack.go).
 //
-// Colours are hashes, and only guide the search: what is reported has been verified, by
-// renaming the program and comparing the sets (verify.go). The work is bounded. Where the
-// bound is reached, the group is the one that the transpositions generate: smaller than
-// it might be, but a group of symmetries all the same.
+// Colours are hashes and only guide the search: every reported symmetry is verified by renaming the
+// program (verify.go). If the work limit is exceeded, the result is the subgroup that the
+// transpositions generate.
 package symmetry

@@ -7,21 +7,21 @@ import (
 	"molly/failure"
 )
 
-// maxWork bounds the search, in occurrences of nodes' names that are read.
+// maxWork limits the search, measured in node occurrences visited.
 const maxWork = 3_000_000
 
 // search is the search for the symmetries of one program.
 type search struct {
 	nodes   []string
-	clauses []clause // those with nodes' names
-	size    int      // occurrences of nodes' names in clauses, and clauses
+	clauses []clause // only those that mention a node
+	size    int      // number of literals plus node occurrences in clauses
 	hashes  []uint64 // scratch: by literal of a clause
 	verify  *verifier
-	work    int // that is left
+	work    int // remaining budget
 }
 
-// Find returns the symmetries of a program that runs on the given nodes under a specification, of
-// which the limits on links and nodes count.
+// Find returns the symmetries of a program on the given nodes. They also preserve spec.Lossy and
+// spec.Crashable.
 func Find(p *datalog.Program, nodes []string, spec failure.Spec) *Group {
 	nodes = slices.Clone(nodes)
 	slices.Sort(nodes)
@@ -54,7 +54,7 @@ func newSearch(p *datalog.Program, nodes []string, spec failure.Spec) *search {
 	}
 	s := &search{nodes: nodes, verify: v, work: maxWork}
 	r := &reader{number: number}
-	// A clause that is there twice is one: the colours count.
+	// Drop duplicate clauses, because colours depend on the number of occurrences.
 	for i, st := range statements {
 		if c := r.statement(st); c.holes() && !v.facts[string(v.fact(i, stays))] {
 			v.facts[string(v.buf)] = true
@@ -88,14 +88,14 @@ func (s *search) add(c clause, i int, of [][]int) {
 	}
 }
 
-// transpositions finds the classes of nodes that may be exchanged, and makes exchanges
-// of neighbours in a class generators.
+// transpositions finds the classes of interchangeable nodes and adds the swaps of adjacent class
+// members as generators.
 //
-// That two nodes may be exchanged is an equivalence: (a c) = (a b)(b c)(a b). So each node
-// is tried with the first of each class only.
+// Interchangeability is an equivalence relation, since (a c) = (a b)(b c)(a b). Each node is
+// therefore tested only against the first node of each class.
 func (s *search) transpositions(g *Group, colours colouring) {
 	g.class = make([]int, len(s.nodes))
-	last := make([]int, len(s.nodes)) // by first of a class
+	last := make([]int, len(s.nodes)) // the last node of each class, by its first node
 	for n := range s.nodes {
 		g.class[n] = n
 		for first := range n {

@@ -7,10 +7,9 @@ import (
 
 // Group is a group of symmetries of a program.
 //
-// Invariants: nodes is sorted; class and generators speak of its indices; every
-// generator and every transposition inside a class is a symmetry; the generators
-// generate the group, and those that leave nodes[:i] alone generate all of its
-// elements that do.
+// Invariants: nodes is sorted, and class and generators hold indices into it. Every generator and
+// every transposition within a class is a symmetry. The generators that fix nodes[:i] generate the
+// whole stabilizer of nodes[:i].
 type Group struct {
 	nodes      []string
 	class      []int // by node: the first node that it may be exchanged with, or itself
@@ -18,11 +17,11 @@ type Group struct {
 	complete   bool
 }
 
-// Trivial reports whether the group has nothing but the identity.
+// Trivial reports whether the group contains only the identity.
 func (g *Group) Trivial() bool { return len(g.generators) == 0 }
 
-// Complete reports whether the search came to its end: then these are all symmetries
-// that leave nodes alone whose names are compared by order.
+// Complete reports whether the search finished, so that the group has all symmetries that fix the
+// nodes whose names are compared by order.
 func (g *Group) Complete() bool { return g.complete }
 
 // Generators returns permutations that generate the group, in a fixed order.
@@ -44,15 +43,13 @@ func (g *Group) permutation(image []int) Permutation {
 	return p
 }
 
-// Interchangeable returns the largest sets of two nodes or more in which any two may be
-// exchanged alone: the group holds every permutation of such a set. Sets and nodes are
-// sorted.
+// Interchangeable returns the maximal sets of two or more nodes such that the group contains every
+// permutation of the set. Sets and nodes are sorted.
 func (g *Group) Interchangeable() [][]string {
 	return g.blocks(g.class)
 }
 
-// Orbits returns the sets of nodes that the group maps to each other, those of one node
-// included. Sets and nodes are sorted.
+// Orbits returns the orbits of the nodes, including singletons. Sets and nodes are sorted.
 func (g *Group) Orbits() [][]string {
 	orbit := newUnion(len(g.nodes))
 	for _, image := range g.generators {
@@ -71,7 +68,7 @@ func (g *Group) Orbits() [][]string {
 	return blocks
 }
 
-// blocks groups the nodes by the first node of their block, and drops single ones.
+// blocks groups the nodes by the first node of their block, and drops singletons.
 func (g *Group) blocks(first []int) [][]string {
 	var blocks [][]string
 	for i := range g.nodes {
@@ -91,8 +88,8 @@ func (g *Group) blocks(first []int) [][]string {
 	return blocks
 }
 
-// Order returns the number of permutations in the group: the product, over the nodes in
-// order, of the number of places where those that leave all earlier ones alone take it.
+// Order returns the size of the group: the product of each node's orbit size under the stabilizer
+// of the earlier nodes.
 func (g *Group) Order() *big.Int {
 	order := big.NewInt(1)
 	for i := range g.nodes {
@@ -113,7 +110,7 @@ func (g *Group) Order() *big.Int {
 	return order
 }
 
-// fixes reports whether a permutation leaves the first n nodes alone.
+// fixes reports whether a permutation fixes the first n nodes.
 func fixes(image []int, n int) bool {
 	for i, to := range image[:n] {
 		if i != to {
@@ -123,8 +120,8 @@ func fixes(image []int, n int) bool {
 	return true
 }
 
-// Orbit yields x and its images under the group, each once, in a fixed order: x first.
-// apply renames an x, and key tells different ones apart.
+// Orbit yields x and then its distinct images under the group, in a fixed order. apply renames a
+// value, and key identifies it.
 func Orbit[T any](g *Group, x T, apply func(Permutation, T) T, key func(T) string) iter.Seq[T] {
 	return func(yield func(T) bool) {
 		generators := g.Generators()
@@ -144,7 +141,7 @@ func Orbit[T any](g *Group, x T, apply func(Permutation, T) T, key func(T) strin
 	}
 }
 
-// union is a union-find structure. The first of a set represents it.
+// union is a union-find structure. The smallest member represents each set.
 type union []int
 
 func newUnion(n int) union {

@@ -6,11 +6,10 @@ import (
 	"molly/datalog"
 )
 
-// ordered tells for each node whether its name may be compared by order: by <, <=, >, >=,
-// or by a min or max. Everything else in the language asks of names only whether they are
-// equal.
+// ordered reports for each node whether its name can reach <, <=, >, >=, min or max. All other
+// operations only test names for equality.
 //
-// It follows the names through the program: which may occur in a column, in any run.
+// It is a dataflow analysis of the names that each column can hold in any run.
 func ordered(p *datalog.Program, number map[string]int32) []bool {
 	f := &flow{program: p, number: number}
 	if !f.compares() {
@@ -25,7 +24,7 @@ func ordered(p *datalog.Program, number map[string]int32) []bool {
 	}
 	for _, builtin := range []struct {
 		relation datalog.RelID
-		nodes    int // its first columns have nodes
+		nodes    int // the number of leading columns that hold nodes
 	}{{p.Crash, 2}, {p.Outage, 2}, {p.Boot, 1}, {p.Member, 2}, {p.Now, 1}} {
 		if builtin.relation != datalog.NoRelation {
 			for j := range builtin.nodes {
@@ -47,7 +46,7 @@ func ordered(p *datalog.Program, number map[string]int32) []bool {
 	for again := true; again; {
 		again = false
 		for i := range p.Rules {
-			again = f.conclude(&p.Rules[i]) || again
+			again = f.derive(&p.Rules[i]) || again
 		}
 	}
 	all := f.none()
@@ -60,7 +59,7 @@ func ordered(p *datalog.Program, number map[string]int32) []bool {
 // names is a set of nodes.
 type names []bool
 
-// add adds a set and reports whether that changed anything.
+// add merges other into n and reports whether n changed.
 func (n names) add(other names) bool {
 	changed := false
 	for i, in := range other {
@@ -77,7 +76,7 @@ func (n names) addAll() {
 	}
 }
 
-// flow is the names that may occur in each column.
+// flow records the node names that each column can hold.
 type flow struct {
 	program *datalog.Program
 	number  map[string]int32
@@ -86,7 +85,7 @@ type flow struct {
 
 func (f *flow) none() names { return make(names, len(f.number)) }
 
-// compares reports whether anything is compared by order at all.
+// compares reports whether the program has any order comparison, min or max.
 func (f *flow) compares() bool {
 	for _, r := range f.program.Rules {
 		for _, t := range r.Head.Args {
@@ -115,7 +114,7 @@ func (f *flow) constant(v datalog.Value) names {
 	return set
 }
 
-// term returns the names that may be the value of a term. What is computed is a number.
+// term returns the node names that a term can evaluate to. Expressions evaluate to integers.
 func (f *flow) term(t datalog.Term, variables []names) names {
 	switch t.Kind {
 	case datalog.Variable:
@@ -127,9 +126,8 @@ func (f *flow) term(t datalog.Term, variables []names) names {
 	}
 }
 
-// variables returns for each variable of a rule the names that may be its value: those
-// that may occur in all the columns that it is read from, or, where it is read from none,
-// those of all that it is equal to.
+// variables returns the node names that each variable of a rule can hold: the intersection over the
+// columns that bind it or, if there are none, the union over the terms that it is equated with.
 func (f *flow) variables(r *datalog.Rule) []names {
 	variables := make([]names, len(r.Vars))
 	for _, l := range r.Body {
@@ -174,8 +172,8 @@ func (f *flow) variables(r *datalog.Rule) []names {
 	return variables
 }
 
-// conclude adds what a rule may conclude, and reports whether that was new.
-func (f *flow) conclude(r *datalog.Rule) bool {
+// derive propagates names to a rule's head and reports whether any were new.
+func (f *flow) derive(r *datalog.Rule) bool {
 	variables := f.variables(r)
 	changed := false
 	for j, t := range r.Head.Args {

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// Permutation maps each node that it moves to another one. Names that are no keys stay.
+// Permutation maps each moved node to its image. All other names are fixed.
 type Permutation map[string]string
 
 // Of returns the image of a name.
@@ -16,8 +16,7 @@ func (p Permutation) Of(name string) string {
 	return name
 }
 
-// String writes the cycles, such as (a b)(c d e), each from its first name in order; the
-// identity is ().
+// String returns the sorted cycle notation, such as (a b)(c d e). The identity is ().
 func (p Permutation) String() string {
 	moved := make([]string, 0, len(p))
 	for name, image := range p {

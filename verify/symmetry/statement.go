@@ -5,8 +5,7 @@ import (
 	"molly/failure"
 )
 
-// A statement says something of nodes: a fact of the program, or a limit of the specification,
-// which is written like a fact.
+// A statement is a program fact, or a restriction of the failure model encoded as a fact.
 type statement struct {
 	datalog.Fact
 	kind statementKind
@@ -17,12 +16,12 @@ type statementKind int
 const (
 	held    statementKind = iota // the fact holds at its time
 	lasting                      // it holds from its time on
-	lossy                        // the link between two nodes loses, delays or doubles messages
+	lossy                        // the link can lose, delay or duplicate messages
 	crashes                      // the node may crash
 )
 
-// statementsOf lists what a program and a specification say of the nodes. What holds of all of
-// them need not be said.
+// statementsOf lists the program's facts and the failure model's restrictions. Restrictions that
+// are unset apply to all nodes equally and are omitted.
 func statementsOf(p *datalog.Program, nodes []string, spec failure.Spec) []statement {
 	var list []statement
 	for _, f := range p.Facts {
@@ -51,8 +50,8 @@ func statementsOf(p *datalog.Program, nodes []string, spec failure.Spec) []state
 	return list
 }
 
-// inInputs tells for each node whether an input names it. Scenarios have inputs as they are
-// written: no symmetry may rename them.
+// inInputs reports for each node whether an input mentions it. Scenarios contain inputs verbatim,
+// so symmetries must fix these nodes.
 func inInputs(p *datalog.Program, number map[string]int32) []bool {
 	in := make([]bool, len(number))
 	for _, input := range p.Inputs {

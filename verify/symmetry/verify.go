@@ -13,8 +13,8 @@ type verifier struct {
 	nodes      []string
 	number     map[string]int32
 
-	facts   map[string]bool // the texts of the statements with a node's name
-	rules   map[string]bool // the texts of the rules with a node's name
+	facts   map[string]bool // serialized statements that mention a node
+	rules   map[string]bool // canonical forms of the rules that mention a node
 	factsOf [][]int         // by node: the statements in which it occurs
 	rulesOf [][]int
 	buf     []byte
@@ -22,7 +22,7 @@ type verifier struct {
 
 // same reports whether the permutation maps the sets of facts and rules to themselves.
 //
-// It checks only clauses and facts with a moved node; all others stay. An injective map of a
+// Only clauses with a moved node can change. Inclusion suffices, because an injective map of a
 // finite set into itself is onto.
 func (v *verifier) same(image []int) bool {
 	rename := func(name string) string {
@@ -49,7 +49,7 @@ func (v *verifier) same(image []int) bool {
 	return true
 }
 
-// fact writes a statement, renamed. The next call overwrites it.
+// fact serializes a renamed statement. The next call overwrites the result.
 func (v *verifier) fact(i int, rename func(string) string) []byte {
 	f := &v.statements[i]
 	b := binary.AppendVarint(v.buf[:0], int64(f.kind))

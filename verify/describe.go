@@ -10,7 +10,7 @@ import (
 	"molly/provenance"
 )
 
-// Describe says in words what is wrong with the tuple.
+// Describe returns a human-readable description of the violation.
 func (v Violation) Describe(p *datalog.Program) string {
 	text := func(r datalog.RelID) string { return datalog.FormatTuple(p.Relations[r].Name, v.Args) }
 	switch {
@@ -24,7 +24,7 @@ func (v Violation) Describe(p *datalog.Program) string {
 	return fmt.Sprintf("%s holds, %s does not", text(p.Pre), text(p.Post))
 }
 
-// Describe says the verdict on a program in a sentence.
+// Describe summarizes the verdict in one sentence.
 func (v *Verdict) Describe(program string) string {
 	switch v.Kind {
 	case Counterexample:
@@ -47,28 +47,28 @@ func (v *Verdict) Describe(program string) string {
 	return fmt.Sprintf("unknown: the search of %s under %v ended without a verdict", program, v.Spec)
 }
 
-// longestFormula is how many characters of a formula are shown to people.
-const longestFormula = 4000
+// maxFormulaLength limits formulas in human-readable output, in characters.
+const maxFormulaLength = 4000
 
-// ShortenFormula cuts a formula to a length that people read.
+// ShortenFormula truncates a formula for human-readable output.
 func ShortenFormula(formula string) string {
 	chars := []rune(formula)
-	if len(chars) <= longestFormula {
+	if len(chars) <= maxFormulaLength {
 		return formula
 	}
-	return strings.TrimRight(string(chars[:longestFormula]), "\n") + fmt.Sprintf("\n… (%d more characters; see --json)", len(chars)-longestFormula)
+	return strings.TrimRight(string(chars[:maxFormulaLength]), "\n") + fmt.Sprintf("\n… (%d more characters; see --json)", len(chars)-maxFormulaLength)
 }
 
-// DescribeSize says how many scenarios the verdict is about.
+// DescribeSize describes the number of scenarios that the verdict covers.
 func (v *Verdict) DescribeSize() string {
 	size := numeral.CountBig(v.Scenarios, "admissible scenario")
 	if !v.Spec.Classic() {
-		return size // the paper knows no more than losses and crashes
+		return size // the paper counts only message loss and crashes
 	}
 	return fmt.Sprintf("%s (the LDFI paper counts %s)", size, numeral.CountBig(v.Combinations, "combination"))
 }
 
-// Goals are the violated facts as goals of an explanation.
+// Goals converts violations to goals for package provenance.
 func Goals(list []Violation) []provenance.Goal {
 	var goals []provenance.Goal
 	for _, v := range list {
@@ -77,7 +77,7 @@ func Goals(list []Violation) []provenance.Goal {
 	return goals
 }
 
-// DescribeJudged says which relations are read when.
+// DescribeJudged describes which relations are checked at which times.
 func DescribeJudged(p *datalog.Program, eot int) string {
 	switch {
 	case p.OnlyClaims():
@@ -92,8 +92,7 @@ func DescribeJudged(p *datalog.Program, eot int) string {
 	return fmt.Sprintf("pre and post are checked at time %d only", eot)
 }
 
-// DescribeVacuous says why nothing could be violated, where no admissible execution owes
-// anything.
+// DescribeVacuous explains why the invariant is vacuous in every admissible execution.
 func (o Outcomes) DescribeVacuous(p *datalog.Program) string {
 	switch trivial, all := p.TrivialInvariants(); {
 	case all:
@@ -108,7 +107,8 @@ func (o Outcomes) DescribeVacuous(p *datalog.Program) string {
 	return "pre is empty in every admissible execution"
 }
 
-// OnlyUnder says in which executions alone something is owed, of which it is given the first one.
+// OnlyUnder returns "only with inputs" or "only under faults", given the first non-vacuous
+// scenario.
 func OnlyUnder(first failure.Scenario) string {
 	if len(first) > 0 && first.Size() == 0 {
 		return "only with inputs"
@@ -116,8 +116,7 @@ func OnlyUnder(first failure.Scenario) string {
 	return "only under faults"
 }
 
-// DescribeOnlyUnderFaults says what is owed, where executions with faults or inputs alone owe
-// anything.
+// DescribeOnlyUnderFaults describes an invariant that is non-vacuous only with faults or inputs.
 func (o Outcomes) DescribeOnlyUnderFaults(p *datalog.Program, owed Owed) string {
 	when := "Non-vacuous " + OnlyUnder(owed.First) + ": "
 	switch {
@@ -130,20 +129,20 @@ func (o Outcomes) DescribeOnlyUnderFaults(p *datalog.Program, owed Owed) string 
 	return when + "pre is empty in the failure-free run but holds in another admissible execution."
 }
 
-// Describe says, one sentence each, what a certificate for this EOT may not see.
+// Describe returns one sentence for each kind of violation that a check at this EOT may miss.
 func (u Unseen) Describe(p *datalog.Program, eot int) (sentences []string) {
 	if len(u.Forgotten) > 0 {
-		sentences = append(sentences, fmt.Sprintf("pre and post are checked at time %d only: earlier tuples of %s are ignored.", eot, inSentence(p, u.Forgotten)))
+		sentences = append(sentences, fmt.Sprintf("pre and post are checked at time %d only: earlier tuples of %s are ignored.", eot, joinRelationNames(p, u.Forgotten)))
 	}
 	if len(u.TakenBack) > 0 {
 		sentences = append(sentences, fmt.Sprintf("pre and post are checked at time %d only: tuples retracted "+
-			"earlier by %s (through notin) are ignored.", eot, inSentence(p, u.TakenBack)))
+			"earlier by %s (through notin) are ignored.", eot, joinRelationNames(p, u.TakenBack)))
 	}
 	return sentences
 }
 
-// inSentence lists relations in a sentence.
-func inSentence(p *datalog.Program, list []datalog.RelID) string {
+// joinRelationNames formats relation names as "a, b and c".
+func joinRelationNames(p *datalog.Program, list []datalog.RelID) string {
 	names := make([]string, len(list))
 	for i, r := range list {
 		names[i] = p.Relations[r].Name

@@ -16,12 +16,12 @@ import (
 	"molly/verify/certify"
 )
 
-// Verify searches for counterexamples. Of the options it reads Strategy, All, Group, Width,
-// IgnoreNegation, Seed, MaxExecutions and Progress; the zero Search asks one question about all
-// executions at once.
+// Verify searches for counterexamples. It uses the options Strategy, All, Group, Width,
+// IgnoreNegation, Seed, MaxExecutions and Progress. The zero Search checks all executions with one
+// SAT query.
 //
-// The error is a *verify.ProgramError, an *verify.InternalError, or says that a bound ended the
-// search, or is verify.ErrNegationIgnored: then the verdict is not nil and says how far it came.
+// A *verify.ProgramError or *verify.InternalError comes without a verdict. If a resource limit ends
+// the search, or the error is verify.ErrNegationIgnored, the verdict is partial.
 func (q *Question) Verify(ctx context.Context, o Search) (*Verdict, error) {
 	w, err := q.search()
 	if err != nil {
@@ -37,8 +37,8 @@ func (q *Question) Verify(ctx context.Context, o Search) (*Verdict, error) {
 	return v, err
 }
 
-// Run runs one scenario and judges the run. The error is a *verify.ProgramError, an
-// *eval.LimitError or the context's, or it says that the scenario is not admissible.
+// Run executes one scenario and checks the invariant. It fails with a *verify.ProgramError, an
+// *eval.LimitError or the context's error, or if the scenario is not admissible.
 func (q *Question) Run(ctx context.Context, sc Scenario) (*Execution, error) {
 	w, err := q.show()
 	if err != nil {
@@ -47,8 +47,8 @@ func (q *Question) Run(ctx context.Context, sc Scenario) (*Execution, error) {
 	return w.Judge(ctx, sc)
 }
 
-// RunAtEOT is the run of one scenario, where what only the invariant reads is there at EOT alone:
-// enough to explain what a search found. The errors are those of Run.
+// RunAtEOT executes one scenario, deriving relations that only the invariant reads at EOT only.
+// That is enough to explain a counterexample. It fails like Run.
 func (q *Question) RunAtEOT(ctx context.Context, sc Scenario) (*eval.Run, error) {
 	w, err := q.search()
 	if err != nil {
@@ -57,13 +57,13 @@ func (q *Question) RunAtEOT(ctx context.Context, sc Scenario) (*eval.Run, error)
 	return w.Run(ctx, sc)
 }
 
-// Goal reads a tuple that can be explained, such as log("b", _)@4; without a time it is at EOT.
+// Goal parses a tuple to explain, such as log("b", _)@4. The time defaults to EOT.
 func (q *Question) Goal(text string) (provenance.Goal, error) {
 	return provenance.ParseGoal(q.Datalog(), q.Spec.EOT, text)
 }
 
-// Explain explains in the run of a scenario why tuples hold, or why they do not; without a goal,
-// what the run violates. The errors are those of Run.
+// Explain explains why the goals hold or do not hold in the run of a scenario. Without goals, it
+// explains the run's violations. It fails like Run.
 func (q *Question) Explain(ctx context.Context, sc Scenario, goals ...provenance.Goal) (*Explanation, error) {
 	x, err := q.Run(ctx, sc)
 	if err != nil {
@@ -78,8 +78,8 @@ func (q *Question) Explain(ctx context.Context, sc Scenario, goals ...provenance
 	return q.explain(ctx, x, space, goals)
 }
 
-// ExplainKnown is Explain with what has been evaluated already. Where that is not the space of all
-// executions, the explanation is of the run alone: what other executions could have is not known.
+// ExplainKnown is like Explain but never builds the symbolic space. If that is not cached, the
+// explanation uses only this run, not the tuples that other executions could derive.
 func (q *Question) ExplainKnown(ctx context.Context, sc Scenario, goals ...provenance.Goal) (*Explanation, error) {
 	x, err := q.Run(ctx, sc)
 	if err != nil {
@@ -95,19 +95,19 @@ func (q *Question) explain(ctx context.Context, x *Execution, space *eval.Space,
 	return provenance.Violations(ctx, x.Run, space, verify.Goals(x.Violated)...)
 }
 
-// HazardOptions say what Hazard looks at.
+// HazardOptions configure [Question.Hazard].
 type HazardOptions struct {
-	Negation      provenance.Negation // how the formula treats what a lineage negates
-	Limit         int                 // of hypotheses; 0 is none
-	MaxExecutions int                 // 0 is no bound
+	Negation      provenance.Negation // how the formula treats negated premises
+	Limit         int                 // maximum number of hypotheses; 0 means no limit
+	MaxExecutions int                 // 0 means no limit
 	Progress      func(verify.Event)
 }
 
-// Hazard says which faults the failure-free run suggests, and what becomes of them: the backward
-// half of the LDFI paper's loop, once. Over all admissible executions, it says what each rule and
-// each message does for the outcomes.
+// Hazard derives candidate fault sets from the lineage of the failure-free run and runs them: one
+// backward step of LDFI. It also reports the role of each rule and message in all admissible
+// executions.
 //
-// The error is as that of Verify; where a bound ended the search, the report says how far it came.
+// It fails like Verify. If a resource limit ends the search, the report is partial.
 func (q *Question) Hazard(ctx context.Context, o HazardOptions) (*verify.HazardReport, error) {
 	w, err := q.search()
 	if err != nil {
@@ -116,15 +116,15 @@ func (q *Question) Hazard(ctx context.Context, o HazardOptions) (*verify.HazardR
 	return w.Hypotheses(ctx, Search{MaxExecutions: o.MaxExecutions, Progress: o.Progress}, o.Negation, o.Limit)
 }
 
-// CountOptions bound a count.
+// CountOptions configure [Question.Count].
 type CountOptions struct {
-	MaxNodes int // of the decision diagram; 0 is bdd.DefaultMaxNodes
+	MaxNodes int // maximum BDD size; 0 means bdd.DefaultMaxNodes
 	Progress func(verify.Event)
 }
 
-// Count counts the admissible scenarios that violate the invariant, of all and by their number of
-// faults. The error is a *verify.ProgramError, an *verify.InternalError, an *eval.LimitError, a
-// *bdd.TooLargeError or the context's.
+// Count counts the admissible scenarios that violate the invariant, by number of faults. It fails
+// with a *verify.ProgramError, a *verify.InternalError, an *eval.LimitError, a *bdd.TooLargeError
+// or the context's error.
 func (q *Question) Count(ctx context.Context, o CountOptions) (*verify.Tally, error) {
 	w, err := q.search()
 	if err != nil {
@@ -133,9 +133,8 @@ func (q *Question) Count(ctx context.Context, o CountOptions) (*verify.Tally, er
 	return w.Count(ctx, Search{Progress: o.Progress}, o.MaxNodes)
 }
 
-// Sweep prepares to decide specifications of the program up to that of the question, which is the
-// sweep's end. Of the options it reads MinCrashes, Known and Asked. With shifts, the facts of some
-// relations are at other times.
+// Sweep prepares to verify a range of failure models whose upper bound is q.Spec. It uses the
+// options MinCrashes, Known and Asked. Shifts move the facts of some relations to other times.
 func (q *Question) Sweep(o sweep.Options, shifts ...sweep.Shifted) (*sweep.Sweep, error) {
 	p, err := sweep.Variant(shifts).Shift(q.Datalog())
 	if err != nil {
@@ -145,24 +144,23 @@ func (q *Question) Sweep(o sweep.Options, shifts ...sweep.Shifted) (*sweep.Sweep
 	return sweep.New(p, o)
 }
 
-// SweepAll decides a whole plan up to the specification of the question, which is the sweep's end, and
-// tells what it does as it goes. Of the plan's options it reads MinCrashes. A bound that is met is
-// in the result; the error is a *verify.InternalError, a *sweep.WriteError, or says that the program
-// has no facts of a relation to shift.
+// SweepAll runs a sweep plan whose upper bound is q.Spec and reports progress to tell. Of the
+// plan's options it uses MinCrashes. An exceeded resource limit is recorded in the result. It fails
+// with a *verify.InternalError or a *sweep.WriteError, or if a shifted relation has no facts.
 func (q *Question) SweepAll(ctx context.Context, plan sweep.Plan, tell func(sweep.Event)) (*sweep.Result, error) {
 	plan.MaxEOT, plan.MaxCrashes, plan.Verify = q.Spec.EOT, q.Spec.Crashes, q.options()
 	return sweep.Run(ctx, q.Datalog(), plan, tell)
 }
 
-// OpenJournal opens or begins the journal of a sweep of the question. The error is a
-// *sweep.JournalError, a *sweep.WriteError, or of the file system.
+// OpenJournal opens or creates the journal for a sweep of q. It fails with a *sweep.JournalError, a
+// *sweep.WriteError or a file system error.
 func (q *Question) OpenJournal(name string) (*sweep.Journal, error) {
 	if len(q.Program.Selected()) > 0 {
 		return nil, errors.New("a journal cannot record a selection of invariants")
 	}
 	constants := ""
 	for _, k := range q.Program.Constants() {
-		if k.Given { // the sources do not say it
+		if k.Given { // overridden, so the source digest does not cover it
 			constants += fmt.Sprintf(" %s=%v", k.Name, k.Value)
 		}
 	}
@@ -185,13 +183,13 @@ func (q *Question) OpenJournal(name string) (*sweep.Journal, error) {
 	return j, err
 }
 
-// Rewritten is the program as plain Datalog, in which every relation has a time, as the LDFI
-// paper's §4.1 rewrites it. It is a value, which prints itself.
+// Rewritten returns the program as plain Datalog with a time column in every relation, as in §4.1
+// of the LDFI paper.
 func (p *Program) Rewritten() *rewrite.Program { return rewrite.New(p.Datalog()) }
 
-// ASP is the question that Verify answers as an answer-set program: clingo says SATISFIABLE exactly
-// where there is a counterexample. The error is a *verify.NarrowError where numbers have more
-// than 32 bits, or as that of Verify.
+// ASP returns the verification problem as an answer-set program that is satisfiable if and only if
+// there is a counterexample. It fails like Verify, or with a *verify.NarrowError if an integer
+// needs more than 32 bits.
 func (q *Question) ASP(ctx context.Context) (string, error) {
 	if err := verify.Fit32(ctx, q.Datalog(), q.options()); err != nil {
 		return "", err
@@ -201,8 +199,7 @@ func (q *Question) ASP(ctx context.Context) (string, error) {
 	}.Text(), nil
 }
 
-// Answer is the scenario that clingo's answer to ASP names. The output is what clingo prints, as text
-// or with --outf=2.
+// Answer parses clingo's output for the ASP program, as text or from --outf=2, into a scenario.
 func (q *Question) Answer(output []byte) (Scenario, error) {
 	sc, err := asp.ReadScenario(output)
 	if err != nil {
@@ -211,8 +208,8 @@ func (q *Question) Answer(output []byte) (Scenario, error) {
 	return q.Scenario(sc...)
 }
 
-// Souffle is the run of one scenario as a program for Soufflé. The error is a
-// *verify.NarrowError where numbers have more than 32 bits, or as that of Run.
+// Souffle returns a Soufflé program that computes the run of one scenario. It fails like Run, or
+// with a *verify.NarrowError if an integer needs more than 32 bits.
 func (q *Question) Souffle(ctx context.Context, sc Scenario) (string, error) {
 	if err := verify.Fit32Run(ctx, q.Datalog(), q.options(), sc); err != nil {
 		return "", err

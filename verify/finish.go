@@ -11,11 +11,11 @@ import (
 	"molly/internal/base/memlimit"
 )
 
-// errBound ends a search at Options.MaxExecutions.
-var errBound = errors.New("the bound on executions was reached")
+// errExecutionLimit ends a search at Options.MaxExecutions.
+var errExecutionLimit = errors.New("the bound on executions was reached")
 
-// ended makes the verdict of a search that ended with an error, or with none.
-func (s *search) ended(err error) (*Verdict, error) {
+// finish builds the verdict of a search that ended with err, which may be nil.
+func (s *search) finish(err error) (*Verdict, error) {
 	v := s.verdict
 	if uncounted := s.countScenarios(); uncounted != nil {
 		return nil, cmp.Or(err, uncounted)
@@ -33,7 +33,7 @@ func (s *search) ended(err error) (*Verdict, error) {
 		if unconfirmed := s.salvage(); fatal(unconfirmed) {
 			return nil, unconfirmed
 		}
-		err = s.memory(err)
+		err = s.describeMemoryError(err)
 		v.Complete, v.Reason, v.Partial = false, reason(err), s.partial()
 	}
 	if len(v.Findings) > 0 {
@@ -64,9 +64,9 @@ func (s *search) countScenarios() error {
 	return nil
 }
 
-// memory says what was going on when the memory was used up. Other errors, and those that
-// say it themselves, need no such words.
-func (s *search) memory(err error) error {
+// describeMemoryError adds the size of the space and the query to a memory limit error. Other
+// errors, and those that already have such details, are unchanged.
+func (s *search) describeMemoryError(err error) error {
 	var evaluating *eval.MemoryError
 	var exceeded *memlimit.Exceeded
 	if !errors.As(err, &exceeded) || errors.As(err, &evaluating) || s.space == nil {
@@ -79,15 +79,14 @@ func (s *search) memory(err error) error {
 	return fmt.Errorf("%w, %s%s", err, text, eval.NameLargest(s.space.Largest()))
 }
 
-// fatal reports whether an error leaves no verdict at all, rather than end the search
-// at a bound.
+// fatal reports whether an error invalidates the verdict, unlike an exceeded resource limit.
 func fatal(err error) bool {
 	var program *ProgramError
 	var internal *InternalError
 	return errors.As(err, &program) || errors.As(err, &internal)
 }
 
-// reason says in words what ended a search.
+// reason describes the error that ended a search.
 func reason(err error) string {
 	if errors.Is(err, context.DeadlineExceeded) {
 		return "timed out"
@@ -101,7 +100,7 @@ func reason(err error) string {
 	return err.Error()
 }
 
-// tooLarge says of a space that grew too large what else there is.
+// tooLarge suggests other strategies if the symbolic evaluation exceeded a limit.
 func tooLarge(err error) error {
 	var limit *eval.LimitError
 	var memory *eval.MemoryError

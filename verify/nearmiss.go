@@ -8,14 +8,13 @@ import (
 	"molly/eval"
 )
 
-// mostInstead is how many tuples are named instead of one that is missing.
-const mostInstead = 3
+// maxNearMisses limits the similar tuples that are listed for a missing tuple.
+const maxNearMisses = 3
 
-// instead lists what a run holds at EOT instead of a tuple that it lacks: tuples of the
-// same relation with the same first column, and another value in exactly one other column,
-// that nothing asks for. Those come first whose other value is furthest to the
-// right: columns on the left are keys more often.
-func (j *judge) instead(run *eval.Run, lacking datalog.Fact) [][]datalog.Value {
+// nearMisses lists the tuples at EOT that differ from a missing tuple in exactly one column, other
+// than the first, and that the invariant does not require. Differences further right come first,
+// because the left columns are more often keys.
+func (j *checker) nearMisses(run *eval.Run, lacking datalog.Fact) [][]datalog.Value {
 	type candidate struct {
 		column int
 		tuple  []datalog.Value
@@ -23,7 +22,7 @@ func (j *judge) instead(run *eval.Run, lacking datalog.Fact) [][]datalog.Value {
 	var found []candidate
 	for _, f := range run.At(lacking.Relation, lacking.Time) {
 		held := run.Fact(f)
-		if column := otherColumn(lacking.Args, held.Args); column > 0 && !j.owed(run, held) {
+		if column := otherColumn(lacking.Args, held.Args); column > 0 && !j.requires(run, held) {
 			found = append(found, candidate{column, held.Args})
 		}
 	}
@@ -31,7 +30,7 @@ func (j *judge) instead(run *eval.Run, lacking datalog.Fact) [][]datalog.Value {
 		return cmp.Or(cmp.Compare(b.column, a.column), datalog.CompareTuples(a.tuple, b.tuple))
 	})
 	var list [][]datalog.Value
-	for _, c := range found[:min(len(found), mostInstead)] {
+	for _, c := range found[:min(len(found), maxNearMisses)] {
 		list = append(list, c.tuple)
 	}
 	return list
@@ -51,8 +50,8 @@ func otherColumn(a, b []datalog.Value) int {
 	return column
 }
 
-// owed reports whether a run must have a fact at EOT.
-func (j *judge) owed(run *eval.Run, f datalog.Fact) bool {
+// requires reports whether the invariant requires a fact at EOT in this run.
+func (j *checker) requires(run *eval.Run, f datalog.Fact) bool {
 	if j.program.HasInvariant() {
 		_, holds := run.Find(j.program.Pre, j.eot, f.Args)
 		return holds

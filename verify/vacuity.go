@@ -23,8 +23,8 @@ type Owed struct {
 	// First is the first such scenario by [failure.Scenario.Compare], if the program is certified
 	// and FailureFree is false.
 	First failure.Scenario
-	// Separately means that neither is the case, but each positive premise of some never rule
-	// matches a tuple in some execution. The protocol then keeps the premises apart.
+	// Separately means that both flags are false, but each positive premise of some never rule
+	// matches a tuple in some execution: the protocol makes the premises mutually exclusive.
 	Separately bool
 }
 
@@ -34,15 +34,15 @@ func (o Owed) Nothing() bool { return !o.FailureFree && !o.UnderFaults && !o.Sep
 // OnlyUnderFaults reports whether only executions with a fault or an input are not vacuous.
 func (o Owed) OnlyUnderFaults() bool { return !o.FailureFree && o.UnderFaults }
 
-// askOwed decides vacuity from the space of all executions.
-func (s *search) askOwed() error {
-	if err := s.askOwedInOneExecution(); err != nil {
+// checkVacuity decides vacuity from the symbolic space.
+func (s *search) checkVacuity() error {
+	if err := s.checkVacuityInOneExecution(); err != nil {
 		return err
 	}
-	return s.askOwedSeparately()
+	return s.checkVacuitySeparately()
 }
 
-func (s *search) askOwedSeparately() error {
+func (s *search) checkVacuitySeparately() error {
 	p, o := s.world.program, &s.verdict.Owed
 	if !o.Nothing() || p.HasInvariant() || p.JudgesPersistence() {
 		return nil
@@ -52,13 +52,13 @@ func (s *search) askOwedSeparately() error {
 	return err
 }
 
-func (s *search) askOwedInOneExecution() error {
+func (s *search) checkVacuityInOneExecution() error {
 	o := &s.verdict.Owed
 	if !o.FailureFree {
-		if s.question.pre() == circuit.False {
+		if s.query.pre() == circuit.False {
 			return nil
 		}
-		first, found, err := s.witness(s.space.Circuit, s.question.pre(), true)
+		first, found, err := s.witness(s.space.Circuit, s.query.pre(), true)
 		if err != nil {
 			return err
 		}
@@ -69,21 +69,21 @@ func (s *search) askOwedInOneExecution() error {
 		return nil
 	}
 	if o.UnderFaults {
-		return nil // a run has shown it
+		return nil // a concrete run has shown it
 	}
 	var err error
-	o.UnderFaults, err = s.owedUnderFaults()
+	o.UnderFaults, err = s.nonVacuousUnderFaults()
 	return err
 }
 
-// owedUnderFaults reports whether some execution with a fault or an input is not vacuous. A single
-// fault almost always suffices; otherwise the solver decides.
-func (s *search) owedUnderFaults() (bool, error) {
+// nonVacuousUnderFaults reports whether some execution with a fault or an input is non-vacuous. A
+// single fault almost always suffices; otherwise the solver decides.
+func (s *search) nonVacuousUnderFaults() (bool, error) {
 	c, spec := s.space.Circuit, s.options.Spec
 	if !spec.AllowsFaults(len(s.options.Nodes)) && !spec.Inputs.HasOptional() {
 		return false, nil
 	}
-	owes := s.question.pre()
+	owes := s.query.pre()
 	// The circuit's variables are much cheaper to list than all admissible faults.
 	for node, tries := c.Len()-1, 3; node > 0 && tries > 0; node-- {
 		if f, ok := c.Fault(circuit.Lit(2 * node)); ok && (failure.Scenario{f}).Admissible(spec, s.options.Nodes) == nil {

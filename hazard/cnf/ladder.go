@@ -5,10 +5,10 @@ import (
 	"molly/hazard/solver"
 )
 
-// rungs say by when something has happened: rungs[t-1] at t or earlier.
+// rungs is the order encoding of an event's time: rungs[t-1] means "at or before t".
 //
-// Invariant: a rung implies the next. What happens at t implies rung t-1 false (it is the
-// first) and rung t true. Where nothing happens at all, rungs may be true, too.
+// Invariant: each rung implies the next. An event at t makes the rung for t true and the previous
+// one false. Without an event, rungs may still be true.
 type rungs []solver.Literal
 
 func (r rungs) top() solver.Literal { return r[len(r)-1] }
@@ -24,7 +24,7 @@ func (q *Question) newRungs(n int) *rungs {
 	return &r
 }
 
-// first says that v happens at a time, and nothing else of these rungs does earlier or later.
+// first ties v to a time on the rungs, which excludes events at other times.
 func (q *Question) first(v Variable, r rungs, time int) {
 	q.Add(-v.Happens, r[time-1])
 	if time > 1 {
@@ -32,23 +32,24 @@ func (q *Question) first(v Variable, r rungs, time int) {
 	}
 }
 
-// A ladder says when one node has crashed or gone down, and when it is back. So it does so once
-// at most: of two crashes or outages that begin at one time, one ends earlier, or never.
+// A ladder encodes when a node crashes or goes down, and when it restarts. It allows at most one
+// crash or outage, because any two differ in their start or end.
 type ladder struct {
 	rung  rungs // crashed or gone down at t or earlier, 1 ≤ t ≤ EOT
 	ends  []Variable
 	exact bool // a rung is true only after a crash or an outage
 
-	// back are the rungs of its return, 1 ≤ t ≤ EFF; nil where no node returns. They are false
-	// where the node has crashed for good.
+	// back encodes the restart time, 1 ≤ t ≤ EFF; nil if restarts are disabled. All rungs are false
+	// after a permanent crash.
 	back rungs
-	// forGood is true where the node has crashed for good; 0 where nothing has asked for it.
+	// forGood is true if the node crashes permanently; 0 until needed.
 	forGood solver.Literal
 }
 
-// end says that a crash or an outage is the only one of its node.
-func (q *Question) end(v Variable) {
-	l := q.climb(v.Node)
+// addNodeFault attaches a crash or outage to its node's ladder, which makes them mutually
+// exclusive.
+func (q *Question) addNodeFault(v Variable) {
+	l := q.ladderOf(v.Node)
 	l.ends = append(l.ends, v)
 	q.first(v, l.rung, v.Time)
 	if v.Kind == failure.Outage {
@@ -63,8 +64,8 @@ func (q *Question) end(v Variable) {
 	}
 }
 
-// climb returns the node's ladder.
-func (q *Question) climb(node string) *ladder {
+// ladderOf returns the node's ladder, creating it if necessary.
+func (q *Question) ladderOf(node string) *ladder {
 	if l, ok := q.faults.ladder[node]; ok {
 		return l
 	}
@@ -85,8 +86,8 @@ func (q *Question) climb(node string) *ladder {
 	return l
 }
 
-// lasting returns a literal that is true where the node crashes for good.
-func (q *Question) lasting(l *ladder) solver.Literal {
+// permanentCrash returns a literal that is true if the node crashes permanently.
+func (q *Question) permanentCrash(l *ladder) solver.Literal {
 	if l.forGood == 0 {
 		l.forGood = q.NewVar()
 		for _, v := range l.ends {

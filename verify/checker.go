@@ -10,22 +10,22 @@ import (
 	"molly/eval"
 )
 
-// judge decides what an execution must have at EOT, and what it lacks, and what it must never
-// have. The rule for EOT is one of three: every pre tuple is in post; the same, for tuples that
-// post has in the failure-free run; every persistent tuple of the failure-free run is there. The
-// last is the rule where a program states no invariant; never may be all that it states.
-type judge struct {
+// checker checks the invariant: never must be empty at all times, and certain tuples must hold at
+// EOT. The required tuples are one of: post for every pre tuple; the same, restricted to the post
+// tuples of the failure-free run; or, if the program states no invariant, the persistent tuples of
+// the failure-free run. A program with only never rules requires none.
+type checker struct {
 	program *datalog.Program
 	eot     int
-	// expected are the failure-free outcomes, by the relation's name and the tuple; pre
-	// decides alone where expectAll is set.
+	// expected holds the failure-free outcomes, sorted by relation name and tuple. It is ignored if
+	// expectAll is set.
 	expected  []datalog.Fact
 	expectAll bool
 }
 
-// newJudge learns from the failure-free run, which may go on after eot.
-func newJudge(free *eval.Run, eot int, outcomes Outcomes) *judge {
-	j := &judge{program: free.Program(), eot: eot}
+// newChecker takes the expected tuples from the failure-free run, which may extend past eot.
+func newChecker(free *eval.Run, eot int, outcomes Outcomes) *checker {
+	j := &checker{program: free.Program(), eot: eot}
 	relations := slices.Clone(j.program.Persistent)
 	slices.SortFunc(relations, func(a, b datalog.RelID) int {
 		return strings.Compare(j.program.Relations[a].Name, j.program.Relations[b].Name)
@@ -47,23 +47,23 @@ func newJudge(free *eval.Run, eot int, outcomes Outcomes) *judge {
 	return j
 }
 
-// counts reports whether a tuple that pre has must be in post.
-func (j *judge) counts(args []datalog.Value) bool {
+// counts reports whether a pre tuple with these arguments must be in post.
+func (j *checker) counts(args []datalog.Value) bool {
 	if j.expectAll {
 		return true
 	}
-	_, found := slices.BinarySearchFunc(j.expected, j.promised(args), datalog.Fact.Compare)
+	_, found := slices.BinarySearchFunc(j.expected, j.postFact(args), datalog.Fact.Compare)
 	return found
 }
 
-// promised is the fact of post that a tuple of pre asks for.
-func (j *judge) promised(args []datalog.Value) datalog.Fact {
+// postFact returns the post fact that a pre tuple requires.
+func (j *checker) postFact(args []datalog.Value) datalog.Fact {
 	return datalog.Fact{Relation: j.program.Post, Args: args, Time: j.eot}
 }
 
-// owes reports whether there is something that a run must have, or, where never alone is the
-// invariant, could have had in vain.
-func (j *judge) owes(run *eval.Run) bool {
+// nonVacuous reports whether the invariant requires some tuple in a run or, for a program with only
+// never rules, whether the antecedent of one holds.
+func (j *checker) nonVacuous(run *eval.Run) bool {
 	switch {
 	case j.program.JudgesPersistence():
 		return len(j.expected) > 0
@@ -78,26 +78,25 @@ func (j *judge) owes(run *eval.Run) bool {
 	return false
 }
 
-// judge judges a run.
-func (j *judge) judge(run *eval.Run) Judged {
-	return Judged{Scenario: run.Scenario, Run: run, Violated: j.violated(run), Vacuous: !j.owes(run)}
+// check checks the invariant on a run.
+func (j *checker) check(run *eval.Run) Judged {
+	return Judged{Scenario: run.Scenario, Run: run, Violated: j.violated(run), Vacuous: !j.nonVacuous(run)}
 }
 
-// violated lists what a run lacks, in the order of expected or of the tuples, and then what it must
-// never have.
-func (j *judge) violated(run *eval.Run) []Violation {
+// violated lists a run's missing tuples, in the order of missing, and then its never tuples.
+func (j *checker) violated(run *eval.Run) []Violation {
 	var out []Violation
-	for _, f := range j.lacks(run) {
-		out = append(out, Violation{f, j.instead(run, f)})
+	for _, f := range j.missing(run) {
+		out = append(out, Violation{f, j.nearMisses(run, f)})
 	}
-	for _, f := range j.had(run.Lineage) {
+	for _, f := range j.neverFacts(run.Lineage) {
 		out = append(out, Violation{Fact: run.Fact(f)})
 	}
 	return out
 }
 
-// had lists the facts of never at the first times of their tuples, by time and tuple.
-func (j *judge) had(l *eval.Lineage) (list []eval.FactID) {
+// neverFacts lists the first occurrence of each never tuple, sorted by time and tuple.
+func (j *checker) neverFacts(l *eval.Lineage) (list []eval.FactID) {
 	known := map[string]bool{}
 	for t := 1; t <= j.eot && j.program.Never != datalog.NoRelation; t++ {
 		for _, f := range byTuple(l, l.At(j.program.Never, t)) {
@@ -117,10 +116,10 @@ func byTuple(l *eval.Lineage, facts []eval.FactID) []eval.FactID {
 	return sorted
 }
 
-// lacks is violated, without what the run holds instead.
-func (j *judge) lacks(run *eval.Run) []datalog.Fact {
+// missing lists the required tuples that a run lacks at EOT.
+func (j *checker) missing(run *eval.Run) []datalog.Fact {
 	var out []datalog.Fact
-	if !j.program.HasInvariant() { // then nothing is expected where it has never
+	if !j.program.HasInvariant() { // expected is empty if there are never rules
 		for _, f := range j.expected {
 			if _, holds := run.Find(f.Relation, f.Time, f.Args); !holds {
 				out = append(out, f)
@@ -131,25 +130,24 @@ func (j *judge) lacks(run *eval.Run) []datalog.Fact {
 	for _, f := range run.At(j.program.Pre, j.eot) {
 		args := run.Args(f)
 		if _, holds := run.Find(j.program.Post, j.eot, args); !holds && j.counts(args) {
-			out = append(out, j.promised(args))
+			out = append(out, j.postFact(args))
 		}
 	}
 	slices.SortFunc(out, datalog.Fact.Compare)
 	return out
 }
 
-// question is the invariant over all executions: for each fact that may be lacking,
-// the function that says when it is.
-type question struct {
-	facts []datalog.Fact // those at EOT, sorted, and then those of never, by time and tuple
+// violationQuery is the invariant over all executions: each possible violation and its condition.
+type violationQuery struct {
+	facts []datalog.Fact // missing facts at EOT, sorted, then never facts by time and tuple
 	bad   []circuit.Lit
 	any   circuit.Lit        // the OR of bad
-	pre   func() circuit.Lit // something is owed at all
+	pre   func() circuit.Lit // the condition that the invariant is non-vacuous
 }
 
-// question builds the circuits of what violated decides.
-func (j *judge) question(space *eval.Space) *question {
-	q := &question{}
+// query is the symbolic counterpart of violated.
+func (j *checker) query(space *eval.Space) *violationQuery {
+	q := &violationQuery{}
 	c := space.Circuit
 	literal := func(v datalog.Fact) circuit.Lit {
 		if f, ok := space.Find(v.Relation, v.Time, v.Args); ok {
@@ -166,7 +164,7 @@ func (j *judge) question(space *eval.Space) *question {
 		}
 	case j.program.HasInvariant():
 		for _, f := range byTuple(&space.Lineage, space.At(j.program.Pre, j.eot)) {
-			v := j.promised(space.Args(f))
+			v := j.postFact(space.Args(f))
 			if !j.counts(v.Args) {
 				continue
 			}
@@ -189,15 +187,15 @@ func (j *judge) question(space *eval.Space) *question {
 	return q
 }
 
-func (q *question) add(f datalog.Fact, bad circuit.Lit) {
+func (q *violationQuery) add(f datalog.Fact, bad circuit.Lit) {
 	if bad != circuit.False {
 		q.facts = append(q.facts, f)
 		q.bad = append(q.bad, bad)
 	}
 }
 
-// predicted lists what is lacking under a valuation, and, at its first time, what must never be.
-func (q *question) predicted(v *circuit.Valuation) []datalog.Fact {
+// predicted lists the violations under a valuation, with each never tuple at its first time.
+func (q *violationQuery) predicted(v *circuit.Valuation) []datalog.Fact {
 	var out []datalog.Fact
 	for i, l := range q.bad {
 		again := func(f datalog.Fact) bool {
