@@ -15,23 +15,25 @@ import (
 	"molly/verify/expect"
 )
 
-// Lint is Findings, and what the executions under the program's own directive show: rules that never fire,
-// and excuses and invariants that ask for nothing. docs/lint.md has them all.
+// Lint returns Findings plus the diagnostics that need evaluation under the program's directive,
+// such as rules that never fire and vacuous exemptions or invariants. docs/lint.md lists them.
 //
-// The error is an *eval.LimitError or the context's. What was found before comes with it.
+// On an *eval.LimitError or the context's error, it also returns the diagnostics found so far.
 func (p *Program) Lint(ctx context.Context) (dedalus.Diagnostics, error) {
 	return lint.Program(ctx, p.Program)
 }
 
-// Lint returns the findings about programs, as Program.Lint does, each once, and what is wrong with those
-// that do not load. All names that are files are one program, as for Load. A folder, on the disk or of the library, is all
-// programs below it: its .ded files, each by itself, but for those without a directive that another of them includes.
+// Lint runs Program.Lint on the named programs and returns the diagnostics without duplicates,
+// including load errors. All named files form one program, as in Load. In a directory, on disk or
+// bundled, each .ded file is a separate program, unless it has no directive and another one
+// includes it.
 //
-// The error is one of the file system, a *DefinitionError, or as that of Program.Lint: then what was found comes with it.
+// It fails like Program.Lint, or with a *DefinitionError or a file system error, and then also
+// returns the diagnostics found so far.
 func (s Sources) Lint(ctx context.Context, names ...string) (dedalus.Diagnostics, error) {
 	var files, folders []string
 	for _, name := range names {
-		if isFolder(name) {
+		if isDirectory(name) {
 			folders = append(folders, name)
 		} else {
 			files = append(files, name)
@@ -83,7 +85,7 @@ func (s Sources) programs(ctx context.Context, files []string) []string {
 	return l.Roots(files)
 }
 
-// load is Load, but what is wrong with the program is no error; there is no program, then.
+// load is like Load, but returns an invalid program as diagnostics instead of an error.
 func (s Sources) load(ctx context.Context, files []string) (*Program, dedalus.Diagnostics, error) {
 	p, err := s.Load(ctx, files...)
 	var wrong *LoadError
@@ -93,9 +95,8 @@ func (s Sources) load(ctx context.Context, files []string) (*Program, dedalus.Di
 	return p, nil, err
 }
 
-// isFolder reports whether a name is a folder, on the disk or, where that has nothing of the name, of the
-// library.
-func isFolder(name string) bool {
+// isDirectory reports whether name is a directory on disk or, if absent there, a bundled one.
+func isDirectory(name string) bool {
 	info, err := os.Stat(name)
 	if errors.Is(err, fs.ErrNotExist) {
 		info, err = fs.Stat(protocols.Library(), path.Clean(filepath.ToSlash(name)))

@@ -12,50 +12,49 @@ import (
 	"molly/protocols"
 )
 
-// Program is a checked program, with what the checks warn of.
+// Program is a program that has passed the static checks, with its warnings.
 type Program struct {
 	*dedalus.Program
-	Files    []string // as they were named
-	Include  []string // folders in which included files were looked for, too
-	Define   []string // constants that were given instead of the program's own, as NAME=VALUE
+	Files    []string // as given to Load
+	Include  []string // additional search directories for includes
+	Define   []string // overridden constants, as NAME=VALUE
 	Warnings dedalus.Diagnostics
 }
 
-// Sources says where a program's files come from. The zero Sources reads them from the disk, or
-// else from the library of protocols, under names such as delivery/ack.
+// Sources configures how programs are loaded. The zero Sources reads from disk and falls back to
+// the bundled protocols, which have names such as delivery/ack.
 type Sources struct {
-	// Include are folders that are also searched for included files.
+	// Include lists additional directories to search for included files.
 	Include []string
 	// Stdin is read for the file name "-".
 	Stdin io.Reader
-	// Define are values of the program's constants (const K = 3;), which override its own: NAME=VALUE, such as
-	// K=5, or Leader=b.
+	// Define overrides the program's constants (const K = 3;). Each entry is NAME=VALUE, such as
+	// K=5 or Leader=b.
 	Define []string
-	// Overlay has texts that stand in the place of what files on disk hold, by the files' real absolute
-	// paths: what an editor has not saved.
+	// Overlay replaces the contents of files, such as with an editor's unsaved buffers. The keys
+	// are absolute paths with symbolic links resolved.
 	Overlay map[string]string
-	// Syntax, where it is set, cuts texts in the place of [syntax.Parse], of which it may remember results.
+	// Syntax, if set, is called instead of [syntax.Parse], for example to cache its results.
 	Syntax func(name, text string) *syntax.File
-	// FS, where set, holds all files instead of the disk and the library.
+	// FS, if set, replaces both the disk and the bundled protocols.
 	FS fs.FS
 	// Suggest, if set, receives from Lint the suggestions for the program that the files form.
 	Suggest func(dedalus.Diagnostics)
 }
 
-// Load reads and checks a program of one or more files, from the disk or the library.
-// The error is a *LoadError or the context's.
+// Load reads and checks a program from files or bundled protocols. It fails with a *LoadError or
+// the context's error.
 func Load(ctx context.Context, files ...string) (*Program, error) {
 	return Sources{}.Load(ctx, files...)
 }
 
-// LoadFS reads and checks a program of one or more files of a file system.
-// The error is a *LoadError or the context's.
+// LoadFS is like [Load] but reads from a file system.
 func LoadFS(ctx context.Context, files fs.FS, names ...string) (*Program, error) {
 	return Sources{FS: files}.Load(ctx, names...)
 }
 
-// Parse checks a program that is given as a text; positions name it by name. It cannot include
-// anything. The error is a *LoadError.
+// Parse parses and checks source text, which cannot include files. Source positions use name as the
+// file name. The error is a *LoadError.
 func Parse(name, text string) (*Program, error) {
 	return ParseContext(context.Background(), name, text)
 }
@@ -83,7 +82,7 @@ func (s Sources) Load(ctx context.Context, files ...string) (*Program, error) {
 	program, found := load(files...)
 	p, err := loaded(program, found, files, s)
 	if ended := context.Cause(ctx); ended != nil && err != nil {
-		return nil, ended // in the middle of much text, or while it waited for standard input
+		return nil, ended // canceled while parsing or waiting for standard input
 	}
 	return p, err
 }
@@ -106,16 +105,15 @@ func (s Sources) loader(ctx context.Context) (dedalus.Loader, error) {
 	return l, nil
 }
 
-// DefinitionError says that a constant is not given as NAME=VALUE, or twice.
+// DefinitionError reports a constant definition that is malformed or conflicts with another.
 type DefinitionError struct{ Text, Problem string }
 
 func (e *DefinitionError) Error() string {
 	return strconv.Quote(e.Text) + " is not a valid definition: " + e.Problem
 }
 
-// Findings are all that is worth knowing about the text of the program, as "molly check" prints it:
-// the warnings, what lies beyond the end of a run under its own directive, and what could be said
-// in a shorter way.
+// Findings returns the static diagnostics that "molly check" prints: warnings, times beyond the
+// directive's EOT, and suggested simplifications.
 func (p *Program) Findings() dedalus.Diagnostics { return p.Program.Findings() }
 
 // Select returns the program with only the named invariants and reachability claims. Without names
@@ -134,7 +132,7 @@ func (p *Program) with(changed *dedalus.Program, err error) (*Program, error) {
 	return &q, nil
 }
 
-// Name is the program in a sentence: its files.
+// Name returns the program's file names, for use in messages.
 func (p *Program) Name() string { return strings.Join(p.Files, " ") }
 
 func loaded(p *dedalus.Program, found dedalus.Diagnostics, files []string, s Sources) (*Program, error) {
@@ -144,15 +142,15 @@ func loaded(p *dedalus.Program, found dedalus.Diagnostics, files []string, s Sou
 	return &Program{p, files, s.Include, s.Define, found}, nil
 }
 
-// LoadError says what is wrong with a program.
+// LoadError reports an invalid program.
 type LoadError struct {
-	// Diagnostics are all findings, the warnings too.
+	// Diagnostics holds both errors and warnings.
 	Diagnostics dedalus.Diagnostics
 }
 
-// Error renders the errors for people, with the lines that they are about.
+// Error renders the errors with their source lines.
 func (e *LoadError) Error() string {
 	var b strings.Builder
-	_ = e.Diagnostics.Errors().Render(&b) // a Builder takes everything
+	_ = e.Diagnostics.Errors().Render(&b) // writing to a Builder cannot fail
 	return strings.TrimSuffix(b.String(), "\n")
 }

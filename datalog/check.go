@@ -5,9 +5,8 @@ import (
 	"fmt"
 )
 
-// Check verifies what this package documents as invariants of a program. It
-// returns one sentence for each violation, joined, or nil. Tests run it on every
-// program that they make.
+// Check verifies the invariants that this package documents for a program, and returns all
+// violations joined, or nil. Tests run it on every program that they build.
 func (p *Program) Check() error {
 	c := &sanity{program: p}
 	for i, f := range p.Facts {
@@ -35,7 +34,7 @@ func (c *sanity) violated(format string, args ...any) {
 	c.violations = append(c.violations, fmt.Errorf(format, args...))
 }
 
-// relation returns the relation with a number, and reports a number that is none.
+// relation looks up a relation and records a violation if the ID is out of range.
 func (c *sanity) relation(id RelID, where string) (Relation, bool) {
 	if id < 0 || int(id) >= len(c.program.Relations) {
 		c.violated("%s names relation %d of %d", where, id, len(c.program.Relations))
@@ -44,7 +43,7 @@ func (c *sanity) relation(id RelID, where string) (Relation, bool) {
 	return c.program.Relations[id], true
 }
 
-// inputs checks that each input is a tuple of its own, at times in their order.
+// inputs checks that the inputs are distinct tuples with increasing times.
 func (c *sanity) inputs() {
 	seen := map[string]int{}
 	for i, in := range c.program.Inputs {
@@ -175,8 +174,8 @@ func hasWildcard(t Term) bool {
 	return t.Kind == Wildcard
 }
 
-// strata checks that each relation is in one stratum, after what it depends
-// on, and not with what it strictly depends on.
+// strata checks that each relation is in exactly one stratum, no earlier than its dependencies and
+// later than its strict ones.
 func (c *sanity) strata() {
 	level := make([]int, len(c.program.Relations))
 	for i, s := range c.program.Strata {
@@ -195,7 +194,7 @@ func (c *sanity) strata() {
 		}
 	}
 	if len(c.violations) > 0 {
-		return // the dependencies of such a program may not be read safely
+		return // Dependencies may panic on a malformed program
 	}
 	for _, d := range c.program.Dependencies() {
 		head, body := c.program.Relations[d.Head].Name, c.program.Relations[d.Body].Name
@@ -210,7 +209,7 @@ func (c *sanity) strata() {
 	}
 }
 
-// outcome checks the relations that judge a run.
+// outcome checks the invariant, built-in, stable and persistent relations.
 func (c *sanity) outcome() {
 	p := c.program
 	if (p.Pre == NoRelation) != (p.Post == NoRelation) {

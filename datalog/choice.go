@@ -21,7 +21,7 @@ type ChoicePoint struct {
 	Optional bool // the rule is a may rule, and Columns is empty
 	Deletes  bool // the may rule deletes its tuples
 	Repeats  int  // of each input, as in [failure.Choice]
-	// WhileDown makes an input hold even if its location is down, as rules need that can fire then.
+	// WhileDown makes an input hold even if its location is down, for rules that can fire then.
 	WhileDown bool
 	// Fault is the kind of the inputs if they are faults, and Repeats then limits their total.
 	Fault failure.Kind

@@ -2,9 +2,8 @@ package datalog
 
 import "slices"
 
-// Components finds the strongly connected components of a graph of n vertices
-// (Tarjan 1972, without recursion) and calls emit for each, a component after
-// all that it has edges to; members come in increasing order.
+// Components calls emit for each strongly connected component of a graph with n vertices, in
+// reverse topological order and with sorted members (Tarjan 1972, iterative).
 func Components(n int, edges func(v int, yield func(w int)), emit func(members []int)) {
 	const unseen = 0
 	index := make([]int, n) // 1-based order of discovery

@@ -1,7 +1,7 @@
 package datalog
 
-// Defined is the place of the first rule that concludes a relation, or else of its first fact, or input; it is none where nothing
-// does.
+// Defined returns the position of a relation's first rule, or else of its first fact or input, or
+// the zero Position.
 func (p *Program) Defined(r RelID) Position {
 	for i := range p.Rules {
 		if p.Rules[i].Head.Relation == r {

@@ -5,16 +5,15 @@ import (
 	"slices"
 )
 
-// Fact is a tuple of a relation at a time: what a program states, what a run holds, what an
-// invariant lacks.
+// Fact is a tuple of a relation at a time.
 type Fact struct {
 	Relation RelID
 	Args     []Value
 	Time     int      // from 1; 0 for a tuple of crash, which holds at every time
-	Pos      Position // of the clause that states it; nowhere for a fact that none states
+	Pos      Position // the source clause; zero for a derived fact
 }
 
-// Compare orders facts by relation, tuple and time. Where a fact is stated does not matter.
+// Compare orders facts by relation, tuple and time, ignoring Pos.
 func (f Fact) Compare(g Fact) int {
 	return cmp.Or(cmp.Compare(f.Relation, g.Relation), CompareTuples(f.Args, g.Args), cmp.Compare(f.Time, g.Time))
 }

@@ -81,9 +81,9 @@ func (t Term) format(b *strings.Builder, vars []string) {
 	case Wildcard:
 		b.WriteByte('_')
 	default:
-		t.Left.formatOperand(b, vars, t.binding() > t.Left.binding())
+		t.Left.formatOperand(b, vars, t.precedence() > t.Left.precedence())
 		fmt.Fprintf(b, " %c ", t.Op)
-		t.Right.formatOperand(b, vars, t.binding() >= t.Right.binding())
+		t.Right.formatOperand(b, vars, t.precedence() >= t.Right.precedence())
 	}
 }
 
@@ -98,7 +98,7 @@ func (t Term) formatOperand(b *strings.Builder, vars []string, parentheses bool)
 }
 
 // binding is how strongly a term holds together: sums 1, products 2, the rest 3.
-func (t Term) binding() int {
+func (t Term) precedence() int {
 	switch {
 	case t.Kind != Expression:
 		return 3

@@ -2,18 +2,18 @@ package datalog
 
 import "fmt"
 
-// Position is a place in a source file. Line and Column count from 1; Column
-// counts characters, not bytes. The zero Position means "nowhere".
+// Position is a location in a source file. Line and Column start at 1, and Column counts
+// characters, not bytes. The zero Position is unknown.
 type Position struct {
 	File   string
 	Line   int
 	Column int
 }
 
-// IsValid reports whether p names a place.
+// IsValid reports whether p has a line number.
 func (p Position) IsValid() bool { return p.Line > 0 }
 
-// String gives "file:line:column", the form that editors follow.
+// String returns "file:line:column".
 func (p Position) String() string {
 	if !p.IsValid() {
 		return p.File
@@ -21,7 +21,7 @@ func (p Position) String() string {
 	return fmt.Sprintf("%s:%d:%d", p.File, p.Line, p.Column)
 }
 
-// Short gives "file:line", for places where a whole line is meant.
+// Short returns "file:line".
 func (p Position) Short() string {
 	if !p.IsValid() {
 		return p.File

@@ -10,7 +10,7 @@ import (
 // Relation describes a relation of a program.
 type Relation struct {
 	Name  string
-	Types []Type // one a column; its length is the number of columns
+	Types []Type // one per column
 
 	Ghost  bool  // history for invariants, which faults do not affect
 	Claims bool  // its tuples satisfy reachability claims: see [Program.Claims]
@@ -27,20 +27,19 @@ type Relation struct {
 // Arity returns the relation's number of columns.
 func (r Relation) Arity() int { return len(r.Types) }
 
-// Stratum is a set of relations that depend on each other within a time, or a
-// single relation.
+// Stratum is a set of relations that are mutually recursive within a round, or a single relation.
 type Stratum struct {
 	Relations []RelID
 	Recursive bool // some relation here depends on one of this stratum
 }
 
-// Input is a fact that may be there or not: an execution has it at one of some times, or not
-// at all. It is what `may p("a")@2..6;` states.
+// Input is an optional fact, as declared by `may p("a")@2..6;`. An execution has it at one of the
+// given times, or not at all.
 type Input struct {
 	Relation RelID
 	Args     []Value
 	Times    []int    // sorted, at least one
-	Pos      Position // of the clause that states it
+	Pos      Position // the source clause
 	Repeats  int      // as in [failure.Choice]
 	// Open marks a window without an end. [Program.WithChoices] extends Times to EOT.
 	Open bool
@@ -49,27 +48,25 @@ type Input struct {
 	Fault failure.Fault
 }
 
-// Program is a whole checked program.
+// Program is a checked program.
 //
-// Invariants: every rule and fact has as many arguments as its relation has
-// columns; Strata holds every relation once, and a relation after all those that
-// it depends on within a time; Pre and Post are both set or both NoRelation; no two
-// inputs are the same tuple.
+// Invariants: rules and facts match the arity of their relations. Strata holds every relation once,
+// after those that it depends on within a round. Pre and Post are both set or both NoRelation. No
+// two inputs are the same tuple.
 type Program struct {
 	Relations []Relation
 	Facts     []Fact
 	Lasting   []Fact  // each holds from its Time on, to the end of the run
-	Inputs    []Input // what may be there or not
+	Inputs    []Input // optional facts
 	Rules     []Rule
 	Strata    []Stratum
 
-	// Crash is the built-in relation crash(Observer, Node, Time), or NoRelation
-	// where the program does not read it. No rule and no fact defines it.
+	// Crash is the built-in relation crash(Observer, Node, Time), or NoRelation if the program does
+	// not read it. No rule or fact defines it.
 	Crash RelID
-	// Boot, Outage, Member and Now are the other built-in relations boot(Node),
-	// outage(Observer, Node, From, Until), member(Node, Other) and now(Node, Time), each
-	// NoRelation where the program does not read it. No rule and no fact defines them: a program
-	// that defines member or now itself has relations of its own.
+	// Boot, Outage, Member and Now are likewise the built-ins boot(Node), outage(Observer, Node,
+	// From, Until), member(Node, Other) and now(Node, Time). If a program defines member or now
+	// itself, they are ordinary relations.
 	Boot, Outage, Member, Now RelID
 	// Paused and LocalTime name the relations that stand for the built-ins paused(Node) and
 	// localtime(Node, Time), or are empty. [Program.WithFaults] defines them by rules.
@@ -80,15 +77,15 @@ type Program struct {
 	Never RelID
 	// Stable are the relations whose tuples survive an outage, sorted.
 	Stable []RelID
-	// Persistent are the relations that a rule p(X1,…,Xk)@next :- p(X1,…,Xk)
-	// keeps; they are the outcome where there are no Pre and Post and no Never.
+	// Persistent lists the relations with a rule p(X1,…,Xk)@next :- p(X1,…,Xk). The default
+	// invariant checks them if there is no Pre, Post or Never.
 	Persistent []RelID
 
 	choicesAdded bool      // by WithChoices
 	rewritten    rewritten // by WithFaults
 }
 
-// NewProgram returns a program without anything.
+// NewProgram returns an empty program.
 func NewProgram() *Program {
 	return &Program{
 		Crash: NoRelation, Boot: NoRelation, Outage: NoRelation, Member: NoRelation, Now: NoRelation,
@@ -106,8 +103,8 @@ func (p *Program) Lookup(name string) (RelID, bool) {
 	return NoRelation, false
 }
 
-// Rule returns a rule by its number. After the program's own rules come those that hold over what
-// is stable while a node is down, p(X1,…,Xk)@next :- p(X1,…,Xk), one for each stable relation.
+// Rule returns a rule by ID. The program's rules are followed by one implicit rule per stable
+// relation, p(X1,…,Xk)@next :- p(X1,…,Xk), which applies while a node is down.
 func (p *Program) Rule(id int) *Rule {
 	if id < len(p.Rules) {
 		return &p.Rules[id]
@@ -129,19 +126,18 @@ func (p *Program) Rule(id int) *Rule {
 // HasInvariant reports whether the program states pre and post itself.
 func (p *Program) HasInvariant() bool { return p.Pre != NoRelation }
 
-// JudgesPersistence reports whether what persists is the outcome: the program states no
-// invariant, neither by pre and post nor by never.
+// JudgesPersistence reports whether the default invariant on persistent relations applies, because
+// the program has no pre, post or never.
 func (p *Program) JudgesPersistence() bool { return p.Pre == NoRelation && p.Never == NoRelation }
 
-// BuiltIn reports whether a relation is one that the language gives.
+// BuiltIn reports whether the language defines the relation.
 func (p *Program) BuiltIn(r RelID) bool {
 	return r != NoRelation && (r == p.Crash || r == p.Boot || r == p.Outage || r == p.Member || r == p.Now ||
 		p.Paused != "" && p.Relations[r].Name == p.Paused && !p.rewritten.pauses)
 }
 
-// Places returns the strings in the first columns of facts and inputs, each once: the nodes of
-// a run whose nodes are not given. They are in order of appearance, but that the facts
-// come before those that last, and both before inputs.
+// Places returns the default node list: the distinct strings in the first column of Facts, Lasting
+// and Inputs, in that order.
 func (p *Program) Places() []string {
 	var places []string
 	seen := map[string]bool{}
@@ -168,8 +164,7 @@ func (p *Program) Places() []string {
 	return places
 }
 
-// Choices returns the inputs as a specification knows them; nil where there are none. EOT is
-// the last time that counts.
+// Choices returns the program's inputs for a failure.Spec, or nil if there are none.
 func (p *Program) Choices() *failure.Inputs {
 	list := make([]failure.Choice, len(p.Inputs))
 	for i, in := range p.Inputs {

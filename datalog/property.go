@@ -26,7 +26,7 @@ type Property struct {
 	Rules    []int
 	Pos      Position
 
-	others []string // of the property without a name: the names of the others of its kind
+	others []string // for the unnamed property: the names of the others of its kind
 }
 
 // Named reports whether the program gives the property a name.

@@ -2,11 +2,11 @@ package datalog
 
 import "slices"
 
-// Timing says when a rule's conclusion holds.
+// Timing determines when a rule's head holds.
 type Timing uint8
 
-// The timings of Dedalus: at the same time; at the same place one time later;
-// at the receiver one time later, if the message is not lost.
+// A deductive head holds in the same round, an inductive one (@next) in the next round, and an
+// asynchronous one (@async) at the receiver when the message arrives.
 const (
 	Deductive Timing = iota
 	Inductive
@@ -21,7 +21,7 @@ func (t Timing) String() string {
 type Atom struct {
 	Relation RelID
 	Args     []Term
-	At       int // the absolute time that it reads, or 0: now
+	At       int // the absolute time that it reads, or 0 for the current time
 	Pos      Position
 }
 
@@ -61,7 +61,7 @@ func (o CompareOp) Holds(c int) bool {
 	}
 }
 
-// LiteralKind tells the three kinds of literals apart.
+// LiteralKind distinguishes atoms, negated atoms and comparisons.
 type LiteralKind uint8
 
 // The kinds of literals.
@@ -75,7 +75,7 @@ const (
 type Literal struct {
 	Kind LiteralKind
 	Atom Atom // of a Positive or Negative literal
-	// Op, Left and Right are those of a Comparison, Pos its place.
+	// The operator, operands and source position of a Comparison.
 	Op          CompareOp
 	Left, Right Term
 	Pos         Position
@@ -88,22 +88,19 @@ type Head struct {
 	Pos      Position
 }
 
-// Rule is a rule: where all literals of Body hold, Head holds at the time that
-// Timing says.
+// Rule derives Head, at the time that Timing determines, whenever all literals of Body hold.
 //
-// Invariants: ID is the rule's index in Program.Rules; every variable is bound by
-// a positive atom's own column or by a chain of equalities that starts from such
-// variables and constants; an aggregate is never in the first column; an
-// Asynchronous rule has a Location.
+// Invariants: ID is the rule's index in Program.Rules. Every variable is bound by a column of a
+// positive atom, or by a chain of equalities from such variables and constants. The first column is
+// never an aggregate. An Asynchronous rule has a Location.
 type Rule struct {
 	ID     int
 	Head   Head
 	Timing Timing
 	Body   []Literal
 	Vars   []string // the names of the variables
-	// Location is where the rule runs: the first column of the first positive atom
-	// that reads now, or, where none does, of the first positive atom. It is nil
-	// for a rule without positive atoms.
+	// Location is the node at which the rule runs: the first column of the first positive atom
+	// without an absolute time, or else of the first positive atom. It is nil if there is none.
 	Location *Term
 	Pos      Position // of the clause
 	Source   string   // the clause or declaration as written, if the program was desugared
@@ -137,8 +134,8 @@ func (r *Rule) MayOverflow() bool {
 	return false
 }
 
-// Bound says of each variable whether the body binds it: a column of a positive atom does, and an
-// equality whose other side is bound.
+// Bound reports for each variable whether a positive atom, or an equality with a bound term, binds
+// it.
 func (r *Rule) Bound() []bool {
 	bound := make([]bool, len(r.Vars))
 	bind := func(t, from Term) bool {

@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// Dependency says that a deductive rule lets Head depend on Body within a time.
+// Dependency is an edge from Head to Body through a deductive rule.
 type Dependency struct {
 	Head, Body RelID
 	// Strict means that Body must be complete first: it is negated, or the rule
@@ -15,9 +15,8 @@ type Dependency struct {
 	Pos    Position // of the premise
 }
 
-// Dependencies lists what depends on what within a time. Inductive and
-// asynchronous rules conclude at a later time and add nothing. An atom with an
-// absolute time counts: at that time it is a read within the time.
+// Dependencies lists the dependencies within a round. Inductive and asynchronous rules add none. An
+// atom with an absolute time counts, because in that round it reads the current state.
 func (p *Program) Dependencies() []Dependency {
 	var deps []Dependency
 	for i := range p.Rules {
@@ -50,11 +49,10 @@ func (e *CycleError) Error() string {
 	return fmt.Sprintf("negation or aggregation through a cycle of %d deductive rules", len(e.Cycle))
 }
 
-// Stratify orders the relations by their dependencies: strongly connected
-// components, each after those that it depends on. It also returns cycles that
-// together go through every strict dependency inside a component, few of them: none
-// can be left out. There are none exactly where the strata are an order of evaluation,
-// and there would be none without the strict dependencies that they name.
+// Stratify returns the strongly connected components of the dependency graph, dependencies first.
+// It also returns an irredundant set of cycles that covers every strict dependency within a
+// component. The program is stratified if and only if there are none, and removing the strict
+// dependencies on them would make it so.
 func Stratify(relations int, deps []Dependency) ([]Stratum, []*CycleError) {
 	out := make([][]int, relations) // indices into deps, by head
 	for i, d := range deps {
@@ -96,8 +94,7 @@ func Stratify(relations int, deps []Dependency) ([]Stratum, []*CycleError) {
 	return strata, cycles
 }
 
-// cover returns cycles through all of some dependencies that lie on cycles. None is
-// needless: each goes through one that no other goes through.
+// cover returns cycles that cover the needed dependencies. Each covers one that no other does.
 func cover(deps []Dependency, out [][]int, needed []int) [][]int {
 	times := map[int]int{} // how many of the cycles go through a needed dependency
 	for _, i := range needed {

@@ -3,13 +3,13 @@ package datalog
 // RelID numbers the relations of a program: an index into Program.Relations.
 type RelID int
 
-// NoRelation is in the place of a relation that a program does not have.
+// NoRelation marks an absent relation.
 const NoRelation RelID = -1
 
 // VarID numbers the variables of one rule: an index into Rule.Vars.
 type VarID int
 
-// TermKind tells the four kinds of terms apart.
+// TermKind distinguishes variables, constants, wildcards and expressions.
 type TermKind uint8
 
 // The kinds of terms.
@@ -37,7 +37,7 @@ type Term struct {
 	Kind  TermKind
 	Var   VarID // of a Variable
 	Value Value // of a Constant
-	// Op, Left and Right are those of an Expression.
+	// The operator and operands of an Expression.
 	Op          Operator
 	Left, Right *Term
 }
@@ -74,7 +74,7 @@ func (a Aggregate) String() string {
 // HeadTerm is a column of a rule's head: a term, or an aggregate of a variable.
 type HeadTerm struct {
 	Aggregate Aggregate
-	Term      Term // a Variable where Aggregate is set
+	Term      Term // a Variable if Aggregate is set
 }
 
 // Apply returns x op y, which wraps on overflow. It reports false for a division by zero.

@@ -20,12 +20,12 @@ type TrivialInvariant struct {
 	Reason Contradiction
 }
 
-// TrivialInvariants returns the invariants that no state at all violates, and whether that leaves
+// TrivialInvariants returns the invariants that no state can violate, and whether that leaves
 // nothing to verify. A state gives the protocol's relations any tuples, with one value per key, and
 // derives the other relations by their observer rules. A never invariant is also listed if only one
 // of its rules is trivial.
 //
-// The check does not depend on bounds. It can miss a trivial invariant, but reports no other.
+// The check does not depend on bounds. It is sound but may miss a trivial invariant.
 func (p *Program) TrivialInvariants() (found []TrivialInvariant, all bool) {
 	invariants := p.Invariants()
 	t, all := newTheory(p), len(invariants) > 0

@@ -14,7 +14,7 @@ type Mismatch struct {
 	Pos       Position
 	Relation  RelID
 	Undefined bool   // nothing defines the relation; otherwise a column cannot hold a string
-	Text      string // the problem in words
+	Text      string // a human-readable description
 	Meant     string // the string that was probably misspelled, or empty
 }
 

@@ -10,8 +10,7 @@ import (
 // Type is the type of a value or of a relation's column.
 type Type uint8
 
-// The types. A column is Unknown when nothing in the program tells its type;
-// such a column never holds a value.
+// The types. A column whose type cannot be inferred is Unknown and never holds a value.
 const (
 	Unknown Type = iota
 	Integer
@@ -29,9 +28,9 @@ func (t Type) String() string {
 	}
 }
 
-// Value is a constant of the language: a 64-bit signed integer or a string.
+// Value is a constant: a 64-bit signed integer or a string.
 //
-// Values are comparable with ==; the zero Value is no value at all.
+// Values are comparable with ==. The zero Value means no value.
 type Value struct {
 	text   string
 	number int64
@@ -44,7 +43,7 @@ func Int(n int64) Value { return Value{number: n, typ: Integer} }
 // String returns the string value s.
 func String(s string) Value { return Value{text: s, typ: Text} }
 
-// Type tells whether v is an integer or a string.
+// Type returns the type of v.
 func (v Value) Type() Type { return v.typ }
 
 // Number returns the integer that v holds; it is 0 when v is a string.

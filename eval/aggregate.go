@@ -9,23 +9,22 @@ import (
 	"molly/datalog"
 )
 
-// Aggregates over functions. The bindings of an aggregate rule come first, each with
-// its literal; a group is those that agree on the other columns. Which value an
-// aggregate has depends on which bindings happen, so a group has one row for each
-// value that it can have:
+// Symbolic aggregates. An aggregate rule's bindings, each with its literal, are grouped by the
+// non-aggregate columns. The result depends on which bindings hold, so a group has one row for each
+// possible value:
 //
-//	count  a sequential counter (Sinz, 2005) over the distinct values: exactly k of them occur
-//	min    this value occurs and no smaller one does; max likewise
-//	sum    the sums that can be reached, binding by binding
+//	count   a sequential counter (Sinz, 2005) over the distinct values: exactly k occur
+//	min     this value occurs and no smaller one does; max likewise
+//	sum     the reachable sums, computed binding by binding
 //
-// Several aggregates in a head are functions of the same bindings: a row for each
-// combination. A group of which no binding happens has no row.
+// With several aggregates in a head, each combination of values gets a row. A group has no row in
+// scenarios in which none of its bindings holds.
 
-// grouping collects the bindings of the aggregate rule that is running.
+// grouping collects the bindings of the current aggregate rule.
 type grouping struct {
 	keys     tupleSet
 	members  []member
-	sizes    []int // members of each group
+	sizes    []int // number of members, by group
 	key, row []valueID
 }
 
@@ -33,7 +32,7 @@ type grouping struct {
 type member struct {
 	group   int
 	firing  FiringID
-	columns int // where its values start in grouping.row
+	columns int // offset of its values in grouping.row
 }
 
 // collect adds a binding to its group.
@@ -59,7 +58,7 @@ func (m *machine) collect(r *rule, head []valueID, firing FiringID) {
 	g.members = append(g.members, b)
 }
 
-// aggregate concludes the rows of the groups that the rule's join has collected.
+// aggregate derives the rows of the groups that the rule's join has collected.
 func (m *machine) aggregate(r *rule) {
 	g := &m.group
 	slices.SortStableFunc(g.members, func(a, b member) int { return a.group - b.group })
@@ -68,20 +67,20 @@ func (m *machine) aggregate(r *rule) {
 		if m.err != nil {
 			break
 		}
-		m.concludeGroup(r, g.keys.row(group), rest[:size])
+		m.deriveGroup(r, g.keys.row(group), rest[:size])
 		rest = rest[size:]
 	}
 	g.keys.reset()
 	g.members, g.sizes, g.row = g.members[:0], g.sizes[:0], g.row[:0]
 }
 
-// choice is a value that an aggregate can have, and when.
+// choice is a possible value of an aggregate, with its condition.
 type choice struct {
 	value valueID
 	lit   circuit.Lit
 }
 
-func (m *machine) concludeGroup(r *rule, key []valueID, members []member) {
+func (m *machine) deriveGroup(r *rule, key []valueID, members []member) {
 	number := int32(len(m.groups))
 	first := int32(len(m.bindings))
 	for _, b := range members {
@@ -189,8 +188,8 @@ func (m *machine) distinct(members []member, column int) []choice {
 	return out
 }
 
-// counts lists how many of the values can occur: atLeast[j] says that j of those
-// that are not certain do.
+// counts lists the possible counts. atLeast[j] is the condition that at least j of the uncertain
+// values occur.
 func (m *machine) counts(distinct []choice) []choice {
 	certain := 0
 	atLeast := []circuit.Lit{circuit.True}
@@ -220,14 +219,14 @@ func (m *machine) counts(distinct []choice) []choice {
 	return out
 }
 
-// sum is a sum that can be reached, and when.
+// sum is a reachable sum, with its condition.
 type sum struct {
 	value *big.Int
 	lit   circuit.Lit
 }
 
-// sums lists the sums that can be reached, over all bindings. Sums are big integers;
-// one that does not fit 64 bits has no row and is an overflow.
+// sums lists the reachable sums of a group. A sum that does not fit in 64 bits has no row and is
+// recorded as an overflow.
 func (m *machine) sums(r *rule, members []member, column int) []choice {
 	steps := m.summands(members, column)
 	some := make([]circuit.Lit, len(steps))
@@ -264,7 +263,7 @@ func (m *machine) sums(r *rule, members []member, column int) []choice {
 	return out
 }
 
-// magnitude is what the members of a group add up to without their signs.
+// magnitude returns the sum of the absolute values of a group's members.
 func (m *machine) magnitude(members []member, column int) *big.Int {
 	total := new(big.Int)
 	for _, b := range members {
@@ -274,8 +273,7 @@ func (m *machine) magnitude(members []member, column int) *big.Int {
 	return total
 }
 
-// summands adds up the bindings that happen in the same scenarios: one summand for
-// each literal, in order of appearance.
+// summands merges bindings with the same literal into one summand, in order of appearance.
 func (m *machine) summands(members []member, column int) []sum {
 	var steps []sum
 	at := map[circuit.Lit]int{}
@@ -293,8 +291,7 @@ func (m *machine) summands(members []member, column int) []sum {
 	return steps
 }
 
-// addSummand lists what can be reached with one more summand, which may happen or
-// not. Equal sums become one.
+// addSummand extends the reachable sums by one conditional summand, merging equal sums.
 func (m *machine) addSummand(reached []sum, step sum) []sum {
 	var next []sum
 	at := map[string]int{}
@@ -315,7 +312,7 @@ func (m *machine) addSummand(reached []sum, step sum) []sum {
 			return nil
 		}
 		if len(next) > m.options.MaxFacts {
-			return next // which is too many
+			return next // the caller reports the limit
 		}
 		add(s.value, m.circuit.And(s.lit, step.lit.Not()))
 		add(new(big.Int).Add(s.value, step.value), m.circuit.And(s.lit, step.lit))

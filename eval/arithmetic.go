@@ -7,7 +7,7 @@ import (
 	"molly/datalog"
 )
 
-// outcome says what became of computing an expression.
+// outcome is the status of evaluating an expression.
 type outcome uint8
 
 const (
@@ -17,14 +17,14 @@ const (
 	unassigned         // a variable has no value (yet)
 )
 
-// arithmetic is the interpreter of integer expressions. Joins, heads, the search for
-// overflow and [Compute] differ only in where a variable's value comes from.
+// arithmetic evaluates integer expressions. Joins, heads, overflow detection and [Compute] differ
+// only in how they look up variables.
 type arithmetic struct {
 	variable func(datalog.VarID) (int64, outcome)
 	limit    int64 // Options.MaxInteger
 }
 
-// number computes a term that is an integer.
+// number evaluates an integer term.
 func (a *arithmetic) number(t *datalog.Term) (int64, outcome) {
 	switch t.Kind {
 	case datalog.Variable:
@@ -41,8 +41,8 @@ func (a *arithmetic) number(t *datalog.Term) (int64, outcome) {
 	return n, o
 }
 
-// combine applies an operator to two computed operands. Undefined wins over
-// overflow, and a divisor of zero is undefined whatever the dividend.
+// combine applies an operator to evaluated operands. Undefined takes precedence over overflow, and
+// division by zero is undefined for any dividend.
 func combine(op datalog.Operator, a int64, oa outcome, b int64, ob outcome) (int64, outcome) {
 	switch {
 	case oa == undefined || ob == undefined:
@@ -108,10 +108,8 @@ func magnitude(a int64) uint64 {
 	return uint64(a)
 }
 
-// Compute computes a term whose variables have the given values, by VarID; a variable
-// without a value has the zero Value. It reports false where the term has no value:
-// it is a wildcard, a variable in it has none, it divides by zero, or the result does
-// not fit 64 bits.
+// Compute evaluates a term. vars is indexed by VarID and holds the zero Value for unbound
+// variables. ok is false for a wildcard, an unbound variable, division by zero or 64-bit overflow.
 func Compute(t datalog.Term, vars []datalog.Value) (v datalog.Value, ok bool) {
 	switch t.Kind {
 	case datalog.Constant:

@@ -6,10 +6,10 @@ import (
 	"molly/datalog"
 )
 
-// What explains rule firings outside of the engine needs to know of bindings: values of a rule's variables, of
-// which the zero Value is none.
+// Helpers for packages that explain rule firings. A binding holds the values of a rule's variables,
+// with the zero Value for unbound ones.
 
-// BindByEqualities gives variables their values along chains of equalities.
+// BindByEqualities binds variables by following chains of equalities.
 func BindByEqualities(rule *datalog.Rule, vars []datalog.Value) {
 	for again := slices.Contains(vars, datalog.Value{}); again; {
 		again = false
@@ -19,8 +19,7 @@ func BindByEqualities(rule *datalog.Rule, vars []datalog.Value) {
 	}
 }
 
-// bindByEquality gives a variable its value where a comparison says that it equals
-// what has one. It reports whether it did.
+// bindByEquality binds a variable that l equates with a known value, and reports whether it did.
 func bindByEquality(l *datalog.Literal, vars []datalog.Value) bool {
 	if l.Kind != datalog.Comparison || l.Op != datalog.Equal {
 		return false
@@ -39,15 +38,14 @@ func bindVariable(t, from datalog.Term, vars []datalog.Value) bool {
 	return ok
 }
 
-// Known reports whether every variable of a term has a value; a wildcard has none.
+// Known reports whether all variables of a term are bound. It is false for a wildcard.
 func Known(t datalog.Term, vars []datalog.Value) bool {
 	all := t.Kind != datalog.Wildcard
 	t.Variables(func(v datalog.VarID) { all = all && vars[v].Type() != datalog.Unknown })
 	return all
 }
 
-// Pattern is what an atom matches under a binding. Columns without a value match
-// anything.
+// Pattern returns an atom's arguments under a binding. Zero values match anything.
 func Pattern(a *datalog.Atom, vars []datalog.Value) []datalog.Value {
 	pattern := make([]datalog.Value, len(a.Args))
 	for i, t := range a.Args {
@@ -58,14 +56,14 @@ func Pattern(a *datalog.Atom, vars []datalog.Value) []datalog.Value {
 	return pattern
 }
 
-// Shown returns the rule with values instead of its variables' names, to be printed.
+// Shown returns the rule with its bound variables replaced by their values, for printing.
 func Shown(r *datalog.Rule, vars []datalog.Value) *datalog.Rule {
 	s := *r
 	s.Vars = ShownVars(r, vars)
 	return &s
 }
 
-// ShownVars are the names of a rule's variables, or their values where they have some.
+// ShownVars returns the value of each bound variable as text, and the name of each unbound one.
 func ShownVars(r *datalog.Rule, vars []datalog.Value) []string {
 	names := slices.Clone(r.Vars)
 	for i, v := range vars {

@@ -10,31 +10,27 @@ import (
 	"molly/failure"
 )
 
-// DefaultMaxFacts is how many facts, and how many rule firings, a run or a space
-// may have where Options do not say otherwise.
+// DefaultMaxFacts is the default for Options.MaxFacts.
 const DefaultMaxFacts = 10_000_000
 
 // Options change how programs are evaluated; the zero value is the default.
 type Options struct {
-	// MaxFacts bounds the facts, the rule firings, the lost messages, the values and the
-	// circuit nodes of a run or a space, each; 0 means DefaultMaxFacts. Beyond it evaluation ends with a
-	// *LimitError.
+	// MaxFacts limits each of the facts, rule firings, lost messages, values and circuit nodes of a
+	// run or space. Exceeding it returns a *LimitError. 0 means DefaultMaxFacts.
 	MaxFacts int
-	// SkipObservers leaves out, before EOT, relations that nothing but the invariant
-	// reads. What holds at EOT is not changed by it, nor is overflow.
+	// SkipObservers derives relations that only the invariant reads at EOT only. It affects neither
+	// the tuples at EOT nor overflow detection.
 	SkipObservers bool
-	// MaxInteger narrows the integers, for engines that have fewer bits: what a rule
-	// computes beyond ±MaxInteger is an overflow, and so is a sum whose bindings may add
-	// up to more, whatever their signs. 0 means all integers of 64 bits.
+	// MaxInteger emulates engines with narrower integers. A result beyond ±MaxInteger is an
+	// overflow, as is a sum whose absolute values may total more. 0 means the full 64 bits.
 	MaxInteger int64
-	// Progress, where set, is told after each time how large a space has become.
+	// Progress, if set, receives the size of the space after each round.
 	Progress func(Growth)
-	// SATSweep lets Space drop facts that no admissible scenario has.
+	// SATSweep lets Space drop facts that hold in no admissible scenario.
 	SATSweep satsweep.Options
 }
 
-// Evaluator is a program made ready to run on given nodes. It is immutable and safe
-// for concurrent use.
+// Evaluator is a program compiled for a list of nodes. It is immutable and safe for concurrent use.
 type Evaluator struct {
 	program *datalog.Program
 	nodes   []string
@@ -44,35 +40,35 @@ type Evaluator struct {
 	strata    []stratum
 	inductive []*rule
 	async     []*rule
-	holds     []*rule             // keep what is stable while a node is down
+	holds     []*rule             // carry stable tuples through an outage
 	given     map[int][]givenFact // by time
 	lasting   []lastingFact
 	inputs    map[int][]inputFact // by time
-	choices   *failure.Inputs     // what the inputs are in a specification
+	choices   *failure.Inputs     // the inputs, for failure.Spec
 	indexes   [][][]int           // by relation: the column sets of its indexes
-	observer  []bool              // by relation: left out before EOT
+	observer  []bool              // by relation: can be skipped before EOT
 	watched   []bool              // by relation: only observers read it
-	scratch   int                 // the most that a plan needs
+	scratch   int                 // the largest key buffer that any plan needs
 	values    *values             // the program's constants and the nodes
 	nodeOf    map[valueID]int
-	// A crash, or an outage, can be seen from time 1 on.
+	// Whether the program reads crash and outage, whose tuples are visible from time 1.
 	readCrash, readOutage bool
 }
 
-// rule is a rule made ready to join.
+// rule is a compiled rule.
 type rule struct {
 	*datalog.Rule
 	head       []expr // an aggregate column holds its variable
 	location   expr
 	aggregates bool
-	positives  []int // literals of the body that are positive atoms
+	positives  []int // body indices of the positive atoms
 	slots      int   // variables, and hidden columns of plans
 	plan       *plan
-	deltas     []delta // of a rule that reads its own stratum
-	late       *plan   // nil where nothing can overflow
-	residence  residence
-	// only is the node that runs the rule in a single step, where its premises do not say so;
-	// else unmet.
+	deltas     []delta // semi-naive plans, if the rule reads its own stratum
+	late       *plan   // the plan for overflow detection; nil if the rule cannot overflow
+	outage     outageInfo
+	// only restricts a rule without positive premises to one node in a Stepper. Otherwise it is
+	// noValue.
 	only valueID
 }
 
@@ -91,9 +87,7 @@ type stratum struct {
 	loop      []*rule // read this one
 }
 
-// New makes a program ready to run on the given nodes. It returns an error when the
-// program needs something that the nodes do not provide, never for a program that
-// passed its checks and has at least one node.
+// New compiles a program for the given nodes. It fails if the node list is empty or has duplicates.
 func New(p *datalog.Program, nodes []string, o Options) (*Evaluator, error) {
 	if len(nodes) == 0 {
 		return nil, fmt.Errorf("no nodes to run on")
@@ -115,7 +109,7 @@ func New(p *datalog.Program, nodes []string, o Options) (*Evaluator, error) {
 		}
 		e.nodeOf[id] = i
 	}
-	e.state(p)
+	e.compileFacts(p)
 	c := &compiler{Evaluator: e, program: p}
 	c.compile()
 	return e, nil
@@ -173,7 +167,7 @@ func (c *compiler) compile() {
 }
 
 func (c *compiler) rule(d *datalog.Rule) *rule {
-	r := &rule{Rule: d, aggregates: d.Aggregates(), only: unmet}
+	r := &rule{Rule: d, aggregates: d.Aggregates(), only: noValue}
 	computes := false
 	for _, a := range d.Head.Args {
 		e := c.expr(a.Term)
@@ -195,12 +189,12 @@ func (c *compiler) rule(d *datalog.Rule) *rule {
 	if computes {
 		r.late = c.latePlan(r)
 	}
-	r.residence = c.residence(r)
+	r.outage = c.outageInfo(r)
 	return r
 }
 
-// planDeltas makes the semi-naive plans of a rule that reads its own stratum: one
-// for each premise that can be new.
+// planDeltas builds the semi-naive plans of a rule, one per premise in its own stratum, and reports
+// whether there are any.
 func (c *compiler) planDeltas(r *rule, st *stratum) bool {
 	var own []int
 	for _, i := range r.positives {
@@ -235,9 +229,8 @@ func (c *compiler) indexFor(relation int, columns []int) int {
 	return len(c.indexes[relation]) - 1
 }
 
-// observers finds the relations that need not be computed before EOT: those that no
-// inductive or asynchronous rule, no absolute time, no rule that may overflow, and not what
-// must be empty at every time depends on.
+// observers marks the relations that can be skipped before EOT: those that no inductive or
+// asynchronous rule, absolute-time premise, rule that may overflow, never rule or claim depends on.
 func (c *compiler) observers() []bool {
 	needed := make([]bool, len(c.program.Relations))
 	var need func(relation datalog.RelID)
@@ -297,7 +290,7 @@ func (r *rule) mayOverflow() bool {
 // maxTables limits the tables, one per relation and time, that an evaluation allocates at once.
 const maxTables = 20_000_000
 
-// check fills in what the program leaves open, and refuses specifications that are not valid.
+// check validates a failure model and defaults its inputs to the program's.
 func (e *Evaluator) check(spec failure.Spec) (failure.Spec, error) {
 	if e.program.ChoicesMissing() {
 		return spec, errors.New("the program has choose rules, may rules or open input windows: call datalog.Program.WithChoices first")
@@ -317,7 +310,7 @@ func (e *Evaluator) check(spec failure.Spec) (failure.Spec, error) {
 	return spec, spec.CheckNames(e.nodes)
 }
 
-// checkScenario refuses scenarios that are not admissible, too.
+// checkScenario is like check, and also rejects inadmissible scenarios.
 func (e *Evaluator) checkScenario(spec failure.Spec, s failure.Scenario) (failure.Spec, error) {
 	spec, err := e.check(spec)
 	if err != nil {

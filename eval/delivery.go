@@ -7,8 +7,8 @@ import (
 	"molly/failure"
 )
 
-// Deliveries returns what becomes of a message: of what is sent, and of its second copy where
-// there is one. A message from or to a place that is no node is lost, and no fault has taken it.
+// Deliveries returns the fate of a message and of its duplicate, if any. A message whose sender or
+// receiver is not a node is lost without a fault.
 func (r *Run) Deliveries(m Message) []failure.Delivery {
 	if !r.isNode(m.From) || !r.isNode(m.To) {
 		return []failure.Delivery{{Time: m.Sent + 1, Lost: true}}

@@ -1,36 +1,31 @@
-// Package eval runs programs. One engine gives three results:
+// Package eval evaluates Dedalus programs. It is low-level: most users need only package molly. One
+// engine gives three results:
 //
 //   - a [Run] is one execution: every tuple and rule firing under one scenario;
-//   - a [Space] is all executions of a failure specification at once: every tuple
-//     and firing that some admissible scenario can produce, each with a circuit
-//     that says in which ones;
-//   - a [Step] is one step of one node, with the state and the messages that it is given.
+//   - a [Space] is all executions of a failure model at once: every tuple and firing that some
+//     admissible scenario can produce, each with a circuit literal for the scenarios that do;
+//   - a [Step] is one step of one node, from a given state and inbox.
 //
-// # How
+// # Algorithm
 //
-// Time is the outermost stratum. One step of time takes the state and the inbox of
-// every node, closes them under the deductive rules, and gives the next state (the
-// inductive conclusions) and the outbox (the asynchronous ones), see step.go.
-// Inside a time the strata of the program are closed one after the other,
-// semi-naively where a stratum is recursive.
+// Time is the outermost stratum. Each round closes the state and inbox of every node under the
+// deductive rules, then derives the next state with the inductive rules and the outbox with the
+// asynchronous ones (step.go). Within a round, the strata are evaluated in order, semi-naively if
+// they are recursive.
 //
-// How a tuple comes about. A rule's join (join.go) finds premises, each a fact, a
-// number; their literals, and the complements of the facts that the rule negates,
-// make the literal of the firing; an asynchronous firing also needs "delivered".
-// A firing whose literal folds to false is forgotten. The others are recorded once,
-// with their premises, under the fact that they conclude; when the fact's stratum is
-// complete, the OR of its firings becomes the fact's literal (stratum.go). Facts
-// that fold to false are gone before anything reads them.
+// A rule's join (join.go) finds its premises. The literal of a firing is the AND of their literals,
+// the complements of the negated facts and, for a message, the delivery condition. Firings whose
+// literal folds to false are dropped; the others are recorded with their premises. When a stratum
+// is complete, each fact's literal is the OR of its firings (stratum.go). Facts that fold to false
+// are removed before anything reads them.
 //
-// In a Run the faults are constants, so every literal is true and no circuit is
-// ever built: the same code is an ordinary Datalog engine. This is the conditional
-// tables of Imieliński and Lipski, or provenance in Boolean functions; that
-// negation is exact follows because a stratum's literals are final before a later
-// stratum negates them.
+// In a Run the faults are constants, so every literal is true and no circuit is built: the same
+// code is an ordinary Datalog engine. The symbolic case corresponds to the conditional tables of
+// Imieliński and Lipski, or provenance over Boolean functions. Negation is exact because a
+// stratum's literals are final before a later stratum negates them.
 //
-// Facts that depend on each other within a time must not be their only support:
-// recursion.go and the files that it names. Aggregates over functions: aggregate.go.
-// Overflow: overflow.go.
+// recursion.go rules out facts that only support each other, aggregate.go handles symbolic
+// aggregates, and overflow.go detects overflow.
 //
-// Left out on purpose: the syntax of Dedalus, and any judgement on what is found.
+// The package neither parses Dedalus nor checks invariants.
 package eval

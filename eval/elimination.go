@@ -2,18 +2,18 @@ package eval
 
 import "molly/circuit"
 
-// Gaussian elimination over a closed semiring (Kleene's algorithm; Lehmann, "Algebraic
-// structures for transitive closure", 1977; Tarjan, "A unified approach to path problems",
-// 1981) solves linear systems x_i = b_i ∨ OR_j (a_ij ∧ x_j). An unknown x_p is put into the
-// equations that use it:
+// Gaussian elimination over a closed semiring (Kleene's algorithm; Lehmann, "Algebraic structures
+// for transitive closure", 1977; Tarjan, "A unified approach to path problems", 1981) solves linear
+// systems x_i = b_i ∨ OR_j (a_ij ∧ x_j). An unknown x_p is substituted into the equations that use
+// it:
 //
 //	a_ij ∨= a_ip ∧ a_pj        b_i ∨= a_ip ∧ b_p
 //
-// The star of a_pp is true, for a ∨ true = true: a cycle derives nothing new. When all are
-// eliminated, the values follow by back substitution. It takes at most n³/3 ANDs. The pivot is
-// the unknown with the fewest products (Markowitz, 1957), which keeps sparse systems sparse.
+// The star of a_pp is true, because a ∨ true = true: a cycle derives nothing new. Back substitution
+// then gives the values. This takes at most n³/3 ANDs. The pivot is the unknown with the fewest
+// products (Markowitz, 1957), which keeps sparse systems sparse.
 //
-// Every coefficient collects its disjuncts, and becomes one OR when it is used.
+// Each coefficient collects its disjuncts and becomes a single OR when it is used.
 type elimination struct {
 	*machine
 	base  [][]circuit.Lit // by unknown
@@ -53,7 +53,7 @@ func (e *elimination) add(i, j int, guard circuit.Lit) {
 	e.cells[k].or = append(e.cells[k].or, guard)
 }
 
-// merged makes one literal of a list of disjuncts.
+// merged replaces a list of disjuncts with their OR and returns it.
 func (e *elimination) merged(or *[]circuit.Lit) circuit.Lit {
 	l := e.circuit.Or(*or...)
 	*or = append((*or)[:0], l)
@@ -74,7 +74,7 @@ func (e *elimination) solve() []circuit.Lit {
 	for k := len(order) - 1; k >= 0; k-- {
 		p := order[k]
 		or := e.base[p]
-		for _, c := range e.row[p] { // unknowns that were there when p went, so went later
+		for _, c := range e.row[p] { // these unknowns were eliminated after p, so they are already solved
 			or = append(or, e.circuit.And(e.merged(&e.cells[c].or), values[e.cells[c].j]))
 		}
 		e.tick(len(or))
@@ -83,8 +83,7 @@ func (e *elimination) solve() []circuit.Lit {
 	return values
 }
 
-// choose picks the pivot: the unknown whose elimination makes the fewest products, the first
-// among equals.
+// choose returns the pivot: the first unknown whose elimination creates the fewest products.
 func (e *elimination) choose() int {
 	best, least := -1, 0
 	for p := range e.base {
@@ -101,7 +100,7 @@ func (e *elimination) choose() int {
 	return best
 }
 
-// live drops the cells of which an unknown is gone.
+// live drops the cells that involve an eliminated unknown.
 func (e *elimination) live(cells []int) []int {
 	kept := cells[:0]
 	for _, c := range cells {

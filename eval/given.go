@@ -6,8 +6,8 @@ import (
 	"molly/failure"
 )
 
-// What the program states: facts at a time, facts from a time on, inputs, and the builtin
-// relations boot, member and now.
+// Base facts: timed facts, facts that hold from a time on, inputs, and the built-in relations boot,
+// member and now.
 
 type givenFact struct {
 	relation int
@@ -20,14 +20,14 @@ type lastingFact struct {
 	from int
 }
 
-// inputFact may be there at a time.
+// inputFact is a fact that holds only in scenarios with this input occurrence.
 type inputFact struct {
 	givenFact
 	occurrence failure.Fault
 }
 
-// state makes the program's facts and inputs ready.
-func (e *Evaluator) state(p *datalog.Program) {
+// compileFacts interns the program's facts and inputs.
+func (e *Evaluator) compileFacts(p *datalog.Program) {
 	given := func(r datalog.RelID, args []datalog.Value) givenFact {
 		g := givenFact{relation: int(r)}
 		for _, v := range args {
@@ -49,7 +49,7 @@ func (e *Evaluator) state(p *datalog.Program) {
 	}
 }
 
-// receive adds what the program gives for this time.
+// receive adds the base facts of the current time.
 func (m *machine) receive() {
 	for _, g := range m.given[m.now] {
 		m.give(g, m.isUp(g.tuple[0]))
@@ -86,7 +86,7 @@ func (m *machine) receiveBuiltins() {
 	}
 }
 
-// memberAndNow gives what member(Node, Other) and now(Node, Time) hold at a node.
+// memberAndNow adds a node's member(Node, Other) and now(Node, Time) facts.
 func (m *machine) memberAndNow(node valueID, time int, lit circuit.Lit) {
 	if m.program.Member != datalog.NoRelation {
 		for _, other := range m.nodes {
@@ -98,7 +98,7 @@ func (m *machine) memberAndNow(node valueID, time int, lit circuit.Lit) {
 	}
 }
 
-// give adds a fact that is stated for now, in the scenarios in which it is.
+// give adds a base fact at the current time, under the condition lit.
 func (m *machine) give(g givenFact, lit circuit.Lit) {
 	if lit == circuit.False {
 		return
@@ -106,7 +106,7 @@ func (m *machine) give(g givenFact, lit circuit.Lit) {
 	id, _ := m.insert(m.table(g.relation, m.now), g.tuple)
 	f := &m.facts[id]
 	if f.given {
-		return // facts come before inputs, which are there less often; no two inputs are the same
+		return // facts are added first and subsume inputs; inputs are distinct
 	}
 	f.given = true
 	if lit != circuit.True {
@@ -114,8 +114,8 @@ func (m *machine) give(g givenFact, lit circuit.Lit) {
 	}
 }
 
-// Stated says in which scenarios a fact is stated, by the program or as a builtin: false for a
-// fact that only rules conclude.
+// Stated returns the condition under which f is a base or built-in fact. It is false for a fact
+// that only rules derive.
 func (l *Lineage) Stated(f FactID) circuit.Lit {
 	switch lit, sometimes := l.sometimes[f]; {
 	case l.Time(f) == 0:

@@ -7,19 +7,18 @@ import (
 	"molly/internal/base/memlimit"
 )
 
-// Growth is how far the evaluation of a space has come, and how large it is.
+// Growth reports the progress and size of a symbolic evaluation.
 type Growth struct {
-	Time, EOT int // Time is complete
+	Time, EOT int // Time is the last complete round
 	Firings   int
-	Bytes     int64 // of the space: about
-	// Factor is how many times as much the last time added as the one before it; 0 before the
-	// third time. Expected is what the space would have at EOT at that rate,
-	// and at least by as much at each time as at the last one. An estimate: it leaves out what
-	// begins or ends later.
+	Bytes     int64 // estimated size of the space
+	// Factor is the last round's growth divided by that of the round before, or 0 before round 3.
+	// Expected extrapolates the size at EOT with that factor, or with 1 if it is smaller. It cannot
+	// foresee activity that starts or stops later.
 	Factor   float64
 	Expected float64 // bytes
 
-	previous float64 // Bytes of the time before
+	previous float64 // Bytes after the previous round
 }
 
 func (g Growth) String() string {
@@ -34,13 +33,13 @@ func (g Growth) String() string {
 	return text + fmt.Sprintf(", about %s at that rate", memlimit.Format(int64(g.Expected)))
 }
 
-// grow takes the size after a time.
+// grow updates g after a round.
 func (g *Growth) grow(m *machine) {
 	before, added := g.Bytes, 0.0
 	if g.Time > 0 {
 		added = float64(before) - g.previous
 	}
-	m.past += tableBytes(m.tablesOf(m.now - 1)) // they are complete
+	m.past += tableBytes(m.tablesOf(m.now - 1)) // the previous round's tables are final
 	*g = Growth{Time: m.now, EOT: m.eot, Firings: len(m.firings), Bytes: m.bytes(), previous: float64(before)}
 	last := float64(g.Bytes - before)
 	if m.now < 3 || added <= 0 || last <= 0 {
@@ -54,11 +53,11 @@ func (g *Growth) grow(m *machine) {
 	}
 }
 
-// bytes is about what the lineage and the circuit take.
+// bytes estimates the memory used by the lineage and the circuit.
 func (m *machine) bytes() int64 {
-	const fact, firing, row, binding = 28, 28, 16, 4 // a record, and what finds it
+	const fact, firing, row, binding = 28, 28, 16, 4 // bytes per record, including its index entry
 	n := int64(len(m.facts))*fact + int64(len(m.firings))*firing + int64(len(m.premises))*4 +
-		int64(len(m.rows))*row + int64(len(m.bindings))*binding + int64(len(m.drawn))*4
+		int64(len(m.rows))*row + int64(len(m.bindings))*binding + int64(len(m.aggregateHeads))*4
 	n += m.past
 	for t := m.now; t <= min(m.net.LastArrival(m.now), m.eot); t++ {
 		n += tableBytes(m.tablesOf(t))
@@ -66,13 +65,13 @@ func (m *machine) bytes() int64 {
 	return n + m.circuit.Bytes()
 }
 
-// tablesOf are the tables of a time; after EOT there are none.
+// tablesOf returns the tables of a time, or none after EOT.
 func (m *machine) tablesOf(time int) []table {
 	n := len(m.program.Relations)
 	return m.tables[min(time*n, len(m.tables)):min((time+1)*n, len(m.tables))]
 }
 
-// tableBytes is about what some tables take.
+// tableBytes estimates the memory used by tables.
 func tableBytes(tables []table) (n int64) {
 	for i := range tables {
 		t := &tables[i]
@@ -86,11 +85,11 @@ func tableBytes(tables []table) (n int64) {
 	return n
 }
 
-// MemoryError says that the memory was used up during evaluation.
+// MemoryError reports that evaluation exceeded the memory limit.
 type MemoryError struct {
 	*memlimit.Exceeded
-	Growth  Growth // as far as it came
-	Time    int    // that was being evaluated
+	Growth  Growth // after the last complete round
+	Time    int    // the round being evaluated
 	Largest []RelationSize
 }
 
@@ -104,9 +103,8 @@ func (e *MemoryError) Error() string {
 	return text + NameLargest(e.Largest)
 }
 
-// ended says what evaluation was doing when the memory was used up. Other errors need no
-// such words.
-func (m *machine) ended(err error) error {
+// describeMemoryError wraps a memory limit error in a MemoryError. Other errors are unchanged.
+func (m *machine) describeMemoryError(err error) error {
 	var exceeded *memlimit.Exceeded
 	if !errors.As(err, &exceeded) {
 		return err

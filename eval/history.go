@@ -19,8 +19,7 @@ func (h History) Holds(time int) bool {
 	return found
 }
 
-// History lists the tuples that a relation holds at some of the times, which are sorted. The
-// tuples are sorted, too.
+// History lists the tuples that a relation holds at any of the given sorted times, in tuple order.
 func (r *Run) History(relation datalog.RelID, times ...int) []History {
 	var single []History // with one time each
 	for _, t := range times {
@@ -42,8 +41,7 @@ func (r *Run) History(relation datalog.RelID, times ...int) []History {
 	return list
 }
 
-// Changes compares what a relation holds at a time with the time before: which tuples are
-// new, and which are gone. Both lists are sorted.
+// Changes returns the tuples that a relation gained and lost since the previous time, sorted.
 func (r *Run) Changes(relation datalog.RelID, time int) (added, gone [][]datalog.Value) {
 	for _, h := range r.History(relation, time-1, time) {
 		before, now := h.Holds(time-1), h.Holds(time)

@@ -9,7 +9,7 @@ import (
 	"molly/failure"
 )
 
-// What goes into a step: facts, messages, faults.
+// The inputs of a step: facts, messages and faults.
 
 // enter adds facts. In a step of one node, they must be at that node.
 func (s *Stepper) enter(facts []datalog.Fact) error {
@@ -36,7 +36,7 @@ func (s *Stepper) add(r datalog.RelID, row int, args []datalog.Value) error {
 	return nil
 }
 
-// check refuses a tuple that the relation cannot have, or that is at another node.
+// check rejects a tuple with the wrong arity, types or location.
 func (s *Stepper) check(r datalog.RelID, args []datalog.Value) error {
 	if r < 0 || int(r) >= len(s.program.Relations) {
 		return fmt.Errorf("the program has no relation with number %d", r)
@@ -50,13 +50,13 @@ func (s *Stepper) check(r datalog.RelID, args []datalog.Value) error {
 		return fmt.Errorf("%s does not fit the columns of its relation", datalog.FormatTuple(s.program.Relations[r].Name, args))
 	}
 	m := s.machine
-	if m.node != unmet && args[0] != m.values.list[m.node] {
+	if m.node != noValue && args[0] != m.values.list[m.node] {
 		return fmt.Errorf("%s is not at %s", datalog.FormatTuple(s.program.Relations[r].Name, args), m.values.list[m.node])
 	}
 	return nil
 }
 
-// intern returns a tuple with numbered values, until the next one.
+// intern returns the tuple's value IDs in a buffer that the next call overwrites.
 func (s *Stepper) intern(args []datalog.Value) []valueID {
 	m := s.machine
 	m.head = m.head[:0]
@@ -66,8 +66,8 @@ func (s *Stepper) intern(args []datalog.Value) []valueID {
 	return m.head
 }
 
-// show fills the relations crash and outage for some observers.
-func (s *Stepper) show(observers []string, faults []failure.Fault) {
+// enterFaults adds the crash and outage tuples for the given observers.
+func (s *Stepper) enterFaults(observers []string, faults []failure.Fault) {
 	m := s.machine
 	for _, f := range faults {
 		for _, o := range observers {
@@ -85,7 +85,7 @@ func (s *Stepper) show(observers []string, faults []failure.Fault) {
 	}
 }
 
-// give adds what the program states for a time at some places, and the inputs among the faults.
+// give adds the program's facts for a time at the selected locations, and the inputs among faults.
 func (s *Stepper) give(time int, faults []failure.Fault, here func(place valueID) bool) {
 	m := s.machine
 	for _, g := range m.given[time] {
@@ -105,7 +105,7 @@ func (s *Stepper) give(time int, faults []failure.Fault, here func(place valueID
 	}
 }
 
-// receive adds messages, and aggregates those whose rule does so at the receiver.
+// receive adds messages, and aggregates those whose rule has an aggregate head.
 func (s *Stepper) receive(inbox []Message) error {
 	m := s.machine
 	var aggregating []*rule
@@ -139,7 +139,7 @@ func (s *Stepper) receive(inbox []Message) error {
 	return nil
 }
 
-// aggregating is the rule of a message that is to be aggregated, or nil.
+// aggregating returns the message's rule if the receiver must aggregate it, or nil.
 func (s *Stepper) aggregating(msg Message) *rule {
 	if msg.Rule < 0 || msg.Rule >= len(s.machine.rules) {
 		return nil

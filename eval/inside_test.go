@@ -328,7 +328,7 @@ func TestBytes(t *testing.T) {
 	if err := m.run(); err != nil {
 		t.Fatal(err)
 	}
-	words, indexes := len(m.premises)+len(m.bindings)+len(m.drawn), 0
+	words, indexes := len(m.premises)+len(m.bindings)+len(m.aggregateHeads), 0
 	for _, x := range m.tables {
 		words += len(x.cols) + len(x.slots) + len(x.ids)
 		for _, i := range x.indexes {

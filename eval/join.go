@@ -7,7 +7,7 @@ import (
 
 // apply runs a rule's join and fires for each binding.
 func (m *machine) apply(p *plan) {
-	if m.err != nil || p.rule.only != unmet && p.rule.only != m.node {
+	if m.err != nil || p.rule.only != noValue && p.rule.only != m.node {
 		return
 	}
 	m.running = p.rule
@@ -54,8 +54,8 @@ func (m *machine) join(p *plan, i int) {
 	}
 }
 
-// interrupted ends a binding whose expression has no value. After an overflow the
-// rule is evaluated again: overflow.go.
+// interrupted reports whether an expression has no value, which drops the binding. An overflow also
+// marks the rule for re-evaluation (overflow.go).
 func (m *machine) interrupted(o outcome) bool {
 	if o == overflow {
 		m.overflowed[m.running] = true
@@ -63,8 +63,7 @@ func (m *machine) interrupted(o outcome) bool {
 	return o != defined
 }
 
-// keyOf computes the key of an atom's step. It reports false when the binding ends
-// there.
+// keyOf computes the lookup key of an atom's step. ok is false if an expression has no value.
 func (m *machine) keyOf(s *step) (key []valueID, ok bool) {
 	key = m.key[s.scratch : s.scratch+len(s.key)]
 	for k := range s.key {
@@ -77,7 +76,7 @@ func (m *machine) keyOf(s *step) (key []valueID, ok bool) {
 	return key, true
 }
 
-// match binds the atom of step i to each matching fact in turn and joins on.
+// match binds the atom of step i to each matching fact in turn and continues the join.
 func (m *machine) match(p *plan, i int) {
 	s := &p.steps[i]
 	t := m.tableFor(s.relation, s.at)
@@ -129,7 +128,7 @@ func keyed(row []valueID, parts []keyPart, key []valueID) bool {
 	return true
 }
 
-// extend binds the atom of step i to one fact and joins on.
+// extend binds the atom of step i to one fact and continues the join.
 func (m *machine) extend(p *plan, i int, t *table, local int) {
 	m.tick(1)
 	s := &p.steps[i]
@@ -158,8 +157,7 @@ func (m *machine) extend(p *plan, i int, t *table, local int) {
 	m.absent, m.lits = m.absent[:absent], m.lits[:lits]
 }
 
-// negate requires that nothing that a negated atom matches holds. It reports whether
-// that is possible.
+// negate requires that no fact matching a negated atom holds, and reports whether that is possible.
 func (m *machine) negate(s *step) bool {
 	key, ok := m.keyOf(s)
 	if !ok {
@@ -206,7 +204,7 @@ func (m *machine) deny(id FactID) bool {
 	return true
 }
 
-// fire draws the conclusion of a complete binding.
+// fire derives the head for a complete binding.
 func (m *machine) fire(r *rule) {
 	if m.err != nil {
 		return
@@ -221,7 +219,7 @@ func (m *machine) fire(r *rule) {
 	}
 	m.head = head
 	lits := len(m.lits)
-	if m.outages && !m.reside(r, head[0]) {
+	if m.outages && !m.requireUp(r, head[0]) {
 		m.lits = m.lits[:lits]
 		return
 	}
@@ -238,7 +236,7 @@ func (m *machine) fire(r *rule) {
 	if r.aggregates {
 		f := m.record(r, none, m.next, lit)
 		if r.Timing != datalog.Asynchronous || m.net != nil {
-			m.collect(r, head, f) // else the receiver aggregates what it gets
+			m.collect(r, head, f) // in a Stepper, the receiver aggregates messages instead
 		}
 		return
 	}
@@ -250,15 +248,15 @@ func (m *machine) fire(r *rule) {
 	m.record(r, id, time, lit)
 }
 
-// place is where the running rule's binding is.
-func (m *machine) place(r *rule) valueID {
+// location returns the location of the running rule's current binding.
+func (m *machine) location(r *rule) valueID {
 	if r.location.kind == datalog.Constant {
 		return r.location.value
 	}
 	return m.slots[r.location.slot]
 }
 
-// record writes the firing down: its premises, and what it denies. It concludes for a time.
+// record stores a firing with its positive and negated premises. time is when its head holds.
 func (m *machine) record(r *rule, head FactID, time int, lit circuit.Lit) FiringID {
 	id := FiringID(len(m.firings))
 	f := firingRecord{
@@ -271,10 +269,10 @@ func (m *machine) record(r *rule, head FactID, time int, lit circuit.Lit) Firing
 		f.next = m.facts[head].firings
 		m.facts[head].firings = int32(id)
 	} else {
-		f.next = int32(len(m.drawn))
-		m.drawn = append(m.drawn, m.head...)
+		f.next = int32(len(m.aggregateHeads))
+		m.aggregateHeads = append(m.aggregateHeads, m.head...)
 		if r.Timing == datalog.Asynchronous {
-			m.drawn = append(m.drawn, valueID(time))
+			m.aggregateHeads = append(m.aggregateHeads, valueID(time))
 		}
 	}
 	m.firings = append(m.firings, f)

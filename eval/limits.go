@@ -10,7 +10,7 @@ import (
 	"molly/datalog"
 )
 
-// LimitError says that evaluation grew beyond Options.MaxFacts and was given up.
+// LimitError reports that evaluation exceeded Options.MaxFacts.
 type LimitError struct {
 	What  string // "facts", "rule firings", "lost messages", "values of sum over 40 bindings"
 	Limit int
@@ -38,8 +38,7 @@ func (e *LimitError) Error() string {
 	return b.String()
 }
 
-// NameLargest says in an error which relations are the largest; nothing where there are
-// none.
+// NameLargest formats the largest relations as a suffix for an error message, or returns "".
 func NameLargest(largest []RelationSize) string {
 	var b strings.Builder
 	for i, r := range largest {
@@ -80,11 +79,11 @@ func (l *Lineage) Largest() []RelationSize {
 	return largest
 }
 
-// Overflow says that a rule computed a number that does not fit 64 bits.
+// Overflow records that a rule computed an integer that does not fit in 64 bits.
 type Overflow struct {
 	Rule int
 	Time int
-	Lit  circuit.Lit // in which scenarios
+	Lit  circuit.Lit // the scenarios in which it happens
 }
 
 // Overflows returns the overflows that some scenario may reach, in the order of time.

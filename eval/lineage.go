@@ -13,27 +13,26 @@ type FactID int32
 // FiringID numbers the rule firings.
 type FiringID int32
 
-// none ends the lists that are linked by numbers.
+// none terminates index-linked lists.
 const none = -1
 
-// Lineage is what evaluation leaves: every fact, every rule firing that concludes
-// it, and for each the literal that says in which scenarios it holds. It is read
-// by numbers, and never changes once it is handed out.
+// Lineage is the result of evaluation: every fact and every rule firing, each with the literal for
+// the scenarios in which it holds. It is accessed by ID and is immutable once returned.
 type Lineage struct {
 	*Evaluator
 	eot    int
 	values *values
 
-	tables   []table // by time, then relation; time 0 holds the timeless crash
-	facts    []factRecord
-	firings  []firingRecord
-	premises []FactID // of all firings: positive premises, then absent facts
-	groups   []groupRecord
-	bindings []FiringID // of all groups
-	rows     []rowRecord
-	drawn    []valueID // the heads of aggregate rules' bindings
+	tables         []table // by time, then relation; time 0 holds the timeless crash
+	facts          []factRecord
+	firings        []firingRecord
+	premises       []FactID // of all firings: positive premises, then absent facts
+	groups         []groupRecord
+	bindings       []FiringID // of all groups
+	rows           []rowRecord
+	aggregateHeads []valueID // the heads of aggregate rules' bindings
 
-	sometimes map[FactID]circuit.Lit // facts that are given in some scenarios only
+	sometimes map[FactID]circuit.Lit // conditions of base facts that hold only in some scenarios
 	lost      []lostRecord
 	overflows []Overflow
 	exchanges []bool // by node: some message goes to or from another node
@@ -50,18 +49,17 @@ type factRecord struct {
 	table   int32 // index into Lineage.tables
 	local   int32 // number within the table
 	lit     circuit.Lit
-	firings int32 // the first firing that concludes it
-	rows    int32 // the first aggregate row that is it
+	firings int32 // head of the list of firings that derive it
+	rows    int32 // head of the list of aggregate rows that derive it
 	given   bool
 }
 
 // firingRecord is one binding of a rule's body.
 //
-// Invariant: premises[first:first+positives] are the facts of the body's positive
-// atoms, in body order; those up to first+total are facts that a negated atom
-// matches and that may hold. The binding of an aggregate rule is in no list; its
-// head's values are at drawn[next:], the aggregated variable in its column; after them comes the
-// time at which it arrives where the rule is asynchronous.
+// Invariant: premises[first:first+positives] match the positive atoms, in body order. The rest, up
+// to first+total, match negated atoms and may hold. An aggregate rule's binding is in no fact's
+// list. Its head values are at aggregateHeads[next:], with the aggregated variable in its column,
+// followed by the arrival time if the rule is asynchronous.
 type firingRecord struct {
 	rule  int32
 	time  int32
@@ -78,7 +76,7 @@ type groupRecord struct {
 	first, end int32
 }
 
-// rowRecord says that a group's aggregates can have the values of the fact head.
+// rowRecord is a possible result of an aggregate group: the fact head, under the condition lit.
 type rowRecord struct {
 	head  FactID
 	group int32
@@ -100,8 +98,7 @@ func (l *Lineage) table(relation, time int) *table {
 // EOT is the last time of the run or space.
 func (l *Lineage) EOT() int { return l.eot }
 
-// Facts returns the number of facts. Facts that turned out false in every scenario
-// are counted, but no relation holds them.
+// Facts returns the number of facts, including those removed for being false in every scenario.
 func (l *Lineage) Facts() int { return len(l.facts) }
 
 // Firings returns the number of rule firings, bindings of aggregates included.
@@ -123,7 +120,7 @@ func (l *Lineage) Args(f FactID) []datalog.Value {
 	return l.decode(l.row(f))
 }
 
-// Fact returns the fact itself.
+// Fact returns the fact's relation, tuple and time.
 func (l *Lineage) Fact(f FactID) datalog.Fact {
 	return datalog.Fact{Relation: l.Relation(f), Args: l.Args(f), Time: l.Time(f)}
 }
@@ -141,12 +138,12 @@ func (l *Lineage) decode(row []valueID) []datalog.Value {
 	return args
 }
 
-// Lit returns the function that says in which scenarios the fact holds. It is never
-// false; in a run it is always true.
+// Lit returns the condition under which the fact holds. It is never false, and always true in a
+// Run.
 func (l *Lineage) Lit(f FactID) circuit.Lit { return l.facts[f].lit }
 
-// Given reports whether the program states the fact itself, if only as an input, or it is of a
-// builtin relation. [Lineage.Stated] says in which scenarios it is there by that.
+// Given reports whether f is a program fact, an input or a built-in fact. [Lineage.Stated] returns
+// the condition for that.
 func (l *Lineage) Given(f FactID) bool { return l.facts[f].given || l.Time(f) == 0 }
 
 // At returns the facts of a relation at a time, in the order in which they were
@@ -161,12 +158,12 @@ func (l *Lineage) At(r datalog.RelID, time int) []FactID {
 	return l.table(int(r), time).ids
 }
 
-// timeless reports whether a relation holds the same at every time.
+// timeless reports whether a relation has the same tuples at every time.
 func (l *Lineage) timeless(r datalog.RelID) bool {
 	return r == l.program.Crash || r == l.program.Outage
 }
 
-// Find returns the fact that is the given tuple at a time.
+// Find looks up a tuple at a time.
 func (l *Lineage) Find(r datalog.RelID, time int, args []datalog.Value) (FactID, bool) {
 	if l.timeless(r) {
 		time = 0
@@ -192,18 +189,18 @@ func (l *Lineage) Find(r datalog.RelID, time int, args []datalog.Value) (FactID,
 
 // Firing is a binding of all premises of a rule.
 type Firing struct {
-	Rule int // datalog.Rule.ID; that of holding over what is stable is of [datalog.Program.Rule]
+	Rule int // an argument for [datalog.Program.Rule], which also covers the implicit rules for stable relations
 	Time int // when the premises held
-	Then int // for when it concludes: for an asynchronous rule the time at which the message arrives
-	// Head is what it concludes; a binding of an aggregate rule concludes nothing by
-	// itself, and Head is negative.
+	Then int // when the head holds; for a message, its arrival time
+	// Head is the derived fact. It is negative for a binding of an aggregate rule, which derives
+	// nothing by itself.
 	Head FactID
-	// Lit says in which scenarios the firing happens.
+	// Lit is the condition under which the firing happens.
 	Lit circuit.Lit
 	// Premises are the facts of the positive atoms, in body order.
 	Premises []FactID
-	// Absent are facts that a negated atom matches: each may hold in some other
-	// scenario, and holds in none in which this firing happens. A run has none.
+	// Absent lists facts that match a negated atom. They may hold in other scenarios, but not when
+	// this firing happens. It is empty in a Run.
 	Absent []FactID
 }
 
@@ -213,13 +210,13 @@ func (l *Lineage) Firing(id FiringID) Firing {
 	all := l.premises[r.first : r.first+r.total]
 	n := len(l.rules[r.rule].positives)
 	return Firing{
-		Rule: int(r.rule), Time: int(r.time), Then: l.then(id), Head: r.head, Lit: r.lit,
+		Rule: int(r.rule), Time: int(r.time), Then: l.headTime(id), Head: r.head, Lit: r.lit,
 		Premises: all[:n:n], Absent: all[n:],
 	}
 }
 
-// then is the time for which a firing concludes.
-func (l *Lineage) then(id FiringID) int {
+// headTime returns the time at which a firing's head holds.
+func (l *Lineage) headTime(id FiringID) int {
 	f := &l.firings[id]
 	rule := l.rules[f.rule]
 	switch {
@@ -228,12 +225,12 @@ func (l *Lineage) then(id FiringID) int {
 	case rule.Timing == datalog.Asynchronous && f.head != none:
 		return l.Time(f.head)
 	case rule.Timing == datalog.Asynchronous:
-		return int(l.drawn[int(f.next)+len(rule.head)])
+		return int(l.aggregateHeads[int(f.next)+len(rule.head)])
 	}
 	return int(f.time) + 1
 }
 
-// FiringsOf yields the firings that conclude a fact.
+// FiringsOf yields the firings that derive a fact.
 func (l *Lineage) FiringsOf(f FactID) iter.Seq[FiringID] {
 	return func(yield func(FiringID) bool) {
 		for i := l.facts[f].firings; i != none; i = l.firings[i].next {
@@ -244,16 +241,16 @@ func (l *Lineage) FiringsOf(f FactID) iter.Seq[FiringID] {
 	}
 }
 
-// Row is a fact that an aggregate rule concludes from a group of bindings.
+// Row is a fact that an aggregate rule derives from a group of bindings.
 type Row struct {
 	Rule     int
-	Time     int // when the bindings held; of an asynchronous rule the time before they arrive
+	Time     int // when the bindings held; for an asynchronous rule, the time before they arrive
 	Head     FactID
-	Lit      circuit.Lit // says in which scenarios the group has this value
+	Lit      circuit.Lit // the condition under which the group has this value
 	Bindings []FiringID  // all bindings of the group that may happen
 }
 
-// RowsOf yields the aggregates that conclude a fact.
+// RowsOf yields the aggregate rows that derive a fact.
 func (l *Lineage) RowsOf(f FactID) iter.Seq[Row] {
 	return func(yield func(Row) bool) {
 		for i := l.facts[f].rows; i != none; i = l.rows[i].next {
@@ -269,8 +266,7 @@ func (l *Lineage) RowsOf(f FactID) iter.Seq[Row] {
 	}
 }
 
-// Sender returns who sends the message of an asynchronous firing: the place where its
-// rule runs.
+// Sender returns the sender of an asynchronous firing, which is its rule's location.
 func (l *Lineage) Sender(id FiringID) datalog.Value {
 	r := l.rules[l.firings[id].rule]
 	if r.location.kind == datalog.Constant {
@@ -286,8 +282,7 @@ func (l *Lineage) Sender(id FiringID) datalog.Value {
 	return datalog.Value{}
 }
 
-// Silent returns the nodes that no message goes to or comes from, other than their
-// own to themselves.
+// Silent returns the nodes that exchange no messages with other nodes.
 func (l *Lineage) Silent() []string {
 	var silent []string
 	for i, exchanges := range l.exchanges {
@@ -298,9 +293,8 @@ func (l *Lineage) Silent() []string {
 	return silent
 }
 
-// Skips reports whether a relation was left out at a time, because nothing but the
-// invariant at EOT reads it (Options.SkipObservers): that it holds nothing then says
-// nothing.
+// Skips reports whether Options.SkipObservers skipped a relation at a time, so that its emptiness
+// there means nothing.
 func (l *Lineage) Skips(r datalog.RelID, time int) bool {
 	return l.options.SkipObservers && time < l.eot && l.observer[r]
 }

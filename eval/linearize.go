@@ -21,11 +21,11 @@ import "molly/circuit"
 // than that of h, so the same holds for it. Where c, d or e is h, the tree has a smaller one of
 // h inside, so it is not one with the fewest firings, and nothing has to be rotated. ∎
 
-// maxLinearized bounds the number of unknowns, the square of which is looked up in a table.
+// maxLinearized limits the number of unknowns, because the lookup table is quadratic in it.
 const maxLinearized = 2048
 
-// linearize makes a system linear where all its proof trees can be rotated. It reports whether
-// it has.
+// linearize makes the system linear if all its proof trees can be rotated, and reports whether it
+// did.
 func (s *system) linearize() bool {
 	t := s.rotations()
 	if t == nil {
@@ -61,15 +61,15 @@ func (s *system) linearize() bool {
 	return true
 }
 
-// rotations finds terms by their unknowns.
+// rotations indexes terms by their unknowns.
 type rotations struct {
 	*system
 	pairs  []int32        // a·n+b → the number of a term with a and b, or 0
 	terms  []production   // by number
-	single map[[2]int]int // head, unknown → the number of a term with just that
+	single map[[2]int]int // head, unknown → the number of a term with only that unknown
 }
 
-// production is a term and what it concludes.
+// production is a term with the unknown that it derives.
 type production struct {
 	head int
 	term
@@ -106,7 +106,7 @@ func (t *rotations) rotates(h int, f term) bool {
 	t.tick(len(t.equations[b].terms))
 	for _, g := range t.equations[b].terms {
 		c := g.with[0]
-		last := c // the premise that remains: d, or none where g has one premise only
+		last := c // d in the rotation; unused if g has only one premise
 		if len(g.with) == 2 {
 			last = g.with[1]
 		}

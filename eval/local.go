@@ -7,14 +7,13 @@ import (
 	"molly/datalog"
 )
 
-// Which rules a node runs by itself. The rules that keep and send, and the deductive rules
-// that these depend on within a time or through an absolute time, are the protocol: each must
-// be local, with one term as the first column of all its atoms and, unless it sends, of its
-// head. Then a node that knows its own facts knows all that the rule can read. The other
-// deductive rules are observers, which may see several nodes at once.
+// Locality. The protocol consists of the inductive and asynchronous rules and the deductive rules
+// that they depend on, within a round or through an absolute time. Each must be local: all its
+// atoms, and its head unless it sends, have the same first column. A node can then evaluate it from
+// its own facts. The other deductive rules are observers, which may read several nodes.
 
-// RemoteRuleError says that a rule of the protocol reads or concludes at several places, so
-// that no node can run it by itself.
+// RemoteRuleError reports a protocol rule that spans several locations, so that no single node can
+// run it.
 type RemoteRuleError struct {
 	Rule int
 	Pos  datalog.Position
@@ -24,8 +23,8 @@ func (e *RemoteRuleError) Error() string {
 	return fmt.Sprintf("the rule at %s spans several locations, so no single node can run it", e.Pos.Short())
 }
 
-// home returns the term that is the first column of all of a local rule.
-func home(r *datalog.Rule) (place datalog.Term, local bool) {
+// ruleLocation returns a rule's location term and whether the rule is local to it.
+func ruleLocation(r *datalog.Rule) (place datalog.Term, local bool) {
 	if r.Location != nil {
 		place = *r.Location
 	} else if place = r.Head.Args[0].Term; place.Kind != datalog.Constant {
@@ -43,12 +42,12 @@ func home(r *datalog.Rule) (place datalog.Term, local bool) {
 	return place, r.Timing == datalog.Asynchronous || same(r.Head.Args[0].Term)
 }
 
-// A node's clock has no last time, but its rules read only few absolute times: these, the
-// present and the next one are the rows of a step's tables. Times keep their order:
+// clock maps unbounded time to a fixed number of table rows. Rules read only a few absolute times,
+// so a step needs rows only for those, the present and the next time. The mapping preserves order:
 //
-//	row 2i    the i-th absolute time, from i = 1
-//	row 2i+1  the present, where it lies after the i-th and before the next one
-//	the last  the next time
+//	row 2i     the i-th absolute time, from i = 1
+//	row 2i+1   the present, if it is between the i-th absolute time and the next
+//	last row   the next time
 type clock struct {
 	absolute []int // sorted
 	present  int   // the time of the step
@@ -68,8 +67,7 @@ func newClock(p *datalog.Program) clock {
 	return c
 }
 
-// row is where facts of a time up to the present are. It reports false for a time that has
-// none, because nothing reads it.
+// row returns the row for a time up to the present. ok is false if no rule reads that time.
 func (c *clock) row(time int) (row int, ok bool) {
 	i, absolute := slices.BinarySearch(c.absolute, time)
 	if absolute {
@@ -94,7 +92,7 @@ func (c *clock) time(row int) int {
 	return c.present
 }
 
-// byRow returns the program with rows for its rules' absolute times.
+// byRow returns the program with each absolute time replaced by its row.
 func (c *clock) byRow(p *datalog.Program) *datalog.Program {
 	q := *p
 	q.Rules = slices.Clone(p.Rules)
@@ -110,6 +108,6 @@ func (c *clock) byRow(p *datalog.Program) *datalog.Program {
 	return &q
 }
 
-// Observed returns by relation whether it is left to observers: no rule that keeps or sends
-// depends on it. Rules that conclude it fire also while a node is down.
+// Observed marks the observer relations, on which no node state or message depends. Their rules
+// fire even while a node is down.
 func Observed(p *datalog.Program) []bool { return p.Observed() }

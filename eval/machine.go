@@ -7,20 +7,20 @@ import (
 	"molly/datalog"
 )
 
-// machine is an evaluation under way: the lineage so far and what the joins need.
+// machine is the state of an evaluation: the lineage so far and scratch space for joins.
 type machine struct {
 	Lineage
 	ctx      context.Context
 	circuit  *circuit.Circuit
-	net      network // nil in a single step: what is sent goes to the outbox
+	net      network // nil in a Stepper, whose messages go to the outbox
 	constant bool    // faults are constants: every literal is true
 
-	now     int     // the time whose step is running
-	next    int     // the time of what is kept and sent
+	now     int     // the current round
+	next    int     // the time at which @next and @async heads hold
 	skip    []bool  // by relation: not computed at this time; nil for none
-	node    valueID // whose single step is running
+	node    valueID // the node that a Stepper is running
 	running *rule   // the rule whose join is running
-	err     error   // ends everything as soon as it is set
+	err     error   // aborts the evaluation once set
 	ticks   int
 
 	arithmetic arithmetic
@@ -33,18 +33,18 @@ type machine struct {
 	windows    []windowBounds // by relation, of the recursive stratum that is running
 
 	links    [][]link               // by sender and receiver; nil until used
-	underWay []arrival              // of the links, at this time
-	waiting  map[waiting][]FiringID // bindings of aggregates that arrive later than at the next time
+	underWay []arrival              // the links' possible arrivals for the current round
+	waiting  map[waiting][]FiringID // aggregate bindings that arrive after the next round
 	outages  bool                   // nodes may be down
-	downNow  []circuit.Lit          // by node, where outages
+	downNow  []circuit.Lit          // by node; set only if outages is
 	downNext []circuit.Lit          // at the next time
 
-	overflowed map[*rule]bool // rules that met an overflow in this time
-	reached    circuit.Lit    // by overflow.go: where the rule under inspection overflows
+	overflowed map[*rule]bool // rules that overflowed in this round
+	reached    circuit.Lit    // the condition that the inspected rule overflows (overflow.go)
 	group      grouping
 	growth     Growth
-	past       int64     // bytes of the tables of times that are complete
-	satSweep   *satSweep // nil where nothing is swept
+	past       int64     // bytes in the tables of completed rounds
+	satSweep   *satSweep // nil if SAT sweeping is disabled
 	marks      []mark    // by time: after the deductive rules of that time
 
 	build       BuildOptions
@@ -90,7 +90,7 @@ func (m *machine) run() error {
 	return m.err
 }
 
-// insert finds or makes the fact of a tuple.
+// insert returns the fact for a tuple, creating it if necessary.
 func (m *machine) insert(t *table, tuple []valueID) (id FactID, added bool) {
 	i, added := t.add(tuple)
 	if !added {
@@ -113,16 +113,15 @@ func (m *machine) fail(err error) {
 	}
 }
 
-// tick notices now and then that the caller gave up, or that the circuit or the set of
-// values grew too large. It is called wherever something may go on for long, with the size of the work
-// done.
+// tick periodically checks for cancellation and for the limits on circuit nodes and values. Every
+// long loop must call it with the amount of work done.
 func (m *machine) tick(work int) {
 	if m.ticks += work; m.ticks < 4096 {
 		return
 	}
 	m.ticks = 0
 	if err := context.Cause(m.ctx); err != nil {
-		m.fail(m.ended(err))
+		m.fail(m.describeMemoryError(err))
 	}
 	if m.circuit.Len() > m.options.MaxFacts {
 		m.fail(m.limitError("circuit nodes"))

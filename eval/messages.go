@@ -7,19 +7,19 @@ import (
 	"molly/datalog"
 )
 
-// Message is what one place sends another, or itself.
+// Message is a tuple sent from one location to another, or to itself.
 type Message struct {
 	Relation datalog.RelID
 	From, To datalog.Value
 	Sent     int
-	// Arrivals are the times up to EOT at which it arrives, sorted: without faults Sent+1. It
-	// arrives twice where it comes a second time. There are none where it is lost on its way, gets
-	// there after EOT, or meets a receiver that is down.
+	// Arrivals lists the arrival times up to EOT, sorted: Sent+1 without faults, and two times if
+	// it is duplicated. It is empty if the message is lost, is due after EOT, or finds its receiver
+	// down.
 	Arrivals []int
-	// Args is the tuple that arrives. Where the sending rule aggregates at the
-	// receiver, the aggregate's column holds the value that this message adds.
+	// Args is the tuple that arrives. If the rule aggregates at the receiver, the aggregate column
+	// holds this message's contribution.
 	Args    []datalog.Value
-	Arrived bool // there are arrivals
+	Arrived bool // Arrivals is not empty
 	Rule    int  // the first rule that sends it
 }
 
@@ -36,7 +36,7 @@ func (r *Run) Messages() []Message {
 		args := r.headOf(FiringID(i))
 		list = append(list, Message{
 			Relation: rule.Head.Relation, From: r.Sender(FiringID(i)), To: args[0],
-			Sent: int(f.time), Arrivals: []int{r.then(FiringID(i))}, Args: args, Arrived: true, Rule: int(f.rule),
+			Sent: int(f.time), Arrivals: []int{r.headTime(FiringID(i))}, Args: args, Arrived: true, Rule: int(f.rule),
 		})
 	}
 	for _, l := range r.lost {
@@ -70,19 +70,18 @@ func compareMessages(a, b Message) int {
 	)
 }
 
-// headOf returns a firing's conclusion. Aggregate columns hold the aggregated
-// variable's value.
+// headOf returns a firing's head tuple. Aggregate columns hold the aggregated variable's value.
 func (r *Lineage) headOf(id FiringID) []datalog.Value {
 	f := &r.firings[id]
 	if f.head != none {
 		return r.Args(f.head)
 	}
 	start := int(f.next)
-	return r.decode(r.drawn[start : start+len(r.rules[f.rule].head)])
+	return r.decode(r.aggregateHeads[start : start+len(r.rules[f.rule].head)])
 }
 
-// Misdirected lists, once each and sorted, messages that can never arrive because
-// they come from or go to a place that is no node.
+// Misdirected lists the messages whose sender or receiver is not a node, sorted and without
+// duplicates. They never arrive.
 func (l *Lineage) Misdirected() []Misdirected {
 	var list []Misdirected
 	for _, lost := range l.lost {
@@ -101,7 +100,7 @@ func (l *Lineage) Misdirected() []Misdirected {
 	return slices.Compact(list)
 }
 
-// Misdirected is a message between places of which one is no node.
+// Misdirected is a message whose sender or receiver is not a node.
 type Misdirected struct {
 	Rule     int
 	From, To datalog.Value

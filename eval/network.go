@@ -8,27 +8,26 @@ import (
 	"molly/failure"
 )
 
-// network says what happens to messages, nodes and inputs, as literals: a *circuit.Network
-// leaves everything open that a specification allows, givenFaults nothing.
+// network gives the conditions for message delivery, node failures and inputs. A *circuit.Network
+// returns symbolic literals for a whole failure model, and givenFaults returns constants.
 type network interface {
-	// Arrives says whether what a node sends another one at a time arrives there at just that
-	// later time.
+	// Arrives is the condition that a message sent at one time arrives exactly at another.
 	Arrives(from, to string, sent, at int) circuit.Lit
-	// LastArrival is the last time at which anything that is sent at a time may arrive.
+	// LastArrival is the latest possible arrival time for a given send time.
 	LastArrival(sent int) int
-	// Down says whether a node is down at a time.
+	// Down is the condition that a node is down at a time.
 	Down(node string, time int) circuit.Lit
-	// Boots says whether a node starts at a time, or comes back.
+	// Boots is the condition that a node starts or restarts at a time.
 	Boots(node string, time int) circuit.Lit
-	// Crash says whether a node crashes at just that time.
+	// Crash is the condition that a node crashes exactly at a time.
 	Crash(node string, time int) circuit.Lit
-	// Outage says whether a node is down from just the one time on, and back at the other.
+	// Outage is the condition that a node goes down at from and restarts at until.
 	Outage(node string, from, until int) circuit.Lit
 	// Occurs returns the condition that an input of the program occurs.
 	Occurs(failure.Fault) circuit.Lit
 }
 
-// givenFaults are those of one scenario.
+// givenFaults is the network of one concrete scenario.
 type givenFaults struct {
 	failure.Scenario
 	spec failure.Spec
@@ -77,20 +76,20 @@ func constant(holds bool) circuit.Lit {
 	return circuit.False
 }
 
-// link is when what one node sends another one, or itself, arrives: machine.underWay[first:end].
+// link caches the possible arrivals from one node to another: machine.underWay[first:end].
 type link struct {
-	sent       int32 // the time that it is about; 0: not asked for yet
+	sent       int32 // the send time that is cached; 0 if none
 	first, end int32
 }
 
-// arrival is a time at which something may arrive, and when it does.
+// arrival is a possible arrival time, with its condition.
 type arrival struct {
 	at  int
 	lit circuit.Lit
 }
 
-// arrivals lists when what is sent now between two places may arrive, up to EOT: never where one
-// of them is no node. It answers until the time is over.
+// arrivals lists the possible arrivals, up to EOT, of a message sent now. There are none if either
+// end is not a node. The result is valid until the round ends.
 func (m *machine) arrivals(from, to valueID) []arrival {
 	f, isNode := m.nodeOf[from]
 	if !isNode {
@@ -120,10 +119,9 @@ func (m *machine) arrivals(from, to valueID) []arrival {
 	return m.underWay[l.first:l.end]
 }
 
-// send draws the conclusions of a complete binding of an asynchronous rule: one for each time at
-// which the message may arrive.
+// send derives the head of an asynchronous rule once for each possible arrival time.
 func (m *machine) send(r *rule, head []valueID) {
-	from := m.place(r)
+	from := m.location(r)
 	arrivals := m.arrivals(from, head[0])
 	if len(arrivals) == 0 {
 		m.lose(r, from, head)
@@ -151,14 +149,14 @@ func (m *machine) send(r *rule, head []valueID) {
 	m.lits = m.lits[:lits]
 }
 
-// waiting finds the bindings of an aggregate rule that are under way, by when they arrive.
+// waiting is the key for an aggregate rule's in-flight bindings: the rule and the arrival time.
 type waiting struct{ rule, at int }
 
 // collectWaiting adds the bindings that arrive at the next time and were sent before now.
 func (m *machine) collectWaiting(r *rule) {
 	for _, f := range m.waiting[waiting{r.ID, m.next}] {
 		start := int(m.firings[f].next)
-		m.collect(r, m.drawn[start:start+len(r.head)], f)
+		m.collect(r, m.aggregateHeads[start:start+len(r.head)], f)
 	}
 }
 
@@ -192,7 +190,7 @@ func (m *machine) enterFaults() {
 	}
 }
 
-// observe lets every node see a fault of a node, in the scenarios that have it.
+// observe adds a crash or outage tuple at every node, under the condition lit.
 func (m *machine) observe(relation datalog.RelID, lit circuit.Lit, node string, times ...int) {
 	if m.tick(1); lit == circuit.False {
 		return

@@ -7,24 +7,24 @@ import (
 	"molly/datalog"
 )
 
-// While a node is down, its rules do not fire, and nothing is concluded there but by observers.
-// Only what its stable relations have by @next rules stays: it is held over from each time at
-// which the node is down to the next one.
+// While a node is down, its rules do not fire, and only observer rules derive tuples there. Only
+// the tuples that @next rules put in its stable relations survive: they are carried from each round
+// of the outage to the next.
 //
-// A rule needs to ask whether its location is down only where its premise there may hold at a
-// node that is down. All others, of relations that are not stable, are gone.
+// A rule must check that its location is up only if its premise can hold at a node that is down.
+// Volatile relations are empty there anyway.
 
-// residence is what a rule needs to know of the nodes at which it fires and concludes.
-type residence struct {
-	premise  int  // which positive atom is at the rule's location; -1: the rule has none
+// outageInfo describes how outages affect a rule.
+type outageInfo struct {
+	premise  int  // index of the positive atom at the rule's location, or -1
 	asks     bool // the premise may hold at a node that is down
-	observer bool // the rule is an observer's
+	observer bool // it is an observer rule
 	stays    bool // its head is at its location
 	stable   bool // its head's relation is stable
 }
 
-func (c *compiler) residence(r *rule) residence {
-	res := residence{
+func (c *compiler) outageInfo(r *rule) outageInfo {
+	res := outageInfo{
 		premise:  -1,
 		observer: r.Timing == datalog.Deductive && c.watched[r.Head.Relation] || c.program.GhostRule(r.Rule),
 		stable:   slices.Contains(c.program.Stable, r.Head.Relation),
@@ -52,8 +52,8 @@ func (c *compiler) residence(r *rule) residence {
 	return res
 }
 
-// lookDown finds out which nodes may be down now, and at the next time.
-func (m *machine) lookDown() {
+// updateDown computes, for each node, the conditions that it is down now and in the next round.
+func (m *machine) updateDown() {
 	if !m.outages {
 		return
 	}
@@ -68,7 +68,7 @@ func (m *machine) lookDown() {
 	}
 }
 
-// at is the literal of a place; one that is no node is never down.
+// at looks up a location in down. A location that is not a node is never down.
 func (m *machine) at(down []circuit.Lit, place valueID) circuit.Lit {
 	if node, isNode := m.nodeOf[place]; isNode {
 		return down[node]
@@ -76,7 +76,7 @@ func (m *machine) at(down []circuit.Lit, place valueID) circuit.Lit {
 	return circuit.False
 }
 
-// isUp says when a place is not down now.
+// isUp returns the condition that a location is up now.
 func (m *machine) isUp(place valueID) circuit.Lit {
 	if !m.outages {
 		return circuit.True
@@ -84,18 +84,18 @@ func (m *machine) isUp(place valueID) circuit.Lit {
 	return m.at(m.downNow, place).Not()
 }
 
-// located is where the running rule's binding is, for a head with the given place.
+// located returns the location of the current binding, defaulting to the head's.
 func (m *machine) located(r *rule, head valueID) valueID {
-	if r.residence.premise < 0 {
+	if r.outage.premise < 0 {
 		return head
 	}
-	return m.row(m.matched[r.residence.premise])[0]
+	return m.row(m.matched[r.outage.premise])[0]
 }
 
-// reside adds to the literals that the nodes are up at which a binding fires and concludes. It
-// reports false where they are certainly not.
-func (m *machine) reside(r *rule, head valueID) bool {
-	res := &r.residence
+// requireUp adds the conditions that the nodes at which a binding fires and derives are up. It
+// returns false if that is impossible.
+func (m *machine) requireUp(r *rule, head valueID) bool {
+	res := &r.outage
 	if res.observer {
 		return true
 	}
@@ -122,7 +122,7 @@ func (m *machine) require(lit circuit.Lit) bool {
 	return lit != circuit.False
 }
 
-// holdOver keeps what stable relations have at nodes that are down.
+// holdOver carries the stable tuples of nodes that are down into the next round.
 func (m *machine) holdOver() {
 	if !m.outages {
 		return
@@ -146,12 +146,12 @@ func (m *machine) holdOver() {
 	}
 }
 
-// written says when a fact has come about by an @next rule, or was held over.
+// written returns the condition that a fact was derived by an @next rule or held over.
 func (m *machine) written(id FactID) circuit.Lit {
 	f := &m.facts[id]
 	relation := m.Relation(id)
 	if !m.watched[relation] {
-		return f.lit // at a node that is down, nothing else concludes it
+		return f.lit // no other rule can derive it at a node that is down
 	}
 	lits := m.lits[:0]
 	for i := f.firings; i != none; i = m.firings[i].next {

@@ -7,7 +7,7 @@ import (
 	"molly/datalog"
 )
 
-// What comes out of a step: the next state, messages, lineage.
+// The outputs of a step: the next state, messages and lineage.
 
 // kept lists the facts of the next state.
 func (s *Stepper) kept() []datalog.Fact {
@@ -28,7 +28,7 @@ func (s *Stepper) kept() []datalog.Fact {
 	return s.list(ids)
 }
 
-// inductive reports whether an inductive rule concludes a fact.
+// inductive reports whether an inductive rule derives a fact.
 func (s *Stepper) inductive(id FactID) bool {
 	m := s.machine
 	for i := m.facts[id].firings; i != none; i = m.firings[i].next {
@@ -36,7 +36,7 @@ func (s *Stepper) inductive(id FactID) bool {
 			return true
 		}
 	}
-	return m.facts[id].rows != none // of an inductive rule: messages are aggregated where they arrive
+	return m.facts[id].rows != none // rows are always inductive here, because receivers aggregate messages
 }
 
 // list returns facts, sorted, as plain values.
@@ -77,8 +77,8 @@ func (s *Stepper) sent() []Message {
 	})
 }
 
-// Facts returns everything that holds at the time of the step, sorted, but for crash and
-// outage, which the caller gave. It answers until the stepper's next call.
+// Facts returns the facts that hold during the step, sorted, except crash and outage. It must be
+// called before the Stepper is used again.
 func (s *Step) Facts() []datalog.Fact {
 	m := s.stepper.machine
 	var ids []FactID
@@ -88,17 +88,16 @@ func (s *Step) Facts() []datalog.Fact {
 	return s.stepper.list(ids)
 }
 
-// StepFiring is a rule firing of a step: its lineage.
+// StepFiring is a rule firing in a step.
 type StepFiring struct {
 	Rule     int
 	Premises []datalog.Fact // the facts of the positive atoms, in body order
-	// Head is what the firing concludes, or of an aggregate what this binding adds: the
-	// aggregate's column holds the value that it contributes.
+	// Head is the derived fact. An aggregate column holds this binding's contribution.
 	Head datalog.Fact
 }
 
-// Firings returns the rule firings of the step, in the order in which they were found. It
-// answers until the stepper's next call.
+// Firings returns the step's rule firings in evaluation order. It must be called before the Stepper
+// is used again.
 func (s *Step) Firings() []StepFiring {
 	m := s.stepper.machine
 	var list []StepFiring

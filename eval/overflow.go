@@ -5,16 +5,15 @@ import (
 	"molly/datalog"
 )
 
-// Whether a rule overflows must not depend on the order in which it is joined: a join that
-// ends early may never compute the expression that overflows. So the join only drops a binding
-// that overflows and marks the rule. When the facts that the rule reads are complete, its
-// instances are evaluated in full, in Kleene's strong three-valued logic ("Introduction to
-// Metamathematics", 1952, §64): for each binding of the positive atoms' plain columns, extended
-// by the equalities, a literal is true, false, or unknown where it contains an overflow. The
-// overflow is reached in the scenarios in which no literal is false. An expression without a value
-// (x/0) makes the instance not exist.
+// Whether a rule overflows must not depend on the join order, yet a join that ends early may skip
+// the overflowing expression. So the join only drops such a binding and marks the rule. Once the
+// rule's premises are complete, its instances are re-evaluated in Kleene's strong three-valued
+// logic ("Introduction to Metamathematics", 1952, §64): for each binding of the positive atoms'
+// plain columns, extended by the equalities, a literal is true, false, or unknown if it overflows.
+// The overflow is reached in the scenarios in which no literal is false. An instance with an
+// undefined expression (x/0) does not exist.
 
-// inspectOverflows evaluates in full the rules that met an overflow.
+// inspectOverflows re-evaluates the rules that were marked as overflowing.
 func (m *machine) inspectOverflows() {
 	if len(m.overflowed) == 0 {
 		return
@@ -46,7 +45,7 @@ type binding struct {
 	arithmetic arithmetic
 }
 
-// inspect judges one binding of the plain columns of all positive atoms.
+// inspect evaluates the rule instance for one binding of the positive atoms' plain columns.
 func (m *machine) inspect(r *rule) {
 	b := &binding{m: m, r: r, known: make([]outcome, len(r.Vars))}
 	b.arithmetic = arithmetic{b.variable, m.options.MaxInteger}
@@ -66,26 +65,26 @@ func (m *machine) inspect(r *rule) {
 	for b.extend(overflow) {
 	}
 	lits := len(m.lits)
-	reached, overflowed := b.judge()
+	reached, overflowed := b.evaluate()
 	if reached && overflowed && b.located() {
 		m.reached = m.circuit.Or(m.reached, m.circuit.And(m.lits...))
 	}
 	m.lits = m.lits[:lits]
 }
 
-// located adds that the location of the instance is up, and reports whether it may be.
+// located adds the condition that the instance's location is up, and reports whether it can be.
 func (b *binding) located() bool {
-	if !b.m.outages || b.r.residence.observer {
+	if !b.m.outages || b.r.outage.observer {
 		return true
 	}
-	if b.r.residence.premise >= 0 {
+	if b.r.outage.premise >= 0 {
 		return b.m.require(b.m.isUp(b.m.located(b.r, 0)))
 	}
 	head, o := b.term(&b.r.Head.Args[0].Term)
 	return o != defined || b.m.require(b.m.isUp(head))
 }
 
-// extend gives variables what equalities give them, if that is as wanted.
+// extend binds variables through equalities whose other side has the wanted outcome.
 func (b *binding) extend(wanted outcome) bool {
 	grown := false
 	for i := range b.r.Body {
@@ -124,7 +123,7 @@ func (b *binding) term(t *datalog.Term) (valueID, outcome) {
 	return b.m.values.number(n), defined
 }
 
-// variable is the integer that a variable has, where it is known.
+// variable returns a variable's integer value, if known.
 func (b *binding) variable(v datalog.VarID) (int64, outcome) {
 	if o := b.known[v]; o != defined {
 		return 0, o
@@ -132,10 +131,9 @@ func (b *binding) variable(v datalog.VarID) (int64, outcome) {
 	return b.m.slotNumber(v)
 }
 
-// judge decides every literal that can be decided, and adds to the machine's
-// literals what negated atoms require. It reports whether the instance can hold, and
-// whether something in it overflowed.
-func (b *binding) judge() (holds, overflowed bool) {
+// evaluate decides the instance's literals and adds the conditions of its negated atoms to the
+// machine. It reports whether the instance can hold, and whether anything overflowed.
+func (b *binding) evaluate() (holds, overflowed bool) {
 	m := b.m
 	holds = true
 	note := func(o outcome) bool {

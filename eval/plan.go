@@ -7,51 +7,50 @@ import (
 	"molly/datalog"
 )
 
-// A plan is the order in which a rule's literals are joined, chosen once per rule:
-// what is bound narrows what comes next, and a literal that only tests comes as
-// early as its variables are bound.
+// A plan is a rule's join order, chosen at compile time. Bound variables narrow later lookups, and
+// each filter comes as soon as its variables are bound.
 type plan struct {
 	rule  *rule
 	steps []step
-	late  bool // looks for overflow: see overflow.go
+	late  bool // the plan is for overflow detection (overflow.go)
 }
 
 type stepKind uint8
 
 const (
 	matchStep  stepKind = iota // a positive atom: for each matching fact
-	absentStep                 // a negated atom: nothing that matches surely holds
+	absentStep                 // a negated atom: no matching fact may hold
 	checkStep                  // a comparison
 	bindStep                   // slot = expression
 )
 
-// window says which facts of a growing relation a step looks at: semi-naive
-// evaluation sees each combination of premises exactly once (old ⋈ new ⋈ known).
+// window selects the facts of a growing relation that a step reads, so that semi-naive evaluation
+// sees each combination of premises exactly once (old ⋈ new ⋈ known).
 type window uint8
 
 const (
 	allFacts   window = iota
-	oldFacts          // known before the last round
-	newFacts          // found in the last round
+	oldFacts          // known before the last iteration
+	newFacts          // found in the last iteration
 	knownFacts        // both
 )
 
 type step struct {
 	kind stepKind
 
-	// Of an atom.
+	// For atoms.
 	relation int
 	at       int
 	premise  int // number among the rule's positive atoms
 	window   window
 	key      []keyPart
-	index    int // which index of the relation finds the key; -1: none needed
+	index    int // the relation's index for the key, or -1 if none is needed
 	binds    []columnSlot
-	same     []columnPair // columns that hold a variable bound by this very atom
+	same     []columnPair // column pairs that repeat a variable first bound by this atom
 	read     []int        // the columns that the rule reads, if the others can be projected away
 	scratch  int          // where this step's key is in the plan's scratch space
 
-	// Of a comparison or a binding.
+	// For comparisons and bindings.
 	op          datalog.CompareOp
 	left, right expr
 	slot        int
@@ -109,7 +108,8 @@ func (c *compiler) plan(r *rule, first int, windows map[int]window) *plan {
 	return p.finish(false)
 }
 
-// latePlan matches only the plain columns of the positive atoms.
+// latePlan builds the plan for overflow detection, which matches only the plain columns of the
+// positive atoms.
 func (c *compiler) latePlan(r *rule) *plan {
 	p := &planner{compiler: c, rule: r, bound: make([]bool, len(r.Vars)), first: -1}
 	for i, l := range r.Body {
@@ -134,8 +134,7 @@ func (p *planner) drop(literal int) {
 	p.pending = slices.Delete(p.pending, i, i+1)
 }
 
-// placeTests appends every literal that can be decided or that binds a variable by
-// what is bound already.
+// placeTests appends a step for every filter and equality binding whose inputs are bound.
 func (p *planner) placeTests() {
 	for again := true; again; {
 		again = false
@@ -196,9 +195,8 @@ func (p *planner) bind(slot int, value expr) {
 	p.bound[slot] = true
 }
 
-// choose picks the atom to match next, or -1: one whose computed columns can be
-// computed, with all columns bound or else as many as possible, the first in the
-// body among equals.
+// choose returns the next atom to match, or -1. It prefers atoms whose expressions can be
+// evaluated, then fully bound atoms, then more bound columns, then body order.
 func (p *planner) choose() int {
 	if p.first >= 0 {
 		f := p.first

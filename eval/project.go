@@ -7,9 +7,9 @@ import (
 	"molly/datalog"
 )
 
-// Projection before joins. If a rule ignores some columns of an atom, the facts that agree on the
-// other columns lead to the same conclusions. The join then visits only the first of them, with
-// the OR of their literals.
+// Projection before joins. If a rule ignores some columns of an atom, facts that agree on the other
+// columns derive the same heads. The join then visits only the first of them, with the OR of their
+// literals.
 
 // An atom is projected if it has more than projectAbove facts and the space has more than
 // projectAfter firings. A small space keeps its complete lineage, so explanations can reuse it.
@@ -31,7 +31,7 @@ func readColumns(r *rule, atom *datalog.Atom) []int {
 	for c, a := range atom.Args {
 		unread := a.Kind == datalog.Wildcard || a.Kind == datalog.Variable && uses[a.Var] == 1
 		// The location determines the sender, and whether the rule's node is down.
-		if !unread || c == 0 && !r.residence.observer {
+		if !unread || c == 0 && !r.outage.observer {
 			columns = append(columns, c)
 		}
 	}

@@ -7,15 +7,12 @@ import (
 	"molly/datalog"
 )
 
-// A recursive stratum is grounded first, with the literals of its own facts left out. Then
-// its facts are taken by strongly connected components of the dependency graph (Tarjan, 1972),
-// in topological order. In a component with a cycle, equivalences "a fact holds when one of its
-// firings does" (Clark's completion) would also have solutions in which facts support only each
-// other, unfounded sets; the literals of the component are the least solution instead
-// (system.go).
+// A recursive stratum is first grounded without the literals of its own facts. The facts are then
+// processed by strongly connected component (Tarjan, 1972), in topological order. In a cyclic
+// component, Clark's completion ("a fact holds if and only if one of its firings does") would allow
+// unfounded sets, so the literals are computed as the least solution instead (system.go).
 
-// solve settles the literals of a recursive stratum, and takes facts and firings
-// that turn out false away.
+// solve computes the literals of a recursive stratum and removes false facts and firings.
 func (m *machine) solve(s *stratum) {
 	var facts []FactID
 	number := map[FactID]int{}
@@ -57,14 +54,13 @@ func (m *machine) positives(firing int) []FactID {
 	return m.premises[f.first : int(f.first)+len(m.rules[f.rule].positives)]
 }
 
-// solveComponent settles the literals of a component. All that supports it from outside
-// is settled.
+// solveComponent computes the literals of a component whose external premises are final.
 func (m *machine) solveComponent(s *stratum, component []FactID) {
 	if m.err != nil {
 		return
 	}
-	// Components of the same shape are solved in the same order, so that they share
-	// circuits: in a transitive closure there is one for each place where paths begin.
+	// Sorting makes isomorphic components share circuit nodes. A transitive closure has one such
+	// component per source.
 	slices.SortFunc(component, func(a, b FactID) int {
 		if c := int(m.facts[a].table - m.facts[b].table); c != 0 {
 			return c
@@ -84,8 +80,8 @@ func (m *machine) solveComponent(s *stratum, component []FactID) {
 	}
 }
 
-// equation says when a fact of a component holds: number is its place there. Firings that
-// need the fact itself are left out: what they derive is there without them.
+// equation builds the equation of a fact, given its index in the component. Firings that depend on
+// the fact itself add nothing and are omitted.
 func (m *machine) equation(s *stratum, id FactID, number int, place map[FactID]int) equation {
 	var e equation
 	f := &m.facts[id]
@@ -126,8 +122,8 @@ func (m *machine) equation(s *stratum, id FactID, number int, place map[FactID]i
 	return e
 }
 
-// whole is a firing's literal with those of its premises in the stratum.
-func (m *machine) whole(s *stratum, firing int) circuit.Lit {
+// fullLiteral returns a firing's literal ANDed with those of its premises in the stratum.
+func (m *machine) fullLiteral(s *stratum, firing int) circuit.Lit {
 	lits := append(m.lits[:0], m.firings[firing].lit)
 	for _, p := range m.positives(firing) {
 		if m.inStratum(s, p) {
@@ -138,12 +134,12 @@ func (m *machine) whole(s *stratum, firing int) circuit.Lit {
 	return m.circuit.And(lits...)
 }
 
-// settleFirings gives a fact's firings their whole literals and unlinks false ones.
+// settleFirings sets the full literals of a fact's firings and unlinks the false ones.
 func (m *machine) settleFirings(s *stratum, id FactID) {
 	link := &m.facts[id].firings
 	for *link != none {
 		f := &m.firings[*link]
-		f.lit = m.whole(s, int(*link))
+		f.lit = m.fullLiteral(s, int(*link))
 		if f.lit == circuit.False {
 			*link = f.next
 		} else {

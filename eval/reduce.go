@@ -6,8 +6,8 @@ import (
 )
 
 // Reduction by mutual exclusions (package mutex) starts after the first round with reduceFirings
-// firings and catches up from round 1. Its cost is quadratic in the size of a round, so it ends for
-// good once it does not pay.
+// firings and catches up from round 1. Its cost is quadratic in the size of a round, so it stops
+// permanently once it no longer pays off.
 const reduceFirings = 120
 
 // reduction is the state of the reducer of a space.
@@ -18,7 +18,7 @@ type reduction struct {
 	firings        int           // before the current round
 }
 
-// reduceStratum settles the facts of a complete stratum that the exclusions show to be constant.
+// reduceStratum replaces the facts of a complete stratum that the exclusions prove constant.
 func (m *machine) reduceStratum(s *stratum) {
 	r := m.reduction
 	if r == nil || r.Reducer == nil || m.err != nil {
@@ -29,7 +29,7 @@ func (m *machine) reduceStratum(s *stratum) {
 		return
 	}
 	if err := r.Read(m.ctx, m.circuit.Len()); err != nil {
-		m.fail(m.ended(err))
+		m.fail(m.describeMemoryError(err))
 		return
 	}
 	var constants []candidate
@@ -63,7 +63,7 @@ func (m *machine) reduceRound() {
 	}
 	for _, round := range r.rounds {
 		if err := r.EndRound(m.ctx, round); err != nil {
-			m.fail(m.ended(err))
+			m.fail(m.describeMemoryError(err))
 			return
 		}
 		if !r.Pays() {

@@ -2,14 +2,14 @@ package eval
 
 import "slices"
 
-// rewind forgets everything after the local rules of time t, and sends again. What was sent
-// before and arrives after t is still under way.
+// rewind undoes everything after the deductive rules of time t and re-evaluates from there.
+// Messages sent earlier that arrive after t stay in flight.
 func (m *machine) rewind(t int) {
 	k := m.marks[t]
 	ahead := m.ahead(t, k)
 	m.facts, m.firings, m.premises = m.facts[:k.facts], m.firings[:k.firings], m.premises[:k.premises]
 	m.groups, m.bindings, m.rows = m.groups[:k.groups], m.bindings[:k.bindings], m.rows[:k.rows]
-	m.drawn = m.drawn[:k.drawn]
+	m.aggregateHeads = m.aggregateHeads[:k.drawn]
 	m.lost, m.overflows = m.lost[:k.lost], m.overflows[:k.overflows]
 	m.values.forget(k.values)
 	m.ticks = k.ticks
@@ -29,15 +29,15 @@ func (m *machine) rewind(t int) {
 	}
 }
 
-// aheadFact is a fact that is concluded for a later time.
+// aheadFact is a fact that was derived for a later time.
 type aheadFact struct {
 	table *table
 	tuple []valueID
 	fact  FactID
 }
 
-// ahead empties the tables of the times after t, and returns what of them was there already at
-// the mark of t, in its order, without what has concluded it since.
+// ahead clears the tables after time t. It returns the facts that they held at mark k, in order,
+// with their later derivations removed.
 func (m *machine) ahead(t int, k mark) []aheadFact {
 	var list []aheadFact
 	for i := (t + 1) * len(m.program.Relations); i < len(m.tables); i++ {

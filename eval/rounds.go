@@ -6,12 +6,11 @@ import (
 	"molly/circuit"
 )
 
-// Kleene iteration solves any system: the unknowns start from false, and each round computes
-// them from the round before. Only a feedback vertex set is iterated, unknowns which every cycle
-// goes through (the cuts); in between, the others are computed in topological order, each from
-// those before it. After k rounds every derivation that meets at most k cuts on each path is
-// in. A fact that holds has a derivation in which no fact occurs twice on a path, so as many
-// rounds as there are cuts are enough, and a last pass; they end earlier when no cut changes.
+// Kleene iteration solves any system: the unknowns start as false, and each round recomputes them
+// from the previous one. Only a feedback vertex set (the cuts) is iterated; the other unknowns are
+// computed in between, in topological order. After k rounds, all derivations with at most k cuts on
+// each path are covered. Every true fact has a derivation that repeats no fact on a path, so one
+// round per cut plus a final pass suffices. Iteration stops early if no cut changes.
 
 func (s *system) rounds() []circuit.Lit {
 	value := make([]circuit.Lit, len(s.equations))
@@ -23,7 +22,7 @@ func (s *system) rounds() []circuit.Lit {
 	for i := range base {
 		base[i] = s.circuit.Or(s.equations[i].base...)
 	}
-	changed := make([]bool, len(s.equations)) // since the unknowns that use it were computed
+	changed := make([]bool, len(s.equations)) // changed since its users were last computed
 	compute := func(i int, first bool) (circuit.Lit, bool) {
 		e := &s.equations[i]
 		stale := first
@@ -86,7 +85,7 @@ func (s *system) cut() (others, cuts []int) {
 			}
 		}
 	}
-	waits := make([]int, n) // how many of its uses are left
+	waits := make([]int, n) // number of dependencies not yet removed
 	for i := range waits {
 		waits[i] = len(uses[i])
 	}

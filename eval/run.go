@@ -15,29 +15,27 @@ type Run struct {
 	machine  *machine
 }
 
-// Run executes the program under one scenario, which must be admissible. It ends
-// early with ctx's error, or with a *LimitError. An overflow does not end it: see
-// [Lineage.Overflows].
+// Run executes the program under an admissible scenario. It fails with ctx's error or a
+// *LimitError. Overflow is not an error: see [Lineage.Overflows].
 func (e *Evaluator) Run(ctx context.Context, spec failure.Spec, s failure.Scenario) (*Run, error) {
 	spec, err := e.checkScenario(spec, s)
 	if err != nil {
 		return nil, err
 	}
 	if err := context.Cause(ctx); err != nil {
-		return nil, err // a small run would end before it notices
+		return nil, err // a small run would finish without checking ctx
 	}
 	m := newMachine(ctx, e, spec.EOT, circuit.New())
 	m.constant = true
-	m.suffer(spec, s)
+	m.setScenario(spec, s)
 	if err := m.run(); err != nil {
 		return nil, err
 	}
 	return &Run{Lineage: &m.Lineage, Spec: spec, Scenario: s, machine: m}, nil
 }
 
-// Resume executes the same program under another scenario and shares with prev what
-// comes before the first observable difference. It takes prev over: prev must not be
-// used any more, whatever Resume returns.
+// Resume executes another scenario, reusing the rounds of prev before the first observable
+// difference. It consumes prev, even on error.
 func (e *Evaluator) Resume(ctx context.Context, prev *Run, s failure.Scenario) (*Run, error) {
 	if _, err := e.checkScenario(prev.Spec, s); err != nil {
 		return nil, err
@@ -52,7 +50,7 @@ func (e *Evaluator) Resume(ctx context.Context, prev *Run, s failure.Scenario) (
 	m := prev.machine
 	m.ctx = ctx
 	if from < m.eot {
-		m.suffer(prev.Spec, s)
+		m.setScenario(prev.Spec, s)
 		m.rewind(from)
 		if m.err != nil {
 			return nil, m.err
@@ -61,22 +59,22 @@ func (e *Evaluator) Resume(ctx context.Context, prev *Run, s failure.Scenario) (
 	return &Run{Lineage: &m.Lineage, Spec: prev.Spec, Scenario: s, machine: m}, nil
 }
 
-// suffer makes the faults of a scenario those of the run.
-func (m *machine) suffer(spec failure.Spec, s failure.Scenario) {
+// setScenario installs the faults of a scenario.
+func (m *machine) setScenario(spec failure.Spec, s failure.Scenario) {
 	m.net = givenFaults{s, spec}
 	m.outages = len(s.Of(failure.Outage)) > 0
 }
 
-// firstDifference is the first time at which what is kept or sent may differ: 0 or less where a
-// run must begin anew.
+// firstDifference returns the first time at which the @next or @async results of two scenarios may
+// differ. A result below 1 means that the run must restart.
 func (e *Evaluator) firstDifference(s, t failure.Scenario, spec failure.Spec) int {
 	first := spec.EOT
 	for len(s) > 0 || len(t) > 0 {
 		switch {
 		case len(t) == 0 || len(s) > 0 && s[0].Compare(t[0]) < 0:
-			first, s = min(first, e.shows(s[0], spec)), s[1:]
+			first, s = min(first, e.firstEffect(s[0], spec)), s[1:]
 		case len(s) == 0 || s[0] != t[0]:
-			first, t = min(first, e.shows(t[0], spec)), t[1:]
+			first, t = min(first, e.firstEffect(t[0], spec)), t[1:]
 		default:
 			s, t = s[1:], t[1:]
 		}
@@ -84,9 +82,9 @@ func (e *Evaluator) firstDifference(s, t failure.Scenario, spec failure.Spec) in
 	return first
 }
 
-// shows is the first time at which what is kept or sent may depend on a fault. What would arrive
-// at a node that is down was sent before.
-func (e *Evaluator) shows(f failure.Fault, spec failure.Spec) int {
+// firstEffect returns the first time at which a fault can affect @next or @async results. An outage
+// affects messages that were sent before it began.
+func (e *Evaluator) firstEffect(f failure.Fault, spec failure.Spec) int {
 	switch {
 	case f.Kind == failure.Crash && e.readCrash, f.Kind == failure.Outage && e.readOutage:
 		return 0

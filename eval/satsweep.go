@@ -6,52 +6,50 @@ import (
 	"molly/failure"
 )
 
-// SAT sweeping of a space (package satsweep). A circuit that is false in every admissible
-// scenario need not look so: where a program codes its state in integers, c(N, 3) and
-// c(N, 4) are both possible, never together, and what is concluded from both is joined again
-// and again. Such facts do no harm but that there can be hundreds of them for each real one.
+// SAT sweeping of a space (package satsweep). A circuit can be false in every admissible scenario
+// without folding to false. If a program keeps a counter, c(N, 3) and c(N, 4) are each possible but
+// never both, yet their joint consequences are joined again and again. Such facts are harmless, but
+// there can be hundreds for each real one.
 //
-// So when a stratum is complete, its facts that are false in all admissible scenarios are
-// dropped before anything reads them, and those that are true in all become certain. The
-// space says the same as before of every admissible scenario, and nothing of others. Where
-// sweeping is tried depends on counts only, so the space does not depend on the solver.
+// So when a stratum is complete, facts that are false in all admissible scenarios are dropped, and
+// those true in all become constant. The space stays exact for admissible scenarios only. When to
+// sweep depends only on counts, so the space does not depend on the solver.
 
-// Sweeping begins after a time at which many rules fired that do not fire without faults:
-// beginRatio times as many as do, and beginFirings. The space must also still be growing, because
-// sweeping pays by preventing growth.
+// Sweeping begins after a round with at least beginFirings firings, and beginRatio times as many as
+// without faults. The space must also still be growing, because sweeping pays off by preventing
+// growth.
 const (
 	beginRatio   = 10
 	beginFirings = 1000
 	beginGrowth  = 115 // percent of the previous round's firings
 )
 
-// A sample of a stratum's candidates is asked about first. If one in worthOf of them is
-// constant, all are; and as long as that is true of all, no sample is taken. Else the
-// stratum is left out, with exponential back-off: for one time, and the next times for
-// twice as long, up to longestBackoff.
+// A sample of a stratum's candidates is checked first. If at least one in worthOf is constant, all
+// candidates are checked, and sampling is skipped while that rate holds. Otherwise the stratum is
+// skipped with exponential back-off, from one round up to longestBackoff.
 const (
 	sampleSize     = 4
 	worthOf        = 4
 	longestBackoff = 64
 )
 
-// satSweep is the sweeping of a space under way.
+// satSweep is the state of SAT sweeping for a space.
 type satSweep struct {
 	*satsweep.Sweeper
 	spec     failure.Spec
 	always   bool
 	begun    bool
 	strata   []gain
-	without  circuit.Valuation // no faults
+	without  circuit.Valuation // the valuation of the failure-free scenario
 	previous int               // firings of the previous round
 	known    int               // firings that have been counted
 }
 
-// gain is what sweeping a stratum has brought so far.
+// gain records how well sweeping a stratum has paid off.
 type gain struct {
-	worth   bool // enough of the candidates were constant, the last time
-	until   int  // the time before which it is left out
-	backoff int  // how long it was left out the last time
+	worth   bool // enough candidates were constant in the last sweep
+	until   int  // skip the stratum before this time
+	backoff int  // length of the last back-off, in rounds
 }
 
 func newSATSweep(o satsweep.Options, c *circuit.Circuit, spec failure.Spec, nodes []string, strata int) *satSweep {
@@ -62,7 +60,7 @@ func newSATSweep(o satsweep.Options, c *circuit.Circuit, spec failure.Spec, node
 	}
 }
 
-// considerSATSweep looks back at a time, and begins to sweep if that is likely to pay.
+// considerSATSweep enables sweeping if the last round suggests that it will pay off.
 func (m *machine) considerSATSweep() {
 	w := m.satSweep
 	if w == nil || w.begun {
@@ -84,13 +82,13 @@ func (m *machine) considerSATSweep() {
 	w.begun = len(last) > beginRatio*without
 }
 
-// candidate is a fact that may be impossible, or certain.
+// candidate is a fact that may be constant.
 type candidate struct {
 	fact FactID
-	lit  circuit.Lit // may be false in all admissible scenarios; the fact's, or its complement
+	lit  circuit.Lit // the fact's literal or its complement, whichever may be always false
 }
 
-// satSweepStratum settles facts of a complete stratum that are the same in all admissible
+// satSweepStratum replaces the facts of a complete stratum that are constant in all admissible
 // scenarios.
 func (m *machine) satSweepStratum(number int) {
 	w := m.satSweep
@@ -98,7 +96,7 @@ func (m *machine) satSweepStratum(number int) {
 		return
 	}
 	if m.now >= m.eot-1 && !w.always && !w.Complete() {
-		return // little reads it any more, and the last times are the hardest to ask about
+		return // the last rounds have few readers and the hardest queries
 	}
 	s := &m.strata[number]
 	candidates := m.candidates(s)
@@ -121,7 +119,7 @@ func (m *machine) satSweepStratum(number int) {
 	m.replace(s, constants)
 }
 
-// candidates lists the facts of a stratum that are the same in all drawn scenarios.
+// candidates lists the facts of a stratum that are constant in all simulated scenarios.
 func (m *machine) candidates(s *stratum) []candidate {
 	var list []candidate
 	m.satSweep.Simulate()
@@ -140,8 +138,8 @@ func (m *machine) candidates(s *stratum) []candidate {
 	return list
 }
 
-// sample asks about a few of the candidates, one by one. It returns those that are
-// constant, and whether they are enough to ask about all.
+// sample checks a few candidates individually. It returns the constant ones, and whether there are
+// enough to check all.
 func (m *machine) sample(candidates []candidate) (constants []candidate, worth bool) {
 	n := min(sampleSize, len(candidates))
 	for i := 0; i < n && worthOf*len(constants) < n; i++ {
@@ -162,7 +160,7 @@ func (m *machine) constants(candidates []candidate) []candidate {
 	}
 	refuted, err := m.satSweep.Refuted(m.ctx, lits)
 	if err != nil {
-		m.fail(m.ended(err))
+		m.fail(m.describeMemoryError(err))
 		return nil
 	}
 	var constants []candidate
@@ -174,7 +172,7 @@ func (m *machine) constants(candidates []candidate) []candidate {
 	return constants
 }
 
-// replace makes constant facts of a stratum impossible, or certain.
+// replace sets the literals of constant facts to false or true.
 func (m *machine) replace(s *stratum, constants []candidate) {
 	if m.err != nil || len(constants) == 0 {
 		return
@@ -197,7 +195,7 @@ func (m *machine) replace(s *stratum, constants []candidate) {
 		}
 	}
 	for _, relation := range s.relations {
-		if t := m.table(relation, m.now); s.recursive { // what needed an impossible fact goes with it
+		if t := m.table(relation, m.now); s.recursive { // drop firings that depend on a false fact
 			for _, id := range t.ids {
 				m.settleFirings(s, id)
 			}

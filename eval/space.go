@@ -7,7 +7,7 @@ import (
 	"molly/failure"
 )
 
-// Space is the lineage of all executions of a failure specification.
+// Space is the symbolic evaluation of a failure model: the lineage of all its executions.
 type Space struct {
 	Lineage
 	Circuit *circuit.Circuit
@@ -15,20 +15,19 @@ type Space struct {
 	// Projected means that joins merged facts (BuildOptions.Project). Every literal is exact, but a
 	// firing may list only one of the premises that it stands for.
 	Projected bool
-	built     int // nodes of Circuit that the evaluation made; the first ones
+	built     int // size of Circuit when evaluation finished
 }
 
-// Fresh returns the space as it was when it had been evaluated: its circuit is a copy without what
-// was added since. What two questions add to the circuits of two copies is the same, whatever
-// was asked before.
+// Fresh returns the space with a copy of its circuit as evaluation left it, so that later queries
+// do not depend on nodes that earlier ones added.
 func (s *Space) Fresh() *Space {
 	fresh := *s
 	fresh.Circuit = s.Circuit.Prefix(s.built)
 	return &fresh
 }
 
-// Space evaluates the program once over functions of the faults that spec allows. It
-// ends early with ctx's error, or with a *LimitError.
+// Space evaluates the program once over Boolean functions of the faults that spec allows. It fails
+// with ctx's error or a *LimitError.
 func (e *Evaluator) Space(ctx context.Context, spec failure.Spec) (*Space, error) {
 	return e.Build(ctx, spec, BuildOptions{})
 }

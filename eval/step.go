@@ -1,12 +1,11 @@
 package eval
 
-// step runs one time: what the nodes hold and received becomes complete under their
-// local rules, and yields what they keep and what they send.
+// step evaluates one round of all nodes.
 //
 //	state, inbox ── deductive rules ──▸ complete state ──▸ next state, outbox
 //
-// State and inbox of time t are the facts that steps before put there; the next state goes to
-// time t+1, the outbox through the network to t+1 or later.
+// Earlier rounds derived the state and inbox for time t. The next state holds at t+1, and the
+// outbox arrives at t+1 or later.
 func (m *machine) step(t int) {
 	m.begin(t)
 	m.receive()
@@ -14,9 +13,9 @@ func (m *machine) step(t int) {
 	m.marks[t] = m.mark()
 	m.reduceRound()
 	if m.build.Round != nil && m.err == nil {
-		m.fail(m.ended(m.build.Round(t, &m.Lineage, m.circuit)))
+		m.fail(m.describeMemoryError(m.build.Round(t, &m.Lineage, m.circuit)))
 	}
-	if t < m.eot { // what is kept or sent at EOT does not matter
+	if t < m.eot { // @next and @async results at EOT are never read
 		m.keepAndSend()
 	}
 	m.considerSATSweep()
@@ -28,14 +27,14 @@ func (m *machine) step(t int) {
 	}
 }
 
-// begin turns to a time.
+// begin starts round t.
 func (m *machine) begin(t int) {
 	m.now, m.next, m.skip = t, t+1, nil
 	if m.options.SkipObservers && t < m.eot {
 		m.skip = m.observer
 	}
 	m.underWay = m.underWay[:0]
-	m.lookDown()
+	m.updateDown()
 }
 
 // complete closes the state under the deductive rules, one stratum after the other.
@@ -48,21 +47,20 @@ func (m *machine) complete() {
 	}
 }
 
-// keepAndSend draws the conclusions for the next time: what each node keeps, and the
-// messages that the network does not lose.
+// keepAndSend applies the @next and @async rules.
 func (m *machine) keepAndSend() {
 	for _, r := range m.inductive {
-		m.conclude(r)
+		m.derive(r)
 	}
 	m.holdOver()
 	for _, r := range m.async {
-		m.conclude(r)
+		m.derive(r)
 	}
 	m.inspectOverflows()
 }
 
-// conclude applies a rule to facts that are complete.
-func (m *machine) conclude(r *rule) {
+// derive applies a rule whose premises are complete.
+func (m *machine) derive(r *rule) {
 	if len(m.waiting) > 0 {
 		m.collectWaiting(r)
 	}
@@ -72,12 +70,12 @@ func (m *machine) conclude(r *rule) {
 	}
 }
 
-// skipped reports whether a relation is left out at this time.
+// skipped reports whether a relation is skipped in this round.
 func (m *machine) skipped(relation int) bool {
 	return m.skip != nil && m.skip[relation]
 }
 
-// mark is how much there was at the end of a time's local rules.
+// mark is a checkpoint for rewind: the sizes of all lists after a round's deductive rules.
 type mark struct {
 	facts, firings, premises, groups, bindings, rows, drawn, lost, overflows, values, ticks int
 }
@@ -85,6 +83,6 @@ type mark struct {
 func (m *machine) mark() mark {
 	return mark{
 		len(m.facts), len(m.firings), len(m.premises), len(m.groups),
-		len(m.bindings), len(m.rows), len(m.drawn), len(m.lost), len(m.overflows), len(m.values.list), m.ticks,
+		len(m.bindings), len(m.rows), len(m.aggregateHeads), len(m.lost), len(m.overflows), len(m.values.list), m.ticks,
 	}
 }

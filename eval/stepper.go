@@ -11,29 +11,27 @@ import (
 	"molly/failure"
 )
 
-// Stepper runs a program one node and one time at a time, with the state and the messages
-// that it is given: for simulators, debuggers and searches in which each node has its own
-// clock. A [Run] does the same for all nodes in lockstep (a test holds the two against each
-// other):
+// Stepper evaluates one round of one node from a given state and inbox, for simulators, debuggers
+// and searches in which each node has its own clock. A [Run] does the same for all nodes in
+// lockstep, and a test checks that they agree:
 //
 //	state, inbox ── deductive rules ──▸ closed state ──▸ next state, outbox
 //
-// The program is prepared once. Its tables and values are used again by the next step, so a
-// Stepper is not safe for concurrent use; make one for each goroutine.
+// The program is compiled once and the tables are reused, so a Stepper is not safe for concurrent
+// use. Create one per goroutine.
 type Stepper struct {
-	program  *datalog.Program // as it was given
+	program  *datalog.Program // the original, with absolute times instead of rows
 	clock    clock
 	observer []bool                  // by relation
 	protocol []bool                  // the complement
 	history  map[int][]datalog.RelID // by row: what the protocol reads at that absolute time
 	machine  *machine
-	values   int // how many the program has
-	inbox    int // how many of the machine's firings represent messages to an aggregate
+	values   int // number of interned program constants
+	inbox    int // number of leading firings that represent received aggregate messages
 }
 
-// NewStepper prepares a program for single steps of the given nodes. The error is a
-// *RemoteRuleError where a rule of the protocol is not local to one node. Of the options, the
-// bounds matter.
+// NewStepper compiles a program for single steps of the given nodes. It returns a *RemoteRuleError
+// if a protocol rule is not local to one node. It uses only the limits in o.
 func NewStepper(p *datalog.Program, nodes []string, o Options) (*Stepper, error) {
 	s := &Stepper{program: p, clock: newClock(p), observer: p.Observed(), history: map[int][]datalog.RelID{}}
 	s.protocol = make([]bool, len(s.observer))
@@ -48,7 +46,7 @@ func NewStepper(p *datalog.Program, nodes []string, o Options) (*Stepper, error)
 		if r.Timing == datalog.Deductive && s.observer[r.Head.Relation] {
 			continue
 		}
-		place, local := home(r.Rule)
+		place, local := ruleLocation(r.Rule)
 		if !local {
 			return nil, &RemoteRuleError{r.ID, r.Pos}
 		}
@@ -68,30 +66,28 @@ func NewStepper(p *datalog.Program, nodes []string, o Options) (*Stepper, error)
 	return s, nil
 }
 
-// State is what a node has at the beginning of a step. A node starts with State{Time: 1, Boot:
-// true}, and after an outage with what [Stepper.Restart] says; the facts that the program states
-// are added by the steps.
+// State is a node's state at the start of a step. It is initially State{Time: 1, Boot: true}, and
+// [Stepper.Restart] computes it after an outage. Each step adds the program's own facts.
 type State struct {
 	Time int  // the node's local time
-	Boot bool // the node starts, or comes back: it sees the builtin relation boot
-	// Facts are what @next rules kept for Time, and what held at those earlier times that
-	// @k atoms of the protocol read. They are sorted, so equal states are equal.
+	Boot bool // the node starts or restarts, so the built-in boot holds
+	// Facts holds the results of @next rules for Time, and the earlier facts that the protocol's @k
+	// atoms read. They are sorted, so states can be compared directly.
 	Facts []datalog.Fact
 }
 
-// Step is what a step of a node yields.
+// Step is the result of one step of a node.
 type Step struct {
 	Next State
-	// Sent are the node's messages, also to itself and to places that are no nodes, sorted
-	// by relation and tuple, each once. Arrived is not set: that is for the caller to decide.
-	// A message whose rule aggregates at the receiver is there once for each binding; the
-	// receiver's step aggregates what is in its inbox.
+	// Sent lists the node's messages, including those to itself and to unknown locations, sorted by
+	// relation and tuple and without duplicates. Arrived is left to the caller. An aggregate rule
+	// sends one message per binding, and the receiver's step aggregates them.
 	Sent []Message
 
 	stepper *Stepper
 }
 
-// OverflowError says that a rule computed a number that does not fit.
+// OverflowError reports an integer overflow in a rule.
 type OverflowError struct {
 	Rule int
 	Time int
@@ -102,14 +98,12 @@ func (e *OverflowError) Error() string {
 	return fmt.Sprintf("64-bit integer overflow at time %d, in the rule at %s", e.Time, e.Pos.Short())
 }
 
-// Step runs one step of a node: the facts that the program states at state.Time, the state
-// and the inbox are closed under the protocol's deductive rules; inductive rules give the next
-// state, asynchronous ones the outbox. The node sees the crashes and outages that are given, and
-// of the program's inputs those that are given for state.Time.
+// Step runs one step of a node. It closes the program's facts for state.Time, the state and the
+// inbox under the protocol's deductive rules, then derives the next state and the outbox. faults
+// supplies the crashes and outages that the node observes, and its inputs.
 //
-// It is a function of its arguments: the state is not changed, and results stay valid, except
-// that [Step.Facts] and [Step.Firings] answer only until the next call. The error is ctx's, an
-// *OverflowError, a *LimitError, or says what is wrong with the arguments.
+// Step is a pure function, but [Step.Facts] and [Step.Firings] work only until the next call. It
+// fails with ctx's error, an *OverflowError or a *LimitError, or if the arguments are invalid.
 func (s *Stepper) Step(ctx context.Context, node string, state State, inbox []Message, faults []failure.Fault) (*Step, error) {
 	m := s.machine
 	id, ok := m.values.known(datalog.String(node))
@@ -123,7 +117,7 @@ func (s *Stepper) Step(ctx context.Context, node string, state State, inbox []Me
 	if err := s.enter(state.Facts); err != nil {
 		return nil, err
 	}
-	s.show([]string{node}, faults)
+	s.enterFaults([]string{node}, faults)
 	s.give(state.Time, faults, func(place valueID) bool { return place == id })
 	m.memberAndNow(id, state.Time, circuit.True)
 	if boot := m.program.Boot; state.Boot && boot != datalog.NoRelation {
@@ -140,21 +134,20 @@ func (s *Stepper) Step(ctx context.Context, node string, state State, inbox []Me
 	return &Step{State{Time: state.Time + 1, Facts: s.kept()}, s.sent(), s}, nil
 }
 
-// Observe closes facts of any nodes at a time under the rules that [Stepper.Step] leaves out,
-// those of pre and post and what only feeds them. Facts of earlier times are for atoms that
-// read them with @k. Each node sees the given crashes and outages, and has what the program states
-// for this time, with the given inputs, unless one of the outages says that it is down. The result
+// Observe applies the observer rules, such as those for pre and post, to the facts of all nodes at
+// a time. Facts of earlier times serve @k atoms. Each node observes the given crashes and outages
+// and, unless it is down, has the program's facts and the given inputs for that time. The result
 // has no next state and no outbox.
 func (s *Stepper) Observe(ctx context.Context, time int, facts []datalog.Fact, faults []failure.Fault) (*Step, error) {
 	if err := s.begin(ctx, time); err != nil {
 		return nil, err
 	}
 	m := s.machine
-	m.node, m.skip = unmet, s.protocol
+	m.node, m.skip = noValue, s.protocol
 	if err := s.enter(facts); err != nil {
 		return nil, err
 	}
-	s.show(m.nodes, faults)
+	s.enterFaults(m.nodes, faults)
 	var down []valueID
 	for _, f := range faults {
 		if f.Kind == failure.Outage && f.Time <= time && time < f.Until {
@@ -174,9 +167,9 @@ func (s *Stepper) Observe(ctx context.Context, time int, facts []datalog.Fact, f
 	return &Step{stepper: s}, nil
 }
 
-// Restart is the state of a node that comes back from an outage at a time: next is the state that
-// it would have had when it went down. What is stable is still there; at the absolute times in
-// between that the protocol reads, it was there, too.
+// Restart returns a node's state when its outage ends at the given time. next is its state when the
+// outage began. Stable tuples survive, and also count as having held at the intervening absolute
+// times that the protocol reads.
 func (s *Stepper) Restart(next State, time int) State {
 	var list []datalog.Fact
 	for _, f := range next.Facts {
@@ -209,7 +202,7 @@ func (s *Stepper) begin(ctx context.Context, time int) error {
 	m.ctx, m.err = ctx, nil
 	m.facts, m.firings, m.premises = m.facts[:0], m.firings[:0], m.premises[:0]
 	m.groups, m.bindings, m.rows = m.groups[:0], m.bindings[:0], m.rows[:0]
-	m.drawn, m.overflows = m.drawn[:0], m.overflows[:0]
+	m.aggregateHeads, m.overflows = m.aggregateHeads[:0], m.overflows[:0]
 	clear(m.overflowed)
 	for i := range m.tables {
 		if m.tables[i].n > 0 {
@@ -225,7 +218,7 @@ func (s *Stepper) begin(ctx context.Context, time int) error {
 	return context.Cause(ctx)
 }
 
-// failed returns what ended the step.
+// failed returns the step's error, if any.
 func (s *Stepper) failed() error {
 	m := s.machine
 	if m.err != nil {

@@ -6,13 +6,13 @@ import (
 	"molly/circuit"
 )
 
-// closeStratum runs the deductive rules of one stratum to their least fixpoint and
-// settles the literals of its facts.
+// closeStratum runs the deductive rules of one stratum to their least fixpoint and computes the
+// literals of its facts.
 func (m *machine) closeStratum(number int) {
 	s := &m.strata[number]
 	for _, r := range s.once {
 		if !m.skipped(int(r.Head.Relation)) {
-			m.conclude(r)
+			m.derive(r)
 		}
 	}
 	if len(s.loop) > 0 && !m.skipped(s.relations[0]) {
@@ -35,9 +35,8 @@ func (m *machine) closeStratum(number int) {
 	m.inspectOverflows()
 }
 
-// ground finds all facts and firings of a recursive stratum, semi-naively: each
-// round joins what the last one found with what was known. Literals inside the
-// stratum are left out of the firings until solve adds them.
+// ground finds all facts and firings of a recursive stratum by semi-naive iteration. The firings
+// omit the literals of premises in the stratum until solve adds them.
 func (m *machine) ground(s *stratum) {
 	for _, relation := range s.relations {
 		m.windows[relation] = windowBounds{}
@@ -58,8 +57,8 @@ func (m *machine) ground(s *stratum) {
 	}
 }
 
-// round joins the new facts. A premise with another absolute time does not grow; a
-// rule that has only such premises here fires once.
+// round is one semi-naive iteration of a rule. Premises at an earlier absolute time do not grow, so
+// a rule whose recursive premises are all of that kind is applied only once.
 func (m *machine) round(r *rule, first bool) {
 	grows := false
 	for _, d := range r.deltas {
@@ -104,8 +103,7 @@ func (m *machine) support(id FactID) circuit.Lit {
 	return m.circuit.Or(lits...)
 }
 
-// inStratum reports whether a fact belongs to the stratum that is being solved: one
-// of its relations, now.
+// inStratum reports whether a fact belongs to the stratum in the current round.
 func (m *machine) inStratum(s *stratum, id FactID) bool {
 	f := &m.facts[id]
 	relations := len(m.program.Relations)

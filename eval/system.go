@@ -5,14 +5,14 @@ import (
 	"molly/datalog"
 )
 
-// The facts of a component are unknowns x of monotone Boolean equations
+// The facts of a component are the unknowns of monotone Boolean equations
 //
 //	x = base ∨ (guard ∧ y) ∨ (guard ∧ y ∧ z) ∨ …
 //
-// What holds in a run is their least solution (Knaster–Tarski), and it is computed under every
-// scenario at the same time, as circuits. Linear systems, with one unknown a term, are solved
-// by Gaussian elimination (elimination.go). Others may become linear (linearize.go). The rest
-// is solved by Kleene iteration (rounds.go).
+// A run corresponds to their least solution (Knaster–Tarski), which is computed as circuits for all
+// scenarios at once. Linear systems, with one unknown per term, are solved by Gaussian elimination
+// (elimination.go). Some others can be linearized (linearize.go). The rest are solved by Kleene
+// iteration (rounds.go).
 
 // A system is the equations of a component.
 type system struct {
@@ -28,15 +28,14 @@ type equation struct {
 
 // A term is the AND of its guard and some unknowns.
 //
-// Invariant: with is not empty, has no repetition, and not the equation's own unknown: in
-// the least solution, nothing needs itself.
+// Invariant: with is not empty, has no duplicates, and excludes the equation's own unknown, which
+// cannot affect the least solution.
 type term struct {
 	guard circuit.Lit
 	with  []int
 }
 
-// solve returns the least solution, by number. When something has ended the evaluation,
-// it returns anything.
+// solve returns the least solution, by unknown. The result is undefined if evaluation was aborted.
 func (s *system) solve() []circuit.Lit {
 	if !s.linear() && !s.linearize() {
 		return s.rounds()
@@ -55,11 +54,11 @@ func (s *system) linear() bool {
 	return true
 }
 
-// solveLinear splits a linear system into components, which there may be many of after a
-// rewriting, and eliminates the unknowns of each.
+// solveLinear splits a linear system into components, of which linearization can create many, and
+// solves each by elimination.
 func (s *system) solveLinear() []circuit.Lit {
 	solution := make([]circuit.Lit, len(s.equations))
-	place := make([]int, len(s.equations)) // in the component at hand; -1: elsewhere
+	place := make([]int, len(s.equations)) // index in the current component, or -1
 	for i := range place {
 		place[i] = -1
 	}

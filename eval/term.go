@@ -2,8 +2,7 @@ package eval
 
 import "molly/datalog"
 
-// expr is a term of a rule made ready to join: a constant is interned, a variable is a
-// slot of the binding.
+// expr is a compiled term: constants are interned, and variables are binding slots.
 type expr struct {
 	kind  datalog.TermKind // Variable, Constant or Expression
 	slot  int
@@ -27,7 +26,7 @@ func (c *compiler) expr(t datalog.Term) expr {
 // number computes an expression under the current bindings.
 func (m *machine) number(e *expr) (int64, outcome) { return m.arithmetic.number(e.term) }
 
-// slotNumber is the integer that a variable of the running join has.
+// slotNumber returns the integer value of a variable of the running join.
 func (m *machine) slotNumber(v datalog.VarID) (int64, outcome) {
 	return m.values.list[m.slots[v]].Number(), defined
 }
@@ -47,8 +46,8 @@ func (m *machine) term(e *expr) (valueID, outcome) {
 	return m.values.number(n), defined
 }
 
-// sought computes e as part of a key. A number that no tuple can have, because the run
-// has not met it, is not interned: a join may compute one for each pair of facts.
+// sought evaluates e as part of a lookup key. It does not intern new integers, which match no
+// tuple, because a join may compute one for each pair of facts.
 func (m *machine) sought(e *expr) (valueID, outcome) {
 	if e.kind != datalog.Expression {
 		return m.term(e)
@@ -57,7 +56,7 @@ func (m *machine) sought(e *expr) (valueID, outcome) {
 	if id, met := m.values.ints[n]; met {
 		return id, o
 	}
-	return unmet, o
+	return noValue, o
 }
 
 // side computes a side of a comparison.

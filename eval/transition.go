@@ -122,7 +122,7 @@ func (t *Transition) Step(ctx context.Context, c *circuit.Circuit, env *Environm
 		f.Wait = max(f.Wait-1, 0)
 		carried = append(carried, f)
 	}
-	r.Next = Unite(c, append(carried, r.combine((*machine).concluded)...))
+	r.Next = Unite(c, append(carried, r.combine((*machine).derivedForLater)...))
 	return r, context.Cause(ctx)
 }
 
@@ -218,8 +218,8 @@ func (m *machine) enterTuple(r datalog.RelID, row int, args []datalog.Value) Fac
 	return id
 }
 
-// concluded lists the tuples that the step derived for later times.
-func (m *machine) concluded() (list []Conditional) {
+// derivedForLater lists the tuples that the step derived for later times.
+func (m *machine) derivedForLater() (list []Conditional) {
 	for row := m.next; row <= m.eot; row++ {
 		for r := range m.program.Relations {
 			for _, id := range m.table(r, row).ids {

@@ -2,13 +2,12 @@ package eval
 
 import "slices"
 
-// small is the size up to which a set of tuples is searched by looking at all.
+// small is the size up to which a tuple set uses linear search.
 const small = 8
 
-// tupleSet is a set of tuples of one arity, numbered in the order of arrival.
+// tupleSet is a set of tuples of one arity, numbered in insertion order.
 //
-// Invariant: len(cols) == n·arity; slots is in use, and holds every tuple, as soon
-// as n > small.
+// Invariant: len(cols) == n·arity, and slots indexes every tuple once n > small.
 type tupleSet struct {
 	arity int
 	n     int
@@ -100,11 +99,11 @@ func mix(h uint64, v valueID) uint64 {
 	return h ^ h>>29
 }
 
-// index finds the tuples of a set by the values of some of its columns. It is
-// extended when it is asked, so that a set that grows keeps its indexes.
+// index is a hash index on some columns of a tupleSet. Lookups extend it lazily, so it stays valid
+// as the set grows.
 //
-// Invariant: the tuples with equal keys form a chain from first through next in
-// increasing order; upto tuples are in.
+// Invariant: it covers the first upto tuples. Tuples with equal keys are chained in increasing
+// order from first through next.
 type index struct {
 	columns []int
 	upto    int

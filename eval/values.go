@@ -10,8 +10,8 @@ import (
 // valueID is an interned value: equal values have equal numbers.
 type valueID = int32
 
-// unmet represents a value that no tuple has.
-const unmet valueID = -1
+// noValue is the ID of a value that occurs in no tuple.
+const noValue valueID = -1
 
 // values interns the values of a run.
 type values struct {
@@ -51,7 +51,7 @@ func (v *values) number(n int64) valueID {
 	return id
 }
 
-// forget forgets all values but the first n.
+// forget truncates the table to its first n values.
 func (v *values) forget(n int) {
 	for _, x := range v.list[n:] {
 		if x.Type() == datalog.Integer {

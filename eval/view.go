@@ -6,15 +6,14 @@ import (
 	"molly/datalog"
 )
 
-// View is what is shown of a run: some relations, at some times.
+// View selects the relations and times of a run to display.
 type View struct {
 	Relations []datalog.RelID // in this order
 	Times     []int           // sorted
-	Changes   bool            // what is new and what is gone at each time, not what holds
+	Changes   bool            // show only the tuples added and removed at each time
 }
 
-// Messages lists the messages of a run that a view shows: those of its relations that are sent at
-// its times.
+// Messages lists the run's messages in the view's relations that are sent at its times.
 func (v View) Messages(r *Run) []Message {
 	return slices.DeleteFunc(r.Messages(), func(m Message) bool {
 		_, shown := slices.BinarySearch(v.Times, m.Sent)

@@ -108,7 +108,7 @@ func (o Options) growth() func(eval.Growth) {
 func startSearch(ctx context.Context, w *World, o Options) *search {
 	return &search{ctx: ctx, options: o, world: w, eval: w.eval, bits: 64, clock: startClock(), verdict: &Verdict{
 		Kind: Unknown, Spec: o.Spec, Nodes: slices.Clone(o.Nodes), Strategy: o.Strategy, IgnoreNegation: o.IgnoreNegation,
-		Unseen: unseen(w.program, o.Spec),
+		Unseen: findBlindSpots(w.program, o.Spec),
 	}}
 }
 

@@ -10,7 +10,7 @@ import (
 	"molly/node"
 )
 
-// Context is what an actor can do in one step.
+// Context gives an actor access to the system during one step.
 type Context struct {
 	n      *actor
 	effect node.Effect
@@ -30,11 +30,10 @@ func (c *Context) Rand() *rand.Rand {
 // Name is the name of the node.
 func (c *Context) Name() string { return c.n.name }
 
-// Nodes are the names of all nodes, in order. They must not be changed.
+// Nodes returns the names of all nodes, in order. The caller must not modify the slice.
 func (c *Context) Nodes() []string { return c.n.system.config.Nodes }
 
-// Content reads what the node was started with into a value, as json.Unmarshal does. It does nothing
-// where the node was started with nothing.
+// Content unmarshals the node's start argument (Config.Content) into value, if there is one.
 func (c *Context) Content(value any) {
 	if c.n.content == nil {
 		return
@@ -44,7 +43,7 @@ func (c *Context) Content(value any) {
 	}
 }
 
-// Send sends a message: a value of one of the types in Config.Messages.
+// Send sends a message, whose type must be in Config.Messages.
 func (c *Context) Send(to string, message any) {
 	i, ok := c.n.system.number[to]
 	if !ok {
@@ -72,15 +71,15 @@ func (c *Context) Send(to string, message any) {
 	c.effect.Send = append(c.effect.Send, node.Message{To: i, Type: kind.name, Body: b})
 }
 
-// Set sets a timer of a name. One that is set already goes on.
+// Set sets the named timer. A timer that is already pending is unchanged.
 func (c *Context) Set(timer string) {
 	c.effect.Set = append(c.effect.Set, node.Timer{Type: timer, Key: node.Key{Bytes: 1, Masked: 1}})
 }
 
-// Clear clears a timer. It does nothing where it is not set.
+// Clear cancels the named timer, if it is pending.
 func (c *Context) Clear(timer string) { c.effect.Clear = append(c.effect.Clear, timer) }
 
-// Note says something about the step, for people.
+// Note attaches a human-readable note to the step.
 func (c *Context) Note(format string, args ...any) {
 	c.effect.Notes = append(c.effect.Notes, fmt.Sprintf(format, args...))
 }

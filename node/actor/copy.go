@@ -8,14 +8,14 @@ import (
 	"strings"
 )
 
-// copier replaces what a value refers to by copies, in place.
+// copier turns a shallow copy into a deep one, in place.
 type copier func(v reflect.Value)
 
-// copierOf is how values of a type are copied. Plain tells that the copy is what is read when the value is written as
-// JSON; it is not where JSON leaves something out or fails, or where the type has its own way to be written. A nil
-// copier has nothing to do. Within are the types that the type is in.
+// copierOf returns the copier for a type, or nil if a shallow copy suffices. plain reports that the
+// copy equals a JSON round trip, which is not so if JSON omits data, can fail, or uses custom
+// marshaling. within lists the enclosing types.
 func copierOf(t reflect.Type, within []reflect.Type) (copy copier, plain bool) {
-	if slices.Contains(within, t) || writesItself(t) {
+	if slices.Contains(within, t) || hasCustomEncoding(t) {
 		return nil, false
 	}
 	within = append(within, t)
@@ -66,7 +66,7 @@ func copierOf(t reflect.Type, within []reflect.Type) (copy copier, plain bool) {
 	return nil, false
 }
 
-// copied is a copy that can be addressed.
+// copied returns an addressable deep copy of v.
 func copied(v reflect.Value, deep copier) reflect.Value {
 	made := reflect.New(v.Type()).Elem()
 	made.Set(v)
@@ -76,7 +76,7 @@ func copied(v reflect.Value, deep copier) reflect.Value {
 	return made
 }
 
-// eachCopier copies what the elements of an array or a slice refer to.
+// eachCopier applies elem to each element of an array or slice.
 func eachCopier(elem copier) copier {
 	if elem == nil {
 		return nil
@@ -88,7 +88,7 @@ func eachCopier(elem copier) copier {
 	}
 }
 
-// structCopier copies what fields refer to.
+// structCopier returns the copier for a struct type.
 func structCopier(t reflect.Type, within []reflect.Type) (copier, bool) {
 	type part struct {
 		field int
@@ -116,7 +116,7 @@ func structCopier(t reflect.Type, within []reflect.Type) (copier, bool) {
 		for _, p := range parts {
 			f := v.Field(p.field)
 			if p.omit && f.Len() == 0 {
-				f.SetZero() // it is left out, and nil where it is read
+				f.SetZero() // JSON would omit it, so the receiver would see nil
 				continue
 			}
 			p.copy(f)
@@ -124,7 +124,7 @@ func structCopier(t reflect.Type, within []reflect.Type) (copier, bool) {
 	}, true
 }
 
-// tag reads the name of a field in JSON, and whether it is left out where it is empty. Other options are not known.
+// tag returns a field's JSON name and whether it has omitempty. known is false for other options.
 func tag(f reflect.StructField) (name string, omit, known bool) {
 	name, option, _ := strings.Cut(f.Tag.Get("json"), ",")
 	if name == "" {
@@ -138,7 +138,7 @@ var writers = []reflect.Type{
 	reflect.TypeFor[encoding.TextMarshaler](), reflect.TypeFor[encoding.TextUnmarshaler](),
 }
 
-// writesItself reports whether a type has a method that writes or reads its values.
-func writesItself(t reflect.Type) bool {
+// hasCustomEncoding reports whether a type has its own JSON or text marshaling.
+func hasCustomEncoding(t reflect.Type) bool {
 	return slices.ContainsFunc(writers, func(w reflect.Type) bool { return t.Implements(w) || reflect.PointerTo(t).Implements(w) })
 }

@@ -9,13 +9,13 @@ import (
 	"strings"
 )
 
-// kind is a type of messages or commands.
+// kind is a registered message or command type.
 type kind struct {
 	name string
 	of   reflect.Type
-	// plain tells that a copy is what JSON would make of a value, so there is no need to write it.
+	// plain means that a deep copy equals a JSON round trip, so encoding can be skipped.
 	plain bool
-	// deep copies what a value refers to; nil where it refers to nothing.
+	// deep completes a shallow copy; nil if the type has no references.
 	deep copier
 	// unsent warns of the fields that JSON silently omits.
 	unsent []string
@@ -23,7 +23,7 @@ type kind struct {
 
 // unsentFields returns a warning for each unexported field in a message type.
 func unsentFields(t reflect.Type, seen map[reflect.Type]bool) (warnings []string) {
-	if seen[t] || writesItself(t) {
+	if seen[t] || hasCustomEncoding(t) {
 		return nil
 	}
 	seen[t] = true
@@ -46,7 +46,7 @@ func unsentFields(t reflect.Type, seen map[reflect.Type]bool) (warnings []string
 	return warnings
 }
 
-// decode reads a value.
+// decode unmarshals a value of this type.
 func (k *kind) decode(text json.RawMessage) (any, error) {
 	v := reflect.New(k.of)
 	if len(text) > 0 {
@@ -68,7 +68,7 @@ func (k *kind) copy(value any) any {
 	return v.Interface()
 }
 
-// registry are types by name.
+// registry maps type names to kinds.
 type registry map[string]*kind
 
 func newRegistry(values []any) registry {
@@ -88,7 +88,7 @@ func newRegistry(values []any) registry {
 	return r
 }
 
-// of is the kind of a value.
+// of returns the kind of a value.
 func (r registry) of(v any) (*kind, bool) {
 	t := reflect.TypeOf(v)
 	if t == nil {
@@ -98,7 +98,7 @@ func (r registry) of(v any) (*kind, bool) {
 	return k, ok && k.of == t
 }
 
-// named is the kind of a name.
+// named returns the kind with the given name.
 func (r registry) named(name string) (*kind, error) {
 	k, ok := r[name]
 	if !ok {
@@ -107,7 +107,7 @@ func (r registry) named(name string) (*kind, error) {
 	return k, nil
 }
 
-// decode reads a value of a type by its name.
+// decode unmarshals a value of the named type.
 func (r registry) decode(name string, text json.RawMessage) (any, error) {
 	k, err := r.named(name)
 	if err != nil {

@@ -10,25 +10,25 @@ import (
 	"molly/node"
 )
 
-// Config says what a system of actors is.
+// Config describes a system of actors.
 type Config struct {
-	Name  string   // of the protocol
-	Nodes []string // names, none twice
+	Name  string   // the protocol's name
+	Nodes []string // unique node names
 	// New makes the actor of a node, which must be a pointer to a struct. Each call for a node must
 	// allocate a new actor with the same initial state.
 	New func(name string) Actor
-	// Messages and Commands have one value of each type that is sent, or asked for. The type's name is
-	// that of the message.
+	// Messages and Commands list one value of each message and command type. The Go type name
+	// identifies the message.
 	Messages, Commands []any
 	Order              node.Order
-	// Content is what nodes are started with, by name, written as JSON; nil starts all with nothing.
+	// Content, if set, returns each node's start argument, which is encoded as JSON.
 	Content func(name string) any
-	// Setup follows the starts of all nodes.
+	// Setup lists external events to apply after all nodes have started.
 	Setup []node.Action
-	// Oracle makes the judge of one execution, or is nil.
+	// Oracle, if set, creates the invariant checker for one execution.
 	Oracle func() node.Oracle
-	// Mask is what two messages have in common that are alike although they are of different executions,
-	// such as their kind without terms and counters; nil means all.
+	// Mask returns a fingerprint that matches a message across executions, such as its type without
+	// terms and counters. By default the whole message is compared.
 	Mask func(message any) string
 	// Model specifies the operations of Context.Invoke. The default is history.Register.
 	Model *history.Model
@@ -37,7 +37,7 @@ type Config struct {
 	Stagger []time.Duration
 }
 
-// system is a Config, looked up quickly.
+// system is a Config with lookup tables.
 type system struct {
 	config             Config
 	number             map[string]int
@@ -45,15 +45,14 @@ type system struct {
 	blueprints         []func() *blueprint // by node
 }
 
-// System makes a system of actors. It panics where the config cannot be one: this is a mistake in the
-// program that calls it.
+// System builds a node.System from actors. It panics if the Config is invalid.
 func System(c Config) *node.System {
 	s := &system{config: c, number: map[string]int{}, messages: newRegistry(c.Messages), commands: newRegistry(c.Commands)}
 	out := &node.System{
 		Name: c.Name, Nodes: c.Nodes, Order: c.Order, Oracle: c.Oracle, Model: c.Model,
 		Goal: c.Goal, Stagger: c.Stagger,
 		New:    func(i int) node.Node { return newActor(s, i) },
-		Decode: func(kind string, text json.RawMessage) (any, error) { return s.changed(kind, text) },
+		Decode: func(kind string, text json.RawMessage) (any, error) { return s.decodeEdited(kind, text) },
 	}
 	for i, name := range c.Nodes {
 		if _, twice := s.number[name]; twice {
@@ -73,8 +72,8 @@ func System(c Config) *node.System {
 	return out
 }
 
-// changed is a message that was written by hand. Nothing is one without content.
-func (s *system) changed(name string, text json.RawMessage) (any, error) {
+// decodeEdited decodes a message that the user wrote. Empty text gives the zero message.
+func (s *system) decodeEdited(name string, text json.RawMessage) (any, error) {
 	k, err := s.messages.named(name)
 	if err != nil {
 		return nil, err
@@ -88,7 +87,7 @@ func (s *system) changed(name string, text json.RawMessage) (any, error) {
 	return &body{kind: k, text: text, mask: s.config.Mask}, nil
 }
 
-// Body is the JSON of a value, as the body of an action. It panics where there is none.
+// Body encodes a value as the JSON body of an action. It panics if encoding fails.
 func Body(value any) json.RawMessage {
 	text, err := json.Marshal(value)
 	if err != nil {
@@ -97,7 +96,7 @@ func Body(value any) json.RawMessage {
 	return text
 }
 
-// Command is the action that asks a node of a system for something: a value of a type in Config.Commands.
+// Command returns the action that sends a command, whose type is in Config.Commands, to a node.
 func Command(s *node.System, name string, command any) node.Action {
 	for i, other := range s.Nodes {
 		if other == name {

@@ -49,7 +49,7 @@ var asynchrony = []mutant{
 	},
 	{
 		name: "an aggregate forgets what was sent before the last time", file: "eval/network.go",
-		old: "m.collect(r, m.drawn[start:start+len(r.head)], f)", new: "_ = start",
+		old: "m.collect(r, m.aggregateHeads[start:start+len(r.head)], f)", new: "_ = start",
 		packages: "./eval",
 	},
 	{

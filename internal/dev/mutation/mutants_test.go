@@ -45,7 +45,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "gini remembers what it gets wrong", file: "hazard/solver/gini.go",
-		old: "\t\ts.forget()\n", new: "",
+		old: "\t\ts.backtrack()\n", new: "",
 		packages: "./hazard/solver",
 	},
 	{
@@ -80,7 +80,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "one crash too many", file: "hazard/cnf/admissible.go",
-		old: "ending.demand(q, q.spec.Crashes)", new: "ending.demand(q, q.spec.Crashes+1)",
+		old: "ending.atMost(q, q.spec.Crashes)", new: "ending.atMost(q, q.spec.Crashes+1)",
 		packages: "./hazard/... ./verify",
 	},
 	{
@@ -194,7 +194,7 @@ var mutants = []mutant{
 		packages: "./eval",
 	},
 	{
-		name: "pre alone decides", file: "verify/judge.go",
+		name: "pre alone decides", file: "verify/checker.go",
 		old: "q.add(v, c.And(space.Lit(f), literal(v).Not()))", new: "q.add(v, literal(v).Not())",
 		packages: "./verify",
 	},
@@ -209,7 +209,7 @@ var mutants = []mutant{
 		packages: "./hazard/... ./verify",
 	},
 	{
-		name: "a node may crash twice", file: "hazard/cnf/ends.go",
+		name: "a node may crash twice", file: "hazard/cnf/ladder.go",
 		old: "\tif time > 1 {\n\t\tq.Add(-v.Happens, -r[time-2])\n\t}\n", new: "",
 		packages: "./hazard/... ./verify",
 	},
@@ -234,7 +234,7 @@ var mutants = []mutant{
 		packages: "./eval ./verify",
 	},
 	{
-		name: "failure-free outcomes are all outcomes", file: "verify/judge.go",
+		name: "failure-free outcomes are all outcomes", file: "verify/checker.go",
 		old: "\tif j.expectAll {\n\t\treturn true\n\t}\n\t_, found", new: "\tif j.expectAll || len(args) > 0 {\n\t\treturn true\n\t}\n\t_, found",
 		packages: "./verify",
 	},
@@ -340,7 +340,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "with --all, images are left out", file: "verify/symbolic.go",
-		old: "\tq := s.ask(s.question.any).Observe(s.violating)\n", new: "\tq := s.ask(s.question.any).Observe(s.violating)\n\tq.FirstOfExchangeable(s.representatives().group.Interchangeable())\n",
+		old: "\tq := s.ask(s.query.any).Observe(s.violating)\n", new: "\tq := s.ask(s.query.any).Observe(s.violating)\n\tq.FirstOfExchangeable(s.representatives().group.Interchangeable())\n",
 		packages: "./verify",
 	},
 	{

@@ -75,7 +75,7 @@ var wide = []mutant{
 	},
 	{
 		name: "a node that comes back is not counted among those that do", file: "hazard/cnf/admissible.go",
-		old: "q.faults.returning.demand(q, q.spec.Restarts)", new: "q.faults.returning.demand(q, q.spec.Restarts+1)",
+		old: "q.faults.returning.atMost(q, q.spec.Restarts)", new: "q.faults.returning.atMost(q, q.spec.Restarts+1)",
 		packages: "./hazard",
 	},
 	{
@@ -89,12 +89,12 @@ var wide = []mutant{
 		packages: "./hazard",
 	},
 	{
-		name: "never is read at EOT alone, in runs", file: "verify/judge.go",
+		name: "never is read at EOT alone, in runs", file: "verify/checker.go",
 		old: "for t := 1; t <= j.eot && j.program.Never", new: "for t := j.eot; t <= j.eot && j.program.Never",
 		packages: "./verify",
 	},
 	{
-		name: "never is read at EOT alone, in circuits", file: "verify/judge.go",
+		name: "never is read at EOT alone, in circuits", file: "verify/checker.go",
 		old: "\t\tfor t := 1; t <= j.eot; t++ {\n\t\t\tfor _, f := range byTuple(&space.Lineage, space.At(never, t)) {", new: "\t\tfor t := j.eot; t <= j.eot; t++ {\n\t\t\tfor _, f := range byTuple(&space.Lineage, space.At(never, t)) {",
 		packages: "./verify",
 	},

@@ -8,39 +8,38 @@ import (
 	"molly/failure"
 )
 
-// Unseen says what a certificate may not see, as pre and post are read at EOT alone: a
-// violation before that has passed by then. Its relations are sorted by name.
+// Unseen lists the relations, sorted by name, that can hide a transient violation, because pre and
+// post are checked only at EOT.
 //
-// A violation that post cures by getting what it lacked is none: pre is a promise for the end.
-// But what pre and post rest on may also vanish. A persistent relation, one with the rule
-// p(X1,…,Xk)@next :- p(X1,…,Xk), keeps all that it ever held, where no node comes back without
-// it; crash and outage are the same at every time; and a premise with an absolute time reads what was there then, from then on. What positive
-// premises, comparisons and no aggregate conclude from these within a time stays, too.
+// It is fine if a missing post tuple arrives by EOT. But a violation can also vanish because the
+// tuples that caused it do. That cannot happen to a persistent relation, with the rule
+// p(X1,…,Xk)@next :- p(X1,…,Xk), unless a restart clears it; to crash and outage, which are
+// timeless; to premises with an absolute time; or to tuples derived from these by deductive rules
+// without negation or aggregation.
 type Unseen struct {
-	// Forgotten are relations whose tuples make violations, and that need not keep them:
-	// facts of a time, messages, what is carried on under conditions or lost in an outage, and
-	// what an aggregate concludes, whose value may change.
+	// Forgotten lists relations whose tuples cause violations and may disappear: timed facts,
+	// messages, state that persists conditionally or is lost in an outage, and aggregates.
 	Forgotten []datalog.RelID
-	// TakenBack are relations whose tuples end violations though they are not what post
-	// waits for, and that may get some: pre reads them under notin, or post under two.
+	// TakenBack lists relations that can gain tuples which end a violation through negation: pre
+	// reads them under one notin, or post under two.
 	TakenBack []datalog.RelID
 }
 
-// Nothing reports whether a violation that post does not cure is one at EOT, too.
+// Nothing reports whether every violation lasts until EOT unless post gains the missing tuple.
 func (u Unseen) Nothing() bool { return len(u.Forgotten) == 0 && len(u.TakenBack) == 0 }
 
-// unseen looks at the rules of pre and post. Where there are none, it is about persistent
-// relations, of which all must be there in the end, or about never, which is read at every time.
-func unseen(p *datalog.Program, spec failure.Spec) Unseen {
+// findBlindSpots analyzes the rules of pre and post. Without them there are no blind spots: the
+// default invariant concerns only the final state, and never is checked at every time.
+func findBlindSpots(p *datalog.Program, spec failure.Spec) Unseen {
 	if !p.HasInvariant() {
 		return Unseen{}
 	}
-	return newEnding(p, spec).out
+	return newBlindSpotFinder(p, spec).out
 }
 
-// newEnding follows the rules of a program's pre and post.
-func newEnding(p *datalog.Program, spec failure.Spec) *ending {
-	e := &ending{
+// newBlindSpotFinder traverses the rules that pre and post depend on.
+func newBlindSpotFinder(p *datalog.Program, spec failure.Spec) *blindSpotFinder {
+	e := &blindSpotFinder{
 		program: p, restarts: spec.Restarts > 0, deductive: make([][]*datalog.Rule, len(p.Relations)),
 		carried: make([]bool, len(p.Relations)), grows: make([]bool, len(p.Relations)),
 		seen: map[reading]bool{},
@@ -69,7 +68,7 @@ func newEnding(p *datalog.Program, spec failure.Spec) *ending {
 		} else {
 			e.carried[h] = true
 		}
-		e.grows[h] = e.grows[h] || !keeps(r)
+		e.grows[h] = e.grows[h] || !isPersistenceRule(r)
 	}
 	e.read(reading{p.Pre, true, false})
 	e.read(reading{p.Post, false, false})
@@ -82,8 +81,8 @@ func newEnding(p *datalog.Program, spec failure.Spec) *ending {
 	return e
 }
 
-// keeps reports whether a rule only carries a relation on, as it is.
-func keeps(r *datalog.Rule) bool {
+// isPersistenceRule reports whether a rule only copies a relation to the next time.
+func isPersistenceRule(r *datalog.Rule) bool {
 	if r.Timing != datalog.Inductive || len(r.Body) != 1 || r.Body[0].Kind != datalog.Positive {
 		return false
 	}
@@ -94,25 +93,25 @@ func keeps(r *datalog.Rule) bool {
 		})
 }
 
-// reading is a way in which the invariant reads a relation.
+// reading is a relation with the polarity in which the invariant reads it.
 type reading struct {
 	relation datalog.RelID
-	harms    bool // its tuples make violations, rather than end them
+	harms    bool // its tuples cause violations rather than end them
 	negated  bool // it is read under some notin
 }
 
-// ending follows the deductive rules of an invariant.
-type ending struct {
+// blindSpotFinder traverses the deductive rules of an invariant.
+type blindSpotFinder struct {
 	program   *datalog.Program
-	restarts  bool              // nodes may come back, without what is not stable
+	restarts  bool              // nodes may restart and lose volatile state
 	deductive [][]*datalog.Rule // by head
-	carried   []bool            // by facts, or by inductive or asynchronous rules
-	grows     []bool            // it need not have at time 1 all that it ever has
+	carried   []bool            // has facts, or inductive or asynchronous rules
+	grows     []bool            // may gain tuples after time 1
 	seen      map[reading]bool
 	out       Unseen
 }
 
-func (e *ending) read(r reading) {
+func (e *blindSpotFinder) read(r reading) {
 	id := r.relation
 	if e.seen[r] || id == e.program.Crash || id == e.program.Outage {
 		return
@@ -141,8 +140,8 @@ func (e *ending) read(r reading) {
 	}
 }
 
-// change notes a relation that may get tuples, and perhaps lose some.
-func (e *ending) change(r reading, loses bool) {
+// change records a relation that may gain tuples, and lose them if loses is set.
+func (e *blindSpotFinder) change(r reading, loses bool) {
 	if helper := e.program.Relations[r.relation]; helper.Purpose == datalog.StoredHelper {
 		r.relation, _ = e.program.Lookup(helper.For)
 	}
