@@ -6,12 +6,11 @@ import (
 	"molly/verify/prove"
 )
 
-// Prove decides the program's invariant for every EOT and EFF; those of o and of the directive are
-// ignored. Of how it reads Settle, Caps, MaxValues, Progress and the bounds to search, which
-// default to those of the directive. The errors are those of
-// [Program.Question] and [prove.Prove].
+// Prove decides the program's invariant for every EOT and EFF, ignoring those bounds in o. It uses
+// the fields Settle, Caps, MaxValues and Progress of how, and its bounds to search, which default
+// to those of the directive. It fails like [Program.Question] and [prove.Prove].
 //
-// To minimize and explain a counterexample, verify a question under the Spec of its Witness.
+// To minimize and explain a counterexample, verify a Question under the Spec of its Witness.
 func (p *Program) Prove(ctx context.Context, o Options, how prove.Options) (*prove.Result, error) {
 	o.EOT, o.EFF = new(1), new(0)
 	s, err := p.Setting(o.Settings())

@@ -64,8 +64,7 @@ func formatTerms(terms []Term, vars []string) string {
 	return strings.Join(texts, ", ")
 }
 
-// Format writes a term with the given names of variables, and with no more
-// parentheses than needed.
+// Format writes a term with the given variable names and minimal parentheses.
 func (t Term) Format(vars []string) string {
 	var b strings.Builder
 	t.format(&b, vars)
@@ -97,7 +96,7 @@ func (t Term) formatOperand(b *strings.Builder, vars []string, parentheses bool)
 	b.WriteByte(')')
 }
 
-// binding is how strongly a term holds together: sums 1, products 2, the rest 3.
+// precedence is 1 for sums, 2 for products and 3 for all other terms.
 func (t Term) precedence() int {
 	switch {
 	case t.Kind != Expression:
@@ -112,8 +111,8 @@ func (t Term) precedence() int {
 // FormatLasting writes a fact that holds from its time on, such as log("b", "hello")@4..
 func (p *Program) FormatLasting(f Fact) string { return p.FormatFact(f) + ".." }
 
-// FormatInput writes an input, such as may log("b", "hello")@4..6; the parts of times that have
-// gaps are separated by commas.
+// FormatInput writes an input, such as may log("b", "hello")@4..6. Disjoint time ranges are
+// separated by commas.
 func (p *Program) FormatInput(in Input) string {
 	var parts []string
 	for i := 0; i < len(in.Times); {
@@ -137,8 +136,8 @@ func (p *Program) FormatInput(in Input) string {
 	return text
 }
 
-// FormatFact writes a fact as Dedalus text, such as log("b", "hello")@4; what holds at every
-// time is written without one.
+// FormatFact writes a fact as Dedalus text, such as log("b", "hello")@4. A timeless fact has no
+// suffix.
 func (p *Program) FormatFact(f Fact) string {
 	text := FormatTuple(p.Relations[f.Relation].Name, f.Args)
 	if f.Time == 0 {

@@ -1,7 +1,7 @@
-// Package debug is a debugger in a browser: a server on the machine's own address, with one page, over a
-// session of package node/session.
+// Package debug is a browser-based debugger: a loopback HTTP server with one page, backed by
+// package node/session.
 //
-// The server answers only who knows the token in its address, and only under its own name, so that no page of
-// another site can reach it. What nodes say of themselves is text to the page, never markup. The
-// history lives in the server: a page that is loaded again shows what it showed.
+// The server requires the token in its URL and its own host name, so that other sites cannot reach
+// it. Node output is displayed as text, never as markup. The server holds the history, so it
+// survives a page reload.
 package debug

@@ -7,8 +7,8 @@ import (
 	"molly/datalog"
 )
 
-// bound checks that something binds every variable of a rule: a plain column of a
-// positive atom, or an equality whose other side is bound.
+// bound checks that a rule is safe: every variable is bound by a plain column of a positive atom,
+// or by an equality with a bound term.
 func (ch *checker) bound(c *clause) {
 	ch.boundCounts(c)
 	isBound := boundVariables(c)
@@ -86,8 +86,8 @@ func boundVariables(c *clause) map[string]bool {
 	return bound
 }
 
-// singletons warns about variables that a rule uses once. Where the rule has a
-// sum, a variable that is used once can be meant: each binding of it counts.
+// singletons warns about variables that a rule uses only once. Rules with a sum are exempt, because
+// each binding of such a variable contributes to it.
 func (ch *checker) singletons(c *clause) {
 	for _, col := range c.cols {
 		if col.aggregate == datalog.Sum {

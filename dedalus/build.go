@@ -10,15 +10,15 @@ import (
 	"molly/internal/base/nearest"
 )
 
-// maxOperators is the greatest number of operators in one expression.
+// maxOperators limits the operators in one expression.
 const maxOperators = 1000
 
-// builder turns parsed nodes into the syntax tree. What the grammar lets through
-// and a single token shows to be wrong is reported here.
+// builder converts parse trees to the syntax tree. It reports the errors that the grammar accepts
+// but a single token reveals.
 type builder struct {
 	*reporter
-	broken    bool    // something of this clause was reported
-	operators int     // in the expression at hand
+	broken    bool    // the current clause has an error
+	operators int     // count in the current expression
 	counting  *clause // receives the counts; nil where none is allowed
 }
 
@@ -27,11 +27,11 @@ func (b *builder) fail(at span, code, message, hint string) {
 	b.reporter.fail(at, code, message, hint)
 }
 
-// clause builds a fact, an input or a rule; it returns nil for one that cannot be used.
+// clause builds a fact, an input or a rule. It returns nil on error.
 func (b *builder) clause(n *syntax.Tree) *clause {
 	b.broken = false
 	h := n.Head
-	c := &clause{span: spanOf(h.Name), name: h.Name.Value, fact: n.Body == nil, when: b.moment(h.Time)}
+	c := &clause{span: spanOf(h.Name), name: h.Name.Value, fact: n.Body == nil, when: b.timeSuffix(h.Time)}
 	b.prefixes(c, n)
 	for i, a := range h.Args {
 		if a.Star != nil {
@@ -63,7 +63,7 @@ func (b *builder) premises(n *syntax.Body) (list []*literal) {
 	return list
 }
 
-// constant builds a const clause; it returns nil for one that cannot be used.
+// constant builds a const clause. It returns nil on error.
 func (b *builder) constant(n *syntax.Const) *constant {
 	b.broken = false
 	k := &constant{span: spanOf(n.Name), Constant: Constant{Name: n.Name.Value}}
@@ -137,18 +137,18 @@ func compareOp(text string) datalog.CompareOp {
 }
 
 func (b *builder) atom(n *syntax.Atom) *atom {
-	a := &atom{span: spanOf(n.Name), name: n.Name.Value, when: b.moment(n.Time)}
+	a := &atom{span: spanOf(n.Name), name: n.Name.Value, when: b.timeSuffix(n.Time)}
 	for _, arg := range n.Args {
 		a.args = append(a.args, b.expression(arg))
 	}
 	return a
 }
 
-func (b *builder) moment(n *syntax.Time) moment {
+func (b *builder) timeSuffix(n *syntax.Time) timeSuffix {
 	if n == nil {
-		return moment{}
+		return timeSuffix{}
 	}
-	m := moment{span: spanOf(n.Word), word: n.Word.Value}
+	m := timeSuffix{span: spanOf(n.Word), word: n.Word.Value}
 	if n.Minus != nil {
 		m.word = "-" + m.word
 		m.span = spanOf(*n.Minus).to(m.span)
@@ -163,8 +163,8 @@ func (b *builder) moment(n *syntax.Time) moment {
 	return m
 }
 
-// until reads the second half of a range of times.
-func (b *builder) until(m *moment, n *syntax.Range) {
+// until reads the end of a time range.
+func (b *builder) until(m *timeSuffix, n *syntax.Range) {
 	m.ranged = true
 	m.whole = m.span.to(spanOf(n.Dots))
 	if n.Last == nil {
@@ -228,7 +228,7 @@ func (b *builder) integer(at span, digits string) int64 {
 	return v
 }
 
-// text returns what a string token says; a bad escape is reported where it is.
+// text returns the value of a string token, and reports an invalid escape at its position.
 func (b *builder) text(t syntax.Token) string {
 	if s, err := strconv.Unquote(t.Value); err == nil {
 		return s

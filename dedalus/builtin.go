@@ -19,18 +19,18 @@ const (
 // builtin is a relation that every program can read.
 type builtin struct {
 	name    string
-	form    string         // its columns, for people
-	types   []datalog.Type // of its columns
-	what    string         // what its tuples say
+	form    string         // the signature, for messages
+	types   []datalog.Type // column types
+	what    string         // a description, for messages
 	since   int            // the language version that introduced it
-	observe bool           // no node can see it, only an observer
+	observe bool           // only observer rules may read it
 }
 
 // free reports whether a program's own definition shadows the built-in. This holds for every
 // built-in added after version 1, so that adding one never invalidates a program.
 func (b *builtin) free() bool { return b.since > 1 }
 
-// builtins are the relations that the language gives, but for clock, which no program can read.
+// builtins lists the built-in relations, except clock, which programs cannot read.
 var builtins = []builtin{
 	{crashName, "crash(Observer, Node, Time)", []datalog.Type{datalog.Text, datalog.Text, datalog.Integer},
 		"describes the faults of the scenario", 1, true},
@@ -48,14 +48,14 @@ var builtins = []builtin{
 		"describes the faults of the scenario", 2, true},
 }
 
-// Builtin is a relation that every program can read, for people.
+// Builtin describes a built-in relation, for help texts.
 type Builtin struct {
 	Name string
-	Form string // with its columns: crash(Observer, Node, Time)
-	Free bool   // a program may have a relation of this name instead
+	Form string // the signature, such as crash(Observer, Node, Time)
+	Free bool   // a program may define its own relation with this name
 }
 
-// Builtins are the relations that the language gives.
+// Builtins lists the built-in relations.
 func Builtins() []Builtin {
 	var list []Builtin
 	for _, b := range builtins {
@@ -64,7 +64,7 @@ func Builtins() []Builtin {
 	return list
 }
 
-// builtinOf returns the builtin that a relation of the program is; nil where it is none.
+// builtinOf returns the built-in that a relation name refers to, or nil.
 func (ch *checker) builtinOf(name string) *builtin {
 	for i := range builtins {
 		if b := &builtins[i]; ch.aliases[b.name] == name {
@@ -79,7 +79,7 @@ func (ch *checker) builtinOf(name string) *builtin {
 	return nil
 }
 
-// observed reports whether a name is that of a builtin that only an observer can see.
+// observed reports whether name is a built-in that only observer rules may read.
 func (ch *checker) observed(name string) bool {
 	b := ch.builtinOf(name)
 	return b != nil && b.observe
@@ -110,7 +110,7 @@ func (ch *checker) reserved() {
 	}
 }
 
-// typeList says what columns hold, such as "two strings and an integer".
+// typeList describes column types, such as "two strings and an integer".
 func typeList(types []datalog.Type) string {
 	number := [...]string{"", "", "two ", "three "}
 	text := ""

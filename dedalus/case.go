@@ -7,7 +7,7 @@ import (
 	"molly/datalog"
 )
 
-// cases warns about relations whose names differ in case alone: they are different ones.
+// cases warns about relations whose names differ only in case.
 func (ch *checker) cases() {
 	seen := map[string]*relation{}
 	for _, r := range ch.relations {
@@ -17,15 +17,15 @@ func (ch *checker) cases() {
 			seen[key] = r
 			continue
 		}
-		ch.warn(r.place(), "case", fmt.Sprintf("%s and %s are different relations whose names differ only in case", r.name, other.name),
-			"use the same spelling, or more distinct names", ch.note(other.place(), other.name+" is here"))
+		ch.warn(r.firstSpan(), "case", fmt.Sprintf("%s and %s are different relations whose names differ only in case", r.name, other.name),
+			"use the same spelling, or more distinct names", ch.note(other.firstSpan(), other.name+" is here"))
 		if r.columns == other.columns {
 			ch.fix("write `"+other.name+"` for "+r.name, r.rename(other.name)...)
 		}
 	}
 }
 
-// rename are the edits that give a relation another name.
+// rename returns the edits that rename a relation.
 func (r *relation) rename(name string) (edits []Edit) {
 	for _, uses := range [][]use{r.defs, r.reads} {
 		for _, u := range uses {
@@ -35,16 +35,16 @@ func (r *relation) rename(name string) (edits []Edit) {
 	return edits
 }
 
-// place is where a relation appears first.
-func (r *relation) place() span {
+// firstSpan returns the relation's first definition, or else its first use.
+func (r *relation) firstSpan() span {
 	if len(r.defs) > 0 {
 		return r.defs[0].span
 	}
 	return r.reads[0].span
 }
 
-// similar warns about variables of a rule whose names differ in case alone, from each other or from a
-// constant of the program: they are different ones.
+// similar warns about variables of a rule whose names differ only in case from each other or from a
+// constant.
 func (ch *checker) similar(c *clause) {
 	first := map[string]*expr{}
 	told := map[string]bool{}
@@ -76,7 +76,7 @@ func (ch *checker) similar(c *clause) {
 	})
 }
 
-// occurrences are the edits that write another name for a variable of the clause.
+// occurrences returns the edits that rename a variable of the clause.
 func (c *clause) occurrences(variable, name string) (edits []Edit) {
 	c.exprs(func(e *expr) {
 		e.leaves(func(l *expr) {

@@ -6,7 +6,7 @@ func (ch *checker) check() {
 		ch.findOffNodes, ch.observers, ch.stableRelations, ch.declaredRelations, ch.syncedRelations, ch.ghostReads, ch.inputs, ch.cycles, ch.invariant,
 	}
 	if !ch.broken {
-		phases = append(phases, ch.definitions, ch.beginnings, ch.cases, ch.ordinaryNever)
+		phases = append(phases, ch.definitions, ch.missingBaseCases, ch.cases, ch.ordinaryNever)
 	}
 	for _, phase := range phases {
 		if phase(); ch.ended {
@@ -15,10 +15,10 @@ func (ch *checker) check() {
 	}
 }
 
-// shapes checks the clauses that need no other to be judged.
+// shapes runs the checks that need only one clause.
 func (ch *checker) shapes() {
 	for _, c := range ch.clauses {
-		if ch.over() {
+		if ch.canceled() {
 			return
 		}
 		ch.shape(c)
@@ -29,14 +29,14 @@ func (ch *checker) shapes() {
 // clauseByClause checks the rules one by one.
 func (ch *checker) clauseByClause() {
 	for _, c := range ch.clauses {
-		if ch.over() {
+		if ch.canceled() {
 			return
 		}
 		if !c.fact {
 			ch.bound(c)
 			ch.singletons(c)
 			ch.places(c)
-			ch.wideExcuses(c)
+			ch.wideExemptions(c)
 			ch.similar(c)
 		}
 	}

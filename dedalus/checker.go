@@ -2,16 +2,15 @@ package dedalus
 
 import "molly/datalog"
 
-// checker runs the checks of one program. Each has its own file and
-// reports all that it finds.
+// checker runs the static checks of one program. Each check has its own file and reports all that
+// it finds.
 //
-// The checks that judge the whole program by what it does not say (a relation
-// that nothing defines) are left out when a part of it could not be read, those
-// of little weight (a relation that nothing reads) when there is any error.
+// Checks for absence, such as undefined relations, are skipped if part of the program could not be
+// parsed. Minor ones, such as unused relations, are skipped if there is any error.
 type checker struct {
 	*reporter
 	clauses  []*clause
-	stable   []named // the relations that are declared so
+	stable   []named // the relations declared stable
 	consts   []*constant
 	broken   bool
 	language int
@@ -28,34 +27,33 @@ type checker struct {
 	byName    map[string]*relation
 	types     typeInference
 	times     []timed
-	ranges    int // how many facts the ranges state
+	ranges    int // number of facts that time ranges expand to
 }
 
-// relation is what the checks know of a relation. Its number is its place in the
-// order of appearance.
+// relation is the checker's record of a relation. IDs are assigned in order of appearance.
 type relation struct {
 	name    string
 	id      datalog.RelID
 	columns int
-	first   span   // where the number of columns was taken from
+	first   span   // the use that determined the arity
 	defs    []use  // facts and heads
 	reads   []use  // premises
-	types   []node // one a column
+	types   []node // one per column
 }
 
-// named is a name at its place.
+// named is a name with its source position.
 type named struct {
 	span
 	name string
 }
 
-// use is an appearance of a relation.
+// use is an occurrence of a relation.
 type use struct {
 	span
 	columns int
 }
 
-// The names of the relations that the language gives a meaning to.
+// Relation names with a special meaning.
 const (
 	clockName = "clock"
 	preName   = "pre"
@@ -68,6 +66,6 @@ const (
 type timed struct {
 	span
 	time int
-	what string // what never is, where the run ends before that time
+	what string // the consequence if the run ends earlier, for the warning
 	line string
 }

@@ -2,19 +2,19 @@ package dedalus
 
 import "slices"
 
-// Code is a kind of finding. docs/lint.md has a section on each.
+// Code is a kind of diagnostic. docs/lint.md has a section on each.
 type Code struct {
 	Name     string
-	Severity Severity // of the worst finding of this kind
-	Summary  string   // what is wrong, without a program at hand
-	// Warns means that a finding of this kind may be a warning: then a comment can ignore it.
+	Severity Severity // the highest severity of this kind
+	Summary  string   // a generic description
+	// Warns means that this kind can be a warning, which a comment can ignore.
 	Warns bool
 }
 
-// Codes are all kinds of findings about a program, by any command, in the order of their names.
+// Codes lists the diagnostic codes of all commands, sorted by name.
 func Codes() []Code { return slices.Clone(allCodes) }
 
-// CodeNamed is the kind of finding of a name.
+// CodeNamed looks up a diagnostic code.
 func CodeNamed(name string) (Code, bool) {
 	i, found := slices.BinarySearchFunc(allCodes, name, func(c Code, name string) int {
 		if c.Name < name {

@@ -8,18 +8,18 @@ import (
 	"molly/dedalus/syntax"
 )
 
-// Comment is a line comment of a program's text. The language gives a meaning to those
-// that set something (Settings); others have other readers.
+// Comment is a line comment. This package interprets directives (Settings); others interpret
+// comments such as expectations.
 type Comment struct {
 	Pos  datalog.Position // of the slashes
 	Text string           // what follows the slashes
-	Line string           // the whole line, without its end
+	Line string           // the whole line, without its terminator
 }
 
-// Comments returns the line comments of a text, in order. It is nil where the text is
-// not UTF-8, which Load reports. When ctx, which may be nil, ends, it returns some of them.
+// Comments returns the line comments of a text, in order, or nil if it is not UTF-8. If ctx, which
+// may be nil, ends, the list is incomplete.
 func Comments(ctx context.Context, name, text string) []Comment {
-	s := newSource(Source{Name: name, Text: text}, folder{})
+	s := newSource(Source{Name: name, Text: text}, directory{})
 	r := newReporter()
 	r.ctx = ctx
 	if !s.checkEncoding(r) {
@@ -28,13 +28,13 @@ func Comments(ctx context.Context, name, text string) []Comment {
 	return commentsOf(syntax.ScanComments(name, s.Text), s.line, r)
 }
 
-// CommentsOf returns the line comments of a text that is cut already.
+// CommentsOf returns the line comments of a parsed file.
 func CommentsOf(f *syntax.File) []Comment { return commentsOf(f.Tokens, f.Line, newReporter()) }
 
 func commentsOf(tokens []syntax.Token, line func(int) string, r *reporter) []Comment {
 	var list []Comment
 	for _, t := range tokens {
-		if r.over() {
+		if r.canceled() {
 			break
 		}
 		if t.Type != syntax.Comment {
@@ -47,7 +47,7 @@ func commentsOf(tokens []syntax.Token, line func(int) string, r *reporter) []Com
 	return list
 }
 
-// lineComment returns what a comment to the end of a line says.
+// lineComment returns the text of a // comment.
 func lineComment(t syntax.Token) (text string, ok bool) {
 	text, ok = strings.CutPrefix(t.Value, "//")
 	return strings.TrimSuffix(text, "\r"), ok

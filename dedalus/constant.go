@@ -11,16 +11,15 @@ import (
 	"molly/internal/base/nearest"
 )
 
-// Constant is a name that a program gives to a value: const K = 3;
+// Constant is a named value, declared as const K = 3;
 type Constant struct {
 	Name  string
 	Value datalog.Value
-	// Given tells that the value comes from [Loader.Constants].
+	// Given means that [Loader.Constants] overrides the value.
 	Given bool
 }
 
-// Constants returns the program's named constants, in the order of the text. Its clauses
-// hold their values.
+// Constants returns the named constants in source order. The clauses already contain their values.
 func (p *Program) Constants() []Constant { return p.constants }
 
 // constant is a const clause.
@@ -30,8 +29,7 @@ type constant struct {
 	used bool
 }
 
-// constants replaces the names of constants in all clauses by their values. It returns
-// false where that cannot be done.
+// constants substitutes the values of constants in all clauses, and reports whether it succeeded.
 func (ld *loading) constants() bool {
 	byName := map[string]*constant{}
 	ok := true
@@ -42,7 +40,7 @@ func (ld *loading) constants() bool {
 	for _, k := range ld.consts {
 		if first := byName[k.Name]; first != nil {
 			fail(k.span, fmt.Sprintf("constant %s is declared twice", k.Name), "", ld.note(first.span, "first declared here"))
-			if k.Value.Compare(first.Value) < 0 { // what else is found does not depend on the order
+			if k.Value.Compare(first.Value) < 0 { // makes further diagnostics independent of the order
 				first.Value = k.Value
 			}
 			continue
@@ -66,7 +64,7 @@ func (ld *loading) constants() bool {
 		k.Value, k.Given = v, true
 	}
 	for _, c := range ld.list {
-		if ld.over() {
+		if ld.canceled() {
 			return false
 		}
 		for _, col := range c.cols {
@@ -89,16 +87,16 @@ func (ld *loading) constants() bool {
 	return ok
 }
 
-// constantTime refuses a constant in the place of a time.
-func (ld *loading) constantTime(m moment, byName map[string]*constant, fail func(span, string, string, ...Note)) {
+// constantTime rejects a constant used as a time.
+func (ld *loading) constantTime(m timeSuffix, byName map[string]*constant, fail func(span, string, string, ...Note)) {
 	if k := byName[m.word]; k != nil && m.word != "next" && m.word != "async" {
 		fail(m.span, fmt.Sprintf("constant %s cannot be used as a time", k.Name), "constants can only be arguments; a time must be a number, such as `@1`",
 			ld.note(k.span, "the constant"))
 	}
 }
 
-// read reads the text of a value that replaces a constant's own: an integer where that is
-// one, else a string, with or without quotes.
+// read parses an override for the constant: an integer or, for a string constant, a string with
+// optional quotes.
 func (k *constant) read(text string) (v datalog.Value, problem string) {
 	if k.Value.Type() == datalog.Integer {
 		n, err := strconv.ParseInt(text, 10, 64)

@@ -9,7 +9,7 @@ import (
 	"molly/datalog"
 )
 
-// Severity tells errors from warnings.
+// Severity distinguishes errors, warnings and suggestions.
 type Severity int
 
 // The severities. A program with an error does not run.
@@ -29,41 +29,41 @@ func (s Severity) String() string {
 	return "error"
 }
 
-// MarshalText writes error or warning.
+// MarshalText returns the severity's name.
 func (s Severity) MarshalText() ([]byte, error) { return []byte(s.String()), nil }
 
-// Note names a second place that a diagnostic is about.
+// Note is a related source position of a diagnostic.
 type Note struct {
 	Pos  datalog.Position
 	Text string
 	Line string // the source line at Pos
 }
 
-// Diagnostic is one finding about a program.
+// Diagnostic is an error, warning or suggestion about a program.
 //
-// Invariant: Width ≥ 1; Line is the line of the file that Pos names, without its
-// end, or empty where Pos names no line.
+// Invariant: Width ≥ 1. Line is the source line at Pos without its terminator, or empty if Pos has
+// no line.
 type Diagnostic struct {
 	Severity Severity
 	Pos      datalog.Position
-	Code     string // the kind of finding, such as "unbound"
+	Code     string // the kind of diagnostic, such as "unbound"
 	Message  string
 	Line     string
-	Width    int // the number of characters from Pos that are meant
+	Width    int // number of characters to highlight from Pos
 	Notes    []Note
 	Hint     string
 	Fixes    []Fix // the first is what Hint proposes
 }
 
-// Warned is a warning that is about no place of the program.
+// Warned returns a warning without a source position.
 func Warned(code, format string, args ...any) Diagnostic {
 	return Diagnostic{Severity: Warning, Code: code, Width: 1, Message: fmt.Sprintf(format, args...)}
 }
 
-// Diagnostics is a list of findings, in the order of the program's text.
+// Diagnostics is a list of diagnostics in source order.
 type Diagnostics []Diagnostic
 
-// HasErrors reports whether some finding is an error.
+// HasErrors reports whether any diagnostic is an error.
 func (ds Diagnostics) HasErrors() bool {
 	return slices.ContainsFunc(ds, func(d Diagnostic) bool { return d.Severity == Error })
 }
@@ -74,7 +74,7 @@ func (ds Diagnostics) Errors() Diagnostics { return ds.of(Error) }
 // Warnings returns the warnings.
 func (ds Diagnostics) Warnings() Diagnostics { return ds.of(Warning) }
 
-// WarningsAsErrors returns the findings with each warning as an error.
+// WarningsAsErrors returns a copy in which every diagnostic is an error.
 func (ds Diagnostics) WarningsAsErrors() Diagnostics {
 	list := slices.Clone(ds)
 	for i := range list {
@@ -93,13 +93,13 @@ func (ds Diagnostics) of(s Severity) Diagnostics {
 	return list
 }
 
-// span is a stretch of characters on one line.
+// span is a range of characters on one line.
 type span struct {
 	pos   datalog.Position
 	width int
 }
 
-// to returns the span from s to the end of t, or s where t is on another line.
+// to returns the span from s to the end of t, or s if t is on another line.
 func (s span) to(t span) span {
 	if t.pos.File == s.pos.File && t.pos.Line == s.pos.Line && t.pos.Column >= s.pos.Column {
 		s.width = max(s.width, t.pos.Column+t.width-s.pos.Column)
@@ -107,7 +107,7 @@ func (s span) to(t span) span {
 	return s
 }
 
-// reporter collects findings and knows the text that they are about.
+// reporter collects diagnostics and holds the sources that they quote.
 type reporter struct {
 	sources []*source
 	byName  map[string]*source
@@ -115,11 +115,11 @@ type reporter struct {
 
 	ctx   context.Context // or nil
 	steps int
-	ended bool // the context has: what follows is in vain
+	ended bool // the context has ended, so further work is wasted
 }
 
-// over reports whether the context has ended. Whatever may take long asks at each step.
-func (r *reporter) over() bool {
+// canceled reports whether the context has ended. Long loops call it at each step.
+func (r *reporter) canceled() bool {
 	if r.steps++; r.steps&63 == 0 && r.ctx != nil && r.ctx.Err() != nil {
 		r.ended = true
 	}
@@ -128,7 +128,7 @@ func (r *reporter) over() bool {
 
 func newReporter() *reporter { return &reporter{byName: map[string]*source{}} }
 
-// add makes a source known; findings are sorted by the order of these calls.
+// add registers a source. Diagnostics are sorted by the order of these calls.
 func (r *reporter) add(s *source) {
 	s.order = len(r.sources)
 	r.sources = append(r.sources, s)
@@ -163,7 +163,7 @@ func (r *reporter) warn(at span, code, message, hint string, notes ...Note) {
 	r.report(Warning, at, code, message, hint, notes)
 }
 
-// sorted returns the findings in the order of the text, each once.
+// sorted returns the diagnostics in source order, without duplicates.
 func (r *reporter) sorted() Diagnostics {
 	order := func(p datalog.Position) int {
 		if s := r.byName[p.File]; s != nil {

@@ -12,16 +12,16 @@ import (
 	"molly/internal/base/nearest"
 )
 
-// directives collects the settings of several lines, which must not disagree.
+// directives merges the settings of several directive lines, which must not conflict.
 type directives struct {
 	settings Settings
 	language int             // 0 if no directive sets it
-	set      map[string]span // where each of the keys was set first
+	set      map[string]span // where each key was first set
 }
 
 func keyList() string { return "the keys are " + keyNames() }
 
-// read takes the directives among the comments of one file.
+// read parses the directives among a file's comments.
 func (d *directives) read(r *reporter, comments []syntax.Token) {
 	for _, t := range comments {
 		text, ok := strings.CutPrefix(t.Value, "//")
@@ -50,8 +50,8 @@ func (d *directives) read(r *reporter, comments []syntax.Token) {
 	}
 }
 
-// resemblesDirective reports whether a comment was meant to be a directive: it begins with
-// the tool's name in some spelling, and gives a key a value.
+// resemblesDirective reports whether a comment looks like a mistyped directive: a variant of
+// "molly", followed by key=value.
 func resemblesDirective(comment string) (first string, ok bool) {
 	sets := func(word string) bool {
 		key, _, assigns := strings.Cut(word, "=")
@@ -63,14 +63,13 @@ func resemblesDirective(comment string) (first string, ok bool) {
 	})
 }
 
-// directiveWord begins a directive, with a colon behind it.
+// directiveWord, followed by a colon, begins a directive.
 const directiveWord = "molly"
 
-// Resembles reports whether the text of a comment was meant to begin with a keyword and a
-// colon, and does not: its first word is the keyword in another case, or without the colon,
-// and the next word is one that could follow; or it is another form of the keyword, or the keyword
-// with an edit or two, and the same, or, where there is no colon, all that follows can be
-// nothing else. It returns the first word.
+// Resembles reports whether a comment looks like a mistyped "keyword:", and returns its first word.
+// That word must be the keyword in any case, begin with it, or be an edit or two away, and follows
+// must accept the next word. If the word differs by more than case and has no colon, surely must
+// also accept the rest.
 func Resembles(comment, keyword string, follows, surely func(text string) bool) (first string, ok bool) {
 	comment = strings.TrimLeftFunc(comment, unicode.IsSpace)
 	if strings.HasPrefix(comment, keyword+":") {
@@ -90,14 +89,13 @@ func Resembles(comment, keyword string, follows, surely func(text string) bool) 
 	return first, len(words) > 0 && follows(words[0]) && (colon || lower == keyword || surely(rest))
 }
 
-// Misspelled reports whether the comment was meant to be a directive, and sets nothing:
-// an error of the program that has it.
+// Misspelled reports whether the comment is a mistyped directive, which is an error.
 func (c Comment) Misspelled() bool {
 	_, ok := resemblesDirective(c.Text)
 	return ok
 }
 
-// line reads the words of one directive, which begin at a byte offset.
+// line parses the words of one directive, starting at a byte offset.
 func (d *directives) line(r *reporter, t syntax.Token, start int) {
 	here := map[string]bool{}
 	words := 0
@@ -168,7 +166,7 @@ func (d *directives) word(r *reporter, at span, word string, here map[string]boo
 	at.width -= utf8.RuneCountInString(key) + 1
 	var one Settings
 	if err := one.Set(key, value); err != nil {
-		d.refuse(r, at, err)
+		d.reportInvalid(r, at, err)
 		return
 	}
 	first, set := d.set[key]
@@ -177,7 +175,7 @@ func (d *directives) word(r *reporter, at span, word string, here map[string]boo
 			d.set = map[string]span{}
 		}
 		d.set[key] = whole
-		_ = d.settings.Set(key, value) // as before
+		_ = d.settings.Set(key, value) // already validated above
 		return
 	}
 	if settingKeys[k].value(&d.settings) != settingKeys[k].value(&one) {
@@ -186,9 +184,8 @@ func (d *directives) word(r *reporter, at span, word string, here map[string]boo
 	}
 }
 
-// refuse reports a value that a key cannot have. Of a list of nodes, it marks the name that is
-// wrong.
-func (d *directives) refuse(r *reporter, at span, err error) {
+// reportInvalid reports an invalid value. In a node list, it highlights the offending name.
+func (d *directives) reportInvalid(r *reporter, at span, err error) {
 	var v *ValueError
 	if !errors.As(err, &v) {
 		r.fail(at, "directive", err.Error(), "")

@@ -1,18 +1,15 @@
-// Package dedalus turns Dedalus files into a checked [datalog.Program].
+// Package dedalus turns Dedalus source into a checked [datalog.Program]. It is low-level: most
+// users need only molly.Load.
 //
-// The way of a program: the files named on the command line are read, with what
-// they include ([Loader]). Each file is cut into tokens once, the tokens are cut
-// into clauses at their semicolons, and a participle grammar parses one clause
-// after the other, so that a broken clause does not hide what is wrong in the
-// next one. The clauses become a small syntax tree, and the checks walk over it:
-// the shape of clauses, names and numbers of columns, what binds each variable,
-// the types of columns, the places of rules, cycles through negation, the
-// invariant. None of them stops at its first finding. A program without errors is
-// lowered: every name becomes a number.
+// A [Loader] reads the given files and their includes. Each file is tokenized once and split into
+// clauses at semicolons. A participle grammar parses each clause separately, so a syntax error does
+// not hide errors in later clauses. The checks then walk a small syntax tree: clause shape, names
+// and arities, variable binding, column types, rule locations, stratification and the invariant.
+// None stops at its first error. A program without errors is lowered, which resolves every name to
+// a number.
 //
-// The package is independent of evaluation and of faults: an absolute time beyond
-// the end of a run is found by [Program.Horizon], which is told that end. It does
-// not reorder the premises of a rule and does not fold constants.
+// The package does not evaluate programs; [Program.Horizon] takes an EOT and finds the absolute
+// times beyond it. Premises are not reordered, and constants are not folded.
 //
-// The language itself is described in docs/language.md.
+// docs/language.md describes the language.
 package dedalus

@@ -8,8 +8,7 @@ import (
 	"molly/datalog"
 )
 
-// times returns the first and the last time at which a relation can hold something, as far
-// as the rows go; the first is 0 where there is none.
+// times returns the first and last computed round in which a relation can be non-empty, or zeros.
 func (x *presence) times(r datalog.RelID) (first, last int) {
 	for t := 1; t < len(x.rows); t++ {
 		if x.rows[t][r] {
@@ -22,7 +21,7 @@ func (x *presence) times(r datalog.RelID) (first, last int) {
 	return first, last
 }
 
-// since returns the first time at which a premise can be true, 0 where there is none.
+// since returns the first time at which a premise can hold, or 0.
 func (x *presence) since(a datalog.Atom) int {
 	if a.At == 0 {
 		first, _ := x.times(a.Relation)
@@ -34,16 +33,15 @@ func (x *presence) since(a datalog.Atom) int {
 	return a.At
 }
 
-// lost is a premise whose relation holds nothing any more at a time at which it is needed.
+// lost is a premise whose relation is empty by the time it is needed.
 type lost struct {
 	atom datalog.Atom
 	time int
-	with *datalog.Atom // what else is needed then; nil: it is the end of the run
+	with *datalog.Atom // the other premise that is needed then; nil for the invariant at EOT
 }
 
-// dropped warns about relations that hold something for a time, that nothing keeps, and
-// that are needed later: at the end of the run by pre or post, or by a rule that never
-// fires because another premise of it comes too late.
+// dropped warns about relations that are not persisted but are needed later: by pre or post at EOT,
+// or by a rule that never fires because another premise holds too late.
 func (p *Program) dropped(eot int) Diagnostics {
 	x := presenceOf(p.program, eot)
 	var found []lost
@@ -85,14 +83,14 @@ func (p *Program) resent(l lost, reported map[datalog.RelID]bool) bool {
 	return false
 }
 
-// neverTogether finds what is lost of a rule whose premises hold at different times only.
+// neverTogether appends the expired premises of a rule whose premises never hold in the same round.
 func (x *presence) neverTogether(found []lost, r *datalog.Rule) []lost {
 	for t := 1; t < len(x.rows); t++ {
 		if x.fires(r, t) {
 			return found
 		}
 	}
-	var latest *datalog.Atom // of the premises, the one that comes last
+	var latest *datalog.Atom // the premise that first holds last
 	for i, l := range r.Body {
 		if l.Kind != datalog.Positive {
 			continue
@@ -117,9 +115,8 @@ func (x *presence) neverTogether(found []lost, r *datalog.Rule) []lost {
 	return found
 }
 
-// blame finds what would have to be kept for a relation to hold something at a time: it
-// follows deductive rules down to relations that a fact, a message or an @next rule gives
-// their tuples for one time.
+// blame finds the relations that must be persisted for r to be non-empty when needed. It follows
+// deductive rules down to relations that a fact, a message or an @next rule fills for one round.
 func (x *presence) blame(found []lost, r datalog.RelID, need lost, seen map[datalog.RelID]bool) []lost {
 	if seen[r] {
 		return found
@@ -143,20 +140,19 @@ func (x *presence) blame(found []lost, r datalog.RelID, need lost, seen map[data
 func (x *presence) blameAtom(found []lost, l lost, seen map[datalog.RelID]bool) []lost {
 	r := l.atom.Relation
 	if first, _ := x.times(r); first == 0 || first > l.time {
-		return found // it was never there
+		return found // it never held
 	}
 	_, given := x.origin(r)
 	switch {
 	case x.kept(r):
-		return found // by a rule that ends at some time, for other reasons
+		return found // it is persisted, and becomes empty for another reason
 	case given:
 		return append(found, l)
 	}
 	return x.blame(found, r, l, seen)
 }
 
-// origin returns the place of the first fact, input or rule that gives a relation tuples
-// for one time.
+// origin returns the position of the first fact, input, @next rule or @async rule for a relation.
 func (x *presence) origin(r datalog.RelID) (datalog.Position, bool) {
 	for _, f := range x.program.Facts {
 		if f.Relation == r {
@@ -176,7 +172,7 @@ func (x *presence) origin(r datalog.RelID) (datalog.Position, bool) {
 	return datalog.Position{}, false
 }
 
-// kept reports whether some @next rule carries a relation on.
+// kept reports whether some @next rule derives a relation from itself.
 func (x *presence) kept(r datalog.RelID) bool {
 	return slices.ContainsFunc(x.program.Rules, func(rule datalog.Rule) bool {
 		return rule.Head.Relation == r && rule.Timing == datalog.Inductive &&
@@ -186,7 +182,7 @@ func (x *presence) kept(r datalog.RelID) bool {
 	})
 }
 
-// droppedDiagnostic says what is lost, and how to keep it.
+// droppedDiagnostic describes an expired relation and how to persist it.
 func (p *Program) droppedDiagnostic(x *presence, l lost) Diagnostic {
 	relation := p.program.Relations[l.atom.Relation]
 	first, last := x.times(l.atom.Relation)
@@ -216,7 +212,7 @@ func (p *Program) droppedDiagnostic(x *presence, l lost) Diagnostic {
 	return d
 }
 
-// Persistence is the rule that keeps a relation.
+// Persistence returns the text of the rule that persists a relation.
 func Persistence(relation string, columns int) string {
 	args := arguments(columns)
 	return fmt.Sprintf("%s(%s)@next :- %s(%s);", relation, args, relation, args)

@@ -110,7 +110,7 @@ func (ch *checker) overwrittenChanges(p *datalog.Program) {
 	}
 	reported := map[datalog.RelID]bool{}
 	for _, w := range steadyWriters(p, steady, func(id datalog.RelID) bool { return changes[id] != nil }) {
-		if reported[w.relation] || ch.over() {
+		if reported[w.relation] || ch.canceled() {
 			continue
 		}
 		i := slices.IndexFunc(changes[w.relation], func(r *datalog.Rule) bool { return ch.mayChange(p, r, w) })

@@ -9,16 +9,14 @@ import (
 	"molly/internal/base/nearest"
 )
 
-// beginnings warns about relations that can never hold a tuple, because only rules
-// define them that need a tuple of theirs first: such as one that has its rule of
-// persistence and nothing that it could keep.
+// missingBaseCases warns about relations that are always empty because all their rules are
+// recursive, such as one that has only a persistence rule.
 //
-// A relation can hold something when it has a fact, or a rule whose positive premises
-// all can; one that nothing defines has its own warning, and counts as one that can. Of
-// those that cannot, the ones are named that depend on each other and on no other such
-// relation: the rest follows from them. Files without pre, post and never are not judged: they
-// may be a part of a program.
-func (ch *checker) beginnings() {
+// A relation can be non-empty if it has a fact, or a rule whose positive premises all can.
+// Undefined relations have their own warning and are assumed non-empty. Only components that depend
+// on no other empty relation are reported, because the rest follows. Files without pre, post and
+// never are skipped: they may be fragments.
+func (ch *checker) missingBaseCases() {
 	if !ch.defined(preName) && !ch.defined(postName) && !ch.hasNever() {
 		return
 	}
@@ -29,7 +27,7 @@ func (ch *checker) beginnings() {
 	for again := true; again; {
 		again = false
 		for _, c := range ch.clauses {
-			if ch.over() {
+			if ch.canceled() {
 				return
 			}
 			if head := ch.byName[c.name].id; !can[head] && len(ch.missing(c, can)) == 0 {
@@ -51,7 +49,7 @@ func (ch *checker) beginnings() {
 		}
 	}, func(members []int) {
 		number++
-		first := true // no member needs another component's relation
+		first := true // no member depends on an empty relation in another component
 		for _, m := range members {
 			component[m] = number
 		}
@@ -60,13 +58,13 @@ func (ch *checker) beginnings() {
 				first = first && component[w] == number
 			}
 		}
-		if first && !can[members[0]] && !ch.over() {
-			ch.neverBegins(members, can)
+		if first && !can[members[0]] && !ch.canceled() {
+			ch.reportNoBaseCase(members, can)
 		}
 	})
 }
 
-// missing lists the relations of a clause's positive premises that hold nothing.
+// missing lists the relations of a clause's positive premises that are not known to be derivable.
 func (ch *checker) missing(c *clause, can []bool) []datalog.RelID {
 	var list []datalog.RelID
 	c.atoms(func(a *atom, negated bool) {
@@ -77,8 +75,8 @@ func (ch *checker) missing(c *clause, can []bool) []datalog.RelID {
 	return list
 }
 
-// neverBegins reports relations that need each other.
-func (ch *checker) neverBegins(members []int, can []bool) {
+// reportNoBaseCase warns about a component of always-empty relations.
+func (ch *checker) reportNoBaseCase(members []int, can []bool) {
 	var names, others []string
 	for _, m := range members {
 		names = append(names, ch.relations[m].name)
@@ -101,8 +99,7 @@ func (ch *checker) neverBegins(members []int, can []bool) {
 	ch.warn(first.defs[0].span, "never-defined", message, hint)
 }
 
-// nearestInAnyCase is the name that was probably meant: one that differs in case alone,
-// or else the nearest one.
+// nearestInAnyCase suggests a name: one that differs only in case, or else the most similar one.
 func nearestInAnyCase(name string, names []string) string {
 	same := func(n string) bool { return n != name && strings.EqualFold(n, name) }
 	if i := slices.IndexFunc(names, same); i >= 0 {

@@ -27,7 +27,7 @@ func (s *desugaring) atEveryNode(c *clause) []*clause {
 	}
 	node, time := c.variable("N"), c.variable("T")
 	rule := *c
-	rule.fact, rule.when, rule.cols = false, moment{}, slices.Concat([]column{{expr: node}}, c.cols[1:])
+	rule.fact, rule.when, rule.cols = false, timeSuffix{}, slices.Concat([]column{{expr: node}}, c.cols[1:])
 	rule.body = []*literal{c.premise(datalog.Positive, s.builtin(nowName), []*expr{node, time})}
 	bound := func(op datalog.CompareOp, limit int) {
 		rule.body = append(rule.body, c.comparison(time, op, c.constant(datalog.Int(int64(limit)))))

@@ -24,7 +24,7 @@ func (ch *checker) expiredPremises(p *datalog.Program) {
 	})
 	reported := map[datalog.RelID]bool{}
 	for input, times := range inputOccurrences(p) {
-		if times == 0 || !checked[input] || ch.over() {
+		if times == 0 || !checked[input] || ch.canceled() {
 			continue
 		}
 		during, after := relativeTo(p, datalog.RelID(input))

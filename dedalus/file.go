@@ -12,15 +12,14 @@ import (
 	"molly/internal/base/textfile"
 )
 
-// folder is where a file's includes are looked up first; a folder of the library
-// has its file system.
-type folder struct {
+// directory is a directory on disk or, if library is set, among the bundled protocols.
+type directory struct {
 	dir     string
 	library fs.FS
 }
 
-// join names a file in the folder.
-func (f folder) join(name string) found {
+// join returns the named file in the directory.
+func (f directory) join(name string) found {
 	if f.library != nil {
 		return found{path: path.Join(f.dir, filepath.ToSlash(name)), library: f.library}
 	}
@@ -30,20 +29,20 @@ func (f folder) join(name string) found {
 	return found{path: filepath.Join(f.dir, name)}
 }
 
-// found is a file, on disk or in the library.
+// fileRef is a file on disk or among the bundled protocols.
 type found struct {
 	path    string
 	library fs.FS
 }
 
-func (f found) folder() folder {
+func (f found) dir() directory {
 	if f.library != nil {
-		return folder{path.Dir(f.path), f.library}
+		return directory{path.Dir(f.path), f.library}
 	}
-	return folder{dir: filepath.Dir(f.path)}
+	return directory{dir: filepath.Dir(f.path)}
 }
 
-// key tells files apart, whatever names lead to them.
+// key identifies a file, regardless of the path used to reach it.
 func (f found) key() string {
 	if f.library != nil {
 		return "library:" + f.path
@@ -51,7 +50,7 @@ func (f found) key() string {
 	return "file:" + f.real()
 }
 
-// real returns the cleaned real path of a file on disk.
+// real returns the absolute path of a file on disk, with symbolic links resolved.
 func (f found) real() string {
 	p := f.path
 	if abs, err := filepath.Abs(p); err == nil {
@@ -76,12 +75,12 @@ func (f found) read() (string, error) {
 	}
 	defer file.Close()
 	if info, err := file.Stat(); err == nil && info.IsDir() {
-		return "", errFolder
+		return "", errIsDirectory
 	}
 	return readAll(file)
 }
 
-// text reads a file, or what stands in its place.
+// text returns a file's content, or its overlay.
 func (l *Loader) text(f found) (string, error) {
 	if len(l.Overlay) > 0 && f.library == nil {
 		if text, ok := l.Overlay[f.real()]; ok {
@@ -91,7 +90,7 @@ func (l *Loader) text(f found) (string, error) {
 	return f.read()
 }
 
-var errFolder = errors.New("it is a directory")
+var errIsDirectory = errors.New("it is a directory")
 
 // readAll returns undecoded text; newSource decodes it.
 func readAll(r io.Reader) (string, error) {
@@ -99,14 +98,14 @@ func readAll(r io.Reader) (string, error) {
 	return string(text), err
 }
 
-// absent reports whether an error says that there is no such file.
+// absent reports whether an error means that the file does not exist.
 func absent(err error) bool {
 	return errors.Is(err, fs.ErrNotExist) || errors.Is(err, fs.ErrInvalid) ||
 		errors.Is(err, syscall.ENOTDIR) || errors.Is(err, syscall.ENAMETOOLONG) || errors.Is(err, syscall.EINVAL)
 }
 
-// plain says what an error of the file system means, without the path.
-func plain(err error) string {
+// describeFileError describes a file system error without the path.
+func describeFileError(err error) string {
 	var perr *fs.PathError
 	switch {
 	case errors.Is(err, fs.ErrNotExist):

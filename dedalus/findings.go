@@ -7,28 +7,28 @@ import (
 	"molly/datalog"
 )
 
-// Findings are all warnings that the text of the program and its directive show without an evaluation:
-// what Load reports, OwnHorizon and Latched, without what comments ignore, and the comments that ignore
-// nothing of these.
+// Findings returns all warnings that need no evaluation: those of Load, OwnHorizon and Latched. It
+// omits ignored warnings and adds unused ignore comments.
 func (p *Program) Findings() Diagnostics {
 	found := p.AllFindings()
 	return p.InOrder(slices.Concat(p.Unignored(found), p.UnusedIgnores(found, p.Judges)))
 }
 
-// AllFindings are Findings with those that comments ignore, and without unused comments.
+// AllFindings is like Findings, but keeps ignored warnings and does not report unused ignore
+// comments.
 func (p *Program) AllFindings() Diagnostics {
 	found := slices.Concat(p.warnings, p.ownHorizon(), p.latched(), p.trivialInvariants())
 	if p.settings.EOT == nil {
-		found = append(found, p.apart()...)
+		found = append(found, p.disjointPremises()...)
 	}
 	return found
 }
 
-// evaluated are the codes of findings that may take an evaluation, or a command that
-// evaluates.
+// evaluated lists the diagnostic codes that may need an evaluation to be found.
 var evaluated = []string{"dropped", "inferred-nodes", "key-conflict", "no-node", "second-opinion", "silent-node", "unreachable", "vacuous", "wide-excuse"}
 
-// Judges reports whether AllFindings has all findings with a code: that it takes no evaluation, and that the directive says what it takes.
+// Judges reports whether AllFindings is complete for a code: it needs no evaluation, and the
+// directive has the settings that it depends on.
 func (p *Program) Judges(code string) bool {
 	switch {
 	case slices.Contains(evaluated, code):
@@ -41,7 +41,7 @@ func (p *Program) Judges(code string) bool {
 	return true
 }
 
-// InOrder returns findings in the order of the program's text, each once.
+// InOrder returns diagnostics in source order, without duplicates.
 func (p *Program) InOrder(list Diagnostics) Diagnostics {
 	order := func(at datalog.Position) int {
 		return slices.IndexFunc(p.sources, func(s Source) bool { return s.Name == at.File })

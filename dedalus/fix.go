@@ -9,22 +9,20 @@ import (
 	"molly/dedalus/syntax"
 )
 
-// Fix is a change of the text that mends what a diagnostic found. An editor offers it; whoever
-// takes it applies all its edits.
+// Fix is a source change that resolves a diagnostic. Its edits must be applied together.
 type Fix struct {
-	Title string // what it does, in the imperative: "write `==`"
-	Edits []Edit // in the order of the text; they do not overlap
+	Title string // in the imperative, such as "write `==`"
+	Edits []Edit // in source order; they do not overlap
 }
 
-// Edit replaces some characters of one line by a text, which may have several lines. A width of 0
-// inserts.
+// Edit replaces characters of one line with a text, which may span lines. A width of 0 inserts.
 type Edit struct {
 	Pos   datalog.Position
 	Width int // in characters
 	Text  string
 }
 
-// fix adds a change to the finding that was reported last.
+// fix attaches a fix to the last diagnostic.
 func (r *reporter) fix(title string, edits ...Edit) {
 	slices.SortFunc(edits, func(a, b Edit) int {
 		return cmp.Or(cmp.Compare(a.Pos.File, b.Pos.File), cmp.Compare(a.Pos.Line, b.Pos.Line), cmp.Compare(a.Pos.Column, b.Pos.Column))
@@ -33,18 +31,18 @@ func (r *reporter) fix(title string, edits ...Edit) {
 	d.Fixes = append(d.Fixes, Fix{title, edits})
 }
 
-// replace is the edit that writes a text in the place of what is at some span.
+// replace returns the edit that replaces the span with text.
 func (s span) replace(text string) Edit { return Edit{s.pos, s.width, text} }
 
-// behind is the edit that inserts a text right behind what is at some span.
+// behind returns the edit that inserts text after the span.
 func (s span) behind(text string) Edit {
 	at := s.pos
 	at.Column += s.width
 	return Edit{at, 0, text}
 }
 
-// InsertAbove is the fix that writes a clause on a line of its own above another one, whose place is that of
-// its name; there is none where that one does not begin its line.
+// InsertAbove returns a fix that inserts a clause on a new line above the clause whose name is at
+// the given position. It returns nil if that clause does not start its line.
 func (p *Program) InsertAbove(at datalog.Position, clause string) []Fix {
 	before := strings.TrimSpace(syntax.Prefix(p.Line(at), at.Column-1))
 	if before != "" && before != "may" {

@@ -10,9 +10,9 @@ import (
 	"molly/failure"
 )
 
-// Forgotten warns about configuration that nodes lose when they come back: relations that
-// have facts of one time and their own persistence only, that some rule reads, and that are not
-// stable. It also warns about history that should be ghost. Without restarts it returns nothing.
+// Forgotten warns about configuration that a restart erases: relations that have only timed facts
+// and a persistence rule, are read by some rule, and are not stable. It also warns about history
+// that should be ghost. Without restarts it returns nothing.
 func (p *Program) Forgotten(restarts int) Diagnostics {
 	return p.ForgottenUnder(Setting{Spec: failure.Spec{Restarts: restarts}})
 }
@@ -48,8 +48,8 @@ func (p *Program) forgotten(s Setting) Diagnostics {
 	return append(list, p.lostHistory(erasable)...)
 }
 
-// configuration reports whether a relation comes from facts and is kept as it is by every rule
-// for it, and whether another rule reads it.
+// configuration reports whether a relation has no rules other than persistence, and another rule
+// reads it.
 func (p *Program) configuration(r datalog.RelID) bool {
 	read := false
 	for i := range p.program.Rules {

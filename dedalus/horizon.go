@@ -7,8 +7,8 @@ import (
 	"molly/failure"
 )
 
-// Horizon warns about every absolute time that a run up to eot does not reach, and about
-// what such a run needs when it is there no longer.
+// Horizon warns about absolute times after eot, and about relations that expire before such a run
+// needs them.
 func (p *Program) Horizon(eot int) Diagnostics { return p.Unignored(p.horizon(eot)) }
 
 func (p *Program) horizon(eot int) Diagnostics {
@@ -45,7 +45,7 @@ func (p *Program) ownHorizon() Diagnostics {
 	if p.settings.EOT != nil {
 		list = append(list, p.horizon(*p.settings.EOT)...)
 		if own.Delay > 0 || own.Twice {
-			// What holds once in the usual run may hold again.
+			// With delay or duplication, a tuple that normally holds once may hold again.
 			list = slices.DeleteFunc(list, func(d Diagnostic) bool { return d.Code == "dropped" })
 		}
 	}

@@ -12,29 +12,29 @@ import (
 	"molly/internal/base/nearest"
 )
 
-// Ignore is a comment that leaves out warnings, and says why:
+// Ignore is a comment that suppresses warnings, with a reason:
 //
-//	// lint:ignore CODE REASON          above a clause, behind it on its line, or inside it
-//	// lint:file-ignore CODE REASON     anywhere: for the whole file
+//	// lint:ignore CODE REASON        above a clause, after it on its line, or inside it
+//	// lint:file-ignore CODE REASON   anywhere, for the whole file
 //
 // Errors cannot be ignored.
 type Ignore struct {
 	Pos    datalog.Position // of the slashes
 	Code   string
 	Reason string
-	Whole  bool // of the file
+	Whole  bool // it applies to the whole file
 
 	width  int
 	line   string
-	named  bool // the command line names the file
+	named  bool // its file was loaded directly, not included
 	about  []extent
-	spaces int // before the comment, where a clause is on its line
+	spaces int // white space between a clause and the comment on the same line
 }
 
-// extent is where a clause is: from its first character to its last one.
+// extent is the source range of a clause, from its first to its last character.
 type extent struct{ first, last datalog.Position }
 
-// has reports whether a place is inside.
+// has reports whether the range contains a position.
 func (e extent) has(at datalog.Position) bool {
 	return at.File == e.first.File && !before(at, e.first) && !before(e.last, at)
 }
@@ -43,7 +43,7 @@ func before(a, b datalog.Position) bool {
 	return a.Line < b.Line || a.Line == b.Line && a.Column < b.Column
 }
 
-// extents are where the clauses of a text are.
+// extents returns the source range of each clause.
 func extents(s *source) []extent {
 	var list []extent
 	for c := range syntax.ScanClauses(s.name, s.Text) {
@@ -60,11 +60,10 @@ func extents(s *source) []extent {
 	return list
 }
 
-// lintWord begins a comment that is about findings.
+// lintWord begins a lint comment.
 const lintWord = "lint"
 
-// readIgnores takes the comments of a file that ignore something. What is wrong with them is an
-// error.
+// readIgnores parses a file's lint comments. Malformed ones are errors.
 func readIgnores(r *reporter, s *source, comments []syntax.Token) []Ignore {
 	var list []Ignore
 	var clauses []extent
@@ -94,13 +93,13 @@ func readIgnores(r *reporter, s *source, comments []syntax.Token) []Ignore {
 		if clauses == nil {
 			clauses = extents(s)
 		}
-		ig.place(clauses)
+		ig.attach(clauses)
 		list = append(list, ig)
 	}
 	return list
 }
 
-// cutWord cuts the first word off a text.
+// cutWord splits off the first word of text.
 func cutWord(text string) (word, rest string) {
 	text = strings.TrimLeftFunc(text, unicode.IsSpace)
 	if i := strings.IndexFunc(text, unicode.IsSpace); i >= 0 {
@@ -109,7 +108,7 @@ func cutWord(text string) (word, rest string) {
 	return text, ""
 }
 
-// problem says what is wrong with the comment, what to do, and which code may be meant.
+// problem validates the comment. It returns the error message, a hint and a suggested code.
 func (ig Ignore) problem(verb string) (problem, hint, near string) {
 	const form = "write `// lint:ignore CODE REASON`, or file-ignore for the whole file"
 	if verb != "ignore" && verb != "file-ignore" {
@@ -145,9 +144,9 @@ func (ig Ignore) problem(verb string) (problem, hint, near string) {
 	return "", "", ""
 }
 
-// place finds the clauses that the comment is about: those on its line, or the one around it, or
-// else those that begin on the next line with a clause.
-func (ig *Ignore) place(clauses []extent) {
+// attach finds the clauses that the comment applies to: those that span its line, or else those on
+// the next line that starts a clause.
+func (ig *Ignore) attach(clauses []extent) {
 	for _, c := range clauses {
 		if c.first.Line <= ig.Pos.Line && ig.Pos.Line <= c.last.Line {
 			ig.about = append(ig.about, c)
@@ -167,8 +166,8 @@ func (ig *Ignore) place(clauses []extent) {
 	}
 }
 
-// Ignores reports whether the comment is about a finding. One without a place can be ignored in
-// every file.
+// Ignores reports whether the comment suppresses a diagnostic. Any file-ignore can suppress one
+// without a position.
 func (ig Ignore) Ignores(d Diagnostic) bool {
 	switch {
 	case d.Severity != Warning || d.Code != ig.Code:
@@ -179,8 +178,8 @@ func (ig Ignore) Ignores(d Diagnostic) bool {
 	return slices.ContainsFunc(ig.about, func(e extent) bool { return e.has(d.Pos) })
 }
 
-// leaveOut returns the findings that no comment ignores.
-func leaveOut(ignores []Ignore, found Diagnostics) Diagnostics {
+// withoutIgnored returns the diagnostics that no comment suppresses.
+func withoutIgnored(ignores []Ignore, found Diagnostics) Diagnostics {
 	if len(ignores) == 0 {
 		return found
 	}
@@ -189,15 +188,15 @@ func leaveOut(ignores []Ignore, found Diagnostics) Diagnostics {
 	})
 }
 
-// Unignored returns the findings that no comment of the program ignores.
-func (p *Program) Unignored(found Diagnostics) Diagnostics { return leaveOut(p.ignores, found) }
+// Unignored returns the diagnostics that no comment of the program suppresses.
+func (p *Program) Unignored(found Diagnostics) Diagnostics { return withoutIgnored(p.ignores, found) }
 
 // unusedIgnore is the code of a comment that ignores nothing.
 const unusedIgnore = "unused-ignore"
 
-// UnusedIgnores warns of the comments that none of the findings needs, which must be all that are
-// known of the judged codes, ignored or not. Included files are not judged: they may be parts of other programs,
-// too.
+// UnusedIgnores warns about ignore comments that suppress nothing in found, which must have all
+// diagnostics, ignored or not, of the codes that judged accepts. Included files are skipped,
+// because other programs may need their comments.
 func (p *Program) UnusedIgnores(found Diagnostics, judged func(code string) bool) Diagnostics {
 	var list Diagnostics
 	for _, ig := range p.ignores {

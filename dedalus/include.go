@@ -6,9 +6,8 @@ import (
 	"strings"
 )
 
-// lookUp finds an included file: in the folder of the file that includes it, in
-// the folders of the files that were asked for, in the include folders. It
-// returns the problem in words when there is none or it cannot be read.
+// lookUp finds an included file in the directory of the including file, then those of the root
+// files, then the include directories. On failure it returns an error message.
 func (ld *loading) lookUp(from *source, name string) (f found, text, problem string) {
 	if ld.closed {
 		return f, "", fmt.Sprintf("cannot include %q", name)
@@ -16,9 +15,9 @@ func (ld *loading) lookUp(from *source, name string) (f found, text, problem str
 	if name == "" {
 		return f, "", "missing file name in include"
 	}
-	folders := append([]folder{from.folder}, ld.roots...)
+	folders := append([]directory{from.dir}, ld.roots...)
 	for _, dir := range ld.loader.IncludeDirs {
-		folders = append(folders, folder{dir: dir})
+		folders = append(folders, directory{dir: dir})
 	}
 	var tried []string
 	seen := map[string]bool{}
@@ -33,7 +32,7 @@ func (ld *loading) lookUp(from *source, name string) (f found, text, problem str
 		case err == nil:
 			return f, text, ""
 		case !absent(err):
-			return f, "", fmt.Sprintf("cannot include %s: %s", f.path, plain(err))
+			return f, "", fmt.Sprintf("cannot include %s: %s", f.path, describeFileError(err))
 		case f.library != nil:
 			tried = append(tried, f.path+" (library)")
 		default:
@@ -54,7 +53,7 @@ func (l Loader) Roots(files []string) []string {
 			for key := range ld.seen { // only the file itself so far
 				keys[name] = key
 			}
-			ld.roots = append(ld.roots, s.folder)
+			ld.roots = append(ld.roots, s.dir)
 			ld.read(s)
 		}
 		reads[name], directed[name] = ld.seen, ld.gather.settings.Pos.IsValid()

@@ -12,7 +12,7 @@ import (
 func (ch *checker) inputs() {
 	seen := map[string]*clause{}
 	for _, c := range ch.clauses {
-		if ch.over() {
+		if ch.canceled() {
 			return
 		}
 		if !c.may {
@@ -38,7 +38,7 @@ func (ch *checker) inputs() {
 	}
 }
 
-// tuple writes the tuple of a fact.
+// tuple formats the tuple of a fact.
 func (c *clause) tuple() string {
 	var args []datalog.Value
 	for _, col := range c.cols {

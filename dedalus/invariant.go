@@ -7,8 +7,7 @@ import (
 	"molly/datalog"
 )
 
-// invariant checks what judges a run: pre and post, never, or else the persistent
-// relations.
+// invariant checks the program's invariant: pre and post, never, or else the persistent relations.
 func (ch *checker) invariant() {
 	pre, post := ch.byName[preName], ch.byName[postName]
 	hasPre, hasPost := ch.defined(preName), ch.defined(postName)
@@ -16,12 +15,12 @@ func (ch *checker) invariant() {
 	case hasPre && hasPost:
 		ch.compareOutcomes(pre, post)
 	case hasPre && !ch.broken:
-		ch.lonely(pre, postName, "the postcondition")
+		ch.unpaired(pre, postName, "the postcondition")
 	case hasPost && !ch.broken:
-		ch.lonely(post, preName, "the precondition")
+		ch.unpaired(post, preName, "the precondition")
 	case ch.hasNever():
 	case !ch.broken:
-		ch.judgedByPersistence()
+		ch.defaultInvariant()
 	}
 }
 
@@ -43,12 +42,12 @@ func (ch *checker) compareOutcomes(pre, post *relation) {
 	}
 }
 
-func (ch *checker) lonely(r *relation, missing, what string) {
+func (ch *checker) unpaired(r *relation, missing, what string) {
 	ch.fail(r.defs[0].span, "invariant", fmt.Sprintf("%s is defined, but %s is not", r.name, missing),
 		fmt.Sprintf("an invariant needs both pre and post: define `%s(%s)`, %s", missing, arguments(r.columns), what))
 }
 
-// arguments writes n variables.
+// arguments returns "X1, …, Xn".
 func arguments(n int) string {
 	names := make([]string, n)
 	for i := range names {
@@ -57,7 +56,7 @@ func arguments(n int) string {
 	return strings.Join(names, ", ")
 }
 
-func (ch *checker) judgedByPersistence() {
+func (ch *checker) defaultInvariant() {
 	persistent := ch.persistent()
 	if good := ch.byName[goodName]; ch.defined(goodName) {
 		judged := "this program has no invariant"
@@ -75,7 +74,7 @@ func (ch *checker) judgedByPersistence() {
 	}
 }
 
-// beginning returns the place of the first clause, or of the first file.
+// beginning returns the position of the first clause, or of the first file.
 func (ch *checker) beginning() span {
 	if len(ch.clauses) > 0 {
 		return ch.clauses[0].span
@@ -86,8 +85,7 @@ func (ch *checker) beginning() span {
 	return span{}
 }
 
-// persistent returns the relations that a rule keeps as they are, in order of
-// appearance.
+// persistent returns the relations whose tuples persist unconditionally, in order of appearance.
 func (ch *checker) persistent() []string {
 	keeps := map[string]bool{}
 	for _, c := range ch.clauses {

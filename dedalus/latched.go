@@ -8,9 +8,8 @@ import (
 	"molly/datalog"
 )
 
-// Latched finds what a program keeps until the end only so that post can miss it there: a
-// relation that deductive rules conclude, that one rule keeps as it is, and that nothing else
-// reads but post, under notin. A relation never says the same in fewer rules.
+// Latched finds violation flags that a never rule could replace: persisted relations that deductive
+// rules derive and that only post reads, under notin.
 func (p *Program) Latched() Diagnostics { return p.Unignored(p.latched()) }
 
 func (p *Program) latched() Diagnostics {
@@ -18,7 +17,7 @@ func (p *Program) latched() Diagnostics {
 	if d.Post == datalog.NoRelation {
 		return nil
 	}
-	missed := map[datalog.RelID]bool{} // by post
+	missed := map[datalog.RelID]bool{} // negated by post
 	for i := range d.Rules {
 		if d.Rules[i].Head.Relation != d.Post {
 			continue
@@ -50,7 +49,7 @@ func (p *Program) latched() Diagnostics {
 	return list
 }
 
-// latch returns the first rule that concludes a relation, where the relation is a latch.
+// latch returns the first rule that derives a relation, or nil if it is not such a flag.
 func (p *Program) latch(r datalog.RelID) *datalog.Rule {
 	d := p.program
 	given := func(f datalog.Fact) bool { return f.Relation == r }

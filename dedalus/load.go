@@ -19,8 +19,8 @@ import (
 // standardInput is the name of standard input in positions.
 const standardInput = "<stdin>"
 
-// Load reads and checks a program of one or more files. The program is nil when
-// there is an error. Errors and warnings of the whole program come together.
+// Load reads and checks a program of one or more files. It returns all errors and warnings, and a
+// nil program if there is an error.
 func (l Loader) Load(files ...string) (*Program, Diagnostics) {
 	ld := newLoading(l)
 	var roots []*source
@@ -30,7 +30,7 @@ func (l Loader) Load(files ...string) (*Program, Diagnostics) {
 		}
 	}
 	for _, s := range roots {
-		ld.roots = append(ld.roots, s.folder)
+		ld.roots = append(ld.roots, s.dir)
 	}
 	for _, s := range roots {
 		ld.read(s)
@@ -41,14 +41,14 @@ func (l Loader) Load(files ...string) (*Program, Diagnostics) {
 	return ld.finish()
 }
 
-// LoadShipped reads and checks a program of files of the library, which the disk cannot hide.
+// LoadShipped is like Load but reads only from l.Library, ignoring the disk.
 func (l Loader) LoadShipped(files ...string) (*Program, Diagnostics) {
 	ld := newLoading(l)
 	var roots []*source
 	for _, name := range files {
 		if s := ld.openShipped(name); s != nil {
 			roots = append(roots, s)
-			ld.roots = append(ld.roots, s.folder)
+			ld.roots = append(ld.roots, s.dir)
 		}
 	}
 	for _, s := range roots {
@@ -60,8 +60,7 @@ func (l Loader) LoadShipped(files ...string) (*Program, Diagnostics) {
 	return ld.finish()
 }
 
-// ParseString reads and checks a program that is given as a text. It cannot
-// include anything.
+// ParseString parses and checks source text, which cannot include files.
 func ParseString(name, src string) (*Program, Diagnostics) {
 	return Loader{}.ParseString(name, src)
 }
@@ -70,47 +69,45 @@ func ParseString(name, src string) (*Program, Diagnostics) {
 func (l Loader) ParseString(name, src string) (*Program, Diagnostics) {
 	ld := newLoading(l)
 	ld.closed = true
-	ld.read(newSource(Source{Name: name, Named: true, Text: src}, folder{}))
+	ld.read(newSource(Source{Name: name, Named: true, Text: src}, directory{}))
 	return ld.finish()
 }
 
-// open finds a file that was asked for; it returns nil for one that was asked for
-// before or that cannot be read.
+// open reads a root file. It returns nil for a duplicate or on error.
 func (ld *loading) open(name string) *source {
 	if name == "-" {
 		return ld.openStdin()
 	}
 	f := found{path: name}
 	text, err := ld.loader.text(f)
-	if err != nil && (absent(err) || errors.Is(err, errFolder)) {
+	if err != nil && (absent(err) || errors.Is(err, errIsDirectory)) {
 		if lib, t, ok := ld.shipped(name); ok {
 			f, text, err = lib, t, nil
 		}
 	}
 	if err != nil {
 		ld.broken = true
-		ld.fail(span{pos: datalog.Position{File: name}}, "file", reason(err), ld.meant(name, err))
+		ld.fail(span{pos: datalog.Position{File: name}}, "file", reason(err), ld.fileHint(name, err))
 		return nil
 	}
 	if !ld.once(f.key()) {
 		return nil
 	}
-	return newSource(f.source(text, true), f.folder())
+	return newSource(f.source(text, true), f.dir())
 }
 
-// openShipped finds a file of the library; it returns nil for one that was asked for before or
-// that is not there.
+// openShipped reads a root file from the library. It returns nil for a duplicate or on error.
 func (ld *loading) openShipped(name string) *source {
 	f, text, ok := ld.shipped(name)
 	if !ok {
 		ld.broken = true
-		ld.fail(span{pos: datalog.Position{File: name}}, "file", reason(fs.ErrNotExist), ld.meant(name, fs.ErrNotExist))
+		ld.fail(span{pos: datalog.Position{File: name}}, "file", reason(fs.ErrNotExist), ld.fileHint(name, fs.ErrNotExist))
 		return nil
 	}
 	if !ld.once(f.key()) {
 		return nil
 	}
-	return newSource(f.source(text, true), f.folder())
+	return newSource(f.source(text, true), f.dir())
 }
 
 // shipped finds a file in the library.
@@ -143,10 +140,10 @@ func (ld *loading) openStdin() *source {
 		ld.fail(at, "file", reason(err), "")
 		return nil
 	}
-	return newSource(Source{Name: standardInput, Named: true, Text: text}, folder{dir: "."})
+	return newSource(Source{Name: standardInput, Named: true, Text: text}, directory{dir: "."})
 }
 
-// read adds the clauses of a source, and of what it includes where it does so.
+// read adds the clauses of a source, expanding includes in place.
 func (ld *loading) read(s *source) {
 	ld.add(s)
 	if !s.checkEncoding(ld.reporter) {
@@ -159,7 +156,7 @@ func (ld *loading) read(s *source) {
 	}
 	ld.ignore = append(ld.ignore, readIgnores(ld.reporter, s, comments)...)
 	for c := range clauses {
-		if ld.over() || ld.tooManyErrors(c) {
+		if ld.canceled() || ld.tooManyErrors(c) {
 			ld.broken = true
 			return
 		}
@@ -227,7 +224,7 @@ func (ld *loading) include(from *source, n *syntax.Tree) {
 		return
 	}
 	if ld.once(f.key()) {
-		ld.read(newSource(f.source(text, false), f.folder()))
+		ld.read(newSource(f.source(text, false), f.dir()))
 	}
 }
 
@@ -246,7 +243,7 @@ func (ld *loading) finish() (*Program, Diagnostics) {
 		return nil, givenUp(ld.ctx)
 	}
 	if ld.reporter.list.HasErrors() {
-		return nil, leaveOut(ld.ignore, ld.sorted())
+		return nil, withoutIgnored(ld.ignore, ld.sorted())
 	}
 	p := &Program{settings: ld.gather.settings, times: ch.times, ignores: ld.ignore, offNodes: ch.offNodes, settled: new(sync.Map)}
 	p.byName, p.language = ld.byName, ch.language
@@ -273,12 +270,12 @@ func (ld *loading) finish() (*Program, Diagnostics) {
 	for _, s := range ld.sources {
 		p.sources = append(p.sources, s.Source)
 	}
-	return p, leaveOut(ld.ignore, p.warnings)
+	return p, withoutIgnored(ld.ignore, p.warnings)
 }
 
-func reason(err error) string { return fmt.Sprintf("cannot be read: %s", plain(err)) }
+func reason(err error) string { return fmt.Sprintf("cannot be read: %s", describeFileError(err)) }
 
-// givenUp says that the reading ended with its context.
+// givenUp returns the diagnostic for a canceled load.
 func givenUp(ctx context.Context) Diagnostics {
 	return Diagnostics{{Severity: Error, Code: "given-up", Width: 1, Message: "the program was not read completely: " + context.Cause(ctx).Error()}}
 }

@@ -6,8 +6,8 @@ import (
 	"molly/datalog"
 )
 
-// lower turns the checked clauses into a datalog program: names become numbers.
-// It also returns what the clauses became, in the order of the text.
+// lower converts the checked clauses to a datalog program, resolving names to numbers. It also
+// returns a reference to each clause's result, in source order.
 func (ch *checker) lower() (*datalog.Program, []clauseRef) {
 	p := datalog.NewProgram()
 	for _, r := range ch.relations {
@@ -19,7 +19,7 @@ func (ch *checker) lower() (*datalog.Program, []clauseRef) {
 	}
 	var order []clauseRef
 	for _, c := range ch.clauses {
-		if ch.over() {
+		if ch.canceled() {
 			return nil, nil
 		}
 		order = append(order, ch.lowerClause(p, c))
@@ -55,7 +55,7 @@ func (ch *checker) lower() (*datalog.Program, []clauseRef) {
 	return p, order
 }
 
-// lowerClause adds what a clause says to the program.
+// lowerClause adds a clause to the program.
 func (ch *checker) lowerClause(p *datalog.Program, c *clause) clauseRef {
 	if !c.fact {
 		p.Rules = append(p.Rules, ch.lowerRule(len(p.Rules), c))

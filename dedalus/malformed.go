@@ -2,11 +2,10 @@ package dedalus
 
 import "molly/dedalus/syntax"
 
-// Malformed returns why a text cannot be cut into clauses and parsed; it is empty where it can. What
-// the clauses mean, and whether they are a program, is not looked at.
+// Malformed returns the encoding and syntax errors of a text. It runs no semantic checks.
 func Malformed(name, text string) Diagnostics {
 	r := newReporter()
-	s := newSource(Source{Name: name, Text: text}, folder{})
+	s := newSource(Source{Name: name, Text: text}, directory{})
 	r.add(s)
 	if s.checkEncoding(r) {
 		for c := range syntax.ScanClauses(name, s.Text) {
@@ -21,7 +20,7 @@ func Malformed(name, text string) Diagnostics {
 	return r.sorted()
 }
 
-// unparsed reports why a clause has no tree.
+// unparsed reports a clause's syntax error.
 func (r *reporter) unparsed(p *syntax.Problem) {
 	r.fail(span{position(p.Pos), p.Width}, "syntax", p.Message, p.Hint)
 	d := &r.list[len(r.list)-1]

@@ -22,7 +22,7 @@ func (ch *checker) collect() {
 		return r
 	}
 	for _, c := range ch.clauses {
-		if ch.over() {
+		if ch.canceled() {
 			return
 		}
 		r := get(c.name)
@@ -78,7 +78,7 @@ func (ch *checker) definitions() {
 	for _, r := range ch.relations {
 		outcome := r.name == preName || r.name == postName || r.name == neverName && ch.hasNever()
 		switch {
-		case ch.over():
+		case ch.canceled():
 			return
 		case r.name == sometimesName && ch.hasClaims():
 		case r.name == clockName || ch.builtinOf(r.name) != nil:

@@ -58,7 +58,7 @@ func (ld *loading) defaultValue(d *declaration, r *syntax.Declared) {
 			ld.fail(at, d.word(), fmt.Sprintf("the default of %s has %s, but needs %d", d.name, columns(len(values)), len(d.columns)-1),
 				"give one value for each column after the first, as in `default 0` or `default (0, \"none\")`")
 		default:
-			c := &clause{span: d.span, name: d.name, fact: true, defaultOf: d, when: moment{span: at, word: "1", time: 1}}
+			c := &clause{span: d.span, name: d.name, fact: true, defaultOf: d, when: timeSuffix{span: at, word: "1", time: 1}}
 			c.cols = []column{ld.build.star(c, 0, d.span)}
 			for _, v := range values {
 				c.cols = append(c.cols, column{expr: ld.build.expression(v)})

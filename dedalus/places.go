@@ -124,7 +124,7 @@ func (ch *checker) observers() {
 		}
 	}
 	for _, c := range ch.clauses {
-		if at, joins := ch.joinsPlaces(c); joins {
+		if at, joins := ch.joinsLocations(c); joins {
 			if _, ok := found[c.name]; !ok {
 				found[c.name] = origin{at, fmt.Sprintf("%s is global state: this rule joins several locations", c.name)}
 			}
@@ -133,7 +133,7 @@ func (ch *checker) observers() {
 	for again := true; again; {
 		again = false
 		for _, c := range ch.clauses {
-			if ch.over() {
+			if ch.canceled() {
 				return
 			}
 			if _, ok := found[c.name]; ok || c.fact || c.timing != datalog.Deductive {
@@ -177,9 +177,9 @@ func (ch *checker) observers() {
 	}
 }
 
-// joinsPlaces reports whether a deductive rule has several locations among its
+// joinsLocations reports whether a deductive rule has several locations among its
 // head and its premises, and where the second one is.
-func (ch *checker) joinsPlaces(c *clause) (span, bool) {
+func (ch *checker) joinsLocations(c *clause) (span, bool) {
 	if c.fact || c.timing != datalog.Deductive || len(c.cols) == 0 {
 		return span{}, false
 	}

@@ -6,27 +6,27 @@ import (
 	"molly/datalog"
 )
 
-// presence tells at which times of a run each relation can hold anything, whatever the
-// faults and the inputs are: as if all that rules compare, compute and negate were true.
+// presence over-approximates the rounds in which each relation can be non-empty, for any faults and
+// inputs. It treats all comparisons and negations as true.
 //
-// Invariant: rows[t] has a bit for each relation at time t, 1 ≤ t < len(rows); from the
-// last row on nothing changes up to the time end.
+// Invariant: rows[t] has a flag per relation for 1 ≤ t < len(rows). The last row repeats up to time
+// end.
 type presence struct {
 	program *datalog.Program
 	rows    [][]bool
 	end     int
 }
 
-// presenceOf computes it, time by time.
+// presenceOf computes the presence of p's relations up to time end.
 func presenceOf(p *datalog.Program, end int) *presence {
 	x := &presence{program: p, rows: [][]bool{make([]bool, len(p.Relations))}, end: end}
-	given := make([]bool, len(p.Relations)) // from outside: nothing here defines it
+	given := make([]bool, len(p.Relations)) // undefined here, so assumed non-empty
 	for r := range given {
 		given[r] = true
 	}
 	last := 1                                // the last time that the program mentions
 	facts := map[int][]datalog.RelID{}       // by time
-	lasting := make([]int, len(p.Relations)) // from when on a relation holds a fact; 0: never
+	lasting := make([]int, len(p.Relations)) // the first time of a fact that lasts, or 0
 	state := func(r datalog.RelID, t int) {
 		facts[t] = append(facts[t], r)
 		given[r] = false
@@ -84,7 +84,7 @@ func presenceOf(p *datalog.Program, end int) *presence {
 	return x
 }
 
-// holds reports whether a relation can hold something at a time.
+// holds reports whether a relation can be non-empty at a time.
 func (x *presence) holds(r datalog.RelID, t int) bool { return x.rows[min(t, len(x.rows)-1)][r] }
 
 // fires reports whether a rule's positive premises can hold together at a time.

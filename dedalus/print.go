@@ -7,9 +7,8 @@ import (
 	"molly/dedalus/syntax"
 )
 
-// String writes the program as Dedalus text, one clause a line, in the order in
-// which it was read; includes are written out. Parsing the text gives the same
-// program, but for positions.
+// String returns the program as Dedalus text, one clause per line, in source order with includes
+// expanded. It parses to the same program, except for positions.
 func (p *Program) String() string {
 	var b strings.Builder
 	b.WriteString(p.settings.String())

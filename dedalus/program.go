@@ -12,14 +12,14 @@ type Program struct {
 	program   *datalog.Program
 	order     []clauseRef // nil if the rules no longer correspond to the clauses
 	settings  Settings
-	inputs    *failure.Inputs // of program: one value, so that specifications compare
+	inputs    *failure.Inputs // shared, so that failure.Spec values compare equal
 	sources   []Source
 	byName    map[string]*source
 	language  int
 	constants []Constant
 	times     []timed
 	ignores   []Ignore
-	warnings  Diagnostics // of the checks, also those that are ignored
+	warnings  Diagnostics // from the checks, including ignored ones
 
 	misspelled Diagnostics
 	overwrites []overwrite
@@ -28,14 +28,14 @@ type Program struct {
 	settled    *sync.Map // the inputs of each setting, so that equal specifications compare equal
 }
 
-// clauseRef names what a clause of the text became in the lowered program.
+// clauseRef refers to the lowered form of a source clause.
 type clauseRef struct {
 	kind  clauseKind
 	index int
-	count int // of the facts of a range
+	count int // number of facts, for a time range
 }
 
-// clauseKind says which list of the program an index is of.
+// clauseKind selects the list of the datalog.Program that an index refers to.
 type clauseKind uint8
 
 const (
@@ -49,14 +49,13 @@ const (
 // not be changed.
 func (p *Program) Datalog() *datalog.Program { return p.program }
 
-// Settings returns what the files say about the program's runs.
+// Settings returns the settings of the program's directives.
 func (p *Program) Settings() Settings { return p.settings }
 
-// Sources returns the texts that the program was read from, in the order of
-// reading.
+// Sources returns the program's source files, in load order.
 func (p *Program) Sources() []Source { return p.sources }
 
-// Line is the line of the program's text that a position names, or "".
+// Line returns the source line at a position, or "".
 func (p *Program) Line(at datalog.Position) string {
 	if s := p.byName[at.File]; s != nil {
 		return s.line(at.Line)

@@ -111,7 +111,7 @@ func (ch *checker) misspelledPremises(p *datalog.Program) {
 	values := ch.columnStrings(p)
 	for i := range p.Rules {
 		r := &p.Rules[i]
-		if !checked[r.Head.Relation] || ch.over() {
+		if !checked[r.Head.Relation] || ch.canceled() {
 			continue
 		}
 		m, found := p.Unmatchable(r, nil)

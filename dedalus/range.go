@@ -2,7 +2,7 @@ package dedalus
 
 import "fmt"
 
-// maxRangeFacts is the greatest number of facts that the ranges of a program may state.
+// maxRangeFacts limits the facts that a program's time ranges expand to.
 const maxRangeFacts = 1_000_000
 
 // rangeShape checks the range of times of a fact or an input.

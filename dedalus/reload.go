@@ -22,7 +22,7 @@ func (p *Program) Reload(ctx context.Context, files []*syntax.File) (*Program, D
 	ld.reloading = true
 	for i, s := range p.sources {
 		current, s.Text = files[i], files[i].Text
-		ld.read(newSource(s, folder{}))
+		ld.read(newSource(s, directory{}))
 	}
 	q, found := ld.finish()
 	if q == nil {

@@ -13,9 +13,8 @@ const (
 	lineLimit = 160 // characters of a source line that are shown
 )
 
-// String writes the diagnostic for people: place and message, the source line
-// with a caret below what is meant, the notes likewise, the hint. A note at the
-// diagnostic's own place does not repeat the line.
+// String formats the diagnostic: position and message, the source line with a caret, the notes
+// likewise, and the hint. A note at the same position does not repeat the line.
 func (d Diagnostic) String() string {
 	var b strings.Builder
 	if place := d.Pos.String(); place != "" {
@@ -41,7 +40,7 @@ func (d Diagnostic) String() string {
 	return b.String()
 }
 
-// Render writes all diagnostics for people.
+// Render writes all diagnostics in human-readable form.
 func (ds Diagnostics) Render(w io.Writer) error {
 	for _, d := range ds {
 		if _, err := io.WriteString(w, d.String()); err != nil {
@@ -51,8 +50,7 @@ func (ds Diagnostics) Render(w io.Writer) error {
 	return nil
 }
 
-// excerpt writes a source line and a caret line below it. Of a long line it shows
-// the part around the caret.
+// excerpt writes a source line and a caret line below it. A long line is cropped around the caret.
 func excerpt(b *strings.Builder, line string, column, width int) {
 	total := utf8.RuneCountInString(line)
 	start := min(max(column-1, 0), total) // the caret's character
@@ -91,8 +89,7 @@ func excerpt(b *strings.Builder, line string, column, width int) {
 	b.WriteString("    " + strings.TrimRight(caret.String(), " ") + "\n")
 }
 
-// underline returns what is below character i, which takes some cells, when
-// the characters from start to end are meant.
+// underline returns the marker below character i, which is cells wide, to highlight start to end.
 func underline(i, start, end, cells int) string {
 	switch {
 	case i == start && end == start+1:
@@ -106,7 +103,7 @@ func underline(i, start, end, cells int) string {
 	}
 }
 
-// cell returns what a character is shown as and how many columns it takes.
+// cell returns a character's display text and width.
 func cell(c rune, at int) (string, int) {
 	if c == '\t' {
 		n := tabStop - at%tabStop

@@ -10,25 +10,24 @@ import (
 	"molly/failure"
 )
 
-// Setting is what a program is run under.
+// Setting is a failure model with its node list.
 //
 // Invariant: Spec is valid over Nodes, and EOT is at most LargestEOT.
 type Setting struct {
 	Spec  failure.Spec
 	Nodes []string
-	// Inferred means that nothing names the nodes: they are what some fact begins with.
+	// Inferred means that the nodes were not listed, but taken from the first column of the facts.
 	Inferred bool
 }
 
-// LargestEOT keeps a mistyped number from filling the memory.
+// LargestEOT limits EOT, so that a mistyped number does not exhaust memory.
 const LargestEOT = 100_000
 
-// Setting joins what is given for one use of a program with the program's directive, which
-// says the rest. Crashes is 0 where neither says it; the nodes are then those that the facts
-// begin with. Of given, Pos does not count.
+// Setting merges the given settings over the program's directive, ignoring given.Pos. If neither
+// sets them, Crashes is 0 and the nodes are inferred from the facts.
 //
-// The error is a *MissingError, a *NoNodesError, a *NodeNameError or a *SpecError. With it
-// comes what is known about the setting.
+// On a *MissingError, *NoNodesError, *NodeNameError or *SpecError, it also returns the partial
+// setting.
 func (p *Program) Setting(given Settings) (Setting, error) {
 	own := p.settings
 	var s Setting
@@ -95,7 +94,7 @@ func (p *Program) WithChoices(s Setting) (*Program, error) {
 	return &q, nil
 }
 
-// setName is how messages call a key.
+// setName returns a key's spelling in messages.
 func setName(key string) string {
 	if key == "eot" || key == "eff" {
 		return strings.ToUpper(key)
@@ -103,7 +102,7 @@ func setName(key string) string {
 	return key
 }
 
-// printable reports whether a name shows on a terminal what it is.
+// printable reports whether a name is valid UTF-8 without unprintable characters.
 func printable(name string) bool {
 	return utf8.ValidString(name) && !strings.ContainsFunc(name, func(r rune) bool { return !unicode.IsPrint(r) })
 }
@@ -118,8 +117,8 @@ func Directable(nodes []string) bool {
 	return len(nodes) > 0
 }
 
-// example completes what is given, and what the directive has, to a setting that a user could
-// begin with.
+// example completes the given settings and the directive with plausible bounds, to suggest in an
+// error.
 func (p *Program) example(given Settings, nodes []string) Settings {
 	last := 1
 	for _, f := range p.program.Facts {
@@ -142,11 +141,10 @@ func (p *Program) example(given Settings, nodes []string) Settings {
 	return e
 }
 
-// MissingError says that neither what was given nor the directive says how long a run lasts, or
-// until when messages are lost.
+// MissingError reports that EOT or EFF is neither given nor in the directive.
 type MissingError struct {
-	Missing []string // of EOT and EFF
-	Example Settings // a complete setting that a user could begin with; nodes only where some are known
+	Missing []string // "EOT", "EFF" or both
+	Example Settings // a complete setting to suggest, with nodes if any are known
 }
 
 func (e *MissingError) Error() string {
@@ -157,25 +155,25 @@ func (e *MissingError) Error() string {
 	return strings.Join(e.Missing, " and ") + verb + " neither given nor in the program's directive"
 }
 
-// NoNodesError says that a program has no nodes.
+// NoNodesError reports that a program has no nodes.
 type NoNodesError struct{}
 
 func (*NoNodesError) Error() string {
 	return "there are no nodes: none are given, no directive names any, and no fact begins with a string"
 }
 
-// NodeNameError says that a node has a name that cannot be shown.
+// NodeNameError reports a node name with unprintable characters.
 type NodeNameError struct{ Name string }
 
 func (e *NodeNameError) Error() string {
 	return fmt.Sprintf("node %q contains unprintable characters", e.Name)
 }
 
-// SpecError says that the numbers of a setting do not fit each other, or the nodes.
+// SpecError reports bounds that conflict with each other or with the nodes.
 type SpecError struct {
-	Problem   error            // in words
-	Directed  []string         // what the directive says of EOT, EFF, crashes and the rest
-	Directive datalog.Position // of the directive; zero where nothing is Directed
+	Problem   error            // the conflict
+	Directed  []string         // the keys whose values come from the directive
+	Directive datalog.Position // the directive's position; zero if Directed is empty
 }
 
 func (e *SpecError) Error() string { return e.Problem.Error() }

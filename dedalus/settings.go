@@ -12,19 +12,16 @@ import (
 	"molly/failure"
 )
 
-// Settings are what is said about the runs of a program: by its files, in a comment line such as
+// Settings is a partial failure model, given by a caller or by a directive such as
 //
 //	// molly: eot=4 eff=2 crashes=0 nodes=a,b,c
 //
-// or for one use of it.
-//
-// Invariant: a field is nil exactly where nothing sets it; Nodes has no empty
-// and no repeated name.
+// Invariant: a field is nil if and only if it is unset. Nodes has no empty or duplicate names.
 type Settings struct {
 	EOT, EFF, Crashes *int
 	Nodes             []string
 
-	// What else may go wrong, and its limits: the fields of failure.Spec of these names.
+	// Other fault kinds and their limits; see the fields of failure.Spec with the same names.
 	Delay, Restarts, MaxFaults, CrashUntil *int
 	NoLoss, Twice, FIFO                    *bool
 	Lossy                                  *failure.Links
@@ -32,20 +29,20 @@ type Settings struct {
 	Pauses, Skew                           *int
 	Pausable                               *failure.NodeSet
 
-	Pos datalog.Position // of the first such line; zero when there is none
+	Pos datalog.Position // the first directive line; zero if there is none
 }
 
-// A settingKey is one key of settings: its value is a number, yes or no, or a list.
+// A settingKey describes one directive key, whose value is a number, yes or no, or a list.
 type settingKey struct {
 	name   string
 	number func(*Settings) **int
 	yes    func(*Settings) **bool
-	list   func(*Settings, string) error // sets it
-	text   func(*Settings) string        // writes the list; "" where it is not set
+	list   func(*Settings, string) error // parses and sets the list
+	text   func(*Settings) string        // formats the list; "" if unset
 	use    func(*Settings, *failure.Spec)
 }
 
-// settingKeys are the keys, in the order in which they are written.
+// settingKeys lists the keys in output order.
 var settingKeys = []settingKey{
 	number("eot", func(s *Settings) **int { return &s.EOT }, func(f *failure.Spec) *int { return &f.EOT }),
 	number("eff", func(s *Settings) **int { return &s.EFF }, func(f *failure.Spec) *int { return &f.EFF }),
@@ -113,7 +110,7 @@ func list[T ~string](name string, parse func(string) (T, error), of func(*Settin
 	}
 }
 
-// SettingKeys are the words that directives and expectations set, in order.
+// SettingKeys returns the keys of directives and expectations, in order.
 func SettingKeys() []string {
 	names := make([]string, len(settingKeys))
 	for i, k := range settingKeys {
@@ -129,17 +126,17 @@ func keyNames() string {
 	return strings.Join(names[:last], ", ") + " and " + names[last]
 }
 
-// A ValueError says that a key of settings cannot have a value.
+// A ValueError reports an invalid value for a setting.
 type ValueError struct {
 	Key, Value string
-	Problem    string // in words
+	Problem    string // the error message
 	Hint       string // what to write instead, or ""
 }
 
 func (e *ValueError) Error() string { return e.Problem }
 
-// Set sets a key to what a text says. The error is a *ValueError, or says that there is no such
-// key.
+// Set parses a value and assigns it to a key. It fails with a *ValueError, or if the key is
+// unknown.
 func (s *Settings) Set(key, value string) error {
 	i := slices.IndexFunc(settingKeys, func(k settingKey) bool { return k.name == key })
 	if i < 0 {
@@ -168,7 +165,7 @@ func (s *Settings) Set(key, value string) error {
 		if !b && value != "no" {
 			return wrong(fmt.Sprintf("write `%s=yes` or `%s=no`", key, key), "%s is neither yes nor no", syntax.Brief(value))
 		}
-		if key == "loss" { // the field says that nothing is lost
+		if key == "loss" { // the field is NoLoss
 			b = !b
 		}
 		*k.yes(s) = &b
@@ -185,8 +182,8 @@ func (s *Settings) Set(key, value string) error {
 	return nil
 }
 
-// SettingsOf are the settings that say a specification over some nodes. What else may go wrong is
-// said only where it is not off.
+// SettingsOf converts a failure model and nodes to Settings. Optional fields are set only if they
+// are not zero.
 func SettingsOf(spec failure.Spec, nodes []string) Settings {
 	s := Settings{EOT: &spec.EOT, EFF: &spec.EFF, Crashes: &spec.Crashes, Nodes: nodes}
 	s.Delay, s.Restarts = unlessZero(spec.Delay), unlessZero(spec.Restarts)
@@ -205,15 +202,14 @@ func unlessZero[T comparable](v T) *T {
 	return &v
 }
 
-// Apply makes a specification say what the settings do.
+// Apply copies the non-nil settings into spec.
 func (s *Settings) Apply(spec *failure.Spec) {
 	for _, k := range settingKeys {
 		k.use(s, spec)
 	}
 }
 
-// Words writes the settings as a directive has them: key=value, in the order of the keys. Nodes
-// come last.
+// Words formats the settings as key=value words in directive order, with nodes last.
 func (s *Settings) Words() []string {
 	var words []string
 	for _, k := range settingKeys {
@@ -224,7 +220,7 @@ func (s *Settings) Words() []string {
 	return words
 }
 
-// value writes what a key is set to; "" where it is not set.
+// value formats a key's value, or returns "" if it is unset.
 func (k settingKey) value(s *Settings) string {
 	switch {
 	case k.number != nil:
@@ -244,7 +240,7 @@ func (k settingKey) value(s *Settings) string {
 	return ""
 }
 
-// plainNames reads the names of nodes as a directive has them.
+// plainNames parses the node list of a directive.
 func plainNames(value string) ([]string, error) {
 	if value == "" {
 		return nil, &ValueError{Problem: "the node list is empty", Hint: "write `nodes=a,b,c`"}

@@ -8,8 +8,8 @@ import (
 	"molly/internal/base/nearest"
 )
 
-// shape checks what a single clause shows: its times, its wildcards, its
-// aggregates, and that a fact holds constants. It sets the clause's timing.
+// shape checks a single clause: its times, wildcards and aggregates, and that a fact has only
+// constants. It also sets the clause's timing.
 func (ch *checker) shape(c *clause) {
 	ch.hasColumns(c.span, c.name, len(c.cols))
 	if c.fact {
@@ -105,9 +105,8 @@ func (ch *checker) factShape(c *clause) {
 	}
 }
 
-// absolute checks a time that must be a number, and remembers it with what never is where
-// the run ends before it.
-func (ch *checker) absolute(m moment, what string) bool {
+// absolute checks an absolute time and records it for horizon warnings, with the message what.
+func (ch *checker) absolute(m timeSuffix, what string) bool {
 	switch {
 	case m.word[0] != '-' && (m.word[0] < '0' || m.word[0] > '9'):
 		hint := "an absolute time is a number, such as `@1`"
@@ -124,7 +123,7 @@ func (ch *checker) absolute(m moment, what string) bool {
 	return false
 }
 
-// unreached is what is said of a premise with an absolute time beyond the end of the run.
+// unreached is the warning for a premise whose absolute time is after EOT.
 const unreached = "this atom is never true"
 
 const factUnreached = "this fact never holds"

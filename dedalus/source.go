@@ -12,20 +12,19 @@ import (
 	"molly/internal/base/textfile"
 )
 
-// Source is a text that a program was read from.
+// Source is a source file of a program.
 type Source struct {
 	// Name is the name that positions use: as given, or as found by an include.
 	Name string
-	// Path is the file's real path; it is empty for standard input, for a source
-	// given as a string and for a file of the library.
+	// Path is the file's real path. It is empty for standard input, strings and bundled files.
 	Path string
-	// Library tells that the text came with the tool.
+	// Library means that the file is bundled.
 	Library bool
-	// Named tells that the command line names the file; others were included.
+	// Named means that the file was loaded directly, not included.
 	Named bool
 	// Text is the decoded content: UTF-8 with LF line endings.
 	Text string
-	// Marked tells that the file begins with a byte order mark, which Text leaves out.
+	// Marked means that the file begins with a byte order mark, which Text omits.
 	Marked bool
 
 	raw string // the content before decoding
@@ -42,21 +41,21 @@ func (s Source) Bytes() []byte {
 	return []byte(s.Text)
 }
 
-// source is a Source that gives its lines.
+// source is a Source with a line index.
 type source struct {
 	Source
-	name   string // Source.Name
-	folder folder // where its includes are looked up first
-	starts []int  // the byte offset of each line
-	order  int    // its place in the order of reading
+	name   string    // Source.Name
+	dir    directory // where its includes are looked up first
+	starts []int     // the byte offset of each line
+	order  int       // its index in load order
 }
 
 const byteOrderMark = "\uFEFF"
 
-func newSource(s Source, f folder) *source {
+func newSource(s Source, f directory) *source {
 	s.raw, s.Marked = s.Text, strings.HasPrefix(s.Text, byteOrderMark)
 	s.Text = syntax.Decode(s.Text)
-	src := &source{Source: s, name: s.Name, folder: f, starts: []int{0}}
+	src := &source{Source: s, name: s.Name, dir: f, starts: []int{0}}
 	for i := 0; i < len(s.Text); i++ {
 		if s.Text[i] == '\n' {
 			src.starts = append(src.starts, i+1)
@@ -65,7 +64,7 @@ func newSource(s Source, f folder) *source {
 	return src
 }
 
-// line returns line n, counted from 1, without its end.
+// line returns line n, counted from 1, without its terminator.
 func (s *source) line(n int) string {
 	if n < 1 || n > len(s.starts) {
 		return ""
@@ -98,7 +97,7 @@ func position(p lexer.Position) datalog.Position {
 	return datalog.Position{File: p.Filename, Line: p.Line, Column: p.Column}
 }
 
-// spanOf returns the place of a token.
+// spanOf returns the span of a token.
 func spanOf(t syntax.Token) span { return span{position(t.Pos), syntax.Width(t)} }
 
 // checkEncoding reports an oversized text, or the first byte that is not UTF-8.

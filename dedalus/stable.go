@@ -6,7 +6,7 @@ import (
 	"molly/datalog"
 )
 
-// stableRelations checks what stable clauses name.
+// stableRelations checks the stable declarations.
 func (ch *checker) stableRelations() {
 	for _, s := range ch.stable {
 		r := ch.byName[s.name]
@@ -60,7 +60,7 @@ func (ch *checker) undefinedDeclaration(s named, word string) {
 	}
 }
 
-// written reports whether an @next rule concludes a relation.
+// written reports whether an @next rule derives a relation.
 func (ch *checker) written(name string) bool {
 	for _, c := range ch.clauses {
 		if c.name == name && !c.fact && c.timing == datalog.Inductive {

@@ -4,8 +4,7 @@ import (
 	"molly/datalog"
 )
 
-// The syntax tree that the checks walk over. Its names are still names; every
-// part knows its place.
+// The syntax tree that the checks walk. Names are unresolved, and every node has a source position.
 
 // expr is an argument of an atom, a column of a head or a side of a comparison.
 type expr struct {
@@ -25,24 +24,24 @@ type column struct {
 	choose   bool // the aggregate is choose, which the checks treat as min
 }
 
-// moment is what follows an @. The zero moment is none.
-type moment struct {
+// timeSuffix is the annotation after an @. The zero value means none.
+type timeSuffix struct {
 	span
 	word string // as written
-	time int    // the absolute time, where it is one
-	// until is what follows the two dots of a range of times; a range without it has no end.
+	time int    // the absolute time, if it is one
+	// For a time range, ranged is set, and until is its end or 0 if it is open.
 	ranged bool
 	until  int
 	whole  span // from the first time to the last
 }
 
-func (m moment) given() bool { return m.word != "" }
+func (m timeSuffix) given() bool { return m.word != "" }
 
 // open reports whether it is a range without an end.
-func (m moment) open() bool { return m.ranged && m.until == 0 }
+func (m timeSuffix) open() bool { return m.ranged && m.until == 0 }
 
-// last is the last of the times that are meant.
-func (m moment) last() int {
+// last returns the end of the range, or the single time.
+func (m timeSuffix) last() int {
 	if m.ranged {
 		return m.until
 	}
@@ -54,7 +53,7 @@ type atom struct {
 	span // of the name
 	name string
 	args []*expr
-	when moment
+	when timeSuffix
 }
 
 // literal is a premise; atom is nil in a comparison.
@@ -73,7 +72,7 @@ type clause struct {
 	span       // of the head's name
 	name       string
 	cols       []column
-	when       moment
+	when       timeSuffix
 	fact       bool           // a fact or an input
 	may        bool           // an input or a may rule
 	fault      bool           // a may rule that declares a fault
@@ -88,8 +87,7 @@ type clause struct {
 	rows       []*row // the compactly stored facts between this clause and the next
 }
 
-// sameTerm reports whether two terms are written the same; two wildcards are not
-// the same.
+// sameTerm reports whether two terms are syntactically equal. Wildcards are never equal.
 func sameTerm(a, b *expr) bool {
 	if a.kind != b.kind {
 		return false

@@ -22,28 +22,28 @@ func (ch *checker) inferTypes() {
 		}
 		for i, typ := range b.types {
 			what := fmt.Sprintf("column %d of %s holds %ss", i+1, r.name, typ)
-			ch.types.told[r.types[i]] = evidence{typ, span{}, what}
+			ch.types.evidence[r.types[i]] = evidence{typ, span{}, what}
 		}
 	}
 	for _, c := range ch.clauses {
-		if ch.over() {
+		if ch.canceled() {
 			return
 		}
 		ch.clauseTypes(c)
 	}
 }
 
-// side is what a term tells about types: a node, or a type.
+// side is an operand of unification: a type variable or a concrete type.
 type side struct {
 	node  node
-	known bool // node is meant
+	known bool // node is set
 	evidence
-	term     *expr  // what it is, for messages
-	relation string // of a column
+	term     *expr  // the source term, for messages
+	relation string // set if the side is a column
 	column   int
 }
 
-// name says in a message what a side is.
+// name describes a side in messages.
 func (s side) name() string {
 	switch {
 	case s.relation != "":
@@ -59,10 +59,10 @@ func (s side) name() string {
 	}
 }
 
-// The words for what tells a type.
+// constantHere holds the note for a constant that determines a type.
 var constantHere = [...]string{datalog.Integer: "an integer here", datalog.Text: "a string here"}
 
-// clauseTypes unifies what one clause says.
+// clauseTypes adds the type constraints of one clause.
 func (ch *checker) clauseTypes(c *clause) {
 	variables := map[string]node{}
 	term := func(e *expr) side {
@@ -101,7 +101,7 @@ func (ch *checker) clauseTypes(c *clause) {
 	for _, k := range c.counts {
 		integer(k.result, "count gives an integer here")
 	}
-	// The body comes first: it is where a head's variables have their types from.
+	// The body comes first, because it determines the types of the head's variables.
 	for _, l := range c.body {
 		if l.atom == nil {
 			operands(l.left)
@@ -127,14 +127,14 @@ func (ch *checker) clauseTypes(c *clause) {
 	}
 }
 
-// unify makes two sides the same type. The place is where they meet.
+// unify makes two sides the same type, and reports a conflict at the given span.
 func (ch *checker) unify(x, y side, at span) {
 	t := &ch.types
 	if x.known {
-		x.evidence = t.told[t.root(x.node)]
+		x.evidence = t.evidence[t.root(x.node)]
 	}
 	if y.known {
-		y.evidence = t.told[t.root(y.node)]
+		y.evidence = t.evidence[t.root(y.node)]
 	}
 	if x.typ != datalog.Unknown && y.typ != datalog.Unknown && x.typ != y.typ {
 		ch.conflict(x, y, at)
@@ -149,8 +149,8 @@ func (ch *checker) unify(x, y side, at span) {
 		if b < a {
 			a, b = b, a
 		}
-		if t.told[a].typ == datalog.Unknown {
-			t.told[a] = t.told[b]
+		if t.evidence[a].typ == datalog.Unknown {
+			t.evidence[a] = t.evidence[b]
 		}
 		t.parent[b] = a
 	case x.known:

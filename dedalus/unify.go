@@ -2,32 +2,32 @@ package dedalus
 
 import "molly/datalog"
 
-// Types are inferred by unification: every column of a relation and every variable
-// of a rule is a node; what is compared or joined is merged into one class. A
-// class has a type as soon as something tells it, and remembers what did.
+// Types are inferred by unification. Every column and every rule variable is a union-find node, and
+// nodes that are compared or joined are merged. Each class records its type, once known, and the
+// evidence for it.
 
 // node is a column or a variable, by number.
 type node int
 
-// evidence is a place that tells a type.
+// evidence is a source position that determines a type.
 type evidence struct {
 	typ  datalog.Type
 	at   span
-	what string // what is said there
+	what string // the note to show there
 }
 
 // typeInference is the state of the unification.
 //
-// Invariant: parent[n] ≤ n; told[n] is of a class's root only.
+// Invariant: parent[n] ≤ n, and evidence[n] is valid only for roots.
 type typeInference struct {
-	parent []node
-	told   []evidence
+	parent   []node
+	evidence []evidence
 }
 
 func (t *typeInference) add() node {
 	n := node(len(t.parent))
 	t.parent = append(t.parent, n)
-	t.told = append(t.told, evidence{})
+	t.evidence = append(t.evidence, evidence{})
 	return n
 }
 
@@ -39,10 +39,10 @@ func (t *typeInference) root(n node) node {
 	return n
 }
 
-func (t *typeInference) typeOf(n node) datalog.Type { return t.told[t.root(n)].typ }
+func (t *typeInference) typeOf(n node) datalog.Type { return t.evidence[t.root(n)].typ }
 
 func (t *typeInference) learn(n node, e evidence) {
-	if r := t.root(n); t.told[r].typ == datalog.Unknown {
-		t.told[r] = e
+	if r := t.root(n); t.evidence[r].typ == datalog.Unknown {
+		t.evidence[r] = e
 	}
 }

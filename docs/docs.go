@@ -1,4 +1,4 @@
-// Package docs has pages of the documentation, for programs that show them.
+// Package docs embeds pages of the manual, for programs that display them.
 package docs
 
 import (

@@ -2,12 +2,12 @@ package explore
 
 import "slices"
 
-// bits is a set of small numbers.
+// bits is a set of small non-negative integers.
 type bits []uint64
 
 func (b bits) has(i int) bool { return i/64 < len(b) && b[i/64]>>(i%64)&1 != 0 }
 
-// with is the set with one number more; it may use the same memory.
+// with adds i to the set. It may modify b.
 func (b bits) with(i int) bits {
 	if n := i/64 + 1; n > len(b) {
 		b = append(b, make(bits, n-len(b))...)
@@ -16,7 +16,7 @@ func (b bits) with(i int) bits {
 	return b
 }
 
-// or is the set with those of another; it may use the same memory.
+// or returns the union of two sets. It may modify b.
 func (b bits) or(c bits) bits {
 	if len(c) > len(b) {
 		b = append(b, make(bits, len(c)-len(b))...)
@@ -27,7 +27,7 @@ func (b bits) or(c bits) bits {
 	return b
 }
 
-// meets reports whether two sets have a number in common.
+// meets reports whether two sets intersect.
 func (b bits) meets(c bits) bool {
 	for i := range min(len(b), len(c)) {
 		if b[i]&c[i] != 0 {
@@ -39,7 +39,7 @@ func (b bits) meets(c bits) bool {
 
 func (b bits) clone() bits { return slices.Clone(b) }
 
-// after is the set of those that are greater than a number.
+// after returns the members greater than j.
 func (b bits) after(j int) bits {
 	c := b.clone()
 	for i := range c {

@@ -8,19 +8,19 @@ import (
 	"molly/node"
 )
 
-// Classes does, of each class of executions that are at their end, one (source-DPOR). It finds whether something is
-// violated where the oracle is [node.Causal]; of which violations there are it may miss those that an oracle does not report because
-// it reports another one.
+// Classes explores one complete execution per Mazurkiewicz trace (source-DPOR). If the invariant
+// checker is [node.Causal], it finds a violation whenever one exists, though one violation may hide
+// another.
 //
-// It does an execution to its end. Where two of its steps depend on each other and could come the other way round, they are
-// a race: the later one, with what it needs, must be tried before the earlier one. Such a step is
-// added to what is to be tried from there, unless some beginning of it is tried there already.
+// It runs an execution to its end and looks for races: dependent steps that could occur in the
+// other order. For each, it schedules the later step, with its causes, before the earlier one,
+// unless an equivalent prefix is already scheduled.
 //
-// In the paper a step never takes another one away. Here some do, and then the race is with a step that does not
-// happen: a timer that is cleared, a message to a node that crashes or whose link is cut, an external that is no longer
-// possible. The file disabled.go has these.
+// The paper assumes that no step disables another. Here a step can clear a timer, crash a receiver,
+// cut a link or disable an external event, so races with steps that never occur also count
+// (disabled.go).
 //
-// The result is what was found until then, also where the context ends, which is the error.
+// If the context ends, it returns a partial result with the context's error.
 func Classes(ctx context.Context, s *Space, o Options) (*Result, error) {
 	if o.Events > 0 {
 		return nil, errors.New("an event bound requires States")
@@ -42,7 +42,7 @@ func Classes(ctx context.Context, s *Space, o Options) (*Result, error) {
 
 var errNeedsStates = errors.New("client operations and liveness require States")
 
-// refused says why Classes cannot explore a space, or is nil.
+// requiresStates returns why Classes cannot explore the space, or nil.
 func (s *Space) refused() error {
 	switch {
 	case s.Drops > 0 || s.Duplicates > 0:
@@ -53,28 +53,28 @@ func (s *Space) refused() error {
 	return nil
 }
 
-// classes is a search by source sets.
+// classes is the state of a source-DPOR search.
 type classes struct {
 	*search
-	frames []*frame // by the length of the path: the states on it
-	before []bits   // by the place of a step in the path: the steps that it depends on, directly or not
+	frames []*frame // the states on the path, by depth
+	before []bits   // by path index: the steps that happen before it
 }
 
 // frame is a state that is being explored.
 type frame struct {
 	enabled []step
-	todo    []step // steps that are tried from here, or were
-	sleep   []step // those that were, and those that were elsewhere
+	todo    []step // the backtrack set, including steps already explored
+	sleep   []step // the sleep set
 }
 
-// visit explores what can follow the path.
+// visit explores the continuations of the path.
 func (x *classes) visit(sleep []step) error {
 	f := &frame{enabled: x.steps(), sleep: sleep}
 	depth := len(x.path)
-	x.taken(f)
+	x.raceDisabled(f)
 	x.frames = append(x.frames[:depth], f)
 	if len(f.enabled) == 0 {
-		x.stuck()
+		x.raceBlocked()
 		if x.every != nil {
 			x.every(x.search)
 		}
@@ -82,12 +82,12 @@ func (x *classes) visit(sleep []step) error {
 	}
 	first := slices.IndexFunc(f.enabled, func(s step) bool { return !contains(sleep, s.name) })
 	if first < 0 {
-		x.stuck()
+		x.raceBlocked()
 		x.count.Blocked++
 		return nil
 	}
 	f.todo = append(f.todo, f.enabled[first])
-	for i := 0; i < len(f.todo); i++ { // todo grows meanwhile
+	for i := 0; i < len(f.todo); i++ { // todo grows during the loop
 		c := f.todo[i]
 		x.back(depth)
 		if err := x.take(c); err != nil {
@@ -112,7 +112,7 @@ func contains(list []step, name node.ID) bool {
 	return slices.ContainsFunc(list, func(s step) bool { return s.name == name })
 }
 
-// relate computes what the last step of the path depends on.
+// relate computes the happens-before set of the path's last step.
 func (x *classes) relate() {
 	i := len(x.path) - 1
 	var b bits
@@ -124,8 +124,8 @@ func (x *classes) relate() {
 	x.before = append(x.before[:i], b)
 }
 
-// races finds the steps that the last step of the path could have come before: those that it depends on directly and that are
-// not needed for it.
+// races reverses the races of the path's last step: its direct dependencies that neither cause nor
+// enable it.
 func (x *classes) races() {
 	i := len(x.path) - 1
 	last := &x.path[i]
@@ -148,8 +148,9 @@ func (x *classes) races() {
 	}
 }
 
-// enables reports whether a step is possible because of the j-th one, which is not its cause: it lets a node run
-// or a link through, or is the message before it on a link that keeps order, or in lockstep the timer that it comes after.
+// enables reports whether the j-th step enables s without being its cause: it starts a node, heals
+// a link, delivers an earlier message on a FIFO link or, in lockstep, fires a timer that s must
+// follow.
 func (x *classes) enables(j int, s *step) bool {
 	switch p := &x.path[j]; p.action.Kind {
 	case node.Start, node.Restart, node.Heal:
@@ -163,8 +164,8 @@ func (x *classes) enables(j int, s *step) bool {
 	}
 }
 
-// reverse makes sure that the i-th step is tried before the j-th: what follows the j-th and does not depend on it comes
-// before it, and then the i-th.
+// reverse schedules the i-th step before the j-th, preceded by the steps between them that do not
+// depend on the j-th.
 func (x *classes) reverse(j, i int) {
 	var v bits
 	for k := j + 1; k < i; k++ {
@@ -175,8 +176,8 @@ func (x *classes) reverse(j, i int) {
 	x.try(j, v, &x.path[i], x.before[i])
 }
 
-// try makes sure that before the j-th step some steps of the path are tried, and then one more, which depends on those in past.
-// It is enough that one of those is tried that could be the first.
+// try ensures that the steps v, followed by then, are explored before the j-th step. past holds the
+// dependencies of then. One initial step of that sequence in the backtrack or sleep set suffices.
 func (x *classes) try(j int, v bits, then *step, past bits) {
 	f := x.frames[j]
 	var first *step
@@ -194,7 +195,7 @@ func (x *classes) try(j int, v bits, then *step, past bits) {
 		if contains(f.todo, s.name) || contains(f.sleep, s.name) {
 			return
 		}
-		if first == nil && past.has(k) { // what then needs, and nothing else
+		if first == nil && past.has(k) { // only steps that then depends on
 			first = s
 		}
 	}

@@ -6,8 +6,8 @@ import (
 	"molly/node"
 )
 
-// taken tries the steps first that the last step of the path has taken away.
-func (x *classes) taken(now *frame) {
+// raceDisabled schedules the steps that the path's last step disabled before it.
+func (x *classes) raceDisabled(now *frame) {
 	j := len(x.path) - 1
 	if j < 0 {
 		return
@@ -19,9 +19,9 @@ func (x *classes) taken(now *frame) {
 	}
 }
 
-// stuck is asked at the end of an execution: what is pending could have been done before its node went down or its link was cut,
-// and what did not come from outside while it was possible.
-func (x *classes) stuck() {
+// raceBlocked handles the end of an execution: an undelivered message could have arrived before its
+// node crashed or its link was cut, and an external event could have occurred while enabled.
+func (x *classes) raceBlocked() {
 	for _, it := range x.world.Pending() {
 		if !it.Timer {
 			s := x.space.ofItem(node.Deliver, it, 0)
@@ -34,7 +34,7 @@ func (x *classes) stuck() {
 	}
 }
 
-// earlier tries a step, with all that it needs, before each of the first n steps that may be in its way.
+// earlier schedules s, with its causes, before each of the first n steps that may disable it.
 func (x *classes) earlier(s *step, n int) {
 	var past bits
 	cause, ok := x.cause(s)
@@ -51,8 +51,8 @@ func (x *classes) earlier(s *step, n int) {
 	}
 }
 
-// cause is the place in the path of the step without which a step cannot be; it is less than 0 where there is none, and false
-// where it is not in the path.
+// cause returns the path index of the step that s requires, or -1 if there is none. It returns
+// false if that step is not on the path.
 func (x *classes) cause(s *step) (int, bool) {
 	if s.item != nil {
 		return x.place(s.item.Cause), true
@@ -64,8 +64,8 @@ func (x *classes) cause(s *step) (int, bool) {
 	return i, i >= 0
 }
 
-// blocks reports whether after the j-th step another one may be impossible: a message whose receiver is down, or whose link is cut;
-// an external, for many reasons.
+// blocks reports whether the j-th step may disable s: by taking down a message's receiver or link,
+// or by being dependent with an external event.
 func (x *classes) blocks(j int, s *step) bool {
 	if s.external >= 0 {
 		return x.space.dependent(&x.path[j], s)

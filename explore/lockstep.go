@@ -7,15 +7,16 @@ import (
 	"molly/node"
 )
 
-// In lockstep the clock of a node is the number of timers that it has fired. What is sent when the sender's clock is t
-// arrives when the receiver's is t or later, so the next timer that the receiver fires after it makes its clock greater than t:
-// clocks are Lamport clocks. What a node sends another one in one step arrives as one, between two timers of the receiver, and what it sends
-// itself arrives at once.
+// In lockstep, a node's clock is the number of timers that it has fired. A message sent at clock t
+// arrives when the receiver's clock is t or later, so the receiver's next timer takes its clock
+// past t, as with Lamport clocks. The messages that one step sends to a node arrive together,
+// between two of its timers, and messages to self arrive at once.
 //
-// All of this depends on what the receiver did and on the names of items alone. So nodes need not wait for each other: each
-// execution is equivalent to one in which all fire their first timer, then all their second one, and so on.
+// These rules depend only on the receiver's history and on item IDs, so nodes need not wait for
+// each other. Each execution is equivalent to one in which all nodes fire their first timer, then
+// their second, and so on.
 
-// notInLockstep says why a space cannot be explored in lockstep, or is nil.
+// notInLockstep returns why the space cannot be explored in lockstep, or nil.
 func (s *Space) notInLockstep() error {
 	switch {
 	case s.System.Commute == nil:
@@ -28,7 +29,8 @@ func (s *Space) notInLockstep() error {
 	return nil
 }
 
-// inLockstep reports whether a step on an item that could be taken is one in lockstep now, and adds to a message those that arrive with it.
+// inLockstep reports whether an enabled step is also enabled in lockstep, and adds the messages
+// that arrive with it.
 func (x *walk) inLockstep(s *step) bool {
 	it := s.item
 	if it.Timer {
@@ -44,7 +46,7 @@ func (x *walk) inLockstep(s *step) bool {
 		case m == it:
 			own = true
 		case !own:
-			return false // it comes with an older one
+			return false // it arrives as part of an older message's batch
 		default:
 			s.parcel = append(s.parcel, m.ID)
 		}
@@ -52,7 +54,7 @@ func (x *walk) inLockstep(s *step) bool {
 	return true
 }
 
-// clock is the number of timers that a node has fired in the first so many events.
+// clock returns the number of timers that node i fired in the first events of the execution.
 func (x *walk) clock(i, events int) int {
 	n := 0
 	for _, e := range x.world.Events()[:events] {
@@ -63,8 +65,9 @@ func (x *walk) clock(i, events int) int {
 	return n
 }
 
-// settle lets in, in lockstep, what a node has sent itself. It returns the last event, or nil.
-func (x *walk) settle(s *step) (last *node.Event, err error) {
+// deliverToSelf delivers a node's messages to itself, in lockstep only. It returns the last event,
+// or nil.
+func (x *walk) deliverToSelf(s *step) (last *node.Event, err error) {
 	i := s.node
 	for x.space.Lockstep && i >= 0 && x.world.Status(i) == node.Up {
 		at := slices.IndexFunc(x.world.Pending(), func(m *node.Item) bool { return !m.Timer && m.From == i && m.To == i })

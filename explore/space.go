@@ -7,39 +7,40 @@ import (
 	"molly/node"
 )
 
-// Space is what is explored: all executions that begin with a prefix and go on with deliveries, timers, and what
-// comes from outside, within bounds.
+// Space is a bounded set of executions: a prefix followed by any interleaving of deliveries, timers
+// and external events.
 type Space struct {
 	System *node.System
-	// Prefix is what each execution begins with; nil means the system's setup.
+	// Prefix starts every execution. It defaults to the system's setup.
 	Prefix []node.Action
-	// Externals may happen in any order at any time at which the world allows them, each once or not at all. An action on an
-	// item has the item's name.
+	// Externals lists optional events, each of which occurs at most once, whenever it is enabled.
+	// An action on a message or timer refers to it by ID.
 	Externals []node.Action
-	// Ordered says that the externals happen in their order: each after the one before it.
+	// Ordered makes the externals occur in list order.
 	Ordered bool
-	// Fires bounds how often timers fire after the prefix. Of several bounds for a timer the last one counts; a timer without
-	// may fire without end.
+	// Fires limits timer firings after the prefix. The last matching entry applies; a timer without
+	// one is unlimited.
 	Fires []Fires
-	// Drops and Duplicates are how many messages may be lost and doubled, after the prefix. Only States and Fewest allow
-	// for them. Without FIFO links, drops matter only to liveness and to checkers that read pending
-	// messages: to the nodes, a dropped message looks like a delayed one.
+	// Drops and Duplicates limit the messages that are dropped and duplicated after the prefix.
+	// Only States and Fewest support them. Without FIFO links, drops matter only to liveness and to
+	// checkers that read pending messages: to the nodes, a dropped message looks like a delayed
+	// one.
 	Drops, Duplicates int
-	// Lockstep leaves out what takes clocks that differ: executions are those in which all nodes fire a timer, then all their
-	// next one, and so on; a message arrives after the timers of the time at which it was sent. Nothing but commands may
-	// come from outside.
+	// Lockstep restricts the space to synchronous rounds: all nodes fire a timer, then all fire the
+	// next, and a message arrives after the timers of the round in which it was sent. The only
+	// external events allowed are commands.
 	Lockstep bool
 }
 
-// Fires is a bound on how often a node fires its timers of a type. It is counted for each node and type, so whether a timer may
-// fire depends on what its node did, and on nothing else.
+// Fires limits how often a node fires timers of a type. Each node and type is counted separately,
+// so whether a timer is enabled depends only on its node's history.
 type Fires struct {
-	Node int    // or less than 0 for all
-	Type string // or "" for all
+	Node int    // negative for all nodes
+	Type string // "" for all types
 	Most int
 }
 
-// mostFires is how often a timer may fire; less than 0 means that there is no bound.
+// maxFires returns the limit on a timer's firings, or -1 if there is none.
 func (s *Space) mostFires(it *node.Item) int {
 	most := -1
 	for _, f := range s.Fires {
@@ -50,7 +51,8 @@ func (s *Space) mostFires(it *node.Item) int {
 	return most
 }
 
-// begin names the externals: the n-th of some equal ones has the name that the world would give it.
+// begin validates the space and returns a copy whose externals have the IDs that the world would
+// assign.
 func (s *Space) begin() (*Space, error) {
 	if err := s.notInLockstep(); s.Lockstep && err != nil {
 		return nil, err
@@ -86,10 +88,10 @@ func (s *Space) begin() (*Space, error) {
 	return &c, nil
 }
 
-// causal reports whether the system's oracle vouches that the order of independent steps does not matter to it.
+// causal reports whether the system's invariant checker ignores the order of independent steps.
 func (s *Space) causal() bool {
 	if s.System.Oracle == nil {
-		return true // it finds panics only
+		return true // only panics are detected
 	}
 	o, ok := s.System.Oracle().(node.Causal)
 	return ok && o.Causal(append(slices.Clone(s.Prefix), s.Externals...))

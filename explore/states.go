@@ -7,13 +7,13 @@ import (
 	"molly/node"
 )
 
-// States visits every reachable state, and every order of the events that the system's checkers
-// can distinguish (see [node.Reducible]).
+// States visits every reachable state, and every order of the events that the system's checkers can
+// distinguish (see [node.Reducible]).
 //
-// It tries all steps that can be done. One that was tried sleeps while its later siblings are tried, for as long as
-// nothing is done that depends on it: what begins with it was seen.
+// It tries all enabled steps and prunes with sleep sets: an explored step is skipped below its
+// later siblings until a dependent step runs.
 //
-// The result is what was found until then, also where the context ends, which is the error.
+// If the context ends, it returns a partial result with the context's error.
 func States(ctx context.Context, s *Space, o Options) (*Result, error) {
 	r, err := start(ctx, s, o, func(x *search) error { return x.states(nil) })
 	if r != nil {
@@ -22,7 +22,7 @@ func States(ctx context.Context, s *Space, o Options) (*Result, error) {
 	return r, err
 }
 
-// states tries all that can follow the path. Steps in sleep lead to nothing new here.
+// states explores the continuations of the path, skipping the steps in the sleep set.
 func (x *search) states(sleep []step) error {
 	if x.every != nil {
 		x.every(x)
@@ -85,7 +85,7 @@ func (x *search) checkLiveness() error {
 	return x.judge(e)
 }
 
-// asleep are the sleeping steps that go on sleeping when a step is taken.
+// asleep returns the sleep set after step c: the steps that are independent of it.
 func (x *search) asleep(sleep []step, c *step) []step {
 	var list []step
 	for i := range sleep {

@@ -2,21 +2,21 @@ package explore
 
 import "molly/node"
 
-// step is something that can be done. It is done at most once in an execution.
+// step is a transition. It occurs at most once in an execution.
 type step struct {
-	name     node.ID // the same in all executions that have its causes
+	name     node.ID // the same in all executions that contain its causes
 	action   node.Action
 	item     *node.Item // or nil
 	parcel   []node.ID  // in lockstep: the messages that arrive together with the item
-	node     int        // that takes it, or -1
-	link     int        // whose messages it is about, or -1
-	shapes   bool       // it changes what the link lets through
-	external int        // its place among the externals, or -1
+	node     int        // the node that takes it, or -1
+	link     int        // the link whose messages it affects, or -1
+	shapes   bool       // it changes which messages the link can deliver
+	external int        // its index in Space.Externals, or -1
 
 	visibility node.Visibility // known once the step has run
 }
 
-// ofItem is a step on an item; n is how many of this kind there were on the item before.
+// ofItem returns a step on an item, given the number of earlier such steps.
 func (s *Space) ofItem(kind node.Kind, it *node.Item, n int) step {
 	x := step{name: it.ID, action: node.Action{Kind: kind, Item: it.ID}, item: it, node: it.To, link: -1, external: -1}
 	if !it.Timer {
@@ -29,7 +29,7 @@ func (s *Space) ofItem(kind node.Kind, it *node.Item, n int) step {
 	return x
 }
 
-// ofExternal is the step that is the i-th external. The item is nil where it is not one on an item.
+// ofExternal returns the step for the i-th external. it is the action's item, or nil.
 func (s *Space) ofExternal(i int, it *node.Item) step {
 	a := s.Externals[i]
 	if it != nil {
@@ -59,6 +59,6 @@ func (s *Space) dependent(a, b *step) bool {
 	case a.external >= 0 && b.external >= 0:
 		return s.Ordered
 	}
-	// What may be done so many times is taken from one stock.
+	// Drops compete for a shared budget, and so do duplicates.
 	return a.action.Kind == b.action.Kind && (a.action.Kind == node.Drop || a.action.Kind == node.Duplicate)
 }

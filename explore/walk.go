@@ -66,7 +66,7 @@ func (x *walk) prefix() error {
 		}
 	}
 	for i := range x.space.System.Nodes {
-		if _, err := x.settle(&step{node: i}); err != nil {
+		if _, err := x.deliverToSelf(&step{node: i}); err != nil {
 			return err
 		}
 	}
@@ -146,7 +146,7 @@ func (x *walk) execute(s *step) (*node.Event, error) {
 			return nil, err
 		}
 	}
-	last, err := x.settle(s)
+	last, err := x.deliverToSelf(s)
 	if err != nil {
 		return nil, err
 	}

@@ -8,8 +8,8 @@ import (
 
 // Beyond these limits, omissions are grouped only by link.
 const (
-	mostCutNodes  = 64
-	mostCutLosses = 500
+	maxCutNodes  = 64
+	maxCutLosses = 500
 )
 
 // bitset is a set of nodes, by their numbers.
@@ -38,7 +38,7 @@ func newLossTable(list []Fault) *lossTable {
 	t.nodes = slices.Compact(t.nodes)
 	slices.Sort(t.times)
 	t.times = slices.Compact(t.times)
-	if len(t.nodes) > mostCutNodes || len(list) > mostCutLosses {
+	if len(t.nodes) > maxCutNodes || len(list) > maxCutLosses {
 		return nil
 	}
 	for range t.times {
@@ -114,7 +114,7 @@ func (t *lossTable) largest() *bitCut {
 	}
 	for first := range t.times {
 		if first > 0 && slices.Equal(t.lost[first], t.lost[first-1]) {
-			continue // looked at from there
+			continue // already covered from the previous time
 		}
 		all := slices.Clone(t.lost[first]) // what is lost at each time from first on
 		for last := first; last < len(t.times); last++ {

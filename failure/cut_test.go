@@ -154,7 +154,7 @@ func BenchmarkCuts(b *testing.B) {
 			}
 		}
 	}
-	s := NewScenario(faults[:mostCutLosses-10]...)
+	s := NewScenario(faults[:maxCutLosses-10]...)
 	for b.Loop() {
 		s.Cuts()
 	}

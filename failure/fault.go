@@ -76,7 +76,7 @@ func ClockStep(node string, time int, step int8) Fault {
 // begins in the next round loses it. With [OldPrefix], the outage brings back the tuple instead.
 func LoseWrite(tuple string, time int) Fault { return Fault{Time: time, Kind: LostWrite, Node: tuple} }
 
-// OldPrefix marks the tuple of a lost write as one that was deleted or overwritten, and returns.
+// OldPrefix marks a lost write's tuple as deleted or overwritten, so that the outage restores it.
 const OldPrefix = "old:"
 
 // Location returns the node at which a fault occurs: the sender of a message, or the first column

@@ -1,24 +1,23 @@
-// Package lsp is a language server for Dedalus: it shows in an editor what the façade, package molly, knows of a
-// program.
+// Package lsp is a language server for Dedalus, built on package molly.
 //
-// A session ([Serve]) reads messages from a client. What the client has open is a [snapshot]: texts, and what is found
-// out about them on demand, each once. A notification makes the next snapshot, at once and in the order in which
-// notifications come. Everything else reads one snapshot and runs beside the others: answers to requests, the publisher,
-// which tells what is wrong in the latest snapshot, and the verifier, which answers the questions that directives and
-// expectations ask, one after the other, and drops those that nobody asks any more.
+// [Serve] reads messages from a client. A [snapshot] holds the open documents and caches their
+// analyses. Notifications create new snapshots synchronously and in order. Everything else runs
+// concurrently on one snapshot: request handlers; the publisher, which sends the latest
+// diagnostics; and the verifier, which checks directives and expectations one at a time and drops
+// obsolete work.
 //
-// A program is the file that says how it is run, with all that it includes, saved or not. A file that only others include is
-// read as a part of the programs beside it. Positions change their form at the edge (lines.go): the language counts
-// characters, the protocol units of UTF-8, UTF-16 or UTF-32, whichever was agreed on, and offsets lie between.
+// A program is a file with a directive, plus its includes, saved or not. An include-only file is
+// analyzed as part of the neighbouring programs. lines.go converts positions, through byte offsets,
+// between the language's characters and the negotiated UTF-8, UTF-16 or UTF-32 units.
 //
-// # The protocol's library
+// # The protocol library
 //
-// Requests, responses and who waits for which are the work of github.com/sourcegraph/jsonrpc2 (MIT, maintained, 1,400
-// lines, no dependencies outside the standard library). It hands over messages one by one, in order, which is what
-// the invariant of documents needs; the framing is ours (stream.go), because a message that is no JSON must not end a
-// session. Of the others that we looked at: go.lsp.dev/protocol v0.12 has types for the whole protocol, but is of
-// 2022, knows no position encodings, and brings a logger and an assembly JSON codec; go.lsp.dev/jsonrpc2 v1 is maintained and
-// brings a JSON library; creachadair/jrpc2 is well kept, but imports expvar, and with it net/http, which molly has no other
-// use for; tliron/glsp was last changed in 2024 and brings a web socket, a logger and a terminal library. So the types are our own,
-// those that we need (protocol.go), under their names in the specification, version 3.17.
+// github.com/sourcegraph/jsonrpc2 (MIT, maintained, 1,400 lines, no dependencies) matches requests
+// with responses. It delivers messages one at a time and in order, as document synchronization
+// requires. The framing is custom (stream.go), because invalid JSON must not end a session. Among
+// the alternatives, go.lsp.dev/protocol v0.12 dates from 2022, lacks position encodings, and
+// depends on a logger and an assembly JSON codec; go.lsp.dev/jsonrpc2 v1 depends on a JSON library;
+// creachadair/jrpc2 imports expvar and thus net/http; and tliron/glsp, last changed in 2024,
+// depends on WebSocket, logging and terminal libraries. protocol.go therefore defines the types
+// that are needed, with their names from version 3.17 of the specification.
 package lsp

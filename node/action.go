@@ -90,11 +90,11 @@ func (a Action) Equal(b Action) bool {
 // Name is the name of the n-th external action like this one, from 0 on, or of one on an item.
 func (a Action) Name(n int) ID {
 	if !a.Kind.External() {
-		return named(uint64(a.Kind), uint64(a.Item), uint64(n), Hash(a.Body))
+		return hashID(uint64(a.Kind), uint64(a.Item), uint64(n), Hash(a.Body))
 	}
 	lost := uint64(0)
 	if a.Lost {
 		lost = 1
 	}
-	return named(uint64(a.Kind), uint64(a.Node), uint64(a.To), HashString(a.Type), Hash(a.Body), lost, uint64(n))
+	return hashID(uint64(a.Kind), uint64(a.Node), uint64(a.To), HashString(a.Type), Hash(a.Body), lost, uint64(n))
 }

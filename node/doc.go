@@ -1,17 +1,15 @@
-// Package node runs nodes that take steps: the asynchronous floor of the project.
+// Package node runs asynchronous nodes under a controllable scheduler.
 //
-// A [Node] is a deterministic state machine. It takes a start, a message, a timer or a command, and
-// answers with an [Effect]: messages to send, timers to set. Nothing in it waits and nothing in it
-// reads a clock. A [System] says which nodes there are, how they are made and what must never
-// happen; a [World] is one execution of it: it holds the messages and timers that are pending and
-// does one [Action] at a time, in any order that its user likes: deliver, fire, drop, duplicate,
-// crash, restart, cut. Whoever chooses the actions is the scheduler: a person at the debugger, a
-// fuzzer, a search, a trace that is replayed.
+// A [Node] is a deterministic, non-blocking state machine. It handles a start, a message, a timer
+// or a command, and returns an [Effect] with messages to send and timers to set. A [System] lists
+// the nodes, their constructor and their invariants. A [World] is one execution: it holds the
+// pending messages and timers and applies one [Action] at a time, such as deliver, fire, drop,
+// duplicate, crash, restart or cut. The caller acts as the scheduler; it may be the debugger, a
+// fuzzer, an exhaustive search or a trace replay.
 //
-// Everything that an execution makes has a name that tells how it came about (see [ID]). So the
-// same message has the same name under every schedule that has its cause, and a recorded execution
-// is replayed by names, exactly.
+// Every event, message and timer has an [ID] derived from its causal history. A message thus has
+// the same ID in every schedule that contains its cause, and a trace replays exactly by IDs.
 //
-// The package knows nothing of Dedalus, of raft or of processes; package node/dedalus and its
-// neighbours make systems of these.
+// Adapters build a System: node/actor for Go code, node/process for external programs, and
+// node/dedalus for Dedalus specs.
 package node

@@ -6,24 +6,24 @@ import (
 	"strconv"
 )
 
-// ID names an event, a message or a timer by how it came about.
+// ID identifies an event, a message or a timer by its causal history.
 //
-// The name of a message is made of the name of the event that sent it, its receiver, its type and
-// its number among the messages of that event with this receiver and type. A timer is named likewise.
-// The event that delivers or fires it has the name of the item. An event that comes from outside is
-// named by what it is, and by its number among equal ones. So a name stands for a whole causal
-// history, whatever else happens in between; it says nothing of the body of a message.
+// A message's ID is a hash of the sending event's ID, the receiver, the type, and its index among
+// that event's messages with the same receiver and type. A timer's ID is similar. A delivery or
+// firing has the ID of its item. An external event's ID is a hash of its content and its index
+// among identical events. IDs thus depend neither on unrelated events nor on message bodies.
 //
-// The zero ID names nothing.
+// The zero ID is invalid.
 type ID uint64
 
-// String writes 16 hexadecimal digits. So does JSON, for 64 bits do not fit into a number there.
+// String returns 16 hexadecimal digits. JSON uses the same form, because its numbers cannot hold 64
+// bits.
 func (id ID) String() string { return fmt.Sprintf("%016x", uint64(id)) }
 
-// MarshalText writes the form of String.
+// MarshalText returns the form of String.
 func (id ID) MarshalText() ([]byte, error) { return []byte(id.String()), nil }
 
-// UnmarshalText reads the form of String.
+// UnmarshalText parses the form of String.
 func (id *ID) UnmarshalText(text []byte) error {
 	n, err := strconv.ParseUint(string(text), 16, 64)
 	if err != nil || len(text) != 16 {
@@ -33,8 +33,7 @@ func (id *ID) UnmarshalText(text []byte) error {
 	return nil
 }
 
-// Hash is an unseeded hash of some bytes (FNV-1a, with the mixing of MurmurHash3 at the end): the
-// same in every process.
+// Hash returns a hash that is the same in every process: FNV-1a with the MurmurHash3 finalizer.
 func Hash(b []byte) uint64 {
 	h := uint64(14695981039346656037)
 	for _, c := range b {
@@ -52,7 +51,7 @@ func HashString(s string) uint64 {
 	return scramble(h)
 }
 
-// Combine is a hash of some numbers, in order.
+// Combine hashes a sequence of numbers.
 func Combine(parts ...uint64) uint64 {
 	h := uint64(0x9e3779b97f4a7c15)
 	for _, p := range parts {
@@ -69,10 +68,10 @@ func scramble(h uint64) uint64 {
 	return h ^ h>>33
 }
 
-// named is an ID of some parts; it is never zero.
-func named(parts ...uint64) ID { return ID(max(1, Combine(parts...))) }
+// hashID hashes numbers to a non-zero ID.
+func hashID(parts ...uint64) ID { return ID(max(1, Combine(parts...))) }
 
-// Digest is a hash of a list of hashes, for nodes that keep one for each part of their state.
+// Digest combines hashes, for nodes that keep one per part of their state.
 func Digest(parts []uint64) uint64 {
 	b := make([]byte, 0, 8*len(parts))
 	for _, p := range parts {

@@ -119,7 +119,7 @@ func (s *suffix) do(a Action) {
 	}
 	if a.Kind.External() && a.Kind != Start && a.ID == 0 {
 		// The default ID counts earlier actions, which differs between a run and its replay.
-		a.ID = named(uint64(Stabilize), uint64(a.Name(0)))
+		a.ID = hashID(uint64(Stabilize), uint64(a.Name(0)))
 	}
 	e, err := s.world.Do(a)
 	switch {
@@ -140,7 +140,7 @@ func (s *suffix) conclude() (v *Violation) {
 		if c, ok := goal.(Concluder); ok && v == nil && !s.done() {
 			v = c.Conclude(s.world, func(a Action) {
 				if a.Kind.External() { // the same action may occur many times
-					a.ID = named(uint64(Stabilize), uint64(len(s.world.events)-s.begin))
+					a.ID = hashID(uint64(Stabilize), uint64(len(s.world.events)-s.begin))
 				}
 				s.do(a)
 			})

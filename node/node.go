@@ -7,47 +7,47 @@ import (
 	"molly/history"
 )
 
-// Node is a deterministic state machine. Each method is one atomic step. A node must not wait, read a
-// clock or draw random numbers, nor keep a body of a message that it could change later: what it
-// answers depends on nothing but the steps before.
+// Node is a deterministic state machine. Each method is one atomic step, whose result must depend
+// only on the node's earlier steps. A node must not block, read the real clock, use unseeded
+// randomness, or modify a message body.
 //
-// A node that panics has a bug: the [World] turns the panic into a [Violation].
+// The [World] reports a panic in a node as a [Violation].
 type Node interface {
-	// Start is the first step of a node. The content is what it is told from outside, such as its
-	// peers; it may be nil.
+	// Start is a node's first step. content is its configuration, such as its peers, and may be
+	// nil.
 	Start(content json.RawMessage) Effect
-	// Deliver takes a message.
+	// Deliver handles a message.
 	Deliver(from int, m Message) Effect
-	// Fire takes a timer that the node has set.
+	// Fire handles the expiry of a timer that the node has set.
 	Fire(t Timer) Effect
-	// Command takes what a client or an administrator asks for.
+	// Command handles a request from a client or an administrator.
 	Command(kind string, body json.RawMessage) Effect
-	// Restart is the first step after a crash. What the node keeps is what it has on stable storage;
-	// where that is lost, too, it keeps nothing.
+	// Restart is the first step after a crash. The node keeps only its stable storage, or nothing
+	// if lost is set.
 	Restart(lost bool) Effect
-	// State is what there is to see of a node, for people and for predicates. It is written as JSON.
-	// It must not change when the node takes its next step.
+	// State returns a snapshot of the node for display and for predicates. It is encoded as JSON,
+	// and later steps must not modify it.
 	State() any
 }
 
-// Digester is a node that has a hash of its state, which must differ where the state does; otherwise it
-// is taken of the JSON of State, which takes longer.
+// Digester is a node that hashes its own state, which is faster than the default hash of the JSON
+// of State. Different states must have different hashes.
 type Digester interface{ Digest() uint64 }
 
-// Editor is a node whose state can be changed by hand, between two steps.
+// Editor is a node whose state can be edited between steps.
 type Editor interface {
-	// SetState replaces the state by one of the form that State has.
+	// SetState replaces the state with JSON in the format of State.
 	SetState(state json.RawMessage) error
 }
 
-// Effect is what a node does in a step, beside changing its state.
+// Effect is the output of a step.
 type Effect struct {
 	Send  []Message
-	Set   []Timer  // a timer of a type that is set already takes the place of it
-	Clear []string // types of timers that will not fire
-	Notes []string // what the node says about its step
-	// Broken says why the node cannot answer any more, such as that its process ended. It is down
-	// then.
+	Set   []Timer  // replaces any pending timer of the same type
+	Clear []string // types of timers to cancel
+	Notes []string // human-readable notes on the step
+	// Broken reports why the node stopped responding, such as its process exiting. The node is then
+	// down.
 	Broken error
 
 	// Ops are the client operations that the node invokes or completes in the step.
@@ -82,11 +82,11 @@ type Seeded interface {
 	Seed(seed uint64)
 }
 
-// Message is a message, before and after its way.
+// Message is a message as its sender and receiver see it.
 type Message struct {
 	To   int
 	Type string
-	Body any // is written as JSON; whoever sends or receives it must not change it
+	Body any // encoded as JSON; neither sender nor receiver may modify it
 	Key  Key
 
 	// Size is in bytes. If QueueLimit is not zero, the message is dropped when more than that many
@@ -107,12 +107,13 @@ type Timer struct {
 	Reset         bool
 }
 
-// Key tells how like two messages of the same type are, when an execution is replayed in another order. A
-// zero part stands for that of the body where it is [Keyed], and otherwise for the hash of the JSON of the body.
+// Key holds the fingerprints that match messages of the same type when a trace is replayed in a
+// different order. A zero field defaults to the body's own key if it is [Keyed], and otherwise to
+// the hash of its JSON.
 type Key struct {
-	Bytes  uint64 // differs where anything differs
-	Masked uint64 // differs where something differs that matters across executions: not terms, not counters
+	Bytes  uint64 // covers the whole body
+	Masked uint64 // omits fields that vary between executions, such as terms and counters
 }
 
-// Keyed is a body that makes its key when it is asked for it.
+// Keyed is a body that computes its key on demand.
 type Keyed interface{ Key() Key }

@@ -43,7 +43,7 @@ type InvalidState string
 
 func (s InvalidState) Error() string { return string(s) }
 
-// digest is the hash of a node's state, where it is to be recorded.
+// digest returns the hash of a node's state if Digests is set, else 0.
 func (w *World) digest(i int) uint64 {
 	if !w.Digests {
 		return 0
@@ -51,7 +51,7 @@ func (w *World) digest(i int) uint64 {
 	return w.DigestOf(i)
 }
 
-// DigestOf is a hash of a node's state; zero before it starts.
+// DigestOf returns a hash of a node's state, or 0 before it starts.
 func (w *World) DigestOf(i int) uint64 {
 	if w.status[i] == New {
 		return 0

@@ -49,7 +49,7 @@ func (w *World) step(e *Event, answer func() Effect) {
 			}
 		}
 		it := &Item{
-			ID:   named(uint64(e.ID), 0, uint64(m.To), HashString(m.Type), uint64(nth)),
+			ID:   hashID(uint64(e.ID), 0, uint64(m.To), HashString(m.Type), uint64(nth)),
 			From: e.Node, To: m.To, Type: m.Type, Body: m.Body, Key: m.Key, Cause: e.Index,
 			Size: m.Size, QueueLimit: m.QueueLimit,
 		}
@@ -96,7 +96,7 @@ func (w *World) set(e *Event, t Timer) {
 		e.Gone = append(e.Gone, it)
 	}
 	it := &Item{
-		ID:    named(uint64(e.ID), 1, HashString(t.Type)),
+		ID:    hashID(uint64(e.ID), 1, HashString(t.Type)),
 		Timer: true, From: e.Node, To: e.Node, Type: t.Type, Body: t.Body, Key: t.Key, Cause: e.Index,
 		due: w.deadline(e, t),
 	}

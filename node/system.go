@@ -11,26 +11,26 @@ import (
 	"molly/history"
 )
 
-// System is what is executed: nodes, and what must never happen to them.
+// System describes the system under test: its nodes and their invariants.
 type System struct {
-	Name  string   // of the target, as in "raft" or "delivery/ack"
-	Nodes []string // the names of the nodes, none twice; nodes are numbered in this order
-	// New makes a node that has not started. A node that is an io.Closer is closed when its world is
-	// reset or closed.
+	Name  string   // the target's name, such as "raft" or "delivery/ack"
+	Nodes []string // unique node names; their order numbers the nodes
+	// New creates a node that has not started. A node that is an io.Closer is closed when its world
+	// is reset or closed.
 	New   func(i int) Node
 	Order Order
-	// Oracle makes the judge of one execution; nil finds panics only.
+	// Oracle creates the invariant checker for one execution. If it is nil, only panics are
+	// detected.
 	Oracle func() Oracle
-	// Worlds is how many executions there can be at once; 0 is any number.
+	// Worlds limits the number of concurrent executions; 0 means no limit.
 	Worlds int
-	// Setup are the actions that an execution begins with, usually a start for each node.
+	// Setup lists the initial actions of every execution, usually a start for each node.
 	Setup []Action
-	// Decode reads the body of a message or timer of a type that was changed by hand. Without it
-	// bodies cannot be changed.
+	// Decode parses an edited message or timer body. If it is nil, bodies cannot be edited.
 	Decode func(kind string, body json.RawMessage) (any, error)
-	// Commute reports whether a node that takes two items, one right after the other, does and knows afterwards the same in
-	// both orders, and neither takes the other away. It is asked about items of one node; nil means that none do. Searches
-	// that leave out equivalent orders rely on it.
+	// Commute reports whether two items for the same node are independent: handling them in either
+	// order gives the same state and outputs, and neither cancels the other. If it is nil, none
+	// are. Partial-order reduction relies on it.
 	Commute func(a, b *Item) bool
 
 	// Model specifies the client operations in Effect.Ops. The default is history.Register.
@@ -70,7 +70,7 @@ func (s *System) Parallelism() int {
 	return n
 }
 
-// Index is the number of a node. The error says which nodes there are.
+// Index returns the number of the named node. The error lists the valid names.
 func (s *System) Index(name string) (int, error) {
 	i := slices.Index(s.Nodes, name)
 	if i < 0 {
@@ -79,13 +79,13 @@ func (s *System) Index(name string) (int, error) {
 	return i, nil
 }
 
-// Order says which messages of a link can be delivered next.
+// Order is the delivery order of the messages on a link.
 type Order int
 
-// The orders. In both, messages of different links overtake each other.
+// The delivery orders. Messages on different links can always be reordered.
 const (
-	Any  Order = iota // each pending message
-	FIFO              // the oldest of each link
+	Any  Order = iota // any pending message can be delivered
+	FIFO              // only the oldest on each link
 )
 
 func (o Order) String() string {
@@ -95,29 +95,28 @@ func (o Order) String() string {
 	return "any"
 }
 
-// Oracle judges the states of one execution. It sees every event, in order, so that it can look at the
-// node that moved only, and remember what must not change later.
+// Oracle is an invariant checker for one execution. It sees every event in order, so it can check
+// only the node that took the step and can keep history.
 type Oracle interface {
-	// Check returns what is wrong after an event, or nil.
+	// Check returns the violation after an event, or nil.
 	Check(w *World, e *Event) *Violation
 }
 
-// Causal is an oracle that can vouch for this: whether it finds anything in an execution does not depend on the order of events
-// that have nothing to do with each other (neither happened before the other). What one node did, and what several
-// did at any times, is such a thing; what several hold at the same moment is not.
+// Causal is an invariant checker whose verdict can be independent of the order of concurrent
+// events. That is true of properties of one node's history, or of what several nodes ever did, but
+// not of properties of several nodes' simultaneous states.
 type Causal interface {
 	Oracle
-	// Causal reports whether it is so in executions with some actions from outside.
+	// Causal reports whether that holds for executions with the given external events.
 	Causal(outside []Action) bool
 }
 
-// Violation is something that must never happen.
+// Violation reports a violated invariant.
 type Violation struct {
-	// Fingerprint is the same for the same bug in other executions: it has no numbers that depend
-	// on the execution.
+	// Fingerprint identifies the bug across executions, so it must omit execution-specific numbers.
 	Fingerprint string `json:"fingerprint"`
-	Text        string `json:"text"`            // for people
-	Nodes       []int  `json:"nodes,omitempty"` // the witnesses: nodes whose states it speaks of
+	Text        string `json:"text"`            // a human-readable description
+	Nodes       []int  `json:"nodes,omitempty"` // the nodes whose states show the violation
 }
 
 // Summary returns the first line of the text, which may go on with the output of a process.

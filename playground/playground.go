@@ -1,12 +1,12 @@
-// Package playground makes the playground: one page that has the whole tool in it, with an editor.
-// It opens from disk, and from any server of static files; nothing in it comes from elsewhere.
+// Package playground builds the playground: one self-contained page with an editor and the whole
+// verifier. It works from disk or from any static file server.
 //
-//	page ── the program as it is typed ──▶ a worker with the engine ── what is wrong, colours ──▶ page
-//	     ── a search, a run, a goal ─────▶ another one, which can be ended ── the answer ───────▶ page
+//	page ── the program as it is typed ──▶ a worker with the engine ── diagnostics, colours ──▶ page
+//	     ── a search, a run, a goal ─────▶ a second, cancelable worker ── the result ─────────▶ page
 //
-// The engine is package playground/engine, compiled to WebAssembly by way of playground/wasm
-// ([Sources.Compile]). No compiled file is part of the project, so the page is made with the go
-// command. In the page the module is base64 of gzip, and the browser unpacks it.
+// The engine is package playground/engine, compiled to WebAssembly through playground/wasm
+// ([Sources.Compile]). The project contains no compiled files, so building the page needs the go
+// command. The page embeds the module as gzip in base64.
 package playground
 
 import (

@@ -1,10 +1,8 @@
-// Package protocols holds the specifications that ship with the tool, as Dedalus
-// files, and what a search must say of each. The files are part of the program, so
-// that `molly verify delivery/ack` works in any folder.
+// Package protocols embeds the bundled Dedalus specs and their expected verdicts, so that `molly
+// verify delivery/ack` works in any directory.
 //
-// Each protocol's file begins with a comment: its title on the first line, then the
-// directive with a specification worth looking at, then its story. Files without a
-// directive are parts that others include.
+// Each protocol begins with a comment that has its title on the first line, then a directive with
+// an interesting failure model, then a description. Files without a directive are include files.
 package protocols
 
 import (

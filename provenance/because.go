@@ -9,11 +9,11 @@ import (
 	"molly/internal/base/numeral"
 )
 
-// mostLosses is how many lost messages are named for one goal.
-const mostLosses = 4
+// maxLosses limits the lost messages that are listed for one goal.
+const maxLosses = 4
 
-// RootsOf returns the roots that explain one of the violations that the graph was made for by
-// [Violations]: those of pre and post, or of a persistent tuple.
+// RootsOf returns the roots for one violation of a graph from [Violations]: its pre and post
+// tuples, or its single tuple.
 func (g *Graph) RootsOf(violation, violations int) []NodeID {
 	first := 0
 	for i := range violations {
@@ -29,22 +29,22 @@ func (g *Graph) RootsOf(violation, violations int) []NodeID {
 	return nil
 }
 
-// Because says in a few lines which lost messages, and which crashes that rules read, make a
-// violation, whose roots it is given ([Graph.RootsOf]). Ask the graph of one reason
-// ([Graph.Reason]). It names every fault that the reason names.
+// Because describes in a few lines the lost messages and observed crashes behind a violation, given
+// its roots ([Graph.RootsOf]). Call it on the result of [Graph.Reason]. It mentions every fault in
+// that graph.
 func (g *Graph) Because(roots []NodeID) string {
 	s := &becauseWriter{reason: g}
 	post := roots[len(roots)-1]
 	s.losses(post, "")
 	for _, f := range g.SeenCrashes(post) {
-		s.line("the program reads %v: because %s, it no longer derives this tuple", f.Kind.Flag(), seen(f))
+		s.line("the program reads %v: because %s, it no longer derives this tuple", f.Kind.Flag(), describeNodeFault(f))
 		s.named = append(s.named, f)
 	}
 	if pre := roots[0]; pre != post {
 		s.losses(pre, "pre holds because ")
 		for _, f := range g.SeenCrashes(pre) {
 			if !slices.Contains(s.named, f) {
-				s.line("pre holds because %s: the program reads %s", seen(f), f.Kind.Flag())
+				s.line("pre holds because %s: the program reads %s", describeNodeFault(f), f.Kind.Flag())
 				s.named = append(s.named, f)
 			}
 		}
@@ -52,29 +52,29 @@ func (g *Graph) Because(roots []NodeID) string {
 	s.others(roots)
 	switch {
 	case !g.Space && len(g.Scenario) > 0:
-		s.unseen()
+		s.unexplained()
 	case len(s.named) == 0:
 		s.line("this occurs without faults; molly explain shows the derivation")
 	}
 	return s.text.String()
 }
 
-// seen says what rules see of a node.
-func seen(f failure.Fault) string {
+// describeNodeFault describes a crash or outage that a rule reads.
+func describeNodeFault(f failure.Fault) string {
 	if f.Kind == failure.Outage {
 		return fmt.Sprintf("%s is down from time %d to %d", failure.QuoteNode(f.Node), f.Time, f.Until-1)
 	}
 	return fmt.Sprintf("%s crashes at time %d", failure.QuoteNode(f.Node), f.Time)
 }
 
-// BecauseLost says in a few lines which lost messages a goal rests on or lacks.
+// BecauseLost describes in a few lines the lost messages that affect a goal.
 func (g *Graph) BecauseLost(goal NodeID) string {
 	s := &becauseWriter{reason: g}
 	s.losses(goal, "")
 	return s.text.String()
 }
 
-// becauseWriter gathers lines, and which faults they name.
+// becauseWriter collects lines and the faults that they mention.
 type becauseWriter struct {
 	reason *Graph
 	text   strings.Builder
@@ -85,8 +85,8 @@ func (s *becauseWriter) line(format string, args ...any) {
 	fmt.Fprintf(&s.text, format+"\n", args...)
 }
 
-// unseen lists the faults that an explanation of one run alone does not reach.
-func (s *becauseWriter) unseen() {
+// unexplained lists the faults that an explanation without a space does not reach.
+func (s *becauseWriter) unexplained() {
 	var others []string
 	for _, f := range s.reason.Scenario {
 		if !slices.Contains(s.named, f) {
@@ -98,8 +98,8 @@ func (s *becauseWriter) unseen() {
 	}
 }
 
-// others says what else happens on the ways below goals: what arrives late or a second time, nodes
-// that are down or come back, inputs that are there. The order is that of the faults.
+// others describes the remaining faults below the goals, in fault order: delays, duplicates,
+// outages, restarts and inputs.
 func (s *becauseWriter) others(goals []NodeID) {
 	type said struct {
 		fault failure.Fault
@@ -120,7 +120,7 @@ func (s *becauseWriter) others(goals []NodeID) {
 		}
 		fresh := slices.DeleteFunc(n.Faults(), func(f failure.Fault) bool { return slices.Contains(s.named, f) })
 		if len(fresh) == 0 || n.Kind == Lost || n.Kind == Crashed {
-			continue // said by losses, or as seen
+			continue // Because describes these separately
 		}
 		s.named = append(s.named, fresh...)
 		switch n.Kind {
@@ -138,10 +138,10 @@ func (s *becauseWriter) others(goals []NodeID) {
 	}
 }
 
-// losses names the lost messages of a goal. Where faults have been named before, it leaves out
-// what names no new one.
+// losses describes a goal's lost messages. Once faults have been mentioned, it skips lines that add
+// none.
 func (s *becauseWriter) losses(goal NodeID, prefix string) {
-	lost, more, others := s.reason.LostSupports(goal, mostLosses)
+	lost, more, others := s.reason.LostSupports(goal, maxLosses)
 	before := slices.Clone(s.named)
 	fresh := func(f failure.Fault) bool { return !slices.Contains(before, f) }
 	for _, l := range lost {

@@ -27,7 +27,7 @@ func bindingOf(l *eval.Lineage, f eval.Firing) []datalog.Value {
 	return vars
 }
 
-// compare decides a comparison: Holds, False or Undefined.
+// compare evaluates a comparison to Holds, False or Undefined.
 func compare(l *datalog.Literal, vars []datalog.Value) (kind Kind, decided bool) {
 	x, okX := eval.Compute(l.Left, vars)
 	y, okY := eval.Compute(l.Right, vars)

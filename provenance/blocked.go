@@ -7,8 +7,7 @@ import (
 	"molly/eval"
 )
 
-// blocked adds a firing of the space that does not happen in the run. place is the
-// tuple that it would conclude.
+// blocked adds a firing of the space that does not happen in the run. place is its head tuple.
 func (b *builder) blocked(parent NodeID, firing eval.FiringID, place []datalog.Value) {
 	f := b.space.Firing(firing)
 	rule := b.program.Rule(f.Rule)
@@ -51,7 +50,7 @@ func (b *builder) isNode(v datalog.Value) bool {
 	return v.Type() == datalog.Text && b.nodes[v.Text()]
 }
 
-// instead finds what an aggregate rule concludes in the run for the group of a tuple.
+// instead finds the tuple that an aggregate rule derives in the run for the group of args.
 func (b *builder) instead(rule *datalog.Rule, time int, args []datalog.Value) (eval.FactID, bool) {
 	group := groupOf(rule, args)
 	for _, f := range matching(b.run.Lineage, rule.Head.Relation, concludes(rule, time), group) {
@@ -64,7 +63,7 @@ func (b *builder) instead(rule *datalog.Rule, time int, args []datalog.Value) (e
 	return 0, false
 }
 
-// groupOf is the pattern of an aggregate rule's heads that are of a tuple's group.
+// groupOf returns args with wildcards in the rule's aggregate columns.
 func groupOf(rule *datalog.Rule, args []datalog.Value) []datalog.Value {
 	group := slices.Clone(args)
 	for i, t := range rule.Head.Args {
@@ -75,7 +74,7 @@ func groupOf(rule *datalog.Rule, args []datalog.Value) []datalog.Value {
 	return group
 }
 
-// concludes is the time at which a rule's conclusion holds.
+// concludes returns the time at which a rule's head holds.
 func concludes(rule *datalog.Rule, time int) int {
 	if rule.Timing == datalog.Deductive {
 		return time
@@ -83,8 +82,8 @@ func concludes(rule *datalog.Rule, time int) int {
 	return time + 1
 }
 
-// message is the tuple that a message of a rule carries; what a rule aggregates shows
-// the value that the message adds.
+// message returns the tuple that a rule sends. An aggregate column holds this message's
+// contribution.
 func (b *builder) message(rule *datalog.Rule, vars []datalog.Value) []datalog.Value {
 	args := make([]datalog.Value, len(rule.Head.Args))
 	for i, t := range rule.Head.Args {

@@ -9,10 +9,10 @@ import (
 	"molly/failure"
 )
 
-// Brief prints a reason ([Graph.Reason]) in at most about so many lines, and reports whether that is
-// all of it. What leads to a fault of the scenario stays longest: first the explanations that lead
-// to none are left out, then all but the shortest way to each fault, then the rules on it; the faults
-// for which there are not enough lines are listed. Where nothing leads to a fault, what is deep is left out.
+// Brief prints the result of [Graph.Reason] in roughly the given number of lines, and reports
+// whether it is complete. It prunes in stages: subtrees without a fault, then all but the shortest
+// path to each fault, then the rules on those paths. Faults that still do not fit are only listed.
+// A graph without faults is cut by depth.
 func (g *Graph) Brief(lines int, o TextOptions) (text string, all bool) {
 	fits := func(t string) bool { return strings.Count(t, "\n") <= lines }
 	if text = g.Text(o); fits(text) {
@@ -22,7 +22,7 @@ func (g *Graph) Brief(lines int, o TextOptions) (text string, all bool) {
 	if len(faults) == 0 {
 		return g.shallow(lines, o), false
 	}
-	w := g.waysToFaults()
+	w := g.pathsToFaults()
 	if text = g.part(w.leads, nil).Text(o); fits(text) {
 		return text, false
 	}
@@ -38,7 +38,7 @@ func (g *Graph) Brief(lines int, o TextOptions) (text string, all bool) {
 		path := w.shortest(faults[:named])
 		return g.part(path, path).Text(o)
 	}
-	// The lines become more with each fault that is named.
+	// The line count grows with each fault, so binary search applies.
 	named := 1 + sort.Search(len(faults)-1, func(more int) bool { return !fits(first(more + 2)) })
 	text = first(named)
 	if rest := faults[named:]; len(rest) > 0 {
@@ -63,7 +63,7 @@ func (g *Graph) shallow(lines int, o TextOptions) string {
 	return text
 }
 
-// Named lists, sorted, the faults that the graph names.
+// Named lists the faults and inputs in the graph, sorted.
 func (g *Graph) Named() []failure.Fault {
 	seen := map[failure.Fault]bool{}
 	var list []failure.Fault
@@ -79,17 +79,16 @@ func (g *Graph) Named() []failure.Fault {
 	return list
 }
 
-// waysToFaults are the shortest ways from the roots to all nodes, and which of them lie on some
-// way to a fault.
-type waysToFaults struct {
+// pathsToFaults holds the shortest paths from the roots, and marks the nodes that lead to a fault.
+type pathsToFaults struct {
 	graph  *Graph
 	leads  []bool
-	parent []NodeID // on the shortest way from a root; -1 for a root
+	parent []NodeID // on the shortest path from a root; -1 for a root
 	order  []NodeID // nearest first
 }
 
-func (g *Graph) waysToFaults() *waysToFaults {
-	w := &waysToFaults{graph: g, leads: make([]bool, len(g.Nodes)), parent: make([]NodeID, len(g.Nodes))}
+func (g *Graph) pathsToFaults() *pathsToFaults {
+	w := &pathsToFaults{graph: g, leads: make([]bool, len(g.Nodes)), parent: make([]NodeID, len(g.Nodes))}
 	above := make([][]NodeID, len(g.Nodes))
 	seen := make([]bool, len(g.Nodes))
 	// The nearest mention of a fault is often not where it made a difference, so goals outside
@@ -154,8 +153,8 @@ func (g *Graph) decisive() func(*Node) bool {
 	}
 }
 
-// shortest marks the shortest way to each of some faults.
-func (w *waysToFaults) shortest(faults []failure.Fault) []bool {
+// shortest marks the shortest path to each of the faults.
+func (w *pathsToFaults) shortest(faults []failure.Fault) []bool {
 	path := make([]bool, len(w.graph.Nodes))
 	wanted := map[failure.Fault]bool{}
 	for _, f := range faults {
@@ -179,8 +178,8 @@ func (w *waysToFaults) shortest(faults []failure.Fault) []bool {
 	return path
 }
 
-// part is the graph with the explanations of those goals only that are marked in explained; of what is
-// not in shown, if given, nothing is left but the roots.
+// part returns the subgraph that expands only the goals marked in explained. If shown is not nil,
+// it also drops the unmarked nodes other than roots.
 func (g *Graph) part(explained, shown []bool) *Graph {
 	out := &Graph{Program: g.Program, Spec: g.Spec, Scenario: g.Scenario, Space: g.Space}
 	number := map[NodeID]NodeID{}
@@ -211,7 +210,7 @@ func (g *Graph) part(explained, shown []bool) *Graph {
 	return out
 }
 
-// isShort reports whether the explanation of a goal needs no lines of its own.
+// isShort reports whether a goal's explanation fits on the goal's own line.
 func (g *Graph) isShort(goal *Node) bool {
 	for _, ch := range goal.Children {
 		switch g.Node(ch).Kind {

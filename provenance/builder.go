@@ -12,13 +12,12 @@ import (
 	"molly/eval"
 )
 
-// builder makes a graph. Goals wait in a queue until they are explained, so that what
-// is near a root is explained first.
+// builder builds a graph breadth-first, from a queue of goals to explain.
 type builder struct {
 	ctx     context.Context
 	run     *eval.Run
 	space   *eval.Space        // or nil
-	value   *circuit.Valuation // of the space, under the run's scenario
+	value   *circuit.Valuation // the space's valuation under the run's scenario
 	program *datalog.Program
 	nodes   map[string]bool
 	watched []bool // by relation: only observers read it
@@ -28,7 +27,7 @@ type builder struct {
 	queue    []NodeID
 	follow   map[NodeID]bool // Missing goals to follow even if they are impossible
 	expanded map[NodeID]bool
-	steps    int // of all searches
+	steps    int // total work of all failed-derivation searches
 }
 
 func newBuilder(ctx context.Context, run *eval.Run, space *eval.Space) (*builder, error) {
@@ -49,7 +48,7 @@ func newBuilder(ctx context.Context, run *eval.Run, space *eval.Space) (*builder
 	return b, nil
 }
 
-// root adds a goal that was asked for.
+// root adds a requested goal.
 func (b *builder) root(g Goal) error {
 	if g.Relation < 0 || int(g.Relation) >= len(b.program.Relations) || len(g.Args) != b.program.Relations[g.Relation].Arity() {
 		return fmt.Errorf("a goal has relation %d of %d, or a wrong number of columns", g.Relation, len(b.program.Relations))
@@ -73,7 +72,7 @@ func (b *builder) add(n Node) NodeID {
 	return NodeID(len(b.graph.Nodes) - 1)
 }
 
-// child appends a node to the children of another one.
+// child adds a node as the last child of parent.
 func (b *builder) child(parent NodeID, n Node) NodeID {
 	id := b.add(n)
 	b.link(parent, id)
@@ -85,13 +84,13 @@ func (b *builder) link(parent, child NodeID) {
 	n.Children = append(n.Children, child)
 }
 
-// holds returns the goal of a fact of the run.
+// holds returns the goal node for a fact of the run.
 func (b *builder) holds(f eval.FactID) NodeID {
 	return b.goal(Holds, b.run.Relation(f), b.run.Time(f), b.run.Args(f))
 }
 
-// missing returns the goal of a tuple or pattern that has no match in the run. follow
-// says to explain it even where no scenario has it.
+// missing returns the goal node for a tuple or pattern that is absent from the run. With follow, it
+// is explained even if no scenario derives it.
 func (b *builder) missing(r datalog.RelID, time int, args []datalog.Value, follow bool) NodeID {
 	if b.timeless(r) {
 		time = 0
@@ -100,7 +99,7 @@ func (b *builder) missing(r datalog.RelID, time int, args []datalog.Value, follo
 	if follow && !b.follow[id] {
 		b.follow[id] = true
 		if b.expanded[id] && len(b.graph.Nodes[id].Children) == 0 {
-			b.expanded[id] = false // it was left alone, and is wanted now
+			b.expanded[id] = false // it was skipped earlier, so queue it again
 			b.queue = append(b.queue, id)
 		}
 	}
@@ -122,7 +121,7 @@ func (b *builder) goal(k Kind, r datalog.RelID, time int, args []datalog.Value) 
 	return id
 }
 
-// rulesOf lists the rules that conclude a relation.
+// rulesOf lists the rules that derive a relation.
 func (b *builder) rulesOf(r datalog.RelID) []*datalog.Rule {
 	var list []*datalog.Rule
 	for i := range b.program.Rules {
@@ -136,8 +135,8 @@ func (b *builder) rulesOf(r datalog.RelID) []*datalog.Rule {
 	return list
 }
 
-// factsOf lists the facts of the program that match a pattern, at any time; those that last, at
-// the first one.
+// factsOf lists the program's facts that match a pattern, at any time. An open-ended fact has its
+// first time.
 func (b *builder) factsOf(r datalog.RelID, pattern []datalog.Value) []datalog.Fact {
 	var list []datalog.Fact
 	for _, f := range slices.Concat(b.program.Facts, b.program.Lasting) {
@@ -148,7 +147,7 @@ func (b *builder) factsOf(r datalog.RelID, pattern []datalog.Value) []datalog.Fa
 	return list
 }
 
-// timeless reports whether a relation holds the same at every time.
+// timeless reports whether a relation has the same tuples at every time.
 func (b *builder) timeless(r datalog.RelID) bool {
 	return r == b.program.Crash || r == b.program.Outage
 }
@@ -163,7 +162,7 @@ func compareFirings(l *eval.Lineage, x, y eval.FiringID) int {
 	if f.Rule != g.Rule {
 		return f.Rule - g.Rule
 	}
-	for i := range f.Premises { // of the same rule: equally many
+	for i := range f.Premises { // same rule, so the lengths are equal
 		if c := datalog.CompareTuples(l.Args(f.Premises[i]), l.Args(g.Premises[i])); c != 0 {
 			return c
 		}

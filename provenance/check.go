@@ -7,9 +7,8 @@ import (
 	"molly/datalog"
 )
 
-// Check verifies what [Graph] and [Kind] document of a graph's form. It returns one
-// sentence for each violation, joined, or nil. Whether what the graph says is true is
-// not its business.
+// Check verifies the structural invariants that [Graph] and [Kind] document, and returns all
+// violations joined, or nil. It does not check the graph against the run.
 func (g *Graph) Check() error {
 	c := &formCheck{graph: g, goals: map[string]NodeID{}}
 	for i := range g.Nodes {
@@ -26,14 +25,14 @@ type formCheck struct {
 	graph      *Graph
 	goals      map[string]NodeID
 	violations []error
-	dangling   bool // some child is no node: there is no way along the edges
+	dangling   bool // some child ID is out of range, so the graph cannot be traversed
 }
 
 func (c *formCheck) violated(format string, args ...any) {
 	c.violations = append(c.violations, fmt.Errorf(format, args...))
 }
 
-// children are the kinds that may be below a kind.
+// children lists the allowed child kinds of each kind.
 var children = map[Kind][]Kind{
 	Holds:     {Given, Crashed, Fired, Grouped},
 	Missing:   {Missing, Blocked, Regrouped, Stated, NoRule, Cut, Down, Unchosen},
@@ -116,7 +115,7 @@ func (c *formCheck) reachable() {
 	}
 }
 
-// founded checks that the first ways of goals that hold never lead back to them.
+// founded checks that the first derivations of Holds nodes form no cycle.
 func (c *formCheck) founded() {
 	datalog.Components(len(c.graph.Nodes), func(v int, yield func(int)) {
 		n := c.graph.Node(NodeID(v))

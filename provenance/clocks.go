@@ -10,18 +10,16 @@ import (
 	"molly/failure"
 )
 
-// Negation says how a formula for faults treats what a lineage negates (LDFI paper,
-// Appendix B).
+// Negation selects how a fault formula treats negated premises (LDFI paper, Appendix B).
 type Negation uint8
 
 const (
-	// Exact takes the lineage of all executions, in which absence is as good as presence.
-	// [Clocks] does not know it: it needs no clocks.
+	// Exact uses the lineage of all executions, which handles absence exactly. [Clocks] does not
+	// support it.
 	Exact Negation = iota
-	// Ignore leaves negated premises out: faults that break a tuple by making what it
-	// negates appear are not found.
+	// Ignore omits negated premises, so it misses faults that make a negated tuple appear.
 	Ignore
-	// Conservative cuts a negated premise by everything that might make what it negates appear.
+	// Conservative assumes that every fault that might make a negated tuple appear does so.
 	Conservative
 )
 
@@ -29,10 +27,10 @@ var negationNames = [...]string{"exact", "ignore", "conservative"}
 
 func (n Negation) String() string { return negationNames[n] }
 
-// MarshalText writes the name of a treatment of negation.
+// MarshalText returns the negation mode's name.
 func (n Negation) MarshalText() ([]byte, error) { return []byte(n.String()), nil }
 
-// ParseNegation reads the name of a treatment of negation.
+// ParseNegation parses a negation mode's name.
 func ParseNegation(name string) (Negation, error) {
 	for i, n := range negationNames {
 		if n == name {
@@ -42,24 +40,23 @@ func ParseNegation(name string) (Negation, error) {
 	return 0, fmt.Errorf("unknown negation mode %q: choose exact, ignore or conservative", name)
 }
 
-// Clocks returns the formula of the LDFI paper's Algorithm 2 for a fact of a run: it is true for
-// the faults that cut every support that the run shows. negation must not be Exact.
+// Clocks returns the formula of the LDFI paper's Algorithm 2 for each goal: it is true for the
+// faults that cut every support in the run. negation must not be Exact.
 //
 //	a goal       every firing is cut
-//	a firing     some premise is cut, or its message is lost; of an aggregate, some binding
-//	a message    from a to b at t: O(a,b,t) if t < EFF, or a crash of a at t or earlier; a
-//	             message to oneself is never lost. Where messages may be late: all by which it
-//	             does not arrive when it does; where nodes may be down: that b is down then
-//	a fact       is never cut but where its node is down
+//	a firing     some premise is cut, or its message is lost; for an aggregate, some binding
+//	a message    from a to b at t: O(a,b,t) if t < EFF, or a crash of a at or before t; also
+//	             any delay or outage that prevents this arrival; never for a message to self
+//	a fact       only if its node is down
 //	a negation   ignored; or, conservatively, some tuple is cut that holds no later and whose
 //	             relation reaches the negated one through an odd number of negations
 //
-// The paper does not speak of aggregates. Conservatively, an aggregate is cut, too, where
-// bindings may appear, and where it is cut another value of it may appear. So for a program
-// that does not read crash the conservative formula is true for all faults that take the
-// tuple away; one that reads crash sees tuples appear without any clock.
+// The paper does not cover aggregates. Conservatively, an aggregate is also cut if bindings may
+// appear, and cutting it may make another value appear. The conservative formula thus covers all
+// faults that remove the tuple, unless the program reads crash, whose tuples appear without any
+// message loss.
 //
-// Tuples that hold each other up within a time are cut together.
+// Tuples that support each other within a round are cut together.
 func Clocks(run *eval.Run, goals []eval.FactID, spec failure.Spec, negation Negation, c *circuit.Circuit) []circuit.Lit {
 	if negation == Exact {
 		panic("provenance: Clocks has no exact treatment of negation")
@@ -95,27 +92,26 @@ type relationTime struct {
 	time     int
 }
 
-// clocks computes what cuts the facts of a run, time by time.
+// clocks computes the cut condition of each fact of a run, round by round.
 type clocks struct {
 	run     *eval.Run
 	program *datalog.Program
 	network *circuit.Network
 	circuit *circuit.Circuit
-	cut     map[eval.FactID]circuit.Lit // facts that are not in it are never cut
+	cut     map[eval.FactID]circuit.Lit // facts without an entry are never cut
 
-	// Of the conservative treatment, else nil.
+	// Set only for Conservative.
 	nonmonotonic []datalog.RelID // relations that some rule negates or aggregates
 	reach        []reach
-	growth       map[relationTime]circuit.Lit // what may make a relation grow at a time
+	growth       map[relationTime]circuit.Lit // the condition under which a relation may gain tuples at a time
 	before       []losses                     // by relation, over earlier times
 
 	watched []bool // by relation: only observers read it
-	late    bool   // messages may be late or come twice, and nodes be down
+	late    bool   // the failure model may have delays, duplicates or outages
 }
 
-// tick computes what cuts the facts of one time. What may make a negated relation
-// grow depends on that in turn, so this is done until nothing changes: at most once for each of
-// these relations.
+// tick computes the cut conditions of one round. They and the growth of negated relations depend on
+// each other, so it iterates to a fixpoint, with at most one pass per such relation.
 func (w *clocks) tick(t int) {
 	var facts []eval.FactID
 	for r := range w.program.Relations {
@@ -137,7 +133,7 @@ func (w *clocks) tick(t int) {
 	}
 }
 
-// components groups facts of one time that are each other's premises, premises first.
+// components returns the strongly connected components of one round's facts, premises first.
 func (w *clocks) components(facts []eval.FactID) [][]eval.FactID {
 	number := make(map[eval.FactID]int, len(facts))
 	for i, f := range facts {
@@ -162,7 +158,7 @@ func (w *clocks) components(facts []eval.FactID) [][]eval.FactID {
 	return list
 }
 
-// firings yields the firings below a fact, the bindings of aggregates included.
+// firings yields the firings that derive a fact, including aggregate bindings.
 func (w *clocks) firings(f eval.FactID) func(yield func(eval.FiringID) bool) {
 	return func(yield func(eval.FiringID) bool) {
 		for firing := range w.run.FiringsOf(f) {
@@ -180,8 +176,8 @@ func (w *clocks) firings(f eval.FactID) func(yield func(eval.FiringID) bool) {
 	}
 }
 
-// solve computes what cuts the facts of a component: the greatest solution, for facts
-// that only hold each other up do not hold.
+// solve computes a component's cut conditions as the greatest fixpoint, because facts that only
+// support each other do not hold.
 func (w *clocks) solve(component []eval.FactID) {
 	for _, f := range component {
 		w.cut[f] = circuit.True
@@ -199,7 +195,7 @@ func (w *clocks) solve(component []eval.FactID) {
 	}
 }
 
-// cutOf is what cuts a fact; a crash is never cut.
+// cutOf returns a fact's cut condition. Crash facts are never cut.
 func (w *clocks) cutOf(f eval.FactID) circuit.Lit {
 	if l, ok := w.cut[f]; ok {
 		return l
@@ -207,12 +203,12 @@ func (w *clocks) cutOf(f eval.FactID) circuit.Lit {
 	return circuit.False
 }
 
-// support is what cuts all firings of a fact.
+// support returns the condition that all derivations of a fact are cut.
 func (w *clocks) support(f eval.FactID) circuit.Lit {
 	to := w.run.Args(f)
 	var all []circuit.Lit
 	if w.run.Given(f) {
-		all = append(all, w.down(to[0], w.run.Time(f))) // else nothing takes it away
+		all = append(all, w.down(to[0], w.run.Time(f))) // only an outage removes a base fact
 	}
 	for firing := range w.run.FiringsOf(f) {
 		all = append(all, w.firing(firing, to))
@@ -223,7 +219,7 @@ func (w *clocks) support(f eval.FactID) circuit.Lit {
 	return w.circuit.And(all...)
 }
 
-// down says when a place is a node that is down.
+// down returns the condition that a location is a node that is down.
 func (w *clocks) down(place datalog.Value, time int) circuit.Lit {
 	if place.Type() != datalog.Text || !slices.Contains(w.run.Nodes(), place.Text()) {
 		return circuit.False
@@ -231,7 +227,7 @@ func (w *clocks) down(place datalog.Value, time int) circuit.Lit {
 	return w.network.Down(place.Text(), time)
 }
 
-// row is what changes an aggregate whose conclusion is the tuple to.
+// row returns the condition that changes an aggregate whose head tuple is to.
 func (w *clocks) row(row eval.Row, to []datalog.Value) circuit.Lit {
 	some := w.grown(row)
 	for _, firing := range row.Bindings {
@@ -240,7 +236,7 @@ func (w *clocks) row(row eval.Row, to []datalog.Value) circuit.Lit {
 	return w.circuit.Or(some...)
 }
 
-// firing is what cuts a firing whose conclusion is the tuple to.
+// firing returns the cut condition of a firing whose head tuple is to.
 func (w *clocks) firing(id eval.FiringID, to []datalog.Value) circuit.Lit {
 	f := w.run.Firing(id)
 	rule := w.program.Rule(f.Rule)
@@ -256,7 +252,7 @@ func (w *clocks) firing(id eval.FiringID, to []datalog.Value) circuit.Lit {
 	switch {
 	case rule.Timing == datalog.Asynchronous:
 		some = append(some, w.network.Arrives(w.run.Sender(id).Text(), to[0].Text(), f.Time, f.Then).Not())
-	case f.Rule >= len(w.program.Rules): // stable storage holds it over while the node is down
+	case f.Rule >= len(w.program.Rules): // the implicit rule that carries stable tuples through an outage
 		return w.circuit.Or(append(some, w.down(to[0], f.Time).Not())...)
 	}
 	if rule.Timing != datalog.Deductive && !w.program.GhostRule(rule) || !w.watched[rule.Head.Relation] {
@@ -269,7 +265,7 @@ func (w *clocks) firing(id eval.FiringID, to []datalog.Value) circuit.Lit {
 	return w.circuit.Or(some...)
 }
 
-// grown is what may add bindings to an aggregate.
+// grown returns the conditions that may add bindings to an aggregate.
 func (w *clocks) grown(row eval.Row) []circuit.Lit {
 	var some []circuit.Lit
 	if w.growth == nil {
@@ -284,7 +280,8 @@ func (w *clocks) grown(row eval.Row) []circuit.Lit {
 	return some
 }
 
-// mayGrow is what may make a relation grow at a time that has come.
+// mayGrow returns the condition under which a relation may gain tuples in a round already
+// processed.
 func (w *clocks) mayGrow(r datalog.RelID, time int) circuit.Lit {
 	if l, known := w.growth[relationTime{r, time}]; known {
 		return l
@@ -292,8 +289,7 @@ func (w *clocks) mayGrow(r datalog.RelID, time int) circuit.Lit {
 	return circuit.False
 }
 
-// grow brings what may make relations grow at a time up to date, and reports whether
-// anything changed.
+// grow updates the growth conditions of a round and reports whether any changed.
 func (w *clocks) grow(t int) bool {
 	all := make([]losses, len(w.program.Relations))
 	for r := range all {
@@ -307,7 +303,7 @@ func (w *clocks) grow(t int) bool {
 		}
 		for _, z := range w.reach[r].even {
 			some = append(some, all[z].rows)
-			if w.late { // what is cut at one time may be there at another
+			if w.late { // a delayed tuple is cut at one time but appears at another
 				some = append(some, all[z].tuples)
 			}
 		}
@@ -318,9 +314,8 @@ func (w *clocks) grow(t int) bool {
 	return changed
 }
 
-// losses say of a relation, up to some time, that some tuple is cut, and that some
-// aggregate among them has another value: then one tuple is lost and another one
-// appears.
+// losses holds, for a relation up to some time, the conditions that some tuple is cut and that some
+// aggregate changes its value, which removes one tuple and adds another.
 type losses struct{ tuples, rows circuit.Lit }
 
 func (w *clocks) losses(r datalog.RelID, t int) losses {

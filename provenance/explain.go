@@ -7,13 +7,12 @@ import (
 	"molly/eval"
 )
 
-// Explain says why goals hold in a run, or why they do not. A goal that is a pattern
-// represents the tuples of the run that match it, or, where none does, for their
-// absence.
+// Explain explains why goals hold or do not hold in a run. A pattern stands for the tuples that
+// match it, or for their absence if there are none.
 //
-// space is that of the run's program and specification, or nil; with it, an absence
-// is explained by what could have been. Explain ends early with ctx's error. It is an
-// error to ask for a relation that the run left out at that time.
+// space, if not nil, must have the run's program and failure model; absences are then explained by
+// the derivations that other scenarios have. Explain fails with ctx's error, or if the run skipped
+// a goal's relation at its time.
 func Explain(ctx context.Context, run *eval.Run, space *eval.Space, goals ...Goal) (*Graph, error) {
 	b, err := newBuilder(ctx, run, space)
 	if err != nil {
@@ -30,9 +29,9 @@ func Explain(ctx context.Context, run *eval.Run, space *eval.Space, goals ...Goa
 	return b.graph, nil
 }
 
-// Violations says for each violated goal why it is one. Of a tuple of post or of a persistent
-// relation at EOT: why the tuple of pre holds, if the program has pre, and why the goal does not.
-// Of a tuple of never: why it holds. Its roots are in that order; see [Graph.RootsOf].
+// Violations explains each violated goal. For a missing post or persistent tuple, it explains the
+// pre tuple, if any, and then the absence. For a never tuple, it explains why it holds. The roots
+// are in that order; see [Graph.RootsOf].
 func Violations(ctx context.Context, run *eval.Run, space *eval.Space, violated ...Goal) (*Graph, error) {
 	pre := run.Program().Pre
 	var goals []Goal
@@ -52,7 +51,7 @@ func Violations(ctx context.Context, run *eval.Run, space *eval.Space, violated 
 	return graph, nil
 }
 
-// build explains the goals that wait, and those that come up.
+// build explains the queued goals until the queue is empty.
 func (b *builder) build() error {
 	for i := 0; i < len(b.queue); i++ {
 		if b.ctx.Err() != nil {

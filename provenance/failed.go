@@ -8,38 +8,37 @@ import (
 	"molly/eval"
 )
 
-// Why-not provenance of one rule: its failed derivations of a tuple (Köhler, Ludäscher and
-// Zinn, "First-order provenance games", 2013; Lee, Ludäscher and Glavic, "PUG", 2019), that is,
-// assignments of its variables with the premises that fail under them. There is one for
-// each assignment, which is too many to show. So only those that satisfy the most premises are
-// searched for, and they leave a variable open where the failure does not depend on it.
+// Why-not provenance of one rule consists of its failed derivations of a tuple: variable
+// assignments with the premises that fail under them (Köhler, Ludäscher and Zinn, "First-order
+// provenance games", 2013; Lee, Ludäscher and Glavic, "PUG", 2019). There are too many to show, so
+// the search keeps those that satisfy the most premises, and leaves a variable unassigned if the
+// failure does not depend on it.
 //
-// The search is backtracking with forward checking and the fail-first order (Haralick and
-// Elliott, "Increasing tree search efficiency for constraint satisfaction problems", 1980): the
-// premises are the constraints, the facts that match an atom its domain. After each step
-// every premise is decided that can be, and the domain of every open atom is computed. Where one
-// is empty, or a decided premise is false, the branch ends, and all of these are what fails.
-// Else the atom with the smallest domain is assigned next.
+// It uses backtracking with forward checking and fail-first ordering (Haralick and Elliott,
+// "Increasing tree search efficiency for constraint satisfaction problems", 1980). The premises are
+// the constraints, and an atom's domain is its matching facts. After each step, it evaluates every
+// decidable premise and computes the remaining domains. Empty domains and false premises end the
+// branch and are its failures. Otherwise the atom with the smallest domain is assigned next.
 
 const (
-	maxShown      = 8         // failed derivations of one rule that are shown for one absence
-	maxSteps      = 20_000    // facts that one rule is matched against for one absence
-	maxTotalSteps = 5_000_000 // the same, for a whole graph
+	maxShown      = 8         // failed derivations shown per rule and absence
+	maxSteps      = 20_000    // facts matched per rule and absence
+	maxTotalSteps = 5_000_000 // facts matched per graph
 )
 
-// search is the search for the failed derivations of a pattern by one rule.
+// search finds one rule's failed derivations of a pattern.
 type search struct {
 	*builder
 	rule *datalog.Rule
 	time int // when the premises should hold
-	then int // when the conclusion should
+	then int // when the head should hold
 	// waived is a premise that the search skips, and reports as failing if all others hold.
 	waived *failedPremise
 
 	steps  int // facts that were matched
-	most   int // premises that are satisfied under each of failed
+	most   int // number of satisfied premises in each entry of failed
 	failed []failedDerivation
-	seen   map[string]bool // what fails, of each of failed
+	seen   map[string]bool // the failure sets in failed
 }
 
 // assignment is a partial assignment of a rule's variables.
@@ -49,29 +48,27 @@ type assignment struct {
 	columns   []equation // computed columns whose variables have no values yet
 }
 
-// equation says that a computed column has a value: of an atom that was matched, or of the
-// head.
+// equation requires a computed column of a matched atom or of the head to have a given value.
 type equation struct {
 	datalog.Literal     // Left is the column
-	premise         int // the atom's; the number of premises means the head
+	premise         int // the atom's index, or the number of premises for the head
 }
 
-// failedDerivation is an assignment with what fails under it, in the order of the body.
+// failedDerivation is an assignment with its failing premises, in body order.
 type failedDerivation struct {
 	vars     []datalog.Value
 	failures []failedPremise
 }
 
-// failedPremise is a premise that fails. The one after the last is the head, the next the
-// message.
+// failedPremise is a premise that fails. Index len(Body) means the head, and the next the message.
 type failedPremise struct {
 	kind    Kind
 	premise int
 	text    string
 }
 
-// unify assigns the variables of a rule's head to a tuple or pattern. It reports false
-// where the rule cannot conclude it whatever holds.
+// unify matches a rule's head against a tuple or pattern. It returns false if the rule can never
+// derive it.
 func unify(rule *datalog.Rule, want []datalog.Value) (assignment, bool) {
 	a := assignment{vars: make([]datalog.Value, len(rule.Vars)), satisfied: make([]bool, len(rule.Body))}
 	for i, t := range rule.Head.Args {
@@ -85,7 +82,7 @@ func unify(rule *datalog.Rule, want []datalog.Value) (assignment, bool) {
 	return a, true
 }
 
-// equate demands that a column has a value.
+// equate constrains a column to a value and reports whether that is consistent.
 func (a *assignment) equate(t datalog.Term, v datalog.Value, premise int) bool {
 	switch t.Kind {
 	case datalog.Constant:
@@ -137,8 +134,8 @@ func (s *search) extend(a assignment) {
 	}
 }
 
-// propagate decides what compares, negates or computes, as far as variables have values, and
-// returns what fails.
+// propagate evaluates the comparisons, negations and expressions whose variables are bound, and
+// returns those that fail.
 func (s *search) propagate(a *assignment) (failures []failedPremise) {
 	eval.BindByEqualities(s.rule, a.vars)
 	for i, l := range s.rule.Body {
@@ -170,7 +167,7 @@ func (s *search) propagate(a *assignment) (failures []failedPremise) {
 	return failures
 }
 
-// negated decides a negated atom: Missing, Holds or Undefined.
+// negated evaluates a negated atom to Missing, Holds or Undefined.
 func (s *search) negated(atom *datalog.Atom, vars []datalog.Value) (kind Kind, decided bool) {
 	for _, t := range atom.Args {
 		if t.Kind == datalog.Wildcard {
@@ -189,7 +186,7 @@ func (s *search) negated(atom *datalog.Atom, vars []datalog.Value) (kind Kind, d
 	return Missing, true
 }
 
-// domain returns the assignments that match one more atom, or says why there is none.
+// domain returns the extensions of a that match one more atom, or the reason why there are none.
 func (s *search) domain(a *assignment, premise int) (list []assignment, why Kind) {
 	atom := &s.rule.Body[premise].Atom
 	if atom.At > s.time {
@@ -217,8 +214,9 @@ func (s *search) domain(a *assignment, premise int) (list []assignment, why Kind
 	return list, why
 }
 
-// conclusion is for an assignment that satisfies the whole body: the head has no value, the
-// message does not arrive, or a node is down. Where nothing fails, an aggregate counts the assignment.
+// conclusion returns why an assignment that satisfies the whole body still fails: the head is
+// undefined, the message does not arrive, or a node is down. If nothing fails, the assignment is a
+// binding of an aggregate.
 func (s *search) conclusion(a *assignment) []failedPremise {
 	if w := s.waived; w != nil {
 		return []failedPremise{{w.kind, w.premise, s.text(s.rule.Body[w.premise], a.vars)}}
@@ -231,7 +229,7 @@ func (s *search) conclusion(a *assignment) []failedPremise {
 	head, _ := eval.Compute(s.rule.Head.Args[0].Term, a.vars)
 	end := failedPremise{Lost, len(s.rule.Body) + 1, fmt.Sprint(a.vars)}
 	if s.stopped(s.rule, a.vars, head, s.time, s.then) {
-		end.kind = Down // or, of stable storage, Up
+		end.kind = Down // or Up, for a stable storage rule
 		return []failedPremise{end}
 	}
 	if s.rule.Timing == datalog.Asynchronous {
@@ -249,8 +247,7 @@ func (s *search) route(vars []datalog.Value) (from, to datalog.Value) {
 	return from, to
 }
 
-// record keeps a failed derivation if none satisfies more premises, and none of those kept has
-// the same failures.
+// record keeps a failed derivation unless another satisfies more premises or has the same failures.
 func (s *search) record(a assignment, failures []failedPremise) {
 	satisfied := 0
 	for _, ok := range a.satisfied {
@@ -272,7 +269,7 @@ func (s *search) record(a assignment, failures []failedPremise) {
 	}
 }
 
-// text is a literal with values instead of variables.
+// text formats a literal with values for its variables.
 func (s *search) text(l datalog.Literal, vars []datalog.Value) string {
 	if l.Kind != datalog.Comparison && s.program.Relations[l.Atom.Relation].For != "" {
 		l.Kind = datalog.Positive // a generated premise repeats terms of the source rule

@@ -7,13 +7,13 @@ import (
 	"molly/eval"
 )
 
-// failedRules explains for the rules that are not in done why they do not conclude a goal. deep
-// says to explain what they lack even if no scenario has it.
+// failedRules explains why the rules not in done fail to derive a goal. With deep, their missing
+// premises are explained even if no scenario derives them.
 func (b *builder) failedRules(id NodeID, done []int, deep bool) {
 	n := b.graph.Nodes[id]
 	for _, rule := range b.rulesOf(n.Relation) {
 		if b.ctx.Err() != nil {
-			return // build says so
+			return // build returns the error
 		}
 		if slices.Contains(done, rule.ID) {
 			continue
@@ -34,7 +34,7 @@ func (b *builder) failedRules(id NodeID, done []int, deep bool) {
 			s := &search{builder: b, rule: rule, time: time, then: n.Time, seen: map[string]bool{}}
 			s.extend(start)
 			b.steps += s.steps + 1
-			if time < last { // that it was not sent earlier is of less interest
+			if time < last { // for earlier send times, only lost messages matter
 				s.failed = slices.DeleteFunc(s.failed, func(d failedDerivation) bool { return d.failures[0].kind != Lost })
 			}
 			s.show(id, n.Args, deep)
@@ -42,8 +42,8 @@ func (b *builder) failedRules(id NodeID, done []int, deep bool) {
 	}
 }
 
-// firstSending is the first time at which something may be sent that arrives a time after the last one. Where
-// the space tells what may arrive, the usual time is enough.
+// firstSending returns the earliest send time to consider for a message that arrives at last+1. If
+// the space covers the possible arrivals, last itself suffices.
 func (b *builder) firstSending(rule *datalog.Rule, last int, deep bool) int {
 	if rule.Timing != datalog.Asynchronous || !deep {
 		return last
@@ -51,12 +51,11 @@ func (b *builder) firstSending(rule *datalog.Rule, last int, deep bool) int {
 	return last - b.run.Spec.Delay - b.run.Spec.CopyDelay()
 }
 
-// show adds the failed derivations to a goal. Where the rule aggregates, and concludes another
-// tuple of the group that is wanted, they are bindings that the group lacks: only lost messages
-// count.
+// show adds the failed derivations to a goal. If the rule aggregates and derives another value for
+// the group, only the bindings that were lost as messages are shown.
 func (s *search) show(id NodeID, want []datalog.Value, deep bool) {
 	parent := id
-	when := s.then // of the group
+	when := s.then // the group's time
 	if s.rule.Timing != datalog.Deductive {
 		when--
 	}
@@ -77,7 +76,7 @@ func (s *search) show(id NodeID, want []datalog.Value, deep bool) {
 	}
 }
 
-// failure adds a premise that fails to a Blocked.
+// failure adds a failing premise to a Blocked node.
 func (s *search) failure(blocked NodeID, vars []datalog.Value, f failedPremise, deep bool) {
 	var atom *datalog.Atom
 	if f.premise < len(s.rule.Body) {

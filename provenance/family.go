@@ -10,20 +10,18 @@ import (
 	"molly/failure"
 )
 
-// A family is one thing at several times: nodes of the same kind, for goals of the same
-// tuple, sorted by time. Text explains families, not nodes: what repeats from time to
-// time is said once.
+// A family is a list of nodes that differ only in time, sorted by time. The text output explains
+// families, so that a repetition across rounds is printed once.
 type family []NodeID
 
-// keeping is what a goal has to do with the same tuple one time before.
-type keeping struct {
+// persistence links a goal to the same tuple in the previous round.
+type persistence struct {
 	before NodeID
-	way    NodeID // the rule p@next :- p that keeps it, or would
+	way    NodeID // the node for the rule p@next :- p, fired or blocked
 }
 
-// keptFrom finds a rule that keeps a goal's tuple from one time to the next and needs
-// nothing else.
-func (t *texter) keptFrom(id NodeID) (k keeping, ok bool) {
+// keptFrom finds an unconditional persistence rule among a goal's derivations.
+func (t *texter) keptFrom(id NodeID) (k persistence, ok bool) {
 	g := t.graph
 	n := g.Node(id)
 	if !n.IsGoal() {
@@ -39,13 +37,13 @@ func (t *texter) keptFrom(id NodeID) (k keeping, ok bool) {
 		}
 		before := g.Node(way.Children[0])
 		if before.Kind == n.Kind && before.Relation == n.Relation && slices.Equal(before.Args, n.Args) {
-			return keeping{way.Children[0], c}, true
+			return persistence{way.Children[0], c}, true
 		}
 	}
 	return k, false
 }
 
-// withPast adds to some goals what they keep from earlier times, or would.
+// withPast adds the earlier goals from which the given ones are, or would be, persisted.
 func (t *texter) withPast(ids family) family {
 	in := map[NodeID]bool{}
 	var all family
@@ -61,7 +59,7 @@ func (t *texter) withPast(ids family) family {
 	return t.sorted(all)
 }
 
-// sorted brings a family in the order of time, without repetitions.
+// sorted sorts a family by time and removes duplicates.
 func (t *texter) sorted(ids family) family {
 	slices.SortFunc(ids, func(x, y NodeID) int {
 		return cmp.Or(cmp.Compare(t.when(x), t.when(y)), cmp.Compare(x, y))
@@ -69,7 +67,7 @@ func (t *texter) sorted(ids family) family {
 	return slices.Compact(ids)
 }
 
-// when is the time by which the members of a family differ.
+// when returns the time that distinguishes the members of a family.
 func (t *texter) when(id NodeID) int {
 	n := t.graph.Node(id)
 	if n.Kind == Missing && n.Relation == t.graph.Program.Crash {
@@ -92,8 +90,8 @@ func (t *texter) times(ids family) string {
 	return timeRanges(list, to)
 }
 
-// ways gathers the children of some nodes as families, in the order in which they come
-// first, but those that except names.
+// ways groups the children of the nodes into families, in order of first occurrence, skipping those
+// that except selects.
 func (t *texter) ways(ids family, except func(parent, child NodeID) bool) []family {
 	var list []family
 	place := map[string]int{}
@@ -103,7 +101,7 @@ func (t *texter) ways(ids family, except func(parent, child NodeID) bool) []fami
 			if except != nil && except(id, c) {
 				continue
 			}
-			key := t.likeness(c, n.Kind == Grouped || n.Kind == Regrouped)
+			key := t.familyKey(c, n.Kind == Grouped || n.Kind == Regrouped)
 			i, known := place[key]
 			if !known {
 				i = len(list)
@@ -119,7 +117,7 @@ func (t *texter) ways(ids family, except func(parent, child NodeID) bool) []fami
 	return list
 }
 
-// premises gathers the children of a family of ways, place by place.
+// premises groups the children of a family of derivations by premise position.
 func (t *texter) premises(ways family) []family {
 	var list []family
 	for i := range t.graph.Node(ways[0]).Children {
@@ -132,8 +130,8 @@ func (t *texter) premises(ways family) []family {
 	return list
 }
 
-// likeness is the same text for nodes that say the same of different times.
-func (t *texter) likeness(id NodeID, binding bool) string {
+// familyKey returns the same key for nodes that differ only in time.
+func (t *texter) familyKey(id NodeID, binding bool) string {
 	n := t.graph.Node(id)
 	var b strings.Builder
 	fmt.Fprintf(&b, "%v %d ", n.Kind, n.Rule)
@@ -144,12 +142,12 @@ func (t *texter) likeness(id NodeID, binding bool) string {
 	case Holds, Missing:
 		args := n.Args
 		if n.Kind == Missing && n.Relation == t.graph.Program.Crash && !isPattern(args[2:]) {
-			args = args[1:2] // no matter who would have seen it, and when it would have been
+			args = args[1:2] // ignore the observer and the time of a crash that does not happen
 		}
 		fmt.Fprintf(&b, "%d %q", n.Relation, fmt.Sprint(args))
 	case Fired, Blocked, Grouped, Regrouped:
 		for _, c := range n.Children {
-			fmt.Fprintf(&b, "(%s)", t.likeness(c, n.Kind == Grouped || n.Kind == Regrouped))
+			fmt.Fprintf(&b, "(%s)", t.familyKey(c, n.Kind == Grouped || n.Kind == Regrouped))
 		}
 	case Given, Stated, Unchosen:
 		fmt.Fprintf(&b, "%v", n.Fact)

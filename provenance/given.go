@@ -7,9 +7,9 @@ import (
 	"molly/failure"
 )
 
-// What the program states, what it leaves open, and what builtin relations have.
+// Base facts: program facts, optional inputs and built-in relations.
 
-// given adds to a goal that holds what states it.
+// given adds the base facts that establish a Holds goal.
 func (b *builder) given(id NodeID) {
 	n := b.graph.Nodes[id]
 	for _, f := range b.program.Facts {
@@ -40,11 +40,11 @@ func (b *builder) given(id NodeID) {
 		}
 		b.child(id, boot)
 	case b.program.Member, b.program.Now:
-		b.child(id, about(Given, n.Goal)) // no rule concludes it
+		b.child(id, about(Given, n.Goal)) // no rule derives it
 	}
 }
 
-// input is the choice of an input of the program, were it the goal; the zero Fault, where it is not.
+// input returns the occurrence of input i that would supply the goal, or the zero Fault.
 func (b *builder) input(i int, g Goal) failure.Fault {
 	in := &b.program.Inputs[i]
 	if in.Relation != g.Relation || datalog.CompareTuples(in.Args, g.Args) != 0 {
@@ -53,8 +53,8 @@ func (b *builder) input(i int, g Goal) failure.Fault {
 	return b.run.Spec.Inputs.At(i, g.Time)
 }
 
-// notGiven adds to a tuple that does not hold why it is not stated, where it may be: it is an input
-// that is not there, or its node is down. Nothing but the space knows that it may be.
+// notGiven explains why a base fact that the space considers possible is absent: the input does not
+// occur, or its node is down.
 func (b *builder) notGiven(id NodeID) {
 	n := b.graph.Nodes[id]
 	offered := false
@@ -68,7 +68,7 @@ func (b *builder) notGiven(id NodeID) {
 			open := about(Unchosen, n.Goal)
 			open.Pos, open.Fault, open.Possible = b.program.Inputs[i].Pos, f, true
 			b.child(id, open)
-			return // that it is down, too, is of no matter
+			return // whether the node is also down is irrelevant
 		}
 	}
 	for _, f := range b.program.Facts {
@@ -88,7 +88,7 @@ func (b *builder) notGiven(id NodeID) {
 	}
 }
 
-// seenFault is the fault that a tuple of crash or outage shows.
+// seenFault returns the fault that a crash or outage tuple describes.
 func seenFault(p *datalog.Program, f datalog.Fact) failure.Fault {
 	node, from := f.Args[1].Text(), int(f.Args[2].Number())
 	if f.Relation == p.Outage {

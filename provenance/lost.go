@@ -11,22 +11,22 @@ import (
 	"molly/failure"
 )
 
-// LostSupport is a message that was sent and lost, or arrived too late, and what it would have been
-// good for; or the same lost message at several times.
+// LostSupport is a lost or late message, with the tuple that it would have delivered. It may stand
+// for the same loss at several times.
 type LostSupport struct {
-	Tuple string // the tuple that it would have brought, the first time
-	// Others are the different tuples that it would have brought the other times, each once.
+	Tuple string // the tuple that the first message would have delivered
+	// Others lists the distinct other tuples that the later messages would have delivered.
 	Others []string
-	// Relation is the message's, From and To its ends.
+	// Relation, From and To identify the message.
 	Relation string
 	From, To string
-	Sent     []int           // when it was sent; at least one time, in order
-	Faults   []failure.Fault // what took it: one crash or outage, or an omission for each time; or what makes it late
-	// Arrives is when a message arrives that is too late, else 0; then there is one time of sending.
+	Sent     []int           // the send times, sorted and not empty
+	Faults   []failure.Fault // the cause: a crash, an outage, a delay, or one omission per time
+	// Arrives is the arrival time of a late message, which has one send time; otherwise 0.
 	Arrives int
-	at      int // when it would have brought the tuple
-	// Next is a message that was not sent, where the way from the tuple to what is explained
-	// goes over one. It may lack more than the tuple. It is nil for several times.
+	at      int // when the tuple would have arrived
+	// Next is an unsent message that needed the tuple, if the path to the goal has one. It may lack
+	// other premises too. It is nil if there are several send times.
 	Next *UnsentMessage
 }
 
@@ -37,11 +37,11 @@ type UnsentMessage struct {
 	Time     int
 }
 
-// String says it in a sentence.
+// String describes the loss in a sentence.
 func (l LostSupport) String() string {
 	if len(l.Sent) > 1 {
 		return fmt.Sprintf("the messages %s from %s to %s, sent at %s, were lost to %s: %s",
-			l.Relation, l.From, l.To, timeRanges(l.Sent, "…"), faultsWords(l.Faults), l.brought())
+			l.Relation, l.From, l.To, timeRanges(l.Sent, "…"), faultsWords(l.Faults), l.wouldDeliver())
 	}
 	text := fmt.Sprintf("the message %s from %s to %s, sent at %d, was lost to %s: it would have delivered %s at %d",
 		l.Relation, l.From, l.To, l.Sent[0], faultsWords(l.Faults), l.Tuple, l.at)
@@ -59,8 +59,8 @@ func (l LostSupport) String() string {
 	return text
 }
 
-// brought says what several messages would have brought.
-func (l LostSupport) brought() string {
+// wouldDeliver describes the tuples that several messages would have delivered.
+func (l LostSupport) wouldDeliver() string {
 	const listed = 3
 	tuples := append([]string{l.Tuple}, l.Others...)
 	switch n := len(tuples); {
@@ -73,20 +73,19 @@ func (l LostSupport) brought() string {
 	}
 }
 
-// LostSupports lists, in short, what a goal rests on or lacks: the messages that were sent and lost on the
-// ways that the graph shows, by time of sending, at most limit of them (0 is no limit), how many
-// more there are, and the faults that only those name. As long as the limit allows, there is one for
-// each fault.
+// LostSupports lists the lost messages below root by send time, at most limit of them (0 means no
+// limit), and preferably one per fault. It also returns the number omitted and the faults that only
+// those mention.
 //
-// Ask the graph of one reason ([Graph.Reason]): then each of these messages was needed. In a graph
-// of all ways, any of them might have helped.
+// In the result of [Graph.Reason], each of these messages was needed. In a full graph, any of them
+// might have helped.
 func (g *Graph) LostSupports(root NodeID, limit int) (list []LostSupport, more int, unnamed []failure.Fault) {
 	w := &lossWalk{graph: g}
 	w.walk(root)
 	return choose(w.merged(), limit)
 }
 
-// choose takes at most limit supports, first those that name new faults.
+// choose selects at most limit supports, preferring those with new faults.
 func choose(all []LostSupport, limit int) (list []LostSupport, more int, unnamed []failure.Fault) {
 	if limit <= 0 || len(all) <= limit {
 		return all, 0, nil
@@ -127,7 +126,7 @@ func choose(all []LostSupport, limit int) (list []LostSupport, more int, unnamed
 	return list, len(all) - limit, unnamed
 }
 
-// same reports whether two late messages are the same one, and lack the same tuple.
+// same reports whether two late messages are identical and were needed for the same tuple.
 func (l LostSupport) same(other LostSupport) bool {
 	return l.Arrives == other.Arrives && l.Sent[0] == other.Sent[0] && l.Relation == other.Relation &&
 		l.From == other.From && l.To == other.To && l.Tuple == other.Tuple
@@ -153,14 +152,14 @@ func (g *Graph) SeenCrashes(root NodeID) []failure.Fault {
 	return crashes
 }
 
-// lossWalk looks for lost messages, goal by goal, the nearest first.
+// lossWalk searches the goals breadth-first for lost messages.
 type lossWalk struct {
 	graph *Graph
 	seen  map[NodeID]bool
 	queue []NodeID
-	next  map[NodeID]*UnsentMessage // that waits for a goal; not there where none does
+	next  map[NodeID]*UnsentMessage // by goal: the unsent message that needs it, if any
 	found []LostSupport
-	goals []NodeID // of found: what each message would have brought
+	goals []NodeID // parallel to found: the goal that each message would have supported
 }
 
 func (w *lossWalk) walk(root NodeID) {
@@ -178,7 +177,7 @@ func (w *lossWalk) walk(root NodeID) {
 
 func (w *lossWalk) visit(id NodeID, next *UnsentMessage) {
 	if have := w.next[id]; have != nil && next != nil && next.Time < have.Time {
-		w.next[id] = next // the first one that waits for it
+		w.next[id] = next // keep the earliest
 	}
 	if !w.seen[id] {
 		w.seen[id], w.next[id] = true, next
@@ -186,17 +185,17 @@ func (w *lossWalk) visit(id NodeID, next *UnsentMessage) {
 	}
 }
 
-// way follows one way in which a goal comes about or does not.
+// way follows one successful or failed derivation of a goal.
 func (w *lossWalk) way(goal, id NodeID) {
 	next := w.next[goal]
 	switch way := w.graph.Node(id); way.Kind {
-	case Missing: // a tuple of a pattern
+	case Missing: // a tuple that matches a pattern
 		w.visit(id, next)
 	case Grouped, Regrouped:
 		for _, c := range way.Children {
 			if !w.graph.Node(c).IsGoal() {
 				w.way(goal, c)
-			} else { // the value that the group has instead
+			} else { // the group's actual value
 				w.visit(c, next)
 			}
 		}
@@ -211,8 +210,7 @@ func (w *lossWalk) way(goal, id NodeID) {
 	}
 }
 
-// blocked follows what a rule lacks. A message was sent, and lost, where nothing else
-// is lacking.
+// blocked follows a failed derivation. A message counts as lost only if no other premise fails.
 func (w *lossWalk) blocked(id NodeID, way *Node) {
 	if w.graph.Space && !way.Possible {
 		return // no scenario would help
@@ -251,7 +249,7 @@ func (w *lossWalk) blocked(id NodeID, way *Node) {
 	}
 }
 
-// unsent is the message of a rule that lacks premises, if it would go to another node.
+// unsent returns the message that a blocked rule would have sent to another node, or nil.
 func (w *lossWalk) unsent(goal, way *Node) *UnsentMessage {
 	rule := w.graph.Program.Rule(way.Rule)
 	if rule.Timing != datalog.Asynchronous || len(goal.Args) == 0 {
@@ -264,7 +262,7 @@ func (w *lossWalk) unsent(goal, way *Node) *UnsentMessage {
 	return nil
 }
 
-// merged sorts what was found, and makes one of what faults of one kind took from time to time.
+// merged sorts the losses and merges those with the same relation, link and fault kind.
 func (w *lossWalk) merged() []LostSupport {
 	slices.SortFunc(w.found, func(a, b LostSupport) int {
 		return cmp.Or(
@@ -280,7 +278,7 @@ func (w *lossWalk) merged() []LostSupport {
 	var list []LostSupport
 	for _, l := range w.found {
 		if l.Arrives > 0 && slices.ContainsFunc(list, l.same) {
-			continue // at another time it would be too late, too
+			continue // the same late message, needed at another time
 		}
 		s := stream{l.Relation, l.From, l.To, l.Faults[0].Kind}
 		i, again := first[s]

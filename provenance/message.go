@@ -6,9 +6,9 @@ import (
 	"molly/datalog"
 )
 
-// What happens to messages.
+// Graph nodes for message delivery.
 
-// arrival completes a node about a message that arrives at a time.
+// arrival fills in the endpoints, arrival time and faults of a message node.
 func (b *builder) arrival(n Node, from, to datalog.Value, at int) Node {
 	n.From, n.To, n.At = from, to, at
 	if from == to {
@@ -16,13 +16,13 @@ func (b *builder) arrival(n Node, from, to datalog.Value, at int) Node {
 	}
 	list := b.run.Scenario.Deliveries(b.run.Spec, from.Text(), to.Text(), n.Time)
 	n.Fault = list[0].By
-	if at != list[0].Time { // the second copy
+	if at != list[0].Time { // the duplicate
 		n.Fault, n.Also = list[1].By, list[0].By
 	}
 	return n
 }
 
-// delivery adds what happens to a message of a Blocked, if it does not arrive at a time.
+// delivery adds the reason why a Blocked node's message does not arrive at then, if it does not.
 func (b *builder) delivery(id NodeID, rule *datalog.Rule, vars []datalog.Value, from, to datalog.Value, then int) {
 	sent := b.graph.Nodes[id].Time
 	message := about(Lost, goalOf(rule.Head.Relation, sent, b.message(rule, vars)))
@@ -49,7 +49,7 @@ func (b *builder) delivery(id NodeID, rule *datalog.Rule, vars []datalog.Value, 
 	}
 }
 
-// arrivals lists when a message gets to its receiver, whether that is down or not.
+// arrivals lists a message's arrival times, ignoring outages of the receiver.
 func (b *builder) arrivals(from, to datalog.Value, sent int) []int {
 	if from == to {
 		return []int{sent + 1}
@@ -57,7 +57,7 @@ func (b *builder) arrivals(from, to datalog.Value, sent int) []int {
 	return b.run.Scenario.Arrivals(b.run.Spec, from.Text(), to.Text(), sent)
 }
 
-// delivers reports whether a message between two places arrives at a time.
+// delivers reports whether a message arrives at the given time.
 func (b *builder) delivers(from, to datalog.Value, sent, at int) bool {
 	if !b.isNode(from) || !b.isNode(to) {
 		return false

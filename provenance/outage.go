@@ -7,13 +7,14 @@ import (
 	"molly/eval"
 )
 
-// Nodes that are down: their rules do not fire, nothing is concluded there but by observers, and
-// what is stable is held over.
+// Outages: while a node is down, its rules do not fire, only observer rules derive tuples there,
+// and its stable tuples persist.
 
-// holdsOver reports whether a rule is one of stable storage.
+// holdsOver reports whether a rule is the implicit one that carries stable tuples through an
+// outage.
 func (b *builder) holdsOver(rule *datalog.Rule) bool { return rule.ID >= len(b.program.Rules) }
 
-// down adds that a place is down at a time, if it is, and reports that.
+// down adds a Down child if the location is down at that time, and reports whether it is.
 func (b *builder) down(parent NodeID, place datalog.Value, time int) bool {
 	if !b.isNode(place) {
 		return false
@@ -28,14 +29,14 @@ func (b *builder) down(parent NodeID, place datalog.Value, time int) bool {
 	return true
 }
 
-// up adds that a place is not down at a time.
+// up adds an Up child for a location and time.
 func (b *builder) up(parent NodeID, place datalog.Value, time int) {
 	n := about(Up, Goal{datalog.Fact{Time: time}})
 	n.From = place
 	b.child(parent, n)
 }
 
-// location is where a rule fires under a binding, for a head at a place.
+// location returns the node at which a rule fires under a binding, defaulting to head.
 func location(rule *datalog.Rule, vars []datalog.Value, head datalog.Value) datalog.Value {
 	if rule.Location == nil {
 		return head
@@ -44,13 +45,13 @@ func location(rule *datalog.Rule, vars []datalog.Value, head datalog.Value) data
 	return v
 }
 
-// observes reports whether a rule is an observer's, which fires whoever is down.
+// observes reports whether a rule is an observer rule, which fires even at nodes that are down.
 func (b *builder) observes(rule *datalog.Rule) bool {
 	return rule.Timing == datalog.Deductive && b.watched[rule.Head.Relation] || b.program.GhostRule(rule)
 }
 
-// stopped reports whether a rule does not fire, though its premises hold and its message arrives,
-// because a node is down, or, where it holds over what is stable, is not down.
+// stopped reports whether a rule whose premises hold fails because a node is down or, for a stable
+// storage rule, because it is up.
 func (b *builder) stopped(rule *datalog.Rule, vars []datalog.Value, head datalog.Value, time, then int) bool {
 	down := func(place datalog.Value, at int) bool {
 		if !b.isNode(place) {
@@ -73,8 +74,7 @@ func (b *builder) stopped(rule *datalog.Rule, vars []datalog.Value, head datalog
 	return rule.Timing == datalog.Deductive || !stable || down(head, time)
 }
 
-// stops adds to a rule that does not fire, though its premises hold, that a node is down, or not
-// down. then is when it would conclude.
+// stops adds the Down or Up child that explains why such a rule fails. then is its head's time.
 func (b *builder) stops(blocked NodeID, rule *datalog.Rule, vars []datalog.Value, head datalog.Value, time, then int) {
 	switch {
 	case b.run.Spec.Restarts == 0 || b.observes(rule):

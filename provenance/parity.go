@@ -21,11 +21,9 @@ func nonmonotonic(p *datalog.Program) []datalog.RelID {
 	return list
 }
 
-// reach lists, for one relation, those whose tuples it depends on: through an odd
-// number of negations, so that tuples of it may appear where theirs are lost; and
-// through an even number (itself among them), so that tuples of it may appear where
-// theirs do. An aggregate depends on what it counts in both ways. Time does not
-// matter.
+// reach lists the relations that one relation depends on, ignoring time. Through an odd number of
+// negations, it may gain tuples when they lose some. Through an even number, which includes itself,
+// it may gain tuples when they do. An aggregate counts as both.
 type reach struct{ odd, even []datalog.RelID }
 
 // reaches computes the reach of every relation.

@@ -8,23 +8,20 @@ import (
 	"molly/datalog"
 )
 
-// Reason returns the part of a graph that is one sufficient reason for its roots: a goal that
-// holds keeps the cheapest way in which it comes about; a rule that is blocked keeps the cheapest
-// premise that fails; what cannot be in any admissible scenario is left out where something else
-// could be.
+// Reason returns a subgraph that is one sufficient explanation of the roots. A Holds node keeps its
+// cheapest derivation, and a Blocked node its cheapest failing premise. Derivations that are
+// impossible in every admissible scenario are dropped if possible ones exist.
 //
-// In a graph that was made with a space, its leaves are a conjunction of literals, "this
-// fault happens" and "this one does not", that is true in the run and sufficient for what the roots
-// say: an implicant of the roots' circuits. So if the roots say that the invariant is violated, and
-// the run's scenario is a minimal counterexample, the reason names each of its faults: one that it did
-// not name could be taken away, and the rest would still violate the invariant.
+// If the graph has a space, the leaves form a conjunction of fault literals that is true in the run
+// and implies the roots: an implicant of their circuits. For a minimal counterexample the result
+// thus mentions every fault, because an unmentioned one could be removed without ending the
+// violation.
 //
-// It is a derivation of least cost in an AND-OR graph (Knuth, "A generalization of Dijkstra's
-// algorithm", 1977). The cost of a goal is about the number of lines that its explanation has.
-// Costs are computed component by component of the graph, in linear time but inside components:
-// goals that hold there have a least solution, and their costs are lowered until nothing changes
-// (Bellman and Ford's relaxation); goals that are missing together (a greatest solution) are blocked
-// by each other where nothing else blocks them.
+// This is a least-cost derivation in an AND-OR graph (Knuth, "A generalization of Dijkstra's
+// algorithm", 1977), and a goal's cost approximates its number of lines. Costs are computed per
+// strongly connected component, in linear time except within components. There, Holds goals (a
+// least fixpoint) use Bellman-Ford relaxation, and Missing goals (a greatest fixpoint) block each
+// other if nothing else blocks them.
 func (g *Graph) Reason() *Graph { return g.reason().out }
 
 // InReason lists the nodes that [Graph.Reason] keeps, sorted.
@@ -46,23 +43,23 @@ func (g *Graph) reason() *extraction {
 	return c.extract()
 }
 
-// Costs of an explanation. To keep a tuple from one time to the next costs no line.
+// Costs of an explanation. Persisting a tuple for one round needs no line.
 const (
 	lineCost = 1
 	keepCost = 1.0 / 64
-	mostCost = 1e200 // so that no sum is infinite
+	maxCost  = 1e200 // keeps sums finite
 )
 
-// chooser finds out what to keep of each node.
+// chooser selects the children to keep for each node.
 type chooser struct {
 	graph     *Graph
-	cost      []float64  // by node; infinite where it is not known
+	cost      []float64  // by node; infinite until known
 	kept      [][]NodeID // by node: children, in their order
-	component []int      // by node: the number of its component, from 1, where it is known
-	settled   int        // components
+	component []int      // by node: its component, from 1; 0 until processed
+	settled   int        // number of components processed
 }
 
-// settle computes the costs of a component, when those of all others that it leads to are known.
+// settle computes the costs of a component whose successors' costs are known.
 func (c *chooser) settle(members []int) {
 	c.settled++
 	for _, m := range members {
@@ -88,10 +85,10 @@ func (c *chooser) settle(members []int) {
 	}
 }
 
-// settleMissing settles goals that are missing together. A rule is blocked by what is outside the
-// component, if it can be, else by another goal in it, for which nothing else is needed.
+// settleMissing handles a cycle of Missing goals. A Blocked node prefers a premise outside the
+// component; otherwise one inside suffices.
 func (c *chooser) settleMissing(members []int) {
-	for _, m := range members { // outside is what has a cost
+	for _, m := range members { // only nodes outside the component have a cost yet
 		if n := c.graph.Node(NodeID(m)); n.Kind == Blocked && !c.update(NodeID(m)) {
 			for _, ch := range n.Children {
 				if c.component[ch] == c.settled {
@@ -116,26 +113,25 @@ func (c *chooser) settleMissing(members []int) {
 		}
 	}
 	for _, m := range members {
-		c.cost[m] = min(sum, mostCost)
+		c.cost[m] = min(sum, maxCost)
 	}
 }
 
-// update computes a node's cost and what it keeps from its children's costs, and reports whether
-// the cost is lower than before.
+// update recomputes a node's cost and kept children, and reports whether the cost fell.
 func (c *chooser) update(id NodeID) bool {
 	n := c.graph.Node(id)
 	cost, kept := c.own(n), c.children(n)
 	for _, ch := range kept {
 		cost += c.cost[ch]
 	}
-	if math.IsInf(cost, 1) || min(cost, mostCost) >= c.cost[id] {
+	if math.IsInf(cost, 1) || min(cost, maxCost) >= c.cost[id] {
 		return false
 	}
-	c.cost[id], c.kept[id] = min(cost, mostCost), kept
+	c.cost[id], c.kept[id] = min(cost, maxCost), kept
 	return true
 }
 
-// children are those that a node keeps, as the costs are.
+// children returns the children that a node keeps at the current costs.
 func (c *chooser) children(n *Node) []NodeID {
 	switch n.Kind {
 	case Holds:
@@ -160,7 +156,7 @@ func (c *chooser) own(n *Node) float64 {
 		}
 	}
 	if n.IsGoal() {
-		return keepCost // its line is that of its way
+		return keepCost // it shares a line with its derivation
 	}
 	return lineCost
 }
@@ -181,8 +177,8 @@ func (c *chooser) cheapest(children []NodeID) []NodeID {
 	return []NodeID{best}
 }
 
-// obstacles are the premises of a Blocked that count as its reason: that a message would have been
-// lost is none where it was not sent.
+// obstacles returns the premises that can explain a Blocked node. A message loss does not count if
+// the message was never sent.
 func (c *chooser) obstacles(n *Node) []NodeID {
 	var list []NodeID
 	for _, ch := range n.Children {
@@ -196,7 +192,8 @@ func (c *chooser) obstacles(n *Node) []NodeID {
 	return list
 }
 
-// possible are the ways of a missing goal that some admissible scenario has; all, where none has.
+// possible returns the derivations of a Missing goal that some admissible scenario has, or all if
+// there are none.
 func (c *chooser) possible(n *Node) []NodeID {
 	if !n.Possible {
 		return n.Children
@@ -213,7 +210,7 @@ func (c *chooser) possible(n *Node) []NodeID {
 	return list
 }
 
-// extract makes a graph of what is kept.
+// extract builds the graph of the kept nodes.
 func (c *chooser) extract() *extraction {
 	g := c.graph
 	out := &Graph{Program: g.Program, Spec: g.Spec, Scenario: g.Scenario, Space: g.Space, Summary: g.Summary}
@@ -233,16 +230,16 @@ func (c *chooser) extract() *extraction {
 	return x
 }
 
-// extraction copies nodes with the children that are wanted of them.
+// extraction copies nodes with their selected children.
 type extraction struct {
 	*chooser
 	out    *Graph
-	number map[NodeID]NodeID   // in the new graph
-	wanted map[NodeID][]NodeID // in the old one
+	number map[NodeID]NodeID   // old ID to new ID
+	wanted map[NodeID][]NodeID // the selected children, by old ID
 	queue  []NodeID
 }
 
-// want copies a node, at the latest now, with some of its children.
+// want copies a node if necessary and adds to its selected children.
 func (x *extraction) want(id NodeID, children []NodeID) NodeID {
 	have, known := x.wanted[id]
 	more := slices.Clone(have)
@@ -262,8 +259,8 @@ func (x *extraction) want(id NodeID, children []NodeID) NodeID {
 	return x.number[id]
 }
 
-// follow copies what a node wants. Of what a group has instead, it wants the aggregate that says
-// so, whatever else concludes it.
+// follow copies a node's selected children. For the actual value of a Regrouped node, it keeps the
+// aggregate derivation, even if others exist.
 func (x *extraction) follow(id NodeID) {
 	n := x.graph.Node(id)
 	for _, ch := range x.wanted[id] {
@@ -275,7 +272,7 @@ func (x *extraction) follow(id NodeID) {
 	}
 }
 
-// grouped is the way of a goal that is the aggregate of a Regrouped.
+// grouped returns the derivation of a goal by the aggregate of a Regrouped node.
 func (x *extraction) grouped(goal NodeID, n *Node) []NodeID {
 	for _, ch := range x.graph.Node(goal).Children {
 		if w := x.graph.Node(ch); w.Kind == Grouped && w.Rule == n.Rule && w.Time == n.Time {

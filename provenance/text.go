@@ -8,13 +8,12 @@ import (
 	"molly/datalog"
 )
 
-// Text prints a graph as a tree, from the goals down to what they rest on.
+// Text prints a graph as a tree, from the roots down to their premises.
 //
-// What is so at several times for the same reasons is said once, with its times: p@2…5. A
-// goal that several ways lead to is explained once, where it comes first, and gets a
-// number there; later it only names the number.
+// A tuple that holds at several times for the same reasons is printed once, as in p@2…5. A shared
+// goal is explained and numbered at its first occurrence, and later ones cite the number.
 func (g *Graph) Text(o TextOptions) string {
-	draft := newTexter(g, o, nil) // finds out which goals are referred to
+	draft := newTexter(g, o, nil) // a first pass finds the goals that are cited
 	draft.roots()
 	final := newTexter(g, o, draft.referred)
 	final.roots()
@@ -30,12 +29,12 @@ func (t *texter) roots() {
 	}
 }
 
-// goal prints a goal, at one or more times, and its explanation. first begins its line,
-// rest those below; prefix is a word before the tuple.
+// goal prints a goal, at one or more times, and its explanation. first is the indentation of its
+// line, rest that of the lines below, and prefix precedes the tuple.
 func (t *texter) goal(ids family, first, rest, prefix string, depth int) {
 	all := t.withPast(ids)
 	var fresh family
-	var old []int // explanations of the others
+	var old []int // earlier explanations that cover the other times
 	for _, id := range all {
 		if e, ok := t.explained[id]; !ok {
 			fresh = append(fresh, id)
@@ -47,7 +46,7 @@ func (t *texter) goal(ids family, first, rest, prefix string, depth int) {
 		t.line(first, prefix+t.claim(ids)+": "+t.see(old))
 		return
 	}
-	ways := t.ways(fresh, func(parent, child NodeID) bool { // what keeps it is said in the line
+	ways := t.ways(fresh, func(parent, child NodeID) bool { // the goal's line already names the persistence rule
 		k, keeps := t.keptFrom(parent)
 		return keeps && k.way == child
 	})
@@ -66,7 +65,7 @@ func (t *texter) goal(ids family, first, rest, prefix string, depth int) {
 		t.line(first, line+reason)
 		return
 	}
-	if len(ways) == 0 { // but what is explained elsewhere
+	if len(ways) == 0 { // only the times that are explained elsewhere remain
 		t.line(first, line+": "+t.see(old))
 		return
 	}
@@ -108,7 +107,7 @@ func (t *texter) goal(ids family, first, rest, prefix string, depth int) {
 	}
 }
 
-// see refers to explanations.
+// see cites earlier explanations by number.
 func (t *texter) see(explanations []int) string {
 	var parts []string
 	for _, e := range explanations {
@@ -118,7 +117,7 @@ func (t *texter) see(explanations []int) string {
 	return "see " + strings.Join(parts, ", ")
 }
 
-// node prints the children of a node, or of a family of nodes, that are alike.
+// node prints a family of children of parent.
 func (t *texter) node(parent *Node, ids family, first, rest string, depth int) {
 	n := t.graph.Node(ids[0])
 	switch n.Kind {
@@ -166,8 +165,8 @@ func (t *texter) below(n *Node, children []family, rest string, depth int) {
 	}
 }
 
-// only gives the whole of a Blocked that fails for one reason, if it needs no lines of
-// its own.
+// only returns the explanation of a Blocked node with a single failing premise, if it fits on the
+// same line.
 func (t *texter) only(n *Node, premises []family) (reason string, ok bool) {
 	if n.Kind != Blocked || len(premises) != 1 {
 		return "", false

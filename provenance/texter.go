@@ -2,14 +2,14 @@ package provenance
 
 import "strings"
 
-// TextOptions say how a graph is printed; the zero value prints all, with box
-// drawing.
+// TextOptions configure [Graph.Text]. The zero value prints everything, with box-drawing
+// characters.
 type TextOptions struct {
-	// Depth is how many goals are followed below a root; 0 is no limit.
+	// Depth limits the levels of goals below a root; 0 means no limit.
 	Depth int
-	// ASCII draws with plain characters only.
+	// ASCII restricts the tree drawing to ASCII characters.
 	ASCII bool
-	// chains leaves out the rules that one premise only is shown of.
+	// chains omits rules that have only one premise shown.
 	chains bool
 }
 
@@ -18,10 +18,10 @@ type texter struct {
 	options TextOptions
 	out     strings.Builder
 
-	explained map[NodeID]int // of goals: which explanation was theirs
-	count     int            // of explanations
-	referred  map[int]bool   // explanations that something refers to
-	number    map[int]int    // of explanations that are referred to
+	explained map[NodeID]int // by goal: the index of its explanation
+	count     int            // explanations so far
+	referred  map[int]bool   // explanations that are cited
+	number    map[int]int    // the printed numbers of cited explanations
 }
 
 func newTexter(g *Graph, o TextOptions, referred map[int]bool) *texter {

@@ -8,7 +8,7 @@ import (
 	"molly/eval"
 )
 
-// why explains a goal that holds: the ways in which the run concludes it.
+// why adds the derivations of a goal that holds.
 func (b *builder) why(id NodeID) {
 	n := b.graph.Nodes[id]
 	fact, _ := b.run.Find(n.Relation, n.Time, n.Args)
@@ -50,8 +50,7 @@ func (b *builder) why(id NodeID) {
 	}
 }
 
-// uncounted adds to an aggregate of the run the bindings that do not happen and would give
-// it another value. Only the space knows them.
+// uncounted adds the absent bindings that would change an aggregate's value. It needs a space.
 func (b *builder) uncounted(group NodeID, row eval.Row, args []datalog.Value) {
 	if b.space == nil {
 		return
@@ -77,11 +76,11 @@ func (b *builder) uncounted(group NodeID, row eval.Row, args []datalog.Value) {
 	}
 }
 
-// counted is what an aggregate rule has counted for a group.
+// counted holds the values that an aggregate rule has combined for a group.
 type counted struct {
 	rule   *datalog.Rule
-	args   []datalog.Value          // the conclusion
-	values []map[datalog.Value]bool // by column: those of the bindings, where it is a count
+	args   []datalog.Value          // the head tuple
+	values []map[datalog.Value]bool // by count column: the distinct values
 }
 
 func (b *builder) counted(rule *datalog.Rule, row eval.Row) counted {
@@ -129,9 +128,9 @@ func (c counted) changedBy(vars []datalog.Value) bool {
 	return false
 }
 
-// circular is 1 where a firing's premises include facts that were found after its
-// conclusion, and may depend on it, else 0. Those of an earlier time never do, whenever they were
-// found: a late message is known before it arrives.
+// circular returns 1 if a firing has a premise that was derived after its head and so may depend on
+// it, else 0. Premises from an earlier round never do, although a delayed message is recorded
+// before it arrives.
 func (b *builder) circular(head eval.FactID, firing eval.FiringID) int {
 	f := b.run.Firing(firing)
 	if f.Then > f.Time {
@@ -170,7 +169,7 @@ func (b *builder) fired(parent NodeID, firing eval.FiringID, place []datalog.Val
 	}
 }
 
-// absent is the premise that nothing matches an atom under a complete binding.
+// absent returns the node for a negated premise that holds under a complete binding.
 func (b *builder) absent(a *datalog.Atom, now int, vars []datalog.Value) NodeID {
 	pattern := eval.Pattern(a, vars)
 	if a.At > now {

@@ -7,8 +7,7 @@ import (
 	"molly/eval"
 )
 
-// whyNot explains a goal that does not hold: for each way in which it could come
-// about, what fails.
+// whyNot adds the failed derivations of a goal that does not hold.
 func (b *builder) whyNot(id NodeID) {
 	n := b.graph.Nodes[id]
 	var possible []eval.FactID
@@ -40,7 +39,7 @@ func (b *builder) whyNot(id NodeID) {
 	}
 }
 
-// possibleWays adds what could conclude a fact of the space, and says which rules do.
+// possibleWays adds the derivations that a fact has in the space, and returns their rules.
 func (b *builder) possibleWays(id NodeID, fact eval.FactID) (rules []int) {
 	firings := slices.Collect(b.space.FiringsOf(fact))
 	sortFirings(&b.space.Lineage, firings)
@@ -57,7 +56,7 @@ func (b *builder) possibleWays(id NodeID, fact eval.FactID) (rules []int) {
 	return rules
 }
 
-// regrouped adds an aggregate that has not this value in the run.
+// regrouped adds an aggregate that has a different value in the run.
 func (b *builder) regrouped(parent NodeID, row eval.Row) {
 	node := ofRule(Regrouped, row.Rule, row.Time, nil)
 	node.Possible = true

@@ -1,6 +1,5 @@
-// Package sweep decides many failure specifications of one program: on the path that the
-// LDFI paper's §2.1.1 takes through them, or as a whole table of EOT against EFF.
+// Package sweep verifies one program under many failure models: along the path of §2.1.1 of the
+// LDFI paper, or for a whole table of EOT against EFF.
 //
-// What it decides does not depend on the order in which it asks, nor on what an earlier
-// sweep has decided already.
+// The verdicts depend neither on the order of the searches nor on the results of earlier sweeps.
 package sweep

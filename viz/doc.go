@@ -1,17 +1,14 @@
-// Package viz draws. It defines the small inputs that it draws, a [Trace] and a [Graph], and
-// decides nothing: what is in a picture, and what it means, is the caller's business.
+// Package viz defines the inputs of diagrams, [Trace] and [Graph]. The caller decides what they
+// contain and mean.
 //
 //	SpaceTime   a trace as text
 //	lamport     a trace as a space-time diagram; two of them side by side
-//	lineage     a graph as a layered diagram (layered has the layout)
+//	lineage     a graph as a layered diagram (package layered does the layout)
 //
-// The diagrams are scenes (package scene), which svg, tikz, pdf, png and dot write to files,
-// the same bytes each time; format finds the one that a file's name asks for. None of this knows
-// what a program or a run is.
+// Diagrams are scenes (package scene), which svg, tikz, pdf, png and dot write deterministically;
+// package format selects one by file name. None of these depends on programs or runs. These do:
 //
-// These do:
-//
-//	view        a judged run as a trace, an explanation as a graph
-//	sample      which executions of a search are shown
-//	report      a page with a verdict and its executions
+//	view        converts a run to a trace, and an explanation to a graph
+//	sample      selects the executions of a search to show
+//	report      writes a page with a verdict and its executions
 package viz

@@ -1,35 +1,30 @@
-// Package bdd says how many admissible scenarios make a circuit true, exactly, and
-// how likely that is.
+// Package bdd counts the admissible scenarios that make a circuit true, and computes their
+// probability.
 //
-// [Compile] turns the circuit into a binary decision diagram (diagram.go) over binary
-// choices in the order of time (choices.go):
+// [Compile] turns the circuit into a binary decision diagram (diagram.go) over binary choices in
+// time order (choices.go):
 //
-//   - "a crashes at t, unless it has before", and with restarts "a goes down at t, unless it
-//     has before, or crashes" and "a is back at t, if it was down";
-//   - "this input is there at t, unless it was before";
-//   - for the message from a to b, sent at t < EFF: "it is late", "if so, by two rounds or
-//     more", and so on, "if by all of these, it is lost"; and in the same way its second copy.
+//   - "a crashes at t, unless it already has" and, with restarts, "a goes down at t, unless it
+//     already has or crashes" and "a restarts at t, if it is down";
+//   - "this input occurs at t, unless it already has";
+//   - for the message from a to b, sent at t < EFF: "it is delayed", "if so, by two rounds or
+//     more", and so on up to "it is lost"; likewise for its duplicate.
 //
-// So every assignment to the choices means something: the crash C(a,t) of a circuit is "not
-// at 1, …, not at t-1, but at t".
+// Every assignment is thus a scenario: the circuit variable C(a,t) is "not at 1, …, not at t-1, but
+// at t". After a crashes, a circuit depends neither on its later choices nor on its messages, so
+// the diagram does not test them.
 //
-// After a's crash a circuit depends neither on a's further choices nor on what happens to
-// what it sends, so the diagram does not ask for them there.
+// One pass then computes a weighted model count (weigh.go). Each step groups related choices and
+// has a few possible fates (fate.go). The pass tracks the weight of each residual function together
+// with the state of nodes and inputs (situation.go), which enforces normal form and the limits on
+// crashes and restarts. With weight x per fault, the result is a polynomial whose coefficient of
+// x^k counts the scenarios with k faults; with probabilities as weights, it is a probability.
 //
-// One pass over the choices then weighs the diagram (weigh.go), step by step: a step is the
-// choices that are made together, and ends in one of a few fates (fate.go). The pass carries what
-// the functions that are left after the steps so far weigh, each together with what has
-// happened to nodes and inputs (situation.go): which says what a scenario in normal form may still
-// contain, and when the bounds on crashes and restarts are reached. With the weight x for a
-// fault and 1 for none, the result is the polynomial whose coefficient of x^k is the
-// number of scenarios with k faults; with the probabilities of fates it is a probability.
+// Time order works because the choices up to t matter only through the protocol state and the
+// crashed nodes, and protocols have few states. In reverse order, or with all crash times first,
+// diagrams were a hundred times larger. For the same reason, restart and input times are chosen
+// round by round.
 //
-// Why in the order of time: what matters of the choices until t is the state of the
-// protocol and who has crashed, and protocols have few states. In the opposite order,
-// or with all crash times chosen first, diagrams of the same programs grew a hundred
-// times larger. For the same reason a node that goes down chooses its return when it comes, and
-// an input of several times is chosen at each of them or later.
-//
-// Everything is bounded: a diagram or pass that would become too large ends in a
-// [*TooLargeError]. Nothing depends on the order of maps or the number of cores.
+// A diagram or pass that exceeds its limit returns a [*TooLargeError]. Results do not depend on map
+// order or the number of cores.
 package bdd

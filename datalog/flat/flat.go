@@ -1,11 +1,9 @@
-// Package flat makes rules flat, on their way to other engines: every computed term
-// becomes a literal of its own that gives a variable its value, so that what is left in
-// atoms, comparisons and heads is variables and constants. Meaning and order of the
-// body are kept.
+// Package flat flattens rules for export to other engines. Each expression becomes a literal that
+// binds a variable, so that atoms, comparisons and heads contain only variables and constants. The
+// meaning and the body order are preserved.
 //
-// A computed term that has no value makes the instance not exist. Here it is a literal
-// of the body wherever it stood, inside a negation or in the head too; so an engine in
-// which such a literal does not hold is right.
+// A rule instance with an undefined expression does not exist. The binding literal is always in the
+// body, even for an expression in a negation or the head, so an engine only has to let it fail.
 package flat
 
 import (

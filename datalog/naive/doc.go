@@ -1,19 +1,15 @@
-// Package naive is the reference evaluator: it runs a program under one failure
-// scenario as docs/language.md says, and does nothing clever. It has no indexes,
-// no deltas and no circuits; it tries every tuple for every premise, in the order
-// of the body, and repeats until nothing is new. It is slow, it is small enough
-// to be read in one sitting, and it judges everything that is faster.
+// Package naive is the reference evaluator: it runs a program under one scenario exactly as
+// docs/language.md specifies. It has no indexes, deltas or circuits; it tries every tuple for every
+// premise, in body order, until nothing is new. It is slow but short, and every faster evaluator is
+// tested against it.
 //
-// A run goes through the times 1 … EOT. At each time there are the facts of that
-// time, and what inductive rules and arrived messages concluded one time earlier;
-// then the deductive rules run stratum by stratum; then, unless it is EOT, the
-// inductive and asynchronous rules conclude for the next time.
+// A run has the times 1 … EOT. Each round starts from the facts for that time, the results of the
+// previous round's inductive rules, and the arriving messages. The deductive rules run stratum by
+// stratum; then, except at EOT, the inductive and asynchronous rules run.
 //
-// An instance of a rule is one choice of a tuple for each positive atom. Such a
-// choice determines every variable, so an instance is known by rule, time and
-// premises; see [Firing]. How an instance is judged when an expression in it is
-// undefined or overflows is told in instance.go.
+// A rule instance is a choice of one tuple for each positive atom. That determines every variable,
+// so rule, time and premises identify it; see [Firing]. instance.go defines undefined and
+// overflowing expressions.
 //
-// Left out on purpose: the search for scenarios, any reason why something does
-// not hold, and speed.
+// The package neither searches scenarios nor explains absent tuples.
 package naive

@@ -1,9 +1,9 @@
-// Package highlight colours the text of a program: it cuts a text into spans, each with a class,
-// and writes them as HTML.
+// Package highlight does syntax highlighting: it splits Dedalus source into classified spans and
+// writes them as HTML.
 //
-// The classes come from the tool's own tokens and roles (package dedalus/syntax), also where a
-// text is no program. The grammars in editors/ are tested against them. A page that shows a
-// program has the elements that Text.HTML writes, and the rules of Style.
+// The classes come from the tokens and roles of package dedalus/syntax, even for invalid programs.
+// The grammars in editors/ are tested against them. A page needs the output of Text.HTML and the
+// CSS of Style.
 package highlight
 
 import (

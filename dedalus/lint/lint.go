@@ -1,18 +1,18 @@
-// Package lint finds what is suspicious about a program, whether its text or its executions show it.
+// Package lint finds likely mistakes in a program, statically and by evaluation.
 //
-// Package dedalus has the checks of the text, and the comments that leave out findings. Here are those that
-// evaluate the program under its own directive: all admissible executions at once, as a search does
-// (package verify). Each of them is exact:
+// Package dedalus has the static checks and the ignore comments. This package adds checks that
+// evaluate all admissible executions under the program's directive, as package verify does. Each is
+// exact:
 //
-//   - unreachable: no admissible execution fires the rule, and all relations that it needs hold
-//     something (unreachable.go); what blocks it is found by leaving out one premise at a time (blocked.go);
-//   - vacuous: no admissible execution owes anything, or no message has a part in what is owed
+//   - unreachable: a rule never fires although all its relations can be non-empty (unreachable.go);
+//     removing one premise at a time finds the blocker (blocked.go);
+//   - vacuous: the invariant's precondition never holds, or no message affects the invariant
 //     (vacuous.go);
-//   - wide-excuse: a premise under notin without which an execution would owe something, and with which
-//     none does: none at all, or none in which a node fails (excuse.go);
-//   - dropped: a tuple of the failure-free run that nothing keeps, and without which a rule never fires
-//     (apart.go) or an outcome is missing (kept.go);
-//   - no-node, silent-node: what a search warns of.
+//   - wide-excuse: a negated premise makes the invariant vacuous, always or whenever a node fails
+//     (excuse.go);
+//   - dropped: a tuple of the failure-free run is not persisted, so a rule never fires (apart.go)
+//     or an outcome is missing (kept.go);
+//   - no-node, silent-node: the warnings of a search.
 //
 // A program without a complete directive is not evaluated.
 package lint

@@ -1,20 +1,18 @@
-// Package rewrite turns a Dedalus program into plain Datalog: the rewriting of §4.1 of the
-// LDFI paper, as a value. Printers, exporters and tests read it; nothing here evaluates.
+// Package rewrite turns a Dedalus program into plain Datalog, as in §4.1 of the LDFI paper.
+// Printers, exporters and tests read the result; the package does not evaluate it.
 //
-// Time becomes data (§4.1.1). Every relation gets a last column, the time at which a tuple
-// holds, and the premises of a rule share its variable. An inductive or asynchronous rule
-// gets a clock atom that relates this time to that of the conclusion; which clock facts
-// there are is what the faults decide. A relation of all times binds the time of a rule
-// whose premises do not.
+// Time becomes data (§4.1.1). Every relation gets a final time column, and the premises of a rule
+// share one time variable. An inductive or asynchronous rule gets a clock atom that relates this
+// time to the head's; the faults determine the clock facts. A relation of all times binds the time
+// if no premise does.
 //
-// Firings become data (§4.1.2). For each rule there is a firings relation, with a column
-// for everything that a binding of its body decides, and the head is read from it. So a
-// recorded firing is a row, and recording it does not change what an aggregate groups. (The
-// paper keeps two relations for an aggregate rule, its bindings and its results; the results
-// are the head here.)
+// Firings become data (§4.1.2). Each rule has a firings relation with a column for everything that
+// its body binds, from which the head is derived. Recording a firing thus does not change an
+// aggregate's groups. (For an aggregate rule, the paper has one relation for bindings and one for
+// results; here the head holds the results.)
 //
-// Two things are not in the paper. A premise at an absolute time, p(…)@5, reads column 5 of
-// p from time 5 on; its absence is that from a snapshot, a relation that holds from time 5
-// on what p held then, because before time 5 nothing is there. And a computed column of
-// a head is a column of the firing, too: where it has no value, there is no firing.
+// There are two extensions. A premise at an absolute time, p(…)@5, reads time 5 of p from time 5
+// on. Its negation reads a snapshot relation, which is empty before time 5 and then holds what p
+// held. And a computed head column is also a column of the firing, so there is no firing if it is
+// undefined.
 package rewrite

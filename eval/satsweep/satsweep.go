@@ -1,18 +1,16 @@
-// Package satsweep finds the nodes of a circuit that are constant in all admissible
-// scenarios, though they do not look it. It is SAT sweeping (Kuehlmann, "Dynamic transition
-// relation simplification for bounded property checking", 2004; Mishchenko, Chatterjee,
-// Jiang, Brayton, "FRAIGs", 2005; with decision diagrams Kuehlmann and Krohm, 1997), for
-// constants only:
+// Package satsweep finds circuit nodes that are constant in all admissible scenarios although they
+// do not fold to constants. This is SAT sweeping (Kuehlmann, "Dynamic transition relation
+// simplification for bounded property checking", 2004; Mishchenko, Chatterjee, Jiang, Brayton,
+// "FRAIGs", 2005; with decision diagrams, Kuehlmann and Krohm, 1997), restricted to constants:
 //
-//  1. The circuit is simulated under some hundreds of admissible scenarios, bit-parallel. A
-//     node that has one value in all of them is a candidate.
-//  2. One question goes to a solver: does a candidate have the other value in some
-//     admissible scenario? If not, all candidates are constant.
-//  3. If so, the scenario refutes a candidate at least. It is simulated with some like it,
-//     and what is left of the candidates is asked about again.
+//  1. Bit-parallel simulation runs a few hundred admissible scenarios. A node with the same value
+//     in all of them is a candidate.
+//  2. One SAT query asks whether any candidate can have the other value. If not, all are constant.
+//  3. Otherwise the model refutes at least one. It is simulated along with similar scenarios, and
+//     the query is repeated for the remaining candidates.
 //
-// Which nodes are candidates follows from scenarios that are drawn by a fixed seed, and what
-// becomes of them from what is true: neither depends on which scenarios a solver gives.
+// The candidates come from a fixed seed and the answers are exact, so the result does not depend on
+// which models the solver returns.
 package satsweep
 
 import (

@@ -1,8 +1,8 @@
-// Package replay does saved traces again, as regression tests: does a violation that was found once still happen, and does an
-// execution without one go as it went?
+// Package replay replays saved traces as regression tests. It checks whether a violation still
+// occurs, and whether a passing execution still behaves the same.
 //
-// A trace is done exactly, by the names of its events, as far as that goes. A change of the code changes what is sent, so
-// from the first difference on it is followed as package schedule does it: with items that are like the recorded ones.
+// A trace is replayed exactly, by event IDs, as far as possible. After a code change alters the
+// messages, replay continues with similar items, as in package schedule.
 package replay
 
 import (

@@ -1,6 +1,7 @@
-// Package schedule follows a recorded execution, or a part of it, as far as it fits (DEMi, Scott et al. 2016, §3.2.1): what
-// comes from outside is done as it was; for each internal event a pending message or timer is taken that is like the
-// recorded one, and where there is none the event is skipped. Nothing unexpected is ever delivered.
+// Package schedule replays all or part of a recorded execution on a best-effort basis (DEMi, Scott
+// et al. 2016, §3.2.1). External events are repeated as recorded. Each internal event takes a
+// pending message or timer that matches the recorded one, or is skipped. Unexpected items are never
+// delivered.
 package schedule
 
 import (

@@ -1,6 +1,6 @@
-// Package github writes findings as workflow commands of GitHub Actions: lines that a job prints, and
-// that show up as annotations of the files of a change.
-// https://docs.github.com/actions/reference/workflow-commands-for-github-actions has the format.
+// Package github writes diagnostics as GitHub Actions workflow commands, which appear as
+// annotations on changed files. The format is at
+// https://docs.github.com/actions/reference/workflow-commands-for-github-actions.
 package github
 
 import (

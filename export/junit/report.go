@@ -1,5 +1,5 @@
-// Package junit writes results as the XML that CI systems read as those of JUnit: suites with cases. A case fails, has an
-// error, is skipped, or is well.
+// Package junit writes JUnit XML for CI systems: suites of cases that pass, fail, have an error or
+// are skipped.
 package junit
 
 import (

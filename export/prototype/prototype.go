@@ -1,12 +1,12 @@
-// Package prototype writes the folder that Molly's prototype wrote, for tools that read it,
-// such as Nemo: runs.json, and for each run N, counted from 0, two pictures and two lineages.
+// Package prototype writes the output directory of the original Molly prototype, for tools such as
+// Nemo: runs.json, and two diagrams and two lineages for each run N, counted from 0.
 //
 //	run_N_spacetime.dot, .svg     the run; the nodes of the graph are node_NAME_TIME
 //	run_N_provenance.dot, .svg    the lineage of its outcome
 //	run_N_pre_provenance.json     the lineage of pre at the end of the run
 //	run_N_post_provenance.json    the lineage of post
 //
-// Values are text, without quotes. Times are the last columns of tuples.
+// Values are unquoted text. The time is the last column of each tuple.
 package prototype
 
 import "molly/viz/scene"

@@ -1,9 +1,8 @@
-// Package sarif writes findings in the Static Analysis Results Interchange Format (SARIF 2.1.0), which
-// code hosts and editors read: what is wrong with a program's text, the edits that mend it, and
-// counterexamples with the steps of their executions.
+// Package sarif writes the Static Analysis Results Interchange Format (SARIF 2.1.0) for code hosts
+// and editors: diagnostics, their fixes, and counterexamples with their execution steps.
 //
-// Only what Molly says is here of the format. https://docs.oasis-open.org/sarif/sarif/v2.1.0/ has all
-// of it.
+// It implements only the subset that Molly needs. The specification is at
+// https://docs.oasis-open.org/sarif/sarif/v2.1.0/.
 package sarif
 
 import (

@@ -1,6 +1,6 @@
 // Package shiviz writes a run as a log for ShiViz (https://bestchai.bitbucket.io/shiviz/): the
-// events of each node, with their vector clocks. What a node does at one time is one event;
-// what it did before time 1 is its start.
+// events of each node, with vector clocks. Each round of a node is one event, preceded by a start
+// event.
 package shiviz
 
 import (

@@ -1,17 +1,14 @@
-// Package souffle writes one run of a program, failure-free or under a scenario, as a
-// program for the Datalog engine Soufflé.
+// Package souffle exports one run of a program, with or without faults, to the Datalog engine
+// Soufflé.
 //
-// Rules and facts are those of the rewritten program (package rewrite). But Soufflé stratifies
-// relation by relation, while a Dedalus program negates and aggregates freely from one time to
-// the next. So the columns that hold a time get their values: each relation is there once for
-// each time, and each rule once for each time at which it concludes; a relation under its own
-// name, with a last column for the time, gathers them. Snapshots are not needed then, and the
-// two rules of a rule are one where it does not aggregate.
+// Rules and facts come from package rewrite. Soufflé stratifies by relation, whereas Dedalus allows
+// negation and aggregation across rounds, so time is unrolled: each relation and rule is copied per
+// round, and a relation with the original name and a time column collects the copies. Snapshots are
+// then unnecessary, and the firing and head rules are merged unless they aggregate.
 //
-// The faults of the run are known. So the text says when each message arrives, which facts and
-// builtins there are, and at which nodes a rule does not fire because they are down.
+// The faults are known, so the output states the arrival times, the facts and built-ins, and the
+// nodes that are down.
 //
-// docs/second-opinions.md shows the text. Left out on purpose: numbers beyond 32 bits,
-// which not every build of Soufflé has. The caller must have refused them
-// (verify.Fit32Run).
+// docs/second-opinions.md explains the output. Not every Soufflé build has integers beyond 32 bits,
+// so the caller must reject them first (verify.Fit32Run).
 package souffle

@@ -1,10 +1,10 @@
-// Package text says in words what a result is: what the command line prints for people, and what
-// a test that fails, or an editor, can show as well.
+// Package text formats results as human-readable text, for the command line, failing tests and
+// editors.
 //
-// Its functions take plain values: a [Subject], which is a program with the setting that it was
-// run in, and the result. They write to an io.Writer, in a [Style], and return the first error of
-// the writer. Nothing is searched, run or explained here, nothing is read, and no clock is asked.
+// Its functions take a result and a [Subject], which is a program with its failure model. They
+// write to an io.Writer in a [Style] and return the first write error. They do no evaluation, and
+// read neither files nor the clock.
 //
-// Sentences that a report's page also has are with their data: failure says what faults do,
-// verify what a violation is, provenance what caused it.
+// Descriptions that HTML reports share are in the packages of their data: failure for faults,
+// verify for violations and provenance for causes.
 package text

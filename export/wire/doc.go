@@ -1,7 +1,7 @@
-// Package wire is the JSON of every command: plain Go types, one for what each command prints,
-// and the functions that make them from results. docs/json.md describes them.
+// Package wire defines the JSON output of every command: one Go type per result, and functions that
+// build them. docs/json.md describes them.
 //
-// A result is one document on one line. Each has the key schema, whose value is [Schema].
+// Each result is one document on one line, with the key schema set to [Schema].
 package wire
 
 import (

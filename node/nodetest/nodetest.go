@@ -1,4 +1,4 @@
-// Package nodetest is for tests of systems of nodes: the laws that all of them keep, on random executions.
+// Package nodetest has property tests that every node.System must pass on random executions.
 package nodetest
 
 import (

@@ -1,20 +1,20 @@
-// Package predicate asks questions about the states of an execution: S1.role == "leader", or
-// some post("b", _).
+// Package predicate evaluates conditions on the states of an execution, such as S1.role == "leader"
+// or some post("b", _).
 //
-// A comparison names a node, or any or all of them, and a path into its state, which is JSON:
+// A comparison names one node, any or all, and a path into its JSON state:
 //
 //	S1.role == "leader"                      a field
-//	any.term >= 3 and not S2.votes["S1"]     any node; the field of a map; a value that is true
+//	any.term >= 3 and not S2.votes["S1"]     any node; a map entry; a true value
 //	S1.log.length == 4, S1.log[0].term == 1  a list
 //	S1.term != S2.term                       two nodes; false if a side is null
 //	all.@status == "up"                      the node's status: new, up or down
 //
-// A name with dots or dashes is in quotes: "node-1".role. For a program, some asks for a tuple that holds at a
-// node's last step; _ stands for anything:
+// A name with dots or dashes needs quotes: "node-1".role. For a Dedalus program, some tests for a
+// tuple in a node's last step, and _ matches anything:
 //
 //	some post("b", _)
 //
-// violation holds when something is violated.
+// The condition violation holds once an invariant is violated.
 package predicate
 
 import (

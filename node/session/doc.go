@@ -1,9 +1,9 @@
-// Package session is a debugger without a face: an execution whose steps a person chooses, with all that was
-// tried before as a tree.
+// Package session is the debugger's model, without a user interface: an execution that the user
+// schedules, with a tree of all states visited.
 //
-// A [Session] has one current [State] of its history. Doing an action goes to a child of it, which is made where it
-// is new; travelling goes to any state seen before, by resetting the nodes and replaying the path, which is exact
-// because events have names (node.ID). Paths are saved as traces, and traces are opened as paths.
+// A [Session] has a current [State]. An action moves to a child state, creating it if necessary.
+// Moving to any earlier state resets the nodes and replays its path, which is exact because events
+// have IDs (node.ID). Paths can be saved as traces and loaded from them.
 //
-// [Session.Until] searches from the current state for a state in which a predicate holds.
+// [Session.Until] searches from the current state for one in which a predicate holds.
 package session

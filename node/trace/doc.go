@@ -1,8 +1,7 @@
-// Package trace records executions of package node, writes and reads them as files, replays them, and
-// says what happened before what.
+// Package trace records, saves, loads and replays executions of package node, and computes their
+// happens-before relation.
 //
-// A trace file is text: one JSON object a line. The first line is the [Header], each further one a
-// [Record], in the order of the execution. docs/traces.md describes it. A trace is replayed by the
-// names of its events (node.ID) and nothing else; what the records say of messages and states is there
-// to be read, and to find the first step at which a replay differs.
+// A trace file has one JSON object per line: the [Header], then one [Record] per event.
+// docs/traces.md describes it. Replay uses only event IDs (node.ID); the recorded messages and
+// states are for readers, and for finding the first step at which a replay diverges.
 package trace

@@ -1,17 +1,17 @@
-// Package engine answers what the page of the playground asks: a request is the name of a method
-// and JSON, and so is its answer. It knows nothing of browsers: package playground/wasm is the way
-// in for them, and tests ask it directly.
+// Package engine serves the playground page. A request is a method name with JSON, and the response
+// is JSON. It is independent of browsers: package playground/wasm connects them, and tests call it
+// directly.
 //
-//	library  the protocols that ship with molly
-//	open     the text of a file of the library
-//	check    what is wrong with a program, how its text is coloured, its setting
-//	lint     what else is odd about it, by its executions
-//	verify   the verdict, as molly verify says it
+//	library  the bundled protocols
+//	open     the text of a bundled file
+//	check    a program's diagnostics, highlighting and failure model
+//	lint     the diagnostics that need evaluation
+//	verify   the verdict, as molly verify prints it
 //	run      one execution: its diagram, its lineage, its tuples at each time
 //	why      why a tuple holds in an execution, or why it does not
 //
-// Requests have no order: each has the whole program and its setting. The engine keeps what it has
-// evaluated for the last one of them.
+// Requests are independent: each has the whole program and its failure model. The engine caches the
+// evaluation of the last one.
 package engine
 
 import (

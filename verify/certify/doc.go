@@ -1,26 +1,21 @@
-// Package certify checks verdicts without the engine that found them.
+// Package certify checks verdicts independently of the engine that found them.
 //
-// A [Certificate] answers one question: is there an admissible scenario under which the
-// program violates its invariant, or computes a number that does not fit 64 bits?
-// [Check] trusts none of it.
+// A [Certificate] states whether some admissible scenario violates the program's invariant or
+// overflows 64 bits. [Check] trusts none of it.
 //
 //   - A counterexample is run by the reference evaluator.
-//   - For "certified", the question is derived again from the program, in the plainest
-//     way. The grounder (ground.go, group.go) is the counterpart of the reference evaluator: it finds every
-//     fact and every instance of a rule that some admissible run may have. The encoder
-//     (encode.go) gives each a variable and says by clauses that it holds exactly where
-//     what it rests on does. No fault, no fact and no rule is simplified away. The clauses must be
-//     those of the certificate, byte by byte; then the proof that they have no model is checked line
-//     by line, by unit propagation (rup.go).
+//   - For "certified", the CNF is derived again from the program by a direct encoding. The grounder
+//     (ground.go, group.go) finds every fact and rule instance that some admissible run may have.
+//     The encoder (encode.go) gives each a variable that is equivalent to its supports, without
+//     simplification. The clauses must equal the certificate's byte for byte, and the refutation is
+//     checked line by line by unit propagation (rup.go).
 //
-// Clauses alone would let facts hold each other up, as in a :- b; b :- a. Where that matters, a
-// certificate names sets of facts, and the encoder adds for each that it does not hold itself
-// up. That is true of any set in every run, so nothing about these sets is trusted either.
+// These clauses alone would allow unfounded loops, as in a :- b; b :- a. If that matters, the
+// certificate lists sets of facts, and the encoder adds a loop formula for each. A loop formula is
+// valid for any set, so the sets need not be trusted either.
 //
-// docs/certificate-format.md specifies all of this, so that it can be done again by other
-// means.
+// docs/certificate-format.md specifies all of this, so that others can write a checker.
 //
-// Left out on purpose: finding proofs and sets (package verify does), and proof steps that
-// are not by unit propagation (RAT). The package does not use circuits, solvers or the
-// engine.
+// The package uses no circuits, solvers or optimized evaluator. It does not find proofs or loops
+// (package verify does), and does not support RAT steps.
 package certify

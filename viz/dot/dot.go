@@ -1,5 +1,5 @@
-// Package dot writes the graph in a scene for Graphviz, with the places that the scene has:
-// neato -n2 -Tsvg keeps them, and dot computes its own layout.
+// Package dot writes a scene's graph for Graphviz, with its coordinates: neato -n2 -Tsvg keeps
+// them, and dot computes its own layout.
 package dot
 
 import (

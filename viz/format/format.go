@@ -1,5 +1,4 @@
-// Package format knows the formats in which pictures are written: their names, the endings of
-// their files, their limits.
+// Package format lists the diagram output formats with their names, file extensions and limits.
 package format
 
 import (

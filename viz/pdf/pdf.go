@@ -1,5 +1,4 @@
-// Package pdf writes a scene as PDF: one page of its size, text as text, in a subset of the
-// font.
+// Package pdf writes a scene as a one-page PDF with selectable text and a subsetted font.
 package pdf
 
 import (

@@ -1,19 +1,18 @@
-// Package report writes a folder with a page that shows a verdict and its executions. It
-// opens from disk, without a network; nothing in it comes from elsewhere.
+// Package report writes a self-contained directory with a page that shows a verdict and its
+// executions. It opens from disk, without a network.
 //
 //	index.html        the verdict, the list of executions, the program
 //	style.css
 //	script.js         shows one execution at one time
-//	data/shared.js    what executions have in common: strings, rows, firings, by number
-//	data/N.js         what the script shows of execution N
-//	pictures/N-*.js   its diagrams: shapes and where they lie
+//	data/shared.js    strings, rows and firings that executions share, by number
+//	data/N.js         the data of execution N
+//	pictures/N-*.js   its diagrams, as positioned shapes
 //
-// A page that was opened from disk may not read files, but it may load scripts: so data is a
-// script with one call. That of an execution is loaded when it is first shown, that of a
-// picture when it is opened: then the script draws it. Above a picture lies a transparent one,
-// to mark the time and to say what lies under the pointer.
+// A page opened from disk may load scripts but not read files, so each data file is a script with
+// one call. Executions and diagrams are loaded on demand. A transparent overlay on each diagram
+// marks the time and identifies the item under the pointer.
 //
-// [Writer.Fill] makes of a search what the page shows. The same input gives the same bytes.
+// [Writer.Fill] builds the page from a search, deterministically.
 package report
 
 import (

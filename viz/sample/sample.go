@@ -1,8 +1,8 @@
-// Package sample chooses which executions of a search are shown, and has them written one by one.
+// Package sample selects the executions of a search to show, and writes them one by one.
 //
-//	Log      notes what a search runs
+//	Log      records what a search runs
 //	Choose   keeps the executions that differ most: a farthest-first traversal (Gonzalez 1985)
-//	Write    writes them, within bounds of size and time
+//	Write    writes them, within size and time limits
 package sample
 
 import (

@@ -1,7 +1,8 @@
-// Package steps makes a space-time diagram's input of a recorded execution of nodes that take steps.
+// Package steps converts a recorded execution of asynchronous nodes to the input of a space-time
+// diagram.
 //
-// Times are logical: an event is below what happened before it, and otherwise as high as can be, so that what is
-// concurrent stands side by side.
+// Times are logical: each event is placed as early as happens-before allows, so concurrent events
+// appear side by side.
 package steps
 
 import (

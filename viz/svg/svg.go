@@ -1,8 +1,8 @@
-// Package svg writes a scene as SVG: text stays text, and each item is a group with its
-// title and its data attributes.
+// Package svg writes a scene as SVG. Text stays text, and each item is a group with a title and
+// data attributes.
 //
-// Text is set in the width that the layout has measured (textLength), so that a viewer
-// without the fonts draws the same picture in another one.
+// Text has its measured width (textLength), so the layout also holds in a viewer that substitutes
+// fonts.
 package svg
 
 import (

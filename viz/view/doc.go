@@ -1,10 +1,10 @@
-// Package view makes of judged runs and explanations what package viz draws, and draws them.
+// Package view converts runs and explanations to the inputs of package viz, and draws them.
 //
-//	Trace       a run as a trace: its messages, what took those that were lost, pre and post
+//	Trace       a run as a trace: its messages, the causes of losses, pre and post
 //	Lineage     an explanation as a graph; Difference compares it with another run
 //	Subject     both as scenes
-//	Terminal    a run as text, in few lines
+//	Terminal    a run as compact text
 //
-// What is drawn is decided here: which messages matter, what a lineage leaves out, what a
-// difference marks. How it looks is decided by viz/lamport and viz/lineage.
+// This package selects the content: which messages matter, what a lineage omits, and what a
+// difference marks. viz/lamport and viz/lineage determine the appearance.
 package view

@@ -1,5 +1,5 @@
-// Package traces makes a report for JUnit of saved traces that were done again, with a suite for each folder and a case for each
-// trace, and of violations that a search has found.
+// Package traces builds JUnit reports for replayed traces, with a suite per directory and a case
+// per trace, and for the violations that a search has found.
 package traces
 
 import (

@@ -1,6 +1,6 @@
-// Package verdicts makes a report for JUnit of what came of expectations: a suite for each file, a case for each
-// expectation. A file that cannot be judged has a case with an error. No name has the number of a line: a case is the same
-// where lines have moved.
+// Package verdicts builds a JUnit report for expectations, with a suite per file and a case per
+// expectation. An invalid file has a case with an error. Names omit line numbers, so they are
+// stable when lines move.
 package verdicts
 
 import (

@@ -1,8 +1,8 @@
-// Package plant builds molly-etcdraft with a bug in raft, to see whether the bug is found, and how small its counterexample
-// gets.
+// Package plant builds molly-etcdraft with a mutant of raft, to test whether the bug is found and
+// how far its counterexample is minimized.
 //
-// A bug is a few words of raft's source and what takes their place. They are changed in a copy of the module that
-// go.mod names; the module cache is left as it is.
+// A mutant is a small text replacement, applied to a copy of the module that go.mod names. The
+// module cache is not modified.
 package plant
 
 import (

@@ -1,5 +1,5 @@
-// Package pingpong is the smallest system of actors: a sends a ping, b answers, and so on. When a waits
-// too long, it sends the ping again.
+// Package pingpong is a minimal actor system: a sends pings, b answers them, and a retransmits on a
+// timeout.
 package pingpong
 
 import (

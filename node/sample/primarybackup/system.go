@@ -1,9 +1,10 @@
-// Package primarybackup is a replicated register as Go actors: a primary, a backup and a view server that says who is
-// which, as in courses on distributed systems. A request is done by the backup before the primary answers it; a new
-// backup gets all data before the primary acknowledges the view; who asks twice gets the first answer.
+// Package primarybackup is a replicated register as Go actors: a primary, a backup and a view
+// server that assigns the roles, as in distributed systems courses. The backup applies a request
+// before the primary replies, a new backup receives all data before the primary acknowledges the
+// view, and a repeated request gets the original reply.
 //
-// V is the view server, S1 to S3 are servers, c1 and c2 clients, which write and read by turns. All timers may fire at any time, so a
-// server that is alive may be called dead. Data is in memory only.
+// V is the view server, S1 to S3 are servers, and the clients c1 and c2 alternate writes and reads.
+// Timers may fire at any time, so a live server may be declared dead. Data is kept only in memory.
 package primarybackup
 
 import (

@@ -1,7 +1,8 @@
-// Package raft is Raft as Go actors: elections, replication, and changes of the members by one server at a time
-// (Ongaro's dissertation, chapters 3 and 4), with one switch for each of some bugs.
+// Package raft is Raft as Go actors: elections, replication and single-server membership changes
+// (Ongaro's dissertation, chapters 3 and 4), with a switch for each of several bugs.
 //
-// The timers "election" and "heartbeat" may fire at any time. Commands: Request, AddServer, RemoveServer.
+// The timers "election" and "heartbeat" may fire at any time. Commands: Request, AddServer,
+// RemoveServer.
 package raft
 
 import (

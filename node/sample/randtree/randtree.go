@@ -1,10 +1,11 @@
-// Package randtree is RandTree as Go actors: peers join an overlay tree of bounded degree, whose root is the fittest of
-// them. It has the race of Killian et al. ("Finding latent performance bugs in systems implementations", 2010,
-// figure 1) as a switch: a root that has found a fitter peer, and is about to join it, takes a third peer's join for the
-// end of its own. Then it refuses the answer that it waits for, and there are two trees until it tries again.
+// Package randtree is RandTree as Go actors: peers join an overlay tree of bounded degree, rooted
+// at the fittest peer. A switch enables the race of Killian et al. ("Finding latent performance
+// bugs in systems implementations", 2010, figure 1): a root that is joining a fitter peer mistakes
+// a third peer's join for the completion of its own. It then rejects the reply that it was waiting
+// for, leaving two trees until it retries.
 //
-// A peer is fitter than those after it in the alphabet. The timer "join" tries again, "recover" is of a root that
-// knows of a fitter one.
+// Peers earlier in the alphabet are fitter. The timer "join" retries a join, and "recover" runs at
+// a root that knows a fitter one.
 package randtree
 
 import (

@@ -1,13 +1,13 @@
-// Package spark is the standalone cluster of Apache Spark in small, as Go actors, with one switch for each of three of its
-// bugs on which DEMi was evaluated (Scott et al. 2016).
+// Package spark is a small model of Apache Spark's standalone cluster as Go actors, with a switch
+// for each of three bugs on which DEMi was evaluated (Scott et al. 2016).
 //
-// M is the master. It keeps in a store which workers, drivers and applications there are, and reads it after a crash. W1 to
-// W3 are workers. D1 and D2 are drivers: a worker runs the process of a driver, and the driver registers its application,
-// gets an executor on each worker, and gives them the tasks of its jobs. A task is launched near its data where that is
-// possible (delay scheduling). Timers may fire at any time, so a worker that is alive may be called dead, and a
-// registration whose answer is late comes again.
+// The master M stores its workers, drivers and applications, and reloads them after a crash. W1 to
+// W3 are workers. The drivers D1 and D2 run on workers; each registers its application, gets an
+// executor on each worker, and assigns them tasks, near their data if possible (delay scheduling).
+// Timers may fire at any time, so a live worker may be declared dead, and a registration is
+// repeated if its reply is delayed.
 //
-// Commands: Submit runs a driver, RunJob gives it a job.
+// Commands: Submit starts a driver, and RunJob gives it a job.
 package spark
 
 import (

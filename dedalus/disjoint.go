@@ -6,15 +6,16 @@ import (
 	"molly/datalog"
 )
 
-// settling is a time by which what relations can hold changes no more, or else is not judged.
-const settling = 1000
+// maxSteadyStateTime is the number of rounds within which presence must reach a fixpoint for the
+// check to apply.
+const maxSteadyStateTime = 1000
 
-// apart warns, where nothing says how long a run is, about rules whose premises hold at different times only, however
-// long it is: each of them can hold something, and they never can together.
-func (p *Program) apart() Diagnostics {
-	x := presenceOf(p.program, settling)
-	if len(x.rows) > settling {
-		return nil // it changes for ever
+// disjointPremises warns about rules whose premises can each hold, but never in the same round of
+// any run. It is used if the directive has no EOT.
+func (p *Program) disjointPremises() Diagnostics {
+	x := presenceOf(p.program, maxSteadyStateTime)
+	if len(x.rows) > maxSteadyStateTime {
+		return nil // no fixpoint
 	}
 	var list Diagnostics
 	reported := map[datalog.RelID]bool{}
@@ -45,7 +46,7 @@ func (p *Program) apart() Diagnostics {
 	return list
 }
 
-// separate reports whether each premise of a rule can hold at some time, and all of them never can at once.
+// separate reports whether each premise of a rule can hold at some time, but never all at once.
 func (x *presence) separate(r *datalog.Rule) bool {
 	for _, l := range r.Body {
 		if l.Kind == datalog.Positive && x.since(l.Atom) == 0 {

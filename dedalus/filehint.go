@@ -13,10 +13,10 @@ import (
 	"molly/internal/base/nearest"
 )
 
-// meant is a hint for a name that is no file's: what is in the folder of that name, or
-// the nearest name of the library.
-func (ld *loading) meant(name string, err error) string {
-	if errors.Is(err, errFolder) {
+// fileHint returns a hint for a name that is not a file: the programs in that directory, or a
+// similar name on disk or in the library.
+func (ld *loading) fileHint(name string, err error) string {
+	if errors.Is(err, errIsDirectory) {
 		if list := programsIn(os.DirFS(name), "."); len(list) > 0 {
 			return "name a file in it: " + listed(filepath.ToSlash(filepath.Clean(name)), list, "")
 		}
@@ -27,7 +27,7 @@ func (ld *loading) meant(name string, err error) string {
 		}
 	}
 	library := ld.loader.Library
-	if library == nil || !absent(err) && !errors.Is(err, errFolder) {
+	if library == nil || !absent(err) && !errors.Is(err, errIsDirectory) {
 		return ""
 	}
 	folder := path.Clean(filepath.ToSlash(name))
@@ -52,7 +52,7 @@ func (ld *loading) meant(name string, err error) string {
 	program := strings.TrimSuffix(folder, ".ded")
 	near := nearest.Word(program, names)
 	if i := slices.IndexFunc(names, func(n string) bool { return path.Base(n) == program }); i >= 0 {
-		near = names[i] // its folder was left out
+		near = names[i] // the name lacks only its directory
 	}
 	if list := programsIn(library, near); len(list) > 0 {
 		return fmt.Sprintf("did you mean a bundled protocol in %s: %s?", near, listed(near, list, ".ded"))
@@ -63,7 +63,7 @@ func (ld *loading) meant(name string, err error) string {
 	return ""
 }
 
-// nearby is the file beside that of a name, on disk, that was probably meant.
+// nearby suggests a file with a similar name in the same directory on disk.
 func nearby(name string) string {
 	if _, err := os.Stat(name + ".ded"); err == nil {
 		return name + ".ded"
@@ -80,8 +80,8 @@ func nearby(name string) string {
 	return dir + near + ".ded"
 }
 
-// programsIn lists the programs in a folder: the files that end in .ded, those with a
-// directive only where there are any, for others are parts of them.
+// programsIn lists the .ded files in a directory. If some have a directive it lists only those,
+// because the others are include files.
 func programsIn(files fs.FS, folder string) []string {
 	entries, err := fs.ReadDir(files, folder)
 	if err != nil {
@@ -103,7 +103,7 @@ func programsIn(files fs.FS, folder string) []string {
 	return all
 }
 
-// listed writes names in a folder, without an ending, and not too many.
+// listed formats a limited number of paths in a directory, without the given suffix.
 func listed(folder string, names []string, ending string) string {
 	const most = 12
 	var paths []string

@@ -8,7 +8,7 @@ import (
 	"molly/failure"
 )
 
-// place says where the program states a fact.
+// citation formats a fact's source position in brackets.
 func place(f datalog.Fact) string {
 	if f.Pos.IsValid() {
 		return " [" + f.Pos.Short() + "]"
@@ -16,7 +16,7 @@ func place(f datalog.Fact) string {
 	return ""
 }
 
-// show writes a place without quotes where it is a string that needs none.
+// show formats a value, without quotes if it is a string.
 func show(v datalog.Value) string {
 	if v.Type() == datalog.Text {
 		return v.Text()
@@ -24,7 +24,7 @@ func show(v datalog.Value) string {
 	return v.String()
 }
 
-// faultWords names a fault in a sentence.
+// faultWords describes a fault as a noun phrase.
 func faultWords(f failure.Fault) string {
 	if f.Kind == failure.Crash {
 		return fmt.Sprintf("the crash of %s at %d", f.Node, f.Time)
@@ -34,12 +34,12 @@ func faultWords(f failure.Fault) string {
 	return fmt.Sprintf("the %s %v", f.Kind.Description().Name, f)
 }
 
-// faultsWords names one fault, or omissions of one link.
+// faultsWords describes one fault, or several omissions on one link.
 func faultsWords(list []failure.Fault) string {
 	if len(list) == 1 {
 		return faultWords(list[0])
 	}
-	const most = 3 // that are written one by one
+	const most = 3 // omissions listed individually
 	if len(list) <= most {
 		return "the omissions " + failure.Names(list)
 	}

@@ -6,9 +6,9 @@ import (
 	"molly/datalog"
 )
 
-// wideExcuses warns of an excuse that takes the observer of a failure for the node that failed: notin
-// crash(X, _, _) is false as soon as any node has crashed, whatever X is.
-func (ch *checker) wideExcuses(c *clause) {
+// wideExemptions warns about an exemption that confuses the observer of a failure with the failed
+// node: notin crash(X, _, _) is false for every X as soon as any node has crashed.
+func (ch *checker) wideExemptions(c *clause) {
 	for _, l := range c.body {
 		if l.kind != datalog.Negative || !ch.observed(l.atom.name) || len(l.atom.args) < 2 {
 			continue
@@ -25,7 +25,7 @@ func (ch *checker) wideExcuses(c *clause) {
 	}
 }
 
-// writeTerm is a variable or a constant as a program has it.
+// writeTerm formats a variable or constant as source text.
 func writeTerm(e *expr) string {
 	if e.kind == datalog.Constant {
 		return e.value.String()
