@@ -40,6 +40,13 @@ func (s *desugaring) choice(c *clause) []*clause {
 	}
 	s.helpers[choice] = datalog.Relation{For: c.name, Purpose: datalog.ChoiceHelper, Choice: point}
 	args := c.args()
+	if home := c.home(); c.timing == datalog.Inductive && home != nil && !sameTerm(home.args[0], args[0]) {
+		// A remote write can reach a node that is down now and restarts in the next round.
+		for _, name := range []string{option, rejected} {
+			s.helpers[name] = datalog.Relation{For: c.name, Purpose: s.helpers[name].Purpose, Ghost: true}
+		}
+		point.WhileDown = true
+	}
 	if point.Sent {
 		args = slices.Insert(args, 0, c.home().args[0])
 	}

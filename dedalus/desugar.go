@@ -56,7 +56,7 @@ func (ch *checker) desugar() *datalog.Program {
 	for i := range p.Relations {
 		r := &p.Relations[i]
 		h := s.helpers[r.Name]
-		r.For, r.Purpose, r.Choice, r.Ghost = h.For, h.Purpose, h.Choice, ch.ghost(s.owner(r.Name))
+		r.For, r.Purpose, r.Choice, r.Ghost = h.For, h.Purpose, h.Choice, h.Ghost || ch.ghost(s.owner(r.Name))
 		if d := ch.declared[r.Name]; d != nil {
 			if r.Key = d.key; d.synced != nil {
 				r.SyncedBy = d.synced.name

@@ -21,10 +21,10 @@ var helperClaims = map[datalog.Purpose][2]string{
 	datalog.PossibleHelper: {"can occur", "cannot occur"},
 	datalog.OccursHelper:   {"occurs", "does not occur"},
 	datalog.DeleteHelper:   {"is deleted", "is not deleted"},
-	datalog.BeatenHelper:   {"loses to another value", "loses to no other value"},
-	datalog.KeptHelper:     {"has a value from the previous round", "has no value from the previous round"},
+	datalog.BeatenHelper:   {"loses to another value", "does not lose to another value"},
+	datalog.KeptHelper:     {"has a value from the previous round", "does not have a value from the previous round"},
 	datalog.GroupHelper:    {"is needed", "is not needed"},
-	datalog.NonzeroHelper:  {"", "is 0"},
+	datalog.NonzeroHelper:  {"", "does not match anything"},
 	datalog.CountHelper:    {"", "has no value that satisfies the rule"},
 
 	datalog.InboxHelper:      {"is ready for delivery", "is not ready for delivery"},

@@ -134,6 +134,15 @@ func (p *printer) inputWindows(program *datalog.Program) {
 	if len(inputs) > maxListed {
 		p.printf("    and %d more\n", len(inputs)-maxListed)
 	}
+	var rules []string
+	for _, r := range program.Rules {
+		if strings.HasPrefix(r.Source, "may ") && !slices.Contains(rules, r.Source) {
+			rules = append(rules, r.Source)
+		}
+	}
+	if len(rules) > 0 {
+		p.printf("  inputs, only as these clauses allow:\n    %s\n", strings.Join(rules, "\n    "))
+	}
 }
 
 func (p *printer) proved(s Subject, r Proof) {

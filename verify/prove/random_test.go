@@ -7,7 +7,6 @@ import (
 	"math/rand/v2"
 	"strings"
 	"testing"
-	"time"
 
 	"molly/circuit"
 	"molly/datalog"
@@ -138,19 +137,24 @@ func TestRandomPrograms(t *testing.T) {
 }
 
 func TestRandomDeadlines(t *testing.T) {
-	counts, programs := map[string]int{}, volume.Of(10, 100)
+	counts, programs := map[string]int{}, volume.Of(6, 200)
 	for seed := -1; seed >= -programs && !t.Failed(); seed-- {
 		source, p, o := randomProblem(t, seed)
-		ctx, cancel := context.WithTimeout(t.Context(), 5*time.Second)
+		ctx, cancel := context.WithCancel(t.Context())
+		o.Progress = func(p Progress) {
+			if p.Latches > volume.Of(100, 200) || p.Lemmas > 1000 {
+				cancel()
+			}
+		}
 		outcome, err := agreeWithVerify(ctx, p, o, counts)
-		if cancel(); errors.Is(err, context.DeadlineExceeded) {
-			outcome, err = "timeout", nil
+		if cancel(); errors.Is(err, context.Canceled) {
+			outcome, err = "too large", nil
 		}
 		if counts[outcome]++; err != nil {
 			t.Errorf("seed %d, %+v: %v\n%s", seed, o, err, source)
 		}
 	}
-	if t.Log(counts); counts["proved"] < programs/10 || counts["counterexample"] < programs/10 {
+	if t.Log(counts); counts["proved"] <= programs/10 || counts["counterexample"] < programs/10 {
 		t.Error("too few programs were decided")
 	}
 }
@@ -208,19 +212,22 @@ func agreeWithVerify(ctx context.Context, p *dedalus.Program, o Options, counts 
 // Unlike a comparison of verdicts, it notices a violation that is missing among many others.
 func TestRunsMatchReference(t *testing.T) {
 	compared := 0
-	for seed := -volume.Of(5, 150); seed < volume.Of(40, 2000); seed++ {
+	for seed := -volume.Of(5, 200); seed < volume.Of(40, 2000); seed++ {
 		source, p, o := randomProblem(t, seed)
 		o.skipSimulation, o.Outcomes = false, verify.AllRuns
 		var s *system
 		m, err := newModel(p.Datalog(), o)
-		if err == nil {
+		if err == nil && seed >= 0 {
 			s, err = m.closed(t.Context())
+		} else if err == nil { // runs are exact until they escape
+			m.timers[0].bound += 2
+			s, err = m.build(t.Context())
 		}
 		if err != nil {
 			continue
 		}
 		s.simulate(t.Context(), 3, nil, func(b *batch) bool {
-			lanes := b.Lanes(s.canEnd) &^ (1<<b.random.IntN(64) - 1)
+			lanes := b.Lanes(s.canEnd) & b.alive &^ b.Lanes(s.escaped) &^ (1<<b.random.IntN(64) - 1)
 			if lanes == 0 || len(b.inputs) > 20 && seed >= 0 || len(b.inputs) > 40 || b.random.IntN(3) > 0 {
 				return true
 			}

@@ -26,6 +26,7 @@ import (
 	"molly/provenance"
 	"molly/verify"
 	"molly/verify/certify"
+	"molly/verify/prove"
 )
 
 // task is a random program with a failure model that is small enough to enumerate.
@@ -87,16 +88,11 @@ func (f family) each(t *testing.T, n int, check func(*task)) {
 	for seed, done := *firstSeed, 0; done < n; seed++ {
 		r := rand.New(rand.NewPCG(seed, 0))
 		text = fmt.Sprintf("// molly: nodes=a,b %s\n// seed %d\n%s", pick(r, f.models...), seed, generate(r, f.faults))
-		source, found := dedalus.ParseString("random.ded", text)
-		if source == nil {
-			t.Fatal(found.Errors())
-		}
-		s := must(source.Setting(dedalus.Settings{}))
-		k := &task{t, parse(text), text, r, source, must(source.WithChoices(s)).Datalog(), verify.Options{Spec: s.Spec, Nodes: nodes, Properties: true}, nil, failure.Spec{}}
+		k := newTask(t, r, text)
 		if !f.fits(k) {
 			continue
 		}
-		if len(k.lowered.Inputs) > len(source.Datalog().Inputs) {
+		if len(k.lowered.Inputs) > len(k.source.Datalog().Inputs) {
 			choices++
 		}
 		check(k)
@@ -105,6 +101,18 @@ func (f family) each(t *testing.T, n int, check func(*task)) {
 	text = ""
 	if t.Logf("%d programs, %d with alternatives to choose from", n, choices); choices < n/10 {
 		t.Error("too few programs make a choice")
+	}
+}
+
+func newTask(t *testing.T, r *rand.Rand, text string) *task {
+	source, found := dedalus.ParseString("random.ded", text)
+	if source == nil {
+		t.Fatal(found.Errors())
+	}
+	s := must(source.Setting(dedalus.Settings{}))
+	return &task{
+		T: t, program: parse(text), text: text, random: r, source: source, lowered: must(source.WithChoices(s)).Datalog(),
+		options: verify.Options{Spec: s.Spec, Nodes: nodes, Properties: true},
 	}
 }
 
@@ -185,6 +193,37 @@ func TestInterpreterAndReferenceAgree(t *testing.T) {
 			if len(properties) != 3 || q.Status == verify.StatusUndecided || found != occurs[q.Name] ||
 				found && k.reference(q.Scenario).first(q.Name) != q.Time {
 				k.Fatalf("got %+v, want occurs = %t", q, occurs[q.Name])
+			}
+		}
+	})
+}
+
+// A choice covers every option, also if the node that its head names is down.
+func TestChoicesAtNodesThatAreDown(t *testing.T) {
+	for _, rule := range []string{
+		`stable persistent disk; disk(N, X)@next :- option(N, _, X); pick(N, choose<X>) :- disk(N, X);`,
+		`ghost seen; seen(N, X) :- option(N, _, X); pick(N, choose<X>) :- seen(N, X);`,
+		`pick(M, choose<X>) :- option(N, M, X);`,
+		`pick(M, choose<X>)@next :- option(N, M, X);`,
+	} {
+		k := newTask(t, nil, `// molly: nodes=a,b eot=3 eff=3 crashes=1 restarts=1 loss=no
+			option("a", "b", 0)@1..; option("a", "b", 1)@1..;`+rule)
+		for _, faults := range k.faults() {
+			k.sameBehaviors(faults, k.inputs())
+		}
+	}
+}
+
+// prove refutes a program if the interpreter finds a violation. Its witnesses are confirmed anyway.
+func TestProveAgrees(t *testing.T) {
+	plain.each(t, volume.Of(10, 1000), func(k *task) {
+		spec := k.options.Spec
+		r := must(prove.Prove(k.Context(), k.source.Datalog(), prove.Options{Spec: spec, Nodes: nodes}))
+		for _, sc := range k.faults() {
+			for _, run := range k.traces(sc, k.inputs()) {
+				if r.Verdict != prove.Counterexample && run.first("p0")+run.first("p1") > 0 {
+					k.Fatalf("%s, but %v violates the invariant", r.Verdict, sc)
+				}
 			}
 		}
 	})
