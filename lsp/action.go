@@ -32,6 +32,9 @@ func (q *request) codeActions(p codeActionParams) ([]codeAction, error) {
 	if wanted(quickFix) {
 		list = q.fixes(d, p.Range)
 	}
+	if wanted(repairCommand) && p.Context.TriggerKind != automatic {
+		list = append(list, q.repairAction(d, p.Range)...)
+	}
 	if !wanted(whyKind) || p.Context.TriggerKind == automatic {
 		return list, nil
 	}

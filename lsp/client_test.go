@@ -30,6 +30,7 @@ type client struct {
 	published map[string]publishDiagnosticsParams
 	later     map[string]publishDiagnosticsParams // with what evaluation found
 	refreshed int
+	applied   string // the parameters of the last workspace/applyEdit
 	messages  []string
 	progress  []string
 	registers []string
@@ -127,6 +128,15 @@ func (c *client) Handle(ctx context.Context, conn *jsonrpc2.Conn, r *jsonrpc2.Re
 		if strings.Contains(params, "internal error") {
 			c.t.Errorf("the server says %s", params)
 		}
+	case "window/showMessageRequest": // the user picks the first action
+		var p struct{ Actions []messageAction }
+		if err := json.Unmarshal(*r.Params, &p); err != nil {
+			c.t.Error(err)
+		}
+		go func() { _ = conn.Reply(ctx, r.ID, p.Actions[0]) }()
+		return
+	case "workspace/applyEdit":
+		c.applied = params
 	case "$/progress":
 		c.progress = append(c.progress, params)
 	case "client/registerCapability":

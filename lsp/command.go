@@ -22,6 +22,7 @@ const (
 	verifyCommand = "molly.verify"
 	whyCommand    = "molly.why"
 	whyNotCommand = "molly.whyNot"
+	repairCommand = "molly.repair"
 )
 
 // target is the argument of every command: what it is about. docs/lsp.md says which command reads what.
@@ -39,6 +40,7 @@ var commands = map[string]func(*request, target) (string, error){
 	verifyCommand: (*request).verify,
 	whyCommand:    (*request).why,
 	whyNotCommand: (*request).whyNot,
+	repairCommand: (*request).repair,
 }
 
 func commandNames() []string { return slices.Sorted(maps.Keys(commands)) }

@@ -70,7 +70,7 @@ func (s *Server) capabilities() map[string]any {
 		"positionEncoding": s.enc,
 		"textDocumentSync": map[string]any{"openClose": true, "change": 2, "save": map[string]any{"includeText": false}},
 		"codeActionProvider": map[string]any{
-			"codeActionKinds": []string{quickFix, whyKind},
+			"codeActionKinds": []string{quickFix, whyKind, repairCommand},
 		},
 		"codeLensProvider":           map[string]any{"resolveProvider": false},
 		"completionProvider":         map[string]any{"triggerCharacters": []string{"@", "\"", "(", ",", "=", ":"}},

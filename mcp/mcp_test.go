@@ -44,7 +44,7 @@ func TestSession(t *testing.T) {
 		}
 	}
 	slices.Sort(names)
-	if got := strings.Join(names, " "); got != "docs explain format lint protocols run verify" {
+	if got := strings.Join(names, " "); got != "coverage docs explain format lint protocols repair run verify" {
 		t.Errorf("the tools: %s", got)
 	}
 
@@ -61,6 +61,16 @@ func TestSession(t *testing.T) {
 
 	if text, _, wrong = call(t, s, "format", map[string]any{"program": "p( N,X ) :- q(N,X);"}); wrong || text != "p(N, X) :- q(N, X);\n" {
 		t.Errorf("format: %v %s", wrong, text)
+	}
+	text, document, wrong = call(t, s, "repair", map[string]any{"files": []string{"delivery/simple"}})
+	valid(t, "repair", document)
+	if wrong || !strings.Contains(text, "+persistent bcast;") {
+		t.Errorf("repair: %v\n%s", wrong, text)
+	}
+	text, document, wrong = call(t, s, "coverage", map[string]any{"files": []string{"delivery/ack"}})
+	valid(t, "coverage", document)
+	if wrong || !strings.Contains(text, "covered: ") {
+		t.Errorf("coverage: %v\n%s", wrong, text)
 	}
 	text, document, wrong = call(t, s, "verify", map[string]any{"program": ping})
 	valid(t, "verify", document)

@@ -43,6 +43,7 @@ func Serve(ctx context.Context, in io.Reader, out io.Writer, o Options) error {
 	)
 	w := &worker{options: o, free: make(chan struct{}, runtime.GOMAXPROCS(0))}
 	addVerify(s, w)
+	addMutations(s, w)
 	addRun(s, w)
 	addExplain(s, w)
 	addLint(s, w)

@@ -62,7 +62,7 @@ func matching(l *eval.Lineage, r datalog.RelID, time int, pattern []datalog.Valu
 
 func matches(pattern, args []datalog.Value) bool {
 	for i, v := range pattern {
-		if v.Type() != datalog.Unknown && v != args[i] {
+		if v.Type() != datalog.Unknown && (i >= len(args) || v != args[i]) {
 			return false
 		}
 	}

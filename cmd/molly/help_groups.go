@@ -11,14 +11,14 @@ import (
 // commandGroups lists the commands by task. The rest appear under "Other commands".
 var commandGroups = []struct{ title, commands string }{
 	{"Write a spec", "new protocols check lint fmt watch playground"},
-	{"Verify a spec", "verify prove coverage sweep test count hazard check-certificate"},
+	{"Verify a spec", "verify prove coverage repair sweep test count hazard check-certificate"},
 	{"Inspect a run of a spec", "run explain draw report"},
 	{"Test code and asynchronous nodes", "fuzz explore perf live maelstrom merge minimize replay trace debug step"},
 	{"Integrate with other tools", "compile schema lsp mcp completion"},
 }
 
 const specCommands = "verify prove sweep test count hazard check-certificate run explain draw report " +
-	"watch compile coverage"
+	"watch compile coverage repair"
 
 // flagGroups lists the less common flags of the spec commands. A flag joins the first group that
 // names it, because some names, such as --width, mean different things in different commands.

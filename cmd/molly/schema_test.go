@@ -319,6 +319,13 @@ var rare = map[string]string{
 		p(N, V + V)@next :- p(N, V);
 		pre(N) :- p(N, _);
 		post(N) :- p(N, _);`,
+	"late-news.ded": `
+		persistent got;
+		up("b")@1..; news("a", 1)@1..2;
+		got("b", X)@async :- news("a", X), now("a", T), T < 2;
+		done(N)@next :- up(N), got(N, _);
+		pre(N) :- up(N);
+		post(N) :- done(N);`,
 	"counting.ded": `n("a", 0)@1; n(N, K + 1) :- n(N, K), K < 3; never("negative") :- n(_, K), K < 0;`,
 	"wrong.ded":    "p(\"a\", 1)@1;\np(X) :- p(X, 1), Y > 2;\nr(X :- p(X);",
 	"expects.ded":  "// expect: eot=2 eff=1 → counterexample\n// expect: eot=x\np(\"a\")@1; p(N)@next :- p(N); q(N) :- p(N); pre(N) :- p(N); post(N) :- p(N);",
@@ -381,6 +388,9 @@ coverage agreement/paxos --eot 7 --eff 6 --extra-rounds 1 --json
 coverage delivery/counter --json
 coverage counting.ded --eot 1 --eff 0 --max-facts 50 --json
 coverage delivery/simple --json
+repair delivery/simple --json
+repair agreement/paxos --eot 4 --eff 3 --json
+repair late-news.ded --eot 4 --eff 2 --nodes a,b --json
 count delivery/simple --crashes 1 --restarts 1 --delay 1 --late 0.1 --twice 0.1 --restart 0.5 --json
 sweep takeover.ded --max-eot 5 --grid --json
 sweep delivery/ack --max-eot 9 --max-facts 200 --json

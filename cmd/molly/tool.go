@@ -70,7 +70,7 @@ func (t *tool) rootCommand() *cobra.Command {
 	root.AddCommand(
 		t.lintCommand(),
 		t.verifyCommand(), t.checkCertificateCommand(), t.runCommand(), t.checkCommand(), t.compileCommand(), t.explainCommand(), t.hazardCommand(), t.drawCommand(), t.reportCommand(),
-		t.coverageCommand(),
+		t.coverageCommand(), t.repairCommand(),
 		t.proveCommand(), t.countCommand(), t.sweepCommand(), t.reproCommand(), t.testCommand(),
 		t.newCommand(), t.watchCommand(), t.mcpCommand(), t.lspCommand(), t.fmtCommand(), t.playgroundCommand(),
 		t.protocolsCommand(), t.schemaCommand(), t.completionCommand(), t.versionCommand(), t.manCommand(),

@@ -27,6 +27,7 @@ var documents = []document{
 	{"hazard", []any{Hazard{}}},
 	{"count", []any{Count{}}},
 	{"coverage", []any{SpecCoverage{}}},
+	{"repair", []any{Repair{}}},
 	{"sweep", []any{Sweep{}}},
 	{"fuzz", []any{Fuzz{}}},
 	{"perf", []any{Perf{}}},

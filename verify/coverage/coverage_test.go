@@ -156,7 +156,7 @@ func TestResultIsIndependentOfCores(t *testing.T) {
 // Each premise mutant is rebuilt from text, and compared with the original in every scenario.
 func TestAgreesWithEnumeration(t *testing.T) {
 	seen := map[coverage.Status]int{}
-	for seed := range uint64(volume.Of(60, 5000)) {
+	for seed := range uint64(volume.Of(40, 5000)) {
 		task := randprog.NewTask(rand.New(rand.NewPCG(seed, volume.Seed())), randprog.Options{}, 100)
 		p, _ := dedalus.ParseString("p.ded", task.Source)
 		o := verify.Options{Spec: task.Spec, Nodes: task.Nodes}

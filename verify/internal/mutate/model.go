@@ -12,6 +12,7 @@ import (
 	"molly/circuit"
 	"molly/datalog"
 	"molly/dedalus"
+	"molly/eval"
 	"molly/failure"
 	"molly/hazard"
 	"molly/hazard/solver"
@@ -141,6 +142,51 @@ func (m *Model) Solve(ctx context.Context, c *circuit.Circuit, l circuit.Lit) (f
 		return sc, Satisfiable, nil
 	}
 	return nil, Unsatisfiable, nil
+}
+
+// Violation returns the condition that an execution violates an invariant, or any invariant if q is
+// nil. It does not cover the default invariant.
+func Violation(space *eval.Space, q *datalog.Property) circuit.Lit {
+	p, c := space.Program(), space.Circuit
+	selected := func(id datalog.RelID, time int) []eval.FactID {
+		if id == datalog.NoRelation || q != nil && q.Relation != id {
+			return nil
+		}
+		return slices.DeleteFunc(slices.Clone(space.At(id, time)), func(f eval.FactID) bool {
+			return q != nil && !q.Has(space.Args(f))
+		})
+	}
+	var lits []circuit.Lit
+	for t := 1; t <= space.EOT(); t++ {
+		for _, f := range selected(p.Never, t) {
+			lits = append(lits, space.Lit(f))
+		}
+	}
+	for _, f := range selected(p.Pre, space.EOT()) {
+		l := space.Lit(f)
+		if post, ok := space.Find(p.Post, space.EOT(), space.Args(f)); ok {
+			l = c.And(l, space.Lit(post).Not())
+		}
+		lits = append(lits, l)
+	}
+	return c.Or(lits...)
+}
+
+// Violable decides within a budget which invariants of p can be violated. It omits all of them if
+// the program is too large.
+func Violable(ctx context.Context, p *dedalus.Program, o verify.Options) (map[string]Answer, error) {
+	answers := map[string]Answer{}
+	m, err := NewSearchModel(p, o)
+	if err != nil {
+		return answers, Fatal(ctx, err)
+	}
+	space, err := m.CheapSpace(ctx)
+	for _, q := range m.Program.Invariants() {
+		if space != nil && err == nil {
+			_, answers[q.Name], err = m.Solve(ctx, space.Circuit, Violation(space, &q))
+		}
+	}
+	return answers, Fatal(ctx, err)
 }
 
 // Longer returns the failure model with more rounds, in which faults may also occur.

@@ -6,6 +6,7 @@ import (
 
 	"molly/circuit"
 	"molly/datalog"
+	"molly/eval"
 )
 
 // Roles separates the protocol from its specification. The sets hold names of source relations.
@@ -23,7 +24,7 @@ var observable = []string{"crash", "outage", "paused"}
 
 // Roles classifies the relations. A relation that no message depends on belongs to the
 // specification if it is a property or a ghost, joins several nodes, reads the specification, or is
-// empty in every execution of the model: it then describes a forbidden state.
+// empty in every correct execution of the model: it then describes a forbidden state.
 func (s *Source) Roles(ctx context.Context, m *Model) (Roles, error) {
 	roles := Roles{Frozen: map[string]bool{}, Outcomes: map[string]bool{}}
 	var messages, properties []string
@@ -49,11 +50,11 @@ func (s *Source) Roles(ctx context.Context, m *Model) (Roles, error) {
 		}
 		roles.Frozen[name] = r.Keyword != "fault" && s.joinsNodes(r)
 		if id, ok := p.Lookup(name); ok && read[name] && !decided[name] && !roles.Frozen[name] && r.Keyword == "" {
-			empty, err := m.empty(ctx, id)
+			forbidden, err := m.forbidden(ctx, id)
 			if err != nil {
 				return roles, err
 			}
-			roles.Frozen[name], decided[name] = empty, true
+			roles.Frozen[name], decided[name] = forbidden, true
 		}
 	}
 	for changed := true; changed; {
@@ -111,28 +112,33 @@ func (s *Source) joinsNodes(r *Rule) bool {
 	})
 }
 
-// empty reports whether a relation is known to be empty in every admissible execution.
-func (m *Model) empty(ctx context.Context, id datalog.RelID) (bool, error) {
-	free, err := m.Free(ctx)
-	if err != nil {
-		return false, err
-	}
-	for t := 1; t <= m.Spec.EOT; t++ {
-		if len(free.At(id, t)) > 0 {
+// forbidden reports whether no correct execution is known in which a relation has a tuple.
+func (m *Model) forbidden(ctx context.Context, id datalog.RelID) (bool, error) {
+	for _, sc := range m.Samples()[:16] {
+		run, err := m.Judge(ctx, sc)
+		if err != nil {
+			return false, err
+		}
+		if len(run.Violated) == 0 && len(tuples(run.Run.Lineage, id)) > 0 {
 			return false, nil
 		}
 	}
-	space, err := m.Space(ctx)
+	space, err := m.CheapSpace(ctx)
 	if space == nil {
-		return false, err
+		return true, err
 	}
-	var lits []circuit.Lit
-	for t := 1; t <= m.Spec.EOT; t++ {
-		for _, f := range space.At(id, t) {
-			lits = append(lits, space.Lit(f))
+	space = space.Fresh()
+	c := space.Circuit
+	_, answer, err := m.Solve(ctx, c, c.And(c.Or(tuples(&space.Lineage, id)...), Violation(space, nil).Not()))
+	return answer != Satisfiable, err
+}
+
+// tuples returns the conditions of a relation's tuples at all times.
+func tuples(l *eval.Lineage, id datalog.RelID) (lits []circuit.Lit) {
+	for t := 1; t <= l.EOT(); t++ {
+		for _, f := range l.At(id, t) {
+			lits = append(lits, l.Lit(f))
 		}
 	}
-	c := space.Fresh().Circuit
-	_, answer, err := m.Solve(ctx, c, c.Or(lits...))
-	return answer == Unsatisfiable, err
+	return lits
 }

@@ -1,0 +1,124 @@
+package text
+
+import (
+	"fmt"
+	"io"
+	"strings"
+
+	"github.com/aymanbagabas/go-udiff"
+
+	"molly/internal/base/numeral"
+	"molly/verify"
+	"molly/verify/prove"
+	"molly/verify/repair"
+)
+
+// Repair writes the result of a search for repairs.
+func Repair(w io.Writer, style Style, s Subject, r *repair.Result) error {
+	p := &printer{Style: style, w: w}
+	v := r.Verdict
+	p.printf("%s\n", v.Describe(s.Name()))
+	switch {
+	case v.Kind == verify.Certified && r.Inconclusive() != "":
+		p.printf("There is no counterexample to repair, but the result is inconclusive: %s.\n", r.Inconclusive())
+	case v.Kind == verify.Certified:
+		p.printf("No repair is needed.\n")
+	case v.Kind == verify.Counterexample && len(v.Findings[0].Scenario) > 0:
+		p.printf("  with %v\n", v.Findings[0].Scenario)
+	case v.Kind == verify.Counterexample:
+		p.printf("  in the failure-free run\n")
+	}
+	if v.Kind != verify.Counterexample {
+		return p.err
+	}
+	for i, x := range r.Suggestions {
+		label := ""
+		if x.Kind.Speculative() {
+			label = " (speculative)"
+		}
+		p.section(fmt.Sprintf("Suggestion %d%s: %s", i+1, label, x.Title))
+		p.diff(x.Change)
+		p.evidence(x, r.Messages)
+	}
+	if x := r.Loophole; x != nil {
+		missing, effect := "progress", "disables the protocol"
+		if x.Objection.Guard == repair.Shortcut {
+			missing, effect = "validity", "skips part of the protocol"
+		}
+		p.section("The spec may lack a " + missing + " property")
+		p.printf("  This edit is certified too, but it %s: %s.\n", effect, x.Objection.Text)
+		p.diff(x.Change)
+	}
+	p.printf("\nTried %s%s.\n", numeral.Count(r.Tried, "edit"), rejections(r))
+	switch {
+	case !r.Complete:
+		p.printf("%s: the search is incomplete\n", p.Paint(Doubt, "stopped"))
+	case len(r.Suggestions) == 0:
+		p.printf("%s: no small edit repairs this spec. The fix may need new state or messages, or more rounds after EFF.\n",
+			p.Paint(Doubt, "none found"))
+	default:
+		p.printf("A suggestion satisfies the stated properties; review whether it is the protocol that you intend.\n")
+	}
+	return p.err
+}
+
+func (p *printer) diff(c repair.Change) {
+	edits := udiff.Lines(c.Before, c.After)
+	diff, _ := udiff.ToUnified(c.File, c.File, c.Before, edits, 1) // the edits are consistent
+	for line := range strings.Lines(diff) {
+		switch line = strings.TrimSuffix(line, "\n"); line[0] {
+		case '+':
+			line = p.Paint(Good, line)
+		case '-':
+			line = p.Paint(Bad, line)
+		}
+		p.printf("%s\n", line)
+	}
+}
+
+// evidence prints what is known about the edited spec.
+func (p *printer) evidence(x repair.Suggestion, messages int) {
+	var bounds []string
+	for _, spec := range x.Certified {
+		bounds = append(bounds, spec.String())
+	}
+	p.printf("\n  certified  %s\n", strings.Join(bounds, " and "))
+	if x.FailsAt != nil {
+		p.printf("  fails      %v\n", x.FailsAt)
+	}
+	switch {
+	case x.Proof == prove.Proved && x.Recovery > 0:
+		p.printf("  prove      holds for every EOT and EFF, given %s after EFF\n", numeral.Count(x.Recovery, "round"))
+	case x.Proof == prove.Proved:
+		p.printf("  prove      holds for every EOT and EFF\n")
+	case x.Proof == prove.Counterexample:
+		p.printf("  prove      fails at some larger bounds\n")
+	default:
+		p.printf("  prove      undecided within a small budget\n")
+	}
+	p.printf("  messages   %d in the failure-free run (was %d)\n", x.Messages, messages)
+	if x.Objection != nil {
+		p.printf("  %s    %s\n", p.Paint(Doubt, "warning"), x.Objection.Text)
+	}
+}
+
+// rejections summarizes the edits that remove the counterexample but fail a guard.
+func rejections(r *repair.Result) string {
+	var list []string
+	for _, g := range []struct {
+		repair.Guard
+		text string
+	}{
+		{repair.Disables, "disabling the protocol"}, {repair.Shortcut, "skipping part of the protocol"},
+		{repair.Vacuous, "vacuity"}, {repair.Postpone, "only postponing the violation"},
+		{repair.Regress, "failing under other faults"},
+	} {
+		if n := r.Rejected[g.Guard]; n > 0 {
+			list = append(list, fmt.Sprintf("%d for %s", n, g.text))
+		}
+	}
+	if list == nil {
+		return ""
+	}
+	return "; rejected " + strings.Join(list, ", ")
+}

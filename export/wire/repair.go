@@ -1,0 +1,83 @@
+package wire
+
+import (
+	"github.com/aymanbagabas/go-udiff"
+
+	"molly/failure"
+	"molly/verify"
+	"molly/verify/prove"
+	"molly/verify/repair"
+)
+
+// Repair is the result of molly repair.
+type Repair struct {
+	Schema  int         `json:"schema"`
+	Spec    Spec        `json:"spec"`    // the failure model
+	Verdict verify.Kind `json:"verdict"` // the verdict on the original
+	// why a certified verdict does not count as a pass
+	Inconclusive string       `json:"inconclusive,omitempty"`
+	Complete     bool         `json:"complete"`    // false if a limit or an interrupt ended the search
+	Messages     int          `json:"messages"`    // the number of messages in the original's failure-free run
+	Suggestions  []Suggestion `json:"suggestions"` // at most three, best first
+	// a certified edit that disables or shortcuts the protocol, so the spec lacks a property
+	Loophole *Suggestion    `json:"loophole,omitempty"`
+	Tried    int            `json:"tried"`     // the number of edits tried
+	Rejected map[string]int `json:"rejected"`  // the number of edits that each guard rejected
+	Warnings []Diagnostic   `json:"warnings"`  // warnings about the program
+	Elapsed  float64        `json:"elapsed_s"` // elapsed time in seconds
+}
+
+// Suggestion is an edit after which the spec is certified.
+type Suggestion struct {
+	Kind        repair.Kind      `json:"kind"`        // the kind of edit
+	Speculative bool             `json:"speculative"` // whether this kind needs --speculative
+	Title       string           `json:"title"`       // the edit in words
+	Position    *Position        `json:"position"`    // the start of the edit
+	Diff        string           `json:"diff"`        // the edit as a unified diff
+	Certified   []failure.Bounds `json:"certified"`   // the bounds at which the edited text is certified
+	// larger bounds at which it has a counterexample
+	FailsAt *failure.Bounds `json:"fails_at,omitempty"`
+	Proof   prove.Verdict   `json:"proof"` // the verdict for every EOT and EFF, within a small budget
+	// if proved, the number of rounds that the protocol needs after EFF
+	Recovery  int          `json:"recovery,omitempty"`
+	Messages  int          `json:"messages"`            // the number of messages in the failure-free run
+	Guard     repair.Guard `json:"guard,omitempty"`     // the guard that rejects the edit
+	Objection string       `json:"objection,omitempty"` // that guard's reason
+}
+
+// NewRepair returns the result of a search for repairs, without warnings and time.
+func NewRepair(r *repair.Result) Repair {
+	v := r.Verdict
+	out := Repair{
+		Schema: Schema, Spec: NewSpec(v.Spec, v.Nodes), Verdict: v.Kind, Inconclusive: r.Inconclusive(), Complete: r.Complete,
+		Messages: r.Messages, Suggestions: []Suggestion{}, Tried: r.Tried, Rejected: map[string]int{}, Warnings: []Diagnostic{},
+	}
+	for _, s := range r.Suggestions {
+		out.Suggestions = append(out.Suggestions, newSuggestion(s))
+	}
+	if r.Loophole != nil {
+		out.Loophole = new(newSuggestion(*r.Loophole))
+	}
+	for guard, n := range r.Rejected {
+		out.Rejected[string(guard)] = n
+	}
+	return out
+}
+
+func newSuggestion(s repair.Suggestion) Suggestion {
+	out := Suggestion{
+		Kind: s.Kind, Speculative: s.Kind.Speculative(), Title: s.Title, Position: newPosition(s.Pos),
+		Diff:  udiff.Unified(s.Change.File, s.Change.File, s.Change.Before, s.Change.After),
+		Proof: s.Proof, Recovery: s.Recovery, Messages: s.Messages,
+	}
+	for _, spec := range s.Certified {
+		out.Certified = append(out.Certified, spec.Bounds())
+	}
+	if s.FailsAt != nil {
+		out.FailsAt = new(s.FailsAt.Bounds())
+	}
+	if o := s.Objection; o != nil {
+		out.Guard, out.Objection = o.Guard, o.Text
+	}
+	return out
+}

@@ -1,0 +1,74 @@
+package mcp
+
+import (
+	"context"
+	"strings"
+	"time"
+
+	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
+
+	"molly/export/text"
+	"molly/export/wire"
+	"molly/verify"
+	"molly/verify/coverage"
+	"molly/verify/repair"
+)
+
+type repairInput struct {
+	asked
+	Speculative bool `json:"speculative,omitempty" jsonschema:"also try kinds of edits that are often certified but rarely right"`
+}
+
+func addMutations(s *sdk.Server, w *worker) {
+	add(s, w, "repair", "Suggest repairs",
+		"For a program with a counterexample, return up to three verified one-step edits as diffs, or report that there is none. "+
+			"Changes no file. Review each suggestion: it satisfies the stated properties, but may not be the intended protocol.",
+		func(in repairInput) float64 { return in.Timeout }, repairTool)
+	add(s, w, "coverage", "Check that a certified protocol can fail",
+		"Delete each rule and premise of a certified program in turn and verify the result. Reports invariants that no deletion violates, "+
+			"premises that no invariant needs, and bounds that are too small. Call it before trusting a certified verdict.",
+		func(in asked) float64 { return in.Timeout }, coverageTool)
+}
+
+// ticking sends progress notifications that count the edits processed in the current phase.
+func ticking(ctx context.Context, tell progress) func(string, int, int) {
+	report := tell(ctx)
+	if report == nil {
+		return nil
+	}
+	return func(_ string, done, _ int) { report(verify.Event{Executions: done}) }
+}
+
+func repairTool(ctx context.Context, tell progress, in repairInput) (answer, error) {
+	q, warnings, err := in.question(ctx)
+	if err != nil {
+		return answer{}, err
+	}
+	start := time.Now()
+	r, err := q.Repair(ctx, repair.Options{Speculative: in.Speculative, Progress: ticking(ctx, tell)})
+	if r == nil || err != nil && ctx.Err() == nil {
+		return answer{}, ofProgram(q, warnings, err)
+	}
+	out := wire.NewRepair(r)
+	out.Warnings, out.Elapsed = wire.Diagnostics(warnings), wire.Seconds(time.Since(start))
+	var b strings.Builder
+	err = text.Repair(&b, text.Style{}, q.Subject(), r)
+	return answer{rendered(warnings) + b.String(), out}, err
+}
+
+func coverageTool(ctx context.Context, tell progress, in asked) (answer, error) {
+	q, warnings, err := in.question(ctx)
+	if err != nil {
+		return answer{}, err
+	}
+	start := time.Now()
+	r, err := q.Coverage(ctx, coverage.Options{Progress: ticking(ctx, tell)})
+	if r == nil || err != nil && ctx.Err() == nil {
+		return answer{}, ofProgram(q, warnings, err)
+	}
+	out := wire.NewSpecCoverage(r)
+	out.Warnings, out.Elapsed = wire.Diagnostics(warnings), wire.Seconds(time.Since(start))
+	var b strings.Builder
+	err = text.Coverage(&b, text.Style{}, q.Subject(), r, true)
+	return answer{rendered(warnings) + b.String(), out}, err
+}

@@ -1,0 +1,219 @@
+package repair
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"molly/dedalus/syntax"
+	"molly/verify/internal/mutate"
+)
+
+// This file has the edits that add, delete or change whole clauses.
+
+// storage makes a relation persistent, stable or synced.
+func (g *generator) storage(r *relation) {
+	if r.stored && !r.stable && g.restarts {
+		g.add(Stable, 1, r.name, nil, "keep "+r.name+" across restarts", g.declare("stable", r.name))
+	}
+	if r.stable && g.restarts {
+		g.synced(r)
+	}
+	// Keeping a message lets a node collect replies over time, which only helps it to make progress.
+	if r.kept || r.sorts[0] != 0 || g.isInput(r) || r.message && !g.missing || g.isView(r) {
+		return
+	}
+	g.add(Persist, 1, r.name, nil, "make "+r.name+" persistent", g.declare("persistent", r.name))
+	if g.restarts {
+		title := "make " + r.name + " persistent and keep it across restarts"
+		g.add(Persist, 2, r.name, nil, title, g.declare("stable persistent", r.name))
+	}
+	if columns := columnNames(len(r.sorts)); len(columns) > 1 && !r.message {
+		item := atom(r.name, columns) + " " + atom("key", columns[:len(columns)-1])
+		g.add(Persist, 2, r.name, nil, "keep the latest value of "+r.name, g.declare("persistent", item))
+	}
+}
+
+// isView reports whether a relation is recomputed from persistent state in every round.
+func (g *generator) isView(r *relation) bool {
+	return len(r.rules) > 0 && !slices.ContainsFunc(r.rules, func(rule *mutate.Rule) bool {
+		return rule.Timing != "" || slices.ContainsFunc(rule.Atoms, func(a mutate.Atom) bool {
+			// Cone excludes recursion, which the call below would follow forever.
+			from := g.named[a.Name]
+			return from == nil || !from.kept && (g.Cone(a.Name)[r.name] || !g.isView(from))
+		})
+	})
+}
+
+// isInput reports whether may clauses define a relation. Persisting it would change the workload.
+func (g *generator) isInput(r *relation) bool {
+	p := g.Program.Datalog()
+	id, _ := p.Lookup(r.name)
+	for _, in := range p.Inputs {
+		if in.Relation == id {
+			return true
+		}
+	}
+	return slices.ContainsFunc(r.rules, func(r *mutate.Rule) bool { return r.Keyword == "may" })
+}
+
+func columnNames(n int) []string {
+	names := []string{"N", "X", "Y", "Z"}
+	for i := len(names); i < n; i++ {
+		names = append(names, "X"+strconv.Itoa(i))
+	}
+	return names[:n]
+}
+
+// synced handles a relation that is declared "synced by flush": a node either flushes each write, or
+// waits for the flush before it sends a message that depends on the relation.
+func (g *generator) synced(r *relation) {
+	flush := ""
+	for _, d := range g.Declarations {
+		if i := slices.Index(d.Names, r.name); i >= 0 {
+			if words := strings.Fields(g.Text(d.Items[i])); len(words) > 3 && words[len(words)-3] == "synced" {
+				flush = words[len(words)-1]
+			}
+		}
+	}
+	for _, w := range g.Rules {
+		if flush == "" || g.location(w) == "" {
+			continue
+		}
+		flushes := atom(flush, []string{g.location(w)})
+		if w.Head.Name == r.name && w.Timing == "next" && !keeps(w) {
+			body := mutate.Span{File: w.File, Start: w.Premises[0].Start, End: w.End}
+			rule := flushes + " :- " + g.withoutSingletons(oneLine(g.Text(body)), g.location(w))
+			g.add(Sync, 1, r.name, nil, "sync each write of "+r.name, g.insert(w, rule))
+		}
+		if w.Timing == "async" && g.editable(w) && g.reads(w, r.name) {
+			g.require(Sync, 1, w, flushes)
+		}
+	}
+}
+
+// withoutSingletons replaces each variable that occurs once in a rule body with a wildcard.
+func (g *generator) withoutSingletons(body, location string) string {
+	tokens := syntax.Parse("", body).Tokens
+	for i, t := range slices.Backward(tokens[:len(tokens)-1]) {
+		same := func(u syntax.Token) bool { return u.Value == t.Value && u.Pos != t.Pos }
+		argument := i > 0 && strings.Contains("(,", tokens[i-1].Value) && strings.Contains(",)", tokens[i+1].Value)
+		if argument && g.isVariable(t.Value) && t.Value != location && !slices.ContainsFunc(tokens, same) {
+			body = body[:t.Pos.Offset] + "_" + body[t.Pos.Offset+len(t.Value):]
+		}
+	}
+	return body
+}
+
+// newRules derives state from another relation whose columns include those of the state.
+func (g *generator) newRules(r *relation) {
+	if !g.speculative || !r.stored || len(r.rules) == 0 || !g.Sending[r.name] {
+		return
+	}
+	head := columnNames(len(r.sorts))
+	for _, from := range g.relations {
+		if from == r || from.sorts[0] != 0 {
+			continue
+		}
+		bodies := [][]string{append([]string{"N"}, slices.Repeat([]string{"_"}, len(from.sorts)-1)...)}
+		for i, s := range r.sorts[1:] {
+			var longer [][]string
+			for _, body := range bodies {
+				for j, arg := range body {
+					if arg == "_" && from.sorts[j] == s {
+						longer = append(longer, slices.Replace(slices.Clone(body), j, j+1, head[i+1]))
+					}
+				}
+			}
+			bodies = longer
+		}
+		for _, body := range bodies {
+			for cost, timing := range []string{"", "@next"} {
+				rule := atom(r.name, head) + timing + " :- " + atom(from.name, body)
+				g.add(AddRule, 3+cost, r.name, nil, "add the rule "+rule, g.insert(r.rules[0], rule+";"))
+			}
+		}
+	}
+}
+
+// namedConstants changes by 1 each integer constant that only the protocol's rules use.
+func (g *generator) namedConstants() {
+	for file, f := range g.Files {
+		for _, c := range f.Clauses {
+			k := c.Tree().Const
+			if k == nil || k.Minus != nil {
+				continue
+			}
+			site, ok := g.onlyInProtocol(k.Name)
+			n, err := strconv.Atoi(k.Value.Value)
+			for _, other := range []int{n + 1, n - 1} {
+				if ok && err == nil && other >= 0 {
+					title := fmt.Sprintf("change %s from %d to %d", k.Name.Value, n, other)
+					g.add(Constant, 1, site, nil, title, mutate.Edit{Span: tokenSpan(file, k.Value), Text: strconv.Itoa(other)})
+				}
+			}
+		}
+	}
+}
+
+// onlyInProtocol reports whether every use of a constant is in an editable rule, and returns the
+// head of one of them.
+func (g *generator) onlyInProtocol(name syntax.Token) (site string, ok bool) {
+	for file, f := range g.Files {
+		for _, t := range f.Tokens {
+			if t.Value != name.Value || t.Pos == name.Pos {
+				continue
+			}
+			i := slices.IndexFunc(g.Rules, func(r *mutate.Rule) bool {
+				return r.File == file && r.Start <= t.Pos.Offset && t.Pos.Offset < r.End
+			})
+			if i < 0 || !g.editable(g.Rules[i]) {
+				return "", false
+			}
+			site = g.Rules[i].Head.Name
+		}
+	}
+	return site, site != ""
+}
+
+// declare adds a relation to a matching declaration of the main file, or adds a declaration.
+func (g *generator) declare(words, item string) mutate.Edit {
+	for _, d := range g.Declarations {
+		last := d.Items[len(d.Items)-1]
+		if d.File == 0 && strings.Join(d.Words, " ") == words && !strings.Contains(g.Text(d.Span), " synced ") {
+			return mutate.Edit{Span: mutate.Span{Start: last.End, End: last.End}, Text: ", " + item}
+		}
+	}
+	name, _, _ := strings.Cut(item, "(")
+	var anchor *mutate.Rule
+	if rules := g.named[name].rules; len(rules) > 0 {
+		anchor = rules[len(rules)-1]
+	}
+	return g.insert(anchor, words+" "+item+";")
+}
+
+// insert adds a clause on the line after a rule of the main file, or else at the end of that file.
+// Included files are left alone if possible, because other specs may share them.
+func (g *generator) insert(after *mutate.Rule, clause string) mutate.Edit {
+	text := g.Files[0].Text
+	at := len(text)
+	if after != nil && after.File == 0 {
+		if i := strings.IndexByte(text[after.End:], '\n'); i >= 0 {
+			at = after.End + i + 1
+		}
+	}
+	if at > 0 && text[at-1] != '\n' {
+		clause = "\n" + clause
+	}
+	return mutate.Edit{Span: mutate.Span{Start: at, End: at}, Text: clause + "\n"}
+}
+
+// deleteClause deletes a clause, with its line if nothing else is on it.
+func (g *generator) deleteClause(at mutate.Span) mutate.Edit {
+	text := g.Files[at.File].Text
+	if (at.Start == 0 || text[at.Start-1] == '\n') && strings.HasPrefix(text[at.End:], "\n") {
+		at.End++
+	}
+	return mutate.Edit{Span: at}
+}

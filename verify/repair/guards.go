@@ -1,0 +1,358 @@
+package repair
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	"molly/circuit"
+	"molly/datalog"
+	"molly/eval"
+	"molly/failure"
+	"molly/verify"
+	"molly/verify/internal/mutate"
+)
+
+// The numbers of reference runs from each source.
+const (
+	maxNearMisses = 8  // the counterexample without one of its faults or inputs
+	maxFaultFree  = 8  // random inputs without faults
+	maxRandom     = 10 // random scenarios
+	maxWitnesses  = 6  // scenarios that fire a rule that the other runs do not
+)
+
+// behavior is what a run shows to the invariant.
+type behavior struct {
+	*eval.Run
+	outcomes map[string]outcome // by tuple
+	fired    map[datalog.Position]bool
+}
+
+// outcome is a tuple of a relation that a property reads.
+type outcome struct {
+	class string // the tuple without its nodes and numbers, such as decided(_, "abort")
+	first int    // the first time at which it holds
+	final bool   // it holds at EOT
+}
+
+func (s *search) observe(run *eval.Run) behavior {
+	b := behavior{run, map[string]outcome{}, map[datalog.Position]bool{}}
+	p := run.Program()
+	for id, r := range p.Relations {
+		for t := 1; s.schema.Outcomes[r.Name] && !p.BuiltIn(datalog.RelID(id)) && t <= run.EOT(); t++ {
+			for _, f := range run.At(datalog.RelID(id), t) {
+				name := datalog.FormatTuple(r.Name, run.Args(f))
+				o, seen := b.outcomes[name]
+				if !seen {
+					o = outcome{class: s.class(r.Name, run.Args(f)), first: t}
+				}
+				o.final = t == run.EOT()
+				b.outcomes[name] = o
+			}
+		}
+	}
+	for i := range run.Firings() {
+		b.fired[p.Rule(run.Firing(eval.FiringID(i)).Rule).Pos] = true
+	}
+	return b
+}
+
+func (s *search) class(name string, args []datalog.Value) string {
+	words := slices.Repeat([]string{"_"}, len(args))
+	for i, v := range args {
+		if v.Type() == datalog.Text && !slices.Contains(s.original.Nodes, v.Text()) {
+			words[i] = v.String()
+		}
+	}
+	return atom(name, words)
+}
+
+// collectReferences runs the original under varied scenarios. Correct runs become references, and
+// the others further counterexamples.
+func (s *search) collectReferences() error {
+	counterexample, seen := s.counterexamples[0], map[string]bool{}
+	add := func(limit int, list ...failure.Scenario) error {
+		for _, sc := range list {
+			if limit == 0 || seen[sc.String()] {
+				continue
+			}
+			seen[sc.String()] = true
+			run, err := s.original.Judge(s.ctx, sc)
+			switch {
+			case err != nil:
+				if err := mutate.Fatal(s.ctx, err); err != nil {
+					return err
+				}
+			case len(run.Violated) == 0:
+				s.references, limit = append(s.references, s.observe(run.Run)), limit-1
+			case len(s.counterexamples) < 4:
+				s.counterexamples = append(s.counterexamples, sc)
+			}
+		}
+		return nil
+	}
+	var nearMisses, faultFree []failure.Scenario
+	for i := range counterexample {
+		nearMisses = append(nearMisses, slices.Delete(slices.Clone(counterexample), i, i+1))
+	}
+	for _, sc := range append([]failure.Scenario{counterexample}, s.original.Samples()...) {
+		faultFree = append(faultFree, slices.DeleteFunc(slices.Clone(sc), isFault))
+	}
+	seen[counterexample.String()] = true
+	for _, source := range []struct {
+		limit int
+		list  []failure.Scenario
+	}{{1, []failure.Scenario{nil}}, {maxFaultFree, faultFree}, {maxNearMisses, nearMisses}, {maxRandom, s.original.Samples()}} {
+		if err := add(source.limit, source.list...); err != nil {
+			return err
+		}
+	}
+	space, err := s.original.CheapSpace(s.ctx)
+	if space == nil {
+		return err
+	}
+	space = space.Fresh()
+	firings, correct := map[datalog.Position][]circuit.Lit{}, mutate.Violation(space, nil).Not()
+	for i := range space.Firings() {
+		f := space.Firing(eval.FiringID(i))
+		at := space.Program().Rule(f.Rule).Pos
+		firings[at] = append(firings[at], f.Lit)
+	}
+	asked := 0
+	for _, r := range s.schema.Rules {
+		at := s.position(r)
+		if asked == maxWitnesses || firings[at] == nil || s.schema.Frozen[r.Head.Name] || fires(s.references, at) {
+			continue
+		}
+		asked++
+		sc, answer, err := s.original.Solve(s.ctx, space.Circuit, space.Circuit.And(correct, space.Circuit.Or(firings[at]...)))
+		if answer == mutate.Satisfiable {
+			err = add(1, sc)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func isFault(f failure.Fault) bool { return f.Kind.IsFault() }
+
+// position returns the position of the rules that a source rule is lowered to.
+func (s *search) position(r *mutate.Rule) datalog.Position { return s.schema.Position(r.Head.Span) }
+
+func fires(runs []behavior, rule datalog.Position) bool {
+	return slices.ContainsFunc(runs, func(b behavior) bool { return b.fired[rule] })
+}
+
+// replay runs a scenario of another version of the program. It reports false for a violation.
+func (s *search) replay(m *mutate.Model, sc failure.Scenario) (*eval.Run, bool, error) {
+	var own []failure.Fault
+	for _, f := range sc {
+		if f, ok := m.Translate(f); ok {
+			own = append(own, f)
+		}
+	}
+	run, err := m.Judge(s.ctx, failure.NewScenario(own...))
+	if err != nil {
+		return nil, false, err
+	}
+	return run.Run, len(run.Violated) == 0, nil
+}
+
+// screen runs a candidate on the counterexamples and the references. If it passes them, screen
+// scores it and applies the guards that need no solver.
+func (s *search) screen(c *candidate) error {
+	m, err := mutate.NewModel(c.program, s.limited)
+	if err != nil {
+		return err
+	}
+	var runs []behavior
+	scenarios := slices.Clone(s.counterexamples)
+	for _, b := range s.references {
+		scenarios = append(scenarios, b.Scenario)
+	}
+	for _, sc := range scenarios {
+		run, ok, err := s.replay(m, sc)
+		if !ok {
+			return err
+		}
+		runs = append(runs, s.observe(run))
+	}
+	c.passes, c.objection = true, s.compare(c, runs[len(s.counterexamples):])
+	if c.objection == nil && c.rule != nil && !fires(runs, s.position(c.rule)) {
+		c.objection = &Objection{Disables, "the edited rule no longer fires"}
+	}
+	if c.objection == nil && !slices.ContainsFunc(s.references, func(b behavior) bool { return len(b.outcomes) > 0 }) {
+		c.objection = lostClass([]behavior{s.violating}, runs) // nothing else shows the intended behavior
+	}
+	if c.objection == nil || s.Unguarded {
+		c.distance = distance(s.violating, runs[0])
+		for i, want := range s.references {
+			c.distance += distance(want, runs[len(s.counterexamples)+i])
+		}
+	}
+	return nil
+}
+
+// distance counts the tuples of source relations that only one of two runs has, over all rounds.
+func distance(a, b behavior) (n int) {
+	for id, r := range a.Program().Relations {
+		other, ok := b.Program().Lookup(r.Name)
+		for t := 1; ok && r.For == "" && t <= a.EOT(); t++ {
+			n += len(b.At(other, t))
+			for _, f := range a.At(datalog.RelID(id), t) {
+				if _, shared := b.Find(other, t, a.Args(f)); shared {
+					n--
+				} else {
+					n++
+				}
+			}
+		}
+	}
+	return n
+}
+
+// difference lists the outcomes of a that b lacks, or does not keep until EOT as a does.
+func difference(a, b behavior) (list []string) {
+	for name, o := range a.outcomes {
+		if other, ok := b.outcomes[name]; !ok || o.final && !other.final {
+			list = append(list, name)
+		}
+	}
+	slices.Sort(list)
+	return list
+}
+
+// compare scores a candidate's runs against the references, and returns an objection or nil.
+func (s *search) compare(c *candidate, runs []behavior) *Objection {
+	var faultFree, objections, productive, preserved int
+	var first, failureFree *Objection
+	for i, want := range s.references {
+		lost := difference(want, runs[i])
+		if len(lost) > 0 {
+			c.losses++
+		} else if len(want.outcomes) > 0 {
+			preserved++
+		}
+		if len(want.outcomes) > 0 {
+			productive++
+		}
+		if want.Scenario.Size() > 0 {
+			continue
+		}
+		o := s.faultFreeObjection(want, runs[i], lost)
+		if len(want.Scenario) == 0 {
+			failureFree = o
+		} else if faultFree++; o != nil {
+			if objections++; first == nil {
+				first = o
+			}
+		}
+	}
+	switch {
+	case failureFree != nil:
+		return failureFree
+	case 2*objections > faultFree: // inputs can race, so a fix may change some of these runs
+		return first
+	case 4*preserved < productive:
+		return &Objection{Disables, fmt.Sprintf("outcomes are lost in %d of %d correct runs", c.losses, productive)}
+	}
+	return lostClass(s.references, runs)
+}
+
+// faultFreeObjection compares two runs without faults.
+func (s *search) faultFreeObjection(want, got behavior, lost []string) *Objection {
+	if len(lost) > 0 {
+		verb := "no longer holds"
+		if _, ok := got.outcomes[lost[0]]; ok {
+			verb = "is forgotten"
+		}
+		return &Objection{Disables, fmt.Sprintf("%s %s in a run without faults", lost[0], verb)}
+	}
+	for _, name := range slices.Sorted(maps.Keys(got.outcomes)) {
+		old, ok := want.outcomes[name]
+		if !ok {
+			return &Objection{Shortcut, name + " is new in a run without faults"}
+		}
+		if first := got.outcomes[name].first; first < old.first {
+			return &Objection{Shortcut, fmt.Sprintf("%s holds at time %d instead of %d in a run without faults", name, first, old.first)}
+		}
+	}
+	return nil
+}
+
+// lostClass objects if a class of outcomes occurs in some run of want but in no run of got.
+func lostClass(want, got []behavior) *Objection {
+	classes := map[string]bool{}
+	for i, runs := range [][]behavior{want, got} {
+		for _, b := range runs {
+			for _, o := range b.outcomes {
+				classes[o.class] = i == 0
+			}
+		}
+	}
+	for _, class := range slices.Sorted(maps.Keys(classes)) {
+		if classes[class] {
+			return &Objection{Disables, class + " no longer holds in any sampled run"}
+		}
+	}
+	return nil
+}
+
+// unexercised objects if the verdict on a candidate has a vacuous invariant or an unreached claim.
+func unexercised(v *verify.Verdict) *Objection {
+	if list := v.PropertiesWith(verify.StatusVacuous, verify.StatusUnreached); len(list) > 0 {
+		return &Objection{Vacuous, list[0].Describe()}
+	}
+	if v.Vacuous {
+		return &Objection{Vacuous, "the invariant is vacuous"}
+	}
+	return nil
+}
+
+// otherModels returns failure models that each stress one kind of fault.
+func otherModels(own failure.Spec) (list []failure.Spec) {
+	eot, half := own.EOT, max(2, own.EOT/2)
+	for _, spec := range []failure.Spec{
+		{EOT: eot, Crashes: 1},
+		{EOT: eot + 2, EFF: half},
+		{EOT: eot + 2, EFF: eot + 1, MaxFaults: 3},
+		{EOT: eot + 2, EFF: half, NoLoss: true, Delay: 1, Twice: true, MaxFaults: 2},
+	} {
+		if spec.Crashes > 0 {
+			spec.Crashable = own.Crashable
+		}
+		list = append(list, spec)
+	}
+	return list
+}
+
+// regression objects if a candidate violates an invariant under another failure model although the
+// original satisfies it there.
+func (s *search) regression(c *candidate) (*Objection, error) {
+	for _, spec := range otherModels(s.original.Spec) {
+		o := s.limited
+		o.Spec = spec
+		if s.tolerated[spec] == nil {
+			answers, err := mutate.Violable(s.ctx, s.schema.Program, o)
+			if err != nil {
+				return nil, err
+			}
+			s.tolerated[spec] = answers
+		}
+		if !slices.Contains(slices.Collect(maps.Values(s.tolerated[spec])), mutate.Unsatisfiable) {
+			continue
+		}
+		answers, err := mutate.Violable(s.ctx, c.program, o)
+		if err != nil {
+			return nil, err
+		}
+		for _, name := range slices.Sorted(maps.Keys(answers)) {
+			if answers[name] == mutate.Satisfiable && s.tolerated[spec][name] == mutate.Unsatisfiable {
+				return &Objection{Regress, fmt.Sprintf("%q is violated under %v, unlike in the original", name, spec)}, nil
+			}
+		}
+	}
+	return nil, nil
+}

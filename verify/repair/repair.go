@@ -1,0 +1,407 @@
+package repair
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"molly/dedalus"
+	"molly/dedalus/syntax"
+	"molly/failure"
+	"molly/provenance"
+	"molly/verify"
+	"molly/verify/internal/mutate"
+	"molly/verify/prove"
+)
+
+const (
+	// MaxSuggestions is the largest number of suggestions in a result.
+	MaxSuggestions = 3
+	// extraRounds is how much longer the runs are in which a suggestion is verified again.
+	extraRounds = 2
+	// maxLoopholeTries limits the verifications of rejected edits.
+	maxLoopholeTries = 8
+	// The budget of a proof. Unlike a time limit, it keeps results deterministic.
+	maxLatches, maxProofSteps = 300, 600
+)
+
+// Options configure a search.
+type Options struct {
+	// Speculative adds the kinds of edits that are often certified but rarely right.
+	Speculative bool
+	// Unguarded also suggests edits that a guard rejects, after the others.
+	Unguarded bool
+	// Progress, if set, is called from one goroutine at a time.
+	Progress func(phase string, done, total int)
+}
+
+// candidate is an edit under consideration.
+type candidate struct {
+	kind  Kind
+	cost  int
+	site  string
+	rule  *mutate.Rule
+	title string
+	edits []mutate.Edit
+	// exchangesNodes is set for a Swap of two node names.
+	exchangesNodes bool
+
+	relevance int // the rank of the site in the causal slice; lower is more relevant
+	valid     bool
+	program   *dedalus.Program // kept only if the candidate passes
+	passes    bool             // it satisfies the invariant in all known scenarios
+	objection *Objection
+	losses    int // the number of reference runs that lose an outcome
+	distance  int // the number of outcomes that differ, over all runs
+}
+
+type search struct {
+	Options
+	*Result
+	ctx      context.Context
+	original *mutate.Model
+	limited  verify.Options // the original's options, with a size limit for candidates
+	schema   *schema
+
+	counterexamples []failure.Scenario
+	violating       behavior // of the first counterexample
+	references      []behavior
+	tolerated       map[failure.Spec]map[string]mutate.Answer
+	chosen          []*candidate
+	warnings        map[string]int // of the original, by code
+}
+
+// Search verifies p and, if it has a counterexample, looks for edits that remove all of them. Of
+// problem it reads Spec, Nodes, Outcomes, Solver and MaxFacts. The errors are those of
+// [verify.Verify]. If a limit ends the search, the result has the suggestions so far.
+func Search(ctx context.Context, p *dedalus.Program, problem verify.Options, o Options) (*Result, error) {
+	v, err := mutate.Check(ctx, p, problem, mutate.Minimal)
+	if v == nil {
+		return nil, err
+	}
+	v.Unchecked = cmp.Or(v.Unchecked, p.Unchecked())
+	s := &search{Options: o, Result: &Result{Verdict: v, Rejected: map[Guard]int{}}, ctx: ctx, limited: problem}
+	if v.Kind == verify.Counterexample && err == nil {
+		err = s.run(p)
+	}
+	s.Complete = err == nil
+	return s.Result, err
+}
+
+func (s *search) run(p *dedalus.Program) error {
+	relevance, err := s.prepare(p)
+	if err != nil {
+		return err
+	}
+	found := s.Verdict.Findings[0]
+	g := generator{
+		schema: s.schema, speculative: s.Speculative, restarts: len(found.Scenario.Of(failure.Outage)) > 0,
+		missing: found.Violated[0].Relation != s.original.Program.Never,
+	}
+	var roots []string
+	for name := range s.schema.Outcomes {
+		roots = append(roots, name)
+	}
+	var near, far, passing []*candidate
+	matters := s.schema.Cone(roots...)
+	for _, c := range g.generate() {
+		rank, inSlice := relevance[c.site]
+		if c.relevance = rank; inSlice {
+			near = append(near, c)
+		} else if c.relevance = len(relevance); matters[c.site] {
+			far = append(far, c)
+		}
+	}
+	// The slice shows one counterexample, so the rest of the protocol is searched if it yields nothing.
+	for _, list := range [][]*candidate{near, far} {
+		if len(s.Suggestions) > 0 {
+			break
+		}
+		if list, err = s.screenAll(list); err != nil {
+			return err
+		}
+		passing = append(passing, list...)
+		if err := s.suggest(list, func(c *candidate) bool { return c.objection == nil }); err != nil {
+			return err
+		}
+	}
+	if s.Unguarded {
+		return s.suggest(passing, func(c *candidate) bool { return c.objection != nil })
+	}
+	return s.findLoophole(passing)
+}
+
+// prepare analyzes the original. It returns the relations in the counterexample's causal slice, with
+// their ranks.
+func (s *search) prepare(p *dedalus.Program) (relevance map[string]int, err error) {
+	if s.original, err = mutate.NewModel(p, s.limited); err != nil {
+		return nil, err
+	}
+	source := mutate.Parse(p)
+	roles, err := source.Roles(s.ctx, s.original)
+	if err != nil {
+		return nil, err
+	}
+	s.schema, s.tolerated = newSchema(source, roles), map[failure.Spec]map[string]mutate.Answer{}
+	_, found := source.Apply(s.ctx)
+	s.warnings = countWarnings(found)
+	s.limited.MaxFacts = mutate.FactLimit(s.Verdict, s.limited.MaxFacts)
+	free, err := s.original.Free(s.ctx)
+	if err != nil {
+		return nil, err
+	}
+	s.Messages = len(free.Messages())
+	s.counterexamples = []failure.Scenario{s.Verdict.Findings[0].Scenario}
+	run, err := s.original.Judge(s.ctx, s.counterexamples[0])
+	if err != nil {
+		return nil, err
+	}
+	s.violating = s.observe(run.Run)
+	slice, err := provenance.Summarize(s.ctx, run.Run, verify.Goals(run.Violated)...)
+	if err != nil {
+		return nil, err
+	}
+	relevance = map[string]int{}
+	note := func(name string) {
+		if _, known := relevance[name]; !known {
+			relevance[name] = len(relevance)
+		}
+	}
+	for _, lowered := range slice.Rules() {
+		for _, r := range source.Rules {
+			if s.position(r) == lowered.Pos {
+				note(r.Head.Name)
+				for _, a := range r.Atoms {
+					note(a.Name)
+				}
+			}
+		}
+	}
+	for _, claim := range slice.Conflict {
+		note(slice.Program.Relations[claim.Relation].Name)
+	}
+	return relevance, s.collectReferences()
+}
+
+// harmless lists the warnings that a sensible edit can cause.
+var harmless = []string{"unread", "single-use"}
+
+func countWarnings(found dedalus.Diagnostics) map[string]int {
+	counts := map[string]int{}
+	for _, d := range found {
+		counts[d.Code]++
+	}
+	return counts
+}
+
+// screenAll returns the candidates that pass all known scenarios, best first.
+func (s *search) screenAll(list []*candidate) ([]*candidate, error) {
+	err := mutate.Each(len(list), func(done int) { s.progress("trying edits", done, len(list)) }, func(i int) error {
+		c := list[i]
+		p, found := s.schema.Apply(s.ctx, c.edits...)
+		for code, n := range countWarnings(found) {
+			// This rejects, for example, a rule that reads the state of another node.
+			if n > s.warnings[code] && !slices.Contains(harmless, code) {
+				p = nil
+			}
+		}
+		if p != nil && !s.schema.plausible(c, p.Datalog()) {
+			p = nil
+		}
+		var err error
+		if c.program, c.valid = p, p != nil; c.valid {
+			err = s.screen(c)
+		}
+		if !c.passes {
+			c.program = nil
+		}
+		return mutate.Fatal(s.ctx, err)
+	})
+	var passing []*candidate
+	for _, c := range list {
+		if c.valid && s.offers(c) {
+			s.Tried++
+		}
+		if c.passes {
+			passing = append(passing, c)
+		}
+		if c.objection != nil && s.offers(c) {
+			s.Rejected[c.objection.Guard]++
+		}
+	}
+	slices.SortStableFunc(passing, func(a, b *candidate) int {
+		return cmp.Or(a.tier()-b.tier(), a.losses-b.losses, a.cost-b.cost, a.distance-b.distance, a.relevance-b.relevance)
+	})
+	return passing, err
+}
+
+// tier orders the kinds of edits. If a restart causes the violation, durable state is the usual fix
+// even if it prevents some outcomes.
+func (c *candidate) tier() int {
+	switch {
+	case c.kind == Stable || c.kind == Sync:
+		return 0
+	case c.kind.Speculative():
+		return 2
+	}
+	return 1
+}
+
+func (s *search) offers(c *candidate) bool { return s.Speculative || !c.kind.Speculative() }
+
+// suggest verifies the selected candidates in order until there are enough suggestions.
+func (s *search) suggest(list []*candidate, selected func(*candidate) bool) error {
+	first := len(s.Suggestions)
+	for i, c := range list {
+		if len(s.Suggestions) == MaxSuggestions || !selected(c) || !s.offers(c) {
+			continue
+		}
+		if slices.ContainsFunc(s.chosen, c.repeats) {
+			continue
+		}
+		s.progress("verifying edits", i, len(list))
+		overridden := c.objection != nil
+		suggestion, err := s.verify(c)
+		if err := mutate.Fatal(s.ctx, err); err != nil {
+			return err
+		}
+		if c.objection != nil && !overridden {
+			s.Rejected[c.objection.Guard]++
+		} else if suggestion != nil {
+			s.Suggestions, s.chosen = append(s.Suggestions, *suggestion), append(s.chosen, c)
+			if err := s.prove(c, &s.Suggestions[len(s.Suggestions)-1]); err != nil {
+				return err
+			}
+		}
+	}
+	slices.SortStableFunc(s.Suggestions[first:], func(a, b Suggestion) int { return len(b.Certified) - len(a.Certified) })
+	return nil
+}
+
+// repeats reports whether c is a variant of an edit that is already suggested.
+func (c *candidate) repeats(chosen *candidate) bool {
+	return c.kind == chosen.kind && c.site == chosen.site && c.rule == chosen.rule
+}
+
+// verify checks the edited text from scratch. It returns nil unless that text is certified, and
+// applies the remaining guards to a candidate without an objection.
+func (s *search) verify(c *candidate) (*Suggestion, error) {
+	file := c.edits[0].File
+	files := slices.Clone(s.schema.Files)
+	change := Change{files[file].Name, files[file].Text, s.schema.Edited(file, c.edits)}
+	files[file] = syntax.Parse(change.File, change.After)
+	if c.program, _ = s.schema.Program.Reload(s.ctx, files); c.program == nil {
+		return nil, context.Cause(s.ctx)
+	}
+	m, err := mutate.NewSearchModel(c.program, s.limited)
+	if err != nil {
+		return nil, err
+	}
+	for _, sc := range s.counterexamples {
+		if _, ok, err := s.replay(m, sc); !ok {
+			return nil, err
+		}
+	}
+	v, err := m.Verify(s.ctx, verify.Options{Properties: true, Earliest: true, NoMinimize: true})
+	if v != nil && v.Kind == verify.Counterexample {
+		s.counterexamples = append(s.counterexamples, v.Findings[0].Scenario)
+		return nil, nil
+	}
+	if err != nil || c.program.Unchecked() != "" {
+		return nil, err
+	}
+	free, err := m.Free(s.ctx)
+	if err != nil {
+		return nil, err
+	}
+	suggestion := &Suggestion{
+		Kind: c.kind, Title: c.title, Pos: s.schema.Position(c.edits[0].Span), Change: change,
+		Certified: []failure.Spec{v.Spec}, Proof: prove.Unknown, Messages: len(free.Messages()),
+	}
+	if o := unexercised(v); o != nil {
+		c.objection = o
+	}
+	if c.objection == nil {
+		if c.objection, err = s.verifyLonger(c, suggestion); c.objection == nil && err == nil {
+			c.objection, err = s.regression(c)
+		}
+	}
+	if suggestion.Objection = c.objection; err != nil {
+		return nil, err
+	}
+	return suggestion, nil
+}
+
+// verifyLonger verifies a candidate with more rounds. If it fails only when the faults also continue
+// for longer, it is still a repair for the requested failure model.
+func (s *search) verifyLonger(c *candidate, suggestion *Suggestion) (*Objection, error) {
+	o := s.limited
+	o.MaxFacts *= 2
+	quiet := o.Spec
+	quiet.EOT += extraRounds
+	for _, o.Spec = range slices.Compact([]failure.Spec{mutate.Longer(o.Spec, extraRounds), quiet}) {
+		v, err := mutate.Check(s.ctx, c.program, o, mutate.AnyViolation)
+		switch {
+		case v == nil || v.Kind == verify.Unknown:
+			return nil, mutate.Fatal(s.ctx, err)
+		case v.Kind == verify.Certified:
+			suggestion.Certified = append(suggestion.Certified, v.Spec)
+			return nil, nil
+		}
+		suggestion.FailsAt = cmp.Or(suggestion.FailsAt, &v.Spec)
+	}
+	return &Objection{Postpone, "there is a counterexample under " + quiet.String()}, nil
+}
+
+// prove tries to prove a suggestion for every EOT and EFF.
+func (s *search) prove(c *candidate, suggestion *Suggestion) error {
+	s.progress("proving", len(s.Suggestions), MaxSuggestions)
+	ctx, cancel := context.WithCancelCause(s.ctx)
+	defer cancel(nil)
+	steps, o := 0, s.limited
+	o.Spec.Inputs = nil
+	r, err := prove.Prove(ctx, c.program.Datalog(), prove.Options{
+		Spec: o.Spec, Nodes: o.Nodes, Outcomes: o.Outcomes, MaxFacts: o.MaxFacts,
+		Progress: func(p prove.Progress) {
+			if steps++; steps > maxProofSteps || p.Latches > maxLatches {
+				cancel(errors.New("the proof budget is exhausted"))
+			}
+		},
+	})
+	if ctx.Err() == nil {
+		if suggestion.Proof = r.Verdict; r.Verdict == prove.Proved {
+			suggestion.Recovery = r.Recovery
+		}
+	}
+	return mutate.Fatal(s.ctx, err)
+}
+
+// findLoophole looks for a certified edit among those that disable or shortcut the protocol. Large
+// deletions come first, because they show the missing property best.
+func (s *search) findLoophole(passing []*candidate) error {
+	passing = slices.DeleteFunc(passing, func(c *candidate) bool {
+		return c.objection == nil || c.objection.Guard != Disables && c.objection.Guard != Shortcut ||
+			c.losses == 0 && c.objection.Guard == Disables
+	})
+	rank := func(c *candidate) int { return -slices.Index([]Kind{DropPremise, DeleteRule}, c.kind) }
+	slices.SortStableFunc(passing, func(a, b *candidate) int { return cmp.Or(rank(a)-rank(b), b.losses-a.losses, a.cost-b.cost) })
+	for i, c := range passing[:min(len(passing), maxLoopholeTries)] {
+		s.progress("verifying rejected edits", i, min(len(passing), maxLoopholeTries))
+		suggestion, err := s.verify(c)
+		if suggestion != nil && suggestion.Objection.Guard != Vacuous {
+			s.Loophole = suggestion
+			return nil
+		}
+		if err := mutate.Fatal(s.ctx, err); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (s *search) progress(phase string, done, total int) {
+	if s.Progress != nil {
+		s.Progress(phase, done, total)
+	}
+}

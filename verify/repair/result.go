@@ -1,0 +1,118 @@
+// Package repair searches for one small edit of a protocol's source that removes its
+// counterexamples.
+//
+// Most edits that make a spec certified do so by disabling the protocol. The search therefore
+// compares each candidate with the original on runs that the original gets right (guards.go), and
+// verifies the remaining candidates in order of how little they change (repair.go).
+package repair
+
+import (
+	"slices"
+
+	"molly/datalog"
+	"molly/failure"
+	"molly/verify"
+	"molly/verify/prove"
+)
+
+// Kind is a class of edits.
+type Kind string
+
+// The kinds of edits.
+const (
+	Stable          Kind = "stable"           // keep a relation across restarts
+	Sync            Kind = "sync"             // sync a write before relying on it
+	Persist         Kind = "persist"          // keep a relation from round to round
+	Resend          Kind = "resend"           // send from persistent state instead of on an event
+	Once            Kind = "once"             // act only if the action has not been recorded
+	Fresh           Kind = "fresh"            // compare a number in a message with the node's own
+	Bind            Kind = "bind"             // replace a wildcard with a variable
+	Operator        Kind = "operator"         // change a comparison, or exchange min and max
+	Constant        Kind = "constant"         // change a named constant by 1
+	DropPremise     Kind = "drop-premise"     // delete a premise
+	Argument        Kind = "argument"         // replace a variable
+	Swap            Kind = "swap"             // exchange two arguments
+	Number          Kind = "number"           // change a number, or add or remove an increment
+	Timing          Kind = "timing"           // add or remove @next
+	ReplaceRelation Kind = "replace-relation" // read another relation
+	DeleteRule      Kind = "delete-rule"      // delete a rule
+	AddRule         Kind = "add-rule"         // add a rule with one premise
+	AddPremise      Kind = "add-premise"      // add any premise or comparison
+)
+
+// reliable lists the kinds that are tried by default. docs/repair.md has the measurements.
+var reliable = []Kind{
+	Stable, Sync, Persist, Resend, Once, Fresh, Bind, Operator, Constant, DropPremise, Swap,
+}
+
+// Speculative reports whether edits of this kind are tried only with Options.Speculative.
+func (k Kind) Speculative() bool { return !slices.Contains(reliable, k) }
+
+// Guard names a reason to reject an edit that removes the known counterexamples.
+type Guard string
+
+// The guards.
+const (
+	Disables Guard = "disables" // an outcome is lost, or the edited rule no longer fires
+	Shortcut Guard = "shortcut" // without faults, an outcome is new or occurs earlier
+	Vacuous  Guard = "vacuous"  // an invariant is vacuous or a claim is not reached
+	Postpone Guard = "postpone" // the violation occurs in a longer run
+	Regress  Guard = "regress"  // a failure model that the original tolerates now violates an invariant
+)
+
+// Objection is a guard's reason to reject an edit.
+type Objection struct {
+	Guard Guard
+	Text  string
+}
+
+// Change is the new text of a source file.
+type Change struct {
+	File          string // as in [dedalus.Source.Name]
+	Before, After string
+}
+
+// Suggestion is an edit after which the spec is certified.
+type Suggestion struct {
+	Kind   Kind
+	Title  string // the edit in words, in the imperative
+	Pos    datalog.Position
+	Change Change
+	// Certified lists the bounds at which the edited text was verified, starting with the requested ones.
+	Certified []failure.Spec
+	// FailsAt is set if the edited spec has a counterexample when faults continue for longer.
+	FailsAt *failure.Spec
+	// Proof is the verdict for every EOT and EFF, within a small budget. If the verdict is
+	// [prove.Proved], Recovery is the number of rounds that the protocol needs after EFF.
+	Proof    prove.Verdict
+	Recovery int
+	// Messages is the number of messages in the failure-free run.
+	Messages int
+	// Objection is set if a guard rejects the edit.
+	Objection *Objection
+}
+
+// Result is the outcome of a search.
+type Result struct {
+	// Verdict is that of the original program. There is a search only if it is a counterexample.
+	Verdict     *verify.Verdict
+	Messages    int // in the original's failure-free run
+	Suggestions []Suggestion
+	// Loophole is an edit that is certified although it disables or shortcuts the protocol. It shows
+	// that the spec lacks a progress or validity property.
+	Loophole *Suggestion
+	// Tried counts the valid edits, and Rejected those that passed the known counterexamples but not
+	// a guard.
+	Tried    int
+	Rejected map[Guard]int
+	// Complete is false if a limit ended the search before all candidates were decided.
+	Complete bool
+}
+
+// Inconclusive returns why a certified verdict does not show that no repair is needed, or "".
+func (r *Result) Inconclusive() string {
+	if o := unexercised(r.Verdict); o != nil && r.Verdict.Kind == verify.Certified {
+		return o.Text
+	}
+	return r.Verdict.Inconclusive()
+}
