@@ -58,21 +58,29 @@ func (r *run) judge() {
 // promptly, so it checks growing prefixes for a moment.
 func (r *run) salvage() {
 	const patience = 200 * time.Millisecond
-	all, began := r.history.Operations(), time.Now()
-	for n := 0; r.trace.Violation == nil && n < len(all) && time.Since(began) < patience; {
-		n = min(2*n+64, len(all))
-		ops := slices.Clone(all[:n])
-		for i := range ops {
-			if n < len(all) && ops[i].Return > all[n].Call {
-				ops[i].Outcome = history.Unknown
-			}
-		}
-		if a, _ := r.workload.Check(workload.History{Ops: ops, Models: r.Models()}); a != nil {
-			r.report(a, false)
-		}
+	total, began := len(r.history.Operations()), time.Now()
+	for n := 0; r.trace.Violation == nil && n < total && time.Since(began) < patience; {
+		n = min(2*n+64, total)
+		r.checkPrefix(n, func(f func()) { f() })
 	}
 	if r.trace.Violation != nil {
 		r.err = nil
+	}
+}
+
+// checkPrefix reports an anomaly among the first n operations, as they were when the next began.
+func (r *run) checkPrefix(n int, compute func(func())) {
+	all := r.history.Operations()
+	ops := slices.Clone(all[:n])
+	for i := range ops {
+		if n < len(all) && ops[i].Return > all[n].Call {
+			ops[i].Outcome = history.Unknown
+		}
+	}
+	var a *check.Anomaly
+	compute(func() { a, _ = r.workload.Check(workload.History{Ops: ops, Models: r.Models()}) })
+	if a != nil && r.trace.Violation == nil {
+		r.report(a, false)
 	}
 }
 

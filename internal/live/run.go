@@ -182,6 +182,11 @@ func (r *run) followClock() {
 		}
 		last = max(last, in.At, in.Until)
 	}
+	// A long run would hide a gross bug until its end, and make each of its replays as long.
+	const early = 1000
+	if r.await(last, func() bool { return len(r.history.Operations()) > early }) {
+		r.checkPrefix(early, subject{r}.Compute)
+	}
 	r.sleepUntil(last)
 }
 

@@ -35,7 +35,7 @@ type Violation struct {
 	Nodes     []string `json:"nodes,omitempty"`     // whose final reads are wrong
 	// Transient marks a failure to converge, which depends on Config.Settle.
 	Transient bool `json:"transient,omitempty"`
-	// Late marks a violation that only the reads after Config.Settle showed.
+	// Late marks a violation that arose while Molly waited for Config.Settle.
 	Late bool `json:"late,omitempty"`
 }
 

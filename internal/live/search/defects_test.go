@@ -115,6 +115,16 @@ func TestStableLatency(t *testing.T) {
 	})
 }
 
+func TestLongRunEndsEarly(t *testing.T) {
+	bubble(t, "echo", func(t *testing.T) {
+		e, c, o := setup("echo", "wrong")
+		e.Replays, o.Plan.Rate = 0, 2000
+		if tr := firstFailure(t, e, c, o); tr.Stats.OK > 1100 {
+			t.Error(tr.Stats.OK)
+		}
+	})
+}
+
 func TestTimeoutKeepsViolation(t *testing.T) {
 	bubble(t, "echo", func(t *testing.T) {
 		e, c, o := setup("echo", "wrong")

@@ -58,7 +58,7 @@ type Verdict struct {
 	Silent    string // a node without a usable answer to a final read
 	Stalled   string // a function that succeeded at no node
 
-	Late    bool // earlier final reads had passed
+	Late    bool // earlier final reads had passed, or had only lagged
 	Warning string
 }
 
@@ -181,10 +181,11 @@ func (a Audit) read(reads []finalRead, converged, deadline time.Duration) (v Ver
 		}
 		// On an overloaded machine, the nodes may still be working through a backlog.
 		catchingUp := previous != "" && anomaly.Text != previous && began < converged+2*a.Settle
-		if previous = anomaly.Text; !anomaly.Transient || settled && !catchingUp {
-			v = Verdict{Anomaly: anomaly}
+		if !anomaly.Transient || settled && !catchingUp {
+			v = Verdict{Anomaly: anomaly, Late: !anomaly.Transient && previous != ""}
 			return true
 		}
+		previous = anomaly.Text
 		return last && !settled
 	})
 	return v
