@@ -14,12 +14,12 @@ import (
 	"molly/viz/view"
 )
 
-// Picture says how a run, or a lineage in it, is drawn.
+// Picture holds the options for drawing a run or a lineage graph.
 type Picture struct {
-	// Title is the heading; nil is the program, the specification and the faults.
+	// Title is the heading. It defaults to the program, the failure model and the faults.
 	Title *string
-	// Difference compares with the failure-free run: it is drawn beside the run; of a lineage in
-	// the failure-free run it is marked what the run does not have any more.
+	// Difference compares the run with the failure-free run. Draw shows the two side by side, and
+	// DrawLineage marks the parts of the failure-free lineage that the run has lost.
 	Difference bool
 	// Show, if not nil, selects the state changes that Draw marks. The default is those that decide
 	// a violation.
@@ -33,12 +33,12 @@ type Picture struct {
 	// LDFI, if not nil, draws a lineage in the style of the LDFI paper.
 	LDFI *view.LDFIStyle
 
-	Diagram lamport.Options // of Draw
-	Lineage lineage.Options // of DrawLineage
+	Diagram lamport.Options // for Draw
+	Lineage lineage.Options // for DrawLineage
 }
 
-// Draw draws the run of a scenario as a space-time diagram. The packages viz/svg, viz/pdf, viz/png,
-// viz/tikz and viz/dot write it. The errors are those of Run.
+// Draw draws the run of a scenario as a space-time diagram, which viz/svg, viz/pdf, viz/png,
+// viz/tikz and viz/dot can write. It fails like Run.
 func (q *Question) Draw(ctx context.Context, sc Scenario, p Picture) (*scene.Scene, error) {
 	p.LDFI = nil
 	if x, err := q.Run(ctx, sc); err == nil && len(x.Violated) > 0 &&
@@ -54,15 +54,14 @@ func (q *Question) Draw(ctx context.Context, sc Scenario, p Picture) (*scene.Sce
 	return s.SpaceTime(ctx, p.Diagram)
 }
 
-// DrawLineage draws why tuples hold in the run of a scenario, or why they do not; without a goal,
-// why the run violates what it does. The error is view.ErrNothingViolated where there is nothing of
-// this, or as that of Run.
+// DrawLineage draws why the goals hold or do not hold in the run of a scenario. Without goals, it
+// draws the run's violations, or returns view.ErrNothingViolated. Otherwise it fails like Run.
 func (q *Question) DrawLineage(ctx context.Context, sc Scenario, p Picture, goals ...provenance.Goal) (*scene.Scene, error) {
 	s, err := q.subject(ctx, sc, p)
 	if err != nil {
 		return nil, err
 	}
-	if len(goals) > 0 { // which may be before EOT
+	if len(goals) > 0 { // a goal may be before EOT
 		s.Space = q.cheapSpace
 	}
 	return s.Lineage(ctx, goals, p.Lineage)

@@ -19,23 +19,23 @@ type directory struct {
 }
 
 // join returns the named file in the directory.
-func (f directory) join(name string) found {
+func (f directory) join(name string) fileRef {
 	if f.library != nil {
-		return found{path: path.Join(f.dir, filepath.ToSlash(name)), library: f.library}
+		return fileRef{path: path.Join(f.dir, filepath.ToSlash(name)), library: f.library}
 	}
 	if f.dir == "" || f.dir == "." || filepath.IsAbs(name) {
-		return found{path: filepath.Clean(name)}
+		return fileRef{path: filepath.Clean(name)}
 	}
-	return found{path: filepath.Join(f.dir, name)}
+	return fileRef{path: filepath.Join(f.dir, name)}
 }
 
 // fileRef is a file on disk or among the bundled protocols.
-type found struct {
+type fileRef struct {
 	path    string
 	library fs.FS
 }
 
-func (f found) dir() directory {
+func (f fileRef) dir() directory {
 	if f.library != nil {
 		return directory{path.Dir(f.path), f.library}
 	}
@@ -43,7 +43,7 @@ func (f found) dir() directory {
 }
 
 // key identifies a file, regardless of the path used to reach it.
-func (f found) key() string {
+func (f fileRef) key() string {
 	if f.library != nil {
 		return "library:" + f.path
 	}
@@ -51,7 +51,7 @@ func (f found) key() string {
 }
 
 // real returns the absolute path of a file on disk, with symbolic links resolved.
-func (f found) real() string {
+func (f fileRef) real() string {
 	p := f.path
 	if abs, err := filepath.Abs(p); err == nil {
 		p = abs
@@ -62,7 +62,7 @@ func (f found) real() string {
 	return p
 }
 
-func (f found) read() (string, error) {
+func (f fileRef) read() (string, error) {
 	var file fs.File
 	var err error
 	if f.library != nil {
@@ -81,7 +81,7 @@ func (f found) read() (string, error) {
 }
 
 // text returns a file's content, or its overlay.
-func (l *Loader) text(f found) (string, error) {
+func (l *Loader) text(f fileRef) (string, error) {
 	if len(l.Overlay) > 0 && f.library == nil {
 		if text, ok := l.Overlay[f.real()]; ok {
 			return text, nil

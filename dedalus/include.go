@@ -8,7 +8,7 @@ import (
 
 // lookUp finds an included file in the directory of the including file, then those of the root
 // files, then the include directories. On failure it returns an error message.
-func (ld *loading) lookUp(from *source, name string) (f found, text, problem string) {
+func (ld *loading) lookUp(from *source, name string) (f fileRef, text, problem string) {
 	if ld.closed {
 		return f, "", fmt.Sprintf("cannot include %q", name)
 	}

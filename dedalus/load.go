@@ -78,7 +78,7 @@ func (ld *loading) open(name string) *source {
 	if name == "-" {
 		return ld.openStdin()
 	}
-	f := found{path: name}
+	f := fileRef{path: name}
 	text, err := ld.loader.text(f)
 	if err != nil && (absent(err) || errors.Is(err, errIsDirectory)) {
 		if lib, t, ok := ld.shipped(name); ok {
@@ -111,12 +111,12 @@ func (ld *loading) openShipped(name string) *source {
 }
 
 // shipped finds a file in the library.
-func (ld *loading) shipped(name string) (f found, text string, ok bool) {
+func (ld *loading) shipped(name string) (f fileRef, text string, ok bool) {
 	if ld.loader.Library == nil {
 		return f, "", false
 	}
 	for _, candidate := range []string{name, name + ".ded"} {
-		f := found{path: filepath.ToSlash(filepath.Clean(candidate)), library: ld.loader.Library}
+		f := fileRef{path: filepath.ToSlash(filepath.Clean(candidate)), library: ld.loader.Library}
 		if text, err := f.read(); err == nil {
 			return f, text, true
 		}

@@ -85,7 +85,7 @@ func (s *source) at(offset int) datalog.Position {
 	return datalog.Position{File: s.name, Line: n, Column: column}
 }
 
-func (f found) source(text string, named bool) Source {
+func (f fileRef) source(text string, named bool) Source {
 	s := Source{Name: f.path, Named: named, Text: text, Library: f.library != nil}
 	if !s.Library {
 		s.Path = f.real()

@@ -1,4 +1,6 @@
 // Package docs embeds pages of the manual, for programs that display them.
+//
+// This package is low-level; docs/library.md lists the packages that most users need.
 package docs
 
 import (

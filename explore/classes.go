@@ -42,7 +42,7 @@ func Classes(ctx context.Context, s *Space, o Options) (*Result, error) {
 
 var errNeedsStates = errors.New("client operations and liveness require States")
 
-// requiresStates returns why Classes cannot explore the space, or nil.
+// refused returns why Classes cannot explore the space, or nil.
 func (s *Space) refused() error {
 	switch {
 	case s.Drops > 0 || s.Duplicates > 0:

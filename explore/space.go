@@ -40,7 +40,7 @@ type Fires struct {
 	Most int
 }
 
-// maxFires returns the limit on a timer's firings, or -1 if there is none.
+// mostFires returns the limit on a timer's firings, or -1 if there is none.
 func (s *Space) mostFires(it *node.Item) int {
 	most := -1
 	for _, f := range s.Fires {

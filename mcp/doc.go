@@ -1,16 +1,15 @@
-// Package mcp lets assistants use Molly: it is a server of the Model Context Protocol, over a pair of
-// streams. It has tools (verify, run, explain, lint, format, protocols, docs), and the same protocols and pages as
-// resources.
+// Package mcp is a Model Context Protocol server over a pair of streams. It offers Molly's commands
+// as tools, and the bundled protocols and manual pages as resources.
 //
-// A call of a tool is a question of package molly. Its result is the text that the command line prints
-// for people, and the JSON of the command line (package wire) as structured content. What is wrong with a
-// program or with what is asked is the result of a tool, marked as an error, so that an assistant reads it
-// and tries again; it is no error of the protocol.
+// A tool call runs package molly and returns both the command line's text and its JSON (package
+// wire) as structured content. An invalid program or argument is a tool result marked as an error,
+// not a protocol error, so that the assistant can read it and try again.
 //
-// Each call has a time and an amount of memory, and ends when the client cancels it. So many calls
-// work at once as there are processors; the others wait. A result that is too large to be read is an
-// error that says what to ask for instead.
+// Each call has time and memory limits and can be canceled. At most one call per processor runs at a
+// time. A result that is too large becomes an error that says what to ask for instead.
 //
-// Left out on purpose: anything that writes. Files are read with the rights of the process, and only those
-// that a call names, with what they include.
+// The server deliberately writes no files. It reads only the files that a call names and their
+// includes, with the permissions of the process.
+//
+// This package is low-level; docs/library.md lists the packages that most users need.
 package mcp

@@ -3,6 +3,8 @@
 //
 // Each protocol begins with a comment that has its title on the first line, then a directive with
 // an interesting failure model, then a description. Files without a directive are include files.
+//
+// This package is low-level; docs/library.md lists the packages that most users need.
 package protocols
 
 import (

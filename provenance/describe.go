@@ -8,7 +8,7 @@ import (
 	"molly/failure"
 )
 
-// citation formats a fact's source position in brackets.
+// place formats a fact's source position in brackets.
 func place(f datalog.Fact) string {
 	if f.Pos.IsValid() {
 		return " [" + f.Pos.Short() + "]"

@@ -46,4 +46,6 @@
 // the steps that fit on a slide, for [Summary.Cause] and for lineage diagrams.
 //
 // The package neither parses programs nor draws diagrams.
+//
+// This package is low-level; docs/library.md lists the packages that most users need.
 package provenance

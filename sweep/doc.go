@@ -2,4 +2,6 @@
 // LDFI paper, or for a whole table of EOT against EFF.
 //
 // The verdicts depend neither on the order of the searches nor on the results of earlier sweeps.
+//
+// This package is low-level; docs/library.md lists the packages that most users need.
 package sweep

@@ -6,8 +6,7 @@ import (
 	"molly/datalog"
 )
 
-// groups collects the instances of a rule that aggregates, group by group. A
-// group is what agrees in the columns that do not aggregate.
+// groups collects an aggregate rule's instances, grouped by the non-aggregate columns.
 type groups struct {
 	list []*group
 	find map[string]*group
@@ -19,7 +18,7 @@ type group struct {
 	seen    map[string]bool // the instances that are in members
 }
 
-// add puts an instance into its group; key tells instances apart.
+// add puts an instance into its group. key identifies the instance.
 func (g *groups) add(rule *datalog.Rule, key string, args []datalog.Value) {
 	var by []byte
 	for column, a := range rule.Head.Args {
@@ -84,7 +83,7 @@ func (g *group) aggregate(a datalog.Aggregate, column int) (datalog.Value, statu
 		return fits(sum)
 	case datalog.Max:
 		return most, known
-	default: // min, and a column to group by, where all are the same
+	default: // min, or a grouping column, whose values are all equal
 		return least, known
 	}
 }

@@ -7,10 +7,10 @@ import (
 	"molly/failure"
 )
 
-// What a node does, keeps and hears while it is down, and what it has without a rule.
+// Outages, message delivery and base facts.
 
-// feeds finds the relations that inductive and asynchronous rules depend on, directly or through
-// deductive rules. The deductive rules of the others are an observer's.
+// feeds marks the relations that inductive and asynchronous rules depend on, directly or through
+// deductive rules. The others are observer relations.
 func feeds(p *datalog.Program) []bool {
 	feeds := make([]bool, len(p.Relations))
 	for changed := true; changed; {
@@ -29,13 +29,12 @@ func feeds(p *datalog.Program) []bool {
 	return feeds
 }
 
-// observes reports whether a rule is an observer's.
+// observes reports whether a rule is an observer rule.
 func (r *run) observes(rule *datalog.Rule) bool {
 	return rule.Timing == datalog.Deductive && !r.feeds[rule.Head.Relation] || r.program.GhostRule(rule)
 }
 
-// fires reports whether an instance may fire at a time: the place where it runs is not down, or
-// an observer looks.
+// fires reports whether an instance may fire: its node is not down, or it is an observer rule.
 func (r *run) fires(i Instance, now int) bool {
 	if r.observes(i.Rule) {
 		return true
@@ -44,9 +43,8 @@ func (r *run) fires(i Instance, now int) bool {
 	return !known || !r.network.down(at, now)
 }
 
-// home returns where an instance runs: the first column of what its first positive atom that
-// reads now has matched, or, where none does, its first positive atom; of a rule without
-// positive atoms, the first column of its head, if that has a value.
+// home returns the location of an instance: the first column of its first positive premise without
+// an absolute time, else of its first positive premise, else of its head, if that is defined.
 func (i Instance) home() (at datalog.Value, there bool) {
 	var atoms []datalog.Atom
 	for _, l := range i.Rule.Body {
@@ -62,9 +60,8 @@ func (i Instance) home() (at datalog.Value, there bool) {
 	return i.Premises[first].Args[0], true
 }
 
-// concludesAt returns the times for which an instance that fires now concludes, which has the
-// given columns of its head: that of a deductive or inductive rule, or all arrivals of its message.
-// There are none where the conclusion cannot hold, because its place is down.
+// concludesAt returns the times at which an instance's head, args, holds: one time for a deductive
+// or inductive rule, or each arrival of a message. There are none if the head's location is down.
 func (r *run) concludesAt(i Instance, args []datalog.Value, now int) []int {
 	rule, place := i.Rule, args[0]
 	switch rule.Timing {
@@ -96,7 +93,7 @@ func (r *run) send(i Instance, args []datalog.Value, now int) []int {
 	return m.Arrivals
 }
 
-// place names a place, which may be no node and even an integer.
+// place formats a location, which need not be a node or even a string.
 func place(v datalog.Value) string {
 	if v.Type() == datalog.Text {
 		return v.Text()
@@ -104,7 +101,7 @@ func place(v datalog.Value) string {
 	return v.String()
 }
 
-// holdOver keeps on stable storage what is there at a node that is down.
+// holdOver carries the stable tuples of nodes that are down into the next round.
 func (r *run) holdOver(now int) {
 	for number, rel := range r.program.Stable {
 		for _, t := range r.tuples[Where{rel, now}] {
@@ -119,7 +116,7 @@ func (r *run) holdOver(now int) {
 	}
 }
 
-// timeless makes hold what crash and outage say to every observer at every time.
+// timeless adds the crash and outage tuples for every observer.
 func (r *run) timeless() {
 	for _, observer := range r.network.nodes {
 		for _, f := range r.network.scenario {
@@ -133,8 +130,7 @@ func (r *run) timeless() {
 	}
 }
 
-// state makes hold what holds at a time without a rule: what the program states, inputs that are
-// chosen, and what a node is told of itself, of the others and of the time.
+// state adds the base facts of a time: program facts, inputs that occur, and boot, member and now.
 func (r *run) state(now int) {
 	stated := func(f datalog.Fact, there bool) {
 		if there && (!r.network.down(f.Args[0], now) || r.program.HoldsWhileDown(f.Relation)) {
@@ -165,7 +161,7 @@ func (r *run) state(now int) {
 	}
 }
 
-// addBuiltin makes a tuple of a built-in relation hold, if the program reads that.
+// addBuiltin adds a tuple of a built-in relation, if the program reads it.
 func (r *run) addBuiltin(rel datalog.RelID, time int, args ...datalog.Value) {
 	if rel != datalog.NoRelation {
 		r.add(Tuple{rel, time, args})

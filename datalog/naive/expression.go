@@ -6,27 +6,27 @@ import (
 	"molly/datalog"
 )
 
-// status says what became of a term.
+// status is the result of evaluating a term.
 type status uint8
 
 const (
 	unbound   status = iota // a variable in it has no value yet
 	known                   // it has a value
-	poison                  // it has none that fits into 64 bits
-	undefined               // a division by zero: it has none at all
+	poison                  // it overflows 64 bits
+	undefined               // it divides by zero
 )
 
 // binding gives the variables of a rule their values.
 type binding []assigned
 
-// assigned is what a variable has.
+// assigned is a variable's value and status.
 type assigned struct {
 	value  datalog.Value
 	status status // never undefined
 }
 
-// eval computes a term. Undefined wins over unbound, and that over poison, so
-// that the answer does not depend on which side is evaluated first.
+// eval evaluates a term. undefined takes precedence over unbound, and unbound over poison, so the
+// result does not depend on operand order.
 func (b binding) eval(t datalog.Term) (datalog.Value, status) {
 	switch t.Kind {
 	case datalog.Constant:
@@ -68,7 +68,7 @@ func calculate(op datalog.Operator, left, right int64) *big.Int {
 	}
 }
 
-// fits makes an integer a value, or poison where it has more than 64 bits.
+// fits converts an integer to a value, or to poison if it overflows 64 bits.
 func fits(n *big.Int) (datalog.Value, status) {
 	if !n.IsInt64() {
 		return datalog.Value{}, poison

@@ -10,20 +10,20 @@ type Tuple struct {
 	Args     []datalog.Value
 }
 
-// Firing is an instance of a rule whose conclusion is drawn: its body held, and
-// its message, where it sends one, arrived. What arrives twice makes two firings.
+// Firing is a rule instance that derives its head: its body held, and its message, if any, arrived.
+// A duplicated message has two firings.
 type Firing struct {
-	// Rule is the number of the rule. What a stable relation holds over while its node is down is
-	// a firing, too; its rule is as [datalog.Program.Rule] numbers it.
+	// Rule is an ID for [datalog.Program.Rule], which includes the implicit rules that carry stable
+	// tuples through an outage.
 	Rule     int
 	Time     int     // when the body held
-	Then     int     // for which time it concludes
+	Then     int     // when the head holds
 	Premises []Tuple // what the positive atoms matched, in the order of the body
-	Head     *Tuple  // nil for a rule that aggregates: many firings make one row
+	Head     *Tuple  // nil for an aggregate rule, whose firings combine into one row
 }
 
-// Message is what a rule sends, whether it arrives or not. Where the rule
-// aggregates, each aggregate's column holds the value that it would aggregate.
+// Message is a sent tuple, whether or not it arrives. An aggregate column holds this message's
+// contribution.
 type Message struct {
 	Relation datalog.RelID
 	From, To string
@@ -32,9 +32,8 @@ type Message struct {
 	Arrivals []int // the times at which it arrives, up to EOT
 }
 
-// Overflow says that a rule met a value that does not fit into 64 bits, at a
-// time; of a sum of what arrives, that is the time before. Its conclusion is not drawn, and the
-// run continues.
+// Overflow records that a rule overflowed 64 bits at a time; for a sum of messages, the time before
+// they arrive. The head is not derived, and the run continues.
 type Overflow struct {
 	Rule, Time int
 }

@@ -7,34 +7,31 @@ import (
 	"molly/datalog"
 )
 
-// An instance is judged in four steps.
+// A rule instance is evaluated in four steps.
 //
-//  1. Each positive atom takes a tuple that agrees with its variables, constants
-//     and wildcards.
-//  2. Equalities bind the variables that are left.
-//  3. If any expression of the rule is undefined, also in its head, there is no
-//     such instance.
-//  4. The other literals must hold: comparisons, negated atoms, and the computed
-//     columns of positive atoms. One that needs a value that overflowed is
-//     undecided. If none is false but some value overflowed, the instance is an
-//     [Overflow] and concludes nothing.
+//  1. Each positive atom takes a tuple that matches its variables, constants and wildcards.
+//  2. Equalities bind the remaining variables.
+//  3. If any expression of the rule, including its head, is undefined, the instance does not exist.
+//  4. The other literals must hold: comparisons, negated atoms, and the computed columns of
+//     positive atoms. One that uses an overflowed value is undecided. If none is false but some
+//     value overflowed, the instance is an [Overflow] and derives nothing.
 
-// Instance is an instance of a rule, known by the tuples of its positive atoms.
+// Instance is a rule instance, identified by the tuples of its positive atoms.
 type Instance struct {
 	Rule     *datalog.Rule
 	Premises []Tuple // in the order of the body
 	binding  binding
 }
 
-// Work counts what finding instances takes, and bounds it.
+// Work measures and limits the cost of finding instances.
 type Work struct {
-	Looked, Held          int // tuples that were read; the most instances at a time
+	Looked, Held          int // tuples read; peak number of instances
 	MaxLooked, MaxHolding int
-	Context               context.Context // nil, or what else ends the work
+	Context               context.Context // cancels the work; may be nil
 }
 
-// TooLarge reports whether a bound is reached, or the context has ended; what was found is
-// then incomplete.
+// TooLarge reports whether a limit was exceeded or the context has ended, leaving results
+// incomplete.
 func (w *Work) TooLarge() bool {
 	return w.Looked > w.MaxLooked || w.Held > w.MaxHolding || w.Context != nil && w.Context.Err() != nil
 }
@@ -79,7 +76,7 @@ func (i Instance) Head() []datalog.Value {
 	return args
 }
 
-// Place returns where the rule runs, the sender of its message.
+// Place returns the rule's location, which is the sender of its message.
 func (i Instance) Place() datalog.Value {
 	v, _ := i.binding.eval(*i.Rule.Location)
 	return v
@@ -88,7 +85,7 @@ func (i Instance) Place() datalog.Value {
 // match extends a binding so that the atom's variables, constants and wildcards
 // agree with a tuple. Expressions come later.
 func match(a datalog.Atom, t Tuple, b binding) (binding, bool) {
-	for i, arg := range a.Args { // most tuples differ where nothing needs to be copied yet
+	for i, arg := range a.Args { // reject most tuples before copying the binding
 		bound := arg.Kind == datalog.Variable && b[arg.Var].status != unbound
 		if arg.Kind == datalog.Constant && arg.Value != t.Args[i] || bound && b[arg.Var].value != t.Args[i] {
 			return nil, false
@@ -108,9 +105,8 @@ func match(a datalog.Atom, t Tuple, b binding) (binding, bool) {
 	return b, true
 }
 
-// bindEqualities binds the remaining variables by chains of equalities. A
-// variable is poison only if no equality gives it a value, so values are passed
-// on until no more come, before poison is.
+// bindEqualities binds the remaining variables through chains of equalities. A variable is poison
+// only if no equality gives it a value, so values propagate to a fixpoint before poison does.
 func bindEqualities(rule *datalog.Rule, b binding) binding {
 	for _, wanted := range []status{known, poison} {
 		for changed := true; changed; {
@@ -135,7 +131,7 @@ func bindEqualities(rule *datalog.Rule, b binding) binding {
 	return b
 }
 
-// Judgement says what a body is under a binding.
+// Judgement is the result of evaluating a rule body under a binding.
 type Judgement uint8
 
 // The judgements: some literal fails; all hold; the decided ones hold, but some value
@@ -146,11 +142,10 @@ const (
 	Overflowed
 )
 
-// A Pattern is what a negated atom must not match: one value a column, or the zero
-// Value where any value matches.
+// A Pattern holds the columns of a negated atom. The zero Value matches anything.
 type Pattern []datalog.Value
 
-// Matches reports whether a tuple is of the pattern.
+// Matches reports whether a tuple matches the pattern.
 func (p Pattern) Matches(t Tuple) bool {
 	for i, v := range p {
 		if v != (datalog.Value{}) && v != t.Args[i] {
@@ -160,12 +155,11 @@ func (p Pattern) Matches(t Tuple) bool {
 	return true
 }
 
-// Judge takes steps 3 and 4: it decides the literals that the choice of premises has not
-// decided. Of the negated atoms it decides none itself: present says whether some
-// tuple matches one for certain.
+// Judge performs steps 3 and 4, evaluating the literals that the choice of premises left open. For
+// a negated atom it calls present, which reports whether some tuple certainly matches.
 func (i Instance) Judge(present func(datalog.Atom, Pattern) bool) Judgement {
 	poisoned := false
-	// value computes a term; it reports false when the term decides nothing.
+	// value evaluates a term, and returns false if it has no value.
 	value := func(t datalog.Term) (datalog.Value, bool) {
 		v, s := i.binding.eval(t)
 		poisoned = poisoned || s == poison
@@ -237,8 +231,7 @@ func (i Instance) undefined() bool {
 	return false
 }
 
-// pattern computes the columns of a negated atom. One with a value that decides
-// nothing matches nothing.
+// pattern evaluates the columns of a negated atom. It returns false if one has no value.
 func pattern(a datalog.Atom, value func(datalog.Term) (datalog.Value, bool)) (Pattern, bool) {
 	p := make(Pattern, len(a.Args))
 	for i, arg := range a.Args {

@@ -6,10 +6,10 @@ import (
 	"molly/datalog"
 )
 
-// Key tells a tuple at its time from all others.
+// Key uniquely identifies a tuple at its time.
 func (t Tuple) Key() string { return string(t.appendKey(make([]byte, 0, 64))) }
 
-// Key tells a firing from all others.
+// Key uniquely identifies a firing.
 func (f Firing) Key() string {
 	k := appendInt(appendInt(appendInt(make([]byte, 0, 256), f.Rule), f.Time), f.Then)
 	for _, t := range f.Premises {
@@ -36,8 +36,7 @@ func appendInt(k []byte, n int) []byte {
 	return append(strconv.AppendInt(k, int64(n), 10), ' ')
 }
 
-// appendValue writes a string with its length before it, so that keys cannot run
-// into each other.
+// appendValue appends a value, with strings length-prefixed to keep keys unambiguous.
 func appendValue(k []byte, v datalog.Value) []byte {
 	if v.Type() == datalog.Integer {
 		return append(strconv.AppendInt(append(k, 'i'), v.Number(), 10), ' ')

@@ -7,8 +7,8 @@ import (
 	"molly/failure"
 )
 
-// network says what becomes of messages and nodes under a scenario. It does not ask package
-// failure, which the engine asks: the reference says for itself what a fault does.
+// network applies a scenario to messages and nodes. It deliberately does not use the semantics in
+// package failure, which the optimized engine relies on.
 type network struct {
 	nodes    []string
 	fifo     bool
@@ -19,7 +19,7 @@ func (n *network) isNode(v datalog.Value) bool {
 	return v.Type() == datalog.Text && slices.Contains(n.nodes, v.Text())
 }
 
-// down reports whether a place is a node that is down at a time.
+// down reports whether a location is a node that is down at a time.
 func (n *network) down(place datalog.Value, time int) bool {
 	for _, f := range n.scenario {
 		if f.Kind == failure.Outage && datalog.String(f.Node) == place && f.Time <= time && time < f.Until {
@@ -29,7 +29,7 @@ func (n *network) down(place datalog.Value, time int) bool {
 	return false
 }
 
-// starts reports whether a node starts at a time: it is there at time 1, or comes back.
+// starts reports whether a node boots at a time: at time 1, or when it restarts.
 func (n *network) starts(node string, time int) bool {
 	for _, f := range n.scenario {
 		if f.Kind == failure.Outage && f.Node == node && f.Until == time {
@@ -39,7 +39,7 @@ func (n *network) starts(node string, time int) bool {
 	return time == 1 && !n.down(datalog.String(node), time)
 }
 
-// chosen reports whether an input, numbered from 1, is there at a time.
+// chosen reports whether an input, numbered from 1, occurs at a time.
 func (n *network) chosen(in datalog.Input, number, time int) bool {
 	if in.Fault != (failure.Fault{}) {
 		return slices.Contains(n.scenario, in.Fault.At(time))
@@ -52,8 +52,8 @@ func (n *network) chosen(in datalog.Input, number, time int) bool {
 	return false
 }
 
-// arrivals returns when what one place sends another at a time gets there, in order: never, once
-// or twice, and not at times at which the receiver is down. Some may be after the end of the run.
+// arrivals returns a message's zero, one or two arrival times, in order, excluding those at which
+// the receiver is down. They may be after EOT.
 func (n *network) arrivals(from, to datalog.Value, sent int) (times []int) {
 	if !n.isNode(from) || !n.isNode(to) {
 		return nil
@@ -79,7 +79,7 @@ func (n *network) arrivals(from, to datalog.Value, sent int) (times []int) {
 	return slices.DeleteFunc(times, func(t int) bool { return n.down(to, t) })
 }
 
-// lost reports whether what a node sends another at a time is lost on its way.
+// lost reports whether a message is lost in transit.
 func (n *network) lost(from, to string, sent int) bool {
 	for _, f := range n.scenario {
 		omitted := f.Kind == failure.Omission && f.Node == from && f.To == to && f.Time == sent
@@ -91,8 +91,8 @@ func (n *network) lost(from, to string, sent int) bool {
 	return false
 }
 
-// alone returns when what a node sends another at a time, and is not lost, arrives where nothing
-// holds it up. Of a node that is down nothing is late.
+// alone returns the arrival time of a message that is not lost, ignoring FIFO order. Delays do not
+// apply while the sender is down.
 func (n *network) alone(from, to string, sent int) int {
 	for _, f := range n.scenario {
 		if f.Kind == failure.Late && f.Node == from && f.To == to && f.Time == sent && !n.down(datalog.String(from), sent) {

@@ -9,7 +9,7 @@ import (
 	"molly/datalog"
 )
 
-// Result is all that a run holds. Each list is sorted and without repetition.
+// Result is a complete run. Each list is sorted and has no duplicates.
 type Result struct {
 	EOT       int
 	Tuples    []Tuple
@@ -55,7 +55,7 @@ func (r *Result) Violated(p *datalog.Program) [][]datalog.Value {
 	})
 }
 
-// Never returns the tuples that never holds at some time, each at the first one, sorted by time.
+// Never returns the first occurrence of each never tuple, sorted by time.
 func (r *Result) Never(p *datalog.Program) (first []Tuple) {
 	for _, t := range r.Tuples { // by time
 		if t.Relation == p.Never && !slices.ContainsFunc(first, func(u Tuple) bool { return slices.Equal(u.Args, t.Args) }) {
@@ -65,14 +65,13 @@ func (r *Result) Never(p *datalog.Program) (first []Tuple) {
 	return first
 }
 
-// ByPersistence reports whether a program is judged by what persists: it has no pre, post and never.
+// ByPersistence reports whether the default invariant applies: p has no pre, post or never.
 func ByPersistence(p *datalog.Program) bool {
 	return !p.HasInvariant() && p.Never == datalog.NoRelation
 }
 
-// Outcomes returns the tuples that pre and post of p speak of: those of pre at
-// EOT, or those of persistent relations where p has neither these nor never. Where no
-// admissible execution has any, a program holds only vacuously.
+// Outcomes returns the tuples at EOT of pre or, for the default invariant, of the persistent
+// relations. If no admissible execution has any, the invariant is vacuous.
 func (r *Result) Outcomes(p *datalog.Program) []Tuple {
 	var relations []datalog.RelID
 	switch {
@@ -90,8 +89,8 @@ func (r *Result) Outcomes(p *datalog.Program) []Tuple {
 	return out
 }
 
-// Lost returns the tuples of persistent relations that the failure-free run free
-// holds at EOT and r does not: what violates a program without pre, post and never.
+// Lost returns the violations of the default invariant: persistent tuples that hold at EOT in the
+// failure-free run free but not in r.
 func (r *Result) Lost(p *datalog.Program, free *Result) []Tuple {
 	if !ByPersistence(p) {
 		return nil
@@ -101,8 +100,8 @@ func (r *Result) Lost(p *datalog.Program, free *Result) []Tuple {
 	})
 }
 
-// Breaks reports whether r violates what the program promises: pre and post at EOT, never at
-// every time, or else what persists in the failure-free run free.
+// Breaks reports whether r violates the invariant: pre and post at EOT, never at any time, or else
+// the persistent tuples of the failure-free run free.
 func (r *Result) Breaks(p *datalog.Program, free *Result) bool {
 	return len(r.Violated(p)) > 0 || len(r.Never(p)) > 0 || len(r.Lost(p, free)) > 0
 }

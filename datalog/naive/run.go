@@ -8,23 +8,20 @@ import (
 	"molly/failure"
 )
 
-// A program whose values grow without end comes to one by these bounds: on how many
-// tuples a run reads, how many instances it holds, and how many rounds a
-// stratum takes.
+// Limits that stop a diverging program: tuples read, instances held, and iterations per stratum.
 const (
 	maxWork      = 20_000_000
 	maxInstances = 100_000
 	maxRounds    = 500
 )
 
-// Run runs a program on the given nodes under a scenario. Of the specification it reads EOT, and
-// whether links keep order: what may go wrong is another question. Its only error is that the run
-// became too large.
+// Run runs a program on the given nodes under a scenario. It uses only spec.EOT and spec.FIFO, and
+// does not check admissibility. It fails only if the run exceeds a size limit.
 func Run(p *datalog.Program, nodes []string, spec failure.Spec, s failure.Scenario) (*Result, error) {
 	return RunWithin(Work{MaxLooked: maxWork, MaxHolding: maxInstances}, p, nodes, spec, s)
 }
 
-// RunWithin is Run with other bounds.
+// RunWithin is Run with custom limits.
 func RunWithin(w Work, p *datalog.Program, nodes []string, spec failure.Spec, s failure.Scenario) (*Result, error) {
 	r := &run{
 		program: p, network: &network{nodes, spec.FIFO, s}, eot: spec.EOT, feeds: feeds(p),
@@ -73,11 +70,9 @@ type run struct {
 	// Invariant: tuples and holds hold the same tuples, the latter by Tuple.Key.
 	tuples map[Where][]Tuple
 	holds  map[string]bool
-	// written has, by Tuple.Key, the tuples of stable relations that are on stable storage:
-	// concluded by @next, or held over.
+	// written marks, by Tuple.Key, the tuples on stable storage: derived by @next, or held over.
 	written map[string]bool
-	// What has been concluded for a later time: tuples, and by that time and the rule what an
-	// aggregate will be made of.
+	// Results for later times: tuples, and aggregate inputs by time and rule.
 	pending  map[int][]conclusion
 	received map[int]map[int]*groups
 
@@ -87,13 +82,13 @@ type run struct {
 	work      Work
 }
 
-// conclusion is a tuple of a later time.
+// conclusion is a tuple derived for a later time.
 type conclusion struct {
 	Tuple
-	kept bool // by @next: a stable relation keeps it on stable storage
+	kept bool // derived by @next, so it is written to stable storage if its relation is stable
 }
 
-// tooLarge reports whether the run has reached a bound; it is then incomplete.
+// tooLarge reports whether the run has exceeded a limit and is incomplete.
 func (r *run) tooLarge() bool {
 	return r.work.TooLarge() || len(r.firings) > r.work.MaxHolding
 }
@@ -114,8 +109,8 @@ func (r *run) add(t Tuple) bool {
 	return true
 }
 
-// Seen says where an atom looks now: nowhere, which is Time -1, before the absolute time that it
-// names.
+// Seen returns the relation and time that an atom reads. Time is -1 before the atom's absolute
+// time.
 func Seen(p *datalog.Program, a datalog.Atom, now int) Where {
 	switch {
 	case a.At > now:
@@ -134,8 +129,7 @@ func timeless(p *datalog.Program, rel datalog.RelID) bool {
 	return rel != datalog.NoRelation && (rel == p.Crash || rel == p.Outage)
 }
 
-// instancesOf returns the instances of a rule at a time whose decided literals all
-// hold, and those of them that overflow apart.
+// instancesOf returns a rule's instances at a time that hold, and those that overflow.
 func (r *run) instancesOf(rule *datalog.Rule, now int) (holding, overflowing []Instance) {
 	read := func(a datalog.Atom) []Tuple { return r.tuples[Seen(r.program, a, now)] }
 	present := func(a datalog.Atom, p Pattern) bool {
@@ -148,7 +142,7 @@ func (r *run) instancesOf(rule *datalog.Rule, now int) (holding, overflowing []I
 		return false
 	}
 	for _, i := range Instances(rule, read, &r.work) {
-		if r.work.TooLarge() { // judging looks, too
+		if r.work.TooLarge() { // evaluating an instance also reads tuples
 			break
 		}
 		switch i.Judge(present) {
@@ -185,8 +179,7 @@ func (r *run) settle(s datalog.Stratum, now int) error {
 	return nil
 }
 
-// fire draws the conclusions of a rule at a time and reports whether one of them
-// is new at that time.
+// fire derives a rule's heads and reports whether one is new in the current round.
 func (r *run) fire(rule *datalog.Rule, now int) (changed bool) {
 	instances, overflowing := r.instancesOf(rule, now)
 	for _, i := range overflowing {
@@ -229,7 +222,7 @@ func (r *run) fire(rule *datalog.Rule, now int) (changed bool) {
 	return changed
 }
 
-// conclude makes a tuple hold, now or later, and reports whether one is new now.
+// conclude adds a tuple, now or for a later time, and reports whether it is new now.
 func (r *run) conclude(rule *datalog.Rule, t Tuple, now int) bool {
 	if t.Time > now {
 		r.pending[t.Time] = append(r.pending[t.Time], conclusion{t, rule.Timing == datalog.Inductive})
@@ -238,7 +231,7 @@ func (r *run) conclude(rule *datalog.Rule, t Tuple, now int) bool {
 	return r.add(t)
 }
 
-// draw makes hold what was concluded for a time earlier.
+// draw adds the tuples that earlier rounds derived for this time.
 func (r *run) draw(now int) {
 	for _, c := range r.pending[now] {
 		r.add(c.Tuple)
@@ -261,7 +254,7 @@ func (r *run) draw(now int) {
 	}
 }
 
-// groups returns what has arrived, or will, for an aggregate at a time.
+// groups returns the inputs of an aggregate whose result holds at the given time.
 func (r *run) groups(then int, rule *datalog.Rule) *groups {
 	if r.received[then] == nil {
 		r.received[then] = map[int]*groups{}
@@ -272,7 +265,7 @@ func (r *run) groups(then int, rule *datalog.Rule) *groups {
 	return r.received[then][rule.ID]
 }
 
-// result sorts what the run holds.
+// result returns the run as sorted lists.
 func (r *run) result() *Result {
 	out := &Result{EOT: r.eot, program: r.program, holds: r.holds}
 	for _, list := range r.tuples {

@@ -5,12 +5,11 @@ import (
 	"molly/verify"
 )
 
-// blocks finds for each of some rules that never fire a premise without which it would: of
-// several, the last one. There is none where that takes two, or where the rest of the rule needs the premise's
-// variables.
+// blocks finds, for each rule that never fires, the last premise whose removal would let it fire. A
+// rule has none if two premises must go, or if the rest of the rule needs the premise's variables.
 func (l *linter) blocks(dead []int) (map[int]*datalog.Literal, error) {
 	if l.setting.Spec.Restarts > 0 {
-		return nil, nil // a node that is down fires none of its rules; the probes are an observer's
+		return nil, nil // probes also fire at nodes that are down, unlike the rules they test
 	}
 	own := l.datalog()
 	p := *own
@@ -45,9 +44,9 @@ func (l *linter) blocks(dead []int) (map[int]*datalog.Literal, error) {
 	return blocks, nil
 }
 
-// late divides rules that never fire. In late are those that would keep or send something, but whose premises hold together
-// only when the run ends; in rest are those whose premises never hold together. In neither are rules that send to places
-// that are no nodes, which has a finding of its own.
+// late partitions rules that never fire. late has the @next and @async rules whose bodies hold only
+// at EOT, and rest those whose bodies never hold. Rules that send to non-nodes are in neither,
+// because they get their own warning.
 func (l *linter) late(dead []int) (late, rest []int, err error) {
 	p := *l.datalog()
 	first := len(p.Rules)
@@ -73,7 +72,7 @@ func (l *linter) late(dead []int) (late, rest []int, err error) {
 	return late, rest, nil
 }
 
-// addProbe adds a rule that concludes something when some premises hold.
+// addProbe adds a relation that is nonempty whenever body holds.
 func addProbe(p *datalog.Program, vars []string, body []datalog.Literal) datalog.RelID {
 	return addRule(p, []datalog.Type{datalog.Text}, datalog.Rule{Head: datalog.Head{Args: []datalog.HeadTerm{nowhere}}, Body: body, Vars: vars})
 }

@@ -6,8 +6,8 @@ import (
 	"molly/datalog"
 )
 
-// without is the body of a rule without one of its premises; ok reports whether that binds all variables
-// that are left, and leaves anything.
+// without returns a rule's body minus one premise. ok reports whether a positive premise remains
+// and all variables are still bound.
 func without(r *datalog.Rule, premise int) (body []datalog.Literal, ok bool) {
 	body = slices.Delete(slices.Clone(r.Body), premise, premise+1)
 	rest := datalog.Rule{Body: body, Vars: r.Vars}
@@ -17,7 +17,7 @@ func without(r *datalog.Rule, premise int) (body []datalog.Literal, ok bool) {
 	return body, ok
 }
 
-// number gives the variables of a rule numbers without gaps, in the order in which they occur.
+// number renumbers a rule's variables densely, in order of occurrence.
 func number(r *datalog.Rule) {
 	fresh := map[datalog.VarID]datalog.VarID{}
 	var names []string
@@ -60,11 +60,11 @@ func number(r *datalog.Rule) {
 	}
 }
 
-// nowhere is the first column of what is concluded at no place.
+// nowhere is the location column of a probe that belongs to no node.
 var nowhere = datalog.HeadTerm{Term: datalog.Term{Kind: datalog.Constant, Value: datalog.String("")}}
 
-// addRule adds a relation that nothing reads, and the deductive rule that concludes it. It changes no slice
-// that the program shares with the one it is a copy of.
+// addRule adds a fresh relation and a deductive rule that derives it. It does not modify slices
+// that p shares with the original program.
 func addRule(p *datalog.Program, types []datalog.Type, r datalog.Rule) datalog.RelID {
 	id := datalog.RelID(len(p.Relations))
 	p.Relations = append(slices.Clone(p.Relations), datalog.Relation{Types: types})

@@ -7,14 +7,16 @@
 //   - unreachable: a rule never fires although all its relations can be non-empty (unreachable.go);
 //     removing one premise at a time finds the blocker (blocked.go);
 //   - vacuous: the invariant's precondition never holds, or no message affects the invariant
-//     (vacuous.go);
+//     (vacuity.go);
 //   - wide-excuse: a negated premise makes the invariant vacuous, always or whenever a node fails
-//     (excuse.go);
-//   - dropped: a tuple of the failure-free run is not persisted, so a rule never fires (apart.go)
-//     or an outcome is missing (kept.go);
+//     (exemption.go);
+//   - dropped: a tuple of the failure-free run is not persisted, so a rule never fires (timing.go)
+//     or an outcome is missing (dropped.go);
 //   - no-node, silent-node: the warnings of a search.
 //
 // A program without a complete directive is not evaluated.
+//
+// This package is low-level; docs/library.md lists the packages that most users need.
 package lint
 
 import (
@@ -30,10 +32,10 @@ import (
 	"molly/verify/expect"
 )
 
-// Program returns all findings about a program, in the order of its text, without those that its
-// comments ignore, and the comments that ignore nothing.
+// Program returns all findings for a program in source order. It omits those suppressed by ignore
+// comments, and reports ignore comments that suppress nothing.
 //
-// The error is an *eval.LimitError or the context's. What was found before comes with it.
+// The error is an *eval.LimitError or the context's; the findings so far are returned with it.
 func Program(ctx context.Context, p *dedalus.Program) (dedalus.Diagnostics, error) {
 	expected, wrong := expectations(ctx, p)
 	shown, evaluated, err := evaluate(ctx, p, expected)
@@ -50,21 +52,21 @@ func Program(ctx context.Context, p *dedalus.Program) (dedalus.Diagnostics, erro
 	return p.InOrder(slices.Concat(p.Unignored(found), unused)), err
 }
 
-// evaluatedCodes are the codes of findings that take an evaluation; commandCodes those of what commands say
-// about how they are asked.
+// evaluatedCodes are the findings that require evaluation; commandCodes are warnings about how a
+// command was invoked.
 var (
 	evaluatedCodes = []string{"dropped", "key-conflict", "no-node", "silent-node", "unreachable", "vacuous", "wide-excuse"}
 	commandCodes   = []string{"inferred-nodes", "second-opinion"}
 )
 
-// evaluate returns what executions show, and whether all of them were looked at.
+// evaluate runs the dynamic checks, and reports whether they covered all executions.
 func evaluate(ctx context.Context, p *dedalus.Program, expected []expect.Expectation) (dedalus.Diagnostics, bool, error) {
 	s, err := p.Setting(dedalus.Settings{})
 	if err != nil {
-		return nil, false, nil // there are no executions, or none of its own
+		return nil, false, nil // no complete directive, so nothing to evaluate
 	}
 	l := &linter{ctx: ctx, program: p, setting: s, expected: expected}
-	for _, check := range []func() error{l.evaluate, l.unreachable, l.outcomes, l.owed, l.keyConflicts, l.uncompared} {
+	for _, check := range []func() error{l.evaluate, l.unreachable, l.outcomes, l.vacuity, l.keyConflicts, l.uncompared} {
 		var wrong *verify.ProgramError
 		switch err := check(); {
 		case errors.As(err, &wrong):
@@ -76,12 +78,12 @@ func evaluate(ctx context.Context, p *dedalus.Program, expected []expect.Expecta
 	return l.found, true, nil
 }
 
-// linter looks at one program under one specification.
+// linter checks one program under one failure specification.
 type linter struct {
 	ctx      context.Context
 	program  *dedalus.Program
 	setting  dedalus.Setting
-	expected []expect.Expectation // under which specifications else the file asks
+	expected []expect.Expectation // the file's expectations, which may use other specifications
 	world    *verify.World
 	owing    *verify.Owing
 	free     *verify.Judged // the failure-free run
@@ -107,7 +109,7 @@ func (l *linter) worldOf(p *datalog.Program, s dedalus.Setting) (*verify.World, 
 	return verify.NewWorld(p, verify.Options{Spec: s.Spec, Nodes: s.Nodes})
 }
 
-// warned takes up what a search would warn of.
+// warned records the warnings that a search would give.
 func (l *linter) warned(list []verify.Warning) {
 	silent := 0
 	for _, w := range list {
@@ -117,7 +119,7 @@ func (l *linter) warned(list []verify.Warning) {
 	}
 	for _, w := range list {
 		if w.Node != "" && silent == len(l.setting.Nodes) {
-			continue // the program sends nothing: that is meant, or a rule has a finding
+			continue // the program sends nothing: intended, or reported for a rule
 		}
 		d := dedalus.Diagnostic{Severity: dedalus.Warning, Code: w.Code, Message: w.Text, Pos: w.Pos, Line: l.program.Line(w.Pos), Width: 1}
 		switch {
@@ -130,26 +132,26 @@ func (l *linter) warned(list []verify.Warning) {
 	}
 }
 
-// overflow is the error of a program whose numbers grow too large.
+// overflow converts an arithmetic overflow to a diagnostic.
 func (l *linter) overflow(err *verify.ProgramError) dedalus.Diagnostic {
 	d := l.warning(err.Pos, 1, "overflow", err.Text)
 	d.Severity = dedalus.Error
 	return d
 }
 
-// warning is a finding about a place of the program.
+// warning returns a warning at a source position.
 func (l *linter) warning(at datalog.Position, width int, code, message string) dedalus.Diagnostic {
 	return dedalus.Diagnostic{Severity: dedalus.Warning, Pos: at, Code: code, Line: l.program.Line(at), Width: max(1, width), Message: message}
 }
 
-// name is a relation's name, and how wide it is.
+// name returns a relation's source name and its width.
 func (l *linter) name(r datalog.RelID) (string, int) {
 	name := cmp.Or(l.datalog().Relations[r].For, l.datalog().Relations[r].Name)
 	return name, utf8.RuneCountInString(name)
 }
 
-// named reports whether the command line names the file of a place. Files that are included may serve
-// other programs, too.
+// named reports whether a position is in a file given on the command line. Included files may also
+// serve other programs.
 func (l *linter) named(at datalog.Position) bool {
 	return slices.ContainsFunc(l.program.Sources(), func(s dedalus.Source) bool { return s.Named && s.Name == at.File })
 }

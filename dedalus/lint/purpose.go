@@ -2,16 +2,16 @@ package lint
 
 import "molly/datalog"
 
-// purpose is what a relation is for, as far as rules read it; it may be for several things.
+// purpose is a bit set of the ways in which a relation affects the verdict.
 type purpose uint8
 
 const (
-	outcome  purpose = 1 << iota // that it holds something can only help the invariant
-	fault                        // that it holds something can only violate it
-	protocol                     // messages depend on it, or pre
+	outcome  purpose = 1 << iota // more tuples can only help the invariant
+	fault                        // more tuples can only violate it
+	protocol                     // messages or pre depend on it
 )
 
-// turned is the purpose of what is read under notin.
+// turned returns the purpose under negation.
 func (u purpose) turned() purpose {
 	out := u & protocol
 	if u&outcome > 0 {
@@ -23,8 +23,8 @@ func (u purpose) turned() purpose {
 	return out
 }
 
-// onlyBad marks the relations that are there to show a mistake of the protocol: no message and no
-// tuple of pre depends on them, and what they hold can only violate the invariant.
+// onlyBad marks the relations that exist to detect protocol errors: neither messages nor pre depend
+// on them, and their tuples can only violate the invariant.
 func onlyBad(p *datalog.Program) []bool {
 	of := purposes(p)
 	bad := make([]bool, len(of))
@@ -34,7 +34,7 @@ func onlyBad(p *datalog.Program) []bool {
 	return bad
 }
 
-// purposes follows the rules backwards from pre, post, never, and what is sent.
+// purposes propagates purposes backwards from pre, post, never and messages.
 func purposes(p *datalog.Program) []purpose {
 	of := make([]purpose, len(p.Relations))
 	start := func(r datalog.RelID, u purpose) {

@@ -10,12 +10,12 @@ import (
 	"molly/verify/expect"
 )
 
-// unreachable warns of the rules that fire in no execution that the directive admits, nor in one that
-// some expectation of the same file asks about.
+// unreachable warns about rules that fire in no execution admitted by the directive or by the
+// file's expectations.
 //
-// Not reported are rules that need a relation which holds nothing at all: then that is what is wrong, and
-// it is reported, or it is a kind of fault that the directive does not have. Nor are those whose conclusions can only show a
-// mistake of the protocol: that they never fire is their purpose.
+// It skips rules that read an always-empty relation: either that relation is reported, or it is a
+// fault kind that the directive excludes. It also skips rules that only detect protocol errors,
+// which should never fire.
 func (l *linter) unreachable() error {
 	reach, err := l.world.Reach(l.ctx)
 	if err != nil {
@@ -67,7 +67,7 @@ func (l *linter) unreachable() error {
 			l.found = append(l.found, l.arrivesNever(r))
 		}
 	}
-	var missed []int // rules whose premises are never together
+	var missed []int // rules whose premises never hold at the same time
 	for _, i := range dead {
 		g, found, err := l.apart(&p.Rules[i])
 		if err != nil {
@@ -97,7 +97,7 @@ func sourceFires(p *datalog.Program, fires []bool) map[datalog.Position]bool {
 	return at
 }
 
-// neverFires says that a rule fires in no execution, and which premise keeps it from firing.
+// neverFires returns the warning for a rule that never fires, naming the premise that blocks it.
 func (l *linter) neverFires(r *datalog.Rule, block *datalog.Literal, settings int) dedalus.Diagnostic {
 	name, width := l.name(r.Head.Relation)
 	under := "under " + l.setting.Spec.String()
@@ -113,7 +113,7 @@ func (l *linter) neverFires(r *datalog.Rule, block *datalog.Literal, settings in
 	return d
 }
 
-// arrivesNever says that all messages of a rule are sent when the run ends.
+// arrivesNever returns the warning for a rule that sends only at EOT.
 func (l *linter) arrivesNever(r *datalog.Rule) dedalus.Diagnostic {
 	_, width := l.name(r.Head.Relation)
 	eot := l.setting.Spec.EOT
@@ -122,7 +122,7 @@ func (l *linter) arrivesNever(r *datalog.Rule) dedalus.Diagnostic {
 	return d
 }
 
-// place is where a premise is.
+// place returns a premise's source position.
 func place(l *datalog.Literal) datalog.Position {
 	if l.Pos.IsValid() {
 		return l.Pos
@@ -130,7 +130,7 @@ func place(l *datalog.Literal) datalog.Position {
 	return l.Atom.Pos
 }
 
-// expectations are what the program's files expect, and what is wrong with how they say so.
+// expectations parses the expectations in the program's files, and reports malformed ones.
 func expectations(ctx context.Context, p *dedalus.Program) (list []expect.Expectation, wrong dedalus.Diagnostics) {
 	for _, s := range p.Sources() {
 		if s.Named {
@@ -141,7 +141,8 @@ func expectations(ctx context.Context, p *dedalus.Program) (list []expect.Expect
 	return slices.DeleteFunc(list, expect.Expectation.Unbounded), wrong
 }
 
-// begins reports whether all relations of a rule's positive premises hold something.
+// begins reports whether every relation in a rule's positive premises is nonempty in some
+// execution.
 func begins(r *datalog.Rule, holds []bool) bool {
 	return !slices.ContainsFunc(r.Body, func(l datalog.Literal) bool {
 		return l.Kind == datalog.Positive && !holds[l.Atom.Relation]

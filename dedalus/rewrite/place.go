@@ -6,9 +6,8 @@ import (
 	"molly/datalog"
 )
 
-// Observes reports whether a rule is an observer's: what it concludes is read by no @next or @async
-// rule, directly or through other rules. It is no rule of the node where it runs, and fires while
-// that node is down.
+// Observes reports whether r is an observer rule: no @next or @async rule depends on its head. Such
+// a rule is not part of the protocol, so it also fires while its node is down.
 func (p *Program) Observes(r Rule) bool {
 	return r.Source.Timing == datalog.Deductive && !p.protocol[r.Source.Head.Relation] || p.Source.GhostRule(r.Source)
 }
@@ -34,8 +33,9 @@ func ofProtocol(p *datalog.Program) []bool {
 	return of
 }
 
-// Place is where the rule runs, as a term of its two plain rules: the first column of a premise,
-// or else of the head. It is false where that is a number that is computed, so no node.
+// Place returns the rule's location as a term of its two rewritten rules: the first column of a
+// premise, or else of the head. The result is false if that is a computed number, which cannot be a
+// node.
 func (r Rule) Place() (datalog.Term, bool) {
 	place := r.Source.Head.Args[0].Term
 	if r.Source.Location != nil {

@@ -5,38 +5,37 @@ import (
 	"molly/datalog/flat"
 )
 
-// Program is a Dedalus program as plain Datalog, with the way back.
+// Program is a Dedalus program rewritten to plain Datalog, with the mapping back to the source.
 //
-// Invariants: relation i of Source is relation i of Datalog, with one more column, the time;
-// Clock, Times, the firings relations and the snapshots come after those. Rules[i] is the
-// rewriting of Source.Rules[i]. All names in Datalog are different.
+// Invariants: relation i of Source is relation i of Datalog, with an extra time column; Clock,
+// Times, the firings relations and the snapshots follow. Rules[i] is the rewriting of
+// Source.Rules[i]. Names in Datalog are unique.
 type Program struct {
 	Source *datalog.Program
-	// Datalog holds the rewriting. The facts of boot, outage, member and now are not given here, nor
-	// are inputs, nor what nodes that are down do not do and what stable relations then keep.
-	// Its rules are deductive and read no absolute time, its facts
-	// are of a single time, and no place is meant by a first column: it is plain Datalog. Pre,
-	// Post, Crash and Persistent are left to Source. Strata is empty: what is negated or
-	// aggregated belongs to an earlier time or stratum of Source, so the program is locally
-	// stratified, but its relations need not be.
+	// Datalog is the rewritten program. Its rules are deductive and use no absolute times, each
+	// fact has a single time, and first columns are not locations. It omits the facts of boot,
+	// outage, member and now, the inputs, and the effect of outages on rules and stable relations.
+	// Pre, Post, Crash and Persistent are set only in Source. Strata is empty: negation and
+	// aggregation refer to an earlier time or stratum of Source, so the program is locally
+	// stratified but need not be stratified.
 	Datalog *datalog.Program
-	// Clock is clock(From, To, Sent, Arrives): what From concludes at time Sent for To gets
-	// there at Arrives, which is Sent + 1. Facts that nothing here gives: the faults decide.
+	// Clock is clock(From, To, Sent, Arrives): a tuple that From derives for To at time Sent
+	// arrives at Sent + 1. The faults determine its facts, so they are omitted.
 	Clock datalog.RelID
-	// Times holds the times of the run. It has one column, and its facts are not given here.
+	// Times is a unary relation of the times of the run. Its facts are omitted.
 	Times     datalog.RelID
 	Rules     []Rule
-	Lasting   []int      // the IDs of the rules that state the source's lasting facts, in their order
+	Lasting   []int      // the IDs of the rules for the source's lasting facts, in order
 	Snapshots []Snapshot // in the order of their first use
 
 	protocol []bool // by relation of Source: see Observes
 }
 
-// Rule is the rewriting of one rule: a rule that concludes its firings from the body, and one
-// that reads the head from the firings. The two have the same variables.
+// Rule is the rewriting of one source rule into two with the same variables: one derives the
+// firings from the body, the other derives the head from the firings.
 //
-// Invariants: column i of Firings is variable i of both rules; Now and Then are the last
-// variables, and equal for a deductive rule.
+// Invariants: column i of Firings is variable i of both rules; Now and Then are the last variables,
+// and are equal for a deductive rule.
 type Rule struct {
 	Source  *datalog.Rule
 	Firings datalog.RelID
@@ -53,10 +52,10 @@ type ColumnKind uint8
 // The kinds of columns, in their order.
 const (
 	Binding  ColumnKind = iota // a variable of the source rule, the one with the column's number
-	Wildcard                   // what a _ of a positive premise stands for
+	Wildcard                   // the value matched by a _ in a positive premise
 	Computed                   // a computed column of the head
 	Time                       // when the premises hold
-	Arrival                    // when the conclusion holds, where that is another time
+	Arrival                    // when the head holds, if that is a different time
 )
 
 // Column is a column of a firings relation.
@@ -68,7 +67,8 @@ type Column struct {
 	Argument int
 }
 
-// Snapshot is a relation that holds, from an absolute time on, what another held at it.
+// Snapshot is a relation that holds, from an absolute time on, another relation's tuples at that
+// time.
 type Snapshot struct {
 	Relation datalog.RelID
 	Of       datalog.RelID
@@ -76,7 +76,7 @@ type Snapshot struct {
 	Rule     int // the ID of its rule in Program.Datalog
 }
 
-// Snapshot returns the snapshot that a relation is, if it is one.
+// Snapshot returns the snapshot that r represents, if any.
 func (p *Program) Snapshot(r datalog.RelID) (Snapshot, bool) {
 	for _, s := range p.Snapshots {
 		if s.Relation == r {

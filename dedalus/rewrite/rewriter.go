@@ -7,7 +7,7 @@ import (
 	"molly/datalog"
 )
 
-// rewriter is a rewriting under way.
+// rewriter holds the state of a program's rewriting.
 type rewriter struct {
 	Program
 	taken map[string]bool // the names of relations
@@ -84,12 +84,12 @@ func positive(r datalog.RelID, args []datalog.Term, pos datalog.Position) datalo
 	return datalog.Literal{Kind: datalog.Positive, Atom: datalog.Atom{Relation: r, Args: args, Pos: pos}, Pos: pos}
 }
 
-// notBefore says that it is an absolute time or later.
+// notBefore returns the comparison at <= now.
 func notBefore(at, now datalog.Term, pos datalog.Position) datalog.Literal {
 	return datalog.Literal{Kind: datalog.Comparison, Op: datalog.LessEqual, Left: at, Right: now, Pos: pos}
 }
 
-// fresh returns a name that is not taken, and takes it.
+// fresh reserves and returns an unused name.
 func fresh(taken map[string]bool, name string) string {
 	for taken[name] {
 		name += "_"
@@ -98,7 +98,7 @@ func fresh(taken map[string]bool, name string) string {
 	return name
 }
 
-// numbered returns the first of name1, name2, … that is not taken, and takes it.
+// numbered reserves and returns the first unused of name1, name2, ….
 func numbered(taken map[string]bool, name string) string {
 	n := 1
 	for taken[fmt.Sprint(name, n)] {

@@ -7,7 +7,7 @@ import (
 	"molly/datalog"
 )
 
-// rewriting is the rewriting of one rule under way.
+// rewriting holds the state of one rule's rewriting.
 type rewriting struct {
 	*rewriter
 	Rule
@@ -15,7 +15,7 @@ type rewriting struct {
 	taken map[string]bool // the names in vars
 	body  []datalog.Literal
 	timed bool          // a premise binds Now
-	place *datalog.Term // where the rule runs; nil where it has no positive premise
+	place *datalog.Term // the rule's location; nil if it has no positive premise
 }
 
 // rewrite adds the rules that a rule becomes.
@@ -106,7 +106,7 @@ func (rw *rewriting) premises() {
 	}
 }
 
-// positive adds a premise that must hold now, or at an absolute time that has come.
+// positive adds a premise that must hold now, or at an absolute time no later than now.
 func (rw *rewriting) positive(l datalog.Literal, args []datalog.Term) {
 	now, at := variable(rw.Now), l.Atom.At
 	l.Atom.At = 0
@@ -120,8 +120,8 @@ func (rw *rewriting) positive(l datalog.Literal, args []datalog.Term) {
 	rw.body = append(rw.body, l, notBefore(number(at), now, l.Pos))
 }
 
-// negative adds a premise that must be absent. The absence at an absolute time is that
-// from the snapshot, because before this time nothing is there.
+// negative adds a negated premise. At an absolute time it negates the snapshot, which is empty
+// before that time.
 func (rw *rewriting) negative(l datalog.Literal) {
 	if l.Atom.At > 0 {
 		l.Atom.Relation = rw.snapshot(l.Atom.Relation, l.Atom.At, l.Atom.Pos)
@@ -145,8 +145,8 @@ func (rw *rewriting) head() []datalog.HeadTerm {
 	return head
 }
 
-// clock adds what relates the times of the rule, and binds the time of the premises
-// where no premise does.
+// clock adds the atom that relates the body's time to the head's, and binds the body's time if no
+// premise does.
 func (rw *rewriting) clock(to datalog.Term) {
 	now, then, pos := variable(rw.Now), variable(rw.Then), rw.Source.Pos
 	from := to

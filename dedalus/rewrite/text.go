@@ -41,15 +41,15 @@ func (p *Program) String() string {
 	next := len(p.Lasting)
 	for _, r := range p.Rules {
 		fmt.Fprintf(&b, "\n// rule %d, %s: %s\n", r.Source.ID+1, r.Source.Pos.Short(), p.Source.FormatRule(r.Source))
-		for ; next <= r.Head; next++ { // snapshots that it is the first to need, its firings, its head
+		for ; next <= r.Head; next++ { // the snapshots it uses first, its firings, its head
 			b.WriteString(p.Datalog.FormatRule(&p.Datalog.Rules[next]) + "\n")
 		}
 	}
 	return b.String()
 }
 
-// outside says what the text does not give: what the setting, the scenario and the adversary
-// decide, of what the program uses.
+// outside documents the relations that the program uses but whose facts come from the setting, the
+// scenario or the faults.
 func (p *Program) outside(b *strings.Builder) {
 	source := p.Source
 	for _, r := range []struct {

@@ -2,7 +2,7 @@ package syntax
 
 import "strings"
 
-// Brief shortens a text that a message quotes.
+// Brief truncates text for quoting in a message.
 func Brief(s string) string {
 	const limit = 40
 	if short := Prefix(s, limit); len(short) < len(s) {

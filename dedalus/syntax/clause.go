@@ -5,18 +5,17 @@ import (
 	"sync"
 )
 
-// Clause is what ends with a semicolon, or should: its tokens from the first to the semicolon,
-// with the comments among them.
+// Clause is the tokens up to a semicolon, or up to where one is missing, including comments.
 type Clause struct {
-	// First and Last are indices: the clause is File.Tokens[First:Last]. The first token is no
-	// comment; the last one is the semicolon, where the clause has one.
+	// The clause is File.Tokens[First:Last]. The first token is not a comment, and the last is the
+	// semicolon, if there is one.
 	First, Last int
 	// Tokens are those of the clause without comments and without the semicolon.
 	Tokens []Token
-	// Ended tells that there is a semicolon.
+	// Ended means that the clause has a semicolon.
 	Ended bool
-	// End is what ended the clause: the semicolon, the end of the text, or a string that does
-	// not end, whose next line is a new clause.
+	// End is the token that ended the clause: the semicolon, the end of the text, or an
+	// unterminated string, after which the next line starts a new clause.
 	End Token
 
 	file    *File
@@ -25,7 +24,7 @@ type Clause struct {
 	problem *Problem
 }
 
-// cut makes clauses of tokens, and collects the names of constants.
+// cut splits the tokens into clauses and collects the names of constants.
 func cut(f *File) []*Clause {
 	var list []*Clause
 	first, last := -1, 0
@@ -52,7 +51,7 @@ func cut(f *File) []*Clause {
 			continue
 		}
 		if t.Type == OpenString {
-			end(t, false) // it has swallowed the rest of its line
+			end(t, false) // an unterminated string consumes the rest of its line
 		}
 	}
 	end(f.End, false)
@@ -72,13 +71,13 @@ func newClause(f *File, first, last int, end Token, ended bool) *Clause {
 	return &Clause{First: first, Last: last, Tokens: slices.Clip(code), Ended: ended, End: end, file: f}
 }
 
-// Tree returns the clause as a tree; it is nil where the clause has a problem.
+// Tree returns the clause's parse tree, or nil if it has a syntax error.
 func (c *Clause) Tree() *Tree {
 	c.once.Do(c.parse)
 	return c.tree
 }
 
-// Problem returns why the clause has no tree; it is nil where it has one.
+// Problem returns the clause's syntax error, or nil.
 func (c *Clause) Problem() *Problem {
 	c.once.Do(c.parse)
 	return c.problem

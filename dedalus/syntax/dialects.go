@@ -7,14 +7,13 @@ import (
 	"strings"
 )
 
-// clockWords are what other languages call a clock.
+// clockWords are names that other languages use for a clock.
 var clockWords = []string{"clock", "date", "now", "time", "timestamp"}
 
 // noClock is the hint for a program that asks for the time.
 const noClock = "use `now(N, T)` for the current time, or `p(N)@1` to read a relation at an absolute time"
 
-// ClockHint returns what to do instead of reading a clock, where a relation has the
-// name of one; else it is empty.
+// ClockHint returns the Dedalus alternative if a relation is named like a clock, and "" otherwise.
 func ClockHint(relation string) string {
 	if slices.Contains(clockWords, relation) {
 		return noClock
@@ -22,8 +21,7 @@ func ClockHint(relation string) string {
 	return ""
 }
 
-// otherDialect is a hint for what other languages write in another way; it is empty
-// where there is nothing of that kind at the point.
+// otherDialect returns a hint if the error is syntax from another language, and "" otherwise.
 func (s stuck) otherDialect() string {
 	t, p := s.token(), s.previous(1)
 	next := Token{}
@@ -74,12 +72,12 @@ func (s stuck) call(name, compared string) string {
 // startsPremise reports whether a premise begins after this token of a body.
 func startsPremise(t Token) bool { return t.Value == ":-" || t.Value == "," }
 
-// adjacent reports whether two tokens are these, with nothing between them.
+// adjacent reports whether a is x and b is y, with no space between them.
 func adjacent(a Token, x string, b Token, y string) bool {
 	return a.Value == x && b.Value == y && b.Pos.Offset == a.Pos.Offset+len(x)
 }
 
-// includeOf is the clause that includes the file that a token names.
+// includeOf returns an include clause for the file that a token names.
 func includeOf(t Token) string {
 	file := "file.ded"
 	if text, err := strconv.Unquote(t.Value); err == nil && t.Type == String {

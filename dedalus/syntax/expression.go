@@ -11,13 +11,12 @@ import (
 //	product = factor { ( "*" | "/" | "%" ) factor } .
 //	factor  = [ "-" ] Int | String | Ident | count | "(" expr ")" .
 //
-// written by hand as participle allows, because it gives the tree of operators
-// at once; both rows of operators associate to the left.
+// is parsed by hand to build the operator tree directly. All operators are left-associative.
 //
 // Invariant: an operator has Left and Right, a leaf has neither.
 type Expr struct {
 	Minus       *Token // the sign of a number
-	Token       Token  // a leaf's, or the operator's
+	Token       Token  // the leaf or the operator
 	Left, Right *Expr
 	Count       *Count // set if the leaf is a count; Token is then the word count
 }

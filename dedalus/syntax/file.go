@@ -8,14 +8,14 @@ import (
 	"github.com/alecthomas/participle/v2/lexer"
 )
 
-// File is a text, cut into tokens and clauses.
+// File is a source text, split into tokens and clauses.
 //
-// Invariant: the tokens are in the order of the text and do not overlap; only white space is
-// between them. Each is a comment or belongs to one clause, and clauses do not overlap.
+// Invariant: tokens are in source order, do not overlap, and are separated only by white space.
+// Each is a comment or belongs to one clause, and clauses do not overlap.
 type File struct {
 	Name    string // the name in positions
 	Text    string
-	Tokens  []Token // all, comments too
+	Tokens  []Token // including comments
 	Clauses []*Clause
 	End     Token // the end of the text
 
@@ -23,8 +23,7 @@ type File struct {
 	constants map[string]bool // the names that const clauses declare
 }
 
-// Parse cuts a text into tokens and clauses. A byte order mark is no part of a text: it must be
-// cut off before.
+// Parse splits a text into tokens and clauses. The caller must remove any byte order mark.
 func Parse(name, text string) *File {
 	f := &File{Name: name, Text: text, starts: []int{0}, constants: map[string]bool{}}
 	for i := 0; i < len(text); i++ {
@@ -37,7 +36,7 @@ func Parse(name, text string) *File {
 	return f
 }
 
-// Gap returns the white space before token i; before token len(Tokens), that at the end.
+// Gap returns the white space before token i, or the trailing white space if i is len(Tokens).
 func (f *File) Gap(i int) string {
 	start, end := 0, len(f.Text)
 	if i > 0 {
@@ -58,8 +57,8 @@ func (f *File) BlankLines(i int) int {
 	return max(0, n)
 }
 
-// TokenAt returns the index of the token that has the byte at an offset, or else of the one that
-// ends there; -1 where neither is. The place of a cursor is in the token that follows it, then.
+// TokenAt returns the index of the token that contains an offset, else of the token that ends
+// there, else -1. A cursor between two tokens thus belongs to the second.
 func (f *File) TokenAt(offset int) int {
 	i := sort.Search(len(f.Tokens), func(i int) bool { return stop(f.Tokens[i]) > offset })
 	if i < len(f.Tokens) && f.Tokens[i].Pos.Offset <= offset {
@@ -71,8 +70,8 @@ func (f *File) TokenAt(offset int) int {
 	return -1
 }
 
-// ClauseAt returns the clause that an offset is in or at the end of; nil between clauses. A clause
-// without a semicolon goes on to where the next one begins.
+// ClauseAt returns the clause that contains or ends at an offset, or nil between clauses. A clause
+// without a semicolon extends to the start of the next.
 func (f *File) ClauseAt(offset int) *Clause {
 	i := sort.Search(len(f.Clauses), func(i int) bool { return f.Clauses[i].start() > offset }) - 1
 	if i < 0 {
@@ -84,7 +83,7 @@ func (f *File) ClauseAt(offset int) *Clause {
 	return nil
 }
 
-// Position returns the place of an offset, which must be between 0 and the length of the text.
+// Position returns the position of an offset, which must be between 0 and the length of the text.
 func (f *File) Position(offset int) lexer.Position {
 	n := sort.SearchInts(f.starts, offset+1)
 	return lexer.Position{
@@ -93,8 +92,8 @@ func (f *File) Position(offset int) lexer.Position {
 	}
 }
 
-// Offset returns the offset of a line and a column, both from 1, the column in characters. A place
-// behind the end of its line is the end of the line, and one behind the last line the end of the text.
+// Offset returns the offset of a 1-based line and character column. A position past the end of its
+// line, or of the text, is clamped to that end.
 func (f *File) Offset(line, column int) int {
 	if line < 1 {
 		return 0
@@ -113,7 +112,7 @@ func (f *File) Offset(line, column int) int {
 	return start + len(text)
 }
 
-// Line returns a line, counted from 1, without its end; it is empty where there is none.
+// Line returns 1-based line n without its terminator, or "" if there is no such line.
 func (f *File) Line(n int) string {
 	if n < 1 || n > len(f.starts) {
 		return ""
@@ -136,5 +135,5 @@ func (f *File) Comments() []Token {
 	return list
 }
 
-// stop is the offset behind a token.
+// stop returns the offset just after a token.
 func stop(t Token) int { return t.Pos.Offset + len(t.Value) }

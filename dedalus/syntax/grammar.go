@@ -7,9 +7,9 @@ import (
 	"github.com/alecthomas/participle/v2/lexer"
 )
 
-// Tree is a clause without its semicolon, by the grammar. The grammar takes a little more than
-// the language has (any word after @, an expression in a fact), because the checks that come
-// later can say better what is wrong.
+// Tree is the parse tree of a clause, without the semicolon. The grammar accepts slightly more than
+// the language (any word after @, an expression in a fact), because later checks give better error
+// messages.
 //
 // The words stable, persistent, ghost, const, may, fault and delete are keywords only before a
 // name, so relations can have these names.
@@ -42,7 +42,7 @@ type Const struct {
 	Value Token  `parser:"@( Int | String )"`
 }
 
-// Head is what a fact, an input or a rule defines.
+// Head is the head of a fact, an input or a rule.
 type Head struct {
 	Name Token     `parser:"@Ident '('"`
 	Args []*Column `parser:"( @@ ( ',' @@ )* )? ')'"`
@@ -69,7 +69,7 @@ type Time struct {
 	Range *Range `parser:"@@?"`
 }
 
-// Range is the second half of a range of times: two dots, and the last time if there is one.
+// Range is the end of a time range: two dots and an optional last time.
 type Range struct {
 	Dots Token  `parser:"@'..'"`
 	Last *Token `parser:"@Int?"`
@@ -102,9 +102,9 @@ type Comparison struct {
 	Right *Expr `parser:"@@"`
 }
 
-// The grammar is LL(1) but for its explicit lookahead groups, so the parser never
-// goes back over a token: where it stops is where the text is wrong. It is built when
-// there is something to parse: that takes longer than all else at the tool's start.
+// The grammar is LL(1) except for its explicit lookahead groups, so the parser never backtracks and
+// stops exactly at the error. It is built lazily, because that would otherwise dominate startup
+// time.
 var parser = sync.OnceValue(func() *participle.Parser[Tree] {
 	return participle.MustBuild[Tree](participle.Lexer(definition{}), participle.UseLookahead(0))
 })

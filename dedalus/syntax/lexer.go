@@ -6,7 +6,7 @@ import (
 	"github.com/alecthomas/participle/v2/lexer"
 )
 
-// definition makes the scanner a lexer of participle.
+// definition adapts the scanner to participle's lexer interface.
 type definition struct{}
 
 // Symbols implements lexer.Definition: the names that the grammar uses for kinds.
@@ -22,7 +22,7 @@ func (definition) Lex(name string, r io.Reader) (lexer.Lexer, error) {
 	return &tokens{list, end.Pos}, nil
 }
 
-// tokens gives a list of tokens to the parser.
+// tokens feeds a list of tokens to the parser.
 type tokens struct {
 	rest []Token
 	end  lexer.Position

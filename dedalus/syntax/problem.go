@@ -18,19 +18,19 @@ const maxTokens = 500_000
 
 const typographicQuotes = "“”‘’«»„"
 
-// Problem says in people's words why a clause cannot be parsed.
+// Problem is a syntax error in a clause, worded for the user.
 type Problem struct {
 	Pos     lexer.Position
-	Width   int // the number of characters from Pos that are meant, at least 1
+	Width   int // the number of characters to underline, at least 1
 	Message string
 	Hint    string // what to do, or empty
-	Fixes   []Fix  // the edits that the hint proposes, where it proposes some
+	Fixes   []Fix  // edits that carry out the hint, if any
 }
 
-// Fix is a change of the text that mends a problem.
+// Fix is a set of edits that corrects a problem.
 type Fix struct {
 	Title string // what it does, in the imperative: "write `==`"
-	Edits []Edit // in the order of the text; they do not overlap
+	Edits []Edit // in source order, not overlapping
 }
 
 // Edit replaces some characters of one line by a text. A width of 0 inserts.
@@ -74,12 +74,12 @@ func (c *Clause) parse() {
 	}
 }
 
-// at is a problem of one token.
+// at returns a problem located at a token.
 func at(t Token, message, hint string) *Problem {
 	return &Problem{Pos: t.Pos, Width: Width(t), Message: message, Hint: hint}
 }
 
-// behind is a problem of what should follow a token.
+// behind returns a problem located just after a token.
 func behind(t Token) *Problem {
 	p := &Problem{Pos: t.Pos, Width: 1}
 	p.Pos.Column += Width(t)
@@ -121,7 +121,7 @@ func mixedQuotes(list []Token) *Problem {
 
 const straightQuotes = "enclose strings in straight double quotes (\")"
 
-// tooDeep refuses parentheses so deep that parsing them is a danger.
+// tooDeep rejects parentheses nested deeply enough to endanger the parser's stack.
 func tooDeep(list []Token) *Problem {
 	depth := 0
 	for _, t := range list {
@@ -138,8 +138,8 @@ func tooDeep(list []Token) *Problem {
 	return nil
 }
 
-// stopped says what the parser found where it stopped. Participle tells the
-// place; what was expected there follows from the tokens before it.
+// stopped describes a parse error. Participle supplies the position; what was expected is inferred
+// from the preceding tokens.
 func (c *Clause) stopped(err error) *Problem {
 	stop := len(c.Tokens)
 	var perr participle.Error
@@ -161,7 +161,7 @@ func (c *Clause) stopped(err error) *Problem {
 	return p
 }
 
-// expected says what could come at the point.
+// expected describes the tokens that would be valid at the error.
 func (s stuck) expected() string {
 	p := s.previous(1)
 	inside := s.opener() >= 0
@@ -219,7 +219,7 @@ func (s stuck) expected() string {
 	}
 }
 
-// hint guesses what was meant.
+// hint guesses what the author intended.
 func (s stuck) hint() string {
 	t, p := s.token(), s.previous(1)
 	next := Token{}

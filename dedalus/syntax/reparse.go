@@ -1,8 +1,8 @@
 package syntax
 
-// Reparse cuts a text that the file has become, as [Parse] does. What it parses of clauses, it takes over from the file
-// where it can: the clauses before the first one and those behind the last one that are not the same. Then
-// a change costs what it changes, and a cut of the text. The two files share nothing that is changed.
+// Reparse is like [Parse] for an edited version of the file. It reuses the parse trees of the
+// unchanged clauses at the start and the end, so it costs a scan of the text plus parsing the
+// changed range. The two files share no mutable state.
 func (f *File) Reparse(text string) *File {
 	g := Parse(f.Name, text)
 	n := min(len(f.Clauses), len(g.Clauses))
@@ -18,8 +18,8 @@ func (f *File) Reparse(text string) *File {
 	return g
 }
 
-// takeOver gives a clause what the parser made of another one, and reports whether it can: both are the same text, from
-// the same column on, so that what is different is the line.
+// takeOver reuses old's parse result for c, and reports whether it could. The two must have the
+// same text and starting column, so that only the line differs.
 func takeOver(c, old *Clause) bool {
 	first, before := c.file.Tokens[c.First].Pos, old.file.Tokens[old.First].Pos
 	if !c.Ended || !old.Ended || first.Column != before.Column || c.source() != old.source() {

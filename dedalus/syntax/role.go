@@ -1,23 +1,23 @@
 package syntax
 
-// Role is what a token of a clause stands for.
+// Role classifies a token of a clause.
 type Role int
 
 // The roles. A token that is neither a name nor a word nor a constant has NoRole.
 const (
 	NoRole        Role = iota
-	RoleHead           // a relation that the clause defines: of a rule, a fact or an input
+	RoleHead           // the head relation of a rule, a fact or an input
 	RolePremise        // a relation in a positive premise
 	RoleNegated        // a relation under notin
 	RoleStable         // a relation that a stable, persistent or ghost clause names
 	RoleVariable       // a variable; in the file that declares it, a constant's name is RoleConstant
 	RoleWildcard       // _
-	RoleAggregate      // count, sum, min, max, or what stands in the place of one
-	RoleConstant       // what a const clause gives a value to, and its uses in the same file
+	RoleAggregate      // count, sum, min, max, or another name in that position
+	RoleConstant       // a constant's declaration, or a use in the same file
 	RoleNumber         // an integer that is a value
 	RoleText           // a string that is a value
 	RoleTime           // what follows an @: a number, or next, async
-	RoleFile           // of an include
+	RoleFile           // the file name of an include
 	RoleWord           // notin, include, stable, const, may and the other keywords
 )
 
@@ -31,16 +31,16 @@ func (c *Clause) Roles() []Role {
 	return roles
 }
 
-// reader goes over the tokens of a clause.
+// reader classifies the tokens of a clause from left to right.
 type reader struct {
 	clause   *Clause
 	declares string // the keyword that begins the clause, if any
-	inBody   bool   // behind :-
-	inTime   bool   // behind @
+	inBody   bool   // after :-
+	inTime   bool   // after @
 	depth    int    // of parentheses
 }
 
-// role returns the role of token i, the one that comes next.
+// role returns the role of token i. Tokens must be visited in order.
 func (r *reader) role(i int) Role {
 	t := r.clause.Tokens[i]
 	if t.Type != Int && t.Type != Ident && t.Type != Dots && t.Value != "-" {

@@ -8,8 +8,8 @@ import (
 	"github.com/alecthomas/participle/v2/lexer"
 )
 
-// scan cuts a text into tokens. Every text has such a cutting: what is broken has its own
-// kinds, and any single character is a token. The end is a token of its own.
+// scan splits a text into tokens and also returns the EOF token. It never fails: malformed input
+// has its own token kinds.
 func scan(name, text string) (list []Token, end Token) {
 	count := 0 // tokens are large, so counting them first is cheaper than growing the list
 	for s := newScanner(name, text); !s.token().EOF(); {
@@ -112,7 +112,7 @@ func next(text string) (Kind, int) {
 	}
 }
 
-// quoted returns the size of a string, or of what begins as one and does not end on its line.
+// quoted returns the kind and size of a string literal, which may be unterminated.
 func quoted(text string) (Kind, int) {
 	for i := 1; i < len(text); i++ {
 		switch text[i] {

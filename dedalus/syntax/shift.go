@@ -2,7 +2,7 @@ package syntax
 
 import "github.com/alecthomas/participle/v2/lexer"
 
-// shift copies what the parser made of a clause to another place: so many lines and bytes further.
+// shift copies a parse result, moving its positions by a number of lines and bytes.
 type shift struct{ lines, bytes int }
 
 func (s shift) position(p lexer.Position) lexer.Position {
@@ -16,7 +16,7 @@ func (s shift) token(t Token) Token {
 	return t
 }
 
-// each copies what is there of a list.
+// each copies the non-nil elements of a list.
 func each[T any](list []*T, copied func(T) T) []*T {
 	if list == nil {
 		return nil
@@ -28,7 +28,7 @@ func each[T any](list []*T, copied func(T) T) []*T {
 	return out
 }
 
-// maybe copies what is there.
+// maybe copies x unless it is nil.
 func maybe[T any](x *T, copied func(T) T) *T {
 	if x == nil {
 		return nil

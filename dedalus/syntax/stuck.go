@@ -5,13 +5,13 @@ import (
 	"strings"
 )
 
-// stuck is the point of a clause that the parser could not pass.
+// stuck is the location of a parse error: the clause's tokens before and after it.
 type stuck struct {
 	before, after []Token
 	end           Token // what follows the clause: a semicolon or the end
 }
 
-// token returns the token that the parser could not take.
+// token returns the token that the parser rejected.
 func (s stuck) token() Token {
 	if len(s.after) > 0 {
 		return s.after[0]
@@ -19,7 +19,7 @@ func (s stuck) token() Token {
 	return s.end
 }
 
-// place is a problem at the point, without words.
+// place returns a problem located at the error, with no message yet.
 func (s stuck) place() *Problem {
 	t := s.token()
 	if t.EOF() && len(s.before) > 0 {
@@ -28,7 +28,7 @@ func (s stuck) place() *Problem {
 	return at(t, "", "")
 }
 
-// previous returns the n-th token before the point, counted from 1.
+// previous returns the n-th token before the error, counted from 1.
 func (s stuck) previous(n int) Token {
 	if n > len(s.before) {
 		return Token{}
@@ -50,7 +50,7 @@ func (s stuck) found() string {
 	}
 }
 
-// inBody reports whether the point comes after the :- of its clause.
+// inBody reports whether the error comes after the clause's :-.
 func (s stuck) inBody() bool {
 	for _, t := range s.before {
 		if t.Value == ":-" {
@@ -84,8 +84,7 @@ func (s stuck) inGroup() bool {
 	return i >= 0 && (i == 0 || s.before[i-1].Type != Ident)
 }
 
-// afterComparison reports whether the premise at hand has a comparison operator
-// already.
+// afterComparison reports whether the current premise already has a comparison operator.
 func (s stuck) afterComparison() bool {
 	depth := 0
 	for i := len(s.before) - 1; i >= 0; i-- {
@@ -105,7 +104,7 @@ func (s stuck) afterComparison() bool {
 	return false
 }
 
-// afterAtom reports whether the closing parenthesis before the point ends an atom.
+// afterAtom reports whether the parenthesis before the error closes an atom.
 func (s stuck) afterAtom() bool {
 	if s.previous(1).Value != ")" {
 		return false
@@ -125,7 +124,7 @@ func (s stuck) aggregateName() string {
 	return s.previous(3).Value
 }
 
-// operandBefore reports whether an operand ends right before the point.
+// operandBefore reports whether an operand ends right before the error.
 func (s stuck) operandBefore() bool { return endsOperand(s.previous(1)) }
 
 // operandBeforeSign reports whether an operand ends before the previous token.

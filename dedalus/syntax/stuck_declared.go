@@ -19,8 +19,8 @@ func (s stuck) declaration() string {
 	}
 }
 
-// declared says what could come at the point of a stable or const clause, or behind may;
-// it is empty elsewhere.
+// declared describes what is valid at an error in a stable or const clause, or after may. It
+// returns "" elsewhere.
 func (s stuck) declared() string {
 	p := s.previous(1)
 	switch word := s.declaration(); {
@@ -47,7 +47,7 @@ func (s stuck) declared() string {
 	}
 }
 
-// declaredHint guesses what was meant in such a clause, and in a range of times.
+// declaredHint returns a hint for an error in a declaration or a time range.
 func (s stuck) declaredHint() string {
 	t, p := s.token(), s.previous(1)
 	switch word := s.declaration(); {
@@ -71,7 +71,7 @@ func (s stuck) declaredHint() string {
 	}
 }
 
-// inRange reports whether the point comes right after the dots of a range of times.
+// inRange reports whether the error comes right after the dots of a time range.
 func (s stuck) inRange() bool { return s.previous(1).Type == Dots && s.opener() < 0 }
 
 func isOperator(t Token) bool {

@@ -6,11 +6,11 @@ import (
 	"github.com/alecthomas/participle/v2/lexer"
 )
 
-// Token is a piece of text between white space: its kind is its Type, its text its Value. The
-// columns of its position count characters, from 1; offsets count bytes.
+// Token is a lexical token with kind Type and text Value. Columns count characters from 1; offsets
+// count bytes.
 type Token = lexer.Token
 
-// Kind is what kind of token a token is (Token.Type).
+// Kind is the type of a token (Token.Type).
 type Kind = lexer.TokenType
 
 // The kinds of tokens.
@@ -25,8 +25,8 @@ const (
 	Compare                             // == != < <= > >=
 	Dots                                // two dots, in a range of times
 	Comment                             // to the end of the line, or from /* to */
-	OpenString                          // a string that does not end on its line, with the rest of the line
-	OpenComment                         // a comment that does not end, with the rest of the text
+	OpenString                          // an unterminated string, to the end of the line
+	OpenComment                         // an unterminated comment, to the end of the text
 	Other                               // a character that no token begins with
 )
 
@@ -37,8 +37,8 @@ var kindNames = map[string]Kind{
 	"OpenString": OpenString, "OpenComment": OpenComment, "Other": Other,
 }
 
-// Width returns how many characters a message about a token marks: all of them, but the first two
-// only of a comment that does not end. It is at least 1.
+// Width returns how many characters of a token a diagnostic underlines: all, or two for an
+// unterminated comment. It is at least 1.
 func Width(t Token) int {
 	if t.Type == OpenComment {
 		return 2

@@ -7,23 +7,23 @@ import (
 	"molly/failure"
 )
 
-// patterns simulate a circuit under many admissible scenarios: some that were drawn once
-// and for all, and the latest that a solver gave, with others like them. The latter are
-// likely to show at the next time what they showed at this one.
+// patterns simulates a circuit under many admissible scenarios: a fixed random sample, plus the
+// solver's latest models and their neighbors. Models that refuted candidates in one round are
+// likely to do so in the next.
 type patterns struct {
 	*sampler
 	circuit *circuit.Circuit
 	drawn   []*circuit.Lanes
 	learned []*circuit.Lanes // the latest
 	models  []failure.Scenario
-	// complete means that the drawn ones are all that there are.
+	// complete means that the sample contains every admissible scenario.
 	complete bool
 }
 
 const (
 	drawnLanes   = 4 // times circuit.LaneCount scenarios
 	learnedLanes = 8 // at most
-	alike        = 8 // scenarios that are remembered for each that the solver gives
+	alike        = 8 // scenarios kept per solver model
 	fewScenarios = 1024
 )
 
@@ -67,7 +67,7 @@ func never(lanes []*circuit.Lanes, l circuit.Lit) bool {
 	return true
 }
 
-// learn remembers a scenario. It returns lanes that have it, and many like it.
+// learn records a solver model. It returns lanes with that scenario and its neighbors.
 func (p *patterns) learn(sc failure.Scenario) *circuit.Lanes {
 	list := []failure.Scenario{sc}
 	for len(list) < circuit.LaneCount {

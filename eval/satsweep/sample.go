@@ -6,26 +6,26 @@ import (
 	"molly/failure"
 )
 
-// A sampler draws admissible scenarios that differ much. They decide which nodes are
-// candidates, never which are constant. It draws the same ones for the same specification.
+// A sampler draws diverse admissible scenarios, deterministically for a specification. They select
+// candidates but never prove a node constant.
 type sampler struct {
 	*rand.Rand
 	spec   failure.Spec
 	nodes  []string
 	groups []failure.Group
-	same   int // where not 0, what happens to each message of the scenario that is drawn
+	same   int // if nonzero, the one fault kind applied to this scenario's messages
 }
 
 func newSampler(spec failure.Spec, nodes []string) *sampler {
 	return &sampler{Rand: rand.New(rand.NewPCG(1, 0)), spec: spec, nodes: nodes, groups: spec.Groups()}
 }
 
-// lossy reports whether messages can be lost, late or doubled at all.
+// lossy reports whether messages can be lost, delayed or duplicated.
 func (s *sampler) lossy() bool {
 	return s.spec.EFF > 1 && len(s.nodes) > 1 && (!s.spec.NoLoss || s.spec.Delay > 0 || s.spec.Twice)
 }
 
-// onlyLost reports whether nothing can happen to messages but that they are lost, on any link.
+// onlyLost reports whether loss, on any link, is the only message fault.
 func (s *sampler) onlyLost() bool {
 	return !s.spec.NoLoss && s.spec.Delay == 0 && !s.spec.Twice && s.spec.Lossy == ""
 }
@@ -54,7 +54,7 @@ func (s *sampler) ends() []failure.Fault {
 	return faults
 }
 
-// inputs adds some of what the program leaves open.
+// inputs adds some of the program's optional inputs.
 func (s *sampler) inputs(faults []failure.Fault) []failure.Fault {
 	for _, g := range s.groups {
 		for range g.Max {
@@ -66,7 +66,7 @@ func (s *sampler) inputs(faults []failure.Fault) []failure.Fault {
 	return faults
 }
 
-// bounded makes a scenario of no more faults than there may be.
+// bounded builds a scenario, dropping faults beyond MaxFaults.
 func (s *sampler) bounded(faults []failure.Fault) failure.Scenario {
 	sc := failure.NewScenario(faults...)
 	for s.spec.MaxFaults > 0 && sc.Size() > s.spec.MaxFaults {
@@ -78,7 +78,7 @@ func (s *sampler) bounded(faults []failure.Fault) failure.Scenario {
 	return sc
 }
 
-// messages adds what happens to messages.
+// messages adds message faults.
 func (s *sampler) messages(faults []failure.Fault) []failure.Fault {
 	if !s.lossy() {
 		return faults
@@ -115,7 +115,7 @@ func (s *sampler) while() (from, to int) {
 	return from, from + 1 + s.IntN(s.spec.EFF-from)
 }
 
-// losses adds what is lost from a time on, up to another one, or late, or comes twice.
+// losses adds faults for the selected links' messages at times in [from, to).
 func (s *sampler) losses(faults []failure.Fault, from, to int, lost func(x, y string) bool) []failure.Fault {
 	for t := from; t < to; t++ {
 		for _, x := range s.nodes {
@@ -129,7 +129,7 @@ func (s *sampler) losses(faults []failure.Fault, from, to int, lost func(x, y st
 	return faults
 }
 
-// suffer adds what happens to a message.
+// suffer adds a fault for one message.
 func (s *sampler) suffer(faults []failure.Fault, from, to string, time int) []failure.Fault {
 	if s.onlyLost() {
 		return append(faults, failure.Omit(from, to, time))

@@ -11,6 +11,8 @@
 //
 // The candidates come from a fixed seed and the answers are exact, so the result does not depend on
 // which models the solver returns.
+//
+// This package is low-level; docs/library.md lists the packages that most users need.
 package satsweep
 
 import (
@@ -21,13 +23,12 @@ import (
 	"molly/failure"
 )
 
-// Options say whom to ask, and when.
+// Options selects the solver and when to sweep.
 type Options struct {
-	// Ask begins a question. The circuit grows while it is asked again and again. Without
-	// it, nothing is swept.
+	// Ask opens an incremental query over a circuit that keeps growing. Nil disables sweeping.
 	Ask func(*circuit.Circuit, failure.Spec, []string) Question
-	// Always sweeps wherever there is a candidate. It is for tests: else sweeping begins where
-	// it is likely to pay.
+	// Always sweeps whenever there is a candidate, for tests. By default sweeping starts only when
+	// it is likely to pay off.
 	Always bool
 }
 
@@ -68,8 +69,8 @@ func (s *Sweeper) Candidate(l circuit.Lit) (zero circuit.Lit, ok bool) {
 	return circuit.False, false
 }
 
-// Refuted says of each candidate, as Candidate returned it, whether it is true in some
-// admissible scenario. The others are false in all. The error is the context's.
+// Refuted reports for each literal from Candidate whether it is true in some admissible scenario.
+// The others are constant false. The error is the context's.
 func (s *Sweeper) Refuted(ctx context.Context, candidates []circuit.Lit) ([]bool, error) {
 	refuted := make([]bool, len(candidates))
 	if s.complete {

@@ -8,7 +8,8 @@ import (
 	"molly/node"
 )
 
-// outside is the weight of all that can come from outside. It finds out what external chooses from.
+// outside returns the total weight of the possible external events, and prepares the candidates for
+// external.
 func (k *Walker) outside() uint64 {
 	k.up, k.down = k.up[:0], k.down[:0]
 	for i := range k.c.system.Nodes {
@@ -27,7 +28,7 @@ func (k *Walker) outside() uint64 {
 	return sum
 }
 
-// links counts the links that are cut, and those that are not, where the plan has a use for them.
+// links counts the cut and intact links, if the plan has link faults.
 func (k *Walker) links() {
 	if k.linked, k.cut = 0, 0; k.c.cut|k.c.heal|k.c.partition|k.c.reunite == 0 {
 		return
@@ -43,7 +44,7 @@ func (k *Walker) links() {
 	}
 }
 
-// The kinds of what comes from outside, in the order in which they are chosen.
+// The kinds of external events, in selection order.
 const (
 	crash = iota
 	restart
@@ -56,7 +57,7 @@ const (
 	kinds
 )
 
-// kinds are the weights of the kinds now.
+// kinds returns the current weight of each kind of external event.
 func (k *Walker) kinds() (weights [kinds]uint64) {
 	c := k.c
 	weights[crash], weights[restart] = uint64(len(k.up))*c.crash, uint64(len(k.down))*c.restart
@@ -82,13 +83,13 @@ func (k *Walker) kinds() (weights [kinds]uint64) {
 	return weights
 }
 
-// wakes reports whether something can come from outside that lets a node take a step, now or later.
+// wakes reports whether an external event could let a node take a step, now or later.
 func (k *Walker) wakes() bool {
 	weights := k.kinds()
 	return weights[restart]+weights[ask] > 0 || weights[crash] > 0 && k.c.restart > 0
 }
 
-// external does something from outside, chosen by its weight.
+// external performs the external event selected by a weighted random number.
 func (k *Walker) external(at uint64) {
 	kind := 0
 	for _, weight := range k.kinds() {
@@ -126,7 +127,7 @@ func (k *Walker) external(at uint64) {
 	}
 }
 
-// link is a random link that is cut, or is not.
+// link returns a random cut link if severed is set, and otherwise a random intact one.
 func (k *Walker) link(severed bool) (a, b int) {
 	n := k.linked
 	if severed {
@@ -147,7 +148,7 @@ func (k *Walker) link(severed bool) (a, b int) {
 	panic("fewer links than were counted")
 }
 
-// split cuts all links between two groups, at least one that is not cut.
+// split partitions the nodes into two groups, cutting at least one intact link.
 func (k *Walker) split() {
 	a, b := k.link(false)
 	group := make([]bool, len(k.c.system.Nodes))
@@ -157,7 +158,7 @@ func (k *Walker) split() {
 	k.change(node.Cut, func(from, to int) bool { return group[from] != group[to] })
 }
 
-// change cuts all links of some kind that are not cut, or heals those that are.
+// change cuts or heals every selected link that is not already in that state.
 func (k *Walker) change(kind node.Kind, which func(from, to int) bool) {
 	for a := range k.c.system.Nodes {
 		for b := range k.c.system.Nodes {
@@ -168,7 +169,7 @@ func (k *Walker) change(kind node.Kind, which func(from, to int) bool) {
 	}
 }
 
-// askable is the weight of a command: 0 where no node is up that could be asked.
+// askable returns a command's weight, or 0 if none of its target nodes is up.
 func (k *Walker) askable(c *command) uint64 {
 	if len(k.up) == len(k.c.system.Nodes) || slices.ContainsFunc(c.nodes, k.isUp) {
 		return c.weight
@@ -218,7 +219,7 @@ var (
 	numberVariable = []byte("$n")
 )
 
-// body is the body of a command, now.
+// body returns a command's body with its variables substituted.
 func (k *Walker) body(c *command) []byte {
 	if !c.variable {
 		return c.Body

@@ -15,7 +15,7 @@ import (
 	"molly/internal/base/textfile"
 )
 
-// FileError says what is wrong with the file of a plan, and where.
+// FileError reports an error at a position in a plan file.
 type FileError struct {
 	Line, Column int // from 1; the column in bytes
 	Text         string
@@ -28,7 +28,7 @@ func (e *FileError) Error() string {
 	return fmt.Sprintf("%d:%d: %.400s\n%s", e.Line, e.Column, e.Problem, excerpt.Caret(text, utf8.RuneCountInString(before)+1))
 }
 
-// Read reads a plan from a file of JSON. Fields that are not there are zero. The error is a *FileError.
+// Read parses a JSON plan. Missing fields are zero. The error is a *FileError.
 func Read(file []byte) (Plan, error) {
 	file = textfile.Decode(file)
 	r := reader{text: file, in: json.NewDecoder(bytes.NewReader(file)), fields: map[string]int64{}}
@@ -50,14 +50,14 @@ func Read(file []byte) (Plan, error) {
 	return p, nil
 }
 
-// reader reads the fields of a struct one by one, to know where each of them is.
+// reader decodes a struct field by field, to record the position of each.
 type reader struct {
 	text   []byte
 	in     *json.Decoder
-	fields map[string]int64 // where the values of fields begin, by their paths
+	fields map[string]int64 // the offset of each value, by field path
 }
 
-// here is where the next token begins.
+// here returns the offset of the next token.
 func (r *reader) here() int64 {
 	at := r.in.InputOffset()
 	for at < int64(len(r.text)) && strings.IndexByte(" \t\r\n,:", r.text[at]) >= 0 {
@@ -66,7 +66,7 @@ func (r *reader) here() int64 {
 	return at
 }
 
-// wrong is an error at a place of the file.
+// wrong returns an error at a file offset.
 func (r *reader) wrong(at int64, problem string) error {
 	at = min(at, int64(len(r.text)))
 	before := r.text[:at]
@@ -75,7 +75,7 @@ func (r *reader) wrong(at int64, problem string) error {
 	return &FileError{bytes.Count(before, []byte("\n")) + 1, int(at) - begin + 1, strings.ToValidUTF8(strings.TrimRight(string(line), "\r"), "?"), problem}
 }
 
-// failed is an error of the decoder, in a value that begins at a place.
+// failed converts a decoder error in the value that starts at an offset.
 func (r *reader) failed(at int64, err error) error {
 	var syntax *json.SyntaxError
 	var kind *json.UnmarshalTypeError
@@ -88,7 +88,7 @@ func (r *reader) failed(at int64, err error) error {
 	return r.wrong(int64(len(bytes.TrimRight(r.text, " \t\r\n"))), "unexpected end of file")
 }
 
-// nameOf says what a field takes.
+// nameOf describes the JSON type that a field expects.
 func nameOf(t reflect.Type) string {
 	switch t.Kind() {
 	case reflect.String:

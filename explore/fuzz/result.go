@@ -8,19 +8,20 @@ import (
 	"molly/node/trace"
 )
 
-// Result is what the runs 0 to Runs-1 of a campaign did and found.
+// Result summarizes runs 0 to Runs-1 of a campaign.
 type Result struct {
 	Runs   int
 	Events int
 	Ended  Ending
 	Did    map[node.Kind]int // how many events of each kind
-	// Shapes is how many different shapes of states of nodes were seen, and LastShape is the run that saw the last new one.
+	// Shapes counts the distinct node state shapes (states with their values abstracted), and
+	// LastShape is the last run that found a new one.
 	Shapes, LastShape int
-	// Broken is how many runs had a node that did not answer any more, other than by a panic, and FirstBroken is the
-	// first of them.
+	// Broken counts the runs in which a node stopped responding without a panic, and FirstBroken is
+	// the first of them.
 	Broken, FirstBroken int
 	WhyBroken           string // in the first of them
-	// Violations are the different ones, in the order in which they were found.
+	// Violations are the distinct violations, in the order found.
 	Violations []*Violation
 	// Coverage is what the runs exercised.
 	Coverage *node.Coverage
@@ -55,22 +56,22 @@ type Ending string
 
 // The endings.
 const (
-	AllRuns     Ending = "runs"        // there were as many as asked for
-	Enough      Ending = "until"       // there were as many violations as asked for
-	Stopped     Ending = "time"        // no run begins any more
-	Interrupted Ending = "interrupted" // from outside
+	AllRuns     Ending = "runs"        // the requested number of runs completed
+	Enough      Ending = "until"       // the requested number of violations was found
+	Stopped     Ending = "time"        // Campaign.Stop was closed
+	Interrupted Ending = "interrupted" // the context was canceled
 )
 
-// Violation is what some runs violate.
+// Violation is a violation found by one or more runs.
 type Violation struct {
-	node.Violation     // as it is in Run
+	node.Violation     // as it occurred in Run
 	Count          int // in how many runs
 	First          int // the first of them
-	Run            int // the one that is kept: of those that were done again exactly, the first with the fewest events
+	Run            int // the run whose trace is kept: the first shortest one, preferring exact replays
 	Events         int // of Run, its setup included
-	Externals      int // of these, those from outside
+	Externals      int // how many of these are external
 	Trace          *trace.Trace
-	// Differs is where the replay of the trace is not what the run was; nil: it is.
+	// Differs is where a replay of the trace diverged from the run, or nil.
 	Differs *trace.Difference
 }
 
@@ -88,7 +89,8 @@ func (r *Result) find(fingerprint string) *Violation {
 	return nil
 }
 
-// add adds the outcome of the next run. It returns the run's violation where its trace is kept, or nil.
+// add merges the outcome of the next run. It returns the run's violation if its trace is kept, or
+// nil.
 func (r *Result) add(o outcome, all bool) (kept *Violation) {
 	r.Runs++
 	r.Coverage.Merge(o.coverage)
@@ -142,7 +144,7 @@ func (r *Result) addViolation(v *Violation, all bool) (kept *Violation) {
 	return nil
 }
 
-// better reports whether a violation is kept rather than an earlier one.
+// better reports whether v should replace the best violation so far.
 func (v *Violation) better(best *Violation) bool {
 	if exact := v.Differs == nil; exact != (best.Differs == nil) {
 		return exact
@@ -150,7 +152,7 @@ func (v *Violation) better(best *Violation) bool {
 	return v.Events < best.Events
 }
 
-// Deterministic reports whether each trace that is kept was done again exactly.
+// Deterministic reports whether every replay matched its run exactly.
 func (r *Result) Deterministic() bool {
 	for _, v := range r.Violations {
 		if v.Differs != nil {
@@ -160,5 +162,5 @@ func (r *Result) Deterministic() bool {
 	return r.Nondeterminism == nil
 }
 
-// seedOf says which random choices a run makes.
+// seedOf formats the seed of a run for a trace header.
 func seedOf(seed uint64, run int) string { return fmt.Sprintf("%d run %d", seed, run) }

@@ -6,11 +6,11 @@ import (
 	"molly/node"
 )
 
-// sampled is of how many events one is looked at for the shape of the state that its node has then. To look at each would
-// take longer than to make the events.
+// sampled is the number of events between samples of a node's state shape. Sampling every event
+// would cost more than executing it.
 const sampled = 32
 
-// sight is which shapes of states an execution has shown.
+// sight collects the state shapes seen in an execution.
 type sight struct {
 	world *node.World
 	seen  map[uint64]bool
@@ -19,7 +19,7 @@ type sight struct {
 
 func newSight(w *node.World) *sight { return &sight{world: w, seen: map[uint64]bool{}} }
 
-// last looks at the node that took the last step.
+// last samples the node that took the last step.
 func (s *sight) last() {
 	events := s.world.Events()
 	if n := events[len(events)-1].Node; n >= 0 {
@@ -27,7 +27,7 @@ func (s *sight) last() {
 	}
 }
 
-// all looks at all nodes.
+// all samples every node.
 func (s *sight) all() {
 	for i := range s.world.System.Nodes {
 		s.look(i)
@@ -44,8 +44,8 @@ func (s *sight) look(i int) {
 	}
 }
 
-// shapeOf is a hash of the shape of a state: of its JSON with each number told as negative, zero or positive, with the digits
-// in strings left out, and with neighbours in lists and objects that have the same shape counted once.
+// shapeOf hashes an abstraction of a state's JSON: numbers are reduced to their sign, digits in
+// strings are dropped, and adjacent elements with the same shape count once.
 func shapeOf(state any) uint64 {
 	text, raw := state.(json.RawMessage)
 	if !raw {
@@ -64,7 +64,7 @@ type shaper struct {
 	at   int
 }
 
-// The marks of what has no parts.
+// Tags for the kinds of JSON values.
 const (
 	markNull = iota + 1
 	markTrue
@@ -111,7 +111,7 @@ func (s *shaper) value() uint64 {
 	begin := s.at
 	h := s.number()
 	if s.at == begin {
-		s.at++ // this is no JSON
+		s.at++ // invalid JSON
 	}
 	return h
 }

@@ -11,8 +11,8 @@ import (
 	"molly/node"
 )
 
-// again searches random executions over the events from outside that are left, in their order, for one that is smaller and
-// violates the same, and reports whether there was one.
+// again searches random executions over the remaining external events, in order, for a smaller one
+// with the same violation, and reports whether it found one.
 func (r *reduction) again(runs int) bool {
 	r.begin("again")
 	defer r.end()
@@ -40,11 +40,11 @@ func (r *reduction) again(runs int) bool {
 	return true
 }
 
-// near is a neighbourhood of an execution: short random executions with the same events from outside, or with fewer, and
-// variations of it.
+// near is the neighborhood of an execution: variations of it, and short random executions with a
+// subset of its external events.
 type near struct {
 	events   int    // at most
-	steps    []step // that are varied; none where there are many, for then each find is only a little smaller
+	steps    []step // to vary; empty for a long execution, where variations gain little
 	outsides []outside
 	plan     fuzz.Plan
 	seed     uint64
@@ -52,8 +52,7 @@ type near struct {
 	jobs     int
 }
 
-// outside is what comes from outside, in this order: first the starts with which an execution begins, then the rest at random
-// places.
+// outside is a sequence of external events: the initial starts, then the rest at random points.
 type outside struct{ starts, rest []node.Action }
 
 func outsideOf(steps []step) (o outside) {
@@ -69,8 +68,8 @@ func outsideOf(steps []step) (o outside) {
 	return o
 }
 
-// near is the neighbourhood of the smallest execution. Its executions have one event less, at most. The first outside is
-// that of the smallest execution, each other one lacks one node or two, or an event.
+// near returns the neighborhood of the best execution, bounded to one event fewer. Its first
+// external sequence is the best execution's; each other omits one or two nodes, or an event.
 func (r *reduction) near() *near {
 	p := &near{events: len(r.best) - 1, seed: r.options.Seed, round: r.round, plan: fuzz.Plan{Timer: 0.3}}
 	p.jobs = r.system.Parallelism()
@@ -96,7 +95,7 @@ func (r *reduction) near() *near {
 	return p
 }
 
-// outside is that of the random execution of a number: each second one has the first.
+// outside returns the external events for a random run. Every second run uses the full sequence.
 func (p *near) outside(run int) outside {
 	if run%2 == 0 || len(p.outsides) == 1 {
 		return p.outsides[0]
@@ -104,7 +103,7 @@ func (p *near) outside(run int) outside {
 	return p.outsides[1+run/2%(len(p.outsides)-1)]
 }
 
-// walk does the execution of a number, in the world of an attempt. Each third one is a variation.
+// walk executes a numbered run in an attempt's world. Every third run is a variation.
 func (p *near) walk(a *attempt, run int) {
 	random := rand.New(rand.NewPCG(p.seed, node.Combine(uint64(p.round), uint64(run))))
 	switch {
@@ -119,7 +118,7 @@ func (p *near) walk(a *attempt, run int) {
 
 func (p *near) improves(a *attempt) bool { return a.fails() && len(a.world.Events()) <= p.events }
 
-// wander does a random execution.
+// wander executes a random run.
 func (p *near) wander(w *node.World, o outside, random *rand.Rand) {
 	for _, action := range o.starts {
 		_, _ = w.Do(action) // a start is always possible
@@ -136,12 +135,12 @@ func (p *near) wander(w *node.World, o outside, random *rand.Rand) {
 				return
 			}
 		}
-		_, _ = w.Do(left[0]) // what is not possible here, such as the crash of a node that is down, is not done
+		_, _ = w.Do(left[0]) // disabled actions, such as crashing a node that is down, are skipped
 		left = left[1:]
 	}
 }
 
-// vary does some of the steps, half of them at least, and random ones between and after them.
+// vary executes at least half of the steps, with random ones between and after them.
 func (p *near) vary(a *attempt, random *rand.Rand) {
 	w, walker, n := a.world, fuzz.NewWalker(&p.plan, a.world, random), len(p.steps)
 	without := map[int]bool{}
@@ -161,7 +160,7 @@ func (p *near) vary(a *attempt, random *rand.Rand) {
 	}
 }
 
-// search does so many executions on all cores, and returns the number of the first one that fails, or -1.
+// search executes runs in parallel and returns the number of the first that fails, or -1.
 func (p *near) search(ctx context.Context, newAttempt func(string) *attempt, fingerprint string, runs int) int {
 	var next, found atomic.Int64
 	found.Store(int64(runs))

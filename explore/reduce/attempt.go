@@ -5,25 +5,25 @@ import (
 	"molly/node"
 )
 
-// attempt does executions in one world, and judges them.
+// attempt runs and checks candidate executions in one reused world.
 type attempt struct {
 	world       *node.World
 	matcher     schedule.Matcher
-	fingerprint string              // of the violation that is looked for; "" stands for each
+	fingerprint string              // of the target violation; "" matches any
 	known       map[uint64]struct{} // transitions of nodes, with NoDiverge; else nil
 	states      []uint64            // of the nodes, with NoDiverge
 	diverged    bool
 }
 
-// begin goes back to where nothing has happened.
+// begin resets the world to its initial state.
 func (a *attempt) begin() {
 	a.world.Reset()
 	clear(a.states)
 	a.diverged = false
 }
 
-// follow does what of some steps can be done, from where the world is, and returns the places in the list of those that were.
-// It ends at a violation.
+// follow executes those steps that are still possible, from the world's current state, and returns
+// their indexes. It stops at a violation.
 func (a *attempt) follow(steps []step, before func(i int)) (done []int) {
 	for i := range steps {
 		if before != nil {
@@ -40,13 +40,13 @@ func (a *attempt) follow(steps []step, before func(i int)) (done []int) {
 	return done
 }
 
-// fails reports whether the violation is the one that is looked for.
+// fails reports whether the world shows the target violation.
 func (a *attempt) fails() bool {
 	v := a.world.Violation()
 	return !a.diverged && a.world.Err() == nil && v != nil && (a.fingerprint == "" || v.Fingerprint == a.fingerprint)
 }
 
-// learn remembers the transitions of an execution, which is that of a world that records digests.
+// learn records the state transitions of an execution, which must have digests.
 func (a *attempt) learn(events []*node.Event, nodes int) {
 	a.known, a.states = map[uint64]struct{}{}, make([]uint64, nodes)
 	a.world.Digests = true
@@ -57,14 +57,14 @@ func (a *attempt) learn(events []*node.Event, nodes int) {
 	}
 }
 
-// transition names the step of a node by its states before and after it.
+// transition hashes a node's states before and after an event.
 func (a *attempt) transition(e *node.Event) uint64 {
 	before := a.states[e.Node]
 	a.states[e.Node] = e.Digest
 	return node.Combine(uint64(e.Node), before, e.Digest)
 }
 
-// diverges reports whether the last event brought its node from a state into another in a way that was not learned.
+// diverges reports whether the last event made a transition that learn did not record.
 func (a *attempt) diverges() bool {
 	if a.known == nil {
 		return false

@@ -7,15 +7,15 @@ import (
 	"molly/node"
 )
 
-// run is an execution of Alg. 1 (TFB): one that did what another one did up to a branch, and then went on. So what executions
-// have in common is kept once.
+// run is an execution of Alg. 1 (TFB). It shares a prefix with its parent, so common prefixes are
+// stored once.
 type run struct {
 	parent *run
-	length int           // of what it has in common with the parent
-	own    []node.Action // what it did after it
+	length int           // of the shared prefix
+	own    []node.Action // the actions after the prefix
 }
 
-// do does the first events of the execution, exactly.
+// do replays a prefix of the execution exactly.
 func (p *run) do(w *node.World, length int) {
 	if p.parent != nil {
 		p.parent.do(w, min(length, p.length))
@@ -27,19 +27,19 @@ func (p *run) do(w *node.World, length int) {
 	}
 }
 
-// point is a place at which another message of the same kind could have been delivered.
+// point is a backtrack point, where another message of the same type could have been delivered.
 type point struct {
 	run    *run
 	length int     // of the execution before it
 	item   node.ID // the other message
 	prefix uint64  // a hash of the execution before it, and the other message
 	places []int   // of the steps up to and including the delivery
-	rest   []step  // what is expected after it
+	rest   []step  // the steps expected after it
 }
 
-// backtracking is Alg. 1 for one set of events: the first execution follows the expected steps; each further one is like an
-// earlier one up to a delivery, delivers another pending message there with the same receiver and type, and follows what is
-// expected after it.
+// backtracking is Alg. 1 for one set of events. The first execution follows the expected steps.
+// Each later one branches from an earlier one at a delivery, delivers another pending message with
+// the same receiver and type, and then follows the remaining steps.
 type backtracking struct {
 	*reduction
 	points []point
@@ -64,7 +64,8 @@ func (r *reduction) withoutBacktracking() {
 	r.options.Schedules = schedules
 }
 
-// backtrack tries some steps in so many ways as the options allow, and reports whether one violates the same.
+// backtrack tries up to Options.Schedules schedules of the steps, and reports whether one
+// reproduces the violation.
 func (r *reduction) backtrack(steps []step) bool {
 	b := &backtracking{reduction: r, seen: map[uint64]bool{}}
 	r.attempt.begin()
@@ -92,13 +93,13 @@ func (r *reduction) backtrack(steps []step) bool {
 	return false
 }
 
-// follow does the expected steps in the world, which has done the run so far, and remembers the points on the way.
+// follow continues a run with the expected steps, and records its backtrack points.
 func (b *backtracking) follow(at *run, prefix uint64, places []int, steps []step) bool {
 	w := b.attempt.world
 	b.spend()
 	events := len(w.Events())
 	note := func(i int) {
-		for _, e := range w.Events()[events:] { // the step before this one, where it was done
+		for _, e := range w.Events()[events:] { // the previous step, if it was executed
 			at.own = append(at.own, e.Action)
 			prefix = node.Combine(prefix, uint64(e.ID))
 			b.seen[prefix] = true
@@ -124,8 +125,8 @@ func (b *backtracking) follow(at *run, prefix uint64, places []int, steps []step
 	return true
 }
 
-// branch remembers the other messages to the same node and of the same type as the first step, where their bytes differ from
-// those of the one that stands for it, or, where there is none, from those that were expected.
+// branch records a backtrack point for each other message with the first step's receiver and type
+// whose bytes differ from the matched message's, or from the expected bytes if none matched.
 func (b *backtracking) branch(at *run, prefix uint64, places []int, steps []step) {
 	s := &steps[0]
 	if s.Action.Kind != node.Deliver {

@@ -9,9 +9,9 @@ import (
 	"molly/node"
 )
 
-// contents makes what comes with events from outside smaller (§3.2.1, §5.3): nodes are left out of the whole cluster, one or two at once, and
-// bodies of commands get shorter lists, empty strings and smaller numbers. What starts say is changed in no other way, for
-// nodes that are told different things may well disagree.
+// contents shrinks the payloads of external events (§3.2.1, §5.3). It removes one or two nodes from
+// the cluster, and gives commands shorter lists, empty strings and smaller numbers. Start payloads
+// are otherwise unchanged, because nodes with different configurations may legitimately disagree.
 func (r *reduction) contents() {
 	for _, nodes := range r.smallGroups() {
 		r.members(nodes...)
@@ -26,8 +26,8 @@ func (r *reduction) contents() {
 	}
 }
 
-// smallGroups are the nodes, each alone, and then each two of them: where majorities decide, it takes as many to decide among 4 as among
-// 5, so it may be that one node cannot go, and two can.
+// smallGroups returns each node and then each pair. A majority of 4 is as large as one of 5, so two
+// nodes may be removable when one is not.
 func (r *reduction) smallGroups() (list [][]int) {
 	n := len(r.system.Nodes)
 	for i := n - 1; i >= 0; i-- {
@@ -41,15 +41,15 @@ func (r *reduction) smallGroups() (list [][]int) {
 	return list
 }
 
-// members leaves some nodes out, if it can.
+// members tries to remove some nodes from the cluster.
 func (r *reduction) members(nodes ...int) {
 	if list, ok := r.withoutNodes(nodes...); ok {
 		r.try(list)
 	}
 }
 
-// withoutNodes is the smallest execution without some nodes: without their own events from outside, and without their names in each
-// list that another start tells. It reports whether that is another execution.
+// withoutNodes returns the best execution without some nodes' external events, and without their
+// names in the lists of other start payloads. It reports whether anything changed.
 func (r *reduction) withoutNodes(nodes ...int) (list []step, changed bool) {
 	for _, s := range r.best {
 		a := s.Action
@@ -68,7 +68,7 @@ func (r *reduction) withoutNodes(nodes ...int) (list []step, changed bool) {
 	return list, changed
 }
 
-// command makes the body of a command smaller, if it can.
+// command tries to shrink the body of a command.
 func (r *reduction) command(i int) bool {
 	if i >= len(r.best) || r.best[i].Action.Kind != node.Command || len(r.best[i].Action.Body) == 0 {
 		return false
@@ -76,7 +76,7 @@ func (r *reduction) command(i int) bool {
 	was := r.best[i].Action.Body
 	value, err := decode(was)
 	if err != nil {
-		return false // it is no JSON: whoever reads it knows what it is
+		return false // not JSON, so its structure is unknown
 	}
 	for _, v := range smaller(value) {
 		body, err := encode(v)
@@ -92,14 +92,14 @@ func (r *reduction) command(i int) bool {
 	return false
 }
 
-// with is a step with another body. It keeps its name, so that what came of it still has the same cause.
+// with returns a step with a new body. It keeps its ID, so its effects keep the same cause.
 func with(s step, body json.RawMessage) step {
 	s.Action.Body = body
 	s.content = contentOf(&s.Step)
 	return s
 }
 
-// smaller are values that are smaller than a value of JSON at one place, the smallest first.
+// smaller returns the JSON values obtained by shrinking one part of value, smallest first.
 func smaller(value any) (list []any) {
 	switch v := value.(type) {
 	case string:
@@ -133,7 +133,7 @@ func smaller(value any) (list []any) {
 	return list
 }
 
-// lower are integers that are nearer to zero; a fraction has none.
+// lower returns integers closer to zero than n, or nothing for a fraction.
 func lower(n json.Number) (list []json.Number) {
 	i, err := strconv.ParseInt(n.String(), 10, 64)
 	if err != nil || i == 0 {
@@ -176,7 +176,7 @@ func (r *reduction) omit(value any, nodes []int) any {
 	return value
 }
 
-// rewrite changes a body, and reports whether it is another one then.
+// rewrite transforms a body, and reports whether it changed.
 func rewrite(body json.RawMessage, change func(any) any) (json.RawMessage, bool) {
 	value, err := decode(body)
 	if err != nil {

@@ -8,9 +8,9 @@ import (
 // step is an event of an execution.
 type step struct {
 	schedule.Step
-	// place is where the step stood in the execution with which the stage began, by which a stage knows it.
+	// place is the step's index at the start of the stage, which identifies it during the stage.
 	place int
-	// content is a hash of all of the step.
+	// content is a hash of the whole step.
 	content uint64
 }
 
@@ -33,7 +33,7 @@ func contentOf(s *schedule.Step) uint64 {
 		uint64(s.From), uint64(s.To), node.HashString(s.Type), s.Key.Bytes, s.Key.Masked, uint64(a.At), uint64(a.Skew))
 }
 
-// size is how large an execution is: by its events, and then by what comes with those from outside.
+// size orders executions by event count, then by the bytes of external payloads.
 type size struct{ events, bytes int }
 
 func sizeOf(steps []step) size {
@@ -55,7 +55,7 @@ func externals(steps []step) (n int) {
 	return n
 }
 
-// numbered gives each step its place.
+// numbered sets each step's place to its index.
 func numbered(steps []step) []step {
 	for i := range steps {
 		steps[i].place = i

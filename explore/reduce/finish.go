@@ -9,8 +9,8 @@ import (
 	"molly/node/trace"
 )
 
-// settle checks that each event is needed, and goes on where one is not. Before, it puts the events in an order that does
-// not tell which way led here.
+// settle puts the events in a canonical order and checks 1-minimality. If an event is redundant, it
+// resumes the reduction.
 func (r *reduction) settle() {
 	for !r.over() {
 		r.begin("check")
@@ -25,8 +25,8 @@ func (r *reduction) settle() {
 	}
 }
 
-// leaveOut tries the smallest execution without each of its events. One that violates the same is the smallest one then, and
-// it reports false. The list is nil where there was no time for all.
+// leaveOut tries removing each event of the best execution. If the violation remains, it adopts
+// that execution and returns false. The list is nil if the budget ran out.
 func (r *reduction) leaveOut() (left []Left, ok bool) {
 	for i := range r.best {
 		if r.over() {
@@ -45,8 +45,8 @@ func (r *reduction) leaveOut() (left []Left, ok bool) {
 	return left, true
 }
 
-// order sorts the events of the smallest execution by their logical times, and within one by their nodes, where the result
-// is an execution that violates the same. The last event stays the last one.
+// order sorts the best execution by logical time and then by node, if that preserves the violation.
+// The last event stays last.
 func (r *reduction) order() {
 	ranks := r.ranks()
 	at := upTo(len(r.best))
@@ -68,7 +68,7 @@ func (r *reduction) order() {
 	}
 }
 
-// on is the node that a step is about.
+// on returns the node that a step affects.
 func (s *step) on() int {
 	if s.External() {
 		return s.Action.Node
@@ -85,7 +85,7 @@ func (s *step) moves() bool {
 	return true
 }
 
-// ranks are the logical times of the steps of the smallest execution: each step is later than those that it must follow.
+// ranks returns logical times for the best execution: each step is later than those it depends on.
 func (r *reduction) ranks() []int {
 	events := r.replayed()
 	ranks := make([]int, len(events))
@@ -102,7 +102,7 @@ func (r *reduction) ranks() []int {
 	return ranks
 }
 
-// ordered reports whether two steps do something to the same node, item or link.
+// ordered reports whether two steps affect the same node, item or link.
 func (r *reduction) ordered(i, j int) bool {
 	a, b := &r.best[i], &r.best[j]
 	if a.moves() && b.moves() {
@@ -122,17 +122,17 @@ func (r *reduction) ordered(i, j int) bool {
 	return from == otherFrom && to == otherTo
 }
 
-// replayed does the smallest execution, exactly.
+// replayed replays the best execution exactly.
 func (r *reduction) replayed() []*node.Event {
 	r.attempt.begin()
 	for i := range r.best {
-		_, _ = r.attempt.world.Do(r.best[i].Action) // what differs is seen in the end
+		_, _ = r.attempt.world.Do(r.best[i].Action) // finish detects any divergence
 	}
 	return r.attempt.world.Events()
 }
 
-// finish records the smallest execution, and replays it. What was interrupted is not replayed: nodes that are processes may have
-// ended.
+// finish records and replays the best execution. It skips the replay after an interrupt, because
+// node processes may have exited.
 func (r *reduction) finish(t *trace.Trace) error {
 	h := t.Header
 	h.About = fmt.Sprintf("%s: minimized from %d to %d events (external: %d to %d) in %d executions",
@@ -169,5 +169,5 @@ func (r *reduction) finish(t *trace.Trace) error {
 	return err
 }
 
-// violation is that of the smallest execution.
+// violation returns the best execution's violation.
 func (r *reduction) violation() *node.Violation { return r.events[len(r.events)-1].Violation }

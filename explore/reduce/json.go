@@ -6,7 +6,7 @@ import (
 	"errors"
 )
 
-// object is an object of JSON, with its members in the order in which they were written.
+// object is a JSON object that preserves member order.
 type object []member
 
 type member struct {

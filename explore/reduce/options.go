@@ -4,7 +4,7 @@ import (
 	"molly/explore/schedule"
 )
 
-// Stages are stages of a reduction.
+// Stages is a set of minimization stages.
 type Stages uint
 
 // The stages.
@@ -14,54 +14,55 @@ const (
 	Internals
 	Contents
 	Again    // short random executions near the minimum
-	Smallest // all executions that are shorter
+	Smallest // exhaustive search of shorter executions
 
 	All = Provenance | Externals | Internals | Contents | Again | Smallest
 )
 
-// Options say how an execution is reduced. The zero value stands for all stages with all levels.
+// Options configures minimization. The zero value uses all stages and all levels.
 type Options struct {
-	// Stages are those that are done; 0 means All.
+	// Stages selects the stages; 0 means All.
 	Stages Stages
-	// Levels say how like a message must be to stand for the recorded one, from the strictest on; nil means all.
+	// Levels lists how closely a message must match a recorded one, strictest first; nil means all.
 	Levels []schedule.Level
-	// Any takes any violation for the one that is kept, which may so become another one.
+	// Any accepts any violation, so the result may show a different one.
 	Any bool
-	// Executions is how many executions there are at most; 0 means no bound.
+	// Executions bounds the number of executions; 0 means no bound.
 	Executions int
-	// Schedules is how many executions there are at most for each set of events that is tested. The first one follows the
-	// smallest execution so far; the others deliver another message of the same kind somewhere (Alg. 1, TFB). 0 means 1.
+	// Schedules bounds the executions per tested set of events. The first follows the best
+	// execution so far; the others deliver another message of the same type somewhere (Alg. 1,
+	// TFB). 0 means 1.
 	Schedules int
-	// NoDiverge gives an execution up at the first step that brings a node from a state into one in a way that the recorded
-	// execution did not (§6).
+	// NoDiverge abandons an execution at the first state transition that the recorded execution did
+	// not make (§6).
 	NoDiverge bool
-	// Runs is how many random executions are searched for a smaller one, each time; 0 means DefaultRuns.
+	// Runs is the number of executions per random search; 0 means DefaultRuns.
 	Runs int
-	// Exhaust is how many events may be done at most to look through all executions that are shorter than the smallest one,
-	// over the events from outside that are left; 0 means DefaultExhaust.
+	// Exhaust bounds the events executed by the exhaustive search for a shorter execution over the
+	// remaining external events; 0 means DefaultExhaust.
 	Exhaust int
-	// Seed is that of the random executions.
+	// Seed seeds the random search.
 	Seed uint64
-	// Progress is told how far the reduction is: at the beginning of each stage, and after each execution that is not one of many
-	// in the search near the minimum. It may be nil.
+	// Progress, if not nil, is called at the start of each stage and after each execution outside
+	// the random search.
 	Progress func(Progress)
 }
 
-// DefaultRuns is how many random executions without a find end the search near the minimum.
+// DefaultRuns is the number of unsuccessful executions that ends the random search.
 const DefaultRuns = 20_000
 
-// DefaultExhaust is how many events are done at most to look through all shorter executions.
+// DefaultExhaust is the default event budget of the exhaustive search.
 const DefaultExhaust = 1_000_000
 
-// Progress is how far a reduction is.
+// Progress describes a minimization in progress.
 type Progress struct {
 	Stage             string
 	Executions        int // so far
 	Events, Externals int // of the smallest execution so far
 }
 
-// filled are the options with what zero values stand for. The default budgets shrink for nodes in
-// other processes, and for executions that end in a long fair suffix.
+// filled returns the options with defaults applied. The default budgets shrink for nodes in other
+// processes, and for executions that end in a long fair suffix.
 func (o Options) filled(remote bool, suffix int) Options {
 	cost := 1
 	if remote {

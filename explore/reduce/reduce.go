@@ -10,7 +10,7 @@ import (
 	"molly/node/trace"
 )
 
-// reduction is a reduction under way.
+// reduction is the state of a running minimization.
 type reduction struct {
 	ctx     context.Context
 	system  *node.System
@@ -18,17 +18,17 @@ type reduction struct {
 	attempt *attempt
 	best    []step          // the smallest execution so far
 	events  []*node.Event   // of it
-	failed  map[uint64]bool // what was tried without success, by its steps
+	failed  map[uint64]bool // hashes of the step lists that did not reproduce the violation
 	result  Result
-	stage   Stage // under way
-	round   int   // how many searches near the minimum have found something
+	stage   Stage // the current stage
+	round   int   // the number of successful random searches
 	begun   time.Time
 	pauses  bool // the smallest execution needs pauses or clock skew
 }
 
-// Reduce reduces an execution of a system that violates something. The context ends it early, which is no error once the
-// execution was replayed: the result is the smallest execution so far then, and says so. The error is that of trace.Replay where
-// the trace is no execution of the system, or says that it violates nothing.
+// Reduce minimizes a trace that ends in a violation. If the context ends after the initial replay,
+// it returns the smallest execution so far, marked Interrupted, and no error. It fails if
+// trace.Replay fails or the trace has no violation.
 func Reduce(ctx context.Context, s *node.System, t *trace.Trace, o Options) (*Result, error) {
 	return node.Watch(ctx, s, func(ctx context.Context, s *node.System) (*Result, error) {
 		return minimize(ctx, s, t, o)
@@ -42,7 +42,7 @@ func minimize(ctx context.Context, s *node.System, t *trace.Trace, o Options) (*
 	}
 	switch {
 	case err != nil && ctx.Err() != nil:
-		return nil, ctx.Err() // nodes that are processes may have ended
+		return nil, ctx.Err() // node processes may have exited
 	case err != nil:
 		return nil, err
 	}
@@ -93,7 +93,7 @@ func (r *reduction) newAttempt(fingerprint string) *attempt {
 	return a
 }
 
-// learn does the execution once more, with digests of the nodes' states.
+// learn replays the execution to record digests of the nodes' states.
 func (r *reduction) learn() error {
 	w := node.NewWorld(r.system)
 	defer w.Close()
@@ -107,11 +107,12 @@ func (r *reduction) learn() error {
 	return nil
 }
 
-// entangled is how many events an execution has at least that is searched around before single messages are left out: so many
-// are left where nodes' terms depend on each other, and leaving out one by one takes many executions and achieves little.
+// entangled is the length from which random search runs before single messages are removed.
+// Executions stay this long when, say, the nodes' terms depend on each other; removing events one
+// by one then costs much and achieves little.
 const entangled = 60
 
-// run does the stages.
+// run runs the stages.
 func (r *reduction) run(v *node.Violation) {
 	r.do(Provenance, "provenance", func() { r.provenance(v) })
 	if r.options.Schedules > 1 {
@@ -135,7 +136,7 @@ func (r *reduction) run(v *node.Violation) {
 	}
 }
 
-// do does a stage, if it is asked for.
+// do runs a stage if it is enabled.
 func (r *reduction) do(s Stages, name string, do func()) {
 	if !r.asked(s) {
 		return
@@ -146,13 +147,13 @@ func (r *reduction) do(s Stages, name string, do func()) {
 	}
 }
 
-// roughly leaves out events from outside, and chains of events.
+// roughly removes external events and causal chains.
 func (r *reduction) roughly() {
 	r.do(Externals, "externals", r.externals)
 	r.do(Internals, "chains", func() { r.narrow(r.chains()) })
 }
 
-// alternate does the stages that take away, until none of them does.
+// alternate repeats the removal stages until none makes progress.
 func (r *reduction) alternate() {
 	for before := (size{}); before != sizeOf(r.best); {
 		before = sizeOf(r.best)
@@ -177,14 +178,14 @@ func (r *reduction) begin(name string) {
 	r.tell()
 }
 
-// tell says how far the reduction is.
+// tell reports progress.
 func (r *reduction) tell() {
 	if tell := r.options.Progress; tell != nil {
 		tell(Progress{r.stage.Name, r.result.Executions, len(r.best), externals(r.best)})
 	}
 }
 
-// end records the stage under way.
+// end records the current stage.
 func (r *reduction) end() {
 	s := r.stage
 	s.Events, s.Externals = len(r.best), externals(r.best)
@@ -203,7 +204,8 @@ func (r *reduction) spend() {
 	r.tell()
 }
 
-// try follows some steps, and reports whether they violate the same. Then what was done of them is the smallest execution.
+// try executes some steps and reports whether they reproduce the violation. If so, the executed
+// steps become the best execution.
 func (r *reduction) try(steps []step) bool {
 	name := uint64(len(steps))
 	for i := range steps {
@@ -228,7 +230,7 @@ func (r *reduction) try(steps []step) bool {
 	return false
 }
 
-// executed is what the world did: those of some steps that were done, as they were done.
+// executed returns the steps that the world actually executed, with their original places.
 func (r *reduction) executed(done []int, steps []step) []step {
 	list := stepsOf(r.attempt.world.Events())
 	for i, at := range done {
@@ -237,7 +239,7 @@ func (r *reduction) executed(done []int, steps []step) []step {
 	return list
 }
 
-// adopt makes the execution of the world, by its steps, the smallest one.
+// adopt makes the world's execution the best one.
 func (r *reduction) adopt(list []step) {
 	r.best, r.events = list, r.attempt.world.Events()
 	r.result.Left, r.result.Minimal = nil, false
@@ -246,7 +248,7 @@ func (r *reduction) adopt(list []step) {
 	}
 }
 
-// without are the steps of the smallest execution but for those that stand at some places.
+// without returns the best execution minus the steps at the given places.
 func (r *reduction) without(places map[int]bool) []step {
 	var list []step
 	for _, s := range r.best {
@@ -257,7 +259,7 @@ func (r *reduction) without(places map[int]bool) []step {
 	return list
 }
 
-// narrow leaves out as many of some groups of places as it can, by delta debugging.
+// narrow removes as many groups of steps as it can, by delta debugging.
 func (r *reduction) narrow(groups [][]int) {
 	test := func(kept []int) bool {
 		dropped := map[int]bool{}
@@ -279,7 +281,7 @@ func (r *reduction) narrow(groups [][]int) {
 	Narrow(len(groups), test)
 }
 
-// sweep leaves out single steps of some kind, from the last on, until none can be left out.
+// sweep removes selected steps one at a time, last first, until none can be removed.
 func (r *reduction) sweep(these func(*step) bool) {
 	for changed := true; changed && !r.over(); {
 		changed = false

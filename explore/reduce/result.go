@@ -7,18 +7,18 @@ import (
 	"molly/node/trace"
 )
 
-// Result is what a reduction came to.
+// Result is the outcome of a minimization.
 type Result struct {
-	Trace     *trace.Trace    // the smallest execution, as it was replayed last
-	Violation *node.Violation // the same as in the execution that was reduced, by its fingerprint
-	Stages    []Stage         // the sizes, from the execution that was reduced on
-	Pace      []Pace          // how the size went down
-	// Executions is how many there were in all.
+	Trace     *trace.Trace    // the minimized trace, as last replayed
+	Violation *node.Violation // has the original violation's fingerprint
+	Stages    []Stage         // starting with the original trace
+	Pace      []Pace          // the size over time
+	// Executions is the total number of executions.
 	Executions int
-	// Left has, for each event of the trace, what becomes of the execution without it. It is nil where the reduction was
+	// Left has, for each event of the trace, the outcome without it. It is nil if minimization
 	// ended early.
 	Left []Left
-	// Minimal reports that each event is needed: without it, the rest does not violate the same.
+	// Minimal reports 1-minimality: removing any one event loses the violation.
 	Minimal bool
 	Lower   Lower
 	Ending  Ending
@@ -27,14 +27,14 @@ type Result struct {
 // Stage is the size of the smallest execution after a stage.
 type Stage struct {
 	Name       string
-	Round      int           // how many searches near the minimum had found something before
+	Round      int           // the number of successful random searches so far
 	Events     int           // all
-	Externals  int           // of them from outside
+	Externals  int           // external events
 	Executions int           // of the stage
 	Elapsed    time.Duration // of the stage
 }
 
-// Internal is how many events do not come from outside.
+// Internal returns the number of internal events.
 func (s Stage) Internal() int { return s.Events - s.Externals }
 
 // Pace is the length of the shortest failing trace after a number of executions.
@@ -43,10 +43,10 @@ type Pace struct {
 	Events     int `json:"events"`     // of the smallest execution
 }
 
-// Left is what becomes of an execution without one of its events.
+// Left is the outcome of an execution with one event removed.
 type Left struct {
-	Fit       int             // how many of the others can still be done
-	Violation *node.Violation // what they violate, or nil
+	Fit       int             // how many of the other events still execute
+	Violation *node.Violation // their violation, or nil
 }
 
 // Ending is why a reduction ended.
@@ -54,8 +54,8 @@ type Ending int
 
 // The endings.
 const (
-	Fixpoint    Ending = iota // no stage finds anything any more
-	Spent                     // as many executions were done as are allowed
+	Fixpoint    Ending = iota // no stage makes progress
+	Spent                     // the execution budget ran out
 	Interrupted               // by its context
 )
 

@@ -5,19 +5,20 @@ import (
 	"molly/node"
 )
 
-// Lower is what is known of executions that are shorter than the smallest one.
+// Lower is a lower bound on the length of a violating execution.
 type Lower struct {
-	// Tried is up to how many events all executions over the events from outside that are left were done: each of these at most
-	// once, in any order, at any time, with any messages and timers between them. None of them violates the same.
+	// Tried is the length up to which no execution reproduces the violation. The search uses each
+	// remaining external event at most once, in any order, with any messages and timers between
+	// them.
 	Tried int
-	// Proved says that Tried is one less than the events of the result: there is no shorter execution.
+	// Proved means that Tried is one less than the result's length, so no shorter execution exists.
 	Proved bool
-	// Events is how many events were done for it.
+	// Events is the number of events that the search executed.
 	Events int
 }
 
-// smallest looks through all executions over the events from outside that are left, from the shortest on, for one that is
-// smaller and violates the same, and reports whether there was one.
+// smallest searches all executions over the remaining external events, shortest first, for a
+// smaller one with the same violation, and reports whether it found one.
 func (r *reduction) smallest() bool {
 	r.begin("smallest")
 	defer r.end()
@@ -32,7 +33,7 @@ func (r *reduction) smallest() bool {
 		case a.Kind == node.Duplicate:
 			s.Duplicates++
 		case a.Kind == node.Change:
-			return false // by hand: any other change would do as well
+			return false // the search cannot enumerate manual message edits
 		}
 	}
 	g := explore.Goal{Fingerprint: r.attempt.fingerprint, Events: len(r.best) - 1, Budget: r.options.Exhaust, Progress: func(int, explore.Count) { r.tell() }}
@@ -45,7 +46,7 @@ func (r *reduction) smallest() bool {
 	if a.Found != nil {
 		r.attempt.begin()
 		for _, action := range a.Found.Actions {
-			_, _ = r.attempt.world.Do(action) // what differs is seen below
+			_, _ = r.attempt.world.Do(action) // fails detects any divergence
 		}
 		if r.attempt.fails() {
 			r.adopt(stepsOf(r.attempt.world.Events()))

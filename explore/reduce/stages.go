@@ -7,9 +7,9 @@ import (
 	"molly/node/trace"
 )
 
-// provenance leaves out what did not happen before the violation (§5): what is neither the last step of a node that it speaks
-// of, nor before one. What moves no node stays where something after it needs it, and cuts, heals and drops always stay:
-// what they prevent cannot be seen in what happened.
+// provenance removes the events outside the causal past of the last steps of the violation's nodes
+// (§5). An event that steps no node is kept if a later one needs it. Cuts, heals and drops are
+// always kept, because causality does not show what they prevent.
 func (r *reduction) provenance(v *node.Violation) {
 	events := r.events
 	c := trace.NewCausality(len(r.system.Nodes), events)
@@ -45,20 +45,21 @@ func (r *reduction) provenance(v *node.Violation) {
 	}
 }
 
-// externals leaves out events from outside: first by delta debugging over those that belong together, then one by one.
+// externals removes external events: in groups by delta debugging, then one by one.
 func (r *reduction) externals() {
 	r.narrow(r.groups())
 	r.sweep((*step).External)
 }
 
-// groups are the places of the events from outside. A crash and the restart after it are a group, and a cut and its heal. What
-// needs an event that is left out, as a command to a node that has not started does, cannot be done, and is not.
+// groups returns the places of the external events, pairing a crash with its restart and a cut with
+// its heal. An event that depends on a removed one, such as a command to a node that never started,
+// is skipped on replay.
 func (r *reduction) groups() (list [][]int) {
 	type about struct {
 		kind     node.Kind
 		node, to int
 	}
-	open := map[about]int{} // crashes and cuts that have not ended, by their groups
+	open := map[about]int{} // the group of each unmatched crash and cut
 	for i := range r.best {
 		s := &r.best[i]
 		if !s.External() {
@@ -85,8 +86,8 @@ func (r *reduction) groups() (list [][]int) {
 	return list
 }
 
-// internals leaves out deliveries, timers, drops and copies: first chains of them, then single ones, by delta debugging, then
-// one by one.
+// internals removes deliveries, timers, drops and duplications: chains and then single events by
+// delta debugging, then one by one.
 func (r *reduction) internals() {
 	r.narrow(r.chains())
 	numbered(r.best)
@@ -100,8 +101,8 @@ func (r *reduction) internals() {
 	r.sweep(func(s *step) bool { return !s.External() })
 }
 
-// chains are the places of internal events, by the timer that fired, or the event from outside, that they came of. A timer that
-// was set begins another one.
+// chains groups the places of internal events by the timer firing or external event that caused
+// them. Each timer firing starts a new chain.
 func (r *reduction) chains() (list [][]int) {
 	of := make([]int, len(r.events)) // the chain of each event, or -1
 	for i, e := range r.events {

@@ -8,7 +8,7 @@ import (
 	"text/tabwriter"
 )
 
-// Text writes the result for people: what is violated, the sizes by stage, and the steps that are left.
+// Text writes a report: the violation, the size after each stage, and the remaining steps.
 func (r *Result) Text(out io.Writer) error {
 	var b bytes.Buffer
 	fmt.Fprintf(&b, "%s\n\n", r.Violation.Summary())
@@ -17,7 +17,7 @@ func (r *Result) Text(out io.Writer) error {
 	for _, s := range r.Stages {
 		fmt.Fprintf(table, "%d\t%d\t%d\t%d\t  %s\n", s.Events, s.Internal(), s.Externals, s.Executions, s.said())
 	}
-	_ = table.Flush() // a buffer takes everything
+	_ = table.Flush() // writes to a buffer cannot fail
 	fmt.Fprintln(&b)
 	steps := *r.Trace
 	steps.About = ""
@@ -31,7 +31,7 @@ func (r *Result) Text(out io.Writer) error {
 	return err
 }
 
-// said is what a stage was, in words.
+// said returns the stage's display name.
 func (s Stage) said() string {
 	switch s.Name {
 	case "again":
@@ -49,7 +49,7 @@ func (s Stage) said() string {
 	return s.Name
 }
 
-// said is what is known of the result.
+// said states whether the result is minimal.
 func (r *Result) said() string {
 	ended := map[Ending]string{Spent: "Execution limit reached. ", Interrupted: "Interrupted. "}[r.Ending]
 	n := len(r.Trace.Records)
@@ -59,7 +59,7 @@ func (r *Result) said() string {
 	return fmt.Sprintf("%sThese %d events were not checked for 1-minimality.", ended, n)
 }
 
-// said is what is known of shorter executions.
+// said states the lower bound.
 func (l Lower) said() string {
 	if l.Proved {
 		return fmt.Sprintf("No shorter violation exists with these external events: searched up to length %d (%d events executed).", l.Tried, l.Events)
@@ -67,7 +67,7 @@ func (l Lower) said() string {
 	return fmt.Sprintf("With these external events, the violation needs more than %d events (%d events executed).", l.Tried, l.Events)
 }
 
-// without writes what becomes of the execution without each of its events, once for those for which it is the same.
+// without writes the outcome of removing each event, grouping events with the same outcome.
 func (r *Result) without(b *bytes.Buffer) {
 	var said []string
 	events := map[string][]int{}
@@ -83,7 +83,7 @@ func (r *Result) without(b *bytes.Buffer) {
 	}
 }
 
-// ranges writes numbers that ascend, such as 1, 2, 4 to 7 or 9.
+// ranges formats ascending numbers, such as "1, 2, 4 to 7 or 9".
 func ranges(list []int) string {
 	var parts []string
 	for i := 0; i < len(list); {
@@ -107,7 +107,7 @@ func ranges(list []int) string {
 	return parts[0]
 }
 
-// said is what becomes of the execution without one of its events.
+// said describes the outcome of removing one event.
 func (l Left) said(others int) string {
 	violated := "no violation"
 	if l.Violation != nil {

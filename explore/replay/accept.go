@@ -2,15 +2,15 @@ package replay
 
 import "molly/node/trace"
 
-// Accept writes the file of a trace again, so that what happens now is what is expected, and reports whether it did:
+// Accept rewrites a trace file to expect the current behavior, and reports whether it did:
 //
-//   - of a trace that is violated, its header expects the violation. Where another one happens than was recorded, or nothing
-//     was, the execution is that of now;
-//   - of a trace whose violation is gone, its header expects none any more. The execution stays: it tells when the violation
-//     is back;
-//   - a trace without a violation that differs is the execution as it is now.
+//   - A violated trace now expects the violation. If that differs from the recorded one, or none
+//     was recorded, the current execution replaces the old.
+//   - A trace whose violation is gone no longer expects it, but keeps its events to detect a
+//     regression.
+//   - A diverged trace without a violation is replaced by the current execution.
 //
-// A trace with a violation that cannot be followed is left: there is nothing to expect of it. It can be deleted.
+// A trace with a violation that can no longer be followed is left unchanged, and can be deleted.
 func (r *Result) Accept() (bool, error) {
 	t := *r.Trace
 	switch {

@@ -14,8 +14,8 @@ import (
 	"molly/node/trace"
 )
 
-// Find lists the trace files that names lead to: files, and folders with all files below them whose names end with
-// Extension, but for what is below a name that begins with a dot. They are sorted, each once.
+// Find expands files and directories to a sorted list of distinct trace files. Directories are
+// searched recursively for Extension, skipping names that begin with a dot.
 func Find(names ...string) ([]string, error) {
 	var list []string
 	for _, name := range names {
@@ -37,7 +37,7 @@ func Find(names ...string) ([]string, error) {
 	return slices.Compact(list), nil
 }
 
-// Read reads trace files. One that cannot be read is in the list with the reason.
+// Read reads trace files. An unreadable one is returned with its error.
 func Read(names []string) []File {
 	list := make([]File, len(names))
 	for i, name := range names {
@@ -51,7 +51,7 @@ func read(name string) File {
 	if err != nil {
 		var reason *os.PathError
 		if errors.As(err, &reason) {
-			err = reason.Err // the name is said anyway
+			err = reason.Err // the name is reported separately
 		}
 		return File{Name: name, Err: err}
 	}

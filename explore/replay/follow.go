@@ -11,7 +11,7 @@ import (
 	"molly/node/trace"
 )
 
-// follow does the trace of a result again on its system. The error is the context's.
+// follow replays the result's trace on its system. The error is the context's.
 func (r *Result) follow(ctx context.Context, s *node.System, names *renames) error {
 	t := r.Trace
 	if !slices.Equal(s.Nodes, t.Nodes) || s.Order.String() != t.Order {
@@ -86,7 +86,7 @@ func gaps(w *node.World, t *trace.Trace) []string {
 	return list
 }
 
-// exactly does a step as it was recorded; what differs is the result's difference.
+// exactly replays a step as recorded, and sets r.Difference if it diverges.
 func (r *Result) exactly(w *node.World, s *schedule.Step, i int) {
 	e, err := w.Do(s.Action)
 	switch {

@@ -3,6 +3,8 @@
 //
 // A trace is replayed exactly, by event IDs, as far as possible. After a code change alters the
 // messages, replay continues with similar items, as in package schedule.
+//
+// This package is low-level; docs/library.md lists the packages that most users need.
 package replay
 
 import (
@@ -13,28 +15,28 @@ import (
 	"molly/node/trace"
 )
 
-// Extension is that of trace files.
+// Extension is the file extension of traces.
 const Extension = ".trace"
 
-// File is a file that is done again.
+// File is a trace file to replay.
 type File struct {
 	Name  string
 	Trace *trace.Trace
-	Hash  string // of the file; "" where it cannot be read
+	Hash  string // of the file; "" if it is unreadable
 	Err   error  // why it cannot be read; Trace is nil then
 }
 
-// Status is what came of a trace.
+// Status is the outcome of replaying a trace.
 type Status string
 
-// The statuses. What is Undecided or not Reached says nothing of the trace.
+// The statuses. Undecided and NotReached are inconclusive.
 const (
 	OK         Status = "ok"
-	Violated   Status = "violated"   // something is violated that is not expected
-	Gone       Status = "gone"       // a violation that is expected does not happen any more
-	Differs    Status = "differs"    // its steps fit no more
+	Violated   Status = "violated"   // an unexpected violation occurs
+	Gone       Status = "gone"       // an expected violation no longer occurs
+	Differs    Status = "differs"    // the steps no longer apply
 	Unreadable Status = "unreadable" // the file, or its target
-	Undecided  Status = "undecided"  // the time for each was used up, or see Result.Gap
+	Undecided  Status = "undecided"  // the per-trace timeout expired, or see Result.Gap
 	NotReached Status = "not reached"
 )
 
@@ -43,25 +45,25 @@ func Statuses() []Status {
 	return []Status{OK, Violated, Gone, Differs, Unreadable, Undecided, NotReached}
 }
 
-// Failed reports whether the trace was done again, and is not as expected.
+// Failed reports whether the replay contradicted the trace's expectation.
 func (s Status) Failed() bool { return s == Violated || s == Gone || s == Differs }
 
-// Result is what came of a file.
+// Result is the outcome of replaying a file.
 type Result struct {
 	File
 	Status Status
 	Err    error // of Unreadable
 
-	Violation  *node.Violation   // that happens now
-	At         int               // the place in the trace of the step after which it does
+	Violation  *node.Violation   // in the current execution
+	At         int               // the index of the step that caused it
 	Difference *trace.Difference // nil where all steps are as recorded
-	Exact      int               // how many steps were done exactly as recorded, from the first one on
-	Like       [4]int            // of the steps after them: how many were done, by schedule.Level
-	Outside    int               // of the steps after them: how many that come from outside were done
-	Skipped    int               // of the steps after them: how many could not be done
-	Now        *trace.Trace      // the execution as it is now, where it differs
+	Exact      int               // the length of the prefix that replayed exactly
+	Like       [4]int            // later steps matched approximately, by schedule.Level
+	Outside    int               // later external events that were executed
+	Skipped    int               // later steps that could not be executed
+	Now        *trace.Trace      // the current execution, if it differs
 	Retries    int               // variations of a diverged execution that were tried
-	Accepted   bool              // the file was written again, so that what happens now is expected
+	Accepted   bool              // the file was rewritten to expect the current behavior
 	Limit      time.Duration     // of Undecided
 	Elapsed    time.Duration
 	Gap        string // of Undecided: why the property was not evaluated
@@ -70,7 +72,7 @@ type Result struct {
 	renamed string // see renames.used
 }
 
-// Followed counts the steps that were done, exactly or not.
+// Followed counts the steps that were executed, exactly or approximately.
 func (r *Result) Followed() int {
 	n := r.Exact + r.Outside
 	for _, like := range r.Like {
@@ -93,8 +95,8 @@ func (r *Result) Same() bool {
 	return was != nil && r.Violation != nil && was.Fingerprint == r.Violation.Fingerprint
 }
 
-// judge says what came of an execution that has been done again. A trace of which less than half could be followed tests
-// nothing any more.
+// judge returns the status of a replay. A trace no longer tests anything if less than half of it
+// could be followed.
 func (r *Result) judge() Status {
 	little := r.Difference != nil && 2*r.Followed() < r.Followed()+r.Skipped
 	expect, was := r.Trace.Expect, r.recorded()
@@ -113,8 +115,7 @@ func (r *Result) judge() Status {
 	return OK
 }
 
-// Line is the line of the file that the result is about: that of the step after which something is violated, or which
-// differs; else the first.
+// Line returns the file line to report: that of the violating or diverging step, or else 1.
 func (r *Result) Line() int {
 	switch {
 	case r.Violation != nil:
@@ -128,7 +129,7 @@ func (r *Result) Line() int {
 // LineOf is the line of event n in a trace file, after that of the header.
 func LineOf(n int) int { return n + 2 }
 
-// level counts a step that was done in another way than recorded.
+// level counts a step that was matched approximately.
 func (r *Result) level(s *schedule.Step, e *node.Event) {
 	if e.Item == nil {
 		r.Outside++

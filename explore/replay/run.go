@@ -12,19 +12,19 @@ import (
 	"molly/node"
 )
 
-// Open makes the system that the header of a trace names: by its options, as on a command line. The function closes what it
-// has opened. It is called once for each target, by one goroutine at a time.
+// Open builds the system named by the command-line options in a trace header, and returns a
+// function that closes it. It is called once per target, never concurrently.
 type Open func(options []string) (s *node.System, closed func(), err error)
 
-// Options are how traces are done again.
+// Options configures Run.
 type Options struct {
-	Jobs  int           // so many at a time
-	Limit time.Duration // for each trace; 0 is none
+	Jobs  int           // concurrent replays
+	Limit time.Duration // timeout per trace; 0 means none
 }
 
-// Run does traces again, several at a time; those of one target share its system. It gives what came of each file to tell, in
-// the order of the files, as soon as that file and all before it are done, and returns it for all files. It ends early where
-// the context ends, with its cause: then there are files that were not reached.
+// Run replays traces concurrently; traces with the same target share a system. It passes each
+// result to tell in file order, as soon as it is available, and returns all results. If the context
+// ends, Run returns its cause and the remaining files are NotReached.
 func Run(ctx context.Context, files []File, open Open, o Options, tell func(*Result)) ([]*Result, error) {
 	all := newTargets(files, open)
 	results := make([]*Result, len(files))
@@ -54,7 +54,7 @@ func Run(ctx context.Context, files []File, open Open, o Options, tell func(*Res
 	return results, context.Cause(ctx)
 }
 
-// one does a trace again.
+// one replays a trace.
 func one(ctx context.Context, f File, all *targets, limit time.Duration) *Result {
 	r := &Result{File: f}
 	if f.Trace == nil {
@@ -105,10 +105,10 @@ func one(ctx context.Context, f File, all *targets, limit time.Duration) *Result
 	return r
 }
 
-// targets are the systems that traces name.
+// targets caches the systems that the traces name.
 type targets struct {
 	open Open
-	one  sync.Mutex // opens one at a time
+	one  sync.Mutex // serializes calls to open
 	all  map[string]*opened
 
 	exclusive sync.Mutex // held by replays whose nodes may share files
@@ -125,7 +125,7 @@ type opened struct {
 	left int // traces that need it
 }
 
-// key is what traces of the same target have in common.
+// key identifies a trace's target.
 func key(f File) string { return strings.Join(f.Trace.Options, "\x00") }
 
 func newTargets(files []File, open Open) *targets {
@@ -144,7 +144,7 @@ func newTargets(files []File, open Open) *targets {
 	return t
 }
 
-// system is that of a trace.
+// system returns a trace's system, opening it on first use.
 func (t *targets) system(f File) (*node.System, error) {
 	x := t.all[key(f)]
 	x.once.Do(func() {
@@ -164,7 +164,7 @@ func (t *targets) system(f File) (*node.System, error) {
 	return x.system, x.err
 }
 
-// release closes the system of a trace where no other one needs it.
+// release closes a trace's system if no other trace needs it.
 func (t *targets) release(f File) {
 	x := t.all[key(f)]
 	x.mu.Lock()

@@ -10,7 +10,7 @@ import (
 // Summary is how many traces have each status.
 type Summary map[Status]int
 
-// Sum counts what came of traces.
+// Sum counts results by status.
 func Sum(list []*Result) Summary {
 	s := Summary{}
 	for _, r := range list {

@@ -6,10 +6,10 @@ import (
 	"strings"
 )
 
-// Table writes a line for each trace, with columns that have a width.
+// Table writes one line per trace, in aligned columns.
 type Table struct {
 	W io.Writer
-	// Paint gives a status its colour; nil gives none.
+	// Paint, if not nil, colors a status.
 	Paint func(Status, string) string
 
 	width int

@@ -2,6 +2,8 @@
 // et al. 2016, §3.2.1). External events are repeated as recorded. Each internal event takes a
 // pending message or timer that matches the recorded one, or is skipped. Unexpected items are never
 // delivered.
+//
+// This package is low-level; docs/library.md lists the packages that most users need.
 package schedule
 
 import (
@@ -13,16 +15,16 @@ import (
 // Step is an event that is expected.
 type Step struct {
 	Action   node.Action
-	Timer    bool // of an item, as the following
+	Timer    bool // this field and those below describe the message or timer
 	From, To int
 	Type     string
 	Key      node.Key
 }
 
-// External reports whether the step comes from outside.
+// External reports whether the step is an external event.
 func (s *Step) External() bool { return s.Action.Kind.External() }
 
-// Of are the steps of an execution.
+// Of returns the steps of an execution.
 func Of(events []*node.Event) []Step {
 	list := make([]Step, len(events))
 	for i, e := range events {
@@ -35,14 +37,15 @@ func Of(events []*node.Event) []Step {
 	return list
 }
 
-// Level is how like an item must be to stand for the recorded one. All levels have the same sender, receiver and type.
+// Level is how closely a message or timer must match the recorded one. Every level requires the
+// same sender, receiver and type.
 type Level int
 
-// The levels, from the strictest on.
+// The levels, strictest first.
 const (
-	Identity Level = iota // it came about in the same way: node.ID
-	Bytes                 // all of its body is the same
-	Masked                // what matters of its body is the same: node.Key
+	Identity Level = iota // the same causal history (node.ID)
+	Bytes                 // the same body
+	Masked                // the same body after masking (node.Key)
 	Type                  // any body
 )
 
@@ -51,14 +54,14 @@ func (l Level) String() string { return [...]string{"identity", "bytes", "masked
 // Levels are all levels, in the order in which they are tried.
 func Levels() []Level { return []Level{Identity, Bytes, Masked, Type} }
 
-// Matcher finds the items that stand for recorded ones. It is not safe for concurrent use.
+// Matcher matches recorded steps to pending messages and timers. It is not safe for concurrent use.
 type Matcher struct {
 	Levels  []Level
 	enabled []*node.Item
 }
 
-// Find returns the item that stands for that of an internal step, and is nil where there is none: of the strictest level that
-// has some, the oldest one.
+// Find returns the oldest pending item that matches an internal step at the strictest possible
+// level, or nil.
 func (m *Matcher) Find(w *node.World, s *Step) *node.Item {
 	deliver := s.Action.Kind == node.Deliver || s.Action.Kind == node.Fire
 	fits := func(it *node.Item) bool {
@@ -96,8 +99,8 @@ func (m *Matcher) Find(w *node.World, s *Step) *node.Item {
 	return nil
 }
 
-// Follow does the steps in a world, and reports for each whether it was done; it ends at a violation. The world has done
-// nothing before, not even a setup.
+// Follow executes the steps up to the first violation, and reports for each whether it ran. The
+// world must be fresh, without even its setup.
 func (m *Matcher) Follow(w *node.World, steps []Step) (done []bool) {
 	done = make([]bool, len(steps))
 	for i := range steps {
@@ -109,7 +112,7 @@ func (m *Matcher) Follow(w *node.World, steps []Step) (done []bool) {
 	return done
 }
 
-// Do does a step, where it can be done, and reports whether it was.
+// Do executes a step if it is possible, and reports whether it did.
 func (m *Matcher) Do(w *node.World, s *Step) bool {
 	a := s.Action
 	if !s.External() {

@@ -7,8 +7,8 @@ import (
 	"molly/node/trace"
 )
 
-// OfTrace are the steps of a trace. It has no keys of its own: that of a step is the hash of its body. So of a system that
-// makes keys of other things, such as a hash of fewer words, items are like its steps in identity and in type alone.
+// OfTrace returns the steps of a trace. A trace stores no keys, so a step's key is the hash of its
+// body. In a system that computes keys differently, items therefore match only by identity or type.
 func OfTrace(t *trace.Trace) ([]Step, error) {
 	actions, err := t.Actions()
 	if err != nil {
@@ -37,7 +37,7 @@ func OfTrace(t *trace.Trace) ([]Step, error) {
 	return list, nil
 }
 
-// Like is the strictest level at which an item that was found stands for that of the step.
+// Like returns the strictest level at which an item matches the step.
 func (s *Step) Like(it *node.Item) Level {
 	switch key := it.Keys(); {
 	case it.ID == s.Action.Item:

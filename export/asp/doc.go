@@ -14,4 +14,6 @@
 //
 // docs/second-opinions.md explains the output. clingo silently wraps integers beyond 32 bits, so
 // the caller must reject them first (verify.Fit32).
+//
+// This package is low-level; docs/library.md lists the packages that most users need.
 package asp

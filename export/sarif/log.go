@@ -3,6 +3,8 @@
 //
 // It implements only the subset that Molly needs. The specification is at
 // https://docs.oasis-open.org/sarif/sarif/v2.1.0/.
+//
+// This package is low-level; docs/library.md lists the packages that most users need.
 package sarif
 
 import (

@@ -11,4 +11,6 @@
 //
 // docs/second-opinions.md explains the output. Not every Soufflé build has integers beyond 32 bits,
 // so the caller must reject them first (verify.Fit32Run).
+//
+// This package is low-level; docs/library.md lists the packages that most users need.
 package souffle

@@ -1,5 +1,7 @@
 // Package steps exports a recorded execution of asynchronous nodes to ShiViz and to the Informal
 // Trace Format.
+//
+// This package is low-level; docs/library.md lists the packages that most users need.
 package steps
 
 import (

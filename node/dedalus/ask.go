@@ -12,8 +12,8 @@ import (
 	"molly/provenance"
 )
 
-// Ask explains a tuple, written as log("b", "x")@3: why it holds at that local time of its node, or why not. Without a
-// time it is at the node's last step; _ stands for anything.
+// Ask explains why a tuple such as log("b", "x")@3 holds or does not hold at that local time of its
+// node. The time defaults to the node's last step, and _ matches anything.
 func Ask(w *node.World, text string) (*Explanation, error) {
 	h, err := NewHistory(w)
 	if err != nil {
@@ -48,7 +48,7 @@ func Ask(w *node.World, text string) (*Explanation, error) {
 	return h.WhyNot(w, n, time, g.Fact)
 }
 
-// Explain writes what Ask says of a tuple.
+// Explain writes the result of Ask as text.
 func Explain(w *node.World, tuple string, out io.Writer) error {
 	x, err := Ask(w, tuple)
 	if err != nil {
@@ -66,8 +66,8 @@ func LastRules(w *node.World, n int) (any, error) {
 	return h.Firings(n, Of(w, n).Time())
 }
 
-// Write writes an explanation as a tree. What several ways lead to is explained where it comes first, and has a
-// number there.
+// Write prints the explanation as a tree. A shared reason is explained and numbered at its first
+// occurrence.
 func (x *Explanation) Write(out io.Writer) error {
 	t := texter{Explanation: x, times: make([]int, len(x.Reasons)), numbers: map[int]int{}, seen: make([]bool, len(x.Reasons))}
 	t.count(0)
@@ -80,8 +80,8 @@ func (x *Explanation) Write(out io.Writer) error {
 type texter struct {
 	*Explanation
 	out     strings.Builder
-	times   []int       // how often a reason is led to
-	numbers map[int]int // of those that are led to more than once
+	times   []int       // by reason: how many parents it has
+	numbers map[int]int // the printed numbers of shared reasons
 	seen    []bool
 }
 

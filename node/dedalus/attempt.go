@@ -7,8 +7,8 @@ import (
 	"molly/eval"
 )
 
-// attempt joins a rule's premises over the facts of a step, in the order of the body, and remembers where the bindings
-// that come furthest fail.
+// attempt joins a rule's premises over a step's facts in body order, and records where the bindings
+// that get furthest fail.
 type attempt struct {
 	*explainer
 	step     *step
@@ -17,7 +17,7 @@ type attempt struct {
 	depth    int // the greatest number of premises that held
 	fails    []failing
 	complete bool   // all premises held
-	other    string // a value that it concludes in the place of the wanted one, or ""
+	other    string // a value that the rule derives instead of the wanted one, or ""
 }
 
 // failing is a premise that fails under a binding.
@@ -26,10 +26,10 @@ type failing struct {
 	vars    []datalog.Value
 }
 
-// maxFails bounds how many failing premises are told of one rule.
+// maxFails limits the failing premises that are reported per rule.
 const maxFails = 3
 
-// try goes on with premise k.
+// try continues the join at premise k.
 func (a *attempt) try(k int, vars []datalog.Value) {
 	vars = slices.Clone(vars)
 	eval.BindByEqualities(a.rule, vars)
@@ -47,7 +47,7 @@ func (a *attempt) try(k int, vars []datalog.Value) {
 			return
 		}
 		if !okLeft && !eval.Known(l.Left, vars) || !okRight && !eval.Known(l.Right, vars) {
-			a.try(k+1, vars) // its variables come later: judged there by what they are
+			a.try(k+1, vars) // its variables are not bound yet
 			return
 		}
 		a.fail(k, l, vars)
@@ -77,7 +77,7 @@ func (a *attempt) try(k int, vars []datalog.Value) {
 	}
 }
 
-// conclude looks at what the rule concludes when all its premises hold.
+// conclude compares the head with the pattern once all premises hold.
 func (a *attempt) conclude(vars []datalog.Value) {
 	for c, t := range a.rule.Head.Args {
 		want := a.pattern.Args[c]
@@ -151,7 +151,7 @@ func fitsAtom(atom datalog.Atom, f datalog.Fact, vars []datalog.Value) bool {
 	return true
 }
 
-// unify gives a term a value.
+// unify matches a term against a value, binding it if it is an unbound variable.
 func unify(t datalog.Term, v datalog.Value, vars []datalog.Value) bool {
 	switch t.Kind {
 	case datalog.Wildcard:

@@ -9,4 +9,6 @@
 //
 // A command adds a fact for the node's next step. Its type is the relation, and its body is the
 // argument list.
+//
+// This package is low-level; docs/library.md lists the packages that most users need.
 package dedalus

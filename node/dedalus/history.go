@@ -11,8 +11,8 @@ import (
 	"molly/node"
 )
 
-// History is an execution of a program, prepared to be explained: what went into each step of each node. It is
-// made by doing the execution again, so the execution itself keeps nothing for it.
+// History records the inputs of each step of each node, for explanations. It is built by replaying
+// the execution, so normal runs need not store them.
 type History struct {
 	target *target
 	names  []string
@@ -24,7 +24,7 @@ type History struct {
 // step is a local step of a node.
 type step struct {
 	node   int
-	event  int // of its tick
+	event  int // the index of its tick event
 	begins eval.State
 	inbox  []entry
 	facts  []datalog.Fact // computed on demand
@@ -35,20 +35,20 @@ type step struct {
 type entry struct {
 	eval.Message
 	item  *node.Item
-	event int // of its delivery
+	event int // the index of its delivery event
 }
 
-// sending is what became of a message.
+// sending records the fate of a message.
 type sending struct {
 	item      *node.Item
-	by        *step // nil: a copy, or one that was changed by hand
+	by        *step // nil for a duplicated or edited message
 	from      node.ID
-	delivered *step // the step that took it in, or is to
-	event     int   // of its delivery or its drop; -1: pending
+	delivered *step // the step that consumed it or will
+	event     int   // the index of its delivery or drop; -1 if pending
 	dropped   bool
 }
 
-// NewHistory prepares an execution of a system of this package.
+// NewHistory builds the history of a world whose system comes from this package.
 func NewHistory(w *node.World) (*History, error) {
 	if len(w.System.Nodes) == 0 {
 		return nil, errors.New("the system has no nodes")
@@ -62,7 +62,7 @@ func NewHistory(w *node.World) (*History, error) {
 	system.Oracle = nil
 	again := node.NewWorld(&system)
 	defer again.Close()
-	waiting := make([][]entry, len(h.names)) // by node: what is in its inbox
+	waiting := make([][]entry, len(h.names)) // by node: its inbox
 	for _, e := range h.events {
 		var s *step
 		switch e.Kind {
@@ -118,7 +118,7 @@ func (h *History) at(n, time int) *step {
 	return h.steps[n][i]
 }
 
-// open computes what held at a step, and which rules fired.
+// open computes a step's facts and firings.
 func (h *History) open(s *step) error {
 	if s.facts != nil {
 		return nil
@@ -142,7 +142,7 @@ func (s *step) has(f datalog.Fact) bool {
 	return slices.ContainsFunc(s.facts, func(g datalog.Fact) bool { return same(f, g) })
 }
 
-// same reports whether two facts have one relation and tuple.
+// same reports whether two facts have the same relation and tuple.
 func same(f, g datalog.Fact) bool {
 	return f.Relation == g.Relation && datalog.CompareTuples(f.Args, g.Args) == 0
 }

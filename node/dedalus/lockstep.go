@@ -11,12 +11,12 @@ import (
 	"molly/node"
 )
 
-// Lockstep does in a new world of a program what a synchronous execution does: in each round up to EOT it
-// delivers what arrives then, and lets every node do one step. What the scenario loses is dropped, what it
-// delays waits, what comes twice is duplicated; a node that crashes falls silent; one that is down is
-// crashed and restarted. Every node then holds what it holds in the run of eval.
+// Lockstep reproduces a synchronous run in a new world. In each round up to EOT it delivers the
+// messages that are due and ticks every node. Lost messages are dropped, delayed ones wait, and
+// duplicated ones are copied; a crashed node is silenced, and an outage is a crash and a restart.
+// The node states then equal those of package eval.
 //
-// The program must be that of the world's system, which began with its setup.
+// The world must run p and must have completed its setup.
 func Lockstep(w *node.World, p *datalog.Program, spec failure.Spec, sc failure.Scenario) error {
 	l := &lockstep{World: w, program: p, spec: spec, scenario: sc, due: map[int][]node.ID{}}
 	for t := 1; t <= spec.EOT; t++ {
@@ -69,7 +69,7 @@ func (l *lockstep) round(t int) error {
 	return nil
 }
 
-// ends lets a node crash, go down or come back.
+// ends applies a node's crash, outage or restart at time t.
 func (l *lockstep) ends(i int, name string, t int) error {
 	if at, crashes := l.scenario.CrashTime(name); crashes && at == t {
 		if _, err := l.Do(node.Action{Kind: node.Command, Node: i, Type: Silence}); err != nil {
@@ -91,18 +91,18 @@ func (l *lockstep) ends(i int, name string, t int) error {
 	return nil
 }
 
-// input gives a node one of the program's inputs.
+// input supplies one of the program's inputs to its node.
 func (l *lockstep) input(f failure.Fault) error {
 	in := l.program.Inputs[f.D-1]
 	i := slices.Index(l.System.Nodes, in.Args[0].Text())
 	if i < 0 || l.Status(i) != node.Up {
-		return nil // at a place that is no node, or at one that is down
+		return nil // the location is not a node, or is down
 	}
 	_, err := l.Do(node.Action{Kind: node.Command, Node: i, Type: l.program.Relations[in.Relation].Name, Body: written(in.Args)})
 	return err
 }
 
-// tick is the step of a node in a round; it says when what is sent arrives.
+// tick runs a node's step in a round and schedules its messages.
 func (l *lockstep) tick(i, t int) error {
 	for _, it := range l.Pending() {
 		if !it.Timer || it.To != i {
@@ -122,7 +122,7 @@ func (l *lockstep) tick(i, t int) error {
 	return nil
 }
 
-// send decides what becomes of a message.
+// send applies the scenario's faults to a message.
 func (l *lockstep) send(m *node.Item, t int) error {
 	from, to := l.System.Nodes[m.From], l.System.Nodes[m.To]
 	times := []int{t + 1}

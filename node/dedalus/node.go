@@ -16,11 +16,11 @@ import (
 type Node struct {
 	target *target
 	name   string
-	next   eval.State     // what the next step begins with
-	inbox  []eval.Message // what it takes in
+	next   eval.State     // the state for the next step
+	inbox  []eval.Message // the messages for the next step
 	closed []datalog.Fact // all that held at its last step, sorted
-	past   []datalog.Fact // of the absolute times that some rule reads, what held there
-	silent int            // from this local time on it sends nothing to others; 0: it does send
+	past   []datalog.Fact // the facts at the absolute times that rules read
+	silent int            // the local time from which it sends nothing to others, or 0
 }
 
 var (
@@ -37,7 +37,7 @@ func (n *Node) Holds() []datalog.Fact { return n.closed }
 // tickPeriod is the default time between the steps of a node in a timed simulation.
 const tickPeriod = 10 * time.Millisecond
 
-// ticking is the timer of the next step, where there is one.
+// ticking returns the timer for the next step, or nil after the last.
 func (n *Node) ticking() []node.Timer {
 	if until := n.target.options.Until; until > 0 && n.next.Time > until {
 		return nil
@@ -45,7 +45,7 @@ func (n *Node) ticking() []node.Timer {
 	return []node.Timer{{Type: Tick, Key: node.Key{Bytes: 1, Masked: 1}, After: tickPeriod}}
 }
 
-// Start sets the first tick. There is nothing to tell a node: its program knows all.
+// Start sets the first tick. It ignores the content.
 func (n *Node) Start(json.RawMessage) node.Effect {
 	n.next = eval.State{Time: 1, Boot: true}
 	return node.Effect{Set: n.ticking()}
@@ -64,16 +64,16 @@ func (n *Node) Deliver(from int, m node.Message) node.Effect {
 	return node.Effect{}
 }
 
-// The commands that are no relations: these names are taken by the language.
+// Commands other than tuples. Their names are built-ins, so they cannot clash with a relation.
 const (
-	// Silence is a crash as a failure specification means it: from its next step on, the node sends
-	// nothing to others, and rules that read crash see it. A crash of the world's stops the node.
+	// Silence is a crash in the sense of package failure: from its next step on, the node sends
+	// nothing to others, and rules that read crash see it. In contrast, node.Crash stops the node.
 	Silence = "crash"
 	// SetClock sets the local time of the next step forward. Its body is the time.
 	SetClock = "now"
 )
 
-// Command puts a tuple into the next step, or is one of the commands that are no relations.
+// Command adds a tuple to the next step, or handles Silence or SetClock.
 func (n *Node) Command(kind string, body json.RawMessage) node.Effect {
 	switch kind {
 	case Silence:
@@ -95,7 +95,7 @@ func (n *Node) Command(kind string, body json.RawMessage) node.Effect {
 	return node.Effect{}
 }
 
-// sorted sorts facts, and keeps one of each.
+// sorted sorts facts and removes duplicates.
 func sorted(list []datalog.Fact) []datalog.Fact {
 	slices.SortFunc(list, datalog.Fact.Compare)
 	return slices.CompactFunc(list, func(a, b datalog.Fact) bool { return a.Compare(b) == 0 })
@@ -129,7 +129,7 @@ func (n *Node) Fire(node.Timer) node.Effect {
 	return effect
 }
 
-// setClock lets the node's clock go forward, as if it had been down up to a time.
+// setClock advances the node's clock as if it had been down until then.
 func (n *Node) setClock(body json.RawMessage) node.Effect {
 	var time int
 	if err := json.Unmarshal(body, &time); err != nil || time < n.next.Time {
@@ -144,7 +144,7 @@ func (n *Node) setClock(body json.RawMessage) node.Effect {
 	return node.Effect{}
 }
 
-// Restart keeps what is stable. What was in the inbox is gone.
+// Restart keeps the stable tuples and discards the inbox.
 func (n *Node) Restart(lost bool) node.Effect {
 	n.inbox, n.closed = nil, nil
 	if lost {

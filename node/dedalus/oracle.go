@@ -12,9 +12,9 @@ import (
 	"molly/node"
 )
 
-// oracle judges an execution: never after each step, over what held at the last steps of all nodes
-// together; pre and post once, when all nodes that are up have done their last step. What happens to a node after
-// its last step does not matter for these.
+// oracle checks the invariant: never after each step, over the latest facts of all nodes; pre and
+// post once, when all nodes that are up have taken their last step. Later events do not affect pre
+// and post.
 type oracle struct {
 	target  *target
 	faults  []failure.Fault // crashes and outages so far, by the clocks of their nodes
@@ -22,7 +22,8 @@ type oracle struct {
 	preHeld bool
 }
 
-// Causal holds for pre and post, which speak of the last steps, where no node comes back or changes its clock.
+// Causal holds for pre and post, which read only the last steps, unless a node restarts or changes
+// its clock.
 func (o *oracle) Causal(outside []node.Action) bool {
 	return o.target.program.Never == datalog.NoRelation && !slices.ContainsFunc(outside, resumes)
 }
@@ -101,7 +102,8 @@ func (o *oracle) Check(w *node.World, e *node.Event) *node.Violation {
 	return o.owed(w)
 }
 
-// note remembers crashes, for rules that read crash and outage. A node that comes back was out.
+// note records crashes for rules that read crash and outage. A restart turns a crash into an
+// outage.
 func (o *oracle) note(w *node.World, e *node.Event) {
 	crashed := e.Kind == node.Crash || e.Broken != nil || e.Kind == node.Command && e.Type == Silence
 	if !crashed && e.Kind != node.Restart && (e.Kind != node.Command || e.Type != SetClock) {
@@ -120,7 +122,7 @@ func (o *oracle) note(w *node.World, e *node.Event) {
 			f.Kind, f.Until = failure.Outage, time
 		}
 	}
-	if e.Kind == node.Restart { // within one local time it was not out for any step
+	if e.Kind == node.Restart { // it restarted at the same local time, so it missed no step
 		o.faults = slices.DeleteFunc(o.faults, func(f failure.Fault) bool { return f.Kind == failure.Crash && f.Node == name && f.Time == time })
 	}
 }
@@ -143,10 +145,10 @@ func (o *oracle) done(w *node.World) bool {
 	return up
 }
 
-// Of is a node of a world of a program.
+// Of returns node i of a world that runs a Dedalus program.
 func Of(w *node.World, i int) *Node { return w.Node(i).(*Node) }
 
-// observe closes what held at the last steps of all nodes that are up, or were done, under the observers' rules.
+// observe applies the observer rules to the latest facts of all nodes that are up or have finished.
 func (o *oracle) observe(w *node.World, time int, use func(facts []datalog.Fact)) {
 	var all []datalog.Fact
 	for i := range o.target.nodes {
@@ -189,7 +191,7 @@ func (o *oracle) observe(w *node.World, time int, use func(facts []datalog.Fact)
 	}
 }
 
-// until is what held at times up to one, sorted. The clock of a node may be ahead of it.
+// until returns the facts up to a time, sorted. A node's clock may be ahead of that time.
 func until(all []datalog.Fact, time int) []datalog.Fact {
 	return sorted(slices.DeleteFunc(slices.Clone(all), func(f datalog.Fact) bool { return f.Time > time }))
 }

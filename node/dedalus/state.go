@@ -8,14 +8,14 @@ import (
 	"molly/eval"
 )
 
-// relations are tuples by the names of their relations.
+// relations maps relation names to tuples.
 type relations map[string][]json.RawMessage
 
-// state is what there is to see of a node.
+// state is the JSON form of a node's state.
 type state struct {
 	Time  int       `json:"time"`            // of the last step; 0 before the first
 	Holds relations `json:"holds,omitempty"` // at the last step
-	Inbox relations `json:"inbox,omitempty"` // what the next step takes in
+	Inbox relations `json:"inbox,omitempty"` // the messages for the next step
 	Next  relations `json:"next,omitempty"`  // what is kept for the next step
 }
 
@@ -32,7 +32,7 @@ func (n *Node) State() any {
 	return s
 }
 
-// group groups facts of a time, or with 0 of all, by relation.
+// group groups the facts of one time, or of all times if it is 0, by relation.
 func (n *Node) group(facts []datalog.Fact, time int) relations {
 	r := relations{}
 	for _, f := range facts {
@@ -47,12 +47,12 @@ func (n *Node) group(facts []datalog.Fact, time int) relations {
 func written(args []datalog.Value) json.RawMessage {
 	text, err := json.Marshal(args)
 	if err != nil {
-		panic(err) // strings and integers
+		panic(err) // strings and integers always encode
 	}
 	return text
 }
 
-// SetState replaces what is kept for the next step and what is in the inbox. What held at the last step is past.
+// SetState replaces the state for the next step and the inbox. The last step's facts cannot change.
 func (n *Node) SetState(text json.RawMessage) error {
 	var s state
 	if err := json.Unmarshal(text, &s); err != nil {

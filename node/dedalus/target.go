@@ -15,13 +15,13 @@ import (
 // Tick is the type of the timer that is a node's local step.
 const Tick = "tick"
 
-// Options say how a program is run.
+// Options configure an asynchronous run.
 type Options struct {
-	// Until is the local time of a node's last step; then pre and post are judged, once all nodes that are
-	// up have done it. 0 goes on without an end.
+	// Until is the local time of each node's last step, or 0 for no limit. pre and post are checked
+	// once all nodes that are up have reached it.
 	Until    int
 	Order    node.Order
-	MaxFacts int // of a step; 0 is eval.DefaultMaxFacts
+	MaxFacts int // per step; 0 means eval.DefaultMaxFacts
 	// Unchecked describes a mistake in the source that disables a property. It is a coverage gap.
 	Unchecked string
 }
@@ -32,12 +32,12 @@ type target struct {
 	nodes    []string
 	options  Options
 	absolute []int // the times that some rule reads with @k
-	observed []int // those of them at which an observer reads what observers conclude; sorted
+	observed []int // those at which observer relations are read, sorted
 	steppers sync.Pool
 }
 
-// System is a program, on some nodes. The error is that of eval.NewStepper, such as an *eval.RemoteRuleError
-// where a node cannot run a rule by itself.
+// System returns a program as asynchronous nodes. It fails like eval.NewStepper, for example with
+// an *eval.RemoteRuleError if a rule spans several nodes.
 func System(name string, p *datalog.Program, nodes []string, o Options) (*node.System, error) {
 	if p.HasUnsynced() {
 		return nil, errors.New("asynchronous nodes do not lose unsynced writes, so `synced by` is not supported: use molly verify")
@@ -52,7 +52,7 @@ func System(name string, p *datalog.Program, nodes []string, o Options) (*node.S
 	t.steppers.New = func() any {
 		s, err := t.newStepper()
 		if err != nil {
-			panic(err) // the first one had none
+			panic(err) // the first call succeeded
 		}
 		return s
 	}
@@ -69,8 +69,8 @@ func System(name string, p *datalog.Program, nodes []string, o Options) (*node.S
 			return Tuple{args, -1}, err
 		},
 	}
-	s.Commute = func(a, b *node.Item) bool { return !a.Timer && !b.Timer } // what is in an inbox has no order
-	if t.judges() || o.Unchecked != "" {
+	s.Commute = func(a, b *node.Item) bool { return !a.Timer && !b.Timer } // an inbox is unordered
+	if t.hasInvariant() || o.Unchecked != "" {
 		s.Oracle = func() node.Oracle { return &oracle{target: t} }
 	}
 	for i := range nodes {
@@ -79,13 +79,14 @@ func System(name string, p *datalog.Program, nodes []string, o Options) (*node.S
 	return s, nil
 }
 
-// judges reports whether the program says something that can be violated.
-func (t *target) judges() bool {
+// hasInvariant reports whether the program has an invariant that this run can check.
+func (t *target) hasInvariant() bool {
 	p := t.program
 	return p.Never != datalog.NoRelation || t.options.Until > 0 && p.Pre != datalog.NoRelation && p.Post != datalog.NoRelation
 }
 
-// absoluteTimes are the times that rules read with @k, and those at which they read what observers conclude.
+// absoluteTimes returns the times that rules read with @k, and those at which they read observer
+// relations.
 func absoluteTimes(p *datalog.Program) (all, observed []int) {
 	observer := eval.Observed(p)
 	for i := range p.Rules {
@@ -108,14 +109,14 @@ func (t *target) newStepper() (*eval.Stepper, error) {
 	return eval.NewStepper(t.program, t.nodes, eval.Options{MaxFacts: t.options.MaxFacts})
 }
 
-// with lets a function use a stepper, alone.
+// with calls use with exclusive access to a pooled stepper.
 func (t *target) with(use func(s *eval.Stepper) error) error {
 	s := t.steppers.Get().(*eval.Stepper)
 	defer t.steppers.Put(s)
 	return use(s)
 }
 
-// Tuple is the body of a message: what arrives in the message's relation.
+// Tuple is the body of a message: a tuple of the message's relation.
 type Tuple struct {
 	Args []datalog.Value
 	rule int // the rule that sent it, or -1

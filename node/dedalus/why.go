@@ -16,10 +16,10 @@ const maxReasons = 500
 type explainer struct {
 	*History
 	out  Explanation
-	made map[string]int // by what they explain: tuples at steps
+	made map[string]int // reason indices, by step and tuple
 }
 
-// Why explains why a tuple holds at a node's step. The error says that it does not.
+// Why explains why a tuple holds at a node's step. It fails if the tuple does not hold.
 func (h *History) Why(n, time int, f datalog.Fact) (*Explanation, error) {
 	s := h.at(n, time)
 	if s == nil {
@@ -78,7 +78,7 @@ func (x *explainer) holds(s *step, f datalog.Fact) (int, error) {
 	return i, nil
 }
 
-// stated finds the program's own fact, and builtin relations.
+// stated explains a tuple that is a program fact or a built-in fact.
 func (x *explainer) stated(s *step, f datalog.Fact, i int) error {
 	p, time := x.target.program, s.begins.Time
 	for _, g := range p.Facts {
@@ -99,7 +99,7 @@ func (x *explainer) stated(s *step, f datalog.Fact, i int) error {
 	return nil
 }
 
-// kept explains what a step began with.
+// kept explains a tuple that was in the step's initial state.
 func (x *explainer) kept(s *step, f datalog.Fact, i int) error {
 	time := s.begins.Time
 	if !slices.ContainsFunc(s.begins.Facts, func(g datalog.Fact) bool { return same(f, g) && g.Time == time }) {
@@ -192,7 +192,8 @@ func (x *explainer) aggregated(m entry) bool {
 	return m.Rule >= 0 && m.Rule < len(x.target.program.Rules) && x.target.program.Rules[m.Rule].Aggregates()
 }
 
-// sameGroup reports whether two tuples of an aggregate rule's head agree but for its aggregates.
+// sameGroup reports whether two head tuples of an aggregate rule agree on the non-aggregate
+// columns.
 func sameGroup(rule *datalog.Rule, a, b []datalog.Value) bool {
 	for c, t := range rule.Head.Args {
 		if t.Aggregate == datalog.NoAggregate && a[c] != b[c] {
@@ -207,7 +208,7 @@ func (x *explainer) sending(m *sending, f datalog.Fact, parent int) error {
 	seen := map[node.ID]bool{}
 	for m != nil && m.by == nil && m.from != 0 && !seen[m.item.ID] {
 		seen[m.item.ID] = true
-		m = x.sent[m.from] // a copy, or one that was changed
+		m = x.sent[m.from] // follow a duplicated or edited message to its original
 	}
 	if m == nil || m.by == nil {
 		x.child(parent, x.add(Reason{Kind: ByHand, Event: -1, Text: "inserted manually"}))
@@ -231,7 +232,7 @@ func (x *explainer) sending(m *sending, f datalog.Fact, parent int) error {
 	return nil
 }
 
-// concluded explains a tuple that rules concluded within the step.
+// concluded explains a tuple that deductive rules derived within the step.
 func (x *explainer) concluded(s *step, f datalog.Fact, i int) error {
 	for _, g := range s.fired {
 		rule := x.target.program.Rule(g.Rule)
@@ -245,7 +246,7 @@ func (x *explainer) concluded(s *step, f datalog.Fact, i int) error {
 	return err
 }
 
-// groups explains a tuple by the bindings of aggregate rules of a timing.
+// groups explains a tuple by the bindings of the aggregate rules with the given timing.
 func (x *explainer) groups(s *step, f datalog.Fact, timing datalog.Timing, i int) (found bool, err error) {
 	for _, g := range s.fired {
 		rule := x.target.program.Rule(g.Rule)
@@ -259,7 +260,7 @@ func (x *explainer) groups(s *step, f datalog.Fact, timing datalog.Timing, i int
 	return found, nil
 }
 
-// fired explains by a rule firing: its premises, those of earlier times too.
+// fired explains a rule firing by its premises, including those at earlier times.
 func (x *explainer) fired(s *step, g eval.StepFiring, parent int) error {
 	p := x.target.program
 	rule := p.Rule(g.Rule)

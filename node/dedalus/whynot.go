@@ -9,8 +9,8 @@ import (
 	"molly/node"
 )
 
-// WhyNot explains why no tuple of a pattern holds at a node's step; a column without a value stands for anything.
-// The error names one that does hold.
+// WhyNot explains why nothing matches a pattern at a node's step. Zero values match anything. It
+// fails if a tuple does match.
 func (h *History) WhyNot(w *node.World, n, time int, pattern datalog.Fact) (*Explanation, error) {
 	x := &explainer{History: h, made: map[string]int{}}
 	s := h.at(n, time)
@@ -38,7 +38,7 @@ func (h *History) WhyNot(w *node.World, n, time int, pattern datalog.Fact) (*Exp
 	return &x.out, nil
 }
 
-// matches reports whether a fact has the relation of a pattern and its values where it has some.
+// matches reports whether a fact matches a pattern.
 func matches(pattern, f datalog.Fact) bool {
 	if pattern.Relation != f.Relation {
 		return false
@@ -121,7 +121,7 @@ func (x *explainer) missing(w *node.World, s *step, f datalog.Fact) (int, error)
 	return i, nil
 }
 
-// unsent says what became of the messages that could have brought a tuple, or why there is none.
+// unsent explains the fate of the messages that could have delivered a tuple, or why none was sent.
 func (x *explainer) unsent(w *node.World, s *step, f datalog.Fact, parent int) error {
 	found := false
 	for _, e := range x.events {
@@ -166,7 +166,7 @@ func (x *explainer) unsent(w *node.World, s *step, f datalog.Fact, parent int) e
 			continue
 		}
 		for n := range x.names {
-			var last *step // of the sender, before the step that is asked about
+			var last *step // the sender's last step before s
 			for _, t := range x.steps[n] {
 				if t.event < s.event {
 					last = t
@@ -183,7 +183,7 @@ func (x *explainer) unsent(w *node.World, s *step, f datalog.Fact, parent int) e
 	return nil
 }
 
-// blocked says why a rule does not conclude a pattern from a step: what fails first, of the bindings that come
+// blocked explains why a rule fails to derive a pattern in a step, using the bindings that get
 // furthest.
 func (x *explainer) blocked(w *node.World, s *step, rule *datalog.Rule, f datalog.Fact, parent int) error {
 	if err := x.open(s); err != nil {
@@ -192,7 +192,7 @@ func (x *explainer) blocked(w *node.World, s *step, rule *datalog.Rule, f datalo
 	vars := make([]datalog.Value, len(rule.Vars))
 	for c, t := range rule.Head.Args {
 		if v := f.Args[c]; t.Aggregate == datalog.NoAggregate && v.Type() != datalog.Unknown && !unify(t.Term, v, vars) {
-			return nil // the rule concludes other tuples
+			return nil // the head does not match
 		}
 	}
 	a := attempt{explainer: x, step: s, rule: rule, pattern: f}

@@ -15,6 +15,8 @@
 //	some post("b", _)
 //
 // The condition violation holds once an invariant is violated.
+//
+// This package is low-level; docs/library.md lists the packages that most users need.
 package predicate
 
 import (
@@ -31,7 +33,7 @@ import (
 	"molly/internal/base/excerpt"
 )
 
-// Predicate is a question about the states of a world.
+// Predicate is a parsed condition on the state of a world.
 type Predicate struct {
 	text  string
 	nodes []string
@@ -115,7 +117,7 @@ var parser = sync.OnceValue(func() *participle.Parser[orNode] {
 	)
 })
 
-// ParseError says where a predicate is wrong.
+// ParseError reports a syntax error in a predicate.
 type ParseError struct {
 	Text   string
 	Column int // in characters, from 1
@@ -174,7 +176,7 @@ func unquoted(s string) string {
 // String is the predicate as it was written.
 func (p *Predicate) String() string { return p.text }
 
-// Names reports whether the predicate speaks of a node by its name.
+// Names reports whether the predicate mentions a node by name.
 func (p *Predicate) Names(name string) bool {
 	return slices.ContainsFunc(p.terms, func(n *notNode) bool {
 		return slices.ContainsFunc(n.paths(), func(path *pathNode) bool { return path.Node == name })

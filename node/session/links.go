@@ -2,7 +2,7 @@ package session
 
 import "molly/node"
 
-// Cut cuts each link between two nodes that are to be apart, and is not cut.
+// Cut cuts every uncut link for which apart is true.
 func (x *Session) Cut(apart func(from, to int) bool) error {
 	return x.links(node.Cut, func(a, b int) bool { return !x.World.IsCut(a, b) && apart(a, b) })
 }
@@ -10,7 +10,7 @@ func (x *Session) Cut(apart func(from, to int) bool) error {
 // Heal heals all links.
 func (x *Session) Heal() error { return x.links(node.Heal, x.World.IsCut) }
 
-// links does an action on some links.
+// links applies an action to the selected links.
 func (x *Session) links(kind node.Kind, these func(from, to int) bool) error {
 	for a := range x.System.Nodes {
 		for b := range x.System.Nodes {
@@ -25,7 +25,7 @@ func (x *Session) links(kind node.Kind, these func(from, to int) bool) error {
 	return nil
 }
 
-// Oldest is the oldest of some messages that can be delivered now, or nil.
+// Oldest returns the oldest deliverable message that satisfies some, or nil.
 func (x *Session) Oldest(some func(*node.Item) bool) *node.Item {
 	for _, it := range x.World.Pending() {
 		if !it.Timer && some(it) && x.World.Why(it) == nil {

@@ -9,16 +9,16 @@ import (
 	"molly/node/trace"
 )
 
-// State is a state of the history: the execution from the beginning up to it.
+// State is a node of the history tree. It stands for the execution from the root to it.
 type State struct {
-	Number   int // in the order in which states were first seen; 0 is the beginning
+	Number   int // in order of first visit; 0 is the root
 	Parent   *State
-	Action   node.Action // that led here from the parent
+	Action   node.Action // the action that led here from the parent
 	Children []*State
-	Depth    int    // how many actions from the beginning
-	Name     string // that a person gave it, or ""
-	// What there is to see of the last event, kept for the tree.
-	Node      int // that moved, or -1
+	Depth    int    // number of actions from the root
+	Name     string // the user's name for it, or ""
+	// A summary of the last event, for displaying the tree.
+	Node      int // the node that took a step, or -1
 	Kind      node.Kind
 	Type      string // of the message, timer or command
 	Violation *node.Violation
@@ -30,11 +30,12 @@ type Session struct {
 	System  *node.System
 	World   *node.World // the current execution
 	Current *State
-	// States are all that were seen, by their numbers.
+	// States lists all visited states, by number.
 	States []*State
 	// Begun is the state after the setup of the system.
 	Begun *State
-	// Seen, where it is set, hears of each new state, with the event that led to it, while the world is in it.
+	// Seen, if set, is called for each new state and the event that led to it, while the world is
+	// in that state.
 	Seen func(s *State, e *node.Event)
 }
 
@@ -52,11 +53,12 @@ func New(s *node.System) (*Session, error) {
 	return x, nil
 }
 
-// Close ends the nodes.
+// Close closes the nodes.
 func (x *Session) Close() { x.World.Close() }
 
-// Do does an action in the current state, and goes to the state that it leads to. The error says why it cannot
-// be done; then nothing has changed. If the action ran but the world failed, the error is node.World.Err.
+// Do executes an action and moves to the resulting state. If the action is not enabled, it returns
+// an error and changes nothing. If the action ran but the world failed, the error is
+// node.World.Err.
 func (x *Session) Do(a node.Action) (*node.Event, error) {
 	begin := len(x.World.Events())
 	e, err := x.World.Do(a)
@@ -94,7 +96,7 @@ func (x *Session) child(e *node.Event) *State {
 	return s
 }
 
-// Path are the states from the beginning to a state, without the beginning.
+// Path returns the states from the root, exclusive, to s.
 func (s *State) Path() []*State {
 	list := make([]*State, 0, s.Depth)
 	for ; s.Parent != nil; s = s.Parent {
@@ -104,9 +106,9 @@ func (s *State) Path() []*State {
 	return list
 }
 
-// Travel goes to a state seen before. Where that is further along the current path, nothing is reset. The error
-// says which step of the path cannot be done as before, such as because a node is not deterministic; the
-// session is then in the last state that could be reached.
+// Travel moves to a visited state, resetting the nodes unless it is a descendant of the current
+// one. It fails if a step does not replay, for example because a node is nondeterministic, and then
+// stays in the last state reached.
 func (x *Session) Travel(to *State) error {
 	path := to.Path()
 	if from := x.Current; from.Depth <= to.Depth && (from.Parent == nil || path[from.Depth-1] == from) {
@@ -137,9 +139,9 @@ func (x *Session) Save(h trace.Header) *trace.Trace {
 	return trace.Of(x.World, h)
 }
 
-// Open goes along a trace, from the beginning: its steps become a path of the history. The error is a
-// *trace.Difference where the system does something else than what was recorded, or says that the trace is one of
-// another system; the session is then at the last state that could be reached.
+// Open replays a trace from the root and adds its steps to the history. It fails with a
+// *trace.Difference if the replay diverges, or if the trace is for another system, and then stays
+// in the last state reached.
 func (x *Session) Open(t *trace.Trace) error {
 	if !slices.Equal(t.Nodes, x.System.Nodes) {
 		return fmt.Errorf("the trace has nodes %q, but %s has %q", t.Nodes, x.System.Name, x.System.Nodes)

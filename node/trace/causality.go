@@ -2,17 +2,17 @@ package trace
 
 import "molly/node"
 
-// Causality is the happens-before relation of an execution (Lamport 1978): an event is after the event before
-// it on its node, and after the event that made what it delivers or fires.
+// Causality is the happens-before relation of an execution (Lamport 1978): an event follows the
+// previous event of its node and the event that created its message or timer.
 //
-// It is kept as vector clocks, so it takes memory for each event and node, not for each two events.
+// It uses vector clocks, so its size is events × nodes rather than quadratic in the events.
 type Causality struct {
 	events []*node.Event
 	clocks [][]int
-	uses   map[int][]int // of each event without a node: those that use what it made
+	uses   map[int][]int // for each event without a node: the events that use its items
 }
 
-// NewCausality computes the relation of some events, which are the first of an execution of so many nodes.
+// NewCausality computes the relation for a prefix of an execution with the given number of nodes.
 func NewCausality(nodes int, events []*node.Event) *Causality {
 	c := &Causality{events: events, clocks: make([][]int, len(events)), uses: map[int][]int{}}
 	last := make([][]int, nodes)
@@ -39,7 +39,7 @@ func NewCausality(nodes int, events []*node.Event) *Causality {
 	return c
 }
 
-// Clock is the vector clock of an event: how many events of each node are before it, or are it.
+// Clock returns an event's vector clock, which counts the event itself.
 func (c *Causality) Clock(i int) []int { return c.clocks[i] }
 
 // Before reports whether event i happened before event j.
@@ -63,7 +63,7 @@ func (c *Causality) Concurrent(i, j int) bool {
 	return i != j && !c.Before(i, j) && !c.Before(j, i)
 }
 
-// Past are the events before event j, in order.
+// Past returns the events that happened before event j, in order.
 func (c *Causality) Past(j int) []int {
 	var list []int
 	for i := range j {

@@ -13,7 +13,7 @@ import (
 
 // NondeterminismError reports that the same steps gave different results.
 type NondeterminismError struct {
-	Step       string // the first event that differs, in words
+	Step       string // a description of the first event that differs
 	Difference *Difference
 
 	restarted bool // the second execution really restarted processes
@@ -93,7 +93,7 @@ func reexecute(
 // Audit is CheckDeterminism followed by two tests for a [node.Process], whose code Molly cannot
 // observe. Afterwards the world may hold a different execution.
 type Audit struct {
-	Budget int // of CheckDeterminism
+	Budget int // for CheckDeterminism
 	// Restarts is how many simulated restarts are repeated with a new process.
 	Restarts int
 	// Clock tests whether processes read their clock, by re-executing with a clock that jumps.

@@ -8,7 +8,7 @@ import (
 	"molly/internal/base/atomicfile"
 )
 
-// WriteFile writes the trace to a file, whole or not at all.
+// WriteFile writes the trace to a file atomically.
 func (t *Trace) WriteFile(name string) error {
 	var b bytes.Buffer
 	if err := t.Write(&b); err != nil {

@@ -13,7 +13,7 @@ import (
 	"molly/node"
 )
 
-// maxLine is the greatest length of a line of a trace file, in bytes.
+// maxLine limits the length of a line in a trace file, in bytes.
 const maxLine = 64 << 20
 
 // Write writes the trace as a file.
@@ -54,7 +54,7 @@ func (t *Trace) readEnd(text []byte) (bool, error) {
 	return true, nil
 }
 
-// FileError says what is wrong with a trace file.
+// FileError reports an invalid line in a trace file.
 type FileError struct {
 	Line int // from 1
 	Err  error
@@ -64,15 +64,15 @@ func (e *FileError) Error() string { return fmt.Sprintf("line %d: %v", e.Line, e
 
 func (e *FileError) Unwrap() error { return e.Err }
 
-// RecordError says what is wrong with a record of a trace.
+// RecordError reports an invalid record in a trace.
 type RecordError struct {
-	N       int // its place
+	N       int // the record's index
 	Problem string
 }
 
 func (e *RecordError) Error() string { return fmt.Sprintf("event %d: %s", e.N, e.Problem) }
 
-// Read reads a trace file. The error is a *FileError or one of reading.
+// Read parses a trace file. It fails with a *FileError or a read error.
 func Read(r io.Reader) (*Trace, error) {
 	lines := bufio.NewScanner(textfile.NewReader(r, textfile.NoLimit))
 	lines.Buffer(make([]byte, 0, 64<<10), maxLine)

@@ -8,9 +8,9 @@ import (
 	"molly/node"
 )
 
-// Difference is the first step at which a replay is not what was recorded.
+// Difference is the first step at which a replay diverges from the trace.
 type Difference struct {
-	N             int // the place of the event
+	N             int // the event's index
 	What          string
 	Recorded, Now string // both may be empty
 }
@@ -23,12 +23,12 @@ func (d *Difference) Error() string {
 	return text
 }
 
-// Replay does what a trace has recorded, by the names of the events, in a new world of a system, up to the
-// first step that differs. The world is what came of it, and is nil only where the trace does not fit the
-// system at all; the error is a *Difference, or says why it does not fit.
+// Replay re-executes a trace by event IDs in a new world, up to the first step that differs, which
+// it returns as a *Difference. If the trace does not fit the system at all, it returns a nil world
+// and another error.
 func Replay(s *node.System, t *Trace) (*node.World, error) { return Follow(s, t, nil) }
 
-// Follow is Replay, and shows the world after each event that is as it was recorded.
+// Follow is like Replay, and calls see after each event that matches its record.
 func Follow(s *node.System, t *Trace, see func(*node.World, *node.Event)) (*node.World, error) {
 	if !slices.Equal(s.Nodes, t.Nodes) {
 		return nil, fmt.Errorf("the trace has nodes %v, but the system has %v", t.Nodes, s.Nodes)
@@ -71,7 +71,7 @@ func (t *Trace) Compare(names []string, e *node.Event) *Difference {
 	return compare(was, is)
 }
 
-// compare returns what differs between an event and what was recorded of it.
+// compare returns the first difference between two records of an event.
 func compare(was, is Record) *Difference {
 	differ := func(what string, a, b any) *Difference {
 		return &Difference{was.N, what, fmt.Sprint(a), fmt.Sprint(b)}
@@ -112,7 +112,7 @@ func (m Made) equal(other Made) bool {
 	return m.ID == other.ID && m.To == other.To && m.Type == other.Type && bytes.Equal(m.Body, other.Body)
 }
 
-// String says what was made.
+// String describes the message or timer.
 func (m Made) String() string {
 	text := m.Type
 	if len(m.Body) > 0 {

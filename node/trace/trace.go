@@ -8,7 +8,7 @@ import (
 	"molly/node"
 )
 
-// Format is the word that the first line of each trace file has as its format.
+// Format is the value of the format key in every trace header.
 const Format = "molly-trace"
 
 // Version is the oldest format version that this package reads.
@@ -23,51 +23,51 @@ type Header struct {
 	Format  string   `json:"format"`
 	Version int      `json:"version"`
 	System  string   `json:"system"`            // the target, such as raft or delivery/ack
-	Options []string `json:"options,omitempty"` // what the target was made with, as on a command line
+	Options []string `json:"options,omitempty"` // the target's command-line options
 	Nodes   []string `json:"nodes"`             // their names, in order
 	Order   string   `json:"order"`             // any or fifo
-	Seed    string   `json:"seed,omitempty"`    // of the random choices that led here
-	About   string   `json:"about,omitempty"`   // what the trace is, for people
-	// Expect is what is expected where the trace is done again as a test.
+	Seed    string   `json:"seed,omitempty"`    // the seed of the random search that produced the trace
+	About   string   `json:"about,omitempty"`   // a human-readable description
+	// Expect is the expected result when the trace is replayed as a test.
 	Expect Expectation `json:"expect,omitempty"`
 }
 
-// Expectation is what is expected of an execution that is done again. Where a trace says nothing, one without a violation is
-// to be the same, and one with a violation is not to have it any more.
+// Expectation is the expected result of a replay. By default, a passing trace must replay
+// identically, and a failing trace must no longer have its violation.
 type Expectation string
 
 // The expectations.
 const (
-	ExpectViolation Expectation = "violation" // a known one: that which was recorded
-	ExpectNone      Expectation = "none"      // no violation, whatever else is another
+	ExpectViolation Expectation = "violation" // the recorded violation is a known bug
+	ExpectNone      Expectation = "none"      // no violation, though the execution may differ
 )
 
-// Record is one event: an action, and what came of it.
+// Record is one event: an action and its results.
 type Record struct {
-	N     int             `json:"n"` // its place, from 0
+	N     int             `json:"n"` // its index, from 0
 	Do    node.Kind       `json:"do"`
 	ID    node.ID         `json:"id"`
 	Item  node.ID         `json:"item,omitzero"`     // deliver, fire, drop, duplicate, change
-	Node  string          `json:"node,omitempty"`    // the node that takes the step, or is meant
-	From  string          `json:"from,omitempty"`    // of a message: its sender; of a cut: the sender's side
-	To    string          `json:"to,omitempty"`      // of a message that is dropped, duplicated or changed, and of a cut
+	Node  string          `json:"node,omitempty"`    // the node that takes the step or is affected
+	From  string          `json:"from,omitempty"`    // the sender of a message or of a cut link
+	To    string          `json:"to,omitempty"`      // the receiver of a dropped, duplicated or changed message, or of a cut link
 	Type  string          `json:"type,omitempty"`    // of the message, timer or command
-	Body  json.RawMessage `json:"body,omitempty"`    // of the message, timer or command; of a change: the new one; of a start: its content
+	Body  json.RawMessage `json:"body,omitempty"`    // of the message, timer or command; change: the new body; start: the content
 	Lost  bool            `json:"lost,omitempty"`    // restart: stable storage is lost, too
 	Seed  node.ID         `json:"seed,omitzero"`     // start: seeds the node's random numbers
 	At    time.Duration   `json:"at_ns,omitempty"`   // virtual time, in a timed execution
 	Skew  time.Duration   `json:"skew_ns,omitempty"` // how far the node's clock is ahead of At
 	Timed bool            `json:"timed,omitempty"`   // timers move the clock from this event on
-	// Cause is the place of the event that made the item, where there is one.
+	// Cause is the index of the event that created the item, if any.
 	Cause *int `json:"cause,omitempty"`
 
 	Sent      []Made          `json:"sent,omitempty"`    // messages
 	Set       []Made          `json:"set,omitempty"`     // timers
 	Gone      []node.ID       `json:"gone,omitempty"`    // timers that will not fire
-	Renewed   []node.ID       `json:"renewed,omitempty"` // timers that were set again as they were
+	Renewed   []node.ID       `json:"renewed,omitempty"` // timers that were set again unchanged
 	Ops       []history.Event `json:"ops,omitempty"`     // client operations
 	Notes     []string        `json:"notes,omitempty"`
-	Broken    string          `json:"broken,omitempty"` // why the node cannot answer any more
+	Broken    string          `json:"broken,omitempty"` // why the node stopped responding
 	Digest    node.ID         `json:"digest,omitzero"`  // a hash of the node's state after the event
 	Violation *node.Violation `json:"violation,omitempty"`
 }
@@ -88,7 +88,7 @@ type Trace struct {
 	Records []Record
 }
 
-// Of records the execution of a world so far. Of the header it sets what the world knows.
+// Of records a world's execution so far, and fills in the header's format and system fields.
 func Of(w *node.World, h Header) *Trace {
 	h.Format, h.Version = Format, CurrentVersion
 	h.System, h.Nodes, h.Order = w.System.Name, w.System.Nodes, w.System.Order.String()
@@ -99,7 +99,7 @@ func Of(w *node.World, h Header) *Trace {
 	return t
 }
 
-// RecordOf is the record of an event; the names are those of its system's nodes.
+// RecordOf returns the record of an event, given the system's node names.
 func RecordOf(names []string, e *node.Event) Record {
 	r := head(names, e)
 	r.Notes, r.Digest, r.Violation = e.Notes, node.ID(e.Digest), e.Violation
@@ -124,7 +124,7 @@ func RecordOf(names []string, e *node.Event) Record {
 	return r
 }
 
-// head is the part of a record that says what is done.
+// head returns the part of a record that describes the action.
 func head(names []string, e *node.Event) Record {
 	r := Record{N: e.Index, Do: e.Kind, ID: e.ID, Item: e.Action.Item, Type: e.Type, Body: e.Body, Lost: e.Lost}
 	if e.Node >= 0 {
@@ -174,7 +174,7 @@ func (t *Trace) Violation() *Record {
 	return nil
 }
 
-// Actions are what is to be done to replay the trace.
+// Actions returns the actions that replay the trace.
 func (t *Trace) Actions() ([]node.Action, error) {
 	number := t.numbers()
 	var list []node.Action

@@ -2,12 +2,11 @@ package certify
 
 import "molly/failure"
 
-// admissible says which sets of faults and inputs are admissible: a message has one lateness and
-// one second copy at most, an input one time, a node one crash or outage; and there are no
-// more crashes, restarts and faults than the specification allows.
+// admissible encodes the failure model's limits: at most one delay and one duplicate per message,
+// one crash or outage per node, and the bounds on inputs, crashes, restarts and faults.
 func (e *Plain) admissible() {
 	n := e.network
-	var faults []int // each one that counts
+	var faults []int // the literals that count toward MaxFaults
 	for sent := 1; sent < n.spec.EFF; sent++ {
 		for _, l := range n.links() {
 			faults = append(faults, e.message(l, sent)...)
@@ -34,8 +33,8 @@ func (e *Plain) admissible() {
 	}
 }
 
-// message says that a message has one lateness and one second copy at most, none where it is
-// lost. It returns what says that it is late or lost, and that it comes twice, where that is possible.
+// message allows a message at most one delay and one duplicate, and neither if it is lost. It
+// returns the literals for "delayed or lost" and "duplicated", if these are possible.
 func (e *Plain) message(l link, sent int) (faults []int) {
 	n := e.network
 	lost := n.fault[failure.Omit(l.from, l.to, sent)]
@@ -60,8 +59,8 @@ func (e *Plain) message(l link, sent int) (faults []int) {
 	return faults
 }
 
-// chain says that a literal excludes those before it, of which one holds where before
-// does; 0 for none. It returns what says the same with the literal.
+// chain extends an at-most-one constraint. before is the OR of the earlier literals, or 0 if there
+// are none. It returns the OR that includes literal.
 func (e *Plain) chain(before, literal int) int {
 	if before == 0 {
 		return e.some(literal)
@@ -70,7 +69,7 @@ func (e *Plain) chain(before, literal int) int {
 	return e.some(before, literal)
 }
 
-// inputs says that each input occurs no more often than it may.
+// inputs limits the occurrences of each input.
 func (e *Plain) inputs() {
 	for _, group := range e.network.spec.Inputs.Until(e.network.spec.EOT) {
 		there, occurs, most := 0, []int{}, e.network.spec.Inputs.Most(group[0])
@@ -103,8 +102,8 @@ func (e *Plain) declared() (faults []int) {
 	return faults
 }
 
-// ends says that a node crashes or goes down once at most. It returns what says that it does, and
-// that it comes back.
+// ends allows a node at most one crash or outage. It returns the literals for "it fails" and "it
+// restarts".
 func (e *Plain) ends(node string) (ever, comesBack int) {
 	n := e.network
 	last := n.spec.LastCrash()
@@ -126,7 +125,7 @@ func (e *Plain) ends(node string) (ever, comesBack int) {
 	return ever, comesBack
 }
 
-// atMost says that no more than so many of the literals hold.
+// atMost requires that at most the given number of literals hold.
 func (e *Plain) atMost(most int, literals []int) {
 	count := []int{e.both()} // count[k]: k or more of those so far hold
 	for range most + 1 {

@@ -9,9 +9,9 @@ import (
 	"molly/failure"
 )
 
-// Answers reports why the certificate, if it is valid, does not answer a question about the
-// same program. Fewer faults in the same runs are part of a certified question, and more of
-// them have a counterexample that is admissible among them. The error is an *InvalidError or a *SizeError.
+// Answers checks that the certificate, assumed valid, covers another question about the same
+// program. A proof covers models with fewer faults and the same runs; a counterexample covers every
+// model that admits it. The error is an *InvalidError or a *SizeError.
 func (c *Certificate) Answers(q *Question) error {
 	if err := cmp.Or(q.contradiction(), q.tooLarge()); err != nil {
 		return err
@@ -51,15 +51,15 @@ func (c *Certificate) Answers(q *Question) error {
 // declared reports whether the notation of a fault is not that of a link fault, crash or outage.
 func declared(notation string) bool { return strings.IndexAny(notation, "LOTCD") != 0 }
 
-// covers reports why some scenario that a question about runs of the same length on the same nodes admits is
-// not admissible here, or has another run.
+// covers checks that every scenario of q, which has the same EOT and nodes, is admissible for c and
+// has the same run.
 func (c *Certificate) covers(q *Question) error {
 	s, t := c.Spec, q.Spec
 	if t.EFF == 1 {
-		t.EFF = 0 // which means the same
+		t.EFF = 0 // EFF 1 and 0 are equivalent
 	}
 	if t.Crashes == 0 {
-		t.CrashUntil = 1 // no node crashes, up to whatever time
+		t.CrashUntil = 1 // irrelevant without crashes
 	}
 	for _, bound := range []struct {
 		name        string
@@ -99,7 +99,7 @@ func (c *Certificate) covers(q *Question) error {
 	return nil
 }
 
-// scenario finds the scenario of these faults and inputs.
+// scenario resolves the notations of faults and inputs to a scenario.
 func (q *Question) scenario(faults, inputs []string) (failure.Scenario, error) {
 	var s failure.Scenario
 	for _, f := range q.Spec.Faults(q.Nodes) {
@@ -123,7 +123,7 @@ func (q *Question) scenario(faults, inputs []string) (failure.Scenario, error) {
 	return s, nil
 }
 
-// Scenario is that of a counterexample of a program, after [datalog.Program.WithChoices].
+// Scenario returns the counterexample's scenario. p must come from [datalog.Program.WithChoices].
 func (c *Certificate) Scenario(p *datalog.Program) (failure.Scenario, error) {
 	return c.of(p).scenario(c.Faults, c.Inputs)
 }

@@ -2,7 +2,7 @@ package certify
 
 import "molly/failure"
 
-// outages says when a node is down, and when it comes back.
+// outages defines the literals for when each node is down and when it restarts.
 func (e *Plain) outages() {
 	n := e.network
 	for _, node := range n.nodes {
@@ -15,7 +15,7 @@ func (e *Plain) outages() {
 	}
 }
 
-// outages lists the outages of a node of some kind, by from and until.
+// outages lists the literals of a node's outages whose interval satisfies is.
 func (n *network) outages(node string, is func(from, until int) bool) (list []int) {
 	for from := 1; from <= n.spec.LastCrash(); from++ {
 		for until := from + 1; until <= n.spec.EFF; until++ {
@@ -27,7 +27,7 @@ func (n *network) outages(node string, is func(from, until int) bool) (list []in
 	return list
 }
 
-// arrivals says when messages arrive that may be late or come twice.
+// arrivals defines the arrival times of messages that may be delayed or duplicated.
 func (e *Plain) arrivals() {
 	for _, l := range e.network.links() {
 		held := e.held(l)
@@ -39,8 +39,8 @@ func (e *Plain) arrivals() {
 	}
 }
 
-// held says, where links keep order, when something that is sent at a time or before, and not lost,
-// arrives by so many rounds late or more, counted from that time.
+// held defines, for a FIFO link, the literals "a message sent at or before this time is not lost
+// and arrives at least this many rounds later than one sent now would".
 func (e *Plain) held(l link) map[lateness]int {
 	n := e.network
 	held := map[lateness]int{}
@@ -56,8 +56,7 @@ func (e *Plain) held(l link) map[lateness]int {
 	return held
 }
 
-// sends lists what there must be for something to be sent that is not lost: no omission, no
-// crash, no outage.
+// sends lists the literals for a message to be sent and not lost: no omission, crash or outage.
 func (n *network) sends(l link, sent int) []int {
 	needs := n.delivers(l, sent)
 	if down := n.down[at{l.from, sent}]; down != 0 {
@@ -66,7 +65,7 @@ func (n *network) sends(l link, sent int) []int {
 	return needs
 }
 
-// delivers lists what there must be for a message not to be lost on its way.
+// delivers lists the literals for a message not to be lost in transit.
 func (n *network) delivers(l link, sent int) (needs []int) {
 	if o := n.fault[failure.Omit(l.from, l.to, sent)]; o != 0 {
 		needs = append(needs, -o)
@@ -77,11 +76,11 @@ func (n *network) delivers(l link, sent int) (needs []int) {
 	return needs
 }
 
-// arrivalsOf says when a message arrives, given what holds it up.
+// arrivalsOf defines a message's arrival times, given the earlier messages that hold it up.
 func (e *Plain) arrivalsOf(l link, sent int, held map[lateness]int) {
 	n := e.network
 	most := n.lateBy(l, sent)
-	late := make([]int, most+2) // by rounds: so many or more; none has none
+	late := make([]int, most+2) // by d: delayed by at least d rounds; unset for 0
 	for d := 1; d <= most; d++ {
 		late[d] = n.late[lateness{l, sent, d}]
 		if n.spec.FIFO {
@@ -93,7 +92,7 @@ func (e *Plain) arrivalsOf(l link, sent int, held map[lateness]int) {
 			}
 		}
 	}
-	var first []int // by rounds: arrives for the first time
+	var first []int // by delay: the original arrives then
 	for d := 0; d <= most; d++ {
 		needs := n.delivers(l, sent)
 		if d > 0 {
@@ -119,7 +118,7 @@ func (e *Plain) arrivalsOf(l link, sent int, held map[lateness]int) {
 	}
 }
 
-// literals is what a need comes to.
+// literals returns the conjunction that encodes a fault condition.
 func (e *Plain) literals(of need) []int {
 	n := e.network
 	switch of.what {

@@ -18,26 +18,26 @@ import (
 	"molly/internal/base/textfile"
 )
 
-// Question is what a certificate answers. The inputs of its specification are those of the
-// program, and are not in the file.
+// Question is the verification problem that a certificate answers. The inputs of Spec come from the
+// program and are not stored.
 type Question struct {
 	Program   string       `json:"program"`             // its Identity or Digest
-	Constants []string     `json:"constants,omitempty"` // what replaces values of its constants, such as K=5
+	Constants []string     `json:"constants,omitempty"` // overridden constants, such as K=5
 	Nodes     []string     `json:"nodes"`
 	Spec      failure.Spec `json:"spec"`
 	Outcomes  string       `json:"outcomes"` // AllOutcomes or FailureFree
 }
 
-// Certificate is an answer with what shows that it is right.
+// Certificate is a verdict with its evidence.
 type Certificate struct {
 	Question
 	Invariant string `json:"invariant"` // such as PrePost
 	Verdict   string `json:"verdict"`   // Certified or Counterexample
-	Vacuous   bool   `json:"vacuous"`   // the failure-free run has nothing to lose
+	Vacuous   bool   `json:"vacuous"`   // the invariant is vacuous in the failure-free run
 
-	// Of a counterexample: its faults, such as O(a,b,1), in order; the inputs that are chosen, such
-	// as bcast("a", "x")@2, in order; and the tuples that its run lacks, such as post("b", "hello")@4,
-	// and those of never with their first times, sorted.
+	// For a counterexample: its faults in order, such as O(a,b,1); its inputs in order, such as
+	// bcast("a", "x")@2; and its violations, sorted: missing tuples such as post("b", "hello")@4,
+	// and never tuples at their first times.
 	Faults   []string `json:"faults,omitempty"`
 	Inputs   []string `json:"inputs,omitempty"`
 	Violated []string `json:"violated,omitempty"`
@@ -46,16 +46,16 @@ type Certificate struct {
 	// reads them, and the proof must rule them out.
 	Impossible []string `json:"impossible,omitempty"`
 
-	// Of a certified program: sets of facts, by name, of which none holds itself up; the
-	// question in DIMACS; and that it has no answer, in DRAT.
+	// For a certified program: the sets of facts, by name, that get loop formulas; the CNF in
+	// DIMACS; and its refutation in DRAT.
 	Loops [][]string `json:"loops,omitempty"`
-	Seal  string     `json:"seal"` // over the header without it, against slips of the hand
+	Seal  string     `json:"seal"` // a hash of the rest of the header, to detect accidental edits
 	CNF   string     `json:"-"`
 	Proof string     `json:"-"`
 	Hints string     `json:"-"` // optional; see [Plain.CheckHintedProof]
 }
 
-// The words of a certificate.
+// The values of a certificate's Outcomes, Invariant and Verdict.
 const (
 	AllOutcomes    = "all"
 	FailureFree    = "failure-free"
@@ -67,10 +67,10 @@ const (
 	Counterexample = "counterexample"
 )
 
-// The lines between the parts of a certificate's file.
+// The section markers of a certificate file.
 const (
 	begin         = "molly certificate 1\n"
-	beginWide     = "molly certificate 2\n" // where the first version has no words for the question
+	beginWide     = "molly certificate 2\n" // for questions that version 1 cannot express
 	beginIdentity = "molly certificate 3\n" // the program is named by its Identity
 	beginPruned   = "molly certificate 4\n" // it has impossible facts or hints
 	cnfStart      = "-- cnf\n"
@@ -79,16 +79,16 @@ const (
 	end           = "-- end\n"
 )
 
-// Digest is over the exact bytes of all source files in the order of reading: the
-// SHA-256 of the lines that hold their SHA-256.
+// Digest hashes the exact bytes of all source files in load order: it is the SHA-256 of their
+// SHA-256 hashes, one per line.
 func Digest(p *dedalus.Program) string {
 	return hashSources(p, func(s dedalus.Source) string { return hash(s.Bytes()) })
 }
 
 func hash(text []byte) string { return fmt.Sprintf("%x", sha256.Sum256(text)) }
 
-// Constants returns the constants of a program, such as K=5 or Leader="a", in the order of the text,
-// and those of them whose values are not those of the text.
+// Constants returns a program's constants in source order, such as K=5 or Leader="a", and the
+// subset that is overridden.
 func Constants(p *dedalus.Program) (all, replaced []string) {
 	for _, k := range p.Constants() {
 		all = append(all, fmt.Sprintf("%s=%v", k.Name, k.Value))
@@ -113,7 +113,7 @@ func InvariantOf(p *datalog.Program) string {
 	return Persistent
 }
 
-// Broken splits what is violated: the tuples that the run lacks, and those of never that it has.
+// Broken splits Violated into missing tuples and never tuples.
 func (c *Certificate) Broken() (lacks, never []string) {
 	for _, tuple := range c.Violated {
 		if c.Invariant != Persistent && strings.HasPrefix(tuple, Never+"(") {
@@ -131,7 +131,7 @@ func (q Question) of(p *datalog.Program) *Question {
 	return &q
 }
 
-// begin is the first line, with the version of the format: the first one that can say this.
+// begin returns the file's first line, with the oldest format version that can express c.
 func (c *Certificate) begin() string {
 	if len(c.Impossible)+len(c.Hints) > 0 {
 		return beginPruned
@@ -147,7 +147,7 @@ func (c *Certificate) begin() string {
 	return beginWide
 }
 
-// Bytes prints the certificate as its file, under its own seal.
+// Bytes returns the certificate file, with a freshly computed Seal.
 func (c *Certificate) Bytes() []byte {
 	sealed := *c
 	sealed.Seal = ""
@@ -168,18 +168,17 @@ func (c *Certificate) header() []byte {
 	e.SetEscapeHTML(false)
 	e.SetIndent("", "  ")
 	if err := e.Encode(c); err != nil {
-		panic(err) // plain data has none
+		panic(err) // plain data always encodes
 	}
 	return b.Bytes()
 }
 
-// ErrNoCertificate says that a text is no certificate that this package can read.
+// ErrNoCertificate reports that a file is not a certificate of a supported version.
 var ErrNoCertificate = errors.New(`the first line must be "molly certificate N", with N from 1 to 4`)
 
-// Parse reads a certificate's file. There is one way to write a certificate: what is read
-// must be printed as the same bytes again, apart from encoding, line endings and final newlines.
-// The error is ErrNoCertificate, or says what is
-// wrong with the form, or which fields contradict each other.
+// Parse reads a certificate file. The format is canonical: the result must print as the same bytes,
+// except for encoding, line endings and final newlines. It fails with ErrNoCertificate, or if the
+// file is malformed or its fields conflict.
 func Parse(file []byte) (*Certificate, error) {
 	file = textfile.Decode(file)
 	if !bytes.HasSuffix(file, []byte(end)) {
@@ -225,7 +224,7 @@ func Parse(file []byte) (*Certificate, error) {
 	return c, nil
 }
 
-// contradiction says what is wrong with a certificate whatever the program is.
+// contradiction checks the certificate's fields, independently of the program.
 func (c *Certificate) contradiction() error {
 	certified := c.Verdict == Certified
 	switch {
@@ -248,7 +247,7 @@ func (c *Certificate) contradiction() error {
 	return c.Question.contradiction()
 }
 
-// contradiction says what is wrong with a question whatever the program is.
+// contradiction checks the question's fields, independently of the program.
 func (q *Question) contradiction() error {
 	if q.Outcomes != AllOutcomes && q.Outcomes != FailureFree {
 		return invalid("invalid outcomes value %.40q", q.Outcomes)
@@ -278,13 +277,13 @@ func (q *Question) contradiction() error {
 	return nil
 }
 
-// tooLarge says that there is too much to list, be it only the faults.
+// tooLarge returns a *SizeError if even the list of faults would be too large.
 func (q *Question) tooLarge() error {
 	n, eff, delay := float64(len(q.Nodes)), float64(q.Spec.EFF), float64(q.Spec.Delay)
 	much := (eff + float64(q.Spec.EOT)) * n * n
 	fates := 1 + delay
 	if q.Spec.Twice {
-		fates += (1 + delay) * max(1, delay) // a second copy, after each first arrival
+		fates += (1 + delay) * max(1, delay) // a duplicate after each possible arrival
 	}
 	much += (eff + delay) * n * n * (fates - 1)
 	if q.Spec.Restarts > 0 {

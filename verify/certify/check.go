@@ -14,18 +14,18 @@ import (
 	"molly/failure"
 )
 
-// InvalidError says why a certificate shows nothing.
+// InvalidError reports why a certificate is invalid.
 type InvalidError struct{ Text string }
 
 func (e *InvalidError) Error() string { return e.Text }
 
 func invalid(format string, args ...any) error { return &InvalidError{fmt.Sprintf(format, args...)} }
 
-// Check holds a certificate against a program. The error is an *InvalidError, a
-// *SizeError, after which nothing is known, or the context's.
+// Check checks a certificate against a program. It fails with an *InvalidError, or inconclusively
+// with a *SizeError or the context's error.
 //
-// Where lrat is not nil, the proof of a certified program is written to it in LRAT, as it
-// is checked; an error of writing is returned, too.
+// If lrat is not nil, it receives the proof in LRAT format as it is checked, and write errors are
+// returned too.
 func Check(ctx context.Context, program *dedalus.Program, c *Certificate, lrat io.Writer) error {
 	_, err := CheckVersion(ctx, program, c, lrat)
 	return err
@@ -63,7 +63,7 @@ func (c *Certificate) checkVerdict(ctx context.Context, p *datalog.Program, lrat
 	return k.certified(ctx, c, lrat)
 }
 
-// constants says which constant has another value in the program than in the certificate.
+// constants returns an error if a constant differs between the program and the certificate.
 func (c *Certificate) constants(program *dedalus.Program) error {
 	all, replaced := Constants(program)
 	for _, k := range c.Constants {
@@ -81,7 +81,7 @@ func (c *Certificate) constants(program *dedalus.Program) error {
 	return nil
 }
 
-// check is a question with the failure-free run, which says what is owed.
+// check is a question with its failure-free run, which determines the required tuples.
 type check struct {
 	*Question
 	program   *datalog.Program
@@ -112,20 +112,20 @@ func (k *check) run(ctx context.Context, s failure.Scenario) (*naive.Result, err
 	return r, context.Cause(ctx)
 }
 
-// vacuous reports whether the failure-free run has nothing to lose. Where there is never, it
-// always has: never is empty.
+// vacuous reports whether the invariant is vacuous in the failure-free run. An invariant with never
+// rules is not.
 func (k *check) vacuous() bool {
 	return k.program.Never == datalog.NoRelation && !slices.ContainsFunc(k.free.Outcomes(k.program), func(t naive.Tuple) bool {
-		return !k.program.HasInvariant() || k.owed(t.Args)
+		return !k.program.HasInvariant() || k.required(t.Args)
 	})
 }
 
-// owed reports whether a tuple that pre has must be in post.
-func (k *check) owed(args []datalog.Value) bool {
+// required reports whether a pre tuple must be in post.
+func (k *check) required(args []datalog.Value) bool {
 	return k.Outcomes == AllOutcomes || k.free.Holds(k.program.Post, k.Spec.EOT, args)
 }
 
-// counterexample runs the scenario.
+// counterexample checks a counterexample by running its scenario.
 func (k *check) counterexample(ctx context.Context, c *Certificate) error {
 	s, err := k.scenario(c.Faults, c.Inputs)
 	if err != nil {
@@ -151,14 +151,14 @@ func (k *check) counterexample(ctx context.Context, c *Certificate) error {
 	return nil
 }
 
-// violations lists what a run lacks, and the tuples of never with their first times.
+// violations lists a run's missing tuples, and its never tuples at their first times.
 func (k *check) violations(r *naive.Result) (list []naive.Tuple) {
 	if k.invariant == Persistent {
 		return r.Lost(k.program, k.free)
 	}
 	if k.program.HasInvariant() {
 		for _, args := range r.Violated(k.program) {
-			if k.owed(args) {
+			if k.required(args) {
 				list = append(list, naive.Tuple{Relation: k.program.Post, Time: k.Spec.EOT, Args: args})
 			}
 		}
@@ -166,7 +166,7 @@ func (k *check) violations(r *naive.Result) (list []naive.Tuple) {
 	return append(list, r.Never(k.program)...)
 }
 
-// certified derives the question again and checks the proof that it has no answer.
+// certified derives the CNF again and checks its refutation.
 func (k *check) certified(ctx context.Context, c *Certificate, lrat io.Writer) error {
 	listed := map[string]bool{}
 	for _, name := range c.Impossible {
@@ -191,7 +191,7 @@ func (k *check) certified(ctx context.Context, c *Certificate, lrat io.Writer) e
 	return e.CheckHintedProof(ctx, c.Proof, c.Hints, lrat)
 }
 
-// Ask makes a question plain.
+// Ask encodes a question as CNF.
 func Ask(ctx context.Context, p *datalog.Program, q *Question) (*Plain, error) {
 	return AskPruned(ctx, p, q, nil)
 }

@@ -14,26 +14,26 @@ import (
 	"molly/failure"
 )
 
-// Plain is a question as clauses, as docs/certificate-format.md specifies them: they have a
-// model for every admissible scenario that violates the invariant or overflows. A
-// literal is a variable, from 1, or its negation, as in DIMACS.
+// Plain is the direct CNF encoding of a question, as docs/certificate-format.md specifies. It has a
+// model for every admissible scenario that violates the invariant or overflows. Literals are as in
+// DIMACS.
 type Plain struct {
-	Faults     []failure.Fault // variable i+1 says that Faults[i] happens
-	Facts      []*Fact         // those of crash excepted; their variables come next
+	Faults     []failure.Fault // variable i+1 means that Faults[i] happens
+	Facts      []*Fact         // except crash facts; their variables follow those of Faults
 	Variables  int
 	Clauses    [][]int
 	Impossible []string // see Certificate.Impossible
 
 	network   *network
 	byName    map[string]*Fact
-	overflows []int // what must not hold, as well as the violation
+	overflows []int // overflow conditions, which count as violations
 	ctx       context.Context
-	err       error // why there is no more of it
-	seen      []int // by literal, as index has it: the round in which it was met last
+	err       error // why encoding stopped
+	seen      []int // by index(literal): the last round that saw it, for deduplication
 	round     int
 }
 
-// plain grounds the question and makes it clauses.
+// plain grounds the question and encodes it as CNF.
 func (k *check) plain(ctx context.Context) (*Plain, error) {
 	p := k.program
 	g, err := k.ground(ctx)
@@ -80,7 +80,7 @@ func (k *check) plain(ctx context.Context) (*Plain, error) {
 	return e, nil
 }
 
-// newPlain returns a question without clauses, in which the faults have their variables.
+// newPlain returns an encoding that has only the fault variables.
 func newPlain(ctx context.Context, n *network) *Plain {
 	e := &Plain{Faults: n.spec.Faults(n.nodes), network: n, byName: map[string]*Fact{}, seen: make([]int, 2), ctx: ctx}
 	for _, f := range e.Faults {
@@ -100,8 +100,8 @@ func (e *Plain) ended() bool {
 	return e.err != nil
 }
 
-// facts gives each fact its variable, by time, name of the relation and tuple. A fact of
-// crash or outage has that of the crash or outage.
+// facts numbers the facts by time, relation name and tuple. A crash or outage fact uses its fault's
+// variable.
 func (e *Plain) facts(g *grounder) {
 	for _, f := range g.facts {
 		if f.Time == 0 {
@@ -120,7 +120,7 @@ func (e *Plain) facts(g *grounder) {
 	}
 }
 
-// body lists what a firing needs.
+// body lists the literals that a firing requires.
 func (e *Plain) body(f *firing) (needs []int) {
 	for _, p := range f.Premises {
 		needs = append(needs, p.Literal)
@@ -134,8 +134,8 @@ func (e *Plain) body(f *firing) (needs []int) {
 	return needs
 }
 
-// stated says when what supports a fact without a rule does: that it is stated, may be an
-// input, or is kept on stable storage while its node is down.
+// stated defines a fact's supports that have no rule: a program fact, an input, or stable storage
+// during an outage.
 func (e *Plain) stated(f *Fact) {
 	for _, s := range []*Support{f.stated, f.input, f.kept} {
 		if s == nil {
@@ -159,7 +159,7 @@ func (e *Plain) stated(f *Fact) {
 	}
 }
 
-// fact says that a fact holds exactly where the program states it or some support does.
+// fact defines a fact as true if it is given, and otherwise as the OR of its supports.
 func (e *Plain) fact(f *Fact) {
 	var supports []int
 	for _, s := range f.Supports {
@@ -172,7 +172,7 @@ func (e *Plain) fact(f *Fact) {
 	}
 }
 
-// group says which row a group has.
+// group defines the rows of an aggregate group.
 func (e *Plain) group(of *group) {
 	var results []map[string]int
 	for _, c := range of.columns {
@@ -193,7 +193,7 @@ func (e *Plain) group(of *group) {
 	}
 }
 
-// column says which result an aggregate has. It returns what says so, by state.
+// column encodes one aggregate and returns the literal of each result, by state.
 func (e *Plain) column(c *column) map[string]int {
 	reached := map[string]int{(*big.Int)(nil).String(): e.both()}
 	for i, t := range c.items {
@@ -221,7 +221,7 @@ func (e *Plain) column(c *column) map[string]int {
 	return reached
 }
 
-// violations lists what violates the invariant, by tuple.
+// violations lists the literal of each possible violation.
 func (e *Plain) violations(g *grounder) (list []int) {
 	p := g.program
 	for _, f := range e.Facts {
@@ -233,7 +233,7 @@ func (e *Plain) violations(g *grounder) (list []int) {
 		case f.Time != g.Spec.EOT:
 		case g.invariant == Persistent && slices.Contains(p.Persistent, f.Relation) && g.free.Holds(f.Relation, f.Time, f.Args):
 			list = append(list, e.both(-f.Literal))
-		case f.Relation == p.Pre && g.owed(f.Args):
+		case f.Relation == p.Pre && g.required(f.Args):
 			needs := []int{f.Literal}
 			if post := g.facts[naive.Tuple{Relation: p.Post, Time: f.Time, Args: f.Args}.Key()]; post != nil {
 				needs = append(needs, -post.Literal)
@@ -244,8 +244,8 @@ func (e *Plain) violations(g *grounder) (list []int) {
 	return list
 }
 
-// AddLoop says that facts, named as in Fact.Name, do not hold each other up: none of
-// them holds unless one has a support with none of them among its premises.
+// AddLoop adds the loop formula for a set of facts, given by Fact.Name: none holds unless one has a
+// support with no premise in the set.
 func (e *Plain) AddLoop(names []string) error {
 	var loop []*Fact
 	in := map[*Fact]bool{}
@@ -299,14 +299,14 @@ func (e *Plain) variable() int {
 	return e.Variables
 }
 
-// some returns a new variable that holds exactly where one of the literals does.
+// some returns a new variable that is the OR of the literals.
 func (e *Plain) some(literals ...int) int {
 	v := e.variable()
 	e.define(v, literals)
 	return v
 }
 
-// both returns a new variable that holds exactly where all of the literals do.
+// both returns a new variable that is the AND of the literals.
 func (e *Plain) both(literals ...int) int {
 	v := e.variable()
 	negated := make([]int, len(literals))
@@ -317,7 +317,7 @@ func (e *Plain) both(literals ...int) int {
 	return v
 }
 
-// define says that v holds exactly where one of the literals does.
+// define makes v equivalent to the OR of the literals.
 func (e *Plain) define(v int, literals []int) {
 	distinct := []int{-v}
 	e.round++
@@ -333,7 +333,7 @@ func (e *Plain) define(v int, literals []int) {
 	e.clause(distinct...)
 }
 
-// clause adds a clause, unless it has a literal and its negation.
+// clause adds a clause unless it is a tautology.
 func (e *Plain) clause(literals ...int) {
 	e.round++
 	for _, l := range literals {
@@ -345,5 +345,5 @@ func (e *Plain) clause(literals ...int) {
 	e.Clauses = append(e.Clauses, literals)
 }
 
-// index is a place for each literal.
+// index maps a literal to a distinct non-negative integer.
 func index(literal int) int { return max(2*literal, 1-2*literal) }

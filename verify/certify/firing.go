@@ -7,7 +7,7 @@ import (
 	"molly/datalog/naive"
 )
 
-// firing judges an instance. It returns nil for one that no admissible run has.
+// firing evaluates a rule instance. It returns nil if no admissible run has it.
 func (g *grounder) firing(i naive.Instance, now int, read func(datalog.Atom) []naive.Tuple) *firing {
 	f := &firing{instance: naive.Firing{Rule: i.Rule.ID, Time: now, Premises: i.Premises}}
 	judgement := i.Judge(func(a datalog.Atom, p naive.Pattern) bool {
@@ -32,8 +32,8 @@ func (g *grounder) firing(i naive.Instance, now int, read func(datalog.Atom) []n
 	return f
 }
 
-// conclude draws the conclusions of a firing, of a message one at each time at which it may
-// arrive. It reports whether one of them is new.
+// conclude derives a firing's head, once per possible arrival time for a message, and reports
+// whether any fact is new.
 func (g *grounder) conclude(i naive.Instance, f *firing) (changed bool) {
 	r, now := i.Rule, f.instance.Time
 	own := r.Timing != datalog.Deductive && !g.program.GhostRule(r) || g.own[r.Head.Relation]
@@ -70,8 +70,8 @@ func (g *grounder) conclude(i naive.Instance, f *firing) (changed bool) {
 	return g.enter(r, f, then, args)
 }
 
-// location is where the rule of an instance runs: at the first column of its first positive atom
-// that reads now, or of its first one; without positive atoms, at the first column of its head.
+// location returns the node at which an instance runs: the first column of its first positive atom
+// without an absolute time, else of its first positive atom, else of its head.
 func location(i naive.Instance) string {
 	if len(i.Premises) == 0 {
 		return place(i.Head())
@@ -82,9 +82,8 @@ func location(i naive.Instance) string {
 	return place(i.Premises[max(current, 0)].Args)
 }
 
-// ifKept is what a conclusion of an inductive rule at a place needs of that place: that it is up,
-// or, where the relation is stable, that it was so just before. A rule that runs there needs that
-// anyway.
+// ifKept returns the conditions for an inductive head to hold at a location: it is up or, for a
+// stable relation, was up in the previous round. A rule that runs there already implies the latter.
 func (g *grounder) ifKept(relation datalog.RelID, home, place string, then int) []need {
 	switch {
 	case !g.network.mayBeDown(place, then):
@@ -97,7 +96,7 @@ func (g *grounder) ifKept(relation datalog.RelID, home, place string, then int) 
 	return []need{{what: written, node: place, time: then}}
 }
 
-// enter puts a firing into its batch and reports whether its conclusion is new.
+// enter adds a firing to its batch and reports whether its head is new.
 func (g *grounder) enter(r *datalog.Rule, f *firing, then int, args []datalog.Value) bool {
 	g.firings++
 	b := g.batch(r.ID, then)
@@ -113,12 +112,12 @@ func (g *grounder) enter(r *datalog.Rule, f *firing, then int, args []datalog.Va
 	return g.add(naive.Tuple{Relation: r.Head.Relation, Time: then, Args: args}, &f.Support)
 }
 
-// keeps reports whether what a rule concludes is kept on stable storage.
+// keeps reports whether a rule writes to stable storage.
 func (g *grounder) keeps(r *datalog.Rule) bool {
 	return r.Timing == datalog.Inductive && slices.Contains(g.program.Stable, r.Head.Relation)
 }
 
-// batch is what a rule concludes for a time.
+// batch returns the batch for a rule and the time of its heads.
 func (g *grounder) batch(rule, then int) *batch {
 	key := [2]int{rule, then}
 	if g.batches[key] == nil {

@@ -10,15 +10,15 @@ import (
 	"molly/failure"
 )
 
-// The bounds of a direct encoding. What is beyond them has no certificate.
+// Size limits of the direct encoding. Larger problems have no certificate.
 const (
-	maxLooked = 2_000_000_000 // tuples that the grounder reads; a run a tenth of it
+	maxLooked = 2_000_000_000 // tuples read by the grounder; a run may read a tenth of this
 	maxHeld   = 2_000_000     // instances of rules, and rows of one group
-	maxValues = 50_000        // of one aggregate: each has clauses for each binding
+	maxValues = 50_000        // results of one aggregate; each has clauses for each binding
 	maxEOT    = 100_000
 )
 
-// SizeError says that a question is too large to be encoded directly.
+// SizeError reports that a question is too large for the direct encoding.
 type SizeError struct{ Text string }
 
 func (e *SizeError) Error() string { return "the direct encoding is too large: " + e.Text }
@@ -33,20 +33,20 @@ type Fact struct {
 	sure     bool // every admissible run holds it
 	pruned   bool // it is claimed to be impossible, so no rule reads it
 
-	// Supports without a rule, nil where there are none: that it is stated of a node that is up,
-	// that it is an input that is chosen, that it is kept while its node is down.
+	// Supports without a rule, or nil: a program fact at a node that is up, an input that occurs,
+	// and stable storage while the node is down.
 	stated, input, kept *Support
 	is                  failure.Fault // for a fact of crash or outage
 }
 
-// Support is a way in which a fact may come about: a firing, or a row of a group. The
-// premises of a row are those of other facts, earlier in every run, and are left out.
+// Support is one derivation of a fact: a firing or an aggregate row. A row's premises are omitted,
+// because they are earlier in every run and cannot form a loop.
 type Support struct {
 	Premises []*Fact
 	Literal  int
-	needs    []need // what it needs of the faults
-	doubtful bool   // it needs more than its premises and this
-	keeps    bool   // a stable relation keeps what it concludes on stable storage
+	needs    []need // its conditions on the faults
+	doubtful bool   // it has conditions beyond Premises and needs
+	keeps    bool   // it writes to stable storage
 }
 
 func (s *Support) sure() bool {
@@ -57,17 +57,17 @@ func (s *Support) sure() bool {
 type firing struct {
 	Support
 	instance naive.Firing
-	absent   []*Fact // what must not hold
-	overflow bool    // it concludes nothing, but must never hold
+	absent   []*Fact // facts that must not hold
+	overflow bool    // it overflows, so it derives nothing and counts as a violation
 }
 
-// batch is what one rule concludes for one time.
+// batch holds one rule's firings whose heads hold at one time.
 type batch struct {
 	firings []*firing
 	groups  []*group
 }
 
-// grounder finds what may be.
+// grounder over-approximates the facts and firings of all admissible runs.
 type grounder struct {
 	*check
 	network *network
@@ -76,7 +76,7 @@ type grounder struct {
 	tuples  map[naive.Where][]naive.Tuple
 	batches map[[2]int]*batch // by rule and time
 	early   []bool            // by relation: its tuples before EOT matter
-	own     []bool            // by relation: its deductive rules are the nodes' own
+	own     []bool            // by relation: it is part of the protocol, not of an observer
 	known   map[string]bool   // instances, by naive.Firing.Key
 	firings int
 	err     error
@@ -118,7 +118,7 @@ func (g *grounder) add(t naive.Tuple, s *Support) bool {
 	return !known
 }
 
-// fact finds a fact, or makes it.
+// fact returns a tuple's fact, creating it if necessary.
 func (g *grounder) fact(t naive.Tuple) (f *Fact, known bool) {
 	f, known = g.facts[t.Key()]
 	if !known {
@@ -161,16 +161,16 @@ func early(p *datalog.Program) []bool {
 	return early
 }
 
-// own finds the relations whose deductive rules are the nodes' own: an inductive or
-// asynchronous rule depends on them. The other ones are an observer's.
+// own marks the protocol relations: those that an inductive or asynchronous rule depends on. The
+// others are observer relations.
 func own(p *datalog.Program) []bool {
 	own := make([]bool, len(p.Relations))
 	feeding(p, own)
 	return own
 }
 
-// feeding adds to a set of relations those that a rule which is not deductive reads, and those
-// that the deductive rules of the set read.
+// feeding extends a set with the relations that inductive and asynchronous rules read, and closes
+// it under the premises of deductive rules.
 func feeding(p *datalog.Program, set []bool) {
 	for changed := true; changed; {
 		changed = false
@@ -185,8 +185,8 @@ func feeding(p *datalog.Program, set []bool) {
 	}
 }
 
-// settle runs the deductive rules of a stratum until nothing is new; then it finds
-// which of its facts are sure.
+// settle runs a stratum's deductive rules to a fixpoint, then marks the facts that hold in every
+// run.
 func (g *grounder) settle(s datalog.Stratum, now int) {
 	for first, changed := true, true; changed; first = false {
 		changed = false
@@ -212,8 +212,8 @@ func (g *grounder) settle(s datalog.Stratum, now int) {
 	}
 }
 
-// seen is where an atom looks now: nowhere, which is time -1, before the absolute time that it
-// names; crash and outage have no time.
+// seen returns the relation and time that an atom reads. The time is -1 before the atom's absolute
+// time, and 0 for crash and outage.
 func (g *grounder) seen(a datalog.Atom, now int) naive.Where {
 	switch {
 	case a.At > now:
@@ -226,8 +226,7 @@ func (g *grounder) seen(a datalog.Atom, now int) naive.Where {
 	return naive.Where{Relation: a.Relation, Time: now}
 }
 
-// fire finds the instances of a rule at a time and reports whether one of their
-// conclusions is new.
+// fire finds a rule's instances at a time and reports whether they derive a new fact.
 func (g *grounder) fire(r *datalog.Rule, now int) (changed bool) {
 	if g.limit(g.firings, maxHeld, "instances of rules"); g.err != nil {
 		return false

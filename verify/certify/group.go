@@ -9,8 +9,7 @@ import (
 	"molly/datalog"
 )
 
-// group is what an aggregate is computed over: the firings of a rule at a time whose
-// heads agree in the columns that do not aggregate.
+// group holds an aggregate rule's firings at one time that agree on the non-aggregate columns.
 type group struct {
 	key     []datalog.Value
 	members []member
@@ -24,26 +23,24 @@ type member struct {
 	args []datalog.Value
 }
 
-// row is one row that a group may have.
+// row is a possible result of a group.
 type row struct {
 	Support
 	args    []datalog.Value
 	choices []*big.Int // by column: its result
 }
 
-// column is one aggregate of a group, computed item by item. An item occurs when one of
-// its members holds: for sum, an item is one member; for the others, all members that have the
-// same value.
+// column computes one aggregate of a group, item by item. An item occurs if one of its members
+// holds. For sum, each member is an item; otherwise an item is all members with one value.
 type column struct {
 	aggregate datalog.Aggregate
 	items     []item
-	// states[i] are the results that the first i items may have, in order; nil, the
-	// first one, is that none has occurred. The result of min and max is the place of
-	// an item.
+	// states[i] lists the possible results of the first i items, sorted; nil, which comes first,
+	// means that none occurred. For min and max, a result is an item's index.
 	states [][]*big.Int
 }
 
-// item is something that an aggregate counts, adds or compares.
+// item is a value that an aggregate counts, adds or compares.
 type item struct {
 	value   datalog.Value
 	members []*firing
@@ -67,7 +64,7 @@ func (b *batch) collect(r *datalog.Rule, f *firing, args []datalog.Value) {
 	b.groups[i].members = append(b.groups[i].members, member{f, args})
 }
 
-// rows finds the rows that a group may have, all members being known.
+// rows finds the possible rows of a group whose members are complete.
 func (g *grounder) rows(r *datalog.Rule, of *group) []*row {
 	slices.SortFunc(of.members, func(x, y member) int { return x.instance.Compare(y.instance) })
 	overflows := false
@@ -103,7 +100,7 @@ func (g *grounder) rows(r *datalog.Rule, of *group) []*row {
 	return of.rows
 }
 
-// column finds what one aggregate of a group may be.
+// column finds the possible results of one aggregate of a group.
 func (g *grounder) column(of *group, a datalog.Aggregate, at int) *column {
 	c := &column{aggregate: a, states: [][]*big.Int{{nil}}}
 	place := map[datalog.Value]int{}
@@ -139,8 +136,8 @@ func (g *grounder) column(of *group, a datalog.Aggregate, at int) *column {
 	return c
 }
 
-// step calls way for each state before item i: with what it becomes if the item does not
-// occur, unless it is sure to, and with what it becomes if it does.
+// step calls way for each transition over item i: if the item does not occur, unless it always
+// does, and if it does.
 func (c *column) step(i int, way func(from, to *big.Int, occurs bool)) {
 	add := big.NewInt(1)
 	if c.aggregate == datalog.Sum {
@@ -163,7 +160,7 @@ func (c *column) step(i int, way func(from, to *big.Int, occurs bool)) {
 	}
 }
 
-// results lists the last states in which something has occurred.
+// results lists the final states in which some item occurred.
 func (c *column) results() []*big.Int {
 	last := c.states[len(c.states)-1]
 	if last[0] == nil {
@@ -180,7 +177,7 @@ func (c *column) value(s *big.Int) (datalog.Value, bool) {
 	return datalog.Int(s.Int64()), s.IsInt64()
 }
 
-// limit ends the grounding where there are too many of something, and with its context.
+// limit aborts grounding if n exceeds its limit or the context has ended.
 func (g *grounder) limit(n, most int, what string) {
 	if g.err == nil && (n > most || g.work.TooLarge()) {
 		if g.err = context.Cause(g.work.Context); g.err == nil {

@@ -7,22 +7,22 @@ import (
 	"strconv"
 )
 
-// tracer writes a refutation in LRAT: each step with the clauses that unit propagation takes
-// to a conflict, in the order in which it does. What the clauses imply by themselves is written
-// first, a literal a step, so that a step names only what is its own.
+// tracer writes a refutation in LRAT: each step lists the clauses that unit propagation uses to
+// reach a conflict, in order. Top-level implications are written first, as unit clauses, so that
+// steps need not repeat them.
 //
 // A nil tracer writes nothing.
 type tracer struct {
 	w     *bufio.Writer
-	last  int   // the number of the last clause; those of the question have the first ones
-	given int   // how many the question has
-	added []int // the numbers of the clauses that the steps of the proof added
-	unit  []int // by variable: the number of the clause that holds its literal alone, or 0
-	told  int   // how much of the trail has such clauses
+	last  int   // the last clause ID; the CNF's clauses come first
+	given int   // number of clauses in the CNF
+	added []int // the IDs of the clauses that proof steps added
+	unit  []int // by variable: the ID of its unit clause, or 0
+	told  int   // length of the trail prefix that has unit clauses
 
 	marks []int // by variable: the round in which it was marked
 	round int
-	hints []int // of the step that is being written
+	hints []int // for the current step
 }
 
 func newTracer(w io.Writer, e *Plain) *tracer {
@@ -33,7 +33,7 @@ func newTracer(w io.Writer, e *Plain) *tracer {
 	return &tracer{w: bufio.NewWriter(w), last: len(e.Clauses), given: len(e.Clauses), unit: make([]int, n), marks: make([]int, n)}
 }
 
-// number is the number of a clause of the refutation.
+// number returns the LRAT ID of a clause of the refutation.
 func (t *tracer) number(clause int) int {
 	if clause < t.given {
 		return clause + 1
@@ -41,7 +41,7 @@ func (t *tracer) number(clause int) int {
 	return t.added[clause-t.given]
 }
 
-// drawn writes what a clause that was added implies: literals, and the contradiction at last.
+// drawn writes the unit clauses that a new clause implies, and the empty clause at the end.
 func (t *tracer) drawn(r *refutation) {
 	if t == nil || r.err != nil {
 		return
@@ -66,8 +66,7 @@ func (t *tracer) drawn(r *refutation) {
 	}
 }
 
-// step writes a step of the proof, where its negation, assumed from a place of the trail
-// on, has led to a conflict.
+// step writes a proof step whose negation, assumed at trail position from, led to a conflict.
 func (t *tracer) step(r *refutation, clause []int, from int) {
 	t.begin(clause)
 	if r.broken == assumed { // one of its literals is true
@@ -90,7 +89,7 @@ func (t *tracer) step(r *refutation, clause []int, from int) {
 	t.added = append(t.added, t.last)
 }
 
-// begin begins the hints of a clause, whose own literals need none.
+// begin starts the hints for a clause, whose own literals need none.
 func (t *tracer) begin(clause []int) {
 	t.round++
 	t.hints = t.hints[:0]
@@ -99,7 +98,7 @@ func (t *tracer) begin(clause []int) {
 	}
 }
 
-// need marks the variables of a clause. Those that a unit clause decides are hints.
+// need marks a clause's variables and adds their unit clauses to the hints.
 func (t *tracer) need(clause []int) {
 	for _, l := range clause {
 		if v := max(l, -l); t.marks[v] != t.round {
@@ -120,10 +119,10 @@ func (t *tracer) write(clause, hints []int) {
 		}
 		line = append(line, " 0"...)
 	}
-	_, _ = t.w.Write(append(line, '\n')) // end tells the first error
+	_, _ = t.w.Write(append(line, '\n')) // end returns the first write error
 }
 
-// end reports whether everything could be written.
+// end flushes the output and returns any write error.
 func (t *tracer) end() error {
 	if t == nil {
 		return nil

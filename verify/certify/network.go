@@ -7,24 +7,24 @@ import (
 	"molly/failure"
 )
 
-// network says what may happen to messages and nodes under a specification, and by clauses
-// (admissible.go, arrive.go) when it does.
+// network describes the possible faults of messages and nodes. admissible.go and arrive.go encode
+// their effects.
 type network struct {
 	spec      failure.Spec
 	nodes     []string
-	lossy     map[link]bool // the links that lose, delay and double messages
+	lossy     map[link]bool // the links that can lose, delay and duplicate messages
 	crashable map[string]bool
 
-	// What the encoder has made of it, by literal.
-	fault   map[failure.Fault]int // the fault is there, or the input chosen
-	late    map[lateness]int      // so many rounds or more, or lost
-	crashed map[at]int            // then or earlier
+	// The literals that the encoder has defined.
+	fault   map[failure.Fault]int // the fault or input occurs
+	late    map[lateness]int      // delayed by at least that many rounds, or lost
+	crashed map[at]int            // crashed at or before that time
 	down    map[at]int
-	back    map[at]int // from an outage, then
+	back    map[at]int // restarts at that time
 	arrived map[arrival]int
 }
 
-// link is from one node to another one.
+// link is a directed pair of nodes.
 type link struct{ from, to string }
 
 // at is a node at a time.
@@ -33,13 +33,13 @@ type at struct {
 	time int
 }
 
-// lateness is that of what is sent on a link at a time, in rounds.
+// lateness is a delay, in rounds, of the messages sent on a link at a time.
 type lateness struct {
 	link
 	sent, rounds int
 }
 
-// arrival is that of what is sent on a link at a time, first or second.
+// arrival is an arrival time of the messages sent on a link at a time, or of their duplicates.
 type arrival struct {
 	link
 	sent, time int
@@ -60,7 +60,7 @@ func newNetwork(q *Question) *network {
 	return n
 }
 
-// links lists the links that lose, in the order of the nodes.
+// links lists the lossy links, in node order.
 func (n *network) links() (list []link) {
 	for _, from := range n.nodes {
 		for _, to := range n.nodes {
@@ -72,9 +72,9 @@ func (n *network) links() (list []link) {
 	return list
 }
 
-// lateBy is by how many rounds the first arrival of a message may be late.
+// lateBy returns the maximum delay of a message.
 func (n *network) lateBy(l link, sent int) int {
-	last := n.spec.EFF - 1 // the last time at which something is late by itself
+	last := n.spec.EFF - 1 // the last send time that a delay fault can have
 	switch {
 	case !n.lossy[l] || last < 1:
 		return 0
@@ -86,7 +86,7 @@ func (n *network) lateBy(l link, sent int) int {
 	return 0
 }
 
-// copyBy is by how many rounds a second copy may come after the first; 0 where there is none.
+// copyBy returns the maximum gap between a message and its duplicate, or 0 if it can have none.
 func (n *network) copyBy(l link, sent int) int {
 	if !n.lossy[l] || !n.spec.Twice || sent >= n.spec.EFF {
 		return 0
@@ -94,10 +94,10 @@ func (n *network) copyBy(l link, sent int) int {
 	return max(n.spec.Delay, 1)
 }
 
-// moves reports whether a message may arrive at another time than the next one.
+// moves reports whether a message may be delayed or duplicated.
 func (n *network) moves(l link, sent int) bool { return n.lateBy(l, sent) > 0 || n.copyBy(l, sent) > 0 }
 
-// arrivals are the times at which a message may arrive, as far as the run goes.
+// arrivals lists a message's possible arrival times up to EOT.
 func (n *network) arrivals(l link, sent int) (times []int) {
 	for t := sent + 1; t <= min(n.spec.EOT, sent+1+n.lateBy(l, sent)+n.copyBy(l, sent)); t++ {
 		times = append(times, t)
@@ -105,39 +105,39 @@ func (n *network) arrivals(l link, sent int) (times []int) {
 	return times
 }
 
-// mayBeDown reports whether a place may be down at a time.
+// mayBeDown reports whether a location may be down at a time.
 func (n *network) mayBeDown(place string, time int) bool {
 	return n.spec.Restarts > 0 && n.crashable[place] && time >= 1 && time < n.spec.EFF
 }
 
-// mayComeBack reports whether a node may come back at a time.
+// mayComeBack reports whether a node may restart at a time.
 func (n *network) mayComeBack(node string, time int) bool {
 	return n.mayBeDown(node, time-1)
 }
 
-// need is what a support needs of the faults.
+// need is a condition on the faults that a support requires.
 type need struct {
 	what needed
 	node string
 	time int
-	to   string        // of a message that node sends at the time
+	to   string        // the receiver of the message that node sends at time
 	at   int           // when the message arrives
-	fact failure.Fault // the input that is chosen
+	fact failure.Fault // the input that must occur
 }
 
-// needed tells needs apart.
+// needed is the kind of a need.
 type needed uint8
 
 const (
-	arriving needed = iota // what node sends at the time arrives
+	arriving needed = iota // the message that node sends at time arrives
 	up                     // node is up at the time
-	written                // it is, or was just before
-	back                   // it comes back at the time
-	isDown                 // it is down at the time
-	chosen                 // the input is there
+	written                // node is up at time or the time before
+	back                   // node restarts at time
+	isDown                 // node is down at time
+	chosen                 // the input occurs
 )
 
-// ifUp is that a place is up at a time, unless it always is.
+// ifUp returns the condition that a location is up at a time, or nil if it always is.
 func (n *network) ifUp(place string, time int) []need {
 	if !n.mayBeDown(place, time) {
 		return nil
@@ -145,7 +145,7 @@ func (n *network) ifUp(place string, time int) []need {
 	return []need{{what: up, node: place, time: time}}
 }
 
-// ifArrives is that a message between nodes arrives at a time, unless it always does.
+// ifArrives returns the conditions for a message to arrive at a time, or nil if it always does.
 func (n *network) ifArrives(l link, sent, time int) (needs []need) {
 	lost := n.lossy[l] && sent < n.spec.EFF && !n.spec.NoLoss || n.crashable[l.from]
 	if l.from != l.to && (lost || n.moves(l, sent)) {
@@ -159,7 +159,7 @@ func (n *network) isNode(v datalog.Value) bool {
 	return v.Type() == datalog.Text && slices.Contains(n.nodes, v.Text())
 }
 
-// place is the first column of a tuple, or "", which is no node.
+// place returns a tuple's location, or "" if that is not a string.
 func place(args []datalog.Value) string {
 	if len(args) == 0 || args[0].Type() != datalog.Text {
 		return ""

@@ -9,25 +9,25 @@ import (
 	"strings"
 )
 
-// refutation is clauses with what unit propagation draws from them.
+// refutation is a clause database with its unit propagation state.
 //
-// Invariant between calls: trail holds the literals that are true, and all that they imply is
-// among them. A clause of two literals or more is watched by its first two: neither is
-// false, or the clause has a true literal.
+// Invariant between calls: trail holds the true literals and is closed under propagation. A clause
+// of two or more literals is watched by its first two: neither is false, or the clause has a true
+// literal.
 type refutation struct {
-	zero    int       // where literal 0 would be in holds and watches
+	zero    int       // the index of literal 0 in holds and watches
 	holds   []bool    // by literal
 	watches [][]watch // by literal: the clauses that watch it
 	trail   []int
 	clauses [][]int
-	closed  bool  // there is a conflict, whatever else holds
-	why     []int // by variable, where it is true or false: the clause that says so, or assumed
-	broken  int   // the clause that the last conflict left no literal, or assumed
+	closed  bool  // there is a top-level conflict
+	why     []int // by assigned variable: its reason clause, or assumed
+	broken  int   // the last conflict's clause, or assumed
 	hinted  []int // by variable: the last step whose hint names it
 	scope   int   // the step whose hint limits propagation, or 0
 	ctx     context.Context
-	looked  int   // watches, since the context was asked
-	err     error // why what is drawn is incomplete
+	looked  int   // watches visited since the context was last checked
+	err     error // why propagation stopped early
 }
 
 // A watch names a clause and one of its other literals. While that literal is true, the clause
@@ -37,7 +37,7 @@ type watch struct {
 	binary        bool
 }
 
-// assumed marks what a step assumes, where others have a clause.
+// assumed is the reason of a literal that a proof step assumes.
 const assumed = -1
 
 func newRefutation(ctx context.Context, variables int) *refutation {
@@ -50,7 +50,7 @@ func newRefutation(ctx context.Context, variables int) *refutation {
 func (r *refutation) isTrue(literal int) bool  { return r.holds[r.zero+literal] }
 func (r *refutation) isFalse(literal int) bool { return r.holds[r.zero-literal] }
 
-// set makes a literal true, for a clause says so. It reports false where it is false already.
+// set assigns a literal with a reason clause. It returns false if the literal is already false.
 func (r *refutation) set(literal, clause int) bool {
 	if r.isFalse(literal) {
 		r.broken = clause
@@ -64,7 +64,7 @@ func (r *refutation) set(literal, clause int) bool {
 	return true
 }
 
-// add adds a clause for good, with what it implies.
+// add adds a clause permanently and propagates it.
 func (r *refutation) add(clause []int) {
 	c := append([]int(nil), clause...)
 	free := 0 // the literals that are not false come first
@@ -88,8 +88,7 @@ func (r *refutation) add(clause []int) {
 	}
 }
 
-// propagate draws what the trail from a place on implies. It reports false when it meets
-// a conflict.
+// propagate runs unit propagation from a trail position. It returns false on a conflict.
 func (r *refutation) propagate(from int) bool {
 	for ; from < len(r.trail); from++ {
 		falsified := -r.trail[from]
@@ -111,7 +110,7 @@ func (r *refutation) propagate(from int) bool {
 				for next < len(c) && r.isFalse(c[next]) {
 					next++
 				}
-				if w.other = int32(c[0]); next < len(c) && !r.isTrue(c[0]) { // watch another one
+				if w.other = int32(c[0]); next < len(c) && !r.isTrue(c[0]) { // move the watch
 					c[1], c[next] = c[next], c[1]
 					r.watches[r.zero+c[1]] = append(r.watches[r.zero+c[1]], w)
 					continue
@@ -128,8 +127,8 @@ func (r *refutation) propagate(from int) bool {
 	return true
 }
 
-// implies reports whether a clause follows by unit propagation: if all of its literals are
-// false, there is a conflict. Where there is a tracer, it writes how.
+// implies reports whether a clause is RUP: assuming its negation leads to a conflict by unit
+// propagation. A tracer, if given, records the derivation.
 func (r *refutation) implies(clause []int, t *tracer) bool {
 	from := len(r.trail)
 	conflict := false
@@ -147,10 +146,9 @@ func (r *refutation) implies(clause []int, t *tracer) bool {
 	return conflict
 }
 
-// CheckProof reports why a proof does not show that the clauses have no model. Lines that
-// delete are read and not obeyed: more clauses imply more. The error is an *InvalidError or
-// the context's. Where lrat is not nil, the steps are written to it in LRAT, and an error of
-// writing is returned, too.
+// CheckProof checks that a proof refutes the clauses. Deletion lines are parsed but ignored, which
+// is sound for RUP. It fails with an *InvalidError or the context's error. If lrat is not nil, it
+// receives the steps in LRAT format, and write errors are returned too.
 func (e *Plain) CheckProof(ctx context.Context, proof string, lrat io.Writer) error {
 	return e.CheckHintedProof(ctx, proof, "", lrat)
 }
@@ -219,8 +217,8 @@ func (r *refutation) limit(step int, hint string) (ok bool) {
 	return true
 }
 
-// step reads a line of a proof: its literals, no variable twice, and whether it deletes.
-// There is one way to write it.
+// step parses a proof line in canonical form: its literals, with no repeated variable, and whether
+// it is a deletion.
 func step(line string) (clause []int, deletes, ok bool) {
 	rest, deletes := strings.CutPrefix(line, "d ")
 	rest, ok = strings.CutSuffix(rest, "0\n")

@@ -8,8 +8,7 @@ import (
 	"molly/failure"
 )
 
-// timeless adds the facts of crash and outage: each is there for every node as observer, and holds
-// where the fault is there.
+// timeless adds the crash and outage facts for every observer. Each holds if its fault occurs.
 func (g *grounder) timeless() {
 	add := func(relation datalog.RelID, fault failure.Fault, times ...int) {
 		for _, o := range g.Nodes {
@@ -31,8 +30,7 @@ func (g *grounder) timeless() {
 	}
 }
 
-// state adds what holds at a time without a rule: the facts of the program, its inputs, and the
-// built-in relations.
+// state adds the base facts of a time: program facts, inputs and built-in relations.
 func (g *grounder) state(now int) {
 	p := g.program
 	for _, f := range p.Facts {
@@ -72,7 +70,7 @@ func (g *grounder) state(now int) {
 	}
 }
 
-// give adds a fact that holds at a time where its place is up.
+// give adds a fact that holds if its location is up.
 func (g *grounder) give(relation datalog.RelID, now int, args []datalog.Value) {
 	t := naive.Tuple{Relation: relation, Time: now, Args: args}
 	needs := g.network.ifUp(place(args), now)
@@ -86,7 +84,7 @@ func (g *grounder) give(relation datalog.RelID, now int, args []datalog.Value) {
 	}
 }
 
-// mayGive adds what an input is at a time, where it is chosen and its place is up.
+// mayGive adds an input's fact, which holds if the input occurs and its location is up.
 func (g *grounder) mayGive(number, now int) {
 	in, fault := g.program.Inputs[number], g.Spec.Inputs.At(number, now)
 	if fault.Kind.IsFault() && !g.Spec.InBounds(fault) {
@@ -100,8 +98,7 @@ func (g *grounder) mayGive(number, now int) {
 	f.input = s
 }
 
-// keep adds what nodes that may be down have on stable storage: what was kept just before, by an
-// inductive rule or in this way.
+// keep carries the previous round's tuples on stable storage forward at nodes that may be down.
 func (g *grounder) keep(now int) {
 	for _, relation := range g.program.Stable {
 		for _, t := range g.tuples[naive.Where{Relation: relation, Time: now - 1}] {
@@ -127,7 +124,7 @@ func (g *grounder) support(t naive.Tuple) (*Fact, *Support) {
 	return f, s
 }
 
-// receive adds the rows of what has arrived, and of what was concluded for the next time.
+// receive adds the aggregate rows of the @async and @next rules whose heads hold now.
 func (g *grounder) receive(now int) {
 	for i := range g.program.Rules {
 		if r := &g.program.Rules[i]; r.Timing != datalog.Deductive {
@@ -136,7 +133,7 @@ func (g *grounder) receive(now int) {
 	}
 }
 
-// addRows adds the rows of the groups that a rule has at a time.
+// addRows adds the rows of a rule's groups at a time.
 func (g *grounder) addRows(r *datalog.Rule, then int) {
 	for _, group := range g.batch(r.ID, then).groups {
 		for _, row := range g.rows(r, group) {

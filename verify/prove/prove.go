@@ -4,6 +4,8 @@
 // (environment.go) and whose state is finite (domain.go). Random runs estimate the recovery time,
 // and IC3 proves it or finds a slower execution (search.go). A concrete run confirms every
 // witness, and a new solver checks every inductive invariant.
+//
+// This package is low-level; docs/library.md lists the packages that most users need.
 package prove
 
 import (

@@ -15,6 +15,8 @@
 // What one node sends another at one time is one arrow. Labels are on or beside their arrows. They
 // never cover each other: a row grows until its labels fit (labels.go). Below the last time
 // are the outcomes, each under its node.
+//
+// This package is low-level; docs/library.md lists the packages that most users need.
 package lamport
 
 import (

@@ -1,18 +1,17 @@
-// Package layered lays out a graph whose nodes have layers: it finds the order of the nodes
-// in each layer and their places, and routes the edges. It is the method of Sugiyama, Tagawa
-// and Toda, of which the first step is given.
+// Package layered lays out a graph whose nodes are already assigned to layers, by the method of
+// Sugiyama, Tagawa and Toda.
 //
-//	dummies     an edge over several layers gets a dummy in each of them (graph.go). Edges
-//	            that end at the same node share their dummies: they run together.
-//	order       sweeps down and up sort each layer by the barycentres of the neighbours, and
-//	            exchange adjacent nodes as long as that saves crossings; the best order of
-//	            several starts is kept (order.go, crossings.go)
-//	places      Brandes and Köpf's alignment: dummies of one edge are straight below each
-//	            other, and nodes near the medians of their neighbours (place.go)
-//	            where that is too wide, each layer is placed by itself, as near to its
-//	            neighbours as the width allows, in sweeps down and up (narrow.go)
-//	routes      an edge is upright inside a layer and curves only between layers, where
-//	            there are no nodes: so no edge touches a node that it does not end at (route.go)
+//	dummies     a long edge gets a dummy node in each layer that it crosses (graph.go); edges
+//	            with the same target share their dummies
+//	order       barycenter sweeps and adjacent swaps reduce crossings; the best of several
+//	            starts is kept (order.go, crossings.go)
+//	positions   Brandes and Köpf's alignment keeps long edges straight and nodes near the medians
+//	            of their neighbors (place.go); if that is too wide, sweeps place each layer as
+//	            close to its neighbors as the width allows (narrow.go)
+//	routes      an edge is vertical within a layer and curves only between layers, so it touches
+//	            no nodes except its endpoints (route.go)
 //
-// Nodes may have lanes: then each lane is a separate column.
+// Nodes may have lanes, each of which is a separate column.
+//
+// This package is low-level; docs/library.md lists the packages that most users need.
 package layered

@@ -1,17 +1,17 @@
-// Package lineage draws a rule/goal graph, time upwards: what a goal depends on is below
-// it, in the band of its time.
+// Package lineage draws a rule/goal graph with time running upwards. A goal's dependencies are
+// below it, each in the band for its time.
 //
-//	round box   a goal; dashed where it does not hold, with a double bottom where it is given,
-//	            with a dagger where it is a crash
+//	round box   a goal: dashed if false, double bottom if a base fact, dagger if a crash
 //	thick box   a root
 //	small box   a rule
 //	hexagon     a message
-//	✗, red      what faults took
-//	ring        the frontier: where what holds borders on what does not
-//	box alone   faults that nothing in the graph names
+//	✗, red      removed by faults
+//	ring        the frontier between true and false goals
+//	box alone   faults that appear nowhere else in the graph
 //
-// A node is drawn once, however often it is used. A large graph is folded (fold.go), and the
-// picture says so.
+// A shared node is drawn once. A large graph is folded (fold.go), with a note in the picture.
+//
+// This package is low-level; docs/library.md lists the packages that most users need.
 package lineage
 
 import (

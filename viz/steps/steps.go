@@ -3,6 +3,8 @@
 //
 // Times are logical: each event is placed as early as happens-before allows, so concurrent events
 // appear side by side.
+//
+// This package is low-level; docs/library.md lists the packages that most users need.
 package steps
 
 import (

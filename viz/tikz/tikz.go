@@ -1,7 +1,7 @@
-// Package tikz writes a scene as a TikZ picture, to be read with \input and edited by hand.
+// Package tikz writes a scene as a TikZ picture for \input and manual editing.
 //
-// Text is set in the document's fonts. Where one is wider than Liberation, it is set as narrow as the
-// layout has it, so that it stays in its box: \usepackage[scaled]{helvet} has the same widths.
+// Text uses the document's fonts. If one is wider than Liberation, the text is condensed to fit its
+// box; \usepackage[scaled]{helvet} has the same widths.
 package tikz
 
 import (

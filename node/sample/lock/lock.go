@@ -1,4 +1,6 @@
 // Package lock is a lock server and its clients: the example of docs/nodes.md.
+//
+// This package is low-level; docs/library.md lists the packages that most users need.
 package lock
 
 import (

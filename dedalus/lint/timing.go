@@ -7,9 +7,9 @@ import (
 	"molly/eval"
 )
 
-// apart looks for the reason why a rule never fires in the times of its premises: in the failure-free run all of them
-// hold for the same values, but never together, because one is gone when another one comes, and nothing
-// keeps it. It reports what is gone.
+// apart checks whether a rule never fires because of timing: in the failure-free run its premises
+// all hold for the same values, but never at the same time, because one is not persisted. It
+// returns that premise.
 func (l *linter) apart(r *datalog.Rule) (gone, bool, error) {
 	p := *l.datalog()
 	probe, vars, ok := atAnyTime(&p, r)
@@ -44,7 +44,7 @@ func (l *linter) apart(r *datalog.Rule) (gone, bool, error) {
 	return first, found, nil
 }
 
-// moments are the times of the premises of a rule for some values of its variables.
+// moments examines when a rule's premises hold under one variable binding.
 type moments struct {
 	*linter
 	run    *eval.Run
@@ -52,8 +52,8 @@ type moments struct {
 	values map[datalog.VarID]datalog.Value
 }
 
-// apart finds the premise that is gone when the last one comes; together means that there is a time at which all
-// hold.
+// apart finds the premise that no longer holds when the last one becomes true. together reports
+// that all hold at some time.
 func (m *moments) apart() (g gone, missed, together bool) {
 	eot := m.setting.Spec.EOT
 	var latest *datalog.Literal
@@ -62,7 +62,7 @@ func (m *moments) apart() (g gone, missed, together bool) {
 	for t := range common {
 		common[t] = t > 0
 	}
-	facts := map[*datalog.Literal][]eval.FactID{} // by premise, in the order of time
+	facts := map[*datalog.Literal][]eval.FactID{} // by premise, in time order
 	for i := range m.rule.Body {
 		lit := &m.rule.Body[i]
 		if lit.Kind != datalog.Positive {
@@ -138,9 +138,9 @@ func (m *moments) matches(terms []datalog.Term, args []datalog.Value) bool {
 	return true
 }
 
-// atAnyTime adds to a copy of the program a relation whose tuples, at the end of a run, are the values for
-// which each of a rule's positive premises has held at some time, whatever it negates. It is false where a premise
-// computes something, or reads a builtin relation.
+// atAnyTime adds a probe relation to a copy of the program. At the end of a run it holds the
+// bindings for which each positive premise of r held at some time; negations are ignored. ok is
+// false if a premise computes a value or reads a builtin relation.
 func atAnyTime(p *datalog.Program, r *datalog.Rule) (probe datalog.RelID, vars []datalog.VarID, ok bool) {
 	latches := map[datalog.RelID]datalog.RelID{}
 	var body []datalog.Literal
@@ -185,7 +185,7 @@ func atAnyTime(p *datalog.Program, r *datalog.Rule) (probe datalog.RelID, vars [
 	return addRule(p, columns, rule), vars, true
 }
 
-// addLatch adds a relation that holds what another one has held.
+// addLatch adds a relation that accumulates every tuple of another.
 func addLatch(p *datalog.Program, of datalog.RelID) datalog.RelID {
 	types := p.Relations[of].Types
 	rule := datalog.Rule{}

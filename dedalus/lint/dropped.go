@@ -9,16 +9,16 @@ import (
 	"molly/eval"
 )
 
-// gone is a tuple that a premise needs at a time at which it holds no longer.
+// gone is a tuple that no longer holds when a premise needs it.
 type gone struct {
 	premise *datalog.Literal
-	fact    datalog.Fact // when it held last
+	fact    datalog.Fact // at the last time it held
 	need    int          // when it is needed
-	with    string       // with what else; "" where that is the end of the run
+	with    string       // the tuple it must join with, or "" if it is needed at EOT
 }
 
-// outcomes warns of what post had in the failure-free run and has not at its end, where pre asks for it
-// and nothing keeps what it came from.
+// outcomes warns about post tuples that pre requires and that hold during the failure-free run but
+// not at EOT, because their source is not persisted.
 func (l *linter) outcomes() error {
 	p := l.datalog()
 	if !p.HasInvariant() {
@@ -38,8 +38,9 @@ func (l *linter) outcomes() error {
 	return nil
 }
 
-// blame finds of what a fact was concluded that would have to be kept: it goes through deductive rules down
-// to what a fact, a message or an @next rule gives for one time. need says when, and with what.
+// blame finds the tuple that must be persisted for f to keep holding. It follows deductive rules
+// down to a transient tuple from a fact, a message or an @next rule. need gives the time and
+// context.
 func (l *linter) blame(run *eval.Run, f eval.FactID, need gone, seen map[eval.FactID]bool) (gone, bool) {
 	if seen[f] {
 		return gone{}, false
@@ -74,12 +75,12 @@ func (l *linter) blame(run *eval.Run, f eval.FactID, need gone, seen map[eval.Fa
 	return gone{}, false
 }
 
-// lost is what is to blame for a tuple of a premise that does not hold when it is needed: the tuple, or
-// what it was concluded from.
+// lost returns the cause of a premise's tuple expiring too early: the tuple itself, or one it was
+// derived from.
 func (l *linter) lost(run *eval.Run, lit *datalog.Literal, f eval.FactID, need gone, seen map[eval.FactID]bool) (gone, bool) {
 	switch r := lit.Atom.Relation; {
 	case kept(l.datalog(), r):
-		return gone{}, false // by a rule that ends it, which may be meant
+		return gone{}, false // a rule deletes it, perhaps on purpose
 	case given(l.datalog(), r):
 		need.premise, need.fact = lit, run.Fact(f)
 		return need, true
@@ -87,7 +88,7 @@ func (l *linter) lost(run *eval.Run, lit *datalog.Literal, f eval.FactID, need g
 	return l.blame(run, f, need, seen)
 }
 
-// kept reports whether some @next rule carries a relation on.
+// kept reports whether an @next rule persists a relation.
 func kept(p *datalog.Program, r datalog.RelID) bool {
 	return slices.ContainsFunc(p.Rules, func(rule datalog.Rule) bool {
 		return rule.Head.Relation == r && rule.Timing == datalog.Inductive &&
@@ -95,8 +96,8 @@ func kept(p *datalog.Program, r datalog.RelID) bool {
 	})
 }
 
-// given reports whether a relation has tuples that hold for one time: facts, inputs, messages, and what
-// @next rules conclude.
+// given reports whether a relation has transient tuples from facts, inputs, messages or @next
+// rules.
 func given(p *datalog.Program, r datalog.RelID) bool {
 	return slices.ContainsFunc(p.Facts, func(f datalog.Fact) bool { return f.Relation == r }) ||
 		slices.ContainsFunc(p.Inputs, func(in datalog.Input) bool { return in.Relation == r }) ||
@@ -105,7 +106,8 @@ func given(p *datalog.Program, r datalog.RelID) bool {
 		})
 }
 
-// origin is the place of the first fact, input or rule that gives a relation tuples for one time.
+// origin returns the position of the first fact, input or rule that gives a relation transient
+// tuples.
 func origin(p *datalog.Program, r datalog.RelID) datalog.Position {
 	for _, f := range p.Facts {
 		if f.Relation == r {
@@ -121,7 +123,7 @@ func origin(p *datalog.Program, r datalog.RelID) datalog.Position {
 	return p.Rules[i].Pos
 }
 
-// dropped takes up a finding, unless the text alone has shown it.
+// dropped records a warning, unless the static checks already reported it.
 func (l *linter) dropped(g gone, found bool) bool {
 	if !found {
 		return false

@@ -12,7 +12,7 @@ import (
 	"molly/node/trace"
 )
 
-// Problem says in a line why a trace is not as expected, or why nothing is known of it; it is "" where all is well.
+// Problem returns a one-line reason why a trace failed or is inconclusive, or "" if it passed.
 func (r *Result) Problem() string {
 	if r.Summary != "" && r.Status != OK {
 		return r.Summary
@@ -34,7 +34,7 @@ func (r *Result) Problem() string {
 	return ""
 }
 
-// String says in a line what came of the trace.
+// String returns a one-line summary of the result.
 func (r *Result) String() string {
 	switch {
 	case r.Status != OK:
@@ -61,7 +61,7 @@ func (r *Result) absent(subject string) string {
 	return subject + " no longer occurs: " + r.followed()
 }
 
-// violated says what is violated now, where, and what was.
+// violated describes the current violation, its position and the recorded one.
 func (r *Result) violated() string {
 	if r.Retries > 0 {
 		return fmt.Sprintf("%s, in variation %d under another seed; the run diverged at event %d",
@@ -88,7 +88,7 @@ func (r *Result) violated() string {
 	return text
 }
 
-// differs says the first difference, and how far the trace could be followed.
+// differs describes the first difference, and how far the trace could be followed.
 func (r *Result) differs() string {
 	d := r.Difference
 	text := fmt.Sprintf("at event %d: %s", d.N, d.What)
@@ -98,15 +98,15 @@ func (r *Result) differs() string {
 	return text + "; " + r.followed()
 }
 
-// mostText is how many characters of what differs are said.
-const mostText = 120
+// maxText bounds the characters quoted from a differing value.
+const maxText = 120
 
 func short(text string) string {
 	if text == "" {
 		return "nothing"
 	}
-	if list := []rune(text); len(list) > mostText {
-		return string(list[:mostText]) + "…"
+	if list := []rune(text); len(list) > maxText {
+		return string(list[:maxText]) + "…"
 	}
 	return text
 }

@@ -9,7 +9,7 @@ import (
 	"molly/node"
 )
 
-// String says an event in words.
+// String describes the event.
 func (r Record) String() string {
 	switch r.Do {
 	case node.Fire:
@@ -35,7 +35,7 @@ func (r Record) String() string {
 	return fmt.Sprintf("%s: %v", r.Node, r.Do)
 }
 
-// Words says an event in words; the names are those of its system's nodes.
+// Words describes an event, given the system's node names.
 func Words(names []string, e *node.Event) string { return head(names, e).String() }
 
 // Clocks are the vector clocks of the events, as in Causality.
@@ -72,8 +72,8 @@ func (r Record) Moves() bool {
 	return true
 }
 
-// Ranks are logical times from 1: an event is later than what happened before it, and else as early as can be.
-// What moves no node has the rank of what it is about.
+// Ranks returns logical times from 1: each event is as early as happens-before allows. An event in
+// which no node takes a step has the rank of its cause.
 func (t *Trace) Ranks() []int {
 	number := t.numbers()
 	ranks := make([]int, len(t.Records))
@@ -108,20 +108,20 @@ func (t *Trace) numbers() map[string]int {
 	return number
 }
 
-// Text writes the events in words, with what the nodes said and what was violated.
+// Text writes the events as text, with the nodes' notes and any violations.
 func (t *Trace) Text(w io.Writer) error {
 	var b bytes.Buffer
 	if t.About != "" {
 		fmt.Fprintln(&b, t.About)
 	}
 	for _, r := range t.Records {
-		_ = r.Text(&b) // a buffer takes everything
+		_ = r.Text(&b) // writing to a Buffer cannot fail
 	}
 	_, err := w.Write(b.Bytes())
 	return err
 }
 
-// Text writes an event in words, and below it what came of it.
+// Text writes the event as text, followed by its results.
 func (r Record) Text(w io.Writer) error {
 	var b bytes.Buffer
 	fmt.Fprintf(&b, "%d  %s", r.N, r)

@@ -10,18 +10,18 @@ import (
 	"molly/verify"
 )
 
-// An excuse is a premise under notin of a rule that pre rests on.
-type excuse struct{ rule, premise int }
+// An exemption is a negated premise of a rule that pre depends on.
+type exemption struct{ rule, premise int }
 
-func (l *linter) literal(x excuse) *datalog.Literal {
+func (l *linter) literal(x exemption) *datalog.Literal {
 	return &l.datalog().Rules[x.rule].Body[x.premise]
 }
 
-// excuses are those of the rules that pre depends on within a time.
-func (l *linter) excuses(of func(l datalog.Literal) bool) []excuse {
+// exemptions returns the exemptions in the deductive rules that pre depends on.
+func (l *linter) exemptions(of func(l datalog.Literal) bool) []exemption {
 	p := l.datalog()
 	owing := cone(p, []datalog.RelID{p.Pre})
-	var list []excuse
+	var list []exemption
 	for i := range p.Rules {
 		r := &p.Rules[i]
 		if r.Timing != datalog.Deductive || !owing[r.Head.Relation] {
@@ -29,14 +29,14 @@ func (l *linter) excuses(of func(l datalog.Literal) bool) []excuse {
 		}
 		for k, lit := range r.Body {
 			if lit.Kind == datalog.Negative && of(lit) {
-				list = append(list, excuse{i, k})
+				list = append(list, exemption{i, k})
 			}
 		}
 	}
 	return list
 }
 
-// cone marks what some relations depend on through deductive rules, and these themselves.
+// cone marks some relations and everything they depend on through deductive rules.
 func cone(p *datalog.Program, from []datalog.RelID) []bool {
 	in := make([]bool, len(p.Relations))
 	for _, r := range from {
@@ -59,8 +59,8 @@ func cone(p *datalog.Program, from []datalog.RelID) []bool {
 	return in
 }
 
-// leftOut is the program without an excuse, evaluated.
-func (l *linter) leftOut(x excuse) (*verify.Owing, error) {
+// leftOut evaluates the program with an exemption removed.
+func (l *linter) leftOut(x exemption) (*verify.Owing, error) {
 	p := *l.datalog()
 	r := p.Rules[x.rule]
 	body, ok := without(&r, x.premise)
@@ -79,11 +79,10 @@ func (l *linter) leftOut(x excuse) (*verify.Owing, error) {
 	return w.Owing(l.ctx)
 }
 
-// emptied warns of the excuses without which something would be owed, where nothing is; it reports
-// whether there is one.
+// emptied warns about exemptions that make the invariant vacuous, and reports whether it found one.
 func (l *linter) emptied() (bool, error) {
 	found := false
-	for _, x := range l.excuses(func(datalog.Literal) bool { return true }) {
+	for _, x := range l.exemptions(func(datalog.Literal) bool { return true }) {
 		o, err := l.leftOut(x)
 		if err != nil {
 			return false, err
@@ -99,15 +98,15 @@ func (l *linter) emptied() (bool, error) {
 	return found, nil
 }
 
-// emptiedByFailure warns of the excuses without which something would be owed after the failure of a node,
-// where nothing is after any: those that excuse the nodes that are up, too.
+// emptiedByFailure warns about exemptions that make the invariant vacuous whenever a node fails,
+// because they also exempt the nodes that are up.
 func (l *linter) emptiedByFailure() error {
 	p := l.datalog()
 	if !p.HasInvariant() || l.owing.AfterFailure || l.setting.Spec.Crashes == 0 {
 		return nil
 	}
 	fails := dependsOnFailures(p)
-	for _, x := range l.excuses(func(lit datalog.Literal) bool { return fails[lit.Atom.Relation] }) {
+	for _, x := range l.exemptions(func(lit datalog.Literal) bool { return fails[lit.Atom.Relation] }) {
 		o, err := l.leftOut(x)
 		if err != nil {
 			return err
@@ -115,7 +114,7 @@ func (l *linter) emptiedByFailure() error {
 		if o == nil || !o.AfterFailure {
 			continue
 		}
-		others, err := l.excusesOthers(l.ctx, x)
+		others, err := l.exemptsOthers(l.ctx, x)
 		if err != nil {
 			return err
 		}
@@ -129,15 +128,16 @@ func (l *linter) emptiedByFailure() error {
 	return nil
 }
 
-// wide is a warning about an excuse.
-func (l *linter) wide(x excuse, message string) dedalus.Diagnostic {
+// wide returns the warning for an exemption that is too broad.
+func (l *linter) wide(x exemption, message string) dedalus.Diagnostic {
 	lit := l.literal(x)
 	_, width := l.name(lit.Atom.Relation)
 	return l.warning(lit.Atom.Pos, width, "wide-excuse", message)
 }
 
-// excusesOthers reports whether an excuse applies somewhere though no node fails that the values of its rule name.
-func (l *linter) excusesOthers(ctx context.Context, x excuse) (bool, error) {
+// exemptsOthers reports whether an exemption can apply although none of the nodes in its rule's
+// bindings fails.
+func (l *linter) exemptsOthers(ctx context.Context, x exemption) (bool, error) {
 	p := *l.datalog()
 	r := p.Rules[x.rule]
 	body := slices.Clone(r.Body)
@@ -167,7 +167,7 @@ func (l *linter) excusesOthers(ctx context.Context, x excuse) (bool, error) {
 	return w.WhileOthersFail(ctx, id)
 }
 
-// typesOf says of each variable of a rule which type the columns have where it occurs.
+// typesOf returns the type of each variable of a rule, from the columns where it occurs.
 func typesOf(p *datalog.Program, r *datalog.Rule) []datalog.Type {
 	types := make([]datalog.Type, len(r.Vars))
 	for _, l := range r.Body {
@@ -183,7 +183,7 @@ func typesOf(p *datalog.Program, r *datalog.Rule) []datalog.Type {
 	return types
 }
 
-// dependsOnFailures marks crash, outage, and what deductive rules conclude from them.
+// dependsOnFailures marks crash, outage and the relations that deductive rules derive from them.
 func dependsOnFailures(p *datalog.Program) []bool {
 	on := make([]bool, len(p.Relations))
 	for _, r := range []datalog.RelID{p.Crash, p.Outage} {

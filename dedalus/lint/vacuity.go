@@ -7,9 +7,9 @@ import (
 	"molly/verify/expect"
 )
 
-// owed warns of an invariant that asks for nothing: in no execution, or in none in which a node
-// fails, or nothing that a lost message could take away.
-func (l *linter) owed() error {
+// vacuity warns if the invariant is vacuous in every execution or whenever a node fails, or if no
+// lost message can affect it.
+func (l *linter) vacuity() error {
 	p := l.datalog()
 	if _, trivial := p.TrivialInvariants(); trivial || p.JudgesPersistence() || l.expectsVacuous() {
 		return nil
@@ -36,7 +36,7 @@ func (l *linter) owed() error {
 		d.Hint = hint
 		l.found = append(l.found, d)
 		return nil
-	case len(l.free.Violated) == 0 && l.messagesMatterNot():
+	case len(l.free.Violated) == 0 && l.messagesIrrelevant():
 		_, width := l.name(about)
 		d := l.warning(l.datalog().Defined(about), width, "vacuous",
 			"the invariant does not depend on any message, so message loss cannot affect it")
@@ -47,8 +47,8 @@ func (l *linter) owed() error {
 	return l.emptiedByFailure()
 }
 
-// messagesMatterNot reports whether messages are sent, and none of them has a part in the invariant.
-func (l *linter) messagesMatterNot() bool {
+// messagesIrrelevant reports whether messages are sent but none affects the invariant.
+func (l *linter) messagesIrrelevant() bool {
 	for _, m := range l.owing.Messages {
 		if m.Role != verify.RoleIdle {
 			return false
@@ -57,7 +57,7 @@ func (l *linter) messagesMatterNot() bool {
 	return len(l.owing.Messages) > 0
 }
 
-// expectsVacuous reports whether the program says itself that nothing is owed.
+// expectsVacuous reports whether the program expects a vacuous verdict.
 func (l *linter) expectsVacuous() bool {
 	for _, e := range l.expected {
 		if e.Verdict == expect.Vacuous && e.Spec == l.setting.Spec {

@@ -5,14 +5,13 @@ import (
 	"strings"
 )
 
-// fixes are the edits that the hint at the point proposes, where it proposes some. Its cases are those of hint,
-// in the same order.
+// fixes returns the edits that carry out the hint, if any. Its cases match those of hint, in order.
 func (s stuck) fixes() []Fix {
 	if s.declaredHint() != "" {
-		return s.mendDeclared()
+		return s.fixDeclared()
 	}
 	if s.otherDialect() != "" {
-		return s.mendDialect()
+		return s.fixDialect()
 	}
 	t, p, next := s.token(), s.previous(1), s.following(1)
 	atPremise := startsPremise(p)
@@ -24,7 +23,7 @@ func (s stuck) fixes() []Fix {
 	case strings.EqualFold(p.Value, "not") && t.Type == Ident:
 		return write("notin", p, Width(p))
 	case t.Type == Other && strings.Contains("'`"+typographicQuotes, t.Value):
-		return s.mendQuotes()
+		return s.fixQuotes()
 	case t.Value == "=":
 		return write("==", t, 1)
 	case t.Value == "<" && adjacent(t, "<", next, "-"), t.Value == "<=" && s.opener() < 0 && !s.inBody():
@@ -61,8 +60,8 @@ func (s stuck) fixes() []Fix {
 	return nil
 }
 
-// mendDialect has the edits for the hints of otherDialect.
-func (s stuck) mendDialect() []Fix {
+// fixDialect returns the edits for the hints of otherDialect.
+func (s stuck) fixDialect() []Fix {
 	t, p, next := s.token(), s.previous(1), s.following(1)
 	switch {
 	case s.inBody() && adjacent(p, "<", t, ">"), adjacent(p, "/", t, "="):
@@ -84,15 +83,15 @@ func (s stuck) mendDialect() []Fix {
 	case s.inBody() && endsOperand(p) && s.opener() < 0 && strings.EqualFold(t.Value, "and"):
 		return s.comma(Width(t))
 	case t.Value == "#" && next.Value == "include" && len(s.after) > 2:
-		return s.mendInclude(t, s.following(2), s.following(3))
+		return s.fixInclude(t, s.following(2), s.following(3))
 	case len(s.before) == 1 && s.otherDialect() == "to include another file, write `"+includeOf(t)+"`":
-		return s.mendInclude(p, t, next)
+		return s.fixInclude(p, t, next)
 	}
 	return nil
 }
 
-// mendDeclared has the edits for the hints of declaredHint.
-func (s stuck) mendDeclared() []Fix {
+// fixDeclared returns the edits for the hints of declaredHint.
+func (s stuck) fixDeclared() []Fix {
 	t, p, next := s.token(), s.previous(1), s.following(1)
 	switch word := s.declaration(); {
 	case word == "const" && p.Value == "=" && t.Type == Ident:
@@ -107,8 +106,8 @@ func (s stuck) mendDeclared() []Fix {
 	return nil
 }
 
-// mendQuotes writes double quotes for the quotes that begin at the point, and for those that end the string.
-func (s stuck) mendQuotes() []Fix {
+// fixQuotes replaces the quotes of the string at the error with double quotes.
+func (s stuck) fixQuotes() []Fix {
 	closing := map[string]string{"'": "'", "`": "`", "“": "”", "‘": "’", "«": "»", "„": "“", "”": "”"}[s.token().Value]
 	open := s.token()
 	for _, t := range s.after[1:] {
@@ -122,8 +121,9 @@ func (s stuck) mendQuotes() []Fix {
 	return nil
 }
 
-// mendInclude writes an include for what is between two tokens; the clause ends where it ended.
-func (s stuck) mendInclude(from, file, after Token) []Fix {
+// fixInclude replaces the tokens from..file with an include clause, keeping the clause's
+// terminator.
+func (s stuck) fixInclude(from, file, after Token) []Fix {
 	if from.Pos.Line != file.Pos.Line {
 		return nil
 	}
@@ -135,7 +135,7 @@ func (s stuck) mendInclude(from, file, after Token) []Fix {
 	return []Fix{{"write `" + text + "`", []Edit{{from.Pos, width, text}}}}
 }
 
-// negation writes notin for a sign of some width, before what follows.
+// negation replaces a negation sign of the given width with notin.
 func (s stuck) negation(sign Token, width int, next Token) []Fix {
 	text := "notin"
 	if next.Pos.Offset == sign.Pos.Offset+width {
@@ -144,7 +144,7 @@ func (s stuck) negation(sign Token, width int, next Token) []Fix {
 	return []Fix{{"write `notin`", []Edit{{sign.Pos, width, text}}}}
 }
 
-// comma writes a comma for what is at the point, and the spaces before it.
+// comma replaces the text at the error, and the spaces before it, with a comma.
 func (s stuck) comma(width int) []Fix {
 	t, p := s.token(), s.previous(1)
 	at := behind(p).Pos
@@ -154,7 +154,7 @@ func (s stuck) comma(width int) []Fix {
 	return []Fix{{"write `,`", []Edit{{at, t.Pos.Column + width - at.Column, ","}}}}
 }
 
-// following returns the n-th token behind the point, counted from 1.
+// following returns the n-th token after the error, counted from 1.
 func (s stuck) following(n int) Token {
 	if n >= len(s.after) {
 		return Token{}
@@ -162,12 +162,12 @@ func (s stuck) following(n int) Token {
 	return s.after[n]
 }
 
-// write is the fix that writes a text for so many characters from a token on.
+// write returns a fix that replaces width characters, starting at a token, with text.
 func write(text string, from Token, width int) []Fix {
 	return []Fix{{"write `" + text + "`", []Edit{{from.Pos, width, text}}}}
 }
 
-// insert is the fix that inserts a text right behind a token.
+// insert returns a fix that inserts text right after a token.
 func insert(text string, behindOf Token) []Fix {
 	return []Fix{{"write `" + strings.TrimPrefix(text, ", ") + "`", []Edit{{behind(behindOf).Pos, 0, text}}}}
 }
