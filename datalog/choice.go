@@ -62,6 +62,9 @@ func (p *Program) WithChoices(nodes []string, spec failure.Spec) (*Program, erro
 	}
 	q := *p
 	q.choicesAdded = true
+	if p.rewritten.result == p {
+		q.rewritten.result = &q
+	}
 	q.Inputs = slices.DeleteFunc(slices.Clone(p.Inputs), func(in Input) bool {
 		return p.Relations[in.Relation].Choice != nil
 	})

@@ -119,7 +119,7 @@ type origin struct {
 func (ch *checker) observers() {
 	found := map[string]origin{}
 	for _, b := range builtins {
-		if b.observe && ch.byName[b.name] != nil {
+		if ch.observed(b.name) && ch.byName[b.name] != nil {
 			found[b.name] = origin{}
 		}
 	}

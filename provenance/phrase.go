@@ -182,6 +182,8 @@ func (t *texter) stated(n *Node) string {
 	switch {
 	case n.Fault.IsChoice():
 		return n.Fault.Node + place(n.Fact)
+	case n.Fault.Kind.IsDeclared():
+		return "the fault " + n.Fault.String() + place(n.Fact)
 	case n.Fault.Kind.OfInput():
 		return "a supplied input" + place(n.Fact)
 	case n.Relation == p.Boot && n.Time == 1:

@@ -2,6 +2,7 @@ package provenance
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -41,7 +42,7 @@ var helperClaims = map[datalog.Purpose][2]string{
 	datalog.RevertedHelper:   {"returns in the outage", "does not return in an outage"},
 	datalog.AmbiguousHelper:  {"reverts to several values", "reverts to at most one value"},
 	datalog.FailingHelper:    {"is about to have an outage", "is not about to have an outage"},
-	datalog.BuiltinHelper:    {"depends on the time", "does not have this time"},
+	datalog.BuiltinHelper:    {"holds", "does not hold"},
 	datalog.BeginsHelper:     {"begins", "does not begin"},
 	datalog.RemainingHelper:  {"continues", "does not continue"},
 	datalog.StepHelper:       {"has a clock fault", "has no clock fault"},
@@ -97,6 +98,12 @@ func countText(p *datalog.Program, id datalog.RelID, args []datalog.Value) strin
 	return ""
 }
 
+// nodeSubjects name the subjects of the helpers that describe a node instead of a tuple.
+var nodeSubjects = map[datalog.Purpose]string{
+	datalog.BeginsHelper: "a pause of %s", datalog.RemainingHelper: "a pause of %s",
+	datalog.StepHelper: "the clock of %s", datalog.OffsetHelper: "the clock of %s", datalog.FailingHelper: "%s",
+}
+
 func (t *texter) purpose(n *Node) datalog.Purpose {
 	return t.graph.Program.Relations[n.Relation].Purpose
 }
@@ -109,6 +116,11 @@ func (t *texter) helperTuple(ids family) string {
 	if helper.Purpose.HasTuples() {
 		served, _ := p.Lookup(helper.For)
 		subject = datalog.FormatTuple(subject, n.Args[len(n.Args)-p.Relations[served].Arity():])
+	} else if form, ok := nodeSubjects[helper.Purpose]; ok {
+		subject = fmt.Sprintf(form, show(n.Args[0]))
+	} else if helper.Purpose == datalog.BuiltinHelper {
+		name, _, _ := strings.Cut(helper.Name, ".")
+		subject = datalog.FormatTuple(name, n.Args)
 	}
 	return subject + "@" + t.times(ids)
 }

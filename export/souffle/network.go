@@ -25,8 +25,8 @@ func (e *encoder) network() {
 	} else {
 		e.losses()
 	}
-	e.known("crash", e.Program.Crash, "time", failure.Crash)
-	e.known("outage", e.Program.Outage, "from, until", failure.Outage)
+	e.known(e.Program.Crash, "time", failure.Crash)
+	e.known(e.Program.Outage, "from, until", failure.Outage)
 }
 
 // losses writes what is lost; everything else arrives one time later.
@@ -76,10 +76,11 @@ func (e *encoder) sent(arrives int) (times []int) {
 }
 
 // known writes what observers know of the faults of a kind, where the program reads it.
-func (e *encoder) known(name string, r datalog.RelID, times string, kind failure.Kind) {
+func (e *encoder) known(r datalog.RelID, times string, kind failure.Kind) {
 	if r == datalog.NoRelation {
 		return
 	}
+	name := e.at(r, 0)
 	e.section(fmt.Sprintf("%s(observer, node, %s), which holds at every time", name, times))
 	e.line(".decl %s(%s)", name, columns(e.Program.Relations[r].Types))
 	for _, f := range e.Scenario.Of(kind) {

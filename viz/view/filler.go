@@ -37,7 +37,7 @@ func (f *filler) relation(r datalog.RelID) string {
 // fact is the label of a tuple. That of a helper relation reads like "rejected: p(…)@2".
 func (f *filler) fact(fact datalog.Fact) string {
 	text, r := f.graph.Program.FormatFact(fact), f.graph.Program.Relations[fact.Relation]
-	if r.For == "" {
+	if r.For == "" || r.Purpose == datalog.BuiltinHelper && !strings.Contains(r.Name, ".") {
 		return text
 	}
 	return string(r.Purpose) + ": " + r.For + strings.TrimPrefix(text, r.Name)

@@ -89,7 +89,7 @@ var asynchrony = []mutant{
 	},
 	{
 		name: "an input is always there", file: "eval/given.go",
-		old: "m.circuit.And(m.net.Chosen(in.name, in.number, m.now), m.isUp(in.tuple[0]))", new: "m.isUp(in.tuple[0])",
+		old: "m.circuit.And(m.net.Occurs(in.occurrence), m.isUp(in.tuple[0]))", new: "m.isUp(in.tuple[0])",
 		packages: "./eval",
 	},
 	{

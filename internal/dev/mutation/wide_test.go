@@ -55,16 +55,16 @@ var wide = []mutant{
 	},
 	{
 		name: "an outage may end after EFF", file: "failure/admissible.go",
-		old: "case f.Until > s.EFF:", new: "case f.Until > s.EFF+1:",
+		old: "crash\")\n\tcase f.Until > s.EFF:", new: "crash\")\n\tcase f.Until > s.EFF+1:",
 		packages: "./failure ./hazard",
 	},
 	{
 		name: "a node that comes back counts twice among the crashes", file: "failure/admissible.go",
-		old: "len(ended) > spec.Crashes", new: "len(ended)+restarts > spec.Crashes",
+		old: "len(failed) > spec.Crashes", new: "len(failed)+restarts > spec.Crashes",
 		packages: "./failure",
 	},
 	{
-		name: "a node that comes back counts twice, in numbers", file: "failure/numbers.go",
+		name: "a node that comes back counts twice, in numbers", file: "failure/count.go",
 		old: "e.crashes+e.outages <= s.Crashes &&", new: "e.crashes+2*e.outages <= s.Crashes &&",
 		packages: "./failure",
 	},
