@@ -89,7 +89,7 @@ var asynchrony = []mutant{
 	},
 	{
 		name: "an input is always there", file: "eval/given.go",
-		old: "m.circuit.And(m.net.Occurs(in.occurrence), m.isUp(in.tuple[0]))", new: "m.isUp(in.tuple[0])",
+		old: "lit := m.net.Occurs(in.occurrence)", new: "lit := circuit.True",
 		packages: "./eval",
 	},
 	{
@@ -114,7 +114,7 @@ var asynchrony = []mutant{
 	},
 	{
 		name: "a resumed run starts too late for an input", file: "eval/run.go",
-		old: "case failure.Input:\n\t\treturn f.Time - 1", new: "case failure.Input:\n\t\treturn f.Time",
+		old: "case f.Kind.OfInput():\n\t\treturn f.Time - 1", new: "case f.Kind.OfInput():\n\t\treturn f.Time",
 		packages: "./eval",
 	},
 	{

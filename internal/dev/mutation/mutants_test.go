@@ -175,7 +175,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "a resumed run forgets that crashes can be read", file: "eval/run.go",
-		old: "if e.readCrash {", new: "if false {",
+		old: "failure.Crash && e.readCrash,", new: "failure.Crash && false,",
 		packages: "./eval ./verify",
 	},
 	{

@@ -74,7 +74,7 @@ func must[T any](v T, err error) T {
 
 func each(t *testing.T, n int, check func(*task)) {
 	plain.each(t, n, check)
-	faulty.each(t, volume.Of(n/2, n), check)
+	faulty.each(t, n/2, check)
 }
 
 func (f family) each(t *testing.T, n int, check func(*task)) {

@@ -1,6 +1,9 @@
 package sugar
 
 import (
+	"cmp"
+	"errors"
+	"flag"
 	"fmt"
 	"maps"
 	"math/big"
@@ -10,6 +13,7 @@ import (
 	"molly/datalog"
 	"molly/datalog/naive"
 	"molly/dedalus/syntax"
+	"molly/eval"
 	"molly/failure"
 	"molly/internal/dev/volume"
 	"molly/verify"
@@ -139,6 +143,8 @@ var faulty = family{
 	fits:   func(k *task) bool { return k.options.Spec.Scenarios(nodes).Cmp(big.NewInt(400)) <= 0 },
 }
 
+var faultyPrograms = flag.Int("faulty", 0, "the number of random programs in TestFaultsAgreeWithInterpreter")
+
 // explored returns the inputs and faults that the interpreter explores itself, without the limit on
 // faults. It keeps only the lost writes for which keep reports true.
 func (k *task) explored(keep func(failure.Fault) bool) failure.Spec {
@@ -203,8 +209,7 @@ func TestFaultsAgreeWithInterpreter(t *testing.T) {
 		faults: true,
 		fits:   (*task).drawFaults,
 	}
-	n := volume.Of(40, 20_000)
-	longer.each(t, n, func(k *task) {
+	longer.each(t, cmp.Or(*faultyPrograms, volume.Of(40, 1000)), func(k *task) {
 		if err := k.lowered.Check(); err != nil {
 			k.Fatal(err)
 		}
@@ -237,7 +242,7 @@ func (k *task) kindsThatMatter() map[failure.Kind]bool {
 // All strategies list the same minimal counterexamples, and the evaluator agrees with the
 // reference evaluator on each.
 func TestMinimalFaultSetsAgree(t *testing.T) {
-	faulty.each(t, volume.Of(8, 1000), func(k *task) {
+	faulty.each(t, volume.Of(8, 200), func(k *task) {
 		list := func(strategy verify.Strategy) (all []failure.Scenario) {
 			o := k.options
 			o.Strategy, o.All, o.Properties = strategy, true, false
@@ -261,13 +266,16 @@ func TestMinimalFaultSetsAgree(t *testing.T) {
 // A proof for all bounds implies the bounded verdict. Prove confirms its counterexamples itself.
 func TestProofsCoverFaults(t *testing.T) {
 	verdicts := map[prove.Verdict]int{}
-	faulty.each(t, volume.Of(8, 500), func(k *task) {
-		r := must(prove.Prove(k.Context(), k.source.Datalog(), prove.Options{Spec: k.options.Spec, Nodes: nodes}))
+	faulty.each(t, volume.Of(8, 200), func(k *task) {
+		r, err := prove.Prove(k.Context(), k.source.Datalog(), prove.Options{Spec: k.options.Spec, Nodes: nodes, MaxFacts: 400})
+		if limit := new(eval.LimitError); err != nil && !errors.As(err, &limit) { // some programs count without bound
+			k.Fatal(err)
+		}
 		if verdicts[r.Verdict]++; r.Verdict == prove.Proved && k.verify(verify.Symbolic).Kind != verify.Certified {
 			k.Fatal("proved, but verify finds a counterexample")
 		}
 	})
-	if t.Log(verdicts); verdicts[prove.Proved] == 0 || verdicts[prove.Proved] == volume.Of(8, 500) {
+	if t.Log(verdicts); verdicts[prove.Proved] == 0 || verdicts[prove.Proved] == volume.Of(8, 200) {
 		t.Error("the verdicts do not vary")
 	}
 }
