@@ -39,6 +39,8 @@ type Config struct {
 
 	// Linger repeats the final reads after all of Settle. Runs in virtual time always do.
 	Linger bool `json:"linger,omitempty"`
+	// Patience, if it exceeds Settle, is the time for operations to succeed again after the faults.
+	Patience time.Duration `json:"patience,omitempty"`
 	// Idle is the duration of a run without planned operations.
 	Idle time.Duration `json:"idle,omitempty"`
 	// Availability is the fraction of the operations that must succeed.

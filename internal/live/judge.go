@@ -25,7 +25,7 @@ func (r *run) judge() {
 	}
 	audit := workload.Audit{
 		Workload: r.workload, Subject: subject{r}, Models: r.Models(), Settle: r.Settle,
-		Linger: r.Linger || r.Exact(),
+		Patience: r.Patience, Linger: r.Linger || r.Exact(),
 	}
 	var v workload.Verdict
 	if r.Idle > 0 { // the final reads need something to check
@@ -35,7 +35,7 @@ func (r *run) judge() {
 	if v.Stalled == "" {
 		v = audit.Run()
 	}
-	switch stats := &r.trace.Stats; {
+	switch stats, patience := &r.trace.Stats, max(r.Settle, r.Patience); {
 	case r.stopped():
 	case v.Anomaly != nil:
 		r.report(v.Anomaly, v.Late)
@@ -43,12 +43,12 @@ func (r *run) judge() {
 		r.trace.Gap = v.Undecided.Error()
 	case v.Silent != "":
 		r.trace.Gap = r.blameAndKill(r.index[v.Silent], "completed no final %s within %v after the faults "+
-			"ended: it is stuck, returns errors or has stopped reading its input", r.workload.Final.F, r.Settle)
+			"ended: it is stuck, returns errors or has stopped reading its input", r.workload.Final.F, patience)
 	case v.Stalled != "" && stats.OK == 0:
 		r.trace.Gap = strings.TrimSpace("no operation succeeded\n" + stats.LastError)
 	case v.Stalled != "":
 		r.trace.Gap = strings.TrimSpace(fmt.Sprintf("no %s operation succeeded at any node within %v after "+
-			"the faults ended\n%s", v.Stalled, r.Settle, stats.LastError))
+			"the faults ended\n%s", v.Stalled, patience, stats.LastError))
 	default:
 		stats.Warning, stats.Stable = v.Warning, r.stableLatencies()
 	}

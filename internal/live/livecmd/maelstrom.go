@@ -54,6 +54,9 @@ The guide is docs/maelstrom.md.
 			if f.config.Workload == "lin-kv" && !c.Flags().Changed("request-timeout") {
 				f.config.RequestTimeout = max(time.Second, 10*f.config.Latency)
 			}
+			if f.config.Workload == "lin-kv" && !c.Flags().Changed("settle") {
+				f.config.Patience = time.Minute // the tutorial's Raft repairs logs one entry at a time
+			}
 			f.search.Plan.Skewed, f.search.Plan.Recovery = true, f.search.Plan.Interval
 			return run(t, &f)
 		},

@@ -20,8 +20,8 @@ func printReport(t *cli.Tool, r *report) {
 			t.Printf("  latency     median %.1f ms, p99 %.1f ms, max %.1f ms\n", s.Median, s.P99, s.Max)
 		}
 		if q := s.Stable; q != nil {
-			t.Printf("  stable      median %.0f ms, p95 %.0f ms, p99 %.0f ms, max %.0f ms until all reads have a value\n",
-				q.Median, q.P95, q.P99, q.Max)
+			t.Printf("  stable      median %.0f ms, p95 %.0f ms, p99 %.0f ms, max %.0f ms "+
+				"until all reads have a value\n", q.Median, q.P95, q.P99, q.Max)
 		}
 		if r.config.Cluster == "" {
 			t.Printf("  messages    %d between servers (%.1f per operation), %d dropped\n",

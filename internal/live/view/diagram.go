@@ -37,6 +37,9 @@ func Diagram(t *live.Trace, bodies bool) viz.Trace {
 		d.Inputs = append(d.Inputs, viz.Input{Node: node, Time: row, Text: shorten(text, 60)})
 		return row
 	}
+	label := func(in *live.Input, text string) {
+		d.Inputs = append(d.Inputs, viz.Input{Node: t.Config.Name(anchor(in)), Time: fault, Text: text})
+	}
 	var final []viz.Cell
 	converges := workload.Find(t.Config.Workload).Converges
 	for i, e := range t.Events {
@@ -60,14 +63,14 @@ func Diagram(t *live.Trace, bodies bool) viz.Trace {
 		case e.Kind == live.Begin:
 			d.Last++
 			fault, began[in.ID] = d.Last, d.Last
-			d.Inputs = append(d.Inputs, viz.Input{Node: t.Config.Name(anchor(in)), Time: fault, Text: in.Describe(t.Config)})
+			label(in, in.Describe(t.Config))
 			if in.Fault == live.Crash {
 				d.Crashes = append(d.Crashes, viz.Crash{Node: t.Config.Name(in.Node), Time: fault})
 			}
 		case e.Kind == live.End:
 			d.Last++
 			fault = d.Last
-			d.Inputs = append(d.Inputs, viz.Input{Node: t.Config.Name(anchor(in)), Time: fault, Text: recovery(in, t.Config)})
+			label(in, recovery(in, t.Config))
 			if in.Fault == live.Kill {
 				d.Outages = append(d.Outages,
 					viz.Outage{Node: t.Config.Name(in.Node), From: began[in.ID], Until: fault})

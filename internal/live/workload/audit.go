@@ -44,8 +44,10 @@ type Audit struct {
 	Workload *Workload
 	Subject
 	Models []string // see History
-	// Settle is the time that the nodes get to converge, and to complete an operation.
+	// Settle is the time that the nodes get to converge.
 	Settle time.Duration
+	// Patience is the time that they get to complete an operation, if it is longer than Settle.
+	Patience time.Duration
 	// Linger reads again after Settle even if the first reads pass, because a late retry or an
 	// expiry can still corrupt the state.
 	Linger bool
@@ -70,7 +72,7 @@ func (v Verdict) passed() bool {
 func (a Audit) Run() Verdict {
 	ops, deadline := a.Operations(), a.Now()+a.Settle
 	reads := a.Workload.finalReads(ops)
-	v := a.read(reads, deadline, deadline)
+	v := a.read(reads, deadline, a.giveUp())
 	if v.passed() && a.Linger {
 		// Reads in between are cheap here, and end the wait if they show an impossible value.
 		for step := a.Settle / 5; a.Workload.Converges && step > 0 && a.Now()+step < deadline && !a.Stopped(); {
@@ -80,7 +82,7 @@ func (a Audit) Run() Verdict {
 			}
 		}
 		a.SleepUntil(deadline)
-		v = a.read(reads, deadline, a.Now()+a.Settle)
+		v = a.read(reads, deadline, a.giveUp())
 		v.Late = true
 	}
 	if v.passed() {
@@ -92,6 +94,8 @@ func (a Audit) Run() Verdict {
 	}
 	return v
 }
+
+func (a Audit) giveUp() time.Duration { return a.Now() + max(a.Settle, a.Patience) }
 
 // A finalRead reads one part of the state.
 type finalRead struct {
@@ -131,8 +135,8 @@ func (a Audit) retry(deadline time.Duration, attempt func() bool) {
 }
 
 // read repeats the final reads until the history passes. A transient anomaly counts from the time
-// converged on, once two rounds agree on it. Missing results count from the time deadline on, or
-// Settle after the last new result, because reading many keys takes time.
+// converged on, once two rounds agree on it. Missing results count from the time deadline on, which
+// each new result postpones, because reading many keys takes time.
 func (a Audit) read(reads []finalRead, converged, deadline time.Duration) (v Verdict) {
 	nodes, restart, previous, mostDone := a.Running(), true, "", 0
 	if len(nodes) == 0 {
@@ -152,7 +156,7 @@ func (a Audit) read(reads []finalRead, converged, deadline time.Duration) (v Ver
 			return true
 		}
 		if done := countDone(readings); done > mostDone && !a.Workload.Converges {
-			mostDone, deadline = done, max(deadline, a.Now()+a.Settle)
+			mostDone, deadline = done, max(deadline, a.giveUp())
 		}
 		v = Verdict{}
 		settled, last := began >= converged, began >= deadline
@@ -272,7 +276,7 @@ func (a Audit) Probe(wanted func(f string) bool) (stalled string) {
 	if a.Workload.updates == nil {
 		return ""
 	}
-	id, furthest, deadline := MaxID, 0, a.Now()+a.Settle
+	id, furthest, deadline := MaxID, 0, a.giveUp()
 	a.retry(deadline, func() bool {
 		last := a.Now() >= deadline
 		return slices.ContainsFunc(a.Running(), func(node string) bool {
