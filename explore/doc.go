@@ -1,12 +1,15 @@
-// Package explore does all executions of a system of nodes: every order of deliveries, of timers and of what comes from
-// outside, within bounds.
+// Package explore runs all executions of a system of nodes within bounds: every order of deliveries,
+// timers and external events.
 //
-// Executions that differ only in the order of steps that have nothing to do with each other are one: a Mazurkiewicz
-// trace, or class. Two steps have to do with each other, they are dependent, when the same node takes them, when one makes
-// or takes away what the other needs, or when both change what a link lets through. Each class is done once:
+// [Explore] caches states. It interns the states of single nodes, memoizes their transitions, and
+// searches the combinations breadth-first.
 //
-//   - [States] does every class, those of executions that could go on, too, by sleep sets (Godefroid 1996, chapter 5). So
-//     it sees every state that can be reached.
-//   - [Fewest] looks for an execution of fewest events in which something is violated, by States with a bound on the
-//     length, which grows.
+// The other searches keep no states and use partial-order reduction. Two steps are dependent if the
+// same node takes them, if one enables or disables the other, or if both affect the same link.
+// Executions that differ only in the order of independent steps form a class (a Mazurkiewicz trace).
+//
+//   - [Classes] runs one complete execution per class, by source-DPOR.
+//   - [States] also runs the classes of all prefixes, by sleep sets (Godefroid 1996, chapter 5), so
+//     it sees every reachable state.
+//   - [Fewest] finds a shortest violation, by iterative deepening of States or with the cache.
 package explore

@@ -17,6 +17,11 @@ type Goal struct {
 	// Budget ends the search after so many executed events, those that are done again included; 0 means no bound. It does
 	// not depend on the machine, as a time would.
 	Budget int
+	// Cache selects a breadth-first search of cached states, whose transitions count
+	// as a fraction of an event.
+	// The error is ErrNotCached if the system does not permit that, or if there is a violation with
+	// another fingerprint.
+	Cache bool
 	// Progress hears how many events are tried now, and what was done so far.
 	Progress func(events int, c Count)
 }
@@ -52,7 +57,11 @@ func (a *Answer) None(g Goal) bool {
 func Fewest(ctx context.Context, s *Space, g Goal) (*Answer, error) {
 	a := &Answer{}
 	r, err := start(ctx, s, Options{fingerprint: g.Fingerprint, budget: g.Budget, shortest: true}, func(x *search) error {
-		err := x.deepen(g, a)
+		search := x.deepen
+		if g.Cache {
+			search = x.shortestCached
+		}
+		err := search(g, a)
 		a.Count = x.count
 		return err
 	})
@@ -87,4 +96,24 @@ func (x *search) deepen(g Goal, a *Answer) error {
 		}
 	}
 	return nil
+}
+
+func (x *search) shortestCached(g Goal, a *Answer) error {
+	if a.Tried = x.begun; g.Events <= x.begun {
+		return nil
+	}
+	x.options.Events, x.options.budget = g.Events-x.begun, 0
+	err := x.cached(func() error {
+		if g.Progress != nil {
+			g.Progress(x.begun+x.count.Depth+1, x.count)
+		}
+		if g.Budget > 0 && x.work() >= g.Budget {
+			return errEnough
+		}
+		return nil
+	})
+	if a.Tried = x.begun + x.count.Depth; err == nil {
+		a.Exhausted = !x.result.Cut
+	}
+	return err
 }

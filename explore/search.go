@@ -18,6 +18,8 @@ type Options struct {
 	Events int
 	// Executions ends the exploration after so many; 0 means no bound.
 	Executions int
+	// States stops a search with cached states after that many; 0 means DefaultStates.
+	States int
 	// All goes on after a violation, for others.
 	All bool
 	// Progress hears of each execution that has ended.
@@ -44,16 +46,6 @@ const (
 	ByClasses Method = "classes"
 )
 
-// Explore does Classes where that is enough, else States.
-func Explore(ctx context.Context, s *Space, o Options) (*Result, error) {
-	if o.Events == 0 && s.refused() == nil && s.causal() {
-		if r, err := Classes(ctx, s, o); !errors.Is(err, errNeedsStates) {
-			return r, err
-		}
-	}
-	return States(ctx, s, o)
-}
-
 // Result says what an exploration has found.
 type Result struct {
 	Count
@@ -67,6 +59,12 @@ type Result struct {
 	Cut bool
 	// Coverage is what the executions exercised.
 	Coverage *node.Coverage
+	// Shortest reports that no execution with fewer events than the first violation has one.
+	Shortest bool
+	// Identity explains why cached states are distinguished by their history, or is "".
+	Identity string
+	// Uncached explains why states could not be cached, or is "".
+	Uncached string
 
 	readClock bool
 }
@@ -90,6 +88,9 @@ type search struct {
 // endless is how many events an execution may have after the prefix where there is no bound: a longer one will not end.
 const endless = 5000
 
+var errEndless = fmt.Errorf(
+	"an execution exceeds %d events: bound the timer firings or the number of events", endless)
+
 // errEnough ends a search that has done what it was asked for.
 var errEnough = errors.New("enough")
 
@@ -107,7 +108,7 @@ func runSearch(ctx context.Context, s *Space, o Options, run func(*search) error
 	if err != nil {
 		return nil, cmp.Or(context.Cause(ctx), err)
 	}
-	defer w.world.Close()
+	defer func() { w.world.Close() }() // a cached search replaces the world
 	x := &search{walk: w, ctx: ctx, options: o, result: &Result{Coverage: w.coverage}}
 	if !o.shortest {
 		x.recheckBudget = recheckEvents
@@ -150,7 +151,7 @@ func (x *search) take(s step) error {
 		return errEnough
 	}
 	if x.options.Events == 0 && len(x.path) >= endless {
-		return fmt.Errorf("an execution exceeds %d events: bound the timer firings or the number of events", endless)
+		return errEndless
 	}
 	events, err := x.do(x.ctx, s)
 	if err != nil {

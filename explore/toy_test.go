@@ -180,6 +180,12 @@ func toyOf(w *node.World, i int) *toyNode {
 	if n, ok := w.Node(i).(*inbox); ok {
 		return &n.toyNode
 	}
+	if n, ok := w.Node(i).(*hidden); ok {
+		return &n.toyNode
+	}
+	if n, ok := w.Node(i).(*exposed); ok {
+		return &n.toyNode
+	}
 	return w.Node(i).(*toyNode)
 }
 

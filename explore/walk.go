@@ -16,6 +16,11 @@ type Count struct {
 	Blocked    int `json:"blocked"`    // that ended early: all that could be done was done in another order before
 	Events     int `json:"events"`     // that were executed, those that were done again after a reset included
 	Depth      int `json:"depth"`      // the most events of an execution, after the prefix
+
+	// If states are cached, Executions counts the states without a successor, Blocked the
+	// transitions to known states, and Depth is the greatest distance from the initial state.
+	States      int `json:"states,omitempty"`      // distinct states
+	Transitions int `json:"transitions,omitempty"` // between them
 }
 
 // walk is an execution that goes on and back.
@@ -269,18 +274,18 @@ func (x *walk) external(i int) (step, bool) {
 		}
 		return s.ofExternal(i, it), true
 	}
-	return s.ofExternal(i, nil), possible(x.world, a)
+	return s.ofExternal(i, nil), possible(a, x.world.Status(a.Node), x.world.IsCut(a.Node, a.To))
 }
 
-// possible reports whether a world can do an external action now.
-func possible(w *node.World, a node.Action) bool {
+// possible reports whether an external action is enabled, given the state of its node and link.
+func possible(a node.Action, status node.Status, cut bool) bool {
 	switch a.Kind {
 	case node.Start:
-		return w.Status(a.Node) == node.New
+		return status == node.New
 	case node.Restart:
-		return w.Status(a.Node) == node.Down
+		return status == node.Down
 	case node.Cut, node.Heal:
-		return w.IsCut(a.Node, a.To) == (a.Kind == node.Heal)
+		return cut == (a.Kind == node.Heal)
 	}
-	return w.Status(a.Node) == node.Up
+	return status == node.Up
 }

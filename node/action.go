@@ -78,6 +78,8 @@ type Action struct {
 	// Timed makes the world advance its clock from this action on. At is then a lower bound: the
 	// clock never goes back, and firing a timer moves it to the timer's deadline.
 	Timed bool
+
+	injected *Item // see Inject
 }
 
 // Equal reports whether two actions are the same.

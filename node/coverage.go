@@ -112,6 +112,9 @@ func (c *Coverage) Add(w *World, from int) {
 	}
 	c.Checked = c.Checked || len(w.oracles) > 0
 	c.AddOperations(w.Operations())
+	if len(w.oracles) > 0 || w.System.Model != nil {
+		c.Require("results", true, nil)
+	}
 	for _, mistake := range w.mistakes {
 		c.Mistakes[mistake] = true
 	}
@@ -133,6 +136,9 @@ func (c *Coverage) AddOperations(ops []history.Operation) {
 			continue
 		}
 		mark(c.Operations, op.F, op.Outcome == history.OK)
+		c.Require("results", op.F != history.Write || c.Single, func() string {
+			return "the clients only write, so every history is linearizable"
+		})
 		c.Require("operation "+op.F, op.Outcome == history.OK || c.Single, func() string {
 			return fmt.Sprintf("no %s operation completed with ok, so its results were not checked", op.F)
 		})

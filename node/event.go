@@ -47,6 +47,7 @@ type Event struct {
 	Suffix []*Event        // stabilize: the events of the fair schedule
 	// ReadClock reports that the node read its clock in the step or in the suffix.
 	ReadClock bool
+	Sampled   bool // the node drew a random number in the step
 
 	rejected error
 }

@@ -10,7 +10,10 @@ import (
 var register = history.Register()
 
 // Operations returns the client operations that the nodes have reported so far.
-func (w *World) Operations() []history.Operation { return w.history.Operations() }
+func (w *World) Operations() []history.Operation {
+	w.needsPast("Operations")
+	return w.history.Operations()
+}
 
 // checkOperations adds the client operations of an event to the history and checks it.
 func (w *World) checkOperations(e *Event) {

@@ -53,7 +53,9 @@ func (w *World) step(e *Event, answer func() Effect) {
 			From: e.Node, To: m.To, Type: m.Type, Body: m.Body, Key: m.Key, Cause: e.Index,
 			Size: m.Size, QueueLimit: m.QueueLimit,
 		}
-		w.insert(it, len(w.pending))
+		if !w.local {
+			w.insert(it, len(w.pending))
+		}
 		e.Sent = append(e.Sent, it)
 	}
 	e.Digest = w.digest(e.Node)
@@ -69,9 +71,11 @@ func (w *World) record(e *Event, effect *Effect) {
 	if effect.Err != nil {
 		w.Fail(fmt.Errorf("%s: %w", w.describe(e), effect.Err))
 	}
-	e.ReadClock = effect.ReadClock
+	e.ReadClock, e.Sampled = effect.ReadClock, slices.Contains(effect.Warnings, SampledWarning)
 	w.warnings, w.mistakes = addNew(w.warnings, effect.Warnings), addNew(w.mistakes, effect.Mistakes)
-	w.checkOperations(e)
+	if !w.local {
+		w.checkOperations(e)
+	}
 }
 
 func addNew(list, more []string) []string {

@@ -30,7 +30,10 @@ type Goal struct {
 func (w *World) Timed() bool { return w.timed }
 
 // Now returns the virtual time of a timed world, without any node's skew.
-func (w *World) Now() time.Duration { return w.now }
+func (w *World) Now() time.Duration {
+	w.needsPast("Now")
+	return w.now
+}
 
 // ReadClock reports whether a node has reported reading its clock.
 func (w *World) ReadClock() bool {

@@ -41,6 +41,8 @@ type World struct {
 	clocks    []time.Duration // by node; nil until a step has a time
 	timed     bool
 	now       time.Duration // if timed
+	local     bool          // see NewLocalWorld
+	view      *View         // that owns the world, or nil
 	streaming bool
 	timers    [][]*Item // by node, if streaming
 	discarded int       // events, if streaming
@@ -142,7 +144,10 @@ func (w *World) Fail(err error) {
 }
 
 // Events are those so far. They must not be changed.
-func (w *World) Events() []*Event { return w.events }
+func (w *World) Events() []*Event {
+	w.needsPast("Events")
+	return w.events
+}
 
 // Violation is the first one of the execution, or nil.
 func (w *World) Violation() *Violation { return w.first }
@@ -153,6 +158,7 @@ func (w *World) Pending() []*Item { return w.pending }
 
 // Lookup finds a pending item.
 func (w *World) Lookup(id ID) (*Item, bool) {
+	w.needsPast("Lookup")
 	it, ok := w.byID[id]
 	return it, ok
 }
@@ -213,6 +219,7 @@ func (w *World) Enabled(list []*Item) []*Item {
 
 // Why says what an item waits for, or is nil where it can be delivered or fired now.
 func (w *World) Why(it *Item) error {
+	w.needsPast("Why")
 	name := w.System.Nodes[it.To]
 	switch {
 	case w.byID[it.ID] != it:
@@ -360,6 +367,10 @@ func (w *World) prepare(a Action) (*Event, func() Effect, error) {
 // prepareItem is prepare for actions on what is pending.
 func (w *World) prepareItem(e *Event) (*Event, func() Effect, error) {
 	a := e.Action
+	if a.injected != nil {
+		e.Item = a.injected
+		return e, w.deliver(e), nil
+	}
 	it, ok := w.byID[a.Item]
 	if !ok {
 		return nil, nil, &GoneError{a}
@@ -379,10 +390,7 @@ func (w *World) prepareItem(e *Event) (*Event, func() Effect, error) {
 	switch a.Kind {
 	case Deliver:
 		w.remove(it)
-		e.Node, e.ID = it.To, it.ID
-		step = func() Effect {
-			return w.nodes[it.To].Deliver(it.From, Message{To: it.To, Type: it.Type, Body: it.Body, Key: it.Key})
-		}
+		step = w.deliver(e)
 	case Fire:
 		w.remove(it)
 		e.Node, e.ID = it.To, it.ID
@@ -418,6 +426,15 @@ func (w *World) prepareItem(e *Event) (*Event, func() Effect, error) {
 		}
 	}
 	return e, step, nil
+}
+
+// deliver returns the step that receives the item of an event.
+func (w *World) deliver(e *Event) func() Effect {
+	it := e.Item
+	e.Node, e.ID = it.To, it.ID
+	return func() Effect {
+		return w.nodes[it.To].Deliver(it.From, Message{To: it.To, Type: it.Type, Body: it.Body, Key: it.Key})
+	}
 }
 
 // GoneError says that the item of an action is not pending.

@@ -63,6 +63,13 @@ func (c *Campaign) runAll(ctx context.Context, first int, shard *Shard) (*Result
 	own, cancel := context.WithCancel(ctx)
 	l := &lab{Campaign: c, plan: plan, result: newResult(), stop: cancel, outcomes: make(chan outcome)}
 	l.first, l.shard = first, shard
+	begin := first
+	if c.Plan.Guide > 0 {
+		begin, l.jobs = first-first%c.Plan.Guide, make(chan job, guideLag)
+		for i := range guideLag {
+			l.jobs <- job{run: begin + i}
+		}
+	}
 	var workers sync.WaitGroup
 	for range l.worlds() {
 		workers.Go(func() { l.work(own) })
@@ -70,10 +77,13 @@ func (c *Campaign) runAll(ctx context.Context, first int, shard *Shard) (*Result
 	go func() { workers.Wait(); close(l.outcomes) }()
 	waiting := map[int]outcome{}
 	for o := range l.outcomes {
-		waiting[o.run-first] = o
-		for next, ok := waiting[l.result.Runs]; ok && !l.ended; next, ok = waiting[l.result.Runs] {
-			delete(waiting, l.result.Runs)
-			l.take(next)
+		waiting[o.run] = o
+		for next, ok := waiting[begin]; ok && !l.ended; next, ok = waiting[begin] {
+			delete(waiting, begin)
+			if l.learn(next); begin >= first {
+				l.take(next)
+			}
+			begin++
 		}
 	}
 	cancel()
@@ -115,6 +125,8 @@ type lab struct {
 	first    int          // the number of the first run
 	shard    *Shard       // records the runs, or is nil
 	next     atomic.Int64 // the run that begins next
+	jobs     chan job     // replaces next in a guided campaign
+	corpus   corpus
 	outcomes chan outcome
 	stop     func() // ends the runs that are under way
 
@@ -136,11 +148,18 @@ func (l *lab) worlds() int {
 // work makes runs until there are enough.
 func (l *lab) work(ctx context.Context) {
 	for {
-		run := int(l.next.Add(1) - 1)
-		if l.Runs > 0 && run >= l.maxRuns() || l.stopped() || ctx.Err() != nil {
+		j := job{run: l.first + int(l.next.Add(1)-1)}
+		if l.jobs != nil {
+			select {
+			case j = <-l.jobs:
+			case <-l.Stop:
+			case <-ctx.Done():
+			}
+		}
+		if l.Runs > 0 && j.run-l.first >= l.maxRuns() || l.stopped() || ctx.Err() != nil {
 			return
 		}
-		o := l.run(ctx, l.first+run)
+		o := l.run(ctx, j)
 		if o.ended || ctx.Err() != nil { // cancellation also stops node processes
 			return
 		}

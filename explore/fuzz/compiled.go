@@ -126,7 +126,7 @@ func (e *FieldError) Error() string { return e.Field + ": " + e.Problem }
 
 // check checks what does not depend on a system.
 func (p *Plan) check() error {
-	for name, n := range map[string]int{"events": p.Events, "externals": p.Externals, "fair": p.Fair, "skew": p.Skew, "idle": p.Idle, "down": p.Down} {
+	for name, n := range map[string]int{"events": p.Events, "externals": p.Externals, "fair": p.Fair, "skew": p.Skew, "idle": p.Idle, "down": p.Down, "guide": p.Guide} {
 		if n < 0 {
 			return &FieldError{name, fmt.Sprintf("%d is negative", n)}
 		}

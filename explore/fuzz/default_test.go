@@ -1,6 +1,8 @@
 package fuzz_test
 
 import (
+	"fmt"
+	"slices"
 	"testing"
 
 	"molly/explore/fuzz"
@@ -22,9 +24,8 @@ func campaign(t testing.TB, s *node.System, plan fuzz.Plan, seed uint64, runs in
 }
 
 func TestDefaultPlan(t *testing.T) {
-	for _, p := range protocols {
-		easy := p.name != "paxos-subtle" // that bug needs thousands of runs; the benchmark tracks it
-		if easy && len(campaign(t, p.system(true), fuzz.Default(), 1, 0).Violations) == 0 {
+	for _, p := range slices.Concat(protocols, heldOut[:volume.Of(0, len(heldOut))]) {
+		if len(campaign(t, p.system(true), fuzz.Default(), 1, 0).Violations) == 0 {
 			t.Errorf("%s: the bug is not found", p.name)
 		}
 		r := campaign(t, p.system(false), fuzz.Default(), 1, volume.Of(100, 0))
@@ -38,11 +39,11 @@ func TestDefaultPlan(t *testing.T) {
 }
 
 // BenchmarkDefaultPlan reports in how many of ten seeds a default campaign finds each bug, and the events
-// executed per find. The baseline has the same weights, fixed, and does not end idle runs.
+// executed per find. The baselines are swarm testing alone, and the mix without guidance.
 func BenchmarkDefaultPlan(b *testing.B) {
-	baseline := fuzz.Default()
-	baseline.Swarm, baseline.Idle = false, 0
-	for _, p := range protocols {
+	swarm, mix := fuzz.Default(), fuzz.Default()
+	swarm.Mix, swarm.Guide, mix.Guide = false, 0, 0
+	for _, p := range slices.Concat(protocols, heldOut) {
 		measure := func(name string, plan fuzz.Plan) {
 			b.Run(p.name+"/"+name, func(b *testing.B) {
 				for b.Loop() {
@@ -56,7 +57,36 @@ func BenchmarkDefaultPlan(b *testing.B) {
 				}
 			})
 		}
-		measure("baseline", baseline)
+		measure("swarm", swarm)
+		measure("mix", mix)
 		measure("default", fuzz.Default())
+	}
+}
+
+// Guided runs depend on earlier runs, but not on workers or on where shards begin.
+func TestGuidanceIsReproducible(t *testing.T) {
+	system, plan := protocols[0].system(true), fuzz.Default()
+	plan.Guide = 100
+	c := fuzz.Campaign{System: system, Plan: plan, Seed: 3, Runs: 220}
+	summary := func(r *fuzz.Result, err error) string {
+		if err != nil {
+			t.Fatal(err)
+		}
+		return fmt.Sprint(r.Runs, r.Events, r.Did, r.Violations[0].Count, r.Violations[0].Run)
+	}
+	system.Jobs = 1
+	want := summary(c.Run(t.Context()))
+	system.Jobs = 5
+	got := summary(c.Merge(func(yield func(*fuzz.Shard, error) bool) {
+		for _, r := range [][2]int{{0, 70}, {70, 171}, {171, 220}} {
+			_, shard, err := c.RunShard(t.Context(), r[0], r[1])
+			if !yield(shard, err) {
+				return
+			}
+		}
+	}))
+	c.Plan.Guide = 0
+	if unguided := summary(c.Run(t.Context())); got != want || unguided == want {
+		t.Errorf("one worker: %s\nshards:     %s\nunguided:   %s", want, got, unguided)
 	}
 }

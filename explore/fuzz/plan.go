@@ -60,6 +60,11 @@ type Plan struct {
 	Pause float64 `json:"pause,omitempty"`
 	// ClockSkewMS bounds the difference between two clocks, in milliseconds. It requires Clock.
 	ClockSkewMS float64 `json:"clock_skew_ms,omitempty"`
+	// Mix draws a scheduler and a length for each run, and makes most runs shorter than Events.
+	Mix bool `json:"mix,omitempty"`
+	// Guide is the size of a block of runs. Half of the runs continue an earlier run of their block
+	// from a rare transition. 0 makes all runs independent.
+	Guide int `json:"guide,omitempty"`
 }
 
 // Command is a kind of command that is given to nodes.
@@ -91,6 +96,7 @@ func Default(commands ...string) Plan {
 	p := Plan{
 		Events: 1000, Timer: 0.1, Drop: 0.02, Duplicate: 0.02, Crash: 0.002, Restart: 0.05,
 		Partition: 0.002, Reunite: 0.05, Swarm: true, Idle: 2, Clock: true, Pause: 0.005,
+		Mix: true, Guide: 1024,
 	}
 	for _, kind := range commands {
 		p.Command = 0.1

@@ -326,6 +326,7 @@ func (p protocol) system(bug bool) *node.System {
 		Messages: []any{
 			Prepare{}, Promise{}, Accept{}, Accepted{}, Get{}, Got{}, Put{}, Stored{},
 			Ask{}, Vote{}, Decision{}, Query{}, Request{}, Grant{},
+			Fetch{}, Version{}, Work{}, Token{},
 		},
 	})
 	if err := predicate.NeverAll(s, p.never); err != nil {

@@ -1,6 +1,7 @@
 package fuzz
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -21,6 +22,7 @@ type outcome struct {
 	err            error
 	coverage       *node.Coverage
 	nondeterminism error
+	discoveries    []discovery
 }
 
 // kindCount bounds the kinds of actions.
@@ -30,9 +32,10 @@ const kindCount = int(node.Stabilize) + 1
 const breath = 64
 
 // run makes one execution.
-func (l *lab) run(ctx context.Context, run int) outcome {
-	o := outcome{run: run}
-	w, err := node.BeginSeeded(l.System, node.Combine(l.Seed, uint64(run)))
+func (l *lab) run(ctx context.Context, j job) outcome {
+	run, o := j.run, outcome{run: j.run}
+	j.seed = cmp.Or(j.seed, node.Combine(l.Seed, uint64(run)))
+	w, err := node.BeginSeeded(l.System, j.seed)
 	if err != nil {
 		o.err = err
 		return o
@@ -40,7 +43,18 @@ func (l *lab) run(ctx context.Context, run int) outcome {
 	defer w.Close()
 	seen := newSight(w)
 	k := l.plan.walker(w, Random(l.Seed, run))
+	if run < fullRuns {
+		k.events = l.Plan.Events
+	}
+	var signatures *observer
+	if l.Plan.Guide > 0 {
+		k.continueFrom(j.prefix)
+		signatures = newObserver(w)
+	}
 	for n := 1; !k.over() && k.Step(); n++ {
+		if signatures != nil {
+			signatures.observe(k)
+		}
 		if n%sampled == 0 {
 			seen.last()
 		}
@@ -48,6 +62,12 @@ func (l *lab) run(ctx context.Context, run int) outcome {
 			o.ended = true
 			return o
 		}
+	}
+	if signatures != nil {
+		o.discoveries = signatures.finish(w, j.seed)
+	}
+	if run < l.first {
+		return o // it only guides the runs of a shard
 	}
 	k.finish()
 	seen.all()

@@ -32,6 +32,8 @@ type Walker struct {
 
 	clock
 	priorities *priorities // nil: uniform scheduling
+	minorities *minorities // or nil
+	events     int         // the limit of this run
 	idleFaults int
 	recovering bool // no more faults while the system is idle
 }
@@ -48,8 +50,15 @@ func NewWalker(p *Plan, w *node.World, r *rand.Rand) *Walker {
 
 func (c *compiled) walker(w *node.World, r *rand.Rand) *Walker {
 	k := &Walker{c: c, world: w, random: r, ticks: make([]int, len(c.system.Nodes))}
-	if c.plan.Swarm {
+	style := 1
+	if k.events = c.plan.Events; c.plan.Mix {
+		style, k.events = r.IntN(4), c.drawLength(r)
+	}
+	switch {
+	case style == 1 && c.plan.Swarm:
 		k.c, k.priorities = c.vary(r), drawPriorities(r)
+	case style > 1:
+		k.minorities = drawMinorities(r)
 	}
 	return k
 }
@@ -73,7 +82,7 @@ func (k *Walker) finish() {
 // over reports whether the execution has ended.
 func (k *Walker) over() bool {
 	return k.world.Violation() != nil || k.world.Err() != nil ||
-		k.c.plan.Events > 0 && len(k.world.Events()) >= k.c.plan.Events
+		k.events > 0 && len(k.world.Events()) >= k.events
 }
 
 // Step does a random action of any kind, or the next one of the fair part, and reports whether there was one.
@@ -95,6 +104,9 @@ func (k *Walker) step() bool {
 	held := limit > 0 && k.externals >= limit || k.held()
 	if k.priorities != nil {
 		k.messages = k.priorities.filter(k.random, k.messages, k.fired > 0)
+	}
+	if k.minorities != nil {
+		k.messages = k.minorities.filter(k.random, k.world, k.messages, k.fired > 0)
 	}
 	if held {
 		return k.choose(k.inside(), 0)
@@ -203,9 +215,13 @@ func (k *Walker) fair() bool {
 
 // fire fires a timer.
 func (k *Walker) fire(it *node.Item) {
-	k.ticks[it.To]++
-	k.most = max(k.most, k.ticks[it.To])
+	k.tick(it.To)
 	k.do(node.Action{Kind: node.Fire, Item: it.ID})
+}
+
+func (k *Walker) tick(i int) {
+	k.ticks[i]++
+	k.most = max(k.most, k.ticks[i])
 }
 
 // held reports whether a wait holds back what comes from outside.

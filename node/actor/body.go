@@ -27,6 +27,9 @@ func (b *body) read() (any, error) {
 	return b.kind.copy(b.value), nil
 }
 
+// Memory implements node.Inspectable.
+func (b *body) Memory() any { return [2]any{b.value, string(b.text)} }
+
 // MarshalJSON writes the message.
 func (b *body) MarshalJSON() ([]byte, error) {
 	if b.text != nil {

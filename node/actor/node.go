@@ -46,6 +46,9 @@ func (a *actor) step(do func(c *Context)) node.Effect {
 
 func (a *actor) Seed(seed uint64) { a.seed = seed }
 
+// Memory implements node.Inspectable.
+func (a *actor) Memory() any { return a.it }
+
 func (a *actor) StableState() any {
 	state := a.State()
 	if text, ok := state.(json.RawMessage); ok {

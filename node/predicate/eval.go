@@ -68,6 +68,12 @@ func (c *Cache) term(w *node.World, n *notNode) (holds bool) {
 }
 
 func (c *Cache) state(w *node.World, i int) any {
+	if memo := w.Memo(i); memo != nil {
+		if *memo == nil {
+			*memo = decode(w.VisibleState(i))
+		}
+		return *memo
+	}
 	if !c.known[i] {
 		c.states[i], c.known[i] = decode(w.VisibleState(i)), true
 	}

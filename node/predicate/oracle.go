@@ -51,6 +51,9 @@ type monitor struct {
 	next int // the index of the event after the last one seen
 }
 
+// Memory implements node.Inspectable. The cache does not affect the verdict.
+func (m *monitor) Memory() any { return nil }
+
 // invalidate drops the cached states that an event may have changed.
 func (m *monitor) invalidate(e *node.Event) {
 	if e.Index != m.next {

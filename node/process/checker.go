@@ -97,6 +97,9 @@ func (o *checker) ask(r request) (reply checkerReply, err error) {
 	return reply, err
 }
 
+// Memory implements node.Inspectable. A process that says it is stateless is trusted.
+func (o *checker) Memory() any { return nil }
+
 func (o *checker) Visibility(*node.Event, []node.Action) node.Visibility {
 	if o.stateless {
 		return node.Invisible

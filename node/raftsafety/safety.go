@@ -4,6 +4,8 @@ package raftsafety
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 
 	"molly/node"
 )
@@ -65,6 +67,14 @@ func (l *leader) lacks(index uint64, k known) bool {
 func New(names []string) *Checker {
 	n := len(names)
 	return &Checker{names, map[uint64]leader{}, map[[2]uint64]known{}, map[uint64]known{}, 0, make([]uint64, n), make([]bool, n)}
+}
+
+// Clone returns an independent copy, for an invariant checker that implements node.Forkable.
+func (c *Checker) Clone() *Checker {
+	return &Checker{
+		c.names, maps.Clone(c.leaders), maps.Clone(c.entries), maps.Clone(c.committed), c.highest,
+		slices.Clone(c.commits), slices.Clone(c.led),
+	}
 }
 
 // Causal makes an oracle that embeds a checker node.Causal.

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"molly/explore"
 	"molly/node"
 	"molly/node/predicate"
 )
@@ -46,7 +47,7 @@ func (x *Session) Until(ctx context.Context, p *predicate.Predicate, o Search) (
 	}
 	cache := p.NewCache()
 	u := &until{ctx: ctx, holds: func(w *node.World) bool { return cache.Eval(w, -1) }, found: f, search: o, world: x.World}
-	u.violation = p.ReadsViolation()
+	u.violation, u.cacheable = p.ReadsViolation(), !p.ReadsViolation()
 	// Whether a violation precedes some other state depends on the order of any two steps.
 	u.awake = u.violation && strings.TrimSpace(p.String()) != "violation"
 	for _, name := range x.System.Nodes {
@@ -59,12 +60,7 @@ func (x *Session) Until(ctx context.Context, p *predicate.Predicate, o Search) (
 		if o.MaxDepth > 0 {
 			depth = min(depth, o.MaxDepth)
 		}
-		u.limit, u.cut = depth, false
-		u.path = u.path[:0]
-		err := u.back(0)
-		if err == nil {
-			err = u.explore(nil)
-		}
+		err := u.deepen(depth)
 		switch {
 		case errors.Is(err, errFound):
 			f.Holds, f.Steps = true, slices.Clone(u.path)
@@ -80,7 +76,7 @@ func (x *Session) Until(ctx context.Context, p *predicate.Predicate, o Search) (
 		case err != nil:
 			return f, errors.Join(err, u.back(0))
 		}
-		f.Depth = depth
+		f.Depth = u.limit
 		if !u.cut || depth == o.MaxDepth {
 			if mistake := cache.Mistake(); mistake != "" {
 				return f, errors.Join(errors.New(mistake), u.back(0))
@@ -90,6 +86,26 @@ func (x *Session) Until(ctx context.Context, p *predicate.Predicate, o Search) (
 		}
 	}
 }
+
+// deepen searches to a depth. Once that has become expensive, it completes the search with cached
+// states if the system permits it.
+func (u *until) deepen(depth int) error {
+	u.limit, u.cut, u.path = depth, false, u.path[:0]
+	err := u.back(0)
+	if err == nil {
+		err = u.explore(nil)
+	}
+	if errors.Is(err, errExpensive) {
+		if err = u.cached(); errors.Is(err, explore.ErrNotCached) {
+			u.cacheable = false
+			u.world.Reset()
+			return u.deepen(depth)
+		}
+	}
+	return err
+}
+
+var errExpensive = errors.New("expensive")
 
 var errFound = errors.New("found")
 
@@ -108,6 +124,7 @@ type until struct {
 	awake  bool // nothing sleeps, for tests
 
 	violation bool // the predicate reads the verdict of the checkers
+	cacheable bool
 }
 
 // back brings the world to where the first n steps of the path lead. A world that has taken as many steps is
@@ -141,6 +158,9 @@ type choice struct {
 func (u *until) explore(sleep []choice) error {
 	if err := context.Cause(u.ctx); err != nil {
 		return err
+	}
+	if u.cacheable && u.found.Events >= cacheAfter {
+		return errExpensive
 	}
 	depth := len(u.path)
 	choices := u.choices()

@@ -75,6 +75,7 @@ func (x *Explore) Register(f *pflag.FlagSet) {
 	f.IntVar(&x.duplicates, "duplicates", 0, "duplicate at most `N` messages")
 	f.IntVar(&x.drops, "drops", 0, "drop at most `N` messages")
 	f.IntVar(&x.Executions, "executions", 0, "stop after `N` executions (0: unlimited)")
+	f.IntVar(&x.States, "states", explore.DefaultStates, "stop after `N` distinct states")
 	f.IntVar(&x.Budget, "budget", defaultBudget,
 		"spend at most `N` events on finding a shortest violation")
 	f.StringVarP(&x.Output, "output", "o", "", "save the failing trace to `file`")
@@ -82,7 +83,7 @@ func (x *Explore) Register(f *pflag.FlagSet) {
 
 // space is the space that the flags ask for. The error says which flag is wrong.
 func (x *Explore) space(s Subject) (*explore.Space, error) {
-	for flag, n := range map[string]int{"events": x.Events, "duplicates": x.duplicates, "drops": x.drops, "executions": x.Executions, "budget": x.Budget} {
+	for flag, n := range map[string]int{"events": x.Events, "duplicates": x.duplicates, "drops": x.drops, "executions": x.Executions, "budget": x.Budget, "states": x.States} {
 		if n < 0 {
 			return nil, fmt.Errorf("--%s %d: must not be negative", flag, n)
 		}
@@ -161,7 +162,11 @@ func (s Subject) Explore(ctx context.Context, x *Explore) (*Explored, error) {
 	o := x.Options
 	if x.Tell != nil {
 		o.Progress = func(c explore.Count) {
-			x.Tell(fmt.Sprintf("%d executions, %d events", c.Executions, c.Events))
+			if c.States > 0 {
+				x.Tell(fmt.Sprintf("%s, depth %d", count(c.States, "state"), c.Depth))
+			} else {
+				x.Tell(fmt.Sprintf("%d executions, %d events", c.Executions, c.Events))
+			}
 		}
 	}
 	r, err := explore.Explore(ctx, space, o)
@@ -179,6 +184,8 @@ func (s Subject) Explore(ctx context.Context, x *Explore) (*Explored, error) {
 		out.Verdict = Certified
 	case r.Complete:
 		out.Reason = strings.Join(r.Coverage.Gaps(), "; ")
+	case err == nil && r.States > 0:
+		out.Reason = fmt.Sprintf("reached the limit of --states %d", cmp.Or(x.States, explore.DefaultStates))
 	case err == nil:
 		out.Reason = fmt.Sprintf("reached the limit of --executions %d", x.Executions)
 	}
@@ -219,7 +226,7 @@ func (s Subject) fewest(ctx context.Context, x *Explore, out *Explored) error {
 		return nil
 	}
 	unsaved, announce := save(found.Trace), x.announce
-	g := explore.Goal{Events: len(found.Actions) - 1, Budget: x.Budget}
+	g := explore.Goal{Events: len(found.Actions) - 1, Budget: x.Budget, Cache: true}
 	g.Progress = func(events int, c explore.Count) {
 		if announce != nil && c.Events >= announceAfter {
 			announce(fmt.Sprintf("found a violation in %s, searching for a shorter one: %s",
@@ -230,11 +237,17 @@ func (s Subject) fewest(ctx context.Context, x *Explore, out *Explored) error {
 			x.Tell(fmt.Sprintf("searching executions of %d events: %d events executed", events, c.Events))
 		}
 	}
-	out.Fewest = &explore.Answer{}
+	if out.Fewest = new(explore.Answer); out.Shortest {
+		out.Least, out.Fewest.Tried = true, g.Events
+		return unsaved
+	}
 	if x.settle != nil {
 		x.settle(out)
 	}
 	a, err := explore.Fewest(ctx, out.Space, g)
+	if g.Cache = false; errors.Is(err, explore.ErrNotCached) {
+		a, err = explore.Fewest(ctx, out.Space, g)
+	}
 	if ctx.Err() != nil {
 		err = nil
 	}

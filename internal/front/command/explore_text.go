@@ -32,8 +32,19 @@ func (x *Explored) Text(out io.Writer) error {
 		fmt.Fprintf(&b, "\n%s\n", x.least())
 	}
 	fmt.Fprintf(&b, "\nexplored: %s\n", x.Bounds())
-	fmt.Fprintf(&b, "%s by %s, %d blocked; %s executed; longest execution: %s after the setup\n", numeral.Count(x.Executions, "execution"), x.Method, x.Blocked,
-		numeral.Count(x.Count.Events, "event"), numeral.Count(x.Depth, "event"))
+	if x.States > 0 {
+		fmt.Fprintf(&b, "%s, %s; %s executed; depth %d\n", count(x.States, "distinct state"),
+			count(x.Transitions, "transition"), count(x.Count.Events, "event"), x.Depth)
+	} else {
+		fmt.Fprintf(&b, "%s by %s, %d blocked; %s executed; longest execution: %s after the setup\n", numeral.Count(x.Executions, "execution"), x.Method, x.Blocked,
+			numeral.Count(x.Count.Events, "event"), numeral.Count(x.Depth, "event"))
+	}
+	if x.Identity != "" && x.Verdict != Violated {
+		fmt.Fprintf(&b, "  states are distinguished by their history: %s\n", x.Identity)
+	}
+	if x.Uncached != "" && x.Verdict != Violated {
+		fmt.Fprintf(&b, "  %s\n", x.Uncached)
+	}
 	if x.Verdict != Violated {
 		b.WriteString(nodetext.Coverage(x.Coverage))
 	}

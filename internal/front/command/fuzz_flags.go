@@ -57,6 +57,7 @@ func (f *FuzzFlags) Register(flags *pflag.FlagSet) {
 	p := &f.given
 	flags.BoolVar(&p.Swarm, "swarm", false,
 		"vary the weights and the scheduling policy per run (on in the default plan)")
+	flags.BoolVar(&p.Mix, "mix", false, "vary the scheduler and the length per run (on in the default plan)")
 	flags.BoolVar(&p.Clock, "clock", false, "advance the nodes' clocks (on in the default plan)")
 	flags.DurationVar(&f.clockSkew, "clock-skew", 0, "let two clocks differ by at most this `time`")
 	for name, n := range integers(p) {
@@ -75,6 +76,7 @@ var planUsage = map[string]string{
 	"skew":      "let a node fire at most `N` more timers than another (0: unlimited)",
 	"idle":      "inject at most `N` faults per run while the system is idle (0: unlimited)",
 	"down":      "keep at most `N` nodes down at a time (0: unlimited)",
+	"guide":     "in blocks of `N` runs, continue earlier runs from rare transitions (0: never)",
 	"drop":      "`weight` of dropping a message",
 	"duplicate": "`weight` of duplicating a message",
 	"crash":     "`weight` of a crash, per running node",
@@ -92,7 +94,7 @@ var planUsage = map[string]string{
 func integers(p *fuzz.Plan) map[string]*int {
 	return map[string]*int{
 		"events": &p.Events, "externals": &p.Externals, "fair": &p.Fair, "skew": &p.Skew,
-		"idle": &p.Idle, "down": &p.Down,
+		"idle": &p.Idle, "down": &p.Down, "guide": &p.Guide,
 	}
 }
 
@@ -156,6 +158,9 @@ func (f *FuzzFlags) plan(s Subject) (fuzz.Plan, error) {
 	if p.Events == 0 && p.Timer == 0 && len(p.Timers) == 0 {
 		p = fuzz.Default(s.Commands...)
 	}
+	if s.Adapt != nil && f.file == "" {
+		s.Adapt(&p)
+	}
 	if f.file != "" {
 		text, err := textfile.ReadFile(f.file, textfile.MaxSize)
 		if err != nil {
@@ -176,7 +181,10 @@ func (f *FuzzFlags) plan(s Subject) (fuzz.Plan, error) {
 		}
 	}
 	if f.flags.Changed("swarm") {
-		p.Swarm = f.given.Swarm
+		p.Swarm, p.Mix = f.given.Swarm, p.Mix && f.given.Swarm // --swarm=false asks for fixed weights
+	}
+	if f.flags.Changed("mix") {
+		p.Mix = f.given.Mix
 	}
 	f.setClock(&p)
 	for _, condition := range f.waits {

@@ -18,7 +18,7 @@ func (c *checker) Conclude(w *node.World, do func(node.Action)) *node.Violation 
 	if c.ambiguous() {
 		return nil
 	}
-	s := &subject{checker: c, world: w, do: do}
+	s := &subject{checker: c, world: w, do: do, now: w.Now()}
 	for _, name := range s.Running() {
 		s.now = max(s.now, s.program(name).now)
 	}

@@ -133,7 +133,7 @@ func (n *programNode) Command(f string, body json.RawMessage) node.Effect {
 	if len(body) > 0 && json.Unmarshal(body, &op) != nil {
 		return node.Effect{Rejected: fmt.Errorf(`%s: expected a body such as {"key":1,"value":2}`, f)}
 	}
-	if n.workload.Validate(op) != nil || f == history.Write {
+	if n.workload.Validate(op) != nil || f == history.Write || f == "cas" {
 		op.Value = quotedNumber.ReplaceAll(op.Value, []byte("$1"))
 	}
 	if err := n.workload.Validate(op); err != nil {

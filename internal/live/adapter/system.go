@@ -50,7 +50,10 @@ var commands = map[string][]string{
 	"g-set":      {`add {"value":"$n"}`},
 	"g-counter":  {`add {"value":1}`},
 	"pn-counter": {`add {"value":2}`, `add {"value":-1}`},
-	"lin-kv":     {`write {"key":1,"value":"$n"}`, `read {"key":1}`, `cas {"key":1,"value":[1,"$n"]}`},
+	"lin-kv": {
+		`write {"key":1,"value":"$n"}`, `write {"key":1,"value":0}`, `read {"key":1}`, `read {"key":1}`,
+		`cas {"key":1,"value":[0,"$n"]}`,
+	},
 	"kafka": {
 		`send {"key":"1","value":"$n"}`, `poll {}`,
 		`commit_offsets {"value":{"1":0}}`, `list_committed_offsets {"value":["1"]}`,
@@ -66,15 +69,35 @@ func transactions(write string) []string {
 		reads + `,["` + write + `",2,"$n"]]}`}
 }
 
-// Plan returns the default plan and the types of commands. It has no crashes, which lose all state.
+// Plan returns the default plan and the types of commands. It is that of other nodes, but shorter,
+// without duplicates, which Maelstrom's network never makes, and without crashes; see UsesServices.
 func Plan(c live.Config) (p fuzz.Plan, types []string) {
-	p = fuzz.Plan{Events: 60, Externals: 8, Timer: 0.05, Drop: 0.05, Command: 0.5, ReliableSelf: true}
+	p = fuzz.Default()
+	p.Events, p.Externals, p.Command, p.ReliableSelf = 400, 24, 0.3, true
+	p.Drop, p.Partition, p.Duplicate, p.Crash = 0.05, 0.01, 0, 0
 	for _, template := range commands[c.Workload] {
 		f, body, _ := strings.Cut(template, " ")
 		p.Commands = append(p.Commands, fuzz.Command{Type: f, Body: []byte(body), Nodes: c.Names()})
 		types = append(types, f)
 	}
 	return p, slices.Compact(types)
+}
+
+// UsesServices reports whether a program contacts a service in a short run without faults. A module
+// has no disk, so no other program can keep its state across a crash.
+func UsesServices(s *node.System, p fuzz.Plan) bool {
+	w, err := node.Begin(s)
+	if err != nil {
+		return false // the command reports it
+	}
+	defer w.Close()
+	quiet := fuzz.Plan{Timer: p.Timer, Command: p.Command, Commands: p.Commands}
+	walker := fuzz.NewWalker(&quiet, w, fuzz.Random(1, 0))
+	for len(w.Events()) < len(s.Setup)+20 && w.Err() == nil && walker.Step() {
+	}
+	return slices.ContainsFunc(w.Events(), func(e *node.Event) bool {
+		return slices.ContainsFunc(e.Sent, func(it *node.Item) bool { return it.To == len(s.Nodes)-1 })
+	})
 }
 
 // serviceNode answers requests to the services. Its state survives crashes.

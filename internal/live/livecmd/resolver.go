@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"molly/datalog"
+	"molly/explore/fuzz"
 	"molly/internal/front/command"
 	"molly/internal/live"
 	"molly/internal/live/adapter"
@@ -81,6 +82,11 @@ func (r Resolver) Open(
 	t := &command.Target{Close: program.Close, Source: datalog.Position{File: c.Command[0], Line: 1, Column: 1}}
 	t.System = adapter.System(ctx, program, c)
 	t.Plan, t.Commands = adapter.Plan(c)
+	t.Adapt = func(p *fuzz.Plan) {
+		if adapter.UsesServices(t.System, *p) {
+			p.Crash = fuzz.Default().Crash
+		}
+	}
 	named := own.Filter(func(x command.Setting) bool { return x.Flag != "" })
 	flags := slices.Concat(named.Words(), common.Settings().Words())
 	t.Words = slices.Concat(c.Command, flags)

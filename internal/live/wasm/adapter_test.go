@@ -22,6 +22,9 @@ func testAdapter(t *testing.T, p *wasm.Program, program func(workload, variant s
 		system, coverage := adapter.System(t.Context(), p, c), node.NewCoverage()
 		plan, _ := adapter.Plan(c)
 		if c.Command[2] == "log:forgets-at-restart" {
+			if !adapter.UsesServices(system, plan) {
+				t.Error("the default plan would have no crashes")
+			}
 			plan.Crash, plan.Restart, plan.Drop = 0.2, 1, 0
 		}
 		for seed := range uint64(runs) {

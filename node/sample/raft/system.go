@@ -66,6 +66,9 @@ func mask(message any) string {
 // oracle checks the properties after each step of a server.
 type oracle struct{ *raftsafety.Checker }
 
+func (o oracle) Fork() node.Forkable { return oracle{o.Clone()} }
+func (o oracle) Memory() any         { return o.Checker }
+
 func (o oracle) Check(w *node.World, e *node.Event) *node.Violation {
 	if e.Node < 0 || w.Status(e.Node) != node.Up {
 		return nil

@@ -19,6 +19,12 @@ type Explore struct {
 	Events     int    `json:"events"`     // events executed, including re-execution
 	// the length of the longest execution, excluding the setup
 	Depth int `json:"depth"`
+	// distinct states, if they were cached; executions then counts final states, blocked counts
+	// transitions to known states, and depth is the greatest distance from the initial state
+	States      int    `json:"states,omitempty"`
+	Transitions int    `json:"transitions,omitempty"` // transitions between cached states
+	Identity    string `json:"identity,omitempty"`    // why cached states are distinguished by their history
+	Uncached    string `json:"uncached,omitempty"`    // why states could not be cached
 
 	Violation *NodeViolation `json:"violation,omitempty"` // the violation in the shortest known failing execution
 	Steps     []string       `json:"steps,omitempty"`     // descriptions of that execution's events
@@ -33,6 +39,7 @@ func NewExplore(r *explore.Result, verdict, reason, bounds string, target []stri
 	return Explore{
 		Schema: Schema, Target: target, Verdict: verdict, Reason: reason, Bounds: bounds, Method: string(r.Method),
 		Executions: r.Executions, Blocked: r.Blocked, Events: r.Events, Depth: r.Depth,
+		States: r.States, Transitions: r.Transitions, Identity: r.Identity, Uncached: r.Uncached,
 		Coverage: newCoverage(r.Coverage),
 	}
 }

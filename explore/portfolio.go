@@ -1,0 +1,120 @@
+package explore
+
+import (
+	"context"
+	"errors"
+	"fmt"
+)
+
+// The budgets of the portfolio, in events. They are 20 times smaller for remote nodes.
+const (
+	firstProbe        = 2_000
+	firstClassesProbe = 200_000
+	laterProbes       = 32_000    // the work of the cached search before the second probe
+	endlessWork       = 250_000   // after which an execution without end is taken for infinite states
+	classesWork       = 4_000_000 // after which Classes continues alone, because it needs no memory
+)
+
+// Explore searches a space with the methods that are sound for it.
+//
+// The main search caches states and is breadth-first. Depth-first search finds deep violations
+// sooner, and partial-order reduction wins if nodes are mostly independent, so each time that the
+// work doubles, [Classes] or [States] runs with a part of it. The first verdict counts.
+func Explore(ctx context.Context, s *Space, o Options) (*Result, error) {
+	if o.All || o.Executions > 0 || s.Lockstep {
+		return stateless(ctx, s, o)
+	}
+	p := portfolio{options: o, scale: 1}
+	if s.System.Remote {
+		p.scale = 20
+	}
+	if p.budget = firstProbe / p.scale; s.byClasses(o) {
+		p.budget = firstClassesProbe / p.scale
+	}
+	if p.probe(ctx, s); p.decided && (!p.result.complete() || p.result.Method == ByClasses) {
+		return p.result, p.err
+	}
+	first := p.result
+	p.decided, p.next = false, laterProbes/p.scale
+	r, err := start(ctx, s, o, func(x *search) error { return x.cached(func() error { return p.poll(x) }) })
+	switch {
+	case p.decided && ctx.Err() == nil:
+		return p.result, p.err
+	case errors.Is(err, ErrNotCached):
+		why := err.Error()
+		if r, err = first, nil; !first.Complete {
+			r, err = stateless(ctx, s, o)
+		}
+		if r != nil {
+			r.Uncached = why
+		}
+	case r != nil:
+		r.Method = ByStates
+	}
+	return r, err
+}
+
+func (r *Result) complete() bool { return r != nil && r.Complete }
+
+func (s *Space) byClasses(o Options) bool { return o.Events == 0 && s.refused() == nil && s.causal() }
+
+// stateless runs Classes if that is sound, and otherwise States.
+func stateless(ctx context.Context, s *Space, o Options) (*Result, error) {
+	if s.byClasses(o) {
+		if r, err := Classes(ctx, s, o); !errors.Is(err, errNeedsStates) {
+			return r, err
+		}
+	}
+	return States(ctx, s, o)
+}
+
+// portfolio interleaves stateless searches with the cached one.
+type portfolio struct {
+	options Options
+	scale   int
+	budget  int // of the latest probe
+	next    int // the work at which the next probe runs
+	// The outcome of the latest probe:
+	result  *Result
+	err     error
+	decided bool
+}
+
+func (p *portfolio) probe(ctx context.Context, s *Space) {
+	o := p.options
+	if o.budget = p.budget; p.next > 0 {
+		o.Progress = nil
+	}
+	p.result, p.err = stateless(ctx, s, o)
+	// A finite state graph can have endless executions.
+	p.decided = !errors.Is(p.err, errEndless) &&
+		(p.err != nil || p.result.Complete || len(p.result.Violations) > 0)
+}
+
+func (p *portfolio) poll(x *search) error {
+	if p.options.Progress != nil {
+		p.options.Progress(x.count)
+	}
+	work := x.work()
+	if work < p.next {
+		return nil
+	}
+	p.next = 2 * work
+	budget := max(work/4, endless+1)
+	if p.result.Method == ByClasses && p.err == nil {
+		if budget = work; work > classesWork/p.scale {
+			return fmt.Errorf("there are more than %d", x.count.States)
+		}
+	}
+	if budget > p.budget && p.err == nil {
+		p.budget = budget
+		p.probe(x.ctx, x.space)
+	}
+	if p.decided {
+		return errEnough
+	}
+	if work > endlessWork/p.scale {
+		return p.err
+	}
+	return nil
+}

@@ -1,0 +1,38 @@
+package dedalus
+
+import (
+	"fmt"
+	"slices"
+
+	"molly/node"
+)
+
+// Memory implements node.Inspectable. It is text, because facts are immutable and their aliasing
+// does not matter. Neither does the order of the inbox.
+func (n *Node) Memory() any {
+	var inbox []string
+	for _, m := range n.inbox {
+		inbox = append(inbox, fmt.Sprintf("%#v", m))
+	}
+	slices.Sort(inbox)
+	rest := *n
+	rest.target, rest.inbox = nil, nil
+	return fmt.Sprintf("%#v %q", rest, inbox)
+}
+
+// Memory implements node.Inspectable.
+func (t Tuple) Memory() any { return fmt.Sprintf("%#v", t) }
+
+// Memory implements node.Forkable.
+func (o *oracle) Memory() any {
+	rest := *o
+	rest.target = nil
+	return rest
+}
+
+// Fork implements node.Forkable.
+func (o *oracle) Fork() node.Forkable {
+	fork := *o
+	fork.faults = slices.Clone(o.faults)
+	return &fork
+}

@@ -1,0 +1,228 @@
+package node
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+
+	"molly/internal/base/deepkey"
+)
+
+// This file supports searches that cache states. They run each node alone in a local world, keep a
+// Snapshot of each local state, and show combinations of snapshots to the checkers in a View.
+
+// Inspectable is a node, message body or checker that exposes all of its state.
+type Inspectable interface {
+	// Memory returns a value that determines all future behavior. It is compared by reflection,
+	// including unexported fields. A Seeded node must warn with SampledWarning in each step that
+	// uses its seed.
+	Memory() any
+}
+
+// MemoryOf returns the Memory of an Inspectable value, and any other value itself.
+func MemoryOf(value any) any {
+	if inspectable, ok := value.(Inspectable); ok {
+		return inspectable.Memory()
+	}
+	return value
+}
+
+// Forkable is a checker that remembers the past and still permits state caching. Its verdict may
+// depend on its Memory, the current state and the content of the event, but not on IDs or indexes.
+type Forkable interface {
+	Oracle
+	Inspectable
+	// Fork returns a copy that shares no mutable state.
+	Fork() Forkable
+}
+
+// NewLocalWorld returns a world in which only node i exists. Its messages go nowhere, it receives
+// messages through Inject, and nothing is checked.
+func NewLocalWorld(s *System, i int) *World {
+	alone := *s
+	alone.Oracle, alone.New = nil, func(j int) Node {
+		if j != i {
+			return nil
+		}
+		return s.New(i)
+	}
+	w := &World{System: &alone, local: true}
+	w.begin()
+	return w
+}
+
+// Inject returns an action that delivers a message of another world in a local world.
+func Inject(message *Item) Action { return Action{Kind: Deliver, Item: message.ID, injected: message} }
+
+// Snapshot is a node that takes no more steps.
+type Snapshot struct {
+	Status Status
+
+	node   Node
+	broken error
+	memo   any
+}
+
+// Snapshot returns node i. The world must be closed or reset before its next step.
+func (w *World) Snapshot(i int) *Snapshot {
+	return &Snapshot{Status: w.status[i], node: w.nodes[i], broken: w.broken[i]}
+}
+
+// Memo returns a slot in which package predicate keeps the decoded state of node i. It is nil
+// unless the world belongs to a View.
+func (w *World) Memo(i int) *any {
+	if w.view == nil {
+		return nil
+	}
+	return &w.view.Nodes[i].memo
+}
+
+// needsPast notes that a checker has read something that a cached state does not have.
+func (w *World) needsPast(method string) {
+	if w.view != nil {
+		w.Fail(fmt.Errorf("a checker calls World.%s", method))
+	}
+}
+
+// View shows a global state to the checkers. Set its fields, and then call Remember and Check.
+type View struct {
+	Nodes   []*Snapshot
+	Pending []*Item
+	Cut     []bool // by sender and receiver
+
+	world     *World
+	externals []Action
+	stateless []Reducible
+	initial   deepkey.Key  // of their memory
+	memories  [][]Forkable // the distinct states of the other checkers
+	numbers   map[deepkey.Key]int
+}
+
+// errViolated is returned if a checker reports a violation. Users see its text only if a real
+// execution does not confirm the violation.
+var errViolated = errors.New("a checker's verdict depends on more than it declares")
+
+// NewView takes over a world, whose checkers have seen a prefix. The error explains why its states
+// cannot be cached.
+func NewView(w *World, externals []Action) (*View, error) {
+	v := &View{
+		Nodes: make([]*Snapshot, len(w.nodes)), Cut: w.cut,
+		world: w, externals: externals, numbers: map[deepkey.Key]int{},
+	}
+	var forks []Forkable
+	for _, o := range w.oracles {
+		switch o := o.(type) {
+		case Forkable:
+			forks = append(forks, o)
+		case Reducible:
+			v.stateless = append(v.stateless, o)
+		default:
+			return nil, fmt.Errorf("checker %T is neither a node.StateInvariant nor node.Forkable", o)
+		}
+	}
+	for _, n := range w.nodes {
+		_, process := n.(Process)
+		if closer, ok := n.(io.Closer); ok && !process {
+			return nil, fmt.Errorf("node %T holds resources", n)
+		} else if ok {
+			_ = closer.Close() // local worlds need the process
+		}
+	}
+	v.initial, w.view = v.statelessKey(), v
+	_, err := v.number(forks)
+	return v, err
+}
+
+func (v *View) statelessKey() deepkey.Key {
+	memories := make([]any, len(v.stateless))
+	for i, o := range v.stateless {
+		memories[i] = MemoryOf(o)
+	}
+	key, _ := deepkey.Of(memories) // for opaque parts, the declaration is trusted
+	return key
+}
+
+// Unchanged returns an error if a checker that claims to be stateless has remembered something.
+func (v *View) Unchanged() error {
+	if v.statelessKey() != v.initial {
+		return errors.New("a checker remembers earlier events, but is not node.Forkable")
+	}
+	return nil
+}
+
+func (v *View) number(forks []Forkable) (int, error) {
+	memories := make([]any, len(forks))
+	for i, o := range forks {
+		memories[i] = o.Memory()
+	}
+	key, err := deepkey.Of(memories)
+	if err != nil {
+		return 0, fmt.Errorf("in the memory of a checker, %w", err)
+	}
+	n, known := v.numbers[key]
+	if !known {
+		n, v.memories = len(v.memories), append(v.memories, forks)
+		v.numbers[key] = n
+	}
+	return n, nil
+}
+
+// Remembers reports whether a checker is Forkable.
+func (v *View) Remembers() bool { return len(v.memories[0]) > 0 }
+
+func (v *View) load() *World {
+	w := v.world
+	for i, s := range v.Nodes {
+		w.nodes[i], w.status[i], w.broken[i] = s.node, s.Status, s.broken
+	}
+	w.pending = v.Pending
+	return w
+}
+
+// Remember shows an event to the Forkable checkers. Their states are numbered, from 0 for the state
+// after the prefix.
+func (v *View) Remember(state int, e *Event) (next int, err error) {
+	w, forks := v.load(), slices.Clone(v.memories[state])
+	w.running.Store(e)
+	defer w.running.Store(nil)
+	for i := range forks {
+		if forks[i] = forks[i].Fork(); forks[i].Check(w, e) != nil {
+			return 0, errViolated
+		}
+	}
+	if w.err != nil {
+		return 0, w.err
+	}
+	return v.number(forks)
+}
+
+// Check shows the state after an event to the other checkers. Like Remember, it returns an error
+// for a violation too.
+func (v *View) Check(e *Event) error {
+	w := v.load()
+	w.running.Store(e)
+	defer w.running.Store(nil)
+	for _, o := range v.stateless {
+		if o.Check(w, e) != nil {
+			return errViolated
+		}
+		if o.Visibility(e, v.externals) != Invisible {
+			return fmt.Errorf("checker %T depends on the order of events", o)
+		}
+	}
+	return w.err
+}
+
+// Close adds what the checkers have evaluated to a coverage, and releases them.
+func (v *View) Close(c *Coverage) {
+	w := v.world
+	w.view = nil
+	for _, forks := range v.memories {
+		for _, o := range forks {
+			w.oracles = append(w.oracles, o)
+		}
+	}
+	c.Add(w, 0)
+	w.Close()
+}
