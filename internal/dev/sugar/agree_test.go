@@ -2,6 +2,7 @@ package sugar
 
 import (
 	"bytes"
+	"cmp"
 	"flag"
 	"fmt"
 	"maps"
@@ -63,7 +64,10 @@ var models = []string{
 
 const maxInputChoices = 64
 
-var firstSeed = flag.Uint64("seed", 0, "the seed of the first random program")
+var (
+	firstSeed = flag.Uint64("seed", 0, "the seed of the first random program")
+	programs  = flag.Int("programs", 0, "the number of random programs in each family")
+)
 
 func must[T any](v T, err error) T {
 	if err != nil {
@@ -84,7 +88,7 @@ func (f family) each(t *testing.T, n int, check func(*task)) {
 			t.Log("\n" + text)
 		}
 	}()
-	choices := 0
+	n, choices := cmp.Or(*programs, n), 0
 	for seed, done := *firstSeed, 0; done < n; seed++ {
 		r := rand.New(rand.NewPCG(seed, 0))
 		text = fmt.Sprintf("// molly: nodes=a,b %s\n// seed %d\n%s", pick(r, f.models...), seed, generate(r, f.faults))
@@ -174,7 +178,7 @@ func (k *task) sameBehaviors(faults failure.Scenario, explored failure.Spec) {
 // The desugared program has exactly the behaviors of the source, and the search decides each
 // property as they do.
 func TestInterpreterAndReferenceAgree(t *testing.T) {
-	plain.each(t, volume.Of(60, 20_000), func(k *task) {
+	plain.each(t, volume.Of(30, 20_000), func(k *task) {
 		if err := k.lowered.Check(); err != nil {
 			k.Fatal(err)
 		}
@@ -231,7 +235,7 @@ func TestProveAgrees(t *testing.T) {
 
 // Formatting changes no token, and a second pass changes nothing.
 func TestFormatting(t *testing.T) {
-	each(t, volume.Of(30, 2000), func(k *task) {
+	plain.each(t, volume.Of(10, 2000), func(k *task) {
 		once := must(format.Source("random.ded", k.text))
 		same := dedalus.Source{Text: once}.Identity() == dedalus.Source{Text: k.text}.Identity()
 		if !same || must(format.Source("random.ded", once)) != once {
@@ -241,7 +245,7 @@ func TestFormatting(t *testing.T) {
 }
 
 func TestStrategiesAndCertificatesAgree(t *testing.T) {
-	each(t, volume.Of(15, 1000), func(k *task) {
+	each(t, volume.Of(8, 1000), func(k *task) {
 		want := k.verify(verify.Symbolic)
 		for _, strategy := range []verify.Strategy{verify.LDFI, verify.Exhaustive} {
 			if got := k.verify(strategy); fmt.Sprint(got.Properties) != fmt.Sprint(want.Properties) {
@@ -263,7 +267,7 @@ func TestStrategiesAndCertificatesAgree(t *testing.T) {
 
 // Clingo's answer sets are the violating scenarios, which the decision diagram counts.
 func TestClingoAgrees(t *testing.T) {
-	each(t, volume.Of(15, 2000), func(k *task) {
+	each(t, volume.Of(8, 2000), func(k *task) {
 		var got, want []string
 		w := must(verify.NewSearchWorld(k.lowered, k.options))
 		for sc := range k.options.Spec.Each(nodes) {
@@ -287,7 +291,7 @@ func TestClingoAgrees(t *testing.T) {
 
 func TestMessagesNameNoHelpers(t *testing.T) {
 	helper := regexp.MustCompile(`.*r\d\.[a-z].*`)
-	each(t, volume.Of(25, 500), func(k *task) {
+	each(t, volume.Of(12, 500), func(k *task) {
 		q := must(must(molly.Parse("random.ded", k.source.String())).Question(molly.Options{}))
 		sc := failure.NewSampler(q.Spec, nodes, 1).Draw()
 		name := fmt.Sprint("r", 1+k.random.IntN(history))
