@@ -39,6 +39,7 @@ var allCodes = []Code{
 	{"case", Warning, "names that differ only in case", true},
 	{"const", Error, "a duplicate or misplaced constant", false},
 	{"cycle", Error, "negation or aggregation through a cycle of deductive rules", false},
+	{"delete", Error, "an invalid delete rule", false},
 	{"directive", Error, "an unknown, malformed, duplicate or conflicting setting", false},
 	{"dropped", Warning, "a tuple that is needed later but is not persisted", true},
 	{"encoding", Error, "a byte that is not UTF-8", false},

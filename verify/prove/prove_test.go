@@ -116,8 +116,8 @@ var library = []struct {
 	{"replication/flux", "K=0", false},
 	{"replication/kafka-0.8", "no K", true},
 	{"replication/kafka-fixed", "K=0", true},
-	{"replication/lease-fenced", "grows: now", false},
-	{"replication/lease", "grows: now", false},
+	{"replication/lease-fenced", "grows: last", false},
+	{"replication/lease", "grows: last", false},
 	{"replication/primary-backup", "K=4", false},
 }
 
