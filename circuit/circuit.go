@@ -61,8 +61,8 @@ func New() *Circuit {
 // Len returns the number of nodes, the constant and the variables included.
 func (c *Circuit) Len() int { return len(c.varOf) }
 
-// Prefix returns a circuit of the first n nodes, in which their literals mean the same: as the
-// circuit was when it had n nodes. n is from 1 to Len.
+// Prefix returns the circuit as it was with n nodes, so literals keep their meaning. n is from 1 to
+// Len.
 func (c *Circuit) Prefix(n int) *Circuit {
 	p := New()
 	p.start = slices.Clone(c.start[:n+1])
@@ -91,7 +91,7 @@ func (c *Circuit) Prefix(n int) *Circuit {
 	return p
 }
 
-// enter adds an AND node to the table, which has room for it and does not have it.
+// enter inserts a new AND node in the hash table, which must have room.
 func (c *Circuit) enter(node uint32) {
 	mask := uint32(len(c.table) - 1)
 	i := hash(c.Children(Lit(node<<1))) & mask
@@ -192,7 +192,7 @@ func (c *Circuit) conjunction(lits []Lit) Lit {
 	for _, l := range lits[1:] {
 		switch last := lits[w-1]; {
 		case l == last:
-		case l == last.Not(): // neighbours, for they differ in the lowest bit
+		case l == last.Not(): // complements sort next to each other
 			return False
 		default:
 			lits[w] = l

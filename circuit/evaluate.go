@@ -10,8 +10,8 @@ type Valuation struct {
 
 // Evaluate computes the value of every node under a scenario in normal form.
 //
-// Normal form drops the omissions of crashed nodes: a circuit must not tell them
-// apart, as lineage never does.
+// Normal form drops the omissions of crashed nodes, so the circuit must not depend on them. Lineage
+// never does.
 func (c *Circuit) Evaluate(s failure.Scenario) *Valuation {
 	v := &Valuation{happens: happens{}, value: make([]bool, 0, c.Len())}
 	v.happens.add(s, 1)
@@ -19,7 +19,7 @@ func (c *Circuit) Evaluate(s failure.Scenario) *Valuation {
 	return v
 }
 
-// Extend brings v up to date with the nodes that c has got since.
+// Extend evaluates the nodes added to c since v was computed.
 func (c *Circuit) Extend(v *Valuation) {
 	for n := len(v.value); n < c.Len(); n++ {
 		v.value = append(v.value, c.nodeValue(v, n))

@@ -2,11 +2,11 @@ package circuit
 
 import "molly/failure"
 
-// happens says of each fault of some scenarios in which of them it happens, a bit for each.
+// happens maps each fault to a bit set of the scenarios that contain it.
 type happens map[failure.Fault]uint64
 
-// add enters a scenario in normal form. What is late or comes a second time by some rounds does so by
-// fewer, too: see [Network].
+// add records a scenario in normal form. A delay or duplication by d rounds also sets the variables
+// for fewer rounds; see [Network].
 func (h happens) add(s failure.Scenario, scenario uint64) {
 	for _, f := range s {
 		h[f] |= scenario
@@ -18,7 +18,7 @@ func (h happens) add(s failure.Scenario, scenario uint64) {
 	}
 }
 
-// of returns the scenarios in which a variable is true: what is lost is late without end.
+// of returns the scenarios in which a variable is true. A loss counts as an infinite delay.
 func (h happens) of(variable failure.Fault) uint64 {
 	in := h[variable]
 	if variable.Kind == failure.Late {

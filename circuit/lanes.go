@@ -12,8 +12,8 @@ type Lanes struct {
 	value   []uint64
 }
 
-// NewLanes returns lanes for the given scenarios, at least one and at most LaneCount. The
-// first one fills the lanes that are left. It knows no node yet: see [Circuit.Simulate].
+// NewLanes returns lanes for 1 to LaneCount scenarios; the first also fills any unused lanes. Call
+// [Circuit.Simulate] to compute the values.
 func NewLanes(scenarios []failure.Scenario) *Lanes {
 	l := &Lanes{happens: happens{}}
 	for i := range LaneCount {
@@ -26,7 +26,7 @@ func NewLanes(scenarios []failure.Scenario) *Lanes {
 	return l
 }
 
-// Simulate brings l up to date with the nodes that c has got since.
+// Simulate evaluates the nodes added to c since l was last simulated.
 func (c *Circuit) Simulate(l *Lanes) {
 	n := len(l.value)
 	if n == c.Len() {

@@ -2,14 +2,14 @@ package circuit
 
 import "molly/failure"
 
-// Network says what happens to messages and nodes, as functions of the faults that a
-// specification allows. Under every admissible scenario it says what the methods of
-// failure.Scenario say.
+// Network expresses message delivery and node status as functions of the faults that a
+// specification allows. It agrees with the methods of failure.Scenario on every admissible
+// scenario.
 //
-// The variable of a lateness says "late by so many rounds or more", that of an omission is "late
-// without end", and the variable of a second copy says "so many rounds after the first or more".
-// So the variables of one message imply each other in a row, and no copy comes of what is lost;
-// who asks for scenarios demands that ([Network.Demands] is what to demand).
+// Delays use an order encoding: a lateness variable means "at least d rounds late", an omission
+// means "infinitely late", and a duplicate's variable means "at least d rounds after the original".
+// A message's variables thus form an implication chain, and a lost message has no duplicate. A SAT
+// query must assert these constraints ([Network.Demands]).
 type Network struct {
 	circuit *Circuit
 	spec    failure.Spec
@@ -29,7 +29,7 @@ type heldUp struct {
 	time, rounds int
 }
 
-// NewNetwork makes the functions in c.
+// NewNetwork returns a network that builds its functions in c.
 func NewNetwork(c *Circuit, spec failure.Spec) *Network {
 	return &Network{
 		circuit: c, spec: spec, begun: map[string][]Lit{},
@@ -37,7 +37,7 @@ func NewNetwork(c *Circuit, spec failure.Spec) *Network {
 	}
 }
 
-// suffers reports whether a message may be late, lost or doubled by a fault of its own.
+// suffers reports whether the specification allows a message to be lost, delayed or duplicated.
 func (n *Network) suffers(from, to string, time int) bool {
 	if from == to || time < 1 || time >= n.spec.EFF {
 		return false
@@ -51,7 +51,7 @@ func (n *Network) suffers(from, to string, time int) bool {
 	return lossy
 }
 
-// Lost says when what from sends to at a time is lost on its way. Both must be nodes.
+// Lost returns the condition that a message sent at a time is lost. from and to must be nodes.
 func (n *Network) Lost(from, to string, time int) Lit {
 	if from == to {
 		return False
@@ -78,7 +78,7 @@ func (n *Network) Crashed(nodes []string) (lits []Lit) {
 	return lits
 }
 
-// omitted says when a message is lost by an omission.
+// omitted returns the condition that an omission drops a message.
 func (n *Network) omitted(from, to string, time int) Lit {
 	if n.spec.NoLoss || !n.suffers(from, to, time) {
 		return False
@@ -86,8 +86,7 @@ func (n *Network) omitted(from, to string, time int) Lit {
 	return n.circuit.Var(failure.Omit(from, to, time))
 }
 
-// late says when a message is late by so many rounds or more, by its own lateness, or lost by an
-// omission.
+// late returns the condition that a message is itself delayed by at least rounds, or omitted.
 func (n *Network) late(from, to string, time, rounds int) Lit {
 	switch {
 	case rounds <= 0:
@@ -100,8 +99,8 @@ func (n *Network) late(from, to string, time, rounds int) Lit {
 	return n.circuit.Var(failure.LateBy(from, to, time, rounds))
 }
 
-// heldUp says when a message that is not lost arrives by so many rounds late or more: by its own
-// lateness, or, where links keep order, by that of an earlier one that is not lost.
+// heldUp returns the condition that a message, unless lost, arrives at least rounds late: through
+// its own delay or, on FIFO links, that of an earlier message that is not lost.
 func (n *Network) heldUp(from, to string, time, rounds int) Lit {
 	switch {
 	case rounds <= 0:
@@ -114,8 +113,8 @@ func (n *Network) heldUp(from, to string, time, rounds int) Lit {
 	return n.circuit.Or(n.late(from, to, time, rounds), n.holdsUp(from, to, time-1, rounds+1))
 }
 
-// holdsUp says when something that is sent at a time or earlier, and not lost, arrives by so many
-// rounds late or more, counted from that time. A node that is down sends nothing.
+// holdsUp returns the condition that a message sent by a time, and not lost, arrives at least
+// rounds late relative to that time. A node that is down sends nothing.
 func (n *Network) holdsUp(from, to string, time, rounds int) Lit {
 	if time < 1 || rounds > n.spec.Delay {
 		return False
@@ -130,11 +129,11 @@ func (n *Network) holdsUp(from, to string, time, rounds int) Lit {
 	return l
 }
 
-// LastArrival is the last time at which something that is sent at a time may arrive.
+// LastArrival returns the latest arrival time of a message sent at a time.
 func (n *Network) LastArrival(time int) int { return time + 1 + n.spec.Delay + n.spec.CopyDelay() }
 
-// Arrives says when what from sends to at a time arrives at another one, for the first or the
-// second time: a node that is down then receives nothing. Both must be nodes.
+// Arrives returns the condition that a message, or its duplicate, is received at time at. A node
+// that is down receives nothing. from and to must be nodes.
 func (n *Network) Arrives(from, to string, sent, at int) Lit {
 	if from == to {
 		if at != sent+1 {
@@ -156,7 +155,7 @@ func (n *Network) Arrives(from, to string, sent, at int) Lit {
 	return n.circuit.And(n.circuit.Or(ways...), n.Down(to, at).Not())
 }
 
-// first says when a message gets there for the first time by just so many rounds late.
+// first returns the condition that the original message arrives exactly rounds late.
 func (n *Network) first(from, to string, time, rounds int) Lit {
 	return n.circuit.And(
 		n.Lost(from, to, time).Not(),
@@ -165,7 +164,7 @@ func (n *Network) first(from, to string, time, rounds int) Lit {
 	)
 }
 
-// copied says when a second copy comes just so many rounds after the first.
+// copied returns the condition that a duplicate arrives exactly rounds after the original.
 func (n *Network) copied(from, to string, time, rounds int) Lit {
 	if !n.suffers(from, to, time) {
 		return False
@@ -177,7 +176,7 @@ func (n *Network) copied(from, to string, time, rounds int) Lit {
 	return n.circuit.And(l, n.circuit.Var(failure.TwiceBy(from, to, time, rounds+1)).Not())
 }
 
-// Crash says when a node crashes at just that time.
+// Crash returns the condition that a node crashes at exactly this time.
 func (n *Network) Crash(node string, time int) Lit {
 	if n.spec.Crashes == 0 || time < 1 || time > n.spec.LastCrash() || !n.spec.Crashable.Has(node) {
 		return False
@@ -185,7 +184,7 @@ func (n *Network) Crash(node string, time int) Lit {
 	return n.circuit.Var(failure.CrashAt(node, time))
 }
 
-// Outage says when a node is down from just the one time on, and back at the other.
+// Outage returns the condition that a node goes down at from and restarts at until.
 func (n *Network) Outage(node string, from, until int) Lit {
 	switch {
 	case n.spec.Restarts == 0, from < 1, until <= from, until > n.spec.EFF, from > n.spec.LastCrash(), !n.spec.Crashable.Has(node):
@@ -194,7 +193,7 @@ func (n *Network) Outage(node string, from, until int) Lit {
 	return n.circuit.Var(failure.OutageOf(node, from, until))
 }
 
-// Down says when a node is down at a time.
+// Down returns the condition that a node is down at a time.
 func (n *Network) Down(node string, time int) Lit {
 	if n.spec.Restarts == 0 || time >= n.spec.EFF {
 		return False
@@ -214,8 +213,8 @@ func (n *Network) Down(node string, time int) Lit {
 	return l
 }
 
-// Boots says when a node starts at a time: at time 1 where it is not down then, and when it comes
-// back from an outage.
+// Boots returns the condition that a node starts at a time: at time 1 unless it is down, or at the
+// end of an outage.
 func (n *Network) Boots(node string, time int) Lit {
 	if time == 1 {
 		return n.Down(node, 1).Not()
@@ -227,7 +226,7 @@ func (n *Network) Boots(node string, time int) Lit {
 	return n.circuit.Or(ways...)
 }
 
-// Chosen says when an input is there at a time.
+// Chosen returns the condition that an optional input occurs at a time.
 func (n *Network) Chosen(tuple string, number, time int) Lit {
 	return n.circuit.Var(failure.Choose(tuple, number, time))
 }

@@ -11,11 +11,11 @@ import (
 	"molly/internal/base/nearest"
 )
 
-// Goal is a fact, or a pattern of facts: the zero Value in Args means any value.
-// [ParseGoal] reads what [datalog.Program.FormatFact] writes of it.
+// Goal is a fact to explain, or a pattern in which zero Values match anything. [ParseGoal] parses
+// the format of [datalog.Program.FormatFact].
 type Goal struct{ datalog.Fact }
 
-// goalOf is the goal that is a tuple or pattern at a time.
+// goalOf returns the goal for a tuple or pattern at a time.
 func goalOf(r datalog.RelID, time int, args []datalog.Value) Goal {
 	return Goal{datalog.Fact{Relation: r, Args: args, Time: time}}
 }
@@ -69,8 +69,8 @@ func matches(pattern, args []datalog.Value) bool {
 	return true
 }
 
-// ParseGoal reads a goal such as log("b", "hello")@4. Without a time it is of EOT; _ is
-// any value.
+// ParseGoal parses a goal such as log("b", "hello")@4. The time defaults to EOT, and _ matches any
+// value.
 func ParseGoal(p *datalog.Program, eot int, text string) (Goal, error) {
 	s := &goalScanner{whole: text, rest: text}
 	g, err := s.goal(p, eot)
@@ -131,8 +131,7 @@ func columns(n int) string {
 	return fmt.Sprintf("%d columns", n)
 }
 
-// example writes a goal of a relation: the tuples at the first place that the program names
-// where strings are in its first column.
+// example formats a sample goal for a relation, located at the program's first node if possible.
 func example(p *datalog.Program, r datalog.RelID, eot int) string {
 	g := goalOf(r, eot, make([]datalog.Value, p.Relations[r].Arity()))
 	if places := p.Places(); len(places) > 0 && len(g.Args) > 1 && p.Relations[r].Types[0] == datalog.Text {
@@ -205,7 +204,7 @@ func isWordByte(c byte) bool {
 	return c == '_' || c == '.' || c == '?' || c >= '0' && c <= '9' || c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z'
 }
 
-// token reads t, if it comes next.
+// token consumes t if it comes next.
 func (s *goalScanner) token(t string) bool {
 	s.space()
 	rest, ok := strings.CutPrefix(s.rest, t)

@@ -47,13 +47,12 @@ type Rule struct {
 	Body  []Literal
 	Head  []datalog.HeadTerm
 
-	results []datalog.VarID // variables of the rule that hold results
+	results []datalog.VarID // variables that hold computed values
 	taken   map[string]bool // the names in Vars, and what Fresh returned
 }
 
-// New flattens a rule of a program. Its results are variables that an equality of its body
-// computes, and that are named as those that are added: Result1, Result2, … in the order of
-// the body.
+// New flattens a rule. results are variables that the body's equalities compute; they are renamed
+// like the added ones, Result1, Result2, … in body order.
 func New(p *datalog.Program, r *datalog.Rule, results ...datalog.VarID) *Rule {
 	f := &Rule{Vars: slices.Clone(r.Vars), Types: p.VariableTypes(r), results: results, taken: map[string]bool{}}
 	for i, v := range r.Vars {
@@ -75,7 +74,7 @@ func New(p *datalog.Program, r *datalog.Rule, results ...datalog.VarID) *Rule {
 	return f
 }
 
-// Fresh returns a name that no variable of the rule has, and takes it.
+// Fresh reserves and returns an unused variable name.
 func (f *Rule) Fresh(name string) string {
 	for f.taken[name] {
 		name += "_"

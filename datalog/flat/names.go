@@ -2,8 +2,7 @@ package flat
 
 import "strings"
 
-// Spelled writes an identifier of the language with letters, digits and underscores only:
-// different ones differently.
+// Spelled maps an identifier, injectively, to letters, digits and underscores.
 func Spelled(name string) string { return spelling.Replace(name) }
 
 var spelling = strings.NewReplacer("_", "__", ".", "_d", "?", "_q")

@@ -7,30 +7,30 @@ import (
 	"molly/dedalus/syntax"
 )
 
-// layout says where the lines of a clause end, besides behind a comment that needs it.
+// layout selects the line breaks of a clause, apart from those that comments force.
 type layout int
 
 const (
 	onOneLine   layout = iota
-	bodyBelow          // behind :-
-	onePremise         // behind :- and behind each premise
-	nameByName         // behind a comma of a list of names, where the next name does not fit
-	linesAsWere        // behind :- and where a line of premises ended
+	bodyBelow          // after :-
+	onePremise         // after :- and each premise
+	nameByName         // in a list of names, before a name that does not fit
+	linesAsWere        // after :- and where the source broke between premises
 )
 
 // element is a token or a comment of a clause.
 type element struct {
 	syntax.Token
 	index   int  // of the token in the file
-	starts  bool // it is the first one of its line
+	starts  bool // first on its line
 	comment bool
-	forces  bool // a comment behind which a new line begins
+	forces  bool // a comment that forces a line break
 	opens   bool // a parenthesis, or the < of a count
 	closes  bool
 }
 
-// clause adds the rows of a clause. A fact that stands on the same line as the one before it, last,
-// stays there while it fits.
+// clause adds the rows of a clause. A fact that shares a line with the previous one, last, stays
+// there if it fits.
 func (f *formatter) clause(c, last *syntax.Clause) {
 	list, outside := f.elements(c)
 	rows := f.render(list)
@@ -58,9 +58,9 @@ func hasBody(c *syntax.Clause) bool {
 	return slices.ContainsFunc(c.Tokens, func(t syntax.Token) bool { return t.Type == syntax.Implies })
 }
 
-// elements are the tokens and the comments of a clause. A comma, a semicolon or :- comes before the
-// comments between it and what it follows, where one of them ends its line. Comments behind the
-// semicolon are then outside the clause.
+// elements returns a clause's tokens and comments. A comma, a semicolon or :- moves before the
+// comments that precede it if one of them ends a line. Comments that end up after the semicolon are
+// outside the clause.
 func (f *formatter) elements(c *syntax.Clause) (list []element, outside []int) {
 	counts := c.Tree().Body.Counts()
 	for i := c.First; i < c.Last; i++ {

@@ -7,7 +7,7 @@ import (
 	"molly/dedalus/syntax"
 )
 
-// Width is the number of columns that code keeps within, where it can.
+// Width is the preferred maximum line width.
 const Width = 100
 
 // Error says why a text cannot be formatted.
@@ -15,16 +15,16 @@ type Error struct {
 	Diagnostics dedalus.Diagnostics
 }
 
-// Error renders what is wrong for people, with the lines that it is about.
+// Error renders the diagnostics with their source lines.
 func (e *Error) Error() string {
 	var b strings.Builder
-	_ = e.Diagnostics.Render(&b) // a Builder takes everything
+	_ = e.Diagnostics.Render(&b) // writes to a Builder cannot fail
 	return strings.TrimSuffix(b.String(), "\n")
 }
 
-// Source formats the text of a program; name is that of the file, for errors. A byte order mark
-// stays, and so do the line ends: all are CRLF where the first one is. UTF-16 becomes UTF-8, and
-// CR becomes LF. The error is an *Error.
+// Source formats a program; name is the file name for errors. It preserves a byte order mark, and
+// uses CRLF throughout if the first line does. UTF-16 becomes UTF-8, and CR becomes LF. The error
+// is an *Error.
 func Source(name, text string) (string, error) {
 	out, err := source(name, text)
 	if err != nil {
@@ -55,13 +55,13 @@ func source(name, text string) (string, *Error) {
 	return out, nil
 }
 
-// formatter makes rows of a file.
+// formatter converts a file to rows.
 type formatter struct {
 	*syntax.File
 	list []row
 
-	behind int  // the last token, where it is a comment behind code or continues one; else -1
-	column int  // of the first comment behind that code, in the text
+	behind int  // the last token if it is, or continues, a trailing comment; else -1
+	column int  // the source column of that trailing comment
 	ends   bool // the last comment takes the rest of its line
 }
 
@@ -82,14 +82,14 @@ func (f *formatter) rows() {
 	}
 }
 
-// add begins a row with token i. The blank lines before it count where blank is set.
+// add starts a row with token i, keeping a preceding blank line if blank is set.
 func (f *formatter) add(i, indent int, code string, blank bool) {
 	blank = blank && len(f.list) > 0 && f.BlankLines(i) > 0
 	f.list = append(f.list, row{blank: blank, indent: indent, code: code})
 }
 
-// comment puts a comment where it was: on a line of its own, below one behind the code that it
-// continues, or behind what comes before it on its line.
+// comment keeps a comment's placement: on its own line, continuing a trailing comment, or trailing
+// its line.
 func (f *formatter) comment(i, indent int, blank bool) {
 	text := tidy(f.Tokens[i].Value)
 	last := &row{only: true}
@@ -117,8 +117,8 @@ func (f *formatter) comment(i, indent int, blank bool) {
 	f.ends = strings.HasPrefix(text, "//")
 }
 
-// continues reports whether a comment on its own line continues the one right above it, which is
-// behind code: they begin in the same column, where no comment stands that is by itself.
+// continues reports whether a comment on its own line continues the trailing comment above it: both
+// start in the same column, beyond any normal indentation.
 func (f *formatter) continues(i int) bool {
 	return i > 0 && f.behind == i-1 && f.BlankLines(i) == 0 && f.list[len(f.list)-1].aligned() &&
 		f.Tokens[i].Pos.Column == f.column && f.column > deepest+1 && lines(f.Tokens[i]) == 1

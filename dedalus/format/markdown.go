@@ -7,9 +7,9 @@ import (
 	"molly/internal/base/textfile"
 )
 
-// Markdown formats the programs in a text of Markdown: its blocks that are fenced as dedalus.
-// Everything else stays. A block that shows what is no program, marked as "dedalus wrong" or
-// anything else behind dedalus, stays too. The error is an *Error, with places in the whole text.
+// Markdown formats the code blocks fenced as dedalus, and leaves everything else unchanged,
+// including blocks with a longer tag such as "dedalus wrong". The error is an *Error with positions
+// in the whole text.
 func Markdown(name, text string) (string, error) {
 	if strings.Contains(text, "\x00") || !strings.Contains(text, "\n") { // UTF-16, or CR line endings
 		text = textfile.DecodeString(text)
@@ -28,7 +28,7 @@ func Markdown(name, text string) (string, error) {
 			end++
 		}
 		if end == len(lines) {
-			continue // it does not end
+			continue // an unterminated block
 		}
 		out, err := block(name, lines[i+1:end], i+1, indent)
 		if err != nil {
@@ -44,8 +44,7 @@ func Markdown(name, text string) (string, error) {
 	return b.String(), nil
 }
 
-// opens reports whether a line begins a block of a program, and returns its indentation and what
-// closes it.
+// opens reports whether a line opens a dedalus block, and returns its indentation and fence.
 func opens(line string) (indent, fence string, ok bool) {
 	line = strings.TrimPrefix(line, "\uFEFF")
 	text := strings.TrimLeft(line, " ")
@@ -60,7 +59,7 @@ func closes(line, fence string) bool {
 	return len(text) >= len(fence) && strings.Trim(text, "`") == ""
 }
 
-// block formats the lines of a block that come behind so many others.
+// block formats the lines of a block; before is the number of lines above it.
 func block(name string, lines []string, before int, indent string) (string, *Error) {
 	var inner strings.Builder
 	for _, l := range lines {

@@ -5,7 +5,7 @@ import (
 	"unicode/utf8"
 )
 
-// row is a line of the result: code, a comment behind it, or a comment alone.
+// row is an output line: code, a comment, or both.
 //
 // Invariant: code or comment is not empty.
 type row struct {
@@ -13,7 +13,7 @@ type row struct {
 	indent  int
 	code    string // or a comment on a line of its own
 	only    bool   // code is such a comment
-	comment string // behind the code, or continuing the comment behind the code above
+	comment string // a trailing comment, or the continuation of the one above
 }
 
 // width is the number of columns up to the end of the code.
@@ -24,16 +24,15 @@ func (r row) width() int {
 	return r.indent + utf8.RuneCountInString(r.code)
 }
 
-// aligned reports whether the row has a comment that stands in one column with those of its
-// neighbours.
+// aligned reports whether the row's trailing comment is aligned with its neighbors'.
 func (r row) aligned() bool {
 	return r.comment != "" && !strings.Contains(r.comment, "\n") && !strings.Contains(r.code, "\n")
 }
 
-// apart is the number of spaces between code and the comment behind it.
+// apart is the number of spaces before a trailing comment.
 const apart = 2
 
-// join writes rows as a text. The comments behind consecutive rows stand in one column.
+// join renders rows, aligning the trailing comments of consecutive rows.
 func join(list []row) string {
 	var b strings.Builder
 	for i := 0; i < len(list); {

@@ -2,8 +2,8 @@ package format
 
 import "path/filepath"
 
-// Text formats the content of a file by its name: programs in Markdown where it ends in .md, and one
-// program otherwise. The error is an *Error.
+// Text formats a file: as Markdown if its name ends in .md, and as a program otherwise. The error
+// is an *Error.
 func Text(name, text string) (string, error) {
 	if filepath.Ext(name) == ".md" {
 		return Markdown(name, text)

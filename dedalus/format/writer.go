@@ -12,21 +12,21 @@ type writer struct {
 	*formatter
 	layout layout
 
-	code   strings.Builder // of the row at hand
+	code   strings.Builder // of the current row
 	indent int
-	first  int  // the token that the row at hand begins with
-	blank  bool // blank lines before it count
-	breaks bool // the row at hand ends before the next token
+	first  int  // the current row's first token
+	blank  bool // keep a blank line before it
+	breaks bool // break the line before the next token
 
 	before element // the last token that is no comment
-	last   element // the last token or comment of the row at hand
+	last   element // the current row's last token or comment
 	sign   bool    // before is a sign, not an operator
 	inBody bool
 	depth  int  // of parentheses and counts
 	value  bool // before is the keyword default
 }
 
-// write lays a clause out in one way. It returns a formatter that has the clause's rows only.
+// write renders a clause in one layout. It returns a formatter with only that clause's rows.
 func (f *formatter) write(list []element, l layout) *formatter {
 	w := &writer{formatter: &formatter{File: f.File, behind: -1}, layout: l}
 	for i, e := range list {
@@ -36,7 +36,7 @@ func (f *formatter) write(list []element, l layout) *formatter {
 			w.end()
 			w.comment(e.index, w.indentation(), w.blankKept())
 		case e.comment && w.breaks && !e.starts && rest[0].starts:
-			w.end() // it is about what is before it
+			w.end() // it describes the preceding code
 			w.comment(e.index, 0, false)
 		default:
 			w.token(e, rest)
@@ -46,7 +46,7 @@ func (f *formatter) write(list []element, l layout) *formatter {
 	return w.formatter
 }
 
-// end ends the row at hand.
+// end ends the current row.
 func (w *writer) end() {
 	w.breaks = false
 	if w.code.Len() == 0 {
@@ -61,20 +61,19 @@ func (w *writer) begin(e element) {
 	w.indent, w.first, w.blank = w.indentation(), e.index, w.blankKept()
 }
 
-// blankKept reports whether blank lines are kept here: between the premises of a clause whose lines
-// stay as they were.
+// blankKept reports whether blank lines are kept here: between premises, if source line breaks are
+// kept.
 func (w *writer) blankKept() bool {
 	return w.layout == linesAsWere && w.inBody && w.depth == 0 && w.before.Value == ","
 }
 
-// How far the lines of a clause are indented: those behind the first one, and those that begin inside
-// parentheses.
+// The indentation of continuation lines, outside and inside parentheses.
 const (
 	step    = 4
 	deepest = 2 * step
 )
 
-// indentation is that of a row that begins now.
+// indentation returns the indentation of a new row.
 func (w *writer) indentation() int {
 	switch {
 	case len(w.list) == 0 && w.code.Len() == 0:
@@ -150,7 +149,7 @@ func (w *writer) note(t element) {
 	}
 }
 
-// breaksBehind reports whether a row ends behind a token that others follow.
+// breaksBehind reports whether the line breaks after a token.
 func (w *writer) breaksBehind(e element, rest []element) bool {
 	switch {
 	case w.layout == onOneLine || w.layout == nameByName:

@@ -25,24 +25,24 @@ import (
 	"molly/node"
 )
 
-// Target is what a program runs.
+// Target describes the system that a program runs.
 type Target struct {
 	Name  string // of the program
-	About string // what it is, in a line
+	About string // a one-line description
 	// Flags registers the flags that System reads; nil: there are none. If one takes the name of
 	// a built-in flag such as --timeout or --json, the built-in flag becomes --molly-NAME. A command's
 	// core flags, such as --seed and --runs of fuzz, keep their meaning.
 	Flags func(*flag.FlagSet)
-	// System makes the system, after the flags were read. It is called again where the flags are others, as those of another
-	// trace are; what it has made must not read them any more.
+	// System builds the system after the flags are parsed. It is called again when the flags
+	// change, for example for another trace, so a system must not read them after it is built.
 	System func() (*node.System, error)
-	// Commands are the kinds of commands that the nodes take, which the debugger's page offers.
+	// Commands are the client command types that the debugger offers.
 	Commands []string
-	// Plan is how random executions are made where nothing else is said.
+	// Plan is the default fuzzing plan.
 	Plan fuzz.Plan
 }
 
-// Main runs the command line and ends the process. Ctrl-C and SIGTERM end what is under way.
+// Main runs the command line and exits. Ctrl-C and SIGTERM cancel the command.
 func Main(t Target) {
 	if os.Getenv("GOGC") == "" {
 		debug.SetGCPercent(400) // executions are small and short-lived: 1.6 times as many events a second, for 40 MB

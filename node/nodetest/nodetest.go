@@ -12,9 +12,9 @@ import (
 	"molly/node/trace"
 )
 
-// Replays checks on random executions that a recorded trace is the same after it was written and read, and
-// that its replay is exact, digests and all; and that one whose order was changed, as far as causes allow,
-// still does the same events by the same names.
+// Replays checks on random executions that a trace survives writing and reading, that it replays
+// exactly, including state digests, and that reordering concurrent events preserves the events and
+// their IDs.
 func Replays(t *testing.T, s *node.System, k fuzz.Plan, traces int) {
 	t.Helper()
 	for seed := range uint64(traces) {
@@ -49,8 +49,8 @@ func Replays(t *testing.T, s *node.System, k fuzz.Plan, traces int) {
 	}
 }
 
-// reorders swaps neighbours that are concurrent, many times, and replays: what each node does and what is
-// made is the same.
+// reorders swaps adjacent concurrent events many times, and checks that each node's steps and
+// outputs are unchanged.
 func reorders(t *testing.T, s *node.System, w *node.World, r *rand.Rand) {
 	t.Helper()
 	events := slices.Clone(w.Events())
@@ -63,7 +63,7 @@ func reorders(t *testing.T, s *node.System, w *node.World, r *rand.Rand) {
 		}
 		a, b := events[i], events[i+1]
 		if a.Node < 0 || b.Node < 0 || a.Node == b.Node || c.Before(a.Index, b.Index) {
-			continue // cuts and drops decide what can be done at all
+			continue // cuts and drops affect which events are enabled
 		}
 		events[i], events[i+1] = b, a
 		swaps++
@@ -80,7 +80,7 @@ func reorders(t *testing.T, s *node.System, w *node.World, r *rand.Rand) {
 			t.Fatalf("after %d swaps: event %v is another one", swaps, e.ID)
 		}
 		if got.Violation != nil {
-			return // nodes are judged together, so another order may be judged earlier
+			return // invariants are global, so another order may violate one earlier
 		}
 	}
 }

@@ -85,7 +85,7 @@ func escape(text string) dot.Literal {
 	return dot.Literal(`"` + strings.Map(func(r rune) rune { return max(r, ' ') }, escapes.Replace(text)) + `"`)
 }
 
-// describe adds what an item means.
+// describe adds an item's tooltip and class.
 func describe(a dot.AttributesMap, it scene.Item) {
 	if it.Title != "" {
 		a.Attr("tooltip", escape(it.Title))
@@ -106,7 +106,7 @@ func pen(a dot.AttributesMap, p scene.Pen) {
 // head is how long an arrowhead is.
 const head = 6
 
-// spline is a route as Graphviz has it: cubic curves, one after the other.
+// spline formats a route as a Graphviz spline of cubic curves.
 func spline(e *scene.Edge, height float64) string {
 	var points []scene.Point
 	for _, s := range e.Route.Steps {
@@ -135,7 +135,7 @@ func spline(e *scene.Edge, height float64) string {
 	return strings.Join(parts, " ")
 }
 
-// place turns y upwards.
+// place formats a point with y pointing up.
 func place(p scene.Point, height float64) string { return number(p.X) + "," + number(height-p.Y) }
 
 func inches(points float64) string {

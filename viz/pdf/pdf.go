@@ -10,11 +10,11 @@ import (
 	"molly/viz/scene"
 )
 
-// Largest is how many points a side of a page has at most, as readers of PDF agree on.
+// Largest is the maximum page side that PDF readers accept, in points.
 const Largest = 14_400
 
-// Write returns the scene as a file. Where it is larger than Largest, it is smaller there. It is
-// the same each time: it carries no date.
+// Write returns the scene as a PDF file, scaled down to Largest if necessary. The output is
+// deterministic.
 func Write(s *scene.Scene) ([]byte, error) {
 	s = s.Within(Largest)
 	f := fpdf.NewCustom(&fpdf.InitType{UnitStr: "pt", Size: fpdf.SizeType{Wd: s.W, Ht: s.H}})

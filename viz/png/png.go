@@ -11,21 +11,21 @@ import (
 	"molly/viz/scene"
 )
 
-// Resolution is how many pixels there are in an inch, where a picture is not too large.
+// Resolution is the pixels per inch, unless the picture is too large.
 const Resolution = 192
 
-// Beyond so many pixels, of one side and in all, the resolution is lower.
+// The resolution is lowered to stay within these pixel counts, per side and in total.
 const (
 	longest = 16_000
 	largest = 30e6
 )
 
-// Scale returns how many pixels a point has.
+// Scale returns the pixels per point.
 func Scale(s *scene.Scene) float64 {
 	return min(Resolution/72.0, longest/max(s.W, s.H), math.Sqrt(largest/(s.W*s.H)))
 }
 
-// Write returns the scene as a file.
+// Write returns the scene as a PNG file.
 func Write(s *scene.Scene) ([]byte, error) {
 	scale := Scale(s)
 	if scale < 0.25 {

@@ -16,7 +16,7 @@ import (
 	"molly/viz/scene"
 )
 
-// Write returns the scene as a file.
+// Write returns the scene as an SVG file.
 func Write(s *scene.Scene) []byte {
 	w := &writer{face: s.Face}
 	fmt.Fprintf(&w.out, `<svg xmlns="http://www.w3.org/2000/svg" width="%spt" height="%spt" viewBox="0 0 %s %s" role="img" font-family="%s">`+"\n",
@@ -36,7 +36,7 @@ var families = [...]string{
 	scene.Mono:  "Liberation Mono, Cousine, Courier New, Courier, monospace",
 }
 
-// Family returns the fonts of a typeface, the best first.
+// Family returns a typeface's font-family list, in order of preference.
 func Family(f *scene.Typeface) string { return families[f.Family] }
 
 type writer struct {
@@ -83,7 +83,7 @@ func (w *writer) attributes(list []string) {
 	}
 }
 
-// PathStyle returns how a path is drawn: attributes, each followed by its value.
+// PathStyle returns a path's SVG attributes as alternating names and values.
 func PathStyle(p scene.Path) []string {
 	fill := "none"
 	if p.Fill != 0 {
@@ -103,7 +103,7 @@ func PathStyle(p scene.Path) []string {
 	return list
 }
 
-// PathData returns a path as SVG writes it.
+// PathData returns a path's d attribute.
 func PathData(p scene.Path) string {
 	var parts []string
 	for _, s := range p.Steps {
@@ -133,7 +133,7 @@ func (w *writer) text(t scene.Text) {
 
 var anchors = [...]string{scene.Middle: "middle", scene.End: "end"}
 
-// TextStyle returns how a text is drawn: attributes, each followed by its value.
+// TextStyle returns a text's SVG attributes as alternating names and values.
 func TextStyle(t scene.Text) []string {
 	list := []string{"font-size", number(t.Size)}
 	if t.Anchor != scene.Start {
@@ -162,7 +162,7 @@ func colour(c scene.Colour) string {
 	return fmt.Sprintf("#%02x%02x%02x", r, g, b)
 }
 
-// escape writes text as XML has it. What XML cannot hold becomes the replacement character.
+// escape escapes text for XML, replacing characters that XML forbids with U+FFFD.
 func escape(text string) string {
 	text = strings.Map(func(r rune) rune {
 		if r != '\n' && r != '\t' && unicode.IsControl(r) {
@@ -171,6 +171,6 @@ func escape(text string) string {
 		return r
 	}, text)
 	var b strings.Builder
-	_ = xml.EscapeText(&b, []byte(text)) // a builder takes everything
+	_ = xml.EscapeText(&b, []byte(text)) // writes to a Builder cannot fail
 	return b.String()
 }

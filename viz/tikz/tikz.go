@@ -13,11 +13,10 @@ import (
 	"molly/viz/scene"
 )
 
-// Largest is how many points a side has at most. TeX has no lengths beyond 16,322 of them, and
-// PDF has no pages beyond these.
+// Largest is the maximum side in points: the PDF page limit, which is below TeX's 16,322.
 const Largest = 14_400
 
-// Write returns the scene as a file. Where it is larger than Largest, it is smaller there.
+// Write returns the scene as a TikZ file, scaled down to Largest if necessary.
 func Write(s *scene.Scene) []byte {
 	s = s.Within(Largest)
 	w := &writer{names: map[scene.Colour]string{}, face: s.Face}
@@ -145,8 +144,7 @@ func comment(text string) string {
 	}, text)
 }
 
-// special are the characters that mean something to TeX, or look otherwise in its older
-// encodings.
+// special maps the characters that are special to TeX, or that its older encodings misprint.
 var special = map[rune]string{
 	'\\': `\textbackslash{}`, '{': `\{`, '}': `\}`, '#': `\#`, '$': `\$`, '%': `\%`, '&': `\&`, '_': `\_`,
 	'^': `\textasciicircum{}`, '~': `\textasciitilde{}`, '<': `\textless{}`, '>': `\textgreater{}`, '|': `\textbar{}`,
