@@ -33,6 +33,7 @@ type target struct {
 	Tuple    string    `json:"tuple,omitempty"`
 	Faults   *string   `json:"faults,omitempty"`
 	Show     bool      `json:"show,omitempty"`
+	Offer    bool      `json:"offer,omitempty"`
 }
 
 // commands are what workspace/executeCommand executes: each returns a text.

@@ -26,11 +26,11 @@ func (q *request) repairAction(d *document, r Range) []codeAction {
 	if !at.IsValid() || q.fileOf(at, program.root) != d.path || d.text.row(r.Start.Line) != at.Line {
 		return nil
 	}
-	command := &Command{"repair", repairCommand, []any{target{URI: d.uri, Show: true}}}
+	command := &Command{"repair", repairCommand, []any{target{URI: d.uri, Show: true, Offer: true}}}
 	return []codeAction{{Title: "search for a repair", Kind: repairCommand, Command: command}}
 }
 
-// repair returns what "molly repair" prints. With show, it also lets the user apply a suggestion.
+// repair returns what "molly repair" prints. With offer, it also lets the user apply a suggestion.
 func (q *request) repair(t target) (string, error) {
 	ask, d, err := q.question(t.URI)
 	if err != nil {
@@ -40,7 +40,7 @@ func (q *request) repair(t target) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	if t.Show && len(r.Suggestions) > 0 {
+	if t.Offer && len(r.Suggestions) > 0 {
 		q.goes(func() { q.offer(d, r.Suggestions) })
 	}
 	var b bytes.Buffer

@@ -18,3 +18,13 @@ func relaxCollector() (restore func()) {
 	time.AfterFunc(300*time.Millisecond, restore)
 	return restore
 }
+
+// relaxCollectorForMutants collects garbage less often until restore is called. Each mutant's
+// evaluation is garbage soon, so the live heap stays small while allocation is heavy.
+func relaxCollectorForMutants() (restore func()) {
+	if os.Getenv("GOGC") != "" {
+		return func() {}
+	}
+	usual := debug.SetGCPercent(400)
+	return func() { debug.SetGCPercent(usual) }
+}

@@ -42,7 +42,7 @@ func (t *tool) coverageCommand() *cobra.Command {
 }
 
 func (t *tool) coverage(c *cobra.Command, f *coverageFlags, files []string) error {
-	defer relaxCollector()()
+	defer relaxCollectorForMutants()()
 	if f.extraRounds < 0 || f.extraRounds > 1000 {
 		return usageError("--extra-rounds %d: must be between 0 and 1000", f.extraRounds)
 	}

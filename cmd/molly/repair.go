@@ -44,7 +44,7 @@ func (t *tool) repairCommand() *cobra.Command {
 }
 
 func (t *tool) repair(c *cobra.Command, f *repairFlags, files []string) error {
-	defer relaxCollector()()
+	defer relaxCollectorForMutants()()
 	if c.Flags().Changed("apply") && (f.apply < 1 || f.apply > repair.MaxSuggestions) {
 		return usageError("--apply %d: must be between 1 and %d", f.apply, repair.MaxSuggestions)
 	}

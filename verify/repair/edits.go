@@ -37,9 +37,12 @@ func (g *generator) replace(kind Kind, cost int, r *mutate.Rule, context, at mut
 	g.add(kind, cost, r.Head.Name, r, title, mutate.Edit{Span: at, Text: text})
 }
 
-// require records an edit that appends premises to a rule.
+// require records an edit that appends premises to a rule, unless they repeat or contradict one.
 func (g *generator) require(kind Kind, cost int, r *mutate.Rule, premises string) {
-	if !strings.Contains(g.Text(r.Span), premises) {
+	present := func(at mutate.Span) bool {
+		return strings.TrimPrefix(g.Text(at), "notin ") == strings.TrimPrefix(premises, "notin ")
+	}
+	if !slices.ContainsFunc(r.Premises, present) {
 		g.add(kind, cost, r.Head.Name, r, fmt.Sprintf("add %s to the rule for %s", premises, r.Head.Name), r.Append(premises))
 	}
 }

@@ -124,6 +124,7 @@ function pointed(editor: vscode.TextEditor): Target {
 }
 
 function title(command: string): string {
+  if (command === "molly.repair") return "Searching for a repair";
   return { "molly.verify": "Verifying", "molly.why": "Explaining", "molly.whyNot": "Explaining" }[command] ?? command;
 }
 
