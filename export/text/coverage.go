@@ -19,8 +19,11 @@ func Coverage(w io.Writer, style Style, s Subject, r *coverage.Result, brief boo
 		p.printf("%s\nCoverage requires a certified spec. Run: %s\n", v.Describe(s.Name()), s.Command("verify", nil))
 		return p.err
 	}
-	p.printf("%s is certified under %v. Each of %s deletes one part of it.\n",
-		s.Name(), s.Spec, numeral.Count(len(r.Mutants), "mutant"))
+	p.printf("%s is certified under %v.", s.Name(), s.Spec)
+	if r.Complete {
+		p.printf(" Each of %s deletes one part of it.", numeral.Count(len(r.Mutants), "mutant"))
+	}
+	p.printf("\n")
 	file := ""
 	for _, mutants := range r.Clauses() {
 		if at := mutants[0].Clause.Pos; !brief {
