@@ -83,7 +83,7 @@ func TestStatuses(t *testing.T) {
 			got("b", K)@async :- item("a", K);
 			odd(N) :- got(N, K), got(N, J), K < J, K > J;
 			never("odd", N) :- odd(N);`,
-			want: []string{`rule for got("b", K)@async: disables`}, inconclusive: true},
+			want: []string{`rule for got("b", K)@async: changes-outcome`}, inconclusive: true},
 		"a mutant that does not terminate": {text: `// molly: eot=2 eff=0 nodes=a
 			n("a", 0)@1;
 			n(N, K + 1) :- n(N, K), K < 3;
