@@ -123,7 +123,7 @@ func (t *tool) draw(c *cobra.Command, f *drawFlags, files []string) error {
 	return t.WriteFigure(picture, &f.figure, targets, f.smaller())
 }
 
-// check refuses flags that contradict each other.
+// check rejects flags that contradict each other.
 func (f *drawFlags) check(c *cobra.Command) error {
 	faults := f.faults.Given()
 	switch {
@@ -146,7 +146,7 @@ func (f *drawFlags) check(c *cobra.Command) error {
 	return f.lineage.check(c)
 }
 
-// findCounterexample searches for the faults that are drawn.
+// findCounterexample searches for the scenario to draw.
 func (e *session) findCounterexample(c *cobra.Command) (*verify.Verdict, error) {
 	v, err := e.search(c.Context(), verify.Options{Earliest: true})
 	switch {
@@ -164,20 +164,22 @@ func (e *session) findCounterexample(c *cobra.Command) (*verify.Verdict, error) 
 	return nil, cli.Exit(exitInconclusive, "no counterexample was found: "+v.Reason)
 }
 
-// smaller says what makes the picture smaller.
+// smaller suggests a flag that shrinks the figure.
 func (f *drawFlags) smaller() string {
 	switch {
 	case f.lineage.goal == "":
 		return "--only lineage draws fewer messages"
 	case f.lineage.lanes:
 		return "remove --lanes for a narrower graph"
+	case f.lineage.ldfi && !f.lineage.full:
+		return "--hide leaves out relations"
 	case f.lineage.full:
 		return "remove --full to draw fewer boxes"
 	}
 	return "a smaller --fold draws fewer boxes"
 }
 
-// picture draws what the flags ask for.
+// picture draws the figure that the flags select.
 func (f *drawFlags) picture(ctx context.Context, c *cobra.Command, q *molly.Question, sc failure.Scenario, goals []provenance.Goal) (*scene.Scene, error) {
 	style, how := f.figure.Style(c), molly.Picture{Difference: f.difference, Show: f.show.selection, Edits: &f.edits.Edits}
 	if c.Flags().Changed("title") {
@@ -211,7 +213,7 @@ func (f *drawFlags) picture(ctx context.Context, c *cobra.Command, q *molly.Ques
 	return picture, err
 }
 
-// drawFound draws a counterexample; where there is none, it says so.
+// drawFound draws a counterexample, or reports that there is none.
 func (e *session) drawFound(ctx context.Context, f *cli.DrawFlag, found *failure.Scenario) error {
 	if !f.Requested() {
 		return nil

@@ -8,7 +8,7 @@ import (
 	"molly/viz/lineage"
 )
 
-// lineageFlags say which lineage is drawn.
+// lineageFlags select a lineage diagram.
 type lineageFlags struct {
 	goal  string
 	lanes bool
@@ -20,7 +20,7 @@ type lineageFlags struct {
 	support    int
 }
 
-// violation is the word for what the run violates, instead of a tuple.
+// violation is the value of --lineage that selects the run's violation.
 const violation = "violation"
 
 func (f *lineageFlags) register(c *cobra.Command) {
@@ -59,7 +59,7 @@ func (f *lineageFlags) check(c *cobra.Command) error {
 	return nil
 }
 
-// parse reads the tuple; there is none where the violation is asked for.
+// parse returns the goal, or nil for the violation.
 func (f *lineageFlags) parse(e *session) ([]provenance.Goal, error) {
 	if f.goal == "" || f.goal == violation {
 		return nil, nil

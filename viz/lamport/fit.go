@@ -67,11 +67,10 @@ func fitted(ways []candidate, draw func(candidate) (s *scene.Scene, fits bool)) 
 	return s
 }
 
-// fits reports whether a diagram that is planned is as narrow as it has to be, and has a place for
-// each label.
+// fits reports whether the layout is within the width and has room for every label.
 func (d *diagram) fits() bool { return d.Width <= 0 || d.needs <= d.Width+0.01 && !d.crammed }
 
-// spread makes lanes so far apart that the picture has its width, within limits.
+// spread moves the lanes apart to fill the width.
 func (d *diagram) spread() {
 	spare := d.Width - d.needs
 	if d.Width <= 0 || spare <= 0 {
@@ -92,5 +91,5 @@ func (d *diagram) spread() {
 	d.aside = spare / 2
 }
 
-// farthest is how far apart lanes are at most, in sizes of the text, where they need not be.
+// farthest is the largest distance, in font sizes, to which spread moves two lanes.
 const farthest = 36

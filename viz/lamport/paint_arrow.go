@@ -176,7 +176,7 @@ func (d *diagram) tag(t tag, arrows []*arrow) {
 	b := t.box(t.at)
 	if len(arrows) > many { // a mesh of lines would bury the text
 		arrows = t.arrows
-	} else if d.row > 0 { // a flat arrow would strike through the whole label
+	} else if d.Width > 0 { // in small print, a label's own arrow would strike it through
 		arrows = slices.DeleteFunc(slices.Clone(arrows), func(a *arrow) bool { return slices.Contains(t.arrows, a) })
 	}
 	shapes := d.backdrop(b, arrows)

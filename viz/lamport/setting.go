@@ -1,30 +1,30 @@
 package lamport
 
-// setting is how closely a diagram is set, in sizes of its text.
+// setting holds the spacing of a diagram, in font sizes.
 type setting struct {
-	side   float64 // what the names of rows and times have around them
-	apart  float64 // two lanes, at least
-	share  float64 // of a label's width between two lanes
-	beside float64 // what an arrow has there beside its label
-	widest float64 // a line of a label
-	joined float64 // one that joins what several messages are called
-	name   float64 // a line of a node's name
-	column float64 // a line of an outcome
-	lines  int     // of an outcome under a node
-	input  float64 // what is said of an input
-	band   float64 // a line of what is said of a band, beside it; 0 is below the picture
-	row    float64 // the least height of a round with messages; 0 is usual
+	side   float64 // padding of the time axis
+	apart  float64 // least distance between two lanes
+	share  float64 // a gap between lanes is at least share times a label's width, plus beside
+	beside float64
+	widest float64 // width of a line of a label
+	joined float64 // width of a line that names several messages
+	name   float64 // width of a line of a node's name
+	column float64 // width of a line of an outcome
+	lines  int     // lines of an outcome under a node
+	input  float64 // width of a line of an input's label
+	band   float64 // width of a band's caption; 0 moves the caption below the diagram
+	row    float64 // least height of a round with messages; 0 selects the default
 	keys   bool    // labels are numbers, which a legend explains
 }
 
-// natural is the setting of a diagram that may be as wide as it has to be.
+// natural is the setting of a diagram without a width limit.
 func natural() setting {
 	return setting{
 		side: 2.4, apart: 8, share: 1.7, beside: 2.6, widest: 13, joined: 9, name: 11, column: 10, lines: 2, input: 14, band: 13,
 	}
 }
 
-// closer are further settings, each closer than the one before it.
+// closer lists increasingly narrow settings.
 func closer() []setting {
 	return []setting{
 		{side: 1.7, apart: 6, share: 1.2, beside: 1.6, widest: 9, joined: 7, name: 8, column: 7, lines: 3, input: 9, band: 8},
@@ -37,5 +37,5 @@ func closer() []setting {
 // flatRow is the least height of a round in a figure that would otherwise be too tall.
 const flatRow = 2.5
 
-// mostTall is how much higher than usual a row is at most, unless there is no closer setting.
+// mostTall limits the factor by which a row grows for its labels before a narrower setting is tried.
 const mostTall = 3

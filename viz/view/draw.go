@@ -14,13 +14,12 @@ import (
 	"molly/viz/scene"
 )
 
-// Subject is what a picture shows.
+// Subject is the run that a diagram shows.
 type Subject struct {
 	Title string
 	Run   *verify.Judged
 	Space Space
-	// Free is the failure-free run in a picture of the difference to it, else nil. It has a title
-	// of its own.
+	// Free is the failure-free run to compare with, or nil.
 	Free      *verify.Judged
 	FreeTitle string
 	// Show, if not nil, selects the state changes to mark. The default is those that decide a violation.
@@ -46,7 +45,7 @@ func (s Subject) trace(title string, judged *verify.Judged, about *provenance.Gr
 	return t
 }
 
-// SpaceTime draws the run as a space-time diagram; of a difference, next to the failure-free run.
+// SpaceTime draws the run as a space-time diagram, beside the failure-free run if Free is set.
 func (s Subject) SpaceTime(ctx context.Context, o lamport.Options) (*scene.Scene, error) {
 	about, err := Outcome(ctx, s.Run, s.Space)
 	if err != nil {
@@ -74,9 +73,8 @@ func (s Subject) SpaceTime(ctx context.Context, o lamport.Options) (*scene.Scene
 // ErrNothingViolated means that a run has no violation whose lineage could be drawn.
 var ErrNothingViolated = errors.New("the run has no violation")
 
-// Lineage draws why goals hold in the run, or why they do not; without goals, why the run violates
-// what it does. Of a difference, it draws why they hold in the failure-free run, and what of that
-// is left.
+// Lineage draws why goals hold in the run, or why they do not. Without goals, it explains the
+// violation. If Free is set, it draws the failure-free lineage and marks the parts that are lost.
 func (s Subject) Lineage(ctx context.Context, goals []provenance.Goal, o lineage.Options) (*scene.Scene, error) {
 	e := newEditor(s.Edits)
 	draw := s.ruleGoalGraph
