@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"molly/viz"
 	"molly/viz/internal/caption"
@@ -250,6 +251,9 @@ func (d *diagram) outcomes(room func(lane int) float64) {
 			switch {
 			case ok:
 				width = max(room(lane), d.column*d.size)
+				if word := d.face.WidthOf(strings.Fields(c.Text), d.size, false); d.Height > 0 && !d.keys {
+					width = max(width, min(word+0.01, 8*d.size)) // do not break an ordinary word
+				}
 			case d.Width > 0:
 				lane, width, most = -1, max(0.9*(d.Width-d.margin()-3*d.size), 5*d.size), 4
 			default:
