@@ -208,3 +208,14 @@ func TestOtherNodesStandInForASlowOne(t *testing.T) {
 		})
 	}
 }
+
+func TestStillConvergingIsNoViolation(t *testing.T) {
+	bubble(t, "line", func(t *testing.T) {
+		e, c, _ := setup("broadcast", "correct")
+		c.Nodes, c.Topology, c.Latency, c.Settle = 20, "line", 40*time.Millisecond, 100*time.Millisecond
+		inputs := []live.Input{{ID: 1, Op: &workload.Op{F: "broadcast", Value: []byte("7000010")}}}
+		if tr := must(live.Run(t.Context(), e.Open, c, inputs, nil)); !strings.Contains(tr.Gap, "still converging") {
+			t.Error(tr.Violation, tr.Gap)
+		}
+	})
+}

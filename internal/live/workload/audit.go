@@ -1,6 +1,7 @@
 package workload
 
 import (
+	"fmt"
 	"slices"
 	"time"
 
@@ -138,7 +139,7 @@ func (a Audit) retry(deadline time.Duration, attempt func() bool) {
 // converged on, once two rounds agree on it. Missing results count from the time deadline on, which
 // each new result postpones, because reading many keys takes time.
 func (a Audit) read(reads []finalRead, converged, deadline time.Duration) (v Verdict) {
-	nodes, restart, previous, mostDone := a.Running(), true, "", 0
+	nodes, restart, previous, largest, mostDone := a.Running(), true, "", 0, 0
 	if len(nodes) == 0 {
 		return Verdict{Stalled: reads[0].op.F}
 	}
@@ -184,13 +185,23 @@ func (a Audit) read(reads []finalRead, converged, deadline time.Duration) (v Ver
 			return undecided != nil || v.passed() || last
 		}
 		// On an overloaded machine, the nodes may still be working through a backlog.
-		catchingUp := previous != "" && anomaly.Text != previous && began < converged+2*a.Settle
-		if !anomaly.Transient || settled && !catchingUp {
-			v = Verdict{Anomaly: anomaly, Late: !anomaly.Transient && previous != ""}
-			return true
+		size := 0
+		for _, read := range h.Final {
+			size += len(read.Output)
 		}
-		previous = anomaly.Text
-		return last && !settled
+		growing := previous != "" && a.Workload.Set && size > largest
+		changing := growing || previous != "" && anomaly.Text != previous
+		switch {
+		case anomaly.Transient && (!settled || changing && began < converged+2*a.Settle):
+			previous, largest = anomaly.Text, max(largest, size)
+			return last && !settled
+		case anomaly.Transient && growing:
+			v = Verdict{Undecided: fmt.Errorf("the nodes are still converging after %v: raise --settle, "+
+				"or use a less loaded machine\n%s", 3*a.Settle, anomaly.Text)}
+		default:
+			v = Verdict{Anomaly: anomaly, Late: !anomaly.Transient && previous != ""}
+		}
+		return true
 	})
 	return v
 }
