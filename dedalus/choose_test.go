@@ -28,7 +28,11 @@ func TestChoiceInputs(t *testing.T) {
 		p, err := mustParse(t, c.source).Datalog().WithChoices([]string{"a", "b"}, c.spec)
 		got := fmt.Sprint(err)
 		if err == nil {
-			got = strings.ReplaceAll(fmt.Sprint(p.Choices().List()), fmt.Sprint(failure.Unlimited), "*")
+			var list []string
+			for _, in := range p.Choices().List() {
+				list = append(list, fmt.Sprintf("{%s %v %d}", in.Tuple, in.Times, in.Repeats))
+			}
+			got = strings.ReplaceAll(fmt.Sprint(list), fmt.Sprint(failure.Unlimited), "*")
 		}
 		if !strings.HasPrefix(got, c.want) {
 			t.Errorf("%s\ngot  %s\nwant %s", c.source, got, c.want)

@@ -144,7 +144,7 @@ func (j *judge) encode(t *testing.T, command string, document any) {
 
 // shared are keys of specifications and scenarios, which many types have. It is enough that one
 // prints each.
-var shared = strings.Fields("late twice outages inputs violated_times crashUntil crashable delay faults fifo lossy noLoss restarts")
+var shared = strings.Fields("pauses pausable skew clocks declared lostWrites late twice outages inputs violated_times crashUntil crashable delay faults fifo lossy noLoss restarts")
 
 // Everything that commands print with --json is as molly schema says, for all protocols that
 // ship with molly; and there is nothing in the schema that no command prints.
@@ -411,5 +411,10 @@ hazard wide.ded --json
 explain wide.ded --input 'bcast("a", "y")@2' --late a:b:2:2 --json
 run wide.ded --input 'bcast("a", "y")@2' --late a:b:2:2 --json
 verify delivery/ack --eot 6 --eff 3 --crashes 1 --restarts 1 --delay 2 --faults 2 --lossy a->* --crashable a --crash-until 2 --fifo --no-loss --json
+verify replication/leader-lease --eot 7 --eff 5 --pausable a --json
+verify replication/leader-lease --eot 7 --eff 5 --pauses 0 --skew 2 --json
+verify replication/wal --eot 5 --eff 5 --json
+verify agreement/pbft-small-quorum --eot 5 --eff 2 --json
+explain replication/leader-lease --eot 3 --eff 2 --clock b@1:+1 'localtime("b", 3)@2' --json
 count delivery/retry --eot 4 --eff 3 --crashes 1 --restarts 1 --delay 1 --late 0.1 --twice 0.1 --restart 0.5 --json
 `

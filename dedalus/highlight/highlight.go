@@ -9,6 +9,7 @@
 package highlight
 
 import (
+	"slices"
 	"strings"
 
 	"molly/dedalus/syntax"
@@ -88,7 +89,7 @@ func owned(f *syntax.File) map[string]bool {
 	own := map[string]bool{}
 	for _, c := range f.Clauses {
 		for i, r := range c.Roles() {
-			if name := c.Tokens[i].Value; r == syntax.RoleHead && (name == "member" || name == "now") {
+			if name := c.Tokens[i].Value; r == syntax.RoleHead && slices.Contains([]string{"member", "now", "localtime", "paused"}, name) {
 				own[name] = true
 			}
 		}

@@ -98,7 +98,7 @@ func TestBuiltins(t *testing.T) {
 			t.Errorf("%s is not coloured as a builtin", b.Name)
 		}
 	}
-	for _, name := range []string{"crash", "outage", "boot", "member", "now"} {
+	for _, name := range []string{"crash", "outage", "boot", "member", "now", "localtime", "paused"} {
 		if relation(name) == Builtin {
 			known--
 		}
