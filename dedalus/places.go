@@ -7,9 +7,8 @@ import (
 	"molly/datalog"
 )
 
-// home returns the atom whose first column is the location of a rule: the first
-// positive atom without an absolute time, else the first positive one. It is nil
-// where the rule has no positive atom.
+// home returns the atom whose first column is the rule's location: the first positive atom without
+// an absolute time, else the first positive one, else nil.
 func (c *clause) home() *atom {
 	var timed *atom
 	for _, l := range c.body {
@@ -26,7 +25,7 @@ func (c *clause) home() *atom {
 	return timed
 }
 
-// places checks where a rule runs and where it concludes.
+// places checks the locations of a rule's premises and head.
 func (ch *checker) places(c *clause) {
 	if c.timing == datalog.Deductive || len(c.cols) == 0 || ch.ghost(c.name) {
 		return
@@ -65,8 +64,8 @@ func (ch *checker) places(c *clause) {
 	}
 }
 
-// equal reports whether a rule's terms have the same value wherever it fires: they are written the same, or
-// premises say so, also by way of others.
+// equal reports whether two terms are equal whenever the rule fires: they are identical, or linked
+// by a chain of equalities.
 func (c *clause) equal(a, b *expr) bool {
 	same := []*expr{a}
 	for i := 0; i < len(same); i++ {
@@ -88,7 +87,7 @@ func (c *clause) equal(a, b *expr) bool {
 	return false
 }
 
-// sender checks that an asynchronous rule says who sends.
+// sender checks that an asynchronous rule has a valid sender.
 func (ch *checker) sender(c *clause, home *atom) bool {
 	switch {
 	case home == nil:
@@ -106,16 +105,15 @@ func (ch *checker) sender(c *clause, home *atom) bool {
 	return false
 }
 
-// origin tells why a relation is an observer: the rule that joins places or reads
-// crash or outage.
+// origin records why a relation is global state: its rule joins several locations or reads crash or
+// outage.
 type origin struct {
 	at   span
 	text string
 }
 
-// observers warns where the protocol reads, without a message, what only an
-// observer of all places can know: a relation that a deductive rule concludes from
-// several places, what deductive rules conclude from that, crash and outage.
+// observers warns if the protocol reads global state: crash, outage, relations derived from several
+// locations, and whatever deductive rules derive from those.
 func (ch *checker) observers() {
 	found := map[string]origin{}
 	for _, b := range builtins {

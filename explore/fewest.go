@@ -7,53 +7,53 @@ import (
 	"molly/node"
 )
 
-// Goal is what Fewest looks for, and where it gives up.
+// Goal is the target and the limits of Fewest.
 type Goal struct {
-	// Fingerprint is that of the violation; "" takes each.
+	// Fingerprint selects the violation; "" matches any.
 	Fingerprint string
-	// Events is the greatest number of events that is tried, the prefix included. To ask whether an execution of n
-	// events can be shorter: n - 1.
+	// Events is the maximum length, including the prefix. To check whether an execution of n events
+	// can be shorter, use n - 1.
 	Events int
-	// Budget ends the search after so many executed events, those that are done again included; 0 means no bound. It does
-	// not depend on the machine, as a time would.
+	// Budget limits the executed events, including replayed ones; 0 means no limit. Unlike a
+	// timeout, it does not depend on the machine.
 	Budget int
 	// Cache selects a breadth-first search of cached states, whose transitions count
 	// as a fraction of an event.
 	// The error is ErrNotCached if the system does not permit that, or if there is a violation with
 	// another fingerprint.
 	Cache bool
-	// Progress hears how many events are tried now, and what was done so far.
+	// Progress receives the current length bound and the work so far.
 	Progress func(events int, c Count)
 }
 
-// Answer is what Fewest has found.
+// Answer is the result of Fewest.
 type Answer struct {
 	Count
-	// Found is an execution of fewest events, or nil.
+	// Found is a shortest violating execution, or nil.
 	Found *Found
-	// Tried is up to how many events, the prefix included, all executions were tried, and none has what is looked for. Where it
-	// is Goal.Events, or Exhausted, there is none.
+	// Tried is the length, including the prefix, up to which no execution has the violation. There
+	// is none at all within the goal if it equals Goal.Events or Exhausted is set.
 	Tried int
-	// Exhausted says that no execution has more events than Tried.
+	// Exhausted means that no execution is longer than Tried.
 	Exhausted bool
 	// ReadClock reports that the nodes read the clock. The search does not model time, so a shorter
 	// execution may exist.
 	ReadClock bool
 }
 
-// None reports whether there is no execution as was looked for.
+// None reports whether the search proved that no execution meets the goal.
 func (a *Answer) None(g Goal) bool {
 	return a.Found == nil && !a.ReadClock && (a.Exhausted || a.Tried >= g.Events)
 }
 
-// Fewest looks for an execution of fewest events in which something is violated: among all of the space, first those of as
-// many events as the prefix, then one more, and so on (iterative deepening of [States]). So the first that it finds is of
-// fewest events: all shorter ones were tried, up to the order of steps that have nothing to do with each other.
+// Fewest finds a shortest execution with a violation, by iterative deepening of [States] from the
+// length of the prefix.
 //
-// The time grows exponentially with the number of events. It is meant for the few that are left after a reduction.
+// Its time is exponential in the length, so it is meant for the few events that remain after
+// minimization.
 //
-// The error is the context's, or says what is wrong with the space; the answer is what was found until then. A budget that
-// is used up is no error.
+// It fails if the context ends or the space is invalid, and then returns a partial answer. An
+// exhausted budget is not an error.
 func Fewest(ctx context.Context, s *Space, g Goal) (*Answer, error) {
 	a := &Answer{}
 	r, err := start(ctx, s, Options{fingerprint: g.Fingerprint, budget: g.Budget, shortest: true}, func(x *search) error {
@@ -75,7 +75,7 @@ func Fewest(ctx context.Context, s *Space, g Goal) (*Answer, error) {
 	return a, err
 }
 
-// deepen tries all executions of up to so many events, and then of one more.
+// deepen repeats the search with a length bound that grows by one.
 func (x *search) deepen(g Goal, a *Answer) error {
 	for a.Tried = x.begun; a.Tried < g.Events; a.Tried++ {
 		if g.Progress != nil {

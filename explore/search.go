@@ -11,33 +11,33 @@ import (
 	"molly/node/trace"
 )
 
-// Options say how far an exploration goes.
+// Options limit an exploration.
 type Options struct {
-	// Events is how many events an execution has at most after the prefix; 0 means no bound. Only States and Fewest have
-	// one: what is left out because of it is not the same for all orders of a class's steps, as source sets need.
+	// Events limits the events after the prefix; 0 means no limit. Only States and Fewest support
+	// it: the bound cuts equivalent executions differently, which breaks source sets.
 	Events int
-	// Executions ends the exploration after so many; 0 means no bound.
+	// Executions limits the number of executions; 0 means no limit.
 	Executions int
 	// States stops a search with cached states after that many; 0 means DefaultStates.
 	States int
-	// All goes on after a violation, for others.
+	// All continues after a violation, to find others.
 	All bool
-	// Progress hears of each execution that has ended.
+	// Progress is called after each execution.
 	Progress func(Count)
 
-	fingerprint string // of the violation that is looked for, or ""
-	budget      int    // how many events may be executed; 0 means no bound
-	shortest    bool   // the search is that of Fewest
+	fingerprint string // the violation to look for, or ""
+	budget      int    // limit on executed events; 0 means none
+	shortest    bool   // set by Fewest
 }
 
-// Found is an execution in which something is violated.
+// Found is an execution with a violation.
 type Found struct {
-	Actions   []node.Action // all of them, the prefix included
+	Actions   []node.Action // including the prefix
 	Violation *node.Violation
 	Trace     *trace.Trace
 }
 
-// Method is how an exploration is done.
+// Method is an exploration algorithm.
 type Method string
 
 // The methods.
@@ -46,16 +46,15 @@ const (
 	ByClasses Method = "classes"
 )
 
-// Result says what an exploration has found.
+// Result is the result of an exploration.
 type Result struct {
 	Count
 	Method Method
-	// Violations are the violations by their fingerprints, in the order in which they were found: of each the first of those
-	// with the fewest events.
+	// Violations has the first shortest execution for each fingerprint, in order of discovery.
 	Violations []Found
-	// Complete says that all executions within the bounds were done.
+	// Complete means that all executions within the bounds were explored.
 	Complete bool
-	// Cut says that some of them could go on beyond Options.Events.
+	// Cut means that Options.Events truncated some execution.
 	Cut bool
 	// Coverage is what the executions exercised.
 	Coverage *node.Coverage
@@ -81,20 +80,21 @@ type search struct {
 	ctx      context.Context
 	options  Options
 	result   *Result
-	every    func(*search) // sees each state, or is nil
+	every    func(*search) // called in each state, if set
 	liveness bool
 }
 
-// endless is how many events an execution may have after the prefix where there is no bound: a longer one will not end.
+// endless is the length after the prefix at which an execution is assumed to be infinite, if
+// Options.Events is 0.
 const endless = 5000
 
 var errEndless = fmt.Errorf(
 	"an execution exceeds %d events: bound the timer firings or the number of events", endless)
 
-// errEnough ends a search that has done what it was asked for.
+// errEnough stops a search that has reached its goal or limit.
 var errEnough = errors.New("enough")
 
-// start makes a search, runs it and says how it ended.
+// start runs a search under the watchdog.
 func start(ctx context.Context, s *Space, o Options, run func(*search) error) (*Result, error) {
 	return node.Watch(ctx, s.System, func(ctx context.Context, system *node.System) (*Result, error) {
 		watched := *s
@@ -145,7 +145,7 @@ func (x *search) begin() error {
 	return nil
 }
 
-// take takes a step and looks whether something is violated.
+// take executes a step and checks it for violations.
 func (x *search) take(s step) error {
 	if x.options.budget > 0 && x.count.Events >= x.options.budget {
 		return errEnough
@@ -229,7 +229,7 @@ func (x *search) record(last *node.Event) *trace.Trace {
 	return t
 }
 
-// ended counts an execution that has come to its end.
+// ended counts a finished execution.
 func (x *search) ended() error {
 	x.count.Executions++
 	if x.options.Progress != nil {

@@ -10,12 +10,12 @@ import (
 	"molly/node/trace"
 )
 
-// Count says how much an exploration has done.
+// Count measures the work of an exploration.
 type Count struct {
-	Executions int `json:"executions"` // that went on until nothing was left to do, or to the bound on their events
-	Blocked    int `json:"blocked"`    // that ended early: all that could be done was done in another order before
-	Events     int `json:"events"`     // that were executed, those that were done again after a reset included
-	Depth      int `json:"depth"`      // the most events of an execution, after the prefix
+	Executions int `json:"executions"` // executions that ran to their end or to the event bound
+	Blocked    int `json:"blocked"`    // executions pruned as equivalent to earlier ones
+	Events     int `json:"events"`     // events executed, including replays after a reset
+	Depth      int `json:"depth"`      // the longest execution, in events after the prefix
 
 	// If states are cached, Executions counts the states without a successor, Blocked the
 	// transitions to known states, and Depth is the greatest distance from the initial state.
@@ -23,20 +23,20 @@ type Count struct {
 	Transitions int `json:"transitions,omitempty"` // between them
 }
 
-// walk is an execution that goes on and back.
+// walk is an execution that can be extended and backtracked.
 type walk struct {
 	space  *Space
 	world  *node.World
 	path   []step        // after the prefix
-	events []*node.Event // by the place in the path: the last one of the step
-	begun  int           // how many events the prefix has
-	dirty  bool          // the world is not where the path leads
+	events []*node.Event // by path index: the step's last event
+	begun  int           // number of events in the prefix
+	dirty  bool          // the world must be reset and replayed to match the path
 	count  Count
 	items  []*node.Item
 
 	externals     []node.Action // including those of the prefix
 	coverage      *node.Coverage
-	covered       int  // how many events of the world the coverage has
+	covered       int  // number of the world's events already added to coverage
 	injected      bits // the externals that some execution had
 	handlers      map[handler]bool
 	newHandler    bool // since the last recheck
@@ -79,14 +79,14 @@ func (x *walk) prefix() error {
 	return nil
 }
 
-// back shortens the path to so many steps.
+// back truncates the path to depth steps.
 func (x *walk) back(depth int) {
 	if depth < len(x.path) {
 		x.path, x.events, x.dirty = x.path[:depth], x.events[:depth], true
 	}
 }
 
-// arrive brings the world to where the path leads: it does all again from the beginning.
+// arrive resets the world and replays the path if they differ.
 func (x *walk) arrive(ctx context.Context) error {
 	if !x.dirty {
 		return nil
@@ -111,7 +111,7 @@ func (x *walk) arrive(ctx context.Context) error {
 	return err
 }
 
-// do takes a step at the end of the path.
+// do executes a step and appends it to the path.
 func (x *walk) do(ctx context.Context, s step) ([]*node.Event, error) {
 	if err := context.Cause(ctx); err != nil {
 		return nil, err
@@ -135,7 +135,7 @@ func (x *walk) do(ctx context.Context, s step) ([]*node.Event, error) {
 	return x.world.Events()[begun:], nil
 }
 
-// execute does a step in the world, and returns its last event.
+// execute applies a step to the world and returns its last event.
 func (x *walk) execute(s *step) (*node.Event, error) {
 	begun := len(x.world.Events())
 	s.visibility = node.Invisible
@@ -145,7 +145,7 @@ func (x *walk) execute(s *step) (*node.Event, error) {
 	}
 	for _, id := range s.parcel {
 		if e.Broken != nil {
-			break // nobody is there to take the others
+			break // the receiver is down
 		}
 		if e, err = x.act(s, node.Action{Kind: node.Deliver, Item: id}); err != nil {
 			return nil, err
@@ -173,7 +173,7 @@ func (x *walk) act(s *step, a node.Action) (*node.Event, error) {
 	return e, x.world.Err()
 }
 
-// length is how many events the path has.
+// length returns the number of events on the path.
 func (x *walk) length() int {
 	if len(x.events) == 0 {
 		return 0
@@ -181,7 +181,7 @@ func (x *walk) length() int {
 	return x.events[len(x.events)-1].Index + 1 - x.begun
 }
 
-// place is the place in the path of the step that has an event; it is less than 0 where none has.
+// place returns the path index of the step that contains an event, or -1 for the prefix.
 func (x *walk) place(event int) int {
 	if event < x.begun {
 		return -1
@@ -189,7 +189,7 @@ func (x *walk) place(event int) int {
 	return sort.Search(len(x.events), func(i int) bool { return x.events[i].Index >= event })
 }
 
-// steps are those that can be done where the path leads, in the order in which they are tried.
+// steps returns the enabled steps in exploration order.
 func (x *walk) steps() []step {
 	s := x.space
 	var list []step
@@ -217,7 +217,7 @@ func (x *walk) steps() []step {
 	return x.network(list, node.Duplicate, s.Duplicates)
 }
 
-// fired is how often the path fires a timer like one.
+// fired counts the firings on the path of timers with this node and type.
 func (x *walk) fired(it *node.Item) int {
 	n := 0
 	for i := range x.path {
@@ -228,7 +228,8 @@ func (x *walk) fired(it *node.Item) int {
 	return n
 }
 
-// network adds what the network can do with the messages that are pending, at most so many times in an execution.
+// network appends a drop or duplicate step for each pending message, unless the path has used up
+// the limit.
 func (x *walk) network(list []step, kind node.Kind, most int) []step {
 	if most == 0 {
 		return list
@@ -251,7 +252,7 @@ func (x *walk) network(list []step, kind node.Kind, most int) []step {
 	return list
 }
 
-// external is an external as a step, where it can be done now.
+// external returns the step for the i-th external and whether it is enabled.
 func (x *walk) external(i int) (step, bool) {
 	s := x.space
 	before := 0

@@ -14,15 +14,15 @@ type Kind int
 const (
 	Start     Kind = iota + 1
 	Command        // from a client or an administrator
-	Crash          // timers are gone; messages to the node wait
-	Restart        // with stable storage, or without
+	Crash          // cancels the node's timers; messages to it stay pending
+	Restart        // with or without stable storage
 	Deliver        // a message
 	Fire           // a timer
-	Drop           // a message, for good
-	Duplicate      // a message: a copy is pending, too
-	Change         // the body of a message or timer, by hand
-	SetState       // of a node, by hand
-	Cut            // a link: its messages wait
+	Drop           // a message, permanently
+	Duplicate      // a message, by adding a pending copy
+	Change         // edits the body of a message or timer
+	SetState       // edits a node's state
+	Cut            // a link, whose messages stay pending
 	Heal           // a link
 	// Stabilize heals all faults, runs a fair schedule and checks liveness. It ends the execution.
 	Stabilize
@@ -37,10 +37,10 @@ func (k Kind) String() string {
 	return kindNames[k]
 }
 
-// MarshalText writes the name of a kind.
+// MarshalText returns the kind's name.
 func (k Kind) MarshalText() ([]byte, error) { return []byte(k.String()), nil }
 
-// UnmarshalText reads the name of a kind.
+// UnmarshalText parses a kind's name.
 func (k *Kind) UnmarshalText(text []byte) error {
 	for i, name := range kindNames {
 		if name != "" && name == string(text) {
@@ -51,7 +51,7 @@ func (k *Kind) UnmarshalText(text []byte) error {
 	return fmt.Errorf("unknown event kind %.40q", text)
 }
 
-// External reports whether an action comes from outside: not from what is pending.
+// External reports whether the kind is an external event, which needs no pending message or timer.
 func (k Kind) External() bool {
 	switch k {
 	case Deliver, Fire, Drop, Duplicate, Change:
@@ -60,14 +60,14 @@ func (k Kind) External() bool {
 	return true
 }
 
-// Action is something that can be done to a world. Which fields it has depends on its kind.
+// Action is a scheduler's instruction to a World. Which fields apply depends on Kind.
 type Action struct {
 	Kind Kind
-	// ID of an external action is its name. Where it is zero the world finds one; a recorded action keeps its
-	// own, whatever was left out before it.
+	// ID is the event ID of an external action. If it is zero, the World assigns one. A recorded
+	// action keeps its ID even if earlier actions are removed.
 	ID   ID
-	Item ID              // deliver, fire, drop, duplicate, change: which one
-	Node int             // start, command, crash, restart, set-state: which one; cut, heal: the sender
+	Item ID              // deliver, fire, drop, duplicate, change: the message or timer
+	Node int             // start, command, crash, restart, set-state: the node; cut, heal: the sender
 	To   int             // cut, heal: the receiver
 	Type string          // command
 	Body json.RawMessage // start, command, change, set-state
@@ -89,7 +89,7 @@ func (a Action) Equal(b Action) bool {
 		a.Skew == b.Skew && a.Timed == b.Timed && bytes.Equal(a.Body, b.Body)
 }
 
-// Name is the name of the n-th external action like this one, from 0 on, or of one on an item.
+// Name returns the event ID for the n-th occurrence of this action, counted from 0.
 func (a Action) Name(n int) ID {
 	if !a.Kind.External() {
 		return hashID(uint64(a.Kind), uint64(a.Item), uint64(n), Hash(a.Body))

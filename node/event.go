@@ -8,38 +8,38 @@ import (
 	"molly/history"
 )
 
-// Item is a message or a timer that is pending, or was.
+// Item is a message or a timer.
 type Item struct {
 	ID       ID
 	Timer    bool
-	From, To int // of a timer: its node, twice
+	From, To int // for a timer, both are its node
 	Type     string
 	Body     any
 	Key      Key
-	Cause    int // the index of the event that made it
+	Cause    int // the index of the event that created it
 
 	Size, QueueLimit int // see Message
 
-	due time.Duration // of a timer in a timed world, by its node's clock
+	due time.Duration // a timer's deadline in a timed world, by its node's clock
 }
 
-// Event is an action that was done, and what came of it.
+// Event is an executed action with its results.
 type Event struct {
 	Action
 	ID    ID
-	Index int // its place in the execution, from 0
-	// Node is the node that took a step; -1 where none did.
+	Index int // its position in the execution, from 0
+	// Node is the node that took a step, or -1.
 	Node  int
-	Cause int   // the index of the event that made the item; -1 where there is none
-	Item  *Item // the item of the action, as it was before it; or nil
+	Cause int   // the index of the event that created the item, or -1
+	Item  *Item // the action's message or timer before the action, or nil
 
-	Sent      []*Item  // messages that were sent, and what a duplication or a change made
+	Sent      []*Item  // messages sent, or created by a duplicate or change
 	Set       []*Item  // timers that were set
 	Gone      []*Item  // timers that will not fire: cleared, replaced, or lost in a crash
-	Renewed   []*Item  // timers that were set already, with the same body
-	Notes     []string // of the node
-	Broken    error    // why the node cannot answer any more
-	Digest    uint64   // of the node's state after it, where digests are recorded
+	Renewed   []*Item  // timers that were already pending with the same body
+	Notes     []string // reported by the node
+	Broken    error    // why the node stopped responding
+	Digest    uint64   // hash of the node's new state, if World.Digests is set
 	Violation *Violation
 
 	Ops    []history.Event // client operations that the node invoked or completed

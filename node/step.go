@@ -9,7 +9,7 @@ import (
 	"strings"
 )
 
-// step lets a node take a step, and does what it answers.
+// step runs one step of a node and applies its Effect.
 func (w *World) step(e *Event, answer func() Effect) {
 	if seeded, ok := w.nodes[e.Node].(Seeded); ok {
 		seeded.Seed(Combine(cmp.Or(e.Seed, w.seeds[e.Node]), uint64(e.ID)))
@@ -108,7 +108,7 @@ func (w *World) set(e *Event, t Timer) {
 	e.Set = append(e.Set, it)
 }
 
-// keyOf completes a key: what it does not say is taken of the body.
+// keyOf fills the zero fields of a key from the body.
 func keyOf(k Key, body any) Key {
 	if k.Bytes != 0 && k.Masked != 0 {
 		return k
@@ -123,7 +123,7 @@ func keyOf(k Key, body any) Key {
 	return k
 }
 
-// keyOfBody is what a body says, or else the hash of its JSON.
+// keyOfBody returns a Keyed body's own key, or else the hash of its JSON.
 func keyOfBody(body any) Key {
 	if body == nil {
 		return Key{1, 1}
@@ -139,10 +139,10 @@ func keyOfBody(body any) Key {
 	return Key{h, h}
 }
 
-// Keys is the key of an item, complete.
+// Keys returns the item's key with its defaults filled in.
 func (it *Item) Keys() Key { return keyOf(it.Key, it.Body) }
 
-// answer is what a node answers; a panic is a violation.
+// answer calls a node's handler and converts a panic to a violation.
 func (w *World) answer(e *Event, ask func() Effect) (effect Effect) {
 	defer func() {
 		if p := recover(); p != nil {
@@ -159,7 +159,7 @@ func (w *World) answer(e *Event, ask func() Effect) (effect Effect) {
 
 var number = regexp.MustCompile(`0x[0-9a-fA-F]+|[0-9]+`)
 
-// masked is the first line of a text, without its numbers.
+// masked returns the first line of text with its numbers replaced by #.
 func masked(text string) string {
 	line, _, _ := strings.Cut(text, "\n")
 	return number.ReplaceAllString(line, "#")

@@ -11,11 +11,11 @@ import (
 	"molly/history"
 )
 
-// World is one execution of a system. It is not safe for concurrent use; several worlds are, as far
-// as the nodes are.
+// World is one execution of a system. It is not safe for concurrent use, but separate worlds are
+// independent if their nodes are.
 type World struct {
 	System *System
-	// Digests tells to record a hash of the state of the node after each of its steps.
+	// Digests enables recording a hash of the node's state after each step.
 	Digests bool
 
 	nodes   []Node
@@ -24,7 +24,7 @@ type World struct {
 	pending []*Item
 	byID    map[ID]*Item
 	cut     []bool     // by sender and receiver
-	times   map[ID]int // how many external actions like one, and copies of an item, there were
+	times   map[ID]int // occurrences of each external action, and duplicates of each item
 	events  []*Event
 	oracles oracles
 	first   *Violation
@@ -48,7 +48,7 @@ type World struct {
 	discarded int       // events, if streaming
 }
 
-// Status tells whether a node takes steps.
+// Status returns the status of node i.
 type Status int
 
 // The states of a node.
@@ -60,14 +60,14 @@ const (
 
 func (s Status) String() string { return [...]string{"new", "up", "down"}[s] }
 
-// NewWorld makes an execution in which nothing has happened, not even the system's setup.
+// NewWorld returns an execution in which nothing has happened, not even the system's setup.
 func NewWorld(s *System) *World {
 	w := &World{System: s}
 	w.begin()
 	return w
 }
 
-// Begin makes an execution that has done the system's setup.
+// Begin returns an execution that has run the system's setup.
 func Begin(s *System) (*World, error) { return BeginSeeded(s, 0) }
 
 // BeginSeeded is like Begin, and seeds the random numbers of the nodes.
@@ -109,17 +109,17 @@ func (w *World) begin() {
 	}
 }
 
-// Reset goes back to where nothing has happened, with new nodes.
+// Reset discards the execution and starts an empty one with new nodes.
 func (w *World) Reset() {
 	w.Close()
 	w.begin()
 }
 
-// Close closes the nodes that can be closed. The world cannot go on.
+// Close closes the nodes that are io.Closers and ends the execution.
 func (w *World) Close() {
 	for _, n := range w.nodes {
 		if c, ok := n.(io.Closer); ok {
-			_ = c.Close() // it has answered all that it was asked
+			_ = c.Close() // all its steps have completed
 		}
 	}
 	for _, cleanup := range w.cleanups {
@@ -143,17 +143,17 @@ func (w *World) Fail(err error) {
 	}
 }
 
-// Events are those so far. They must not be changed.
+// Events returns the events so far. The caller must not modify them.
 func (w *World) Events() []*Event {
 	w.needsPast("Events")
 	return w.events
 }
 
-// Violation is the first one of the execution, or nil.
+// Violation returns the execution's first violation, or nil.
 func (w *World) Violation() *Violation { return w.first }
 
-// Pending are the items that are neither delivered nor dropped nor cleared, from the oldest on. It
-// must not be changed, and is valid until the next action.
+// Pending returns the pending messages and timers, oldest first. The slice must not be modified and
+// is valid until the next action.
 func (w *World) Pending() []*Item { return w.pending }
 
 // Lookup finds a pending item.
@@ -163,13 +163,13 @@ func (w *World) Lookup(id ID) (*Item, bool) {
 	return it, ok
 }
 
-// Status tells whether a node takes steps.
+// Status returns the status of node i.
 func (w *World) Status(i int) Status { return w.status[i] }
 
-// Broken says why a node cannot answer any more, or is nil.
+// Broken returns why node i stopped responding, or nil.
 func (w *World) Broken(i int) error { return w.broken[i] }
 
-// Node is one of the nodes, for an oracle that knows what it is.
+// Node returns node i, for invariant checkers that know its concrete type.
 func (w *World) Node(i int) Node { return w.nodes[i] }
 
 // HasProcesses reports whether a node is a Process.
@@ -177,7 +177,7 @@ func (w *World) HasProcesses() bool {
 	return slices.ContainsFunc(w.nodes, func(n Node) bool { _, ok := n.(Process); return ok })
 }
 
-// State is what there is to see of a node; nil before it starts.
+// State returns the state of node i, or nil before it starts.
 func (w *World) State(i int) any {
 	if w.status[i] == New {
 		return nil
@@ -188,8 +188,7 @@ func (w *World) State(i int) any {
 // IsCut reports whether the link between two nodes is cut.
 func (w *World) IsCut(from, to int) bool { return w.cut[from*len(w.nodes)+to] }
 
-// Enabled returns the items that can be delivered or fired now, from the oldest on. It appends them to a
-// list, which may be nil.
+// Enabled appends the items that can be delivered or fired now to list, oldest first.
 func (w *World) Enabled(list []*Item) []*Item {
 	n := len(w.nodes)
 	var waits []bool
@@ -217,7 +216,7 @@ func (w *World) Enabled(list []*Item) []*Item {
 	return list
 }
 
-// Why says what an item waits for, or is nil where it can be delivered or fired now.
+// Why returns the reason that an item is not enabled, or nil if it is.
 func (w *World) Why(it *Item) error {
 	w.needsPast("Why")
 	name := w.System.Nodes[it.To]
@@ -245,8 +244,8 @@ func (w *World) Why(it *Item) error {
 	return nil
 }
 
-// Do does an action. The error says why it cannot be done now; then nothing has changed. An action that
-// a node answers badly, by a panic or not at all, is done: its event says so.
+// Do executes an action. If the action is not enabled, it returns an error and changes nothing. A
+// node that panics or stops responding is not an error; the event records it.
 func (w *World) Do(a Action) (*Event, error) {
 	if w.stabilized {
 		return nil, errors.New("no event can follow stabilize")
@@ -282,7 +281,7 @@ func (w *World) Do(a Action) (*Event, error) {
 	return e, nil
 }
 
-// node checks that an action names a node that is in one of some states.
+// node checks that an action's node exists and has one of the given statuses.
 func (w *World) node(a Action, states ...Status) error {
 	if a.Node < 0 || a.Node >= len(w.nodes) {
 		return fmt.Errorf("%v: unknown node %d; the system has %d nodes", a.Kind, a.Node, len(w.nodes))
@@ -293,8 +292,8 @@ func (w *World) node(a Action, states ...Status) error {
 	return nil
 }
 
-// prepare checks that an action can be done, and does what is the world's part in it. It returns the event and
-// the step that the node takes, or nil.
+// prepare checks that an action is enabled and applies its effects on the world. It returns the
+// event and the node's step, if any.
 func (w *World) prepare(a Action) (*Event, func() Effect, error) {
 	e := &Event{Action: a, Node: -1, Cause: -1}
 	if !a.Kind.External() {
@@ -364,7 +363,7 @@ func (w *World) prepare(a Action) (*Event, func() Effect, error) {
 	return e, step, nil
 }
 
-// prepareItem is prepare for actions on what is pending.
+// prepareItem is prepare for actions on pending messages and timers.
 func (w *World) prepareItem(e *Event) (*Event, func() Effect, error) {
 	a := e.Action
 	if a.injected != nil {
@@ -437,14 +436,14 @@ func (w *World) deliver(e *Event) func() Effect {
 	}
 }
 
-// GoneError says that the item of an action is not pending.
+// GoneError reports that an action's message or timer is not pending.
 type GoneError struct{ Action Action }
 
 func (e *GoneError) Error() string {
 	return fmt.Sprintf("%v: no message or timer %v is pending", e.Action.Kind, e.Action.Item)
 }
 
-// forget takes items out of what is pending, as gone by an event.
+// forget removes the selected pending items and records them in e.Gone.
 func (w *World) forget(e *Event, gone func(*Item) bool) {
 	list := w.listOf(e.Node)
 	*list = slices.DeleteFunc(*list, func(it *Item) bool {

@@ -10,7 +10,7 @@ import (
 	"molly/internal/base/numeral"
 )
 
-// claim says whether a goal holds, and when.
+// claim states whether a goal holds, and when.
 func (t *texter) claim(ids family) string {
 	n := t.graph.Node(ids[0])
 	tuple := t.tuple(ids)
@@ -26,8 +26,7 @@ func (t *texter) claim(ids family) string {
 	}
 }
 
-// claimWithPast also names the rule that keeps it from time to time, or would. all are the
-// goals with their past.
+// claimWithPast is like claim, and also names the persistence rule. all is the result of withPast.
 func (t *texter) claimWithPast(ids, all family) string {
 	rule := ""
 	for _, id := range all {
@@ -48,7 +47,7 @@ func (t *texter) claimWithPast(ids, all family) string {
 	}
 }
 
-// short gives the whole explanation of a goal that needs no lines of its own.
+// short returns a goal's explanation if it fits on the goal's own line.
 func (t *texter) short(goals family, ways []family) (reason string, ok bool) {
 	if len(ways) == 0 {
 		for _, id := range goals {
@@ -68,7 +67,7 @@ func (t *texter) short(goals family, ways []family) (reason string, ok bool) {
 	return "", false
 }
 
-// way heads the premises of a rule.
+// way returns the heading line of a derivation.
 func (t *texter) way(parent, n *Node) string {
 	text := t.rule(n.Rule)
 	switch {
@@ -109,7 +108,7 @@ func (t *texter) rule(id int) string {
 	return text
 }
 
-// leaf says what nodes without children mean.
+// leaf describes a family of childless nodes.
 func (t *texter) leaf(ids family) string {
 	n := t.graph.Node(ids[0])
 	switch n.Kind {
@@ -167,7 +166,7 @@ func (t *texter) leaf(ids family) string {
 	}
 }
 
-// messages says what becomes of one message or more.
+// messages describes one or more messages, with the singular or plural predicate.
 func (t *texter) messages(ids family, one, many string) string {
 	n := t.graph.Node(ids[0])
 	if len(ids) == 1 {
@@ -176,7 +175,7 @@ func (t *texter) messages(ids family, one, many string) string {
 	return fmt.Sprintf("the messages from %s to %s, sent at %s, %s", show(n.From), show(n.To), t.times(ids), many)
 }
 
-// stated says why a tuple is there by itself.
+// stated describes the source of a base fact.
 func (t *texter) stated(n *Node) string {
 	p := t.graph.Program
 	switch {
@@ -198,7 +197,7 @@ func (t *texter) stated(n *Node) string {
 	return "a fact of the program" + place(n.Fact)
 }
 
-// outage says how long a node is down.
+// outage describes how long a node is down.
 func (t *texter) outage(f failure.Fault) string {
 	if f.Until == f.Time+1 {
 		return fmt.Sprintf("%s is down at %d", show(datalog.String(f.Node)), f.Time)
@@ -206,7 +205,7 @@ func (t *texter) outage(f failure.Fault) string {
 	return fmt.Sprintf("%s is down from %d to %d", show(datalog.String(f.Node)), f.Time, f.Until-1)
 }
 
-// arrives says of messages that they arrive, and when, where that is not the usual time.
+// arrives describes the arrival of messages, with the time if it is unusual.
 func (t *texter) arrives(ids family) string {
 	n := t.graph.Node(ids[0])
 	if n.Fault == (failure.Fault{}) {
@@ -216,7 +215,7 @@ func (t *texter) arrives(ids family) string {
 	return t.messages(ids, one, many)
 }
 
-// arrival says when a message arrives that is late, or comes a second time.
+// arrival returns the singular and plural predicates for a delayed or duplicated message.
 func arrival(n *Node) (one, many string) {
 	if n.Fault.Kind == failure.Twice {
 		return fmt.Sprintf("arrives a second time at %d", n.At), "arrive a second time"
@@ -229,7 +228,7 @@ func arrival(n *Node) (one, many string) {
 	return fmt.Sprintf("arrives at %d, %s late%s", n.At, late, held), fmt.Sprintf("arrive %s late%s", late, held)
 }
 
-// lateness says of a message that arrives at another time when it does.
+// lateness returns the predicates for a message that arrives at the wrong time.
 func (t *texter) lateness(n *Node) (one, many string) {
 	switch {
 	case n.Fault == (failure.Fault{}):
@@ -240,7 +239,7 @@ func (t *texter) lateness(n *Node) (one, many string) {
 	return arrival(n)
 }
 
-// noRule says why nothing concludes a tuple.
+// noRule explains why nothing derives a tuple.
 func (t *texter) noRule(ids family) string {
 	n := t.graph.Node(ids[0])
 	p := t.graph.Program
@@ -267,8 +266,8 @@ func (t *texter) noRule(ids family) string {
 	}
 }
 
-// tuple writes a tuple with its times. A crash has none, but may be several: then they
-// differ in when the node crashes, and in who sees it.
+// tuple formats a tuple with its times. Crash tuples are timeless; a family of them differs in the
+// crash time and the observer.
 func (t *texter) tuple(ids family) string {
 	n := t.graph.Node(ids[0])
 	if t.purpose(n) != "" {

@@ -12,34 +12,34 @@ import (
 	"molly/node/trace"
 )
 
-// Campaign makes random executions of a system: run 0, run 1, and so on. What a run does depends on the system, the plan,
-// the seed and its number, so the result of so many runs is the same however many are made at once.
+// Campaign executes numbered random runs of a system. A run depends only on the system, the plan,
+// the seed and its number, so the result does not depend on parallelism.
 type Campaign struct {
 	System *node.System
 	Plan   Plan // must bound the events
 	Seed   uint64
-	Runs   int // how many; 0: until something else ends it
-	Until  int // ends after the run that brings so many different violations; 0: goes on
+	Runs   int // 0 means no limit
+	Until  int // stop after this many distinct violations; 0 means no limit
 	// MinEvents extends a campaign of short runs past Runs, until it has executed this many events
 	// or 20 times as many runs.
 	MinEvents int
-	// Stop lets no run begin any more when it is closed; those that have begun go on to their ends. nil: never.
+	// Stop, when closed, prevents new runs from starting; runs in progress finish. It may be nil.
 	Stop <-chan struct{}
 	All  bool // keep the trace of each violation, not only the shortest of each fingerprint
-	// Header is what the traces have in their first lines, beside what a world and a run know.
+	// Header supplies the trace header fields that the world and the run do not.
 	Header trace.Header
-	// Tell hears of the campaign so far after each run; nil: nobody.
+	// Tell, if not nil, receives the result so far after each run.
 	Tell func(Result)
-	// Keep takes each violation whose trace is kept, in the order of the runs; without All, one that takes the place of an earlier
-	// one has the same fingerprint. nil: nobody. An error ends the campaign.
+	// Keep, if not nil, receives each violation whose trace is kept, in run order. Without All, a
+	// violation supersedes an earlier one with the same fingerprint. An error ends the campaign.
 	Keep func(Violation) error
 }
 
-// Random is the source of random numbers of a run.
+// Random returns the random number generator of a run.
 func Random(seed uint64, run int) *rand.Rand { return rand.New(rand.NewPCG(seed, uint64(run))) }
 
-// Run makes the executions. What it returns is that of all runs up to some run; the error is why the context ended, or says that the plan
-// does not fit, that an execution cannot begin, or is that of Keep.
+// Run executes the campaign. The result covers a prefix of the runs. It fails if the context ends,
+// the plan does not fit the system, an execution cannot start, or Keep fails.
 func (c *Campaign) Run(ctx context.Context) (*Result, error) { return c.runFrom(ctx, 0, nil) }
 
 func (c *Campaign) runFrom(ctx context.Context, first int, shard *Shard) (*Result, error) {
@@ -118,25 +118,25 @@ func (c *Campaign) checkCoverage(r *Result) {
 	}
 }
 
-// lab is a campaign that is under way.
+// lab is the state of a running campaign.
 type lab struct {
 	*Campaign
 	plan     *compiled
 	first    int          // the number of the first run
 	shard    *Shard       // records the runs, or is nil
-	next     atomic.Int64 // the run that begins next
+	next     atomic.Int64 // the next run to start
 	jobs     chan job     // replaces next in a guided campaign
 	corpus   corpus
 	outcomes chan outcome
-	stop     func() // ends the runs that are under way
+	stop     func() // cancels the runs in progress
 
-	mu     sync.Mutex // of result.Violations while runs are under way
-	result *Result    // of the runs that are taken
-	ended  bool       // nothing is taken any more
+	mu     sync.Mutex // guards result.Violations during the runs
+	result *Result    // of the runs merged so far
+	ended  bool       // no more runs are merged
 	err    error
 }
 
-// worlds is how many executions there are at once.
+// worlds returns the number of concurrent executions.
 func (l *lab) worlds() int {
 	n := l.System.Parallelism()
 	if l.Runs > 0 {
@@ -145,7 +145,7 @@ func (l *lab) worlds() int {
 	return n
 }
 
-// work makes runs until there are enough.
+// work executes runs until the campaign ends.
 func (l *lab) work(ctx context.Context) {
 	for {
 		j := job{run: l.first + int(l.next.Add(1)-1)}
@@ -167,7 +167,7 @@ func (l *lab) work(ctx context.Context) {
 	}
 }
 
-// stopped reports whether no run should begin any more.
+// stopped reports whether Stop is closed.
 func (l *lab) stopped() bool {
 	select {
 	case <-l.Stop:

@@ -11,7 +11,8 @@ import (
 	"molly/node/predicate"
 )
 
-// unit is the weight 1. Weights are integers while executions are made, so that sums of them are the same on each machine.
+// unit represents weight 1. Weights are scaled to integers so that their sums are the same on every
+// machine.
 const unit = 1e9
 
 // largest bounds a weight, so that sums of many do not overflow.
@@ -20,7 +21,7 @@ const largest = 1e6
 // maxEvents bounds the length of a run, whose events are all kept in memory.
 const maxEvents = 100_000_000
 
-// scaled is a weight in units; one that is not 0 stays so.
+// scaled converts a weight to units, never rounding a positive weight to 0.
 func scaled(weight float64) uint64 {
 	if weight <= 0 {
 		return 0
@@ -28,7 +29,7 @@ func scaled(weight float64) uint64 {
 	return max(1, uint64(math.Round(min(weight, largest)*unit)))
 }
 
-// compiled is a plan for a system, looked up quickly.
+// compiled is a plan resolved against a system for fast lookup.
 type compiled struct {
 	plan   *Plan
 	system *node.System
@@ -38,11 +39,11 @@ type compiled struct {
 	drop, duplicate, crash, restart, pause uint64
 	cut, heal, partition, reunite, command uint64
 	commands                               []command
-	names                                  [][]byte               // of the nodes, as they stand in a string of JSON
+	names                                  [][]byte               // the node names, escaped for JSON strings
 	waits                                  []*predicate.Predicate // nil: quiescence
 }
 
-// command is a Command of a system.
+// command is a Command resolved against a system.
 type command struct {
 	*Command
 	weight   uint64
@@ -113,18 +114,18 @@ func (c *compiled) weightOf(kind string) uint64 {
 	return c.timer
 }
 
-// Check says what is wrong with a plan for a system, or returns nil. The error is a *FieldError.
+// Check validates a plan against a system. The error is a *FieldError.
 func (p *Plan) Check(s *node.System) error {
 	_, err := p.compile(s)
 	return err
 }
 
-// FieldError says what is wrong with a field of a plan.
+// FieldError reports an invalid field of a plan.
 type FieldError struct{ Field, Problem string }
 
 func (e *FieldError) Error() string { return e.Field + ": " + e.Problem }
 
-// check checks what does not depend on a system.
+// check validates the parts of a plan that do not depend on a system.
 func (p *Plan) check() error {
 	for name, n := range map[string]int{"events": p.Events, "externals": p.Externals, "fair": p.Fair, "skew": p.Skew, "idle": p.Idle, "down": p.Down, "guide": p.Guide} {
 		if n < 0 {
@@ -166,7 +167,7 @@ func (p *Plan) check() error {
 	return checkWeights(weights)
 }
 
-// checkWeights names the first weight that is none.
+// checkWeights reports the first invalid weight.
 func checkWeights(weights map[string]float64) error {
 	var wrong []string
 	for name, weight := range weights {

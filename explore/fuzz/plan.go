@@ -1,28 +1,32 @@
-// Package fuzz makes random executions of systems of nodes (DEMi, Scott et al. 2016, §4): what comes from outside and what
-// is pending happens in a random order, and after each event the oracle looks at it.
+// Package fuzz runs random executions of asynchronous nodes (DEMi, Scott et al. 2016, §4). It
+// interleaves external events, deliveries and timers at random, and checks the invariants after
+// each event.
 //
-// A [Plan] says what happens how often. A [Walker] does one random action after another in a world. A [Campaign] makes
-// many executions on all cores, and says what they violate.
+// A [Plan] sets the frequency of each kind of event. A [Walker] applies random actions to one
+// world. A [Campaign] runs many executions on all cores and reports their violations.
 package fuzz
 
 import (
 	"encoding/json"
 )
 
-// Plan says how random executions of a system are made. Each weight is against 1 for the delivery of a message that
-// can be delivered; what has weight 0 does not happen. The zero Plan delivers messages. docs/fuzz.md describes the file.
+// Plan configures random executions of a system. Weights are relative to 1 for delivering an
+// enabled message, and weight 0 disables an event. The zero Plan only delivers messages.
+// docs/fuzz.md describes the file format.
 type Plan struct {
-	// Events is how many events an execution has at most, its setup included; 0 means no bound.
+	// Events bounds the events of an execution, including its setup; 0 means no bound.
 	Events int `json:"events,omitempty"`
-	// Externals is how often something comes from outside at most, beside the setup; 0 means no bound.
+	// Externals bounds the external events after the setup; 0 means no bound.
 	Externals int `json:"externals,omitempty"`
-	// Fair is how many timers a node fires until nothing is random any more: from then on all messages that can be delivered are, from
-	// the oldest on, then a timer of the node fires that has fired fewest, and so on; nothing comes from outside. 0 means never.
+	// Fair switches to a deterministic fair schedule once a node has fired this many timers:
+	// deliver all enabled messages, oldest first, fire a timer at the node that has fired fewest,
+	// and repeat, with no external events. 0 means never.
 	Fair int `json:"fair,omitempty"`
 
 	Timer  float64            `json:"timer,omitempty"`  // of each timer
-	Timers map[string]float64 `json:"timers,omitempty"` // of each timer of a type, in the place of Timer
-	// Skew is how many more timers a node fires at most than another one that could fire some; 0 means no bound.
+	Timers map[string]float64 `json:"timers,omitempty"` // per timer type, overriding Timer
+	// Skew bounds how many more timers a node fires than any other node with an enabled timer; 0
+	// means no bound.
 	Skew int `json:"skew,omitempty"`
 
 	Drop      float64 `json:"drop,omitempty"`      // of each message that can be delivered
@@ -40,7 +44,7 @@ type Plan struct {
 	Command  float64   `json:"command,omitempty"` // of all commands together
 	Commands []Command `json:"commands,omitempty"`
 
-	// Waits hold back what comes from outside, one after the other.
+	// Waits are barriers, passed in order, that delay external events.
 	Waits []Wait `json:"waits,omitempty"`
 
 	// Swarm varies the weights and the scheduling policy from run to run. Zero weights stay zero.
@@ -67,21 +71,21 @@ type Plan struct {
 	Guide int `json:"guide,omitempty"`
 }
 
-// Command is a kind of command that is given to nodes.
+// Command is a kind of client command.
 type Command struct {
 	Type string `json:"type"`
-	// Body is the command's body. In it, $n stands for the number of the event from outside in its execution, and
-	// $node for the name of a random node.
+	// Body is the command's body. $n expands to the number of the external event within its
+	// execution, and $node to the name of a random node.
 	Body json.RawMessage `json:"body,omitempty"`
-	// Nodes are the names of the nodes that are asked; empty means all.
+	// Nodes are the nodes that may receive it; empty means all.
 	Nodes []string `json:"nodes,omitempty"`
-	// Weight is against the other commands; 0 means 1.
+	// Weight is relative to the other commands; 0 means 1.
 	Weight float64 `json:"weight,omitempty"`
 }
 
-// Wait holds back what comes from outside until something is so.
+// Wait delays external events until a condition holds.
 type Wait struct {
-	// After is how often something has come from outside when the wait begins, beside the setup.
+	// After is the number of external events, excluding the setup, that precede the wait.
 	After int `json:"after,omitempty"`
 	// For is a condition of package predicate, or Quiescence.
 	For string `json:"for"`
@@ -105,7 +109,7 @@ func Default(commands ...string) Plan {
 	return p
 }
 
-// Faults is a plan of so many events with everything that the world can do.
+// Faults returns a plan of the given length with message, node and link faults.
 func Faults(events int) Plan {
 	return Plan{
 		Events: events, Timer: 0.3, Drop: 0.05, Duplicate: 0.05, Crash: 0.02, Restart: 0.1, Lose: 0.1,

@@ -10,15 +10,15 @@ import (
 	"molly/node/trace"
 )
 
-// outcome is what came of a run.
+// outcome is the result of one run.
 type outcome struct {
 	run            int
 	events         int
 	did            [kindCount]int
-	shapes         []uint64 // that it saw, none twice
-	broken         string   // why a node did not answer any more, other than by a panic; or empty
+	shapes         []uint64 // the distinct state shapes seen
+	broken         string   // why a node stopped responding without a panic, or empty
 	violation      *Violation
-	ended          bool // before its end
+	ended          bool // canceled before completion
 	err            error
 	coverage       *node.Coverage
 	nondeterminism error
@@ -28,7 +28,7 @@ type outcome struct {
 // kindCount bounds the kinds of actions.
 const kindCount = int(node.Stabilize) + 1
 
-// breath is after how many events a run looks whether it should end.
+// breath is the number of events between cancellation checks.
 const breath = 64
 
 // run makes one execution.
@@ -131,7 +131,7 @@ func (k *Walker) coverage() *node.Coverage {
 	return c
 }
 
-// count counts what an execution did.
+// count tallies the events of an execution.
 func (o *outcome) count(w *node.World) {
 	o.events = len(w.Events())
 	for _, e := range w.Events() {
@@ -142,7 +142,8 @@ func (o *outcome) count(w *node.World) {
 	}
 }
 
-// examine says what an execution violates, and does it again where its trace may be kept. It closes the world.
+// examine returns an execution's violation, and replays it if its trace may be kept. It closes the
+// world.
 func (l *lab) examine(w *node.World, run int) *Violation {
 	v := &Violation{Violation: *w.Violation(), Run: run, Events: len(w.Events())}
 	for _, e := range w.Events() {
@@ -171,7 +172,7 @@ func (l *lab) examine(w *node.World, run int) *Violation {
 	return v
 }
 
-// keeps reports whether the trace of a violation may be one to keep. Where it says so for one too many, nothing is lost.
+// keeps reports whether a violation's trace might be kept. A false positive is harmless.
 func (l *lab) keeps(v *Violation) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -9,26 +9,26 @@ import (
 	"molly/node/predicate"
 )
 
-// Walker does random actions in a world. The choices depend on nothing but the plan, the world and the source of random
-// numbers.
+// Walker performs random actions in a world. Its choices depend only on the plan, the world and the
+// random source.
 type Walker struct {
 	c         *compiled
 	world     *node.World
 	random    *rand.Rand
-	externals int // so far, beside the setup
+	externals int // so far, excluding the setup
 
 	enabled, messages, timers []*node.Item
 	weights                   []uint64 // of timers
 	fired                     uint64   // their sum
 	up, down                  []int    // nodes
-	linked, cut               int      // how many links are not cut, and are
+	linked, cut               int      // the numbers of intact and cut links
 
 	waited int              // how many waits are over
-	cache  *predicate.Cache // of the one that holds, if it has a condition
-	asked  int              // how many events there were when the condition was asked
+	cache  *predicate.Cache // for the current wait's condition, if any
+	asked  int              // the event count when the condition was last evaluated
 
 	ticks []int // by node: how many timers it has fired
-	most  int   // of these
+	most  int   // the maximum of ticks
 
 	clock
 	priorities *priorities // nil: uniform scheduling
@@ -38,8 +38,8 @@ type Walker struct {
 	recovering bool // no more faults while the system is idle
 }
 
-// NewWalker walks in a world that has done its setup. It panics where the plan does not fit the world's system: Plan.Check
-// says so beforehand.
+// NewWalker returns a walker for a world that has run its setup. It panics if the plan does not fit
+// the system; call Plan.Check first.
 func NewWalker(p *Plan, w *node.World, r *rand.Rand) *Walker {
 	c, err := p.compile(w.System)
 	if err != nil {
@@ -63,8 +63,7 @@ func (c *compiled) walker(w *node.World, r *rand.Rand) *Walker {
 	return k
 }
 
-// Run does random actions in a world until it has as many events as the plan says, or something is violated, or nothing
-// is left to do.
+// Run performs random actions until the plan's event bound, a violation, or no action is enabled.
 func (p Plan) Run(w *node.World, r *rand.Rand) {
 	k := NewWalker(&p, w, r)
 	for !k.over() && k.Step() {
@@ -85,7 +84,7 @@ func (k *Walker) over() bool {
 		k.events > 0 && len(k.world.Events()) >= k.events
 }
 
-// Step does a random action of any kind, or the next one of the fair part, and reports whether there was one.
+// Step performs one action, random or from the fair schedule, and reports whether there was one.
 func (k *Walker) Step() bool {
 	for before := k.world.Events(); k.step(); {
 		if len(k.world.Events()) > len(before) || k.c.pause == 0 { // a pause is no event
@@ -114,18 +113,19 @@ func (k *Walker) step() bool {
 	k.recovering = k.c.plan.Idle > 0 && k.idleFaults >= k.c.plan.Idle && k.inside() == 0
 	inside, outside := k.inside(), k.outside()
 	if len(k.world.Pending()) == 0 && !k.wakes() {
-		return false // whatever is done to links, nothing will happen
+		return false // link changes alone cannot cause another step
 	}
 	return k.choose(inside, outside)
 }
 
-// Inside is Step without what comes from outside: it delivers, drops or doubles a message, or fires a timer.
+// Inside is Step without external events: it delivers, drops or duplicates a message, or fires a
+// timer.
 func (k *Walker) Inside() bool {
 	k.begin()
 	return k.choose(k.inside(), 0)
 }
 
-// begin lists what can be done with what is pending.
+// begin collects the enabled messages and timers.
 func (k *Walker) begin() {
 	k.enabled = k.holdPaused(k.world.Enabled(k.enabled[:0]))
 	k.messages, k.timers, k.weights, k.fired = k.messages[:0], k.timers[:0], k.weights[:0], 0
@@ -136,7 +136,7 @@ func (k *Walker) begin() {
 		}
 		k.timers = append(k.timers, it)
 	}
-	latest := math.MaxInt // that a node may have fired to fire one more
+	latest := math.MaxInt // the most timers that a node may have fired and still fire another
 	if skew := k.c.plan.Skew; skew > 0 && len(k.timers) > 0 {
 		latest = k.ticks[k.slowest().To] + skew - 1
 	}
@@ -154,13 +154,13 @@ func (k *Walker) slowest() *node.Item {
 	return slices.MinFunc(k.timers, func(a, b *node.Item) int { return k.ticks[a.To] - k.ticks[b.To] })
 }
 
-// message is the weight of a message, with all that can be done to it.
+// message returns the combined weight of delivering, dropping and duplicating one message.
 func (k *Walker) message() uint64 { return unit + k.c.drop + k.c.duplicate }
 
-// inside is the weight of all that can be done with what is pending.
+// inside returns the total weight of the enabled internal events.
 func (k *Walker) inside() uint64 { return uint64(len(k.messages))*k.message() + k.fired }
 
-// choose does one of all things that can be done, by their weights, and reports whether there was one.
+// choose performs a weighted random action, and reports whether there was one.
 func (k *Walker) choose(inside, outside uint64) bool {
 	if inside+outside == 0 {
 		return false
@@ -200,7 +200,7 @@ func (k *Walker) fate(at uint64) node.Kind {
 	return node.Duplicate
 }
 
-// fair does the next action of the fair part of an execution, and reports whether there was one.
+// fair performs the next action of the fair schedule, and reports whether there was one.
 func (k *Walker) fair() bool {
 	if len(k.messages) > 0 {
 		k.do(node.Action{Kind: node.Deliver, Item: k.messages[0].ID})
@@ -224,7 +224,7 @@ func (k *Walker) tick(i int) {
 	k.most = max(k.most, k.ticks[i])
 }
 
-// held reports whether a wait holds back what comes from outside.
+// held reports whether a wait is blocking external events.
 func (k *Walker) held() bool {
 	for k.waited < len(k.c.waits) && k.externals >= k.c.plan.Waits[k.waited].After {
 		if !k.happened(k.c.waits[k.waited]) {
@@ -235,7 +235,7 @@ func (k *Walker) held() bool {
 	return false
 }
 
-// happened reports whether what is waited for is so; nil is quiescence.
+// happened reports whether a wait's condition holds; nil means quiescence.
 func (k *Walker) happened(condition *predicate.Predicate) bool {
 	if condition == nil {
 		return len(k.messages) == 0
@@ -251,7 +251,7 @@ func (k *Walker) happened(condition *predicate.Predicate) bool {
 	return k.cache.Eval(k.world, moved)
 }
 
-// do does an action that can be done.
+// do performs an action, which must be enabled.
 func (k *Walker) do(a node.Action) {
 	if k.c.plan.Clock {
 		k.stamp(&a)

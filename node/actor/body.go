@@ -7,19 +7,19 @@ import (
 	"molly/node"
 )
 
-// body is a message on its way: a copy that nobody changes. It is written as JSON, and its key is made, only when somebody
-// asks, for most messages of a random execution are only delivered.
+// body is an immutable copy of an in-flight message. Its JSON and key are computed lazily, because
+// most messages in a random execution are only delivered.
 type body struct {
 	kind          *kind
-	value         any             // nil where there is text
-	text          json.RawMessage // of a message whose type cannot be copied otherwise, or that was changed by hand
+	value         any             // nil if text is set
+	text          json.RawMessage // set if the type can only be copied through JSON, or the message was edited
 	mask          func(any) string
-	bytes, masked atomic.Uint64 // the parts of its key, where they were asked for
+	bytes, masked atomic.Uint64 // the cached parts of its key, or 0
 }
 
 var _ node.Keyed = (*body)(nil)
 
-// read is a copy of the message for its receiver.
+// read returns a copy of the message for its receiver.
 func (b *body) read() (any, error) {
 	if b.text != nil {
 		return b.kind.decode(b.text)
@@ -38,7 +38,7 @@ func (b *body) MarshalJSON() ([]byte, error) {
 	return json.Marshal(b.value)
 }
 
-// Key is the hash of the message's JSON, and of what Config.Mask says of it.
+// Key returns the hashes of the message's JSON and of its Config.Mask.
 func (b *body) Key() node.Key {
 	if k := (node.Key{Bytes: b.bytes.Load(), Masked: b.masked.Load()}); k.Bytes != 0 && k.Masked != 0 {
 		return k

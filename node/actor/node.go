@@ -11,7 +11,7 @@ import (
 	"molly/node"
 )
 
-// actor is an Actor as a node.
+// actor adapts an Actor to node.Node.
 type actor struct {
 	system    *system
 	blueprint *blueprint
@@ -32,10 +32,10 @@ func newActor(s *system, i int) *actor {
 	return &actor{system: s, blueprint: b, name: name, it: it, storage: storageOf(reflect.TypeOf(it))}
 }
 
-// Of is the actor of a node of a world, for an oracle.
+// Of returns the actor of node i, for use in invariant checkers.
 func Of[T Actor](w *node.World, i int) T { return w.Node(i).(*actor).it.(T) }
 
-// step runs one method.
+// step runs one handler.
 func (a *actor) step(do func(c *Context)) node.Effect {
 	c := &a.context
 	*c = Context{n: a}
@@ -115,7 +115,7 @@ func (a *actor) SetState(state json.RawMessage) error {
 	fresh := a.system.config.New(a.name)
 	for v, i := reflect.ValueOf(fresh).Elem(), 0; i < v.NumField(); i++ {
 		if v.Type().Field(i).IsExported() {
-			v.Field(i).SetZero() // what the new state does not name is not that of a new actor
+			v.Field(i).SetZero() // fields missing from the JSON become zero, not their initial values
 		}
 	}
 	if err := json.Unmarshal(state, fresh); err != nil {
@@ -125,7 +125,7 @@ func (a *actor) SetState(state json.RawMessage) error {
 	return nil
 }
 
-// Read is the message of an item, for an oracle, where it is a T.
+// Read returns the message of a pending item if it is a T, for use in invariant checkers.
 func Read[T any](it *node.Item) (message T, ok bool) {
 	b, ok := it.Body.(*body)
 	if !ok || b.kind.of != reflect.TypeFor[T]() {

@@ -27,8 +27,8 @@ func (p *Predicate) NewCache() *Cache {
 	return &Cache{p, make([]any, n), make([]bool, n), make([]termUse, len(p.terms)), make([]map[string]bool, n)}
 }
 
-// Eval reports whether the predicate holds now. Only the node moved has taken steps since the last
-// call; -1 means that any node may have.
+// Eval reports whether the predicate holds now. moved is the only node that has taken steps since
+// the last call, or -1 if any may have.
 func (c *Cache) Eval(w *node.World, moved int) bool {
 	if moved < 0 || len(c.p.nodes) != len(w.System.Nodes) {
 		clear(c.known)

@@ -8,7 +8,7 @@ import (
 	"molly/node"
 )
 
-// NeverAll is Never for predicates that are written down. The error says which of them is wrong.
+// NeverAll parses predicates and passes them to Never. The error identifies an invalid one.
 func NeverAll(s *node.System, texts []string) error {
 	var list []*Predicate
 	for _, text := range texts {
@@ -24,8 +24,8 @@ func NeverAll(s *node.System, texts []string) error {
 	return nil
 }
 
-// Never makes a system's judge find it a violation, too, when one of some predicates holds. The witnesses are the nodes that
-// the predicate names, or all.
+// Never adds the invariant that none of the predicates ever holds. A violation's witnesses are the
+// nodes that the predicate names, or else all nodes.
 func Never(s *node.System, predicates ...*Predicate) {
 	for _, p := range predicates {
 		s.AddOracle(func() node.Oracle { return &never{monitor{Cache: p.NewCache()}} })

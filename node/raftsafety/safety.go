@@ -1,5 +1,7 @@
 // Package raftsafety checks the safety properties of Raft (Ongaro and Ousterhout 2014, figure 3) on executions of
 // any implementation: election safety, log matching, leader completeness, state machine safety.
+//
+// This package is low-level; docs/library.md lists the packages that most users need.
 package raftsafety
 
 import (

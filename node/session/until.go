@@ -12,33 +12,33 @@ import (
 	"molly/node/predicate"
 )
 
-// Search says how Until searches.
+// Search configures Until.
 type Search struct {
-	// MaxDepth is the greatest number of steps that are tried; 0 goes on until the context ends.
+	// MaxDepth limits the number of steps; 0 searches until the context ends.
 	MaxDepth int
 	// Drop also tries to drop messages.
 	Drop bool
-	// Progress hears of each execution that is begun; depth is up to which they go now.
+	// Progress is called when an execution starts, with the current depth limit.
 	Progress func(depth, executions, steps int)
 }
 
-// Found says how a search ended.
+// Found is the result of Until.
 type Found struct {
-	Steps      []node.Action // to the state that was looked for
-	Holds      bool          // it was found, and the session is there
-	Exhausted  bool          // everything up to MaxDepth was tried, or there is nothing else to do
-	Depth      int           // up to which everything was tried
-	Executions int           // that were begun
-	Events     int           // that were executed, replays included
+	Steps      []node.Action // the path to the matching state
+	Holds      bool          // a matching state was found and is now current
+	Exhausted  bool          // all executions up to MaxDepth were tried, or there are no more
+	Depth      int           // the depth up to which the search is complete
+	Executions int           // executions started
+	Events     int           // events executed, including replays
 }
 
-// Until searches from the current state for one in which a predicate holds, in executions of 2, 4, 6 … steps: by deliveries
-// and timers, and goes there. Where none is found the session stays where it is. Every state on the way is tested, not
-// only the last ones. Of executions that differ in the order of steps at different nodes only, one is tried
-// (sleep sets, Godefroid 1996): all of them end in the same state.
+// Until searches from the current state for one in which a predicate holds, and moves there if it
+// finds one. It tries deliveries and timers with depth limits 2, 4, 6, … and tests every state on
+// the way. Sleep sets (Godefroid 1996) skip executions that only reorder steps of different nodes.
 //
-// Messages to a node that the predicate names come first, then those from it, other messages, its timers, other
-// timers. The error is the context's; what was found out until then is returned, too.
+// It tries messages to nodes that the predicate names first, then messages from them, other
+// messages, their timers, and other timers. If the context ends, it returns a partial result with
+// the context's error.
 func (x *Session) Until(ctx context.Context, p *predicate.Predicate, o Search) (*Found, error) {
 	f := &Found{}
 	if p.Eval(x.World) {
@@ -109,26 +109,26 @@ var errExpensive = errors.New("expensive")
 
 var errFound = errors.New("found")
 
-// until is one search. It is a depth-first walk; going back is a reset and a replay.
+// until is a depth-first search that backtracks by reset and replay.
 type until struct {
 	ctx    context.Context
 	search Search
 	holds  func(*node.World) bool
 	found  *Found
 	world  *node.World
-	named  []bool        // by node: the predicate speaks of it
-	prefix []node.Action // to the current state of the session
-	path   []node.Action // beyond
+	named  []bool        // by node: the predicate names it
+	prefix []node.Action // the path to the session's current state
+	path   []node.Action // the actions after the prefix
 	limit  int
-	cut    bool // something was left out because of the limit
-	awake  bool // nothing sleeps, for tests
+	cut    bool // the depth limit truncated some execution
+	awake  bool // disables sleep sets
 
 	violation bool // the predicate reads the verdict of the checkers
 	cacheable bool
 }
 
-// back brings the world to where the first n steps of the path lead. A world that has taken as many steps is
-// there: whatever is tried from a state is longer.
+// back restores the world to the first n steps of the path. If it has exactly that many, it is
+// already there, because every continuation is longer.
 func (u *until) back(n int) error {
 	if len(u.world.Events()) == len(u.prefix)+n {
 		return nil
@@ -154,7 +154,7 @@ type choice struct {
 	visibility node.Visibility // known once the step has run
 }
 
-// explore tries all that can follow the path. Steps in sleep lead to nothing new here.
+// explore tries the continuations of the path, skipping the steps in the sleep set.
 func (u *until) explore(sleep []choice) error {
 	if err := context.Cause(u.ctx); err != nil {
 		return err
@@ -208,7 +208,7 @@ func (u *until) explore(sleep []choice) error {
 	return nil
 }
 
-// choices are the steps that can be done now, in the order in which they are tried.
+// choices returns the enabled steps in search order.
 func (u *until) choices() []choice {
 	var list []choice
 	for _, it := range u.world.Enabled(nil) {
