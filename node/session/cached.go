@@ -62,7 +62,7 @@ func (u *until) cached() error {
 	a, err := u.shortest(nil, maxDepth)
 	if a.Found == nil {
 		u.limit, u.cut = max(u.found.Depth, a.Tried-len(u.prefix)), false
-		u.found.Depth = u.limit
+		u.found.Depth = u.limit / 2 * 2 // if the search was stopped: as in the depth-first search
 		return err
 	}
 	// witness always extends the path to the goal within the limit.
