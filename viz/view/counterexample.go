@@ -85,7 +85,7 @@ func (s Subject) counterexample(f *focus, o lamport.Options) (best *scene.Scene)
 // compacted drops the nodes without events and the invariant's tuples that hold.
 func (f *focus) compacted(t viz.Trace) viz.Trace {
 	t.Outcomes = edited(t.Outcomes, func(o *viz.Outcome) bool {
-		o.Cells = edited(o.Cells, func(c *viz.Cell) bool { return c.Missing })
+		o.Cells = mergeCells(edited(o.Cells, func(c *viz.Cell) bool { return c.Missing }))
 		return o.Cells != nil
 	})
 	active := slices.Clone(f.Order)
@@ -113,6 +113,24 @@ func (f *focus) compacted(t viz.Trace) viz.Trace {
 		t.OmittedNodes, t.Nodes = len(t.Nodes)-len(nodes), nodes
 	}
 	return t
+}
+
+// mergeCells replaces equal cells under several nodes with one, because their widths add up.
+func mergeCells(cells []viz.Cell) []viz.Cell {
+	nodes := map[string][]string{}
+	for _, c := range cells {
+		if c.Node != "" {
+			nodes[c.Text] = append(nodes[c.Text], c.Node)
+		}
+	}
+	return edited(cells, func(c *viz.Cell) bool {
+		at, node := nodes[c.Text], c.Node
+		if len(at) < 2 || node == "" {
+			return true
+		}
+		c.Node, c.Text = "", c.Text+" ("+strings.Join(at, ", ")+")"
+		return node == at[0]
+	})
 }
 
 // conflictTime returns the last round to draw: that of the first violation of never, or else EOT.
