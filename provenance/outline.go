@@ -169,6 +169,15 @@ func (o *outliner) show(i int) {
 // into the steps that use or cause them.
 func (o *outliner) standsAlone(i int) bool {
 	step := &o.Steps[i]
+	// A fault with a tuple, such as a lost write, describes the loss of that tuple itself.
+	if step.Kind == StepExpired && slices.ContainsFunc(step.Causes, func(c int) bool {
+		return o.Steps[c].Kind == StepFault && o.Steps[c].Time == step.Time && covers(o.Steps[c].Tuple, step.Tuple)
+	}) {
+		return false
+	}
+	if step.setup && step.Kind == StepDerived && step.Rank > 0 {
+		return false
+	}
 	return step.Kind != StepMissing && (!step.View || step.Rank == 0) && step.ReplacedBy == nil &&
 		(len(step.Faults) > 0 || !o.hides(step.Tuple.Relation))
 }

@@ -183,10 +183,11 @@ func (p *phraser) name(f datalog.Fact) string { return p.Program.Relations[f.Rel
 // clause is omitted.
 func (p *phraser) receipts(steps []int) {
 	var messages []int
+	held := map[int]datalog.Fact{} // a paused node reads a message after it arrives
 	for _, i := range steps {
 		p.walk(i, func(_ *Step, r *read, _ int) {
 			if r.step >= 0 && p.Steps[r.step].IsMessage() && p.Steps[r.step].Receiver() == p.moment.Node {
-				messages = append(messages, r.step)
+				messages, held[r.step] = append(messages, r.step), r.Fact
 			}
 		})
 	}
@@ -199,7 +200,7 @@ func (p *phraser) receipts(steps []int) {
 				(m.Tuple.Time == p.moment.Time) != (first.Tuple.Time == p.moment.Time) {
 				return false
 			}
-			if p.claims = append(p.claims, Claim{m.Tuple, true}); !p.shown[i] {
+			if p.claims = append(p.claims, Claim{held[i], true}); !p.shown[i] {
 				hidden = append(hidden, m)
 			}
 			senders = append(senders, m.Node)
@@ -237,6 +238,7 @@ func (p *phraser) knowledge(steps []int) {
 	for _, i := range steps {
 		p.walk(i, func(_ *Step, r *read, _ int) {
 			switch {
+			case p.Steps[i].Replaces != nil && covers(*p.Steps[i].Replaces, r.Fact):
 			case !p.selected(i, r) || p.stated(r) || slices.ContainsFunc(slices.Concat(had, derived), r.Fact.Equal):
 			case r.step >= 0 && p.Steps[r.step].View && p.Steps[r.step].Time == p.moment.Time:
 				derived = append(derived, r.Fact)
@@ -257,9 +259,10 @@ func (p *phraser) selected(step int, premise *read) bool {
 	return slices.ContainsFunc(p.premises, func(it item) bool { return it.step == step && it.premise == premise })
 }
 
-// stated reports whether a premise is the tuple of a selected step.
+// stated reports whether a premise is the tuple of a selected step, or of the input that enables it.
 func (p *phraser) stated(r *read) bool {
-	return r.step >= 0 && p.shown[r.step] && covers(p.Steps[r.step].Tuple, r.Fact)
+	shows := func(i int) bool { return p.shown[i] && covers(p.Steps[i].Tuple, r.Fact) }
+	return r.step >= 0 && (shows(r.step) || slices.ContainsFunc(p.Steps[r.step].Causes, shows))
 }
 
 // describe adds the clauses for a step, or for the messages of a broadcast.
@@ -392,8 +395,12 @@ func (p *phraser) fault(step *Step) (text string) {
 		if erased != nil {
 			text += ", having lost " + and(erased)
 		}
+	case f.Kind == failure.Declared:
+		p.out.tuples++
+		text = "fault " + p.Tuple(step.Tuple, "") + " occurs"
 	default:
-		text = f.Describe()
+		text = strings.TrimPrefix(f.Describe(), step.Node+" ")
+		p.out.tuples += strings.Count(text, "(")
 	}
 	for _, c := range step.obstacles {
 		text += ", so " + p.state(c.Fact, true) + " no longer counts"

@@ -111,7 +111,17 @@ func (s *slicer) addObstacles(e *event, a attempt, absent func(datalog.Fact) *ev
 			text = s.literalText(a.rule, a.vars, f.premise)
 			e.causes = append(e.causes, s.gained(blocker))
 			s.addObstacle(e, Claim{s.run.Fact(blocker), true})
+			if by := s.gained(blocker); by != nil && s.purpose(s.run.Relation(blocker)) == datalog.DeleteHelper {
+				for _, r := range by.reads {
+					if r.Relation != e.Tuple.Relation && r.from != nil {
+						s.addObstacle(e, Claim{r.Fact, true})
+					}
+				}
+			}
 		default:
+			if l := a.rule.Body[f.premise]; l.Kind == datalog.Comparison && s.comparesCount(a.rule, l) {
+				text = "count " + text
+			}
 			e.tests = append(e.tests, text)
 		}
 		e.Premises = append(e.Premises, text)
@@ -203,12 +213,12 @@ func (s *slicer) lastHeld(pattern datalog.Fact) (eval.FactID, bool) {
 // held, or if it is a message or an input, which lasts one round in any case.
 func (s *slicer) ended(pattern datalog.Fact) *event {
 	f, held := s.lastHeld(pattern)
-	if !held || s.program.BuiltIn(pattern.Relation) {
+	if !held || s.program.BuiltIn(pattern.Relation) || s.purpose(pattern.Relation) == datalog.KeptHelper {
 		return nil
 	}
 	d, derived := s.derive(f)
 	last := s.run.Fact(f)
-	if !s.state[last.Relation] && (last.Time > 1 && !derived || derived && d.rule.Timing == datalog.Asynchronous) {
+	if !s.state[last.Relation] && (last.Time > 1 && !derived || s.sent(last.Relation)) {
 		return nil
 	}
 	gone := atTime(last, last.Time+1)
@@ -220,7 +230,7 @@ func (s *slicer) ended(pattern datalog.Fact) *event {
 	s.byKey[key] = nil
 	defer func() { s.byKey[key] = e }()
 	e.causes, e.View = []*event{s.gained(f)}, derived && !e.State
-	if outage, down := s.run.Scenario.OutageAt(e.Node, e.Time); down && e.State && s.volatile(last.Relation) {
+	if outage, down := s.run.Scenario.OutageAt(e.Node, e.Time); down && e.State && !e.internal && s.volatile(last.Relation) {
 		e.erasedBy = s.fault(outage)
 		return e
 	}

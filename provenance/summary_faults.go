@@ -317,7 +317,7 @@ func (s *slicer) messageFault(at *divergence, shared failure.Scenario) *event {
 			}
 			e.final = !s.out.Violated.Holds && at.Time+1 < s.horizon && s.live(from, s.horizon) &&
 				!slices.ContainsFunc(s.run.Messages(), func(m eval.Message) bool {
-					return m.Sent > at.Time && show(m.From) == from && m.Relation == e.Tuple.Relation && show(m.To) == to
+					return m.Sent > at.Time && show(m.From) == from && s.program.Delivered(m.Relation) == e.Tuple.Relation && show(m.To) == to
 				})
 			return s.record(e)
 		}

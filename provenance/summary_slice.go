@@ -50,7 +50,7 @@ func newSlicer(ctx context.Context, run *eval.Run, horizon int) *slicer {
 		times: map[string][]int{}, unfolded: map[eval.FactID]bool{},
 	}
 	for i := range p.Rules {
-		if r := &p.Rules[i]; r.Timing == datalog.Inductive {
+		if r := &p.Rules[i]; r.Timing == datalog.Inductive && r.Pos.IsValid() { // not a rule of a fault
 			stored, _ := s.public(datalog.Fact{Relation: r.Head.Relation})
 			s.state[stored.Relation] = true
 			s.kept[stored.Relation] = s.kept[stored.Relation] || s.carries(r)
@@ -323,6 +323,8 @@ func (s *slicer) addRead(e *event, f eval.FactID) {
 	e.causes = append(e.causes, cause)
 	if fact := s.run.Fact(f); s.purpose(fact.Relation) == "" && !s.program.BuiltIn(fact.Relation) {
 		e.reads = append(e.reads, read{Fact: fact, from: cause})
+	} else if cause != nil && cause.internal && cause.View {
+		e.reads = append(e.reads, cause.reads...)
 	}
 }
 
@@ -374,7 +376,7 @@ func regresses(old, next datalog.Fact) bool {
 // routine reports whether a true comparison adds nothing to the tuples beside it. Thresholds and
 // the protocol's ties, which may be the mistake, are not routine.
 func (s *slicer) routine(in instantiation, l datalog.Literal) bool {
-	if l.Kind != datalog.Comparison || l.Left.Kind == datalog.Expression || l.Right.Kind == datalog.Expression {
+	if l.Kind != datalog.Comparison || s.comparesCount(in.rule, l) || l.Left.Kind == datalog.Expression || l.Right.Kind == datalog.Expression {
 		return false
 	}
 	switch l.Op {
@@ -394,6 +396,9 @@ func (s *slicer) literalText(rule *datalog.Rule, vars []datalog.Value, literal i
 	l := rule.Body[literal]
 	if s.generated(l) {
 		return s.helperText(l)
+	}
+	if l.Kind == datalog.Comparison && s.comparesCount(rule, l) {
+		return "count " + s.program.FormatLiteral(eval.Shown(rule, vars), l)
 	}
 	if l.Kind == datalog.Comparison || l.Atom.At > 0 {
 		return s.program.FormatLiteral(eval.Shown(rule, vars), l)

@@ -166,12 +166,12 @@ func (q *stallSearch) examine(pattern datalog.Fact) {
 	}
 	for i := range q.program.Rules {
 		rule := &q.program.Rules[i]
-		if head, _ := q.public(datalog.Fact{Relation: rule.Head.Relation}); head.Relation == pattern.Relation &&
-			q.purpose(rule.Head.Relation) == datalog.StoredHelper || rule.Head.Relation == pattern.Relation {
-			if goal := pattern; !q.carries(rule) {
-				goal.Relation = rule.Head.Relation
-				q.examineRule(rule, goal, rule.Location)
-			}
+		head, _ := q.public(datalog.Fact{Relation: rule.Head.Relation})
+		// A rule that writes a keyed relation has copies that derive the other helpers.
+		duplicate := slices.Contains([]datalog.Purpose{datalog.UpdateHelper, datalog.WriteHelper}, q.purpose(rule.Head.Relation))
+		if goal := pattern; head.Relation == pattern.Relation && !duplicate && rule.Pos.IsValid() && !q.carries(rule) {
+			goal.Relation = rule.Head.Relation
+			q.examineRule(rule, goal, rule.Location)
 		}
 	}
 }
@@ -303,7 +303,9 @@ func (s *slicer) handles(a attempt, message eval.FactID) bool {
 
 // sent reports whether a relation's tuples are messages.
 func (s *slicer) sent(r datalog.RelID) bool {
-	return slices.ContainsFunc(s.rulesOf(r), func(rule *datalog.Rule) bool { return rule.Timing == datalog.Asynchronous })
+	return slices.ContainsFunc(s.program.Rules, func(rule datalog.Rule) bool {
+		return rule.Timing == datalog.Asynchronous && s.program.Delivered(rule.Head.Relation) == r
+	})
 }
 
 // live reports whether a node has not crashed by a time.

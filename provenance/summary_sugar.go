@@ -1,6 +1,10 @@
 package provenance
 
-import "molly/datalog"
+import (
+	"slices"
+
+	"molly/datalog"
+)
 
 // Keyed relations, choose rules and other forms compile to helper relations. A slice passes
 // through the helpers but names only the relations of the source program.
@@ -20,7 +24,7 @@ func (s *slicer) public(f datalog.Fact) (datalog.Fact, bool) {
 		return f, true
 	case datalog.UpdateHelper:
 		f.Time++
-	case datalog.WriteHelper, datalog.StoredHelper:
+	case datalog.WriteHelper, datalog.StoredHelper, datalog.InboxHelper, datalog.OfferedHelper:
 	default:
 		return f, false
 	}
@@ -31,7 +35,7 @@ func (s *slicer) public(f datalog.Fact) (datalog.Fact, bool) {
 // offered returns the source tuple for an input. A helper's input ends with that tuple's columns.
 func (s *slicer) offered(input datalog.Fact) datalog.Fact {
 	if served, ok := s.program.Lookup(s.program.Relations[input.Relation].For); ok {
-		if extra := len(input.Args) - s.program.Relations[served].Arity(); extra >= 0 {
+		if extra := len(input.Args) - s.program.Relations[served].Arity(); extra >= 0 && s.purpose(input.Relation).HasTuples() {
 			input.Relation, input.Args = served, input.Args[extra:]
 		}
 	}
@@ -49,6 +53,14 @@ func (s *slicer) carries(r *datalog.Rule) bool {
 // generated reports whether the compiler added a premise.
 func (s *slicer) generated(l datalog.Literal) bool {
 	return l.Kind != datalog.Comparison && s.purpose(l.Atom.Relation) != ""
+}
+
+// comparesCount reports whether a comparison tests a count that is written as a premise.
+func (s *slicer) comparesCount(rule *datalog.Rule, comparison datalog.Literal) bool {
+	return slices.ContainsFunc(rule.Body, func(l datalog.Literal) bool {
+		return s.generated(l) && s.purpose(l.Atom.Relation) == datalog.CountHelper &&
+			l.Atom.Args[len(l.Atom.Args)-1].Format(rule.Vars) == comparison.Left.Format(rule.Vars)
+	})
 }
 
 // helperText describes what a generated premise requires.
