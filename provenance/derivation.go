@@ -21,6 +21,16 @@ func (b *builder) instantiate(id eval.FiringID) instantiation {
 	return instantiation{f, id, b.program.Rule(f.Rule), bindingOf(b.run.Lineage, f)}
 }
 
+// negated lists the patterns that the firing's negated premises read.
+func (in instantiation) negated() (list []datalog.Fact) {
+	for i := range in.rule.Body {
+		if l := &in.rule.Body[i]; l.Kind == datalog.Negative {
+			list = append(list, atomAt(&l.Atom, in.vars, in.Time))
+		}
+	}
+	return list
+}
+
 // derivation is one way in which a run derives a fact: a firing, or an aggregate's bindings.
 type derivation struct {
 	rule    *datalog.Rule

@@ -127,7 +127,7 @@ func (s *Summary) Outline(options OutlineOptions) *Outline {
 	}
 	slices.SortStableFunc(items, func(a, b item) int { return cmp.Compare(a.distance, b.distance) })
 	best := o.render()
-	for range 2 { // a later item can make an earlier one cheaper
+	for pass := range 2 { // a later item can make an earlier one cheaper
 		for _, it := range items {
 			if o.shown[it.step] == (it.premise == nil) || slices.Contains(o.premises, it) {
 				continue
@@ -137,8 +137,8 @@ func (s *Summary) Outline(options OutlineOptions) *Outline {
 				o.premises = append(o.premises, it)
 			}
 			next, step := o.render(), &o.Steps[it.step]
-			// Only a message or a conflicting tuple is worth a continuation line.
-			if it.premise != nil || !step.IsMessage() && !step.Conflicting {
+			// A change of state gets a continuation line only if other steps leave room for it.
+			if it.premise != nil || !step.IsMessage() && !step.Conflicting && pass == 0 {
 				lines = min(lines, best.lines+len(next.Moments)-len(best.Moments))
 			}
 			if step.setup && !step.Conflicting {
@@ -263,8 +263,8 @@ func (o *outliner) premisesOf(i int) (list []item) {
 
 // tested reports whether a comparison that a step lists uses a column of a relation.
 func (s *Step) tested(p *datalog.Program, r datalog.RelID) bool {
-	if len(s.tests) == 0 {
-		return false
+	if len(s.tests) == 0 { // the step may need another value of the relation
+		return slices.ContainsFunc(s.obstacles, func(c Claim) bool { return c.Relation == r && !c.Holds })
 	}
 	compared, found, body := map[datalog.VarID]bool{}, false, p.Rule(s.Rule).Body
 	for _, l := range body {

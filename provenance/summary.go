@@ -98,7 +98,7 @@ type Step struct {
 	obstacles []Claim  // the atoms that fail; of a crash, the tuples that no longer count
 	tests     []string // the comparisons that hold; of a blocked or expired step, those that fail
 	affected  bool     // it does not occur without one of the faults or inputs
-	final     bool     // the receiver gets no later message of this relation from the sender
+	final     bool     // the message is lost, and its sender is live but never sends it again
 	setup     bool     // it only establishes the initial state
 	distance  float64  // from the nearest essential step; see rank
 }

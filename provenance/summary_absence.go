@@ -92,6 +92,11 @@ func (s *slicer) blocked(a attempt, levels int) *event {
 	for _, f := range s.satisfied(a) {
 		s.addRead(e, f)
 	}
+	for _, pattern := range a.missing() {
+		if f, ok := s.otherValue(pattern); ok {
+			s.addRead(e, f)
+		}
+	}
 	s.addObstacles(e, a, func(pattern datalog.Fact) *event { return s.lacking(pattern, levels-1) })
 	return s.record(e)
 }
@@ -134,16 +139,13 @@ func (s *slicer) addObstacle(e *event, c Claim) {
 	}
 }
 
-// lacking explains an absent pattern by the node's current state: an aggregate or a counter has another value,
-// the tuple has expired, or a guard blocks it. It returns nil if none of these applies.
+// lacking explains an absent pattern by the node's current state: the tuple has expired, or a
+// guard blocks it. It returns nil if neither applies.
 func (s *slicer) lacking(pattern datalog.Fact, levels int) *event {
-	if f, ok := s.otherValue(pattern); ok {
-		return s.gained(f)
+	if _, ok := s.otherValue(pattern); ok {
+		return nil
 	}
 	if s.state[pattern.Relation] || levels <= 0 {
-		if other := s.find(withoutNumbers(pattern)); len(other) == 1 && len(s.timesOf(pattern)) == 0 {
-			return s.gained(other[0])
-		}
 		return s.ended(pattern)
 	}
 	for _, rule := range s.rulesOf(pattern.Relation) {
@@ -173,7 +175,7 @@ func (s *slicer) nearMiss(pattern datalog.Fact) *event {
 	return nil
 }
 
-// otherValue finds the value that an aggregate has instead of the wanted one.
+// otherValue finds the value that an aggregate or a counter has instead of the wanted one.
 func (s *slicer) otherValue(pattern datalog.Fact) (eval.FactID, bool) {
 	for _, rule := range s.rulesOf(pattern.Relation) {
 		if !rule.Aggregates() {
@@ -182,6 +184,9 @@ func (s *slicer) otherValue(pattern datalog.Fact) (eval.FactID, bool) {
 		if f, ok := s.instead(rule, pattern.Time-concludes(rule, 0), pattern.Args); ok {
 			return f, true
 		}
+	}
+	if other := s.find(withoutNumbers(pattern)); len(other) == 1 && s.state[pattern.Relation] && len(s.timesOf(pattern)) == 0 {
+		return other[0], true
 	}
 	return 0, false
 }
@@ -218,7 +223,7 @@ func (s *slicer) ended(pattern datalog.Fact) *event {
 	}
 	d, derived := s.derive(f)
 	last := s.run.Fact(f)
-	if !s.state[last.Relation] && (last.Time > 1 && !derived || s.sent(last.Relation)) {
+	if !s.state[last.Relation] && last.Time > 1 && !derived || !s.kept[last.Relation] && s.sent(last.Relation) {
 		return nil
 	}
 	gone := atTime(last, last.Time+1)

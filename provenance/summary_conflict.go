@@ -61,12 +61,10 @@ func (s *slicer) nearRemoval(f eval.FactID) {
 			return
 		}
 		in := d.firings[0]
-		for i := range d.rule.Body {
-			if l := &d.rule.Body[i]; l.Kind == datalog.Negative {
-				if e := s.nearMiss(atomAt(&l.Atom, in.vars, in.Time)); e != nil {
-					e.guard, s.roots = true, append(s.roots, e)
-					return
-				}
+		for _, removal := range in.negated() {
+			if e := s.nearMiss(removal); e != nil {
+				e.guard, s.roots = true, append(s.roots, e)
+				return
 			}
 		}
 		f = s.find(atTime(s.run.Fact(f), in.Time))[0]

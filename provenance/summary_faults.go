@@ -25,10 +25,14 @@ func (s *slicer) attributeFaults(violated datalog.Fact) {
 	})
 	for _, f := range faults {
 		if f.Kind == failure.Input && slices.ContainsFunc(s.slice(), func(e *event) bool { return e.Input == f }) {
+			s.roots = append(s.roots, s.fault(f))
 			continue
 		}
 		if order(f) {
 			s.roots = append(s.roots, s.fault(f))
+		}
+		if f.Kind == failure.Input {
+			scenario = s.run.Scenario // the effect of a redundant fault is not that of an input
 		}
 		without := slices.DeleteFunc(slices.Clone(scenario), func(g failure.Fault) bool { return g == f })
 		var run *eval.Run
@@ -187,7 +191,8 @@ func (s *slicer) telling(absences []datalog.Fact) datalog.Fact {
 	}
 	best := absences[0]
 	for _, f := range absences {
-		if weight(f) >= weight(best) {
+		advanced := covers(withoutNumbers(best), f) && !covers(best, f) // a counter's first value tells more
+		if weight(f) >= weight(best) && !advanced {
 			best = f
 		}
 	}
@@ -317,7 +322,8 @@ func (s *slicer) messageFault(at *divergence, shared failure.Scenario) *event {
 			}
 			e.final = !s.out.Violated.Holds && at.Time+1 < s.horizon && s.live(from, s.horizon) &&
 				!slices.ContainsFunc(s.run.Messages(), func(m eval.Message) bool {
-					return m.Sent > at.Time && show(m.From) == from && s.program.Delivered(m.Relation) == e.Tuple.Relation && show(m.To) == to
+					return m.Sent > at.Time && show(m.From) == from && s.program.Delivered(m.Relation) == e.Tuple.Relation &&
+						slices.Equal(m.Args, e.Tuple.Args)
 				})
 			return s.record(e)
 		}

@@ -23,8 +23,11 @@ const (
 type guard struct {
 	attempts []attempt // the same failure in successive rounds
 	lost     *event
-	class    int // lower is more telling
+	class    int  // lower is more telling
+	cyclic   bool // it keeps another guard's blocker in place
 }
+
+func (g guard) last() attempt { return g.attempts[len(g.attempts)-1] }
 
 // The classes of guards.
 const (
@@ -60,13 +63,45 @@ func (s *slicer) explainStall() {
 	for _, e := range absent {
 		q.guards, q.queue = nil, nil
 		q.push(e.Tuple)
-		for i := 0; i < len(q.queue) && s.steps < maxStallSteps && s.ctx.Err() == nil; i++ {
-			q.examine(q.queue[i])
-		}
+		q.search(0)
+		q.followBlockers()
 		unexplained := !slices.ContainsFunc(e.causes, notNil)
 		e.causes = append(e.causes, q.best(unexplained)...)
 		if unexplained && (len(q.guards) == 0 || q.guards[0].class >= comparesFalse) {
 			e.causes = append(e.causes, q.nearest()...)
+		}
+	}
+}
+
+// search examines the queue from an index on.
+func (q *stallSearch) search(from int) {
+	for i := from; i < len(q.queue) && q.steps < maxStallSteps && q.ctx.Err() == nil; i++ {
+		q.examine(q.queue[i])
+	}
+}
+
+// followBlockers finds a deadlock: a persisted tuple blocks a guard, and the tuple that would
+// release it is blocked in turn.
+func (q *stallSearch) followBlockers() {
+	for i := 0; i < len(q.guards); i++ {
+		if q.guards[i].class != rejectsMessage {
+			continue
+		}
+		patterns, guards := len(q.queue), len(q.guards)
+		for _, f := range q.blockers(q.guards[i].last()) {
+			if d, ok := q.derive(f); ok && persists(d.rule) {
+				for _, release := range d.firings[0].negated() {
+					q.push(release)
+				}
+			}
+		}
+		q.search(patterns)
+		found := slices.Clone(q.guards[guards:])
+		q.guards, q.queue = q.guards[:guards], q.queue[:patterns]
+		for _, g := range found {
+			if g.cyclic = true; g.class == rejectsMessage && len(q.blockers(g.last())) > 0 {
+				q.guards = append(q.guards, g)
+			}
 		}
 	}
 }
@@ -125,7 +160,7 @@ func (q *stallSearch) best(unexplained bool) (list []*event) {
 				e.Repeats = append(e.Repeats, a.time)
 			}
 		}
-		if !slices.ContainsFunc(list, func(o *event) bool {
+		if g.cyclic || !slices.ContainsFunc(list, func(o *event) bool {
 			return o.Rule == e.Rule && o.Tuple.Relation == e.Tuple.Relation || o.Node == e.Node && covers(o.Tuple, e.Tuple)
 		}) {
 			e.guard, list, telling = true, append(list, e), g.class < failsTest

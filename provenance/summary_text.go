@@ -1,7 +1,6 @@
 package provenance
 
 import (
-	"cmp"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -14,9 +13,8 @@ import (
 )
 
 const (
-	timelineWidth = 110 // columns up to which steps share a line
-	mostListed    = 6   // tuples in a conflict or a rule body
-	mostErased    = 3
+	mostListed = 6 // tuples in a conflict or a rule body
+	mostErased = 3
 )
 
 func (s *Summary) tuple(f datalog.Fact) string {
@@ -55,39 +53,25 @@ func (s *Summary) conflictText() string {
 	return strings.Join(parts, ", but ")
 }
 
-// Timeline prints the steps and notes in at most the given number of lines. If there is room,
-// each step has its own line with its premises. Otherwise the steps of one node and round share
-// lines, and those of least importance are left out. Steps of rank 0 are always printed.
+// Timeline prints one line for each step, with its premises and its rule, and then the notes. If
+// that exceeds the given number of lines, it omits the least important steps, except those of rank 0.
 func (s *Summary) Timeline(lines int) string {
-	t := newTimeline(s)
-	fits := func() bool { return strings.Count(t.print(), "\n") <= lines }
-	if fits() {
-		return t.print()
+	t, steps := newTimeline(s), s.Steps
+	room := lines - len(t.notes())
+	if ranked := s.ranked(); len(steps) > max(room, 0) {
+		last := ranked[max(room-2, 0)].Rank
+		steps = slices.DeleteFunc(slices.Clone(steps), func(step Step) bool { return step.Rank > last })
 	}
-	t.compact, t.mainFile = true, t.commonestFile()
-	ranked := s.ranked()
-	for _, step := range ranked {
-		t.hidden[step.Rank] = step.Rank > 0
-	}
-	for _, step := range ranked {
-		if t.hidden[step.Rank] {
-			t.hidden[step.Rank] = false
-			t.hidden[step.Rank] = !fits()
-		}
-	}
-	return t.print()
+	return t.print(steps)
 }
 
 type timeline struct {
 	*Summary
-	compact  bool
-	hidden   map[int]bool      // by rank
-	mainFile string            // cited by line number alone
-	paths    map[string]string // by base name; empty if the name is ambiguous
+	paths map[string]string // by base name; empty if the name is ambiguous
 }
 
 func newTimeline(s *Summary) *timeline {
-	t := &timeline{Summary: s, hidden: map[int]bool{}, paths: map[string]string{}}
+	t := &timeline{Summary: s, paths: map[string]string{}}
 	for _, r := range s.Program.Rules {
 		base := filepath.Base(r.Pos.File)
 		if path, known := t.paths[base]; !known {
@@ -107,20 +91,7 @@ func (s *Summary) Position(step Step) datalog.Position {
 	return s.Program.Rule(step.Rule).Pos
 }
 
-func (t *timeline) commonestFile() (file string) {
-	uses := map[string]int{}
-	for _, step := range t.Steps {
-		if pos := t.Position(step); pos.IsValid() {
-			if uses[pos.File]++; uses[pos.File] > uses[file] {
-				file = pos.File
-			}
-		}
-	}
-	return file
-}
-
-func (t *timeline) print() string {
-	steps := slices.DeleteFunc(slices.Clone(t.Steps), func(s Step) bool { return t.hidden[s.Rank] })
+func (t *timeline) print(steps []Step) string {
 	timeWidth, nodeWidth := 0, 0
 	for _, step := range steps {
 		timeWidth = max(timeWidth, len(fmt.Sprint(step.Time)))
@@ -136,16 +107,14 @@ func (t *timeline) print() string {
 		text := t.describe(step)
 		label := fmt.Sprintf("@%-*d %-*s", timeWidth, step.Time, nodeWidth, step.Node)
 		if i > 0 && steps[i-1].Time == step.Time && steps[i-1].Node == step.Node {
-			joined := lines[len(lines)-1] + "; " + text
-			if t.compact && marker(step)+marker(steps[i-1]) == "  " && utf8.RuneCountInString(joined) <= timelineWidth {
-				lines[len(lines)-1] = joined
-				continue
-			}
 			label = strings.Repeat(" ", utf8.RuneCountInString(label))
 		}
 		lines = append(lines, label+" "+marker(step)+" "+text)
 	}
-	lines = slices.Concat(lines, t.legend(t.Omitted+len(t.Steps)-len(steps)), t.notes())
+	if omitted := t.Omitted + len(t.Steps) - len(steps); omitted > 0 {
+		lines = append(lines, "("+numeral.Count(omitted, "step")+" omitted)")
+	}
+	lines = append(lines, t.notes()...)
 	return strings.Join(append(lines, ""), "\n")
 }
 
@@ -157,20 +126,6 @@ func marker(step Step) string {
 		return "!"
 	}
 	return " "
-}
-
-func (t *timeline) legend(omitted int) (lines []string) {
-	var legend []string
-	if t.mainFile != "" {
-		legend = append(legend, "[:N] is a line of "+t.mainFile)
-	}
-	if omitted > 0 {
-		legend = append(legend, numeral.Count(omitted, "step")+" omitted")
-	}
-	if len(legend) > 0 {
-		lines = append(lines, "("+strings.Join(legend, "; ")+")")
-	}
-	return lines
 }
 
 func (t *timeline) notes() (lines []string) {
@@ -209,9 +164,9 @@ func (t *timeline) cite(step Step) string {
 	if !pos.IsValid() {
 		return ""
 	}
-	text := short(pos, t.mainFile)
+	text := short(pos, "")
 	if step.KeptBy != NoRuleID && step.KeptBy != step.Rule {
-		text += ", kept by " + short(t.Program.Rule(step.KeptBy).Pos, cmp.Or(t.mainFile, pos.File))
+		text += ", kept by " + short(t.Program.Rule(step.KeptBy).Pos, pos.File)
 	}
 	return " [" + text + "]"
 }
@@ -243,7 +198,7 @@ func (t *timeline) describe(step Step) string {
 		if step.Replaces != nil {
 			text += " (replaces " + t.tuple(*step.Replaces) + ")"
 		}
-		if premises != "" && (!t.compact || step.Conflicting) {
+		if premises != "" {
 			text += " :- " + premises
 		}
 	case StepExpired:
