@@ -138,6 +138,15 @@ func TestCausesShowTheBug(t *testing.T) {
 		"zab_sync":   {`time 5 +b .* sends ack\("a", "b", 1\)`, `so b lacks disk\("b", 1\)`},
 		"stale_nack": {`stores length\("b", 1\), replacing length\("b", 2\)`},
 		"kip279":     {`cannot derive drops\("b", 1\) because 1 > 1 is false`},
+		"deadlock": {
+			`cannot derive grants\("x", "b"\) because owner\("x", "a"\) holds`,
+			`cannot derive grants\("y", "a"\) because owner\("y", "b"\) holds`,
+		},
+		"gap":        {`lost and never resent`, `has expects\("r", 1\);\s+cannot store expects\("r", 3\)`},
+		"pause":      {`a  is paused`, `time 7  a  sends write\("s", 1\) to s`},
+		"unsynced":   {`log\("f", 1\) is not synced`},
+		"delete":     {`loses lock\("s", "a"\) because expire\("s"\) holds`},
+		"fault":      {`fault corrupt\("a"\) occurs; stores value\("a", 0\)`, `receives report from a.* count 1 >= 1`},
 		"chord_join": {`b  loses knows\("b", "c"\)`},
 		"deaf_candidate": {
 			`a  receives probe from c;.* cannot derive listens\("a"\) because candidate\("a", \d+\) holds`,

@@ -45,6 +45,8 @@ type Clause struct {
 	Step *Step
 	// Claims are the tuples that the clause states to be present or absent.
 	Claims []Claim
+	// Effects are the claims that the clause attributes to its faults or its input.
+	Effects []Claim
 	// Redundant is set if the clause only repeats a link, as "receives vote from a" does.
 	Redundant bool
 	// Faults are the faults that the clause describes.
@@ -66,6 +68,9 @@ type OutlineOptions struct {
 	// Hide, if not nil, selects relations to leave out, unless a fault affects them.
 	Hide func(datalog.RelID) bool
 }
+
+// nearby is the distance within which a step is a direct cause or effect of an essential one.
+const nearby = 2.5
 
 // item is a candidate for an outline: a step, or a premise that the step reads.
 type item struct {
@@ -137,8 +142,8 @@ func (s *Summary) Outline(options OutlineOptions) *Outline {
 				o.premises = append(o.premises, it)
 			}
 			next, step := o.render(), &o.Steps[it.step]
-			// A change of state gets a continuation line only if other steps leave room for it.
-			if it.premise != nil || !step.IsMessage() && !step.Conflicting && pass == 0 {
+			// A remote change of state gets a continuation line only if other steps leave room for it.
+			if it.premise != nil || !step.IsMessage() && it.distance > nearby && pass == 0 {
 				lines = min(lines, best.lines+len(next.Moments)-len(best.Moments))
 			}
 			if step.setup && !step.Conflicting {

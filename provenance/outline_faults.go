@@ -116,7 +116,7 @@ func (p *phraser) consequence(steps []int) string {
 	var nodes []string
 	for _, i := range steps {
 		m, _ := p.absence(i)
-		nodes, p.claims = append(nodes, m.Node), append(p.claims, Claim{m.Tuple, false})
+		nodes, p.caused = append(nodes, m.Node), append(p.caused, Claim{m.Tuple, false})
 	}
 	if len(steps) == 1 && p.lastEffect == missing {
 		return ", with the same effect"
@@ -137,18 +137,19 @@ func (p *phraser) consequence(steps []int) string {
 func (p *phraser) enabled(i int) string {
 	for _, absence := range p.effects[i] {
 		for _, next := range p.effects[absence] {
-			if step := &p.Steps[next]; p.Steps[absence].Kind == StepMissing && (step.Kind == StepDerived || step.Kind == StepSent) && step.Node != "" {
-				if p.lastEffect == step {
-					return ", with the same effect"
-				}
-				p.lastEffect, p.claims = step, append(p.claims, Claim{step.Tuple, true})
-				if step.Kind == StepSent {
-					p.claims = p.claims[:len(p.claims)-1]
-					return fmt.Sprintf(", so %s sends %s at time %d", step.Node, p.name(step.Tuple), step.Time)
-				}
-				p.out.tuples++
-				return fmt.Sprintf(", so %s derives %s at time %d", step.Node, p.Tuple(step.Tuple, step.Node), step.Time)
+			step := &p.Steps[next]
+			if p.Steps[absence].Kind != StepMissing || step.Node == "" || step.Kind != StepDerived && step.Kind != StepSent {
+				continue
 			}
+			p.caused = append(p.caused, Claim{step.Tuple, true})
+			if p.lastEffect == step {
+				return ", with the same effect"
+			}
+			if p.lastEffect = step; step.Kind == StepSent {
+				return fmt.Sprintf(", so %s sends %s at time %d", step.Node, p.name(step.Tuple), step.Time)
+			}
+			p.out.tuples++
+			return fmt.Sprintf(", so %s derives %s at time %d", step.Node, p.Tuple(step.Tuple, step.Node), step.Time)
 		}
 	}
 	return ""

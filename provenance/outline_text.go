@@ -69,6 +69,7 @@ type phraser struct {
 	out        *Outline
 	moment     Moment
 	claims     []Claim // of the clause under construction
+	caused     []Claim // its effects
 	lastEffect *Step   // the effect of a fault that was named last
 }
 
@@ -110,7 +111,7 @@ func (p *phraser) phrase(steps []int) {
 			p.describe([]int{i})
 		}
 	}
-	p.receipts(steps)
+	p.receipts()
 	p.knowledge(steps)
 	actions := slices.DeleteFunc(slices.Clone(steps), func(i int) bool { return trigger(i) || crashes(i) })
 	slices.SortStableFunc(actions, func(i, j int) int {
@@ -147,8 +148,8 @@ func broadcast(a, b *Step) bool {
 
 // add appends a clause. Plain clauses with the same verb are joined, as in "stores a and b".
 func (p *phraser) add(step *Step, verb, object string) *Clause {
-	claims, clauses := p.claims, p.moment.Clauses
-	p.claims = nil
+	claims, caused, clauses := append(p.claims, p.caused...), p.caused, p.moment.Clauses
+	p.claims, p.caused = nil, nil
 	// A diagram, which has no width, highlights a conflicting tuple on a line of its own.
 	plain := func(c *Step) bool { return c == nil || !c.Conflicting || p.Width > 0 }
 	if n := len(clauses); n > 0 && verb != "" && clauses[n-1].verb == verb && plain(step) == plain(clauses[n-1].Step) &&
@@ -158,7 +159,9 @@ func (p *phraser) add(step *Step, verb, object string) *Clause {
 		c.Text = verb + and(c.objects)
 		return c
 	}
-	p.moment.Clauses = append(clauses, Clause{Text: verb + object, Step: step, Claims: claims, verb: verb, objects: []string{object}})
+	p.moment.Clauses = append(clauses, Clause{
+		Text: verb + object, Step: step, Claims: claims, Effects: caused, verb: verb, objects: []string{object},
+	})
 	return &p.moment.Clauses[len(clauses)]
 }
 
@@ -179,12 +182,15 @@ func (p *phraser) state(f datalog.Fact, holds bool) string {
 
 func (p *phraser) name(f datalog.Fact) string { return p.Program.Relations[f.Relation].Name }
 
-// receipts names the messages that the steps read. A message is spelled out only if the sender's
+// receipts names the messages that the moment's steps read, selected or not. A message is spelled out only if the sender's
 // clause is omitted.
-func (p *phraser) receipts(steps []int) {
+func (p *phraser) receipts() {
 	var messages []int
 	held := map[int]datalog.Fact{} // a paused node reads a message after it arrives
-	for _, i := range steps {
+	for i, step := range p.Steps {
+		if step.Time != p.moment.Time || p.homes[i] != p.moment.Node || !p.standsAlone(i) {
+			continue
+		}
 		p.walk(i, func(_ *Step, r *read, _ int) {
 			if r.step >= 0 && p.Steps[r.step].IsMessage() && p.Steps[r.step].Receiver() == p.moment.Node {
 				messages, held[r.step] = append(messages, r.step), r.Fact

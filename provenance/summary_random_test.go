@@ -86,6 +86,12 @@ func (w *world) summaryErrors(t *testing.T, run *eval.Run, s *provenance.Summary
 					expect(c.Text, run, claim.Fact, claim.Holds)
 				}
 				told = append(told, c.Faults...)
+				if len(c.Effects) == 1 && len(c.Faults) <= 1 && len(s.Redundant) == 0 {
+					without := w.run(t, slices.DeleteFunc(slices.Clone(run.Scenario), func(f failure.Fault) bool {
+						return f == c.Step.Input || slices.Contains(c.Faults, f)
+					}))
+					expect(c.Text, without, c.Effects[0].Fact, !c.Effects[0].Holds)
+				}
 			}
 			for _, l := range m.Links {
 				if moments[l.Moment].Time > m.Time {

@@ -150,7 +150,7 @@ func rank(events []*event) {
 		case e.Conflicting:
 			fromConflict[e] = 0
 		case e.Kind == StepInput:
-			fromFaults[e] = 1
+			fromFaults[e] = 2
 		case e.essential():
 			fromFaults[e] = 0
 		}
@@ -171,7 +171,7 @@ func rank(events []*event) {
 		if use := [2]int{e.Rule, int(e.Tuple.Relation)}; e.setup || e.IsMessage() && e.Node == e.Receiver() {
 			e.distance += 3
 		} else {
-			e.distance += 0.5 * float64(min(uses[use], 4))
+			e.distance += 0.4 * float64(min(uses[use], 4))
 			uses[use]++
 		}
 		if e.affected {

@@ -121,7 +121,7 @@ func (q *stallSearch) nearest() (list []*event) {
 					}
 				}
 				if shared >= most && !q.partOfInvariant(f) {
-					if e := q.gained(f); e != nil && !e.Conflicting && (shared > most || e.Time > best.Time) {
+					if e := q.gained(f); e != nil && !e.essential() && (shared > most || e.Time > best.Time) {
 						best, most = e, shared
 					}
 				}
