@@ -167,6 +167,16 @@ func TestCausesShowTheBug(t *testing.T) {
 	sizes.check(t)
 }
 
+// The invariant counts copies in a premise, and the bug is that one of them disappears.
+func TestConflictHasLostBinding(t *testing.T) {
+	cause := explainProgram(t, os.DirFS("examples/bugs"), "stale_nack_bug.ded").cause
+	for _, want := range []string{`replacing length("b", 2)`, `but no length("b", 2)`} {
+		if !strings.Contains(cause, want) {
+			t.Errorf("missing %s in\n%s", want, cause)
+		}
+	}
+}
+
 var modelLine = regexp.MustCompile(`(?m)^// (?:molly: (.*)|expect: (.*)→ counterexample)`)
 
 func TestCausesOfBundledCounterexamples(t *testing.T) {

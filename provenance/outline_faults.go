@@ -118,7 +118,7 @@ func (p *phraser) consequence(steps []int) string {
 		m, _ := p.absence(i)
 		nodes, p.caused = append(nodes, m.Node), append(p.caused, Claim{m.Tuple, false})
 	}
-	if len(steps) == 1 && p.lastEffect == missing {
+	if len(steps) == 1 && p.follows(missing) {
 		return ", with the same effect"
 	}
 	p.lastEffect, nodes = missing, slices.Compact(slices.Sorted(slices.Values(nodes)))
@@ -133,6 +133,9 @@ func (p *phraser) consequence(steps []int) string {
 	return fmt.Sprintf(", so %s %s %s at time %d", and(nodes), verb, p.Tuple(tuple, missing.Node), missing.Time)
 }
 
+// follows reports whether the reader has just seen an effect. A diagram has no reading order.
+func (p *phraser) follows(effect *Step) bool { return p.Width > 0 && p.lastEffect == effect }
+
 // enabled names the tuple that holds because a message is absent.
 func (p *phraser) enabled(i int) string {
 	for _, absence := range p.effects[i] {
@@ -142,7 +145,7 @@ func (p *phraser) enabled(i int) string {
 				continue
 			}
 			p.caused = append(p.caused, Claim{step.Tuple, true})
-			if p.lastEffect == step {
+			if p.follows(step) {
 				return ", with the same effect"
 			}
 			if p.lastEffect = step; step.Kind == StepSent {

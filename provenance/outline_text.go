@@ -245,7 +245,7 @@ func (p *phraser) knowledge(steps []int) {
 		p.walk(i, func(_ *Step, r *read, _ int) {
 			switch {
 			case p.Steps[i].Replaces != nil && covers(*p.Steps[i].Replaces, r.Fact):
-			case !p.selected(i, r) || p.stated(r) || slices.ContainsFunc(slices.Concat(had, derived), r.Fact.Equal):
+			case !p.selected(i, r) || p.stated(r) || slices.ContainsFunc(slices.Concat(had, derived), func(f datalog.Fact) bool { return covers(f, r.Fact) }):
 			case r.step >= 0 && p.Steps[r.step].View && p.Steps[r.step].Time == p.moment.Time:
 				derived = append(derived, r.Fact)
 			default:
@@ -340,6 +340,8 @@ func (p *phraser) reason(step *Step) string {
 	switch {
 	case parts != nil:
 		return " because " + and(parts)
+	case step.Kind == StepBlocked:
+		return ", which needs " + and(step.Premises)
 	case step.Kind == StepExpired && step.Premises == nil && step.Rule == NoRuleID:
 		return ", which no rule keeps"
 	case step.Kind == StepExpired && step.Premises == nil:

@@ -140,23 +140,48 @@ func (s *slicer) unfold(f eval.FactID) {
 		return
 	}
 	s.unfolded[f] = true
-	if !s.partOfInvariant(f) {
+	d, derived := s.derive(f)
+	helper := derived && s.purpose(s.run.Relation(f)) != "" && d.rule.Timing == datalog.Deductive
+	if !helper && !s.partOfInvariant(f) {
 		if fact := s.run.Fact(f); !s.static[fact.Relation] && fact.Relation != s.program.Now {
 			s.claim(Claim{fact, true})
+			s.lostBinding(fact)
 		}
 		return
 	}
-	d, _ := s.derive(f)
 	in := d.firings[0]
-	s.out.Invariant = in.Rule
-	for _, p := range in.Premises {
-		s.unfold(p)
+	if !helper {
+		s.out.Invariant = in.Rule
 	}
+	for _, in := range s.deciding(d) {
+		for _, p := range in.Premises {
+			s.unfold(p)
+		}
+	}
+	s.lostBinding(s.run.Fact(f))
 	for i := range in.rule.Body {
 		if l := &in.rule.Body[i]; l.Kind == datalog.Negative && l.Atom.At <= in.Time {
 			pattern := atomAt(&l.Atom, in.vars, in.Time)
 			if _, held := s.lastHeld(pattern); held || !s.static[pattern.Relation] {
 				s.claim(Claim{pattern, false})
+				s.lostBinding(pattern)
+			}
+		}
+	}
+}
+
+// lostBinding adds to the conflict the latest state that a count included and no longer does.
+func (s *slicer) lostBinding(count datalog.Fact) {
+	for _, rule := range s.rulesOf(count.Relation) {
+		counts := slices.ContainsFunc(rule.Head.Args, func(t datalog.HeadTerm) bool { return t.Aggregate == datalog.Count })
+		for t := count.Time - 1; counts && rule.Timing == datalog.Deductive && t >= max(1, count.Time-maxStallRounds); t-- {
+			earlier, _ := s.group(rule, t, count.Args)
+			for _, in := range earlier.firings {
+				if list := s.obstacles(s.run, in, count.Time); len(list) == 1 && !list[0].Holds &&
+					s.state[list[0].Relation] && list[0].weakness < 2 {
+					s.claim(list[0].Claim)
+					return
+				}
 			}
 		}
 	}

@@ -67,6 +67,7 @@ func (s *slicer) explainStall() {
 		q.followBlockers()
 		unexplained := !slices.ContainsFunc(e.causes, notNil)
 		e.causes = append(e.causes, q.best(unexplained)...)
+		e.causes = append(e.causes, q.misaddressed())
 		if unexplained && (len(q.guards) == 0 || q.guards[0].class >= comparesFalse) {
 			e.causes = append(e.causes, q.nearest()...)
 		}
@@ -104,6 +105,24 @@ func (q *stallSearch) followBlockers() {
 			}
 		}
 	}
+}
+
+// misaddressed records the first message of an absent relation whose sender or receiver is not a
+// node. Such a message is never delivered.
+func (q *stallSearch) misaddressed() *event {
+	for _, m := range q.run.Messages() {
+		wanted := func(f datalog.Fact) bool { return f.Relation == q.program.Delivered(m.Relation) }
+		for _, end := range []datalog.Value{m.From, m.To} {
+			message := datalog.Fact{Relation: m.Relation, Args: m.Args, Time: m.Sent + 1}
+			if !q.isNode(end) && slices.ContainsFunc(q.queue, wanted) && !q.has(message) {
+				e := q.newEvent(StepBlocked, message)
+				e.Node, e.Time, e.Rule, e.guard = show(m.From), m.Sent, m.Rule, true
+				e.Premises = []string{end.String() + " to be a node"}
+				return q.record(e)
+			}
+		}
+	}
+	return nil
 }
 
 // nearest records how far the run did get: for the first absent patterns whose relations have other

@@ -64,6 +64,7 @@ func DrawSlice(g viz.Graph, style scene.Style) (s *scene.Scene) {
 }
 
 // connect lists the edges. An edge that is not a message is left out if a longer path implies it.
+// An indirect edge is also left out if both of its ends are connected without it.
 func (d *sliceDiagram) connect() {
 	var reaches func(from, to int, seen map[int]bool) bool
 	reaches = func(from, to int, seen map[int]bool) bool {
@@ -82,6 +83,10 @@ func (d *sliceDiagram) connect() {
 			implied := slices.ContainsFunc(n.Children, func(other int) bool {
 				return other != child && reaches(other, child, map[int]bool{i: true})
 			})
+			if kind == viz.IndirectEdge && !implied {
+				implied = slices.ContainsFunc(n.Children, func(other int) bool { return d.Nodes[other].Time > d.Nodes[child].Time }) &&
+					slices.ContainsFunc(d.edges, func(e layered.Edge) bool { return e.To == child })
+			}
 			if !implied || kind != viz.StateEdge && kind != viz.IndirectEdge {
 				d.edges, d.kinds = append(d.edges, layered.Edge{From: i, To: child}), append(d.kinds, kind)
 			}

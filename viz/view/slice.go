@@ -18,7 +18,7 @@ import (
 // The limits of a slice's diagram. The height is that of 150 mm in a column of 84 mm.
 const (
 	sliceMoments = 14
-	sliceTuples  = 22
+	sliceTuples  = 24
 	leastMoments = 6
 	sliceAspect  = 150.0 / 84
 )
