@@ -252,7 +252,8 @@ func (o *outliner) premisesOf(i int) (list []item) {
 			return v.Type() != datalog.Text && !slices.Contains(step.Tuple.Args, v)
 		})
 		current := r.step >= 0 && o.Steps[r.step].Time == step.Time
-		affected := r.step >= 0 && o.Steps[r.step].affected
+		recurs := slices.ContainsFunc(o.Conflict, func(c Claim) bool { return covers(c.Fact, r.Fact) })
+		affected := r.step >= 0 && o.Steps[r.step].affected || recurs && current
 		distance := step.distance + 3.5 + 0.25*float64(depth)
 		for _, bonus := range []bool{tested && r.step >= 0, novel, novel && current, affected} {
 			if bonus {
