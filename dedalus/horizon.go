@@ -40,7 +40,13 @@ func (p *Program) ownHorizon() Diagnostics {
 	p.settings.Apply(&own)
 	setting := Setting{Spec: own, Nodes: p.settings.Nodes}
 	if p.settings.EFF != nil && setting.Nodes != nil && own.Validate(len(setting.Nodes)) == nil {
-		list = p.inadmissible(setting)
+		var err error
+		if own.Pauses > 0 || own.Skew > 0 {
+			setting, err = p.Setting(Settings{}) // these faults are instances of generated rules
+		}
+		if err == nil {
+			list = p.inadmissible(setting)
+		}
 	}
 	if p.settings.EOT != nil {
 		list = append(list, p.horizon(*p.settings.EOT)...)

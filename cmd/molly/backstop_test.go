@@ -71,9 +71,10 @@ func TestSettledForms(t *testing.T) {
 			}
 			e.note("unused-flag", "--width has no effect here")
 			r := &report{session: e, options: verify.Options{Spec: e.Spec, Nodes: e.Nodes}}
-			if r.verdict, err = e.Verify(t.Context(), r.options); err != nil {
-				t.Fatal(err)
+			if r.outcome = e.verify(t.Context(), r.options); r.outcome.Err != nil {
+				t.Fatal(r.outcome.Err)
 			}
+			r.verdict = r.outcome.Verdict
 			if err := r.settle(t.Context()); err != nil {
 				t.Fatal(err)
 			}
