@@ -30,6 +30,9 @@ func TestCounterexamplesAsTraces(t *testing.T) {
 			continue
 		}
 		tr, err := q.Trace(t.Context(), v.Findings[0].Scenario)
+		if err != nil && q.Datalog().HasUnsynced() {
+			continue // asynchronous nodes refuse `synced by`
+		}
 		if err != nil {
 			t.Fatalf("%s: %v", p.Name, err)
 		}

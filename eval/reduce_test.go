@@ -28,8 +28,11 @@ func TestReducedLibraryAgreesWithRuns(t *testing.T) {
 		}
 		spec := failure.Spec{
 			EOT: 7, EFF: 6, Crashes: 1 + i%2, Restarts: 1, Delay: i % 3, Twice: i%4 == 1, FIFO: i%5 == 2,
-			Inputs: p.Choices(),
 		}
+		if p, err = p.WithChoices(family.Nodes, spec); err != nil {
+			t.Fatal(err)
+		}
+		spec.Inputs = p.Choices()
 		e, err := eval.New(p, family.Nodes, eval.Options{SATSweep: satsweep.Options{Ask: askGini}})
 		if err != nil {
 			t.Fatal(err)

@@ -16,6 +16,7 @@ import (
 	"github.com/santhosh-tekuri/jsonschema/v6"
 
 	"molly/datalog"
+	"molly/explore"
 	"molly/explore/fuzz"
 	"molly/explore/reduce"
 	"molly/explore/replay"
@@ -210,6 +211,9 @@ func TestOutputFitsSchema(t *testing.T) {
 		},
 		Broken: 1, WhyBroken: "exit status 2", Violations: []*fuzz.Violation{{Violation: other, Differs: &trace.Difference{What: "the type"}}},
 	}, nil, time.Second))
+	j.encode(t, "explore", wire.NewExplore(&explore.Result{
+		Method: explore.ByStates, Identity: "a is a process", Uncached: "a checker reads the order of events",
+	}, "certified", "", "unordered links", []string{"lock"}))
 	j.encode(t, "minimize", wire.NewMinimize("long.trace", "", &reduce.Result{
 		Trace: &trace.Trace{Header: trace.Header{Nodes: []string{"a"}}, Records: []trace.Record{{Do: node.Start, Node: "a"}}}, Violation: &other,
 		Stages: []reduce.Stage{{Name: "initial"}}, Pace: []reduce.Pace{{}}, Left: []reduce.Left{{Violation: &other}},
@@ -261,6 +265,9 @@ func TestSchemaIsStrict(t *testing.T) {
 
 // rare are programs that make commands print what the protocols do not.
 var rare = map[string]string{
+	"apart.ded": `// molly: eot=2 eff=0 nodes=a
+		may go("a")@1; persistent yes, no; yes(N) :- go(N); no(N) :- boot(N), notin go(N);
+		never("both", N) :- yes(N), no(N);`,
 	"capped.ded": `// expect: cap=t=3 → proved recovery=0
 		t("a", 0)@1; t(N, T + 1)@next :- t(N, T); pre(N) :- t(N, 7); post(N) :- t(N, 8); sometimes("late") :- t(_, Late);
 		const Late = 9;`,
@@ -346,6 +353,8 @@ fuzz lock --bug any-unlock --runs 50 --until 0 --save traces --json
 verify delivery/simple --trace simple.trace --json
 explore lock --never 'c1.Holds > 0' -o held.trace --json
 explore lock --executions 1 --json
+explore lock --fires 2 --duplicates 1 --json
+verify apart.ded --json
 fuzz lock --runs 1 --never c1.missing --json
 minimize simple.trace -o short.trace --runs 10 --json
 check mend.ded --json

@@ -2,6 +2,7 @@ package asp
 
 import (
 	"context"
+	"strings"
 	"testing"
 
 	"molly/datalog"
@@ -139,7 +140,7 @@ func TestAgreesOnLibrary(t *testing.T) {
 		}
 		for _, e := range volume.Every(5, f.Expectations) {
 			t.Run(p.Name+e.Spec.String(), func(t *testing.T) {
-				if f.Program.Datalog().HasChoices() { // the replicated logs are slow to ground
+				if f.Program.Datalog().HasChoices() && !strings.Contains(p.Name, "pbft") { // the replicated logs are slow to ground
 					e.Spec.EOT, e.Spec.EFF = 5, 4
 				}
 				program, err := f.Program.Datalog().WithChoices(e.Nodes, e.Spec)

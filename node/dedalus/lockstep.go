@@ -41,8 +41,8 @@ func (l *lockstep) round(t int) error {
 			return err
 		}
 	}
-	for _, f := range l.scenario.Inputs() {
-		if f.Time == t {
+	for _, f := range l.scenario {
+		if f.Kind.OfInput() && f.Time == t {
 			if err := l.input(f); err != nil {
 				return err
 			}
@@ -91,9 +91,12 @@ func (l *lockstep) ends(i int, name string, t int) error {
 	return nil
 }
 
-// input supplies one of the program's inputs to its node.
+// input supplies an input or a declared fault to its node.
 func (l *lockstep) input(f failure.Fault) error {
-	in := l.program.Inputs[f.D-1]
+	in, ok := l.program.InputOf(f)
+	if !ok {
+		return fmt.Errorf("asynchronous nodes cannot replay the fault %v", f)
+	}
 	i := slices.Index(l.System.Nodes, in.Args[0].Text())
 	if i < 0 || l.Status(i) != node.Up {
 		return nil // the location is not a node, or is down
