@@ -53,7 +53,12 @@ func (f *focus) changes(outline *provenance.Outline) []viz.Change {
 		}
 	}
 	for _, step := range f.summary.Steps {
-		if !step.Conflicting || !f.conflicts(provenance.Claim{Fact: step.Tuple, Holds: true}) || m.shows(step.Tuple, viz.Added) {
+		if step.Kind == provenance.StepDerived && !step.Conflicting && !step.State &&
+			f.conflicts(provenance.Claim{Fact: step.Tuple, Holds: true}) {
+			m.add(step.Node, step.Time, viz.Added, step.Tuple) // an earlier occurrence of the event
+		}
+		if !step.Conflicting || !f.conflicts(provenance.Claim{Fact: step.Tuple, Holds: true}) ||
+			step.State && m.shows(step.Tuple, viz.Added) {
 			continue
 		}
 		if step.IsMessage() && step.Kind != provenance.StepLost {
