@@ -34,12 +34,12 @@ func TestEvaluations(t *testing.T) {
 		command                  string
 		evaluators, spaces, runs int
 	}{
-		{"verify delivery/simple", 3, 1, 5},
-		{"verify delivery/simple --draw DIR/a.svg --report DIR/a", 5, 1, 10},
-		{"draw delivery/simple --counterexample --difference -o DIR/b.svg", 3, 1, 6},
-		{"report delivery/simple -o DIR/c", 4, 1, 10},
+		{"verify delivery/simple", 2, 1, 4},
+		{"verify delivery/simple --draw DIR/a.svg --report DIR/a", 2, 1, 7},
+		{"draw delivery/simple --counterexample --difference -o DIR/b.svg", 2, 1, 5},
+		{"report delivery/simple -o DIR/c", 2, 1, 8},
 		{"run delivery/simple --omit a:b:1", 1, 0, 1},
-		{"explain delivery/simple --omit a:b:1", 2, 1, 3},
+		{"explain delivery/simple --omit a:b:1", 1, 1, 2},
 		{"hazard delivery/simple", 1, 1, 3},
 		{"count delivery/simple", 1, 1, 1},
 		{"test delivery/simple", 5, 5, 7}, // five expectations

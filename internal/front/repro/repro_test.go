@@ -24,8 +24,8 @@ func TestFigure12(t *testing.T) {
 		"delivery/simple": "2", "delivery/retry": "3", "delivery/classic": "2", "commit/2pc": "2",
 		"commit/2pc-ctp": "2", "commit/3pc": "34", "replication/kafka-0.8": "101",
 	}
-	// Random search is left out because it runs until the time limit on kafka-0.8.
-	f, err := Figure12(context.Background(), Options{Library: protocols.Library(), For: time.Hour})
+	// Random search runs until the time limit on kafka-0.8, so the table gets a short one.
+	f, err := Figure12(context.Background(), Options{Library: protocols.Library(), For: time.Second, Seeds: 1})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -40,9 +40,15 @@ func TestFigure12(t *testing.T) {
 		if ours, _, _ := strings.Cut(row[3], " "); ours != p.combinations && row[3] != "4096 (4.10e3)" {
 			t.Errorf("%s: combinations %s", p.name, row[3])
 		}
-		// A search that is incomplete or finds nothing has a remark after its count.
-		if ours, _, _ := strings.Cut(row[7], " ("); ours != ldfi[p.name] || row[9] != "2" {
-			t.Errorf("%s: ldfi %s, symbolic %s; want %s and 2", p.name, row[7], row[9], ldfi[p.name])
+		b, err := options().load(p.name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for strategy, want := range map[verify.Strategy]string{verify.LDFI: ldfi[p.name], verify.Symbolic: "2"} {
+			s, err := b.search(context.Background(), p.spec, verify.Options{Strategy: strategy})
+			if err != nil || s.Kind != verify.Counterexample || s.text() != want {
+				t.Errorf("%s, %v: %s after %s executions, %v; want %s", p.name, strategy, s.Kind, s.text(), err, want)
+			}
 		}
 	}
 }
