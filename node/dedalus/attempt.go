@@ -79,6 +79,17 @@ func (a *attempt) try(k int, vars []datalog.Value) {
 
 // conclude compares the head with the pattern once all premises hold.
 func (a *attempt) conclude(vars []datalog.Value) {
+	for _, l := range a.rule.Body { // try skips a comparison that precedes its variables
+		if l.Kind != datalog.Comparison {
+			continue
+		}
+		left, okLeft := eval.Compute(l.Left, vars)
+		right, okRight := eval.Compute(l.Right, vars)
+		if !okLeft || !okRight || !l.Op.Holds(left.Compare(right)) {
+			a.fail(len(a.rule.Body), l, vars)
+			return
+		}
+	}
 	for c, t := range a.rule.Head.Args {
 		want := a.pattern.Args[c]
 		if t.Aggregate != datalog.NoAggregate || want.Type() == datalog.Unknown {

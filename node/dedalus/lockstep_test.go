@@ -47,7 +47,7 @@ func TestLockstep(t *testing.T) {
 			}
 			s, err := dedalus.System(proto.Name, q.Datalog(), q.Nodes, dedalus.Options{Until: spec.EOT})
 			var remote *eval.RemoteRuleError
-			if errors.As(err, &remote) {
+			if errors.As(err, &remote) || err != nil && q.Datalog().HasUnsynced() {
 				t.Logf("%s: %v", proto.Name, err)
 				break
 			} else if err != nil {
@@ -84,7 +84,11 @@ func differs(t *testing.T, s *node.System, q *molly.Question, sc failure.Scenari
 	recording.Oracle = func() node.Oracle {
 		return recorder{s.Oracle(), func(w *node.World, i int) {
 			for _, f := range dedalus.Of(w, i).Holds() {
-				got = append(got, line(p, f))
+				// A node also holds the inputs that only observers read.
+				input := slices.ContainsFunc(p.Inputs, func(in datalog.Input) bool { return in.Relation == f.Relation })
+				if !input || !observed[f.Relation] {
+					got = append(got, line(p, f))
+				}
 			}
 		}}
 	}

@@ -100,7 +100,9 @@ func TestExplanationsAreComplete(t *testing.T) {
 			t.Fatal(err)
 		}
 		s, err := dedalus.System(proto.Name, q.Datalog(), q.Nodes, dedalus.Options{})
-		if err != nil {
+		if err != nil && q.Datalog().HasUnsynced() {
+			continue // asynchronous nodes refuse `synced by`
+		} else if err != nil {
 			t.Fatal(err)
 		}
 		w, err := node.Begin(s)

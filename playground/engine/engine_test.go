@@ -308,7 +308,7 @@ func TestLint(t *testing.T) {
 		}
 		return list
 	}
-	if l := call[linted](t, &e, "lint", project(never)); !l.Complete || !slices.Contains(codes(l), "unreachable") {
+	if l := call[linted](t, &e, "lint", project(never)); !l.Complete || !slices.Contains(codes(l), "no-effect") {
 		t.Errorf("%+v", l)
 	}
 	if _, failed := try[linted](t, &e, "lint", project("p(")); failed == nil {

@@ -458,7 +458,7 @@ func (s *sample) true(c *certify.Certificate) bool {
 	}
 	if c.Verdict == certify.Certified {
 		v, err := verify.Verify(context.Background(), s.program.Datalog(), o)
-		return err == nil && string(v.Kind) == c.Verdict && (v.Vacuous == c.Vacuous || s.program.Datalog().Never != datalog.NoRelation)
+		return err == nil && string(v.Kind) == c.Verdict && (v.Owed.Nothing() == c.Vacuous || s.program.Datalog().Never != datalog.NoRelation)
 	}
 	sc, err := c.Scenario(s.program.Datalog())
 	if err != nil {

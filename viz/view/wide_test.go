@@ -207,8 +207,8 @@ func TestWidePictures(t *testing.T) {
 			if err != nil {
 				t.Fatalf("%v\n%s", err, task)
 			}
-			s := Subject{Run: judged, Space: spaceOf(p, o)}
-			picture, err := s.SpaceTime(t.Context(), lamport.Options{Details: seed%2 == 0})
+			s := Subject{Run: judged, Space: spaceOf(p, o), AllMessages: true}
+			picture, err := s.SpaceTime(t.Context(), lamport.Options{Details: seed%2 == 0, Times: [2]int{1, o.Spec.EOT}})
 			if err != nil {
 				t.Fatalf("%v\n%s", err, task)
 			}
