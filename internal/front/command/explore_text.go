@@ -36,7 +36,12 @@ func (x *Explored) Text(out io.Writer) error {
 		fmt.Fprintf(&b, "%s, %s; %s executed; depth %d\n", count(x.States, "distinct state"),
 			count(x.Transitions, "transition"), count(x.Count.Events, "event"), x.Depth)
 	} else {
-		fmt.Fprintf(&b, "%s by %s, %d blocked; %s executed; longest execution: %s after the setup\n", numeral.Count(x.Executions, "execution"), x.Method, x.Blocked,
+		reduction := "sleep sets"
+		if x.Method == explore.ByClasses {
+			reduction = "DPOR"
+		}
+		fmt.Fprintf(&b, "%s with %s, %d blocked; %s executed; longest execution: %s after the setup\n",
+			numeral.Count(x.Executions, "execution"), reduction, x.Blocked,
 			numeral.Count(x.Count.Events, "event"), numeral.Count(x.Depth, "event"))
 	}
 	if x.Identity != "" && x.Verdict != Violated {
