@@ -105,7 +105,7 @@ func TestEditor(t *testing.T) {
 
 	// What the executions show comes a moment later.
 	v.write("", "// molly: eot=4 eff=0 crashes=0 nodes=a\np(\"a\")@1; q(X) :- p(X), notin p(X); pre(X) :- q(X); post(X) :- p(X);")
-	v.Wait(`[...document.querySelectorAll("#findings code")].some(c => c.textContent.trim() === "unreachable")`)
+	v.Wait(`[...document.querySelectorAll("#findings code")].some(c => c.textContent.trim() === "no-effect")`)
 	v.quiet()
 }
 

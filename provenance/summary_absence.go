@@ -257,18 +257,19 @@ func (s *slicer) ended(pattern datalog.Fact) *event {
 		return e
 	}
 	in := s.deciding(d)[0]
-	for _, o := range s.obstacles(s.run, in, in.Time+1) {
-		if o.Relation == last.Relation && !o.Holds { // a counter has run out
-			e.Rule = in.Rule
-			break
-		}
-		e.Rule, e.Premises = in.Rule, []string{s.literalText(in.rule, in.vars, o.literal)}
-		if s.addObstacle(e, o.Claim); o.Holds {
-			e.causes = append(e.causes, s.gained(s.find(o.Fact)[0]))
-		} else {
-			e.causes = append(e.causes, s.ended(o.Fact))
-		}
-		break
+	obstacles := s.obstacles(s.run, in, in.Time+1)
+	if len(obstacles) == 0 {
+		return e
+	}
+	o := obstacles[0]
+	if e.Rule = in.Rule; o.Relation == last.Relation && !o.Holds { // a counter has run out
+		return e
+	}
+	e.Premises = []string{s.literalText(in.rule, in.vars, o.literal)}
+	if s.addObstacle(e, o.Claim); o.Holds {
+		e.causes = append(e.causes, s.gained(s.find(o.Fact)[0]))
+	} else {
+		e.causes = append(e.causes, s.ended(o.Fact))
 	}
 	return e
 }

@@ -151,7 +151,7 @@ func outcome(ctx context.Context, q *molly.Question, ran *molly.Execution) (*sce
 	return q.DrawLineage(ctx, ran.Run.Scenario, folded(), goals...)
 }
 
-// folded is how lineages are drawn.
+// folded selects the rule/goal graph, whose boxes the page links to their explanations.
 func folded() molly.Picture {
-	return molly.Picture{Title: new(string), Lineage: lineage.Options{Fold: lineage.Readable}}
+	return molly.Picture{Title: new(string), Lineage: lineage.Options{Fold: lineage.Readable, Rules: true}}
 }
