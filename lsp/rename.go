@@ -1,11 +1,11 @@
 package lsp
 
 import (
-	"regexp"
 	"slices"
 
 	"molly/dedalus"
 	"molly/dedalus/syntax"
+	"molly/internal/base/lazy"
 )
 
 type renameRange struct {
@@ -46,7 +46,7 @@ var outcomes = []string{"pre", "post", "never", "sometimes"}
 // reserved are words that no name can be.
 var reserved = []string{"notin", "include", "_", "clock"}
 
-var nameForm = regexp.MustCompile(`^[A-Za-z_][A-Za-z0-9_.?]*$`)
+var nameForm = lazy.Regexp(`^[A-Za-z_][A-Za-z0-9_.?]*$`)
 
 // rename gives a symbol another name, wherever it stands.
 func (q *request) rename(p renameParams) (*WorkspaceEdit, error) {
@@ -78,7 +78,7 @@ func (q *request) rename(p renameParams) (*WorkspaceEdit, error) {
 // nameable says why a symbol cannot have a name, if it cannot.
 func (q *request) nameable(s symbol, name string) error {
 	switch {
-	case !nameForm.MatchString(name):
+	case !nameForm().MatchString(name):
 		return invalid("invalid name %q: use letters, digits, _, . and ?, starting with a letter or _", name)
 	case slices.Contains(reserved, name):
 		return invalid("%s is a reserved word", name)

@@ -17,10 +17,10 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"fmt"
-	"regexp"
 	"strings"
 
 	"molly/dedalus/highlight"
+	"molly/internal/base/lazy"
 	"molly/internal/front/skeleton"
 )
 
@@ -49,11 +49,11 @@ func Page(m Module) []byte {
 			panic("playground: a script ends in the middle: " + name)
 		}
 	}
-	return []byte(place.ReplaceAllStringFunc(asset("page.html"), func(at string) string { return parts[strings.Trim(at, "{}")] }))
+	return []byte(place().ReplaceAllStringFunc(asset("page.html"), func(at string) string { return parts[strings.Trim(at, "{}")] }))
 }
 
 // place is where a part of the page goes.
-var place = regexp.MustCompile(`{{[a-z]+}}`)
+var place = lazy.Regexp(`{{[a-z]+}}`)
 
 // noFirst is where a page has the program that it opens with, when it has none.
 const noFirst = `<script type="application/json" id="first"></script>`

@@ -1,12 +1,12 @@
 package main
 
 import (
-	"regexp"
 	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
 
+	"molly/internal/base/lazy"
 	"molly/internal/front/flagvalue"
 	"molly/viz/view"
 )
@@ -29,7 +29,7 @@ func (f *editFlags) register(c *cobra.Command) {
 	}
 }
 
-var noteSyntax = regexp.MustCompile(`(?s)^(.+?)@(\d{1,9})=(.*\S.*)$`)
+var noteSyntax = lazy.Regexp(`(?s)^(.+?)@(\d{1,9})=(.*\S.*)$`)
 
 // resolve parses the flags and checks their names against the program.
 func (f *editFlags) resolve(e *session) error {
@@ -42,7 +42,7 @@ func (f *editFlags) resolve(e *session) error {
 		f.Labels[name] = label
 	}
 	for _, text := range f.notes {
-		m := noteSyntax.FindStringSubmatch(text)
+		m := noteSyntax().FindStringSubmatch(text)
 		if m == nil {
 			return usageError("--note %q: expected NODE@TIME=TEXT, such as 'b@3=votes again'", text)
 		}

@@ -3,19 +3,19 @@ package main
 import (
 	"fmt"
 	"path/filepath"
-	"regexp"
 	"slices"
 
 	"github.com/spf13/cobra"
 
 	"molly/datalog"
 	"molly/dedalus"
+	"molly/internal/base/lazy"
 	"molly/internal/base/nearest"
 	"molly/internal/base/shell"
 )
 
 // A comment such as "// figure race: --counterexample -o race.pdf" stores flags of draw.
-var figureComment = regexp.MustCompile(`^\s*figure\s+([\w.-]+)\s*:\s*(-.*)$`)
+var figureComment = lazy.Regexp(`^\s*figure\s+([\w.-]+)\s*:\s*(-.*)$`)
 
 // storedLine is one such comment. The lines with the same name add up.
 type storedLine struct {
@@ -36,7 +36,7 @@ func (t *tool) drawStored(c *cobra.Command, f *drawFlags, files []string) error 
 	lines := map[string][]storedLine{}
 	for _, source := range program.Sources() {
 		for _, comment := range dedalus.Comments(c.Context(), source.Name, source.Text) {
-			if m := figureComment.FindStringSubmatch(comment.Text); m != nil && source.Named {
+			if m := figureComment().FindStringSubmatch(comment.Text); m != nil && source.Named {
 				if lines[m[1]] == nil {
 					names = append(names, m[1])
 				}

@@ -52,7 +52,9 @@ func groupHelp(root *cobra.Command) {
 	}
 	for _, g := range flagGroups {
 		for _, name := range strings.Fields(g.commands) {
-			usage.Flags(commands[name], g.title, strings.Fields(g.flags)...)
+			if c := commands[name]; c != nil {
+				usage.Flags(c, g.title, strings.Fields(g.flags)...)
+			}
 		}
 	}
 }

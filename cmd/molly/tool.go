@@ -46,7 +46,7 @@ func run(args []string, stdin io.Reader, stdout, stderr io.Writer) (code int) {
 	}, t.Abandon)
 }
 
-// rootCommand is the whole command line.
+// rootCommand returns the tree of commands that t.args can reach.
 func (t *tool) rootCommand() *cobra.Command {
 	root := &cobra.Command{
 		Use:               "molly",
@@ -67,6 +67,22 @@ func (t *tool) rootCommand() *cobra.Command {
 	help := t.helpCommand(root)
 	describe(help)
 	root.SetHelpCommand(help)
+	// Building all commands takes longer than verifying a small spec.
+	if len(t.args) > 0 && t.args[0] == "verify" {
+		root.AddCommand(t.verifyCommand())
+	} else {
+		t.addCommands(root)
+	}
+	describe(root)
+	groupHelp(root)
+	flagvalue.Arguments(root, func(err error) bool {
+		var said *cli.Outcome
+		return errors.As(err, &said)
+	})
+	return root
+}
+
+func (t *tool) addCommands(root *cobra.Command) {
 	root.AddCommand(
 		t.lintCommand(),
 		t.verifyCommand(), t.checkCertificateCommand(), t.runCommand(), t.checkCommand(), t.compileCommand(), t.explainCommand(), t.hazardCommand(), t.drawCommand(), t.reportCommand(),
@@ -78,13 +94,6 @@ func (t *tool) rootCommand() *cobra.Command {
 	mergers := map[string]command.Merger{"live": livecmd.Merge, "test": mergeTests}
 	t.nodeCommands().WithMergers(mergers).Mount(root)
 	root.AddCommand(livecmd.Command(&t.Tool), livecmd.Maelstrom(&t.Tool))
-	describe(root)
-	groupHelp(root)
-	flagvalue.Arguments(root, func(err error) bool {
-		var said *cli.Outcome
-		return errors.As(err, &said)
-	})
-	return root
 }
 
 func (t *tool) nodeCommands() *command.Set {

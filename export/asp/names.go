@@ -1,12 +1,12 @@
 package asp
 
 import (
-	"regexp"
 	"strconv"
 	"strings"
 
 	"molly/datalog"
 	"molly/datalog/flat"
+	"molly/internal/base/lazy"
 )
 
 // Names that clingo can read unchanged, and those among them that mean something else
@@ -14,16 +14,16 @@ import (
 // with different numbers of columns are different for clingo: node and time have one,
 // and a program's relations have two at least, with their time.)
 var (
-	plainRelation = regexp.MustCompile(`^[a-z][A-Za-z0-9_]*$`)
-	takenRelation = regexp.MustCompile(`^(not|omit|crashed|delivers|fired[0-9]+|at[0-9]+_.*|free_.*|r_.*)$`)
-	takenWide     = regexp.MustCompile(`^(late|twice|lossy|crashable|down|asleep|delayed|alone|first|overtaken|arrives|input|fault|kept_.*)$`)
-	plainVariable = regexp.MustCompile(`^[A-Z][A-Za-z0-9_]*$`)
+	plainRelation = lazy.Regexp(`^[a-z][A-Za-z0-9_]*$`)
+	takenRelation = lazy.Regexp(`^(not|omit|crashed|delivers|fired[0-9]+|at[0-9]+_.*|free_.*|r_.*)$`)
+	takenWide     = lazy.Regexp(`^(late|twice|lossy|crashable|down|asleep|delayed|alone|first|overtaken|arrives|input|fault|kept_.*)$`)
+	plainVariable = lazy.Regexp(`^[A-Z][A-Za-z0-9_]*$`)
 )
 
 // relation is the name of a program's relation. Different relations have different
 // names.
 func relation(name string) string {
-	if plainRelation.MatchString(name) && !takenRelation.MatchString(name) {
+	if plainRelation().MatchString(name) && !takenRelation().MatchString(name) {
 		return name
 	}
 	return "r_" + flat.Spelled(name)
@@ -33,7 +33,7 @@ func relation(name string) string {
 // than losses and crashes.
 func (q Question) relation(name string) string {
 	ownOutage := name == "outage" && (q.Program.Outage == datalog.NoRelation || q.Program.Relations[q.Program.Outage].Name != name)
-	if ownOutage || q.wide() && takenWide.MatchString(name) {
+	if ownOutage || q.wide() && takenWide().MatchString(name) {
 		return "r_" + flat.Spelled(name)
 	}
 	return relation(name)
@@ -41,7 +41,7 @@ func (q Question) relation(name string) string {
 
 // variable is the name of a rule's variable.
 func variable(name string) string {
-	if plainVariable.MatchString(name) && !strings.HasPrefix(name, "V_") {
+	if plainVariable().MatchString(name) && !strings.HasPrefix(name, "V_") {
 		return name
 	}
 	return "V_" + flat.Spelled(name)

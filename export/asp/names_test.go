@@ -15,7 +15,7 @@ func TestNamesStay(t *testing.T) {
 		if other, taken := seen[got]; taken {
 			t.Errorf("%s and %s are both written %s", name, other, got)
 		}
-		if !plainVariable.MatchString(got) {
+		if !plainVariable().MatchString(got) {
 			t.Errorf("%s is written %s, which is no variable", name, got)
 		}
 		seen[got] = name

@@ -4,9 +4,9 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
-	"regexp"
 
 	"molly/internal/base/atomicfile"
+	"molly/internal/base/lazy"
 	"molly/viz/dot"
 	"molly/viz/scene"
 	"molly/viz/svg"
@@ -27,13 +27,13 @@ func NewWriter(path string) (*Writer, error) {
 	return &Writer{folder: folder}, nil
 }
 
-var files = regexp.MustCompile(`^(runs\.json|run_\d+_(spacetime\.(dot|svg)|provenance\.(dot|svg)|(pre|post)_provenance\.json))$`)
+var files = lazy.Regexp(`^(runs\.json|run_\d+_(spacetime\.(dot|svg)|provenance\.(dot|svg)|(pre|post)_provenance\.json))$`)
 
 // IsFolder reports whether the names are those of such a folder.
 func IsFolder(_ string, names []string) bool {
 	runs := false
 	for _, n := range names {
-		if !files.MatchString(n) {
+		if !files().MatchString(n) {
 			return false
 		}
 		runs = runs || n == "runs.json"

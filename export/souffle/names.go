@@ -1,20 +1,20 @@
 package souffle
 
 import (
-	"regexp"
 	"strconv"
 	"strings"
 
 	"molly/datalog"
 	"molly/datalog/flat"
+	"molly/internal/base/lazy"
 )
 
 // Names that Soufflé can read unchanged. Our own relations begin with a capital letter,
 // or with t and a time; a program's may not.
 var (
-	plainRelation = regexp.MustCompile(`^[a-z][A-Za-z0-9_]*$`)
-	takenRelation = regexp.MustCompile(`^(t[0-9]+_.*|r_.*)$`)
-	plainVariable = regexp.MustCompile(`^[A-Z][A-Za-z0-9_]*$`)
+	plainRelation = lazy.Regexp(`^[a-z][A-Za-z0-9_]*$`)
+	takenRelation = lazy.Regexp(`^(t[0-9]+_.*|r_.*)$`)
+	plainVariable = lazy.Regexp(`^[A-Z][A-Za-z0-9_]*$`)
 )
 
 // keywords are words of Soufflé, those of types among them.
@@ -33,7 +33,7 @@ var keywords = func() map[string]bool {
 // relation is the name of a program's relation. Different relations have different
 // names.
 func relation(name string) string {
-	if plainRelation.MatchString(name) && !takenRelation.MatchString(name) && !keywords[name] {
+	if plainRelation().MatchString(name) && !takenRelation().MatchString(name) && !keywords[name] {
 		return name
 	}
 	return "r_" + flat.Spelled(name)
@@ -41,14 +41,14 @@ func relation(name string) string {
 
 // variable is the name of a rule's variable.
 func variable(name string) string {
-	if plainVariable.MatchString(name) && !strings.HasPrefix(name, "V_") {
+	if plainVariable().MatchString(name) && !strings.HasPrefix(name, "V_") {
 		return name
 	}
 	return "V_" + flat.Spelled(name)
 }
 
 // token is a string or a name in a clause; a relation's has its parenthesis.
-var token = regexp.MustCompile(`"(?:[^"\\]|\\.)*"|\b\w+\(?`)
+var token = lazy.Regexp(`"(?:[^"\\]|\\.)*"|\b\w+\(?`)
 
 // variableIn reports whether a token is a variable.
 func variableIn(token string) bool {
@@ -59,10 +59,10 @@ func variableIn(token string) bool {
 // that it may be misspelled.
 func once(clause string) string {
 	times := map[string]int{}
-	for _, t := range token.FindAllString(clause, -1) {
+	for _, t := range token().FindAllString(clause, -1) {
 		times[t]++
 	}
-	return token.ReplaceAllStringFunc(clause, func(t string) string {
+	return token().ReplaceAllStringFunc(clause, func(t string) string {
 		if variableIn(t) && times[t] == 1 {
 			return "_" + t
 		}

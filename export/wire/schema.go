@@ -6,7 +6,8 @@ import (
 	"encoding/json"
 	"fmt"
 	"reflect"
-	"regexp"
+
+	"molly/internal/base/lazy"
 )
 
 // document is what a command prints: one of some types.
@@ -99,7 +100,7 @@ func JSONSchema(command string) ([]byte, error) {
 // prefix is how a schema refers to a definition.
 const prefix = "#/$defs/"
 
-var referred = regexp.MustCompile(`"#/\$defs/(\w+)"`)
+var referred = lazy.Regexp(`"#/\$defs/(\w+)"`)
 
 // reach gathers a definition and those that it refers to.
 func reach(name string, from, to map[string]json.RawMessage) {
@@ -107,7 +108,7 @@ func reach(name string, from, to map[string]json.RawMessage) {
 		return
 	}
 	to[name] = from[name]
-	for _, m := range referred.FindAllSubmatch(from[name], -1) {
+	for _, m := range referred().FindAllSubmatch(from[name], -1) {
 		reach(string(m[1]), from, to)
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"molly/internal/base/lazy"
 	"molly/internal/base/nearest"
 	"molly/internal/live/check"
 	"molly/internal/live/workload"
@@ -169,8 +170,8 @@ func (c Config) validateModels() error {
 
 // Node names become file names, and must differ from those of clients.
 var (
-	nodeName     = regexp.MustCompile(`^\w[\w.-]{0,63}$`)
-	reservedName = regexp.MustCompile(`^(c\d+|nemesis)$`)
+	nodeName     = lazy.Regexp(`^\w[\w.-]{0,63}$`)
+	reservedName = lazy.Regexp(`^(c\d+|nemesis)$`)
 )
 
 func (c Config) validateNames() error {
@@ -179,9 +180,9 @@ func (c Config) validateNames() error {
 	}
 	for i, name := range c.NodeNames {
 		switch {
-		case !nodeName.MatchString(name):
+		case !nodeName().MatchString(name):
 			return fmt.Errorf("--nodes: invalid name %q: use letters, digits, '_', '.' and '-'", name)
-		case reservedName.MatchString(name) || slices.Contains(Services, name):
+		case reservedName().MatchString(name) || slices.Contains(Services, name):
 			return fmt.Errorf("--nodes: the name %s is reserved for a client or service", name)
 		case slices.Contains(c.NodeNames[:i], name):
 			return fmt.Errorf("--nodes: %s is listed twice", name)

@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
-	"regexp"
 	"slices"
 	"time"
 
 	"molly/history"
+	"molly/internal/base/lazy"
 	"molly/internal/live/workload"
 )
 
@@ -44,14 +44,14 @@ func (m mask) taints(send Event) []int {
 	return slices.DeleteFunc(workload.Taints(send.Body), func(id int) bool { return m.inputs[id] == nil })
 }
 
-var number = regexp.MustCompile(`0x[0-9a-fA-F]+|[0-9]+`)
+var number = lazy.Regexp(`0x[0-9a-fA-F]+|[0-9]+`)
 
 func (m mask) key(e Event) string {
 	switch e.Kind {
 	case Complete:
 		return fmt.Sprintln(e.Kind, e.Input)
 	case Log, Ready:
-		return fmt.Sprintln(e.Kind, e.Node, number.ReplaceAllString(e.Text, "#"))
+		return fmt.Sprintln(e.Kind, e.Node, number().ReplaceAllString(e.Text, "#"))
 	}
 	key := fmt.Sprintln(e.Node, e.To, e.Text, e.Input, m.taints(e))
 	var body map[string]json.RawMessage

@@ -1,10 +1,10 @@
 package repair
 
 import (
-	"regexp"
 	"slices"
 
 	"molly/datalog"
+	"molly/internal/base/lazy"
 	"molly/verify/internal/mutate"
 )
 
@@ -149,7 +149,7 @@ func countSorts(p *datalog.Program) int {
 	return len(slices.Compact(slices.Sorted(slices.Values(slices.Concat(inferSorts(p)...)))))
 }
 
-var identifier = regexp.MustCompile(`^[\pL_][\pL\d_.?]*$`)
+var identifier = lazy.Regexp(`^[\pL_][\pL\d_.?]*$`)
 
 // variable is a variable that a positive premise binds.
 type variable struct {
@@ -175,7 +175,7 @@ func (s *schema) variables(r *mutate.Rule) (list []variable) {
 }
 
 func (s *schema) isVariable(text string) bool {
-	return text != "_" && !s.constants[text] && identifier.MatchString(text)
+	return text != "_" && !s.constants[text] && identifier().MatchString(text)
 }
 
 // location returns the text of a rule's location, or "" if it has no positive premise.

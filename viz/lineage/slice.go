@@ -3,10 +3,10 @@ package lineage
 import (
 	"cmp"
 	"math"
-	"regexp"
 	"slices"
 	"strings"
 
+	"molly/internal/base/lazy"
 	"molly/viz"
 	"molly/viz/layered"
 	"molly/viz/scene"
@@ -204,7 +204,7 @@ func (d *sliceDiagram) wrap(i int, width float64) float64 {
 }
 
 // unbreakable matches a line break within a comparison, or after a word that needs its object.
-var unbreakable = regexp.MustCompile(`\b(and|to|from|time|at)\n|[-+*/%<>=]\n|\n[-+*/%<>=!]`)
+var unbreakable = lazy.Regexp(`\b(and|to|from|time|at)\n|[-+*/%<>=]\n|\n[-+*/%<>=!]`)
 
 // firstLine returns the start of a text that fits a width. It breaks a tuple only if it must.
 func (d *sliceDiagram) firstLine(text string, bold bool, width float64) string {
@@ -215,7 +215,7 @@ func (d *sliceDiagram) firstLine(text string, bold bool, width float64) string {
 			depth++
 		case r == ')':
 			depth--
-		case r == ' ' && depth <= 0 && (i == len(text) || !unbreakable.MatchString(text[:i]+"\n"+text[i+1:])) &&
+		case r == ' ' && depth <= 0 && (i == len(text) || !unbreakable().MatchString(text[:i]+"\n"+text[i+1:])) &&
 			d.face.Width(text[:i], d.size, bold) <= width:
 			fitting = text[:i]
 		}

@@ -96,7 +96,7 @@ func newEditor(edits *Edits) *editor {
 	names := slices.SortedFunc(maps.Keys(edits.Labels), func(a, b string) int {
 		return cmp.Or(len(b)-len(a), cmp.Compare(a, b)) // the longest match wins
 	})
-	pattern := quotedString.String()
+	pattern := quotedString().String()
 	for _, name := range names {
 		e.Labels[name] = e.embed(edits.Labels[name])
 		pattern += "|" + regexp.QuoteMeta(name)

@@ -1,24 +1,24 @@
 package view
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"molly/datalog"
+	"molly/internal/base/lazy"
 	"molly/provenance"
 	"molly/viz"
 )
 
 var (
-	quotedString = regexp.MustCompile(`"(?:[^"\\]|\\.)*"`)
-	plainWord    = regexp.MustCompile(`^\pL[\pL\d_]*$`)
+	quotedString = lazy.Regexp(`"(?:[^"\\]|\\.)*"`)
+	plainWord    = lazy.Regexp(`^\pL[\pL\d_]*$`)
 )
 
 // terse drops empty parentheses and the quotes around plain words.
 func terse(label string) string {
-	return quotedString.ReplaceAllStringFunc(strings.TrimSuffix(label, "()"), func(quoted string) string {
-		if word := quoted[1 : len(quoted)-1]; plainWord.MatchString(word) {
+	return quotedString().ReplaceAllStringFunc(strings.TrimSuffix(label, "()"), func(quoted string) string {
+		if word := quoted[1 : len(quoted)-1]; plainWord().MatchString(word) {
 			return word
 		}
 		return quoted

@@ -2,8 +2,9 @@ package flagvalue
 
 import (
 	"os"
-	"regexp"
 	"strings"
+
+	"molly/internal/base/lazy"
 )
 
 // SplitTuples tells the tuples among the arguments from the files: no file has that name,
@@ -11,7 +12,7 @@ import (
 func SplitTuples(args []string) (files, tuples []string) {
 	for _, a := range args {
 		switch {
-		case strings.Contains(a, "(") && !isFile(a), len(files) > 0 && bareRelation.MatchString(a) && !isFile(a):
+		case strings.Contains(a, "(") && !isFile(a), len(files) > 0 && bareRelation().MatchString(a) && !isFile(a):
 			tuples = append(tuples, a)
 		default:
 			files = append(files, a)
@@ -21,7 +22,7 @@ func SplitTuples(args []string) (files, tuples []string) {
 }
 
 // bareRelation is the name of a relation, perhaps with a time.
-var bareRelation = regexp.MustCompile(`^[A-Za-z_][A-Za-z0-9_?]*(@[0-9]+)?$`)
+var bareRelation = lazy.Regexp(`^[A-Za-z_][A-Za-z0-9_?]*(@[0-9]+)?$`)
 
 // isFile reports whether the disk has something of a name.
 func isFile(name string) bool {

@@ -5,13 +5,13 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"molly/history"
+	"molly/internal/base/lazy"
 	"molly/internal/live"
 	"molly/internal/live/wasm"
 	"molly/internal/live/workload"
@@ -126,7 +126,7 @@ func (n *programNode) Fire(t node.Timer) node.Effect {
 }
 
 // quotedNumber matches the result of "$n", which a plan can only use inside a string.
-var quotedNumber = regexp.MustCompile(`"([1-9][0-9]*|0)"`)
+var quotedNumber = lazy.Regexp(`"([1-9][0-9]*|0)"`)
 
 func (n *programNode) Command(f string, body json.RawMessage) node.Effect {
 	op := workload.Op{F: f}
@@ -134,7 +134,7 @@ func (n *programNode) Command(f string, body json.RawMessage) node.Effect {
 		return node.Effect{Rejected: fmt.Errorf(`%s: expected a body such as {"key":1,"value":2}`, f)}
 	}
 	if n.workload.Validate(op) != nil || f == history.Write || f == "cas" {
-		op.Value = quotedNumber.ReplaceAll(op.Value, []byte("$1"))
+		op.Value = quotedNumber().ReplaceAll(op.Value, []byte("$1"))
 	}
 	if err := n.workload.Validate(op); err != nil {
 		return node.Effect{Rejected: err}

@@ -4,10 +4,10 @@ package formula
 
 import (
 	"errors"
-	"regexp"
 	"slices"
 	"strings"
 
+	"molly/internal/base/lazy"
 	"molly/viz/scene"
 )
 
@@ -32,12 +32,12 @@ func (t *Table) Embed(label string) (string, error) {
 	return strings.ReplaceAll(strings.Join(parts, ""), dollar, "$"), nil
 }
 
-var escaped = regexp.MustCompile(`\\.`)
+var escaped = lazy.Regexp(`\\.`)
 
 // check rejects the mistakes that would make LaTeX fail far from the formula.
 func check(source string) error {
 	depth := 0
-	for _, r := range escaped.ReplaceAllString(source, "x") {
+	for _, r := range escaped().ReplaceAllString(source, "x") {
 		switch r {
 		case '%', '#', '&', '\n':
 			return errors.New(`a formula cannot contain a line break, or %, # or & without a backslash`)
@@ -60,8 +60,8 @@ func check(source string) error {
 
 var (
 	// A command that takes an argument, such as \mathit{, only changes the font or adds an accent.
-	command   = regexp.MustCompile(`\\([a-zA-Z]+\{?|.)`)
-	subscript = regexp.MustCompile(`_(\d|\{\d+\})`)
+	command   = lazy.Regexp(`\\([a-zA-Z]+\{?|.)`)
+	subscript = lazy.Regexp(`_(\d|\{\d+\})`)
 	symbols   = strings.Fields(`alpha α beta β gamma γ delta δ epsilon ε varepsilon ε zeta ζ eta η theta θ
 		iota ι kappa κ lambda λ mu μ nu ν xi ξ pi π rho ρ sigma σ tau τ phi φ varphi φ chi χ psi ψ omega ω
 		Gamma Γ Delta Δ Theta Θ Lambda Λ Pi Π Sigma Σ Phi Φ Psi Ψ Omega Ω ell ℓ infty ∞ prime ′
@@ -71,7 +71,7 @@ var (
 
 // plain approximates a formula with characters that the fonts have.
 func plain(source string) string {
-	text := subscript.ReplaceAllStringFunc(source, func(s string) string {
+	text := subscript().ReplaceAllStringFunc(source, func(s string) string {
 		return strings.Map(func(r rune) rune {
 			if r < '0' || r > '9' {
 				return -1
@@ -79,7 +79,7 @@ func plain(source string) string {
 			return '₀' + r - '0'
 		}, s)
 	})
-	text = command.ReplaceAllStringFunc(text, func(s string) string {
+	text = command().ReplaceAllStringFunc(text, func(s string) string {
 		name := strings.TrimSuffix(s[1:], "{")
 		if i := slices.Index(symbols, name); i >= 0 && i%2 == 0 {
 			return symbols[i+1]
