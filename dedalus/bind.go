@@ -95,9 +95,7 @@ func (ch *checker) singletons(c *clause) {
 		}
 	}
 	uses := map[string]int{}
-	c.exprs(func(e *expr) {
-		e.variables(func(v *expr) { uses[v.name]++ })
-	})
+	c.eachVariable(func(v *expr) { uses[v.name]++ })
 	for _, k := range c.counts {
 		uses[k.result.name]++
 	}
@@ -108,7 +106,7 @@ func (ch *checker) singletons(c *clause) {
 				ch.warn(v.span, "single-use", fmt.Sprintf("the variable %s is used only once", v.name), hint)
 				if instead != "" && e == v {
 					text := strings.ReplaceAll(instead, "NAME", v.name)
-					ch.fix("write `"+text+"`", v.span.replace(text))
+					ch.fixWith(text, v.span.replace(text))
 				}
 			}
 		})

@@ -97,15 +97,13 @@ func (b *builder) column(n *syntax.Column) column {
 		col.aggregate, col.choose = datalog.Min, true
 	}
 	if col.aggregate == datalog.NoAggregate {
-		hint := "the aggregates are count, sum, min, max and choose"
 		near := nearest.Word(function.Value, []string{chooseName, "count", "max", "min", "sum"})
+		hint := "the aggregates are count, sum, min, max and choose"
 		if near != "" {
 			hint = fmt.Sprintf("did you mean `%s<%s>`?", near, variable.Value)
 		}
 		b.fail(col.function, "aggregate", fmt.Sprintf("unknown aggregate %s", function.Value), hint)
-		if near != "" {
-			b.fix("write `"+near+"`", col.function.replace(near))
-		}
+		b.fixWith(near, col.function.replace(near))
 	}
 	return col
 }

@@ -18,12 +18,12 @@ const (
 
 // builtin is a relation that every program can read.
 type builtin struct {
-	name    string
-	form    string         // the signature, for messages
-	types   []datalog.Type // column types
-	what    string         // a description, for messages
-	since   int            // the language version that introduced it
-	observe bool           // only observer rules may read it
+	name        string
+	form        string         // the signature, for messages
+	types       []datalog.Type // column types
+	description string         // a description, for messages
+	since       int            // the language version that introduced it
+	observe     bool           // only observer rules may read it
 }
 
 // free reports whether a program's own definition shadows the built-in. This holds for every
@@ -88,7 +88,7 @@ func (ch *checker) observed(name string) bool {
 // reserved checks the uses of clock and of the builtins.
 func (ch *checker) reserved() {
 	if r := ch.byName[clockName]; r != nil {
-		for _, u := range append(append([]use{}, r.defs...), r.reads...) {
+		for _, u := range r.uses() {
 			ch.fail(u.span, "builtin", "clock cannot be used in a program",
 				"the name is reserved for the Datalog translation; choose another name")
 		}
@@ -99,7 +99,7 @@ func (ch *checker) reserved() {
 			continue
 		}
 		for _, u := range r.defs {
-			ch.fail(u.span, "builtin", r.name+" is built in and cannot be defined", b.form+" "+b.what)
+			ch.fail(u.span, "builtin", r.name+" is built in and cannot be defined", b.form+" "+b.description)
 		}
 		for _, u := range r.reads {
 			if u.columns != len(b.types) {

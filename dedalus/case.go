@@ -2,13 +2,12 @@ package dedalus
 
 import (
 	"fmt"
+	"slices"
 	"strings"
-
-	"molly/datalog"
 )
 
-// cases warns about relations whose names differ only in case.
-func (ch *checker) cases() {
+// similarRelations warns about relations whose names differ only in case.
+func (ch *checker) similarRelations() {
 	seen := map[string]*relation{}
 	for _, r := range ch.relations {
 		key := strings.ToLower(r.name)
@@ -27,13 +26,14 @@ func (ch *checker) cases() {
 
 // rename returns the edits that rename a relation.
 func (r *relation) rename(name string) (edits []Edit) {
-	for _, uses := range [][]use{r.defs, r.reads} {
-		for _, u := range uses {
-			edits = append(edits, u.replace(name))
-		}
+	for _, u := range r.uses() {
+		edits = append(edits, u.replace(name))
 	}
 	return edits
 }
+
+// uses lists the relation's definitions, then its reads.
+func (r *relation) uses() []use { return slices.Concat(r.defs, r.reads) }
 
 // firstSpan returns the relation's first definition, or else its first use.
 func (r *relation) firstSpan() span {
@@ -43,47 +43,43 @@ func (r *relation) firstSpan() span {
 	return r.reads[0].span
 }
 
-// similar warns about variables of a rule whose names differ only in case from each other or from a
+// similarVariables warns about variables of a rule whose names differ only in case from each other or from a
 // constant.
-func (ch *checker) similar(c *clause) {
+func (ch *checker) similarVariables(c *clause) {
 	first := map[string]*expr{}
-	told := map[string]bool{}
-	c.exprs(func(e *expr) {
-		e.variables(func(v *expr) {
-			key := strings.ToLower(v.name)
-			if told[v.name] {
+	reported := map[string]bool{}
+	c.eachVariable(func(v *expr) {
+		key := strings.ToLower(v.name)
+		if reported[v.name] {
+			return
+		}
+		if other := first[key]; other == nil {
+			first[key] = v
+		} else if other.name != v.name {
+			reported[v.name] = true
+			ch.warn(v.span, "case", fmt.Sprintf("%s and %s are different variables whose names differ only in case", v.name, other.name),
+				"use the same spelling, or more distinct names", ch.note(other.span, other.name+" is here"))
+			ch.fixWith(other.name, c.occurrences(v.name, other.name)...)
+			return
+		}
+		for _, k := range ch.consts {
+			if k.Name != v.name && strings.EqualFold(k.Name, v.name) {
+				reported[v.name] = true
+				ch.warn(v.span, "case", fmt.Sprintf("variable %s and constant %s differ only in case", v.name, k.Name),
+					"use the constant's spelling, or rename the variable", ch.note(k.span, k.Name+" is here"))
+				ch.fixWith(k.Name, c.occurrences(v.name, k.Name)...)
 				return
 			}
-			if other := first[key]; other == nil {
-				first[key] = v
-			} else if other.name != v.name {
-				told[v.name] = true
-				ch.warn(v.span, "case", fmt.Sprintf("%s and %s are different variables whose names differ only in case", v.name, other.name),
-					"use the same spelling, or more distinct names", ch.note(other.span, other.name+" is here"))
-				ch.fix("write `"+other.name+"`", c.occurrences(v.name, other.name)...)
-				return
-			}
-			for _, k := range ch.consts {
-				if k.Name != v.name && strings.EqualFold(k.Name, v.name) {
-					told[v.name] = true
-					ch.warn(v.span, "case", fmt.Sprintf("variable %s and constant %s differ only in case", v.name, k.Name),
-						"use the constant's spelling, or rename the variable", ch.note(k.span, k.Name+" is here"))
-					ch.fix("write `"+k.Name+"`", c.occurrences(v.name, k.Name)...)
-					return
-				}
-			}
-		})
+		}
 	})
 }
 
 // occurrences returns the edits that rename a variable of the clause.
 func (c *clause) occurrences(variable, name string) (edits []Edit) {
-	c.exprs(func(e *expr) {
-		e.leaves(func(l *expr) {
-			if l.kind == datalog.Variable && l.name == variable {
-				edits = append(edits, l.replace(name))
-			}
-		})
+	c.eachVariable(func(v *expr) {
+		if v.name == variable {
+			edits = append(edits, v.replace(name))
+		}
 	})
 	return edits
 }

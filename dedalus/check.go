@@ -6,7 +6,7 @@ func (ch *checker) check() {
 		ch.findOffNodes, ch.observers, ch.stableRelations, ch.declaredRelations, ch.syncedRelations, ch.ghostReads, ch.inputs, ch.cycles, ch.invariant,
 	}
 	if !ch.broken {
-		phases = append(phases, ch.definitions, ch.missingBaseCases, ch.cases, ch.ordinaryNever)
+		phases = append(phases, ch.definitions, ch.missingBaseCases, ch.similarRelations, ch.ordinaryNever)
 	}
 	for _, phase := range phases {
 		if phase(); ch.ended {
@@ -35,9 +35,9 @@ func (ch *checker) clauseByClause() {
 		if !c.fact {
 			ch.bound(c)
 			ch.singletons(c)
-			ch.places(c)
+			ch.checkLocations(c)
 			ch.wideExemptions(c)
-			ch.similar(c)
+			ch.similarVariables(c)
 		}
 	}
 }

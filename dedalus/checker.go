@@ -65,7 +65,7 @@ const (
 // timed is an absolute time that the program mentions.
 type timed struct {
 	span
-	time int
-	what string // the consequence if the run ends earlier, for the warning
-	line string
+	time        int
+	consequence string // the consequence if the run ends earlier, for the warning
+	line        string
 }

@@ -16,18 +16,10 @@ func Codes() []Code { return slices.Clone(allCodes) }
 
 // CodeNamed looks up a diagnostic code.
 func CodeNamed(name string) (Code, bool) {
-	i, found := slices.BinarySearchFunc(allCodes, name, func(c Code, name string) int {
-		if c.Name < name {
-			return -1
-		} else if c.Name > name {
-			return 1
-		}
-		return 0
-	})
-	if !found {
-		return Code{}, false
+	if i := slices.IndexFunc(allCodes, func(c Code) bool { return c.Name == name }); i >= 0 {
+		return allCodes[i], true
 	}
-	return allCodes[i], true
+	return Code{}, false
 }
 
 // Invariant: sorted by Name; Warns, or Severity is Error.

@@ -51,7 +51,7 @@ func (ld *loading) constants() bool {
 		k := byName[name]
 		if k == nil {
 			if !ld.broken {
-				fail(span{}, fmt.Sprintf("constant %s is not declared in the program", syntax.Brief(name)), meantConstant(name, slices.Sorted(maps.Keys(byName))))
+				fail(span{}, fmt.Sprintf("constant %s is not declared in the program", syntax.Brief(name)), constantHint(name, slices.Sorted(maps.Keys(byName))))
 			}
 			continue
 		}
@@ -73,13 +73,11 @@ func (ld *loading) constants() bool {
 					"rename the variable", ld.note(k.span, "the constant"))
 			}
 		}
-		c.exprs(func(e *expr) {
-			e.variables(func(v *expr) {
-				if k := byName[v.name]; k != nil {
-					k.used = true
-					v.kind, v.value, v.name = datalog.Constant, k.Value, ""
-				}
-			})
+		c.eachVariable(func(v *expr) {
+			if k := byName[v.name]; k != nil {
+				k.used = true
+				v.kind, v.value, v.name = datalog.Constant, k.Value, ""
+			}
 		})
 		ld.constantTime(c.when, byName, fail)
 		c.atoms(func(a *atom, _ bool) { ld.constantTime(a.when, byName, fail) })
@@ -115,13 +113,9 @@ func (k *constant) read(text string) (v datalog.Value, problem string) {
 	return datalog.String(text), ""
 }
 
-func meantConstant(name string, names []string) string {
-	switch near := nearest.Word(name, names); {
-	case near != "":
-		return fmt.Sprintf("did you mean `%s`?", near)
-	case len(names) == 0:
+func constantHint(name string, names []string) string {
+	if len(names) == 0 {
 		return "a constant is declared in the program: `const K = 3;`"
-	default:
-		return ""
 	}
+	return didYouMean(nearest.Word(name, names))
 }

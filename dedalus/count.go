@@ -9,8 +9,8 @@ import (
 	"molly/dedalus/syntax"
 )
 
-// count is count<M : premises> in the body of a rule. The rule's body has its premises too, so
-// that the checks of names, types and locations need no special case.
+// count is the form count<M : premises> in a rule body. The rule's body also lists the count's
+// premises, so that the checks of names, types and locations need no special case.
 type count struct {
 	variable *expr // M
 	result   *expr // the variable that replaces the count in its expression
@@ -50,7 +50,7 @@ func (c *clause) outerPremises() []*literal {
 
 func (c *clause) variableNames() map[string]bool {
 	names := map[string]bool{}
-	c.exprs(func(e *expr) { e.variables(func(v *expr) { names[v.name] = true }) })
+	c.eachVariable(func(v *expr) { names[v.name] = true })
 	return names
 }
 
@@ -82,18 +82,16 @@ func (ch *checker) scopeCounts(c *clause) {
 		k.binds = len(bound) == len(names) && c.excludesZero(k)
 		local := map[string]string{}
 		inner.counts = []*count{k}
-		inner.exprs(func(e *expr) {
-			e.variables(func(v *expr) {
-				if outside[v.name] && !slices.ContainsFunc(k.shared, func(w *expr) bool { return w.name == v.name }) {
-					k.shared = append(k.shared, v)
+		inner.eachVariable(func(v *expr) {
+			if outside[v.name] && !slices.ContainsFunc(k.shared, func(w *expr) bool { return w.name == v.name }) {
+				k.shared = append(k.shared, v)
+			}
+			if earlier[v.name] && !outside[v.name] {
+				if local[v.name] == "" {
+					local[v.name] = freshName(taken, v.name)
 				}
-				if earlier[v.name] && !outside[v.name] {
-					if local[v.name] == "" {
-						local[v.name] = freshName(taken, v.name)
-					}
-					v.name = local[v.name]
-				}
-			})
+				v.name = local[v.name]
+			}
 		})
 		maps.Copy(earlier, names)
 	}
@@ -204,7 +202,7 @@ func (s *desugaring) counts(c *clause) []*clause {
 		zero := c.constant(datalog.Int(0))
 		given = []*literal{c.comparison(zero, datalog.Equal, zero)}
 	}
-	var later []*literal // so that they cannot become the rule's location
+	var later []*literal // appended last, so that they cannot become the rule's location
 	for _, k := range c.counts {
 		at := k.location()
 		if !k.binds {

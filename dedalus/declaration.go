@@ -157,15 +157,15 @@ func (ch *checker) writer(c *clause, d *declaration) {
 	case d.key == nil && !d.deleted:
 	case keepsRelation(c):
 		fail(" keeps its old values because of this rule", "remove the rule: the declaration already persists the relation")
-	case ch.isStable(d.name) && ch.writesAtOnce(c):
+	case ch.isStable(d.name) && ch.writesImmediately(c):
 		fail(" is stable, so only @next rules can update it",
 			"add `@next`; for an initial value, use a fact at time 1, or add `default 0` to the declaration")
 	}
 }
 
-// writesAtOnce reports whether a clause can replace a value of a keyed relation in the same round.
+// writesImmediately reports whether a clause can replace a value of a keyed relation in the same round.
 // Initial values cannot, because nothing is stored yet.
-func (ch *checker) writesAtOnce(c *clause) bool {
+func (ch *checker) writesImmediately(c *clause) bool {
 	if !ch.keyed(c.name) || c.timing != datalog.Deductive || len(c.cols) == 0 {
 		return false
 	}
@@ -182,6 +182,6 @@ func (ch *checker) writesAtOnce(c *clause) bool {
 // competes reports whether a clause writes a value in the current round that can displace another.
 func (ch *checker) competes(c *clause) bool {
 	d := ch.declared[c.name]
-	return ch.writesAtOnce(c) ||
+	return ch.writesImmediately(c) ||
 		d != nil && c.timing == datalog.Deductive && (d.initial != nil || d.extreme != datalog.NoAggregate)
 }

@@ -24,7 +24,7 @@ func (ch *checker) sugared() bool {
 	})
 }
 
-// desugar is lower for a sugared program.
+// desugar rewrites the program's syntactic sugar to plain clauses and lowers them.
 func (ch *checker) desugar() *datalog.Program {
 	s := &desugaring{checker: ch, helpers: map[string]datalog.Relation{}, chosen: map[string]int{}}
 	ch.aliases = map[string]string{}

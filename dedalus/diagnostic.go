@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"unicode/utf8"
 
 	"molly/datalog"
 )
@@ -83,14 +84,18 @@ func (ds Diagnostics) WarningsAsErrors() Diagnostics {
 	return list
 }
 
-func (ds Diagnostics) of(s Severity) Diagnostics {
-	var list Diagnostics
+// filter returns the diagnostics that keep accepts, or nil.
+func (ds Diagnostics) filter(keep func(Diagnostic) bool) (list Diagnostics) {
 	for _, d := range ds {
-		if d.Severity == s {
+		if keep(d) {
 			list = append(list, d)
 		}
 	}
 	return list
+}
+
+func (ds Diagnostics) of(s Severity) Diagnostics {
+	return ds.filter(func(d Diagnostic) bool { return d.Severity == s })
 }
 
 // span is a range of characters on one line.
@@ -171,15 +176,31 @@ func (r *reporter) sorted() Diagnostics {
 		}
 		return -1
 	}
-	slices.SortStableFunc(r.list, func(a, b Diagnostic) int {
-		return cmp.Or(
-			cmp.Compare(order(a.Pos), order(b.Pos)),
-			cmp.Compare(a.Pos.Line, b.Pos.Line),
-			cmp.Compare(a.Pos.Column, b.Pos.Column),
-			cmp.Compare(a.Severity, b.Severity),
-		)
+	return sortDiagnostics(r.list, order, func(a, b Diagnostic) int { return cmp.Compare(a.Severity, b.Severity) })
+}
+
+// sortDiagnostics sorts by file, line, column and then tie, and removes duplicates.
+func sortDiagnostics(list Diagnostics, fileOrder func(datalog.Position) int, tie func(a, b Diagnostic) int) Diagnostics {
+	slices.SortStableFunc(list, func(a, b Diagnostic) int {
+		return cmp.Or(fileOrder(a.Pos)-fileOrder(b.Pos), a.Pos.Line-b.Pos.Line, a.Pos.Column-b.Pos.Column, tie(a, b))
 	})
-	return slices.CompactFunc(r.list, func(a, b Diagnostic) bool {
+	return slices.CompactFunc(list, func(a, b Diagnostic) bool {
 		return a.Pos == b.Pos && a.Code == b.Code && a.Message == b.Message
 	})
+}
+
+// warning returns a warning that highlights name at a position.
+func (p *Program) warning(at datalog.Position, name, code, message, hint string) Diagnostic {
+	return Diagnostic{
+		Severity: Warning, Pos: at, Code: code, Message: message, Hint: hint,
+		Line: p.Line(at), Width: utf8.RuneCountInString(name),
+	}
+}
+
+// didYouMean returns the hint that suggests a name, or "" if there is no suggestion.
+func didYouMean(near string) string {
+	if near == "" {
+		return ""
+	}
+	return "did you mean `" + near + "`?"
 }

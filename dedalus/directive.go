@@ -1,6 +1,7 @@
 package dedalus
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -10,6 +11,7 @@ import (
 
 	"molly/dedalus/syntax"
 	"molly/internal/base/nearest"
+	"molly/internal/base/numeral"
 )
 
 // directives merges the settings of several directive lines, which must not conflict.
@@ -19,7 +21,7 @@ type directives struct {
 	set      map[string]span // where each key was first set
 }
 
-func keyList() string { return "the keys are " + keyNames() }
+func keyList() string { return "the keys are " + numeral.And(SettingKeys()) }
 
 // read parses the directives among a file's comments.
 func (d *directives) read(r *reporter, comments []syntax.Token) {
@@ -67,9 +69,9 @@ func resemblesDirective(comment string) (first string, ok bool) {
 const directiveWord = "molly"
 
 // Resembles reports whether a comment looks like a mistyped "keyword:", and returns its first word.
-// That word must be the keyword in any case, begin with it, or be an edit or two away, and follows
-// must accept the next word. If the word differs by more than case and has no colon, surely must
-// also accept the rest.
+// That word must equal the keyword ignoring case, begin with it, or be within an edit or two of it.
+// The function follows must accept the second word. If the first word differs by more than case and
+// has no colon, the function surely must also accept the rest of the comment.
 func Resembles(comment, keyword string, follows, surely func(text string) bool) (first string, ok bool) {
 	comment = strings.TrimLeftFunc(comment, unicode.IsSpace)
 	if strings.HasPrefix(comment, keyword+":") {
@@ -144,16 +146,10 @@ func (d *directives) word(r *reporter, at span, word string, here map[string]boo
 	}
 	k := slices.IndexFunc(settingKeys, func(k settingKey) bool { return k.name == key })
 	if k < 0 {
-		hint := keyList()
 		near := nearest.Word(strings.ToLower(key), append(SettingKeys(), languageKey))
-		if near != "" {
-			hint = fmt.Sprintf("did you mean `%s`?", near)
-		}
 		at.width = utf8.RuneCountInString(key)
-		r.fail(at, "directive", fmt.Sprintf("unknown setting %s", syntax.Brief(key)), hint)
-		if near != "" {
-			r.fix("write `"+near+"`", at.replace(near))
-		}
+		r.fail(at, "directive", fmt.Sprintf("unknown setting %s", syntax.Brief(key)), cmp.Or(didYouMean(near), keyList()))
+		r.fixWith(near, at.replace(near))
 		return
 	}
 	if here[key] {

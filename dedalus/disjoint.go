@@ -1,8 +1,6 @@
 package dedalus
 
 import (
-	"unicode/utf8"
-
 	"molly/datalog"
 )
 
@@ -36,11 +34,9 @@ func (p *Program) disjointPremises() Diagnostics {
 		}
 		if len(found) == 0 {
 			name := p.program.Relations[r.Head.Relation].Name
-			list = append(list, Diagnostic{
-				Severity: Warning, Pos: r.Pos, Code: "unreachable", Line: p.Line(r.Pos), Width: utf8.RuneCountInString(name),
-				Message: "this rule never fires: its premises never hold at the same time",
-				Hint:    "`molly run` shows when each of them holds",
-			})
+			list = append(list, p.warning(r.Pos, name, "unreachable",
+				"this rule never fires: its premises never hold at the same time",
+				"`molly run` shows when each of them holds"))
 		}
 	}
 	return list

@@ -3,7 +3,6 @@ package dedalus
 import (
 	"fmt"
 	"slices"
-	"unicode/utf8"
 
 	"molly/datalog"
 )
@@ -33,8 +32,8 @@ func (x *presence) since(a datalog.Atom) int {
 	return a.At
 }
 
-// lost is a premise whose relation is empty by the time it is needed.
-type lost struct {
+// expiredPremise is a premise whose relation is empty by the time it is needed.
+type expiredPremise struct {
 	atom datalog.Atom
 	time int
 	with *datalog.Atom // the other premise that is needed then; nil for the invariant at EOT
@@ -44,13 +43,13 @@ type lost struct {
 // or by a rule that never fires because another premise holds too late.
 func (p *Program) dropped(eot int) Diagnostics {
 	x := presenceOf(p.program, eot)
-	var found []lost
+	var found []expiredPremise
 	for _, outcome := range []datalog.RelID{p.program.Pre, p.program.Post} {
 		if outcome == datalog.NoRelation || x.holds(outcome, eot) {
 			continue
 		}
-		at, _ := x.origin(outcome)
-		found = x.blameAtom(found, lost{atom: datalog.Atom{Relation: outcome, Pos: at}, time: eot}, map[datalog.RelID]bool{})
+		at, _ := x.program.TransientOrigin(outcome)
+		found = x.blameAtom(found, expiredPremise{atom: datalog.Atom{Relation: outcome, Pos: at}, time: eot}, map[datalog.RelID]bool{})
 	}
 	for i := range p.program.Rules {
 		found = x.neverTogether(found, &p.program.Rules[i])
@@ -68,7 +67,7 @@ func (p *Program) dropped(eot int) Diagnostics {
 
 // resent reports whether a rule misses a message that depends on a reported relation. Persisting
 // that relation may repeat the message.
-func (p *Program) resent(l lost, reported map[datalog.RelID]bool) bool {
+func (p *Program) resent(l expiredPremise, reported map[datalog.RelID]bool) bool {
 	sends := func(r datalog.Rule) bool {
 		return r.Head.Relation == l.atom.Relation && r.Timing == datalog.Asynchronous
 	}
@@ -84,7 +83,7 @@ func (p *Program) resent(l lost, reported map[datalog.RelID]bool) bool {
 }
 
 // neverTogether appends the expired premises of a rule whose premises never hold in the same round.
-func (x *presence) neverTogether(found []lost, r *datalog.Rule) []lost {
+func (x *presence) neverTogether(found []expiredPremise, r *datalog.Rule) []expiredPremise {
 	for t := 1; t < len(x.rows); t++ {
 		if x.fires(r, t) {
 			return found
@@ -109,7 +108,7 @@ func (x *presence) neverTogether(found []lost, r *datalog.Rule) []lost {
 		}
 		need := x.since(*latest)
 		if _, last := x.times(l.Atom.Relation); last < need {
-			found = x.blameAtom(found, lost{l.Atom, need, latest}, map[datalog.RelID]bool{})
+			found = x.blameAtom(found, expiredPremise{l.Atom, need, latest}, map[datalog.RelID]bool{})
 		}
 	}
 	return found
@@ -117,7 +116,7 @@ func (x *presence) neverTogether(found []lost, r *datalog.Rule) []lost {
 
 // blame finds the relations that must be persisted for r to be non-empty when needed. It follows
 // deductive rules down to relations that a fact, a message or an @next rule fills for one round.
-func (x *presence) blame(found []lost, r datalog.RelID, need lost, seen map[datalog.RelID]bool) []lost {
+func (x *presence) blame(found []expiredPremise, r datalog.RelID, need expiredPremise, seen map[datalog.RelID]bool) []expiredPremise {
 	if seen[r] {
 		return found
 	}
@@ -129,7 +128,7 @@ func (x *presence) blame(found []lost, r datalog.RelID, need lost, seen map[data
 		}
 		for _, l := range rule.Body {
 			if l.Kind == datalog.Positive && l.Atom.At == 0 && !x.holds(l.Atom.Relation, need.time) {
-				found = x.blameAtom(found, lost{l.Atom, need.time, need.with}, seen)
+				found = x.blameAtom(found, expiredPremise{l.Atom, need.time, need.with}, seen)
 			}
 		}
 	}
@@ -137,14 +136,14 @@ func (x *presence) blame(found []lost, r datalog.RelID, need lost, seen map[data
 }
 
 // blameAtom is blame for a premise.
-func (x *presence) blameAtom(found []lost, l lost, seen map[datalog.RelID]bool) []lost {
+func (x *presence) blameAtom(found []expiredPremise, l expiredPremise, seen map[datalog.RelID]bool) []expiredPremise {
 	r := l.atom.Relation
 	if first, _ := x.times(r); first == 0 || first > l.time {
 		return found // it never held
 	}
-	_, given := x.origin(r)
+	_, given := x.program.TransientOrigin(r)
 	switch {
-	case x.kept(r):
+	case x.program.CarriesOver(r):
 		return found // it is persisted, and becomes empty for another reason
 	case given:
 		return append(found, l)
@@ -152,38 +151,8 @@ func (x *presence) blameAtom(found []lost, l lost, seen map[datalog.RelID]bool) 
 	return x.blame(found, r, l, seen)
 }
 
-// origin returns the position of the first fact, input, @next rule or @async rule for a relation.
-func (x *presence) origin(r datalog.RelID) (datalog.Position, bool) {
-	for _, f := range x.program.Facts {
-		if f.Relation == r {
-			return f.Pos, true
-		}
-	}
-	for _, in := range x.program.Inputs {
-		if in.Relation == r {
-			return in.Pos, true
-		}
-	}
-	for i := range x.program.Rules {
-		if rule := &x.program.Rules[i]; rule.Head.Relation == r && rule.Timing != datalog.Deductive {
-			return rule.Pos, true
-		}
-	}
-	return datalog.Position{}, false
-}
-
-// kept reports whether some @next rule derives a relation from itself.
-func (x *presence) kept(r datalog.RelID) bool {
-	return slices.ContainsFunc(x.program.Rules, func(rule datalog.Rule) bool {
-		return rule.Head.Relation == r && rule.Timing == datalog.Inductive &&
-			slices.ContainsFunc(rule.Body, func(l datalog.Literal) bool {
-				return l.Kind == datalog.Positive && l.Atom.Relation == r
-			})
-	})
-}
-
 // droppedDiagnostic describes an expired relation and how to persist it.
-func (p *Program) droppedDiagnostic(x *presence, l lost) Diagnostic {
+func (p *Program) droppedDiagnostic(x *presence, l expiredPremise) Diagnostic {
 	relation := p.program.Relations[l.atom.Relation]
 	first, last := x.times(l.atom.Relation)
 	held := fmt.Sprintf("at time %d only", first)
@@ -195,16 +164,13 @@ func (p *Program) droppedDiagnostic(x *presence, l lost) Diagnostic {
 		needed = ", the end of the run"
 	}
 	hint := "persist it: `" + Persistence(relation.Name, relation.Arity()) + "`"
-	origin, _ := x.origin(l.atom.Relation)
+	origin, _ := x.program.TransientOrigin(l.atom.Relation)
 	if first == last && slices.ContainsFunc(p.program.Facts, func(f datalog.Fact) bool { return f.Relation == l.atom.Relation }) {
 		hint += fmt.Sprintf("; or read its earlier value: `%s(…)@%d`", relation.Name, first)
 	}
-	d := Diagnostic{
-		Severity: Warning, Pos: l.atom.Pos, Code: "dropped", Line: p.Line(l.atom.Pos), Width: utf8.RuneCountInString(relation.Name),
-		Message: fmt.Sprintf("%s is needed at time %d%s, but it holds %s: no rule persists it", relation.Name, l.time, needed, held),
-		Notes:   []Note{{origin, relation.Name + " comes from here", p.Line(origin)}},
-		Hint:    hint,
-	}
+	d := p.warning(l.atom.Pos, relation.Name, "dropped",
+		fmt.Sprintf("%s is needed at time %d%s, but it holds %s: no rule persists it", relation.Name, l.time, needed, held), hint)
+	d.Notes = []Note{{origin, relation.Name + " comes from here", p.Line(origin)}}
 	d.Fixes = p.InsertAbove(origin, Persistence(relation.Name, relation.Arity()))
 	if l.with != nil {
 		d.Notes = append(d.Notes, Note{l.with.Pos, fmt.Sprintf("%s holds from time %d on", p.program.Relations[l.with.Relation].Name, l.time), p.Line(l.with.Pos)})

@@ -55,7 +55,7 @@ func (ch *checker) cancelledKeeps(p *datalog.Program) {
 			continue
 		}
 		reported[r.Pos] = true
-		name := sourceName(p, r.Head.Relation)
+		name := p.SourceName(r.Head.Relation)
 		message := fmt.Sprintf("this rule has no effect: %s keeps its tuples even if the condition fails", name)
 		if d := ch.declared[name]; d != nil {
 			ch.warn(ch.headSpan(r.Pos), codeNoEffect, message,
@@ -70,13 +70,6 @@ func (ch *checker) cancelledKeeps(p *datalog.Program) {
 			}
 		}
 	}
-}
-
-func sourceName(p *datalog.Program, id datalog.RelID) string {
-	if r := p.Relations[id]; r.For != "" {
-		return r.For
-	}
-	return p.Relations[id].Name
 }
 
 // A steadyWriter is a ranged fact, or a rule that fires in every round.
@@ -232,18 +225,15 @@ func steadyRules(p *datalog.Program) []bool {
 
 // NoEffect describes the first warning about a rule without effect, or returns "".
 func (ds Diagnostics) NoEffect() string {
-	return slices.DeleteFunc(slices.Clone(ds), func(d Diagnostic) bool { return d.Code != codeNoEffect }).Doubt()
+	return ds.filter(func(d Diagnostic) bool { return d.Code == codeNoEffect }).Doubt()
 }
 
 // trivialInvariants warns about the invariants that no state violates. A search reports them itself.
 func (p *Program) trivialInvariants() (list Diagnostics) {
 	trivial, _ := p.program.TrivialInvariants()
 	for _, q := range trivial {
-		at := q.Reason.Pos
-		list = append(list, Diagnostic{
-			Severity: Warning, Pos: at, Code: "vacuous", Line: p.Line(at), Width: len(p.program.Relations[q.Relation].Name),
-			Message: fmt.Sprintf("invariant %q is trivial: %s", q.Name, q.Reason.Text), Hint: q.Reason.Hint(),
-		})
+		list = append(list, p.warning(q.Reason.Pos, p.program.Relations[q.Relation].Name, "vacuous",
+			fmt.Sprintf("invariant %q is trivial: %s", q.Name, q.Reason.Text), q.Reason.Hint()))
 	}
 	return list
 }

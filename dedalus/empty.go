@@ -2,7 +2,6 @@ package dedalus
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"molly/datalog"
@@ -20,9 +19,9 @@ func (ch *checker) missingBaseCases() {
 	if !ch.defined(preName) && !ch.defined(postName) && !ch.hasNever() {
 		return
 	}
-	can := make([]bool, len(ch.relations))
+	derivable := make([]bool, len(ch.relations))
 	for _, r := range ch.relations {
-		can[r.id] = len(r.defs) == 0
+		derivable[r.id] = len(r.defs) == 0
 	}
 	for again := true; again; {
 		again = false
@@ -30,15 +29,15 @@ func (ch *checker) missingBaseCases() {
 			if ch.canceled() {
 				return
 			}
-			if head := ch.byName[c.name].id; !can[head] && len(ch.missing(c, can)) == 0 {
-				can[head], again = true, true
+			if head := ch.byName[c.name].id; !derivable[head] && len(ch.missing(c, derivable)) == 0 {
+				derivable[head], again = true, true
 			}
 		}
 	}
 	needs := make([][]datalog.RelID, len(ch.relations))
 	for _, c := range ch.clauses {
-		if head := ch.byName[c.name].id; !can[head] {
-			needs[head] = append(needs[head], ch.missing(c, can)...)
+		if head := ch.byName[c.name].id; !derivable[head] {
+			needs[head] = append(needs[head], ch.missing(c, derivable)...)
 		}
 	}
 	component := make([]int, len(ch.relations))
@@ -58,17 +57,17 @@ func (ch *checker) missingBaseCases() {
 				first = first && component[w] == number
 			}
 		}
-		if first && !can[members[0]] && !ch.canceled() {
-			ch.reportNoBaseCase(members, can)
+		if first && !derivable[members[0]] && !ch.canceled() {
+			ch.reportNoBaseCase(members, derivable)
 		}
 	})
 }
 
 // missing lists the relations of a clause's positive premises that are not known to be derivable.
-func (ch *checker) missing(c *clause, can []bool) []datalog.RelID {
+func (ch *checker) missing(c *clause, derivable []bool) []datalog.RelID {
 	var list []datalog.RelID
 	c.atoms(func(a *atom, negated bool) {
-		if id := ch.byName[a.name].id; !negated && !can[id] {
+		if id := ch.byName[a.name].id; !negated && !derivable[id] {
 			list = append(list, id)
 		}
 	})
@@ -76,13 +75,13 @@ func (ch *checker) missing(c *clause, can []bool) []datalog.RelID {
 }
 
 // reportNoBaseCase warns about a component of always-empty relations.
-func (ch *checker) reportNoBaseCase(members []int, can []bool) {
+func (ch *checker) reportNoBaseCase(members []int, derivable []bool) {
 	var names, others []string
 	for _, m := range members {
 		names = append(names, ch.relations[m].name)
 	}
 	for _, r := range ch.relations {
-		if can[r.id] {
+		if derivable[r.id] {
 			others = append(others, r.name)
 		}
 	}
@@ -93,17 +92,8 @@ func (ch *checker) reportNoBaseCase(members []int, can []bool) {
 		hint = "add a fact or a non-recursive rule for one of them"
 		message = fmt.Sprintf("%s are always empty: every rule that derives one of them also depends on one of them", strings.Join(names, ", "))
 	}
-	if near := nearestInAnyCase(first.name, others); near != "" {
-		hint += fmt.Sprintf("; did you mean `%s`?", near)
+	if near := nearest.Similar(first.name, others); near != "" {
+		hint += "; " + didYouMean(near)
 	}
 	ch.warn(first.defs[0].span, "never-defined", message, hint)
-}
-
-// nearestInAnyCase suggests a name: one that differs only in case, or else the most similar one.
-func nearestInAnyCase(name string, names []string) string {
-	same := func(n string) bool { return n != name && strings.EqualFold(n, name) }
-	if i := slices.IndexFunc(names, same); i >= 0 {
-		return names[i]
-	}
-	return nearest.Word(name, names)
 }

@@ -21,7 +21,7 @@ func (ch *checker) wideExemptions(c *clause) {
 		ch.warn(node.span, "wide-excuse",
 			fmt.Sprintf("this exempts every node if any node fails: the first column of %s is the observer and the second is the failed node", l.atom.name),
 			fmt.Sprintf("write `%s` for the failed node too; to mean any node, write `_` for the observer", text))
-		ch.fix("write `"+text+"`", node.replace(text))
+		ch.fixWith(text, node.replace(text))
 	}
 }
 

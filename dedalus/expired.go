@@ -44,7 +44,7 @@ func (ch *checker) expiredPremises(p *datalog.Program) {
 					name, p.Relations[input].Name, p.Relations[late.Relation].Name),
 				fmt.Sprintf("if it records history, declare `ghost %s;`", name))
 			if times == 1 { // without a second occurrence the rule cannot fire
-				ch.misspelled = append(ch.misspelled, ch.list[len(ch.list)-1])
+				ch.markMisspelled()
 			}
 		}
 	}

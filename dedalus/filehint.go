@@ -30,9 +30,9 @@ func (ld *loading) fileHint(name string, err error) string {
 	if library == nil || !absent(err) && !errors.Is(err, errIsDirectory) {
 		return ""
 	}
-	folder := path.Clean(filepath.ToSlash(name))
-	if list := programsIn(library, folder); len(list) > 0 {
-		return folder + " is a directory of bundled protocols: " + listed(folder, list, ".ded")
+	dirName := path.Clean(filepath.ToSlash(name))
+	if list := programsIn(library, dirName); len(list) > 0 {
+		return dirName + " is a directory of bundled protocols: " + listed(dirName, list, ".ded")
 	}
 	if !absent(err) {
 		return ""
@@ -49,7 +49,7 @@ func (ld *loading) fileHint(name string, err error) string {
 	if fs.WalkDir(library, ".", walk) != nil {
 		return "" // it is only a hint
 	}
-	program := strings.TrimSuffix(folder, ".ded")
+	program := strings.TrimSuffix(dirName, ".ded")
 	near := nearest.Word(program, names)
 	if i := slices.IndexFunc(names, func(n string) bool { return path.Base(n) == program }); i >= 0 {
 		near = names[i] // the name lacks only its directory
@@ -82,8 +82,8 @@ func nearby(name string) string {
 
 // programsIn lists the .ded files in a directory. If some have a directive it lists only those,
 // because the others are include files.
-func programsIn(files fs.FS, folder string) []string {
-	entries, err := fs.ReadDir(files, folder)
+func programsIn(files fs.FS, dirName string) []string {
+	entries, err := fs.ReadDir(files, dirName)
 	if err != nil {
 		return nil
 	}
@@ -93,7 +93,7 @@ func programsIn(files fs.FS, folder string) []string {
 			continue
 		}
 		all = append(all, e.Name())
-		if text, err := fs.ReadFile(files, path.Join(folder, e.Name())); err == nil && strings.Contains(string(text), "// "+directiveWord+":") {
+		if text, err := fs.ReadFile(files, path.Join(dirName, e.Name())); err == nil && strings.Contains(string(text), "// "+directiveWord+":") {
 			programs = append(programs, e.Name())
 		}
 	}
@@ -104,14 +104,14 @@ func programsIn(files fs.FS, folder string) []string {
 }
 
 // listed formats a limited number of paths in a directory, without the given suffix.
-func listed(folder string, names []string, ending string) string {
-	const most = 12
+func listed(dirName string, names []string, suffix string) string {
+	const maxListed = 12
 	var paths []string
-	for _, n := range names[:min(len(names), most)] {
-		paths = append(paths, strings.TrimSuffix(path.Join(folder, n), ending))
+	for _, n := range names[:min(len(names), maxListed)] {
+		paths = append(paths, strings.TrimSuffix(path.Join(dirName, n), suffix))
 	}
 	text := strings.Join(paths, ", ")
-	if more := len(names) - most; more > 0 {
+	if more := len(names) - maxListed; more > 0 {
 		text += fmt.Sprintf(" and %d more", more)
 	}
 	return text

@@ -1,7 +1,6 @@
 package dedalus
 
 import (
-	"cmp"
 	"slices"
 
 	"molly/datalog"
@@ -46,11 +45,5 @@ func (p *Program) InOrder(list Diagnostics) Diagnostics {
 	order := func(at datalog.Position) int {
 		return slices.IndexFunc(p.sources, func(s Source) bool { return s.Name == at.File })
 	}
-	list = slices.Clone(list)
-	slices.SortStableFunc(list, func(a, b Diagnostic) int {
-		return cmp.Or(cmp.Compare(order(a.Pos), order(b.Pos)), cmp.Compare(a.Pos.Line, b.Pos.Line), cmp.Compare(a.Pos.Column, b.Pos.Column))
-	})
-	return slices.CompactFunc(list, func(a, b Diagnostic) bool {
-		return a.Pos == b.Pos && a.Code == b.Code && a.Message == b.Message
-	})
+	return sortDiagnostics(slices.Clone(list), order, func(_, _ Diagnostic) int { return 0 })
 }

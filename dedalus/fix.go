@@ -34,8 +34,8 @@ func (r *reporter) fix(title string, edits ...Edit) {
 // replace returns the edit that replaces the span with text.
 func (s span) replace(text string) Edit { return Edit{s.pos, s.width, text} }
 
-// behind returns the edit that inserts text after the span.
-func (s span) behind(text string) Edit {
+// insertAfter returns the edit that inserts text after the span.
+func (s span) insertAfter(text string) Edit {
 	at := s.pos
 	at.Column += s.width
 	return Edit{at, 0, text}
@@ -50,4 +50,11 @@ func (p *Program) InsertAbove(at datalog.Position, clause string) []Fix {
 	}
 	at.Column = 1
 	return []Fix{{"write `" + clause + "`", []Edit{{at, 0, clause + "\n"}}}}
+}
+
+// fixWith attaches the fix "write `text`" to the last diagnostic, unless text is empty.
+func (r *reporter) fixWith(text string, edits ...Edit) {
+	if text != "" {
+		r.fix("write `"+text+"`", edits...)
+	}
 }

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"unicode/utf8"
 
 	"molly/datalog"
 	"molly/failure"
@@ -39,11 +38,10 @@ func (p *Program) forgotten(s Setting) Diagnostics {
 			continue
 		}
 		at, name := d.Facts[i].Pos, d.Relations[r].Name
-		list = append(list, Diagnostic{
-			Severity: Warning, Pos: at, Code: "forgotten", Fixes: p.InsertAbove(at, "stable "+name+";"), Line: p.Line(at), Width: utf8.RuneCountInString(name),
-			Message: fmt.Sprintf("a restarted node loses %s, and no rule restores it", name),
-			Hint:    fmt.Sprintf("to store it on disk, write `stable %s;`; to state a fact at every time, write `@1..`", name),
-		})
+		w := p.warning(at, name, "forgotten", fmt.Sprintf("a restarted node loses %s, and no rule restores it", name),
+			fmt.Sprintf("to store it on disk, write `stable %s;`; to state a fact at every time, write `@1..`", name))
+		w.Fixes = p.InsertAbove(at, "stable "+name+";")
+		list = append(list, w)
 	}
 	return append(list, p.lostHistory(erasable)...)
 }

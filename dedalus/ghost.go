@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"unicode/utf8"
 
 	"molly/datalog"
 )
@@ -125,24 +124,19 @@ func (p *Program) lostHistory(erasable func(datalog.RelID) bool) (list Diagnosti
 		if expires(d, id) || !erasable(id) {
 			continue
 		}
-		list = append(list, Diagnostic{
-			Severity: Warning, Pos: r.Pos, Code: "lost-history", Line: p.Line(r.Pos), Width: utf8.RuneCountInString(name),
-			Message: fmt.Sprintf("a restart erases %s, which only invariants read, so a violation can go unnoticed", name),
-			Hint: fmt.Sprintf("if it records past events, declare `ghost %s;`; if it is a status that ends "+
-				"with a crash, such as leadership, ignore this warning", name),
-			Fixes: p.InsertAbove(r.Pos, "ghost "+name+";"),
-		})
+		w := p.warning(r.Pos, name, "lost-history",
+			fmt.Sprintf("a restart erases %s, which only invariants read, so a violation can go unnoticed", name),
+			fmt.Sprintf("if it records past events, declare `ghost %s;`; if it is a status that ends "+
+				"with a crash, such as leadership, ignore this warning", name))
+		w.Fixes = p.InsertAbove(r.Pos, "ghost "+name+";")
+		list = append(list, w)
 	}
 	return list
 }
 
 // expires reports whether a relation's own @next rules decide how long its tuples last.
 func expires(d *datalog.Program, id datalog.RelID) bool {
-	reads := func(l datalog.Literal) bool { return l.Kind == datalog.Positive && l.Atom.Relation == id }
-	return !slices.Contains(d.Persistent, id) && d.Relations[id].Key == nil &&
-		slices.ContainsFunc(d.Rules, func(r datalog.Rule) bool {
-			return r.Head.Relation == id && r.Timing == datalog.Inductive && slices.ContainsFunc(r.Body, reads)
-		})
+	return !slices.Contains(d.Persistent, id) && d.Relations[id].Key == nil && d.CarriesOver(id)
 }
 
 // violationEvidence marks the relations whose tuples a violation needs. It leaves out those that

@@ -19,7 +19,7 @@ func (p *Program) horizon(eot int) Diagnostics {
 		}
 		list = append(list, Diagnostic{
 			Severity: Warning, Pos: t.pos, Code: "horizon", Line: t.line, Width: t.width,
-			Message: fmt.Sprintf("the run ends at time %d, before %d, so %s", eot, t.time, t.what),
+			Message: fmt.Sprintf("the run ends at time %d, before %d, so %s", eot, t.time, t.consequence),
 		})
 	}
 	for _, o := range p.overwrites {

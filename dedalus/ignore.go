@@ -1,6 +1,7 @@
 package dedalus
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -24,11 +25,11 @@ type Ignore struct {
 	Reason string
 	Whole  bool // it applies to the whole file
 
-	width  int
-	line   string
-	named  bool // its file was loaded directly, not included
-	about  []extent
-	spaces int // white space between a clause and the comment on the same line
+	width   int
+	line    string
+	named   bool // its file was loaded directly, not included
+	clauses []extent
+	spaces  int // white space between a clause and the comment on the same line
 }
 
 // extent is the source range of a clause, from its first to its last character.
@@ -86,7 +87,7 @@ func readIgnores(r *reporter, s *source, comments []syntax.Token) []Ignore {
 				from := at
 				from.pos.Column += utf8.RuneCountInString(before)
 				from.width = utf8.RuneCountInString(ig.Code)
-				r.fix("write `"+near+"`", from.replace(near))
+				r.fixWith(near, from.replace(near))
 			}
 			continue
 		}
@@ -129,10 +130,8 @@ func (ig Ignore) problem(verb string) (problem, hint, near string) {
 				names = append(names, c.Name)
 			}
 		}
-		hint = "the code appears in brackets after each warning"
-		if near = nearest.Word(ig.Code, names); near != "" {
-			hint = fmt.Sprintf("did you mean `%s`?", near)
-		}
+		near = nearest.Word(ig.Code, names)
+		hint = cmp.Or(didYouMean(near), "the code appears in brackets after each warning")
 		return fmt.Sprintf("unknown diagnostic code %s", syntax.Brief(ig.Code)), hint, near
 	case !code.Warns:
 		return fmt.Sprintf("%s is an error, which cannot be ignored", ig.Code), "fix the error instead", ""
@@ -149,10 +148,10 @@ func (ig Ignore) problem(verb string) (problem, hint, near string) {
 func (ig *Ignore) attach(clauses []extent) {
 	for _, c := range clauses {
 		if c.first.Line <= ig.Pos.Line && ig.Pos.Line <= c.last.Line {
-			ig.about = append(ig.about, c)
+			ig.clauses = append(ig.clauses, c)
 		}
 	}
-	if len(ig.about) > 0 {
+	if len(ig.clauses) > 0 {
 		head := []rune(ig.line)[:ig.Pos.Column-1]
 		for ig.spaces < len(head) && unicode.IsSpace(head[len(head)-1-ig.spaces]) {
 			ig.spaces++
@@ -160,8 +159,8 @@ func (ig *Ignore) attach(clauses []extent) {
 		return
 	}
 	for _, c := range clauses {
-		if before(ig.Pos, c.first) && (len(ig.about) == 0 || c.first.Line == ig.about[0].first.Line) {
-			ig.about = append(ig.about, c)
+		if before(ig.Pos, c.first) && (len(ig.clauses) == 0 || c.first.Line == ig.clauses[0].first.Line) {
+			ig.clauses = append(ig.clauses, c)
 		}
 	}
 }
@@ -175,7 +174,7 @@ func (ig Ignore) Ignores(d Diagnostic) bool {
 	case ig.Whole:
 		return d.Pos.File == ig.Pos.File || !d.Pos.IsValid()
 	}
-	return slices.ContainsFunc(ig.about, func(e extent) bool { return e.has(d.Pos) })
+	return slices.ContainsFunc(ig.clauses, func(e extent) bool { return e.has(d.Pos) })
 }
 
 // withoutIgnored returns the diagnostics that no comment suppresses.

@@ -1,7 +1,6 @@
 package dedalus
 
 import (
-	"fmt"
 	"strings"
 
 	"molly/failure"
@@ -39,11 +38,9 @@ func (p *Program) inadmissible(s Setting) (list Diagnostics) {
 			continue
 		}
 		if reason := excluded(s, kind.earliest); reason != "" {
-			at := p.settings.Pos
-			list = append(list, Diagnostic{
-				Severity: Warning, Pos: at, Code: codeInadmissible, Line: p.Line(at), Width: 1,
-				Message: fmt.Sprintf("no %s is admissible under %v: %s", kind.name, spec, reason),
-			})
+			d := Warned(codeInadmissible, "no %s is admissible under %v: %s", kind.name, spec, reason)
+			d.Pos, d.Line = p.settings.Pos, p.Line(p.settings.Pos)
+			list = append(list, d)
 		}
 	}
 	return list

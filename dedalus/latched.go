@@ -3,7 +3,6 @@ package dedalus
 import (
 	"fmt"
 	"slices"
-	"unicode/utf8"
 
 	"molly/datalog"
 )
@@ -39,12 +38,10 @@ func (p *Program) latched() Diagnostics {
 		}
 		at, name := rule.Pos, d.Relations[r].Name
 		args := arguments(d.Relations[r].Arity())
-		list = append(list, Diagnostic{
-			Severity: Warning, Pos: at, Code: "latched", Line: p.Line(at), Width: utf8.RuneCountInString(name),
-			Message: fmt.Sprintf("%s is persisted only to check that it is empty at the end", name),
-			Hint: fmt.Sprintf("use `never(%s) :- …;` instead of `%s(%s) :- …;`: it is checked at every time and needs neither an @next rule for %s nor pre and post",
-				args, name, args, name),
-		})
+		list = append(list, p.warning(at, name, "latched",
+			fmt.Sprintf("%s is persisted only to check that it is empty at the end", name),
+			fmt.Sprintf("use `never(%s) :- …;` instead of `%s(%s) :- …;`: it is checked at every time and needs neither an @next rule for %s nor pre and post",
+				args, name, args, name)))
 	}
 	return list
 }

@@ -23,30 +23,20 @@ const standardInput = "<stdin>"
 // nil program if there is an error.
 func (l Loader) Load(files ...string) (*Program, Diagnostics) {
 	ld := newLoading(l)
-	var roots []*source
-	for _, name := range files {
-		if s := ld.open(name); s != nil {
-			roots = append(roots, s)
-		}
-	}
-	for _, s := range roots {
-		ld.roots = append(ld.roots, s.dir)
-	}
-	for _, s := range roots {
-		ld.read(s)
-	}
-	if len(files) == 0 {
-		ld.fail(span{}, "file", "no file is given", "")
-	}
-	return ld.finish()
+	return ld.load(files, ld.open)
 }
 
 // LoadShipped is like Load but reads only from l.Library, ignoring the disk.
 func (l Loader) LoadShipped(files ...string) (*Program, Diagnostics) {
 	ld := newLoading(l)
+	return ld.load(files, ld.openBundled)
+}
+
+// load opens all root files before it reads any, because includes are looked up beside each root.
+func (ld *loading) load(files []string, open func(name string) *source) (*Program, Diagnostics) {
 	var roots []*source
 	for _, name := range files {
-		if s := ld.openShipped(name); s != nil {
+		if s := open(name); s != nil {
 			roots = append(roots, s)
 			ld.roots = append(ld.roots, s.dir)
 		}
@@ -81,37 +71,42 @@ func (ld *loading) open(name string) *source {
 	f := fileRef{path: name}
 	text, err := ld.loader.text(f)
 	if err != nil && (absent(err) || errors.Is(err, errIsDirectory)) {
-		if lib, t, ok := ld.shipped(name); ok {
+		if lib, t, ok := ld.bundled(name); ok {
 			f, text, err = lib, t, nil
 		}
 	}
 	if err != nil {
-		ld.broken = true
-		ld.fail(span{pos: datalog.Position{File: name}}, "file", reason(err), ld.fileHint(name, err))
-		return nil
+		return ld.unreadable(name, reason(err), ld.fileHint(name, err))
 	}
+	return ld.root(f, text)
+}
+
+// root returns the source of a root file, or nil if the file has been read before.
+func (ld *loading) root(f fileRef, text string) *source {
 	if !ld.once(f.key()) {
 		return nil
 	}
 	return newSource(f.source(text, true), f.dir())
 }
 
-// openShipped reads a root file from the library. It returns nil for a duplicate or on error.
-func (ld *loading) openShipped(name string) *source {
-	f, text, ok := ld.shipped(name)
+// unreadable reports a root file that cannot be read, and returns nil.
+func (ld *loading) unreadable(name, message, hint string) *source {
+	ld.broken = true
+	ld.fail(span{pos: datalog.Position{File: name}}, "file", message, hint)
+	return nil
+}
+
+// openBundled reads a root file from the library. It returns nil for a duplicate or on error.
+func (ld *loading) openBundled(name string) *source {
+	f, text, ok := ld.bundled(name)
 	if !ok {
-		ld.broken = true
-		ld.fail(span{pos: datalog.Position{File: name}}, "file", reason(fs.ErrNotExist), ld.fileHint(name, fs.ErrNotExist))
-		return nil
+		return ld.unreadable(name, reason(fs.ErrNotExist), ld.fileHint(name, fs.ErrNotExist))
 	}
-	if !ld.once(f.key()) {
-		return nil
-	}
-	return newSource(f.source(text, true), f.dir())
+	return ld.root(f, text)
 }
 
-// shipped finds a file in the library.
-func (ld *loading) shipped(name string) (f fileRef, text string, ok bool) {
+// bundled finds a file in the library.
+func (ld *loading) bundled(name string) (f fileRef, text string, ok bool) {
 	if ld.loader.Library == nil {
 		return f, "", false
 	}
@@ -128,17 +123,12 @@ func (ld *loading) openStdin() *source {
 	if !ld.once("-") {
 		return nil
 	}
-	at := span{pos: datalog.Position{File: standardInput}}
 	if ld.loader.Stdin == nil {
-		ld.broken = true
-		ld.fail(at, "file", "there is no standard input", "")
-		return nil
+		return ld.unreadable(standardInput, "there is no standard input", "")
 	}
 	text, err := readAll(ld.loader.Stdin)
 	if err != nil {
-		ld.broken = true
-		ld.fail(at, "file", reason(err), "")
-		return nil
+		return ld.unreadable(standardInput, reason(err), "")
 	}
 	return newSource(Source{Name: standardInput, Named: true, Text: text}, directory{dir: "."})
 }
@@ -231,7 +221,7 @@ func (ld *loading) include(from *source, n *syntax.Tree) {
 // finish checks the program and lowers it.
 func (ld *loading) finish() (*Program, Diagnostics) {
 	if ld.ended {
-		return nil, givenUp(ld.ctx)
+		return nil, canceledLoad(ld.ctx)
 	}
 	if !ld.constants() {
 		ld.broken = true
@@ -240,7 +230,7 @@ func (ld *loading) finish() (*Program, Diagnostics) {
 	ch.language = cmp.Or(ld.gather.language, latestLanguage)
 	ch.declarations, ch.nodes = ld.declarations, ld.gather.settings.Nodes
 	if ch.check(); ld.ended {
-		return nil, givenUp(ld.ctx)
+		return nil, canceledLoad(ld.ctx)
 	}
 	if ld.reporter.list.HasErrors() {
 		return nil, withoutIgnored(ld.ignore, ld.sorted())
@@ -261,7 +251,7 @@ func (ld *loading) finish() (*Program, Diagnostics) {
 		ch.ineffectiveRules(p.program)
 	}
 	if ld.ended {
-		return nil, givenUp(ld.ctx)
+		return nil, canceledLoad(ld.ctx)
 	}
 	p.warnings, p.misspelled, p.overwrites = ld.sorted(), ch.misspelled, ch.overwrites
 	// This defines localtime as now, and cannot fail without faults.
@@ -275,7 +265,7 @@ func (ld *loading) finish() (*Program, Diagnostics) {
 
 func reason(err error) string { return fmt.Sprintf("cannot be read: %s", describeFileError(err)) }
 
-// givenUp returns the diagnostic for a canceled load.
-func givenUp(ctx context.Context) Diagnostics {
+// canceledLoad returns the diagnostic for a canceled load.
+func canceledLoad(ctx context.Context) Diagnostics {
 	return Diagnostics{{Severity: Error, Code: "given-up", Width: 1, Message: "the program was not read completely: " + context.Cause(ctx).Error()}}
 }

@@ -91,13 +91,11 @@ func (ch *checker) lowerClause(p *datalog.Program, c *clause) clauseRef {
 func (ch *checker) lowerRule(id int, c *clause) datalog.Rule {
 	r := datalog.Rule{ID: id, Timing: c.timing, Pos: c.pos, Everywhere: c.everywhere && !c.may}
 	numbers := map[string]datalog.VarID{}
-	c.exprs(func(e *expr) {
-		e.variables(func(v *expr) {
-			if _, ok := numbers[v.name]; !ok {
-				numbers[v.name] = datalog.VarID(len(r.Vars))
-				r.Vars = append(r.Vars, v.name)
-			}
-		})
+	c.eachVariable(func(v *expr) {
+		if _, ok := numbers[v.name]; !ok {
+			numbers[v.name] = datalog.VarID(len(r.Vars))
+			r.Vars = append(r.Vars, v.name)
+		}
 	})
 	r.Head = datalog.Head{Relation: ch.byName[c.name].id, Pos: c.pos}
 	for _, col := range c.cols {
@@ -107,8 +105,8 @@ func (ch *checker) lowerRule(id int, c *clause) datalog.Rule {
 		r.Body = append(r.Body, ch.lowerLiteral(l, numbers))
 	}
 	if home := c.home(); home != nil {
-		place := lowerTerm(home.args[0], numbers)
-		r.Location = &place
+		location := lowerTerm(home.args[0], numbers)
+		r.Location = &location
 	}
 	return r
 }

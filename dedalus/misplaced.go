@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"molly/datalog"
 	"molly/internal/base/nearest"
@@ -36,13 +35,11 @@ func (p *Program) misplaced(nodes []string) (list Diagnostics) {
 		}
 		hint := "the first column is the location; the nodes are " + strings.Join(nodes, ", ")
 		if similar {
-			hint = fmt.Sprintf("%s %q?", didYouMean, meant)
+			hint = fmt.Sprintf("%s %q?", nodeHint, meant)
 		}
 		name := p.program.Relations[id].Name
-		list = append(list, Diagnostic{
-			Severity: Warning, Pos: at, Code: "no-node", Line: p.Line(at), Width: utf8.RuneCountInString(name),
-			Message: fmt.Sprintf("the %s %s is located at %v, which is not a node", kind, name, location), Hint: hint,
-		})
+		list = append(list, p.warning(at, name, "no-node",
+			fmt.Sprintf("the %s %s is located at %v, which is not a node", kind, name, location), hint))
 	}
 	for _, in := range p.program.Inputs {
 		if p.program.Relations[in.Relation].For == "" {
@@ -64,7 +61,7 @@ func (p *Program) misplaced(nodes []string) (list Diagnostics) {
 	return list
 }
 
-const didYouMean = "did you mean the node"
+const nodeHint = "did you mean the node"
 
 // misspelledNode finds a node that is one edit away from a name. A different last letter does not
 // count, because it usually marks a plural or another member of a series.
@@ -81,10 +78,8 @@ func misspelledNode(name string, nodes []string) (string, bool) {
 	return "", false
 }
 
-// MisspelledNode describes the first location that resembles a node but is none, or returns "".
-// A vacuous result is inconclusive for this reason.
+// MisspelledNode describes the first location that is not a node but resembles one, or returns "".
+// Such a location makes a vacuous result inconclusive.
 func (p *Program) MisspelledNode(nodes []string) string {
-	return slices.DeleteFunc(p.Misplaced(nodes), func(d Diagnostic) bool {
-		return !strings.HasPrefix(d.Hint, didYouMean)
-	}).Doubt()
+	return p.Misplaced(nodes).filter(func(d Diagnostic) bool { return strings.HasPrefix(d.Hint, nodeHint) }).Doubt()
 }

@@ -1,12 +1,14 @@
 package dedalus
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
 	"molly/datalog"
 	"molly/dedalus/syntax"
 	"molly/internal/base/nearest"
+	"molly/internal/base/numeral"
 )
 
 // collect finds the relations of the program.
@@ -42,15 +44,15 @@ func (ch *checker) collect() {
 	}
 }
 
-// arities checks that a relation has the same number of columns everywhere. Its
-// first fact or head says which, else its first use.
+// arities checks that a relation has the same number of columns everywhere. Its first fact or rule
+// head determines the arity, or else its first premise.
 func (ch *checker) arities() {
 	for _, r := range ch.relations {
 		if b := ch.builtinOf(r.name); b != nil {
 			r.columns = len(b.types)
 			continue
 		}
-		uses := append(append([]use{}, r.defs...), r.reads...)
+		uses := r.uses()
 		r.columns, r.first = uses[0].columns, uses[0].span
 		for _, u := range uses[1:] {
 			if u.columns != r.columns {
@@ -62,15 +64,10 @@ func (ch *checker) arities() {
 	}
 }
 
-func columns(n int) string {
-	if n == 1 {
-		return "1 column"
-	}
-	return fmt.Sprintf("%d columns", n)
-}
+func columns(n int) string { return numeral.Count(n, "column") }
 
-// definitions warns about relations that are read but never defined, and, in a
-// program without errors, the other way round.
+// definitions warns about relations that are read but never defined and, in a program without
+// errors, about relations and constants that are never read.
 func (ch *checker) definitions() {
 	defined := ch.definedNames()
 	failed := ch.list.HasErrors()
@@ -83,16 +80,10 @@ func (ch *checker) definitions() {
 		case r.name == sometimesName && ch.hasClaims():
 		case r.name == clockName || ch.builtinOf(r.name) != nil:
 		case len(r.defs) == 0 && !(outcome && r.name != neverName && invariant):
-			hint := ""
 			near := nearest.Word(r.name, defined)
-			if near != "" {
-				hint = fmt.Sprintf("did you mean `%s`?", near)
-			} else {
-				hint = syntax.ClockHint(r.name)
-			}
-			ch.warn(r.reads[0].span, "undefined", fmt.Sprintf("undefined relation %s", r.name), hint)
+			ch.warn(r.reads[0].span, "undefined", "undefined relation "+r.name, cmp.Or(didYouMean(near), syntax.ClockHint(r.name)))
 			if near != "" && ch.byName[near].columns == r.columns {
-				ch.fix("write `"+near+"`", r.rename(near)...)
+				ch.fixWith(near, r.rename(near)...)
 			}
 		case slices.ContainsFunc(ch.declarations, func(d *declaration) bool { return d.synced != nil && d.synced.name == r.name }):
 		case len(r.reads) == 0 && !failed && !outcome && (invariant || r.name != goodName && ch.declared[r.name] == nil):

@@ -111,7 +111,7 @@ func (s *desugaring) deletedPattern(c *clause) []*clause {
 	return []*clause{c}
 }
 
-// storage is the rewriting of one declaration.
+// storage holds the state of desugaring one persistent or ghost declaration.
 type storage struct {
 	*desugaring
 	*declaration
@@ -171,7 +171,7 @@ func (s *desugaring) persist(list []*clause, d *declaration) []*clause {
 		frame.body = append(frame.body, p.displace(update, later, survives))
 	}
 	switch {
-	case slices.ContainsFunc(now, s.writesAtOnce):
+	case slices.ContainsFunc(now, s.writesImmediately):
 		stored := s.helper(d.name, datalog.StoredHelper)
 		write = p.copyWriters(datalog.WriteHelper, now)
 		for _, c := range append(later, frame) {
@@ -209,8 +209,9 @@ func (p *storage) copyWriters(purpose datalog.Purpose, writers []*clause) string
 	return name
 }
 
-// displace returns the premise under which an old value survives some writes. The premises old
-// bind p.tuple to the old values. With a max column, the writers get the premise too:
+// displace returns the premise under which an old value survives the given writers. old lists the
+// premises that bind p.tuple to the old values. With a max or min column, the writers also get that
+// premise, and a helper finds the losing values:
 //
 //	p.beaten(K, V) :- V and W are old or written values of K, V < W;
 func (p *storage) displace(written string, writers []*clause, old []*literal) *literal {

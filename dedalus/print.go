@@ -75,7 +75,7 @@ func oneLine(c *syntax.Clause) string {
 	return b.String() + ";"
 }
 
-// String writes the settings as a directive line; it is empty when there are none.
+// String formats the settings as a directive line, or returns "" if none is set.
 func (s Settings) String() string {
 	words := s.Words()
 	if len(words) == 0 {

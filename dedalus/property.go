@@ -42,12 +42,12 @@ func (ch *checker) disabledClaims() {
 		ch.warn(c.span, "unread", "unused relation sometimes",
 			"a reachability claim is a deductive rule with a name: `sometimes(\"name\") :- …;`")
 	}
-	// A program that predates claims has no sugar, and may derive the relation at a node.
+	// A program written before claims existed uses no sugar, and may derive sometimes at a node.
 	sugared := ch.sugared()
 	if slices.ContainsFunc(ch.clauses, func(c *clause) bool {
 		return c.claimShaped() && (sugared || c.home() == nil || !sameTerm(c.home().args[0], c.cols[0].expr))
 	}) {
-		ch.misspelled = append(ch.misspelled, ch.list[len(ch.list)-1])
+		ch.markMisspelled()
 	}
 }
 
@@ -65,9 +65,9 @@ func (ch *checker) unread(r *relation) {
 		}
 		ch.warn(at, "unread", message, hint)
 	default:
-		ch.warn(at, "unread", message, fmt.Sprintf("did you mean `%s`?", meant))
-		ch.fix("write `"+meant+"`", r.rename(meant)...)
-		ch.misspelled = append(ch.misspelled, ch.list[len(ch.list)-1])
+		ch.warn(at, "unread", message, didYouMean(meant))
+		ch.fixWith(meant, r.rename(meant)...)
+		ch.markMisspelled()
 	}
 }
 
@@ -85,7 +85,7 @@ func (ch *checker) invariantShaped(r *relation) bool {
 
 // DeadInvariant is [Diagnostics.Doubt] for the warnings that prove that an invariant cannot fire.
 func (ds Diagnostics) DeadInvariant() string {
-	return slices.DeleteFunc(slices.Clone(ds), func(d Diagnostic) bool { return d.Code != "swapped" }).Doubt()
+	return ds.filter(func(d Diagnostic) bool { return d.Code == "swapped" }).Doubt()
 }
 
 // Doubt describes the first warning that may hide a violation, or returns "". Unlike those of
@@ -124,7 +124,7 @@ func (ch *checker) misspelledPremises(p *datalog.Program) {
 		case read == nil:
 		case m.Meant != "":
 			ch.warn(span{m.Pos, utf8.RuneCountInString(read.name)}, "misspelled", m.Text, fmt.Sprintf("did you mean %q?", m.Meant))
-			ch.misspelled = append(ch.misspelled, ch.list[len(ch.list)-1])
+			ch.markMisspelled()
 		case m.Undefined && (r.Head.Relation == p.Never || r.Head.Relation == p.Pre || nearest.Typo(read.name, ch.definedNames()) != ""):
 			// Other undefined relations may be hooks that an including file need not define.
 			for _, d := range ch.list {
@@ -140,8 +140,8 @@ func (ch *checker) misspelledPremises(p *datalog.Program) {
 // because a name in it is wrong or a ghost declaration is missing.
 func (p *Program) Misspelled() Diagnostics { return p.InOrder(p.Unignored(p.misspelled)) }
 
-// Unchecked describes the first warning of Misspelled, or returns "". A search that finds no
-// violation is inconclusive for this reason.
+// Unchecked describes the first warning of [Program.Misspelled], or returns "". Such a warning
+// makes a search that finds no violation inconclusive.
 func (p *Program) Unchecked() string {
 	list := p.Misspelled()
 	if len(list) == 0 {
@@ -163,3 +163,6 @@ func (p *Program) Select(names ...string) (*Program, error) {
 
 // Selected returns the names that were passed to Select.
 func (p *Program) Selected() []string { return p.selected }
+
+// markMisspelled adds the last diagnostic to those of [Program.Misspelled].
+func (ch *checker) markMisspelled() { ch.misspelled = append(ch.misspelled, ch.list[len(ch.list)-1]) }

@@ -17,8 +17,8 @@ const (
 // likewise, and the hint. A note at the same position does not repeat the line.
 func (d Diagnostic) String() string {
 	var b strings.Builder
-	if place := d.Pos.String(); place != "" {
-		b.WriteString(place + ": ")
+	if position := d.Pos.String(); position != "" {
+		b.WriteString(position + ": ")
 	}
 	b.WriteString(d.Severity.String() + ": " + d.Message + " [" + d.Code + "]\n")
 	if d.Pos.IsValid() {

@@ -119,13 +119,6 @@ func SettingKeys() []string {
 	return names
 }
 
-// keyNames lists the keys in a sentence.
-func keyNames() string {
-	names := SettingKeys()
-	last := len(names) - 1
-	return strings.Join(names[:last], ", ") + " and " + names[last]
-}
-
 // A ValueError reports an invalid value for a setting.
 type ValueError struct {
 	Key, Value string

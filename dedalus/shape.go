@@ -71,15 +71,15 @@ func (ch *checker) factShape(c *clause) {
 	case !m.given() && c.may:
 		ch.fail(c.span, "fact-time", fmt.Sprintf("this input of %s has no time", c.name),
 			"an input needs a time or range: write `@1` or `@1..4` before the `;`")
-		ch.fix("write `@1`", c.last.behind("@1"))
+		ch.fixWith("@1", c.last.insertAfter("@1"))
 	case !m.given():
 		ch.fail(c.span, "fact-time", fmt.Sprintf("this fact of %s has no time", c.name),
 			"a fact holds at one time: write `@1` before the `;`")
-		ch.fix("write `@1`", c.last.behind("@1"))
+		ch.fixWith("@1", c.last.insertAfter("@1"))
 	case m.word == "next" || m.word == "async":
 		ch.fail(m.span, "fact-time", fmt.Sprintf("a fact cannot hold @%s", m.word),
 			"a fact holds at one time: write `@1`")
-		ch.fix("write `@1`", m.span.replace("1"))
+		ch.fixWith("@1", m.span.replace("1"))
 	default:
 		what := factUnreached
 		if c.may {
@@ -105,19 +105,20 @@ func (ch *checker) factShape(c *clause) {
 	}
 }
 
-// absolute checks an absolute time and records it for horizon warnings, with the message what.
-func (ch *checker) absolute(m timeSuffix, what string) bool {
+// absolute checks an absolute time and records it, so that a run that ends earlier gets a warning
+// with the given consequence.
+func (ch *checker) absolute(m timeSuffix, consequence string) bool {
 	switch {
 	case m.word[0] != '-' && (m.word[0] < '0' || m.word[0] > '9'):
 		hint := "an absolute time is a number, such as `@1`"
-		if near := nearest.Word(m.word, []string{"async", "next"}); near != "" && what == unreached {
+		if near := nearest.Word(m.word, []string{"async", "next"}); near != "" && consequence == unreached {
 			hint = fmt.Sprintf("@%s is only for heads", near)
 		}
 		ch.fail(m.span, "time", fmt.Sprintf("@%s is not a time", m.word), hint)
 	case m.time < 1:
 		ch.fail(m.span, "time", fmt.Sprintf("invalid time %s", m.word), "times begin at 1")
 	default:
-		ch.times = append(ch.times, timed{m.span, m.time, what, ch.line(m.pos)})
+		ch.times = append(ch.times, timed{m.span, m.time, consequence, ch.line(m.pos)})
 		return true
 	}
 	return false

@@ -1,9 +1,12 @@
 package dedalus
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 
 	"molly/datalog"
+	"molly/internal/base/nearest"
 )
 
 // stableRelations checks the stable declarations.
@@ -34,10 +37,8 @@ func (ch *checker) syncedRelations() {
 			ch.fail(d.synced.span, "stable", d.name+" is not stable, so it cannot be synced",
 				fmt.Sprintf("write `stable persistent %s synced by %s;`", d.name, d.synced.name))
 		case !ch.defined(d.synced.name):
-			hint := fmt.Sprintf("define it with a rule such as `%s(N) :- commit(N, _);`", d.synced.name)
-			if near := nearestInAnyCase(d.synced.name, ch.definedNames()); near != "" {
-				hint = fmt.Sprintf("did you mean `%s`?", near)
-			}
+			hint := cmp.Or(didYouMean(nearest.Similar(d.synced.name, ch.definedNames())),
+				fmt.Sprintf("define it with a rule such as `%s(N) :- commit(N, _);`", d.synced.name))
 			ch.fail(d.synced.span, "stable", fmt.Sprintf("%s is synced by %s, which is not defined", d.name, d.synced.name), hint)
 		case flush.columns != 1 || ch.types.typeOf(flush.types[0]) == datalog.Integer:
 			ch.fail(d.synced.span, "stable", d.synced.name+" must have one column: the node that syncs",
@@ -49,25 +50,17 @@ func (ch *checker) syncedRelations() {
 }
 
 func (ch *checker) undefinedDeclaration(s named, word string) {
-	hint := "a " + word + " relation must be defined by the program's rules"
-	near := nearestInAnyCase(s.name, ch.definedNames())
-	if near != "" {
-		hint = fmt.Sprintf("did you mean `%s`?", near)
-	}
+	near := nearest.Similar(s.name, ch.definedNames())
+	hint := cmp.Or(didYouMean(near), "a "+word+" relation must be defined by the program's rules")
 	ch.fail(s.span, word, fmt.Sprintf("%s relation %s is not defined", word, s.name), hint)
-	if near != "" {
-		ch.fix("write `"+near+"`", s.span.replace(near))
-	}
+	ch.fixWith(near, s.span.replace(near))
 }
 
 // written reports whether an @next rule derives a relation.
 func (ch *checker) written(name string) bool {
-	for _, c := range ch.clauses {
-		if c.name == name && !c.fact && c.timing == datalog.Inductive {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(ch.clauses, func(c *clause) bool {
+		return c.name == name && !c.fact && c.timing == datalog.Inductive
+	})
 }
 
 // definedNames lists the relations that facts or rules define, in order of appearance.
@@ -82,14 +75,9 @@ func (ch *checker) definedNames() []string {
 }
 
 // stableIDs returns the stable relations, sorted, each once.
-func (ch *checker) stableIDs() []datalog.RelID {
-	is := map[string]bool{}
-	for _, s := range ch.stable {
-		is[s.name] = true
-	}
-	var ids []datalog.RelID
+func (ch *checker) stableIDs() (ids []datalog.RelID) {
 	for _, r := range ch.relations {
-		if is[r.name] {
+		if ch.isStable(r.name) {
 			ids = append(ids, r.id)
 		}
 	}

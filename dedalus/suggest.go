@@ -4,20 +4,18 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"molly/datalog"
 )
 
-// Suggestions finds clauses that spell out what a shorter form of the language does. They have the
-// severity Suggestion, and are not among the findings.
+// Suggestions finds clauses that a shorter language form can replace. They have the severity
+// Suggestion, and [Program.Findings] does not include them.
 func (p *Program) Suggestions() (list Diagnostics) {
 	d := p.program
 	suggest := func(at datalog.Position, id datalog.RelID, format string, args ...any) {
-		list = append(list, Diagnostic{
-			Severity: Suggestion, Pos: at, Code: Suggestion.String(), Line: p.Line(at),
-			Width: utf8.RuneCountInString(d.Relations[id].Name), Message: fmt.Sprintf(format, args...),
-		})
+		s := p.warning(at, d.Relations[id].Name, Suggestion.String(), fmt.Sprintf(format, args...), "")
+		s.Severity = Suggestion
+		list = append(list, s)
 	}
 	for i := range d.Rules {
 		r := &d.Rules[i]

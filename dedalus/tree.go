@@ -1,6 +1,8 @@
 package dedalus
 
 import (
+	"slices"
+
 	"molly/datalog"
 )
 
@@ -126,12 +128,12 @@ func (e *expr) variables(yield func(*expr)) {
 
 // aggregates reports whether the head has an aggregate.
 func (c *clause) aggregates() bool {
-	for _, col := range c.cols {
-		if col.aggregate != datalog.NoAggregate {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(c.cols, func(col column) bool { return col.aggregate != datalog.NoAggregate })
+}
+
+// eachVariable calls yield for every occurrence of a variable in the clause, in source order.
+func (c *clause) eachVariable(yield func(*expr)) {
+	c.exprs(func(e *expr) { e.variables(yield) })
 }
 
 // atoms calls yield for each atom of the body, with whether it is negated.

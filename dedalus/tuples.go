@@ -11,8 +11,8 @@ import (
 // maxCases limits the number of rules that the tuple comparisons of one rule expand to.
 const maxCases = 256
 
-// compareTuples returns one comparison per column, which is all that the checks need to see. Unless
-// they are equalities, the first records how many belong together.
+// compareTuples returns one comparison per column, which is enough for the static checks. Unless op
+// is equality, the first literal records the number of columns, for later desugaring.
 func compareTuples(left []*expr, op datalog.CompareOp, right []*expr) (list []*literal) {
 	for i, l := range left {
 		list = append(list, &literal{span: l.span, kind: datalog.Comparison, op: op, left: l, right: right[i]})

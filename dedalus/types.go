@@ -77,9 +77,9 @@ func (ch *checker) clauseTypes(c *clause) {
 			s.node, s.known = n, true
 		case datalog.Constant:
 			s.typ = e.value.Type()
-			s.what = constantHere[s.typ]
+			s.note = constantHere[s.typ]
 		case datalog.Expression:
-			s.typ, s.what = datalog.Integer, "arithmetic gives an integer here"
+			s.typ, s.note = datalog.Integer, "arithmetic gives an integer here"
 		}
 		return s
 	}
@@ -165,11 +165,11 @@ func (ch *checker) conflict(x, y side, at span) {
 	for _, s := range []side{x, y} {
 		switch {
 		case !s.at.pos.IsValid():
-			if s.what != "" {
-				notes = append(notes, Note{Text: s.what})
+			if s.note != "" {
+				notes = append(notes, Note{Text: s.note})
 			}
 		case s.at.pos != at.pos || s.term == nil || s.term.kind != datalog.Constant:
-			notes = append(notes, ch.note(s.at, s.what))
+			notes = append(notes, ch.note(s.at, s.note))
 		}
 	}
 	if x.name() == "" || y.name() == "" {

@@ -13,7 +13,7 @@ type node int
 type evidence struct {
 	typ  datalog.Type
 	at   span
-	what string // the note to show there
+	note string // the note to show there
 }
 
 // typeInference is the state of the unification.

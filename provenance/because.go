@@ -101,11 +101,11 @@ func (s *becauseWriter) unexplained() {
 // others describes the remaining faults below the goals, in fault order: delays, duplicates,
 // outages, restarts and inputs.
 func (s *becauseWriter) others(goals []NodeID) {
-	type said struct {
+	type entry struct {
 		fault failure.Fault
 		line  string
 	}
-	var list []said
+	var list []entry
 	reached := map[NodeID]bool{}
 	for _, goal := range goals {
 		reached[goal] = true
@@ -126,13 +126,13 @@ func (s *becauseWriter) others(goals []NodeID) {
 		switch n.Kind {
 		case Arrived, OtherTime:
 			one, _ := arrival(n)
-			list = append(list, said{fresh[0], fmt.Sprintf("the message %s from %s to %s, sent at %d, %s",
+			list = append(list, entry{fresh[0], fmt.Sprintf("the message %s from %s to %s, sent at %d, %s",
 				s.reason.Program.Relations[n.Relation].Name, show(n.From), show(n.To), n.Time, one)})
 		default:
-			list = append(list, said{fresh[0], fresh[0].Describe()})
+			list = append(list, entry{fresh[0], fresh[0].Describe()})
 		}
 	}
-	slices.SortStableFunc(list, func(a, b said) int { return a.fault.Compare(b.fault) })
+	slices.SortStableFunc(list, func(a, b entry) int { return a.fault.Compare(b.fault) })
 	for _, l := range list {
 		s.line("%s", l.line)
 	}

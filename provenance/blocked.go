@@ -7,8 +7,8 @@ import (
 	"molly/eval"
 )
 
-// blocked adds a firing of the space that does not happen in the run. place is its head tuple.
-func (b *builder) blocked(parent NodeID, firing eval.FiringID, place []datalog.Value) {
+// blocked adds a firing that the space has but the run does not. head is its head tuple.
+func (b *builder) blocked(parent NodeID, firing eval.FiringID, head []datalog.Value) {
 	f := b.space.Firing(firing)
 	rule := b.program.Rule(f.Rule)
 	vars := bindingOf(&b.space.Lineage, f)
@@ -25,19 +25,19 @@ func (b *builder) blocked(parent NodeID, firing eval.FiringID, place []datalog.V
 			}
 			premise++
 		case datalog.Negative:
-			b.denied(id, &l.Atom, f.Time, vars)
+			b.addBlockers(id, &l.Atom, f.Time, vars)
 		}
 	}
 	if len(b.graph.Nodes[id].Children) == 0 {
-		b.stops(id, rule, vars, place[0], f.Time, f.Then)
+		b.addOutage(id, rule, vars, head[0], f.Time, f.Then)
 	}
 	if rule.Timing == datalog.Asynchronous {
-		b.delivery(id, rule, vars, b.space.Sender(firing), place[0], f.Then)
+		b.delivery(id, rule, vars, b.space.Sender(firing), head[0], f.Then)
 	}
 }
 
-// denied adds the facts of the run that a negated atom matches.
-func (b *builder) denied(id NodeID, a *datalog.Atom, now int, vars []datalog.Value) {
+// addBlockers links the facts of the run that make a negated atom fail.
+func (b *builder) addBlockers(id NodeID, a *datalog.Atom, now int, vars []datalog.Value) {
 	if a.At > now {
 		return
 	}
@@ -50,10 +50,10 @@ func (b *builder) isNode(v datalog.Value) bool {
 	return v.Type() == datalog.Text && b.nodes[v.Text()]
 }
 
-// instead finds the tuple that an aggregate rule derives in the run for the group of args.
-func (b *builder) instead(rule *datalog.Rule, time int, args []datalog.Value) (eval.FactID, bool) {
+// actualAggregate finds the tuple that an aggregate rule derives in the run for the group of args.
+func (b *builder) actualAggregate(rule *datalog.Rule, time int, args []datalog.Value) (eval.FactID, bool) {
 	group := groupOf(rule, args)
-	for _, f := range matching(b.run.Lineage, rule.Head.Relation, concludes(rule, time), group) {
+	for _, f := range matching(b.run.Lineage, rule.Head.Relation, headTime(rule, time), group) {
 		for r := range b.run.RowsOf(f) {
 			if r.Rule == rule.ID && r.Time == time {
 				return f, true
@@ -74,8 +74,8 @@ func groupOf(rule *datalog.Rule, args []datalog.Value) []datalog.Value {
 	return group
 }
 
-// concludes returns the time at which a rule's head holds.
-func concludes(rule *datalog.Rule, time int) int {
+// headTime returns the time at which a rule's head holds.
+func headTime(rule *datalog.Rule, time int) int {
 	if rule.Timing == datalog.Deductive {
 		return time
 	}

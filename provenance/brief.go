@@ -65,18 +65,12 @@ func (g *Graph) shallow(lines int, o TextOptions) string {
 
 // Named lists the faults and inputs in the graph, sorted.
 func (g *Graph) Named() []failure.Fault {
-	seen := map[failure.Fault]bool{}
 	var list []failure.Fault
 	for i := range g.Nodes {
-		for _, f := range g.Nodes[i].Faults() {
-			if !seen[f] {
-				seen[f] = true
-				list = append(list, f)
-			}
-		}
+		list = append(list, g.Nodes[i].Faults()...)
 	}
 	slices.SortFunc(list, failure.Fault.Compare)
-	return list
+	return slices.Compact(list)
 }
 
 // pathsToFaults holds the shortest paths from the roots, and marks the nodes that lead to a fault.

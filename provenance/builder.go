@@ -14,25 +14,25 @@ import (
 
 // builder builds a graph breadth-first, from a queue of goals to explain.
 type builder struct {
-	ctx     context.Context
-	run     *eval.Run
-	space   *eval.Space        // or nil
-	value   *circuit.Valuation // the space's valuation under the run's scenario
-	program *datalog.Program
-	nodes   map[string]bool
-	watched []bool // by relation: only observers read it
-	graph   *Graph
+	ctx          context.Context
+	run          *eval.Run
+	space        *eval.Space        // or nil
+	value        *circuit.Valuation // the space's valuation under the run's scenario
+	program      *datalog.Program
+	nodes        map[string]bool
+	observerOnly []bool // by relation: only observer rules read it
+	graph        *Graph
 
 	goals    map[string]NodeID
 	queue    []NodeID
-	follow   map[NodeID]bool // Missing goals to follow even if they are impossible
+	follow   map[NodeID]bool // Missing goals to explain even if no scenario derives them
 	expanded map[NodeID]bool
 	steps    int // total work of all failed-derivation searches
 }
 
 func newBuilder(ctx context.Context, run *eval.Run, space *eval.Space) (*builder, error) {
 	b := &builder{
-		ctx: ctx, run: run, space: space, program: run.Program(), nodes: map[string]bool{}, watched: eval.Observed(run.Program()),
+		ctx: ctx, run: run, space: space, program: run.Program(), nodes: map[string]bool{}, observerOnly: eval.Observed(run.Program()),
 		graph: &Graph{Program: run.Program(), Spec: run.Spec, Scenario: run.Scenario, Space: space != nil},
 		goals: map[string]NodeID{}, follow: map[NodeID]bool{}, expanded: map[NodeID]bool{},
 	}

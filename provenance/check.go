@@ -3,6 +3,7 @@ package provenance
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"molly/datalog"
 )
@@ -10,30 +11,30 @@ import (
 // Check verifies the structural invariants that [Graph] and [Kind] document, and returns all
 // violations joined, or nil. It does not check the graph against the run.
 func (g *Graph) Check() error {
-	c := &formCheck{graph: g, goals: map[string]NodeID{}}
+	c := &graphChecker{graph: g, goals: map[string]NodeID{}}
 	for i := range g.Nodes {
 		c.node(NodeID(i))
 	}
 	if !c.dangling {
 		c.reachable()
-		c.founded()
+		c.wellFounded()
 	}
 	return errors.Join(c.violations...)
 }
 
-type formCheck struct {
+type graphChecker struct {
 	graph      *Graph
 	goals      map[string]NodeID
 	violations []error
 	dangling   bool // some child ID is out of range, so the graph cannot be traversed
 }
 
-func (c *formCheck) violated(format string, args ...any) {
+func (c *graphChecker) violated(format string, args ...any) {
 	c.violations = append(c.violations, fmt.Errorf(format, args...))
 }
 
-// children lists the allowed child kinds of each kind.
-var children = map[Kind][]Kind{
+// childKinds lists the allowed child kinds of each kind.
+var childKinds = map[Kind][]Kind{
 	Holds:     {Given, Crashed, Fired, Grouped},
 	Missing:   {Missing, Blocked, Regrouped, Stated, NoRule, Cut, Down, Unchosen},
 	Fired:     {Holds, Missing, NotYet, Arrived, Down},
@@ -42,7 +43,7 @@ var children = map[Kind][]Kind{
 	Regrouped: {Holds, Blocked},
 }
 
-func (c *formCheck) node(id NodeID) {
+func (c *graphChecker) node(id NodeID) {
 	n := c.graph.Node(id)
 	for _, ch := range n.Children {
 		if ch < 0 || int(ch) >= len(c.graph.Nodes) {
@@ -50,11 +51,7 @@ func (c *formCheck) node(id NodeID) {
 			c.dangling = true
 			return
 		}
-		allowed := false
-		for _, k := range children[n.Kind] {
-			allowed = allowed || k == c.graph.Node(ch).Kind
-		}
-		if !allowed {
+		if !slices.Contains(childKinds[n.Kind], c.graph.Node(ch).Kind) {
 			c.violated("node %d, %v, has a child that is %v", id, n.Kind, c.graph.Node(ch).Kind)
 		}
 	}
@@ -88,7 +85,7 @@ func (c *formCheck) node(id NodeID) {
 	}
 }
 
-func (c *formCheck) reachable() {
+func (c *graphChecker) reachable() {
 	seen := make([]bool, len(c.graph.Nodes))
 	var queue []NodeID
 	visit := func(id NodeID) {
@@ -115,8 +112,8 @@ func (c *formCheck) reachable() {
 	}
 }
 
-// founded checks that the first derivations of Holds nodes form no cycle.
-func (c *formCheck) founded() {
+// wellFounded checks that the first derivations of Holds nodes form no cycle.
+func (c *graphChecker) wellFounded() {
 	datalog.Components(len(c.graph.Nodes), func(v int, yield func(int)) {
 		n := c.graph.Node(NodeID(v))
 		switch n.Kind {

@@ -32,10 +32,8 @@ func (n Negation) MarshalText() ([]byte, error) { return []byte(n.String()), nil
 
 // ParseNegation parses a negation mode's name.
 func ParseNegation(name string) (Negation, error) {
-	for i, n := range negationNames {
-		if n == name {
-			return Negation(i), nil
-		}
+	if i := slices.Index(negationNames[:], name); i >= 0 {
+		return Negation(i), nil
 	}
 	return 0, fmt.Errorf("unknown negation mode %q: choose exact, ignore or conservative", name)
 }
@@ -63,7 +61,7 @@ func Clocks(run *eval.Run, goals []eval.FactID, spec failure.Spec, negation Nega
 	}
 	w := &clocks{
 		run: run, program: run.Program(), network: circuit.NewNetwork(c, spec), circuit: c,
-		cut: map[eval.FactID]circuit.Lit{}, watched: eval.Observed(run.Program()), late: !spec.Classic(),
+		cut: map[eval.FactID]circuit.Lit{}, observerOnly: eval.Observed(run.Program()), late: !spec.Classic(),
 	}
 	if negation == Conservative {
 		w.growth = map[relationTime]circuit.Lit{}
@@ -106,8 +104,8 @@ type clocks struct {
 	growth       map[relationTime]circuit.Lit // the condition under which a relation may gain tuples at a time
 	before       []losses                     // by relation, over earlier times
 
-	watched []bool // by relation: only observers read it
-	late    bool   // the failure model may have delays, duplicates or outages
+	observerOnly []bool // by relation: only observer rules read it
+	late         bool   // the failure model may have delays, duplicates or outages
 }
 
 // tick computes the cut conditions of one round. They and the growth of negated relations depend on
@@ -220,11 +218,11 @@ func (w *clocks) support(f eval.FactID) circuit.Lit {
 }
 
 // down returns the condition that a location is a node that is down.
-func (w *clocks) down(place datalog.Value, time int) circuit.Lit {
-	if place.Type() != datalog.Text || !slices.Contains(w.run.Nodes(), place.Text()) {
+func (w *clocks) down(location datalog.Value, time int) circuit.Lit {
+	if location.Type() != datalog.Text || !slices.Contains(w.run.Nodes(), location.Text()) {
 		return circuit.False
 	}
-	return w.network.Down(place.Text(), time)
+	return w.network.Down(location.Text(), time)
 }
 
 // row returns the condition that changes an aggregate whose head tuple is to.
@@ -255,7 +253,7 @@ func (w *clocks) firing(id eval.FiringID, to []datalog.Value) circuit.Lit {
 	case f.Rule >= len(w.program.Rules): // the implicit rule that carries stable tuples through an outage
 		return w.circuit.Or(append(some, w.down(to[0], f.Time).Not())...)
 	}
-	if rule.Timing != datalog.Deductive && !w.program.GhostRule(rule) || !w.watched[rule.Head.Relation] {
+	if rule.Timing != datalog.Deductive && !w.program.GhostRule(rule) || !w.observerOnly[rule.Head.Relation] {
 		vars := bindingOf(w.run.Lineage, f)
 		some = append(some, w.down(location(rule, vars, to[0]), f.Time))
 		if stable := slices.Contains(w.program.Stable, rule.Head.Relation); rule.Timing == datalog.Deductive || rule.Timing == datalog.Inductive && !stable {

@@ -69,7 +69,7 @@ func (b *builder) aggregate(row eval.Row) derivation {
 
 // group finds what an aggregate rule derives at a time for the group of a tuple.
 func (b *builder) group(rule *datalog.Rule, time int, args []datalog.Value) (derivation, bool) {
-	if f, ok := b.instead(rule, time, args); ok {
+	if f, ok := b.actualAggregate(rule, time, args); ok {
 		for row := range b.run.RowsOf(f) {
 			if row.Rule == rule.ID {
 				return b.aggregate(row), true
@@ -123,8 +123,8 @@ func atTime(f datalog.Fact, time int) datalog.Fact {
 	return f
 }
 
-// obstacle is a premise that stops a firing from being repeated in another run or round: a
-// positive premise that is absent there, or a tuple that matches a negated one.
+// obstacle is a premise that prevents a firing in another run or round: a positive premise that is
+// absent there, or a tuple that matches a negated premise.
 type obstacle struct {
 	Claim
 	literal  int

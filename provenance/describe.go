@@ -6,10 +6,11 @@ import (
 
 	"molly/datalog"
 	"molly/failure"
+	"molly/internal/base/numeral"
 )
 
-// place formats a fact's source position in brackets.
-func place(f datalog.Fact) string {
+// cite formats a fact's source position in brackets.
+func cite(f datalog.Fact) string {
 	if f.Pos.IsValid() {
 		return " [" + f.Pos.Short() + "]"
 	}
@@ -24,8 +25,8 @@ func show(v datalog.Value) string {
 	return v.String()
 }
 
-// faultWords describes a fault as a noun phrase.
-func faultWords(f failure.Fault) string {
+// describeFault describes a fault as a noun phrase.
+func describeFault(f failure.Fault) string {
 	if f.Kind == failure.Crash {
 		return fmt.Sprintf("the crash of %s at %d", f.Node, f.Time)
 	} else if f.Kind == failure.Outage {
@@ -34,13 +35,13 @@ func faultWords(f failure.Fault) string {
 	return fmt.Sprintf("the %s %v", f.Kind.Description().Name, f)
 }
 
-// faultsWords describes one fault, or several omissions on one link.
-func faultsWords(list []failure.Fault) string {
+// describeFaults describes one fault, or several omissions on one link.
+func describeFaults(list []failure.Fault) string {
 	if len(list) == 1 {
-		return faultWords(list[0])
+		return describeFault(list[0])
 	}
-	const most = 3 // omissions listed individually
-	if len(list) <= most {
+	const maxListed = 3 // omissions listed individually
+	if len(list) <= maxListed {
 		return "the omissions " + failure.Names(list)
 	}
 	times := make([]int, len(list))
@@ -48,23 +49,10 @@ func faultsWords(list []failure.Fault) string {
 		times[i] = f.Time
 	}
 	first := list[0].String()
-	return "the omissions " + strings.TrimSuffix(first, fmt.Sprintf(",%d)", times[0])) + "," + timeRanges(times, "…") + ")"
+	return "the omissions " + strings.TrimSuffix(first, fmt.Sprintf(",%d)", times[0])) + "," + numeral.Ranges(times) + ")"
 }
 
-// timeRanges lists sorted times, such as 1, 3…7.
+// timeRanges is [numeral.Ranges] with a custom separator between the ends of a range.
 func timeRanges(list []int, to string) string {
-	var parts []string
-	for i := 0; i < len(list); {
-		j := i
-		for j+1 < len(list) && list[j+1] == list[j]+1 {
-			j++
-		}
-		if i == j {
-			parts = append(parts, fmt.Sprint(list[i]))
-		} else {
-			parts = append(parts, fmt.Sprintf("%d%s%d", list[i], to, list[j]))
-		}
-		i = j + 1
-	}
-	return strings.Join(parts, ", ")
+	return strings.ReplaceAll(numeral.Ranges(list), "…", to)
 }

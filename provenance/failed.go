@@ -35,10 +35,10 @@ type search struct {
 	// waived is a premise that the search skips, and reports as failing if all others hold.
 	waived *failedPremise
 
-	steps  int // facts that were matched
-	most   int // number of satisfied premises in each entry of failed
-	failed []failedDerivation
-	seen   map[string]bool // the failure sets in failed
+	steps        int // facts that were matched
+	maxSatisfied int // number of satisfied premises in each entry of failed
+	failed       []failedDerivation
+	seen         map[string]bool // the failure sets in failed
 }
 
 // assignment is a partial assignment of a rule's variables.
@@ -255,11 +255,11 @@ func (s *search) record(a assignment, failures []failedPremise) {
 			satisfied++
 		}
 	}
-	if satisfied < s.most {
+	if satisfied < s.maxSatisfied {
 		return
 	}
-	if satisfied > s.most {
-		s.most, s.failed = satisfied, nil
+	if satisfied > s.maxSatisfied {
+		s.maxSatisfied, s.failed = satisfied, nil
 		clear(s.seen)
 	}
 	slices.SortStableFunc(failures, func(x, y failedPremise) int { return x.premise - y.premise })

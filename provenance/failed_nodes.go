@@ -37,7 +37,7 @@ func (b *builder) failedRules(id NodeID, done []int, deep bool) {
 			if time < last { // for earlier send times, only lost messages matter
 				s.failed = slices.DeleteFunc(s.failed, func(d failedDerivation) bool { return d.failures[0].kind != Lost })
 			}
-			s.show(id, n.Args, deep)
+			s.addFailures(id, n.Args, deep)
 		}
 	}
 }
@@ -51,15 +51,15 @@ func (b *builder) firstSending(rule *datalog.Rule, last int, deep bool) int {
 	return last - b.run.Spec.Delay - b.run.Spec.CopyDelay()
 }
 
-// show adds the failed derivations to a goal. If the rule aggregates and derives another value for
+// addFailures adds the failed derivations to a goal. If the rule aggregates and derives another value for
 // the group, only the bindings that were lost as messages are shown.
-func (s *search) show(id NodeID, want []datalog.Value, deep bool) {
+func (s *search) addFailures(id NodeID, want []datalog.Value, deep bool) {
 	parent := id
 	when := s.then // the group's time
 	if s.rule.Timing != datalog.Deductive {
 		when--
 	}
-	if f, ok := s.instead(s.rule, when, want); s.rule.Aggregates() && ok {
+	if f, ok := s.actualAggregate(s.rule, when, want); s.rule.Aggregates() && ok {
 		parent = s.child(id, ofRule(Regrouped, s.rule.ID, when, nil))
 		s.link(parent, s.holds(f))
 		s.failed = slices.DeleteFunc(s.failed, func(d failedDerivation) bool { return d.failures[0].kind != Lost })
@@ -86,13 +86,13 @@ func (s *search) failure(blocked NodeID, vars []datalog.Value, f failedPremise, 
 	case Missing:
 		s.link(blocked, s.missing(atom.Relation, readTime(atom, s.time), eval.Pattern(atom, vars), deep))
 	case Holds:
-		s.denied(blocked, atom, s.time, vars)
+		s.addBlockers(blocked, atom, s.time, vars)
 	case Lost:
 		from, to := s.route(vars)
 		s.delivery(blocked, s.rule, vars, from, to, s.then)
 	case Down:
 		head, _ := eval.Compute(s.rule.Head.Args[0].Term, vars)
-		s.stops(blocked, s.rule, vars, head, s.time, s.then)
+		s.addOutage(blocked, s.rule, vars, head, s.time, s.then)
 	case NotYet, Unmatched:
 		n := about(f.kind, goalOf(atom.Relation, readTime(atom, s.time), eval.Pattern(atom, vars)))
 		n.Text = f.text

@@ -16,12 +16,12 @@ type family []NodeID
 
 // persistence links a goal to the same tuple in the previous round.
 type persistence struct {
-	before NodeID
-	way    NodeID // the node for the rule p@next :- p, fired or blocked
+	before     NodeID
+	derivation NodeID // the node for the rule p@next :- p, fired or blocked
 }
 
-// keptFrom finds an unconditional persistence rule among a goal's derivations.
-func (t *texter) keptFrom(id NodeID) (k persistence, ok bool) {
+// persistedFrom finds an unconditional persistence rule among a goal's derivations.
+func (t *textWriter) persistedFrom(id NodeID) (k persistence, ok bool) {
 	g := t.graph
 	n := g.Node(id)
 	if !n.IsGoal() {
@@ -44,14 +44,14 @@ func (t *texter) keptFrom(id NodeID) (k persistence, ok bool) {
 }
 
 // withPast adds the earlier goals from which the given ones are, or would be, persisted.
-func (t *texter) withPast(ids family) family {
+func (t *textWriter) withPast(ids family) family {
 	in := map[NodeID]bool{}
 	var all family
 	for _, id := range ids {
 		for !in[id] {
 			in[id] = true
 			all = append(all, id)
-			if k, ok := t.keptFrom(id); ok {
+			if k, ok := t.persistedFrom(id); ok {
 				id = k.before
 			}
 		}
@@ -60,7 +60,7 @@ func (t *texter) withPast(ids family) family {
 }
 
 // sorted sorts a family by time and removes duplicates.
-func (t *texter) sorted(ids family) family {
+func (t *textWriter) sorted(ids family) family {
 	slices.SortFunc(ids, func(x, y NodeID) int {
 		return cmp.Or(cmp.Compare(t.when(x), t.when(y)), cmp.Compare(x, y))
 	})
@@ -68,7 +68,7 @@ func (t *texter) sorted(ids family) family {
 }
 
 // when returns the time that distinguishes the members of a family.
-func (t *texter) when(id NodeID) int {
+func (t *textWriter) when(id NodeID) int {
 	n := t.graph.Node(id)
 	if n.Kind == Missing && n.Relation == t.graph.Program.Crash {
 		return int(n.Args[2].Number())
@@ -77,7 +77,7 @@ func (t *texter) when(id NodeID) int {
 }
 
 // times lists the times of a family, such as 1, 3…7.
-func (t *texter) times(ids family) string {
+func (t *textWriter) times(ids family) string {
 	var list []int
 	for _, id := range ids {
 		list = append(list, t.when(id))
@@ -90,11 +90,11 @@ func (t *texter) times(ids family) string {
 	return timeRanges(list, to)
 }
 
-// ways groups the children of the nodes into families, in order of first occurrence, skipping those
+// derivations groups the children of the nodes into families, in order of first occurrence, skipping those
 // that except selects.
-func (t *texter) ways(ids family, except func(parent, child NodeID) bool) []family {
+func (t *textWriter) derivations(ids family, except func(parent, child NodeID) bool) []family {
 	var list []family
-	place := map[string]int{}
+	index := map[string]int{}
 	for _, id := range ids {
 		n := t.graph.Node(id)
 		for _, c := range n.Children {
@@ -102,10 +102,10 @@ func (t *texter) ways(ids family, except func(parent, child NodeID) bool) []fami
 				continue
 			}
 			key := t.familyKey(c, n.Kind == Grouped || n.Kind == Regrouped)
-			i, known := place[key]
+			i, known := index[key]
 			if !known {
 				i = len(list)
-				place[key] = i
+				index[key] = i
 				list = append(list, nil)
 			}
 			list[i] = append(list[i], c)
@@ -118,7 +118,7 @@ func (t *texter) ways(ids family, except func(parent, child NodeID) bool) []fami
 }
 
 // premises groups the children of a family of derivations by premise position.
-func (t *texter) premises(ways family) []family {
+func (t *textWriter) premises(ways family) []family {
 	var list []family
 	for i := range t.graph.Node(ways[0]).Children {
 		var f family
@@ -131,7 +131,7 @@ func (t *texter) premises(ways family) []family {
 }
 
 // familyKey returns the same key for nodes that differ only in time.
-func (t *texter) familyKey(id NodeID, binding bool) string {
+func (t *textWriter) familyKey(id NodeID, binding bool) string {
 	n := t.graph.Node(id)
 	var b strings.Builder
 	fmt.Fprintf(&b, "%v %d ", n.Kind, n.Rule)

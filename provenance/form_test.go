@@ -224,7 +224,7 @@ func TestCrashesAreOne(t *testing.T) {
 	crash("a", "b", 2)
 	crash("c", "b", 3)
 	for want, ids := range map[string]family{`crash("a", "b", 1)`: {0}, `crash("a", "b", 1…2)`: {0, 1}, `crash(_, "b", 1…3)`: {0, 1, 2}} {
-		if got := (&texter{graph: g}).tuple(ids); got != want {
+		if got := (&textWriter{graph: g}).tuple(ids); got != want {
 			t.Errorf("%s, want %s", got, want)
 		}
 	}

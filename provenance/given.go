@@ -25,9 +25,9 @@ func (b *builder) given(id NodeID) {
 	}
 	for i := range b.program.Inputs {
 		if f := b.input(i, n.Goal); b.run.Scenario.Has(f) {
-			there := about(Given, n.Goal)
-			there.Pos, there.Fault = b.program.Inputs[i].Pos, f
-			b.child(id, there)
+			supplied := about(Given, n.Goal)
+			supplied.Pos, supplied.Fault = b.program.Inputs[i].Pos, f
+			b.child(id, supplied)
 		}
 	}
 	switch n.Relation {
@@ -65,9 +65,9 @@ func (b *builder) notGiven(id NodeID) {
 		}
 		offered = true
 		if !b.run.Scenario.Has(f) {
-			open := about(Unchosen, n.Goal)
-			open.Pos, open.Fault, open.Possible = b.program.Inputs[i].Pos, f, true
-			b.child(id, open)
+			unchosen := about(Unchosen, n.Goal)
+			unchosen.Pos, unchosen.Fault, unchosen.Possible = b.program.Inputs[i].Pos, f, true
+			b.child(id, unchosen)
 			return // whether the node is also down is irrelevant
 		}
 	}
@@ -82,9 +82,9 @@ func (b *builder) notGiven(id NodeID) {
 		b.down(id, n.Args[0], n.Time)
 	}
 	if n.Relation == b.program.Boot && n.Time > 1 {
-		quiet := about(NoRule, n.Goal)
-		quiet.Possible = true
-		b.child(id, quiet)
+		noRestart := about(NoRule, n.Goal)
+		noRestart.Possible = true
+		b.child(id, noRestart)
 	}
 }
 

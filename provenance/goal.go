@@ -9,6 +9,7 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/internal/base/nearest"
+	"molly/internal/base/numeral"
 )
 
 // Goal is a fact to explain, or a pattern in which zero Values match anything. [ParseGoal] parses
@@ -124,12 +125,7 @@ func (s *goalScanner) goal(p *datalog.Program, eot int) (Goal, error) {
 	return goalOf(relation, time, args), nil
 }
 
-func columns(n int) string {
-	if n == 1 {
-		return "1 column"
-	}
-	return fmt.Sprintf("%d columns", n)
-}
+func columns(n int) string { return numeral.Count(n, "column") }
 
 // example formats a sample goal for a relation, located at the program's first node if possible.
 func example(p *datalog.Program, r datalog.RelID, eot int) string {

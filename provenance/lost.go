@@ -9,6 +9,7 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
+	"molly/internal/base/numeral"
 )
 
 // LostSupport is a lost or late message, with the tuple that it would have delivered. It may stand
@@ -41,10 +42,10 @@ type UnsentMessage struct {
 func (l LostSupport) String() string {
 	if len(l.Sent) > 1 {
 		return fmt.Sprintf("the messages %s from %s to %s, sent at %s, were lost to %s: %s",
-			l.Relation, l.From, l.To, timeRanges(l.Sent, "…"), faultsWords(l.Faults), l.wouldDeliver())
+			l.Relation, l.From, l.To, numeral.Ranges(l.Sent), describeFaults(l.Faults), l.wouldDeliver())
 	}
 	text := fmt.Sprintf("the message %s from %s to %s, sent at %d, was lost to %s: it would have delivered %s at %d",
-		l.Relation, l.From, l.To, l.Sent[0], faultsWords(l.Faults), l.Tuple, l.at)
+		l.Relation, l.From, l.To, l.Sent[0], describeFaults(l.Faults), l.Tuple, l.at)
 	if l.Arrives > 0 {
 		held := ""
 		if f := l.Faults[0]; f.Time != l.Sent[0] {
@@ -67,7 +68,7 @@ func (l LostSupport) wouldDeliver() string {
 	case n == 1:
 		return "each would have delivered " + l.Tuple
 	case n <= listed:
-		return "they would have delivered " + strings.Join(tuples[:n-1], ", ") + " and " + tuples[n-1]
+		return "they would have delivered " + numeral.And(tuples)
 	default:
 		return fmt.Sprintf("they would have delivered %s and %d more", strings.Join(tuples[:listed], ", "), n-listed)
 	}
@@ -167,7 +168,7 @@ func (w *lossWalk) walk(root NodeID) {
 	w.visit(root, nil)
 	for i := 0; i < len(w.queue); i++ {
 		for _, c := range w.graph.Node(w.queue[i]).Children {
-			w.way(w.queue[i], c)
+			w.derivation(w.queue[i], c)
 		}
 	}
 	for i, goal := range w.goals {
@@ -185,8 +186,8 @@ func (w *lossWalk) visit(id NodeID, next *UnsentMessage) {
 	}
 }
 
-// way follows one successful or failed derivation of a goal.
-func (w *lossWalk) way(goal, id NodeID) {
+// derivation follows one successful or failed derivation of a goal.
+func (w *lossWalk) derivation(goal, id NodeID) {
 	next := w.next[goal]
 	switch way := w.graph.Node(id); way.Kind {
 	case Missing: // a tuple that matches a pattern
@@ -194,7 +195,7 @@ func (w *lossWalk) way(goal, id NodeID) {
 	case Grouped, Regrouped:
 		for _, c := range way.Children {
 			if !w.graph.Node(c).IsGoal() {
-				w.way(goal, c)
+				w.derivation(goal, c)
 			} else { // the group's actual value
 				w.visit(c, next)
 			}

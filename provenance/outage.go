@@ -10,29 +10,29 @@ import (
 // Outages: while a node is down, its rules do not fire, only observer rules derive tuples there,
 // and its stable tuples persist.
 
-// holdsOver reports whether a rule is the implicit one that carries stable tuples through an
+// isStorageRule reports whether a rule is the implicit one that carries stable tuples through an
 // outage.
-func (b *builder) holdsOver(rule *datalog.Rule) bool { return rule.ID >= len(b.program.Rules) }
+func (b *builder) isStorageRule(rule *datalog.Rule) bool { return rule.ID >= len(b.program.Rules) }
 
 // down adds a Down child if the location is down at that time, and reports whether it is.
-func (b *builder) down(parent NodeID, place datalog.Value, time int) bool {
-	if !b.isNode(place) {
+func (b *builder) down(parent NodeID, location datalog.Value, time int) bool {
+	if !b.isNode(location) {
 		return false
 	}
-	f, down := b.run.Scenario.OutageAt(place.Text(), time)
+	f, down := b.run.Scenario.OutageAt(location.Text(), time)
 	if !down {
 		return false
 	}
 	n := about(Down, Goal{datalog.Fact{Time: time}})
-	n.From, n.Fault, n.Possible = place, f, true
+	n.From, n.Fault, n.Possible = location, f, true
 	b.child(parent, n)
 	return true
 }
 
 // up adds an Up child for a location and time.
-func (b *builder) up(parent NodeID, place datalog.Value, time int) {
+func (b *builder) up(parent NodeID, location datalog.Value, time int) {
 	n := about(Up, Goal{datalog.Fact{Time: time}})
-	n.From = place
+	n.From = location
 	b.child(parent, n)
 }
 
@@ -47,23 +47,23 @@ func location(rule *datalog.Rule, vars []datalog.Value, head datalog.Value) data
 
 // observes reports whether a rule is an observer rule, which fires even at nodes that are down.
 func (b *builder) observes(rule *datalog.Rule) bool {
-	return rule.Timing == datalog.Deductive && b.watched[rule.Head.Relation] || b.program.GhostRule(rule)
+	return rule.Timing == datalog.Deductive && b.observerOnly[rule.Head.Relation] || b.program.GhostRule(rule)
 }
 
 // stopped reports whether a rule whose premises hold fails because a node is down or, for a stable
 // storage rule, because it is up.
 func (b *builder) stopped(rule *datalog.Rule, vars []datalog.Value, head datalog.Value, time, then int) bool {
-	down := func(place datalog.Value, at int) bool {
-		if !b.isNode(place) {
+	down := func(node datalog.Value, at int) bool {
+		if !b.isNode(node) {
 			return false
 		}
-		_, down := b.run.Scenario.OutageAt(place.Text(), at)
+		_, down := b.run.Scenario.OutageAt(node.Text(), at)
 		return down
 	}
 	switch {
 	case b.run.Spec.Restarts == 0 || b.observes(rule):
 		return false
-	case b.holdsOver(rule):
+	case b.isStorageRule(rule):
 		return !down(head, time)
 	case down(location(rule, vars, head), time):
 		return true
@@ -74,11 +74,12 @@ func (b *builder) stopped(rule *datalog.Rule, vars []datalog.Value, head datalog
 	return rule.Timing == datalog.Deductive || !stable || down(head, time)
 }
 
-// stops adds the Down or Up child that explains why such a rule fails. then is its head's time.
-func (b *builder) stops(blocked NodeID, rule *datalog.Rule, vars []datalog.Value, head datalog.Value, time, then int) {
+// addOutage adds the Down or Up child that explains why [builder.stopped] holds for a rule. then is the
+// time of the rule's head.
+func (b *builder) addOutage(blocked NodeID, rule *datalog.Rule, vars []datalog.Value, head datalog.Value, time, then int) {
 	switch {
 	case b.run.Spec.Restarts == 0 || b.observes(rule):
-	case b.holdsOver(rule):
+	case b.isStorageRule(rule):
 		b.up(blocked, head, time)
 	case b.down(blocked, location(rule, vars, head), time):
 	case rule.Timing != datalog.Asynchronous:

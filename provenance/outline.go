@@ -56,11 +56,11 @@ type Clause struct {
 	objects []string
 }
 
-// OutlineOptions limit an outline. Faults, inputs, their effects and guards exceed the limits if
-// they must.
+// OutlineOptions limit the size of an outline. Faults, inputs, their effects and guards are
+// included even if they exceed the limits.
 type OutlineOptions struct {
 	Lines, Tuples int
-	// Width, if not 0, is the number of characters after which a moment needs another line.
+	// Width, if not 0, is the line width in characters at which a moment wraps.
 	Width int
 	// Tuple formats a tuple in a moment of a node. The default is Dedalus syntax.
 	// node is empty for an input or a conflicting tuple.
@@ -142,7 +142,8 @@ func (s *Summary) Outline(options OutlineOptions) *Outline {
 				o.premises = append(o.premises, it)
 			}
 			next, step := o.render(), &o.Steps[it.step]
-			// A remote change of state gets a continuation line only if other steps leave room for it.
+			// A state change far from the essential steps may add a continuation line only in the
+			// second pass, after the other steps have been placed.
 			if it.premise != nil || !step.IsMessage() && it.distance > nearby && pass == 0 {
 				lines = min(lines, best.lines+len(next.Moments)-len(best.Moments))
 			}
@@ -160,7 +161,7 @@ func (s *Summary) Outline(options OutlineOptions) *Outline {
 	return best
 }
 
-// show selects a step. A message brings the other messages of its broadcast.
+// show selects a step and, if it is a message, the other messages of its broadcast.
 func (o *outliner) show(i int) {
 	o.shown[i] = true
 	for j := range o.Steps {

@@ -7,6 +7,7 @@ import (
 
 	"molly/datalog"
 	"molly/failure"
+	"molly/internal/base/numeral"
 )
 
 // sends describes a broadcast, and what happens to each of its messages.
@@ -23,7 +24,7 @@ func (p *phraser) sends(group []int) {
 		message.Args = slices.Concat([]datalog.Value{{}}, message.Args[1:])
 	}
 	p.out.tuples++
-	p.add(first, "", "sends "+p.Tuple(message, first.Receiver())+" to "+and(receivers))
+	p.add(first, "", "sends "+p.Tuple(message, first.Receiver())+" to "+numeral.And(receivers))
 	faulty := slices.DeleteFunc(slices.Clone(group), func(i int) bool { return len(p.Steps[i].Faults) == 0 })
 	for len(faulty) > 0 {
 		var same []int
@@ -39,7 +40,7 @@ func (p *phraser) sends(group []int) {
 		})
 		subject := "the message is "
 		if slices.Sort(to); len(to) > 1 {
-			subject = "the messages to " + and(to) + " are "
+			subject = "the messages to " + numeral.And(to) + " are "
 		} else if len(receivers) > 1 {
 			subject = "the message to " + to[0] + " is "
 		}
@@ -84,7 +85,7 @@ func (p *phraser) fault(step *Step) (text string) {
 			erased = append(erased, p.state(atTime(tuple, f.Time), false))
 		}
 		if erased != nil {
-			text += ", having lost " + and(erased)
+			text += ", having lost " + numeral.And(erased)
 		}
 	case f.Kind == failure.Declared:
 		p.out.tuples++
@@ -130,10 +131,11 @@ func (p *phraser) consequence(steps []int) string {
 	if len(nodes) > 1 {
 		tuple.Args, verb = slices.Concat([]datalog.Value{{}}, tuple.Args[1:]), "lack"
 	}
-	return fmt.Sprintf(", so %s %s %s at time %d", and(nodes), verb, p.Tuple(tuple, missing.Node), missing.Time)
+	return fmt.Sprintf(", so %s %s %s at time %d", numeral.And(nodes), verb, p.Tuple(tuple, missing.Node), missing.Time)
 }
 
-// follows reports whether the reader has just seen an effect. A diagram has no reading order.
+// follows reports whether the previous fault had the same effect. It is always false in a diagram,
+// which has no reading order.
 func (p *phraser) follows(effect *Step) bool { return p.Width > 0 && p.lastEffect == effect }
 
 // enabled names the tuple that holds because a message is absent.

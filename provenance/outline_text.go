@@ -9,6 +9,7 @@ import (
 
 	"molly/datalog"
 	"molly/failure"
+	"molly/internal/base/numeral"
 )
 
 // The size of the default cause.
@@ -18,7 +19,7 @@ const (
 	causeWidth  = 120
 )
 
-// Cause returns the default account of the violation: one line for each node and round that
+// Cause returns the default explanation of the violation: one line for each node and round that
 // matters, and then the conflict. It has at most 15 lines unless the faults and inputs need more.
 func (s *Summary) Cause() string {
 	nodeWidth, timeWidth := 0, len(fmt.Sprint(s.Violated.Time))
@@ -27,7 +28,7 @@ func (s *Summary) Cause() string {
 	}
 	notes, margin := newTimeline(s).notes(), len("time ")+timeWidth+nodeWidth+4
 	options := OutlineOptions{
-		Lines: causeLines - 1 - len(notes), Tuples: causeTuples - 1 - min(len(s.Conflict), mostListed+1),
+		Lines: causeLines - 1 - len(notes), Tuples: causeTuples - 1 - min(len(s.Conflict), maxListed+1),
 		Width: max(causeWidth-margin, causeWidth/2),
 	}
 	var b strings.Builder
@@ -98,7 +99,7 @@ func (o *outliner) render() *Outline {
 	return p.out
 }
 
-// phrase adds a moment: what triggers the node, what it knows, and what it does.
+// phrase adds a moment: the node's triggers, then the state that it reads, then its actions.
 func (p *phraser) phrase(steps []int) {
 	p.moment = Moment{Node: p.homes[steps[0]], Time: p.Steps[steps[0]].Time}
 	// A node that crashes still acts in that round, but its messages are lost.
@@ -112,7 +113,7 @@ func (p *phraser) phrase(steps []int) {
 		}
 	}
 	p.receipts()
-	p.knowledge(steps)
+	p.premiseClauses(steps)
 	actions := slices.DeleteFunc(slices.Clone(steps), func(i int) bool { return trigger(i) || crashes(i) })
 	slices.SortStableFunc(actions, func(i, j int) int {
 		a, b := &p.Steps[i], &p.Steps[j]
@@ -156,7 +157,7 @@ func (p *phraser) add(step *Step, verb, object string) *Clause {
 		len(clauses[n-1].objects) < 3 {
 		c := &clauses[n-1]
 		c.objects, c.Claims = append(c.objects, object), append(c.Claims, claims...)
-		c.Text = verb + and(c.objects)
+		c.Text = verb + numeral.And(c.objects)
 		return c
 	}
 	p.moment.Clauses = append(clauses, Clause{
@@ -165,7 +166,7 @@ func (p *phraser) add(step *Step, verb, object string) *Clause {
 	return &p.moment.Clauses[len(clauses)]
 }
 
-// spell formats a tuple and counts it.
+// spell formats a tuple and counts it toward the outline's limit.
 func (p *phraser) spell(f datalog.Fact) string {
 	p.out.tuples++
 	if slices.ContainsFunc(p.Conflict, func(c Claim) bool { return c.Holds && covers(c.Fact, f) }) {
@@ -234,12 +235,12 @@ func (p *phraser) receipts() {
 			object = "the duplicate " + object
 		}
 		senders = slices.Compact(slices.Sorted(slices.Values(senders)))
-		p.add(nil, "", verb+object+" from "+and(senders)).Redundant = hidden == nil && first.Kind == StepSent
+		p.add(nil, "", verb+object+" from "+numeral.And(senders)).Redundant = hidden == nil && first.Kind == StepSent
 	}
 }
 
-// knowledge names the selected premises of the steps.
-func (p *phraser) knowledge(steps []int) {
+// premiseClauses names the selected premises of the steps.
+func (p *phraser) premiseClauses(steps []int) {
 	var had, derived []datalog.Fact
 	for _, i := range steps {
 		p.walk(i, func(_ *Step, r *read, _ int) {
@@ -306,7 +307,7 @@ func (p *phraser) describe(group []int) {
 		object = p.state(step.Tuple, true)
 	}
 	if step.Conflicting && step.Kind == StepDerived && len(step.tests) > 0 && p.testsInContext(group[0]) {
-		rest += " because " + and(step.tests)
+		rest += " because " + numeral.And(step.tests)
 	}
 	if rest += p.consequence(group); rest != "" {
 		verb, object = "", verb+object+rest
@@ -339,9 +340,9 @@ func (p *phraser) reason(step *Step) string {
 	}
 	switch {
 	case parts != nil:
-		return " because " + and(parts)
+		return " because " + numeral.And(parts)
 	case step.Kind == StepBlocked:
-		return ", which needs " + and(step.Premises)
+		return ", which needs " + numeral.And(step.Premises)
 	case step.Kind == StepExpired && step.Premises == nil && step.Rule == NoRuleID:
 		return ", which no rule keeps"
 	case step.Kind == StepExpired && step.Premises == nil:
@@ -367,12 +368,4 @@ func repeats(step *Step, end int) string {
 		return fmt.Sprintf(", and this repeats %d times until time %d", len(times), last)
 	}
 	return ", and again at " + timeList(times)
-}
-
-// and joins words as an English list.
-func and(words []string) string {
-	if n := len(words); n > 1 {
-		return strings.Join(words[:n-1], ", ") + " and " + words[n-1]
-	}
-	return strings.Join(words, "")
 }

@@ -11,7 +11,7 @@ import (
 )
 
 // claim states whether a goal holds, and when.
-func (t *texter) claim(ids family) string {
+func (t *textWriter) claim(ids family) string {
 	n := t.graph.Node(ids[0])
 	tuple := t.tuple(ids)
 	switch {
@@ -27,11 +27,11 @@ func (t *texter) claim(ids family) string {
 }
 
 // claimWithPast is like claim, and also names the persistence rule. all is the result of withPast.
-func (t *texter) claimWithPast(ids, all family) string {
+func (t *textWriter) claimWithPast(ids, all family) string {
 	rule := ""
 	for _, id := range all {
-		if k, ok := t.keptFrom(id); ok {
-			rule = t.rule(t.graph.Node(k.way).Rule)
+		if k, ok := t.persistedFrom(id); ok {
+			rule = t.rule(t.graph.Node(k.derivation).Rule)
 		}
 	}
 	start := t.when(all[0])
@@ -48,7 +48,7 @@ func (t *texter) claimWithPast(ids, all family) string {
 }
 
 // short returns a goal's explanation if it fits on the goal's own line.
-func (t *texter) short(goals family, ways []family) (reason string, ok bool) {
+func (t *textWriter) short(goals family, ways []family) (reason string, ok bool) {
 	if len(ways) == 0 {
 		for _, id := range goals {
 			if n := t.graph.Node(id); n.Kind == Holds || n.Possible || n.Elided || !t.graph.Space {
@@ -67,8 +67,8 @@ func (t *texter) short(goals family, ways []family) (reason string, ok bool) {
 	return "", false
 }
 
-// way returns the heading line of a derivation.
-func (t *texter) way(parent, n *Node) string {
+// heading returns the heading line of a derivation.
+func (t *textWriter) heading(parent, n *Node) string {
 	text := t.rule(n.Rule)
 	switch {
 	case n.Kind == Blocked && (parent.Kind == Regrouped || parent.Kind == Grouped):
@@ -84,7 +84,7 @@ func (t *texter) way(parent, n *Node) string {
 }
 
 // binding shows the values of a rule's variables.
-func (t *texter) binding(n *Node) string {
+func (t *textWriter) binding(n *Node) string {
 	rule := t.graph.Program.Rule(n.Rule)
 	var parts []string
 	for i, v := range n.Vars {
@@ -96,7 +96,7 @@ func (t *texter) binding(n *Node) string {
 }
 
 // rule shows a rule and its position.
-func (t *texter) rule(id int) string {
+func (t *textWriter) rule(id int) string {
 	if id >= len(t.graph.Program.Rules) {
 		return "persisted on stable storage while the node is down"
 	}
@@ -109,13 +109,13 @@ func (t *texter) rule(id int) string {
 }
 
 // leaf describes a family of childless nodes.
-func (t *texter) leaf(ids family) string {
+func (t *textWriter) leaf(ids family) string {
 	n := t.graph.Node(ids[0])
 	switch n.Kind {
 	case Given:
 		return t.stated(n)
 	case Stated:
-		return fmt.Sprintf("%s is a fact of the program%s", t.tuple(ids), place(n.Fact))
+		return fmt.Sprintf("%s is a fact of the program%s", t.tuple(ids), cite(n.Fact))
 	case Crashed:
 		if f := n.Fault; f.Kind == failure.Outage {
 			return t.outage(f)
@@ -131,14 +131,14 @@ func (t *texter) leaf(ids family) string {
 	case Up:
 		return fmt.Sprintf("%s is not down at %s, so stable storage does not apply", show(n.From), t.times(ids))
 	case Unchosen:
-		return "an input that was not supplied" + place(n.Fact)
+		return "an input that was not supplied" + cite(n.Fact)
 	case Lost:
 		if n.Fault.Kind == failure.Outage {
 			return t.cross() + t.messages(ids, fmt.Sprintf("would arrive at %d, when %s is down", n.At, show(n.To)), fmt.Sprintf("would arrive when %s is down", show(n.To)))
 		}
 		by := "to omissions"
 		if len(ids) == 1 || n.Fault.Kind == failure.Crash {
-			by = "to " + faultWords(n.Fault)
+			by = "to " + describeFault(n.Fault)
 		}
 		return t.cross() + t.messages(ids, "is lost "+by, "are lost "+by)
 	case NoNode:
@@ -167,7 +167,7 @@ func (t *texter) leaf(ids family) string {
 }
 
 // messages describes one or more messages, with the singular or plural predicate.
-func (t *texter) messages(ids family, one, many string) string {
+func (t *textWriter) messages(ids family, one, many string) string {
 	n := t.graph.Node(ids[0])
 	if len(ids) == 1 {
 		return fmt.Sprintf("the message from %s to %s, sent at %d, %s", show(n.From), show(n.To), n.Time, one)
@@ -176,15 +176,15 @@ func (t *texter) messages(ids family, one, many string) string {
 }
 
 // stated describes the source of a base fact.
-func (t *texter) stated(n *Node) string {
+func (t *textWriter) stated(n *Node) string {
 	p := t.graph.Program
 	switch {
 	case n.Fault.IsChoice():
-		return n.Fault.Node + place(n.Fact)
+		return n.Fault.Node + cite(n.Fact)
 	case n.Fault.Kind.IsDeclared():
-		return "the fault " + n.Fault.String() + place(n.Fact)
+		return "the fault " + n.Fault.String() + cite(n.Fact)
 	case n.Fault.Kind.OfInput():
-		return "a supplied input" + place(n.Fact)
+		return "a supplied input" + cite(n.Fact)
 	case n.Relation == p.Boot && n.Time == 1:
 		return "initial boot"
 	case n.Relation == p.Boot:
@@ -194,11 +194,11 @@ func (t *texter) stated(n *Node) string {
 	case n.Relation == p.Now:
 		return "the current time"
 	}
-	return "a fact of the program" + place(n.Fact)
+	return "a fact of the program" + cite(n.Fact)
 }
 
 // outage describes how long a node is down.
-func (t *texter) outage(f failure.Fault) string {
+func (t *textWriter) outage(f failure.Fault) string {
 	if f.Until == f.Time+1 {
 		return fmt.Sprintf("%s is down at %d", show(datalog.String(f.Node)), f.Time)
 	}
@@ -206,7 +206,7 @@ func (t *texter) outage(f failure.Fault) string {
 }
 
 // arrives describes the arrival of messages, with the time if it is unusual.
-func (t *texter) arrives(ids family) string {
+func (t *textWriter) arrives(ids family) string {
 	n := t.graph.Node(ids[0])
 	if n.Fault == (failure.Fault{}) {
 		return t.messages(ids, "arrives", "arrive")
@@ -229,7 +229,7 @@ func arrival(n *Node) (one, many string) {
 }
 
 // lateness returns the predicates for a message that arrives at the wrong time.
-func (t *texter) lateness(n *Node) (one, many string) {
+func (t *textWriter) lateness(n *Node) (one, many string) {
 	switch {
 	case n.Fault == (failure.Fault{}):
 		return fmt.Sprintf("arrives at %d only", n.At), "arrive only on time"
@@ -240,7 +240,7 @@ func (t *texter) lateness(n *Node) (one, many string) {
 }
 
 // noRule explains why nothing derives a tuple.
-func (t *texter) noRule(ids family) string {
+func (t *textWriter) noRule(ids family) string {
 	n := t.graph.Node(ids[0])
 	p := t.graph.Program
 	concluded, stated := false, false
@@ -268,7 +268,7 @@ func (t *texter) noRule(ids family) string {
 
 // tuple formats a tuple with its times. Crash tuples are timeless; a family of them differs in the
 // crash time and the observer.
-func (t *texter) tuple(ids family) string {
+func (t *textWriter) tuple(ids family) string {
 	n := t.graph.Node(ids[0])
 	if t.purpose(n) != "" {
 		return t.helperTuple(ids)

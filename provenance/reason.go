@@ -1,6 +1,7 @@
 package provenance
 
 import (
+	"cmp"
 	"maps"
 	"math"
 	"slices"
@@ -69,11 +70,7 @@ func (c *chooser) settle(members []int) {
 		c.update(NodeID(members[0]))
 		return
 	}
-	missing := false
-	for _, m := range members {
-		missing = missing || c.graph.Nodes[m].Kind == Missing
-	}
-	if missing {
+	if slices.ContainsFunc(members, func(m int) bool { return c.graph.Nodes[m].Kind == Missing }) {
 		c.settleMissing(members)
 		return
 	}
@@ -165,47 +162,30 @@ func (c *chooser) cheapest(children []NodeID) []NodeID {
 	if len(children) == 0 {
 		return nil
 	}
-	best := slices.MinFunc(children, func(x, y NodeID) int {
-		switch a, b := c.cost[x], c.cost[y]; {
-		case a < b:
-			return -1
-		case a > b:
-			return 1
-		}
-		return 0
-	})
-	return []NodeID{best}
+	byCost := func(x, y NodeID) int { return cmp.Compare(c.cost[x], c.cost[y]) }
+	return []NodeID{slices.MinFunc(children, byCost)}
 }
 
 // obstacles returns the premises that can explain a Blocked node. A message loss does not count if
 // the message was never sent.
 func (c *chooser) obstacles(n *Node) []NodeID {
-	var list []NodeID
-	for _, ch := range n.Children {
-		if k := c.graph.Node(ch).Kind; k != Lost && k != OtherTime {
-			list = append(list, ch)
-		}
-	}
-	if len(list) == 0 {
-		return n.Children
-	}
-	return list
+	return c.prefer(n.Children, func(ch *Node) bool { return ch.Kind != Lost && ch.Kind != OtherTime })
 }
 
 // possible returns the derivations of a Missing goal that some admissible scenario has, or all if
-// there are none.
+// there are none, as for a crash or an outage.
 func (c *chooser) possible(n *Node) []NodeID {
 	if !n.Possible {
 		return n.Children
 	}
-	var list []NodeID
-	for _, ch := range n.Children {
-		if c.graph.Node(ch).Possible {
-			list = append(list, ch)
-		}
-	}
-	if len(list) == 0 { // a crash or an outage
-		return n.Children
+	return c.prefer(n.Children, func(ch *Node) bool { return ch.Possible })
+}
+
+// prefer returns the children that satisfy a test, or all children if none does.
+func (c *chooser) prefer(children []NodeID, test func(*Node) bool) []NodeID {
+	list := slices.DeleteFunc(slices.Clone(children), func(ch NodeID) bool { return !test(c.graph.Node(ch)) })
+	if len(list) == 0 {
+		return children
 	}
 	return list
 }

@@ -50,7 +50,7 @@ var helperClaims = map[datalog.Purpose][2]string{
 }
 
 // helperClaim is the predicate for a tuple of a helper relation.
-func (t *texter) helperClaim(n *Node) string {
+func (t *textWriter) helperClaim(n *Node) string {
 	if claim := helperClaims[t.purpose(n)][n.Kind]; claim != "" {
 		return claim
 	}
@@ -104,12 +104,12 @@ var nodeSubjects = map[datalog.Purpose]string{
 	datalog.StepHelper: "the clock of %s", datalog.OffsetHelper: "the clock of %s", datalog.FailingHelper: "%s",
 }
 
-func (t *texter) purpose(n *Node) datalog.Purpose {
+func (t *textWriter) purpose(n *Node) datalog.Purpose {
 	return t.graph.Program.Relations[n.Relation].Purpose
 }
 
 // helperTuple is tuple for a helper relation, in terms of the relation that it serves.
-func (t *texter) helperTuple(ids family) string {
+func (t *textWriter) helperTuple(ids family) string {
 	n, p := t.graph.Node(ids[0]), t.graph.Program
 	helper := p.Relations[n.Relation]
 	subject := cmp.Or(countText(p, n.Relation, n.Args), helper.For)
@@ -127,7 +127,7 @@ func (t *texter) helperTuple(ids family) string {
 
 // choiceReasons replaces the generated rules that resolve a choice by the options and inputs that
 // they read.
-func (t *texter) choiceReasons(ways []family) (reasons []family) {
+func (t *textWriter) choiceReasons(ways []family) (reasons []family) {
 	for _, w := range ways {
 		if kind := t.graph.Node(w[0]).Kind; kind != Fired && kind != Blocked {
 			continue

@@ -81,8 +81,8 @@ type Step struct {
 	Faults []failure.Fault
 	// Erased lists the state that matters and that an outage erases because it is not stable.
 	Erased []datalog.Fact
-	// Effects is the causal chain from the fault to the violation. Each claim is true in this
-	// run and false in the run without the fault.
+	// Effects is the causal chain from the fault to the violation. Each claim is true in this run
+	// and false in the run without the fault.
 	Effects []Claim
 
 	// Causes are the steps that this step depends on, as indices into Summary.Steps.
@@ -95,9 +95,9 @@ type Step struct {
 	Repeats []int
 
 	reads     []read   // the positive premises that hold
-	obstacles []Claim  // the atoms that fail; of a crash, the tuples that no longer count
-	tests     []string // the comparisons that hold; of a blocked or expired step, those that fail
-	affected  bool     // it does not occur without one of the faults or inputs
+	obstacles []Claim  // the failing atoms; for a crash, the tuples that the invariant now ignores
+	tests     []string // the comparisons that hold; for a blocked or expired step, those that fail
+	affected  bool     // removing one of the faults or inputs removes this step
 	final     bool     // the message is lost, and its sender is live but never sends it again
 	setup     bool     // it only establishes the initial state
 	distance  float64  // from the nearest essential step; see rank
@@ -165,7 +165,7 @@ func (s *Summary) Changes() []Change {
 				}
 			}
 		}
-		// An event that recurs in the conflict matters as much as state.
+		// A transient tuple that also appears in the conflict is marked like a state change.
 		recurs := slices.ContainsFunc(s.Conflict, func(claim Claim) bool { return covers(claim.Fact, step.Tuple) })
 		switch {
 		case len(step.Erased) > 0:

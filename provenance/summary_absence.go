@@ -18,7 +18,7 @@ type attempt struct {
 // failedAttempts lists the derivations of a goal by a rule that fail in the rule's body. Those
 // that fail by a fault are left to attributeFaults. bind, if not nil, restricts the binding.
 func (s *slicer) failedAttempts(rule *datalog.Rule, goal datalog.Fact, bind func(*assignment) bool) (list []attempt) {
-	time := goal.Time - concludes(rule, 0)
+	time := goal.Time - headTime(rule, 0)
 	start, unifies := unify(rule, goal.Args)
 	if !unifies || time < 1 || bind != nil && !bind(&start) || contradicts(rule, start.vars) {
 		return nil
@@ -69,8 +69,8 @@ func (s *slicer) satisfied(a attempt) (list []eval.FactID) {
 	return list
 }
 
-// blocked records a failed attempt, and what the node has instead of the missing premises.
-// It returns nil if another rule or binding derives the tuple.
+// blocked records a failed attempt, with the tuples that the node has instead of the missing
+// premises. It returns nil if another rule or binding derives the tuple.
 func (s *slicer) blocked(a attempt, levels int) *event {
 	head := a.goal
 	head.Args = groupOf(a.rule, s.message(a.rule, a.vars))
@@ -158,7 +158,8 @@ func (s *slicer) lacking(pattern datalog.Fact, levels int) *event {
 	return nil
 }
 
-// nearMiss records that a view would hold, and so disable a rule, but for one comparison.
+// nearMiss records a derivation of a negated view that fails at only one comparison. Had it
+// succeeded, it would have disabled the rule that negates the view.
 func (s *slicer) nearMiss(pattern datalog.Fact) *event {
 	if s.static[pattern.Relation] || s.purpose(pattern.Relation) != "" || s.steps > maxStallSteps {
 		return nil
@@ -181,7 +182,7 @@ func (s *slicer) otherValue(pattern datalog.Fact) (eval.FactID, bool) {
 		if !rule.Aggregates() {
 			continue
 		}
-		if f, ok := s.instead(rule, pattern.Time-concludes(rule, 0), pattern.Args); ok {
+		if f, ok := s.actualAggregate(rule, pattern.Time-headTime(rule, 0), pattern.Args); ok {
 			return f, true
 		}
 	}
@@ -246,14 +247,14 @@ func (s *slicer) ended(pattern datalog.Fact) *event {
 	// The best reason is a rule that would keep the tuple if a guard did not stop it.
 	for _, rule := range s.rulesOf(last.Relation) {
 		for _, a := range s.failedAttempts(rule, gone, nil) {
-			if rule.Timing == datalog.Inductive && len(a.missing()) == 0 || persists(rule) && !s.holdsOver(rule) {
+			if rule.Timing == datalog.Inductive && len(a.missing()) == 0 || persists(rule) && !s.isStorageRule(rule) {
 				e.Time = a.time
 				s.addObstacles(e, a, s.ended)
 				return e
 			}
 		}
 	}
-	if !derived || s.holdsOver(d.rule) {
+	if !derived || s.isStorageRule(d.rule) {
 		return e
 	}
 	in := s.deciding(d)[0]

@@ -38,7 +38,7 @@ func (s *slicer) conflict(violated datalog.Fact) {
 			e = s.missing(c.Fact)
 			loss := s.ended(c.Fact)
 			e.causes = append(e.causes, loss)
-			// The change of state behind the loss is essential.
+			// Find the state change that caused the loss, and mark it as essential.
 			for loss != nil && loss.Kind == StepExpired && (loss.View || loss.ReplacedBy != nil) && len(loss.causes) > 1 {
 				loss = loss.causes[len(loss.causes)-1]
 			}
@@ -90,7 +90,7 @@ func (s *slicer) postcondition(post datalog.Fact) {
 	}
 	if best != nil {
 		for _, f := range s.blockers(*best) {
-			if s.partOfInvariant(f) { // such as "two nodes disagree", which needs no precondition
+			if s.partOfInvariant(f) { // a negated helper such as "two nodes disagree" explains the violation alone
 				s.unfold(f)
 				return
 			}
@@ -115,8 +115,8 @@ func (s *slicer) postcondition(post datalog.Fact) {
 	s.out.Invariant = best.rule.ID
 }
 
-// partOfInvariant reports whether a fact is the invariant's own, as opposed to a node's state.
-// That includes helper relations that look at several nodes.
+// partOfInvariant reports whether a fact belongs to the invariant instead of a node's state. That
+// includes helper relations that read several nodes.
 func (s *slicer) partOfInvariant(f eval.FactID) bool {
 	fact := s.run.Fact(f)
 	d, ok := s.derive(f)
@@ -125,7 +125,7 @@ func (s *slicer) partOfInvariant(f eval.FactID) bool {
 		return false
 	case fact.Relation == s.program.Never || fact.Relation == s.program.Pre:
 		return true
-	case !s.watched[fact.Relation] || s.static[fact.Relation]:
+	case !s.observerOnly[fact.Relation] || s.static[fact.Relation]:
 		return false
 	}
 	return !s.nodes[locationOf(fact)] || slices.ContainsFunc(d.rule.Body, func(l datalog.Literal) bool {

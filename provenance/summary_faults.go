@@ -109,7 +109,7 @@ func (s *slicer) trace(other *builder, c Claim, fault failure.Fault) {
 	slices.Reverse(chain)
 	e := s.faultAt(chain[0].by, fault, other.run.Scenario)
 	if len(e.Faults) > 0 && e.Faults[0] != fault {
-		s.roots = append(s.roots, s.fault(fault)) // the chain ends at a redundant fault that this one backs up
+		s.roots = append(s.roots, s.fault(fault)) // the chain ends at a redundant fault that masks this one
 	} else if e.Effects == nil {
 		for i, c := range chain { // a persisted difference is listed once
 			repeated := i > 0 && chain[i-1].Holds == c.Holds && covers(c.Fact, chain[i-1].Fact)
@@ -127,8 +127,8 @@ func (s *slicer) trace(other *builder, c Claim, fault failure.Fault) {
 	s.addEffects(e, chain)
 }
 
-// addEffects adds a causal chain to the slice. Of a series of absences it keeps the first if a
-// tuple blocks it, and one that represents the series.
+// addEffects adds a causal chain to the slice. From each run of consecutive absences it keeps one
+// representative, and also the first if a tuple blocks it.
 func (s *slicer) addEffects(cause *event, chain []effect) {
 	s.roots = append(s.roots, cause)
 	add := func(e *event) {
@@ -144,19 +144,19 @@ func (s *slicer) addEffects(cause *event, chain []effect) {
 	var absences []datalog.Fact
 	flush := func() {
 		if len(absences) > 0 {
-			add(s.missing(s.telling(absences)))
+			add(s.missing(s.representative(absences)))
 		}
 		absences = nil
 	}
 	for i, c := range chain {
 		if !c.Holds && i > 0 && chain[i-1].Holds && c.by.rule.Body[c.literal].Kind == datalog.Negative {
-			if s.program.BuiltIn(chain[i-1].Relation) && s.watched[c.Relation] {
+			if s.program.BuiltIn(chain[i-1].Relation) && s.observerOnly[c.Relation] {
 				s.disqualify(cause, c.by)
 			} else {
 				add(s.prevented(c))
 			}
 		}
-		if tuple, public := s.public(c.Fact); !c.Holds && public && !s.has(tuple) && !s.verdict(tuple.Relation) {
+		if tuple, public := s.inSource(c.Fact); !c.Holds && public && !s.has(tuple) && !s.isInvariant(tuple.Relation) {
 			absences = append(absences, tuple)
 		}
 		for _, claim := range s.out.Conflict {
@@ -177,9 +177,9 @@ func (s *slicer) addEffects(cause *event, chain []effect) {
 	flush()
 }
 
-// telling picks the absence that best represents a series: the last persistent state at the node
+// representative picks the absence that best represents a series: the last persistent state at the node
 // where the series begins, or else the last persistent state, or else the last tuple.
-func (s *slicer) telling(absences []datalog.Fact) datalog.Fact {
+func (s *slicer) representative(absences []datalog.Fact) datalog.Fact {
 	weight := func(f datalog.Fact) int {
 		switch {
 		case !s.kept[f.Relation]:
@@ -191,7 +191,7 @@ func (s *slicer) telling(absences []datalog.Fact) datalog.Fact {
 	}
 	best := absences[0]
 	for _, f := range absences {
-		advanced := covers(withoutNumbers(best), f) && !covers(best, f) // a counter's first value tells more
+		advanced := covers(withoutNumbers(best), f) && !covers(best, f) // prefer a counter's first value
 		if weight(f) >= weight(best) && !advanced {
 			best = f
 		}
@@ -209,16 +209,16 @@ func (s *slicer) disqualify(crash *event, at *divergence) {
 	}
 }
 
-// verdict reports whether a relation is pre, post or never.
-func (s *slicer) verdict(r datalog.RelID) bool {
+// isInvariant reports whether a relation is pre, post or never.
+func (s *slicer) isInvariant(r datalog.RelID) bool {
 	return r == s.program.Pre || r == s.program.Post || r == s.program.Never
 }
 
 // prevented records that a tuple blocks a firing of the other run.
 func (s *slicer) prevented(c effect) *event {
-	tuple, public := s.public(c.Fact)
+	tuple, public := s.inSource(c.Fact)
 	switch {
-	case !public || s.has(tuple) || s.verdict(tuple.Relation) || c.by.has == s.builder:
+	case !public || s.has(tuple) || s.isInvariant(tuple.Relation) || c.by.has == s.builder:
 		return nil
 	case s.state[tuple.Relation] && s.has(atTime(tuple, tuple.Time-1)):
 		return s.ended(tuple)
@@ -275,13 +275,13 @@ func (s *slicer) faultAt(at *divergence, fault failure.Fault, shared failure.Sce
 // run shows what the node would have had in its first round down.
 func (s *slicer) noteErased(outage *event, other *builder, chain []effect) {
 	for _, c := range chain {
-		tuple, public := s.public(c.Fact)
+		tuple, public := s.inSource(c.Fact)
 		if !public || !s.state[tuple.Relation] || !s.volatile(tuple.Relation) || locationOf(tuple) != outage.Node {
 			continue
 		}
 		found := other.find(atTime(tuple, outage.Time))
 		if c.Holds { // the node started over with another value
-			found = other.find(s.slot(atTime(tuple, outage.Time)))
+			found = other.find(s.keyPattern(atTime(tuple, outage.Time)))
 		}
 		if len(found) != 1 || s.has(other.run.Fact(found[0])) {
 			continue
@@ -300,7 +300,7 @@ func (s *slicer) noteErased(outage *event, other *builder, chain []effect) {
 		} else if in := other.deciding(d)[0]; len(s.obstacles(other.run, in, in.Time)) == 0 {
 			write := s.firing(other.run, in)
 			write.Kind, write.Tuple = StepDiscarded, erased
-			outage.erases(erased, cmp.Or(ticks(write), s.record(write)))
+			outage.erases(erased, cmp.Or(counterStart(write), s.record(write)))
 		}
 	}
 }
@@ -317,7 +317,7 @@ func (s *slicer) messageFault(at *divergence, shared failure.Scenario) *event {
 				continue
 			}
 			e := s.firing(at.has.run, at.instantiation)
-			if e.suffers(f, d); !f.Kind.OfLink() && f.Time <= e.Time {
+			if e.setFault(f, d); !f.Kind.OfLink() && f.Time <= e.Time {
 				e.causes = append(e.causes, s.fault(f))
 			}
 			e.final = !s.out.Violated.Holds && at.Time+1 < s.horizon && s.live(from, s.horizon) &&
@@ -331,8 +331,8 @@ func (s *slicer) messageFault(at *divergence, shared failure.Scenario) *event {
 	return nil
 }
 
-// suffers makes a message the victim of a fault.
-func (e *event) suffers(f failure.Fault, d failure.Delivery) {
+// setFault marks a message event as lost, delayed or duplicated by a fault.
+func (e *event) setFault(f failure.Fault, d failure.Delivery) {
 	e.Kind, e.Faults, e.Tuple.Time = StepLost, []failure.Fault{f}, d.Time
 	if f.Kind == failure.Late {
 		e.Kind = StepDelayed

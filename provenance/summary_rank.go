@@ -131,8 +131,8 @@ func trueFirst(a, b bool) int {
 }
 
 // rank orders the steps by their distance from the conflict and from the faults, inputs and guards,
-// measured in rounds of a node, so that the steps between the two come first. Steps that repeat a
-// nearer step or only set up the initial state count as further.
+// so that the steps between the two come first. The unit of distance is one round of one node.
+// Steps that repeat a nearer step or only set up the initial state get a penalty.
 func rank(events []*event) {
 	neighbours := map[*event][]*event{}
 	connect := func(a, b *event) { neighbours[a], neighbours[b] = append(neighbours[a], b), append(neighbours[b], a) }
@@ -209,7 +209,7 @@ func spread(distance map[*event]float64, events []*event, neighbours map[*event]
 	}
 }
 
-// essential reports whether a step is in every account of the violation.
+// essential reports whether every explanation of the violation must include a step.
 func (e *event) essential() bool {
 	return e.Conflicting || len(e.Faults) > 0 || e.Kind == StepInput || e.guard
 }

@@ -31,7 +31,7 @@ type slicer struct {
 type event struct {
 	Step
 	causes []*event // may contain nil
-	// nearMisses are causes, too, but do not make a view or a counter a new event.
+	// nearMisses are also causes, but are ignored when deciding whether a view or counter changed.
 	nearMisses []*event
 	// internal marks an event that is not a step of its own, such as a tuple of a helper relation.
 	// Its effects inherit its causes.
@@ -50,8 +50,8 @@ func newSlicer(ctx context.Context, run *eval.Run, horizon int) *slicer {
 		times: map[string][]int{}, unfolded: map[eval.FactID]bool{},
 	}
 	for i := range p.Rules {
-		if r := &p.Rules[i]; r.Timing == datalog.Inductive && r.Pos.IsValid() { // not a rule of a fault
-			stored, _ := s.public(datalog.Fact{Relation: r.Head.Relation})
+		if r := &p.Rules[i]; r.Timing == datalog.Inductive && r.Pos.IsValid() { // rules generated for faults have no position
+			stored, _ := s.inSource(datalog.Fact{Relation: r.Head.Relation})
 			s.state[stored.Relation] = true
 			s.kept[stored.Relation] = s.kept[stored.Relation] || s.carries(r)
 		}
@@ -92,7 +92,7 @@ func staticRelations(p *datalog.Program) []bool {
 func (s *slicer) newEvent(kind StepKind, f datalog.Fact) *event {
 	e := &event{Step: Step{Kind: kind, Time: f.Time, Rule: NoRuleID, KeptBy: NoRuleID}}
 	var public bool
-	e.Tuple, public = s.public(f)
+	e.Tuple, public = s.inSource(f)
 	e.State, e.internal = s.state[e.Tuple.Relation], !public
 	if node := locationOf(f); s.nodes[node] {
 		e.Node = node
@@ -141,13 +141,13 @@ func (s *slicer) origin(f eval.FactID) *event {
 	}
 	if p, ok := s.continued(f, d); ok {
 		e := s.gained(p)
-		if e != nil && s.carries(d.rule) && !s.holdsOver(d.rule) {
+		if e != nil && s.carries(d.rule) && !s.isStorageRule(d.rule) {
 			e.KeptBy = d.rule.ID
 		}
 		return e
 	}
 	e := s.derived(fact, d)
-	if counter := ticks(e); counter != nil && d.rule.Timing == datalog.Inductive {
+	if counter := counterStart(e); counter != nil && d.rule.Timing == datalog.Inductive {
 		return counter
 	}
 	// A view is unchanged if the same rule derived it from the same events a round earlier.
@@ -163,7 +163,7 @@ func (s *slicer) origin(f eval.FactID) *event {
 // continued finds the fact that a derivation merely continues: the same tuple in the previous
 // round or in a helper relation.
 func (s *slicer) continued(f eval.FactID, d derivation) (eval.FactID, bool) {
-	fact, _ := s.public(s.run.Fact(f))
+	fact, _ := s.inSource(s.run.Fact(f))
 	if before := s.find(atTime(fact, fact.Time-1)); d.rule.Timing == datalog.Inductive && len(before) > 0 &&
 		(s.kept[fact.Relation] || s.reads(d, before[0], 3)) {
 		return before[0], true
@@ -172,16 +172,16 @@ func (s *slicer) continued(f eval.FactID, d derivation) (eval.FactID, bool) {
 		return 0, false
 	}
 	for _, p := range d.firings[0].Premises {
-		if premise, _ := s.public(s.run.Fact(p)); covers(premise, fact) {
+		if premise, _ := s.inSource(s.run.Fact(p)); covers(premise, fact) {
 			return p, true
 		}
 	}
 	return 0, false
 }
 
-// ticks returns the event that started a counter, if an event only advances that counter and
+// counterStart returns the event that started a counter, if an event only advances that counter and
 // depends on nothing else.
-func ticks(e *event) *event {
+func counterStart(e *event) *event {
 	for cause := e; cause == e || cause.View; {
 		var only *event
 		for _, c := range cause.causes {
@@ -279,7 +279,7 @@ func (s *slicer) firing(source *eval.Run, in instantiation) *event {
 	e.Kind, e.Node = StepSent, show(source.Sender(in.id))
 	for _, d := range s.run.Scenario.Deliveries(s.run.Spec, e.Node, e.Receiver(), in.Time) {
 		if d.Time == in.Then && d.By != (failure.Fault{}) && !d.Lost {
-			e.suffers(d.By, d)
+			e.setFault(d.By, d)
 			break
 		}
 	}
@@ -334,7 +334,7 @@ func (s *slicer) noteOverwrite(e *event) {
 		return
 	}
 	old, ok := s.counterpart(e.Tuple, e.Tuple.Time-1)
-	if ok && s.gained(old) != ticks(e) && regresses(s.run.Fact(old), e.Tuple) {
+	if ok && s.gained(old) != counterStart(e) && regresses(s.run.Fact(old), e.Tuple) {
 		e.Replaces, e.causes = new(s.run.Fact(old)), append(e.causes, s.gained(old))
 	}
 }
@@ -342,7 +342,7 @@ func (s *slicer) noteOverwrite(e *event) {
 // counterpart finds the one tuple that has the key of f at an adjacent time but does not hold at
 // the time of f.
 func (s *slicer) counterpart(f datalog.Fact, time int) (eval.FactID, bool) {
-	others := slices.DeleteFunc(s.find(s.slot(atTime(f, time))), func(other eval.FactID) bool {
+	others := slices.DeleteFunc(s.find(s.keyPattern(atTime(f, time))), func(other eval.FactID) bool {
 		return s.has(atTime(s.run.Fact(other), f.Time))
 	})
 	if len(others) != 1 || s.has(atTime(f, time)) {
@@ -351,9 +351,9 @@ func (s *slicer) counterpart(f datalog.Fact, time int) (eval.FactID, bool) {
 	return others[0], true
 }
 
-// slot returns the pattern of the tuples that have the key of f. Without a declared key, the key is
+// keyPattern returns the pattern of the tuples that have the key of f. Without a declared key, the key is
 // the location.
-func (s *slicer) slot(f datalog.Fact) datalog.Fact {
+func (s *slicer) keyPattern(f datalog.Fact) datalog.Fact {
 	f.Args = slices.Clone(f.Args)
 	for column := range f.Args {
 		if column > 0 && !slices.Contains(s.program.Relations[f.Relation].Key, column) {
@@ -373,8 +373,8 @@ func regresses(old, next datalog.Fact) bool {
 	return false
 }
 
-// routine reports whether a true comparison adds nothing to the tuples beside it. Thresholds and
-// the protocol's ties, which may be the mistake, are not routine.
+// routine reports whether a true comparison is too obvious to print beside its tuples. Thresholds
+// and ties in protocol rules are never routine, because they may be the bug.
 func (s *slicer) routine(in instantiation, l datalog.Literal) bool {
 	if l.Kind != datalog.Comparison || s.comparesCount(in.rule, l) || l.Left.Kind == datalog.Expression || l.Right.Kind == datalog.Expression {
 		return false
@@ -387,7 +387,7 @@ func (s *slicer) routine(in instantiation, l datalog.Literal) bool {
 	case datalog.Greater:
 		return l.Right.Value == datalog.Int(0)
 	}
-	return s.watched[in.rule.Head.Relation] && l.Left.Kind == datalog.Variable &&
+	return s.observerOnly[in.rule.Head.Relation] && l.Left.Kind == datalog.Variable &&
 		l.Right.Kind == datalog.Variable && in.vars[l.Left.Var] == in.vars[l.Right.Var]
 }
 

@@ -16,15 +16,15 @@ const (
 	maxGuards      = 3
 	maxStallRounds = 64      // the last rounds of a run, in which attempts are examined
 	maxStallSteps  = 300_000 // facts matched in the search
-	guardLevels    = 2       // of views that explain a guard's missing premise
+	guardLevels    = 2       // levels of views to expand when explaining a guard's missing premise
 )
 
-// guard is an attempt that got under way, or state that was lost.
+// guard is a reason for a stall: a rule that was triggered but failed, or state that was lost.
 type guard struct {
 	attempts []attempt // the same failure in successive rounds
 	lost     *event
-	class    int  // lower is more telling
-	cyclic   bool // it keeps another guard's blocker in place
+	class    int  // lower classes are more informative
+	cyclic   bool // it blocks the removal of another guard's blocker, which is a deadlock
 }
 
 func (g guard) last() attempt { return g.attempts[len(g.attempts)-1] }
@@ -125,12 +125,12 @@ func (q *stallSearch) misaddressed() *event {
 	return nil
 }
 
-// nearest records how far the run did get: for the first absent patterns whose relations have other
-// tuples, the latest tuple that shares the most values with the pattern.
+// nearest records the partial progress of the run: for the first absent patterns whose relations
+// have other tuples, the latest tuple that shares the most values with the pattern.
 func (q *stallSearch) nearest() (list []*event) {
 	for _, pattern := range q.queue {
 		var best *event
-		most := -1
+		maxShared := -1
 		for t := max(1, q.horizon-maxStallRounds); t <= q.horizon; t++ {
 			for _, f := range q.run.At(pattern.Relation, t) {
 				args, shared := q.run.Args(f), 0
@@ -139,9 +139,9 @@ func (q *stallSearch) nearest() (list []*event) {
 						shared++
 					}
 				}
-				if shared >= most && !q.partOfInvariant(f) {
-					if e := q.gained(f); e != nil && !e.essential() && (shared > most || e.Time > best.Time) {
-						best, most = e, shared
+				if shared >= maxShared && !q.partOfInvariant(f) {
+					if e := q.gained(f); e != nil && !e.essential() && (shared > maxShared || e.Time > best.Time) {
+						best, maxShared = e, shared
 					}
 				}
 			}
@@ -155,13 +155,13 @@ func (q *stallSearch) nearest() (list []*event) {
 
 func notNil(e *event) bool { return e != nil }
 
-// best records the most telling guards, one for each rule. A node that only waits is shown if
+// best records the most informative guards, one for each rule. A node that only waits is shown if
 // nothing else explains the absence.
 func (q *stallSearch) best(unexplained bool) (list []*event) {
 	slices.SortStableFunc(q.guards, func(a, b guard) int { return a.class - b.class })
-	telling := false // a rejected message or lost state makes the other guards superfluous
+	decisive := false // a rejected message or lost state makes the other guards superfluous
 	for _, g := range q.guards {
-		if len(list) == maxGuards || g.class >= failsTest && telling || g.class == waits && (!unexplained || list != nil) {
+		if len(list) == maxGuards || g.class >= failsTest && decisive || g.class == waits && (!unexplained || list != nil) {
 			break
 		}
 		e := g.lost
@@ -182,7 +182,7 @@ func (q *stallSearch) best(unexplained bool) (list []*event) {
 		if g.cyclic || !slices.ContainsFunc(list, func(o *event) bool {
 			return o.Rule == e.Rule && o.Tuple.Relation == e.Tuple.Relation || o.Node == e.Node && covers(o.Tuple, e.Tuple)
 		}) {
-			e.guard, list, telling = true, append(list, e), g.class < failsTest
+			e.guard, list, decisive = true, append(list, e), g.class < failsTest
 			for _, cause := range e.causes {
 				if cause != nil && cause.Kind == StepBlocked {
 					cause.guard = true
@@ -220,7 +220,7 @@ func (q *stallSearch) examine(pattern datalog.Fact) {
 	}
 	for i := range q.program.Rules {
 		rule := &q.program.Rules[i]
-		head, _ := q.public(datalog.Fact{Relation: rule.Head.Relation})
+		head, _ := q.inSource(datalog.Fact{Relation: rule.Head.Relation})
 		// A rule that writes a keyed relation has copies that derive the other helpers.
 		duplicate := slices.Contains([]datalog.Purpose{datalog.UpdateHelper, datalog.WriteHelper}, q.purpose(rule.Head.Relation))
 		if goal := pattern; head.Relation == pattern.Relation && !duplicate && rule.Pos.IsValid() && !q.carries(rule) {
@@ -230,11 +230,11 @@ func (q *stallSearch) examine(pattern datalog.Fact) {
 	}
 }
 
-// examineRule follows a rule's nearest miss, separately for each node as the value of a term.
+// examineRule follows a rule's nearest miss at each node, by binding the term each to the node.
 func (q *stallSearch) examineRule(rule *datalog.Rule, goal datalog.Fact, each *datalog.Term) {
 	for _, node := range q.run.Nodes() {
 		bind := func(a *assignment) bool {
-			for i, t := range rule.Head.Args { // only a binding with the wanted extreme helps
+			for i, t := range rule.Head.Args { // for min and max, only a binding with the wanted value can derive the goal
 				extreme := t.Aggregate == datalog.Min || t.Aggregate == datalog.Max
 				if extreme && goal.Args[i] != (datalog.Value{}) && !a.equate(t.Term, goal.Args[i], len(rule.Body)) {
 					return false
@@ -246,7 +246,7 @@ func (q *stallSearch) examineRule(rule *datalog.Rule, goal datalog.Fact, each *d
 		for t := max(1, q.horizon-maxStallRounds); t <= q.horizon && q.live(node, q.horizon); t++ {
 			for _, a := range q.failedAttempts(rule, atTime(goal, t), bind) {
 				if slices.ContainsFunc(a.missing(), func(f datalog.Fact) bool { return q.static[f.Relation] }) {
-					continue // the rule is meant for another role
+					continue // configuration excludes this node, so the rule is for another role
 				}
 				switch {
 				case len(nearest) > 0 && q.remoteness(a) > q.remoteness(nearest[0]):
@@ -280,7 +280,7 @@ func (q *stallSearch) awaitsMessage(a attempt) bool {
 	return slices.ContainsFunc(a.missing(), func(f datalog.Fact) bool { return q.sent(f.Relation) })
 }
 
-// follow classifies a nearest miss and queues what it lacks.
+// follow classifies a nearest miss and queues its missing premises.
 func (q *stallSearch) follow(attempts []attempt) {
 	a, class := attempts[len(attempts)-1], waits
 	for _, pattern := range a.missing() {
@@ -309,7 +309,7 @@ func (q *stallSearch) follow(attempts []attempt) {
 	case !slices.ContainsFunc(satisfied, func(f eval.FactID) bool { return !q.static[q.run.Relation(f)] }):
 		return
 	}
-	if !q.watched[a.rule.Head.Relation] || class != waits || len(q.guards) == 0 {
+	if !q.observerOnly[a.rule.Head.Relation] || class != waits || len(q.guards) == 0 {
 		q.guards = append(q.guards, guard{attempts: attempts, class: class})
 	}
 	// A count that is too small lacks the bindings of some nodes.

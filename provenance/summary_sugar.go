@@ -17,8 +17,8 @@ func (s *slicer) purpose(r datalog.RelID) datalog.Purpose {
 	return s.program.Relations[r].Purpose
 }
 
-// public restates a tuple in a source relation. It reports false if there is no equivalent.
-func (s *slicer) public(f datalog.Fact) (datalog.Fact, bool) {
+// inSource restates a tuple in a source relation. It reports false if there is no equivalent.
+func (s *slicer) inSource(f datalog.Fact) (datalog.Fact, bool) {
 	switch s.purpose(f.Relation) {
 	case "":
 		return f, true
@@ -45,7 +45,7 @@ func (s *slicer) offered(input datalog.Fact) datalog.Fact {
 // carries reports whether a rule copies a tuple to the next round, possibly through a helper.
 func (s *slicer) carries(r *datalog.Rule) bool {
 	renamed := *r
-	head, _ := s.public(datalog.Fact{Relation: r.Head.Relation})
+	head, _ := s.inSource(datalog.Fact{Relation: r.Head.Relation})
 	renamed.Head.Relation = head.Relation
 	return persists(r) || persists(&renamed)
 }

@@ -13,8 +13,8 @@ import (
 )
 
 const (
-	mostListed = 6 // tuples in a conflict or a rule body
-	mostErased = 3
+	maxListed = 6 // tuples listed for a conflict or a rule body
+	maxErased = 3
 )
 
 func (s *Summary) tuple(f datalog.Fact) string {
@@ -47,7 +47,7 @@ func (s *Summary) conflictText() string {
 		if len(list) == 2 {
 			parts = append(parts, list[0]+" and "+list[1])
 		} else if len(list) > 0 {
-			parts = append(parts, listOf(list, mostListed))
+			parts = append(parts, listOf(list, maxListed))
 		}
 	}
 	return strings.Join(parts, ", but ")
@@ -175,7 +175,7 @@ func (t *timeline) describe(step Step) string {
 	if step.Kind == StepFault {
 		return t.describeFault(step) + t.effects(step)
 	}
-	text, premises := t.tuple(step.Tuple), listOf(step.Premises, mostListed)
+	text, premises := t.tuple(step.Tuple), listOf(step.Premises, maxListed)
 	if len(step.Faults) > 0 {
 		text += " to " + locationOf(step.Tuple)
 	}
@@ -265,7 +265,7 @@ func (t *timeline) describeFault(step Step) string {
 		erased = append(erased, t.tuple(tuple))
 	}
 	if len(erased) > 0 {
-		text += " without " + listOf(erased, mostErased) + " (not stable)"
+		text += " without " + listOf(erased, maxErased) + " (not stable)"
 	}
 	return text
 }

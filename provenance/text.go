@@ -13,14 +13,14 @@ import (
 // A tuple that holds at several times for the same reasons is printed once, as in p@2…5. A shared
 // goal is explained and numbered at its first occurrence, and later ones cite the number.
 func (g *Graph) Text(o TextOptions) string {
-	draft := newTexter(g, o, nil) // a first pass finds the goals that are cited
+	draft := newTextWriter(g, o, nil) // a first pass finds the goals that are cited
 	draft.roots()
-	final := newTexter(g, o, draft.referred)
+	final := newTextWriter(g, o, draft.referred)
 	final.roots()
 	return final.out.String()
 }
 
-func (t *texter) roots() {
+func (t *textWriter) roots() {
 	for i, root := range t.graph.Roots {
 		if i > 0 {
 			t.out.WriteByte('\n')
@@ -31,7 +31,7 @@ func (t *texter) roots() {
 
 // goal prints a goal, at one or more times, and its explanation. first is the indentation of its
 // line, rest that of the lines below, and prefix precedes the tuple.
-func (t *texter) goal(ids family, first, rest, prefix string, depth int) {
+func (t *textWriter) goal(ids family, first, rest, prefix string, depth int) {
 	all := t.withPast(ids)
 	var fresh family
 	var old []int // earlier explanations that cover the other times
@@ -46,9 +46,9 @@ func (t *texter) goal(ids family, first, rest, prefix string, depth int) {
 		t.line(first, prefix+t.claim(ids)+": "+t.see(old))
 		return
 	}
-	ways := t.ways(fresh, func(parent, child NodeID) bool { // the goal's line already names the persistence rule
-		k, keeps := t.keptFrom(parent)
-		return keeps && k.way == child
+	ways := t.derivations(fresh, func(parent, child NodeID) bool { // the goal's line already names the persistence rule
+		k, keeps := t.persistedFrom(parent)
+		return keeps && k.derivation == child
 	})
 	line := prefix + t.claimWithPast(ids, all)
 	if t.purpose(t.graph.Node(ids[0])) == datalog.RejectedHelper {
@@ -108,7 +108,7 @@ func (t *texter) goal(ids family, first, rest, prefix string, depth int) {
 }
 
 // see cites earlier explanations by number.
-func (t *texter) see(explanations []int) string {
+func (t *textWriter) see(explanations []int) string {
 	var parts []string
 	for _, e := range explanations {
 		t.referred[e] = true
@@ -118,7 +118,7 @@ func (t *texter) see(explanations []int) string {
 }
 
 // node prints a family of children of parent.
-func (t *texter) node(parent *Node, ids family, first, rest string, depth int) {
+func (t *textWriter) node(parent *Node, ids family, first, rest string, depth int) {
 	n := t.graph.Node(ids[0])
 	switch n.Kind {
 	case Holds, Missing:
@@ -134,40 +134,40 @@ func (t *texter) node(parent *Node, ids family, first, rest string, depth int) {
 		}
 		t.goal(ids, first, rest, prefix, depth+1)
 	case Fired, Blocked:
-		line := t.way(parent, n)
+		line := t.heading(parent, n)
 		premises := t.premises(ids)
 		if t.options.chains && len(premises) == 1 {
 			t.node(n, premises[0], first, rest, depth)
 			return
 		}
-		if reason, ok := t.only(n, premises); ok {
+		if reason, ok := t.inlineFailure(n, premises); ok {
 			t.line(first, line+" "+reason)
 			return
 		}
 		t.line(first, line)
 		t.below(n, premises, rest, depth)
 	case Grouped, Regrouped:
-		if ways := t.ways(ids, nil); t.options.chains && len(ways) == 1 {
+		if ways := t.derivations(ids, nil); t.options.chains && len(ways) == 1 {
 			t.node(n, ways[0], first, rest, depth)
 			return
 		}
-		t.line(first, t.way(parent, n))
-		t.below(n, t.ways(ids, nil), rest, depth)
+		t.line(first, t.heading(parent, n))
+		t.below(n, t.derivations(ids, nil), rest, depth)
 	default:
 		t.line(first, t.leaf(ids))
 	}
 }
 
-func (t *texter) below(n *Node, children []family, rest string, depth int) {
+func (t *textWriter) below(n *Node, children []family, rest string, depth int) {
 	for i, c := range children {
 		last := i == len(children)-1
 		t.node(n, c, rest+t.branch(last), rest+t.bar(last), depth)
 	}
 }
 
-// only returns the explanation of a Blocked node with a single failing premise, if it fits on the
+// inlineFailure returns the explanation of a Blocked node with a single failing premise, if it fits on the
 // same line.
-func (t *texter) only(n *Node, premises []family) (reason string, ok bool) {
+func (t *textWriter) inlineFailure(n *Node, premises []family) (reason string, ok bool) {
 	if n.Kind != Blocked || len(premises) != 1 {
 		return "", false
 	}
@@ -179,17 +179,17 @@ func (t *texter) only(n *Node, premises []family) (reason string, ok bool) {
 		if len(t.withPast(child)) > len(child) {
 			return "", false
 		}
-		reason, ok := t.short(child, t.ways(child, nil))
+		reason, ok := t.short(child, t.derivations(child, nil))
 		return t.claim(child) + reason, ok
 	}
 	return t.leaf(child), true
 }
 
-func (t *texter) line(first, text string) {
+func (t *textWriter) line(first, text string) {
 	t.out.WriteString(first + text + "\n")
 }
 
-func (t *texter) branch(last bool) string {
+func (t *textWriter) branch(last bool) string {
 	switch {
 	case t.options.ASCII && last:
 		return "`- "
@@ -202,7 +202,7 @@ func (t *texter) branch(last bool) string {
 	}
 }
 
-func (t *texter) bar(last bool) string {
+func (t *textWriter) bar(last bool) string {
 	switch {
 	case last:
 		return "   "

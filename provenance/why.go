@@ -1,6 +1,7 @@
 package provenance
 
 import (
+	"cmp"
 	"slices"
 
 	"molly/circuit"
@@ -21,10 +22,7 @@ func (b *builder) why(id NodeID) {
 	b.given(id)
 	firings := slices.Collect(b.run.FiringsOf(fact))
 	slices.SortFunc(firings, func(x, y eval.FiringID) int {
-		if c := b.circular(fact, x) - b.circular(fact, y); c != 0 {
-			return c
-		}
-		return compareFirings(b.run.Lineage, x, y)
+		return cmp.Or(b.circular(fact, x)-b.circular(fact, y), compareFirings(b.run.Lineage, x, y))
 	})
 	circular := slices.IndexFunc(firings, func(f eval.FiringID) bool { return b.circular(fact, f) > 0 })
 	if circular < 0 {
@@ -144,14 +142,14 @@ func (b *builder) circular(head eval.FactID, firing eval.FiringID) int {
 	return 0
 }
 
-// fired adds a firing of the run. place is the head's first column.
-func (b *builder) fired(parent NodeID, firing eval.FiringID, place []datalog.Value) {
+// fired adds a firing of the run. location has the head's first column, if there is one.
+func (b *builder) fired(parent NodeID, firing eval.FiringID, location []datalog.Value) {
 	f := b.run.Firing(firing)
 	rule := b.program.Rule(f.Rule)
 	vars := bindingOf(b.run.Lineage, f)
 	id := b.child(parent, ofRule(Fired, f.Rule, f.Time, vars))
-	if b.holdsOver(rule) {
-		defer b.down(id, place[0], f.Time)
+	if b.isStorageRule(rule) {
+		defer b.down(id, location[0], f.Time)
 	}
 	premise := 0
 	for i := range rule.Body {
@@ -165,7 +163,7 @@ func (b *builder) fired(parent NodeID, firing eval.FiringID, place []datalog.Val
 		}
 	}
 	if rule.Timing == datalog.Asynchronous {
-		b.child(id, b.arrival(about(Arrived, goalOf(rule.Head.Relation, f.Time, b.message(rule, vars))), b.run.Sender(firing), place[0], f.Then))
+		b.child(id, b.arrival(about(Arrived, goalOf(rule.Head.Relation, f.Time, b.message(rule, vars))), b.run.Sender(firing), location[0], f.Then))
 	}
 }
 

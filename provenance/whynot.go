@@ -26,7 +26,7 @@ func (b *builder) whyNot(id NodeID) {
 		return
 	case len(possible) > 0:
 		b.notGiven(id)
-		tried := b.possibleWays(id, possible[0])
+		tried := b.possibleDerivations(id, possible[0])
 		b.failedRules(id, tried, false)
 	case b.space == nil || b.follow[id]:
 		b.failedRules(id, nil, true)
@@ -39,13 +39,13 @@ func (b *builder) whyNot(id NodeID) {
 	}
 }
 
-// possibleWays adds the derivations that a fact has in the space, and returns their rules.
-func (b *builder) possibleWays(id NodeID, fact eval.FactID) (rules []int) {
+// possibleDerivations adds the derivations that a fact has in the space, and returns their rules.
+func (b *builder) possibleDerivations(id NodeID, fact eval.FactID) (rules []int) {
 	firings := slices.Collect(b.space.FiringsOf(fact))
 	sortFirings(&b.space.Lineage, firings)
-	place := b.graph.Nodes[id].Args
+	head := b.graph.Nodes[id].Args
 	for _, f := range firings {
-		b.blocked(id, f, place)
+		b.blocked(id, f, head)
 		rules = append(rules, b.space.Firing(f).Rule)
 	}
 	rows := slices.SortedFunc(b.space.RowsOf(fact), func(x, y eval.Row) int { return x.Rule - y.Rule })
@@ -63,7 +63,7 @@ func (b *builder) regrouped(parent NodeID, row eval.Row) {
 	id := b.child(parent, node)
 	args := b.graph.Nodes[parent].Args
 	rule := b.program.Rule(row.Rule)
-	if f, ok := b.instead(rule, row.Time, args); ok {
+	if f, ok := b.actualAggregate(rule, row.Time, args); ok {
 		b.link(id, b.holds(f))
 	}
 	bindings := slices.Clone(row.Bindings)
@@ -77,10 +77,10 @@ func (b *builder) regrouped(parent NodeID, row eval.Row) {
 
 // stated adds facts of the program that have the tuple, but at other times.
 func (b *builder) stated(id NodeID) {
-	const most = 3
+	const maxFacts = 3
 	n := b.graph.Nodes[id]
 	facts := b.factsOf(n.Relation, n.Args)
-	for _, f := range facts[:min(most, len(facts))] {
+	for _, f := range facts[:min(maxFacts, len(facts))] {
 		b.child(id, about(Stated, Goal{f}))
 	}
 }

@@ -11,11 +11,11 @@ import (
 type layout int
 
 const (
-	onOneLine   layout = iota
-	bodyBelow          // after :-
-	onePremise         // after :- and each premise
-	nameByName         // in a list of names, before a name that does not fit
-	linesAsWere        // after :- and where the source broke between premises
+	onOneLine    layout = iota
+	bodyBelow           // after :-
+	onePremise          // after :- and each premise
+	fillNames           // in a list of names, before a name that does not fit
+	sourceBreaks        // after :- and where the source broke between premises
 )
 
 // element is a token or a comment of a clause.
@@ -37,7 +37,7 @@ func (f *formatter) clause(c, last *syntax.Clause) {
 	if last != nil && !f.StartsLine(c.First) && !hasBody(last) && !hasBody(c) && len(rows) == 1 {
 		above := &f.list[len(f.list)-1]
 		code := above.code + "  " + rows[0].code
-		if !above.only && above.comment == "" && above.indent == 0 && width(code) <= Width {
+		if !above.commentOnly && above.comment == "" && above.indent == 0 && width(code) <= Width {
 			above.code = code
 			above.comment = rows[0].comment
 			rows = nil
@@ -100,9 +100,9 @@ func (f *formatter) render(list []element) []row {
 	layouts := []layout{onOneLine, bodyBelow, onePremise}
 	switch {
 	case forced:
-		layouts = []layout{linesAsWere}
+		layouts = []layout{sourceBreaks}
 	case !body && list[1].Type == syntax.Ident && slices.Contains([]string{"stable", "persistent", "ghost"}, list[0].Value):
-		layouts = []layout{onOneLine, nameByName}
+		layouts = []layout{onOneLine, fillNames}
 	case !body:
 		layouts = []layout{onOneLine}
 	}
@@ -113,6 +113,6 @@ func (f *formatter) render(list []element) []row {
 			break
 		}
 	}
-	f.behind, f.column, f.ends = draft.behind, draft.column, draft.ends
+	f.trailing, f.column, f.ends = draft.trailing, draft.column, draft.ends
 	return draft.list
 }

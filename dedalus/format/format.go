@@ -10,7 +10,7 @@ import (
 // Width is the preferred maximum line width.
 const Width = 100
 
-// Error says why a text cannot be formatted.
+// Error holds the syntax errors that prevent formatting.
 type Error struct {
 	Diagnostics dedalus.Diagnostics
 }
@@ -43,7 +43,7 @@ func source(name, text string) (string, *Error) {
 	windows := first > 0 && text[first-1] == '\r'
 	text = syntax.Decode(text)
 
-	f := formatter{File: syntax.Parse(name, text), behind: -1}
+	f := formatter{File: syntax.Parse(name, text), trailing: -1}
 	f.rows()
 	out := join(f.list)
 	if windows {
@@ -60,12 +60,12 @@ type formatter struct {
 	*syntax.File
 	list []row
 
-	behind int  // the last token if it is, or continues, a trailing comment; else -1
-	column int  // the source column of that trailing comment
-	ends   bool // the last comment takes the rest of its line
+	trailing int  // the last token if it is, or continues, a trailing comment; else -1
+	column   int  // the source column of that trailing comment
+	ends     bool // the last comment takes the rest of its line
 }
 
-// rows goes over the clauses and the comments between them.
+// rows converts the clauses and the comments between them to rows.
 func (f *formatter) rows() {
 	next := 0
 	var last *syntax.Clause
@@ -92,27 +92,27 @@ func (f *formatter) add(i, indent int, code string, blank bool) {
 // its line.
 func (f *formatter) comment(i, indent int, blank bool) {
 	text := tidy(f.Tokens[i].Value)
-	last := &row{only: true}
+	last := &row{commentOnly: true}
 	if len(f.list) > 0 {
 		last = &f.list[len(f.list)-1]
 	}
-	alone := last.only || last.comment != ""
+	alone := last.commentOnly || last.comment != ""
 	switch {
 	case f.StartsLine(i) && f.continues(i):
 		f.list = append(f.list, row{comment: text})
-		f.behind = i
+		f.trailing = i
 	case f.StartsLine(i), alone && f.ends:
 		f.add(i, indent, text, blank)
-		f.list[len(f.list)-1].only = true
-		f.behind = -1
-	case last.only:
+		f.list[len(f.list)-1].commentOnly = true
+		f.trailing = -1
+	case last.commentOnly:
 		last.code += " " + text
 	case last.comment != "":
 		last.comment += " " + text
-		f.behind = i
+		f.trailing = i
 	default:
 		last.comment = text
-		f.behind, f.column = i, f.Tokens[i].Pos.Column
+		f.trailing, f.column = i, f.Tokens[i].Pos.Column
 	}
 	f.ends = strings.HasPrefix(text, "//")
 }
@@ -120,7 +120,7 @@ func (f *formatter) comment(i, indent int, blank bool) {
 // continues reports whether a comment on its own line continues the trailing comment above it: both
 // start in the same column, beyond any normal indentation.
 func (f *formatter) continues(i int) bool {
-	return i > 0 && f.behind == i-1 && f.BlankLines(i) == 0 && f.list[len(f.list)-1].aligned() &&
+	return i > 0 && f.trailing == i-1 && f.BlankLines(i) == 0 && f.list[len(f.list)-1].aligned() &&
 		f.Tokens[i].Pos.Column == f.column && f.column > deepest+1 && lines(f.Tokens[i]) == 1
 }
 

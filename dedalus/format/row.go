@@ -9,11 +9,11 @@ import (
 //
 // Invariant: code or comment is not empty.
 type row struct {
-	blank   bool // an empty line comes before it
-	indent  int
-	code    string // or a comment on a line of its own
-	only    bool   // code is such a comment
-	comment string // a trailing comment, or the continuation of the one above
+	blank       bool // an empty line comes before it
+	indent      int
+	code        string // or a comment on a line of its own
+	commentOnly bool   // code is such a comment
+	comment     string // a trailing comment, or the continuation of the one above
 }
 
 // width is the number of columns up to the end of the code.
@@ -29,8 +29,8 @@ func (r row) aligned() bool {
 	return r.comment != "" && !strings.Contains(r.comment, "\n") && !strings.Contains(r.code, "\n")
 }
 
-// apart is the number of spaces before a trailing comment.
-const apart = 2
+// commentGap is the number of spaces before a trailing comment.
+const commentGap = 2
 
 // join renders rows, aligning the trailing comments of consecutive rows.
 func join(list []row) string {
@@ -49,7 +49,7 @@ func join(list []row) string {
 			end++
 		}
 		for _, r := range list[i:end] {
-			r.write(&b, width+apart)
+			r.write(&b, width+commentGap)
 		}
 		i = end
 	}
@@ -65,7 +65,7 @@ func (r row) write(b *strings.Builder, column int) {
 		b.WriteString(strings.Repeat(" ", r.indent) + r.code)
 	}
 	if r.comment != "" {
-		b.WriteString(strings.Repeat(" ", max(apart, column-r.width())) + r.comment)
+		b.WriteString(strings.Repeat(" ", max(commentGap, column-r.width())) + r.comment)
 	}
 	b.WriteByte('\n')
 }

@@ -18,7 +18,7 @@ type writer struct {
 	blank  bool // keep a blank line before it
 	breaks bool // break the line before the next token
 
-	before element // the last token that is no comment
+	before element // the last token other than a comment
 	last   element // the current row's last token or comment
 	sign   bool    // before is a sign, not an operator
 	inBody bool
@@ -28,7 +28,7 @@ type writer struct {
 
 // write renders a clause in one layout. It returns a formatter with only that clause's rows.
 func (f *formatter) write(list []element, l layout) *formatter {
-	w := &writer{formatter: &formatter{File: f.File, behind: -1}, layout: l}
+	w := &writer{formatter: &formatter{File: f.File, trailing: -1}, layout: l}
 	for i, e := range list {
 		rest := list[i+1:]
 		switch {
@@ -64,7 +64,7 @@ func (w *writer) begin(e element) {
 // blankKept reports whether blank lines are kept here: between premises, if source line breaks are
 // kept.
 func (w *writer) blankKept() bool {
-	return w.layout == linesAsWere && w.inBody && w.depth == 0 && w.before.Value == ","
+	return w.layout == sourceBreaks && w.inBody && w.depth == 0 && w.before.Value == ","
 }
 
 // The indentation of continuation lines, outside and inside parentheses.
@@ -96,7 +96,7 @@ func (w *writer) token(e element, rest []element) {
 		if w.spaced(e) {
 			w.code.WriteByte(' ')
 		}
-		if w.layout == nameByName && e.Type == syntax.Ident && w.depth == 0 && w.before.Value == "," &&
+		if w.layout == fillNames && e.Type == syntax.Ident && w.depth == 0 && w.before.Value == "," &&
 			w.indent+width(w.code.String()+e.Value)+columnsWidth(rest)+len(",") > Width {
 			code := strings.TrimSuffix(w.code.String(), " ")
 			w.code.Reset()
@@ -112,7 +112,7 @@ func (w *writer) token(e element, rest []element) {
 	}
 	w.code.WriteString(e.Value)
 	w.note(e)
-	w.breaks = w.breaksBehind(e, rest)
+	w.breaks = w.breaksAfter(e, rest)
 }
 
 // columnsWidth is the width of the columns, key and options that follow a declared name.
@@ -149,16 +149,16 @@ func (w *writer) note(t element) {
 	}
 }
 
-// breaksBehind reports whether the line breaks after a token.
-func (w *writer) breaksBehind(e element, rest []element) bool {
+// breaksAfter reports whether the line breaks after a token.
+func (w *writer) breaksAfter(e element, rest []element) bool {
 	switch {
-	case w.layout == onOneLine || w.layout == nameByName:
+	case w.layout == onOneLine || w.layout == fillNames:
 		return false
 	case e.Type == syntax.Implies:
 		return true
 	case e.Value != "," || w.depth > 0 || !w.inBody:
 		return false
-	case w.layout == linesAsWere:
+	case w.layout == sourceBreaks:
 		next := slices.IndexFunc(rest, func(e element) bool { return !e.comment })
 		return e.starts || slices.ContainsFunc(rest[:next+1], func(e element) bool { return e.starts })
 	default:

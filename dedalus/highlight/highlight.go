@@ -15,30 +15,30 @@ import (
 	"molly/dedalus/syntax"
 )
 
-// Class is what a piece of text is, as far as its colour is concerned.
+// Class is the highlighting category of a token.
 type Class string
 
 // The classes.
 const (
 	Comment     Class = "comment"
-	Setting     Class = "setting"   // a comment that the tool reads: // molly:, // expect:, // lint:ignore
+	Setting     Class = "setting"   // a comment that Molly interprets: // molly:, // expect:, // lint:ignore
 	Keyword     Class = "keyword"   // notin, include, const, stable, may
 	Timing      Class = "timing"    // next, async
-	Relation    Class = "relation"  // wherever it stands
-	Builtin     Class = "builtin"   // a relation that the language gives
+	Relation    Class = "relation"  // in a head, a premise or a declaration
+	Builtin     Class = "builtin"   // a built-in relation
 	Invariant   Class = "invariant" // pre, post, never, sometimes
 	Variable    Class = "variable"
 	Wildcard    Class = "wildcard"
 	Constant    Class = "constant" // a name that a const clause of the same file declares
 	Aggregate   Class = "aggregate"
 	Number      Class = "number" // a value or a time
-	String      Class = "string" // a value or the name of a file
+	String      Class = "string" // a value or a file name
 	Operator    Class = "operator"
 	Punctuation Class = "punctuation"
-	Broken      Class = "broken" // what is no token, or does not end
+	Broken      Class = "broken" // an invalid or unterminated token
 )
 
-// Classes are all classes, in the order of their constants.
+// Classes lists all classes in declaration order.
 func Classes() []Class {
 	return []Class{
 		Comment, Setting, Keyword, Timing, Relation, Builtin, Invariant, Variable, Wildcard, Constant,
@@ -46,29 +46,28 @@ func Classes() []Class {
 	}
 }
 
-// Span is a token of a text: its bytes from Start to End, without End.
+// Span is the class of a token and its half-open byte range.
 type Span struct {
 	Start, End int
 	Class      Class
 }
 
-// Spans returns the classes of a file's tokens, in the order of the text. There is white space
-// between spans and nothing else.
+// Spans classifies a file's tokens, in source order. Only white space lies between the spans.
 func Spans(f *syntax.File) []Span {
 	list := make([]Span, len(f.Tokens))
 	for i, t := range f.Tokens {
-		list[i] = Span{t.Pos.Offset, t.Pos.Offset + len(t.Value), token(t)}
+		list[i] = Span{t.Pos.Offset, t.Pos.Offset + len(t.Value), lexicalClass(t)}
 	}
-	own := owned(f)
+	own := shadowedBuiltins(f)
 	for _, c := range f.Clauses {
 		roles := c.Roles()
-		next := 0 // of the tokens that are no comments
+		next := 0 // index into the clause's tokens, which exclude comments
 		for i := c.First; i < c.Last && next < len(roles); i++ {
 			t := f.Tokens[i]
 			if t.Type == syntax.Comment {
 				continue
 			}
-			class := named(t, roles[next])
+			class := roleClass(t, roles[next])
 			switch {
 			case class == Builtin && own[t.Value]:
 				class = Relation
@@ -84,8 +83,8 @@ func Spans(f *syntax.File) []Span {
 	return list
 }
 
-// owned are the builtins that are relations of the program instead, since it defines them.
-func owned(f *syntax.File) map[string]bool {
+// shadowedBuiltins returns the built-in names that the program shadows with its own relations.
+func shadowedBuiltins(f *syntax.File) map[string]bool {
 	own := map[string]bool{}
 	for _, c := range f.Clauses {
 		for i, r := range c.Roles() {
@@ -97,11 +96,11 @@ func owned(f *syntax.File) map[string]bool {
 	return own
 }
 
-// token is the class that a token has by itself.
-func token(t syntax.Token) Class {
+// lexicalClass returns the class of a token without considering its context.
+func lexicalClass(t syntax.Token) Class {
 	switch t.Type {
 	case syntax.Comment:
-		if read(t.Value) {
+		if isDirective(t.Value) {
 			return Setting
 		}
 		return Comment
@@ -129,8 +128,8 @@ func token(t syntax.Token) Class {
 	return Broken
 }
 
-// read reports whether the tool reads a comment.
-func read(comment string) bool {
+// isDirective reports whether Molly interprets a comment.
+func isDirective(comment string) bool {
 	text, line := strings.CutPrefix(comment, "//")
 	text = strings.TrimLeft(text, " \t")
 	for _, word := range []string{"molly:", "expect:", "lint:ignore"} {
@@ -141,8 +140,8 @@ func read(comment string) bool {
 	return false
 }
 
-// named is the class of a token by its role; it is empty where the token has its own.
-func named(t syntax.Token, r syntax.Role) Class {
+// roleClass returns the class that a token's role implies, or "" if the role implies none.
+func roleClass(t syntax.Token, r syntax.Role) Class {
 	switch r {
 	case syntax.RoleHead, syntax.RolePremise, syntax.RoleNegated, syntax.RoleStable:
 		return relation(t.Value)

@@ -8,8 +8,7 @@ import (
 	"molly/dedalus/syntax"
 )
 
-// Style is the style sheet of what HTML writes. Which of its colours are shown, those for a light
-// page or those for a dark one, follows from the property color-scheme of the page.
+// Style is the CSS for the output of [Text.HTML]. It follows the page's color-scheme property.
 //
 //go:embed style.css
 var Style string
@@ -20,11 +19,11 @@ type Text struct {
 	Spans []Span
 }
 
-// New cuts a text. A byte order mark is no part of it.
+// New tokenizes and classifies a text, which must not have a byte order mark.
 func New(text string) Text { return Text{text, Spans(syntax.Parse("", text))} }
 
-// HTML returns the bytes from start to end as HTML: each span an element <span class="code-relation">
-// and so on, where it is cut, a part of it.
+// HTML returns the bytes from start to end as HTML. Each span, clipped to that range, becomes an
+// element such as <span class="code-relation">.
 func (t Text) HTML(start, end int) string {
 	var b strings.Builder
 	at := start

@@ -2,11 +2,11 @@ package lint
 
 import (
 	"molly/datalog"
-	"molly/verify"
 )
 
 // blocks finds, for each rule that never fires, the last premise whose removal would let it fire. A
-// rule has none if two premises must go, or if the rest of the rule needs the premise's variables.
+// rule has none if two premises would have to be removed, or if the rest of the rule needs the
+// premise's variables.
 func (l *linter) blocks(dead []int) (map[int]*datalog.Literal, error) {
 	if l.setting.Spec.Restarts > 0 {
 		return nil, nil // probes also fire at nodes that are down, unlike the rules they test
@@ -27,11 +27,7 @@ func (l *linter) blocks(dead []int) (map[int]*datalog.Literal, error) {
 	if len(probes) == 0 {
 		return nil, nil
 	}
-	w, err := verify.NewWorld(&p, verify.Options{Spec: l.setting.Spec, Nodes: l.setting.Nodes})
-	if err != nil {
-		return nil, err
-	}
-	reach, err := w.Reach(l.ctx)
+	reach, err := l.reach(&p, l.setting)
 	if err != nil {
 		return nil, err
 	}
@@ -53,11 +49,7 @@ func (l *linter) late(dead []int) (late, rest []int, err error) {
 	for _, i := range dead {
 		addProbe(&p, p.Rules[i].Vars, p.Rules[i].Body)
 	}
-	w, err := l.worldOf(&p, l.setting)
-	if err != nil {
-		return nil, nil, err
-	}
-	reach, err := w.Reach(l.ctx)
+	reach, err := l.reach(&p, l.setting)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -9,17 +9,17 @@ import (
 	"molly/eval"
 )
 
-// gone is a tuple that no longer holds when a premise needs it.
-type gone struct {
+// expiredTuple is a tuple that no longer holds when a premise needs it.
+type expiredTuple struct {
 	premise *datalog.Literal
 	fact    datalog.Fact // at the last time it held
 	need    int          // when it is needed
 	with    string       // the tuple it must join with, or "" if it is needed at EOT
 }
 
-// outcomes warns about post tuples that pre requires and that hold during the failure-free run but
+// expiredPostconditions warns about post tuples that pre requires and that hold during the failure-free run but
 // not at EOT, because their source is not persisted.
-func (l *linter) outcomes() error {
+func (l *linter) expiredPostconditions() error {
 	p := l.datalog()
 	if !p.HasInvariant() {
 		return nil
@@ -30,7 +30,7 @@ func (l *linter) outcomes() error {
 		}
 		for t := l.setting.Spec.EOT - 1; t >= 1; t-- {
 			if f, held := l.free.Run.Find(p.Post, t, v.Args); held {
-				l.dropped(l.blame(l.free.Run, f, gone{need: l.setting.Spec.EOT}, map[eval.FactID]bool{}))
+				l.dropped(l.blame(l.free.Run, f, expiredTuple{need: l.setting.Spec.EOT}, map[eval.FactID]bool{}))
 				break
 			}
 		}
@@ -41,9 +41,9 @@ func (l *linter) outcomes() error {
 // blame finds the tuple that must be persisted for f to keep holding. It follows deductive rules
 // down to a transient tuple from a fact, a message or an @next rule. need gives the time and
 // context.
-func (l *linter) blame(run *eval.Run, f eval.FactID, need gone, seen map[eval.FactID]bool) (gone, bool) {
+func (l *linter) blame(run *eval.Run, f eval.FactID, need expiredTuple, seen map[eval.FactID]bool) (expiredTuple, bool) {
 	if seen[f] {
-		return gone{}, false
+		return expiredTuple{}, false
 	}
 	seen[f] = true
 	p := l.datalog()
@@ -72,59 +72,25 @@ func (l *linter) blame(run *eval.Run, f eval.FactID, need gone, seen map[eval.Fa
 			}
 		}
 	}
-	return gone{}, false
+	return expiredTuple{}, false
 }
 
 // lost returns the cause of a premise's tuple expiring too early: the tuple itself, or one it was
 // derived from.
-func (l *linter) lost(run *eval.Run, lit *datalog.Literal, f eval.FactID, need gone, seen map[eval.FactID]bool) (gone, bool) {
-	switch r := lit.Atom.Relation; {
-	case kept(l.datalog(), r):
-		return gone{}, false // a rule deletes it, perhaps on purpose
-	case given(l.datalog(), r):
+func (l *linter) lost(run *eval.Run, lit *datalog.Literal, f eval.FactID, need expiredTuple, seen map[eval.FactID]bool) (expiredTuple, bool) {
+	_, transient := l.datalog().TransientOrigin(lit.Atom.Relation)
+	switch {
+	case l.datalog().CarriesOver(lit.Atom.Relation):
+		return expiredTuple{}, false // a rule deletes it, perhaps on purpose
+	case transient:
 		need.premise, need.fact = lit, run.Fact(f)
 		return need, true
 	}
 	return l.blame(run, f, need, seen)
 }
 
-// kept reports whether an @next rule persists a relation.
-func kept(p *datalog.Program, r datalog.RelID) bool {
-	return slices.ContainsFunc(p.Rules, func(rule datalog.Rule) bool {
-		return rule.Head.Relation == r && rule.Timing == datalog.Inductive &&
-			slices.ContainsFunc(rule.Body, func(l datalog.Literal) bool { return l.Kind == datalog.Positive && l.Atom.Relation == r })
-	})
-}
-
-// given reports whether a relation has transient tuples from facts, inputs, messages or @next
-// rules.
-func given(p *datalog.Program, r datalog.RelID) bool {
-	return slices.ContainsFunc(p.Facts, func(f datalog.Fact) bool { return f.Relation == r }) ||
-		slices.ContainsFunc(p.Inputs, func(in datalog.Input) bool { return in.Relation == r }) ||
-		slices.ContainsFunc(p.Rules, func(rule datalog.Rule) bool {
-			return rule.Head.Relation == r && rule.Timing != datalog.Deductive
-		})
-}
-
-// origin returns the position of the first fact, input or rule that gives a relation transient
-// tuples.
-func origin(p *datalog.Program, r datalog.RelID) datalog.Position {
-	for _, f := range p.Facts {
-		if f.Relation == r {
-			return f.Pos
-		}
-	}
-	for _, in := range p.Inputs {
-		if in.Relation == r {
-			return in.Pos
-		}
-	}
-	i := slices.IndexFunc(p.Rules, func(rule datalog.Rule) bool { return rule.Head.Relation == r && rule.Timing != datalog.Deductive })
-	return p.Rules[i].Pos
-}
-
 // dropped records a warning, unless the static checks already reported it.
-func (l *linter) dropped(g gone, found bool) bool {
+func (l *linter) dropped(g expiredTuple, found bool) bool {
 	if !found {
 		return false
 	}
@@ -141,7 +107,7 @@ func (l *linter) dropped(g gone, found bool) bool {
 	}
 	rule := dedalus.Persistence(name, len(g.fact.Args))
 	d := l.warning(at, width, "dropped", fmt.Sprintf("%s holds at time %d, but no rule persists it: %s", tuple, g.fact.Time, needed))
-	from := origin(l.datalog(), g.fact.Relation)
+	from, _ := l.datalog().TransientOrigin(g.fact.Relation)
 	d.Notes = []dedalus.Note{{Pos: from, Text: name + " comes from here", Line: l.program.Line(from)}}
 	d.Hint = "persist it: `" + rule + "`"
 	d.Fixes = l.program.InsertAbove(from, rule)

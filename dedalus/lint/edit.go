@@ -17,8 +17,8 @@ func without(r *datalog.Rule, premise int) (body []datalog.Literal, ok bool) {
 	return body, ok
 }
 
-// number renumbers a rule's variables densely, in order of occurrence.
-func number(r *datalog.Rule) {
+// renumber renumbers a rule's variables densely, in order of occurrence.
+func renumber(r *datalog.Rule) {
 	fresh := map[datalog.VarID]datalog.VarID{}
 	var names []string
 	r.EachVariable(func(v datalog.VarID) {
@@ -55,8 +55,8 @@ func number(r *datalog.Rule) {
 	}
 	r.Body = body
 	if r.Location != nil {
-		place := term(*r.Location)
-		r.Location = &place
+		location := term(*r.Location)
+		r.Location = &location
 	}
 }
 
@@ -70,7 +70,7 @@ func addRule(p *datalog.Program, types []datalog.Type, r datalog.Rule) datalog.R
 	p.Relations = append(slices.Clone(p.Relations), datalog.Relation{Types: types})
 	p.Strata = append(slices.Clone(p.Strata), datalog.Stratum{Relations: []datalog.RelID{id}})
 	r.ID, r.Head.Relation = len(p.Rules), id
-	number(&r)
+	renumber(&r)
 	p.Rules = append(slices.Clone(p.Rules), r)
 	return id
 }

@@ -20,11 +20,13 @@ func (l *linter) literal(x exemption) *datalog.Literal {
 // exemptions returns the exemptions in the deductive rules that pre depends on.
 func (l *linter) exemptions(of func(l datalog.Literal) bool) []exemption {
 	p := l.datalog()
-	owing := cone(p, []datalog.RelID{p.Pre})
+	inPre := p.Cone([]datalog.RelID{p.Pre}, func(r *datalog.Rule, _ *datalog.Literal) bool {
+		return r.Timing == datalog.Deductive
+	})
 	var list []exemption
 	for i := range p.Rules {
 		r := &p.Rules[i]
-		if r.Timing != datalog.Deductive || !owing[r.Head.Relation] {
+		if r.Timing != datalog.Deductive || !inPre[r.Head.Relation] {
 			continue
 		}
 		for k, lit := range r.Body {
@@ -36,31 +38,8 @@ func (l *linter) exemptions(of func(l datalog.Literal) bool) []exemption {
 	return list
 }
 
-// cone marks some relations and everything they depend on through deductive rules.
-func cone(p *datalog.Program, from []datalog.RelID) []bool {
-	in := make([]bool, len(p.Relations))
-	for _, r := range from {
-		in[r] = true
-	}
-	for changed := true; changed; {
-		changed = false
-		for i := range p.Rules {
-			r := &p.Rules[i]
-			if r.Timing != datalog.Deductive || !in[r.Head.Relation] {
-				continue
-			}
-			for _, l := range r.Body {
-				if l.Kind != datalog.Comparison && !in[l.Atom.Relation] {
-					in[l.Atom.Relation], changed = true, true
-				}
-			}
-		}
-	}
-	return in
-}
-
-// leftOut evaluates the program with an exemption removed.
-func (l *linter) leftOut(x exemption) (*verify.Owing, error) {
+// withoutExemption evaluates the program with an exemption removed.
+func (l *linter) withoutExemption(x exemption) (*verify.Owing, error) {
 	p := *l.datalog()
 	r := p.Rules[x.rule]
 	body, ok := without(&r, x.premise)
@@ -68,7 +47,7 @@ func (l *linter) leftOut(x exemption) (*verify.Owing, error) {
 		return nil, nil
 	}
 	r.Body = body
-	number(&r)
+	renumber(&r)
 	p.Rules = slices.Clone(p.Rules)
 	p.Rules[x.rule] = r
 	p.Strata, _ = datalog.Stratify(len(p.Relations), p.Dependencies())
@@ -79,11 +58,11 @@ func (l *linter) leftOut(x exemption) (*verify.Owing, error) {
 	return w.Owing(l.ctx)
 }
 
-// emptied warns about exemptions that make the invariant vacuous, and reports whether it found one.
-func (l *linter) emptied() (bool, error) {
+// vacuousByExemption warns about exemptions that make the invariant vacuous, and reports whether it found one.
+func (l *linter) vacuousByExemption() (bool, error) {
 	found := false
 	for _, x := range l.exemptions(func(datalog.Literal) bool { return true }) {
-		o, err := l.leftOut(x)
+		o, err := l.withoutExemption(x)
 		if err != nil {
 			return false, err
 		}
@@ -98,16 +77,16 @@ func (l *linter) emptied() (bool, error) {
 	return found, nil
 }
 
-// emptiedByFailure warns about exemptions that make the invariant vacuous whenever a node fails,
+// vacuousAfterFailure warns about exemptions that make the invariant vacuous whenever a node fails,
 // because they also exempt the nodes that are up.
-func (l *linter) emptiedByFailure() error {
+func (l *linter) vacuousAfterFailure() error {
 	p := l.datalog()
-	if !p.HasInvariant() || l.owing.AfterFailure || l.setting.Spec.Crashes == 0 {
+	if !p.HasInvariant() || l.vacuityFacts.AfterFailure || l.setting.Spec.Crashes == 0 {
 		return nil
 	}
 	fails := dependsOnFailures(p)
 	for _, x := range l.exemptions(func(lit datalog.Literal) bool { return fails[lit.Atom.Relation] }) {
-		o, err := l.leftOut(x)
+		o, err := l.withoutExemption(x)
 		if err != nil {
 			return err
 		}

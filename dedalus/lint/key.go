@@ -79,11 +79,11 @@ func (l *linter) detected(p *datalog.Program, list []detector) ([]detector, erro
 	if len(list) == 0 {
 		return nil, nil
 	}
-	holds, err := l.holds(p)
+	reach, err := l.reach(p, l.setting)
 	if err != nil {
 		return nil, err
 	}
-	list = slices.DeleteFunc(list, func(d detector) bool { return !holds[d.relation] })
+	list = slices.DeleteFunc(list, func(d detector) bool { return !reach.Holds[d.relation] })
 	return slices.CompactFunc(list, func(a, b detector) bool { return a.pos == b.pos }), nil
 }
 

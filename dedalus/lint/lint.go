@@ -20,7 +20,6 @@
 package lint
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -66,7 +65,7 @@ func evaluate(ctx context.Context, p *dedalus.Program, expected []expect.Expecta
 		return nil, false, nil // no complete directive, so nothing to evaluate
 	}
 	l := &linter{ctx: ctx, program: p, setting: s, expected: expected}
-	for _, check := range []func() error{l.evaluate, l.unreachable, l.outcomes, l.vacuity, l.keyConflicts, l.uncompared} {
+	for _, check := range []func() error{l.evaluate, l.unreachable, l.expiredPostconditions, l.vacuity, l.keyConflicts, l.uncompared} {
 		var wrong *verify.ProgramError
 		switch err := check(); {
 		case errors.As(err, &wrong):
@@ -78,27 +77,27 @@ func evaluate(ctx context.Context, p *dedalus.Program, expected []expect.Expecta
 	return l.found, true, nil
 }
 
-// linter checks one program under one failure specification.
+// linter checks one program under one failure model.
 type linter struct {
-	ctx      context.Context
-	program  *dedalus.Program
-	setting  dedalus.Setting
-	expected []expect.Expectation // the file's expectations, which may use other specifications
-	world    *verify.World
-	owing    *verify.Owing
-	free     *verify.Judged // the failure-free run
-	found    dedalus.Diagnostics
+	ctx          context.Context
+	program      *dedalus.Program
+	setting      dedalus.Setting
+	expected     []expect.Expectation // the file's expectations, which may use other failure models
+	world        *verify.World
+	vacuityFacts *verify.Owing
+	free         *verify.Judged // the failure-free run
+	found        dedalus.Diagnostics
 }
 
-// evaluate evaluates the program under its own specification.
+// evaluate evaluates the program under the failure model of its directive.
 func (l *linter) evaluate() (err error) {
 	if l.world, err = l.worldOf(l.datalog(), l.setting); err != nil {
 		return err
 	}
-	if l.owing, err = l.world.Owing(l.ctx); err != nil {
+	if l.vacuityFacts, err = l.world.Owing(l.ctx); err != nil {
 		return err
 	}
-	l.warned(l.owing.Warnings)
+	l.warned(l.vacuityFacts.Warnings)
 	l.free, err = l.world.Judge(l.ctx, nil)
 	return err
 }
@@ -146,7 +145,7 @@ func (l *linter) warning(at datalog.Position, width int, code, message string) d
 
 // name returns a relation's source name and its width.
 func (l *linter) name(r datalog.RelID) (string, int) {
-	name := cmp.Or(l.datalog().Relations[r].For, l.datalog().Relations[r].Name)
+	name := l.datalog().SourceName(r)
 	return name, utf8.RuneCountInString(name)
 }
 
@@ -156,15 +155,12 @@ func (l *linter) named(at datalog.Position) bool {
 	return slices.ContainsFunc(l.program.Sources(), func(s dedalus.Source) bool { return s.Named && s.Name == at.File })
 }
 
-// holds marks the relations of an extended program that hold in some admissible execution.
-func (l *linter) holds(p *datalog.Program) ([]bool, error) {
-	w, err := l.worldOf(p, l.setting)
+// reach reports which rules fire and which relations hold in some admissible execution of p, which
+// may be the program extended with probes.
+func (l *linter) reach(p *datalog.Program, s dedalus.Setting) (*verify.Reach, error) {
+	w, err := l.worldOf(p, s)
 	if err != nil {
 		return nil, err
 	}
-	reach, err := w.Reach(l.ctx)
-	if err != nil {
-		return nil, err
-	}
-	return reach.Holds, nil
+	return w.Reach(l.ctx)
 }

@@ -11,8 +11,8 @@ const (
 	protocol                     // messages or pre depend on it
 )
 
-// turned returns the purpose under negation.
-func (u purpose) turned() purpose {
+// negated returns the purpose under negation.
+func (u purpose) negated() purpose {
 	out := u & protocol
 	if u&outcome > 0 {
 		out |= fault
@@ -23,9 +23,9 @@ func (u purpose) turned() purpose {
 	return out
 }
 
-// onlyBad marks the relations that exist to detect protocol errors: neither messages nor pre depend
+// errorDetectors marks the relations that exist to detect protocol errors: neither messages nor pre depend
 // on them, and their tuples can only violate the invariant.
-func onlyBad(p *datalog.Program) []bool {
+func errorDetectors(p *datalog.Program) []bool {
 	of := purposes(p)
 	bad := make([]bool, len(of))
 	for r, u := range of {
@@ -59,7 +59,7 @@ func purposes(p *datalog.Program) []purpose {
 			case r.Timing == datalog.Asynchronous:
 				u |= protocol
 			case r.Aggregates():
-				u |= u.turned()
+				u |= u.negated()
 			}
 			for _, l := range r.Body {
 				reads := u
@@ -67,7 +67,7 @@ func purposes(p *datalog.Program) []purpose {
 				case datalog.Comparison:
 					continue
 				case datalog.Negative:
-					reads = u.turned()
+					reads = u.negated()
 				}
 				if of[l.Atom.Relation]|reads != of[l.Atom.Relation] {
 					of[l.Atom.Relation] |= reads

@@ -156,7 +156,7 @@ func TestFindingsAgree(t *testing.T) {
 		has := func(code string) bool {
 			return slices.ContainsFunc(found, func(d dedalus.Diagnostic) bool { return d.Code == code })
 		}
-		bad := onlyBad(d)
+		bad := errorDetectors(d)
 		for i := range d.Rules {
 			r := &d.Rules[i]
 			said, late := at("unreachable", r.Pos) || at("no-effect", r.Pos) && !e.fires[i], at("horizon", r.Pos)
@@ -166,9 +166,9 @@ func TestFindingsAgree(t *testing.T) {
 				fatal(r.Pos.String() + " is said to be unreachable, and fires")
 			case late && !ends:
 				fatal(r.Pos.String() + " is said to send too late")
-			case !late && ends && r.Timing == datalog.Asynchronous && !bad[r.Head.Relation] && begins(r, e.holds):
+			case !late && ends && r.Timing == datalog.Asynchronous && !bad[r.Head.Relation] && premisesNonEmpty(r, e.holds):
 				fatal(r.Pos.String() + " sends at the end alone, and is not reported")
-			case !said && !e.fires[i] && !bad[r.Head.Relation] && begins(r, e.holds) && !has("dropped") && !at("no-node", r.Pos):
+			case !said && !e.fires[i] && !bad[r.Head.Relation] && premisesNonEmpty(r, e.holds) && !has("dropped") && !at("no-node", r.Pos):
 				fatal(r.Pos.String() + " never fires, and is not reported")
 			}
 			if said {
@@ -225,7 +225,7 @@ func leaveOut(t *testing.T, p *datalog.Program, at datalog.Position) *datalog.Pr
 			if l.Kind == datalog.Negative && l.Atom.Pos == at {
 				r := q.Rules[i]
 				r.Body, _ = without(&r, k)
-				number(&r)
+				renumber(&r)
 				q.Rules[i] = r
 				q.Strata, _ = datalog.Stratify(len(q.Relations), q.Dependencies())
 				if err := q.Check(); err != nil {

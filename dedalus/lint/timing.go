@@ -7,35 +7,35 @@ import (
 	"molly/eval"
 )
 
-// apart checks whether a rule never fires because of timing: in the failure-free run its premises
+// timingBlocker checks whether a rule never fires because of timing: in the failure-free run its premises
 // all hold for the same values, but never at the same time, because one is not persisted. It
 // returns that premise.
-func (l *linter) apart(r *datalog.Rule) (gone, bool, error) {
+func (l *linter) timingBlocker(r *datalog.Rule) (expiredTuple, bool, error) {
 	p := *l.datalog()
 	probe, vars, ok := atAnyTime(&p, r)
 	if !ok {
-		return gone{}, false, nil
+		return expiredTuple{}, false, nil
 	}
 	w, err := l.worldOf(&p, l.setting)
 	if err != nil {
-		return gone{}, false, err
+		return expiredTuple{}, false, err
 	}
 	ever, err := w.Free(l.ctx)
 	if err != nil {
-		return gone{}, false, err
+		return expiredTuple{}, false, err
 	}
-	var first gone
+	var first expiredTuple
 	found := false
 	rows := slices.Clone(ever.At(probe, l.setting.Spec.EOT))
 	slices.SortFunc(rows, func(a, b eval.FactID) int { return datalog.CompareTuples(ever.Args(a), ever.Args(b)) })
 	for _, row := range rows {
-		m := &moments{linter: l, run: l.free.Run, rule: r, values: map[datalog.VarID]datalog.Value{}}
+		m := &bindingTimes{linter: l, run: l.free.Run, rule: r, values: map[datalog.VarID]datalog.Value{}}
 		for i, v := range vars {
 			m.values[v] = ever.Args(row)[i+1]
 		}
-		g, missed, together := m.apart()
+		g, missed, together := m.expiredPremise()
 		if together {
-			return gone{}, false, nil // then something else blocks it
+			return expiredTuple{}, false, nil // then something else blocks it
 		}
 		if missed && !found {
 			first, found = g, true
@@ -44,17 +44,17 @@ func (l *linter) apart(r *datalog.Rule) (gone, bool, error) {
 	return first, found, nil
 }
 
-// moments examines when a rule's premises hold under one variable binding.
-type moments struct {
+// bindingTimes examines when a rule's premises hold under one variable binding.
+type bindingTimes struct {
 	*linter
 	run    *eval.Run
 	rule   *datalog.Rule
 	values map[datalog.VarID]datalog.Value
 }
 
-// apart finds the premise that no longer holds when the last one becomes true. together reports
+// expiredPremise finds the premise that no longer holds when the last one becomes true. together reports
 // that all hold at some time.
-func (m *moments) apart() (g gone, missed, together bool) {
+func (m *bindingTimes) expiredPremise() (g expiredTuple, missed, together bool) {
 	eot := m.setting.Spec.EOT
 	var latest *datalog.Literal
 	need := 0
@@ -102,7 +102,7 @@ func (m *moments) apart() (g gone, missed, together bool) {
 		}
 		other := facts[latest][0]
 		name, _ := m.name(latest.Atom.Relation)
-		n := gone{need: need, with: datalog.FormatTuple(name, m.run.Args(other))}
+		n := expiredTuple{need: need, with: datalog.FormatTuple(name, m.run.Args(other))}
 		if g, missed = m.lost(m.run, lit, last, n, map[eval.FactID]bool{}); missed {
 			return g, true, false
 		}
@@ -111,7 +111,7 @@ func (m *moments) apart() (g gone, missed, together bool) {
 }
 
 // at finds a tuple that makes a premise true at a time.
-func (m *moments) at(lit *datalog.Literal, t int) (eval.FactID, bool) {
+func (m *bindingTimes) at(lit *datalog.Literal, t int) (eval.FactID, bool) {
 	when := t
 	if lit.Atom.At > 0 {
 		if when = lit.Atom.At; when > t {
@@ -126,7 +126,7 @@ func (m *moments) at(lit *datalog.Literal, t int) (eval.FactID, bool) {
 	return 0, false
 }
 
-func (m *moments) matches(terms []datalog.Term, args []datalog.Value) bool {
+func (m *bindingTimes) matches(terms []datalog.Term, args []datalog.Value) bool {
 	for i, t := range terms {
 		switch {
 		case t.Kind == datalog.Constant && t.Value != args[i]:

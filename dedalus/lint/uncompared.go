@@ -43,12 +43,12 @@ func (l *linter) uncompared() error {
 	if len(list) == 0 || l.expectsVacuous() {
 		return nil
 	}
-	holds, err := l.holds(&p)
+	reach, err := l.reach(&p, l.setting)
 	if err != nil {
 		return err
 	}
 	for _, c := range list {
-		if begins(&c.rule, holds) && !holds[c.together] {
+		if premisesNonEmpty(&c.rule, reach.Holds) && !reach.Holds[c.together] {
 			d := l.warning(c.rule.Pos, len("never"), "vacuous",
 				"this rule compares no values: its premises never hold in the same round")
 			d.Hint = "if " + strings.Join(c.transient, " or ") + " records history, declare it ghost"

@@ -22,14 +22,14 @@ func (l *linter) unreachable() error {
 		return err
 	}
 	p := l.datalog()
-	bad := onlyBad(p)
+	bad := errorDetectors(p)
 	var dead []int
 	fires := sourceFires(p, reach.Fires)
 	for _, d := range l.program.AllFindings() {
 		fires[d.Pos] = fires[d.Pos] || d.Code == "no-effect" // already reported
 	}
 	for i := range p.Rules {
-		if r := &p.Rules[i]; !fires[r.Pos] && !r.Generated() && l.named(r.Pos) && !bad[r.Head.Relation] && begins(r, reach.Holds) {
+		if r := &p.Rules[i]; !fires[r.Pos] && !r.Generated() && l.named(r.Pos) && !bad[r.Head.Relation] && premisesNonEmpty(r, reach.Holds) {
 			dead = append(dead, i)
 			fires[r.Pos] = true // report each source rule once
 		}
@@ -44,11 +44,7 @@ func (l *linter) unreachable() error {
 			continue
 		}
 		settings = append(settings, s)
-		w, err := l.worldOf(p, s)
-		if err != nil {
-			return err
-		}
-		other, err := w.Reach(l.ctx)
+		other, err := l.reach(p, s)
 		if err != nil {
 			return err
 		}
@@ -64,12 +60,12 @@ func (l *linter) unreachable() error {
 	}
 	for _, i := range late {
 		if r := &p.Rules[i]; r.Timing == datalog.Asynchronous {
-			l.found = append(l.found, l.arrivesNever(r))
+			l.found = append(l.found, l.sentAtEOT(r))
 		}
 	}
 	var missed []int // rules whose premises never hold at the same time
 	for _, i := range dead {
-		g, found, err := l.apart(&p.Rules[i])
+		g, found, err := l.timingBlocker(&p.Rules[i])
 		if err != nil {
 			return err
 		}
@@ -107,14 +103,14 @@ func (l *linter) neverFires(r *datalog.Rule, block *datalog.Literal, settings in
 	d := l.warning(r.Pos, width, "unreachable", fmt.Sprintf("no admissible execution %s fires this rule for %s", under, name))
 	d.Hint = "add a fact or an input (may), widen the failure model, or remove the rule"
 	if block != nil {
-		at := place(block)
+		at := premisePosition(block)
 		d.Notes = append(d.Notes, dedalus.Note{Pos: at, Text: "it would fire without this premise", Line: l.program.Line(at)})
 	}
 	return d
 }
 
-// arrivesNever returns the warning for a rule that sends only at EOT.
-func (l *linter) arrivesNever(r *datalog.Rule) dedalus.Diagnostic {
+// sentAtEOT returns the warning for a rule that sends only at EOT.
+func (l *linter) sentAtEOT(r *datalog.Rule) dedalus.Diagnostic {
 	_, width := l.name(r.Head.Relation)
 	eot := l.setting.Spec.EOT
 	d := l.warning(r.Pos, width, "horizon", fmt.Sprintf("this message is first sent at time %d, when the run ends, so it never arrives", eot))
@@ -122,8 +118,8 @@ func (l *linter) arrivesNever(r *datalog.Rule) dedalus.Diagnostic {
 	return d
 }
 
-// place returns a premise's source position.
-func place(l *datalog.Literal) datalog.Position {
+// premisePosition returns a premise's source position.
+func premisePosition(l *datalog.Literal) datalog.Position {
 	if l.Pos.IsValid() {
 		return l.Pos
 	}
@@ -141,9 +137,9 @@ func expectations(ctx context.Context, p *dedalus.Program) (list []expect.Expect
 	return slices.DeleteFunc(list, expect.Expectation.Unbounded), wrong
 }
 
-// begins reports whether every relation in a rule's positive premises is nonempty in some
+// premisesNonEmpty reports whether every relation in a rule's positive premises is nonempty in some
 // execution.
-func begins(r *datalog.Rule, holds []bool) bool {
+func premisesNonEmpty(r *datalog.Rule, holds []bool) bool {
 	return !slices.ContainsFunc(r.Body, func(l datalog.Literal) bool {
 		return l.Kind == datalog.Positive && !holds[l.Atom.Relation]
 	})

@@ -19,9 +19,9 @@ func (l *linter) vacuity() error {
 		about = p.Never
 	}
 	switch {
-	case l.owing.Nothing():
+	case l.vacuityFacts.Nothing():
 		if p.HasInvariant() {
-			if excused, err := l.emptied(); err != nil || excused {
+			if excused, err := l.vacuousByExemption(); err != nil || excused {
 				return err
 			}
 		}
@@ -44,17 +44,17 @@ func (l *linter) vacuity() error {
 		l.found = append(l.found, d)
 		return nil
 	}
-	return l.emptiedByFailure()
+	return l.vacuousAfterFailure()
 }
 
 // messagesIrrelevant reports whether messages are sent but none affects the invariant.
 func (l *linter) messagesIrrelevant() bool {
-	for _, m := range l.owing.Messages {
+	for _, m := range l.vacuityFacts.Messages {
 		if m.Role != verify.RoleIdle {
 			return false
 		}
 	}
-	return len(l.owing.Messages) > 0
+	return len(l.vacuityFacts.Messages) > 0
 }
 
 // expectsVacuous reports whether the program expects a vacuous verdict.

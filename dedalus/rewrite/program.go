@@ -42,7 +42,7 @@ type Rule struct {
 	Columns []Column // of Firings
 	// Body and Head are the IDs of the two rules in Program.Datalog.
 	Body, Head int
-	// Now is the time at which the premises hold, Then the time of the conclusion.
+	// Now is the time at which the premises hold, and Then the time at which the head holds.
 	Now, Then datalog.VarID
 }
 
@@ -86,7 +86,7 @@ func (p *Program) Snapshot(r datalog.RelID) (Snapshot, bool) {
 	return Snapshot{}, false
 }
 
-// Flat returns the rule that concludes the firings of a rule, without nested terms.
+// Flat returns the rule that derives r's firings, without nested terms.
 func (p *Program) Flat(r Rule) *flat.Rule {
 	var computed []datalog.VarID
 	for v, c := range r.Columns {

@@ -6,13 +6,13 @@ import (
 	"molly/datalog"
 )
 
-// clockName is reserved in Dedalus: no program has such a relation.
+// clockName is reserved in Dedalus, so it cannot clash with a source relation.
 const clockName = "clock"
 
 // New rewrites a program.
 func New(source *datalog.Program) *Program {
 	w := &rewriter{
-		Program: Program{Source: source, Datalog: datalog.NewProgram(), protocol: ofProtocol(source)},
+		Program: Program{Source: source, Datalog: datalog.NewProgram(), protocol: protocolRelations(source)},
 		taken:   map[string]bool{},
 	}
 	for _, r := range source.Relations {

@@ -11,11 +11,11 @@ import (
 type rewriting struct {
 	*rewriter
 	Rule
-	vars  []string
-	taken map[string]bool // the names in vars
-	body  []datalog.Literal
-	timed bool          // a premise binds Now
-	place *datalog.Term // the rule's location; nil if it has no positive premise
+	vars     []string
+	taken    map[string]bool // the names in vars
+	body     []datalog.Literal
+	timed    bool          // a premise binds Now
+	location *datalog.Term // the rule's location; nil if it has no positive premise
 }
 
 // rewrite adds the rules that a rule becomes.
@@ -99,7 +99,7 @@ func (rw *rewriting) premises() {
 				}
 			}
 			if i == home {
-				rw.place = &args[0]
+				rw.location = &args[0]
 			}
 			rw.positive(l, args)
 		}
@@ -150,8 +150,8 @@ func (rw *rewriting) head() []datalog.HeadTerm {
 func (rw *rewriting) clock(to datalog.Term) {
 	now, then, pos := variable(rw.Now), variable(rw.Then), rw.Source.Pos
 	from := to
-	if rw.place != nil {
-		from = *rw.place
+	if rw.location != nil {
+		from = *rw.location
 	}
 	switch {
 	case rw.Source.Timing == datalog.Asynchronous:

@@ -12,9 +12,9 @@ func (p *Program) Observes(r Rule) bool {
 	return r.Source.Timing == datalog.Deductive && !p.protocol[r.Source.Head.Relation] || p.Source.GhostRule(r.Source)
 }
 
-// ofProtocol says of each relation whether an @next or @async rule reads it, directly or through
-// deductive rules.
-func ofProtocol(p *datalog.Program) []bool {
+// protocolRelations marks the relations that an @next or @async rule reads, directly or through deductive
+// rules.
+func protocolRelations(p *datalog.Program) []bool {
 	of := make([]bool, len(p.Relations))
 	for again := true; again; {
 		again = false
@@ -37,15 +37,15 @@ func ofProtocol(p *datalog.Program) []bool {
 // premise, or else of the head. The result is false if that is a computed number, which cannot be a
 // node.
 func (r Rule) Place() (datalog.Term, bool) {
-	place := r.Source.Head.Args[0].Term
+	location := r.Source.Head.Args[0].Term
 	if r.Source.Location != nil {
-		place = *r.Source.Location
+		location = *r.Source.Location
 	}
-	if place.Kind == datalog.Wildcard {
+	if location.Kind == datalog.Wildcard {
 		column := slices.Index(r.Columns, Column{Kind: Wildcard, Premise: home(r.Source)})
 		return variable(datalog.VarID(column)), true
 	}
-	return place, place.Kind != datalog.Expression
+	return location, location.Kind != datalog.Expression
 }
 
 // home returns the index of the premise whose first column is the rule's location, or -1.

@@ -13,7 +13,7 @@ type TextOptions struct {
 	chains bool
 }
 
-type texter struct {
+type textWriter struct {
 	graph   *Graph
 	options TextOptions
 	out     strings.Builder
@@ -24,15 +24,15 @@ type texter struct {
 	number    map[int]int    // the printed numbers of cited explanations
 }
 
-func newTexter(g *Graph, o TextOptions, referred map[int]bool) *texter {
-	t := &texter{graph: g, options: o, explained: map[NodeID]int{}, referred: referred, number: map[int]int{}}
+func newTextWriter(g *Graph, o TextOptions, referred map[int]bool) *textWriter {
+	t := &textWriter{graph: g, options: o, explained: map[NodeID]int{}, referred: referred, number: map[int]int{}}
 	if referred == nil {
 		t.referred = map[int]bool{}
 	}
 	return t
 }
 
-func (t *texter) cross() string {
+func (t *textWriter) cross() string {
 	if t.options.ASCII {
 		return "x "
 	}

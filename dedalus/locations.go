@@ -25,8 +25,8 @@ func (c *clause) home() *atom {
 	return timed
 }
 
-// places checks the locations of a rule's premises and head.
-func (ch *checker) places(c *clause) {
+// checkLocations checks the locations of a rule's premises and head.
+func (ch *checker) checkLocations(c *clause) {
 	if c.timing == datalog.Deductive || len(c.cols) == 0 || ch.ghost(c.name) {
 		return
 	}
@@ -50,15 +50,15 @@ func (ch *checker) places(c *clause) {
 		if l.atom.when.given() && !home.when.given() {
 			continue
 		}
-		if place := l.atom.args[0]; !sameTerm(place, home.args[0]) {
-			ch.warn(place.span, "several-places", "this rule joins relations at several locations",
+		if location := l.atom.args[0]; !sameTerm(location, home.args[0]) {
+			ch.warn(location.span, "several-places", "this rule joins relations at several locations",
 				"send the data in a message (@async); otherwise the rule runs at the location of its first premise",
 				ch.note(home.args[0].span, "the rule runs here"))
 			break
 		}
 	}
-	if place := c.cols[0].expr; c.timing == datalog.Inductive && !sameTerm(place, home.args[0]) {
-		ch.warn(place.span, "remote-write", "this rule writes remote state without a message",
+	if location := c.cols[0].expr; c.timing == datalog.Inductive && !sameTerm(location, home.args[0]) {
+		ch.warn(location.span, "remote-write", "this rule writes remote state without a message",
 			"use `@async`, or derive the tuple at the rule's own location",
 			ch.note(home.args[0].span, "the rule runs here"))
 	}
@@ -105,9 +105,9 @@ func (ch *checker) sender(c *clause, home *atom) bool {
 	return false
 }
 
-// origin records why a relation is global state: its rule joins several locations or reads crash or
+// globalOrigin records why a relation is global state: its rule joins several locations or reads crash or
 // outage.
-type origin struct {
+type globalOrigin struct {
 	at   span
 	text string
 }
@@ -115,16 +115,16 @@ type origin struct {
 // observers warns if the protocol reads global state: crash, outage, relations derived from several
 // locations, and whatever deductive rules derive from those.
 func (ch *checker) observers() {
-	found := map[string]origin{}
+	found := map[string]globalOrigin{}
 	for _, b := range builtins {
 		if ch.observed(b.name) && ch.byName[b.name] != nil {
-			found[b.name] = origin{}
+			found[b.name] = globalOrigin{}
 		}
 	}
 	for _, c := range ch.clauses {
 		if at, joins := ch.joinsLocations(c); joins {
 			if _, ok := found[c.name]; !ok {
-				found[c.name] = origin{at, fmt.Sprintf("%s is global state: this rule joins several locations", c.name)}
+				found[c.name] = globalOrigin{at, fmt.Sprintf("%s is global state: this rule joins several locations", c.name)}
 			}
 		}
 	}
@@ -143,7 +143,7 @@ func (ch *checker) observers() {
 					return
 				}
 				if ch.observed(a.name) {
-					o = origin{a.span, fmt.Sprintf("%s is global state: this rule reads %s", c.name, a.name)}
+					o = globalOrigin{a.span, fmt.Sprintf("%s is global state: this rule reads %s", c.name, a.name)}
 				}
 				found[c.name] = o
 				again = true
