@@ -48,7 +48,7 @@ type World struct {
 	discarded int       // events, if streaming
 }
 
-// Status returns the status of node i.
+// Status is the lifecycle state of a node.
 type Status int
 
 // The states of a node.
@@ -96,7 +96,8 @@ func (w *World) begin() {
 		w.nodes[i] = w.System.New(i)
 	}
 	w.status, w.broken, w.cut = make([]Status, n), make([]error, n), make([]bool, n*n)
-	w.pending, w.byID, w.times = nil, map[ID]*Item{}, map[ID]int{}
+	w.pending = nil
+	w.byID, w.times = make(map[ID]*Item, len(w.byID)), map[ID]int{}
 	w.events, w.oracles, w.first = nil, nil, nil
 	w.seeds, w.history = make([]uint64, n), history.History{}
 	w.warnings, w.mistakes, w.err, w.stabilized = nil, nil, nil, false

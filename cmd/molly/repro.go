@@ -81,9 +81,9 @@ func (t *tool) repro(ctx context.Context, f *reproFlags, which string) error {
 	if err := f.plot.Validate(); err != nil {
 		return err
 	}
-	p := terminal.NewProgress(t.Stderr, 0)
-	defer p.End()
-	o := repro.Options{Library: protocols.Library(), For: f.limit, Progress: p.Say}
+	progress, end := terminal.NewLog(t.Stderr)
+	defer end()
+	o := repro.Options{Library: protocols.Library(), For: f.limit, Progress: progress}
 	figures, err := repro.Measure(ctx, which, o, t.printFigure)
 	if err != nil {
 		return err
@@ -111,9 +111,9 @@ func (t *tool) reproDEMi(c *cobra.Command, f *reproFlags) error {
 	if f.demi.Seeds < 1 || f.demi.Executions < 1 {
 		return usageError("--seeds and --executions must be at least 1")
 	}
-	p := terminal.NewProgress(t.Stderr, 0)
-	defer p.End()
-	f.demi.Progress = p.Say
+	progress, end := terminal.NewLog(t.Stderr)
+	defer end()
+	f.demi.Progress = progress
 	figures, err := demi.Measure(c.Context(), f.demi, t.printFigure)
 	if err != nil {
 		return err
@@ -130,9 +130,9 @@ func (t *tool) reproMacePC(c *cobra.Command, f *reproFlags) error {
 	if seeds < 1 {
 		return usageError("--seeds must be at least 1")
 	}
-	p := terminal.NewProgress(t.Stderr, 0)
-	defer p.End()
-	figures, err := macepc.Measure(c.Context(), seeds, p.Say, t.printFigure)
+	progress, end := terminal.NewLog(t.Stderr)
+	defer end()
+	figures, err := macepc.Measure(c.Context(), seeds, progress, t.printFigure)
 	if err != nil {
 		return err
 	}

@@ -29,12 +29,12 @@ func (p *run) do(w *node.World, length int) {
 
 // point is a backtrack point, where another message of the same type could have been delivered.
 type point struct {
-	run    *run
-	length int     // of the execution before it
-	item   node.ID // the other message
-	prefix uint64  // a hash of the execution before it, and the other message
-	places []int   // of the steps up to and including the delivery
-	rest   []step  // the steps expected after it
+	run          *run
+	length       int     // of the execution before it
+	item         node.ID // the other message
+	prefix       uint64  // a hash of the execution before it, and the other message
+	stageIndexes []int   // the stage indexes of the steps up to and including the delivery
+	rest         []step  // the steps expected after it
 }
 
 // backtracking is Alg. 1 for one set of events. The first execution follows the expected steps.
@@ -56,7 +56,7 @@ func (r *reduction) withoutBacktracking() {
 	strict := slices.DeleteFunc(slices.Clone(all), func(l schedule.Level) bool { return l == schedule.Type })
 	for _, levels := range slices.CompactFunc([][]schedule.Level{strict, all}, slices.Equal) {
 		if r.attempt.matcher.Levels = levels; len(levels) > 0 {
-			r.roughly()
+			r.removeCoarsely()
 			r.alternate()
 			clear(r.failed)
 		}
@@ -72,7 +72,7 @@ func (r *reduction) backtrack(steps []step) bool {
 	if b.follow(&run{}, 0, nil, steps) {
 		return true
 	}
-	for n := 1; n < r.options.Schedules && len(b.points) > 0 && !r.over(); {
+	for n := 1; n < r.options.Schedules && len(b.points) > 0 && !r.stopped(); {
 		p := b.points[0]
 		b.points = b.points[1:]
 		if b.seen[p.prefix] {
@@ -86,7 +86,7 @@ func (r *reduction) backtrack(steps []step) bool {
 			panic("a message that was pending is not: " + err.Error())
 		}
 		b.seen[p.prefix] = true
-		if b.follow(branch, p.prefix, p.places, p.rest) {
+		if b.follow(branch, p.prefix, p.stageIndexes, p.rest) {
 			return true
 		}
 	}
@@ -94,23 +94,23 @@ func (r *reduction) backtrack(steps []step) bool {
 }
 
 // follow continues a run with the expected steps, and records its backtrack points.
-func (b *backtracking) follow(at *run, prefix uint64, places []int, steps []step) bool {
+func (b *backtracking) follow(at *run, prefix uint64, stageIndexes []int, steps []step) bool {
 	w := b.attempt.world
-	b.spend()
+	b.countExecution()
 	events := len(w.Events())
 	note := func(i int) {
 		for _, e := range w.Events()[events:] { // the previous step, if it was executed
 			at.own = append(at.own, e.Action)
 			prefix = node.Combine(prefix, uint64(e.ID))
 			b.seen[prefix] = true
-			places = append(places, steps[i-1].place)
+			stageIndexes = append(stageIndexes, steps[i-1].stageIndex)
 		}
 		events = len(w.Events())
-		b.branch(at, prefix, places, steps[i:])
+		b.branch(at, prefix, stageIndexes, steps[i:])
 	}
 	if w.Violation() == nil {
 		if done := b.attempt.follow(steps, note); len(w.Events()) > events {
-			places = append(places, steps[done[len(done)-1]].place)
+			stageIndexes = append(stageIndexes, steps[done[len(done)-1]].stageIndex)
 		}
 	}
 	if !b.attempt.fails() {
@@ -118,8 +118,8 @@ func (b *backtracking) follow(at *run, prefix uint64, places []int, steps []step
 	}
 	// Delta debugging is under way, and its groups refer to the old positions.
 	list := stepsOf(w.Events())
-	for i, place := range places {
-		list[i].place = place
+	for i, stageIndex := range stageIndexes {
+		list[i].stageIndex = stageIndex
 	}
 	b.adopt(list)
 	return true
@@ -127,7 +127,7 @@ func (b *backtracking) follow(at *run, prefix uint64, places []int, steps []step
 
 // branch records a backtrack point for each other message with the first step's receiver and type
 // whose bytes differ from the matched message's, or from the expected bytes if none matched.
-func (b *backtracking) branch(at *run, prefix uint64, places []int, steps []step) {
+func (b *backtracking) branch(at *run, prefix uint64, stageIndexes []int, steps []step) {
 	s := &steps[0]
 	if s.Action.Kind != node.Deliver {
 		return // a node has one timer of a type at most
@@ -144,7 +144,7 @@ func (b *backtracking) branch(at *run, prefix uint64, places []int, steps []step
 		}
 		b.points = append(b.points, point{
 			run: at, length: len(w.Events()), item: it.ID, prefix: node.Combine(prefix, uint64(it.ID)), rest: steps[1:],
-			places: append(slices.Clip(places), s.place),
+			stageIndexes: append(slices.Clip(stageIndexes), s.stageIndex),
 		})
 	}
 }

@@ -16,7 +16,7 @@ func (r *reduction) contents() {
 	for _, nodes := range r.smallGroups() {
 		r.members(nodes...)
 	}
-	for changed := true; changed && !r.over(); {
+	for changed := true; changed && !r.stopped(); {
 		changed = false
 		for i := 0; i < len(r.best); i++ {
 			for r.command(i) {

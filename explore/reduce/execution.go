@@ -8,17 +8,17 @@ import (
 // step is an event of an execution.
 type step struct {
 	schedule.Step
-	// place is the step's index at the start of the stage, which identifies it during the stage.
-	place int
+	// stageIndex is the step's index at the start of the stage, which identifies it during the
+	// stage.
+	stageIndex int
 	// content is a hash of the whole step.
 	content uint64
 }
 
-// stepsOf are the steps of an execution.
 func stepsOf(events []*node.Event) []step {
 	list := make([]step, len(events))
 	for i, s := range schedule.Of(events) {
-		list[i] = step{Step: s, place: i, content: contentOf(&s)}
+		list[i] = step{Step: s, stageIndex: i, content: contentOf(&s)}
 	}
 	return list
 }
@@ -55,10 +55,10 @@ func externals(steps []step) (n int) {
 	return n
 }
 
-// numbered sets each step's place to its index.
+// numbered sets each step's stageIndex to its current index.
 func numbered(steps []step) []step {
 	for i := range steps {
-		steps[i].place = i
+		steps[i].stageIndex = i
 	}
 	return steps
 }

@@ -9,10 +9,10 @@ import (
 	"molly/node/trace"
 )
 
-// settle puts the events in a canonical order and checks 1-minimality. If an event is redundant, it
+// checkMinimality puts the events in a canonical order and checks 1-minimality. If an event is redundant, it
 // resumes the reduction.
-func (r *reduction) settle() {
-	for !r.over() {
+func (r *reduction) checkMinimality() {
+	for !r.stopped() {
 		r.begin("check")
 		r.order()
 		left, ok := r.leaveOut()
@@ -29,10 +29,10 @@ func (r *reduction) settle() {
 // that execution and returns false. The list is nil if the budget ran out.
 func (r *reduction) leaveOut() (left []Left, ok bool) {
 	for i := range r.best {
-		if r.over() {
+		if r.stopped() {
 			return nil, true
 		}
-		r.spend()
+		r.countExecution()
 		r.attempt.begin()
 		rest := slices.Delete(slices.Clone(r.best), i, i+1)
 		done := r.attempt.follow(rest, nil)
@@ -61,7 +61,7 @@ func (r *reduction) order() {
 	for _, i := range at {
 		sorted = append(sorted, r.best[i])
 	}
-	r.spend()
+	r.countExecution()
 	r.attempt.begin()
 	if done := r.attempt.follow(sorted, nil); r.attempt.fails() {
 		r.adopt(numbered(r.executed(done, sorted)))
@@ -145,7 +145,7 @@ func (r *reduction) finish(t *trace.Trace) error {
 		}
 		return nil
 	}
-	if r.over() {
+	if r.stopped() {
 		r.result.Ending = Spent
 	}
 	r.attempt.begin() // releases its processes

@@ -61,9 +61,9 @@ type Progress struct {
 	Events, Externals int // of the smallest execution so far
 }
 
-// filled returns the options with defaults applied. The default budgets shrink for nodes in other
+// withDefaults returns the options with defaults applied. The default budgets shrink for nodes in other
 // processes, and for executions that end in a long fair suffix.
-func (o Options) filled(remote bool, suffix int) Options {
+func (o Options) withDefaults(remote bool, suffix int) Options {
 	cost := 1
 	if remote {
 		cost = 20

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"molly/node"
@@ -12,18 +13,19 @@ import (
 
 // reduction is the state of a running minimization.
 type reduction struct {
-	ctx     context.Context
-	system  *node.System
-	options Options
-	attempt *attempt
-	best    []step          // the smallest execution so far
-	events  []*node.Event   // of it
-	failed  map[uint64]bool // hashes of the step lists that did not reproduce the violation
-	result  Result
-	stage   Stage // the current stage
-	round   int   // the number of successful random searches
-	begun   time.Time
-	pauses  bool // the smallest execution needs pauses or clock skew
+	ctx       context.Context
+	system    *node.System
+	options   Options
+	attempt   *attempt
+	best      []step          // the smallest execution so far
+	events    []*node.Event   // of best
+	candidate []step          // scratch space for the next test
+	failed    map[uint64]bool // hashes of the step lists that did not reproduce the violation
+	result    Result
+	stage     Stage // the current stage
+	round     int   // the number of successful random searches
+	begun     time.Time
+	pauses    bool // the smallest execution needs pauses or clock skew
 }
 
 // Reduce minimizes a trace that ends in a violation. If the context ends after the initial replay,
@@ -53,11 +55,11 @@ func minimize(ctx context.Context, s *node.System, t *trace.Trace, o Options) (*
 	events := w.Events()
 	for i, e := range events {
 		if e.Violation != nil {
-			events = events[:i+1] // what follows the violation is not needed for it
+			events = events[:i+1] // later events are irrelevant
 			break
 		}
 	}
-	r := &reduction{ctx: ctx, system: s, options: o.filled(s.Remote, len(events[len(events)-1].Suffix)), failed: map[uint64]bool{}, best: stepsOf(events), events: events}
+	r := &reduction{ctx: ctx, system: s, options: o.withDefaults(s.Remote, len(events[len(events)-1].Suffix)), failed: map[uint64]bool{}, best: stepsOf(events), events: events}
 	fingerprint := v.Fingerprint
 	if o.Any {
 		fingerprint = ""
@@ -107,10 +109,10 @@ func (r *reduction) learn() error {
 	return nil
 }
 
-// entangled is the length from which random search runs before single messages are removed.
+// longExecution is the length from which random search runs before single messages are removed.
 // Executions stay this long when, say, the nodes' terms depend on each other; removing events one
 // by one then costs much and achieves little.
-const entangled = 60
+const longExecution = 60
 
 // run runs the stages.
 func (r *reduction) run(v *node.Violation) {
@@ -118,16 +120,16 @@ func (r *reduction) run(v *node.Violation) {
 	if r.options.Schedules > 1 {
 		r.withoutBacktracking()
 	}
-	for r.roughly(); len(r.best) >= entangled && r.asked(Again) && r.again(r.options.Runs/10); r.roughly() {
+	for r.removeCoarsely(); len(r.best) >= longExecution && r.enabled(Again) && r.searchNearby(r.options.Runs/10); r.removeCoarsely() {
 		r.round++
 	}
 	for {
 		r.alternate()
 		r.simplifyTime()
-		r.settle()
-		found := r.asked(Again) && r.again(r.options.Runs)
+		r.checkMinimality()
+		found := r.enabled(Again) && r.searchNearby(r.options.Runs)
 		if !found {
-			found = r.asked(Smallest) && r.smallest()
+			found = r.enabled(Smallest) && r.smallest()
 		}
 		if !found {
 			return
@@ -138,7 +140,7 @@ func (r *reduction) run(v *node.Violation) {
 
 // do runs a stage if it is enabled.
 func (r *reduction) do(s Stages, name string, do func()) {
-	if !r.asked(s) {
+	if !r.enabled(s) {
 		return
 	}
 	r.begin(name)
@@ -147,8 +149,8 @@ func (r *reduction) do(s Stages, name string, do func()) {
 	}
 }
 
-// roughly removes external events and causal chains.
-func (r *reduction) roughly() {
+// removeCoarsely removes external events and causal chains.
+func (r *reduction) removeCoarsely() {
 	r.do(Externals, "externals", r.externals)
 	r.do(Internals, "chains", func() { r.narrow(r.chains()) })
 }
@@ -163,25 +165,25 @@ func (r *reduction) alternate() {
 	}
 }
 
-func (r *reduction) asked(s Stages) bool { return r.options.Stages&s != 0 && !r.over() }
+func (r *reduction) enabled(s Stages) bool { return r.options.Stages&s != 0 && !r.stopped() }
 
-// over reports whether the reduction must end.
-func (r *reduction) over() bool {
+// stopped reports whether the reduction must end.
+func (r *reduction) stopped() bool {
 	return r.ctx.Err() != nil || r.options.Executions > 0 && r.result.Executions >= r.options.Executions
 }
 
-// begin begins a stage.
+// begin starts a stage.
 func (r *reduction) begin(name string) {
 	r.stage = Stage{Name: name, Round: r.round, Executions: r.result.Executions}
 	r.begun = time.Now()
 	numbered(r.best)
-	r.tell()
+	r.reportProgress()
 }
 
-// tell reports progress.
-func (r *reduction) tell() {
-	if tell := r.options.Progress; tell != nil {
-		tell(Progress{r.stage.Name, r.result.Executions, len(r.best), externals(r.best)})
+// progress reports progress.
+func (r *reduction) reportProgress() {
+	if progress := r.options.Progress; progress != nil {
+		progress(Progress{r.stage.Name, r.result.Executions, len(r.best), externals(r.best)})
 	}
 }
 
@@ -198,10 +200,10 @@ func (r *reduction) record(name string, events, externals int) {
 	r.result.Stages = append(r.result.Stages, Stage{Name: name, Events: events, Externals: externals})
 }
 
-// spend counts an execution.
-func (r *reduction) spend() {
+// countExecution counts an execution.
+func (r *reduction) countExecution() {
 	r.result.Executions++
-	r.tell()
+	r.reportProgress()
 }
 
 // try executes some steps and reports whether they reproduce the violation. If so, the executed
@@ -211,7 +213,7 @@ func (r *reduction) try(steps []step) bool {
 	for i := range steps {
 		name = node.Combine(name, steps[i].content)
 	}
-	if r.failed[name] || r.over() {
+	if r.failed[name] || r.stopped() {
 		return false
 	}
 	if r.options.Schedules > 1 {
@@ -219,7 +221,7 @@ func (r *reduction) try(steps []step) bool {
 			return true
 		}
 	} else {
-		r.spend()
+		r.countExecution()
 		r.attempt.begin()
 		if done := r.attempt.follow(steps, nil); r.attempt.fails() {
 			r.adopt(r.executed(done, steps))
@@ -230,11 +232,11 @@ func (r *reduction) try(steps []step) bool {
 	return false
 }
 
-// executed returns the steps that the world actually executed, with their original places.
+// executed returns the steps that the world actually executed, with their stage indexes.
 func (r *reduction) executed(done []int, steps []step) []step {
 	list := stepsOf(r.attempt.world.Events())
 	for i, at := range done {
-		list[i].place = steps[at].place
+		list[i].stageIndex = steps[at].stageIndex
 	}
 	return list
 }
@@ -248,29 +250,29 @@ func (r *reduction) adopt(list []step) {
 	}
 }
 
-// without returns the best execution minus the steps at the given places.
-func (r *reduction) without(places map[int]bool) []step {
-	var list []step
-	for _, s := range r.best {
-		if !places[s.place] {
-			list = append(list, s)
+// without returns the best execution minus the steps whose stage index is marked. The result is
+// valid until the next call.
+func (r *reduction) without(dropped []bool) []step {
+	r.candidate = r.candidate[:0]
+	for i := range r.best {
+		if !dropped[r.best[i].stageIndex] {
+			r.candidate = append(r.candidate, r.best[i])
 		}
 	}
-	return list
+	return r.candidate
 }
 
 // narrow removes as many groups of steps as it can, by delta debugging.
 func (r *reduction) narrow(groups [][]int) {
+	dropped := make([]bool, len(r.best))
 	test := func(kept []int) bool {
-		dropped := map[int]bool{}
-		for _, g := range groups {
-			for _, place := range g {
-				dropped[place] = true
-			}
+		if r.stopped() {
+			return false
 		}
-		for _, k := range kept {
-			for _, place := range groups[k] {
-				delete(dropped, place)
+		for k, group := range groups {
+			_, keep := slices.BinarySearch(kept, k)
+			for _, stageIndex := range group {
+				dropped[stageIndex] = !keep
 			}
 		}
 		return r.try(r.without(dropped))
@@ -282,14 +284,15 @@ func (r *reduction) narrow(groups [][]int) {
 }
 
 // sweep removes selected steps one at a time, last first, until none can be removed.
-func (r *reduction) sweep(these func(*step) bool) {
-	for changed := true; changed && !r.over(); {
+func (r *reduction) sweep(selected func(*step) bool) {
+	for changed := true; changed && !r.stopped(); {
 		changed = false
-		for i := len(r.best) - 1; i >= 0; i-- {
-			if i >= len(r.best) || !these(&r.best[i]) {
+		for i := len(r.best) - 1; i >= 0 && !r.stopped(); i-- {
+			if i >= len(r.best) || !selected(&r.best[i]) {
 				continue
 			}
-			if r.try(append(append([]step{}, r.best[:i]...), r.best[i+1:]...)) {
+			r.candidate = append(append(r.candidate[:0], r.best[:i]...), r.best[i+1:]...)
+			if r.try(r.candidate) {
 				changed = true
 			}
 		}

@@ -28,7 +28,7 @@ type Result struct {
 type Stage struct {
 	Name       string
 	Round      int           // the number of successful random searches so far
-	Events     int           // all
+	Events     int           // total
 	Externals  int           // external events
 	Executions int           // of the stage
 	Elapsed    time.Duration // of the stage

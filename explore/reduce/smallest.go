@@ -36,7 +36,7 @@ func (r *reduction) smallest() bool {
 			return false // the search cannot enumerate manual message edits
 		}
 	}
-	g := explore.Goal{Fingerprint: r.attempt.fingerprint, Events: len(r.best) - 1, Budget: r.options.Exhaust, Progress: func(int, explore.Count) { r.tell() }}
+	g := explore.Goal{Fingerprint: r.attempt.fingerprint, Events: len(r.best) - 1, Budget: r.options.Exhaust, Progress: func(int, explore.Count) { r.reportProgress() }}
 	r.attempt.begin() // releases its processes
 	a, err := explore.Fewest(r.ctx, s, g)
 	if a == nil || err != nil && r.ctx.Err() == nil {

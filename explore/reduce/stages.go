@@ -34,13 +34,11 @@ func (r *reduction) provenance(v *node.Violation) {
 		}
 		return false
 	}
-	dropped := map[int]bool{}
+	dropped := make([]bool, len(events))
 	for i := range events {
-		if !needed(i) {
-			dropped[i] = true
-		}
+		dropped[i] = !needed(i)
 	}
-	if len(dropped) > 0 {
+	if slices.Contains(dropped, true) {
 		r.try(r.without(dropped))
 	}
 }
@@ -51,9 +49,9 @@ func (r *reduction) externals() {
 	r.sweep((*step).External)
 }
 
-// groups returns the places of the external events, pairing a crash with its restart and a cut with
-// its heal. An event that depends on a removed one, such as a command to a node that never started,
-// is skipped on replay.
+// groups returns the stage indexes of the external events, pairing a crash with its restart and a
+// cut with its heal. An event that depends on a removed one, such as a command to a node that never
+// started, is skipped on replay.
 func (r *reduction) groups() (list [][]int) {
 	type about struct {
 		kind     node.Kind
@@ -74,14 +72,14 @@ func (r *reduction) groups() (list [][]int) {
 			ends.kind = node.Cut
 		}
 		if g, ok := open[ends]; ok && ends.kind != 0 {
-			list[g] = append(list[g], s.place)
+			list[g] = append(list[g], s.stageIndex)
 			delete(open, ends)
 			continue
 		}
 		if a.Kind == node.Crash || a.Kind == node.Cut {
 			open[about{a.Kind, a.Node, a.To}] = len(list)
 		}
-		list = append(list, []int{s.place})
+		list = append(list, []int{s.stageIndex})
 	}
 	return list
 }
@@ -101,8 +99,8 @@ func (r *reduction) internals() {
 	r.sweep(func(s *step) bool { return !s.External() })
 }
 
-// chains groups the places of internal events by the timer firing or external event that caused
-// them. Each timer firing starts a new chain.
+// chains groups the stage indexes of internal events by the timer firing or external event that
+// caused them. Each timer firing starts a new chain.
 func (r *reduction) chains() (list [][]int) {
 	of := make([]int, len(r.events)) // the chain of each event, or -1
 	for i, e := range r.events {
@@ -118,5 +116,5 @@ func (r *reduction) chains() (list [][]int) {
 			list[of[i]] = append(list[of[i]], i)
 		}
 	}
-	return slices.DeleteFunc(list, func(places []int) bool { return len(places) == 0 })
+	return slices.DeleteFunc(list, func(stageIndexes []int) bool { return len(stageIndexes) == 0 })
 }

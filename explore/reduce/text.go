@@ -15,24 +15,24 @@ func (r *Result) Text(out io.Writer) error {
 	table := tabwriter.NewWriter(&b, 0, 0, 2, ' ', tabwriter.AlignRight)
 	fmt.Fprintln(table, "events\tinternal\texternal\texecutions\t")
 	for _, s := range r.Stages {
-		fmt.Fprintf(table, "%d\t%d\t%d\t%d\t  %s\n", s.Events, s.Internal(), s.Externals, s.Executions, s.said())
+		fmt.Fprintf(table, "%d\t%d\t%d\t%d\t  %s\n", s.Events, s.Internal(), s.Externals, s.Executions, s.describe())
 	}
 	_ = table.Flush() // writes to a buffer cannot fail
 	fmt.Fprintln(&b)
 	steps := *r.Trace
 	steps.About = ""
 	_ = steps.Text(&b)
-	fmt.Fprintf(&b, "\n%s\n", r.said())
+	fmt.Fprintf(&b, "\n%s\n", r.describe())
 	r.without(&b)
 	if t := r.Lower.Tried; t > 0 {
-		fmt.Fprintf(&b, "%s\n", r.Lower.said())
+		fmt.Fprintf(&b, "%s\n", r.Lower.describe())
 	}
 	_, err := out.Write(b.Bytes())
 	return err
 }
 
-// said returns the stage's display name.
-func (s Stage) said() string {
+// describe returns the stage's display name.
+func (s Stage) describe() string {
 	switch s.Name {
 	case "again":
 		return "random search"
@@ -49,8 +49,8 @@ func (s Stage) said() string {
 	return s.Name
 }
 
-// said states whether the result is minimal.
-func (r *Result) said() string {
+// describe states whether the result is minimal.
+func (r *Result) describe() string {
 	ended := map[Ending]string{Spent: "Execution limit reached. ", Interrupted: "Interrupted. "}[r.Ending]
 	n := len(r.Trace.Records)
 	if r.Minimal {
@@ -59,8 +59,8 @@ func (r *Result) said() string {
 	return fmt.Sprintf("%sThese %d events were not checked for 1-minimality.", ended, n)
 }
 
-// said states the lower bound.
-func (l Lower) said() string {
+// describe states the lower bound.
+func (l Lower) describe() string {
 	if l.Proved {
 		return fmt.Sprintf("No shorter violation exists with these external events: searched up to length %d (%d events executed).", l.Tried, l.Events)
 	}
@@ -69,16 +69,16 @@ func (l Lower) said() string {
 
 // without writes the outcome of removing each event, grouping events with the same outcome.
 func (r *Result) without(b *bytes.Buffer) {
-	var said []string
+	var describe []string
 	events := map[string][]int{}
 	for i, l := range r.Left {
-		text := l.said(len(r.Left) - 1)
+		text := l.describe(len(r.Left) - 1)
 		if events[text] == nil {
-			said = append(said, text)
+			describe = append(describe, text)
 		}
 		events[text] = append(events[text], i)
 	}
-	for _, text := range said {
+	for _, text := range describe {
 		fmt.Fprintf(b, "  without event %s: %s\n", ranges(events[text]), text)
 	}
 }
@@ -107,8 +107,8 @@ func ranges(list []int) string {
 	return parts[0]
 }
 
-// said describes the outcome of removing one event.
-func (l Left) said(others int) string {
+// describe describes the outcome of removing one event.
+func (l Left) describe(others int) string {
 	violated := "no violation"
 	if l.Violation != nil {
 		violated = "another violation: " + l.Violation.Summary()
@@ -123,7 +123,7 @@ func (l Left) said(others int) string {
 func (r *Result) Timing(out io.Writer) error {
 	var b bytes.Buffer
 	for _, s := range r.Stages[1:] {
-		fmt.Fprintf(&b, "%8.2f s  %7d executions  %s\n", s.Elapsed.Seconds(), s.Executions, s.said())
+		fmt.Fprintf(&b, "%8.2f s  %7d executions  %s\n", s.Elapsed.Seconds(), s.Executions, s.describe())
 	}
 	_, err := out.Write(b.Bytes())
 	return err

@@ -27,7 +27,7 @@ func (r *reduction) simplifyTime() {
 			continue
 		}
 		r.pauses = true
-		for i := 0; i < len(r.best) && i < entangled; i++ {
+		for i := 0; i < len(r.best) && i < longExecution; i++ {
 			without(i, i+1, skew)
 		}
 	}

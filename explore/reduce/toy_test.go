@@ -146,7 +146,7 @@ func needsAll(t *testing.T, s *node.System, r *Result, o Options) {
 	if o.NoDiverge {
 		return // leaving one out is judged by the states of the recorded execution, too
 	}
-	m := schedule.Matcher{Levels: o.filled(false, 0).Levels}
+	m := schedule.Matcher{Levels: o.withDefaults(false, 0).Levels}
 	steps := schedule.Of(events)
 	for i := range steps {
 		other := node.NewWorld(s)

@@ -12,7 +12,7 @@ import (
 	"molly/node"
 )
 
-// Step is an event that is expected.
+// Step is a recorded event that a replay expects.
 type Step struct {
 	Action   node.Action
 	Timer    bool // this field and those below describe the message or timer
@@ -64,21 +64,32 @@ type Matcher struct {
 // level, or nil.
 func (m *Matcher) Find(w *node.World, s *Step) *node.Item {
 	deliver := s.Action.Kind == node.Deliver || s.Action.Kind == node.Fire
+	onlyOldest := deliver && !s.Timer && w.System.Order == node.FIFO
+	sameLink := func(it *node.Item) bool { return it.To == s.To && it.From == s.From && it.Timer == s.Timer }
 	fits := func(it *node.Item) bool {
-		return it.Timer == s.Timer && it.To == s.To && it.From == s.From && it.Type == s.Type
+		return it.Type == s.Type && (!deliver || w.Status(it.To) == node.Up && (it.Timer || !w.IsCut(it.From, it.To)))
 	}
-	if slices.Contains(m.Levels, Identity) {
-		if it, ok := w.Lookup(s.Action.Item); ok && fits(it) && (!deliver || w.Why(it) == nil) {
+	byID := slices.Contains(m.Levels, Identity)
+	if byID && !onlyOldest {
+		if it, ok := w.Lookup(s.Action.Item); ok && sameLink(it) && fits(it) {
 			return it
 		}
 	}
 	m.enabled = m.enabled[:0]
-	if deliver {
-		m.enabled = w.Enabled(m.enabled)
-	} else {
-		m.enabled = append(m.enabled, w.Pending()...)
+	for _, it := range w.Pending() {
+		if !sameLink(it) {
+			continue
+		}
+		if fits(it) {
+			if byID && it.ID == s.Action.Item {
+				return it
+			}
+			m.enabled = append(m.enabled, it)
+		}
+		if onlyOldest {
+			break
+		}
 	}
-	m.enabled = slices.DeleteFunc(m.enabled, func(it *node.Item) bool { return !fits(it) })
 	for _, level := range m.Levels {
 		for _, it := range m.enabled {
 			switch level {
@@ -123,5 +134,5 @@ func (m *Matcher) Do(w *node.World, s *Step) bool {
 		a.Item = it.ID
 	}
 	_, err := w.Do(a)
-	return err == nil // a node that is down cannot crash, what is not pending cannot be changed
+	return err == nil // for example, a node that is down cannot crash
 }

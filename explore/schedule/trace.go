@@ -26,7 +26,7 @@ func OfTrace(t *trace.Trace) ([]Step, error) {
 			if s.From = s.To; r.From != "" {
 				s.From = slices.Index(t.Nodes, r.From)
 			}
-			s.Key = node.Key{Bytes: 1, Masked: 1} // of no body
+			s.Key = node.Key{Bytes: 1, Masked: 1} // the key of a nil body
 			if len(r.Body) > 0 {
 				hash := node.Hash(r.Body)
 				s.Key = node.Key{Bytes: hash, Masked: hash}

@@ -13,16 +13,16 @@ import (
 	"molly/verify"
 )
 
-// Options of a measurement.
+// Options configures the LDFI experiments.
 type Options struct {
 	Library fs.FS         // the protocols
-	For     time.Duration // the bound on each search and each sweep
+	For     time.Duration // time limit of each search and each sweep
 	Seeds   int           // of random search; 0 is 25, as in the paper
-	// Progress, where set, is told what is measured next.
+	// Progress, if not nil, receives the name of each experiment as it starts.
 	Progress func(string)
 }
 
-func (o Options) tell(format string, args ...any) {
+func (o Options) progress(format string, args ...any) {
 	if o.Progress != nil {
 		o.Progress(fmt.Sprintf(format, args...))
 	}
@@ -47,13 +47,12 @@ func (o Options) load(name string) (*bench, error) {
 	return &bench{o, p, nodes}, nil
 }
 
-// rules is the number of rules of a program: the closest that we have to the paper's
-// lines of code.
+// rules returns the number of rules, the closest analogue of the paper's lines of code.
 func (b *bench) rules() int { return len(b.program.Datalog().Rules) }
 
 func (b *bench) combinations(s failure.Spec) *big.Int { return s.Combinations(len(b.nodes)) }
 
-// Search is what a search took.
+// Search is the result and cost of a search.
 type Search struct {
 	Kind       verify.Kind
 	Executions int
@@ -63,8 +62,7 @@ type Search struct {
 	NoneFound  bool             // with negation ignored, no candidate was left
 }
 
-// search runs one search with the strategy of o. The error is the context's own or an internal
-// one; a timeout is no error.
+// search runs one search. Exceeding Options.For is not an error; it sets Search.Stopped.
 func (b *bench) search(ctx context.Context, spec failure.Spec, o verify.Options) (Search, error) {
 	limited, cancel := context.WithTimeout(ctx, b.options.For)
 	defer cancel()
@@ -88,14 +86,14 @@ func (b *bench) search(ctx context.Context, spec failure.Spec, o verify.Options)
 	return s, nil
 }
 
-// Sample is what random search took, for several seeds.
+// Sample is the cost of random search over several seeds.
 type Sample struct {
-	Seeds      int   // asked for
+	Seeds      int   // requested
 	Executions []int // up to the first violation, for each seed that found one in time
 	Seconds    float64
 }
 
-// Mean returns the mean number of executions, the least and the most.
+// Mean returns the mean, minimum and maximum number of executions.
 func (s Sample) Mean() (mean float64, least, most int) {
 	for i, n := range s.Executions {
 		mean += float64(n) / float64(len(s.Executions))
@@ -107,11 +105,11 @@ func (s Sample) Mean() (mean float64, least, most int) {
 	return mean, least, most
 }
 
-// errSeen ends a random search when it has seen a violation: it need not be minimal.
+// errSeen stops a random search at its first violation, which need not be minimal.
 var errSeen = errors.New("seen")
 
-// random runs random search with each seed until it sees a violation. All seeds together
-// have Options.For.
+// random runs random search with each seed until it finds a violation. The seeds share the time
+// limit Options.For.
 func (b *bench) random(ctx context.Context, spec failure.Spec) (Sample, error) {
 	s := Sample{Seeds: b.options.Seeds}
 	if s.Seeds == 0 {

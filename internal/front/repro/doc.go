@@ -1,5 +1,4 @@
-// Package repro measures what the LDFI paper's §5.2 tables and plots, with the protocols
-// of the library, and sets the paper's numbers beside them.
-//
-// Executions are the same on every machine; seconds are not.
+// Package repro repeats the experiments in §5.2 of the LDFI paper on the bundled protocols, and
+// tabulates the results beside the paper's. Execution counts are the same on every machine; times
+// are not.
 package repro

@@ -11,12 +11,12 @@ import (
 	"molly/viz/scene"
 )
 
-// longest is the largest EFF of Figure 11.
-const longest = 15
+// maxEFF is the largest EFF of Figure 11.
+const maxEFF = 15
 
-// Figure11 measures how the executions of ldfi grow with EFF, and the combinations beside
-// them, for two programs that hold. A program that takes longer than Options.For ends
-// there. On an error it returns what was measured before.
+// Figure11 measures how LDFI's executions and the fault combinations grow with EFF, for two correct
+// programs. A program's series ends when a search exceeds Options.For. On an error, the figure has
+// the results so far.
 func Figure11(ctx context.Context, o Options) (*Figure, error) {
 	f := &Figure{Name: "figure11", Title: "Figure 11: executions and combinations as EFF grows", LinkTable: true}
 	f.Table.Head = []string{"EFF", "program", "specification", "combinations", "ldfi: executions", "ldfi: s"}
@@ -29,8 +29,8 @@ func Figure11(ctx context.Context, o Options) (*Figure, error) {
 			return f, err
 		}
 		line := plot.Series{Name: name}
-		for eff := 1; eff <= longest; eff++ {
-			o.tell("Figure 11: %s, EFF %d", name, eff)
+		for eff := 1; eff <= maxEFF; eff++ {
+			o.progress("Figure 11: %s, EFF %d", name, eff)
 			spec := failure.Spec{EOT: eff + 1, EFF: eff, Crashes: 1}
 			s, err := b.search(ctx, spec, verify.Options{Strategy: verify.LDFI})
 			if err != nil {

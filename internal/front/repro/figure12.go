@@ -12,13 +12,11 @@ import (
 	"molly/viz/scene"
 )
 
-// furthest is how far a sweep looks for a specification that breaks a program where the
-// paper's does not.
-const furthest = 14
+// maxBreakingEOT bounds the sweep for a counterexample if the paper's failure model has none.
+const maxBreakingEOT = 14
 
-// Figure12 measures the programs that have a counterexample: how many executions random
-// search, ldfi and symbolic take until they have found one. On an error it returns what
-// was measured before.
+// Figure12 measures how many executions the random, LDFI and symbolic strategies need to find a
+// counterexample. On an error, the figure has the results so far.
 func Figure12(ctx context.Context, o Options) (*Figure, error) {
 	f := &Figure{Name: "figure12", Title: "Figure 12: programs with a counterexample"}
 	f.Table.Head = []string{"program", "specification", "rules (paper: lines)", "combinations (paper)",
@@ -47,11 +45,11 @@ type row struct {
 	spec         failure.Spec
 	cells        []string
 	notes        []string
-	random, ldfi float64 // executions; NaN where none
+	random, ldfi float64 // executions; NaN if no counterexample was found
 }
 
 func (o Options) broken(ctx context.Context, p broken) (*row, error) {
-	o.tell("Figure 12: %s", p.name)
+	o.progress("Figure 12: %s", p.name)
 	b, err := o.load(p.name)
 	if err != nil {
 		return nil, err
@@ -68,7 +66,7 @@ func (o Options) broken(ctx context.Context, p broken) (*row, error) {
 			return nil, err
 		}
 		if larger == nil {
-			r.notes = append(r.notes, fmt.Sprintf("%s: %v is certified here, and a sweep up to EOT %d finds no counterexample.", p.name, spec, furthest))
+			r.notes = append(r.notes, fmt.Sprintf("%s: %v is certified here, and a sweep up to EOT %d finds no counterexample.", p.name, spec, maxBreakingEOT))
 		} else {
 			r.notes = append(r.notes, fmt.Sprintf("%s: the paper's %v is certified here; a sweep first finds a counterexample at %v.", p.name, spec, *larger))
 			spec = *larger
@@ -115,7 +113,7 @@ func (o Options) broken(ctx context.Context, p broken) (*row, error) {
 	return r, nil
 }
 
-// text is the number of executions, with what is unusual.
+// text formats the number of executions, and the verdict unless it is a counterexample.
 func (s Search) text() string {
 	text := fmt.Sprint(s.Executions)
 	switch {
@@ -129,18 +127,16 @@ func (s Search) text() string {
 	return text
 }
 
-// breaking looks for the first specification on the path of a sweep that breaks the
-// program.
+// breaking returns the first failure model of a sweep that has a counterexample, or nil.
 func (b *bench) breaking(ctx context.Context, crashes int) (*failure.Spec, error) {
-	path, err := b.path(ctx, furthest, crashes)
+	path, err := b.path(ctx, maxBreakingEOT, crashes)
 	if err != nil || path.Minimal == nil {
 		return nil, err
 	}
 	return &path.Minimal.Spec, nil
 }
 
-// path follows the path of a sweep, as long as Options.For. An error is not that of a
-// bound.
+// path runs a sweep for at most Options.For. Exceeding a resource limit is not an error.
 func (b *bench) path(ctx context.Context, maxEOT, crashes int) (*sweep.Path, error) {
 	s, err := sweep.New(b.program.Datalog(), sweep.Options{
 		MaxEOT: maxEOT, MinCrashes: crashes, MaxCrashes: crashes, Verify: verify.Options{Nodes: b.nodes},

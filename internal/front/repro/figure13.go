@@ -11,8 +11,8 @@ import (
 	"molly/viz/scene"
 )
 
-// deepest is the EOT at which a sweep of Figure 13 ends, if nothing ended it before.
-const deepest = 400
+// maxSweepEOT bounds the sweeps of Figure 13.
+const maxSweepEOT = 400
 
 // boundsMiss notes the mistakes that the paper's bounds do not expose.
 var boundsMiss = map[string]string{
@@ -20,11 +20,10 @@ var boundsMiss = map[string]string{
 		"although another was accepted; ⟨8,7,1⟩ refutes it (see molly coverage).",
 }
 
-// Figure13 measures the programs that have no counterexample: how many executions ldfi
-// takes to certify the paper's specification, with the paper's loop and with a little more
-// taken from each run; how many it takes where negation is ignored, until no candidate is left;
-// and how far a sweep comes in Options.For.
-// On an error it returns what was measured before.
+// Figure13 measures the programs without a counterexample: the executions that LDFI needs to
+// certify the paper's failure model (as published, with width 2, and with negation ignored), and
+// the bounds that a sweep reaches within Options.For. On an error, the figure has the results so
+// far.
 func Figure13(ctx context.Context, o Options) (*Figure, error) {
 	f := &Figure{Name: "figure13", Title: "Figure 13: programs without a counterexample"}
 	f.Table.Head = []string{"program", "specification", "rules (paper: lines)", "combinations (paper)", "verdict",
@@ -38,7 +37,7 @@ func Figure13(ctx context.Context, o Options) (*Figure, error) {
 	draw := func() { f.Plots = []Plot{{"figure13", chart.Draw(scene.Style{})}} }
 	defer draw()
 	for _, p := range figure13 {
-		o.tell("Figure 13: %s", p.name)
+		o.progress("Figure 13: %s", p.name)
 		b, err := o.load(p.name)
 		if err != nil {
 			return f, err
@@ -59,7 +58,7 @@ func Figure13(ctx context.Context, o Options) (*Figure, error) {
 		if err != nil {
 			return f, err
 		}
-		path, err := b.path(ctx, deepest, p.spec.Crashes)
+		path, err := b.path(ctx, maxSweepEOT, p.spec.Crashes)
 		if err != nil {
 			return f, err
 		}
@@ -77,7 +76,7 @@ func Figure13(ctx context.Context, o Options) (*Figure, error) {
 			fmt.Sprintf("%s (%s)", scientific(b.combinations(p.spec)), p.combinations), verdict,
 			fmt.Sprintf("%s (%d)", ldfi.text(), p.executions), seconds(ldfi.Seconds),
 			fmt.Sprintf("%s (%d)", ignoring.text(), p.executions), seconds(ignoring.Seconds), wide.text(), seconds(wide.Seconds), seconds(symbolic.Seconds),
-			reached, times, wall(path),
+			reached, times, stopReason(path),
 		})
 		if note := boundsMiss[p.name]; note != "" {
 			f.Notes = append(f.Notes, note)
@@ -88,8 +87,8 @@ func Figure13(ctx context.Context, o Options) (*Figure, error) {
 	return f, nil
 }
 
-// wall says what ended a path.
-func wall(p *sweep.Path) string {
+// stopReason describes why a sweep ended.
+func stopReason(p *sweep.Path) string {
 	switch {
 	case errors.Is(p.Err, context.DeadlineExceeded):
 		return "time limit"
@@ -98,7 +97,7 @@ func wall(p *sweep.Path) string {
 	case p.Ending == sweep.Broken:
 		return fmt.Sprintf("a counterexample at %v, %v", p.Minimal.Spec, p.Minimal.Scenario)
 	case p.Ending == sweep.Certified:
-		return fmt.Sprintf("maximum EOT %d", deepest)
+		return fmt.Sprintf("maximum EOT %d", maxSweepEOT)
 	}
 	return string(p.Ending)
 }

@@ -7,13 +7,13 @@ import (
 	"strings"
 )
 
-// prose is what a page says of each figure besides its numbers: a text before the table.
+// prose has the introduction of each page and the text that precedes each table.
 //
 //go:embed prose/*.md
 var prose embed.FS
 
-// Page writes the page of a name, such as reproduction. about says when and where its figures were measured, folder
-// where their plots are.
+// Page returns the Markdown of the named page. about is the result of About, and folder is the
+// directory of the plots.
 func Page(name, about, folder string, figures []*Figure) (string, error) {
 	var b strings.Builder
 	opening, err := fs.ReadFile(prose, "prose/"+name+".md")

@@ -4,7 +4,7 @@ import "molly/failure"
 
 // broken is a row of the paper's Figure 12: a program with a counterexample.
 type broken struct {
-	name         string // of ours
+	name         string // in Molly's library
 	paper        string // the paper's name
 	spec         failure.Spec
 	lines        int
@@ -25,8 +25,8 @@ var figure12 = []broken{
 	{"replication/kafka-0.8", "Kafka", failure.Spec{EOT: 6, EFF: 4, Crashes: 1}, 18, "1.85e25", effort{1183.12, 133.30}, effort{38, 3.74}},
 }
 
-// holding is a row of the paper's Figure 13: a program without a counterexample, as far
-// as 120 seconds went.
+// holding is a row of the paper's Figure 13: a program without a counterexample at the largest
+// bounds that the paper's sweep reached in 120 seconds.
 type holding struct {
 	name         string
 	paper        string

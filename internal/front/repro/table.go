@@ -11,7 +11,7 @@ import (
 	"molly/viz/scene"
 )
 
-// Figure is a figure of the paper, measured again.
+// Figure is a reproduced figure or table of a paper.
 type Figure struct {
 	Name  string // such as figure12
 	Title string
@@ -20,7 +20,7 @@ type Figure struct {
 	Plots []Plot
 	// LinkTable makes the page link to the table, because the plots or notes summarize it.
 	LinkTable bool
-	// Searched are the programs with the specifications at which they were searched.
+	// Searched lists the figure's programs with their failure models.
 	Searched []Searched
 }
 
@@ -30,7 +30,7 @@ type Searched struct {
 	Spec failure.Spec
 }
 
-// Plot is a picture of a figure's numbers.
+// Plot is a chart of a figure's data.
 type Plot struct {
 	Name  string
 	Scene *scene.Scene
@@ -42,7 +42,7 @@ type Table struct {
 	Rows [][]string
 }
 
-// Markdown writes the table for a page.
+// Markdown formats the table as Markdown.
 func (t Table) Markdown() string {
 	var b strings.Builder
 	line := func(cells []string) {
@@ -56,7 +56,7 @@ func (t Table) Markdown() string {
 	return b.String()
 }
 
-// CSV writes the table for programs.
+// CSV formats the table as CSV.
 func (t Table) CSV() string {
 	var b strings.Builder
 	w := csv.NewWriter(&b)

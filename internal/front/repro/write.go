@@ -13,15 +13,15 @@ import (
 	"molly/viz/svg"
 )
 
-// The pages.
+// The names of the generated pages.
 const (
 	LDFI   = "reproduction"
 	DEMi   = "reproduction-demi"
 	MacePC = "reproduction-macepc"
 )
 
-// Write writes the page of a name to a folder, and beside it a folder with the tables and plots of its figures. It returns what it
-// has written. about says when and where they were measured.
+// Write writes the named page to dir, and its tables and plots to a subdirectory. It returns both
+// paths. about is the result of About.
 func Write(dir, name, about string, figures []*Figure) (page, folder string, err error) {
 	page, folder = filepath.Join(dir, name+".md"), filepath.Join(dir, LDFI)
 	text, err := Page(name, about, LDFI, figures)
@@ -49,13 +49,13 @@ func Write(dir, name, about string, figures []*Figure) (page, folder string, err
 	return page, folder, err
 }
 
-// About says when, how and where figures were measured. commit is that of the program, or "".
+// About returns a sentence with the date, flags, commit and machine of a measurement.
 func About(date time.Time, how, commit string) string {
 	return fmt.Sprintf("Measured on %s with `%s`, commit %s, %s, %d cores, %s.",
 		date.UTC().Format(time.DateOnly), how, cmp.Or(commit, "unknown"), cmp.Or(processor(), "unknown processor"), runtime.NumCPU(), runtime.Version())
 }
 
-// processor is the model of the machine's processor, where the system says it.
+// processor returns the CPU model, or "" if it is unknown.
 func processor() string {
 	text, err := os.ReadFile("/proc/cpuinfo")
 	if err != nil {

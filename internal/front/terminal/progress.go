@@ -10,50 +10,68 @@ import (
 	"github.com/vbauerster/mpb/v8/decor"
 )
 
-// patience is how long something may take before it shows how far it is.
-const patience = 500 * time.Millisecond
+// showAfter delays the progress display, so that short commands have none.
+const showAfter = 500 * time.Millisecond
 
-// Progress shows on a terminal how far something is, and leaves nothing behind. It is nil where there is no terminal.
+// Progress is a progress display that is erased when it ends. A nil Progress displays nothing.
 type Progress struct {
 	start time.Time
 	timer *time.Timer
 
-	mu    sync.Mutex
-	done  int64
-	words func() string // nil: nothing was said
-	bar   *mpb.Bar
-	bars  *mpb.Progress
-	ended bool
+	mu     sync.Mutex
+	done   int64
+	status func() string // formats the status; may be nil
+	bar    *mpb.Bar
+	bars   *mpb.Progress
+	ended  bool
 }
 
-// NewProgress waits a moment before it shows anything: most things are over by then. The total is what At counts up to; where it
-// is 0, there is no bar, only words.
+// NewProgress returns a display that appears after a short delay, or nil if w is not a terminal.
+// total is the maximum for At; if it is 0, the display has a spinner instead of a bar.
 func NewProgress(w io.Writer, total int64) *Progress {
 	if !Dynamic(w) {
 		return nil
 	}
 	p := &Progress{start: time.Now()}
-	p.timer = time.AfterFunc(patience, func() { p.show(w, total) })
+	p.timer = time.AfterFunc(showAfter, func() { p.show(w, total) })
 	return p
 }
 
-// Say shows what is being done.
-func (p *Progress) Say(doing string) {
+// logInterval is the least time between two lines of a progress log.
+const logInterval = 10 * time.Second
+
+// NewLog is NewProgress for work that takes many minutes. If w is not a terminal, report writes a
+// line to it, at most once per logInterval.
+func NewLog(w io.Writer) (report func(status string), end func()) {
+	if p := NewProgress(w, 0); p != nil {
+		return p.Say, p.End
+	}
+	start, next := time.Now(), logInterval
+	return func(status string) {
+		if elapsed := time.Since(start); elapsed >= next {
+			next = elapsed + logInterval
+			fmt.Fprintf(w, "%v: %s\n", elapsed.Round(time.Second), status)
+		}
+	}, func() {}
+}
+
+// Say sets the status text.
+func (p *Progress) Say(text string) {
 	if p == nil {
 		return
 	}
 	p.mu.Lock()
-	p.words = func() string { return doing }
+	p.status = func() string { return text }
 	p.mu.Unlock()
 }
 
-// At shows how much is done. The words are made when they are shown, unless others are said afterwards.
-func (p *Progress) At(done int64, words func() string) {
+// At sets the amount of work done, and a function that formats the status when it is displayed.
+func (p *Progress) At(done int64, status func() string) {
 	if p == nil {
 		return
 	}
 	p.mu.Lock()
-	p.done, p.words = done, words
+	p.done, p.status = done, status
 	bar := p.bar
 	p.mu.Unlock()
 	if bar != nil {
@@ -71,26 +89,26 @@ func (p *Progress) show(w io.Writer, total int64) {
 	p.bars = mpb.New(mpb.WithOutput(w), mpb.WithWidth(32), mpb.WithRefreshRate(150*time.Millisecond))
 	line := mpb.PrependDecorators(decor.Any(func(decor.Statistics) string { return p.line() }))
 	if total > 0 {
-		p.bar = p.bars.AddBar(total+1, line, mpb.BarRemoveOnComplete()) // never complete by itself
+		p.bar = p.bars.AddBar(total+1, line, mpb.BarRemoveOnComplete()) // the extra unit prevents completion before End
 	} else {
 		p.bar = p.bars.AddSpinner(0, line, mpb.BarRemoveOnComplete())
 	}
 	p.bar.SetCurrent(p.done)
 }
 
-// line says what is being done, and since when.
+// line returns the status and the elapsed time.
 func (p *Progress) line() string {
 	p.mu.Lock()
-	words := p.words
+	status := p.status
 	p.mu.Unlock()
 	seconds := fmt.Sprintf("%.1f s ", time.Since(p.start).Seconds())
-	if words == nil {
+	if status == nil {
 		return seconds
 	}
-	return words() + ", " + seconds
+	return status() + ", " + seconds
 }
 
-// End takes the bar away.
+// End erases the display.
 func (p *Progress) End() {
 	if p == nil {
 		return

@@ -1,4 +1,4 @@
-// Package terminal shows on a terminal how far something is.
+// Package terminal detects terminals and displays progress on them.
 package terminal
 
 import (
@@ -17,9 +17,9 @@ func Is(w io.Writer) bool {
 // Dynamic reports whether a stream is a terminal that can move its cursor.
 func Dynamic(w io.Writer) bool { return Is(w) && os.Getenv("TERM") != "dumb" }
 
-// Clear makes a terminal empty.
+// Clear clears the screen of a terminal.
 func Clear(w io.Writer) {
 	if Dynamic(w) {
-		_, _ = io.WriteString(w, "\x1b[H\x1b[2J") // the next one who writes sees what is wrong
+		_, _ = io.WriteString(w, "\x1b[H\x1b[2J") // the next write reports any error
 	}
 }

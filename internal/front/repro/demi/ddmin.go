@@ -9,7 +9,7 @@ import (
 	"molly/internal/front/repro"
 )
 
-// ddmin is Table 5: the tests of delta debugging, where the events 3 and 6 of eight fail together.
+// ddmin reproduces Table 5: the tests of delta debugging if events 3 and 6 of 8 cause the failure.
 func ddmin() *repro.Figure {
 	f := &repro.Figure{Name: "demi-ddmin", Title: "Table 5: delta debugging steps"}
 	f.Table.Head = []string{"test", "events", "paper", "fails"}

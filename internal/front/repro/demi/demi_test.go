@@ -42,9 +42,9 @@ func TestFigures(t *testing.T) {
 			if r.end.events > 30 || r.end.externals > 8 {
 				t.Errorf("%v, seed %d: %v at the end", b, i+1, r.end.size)
 			}
-			for j, way := range o.methods() {
+			for j, variant := range o.methods() {
 				if found := m.methods[j][i]; found.Executions > o.Executions || found.events < r.end.events {
-					t.Errorf("%v, seed %d: %s has %v after %d executions, and all stages %v", b, i+1, way.name, found.size, found.Executions, r.end.size)
+					t.Errorf("%v, seed %d: %s has %v after %d executions, and all stages %v", b, i+1, variant.name, found.size, found.Executions, r.end.size)
 				}
 			}
 		}

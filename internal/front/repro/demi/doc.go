@@ -1,5 +1,4 @@
-// Package demi measures what the DEMi paper's tables show (Scott et al., Minimizing Faulty Executions of Distributed Systems, NSDI
-// 2016), with the samples of the same bugs, and sets the paper's numbers beside them.
-//
-// Events and executions are the same on every machine; seconds are not.
+// Package demi repeats the experiments of the DEMi paper (Scott et al., "Minimizing Faulty
+// Executions of Distributed Systems", NSDI 2016) on samples with the same bugs, and tabulates the
+// results beside the paper's. Counts are the same on every machine; CPU times are not.
 package demi

@@ -11,23 +11,23 @@ import (
 	"molly/node/trace"
 )
 
-// long are executions of a bug that violate something, one for each seed.
+// long holds the failing traces of a bug that are to be minimized.
 type long struct {
 	system *node.System
-	traces []*trace.Trace // the first run of each seed, from 1 on
+	traces []*trace.Trace // by seed, from 1
 }
 
-// most bounds the runs in which an execution is looked for.
-const most = 100_000
+// maxRuns bounds the fuzz runs per seed.
+const maxRuns = 100_000
 
-// find makes the executions of a bug: for each seed the first run that violates something and has enough deliveries. Raft is given
-// requests only, as in the paper (App. D).
+// find returns, for each seed, the first failing run with enough deliveries. Raft's workload has
+// only client requests, as in the paper (App. D).
 func (o Options) find(ctx context.Context, b bug) (*long, error) {
-	asked := target.Options{Bugs: []string{b.name}, Common: command.Common{FIFO: b.fifo}}
+	options := target.Options{Bugs: []string{b.name}, Common: command.Common{FIFO: b.fifo}}
 	if b.nodes != "" {
-		asked.Nodes = []string{b.nodes}
+		options.Nodes = []string{b.nodes}
 	}
-	t, err := target.Open(ctx, []string{b.sample}, asked)
+	t, err := target.Open(ctx, []string{b.sample}, options)
 	if err != nil {
 		return nil, err
 	}
@@ -47,7 +47,7 @@ func (o Options) find(ctx context.Context, b bug) (*long, error) {
 }
 
 func first(ctx context.Context, s *node.System, plan fuzz.Plan, seed uint64, b bug) (*trace.Trace, error) {
-	for run := range most {
+	for run := range maxRuns {
 		if ctx.Err() != nil {
 			return nil, context.Cause(ctx)
 		}
@@ -64,10 +64,9 @@ func first(ctx context.Context, s *node.System, plan fuzz.Plan, seed uint64, b b
 			return found, nil
 		}
 	}
-	return nil, fmt.Errorf("%v: seed %d found no violation after at least %d deliveries in %d runs", b, seed, b.deliveries, most)
+	return nil, fmt.Errorf("%v: seed %d found no violation after at least %d deliveries in %d runs", b, seed, b.deliveries, maxRuns)
 }
 
-// deliveries is how many messages were delivered.
 func deliveries(w *node.World) (n int) {
 	for _, e := range w.Events() {
 		if e.Kind == node.Deliver {
@@ -77,7 +76,6 @@ func deliveries(w *node.World) (n int) {
 	return n
 }
 
-// sizeOf is the size of a recorded execution.
 func sizeOf(t *trace.Trace) size {
 	s := size{events: len(t.Records)}
 	for i := range t.Records {

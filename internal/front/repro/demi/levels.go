@@ -8,7 +8,7 @@ import (
 	"molly/internal/front/repro"
 )
 
-// ablations leave out events with fewer levels.
+// ablations returns one method for each prefix of the matching levels.
 func ablations() (list []method) {
 	for i := range schedule.Levels() {
 		levels := schedule.Levels()[:i+1]
@@ -16,12 +16,12 @@ func ablations() (list []method) {
 		if i == 0 {
 			name = levels[0].String()
 		}
-		list = append(list, method{name, reduce.Options{Stages: leavingOut, Levels: levels}})
+		list = append(list, method{name, reduce.Options{Stages: removalStages, Levels: levels}})
 	}
 	return list
 }
 
-// levels compares how like a message must be to stand for a recorded one.
+// levels tabulates the ablations.
 func levels(all []*measured) *repro.Figure {
 	f := &repro.Figure{Name: "demi-levels", Title: "Message matching levels"}
 	f.Table.Head = []string{"bug"}
@@ -30,8 +30,8 @@ func levels(all []*measured) *repro.Figure {
 	}
 	for _, m := range all {
 		row := []string{m.String()}
-		for _, list := range m.levels {
-			row = append(row, meanOf(sizesOf(list)), fmt.Sprintf("%.0f", mean(each(list, func(r *reduced) int { return r.Executions }))))
+		for _, r := range m.levels {
+			row = append(row, r.size.String(), fmt.Sprint(r.Executions))
 		}
 		f.Table.Rows = append(f.Table.Rows, row)
 	}

@@ -3,42 +3,44 @@ package demi
 import (
 	"context"
 	"fmt"
+	"runtime/debug"
 
 	"molly/internal/front/repro"
 )
 
-// Options of a measurement.
+// Options configures the experiments.
 type Options struct {
-	Seeds      int // executions of each bug that are reduced
-	Executions int // at most, of each reduction by a method of the paper
-	// Progress, where set, is told what is measured next.
+	Seeds      int // traces per bug
+	Executions int // limit for each minimization by one of the paper's methods
+	// Progress, if not nil, receives the name of each experiment as it starts.
 	Progress func(string)
 }
 
-func (o Options) tell(format string, args ...any) {
+func (o Options) progress(format string, args ...any) {
 	if o.Progress != nil {
 		o.Progress(fmt.Sprintf(format, args...))
 	}
 }
 
-// measured is what was measured of a bug.
+// measured holds the results for one bug.
 type measured struct {
 	bug
 	ours    []*ours      // by seed
 	methods [][]*reduced // by method and seed
-	levels  [][]*reduced // by level and seed
+	levels  []*reduced   // by level, for the first seed
 }
 
-// Measure measures all bugs, and gives each figure to tell as soon as it is there. It returns them in the order of the page. On an
-// error, tell has been given what was measured before.
-func Measure(ctx context.Context, o Options, tell func(*repro.Figure)) ([]*repro.Figure, error) {
+// Measure runs all experiments and passes each figure to report when it is ready. It returns the
+// figures in page order. After an error, the figures cover the bugs that were completed.
+func Measure(ctx context.Context, o Options, report func(*repro.Figure)) ([]*repro.Figure, error) {
+	defer debug.SetGCPercent(debug.SetGCPercent(400)) // executions are garbage at once
 	steps := ddmin()
-	tell(steps)
+	report(steps)
 	smaller, err := o.shrinking(ctx)
 	if err != nil {
 		return nil, err
 	}
-	tell(smaller)
+	report(smaller)
 	var all []*measured
 	for _, b := range bugs {
 		m, failed := o.measure(ctx, b)
@@ -53,34 +55,39 @@ func Measure(ctx context.Context, o Options, tell func(*repro.Figure)) ([]*repro
 	}
 	var list []*repro.Figure
 	for _, f := range []*repro.Figure{sizes(all), effortOf(all), o.pace(all), levels(all)} {
-		tell(f)
+		report(f)
 		list = append(list, f)
 	}
 	return append(list, smaller, steps), err
 }
 
-// measure reduces the executions of a bug by all methods.
+// measure minimizes the traces of a bug with every method.
 func (o Options) measure(ctx context.Context, b bug) (*measured, error) {
-	o.tell("%v: looking for %d executions", b, o.Seeds)
+	o.progress("%v: looking for %d executions", b, o.Seeds)
 	l, err := o.find(ctx, b)
 	if err != nil {
 		return nil, err
 	}
-	methods, levels := o.methods(), ablations()
-	m := &measured{bug: b, methods: make([][]*reduced, len(methods)), levels: make([][]*reduced, len(levels))}
-	for i, t := range l.traces {
-		for k, list := range [][]method{methods, levels} {
-			for j, way := range list {
-				o.tell("%v, seed %d of %d: %s", b, i+1, o.Seeds, way.name)
-				r, err := way.reduce(ctx, l.system, t)
-				if err != nil {
-					return nil, err
-				}
-				into := [][][]*reduced{m.methods, m.levels}[k]
-				into[j] = append(into[j], r)
-			}
+	m := &measured{bug: b, methods: make([][]*reduced, len(o.methods()))}
+	// Without masks, traces stay long and minimization is quadratic, so the ablation uses one seed.
+	for _, variant := range ablations() {
+		o.progress("%v, seed 1: %s", b, variant.name)
+		r, err := variant.reduce(ctx, l.system, l.traces[0])
+		if err != nil {
+			return nil, err
 		}
-		o.tell("%v, seed %d of %d: all stages", b, i+1, o.Seeds)
+		m.levels = append(m.levels, r)
+	}
+	for i, t := range l.traces {
+		for j, variant := range o.methods() {
+			o.progress("%v, seed %d of %d: %s", b, i+1, o.Seeds, variant.name)
+			r, err := variant.reduce(ctx, l.system, t)
+			if err != nil {
+				return nil, err
+			}
+			m.methods[j] = append(m.methods[j], r)
+		}
+		o.progress("%v, seed %d of %d: all stages", b, i+1, o.Seeds)
 		r, err := everything(ctx, l.system, t)
 		if err != nil {
 			return nil, err

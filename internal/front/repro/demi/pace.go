@@ -10,7 +10,7 @@ import (
 	"molly/viz/scene"
 )
 
-// pace is Figure 2: how the length goes down with the executions, of the first seed of each bug; and how soon the most of it is done.
+// pace reproduces Figure 2: trace length against executions. The plots show the first seed.
 func (o Options) pace(all []*measured) *repro.Figure {
 	f := &repro.Figure{Name: "demi-pace", Title: "Figure 2: minimization progress", LinkTable: true}
 	f.Table.Head = []string{"bug", "executions to halve the trace", "to a tenth", "to twice the final size", "to the final size"}
@@ -44,9 +44,9 @@ func (o Options) pace(all []*measured) *repro.Figure {
 			s.Points = append(s.Points, scene.Point{X: float64(max(1, executions)), Y: float64(last.Events)})
 			chart.Series = append(chart.Series, s)
 		}
-		for i, way := range o.methods() {
+		for i, variant := range o.methods() {
 			r := m.methods[i][0]
-			line(way.name, r.Pace, r.Executions)
+			line(variant.name, r.Pace, r.Executions)
 		}
 		line("all stages", m.ours[0].end.Pace, m.ours[0].end.Executions)
 		f.Plots = append(f.Plots, repro.Plot{Name: "demi-pace-" + m.String(), Scene: chart.Draw(scene.Style{})})
@@ -54,7 +54,7 @@ func (o Options) pace(all []*measured) *repro.Figure {
 	return f
 }
 
-// until is after how many executions there is one of so many events.
+// until returns the executions after which the trace first had at most the given events.
 func until(pace []reduce.Pace, events int) int {
 	i := slices.IndexFunc(pace, func(p reduce.Pace) bool { return p.Events <= events })
 	if i < 0 {

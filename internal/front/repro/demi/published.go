@@ -1,24 +1,24 @@
 package demi
 
-// size is how long an execution is, and how many of its events come from outside.
+// size counts the events of a trace, and the external ones among them.
 type size struct{ events, externals int }
 
-// effort is how many executions a reduction took, and how many seconds.
+// effort is the published cost of a minimization.
 type effort struct{ executions, seconds int }
 
 // bug is a row of the paper's Tables 1 and 2.
 type bug struct {
 	sample, name string
-	nodes        string // of raft: how many
+	nodes        string // Raft's cluster size
 	fifo         bool
-	deliveries   int // that an execution has at least to be reduced
+	deliveries   int // the minimum in a trace that is to be minimized
 
 	initial, provenance, sts, tfb, optimal, noDiverge size
 	stsEffort, tfbEffort                              effort
 }
 
-// bugs are those of the tables. The paper's executions of raft have 300 deliveries at least; ours of spark have fewer, for a
-// cluster that computes nothing between two messages sends fewer of them.
+// bugs lists the paper's bugs. Its Raft traces have at least 300 deliveries. The minimum for Spark
+// is lower, because the model computes nothing and so sends fewer messages.
 var bugs = []bug{
 	{"raft", "45", "4", true, 300, size{2160, 108}, size{2138, 108}, size{1183, 8}, size{23, 8}, size{22, 8}, size{1826, 11}, effort{594, 56}, effort{2854, 114}},
 	{"raft", "46", "4", true, 300, size{1250, 108}, size{1243, 108}, size{674, 8}, size{35, 8}, size{23, 6}, size{896, 9}, effort{384, 73}, effort{4518, 209}},
@@ -34,8 +34,9 @@ var bugs = []bug{
 
 func (b bug) String() string { return b.sample + "-" + b.name }
 
-// shrunk is the paper's Table 3: raft-45 with 9 nodes, at first, and reduced without and with a smaller cluster.
+// shrunk is the paper's Table 3: raft-45 with 9 nodes as recorded, and minimized without and with
+// node removal.
 var shrunk = struct{ initial, without, with size }{size{360, 9}, size{81, 8}, size{51, 5}}
 
-// table5 are the tests of the paper's Table 5, by the numbers of the events.
+// table5 lists the events of each test in the paper's Table 5.
 var table5 = []string{"1 2 3 4", "5 6 7 8", "1 2 5 6 7 8", "3 4 5 6 7 8", "3 5 6 7 8", "1 2 3 4 5 6", "1 2 3 4 5"}

@@ -10,39 +10,39 @@ import (
 	"molly/node/trace"
 )
 
-// reduced is what a reduction came to.
+// reduced is the result of one minimization.
 type reduced struct {
 	size
 	*reduce.Result
-	elapsed time.Duration
+	cpu time.Duration
 }
 
-// The paper's methods leave out events and nothing else, and compare messages by all that they do (§3.2.1).
-const leavingOut = reduce.Provenance | reduce.Externals | reduce.Internals
+// The paper's methods only remove events; they do not shrink payloads (§3.2.1).
+const removalStages = reduce.Provenance | reduce.Externals | reduce.Internals
 
-// paperLevels are those of the paper's STSSched; the identity is stricter than the first of them.
+// paperLevels are the matching levels of the paper's STSSched, preceded by the stricter Identity.
 var paperLevels = []schedule.Level{schedule.Identity, schedule.Bytes, schedule.Masked}
 
 // schedules bounds the executions of TFB for each set of events.
 const schedules = 20
 
-// A method reduces executions.
+// method is a named configuration of the minimizer.
 type method struct {
 	name    string
 	options reduce.Options
 }
 
-// The paper's methods.
+// methods returns the paper's methods.
 func (o Options) methods() []method {
 	return []method{
-		{"STSSched", reduce.Options{Stages: leavingOut, Levels: paperLevels, Executions: o.Executions}},
-		{"TFB", reduce.Options{Stages: leavingOut, Levels: schedule.Levels(), Schedules: schedules, Executions: o.Executions}},
-		{"NoDiverge", reduce.Options{Stages: leavingOut, Levels: paperLevels, NoDiverge: true, Executions: o.Executions}},
+		{"STSSched", reduce.Options{Stages: removalStages, Levels: paperLevels, Executions: o.Executions}},
+		{"TFB", reduce.Options{Stages: removalStages, Levels: schedule.Levels(), Schedules: schedules, Executions: o.Executions}},
+		{"NoDiverge", reduce.Options{Stages: removalStages, Levels: paperLevels, NoDiverge: true, Executions: o.Executions}},
 	}
 }
 
 func (m method) reduce(ctx context.Context, s *node.System, t *trace.Trace) (*reduced, error) {
-	begin := time.Now()
+	begin := cpuTime()
 	r, err := reduce.Reduce(ctx, s, t, m.options)
 	if err == nil {
 		err = ctx.Err()
@@ -50,23 +50,22 @@ func (m method) reduce(ctx context.Context, s *node.System, t *trace.Trace) (*re
 	if err != nil {
 		return nil, err
 	}
-	return &reduced{sizeAfter(r.Stages[len(r.Stages)-1]), r, time.Since(begin)}, nil
+	return &reduced{sizeAfter(r.Stages[len(r.Stages)-1]), r, cpuTime() - begin}, nil
 }
 
-// sizeAfter is the size after a stage.
 func sizeAfter(s reduce.Stage) size { return size{s.Events, s.Externals} }
 
-// ours is what all stages came to.
+// ours holds the results of Molly's own minimizer.
 type ours struct {
 	initial, provenance size
-	local               *reduced // where no event alone can be left out, before any search near it
-	end                 *reduced // with the search, and all that are shorter
+	local               *reduced // 1-minimal, without random or exhaustive search
+	end                 *reduced // with all stages
 }
 
-// everything reduces by all stages.
+// everything minimizes a trace without searches, and then with all stages.
 func everything(ctx context.Context, s *node.System, t *trace.Trace) (*ours, error) {
-	// The search near a minimum begins before the local minimum where many events are left, so this one is reduced by itself.
-	local, err := method{options: reduce.Options{Stages: leavingOut | reduce.Contents}}.reduce(ctx, s, t)
+	// On long traces, random search starts before a local minimum, so that needs a separate run.
+	local, err := method{options: reduce.Options{Stages: removalStages | reduce.Contents}}.reduce(ctx, s, t)
 	if err != nil {
 		return nil, err
 	}

@@ -7,20 +7,20 @@ import (
 	"molly/internal/front/repro"
 )
 
-// shrinking is Table 3: what a smaller cluster brings.
+// shrinking reproduces Table 3: the effect of removing nodes.
 func (o Options) shrinking(ctx context.Context) (*repro.Figure, error) {
 	f := &repro.Figure{Name: "demi-shrinking", Title: "Table 3: cluster shrinking"}
 	f.Table.Head = []string{"raft-45, 9 nodes", "recorded", "fixed membership", "with node removal"}
 	b := bugs[0]
 	b.nodes = "9"
-	o.tell("%v with 9 nodes: looking for %d executions", b, o.Seeds)
+	o.progress("%v with 9 nodes: looking for %d executions", b, o.Seeds)
 	l, err := o.find(ctx, b)
 	if err != nil {
 		return nil, err
 	}
 	var initial, without, with []size
 	for i, t := range l.traces {
-		o.tell("%v with 9 nodes, seed %d of %d", b, i+1, o.Seeds)
+		o.progress("%v with 9 nodes, seed %d of %d", b, i+1, o.Seeds)
 		initial = append(initial, sizeOf(t))
 		for _, c := range []struct {
 			stages reduce.Stages

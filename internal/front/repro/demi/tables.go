@@ -9,7 +9,6 @@ import (
 	"molly/internal/front/repro"
 )
 
-// mean is the mean of some numbers.
 func mean(numbers []int) float64 {
 	sum := 0
 	for _, n := range numbers {
@@ -18,12 +17,12 @@ func mean(numbers []int) float64 {
 	return float64(sum) / float64(len(numbers))
 }
 
-// spread is the least and the most of some numbers.
+// spread formats the minimum and maximum.
 func spread[T cmp.Ordered](numbers []T) string {
 	return fmt.Sprintf("%v…%v", slices.Min(numbers), slices.Max(numbers))
 }
 
-// each is a number of each of some things.
+// each maps a function over a list.
 func each[T, N any](list []T, number func(T) N) []N {
 	numbers := make([]N, len(list))
 	for i, x := range list {
@@ -35,7 +34,7 @@ func each[T, N any](list []T, number func(T) N) []N {
 func events(s size) int    { return s.events }
 func externals(s size) int { return s.externals }
 
-// meanOf is the mean of sizes, and spreadOf their least and most.
+// meanOf formats the mean events and external events.
 func meanOf(sizes []size) string {
 	return fmt.Sprintf("%.1f (%.1f)", mean(each(sizes, events)), mean(each(sizes, externals)))
 }
@@ -48,10 +47,10 @@ func (s size) String() string { return fmt.Sprintf("%d (%d)", s.events, s.extern
 
 func sizesOf(list []*reduced) []size { return each(list, func(r *reduced) size { return r.size }) }
 
-// seconds is a time to three places.
+// seconds rounds a duration to milliseconds.
 func seconds(d time.Duration) float64 { return d.Round(time.Millisecond).Seconds() }
 
-// sizes is Table 1.
+// sizes reproduces Table 1.
 func sizes(all []*measured) *repro.Figure {
 	f := &repro.Figure{Name: "demi-sizes", Title: "Table 1: minimized trace sizes"}
 	f.Table.Head = []string{"bug", "", "recorded", "provenance", "NoDiverge", "STSSched", "TFB", "no search", "final", "manual", "proved", "max ÷ min"}
@@ -63,9 +62,9 @@ func sizes(all []*measured) *repro.Figure {
 			each(m.ours, func(r *ours) size { return r.local.size }),
 			each(m.ours, func(r *ours) size { return r.end.size }),
 		}
-		here, least := []string{m.String(), "mean"}, []string{"", "spread"}
+		means, spreads := []string{m.String(), "mean"}, []string{"", "spread"}
 		for _, c := range columns {
-			here, least = append(here, meanOf(c)), append(least, spreadOf(c))
+			means, spreads = append(means, meanOf(c)), append(spreads, spreadOf(c))
 		}
 		proved := 0
 		for _, r := range m.ours {
@@ -74,30 +73,30 @@ func sizes(all []*measured) *repro.Figure {
 			}
 		}
 		ends := each(m.ours, func(r *ours) int { return r.end.events })
-		here = append(here, "", fmt.Sprintf("%d of %d", proved, len(m.ours)), fmt.Sprintf("%.1f", float64(slices.Max(ends))/float64(slices.Min(ends))))
-		least = append(least, "", "", "")
+		means = append(means, "", fmt.Sprintf("%d of %d", proved, len(m.ours)), fmt.Sprintf("%.1f", float64(slices.Max(ends))/float64(slices.Min(ends))))
+		spreads = append(spreads, "", "", "")
 		paper := []string{"", "paper", m.bug.initial.String(), m.bug.provenance.String(), m.bug.noDiverge.String(), m.bug.sts.String(), m.bug.tfb.String(), "", "", m.bug.optimal.String(), "", ""}
-		f.Table.Rows = append(f.Table.Rows, here, least, paper)
+		f.Table.Rows = append(f.Table.Rows, means, spreads, paper)
 	}
 	return f
 }
 
-// effortOf is Table 2.
+// effortOf reproduces Table 2.
 func effortOf(all []*measured) *repro.Figure {
 	f := &repro.Figure{Name: "demi-effort", Title: "Table 2: minimization cost", LinkTable: true}
 	f.Table.Head = []string{"bug", "", "STSSched: executions", "s", "TFB: executions", "s", "no search: executions", "s", "all: executions", "s"}
 	few, total, longest := 0, 0, time.Duration(0)
 	for _, m := range all {
-		here, least := []string{m.String(), "mean"}, []string{"", "spread"}
+		means, spreads := []string{m.String(), "mean"}, []string{"", "spread"}
 		add := func(list []*reduced) {
 			executions := each(list, func(r *reduced) int { return r.Executions })
-			times := each(list, func(r *reduced) float64 { return seconds(r.elapsed) })
+			times := each(list, func(r *reduced) float64 { return seconds(r.cpu) })
 			sum := 0.0
 			for _, s := range times {
 				sum += s
 			}
-			here = append(here, fmt.Sprintf("%.0f", mean(executions)), fmt.Sprintf("%.2f", sum/float64(len(times))))
-			least = append(least, spread(executions), fmt.Sprintf("%.2f…%.2f", slices.Min(times), slices.Max(times)))
+			means = append(means, fmt.Sprintf("%.0f", mean(executions)), fmt.Sprintf("%.2f", sum/float64(len(times))))
+			spreads = append(spreads, spread(executions), fmt.Sprintf("%.2f…%.2f", slices.Min(times), slices.Max(times)))
 		}
 		add(m.methods[0])
 		add(m.methods[1])
@@ -107,16 +106,16 @@ func effortOf(all []*measured) *repro.Figure {
 			"", "paper", fmt.Sprint(m.stsEffort.executions), fmt.Sprint(m.stsEffort.seconds), fmt.Sprint(m.tfbEffort.executions), fmt.Sprint(m.tfbEffort.seconds),
 			"", "", "", "",
 		}
-		f.Table.Rows = append(f.Table.Rows, here, least, paper)
+		f.Table.Rows = append(f.Table.Rows, means, spreads, paper)
 		for _, r := range m.ours {
 			if total++; r.local.Executions <= 1000 {
 				few++
 			}
-			longest = max(longest, r.end.elapsed)
+			longest = max(longest, r.end.cpu)
 		}
 	}
 	f.Notes = append(f.Notes,
 		fmt.Sprintf("Without a search, %d of %d reductions took at most 1,000 executions.", few, total),
-		fmt.Sprintf("With all stages, the longest took %.1f s.", seconds(longest)))
+		fmt.Sprintf("With all stages, the longest took %.1f CPU seconds.", seconds(longest)))
 	return f
 }

@@ -11,15 +11,15 @@ import (
 	"molly/node"
 )
 
-// again searches random executions over the remaining external events, in order, for a smaller one
-// with the same violation, and reports whether it found one.
-func (r *reduction) again(runs int) bool {
+// searchNearby searches random executions over the remaining external events, in order, for a
+// smaller one with the same violation, and reports whether it found one.
+func (r *reduction) searchNearby(runs int) bool {
 	r.begin("again")
 	defer r.end()
-	if most := r.options.Executions; most > 0 {
-		runs = min(runs, most-r.result.Executions)
+	if limit := r.options.Executions; limit > 0 {
+		runs = min(runs, limit-r.result.Executions)
 	}
-	p := r.near()
+	p := r.neighborhood()
 	r.attempt.begin() // releases its processes
 	found := p.search(r.ctx, r.newAttempt, r.attempt.fingerprint, runs)
 	if r.ctx.Err() != nil && found < 0 {
@@ -30,7 +30,7 @@ func (r *reduction) again(runs int) bool {
 		return false
 	}
 	r.result.Executions += found
-	r.spend()
+	r.countExecution()
 	r.attempt.begin()
 	p.walk(r.attempt, found)
 	if !p.improves(r.attempt) {
@@ -40,22 +40,23 @@ func (r *reduction) again(runs int) bool {
 	return true
 }
 
-// near is the neighborhood of an execution: variations of it, and short random executions with a
+// neighborhood is the neighborhood of an execution: variations of it, and short random executions with a
 // subset of its external events.
-type near struct {
-	events   int    // at most
-	steps    []step // to vary; empty for a long execution, where variations gain little
-	outsides []outside
-	plan     fuzz.Plan
-	seed     uint64
-	round    int
-	jobs     int
+type neighborhood struct {
+	events    int    // the maximum length
+	steps     []step // to vary; empty for a long execution, where variations gain little
+	sequences []externalEvents
+	plan      fuzz.Plan
+	seed      uint64
+	round     int
+	jobs      int
 }
 
-// outside is a sequence of external events: the initial starts, then the rest at random points.
-type outside struct{ starts, rest []node.Action }
+// externalEvents is a sequence of external events: the initial starts, then the rest at random
+// points.
+type externalEvents struct{ starts, rest []node.Action }
 
-func outsideOf(steps []step) (o outside) {
+func externalsOf(steps []step) (o externalEvents) {
 	for i := range steps {
 		a := steps[i].Action
 		switch {
@@ -68,18 +69,18 @@ func outsideOf(steps []step) (o outside) {
 	return o
 }
 
-// near returns the neighborhood of the best execution, bounded to one event fewer. Its first
-// external sequence is the best execution's; each other omits one or two nodes, or an event.
-func (r *reduction) near() *near {
-	p := &near{events: len(r.best) - 1, seed: r.options.Seed, round: r.round, plan: fuzz.Plan{Timer: 0.3}}
+// neighborhood returns the neighborhood of the best execution, bounded to one event fewer. Its
+// first external sequence is the best execution's; each other omits one or two nodes, or an event.
+func (r *reduction) neighborhood() *neighborhood {
+	p := &neighborhood{events: len(r.best) - 1, seed: r.options.Seed, round: r.round, plan: fuzz.Plan{Timer: 0.3}}
 	p.jobs = r.system.Parallelism()
-	if len(r.best) < entangled {
+	if len(r.best) < longExecution {
 		p.steps = r.best
 	}
-	p.outsides = append(p.outsides, outsideOf(r.best))
+	p.sequences = append(p.sequences, externalsOf(r.best))
 	for _, nodes := range r.smallGroups() {
 		if list, ok := r.withoutNodes(nodes...); ok {
-			p.outsides = append(p.outsides, outsideOf(list))
+			p.sequences = append(p.sequences, externalsOf(list))
 		}
 	}
 	for i := range r.best {
@@ -89,37 +90,39 @@ func (r *reduction) near() *near {
 		case a.Kind == node.Duplicate:
 			p.plan.Duplicate = 0.1
 		case a.Kind.External():
-			p.outsides = append(p.outsides, outsideOf(slices.Delete(slices.Clone(r.best), i, i+1)))
+			p.sequences = append(p.sequences, externalsOf(slices.Delete(slices.Clone(r.best), i, i+1)))
 		}
 	}
 	return p
 }
 
-// outside returns the external events for a random run. Every second run uses the full sequence.
-func (p *near) outside(run int) outside {
-	if run%2 == 0 || len(p.outsides) == 1 {
-		return p.outsides[0]
+// externalEvents returns the external events for a random run. Every second run uses the full sequence.
+func (p *neighborhood) sequence(run int) externalEvents {
+	if run%2 == 0 || len(p.sequences) == 1 {
+		return p.sequences[0]
 	}
-	return p.outsides[1+run/2%(len(p.outsides)-1)]
+	return p.sequences[1+run/2%(len(p.sequences)-1)]
 }
 
 // walk executes a numbered run in an attempt's world. Every third run is a variation.
-func (p *near) walk(a *attempt, run int) {
+func (p *neighborhood) walk(a *attempt, run int) {
 	random := rand.New(rand.NewPCG(p.seed, node.Combine(uint64(p.round), uint64(run))))
 	switch {
 	case len(p.steps) == 0:
-		p.wander(a.world, p.outside(run), random)
+		p.randomRun(a.world, p.sequence(run), random)
 	case run%3 == 2:
 		p.vary(a, random)
 	default:
-		p.wander(a.world, p.outside(run/3*2+run%3), random)
+		p.randomRun(a.world, p.sequence(run/3*2+run%3), random)
 	}
 }
 
-func (p *near) improves(a *attempt) bool { return a.fails() && len(a.world.Events()) <= p.events }
+func (p *neighborhood) improves(a *attempt) bool {
+	return a.fails() && len(a.world.Events()) <= p.events
+}
 
-// wander executes a random run.
-func (p *near) wander(w *node.World, o outside, random *rand.Rand) {
+// randomRun executes a random run.
+func (p *neighborhood) randomRun(w *node.World, o externalEvents, random *rand.Rand) {
 	for _, action := range o.starts {
 		_, _ = w.Do(action) // a start is always possible
 	}
@@ -141,27 +144,27 @@ func (p *near) wander(w *node.World, o outside, random *rand.Rand) {
 }
 
 // vary executes at least half of the steps, with random ones between and after them.
-func (p *near) vary(a *attempt, random *rand.Rand) {
+func (p *neighborhood) vary(a *attempt, random *rand.Rand) {
 	w, walker, n := a.world, fuzz.NewWalker(&p.plan, a.world, random), len(p.steps)
 	without := map[int]bool{}
 	for range 1 + random.IntN(max(1, n/2)) {
 		without[random.IntN(n)] = true
 	}
-	over := func() bool { return w.Violation() != nil || len(w.Events()) >= p.events }
-	for i, left := 0, len(without); i < n && !over(); i++ {
-		for ; random.IntN(n) < left && !over(); left-- {
+	stopped := func() bool { return w.Violation() != nil || len(w.Events()) >= p.events }
+	for i, left := 0, len(without); i < n && !stopped(); i++ {
+		for ; random.IntN(n) < left && !stopped(); left-- {
 			walker.Inside()
 		}
-		if !without[i] && !over() {
+		if !without[i] && !stopped() {
 			a.matcher.Do(w, &p.steps[i].Step)
 		}
 	}
-	for !over() && walker.Inside() {
+	for !stopped() && walker.Inside() {
 	}
 }
 
 // search executes runs in parallel and returns the number of the first that fails, or -1.
-func (p *near) search(ctx context.Context, newAttempt func(string) *attempt, fingerprint string, runs int) int {
+func (p *neighborhood) search(ctx context.Context, newAttempt func(string) *attempt, fingerprint string, runs int) int {
 	var next, found atomic.Int64
 	found.Store(int64(runs))
 	var workers sync.WaitGroup
