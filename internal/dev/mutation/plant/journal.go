@@ -8,22 +8,22 @@ import (
 	"os"
 )
 
-// What becomes of a mutant.
+// Results of a mutant.
 const (
-	caught    = "caught"
-	lives     = "lives"
-	stillborn = "does not compile"
+	killed   = "killed"
+	survived = "survived"
+	invalid  = "does not compile"
 )
 
-// entry is what was found out about a mutant.
+// entry is one line of a journal.
 type entry struct {
 	Key    string `json:"key"`
-	Hash   string `json:"hash"` // of the file
+	Hash   string `json:"hash"` // of the source file
 	Result string `json:"result"`
-	By     string `json:"by,omitempty"` // the test that caught it
+	By     string `json:"by,omitempty"` // the test that killed the mutant
 }
 
-// journal keeps entries, the last one of a key counts.
+// journal is an append-only log of results. The last entry for a key wins.
 type journal struct {
 	known map[string]entry
 	file  *os.File
@@ -51,7 +51,8 @@ func openJournal(path string) (*journal, error) {
 	return j, lines.Err()
 }
 
-func (j *journal) add(e entry) error {
+func (j *journal) add(m *mutant, result, by string) error {
+	e := entry{m.key(), m.file.hash(), result, by}
 	j.known[e.Key] = e
 	if j.file == nil {
 		return nil

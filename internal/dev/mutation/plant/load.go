@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -18,13 +19,13 @@ import (
 	"strings"
 )
 
-// module is the packages of the project.
+// module holds the packages of the project.
 type module struct {
 	root     string
 	packages map[string]*goPackage // by path below the module
 }
 
-// goPackage is what go list says of a package.
+// goPackage is the output of go list for a package.
 type goPackage struct {
 	Dir, ImportPath, Name              string
 	Export                             string
@@ -32,8 +33,6 @@ type goPackage struct {
 	TestGoFiles, XTestGoFiles          []string
 	Imports, TestImports, XTestImports []string
 	Deps                               []string
-	ForTest                            string
-	Standard                           bool
 }
 
 const modulePath = "molly"
@@ -74,22 +73,33 @@ func (m *module) list(args ...string) ([]*goPackage, error) {
 	}
 }
 
-// match returns the packages that a pattern names: a path, or a path with /... for it and
-// all below.
-func (m *module) match(pattern string) []string {
-	var names []string
-	prefix, all := strings.CutSuffix(pattern, "/...")
-	for name := range m.packages {
-		if name == prefix || all && strings.HasPrefix(name, prefix+"/") {
-			names = append(names, name)
-		}
-	}
-	slices.Sort(names)
-	return names
+// matches reports whether a pattern, which may end in /..., includes a package.
+func matches(pattern, name string) bool {
+	prefix, recursive := strings.CutSuffix(pattern, "/...")
+	return name == prefix || recursive && strings.HasPrefix(name, prefix+"/")
 }
 
-// mutants finds all mutants of a package.
-func (m *module) mutants(p *goPackage) ([]*mutant, error) {
+// mutants lists all mutants of the packages that match the patterns.
+func (m *module) mutants(patterns []string) (all []*mutant, err error) {
+	names := slices.Sorted(maps.Keys(m.packages))
+	for _, pattern := range patterns {
+		if !slices.ContainsFunc(names, func(name string) bool { return matches(pattern, name) }) {
+			return nil, fmt.Errorf("no package %q", pattern)
+		}
+	}
+	for _, name := range names {
+		if slices.ContainsFunc(patterns, func(pattern string) bool { return matches(pattern, name) }) {
+			list, err := m.packageMutants(m.packages[name])
+			if err != nil {
+				return nil, err
+			}
+			all = append(all, list...)
+		}
+	}
+	return all, nil
+}
+
+func (m *module) packageMutants(p *goPackage) ([]*mutant, error) {
 	deps, err := m.list("-export", "-deps", p.ImportPath)
 	if err != nil {
 		return nil, err
@@ -122,26 +132,38 @@ func (m *module) mutants(p *goPackage) ([]*mutant, error) {
 	return list, nil
 }
 
-// dependents lists the packages whose tests use a package: those that import it first, and
-// commands last.
-func (m *module) dependents(p *goPackage) []*goPackage {
-	var direct, others, commands []*goPackage
-	uses := map[string]bool{}
-	for _, q := range m.packages {
-		uses[q.ImportPath] = slices.Contains(q.Deps, p.ImportPath) || q == p
+func (p *goPackage) hasTests() bool { return len(p.TestGoFiles)+len(p.XTestGoFiles) > 0 }
+
+// tests reports whether p's tests can execute the named package. If own is set, only that
+// package's tests count, or those of its importers if it has none.
+func (m *module) tests(p *goPackage, name string, own bool) bool {
+	target := m.packages[name]
+	if p == target || own {
+		return p == target || !target.hasTests() && slices.Contains(p.Imports, target.ImportPath)
 	}
-	for _, name := range slices.Sorted(maps.Keys(m.packages)) {
-		q := m.packages[name]
-		imports := slices.Concat(q.Imports, q.TestImports, q.XTestImports)
-		switch {
-		case q == p || len(q.TestGoFiles)+len(q.XTestGoFiles) == 0 || strings.HasPrefix(name, "internal/dev/mutation") || !slices.ContainsFunc(imports, func(i string) bool { return uses[i] }):
-		case q.Name == "main":
-			commands = append(commands, q)
-		case slices.Contains(imports, p.ImportPath):
-			direct = append(direct, q)
-		default:
-			others = append(others, q)
+	return slices.ContainsFunc(slices.Concat(p.Imports, p.TestImports, p.XTestImports), func(path string) bool {
+		q := m.packages[below(path)]
+		return q == target || q != nil && slices.Contains(q.Deps, target.ImportPath)
+	})
+}
+
+// testOrder lists the packages with tests: the mutated ones first and commands last, and in each
+// group those with the fewest dependencies first.
+func (m *module) testOrder(mutated []string) (list []*goPackage) {
+	group := map[*goPackage]int{}
+	for name, p := range m.packages {
+		if !p.hasTests() || strings.HasPrefix(name, "internal/dev/mutation") {
+			continue
+		}
+		list = append(list, p)
+		if slices.Contains(mutated, name) {
+			group[p] = -1
+		} else if p.Name == "main" {
+			group[p] = 1
 		}
 	}
-	return slices.Concat(direct, others, commands)
+	slices.SortFunc(list, func(p, q *goPackage) int {
+		return cmp.Or(group[p]-group[q], len(p.Deps)-len(q.Deps), cmp.Compare(p.ImportPath, q.ImportPath))
+	})
+	return list
 }

@@ -1,24 +1,22 @@
-// Command plant plants bugs in the project, one at a time, and says which of them the tests
-// let live.
+// Command plant is a mutation tester: it lists the mutants that the project's tests do not kill.
 //
-//	go run ./internal/dev/mutation/plant symmetry sweep        # these packages
+//	go run ./internal/dev/mutation/plant -sample 200 verify eval/...
 //
-// A bug is a small change of one expression or statement: another comparison, operator or
-// constant, a negated condition, an operand or a statement left out, other bounds of a
-// slice. Of each file it takes some, chosen by a hash of their text, so that the choice
-// hardly changes with the file. All bugs of a package are built into one program, through
-// an overlay that leaves the files alone, and a number in a file says which of them is
-// active: so a package is compiled once. Tests run that reach the bug, the quick ones first:
-// those of the package itself, and, when they pass, those of packages that use it. A bug
-// that makes them run forever, or take all memory, is caught.
+// A mutant changes one expression or statement: it replaces an operator, constant or slice bound,
+// negates a condition, or removes an operand or statement. Mutants are sampled by a hash of their
+// text, so the sample is stable under unrelated edits.
 //
-// Bugs that change nothing are listed in equivalent.txt, with the reason. CONTRIBUTING.md
-// says more.
+// All mutants are compiled into one build (mutant schemata) through an overlay that leaves the
+// working tree unchanged, and a file selects the active ones at run time. Each test runs with all
+// surviving mutants active, and bisection isolates those that make it fail. A mutant counts as
+// killed only if a test that passes without mutants fails, hangs or runs out of memory with that
+// mutant alone. One mutant can mask another, so the score is a lower bound.
+//
+// equivalent.txt lists the mutants that cannot change behavior. See also CONTRIBUTING.md.
 package main
 
 import (
 	"context"
-	_ "embed"
 	"flag"
 	"fmt"
 	"os"
@@ -27,17 +25,14 @@ import (
 	"syscall"
 )
 
-//go:embed selector.go.txt
-var selectorSource string
-
-// packages are those that the table has.
-var packages = []string{
+var defaultPackages = []string{
 	"verify/symmetry", "verify/certify", "verify", "eval/...", "hazard/...",
 	"sweep", "provenance", "circuit/bdd", "verify/expect", "export/asp", "viz/...",
 }
 
 type options struct {
-	most    int
+	perFile int
+	sample  int
 	seed    uint64
 	journal string
 	own     bool
@@ -48,7 +43,8 @@ type options struct {
 
 func main() {
 	var o options
-	flag.IntVar(&o.most, "most", 4, "maximum number of mutants per file")
+	flag.IntVar(&o.perFile, "most", 4, "maximum number of mutants per file")
+	flag.IntVar(&o.sample, "sample", 0, "sample `N` mutants uniformly from all packages instead of per file")
 	flag.Uint64Var(&o.seed, "seed", 1, "seed that selects the mutants")
 	flag.StringVar(&o.journal, "journal", "", "record results in this file, and resume from it")
 	flag.BoolVar(&o.own, "own", false, "run the package's own tests only")
@@ -56,12 +52,13 @@ func main() {
 	flag.BoolVar(&o.list, "list", false, "list the mutants without testing them")
 	flag.StringVar(&o.only, "only", "", "test only mutants that contain this text")
 	flag.Parse()
+	patterns := defaultPackages
 	if flag.NArg() > 0 {
-		packages = flag.Args()
+		patterns = flag.Args()
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	if err := run(ctx, o, packages); err != nil {
+	if err := run(ctx, o, patterns); err != nil {
 		fmt.Fprintln(os.Stderr, strings.TrimSpace(err.Error()))
 		os.Exit(1)
 	}

@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	"encoding/binary"
 	"fmt"
@@ -10,14 +11,14 @@ import (
 	"strings"
 )
 
-// mutant is a planted bug.
+// mutant is one change to a source file.
 type mutant struct {
 	file  *source
 	in    string // the function, or "declarations"
 	line  int
-	was   string // the line, or lines, without the space around them
-	is    string // with the change
-	nth   int    // of those that look the same, from 1
+	was   string // the original lines, with white space collapsed
+	is    string // the changed lines
+	nth   int    // distinguishes mutants with the same text, from 1
 	id    int    // the number that selects it at run time
 	edits func(id string) []edit
 }
@@ -46,7 +47,7 @@ func (m *mutant) key() string {
 	return key
 }
 
-// change is what the line becomes.
+// change returns the changed lines.
 func (m *mutant) change() string {
 	if m.is == "" {
 		return "(removed)"
@@ -58,43 +59,30 @@ func (m *mutant) String() string {
 	return fmt.Sprintf("%s:%d: in %s\n\t- %s\n\t+ %s", m.file.name, m.line, m.in, m.was, m.change())
 }
 
-// choose takes at most so many mutants of each file: those whose keys, mixed with the seed,
-// have the least hashes. So a change elsewhere in the file changes little.
-func choose(all []*mutant, most int, seed uint64) []*mutant {
-	count := map[string]int{}
+// choose samples mutants, per file or from all, and numbers them in source order. It takes those
+// with the smallest hashes of key and seed, so an edit elsewhere hardly changes the sample.
+func choose(all []*mutant, o options) []*mutant {
+	count, ranks := map[string]int{}, map[*mutant]string{}
 	for _, m := range all {
 		m.nth = 1
-		key := m.key()
-		count[key]++
-		m.nth = count[key]
-	}
-	of := map[*source][]*mutant{}
-	for _, m := range all {
-		if m.was != m.is {
-			of[m.file] = append(of[m.file], m)
-		}
+		count[m.key()]++
+		m.nth = count[m.key()]
+		hash := sha256.Sum256(binary.LittleEndian.AppendUint64([]byte(m.key()), o.seed))
+		ranks[m] = string(hash[:])
 	}
 	var chosen []*mutant
-	for _, list := range of {
-		slices.SortFunc(list, func(a, b *mutant) int { return bytes.Compare(rank(a, seed), rank(b, seed)) })
-		chosen = append(chosen, list[:min(most, len(list))]...)
+	taken := map[*source]int{}
+	for _, m := range slices.SortedFunc(slices.Values(all), func(a, b *mutant) int { return cmp.Compare(ranks[a], ranks[b]) }) {
+		if m.was != m.is && (len(chosen) < o.sample || o.sample == 0 && taken[m.file] < o.perFile) {
+			chosen = append(chosen, m)
+			taken[m.file]++
+		}
 	}
 	slices.SortFunc(chosen, func(a, b *mutant) int {
-		if c := strings.Compare(a.file.name, b.file.name); c != 0 {
-			return c
-		}
-		if a.line != b.line {
-			return a.line - b.line
-		}
-		return strings.Compare(a.key(), b.key())
+		return cmp.Or(cmp.Compare(a.file.name, b.file.name), a.line-b.line, cmp.Compare(a.key(), b.key()))
 	})
 	for i, m := range chosen {
 		m.id = i + 1
 	}
 	return chosen
-}
-
-func rank(m *mutant, seed uint64) []byte {
-	sum := sha256.Sum256(binary.LittleEndian.AppendUint64([]byte(m.key()), seed))
-	return sum[:]
 }

@@ -9,9 +9,9 @@ import (
 	"strings"
 )
 
-// planter finds the mutants of a file: for each, the change as one would write it, and the
-// edits that put both versions into one source, of which [selector] picks one at run time.
-type planter struct {
+// mutator finds the mutants of a file. For each it records the change as source text, and the
+// edits that compile both versions behind a run-time switch.
+type mutator struct {
 	file *source
 	info *types.Info
 	pkg  *types.Package
@@ -21,7 +21,7 @@ type planter struct {
 
 // mutants lists all mutants of a file, in the order of the source.
 func mutants(f *source, info *types.Info, pkg *types.Package) []*mutant {
-	p := &planter{file: f, info: info, pkg: pkg}
+	p := &mutator{file: f, info: info, pkg: pkg}
 	for _, d := range f.tree.Decls {
 		switch d := d.(type) {
 		case *ast.FuncDecl:
@@ -53,12 +53,12 @@ func functionName(d *ast.FuncDecl) string {
 	return fmt.Sprintf("%s.%s", t.(*ast.Ident).Name, d.Name.Name)
 }
 
-// add notes a mutant that replaces [from, to) by text, and the edits for it.
-func (p *planter) add(from, to token.Pos, text string, edits func(id string) []edit) {
+// add records a mutant that replaces [from, to) by text, and the edits for it.
+func (p *mutator) add(from, to token.Pos, text string, edits func(id string) []edit) {
 	p.list = append(p.list, newMutant(p.file, p.in, from, to, text, edits))
 }
 
-func (p *planter) walk(root ast.Node) {
+func (p *mutator) walk(root ast.Node) {
 	ast.Inspect(root, func(n ast.Node) bool {
 		switch n := n.(type) {
 		case *ast.BinaryExpr:
@@ -96,10 +96,10 @@ func (p *planter) walk(root ast.Node) {
 }
 
 // constant reports whether the compiler knows the value of an expression.
-func (p *planter) constant(e ast.Expr) bool { return p.info.Types[e].Value != nil }
+func (p *mutator) constant(e ast.Expr) bool { return p.info.Types[e].Value != nil }
 
-// basic returns the kind of type that an expression has.
-func (p *planter) basic(e ast.Expr) types.BasicInfo {
+// basic returns the properties of an expression's basic type.
+func (p *mutator) basic(e ast.Expr) types.BasicInfo {
 	t := p.info.TypeOf(e)
 	if t == nil {
 		return 0
@@ -119,7 +119,7 @@ var (
 	neighbour = map[string]string{"0": "1", "1": "0"}
 )
 
-func (p *planter) binary(n *ast.BinaryExpr) {
+func (p *mutator) binary(n *ast.BinaryExpr) {
 	if p.constant(n) {
 		return
 	}
@@ -147,13 +147,13 @@ func (p *planter) binary(n *ast.BinaryExpr) {
 	}
 }
 
-// flip notes a mutant of a boolean expression that has the opposite value.
-func (p *planter) flip(n ast.Expr, from, to token.Pos, text string) {
+// flip records a mutant of a boolean expression that has the opposite value.
+func (p *mutator) flip(n ast.Expr, from, to token.Pos, text string) {
 	p.add(from, to, text, func(id string) []edit { return []edit{p.file.wrap(n, "((", ") != mutantIs("+id+"))")} })
 }
 
-// drop notes a mutant in which an operand of && or || is left out.
-func (p *planter) drop(n *ast.BinaryExpr, operand ast.Expr, from, to token.Pos) {
+// drop records a mutant in which an operand of && or || is removed.
+func (p *mutator) drop(n *ast.BinaryExpr, operand ast.Expr, from, to token.Pos) {
 	p.add(from, to, "", func(id string) []edit {
 		if n.Op == token.LAND {
 			return []edit{p.file.wrap(operand, "((", ") || mutantIs("+id+"))")}
@@ -162,8 +162,8 @@ func (p *planter) drop(n *ast.BinaryExpr, operand ast.Expr, from, to token.Pos) 
 	})
 }
 
-// condition negates a condition, where no operator in it is negated instead.
-func (p *planter) condition(c ast.Expr) {
+// condition negates a condition, unless another mutant already negates its operator.
+func (p *mutator) condition(c ast.Expr) {
 	switch c := ast.Unparen(c).(type) {
 	case *ast.BinaryExpr:
 		if opposite[c.Op] != "" {
@@ -176,7 +176,7 @@ func (p *planter) condition(c ast.Expr) {
 }
 
 // number changes 0 to 1, 1 to 0 and to 2, and any other n to n+1.
-func (p *planter) number(n *ast.BasicLit) {
+func (p *mutator) number(n *ast.BasicLit) {
 	t := p.typeName(n)
 	if n.Kind != token.INT || p.folded(n) || t == "" {
 		return
@@ -195,7 +195,7 @@ func (p *planter) number(n *ast.BasicLit) {
 }
 
 // folded reports whether a literal is part of a larger constant, or must be one.
-func (p *planter) folded(n ast.Expr) bool {
+func (p *mutator) folded(n ast.Expr) bool {
 	parent := p.file.parent[n]
 	switch parent := parent.(type) {
 	case *ast.KeyValueExpr:
@@ -210,8 +210,8 @@ func (p *planter) folded(n ast.Expr) bool {
 	return false
 }
 
-// typeName writes the type of an expression, or nothing where the file cannot.
-func (p *planter) typeName(e ast.Expr) string {
+// typeName returns the type of an expression, or "" if the file cannot name it.
+func (p *mutator) typeName(e ast.Expr) string {
 	t := p.info.TypeOf(e)
 	if t == nil {
 		return ""
@@ -230,7 +230,7 @@ func (p *planter) typeName(e ast.Expr) string {
 	return text
 }
 
-func (p *planter) boolean(n *ast.Ident) {
+func (p *mutator) boolean(n *ast.Ident) {
 	value := n.Name
 	if c, is := p.info.Uses[n].(*types.Const); !is || c.Pkg() != nil || value != "true" && value != "false" || p.folded(n) {
 		return
@@ -239,7 +239,7 @@ func (p *planter) boolean(n *ast.Ident) {
 }
 
 // extreme exchanges min and max.
-func (p *planter) extreme(n *ast.CallExpr) {
+func (p *mutator) extreme(n *ast.CallExpr) {
 	f, is := n.Fun.(*ast.Ident)
 	if !is || p.constant(n) {
 		return
@@ -255,7 +255,7 @@ func (p *planter) extreme(n *ast.CallExpr) {
 }
 
 // bounds begins a slice later, or ends it earlier.
-func (p *planter) bounds(n *ast.SliceExpr) {
+func (p *mutator) bounds(n *ast.SliceExpr) {
 	if n.Low == nil {
 		if n.High != nil || n.Slice3 {
 			p.add(n.Lbrack+1, n.Lbrack+1, "1", func(id string) []edit {
@@ -270,7 +270,7 @@ func (p *planter) bounds(n *ast.SliceExpr) {
 	}
 }
 
-func (p *planter) shift(e ast.Expr, sign string) {
+func (p *mutator) shift(e ast.Expr, sign string) {
 	p.add(e.Pos(), e.End(), p.file.text(e.Pos(), e.End())+sign+"1", func(id string) []edit {
 		return []edit{p.file.wrap(e, "mutantShift("+id+", ", ", "+sign+"1)")}
 	})
@@ -278,7 +278,7 @@ func (p *planter) shift(e ast.Expr, sign string) {
 
 // exits removes the return, break or continue at the end of the body of an if without
 // else.
-func (p *planter) exits(n *ast.IfStmt) {
+func (p *mutator) exits(n *ast.IfStmt) {
 	if len(n.Body.List) == 0 || n.Else != nil {
 		return
 	}
@@ -295,14 +295,14 @@ func (p *planter) exits(n *ast.IfStmt) {
 	}
 }
 
-func (p *planter) remove(n ast.Stmt) {
+func (p *mutator) remove(n ast.Stmt) {
 	p.add(n.Pos(), n.End(), "", func(id string) []edit {
 		return []edit{p.file.wrap(n, "if !mutantIs("+id+") { ", " }")}
 	})
 }
 
 // statements removes calls and assignments, and exchanges ++ and --, += and -=.
-func (p *planter) statements(list []ast.Stmt) {
+func (p *mutator) statements(list []ast.Stmt) {
 	for _, s := range list {
 		switch s := s.(type) {
 		case *ast.ExprStmt:
@@ -325,12 +325,12 @@ func (p *planter) statements(list []ast.Stmt) {
 }
 
 // ends reports whether a call never returns.
-func (p *planter) ends(call *ast.CallExpr) bool {
+func (p *mutator) ends(call *ast.CallExpr) bool {
 	f, is := call.Fun.(*ast.Ident)
 	return is && f.Name == "panic"
 }
 
-func (p *planter) exchange(s ast.Stmt, left ast.Expr, at token.Pos, op token.Token) {
+func (p *mutator) exchange(s ast.Stmt, left ast.Expr, at token.Pos, op token.Token) {
 	length := token.Pos(len(op.String()))
 	mutated := p.file.text(left.Pos(), at) + other[op] + p.file.text(at+length, s.End())
 	p.add(at, at+length, other[op], func(id string) []edit {

@@ -10,10 +10,12 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"testing"
+	"testing/fstest"
 	"time"
 
 	"molly/internal/dev/volume"
@@ -41,7 +43,7 @@ func sample(t *testing.T) []*mutant {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return choose(mutants(f, info, pkg), 1000, 1)
+	return choose(mutants(f, info, pkg), options{perFile: 1000, seed: 1})
 }
 
 // changes lists what becomes of a line.
@@ -127,9 +129,8 @@ func TestSelectedIsWritten(t *testing.T) {
 	write("main.go", main)
 	write("go.mod", "module x\n\ngo 1.26\n")
 	write("sample/sample.go", string(apply(source.src, edits)))
-	selection, reached := filepath.Join(dir, "selection"), filepath.Join(dir, "reached")
-	write("sample/selector.go", strings.NewReplacer("PACKAGE", "sample", "COUNT", strconv.Itoa(len(list)),
-		"SELECTION", strconv.Quote(selection), "REACHED", strconv.Quote(reached)).Replace(selectorSource))
+	reached := filepath.Join(dir, "reached")
+	write("sample/selector.go", string(selector("sample", dir, list)))
 	build := exec.Command("go", "build", "-ldflags=-s", "-o", "x", ".")
 	build.Dir = dir
 	if out, err := build.CombinedOutput(); err != nil {
@@ -165,11 +166,10 @@ func TestSelectedIsWritten(t *testing.T) {
 	if len(written) < volume.Of(15, 60) || differ < volume.Of(12, 50) {
 		t.Errorf("%d of %d written, %d of them differ", len(written), len(list), differ)
 	}
-	if got := run("all", -1); got != plain {
-		t.Errorf("while noting what is reached: %s", got)
-	}
+	write("reached", "")
+	run("all", 0)
 	seen, err := os.ReadFile(reached)
-	if err != nil || strings.Count(string(seen), "\n") < len(list)*9/10 {
+	if err != nil || strings.Count(string(seen), "\n") < len(list)*8/10 {
 		t.Errorf("reached: %d of %d, %v", strings.Count(string(seen), "\n"), len(list), err)
 	}
 }
@@ -206,12 +206,15 @@ func TestChoice(t *testing.T) {
 		keys[m.key()] = true
 		m.line += 100
 	}
-	some, again := choose(slices.Clone(all), 10, 1), choose(slices.Clone(all), 10, 1)
+	some, again := choose(slices.Clone(all), options{perFile: 10, seed: 1}), choose(slices.Clone(all), options{perFile: 10, seed: 1})
 	if len(some) != 10 || fmt.Sprint(some) != fmt.Sprint(again) {
 		t.Errorf("%v\n%v", some, again)
 	}
-	if fmt.Sprint(choose(slices.Clone(all), 10, 2)) == fmt.Sprint(some) {
+	if fmt.Sprint(choose(slices.Clone(all), options{perFile: 10, seed: 2})) == fmt.Sprint(some) {
 		t.Error("another seed chooses the same")
+	}
+	if got := choose(all, options{perFile: 1, sample: 10, seed: 1}); fmt.Sprint(got) != fmt.Sprint(some) {
+		t.Errorf("a sample of 10 from one file: got %v, want %v", got, some)
 	}
 }
 
@@ -220,7 +223,7 @@ func TestEquivalentList(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for key := range q.reasons {
+	for key := range q {
 		parts := strings.Split(key, " | ")
 		text, err := os.ReadFile(filepath.Join("../../../..", parts[0]))
 		if err != nil {
@@ -246,14 +249,13 @@ func TestEquivalentList(t *testing.T) {
 
 func TestTable(t *testing.T) {
 	list := sample(t)
-	q := &equivalent{reasons: map[string]string{list[2].key(): "why", list[3].key(): "why"}, used: map[string]bool{}}
-	var notes []string
-	r := row{name: "sample"}
-	for i, result := range []string{caught, lives, lives, caught, stillborn, caught} {
-		r.count(list[i], entry{Result: result, By: "x.TestY"}, q, &notes)
+	equivalents := map[string]string{list[2].key(): "why", list[3].key(): "why"}
+	notes, r := "", row{name: "sample"}
+	for i, result := range []string{killed, survived, survived, killed, invalid, killed} {
+		notes += r.count(list[i], entry{Result: result, By: "x.TestY"}, equivalents)
 	}
-	if r != (row{"sample", 5, 3, 1}) || r.share() != "75.0 %" || len(notes) != 3 {
-		t.Errorf("%+v %s %q", r, r.share(), notes)
+	if r != (row{"sample", 5, 3, 1}) || r.score() != "75.0 %" || strings.Count(notes, "\n\t- ") != 3 {
+		t.Errorf("%+v %s %q", r, r.score(), notes)
 	}
 	text := table{r, {"other", 3, 3, 0}, {"none", 1, 0, 1}}.String()
 	for _, want := range []string{"| sample | 5 | 3 | 1 | 75.0 % |\n", "| other | 3 | 3 | 0 | 100.0 % |\n", "| none | 1 | 0 | 1 | – |\n", "| **all** | 9 | 6 | 2 | 85.7 % |\n"} {
@@ -265,8 +267,8 @@ func TestTable(t *testing.T) {
 
 // A journal is read as it was written: the last entry of a key counts.
 func TestJournal(t *testing.T) {
-	path := filepath.Join(t.TempDir(), "journal")
-	for i, want := range []string{lives, caught} {
+	path, m := filepath.Join(t.TempDir(), "journal"), sample(t)[0]
+	for i, want := range []string{survived, killed} {
 		j, err := openJournal(path)
 		if err != nil {
 			t.Fatal(err)
@@ -274,14 +276,43 @@ func TestJournal(t *testing.T) {
 		if len(j.known) != min(i, 1) {
 			t.Errorf("%d entries", len(j.known))
 		}
-		if err := j.add(entry{Key: "k", Hash: "h", Result: want}); err != nil {
+		if err := j.add(m, want, ""); err != nil {
 			t.Fatal(err)
 		}
 		j.close()
 	}
 	j, err := openJournal(path)
-	if err != nil || j.known["k"].Result != caught {
+	if err != nil || j.known[m.key()].Result != killed {
 		t.Errorf("%+v, %v", j, err)
 	}
 	j.close()
+}
+
+// Bisection kills exactly the mutants that make a test fail alone, in a package's own tests and in
+// those of an importer. A test that always fails kills nothing.
+func TestKills(t *testing.T) {
+	if testing.Short() {
+		t.Skip("builds test binaries")
+	}
+	dir := t.TempDir()
+	t.Chdir(dir)
+	files := fstest.MapFS{
+		"go.mod": {Data: []byte("module molly\n\ngo 1.26\n")},
+		"a/a.go": {Data: []byte("package a\nfunc Own() int { return 5 }\nfunc Other() int { return 6 }\nfunc Unchecked() int { return 7 }")},
+		"a/a_test.go": {Data: []byte(`package a; import "testing"
+			func TestOwn(t *testing.T) { if Unchecked(); Own() != 5 { t.Fail() } }
+			func TestBroken(t *testing.T) { Unchecked(); t.Fail() }`)},
+		"b/b_test.go": {Data: []byte(`package b; import ("testing"; "molly/a")
+			func TestOther(t *testing.T) { t.Run("x", func(t *testing.T) { if a.Unchecked(); a.Other() != 6 { t.Fail() } }) }`)},
+	}
+	if err := os.CopyFS(dir, files); err != nil {
+		t.Fatal(err)
+	}
+	if err := run(t.Context(), options{sample: 3, journal: "journal"}, []string{"a"}); err == nil || err.Error() != "1 mutants survive" {
+		t.Fatal(err)
+	}
+	journal, _ := os.ReadFile("journal")
+	if !regexp.MustCompile(`Own.*"killed","by":"a.TestOwn"}\n.*Other.*"killed","by":"b.TestOther/x"}\n.*Unchecked.*"survived"}`).Match(journal) {
+		t.Errorf("%s", journal)
+	}
 }

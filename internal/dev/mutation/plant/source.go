@@ -9,12 +9,13 @@ import (
 	"go/token"
 	"go/types"
 	"os"
+	"path"
 	"path/filepath"
 	"slices"
 	"strings"
 )
 
-// source is a file with its tree.
+// source is a parsed Go file.
 type source struct {
 	name    string // below the module's root
 	path    string
@@ -58,7 +59,10 @@ func (f *source) offset(p token.Pos) int { return f.set.Position(p).Offset }
 
 func (f *source) text(from, to token.Pos) string { return string(f.src[f.offset(from):f.offset(to)]) }
 
-// hash changes with the file.
+// dir returns the path of the file's package below the module's root.
+func (f *source) dir() string { return path.Dir(f.name) }
+
+// hash identifies the file's contents.
 func (f *source) hash() string {
 	sum := sha256.Sum256(f.src)
 	return hex.EncodeToString(sum[:6])
@@ -71,25 +75,25 @@ func (f *source) imports(p *types.Package) bool {
 	})
 }
 
-// An edit writes text before and after [from, to), or, where it replaces, in its place.
+// An edit wraps the byte range [from, to) in text, or replaces it with before.
 // Edits are disjoint or nested.
 type edit struct {
 	from, to      int
 	before, after string
 	replaces      bool
-	// core means that it belongs to an edit that replaces the operator in it: of edits with the
-	// same ends, it is the innermost.
-	core bool
+	// innermost orders edits of the same range. It is set if another edit replaces the range's
+	// operator, because the two together must form one expression.
+	innermost bool
 }
 
 func (f *source) wrap(n ast.Node, before, after string) edit {
 	return edit{from: f.offset(n.Pos()), to: f.offset(n.End()), before: before, after: after}
 }
 
-// call is a wrap around an expression whose operator is replaced.
+// call wraps an expression whose operator is replaced.
 func (f *source) call(n ast.Node, before, after string) edit {
 	e := f.wrap(n, before, after)
-	e.core = true
+	e.innermost = true
 	return e
 }
 
@@ -101,14 +105,14 @@ func (f *source) insert(at token.Pos, text string) edit {
 	return edit{from: f.offset(at), to: f.offset(at), before: text}
 }
 
-// apply writes a source with edits. Lines stay where they are.
+// apply returns the edited source. Line numbers do not change.
 func apply(src []byte, edits []edit) []byte {
 	type mark struct {
-		at, length int // where, and how much of the source goes
+		at, length int // the offset, and the number of bytes to replace
 		closes     bool
 		span       int
 		order      int
-		core       int
+		innermost  int
 		text       string
 	}
 	var marks []mark
@@ -117,30 +121,30 @@ func apply(src []byte, edits []edit) []byte {
 			marks = append(marks, mark{at: e.from, length: e.to - e.from, order: i, text: e.before})
 			continue
 		}
-		core := 0
-		if e.core {
-			core = 1
+		innermost := 0
+		if e.innermost {
+			innermost = 1
 		}
-		marks = append(marks, mark{at: e.from, span: e.to - e.from, order: i, core: core, text: e.before})
+		marks = append(marks, mark{at: e.from, span: e.to - e.from, order: i, innermost: innermost, text: e.before})
 		if e.after != "" {
-			marks = append(marks, mark{at: e.to, closes: true, span: e.to - e.from, order: i, core: core, text: e.after})
+			marks = append(marks, mark{at: e.to, closes: true, span: e.to - e.from, order: i, innermost: innermost, text: e.after})
 		}
 	}
 	slices.SortStableFunc(marks, func(a, b mark) int {
 		if a.at != b.at {
 			return cmp.Compare(a.at, b.at)
 		}
-		if a.closes != b.closes { // what ends here ends before something begins
+		if a.closes != b.closes { // close edits before opening others
 			if a.closes {
 				return -1
 			}
 			return 1
 		}
 		if a.closes {
-			return cmp.Or(cmp.Compare(a.span, b.span), cmp.Compare(b.core, a.core), cmp.Compare(b.order, a.order))
+			return cmp.Or(cmp.Compare(a.span, b.span), cmp.Compare(b.innermost, a.innermost), cmp.Compare(b.order, a.order))
 		}
-		// What is replaced comes after what begins there.
-		return cmp.Or(cmp.Compare(a.length, b.length), cmp.Compare(b.span, a.span), cmp.Compare(a.core, b.core), cmp.Compare(a.order, b.order))
+		// A replacement follows the edits that open at the same offset.
+		return cmp.Or(cmp.Compare(a.length, b.length), cmp.Compare(b.span, a.span), cmp.Compare(a.innermost, b.innermost), cmp.Compare(a.order, b.order))
 	})
 	var out []byte
 	done := 0

@@ -5,60 +5,60 @@ import (
 	"strings"
 )
 
-// row counts the mutants of a package.
+// row counts the mutants of one package pattern.
 type row struct {
-	name                        string
-	planted, caught, equivalent int
+	name                      string
+	total, killed, equivalent int
 }
 
-// table has a row for each package.
 type table []row
 
-// count adds a mutant, and notes what one should know of it.
-func (r *row) count(m *mutant, e entry, same *equivalent, notes *[]string) {
-	listed := same.has(m)
+// count adds a mutant's result, and returns a note if it needs attention.
+func (r *row) count(m *mutant, e entry, equivalents map[string]string) (note string) {
+	_, listed := equivalents[m.key()]
 	switch {
-	case e.Result == stillborn:
-		*notes = append(*notes, "does not compile: "+m.String())
-		return
-	case e.Result == caught && listed:
-		*notes = append(*notes, fmt.Sprintf("not equivalent, for %s catches it: %s", e.By, m))
-		r.caught++
-	case e.Result == caught:
-		r.caught++
+	case e.Result == invalid:
+		return fmt.Sprintf("does not compile: %s\n", m)
+	case e.Result == killed:
+		r.killed++
+		if listed {
+			note = fmt.Sprintf("listed as equivalent, but %s kills it: %s\n", e.By, m)
+		}
 	case listed:
 		r.equivalent++
 	default:
-		*notes = append(*notes, "lives: "+m.String()+"\n\tkey: "+m.key())
+		note = fmt.Sprintf("survives: %s\n\tkey: %s\n", m, m.key())
 	}
-	r.planted++
+	r.total++
+	return note
 }
 
-// share is how many of those that can be caught are.
-func (r row) share() string {
-	if r.planted == r.equivalent {
+// score is the percentage of non-equivalent mutants that were killed.
+func (r row) score() string {
+	if r.total == r.equivalent {
 		return "–"
 	}
-	percent := 1000 * r.caught / (r.planted - r.equivalent) // rounded down: 100 % means all
-	return fmt.Sprintf("%d.%d %%", percent/10, percent%10)
+	permille := 1000 * r.killed / (r.total - r.equivalent) // rounded down, so 100 % means all
+	return fmt.Sprintf("%d.%d %%", permille/10, permille%10)
 }
 
-// lives is how many bugs nothing caught that are not listed as equivalent.
-func (t table) lives() (n int) {
+// survivors counts the mutants that are neither killed nor listed as equivalent.
+func (t table) survivors() (n int) {
 	for _, r := range t {
-		n += r.planted - r.caught - r.equivalent
+		n += r.total - r.killed - r.equivalent
 	}
 	return n
 }
 
 func (t table) String() string {
 	var b strings.Builder
-	b.WriteString("| package | planted | caught | equivalent | share caught |\n|---|---|---|---|---|\n")
-	sum := row{name: "all"}
+	b.WriteString("| package | mutants | killed | equivalent | score |\n|---|---|---|---|---|\n")
+	sum := row{name: "**all**"}
 	for _, r := range t {
-		fmt.Fprintf(&b, "| %s | %d | %d | %d | %s |\n", r.name, r.planted, r.caught, r.equivalent, r.share())
-		sum.planted, sum.caught, sum.equivalent = sum.planted+r.planted, sum.caught+r.caught, sum.equivalent+r.equivalent
+		sum.total, sum.killed, sum.equivalent = sum.total+r.total, sum.killed+r.killed, sum.equivalent+r.equivalent
 	}
-	fmt.Fprintf(&b, "| **%s** | %d | %d | %d | %s |\n", sum.name, sum.planted, sum.caught, sum.equivalent, sum.share())
+	for _, r := range append(t[:len(t):len(t)], sum) {
+		fmt.Fprintf(&b, "| %s | %d | %d | %d | %s |\n", r.name, r.total, r.killed, r.equivalent, r.score())
+	}
 	return b.String()
 }
