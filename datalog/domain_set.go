@@ -58,6 +58,8 @@ func (d domain) union(e domain) domain {
 		return anyValue
 	case d.empty() || slices.Equal(d.values, e.values):
 		return e
+	case len(e.values) <= len(d.values) && !slices.ContainsFunc(e.values, func(v Value) bool { return !d.has(v) }):
+		return d
 	}
 	return domainOf(slices.Concat(d.values, e.values)...)
 }
@@ -71,12 +73,16 @@ func (d domain) where(op CompareOp, e domain) domain {
 		return d
 	}
 	low, high := e.values[0], e.values[len(e.values)-1]
-	return domain{values: slices.DeleteFunc(slices.Clone(d.values), func(v Value) bool {
+	fails := func(v Value) bool {
 		if op == Equal {
 			return !e.has(v)
 		}
 		return !op.Holds(v.Compare(low)) && !op.Holds(v.Compare(high))
-	})}
+	}
+	if slices.ContainsFunc(d.values, fails) {
+		d.values = slices.DeleteFunc(slices.Clone(d.values), fails)
+	}
+	return d
 }
 
 // apply returns the results of an operator. Overflow wraps, which only adds impossible values.

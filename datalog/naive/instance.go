@@ -39,14 +39,20 @@ func (w *Work) TooLarge() bool {
 // Instances returns the instances of a rule by steps 1 and 2: every choice of tuples
 // for its positive atoms, where read gives the tuples that an atom sees.
 func Instances(rule *datalog.Rule, read func(datalog.Atom) []Tuple, w *Work) []Instance {
+	for i := range rule.Body {
+		if l := &rule.Body[i]; l.Kind == datalog.Positive && len(read(l.Atom)) == 0 {
+			return nil
+		}
+	}
 	choices := []Instance{{rule, nil, make(binding, len(rule.Vars))}}
 	for _, l := range rule.Body {
 		if l.Kind != datalog.Positive {
 			continue
 		}
 		var longer []Instance
+		tuples := read(l.Atom)
 		for _, c := range choices {
-			for _, t := range read(l.Atom) {
+			for _, t := range tuples {
 				w.Looked++
 				if b, ok := match(l.Atom, t, c.binding); ok {
 					premises := append(c.Premises[:len(c.Premises):len(c.Premises)], t)
@@ -111,7 +117,8 @@ func bindEqualities(rule *datalog.Rule, b binding) binding {
 	for _, wanted := range []status{known, poison} {
 		for changed := true; changed; {
 			changed = false
-			for _, l := range rule.Body {
+			for i := range rule.Body {
+				l := &rule.Body[i]
 				if l.Kind != datalog.Comparison || l.Op != datalog.Equal {
 					continue
 				}

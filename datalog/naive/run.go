@@ -155,7 +155,7 @@ func (r *run) instancesOf(rule *datalog.Rule, now int) (holding, overflowing []I
 	return holding, overflowing
 }
 
-// settle runs the deductive rules of a stratum until nothing is new.
+// settle runs the deductive rules of a stratum until none of them has a new tuple to read.
 func (r *run) settle(s datalog.Stratum, now int) error {
 	changed := true
 	for round := 0; changed; round++ {
@@ -168,7 +168,7 @@ func (r *run) settle(s datalog.Stratum, now int) error {
 			if rule.Timing != datalog.Deductive || !slices.Contains(s.Relations, rule.Head.Relation) {
 				continue
 			}
-			if r.fire(rule, now) {
+			if r.fire(rule, now) && r.isRead(rule.Head.Relation, s) {
 				changed = true
 			}
 			if r.tooLarge() {
@@ -177,6 +177,18 @@ func (r *run) settle(s datalog.Stratum, now int) error {
 		}
 	}
 	return nil
+}
+
+// isRead reports whether a deductive rule of a stratum reads a relation.
+func (r *run) isRead(rel datalog.RelID, s datalog.Stratum) bool {
+	for i := range r.program.Rules {
+		rule := &r.program.Rules[i]
+		if rule.Timing == datalog.Deductive && slices.Contains(s.Relations, rule.Head.Relation) &&
+			slices.ContainsFunc(rule.Body, func(l datalog.Literal) bool { return l.Kind != datalog.Comparison && l.Atom.Relation == rel }) {
+			return true
+		}
+	}
+	return false
 }
 
 // fire derives a rule's heads and reports whether one is new in the current round.

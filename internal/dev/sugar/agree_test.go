@@ -9,6 +9,7 @@ import (
 	"math/big"
 	"math/rand/v2"
 	"regexp"
+	"runtime/debug"
 	"slices"
 	"strings"
 	"testing"
@@ -88,13 +89,19 @@ func (f family) each(t *testing.T, n int, check func(*task)) {
 			t.Log("\n" + text)
 		}
 	}()
-	n, choices := cmp.Or(*programs, n), 0
+	n, choices, used := cmp.Or(*programs, n), 0, map[string]int{}
 	for seed, done := *firstSeed, 0; done < n; seed++ {
 		r := rand.New(rand.NewPCG(seed, 0))
 		text = fmt.Sprintf("// molly: nodes=a,b %s\n// seed %d\n%s", pick(r, f.models...), seed, generate(r, f.faults))
 		k := newTask(t, r, text)
 		if !f.fits(k) {
 			continue
+		}
+		k.lower()
+		for form, pattern := range forms {
+			if pattern.MatchString(text) {
+				used[form]++
+			}
 		}
 		if len(k.lowered.Inputs) > len(k.source.Datalog().Inputs) {
 			choices++
@@ -106,7 +113,33 @@ func (f family) each(t *testing.T, n int, check func(*task)) {
 	if t.Logf("%d programs, %d with alternatives to choose from", n, choices); choices < n/10 {
 		t.Error("too few programs make a choice")
 	}
+	t.Log("programs by form:", used)
+	for form := range forms {
+		if n >= 200 && used[form] < n/200 && (f.faults || !strings.HasPrefix(form, "faults: ")) {
+			t.Errorf("%d of %d programs use the form %q", used[form], n, form)
+		}
+	}
 }
+
+// forms recognizes the additions that the generator must produce.
+var forms = map[string]*regexp.Regexp{
+	"open window":       regexp.MustCompile(`may .*@\d\.\.[ ;]`),
+	"may rule":          regexp.MustCompile(`may .*:-`),
+	"default":           regexp.MustCompile(` default `),
+	"delete":            regexp.MustCompile(`delete `),
+	"max column":        regexp.MustCompile(`(persistent|ghost) .*max<`),
+	"min column":        regexp.MustCompile(`(persistent|ghost) .*min<`),
+	"count":             regexp.MustCompile(`count<\w+ :`),
+	"every node":        regexp.MustCompile(`\(\*`),
+	"faults: rule":      regexp.MustCompile(`fault .*:-`),
+	"faults: synced by": regexp.MustCompile(`synced by`),
+	"faults: localtime": regexp.MustCompile(`localtime`),
+	"faults: paused":    regexp.MustCompile(`paused`),
+}
+
+// The tests allocate quickly and keep little, so the default setting spends a third of their time
+// in the garbage collector.
+func init() { debug.SetGCPercent(1000) }
 
 func newTask(t *testing.T, r *rand.Rand, text string) *task {
 	source, found := dedalus.ParseString("random.ded", text)
@@ -115,8 +148,16 @@ func newTask(t *testing.T, r *rand.Rand, text string) *task {
 	}
 	s := must(source.Setting(dedalus.Settings{}))
 	return &task{
-		T: t, program: parse(text), text: text, random: r, source: source, lowered: must(source.WithChoices(s)).Datalog(),
+		T: t, text: text, random: r, source: source,
 		options: verify.Options{Spec: s.Spec, Nodes: nodes, Properties: true},
+	}
+}
+
+// lower prepares the program for both evaluators. Tasks that are too large never need it.
+func (k *task) lower() {
+	if k.lowered == nil {
+		k.program = parse(k.text)
+		k.lowered = must(k.source.Datalog().WithChoices(nodes, k.options.Spec))
 	}
 }
 
@@ -161,10 +202,13 @@ func (t trace) first(property string) (time int) {
 
 // sameBehaviors compares the interpreter with the desugared program under some faults.
 func (k *task) sameBehaviors(faults failure.Scenario, explored failure.Spec) {
-	got, want := map[string]bool{}, k.traces(faults, k.options.Spec)
+	got, want := map[string]bool{}, map[string]bool{}
+	for run := range k.traces(faults, k.options.Spec) {
+		want[run.String()] = true
+	}
 	for inputs := range explored.Each(nodes) {
 		run := k.reference(failure.NewScenario(slices.Concat(faults, inputs)...)).String()
-		if got[run] = true; want[run] == nil {
+		if got[run] = true; !want[run] {
 			k.Fatalf("under %v and %v the interpreter lacks:\n%s\nIt has:\n%s", faults, inputs, run, slices.Min(slices.Collect(maps.Keys(want))))
 		}
 	}
@@ -186,9 +230,14 @@ func TestInterpreterAndReferenceAgree(t *testing.T) {
 		k.sameBehaviors(pick(k.random, all...), k.inputs())
 		properties, occurs := k.verify(verify.Symbolic).Properties, map[string]bool{}
 		for _, sc := range all {
-			for _, run := range k.traces(sc, k.options.Spec) {
+			if len(occurs) == len(properties) {
+				break
+			}
+			for run := range k.traces(sc, k.options.Spec) {
 				for _, q := range properties {
-					occurs[q.Name] = occurs[q.Name] || run.first(q.Name) > 0
+					if !occurs[q.Name] && run.first(q.Name) > 0 {
+						occurs[q.Name] = true
+					}
 				}
 			}
 		}
@@ -212,6 +261,7 @@ func TestChoicesAtNodesThatAreDown(t *testing.T) {
 	} {
 		k := newTask(t, nil, `// molly: nodes=a,b eot=3 eff=3 crashes=1 restarts=1 loss=no
 			option("a", "b", 0)@1..; option("a", "b", 1)@1..;`+rule)
+		k.lower()
 		for _, faults := range k.faults() {
 			k.sameBehaviors(faults, k.inputs())
 		}
@@ -224,7 +274,7 @@ func TestProveAgrees(t *testing.T) {
 		spec := k.options.Spec
 		r := must(prove.Prove(k.Context(), k.source.Datalog(), prove.Options{Spec: spec, Nodes: nodes}))
 		for _, sc := range k.faults() {
-			for _, run := range k.traces(sc, k.inputs()) {
+			for run := range k.traces(sc, k.inputs()) {
 				if r.Verdict != prove.Counterexample && run.first("p0")+run.first("p1") > 0 {
 					k.Fatalf("%s, but %v violates the invariant", r.Verdict, sc)
 				}

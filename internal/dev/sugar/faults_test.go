@@ -24,7 +24,10 @@ import (
 // defines them. Pauses and clock faults are fixed; the interpreter explores the other two itself.
 
 func (in *interpreter) isPaused(node string) bool {
-	return slices.ContainsFunc(in.faults.Of(failure.Pause), func(f failure.Fault) bool {
+	return slices.ContainsFunc(in.faults, func(f failure.Fault) bool {
+		if f.Kind != failure.Pause {
+			return false
+		}
 		for t := f.Time; t <= in.time; t++ {
 			if in.isDown(node, t) { // an outage ends a pause
 				return false
@@ -41,6 +44,9 @@ func (in *interpreter) isRunning(t tuple) bool { return !in.isPaused(t.node()) }
 func (in *interpreter) deliver(name string, events table) table {
 	now, next := slot{name, in.time}, slot{name, in.time + 1}
 	events = union(events, in.arriving[now]).where(in.isUp)
+	if events == nil {
+		return nil
+	}
 	in.arriving[next] = union(in.arriving[next], events.where(func(t tuple) bool { return !in.isRunning(t) }))
 	return events.where(in.isRunning)
 }
@@ -167,6 +173,7 @@ func (k *task) drawFaults() bool {
 	if !few(inputs, 16) {
 		return false
 	}
+	k.lower()
 	all := failure.Scenario(spec.Faults(nodes))
 	for _, kind := range []failure.Kind{failure.Outage, failure.Pause, failure.Pause, failure.Omission, failure.Late, failure.Clock, failure.Clock, failure.Clock, failure.Clock} {
 		if list := all.Of(kind); list != nil {

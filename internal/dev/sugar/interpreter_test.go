@@ -3,7 +3,9 @@ package sugar
 import (
 	"cmp"
 	"fmt"
+	"iter"
 	"slices"
+	"strconv"
 	"strings"
 
 	"molly/datalog"
@@ -31,7 +33,13 @@ func union(tables ...table) table {
 }
 
 func (s table) where(keep func(tuple) bool) table {
-	return slices.DeleteFunc(slices.Clone(s), func(t tuple) bool { return !keep(t) })
+	var kept table
+	for _, t := range s {
+		if keep(t) {
+			kept = append(kept, t)
+		}
+	}
+	return kept
 }
 
 // slot is a relation at a time.
@@ -45,9 +53,19 @@ type trace map[slot]table
 
 func (t trace) String() string {
 	var lines []string
+	var line []byte
 	for at, tuples := range t {
-		for _, args := range tuples {
-			lines = append(lines, fmt.Sprint(at.time, " ", datalog.FormatTuple(at.relation, args)))
+		line = append(append(strconv.AppendInt(line[:0], int64(at.time), 10), ' '), at.relation...)
+		for _, args := range tuples { // they are sorted
+			line = append(line, " |"...)
+			for _, v := range args {
+				if line = append(append(line, ' '), v.Text()...); v.Type() == datalog.Integer {
+					line = strconv.AppendInt(line, v.Number(), 10)
+				}
+			}
+		}
+		if len(tuples) > 0 {
+			lines = append(lines, string(line))
 		}
 	}
 	slices.Sort(lines)
@@ -79,16 +97,24 @@ type occurrence struct {
 	sender, tuple string
 }
 
-// traces returns every behavior of a program under some faults, by its text.
-func (p *program) traces(faults failure.Scenario, spec failure.Spec) map[string]trace {
-	all := map[string]trace{}
-	for in := (&interpreter{program: p, spec: spec, faults: faults}); ; in.next = 0 {
-		in.run(spec.EOT)
-		all[in.holds.String()] = in.holds
+// traces returns every behavior of a program under some faults. Each is valid until the next.
+func (p *program) traces(faults failure.Scenario, spec failure.Spec) iter.Seq[trace] {
+	return func(yield func(trace) bool) { p.explore(faults, spec, yield) }
+}
+
+func (p *program) explore(faults failure.Scenario, spec failure.Spec, yield func(trace) bool) {
+	in := &interpreter{
+		program: p, spec: spec, faults: faults,
+		holds: trace{}, stored: trace{}, arriving: trace{}, uses: map[occurrence]int{}, syncedAt: map[slot]int{},
+	}
+	for ; ; in.next = 0 {
+		if in.run(spec.EOT); !yield(in.holds) {
+			return
+		}
 		for {
 			last := len(in.decisions) - 1
 			if last < 0 {
-				return all
+				return
 			}
 			if in.decisions[last].taken++; in.decisions[last].taken < in.decisions[last].options {
 				break
@@ -129,8 +155,11 @@ func (in *interpreter) isDown(node string, time int) bool {
 func (in *interpreter) isUp(t tuple) bool { return !in.isDown(t.node(), in.time) }
 
 func (in *interpreter) run(eot int) {
-	in.holds, in.stored, in.arriving, in.uses = trace{}, trace{}, trace{}, map[occurrence]int{}
-	in.syncedAt = map[slot]int{}
+	clear(in.holds)
+	clear(in.stored)
+	clear(in.arriving)
+	clear(in.uses)
+	clear(in.syncedAt)
 	for in.time = 1; ; in.time++ {
 		in.read("boot") // it waits during a pause even if no rule reads it now
 		for _, r := range in.relations {
@@ -165,9 +194,8 @@ func (in *interpreter) read(name string) table {
 	}
 	tuples := r.write(in.stored[at], written)
 	for _, n := range nodes {
-		t := append(tuple{datalog.String(n)}, in.constants(r.initial)...)
-		if r.initial != nil && in.isUp(t) && !slices.ContainsFunc(tuples, func(u tuple) bool { return u.node() == n }) {
-			tuples = union(tuples, table{t})
+		if r.initial != nil && !in.isDown(n, in.time) && !slices.ContainsFunc(tuples, func(u tuple) bool { return u.node() == n }) {
+			tuples = union(tuples, table{append(tuple{datalog.String(n)}, in.constants(r.initial)...)})
 		}
 	}
 	in.holds[at] = tuples
@@ -204,6 +232,9 @@ func (in *interpreter) builtin(name string) (tuples table) {
 // stated returns the facts and inputs of the current round. A pause holds back the events.
 func (in *interpreter) stated(r *relation) (tuples, events table) {
 	for _, f := range r.facts {
+		if !covers(f.Head.Time, in.time) {
+			continue
+		}
 		var rest tuple
 		for _, column := range f.Head.Args[1:] {
 			rest = append(rest, in.constants([]*syntax.Expr{column.Expr})...)
@@ -212,7 +243,7 @@ func (in *interpreter) stated(r *relation) (tuples, events table) {
 			t, location := append(tuple{datalog.String(n)}, rest...), f.Head.Args[0]
 			here := location.Star != nil || location.Expr.Token.Value == t[0].String()
 			present := in.isUp(t) || r.ghost && location.Star == nil
-			if !here || !present || !covers(f.Head.Time, in.time) {
+			if !here || !present {
 				continue
 			}
 			if f.May == nil && !r.ghost {

@@ -12,13 +12,33 @@ import (
 )
 
 // binding holds the values of variables. Under the name "" it holds the rule's location.
-type binding map[string]datalog.Value
+// Bindings share their tails, so an extension leaves the original unchanged.
+type binding *variable
+
+type variable struct {
+	name  string
+	value datalog.Value
+	rest  binding
+}
+
+func lookup(b binding, name string) (v datalog.Value, bound bool) {
+	for ; b != nil; b = b.rest {
+		if b.name == name {
+			return b.value, true
+		}
+	}
+	return v, false
+}
+
+// unbound is the empty binding. It is not nil, because nil means that a match failed.
+var unbound binding = &variable{name: "_"}
 
 // derive returns the head tuples of a rule in the current round, of one sender if that is given.
 func (in *interpreter) derive(r *relation, rule *syntax.Tree, sender string) (tuples table) {
 	observes := r.ghost || r.observer && timing(rule) == ""
-	for _, b := range in.solve(rule.Body.Literals, binding{}) {
-		at := b[""].Text()
+	for _, b := range in.solve(rule.Body.Literals, unbound) {
+		location, _ := lookup(b, "")
+		at := location.Text()
 		if isStep := timing(rule) != "" || rule.May != nil || rule.Fault != nil; isStep && !r.ghost && in.isPaused(at) {
 			continue
 		}
@@ -54,6 +74,9 @@ func (in *interpreter) head(h *syntax.Head, b binding) table {
 
 // aggregate returns one tuple for each group. A head has choose columns or one other aggregate.
 func (in *interpreter) aggregate(h *syntax.Head, tuples table) (results table) {
+	if !slices.ContainsFunc(h.Args, func(c *syntax.Column) bool { return c.Aggregate != nil }) {
+		return tuples
+	}
 	groups, function, column := map[string]table{}, "", 0
 	for _, t := range tuples {
 		key := slices.Clone(t)
@@ -122,10 +145,14 @@ func (in *interpreter) groups(count *syntax.Count, b binding) []binding {
 		return all
 	}
 	for _, group := range in.solve(count.Body.Literals, b) {
-		group = maps.Clone(group)
-		maps.DeleteFunc(group, func(name string, _ datalog.Value) bool { return strings.HasPrefix(name, "L") })
-		if len(group) > len(b) {
-			all = append(slices.DeleteFunc(all, func(other binding) bool { return len(other) == len(b) }), group)
+		extended := b
+		for ; group != b; group = group.rest {
+			if !strings.HasPrefix(group.name, "L") {
+				extended = &variable{group.name, group.value, extended}
+			}
+		}
+		if extended != b {
+			all = append(slices.DeleteFunc(all, func(other binding) bool { return other == b }), extended)
 		}
 	}
 	return all
@@ -134,8 +161,8 @@ func (in *interpreter) groups(count *syntax.Count, b binding) []binding {
 func (in *interpreter) matches(a *syntax.Atom, b binding) (all []binding) {
 	for _, t := range in.read(a.Name.Value) {
 		if extended := in.match(a.Args, t, b); extended != nil {
-			if _, located := extended[""]; !located {
-				extended[""] = t[0]
+			if _, located := lookup(extended, ""); !located {
+				extended = &variable{"", t[0], extended}
 			}
 			all = append(all, extended)
 		}
@@ -145,13 +172,12 @@ func (in *interpreter) matches(a *syntax.Atom, b binding) (all []binding) {
 
 // match returns the extension of a binding under which arguments equal a tuple, or nil.
 func (in *interpreter) match(args []*syntax.Expr, t tuple, b binding) binding {
-	b = maps.Clone(b)
 	for i, e := range args {
 		name := e.Token.Value
-		if _, bound := b[name]; e.Token.Type == syntax.Ident && !bound {
-			if name != "_" {
-				b[name] = t[i]
-			}
+		if _, bound := lookup(b, name); name == "_" {
+			continue
+		} else if e.Token.Type == syntax.Ident && !bound {
+			b = &variable{name, t[i], b}
 		} else if v, defined := in.value(e, b); !defined || v != t[i] {
 			return nil
 		}
@@ -175,6 +201,7 @@ func (in *interpreter) constants(exprs []*syntax.Expr) tuple {
 }
 
 func (in *interpreter) values(exprs []*syntax.Expr, b binding) (t tuple, defined bool) {
+	t = make(tuple, 0, len(exprs))
 	for _, e := range exprs {
 		v, defined := in.value(e, b)
 		if !defined {
@@ -191,7 +218,8 @@ func (in *interpreter) value(e *syntax.Expr, b binding) (v datalog.Value, define
 	case e.Count != nil:
 		distinct := map[datalog.Value]bool{}
 		for _, inner := range in.solve(e.Count.Body.Literals, b) {
-			distinct[inner[e.Count.Variable.Value]] = true
+			counted, _ := lookup(inner, e.Count.Variable.Value)
+			distinct[counted] = true
 		}
 		return datalog.Int(int64(len(distinct))), true
 	case e.Token.Type == syntax.String:
@@ -199,14 +227,14 @@ func (in *interpreter) value(e *syntax.Expr, b binding) (v datalog.Value, define
 	case e.Token.Type == syntax.Int:
 		return datalog.Int(int64(number(e.Token))), true
 	case e.Token.Type == syntax.Ident:
-		v, defined = b[e.Token.Value]
-		return v, defined
+		return lookup(b, e.Token.Value)
 	}
-	operands, defined := in.values([]*syntax.Expr{e.Left, e.Right}, b)
-	if !defined || strings.Contains("/%", e.Token.Value) && operands[1].Number() == 0 {
+	left, definedLeft := in.value(e.Left, b)
+	right, definedRight := in.value(e.Right, b)
+	x, y := left.Number(), right.Number()
+	if !definedLeft || !definedRight || strings.Contains("/%", e.Token.Value) && y == 0 {
 		return v, false
 	}
-	x, y := operands[0].Number(), operands[1].Number()
 	switch e.Token.Value {
 	case "+":
 		x += y
