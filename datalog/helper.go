@@ -1,6 +1,9 @@
 package datalog
 
-import "cmp"
+import (
+	"cmp"
+	"slices"
+)
 
 // Purpose is the role of a helper relation that desugaring generates, and the suffix of its name.
 type Purpose string
@@ -58,6 +61,13 @@ func (p *Program) Delivered(r RelID) RelID {
 		r, _ = p.Lookup(h.For)
 	}
 	return r
+}
+
+// IsDefault reports whether a rule derives the declared default of a relation.
+func (p *Program) IsDefault(r *Rule) bool {
+	return slices.ContainsFunc(r.Body, func(l Literal) bool {
+		return l.Kind == Negative && p.Relations[l.Atom.Relation].Purpose == KeptHelper
+	})
 }
 
 // HasTuples reports whether a helper ends with the columns of the relation that it serves.

@@ -63,9 +63,22 @@ func (ch *checker) desugar() *datalog.Program {
 			}
 		}
 	}
+	ch.hideBuiltins(p)
 	markObserverChoices(p)
 	ch.quoteSources(p)
 	return p
+}
+
+// hideBuiltins marks member and now as helpers if only generated rules read them.
+func (ch *checker) hideBuiltins(p *datalog.Program) {
+	for i := range p.Rules {
+		for _, l := range p.Rules[i].Body {
+			id := l.Atom.Relation
+			if l.Kind == datalog.Positive && (id == p.Member || id == p.Now) && ch.byName[p.Relations[id].Name] == nil {
+				p.Relations[id].For, p.Relations[id].Purpose = p.SourceName(p.Rules[i].Head.Relation), datalog.BuiltinHelper
+			}
+		}
+	}
 }
 
 // quoteSources records in each rule the clause or declaration that it comes from.
@@ -77,9 +90,7 @@ func (ch *checker) quoteSources(p *datalog.Program) {
 	for _, d := range ch.declarations {
 		for _, r := range rules[d.pos] {
 			r.Source = d.word() + " " + d.name + ";"
-			if slices.ContainsFunc(r.Body, func(l datalog.Literal) bool {
-				return l.Kind == datalog.Negative && p.Relations[l.Atom.Relation].Purpose == datalog.KeptHelper
-			}) {
+			if p.IsDefault(r) {
 				r.Source = "the default of " + d.name + ";"
 			}
 		}

@@ -1,8 +1,10 @@
 package dedalus
 
 import (
+	"slices"
 	"strings"
 
+	"molly/datalog"
 	"molly/failure"
 )
 
@@ -13,6 +15,13 @@ func (p *Program) Inadmissible(s Setting) Diagnostics { return p.Unignored(p.ina
 
 func (p *Program) inadmissible(s Setting) (list Diagnostics) {
 	spec := s.Spec
+	warn := func(kind, reason string) {
+		if reason != "" {
+			d := Warned(codeInadmissible, "no %s is admissible under %v: %s", kind, spec, reason)
+			d.Pos, d.Line = p.settings.Pos, p.Line(p.settings.Pos)
+			list = append(list, d)
+		}
+	}
 	var declared failure.Fault // the first instance of a fault rule
 	for _, c := range spec.Inputs.List() {
 		if c.Fault.Kind == failure.Declared && (declared.Time == 0 || c.Times[0] < declared.Time) {
@@ -34,14 +43,12 @@ func (p *Program) inadmissible(s Setting) (list Diagnostics) {
 		{spec.Skew > 0, "clock fault", failure.ClockStep("", 1, 1)},
 		{declared.Time > 0, "declared fault", declared},
 	} {
-		if !kind.requested {
-			continue
+		if kind.requested {
+			warn(kind.name, excluded(s, kind.earliest))
 		}
-		if reason := excluded(s, kind.earliest); reason != "" {
-			d := Warned(codeInadmissible, "no %s is admissible under %v: %s", kind.name, spec, reason)
-			d.Pos, d.Line = p.settings.Pos, p.Line(p.settings.Pos)
-			list = append(list, d)
-		}
+	}
+	if spec.Restarts == 0 && slices.ContainsFunc(p.program.Relations, func(r datalog.Relation) bool { return r.SyncedBy != "" }) {
+		warn("lost write", "only a restart loses unsynced writes; set crashes and restarts")
 	}
 	return list
 }

@@ -299,6 +299,10 @@ func (p *phraser) describe(group []int) {
 		object, rest = p.state(step.Tuple, false), p.reason(step)+repeats(step, p.Violated.Time)
 	case step.Kind == StepDiscarded:
 		verb, object = "stores ", p.spell(step.Tuple)
+	case step.State && step.Rule != NoRuleID && p.Program.IsDefault(p.Program.Rule(step.Rule)):
+		if verb, object = "has the default ", p.state(step.Tuple, true); step.Replaces != nil {
+			rest = " after deleting " + p.state(*step.Replaces, true)
+		}
 	case step.State:
 		if verb, object = "stores ", p.state(step.Tuple, true); step.Replaces != nil {
 			rest = ", replacing " + p.state(*step.Replaces, true)

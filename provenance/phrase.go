@@ -38,6 +38,8 @@ func (t *textWriter) claimWithPast(ids, all family) string {
 	switch {
 	case rule == "":
 		return t.claim(ids)
+	case t.graph.Node(ids[0]).Kind == Missing && t.purpose(t.graph.Node(ids[0])) != "":
+		return t.claim(all)
 	case t.graph.Node(ids[0]).Kind == Missing:
 		return t.claim(all) + ", so " + rule + " has nothing to persist"
 	case t.when(ids[0]) > start:
@@ -98,7 +100,7 @@ func (t *textWriter) binding(n *Node) string {
 // rule shows a rule and its position.
 func (t *textWriter) rule(id int) string {
 	if id >= len(t.graph.Program.Rules) {
-		return "persisted on stable storage while the node is down"
+		return "stable storage during the outage"
 	}
 	r := &t.graph.Program.Rules[id]
 	text := strings.TrimSuffix(t.graph.Program.SourceRule(r), ";")

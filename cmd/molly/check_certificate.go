@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -41,6 +42,9 @@ func (t *tool) checkCertificateCommand() *cobra.Command {
 		Args: func(c *cobra.Command, args []string) error {
 			if len(args) < 2 {
 				return usageError("%s needs a certificate and a file: a path, a name such as delivery/ack, or - for standard input\nSee: %s --help", c.Name(), c.CommandPath())
+			}
+			if strings.HasSuffix(args[0], ".ded") && !strings.HasSuffix(args[1], ".ded") {
+				return usageError("%s takes the certificate first: %s %s %s", c.Name(), c.CommandPath(), args[len(args)-1], strings.Join(args[:len(args)-1], " "))
 			}
 			return nil
 		},

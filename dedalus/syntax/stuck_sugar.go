@@ -32,6 +32,8 @@ func (s stuck) sugar() (expected, hint string) {
 		return "", "write `may delete`"
 	case t.Value == "*" && inside && s.inBody() && !s.operandBefore():
 		return "", "write `_` for any value; `*` stands for every node only in the first column of a fact"
+	case t.Value == ":" && s.inBody() && s.previous(2).Value == "<" && s.previous(3).Value != "count" && isAggregate(s.previous(3).Value):
+		return "", "only count is allowed in a premise; derive other aggregates in a rule's head: `best(N, max<V>) :- value(N, V);`"
 	case s.inCount() && (t.Value == "=" && p.Value == ">=" || t.Value == ">=" && p.Value == ")"):
 		return "`>` after the premises of the count", countHint
 	case s.inCount() && !inside && t.Value != "=":
