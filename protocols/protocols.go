@@ -20,7 +20,7 @@ var files embed.FS
 // Library returns the files; a protocol's name is its path without ".ded".
 func Library() fs.FS { return files }
 
-// Protocol is a specification of the library.
+// Protocol is a bundled spec.
 type Protocol struct {
 	Name  string // such as "delivery/ack"
 	Title string // the first line of its comment
@@ -53,8 +53,7 @@ func All() []Protocol {
 	return list
 }
 
-// Named lists the protocol of a name, or those of a folder; none where there is nothing of the
-// name.
+// Named lists the protocol with a name, or all protocols in a directory.
 func Named(name string) []Protocol {
 	name = strings.TrimSuffix(strings.TrimSuffix(name, "/"), ".ded")
 	var list []Protocol
@@ -66,7 +65,7 @@ func Named(name string) []Protocol {
 	return list
 }
 
-// Text is the text of a protocol, or of a part that protocols include, such as delivery/network.
+// Text returns the source of a protocol, or of an include file such as delivery/network.
 func Text(name string) (text string, found bool) {
 	for _, file := range []string{name, name + ".ded"} {
 		if text, err := fs.ReadFile(files, file); err == nil {

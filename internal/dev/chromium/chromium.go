@@ -1,5 +1,4 @@
-// Package chromium is for tests that open pages in a browser without a window. They are skipped where there is
-// none.
+// Package chromium opens pages in a headless browser. Tests are skipped if there is none.
 package chromium
 
 import (
@@ -17,7 +16,8 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
-// Start starts a browser, for so long at most, or skips the test; what says what is not tested then.
+// Start starts a browser with a time limit, or skips the test. what names the page that it would
+// open.
 func Start(t *testing.T, what string, limit time.Duration) context.Context {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), limit)
@@ -51,11 +51,11 @@ func allocate(ctx context.Context, path string) (_ context.Context, stop func())
 	return ctx, func() { cancel(); release() }
 }
 
-// Page is a page that is open.
+// Page is an open page.
 type Page struct {
 	*testing.T
 	Ctx context.Context
-	// Said is what a page that gets stuck says of itself, as an expression; it may be empty.
+	// Said is an optional expression for the page's status, which Wait prints on a timeout.
 	Said string
 
 	mu       sync.Mutex
@@ -63,8 +63,8 @@ type Page struct {
 	messages []string
 }
 
-// Open opens an address in a tab of its own, of so many pixels, and notes what the page asks for and complains of.
-// The context must come from Shared. Pages do not share cookies or storage.
+// Open opens an address in a new tab of the given size in pixels, and records its requests and
+// console messages. The context must come from Shared. Pages do not share cookies or storage.
 func Open(t *testing.T, ctx context.Context, address string, width, height int64) *Page {
 	t.Helper()
 	ctx, cancel := chromedp.NewContext(ctx, chromedp.WithNewBrowserContext())
@@ -97,21 +97,21 @@ func (p *Page) note(list *[]string, text string) {
 	*list = append(*list, text)
 }
 
-// Requests are the addresses that the page has asked for.
+// Requests returns the addresses that the page has requested.
 func (p *Page) Requests() []string {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return slices.Clone(p.requests)
 }
 
-// Messages are what the page has complained of.
+// Messages returns the console messages.
 func (p *Page) Messages() []string {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return slices.Clone(p.messages)
 }
 
-// Do does some steps.
+// Do runs browser actions.
 func (p *Page) Do(steps ...chromedp.Action[chromedp.Void]) {
 	p.Helper()
 	if err := chromedp.Do(p.Ctx, steps...); err != nil {
@@ -135,7 +135,7 @@ func (p *Page) Text(expression string) string {
 	return s
 }
 
-// Expect expects an expression to be a string.
+// Expect checks the string value of an expression.
 func (p *Page) Expect(expression, want string) {
 	p.Helper()
 	if got := p.Text(expression); got != want {
@@ -143,7 +143,7 @@ func (p *Page) Expect(expression, want string) {
 	}
 }
 
-// Wait waits until an expression is true: up to a minute, on a busy machine.
+// Wait waits up to a minute for an expression to be true.
 func (p *Page) Wait(expression string) {
 	p.Helper()
 	for end := time.Now().Add(time.Minute); time.Now().Before(end); time.Sleep(25 * time.Millisecond) {
@@ -158,10 +158,10 @@ func (p *Page) Wait(expression string) {
 	if p.Said != "" {
 		said = p.Text(p.Said)
 	}
-	p.Fatalf("it never happens: %s\nthe page says %q, %q", expression, said, p.Messages())
+	p.Fatalf("timed out waiting for %s\nstatus and console: %q, %q", expression, said, p.Messages())
 }
 
-// Picture is the page as a PNG. It is written into the folder MOLLY_SCREENSHOTS, where that is set, to be looked at.
+// Picture returns a PNG screenshot, and saves it in the directory MOLLY_SCREENSHOTS if that is set.
 func (p *Page) Picture(name string) []byte {
 	p.Helper()
 	content, err := chromedp.Run(p.Ctx, chromedp.CaptureScreenshot())

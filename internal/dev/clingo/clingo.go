@@ -1,4 +1,4 @@
-// Package clingo runs clingo for tests that want a second opinion.
+// Package clingo runs clingo for tests that cross-check results.
 package clingo
 
 import (
@@ -12,13 +12,13 @@ import (
 	"time"
 )
 
-// Run runs clingo, one process at a time, and returns what it prints. Where it is not
-// installed, the test is skipped.
+// Run runs clingo, one process at a time, and returns its output. It skips the test if clingo is
+// not installed.
 func Run(t *testing.T, program string, args ...string) []byte {
 	t.Helper()
 	path, err := exec.LookPath("clingo")
 	if err != nil {
-		t.Skip("clingo is not installed (Debian has it in the package gringo): no second opinion")
+		t.Skip("clingo is not installed (Debian has it in the package gringo)")
 	}
 	oneAtATime.Lock()
 	defer oneAtATime.Unlock()
@@ -36,11 +36,11 @@ func Run(t *testing.T, program string, args ...string) []byte {
 	case err != nil && !errors.As(err, &exit):
 		t.Fatal(err)
 	case exit != nil && exit.ExitCode() != 10 && exit.ExitCode() != 20 && exit.ExitCode() != 30:
-		t.Fatalf("clingo ends with %d on\n%s\n%s", exit.ExitCode(), program, stderr.String())
+		t.Fatalf("clingo exited with %d on\n%s\n%s", exit.ExitCode(), program, stderr.String())
 	}
 	for line := range strings.Lines(stderr.String()) {
 		if !quiet(program, line) {
-			t.Fatalf("clingo says %q on\n%s\n%s", line, program, stderr.String())
+			t.Fatalf("clingo printed %q on\n%s\n%s", line, program, stderr.String())
 		}
 	}
 	return stdout.Bytes()
@@ -48,8 +48,7 @@ func Run(t *testing.T, program string, args ...string) []byte {
 
 var oneAtATime sync.Mutex
 
-// quiet reports whether a line on clingo's stderr is expected: where a program divides, it
-// tells of each division by zero, with the term on a separate line.
+// quiet reports whether a line on clingo's stderr is expected: clingo reports each division by zero, with the term on a separate line.
 func quiet(program, line string) bool {
 	divides := strings.Contains(program, "/|") || strings.Contains(program, `\|`)
 	return strings.TrimSpace(line) == "" || divides && (strings.Contains(line, "info: operation undefined") || strings.HasPrefix(line, "  "))

@@ -7,9 +7,9 @@ import (
 	"molly/failure"
 )
 
-// happening is a random thing that may happen to a message or a node, or an input, or not: such
-// as rules ask for.
-func (w *World) happening(r *rand.Rand) circuit.Lit {
+// randomCondition returns a random condition that a rule could read: a delivery, a node fault or an
+// input.
+func (w *World) randomCondition(r *rand.Rand) circuit.Lit {
 	n, m := w.Nodes[r.IntN(len(w.Nodes))], w.Nodes[r.IntN(len(w.Nodes))]
 	t := 1 + r.IntN(w.Ground.EOT)
 	if choices := w.Ground.Inputs.List(); len(choices) > 0 && r.IntN(4) == 0 {
@@ -20,7 +20,7 @@ func (w *World) happening(r *rand.Rand) circuit.Lit {
 	switch r.IntN(9) {
 	case 0:
 		return w.net.Crash(n, t)
-	case 4: // more than a rule asks for; a justification may
+	case 4: // rules do not read these variables, but a justification may
 		if all := append(w.Ground.Latenesses(n, m, t), w.Ground.Copies(n, m, t)...); len(all) > 0 {
 			if f := all[r.IntN(len(all))]; f.Kind != failure.Omission {
 				return w.Var(f)
@@ -36,16 +36,16 @@ func (w *World) happening(r *rand.Rand) circuit.Lit {
 	return w.Arrives(n, m, t, t+1+r.IntN(w.Ground.Delay+w.Ground.CopyDelay()+1))
 }
 
-// Arrives is "what a node sends another one at a time, while it is up, arrives at another time".
+// Arrives returns the condition that a node is up and that its message arrives at a given time.
 func (w *World) Arrives(from, to string, sent, at int) circuit.Lit {
 	return w.And(w.net.Down(from, sent).Not(), w.net.Arrives(from, to, sent, at))
 }
 
-// suffering is a random thing that goes wrong, of those that are admissible, or an input.
-func (w *World) suffering(r *rand.Rand) circuit.Lit {
+// randomFault returns the condition of a random admissible fault or input.
+func (w *World) randomFault(r *rand.Rand) circuit.Lit {
 	all := w.Ground.Faults(w.Nodes)
 	if len(all) == 0 {
-		return w.happening(r)
+		return w.randomCondition(r)
 	}
 	f := all[r.IntN(len(all))]
 	switch {
@@ -64,21 +64,20 @@ func (w *World) suffering(r *rand.Rand) circuit.Lit {
 	return w.Arrives(f.Node, f.To, f.Time, f.Time+1+f.D)
 }
 
-// sufferings is Losses where more may go wrong.
-func (w *World) sufferings(r *rand.Rand) circuit.Lit {
+// faultSets is Losses for failure models that are not classic.
+func (w *World) faultSets(r *rand.Rand) circuit.Lit {
 	all := make([]circuit.Lit, 1+r.IntN(3))
 	for i := range all {
 		some := make([]circuit.Lit, 2+r.IntN(7))
 		for j := range some {
-			some[j] = w.suffering(r)
+			some[j] = w.randomFault(r)
 		}
 		all[i] = w.Or(some...)
 	}
 	return w.And(all...)
 }
 
-// RandomSpec draws a specification of everything that may go wrong, for nodes that have [Names], and
-// inputs.
+// RandomSpec returns a random failure model with inputs, for the first nodes of [Names].
 func RandomSpec(r *rand.Rand, nodes int) failure.Spec {
 	s := failure.Spec{EOT: 1 + r.IntN(4), Crashes: r.IntN(min(nodes, 2) + 1)}
 	if s.EFF = s.EOT; r.IntN(2) == 0 {

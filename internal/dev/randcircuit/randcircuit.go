@@ -1,4 +1,4 @@
-// Package randcircuit makes random circuits of faults, and those of a small protocol, for tests.
+// Package randcircuit generates random circuits of faults, and those of a small protocol.
 package randcircuit
 
 import (
@@ -9,25 +9,25 @@ import (
 	"molly/failure"
 )
 
-// Names are names of nodes.
+// Names are the node names.
 var Names = []string{"a", "b", "c", "d", "e", "f", "g", "h", "i", "j", "k", "l", "m", "n", "o", "p", "q", "r", "s", "t"}
 
-// World builds circuits as an evaluator does: omissions occur only beside the
-// sender's crashes, so that nothing tells the omissions of a crashed node apart.
+// World builds circuits as the evaluator does: an omission occurs only together with the sender's
+// crashes, so no circuit distinguishes the omissions of a crashed node.
 type World struct {
 	*circuit.Circuit
 	Nodes  []string
-	Ground failure.Spec // the faults that circuits know
+	Ground failure.Spec // the faults that circuits can depend on
 	net    *circuit.Network
 }
 
-// New returns a world of so many nodes.
+// New returns a world with the given number of nodes.
 func New(nodes int, ground failure.Spec) *World {
 	c := circuit.New()
 	return &World{c, Names[:nodes], ground, circuit.NewNetwork(c, ground)}
 }
 
-// CrashedBy is "n crashed at t or earlier".
+// CrashedBy returns the condition that n crashes at or before t.
 func (w *World) CrashedBy(n string, t int) circuit.Lit {
 	l := circuit.False
 	if w.Ground.Crashes > 0 {
@@ -38,7 +38,7 @@ func (w *World) CrashedBy(n string, t int) circuit.Lit {
 	return l
 }
 
-// Delivered is "what a node sends to another one at t arrives".
+// Delivered returns the condition that a message sent at t arrives.
 func (w *World) Delivered(from, to string, t int) circuit.Lit {
 	if from == to {
 		return circuit.True
@@ -58,7 +58,7 @@ func (w *World) Random(r *rand.Rand, depth int) circuit.Lit {
 		var l circuit.Lit
 		switch {
 		case !w.Ground.Classic():
-			l = w.happening(r)
+			l = w.randomCondition(r)
 		case w.Ground.Crashes > 0 && r.IntN(5) == 0:
 			l = w.Var(failure.CrashAt(n, t))
 		default:
@@ -79,11 +79,10 @@ func (w *World) Random(r *rand.Rand, depth int) circuit.Lit {
 	return w.Or(lits...)
 }
 
-// Losses returns a function that takes some faults: every one of a few sets of
-// messages must lose a member, or a node must crash at one of some times.
+// Losses returns a function that needs several faults: one loss or crash from each of a few sets.
 func (w *World) Losses(r *rand.Rand) circuit.Lit {
 	if !w.Ground.Classic() {
-		return w.sufferings(r)
+		return w.faultSets(r)
 	}
 	all := make([]circuit.Lit, 1+r.IntN(4))
 	for i := range all {
@@ -102,9 +101,8 @@ func (w *World) Losses(r *rand.Rand) circuit.Lit {
 	return w.And(all...)
 }
 
-// Flood is a protocol in which every node that has the payload sends it to all
-// others, once or at every time. It returns "someone who did not crash has it and
-// someone else who did not crash has not".
+// Flood models a protocol in which each node forwards the payload to all others, once or in every
+// round. It returns the condition that one correct node has the payload and another lacks it.
 func (w *World) Flood(again bool) circuit.Lit {
 	logs := map[string]circuit.Lit{}
 	before := map[string]circuit.Lit{}
@@ -137,7 +135,7 @@ func (w *World) Flood(again bool) circuit.Lit {
 	return w.Or(bad...)
 }
 
-// Rename returns the function l with other names of nodes.
+// Rename returns the function l with its nodes renamed.
 func (w *World) Rename(l circuit.Lit, name func(string) string) circuit.Lit {
 	known := map[int]circuit.Lit{0: circuit.True}
 	for _, n := range w.Cone(l) {

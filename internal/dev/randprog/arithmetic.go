@@ -2,8 +2,7 @@ package randprog
 
 import "fmt"
 
-// computed writes an expression for a place where its value is only compared, so
-// that it may have any value, or none.
+// computed returns an expression that is only compared, so it may be large or undefined.
 func (g *generator) computed(bound []string) string {
 	x, y := pick(g, bound...), pick(g, bound...)
 	if !g.o.NoOverflow && g.chance(0.08) {
@@ -20,7 +19,7 @@ func (g *generator) computed(bound []string) string {
 	)
 }
 
-// large writes an expression that may overflow.
+// large returns an expression that may overflow.
 func (g *generator) large(x, y string) string {
 	n := pick(g, "4611686018427387904", "3074457345618258603", "-9223372036854775807")
 	return pick(g,
@@ -31,8 +30,8 @@ func (g *generator) large(x, y string) string {
 	)
 }
 
-// bounded writes an expression over bound variables whose value cannot grow when
-// it is computed again from its own result; some need a literal beside them.
+// bounded returns an expression that stays bounded under recursion, with the guard that it needs,
+// if any.
 func (g *generator) bounded(bound []string) (expression, literal string) {
 	x, y := pick(g, bound...), pick(g, bound...)
 	if !g.o.NoOverflow && g.chance(0.03) {
@@ -62,7 +61,7 @@ func (g *generator) bounded(bound []string) (expression, literal string) {
 	}
 }
 
-// arithmetic writes a comparison of numbers.
+// arithmetic returns a comparison of numbers.
 func (g *generator) arithmetic(s *scope, numbers []string) string {
 	op := pick(g, "==", "!=", "!=", "<", "<=", ">", ">=")
 	left, right := pick(g, numbers...), g.constant(number)
@@ -70,7 +69,6 @@ func (g *generator) arithmetic(s *scope, numbers []string) string {
 		right = pick(g, numbers...)
 	}
 	switch {
-	case g.o.NoArithmetic:
 	case !g.o.NoOverflow && g.chance(0.12):
 		left = g.large(left, pick(g, numbers...))
 		if g.chance(0.5) {
@@ -85,33 +83,32 @@ func (g *generator) arithmetic(s *scope, numbers []string) string {
 	return fmt.Sprintf("%s %s %s", left, op, right)
 }
 
-// equality writes an equality that binds a new variable, or a chain of two; in any
-// order and on either side.
+// equality returns one or two equalities that bind new variables, in any order and orientation.
 func (g *generator) equality(s *scope) string {
 	numbers := s.of(number)
-	if len(numbers) == 0 || g.o.NoArithmetic {
-		k := pick(g, place, text)
+	if len(numbers) == 0 {
+		k := pick(g, location, text)
 		if bound := s.of(k); len(bound) > 0 && g.chance(0.7) {
 			return fmt.Sprintf("%s == %s", s.fresh(k), pick(g, bound...))
 		}
 		c := g.constant(k)
 		return fmt.Sprintf("%s == %s", s.fresh(k), c)
 	}
-	e, beside := g.bounded(numbers)
+	e, guard := g.bounded(numbers)
 	z := s.fresh(number)
 	l := fmt.Sprintf("%s == %s", z, e)
 	if g.chance(0.5) {
 		l = fmt.Sprintf("%s == %s", e, z)
 	}
-	if beside != "" {
-		l += ", " + beside
+	if guard != "" {
+		l += ", " + guard
 	}
 	if g.chance(0.3) {
-		e2, beside2 := g.bounded([]string{z})
+		e2, guard2 := g.bounded([]string{z})
 		z2 := s.fresh(number)
 		l = fmt.Sprintf("%s == %s, %s", z2, e2, l)
-		if beside2 != "" {
-			l += ", " + beside2
+		if guard2 != "" {
+			l += ", " + guard2
 		}
 	}
 	return l

@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// Program makes a program. It is a function of what r yields and of o.
+// Program returns a random program. It is deterministic given r and o.
 func Program(r *rand.Rand, o Options) string {
 	g := &generator{r: r, o: o, names: map[string]int{}}
 	n := o.Nodes
@@ -42,46 +42,45 @@ func Program(r *rand.Rand, o Options) string {
 	return strings.Join(g.facts, "\n") + "\n" + strings.Join(g.rules, "\n") + "\n"
 }
 
-// kind is what a column holds.
+// kind is the type of a column.
 type kind uint8
 
 const (
-	place  kind = iota // the name of a node, or of none
-	text               // another string
-	number             // a small integer
-	huge               // an integer that nothing may be computed from
+	location kind = iota // a location, which need not be a node
+	text                 // any other string
+	number               // a small integer
+	huge                 // an integer that must not be used in arithmetic
 )
 
-// relation is a relation of the program.
 type relation struct {
 	name    string
 	columns []kind
-	// level orders the relations within a time: what a deductive rule reads is not
-	// above its head, and what it negates or aggregates is below.
+	// level is the stratum. A deductive rule reads relations up to its head's level, and negates or
+	// aggregates only lower ones.
 	level    int
 	observer bool // only observer rules may read it
 }
 
 func (r *relation) String() string { return r.name }
 
-// generator is a program in the making.
 type generator struct {
 	r       *rand.Rand
 	o       Options
 	nodes   []string
-	payload kind // of what spreads: text or number
+	payload kind // text or number
 
 	relations []*relation
-	links     []*relation // from a place to a place
-	claims    []*relation // a place and a payload that it has in some sense
+	links     []*relation // pairs of nodes; the first is the full mesh
+	meshTime  string      // "@1" if the mesh is not persistent
+	carriers  []*relation // relations of a node and a payload
 	facts     []string
 	rules     []string
 	names     map[string]int
-	stable    []string    // of wide programs: the relations declared stable
-	alarms    []*relation // of wide programs: the claims that order, copies or outages decide
+	stable    []string    // relations that a gadget wants to be stable
+	sensitive []*relation // carriers that depend on reordering or duplication
 }
 
-// declare adds a relation whose name begins with a stem.
+// declare adds a relation with a unique name that begins with stem.
 func (g *generator) declare(stem string, level int, columns ...kind) *relation {
 	g.names[stem]++
 	name := stem
@@ -93,10 +92,10 @@ func (g *generator) declare(stem string, level int, columns ...kind) *relation {
 	return rel
 }
 
-// claim declares a relation of a place and a payload.
-func (g *generator) claim(stem string, level int) *relation {
-	rel := g.declare(stem, level, place, g.payload)
-	g.claims = append(g.claims, rel)
+// carrier declares a relation of a node and a payload.
+func (g *generator) carrier(stem string, level int) *relation {
+	rel := g.declare(stem, level, location, g.payload)
+	g.carriers = append(g.carriers, rel)
 	return rel
 }
 
@@ -107,7 +106,7 @@ func (g *generator) fact(rel *relation, time int, args ...string) {
 	}
 }
 
-// rule adds a rule; body literals may be empty strings.
+// rule adds a rule, ignoring empty premises.
 func (g *generator) rule(head string, body ...string) {
 	body = slices.DeleteFunc(body, func(l string) bool { return l == "" })
 	rule := fmt.Sprintf("%s :- %s;", head, strings.Join(body, ", "))
@@ -116,7 +115,7 @@ func (g *generator) rule(head string, body ...string) {
 	}
 }
 
-// persist adds the rule by which a relation keeps its tuples.
+// persist adds a persistence rule, with optional further premises.
 func (g *generator) persist(rel *relation, further ...string) {
 	vars := make([]string, len(rel.columns))
 	for i := range vars {
@@ -125,18 +124,17 @@ func (g *generator) persist(rel *relation, further ...string) {
 	g.rule(atom(rel, vars...)+"@next", append([]string{atom(rel, vars...)}, further...)...)
 }
 
-// persistAll makes the claims persist that nothing else keeps, for a program that
-// is judged by what persists.
+// persistAll makes some carriers persistent, for the default invariant.
 func (g *generator) persistAll() {
-	for _, c := range g.claims {
-		if g.chance(0.5) || c == g.claims[len(g.claims)-1] {
+	for _, c := range g.carriers {
+		if g.chance(0.5) || c == g.carriers[len(g.carriers)-1] {
 			g.persist(c)
 		}
 	}
 }
 
-// trim drops rules until there are no more than allowed. A program without a rule
-// still passes the checks, if pre and post both keep theirs.
+// trim drops random rules down to the limit. The program stays valid because the invariant's rules
+// remain.
 func (g *generator) trim() {
 	for len(g.rules) > g.o.maxRules() {
 		i := g.r.IntN(len(g.rules))
@@ -153,7 +151,7 @@ func (g *generator) chance(p float64) bool { return g.r.Float64() < p }
 
 func pick[T any](g *generator, from ...T) T { return from[g.r.IntN(len(from))] }
 
-// when returns s with a probability, and else nothing.
+// when returns s with probability p, and otherwise "".
 func (g *generator) when(p float64, s string) string {
 	if g.chance(p) {
 		return s
@@ -161,15 +159,13 @@ func (g *generator) when(p float64, s string) string {
 	return ""
 }
 
-// atom writes a relation with arguments.
 func atom(rel *relation, args ...string) string {
 	return fmt.Sprintf("%s(%s)", rel, strings.Join(args, ", "))
 }
 
-// constant writes a constant of a kind.
 func (g *generator) constant(k kind) string {
 	switch k {
-	case place:
+	case location:
 		return fmt.Sprintf("%q", pick(g, g.nodes...))
 	case text:
 		return pick(g, `"x"`, `"x"`, `"y"`)

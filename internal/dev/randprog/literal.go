@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// ruleKind says what a rule may read.
+// ruleKind determines which relations a rule may read.
 type ruleKind uint8
 
 const (
@@ -14,8 +14,8 @@ const (
 	observerRule                 // deductive, feeds only pre and post: by level, also observers
 )
 
-// readable returns the relations that a rule with the given head may read; strictly
-// those that it may negate or aggregate.
+// readable lists the relations that a rule for head may read or, if strictly is set, negate or
+// aggregate.
 func (g *generator) readable(kind ruleKind, head *relation, strictly bool) []*relation {
 	var out []*relation
 	for _, r := range g.relations {
@@ -28,8 +28,8 @@ func (g *generator) readable(kind ruleKind, head *relation, strictly bool) []*re
 	return out
 }
 
-// premise writes a positive atom. Its variables are bound ones or new ones. Its
-// first column is at the given term, if that is not empty.
+// premise returns a positive atom over bound and new variables. Its location is at, unless that is
+// empty.
 func (g *generator) premise(rel *relation, at string, s *scope) string {
 	args := make([]string, len(rel.columns))
 	for i, k := range rel.columns {
@@ -43,7 +43,7 @@ func (g *generator) premise(rel *relation, at string, s *scope) string {
 			args[i] = g.constant(k)
 		case i > 0 && g.chance(0.12):
 			args[i] = "_"
-		case k == number && len(bound) > 0 && !g.o.NoArithmetic && g.chance(0.3):
+		case k == number && len(bound) > 0 && g.chance(0.3):
 			args[i] = g.computed(bound)
 		default:
 			args[i] = s.fresh(k)
@@ -52,7 +52,7 @@ func (g *generator) premise(rel *relation, at string, s *scope) string {
 	return atom(rel, args...) + g.absoluteTime(0.07)
 }
 
-// negation writes a negated atom over bound variables, constants and wildcards.
+// negation returns a negated atom over bound variables, constants and wildcards.
 func (g *generator) negation(rel *relation, s *scope) string {
 	args := make([]string, len(rel.columns))
 	for i, k := range rel.columns {
@@ -60,7 +60,7 @@ func (g *generator) negation(rel *relation, s *scope) string {
 		switch {
 		case len(bound) > 0 && g.chance(0.7):
 			args[i] = pick(g, bound...)
-			if k == number && !g.o.NoArithmetic && g.chance(0.3) {
+			if k == number && g.chance(0.3) {
 				args[i] = g.computed(bound)
 			}
 		case g.chance(0.5):
@@ -73,14 +73,10 @@ func (g *generator) negation(rel *relation, s *scope) string {
 }
 
 func (g *generator) absoluteTime(p float64) string {
-	if g.o.NoAbsoluteTimes {
-		return ""
-	}
 	return g.when(p, pick(g, "@1", "@2", "@2", "@3"))
 }
 
-// guard returns one or two random literals over the bound variables of a rule.
-// What they bind is added to s.
+// guard returns one or two random premises, and adds the variables that they bind to s.
 func (g *generator) guard(s *scope, kind ruleKind, head *relation) []string {
 	var out []string
 	for range 1 + g.r.IntN(5)/4 {
@@ -91,8 +87,7 @@ func (g *generator) guard(s *scope, kind ruleKind, head *relation) []string {
 	return out
 }
 
-// literal returns a random literal, or nothing where the one it tried to write
-// finds nothing to speak of.
+// literal returns a random premise, or "" if the scope lacks suitable variables or relations.
 func (g *generator) literal(s *scope, kind ruleKind, head *relation) string {
 	if g.o.Wide && g.chance(0.3) {
 		return g.builtin(s, kind)
@@ -115,8 +110,8 @@ func (g *generator) literal(s *scope, kind ruleKind, head *relation) string {
 			return fmt.Sprintf("%s %s %s", pick(g, texts...), pick(g, "!=", "==", "<="), g.constant(text))
 		}
 	case 5:
-		if places := s.of(place); len(places) > 1 {
-			return fmt.Sprintf("%s != %s", places[0], pick(g, places[1:]...))
+		if locations := s.of(location); len(locations) > 1 {
+			return fmt.Sprintf("%s != %s", locations[0], pick(g, locations[1:]...))
 		}
 	case 6:
 		return g.equality(s)
@@ -132,14 +127,14 @@ func (g *generator) literal(s *scope, kind ruleKind, head *relation) string {
 	return ""
 }
 
-// crash writes a literal about crashes.
+// crash returns a premise about crashes.
 func (g *generator) crash(s *scope, kind ruleKind) string {
-	places := s.of(place)
-	if len(places) == 0 {
+	locations := s.of(location)
+	if len(locations) == 0 {
 		return ""
 	}
-	// Who observes: a rule of the protocol reads what its own place observes.
-	o, n := s.here, pick(g, places...)
+	// A protocol rule reads only the crash tuples at its own location.
+	o, n := s.here, pick(g, locations...)
 	if kind == observerRule && g.chance(0.7) {
 		o = "_"
 	}

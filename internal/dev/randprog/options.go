@@ -1,34 +1,30 @@
 package randprog
 
-// Options switches features of the generated programs. The zero value allows all.
+// Options disable features of the generated programs. The zero value allows all.
 type Options struct {
-	Nodes    int // how many nodes; 0: two or three
-	MaxRules int // at most so many rules; 0: 14. It is at least 5.
+	Nodes    int // 0 means two or three
+	MaxRules int // at least 5; 0 means 14
+	Kind     Kind
 
-	Kind Kind // which way programs come about
-
-	NoOverflow      bool // no numbers near the bounds of 64 bits
-	NoArithmetic    bool // no expressions
+	NoOverflow      bool // no numbers near the limits of 64 bits
 	NoAggregates    bool
-	NoSum           bool // the other aggregates only
 	NoCrash         bool // no rule reads crash
-	NoAbsoluteTimes bool
-	NoSeveralPlaces bool // no rule whose meaning depends on the order of its body
-	NoInvariant     bool // no pre and post: what persists is the invariant
+	NoSeveralPlaces bool // no rule whose meaning depends on the order of its premises
+	NoInvariant     bool // always the default invariant
 	WithInvariant   bool // always pre and post
 
-	// Wide programs say more, and depend on what else may go wrong: in which order messages arrive,
-	// how often, and what a node knows when it comes back. A task has a specification that allows it.
+	// Wide programs use never, inputs, stable storage and more built-ins, and are sensitive to
+	// reordering, duplication and restarts. Their tasks have failure models with those faults.
 	Wide bool
 }
 
-// Kind is a way in which a program comes about.
+// Kind selects a generator.
 type Kind uint8
 
-// The ways in which programs come about.
+// The generators.
 const (
-	Mixed    Kind = iota // Protocol or Pure, by chance
-	Protocol             // around something like a protocol
+	Mixed    Kind = iota // Protocol or Pure, at random
+	Protocol             // payloads that spread over a network
 	Pure                 // random rules over random relations
 )
 

@@ -6,31 +6,10 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-
-	"molly/dedalus"
 )
 
-// NewOrderedTask is NewSymmetricTask for programs that compare the names of nodes by order:
-// renaming maps their clauses to each other, but not always their runs.
-func NewOrderedTask(r *rand.Rand, o Options, limit int64) Task {
-	for {
-		src := Symmetric(r, Ordered(r, Program(r, o)))
-		parsed, diagnostics := dedalus.ParseString("random.ded", src)
-		if diagnostics.HasErrors() { // an image may close a cycle through an aggregate
-			continue
-		}
-		p := parsed.Datalog()
-		nodes := p.Places()
-		t := Task{src, p, nodes, Spec(r, len(nodes), limit)}
-		if t.taken(r) {
-			return t
-		}
-	}
-}
-
-// Ordered makes one or two rules of a generated program compare the names of nodes by
-// order: by <, <=, > or >= with another name, or by being the min or max of a group.
-// Where no rule can, it returns the program as it is.
+// Ordered makes up to two rules of a generated program depend on the order of node names, through a
+// comparison, min or max.
 func Ordered(r *rand.Rand, src string) string {
 	clauses := strings.Split(strings.TrimSpace(src), "\n")
 	added := 0
@@ -44,8 +23,7 @@ func Ordered(r *rand.Rand, src string) string {
 			continue
 		}
 		changed := slices.Replace(slices.Clone(clauses), i, i+1, more...)
-		text := strings.Join(changed, "\n") + "\n"
-		if _, diagnostics := dedalus.ParseString("random.ded", text); !diagnostics.HasErrors() {
+		if _, ok := Parse(strings.Join(changed, "\n")); ok {
 			clauses = changed
 			added++
 		}
@@ -53,18 +31,18 @@ func Ordered(r *rand.Rand, src string) string {
 	return strings.Join(clauses, "\n") + "\n"
 }
 
-// placeVariable matches variables for places.
-var placeVariable = regexp.MustCompile(`\b[NM]\d*\b`)
+// locationVariable matches variables for locations.
+var locationVariable = regexp.MustCompile(`\b[NM]\d*\b`)
 
-// orderRule returns a rule with a literal more, after the rule that defines its relation,
-// if that is a new one; or nothing.
+// orderRule returns the rule with an order-dependent premise, preceded by any rule that the premise
+// needs. It returns nil if the rule is unsuitable.
 func orderRule(r *rand.Rand, rule, relation string) []string {
 	head, body, isRule := strings.Cut(strings.TrimSuffix(rule, ";"), " :- ")
-	places := placeVariable.FindAllString(body, -1)
-	if !isRule || len(places) == 0 || strings.Contains(body, relation[:4]) {
+	locations := locationVariable.FindAllString(body, -1)
+	if !isRule || len(locations) == 0 || strings.Contains(body, relation[:4]) {
 		return nil
 	}
-	v, w := places[r.IntN(len(places))], places[r.IntN(len(places))]
+	v, w := locations[r.IntN(len(locations))], locations[r.IntN(len(locations))]
 	if r.IntN(3) == 0 {
 		group := w
 		if group == v || r.IntN(2) == 0 {

@@ -49,7 +49,7 @@ func TestOrdered(t *testing.T) {
 
 func isName(t datalog.Term, names []string) bool {
 	if t.Kind == datalog.Variable {
-		return placeVariable.MatchString(names[t.Var])
+		return locationVariable.MatchString(names[t.Var])
 	}
 	return t.Kind == datalog.Constant && t.Value.Type() == datalog.Text && strings.ContainsAny(t.Value.Text(), "abc")
 }

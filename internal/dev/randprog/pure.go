@@ -5,12 +5,12 @@ import (
 	"slices"
 )
 
-// pure makes a program of random rules over random relations.
+// pure generates random rules over random relations.
 func (g *generator) pure() {
 	for range 1 + g.r.IntN(2) {
-		rel := g.claim("f", 0)
+		rel := g.carrier("f", 0)
 		for range 1 + g.r.IntN(3) {
-			g.fact(rel, pick(g, 1, 1, 1, 2, 3), g.constant(place), g.constant(g.payload))
+			g.fact(rel, pick(g, 1, 1, 1, 2, 3), g.constant(location), g.constant(g.payload))
 		}
 		if g.chance(0.6) {
 			g.persist(rel)
@@ -19,12 +19,12 @@ func (g *generator) pure() {
 	for range 3 + g.r.IntN(3) {
 		level := g.r.IntN(4)
 		if g.chance(0.7) {
-			g.claim(pick(g, "p", "q", "r", "s"), level)
+			g.carrier(pick(g, "p", "q", "r", "s"), level)
 			continue
 		}
-		columns := []kind{place}
+		columns := []kind{location}
 		for range 1 + g.r.IntN(2) {
-			columns = append(columns, pick(g, place, g.payload, number, number))
+			columns = append(columns, pick(g, location, g.payload, number, number))
 		}
 		g.declare(pick(g, "t", "u", "v"), level, columns...)
 	}
@@ -63,41 +63,41 @@ func (g *generator) randomRule(head *relation) {
 		return
 	}
 	s := &scope{}
-	if s.here = g.constant(place); g.chance(0.95) {
-		s.here = s.fresh(place)
+	if s.here = g.constant(location); g.chance(0.95) {
+		s.here = s.fresh(location)
 	}
 	var body []string
 	for i := range 1 + g.r.IntN(2) + g.r.IntN(5)/4 {
 		at := s.here
-		// Elsewhere: an observer's join, or a rule of several places.
+		// Some premises are at another location.
 		if i > 0 && g.chance(0.12) && !(g.o.NoSeveralPlaces && kind == protocolRule) {
-			at = s.fresh(place)
+			at = s.fresh(location)
 		}
 		body = append(body, g.premise(pick(g, sources...), at, s))
 	}
 	if timing == "@async" && g.chance(0.8) {
-		body = append(body, atom(pick(g, g.links...), s.here, s.fresh(place)))
+		body = append(body, atom(pick(g, g.links...), s.here, s.fresh(location)))
 	}
 	if g.chance(0.6) {
 		below := *head
 		if aggregates {
-			below.level-- // what a guard only reads must be below the head, too
+			below.level-- // an aggregate's guards must be below the head too
 		}
 		body = append(body, g.guard(s, kind, &below)...)
 	}
-	args, beside := g.headArgs(head, s, timing, aggregates)
-	g.rule(atom(head, args...)+timing, g.shuffled(append(body, beside...))...)
+	args, guards := g.headArgs(head, s, timing, aggregates)
+	g.rule(atom(head, args...)+timing, g.shuffled(append(body, guards...))...)
 }
 
-// headArgs chooses the columns of a head, and literals that keep it bounded.
-func (g *generator) headArgs(head *relation, s *scope, timing string, aggregates bool) (args, beside []string) {
+// headArgs returns the columns of a head, and the guards that keep it bounded.
+func (g *generator) headArgs(head *relation, s *scope, timing string, aggregates bool) (args, guards []string) {
 	for i, k := range head.columns {
 		switch {
 		case i == 0 && timing == "@async":
-			places := append([]string{s.here}, s.of(place)...)
-			args = append(args, places[len(places)-1])
+			locations := append([]string{s.here}, s.of(location)...)
+			args = append(args, locations[len(locations)-1])
 			if g.chance(0.1) {
-				args[0] = pick(g, g.constant(place), g.constant(place), s.here, `"zz"`)
+				args[0] = pick(g, g.constant(location), g.constant(location), s.here, `"zz"`)
 			}
 		case i == 0 && g.chance(0.93):
 			args = append(args, s.here)
@@ -105,30 +105,26 @@ func (g *generator) headArgs(head *relation, s *scope, timing string, aggregates
 			args = append(args, g.aggregate(s))
 		case aggregates && i > 0 && len(s.of(k)) > 0 && g.chance(0.3):
 			args = append(args, fmt.Sprintf("%s<%s>", pick(g, "min", "max"), pick(g, s.of(k)...)))
-		case k == number && len(s.of(number)) > 0 && !g.o.NoArithmetic && g.chance(0.3):
+		case k == number && len(s.of(number)) > 0 && g.chance(0.3):
 			e, l := g.bounded(s.of(number))
 			args = append(args, e)
 			if l != "" {
-				beside = append(beside, l)
+				guards = append(guards, l)
 			}
 		default:
 			args = append(args, g.variable(s, k))
 		}
 	}
-	return args, beside
+	return args, guards
 }
 
-// aggregate writes an aggregate whose value is a number.
+// aggregate returns an aggregate whose value is a number.
 func (g *generator) aggregate(s *scope) string {
 	numbers := s.of(number)
 	if len(numbers) == 0 || g.chance(0.35) {
 		return fmt.Sprintf("count<%s>", pick(g, s.names...))
 	}
-	functions := []string{"min", "max", "sum", "sum"}
-	if g.o.NoSum {
-		functions = functions[:2]
-	}
-	return fmt.Sprintf("%s<%s>", pick(g, functions...), pick(g, numbers...))
+	return fmt.Sprintf("%s<%s>", pick(g, "min", "max", "sum", "sum"), pick(g, numbers...))
 }
 
 // ground adds a rule without positive atoms.
@@ -142,8 +138,8 @@ func (g *generator) ground(head *relation, timing string) {
 	g.rule(atom(head, args...)+timing, body...)
 }
 
-// shuffled puts a body into another order. The first positive atom, whose place is
-// the rule's, may change: it matters only where the rule reads several places.
+// shuffled may reorder premises. That can change the rule's location, which matters only if it
+// reads several.
 func (g *generator) shuffled(body []string) []string {
 	if g.chance(0.5) {
 		g.r.Shuffle(len(body), func(i, j int) { body[i], body[j] = body[j], body[i] })

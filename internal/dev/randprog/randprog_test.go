@@ -25,18 +25,14 @@ func seeded(n uint64) *rand.Rand { return rand.New(rand.NewPCG(n, 0)) }
 // Every program passes the checks, with any options, and has what the options allow.
 func TestProgramsPassTheChecks(t *testing.T) {
 	without := map[string]Options{
-		"":                             {},
-		"large number":                 {NoOverflow: true},
-		"arithmetic in a head":         {NoArithmetic: true},
-		"count":                        {NoAggregates: true},
-		"sum":                          {NoSum: true},
-		"crash":                        {NoCrash: true},
-		"absolute time":                {NoAbsoluteTimes: true},
-		"several places":               {NoSeveralPlaces: true},
-		"persistent rule":              {WithInvariant: true},
-		"aggregate decides":            {NoAggregates: true, Kind: Pure, MaxRules: 6},
-		"double recursion":             {MaxRules: 5, Kind: Protocol},
-		"division by what may be zero": {NoArithmetic: true, Nodes: 4},
+		"":                  {},
+		"count":             {NoAggregates: true},
+		"crash":             {NoCrash: true},
+		"several places":    {NoSeveralPlaces: true},
+		"persistent rule":   {WithInvariant: true},
+		"aggregate decides": {NoAggregates: true, Kind: Pure, MaxRules: 6},
+		"double recursion":  {MaxRules: 5, Kind: Protocol},
+		"large number":      {NoOverflow: true, Nodes: 4},
 	}
 	for absent, o := range without {
 		for i := range uint64(volume.Of(30, 120)) {

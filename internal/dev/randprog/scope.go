@@ -9,14 +9,14 @@ import (
 type scope struct {
 	names []string
 	kinds []kind
-	here  string // where the rule runs: a variable or a constant
+	here  string // the rule's location: a variable or a constant
 }
 
-// scopeOf makes a scope from names and kinds in turn. The rule runs at the first.
-func scopeOf(pairs ...any) *scope {
-	s := &scope{here: pairs[0].(string)}
-	for i := 0; i < len(pairs); i += 2 {
-		s.bind(pairs[i].(string), pairs[i+1].(kind))
+// scope returns the scope of a rule that binds its location, a payload and possibly other nodes.
+func (g *generator) scope(here, payload string, nodes ...string) *scope {
+	s := &scope{[]string{here, payload}, []kind{location, g.payload}, here}
+	for _, name := range nodes {
+		s.bind(name, location)
 	}
 	return s
 }
@@ -44,7 +44,7 @@ func (s *scope) of(k kind) []string {
 	return out
 }
 
-// variable picks a bound variable of a kind, or a constant where there is none.
+// variable picks a bound variable of a kind, or a constant if there is none.
 func (g *generator) variable(s *scope, k kind) string {
 	if list := s.of(k); len(list) > 0 {
 		return pick(g, list...)
@@ -52,5 +52,4 @@ func (g *generator) variable(s *scope, k kind) string {
 	return g.constant(k)
 }
 
-// join writes literals one after the other.
 func join(literals []string) string { return strings.Join(literals, ", ") }

@@ -5,9 +5,8 @@ import (
 	"strings"
 )
 
-// Shrink drops clauses, and then literals, from a program for as long as it passes
-// the checks and failing says true, and returns what is left. It returns src
-// itself where failing(src) is false.
+// Shrink removes clauses and premises from a program as long as it stays valid and failing reports
+// true. It returns src if failing(src) is false.
 func Shrink(src string, failing func(src string) bool) string {
 	still := func(clauses []string) bool {
 		text := strings.Join(clauses, "\n")
@@ -30,41 +29,27 @@ func Shrink(src string, failing func(src string) bool) string {
 			}
 		}
 		for i := range clauses {
-			for {
-				shorter, ok := dropLiteral(clauses, i, still)
-				if !ok {
-					break
-				}
-				clauses, changed = shorter, true
+			for dropLiteral(clauses, i, still) {
+				changed = true
 			}
 		}
 	}
 	return strings.Join(clauses, "\n") + "\n"
 }
 
-// dropLiteral drops one literal from the body of clause i, if that is still
-// failing.
-func dropLiteral(clauses []string, i int, still func([]string) bool) ([]string, bool) {
-	head, body, isRule := strings.Cut(strings.TrimSuffix(clauses[i], ";"), ":-")
-	if !isRule {
-		return nil, false
-	}
+// dropLiteral removes one premise of clause i if the program then still fails.
+func dropLiteral(clauses []string, i int, still func([]string) bool) bool {
+	original := clauses[i]
+	head, body, _ := strings.Cut(strings.TrimSuffix(original, ";"), ":-")
 	literals := split(body, ',')
-	for j := range literals {
-		fewer := slices.Delete(slices.Clone(literals), j, j+1)
-		if len(fewer) == 0 {
-			continue
-		}
-		for k := range fewer {
-			fewer[k] = strings.TrimSuffix(strings.TrimSpace(fewer[k]), ",")
-		}
-		shorter := slices.Clone(clauses)
-		shorter[i] = head + ":- " + strings.Join(fewer, ", ") + ";"
-		if still(shorter) {
-			return shorter, true
+	for j := 0; j < len(literals) && len(literals) > 1; j++ {
+		fewer := strings.Join(slices.Delete(slices.Clone(literals), j, j+1), " ")
+		if clauses[i] = head + ":- " + strings.TrimSuffix(fewer, ",") + ";"; still(clauses) {
+			return true
 		}
 	}
-	return nil, false
+	clauses[i] = original
+	return false
 }
 
 // split cuts text after each separator outside of parentheses, strings

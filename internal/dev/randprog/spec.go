@@ -7,9 +7,8 @@ import (
 	"molly/failure"
 )
 
-// Spec makes a specification over the given number of nodes that has at most limit
-// scenarios and an EOT of at most five. Most have faults and an EOT that leaves a
-// protocol the time for something.
+// Spec returns a classic failure model with at most limit scenarios and an EOT of at most 5. Most
+// have faults and at least three rounds.
 func Spec(r *rand.Rand, nodes int, limit int64) failure.Spec {
 	var all, usual []failure.Spec
 	for eot := 1; eot <= 5; eot++ {
@@ -29,7 +28,7 @@ func Spec(r *rand.Rand, nodes int, limit int64) failure.Spec {
 	if len(usual) == 0 || r.IntN(16) == 0 {
 		return all[r.IntN(len(all))]
 	}
-	// Of two, the one with more room for faults.
+	// Take the larger of two.
 	s, u := usual[r.IntN(len(usual))], usual[r.IntN(len(usual))]
 	if s.Scenarios(make([]string, nodes)).Cmp(u.Scenarios(make([]string, nodes))) < 0 {
 		return u
@@ -37,8 +36,7 @@ func Spec(r *rand.Rand, nodes int, limit int64) failure.Spec {
 	return s
 }
 
-// Scenario makes a scenario that a specification admits: sometimes the empty one,
-// sometimes nearly everything that can be lost.
+// Scenario returns an admissible scenario, with any density of faults from none to all.
 func Scenario(r *rand.Rand, spec failure.Spec, nodes []string) failure.Scenario {
 	if !spec.Classic() {
 		return wideScenario(r, spec, nodes)

@@ -1,41 +1,20 @@
 package randprog
 
 import (
-	"fmt"
 	"math/rand/v2"
 	"slices"
+	"strconv"
 	"strings"
 )
 
-// NewSymmetricTask is NewTask for programs that are the same under some permutation of
-// their nodes: with each clause, the programs have its images.
-func NewSymmetricTask(r *rand.Rand, o Options, limit int64) Task {
-	for {
-		src := Symmetric(r, Program(r, o))
-		p, ok := Parse(src)
-		if !ok && o.Wide {
-			continue // the images of two inputs are the same tuple
-		}
-		if !ok {
-			panic(fmt.Sprintf("randprog: a symmetric program does not pass the checks:\n%s", src))
-		}
-		nodes := p.Places()
-		t := Task{src, p, nodes, o.spec(r, p, nodes, limit)}
-		if t.taken(r) {
-			return t
-		}
-	}
-}
-
-// Symmetric adds to a generated program the images of its clauses under a random
-// permutation of the nodes a, b, c, …, again and again, until that adds nothing.
+// Symmetric closes the clauses of a generated program under a random permutation of its nodes.
 func Symmetric(r *rand.Rand, src string) string {
 	nodes := []string{}
-	for n := 'a'; strings.Contains(src, quote(string(n))); n++ {
-		nodes = append(nodes, quote(string(n)))
+	for n := 'a'; strings.Contains(src, strconv.Quote(string(n))); n++ {
+		nodes = append(nodes, strconv.Quote(string(n)))
 	}
 	images := slices.Clone(nodes)
-	if k := r.IntN(3); k < 2 && len(nodes) > 2 { // two nodes, or all but one
+	if k := r.IntN(3); k < 2 && len(nodes) > 2 { // two nodes, or all except one
 		moved := images[k*(len(nodes)-2):]
 		if k == 0 {
 			moved = images[1:]

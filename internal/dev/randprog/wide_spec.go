@@ -10,10 +10,10 @@ import (
 	"molly/failure"
 )
 
-// WideSpec makes a specification for a program that allows some of everything that may go wrong,
-// and has at most limit scenarios, or little more where the program leaves too much open.
+// WideSpec returns a failure model with any kinds of link and node faults. It has at most limit
+// scenarios, or slightly more if the program has many inputs.
 func WideSpec(r *rand.Rand, p *datalog.Program, nodes []string, limit int64) failure.Spec {
-	var best failure.Spec // of two, the one with more room
+	var best failure.Spec // the larger of two
 	for drawn, tries := 0, 1; drawn < 2; tries++ {
 		if tries%100 == 0 {
 			limit *= 2
@@ -38,7 +38,7 @@ func wideSpec(r *rand.Rand, nodes int) failure.Spec {
 	if one(16) {
 		s.EFF = r.IntN(2)
 	}
-	network, ends := !one(4), !one(3) // messages suffer; nodes crash
+	network, crashes := !one(4), !one(3) // link faults and node faults
 	if network {
 		s.NoLoss = !one(3)
 		if !one(4) {
@@ -48,7 +48,7 @@ func wideSpec(r *rand.Rand, nodes int) failure.Spec {
 	} else {
 		s.NoLoss = !one(4)
 	}
-	if ends {
+	if crashes {
 		s.Crashes = min(1+r.IntN(6)/5, nodes)
 		if !one(4) {
 			s.Restarts = 1 + r.IntN(s.Crashes)
@@ -69,7 +69,7 @@ func wideSpec(r *rand.Rand, nodes int) failure.Spec {
 	return s
 }
 
-// wideScenario is Scenario where more than losses and crashes may go wrong.
+// wideScenario is Scenario for failure models that are not classic.
 func wideScenario(r *rand.Rand, spec failure.Spec, nodes []string) failure.Scenario {
 	density := []float64{0, 0.1, 0.3, 0.5, 0.8, 1}[r.IntN(6)]
 	all := spec.Faults(nodes)
@@ -91,7 +91,7 @@ func wideScenario(r *rand.Rand, spec failure.Spec, nodes []string) failure.Scena
 	return s
 }
 
-// excluded reports whether a scenario has another fate for the message that f is about.
+// excluded reports whether a scenario has a conflicting fault for the message that f affects.
 func excluded(s failure.Scenario, f failure.Fault) bool {
 	for _, g := range s {
 		same := g.Kind.OfLink() && f.Kind.OfLink() && g.Node == f.Node && g.To == f.To && g.Time == f.Time
@@ -102,23 +102,16 @@ func excluded(s failure.Scenario, f failure.Fault) bool {
 	return false
 }
 
-// wide reports whether more than losses and crashes may go wrong in a task.
-func (t Task) wide() bool { return !t.Spec.Classic() }
-
-// matters reports whether a violation is found that needs something other than losses and crashes:
-// one of a few random ones, from which faults are taken for as long as it stays one.
-func (t Task) matters(r *rand.Rand, free *naive.Result) bool {
-	violates := func(s failure.Scenario) bool {
-		run, err := naive.Run(t.Program, t.Nodes, t.Spec, s)
-		return err == nil && run.Breaks(t.Program, free)
-	}
+// needsWideFault minimizes the first violating scenario of a few random ones, and reports whether
+// it needs more than losses and crashes.
+func (t Task) needsWideFault(r *rand.Rand, free *naive.Result) bool {
 	for range 8 {
 		s := Scenario(r, t.Spec, t.Nodes)
-		if !violates(s) {
+		if !t.violates(s, free) {
 			continue
 		}
 		for i := 0; i < len(s); {
-			if less := failure.NewScenario(slices.Delete(slices.Clone(s), i, i+1)...); violates(less) {
+			if less := failure.NewScenario(slices.Delete(slices.Clone(s), i, i+1)...); t.violates(less, free) {
 				s = less
 			} else {
 				i++

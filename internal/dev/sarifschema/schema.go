@@ -1,5 +1,5 @@
-// Package sarifschema holds logs against the official JSON Schema of SARIF 2.1.0, which the module
-// go-sarif has in its source, and against go-sarif's reading of the format. It is for tests.
+// Package sarifschema validates logs with the official JSON Schema of SARIF 2.1.0, which is in the
+// source of go-sarif, and with go-sarif's parser.
 package sarifschema
 
 import (
@@ -35,7 +35,7 @@ func Load() (*Schema, error) {
 		return nil, err
 	}
 	c := jsonschema.NewCompiler()
-	c.AssertFormat() // addresses are addresses
+	c.AssertFormat() // validate URIs
 	if err := c.AddResource("sarif.json", document); err != nil {
 		return nil, err
 	}
@@ -43,7 +43,7 @@ func Load() (*Schema, error) {
 	return &Schema{compiled}, err
 }
 
-// source is the only string of a Go file.
+// source returns the only string literal of a Go file.
 func source(file string) (string, error) {
 	parsed, err := parser.ParseFile(token.NewFileSet(), file, nil, 0)
 	if err != nil {
@@ -62,7 +62,7 @@ func source(file string) (string, error) {
 	return text, err
 }
 
-// Check reports with nil that a text is a log with one run, and returns how many results it has.
+// Check validates a log with one run, and returns its number of results.
 func (s *Schema) Check(text []byte) (results int, err error) {
 	document, err := jsonschema.UnmarshalJSON(bytes.NewReader(text))
 	if err != nil {

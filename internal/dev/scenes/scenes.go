@@ -1,10 +1,9 @@
-// Package scenes has a picture for the tests of all that write pictures: with every shape,
-// pen, colour and kind of text that there is.
+// Package scenes has a sample scene and legibility checks for tests of diagram writers.
 package scenes
 
 import "molly/viz/scene"
 
-// All returns the picture.
+// All returns a scene with every shape, pen, colour and kind of text.
 func All(family scene.Family) *scene.Scene {
 	p := func(x, y float64) scene.Point { return scene.Point{X: x, Y: y} }
 	red, ink, soft := scene.RGB(0xc4161c), scene.RGB(0x1d2733), scene.RGB(0xdfebf8)
@@ -24,9 +23,9 @@ func All(family scene.Family) *scene.Scene {
 		scene.Bezier(p(110, 60), p(130, 60), p(130, 80), p(150, 80)).Drawn(scene.Pen{Colour: ink, Width: 0.7}),
 		scene.Joined(scene.Cross(p(170, 70), 5), scene.Dagger(p(190, 70), 6), scene.Tick(p(210, 70), 6)).Drawn(scene.Pen{Colour: red, Width: 1.2}),
 		scene.Arrowhead(p(220, 60), p(240, 75), 7).Filled(ink),
-		scene.Arrowhead(p(250, 60), p(250, 60), 7).Filled(ink), // from nowhere
+		scene.Arrowhead(p(250, 60), p(250, 60), 7).Filled(ink), // zero length
 		scene.Circle(p(280, 70), 9).Drawn(scene.Pen{Colour: ink, Width: 1}).Filled(soft),
-		scene.Path{}.Drawn(scene.Pen{Colour: ink, Width: 1}).Filled(red), // no steps
+		scene.Path{}.Drawn(scene.Pen{Colour: ink, Width: 1}).Filled(red), // an empty path
 	)
 	for i, text := range []string{"Start ÄöŁ", "Middle", "End 0.5", `<&"'>`, "日本 ✗", ""} {
 		add("text", scene.Text{String: text, At: p(160, 100+14*float64(i)), Anchor: scene.Anchor(i % 3), Size: 9 + float64(i)/4, Bold: i%2 == 1, Colour: []scene.Colour{ink, red}[i%2]})

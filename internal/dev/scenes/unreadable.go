@@ -6,8 +6,8 @@ import (
 	"molly/viz/scene"
 )
 
-// Unreadable says what cannot be read in a picture: text that leaves the paper, covers other text, or is
-// too small, and boxes of nodes that meet. It includes the faults of misdrawn.
+// Unreadable lists legibility problems: text that is too small, leaves the page or overlaps other
+// text, nodes that overlap, and the problems that misdrawn finds.
 func Unreadable(s *scene.Scene) (faults []string) {
 	say := func(format string, args ...any) { faults = append(faults, fmt.Sprintf(format, args...)) }
 	if text := s.SmallestText(); text > 0 && text < scene.Legible {
