@@ -20,7 +20,7 @@ func (p *Program) Check() error {
 		c.rule(i)
 	}
 	c.strata()
-	c.outcome()
+	c.specialRelations()
 	return errors.Join(c.violations...)
 }
 
@@ -209,8 +209,8 @@ func (c *sanity) strata() {
 	}
 }
 
-// outcome checks the invariant, built-in, stable and persistent relations.
-func (c *sanity) outcome() {
+// specialRelations checks the invariant, built-in, stable and persistent relations.
+func (c *sanity) specialRelations() {
 	p := c.program
 	if (p.Pre == NoRelation) != (p.Post == NoRelation) {
 		c.violated("only one of pre and post is set")

@@ -13,15 +13,16 @@ func Components(n int, edges func(v int, yield func(w int)), emit func(members [
 	next := 1
 
 	type frame struct {
-		v    int
-		succ []int
+		v      int
+		height int // of the stack before v
+		succ   []int
 	}
 	open := func(v int) frame {
 		index[v], low[v] = next, next
 		next++
+		f := frame{v: v, height: len(stack)}
 		stack = append(stack, v)
 		onStack[v] = true
-		f := frame{v: v}
 		edges(v, func(w int) { f.succ = append(f.succ, w) })
 		return f
 	}
@@ -42,7 +43,7 @@ func Components(n int, edges func(v int, yield func(w int)), emit func(members [
 				}
 				continue
 			}
-			v := f.v
+			v, height := f.v, f.height
 			work = work[:len(work)-1]
 			if len(work) > 0 {
 				p := work[len(work)-1].v
@@ -51,12 +52,8 @@ func Components(n int, edges func(v int, yield func(w int)), emit func(members [
 			if low[v] != index[v] {
 				continue
 			}
-			cut := len(stack) - 1
-			for stack[cut] != v {
-				cut--
-			}
-			members := slices.Clone(stack[cut:])
-			stack = stack[:cut]
+			members := slices.Clone(stack[height:])
+			stack = stack[:height]
 			for _, m := range members {
 				onStack[m] = false
 			}

@@ -8,24 +8,15 @@ import (
 
 // FormatRule writes a rule as Dedalus text on one line.
 func (p *Program) FormatRule(r *Rule) string {
-	var b strings.Builder
-	b.WriteString(p.Relations[r.Head.Relation].Name)
-	b.WriteByte('(')
-	for i, t := range r.Head.Args {
-		if i > 0 {
-			b.WriteString(", ")
-		}
-		b.WriteString(formatHeadTerm(t, r.Vars))
+	var head, body []string
+	for _, t := range r.Head.Args {
+		head = append(head, formatHeadTerm(t, r.Vars))
 	}
-	b.WriteString(")" + r.Timing.String() + " :- ")
-	for i, l := range r.Body {
-		if i > 0 {
-			b.WriteString(", ")
-		}
-		b.WriteString(p.FormatLiteral(r, l))
+	for _, l := range r.Body {
+		body = append(body, p.FormatLiteral(r, l))
 	}
-	b.WriteByte(';')
-	return b.String()
+	name := p.Relations[r.Head.Relation].Name
+	return fmt.Sprintf("%s(%s)%v :- %s;", name, strings.Join(head, ", "), r.Timing, strings.Join(body, ", "))
 }
 
 // FormatLiteral writes a premise of a rule as Dedalus text.

@@ -110,12 +110,7 @@ type Rule struct {
 
 // Aggregates reports whether the rule's head has an aggregate.
 func (r *Rule) Aggregates() bool {
-	for _, a := range r.Head.Args {
-		if a.Aggregate != NoAggregate {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(r.Head.Args, func(a HeadTerm) bool { return a.Aggregate != NoAggregate })
 }
 
 // MayOverflow reports whether the rule computes a number: it has an expression or a sum.

@@ -196,9 +196,4 @@ func crashCount(n int) string {
 	return fmt.Sprintf("%d nodes crash", n)
 }
 
-func rounds(n int) string {
-	if n == 1 {
-		return "1 round"
-	}
-	return fmt.Sprintf("%d rounds", n)
-}
+func rounds(n int) string { return numeral.Count(n, "round") }

@@ -85,9 +85,8 @@ func (s Spec) ScenariosByFaults(ctx context.Context, nodes []string) ([]*big.Int
 // scenarios counts the admissible scenarios. For each node it counts the ways to stay up, crash or
 // have an outage, each with the link faults of its messages. It then combines the nodes.
 func (c *counting) scenarios(s Spec, nodes []string) polynomial {
-	type ended struct{ crashes, outages int }
-	ways := map[ended]polynomial{{}: {big.NewInt(1)}}
-	crashes := func(e ended) bool { return e.crashes+e.outages <= s.Crashes && e.outages <= s.Restarts }
+	type failed struct{ crashes, outages int }
+	ways := map[failed]polynomial{{}: {big.NewInt(1)}}
 	byLinks := map[int][3]polynomial{} // the results of ofNode
 	for _, n := range nodes {
 		if c.ctx.Err() != nil {
@@ -104,37 +103,19 @@ func (c *counting) scenarios(s Spec, nodes []string) polynomial {
 			w = c.ofNode(s, links)
 			byLinks[links] = w
 		}
-		next := map[ended]polynomial{}
-		add := func(e ended, p polynomial) {
-			if crashes(e) {
-				next[e] = c.plus(next[e], p)
-			}
-		}
-		for k := 0; k <= s.Crashes; k++ { // not in map order, for determinism
-			for r := 0; r <= s.Restarts; r++ {
-				e := ended{k, r}
-				p, reached := ways[e]
-				if !reached {
-					continue
-				}
-				add(e, c.times(p, w[0]))
-				if s.Crashable.Has(n) {
-					if e := (ended{k + 1, r}); crashes(e) {
-						add(e, c.times(p, w[1]))
-					}
-					if e := (ended{k, r + 1}); crashes(e) {
-						add(e, c.times(p, w[2]))
-					}
+		next := map[failed]polynomial{}
+		for f, p := range ways {
+			for i, g := range []failed{f, {f.crashes + 1, f.outages}, {f.crashes, f.outages + 1}} {
+				if g == f || s.Crashable.Has(n) && g.crashes+g.outages <= s.Crashes && g.outages <= s.Restarts {
+					next[g] = c.plus(next[g], c.times(p, w[i]))
 				}
 			}
 		}
 		ways = next
 	}
 	var total polynomial
-	for k := 0; k <= s.Crashes; k++ {
-		for r := 0; r <= s.Restarts; r++ {
-			total = c.plus(total, ways[ended{k, r}])
-		}
+	for _, p := range ways {
+		total = c.plus(total, p)
 	}
 	for _, g := range s.Groups() {
 		ways := polynomial{Subsets(len(g.Faults), g.Max)}

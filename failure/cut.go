@@ -25,23 +25,20 @@ const minCutSize = 3
 // remaining omissions in order. The result is deterministic, but need not have the fewest cuts.
 func (s Scenario) Cuts() (cuts []Cut, rest []Fault) {
 	list := s.Omissions()
-	grouped := map[Fault]bool{}
-	take := func(c Cut) {
-		cuts = append(cuts, c)
-		for _, f := range c.Omissions() {
-			grouped[f] = true
-		}
-	}
 	if table := newLossTable(list); table == nil {
-		for _, c := range linkCuts(list) {
-			take(c)
-		}
+		cuts = linkCuts(list)
 	} else {
 		for c := table.largest(); c != nil; c = table.largest() {
-			take(table.named(c))
+			cuts = append(cuts, table.named(c))
 			for _, f := range cuts[len(cuts)-1].Omissions() {
 				table.set(f, false)
 			}
+		}
+	}
+	grouped := map[Fault]bool{}
+	for _, c := range cuts {
+		for _, f := range c.Omissions() {
+			grouped[f] = true
 		}
 	}
 	for _, f := range list {
@@ -83,13 +80,13 @@ func (c Cut) Describe() string {
 	losses := fmt.Sprintf("%d losses", len(c.Omissions()))
 	switch a, b := c.Sides[0], c.Sides[1]; {
 	case c.Mutual:
-		return fmt.Sprintf("%s, %s are partitioned from each other: %s", when, and(c.names()), losses)
+		return fmt.Sprintf("%s, %s are partitioned from each other: %s", when, numeral.And(c.names()), losses)
 	case len(a) == 1 && len(b) == 1:
 		return fmt.Sprintf("%s → %s lost at %s: %s", quoted(a[0]), quoted(b[0]), numeral.Ranges(c.Times), losses)
 	case len(b) == 1:
-		return fmt.Sprintf("%s, %s receives nothing from %s: %s", when, quoted(b[0]), and(quotedAll(a)), losses)
+		return fmt.Sprintf("%s, %s receives nothing from %s: %s", when, quoted(b[0]), numeral.And(quotedAll(a)), losses)
 	default:
-		return fmt.Sprintf("%s, %s receive nothing from %s: %s", when, and(quotedAll(b)), and(quotedAll(a)), losses)
+		return fmt.Sprintf("%s, %s receive nothing from %s: %s", when, numeral.And(quotedAll(b)), numeral.And(quotedAll(a)), losses)
 	}
 }
 
@@ -113,14 +110,6 @@ func quotedAll(nodes []string) []string {
 		list[i] = quoted(n)
 	}
 	return list
-}
-
-// and joins words: a, b and c.
-func and(words []string) string {
-	if n := len(words); n > 1 {
-		return strings.Join(words[:n-1], ", ") + " and " + words[n-1]
-	}
-	return words[0]
 }
 
 // Summary is [Scenario.Describe] with one line for each cut. Lines are ordered by their first

@@ -10,21 +10,21 @@ import (
 // possible.
 func (s Spec) Each(nodes []string) iter.Seq[Scenario] {
 	return func(yield func(Scenario) bool) {
-		s.eachEnding(nodes, make([]Fault, 0, s.Crashes), yield)
+		s.eachWithCrashes(nodes, make([]Fault, 0, s.Crashes), yield)
 	}
 }
 
-// eachEnding yields the scenarios with the given crashes and outages, plus any of later nodes.
-func (s Spec) eachEnding(nodes []string, ends []Fault, yield func(Scenario) bool) bool {
-	e := &enumeration{spec: s, slots: s.slots(nodes, NewScenario(ends...)), yield: yield}
-	if !e.each(0, ends) {
+// eachWithCrashes yields the scenarios with the given crashes and outages, plus any of later nodes.
+func (s Spec) eachWithCrashes(nodes []string, crashes []Fault, yield func(Scenario) bool) bool {
+	e := &enumeration{spec: s, slots: s.slots(nodes, NewScenario(crashes...)), yield: yield}
+	if !e.each(0, crashes) {
 		return false
 	}
-	if len(ends) == s.Crashes {
+	if len(crashes) == s.Crashes {
 		return true
 	}
 	start, outages := 0, 0
-	for _, f := range ends {
+	for _, f := range crashes {
 		start = slices.Index(nodes, f.Node) + 1
 		if f.Kind == Outage {
 			outages++
@@ -35,11 +35,11 @@ func (s Spec) eachEnding(nodes []string, ends []Fault, yield func(Scenario) bool
 			continue
 		}
 		for t := s.LastCrash(); t >= 1; t-- {
-			if !s.eachEnding(nodes, append(ends, CrashAt(n, t)), yield) {
+			if !s.eachWithCrashes(nodes, append(crashes, CrashAt(n, t)), yield) {
 				return false
 			}
 			for u := t + 1; u <= s.EFF && outages < s.Restarts; u++ {
-				if !s.eachEnding(nodes, append(ends, OutageOf(n, t, u)), yield) {
+				if !s.eachWithCrashes(nodes, append(crashes, OutageOf(n, t, u)), yield) {
 					return false
 				}
 			}
@@ -52,9 +52,9 @@ func (s Spec) eachEnding(nodes []string, ends []Fault, yield func(Scenario) bool
 type slot [][]Fault
 
 // slots lists the remaining decisions once crashes and outages are fixed, by time.
-func (s Spec) slots(nodes []string, ends Scenario) []slot {
+func (s Spec) slots(nodes []string, crashes Scenario) []slot {
 	var list []slot
-	for _, m := range s.messages(nodes, ends) {
+	for _, m := range s.messages(nodes, crashes) {
 		list = append(list, s.ofMessage(m))
 	}
 	for _, g := range s.Groups() {
@@ -93,18 +93,18 @@ func (s Spec) ofMessage(m Fault) slot {
 
 // messages lists the messages that can have link faults, given the crashes and outages. Each is
 // identified by its omission, and the list is sorted.
-func (s Spec) messages(nodes []string, ends Scenario) []Fault {
+func (s Spec) messages(nodes []string, crashes Scenario) []Fault {
 	if latenesses, copies := s.perMessage(); latenesses+copies == 0 {
 		return nil
 	}
 	var list []Fault
 	for t := 1; t <= s.lossTimes(); t++ {
 		for _, from := range nodes {
-			if _, down := ends.OutageAt(from, t); down {
+			if _, down := crashes.OutageAt(from, t); down {
 				continue
 			}
 			for _, to := range nodes {
-				if from != to && s.Lossy.Has(from, to) && ends.Delivers(from, to, t) {
+				if from != to && s.Lossy.Has(from, to) && crashes.Delivers(from, to, t) {
 					list = append(list, Omit(from, to, t))
 				}
 			}

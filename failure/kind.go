@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"iter"
 	"strings"
+
+	"molly/internal/base/numeral"
 )
 
 // Kind is a kind of fault.
@@ -154,7 +156,7 @@ func Examples() string {
 	for _, d := range descriptions {
 		list = append(list, d.Flag+"="+strings.Trim(d.Example, "'"))
 	}
-	return and(list)
+	return numeral.And(list)
 }
 
 // OfLink reports whether the kind affects the messages on one link in one round: a delay, an

@@ -42,7 +42,7 @@ func (s *Sampler) Draw() Scenario {
 		crashes := s.random.IntN(s.spec.Crashes + 1)
 		for _, n := range s.random.Perm(len(s.nodes))[:crashes] {
 			if s.spec.Crashable.Has(s.nodes[n]) {
-				faults = append(faults, s.end(s.nodes[n]))
+				faults = append(faults, s.nodeFault(s.nodes[n]))
 			}
 		}
 		if len(s.messages) > 0 {
@@ -70,8 +70,8 @@ func (s *Sampler) Draw() Scenario {
 	}
 }
 
-// end draws a crash or an outage.
-func (s *Sampler) end(node string) Fault {
+// nodeFault draws a crash or an outage.
+func (s *Sampler) nodeFault(node string) Fault {
 	if s.spec.Restarts > 0 && s.spec.EFF > 1 && s.random.IntN(2) == 0 {
 		t := 1 + s.random.IntN(min(s.spec.EFF-1, s.spec.LastCrash()))
 		return OutageOf(node, t, t+1+s.random.IntN(s.spec.EFF-t))

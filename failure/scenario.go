@@ -19,14 +19,14 @@ func NewScenario(faults ...Fault) Scenario {
 	s := Scenario(slices.Clone(faults))
 	slices.SortFunc(s, Fault.Compare)
 	s = slices.Compact(s)
-	var ends []Fault // crashes and outages
+	var nodeFaults []Fault // crashes and outages
 	for _, f := range s {
 		if f.Kind.OfNode() {
-			ends = append(ends, f)
+			nodeFaults = append(nodeFaults, f)
 		}
 	}
 	silent := func(f Fault) bool {
-		for _, e := range ends {
+		for _, e := range nodeFaults {
 			if e.Node == f.Node && e.Time <= f.Time && (e.Kind == Crash || f.Time < e.Until) {
 				return true
 			}
@@ -80,9 +80,11 @@ func (s Scenario) Crashes() []Fault { return s.Of(Crash) }
 // Inputs returns the input occurrences, ordered by clause and time.
 func (s Scenario) Inputs() []Fault {
 	chosen := s.Of(Input)
-	slices.SortFunc(chosen, func(f, g Fault) int { return cmp.Or(cmp.Compare(f.D, g.D), cmp.Compare(f.Time, g.Time)) })
+	slices.SortFunc(chosen, byClause)
 	return chosen
 }
+
+func byClause(f, g Fault) int { return cmp.Or(cmp.Compare(f.D, g.D), cmp.Compare(f.Time, g.Time)) }
 
 // Size returns the number of faults. Inputs do not count.
 func (s Scenario) Size() int {
@@ -120,12 +122,7 @@ func (s Scenario) CrashTime(node string) (time int, crashes bool) {
 //   - a pause in s lies within a pause in t;
 //   - every other fault and input in s is also in t.
 func (s Scenario) AtMost(t Scenario) bool {
-	for _, f := range s {
-		if !t.covers(f) {
-			return false
-		}
-	}
-	return true
+	return !slices.ContainsFunc(s, func(f Fault) bool { return !t.covers(f) })
 }
 
 // covers reports whether {f} ≤ s.
@@ -136,15 +133,9 @@ func (s Scenario) covers(f Fault) bool {
 	if !f.Kind.OfNode() {
 		return s.Holds(f)
 	}
-	for _, g := range s {
-		if g.Node != f.Node || g.Time > f.Time {
-			continue
-		}
-		if g.Kind == Crash || g.Kind == Outage && f.Kind == Outage && f.Until <= g.Until {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(s, func(g Fault) bool {
+		return f.Within(g) || g.Kind == Crash && g.Node == f.Node && g.Time <= f.Time
+	})
 }
 
 // Within reports whether f and g are faults of the same kind and node, and g lasts at least for
@@ -188,9 +179,7 @@ func (s Scenario) compareInputs(t Scenario, inputs int) int {
 	if inputs == 0 {
 		return 0
 	}
-	return slices.CompareFunc(s.Inputs(), t.Inputs(), func(f, g Fault) int {
-		return cmp.Or(cmp.Compare(f.D, g.D), cmp.Compare(f.Time, g.Time))
-	})
+	return slices.CompareFunc(s.Inputs(), t.Inputs(), byClause)
 }
 
 // Measure holds the numbers that [Scenario.Compare] compares before the lists of faults. Scenarios
@@ -259,14 +248,10 @@ func (s Scenario) String() string {
 func Minimal(list []Scenario) []Scenario {
 	slices.SortFunc(list, Scenario.Compare)
 	var minimal []Scenario
-next:
 	for _, s := range list {
-		for _, m := range minimal {
-			if m.AtMost(s) {
-				continue next
-			}
+		if !slices.ContainsFunc(minimal, func(m Scenario) bool { return m.AtMost(s) }) {
+			minimal = append(minimal, s)
 		}
-		minimal = append(minimal, s)
 	}
 	return minimal
 }

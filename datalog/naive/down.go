@@ -39,13 +39,13 @@ func (r *run) fires(i Instance, now int) bool {
 	if r.observes(i.Rule) {
 		return true
 	}
-	at, known := i.home()
+	at, known := i.location()
 	return !known || !r.network.down(at, now)
 }
 
-// home returns the location of an instance: the first column of its first positive premise without
+// location returns the location of an instance: the first column of its first positive premise without
 // an absolute time, else of its first positive premise, else of its head, if that is defined.
-func (i Instance) home() (at datalog.Value, there bool) {
+func (i Instance) location() (at datalog.Value, present bool) {
 	var atoms []datalog.Atom
 	for _, l := range i.Rule.Body {
 		if l.Kind == datalog.Positive {
@@ -63,18 +63,18 @@ func (i Instance) home() (at datalog.Value, there bool) {
 // concludesAt returns the times at which an instance's head, args, holds: one time for a deductive
 // or inductive rule, or each arrival of a message. There are none if the head's location is down.
 func (r *run) concludesAt(i Instance, args []datalog.Value, now int) []int {
-	rule, place := i.Rule, args[0]
+	rule, at := i.Rule, args[0]
 	switch rule.Timing {
 	case datalog.Asynchronous:
 		return r.send(i, args, now)
 	case datalog.Inductive:
 		stable := slices.Contains(r.program.Stable, rule.Head.Relation)
-		if r.network.down(place, now+1) && !(stable && !r.network.down(place, now)) && !r.observes(rule) {
+		if r.network.down(at, now+1) && !(stable && !r.network.down(at, now)) && !r.observes(rule) {
 			return nil
 		}
 		return []int{now + 1}
 	default:
-		if r.network.down(place, now) && !r.observes(rule) {
+		if r.network.down(at, now) && !r.observes(rule) {
 			return nil
 		}
 		return []int{now}
@@ -86,15 +86,15 @@ func (r *run) send(i Instance, args []datalog.Value, now int) []int {
 	from, to := i.Place(), args[0]
 	arrivals := r.network.arrivals(from, to, now)
 	m := Message{
-		Relation: i.Rule.Head.Relation, From: place(from), To: place(to), Sent: now, Args: args,
+		Relation: i.Rule.Head.Relation, From: locationName(from), To: locationName(to), Sent: now, Args: args,
 		Arrivals: slices.DeleteFunc(arrivals, func(t int) bool { return t > r.eot }),
 	}
 	r.messages[m.key()] = m
 	return m.Arrivals
 }
 
-// place formats a location, which need not be a node or even a string.
-func place(v datalog.Value) string {
+// locationName formats a location, which need not be a node or even a string.
+func locationName(v datalog.Value) string {
 	if v.Type() == datalog.Text {
 		return v.Text()
 	}
@@ -116,8 +116,8 @@ func (r *run) holdOver(now int) {
 	}
 }
 
-// timeless adds the crash and outage tuples for every observer.
-func (r *run) timeless() {
+// addTimeless adds the crash and outage tuples for every observer.
+func (r *run) addTimeless() {
 	for _, observer := range r.network.nodes {
 		for _, f := range r.network.scenario {
 			args := []datalog.Value{datalog.String(observer), datalog.String(f.Node), datalog.Int(int64(f.Time))}
@@ -130,10 +130,10 @@ func (r *run) timeless() {
 	}
 }
 
-// state adds the base facts of a time: program facts, inputs that occur, and boot, member and now.
-func (r *run) state(now int) {
-	stated := func(f datalog.Fact, there bool) {
-		if there && (!r.network.down(f.Args[0], now) || r.program.HoldsWhileDown(f.Relation)) {
+// addBaseFacts adds the base facts of a time: program facts, inputs that occur, and boot, member and now.
+func (r *run) addBaseFacts(now int) {
+	stated := func(f datalog.Fact, present bool) {
+		if present && (!r.network.down(f.Args[0], now) || r.program.HoldsWhileDown(f.Relation)) {
 			r.add(Tuple{f.Relation, now, f.Args})
 		}
 	}
@@ -151,7 +151,7 @@ func (r *run) state(now int) {
 		if r.network.down(node, now) {
 			continue
 		}
-		if r.network.starts(name, now) {
+		if r.network.boots(name, now) {
 			r.addBuiltin(r.program.Boot, now, node)
 		}
 		for _, other := range r.network.nodes {

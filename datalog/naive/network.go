@@ -20,17 +20,17 @@ func (n *network) isNode(v datalog.Value) bool {
 }
 
 // down reports whether a location is a node that is down at a time.
-func (n *network) down(place datalog.Value, time int) bool {
+func (n *network) down(location datalog.Value, time int) bool {
 	for _, f := range n.scenario {
-		if f.Kind == failure.Outage && datalog.String(f.Node) == place && f.Time <= time && time < f.Until {
+		if f.Kind == failure.Outage && datalog.String(f.Node) == location && f.Time <= time && time < f.Until {
 			return true
 		}
 	}
 	return false
 }
 
-// starts reports whether a node boots at a time: at time 1, or when it restarts.
-func (n *network) starts(node string, time int) bool {
+// boots reports whether a node boots at a time: at time 1, or when it restarts.
+func (n *network) boots(node string, time int) bool {
 	for _, f := range n.scenario {
 		if f.Kind == failure.Outage && f.Node == node && f.Until == time {
 			return true
@@ -62,11 +62,11 @@ func (n *network) arrivals(from, to datalog.Value, sent int) (times []int) {
 	if x != y && n.lost(x, y, sent) {
 		return nil
 	}
-	first := n.alone(x, y, sent)
+	first := n.unorderedArrival(x, y, sent)
 	if n.fifo && x != y {
 		for before := 1; before < sent; before++ {
 			if !n.lost(x, y, before) {
-				first = max(first, n.alone(x, y, before))
+				first = max(first, n.unorderedArrival(x, y, before))
 			}
 		}
 	}
@@ -91,9 +91,9 @@ func (n *network) lost(from, to string, sent int) bool {
 	return false
 }
 
-// alone returns the arrival time of a message that is not lost, ignoring FIFO order. Delays do not
+// unorderedArrival returns the arrival time of a message that is not lost, ignoring FIFO order. Delays do not
 // apply while the sender is down.
-func (n *network) alone(from, to string, sent int) int {
+func (n *network) unorderedArrival(from, to string, sent int) int {
 	for _, f := range n.scenario {
 		if f.Kind == failure.Late && f.Node == from && f.To == to && f.Time == sent && !n.down(datalog.String(from), sent) {
 			return sent + 1 + f.D

@@ -2,6 +2,7 @@ package naive
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 
 	"molly/datalog"
@@ -30,10 +31,10 @@ func RunWithin(w Work, p *datalog.Program, nodes []string, spec failure.Spec, s 
 		firings: map[string]Firing{}, messages: map[string]Message{}, overflows: map[Overflow]bool{},
 		work: w,
 	}
-	r.timeless()
+	r.addTimeless()
 	for now := 1; now <= r.eot; now++ {
-		r.state(now)
-		r.draw(now)
+		r.addBaseFacts(now)
+		r.addPending(now)
 		r.holdOver(now)
 		for _, s := range p.Strata {
 			if err := r.settle(s, now); err != nil {
@@ -243,8 +244,8 @@ func (r *run) conclude(rule *datalog.Rule, t Tuple, now int) bool {
 	return r.add(t)
 }
 
-// draw adds the tuples that earlier rounds derived for this time.
-func (r *run) draw(now int) {
+// addPending adds the tuples that earlier rounds derived for this time.
+func (r *run) addPending(now int) {
 	for _, c := range r.pending[now] {
 		r.add(c.Tuple)
 		if c.kept && slices.Contains(r.program.Stable, c.Relation) {
@@ -283,18 +284,9 @@ func (r *run) result() *Result {
 	for _, list := range r.tuples {
 		out.Tuples = append(out.Tuples, list...)
 	}
-	for _, f := range r.firings {
-		out.Firings = append(out.Firings, f)
-	}
-	for _, m := range r.messages {
-		out.Messages = append(out.Messages, m)
-	}
-	for o := range r.overflows {
-		out.Overflows = append(out.Overflows, o)
-	}
 	slices.SortFunc(out.Tuples, Tuple.compare)
-	slices.SortFunc(out.Firings, Firing.Compare)
-	slices.SortFunc(out.Messages, Message.compare)
-	slices.SortFunc(out.Overflows, Overflow.compare)
+	out.Firings = slices.SortedFunc(maps.Values(r.firings), Firing.Compare)
+	out.Messages = slices.SortedFunc(maps.Values(r.messages), Message.compare)
+	out.Overflows = slices.SortedFunc(maps.Keys(r.overflows), Overflow.compare)
 	return out
 }

@@ -42,10 +42,9 @@ func (a *analysis) classify() error {
 		}
 		sc, answer, err := a.original.Solve(a.ctx, x.Circuit, x.differ(first, outcomes...))
 		if answer == mutate.Satisfiable {
-			values := x.Circuit.Evaluate
 			i := slices.IndexFunc(outcomes, func(name string) bool {
-				l := x.differ(first, name)
-				return values(sc).Holds(l)
+				l := x.differ(first, name) // this adds gates, so it must precede Evaluate
+				return x.Circuit.Evaluate(sc).Holds(l)
 			})
 			m.Status, m.Names = ChangesOutcome, outcomes[i:i+1]
 		}

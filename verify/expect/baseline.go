@@ -126,16 +126,10 @@ func (c Change) Matters() bool { return c.Kind != New && c.Kind != ProgramChange
 // otherwise it was just not selected. Open results never differ.
 func (b Baseline) Compare(list []Judged, gone func(Known) bool) []Change {
 	type key struct{ file, name string }
-	places := map[key]datalog.Position{}
-	unknown := map[key]bool{}
-	now := map[key]*Known{}
-	after := NewBaseline(list)
-	for _, j := range list {
-		at := key{j.File, j.Name}
-		places[at], unknown[at] = j.Pos, j.Open
-	}
-	for i := range after {
-		now[key{after[i].File, after[i].Name}] = &after[i]
+	current := map[key]*Judged{}
+	list = slices.Clone(list) // the changes point into it
+	for i, j := range list {
+		current[key{j.File, j.Name}] = &list[i]
 	}
 	changes := []Change{}
 	before := map[key]bool{}
@@ -145,18 +139,16 @@ func (b Baseline) Compare(list []Judged, gone func(Known) bool) []Change {
 			continue // in merged baselines, the first entry wins
 		}
 		before[at] = true
-		switch found := now[at]; {
-		case found != nil:
-			if kind := old.differs(*found); kind != "" {
-				changes = append(changes, Change{kind, places[at], old, found})
-			}
-		case !unknown[at] && gone(*old):
+		switch now := current[at]; {
+		case now == nil && gone(*old):
 			changes = append(changes, Change{Kind: Gone, Before: old})
+		case now != nil && !now.Open && old.differs(now.Known) != "":
+			changes = append(changes, Change{old.differs(now.Known), now.Pos, old, &now.Known})
 		}
 	}
-	for i := range after {
-		if at := (key{after[i].File, after[i].Name}); !before[at] {
-			changes = append(changes, Change{Kind: New, Pos: places[at], After: &after[i]})
+	for i, j := range list {
+		if !j.Open && !before[key{j.File, j.Name}] {
+			changes = append(changes, Change{Kind: New, Pos: j.Pos, After: &list[i].Known})
 		}
 	}
 	slices.SortStableFunc(changes, func(x, y Change) int { return cmp.Compare(x.Now().File, y.Now().File) })

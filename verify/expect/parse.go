@@ -11,6 +11,7 @@ import (
 	"molly/dedalus"
 	"molly/failure"
 	"molly/internal/base/nearest"
+	"molly/internal/base/numeral"
 )
 
 // keyword, followed by a colon, begins an expectation.
@@ -128,7 +129,7 @@ func (l *line) words() []word {
 		key, _, _ := strings.Cut(text[i:i+n], "=")
 		switch kind, isFault := failure.KindOfFlag(key); {
 		case strings.HasPrefix(text[i:], "lossy="): // its links have arrows, too
-			n = lossyWord(text[i : i+n])
+			n = len(strings.Split(text[i:i+n], "→")[0])
 		case isFault && kind.OfTuple(): // its tuple may have spaces
 			n = inputWord(text[i:], n)
 		default:
@@ -151,14 +152,6 @@ func beforeArrow(text string, n int) int {
 		}
 	}
 	return n
-}
-
-// lossyWord returns the length of a word such as lossy=a->b,b->*, excluding a following →.
-func lossyWord(word string) int {
-	if cut := strings.Index(word, "→"); cut > 0 {
-		return cut
-	}
-	return len(word)
 }
 
 // inputWord returns the length of a leading word such as input=p("a", "b")@2, or else n.
@@ -217,15 +210,15 @@ func (l *line) specification(e *Expectation, words []word, whole word, p *dedalu
 	var given dedalus.Settings
 	set := map[string]bool{}
 	keys := dedalus.SettingKeys()
-	before := "the settings are " + strings.Join(keys[:len(keys)-1], ", ") + " and " + keys[len(keys)-1]
+	known := "the settings are " + numeral.And(keys)
 	for _, w := range words {
 		key, value, ok := strings.Cut(w.text, "=")
 		switch {
 		case !ok:
-			l.fail(w, w.text+" is not of the form key=value", before+", as in eot=4")
+			l.fail(w, w.text+" is not of the form key=value", known+", as in eot=4")
 			continue
 		case !slices.Contains(keys, key):
-			hint := before
+			hint := known
 			if _, isFault := failure.KindOfFlag(key); isFault {
 				hint = "faults come after the verdict"
 			} else if near := nearest.Word(strings.ToLower(key), keys); near != "" {

@@ -33,40 +33,35 @@ func (r Result) Holds() bool {
 func (r Result) Answered() bool { return !r.NotReached && r.Undecided == 0 }
 
 // Run checks the expectations of the files, up to jobs at a time, and returns all results. It
-// passes each file's results to tell, in order, as soon as they are available. If the context ends,
+// passes each file's results to report, in order, as soon as they are available. If the context ends,
 // it returns the cause, and the remaining results are NotReached.
-func Run(ctx context.Context, files []*File, jobs int, tell func(Tested)) ([]Tested, error) {
-	type place struct{ file, line int }
-	var places []place
+func Run(ctx context.Context, files []*File, jobs int, report func(Tested)) ([]Tested, error) {
 	results := make([][]Result, len(files))
 	pending := make([]sync.WaitGroup, len(files))
+	queue := make(chan func(), Shared(files))
 	for i, f := range files {
 		results[i] = make([]Result, len(f.Expectations))
 		pending[i].Add(len(f.Expectations))
 		for j := range f.Expectations {
-			places = append(places, place{i, j})
+			queue <- func() {
+				results[i][j] = checkOne(ctx, f, j)
+				pending[i].Done()
+			}
 		}
 	}
-	queue := make(chan place)
-	for range min(max(jobs, 1), len(places)) {
+	close(queue)
+	for range min(max(jobs, 1), len(queue)) {
 		go func() {
-			for p := range queue {
-				results[p.file][p.line] = checkOne(ctx, files[p.file], p.line)
-				pending[p.file].Done()
+			for check := range queue {
+				check()
 			}
 		}()
 	}
-	go func() {
-		for _, p := range places {
-			queue <- p
-		}
-		close(queue)
-	}()
 	list := make([]Tested, len(files))
 	for i, f := range files {
 		pending[i].Wait()
 		list[i] = Tested{f, results[i]}
-		tell(list[i])
+		report(list[i])
 	}
 	return list, context.Cause(ctx)
 }

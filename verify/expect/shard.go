@@ -22,15 +22,20 @@ func Take(s Shard, files []*File) []*File {
 		n++
 		return s.Has(n - 1)
 	}
-	var list []*File
+	return filter(files, mine, func(Expectation) bool { return mine() })
+}
+
+// filter returns copies of the files with the selected errors and expectations, omitting files with
+// nothing left. It calls the predicates in order.
+func filter(files []*File, keepErrors func() bool, keep func(Expectation) bool) (list []*File) {
 	for _, f := range files {
 		part := *f
 		part.Expectations = nil
-		if len(f.Errors) > 0 && !mine() {
+		if len(f.Errors) > 0 && !keepErrors() {
 			part.Errors = nil
 		}
 		for _, e := range f.Expectations {
-			if mine() {
+			if keep(e) {
 				part.Expectations = append(part.Expectations, e)
 			}
 		}
@@ -56,20 +61,8 @@ func Shared(files []*File) int {
 // Matching returns copies of the files with their errors and only the expectations whose position
 // and text match, such as "simple.ded:5 ⟨4,2,0⟩ → certified". Files with nothing left are omitted.
 func Matching(files []*File, pattern *regexp.Regexp) []*File {
-	var list []*File
-	for _, f := range files {
-		part := *f
-		part.Expectations = nil
-		for _, e := range f.Expectations {
-			if pattern.MatchString(e.Place() + " " + e.String()) {
-				part.Expectations = append(part.Expectations, e)
-			}
-		}
-		if len(part.Errors)+len(part.Expectations) > 0 {
-			list = append(list, &part)
-		}
-	}
-	return list
+	matches := func(e Expectation) bool { return pattern.MatchString(e.Place() + " " + e.String()) }
+	return filter(files, func() bool { return true }, matches)
 }
 
 // Once removes warnings that an earlier file also has, as happens with shared includes.

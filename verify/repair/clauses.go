@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"molly/datalog"
 	"molly/dedalus/syntax"
 	"molly/verify/internal/mutate"
 )
@@ -49,13 +50,8 @@ func (g *generator) isView(r *relation) bool {
 // isInput reports whether may clauses define a relation. Persisting it would change the workload.
 func (g *generator) isInput(r *relation) bool {
 	p := g.Program.Datalog()
-	id, _ := p.Lookup(r.name)
-	for _, in := range p.Inputs {
-		if in.Relation == id {
-			return true
-		}
-	}
-	return slices.ContainsFunc(r.rules, func(r *mutate.Rule) bool { return r.Keyword == "may" })
+	return slices.ContainsFunc(p.Inputs, func(in datalog.Input) bool { return p.Relations[in.Relation].Name == r.name }) ||
+		slices.ContainsFunc(r.rules, func(r *mutate.Rule) bool { return r.Keyword == "may" })
 }
 
 func columnNames(n int) []string {

@@ -1,6 +1,7 @@
 package repair
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -99,13 +100,10 @@ func (s *search) collectReferences() error {
 		faultFree = append(faultFree, slices.DeleteFunc(slices.Clone(sc), isFault))
 	}
 	seen[counterexample.String()] = true
-	for _, source := range []struct {
-		limit int
-		list  []failure.Scenario
-	}{{1, []failure.Scenario{nil}}, {maxFaultFree, faultFree}, {maxNearMisses, nearMisses}, {maxRandom, s.original.Samples()}} {
-		if err := add(source.limit, source.list...); err != nil {
-			return err
-		}
+	err := cmp.Or(add(1, failure.Scenario(nil)), add(maxFaultFree, faultFree...), add(maxNearMisses, nearMisses...),
+		add(maxRandom, s.original.Samples()...))
+	if err != nil {
+		return err
 	}
 	space, err := s.original.CheapSpace(s.ctx)
 	if space == nil {
@@ -245,9 +243,7 @@ func (s *search) compare(c *candidate, runs []behavior) *Objection {
 		if len(want.Scenario) == 0 {
 			failureFree = o
 		} else if faultFree++; o != nil {
-			if objections++; first == nil {
-				first = o
-			}
+			objections, first = objections+1, cmp.Or(first, o)
 		}
 	}
 	switch {

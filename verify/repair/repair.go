@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"maps"
 	"slices"
 
 	"molly/dedalus"
@@ -99,12 +100,8 @@ func (s *search) run(p *dedalus.Program) error {
 		schema: s.schema, speculative: s.Speculative, restarts: len(found.Scenario.Of(failure.Outage)) > 0,
 		missing: found.Violated[0].Relation != s.original.Program.Never,
 	}
-	var roots []string
-	for name := range s.schema.Outcomes {
-		roots = append(roots, name)
-	}
 	var near, far, passing []*candidate
-	matters := s.schema.Cone(roots...)
+	matters := s.schema.Cone(slices.Collect(maps.Keys(s.schema.Outcomes))...)
 	for _, c := range g.generate() {
 		rank, inSlice := relevance[c.site]
 		if c.relevance = rank; inSlice {
@@ -254,10 +251,7 @@ func (s *search) offers(c *candidate) bool { return s.Speculative || !c.kind.Spe
 func (s *search) suggest(list []*candidate, selected func(*candidate) bool) error {
 	first := len(s.Suggestions)
 	for i, c := range list {
-		if len(s.Suggestions) == MaxSuggestions || !selected(c) || !s.offers(c) {
-			continue
-		}
-		if slices.ContainsFunc(s.chosen, c.repeats) {
+		if len(s.Suggestions) == MaxSuggestions || !selected(c) || !s.offers(c) || slices.ContainsFunc(s.chosen, c.repeats) {
 			continue
 		}
 		s.progress("verifying edits", i, len(list))
@@ -319,10 +313,7 @@ func (s *search) verify(c *candidate) (*Suggestion, error) {
 		Kind: c.kind, Title: c.title, Pos: s.schema.Position(c.edits[0].Span), Change: change,
 		Certified: []failure.Spec{v.Spec}, Proof: prove.Unknown, Messages: len(free.Messages()),
 	}
-	if o := unexercised(v); o != nil {
-		c.objection = o
-	}
-	if c.objection == nil {
+	if c.objection = cmp.Or(unexercised(v), c.objection); c.objection == nil {
 		if c.objection, err = s.verifyLonger(c, suggestion); c.objection == nil && err == nil {
 			c.objection, err = s.regression(c)
 		}
