@@ -65,7 +65,7 @@ var wide = []mutant{
 	},
 	{
 		name: "a node that comes back counts twice, in numbers", file: "failure/count.go",
-		old: "g.crashes+g.outages <= s.Crashes &&", new: "e.crashes+2*e.outages <= s.Crashes &&",
+		old: "g.crashes+g.outages <= s.Crashes &&", new: "g.crashes+2*g.outages <= s.Crashes &&",
 		packages: "./failure",
 	},
 	{
