@@ -70,6 +70,10 @@ func (s *slicer) helperText(l datalog.Literal) string {
 		return "to be chosen"
 	case datalog.OrderedHelper:
 		return "its tuple comparison"
+	case datalog.DeleteHelper:
+		return "not to be deleted"
+	case datalog.LostHelper:
+		return "to survive the outage"
 	}
 	return "to be the current value"
 }
