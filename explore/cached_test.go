@@ -189,9 +189,13 @@ func randomSpace(r *rand.Rand, checker string) *Space {
 func TestCachedSearch(t *testing.T) {
 	for _, checker := range []string{"state", "history", "misdeclared", "liveness", "operations"} {
 		t.Run(checker, func(t *testing.T) {
-			violated, merged, uncached, n := 0, 0, 0, *systems/2
+			violated, merged, uncached, processes, n := 0, 0, 0, 0, *systems/2
 			for seed := range uint64(n) {
-				space := randomSpace(rand.New(rand.NewPCG(seed, 39)), checker)
+				space, stop := randomSpace(rand.New(rand.NewPCG(seed, 39)), checker), func() {}
+				if seed%10 == 9 {
+					stop, processes = asProcesses(t, space.System), processes+1
+					space.Prefix = nil // its IDs depend on the nodes
+				}
 				x, err := newWalk(space)
 				if err != nil {
 					t.Fatal(err)
@@ -199,12 +203,14 @@ func TestCachedSearch(t *testing.T) {
 				all, seen := map[uint64]bool{}, map[uint64]bool{contents(x.world, 0): true}
 				depth, want := 0, 0
 				for ; depth < 12 && x.count.Events < 1200 && want == 0; depth++ { // as deep as is affordable
-					if x.back(0); x.arrive(t.Context()) == nil {
+					if x.back(0); x.syncWorld(t.Context()) == nil {
 						want = enumerate(t, x, depth+1, all)
 					}
 				}
+				x.world.Close() // releases its processes
 				space.System.AddOracle(func() node.Oracle { return observer{states: seen} })
-				a, err := Fewest(t.Context(), space, Goal{Events: len(space.Prefix) + depth, Cache: true})
+				a, err := Fewest(t.Context(), space, Goal{Events: x.begun + depth, Cache: true})
+				stop()
 				if violated += min(want, 1); checker == "misdeclared" && errors.Is(err, ErrNotCached) {
 					uncached++
 					continue
@@ -219,7 +225,8 @@ func TestCachedSearch(t *testing.T) {
 				}
 				merged += min(a.Blocked, 1)
 			}
-			t.Logf("of %d systems, %d are violated, %d merge states, %d are not cached", n, violated, merged, uncached)
+			t.Logf("of %d systems, %d are processes, %d are violated, %d merge states, %d are not cached",
+				n, processes, violated, merged, uncached)
 			if violated == 0 || violated == n || merged+uncached == 0 {
 				t.Error("the systems do not exercise both verdicts and the cache")
 			}

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"molly/node"
+	"molly/node/process"
 )
 
 // toy is a random system: each node is a table that says for each state and input what it does.
@@ -185,6 +186,13 @@ func toyOf(w *node.World, i int) *toyNode {
 	}
 	if n, ok := w.Node(i).(*exposed); ok {
 		return &n.toyNode
+	}
+	if n, ok := w.Node(i).(*process.Node); ok {
+		var reported toyNode
+		if text, ok := n.State().(json.RawMessage); ok {
+			_ = json.Unmarshal(text, &reported) // written by serve
+		}
+		return &reported
 	}
 	return w.Node(i).(*toyNode)
 }
