@@ -62,11 +62,11 @@ func (p *tab) keys(text string) {
 }
 
 // ask types a key that opens a dialog, and answers.
-func (p *tab) ask(key, answer string) {
+func (p *tab) ask(key, writeJSON string) {
 	p.Helper()
 	p.keys(key)
 	p.Wait(`document.getElementById("ask").open`)
-	p.Do(chromedp.SetValue("#ask-text", answer))
+	p.Do(chromedp.SetValue("#ask-text", writeJSON))
 	p.keys(kb.Enter)
 }
 

@@ -18,7 +18,7 @@ import (
 	"molly/node/trace"
 )
 
-// request is what a page asks for. Which fields it has depends on what it is.
+// request is the JSON body of a POST. Which fields apply depends on the endpoint.
 type request struct {
 	Kind      node.Kind       `json:"kind"` // do
 	Item      node.ID         `json:"item"`
@@ -32,46 +32,45 @@ type request struct {
 	Condition string          `json:"condition"` // until, break
 	Steps     int             `json:"steps"`     // until, random
 	Drop      bool            `json:"drop"`      // until
-	Group     []string        `json:"group"`     // partition: from all others
-	Groups    [][]string      `json:"groups"`    // partition: from each other
+	Group     []string        `json:"group"`     // partition: separate these from all other nodes
+	Groups    [][]string      `json:"groups"`    // partition: separate these groups from each other
 	Tuple     string          `json:"tuple"`     // why
 	File      string          `json:"file"`      // save
 }
 
-// said is the answer to a request: what it came to, or what is wrong.
-type said struct {
+// response is the result of a POST, or an error message for the user.
+type response struct {
 	Error string `json:"error,omitempty"`
 	Text  string `json:"text,omitempty"`
 	Rules any    `json:"rules,omitempty"`
 }
 
-// post does what a page asks for. What is wrong with it is an answer, not a failure of the server.
-func (s *Server) post(w http.ResponseWriter, r *http.Request, what string) {
+// post handles a POST. An invalid request gets an error in the response body, not an HTTP error.
+func (s *Server) post(w http.ResponseWriter, r *http.Request, endpoint string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if what == "cancel" {
+	if endpoint == "cancel" {
 		s.stopSearch()
-		answer(w, said{})
+		writeJSON(w, response{})
 		return
 	}
 	if s.search != nil {
-		answer(w, said{Error: errBusy.Error()})
+		writeJSON(w, response{Error: errBusy.Error()})
 		return
 	}
-	if what == "open" {
-		answer(w, s.open(r))
+	if endpoint == "open" {
+		writeJSON(w, s.open(r))
 		return
 	}
 	var q request
 	if err := json.NewDecoder(r.Body).Decode(&q); err != nil {
-		var long *http.MaxBytesError
-		if errors.As(err, &long) {
+		if _, tooLong := errors.AsType[*http.MaxBytesError](err); tooLong {
 			err = fmt.Errorf("the body exceeds %d MiB", maxBody>>20)
 		}
-		answer(w, said{Error: "cannot read the request: " + err.Error()})
+		writeJSON(w, response{Error: "cannot read the request: " + err.Error()})
 		return
 	}
-	do, ok := requests[what]
+	do, ok := requests[endpoint]
 	if !ok {
 		http.NotFound(w, r)
 		return
@@ -80,21 +79,21 @@ func (s *Server) post(w http.ResponseWriter, r *http.Request, what string) {
 	if err != nil {
 		out.Error = err.Error()
 	}
-	if what != "why" && what != "rules" && what != "save" {
-		s.change()
+	if endpoint != "why" && endpoint != "rules" && endpoint != "save" {
+		s.notify()
 	}
-	answer(w, out)
+	writeJSON(w, out)
 }
 
-// requests are those that change something, or ask something.
-var requests = map[string]func(s *Server, q request) (said, error){
+// requests maps endpoints to their handlers.
+var requests = map[string]func(s *Server, q request) (response, error){
 	"do": (*Server).do, "travel": (*Server).travel, "name": (*Server).name, "settle": (*Server).settle,
 	"random": (*Server).random, "until": (*Server).until, "break": (*Server).setBreak, "partition": (*Server).partition, "heal": (*Server).heal,
 	"why": (*Server).why, "rules": (*Server).rules, "save": (*Server).save,
 }
 
-// do does an action.
-func (s *Server) do(q request) (out said, err error) {
+// do executes an action.
+func (s *Server) do(q request) (out response, err error) {
 	a := node.Action{Kind: q.Kind, Item: q.Item, Type: q.Type, Lost: q.Lost}
 	if q.Kind.External() {
 		if a.Node, err = s.session.System.Index(q.Node); err != nil {
@@ -118,42 +117,44 @@ func (s *Server) do(q request) (out said, err error) {
 	return out, err
 }
 
-// travel goes to a state of the history.
-func (s *Server) travel(q request) (said, error) {
+// travel moves to a visited state.
+func (s *Server) travel(q request) (response, error) {
 	if q.State < 0 || q.State >= len(s.session.States) {
-		return said{}, fmt.Errorf("unknown state %d", q.State)
+		return response{}, fmt.Errorf("unknown state %d", q.State)
 	}
 	s.message = ""
-	return said{}, s.session.Travel(s.session.States[q.State])
+	return response{}, s.session.Travel(s.session.States[q.State])
 }
 
-// name names a state.
-func (s *Server) name(q request) (said, error) {
+// name sets or clears the name of a state.
+func (s *Server) name(q request) (response, error) {
 	if q.State < 0 || q.State >= len(s.session.States) {
-		return said{}, fmt.Errorf("unknown state %d", q.State)
+		return response{}, fmt.Errorf("unknown state %d", q.State)
 	}
 	if s.session.States[q.State].Name = strings.TrimSpace(q.Name); s.session.States[q.State].Name != "" {
 		s.named[q.State] = struct{}{}
 	} else {
 		delete(s.named, q.State)
 	}
-	return said{}, nil
+	return response{}, nil
 }
 
-// most is how many steps settle takes.
-const most = 1000
+// maxSteps bounds the steps of settle and random.
+const maxSteps = 1000
 
-// settle delivers messages, the oldest first, until none is left, a breakpoint holds or something is violated.
-func (s *Server) settle(request) (said, error) {
+// settle delivers messages, oldest first, until none is left, a breakpoint holds or an invariant is
+// violated.
+func (s *Server) settle(request) (response, error) {
 	any := func(*node.Item) bool { return true }
-	return s.run(most, "messages delivered", func() *node.Item { return s.session.Oldest(any) })
+	return s.run(maxSteps, "messages delivered", func() *node.Item { return s.session.Oldest(any) })
 }
 
-// random delivers messages and fires timers in a random order. The same steps from the same state are the same whenever they are
-// asked for first; then the next ones are others.
-func (s *Server) random(q request) (said, error) {
-	if q.Steps < 1 || q.Steps > most {
-		return said{}, fmt.Errorf("invalid step count %d: expected 1 to %d", q.Steps, most)
+// random delivers messages and fires timers in a random order. The seed depends on the current
+// state and the size of the history, so a session is reproducible but a repeated request takes a
+// new path.
+func (s *Server) random(q request) (response, error) {
+	if q.Steps < 1 || q.Steps > maxSteps {
+		return response{}, fmt.Errorf("invalid step count %d: expected 1 to %d", q.Steps, maxSteps)
 	}
 	r := rand.New(rand.NewPCG(uint64(s.session.Current.Number), uint64(len(s.session.States)))) //nolint:gosec // no secret
 	return s.run(q.Steps, "random steps", func() *node.Item {
@@ -164,15 +165,16 @@ func (s *Server) random(q request) (said, error) {
 	})
 }
 
-// run takes the steps that next chooses, until there is none, a breakpoint holds or something is violated.
-func (s *Server) run(limit int, what string, next func() *node.Item) (said, error) {
+// run takes the steps that next chooses, until it returns nil, a breakpoint holds or an invariant
+// is violated.
+func (s *Server) run(limit int, endpoint string, next func() *node.Item) (response, error) {
 	s.message = ""
 	watch := s.watch()
 	for n := range limit {
 		it := next()
 		if it == nil {
-			s.message = fmt.Sprintf("%d %s", n, what)
-			return said{}, nil
+			s.message = fmt.Sprintf("%d %s", n, endpoint)
+			return response{}, nil
 		}
 		a := node.Action{Kind: node.Deliver, Item: it.ID}
 		if it.Timer {
@@ -181,24 +183,25 @@ func (s *Server) run(limit int, what string, next func() *node.Item) (said, erro
 		before := s.session.World.Violation()
 		e, err := s.session.Do(a)
 		if err != nil {
-			return said{}, err
+			return response{}, err
 		}
 		if e.Violation != nil && before == nil {
 			s.message = "stopped at a violation: " + e.Violation.Text
-			return said{}, nil
+			return response{}, nil
 		}
 		if hit := watch(); hit != "" {
 			s.message = "stopped at the breakpoint " + hit
-			return said{}, nil
+			return response{}, nil
 		}
 	}
-	s.message = fmt.Sprintf("%d %s", limit, what)
-	return said{}, nil
+	s.message = fmt.Sprintf("%d %s", limit, endpoint)
+	return response{}, nil
 }
 
-// partition cuts the links between a group and all other nodes, or between groups; nodes of no group keep theirs then.
-func (s *Server) partition(q request) (said, error) {
-	side := make([]int, len(s.session.System.Nodes)) // 0: of no group
+// partition cuts the links between one group and all other nodes, or between several groups. In the
+// second case, nodes in no group keep their links.
+func (s *Server) partition(q request) (response, error) {
+	side := make([]int, len(s.session.System.Nodes)) // 0: in no group
 	groups := q.Groups
 	if len(groups) == 0 {
 		groups = [][]string{q.Group}
@@ -207,34 +210,34 @@ func (s *Server) partition(q request) (said, error) {
 		for _, name := range names {
 			i, err := s.session.System.Index(name)
 			if err != nil {
-				return said{}, err
+				return response{}, err
 			}
 			if side[i] != 0 && side[i] != g+1 {
-				return said{}, fmt.Errorf("%s is in two groups", name)
+				return response{}, fmt.Errorf("%s is in two groups", name)
 			}
 			side[i] = g + 1
 		}
 	}
-	return said{}, s.session.Cut(func(a, b int) bool {
+	return response{}, s.session.Cut(func(a, b int) bool {
 		return side[a] != side[b] && (len(groups) == 1 || side[a] != 0 && side[b] != 0)
 	})
 }
 
 // heal heals all links.
-func (s *Server) heal(request) (said, error) { return said{}, s.session.Heal() }
+func (s *Server) heal(request) (response, error) { return response{}, s.session.Heal() }
 
 // why explains a tuple.
-func (s *Server) why(q request) (said, error) {
+func (s *Server) why(q request) (response, error) {
 	if s.options.Explain == nil {
-		return said{}, fmt.Errorf("%s has no lineage: it is not a Dedalus program", s.session.System.Name)
+		return response{}, fmt.Errorf("%s has no lineage: it is not a Dedalus program", s.session.System.Name)
 	}
 	var b bytes.Buffer
 	err := s.options.Explain(s.session.World, q.Tuple, &b)
-	return said{Text: b.String()}, err
+	return response{Text: b.String()}, err
 }
 
-// rules lists what fired in a node's last step.
-func (s *Server) rules(q request) (out said, err error) {
+// rules lists the rules that fired in a node's last step.
+func (s *Server) rules(q request) (out response, err error) {
 	i, err := s.session.System.Index(q.Node)
 	if err != nil {
 		return out, err
@@ -247,18 +250,18 @@ func (s *Server) rules(q request) (out said, err error) {
 }
 
 // save writes the path to a file.
-func (s *Server) save(q request) (said, error) {
+func (s *Server) save(q request) (response, error) {
 	if s.options.Save == nil || q.File == "" {
-		return said{}, errors.New("a file name is required")
+		return response{}, errors.New("a file name is required")
 	}
 	if err := s.options.Save(q.File, s.session.Save(s.options.Header)); err != nil {
-		return said{}, err
+		return response{}, err
 	}
-	return said{Text: "saved as " + q.File}, nil
+	return response{Text: "saved as " + q.File}, nil
 }
 
-// Open goes along a trace; see session.Session.Open. A trace that the system follows in part only is no error: the page says where it
-// differs, and is there.
+// Open replays a trace; see session.Session.Open. If the replay diverges, that is not an error: the
+// page shows the difference and the state that was reached.
 func (s *Server) Open(t *trace.Trace) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -271,44 +274,45 @@ func (s *Server) Open(t *trace.Trace) error {
 	return err
 }
 
-// open goes along a trace that the page sends.
-func (s *Server) open(r *http.Request) said {
+// open replays an uploaded trace.
+func (s *Server) open(r *http.Request) response {
 	t, err := trace.Read(r.Body)
 	if err != nil {
-		return said{Error: "cannot open the trace: " + err.Error()}
+		return response{Error: "cannot open the trace: " + err.Error()}
 	}
 	s.message = ""
 	err = s.session.Open(t)
-	s.change()
+	s.notify()
 	if err != nil {
-		return said{Error: "cannot open the trace: " + err.Error()}
+		return response{Error: "cannot open the trace: " + err.Error()}
 	}
-	return said{}
+	return response{}
 }
 
-// breakpoint is a condition at which settling and searching stop.
+// breakpoint is a condition at which settle and random stop.
 type breakpoint struct {
 	text      string
 	condition *predicate.Predicate
 }
 
-// setBreak sets a breakpoint, or removes one that is set.
-func (s *Server) setBreak(q request) (said, error) {
+// setBreak toggles a breakpoint.
+func (s *Server) setBreak(q request) (response, error) {
 	for i, b := range s.breaks {
 		if b.text == q.Condition {
 			s.breaks = slices.Delete(s.breaks, i, i+1)
-			return said{}, nil
+			return response{}, nil
 		}
 	}
 	p, err := predicate.Parse(q.Condition, s.session.System.Nodes)
 	if err != nil {
-		return said{}, err
+		return response{}, err
 	}
 	s.breaks = append(s.breaks, breakpoint{q.Condition, p})
-	return said{}, nil
+	return response{}, nil
 }
 
-// watch returns a function that says which breakpoint holds now and did not hold when it was asked last.
+// watch returns a function that reports the first breakpoint that has become true since its last
+// call, or "".
 func (s *Server) watch() func() string {
 	held := make([]bool, len(s.breaks))
 	for i, b := range s.breaks {
@@ -327,27 +331,28 @@ func (s *Server) watch() func() string {
 	}
 }
 
-// searching is a search that is under way.
-type searching struct {
+// activeSearch is a run-until search in progress.
+type activeSearch struct {
 	condition         string
 	cancel            context.CancelFunc
 	done              chan struct{} // closed when the session is free again
 	depth, executions int
 }
 
-// stopSearch ends a search. s.mu is held.
+// stopSearch cancels the search, if any. s.mu must be held.
 func (s *Server) stopSearch() {
 	if s.search != nil {
 		s.search.cancel()
 	}
 }
 
-// until searches in the background. While it does, the session belongs to it.
-func (s *Server) until(q request) (said, error) {
-	return said{}, s.start(q)
+// until starts a background search, which owns the session until it ends.
+func (s *Server) until(q request) (response, error) {
+	return response{}, s.start(q)
 }
 
-// Until begins a search for a state in which a condition holds, within so many steps. The page shows it.
+// Until starts a search of at most the given steps for a state in which a condition holds. The page
+// shows its progress.
 func (s *Server) Until(condition string, steps int) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -357,18 +362,18 @@ func (s *Server) Until(condition string, steps int) error {
 	return s.start(request{Condition: condition, Steps: steps})
 }
 
-// start starts a search. s.mu is held.
+// start starts a search. s.mu must be held.
 func (s *Server) start(q request) error {
 	p, err := predicate.Parse(q.Condition, s.session.System.Nodes)
 	if err != nil {
 		return err
 	}
 	ctx, cancel := context.WithCancel(context.Background())
-	x := &searching{condition: q.Condition, cancel: cancel, done: make(chan struct{})}
+	x := &activeSearch{condition: q.Condition, cancel: cancel, done: make(chan struct{})}
 	s.message = ""
-	s.shown = s.now() // until the search ends
+	s.shown = s.currentView() // served until the search ends
 	s.search = x
-	told := time.Now()
+	notified := time.Now()
 	go func() {
 		defer close(x.done)
 		defer cancel()
@@ -376,9 +381,9 @@ func (s *Server) start(q request) error {
 			s.mu.Lock()
 			defer s.mu.Unlock()
 			x.depth, x.executions = depth, executions
-			if time.Since(told) > 200*time.Millisecond {
-				told = time.Now()
-				s.change()
+			if time.Since(notified) > 200*time.Millisecond {
+				notified = time.Now()
+				s.notify()
 			}
 		}})
 		s.mu.Lock()
@@ -394,7 +399,7 @@ func (s *Server) start(q request) error {
 			s.message = fmt.Sprintf("not reached within %d steps, %d executions tried", found.Depth, found.Executions)
 		}
 		s.search = nil
-		s.change()
+		s.notify()
 	}()
 	return nil
 }

@@ -26,48 +26,49 @@ import (
 //go:embed page
 var page embed.FS
 
-// Options say what is debugged.
+// Options configures a Server.
 type Options struct {
-	// Title is what the page is headed by.
+	// Title is the heading of the page.
 	Title string
-	// Header is that of the traces that are saved.
+	// Header is the header of saved traces.
 	Header trace.Header
-	// Commands are kinds of commands that the page offers.
+	// Commands are the command types that the page offers.
 	Commands []string
-	// Explain says why a tuple holds, or why not; nil where there is no lineage.
+	// Explain writes why a tuple holds or does not. It is nil if the target has no lineage.
 	Explain func(w *node.World, tuple string, out io.Writer) error
-	// Rules lists what fired in a node's last step; nil where there are no rules.
+	// Rules lists the rules that fired in a node's last step. It is nil if the target has no rules.
 	Rules func(w *node.World, n int) (any, error)
-	// Save writes a trace to a file of the server's machine; nil offers downloads only.
+	// Save writes a trace to a file on the server's machine. If it is nil, the page offers only
+	// downloads.
 	Save func(file string, t *trace.Trace) error
 	// Recorded hides the controls that take new steps, for nodes that only play back a recording.
 	Recorded bool
 }
 
-// maxBody bounds what a page may send, in bytes.
+// maxBody is the maximum size of a request body, in bytes.
 const maxBody = 16 << 20
 
 // Server serves one session.
 type Server struct {
 	options Options
 	token   string
-	host    string // the name that requests must have
+	host    string // the required Host header
 
-	mu       sync.Mutex // of all below
+	mu       sync.Mutex // guards the fields below
 	session  *session.Session
 	states   []stateView      // by number; only appended to
 	named    map[int]struct{} // states that were given names
 	version  int
 	changed  chan struct{} // closed at each change
-	search   *searching    // nil: nobody searches
+	search   *activeSearch // nil if no search is running
 	shown    *view         // the last view of the session
 	breaks   []breakpoint
-	message  string // what the last search or run came to
+	message  string // the outcome of the last search or run
 	finished bool
 }
 
-// New is a server of a session, which it owns from now on. Of steps that were done before, it does not know what nodes showed on
-// the way: a trace is better opened by the server.
+// New returns a server that takes ownership of a session. It cannot show the intermediate node
+// states of steps that were already taken, so prefer Server.Open for loading a trace.
 func New(x *session.Session, o Options) *Server {
 	secret := make([]byte, 16)
 	_, _ = rand.Read(secret) // it never fails
@@ -78,7 +79,7 @@ func New(x *session.Session, o Options) *Server {
 			N: st.Number, Parent: st.Parent.Number, Depth: st.Depth, Text: st.Kind.String(), Kind: st.Kind.String(), Type: st.Type, Node: st.Node, From: -1, Cause: -1, Broken: st.Broken,
 		})
 	}
-	last := map[int]int{} // by node: the state after its last step, in which it showed what it shows now
+	last := map[int]int{} // by node: the session state after its last step
 	for i, st := range x.Current.Path() {
 		e := x.World.Events()[i]
 		s.states[st.Number] = s.state(st, e)
@@ -87,14 +88,14 @@ func New(x *session.Session, o Options) *Server {
 		}
 	}
 	for n, number := range last {
-		s.states[number].after = written(x.World.State(n))
+		s.states[number].after = encode(x.World.State(n))
 	}
-	x.Seen = s.see
+	x.Seen = s.addState
 	return s
 }
 
-// written is the JSON of a value, or a string that says why there is none.
-func written(v any) json.RawMessage {
+// encode returns the JSON of a value, or a JSON string with the encoding error.
+func encode(v any) json.RawMessage {
 	text, err := json.Marshal(v)
 	if err != nil {
 		text, _ = json.Marshal("cannot be encoded as JSON: " + err.Error())
@@ -102,7 +103,7 @@ func written(v any) json.RawMessage {
 	return text
 }
 
-// Serve serves on a listener until the context ends. tell hears the page's address first.
+// Serve serves on a listener until the context ends. It first passes the page's URL to tell.
 func (s *Server) Serve(ctx context.Context, l net.Listener, tell func(url string)) error {
 	s.host = l.Addr().String()
 	server := &http.Server{Handler: s, ReadHeaderTimeout: 10 * time.Second, BaseContext: func(net.Listener) context.Context { return ctx }}
@@ -118,15 +119,15 @@ func (s *Server) Serve(ctx context.Context, l net.Listener, tell func(url string
 	s.finished = true
 	search := s.search
 	s.stopSearch()
-	s.change()
+	s.notify()
 	s.mu.Unlock()
 	if search != nil {
-		<-search.done // the session is closed next
+		<-search.done // the caller closes the session next
 	}
 	short, cancel := context.WithTimeout(context.Background(), time.Second)
 	defer cancel()
 	if server.Shutdown(short) != nil {
-		_ = server.Close() // a page still listens
+		_ = server.Close() // an event stream is still open
 	}
 	return context.Cause(ctx)
 }
@@ -138,7 +139,7 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	h.Set("X-Content-Type-Options", "nosniff")
 	h.Set("Referrer-Policy", "no-referrer")
 	h.Set("Cache-Control", "no-store")
-	if !s.own(r.Host) {
+	if !s.isOwnHost(r.Host) {
 		http.Error(w, "invalid Host header: use the URL that the debugger printed", http.StatusForbidden)
 		return
 	}
@@ -166,8 +167,9 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// own reports whether a request names this server, and not another name that leads here.
-func (s *Server) own(host string) bool {
+// isOwnHost reports whether a Host header names this server. Rejecting other names prevents DNS
+// rebinding.
+func (s *Server) isOwnHost(host string) bool {
 	if host == s.host {
 		return true
 	}
@@ -176,19 +178,19 @@ func (s *Server) own(host string) bool {
 	return err == nil && port == own && (name == "localhost" || name == "127.0.0.1")
 }
 
-func (s *Server) get(w http.ResponseWriter, r *http.Request, what string) {
-	switch what {
+func (s *Server) get(w http.ResponseWriter, r *http.Request, endpoint string) {
+	switch endpoint {
 	case "":
-		what = "index.html"
+		endpoint = "index.html"
 	case "view":
-		since, _ := strconv.Atoi(r.URL.Query().Get("since")) // 0 where there is none: all
+		since, _ := strconv.Atoi(r.URL.Query().Get("since")) // a missing value is 0, which selects all states
 		s.mu.Lock()
 		v := s.view(since)
 		s.mu.Unlock()
-		answer(w, v)
+		writeJSON(w, v)
 		return
 	case "event":
-		number, _ := strconv.Atoi(r.URL.Query().Get("state")) // 0 is no event: that is said
+		number, _ := strconv.Atoi(r.URL.Query().Get("state")) // a missing value is 0, which event rejects
 		s.mu.Lock()
 		defer s.mu.Unlock()
 		err := errBusy
@@ -200,7 +202,7 @@ func (s *Server) get(w http.ResponseWriter, r *http.Request, what string) {
 			http.Error(w, err.Error(), http.StatusConflict)
 			return
 		}
-		answer(w, v)
+		writeJSON(w, v)
 		return
 	case "events":
 		s.events(w, r)
@@ -214,27 +216,27 @@ func (s *Server) get(w http.ResponseWriter, r *http.Request, what string) {
 		}
 		w.Header().Set("Content-Type", "application/json")
 		w.Header().Set("Content-Disposition", `attachment; filename="path.trace"`)
-		_ = s.session.Save(s.options.Header).Write(w) // the page sees that it is cut short
+		_ = s.session.Save(s.options.Header).Write(w) // a truncated trace lacks its end marker
 		return
 	}
-	text, err := page.ReadFile(path.Join("page", path.Clean("/"+what)))
+	text, err := page.ReadFile(path.Join("page", path.Clean("/"+endpoint)))
 	if err != nil {
 		http.NotFound(w, r)
 		return
 	}
 	types := map[string]string{".html": "text/html; charset=utf-8", ".js": "text/javascript; charset=utf-8", ".css": "text/css; charset=utf-8"}
-	w.Header().Set("Content-Type", types[path.Ext(what)])
-	_, _ = w.Write(text) // who does not read it has gone
+	w.Header().Set("Content-Type", types[path.Ext(endpoint)])
+	_, _ = w.Write(text) // a write error means that the client has gone
 }
 
-// answer writes JSON.
-func answer(w http.ResponseWriter, v any) {
+// writeJSON writes a JSON response.
+func writeJSON(w http.ResponseWriter, v any) {
 	w.Header().Set("Content-Type", "application/json")
 	e := json.NewEncoder(w)
-	_ = e.Encode(v) // who does not read it has gone
+	_ = e.Encode(v) // a write error means that the client has gone
 }
 
-// events tells of each change: the page asks for the view then.
+// events streams a server-sent event for each change, after which the page fetches the view.
 func (s *Server) events(w http.ResponseWriter, r *http.Request) {
 	flush, ok := w.(http.Flusher)
 	if !ok {
@@ -262,8 +264,8 @@ func (s *Server) events(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// change tells all pages that something is new. s.mu is held.
-func (s *Server) change() {
+// notify wakes all event streams. s.mu must be held.
+func (s *Server) notify() {
 	s.version++
 	close(s.changed)
 	s.changed = make(chan struct{})

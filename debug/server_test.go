@@ -60,16 +60,16 @@ func ask(t *testing.T, method, url, body string, change func(*http.Request)) (in
 	if change != nil {
 		change(r)
 	}
-	answer, err := http.DefaultClient.Do(r)
+	writeJSON, err := http.DefaultClient.Do(r)
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer answer.Body.Close()
-	text, err := io.ReadAll(answer.Body)
+	defer writeJSON.Body.Close()
+	text, err := io.ReadAll(writeJSON.Body)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return answer.StatusCode, string(text)
+	return writeJSON.StatusCode, string(text)
 }
 
 // Who does not know the token, comes under another name or from another page, or sends too much, is refused.
@@ -223,7 +223,7 @@ func TestPartition(t *testing.T) {
 		if (err == nil) != (c.wrong == "") || err != nil && !strings.Contains(err.Error(), c.wrong) {
 			t.Errorf("%v: %v", c.q, err)
 		}
-		if n := len(s.now().Cuts); n != c.cuts {
+		if n := len(s.currentView().Cuts); n != c.cuts {
 			t.Errorf("%v: %d links are cut", c.q, n)
 		}
 	}

@@ -51,7 +51,7 @@ func (r relations) tuples(next bool) map[string]bool {
 		for _, row := range rows {
 			text := name
 			if len(row) > 1 {
-				args := written(row[1:])
+				args := encode(row[1:])
 				text = fmt.Sprintf("%s(%s)", name, args[1:len(args)-1])
 			}
 			set[text] = true

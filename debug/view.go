@@ -10,7 +10,7 @@ import (
 	"molly/node/trace"
 )
 
-// view is all that the page shows.
+// view is the state of the page.
 type view struct {
 	Title     string         `json:"title"`
 	Order     string         `json:"order"`
@@ -18,7 +18,7 @@ type view struct {
 	Nodes     []nodeView     `json:"nodes"`
 	Current   int            `json:"current"`
 	Begun     int            `json:"begun"`
-	States    []stateView    `json:"states"` // from number Since on; those before are as they were, but for their names
+	States    []stateView    `json:"states"` // from number Since on; earlier states never change, except for their names
 	Since     int            `json:"since"`
 	Names     map[int]string `json:"names"` // of all states that have one
 	Cuts      [][2]string    `json:"cuts"`
@@ -37,7 +37,7 @@ type nodeView struct {
 	Status string          `json:"status"`
 	Broken string          `json:"broken,omitempty"`
 	State  json.RawMessage `json:"state"`
-	Before json.RawMessage `json:"before,omitempty"` // of the node that moved last: what it showed before
+	Before json.RawMessage `json:"before,omitempty"` // for the node that took the last step: its previous state
 	Moved  bool            `json:"moved"`
 	Items  []itemView      `json:"items"`
 }
@@ -54,17 +54,18 @@ type itemView struct {
 	Summary string `json:"summary,omitempty"` // the start of the body
 }
 
-// stateView is a state of the history and the event that led to it, as the tree and the diagram draw them. It never changes.
+// stateView is a state of the history and the event that led to it, for the tree and the diagram.
+// It is immutable.
 type stateView struct {
 	N      int      `json:"n"`
-	Parent int      `json:"parent"` // -1 of the beginning
+	Parent int      `json:"parent"` // -1 for the root
 	Depth  int      `json:"depth"`
 	Text   string   `json:"text"`
 	Kind   string   `json:"kind"`
 	Type   string   `json:"type,omitempty"`
-	Node   int      `json:"node"`  // at which it happened, or -1
-	From   int      `json:"from"`  // of a message: its sender; else -1
-	Cause  int      `json:"cause"` // the place in the path of the event that made the item; -1
+	Node   int      `json:"node"`  // the node at which it happened, or -1
+	From   int      `json:"from"`  // the sender of the message, or -1
+	Cause  int      `json:"cause"` // the path index of the event that created the item, or -1
 	Notes  []string `json:"notes,omitempty"`
 	Bad    string   `json:"bad,omitempty"`
 	Broken string   `json:"broken,omitempty"`
@@ -75,10 +76,10 @@ type stateView struct {
 	Clock   string   `json:"clock,omitempty"`   // the time of a Dedalus tick or of a recorded event
 	Gained  []string `json:"gained,omitempty"`  // new persistent tuples of a Dedalus node
 
-	after json.RawMessage // what the node that moved showed then
+	after json.RawMessage // the state of the node after its step
 }
 
-// eventView is what is asked for of one event of the current path.
+// eventView holds the details of an event on the current path, which the page loads on demand.
 type eventView struct {
 	Body  json.RawMessage `json:"body,omitempty"`
 	After json.RawMessage `json:"after,omitempty"`
@@ -90,12 +91,12 @@ type searchView struct {
 	Executions int    `json:"executions"`
 }
 
-// view is what there is to show now, with the states from number since on. s.mu is held. While a search has the session, it
-// is what was shown before it.
+// view returns the page's state, with the history from state number since on. While a search owns
+// the session, it returns the state from before the search. s.mu must be held.
 func (s *Server) view(since int) *view {
 	v := s.shown
 	if s.search == nil {
-		v = s.now()
+		v = s.currentView()
 		s.shown = v
 	}
 	w := *v
@@ -109,8 +110,8 @@ func (s *Server) view(since int) *view {
 	return &w
 }
 
-// now is what the session shows. No search has it.
-func (s *Server) now() *view {
+// currentView builds the view of the session. No search may be running.
+func (s *Server) currentView() *view {
 	x := s.session
 	w := x.World
 	v := &view{
@@ -126,7 +127,7 @@ func (s *Server) now() *view {
 		moved = x.Current.Node
 	}
 	for i, name := range x.System.Nodes {
-		n := nodeView{Name: name, Status: w.Status(i).String(), State: written(w.State(i)), Moved: i == moved, Items: []itemView{}}
+		n := nodeView{Name: name, Status: w.Status(i).String(), State: encode(w.State(i)), Moved: i == moved, Items: []itemView{}}
 		if err := w.Broken(i); err != nil {
 			n.Broken = err.Error()
 		}
@@ -138,7 +139,7 @@ func (s *Server) now() *view {
 	for _, it := range w.Pending() {
 		item := itemView{ID: it.ID, Timer: it.Timer, From: x.System.Nodes[it.From], Type: it.Type, Cause: it.Cause}
 		if it.Body != nil {
-			item.Body = written(it.Body)
+			item.Body = encode(it.Body)
 			item.Summary = summarize(item.Body)
 		}
 		if why := w.Why(it); why != nil {
@@ -162,7 +163,7 @@ func (s *Server) now() *view {
 	return v
 }
 
-// before is what the node that moved last showed before.
+// before returns the previous state of the node that took a step.
 func (s *Server) before(now *session.State) json.RawMessage {
 	for st := now.Parent; st != nil; st = st.Parent {
 		if st.Node == now.Node {
@@ -172,11 +173,11 @@ func (s *Server) before(now *session.State) json.RawMessage {
 	return nil
 }
 
-// see keeps what is shown of a new state. The world is in it.
-func (s *Server) see(st *session.State, e *node.Event) {
+// addState records the view of a new state. The world must be in that state.
+func (s *Server) addState(st *session.State, e *node.Event) {
 	v := s.state(st, e)
 	if e.Node >= 0 {
-		v.after = written(s.session.World.State(e.Node))
+		v.after = encode(s.session.World.State(e.Node))
 		if s.options.Recorded || s.options.Explain != nil && e.Kind == node.Fire {
 			v.Clock, v.Gained = clock(v.after), gained(s.before(st), v.after)
 		}
@@ -196,7 +197,7 @@ func (s *Server) state(st *session.State, e *node.Event) stateView {
 	if e.Item != nil {
 		v.Node = e.Item.To
 		if e.Item.Body != nil {
-			v.Summary = summarize(written(e.Item.Body))
+			v.Summary = summarize(encode(e.Item.Body))
 		}
 		if !e.Item.Timer {
 			v.From = e.Item.From
@@ -210,7 +211,7 @@ func (s *Server) state(st *session.State, e *node.Event) stateView {
 	return v
 }
 
-// event is what is asked for of the event that led to a state of the current path.
+// event returns the details of the event that led to a state on the current path.
 func (s *Server) event(state int) (v eventView, err error) {
 	x := s.session
 	if state <= 0 || state >= len(x.States) {
@@ -224,7 +225,7 @@ func (s *Server) event(state int) (v eventView, err error) {
 	e := events[st.Depth-1]
 	v.After, v.Body = s.states[state].after, e.Body
 	if e.Item != nil && e.Kind != node.Change && e.Item.Body != nil {
-		v.Body = written(e.Item.Body)
+		v.Body = encode(e.Item.Body)
 	}
 	return v, nil
 }

@@ -85,7 +85,7 @@ func sameOutputs(a, b *node.Event) bool {
 		slices.EqualFunc(a.Gone, b.Gone, sameID) && (a.Broken == nil) == (b.Broken == nil)
 }
 
-// requireBounds requires that each named timer and each external event refers to something.
+// requireBounds adds a coverage gap for each timer bound or external event that had no effect.
 func (x *walk) requireBounds() {
 	x.coverage.Require("events", x.count.Events > 0, func() string {
 		return "no event is enabled after the setup: raise --fires, or add a command with --do"

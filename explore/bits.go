@@ -27,8 +27,8 @@ func (b bits) or(c bits) bits {
 	return b
 }
 
-// meets reports whether two sets intersect.
-func (b bits) meets(c bits) bool {
+// intersects reports whether two sets intersect.
+func (b bits) intersects(c bits) bool {
 	for i := range min(len(b), len(c)) {
 		if b[i]&c[i] != 0 {
 			return true

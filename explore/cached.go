@@ -50,7 +50,7 @@ func (x *search) cached(poll func() error) error {
 			initial, err = g.addCounter(initial, more.timer), nil
 		}
 	}
-	if err == nil || errors.Is(err, errEnough) || errors.Is(err, errEndless) || x.ctx.Err() != nil ||
+	if err == nil || errors.Is(err, errStop) || errors.Is(err, errUnbounded) || x.ctx.Err() != nil ||
 		errors.As(err, new(*trace.NondeterminismError)) || x.world.Err() != nil {
 		return err
 	}
@@ -91,14 +91,14 @@ func (g *graph) breadthFirst(initial state, poll func() error) error {
 			}
 		}
 		if count.States = t.count; t.count > cmp.Or(g.options.States, DefaultStates) {
-			return errEnough
+			return errStop
 		}
 		_, _, at = t.links(at)
 	}
 	return g.view.Unchanged()
 }
 
-// visit applies the k-th move of state s to its copy next, and checks and stores the result.
+// visit applies the k-th move of state s to next, a copy of s, and checks and stores the result.
 func (g *graph) visit(t *table, at address, s, next state, m move, k int) (state, error) {
 	g.count.Transitions++
 	next, step, err := g.apply(next, m)
@@ -132,8 +132,8 @@ func (g *graph) visit(t *table, at address, s, next state, m move, k int) (state
 	return next, nil
 }
 
-// confirm executes a suspect move for real. If nothing is wrong there, the cache does not fit the
-// system.
+// confirm replays a suspect move in the real world. If it shows no violation there, the cache is
+// unsound for this system and the original error is returned.
 func (g *graph) confirm(t *table, at address, k int, err error) error {
 	if !errors.As(err, new(suspect)) {
 		return err
@@ -161,7 +161,7 @@ func (g *graph) execute(t *table, at address, k int) error {
 	depth := g.count.Depth
 	defer func() { g.count.Depth = depth }()
 	g.back(0)
-	if err := g.arrive(g.ctx); err != nil {
+	if err := g.syncWorld(g.ctx); err != nil {
 		return err
 	}
 	for _, e := range slices.Backward(path) {

@@ -25,7 +25,7 @@ func Classes(ctx context.Context, s *Space, o Options) (*Result, error) {
 	if o.Events > 0 {
 		return nil, errors.New("an event bound requires States")
 	}
-	if err := s.refused(); err != nil {
+	if err := s.checkClassesApply(); err != nil {
 		return nil, err
 	}
 	r, err := start(ctx, s, o, func(x *search) error {
@@ -42,8 +42,8 @@ func Classes(ctx context.Context, s *Space, o Options) (*Result, error) {
 
 var errNeedsStates = errors.New("client operations and liveness require States")
 
-// refused returns why Classes cannot explore the space, or nil.
-func (s *Space) refused() error {
+// checkClassesApply returns why Classes cannot explore the space, or nil.
+func (s *Space) checkClassesApply() error {
 	switch {
 	case s.Drops > 0 || s.Duplicates > 0:
 		return errors.New("dropped or duplicated messages require States")
@@ -78,7 +78,7 @@ func (x *classes) visit(sleep []step) error {
 		if x.every != nil {
 			x.every(x.search)
 		}
-		return x.ended()
+		return x.countExecution()
 	}
 	first := slices.IndexFunc(f.enabled, func(s step) bool { return !contains(sleep, s.name) })
 	if first < 0 {
@@ -100,7 +100,7 @@ func (x *classes) visit(sleep []step) error {
 		x.path[depth].visibility = node.Invisible // the caller vouches that the checker is causal
 		x.relate()
 		x.races()
-		if err := x.visit(x.asleep(f.sleep, &c)); err != nil {
+		if err := x.visit(x.sleepSetAfter(f.sleep, &c)); err != nil {
 			return err
 		}
 		f.sleep = append(f.sleep[:len(f.sleep):len(f.sleep)], c)
@@ -117,7 +117,7 @@ func (x *classes) relate() {
 	i := len(x.path) - 1
 	var b bits
 	for j := i - 1; j >= 0; j-- {
-		if !b.has(j) && (x.place(x.events[i].Cause) == j || x.space.dependent(&x.path[j], &x.path[i])) {
+		if !b.has(j) && (x.stepIndex(x.events[i].Cause) == j || x.space.dependent(&x.path[j], &x.path[i])) {
 			b = b.or(x.before[j]).with(j)
 		}
 	}
@@ -130,7 +130,7 @@ func (x *classes) races() {
 	i := len(x.path) - 1
 	last := &x.path[i]
 	if last.external >= 0 {
-		x.earlier(last, i)
+		x.scheduleEarlier(last, i)
 		return
 	}
 	var seen bits
@@ -139,12 +139,12 @@ func (x *classes) races() {
 			continue
 		}
 		seen = seen.or(x.before[j])
-		if x.place(x.events[i].Cause) != j && !x.enables(j, last) {
+		if x.stepIndex(x.events[i].Cause) != j && !x.enables(j, last) {
 			x.reverse(j, i)
 		}
 	}
 	if !last.item.Timer {
-		x.earlier(last, i)
+		x.scheduleEarlier(last, i)
 	}
 }
 
@@ -173,22 +173,23 @@ func (x *classes) reverse(j, i int) {
 			v = v.with(k)
 		}
 	}
-	x.try(j, v, &x.path[i], x.before[i])
+	x.schedule(j, v, &x.path[i], x.before[i])
 }
 
-// try ensures that the steps v, followed by then, are explored before the j-th step. past holds the
-// dependencies of then. One initial step of that sequence in the backtrack or sleep set suffices.
-func (x *classes) try(j int, v bits, then *step, past bits) {
+// schedule ensures that the steps v, followed by the step then, are explored before the j-th step.
+// past holds the dependencies of then. It suffices that one initial step of that sequence is in the
+// backtrack or sleep set.
+func (x *classes) schedule(j int, v bits, then *step, past bits) {
 	f := x.frames[j]
 	var first *step
-	if !past.meets(v) {
+	if !past.intersects(v) {
 		first = then
 	}
 	if first != nil && (contains(f.todo, then.name) || contains(f.sleep, then.name)) {
 		return
 	}
 	for k := j + 1; k < len(x.path); k++ {
-		if !v.has(k) || x.before[k].meets(v) {
+		if !v.has(k) || x.before[k].intersects(v) {
 			continue
 		}
 		s := &x.path[k]

@@ -14,7 +14,7 @@ func (x *classes) raceDisabled(now *frame) {
 	}
 	for _, s := range x.frames[j].enabled {
 		if s.name != x.path[j].name && !contains(now.enabled, s.name) {
-			x.try(j, nil, &s, nil)
+			x.schedule(j, nil, &s, nil)
 		}
 	}
 }
@@ -25,17 +25,18 @@ func (x *classes) raceBlocked() {
 	for _, it := range x.world.Pending() {
 		if !it.Timer {
 			s := x.space.ofItem(node.Deliver, it, 0)
-			x.earlier(&s, len(x.path))
+			x.scheduleEarlier(&s, len(x.path))
 		}
 	}
 	for i := range x.space.Externals {
 		s := x.space.ofExternal(i, nil)
-		x.earlier(&s, len(x.path))
+		x.scheduleEarlier(&s, len(x.path))
 	}
 }
 
-// earlier schedules s, with its causes, before each of the first n steps that may disable it.
-func (x *classes) earlier(s *step, n int) {
+// scheduleEarlier schedules s, with its causes, before each of the first n steps that may disable
+// it.
+func (x *classes) scheduleEarlier(s *step, n int) {
 	var past bits
 	cause, ok := x.cause(s)
 	if !ok {
@@ -46,7 +47,7 @@ func (x *classes) earlier(s *step, n int) {
 	}
 	for j := range n {
 		if !past.has(j) && x.path[j].name != s.name && x.blocks(j, s) {
-			x.try(j, past.after(j), s, past)
+			x.schedule(j, past.after(j), s, past)
 		}
 	}
 }
@@ -55,7 +56,7 @@ func (x *classes) earlier(s *step, n int) {
 // false if that step is not on the path.
 func (x *classes) cause(s *step) (int, bool) {
 	if s.item != nil {
-		return x.place(s.item.Cause), true
+		return x.stepIndex(s.item.Cause), true
 	}
 	if !x.space.Ordered || s.external == 0 {
 		return -1, true

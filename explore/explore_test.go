@@ -41,11 +41,11 @@ func lockstep(r *rand.Rand, y *toy) *Space {
 // spaces calls a test for random spaces that are small enough to be explored in all orders.
 func spaces(t *testing.T, joint bool, draw func(*rand.Rand, *toy) *Space, use func(t *testing.T, s *Space, n *naive)) {
 	t.Helper()
-	done, large, most := 0, 0, *toys
+	done, large, limit := 0, 0, *toys
 	if testing.Short() {
-		most = min(most, 20)
+		limit = min(limit, 20)
 	}
-	for seed := uint64(0); done < most; seed++ {
+	for seed := uint64(0); done < limit; seed++ {
 		r := rand.New(rand.NewPCG(seed, 14))
 		s := draw(r, newToy(r, joint))
 		n := newNaive(t, s, *orders, 0)

@@ -7,7 +7,7 @@ import (
 	"molly/node"
 )
 
-// Goal is the target and the limits of Fewest.
+// Goal specifies the violation that Fewest looks for, and its limits.
 type Goal struct {
 	// Fingerprint selects the violation; "" matches any.
 	Fingerprint string
@@ -17,10 +17,9 @@ type Goal struct {
 	// Budget limits the executed events, including replayed ones; 0 means no limit. Unlike a
 	// timeout, it does not depend on the machine.
 	Budget int
-	// Cache selects a breadth-first search of cached states, whose transitions count
-	// as a fraction of an event.
-	// The error is ErrNotCached if the system does not permit that, or if there is a violation with
-	// another fingerprint.
+	// Cache selects a breadth-first search of cached states, whose transitions count as a fraction
+	// of an event. The error is ErrNotCached if the system does not permit caching, or has a
+	// violation with another fingerprint.
 	Cache bool
 	// Progress receives the current length bound and the work so far.
 	Progress func(events int, c Count)
@@ -66,7 +65,7 @@ func Fewest(ctx context.Context, s *Space, g Goal) (*Answer, error) {
 		return err
 	})
 	if _, hung := errors.AsType[*node.HangError](err); hung {
-		return &Answer{}, err // the abandoned search still owns a
+		return &Answer{}, err // the abandoned search may still write to a
 	}
 	a.ReadClock = r != nil && r.readClock
 	if r != nil && len(r.Violations) > 0 {
@@ -83,7 +82,7 @@ func (x *search) deepen(g Goal, a *Answer) error {
 		}
 		x.options.Events, x.result.Cut = a.Tried+1-x.begun, false
 		x.back(0)
-		if err := x.arrive(x.ctx); err != nil {
+		if err := x.syncWorld(x.ctx); err != nil {
 			return err
 		}
 		if err := x.states(nil); err != nil {
@@ -108,7 +107,7 @@ func (x *search) shortestCached(g Goal, a *Answer) error {
 			g.Progress(x.begun+x.count.Depth+1, x.count)
 		}
 		if g.Budget > 0 && x.work() >= g.Budget {
-			return errEnough
+			return errStop
 		}
 		return nil
 	})

@@ -42,8 +42,8 @@ type graph struct {
 	histories   histories
 	cutSlots    map[int]int   // by link, if external events cut or heal it
 	counters    map[timer]int // slots
-	memoized    int           // local transitions
-	polled      int           // the work at the last poll
+	memoized    int           // the number of memoized local transitions
+	polled      int           // the value of work() at the last poll
 	audited     map[handler]bool
 	blocked     []bool // scratch space, by link
 }
@@ -54,7 +54,7 @@ type move struct {
 	position int // of the item in the state, or the number of the external event
 }
 
-// begin starts over, and returns the state after the prefix.
+// begin resets the graph and returns the state after the prefix.
 func (g *graph) begin(prefix []*node.Event, pending []*node.Item, cut []bool) (state, error) {
 	g.items, g.itemNumbers = nil, map[itemKey]int32{}
 	g.locals, g.localsByKey = nil, map[deepkey.Key]*local{}
@@ -108,7 +108,7 @@ func (g *graph) loadCuts(s state) {
 	}
 }
 
-// show puts a state into the view.
+// show loads a state into the view, for the invariant checkers.
 func (g *graph) show(s state) *node.View {
 	v := g.view
 	for i := range v.Nodes {
@@ -161,7 +161,8 @@ func (g *graph) moves(list []move, s state) []move {
 	return list
 }
 
-// suspect is a violation or an error in a cached state. It counts only if a real execution has it.
+// suspect is a violation or error found in a cached state. It counts only if a real execution
+// confirms it.
 type suspect struct{ error }
 
 // apply changes a state by a move. The transition is nil if no node takes a step.
@@ -245,8 +246,9 @@ func (g *graph) duplicate(s state, at int) (state, error) {
 	return s, nil
 }
 
-// uncounted restarts a search in which a bounded timer is set after the prefix. Other timers fire
-// at most once, and counting them would only separate states that have the same future.
+// uncounted is the error that restarts the search with a firing counter for a bounded timer that is
+// set after the prefix. Other timers fire at most once, and counting them would only separate
+// states that have the same future.
 type uncounted struct{ timer }
 
 func (*uncounted) Error() string { return "a timer needs a counter" }
@@ -263,7 +265,7 @@ func (g *graph) addCounter(initial state, t timer) state {
 	return slices.Insert(initial, g.width-1, 0)
 }
 
-// eventOf returns the event of a move that no node takes part in.
+// eventOf returns the event for a move in which no node takes a step.
 func (g *graph) eventOf(s state, m move) *node.Event {
 	e := &node.Event{Node: -1, Cause: -1}
 	if m.kind.External() {

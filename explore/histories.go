@@ -11,7 +11,7 @@ import (
 	"molly/node"
 )
 
-// report is an event of a client, or its restart.
+// report is a client's invocation, completion or restart.
 type report struct {
 	client  int
 	restart bool
@@ -87,7 +87,7 @@ func (h *histories) extend(from int32, e *node.Event, coverage *node.Coverage) (
 	return n, nil
 }
 
-// check checks the reports from an index on.
+// check validates the reports from an index on, and checks linearizability.
 func (h *histories) check(list []report, from int, coverage *node.Coverage) error {
 	var all history.History
 	model := cmp.Or(h.system.Model, history.Register())

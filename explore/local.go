@@ -40,7 +40,7 @@ type local struct {
 	// be copied, so a state is recreated by replaying it.
 	history *link
 	start   node.ID // the event that gave the node its configuration and seed
-	// next is indexed by the number of an item, or by the complement of that of an external event.
+	// next is indexed by item number, or by the bitwise complement of an external event's index.
 	next map[int32]*transition
 }
 
@@ -96,7 +96,7 @@ func (g *graph) internItem(it *node.Item, copies int) (int32, error) {
 		x.rank = int32(it.From*nodes + it.To)
 	}
 	if it.Timer {
-		x.limit, x.counter = g.space.mostFires(it), g.counters[timer{it.To, it.Type}]
+		x.limit, x.counter = g.space.maxFirings(it), g.counters[timer{it.To, it.Type}]
 	}
 	g.itemNumbers[key], g.items = n, append(g.items, x)
 	return n, nil

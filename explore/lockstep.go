@@ -16,8 +16,8 @@ import (
 // each other. Each execution is equivalent to one in which all nodes fire their first timer, then
 // their second, and so on.
 
-// notInLockstep returns why the space cannot be explored in lockstep, or nil.
-func (s *Space) notInLockstep() error {
+// checkLockstepApplies returns why the space cannot be explored in lockstep, or nil.
+func (s *Space) checkLockstepApplies() error {
 	switch {
 	case s.System.Commute == nil:
 		return errors.New("lockstep requires nodes that process messages on a timer, as Dedalus nodes do")
@@ -48,7 +48,7 @@ func (x *walk) inLockstep(s *step) bool {
 		case !own:
 			return false // it arrives as part of an older message's batch
 		default:
-			s.parcel = append(s.parcel, m.ID)
+			s.batch = append(s.batch, m.ID)
 		}
 	}
 	return true

@@ -13,7 +13,7 @@ import (
 // naive does all orders of all steps, without any reduction: the judge of the others.
 type naive struct {
 	*walk
-	most    int             // executions; then it gives up
+	limit   int             // executions; then it gives up
 	events  int             // bound on the length, or 0
 	all     int             // executions that ended
 	classes map[string]bool // of executions that ended
@@ -21,13 +21,13 @@ type naive struct {
 	found   map[string]int // by fingerprint: the fewest events
 }
 
-func newNaive(t *testing.T, s *Space, most, events int) *naive {
+func newNaive(t *testing.T, s *Space, limit, events int) *naive {
 	t.Helper()
 	w, err := newWalk(s)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return &naive{walk: w, most: most, events: events, classes: map[string]bool{}, states: map[string]bool{}, found: map[string]int{}}
+	return &naive{walk: w, limit: limit, events: events, classes: map[string]bool{}, states: map[string]bool{}, found: map[string]int{}}
 }
 
 // run reports whether all was done.
@@ -55,7 +55,7 @@ func (n *naive) visit(t *testing.T) bool {
 	if len(list) == 0 || n.events > 0 && n.length() >= n.events {
 		n.all++
 		n.classes[canonical(n.walk)] = true
-		return n.all < n.most
+		return n.all < n.limit
 	}
 	for _, c := range list {
 		n.back(depth)
@@ -90,7 +90,7 @@ func canonical(x *walk) string {
 	return strings.Join(lines, "\n")
 }
 
-func causes(x *walk, j, i int) bool { return x.place(x.events[i].Cause) == j }
+func causes(x *walk, j, i int) bool { return x.stepIndex(x.events[i].Cause) == j }
 
 // looks is what there is to see of a world.
 func looks(x *walk) string {
@@ -131,9 +131,9 @@ type Enumerated struct {
 
 // Enumerate does all orders of a space, or as many executions, for tests outside of the package. With events, executions have at most so
 // many beyond the prefix.
-func Enumerate(t *testing.T, s *Space, most, events int) Enumerated {
+func Enumerate(t *testing.T, s *Space, limit, events int) Enumerated {
 	t.Helper()
-	n := newNaive(t, s, most, events)
+	n := newNaive(t, s, limit, events)
 	complete := n.run(t)
 	return Enumerated{n.all, len(n.classes), len(n.found), complete}
 }

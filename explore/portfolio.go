@@ -10,8 +10,8 @@ import (
 const (
 	firstProbe        = 2_000
 	firstClassesProbe = 200_000
-	laterProbes       = 32_000    // the work of the cached search before the second probe
-	endlessWork       = 250_000   // after which an execution without end is taken for infinite states
+	laterProbes       = 32_000    // the work after which an unbounded execution implies infinitely many states
+	unboundedWork     = 250_000   // the work after which Classes continues alone, because it needs no memory
 	classesWork       = 4_000_000 // after which Classes continues alone, because it needs no memory
 )
 
@@ -56,7 +56,9 @@ func Explore(ctx context.Context, s *Space, o Options) (*Result, error) {
 
 func (r *Result) complete() bool { return r != nil && r.Complete }
 
-func (s *Space) byClasses(o Options) bool { return o.Events == 0 && s.refused() == nil && s.causal() }
+func (s *Space) byClasses(o Options) bool {
+	return o.Events == 0 && s.checkClassesApply() == nil && s.causal()
+}
 
 // stateless runs Classes if that is sound, and otherwise States.
 func stateless(ctx context.Context, s *Space, o Options) (*Result, error) {
@@ -86,8 +88,8 @@ func (p *portfolio) probe(ctx context.Context, s *Space) {
 		o.Progress = nil
 	}
 	p.result, p.err = stateless(ctx, s, o)
-	// A finite state graph can have endless executions.
-	p.decided = !errors.Is(p.err, errEndless) &&
+	// A finite state graph can have infinite executions.
+	p.decided = !errors.Is(p.err, errUnbounded) &&
 		(p.err != nil || p.result.Complete || len(p.result.Violations) > 0)
 }
 
@@ -100,7 +102,7 @@ func (p *portfolio) poll(x *search) error {
 		return nil
 	}
 	p.next = 2 * work
-	budget := max(work/4, endless+1)
+	budget := max(work/4, maxExecutionLength+1)
 	if p.result.Method == ByClasses && p.err == nil {
 		if budget = work; work > classesWork/p.scale {
 			return fmt.Errorf("there are more than %d", x.count.States)
@@ -111,9 +113,9 @@ func (p *portfolio) poll(x *search) error {
 		p.probe(x.ctx, x.space)
 	}
 	if p.decided {
-		return errEnough
+		return errStop
 	}
-	if work > endlessWork/p.scale {
+	if work > unboundedWork/p.scale {
 		return p.err
 	}
 	return nil

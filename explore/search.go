@@ -84,15 +84,15 @@ type search struct {
 	liveness bool
 }
 
-// endless is the length after the prefix at which an execution is assumed to be infinite, if
-// Options.Events is 0.
-const endless = 5000
+// maxExecutionLength is the length after the prefix at which an execution is assumed to be
+// infinite, if Options.Events is 0.
+const maxExecutionLength = 5000
 
-var errEndless = fmt.Errorf(
-	"an execution exceeds %d events: bound the timer firings or the number of events", endless)
+var errUnbounded = fmt.Errorf(
+	"an execution exceeds %d events: bound the timer firings or the number of events", maxExecutionLength)
 
-// errEnough stops a search that has reached its goal or limit.
-var errEnough = errors.New("enough")
+// errStop stops a search that has reached its goal or limit.
+var errStop = errors.New("enough")
 
 // start runs a search under the watchdog.
 func start(ctx context.Context, s *Space, o Options, run func(*search) error) (*Result, error) {
@@ -122,12 +122,12 @@ func runSearch(ctx context.Context, s *Space, o Options, run func(*search) error
 	if err == nil {
 		err = x.recheck(ctx)
 		x.requireBounds()
-	} else if errors.Is(err, errEnough) && len(x.result.Violations) > 0 {
+	} else if errors.Is(err, errStop) && len(x.result.Violations) > 0 {
 		err = cmp.Or(trace.CheckDeterminism(ctx, x.world, 0), err) // the trace must replay
 	}
 	x.result.Count, x.result.readClock = x.count, x.readClock
 	x.result.Complete = err == nil
-	if errors.Is(err, errEnough) {
+	if errors.Is(err, errStop) {
 		err = nil
 	} else if err != nil {
 		err = cmp.Or(context.Cause(ctx), err) // cancellation also stops node processes
@@ -135,10 +135,10 @@ func runSearch(ctx context.Context, s *Space, o Options, run func(*search) error
 	return x.result, err
 }
 
-// begin looks for violations in the prefix.
+// begin checks the prefix for violations.
 func (x *search) begin() error {
 	for _, e := range x.world.Events() {
-		if err := x.judge(e); err != nil {
+		if err := x.recordViolation(e); err != nil {
 			return err
 		}
 	}
@@ -148,24 +148,25 @@ func (x *search) begin() error {
 // take executes a step and checks it for violations.
 func (x *search) take(s step) error {
 	if x.options.budget > 0 && x.count.Events >= x.options.budget {
-		return errEnough
+		return errStop
 	}
-	if x.options.Events == 0 && len(x.path) >= endless {
-		return errEndless
+	if x.options.Events == 0 && len(x.path) >= maxExecutionLength {
+		return errUnbounded
 	}
 	events, err := x.do(x.ctx, s)
 	if err != nil {
 		return err
 	}
 	for _, e := range events {
-		if err := x.judge(e); err != nil {
+		if err := x.recordViolation(e); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (x *search) judge(e *node.Event) error {
+// recordViolation adds the violation of an event, if any, to the result.
+func (x *search) recordViolation(e *node.Event) error {
 	v := e.Violation
 	if v == nil || x.options.fingerprint != "" && v.Fingerprint != x.options.fingerprint {
 		return nil
@@ -188,7 +189,7 @@ func (x *search) judge(e *node.Event) error {
 		list[i] = f
 	}
 	if !x.options.All {
-		return errEnough
+		return errStop
 	}
 	return nil
 }
@@ -218,7 +219,7 @@ func (x *search) confirmInTime(f *Found) bool {
 		return x.ctx.Err() != nil // cancellation stops processes, and must not lose the violation
 	}
 	f.Trace = trace.Of(timed, trace.Header{})
-	f.Actions, _ = f.Trace.Actions() // it names only the system's nodes
+	f.Actions, _ = f.Trace.Actions() // cannot fail: the trace names only the system's nodes
 	return true
 }
 
@@ -229,14 +230,14 @@ func (x *search) record(last *node.Event) *trace.Trace {
 	return t
 }
 
-// ended counts a finished execution.
-func (x *search) ended() error {
+// countExecution counts a finished execution.
+func (x *search) countExecution() error {
 	x.count.Executions++
 	if x.options.Progress != nil {
 		x.options.Progress(x.count)
 	}
 	if x.options.Executions > 0 && x.count.Executions >= x.options.Executions {
-		return errEnough
+		return errStop
 	}
 	return nil
 }

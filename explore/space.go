@@ -40,21 +40,21 @@ type Fires struct {
 	Most int
 }
 
-// mostFires returns the limit on a timer's firings, or -1 if there is none.
-func (s *Space) mostFires(it *node.Item) int {
-	most := -1
+// maxFirings returns the limit on a timer's firings, or -1 if there is none.
+func (s *Space) maxFirings(it *node.Item) int {
+	limit := -1
 	for _, f := range s.Fires {
 		if (f.Node < 0 || f.Node == it.To) && (f.Type == "" || f.Type == it.Type) {
-			most = f.Most
+			limit = f.Most
 		}
 	}
-	return most
+	return limit
 }
 
 // begin validates the space and returns a copy whose externals have the IDs that the world would
 // assign.
 func (s *Space) begin() (*Space, error) {
-	if err := s.notInLockstep(); s.Lockstep && err != nil {
+	if err := s.checkLockstepApplies(); s.Lockstep && err != nil {
 		return nil, err
 	}
 	c := *s

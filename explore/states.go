@@ -33,17 +33,17 @@ func (x *search) states(sleep []step) error {
 		return err
 	}
 	if len(list) == 0 {
-		return x.ended()
+		return x.countExecution()
 	}
-	if most := x.options.Events; most > 0 {
+	if limit := x.options.Events; limit > 0 {
 		n := len(list)
-		list = slices.DeleteFunc(list, func(s step) bool { return x.length()+1+len(s.parcel) > most })
+		list = slices.DeleteFunc(list, func(s step) bool { return x.length()+1+len(s.batch) > limit })
 		x.result.Cut = x.result.Cut || len(list) < n
 		if len(list) == 0 {
-			return x.ended()
+			return x.countExecution()
 		}
 	}
-	awake := false
+	explored := false
 	for _, c := range list {
 		i := slices.IndexFunc(sleep, func(s step) bool { return s.name == c.name })
 		if i >= 0 && sleep[i].visibility&node.Checked == 0 {
@@ -54,15 +54,15 @@ func (x *search) states(sleep []step) error {
 			return err
 		}
 		if i >= 0 {
-			continue // the step had to be checked, but the state after it is known
+			continue // the step had to be checked, but the state after it was already explored
 		}
-		awake, c = true, x.path[depth]
-		if err := x.states(x.asleep(sleep, &c)); err != nil {
+		explored, c = true, x.path[depth]
+		if err := x.states(x.sleepSetAfter(sleep, &c)); err != nil {
 			return err
 		}
 		sleep = append(sleep[:len(sleep):len(sleep)], c)
 	}
-	if !awake {
+	if !explored {
 		x.count.Blocked++
 	}
 	return nil
@@ -82,11 +82,11 @@ func (x *search) checkLiveness() error {
 	if err != nil || x.options.shortest && e.Kind != node.Stabilize {
 		return err // a suffix that violates an invariant may exceed the length bound
 	}
-	return x.judge(e)
+	return x.recordViolation(e)
 }
 
-// asleep returns the sleep set after step c: the steps that are independent of it.
-func (x *search) asleep(sleep []step, c *step) []step {
+// sleepSetAfter returns the sleep set after step c: the steps that are independent of it.
+func (x *search) sleepSetAfter(sleep []step, c *step) []step {
 	var list []step
 	for i := range sleep {
 		if !x.space.dependent(&sleep[i], c) {

@@ -4,14 +4,14 @@ import "molly/node"
 
 // step is a transition. It occurs at most once in an execution.
 type step struct {
-	name     node.ID // the same in all executions that contain its causes
-	action   node.Action
-	item     *node.Item // or nil
-	parcel   []node.ID  // in lockstep: the messages that arrive together with the item
-	node     int        // the node that takes it, or -1
-	link     int        // the link whose messages it affects, or -1
-	shapes   bool       // it changes which messages the link can deliver
-	external int        // its index in Space.Externals, or -1
+	name        node.ID // the same in all executions that contain its causes
+	action      node.Action
+	item        *node.Item // or nil
+	batch       []node.ID  // in lockstep: the messages that arrive together with the item
+	node        int        // the node that takes it, or -1
+	link        int        // the link whose messages it affects, or -1
+	affectsLink bool       // it changes which messages the link can deliver
+	external    int        // its index in Space.Externals, or -1
 
 	visibility node.Visibility // known once the step has run
 }
@@ -23,7 +23,7 @@ func (s *Space) ofItem(kind node.Kind, it *node.Item, n int) step {
 		x.link = it.From*len(s.System.Nodes) + it.To
 	}
 	if kind != node.Deliver && kind != node.Fire {
-		x.node, x.shapes = -1, s.System.Order == node.FIFO
+		x.node, x.affectsLink = -1, s.System.Order == node.FIFO
 		x.name = node.ID(node.Combine(uint64(kind), uint64(it.ID), uint64(n)))
 	}
 	return x
@@ -39,7 +39,7 @@ func (s *Space) ofExternal(i int, it *node.Item) step {
 	}
 	x := step{name: a.ID, action: a, node: a.Node, link: -1, external: i}
 	if a.Kind == node.Cut || a.Kind == node.Heal {
-		x.node, x.link, x.shapes = -1, a.Node*len(s.System.Nodes)+a.To, true
+		x.node, x.link, x.affectsLink = -1, a.Node*len(s.System.Nodes)+a.To, true
 	}
 	return x
 }
@@ -54,7 +54,7 @@ func (s *Space) dependent(a, b *step) bool {
 			s.System.Commute == nil || !s.System.Commute(a.item, b.item)
 	case a.item != nil && b.item != nil && a.item.ID == b.item.ID:
 		return true
-	case a.link >= 0 && a.link == b.link && (a.shapes || b.shapes):
+	case a.link >= 0 && a.link == b.link && (a.affectsLink || b.affectsLink):
 		return true
 	case a.external >= 0 && b.external >= 0:
 		return s.Ordered

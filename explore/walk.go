@@ -37,9 +37,9 @@ type walk struct {
 	externals     []node.Action // including those of the prefix
 	coverage      *node.Coverage
 	covered       int  // number of the world's events already added to coverage
-	injected      bits // the externals that some execution had
+	injected      bits // the external events that occurred in some execution
 	handlers      map[handler]bool
-	newHandler    bool // since the last recheck
+	newHandler    bool // a handler ran for the first time since the last recheck
 	recheckBudget int
 	resets        int
 	restarts      map[[2]handler]bool // see newRestart
@@ -86,8 +86,8 @@ func (x *walk) back(depth int) {
 	}
 }
 
-// arrive resets the world and replays the path if they differ.
-func (x *walk) arrive(ctx context.Context) error {
+// syncWorld resets the world and replays the path if they differ.
+func (x *walk) syncWorld(ctx context.Context) error {
 	if !x.dirty {
 		return nil
 	}
@@ -116,7 +116,7 @@ func (x *walk) do(ctx context.Context, s step) ([]*node.Event, error) {
 	if err := context.Cause(ctx); err != nil {
 		return nil, err
 	}
-	if err := x.arrive(ctx); err != nil {
+	if err := x.syncWorld(ctx); err != nil {
 		return nil, err
 	}
 	begun := len(x.world.Events())
@@ -143,7 +143,7 @@ func (x *walk) execute(s *step) (*node.Event, error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, id := range s.parcel {
+	for _, id := range s.batch {
 		if e.Broken != nil {
 			break // the receiver is down
 		}
@@ -181,8 +181,8 @@ func (x *walk) length() int {
 	return x.events[len(x.events)-1].Index + 1 - x.begun
 }
 
-// place returns the path index of the step that contains an event, or -1 for the prefix.
-func (x *walk) place(event int) int {
+// stepIndex returns the path index of the step that contains an event, or -1 for the prefix.
+func (x *walk) stepIndex(event int) int {
 	if event < x.begun {
 		return -1
 	}
@@ -198,7 +198,7 @@ func (x *walk) steps() []step {
 		kind := node.Deliver
 		if it.Timer {
 			kind = node.Fire
-			if most := s.mostFires(it); most >= 0 && x.fired(it) >= most {
+			if limit := s.maxFirings(it); limit >= 0 && x.fired(it) >= limit {
 				continue
 			}
 		}
@@ -213,8 +213,8 @@ func (x *walk) steps() []step {
 			list = append(list, e)
 		}
 	}
-	list = x.network(list, node.Drop, s.Drops)
-	return x.network(list, node.Duplicate, s.Duplicates)
+	list = x.networkFaults(list, node.Drop, s.Drops)
+	return x.networkFaults(list, node.Duplicate, s.Duplicates)
 }
 
 // fired counts the firings on the path of timers with this node and type.
@@ -228,20 +228,20 @@ func (x *walk) fired(it *node.Item) int {
 	return n
 }
 
-// network appends a drop or duplicate step for each pending message, unless the path has used up
-// the limit.
-func (x *walk) network(list []step, kind node.Kind, most int) []step {
-	if most == 0 {
+// networkFaults appends a drop or duplicate step for each pending message, unless the path has used
+// up the limit.
+func (x *walk) networkFaults(list []step, kind node.Kind, limit int) []step {
+	if limit == 0 {
 		return list
 	}
 	times := map[node.ID]int{}
 	for i := range x.path {
 		if p := &x.path[i]; p.action.Kind == kind && p.external < 0 {
-			most--
+			limit--
 			times[p.item.ID]++
 		}
 	}
-	if most <= 0 {
+	if limit <= 0 {
 		return list
 	}
 	for _, it := range x.world.Pending() {

@@ -64,7 +64,7 @@ func (c *Coverage) Expect(key string, met bool, problem func() string) {
 	c.Require(advisory+key, met, problem)
 }
 
-// AllWarnings returns Warnings and the unmet expectations. Gaps supersede the latter.
+// AllWarnings returns Warnings and, if there are no gaps, the unmet expectations.
 func (c *Coverage) AllWarnings() []string {
 	list := slices.Sorted(maps.Keys(c.Warnings))
 	if len(c.Gaps()) > 0 {
@@ -82,7 +82,7 @@ func (c *Coverage) RequireTimer(name string) {
 	})
 }
 
-// RequireCommand requires that some execution has a command of a type that its node accepts.
+// RequireCommand requires that a node accepts a command of this type in some execution.
 func (c *Coverage) RequireCommand(name string, problem func() string) {
 	c.Require("command "+name, false, problem)
 }

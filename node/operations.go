@@ -36,7 +36,7 @@ func (w *World) checkOperation(e *Event, reported history.Event) error {
 	case op.Outcome == history.Unknown, e.Violation != nil:
 		return nil
 	case model == register && op.F == history.Write && op.Outcome == history.OK:
-		return nil // it was allowed to take effect while it was open
+		return nil // a completed write cannot break linearizability: it could already take effect while open
 	}
 	ok, err := model.Linearizable(w.Operations(), op.Key)
 	if err == nil && !ok {

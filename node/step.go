@@ -10,22 +10,22 @@ import (
 )
 
 // step runs one step of a node and applies its Effect.
-func (w *World) step(e *Event, answer func() Effect) {
+func (w *World) step(e *Event, handler func() Effect) {
 	if seeded, ok := w.nodes[e.Node].(Seeded); ok {
 		seeded.Seed(Combine(cmp.Or(e.Seed, w.seeds[e.Node]), uint64(e.ID)))
 	}
 	if clocked, ok := w.nodes[e.Node].(Clocked); ok {
 		clocked.SetClock(w.clock(e))
 	}
-	effect := w.answer(e, answer)
+	effect := w.callHandler(e, handler)
 	w.record(e, &effect)
 	if effect.Broken != nil {
 		e.Broken, w.broken[e.Node], w.status[e.Node] = effect.Broken, effect.Broken, Down
-		w.forget(e, func(it *Item) bool { return it.Timer && it.To == e.Node })
+		w.removeItems(e, func(it *Item) bool { return it.Timer && it.To == e.Node })
 		return
 	}
 	for _, kind := range effect.Clear {
-		w.forget(e, func(it *Item) bool { return it.Timer && it.To == e.Node && it.Type == kind })
+		w.removeItems(e, func(it *Item) bool { return it.Timer && it.To == e.Node && it.Type == kind })
 	}
 	e.Timers = effect.Set
 	for _, t := range effect.Set {
@@ -61,7 +61,7 @@ func (w *World) step(e *Event, answer func() Effect) {
 	e.Digest = w.digest(e.Node)
 }
 
-// record keeps what a node reports about its step.
+// record copies a step's notes, operations and errors to the event and the world.
 func (w *World) record(e *Event, effect *Effect) {
 	e.Notes, e.Ops, e.rejected = effect.Notes, effect.Ops, effect.Rejected
 	e.Violation = cmp.Or(e.Violation, effect.Violation)
@@ -142,8 +142,8 @@ func keyOfBody(body any) Key {
 // Keys returns the item's key with its defaults filled in.
 func (it *Item) Keys() Key { return keyOf(it.Key, it.Body) }
 
-// answer calls a node's handler and converts a panic to a violation.
-func (w *World) answer(e *Event, ask func() Effect) (effect Effect) {
+// callHandler calls a node's handler and converts a panic to a violation.
+func (w *World) callHandler(e *Event, handler func() Effect) (effect Effect) {
 	defer func() {
 		if p := recover(); p != nil {
 			text := fmt.Sprint(p)
@@ -154,7 +154,7 @@ func (w *World) answer(e *Event, ask func() Effect) (effect Effect) {
 			}
 		}
 	}()
-	return ask()
+	return handler()
 }
 
 var number = regexp.MustCompile(`0x[0-9a-fA-F]+|[0-9]+`)

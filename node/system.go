@@ -108,7 +108,7 @@ type Oracle interface {
 type Causal interface {
 	Oracle
 	// Causal reports whether that holds for executions with the given external events.
-	Causal(outside []Action) bool
+	Causal(externals []Action) bool
 }
 
 // Violation reports a violated invariant.
@@ -119,7 +119,7 @@ type Violation struct {
 	Nodes       []int  `json:"nodes,omitempty"` // the nodes whose states show the violation
 }
 
-// Summary returns the first line of the text, which may go on with the output of a process.
+// Summary returns the first line of the text. Later lines may hold the output of a process.
 func (v Violation) Summary() string {
 	line, _, _ := strings.Cut(v.Text, "\n")
 	return line

@@ -78,7 +78,8 @@ func (w *World) Memo(i int) *any {
 	return &w.view.Nodes[i].memo
 }
 
-// needsPast notes that a checker has read something that a cached state does not have.
+// needsPast fails a cached search if a checker calls a method that reads the execution's history,
+// which cached states do not have.
 func (w *World) needsPast(method string) {
 	if w.view != nil {
 		w.Fail(fmt.Errorf("a checker calls World.%s", method))
@@ -94,7 +95,7 @@ type View struct {
 	world     *World
 	externals []Action
 	stateless []Reducible
-	initial   deepkey.Key  // of their memory
+	initial   deepkey.Key  // of the memory of the stateless checkers
 	memories  [][]Forkable // the distinct states of the other checkers
 	numbers   map[deepkey.Key]int
 }
@@ -143,7 +144,7 @@ func (v *View) statelessKey() deepkey.Key {
 	return key
 }
 
-// Unchanged returns an error if a checker that claims to be stateless has remembered something.
+// Unchanged returns an error if a checker that claims to be stateless has changed its state.
 func (v *View) Unchanged() error {
 	if v.statelessKey() != v.initial {
 		return errors.New("a checker remembers earlier events, but is not node.Forkable")

@@ -42,7 +42,7 @@ type World struct {
 	timed     bool
 	now       time.Duration // if timed
 	local     bool          // see NewLocalWorld
-	view      *View         // that owns the world, or nil
+	view      *View         // the View that owns the world, or nil
 	streaming bool
 	timers    [][]*Item // by node, if streaming
 	discarded int       // events, if streaming
@@ -51,7 +51,7 @@ type World struct {
 // Status is the lifecycle state of a node.
 type Status int
 
-// The states of a node.
+// The statuses of a node.
 const (
 	New Status = iota // it has not started
 	Up
@@ -192,9 +192,9 @@ func (w *World) IsCut(from, to int) bool { return w.cut[from*len(w.nodes)+to] }
 // Enabled appends the items that can be delivered or fired now to list, oldest first.
 func (w *World) Enabled(list []*Item) []*Item {
 	n := len(w.nodes)
-	var waits []bool
+	var linkBusy []bool
 	if w.System.Order == FIFO {
-		waits = make([]bool, n*n) // an older message of the link is pending
+		linkBusy = make([]bool, n*n) // an older message of the link is pending
 	}
 	for _, it := range w.pending {
 		if it.Timer {
@@ -204,11 +204,11 @@ func (w *World) Enabled(list []*Item) []*Item {
 			continue
 		}
 		link := it.From*n + it.To
-		if waits != nil {
-			if waits[link] {
+		if linkBusy != nil {
+			if linkBusy[link] {
 				continue
 			}
-			waits[link] = true
+			linkBusy[link] = true
 		}
 		if w.status[it.To] == Up && !w.cut[link] {
 			list = append(list, it)
@@ -334,7 +334,7 @@ func (w *World) prepare(a Action) (*Event, func() Effect, error) {
 	case Crash:
 		w.status[a.Node] = Down
 		e.Node = a.Node
-		w.forget(e, func(it *Item) bool { return it.Timer && it.To == a.Node })
+		w.removeItems(e, func(it *Item) bool { return it.Timer && it.To == a.Node })
 	case Restart:
 		w.status[a.Node], w.broken[a.Node] = Up, nil
 		w.history.Restart(w.System.Nodes[a.Node])
@@ -401,10 +401,10 @@ func (w *World) prepareItem(e *Event) (*Event, func() Effect, error) {
 	case Duplicate:
 		w.times[it.ID]++
 		e.ID = a.Name(w.times[it.ID])
-		made := *it
-		made.ID, made.Cause = e.ID, w.nextIndex()
-		w.insert(&made, slices.Index(w.pending, it)+1)
-		e.Sent = []*Item{&made}
+		copied := *it
+		copied.ID, copied.Cause = e.ID, w.nextIndex()
+		w.insert(&copied, slices.Index(w.pending, it)+1)
+		e.Sent = []*Item{&copied}
 	case Change:
 		if w.System.Decode == nil {
 			return nil, nil, fmt.Errorf("%s does not support editing messages", w.System.Name)
@@ -414,15 +414,15 @@ func (w *World) prepareItem(e *Event) (*Event, func() Effect, error) {
 			return nil, nil, fmt.Errorf("change %s: %w", it.Type, err)
 		}
 		e.ID = a.Name(0)
-		made := *it
-		made.ID, made.Body, made.Key, made.Cause = e.ID, body, Key{}, w.nextIndex()
+		copied := *it
+		copied.ID, copied.Body, copied.Key, copied.Cause = e.ID, body, Key{}, w.nextIndex()
 		at := slices.Index(w.pending, it)
 		w.remove(it)
-		w.insert(&made, at)
+		w.insert(&copied, at)
 		if it.Timer {
-			e.Gone, e.Set = []*Item{it}, []*Item{&made}
+			e.Gone, e.Set = []*Item{it}, []*Item{&copied}
 		} else {
-			e.Sent = []*Item{&made}
+			e.Sent = []*Item{&copied}
 		}
 	}
 	return e, step, nil
@@ -444,8 +444,8 @@ func (e *GoneError) Error() string {
 	return fmt.Sprintf("%v: no message or timer %v is pending", e.Action.Kind, e.Action.Item)
 }
 
-// forget removes the selected pending items and records them in e.Gone.
-func (w *World) forget(e *Event, gone func(*Item) bool) {
+// removeItems removes the selected pending items and records them in e.Gone.
+func (w *World) removeItems(e *Event, gone func(*Item) bool) {
 	list := w.listOf(e.Node)
 	*list = slices.DeleteFunc(*list, func(it *Item) bool {
 		if !gone(it) {

@@ -61,7 +61,7 @@ func (c *Campaign) runAll(ctx context.Context, first int, shard *Shard) (*Result
 		return nil, err
 	}
 	own, cancel := context.WithCancel(ctx)
-	l := &lab{Campaign: c, plan: plan, result: newResult(), stop: cancel, outcomes: make(chan outcome)}
+	l := &campaignRun{Campaign: c, plan: plan, result: newResult(), stop: cancel, outcomes: make(chan outcome)}
 	l.first, l.shard = first, shard
 	begin := first
 	if c.Plan.Guide > 0 {
@@ -81,7 +81,7 @@ func (c *Campaign) runAll(ctx context.Context, first int, shard *Shard) (*Result
 		for next, ok := waiting[begin]; ok && !l.ended; next, ok = waiting[begin] {
 			delete(waiting, begin)
 			if l.learn(next); begin >= first {
-				l.take(next)
+				l.merge(next)
 			}
 			begin++
 		}
@@ -118,8 +118,8 @@ func (c *Campaign) checkCoverage(r *Result) {
 	}
 }
 
-// lab is the state of a running campaign.
-type lab struct {
+// campaignRun is the state of a running campaign.
+type campaignRun struct {
 	*Campaign
 	plan     *compiled
 	first    int          // the number of the first run
@@ -137,7 +137,7 @@ type lab struct {
 }
 
 // worlds returns the number of concurrent executions.
-func (l *lab) worlds() int {
+func (l *campaignRun) worlds() int {
 	n := l.System.Parallelism()
 	if l.Runs > 0 {
 		n = min(n, l.Runs)
@@ -146,7 +146,7 @@ func (l *lab) worlds() int {
 }
 
 // work executes runs until the campaign ends.
-func (l *lab) work(ctx context.Context) {
+func (l *campaignRun) work(ctx context.Context) {
 	for {
 		j := job{run: l.first + int(l.next.Add(1)-1)}
 		if l.jobs != nil {
@@ -168,7 +168,7 @@ func (l *lab) work(ctx context.Context) {
 }
 
 // stopped reports whether Stop is closed.
-func (l *lab) stopped() bool {
+func (l *campaignRun) stopped() bool {
 	select {
 	case <-l.Stop:
 		return true
@@ -177,8 +177,8 @@ func (l *lab) stopped() bool {
 	}
 }
 
-// take adds the outcome of the next run to the result.
-func (l *lab) take(o outcome) {
+// merge adds the outcome of the next run to the result.
+func (l *campaignRun) merge(o outcome) {
 	if o.err != nil {
 		l.end(o.err)
 		return
@@ -236,7 +236,7 @@ func DefaultMinEvents(s *node.System, p Plan) int {
 	return 1_000_000
 }
 
-func (l *lab) end(err error) {
+func (l *campaignRun) end(err error) {
 	l.ended, l.err = true, err
 	l.stop()
 }

@@ -192,10 +192,10 @@ func TestParts(t *testing.T) {
 			Waits: []Wait{{For: "a.Answered >= 3"}, {After: 5, For: Quiescence}},
 		}
 		p.Run(w, Random(9, seed))
-		first, outside, ticks := -1, 0, 0
+		first, external, ticks := -1, 0, 0
 		for _, e := range w.Events()[len(s.Setup):] {
 			if e.Kind.External() {
-				outside++
+				external++
 				if first < 0 {
 					first = e.Index
 				}
@@ -210,8 +210,8 @@ func TestParts(t *testing.T) {
 		if first >= 0 && !answered(t, s, w.Events()[:first], 3) {
 			t.Errorf("seed %d: event %d comes from outside too early", seed, first)
 		}
-		if outside > 3*p.Externals {
-			t.Errorf("seed %d: %d events from outside", seed, outside)
+		if external > 3*p.Externals {
+			t.Errorf("seed %d: %d events from outside", seed, external)
 		}
 	}
 }

@@ -15,8 +15,8 @@ import (
 // machine.
 const unit = 1e9
 
-// largest bounds a weight, so that sums of many do not overflow.
-const largest = 1e6
+// maxWeight bounds a weight, so that sums of many do not overflow.
+const maxWeight = 1e6
 
 // maxEvents bounds the length of a run, whose events are all kept in memory.
 const maxEvents = 100_000_000
@@ -26,7 +26,7 @@ func scaled(weight float64) uint64 {
 	if weight <= 0 {
 		return 0
 	}
-	return max(1, uint64(math.Round(min(weight, largest)*unit)))
+	return max(1, uint64(math.Round(min(weight, maxWeight)*unit)))
 }
 
 // compiled is a plan resolved against a system for fast lookup.
@@ -48,7 +48,7 @@ type command struct {
 	*Command
 	weight   uint64
 	nodes    []int
-	variable bool // its body has a $
+	variable bool // its body contains a $ variable
 }
 
 // compile checks a plan against a system. The error is a *FieldError.
@@ -104,7 +104,7 @@ func (p *Plan) compile(s *node.System) (*compiled, error) {
 	return c, nil
 }
 
-// weightOf is the weight of a timer.
+// weightOf returns the weight of a timer type.
 func (c *compiled) weightOf(kind string) uint64 {
 	if len(c.timers) > 0 {
 		if own, ok := c.timers[kind]; ok {
@@ -169,15 +169,15 @@ func (p *Plan) check() error {
 
 // checkWeights reports the first invalid weight.
 func checkWeights(weights map[string]float64) error {
-	var wrong []string
+	var invalid []string
 	for name, weight := range weights {
-		if !(weight >= 0 && weight <= largest) {
-			wrong = append(wrong, name)
+		if !(weight >= 0 && weight <= maxWeight) {
+			invalid = append(invalid, name)
 		}
 	}
-	if len(wrong) == 0 {
+	if len(invalid) == 0 {
 		return nil
 	}
-	name := slices.Min(wrong)
-	return &FieldError{name, fmt.Sprintf("invalid weight %v: expected 0 to %v", weights[name], largest)}
+	name := slices.Min(invalid)
+	return &FieldError{name, fmt.Sprintf("invalid weight %v: expected 0 to %v", weights[name], maxWeight)}
 }

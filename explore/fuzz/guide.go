@@ -83,7 +83,7 @@ type job struct {
 }
 
 // learn adds a run to the corpus and schedules the run that comes guideLag later.
-func (l *lab) learn(o outcome) {
+func (l *campaignRun) learn(o outcome) {
 	block := l.Plan.Guide
 	if block == 0 {
 		return

@@ -23,25 +23,25 @@ type Plan struct {
 	// and repeat, with no external events. 0 means never.
 	Fair int `json:"fair,omitempty"`
 
-	Timer  float64            `json:"timer,omitempty"`  // of each timer
+	Timer  float64            `json:"timer,omitempty"`  // the weight of each timer
 	Timers map[string]float64 `json:"timers,omitempty"` // per timer type, overriding Timer
 	// Skew bounds how many more timers a node fires than any other node with an enabled timer; 0
 	// means no bound.
 	Skew int `json:"skew,omitempty"`
 
-	Drop      float64 `json:"drop,omitempty"`      // of each message that can be delivered
+	Drop      float64 `json:"drop,omitempty"`      // the weight per deliverable message
 	Duplicate float64 `json:"duplicate,omitempty"` // likewise
 
-	Crash   float64 `json:"crash,omitempty"`   // of each node that is up
-	Restart float64 `json:"restart,omitempty"` // of each node that is down
+	Crash   float64 `json:"crash,omitempty"`   // per node that is up
+	Restart float64 `json:"restart,omitempty"` // per node that is down
 	Lose    float64 `json:"lose,omitempty"`    // the probability that a restart loses stable storage, 0 to 1
 
-	Cut       float64 `json:"cut,omitempty"`       // of cutting one link that is not cut, in one direction
-	Heal      float64 `json:"heal,omitempty"`      // of healing one link that is cut
-	Partition float64 `json:"partition,omitempty"` // of cutting all links between two groups of nodes, which counts once
-	Reunite   float64 `json:"reunite,omitempty"`   // of healing all links that are cut, which counts once
+	Cut       float64 `json:"cut,omitempty"`       // the weight of cutting one intact link, in one direction
+	Heal      float64 `json:"heal,omitempty"`      // the weight of healing one cut link
+	Partition float64 `json:"partition,omitempty"` // the weight of cutting all links between two groups; one external event
+	Reunite   float64 `json:"reunite,omitempty"`   // the weight of healing all links; one external event
 
-	Command  float64   `json:"command,omitempty"` // of all commands together
+	Command  float64   `json:"command,omitempty"` // the total weight of all commands
 	Commands []Command `json:"commands,omitempty"`
 
 	// Waits are barriers, passed in order, that delay external events.

@@ -33,16 +33,16 @@ func Read(file []byte) (Plan, error) {
 	file = textfile.Decode(file)
 	r := reader{text: file, in: json.NewDecoder(bytes.NewReader(file)), fields: map[string]int64{}}
 	if problem := (jsonfile.Rules{Version: 1}).Check(file); problem != nil {
-		return Plan{}, r.wrong(int64(problem.Offset), problem.Text)
+		return Plan{}, r.errorAt(int64(problem.Offset), problem.Text)
 	}
 	var p Plan
 	err := r.object("", reflect.ValueOf(&p).Elem())
 	if err == nil && len(bytes.TrimSpace(file[r.in.InputOffset():])) > 0 {
-		err = r.wrong(r.here(), "unexpected text after the plan")
+		err = r.errorAt(r.here(), "unexpected text after the plan")
 	}
 	var field *FieldError
 	if err == nil && errors.As(p.check(), &field) {
-		err = r.wrong(r.fields[field.Field], field.Field+": "+field.Problem)
+		err = r.errorAt(r.fields[field.Field], field.Field+": "+field.Problem)
 	}
 	if err != nil {
 		return Plan{}, err
@@ -66,8 +66,8 @@ func (r *reader) here() int64 {
 	return at
 }
 
-// wrong returns an error at a file offset.
-func (r *reader) wrong(at int64, problem string) error {
+// errorAt returns an error at a file offset.
+func (r *reader) errorAt(at int64, problem string) error {
 	at = min(at, int64(len(r.text)))
 	before := r.text[:at]
 	begin := bytes.LastIndexByte(before, '\n') + 1
@@ -81,11 +81,11 @@ func (r *reader) failed(at int64, err error) error {
 	var kind *json.UnmarshalTypeError
 	switch {
 	case errors.As(err, &syntax):
-		return r.wrong(max(0, r.in.InputOffset(), syntax.Offset-1), "invalid JSON: "+syntax.Error())
+		return r.errorAt(max(0, r.in.InputOffset(), syntax.Offset-1), "invalid JSON: "+syntax.Error())
 	case errors.As(err, &kind):
-		return r.wrong(at, fmt.Sprintf("unexpected %s: expected %s", kind.Value, nameOf(kind.Type)))
+		return r.errorAt(at, fmt.Sprintf("unexpected %s: expected %s", kind.Value, nameOf(kind.Type)))
 	}
-	return r.wrong(int64(len(bytes.TrimRight(r.text, " \t\r\n"))), "unexpected end of file")
+	return r.errorAt(int64(len(bytes.TrimRight(r.text, " \t\r\n"))), "unexpected end of file")
 }
 
 // nameOf describes the JSON type that a field expects.
@@ -113,7 +113,7 @@ func (r *reader) open(want json.Delim, what string) error {
 		return r.failed(at, err)
 	}
 	if token != want {
-		return r.wrong(at, what+" is expected")
+		return r.errorAt(at, what+" is expected")
 	}
 	return nil
 }
@@ -132,7 +132,7 @@ func (r *reader) object(path string, into reflect.Value) error {
 		}
 		i := slices.Index(names, key.(string))
 		if i < 0 {
-			return r.wrong(at, fmt.Sprintf("unknown field %q; the fields are %s", key, strings.Join(names, ", ")))
+			return r.errorAt(at, fmt.Sprintf("unknown field %q; the fields are %s", key, strings.Join(names, ", ")))
 		}
 		if err := r.value(path+names[i], into.Field(i)); err != nil {
 			return err
@@ -145,7 +145,7 @@ func (r *reader) object(path string, into reflect.Value) error {
 func (r *reader) value(path string, into reflect.Value) error {
 	at := r.here()
 	if _, twice := r.fields[path]; twice {
-		return r.wrong(at, path+" is set twice")
+		return r.errorAt(at, path+" is set twice")
 	}
 	r.fields[path] = at
 	if into.Kind() == reflect.Slice && into.Type().Elem().Kind() == reflect.Struct {

@@ -3,6 +3,7 @@ package fuzz
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"molly/node"
 	"molly/node/trace"
@@ -13,14 +14,14 @@ type Result struct {
 	Runs   int
 	Events int
 	Ended  Ending
-	Did    map[node.Kind]int // how many events of each kind
+	Did    map[node.Kind]int // event counts by kind
 	// Shapes counts the distinct node state shapes (states with their values abstracted), and
 	// LastShape is the last run that found a new one.
 	Shapes, LastShape int
 	// Broken counts the runs in which a node stopped responding without a panic, and FirstBroken is
 	// the first of them.
 	Broken, FirstBroken int
-	WhyBroken           string // in the first of them
+	WhyBroken           string // the reason in that run
 	// Violations are the distinct violations, in the order found.
 	Violations []*Violation
 	// Coverage is what the runs exercised.
@@ -68,8 +69,8 @@ type Violation struct {
 	Count          int // in how many runs
 	First          int // the first of them
 	Run            int // the run whose trace is kept: the first shortest one, preferring exact replays
-	Events         int // of Run, its setup included
-	Externals      int // how many of these are external
+	Events         int // the length of Run, including the setup
+	Externals      int // the external events among them
 	Trace          *trace.Trace
 	// Differs is where a replay of the trace diverged from the run, or nil.
 	Differs *trace.Difference
@@ -79,7 +80,7 @@ func newResult() *Result {
 	return &Result{Did: map[node.Kind]int{}, Coverage: node.NewCoverage(), shapes: map[uint64]int{}}
 }
 
-// find is the violation of a fingerprint, or nil.
+// find returns the violation with a fingerprint, or nil.
 func (r *Result) find(fingerprint string) *Violation {
 	for _, v := range r.Violations {
 		if v.Fingerprint == fingerprint {
@@ -154,12 +155,8 @@ func (v *Violation) better(best *Violation) bool {
 
 // Deterministic reports whether every replay matched its run exactly.
 func (r *Result) Deterministic() bool {
-	for _, v := range r.Violations {
-		if v.Differs != nil {
-			return false
-		}
-	}
-	return r.Nondeterminism == nil
+	differs := func(v *Violation) bool { return v.Differs != nil }
+	return r.Nondeterminism == nil && !slices.ContainsFunc(r.Violations, differs)
 }
 
 // seedOf formats the seed of a run for a trace header.

@@ -28,11 +28,11 @@ type outcome struct {
 // kindCount bounds the kinds of actions.
 const kindCount = int(node.Stabilize) + 1
 
-// breath is the number of events between cancellation checks.
-const breath = 64
+// cancelInterval is the number of events between cancellation checks.
+const cancelInterval = 64
 
-// run makes one execution.
-func (l *lab) run(ctx context.Context, j job) outcome {
+// run executes one run.
+func (l *campaignRun) run(ctx context.Context, j job) outcome {
 	run, o := j.run, outcome{run: j.run}
 	j.seed = cmp.Or(j.seed, node.Combine(l.Seed, uint64(run)))
 	w, err := node.BeginSeeded(l.System, j.seed)
@@ -41,7 +41,7 @@ func (l *lab) run(ctx context.Context, j job) outcome {
 		return o
 	}
 	defer w.Close()
-	seen := newSight(w)
+	seen := newShapeSampler(w)
 	k := l.plan.walker(w, Random(l.Seed, run))
 	if run < fullRuns {
 		k.events = l.Plan.Events
@@ -55,10 +55,10 @@ func (l *lab) run(ctx context.Context, j job) outcome {
 		if signatures != nil {
 			signatures.observe(k)
 		}
-		if n%sampled == 0 {
+		if n%sampleInterval == 0 {
 			seen.last()
 		}
-		if n%breath == 0 && ctx.Err() != nil {
+		if n%cancelInterval == 0 && ctx.Err() != nil {
 			o.ended = true
 			return o
 		}
@@ -67,7 +67,7 @@ func (l *lab) run(ctx context.Context, j job) outcome {
 		o.discoveries = signatures.finish(w, j.seed)
 	}
 	if run < l.first {
-		return o // it only guides the runs of a shard
+		return o // this run only feeds the corpus of a later shard
 	}
 	k.finish()
 	seen.all()
@@ -86,7 +86,7 @@ func (l *lab) run(ctx context.Context, j job) outcome {
 }
 
 // audit re-executes a sample of the runs, and requires a moving clock if the nodes read it.
-func (l *lab) audit(ctx context.Context, w *node.World, o *outcome) {
+func (l *campaignRun) audit(ctx context.Context, w *node.World, o *outcome) {
 	readClock, moved := w.ReadClock(), w.Now() > 0
 	restarts := o.did[node.Restart] > 0 && w.HasProcesses()
 	if o.run < recheckFirst || o.run%recheckInterval == 0 || restarts && o.run < restartFirst {
@@ -144,7 +144,7 @@ func (o *outcome) count(w *node.World) {
 
 // examine returns an execution's violation, and replays it if its trace may be kept. It closes the
 // world.
-func (l *lab) examine(w *node.World, run int) *Violation {
+func (l *campaignRun) examine(w *node.World, run int) *Violation {
 	v := &Violation{Violation: *w.Violation(), Run: run, Events: len(w.Events())}
 	for _, e := range w.Events() {
 		if e.Kind.External() {
@@ -163,8 +163,7 @@ func (l *lab) examine(w *node.World, run int) *Violation {
 	if again != nil {
 		again.Close()
 	}
-	var differs *trace.Difference
-	if errors.As(err, &differs) {
+	if differs, ok := errors.AsType[*trace.Difference](err); ok {
 		v.Differs = differs
 	} else if err != nil {
 		v.Differs = &trace.Difference{What: err.Error()}
@@ -173,7 +172,7 @@ func (l *lab) examine(w *node.World, run int) *Violation {
 }
 
 // keeps reports whether a violation's trace might be kept. A false positive is harmless.
-func (l *lab) keeps(v *Violation) bool {
+func (l *campaignRun) keeps(v *Violation) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	best := l.result.find(v.Fingerprint)

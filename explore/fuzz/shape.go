@@ -6,35 +6,37 @@ import (
 	"molly/node"
 )
 
-// sampled is the number of events between samples of a node's state shape. Sampling every event
-// would cost more than executing it.
-const sampled = 32
+// sampleInterval is the number of events between samples of a node's abstract state. Sampling every
+// event would cost more than executing it.
+const sampleInterval = 32
 
-// sight collects the state shapes seen in an execution.
-type sight struct {
+// shapeSampler collects the abstract node states (shapes) seen in an execution.
+type shapeSampler struct {
 	world *node.World
 	seen  map[uint64]bool
 	list  []uint64
 }
 
-func newSight(w *node.World) *sight { return &sight{world: w, seen: map[uint64]bool{}} }
+func newShapeSampler(w *node.World) *shapeSampler {
+	return &shapeSampler{world: w, seen: map[uint64]bool{}}
+}
 
 // last samples the node that took the last step.
-func (s *sight) last() {
+func (s *shapeSampler) last() {
 	events := s.world.Events()
 	if n := events[len(events)-1].Node; n >= 0 {
-		s.look(n)
+		s.sample(n)
 	}
 }
 
 // all samples every node.
-func (s *sight) all() {
+func (s *shapeSampler) all() {
 	for i := range s.world.System.Nodes {
-		s.look(i)
+		s.sample(i)
 	}
 }
 
-func (s *sight) look(i int) {
+func (s *shapeSampler) sample(i int) {
 	if s.world.Status(i) != node.Up {
 		return
 	}
@@ -77,7 +79,7 @@ const (
 	markString
 )
 
-// next is the next byte that is no space, or 0 at the end.
+// next skips white space and returns the next byte, or 0 at the end.
 func (s *shaper) next() byte {
 	for s.at < len(s.text) {
 		switch c := s.text[s.at]; c {
@@ -138,7 +140,7 @@ func (s *shaper) parts(end byte, mark uint64) uint64 {
 	return h
 }
 
-// string reads a string, without its digits.
+// string reads a string and hashes it without its digits.
 func (s *shaper) string() uint64 {
 	h := uint64(markString)
 	for s.at++; s.at < len(s.text) && s.text[s.at] != '"'; s.at++ {
@@ -154,7 +156,7 @@ func (s *shaper) string() uint64 {
 	return h
 }
 
-// number reads a number.
+// number reads a number and returns the tag for its sign.
 func (s *shaper) number() uint64 {
 	mark := uint64(markZero)
 	for negative := false; s.at < len(s.text); s.at++ {

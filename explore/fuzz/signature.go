@@ -9,13 +9,13 @@ import (
 )
 
 // observer computes the signatures of a run's transitions. A signature consists of the type of the
-// event, the types of the messages sent, the fields of the node that rose, fell or changed, and
-// the number of pending timers, which tells how much can still happen.
+// event, the types of the messages sent, the node's fields that rose, fell or changed, and the
+// number of pending timers, which indicates how much activity remains.
 type observer struct {
 	fields      []map[uint64]float64 // by node, and then by the hash of the field's path
 	seen        map[uint64]bool
 	discoveries []discovery
-	lengths     []int // of their prefixes
+	lengths     []int // the length of each discovery's prefix
 }
 
 // maxFieldDepth bounds how far nested structs and pointers are followed.
@@ -31,7 +31,7 @@ func newObserver(w *node.World) *observer {
 	return o
 }
 
-// observe looks at the latest event.
+// observe computes the signature of the latest event.
 func (o *observer) observe(k *Walker) {
 	events := k.world.Events()
 	e := events[len(events)-1]

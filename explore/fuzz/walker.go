@@ -23,12 +23,12 @@ type Walker struct {
 	up, down                  []int    // nodes
 	linked, cut               int      // the numbers of intact and cut links
 
-	waited int              // how many waits are over
-	cache  *predicate.Cache // for the current wait's condition, if any
-	asked  int              // the event count when the condition was last evaluated
+	waited      int              // the number of waits that have ended
+	cache       *predicate.Cache // for the current wait's condition, if any
+	evaluatedAt int              // the event count when the condition was last evaluated
 
-	ticks []int // by node: how many timers it has fired
-	most  int   // the maximum of ticks
+	ticks    []int // by node: how many timers it has fired
+	maxTicks int   // the maximum of ticks
 
 	clock
 	priorities *priorities // nil: uniform scheduling
@@ -87,7 +87,7 @@ func (k *Walker) over() bool {
 // Step performs one action, random or from the fair schedule, and reports whether there was one.
 func (k *Walker) Step() bool {
 	for before := k.world.Events(); k.step(); {
-		if len(k.world.Events()) > len(before) || k.c.pause == 0 { // a pause is no event
+		if len(k.world.Events()) > len(before) || k.c.pause == 0 { // a pause is not an event
 			return true
 		}
 	}
@@ -96,11 +96,11 @@ func (k *Walker) Step() bool {
 
 func (k *Walker) step() bool {
 	k.begin()
-	if fair := k.c.plan.Fair; fair > 0 && k.most >= fair {
+	if fair := k.c.plan.Fair; fair > 0 && k.maxTicks >= fair {
 		return k.fair()
 	}
 	limit := k.c.plan.Externals
-	held := limit > 0 && k.externals >= limit || k.held()
+	held := limit > 0 && k.externals >= limit || k.waiting()
 	if k.priorities != nil {
 		k.messages = k.priorities.filter(k.random, k.messages, k.fired > 0)
 	}
@@ -108,21 +108,21 @@ func (k *Walker) step() bool {
 		k.messages = k.minorities.filter(k.random, k.world, k.messages, k.fired > 0)
 	}
 	if held {
-		return k.choose(k.inside(), 0)
+		return k.choose(k.internalWeight(), 0)
 	}
-	k.recovering = k.c.plan.Idle > 0 && k.idleFaults >= k.c.plan.Idle && k.inside() == 0
-	inside, outside := k.inside(), k.outside()
-	if len(k.world.Pending()) == 0 && !k.wakes() {
+	k.recovering = k.c.plan.Idle > 0 && k.idleFaults >= k.c.plan.Idle && k.internalWeight() == 0
+	internal, external := k.internalWeight(), k.externalWeight()
+	if len(k.world.Pending()) == 0 && !k.canWake() {
 		return false // link changes alone cannot cause another step
 	}
-	return k.choose(inside, outside)
+	return k.choose(internal, external)
 }
 
 // Inside is Step without external events: it delivers, drops or duplicates a message, or fires a
 // timer.
 func (k *Walker) Inside() bool {
 	k.begin()
-	return k.choose(k.inside(), 0)
+	return k.choose(k.internalWeight(), 0)
 }
 
 // begin collects the enabled messages and timers.
@@ -149,7 +149,7 @@ func (k *Walker) begin() {
 	}
 }
 
-// slowest is the oldest timer of the node that has fired fewest.
+// slowest returns the oldest timer of the node that has fired the fewest timers.
 func (k *Walker) slowest() *node.Item {
 	return slices.MinFunc(k.timers, func(a, b *node.Item) int { return k.ticks[a.To] - k.ticks[b.To] })
 }
@@ -157,17 +157,17 @@ func (k *Walker) slowest() *node.Item {
 // message returns the combined weight of delivering, dropping and duplicating one message.
 func (k *Walker) message() uint64 { return unit + k.c.drop + k.c.duplicate }
 
-// inside returns the total weight of the enabled internal events.
-func (k *Walker) inside() uint64 { return uint64(len(k.messages))*k.message() + k.fired }
+// internalWeight returns the total weight of the enabled internal events.
+func (k *Walker) internalWeight() uint64 { return uint64(len(k.messages))*k.message() + k.fired }
 
 // choose performs a weighted random action, and reports whether there was one.
-func (k *Walker) choose(inside, outside uint64) bool {
-	if inside+outside == 0 {
+func (k *Walker) choose(internal, external uint64) bool {
+	if internal+external == 0 {
 		return false
 	}
-	at := k.random.Uint64N(inside + outside)
-	if at >= inside {
-		k.external(at - inside)
+	at := k.random.Uint64N(internal + external)
+	if at >= internal {
+		k.external(at - internal)
 		return true
 	}
 	messages := uint64(len(k.messages)) * k.message()
@@ -189,7 +189,7 @@ func (k *Walker) choose(inside, outside uint64) bool {
 	return true
 }
 
-// fate is what happens to a message.
+// fate maps a weighted random number to delivery, loss or duplication.
 func (k *Walker) fate(at uint64) node.Kind {
 	switch {
 	case at < unit:
@@ -213,7 +213,6 @@ func (k *Walker) fair() bool {
 	return true
 }
 
-// fire fires a timer.
 func (k *Walker) fire(it *node.Item) {
 	k.tick(it.To)
 	k.do(node.Action{Kind: node.Fire, Item: it.ID})
@@ -221,13 +220,13 @@ func (k *Walker) fire(it *node.Item) {
 
 func (k *Walker) tick(i int) {
 	k.ticks[i]++
-	k.most = max(k.most, k.ticks[i])
+	k.maxTicks = max(k.maxTicks, k.ticks[i])
 }
 
-// held reports whether a wait is blocking external events.
-func (k *Walker) held() bool {
+// waiting reports whether a wait is blocking external events.
+func (k *Walker) waiting() bool {
 	for k.waited < len(k.c.waits) && k.externals >= k.c.plan.Waits[k.waited].After {
-		if !k.happened(k.c.waits[k.waited]) {
+		if !k.waitOver(k.c.waits[k.waited]) {
 			return true
 		}
 		k.waited, k.cache = k.waited+1, nil
@@ -235,19 +234,19 @@ func (k *Walker) held() bool {
 	return false
 }
 
-// happened reports whether a wait's condition holds; nil means quiescence.
-func (k *Walker) happened(condition *predicate.Predicate) bool {
+// waitOver reports whether a wait's condition holds; nil means quiescence.
+func (k *Walker) waitOver(condition *predicate.Predicate) bool {
 	if condition == nil {
 		return len(k.messages) == 0
 	}
 	events := k.world.Events()
-	moved := -1 // any may have
+	moved := -1 // any node may have moved
 	if k.cache == nil {
 		k.cache = condition.NewCache()
-	} else if len(events) == k.asked+1 {
-		moved = events[k.asked].Node
+	} else if len(events) == k.evaluatedAt+1 {
+		moved = events[k.evaluatedAt].Node
 	}
-	k.asked = len(events)
+	k.evaluatedAt = len(events)
 	return k.cache.Eval(k.world, moved)
 }
 

@@ -16,7 +16,7 @@ type diagnosis struct {
 	*analysis
 	plan   plan
 	slow   *outcome      // with steps
-	limit  time.Duration // of the cost of a fast run
+	limit  time.Duration // the maximum cost of a fast run
 	cutoff time.Duration // the time by which a fast run is expected to end
 	// The runs that avoid the bug:
 	good    plan

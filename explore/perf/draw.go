@@ -13,7 +13,7 @@ type plan struct {
 	redraw bool // the fork also moves the external events that are still to come
 	// If random is not nil, events outside it get median delays.
 	random map[node.ID]bool
-	// withheld messages and timers stay pending.
+	// withheld messages and timers are never delivered or fired.
 	withheld map[node.ID]bool
 
 	record  bool // keep the steps
@@ -23,7 +23,7 @@ type plan struct {
 // swap holds back the events of a node from the arrival of first until that of second.
 type swap struct{ first, second node.ID }
 
-// The independent random numbers of an event.
+// The purposes of an event's independent random numbers.
 const (
 	drawHandler = iota
 	drawLatency

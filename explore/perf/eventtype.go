@@ -47,8 +47,8 @@ type durations struct{ handler, timer Distribution }
 
 // tally counts the events that descend from one timer type and send one message type.
 type tally struct {
-	origin        *eventType // nil: from no timer
-	sends         *eventType // nil: whatever they send
+	origin        *eventType // nil: not caused by a timer
+	sends         *eventType // nil: any or no message
 	count, latest int
 }
 
@@ -57,7 +57,7 @@ func (t *eventType) occurred(origin *eventType) {
 	t.tally(origin, nil)
 }
 
-// tally counts the latest event, at most once.
+// tally counts the latest event under an origin and a sent type, at most once.
 func (t *eventType) tally(origin, sends *eventType) {
 	for i := range t.tallies {
 		if x := &t.tallies[i]; x.origin == origin && x.sends == sends {

@@ -13,9 +13,9 @@ import (
 type minimization struct {
 	*diagnosis
 	best    plan
-	current *outcome // of best, with steps
+	current *outcome // the outcome of best, with steps
 	budget  int      // the value of Result.Events at which the search stops
-	stopped bool     // the budget ended a phase
+	stopped bool     // the budget ran out during a phase
 }
 
 // minimize removes activity first, which makes the runs of the second phase short, and then

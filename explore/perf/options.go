@@ -33,8 +33,8 @@ type Options struct {
 	// Train is the number of runs that measure handler durations. Training is skipped if Train is
 	// negative or Model.Handlers has the key "*", and the result is then deterministic.
 	Train int
-	Learn int  // runs from which the bound is learned
-	Runs  int  // runs in total, including those
+	Learn int  // the number of runs from which the bound is learned
+	Runs  int  // the total number of runs, including those
 	All   bool // continue after the first anomaly
 
 	// Slowdown sets the bound to a multiple of the 10th percentile. The random network and start

@@ -9,7 +9,7 @@ import (
 
 const (
 	swapDistance = 6    // later events of the node that may overtake an event
-	swapWindow   = 5000 // events of the run in which they are looked for
+	swapWindow   = 5000 // how many events after it are searched for them
 	// swapStretch bounds the gap between the two events, as a multiple of the shorter of their
 	// delays. A message does not race with a timer that fires thousands of round trips later.
 	swapStretch = 50

@@ -22,7 +22,7 @@ const (
 type findings struct {
 	worst, best         *outcome // the worst anomaly and the fastest completed run, or nil
 	worstPlan, bestPlan plan
-	p10, q3             time.Duration // of the cost
+	p10, q3             time.Duration // percentiles of the cost
 	maxNoise            time.Duration
 	truncated           bool // a run reached the event limit within the bound
 	progressed          bool // a run needed more than external events
@@ -33,10 +33,10 @@ type findings struct {
 func (a *analysis) search(source runSource) *findings {
 	a.phase = "search"
 	f, r := &findings{}, a.result
-	var unjudged []*outcome
+	var unclassified []*outcome
 	source(a, func(p plan, o *outcome) bool {
 		a.observe(f, p, o)
-		unjudged = append(unjudged, o)
+		unclassified = append(unclassified, o)
 		// Runs that go on until a limit are expensive, so a hopeless condition ends the search.
 		stop := o.ending == Violation ||
 			f.best == nil && r.Runs >= minRuns && (o.ending != Quiescent || r.Runs >= a.options.Learn)
@@ -44,13 +44,13 @@ func (a *analysis) search(source runSource) *findings {
 			return true
 		}
 		if r.Rule == "" {
-			a.learn(f, unjudged)
+			a.learn(f, unclassified)
 		}
-		for i, o := range unjudged {
-			index := r.Runs - len(unjudged) + i
-			a.judge(f, a.searchPlan(index), o)
+		for i, o := range unclassified {
+			index := r.Runs - len(unclassified) + i
+			a.classify(f, a.searchPlan(index), o)
 		}
-		unjudged = nil
+		unclassified = nil
 		return !stop && (a.options.All || f.worst == nil)
 	})
 	return f
@@ -115,7 +115,7 @@ func (a *analysis) cost(o *outcome) time.Duration {
 
 func (a *analysis) exceedsBound(o *outcome) bool { return a.cost(o) > a.result.Bound }
 
-func (a *analysis) judge(f *findings, p plan, o *outcome) {
+func (a *analysis) classify(f *findings, p plan, o *outcome) {
 	if o.ending != Violation && !o.ending.stuck() && !a.exceedsBound(o) {
 		f.truncated = f.truncated || o.ending == EventLimit
 		return

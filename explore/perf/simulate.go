@@ -28,7 +28,7 @@ type simulator struct {
 // step is an executed event. Its handler ran from Event.At to end.
 type step struct {
 	*node.Event
-	key             node.ID // of its random numbers
+	key             node.ID // identifies the event in random draws
 	kind            *eventType
 	cause, previous int // the step that scheduled it and the node's last step, or -1
 	arrival, end    time.Duration
@@ -53,7 +53,7 @@ type outcome struct {
 // host is the simulator's state of one node.
 type host struct {
 	busyUntil time.Duration
-	noise     time.Duration // of its last step
+	noise     time.Duration // the noise of its last step
 	last      int
 	digest    uint64
 	worked    bool // it was up without having reached the goal
@@ -76,7 +76,7 @@ type simulation struct {
 	sequence   int
 	hosts      []host
 	lastOnLink map[int]linkTail
-	held       []*entry // by the swap
+	held       []*entry // entries held back by the swap
 	incomplete int      // nodes that have not reached the goal
 	uninjected int      // external actions that have not run
 }
@@ -356,8 +356,8 @@ func (s *simulation) holds(i int) bool {
 	return s.incomplete == 0
 }
 
-// survived reports whether the condition holds for another reason than crashes: some node is up,
-// and it is not one to which the goal never applied.
+// survived reports whether the goal holds for a reason other than crashes: no node has crashed, or
+// a node that had to work toward the goal is still up.
 func (s *simulation) survived() bool {
 	crashed := false
 	for i, h := range s.hosts {

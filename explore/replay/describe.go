@@ -52,7 +52,7 @@ func (r *Result) String() string {
 }
 
 // absent describes a recorded violation that did not recur. Only an execution that is unchanged up
-// to the violating step shows that it no longer occurs.
+// to the violating step shows that the violation is fixed.
 func (r *Result) absent(subject string) string {
 	if d := r.Difference; d != nil && r.recorded() != nil && d.N < r.Trace.Violation().N {
 		return fmt.Sprintf("the run diverged at event %d, and %s did not recur in it or in %s under other seeds: %s",
@@ -116,22 +116,22 @@ var matchedBy = map[schedule.Level]string{
 	schedule.Identity: "event ID", schedule.Bytes: "body", schedule.Masked: "masked body", schedule.Type: "type",
 }
 
-// followed says how far the trace could be followed.
+// followed describes how much of the trace could be replayed.
 func (r *Result) followed() string {
 	of := numeral.Count(len(r.Trace.Records), "event")
 	if r.Difference == nil {
 		return fmt.Sprintf("%s, all as recorded", of)
 	}
 	var how []string
-	say := func(n int, what string) {
+	count := func(n int, what string) {
 		if n > 0 {
 			how = append(how, fmt.Sprintf("%d %s", n, what))
 		}
 	}
-	say(r.Exact, "unchanged")
-	say(r.Outside, "external")
+	count(r.Exact, "unchanged")
+	count(r.Outside, "external")
 	for _, level := range schedule.Levels() {
-		say(r.Like[level], "matched by "+matchedBy[level])
+		count(r.Like[level], "matched by "+matchedBy[level])
 	}
 	text := fmt.Sprintf("%d of %s followed", r.Followed(), of)
 	if len(how) > 0 {

@@ -49,8 +49,7 @@ func Read(names []string) []File {
 func read(name string) File {
 	file, err := os.Open(name)
 	if err != nil {
-		var reason *os.PathError
-		if errors.As(err, &reason) {
+		if reason, ok := errors.AsType[*os.PathError](err); ok {
 			err = reason.Err // the name is reported separately
 		}
 		return File{Name: name, Err: err}

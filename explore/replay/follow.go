@@ -36,9 +36,9 @@ func (r *Result) follow(ctx context.Context, s *node.System, names *renames) err
 		}
 		before := len(w.Events())
 		if r.Difference == nil {
-			r.exactly(w, &steps[i], i)
+			r.replayExactly(w, &steps[i], i)
 		} else if m.Do(w, &steps[i]) || names.do(&m, w, steps[i]) {
-			r.level(&steps[i], w.Events()[len(w.Events())-1])
+			r.countMatch(&steps[i], w.Events()[len(w.Events())-1])
 		} else {
 			r.Skipped++
 		}
@@ -53,7 +53,7 @@ func (r *Result) follow(ctx context.Context, s *node.System, names *renames) err
 			r.Violation, r.At = w.Violation(), i
 		}
 		if r.Violation != nil && r.Difference != nil {
-			break // it is another execution, and this is what there is to say of it
+			break // the execution has diverged, so later steps add no information
 		}
 	}
 	if r.Difference != nil {
@@ -86,8 +86,8 @@ func gaps(w *node.World, t *trace.Trace) []string {
 	return list
 }
 
-// exactly replays a step as recorded, and sets r.Difference if it diverges.
-func (r *Result) exactly(w *node.World, s *schedule.Step, i int) {
+// replayExactly replays a step as recorded, and sets r.Difference if it diverges.
+func (r *Result) replayExactly(w *node.World, s *schedule.Step, i int) {
 	e, err := w.Do(s.Action)
 	switch {
 	case err != nil:
@@ -97,7 +97,7 @@ func (r *Result) exactly(w *node.World, s *schedule.Step, i int) {
 		if r.Difference = r.Trace.Compare(w.System.Nodes, e); r.Difference == nil {
 			r.Exact++
 		} else {
-			r.level(s, e)
+			r.countMatch(s, e)
 		}
 	}
 }

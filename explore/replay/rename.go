@@ -12,7 +12,7 @@ import (
 	"molly/node/trace"
 )
 
-// renames finds message and timer types that took the place of recorded ones.
+// renames guesses which message and timer types were renamed since a trace was recorded.
 type renames struct {
 	recorded map[string]bool   // the types in the trace
 	guessed  map[string]string // the new type, by recorded type
@@ -30,7 +30,8 @@ func newRenames(t *trace.Trace, apply bool) *renames {
 	return n
 }
 
-// learn pairs, in order, the items that an event no longer creates with those of unknown types.
+// learn pairs, in order, the recorded items that an event no longer creates with new items of
+// unrecorded types.
 func (n *renames) learn(was []trace.Made, now []*node.Item) {
 	fresh := slices.DeleteFunc(slices.Clone(now), func(it *node.Item) bool { return n.recorded[it.Type] })
 	for _, made := range was {
@@ -66,7 +67,7 @@ func replayFile(ctx context.Context, s *node.System, f File) (*Result, error) {
 	second.renamed = strings.Join(slices.Sorted(maps.Keys(names.used)), ", ")
 	// A fingerprint can contain the renamed type.
 	recurs := second.Same() || second.Violation != nil && second.At == f.Trace.Violation().N
-	if recurs || first.judge() == OK && second.judge() == OK {
+	if recurs || first.classify() == OK && second.classify() == OK {
 		return second, nil
 	}
 	return first, nil

@@ -40,7 +40,7 @@ const (
 	NotReached Status = "not reached"
 )
 
-// Statuses are all statuses.
+// Statuses returns all statuses.
 func Statuses() []Status {
 	return []Status{OK, Violated, Gone, Differs, Unreadable, Undecided, NotReached}
 }
@@ -52,11 +52,11 @@ func (s Status) Failed() bool { return s == Violated || s == Gone || s == Differ
 type Result struct {
 	File
 	Status Status
-	Err    error // of Unreadable
+	Err    error // if the status is Unreadable
 
 	Violation  *node.Violation   // in the current execution
 	At         int               // the index of the step that caused it
-	Difference *trace.Difference // nil where all steps are as recorded
+	Difference *trace.Difference // nil if all steps are as recorded
 	Exact      int               // the length of the prefix that replayed exactly
 	Like       [4]int            // later steps matched approximately, by schedule.Level
 	Outside    int               // later external events that were executed
@@ -64,10 +64,10 @@ type Result struct {
 	Now        *trace.Trace      // the current execution, if it differs
 	Retries    int               // variations of a diverged execution that were tried
 	Accepted   bool              // the file was rewritten to expect the current behavior
-	Limit      time.Duration     // of Undecided
+	Limit      time.Duration     // the timeout, if the status is Undecided
 	Elapsed    time.Duration
-	Gap        string // of Undecided: why the property was not evaluated
-	Summary    string // of a trace of molly live, which has reproduction rates instead of a Trace
+	Gap        string // if the status is Undecided: why the property was not evaluated
+	Summary    string // for a trace of molly live, which has reproduction rates instead of a Trace
 
 	renamed string // see renames.used
 }
@@ -81,7 +81,7 @@ func (r *Result) Followed() int {
 	return n
 }
 
-// recorded is the violation of the trace, or nil.
+// recorded returns the trace's recorded violation, or nil.
 func (r *Result) recorded() *node.Violation {
 	if rec := r.Trace.Violation(); rec != nil {
 		return rec.Violation
@@ -95,17 +95,17 @@ func (r *Result) Same() bool {
 	return was != nil && r.Violation != nil && was.Fingerprint == r.Violation.Fingerprint
 }
 
-// judge returns the status of a replay. A trace no longer tests anything if less than half of it
+// classify returns the status of a replay. A trace no longer tests anything if less than half of it
 // could be followed.
-func (r *Result) judge() Status {
-	little := r.Difference != nil && 2*r.Followed() < r.Followed()+r.Skipped
+func (r *Result) classify() Status {
+	mostlySkipped := r.Difference != nil && 2*r.Followed() < r.Followed()+r.Skipped
 	expect, was := r.Trace.Expect, r.recorded()
 	switch {
 	case r.Violation != nil && expect == trace.ExpectViolation && (was == nil || r.Same()):
 		return OK
 	case r.Violation != nil:
 		return Violated
-	case little, expect == "" && was == nil && r.Difference != nil:
+	case mostlySkipped, expect == "" && was == nil && r.Difference != nil:
 		return Differs
 	case r.Gap != "":
 		return Undecided
@@ -126,11 +126,11 @@ func (r *Result) Line() int {
 	return 1
 }
 
-// LineOf is the line of event n in a trace file, after that of the header.
+// LineOf returns the line number of event n in a trace file. Line 1 is the header.
 func LineOf(n int) int { return n + 2 }
 
-// level counts a step that was matched approximately.
-func (r *Result) level(s *schedule.Step, e *node.Event) {
+// countMatch counts a step that was matched approximately.
+func (r *Result) countMatch(s *schedule.Step, e *node.Event) {
 	if e.Item == nil {
 		r.Outside++
 		return

@@ -36,7 +36,7 @@ func Run(ctx context.Context, files []File, open Open, o Options, tell func(*Res
 	for range min(max(o.Jobs, 1), len(files)) {
 		go func() {
 			for i := range queue {
-				results[i] = one(ctx, files[i], all, o.Limit)
+				results[i] = replayOne(ctx, files[i], all, o.Limit)
 				close(done[i])
 			}
 		}()
@@ -54,8 +54,7 @@ func Run(ctx context.Context, files []File, open Open, o Options, tell func(*Res
 	return results, context.Cause(ctx)
 }
 
-// one replays a trace.
-func one(ctx context.Context, f File, all *targets, limit time.Duration) *Result {
+func replayOne(ctx context.Context, f File, all *targets, limit time.Duration) *Result {
 	r := &Result{File: f}
 	if f.Trace == nil {
 		r.Status, r.Err = Unreadable, f.Err
@@ -94,7 +93,7 @@ func one(ctx context.Context, f File, all *targets, limit time.Duration) *Result
 	r.Elapsed = time.Since(start)
 	switch {
 	case err == nil:
-		r.Status = r.judge()
+		r.Status = r.classify()
 	case ctx.Err() != nil:
 		r.Status = NotReached
 	case limited.Err() == nil:
@@ -107,9 +106,9 @@ func one(ctx context.Context, f File, all *targets, limit time.Duration) *Result
 
 // targets caches the systems that the traces name.
 type targets struct {
-	open Open
-	one  sync.Mutex // serializes calls to open
-	all  map[string]*opened
+	open    Open
+	opening sync.Mutex // serializes calls to open
+	all     map[string]*opened
 
 	exclusive sync.Mutex // held by replays whose nodes may share files
 }
@@ -152,8 +151,8 @@ func (t *targets) system(f File) (*node.System, error) {
 			x.err = errors.New("the trace does not name its target")
 			return
 		}
-		t.one.Lock()
-		defer t.one.Unlock()
+		t.opening.Lock()
+		defer t.opening.Unlock()
 		s, closed, err := t.open(f.Trace.Options)
 		if err != nil {
 			x.err = fmt.Errorf("cannot load the target: %w", err)

@@ -7,7 +7,7 @@ import (
 	"molly/internal/base/numeral"
 )
 
-// Summary is how many traces have each status.
+// Summary counts traces by status.
 type Summary map[Status]int
 
 // Sum counts results by status.
@@ -30,7 +30,7 @@ func (s Summary) All() (n int) {
 	return n
 }
 
-// String says how many traces have each status, such as "3 traces: 2 ok, 1 violated".
+// String formats the counts, such as "3 traces: 2 ok, 1 violated".
 func (s Summary) String() string {
 	var parts []string
 	for _, status := range Statuses() {

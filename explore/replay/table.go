@@ -15,7 +15,7 @@ type Table struct {
 	width int
 }
 
-// NewTable is a table of files.
+// NewTable returns a table whose first column fits the file names.
 func NewTable(w io.Writer, files []File) *Table {
 	t := &Table{W: w}
 	for _, f := range files {

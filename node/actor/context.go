@@ -27,7 +27,7 @@ func (c *Context) Rand() *rand.Rand {
 	return c.random
 }
 
-// Name is the name of the node.
+// Name returns the name of the node.
 func (c *Context) Name() string { return c.n.name }
 
 // Nodes returns the names of all nodes, in order. The caller must not modify the slice.

@@ -9,12 +9,12 @@ import (
 	"molly/internal/base/deepkey"
 )
 
-// blueprint is what is known about the actors of one node before any handler runs.
+// blueprint holds what is known about a node's actor type before any handler runs.
 type blueprint struct {
-	key      deepkey.Key // of a new actor
+	key      deepkey.Key // the key of a new actor
 	opaque   bool        // the key is incomplete
-	err      error       // makes every test meaningless
-	restart  error       // makes a restart meaningless
+	err      error       // a mistake that invalidates every test
+	restart  error       // a mistake that invalidates restarts
 	mistakes []string
 }
 
@@ -36,7 +36,7 @@ func inspect(create func() Actor) *blueprint {
 	return b
 }
 
-// same compares addresses, which mean nothing for an empty struct.
+// same reports whether two actors have the same address. Addresses of empty structs may coincide.
 func same(a, b Actor) bool { return a == b && reflect.TypeOf(a).Elem().Size() > 0 }
 
 // inspectReceivers reports handlers with value receivers, whose assignments are lost. They are

@@ -3,6 +3,7 @@ package actor
 import (
 	"encoding/json"
 	"reflect"
+	"slices"
 	"sync"
 	"time"
 
@@ -98,10 +99,9 @@ func Body(value any) json.RawMessage {
 
 // Command returns the action that sends a command, whose type is in Config.Commands, to a node.
 func Command(s *node.System, name string, command any) node.Action {
-	for i, other := range s.Nodes {
-		if other == name {
-			return node.Action{Kind: node.Command, Node: i, Type: reflect.TypeOf(command).Name(), Body: Body(command)}
-		}
+	i := slices.Index(s.Nodes, name)
+	if i < 0 {
+		panic("there is no node " + name)
 	}
-	panic("there is no node " + name)
+	return node.Action{Kind: node.Command, Node: i, Type: reflect.TypeOf(command).Name(), Body: Body(command)}
 }

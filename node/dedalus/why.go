@@ -17,6 +17,7 @@ type explainer struct {
 	*History
 	out  Explanation
 	made map[string]int // reason indices, by step and tuple
+	err  error          // the first failure to evaluate a step, which voids the explanation
 }
 
 // Why explains why a tuple holds at a node's step. It fails if the tuple does not hold.
@@ -32,13 +33,11 @@ func (h *History) Why(n, time int, f datalog.Fact) (*Explanation, error) {
 		return nil, fmt.Errorf("%s does not hold at %s at time %d", h.tuple(f), h.names[n], time)
 	}
 	x := &explainer{History: h, made: map[string]int{}}
-	if _, err := x.holds(s, f); err != nil {
-		return nil, err
-	}
-	return &x.out, nil
+	x.holds(s, f)
+	return x.result()
 }
 
-// add adds a reason.
+// add appends a reason and returns its index.
 func (x *explainer) add(r Reason) int {
 	x.out.Reasons = append(x.out.Reasons, r)
 	return len(x.out.Reasons) - 1
@@ -46,7 +45,24 @@ func (x *explainer) add(r Reason) int {
 
 func (x *explainer) full() bool { return len(x.out.Reasons) >= maxReasons }
 
-// child adds a child.
+// load computes the facts and firings of a step, and reports whether that succeeded.
+func (x *explainer) load(s *step) bool {
+	if x.err == nil {
+		x.err = x.open(s)
+	}
+	return x.err == nil
+}
+
+func (x *explainer) result() (*Explanation, error) {
+	if x.err != nil {
+		return nil, x.err
+	}
+	return &x.out, nil
+}
+
+func (x *explainer) addChild(parent int, r Reason) { x.child(parent, x.add(r)) }
+
+// child links a reason to its parent, once.
 func (x *explainer) child(parent, child int) {
 	if r := &x.out.Reasons[parent]; !slices.Contains(r.Children, child) {
 		r.Children = append(r.Children, child)
@@ -54,62 +70,60 @@ func (x *explainer) child(parent, child int) {
 }
 
 // holds explains a tuple of a step.
-func (x *explainer) holds(s *step, f datalog.Fact) (int, error) {
-	if err := x.open(s); err != nil {
-		return 0, err
+func (x *explainer) holds(s *step, f datalog.Fact) int {
+	if !x.load(s) {
+		return 0
 	}
 	tuple := x.tuple(f)
 	key := fmt.Sprintf("holds %d %s", s.event, tuple)
 	if i, ok := x.made[key]; ok {
-		return i, nil
+		return i
 	}
 	time := s.begins.Time
 	i := x.add(Reason{Kind: Holds, Node: x.names[s.node], Time: time, Tuple: tuple, Event: s.event, Text: fmt.Sprintf("%s holds at time %d", tuple, time)})
 	x.made[key] = i
 	if x.full() {
-		x.child(i, x.add(Reason{Kind: Cut, Event: -1, Text: "… explanation truncated"}))
-		return i, nil
+		x.addChild(i, Reason{Kind: Cut, Event: -1, Text: "… explanation truncated"})
+		return i
 	}
-	for _, why := range []func(*step, datalog.Fact, int) error{x.stated, x.kept, x.arrived, x.concluded} {
-		if err := why(s, f, i); err != nil {
-			return i, err
-		}
-	}
-	return i, nil
+	x.stated(s, f, i)
+	x.kept(s, f, i)
+	x.arrived(s, f, i)
+	x.concluded(s, f, i)
+	return i
 }
 
 // stated explains a tuple that is a program fact or a built-in fact.
-func (x *explainer) stated(s *step, f datalog.Fact, i int) error {
+func (x *explainer) stated(s *step, f datalog.Fact, i int) {
 	p, time := x.target.program, s.begins.Time
 	for _, g := range p.Facts {
 		if same(f, g) && g.Time == time {
-			x.child(i, x.add(Reason{Kind: Given, Event: -1, Place: g.Pos.Short(), Text: fmt.Sprintf("a fact of the program at time %d", time)}))
-			return nil
+			x.addChild(i, Reason{Kind: Given, Event: -1, Place: g.Pos.Short(), Text: fmt.Sprintf("a fact of the program at time %d", time)})
+			return
 		}
 	}
 	for _, g := range p.Lasting {
 		if same(f, g) && g.Time <= time {
-			x.child(i, x.add(Reason{Kind: Given, Event: -1, Place: g.Pos.Short(), Text: fmt.Sprintf("a fact of the program from time %d on", g.Time)}))
-			return nil
+			x.addChild(i, Reason{Kind: Given, Event: -1, Place: g.Pos.Short(), Text: fmt.Sprintf("a fact of the program from time %d on", g.Time)})
+			return
 		}
 	}
 	if slices.Contains([]datalog.RelID{p.Boot, p.Member, p.Now, p.Crash, p.Outage}, f.Relation) {
-		x.child(i, x.add(Reason{Kind: Given, Event: -1, Text: p.Relations[f.Relation].Name + " is a built-in relation"}))
+		x.addChild(i, Reason{Kind: Given, Event: -1, Text: p.Relations[f.Relation].Name + " is a built-in relation"})
 	}
-	return nil
 }
 
 // kept explains a tuple that was in the step's initial state.
-func (x *explainer) kept(s *step, f datalog.Fact, i int) error {
+func (x *explainer) kept(s *step, f datalog.Fact, i int) {
 	time := s.begins.Time
 	if !slices.ContainsFunc(s.begins.Facts, func(g datalog.Fact) bool { return same(f, g) && g.Time == time }) {
-		return nil
+		return
 	}
 	before := x.before(s)
 	found := false
 	if before != nil {
-		if err := x.open(before); err != nil {
-			return err
+		if !x.load(before) {
+			return
 		}
 		for _, g := range before.fired {
 			rule := x.target.program.Rule(g.Rule)
@@ -117,15 +131,9 @@ func (x *explainer) kept(s *step, f datalog.Fact, i int) error {
 				continue
 			}
 			found = true
-			if err := x.fired(before, g, i); err != nil {
-				return err
-			}
+			x.fired(before, g, i)
 		}
-		groups, err := x.groups(before, f, datalog.Inductive, i)
-		if err != nil {
-			return err
-		}
-		found = found || groups
+		found = x.groups(before, f, datalog.Inductive, i) || found
 	}
 	since := 0
 	if before != nil {
@@ -137,25 +145,21 @@ func (x *explainer) kept(s *step, f datalog.Fact, i int) error {
 		}
 		switch {
 		case e.Kind == node.Command && e.Type == x.target.program.Relations[f.Relation].Name && string(e.Body) == string(written(f.Args)):
-			x.child(i, x.add(Reason{Kind: Asked, Event: e.Index, Node: x.names[s.node], Text: "inserted by a command"}))
+			x.addChild(i, Reason{Kind: Asked, Event: e.Index, Node: x.names[s.node], Text: "inserted by a command"})
 			found = true
 		case e.Kind == node.SetState && !found:
-			x.child(i, x.add(Reason{Kind: ByHand, Event: e.Index, Node: x.names[s.node], Text: "inserted by a state edit"}))
+			x.addChild(i, Reason{Kind: ByHand, Event: e.Index, Node: x.names[s.node], Text: "inserted by a state edit"})
 			found = true
 		case e.Kind == node.Restart && !found && before != nil && slices.Contains(x.target.program.Stable, f.Relation):
-			j, err := x.holds(before, f)
-			if err != nil {
-				return err
-			}
+			j := x.holds(before, f)
 			r := x.add(Reason{Kind: Fired, Event: e.Index, Node: x.names[s.node], Text: "restored from stable storage after the crash", Children: []int{j}})
 			x.child(i, r)
 			found = true
 		}
 	}
-	return nil
 }
 
-// before is the last step of a node before another.
+// before returns the node's previous step, or nil.
 func (x *explainer) before(s *step) *step {
 	k := slices.Index(x.steps[s.node], s)
 	if k <= 0 {
@@ -165,7 +169,7 @@ func (x *explainer) before(s *step) *step {
 }
 
 // arrived explains a tuple that was in the inbox.
-func (x *explainer) arrived(s *step, f datalog.Fact, i int) error {
+func (x *explainer) arrived(s *step, f datalog.Fact, i int) {
 	p := x.target.program
 	for _, m := range s.inbox {
 		if m.Relation != f.Relation || !same(f, datalog.Fact{Relation: m.Relation, Args: m.Args}) && !x.aggregated(m) {
@@ -180,11 +184,8 @@ func (x *explainer) arrived(s *step, f datalog.Fact, i int) error {
 			Text: fmt.Sprintf("a message from %s arrived in event %d", x.names[m.item.From], m.event),
 		})
 		x.child(i, r)
-		if err := x.sending(sent, datalog.Fact{Relation: m.Relation, Args: m.Args}, r); err != nil {
-			return err
-		}
+		x.sending(sent, datalog.Fact{Relation: m.Relation, Args: m.Args}, r)
 	}
-	return nil
 }
 
 // aggregated reports whether the receiver aggregates messages like this one.
@@ -204,64 +205,56 @@ func sameGroup(rule *datalog.Rule, a, b []datalog.Value) bool {
 }
 
 // sending explains why a message was sent.
-func (x *explainer) sending(m *sending, f datalog.Fact, parent int) error {
+func (x *explainer) sending(m *sending, f datalog.Fact, parent int) {
 	seen := map[node.ID]bool{}
 	for m != nil && m.by == nil && m.from != 0 && !seen[m.item.ID] {
 		seen[m.item.ID] = true
 		m = x.sent[m.from] // follow a duplicated or edited message to its original
 	}
 	if m == nil || m.by == nil {
-		x.child(parent, x.add(Reason{Kind: ByHand, Event: -1, Text: "inserted manually"}))
-		return nil
+		x.addChild(parent, Reason{Kind: ByHand, Event: -1, Text: "inserted manually"})
+		return
 	}
-	if err := x.open(m.by); err != nil {
-		return err
+	if !x.load(m.by) {
+		return
 	}
 	found := false
 	for _, g := range m.by.fired {
 		if rule := x.target.program.Rule(g.Rule); rule.Timing == datalog.Asynchronous && same(g.Head, f) {
 			found = true
-			if err := x.fired(m.by, g, parent); err != nil {
-				return err
-			}
+			x.fired(m.by, g, parent)
 		}
 	}
 	if !found {
-		x.child(parent, x.add(Reason{Kind: ByHand, Event: -1, Text: "the message body was edited"}))
+		x.addChild(parent, Reason{Kind: ByHand, Event: -1, Text: "the message body was edited"})
 	}
-	return nil
 }
 
 // concluded explains a tuple that deductive rules derived within the step.
-func (x *explainer) concluded(s *step, f datalog.Fact, i int) error {
+func (x *explainer) concluded(s *step, f datalog.Fact, i int) {
 	for _, g := range s.fired {
 		rule := x.target.program.Rule(g.Rule)
 		if rule.Timing == datalog.Deductive && !rule.Aggregates() && same(g.Head, f) {
-			if err := x.fired(s, g, i); err != nil {
-				return err
-			}
+			x.fired(s, g, i)
 		}
 	}
-	_, err := x.groups(s, f, datalog.Deductive, i)
-	return err
+	x.groups(s, f, datalog.Deductive, i)
 }
 
 // groups explains a tuple by the bindings of the aggregate rules with the given timing.
-func (x *explainer) groups(s *step, f datalog.Fact, timing datalog.Timing, i int) (found bool, err error) {
+func (x *explainer) groups(s *step, f datalog.Fact, timing datalog.Timing, i int) (found bool) {
 	for _, g := range s.fired {
 		rule := x.target.program.Rule(g.Rule)
 		if rule.Timing == timing && rule.Aggregates() && g.Head.Relation == f.Relation && sameGroup(rule, g.Head.Args, f.Args) {
 			found = true
-			if err := x.fired(s, g, i); err != nil {
-				return true, err
-			}
+			x.fired(s, g, i)
 		}
 	}
-	return found, nil
+	return found
 }
 
 // fired explains a rule firing by its premises, including those at earlier times.
-func (x *explainer) fired(s *step, g eval.StepFiring, parent int) error {
+func (x *explainer) fired(s *step, g eval.StepFiring, parent int) {
 	p := x.target.program
 	rule := p.Rule(g.Rule)
 	key := fmt.Sprintf("fired %d %d %v %v", s.event, g.Rule, g.Head, g.Premises)
@@ -277,25 +270,20 @@ func (x *explainer) fired(s *step, g eval.StepFiring, parent int) error {
 			at := s
 			if premise.Time > 0 && premise.Time != s.begins.Time {
 				if at = x.at(s.node, premise.Time); at == nil {
-					x.child(r, x.add(Reason{Kind: NoStep, Event: -1, Text: fmt.Sprintf("%s held at time %d, which has no recorded step", x.tuple(premise), premise.Time)}))
+					x.addChild(r, Reason{Kind: NoStep, Event: -1, Text: fmt.Sprintf("%s held at time %d, which has no recorded step", x.tuple(premise), premise.Time)})
 					continue
 				}
 			}
-			j, err := x.holds(at, premise)
-			if err != nil {
-				return err
-			}
-			x.child(r, j)
+			x.child(r, x.holds(at, premise))
 		}
 		vars := binding(rule, g.Premises)
 		for _, l := range rule.Body {
 			if l.Kind == datalog.Negative {
-				x.child(r, x.add(Reason{Kind: Absent, Node: x.names[s.node], Time: s.begins.Time, Event: -1, Text: p.FormatLiteral(eval.Shown(rule, vars), l)}))
+				x.addChild(r, Reason{Kind: Absent, Node: x.names[s.node], Time: s.begins.Time, Event: -1, Text: p.FormatLiteral(eval.Shown(rule, vars), l)})
 			}
 		}
 	}
 	x.child(parent, r)
-	return nil
 }
 
 // binding recovers the values of a rule's variables from the premises of a firing.

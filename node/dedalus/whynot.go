@@ -32,10 +32,8 @@ func (h *History) WhyNot(w *node.World, n, time int, pattern datalog.Fact) (*Exp
 			return nil, fmt.Errorf("%s holds at %s at time %d", h.tuple(f), h.names[n], time)
 		}
 	}
-	if _, err := x.missing(w, s, pattern); err != nil {
-		return nil, err
-	}
-	return &x.out, nil
+	x.missing(w, s, pattern)
+	return x.result()
 }
 
 // matches reports whether a fact matches a pattern.
@@ -68,20 +66,20 @@ func (h *History) pattern(f datalog.Fact) string {
 }
 
 // missing explains why nothing matches a pattern at a step.
-func (x *explainer) missing(w *node.World, s *step, f datalog.Fact) (int, error) {
-	if err := x.open(s); err != nil {
-		return 0, err
+func (x *explainer) missing(w *node.World, s *step, f datalog.Fact) int {
+	if !x.load(s) {
+		return 0
 	}
 	tuple, time := x.pattern(f), s.begins.Time
 	key := fmt.Sprintf("missing %d %s", s.event, tuple)
 	if i, ok := x.made[key]; ok {
-		return i, nil
+		return i
 	}
 	i := x.add(Reason{Kind: Missing, Node: x.names[s.node], Time: time, Tuple: tuple, Event: s.event, Text: fmt.Sprintf("no %s at time %d", tuple, time)})
 	x.made[key] = i
 	if x.full() {
-		x.child(i, x.add(Reason{Kind: Cut, Event: -1, Text: "… explanation truncated"}))
-		return i, nil
+		x.addChild(i, Reason{Kind: Cut, Event: -1, Text: "… explanation truncated"})
+		return i
 	}
 	p := x.target.program
 	concluded := false
@@ -94,35 +92,31 @@ func (x *explainer) missing(w *node.World, s *step, f datalog.Fact) (int, error)
 		concluded = true
 		switch rule.Timing {
 		case datalog.Deductive:
-			if err := x.blocked(w, s, rule, f, i); err != nil {
-				return i, err
-			}
+			x.blocked(w, s, rule, f, i)
 		case datalog.Inductive:
 			before := x.before(s)
 			if before == nil {
-				x.child(i, x.add(Reason{Kind: NoStep, Node: x.names[s.node], Event: -1, Rule: p.FormatRule(rule), Place: rule.Pos.Short(), Text: "the rule needs a previous step, and there is none"}))
+				x.addChild(i, Reason{Kind: NoStep, Node: x.names[s.node], Event: -1, Rule: p.FormatRule(rule), Place: rule.Pos.Short(), Text: "the rule needs a previous step, and there is none"})
 			} else if s.begins.Boot && !slices.Contains(p.Stable, f.Relation) {
-				x.child(i, x.add(Reason{Kind: Blocked, Node: x.names[s.node], Event: s.event, Rule: p.FormatRule(rule), Place: rule.Pos.Short(), Text: "the node has restarted since, and the relation is not stable"}))
-			} else if err := x.blocked(w, before, rule, f, i); err != nil {
-				return i, err
+				x.addChild(i, Reason{Kind: Blocked, Node: x.names[s.node], Event: s.event, Rule: p.FormatRule(rule), Place: rule.Pos.Short(), Text: "the node has restarted since, and the relation is not stable"})
+			} else {
+				x.blocked(w, before, rule, f, i)
 			}
 		default:
 			sends = true
 		}
 	}
 	if sends {
-		if err := x.unsent(w, s, f, i); err != nil {
-			return i, err
-		}
+		x.unsent(w, s, f, i)
 	}
 	if !concluded {
-		x.child(i, x.add(Reason{Kind: NoRule, Event: -1, Text: "no rule derives it, and no fact matches at this time"}))
+		x.addChild(i, Reason{Kind: NoRule, Event: -1, Text: "no rule derives it, and no fact matches at this time"})
 	}
-	return i, nil
+	return i
 }
 
 // unsent explains the fate of the messages that could have delivered a tuple, or why none was sent.
-func (x *explainer) unsent(w *node.World, s *step, f datalog.Fact, parent int) error {
+func (x *explainer) unsent(w *node.World, s *step, f datalog.Fact, parent int) {
 	found := false
 	for _, e := range x.events {
 		for _, it := range e.Sent {
@@ -151,11 +145,11 @@ func (x *explainer) unsent(w *node.World, s *step, f datalog.Fact, parent int) e
 				r.Kind, r.Text = Later, fmt.Sprintf("a matching message from %s was processed at time %d", from, m.delivered.begins.Time)
 			}
 			found = true
-			x.child(parent, x.add(r))
+			x.addChild(parent, r)
 		}
 	}
 	if found {
-		return nil
+		return
 	}
 	i := x.add(Reason{Kind: Unsent, Event: -1, Node: x.names[s.node], Text: "no node sent a matching message"})
 	x.child(parent, i)
@@ -175,30 +169,27 @@ func (x *explainer) unsent(w *node.World, s *step, f datalog.Fact, parent int) e
 			if last == nil {
 				continue
 			}
-			if err := x.blocked(w, last, rule, f, i); err != nil {
-				return err
-			}
+			x.blocked(w, last, rule, f, i)
 		}
 	}
-	return nil
 }
 
 // blocked explains why a rule fails to derive a pattern in a step, using the bindings that get
 // furthest.
-func (x *explainer) blocked(w *node.World, s *step, rule *datalog.Rule, f datalog.Fact, parent int) error {
-	if err := x.open(s); err != nil {
-		return err
+func (x *explainer) blocked(w *node.World, s *step, rule *datalog.Rule, f datalog.Fact, parent int) {
+	if !x.load(s) {
+		return
 	}
 	vars := make([]datalog.Value, len(rule.Vars))
 	for c, t := range rule.Head.Args {
 		if v := f.Args[c]; t.Aggregate == datalog.NoAggregate && v.Type() != datalog.Unknown && !unify(t.Term, v, vars) {
-			return nil // the head does not match
+			return // the head does not match
 		}
 	}
 	a := attempt{explainer: x, step: s, rule: rule, pattern: f}
 	// The rule runs at the step's node.
 	if loc := rule.Location; loc != nil && !unify(*loc, datalog.String(x.names[s.node]), vars) {
-		return nil
+		return
 	}
 	a.try(0, vars)
 	p := x.target.program
@@ -206,38 +197,29 @@ func (x *explainer) blocked(w *node.World, s *step, rule *datalog.Rule, f datalo
 	x.child(parent, r)
 	if a.complete {
 		x.out.Reasons[r].Text = "the aggregate has a different value"
-		return nil
+		return
 	}
 	if a.other != "" {
-		x.child(r, x.add(Reason{Kind: False, Event: -1, Text: "it derives " + a.other + " instead of the requested value"}))
-		return nil
+		x.addChild(r, Reason{Kind: False, Event: -1, Text: "it derives " + a.other + " instead of the requested value"})
+		return
 	}
 	for _, fail := range a.fails {
 		l := fail.literal
 		text := p.FormatLiteral(eval.Shown(rule, fail.vars), l)
 		switch {
 		case l.Kind == datalog.Comparison:
-			x.child(r, x.add(Reason{Kind: False, Event: -1, Text: text + " is false"}))
+			x.addChild(r, Reason{Kind: False, Event: -1, Text: text + " is false"})
 		case l.Kind == datalog.Negative:
 			at := a.stepOf(l.Atom)
 			g, _ := a.find(l.Atom, fail.vars)
-			j, err := x.holds(at, g)
-			if err != nil {
-				return err
-			}
-			x.child(r, j)
+			x.child(r, x.holds(at, g))
 		default:
 			at := a.stepOf(l.Atom)
 			if at == nil {
-				x.child(r, x.add(Reason{Kind: NoStep, Event: -1, Text: fmt.Sprintf("%s: the node took no step at that time", text)}))
+				x.addChild(r, Reason{Kind: NoStep, Event: -1, Text: fmt.Sprintf("%s: the node took no step at that time", text)})
 				continue
 			}
-			j, err := x.missing(w, at, datalog.Fact{Relation: l.Atom.Relation, Args: eval.Pattern(&l.Atom, fail.vars)})
-			if err != nil {
-				return err
-			}
-			x.child(r, j)
+			x.child(r, x.missing(w, at, datalog.Fact{Relation: l.Atom.Relation, Args: eval.Pattern(&l.Atom, fail.vars)}))
 		}
 	}
-	return nil
 }

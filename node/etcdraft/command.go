@@ -15,8 +15,8 @@ type command struct {
 	Node string `json:"node,omitempty"` // add, learner, remove, transfer
 }
 
-// Command does what a client or an administrator asks for: propose {"data":"x"}, add, learner, remove or transfer
-// {"node":"S4"}, snapshot.
+// Command handles a client or administrator request: propose {"data":"x"}; add, learner, remove or
+// transfer {"node":"S4"}; or snapshot.
 func (n *Node) Command(kind string, body json.RawMessage) node.Effect {
 	var c command
 	if len(body) > 0 {
@@ -40,7 +40,7 @@ func (n *Node) Command(kind string, body json.RawMessage) node.Effect {
 	return node.Effect{Notes: []string{"unknown command " + kind + ": expected propose, add, learner, remove, transfer or snapshot"}}
 }
 
-// snapshot takes a snapshot of what was applied, and forgets the log before it.
+// snapshot snapshots the applied entries and compacts the log.
 func (n *Node) snapshot() error {
 	data, err := json.Marshal(n.applied)
 	must(err)

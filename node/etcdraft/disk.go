@@ -7,17 +7,17 @@ import (
 	pb "go.etcd.io/raft/v3/raftpb"
 )
 
-// Disk says what stable storage does with what is written to it. Raft needs a sound one.
+// Disk is a model of stable storage. Raft is correct only with Sound.
 type Disk string
 
-// The disks.
+// The disk models.
 const (
-	Sound  Disk = "sound"   // it keeps all
-	Lazy   Disk = "lazy"    // a crash loses the last write, although it was confirmed
-	NoVote Disk = "no-vote" // a crash loses for whom the node voted
+	Sound  Disk = "sound"   // keeps every write
+	Lazy   Disk = "lazy"    // a crash loses the last write, although it was acknowledged
+	NoVote Disk = "no-vote" // a crash loses the node's vote
 )
 
-// UnmarshalText reads the name of a disk.
+// UnmarshalText parses the name of a disk model.
 func (d *Disk) UnmarshalText(text []byte) error {
 	switch name := Disk(text); name {
 	case Sound, Lazy, NoVote:
@@ -27,7 +27,7 @@ func (d *Disk) UnmarshalText(text []byte) error {
 	return fmt.Errorf("unknown disk %q: expected %s, %s or %s", text, Sound, Lazy, NoVote)
 }
 
-// MarshalText writes the name of a disk; none is a sound one.
+// MarshalText returns the name of a disk model. The zero value is Sound.
 func (d Disk) MarshalText() ([]byte, error) {
 	if d == "" {
 		d = Sound
@@ -35,15 +35,15 @@ func (d Disk) MarshalText() ([]byte, error) {
 	return []byte(d), nil
 }
 
-// storage is what survives a crash.
+// storage is a node's stable storage.
 type storage struct {
 	*raft.MemoryStorage
 	disk   Disk
-	before *raft.MemoryStorage // of a lazy disk: all but the last write
+	before *raft.MemoryStorage // for a lazy disk: the state before the last write
 }
 
-// found makes the storage of a node that begins with some members; without any it is empty.
-func (s *storage) found(voters []uint64) {
+// bootstrap creates the storage with an initial configuration. Without voters, it is empty.
+func (s *storage) bootstrap(voters []uint64) {
 	s.MemoryStorage, s.before = raft.NewMemoryStorage(), nil
 	if len(voters) == 0 {
 		return
@@ -53,7 +53,7 @@ func (s *storage) found(voters []uint64) {
 	must(s.SetHardState(&pb.HardState{Term: new(uint64(1)), Vote: new(uint64(0)), Commit: new(uint64(1))}))
 }
 
-// write writes what raft has ready.
+// write persists the hard state, snapshot and entries of a Ready.
 func (s *storage) write(rd *raft.Ready) {
 	hard, snapshot := !raft.IsEmptyHardState(rd.HardState), !raft.IsEmptySnap(rd.Snapshot)
 	if hard || snapshot || len(rd.Entries) > 0 {
@@ -68,7 +68,7 @@ func (s *storage) write(rd *raft.Ready) {
 	must(s.Append(rd.Entries))
 }
 
-// compact takes a snapshot of the state that was reached with an entry, and forgets the log up to there.
+// compact snapshots the state at an index and discards the log up to it.
 func (s *storage) compact(index uint64, conf *pb.ConfState, data []byte) error {
 	s.remember()
 	if _, err := s.CreateSnapshot(index, conf, data); err != nil {
@@ -77,11 +77,11 @@ func (s *storage) compact(index uint64, conf *pb.ConfState, data []byte) error {
 	return s.Compact(index)
 }
 
-// crash loses what the disk loses, or all.
+// crash discards the data that the disk model loses, or everything.
 func (s *storage) crash(all bool) {
 	switch {
 	case all:
-		s.found(nil)
+		s.bootstrap(nil)
 	case s.before != nil:
 		s.MemoryStorage, s.before = s.before, nil
 	case s.disk == NoVote:
@@ -91,7 +91,7 @@ func (s *storage) crash(all bool) {
 	}
 }
 
-// remember keeps what a lazy disk has before a write.
+// remember saves the state of a lazy disk before a write.
 func (s *storage) remember() {
 	if s.disk != Lazy {
 		return
@@ -106,7 +106,7 @@ func (s *storage) remember() {
 	must(s.before.Append(entries(s.MemoryStorage)))
 }
 
-// entries are those of a storage.
+// entries returns all entries of a storage.
 func entries(s *raft.MemoryStorage) []*pb.Entry {
 	first, err := s.FirstIndex()
 	must(err)

@@ -7,13 +7,13 @@ import (
 	"molly/node"
 )
 
-// mirror is what an oracle knows of a log: of each entry its term and a hash. Entry i of the list has index
-// first+i; what is before first was compacted.
+// mirror is the invariant checker's copy of a log, with the term and a hash of each entry. Element
+// i has index first+i; earlier entries were compacted.
 type mirror struct {
 	first   uint64
 	prev    uint64 // the term of the entry before the first
 	list    []ref
-	changed uint64 // the first index at which the last step changed it; 0: nowhere
+	changed uint64 // the first index that the last step changed, or 0
 }
 
 type ref struct {
@@ -23,7 +23,7 @@ type ref struct {
 
 func (m *mirror) last() uint64 { return m.first + uint64(len(m.list)) - 1 }
 
-// at returns the entry of an index, where the log has it.
+// at returns the entry at an index, if the log has it.
 func (m *mirror) at(index uint64) (ref, bool) {
 	if index < m.first || index > m.last() {
 		return ref{}, false
@@ -31,7 +31,7 @@ func (m *mirror) at(index uint64) (ref, bool) {
 	return m.list[index-m.first], true
 }
 
-// load reads all of a storage.
+// load copies the whole log of a storage.
 func (m *mirror) load(s *raft.MemoryStorage) {
 	first, err := s.FirstIndex()
 	must(err)
@@ -42,7 +42,7 @@ func (m *mirror) load(s *raft.MemoryStorage) {
 	m.changed = first
 }
 
-// append adds entries, in the place of what is there from the first of them on.
+// append adds entries, replacing the log from the first one's index on.
 func (m *mirror) append(entries []*pb.Entry) {
 	for len(entries) > 0 && entries[0].GetIndex() < m.first {
 		entries = entries[1:] // compacted
@@ -60,7 +60,7 @@ func (m *mirror) append(entries []*pb.Entry) {
 	}
 }
 
-// forget drops what is up to an index.
+// forget discards the entries up to an index.
 func (m *mirror) forget(index uint64) {
 	if index < m.first {
 		return

@@ -11,10 +11,10 @@ import (
 	"molly/node"
 )
 
-// Message is the body of a message. It is written in fewer words than protobuf needs.
+// Message is the body of a raft message. Its JSON is more compact than protobuf's.
 type Message struct{ *pb.Message }
 
-// sent is a message of raft, on its way.
+// sent converts an outgoing raft message.
 func sent(m *pb.Message) node.Message {
 	size := len(m.GetSnapshot().GetData()) // only the payload counts
 	for _, e := range m.GetEntries() {
@@ -23,8 +23,8 @@ func sent(m *pb.Message) node.Message {
 	return node.Message{To: int(m.GetTo()) - 1, Type: kind(m.GetType()), Body: Message{m}, Key: key(m), Size: size}
 }
 
-// received is a message as a node gets it. Raft changes fields of a message that it forwards, and which entries it has, but
-// never an entry: these are shared by all who have them.
+// received returns the receiver's copy of a message. Raft modifies the fields and the entry list of
+// a message that it forwards, but never an entry, so entries are shared.
 func received(m *pb.Message) *pb.Message {
 	return &pb.Message{
 		Type: m.Type, To: m.To, From: m.From, Term: m.Term, LogTerm: m.LogTerm, Index: m.Index, Entries: slices.Clone(m.Entries),
@@ -33,10 +33,10 @@ func received(m *pb.Message) *pb.Message {
 	}
 }
 
-// kind is the name of a type of messages, such as App.
+// kind returns the name of a message type, such as App.
 func kind(t pb.MessageType) string { return strings.TrimPrefix(t.String(), "Msg") }
 
-// key hashes a message: all of it; and its type, whether it rejects, and the data of its entries.
+// key hashes a message. The masked hash covers only its type, its reject flag and its payloads.
 func key(m *pb.Message) node.Key {
 	reject := uint64(0)
 	if m.GetReject() {
@@ -56,8 +56,8 @@ func key(m *pb.Message) node.Key {
 	return node.Key{Bytes: bytes, Masked: masked}
 }
 
-// written is the JSON of a message. To, from and the type are those of the item.
-type written struct {
+// messageJSON is the JSON form of a message. The item carries the sender, receiver and type.
+type messageJSON struct {
 	To, From   uint64       `json:"-"`
 	Term       uint64       `json:"term"`
 	LogTerm    uint64       `json:"logTerm,omitempty"`
@@ -74,13 +74,13 @@ type written struct {
 type entry struct {
 	Term  uint64 `json:"term"`
 	Index uint64 `json:"index"`
-	Type  string `json:"type,omitempty"` // of a change of the configuration
+	Type  string `json:"type,omitempty"` // set for a configuration change
 	Data  string `json:"data,omitempty"`
 }
 
-// MarshalJSON writes a message for people.
+// MarshalJSON returns a human-readable form of the message.
 func (m Message) MarshalJSON() ([]byte, error) {
-	w := written{
+	w := messageJSON{
 		Term: m.GetTerm(), LogTerm: m.GetLogTerm(), Index: m.GetIndex(), Commit: m.GetCommit(), Reject: m.GetReject(),
 		RejectHint: m.GetRejectHint(), Snapshot: m.GetSnapshot(), Context: m.GetContext(), Peers: [2]uint64{m.GetFrom(), m.GetTo()},
 	}
@@ -94,7 +94,7 @@ func (m Message) MarshalJSON() ([]byte, error) {
 	return json.Marshal(w)
 }
 
-// decode reads a message that was changed by hand.
+// decode parses an edited message.
 func decode(name string, body json.RawMessage) (any, error) {
 	if name == Elect || name == Beat {
 		return nil, fmt.Errorf("timer %s has no body to change", name)
@@ -103,7 +103,7 @@ func decode(name string, body json.RawMessage) (any, error) {
 	if !ok {
 		return nil, fmt.Errorf("unknown raft message type %s", name)
 	}
-	var w written
+	var w messageJSON
 	if err := json.Unmarshal(body, &w); err != nil {
 		return nil, err
 	}
@@ -113,7 +113,7 @@ func decode(name string, body json.RawMessage) (any, error) {
 		Reject: &w.Reject, RejectHint: &w.RejectHint, Snapshot: w.Snapshot, Context: w.Context,
 	}
 	for _, x := range w.Entries {
-		kind := pb.EntryType(pb.EntryType_value[x.Type]) // "" is the normal one
+		kind := pb.EntryType(pb.EntryType_value[x.Type]) // "" maps to EntryNormal
 		m.Entries = append(m.Entries, &pb.Entry{Term: &x.Term, Index: &x.Index, Type: &kind, Data: []byte(x.Data)})
 	}
 	return Message{m}, nil

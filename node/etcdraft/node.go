@@ -15,19 +15,19 @@ import (
 
 // The timers of a node.
 const (
-	Elect = "elect" // stand for election; set while the node does not lead
-	Beat  = "beat"  // send heartbeats; set while it leads
+	Elect = "elect" // starts an election; set while the node is not the leader
+	Beat  = "beat"  // sends heartbeats; set while it is the leader
 )
 
 // Node is one peer.
 type Node struct {
 	names   []string
 	id      uint64
-	size    uint64  // of a message: how many bytes of entries it has; 0: one entry
+	size    uint64  // raft.Config.MaxSizePerMsg; 0 means one entry per message
 	storage storage // survives a crash
 	raw     *raft.RawNode
 	conf    *pb.ConfState
-	applied []string // what the entries said that were applied since the start, but for empty ones
+	applied []string // the data of the non-empty entries applied so far
 	lastIdx uint64   // the index of the last applied entry
 	log     mirror
 	status  raft.BasicStatus // after the last step
@@ -44,11 +44,11 @@ var _ node.Node = (*Node)(nil)
 
 // start is the content of a start.
 type start struct {
-	Members []string `json:"members"`           // the first configuration; none: the node waits to be added
+	Members []string `json:"members"`           // the initial configuration; if empty, the node waits to be added
 	Timeout int      `json:"timeout,omitempty"` // see leaderTimeout; 0 means none
 }
 
-// Start begins with a snapshot that says who the members are, as a cluster does that was set up by hand.
+// Start bootstraps the node from a snapshot that holds the initial configuration.
 func (n *Node) Start(content json.RawMessage) node.Effect {
 	var s start
 	if content == nil {
@@ -58,7 +58,7 @@ func (n *Node) Start(content json.RawMessage) node.Effect {
 			panic(fmt.Sprintf("the content of a start: %v", err))
 		}
 	}
-	if s.Members == nil { // not before: the list that is read would be written into this one
+	if s.Members == nil { // only after decoding, which would overwrite n.names
 		s.Members = n.names
 	}
 	var voters []uint64
@@ -66,11 +66,11 @@ func (n *Node) Start(content json.RawMessage) node.Effect {
 		voters = append(voters, n.number(name))
 	}
 	n.timeout = s.Timeout
-	n.storage.found(voters)
+	n.storage.bootstrap(voters)
 	return n.boot()
 }
 
-// Restart begins with what storage has.
+// Restart recovers from stable storage.
 func (n *Node) Restart(lost bool) node.Effect {
 	n.storage.crash(lost)
 	return n.boot()
@@ -90,7 +90,7 @@ func (n *Node) number(name string) uint64 {
 	return uint64(i + 1)
 }
 
-// boot makes raft anew over the storage.
+// boot creates a new RawNode on the storage.
 func (n *Node) boot() node.Effect {
 	raw, err := raft.NewRawNode(&raft.Config{
 		ID: n.id, Storage: n.storage.MemoryStorage, Logger: quiet{},
@@ -109,7 +109,7 @@ func (n *Node) boot() node.Effect {
 	return n.step(func() error { return nil })
 }
 
-// install takes a snapshot for the state.
+// install restores the state machine from a snapshot.
 func (n *Node) install(s *pb.Snapshot) {
 	n.conf, n.lastIdx, n.applied = s.GetMetadata().GetConfState(), s.GetMetadata().GetIndex(), nil
 	if len(s.GetData()) > 0 {
@@ -117,12 +117,12 @@ func (n *Node) install(s *pb.Snapshot) {
 	}
 }
 
-// Deliver steps a message.
+// Deliver passes a message to RawNode.Step.
 func (n *Node) Deliver(_ int, m node.Message) node.Effect {
 	return n.stepMessage(received(m.Body.(Message).Message))
 }
 
-// Fire fires a timer.
+// Fire sends a heartbeat or starts an election.
 func (n *Node) Fire(t node.Timer) node.Effect {
 	if t.Type == Beat {
 		return n.step(n.tick)
@@ -130,7 +130,7 @@ func (n *Node) Fire(t node.Timer) node.Effect {
 	return n.step(n.campaign)
 }
 
-// step calls raft, and does all that follows.
+// step calls into raft and then processes every Ready.
 func (n *Node) step(call func() error) node.Effect {
 	n.effect = node.Effect{}
 	if err := call(); err != nil {
@@ -186,8 +186,8 @@ func (n *Node) apply(e *pb.Entry) {
 	case pb.EntryConfChange:
 		var change pb.ConfChange
 		must(proto.Unmarshal(e.GetData(), &change))
-		if n.deserts(&change) {
-			change.NodeId = new(uint64(0)) // changes nothing; so does etcd
+		if n.removesLastVoter(&change) {
+			change.NodeId = new(uint64(0)) // makes the change a no-op, as etcd does
 			n.note("the last voter cannot be removed")
 		}
 		n.conf = n.raw.ApplyConfChange(&change)
@@ -202,13 +202,13 @@ func (n *Node) apply(e *pb.Entry) {
 	}
 }
 
-// deserts reports whether a change would leave no voter.
-func (n *Node) deserts(change *pb.ConfChange) bool {
+// removesLastVoter reports whether a change would leave no voter.
+func (n *Node) removesLastVoter(change *pb.ConfChange) bool {
 	voters := n.conf.GetVoters()
 	return change.GetType() != pb.ConfChangeAddNode && len(voters) == 1 && voters[0] == change.GetNodeId()
 }
 
-// quiet is a logger that says nothing, but panics where raft says it must.
+// quiet is a logger that discards everything, but panics on Fatal and Panic.
 type quiet struct{}
 
 func (quiet) Debug(...any)            {}

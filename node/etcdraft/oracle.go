@@ -18,7 +18,7 @@ func (o oracle) Check(w *node.World, e *node.Event) *node.Violation {
 	return v
 }
 
-// peer is a node as the properties see it.
+// peer adapts a Node to raftsafety.Peer.
 type peer struct{ n *Node }
 
 func (p peer) Leads() bool        { return p.n.leads() }

@@ -6,13 +6,13 @@ import (
 	"molly/explore/fuzz"
 )
 
-// Commands are the kinds of commands that a node takes.
+// Commands returns the command types that a node accepts.
 func Commands() []string {
 	return []string{"propose", "add", "learner", "remove", "transfer", "snapshot"}
 }
 
-// Plan is how random executions of a cluster are made where nothing else is said: with all that raft survives. Messages are
-// lost, doubled and out of order, nodes crash and keep their disks, links are cut, members change.
+// Plan returns the default fuzzing plan. It has every fault that raft must tolerate: message loss,
+// duplication and reordering, crashes that preserve the disk, cut links, and membership changes.
 func Plan() fuzz.Plan {
 	p := fuzz.Plan{
 		Events: 2000, Timers: map[string]float64{Elect: 0.05, Beat: 0.05},

@@ -6,7 +6,7 @@ import (
 	"molly/node"
 )
 
-// State is what there is to see of a node.
+// State is the visible state of a node.
 type State struct {
 	Role    string   `json:"role"` // follower, candidate, leader
 	Term    uint64   `json:"term"`
@@ -27,7 +27,7 @@ func (n *Node) name(id uint64) string {
 	return n.names[id-1]
 }
 
-// State is a *State.
+// State returns a *State.
 func (n *Node) State() any {
 	s := n.status
 	out := &State{
@@ -46,8 +46,8 @@ func (n *Node) State() any {
 	return out
 }
 
-// Digest hashes what is public of a node. It is enough to find the first step at which two executions differ;
-// raft has more state, such as the votes that a candidate has counted.
+// Digest hashes a node's public state. That suffices to find the first step at which two executions
+// differ, although raft has more state, such as a candidate's vote tally.
 func (n *Node) Digest() uint64 {
 	s := n.status
 	parts := []uint64{s.GetTerm(), s.GetVote(), s.GetCommit(), s.Lead, uint64(s.RaftState), n.lastIdx, n.log.first}

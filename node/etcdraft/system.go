@@ -8,22 +8,23 @@ import (
 	"molly/node/raftsafety"
 )
 
-// Options say what cluster there is.
+// Options configures the cluster.
 type Options struct {
-	Nodes int // how many, S1, S2, …
-	// Members is how many of them, from the first on, are the first configuration; 0 means all. The
+	Nodes int // the number of nodes, named S1, S2, …
+	// Members is the size of the initial configuration, which has the first nodes; 0 means all. The
 	// others wait to be added.
 	Members int
 	Order   node.Order
-	Disk    Disk // of each node; none is a sound one
-	// Single sends each entry in a message of its own (raft.Config.MaxSizePerMsg of 0), in the place of all that a
-	// follower lacks at once.
+	Disk    Disk // the disk model of every node; Sound by default
+	// Single sends each entry in a separate message (raft.Config.MaxSizePerMsg of 0), instead of
+	// batching the entries that a follower lacks.
 	Single bool
-	// Raft says which raft it is, where it is not that of go.mod, for the name of the system: "with bug 46".
+	// Raft describes a modified or older raft, such as "with bug 46". It is appended to the
+	// system's name.
 	Raft string
 }
 
-// System is a cluster.
+// System returns a cluster that is checked for Raft's safety properties.
 func System(o Options) (*node.System, error) {
 	if o.Members == 0 {
 		o.Members = o.Nodes

@@ -50,8 +50,8 @@ func (n *Node) stepMessage(m *pb.Message) node.Effect {
 	return effect
 }
 
-// campaign starts an election. An untimed schedule may fire the timer at any moment, so only a
-// timed one says anything about the previous election.
+// campaign starts an election. It notes a split vote only in a timed execution, because an untimed
+// one may fire the timer at any moment.
 func (n *Node) campaign() error {
 	if n.timed && n.status.Lead == 0 && n.contested != 0 && n.contested == n.status.GetTerm() {
 		n.note("split vote: term %d had several candidates and no known leader", n.contested)

@@ -20,12 +20,12 @@ type termUse struct {
 	closest   map[string]string // by string literal: an equal or similar value
 }
 
-// pathUse records whether a path resolved, or else how far it got.
+// pathUse records whether a path resolved, and otherwise its longest existing prefix.
 type pathUse struct {
 	resolved  bool
 	ambiguous bool // it names both the node's status and a field
 	depth     int
-	fields    map[string]bool // that exist at depth
+	fields    map[string]bool // the fields that exist at that depth
 }
 
 func (u *pathUse) miss(parent any, depth int) {

@@ -38,7 +38,8 @@ func (c *Cache) Eval(w *node.World, moved int) bool {
 	return c.or(w, c.p.root)
 }
 
-// or does not short-circuit, because a false operand would hide a mistake in the next one.
+// or evaluates a disjunction. It does not short-circuit, which would hide mistakes in later
+// operands.
 func (c *Cache) or(w *node.World, o *orNode) (holds bool) {
 	for _, conjunction := range o.And {
 		all := true
@@ -167,7 +168,7 @@ func (n *valueNode) isStatus() bool {
 	return n != nil && slices.Contains([]any{"new", "up", "down"}, n.value())
 }
 
-// some looks for a tuple among those that hold at the nodes' last steps.
+// some evaluates a tuple pattern against the facts of each node's last step.
 func (c *Cache) some(w *node.World, t *tupleNode, use *termUse) (holds bool) {
 	program, ok := w.Node(0).(interface{ Arities() map[string]int })
 	if ok && use.arities == nil {

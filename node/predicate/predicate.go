@@ -43,7 +43,7 @@ type Predicate struct {
 	readsViolation bool
 }
 
-// The grammar.
+// orNode is the root of the grammar.
 type orNode struct {
 	And []*andNode `parser:"@@ ( 'or' @@ )*"`
 }
@@ -128,14 +128,13 @@ func (e *ParseError) Error() string {
 	return fmt.Sprintf("invalid condition at column %d: %.200s\n%s", e.Column, e.Err, excerpt.Caret(e.Text, e.Column))
 }
 
-// Parse reads a predicate over some nodes. The error is a *ParseError.
+// Parse parses a predicate over the named nodes. The error is a *ParseError.
 func Parse(text string, nodes []string) (*Predicate, error) {
 	if err := checkSize(text); err != nil {
 		return nil, err
 	}
 	root, err := parser().ParseString("", text)
-	var wrong participle.Error
-	if errors.As(err, &wrong) {
+	if wrong, ok := errors.AsType[participle.Error](err); ok {
 		hint := strings.TrimPrefix(wrong.Message(), "lexer: ")
 		if strings.Contains(text, "=") && !strings.ContainsAny(strings.ReplaceAll(text, "==", ""), "<>!") && strings.Contains(strings.ReplaceAll(text, "==", ""), "=") {
 			hint += "; equality is written =="
@@ -173,7 +172,7 @@ func unquoted(s string) string {
 	return s
 }
 
-// String is the predicate as it was written.
+// String returns the source text.
 func (p *Predicate) String() string { return p.text }
 
 // Names reports whether the predicate mentions a node by name.

@@ -11,14 +11,14 @@ import (
 	"time"
 )
 
-// connection asks one process. It has at most one request on its way.
+// connection exchanges requests and responses with one process, one request at a time.
 type connection struct {
 	out       io.WriteCloser
 	lines     chan line
 	limit     Limits
-	end       func() error // closes all, and says how the process ended
-	gone      atomic.Bool  // nothing will come any more
-	finishing atomic.Bool  // end lets the process complete its step
+	end       func() error // closes the connection and returns how the process exited
+	gone      atomic.Bool  // its output has ended
+	finishing atomic.Bool  // makes end wait for the process to complete its step
 
 	dir    string // the directory of its node
 	stderr *tail  // nil over TCP
@@ -30,10 +30,10 @@ type line struct {
 	err  error
 }
 
-// Limits bound what a process may do. The zero Limits are the defaults.
+// Limits bounds the responses of a process. Zero fields select the defaults.
 type Limits struct {
-	Answer time.Duration // for one answer; 5 seconds by default
-	Size   int           // of one answer in bytes; 16 MiB by default
+	Answer time.Duration // the timeout per response; 5 seconds by default
+	Size   int           // the maximum bytes per response; 16 MiB by default
 	// AllowExit treats a process that exits or breaks the protocol as a crashed node. By default
 	// that is a violation. A process that fails before its first response is always an error.
 	AllowExit bool
@@ -49,7 +49,7 @@ func (l Limits) orDefault() Limits {
 	return l
 }
 
-// connect reads lines in the background, until one is too long or there are no more.
+// connect starts reading lines in the background, until the output ends or a line is too long.
 func connect(in io.Reader, out io.WriteCloser, limit Limits, end func() error) *connection {
 	c := &connection{out: out, lines: make(chan line, 16), limit: limit, end: end}
 	go func() {
@@ -62,7 +62,7 @@ func connect(in io.Reader, out io.WriteCloser, limit Limits, end func() error) *
 			}
 			if err != nil {
 				c.gone.Store(true)
-				_, _ = io.Copy(io.Discard, in) // a process that writes much must not wait for us
+				_, _ = io.Copy(io.Discard, in) // keep draining, so that the process never blocks on a write
 				return
 			}
 		}
@@ -72,15 +72,15 @@ func connect(in io.Reader, out io.WriteCloser, limit Limits, end func() error) *
 
 var errLong = errors.New("response too long")
 
-// readLine reads a line of so many bytes at most.
-func readLine(r *bufio.Reader, most int) ([]byte, error) {
+// readLine reads a line of at most limit bytes.
+func readLine(r *bufio.Reader, limit int) ([]byte, error) {
 	var text []byte
 	for {
 		part, err := r.ReadSlice('\n')
 		text = append(text, part...)
 		switch {
-		case len(text) > most:
-			return nil, fmt.Errorf("%w: more than %d bytes, starting with %s", errLong, most, excerpt(text))
+		case len(text) > limit:
+			return nil, fmt.Errorf("%w: more than %d bytes, starting with %s", errLong, limit, excerpt(text))
 		case err == nil:
 			return text[:len(text)-1], nil
 		case !errors.Is(err, bufio.ErrBufferFull):
@@ -92,7 +92,7 @@ func readLine(r *bufio.Reader, most int) ([]byte, error) {
 	}
 }
 
-// ask sends a request and waits for its answer.
+// ask sends a request and waits for the response.
 func (c *connection) ask(r request) ([]byte, error) {
 	select {
 	case extra, ok := <-c.lines:
@@ -110,7 +110,7 @@ func (c *connection) ask(r request) ([]byte, error) {
 		return nil, err
 	}
 	written := make(chan error, 1)
-	go func() { // a process that does not read must not stop us
+	go func() { // a process that does not read its input must not block the caller
 		_, err := c.out.Write(append(text, '\n'))
 		written <- err
 	}()
@@ -120,7 +120,7 @@ func (c *connection) ask(r request) ([]byte, error) {
 	for {
 		select {
 		case err := <-written:
-			if written = nil; err != nil { // what it wrote before it ended says more
+			if written = nil; err != nil { // wait briefly, because its last output may explain the failure
 				unread = err
 				timer.Reset(min(c.limit.Answer, time.Second))
 			}
@@ -148,15 +148,15 @@ var (
 
 // ended returns the error for a process whose output has ended.
 func (c *connection) ended() error {
-	if how := c.end(); how != nil {
-		return fmt.Errorf("%w (%w)", errExited, how)
+	if exitErr := c.end(); exitErr != nil {
+		return fmt.Errorf("%w (%w)", errExited, exitErr)
 	}
 	return errExited
 }
 
 // abandon stops a process that has failed, and adds its standard error to the reason.
 func (c *connection) abandon(reason error) error {
-	_ = c.end() // the reason is known
+	_ = c.end() // the caller already has the reason
 	if c.stderr == nil || c.stderr.String() == "" {
 		return reason
 	}

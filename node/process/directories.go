@@ -35,7 +35,8 @@ func (d *directories) removeAll() {
 	_ = os.RemoveAll(d.root) // best effort: the result does not depend on it
 }
 
-// empty keeps the directory itself, because it may be the working directory of a process.
+// empty deletes the contents of a directory. It keeps the directory, which may be the working
+// directory of a process.
 func empty(dir string) error {
 	entries, err := os.ReadDir(dir)
 	if errors.Is(err, os.ErrNotExist) {

@@ -4,10 +4,10 @@ package process
 
 import "os/exec"
 
-// ownGroup does nothing here.
+// ownGroup does nothing, because this platform has no process groups.
 func ownGroup(*exec.Cmd) {}
 
-// endGroup ends a program.
+// endGroup kills a process.
 func endGroup(cmd *exec.Cmd) {
-	_ = cmd.Process.Kill() // it may have ended by itself
+	_ = cmd.Process.Kill() // it may have exited already
 }

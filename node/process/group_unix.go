@@ -7,11 +7,11 @@ import (
 	"syscall"
 )
 
-// ownGroup gives a program a process group of its own: Ctrl-C in the terminal is for us, and what the program starts
-// ends with it.
+// ownGroup gives a process its own process group, so that it does not receive Ctrl-C from the
+// terminal and its children can be killed with it.
 func ownGroup(cmd *exec.Cmd) { cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} }
 
-// endGroup ends a program and what it has started.
+// endGroup kills a process and its children.
 func endGroup(cmd *exec.Cmd) {
-	_ = syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) // it may have ended by itself
+	_ = syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) // it may have exited already
 }

@@ -11,13 +11,13 @@ import (
 	"molly/node"
 )
 
-// Node is a process as a node.
+// Node adapts a process to node.Node.
 type Node struct {
 	source    source
 	i         int
 	names     []string
 	content   json.RawMessage
-	c         *connection // nil: not started, or given up
+	c         *connection // nil before the start and after a failure
 	state     json.RawMessage
 	allowExit bool
 	dir       string // outlives a process that dies
@@ -27,12 +27,12 @@ type Node struct {
 
 var _ node.Node = (*Node)(nil)
 
-// source is where processes come from: programs that are started, or connections that come in.
+// source supplies connections, by starting programs or by accepting them over TCP.
 type source interface {
-	// open finds a process for a node, which may have run before. A restarted node passes its
-	// directory; otherwise dir is "".
+	// open returns a process for a node, possibly reused from an earlier execution. A restarted
+	// node passes its directory; otherwise dir is "".
 	open(i int, dir string) (*connection, error)
-	// release gives back one that works.
+	// release returns a healthy process to the pool.
 	release(i int, c *connection)
 	// stopped reports whether the processes were stopped on purpose.
 	stopped() bool
@@ -111,13 +111,13 @@ func (n *Node) start(r request) node.Effect {
 	return e
 }
 
-// Start starts the process, or starts it over.
+// Start starts the process, or resets a reused one.
 func (n *Node) Start(content json.RawMessage) node.Effect {
 	n.content = content
 	return n.start(request{})
 }
 
-// Restart starts it over after a crash; one that has ended is started anew.
+// Restart resets the process after a crash, or starts a new one if it has exited.
 func (n *Node) Restart(lost bool) node.Effect {
 	return n.start(request{Restart: true, Lost: lost})
 }
@@ -125,27 +125,27 @@ func (n *Node) Restart(lost bool) node.Effect {
 // Kill implements node.Process. A process that connected over TCP cannot be started again.
 func (n *Node) Kill() {
 	if _, ours := n.source.(*programSource); ours && n.c != nil {
-		_ = n.c.end() // it reports the signal
+		_ = n.c.end() // the error only reports the kill signal
 		n.c = nil
 	}
 }
 
-// Deliver hands a message over.
+// Deliver sends a message request.
 func (n *Node) Deliver(from int, m node.Message) node.Effect {
 	return n.ask(request{Kind: "message", From: n.names[from], Type: m.Type, Body: raw(m.Body)})
 }
 
-// Fire fires a timer.
+// Fire sends a timeout request.
 func (n *Node) Fire(t node.Timer) node.Effect {
 	return n.ask(request{Kind: "timeout", Type: t.Type, Body: raw(t.Body)})
 }
 
-// Command hands a command over.
+// Command sends a command request.
 func (n *Node) Command(kind string, body json.RawMessage) node.Effect {
 	return n.ask(request{Kind: "command", Type: kind, Body: body})
 }
 
-// State is what the process said last of its state.
+// State returns the state that the process last reported.
 func (n *Node) State() any {
 	if len(n.state) == 0 {
 		return nil
@@ -153,7 +153,7 @@ func (n *Node) State() any {
 	return n.state
 }
 
-// Close gives the process back, for the next execution.
+// Close releases the process for the next execution.
 func (n *Node) Close() error {
 	if n.c != nil {
 		n.c.reused = true
@@ -168,7 +168,7 @@ func raw(body any) json.RawMessage {
 	return text
 }
 
-// decode reads the body of a message that was changed by hand: any JSON.
+// decode accepts any JSON as the edited body of a message.
 func decode(_ string, text json.RawMessage) (any, error) {
 	if !json.Valid(text) {
 		return nil, fmt.Errorf("%s is not valid JSON", excerpt(text))

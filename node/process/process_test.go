@@ -23,8 +23,8 @@ import (
 
 // The tests' own binary is a process that behaves badly.
 func TestMain(m *testing.M) {
-	if how := os.Getenv("MOLLY_TEST_PROCESS"); how != "" {
-		behave(how)
+	if exitErr := os.Getenv("MOLLY_TEST_PROCESS"); exitErr != "" {
+		behave(exitErr)
 		return
 	}
 	python.SkipShim()
@@ -33,17 +33,17 @@ func TestMain(m *testing.M) {
 
 const good = `{"msgtype":"response","state":{"n":1},"timeouts":[{"type":"t"}]}`
 
-func behave(how string) {
+func behave(exitErr string) {
 	in := bufio.NewScanner(os.Stdin)
 	for n := 0; in.Scan(); n++ {
 		if n == 0 {
 			fmt.Println(good)
-			if how == "twice" {
+			if exitErr == "twice" {
 				fmt.Println(good)
 			}
 			continue
 		}
-		switch how {
+		switch exitErr {
 		case "garbage":
 			fmt.Println("hello, world")
 		case "stray":
@@ -108,10 +108,10 @@ var patient = Limits{Answer: time.Minute}
 
 // What a process does wrong is said; the others go on, and a restart starts it anew.
 func TestBadProcesses(t *testing.T) {
-	for how, want := range badProcesses {
-		t.Run(how, func(t *testing.T) {
+	for exitErr, want := range badProcesses {
+		t.Run(exitErr, func(t *testing.T) {
 			t.Parallel()
-			self := []string{"env", "MOLLY_TEST_PROCESS=" + how, os.Args[0]}
+			self := []string{"env", "MOLLY_TEST_PROCESS=" + exitErr, os.Args[0]}
 			s, done, err := System("test", []Program{{"a", self}, {"b", []string{"env", "MOLLY_TEST_PROCESS=good", os.Args[0]}}}, node.Any, Limits{Answer: patient.Answer, Size: 1_000_000})
 			if err != nil {
 				t.Fatal(err)
@@ -123,10 +123,10 @@ func TestBadProcesses(t *testing.T) {
 			}
 			defer w.Close()
 			c := w.Node(0).(*Node).c
-			if how == "silent" || how == "child" || how == "deaf" {
+			if exitErr == "silent" || exitErr == "child" || exitErr == "deaf" {
 				c.limit.Answer = 300 * time.Millisecond // of this process: the next one has as long as all
 			}
-			for how == "twice" && len(c.lines) == 0 {
+			for exitErr == "twice" && len(c.lines) == 0 {
 				time.Sleep(time.Millisecond) // its second line is on its way
 			}
 			e, err := w.Do(node.Action{Kind: node.Fire, Item: w.Pending()[0].ID})

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
-	"io"
+	"maps"
 	"os"
 	"os/exec"
 	"slices"
@@ -15,16 +15,17 @@ import (
 	"molly/node"
 )
 
-// Program is a node that is a program.
+// Program is the command line of a node.
 type Program struct {
 	Name    string   // of the node
 	Command []string // the program and its arguments
 }
 
-// System is a system of programs that are started, and asked over standard input and output. Each execution
-// has its own processes; they are used again, one execution after the other, by a start.
+// System returns a system whose nodes are child processes that communicate over standard input and
+// output. Concurrent executions have separate processes; successive ones reuse them through a start
+// request.
 //
-// The function closeAll ends all processes, at once also those that are asked just now.
+// closeAll kills all processes, including those in the middle of a step.
 func System(name string, programs []Program, order node.Order, limit Limits) (s *node.System, closeAll func(), err error) {
 	p := newProgramSource(programs, limit)
 	var names []string
@@ -61,7 +62,7 @@ type programSource struct {
 	dirs     directories
 
 	mu     sync.Mutex
-	idle   [][]*connection // by node: processes that wait for the next execution
+	idle   [][]*connection // by node: processes that are free for the next execution
 	all    map[*connection]bool
 	closed bool
 }
@@ -94,7 +95,7 @@ func (p *programSource) open(i int, dir string) (_ *connection, err error) {
 			c.stderr.reset()
 			return c, nil
 		}
-		go c.end() // it has ended while nobody needed it
+		go c.end() // it exited while idle
 	}
 	cmd := exec.Command(p.programs[i].Command[0], p.programs[i].Command[1:]...)
 	if dir == "" {
@@ -113,27 +114,28 @@ func (p *programSource) open(i int, dir string) (_ *connection, err error) {
 	if err != nil {
 		return nil, err
 	}
-	said := &tail{}
-	cmd.Stderr = said
-	cmd.WaitDelay = time.Second // what it has started may hold its output open
+	stderr := &tail{}
+	cmd.Stderr = stderr
+	cmd.WaitDelay = time.Second // its children may keep its output open
 	ownGroup(cmd)
 	if err := cmd.Start(); err != nil {
 		return nil, fmt.Errorf("cannot start: %w", err)
 	}
 	var once sync.Once
-	var how error
+	var exitErr error
 	var c *connection
 	c = connect(out, in, p.limit, func() error {
 		once.Do(func() {
 			_ = in.Close()
-			// A process that has closed its output is exiting: let it finish its last words.
+			// A process that has closed its output is exiting, so let it finish writing to standard
+			// error.
 			grace := time.Duration(0)
 			if c.gone.Load() || c.finishing.Load() {
 				grace = time.Second
 			}
 			kill := time.AfterFunc(grace, func() { endGroup(cmd) })
 			if exit, ok := errors.AsType[*exec.ExitError](cmd.Wait()); ok {
-				how = exit
+				exitErr = exit
 			}
 			if kill.Stop() {
 				endGroup(cmd)
@@ -142,9 +144,9 @@ func (p *programSource) open(i int, dir string) (_ *connection, err error) {
 			delete(p.all, c)
 			p.mu.Unlock()
 		})
-		return how
+		return exitErr
 	})
-	c.dir, c.stderr = dir, said
+	c.dir, c.stderr = dir, stderr
 	p.all[c] = true
 	return c, nil
 }
@@ -157,10 +159,7 @@ func (p *programSource) release(i int, c *connection) {
 
 func (p *programSource) close() {
 	p.mu.Lock()
-	var list []*connection
-	for c := range p.all {
-		list = append(list, c)
-	}
+	list := slices.Collect(maps.Keys(p.all))
 	p.idle, p.closed = make([][]*connection, len(p.programs)), true
 	p.mu.Unlock()
 	var ended sync.WaitGroup
@@ -200,5 +199,3 @@ func (t *tail) String() string {
 	defer t.mu.Unlock()
 	return strings.TrimSpace(string(bytes.ToValidUTF8(t.text, []byte("?"))))
 }
-
-var _ io.Writer = (*tail)(nil)

@@ -18,10 +18,10 @@ import (
 	"molly/node"
 )
 
-// Listen waits until a process for each of some nodes has connected and registered, and makes a system of them.
-// Each connection serves one execution at a time.
+// Listen waits until a process has connected and registered for each of the named nodes, and
+// returns the system and a function that closes it. Each connection serves one execution at a time.
 //
-// tell, where it is set, hears of each process that has registered, and of each connection that is refused.
+// tell, if not nil, receives a message for each connection that is refused.
 func Listen(ctx context.Context, l net.Listener, names []string, order node.Order, limit Limits, tell func(string)) (*node.System, func(), error) {
 	limit = limit.orDefault()
 	if tell == nil {
@@ -46,7 +46,7 @@ func Listen(ctx context.Context, l net.Listener, names []string, order node.Orde
 	}
 }
 
-// tcpSource are processes that connect.
+// tcpSource supplies processes that connect over TCP.
 type tcpSource struct {
 	names     []string
 	limit     Limits
@@ -137,7 +137,7 @@ func (t *tcpSource) register(conn net.Conn) error {
 	return err
 }
 
-// vacant returns the nodes of some names, if none of them has a process yet.
+// vacant returns the indexes of the named nodes. It fails if one of them already has a process.
 func (t *tcpSource) vacant(spellings []json.RawMessage) (nodes []int, err error) {
 	for _, spelling := range spellings {
 		var name label
@@ -178,7 +178,7 @@ func (t *tcpSource) add(i int, in io.Reader, out io.WriteCloser) error {
 	return nil
 }
 
-// open waits a moment for a process that must come back.
+// open waits up to Limits.Answer for a process to reconnect.
 func (t *tcpSource) open(i int, _ string) (*connection, error) {
 	deadline := time.After(t.limit.Answer)
 	for {

@@ -14,14 +14,14 @@ import (
 	"molly/node/trace"
 )
 
-// request is what a process is told.
+// request is a message from Molly to a process.
 type request struct {
 	Kind    string          `json:"msgtype"` // start, message, timeout, command
 	Name    string          `json:"name,omitempty"`
 	Nodes   []string        `json:"nodes,omitempty"`   // start: all nodes
 	Content json.RawMessage `json:"content,omitempty"` // start
 	Restart bool            `json:"restart,omitempty"` // start: after a crash
-	Lost    bool            `json:"lost,omitempty"`    // start: and what was on disk is gone
+	Lost    bool            `json:"lost,omitempty"`    // start: stable storage was lost, too
 	From    string          `json:"from,omitempty"`
 	Type    string          `json:"type,omitempty"`
 	Body    json.RawMessage `json:"body,omitempty"`
@@ -35,7 +35,7 @@ type request struct {
 	Status map[string]string          `json:"status,omitempty"`
 }
 
-// response is what it answers.
+// response is a process's reply to a request.
 type response struct {
 	Kind     string          `json:"msgtype"`
 	State    json.RawMessage `json:"state"`
@@ -151,7 +151,7 @@ func milliseconds(ms float64) time.Duration {
 	return time.Duration(min(max(ms, 0)*float64(time.Millisecond), float64(node.MaxDuration)))
 }
 
-// body is a body that a message has; one that is not there is none.
+// body returns a compacted message body, or nil if there is none.
 func body(raw json.RawMessage) any {
 	if len(raw) == 0 {
 		return nil
@@ -164,7 +164,7 @@ func key(raw json.RawMessage) node.Key {
 	return node.Key{Bytes: h, Masked: h}
 }
 
-// compact is JSON without spaces between its parts, so that it does not matter how a process writes it.
+// compact removes insignificant white space, so that a process's JSON formatting does not matter.
 func compact(raw json.RawMessage) json.RawMessage {
 	var b bytes.Buffer
 	if len(raw) == 0 || json.Compact(&b, raw) != nil {
@@ -173,11 +173,11 @@ func compact(raw json.RawMessage) json.RawMessage {
 	return b.Bytes()
 }
 
-// excerpt quotes the beginning of an answer.
+// excerpt quotes the beginning of a response.
 func excerpt(line []byte) string {
-	const most = 80
-	if len(line) > most {
-		return fmt.Sprintf("%q…", line[:most])
+	const limit = 80
+	if len(line) > limit {
+		return fmt.Sprintf("%q…", line[:limit])
 	}
 	return fmt.Sprintf("%q", line)
 }

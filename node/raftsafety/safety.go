@@ -1,5 +1,6 @@
-// Package raftsafety checks the safety properties of Raft (Ongaro and Ousterhout 2014, figure 3) on executions of
-// any implementation: election safety, log matching, leader completeness, state machine safety.
+// Package raftsafety checks Raft's safety properties (Ongaro and Ousterhout 2014, figure 3) on
+// executions of any implementation: election safety, log matching, leader completeness and state
+// machine safety.
 //
 // This package is low-level; docs/library.md lists the packages that most users need.
 package raftsafety
@@ -12,52 +13,54 @@ import (
 	"molly/node"
 )
 
-// Peer is what the properties speak of, in one server. Indexes of the log start at 1.
+// Peer is the view of a server that the properties need. Log indexes start at 1.
 type Peer interface {
 	Leads() bool
 	Term() uint64
 	Commit() uint64
-	// First and Last are the indexes of the first and the last entry of the log; what is before First was
-	// compacted. Last is First - 1 where there is none.
+	// First and Last are the indexes of the first and last log entries; earlier entries were
+	// compacted. If the log is empty, Last is First - 1.
 	First() uint64
 	Last() uint64
-	// Entry is the term of an entry of the log, and a hash of what it says.
+	// Entry returns the term of a log entry and a hash of its content.
 	Entry(index uint64) (term, hash uint64)
 	// TermBefore is the term of the entry before the first.
 	TermBefore() uint64
-	// Changed is the first index at which the last step may have changed the log; 0 means nowhere.
+	// Changed is the first index at which the last step may have changed the log, or 0.
 	Changed() uint64
 }
 
-// Checker remembers of an execution what the properties need. It looks at the server that moved only. Whether it finds anything
-// does not depend on the order of steps that have nothing to do with each other: each property is looked at from both sides.
+// Checker checks one execution. It examines only the server that took a step, and remembers earlier
+// leaders and entries. Its verdict does not depend on the order of independent steps, because each
+// property is checked at both of the events that can violate it together.
 type Checker struct {
 	names     []string
 	leaders   map[uint64]leader // by term
-	entries   map[[2]uint64]known
-	committed map[uint64]known // by index
-	highest   uint64           // of the committed ones
-	commits   []uint64         // by server: up to where it was looked at
-	led       []bool           // by server: it did lead after its last step
+	entries   map[[2]uint64]logEntry
+	committed map[uint64]logEntry // by index
+	highest   uint64              // the highest committed index
+	commits   []uint64            // by server: the commit index that has been checked
+	led       []bool              // by server: it was the leader after its last step
 }
 
-// known is an entry that some server has.
-type known struct {
+// logEntry is an entry that some server has stored.
+type logEntry struct {
 	term, hash uint64
 	before     uint64 // the term of the entry before it
-	in         uint64 // of a committed one: the term in which it was committed, which may be later than its own
+	in         uint64 // if committed: the term of the commit, which may be later than the entry's
 	node       int
 }
 
-// leader is who was elected in a term, with the log at that moment.
+// leader is the server that was elected in a term, with its log at that moment.
 type leader struct {
 	node  int
 	first uint64 // the index of the first entry of the log
-	log   []known
+	log   []logEntry
 }
 
-// lacks reports whether a leader had no such entry at an index when it was elected. What it had compacted counts as had.
-func (l *leader) lacks(index uint64, k known) bool {
+// lacks reports whether the leader lacked an entry when it was elected. Compacted entries count as
+// present.
+func (l *leader) lacks(index uint64, k logEntry) bool {
 	if index < l.first {
 		return false
 	}
@@ -65,10 +68,10 @@ func (l *leader) lacks(index uint64, k known) bool {
 	return i >= uint64(len(l.log)) || l.log[i].term != k.term || l.log[i].hash != k.hash
 }
 
-// New is a checker of one execution.
+// New returns a checker for one execution.
 func New(names []string) *Checker {
 	n := len(names)
-	return &Checker{names, map[uint64]leader{}, map[[2]uint64]known{}, map[uint64]known{}, 0, make([]uint64, n), make([]bool, n)}
+	return &Checker{names, map[uint64]leader{}, map[[2]uint64]logEntry{}, map[uint64]logEntry{}, 0, make([]uint64, n), make([]bool, n)}
 }
 
 // Clone returns an independent copy, for an invariant checker that implements node.Forkable.
@@ -79,16 +82,16 @@ func (c *Checker) Clone() *Checker {
 	}
 }
 
-// Causal makes an oracle that embeds a checker node.Causal.
+// Causal implements node.Causal for an invariant checker that embeds a Checker.
 func (c *Checker) Causal([]node.Action) bool { return true }
 
-// Check looks at a server after its step. Restarted says that the step was a start or a restart.
+// Check checks server i after its step. restarted is true if the step was a start or a restart.
 func (c *Checker) Check(i int, p Peer, restarted bool) *node.Violation {
 	if restarted {
 		c.commits[i], c.led[i] = 0, false
 	}
-	// A second leader of a term appends other entries of that term at once: where logs differ for that, it is said that
-	// there are two leaders.
+	// A second leader in a term immediately appends conflicting entries. Election safety is checked
+	// first, so that the cause is reported instead of that symptom.
 	for _, check := range [...]func(int, Peer) *node.Violation{c.leader, c.logs, c.commit} {
 		if v := check(i, p); v != nil {
 			return v
@@ -97,7 +100,7 @@ func (c *Checker) Check(i int, p Peer, restarted bool) *node.Violation {
 	return nil
 }
 
-// logs checks log matching: an index and a term tell an entry, and all before it.
+// logs checks log matching: an index and a term determine an entry and all entries before it.
 func (c *Checker) logs(i int, p Peer) *node.Violation {
 	from := p.Changed()
 	if from == 0 {
@@ -112,7 +115,7 @@ func (c *Checker) logs(i int, p Peer) *node.Violation {
 		id := [2]uint64{index, term}
 		k, seen := c.entries[id]
 		if !seen {
-			c.entries[id] = known{term: term, hash: hash, before: before, node: i}
+			c.entries[id] = logEntry{term: term, hash: hash, before: before, node: i}
 		} else if k.hash != hash || k.before != before {
 			return &node.Violation{
 				Fingerprint: "log matching", Nodes: []int{k.node, i},
@@ -129,10 +132,10 @@ func (c *Checker) commit(i int, p Peer) *node.Violation {
 		term, hash := p.Entry(index)
 		k, seen := c.committed[index]
 		if !seen {
-			k = known{term: term, hash: hash, in: p.Term(), node: i} // a leader commits first
+			k = logEntry{term: term, hash: hash, in: p.Term(), node: i} // a leader commits first
 			c.committed[index] = k
 			c.highest = max(c.highest, index)
-			if v := c.elected(index, k); v != nil {
+			if v := c.laterLeaders(index, k); v != nil {
 				return v
 			}
 		} else if k.term != term || k.hash != hash {
@@ -146,7 +149,8 @@ func (c *Checker) commit(i int, p Peer) *node.Violation {
 	return nil
 }
 
-// leader checks election safety, and leader completeness: who leads has all that was committed in earlier terms.
+// leader checks election safety, and leader completeness: a leader has every entry that was
+// committed in an earlier term.
 func (c *Checker) leader(i int, p Peer) *node.Violation {
 	led := c.led[i]
 	c.led[i] = p.Leads()
@@ -163,7 +167,7 @@ func (c *Checker) leader(i int, p Peer) *node.Violation {
 	l := leader{node: i, first: p.First()}
 	for index := l.first; index <= p.Last(); index++ {
 		t, h := p.Entry(index)
-		l.log = append(l.log, known{term: t, hash: h})
+		l.log = append(l.log, logEntry{term: t, hash: h})
 	}
 	c.leaders[term] = l
 	for index := l.first; index <= c.highest; index++ {
@@ -174,8 +178,9 @@ func (c *Checker) leader(i int, p Peer) *node.Violation {
 	return nil
 }
 
-// elected looks at an entry that is committed now, after leaders of later terms were elected: the first of them that lacks it.
-func (c *Checker) elected(index uint64, k known) *node.Violation {
+// laterLeaders checks a newly committed entry against the leaders of later terms that were already
+// elected, and reports the first that lacks it.
+func (c *Checker) laterLeaders(index uint64, k logEntry) *node.Violation {
 	first := uint64(0)
 	for term, l := range c.leaders {
 		if term > k.in && l.lacks(index, k) && (first == 0 || term < first) {
@@ -188,7 +193,7 @@ func (c *Checker) elected(index uint64, k known) *node.Violation {
 	return c.incomplete(first, c.leaders[first], index, k)
 }
 
-func (c *Checker) incomplete(term uint64, l leader, index uint64, k known) *node.Violation {
+func (c *Checker) incomplete(term uint64, l leader, index uint64, k logEntry) *node.Violation {
 	return &node.Violation{
 		Fingerprint: "leader completeness", Nodes: []int{k.node, l.node},
 		Text: fmt.Sprintf("%s leads term %d without the entry of index %d, which %s has committed", c.names[l.node], term, index, c.names[k.node]),

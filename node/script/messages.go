@@ -9,8 +9,7 @@ import (
 	"molly/node"
 )
 
-// Statements on what is pending.
-
+// message returns the oldest pending message that matches FROM TO [TYPE].
 func (r *Runner) message(list []string) (*node.Item, error) {
 	from, err := r.node(list[0])
 	if err != nil {
@@ -20,7 +19,7 @@ func (r *Runner) message(list []string) (*node.Item, error) {
 	if err != nil {
 		return nil, err
 	}
-	var there []string
+	var pending []string
 	for _, it := range r.Session.World.Pending() {
 		if it.Timer || it.From != from || it.To != to {
 			continue
@@ -28,16 +27,16 @@ func (r *Runner) message(list []string) (*node.Item, error) {
 		if len(list) < 3 || it.Type == list[2] {
 			return it, nil
 		}
-		there = append(there, it.Type)
+		pending = append(pending, it.Type)
 	}
-	if len(there) > 0 {
-		return nil, fmt.Errorf("no message %s from %s to %s is pending; pending types: %s", list[2], list[0], list[1], strings.Join(there, ", "))
+	if len(pending) > 0 {
+		return nil, fmt.Errorf("no message %s from %s to %s is pending; pending types: %s", list[2], list[0], list[1], strings.Join(pending, ", "))
 	}
 	return nil, fmt.Errorf("no message from %s to %s is pending", list[0], list[1])
 }
 
 func (r *Runner) on(kind node.Kind, rest, usage string) error {
-	list, err := words(rest, usage, 2, 3)
+	list, err := splitFields(rest, usage, 2, 3)
 	if err != nil {
 		return err
 	}
@@ -75,7 +74,8 @@ func (r *Runner) deliver(_ context.Context, rest string) error {
 	return nil
 }
 
-const most = 10_000
+// maxSettle is the number of deliveries after which settle gives up.
+const maxSettle = 10_000
 
 func (r *Runner) settle(ctx context.Context, rest string) error {
 	within := map[int]bool{}
@@ -86,12 +86,12 @@ func (r *Runner) settle(ctx context.Context, rest string) error {
 		}
 		within[i] = true
 	}
-	some := func(it *node.Item) bool { return len(within) == 0 || within[it.From] && within[it.To] }
-	for range most {
+	selected := func(it *node.Item) bool { return len(within) == 0 || within[it.From] && within[it.To] }
+	for range maxSettle {
 		if err := context.Cause(ctx); err != nil {
 			return err
 		}
-		it := r.Session.Oldest(some)
+		it := r.Session.Oldest(selected)
 		if it == nil {
 			return nil
 		}
@@ -99,11 +99,11 @@ func (r *Runner) settle(ctx context.Context, rest string) error {
 			return err
 		}
 	}
-	return fmt.Errorf("messages are still pending after %d deliveries", most)
+	return fmt.Errorf("messages are still pending after %d deliveries", maxSettle)
 }
 
 func (r *Runner) fire(_ context.Context, rest string) error {
-	list, err := words(rest, "fire NODE TYPE", 2, 2)
+	list, err := splitFields(rest, "fire NODE TYPE", 2, 2)
 	if err != nil {
 		return err
 	}
@@ -111,7 +111,7 @@ func (r *Runner) fire(_ context.Context, rest string) error {
 	if err != nil {
 		return err
 	}
-	var there []string
+	var pending []string
 	for _, it := range r.Session.World.Pending() {
 		if !it.Timer || it.To != i {
 			continue
@@ -119,9 +119,9 @@ func (r *Runner) fire(_ context.Context, rest string) error {
 		if it.Type == list[1] {
 			return r.act(node.Action{Kind: node.Fire, Item: it.ID})
 		}
-		there = append(there, it.Type)
+		pending = append(pending, it.Type)
 	}
-	return fmt.Errorf("%s has no timer %s; pending timers: %q", list[0], list[1], there)
+	return fmt.Errorf("%s has no timer %s; pending timers: %q", list[0], list[1], pending)
 }
 
 func (r *Runner) drop(_ context.Context, rest string) error {
@@ -133,7 +133,7 @@ func (r *Runner) duplicate(_ context.Context, rest string) error {
 }
 
 func (r *Runner) change(_ context.Context, rest string) error {
-	list, err := words(rest, "change FROM TO TYPE JSON", 4, 4)
+	list, err := splitFields(rest, "change FROM TO TYPE JSON", 4, 4)
 	if err != nil {
 		return err
 	}

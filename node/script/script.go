@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"slices"
 	"strings"
 	"unicode"
@@ -19,7 +20,7 @@ import (
 	"molly/node/trace"
 )
 
-// Error says which line of a script went wrong.
+// Error reports a failed line of a script.
 type Error struct {
 	Name string // of the script
 	Line int
@@ -33,7 +34,7 @@ func (e *Error) Error() string {
 
 func (e *Error) Unwrap() error { return e.Err }
 
-// ExpectError says that something that a script expects does not hold.
+// ExpectError reports that the condition of an expect statement does not hold.
 type ExpectError struct{ Condition string }
 
 func (e *ExpectError) Error() string { return "expectation failed: " + e.Condition }
@@ -41,12 +42,12 @@ func (e *ExpectError) Error() string { return "expectation failed: " + e.Conditi
 // Runner runs scripts on a session.
 type Runner struct {
 	Session *session.Session
-	Out     io.Writer // what show, until and the steps say
-	// Save writes a trace to a file; nil refuses the statement save.
+	Out     io.Writer // receives the output of statements
+	// Save writes a trace to a file. If it is nil, the save statement fails.
 	Save func(file string, t *trace.Trace) error
-	// Explain says why a tuple holds, or why not; nil refuses the statement why.
+	// Explain writes why a tuple holds or does not. If it is nil, the why statement fails.
 	Explain func(w *node.World, tuple string, out io.Writer) error
-	// Verbose says each step.
+	// Verbose prints every step.
 	Verbose bool
 
 	marks map[string]*session.State
@@ -80,7 +81,7 @@ func (r *Runner) Run(ctx context.Context, name string, script io.Reader) error {
 
 const maxLine = 16 << 20
 
-// statement is a line without its comment, which begins with a # outside of strings.
+// statement removes a line's comment, which begins with a # outside strings, and normalizes spaces.
 func statement(line string) string {
 	var b strings.Builder
 	quoted, escaped := false, false
@@ -102,57 +103,53 @@ func statement(line string) string {
 	return strings.TrimSpace(b.String())
 }
 
-// verbs are the statements.
+// verbs maps the first word of a statement to its implementation.
 var verbs = map[string]func(r *Runner, ctx context.Context, rest string) error{
 	"deliver": (*Runner).deliver, "settle": (*Runner).settle, "fire": (*Runner).fire,
-	"drop": (*Runner).drop, "duplicate": (*Runner).duplicate, "change": (*Runner).change, "command": actOutside("command"),
-	"crash": actOutside("crash"), "restart": actOutside("restart"), "set": actOutside("set"),
-	"cut": actOutside("cut"), "heal": (*Runner).heal, "partition": (*Runner).partition,
+	"drop": (*Runner).drop, "duplicate": (*Runner).duplicate, "change": (*Runner).change, "command": externalStatement("command"),
+	"crash": externalStatement("crash"), "restart": externalStatement("restart"), "set": externalStatement("set"),
+	"cut": externalStatement("cut"), "heal": (*Runner).heal, "partition": (*Runner).partition,
 	"expect": (*Runner).expect, "until": (*Runner).until, "mark": (*Runner).mark, "goto": (*Runner).goTo, "back": (*Runner).back,
 	"stabilize": (*Runner).stabilize, "show": (*Runner).show, "save": (*Runner).save, "why": (*Runner).why,
 }
 
-// Do does one statement.
+// Do executes one statement.
 func (r *Runner) Do(ctx context.Context, text string) error {
 	verb, rest, _ := strings.Cut(text, " ")
 	do, ok := verbs[verb]
 	if !ok {
-		var known []string
-		for v := range verbs {
-			known = append(known, v)
-		}
-		slices.Sort(known)
+		known := slices.Sorted(maps.Keys(verbs))
 		return fmt.Errorf("unknown statement %q; expected one of %s", verb, strings.Join(known, ", "))
 	}
 	return do(r, ctx, strings.TrimSpace(rest))
 }
 
-// act does an action.
+// act executes an action and reports its event.
 func (r *Runner) act(a node.Action) error {
 	e, err := r.Session.Do(a)
 	if err != nil {
 		return err
 	}
-	r.mention(e)
+	r.report(e)
 	return nil
 }
 
-// mention says an event where everything is said, or it is one that must not be missed.
-func (r *Runner) mention(e *node.Event) {
+// report prints an event if Verbose is set, or if it has a violation or a node failure.
+func (r *Runner) report(e *node.Event) {
 	if r.Verbose || e.Violation != nil || e.Broken != nil {
-		r.say(e)
+		r.print(e)
 	}
 }
 
-// say writes an event.
-func (r *Runner) say(e *node.Event) {
-	_ = trace.RecordOf(r.Session.System.Nodes, e).Text(r.Out) // whoever cannot be told notices at the end
+func (r *Runner) print(e *node.Event) {
+	_ = trace.RecordOf(r.Session.System.Nodes, e).Text(r.Out) // the caller detects write errors at the end
 }
 
 func (r *Runner) node(name string) (int, error) { return r.Session.System.Index(name) }
 
-// words cuts a statement into so many words; the last has the rest. least are needed.
-func words(rest, usage string, least, most int) ([]string, error) {
+// splitFields splits the arguments of a statement into least to most fields. The last field takes
+// the rest of the line.
+func splitFields(rest, usage string, least, most int) ([]string, error) {
 	var list []string
 	for rest != "" && len(list) < most-1 {
 		word, after, _ := strings.Cut(rest, " ")
@@ -167,9 +164,7 @@ func words(rest, usage string, least, most int) ([]string, error) {
 	return list, nil
 }
 
-// message finds the oldest message of a link, of a type where one is given.
-// most is how many messages settle delivers before it gives up.
-// body reads JSON.
+// body validates and compacts JSON.
 func body(text string) (json.RawMessage, error) {
 	var b bytes.Buffer
 	if err := json.Compact(&b, []byte(text)); err != nil {
@@ -177,6 +172,3 @@ func body(text string) (json.RawMessage, error) {
 	}
 	return b.Bytes(), nil
 }
-
-// one does an action on a node.
-// link does an action on a link.

@@ -62,10 +62,10 @@ func (u *until) cached() error {
 	a, err := u.shortest(nil, maxDepth)
 	if a.Found == nil {
 		u.limit, u.cut = max(u.found.Depth, a.Tried-len(u.prefix)), false
-		u.found.Depth = u.limit / 2 * 2 // if the search was stopped: as in the depth-first search
+		u.found.Depth = u.limit / 2 * 2 // if the search was stopped, round down as the depth-first search does
 		return err
 	}
-	// witness always extends the path to the goal within the limit.
+	// witness is a continuation of the path that reaches the goal within the limit.
 	witness := a.Found.Actions[len(u.prefix):]
 	u.limit = min(len(witness)+len(witness)%2, maxDepth)
 	u.found.Depth = max(u.found.Depth, (len(witness)-1)/2*2)

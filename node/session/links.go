@@ -11,10 +11,10 @@ func (x *Session) Cut(apart func(from, to int) bool) error {
 func (x *Session) Heal() error { return x.links(node.Heal, x.World.IsCut) }
 
 // links applies an action to the selected links.
-func (x *Session) links(kind node.Kind, these func(from, to int) bool) error {
+func (x *Session) links(kind node.Kind, selected func(from, to int) bool) error {
 	for a := range x.System.Nodes {
 		for b := range x.System.Nodes {
-			if !these(a, b) {
+			if !selected(a, b) {
 				continue
 			}
 			if _, err := x.Do(node.Action{Kind: kind, Node: a, To: b}); err != nil {
@@ -25,10 +25,10 @@ func (x *Session) links(kind node.Kind, these func(from, to int) bool) error {
 	return nil
 }
 
-// Oldest returns the oldest deliverable message that satisfies some, or nil.
-func (x *Session) Oldest(some func(*node.Item) bool) *node.Item {
+// Oldest returns the oldest deliverable message that satisfies a filter, or nil.
+func (x *Session) Oldest(selected func(*node.Item) bool) *node.Item {
 	for _, it := range x.World.Pending() {
-		if !it.Timer && some(it) && x.World.Why(it) == nil {
+		if !it.Timer && selected(it) && x.World.Why(it) == nil {
 			return it
 		}
 	}

@@ -71,7 +71,7 @@ func (x *Session) Do(a node.Action) (*node.Event, error) {
 	return e, x.World.Err()
 }
 
-// child is the state that an event leads to.
+// child returns the state that an event leads to, and creates it on the first visit.
 func (x *Session) child(e *node.Event) *State {
 	for _, s := range x.Current.Children {
 		if s.Action.Equal(e.Action) {
@@ -126,7 +126,7 @@ func (x *Session) Travel(to *State) error {
 	return nil
 }
 
-// Back goes to the state before.
+// Back moves to the parent state.
 func (x *Session) Back() error {
 	if x.Current.Parent == nil {
 		return errors.New("already at the initial state")
@@ -134,7 +134,7 @@ func (x *Session) Back() error {
 	return x.Travel(x.Current.Parent)
 }
 
-// Save records the current path.
+// Save returns the current path as a trace.
 func (x *Session) Save(h trace.Header) *trace.Trace {
 	return trace.Of(x.World, h)
 }

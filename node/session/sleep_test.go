@@ -40,7 +40,7 @@ func TestSleepSetsSeeEveryState(t *testing.T) {
 			}
 			defer x.Close()
 			seen := map[string]bool{}
-			u := &until{ctx: t.Context(), found: &Found{}, search: Search{Drop: c.drop}, world: x.World, named: make([]bool, len(c.system.Nodes)), limit: c.steps, awake: !sleep}
+			u := &until{ctx: t.Context(), found: &Found{}, search: Search{Drop: c.drop}, world: x.World, named: make([]bool, len(c.system.Nodes)), limit: c.steps, noSleepSets: !sleep}
 			u.holds = func(w *node.World) bool { seen[look(w)] = true; return false }
 			for _, s := range x.Current.Path() {
 				u.prefix = append(u.prefix, s.Action)

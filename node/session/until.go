@@ -49,7 +49,7 @@ func (x *Session) Until(ctx context.Context, p *predicate.Predicate, o Search) (
 	u := &until{ctx: ctx, holds: func(w *node.World) bool { return cache.Eval(w, -1) }, found: f, search: o, world: x.World}
 	u.violation, u.cacheable = p.ReadsViolation(), !p.ReadsViolation()
 	// Whether a violation precedes some other state depends on the order of any two steps.
-	u.awake = u.violation && strings.TrimSpace(p.String()) != "violation"
+	u.noSleepSets = u.violation && strings.TrimSpace(p.String()) != "violation"
 	for _, name := range x.System.Nodes {
 		u.named = append(u.named, p.Names(name))
 	}
@@ -111,17 +111,17 @@ var errFound = errors.New("found")
 
 // until is a depth-first search that backtracks by reset and replay.
 type until struct {
-	ctx    context.Context
-	search Search
-	holds  func(*node.World) bool
-	found  *Found
-	world  *node.World
-	named  []bool        // by node: the predicate names it
-	prefix []node.Action // the path to the session's current state
-	path   []node.Action // the actions after the prefix
-	limit  int
-	cut    bool // the depth limit truncated some execution
-	awake  bool // disables sleep sets
+	ctx         context.Context
+	search      Search
+	holds       func(*node.World) bool
+	found       *Found
+	world       *node.World
+	named       []bool        // by node: the predicate names it
+	prefix      []node.Action // the path to the session's current state
+	path        []node.Action // the actions after the prefix
+	limit       int
+	cut         bool // the depth limit truncated some execution
+	noSleepSets bool // disables sleep sets
 
 	violation bool // the predicate reads the verdict of the checkers
 	cacheable bool
@@ -201,7 +201,7 @@ func (u *until) explore(sleep []choice) error {
 			return err
 		}
 		u.path = u.path[:depth]
-		if !u.awake && c.visibility&node.Checked == 0 {
+		if !u.noSleepSets && c.visibility&node.Checked == 0 {
 			sleep = append(sleep[:len(sleep):len(sleep)], c)
 		}
 	}

@@ -38,7 +38,7 @@ func (r Record) String() string {
 // Words describes an event, given the system's node names.
 func Words(names []string, e *node.Event) string { return head(names, e).String() }
 
-// Clocks are the vector clocks of the events, as in Causality.
+// Clocks returns the vector clocks of the events, as in Causality.
 func (t *Trace) Clocks() [][]int {
 	number := t.numbers()
 	clocks := make([][]int, len(t.Records))

@@ -130,5 +130,5 @@ func (a Audit) Run(ctx context.Context, w *node.World) (readClock bool, err erro
 	return err != nil, context.Cause(ctx)
 }
 
-// clockJump exceeds common timeouts, and is no multiple of a common period.
+// clockJump exceeds common timeouts, and is not a multiple of a common period.
 const clockJump = 25*time.Hour + 1_234_567*time.Microsecond

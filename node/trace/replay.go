@@ -60,8 +60,8 @@ func Follow(s *node.System, t *Trace, see func(*node.World, *node.Event)) (*node
 	return w, nil
 }
 
-// Compare returns what differs between an event of a replay and its record, or nil. The names are those of the
-// system's nodes.
+// Compare returns the first difference between a replayed event and its record, or nil. names are
+// the system's node names.
 func (t *Trace) Compare(names []string, e *node.Event) *Difference {
 	// A fair suffix that violates an invariant extends past the last record.
 	was, is := t.Records[min(e.Index, len(t.Records)-1)], RecordOf(names, e)
@@ -96,12 +96,12 @@ func compare(was, is Record) *Difference {
 	case was.Digest != 0 && is.Digest != 0 && was.Digest != is.Digest: // both were recorded
 		return differ("the state of "+is.Node, was.Digest, is.Digest)
 	case (was.Violation == nil) != (is.Violation == nil), was.Violation != nil && was.Violation.Fingerprint != is.Violation.Fingerprint:
-		return differ("the violation", said(was.Violation), said(is.Violation))
+		return differ("the violation", fingerprintOf(was.Violation), fingerprintOf(is.Violation))
 	}
 	return nil
 }
 
-func said(v *node.Violation) string {
+func fingerprintOf(v *node.Violation) string {
 	if v == nil {
 		return "nothing"
 	}

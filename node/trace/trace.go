@@ -108,8 +108,7 @@ func RecordOf(names []string, e *node.Event) Record {
 		r.Body = body(e.Item.Body)
 	}
 	if e.Cause >= 0 {
-		cause := e.Cause
-		r.Cause = &cause
+		r.Cause = new(e.Cause)
 	}
 	for _, it := range e.Sent {
 		r.Sent = append(r.Sent, Made{it.ID, names[it.To], it.Type, body(it.Body)})
@@ -152,7 +151,7 @@ func ids(items []*node.Item) []node.ID {
 	return list
 }
 
-// body is the JSON of a body; nil has none.
+// body returns the JSON of a body, or nil for nil.
 func body(b any) json.RawMessage {
 	if b == nil {
 		return nil
@@ -164,7 +163,7 @@ func body(b any) json.RawMessage {
 	return text
 }
 
-// Violation is the first record with a violation, or nil.
+// Violation returns the first record with a violation, or nil.
 func (t *Trace) Violation() *Record {
 	for i := range t.Records {
 		if t.Records[i].Violation != nil {

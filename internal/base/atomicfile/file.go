@@ -1,15 +1,16 @@
-// Package atomicfile writes files and folders that are there whole or not at all.
+// Package atomicfile writes files and directories atomically.
 package atomicfile
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 )
 
-// Writable refuses a file that Write could not write as a whole: one that is no regular file, or is in
-// no folder.
+// Writable returns an error if Write could not replace the path atomically, because it is not a
+// regular file or its directory does not exist.
 func Writable(path string) error {
 	if info, err := os.Stat(path); err == nil && !info.Mode().IsRegular() {
 		return errors.New("not a regular file")
@@ -21,8 +22,8 @@ func Writable(path string) error {
 	return nil
 }
 
-// Write writes a file under another name in the same folder, and renames it when it is complete.
-// What is there and is no regular file, such as /dev/stdout, is written in place.
+// Write writes a temporary file in the same directory and renames it. An existing path that is not
+// a regular file, such as /dev/stdout, is written in place.
 func Write(path string, content []byte) error { return write(path, content, 0o644) }
 
 func write(path string, content []byte, mode os.FileMode) (err error) {
@@ -35,14 +36,11 @@ func write(path string, content []byte, mode os.FileMode) (err error) {
 	}
 	defer func() {
 		if err != nil {
-			_ = os.Remove(f.Name()) // the first error says what went wrong
+			_ = os.Remove(f.Name()) // the first error is the one to report
 		}
 	}()
 	_, err = f.Write(content)
-	if e := f.Close(); err == nil {
-		err = e
-	}
-	if err != nil {
+	if err := cmp.Or(err, f.Close()); err != nil {
 		return err
 	}
 	if err := os.Chmod(f.Name(), mode); err != nil {
@@ -51,8 +49,7 @@ func write(path string, content []byte, mode os.FileMode) (err error) {
 	return os.Rename(f.Name(), path)
 }
 
-// Replace is Write for a file that is there: it keeps its permissions, and where the path is a link,
-// what that leads to is replaced.
+// Replace is Write for an existing file. It preserves the permissions and follows symbolic links.
 func Replace(path string, content []byte) error {
 	real, err := filepath.EvalSymlinks(path)
 	if err != nil {

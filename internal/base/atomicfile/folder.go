@@ -7,24 +7,23 @@ import (
 	"path/filepath"
 )
 
-// Folder is a folder that is written as a whole: it is filled under another name, and renamed.
+// Folder is a directory that is filled under a temporary name and then renamed.
 type Folder struct {
 	path, temporary string
 	known           Known
 	bytes           int
 }
 
-// Known reports whether an existing folder is an earlier one of the same kind, which may be
-// replaced; names are those in it.
+// Known reports whether an existing directory, whose entries are names, is earlier output that may
+// be replaced.
 type Known func(folder string, names []string) bool
 
-// Refused says why a folder cannot be written.
+// Refused reports why a directory cannot be written.
 type Refused struct{ Path, Why string }
 
 func (e *Refused) Error() string { return fmt.Sprintf("%s: %s", e.Path, e.Why) }
 
-// Check refuses a path that cannot become such a folder: what is there stays there, unless
-// it is an empty folder, or an earlier one.
+// Check returns an error unless the path is free, an empty directory, or earlier output.
 func Check(path string, known Known) error {
 	path, err := filepath.Abs(path)
 	if err != nil {
@@ -58,7 +57,7 @@ func Check(path string, known Known) error {
 	return nil
 }
 
-// Create begins a folder. Its end must be Finish or Remove.
+// Create starts a directory. The caller must call Finish or Remove.
 func Create(path string, known Known) (*Folder, error) {
 	if err := Check(path, known); err != nil {
 		return nil, err
@@ -74,7 +73,7 @@ func Create(path string, known Known) (*Folder, error) {
 	return &Folder{path: path, temporary: temporary, known: known}, nil
 }
 
-// Write adds a file; its folder is made where it is not there.
+// Write adds a file, creating subdirectories as needed.
 func (f *Folder) Write(name string, content []byte) error {
 	path := filepath.Join(f.temporary, filepath.FromSlash(name))
 	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
@@ -84,13 +83,13 @@ func (f *Folder) Write(name string, content []byte) error {
 	return os.WriteFile(path, content, 0o644)
 }
 
-// Bytes returns how much has been written.
+// Bytes returns the number of bytes written.
 func (f *Folder) Bytes() int { return f.bytes }
 
-// Remove gives the folder up.
-func (f *Folder) Remove() { _ = os.RemoveAll(f.temporary) } // there is no other way to say so
+// Remove discards the temporary directory.
+func (f *Folder) Remove() { _ = os.RemoveAll(f.temporary) } // best effort
 
-// Finish puts the folder where it belongs.
+// Finish renames the directory to its final path.
 func (f *Folder) Finish() error {
 	if err := os.Chmod(f.temporary, 0o755); err != nil {
 		return err

@@ -8,8 +8,8 @@ import (
 	"strings"
 )
 
-// Available returns how much memory the process may use at most, in bytes: what the
-// machine has, or less where a control group says so. 0 means unknown.
+// Available returns the machine's memory in bytes, or the control group's limit if that is lower. 0
+// means unknown.
 func Available() int64 { return available(os.ReadFile) }
 
 func available(read func(string) ([]byte, error)) int64 {
@@ -40,10 +40,11 @@ func available(read func(string) ([]byte, error)) int64 {
 		default:
 			continue
 		}
-		// A group is bound by those above it. In a container its own folder may be the root.
+		// The limits of ancestor groups apply too. In a container, the group may be mounted as the
+		// root.
 		for dir := path.Clean("/" + parts[2]); ; dir = path.Dir(dir) {
 			if text, err := read(path.Join(root, dir, file)); err == nil {
-				n, _ := strconv.ParseInt(strings.TrimSpace(string(text)), 10, 64) // "max" is no number
+				n, _ := strconv.ParseInt(strings.TrimSpace(string(text)), 10, 64) // "max" parses as 0, which is ignored
 				note(n)
 			}
 			if dir == "/" {

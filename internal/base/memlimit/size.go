@@ -17,8 +17,7 @@ var units = []struct {
 	{"T", 1e12}, {"G", 1e9}, {"M", 1e6}, {"K", 1e3}, {"B", 1},
 }
 
-// ParseSize reads an amount of memory: a number with a unit, such as 500MB, 2GB or 1.5GiB, or
-// a share of all, such as 80%. It needs all only for that.
+// ParseSize parses a size such as 500MB, 2GB or 1.5GiB, or a percentage of all, such as 80%.
 func ParseSize(text string, all int64) (int64, error) {
 	number, share := strings.CutSuffix(strings.TrimSpace(text), "%")
 	factor := float64(all) / 100
@@ -51,7 +50,7 @@ func ParseSize(text string, all int64) (int64, error) {
 	}
 }
 
-// Format writes an amount of memory for people.
+// Format returns a human-readable size.
 func Format(bytes int64) string {
 	for _, u := range units[:4] {
 		if x := float64(bytes) / u.bytes; x >= 1 {

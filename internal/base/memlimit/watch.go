@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// Exceeded is the cause of a context that ended because the memory was used up.
+// Exceeded is the cause of a context that ended at the memory limit.
 type Exceeded struct {
 	Limit, Used int64 // bytes
 }
@@ -18,7 +18,7 @@ func (e *Exceeded) Error() string {
 	return fmt.Sprintf("memory limit exceeded: %s used, %s allowed", Format(e.Used), Format(e.Limit))
 }
 
-// interval is how often the use is measured.
+// interval is the polling period.
 const interval = 20 * time.Millisecond
 
 // Watch returns a context that ends, with an *Exceeded as its cause, when the process uses
@@ -31,7 +31,7 @@ func Watch(parent context.Context, limit int64) (ctx context.Context, stop func(
 		debug.FreeOSMemory() // in a server, the garbage of earlier requests must not count
 	}
 	ctx, cancel := context.WithCancelCause(parent)
-	// The collector must win the race against the bound while there is garbage.
+	// The garbage collector's limit is lower, so that garbage alone never exceeds ours.
 	before := debug.SetMemoryLimit(limit - limit/8)
 	done := make(chan struct{})
 	go func() {
@@ -57,7 +57,7 @@ func Watch(parent context.Context, limit int64) (ctx context.Context, stop func(
 	}
 }
 
-// Used is how much memory the process has from the system.
+// Used returns the bytes that the Go runtime holds from the operating system.
 func Used() int64 {
 	s := []metrics.Sample{{Name: "/memory/classes/total:bytes"}, {Name: "/memory/classes/heap/released:bytes"}}
 	metrics.Read(s)

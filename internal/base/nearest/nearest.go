@@ -1,5 +1,4 @@
-// Package nearest finds the word that was probably meant. It imports nothing, and any
-// package that reports an unknown word may use it.
+// Package nearest suggests corrections for misspelt words.
 package nearest
 
 import (
@@ -8,10 +7,9 @@ import (
 	"strings"
 )
 
-// Word returns the candidate that a mistyped word probably means, or "" where none is
-// close: the one that the fewest edits lead to, of several the first in alphabetical
-// order. An edit inserts, deletes or replaces a byte, or swaps two neighbours; a third of
-// the word's bytes is close.
+// Word returns the candidate with the smallest edit distance to a word, or "" if none is within a
+// third of the word's length. Ties go to the first in alphabetical order. An edit inserts, deletes
+// or replaces a byte, or swaps two adjacent ones.
 func Word(word string, candidates []string) string {
 	best, fewest := "", 1+(len(word)+1)/3
 	for _, c := range slices.Sorted(slices.Values(candidates)) {
@@ -25,7 +23,7 @@ func Word(word string, candidates []string) string {
 	return best
 }
 
-// Question asks, on a line of its own, whether a near word was meant; where there is none, nothing.
+// Question returns "Did you mean …?" on a new line, or "" if near is empty.
 func Question(near string) string {
 	if near == "" {
 		return ""
@@ -33,7 +31,7 @@ func Question(near string) string {
 	return "\nDid you mean " + near + "?"
 }
 
-// distance counts the edits that turn a into b; it gives limit where they would be more.
+// distance returns the edit distance between a and b, capped at limit.
 func distance(a, b string, limit int) int {
 	if len(a)-len(b) >= limit || len(b)-len(a) >= limit {
 		return limit

@@ -1,5 +1,4 @@
-// Package numeral writes numbers for people: counts, non-negative integers of any size, lists
-// of times.
+// Package numeral formats counts, large non-negative integers and ranges for human readers.
 package numeral
 
 import (
@@ -13,7 +12,7 @@ import (
 	"molly/internal/base/within"
 )
 
-// Count writes a number with the noun that it counts: 1 error, 2 errors.
+// Count formats a number with its noun: 1 error, 2 errors.
 func Count(n int, noun string) string {
 	if n == 1 {
 		return "1 " + noun
@@ -29,15 +28,15 @@ func CountBig(n *big.Int, noun string) string {
 	return Grouped(n) + " " + noun + "s"
 }
 
-// slowBits is the number of bits up to which the digits of an integer are quickly computed.
+// slowBits is the size above which converting an integer to decimal is slow.
 const slowBits = 1 << 17
 
 // IsSlow reports whether an integer is so large that it takes noticeable time to compute its
 // digits.
 func IsSlow(n *big.Int) bool { return n.BitLen() > slowBits }
 
-// Exactly writes all digits of an integer; those of a very long one take their time, and if the
-// context ends first, it is written as [Grouped] does.
+// Exactly returns all digits of an integer. If the context ends before a slow conversion finishes,
+// it falls back to [Grouped].
 func Exactly(ctx context.Context, n *big.Int) string {
 	if !IsSlow(n) {
 		return n.String()
@@ -54,8 +53,8 @@ func isLong(n *big.Int) bool {
 	return n.BitLen() > 100 || len(n.String()) > 24
 }
 
-// Grouped writes an integer with a comma after each three digits. Of more than 24 digits it
-// writes an approximation: about 1.38e41.
+// Grouped formats an integer with thousands separators. Above 24 digits it returns an
+// approximation, such as "about 1.38e41".
 func Grouped(n *big.Int) string {
 	if isLong(n) {
 		return "about " + Short(n)
@@ -63,7 +62,7 @@ func Grouped(n *big.Int) string {
 	return grouped(n)
 }
 
-// Short is Grouped for the cell of a table: without the word about.
+// Short is Grouped without the word "about", for table cells.
 func Short(n *big.Int) string {
 	switch {
 	case IsSlow(n):
@@ -99,7 +98,7 @@ func grouped(n *big.Int) string {
 	return b.String()
 }
 
-// Ranges writes sorted integers, runs of them as their ends: 1, 3…7.
+// Ranges formats sorted integers, with consecutive ones as a range: 1, 3…7.
 func Ranges(list []int) string {
 	var parts []string
 	for i := 0; i < len(list); {

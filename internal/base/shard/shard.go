@@ -1,4 +1,4 @@
-// Package shard is the part of some work that one of several machines does.
+// Package shard divides work among machines.
 package shard
 
 import (
@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// Shard is a part of a list, for several machines that share it: everything is in exactly one of the shards 1 to Of, and no
-// shard has two more than another. The zero Shard has all.
+// Shard is one of Of parts of a list, numbered from 1. Each element is in exactly one shard, and
+// shard sizes differ by at most one. The zero Shard has every element.
 type Shard struct{ Index, Of int }
 
 // Parse reads a shard, such as 2/4.
@@ -37,19 +37,19 @@ func (s *Shard) String() string {
 	return fmt.Sprintf("%d/%d", s.Index, s.Of)
 }
 
-// Set is Parse, for flags.
+// Set implements pflag.Value.
 func (s *Shard) Set(text string) (err error) {
 	*s, err = Parse(text)
 	return err
 }
 
-// Type says what flags of it have.
+// Type implements pflag.Value.
 func (s *Shard) Type() string { return "K/N" }
 
-// First reports whether it is the one that does what needs to be done once.
+// First reports whether this is the first shard, which does any work that is needed only once.
 func (s Shard) First() bool { return s.Index <= 1 }
 
-// Has reports whether the i-th of a list, from 0, is in the shard.
+// Has reports whether element i, counted from 0, is in the shard.
 func (s Shard) Has(i int) bool { return s.Of == 0 || i%s.Of == s.Index-1 }
 
 // Range returns the shard's part of n consecutive runs, from first to end-1.

@@ -3,7 +3,7 @@ package shell
 
 import "strings"
 
-// Quote writes a word so that a shell reads it as one.
+// Quote quotes a word for a POSIX shell, if necessary.
 func Quote(word string) string {
 	plain := word != ""
 	for _, c := range word {

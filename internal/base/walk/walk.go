@@ -1,4 +1,4 @@
-// Package walk lists the files of a kind below a folder.
+// Package walk finds the files with an extension in a directory tree.
 package walk
 
 import (
@@ -8,8 +8,8 @@ import (
 	"strings"
 )
 
-// Files lists, sorted, the files of a walk that begins at root whose names end with an extension, but for what is below a
-// name that begins with a dot.
+// Files returns the sorted files with an extension that a walk from root visits. It skips names
+// that begin with a dot.
 func Files(root, extension string, walk func(fs.WalkDirFunc) error) ([]string, error) {
 	var list []string
 	err := walk(func(p string, d fs.DirEntry, err error) error {
@@ -30,7 +30,7 @@ func Files(root, extension string, walk func(fs.WalkDirFunc) error) ([]string, e
 	return list, err
 }
 
-// OnDisk is Files of a folder of the disk. A link to a folder is followed where it is the root.
+// OnDisk is Files for a directory on disk. It follows a symbolic link only at the root.
 func OnDisk(root, extension string) ([]string, error) {
 	return Files(root, extension, func(walk fs.WalkDirFunc) error { return filepath.WalkDir(root+"/", walk) })
 }

@@ -1,11 +1,11 @@
-// Package within gives a context to computations that do not check one.
+// Package within makes computations cancelable that do not check a context.
 package within
 
 import "context"
 
-// Context returns what compute returns. When the context ends first, it returns the cause of that;
-// the computation continues, and its result is dropped. A panic of the computation is one of the
-// caller.
+// Context returns the result of compute, or the context's cause if that ends first. The computation
+// then continues in the background, and its result is discarded. A panic in compute is raised again
+// in the caller.
 func Context[T any](ctx context.Context, compute func() T) (value T, err error) {
 	type result struct {
 		value    T

@@ -9,11 +9,10 @@ import (
 	"time"
 )
 
-// patience is how long the program that opens a browser may take before it counts as running.
-const patience = 3 * time.Second
+// startTimeout is how long the launcher may run before the browser is assumed to have started.
+const startTimeout = 3 * time.Second
 
-// Open opens an address, and does not wait until the page is closed. The error says that there is no
-// browser, or that it does not start.
+// Open opens a URL without waiting for the browser to exit. It fails if no browser can be started.
 func Open(ctx context.Context, address string) error {
 	command := []string{"xdg-open", address}
 	switch runtime.GOOS {
@@ -35,7 +34,7 @@ func Open(ctx context.Context, address string) error {
 		}
 	case <-ctx.Done():
 		return context.Cause(ctx)
-	case <-time.After(patience): // it is the browser itself
+	case <-time.After(startTimeout): // the launcher is the browser itself
 	}
 	return nil
 }

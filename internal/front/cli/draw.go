@@ -9,7 +9,7 @@ import (
 	"molly/viz/scene"
 )
 
-// DrawFlag is --draw, of commands that search.
+// DrawFlag is the --draw flag of commands that search.
 type DrawFlag struct {
 	paths   []string
 	width   flagvalue.Length
@@ -21,13 +21,13 @@ func (f *DrawFlag) Register(c *cobra.Command, what string) {
 		"draw "+what+" to `file`; the extension selects the format (repeatable)")
 }
 
-// RegisterWidth adds how wide the picture is.
+// RegisterWidth adds --width.
 func (f *DrawFlag) RegisterWidth(c *cobra.Command) {
 	c.Flags().Var(&f.width, "width", "fit the figure to this width, such as 84mm, 3.3in or 240pt")
 	flagvalue.Complete(c, "width")
 }
 
-// Style is that of the picture.
+// Style returns the style of the diagram.
 func (f *DrawFlag) Style() scene.Style { return scene.Style{Width: f.width.Points} }
 
 // Validate parses the file names, and checks before the search that they can be written.

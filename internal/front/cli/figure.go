@@ -15,14 +15,14 @@ import (
 	"molly/viz/scene"
 )
 
-// FigureFlags say how a picture looks and where it goes.
+// FigureFlags holds the flags for a diagram's style and output files.
 type FigureFlags struct {
 	Outputs []string
 	format  string
 	style   scene.Style
 	width   flagvalue.Length
 	Title   string
-	letters bool // are outlines
+	letters bool // convert text to outlines
 }
 
 func (f *FigureFlags) Register(c *cobra.Command) {
@@ -47,7 +47,8 @@ func (f *FigureFlags) Register(c *cobra.Command) {
 	}
 }
 
-// Style is the style of a picture: one that is laid out for a width chooses its size of text, unless that is given.
+// Style returns the style of the diagram. With --width but not --size, the layout chooses the font
+// size.
 func (f *FigureFlags) Style(c *cobra.Command) scene.Style {
 	style := f.style
 	if style.Width = f.width.Points; style.Width > 0 && !c.Flags().Changed("size") {
@@ -56,7 +57,7 @@ func (f *FigureFlags) Style(c *cobra.Command) scene.Style {
 	return style
 }
 
-// Targets reads where a picture goes, before anything is drawn.
+// Targets validates the output flags before anything is drawn.
 func (f *FigureFlags) Targets() ([]format.Target, error) {
 	if len(f.Outputs) == 0 {
 		return nil, Usagef("no output file: use -o out.svg, or -o - --format svg")
@@ -74,12 +75,12 @@ func (f *FigureFlags) Targets() ([]format.Target, error) {
 	return list, nil
 }
 
-// WriteFigure writes a picture to all of its targets. Where it is too large for a format, it says
-// so, and what makes it smaller, if anything does.
+// WriteFigure writes a diagram to all its targets. If it is too large for --width or for a format,
+// the message includes smaller, an optional hint on how to shrink it.
 func (t *Tool) WriteFigure(s *scene.Scene, f *FigureFlags, targets []format.Target, smaller string) error {
 	if w := f.width.Points; w > 0 && s.W > w+0.01 {
 		text, ways := s.SmallestText(), "increase the width"
-		if size := math.Floor(text*w/s.W*10) / 10; size >= 3 { // such text can be read, on a screen
+		if size := math.Floor(text*w/s.W*10) / 10; size >= 3 { // still legible on a screen
 			ways += fmt.Sprintf(", or use --size %.1f", size)
 		}
 		if smaller != "" {

@@ -12,11 +12,11 @@ import (
 	"molly/internal/front/render/sariflog"
 )
 
-// Format is how a result is printed.
+// Format is an output format.
 type Format int
 
-// The forms. JSON has the findings inside; a log of SARIF is written in the end; commands of GitHub
-// take the place of findings in words.
+// The output formats. JSON embeds the diagnostics, SARIF collects them in a log that is written at
+// the end, and GitHub prints them as workflow commands.
 const (
 	Text Format = iota
 	JSON
@@ -24,7 +24,7 @@ const (
 	GitHub
 )
 
-// Output is how check, lint, verify and test print what they find.
+// Output holds the output options and state of check, lint, verify and test.
 type Output struct {
 	Format Format
 	Werror bool
@@ -60,10 +60,10 @@ func (t *Tool) RegisterFormat(c *cobra.Command, json *bool) {
 	}
 }
 
-// IsText reports whether the result is printed in words, as it comes.
+// IsText reports whether results are printed incrementally as text.
 func (o Output) IsText() bool { return o.Format == Text || o.Format == GitHub }
 
-// Raise returns findings as they count: with --werror, a warning is an error.
+// Raise applies --werror to diagnostics.
 func (t *Tool) Raise(list dedalus.Diagnostics) dedalus.Diagnostics {
 	if !t.Output.Werror {
 		return list
@@ -72,10 +72,10 @@ func (t *Tool) Raise(list dedalus.Diagnostics) dedalus.Diagnostics {
 	return list.WarningsAsErrors()
 }
 
-// Show writes findings for people, or keeps them for the log.
+// Show prints diagnostics, or collects them for the SARIF log.
 func (t *Tool) Show(list dedalus.Diagnostics) { t.AddFindings(sariflog.Findings(list)...) }
 
-// AddFindings is Show for findings that may have the steps of an execution, which only the log has.
+// AddFindings is Show for findings that may have execution steps, which only SARIF includes.
 func (t *Tool) AddFindings(list ...sariflog.Finding) {
 	var plain dedalus.Diagnostics
 	for i := range list {
@@ -89,13 +89,13 @@ func (t *Tool) AddFindings(list ...sariflog.Finding) {
 	case SARIF:
 		t.Output.found = append(t.Output.found, list...)
 	case GitHub:
-		_ = github.Write(&t.Out, plain) // a buffer takes everything
+		_ = github.Write(&t.Out, plain) // writing to a Buffer cannot fail
 	default:
-		_ = plain.Render(t.Stderr) // there is no other place to say that this one is closed
+		_ = plain.Render(t.Stderr) // a failure of standard error cannot be reported
 	}
 }
 
-// finish is how a call ends, with the warnings that count as errors, and writes the log.
+// finish applies --werror to the outcome and writes the SARIF log.
 func (t *Tool) finish(end *Outcome) *Outcome {
 	if n := t.Output.raised; n > 0 && end.Code <= Inconclusive {
 		end = Exit(Usage, end.Text)
@@ -114,7 +114,7 @@ func (t *Tool) finish(end *Outcome) *Outcome {
 	return end
 }
 
-// Counted is the code of a call, with the warnings that count as errors.
+// Counted applies --werror to an exit code.
 func (t *Tool) Counted(code int) int {
 	if t.Output.raised > 0 && code <= Inconclusive {
 		return Usage
@@ -122,13 +122,13 @@ func (t *Tool) Counted(code int) int {
 	return code
 }
 
-// Log writes the log.
+// Log writes the SARIF log.
 func (t *Tool) Log(end *Outcome) {
 	ending := sariflog.Ending{Code: end.Code, Text: end.Text, Complete: end.Code < Inconclusive}
 	if end.Code == Usage {
 		ending.Complete = slices.ContainsFunc(t.Output.found, func(f sariflog.Finding) bool { return f.Severity == dedalus.Error })
 	}
-	_ = sariflog.Write(&t.Out, sariflog.New(t.About, t.Output.found, ending)) // a buffer takes everything
+	_ = sariflog.Write(&t.Out, sariflog.New(t.About, t.Output.found, ending)) // writing to a Buffer cannot fail
 }
 
 // RegisterJSON adds --json.

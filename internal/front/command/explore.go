@@ -16,56 +16,56 @@ import (
 	"molly/node/trace"
 )
 
-// Explore is how all executions of a subject are explored.
+// Explore holds the options of Subject.Explore.
 type Explore struct {
 	explore.Options
 	Output string       // a file for the trace of a violation, or ""
-	Budget int          // how many events the search for fewer events may execute
-	Tell   func(string) // hears how far it is; nil: nobody
+	Budget int          // the event budget of the search for a shorter violation
+	Tell   func(string) // receives progress messages; may be nil
 
 	ordered, lockstep bool
 	drops, duplicates int
-	fires, outside    []string
+	fires, externals  []string
 	after             string
 	announce          func(string)    // reports a violation while a shorter one is sought
-	settle            func(*Explored) // keeps a result in case that search does not stop
+	settle            func(*Explored) // saves a result in case that search does not stop in time
 }
 
-// Verdict is what an exploration says.
+// Verdict is the conclusion of an exploration.
 type Verdict string
 
 // The verdicts.
 const (
-	Certified Verdict = "certified" // no execution within the bounds violates anything
+	Certified Verdict = "certified" // no execution within the bounds has a violation
 	Violated  Verdict = "violated"
-	Undecided Verdict = "undecided" // it ended before all was done, and nothing was violated until then
+	Undecided Verdict = "undecided" // the search was incomplete and found no violation
 )
 
-// Explored is what an exploration did and found.
+// Explored is the result of Subject.Explore.
 type Explored struct {
 	*explore.Result
 	Verdict Verdict
-	Reason  string   // what ended it before all was done, such as "interrupted", or ""
-	Target  []string // the words that name it on a command line
+	Reason  string   // why the search stopped early, such as "interrupted", or ""
+	Target  []string // the target's command-line arguments
 	Space   *explore.Space
 	Options explore.Options
-	// Trace is an execution that violates something, and Fewest the search for one of fewer events; both are nil where nothing is
-	// violated.
+	// Trace is a failing execution, and Fewest is the result of the search for a shorter one. Both
+	// are nil if there is no violation.
 	Trace  *trace.Trace
 	Fewest *explore.Answer
-	Least  bool // no execution of fewer events violates anything
+	Least  bool // no shorter execution has a violation
 
 	unsaved bool // writing the trace failed
 }
 
-// defaultBudget is how many events the search for fewer events executes where nothing else is said.
+// defaultBudget is the default of --budget.
 const defaultBudget = 1_000_000
 
 // Register registers the flags.
 func (x *Explore) Register(f *pflag.FlagSet) {
 	f.StringArrayVar(&x.fires, "fires", nil,
 		"`limit` on firings per node and timer type: N, TYPE=N or NODE.TYPE=N (repeatable)")
-	f.StringArrayVar(&x.outside, "do", nil,
+	f.StringArrayVar(&x.externals, "do", nil,
 		"allow an external `event`, such as 'crash S1', at most once at any time (repeatable)")
 	f.BoolVar(&x.ordered, "ordered", false, "keep the --do events in the given order")
 	f.BoolVar(&x.lockstep, "lockstep", false,
@@ -81,7 +81,7 @@ func (x *Explore) Register(f *pflag.FlagSet) {
 	f.StringVarP(&x.Output, "output", "o", "", "save the failing trace to `file`")
 }
 
-// space is the space that the flags ask for. The error says which flag is wrong.
+// space returns the space that the flags describe. The error names the invalid flag.
 func (x *Explore) space(s Subject) (*explore.Space, error) {
 	for flag, n := range map[string]int{"events": x.Events, "duplicates": x.duplicates, "drops": x.drops, "executions": x.Executions, "budget": x.Budget, "states": x.States} {
 		if n < 0 {
@@ -92,7 +92,7 @@ func (x *Explore) space(s Subject) (*explore.Space, error) {
 		return nil, fmt.Errorf("-o %s: %w", x.Output, err)
 	}
 	p := &explore.Space{System: s.System, Ordered: x.ordered, Lockstep: x.lockstep, Drops: x.drops, Duplicates: x.duplicates}
-	for _, text := range x.outside {
+	for _, text := range x.externals {
 		a, err := script.Outside(s.System, text)
 		if err != nil {
 			return nil, fmt.Errorf("--do: %w", err)
@@ -112,7 +112,7 @@ func (x *Explore) space(s Subject) (*explore.Space, error) {
 	return p, x.follow(p)
 }
 
-// follow makes a trace the prefix of a space.
+// follow makes the trace of --after the prefix of a space.
 func (x *Explore) follow(p *explore.Space) error {
 	if x.after == "" {
 		return nil
@@ -130,7 +130,7 @@ func (x *Explore) follow(p *explore.Space) error {
 	return err
 }
 
-// fires reads a bound for timers.
+// fires parses a value of --fires.
 func fires(s *node.System, text string) (explore.Fires, error) {
 	f := explore.Fires{Node: -1}
 	what, number, own := strings.Cut(text, "=")
@@ -144,16 +144,16 @@ func fires(s *node.System, text string) (explore.Fires, error) {
 		}
 		f.Node, what = n, kind
 	}
-	most, err := strconv.Atoi(number)
-	if err != nil || most < 0 {
+	limit, err := strconv.Atoi(number)
+	if err != nil || limit < 0 {
 		return f, fmt.Errorf("--fires %s: expected N, TYPE=N or NODE.TYPE=N, such as 2, election=1 or S1.election=1", text)
 	}
-	f.Type, f.Most = what, most
+	f.Type, f.Most = what, limit
 	return f, nil
 }
 
-// Explore explores all executions that the flags ask for. Where the context ends first, the result is what there is by then, with
-// the error of the context beside it.
+// Explore explores all executions within the bounds of the flags. If the context ends first, it
+// returns the partial result and the context's error.
 func (s Subject) Explore(ctx context.Context, x *Explore) (*Explored, error) {
 	space, err := x.space(s)
 	if err != nil {
@@ -195,7 +195,7 @@ func (s Subject) Explore(ctx context.Context, x *Explore) (*Explored, error) {
 	return out, err
 }
 
-// ending says in words why a context ended.
+// ending describes why a context ended.
 func ending(cause error) string {
 	switch {
 	case errors.Is(cause, context.DeadlineExceeded):
@@ -258,7 +258,7 @@ func (s Subject) fewest(ctx context.Context, x *Explore, out *Explored) error {
 	return cmp.Or(unsaved, err)
 }
 
-// Hint says what can be done with the output.
+// Hint returns advice on using the saved trace, or "".
 func (x *Explore) Hint(program string, r *Explored) string {
 	if r.Trace == nil {
 		return ""

@@ -8,10 +8,9 @@ import (
 	"molly/explore"
 	"molly/internal/base/numeral"
 	"molly/internal/front/render/nodetext"
-	"molly/node"
 )
 
-// Text says what was explored and found.
+// Text writes the verdict, the bounds and the coverage.
 func (x *Explored) Text(out io.Writer) error {
 	var b strings.Builder
 	switch x.Verdict {
@@ -24,8 +23,7 @@ func (x *Explored) Text(out io.Writer) error {
 		}
 		b.WriteByte('\n')
 	case Violated:
-		v := x.violation()
-		fmt.Fprintf(&b, "violated: %s\n\n", v.Summary())
+		fmt.Fprintf(&b, "violated: %s\n\n", x.Trace.Violation().Violation.Summary())
 		if err := x.Trace.Text(&b); err != nil {
 			return err
 		}
@@ -57,7 +55,7 @@ func (x *Explored) Text(out io.Writer) error {
 	return err
 }
 
-// least says whether there is a violation of fewer events.
+// least describes whether a shorter violation exists.
 func (x *Explored) least() string {
 	n := numeral.Count(len(x.Trace.Records), "event")
 	switch {
@@ -71,7 +69,7 @@ func (x *Explored) least() string {
 	return n
 }
 
-// Bounds says in words what was explored.
+// Bounds describes the explored space.
 func (x *Explored) Bounds() string {
 	s := x.Space
 	list := []string{"unordered links"}
@@ -103,7 +101,7 @@ func (x *Explored) Bounds() string {
 	return strings.Join(list, "; ")
 }
 
-// bound says a bound for timers in words.
+// bound describes a limit on timer firings.
 func bound(s *explore.Space, f explore.Fires) string {
 	what := "each timer"
 	if f.Type != "" {
@@ -117,14 +115,4 @@ func bound(s *explore.Space, f explore.Fires) string {
 		return fmt.Sprintf("%s of %s never fires", what, of)
 	}
 	return fmt.Sprintf("%s of %s fires at most %s", what, of, numeral.Count(f.Most, "time"))
-}
-
-// violation is what the execution that was found violates.
-func (x *Explored) violation() *node.Violation {
-	for _, r := range x.Trace.Records {
-		if r.Violation != nil {
-			return r.Violation
-		}
-	}
-	return nil
 }

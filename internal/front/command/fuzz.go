@@ -18,16 +18,16 @@ import (
 	"molly/node/trace"
 )
 
-// Fuzz is how random executions of a subject are made.
+// Fuzz holds the options of Subject.Fuzz.
 type Fuzz struct {
 	Plan  fuzz.Plan
 	Seed  uint64
-	Runs  int           // 0: until Time is over
-	Time  time.Duration // begins no run after that; 0: no bound
-	Until int           // ends after so many different violations; 0: goes on
-	Save  string        // a folder for the traces of violations, or ""
-	All   bool          // each trace, not only the shortest of each violation
-	Tell  func(string)  // hears now and then how far it is; nil: nobody
+	Runs  int           // 0: run until Time has passed
+	Time  time.Duration // start no run after this time; 0 means no limit
+	Until int           // stop after this many distinct violations; 0 means no limit
+	Save  string        // a directory for the traces of violations, or ""
+	All   bool          // save every failing trace, not only the shortest per violation
+	Tell  func(string)  // receives progress messages; may be nil
 
 	minEvents int
 	mark      string // overrides campaignMark
@@ -35,16 +35,16 @@ type Fuzz struct {
 	engine func(context.Context, *fuzz.Campaign, *Found) (*fuzz.Result, error)
 }
 
-// Found is what Fuzz did and found.
+// Found is the result of Subject.Fuzz.
 type Found struct {
 	*fuzz.Result
 	System  string
-	Target  []string // the words that name it on a command line
+	Target  []string // the target's command-line arguments
 	Seed    uint64
-	Files   map[string]string // by fingerprint: where the trace is
+	Files   map[string]string // the saved trace, by fingerprint
 	Elapsed time.Duration
 
-	first   time.Duration // up to the first violation
+	first   time.Duration // the time until the first violation
 	saving  bool
 	stopped string // why the context ended the campaign, or ""
 }
@@ -73,7 +73,7 @@ func (s Subject) Fuzz(ctx context.Context, o Fuzz) (*Found, error) {
 		unsaved = cmp.Or(unsaved, saver.save(v))
 		return nil
 	}
-	progress := teller(begin, o.Tell)
+	progress := progressReporter(begin, o.Tell)
 	c.Tell = func(r fuzz.Result) {
 		if len(r.Violations) > 0 {
 			latest.Store(&r)
@@ -107,18 +107,18 @@ func (s Subject) Fuzz(ctx context.Context, o Fuzz) (*Found, error) {
 	return f, cmp.Or(unsaved, err)
 }
 
-// count is a number with what it counts.
+// count formats a number with its noun.
 func count(n int, noun string) string { return numeral.CountBig(big.NewInt(int64(n)), noun) }
 
-// telling is how often progress is told.
-const telling = 100 * time.Millisecond
+// progressInterval is the least time between progress messages.
+const progressInterval = 100 * time.Millisecond
 
-// teller says now and then how far a campaign is.
-func teller(begin time.Time, tell func(string)) func(fuzz.Result) {
+// progressReporter returns a function that reports a campaign's progress at that interval.
+func progressReporter(begin time.Time, tell func(string)) func(fuzz.Result) {
 	var last time.Duration
 	return func(r fuzz.Result) {
 		now := time.Since(begin)
-		if now-last < telling {
+		if now-last < progressInterval {
 			return
 		}
 		last = now
@@ -129,10 +129,10 @@ func teller(begin time.Time, tell func(string)) func(fuzz.Result) {
 
 // saver writes the traces of violations.
 type saver struct {
-	folder string
+	dir    string
 	all    bool
 	system *node.System
-	mark   string            // of the campaign, in names of files
+	mark   string            // identifies the campaign in file names
 	files  map[string]string // by fingerprint
 }
 
@@ -147,16 +147,16 @@ func campaignMark(s Subject, o Fuzz) string {
 	return node.ID(node.HashString(fmt.Sprintf("%q %d %s", s.Words, o.Seed, plan))).String()[:6]
 }
 
-// save writes a trace. Without all it takes the place of the one of the same violation before it.
+// save writes a trace. Unless all is set, it deletes the earlier trace of the same violation.
 func (s *saver) save(v fuzz.Violation) error {
-	if s.folder == "" {
+	if s.dir == "" {
 		return nil
 	}
-	file := filepath.Join(s.folder, fmt.Sprintf("%s-%s-%s-run%d.trace", slug(s.system.Name), slug(v.Fingerprint), s.mark, v.Run))
+	file := filepath.Join(s.dir, fmt.Sprintf("%s-%s-%s-run%d.trace", slug(s.system.Name), slug(v.Fingerprint), s.mark, v.Run))
 	if err := v.Trace.WriteFile(file); err != nil {
 		return fmt.Errorf("--save: %w", err)
 	}
-	if v.Count == 0 { // the result keeps another one
+	if v.Count == 0 { // the result keeps a shorter trace
 		return nil
 	}
 	if old := s.files[v.Fingerprint]; old != "" && !s.all {
@@ -168,10 +168,11 @@ func (s *saver) save(v fuzz.Violation) error {
 	return nil
 }
 
-// slugSize bounds a part of the name of a file.
+// slugSize bounds the length of a slug.
 const slugSize = 50
 
-// slug is a text as part of the name of a file: small letters, digits, and dashes for all else.
+// slug converts text for use in a file name: lowercase letters and digits, with dashes for the
+// rest.
 func slug(text string) string {
 	var b strings.Builder
 	for _, c := range strings.ToLower(text) {

@@ -19,7 +19,7 @@ import (
 	"molly/internal/front/shardfile"
 )
 
-// FuzzFlags are the flags of fuzz, for molly and for programs of one's own.
+// FuzzFlags holds the flags of fuzz, for molly and for custom programs.
 type FuzzFlags struct {
 	fuzz      Fuzz
 	show      bool
@@ -33,7 +33,7 @@ type FuzzFlags struct {
 	flags     *pflag.FlagSet
 }
 
-// defaultRuns is how many runs there are where nothing bounds them.
+// defaultRuns is the number of runs without --runs and --time.
 const defaultRuns = 1000
 
 // Register adds the flags to a set.
@@ -68,7 +68,7 @@ func (f *FuzzFlags) Register(flags *pflag.FlagSet) {
 	}
 }
 
-// planUsage says what the fields of a plan are that are flags, too.
+// planUsage has the help for the plan fields that are also flags.
 var planUsage = map[string]string{
 	"events":    "limit each run to `N` events",
 	"externals": "limit each run to `N` external events",
@@ -90,7 +90,7 @@ var planUsage = map[string]string{
 	"command":   "`weight` of all commands together",
 }
 
-// integers are the numbers of a plan that are flags.
+// integers returns the plan's integer fields by flag name.
 func integers(p *fuzz.Plan) map[string]*int {
 	return map[string]*int{
 		"events": &p.Events, "externals": &p.Externals, "fair": &p.Fair, "skew": &p.Skew,
@@ -98,7 +98,7 @@ func integers(p *fuzz.Plan) map[string]*int {
 	}
 }
 
-// weights are the weights of a plan that are flags.
+// weights returns the plan's weights by flag name.
 func weights(p *fuzz.Plan) map[string]*float64 {
 	return map[string]*float64{
 		"drop": &p.Drop, "duplicate": &p.Duplicate, "crash": &p.Crash, "restart": &p.Restart, "lose": &p.Lose, "cut": &p.Cut, "heal": &p.Heal,
@@ -106,10 +106,11 @@ func weights(p *fuzz.Plan) map[string]*float64 {
 	}
 }
 
-// Run does what the flags ask for. The result is nil where the plan was asked for, which it writes then, and where something is wrong.
-// Where the context ends first, the result is what there is by then, and the error is the context's.
+// Run runs the campaign that the flags describe. The result is nil after --show-plan, which writes
+// the plan to out, and if the flags are invalid. If the context ends first, Run returns the partial
+// result and the context's error.
 func (f *FuzzFlags) Run(ctx context.Context, s Subject, out io.Writer, tell func(string)) (*Found, error) {
-	o, err := f.ask(s)
+	o, err := f.options(s)
 	if err != nil {
 		return nil, err
 	}
@@ -127,8 +128,8 @@ func (f *FuzzFlags) Run(ctx context.Context, s Subject, out io.Writer, tell func
 	return found, err
 }
 
-// ask is what the flags ask for, of a subject.
-func (f *FuzzFlags) ask(s Subject) (Fuzz, error) {
+// options validates the flags and returns the options for a subject.
+func (f *FuzzFlags) options(s Subject) (Fuzz, error) {
 	o := f.fuzz
 	if o.Runs < 0 || o.Until < 0 || o.Time < 0 || f.flags.Changed("runs") && o.Runs == 0 || f.flags.Changed("time") && o.Time == 0 {
 		return o, errors.New("--runs and --time must be positive, and --until must not be negative")
@@ -152,7 +153,7 @@ func (f *FuzzFlags) ask(s Subject) (Fuzz, error) {
 	return o, nil
 }
 
-// plan is the target's, or that of the file, with what the flags change in it.
+// plan returns the target's plan or that of --plan, with the flags applied.
 func (f *FuzzFlags) plan(s Subject) (fuzz.Plan, error) {
 	p := s.Plan
 	if p.Events == 0 && p.Timer == 0 && len(p.Timers) == 0 {
@@ -210,7 +211,7 @@ func (f *FuzzFlags) setClock(p *fuzz.Plan) {
 	}
 }
 
-// weighTimers sets what --timer says.
+// weighTimers applies --timer.
 func (f *FuzzFlags) weighTimers(p *fuzz.Plan) error {
 	p.Timers = maps.Clone(p.Timers)
 	for _, text := range f.timers {

@@ -32,7 +32,7 @@ type fuzzShard struct {
 
 // beginFuzzShard makes f run only its shard.
 func (s *Set) beginFuzzShard(f *FuzzFlags, t *Target) error {
-	o, err := f.ask(t.Subject)
+	o, err := f.options(t.Subject)
 	if err != nil {
 		return err
 	}

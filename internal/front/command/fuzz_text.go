@@ -16,7 +16,7 @@ import (
 	"molly/internal/front/render/nodetext"
 )
 
-// Text says in words what was found.
+// Text writes a summary of the campaign and its violations.
 func (f *Found) Text(w io.Writer) error {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s: seed %d, %s, %s, %.1f s, %s/s\n", f.name(), f.Seed, count(f.Runs, "run"), count(f.Events, "event"),
@@ -53,7 +53,7 @@ func (f *Found) Text(w io.Writer) error {
 	return err
 }
 
-// name is the target as on a command line, with its system where the words do not begin with one.
+// name returns the target's command line, preceded by the system's name if it starts with a flag.
 func (f *Found) name() string {
 	words := slices.Clone(f.Target)
 	for i := range words {
@@ -71,13 +71,10 @@ func (f *Found) table(b *strings.Builder) {
 	t := tabwriter.NewWriter(b, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(t, "violation\truns\tfirst\tkept\tevents\texternals\tfile")
 	for _, v := range f.Violations {
-		file := f.Files[v.Fingerprint]
-		if file == "" {
-			file = "-"
-		}
+		file := cmp.Or(f.Files[v.Fingerprint], "-")
 		fmt.Fprintf(t, "%s\t%d\t%d\t%d\t%d\t%d\t%s\n", v.Fingerprint, v.Count, v.First, v.Run, v.Events, v.Externals, file)
 	}
-	_ = t.Flush() // a builder takes everything
+	_ = t.Flush() // writing to a Builder cannot fail
 	b.WriteByte('\n')
 	for _, v := range f.Violations {
 		fmt.Fprintf(b, "run %d: %s\n", v.Run, v.Text)

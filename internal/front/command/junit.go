@@ -10,7 +10,7 @@ import (
 	"molly/export/junit/traces"
 )
 
-// writable says, before any work is done, that the file of a flag cannot be written.
+// writable checks, before any work is done, that the file named by a flag can be written.
 func writable(flag, file string) error {
 	if file == "" {
 		return nil
@@ -21,7 +21,7 @@ func writable(flag, file string) error {
 	return nil
 }
 
-// junit writes what was found to a file.
+// junit writes the result as a JUnit report.
 func (f *Found) junit(name string) error {
 	var list []traces.Violation
 	for _, v := range f.Violations {

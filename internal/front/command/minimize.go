@@ -13,12 +13,12 @@ import (
 	"molly/node/trace"
 )
 
-// Minimize is how an execution of a subject is reduced.
+// Minimize holds the options of Subject.Minimize.
 type Minimize struct {
 	reduce.Options
 	Output string       // a file for the trace, or ""
-	Timing bool         // say on standard error how long the stages took
-	Tell   func(string) // hears how far it is; nil: nobody
+	Timing bool         // print the duration of each stage to standard error
+	Tell   func(string) // receives progress messages; may be nil
 
 	levels []string
 	flags  *pflag.FlagSet
@@ -48,7 +48,7 @@ func (m *Minimize) Register(f *pflag.FlagSet) {
 	f.BoolVar(&m.Timing, "timing", false, "print the duration of each stage to standard error")
 }
 
-// options are the options that the flags ask for. The error says which flag is wrong.
+// options converts the flags. The error names the invalid flag.
 func (m *Minimize) options() (reduce.Options, error) {
 	o := m.Options
 	all := schedule.Levels()
@@ -115,10 +115,10 @@ func (s Subject) Minimize(ctx context.Context, t *trace.Trace, m *Minimize) (*re
 	return r, nil
 }
 
-// Hint says what can be done with the output.
+// Hint returns advice on using the saved trace, or "".
 func (m *Minimize) Hint(program string) string { return hint(program, m.Output) }
 
-// hint says what can be done with a file in which an execution is; "" is none.
+// hint returns the command that debugs a saved trace, or "" if file is empty.
 func hint(program, file string) string {
 	if file == "" {
 		return ""

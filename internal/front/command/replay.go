@@ -15,14 +15,14 @@ import (
 	"molly/internal/base/shard"
 )
 
-// Replay is how saved traces are done again as regression tests.
+// Replay replays saved traces as regression tests.
 type Replay struct {
-	Jobs   int           // so many at a time
-	Each   time.Duration // for each of them; 0 is no bound
+	Jobs   int           // the number of concurrent replays
+	Each   time.Duration // the timeout per trace; 0 means none
 	Shard  shard.Shard
-	Accept bool   // traces that are not as expected are written again, so that they are
-	JUnit  string // a file for the results as JUnit has them, or ""
-	// Again is the command that does a trace again.
+	Accept bool   // rewrite failing traces to expect the current behavior
+	JUnit  string // a file for a JUnit report, or ""
+	// Again returns the command line that replays one trace.
 	Again func(*replay.Result) string
 }
 
@@ -35,7 +35,7 @@ func (o *Replay) Register(f *pflag.FlagSet) {
 	f.StringVar(&o.JUnit, "junit", "", "write a JUnit XML report to `file`")
 }
 
-// Fits refuses flags that mean nothing, before any work is done.
+// Fits validates the flags before any work is done.
 func (o *Replay) Fits() error {
 	switch {
 	case o.Jobs < 1:
@@ -46,7 +46,8 @@ func (o *Replay) Fits() error {
 	return writable("junit", o.JUnit)
 }
 
-// Files are the traces that names lead to, as far as they are of the shard. It is an error that there are none.
+// Files reads the shard's traces from the named files and directories. It fails if they contain no
+// traces.
 func (o *Replay) Files(names []string) ([]replay.File, error) {
 	found, err := replay.Find(names...)
 	if err != nil {
@@ -68,8 +69,8 @@ func (o *Replay) readShard(found []string, read func([]string) []replay.File) ([
 	return read(mine), nil
 }
 
-// Run does traces again, tells of each in the order of the files, and writes what is to be written. The error is the
-// context's, with which there are files that were not reached, or says what cannot be written.
+// Run replays traces, passes each result to tell in file order, and writes the accepted traces and
+// the JUnit report. The error is a write error, or the context's if some files were not reached.
 func (o *Replay) Run(ctx context.Context, files []replay.File, open replay.Open, tell func(*replay.Result)) ([]*replay.Result, error) {
 	return o.run(ctx, replay.Run, files, open, tell)
 }

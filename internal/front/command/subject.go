@@ -15,39 +15,39 @@ import (
 	"molly/node/trace"
 )
 
-// Subject is a system with what a command line knows of it.
+// Subject is a system under test, with the information that the commands need about it.
 type Subject struct {
 	System *node.System
-	// Words are the arguments and flags that name it on a command line, for the header of a trace.
+	// Words are the command-line arguments that select the system, for trace headers.
 	Words []string
-	// Commands are kinds of commands that the nodes take, where they are known.
+	// Commands are the command types that the nodes accept, if known.
 	Commands []string
-	// Explain says why a tuple holds, or why not; nil where there is no lineage.
+	// Explain writes why a tuple holds or does not. It is nil if the system has no lineage.
 	Explain func(w *node.World, tuple string, out io.Writer) error
-	// Plan is how random executions are made where nothing else is said.
+	// Plan is the default fuzzing plan.
 	Plan fuzz.Plan
 	// Adapt completes Plan with what only running the nodes reveals. It may be nil.
 	Adapt func(*fuzz.Plan)
-	// Ends says that its nodes stop setting timers by themselves.
+	// Ends reports that the nodes eventually stop setting timers.
 	Ends bool
-	// Rules lists what fired in a node's last step; nil where there are no rules.
+	// Rules lists the rules that fired in a node's last step. It is nil if the system has no rules.
 	Rules func(w *node.World, n int) (any, error)
 
 	recorded bool // the nodes only play back a live trace
 }
 
-// Debug is how a subject is debugged.
+// Debug holds the options of Subject.Debug.
 type Debug struct {
-	Path  *trace.Trace // what is opened, or nil
-	Until string       // a condition to begin with a search for, or ""
-	Port  int          // of this machine's own address; 0 is any that is free
+	Path  *trace.Trace // a trace to open, or nil
+	Until string       // a condition to search for at the start, or ""
+	Port  int          // a loopback port; 0 selects a free one
 	Tell  func(url string)
 }
 
-// untilSteps is how far Until searches, as the page and scripts do where nothing is said.
+// untilSteps is the search depth for Debug.Until. The page and scripts have the same default.
 const untilSteps = 12
 
-// Debug serves the debugger's page until the context ends, which is no error.
+// Debug serves the debugger until the context ends, and then returns nil.
 func (s Subject) Debug(ctx context.Context, d Debug) error {
 	_, err := node.Watch(ctx, s.System, func(ctx context.Context, system *node.System) (any, error) {
 		return nil, s.serve(ctx, system, d)
@@ -77,7 +77,7 @@ func (s Subject) serve(ctx context.Context, system *node.System, d Debug) error 
 	}
 	if d.Until != "" {
 		if err := server.Until(d.Until, untilSteps); err != nil {
-			_ = l.Close() // nobody has connected
+			_ = l.Close() // no client has connected
 			return fmt.Errorf("--until: %w", err)
 		}
 	}
@@ -87,19 +87,19 @@ func (s Subject) serve(ctx context.Context, system *node.System, d Debug) error 
 	return nil
 }
 
-// Step is a script for a subject.
+// Step holds the script and options of Subject.Step.
 type Step struct {
 	Name    string // of the script
 	Script  io.Reader
-	Out     io.Writer // what the script says
+	Out     io.Writer // receives the script's output
 	Verbose bool
 	// Save is a file for the execution, or "", or "-" for Stdout.
 	Save   string
 	Stdout io.Writer
 }
 
-// Step runs a script. The error is one of script.Runner, or says that the execution cannot be saved, which it is also
-// where the script fails.
+// Step runs a script, and saves the execution even if the script fails. The error comes from
+// script.Runner or from saving.
 func (s Subject) Step(ctx context.Context, o Step) error {
 	_, err := node.Watch(ctx, s.System, func(ctx context.Context, system *node.System) (any, error) {
 		return nil, s.runScript(ctx, system, o)
@@ -130,7 +130,7 @@ func (s Subject) runScript(ctx context.Context, system *node.System, o Step) err
 	return err
 }
 
-// Check does a trace again and returns how many events it has. The error is that of trace.Replay.
+// Check replays a trace and returns its number of events. The error is that of trace.Replay.
 func (s Subject) Check(t *trace.Trace) (events int, err error) {
 	return node.Watch(context.Background(), s.System, func(_ context.Context, system *node.System) (int, error) {
 		w, err := trace.Replay(system, t)

@@ -81,8 +81,7 @@ func (e *SourceError) Error() string { return e.Err.Error() }
 // open opens the only target of a command.
 func (s *Set) open(all Settings) (*Target, error) {
 	t, err := s.resolve(all)
-	var invalid *SourceError
-	if errors.As(err, &invalid) {
+	if invalid, ok := errors.AsType[*SourceError](err); ok {
 		s.Show(invalid.Diagnostics)
 		return nil, errors.New(numeral.Count(len(invalid.Diagnostics.Errors()), "error"))
 	}

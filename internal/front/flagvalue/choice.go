@@ -9,7 +9,7 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// choice is one of a few words for T.
+// choice is a flag value that is one of a fixed set of words.
 type choice[T any] struct {
 	value *T
 	words []string
@@ -29,14 +29,14 @@ func (c *choice[T]) String() string { return c.word }
 
 func (c *choice[T]) Type() string { return strings.Join(c.words, "|") }
 
-// Choose adds a flag with one of a few words; the first one is the default.
+// Choose adds a flag that takes one of the words. The first is the default.
 func Choose[T any](c *cobra.Command, value *T, name, usage string, parse func(string) (T, error), words ...string) {
 	c.Flags().Var(&choice[T]{value: value, words: words, parse: parse, word: words[0]}, name, usage)
 	Complete(c, name, words...)
 }
 
-// Among adds a flag with one of a few words, each of which represents a value; the first one is the
-// default.
+// Among adds a flag that takes one of the words and stores the corresponding value. The first is
+// the default.
 func Among[T any](c *cobra.Command, value *T, name, usage string, words []string, values ...T) {
 	*value = values[0]
 	last := len(words) - 1
@@ -48,7 +48,7 @@ func Among[T any](c *cobra.Command, value *T, name, usage string, words []string
 	}, words...)
 }
 
-// Complete offers words for a flag, in shells; without words, nothing, not even files.
+// Complete sets a flag's shell completions. Without words, it disables completion, even of files.
 func Complete(c *cobra.Command, flag string, words ...string) {
 	fixed := cobra.FixedCompletions(words, cobra.ShellCompDirectiveNoFileComp)
 	if err := c.RegisterFlagCompletionFunc(flag, fixed); err != nil {
@@ -56,7 +56,7 @@ func Complete(c *cobra.Command, flag string, words ...string) {
 	}
 }
 
-// Former is the former name of a flag, for scripts that have it.
+// Former is an alias for a flag, such as its name in an earlier release.
 type Former struct{ Flag *pflag.Flag }
 
 // Set implements pflag.Value.

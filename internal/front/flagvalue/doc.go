@@ -1,5 +1,4 @@
-// Package flagvalue has the values that flags of commands can have: numbers that know whether
-// they were given, lists of nodes, words to choose from, ranges, probabilities, lengths. Each
-// is a pflag.Value. It offers them, and names of programs, to shells that complete them. It knows no
-// command.
+// Package flagvalue implements pflag.Value for optional numbers, node lists, choices, ranges,
+// probabilities and lengths, and provides shell completion for them and for protocol names. It is
+// independent of any command.
 package flagvalue

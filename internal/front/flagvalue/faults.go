@@ -30,11 +30,11 @@ func (f *Faults) Register(c *cobra.Command, wider *Wider) {
 // Prepare passes on --twice=yes and --twice=no. Call it before reading the failure model.
 func (f *Faults) Prepare() {
 	*f.texts[failure.Twice] = slices.DeleteFunc(*f.texts[failure.Twice], func(text string) bool {
-		var said YesNo
-		if said.Set(text) != nil {
+		var choice YesNo
+		if choice.Set(text) != nil {
 			return false
 		}
-		f.wider.Twice(said.Value)
+		f.wider.Twice(choice.Value)
 		return true
 	})
 }
@@ -69,7 +69,7 @@ func (f *Faults) Parse(nodes []string) ([]failure.Fault, error) {
 	return faults, nil
 }
 
-// several reports whether a flag was given a list, as --nodes takes one.
+// several reports whether a flag's value looks like a comma-separated list.
 func several(text string, nodes []string) bool {
 	inName := func(n string) bool { return strings.Contains(n, ",") }
 	return strings.Contains(text, ",") && !slices.ContainsFunc(nodes, inName)

@@ -10,7 +10,7 @@ import (
 	"molly/protocols"
 )
 
-// CompleteProtocols offers the protocols of the library.
+// CompleteProtocols completes the names of bundled protocols.
 func CompleteProtocols(_ *cobra.Command, _ []string, prefix string) ([]string, cobra.ShellCompDirective) {
 	var list []string
 	for _, p := range protocols.All() {
@@ -21,15 +21,14 @@ func CompleteProtocols(_ *cobra.Command, _ []string, prefix string) ([]string, c
 	return list, cobra.ShellCompDirectiveNoFileComp
 }
 
-// CompleteFiles offers what a program can be read from: the protocols of the library, folders and .ded
-// files.
+// CompleteFiles completes bundled protocols, directories and .ded files.
 func CompleteFiles(_ *cobra.Command, _ []string, prefix string) ([]string, cobra.ShellCompDirective) {
 	list, directive := CompleteProtocols(nil, nil, prefix)
 	if len(list) == 0 {
 		return []string{"ded"}, cobra.ShellCompDirectiveFilterFileExt
 	}
 	folder, name := filepath.Split(prefix)
-	entries, _ := os.ReadDir(filepath.Clean(folder + ".")) // there may be no such folder
+	entries, _ := os.ReadDir(filepath.Clean(folder + ".")) // the directory may not exist
 	for _, e := range entries {
 		switch path := folder + e.Name(); {
 		case !strings.HasPrefix(e.Name(), name):

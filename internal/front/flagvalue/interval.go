@@ -9,7 +9,7 @@ import (
 	"molly/viz/scene"
 )
 
-// Interval is a number, or two as in 0..1.
+// Interval is a number, or a range such as 0..1.
 type Interval struct{ From, To int }
 
 // Set implements pflag.Value.
@@ -41,9 +41,9 @@ func (s *Interval) String() string {
 // Type implements pflag.Value.
 func (s *Interval) Type() string { return "from..to" }
 
-// Times are a stretch of times of a run, such as 3..9, or, with the word all, each of its times.
+// Times is a range of rounds, such as 3..9, or the word all.
 type Times struct {
-	First, Last int // 0 where none are given
+	First, Last int // 0 if not set
 	All         bool
 }
 
@@ -81,8 +81,8 @@ type Shift struct {
 	From, To int
 }
 
-// Shifts are relations, each with the times that its first fact is swept over, such as
-// bcast@1..4. The flag may be repeated.
+// Shifts is a repeatable flag such as bcast@1..4: a relation, and the times over which its first
+// fact is swept.
 type Shifts struct{ List []Shift }
 
 // Set implements pflag.Value.

@@ -13,13 +13,13 @@ import (
 	"molly/internal/base/shell"
 )
 
-// Foreign says what to use instead of flags, and of words for flags, that another program knows.
+// Foreign suggests replacements for the flags and flag values of other tools.
 type Foreign struct {
 	Flags map[string]string
 	Words map[string]map[string]string // by flag
 }
 
-// Mistake says what is wrong with a flag.
+// Mistake converts a flag parsing error to a message with a suggestion.
 func (f Foreign) Mistake(c *cobra.Command, err error) error {
 	problem := err.Error()
 	var unknown *pflag.NotExistError
@@ -55,7 +55,7 @@ func subcommand(c *cobra.Command) string {
 	return strings.TrimPrefix(c.CommandPath(), c.Root().Name()+" ")
 }
 
-// Exactly is the check of a command that needs just these arguments.
+// Exactly requires exactly the named arguments.
 func Exactly(names ...string) cobra.PositionalArgs {
 	return func(c *cobra.Command, args []string) error {
 		if len(args) == len(names) {
@@ -65,7 +65,7 @@ func Exactly(names ...string) cobra.PositionalArgs {
 	}
 }
 
-// Some is the check of a command that needs at least one argument; what says of which kind.
+// Some requires at least one argument. what describes it in the error.
 func Some(what string) cobra.PositionalArgs {
 	return func(c *cobra.Command, args []string) error {
 		if len(args) > 0 {
@@ -85,11 +85,11 @@ func names(c *cobra.Command) []string {
 	return list
 }
 
-// Arguments makes errors about the arguments of a command, and of all below it, say what it
-// takes and where its help is. An error that said is true of says so itself.
-func Arguments(c *cobra.Command, said func(error) bool) {
+// Arguments rewrites the argument errors of a command and its subcommands to state the expected
+// arguments and point to the help. Errors for which keep is true are unchanged.
+func Arguments(c *cobra.Command, keep func(error) bool) {
 	for _, sub := range c.Commands() {
-		Arguments(sub, said)
+		Arguments(sub, keep)
 	}
 	check := c.Args
 	if check == nil || !c.HasParent() {
@@ -99,7 +99,7 @@ func Arguments(c *cobra.Command, said func(error) bool) {
 		err := check(c, args)
 		var own *seeHelp
 		switch {
-		case err == nil || said(err) || errors.As(err, &own):
+		case err == nil || keep(err) || errors.As(err, &own):
 			return err
 		case len(c.ValidArgs) > 0:
 			return see(subcommand(c)+" needs one of "+strings.Join(c.ValidArgs, ", "), c)
@@ -112,7 +112,7 @@ func Arguments(c *cobra.Command, said func(error) bool) {
 	}
 }
 
-// Unknown refuses words after a program's name that are no command of it.
+// Unknown rejects an unknown subcommand, with a suggestion.
 func Unknown(root *cobra.Command, args []string) error {
 	if len(args) == 0 {
 		return nil

@@ -9,8 +9,7 @@ import (
 	"molly/failure"
 )
 
-// Number is an integer that knows whether it was given. Given twice, by whatever spellings, it
-// must have the same value.
+// Number is an optional integer. If it is set twice, under any alias, the values must be equal.
 type Number struct {
 	Value int
 	Given bool
@@ -40,7 +39,7 @@ func (n *Number) String() string {
 // Type implements pflag.Value.
 func (n *Number) Type() string { return "int" }
 
-// OrNil is the number, or nil where it was not given.
+// OrNil returns the number, or nil if it was not set.
 func (n *Number) OrNil() *int {
 	if !n.Given {
 		return nil
@@ -48,7 +47,7 @@ func (n *Number) OrNil() *int {
 	return &n.Value
 }
 
-// Nodes is a list of nodes, such as a,b,c. It is nil where it was not given.
+// Nodes is a list of nodes, such as a,b,c. List is nil if it was not set.
 type Nodes struct{ List []string }
 
 // Set implements pflag.Value.

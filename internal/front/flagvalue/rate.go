@@ -11,8 +11,8 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// Probability adds a flag with a probability, which is kept exactly as it was written; "" where it
-// was not given.
+// Probability adds a flag for a probability, which is stored as text so that it stays exact. The
+// text is "" if the flag is not set.
 func Probability(c *cobra.Command, text *string, name, usage string) {
 	c.Flags().Var(&rate{text: text}, name, usage)
 	Complete(c, name)
@@ -42,10 +42,10 @@ func (r *rate) String() string { return *r.text }
 // Type implements pflag.Value.
 func (r *rate) Type() string { return "p" }
 
-// probability reads a decimal number from 0 to 1, such as 0.01 or 1e-3.
+// probability parses a decimal number from 0 to 1, such as 0.01 or 1e-3.
 func probability(text string) (*big.Rat, error) {
 	v := new(big.Rat)
-	// A parser that takes 1e999999999 would compute forever.
+	// ParseFloat goes first, because big.Rat would take forever on 1e999999999.
 	f, err := strconv.ParseFloat(text, 64)
 	if err != nil || strings.ContainsAny(text, "xXpP_iInN") {
 		return nil, errors.New("expected a probability, such as 0.01 or 1e-3")
@@ -91,8 +91,8 @@ func (s *Span) String() string { return s.text }
 // Type implements pflag.Value.
 func (s *Span) Type() string { return "from..to" }
 
-// Rates are equally many for each factor of the range. They are rounded to 4 digits, so
-// that what is printed is what is meant.
+// Rates returns logarithmically spaced rates. They are rounded to 4 digits, so that the printed
+// value is the one that is used.
 func (s *Span) Rates(steps int) []string {
 	list := make([]string, steps)
 	for i := range list {
@@ -102,8 +102,8 @@ func (s *Span) Rates(steps int) []string {
 	return list
 }
 
-// TwiceRate adds --twice for commands that weigh scenarios: yes or no, as elsewhere, or a probability, which
-// says yes as well. It must be added before the flags of the setting.
+// TwiceRate adds --twice for commands that compute probabilities. It accepts yes, no, or a
+// probability, which implies yes. Call it before Setting.Register.
 func TwiceRate(c *cobra.Command, w *Wider, text *string, usage string) {
 	c.Flags().Var(&twiceRate{rate{text: text}, w}, "twice", usage)
 	Complete(c, "twice", "yes", "no")
@@ -116,9 +116,9 @@ type twiceRate struct {
 
 // Set implements pflag.Value.
 func (r *twiceRate) Set(text string) error {
-	var said YesNo
-	if said.Set(text) == nil {
-		r.wider.Twice(said.Value)
+	var choice YesNo
+	if choice.Set(text) == nil {
+		r.wider.Twice(choice.Value)
 		return nil
 	}
 	if err := r.rate.Set(text); err != nil {

@@ -9,15 +9,14 @@ import (
 	"molly/failure"
 )
 
-// Setting is the flags that say under which failures a program is run. They override the program's
-// own directive.
+// Setting holds the flags of the failure model. They override the program's directive.
 type Setting struct {
 	EOT, EFF, Crashes Number
 	Nodes             Nodes
 	Wider
 }
 
-// Wider is the flags that say what may go wrong besides losses and crashes, and where and when.
+// Wider holds the flags for faults other than loss and crashes, and for restricting faults.
 type Wider struct {
 	delay, restarts, faults, until, pauses, skew Number
 	noLoss, twice, fifo                          YesNo
@@ -39,7 +38,7 @@ func (s *Setting) Register(c *cobra.Command) {
 	s.Wider.Register(c)
 }
 
-// Register adds the flags. It leaves out --twice where the command has a flag of that name: see
+// Register adds the flags. It omits --twice if the command already has that flag; see
 // [Wider.Twice].
 func (w *Wider) Register(c *cobra.Command) {
 	f := c.Flags()
@@ -65,18 +64,17 @@ func (w *Wider) Register(c *cobra.Command) {
 	}
 }
 
-// Twice says whether messages may arrive a second time, for commands that have another flag
-// --twice.
+// Twice enables or disables duplication, for commands that define their own --twice.
 func (w *Wider) Twice(yes bool) { w.twice = YesNo{yes, true} }
 
-// Settings are what the flags say.
+// Settings returns the values of the flags that were set.
 func (s *Setting) Settings() dedalus.Settings {
 	given := s.Wider.Settings()
 	given.EOT, given.EFF, given.Crashes, given.Nodes = s.EOT.OrNil(), s.EFF.OrNil(), s.Crashes.OrNil(), s.Nodes.List
 	return given
 }
 
-// Settings are what the flags say.
+// Settings returns the values of the flags that were set.
 func (w *Wider) Settings() dedalus.Settings {
 	return dedalus.Settings{
 		Delay: w.delay.OrNil(), Restarts: w.restarts.OrNil(), MaxFaults: w.faults.OrNil(), CrashUntil: w.until.OrNil(),
@@ -86,7 +84,7 @@ func (w *Wider) Settings() dedalus.Settings {
 	}
 }
 
-// YesNo is yes or no, and knows whether it was given. A flag without a value says yes.
+// YesNo is an optional boolean. A flag without a value means yes.
 type YesNo struct{ Value, Given bool }
 
 func (y *YesNo) register(c *cobra.Command, name, usage string) {
@@ -123,7 +121,7 @@ func (y *YesNo) String() string {
 // Type implements pflag.Value.
 func (y *YesNo) Type() string { return "yes|no" }
 
-// OrNil is the value, or nil where it was not given.
+// OrNil returns the value, or nil if it was not set.
 func (y *YesNo) OrNil() *bool {
 	if !y.Given {
 		return nil
@@ -131,12 +129,12 @@ func (y *YesNo) OrNil() *bool {
 	return &y.Value
 }
 
-// Text is a value in one text, and knows whether it was given.
+// Text is an optional string value with a parser.
 type Text[T ~string] struct {
 	value T
 	given bool
 	parse func(string) (T, error)
-	word  string // such as it is written
+	word  string // an example value, for the help
 }
 
 // Set implements pflag.Value.
@@ -154,7 +152,7 @@ func (t *Text[T]) String() string { return string(t.value) }
 // Type implements pflag.Value.
 func (t *Text[T]) Type() string { return t.word }
 
-// OrNil is the value, or nil where it was not given.
+// OrNil returns the value, or nil if it was not set.
 func (t *Text[T]) OrNil() *T {
 	if !t.given {
 		return nil

@@ -7,8 +7,8 @@ import (
 	"molly/internal/base/lazy"
 )
 
-// SplitTuples tells the tuples among the arguments from the files: no file has that name,
-// and they have a parenthesis, or could be the relation of a tuple that was meant.
+// SplitTuples separates tuple arguments from file names. An argument is a tuple if no such file
+// exists and it has a parenthesis, or follows a file and looks like a relation name.
 func SplitTuples(args []string) (files, tuples []string) {
 	for _, a := range args {
 		switch {
@@ -21,10 +21,10 @@ func SplitTuples(args []string) (files, tuples []string) {
 	return files, tuples
 }
 
-// bareRelation is the name of a relation, perhaps with a time.
+// bareRelation matches a relation name with an optional time.
 var bareRelation = lazy.Regexp(`^[A-Za-z_][A-Za-z0-9_?]*(@[0-9]+)?$`)
 
-// isFile reports whether the disk has something of a name.
+// isFile reports whether a path exists.
 func isFile(name string) bool {
 	_, err := os.Stat(name)
 	return err == nil

@@ -8,30 +8,30 @@ import (
 	"time"
 )
 
-// A Backstop ends the process where a command does not end. Long computations
-// check their context, and a command that timed out or is interrupted ends at once; but a phase
-// that does not look, or a write that blocks, must not keep the user waiting.
+// A Backstop ends the process if a command does not stop after its context ends. Long computations
+// check their context, but a phase that does not, or a blocked write, must not keep the user
+// waiting.
 type Backstop struct {
-	overdue chan struct{} // closed when the command should have ended long ago
+	overdue chan struct{} // closed when the command has overrun its context
 	once    sync.Once
-	cause   error // why it should have ended; set before overdue is closed
+	cause   error // why the context ended; set before overdue is closed
 
 	// The lock is held while the result is written.
 	lock    sync.Mutex
-	settled bool   // the command has a result that no bound takes away:
-	text    []byte // what is to be written of it
+	settled bool   // the command has a result that a resource limit cannot revoke
+	text    []byte // the unwritten part of that result
 	code    int
-	// unfinished removes what has been begun on disk; nil where nothing has.
+	// unfinished removes incomplete output from the disk. It may be nil.
 	unfinished func()
 }
 
-// overtime is how long a command may take to end after its context has.
+// overtime is how long a command may run after its context has ended.
 const overtime = 750 * time.Millisecond
 
-// NewBackstop waits for the end of no context yet.
+// NewBackstop returns a backstop that watches no context yet.
 func NewBackstop() *Backstop { return &Backstop{overdue: make(chan struct{})} }
 
-// Watch begins to wait for a context's end.
+// Watch makes the command overdue shortly after a context ends.
 func (b *Backstop) Watch(ctx context.Context) {
 	context.AfterFunc(ctx, func() {
 		time.AfterFunc(overtime, func() {
@@ -46,38 +46,38 @@ func (b *Backstop) Watch(ctx context.Context) {
 // Overdue is closed when a context has ended and the command has not.
 func (b *Backstop) Overdue() <-chan struct{} { return b.overdue }
 
-// Cause is why the command should have ended, when it is overdue.
+// Cause returns why the context ended. It is valid once the command is overdue.
 func (b *Backstop) Cause() error { return b.cause }
 
-// Settle notes a result and its exit code, which no bound takes away from now on. What is
-// written later says it again, with more that is not as certain to end.
+// Settle records a result and its exit code, to be reported if the command becomes overdue. The
+// command's final output repeats that result, with details that may take longer to compute.
 func (b *Backstop) Settle(text []byte, code int) {
 	b.lock.Lock()
 	defer b.lock.Unlock()
 	b.settled, b.text, b.code = true, text, code
 }
 
-// Unfinished notes how to remove what is begun on disk, as long as it is not complete; nil says
-// that it is complete, or gone.
+// Unfinished registers a function that removes incomplete output. Pass nil once the output is
+// complete or removed.
 func (b *Backstop) Unfinished(remove func()) {
 	b.lock.Lock()
 	defer b.lock.Unlock()
 	b.unfinished = remove
 }
 
-// Write writes the result. What was settled before is part of it.
+// Write writes the final result, which supersedes the settled text.
 func (b *Backstop) Write(write func() error) error {
-	b.lock.Lock() // a write may never end
+	b.lock.Lock() // held even if the write blocks forever
 	defer b.lock.Unlock()
 	b.text = nil
 	return write()
 }
 
-// Abandon removes what is unfinished, and writes what is settled, while the command is still
-// running. It returns the exit code of the settled result, if there is one that an interrupt does
-// not outweigh.
+// Abandon removes incomplete output and writes the settled result while the command is still
+// running. It returns that result's exit code. settled is false if there is no result, or after an
+// interrupt.
 func (b *Backstop) Abandon(stdout io.Writer) (code int, settled bool) {
-	if !b.lock.TryLock() { // the result is being written, and its reader is stuck
+	if !b.lock.TryLock() { // the result is being written, and the write is blocked
 		return 0, false
 	}
 	if b.unfinished != nil {
@@ -88,7 +88,7 @@ func (b *Backstop) Abandon(stdout io.Writer) (code int, settled bool) {
 	}
 	written := make(chan struct{})
 	go func() {
-		_, _ = stdout.Write(b.text) // there is no time left to complain
+		_, _ = stdout.Write(b.text) // the process is about to exit, so the error cannot be reported
 		close(written)
 	}()
 	select {

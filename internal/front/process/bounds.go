@@ -11,8 +11,7 @@ import (
 	"molly/internal/base/memlimit"
 )
 
-// defaultMemory is how much memory a command may use by default, where it is known how much
-// there is.
+// defaultMemory is the default memory limit. It applies only if the machine's memory is known.
 const defaultMemory = "80%"
 
 // MemoryFlag adds --max-memory, which Bound reads.
@@ -25,9 +24,8 @@ func TimeFlag(c *cobra.Command) {
 	c.Flags().Duration("timeout", 0, "stop after this `time`, such as 30s or 5m, and print partial results")
 }
 
-// Bound bounds the time of a command that has --timeout, and the memory of one that has
-// --max-memory. It changes the command's context; stop, which is never nil, ends the
-// watch. The error is a *FlagError.
+// Bound applies --timeout and --max-memory, if the command has them, by replacing its context. stop
+// is never nil and releases the limits. The error is a *FlagError.
 func Bound(c *cobra.Command) (stop func(), err error) {
 	l, err := LimitsOf(c)
 	if err != nil {
@@ -38,14 +36,13 @@ func Bound(c *cobra.Command) (stop func(), err error) {
 	return stop, nil
 }
 
-// Limits bound a piece of work; 0 is no bound.
+// Limits are resource limits. 0 means no limit.
 type Limits struct {
 	Time   time.Duration
 	Memory int64 // of the process, in bytes
 }
 
-// LimitsOf are what the flags of a command say: --timeout and --max-memory, where it has them. The error is
-// a *FlagError.
+// LimitsOf reads --timeout and --max-memory, if the command has them. The error is a *FlagError.
 func LimitsOf(c *cobra.Command) (l Limits, err error) {
 	if f := c.Flags().Lookup("timeout"); f != nil && (f.Changed || f.DefValue != "0s") {
 		if l.Time, err = time.ParseDuration(f.Value.String()); err != nil || l.Time <= 0 {
@@ -54,14 +51,14 @@ func LimitsOf(c *cobra.Command) (l Limits, err error) {
 	}
 	if f := c.Flags().Lookup("max-memory"); f != nil {
 		l.Memory, err = memlimit.ParseSize(f.Value.String(), memlimit.Available())
-		if err != nil && f.Changed { // else the amount is unknown
+		if err != nil && f.Changed { // the default fails only if the machine's memory is unknown
 			return l, &FlagError{"max-memory", f.Value.String(), err}
 		}
 	}
 	return l, nil
 }
 
-// Bound returns a context that ends where a limit is reached. stop ends the watch.
+// Bound returns a context that ends when a limit is exceeded. stop releases the limits.
 func (l Limits) Bound(ctx context.Context) (_ context.Context, stop func()) {
 	ctx, cancel := WithTimeout(ctx, l.Time)
 	if l.Memory <= 0 {
@@ -71,7 +68,7 @@ func (l Limits) Bound(ctx context.Context) (_ context.Context, stop func()) {
 	return ctx, func() { end(); cancel() }
 }
 
-// FlagError says what is wrong with the value of a flag.
+// FlagError reports an invalid flag value.
 type FlagError struct {
 	Flag, Value string
 	Err         error
@@ -79,14 +76,14 @@ type FlagError struct {
 
 func (e *FlagError) Error() string { return fmt.Sprintf("--%s %s: %v", e.Flag, e.Value, e.Err) }
 
-// Unwrap is what is wrong.
+// Unwrap returns the underlying error.
 func (e *FlagError) Unwrap() error { return e.Err }
 
-// grace is how long it may take to show the result so far after a bound was met.
+// grace is the time allowed for printing partial results after a limit is exceeded.
 const grace = 400 * time.Millisecond
 
-// Late is the context for what is shown although a bound may have been met: ctx while it lives,
-// else one that ends soon, for the same reason.
+// Late returns a context for printing results: ctx if it is still live, and otherwise one that ends
+// after a grace period with the same cause.
 func Late(ctx context.Context) (context.Context, context.CancelFunc) {
 	if ctx.Err() == nil {
 		return ctx, func() {}
@@ -94,19 +91,15 @@ func Late(ctx context.Context) (context.Context, context.CancelFunc) {
 	return context.WithTimeoutCause(context.WithoutCancel(ctx), grace, context.Cause(ctx))
 }
 
-// IsBound reports whether an error says that the time or the memory was used up, or that the
-// user interrupted the command.
+// IsBound reports whether an error is a timeout, an exceeded memory limit or an interrupt.
 func IsBound(err error) bool {
 	return errors.Is(err, context.DeadlineExceeded) || errors.Is(err, context.Canceled) || IsMemory(err)
 }
 
-// IsMemory reports whether an error says that the memory was used up.
-func IsMemory(err error) bool {
-	var exceeded *memlimit.Exceeded
-	return errors.As(err, &exceeded)
-}
+// IsMemory reports whether an error is an exceeded memory limit.
+func IsMemory(err error) bool { return errors.As(err, new(*memlimit.Exceeded)) }
 
-// WithTimeout bounds a context where a bound is given: one of 0 is none.
+// WithTimeout is like context.WithTimeout, but 0 means no timeout.
 func WithTimeout(ctx context.Context, d time.Duration) (context.Context, context.CancelFunc) {
 	if d <= 0 {
 		return ctx, func() {}

@@ -1,5 +1,4 @@
-// Package process ends a command in time. A command has a context, which the first interrupt, a
-// time and an amount of memory end; long computations check it. Where something does not,
-// a backstop ends the process all the same, and standard output gets the result that was
-// certain by then.
+// Package process enforces the resource limits of a command. The first interrupt, a timeout or a
+// memory limit ends the command's context, which long computations check. If one does not, a
+// backstop ends the process anyway and prints the result that was already certain.
 package process

@@ -9,11 +9,11 @@ import (
 	"time"
 )
 
-// Echo is how long further interrupts count as the first one: a shell and a wrapper such
-// as timeout(1) may both pass it on.
+// Echo is the period in which further interrupts count as the first one, because a shell and a
+// wrapper such as timeout(1) may both forward it.
 const Echo = 100 * time.Millisecond
 
-// Interruptible returns a context that the first interrupt ends. Another one ends the
+// Interruptible returns a context that the first interrupt cancels. A second interrupt kills the
 // process.
 func Interruptible(parent context.Context) (context.Context, func()) {
 	ctx, cancel := context.WithCancel(parent)
@@ -31,14 +31,13 @@ func Interruptible(parent context.Context) (context.Context, func()) {
 	return ctx, cancel
 }
 
-// PatientReader reads from something that may never answer, such as a terminal, until
-// its context ends.
+// PatientReader makes a blocking reader, such as a terminal, return when a context ends.
 type PatientReader struct {
 	Context context.Context
 	io.Reader
 }
 
-// Read implements io.Reader. The error is the context's where that ends first.
+// Read implements io.Reader. If the context ends first, it returns the cause.
 func (r PatientReader) Read(p []byte) (int, error) {
 	type result struct {
 		text []byte
@@ -46,7 +45,7 @@ func (r PatientReader) Read(p []byte) (int, error) {
 	}
 	done := make(chan result, 1)
 	go func() {
-		own := make([]byte, len(p)) // p is the caller's again when the context ends
+		own := make([]byte, len(p)) // the caller may reuse p once the context ends
 		n, err := r.Reader.Read(own)
 		done <- result{own[:n], err}
 	}()

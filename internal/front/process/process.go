@@ -13,35 +13,35 @@ import (
 	"molly/internal/base/textfile"
 )
 
-// Process is one call of a command: where it reads and writes, and how it ends.
+// Process holds the streams and the context of one invocation of a command.
 type Process struct {
-	Name   string // in front of what it says on standard error
+	Name   string // the prefix of messages on standard error
 	Stdin  io.Reader
 	Stdout io.Writer
 	Stderr io.Writer
-	// Out gathers the result. It is written at once, when it is complete, or by Flush.
+	// Out buffers the result until the command ends or calls Flush.
 	Out bytes.Buffer
-	// Backstop knows what is settled and what is unfinished.
+	// Backstop holds the settled result and the incomplete output.
 	Backstop *Backstop
 
 	ctx        context.Context
-	unwritable error // of Stdout
+	unwritable error // the first write error of Stdout
 	atEnd      []func()
 }
 
-// New is a process that has not begun. Standard input that is a file is read until the context
-// ends.
+// New returns a process that has not started. If standard input is a file, reads from it return
+// when the context ends.
 func New(name string, stdin io.Reader, stdout, stderr io.Writer) *Process {
 	return &Process{
 		Name: name, Stdin: stdin, Stdout: stdout, Stderr: stderr, Backstop: NewBackstop(), ctx: context.Background(),
 	}
 }
 
-// Context ends at the first interrupt, and at the bounds of the command.
+// Context ends at the first interrupt, or when a resource limit is exceeded.
 func (p *Process) Context() context.Context { return p.ctx }
 
-// Run runs the command until it ends, or is overdue. It returns the exit code that either of the
-// two returns.
+// Run runs a command and returns its exit code. If the command becomes overdue, it returns the code
+// of abandoned instead.
 func (p *Process) Run(command func(context.Context) (code int), abandoned func(cause error) (code int)) int {
 	ctx, stop := Interruptible(p.ctx)
 	defer stop()
@@ -72,14 +72,13 @@ func (p *Process) Supervise(ctx context.Context, command func(context.Context) i
 	}
 }
 
-// Within is a part of the command, such as one of several rounds, with a context and a result of its own. It
-// ends with the command.
+// Within returns a process for a part of the command, such as one round of --watch. It has its own
+// context and output buffer, and shares the backstop.
 func (p *Process) Within(ctx context.Context) *Process {
 	return &Process{Name: p.Name, Stdin: p.Stdin, Stdout: p.Stdout, Stderr: p.Stderr, Backstop: p.Backstop, ctx: ctx}
 }
 
-// Bound bounds the time and the memory of a command that has flags for them. The error is a
-// *FlagError.
+// Bound applies the command's --timeout and --max-memory to the process. The error is a *FlagError.
 func (p *Process) Bound(c *cobra.Command) error {
 	stop, err := Bound(c)
 	p.atEnd = append(p.atEnd, stop)
@@ -91,7 +90,7 @@ func (p *Process) Bound(c *cobra.Command) error {
 	return err
 }
 
-// Flush writes what there is of the result, where it is worth reading before the rest.
+// Flush writes the buffered output now.
 func (p *Process) Flush() error {
 	return p.Backstop.Write(func() error {
 		if p.unwritable == nil {
@@ -102,23 +101,23 @@ func (p *Process) Flush() error {
 	})
 }
 
-// Settle notes what has been printed so far as a result with a code, and takes it back: what
-// follows says it again, with more that is not as certain to end.
+// Settle moves the buffered output to the backstop, as a result with an exit code. The command must
+// print that result again if it finishes.
 func (p *Process) Settle(code int) {
 	p.Backstop.Settle(bytes.Clone(p.Out.Bytes()), code)
 	p.Out.Reset()
 }
 
-// Complain writes an error for people.
+// Complain writes a message to standard error.
 func (p *Process) Complain(text string) {
 	fmt.Fprintf(p.Stderr, "%s: %s\n", p.Name, strings.TrimRight(text, "\n"))
 }
 
-// Printf adds to the result.
+// Printf appends to the buffered output.
 func (p *Process) Printf(format string, args ...any) { fmt.Fprintf(&p.Out, format, args...) }
 
-// ReadFile reads a file, or standard input where its name is -. The error is that of the file, or
-// why the context ended. The content is limited in size but not decoded.
+// ReadFile reads a file, or standard input if name is "-". The content is limited in size but not
+// decoded. The error is the file's or the context's.
 func (p *Process) ReadFile(name string) ([]byte, error) {
 	switch {
 	case name != "-":

@@ -1,5 +1,5 @@
-// Package skeleton has the protocol that a new file begins with: small, commented, with a promise
-// and with what a search must say of it.
+// Package skeleton has the template for a new spec: a small commented protocol with an invariant
+// and expectations.
 package skeleton
 
 import (
@@ -17,12 +17,11 @@ import (
 //go:embed request.ded
 var request string
 
-// Text is the protocol under a name.
+// Text returns the template with a protocol name filled in.
 func Text(name string) string { return strings.ReplaceAll(request, "NAME", name) }
 
-// Write writes the protocol of a name, such as lock, lock.ded or specs/lock, to the file of that name,
-// and returns its path. A folder is made where there is none. Nothing is overwritten: where there is
-// a file of that name, the error is an *ExistsError.
+// Write writes the template for a name such as lock, lock.ded or specs/lock, creating directories
+// as needed, and returns the path. If the file exists, it fails with an *ExistsError.
 func Write(name string) (path string, err error) {
 	base := strings.TrimSuffix(filepath.Base(name), ".ded")
 	if name == "" || strings.HasSuffix(name, string(filepath.Separator)) || strings.Trim(base, ".") == "" {
@@ -44,7 +43,7 @@ func Write(name string) (path string, err error) {
 	return path, atomicfile.Write(path, []byte(Text(base)))
 }
 
-// ExistsError says that there is a file of the name already.
+// ExistsError reports that the file already exists.
 type ExistsError struct{ Path string }
 
 func (e *ExistsError) Error() string {

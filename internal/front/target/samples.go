@@ -18,20 +18,20 @@ import (
 	"molly/node/sample/spark"
 )
 
-// Sample is a target that comes with the tool.
+// Sample is a built-in target.
 type Sample struct {
 	Name, About string
 	Bugs        []Bug
-	Commands    []string // that its nodes take
+	Commands    []string // the command types that its nodes accept
 	Plan        fuzz.Plan
 	sized       bool // accepts --nodes
 	make        func(o Options, bugs map[string]bool) (*node.System, error)
 }
 
-// Bug is a mistake that can be put into a sample.
+// Bug is a bug that can be enabled in a sample.
 type Bug struct{ Name, About string }
 
-// Samples are the targets that come with the tool.
+// Samples returns the built-in targets.
 func Samples() []Sample {
 	return append([]Sample{
 		{
@@ -51,14 +51,10 @@ func Samples() []Sample {
 		},
 		{
 			Name: "primarybackup", About: "a register with a primary, a backup and a view server",
-			Bugs: primaryBackupBugs(),
+			Bugs: describeBugs(primarybackup.Names),
 			Plan: crashes(network(1500), 0.0005),
 			make: func(_ Options, bugs map[string]bool) (*node.System, error) {
-				var b primarybackup.Bugs
-				for _, x := range primarybackup.Names {
-					*x.On(&b) = bugs[x.Name]
-				}
-				return primarybackup.System(b), nil
+				return primarybackup.System(enableBugs(primarybackup.Names, bugs)), nil
 			},
 		},
 		{
@@ -71,22 +67,25 @@ func Samples() []Sample {
 		},
 		{
 			Name: "raft", About: "Raft with membership changes",
-			Bugs: raftBugs(), Commands: []string{"Request", "AddServer", "RemoveServer"}, Plan: raft.Plan(), make: newRaft,
+			Bugs: describeBugs(raft.Names), Commands: []string{"Request", "AddServer", "RemoveServer"}, Plan: raft.Plan(), make: newRaft,
 			sized: true,
 		},
 		{
 			Name: "spark", About: "a model of a standalone Apache Spark cluster",
-			Bugs: sparkBugs(), Commands: []string{"Submit", "RunJob"}, Plan: spark.Plan(), make: newSpark,
+			Bugs: describeBugs(spark.Names), Commands: []string{"Submit", "RunJob"}, Plan: spark.Plan(),
+			make: func(_ Options, bugs map[string]bool) (*node.System, error) {
+				return spark.System(enableBugs(spark.Names, bugs)), nil
+			},
 		},
 	}, overlays()...)
 }
 
-// network is a plan of so many events in which nodes go on, and the network loses and doubles messages, and splits.
+// network returns a plan with message loss, duplication and partitions, but no crashes.
 func network(events int) fuzz.Plan {
 	return fuzz.Plan{Events: events, Timer: 0.1, Drop: 0.02, Duplicate: 0.03, Partition: 0.002, Reunite: 0.05}
 }
 
-// crashes is a plan in which nodes crash, too, and come back with their disks.
+// crashes adds crashes that preserve stable storage to a plan.
 func crashes(p fuzz.Plan, weight float64) fuzz.Plan {
 	p.Crash, p.Restart = weight, 0.1
 	return p
@@ -109,7 +108,7 @@ func sample(name string) (Sample, bool) {
 	return list[i], true
 }
 
-// open makes the sample as asked for.
+// open builds the sample with the selected bugs and size.
 func (s Sample) open(o Options) (*command.Target, error) {
 	bugs := map[string]bool{}
 	for _, name := range o.Bugs {
@@ -135,39 +134,28 @@ func (s Sample) open(o Options) (*command.Target, error) {
 	return &command.Target{Subject: command.Subject{System: system, Commands: s.Commands, Plan: s.Plan}, Close: func() {}}, nil
 }
 
-func primaryBackupBugs() []Bug {
-	var list []Bug
-	for _, b := range primarybackup.Names {
-		list = append(list, Bug{b.Name, b.About})
+// bugSwitch is the underlying type of each sample's Bug. It describes a field of the struct B.
+type bugSwitch[B any] = struct {
+	Name, About string
+	On          func(*B) *bool
+}
+
+func describeBugs[B any, S ~bugSwitch[B]](switches []S) (list []Bug) {
+	for _, s := range switches {
+		list = append(list, Bug{bugSwitch[B](s).Name, bugSwitch[B](s).About})
 	}
 	return list
 }
 
-func raftBugs() []Bug {
-	var list []Bug
-	for _, b := range raft.Names {
-		list = append(list, Bug{b.Name, b.About})
+func enableBugs[B any, S ~bugSwitch[B]](switches []S, enabled map[string]bool) (bugs B) {
+	for _, s := range switches {
+		s := bugSwitch[B](s)
+		*s.On(&bugs) = enabled[s.Name]
 	}
-	return list
+	return bugs
 }
 
-func sparkBugs() []Bug {
-	var list []Bug
-	for _, b := range spark.Names {
-		list = append(list, Bug{b.Name, b.About})
-	}
-	return list
-}
-
-func newSpark(_ Options, bugs map[string]bool) (*node.System, error) {
-	var b spark.Bugs
-	for _, x := range spark.Names {
-		*x.On(&b) = bugs[x.Name]
-	}
-	return spark.System(b), nil
-}
-
-// maxNodes bounds how many nodes a sample has.
+// maxNodes bounds the size of the raft sample.
 const maxNodes = 100
 
 func newRaft(o Options, bugs map[string]bool) (*node.System, error) {
@@ -182,8 +170,6 @@ func newRaft(o Options, bugs map[string]bool) (*node.System, error) {
 	if r.Members < 0 || r.Members > r.Nodes {
 		return nil, fmt.Errorf("--members %d: must be between 0 and the number of nodes, %d", r.Members, r.Nodes)
 	}
-	for _, b := range raft.Names {
-		*b.On(&r.Bugs) = bugs[b.Name]
-	}
+	r.Bugs = enableBugs(raft.Names, bugs)
 	return raft.System(r), nil
 }

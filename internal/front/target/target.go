@@ -1,5 +1,5 @@
-// Package target finds what a command line names as something that takes steps: a Dedalus program, one of the
-// samples, or processes.
+// Package target resolves command-line arguments to a system of nodes: a Dedalus program, a
+// built-in sample, or processes.
 package target
 
 import (
@@ -23,22 +23,22 @@ import (
 	"molly/node/process"
 )
 
-// Options say which target, and how it is run.
+// Options selects and configures a target.
 type Options struct {
 	command.Common
 	Include, Define []string // of a Dedalus program
-	EOT             *int     // of a Dedalus program: the last step of each node; nil is the directive's, 0 no end
-	Nodes           []string // names; of raft, their number, such as 5, is enough
-	Members         int      // of raft: how many are members at first; 0: all
+	EOT             *int     // Dedalus: each node's last step; nil uses the directive, and 0 means no limit
+	Nodes           []string // names, or for raft and the overlays a count, such as 5
+	Members         int      // raft: the size of the initial configuration; 0 means all
 	Bugs            []string // of a sample
 	Processes       []string // NAME=COMMAND, with its arguments
 	Listen          string   // an address at which processes register
 	AllowExit       bool
 	Stdin           io.Reader
-	Tell            func(string) // what happens while processes are waited for
+	Tell            func(string) // receives messages while waiting for processes to register
 }
 
-// Open finds a target. The error says what is wrong with what was asked for; of a program it is a *molly.LoadError.
+// Open opens a target. If a Dedalus program is invalid, the error is a *molly.LoadError.
 func Open(ctx context.Context, args []string, o Options) (*command.Target, error) {
 	t, err := open(ctx, args, o)
 	if err != nil {
@@ -81,20 +81,20 @@ func open(ctx context.Context, args []string, o Options) (*command.Target, error
 func program(ctx context.Context, files []string, o Options) (*command.Target, error) {
 	p, err := molly.Sources{Include: o.Include, Define: o.Define, Stdin: o.Stdin}.Load(ctx, files...)
 	if err != nil {
-		meansSample(err, files[0])
+		suggestSample(err, files[0])
 		return nil, err
 	}
-	asked := molly.Options{EOT: o.EOT, EFF: new(int), Nodes: o.Nodes} // what is lost is for whoever steps to say
-	endless := o.EOT != nil && *o.EOT == 0
-	if endless {
-		asked.EOT = new(1)
+	options := molly.Options{EOT: o.EOT, EFF: new(int), Nodes: o.Nodes} // the scheduler, not the failure model, decides what is lost
+	unbounded := o.EOT != nil && *o.EOT == 0
+	if unbounded {
+		options.EOT = new(1)
 	}
-	q, err := p.Question(asked)
+	q, err := p.Question(options)
 	if err != nil {
 		return nil, err
 	}
 	until := q.Spec.EOT
-	if endless {
+	if unbounded {
 		until = 0
 	}
 	s, err := dedalus.System(p.Name(), p.Datalog(), q.Nodes, dedalus.Options{Until: until, Unchecked: p.Unchecked()})
@@ -102,14 +102,14 @@ func program(ctx context.Context, files []string, o Options) (*command.Target, e
 		return nil, err
 	}
 	t := Program(s, p)
-	t.Ends = !endless
+	t.Ends = !unbounded
 	t.Plan = programPlan(p, until)
 	return &command.Target{Subject: t, Close: func() {}, Program: p.Program}, nil
 }
 
-// meansSample makes an error about a file that is not there say which samples there are, where nothing
-// else may be meant and the name has no folder.
-func meansSample(err error, name string) {
+// suggestSample adds the samples as a hint to a missing-file error, if the name has no directory
+// and the error has no hint yet.
+func suggestSample(err error, name string) {
 	var load *molly.LoadError
 	if !errors.As(err, &load) || len(load.Diagnostics) != 1 || filepath.Base(name) != name {
 		return
@@ -145,7 +145,7 @@ func programPlan(p *molly.Program, until int) fuzz.Plan {
 	return plan
 }
 
-// Program is a program that was made a system, with its lineage.
+// Program returns the subject for a Dedalus program's system, with lineage and commands.
 func Program(s *node.System, p *molly.Program) command.Subject {
 	t := command.Subject{System: s, Explain: dedalus.Explain, Rules: dedalus.LastRules}
 	for _, r := range p.Datalog().Relations {
@@ -194,7 +194,7 @@ func listen(ctx context.Context, o Options, limits process.Limits) (*command.Tar
 	return untilDone(ctx, s, done), nil
 }
 
-// untilDone is a target whose processes end with a context, also while one is waited for.
+// untilDone returns a target whose processes are killed when a context ends, even during a step.
 func untilDone(ctx context.Context, s *node.System, done func()) *command.Target {
 	stop := context.AfterFunc(ctx, done)
 	return &command.Target{Subject: command.Subject{System: s}, Close: func() { stop(); done() }}

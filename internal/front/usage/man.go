@@ -15,8 +15,8 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// WriteManPages writes the pages of a command and of all below it that are not hidden to a folder:
-// molly.1, molly-verify.1, …
+// WriteManPages writes the pages of a command and its visible subcommands to a directory: molly.1,
+// molly-verify.1, …
 func WriteManPages(folder string, root *cobra.Command) error {
 	if err := os.MkdirAll(folder, 0o777); err != nil {
 		return err
@@ -73,7 +73,7 @@ func manPage(w io.Writer, c *cobra.Command, source string) {
 	}
 }
 
-// shown are the commands below another one that --help lists.
+// shown returns the subcommands that --help lists.
 func shown(c *cobra.Command) (list []*cobra.Command) {
 	for _, sub := range c.Commands() {
 		if sub.IsAvailableCommand() {
@@ -94,7 +94,7 @@ func text(c *cobra.Command) string {
 	return c.Short + "."
 }
 
-// option writes a flag as --help does: its value by the name in the usage, and the default.
+// option writes a flag as --help does, with its value's name and its default.
 func option(w io.Writer, f *pflag.Flag) {
 	if f.Hidden || f.Deprecated != "" {
 		return
@@ -116,8 +116,7 @@ func option(w io.Writer, f *pflag.Flag) {
 	fmt.Fprintf(w, ".TP\n%s\n%s\n", names, line(usage))
 }
 
-// prose writes paragraphs, with empty lines between them. Where a paragraph has lines that
-// are indented, all its lines stay as they are.
+// prose writes paragraphs. One that has indented lines is written verbatim.
 func prose(w io.Writer, text string) {
 	for i, paragraph := range strings.Split(strings.Trim(text, "\n"), "\n\n") {
 		if i > 0 {
@@ -133,7 +132,7 @@ func prose(w io.Writer, text string) {
 	}
 }
 
-// literal writes lines that are not filled.
+// literal writes lines without filling them.
 func literal(w io.Writer, text string) {
 	fmt.Fprint(w, ".nf\n")
 	for l := range strings.Lines(text) {
@@ -142,7 +141,7 @@ func literal(w io.Writer, text string) {
 	fmt.Fprint(w, ".fi\n")
 }
 
-// line is a line of text that roff does not take for a request.
+// line escapes a line so that roff does not take it for a request.
 func line(text string) string {
 	text = escape(strings.TrimRight(text, "\n"))
 	if strings.HasPrefix(text, ".") || strings.HasPrefix(text, "'") {
@@ -151,5 +150,5 @@ func line(text string) string {
 	return text
 }
 
-// escape is text that means itself: backslashes, hyphens as they are typed, quotes.
+// escape protects backslashes, hyphens and quotes from roff.
 var escape = strings.NewReplacer(`\`, `\e`, `-`, `\-`, `'`, `\(aq`, "`", `\(ga`, `"`, `\(dq`).Replace

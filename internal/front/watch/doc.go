@@ -1,7 +1,7 @@
-// Package watch says when files change on the disk.
+// Package watch reports changes to files.
 //
-// It watches the folders of the files, not the files: editors often write a new file and give it the
-// name of the old one, and a file that is watched itself would be lost then. What happens within a
-// moment counts as one change, since one save is several events. A folder that cannot be watched, or
-// that is not there yet, is looked at twice a second instead.
+// It watches their directories, because editors often save by renaming a new file over the old one,
+// which would end a watch on the file itself. Events in quick succession count as one change,
+// because one save causes several. A directory that cannot be watched or does not exist yet is
+// polled twice a second.
 package watch

@@ -5,13 +5,13 @@ import (
 	"errors"
 )
 
-// ErrChanged is why a round ends early.
+// ErrChanged is the cause of a round that a change cancels.
 var ErrChanged = errors.New("a file has changed")
 
-// Rounds calls round at once, and again after each change of what w watches by then. changed has the
-// names of the files that have changed, and is empty in the first round. The context of a round that is
-// still at work when a file changes ends, with [ErrChanged] as its cause. Rounds returns when a round
-// fails for another reason, or when ctx ends, with the cause.
+// Rounds calls round at once, and again after each change to the watched files. changed lists those
+// files, and is empty in the first round. A change during a round cancels its context with
+// [ErrChanged]. Rounds returns when a round fails for another reason, or with the cause when ctx
+// ends.
 func Rounds(ctx context.Context, w *Watcher, round func(ctx context.Context, changed []string) error) error {
 	var changed []string
 	for {

@@ -23,7 +23,7 @@ func expect(t *testing.T, w *Watcher, want []string, change func()) {
 	t.Helper()
 	change()
 	var all []string
-	for patience := 30 * time.Second; ; patience = look + 2*calm {
+	for patience := 30 * time.Second; ; patience = pollInterval + 2*quietPeriod {
 		ctx, cancel := context.WithTimeout(t.Context(), patience)
 		got, err := w.Next(ctx)
 		cancel()
@@ -41,7 +41,7 @@ func expect(t *testing.T, w *Watcher, want []string, change func()) {
 // nothing waits for a change that must not be seen.
 func nothing(t *testing.T, w *Watcher, change func()) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), 2*calm+look)
+	ctx, cancel := context.WithTimeout(t.Context(), 2*quietPeriod+pollInterval)
 	defer cancel()
 	change()
 	if got, err := w.Next(ctx); !errors.Is(err, context.DeadlineExceeded) {

@@ -12,52 +12,52 @@ import (
 	"github.com/fsnotify/fsnotify"
 )
 
-// calm is how long nothing must happen before what has happened counts as over; hasty is how long
-// a change waits for that at most.
+// A change is reported after quietPeriod without events, or at the latest after maxDelay.
 const (
-	calm  = 60 * time.Millisecond
-	hasty = time.Second
-	// look is how often files are looked at that cannot be watched.
-	look = 500 * time.Millisecond
+	quietPeriod = 60 * time.Millisecond
+	maxDelay    = time.Second
+	// pollInterval applies to files that cannot be watched.
+	pollInterval = 500 * time.Millisecond
 )
 
-// A Watcher waits for changes of files.
+// A Watcher waits for changes to files.
 type Watcher struct {
-	notify *fsnotify.Watcher // nil where the system has no such thing
+	notify *fsnotify.Watcher // nil if notifications are unavailable
 
 	lock    sync.Mutex
-	files   map[string]string      // the files, as they were named, by each absolute path that leads to them
-	folders map[string]bool        // in which each .ded file counts
-	looked  map[string]os.FileInfo // of the files that cannot be watched: how they were; nil where there is none
+	files   map[string]string      // the names as given, by absolute path
+	folders map[string]bool        // directories in which every .ded file is watched
+	polled  map[string]os.FileInfo // the last state of each polled file; nil if it does not exist
 }
 
-// New is a watcher of no file yet.
+// New returns a watcher without files.
 func New() *Watcher {
 	notify, err := fsnotify.NewWatcher()
 	if err != nil {
-		notify = nil // no more of them are allowed: look instead
+		notify = nil // the system's limit on watchers is reached, so poll instead
 	}
 	return &Watcher{notify: notify}
 }
 
-// Close ends it.
+// Close releases the watcher.
 func (w *Watcher) Close() {
 	if w.notify != nil {
-		_ = w.notify.Close() // nothing is left that could be lost
+		_ = w.notify.Close() // no data can be lost
 	}
 }
 
-// Watch sets what is watched: files, which need not exist, and folders in which each .ded file counts.
+// Watch sets the watched files, which need not exist, and the directories in which every .ded file
+// is watched.
 func (w *Watcher) Watch(files, folders []string) {
 	w.lock.Lock()
 	defer w.lock.Unlock()
-	before := w.looked
-	w.files, w.folders, w.looked = map[string]string{}, map[string]bool{}, map[string]os.FileInfo{}
+	before := w.polled
+	w.files, w.folders, w.polled = map[string]string{}, map[string]bool{}, map[string]os.FileInfo{}
 	for _, name := range files {
 		for _, path := range paths(name) {
 			w.files[path] = name
 			if !w.notified(filepath.Dir(path)) {
-				w.looked[path] = state(path)
+				w.polled[path] = state(path)
 			}
 		}
 	}
@@ -66,21 +66,21 @@ func (w *Watcher) Watch(files, folders []string) {
 			w.folders[path] = w.notified(path)
 		}
 	}
-	for path, info := range before { // what changed since then is seen at the next look
-		if _, still := w.looked[path]; still {
-			w.looked[path] = info
+	for path, info := range before { // keep the old states, so that the next poll sees changes since then
+		if _, still := w.polled[path]; still {
+			w.polled[path] = info
 		}
 	}
 }
 
-// Files are the files that are watched, as they were named, sorted.
+// Files returns the sorted names of the watched files.
 func (w *Watcher) Files() []string { return slices.Compact(slices.Sorted(slices.Values(w.all()))) }
 
-// paths are the absolute paths of a file: its own, and that of the file which it is a link to.
+// paths returns the absolute path of a file and, for a symbolic link, that of its target.
 func paths(name string) []string {
 	path, err := filepath.Abs(name)
 	if err != nil {
-		return nil // there is no current folder any more
+		return nil // the working directory no longer exists
 	}
 	list := []string{path}
 	if real, err := filepath.EvalSymlinks(path); err == nil && real != path {
@@ -89,7 +89,7 @@ func paths(name string) []string {
 	return list
 }
 
-// notified reports whether the system tells of changes in a folder.
+// notified subscribes to a directory's events, and reports whether that is possible.
 func (w *Watcher) notified(folder string) bool {
 	if w.notify == nil {
 		return false
@@ -97,7 +97,7 @@ func (w *Watcher) notified(folder string) bool {
 	return slices.Contains(w.notify.WatchList(), folder) || w.notify.Add(folder) == nil
 }
 
-// state is what there is to see of a file without reading it.
+// state returns a file's metadata, or nil.
 func state(path string) os.FileInfo {
 	info, err := os.Stat(path)
 	if err != nil {
@@ -109,7 +109,7 @@ func state(path string) os.FileInfo {
 // Next waits for a change, and returns the names of the files that have changed, sorted. The error is the
 // context's.
 func (w *Watcher) Next(ctx context.Context) ([]string, error) {
-	ticks := time.NewTicker(look)
+	ticks := time.NewTicker(pollInterval)
 	defer ticks.Stop()
 	var events <-chan fsnotify.Event
 	var errors <-chan error
@@ -137,10 +137,10 @@ func (w *Watcher) Next(ctx context.Context) ([]string, error) {
 				errors = nil
 				continue
 			}
-			// There were more events than the system keeps, and which ones is not known.
+			// The event queue overflowed, so any file may have changed.
 			seen = w.all()
 		case <-ticks.C:
-			seen = w.look()
+			seen = w.poll()
 		}
 		if len(seen) == 0 {
 			continue
@@ -148,14 +148,14 @@ func (w *Watcher) Next(ctx context.Context) ([]string, error) {
 		for _, name := range seen {
 			changed[name] = true
 		}
-		quiet = time.After(calm)
+		quiet = time.After(quietPeriod)
 		if late == nil {
-			late = time.After(hasty)
+			late = time.After(maxDelay)
 		}
 	}
 }
 
-// of lists the files that an event is about.
+// of returns the watched files that an event affects.
 func (w *Watcher) of(e fsnotify.Event) []string {
 	w.lock.Lock()
 	defer w.lock.Unlock()
@@ -169,7 +169,7 @@ func (w *Watcher) of(e fsnotify.Event) []string {
 	if _, known := w.folders[filepath.Dir(path)]; known && filepath.Ext(path) == ".ded" {
 		return []string{path}
 	}
-	var gone []string // with their folder
+	var gone []string // removed together with their directory
 	for file, name := range w.files {
 		if filepath.Dir(file) == path && e.Op.Has(fsnotify.Remove|fsnotify.Rename) {
 			gone = append(gone, name)
@@ -178,20 +178,19 @@ func (w *Watcher) of(e fsnotify.Event) []string {
 	return gone
 }
 
-// all lists all files.
 func (w *Watcher) all() []string {
 	w.lock.Lock()
 	defer w.lock.Unlock()
 	return slices.Collect(maps.Values(w.files))
 }
 
-// look lists the files that look different from before, of those that cannot be watched.
-func (w *Watcher) look() (changed []string) {
+// poll returns the polled files whose size, modification time or existence has changed.
+func (w *Watcher) poll() (changed []string) {
 	w.lock.Lock()
 	defer w.lock.Unlock()
-	for path, before := range w.looked {
+	for path, before := range w.polled {
 		now := state(path)
-		w.looked[path] = now
+		w.polled[path] = now
 		if (now == nil) != (before == nil) || now != nil && (now.Size() != before.Size() || !now.ModTime().Equal(before.ModTime())) {
 			changed = append(changed, w.files[path])
 		}

@@ -9,25 +9,25 @@ import (
 	"molly/node/etcdraft"
 )
 
-// Bug is a mistake, and how it is put into raft.
+// Bug is a mutant of raft.
 type Bug struct {
-	// Name is that of package node/sample/raft where it has the same bug: numbers are those of the issues in which
-	// the bugs of akka-raft were reported (Scott et al. 2016, table 1).
+	// Name matches the name in package node/sample/raft if that has the same bug. Numbers are
+	// akka-raft issues (Scott et al. 2016, table 1).
 	Name  string
 	About string
 	Edits []Edit
-	// Plan makes random executions that show the bug, and that are not harder to understand than it needs: with requests and
-	// restarts, as those of DEMi's raft (§6), and with what else the bug takes.
+	// Plan is a fuzzing plan that exposes the bug with few kinds of faults: client requests and
+	// restarts, as in DEMi (§6), and whatever else the bug needs.
 	Plan fuzz.Plan
-	// Flags are those of molly-etcdraft with which the bug can be seen: a cluster that is large enough, and a disk where
-	// the bug is not in raft but below it.
+	// Flags are the flags of molly-etcdraft that expose the bug: a large enough cluster, and a disk
+	// model if the bug is in the storage layer.
 	Flags []string
 }
 
-// Edit changes one place of a file of raft.
+// Edit is a text replacement in a source file of raft.
 type Edit struct {
 	File    string
-	Find    string // is there exactly once
+	Find    string // must occur exactly once
 	Replace string
 }
 
@@ -39,8 +39,8 @@ func plan() fuzz.Plan {
 	}
 }
 
-// doubling is a plan with a network that doubles messages.
-func doubling() fuzz.Plan {
+// duplicating returns a plan that also duplicates messages.
+func duplicating() fuzz.Plan {
 	p := plan()
 	p.Duplicate = 0.02
 	return p
@@ -53,7 +53,7 @@ func crashing() fuzz.Plan {
 	return p
 }
 
-// apply does an edit in the text of its file.
+// apply applies the edit to the text of its file.
 func (e Edit) apply(text string) (string, error) {
 	if n := strings.Count(text, e.Find); n != 1 {
 		return "", fmt.Errorf("%s: %q occurs %d times, expected once: the patch is for another version", e.File, e.Find, n)
@@ -61,11 +61,11 @@ func (e Edit) apply(text string) (string, error) {
 	return strings.Replace(text, e.Find, e.Replace, 1), nil
 }
 
-// Bugs are all bugs.
+// Bugs returns all bugs.
 func Bugs() []Bug {
 	return []Bug{
 		{
-			Name: "45", About: "a duplicated vote counts twice", Plan: doubling(), Flags: []string{"--nodes=4"},
+			Name: "45", About: "a duplicated vote counts twice", Plan: duplicating(), Flags: []string{"--nodes=4"},
 			Edits: []Edit{{"tracker/tracker.go", "_, ok := p.Votes[id]", `_, ok := p.Votes[id]
 	for _, other := range p.VoterNodes() {
 		if _, voted := p.Votes[other]; ok && v && !voted {
@@ -101,7 +101,7 @@ func Bugs() []Bug {
 	}
 }
 
-// Find returns the bug with a name. The error says which there are.
+// Find returns the named bug. The error lists the valid names.
 func Find(name string) (Bug, error) {
 	var names []string
 	for _, b := range Bugs() {

@@ -24,18 +24,19 @@ const raft = "go.etcd.io/raft/v3"
 // program is the package that is built.
 const program = "molly/node/etcdraft/cmd/molly-etcdraft"
 
-// Build builds molly-etcdraft with a bug, to a file. It calls the go command in dir, a folder of the
-// module molly/node/etcdraft. The error says what the go command says, or which edit does not fit.
+// Build builds molly-etcdraft with a bug, and writes it to file. It runs the go command in dir, a
+// directory of the module molly/node/etcdraft. The error has that command's output, or names the
+// edit that does not apply.
 func Build(ctx context.Context, dir string, b Bug, file string) error {
 	g := golang{ctx, dir}
-	made := func(source, folder string) error { return patch(source, folder, b.Edits) }
-	if err := g.build(file, made, "-ldflags="+named("with bug "+b.Name)); err != nil {
+	generate := func(source, folder string) error { return patch(source, folder, b.Edits) }
+	if err := g.build(file, generate, "-ldflags="+named("with bug "+b.Name)); err != nil {
 		return fmt.Errorf("bug %s: %w", b.Name, err)
 	}
 	return nil
 }
 
-// patch copies the source of a module, with some edits.
+// patch copies the source of a module and applies edits to the copy.
 func patch(from, to string, edits []Edit) error {
 	if err := os.CopyFS(to, os.DirFS(from)); err != nil {
 		return err
@@ -57,7 +58,7 @@ func patch(from, to string, edits []Edit) error {
 	return nil
 }
 
-// golang is the go command in a folder.
+// golang runs the go command in a directory.
 type golang struct {
 	ctx context.Context
 	dir string
@@ -66,20 +67,21 @@ type golang struct {
 func (g golang) run(args ...string) (string, error) {
 	c := exec.CommandContext(g.ctx, "go", args...)
 	c.Dir = g.dir
-	var wrong bytes.Buffer
-	c.Stderr = &wrong
+	var stderr bytes.Buffer
+	c.Stderr = &stderr
 	out, err := c.Output()
 	if err != nil {
-		return "", fmt.Errorf("go %s: %w\n%s", args[0], err, wrong.Bytes())
+		return "", fmt.Errorf("go %s: %w\n%s", args[0], err, stderr.Bytes())
 	}
 	return strings.TrimSpace(string(out)), nil
 }
 
-// named are the flags of the linker that tell a program which raft it has.
+// named returns the linker flag that records which raft the program has.
 func named(which string) string { return "-X 'main.which=" + which + "'" }
 
-// build builds molly-etcdraft over a raft that made writes into a folder, from the source of the one of go.mod.
-func (g golang) build(file string, made func(source, folder string) error, flags ...string) error {
+// build builds molly-etcdraft with a replacement for raft. generate writes that module to a
+// directory, given the source of the version in go.mod.
+func (g golang) build(file string, generate func(source, folder string) error, flags ...string) error {
 	file, err := filepath.Abs(file)
 	if err != nil {
 		return err
@@ -94,7 +96,7 @@ func (g golang) build(file string, made func(source, folder string) error, flags
 		return err
 	}
 	folder := filepath.Join(temp, "raft")
-	if err := made(source, folder); err != nil {
+	if err := generate(source, folder); err != nil {
 		return err
 	}
 	mod, err := g.replace(temp, folder)
@@ -105,7 +107,7 @@ func (g golang) build(file string, made func(source, folder string) error, flags
 	return err
 }
 
-// replace writes a go.mod like that of the folder, but that it has raft from a folder. It returns its name.
+// replace writes a copy of go.mod that takes raft from a directory, and returns its path.
 func (g golang) replace(temp, folder string) (string, error) {
 	own, err := g.run("env", "GOMOD")
 	if err != nil {

@@ -11,34 +11,34 @@ import (
 	"strings"
 )
 
-// behind has the interface of raft v3.7 before an older one: raft.go.txt, and what differs between older ones. These are no packages here,
-// for what they import is not in go.mod.
+// adapters wraps older versions of raft in the API of v3.7: raft.go.txt is shared, and the other
+// files are per version. They are text files because their imports are not in go.mod.
 //
 //go:embed old
-var behind embed.FS
+var adapters embed.FS
 
-// lines are the lines of versions of etcd whose raft there is.
-var lines = []struct{ prefix, module, path, suffix string }{
+// releases lists the supported release series of etcd.
+var releases = []struct{ prefix, module, path, suffix string }{
 	{"v3.3", "github.com/coreos/etcd", "github.com/coreos/etcd/raft", "+incompatible"},
 	{"v3.5", "go.etcd.io/etcd/raft/v3", "go.etcd.io/etcd/raft/v3", ""},
 }
 
-// BuildOld builds molly-etcdraft with an older raft, that of a version of etcd such as v3.5.0, as Build does. The go command fetches
-// the module.
+// BuildOld is like Build, but uses the raft of an etcd version such as v3.5.0. The go command
+// downloads that module.
 func BuildOld(ctx context.Context, dir, version, file string) error {
 	g := golang{ctx, dir}
-	// Both have messages of the same names, which never meet.
+	// Both versions register protobuf messages with the same names, which are never mixed.
 	const both = "-X google.golang.org/protobuf/reflect/protoregistry.conflictPolicy=ignore"
-	made := func(source, folder string) error { return wrap(source, folder, version) }
-	if err := g.build(file, made, "-mod=mod", "-ldflags="+named("of etcd "+version)+" "+both); err != nil {
+	generate := func(source, folder string) error { return wrap(source, folder, version) }
+	if err := g.build(file, generate, "-mod=mod", "-ldflags="+named("of etcd "+version)+" "+both); err != nil {
 		return fmt.Errorf("raft of etcd %s: %w", version, err)
 	}
 	return nil
 }
 
-// wrap writes a module with the name of raft, which is an older one behind the same interface. Its messages are those of raft.
+// wrap writes a module with raft's path and message types that delegates to an older version.
 func wrap(source, folder, version string) error {
-	for _, l := range lines {
+	for _, l := range releases {
 		if !strings.HasPrefix(version, l.prefix+".") {
 			continue
 		}
@@ -50,7 +50,7 @@ func wrap(source, folder, version string) error {
 			return err
 		}
 		for _, name := range []string{"raft.go", l.prefix + ".go"} {
-			text, err := behind.ReadFile("old/" + name + ".txt")
+			text, err := adapters.ReadFile("old/" + name + ".txt")
 			if err != nil {
 				return err
 			}

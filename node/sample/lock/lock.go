@@ -1,4 +1,4 @@
-// Package lock is a lock server and its clients: the example of docs/nodes.md.
+// Package lock is a lock server and its clients, the example in docs/nodes.md.
 //
 // This package is low-level; docs/library.md lists the packages that most users need.
 package lock
@@ -10,18 +10,18 @@ import (
 	"molly/node/actor"
 )
 
-// Lock asks for the lock.
+// Lock requests the lock.
 type Lock struct{}
 
-// Granted gives the lock. Number counts how often it was given.
+// Granted grants the lock. Number increases with each grant.
 type Granted struct{ Number int }
 
-// Unlock gives the lock back.
+// Unlock releases the lock.
 type Unlock struct{ Number int }
 
-// Server gives the lock to one client at a time.
+// Server grants the lock to one client at a time.
 type Server struct {
-	Holder  string   `molly:"stable"` // "": nobody
+	Holder  string   `molly:"stable"` // "" if the lock is free
 	Number  int      `molly:"stable"`
 	Waiting []string `molly:"stable"`
 
@@ -31,12 +31,12 @@ type Server struct {
 // Start does nothing: a server waits for messages.
 func (s *Server) Start(*actor.Context) {}
 
-// Message takes Lock and Unlock.
+// Message handles Lock and Unlock.
 func (s *Server) Message(c *actor.Context, from string, message any) {
 	switch m := message.(type) {
 	case Lock:
 		if from == s.Holder {
-			c.Send(from, Granted{s.Number}) // the first one may be lost
+			c.Send(from, Granted{s.Number}) // the first grant may have been lost
 		} else if !slices.Contains(s.Waiting, from) {
 			s.Waiting = append(s.Waiting, from)
 		}
@@ -55,16 +55,16 @@ func (s *Server) Message(c *actor.Context, from string, message any) {
 // Timer is never called: a server sets no timer.
 func (s *Server) Timer(*actor.Context, string) {}
 
-// Client takes the lock and gives it back, again and again.
+// Client repeatedly acquires and releases the lock.
 type Client struct {
-	Holds int // the number of the grant; 0: it does not hold the lock
-	Seen  int `molly:"stable"` // the greatest number so far
+	Holds int // the number of its grant, or 0 if it does not hold the lock
+	Seen  int `molly:"stable"` // the highest grant number so far
 }
 
-// Start wants the lock some time.
+// Start schedules the first request.
 func (x *Client) Start(c *actor.Context) { c.Set("want") }
 
-// Timer asks for the lock, again where there was no answer, or gives it back.
+// Timer sends or repeats a request, or releases the lock.
 func (x *Client) Timer(c *actor.Context, name string) {
 	switch name {
 	case "want":
@@ -77,7 +77,7 @@ func (x *Client) Timer(c *actor.Context, name string) {
 	}
 }
 
-// Message takes Granted. What was seen before is over: it is given back.
+// Message handles Granted. It releases a stale grant at once.
 func (x *Client) Message(c *actor.Context, from string, message any) {
 	m := message.(Granted)
 	switch {
@@ -90,12 +90,12 @@ func (x *Client) Message(c *actor.Context, from string, message any) {
 	}
 }
 
-// Options are what can be wrong with the protocol.
+// Options selects a bug.
 type Options struct {
-	AnyUnlock bool // an Unlock counts whatever number it has
+	AnyUnlock bool // the server ignores the number in an Unlock
 }
 
-// System is a server and two clients.
+// System returns a server and two clients.
 func System(o Options) *node.System {
 	return actor.System(actor.Config{
 		Name: "lock", Nodes: []string{"server", "c1", "c2"},
@@ -110,7 +110,7 @@ func System(o Options) *node.System {
 	})
 }
 
-// oracle demands that no two clients hold the lock.
+// oracle checks mutual exclusion.
 type oracle struct{ node.StateInvariant }
 
 func (oracle) Check(w *node.World, _ *node.Event) *node.Violation {

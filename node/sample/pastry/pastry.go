@@ -1,7 +1,7 @@
 // Package pastry implements the join and leaf set maintenance protocols of Pastry.
 //
 // A node is added to leaf sets only after it announces itself, so nodes that join at the same time
-// get leaf sets from the wrong part of the ring. Maintenance moves them a few places per period.
+// get leaf sets from the wrong part of the ring. Maintenance moves them a few positions per period.
 //
 // This package is low-level; docs/library.md lists the packages that most users need.
 package pastry

@@ -12,16 +12,16 @@ import (
 	"molly/node/actor"
 )
 
-// Ping is what a sends.
+// Ping is sent by a.
 type Ping struct{ N int }
 
-// Pong is what b answers.
+// Pong is b's reply.
 type Pong struct{ N int }
 
-// Player is one of the two.
+// Player is the state of either node.
 type Player struct {
-	Sent     int // of a: the last ping
-	Answered int // of a: the last pong; of b: the last ping
+	Sent     int // a: the last ping sent
+	Answered int // a: the last pong received; b: the last ping received
 }
 
 // Start sends the first ping.
@@ -51,10 +51,10 @@ func (p *Player) Message(c *actor.Context, from string, message any) {
 	}
 }
 
-// Timer sends the last ping again.
+// Timer retransmits the last ping.
 func (p *Player) Timer(c *actor.Context, _ string) { p.ping(c) }
 
-// System is two players.
+// System returns the two players.
 func System() *node.System {
 	return actor.System(actor.Config{
 		Name: "pingpong", Nodes: []string{"a", "b"},
@@ -65,7 +65,7 @@ func System() *node.System {
 	})
 }
 
-// oracle demands that a never knows of an answer that b did not give.
+// oracle checks that a never receives a pong for a ping that b has not seen.
 type oracle struct{ node.StateInvariant }
 
 func (oracle) Check(w *node.World, _ *node.Event) *node.Violation {

@@ -1,45 +1,46 @@
 package primarybackup
 
-// View says who serves. Views are numbered; 0 is none yet.
+// View assigns the roles. Views are numbered from 1.
 type View struct {
 	Number          int
-	Primary, Backup string // Backup is "" where there is none
+	Primary, Backup string // Backup is "" if there is none
 }
 
-// Ping tells the monitor that a server is alive, and which view it has; 0 says that it has no data.
+// Ping is a server's heartbeat, with the view that it acknowledges. Number 0 means that it has no
+// data.
 type Ping struct{ Number int }
 
-// Current is the monitor's answer to a ping.
+// Current is the monitor's reply to a ping.
 type Current struct{ View View }
 
-// Request is what a client asks for, with its number among the client's requests.
+// Request is a client's read or write, with the client's sequence number.
 type Request struct {
 	Number int
-	Put    string // what is to be written; "": it reads
+	Put    string // the value to write, or "" for a read
 }
 
-// Reply answers a request: what was read, or written.
+// Reply returns the value that a request read or wrote.
 type Reply struct {
 	Number int
 	Value  string
 }
 
-// Transfer gives a backup the data of a view's primary.
+// Transfer copies the primary's data to the backup of a view.
 type Transfer struct {
 	Number int
 	Data   Data
 }
 
-// Transferred says that the backup has it.
+// Transferred acknowledges a Transfer.
 type Transferred struct{ Number int }
 
-// Forward gives a backup a request before the primary does it.
+// Forward sends a request to the backup before the primary applies it.
 type Forward struct {
 	Number  int // of the view
 	Client  string
 	Request Request
-	Place   int // among all requests that were done
+	Place   int // the request's position in the order of all applied requests
 }
 
-// Forwarded says that the backup has done it.
+// Forwarded acknowledges that the backup has applied a request.
 type Forwarded struct{ Number, Place int }

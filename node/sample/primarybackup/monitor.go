@@ -6,17 +6,18 @@ import (
 	"molly/node/actor"
 )
 
-// Monitor is the view server. It calls a server dead that it has not heard of between two of its timers, which may be wrong.
+// Monitor is the view server. It declares a server dead, perhaps wrongly, if no ping arrives
+// between two of its timers.
 type Monitor struct {
 	View  View     `molly:"stable"`
-	Acked bool     `molly:"stable"` // the primary has the view: only then there may be another
-	Heard []string // since the last timer
+	Acked bool     `molly:"stable"` // the primary has acknowledged the view, so it may change
+	Heard []string // the servers that pinged since the last timer
 }
 
-// Start begins to watch.
+// Start sets the failure detector's timer.
 func (m *Monitor) Start(c *actor.Context) { c.Set("watch") }
 
-// Message takes a ping.
+// Message handles a ping.
 func (m *Monitor) Message(c *actor.Context, from string, message any) {
 	ping, ok := message.(Ping)
 	if !ok {
@@ -39,7 +40,7 @@ func (m *Monitor) Message(c *actor.Context, from string, message any) {
 	c.Send(from, Current{m.View})
 }
 
-// Timer looks who is alive.
+// Timer removes a server that has not pinged from the view.
 func (m *Monitor) Timer(c *actor.Context, _ string) {
 	switch {
 	case !m.Acked:
@@ -53,7 +54,8 @@ func (m *Monitor) Timer(c *actor.Context, _ string) {
 	c.Set("watch")
 }
 
-// failed makes a view without a server. A primary without a backup cannot be replaced: it alone has the data.
+// failed starts a view without the primary or the backup. A primary without a backup cannot be
+// replaced, because only it has the data.
 func (m *Monitor) failed(primary bool) {
 	next := View{Number: m.View.Number + 1, Primary: m.View.Primary}
 	if primary {
@@ -65,7 +67,7 @@ func (m *Monitor) failed(primary bool) {
 	m.View, m.Acked = next, false
 }
 
-// fill makes a view with a backup, where there is none and somebody else is alive.
+// fill starts a view with a backup, if there is none and another server is alive.
 func (m *Monitor) fill() {
 	if !m.Acked || m.View.Backup != "" {
 		return

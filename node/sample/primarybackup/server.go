@@ -2,14 +2,14 @@ package primarybackup
 
 import "molly/node/actor"
 
-// Data is what the service keeps: a register, and of each client the last request with its answer.
+// Data is the replicated state: a register, and the reply to each client's last request.
 type Data struct {
 	Value string
-	Place int // how many requests were done
+	Place int // the number of requests applied
 	Last  map[string]Reply
 }
 
-// do does a request, once.
+// do applies a request and records its reply.
 func (d *Data) do(client string, r Request) {
 	if r.Put != "" {
 		d.Value = r.Put
@@ -24,7 +24,7 @@ func (d *Data) do(client string, r Request) {
 	d.Place++
 }
 
-// Pending is a request that the backup has not done yet.
+// Pending is a request that the backup has not acknowledged yet.
 type Pending struct {
 	Client  string
 	Request Request
@@ -32,21 +32,22 @@ type Pending struct {
 
 // Server is a primary, a backup, or idle.
 type Server struct {
-	View    View     // that it knows
-	Known   int      `molly:"stable"` // the number of the last view that it knew
+	View    View     // the latest view that it knows
+	Known   int      `molly:"stable"` // the highest view number that it ever knew
 	Data    Data     // only in memory
 	Ready   bool     // it has the data of its view
-	Fresh   bool     // it came to its view for the first time: a copy of an old transfer cannot be on its way
-	Synced  bool     // of a primary: the backup has it, too
-	Pending *Pending // of a primary
+	Fresh   bool     // it entered this view for the first time, so no stale transfer is in flight
+	Synced  bool     // primary: the backup has the data, too
+	Pending *Pending // primary only
 
 	bugs Bugs
 }
 
-// Start tells the monitor of itself.
+// Start sends the first ping.
 func (s *Server) Start(c *actor.Context) { s.ping(c) }
 
-// ping tells the monitor which view it has. A primary has a view when its backup has the data.
+// ping reports the server's view to the monitor. A primary acknowledges a view only once its backup
+// has the data.
 func (s *Server) ping(c *actor.Context) {
 	number := s.View.Number
 	switch {
@@ -64,13 +65,13 @@ func (s *Server) primary(c *actor.Context) bool { return s.View.Primary == c.Nam
 func (s *Server) backup(c *actor.Context) bool  { return s.View.Backup == c.Name() }
 func (s *Server) idle(c *actor.Context) bool    { return !s.primary(c) && !s.backup(c) }
 
-// Timer pings, and sends again what the backup has not answered.
+// Timer pings, and retransmits whatever the backup has not acknowledged.
 func (s *Server) Timer(c *actor.Context, _ string) {
 	s.ping(c)
 	s.push(c)
 }
 
-// push sends the backup what it lacks.
+// push sends the backup the data or the pending request.
 func (s *Server) push(c *actor.Context) {
 	switch {
 	case !s.primary(c) || !s.Ready || s.View.Backup == "":
@@ -81,7 +82,7 @@ func (s *Server) push(c *actor.Context) {
 	}
 }
 
-// Message takes a message.
+// Message implements actor.Actor.
 func (s *Server) Message(c *actor.Context, from string, message any) {
 	switch m := message.(type) {
 	case Current:
@@ -106,7 +107,8 @@ func (s *Server) Message(c *actor.Context, from string, message any) {
 	}
 }
 
-// enter goes to a later view. Data that it has is that of the new view only if it had a part in the one before.
+// enter moves to a later view. The server's data stays valid only if it served in the view
+// immediately before.
 func (s *Server) enter(c *actor.Context, v View) {
 	if v.Number <= s.View.Number {
 		return
@@ -121,7 +123,7 @@ func (s *Server) enter(c *actor.Context, v View) {
 	s.ping(c)
 }
 
-// request serves a client, after the backup has.
+// request handles a client request. The primary replies only after the backup has applied it.
 func (s *Server) request(c *actor.Context, from string, r Request) {
 	if !s.primary(c) || !s.Ready || s.View.Backup != "" && !s.Synced {
 		return
@@ -134,13 +136,13 @@ func (s *Server) request(c *actor.Context, from string, r Request) {
 	}
 	if s.View.Backup == "" || s.bugs.LocalReads && r.Put == "" {
 		s.serve(c, from, r)
-	} else if s.Pending == nil { // one at a time; others ask again
+	} else if s.Pending == nil { // one request at a time; other clients retry
 		s.Pending = &Pending{from, r}
 		s.push(c)
 	}
 }
 
-// serve does a request, and answers it.
+// serve applies a request and replies.
 func (s *Server) serve(c *actor.Context, client string, r Request) {
 	if s.bugs.LocalReads && r.Put == "" {
 		c.Send(client, Reply{r.Number, s.Data.Value})
@@ -150,7 +152,8 @@ func (s *Server) serve(c *actor.Context, client string, r Request) {
 	c.Send(client, s.Data.Last[client])
 }
 
-// transfer takes the data of the primary, unless it has done requests on top of them.
+// transfer installs the primary's data, unless the backup already has it and may have applied later
+// requests.
 func (s *Server) transfer(c *actor.Context, from string, m Transfer) {
 	if !s.backup(c) || !s.Fresh || m.Number != s.View.Number || from != s.View.Primary {
 		return
@@ -161,7 +164,7 @@ func (s *Server) transfer(c *actor.Context, from string, m Transfer) {
 	c.Send(from, Transferred{m.Number})
 }
 
-// forward does what the primary is about to do, in its order.
+// forward applies a forwarded request, in the primary's order.
 func (s *Server) forward(c *actor.Context, from string, m Forward) {
 	if !s.backup(c) || !s.Ready || m.Number != s.View.Number || from != s.View.Primary {
 		return

@@ -21,26 +21,26 @@ const monitor = "V"
 
 var servers = []string{"S1", "S2", "S3"}
 
-// Bugs are mistakes that are often made.
+// Bugs selects common mistakes to inject.
 type Bugs struct {
-	// EarlyAck lets a primary acknowledge a view before its backup has the data, and a backup that is made the primary
-	// believe that it has them.
+	// EarlyAck lets a primary acknowledge a view before its backup has the data, and a promoted
+	// backup assume that it has the data.
 	EarlyAck bool
 	// LocalReads lets a primary answer reads without its backup, so it does not notice that it was replaced.
 	LocalReads bool
-	// LateTransfer takes data that come a second time, after requests were done on top of them.
+	// LateTransfer installs a duplicated state transfer, which overwrites later writes.
 	LateTransfer bool
-	// Twice does a request again that comes again.
+	// Twice executes a duplicated request again.
 	Twice bool
 }
 
-// Bug is one switch.
+// Bug describes a field of Bugs.
 type Bug struct {
 	Name, About string
 	On          func(*Bugs) *bool
 }
 
-// Names are the switches by the names that a command line uses.
+// Names lists the bugs with their command-line names and descriptions.
 var Names = []Bug{
 	{"early-ack", "a view is acknowledged before the backup has the data", func(b *Bugs) *bool { return &b.EarlyAck }},
 	{"local-reads", "reads bypass the backup", func(b *Bugs) *bool { return &b.LocalReads }},
@@ -48,17 +48,17 @@ var Names = []Bug{
 	{"twice", "a duplicated request is executed twice", func(b *Bugs) *bool { return &b.Twice }},
 }
 
-// Client asks all servers for one thing after the other, and the primary answers.
+// Client broadcasts one request at a time to all servers. Only the primary replies.
 type Client struct {
-	Number int    `molly:"stable"` // of the last request; odd ones write
-	Done   int    `molly:"stable"` // of the last one that was answered
-	Value  string // of the last answer
+	Number int    `molly:"stable"` // the number of the last request; odd ones write
+	Done   int    `molly:"stable"` // the number of the last request that got a reply
+	Value  string // the value in that reply
 }
 
-// Start does nothing until the timer "ask".
+// Start schedules the first request.
 func (x *Client) Start(c *actor.Context) { c.Set("ask") }
 
-// Timer asks for the next thing, or again.
+// Timer sends the next request, or repeats an unanswered one.
 func (x *Client) Timer(c *actor.Context, _ string) {
 	if x.Done == x.Number {
 		x.Number++
@@ -74,7 +74,7 @@ func (x *Client) Timer(c *actor.Context, _ string) {
 	c.Set("ask")
 }
 
-// Message takes the answer.
+// Message handles a reply.
 func (x *Client) Message(c *actor.Context, _ string, message any) {
 	if r := message.(Reply); r.Number == x.Number {
 		if x.Done != r.Number {
@@ -84,7 +84,7 @@ func (x *Client) Message(c *actor.Context, _ string, message any) {
 	}
 }
 
-// System is a view server, three servers and two clients.
+// System returns a view server, three servers and two clients.
 func System(bugs Bugs) *node.System {
 	return actor.System(actor.Config{
 		Name: "primarybackup", Nodes: []string{monitor, "S1", "S2", "S3", "c1", "c2"},
@@ -102,7 +102,7 @@ func System(bugs Bugs) *node.System {
 	})
 }
 
-// written is what a client's request writes; "": it reads.
+// written returns the value that a client's request writes, or "" for a read.
 func written(client string, number int) string {
 	if number%2 == 0 {
 		return ""

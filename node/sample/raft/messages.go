@@ -7,13 +7,13 @@ type RequestVote struct {
 	LastTerm  int
 }
 
-// Vote answers a request.
+// Vote is the reply to RequestVote.
 type Vote struct {
 	Term    int
 	Granted bool
 }
 
-// Append replicates entries, or is a heartbeat where it has none.
+// Append replicates entries. Without entries, it is a heartbeat.
 type Append struct {
 	Term      int
 	PrevIndex int
@@ -22,28 +22,28 @@ type Append struct {
 	Commit    int
 }
 
-// Appended answers Append. Match is the last index at which the log is known to agree; where OK is false, it is
-// the last index that is worth trying.
+// Appended is the reply to Append. If OK is set, Match is the last index at which the logs are
+// known to agree. Otherwise it is the highest index worth retrying.
 type Appended struct {
 	Term  int
 	OK    bool
 	Match int
 }
 
-// Led tells a new leader that it leads, where the bug SelfInit is on.
+// Led is a new leader's message to itself under the bug SelfInit.
 type Led struct{ Term int }
 
 // Entry is an entry of the log.
 type Entry struct {
 	Term    int
-	Data    string   `json:",omitempty"` // of a client; "" in a no-op and in a change of the members
-	Members []string `json:",omitempty"` // the members from here on
+	Data    string   `json:",omitempty"` // a client's data; "" in a no-op or a membership change
+	Members []string `json:",omitempty"` // the new configuration, in a membership change
 }
 
 // Request is a client's command. Without data it is a no-op.
 type Request struct{ Data string }
 
-// AddServer and RemoveServer change the members, by one.
+// AddServer adds a member.
 type AddServer struct{ Server string }
 
 // RemoveServer removes a member.

@@ -5,8 +5,8 @@ import (
 	"molly/node/actor"
 )
 
-// Plan is how random executions of a cluster are made: elections, heartbeats, requests and some changes of the members, of
-// about the size of those on which DEMi was evaluated. Nothing is lost, and nobody crashes.
+// Plan returns a fuzzing plan with elections, heartbeats, requests and membership changes, and
+// without message loss or crashes. Its runs are about as long as those on which DEMi was evaluated.
 func Plan() fuzz.Plan {
 	return fuzz.Plan{
 		Events: 1500, Externals: 100,

@@ -27,24 +27,24 @@ const (
 	Leader    = "leader"
 )
 
-// Server is one server.
+// Server is the state of a Raft server.
 type Server struct {
 	Term  int      `json:"term" molly:"stable"`
-	Voted string   `json:"voted" molly:"stable"` // for whom, in this term
+	Voted string   `json:"voted" molly:"stable"` // the candidate that it voted for in this term
 	Log   []Entry  `json:"log" molly:"stable"`
-	First []string `json:"first" molly:"stable"` // the members that the server was started with
+	First []string `json:"first" molly:"stable"` // the initial configuration
 
 	Role   string         `json:"role"`
 	Commit int            `json:"commit"`          // the last index that is known to be committed
-	Votes  []string       `json:"votes,omitempty"` // of a candidate: who voted for it
-	Match  map[string]int `json:"match,omitempty"` // of a leader: up to where each follower agrees
-	Next   map[string]int `json:"next,omitempty"`  // of a leader: what is sent next
+	Votes  []string       `json:"votes,omitempty"` // candidate: the servers that voted for it
+	Match  map[string]int `json:"match,omitempty"` // leader: each follower's highest matching index
+	Next   map[string]int `json:"next,omitempty"`  // leader: the next index to send to each follower
 
-	changed int // the first index at which this step has changed the log; 0: none
+	changed int // the first log index that this step changed, or 0
 	bugs    Bugs
 }
 
-// Members are the members of the latest configuration in the log, committed or not.
+// Members returns the latest configuration in the log, committed or not.
 func (s *Server) Members() []string {
 	for i := len(s.Log) - 1; i >= 0; i-- {
 		if s.Log[i].Members != nil {
@@ -61,7 +61,7 @@ func (s *Server) last() (index, term int) {
 	return 0, 0
 }
 
-// term is the term of an entry; 0 before the first.
+// term returns the term of an entry, or 0 for index 0.
 func (s *Server) term(index int) int {
 	if index == 0 {
 		return 0
@@ -69,7 +69,7 @@ func (s *Server) term(index int) int {
 	return s.Log[index-1].Term
 }
 
-// write puts entries into the log in the place of what it has from an index on.
+// write replaces the log from an index on.
 func (s *Server) write(index int, entries ...Entry) {
 	s.Log = append(s.Log[:index-1], entries...)
 	if s.changed == 0 || index < s.changed {
@@ -88,13 +88,13 @@ func (s *Server) quorum(list []string) bool {
 	return 2*n > len(members)
 }
 
-// Start takes the names of the first members; a server without waits to be added.
+// Start reads the initial configuration. A server without one waits to be added.
 func (s *Server) Start(c *actor.Context) {
 	c.Content(&s.First)
 	s.follow(c, 0)
 }
 
-// Restart goes on with what is stable.
+// Restart resumes as a follower with the stable state.
 func (s *Server) Restart(c *actor.Context) { s.follow(c, s.Term) }
 
 // follow becomes a follower in a term.
@@ -109,7 +109,7 @@ func (s *Server) follow(c *actor.Context, term int) {
 	c.Reset("election", electionTimeout, electionTimeout)
 }
 
-// Timer stands for election, or sends heartbeats.
+// Timer starts an election, repeats the vote requests, or sends heartbeats.
 func (s *Server) Timer(c *actor.Context, name string) {
 	s.changed = 0
 	switch name {
@@ -117,21 +117,21 @@ func (s *Server) Timer(c *actor.Context, name string) {
 		c.Reset("election", electionTimeout, electionTimeout)
 		if slices.Contains(s.Members(), c.Name()) {
 			s.Role, s.Term, s.Voted, s.Votes = Candidate, s.Term+1, c.Name(), []string{c.Name()}
-			s.stand(c)
+			s.requestVotes(c)
 		}
 	case "heartbeat":
 		s.replicate(c)
 		c.SetAfter("heartbeat", heartbeatInterval)
 	case "retry":
-		s.stand(c)
+		s.requestVotes(c)
 	}
 }
 
 // postponeElection restarts the pending election timer, which matters only in a timed simulation.
 func postponeElection(c *actor.Context) { c.Reset("election", electionTimeout, electionTimeout) }
 
-// stand asks all for their votes.
-func (s *Server) stand(c *actor.Context) {
+// requestVotes sends RequestVote to the other members.
+func (s *Server) requestVotes(c *actor.Context) {
 	if s.bugs.DuplicateVotes {
 		c.Set("retry")
 	}
@@ -141,11 +141,11 @@ func (s *Server) stand(c *actor.Context) {
 			c.Send(name, RequestVote{s.Term, index, term})
 		}
 	}
-	s.elected(c)
+	s.maybeLead(c)
 }
 
-// elected lets a candidate lead that has a majority.
-func (s *Server) elected(c *actor.Context) {
+// maybeLead makes a candidate the leader if it has a majority.
+func (s *Server) maybeLead(c *actor.Context) {
 	enough := s.quorum(s.Votes)
 	if s.bugs.DuplicateVotes {
 		enough = 2*len(s.Votes) > len(s.Members())
@@ -190,7 +190,7 @@ func (s *Server) append(c *actor.Context, e Entry) {
 	s.advance(c)
 }
 
-// replicate sends each follower what it lacks.
+// replicate sends each follower the entries that it lacks.
 func (s *Server) replicate(c *actor.Context) {
 	for _, name := range s.Members() {
 		if name == c.Name() || s.Next == nil {
@@ -201,7 +201,7 @@ func (s *Server) replicate(c *actor.Context) {
 	}
 }
 
-// advance commits what a majority has, in the leader's own term.
+// advance commits the entries of the leader's term that a majority has stored.
 func (s *Server) advance(c *actor.Context) {
 	for index := len(s.Log); index > s.Commit; index-- {
 		if s.term(index) == s.Term && s.agreed(index) {
@@ -238,7 +238,7 @@ func (s *Server) agreed(index int) bool {
 	return true
 }
 
-// Message takes a message.
+// Message implements actor.Actor.
 func (s *Server) Message(c *actor.Context, from string, message any) {
 	s.changed = 0
 	switch m := message.(type) {
@@ -258,14 +258,14 @@ func (s *Server) Message(c *actor.Context, from string, message any) {
 }
 
 func (s *Server) vote(c *actor.Context, from string, m RequestVote) {
-	stood := s.Role == Candidate
+	wasCandidate := s.Role == Candidate
 	if m.Term > s.Term {
 		s.follow(c, m.Term)
 	}
 	index, term := s.last()
 	fresh := m.LastTerm > term || m.LastTerm == term && m.LastIndex >= index
 	granted := m.Term == s.Term && (s.Voted == "" || s.Voted == from) && fresh && s.Role == Follower
-	if granted && !(s.bugs.ForgetVote && stood) {
+	if granted && !(s.bugs.ForgetVote && wasCandidate) {
 		s.Voted = from
 		postponeElection(c)
 	}
@@ -279,7 +279,7 @@ func (s *Server) voted(c *actor.Context, from string, m Vote) {
 	case s.Role != Candidate || !m.Granted || m.Term < s.Term && !s.bugs.OldVotes:
 	case s.bugs.DuplicateVotes || !slices.Contains(s.Votes, from):
 		s.Votes = append(s.Votes, from)
-		s.elected(c)
+		s.maybeLead(c)
 	}
 }
 
@@ -328,7 +328,7 @@ func (s *Server) appended(c *actor.Context, from string, m Appended) {
 	}
 }
 
-// Command takes a request, or a change of the members.
+// Command handles a client request or a membership change.
 func (s *Server) Command(c *actor.Context, command any) {
 	s.changed = 0
 	if s.Role != Leader {
@@ -345,7 +345,7 @@ func (s *Server) Command(c *actor.Context, command any) {
 	}
 }
 
-// change changes the members by one, unless a change is under way.
+// change adds or removes one member, unless another change is uncommitted.
 func (s *Server) change(c *actor.Context, server string, add bool) {
 	if s.Match == nil {
 		panic("a leader that does not know its followers")

@@ -2,21 +2,22 @@ package raft
 
 import (
 	"fmt"
+	"slices"
 
 	"molly/node"
 	"molly/node/actor"
 	"molly/node/raftsafety"
 )
 
-// Options say what cluster there is.
+// Options configures the cluster.
 type Options struct {
-	Nodes   int // how many, S1, S2, …
-	Members int // so many of them, from the first on, are the first members; 0 means all
+	Nodes   int // the number of servers, named S1, S2, …
+	Members int // the initial configuration is the first Members servers; 0 means all
 	Order   node.Order
 	Bugs    Bugs
 }
 
-// System is a cluster, with the safety properties of Raft as its oracle.
+// System returns a cluster that is checked for Raft's safety properties.
 func System(o Options) *node.System {
 	if o.Members == 0 {
 		o.Members = o.Nodes
@@ -31,10 +32,8 @@ func System(o Options) *node.System {
 		Messages: []any{RequestVote{}, Vote{}, Append{}, Appended{}, Led{}},
 		Commands: []any{Request{}, AddServer{}, RemoveServer{}},
 		Content: func(name string) any {
-			for _, member := range names[:o.Members] {
-				if member == name {
-					return names[:o.Members]
-				}
+			if slices.Contains(names[:o.Members], name) {
+				return names[:o.Members]
 			}
 			return []string{}
 		},
@@ -46,7 +45,7 @@ func System(o Options) *node.System {
 	})
 }
 
-// mask is what is alike in messages of different executions: terms and indexes are left out.
+// mask returns a message without its terms and indexes, for matching across executions.
 func mask(message any) string {
 	switch m := message.(type) {
 	case Vote:
@@ -80,7 +79,7 @@ func (o oracle) Check(w *node.World, e *node.Event) *node.Violation {
 	return o.Checker.Check(e.Node, p, e.Kind == node.Start || e.Kind == node.Restart)
 }
 
-// peer is a server as the properties see it.
+// peer adapts a Server to raftsafety.Peer.
 type peer struct {
 	s       *Server
 	changed int

@@ -18,7 +18,7 @@ import (
 	"molly/node/actor"
 )
 
-// Degree is how many children a peer has at most.
+// Degree is the maximum number of children of a peer.
 const Degree = 2
 
 // Durations in a timed simulation.
@@ -28,43 +28,44 @@ const (
 	startWindow   = 150 * time.Millisecond
 )
 
-// What a peer is.
+// The states of a peer.
 const (
 	Joining = "joining"
 	Joined  = "joined"
 )
 
-// Join asks for a place in the tree. Down says that the root has been asked already.
+// Join requests a position in the tree. Down is set once the request has reached the root and is
+// descending.
 type Join struct{ Down bool }
 
-// Accepted gives a place to who asked: it is a child now.
+// Accepted makes the joining peer a child of the sender.
 type Accepted struct{}
 
-// Redirect says whom to ask.
+// Redirect sends the joining peer to another peer.
 type Redirect struct {
 	To   string
 	Down bool
 }
 
-// Lead tells who asked that it is fitter, and is the root now.
+// Lead makes the joining peer the root, because it is fitter than the old root.
 type Lead struct{}
 
-// Remove says that the sender is no child.
+// Remove asks the receiver to delete the sender from its children.
 type Remove struct{}
 
-// Peer is one of them.
+// Peer is a member of the overlay.
 type Peer struct {
 	State    string
-	Parent   string // "": of a joined peer, it is the root
+	Parent   string // "" for the root and for a joining peer
 	Children []string
-	Target   string // whom a joining peer asks
-	Down     bool   // and how
-	Fitter   string // the fittest peer that it knows, if that is not itself
+	Target   string // the receiver of the pending Join
+	Down     bool   // the Down field of that Join
+	Fitter   string // the fittest known peer, if it is another one
 
 	race bool
 }
 
-// Start joins the peer that it is told of; who is told of none is the first root.
+// Start joins through the peer in the start content. The peer without one is the first root.
 func (p *Peer) Start(c *actor.Context) {
 	c.Content(&p.Target)
 	if p.Target == "" {
@@ -74,20 +75,20 @@ func (p *Peer) Start(c *actor.Context) {
 	p.join(c, p.Target, false)
 }
 
-// join asks a peer for a place.
+// join sends a Join and sets the retry timer.
 func (p *Peer) join(c *actor.Context, target string, down bool) {
 	p.State, p.Parent, p.Target, p.Down = Joining, "", target, down
 	c.Send(target, Join{down})
 	c.Reset("join", joinTimeout, 0)
 }
 
-// joined ends a join.
+// joined completes a join.
 func (p *Peer) joined(c *actor.Context, parent string) {
 	p.State, p.Parent, p.Target = Joined, parent, ""
 	c.Clear("join")
 }
 
-// Timer tries again.
+// Timer retries a join, or makes a root join a fitter peer.
 func (p *Peer) Timer(c *actor.Context, name string) {
 	switch {
 	case name == "join":
@@ -97,25 +98,25 @@ func (p *Peer) Timer(c *actor.Context, name string) {
 	}
 }
 
-// Message takes a message.
+// Message implements actor.Actor.
 func (p *Peer) Message(c *actor.Context, from string, message any) {
-	waits := p.State == Joining && p.Target == from
+	awaited := p.State == Joining && p.Target == from
 	switch m := message.(type) {
 	case Join:
-		p.asked(c, from, m.Down)
+		p.handleJoin(c, from, m.Down)
 	case Accepted:
 		switch {
-		case waits:
+		case awaited:
 			p.joined(c, from)
 		case p.Parent != from:
 			c.Send(from, Remove{})
 		}
 	case Redirect:
-		if waits {
+		if awaited {
 			p.join(c, m.To, m.Down)
 		}
 	case Lead:
-		if waits {
+		if awaited {
 			p.joined(c, "")
 		}
 	case Remove:
@@ -125,15 +126,15 @@ func (p *Peer) Message(c *actor.Context, from string, message any) {
 	}
 }
 
-// asked answers a join.
-func (p *Peer) asked(c *actor.Context, from string, down bool) {
+// handleJoin handles a Join from another peer.
+func (p *Peer) handleJoin(c *actor.Context, from string, down bool) {
 	switch {
 	case p.State == Joining && p.Target == from:
 		if p.Fitter == from {
-			c.Send(from, Lead{}) // the first one may be lost
+			c.Send(from, Lead{}) // the first Lead may have been lost
 		}
 	case p.State == Joining && !p.race:
-		// It asks again.
+		// Ignore the request; the sender retries.
 	case p.State == Joining: // the race
 		if p.accept(c, from) {
 			p.joined(c, "")
@@ -152,7 +153,7 @@ func (p *Peer) asked(c *actor.Context, from string, down bool) {
 	}
 }
 
-// accept takes a child, where there is room.
+// accept adds a child if there is room.
 func (p *Peer) accept(c *actor.Context, from string) bool {
 	if !slices.Contains(p.Children, from) {
 		if len(p.Children) == Degree {
@@ -164,12 +165,12 @@ func (p *Peer) accept(c *actor.Context, from string) bool {
 	return true
 }
 
-// Options say which system.
+// Options selects a bug.
 type Options struct {
-	Race bool // a join that arrives while a peer is joining ends its own
+	Race bool // a Join that arrives while a peer is joining cancels its own join
 }
 
-// System is five peers, A to E. B is the first root, and the others ask it.
+// System returns five peers, A to E. B is the first root, and the others join through it.
 func System(o Options) *node.System {
 	s := actor.System(actor.Config{
 		Name: "randtree", Nodes: []string{"A", "B", "C", "D", "E"},
@@ -192,7 +193,7 @@ func System(o Options) *node.System {
 	return s
 }
 
-// oracle demands that there is one root when all have joined, and that all are below it.
+// oracle checks that the peers form a single tree once all have joined.
 type oracle struct{ node.StateInvariant }
 
 func (oracle) Check(w *node.World, e *node.Event) *node.Violation {

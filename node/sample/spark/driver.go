@@ -6,24 +6,24 @@ import (
 	"molly/node/actor"
 )
 
-// Driver runs jobs, as an application. It is idle until a worker runs it.
+// Driver runs the jobs of an application. It is idle until a worker launches it.
 type Driver struct {
-	Host string `molly:"stable"` // the worker that runs its process, which sees its end
-	Run  int    `molly:"stable"` // how often it was run
+	Host string `molly:"stable"` // the worker that runs its process and notices its exit
+	Run  int    `molly:"stable"` // the number of times it was launched
 
 	Running   bool
 	App       string            // "": not registered
-	Executors []*Slot           // that it knows of
-	Disk      map[string]string // the worker on whose machine a block is
-	Cached    map[string]int    // the executor that has a block in memory
-	Sets      []*TaskSet        // the jobs that are not done, from the oldest on
-	Jobs      int               // how many there were
-	Waited    bool              // long enough for an executor with better locality
+	Executors []*Slot           // the executors that have registered
+	Disk      map[string]string // by block: the worker that has it on disk
+	Cached    map[string]int    // by block: the executor that has it in memory
+	Sets      []*TaskSet        // the unfinished jobs, oldest first
+	Jobs      int               // the number of jobs submitted
+	Waited    bool              // the delay for better locality has expired
 
 	bugs Bugs
 }
 
-// Slot is an executor as its driver knows it.
+// Slot is a driver's record of an executor.
 type Slot struct {
 	ID     int
 	App    string
@@ -31,17 +31,17 @@ type Slot struct {
 	Busy   bool
 }
 
-// Start waits to be run.
+// Start does nothing: a driver waits for RunDriver.
 func (d *Driver) Start(*actor.Context) {}
 
-// Restart tells the worker that the process has ended.
+// Restart notifies the worker that the driver's process has exited.
 func (d *Driver) Restart(c *actor.Context) {
 	if d.Host != "" {
 		c.Send(d.Host, DriverExited{})
 	}
 }
 
-// run begins an application.
+// run starts a new application.
 func (d *Driver) run(c *actor.Context, host string) {
 	*d = Driver{Host: host, Run: d.Run + 1, Running: true, Cached: map[string]int{}, bugs: d.bugs}
 	c.Content(&d.Disk)
@@ -50,7 +50,7 @@ func (d *Driver) run(c *actor.Context, host string) {
 	c.Send(master, RegisterApplication{d.Run})
 }
 
-// Timer registers again, or stops waiting for better locality.
+// Timer repeats the registration, or ends the wait for better locality.
 func (d *Driver) Timer(c *actor.Context, name string) {
 	switch name {
 	case "register":
@@ -62,7 +62,7 @@ func (d *Driver) Timer(c *actor.Context, name string) {
 	}
 }
 
-// Command takes a job.
+// Command handles RunJob.
 func (d *Driver) Command(c *actor.Context, command any) {
 	if !d.Running {
 		c.Note("not running")
@@ -77,7 +77,7 @@ func (d *Driver) Command(c *actor.Context, command any) {
 	d.offer(c)
 }
 
-// Message takes a message.
+// Message implements actor.Actor.
 func (d *Driver) Message(c *actor.Context, from string, message any) {
 	if _, ok := message.(RunDriver); ok {
 		d.run(c, from)
@@ -104,7 +104,7 @@ func (d *Driver) Message(c *actor.Context, from string, message any) {
 	d.offer(c)
 }
 
-// lost forgets an executor. What it did waits again, and what it had in memory is gone.
+// lost removes an executor, requeues its task and forgets its cached blocks.
 func (d *Driver) lost(id int) {
 	d.Executors = slices.DeleteFunc(d.Executors, func(e *Slot) bool { return e.ID == id })
 	for block, executor := range d.Cached {
@@ -121,11 +121,11 @@ func (d *Driver) lost(id int) {
 	}
 }
 
-// finished takes the end of a task. Its block stays in the memory of the executor.
+// finished records a completed task. Its block stays cached in the executor.
 func (d *Driver) finished(m TaskFinished) {
 	e := d.slot(m.Executor)
 	if e == nil || e.App != d.App {
-		return // of an earlier run
+		return // the executor belongs to an earlier run
 	}
 	i := slices.IndexFunc(d.Sets, func(set *TaskSet) bool { return set.Job == m.Job })
 	if i < 0 || d.Sets[i].Tasks[m.Task].Executor != m.Executor {
@@ -141,12 +141,7 @@ func (d *Driver) finished(m TaskFinished) {
 	}
 }
 
-// slot is an executor that the driver knows, or nil.
+// slot returns the executor with an ID, or nil.
 func (d *Driver) slot(id int) *Slot {
-	for _, e := range d.Executors {
-		if e.ID == id {
-			return e
-		}
-	}
-	return nil
+	return first(d.Executors, func(e *Slot) bool { return e.ID == id })
 }

@@ -7,13 +7,13 @@ import (
 	"molly/node/actor"
 )
 
-// Master gives drivers and executors to workers. What it must not forget is in its store.
+// Master assigns drivers and executors to workers. Its Store survives crashes.
 type Master struct {
 	Store  Store `molly:"stable"`
-	Second int   `molly:"stable"` // the clock of its machine
-	Number int   `molly:"stable"` // of the last executor or application
+	Second int   `molly:"stable"` // the machine's clock
+	Number int   `molly:"stable"` // the last executor or application number
 
-	Recovering bool // it waits for what the workers say
+	Recovering bool // it is waiting for the workers to register again
 	Workers    []*Host
 	Drivers    []*Process
 	Apps       []*Application
@@ -21,23 +21,23 @@ type Master struct {
 	bugs Bugs
 }
 
-// Host is a worker as the master knows it.
+// Host is the master's record of a worker.
 type Host struct {
 	Name  string
-	Life  int  // 0: it has not registered since the master has restarted
-	Heard bool // since the last check
+	Life  int  // the worker's incarnation; 0 if it has not registered since the master restarted
+	Heard bool // it sent a heartbeat since the last check
 }
 
-// Process is a driver as the master knows it.
+// Process is the master's record of a driver.
 type Process struct {
 	Name string
 	On   *Place
 }
 
-// Place is where a driver runs; "" is nowhere.
+// Place is the location of a driver. Worker is "" if it is not running.
 type Place struct{ Worker string }
 
-// Application is what a driver runs.
+// Application is the master's record of one run of a driver.
 type Application struct {
 	ID        string
 	Driver    string
@@ -51,13 +51,13 @@ type Placed struct {
 	Worker string
 }
 
-// Start begins without workers.
+// Start sets the timers of the clock and the failure detector.
 func (m *Master) Start(c *actor.Context) {
 	c.Set("second")
 	c.Set("check")
 }
 
-// Timer lets time pass, looks who is alive, or ends the recovery.
+// Timer advances the clock, checks for dead workers, or ends recovery.
 func (m *Master) Timer(c *actor.Context, name string) {
 	switch name {
 	case "second":
@@ -71,7 +71,7 @@ func (m *Master) Timer(c *actor.Context, name string) {
 	}
 }
 
-// Message takes a message.
+// Message implements actor.Actor.
 func (m *Master) Message(c *actor.Context, from string, message any) {
 	switch r := message.(type) {
 	case RegisterWorker:
@@ -92,7 +92,7 @@ func (m *Master) Message(c *actor.Context, from string, message any) {
 	}
 }
 
-// Command takes a driver to run.
+// Command handles Submit.
 func (m *Master) Command(c *actor.Context, command any) {
 	name := command.(Submit).Driver
 	switch {
@@ -107,39 +107,31 @@ func (m *Master) Command(c *actor.Context, command any) {
 	}
 }
 
-func (m *Master) worker(name string) *Host {
-	for _, w := range m.Workers {
-		if w.Name == name {
-			return w
-		}
+// first returns the first element that matches, or nil.
+func first[T any](list []*T, match func(*T) bool) *T {
+	if i := slices.IndexFunc(list, match); i >= 0 {
+		return list[i]
 	}
 	return nil
+}
+
+func (m *Master) worker(name string) *Host {
+	return first(m.Workers, func(w *Host) bool { return w.Name == name })
 }
 
 func (m *Master) driver(name string) *Process {
-	for _, d := range m.Drivers {
-		if d.Name == name {
-			return d
-		}
-	}
-	return nil
+	return first(m.Drivers, func(d *Process) bool { return d.Name == name })
 }
 
-// application is that of a driver, or nil.
 func (m *Master) application(driver string) *Application {
-	for _, a := range m.Apps {
-		if a.Driver == driver {
-			return a
-		}
-	}
-	return nil
+	return first(m.Apps, func(a *Application) bool { return a.Driver == driver })
 }
 
-// registerWorker takes a worker, with what runs on it.
+// registerWorker registers a worker and adopts its drivers and executors.
 func (m *Master) registerWorker(c *actor.Context, from string, r RegisterWorker) {
 	w := m.worker(from)
 	switch {
-	case w != nil && r.Life < w.Life: // it came late
+	case w != nil && r.Life < w.Life: // from an earlier incarnation
 		return
 	case w != nil && r.Life == w.Life:
 		c.Send(from, RegisteredWorker{})
@@ -165,7 +157,7 @@ func (m *Master) registerWorker(c *actor.Context, from string, r RegisterWorker)
 	m.schedule(c)
 }
 
-// check gives up workers that were silent since the last check.
+// check removes the workers that sent no heartbeat since the last check.
 func (m *Master) check(c *actor.Context) {
 	for _, w := range slices.Clone(m.Workers) {
 		if !w.Heard {
@@ -176,7 +168,7 @@ func (m *Master) check(c *actor.Context) {
 	m.schedule(c)
 }
 
-// lose forgets a worker, with all that ran on it.
+// lose removes a worker and its executors, and relaunches its drivers.
 func (m *Master) lose(c *actor.Context, worker string) {
 	m.Workers = slices.DeleteFunc(m.Workers, func(w *Host) bool { return w.Name == worker })
 	m.Store.Workers = slices.DeleteFunc(m.Store.Workers, func(name string) bool { return name == worker })
@@ -195,7 +187,7 @@ func (m *Master) lose(c *actor.Context, worker string) {
 	}
 }
 
-// relaunch lets a driver run anew; what it ran is over.
+// relaunch ends a driver's application and marks the driver for scheduling.
 func (m *Master) relaunch(c *actor.Context, d *Process) {
 	d.On = &Place{}
 	m.finish(c, d.Name)
@@ -215,7 +207,8 @@ func (m *Master) finish(c *actor.Context, driver string) {
 	})
 }
 
-// registerApplication takes the application of a run of a driver. Where the answer is late, the driver asks again.
+// registerApplication registers one run of a driver. The driver repeats the request if the reply is
+// delayed.
 func (m *Master) registerApplication(c *actor.Context, driver string, run int) {
 	a := m.application(driver)
 	if a != nil && run < a.Run {
@@ -237,7 +230,7 @@ func (m *Master) registerApplication(c *actor.Context, driver string, run int) {
 	m.schedule(c)
 }
 
-// name is a name for a new application.
+// name returns the ID for a new application.
 func (m *Master) name(driver string) string {
 	if m.bugs.StoreAgain {
 		return fmt.Sprintf("%s-%d", driver, m.Second)
@@ -246,14 +239,15 @@ func (m *Master) name(driver string) string {
 	return fmt.Sprintf("%s-%d-%d", driver, m.Second, m.Number)
 }
 
-// schedule gives drivers that run nowhere to the workers with the fewest, and each application an executor on each worker.
+// schedule assigns waiting drivers to the least loaded workers, and gives each application an
+// executor on each worker.
 func (m *Master) schedule(c *actor.Context) {
 	if m.Recovering {
 		return
 	}
 	for _, d := range m.Drivers {
 		if d.On.Worker == "" && len(m.Workers) > 0 {
-			d.On.Worker = m.idlest()
+			d.On.Worker = m.leastLoaded()
 			c.Send(d.On.Worker, LaunchDriver{d.Name})
 		}
 	}
@@ -268,17 +262,11 @@ func (m *Master) schedule(c *actor.Context) {
 	}
 }
 
-// idlest is the first of the workers with the fewest drivers.
-func (m *Master) idlest() string {
+// leastLoaded returns the first worker with the fewest drivers.
+func (m *Master) leastLoaded() string {
 	load := map[string]int{}
 	for _, d := range m.Drivers {
 		load[d.On.Worker]++
 	}
-	best := m.Workers[0].Name
-	for _, w := range m.Workers {
-		if load[w.Name] < load[best] {
-			best = w.Name
-		}
-	}
-	return best
+	return slices.MinFunc(m.Workers, func(a, b *Host) int { return load[a.Name] - load[b.Name] }).Name
 }

@@ -1,29 +1,30 @@
 package spark
 
-// Submit asks the master to run a driver, again and again if it fails.
+// Submit asks the master to run a driver, and to relaunch it whenever it fails.
 type Submit struct{ Driver string }
 
-// RunJob asks a driver to run a job: a task for each block of data. A task for the block "" has no data, so it runs as
-// well anywhere.
+// RunJob asks a driver to run a job with one task per data block. A task for the block "" has no
+// data, and so no locality preference.
 type RunJob struct{ Blocks []string }
 
-// RegisterWorker tells the master of a worker, and of what runs on it. Life counts how often the worker began anew.
+// RegisterWorker announces a worker, with its drivers and executors. Life is its incarnation
+// number.
 type RegisterWorker struct {
 	Life      int
 	Drivers   []string
 	Executors []Executor
 }
 
-// RegisteredWorker answers RegisterWorker.
+// RegisteredWorker is the reply to RegisterWorker.
 type RegisteredWorker struct{}
 
-// MasterChanged tells a worker that the master has restarted: it registers again.
+// MasterChanged asks a worker to register again after the master has restarted.
 type MasterChanged struct{}
 
-// Reconnect tells a worker that the master has given up: it begins anew.
+// Reconnect asks a worker that was declared dead to start a new incarnation.
 type Reconnect struct{}
 
-// Heartbeat says that a worker is alive.
+// Heartbeat shows that a worker is alive.
 type Heartbeat struct{}
 
 // LaunchDriver tells a worker to run a driver.
@@ -32,16 +33,16 @@ type LaunchDriver struct{ Driver string }
 // RunDriver starts the process of a driver.
 type RunDriver struct{}
 
-// DriverExited tells a worker that the process of a driver has ended.
+// DriverExited notifies a worker that a driver's process has exited.
 type DriverExited struct{}
 
-// DriverFailed tells the master so.
+// DriverFailed notifies the master that a driver's process has exited.
 type DriverFailed struct{ Driver string }
 
-// RegisterApplication tells the master of an application: a run of a driver.
+// RegisterApplication registers one run of a driver with the master.
 type RegisterApplication struct{ Run int }
 
-// RegisteredApplication answers it, with the application's name.
+// RegisteredApplication is the reply, with the application's ID.
 type RegisteredApplication struct {
 	Run int
 	App string
@@ -53,16 +54,16 @@ type LaunchExecutor struct{ Executor Executor }
 // KillExecutor ends an executor.
 type KillExecutor struct{ ID int }
 
-// RegisterExecutor tells a driver of an executor that runs for it.
+// RegisterExecutor announces a new executor to its driver.
 type RegisterExecutor struct {
 	ID  int
 	App string
 }
 
-// ExecutorLost tells a driver that an executor does not run any more.
+// ExecutorLost notifies a driver that an executor has stopped.
 type ExecutorLost struct{ ID int }
 
-// LaunchTask tells an executor to do a task.
+// LaunchTask assigns a task to an executor.
 type LaunchTask struct {
 	Executor, Job, Task int
 	Locality            Locality
@@ -71,7 +72,7 @@ type LaunchTask struct {
 // TaskFinished tells a driver that a task is done.
 type TaskFinished struct{ Executor, Job, Task int }
 
-// Executor does the tasks of one application on one worker, one at a time.
+// Executor runs the tasks of one application on one worker, one at a time.
 type Executor struct {
 	ID          int
 	App, Driver string

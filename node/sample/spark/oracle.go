@@ -8,8 +8,8 @@ import (
 	"molly/node/actor"
 )
 
-// oracle demands that no task is launched on an executor while another one of its job waits whose data is nearer to it. All
-// else that can go wrong makes a node panic.
+// oracle checks that no task is launched on an executor while a task of the same job with better
+// locality is waiting. The other bugs cause panics.
 type oracle struct{}
 
 // Causal holds because the check reads only the node that took the step.
@@ -24,24 +24,25 @@ func (oracle) Check(w *node.World, e *node.Event) *node.Violation {
 		if !ok {
 			continue
 		}
-		if v := inversion(actor.Of[*Driver](w, e.Node), launched); v != nil {
+		if text := inversion(actor.Of[*Driver](w, e.Node), launched); text != "" {
 			return &node.Violation{
 				Fingerprint: "locality inversion", Nodes: []int{e.Node},
-				Text: fmt.Sprintf("%s %s", w.System.Nodes[e.Node], *v),
+				Text: w.System.Nodes[e.Node] + " " + text,
 			}
 		}
 	}
 	return nil
 }
 
-// inversion says which task should have been launched in the place of one, or is nil.
-func inversion(d *Driver, launched LaunchTask) *string {
-	set := d.Sets[slices.IndexFunc(d.Sets, func(s *TaskSet) bool { return s.Job == launched.Job })]
+// inversion describes the task that should have been launched instead, or returns "".
+func inversion(d *Driver, launched LaunchTask) string {
+	set := first(d.Sets, func(s *TaskSet) bool { return s.Job == launched.Job })
 	e := d.slot(launched.Executor)
 	for i, t := range set.Tasks {
 		if l := d.locality(t.Block, e); t.waits() && slices.Index(levels, l) < slices.Index(levels, launched.Locality) {
-			return new(fmt.Sprintf("launches task %d of job %d on %s, %s, while task %d waits, %s", launched.Task, set.Job, e.Worker, launched.Locality, i, l))
+			return fmt.Sprintf("launches task %d of job %d on %s, %s, while task %d waits, %s",
+				launched.Task, set.Job, e.Worker, launched.Locality, i, l)
 		}
 	}
-	return nil
+	return ""
 }

@@ -5,7 +5,7 @@ import (
 	"molly/node/actor"
 )
 
-// Plan is how random executions of the system are made: of about the size of those on which DEMi was evaluated.
+// Plan returns a fuzzing plan whose runs are about as long as those on which DEMi was evaluated.
 func Plan() fuzz.Plan {
 	p := fuzz.Plan{
 		Events: 1000, Externals: 22,

@@ -7,8 +7,8 @@ import (
 	"molly/node/actor"
 )
 
-// Store is what the master has on its disk: a file for each worker, driver and application. Where a driver runs is not in
-// it, for the workers know that.
+// Store is the master's disk, with a file for each worker, driver and application. It omits the
+// drivers' locations, which the workers report during recovery.
 type Store struct {
 	Workers []string
 	Drivers []string
@@ -17,12 +17,12 @@ type Store struct {
 
 // AppFile is the file of an application.
 type AppFile struct {
-	ID     string // its name
+	ID     string // the file name
 	Driver string
 	Run    int
 }
 
-// add writes a file that must not be there yet.
+// add creates a file, and panics if it exists.
 func (s *Store) add(f AppFile) {
 	if slices.ContainsFunc(s.Apps, func(other AppFile) bool { return other.ID == f.ID }) {
 		panic(fmt.Sprintf("the file %s exists already", f.ID))
@@ -30,7 +30,7 @@ func (s *Store) add(f AppFile) {
 	s.Apps = append(s.Apps, f)
 }
 
-// Restart reads the store, and asks the workers in it what runs on them.
+// Restart loads the store and asks its workers to register again.
 func (m *Master) Restart(c *actor.Context) {
 	for _, f := range m.Store.Apps {
 		if m.application(f.Driver) == nil {
@@ -53,7 +53,7 @@ func (m *Master) Restart(c *actor.Context) {
 	c.Set("recovered")
 }
 
-// adopt takes over what a worker says that it runs.
+// adopt records the drivers and executors that a worker reports.
 func (m *Master) adopt(c *actor.Context, worker string, r RegisterWorker) {
 	for _, name := range r.Drivers {
 		if d := m.driver(name); d != nil {
@@ -69,7 +69,8 @@ func (m *Master) adopt(c *actor.Context, worker string, r RegisterWorker) {
 	}
 }
 
-// recovered goes on with what is there. Workers that have not answered are lost; drivers that run nowhere run anew.
+// recovered ends recovery. It removes the workers that have not registered and relaunches the
+// drivers that no worker reported.
 func (m *Master) recovered(c *actor.Context) {
 	m.Recovering = false
 	c.Clear("recovered")

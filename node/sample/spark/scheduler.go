@@ -6,7 +6,7 @@ import (
 	"molly/node/actor"
 )
 
-// TaskSet are the tasks of a job.
+// TaskSet holds the tasks of a job.
 type TaskSet struct {
 	Job   int
 	Tasks []Task
@@ -14,17 +14,17 @@ type TaskSet struct {
 
 // Task is a part of a job.
 type Task struct {
-	Block    string // that it reads; "" for none
-	Executor int    // that does it; 0: it waits
+	Block    string // the block that it reads, or ""
+	Executor int    // the executor that runs it, or 0 if it is waiting
 	Done     bool
 }
 
 func (t Task) waits() bool { return t.Executor == 0 }
 
-// Locality is how near to its data a task runs.
+// Locality is the distance between a task and its data.
 type Locality string
 
-// The levels of locality, from the best on.
+// The locality levels, best first.
 const (
 	ProcessLocal Locality = "process-local" // in the memory of the executor
 	NodeLocal    Locality = "node-local"    // on the disk of its machine
@@ -34,7 +34,7 @@ const (
 
 var levels = []Locality{ProcessLocal, NodeLocal, NoPreference, Anywhere}
 
-// locality is that of a block for an executor.
+// locality returns the locality of a block for an executor.
 func (d *Driver) locality(block string, e *Slot) Locality {
 	executor, cached := d.Cached[block]
 	switch {
@@ -48,8 +48,9 @@ func (d *Driver) locality(block string, e *Slot) Locality {
 	return Anywhere
 }
 
-// offer gives the executors that are free to tasks: of the oldest job first, and of these the ones with the best locality
-// first. A task runs anywhere only after the driver has waited for a better executor (delay scheduling, Zaharia et al. 2010).
+// offer assigns tasks to free executors: oldest job first, and within a job best locality first. A
+// task runs away from its data only after the driver has waited for a better executor (delay
+// scheduling, Zaharia et al. 2010).
 func (d *Driver) offer(c *actor.Context) {
 	waiting := false
 	for _, set := range d.Sets {
@@ -69,7 +70,7 @@ func (d *Driver) offer(c *actor.Context) {
 	}
 }
 
-// launch launches a task of a level on an executor, if there is one.
+// launch launches a waiting task of a locality level on an executor, if there is such a task.
 func (d *Driver) launch(c *actor.Context, set *TaskSet, level Locality, e *Slot) {
 	if level == Anywhere && !d.Waited {
 		return
@@ -89,7 +90,7 @@ func (d *Driver) launch(c *actor.Context, set *TaskSet, level Locality, e *Slot)
 	c.Send(e.Worker, LaunchTask{e.ID, set.Job, i, level})
 }
 
-// find is the first task of a level that waits, or -1.
+// find returns the index of the first waiting task of a locality level, or -1.
 func (d *Driver) find(set *TaskSet, level Locality, e *Slot) int {
 	return slices.IndexFunc(set.Tasks, func(t Task) bool { return t.waits() && d.locality(t.Block, e) == level })
 }

@@ -26,10 +26,10 @@ var (
 	drivers = []string{"D1", "D2"}
 )
 
-// disk says on which worker's machine a block is.
+// disk maps each block to the worker that stores it.
 var disk = map[string]string{"a": "W1", "b": "W2", "c": "W3"}
 
-// System is a master, three workers and two drivers, which are submitted at the beginning.
+// System returns a master, three workers and two drivers. The setup submits both drivers.
 func System(bugs Bugs) *node.System {
 	nodes := append([]string{master}, workers...)
 	s := actor.System(actor.Config{
@@ -65,7 +65,7 @@ func System(bugs Bugs) *node.System {
 	return s
 }
 
-// mask is what is alike in messages of different executions: numbers are left out.
+// mask returns a message without its counters and IDs, for matching across executions.
 func mask(message any) string {
 	switch m := message.(type) {
 	case RegisterWorker:

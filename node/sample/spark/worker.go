@@ -8,17 +8,17 @@ import (
 
 // Worker runs drivers and executors.
 type Worker struct {
-	Life       int `molly:"stable"` // how often it began anew
+	Life       int `molly:"stable"` // its incarnation number
 	Registered bool
 	Drivers    []string
 	Executors  []Executor
 	Tasks      []Doing
 }
 
-// Doing is a task that an executor does.
+// Doing is a task that an executor is running.
 type Doing struct {
 	Driver string
-	Task   TaskFinished // what is said when it is done
+	Task   TaskFinished // the message to send on completion
 }
 
 // Start registers with the master.
@@ -33,7 +33,7 @@ func (w *Worker) register(c *actor.Context) {
 	c.Send(master, RegisterWorker{w.Life, w.Drivers, w.Executors})
 }
 
-// Timer says that the worker is alive, or that a task is done.
+// Timer completes a task, sends a heartbeat, or repeats the registration.
 func (w *Worker) Timer(c *actor.Context, name string) {
 	switch {
 	case name == "task":
@@ -50,7 +50,7 @@ func (w *Worker) Timer(c *actor.Context, name string) {
 	c.Set("heartbeat")
 }
 
-// work goes on with the first task.
+// work sets the completion timer while a task is queued.
 func (w *Worker) work(c *actor.Context) {
 	if len(w.Tasks) > 0 {
 		c.Set("task")
@@ -59,7 +59,7 @@ func (w *Worker) work(c *actor.Context) {
 	}
 }
 
-// Message takes a message.
+// Message implements actor.Actor.
 func (w *Worker) Message(c *actor.Context, from string, message any) {
 	switch m := message.(type) {
 	case RegisteredWorker:
@@ -95,7 +95,7 @@ func (w *Worker) Message(c *actor.Context, from string, message any) {
 	}
 }
 
-// kill ends an executor, with what it does.
+// kill stops an executor and discards its tasks.
 func (w *Worker) kill(c *actor.Context, id int) {
 	w.Executors = slices.DeleteFunc(w.Executors, func(e Executor) bool { return e.ID == id })
 	w.Tasks = slices.DeleteFunc(w.Tasks, func(t Doing) bool { return t.Task.Executor == id })

@@ -19,5 +19,5 @@ func Encode(w io.Writer, document any) error {
 	return e.Encode(document)
 }
 
-// Seconds is a duration as documents have it, to the millisecond.
+// Seconds converts a duration to seconds, rounded to the millisecond.
 func Seconds(d time.Duration) float64 { return math.Round(d.Seconds()*1000) / 1000 }

@@ -34,7 +34,7 @@ type Explore struct {
 	Coverage  *NodeCoverage  `json:"coverage,omitempty"`  // what the executions exercised
 }
 
-// NewExplore returns the result of an exploration, without what is violated.
+// NewExplore returns the result of an exploration, without its violation.
 func NewExplore(r *explore.Result, verdict, reason, bounds string, target []string) Explore {
 	return Explore{
 		Schema: Schema, Target: target, Verdict: verdict, Reason: reason, Bounds: bounds, Method: string(r.Method),
@@ -44,7 +44,7 @@ func NewExplore(r *explore.Result, verdict, reason, bounds string, target []stri
 	}
 }
 
-// Found adds an execution in which something is violated, and the search for one of fewer events.
+// Found adds a failing execution and the result of the search for a shorter one.
 func (j *Explore) Found(t *trace.Trace, a *explore.Answer, least bool, output string) {
 	for _, r := range t.Records {
 		j.Steps = append(j.Steps, r.String())

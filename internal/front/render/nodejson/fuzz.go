@@ -48,7 +48,7 @@ type FuzzFound struct {
 	Differs   string        `json:"differs,omitempty"` // otherwise, the first difference
 }
 
-// NewFuzz returns the result of a campaign on a target. Files are those of the traces, by fingerprint.
+// NewFuzz returns the result of a campaign on a target. files has the saved traces, by fingerprint.
 func NewFuzz(target []string, seed uint64, names []string, r *fuzz.Result, files map[string]string, elapsed time.Duration) Fuzz {
 	j := Fuzz{
 		Schema: Schema, Target: append([]string{}, target...), Seed: seed, Ended: string(r.Ended), Runs: r.Runs, Events: r.Events, Did: map[string]int{},

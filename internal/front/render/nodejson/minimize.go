@@ -58,7 +58,7 @@ type Left struct {
 	Without *NodeViolation `json:"without,omitempty"` // the violation that occurs without it, if any
 }
 
-// NewMinimize returns the result of a reduction of a trace.
+// NewMinimize returns the document for a minimization.
 func NewMinimize(file, output string, r *reduce.Result) Minimize {
 	names := r.Trace.Nodes
 	j := Minimize{

@@ -57,7 +57,7 @@ type Followed struct {
 	Skipped  int `json:"skipped"`  // not matched
 }
 
-// NewReplay returns what came of traces.
+// NewReplay returns the document for the results of a replay.
 func NewReplay(list []*replay.Result) Replay {
 	j := Replay{Schema: Schema, OK: true, Traces: newTraces(list)}
 	for _, t := range j.Traces {

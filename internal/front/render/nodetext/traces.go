@@ -14,7 +14,7 @@ import (
 	"molly/node"
 )
 
-// Violated is the finding that an execution violates something after event n; file is the trace to which it was saved, or "".
+// Violated returns the diagnostic for a violation at event n. file is the saved trace, or "".
 func Violated(program, file string, n int, v *node.Violation) dedalus.Diagnostic {
 	d := dedalus.Diagnostic{Severity: dedalus.Error, Code: string(replay.Violated), Width: 1, Message: fmt.Sprintf("%s: %s", v.Fingerprint, v.Text)}
 	if file != "" {
@@ -24,8 +24,8 @@ func Violated(program, file string, n int, v *node.Violation) dedalus.Diagnostic
 	return d
 }
 
-// Replayed is a trace that is not as expected, or was given up, as a finding about its file; it is false of one that is well,
-// or was not reached.
+// Replayed returns the diagnostic for a trace that failed or is undecided. ok is false if the trace
+// passed, was accepted or was not reached.
 func Replayed(program string, r *replay.Result) (d dedalus.Diagnostic, ok bool) {
 	if r.Status == replay.OK || r.Status == replay.NotReached || r.Accepted {
 		return d, false
@@ -36,12 +36,12 @@ func Replayed(program string, r *replay.Result) (d dedalus.Diagnostic, ok bool) 
 	}, true
 }
 
-// ReplayCommand writes the command line that does a trace again.
+// ReplayCommand returns the command line that replays a trace.
 func ReplayCommand(program string, r *replay.Result) string {
 	return program + " replay " + shell.Quote(r.Name)
 }
 
-// Colour is the colour of a status.
+// Colour returns the colour of a status.
 func Colour(s replay.Status) string {
 	switch {
 	case s == replay.OK:
@@ -52,7 +52,7 @@ func Colour(s replay.Status) string {
 	return ansi.Bad
 }
 
-// Traces is a table of what comes of traces.
+// Traces returns a table for replay results.
 func Traces(w io.Writer, colour bool, files []replay.File) *replay.Table {
 	t := replay.NewTable(w, files)
 	if colour {

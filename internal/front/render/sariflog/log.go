@@ -7,25 +7,24 @@ import (
 	"io"
 )
 
-// Log is a file. It has one run of the tool.
+// Log is a SARIF file with one run.
 type Log struct {
 	Schema  string `json:"$schema"`
 	Version string `json:"version"`
 	Runs    []Run  `json:"runs"`
 }
 
-// Run is what one call of the tool found.
+// Run holds the results of one invocation of the tool.
 type Run struct {
 	Tool        ToolInfo     `json:"tool"`
 	Invocations []Invocation `json:"invocations"`
-	// OriginalURIBaseIDs says what relative addresses are relative to, where that is not the folder in
-	// which the tool ran.
+	// OriginalURIBaseIDs defines the bases of URIs that are not relative to the working directory.
 	OriginalURIBaseIDs map[string]Base `json:"originalUriBaseIds,omitempty"`
-	Results            []Result        `json:"results"` // there even when empty: nothing was found
+	Results            []Result        `json:"results"` // present even if empty
 	ColumnKind         string          `json:"columnKind"`
 }
 
-// Base is a place that addresses are relative to.
+// Base describes a base URI.
 type Base struct {
 	Description Message `json:"description"`
 }
@@ -35,7 +34,7 @@ type ToolInfo struct {
 	Driver Driver `json:"driver"`
 }
 
-// Driver describes the tool, and the kinds of what it found.
+// Driver describes the tool and its rules.
 type Driver struct {
 	Name           string `json:"name"`
 	Version        string `json:"version,omitempty"`
@@ -43,7 +42,7 @@ type Driver struct {
 	Rules          []Rule `json:"rules"`
 }
 
-// Rule is a kind of findings.
+// Rule describes a kind of finding.
 type Rule struct {
 	ID               string  `json:"id"` // the code
 	ShortDescription Message `json:"shortDescription"`
@@ -53,25 +52,25 @@ type Rule struct {
 	Configuration    Default `json:"defaultConfiguration"`
 }
 
-// Default is how bad a kind of findings is.
+// Default is the default severity of a rule.
 type Default struct {
 	Level string `json:"level"`
 }
 
-// Invocation says whether the tool came to its end.
+// Invocation records whether the tool ran to completion.
 type Invocation struct {
 	Successful    bool           `json:"executionSuccessful"`
 	ExitCode      int            `json:"exitCode"`
 	Notifications []Notification `json:"toolExecutionNotifications,omitempty"`
 }
 
-// Notification is something about the run of the tool, and not about a file.
+// Notification is a message about the invocation rather than about a file.
 type Notification struct {
 	Level   string  `json:"level"`
 	Message Message `json:"message"`
 }
 
-// Message is a text for people.
+// Message is human-readable text.
 type Message struct {
 	Text     string `json:"text"`
 	Markdown string `json:"markdown,omitempty"`
@@ -90,14 +89,14 @@ type Result struct {
 	Fingerprints map[string]string `json:"partialFingerprints"`
 }
 
-// Location is a place, with what is there.
+// Location is a source position with an optional message.
 type Location struct {
 	ID       int       `json:"id,omitempty"`
 	Physical *Physical `json:"physicalLocation,omitempty"`
 	Message  *Message  `json:"message,omitempty"`
 }
 
-// Physical is a place in a file.
+// Physical is a region of a file.
 type Physical struct {
 	Artifact Artifact `json:"artifactLocation"`
 	Region   *Region  `json:"region,omitempty"`
@@ -110,7 +109,7 @@ type Artifact struct {
 	BaseID string `json:"uriBaseId,omitempty"`
 }
 
-// Region is a part of a line. Columns count characters, from 1; the last one is behind it.
+// Region is a part of a line. Columns count characters from 1, and EndColumn is exclusive.
 type Region struct {
 	StartLine   int      `json:"startLine"`
 	StartColumn int      `json:"startColumn,omitempty"`
@@ -129,12 +128,12 @@ type CodeFlow struct {
 	ThreadFlows []ThreadFlow `json:"threadFlows"`
 }
 
-// ThreadFlow is the steps of an execution.
+// ThreadFlow lists the steps of an execution.
 type ThreadFlow struct {
 	Locations []FlowLocation `json:"locations"`
 }
 
-// FlowLocation is a step: something that happens, and the rule that makes it happen.
+// FlowLocation is a step of an execution, located at the rule that causes it.
 type FlowLocation struct {
 	Location   Location `json:"location"`
 	Kinds      []string `json:"kinds"`          // fault, message or violation
@@ -142,19 +141,19 @@ type FlowLocation struct {
 	Importance string   `json:"importance"`
 }
 
-// Fix is a change of the text that mends what was found.
+// Fix is a suggested edit for a finding.
 type Fix struct {
 	Description Message  `json:"description"`
 	Changes     []Change `json:"artifactChanges"`
 }
 
-// Change is what changes in a file.
+// Change lists the replacements in one file.
 type Change struct {
 	Artifact     Artifact      `json:"artifactLocation"`
 	Replacements []Replacement `json:"replacements"`
 }
 
-// Replacement puts a text in the place of another; either may be empty.
+// Replacement replaces a region with text. Either may be empty.
 type Replacement struct {
 	Deleted  Region  `json:"deletedRegion"`
 	Inserted Content `json:"insertedContent"`

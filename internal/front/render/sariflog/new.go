@@ -13,14 +13,14 @@ import (
 	"molly/dedalus"
 )
 
-// Finding is a finding with the steps that lead to it, where it is about an execution.
+// Finding is a diagnostic, with the steps that lead to it if it concerns an execution.
 type Finding struct {
 	dedalus.Diagnostic
-	Flow  string // what the steps are
+	Flow  string // a description of the steps
 	Steps []Step
 }
 
-// Findings are those of a program's text, which have no steps.
+// Findings converts diagnostics that have no steps.
 func Findings(list dedalus.Diagnostics) []Finding {
 	out := make([]Finding, len(list))
 	for i, d := range list {
@@ -29,32 +29,32 @@ func Findings(list dedalus.Diagnostics) []Finding {
 	return out
 }
 
-// Tool says what found something.
+// Tool describes the program that writes the log.
 type Tool struct {
 	Version string
-	// Docs is the address of the documentation, with a slash at its end; "" where it has none.
+	// Docs is the URL of the documentation, with a trailing slash, or "".
 	Docs string
-	// Shipped reports whether a file comes with the tool, so that it is none of the user's.
+	// Shipped reports whether a file is bundled with the tool.
 	Shipped func(file string) bool
 	// Source locates findings that have no position, because GitHub rejects results without one.
 	Source datalog.Position
 }
 
-// Ending is how the call ended.
+// Ending describes how the invocation ended.
 type Ending struct {
 	Code     int
-	Complete bool   // nothing ended it early
-	Text     string // what it says of its end, or ""
+	Complete bool   // it ran to completion
+	Text     string // the final error message, or ""
 }
 
-// The documents that New writes.
+// The SARIF version and base ID that New writes.
 const (
 	version = "2.1.0"
 	schema  = "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json"
-	library = "MOLLY_LIBRARY" // what files of the library are relative to
+	library = "MOLLY_LIBRARY" // the base ID of bundled files
 )
 
-// New returns the log of a call. The results are in the order of the findings.
+// New returns the log of an invocation. The results are in the order of the findings.
 func New(t Tool, list []Finding, end Ending) Log {
 	b := builder{Tool: t, files: map[string]bool{}, seen: map[string]int{}}
 	run := Run{
@@ -79,11 +79,11 @@ func New(t Tool, list []Finding, end Ending) Log {
 	return Log{schema, version, []Run{run}}
 }
 
-// builder makes results.
+// builder converts findings to results.
 type builder struct {
 	Tool
-	files   map[string]bool // whether a file is shipped
-	shipped bool            // some file is
+	files   map[string]bool // by file: whether it is bundled
+	shipped bool            // some file is bundled
 	seen    map[string]int  // how many results have had the same fingerprint
 }
 
@@ -110,9 +110,9 @@ func (b *builder) result(f Finding) Result {
 	return r
 }
 
-// fingerprint tells a finding from others of its file, and stays the same when lines are added or
-// removed elsewhere: it is of the code, the file, and the text of the line; or, where there is no
-// line, of the message. Findings that are the same in this are counted.
+// fingerprint identifies a finding even if lines are added or removed elsewhere. It hashes the
+// code, the file and the text of the line, or the message if there is no line. A counter
+// distinguishes findings with the same hash.
 func (b *builder) fingerprint(f Finding) map[string]string {
 	about := strings.Join(strings.Fields(f.Line), " ")
 	if f.Line == "" {
@@ -123,7 +123,7 @@ func (b *builder) fingerprint(f Finding) map[string]string {
 	return map[string]string{"molly/v1": hash + ":" + strconv.Itoa(b.seen[hash])}
 }
 
-// physical is nil where there is no place.
+// physical returns nil for an invalid position.
 func (b *builder) physical(at datalog.Position, width int, line string) *Physical {
 	if !at.IsValid() {
 		return nil
@@ -135,8 +135,8 @@ func (b *builder) physical(at datalog.Position, width int, line string) *Physica
 	return p
 }
 
-// artifact is the address of a file: of one of the disk, relative to the folder in which the tool
-// ran, unless its name begins at the root.
+// artifact returns the URI of a file. A relative path is relative to the working directory, or to
+// the library for a bundled file.
 func (b *builder) artifact(file string) Artifact {
 	is, known := b.files[file]
 	if !known {
@@ -151,7 +151,7 @@ func (b *builder) artifact(file string) Artifact {
 	u := url.URL{Path: path}
 	if filepath.IsAbs(file) {
 		u.Scheme = "file"
-		u.Path = "/" + strings.TrimPrefix(path, "/") // of a drive, too
+		u.Path = "/" + strings.TrimPrefix(path, "/") // a Windows drive letter needs the slash too
 	}
 	return Artifact{URI: u.String()}
 }
@@ -172,7 +172,7 @@ func (b *builder) fix(x dedalus.Fix) Fix {
 	return fix
 }
 
-// flow is the steps. What happens at no place of the program happens at that of the finding.
+// flow converts the steps. A step without a source position gets that of the finding.
 func (b *builder) flow(f Finding) (flow ThreadFlow) {
 	for i, s := range f.Steps {
 		at, line := s.Pos, s.Line

@@ -8,7 +8,7 @@ import (
 	"molly/explore/replay"
 )
 
-// summaries are the kinds of findings that are about verdicts. docs/ci.md has a section on each.
+// summaries describes the rules for verdicts. docs/ci.md has a section on each.
 var summaries = map[string]string{
 	"counterexample": "admissible faults violate the invariant",
 	"expectation":    "the verdict does not match an expect comment",
@@ -21,7 +21,7 @@ var summaries = map[string]string{
 	string(replay.Unreadable): "a trace cannot be read, or its target cannot be run",
 }
 
-// rules are the kinds of some findings, by name.
+// rules returns the rules that the findings use, sorted by ID.
 func rules(t Tool, list []Finding) []Rule {
 	out := []Rule{}
 	for _, f := range list {
@@ -38,7 +38,7 @@ func rules(t Tool, list []Finding) []Rule {
 	return out
 }
 
-// newRule describes a kind of findings.
+// newRule returns the rule for a diagnostic code.
 func newRule(t Tool, code string) Rule {
 	page, summary := "ci.md", summaries[code]
 	if known, ok := dedalus.CodeNamed(code); ok {

@@ -9,12 +9,12 @@ const (
 	ViolationStep = "violation"
 )
 
-// Step is something that happens in an execution.
+// Step is an event of an execution.
 type Step struct {
 	Kind    string
 	Time    int
-	Pos     datalog.Position // of the rule that makes it happen; none of a fault
+	Pos     datalog.Position // of the rule that causes it; invalid for a fault
 	Line    string           // the line at Pos
-	Text    string           // what happens, with the time
-	Decides bool             // a fault, what it does to a message, a violation
+	Text    string           // a description, with the time
+	Decides bool             // it is a fault, a fault's effect on a message, or the violation
 }

@@ -8,10 +8,10 @@ import (
 	"molly/node/trace"
 )
 
-// mostSteps is how many steps of a trace a finding has; a longer one has those before its end.
-const mostSteps = 500
+// maxSteps bounds the steps of a finding. A longer trace keeps its last steps.
+const maxSteps = 500
 
-// OfReplay is a finding about a trace that was done again, with the steps that lead to what is violated, if anything is.
+// OfReplay returns the finding for a replay, with the steps that lead to its violation, if any.
 func OfReplay(d dedalus.Diagnostic, r *replay.Result) Finding {
 	if r.Violation == nil {
 		return Finding{Diagnostic: d}
@@ -19,18 +19,19 @@ func OfReplay(d dedalus.Diagnostic, r *replay.Result) Finding {
 	return OfTrace(d, r.Trace, r.At, r.Violation)
 }
 
-// OfTrace is a finding about a trace that is violated after event n, with the steps that lead there, each at its line of the file.
+// OfTrace returns the finding for a violation at event n. Each step points to its line in the trace
+// file.
 func OfTrace(d dedalus.Diagnostic, t *trace.Trace, n int, v *node.Violation) Finding {
 	f := Finding{Diagnostic: d, Flow: "The execution: " + v.Text}
 	records := t.Records[:n+1]
-	for _, x := range records[max(0, len(records)-mostSteps):] {
+	for _, x := range records[max(0, len(records)-maxSteps):] {
 		f.Steps = append(f.Steps, ofRecord(d.Pos.File, x))
 	}
 	f.Steps = append(f.Steps, Step{Kind: ViolationStep, Time: n, Pos: d.Pos, Text: v.Text, Decides: true})
 	return f
 }
 
-// ofRecord is an event of a trace as a step.
+// ofRecord converts an event of a trace to a step.
 func ofRecord(file string, x trace.Record) Step {
 	s := Step{Kind: MessageStep, Time: x.N, Text: x.String()}
 	if file != "" {

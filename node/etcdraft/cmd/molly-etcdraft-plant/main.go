@@ -1,9 +1,10 @@
-// Command molly-etcdraft-plant builds molly-etcdraft with a bug in raft, or with an older raft. It runs in the folder node/etcdraft.
+// Command molly-etcdraft-plant builds molly-etcdraft with a bug injected into raft, or with an older
+// raft. Run it in the directory node/etcdraft.
 //
-//	go run ./cmd/molly-etcdraft-plant                              which bugs there are
-//	go run ./cmd/molly-etcdraft-plant -bug 46 -o raft-46           molly-etcdraft with one of them
-//	go run ./cmd/molly-etcdraft-plant -bug 46 -plan > 46.json      how random executions show it, for fuzz --plan
-//	go run ./cmd/molly-etcdraft-plant -etcd v3.5.0 -o raft-3.5.0   molly-etcdraft with the raft of etcd 3.5.0
+//	go run ./cmd/molly-etcdraft-plant                              list the bugs
+//	go run ./cmd/molly-etcdraft-plant -bug 46 -o raft-46           build with a bug
+//	go run ./cmd/molly-etcdraft-plant -bug 46 -plan > 46.json      print its plan, for fuzz --plan
+//	go run ./cmd/molly-etcdraft-plant -etcd v3.5.0 -o raft-3.5.0   build with the raft of etcd 3.5.0
 package main
 
 import (

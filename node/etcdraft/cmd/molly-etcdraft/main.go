@@ -1,4 +1,4 @@
-// Command molly-etcdraft runs nodes of go.etcd.io/raft, unmodified: in the debugger, by a script, by a trace.
+// Command molly-etcdraft debugs, fuzzes and explores a cluster of unmodified go.etcd.io/raft nodes.
 //
 //	go run ./cmd/molly-etcdraft debug --nodes 3
 package main
@@ -11,7 +11,7 @@ import (
 	"molly/node/host"
 )
 
-// which says which raft it is, where package plant has built the program.
+// which describes a modified or older raft. Package plant sets it at link time.
 var which string
 
 func main() {

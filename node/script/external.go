@@ -11,32 +11,33 @@ import (
 	"molly/node"
 )
 
-// Statements on nodes and links, from outside.
+// This file has the statements that inject external events.
 
-// outside are the statements that are one action from outside.
-var outside = map[string]func(s *node.System, rest string) (node.Action, error){
+// externalStatements parses the statements that consist of one external event.
+var externalStatements = map[string]func(s *node.System, rest string) (node.Action, error){
 	"command": command, "set": set, "restart": restart,
-	"crash": func(s *node.System, rest string) (node.Action, error) { return one(s, node.Crash, rest) },
+	"crash": func(s *node.System, rest string) (node.Action, error) { return nodeAction(s, node.Crash, rest) },
 	"cut":   func(s *node.System, rest string) (node.Action, error) { return link(s, node.Cut, rest, "cut FROM TO") },
 	"heal": func(s *node.System, rest string) (node.Action, error) {
 		return link(s, node.Heal, rest, "heal FROM TO")
 	},
 }
 
-// Outside reads a statement that is one action from outside: command, crash, restart, set, cut, heal with a link.
+// Outside parses a statement that consists of one external event: command, crash, restart, set,
+// cut, or heal with a link.
 func Outside(s *node.System, text string) (node.Action, error) {
 	verb, rest, _ := strings.Cut(statement(text), " ")
-	read, ok := outside[verb]
+	read, ok := externalStatements[verb]
 	if !ok {
-		return node.Action{}, fmt.Errorf("unknown external event %q; expected one of %s", verb, strings.Join(slices.Sorted(maps.Keys(outside)), ", "))
+		return node.Action{}, fmt.Errorf("unknown external event %q; expected one of %s", verb, strings.Join(slices.Sorted(maps.Keys(externalStatements)), ", "))
 	}
 	return read(s, strings.TrimSpace(rest))
 }
 
-// actOutside does a statement that is one action from outside.
-func actOutside(verb string) func(r *Runner, _ context.Context, rest string) error {
+// externalStatement returns the implementation of such a statement.
+func externalStatement(verb string) func(r *Runner, _ context.Context, rest string) error {
 	return func(r *Runner, _ context.Context, rest string) error {
-		a, err := outside[verb](r.Session.System, rest)
+		a, err := externalStatements[verb](r.Session.System, rest)
 		if err != nil {
 			return err
 		}
@@ -45,7 +46,7 @@ func actOutside(verb string) func(r *Runner, _ context.Context, rest string) err
 }
 
 func command(s *node.System, rest string) (a node.Action, err error) {
-	list, err := words(rest, "command NODE TYPE [JSON]", 2, 3)
+	list, err := splitFields(rest, "command NODE TYPE [JSON]", 2, 3)
 	if err != nil {
 		return a, err
 	}
@@ -59,30 +60,30 @@ func command(s *node.System, rest string) (a node.Action, err error) {
 	return a, err
 }
 
-func one(s *node.System, kind node.Kind, name string) (node.Action, error) {
+func nodeAction(s *node.System, kind node.Kind, name string) (node.Action, error) {
 	i, err := s.Index(name)
 	return node.Action{Kind: kind, Node: i}, err
 }
 
 func restart(s *node.System, rest string) (a node.Action, err error) {
-	list, err := words(rest, "restart NODE [lost]", 1, 2)
+	list, err := splitFields(rest, "restart NODE [lost]", 1, 2)
 	if err != nil {
 		return a, err
 	}
 	if len(list) == 2 && list[1] != "lost" {
 		return a, fmt.Errorf("usage: restart NODE [lost]")
 	}
-	a, err = one(s, node.Restart, list[0])
+	a, err = nodeAction(s, node.Restart, list[0])
 	a.Lost = len(list) == 2
 	return a, err
 }
 
 func set(s *node.System, rest string) (a node.Action, err error) {
-	list, err := words(rest, "set NODE JSON", 2, 2)
+	list, err := splitFields(rest, "set NODE JSON", 2, 2)
 	if err != nil {
 		return a, err
 	}
-	if a, err = one(s, node.SetState, list[0]); err != nil {
+	if a, err = nodeAction(s, node.SetState, list[0]); err != nil {
 		return a, err
 	}
 	a.Body, err = body(list[1])
@@ -104,17 +105,17 @@ func link(s *node.System, kind node.Kind, rest, usage string) (a node.Action, er
 
 func (r *Runner) heal(ctx context.Context, rest string) error {
 	if rest != "" {
-		return actOutside("heal")(r, ctx, rest)
+		return externalStatement("heal")(r, ctx, rest)
 	}
 	return r.links(r.Session.Heal)
 }
 
-// links does something with many links.
+// links runs a change to several links and reports the resulting events.
 func (r *Runner) links(do func() error) error {
 	begin := len(r.Session.World.Events())
 	err := do()
 	for _, e := range r.Session.World.Events()[begin:] {
-		r.mention(e)
+		r.report(e)
 	}
 	return err
 }

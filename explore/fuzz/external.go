@@ -8,9 +8,9 @@ import (
 	"molly/node"
 )
 
-// outside returns the total weight of the possible external events, and prepares the candidates for
-// external.
-func (k *Walker) outside() uint64 {
+// externalWeight returns the total weight of the possible external events, and collects the
+// candidates for external.
+func (k *Walker) externalWeight() uint64 {
 	k.up, k.down = k.up[:0], k.down[:0]
 	for i := range k.c.system.Nodes {
 		switch k.world.Status(i) {
@@ -22,7 +22,7 @@ func (k *Walker) outside() uint64 {
 	}
 	k.links()
 	sum := uint64(0)
-	for _, weight := range k.kinds() {
+	for _, weight := range k.externalWeights() {
 		sum += weight
 	}
 	return sum
@@ -52,13 +52,13 @@ const (
 	heal
 	partition
 	reunite
-	ask
+	clientCommand
 	pause
 	kinds
 )
 
-// kinds returns the current weight of each kind of external event.
-func (k *Walker) kinds() (weights [kinds]uint64) {
+// externalWeights returns the current weight of each kind of external event.
+func (k *Walker) externalWeights() (weights [kinds]uint64) {
 	c := k.c
 	weights[crash], weights[restart] = uint64(len(k.up))*c.crash, uint64(len(k.down))*c.restart
 	if k.linked > 0 {
@@ -67,14 +67,14 @@ func (k *Walker) kinds() (weights [kinds]uint64) {
 	if k.cut > 0 {
 		weights[heal], weights[reunite] = c.heal, c.reunite
 	}
-	if c.command > 0 && slices.ContainsFunc(c.commands, func(x command) bool { return k.askable(&x) > 0 }) {
-		weights[ask] = c.command
+	if c.command > 0 && slices.ContainsFunc(c.commands, func(x command) bool { return k.commandWeight(&x) > 0 }) {
+		weights[clientCommand] = c.command
 	}
 	if c.plan.Down > 0 && len(k.down) >= c.plan.Down {
 		weights[crash] = 0
 	}
-	// A pause is no event, so something else must be possible for the run to go on.
-	if k.inside()+weights[ask] > 0 {
+	// A pause is not an event, so another action must be enabled for the run to continue.
+	if k.internalWeight()+weights[clientCommand] > 0 {
 		weights[pause] = uint64(len(k.up)) * c.pause
 	}
 	if k.recovering {
@@ -83,16 +83,16 @@ func (k *Walker) kinds() (weights [kinds]uint64) {
 	return weights
 }
 
-// wakes reports whether an external event could let a node take a step, now or later.
-func (k *Walker) wakes() bool {
-	weights := k.kinds()
-	return weights[restart]+weights[ask] > 0 || weights[crash] > 0 && k.c.restart > 0
+// canWake reports whether an external event could let a node take a step, now or later.
+func (k *Walker) canWake() bool {
+	weights := k.externalWeights()
+	return weights[restart]+weights[clientCommand] > 0 || weights[crash] > 0 && k.c.restart > 0
 }
 
 // external performs the external event selected by a weighted random number.
 func (k *Walker) external(at uint64) {
 	kind := 0
-	for _, weight := range k.kinds() {
+	for _, weight := range k.externalWeights() {
 		if at < weight {
 			break
 		}
@@ -104,7 +104,7 @@ func (k *Walker) external(at uint64) {
 		return
 	}
 	k.externals++
-	if k.inside() == 0 && (kind == crash || kind == cut || kind == partition) {
+	if k.internalWeight() == 0 && (kind == crash || kind == cut || kind == partition) {
 		k.idleFaults++
 	}
 	switch kind {
@@ -122,8 +122,8 @@ func (k *Walker) external(at uint64) {
 		k.split()
 	case reunite:
 		k.change(node.Heal, func(int, int) bool { return true })
-	case ask:
-		k.ask()
+	case clientCommand:
+		k.sendCommand()
 	}
 }
 
@@ -169,8 +169,8 @@ func (k *Walker) change(kind node.Kind, which func(from, to int) bool) {
 	}
 }
 
-// askable returns a command's weight, or 0 if none of its target nodes is up.
-func (k *Walker) askable(c *command) uint64 {
+// commandWeight returns a command's weight, or 0 if none of its target nodes is up.
+func (k *Walker) commandWeight(c *command) uint64 {
 	if len(k.up) == len(k.c.system.Nodes) || slices.ContainsFunc(c.nodes, k.isUp) {
 		return c.weight
 	}
@@ -179,39 +179,25 @@ func (k *Walker) askable(c *command) uint64 {
 
 func (k *Walker) isUp(i int) bool { return k.world.Status(i) == node.Up }
 
-// ask gives a random command to a random node that is up.
-func (k *Walker) ask() {
+// sendCommand sends a random command to a random node that is up.
+func (k *Walker) sendCommand() {
 	sum := uint64(0)
 	for i := range k.c.commands {
-		sum += k.askable(&k.c.commands[i])
+		sum += k.commandWeight(&k.c.commands[i])
 	}
 	at := k.random.Uint64N(sum)
 	i := 0
 	for ; ; i++ {
-		weight := k.askable(&k.c.commands[i])
+		weight := k.commandWeight(&k.c.commands[i])
 		if at < weight {
 			break
 		}
 		at -= weight
 	}
 	c := &k.c.commands[i]
-	up := 0
-	for _, n := range c.nodes {
-		if k.isUp(n) {
-			up++
-		}
-	}
-	nth := k.random.IntN(up)
-	for _, n := range c.nodes {
-		if !k.isUp(n) {
-			continue
-		}
-		if nth == 0 {
-			k.do(node.Action{Kind: node.Command, Type: c.Type, Node: n, Body: k.body(c)})
-			return
-		}
-		nth--
-	}
+	up := slices.DeleteFunc(slices.Clone(c.nodes), func(n int) bool { return !k.isUp(n) })
+	target := pick(k.random, up...)
+	k.do(node.Action{Kind: node.Command, Type: c.Type, Node: target, Body: k.body(c)})
 }
 
 var (

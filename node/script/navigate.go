@@ -14,7 +14,7 @@ import (
 	"molly/node/trace"
 )
 
-// Statements that look, search and travel.
+// This file has the statements that inspect, search and navigate the history.
 
 func (r *Runner) expect(_ context.Context, rest string) error {
 	p, err := predicate.Parse(rest, r.Session.System.Nodes)
@@ -57,7 +57,7 @@ func (r *Runner) until(ctx context.Context, rest string) error {
 	}
 	fmt.Fprintf(r.Out, "%s: after %d steps (%d executions)\n", rest, len(f.Steps), f.Executions)
 	for _, e := range r.Session.World.Events()[begin:] {
-		r.say(e)
+		r.print(e)
 	}
 	return nil
 }
