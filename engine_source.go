@@ -12,7 +12,7 @@ import (
 //
 //go:embed go.mod go.sum *.go protocols export/wire/schema.json dedalus/highlight/style.css
 //go:embed circuit/*.go circuit/*/*.go datalog/*.go datalog/*/*.go datalog/internal/*/*.go dedalus/*.go dedalus/*/*.go
-//go:embed hazard/internal/cdcl/*.go eval/internal/mutex/*.go verify/prove/internal/ic3/*.go
+//go:embed eval/internal/mutex/*.go verify/prove/internal/ic3/*.go
 //go:embed eval/*.go eval/*/*.go failure/*.go hazard/*.go hazard/*/*.go provenance/*.go
 //go:embed sweep/*.go verify/*.go verify/*/*.go verify/internal/*/*.go export/*/*.go viz/*.go viz/*/*.go viz/internal/*/*.go
 //go:embed explore/*.go explore/*/*.go node/*.go node/dedalus/*.go node/predicate/*.go node/trace/*.go

@@ -45,7 +45,8 @@ type Circuit struct {
 	ands   int
 	buf    []Lit
 
-	reduction *Reduction // nil if there is none
+	reduction *Reduction  // nil if there is none
+	relaxable map[Lit]Lit // by AND node: the child that a Relaxation ignores
 }
 
 // New returns a circuit that holds only the constant.
@@ -71,6 +72,8 @@ func (c *Circuit) Prefix(n int) *Circuit {
 	if r := c.reduction; r != nil && r.frozen && len(r.Images) <= n {
 		p.reduction = r
 	}
+	p.relaxable = maps.Clone(c.relaxable)
+	maps.DeleteFunc(p.relaxable, func(gate, _ Lit) bool { return gate.Node() >= n })
 	if n == c.Len() {
 		p.fault, p.byName = slices.Clip(c.fault), maps.Clone(c.byName)
 		p.table, p.ands = slices.Clone(c.table), c.ands

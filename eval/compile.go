@@ -61,6 +61,7 @@ type rule struct {
 	head       []expr // an aggregate column holds its variable
 	location   expr
 	aggregates bool
+	terminal   bool  // it sends messages on which no other message depends
 	positives  []int // body indices of the positive atoms
 	slots      int   // variables, and hidden columns of plans
 	plan       *plan
@@ -157,12 +158,30 @@ func (c *compiler) compile() {
 			r.plan = c.plan(r, -1, nil)
 		}
 	}
+	c.markTerminal()
 	c.readCrash = c.program.Crash != datalog.NoRelation
 	c.readOutage = c.program.Outage != datalog.NoRelation
 	c.observer = c.observers()
 	for i := range c.program.Stable {
 		r := c.rule(c.program.Rule(len(c.program.Rules) + i))
 		c.rules, c.holds = append(c.rules, r), append(c.holds, r)
+	}
+}
+
+// markTerminal finds the messages that end a protocol, such as votes for learners. Their delivery
+// affects no other node, so a safety proof can usually ignore it (circuit.Relaxation).
+func (c *compiler) markTerminal() {
+	var read []datalog.RelID
+	for _, r := range c.async {
+		for _, l := range r.Body {
+			if l.Kind != datalog.Comparison {
+				read = append(read, l.Atom.Relation)
+			}
+		}
+	}
+	causesMessages := c.program.Cone(read, nil)
+	for _, r := range c.async {
+		r.terminal = !causesMessages[r.Head.Relation]
 	}
 }
 

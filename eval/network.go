@@ -131,6 +131,9 @@ func (m *machine) send(r *rule, head []valueID) {
 	for _, a := range arrivals {
 		m.lits = append(m.lits[:lits], a.lit)
 		lit := m.circuit.And(m.lits...)
+		if r.terminal {
+			m.circuit.MarkRelaxable(lit, a.lit)
+		}
 		switch {
 		case lit == circuit.False:
 		case !r.aggregates:

@@ -117,3 +117,6 @@ func (s *Search) assuming(ctx context.Context, assumptions ...solver.Literal) (f
 
 // Fewest returns the proved lower bound on the number of faults in a solution.
 func (s *Search) Fewest() int { return s.fewest }
+
+// AssumeFewest states a lower bound on the number of faults that the caller has proved.
+func (s *Search) AssumeFewest(faults int) { s.fewest = max(s.fewest, faults) }

@@ -3,6 +3,7 @@ package verify
 import (
 	"context"
 	"errors"
+	"slices"
 
 	"molly/circuit"
 	"molly/eval/satsweep"
@@ -22,7 +23,8 @@ type sweeper struct {
 	spec    failure.Spec
 	nodes   []string
 	search  *hazard.Search // nil until the first query, when the circuit's reduction is available
-	swept   bool           // the evaluator has made a query
+	relaxed *circuit.Relaxation
+	swept   bool // the evaluator has made a query
 }
 
 // satSweep lets the evaluator ask which facts are constant. begun receives each space's sweeper.
@@ -45,8 +47,22 @@ func (w *sweeper) some(
 ) (failure.Scenario, bool, error) {
 	if w.search == nil {
 		w.search = hazard.NewSearch(w.circuit, w.spec, w.nodes, solver.CDCL)
+		w.relaxed = w.circuit.Relax()
 	}
 	w.search.Limit(budget)
+	upper := make([]circuit.Lit, len(lits))
+	for i, l := range lits {
+		upper[i] = w.relaxed.Upper(l)
+	}
+	sc, found, err := w.solve(ctx, upper)
+	if found && !slices.Equal(upper, lits) { // the scenario may satisfy only the relaxation
+		return w.solve(ctx, lits)
+	}
+	return sc, found, err
+}
+
+// solve is some without relaxation. It keeps a refutation as a lemma.
+func (w *sweeper) solve(ctx context.Context, lits []circuit.Lit) (failure.Scenario, bool, error) {
 	ask := w.search.Some
 	if w.swept { // the queries are hard enough to gain from being split
 		ask = w.search.SomeInTurn

@@ -8,6 +8,7 @@ import (
 	"molly/circuit"
 	"molly/failure"
 	"molly/hazard"
+	"molly/hazard/solver"
 )
 
 // witness finds a scenario in which l holds: the first by Compare if best is set. It tries inputs
@@ -23,8 +24,9 @@ func (s *search) witness(
 		quiet.EFF, quiet.Crashes, quiet.Restarts = 0, 0, 0
 		specs = slices.Insert(specs, 0, quiet)
 	}
-	for _, spec := range specs {
-		q := hazard.NewSearch(c, spec, s.options.Nodes, s.options.Solver).Within(s.ctx)
+	for fewest, spec := range specs {
+		q := hazard.NewSearch(c, spec, s.options.Nodes, s.options.incrementalSolver()).Within(s.ctx)
+		q.AssumeFewest(fewest)
 		q.Require(l)
 		solve := q.Any
 		if best {
@@ -64,4 +66,13 @@ func (s *search) simpleWitness(
 		}
 	}
 	return nil, false
+}
+
+// incrementalSolver returns the solver for a long series of related queries. CDCL replaces the
+// default there, because it keeps the consequences of assumptions between queries.
+func (o Options) incrementalSolver() solver.Backend {
+	if o.Solver == solver.Gini {
+		return solver.CDCL
+	}
+	return o.Solver
 }

@@ -1,6 +1,9 @@
 package cnf
 
 import (
+	"cmp"
+	"slices"
+
 	"molly/failure"
 	"molly/hazard/solver"
 )
@@ -64,7 +67,15 @@ func (q *Question) AtMostOf(m Measure, k int) (few solver.Literal, ok bool) {
 func (q *Question) unitsOf(m Measure, of *measured) (units []solver.Literal) {
 	f := &q.faults
 	if m == Inputs {
-		for _, v := range f.inputs[of.inputs:] {
+		// The inputs of a clause share a subtree, whose outputs mean that the clause is used.
+		added := slices.SortedFunc(slices.Values(f.inputs[of.inputs:]), func(a, b Variable) int {
+			return cmp.Or(cmp.Compare(a.D, b.D), a.Compare(b.Fault))
+		})
+		for i, v := range added {
+			if i > 0 && v.D != added[i-1].D {
+				of.counter.insert(units)
+				units = nil
+			}
 			units = append(units, v.Happens)
 		}
 		of.inputs = len(f.inputs)

@@ -3,7 +3,7 @@ package solver
 import (
 	"fmt"
 
-	"molly/hazard/internal/cdcl"
+	"molly/internal/base/cdcl"
 )
 
 // Backend names a SAT solver.

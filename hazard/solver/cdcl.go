@@ -3,7 +3,7 @@ package solver
 import (
 	"context"
 
-	"molly/hazard/internal/cdcl"
+	"molly/internal/base/cdcl"
 )
 
 // Limited is a solver whose work can be bounded deterministically. The [CDCL] backend is one.

@@ -3,7 +3,7 @@ package solver
 import (
 	"context"
 
-	"molly/hazard/internal/cdcl"
+	"molly/internal/base/cdcl"
 )
 
 // Prove solves DIMACS clauses over the variables 1 … variables. No clause may repeat a literal. If

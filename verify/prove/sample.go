@@ -78,6 +78,9 @@ func (s *system) horizon() int {
 	return longest + 10 + 3*(s.Spec.Delay+s.Spec.CopyDelay())
 }
 
+// maxWork limits the gate evaluations of one series of random executions.
+const maxWork = 1 << 27
+
 // simulate runs batches of random executions and calls visit after each round, until it returns
 // false. The first batch begins with the prefix.
 func (s *system) simulate(ctx context.Context, batches int, prefix ic3.Trace, visit func(*batch) bool) {
@@ -85,7 +88,6 @@ func (s *system) simulate(ctx context.Context, batches int, prefix ic3.Trace, vi
 		return
 	}
 	random, horizon := rand.New(rand.NewPCG(3, 3)), s.horizon()
-	const maxWork = 1 << 27 // gate evaluations
 	for style := range min(batches, 2+maxWork/(2*horizon*s.Circuit.Len())) {
 		b := &batch{Simulator: s.Simulate(), alive: ^uint64(0), random: random}
 		eff := 1 + random.IntN(horizon)
@@ -159,15 +161,32 @@ func (s *system) survey(ctx context.Context, prefix ic3.Trace, widening bool) (v
 	return v
 }
 
-// samples collects reachable states, for as long as new ones are frequent.
+// samples collects reachable states, for as long as new ones are frequent. Runs from the initial
+// state rarely get far in a protocol with many phases, so short runs then continue from rare samples.
 func (s *system) samples(ctx context.Context) *ic3.Samples {
+	const fromStart, limit, rounds = 1 << 13, 1 << 16, 6
 	set, batches := ic3.NewSamples(&s.System), 0
 	s.simulate(ctx, 256, nil, func(b *batch) bool {
 		if len(b.inputs) == 1 {
 			batches++
 		}
 		set.Add(b.State)
-		return batches < 4+set.Len()/32 && set.Len() < 1<<16 && !b.Holds(s.escaped)
+		return batches < 4+set.Len()/32 && set.Len() < fromStart && !b.Holds(s.escaped)
 	})
+	if set.Len() < fromStart {
+		return set
+	}
+	b := &batch{Simulator: s.Simulate(), random: rand.New(rand.NewPCG(5, 5))}
+	for style := 0; style < min(maxWork/(rounds*s.Circuit.Len()), set.Len()/32) && ctx.Err() == nil; style++ {
+		set.Scatter(b.State, b.random)
+		for range rounds {
+			b.inputs = [][]uint64{b.draw(s.inputs, style, style%8 == 7)}
+			if b.Evaluate(b.inputs[0]); b.Holds(s.escaped) || set.Len() >= limit {
+				return set
+			}
+			b.Advance()
+			set.Add(b.State)
+		}
+	}
 	return set
 }

@@ -100,14 +100,20 @@ func BenchmarkBaseline(b *testing.B) {
 		b.Fatal(err)
 	}
 	const hard = "cmd/molly/testdata/manifests/hard/"
-	for name, args := range map[string][]string{
-		"raft":     {hard + "raft.ded", "-t", "13", "-f", "12"},
-		"sweeping": {hard + "sweeping.ded", "-t", "13", "-f", "11"},
-		"ack":      ack,
+	for name, command := range map[string]string{
+		"small":       "verify commit/3pc",
+		"raft":        "verify " + hard + "raft.ded -t 13 -f 12",
+		"sweeping":    "verify " + hard + "sweeping.ded -t 13 -f 11",
+		"ack":         "verify " + strings.Join(ack, " "),
+		"raft-long":   "verify agreement/raft -t 20 -f 19 -D MaxTerm=3",
+		"raft-five":   "verify agreement/raft -t 14 -f 13 -D MaxTerm=3 -N a,b,c,d,e",
+		"paxos-five":  "verify agreement/multi-paxos -t 16 -f 15 -N a,b,c,d,e",
+		"prove-raft":  "prove agreement/raft",
+		"prove-paxos": "prove agreement/multi-paxos",
 	} {
 		b.Run(name, func(b *testing.B) {
-			cpu := medianCPU(b, append([]string{t.molly, "verify"}, args...),
-				append([]string{baseline, "verify"}, args...))
+			args := strings.Fields(command)
+			cpu := medianCPU(b, append([]string{t.molly}, args...), append([]string{baseline}, args...))
 			b.ReportMetric(cpu[1], "baseline-s")
 			b.ReportMetric(cpu[1]/cpu[0], "speedup")
 		})

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"molly/circuit"
+	hazard "molly/hazard/solver"
 )
 
 // InvalidError reports why an invariant does not prove a property.
@@ -20,15 +21,35 @@ func (s *System) Check(ctx context.Context, invariant []Cube, bad circuit.Lit) e
 			return &InvalidError{fmt.Sprintf("clause %d does not hold in the initial state", i+1)}
 		}
 	}
-	sat := newSolver(s)
-	sat.exclude(invariant...)
-	if found, err := sat.solve(ctx, sat.lit(bad)); err != nil {
+	// The search uses another solver, so an error in one of them cannot produce a false proof.
+	sat, encoded := hazard.New(hazard.Gini), make([]hazard.Literal, s.Circuit.Len())
+	var encode func(gates ...circuit.Lit) []hazard.Literal
+	encode = func(gates ...circuit.Lit) (list []hazard.Literal) {
+		for _, l := range gates {
+			if encoded[l.Node()] == 0 {
+				children, gate := encode(s.Circuit.Children(l)...), sat.NewVar()
+				for i, child := range children {
+					sat.Add(-gate, child)
+					children[i] = -child
+				}
+				if encoded[l.Node()] = gate; len(children) > 0 || l.Node() == 0 {
+					sat.Add(append(children, gate)...)
+				}
+			}
+			list = append(list, encoded[l.Node()]*(1-2*hazard.Literal(l&1)))
+		}
+		return list
+	}
+	for _, c := range invariant {
+		sat.Add(encode(s.outside(c)...)...)
+	}
+	if found, err := sat.Solve(ctx, encode(bad)...); err != nil {
 		return err
 	} else if found {
 		return &InvalidError{"the clauses do not imply the property"}
 	}
 	for i, c := range invariant {
-		if found, err := sat.solve(ctx, sat.enters(c)...); err != nil {
+		if found, err := sat.Solve(ctx, encode(s.enters(c)...)...); err != nil {
 			return err
 		} else if found {
 			return &InvalidError{fmt.Sprintf("clause %d is not preserved by every round", i+1)}

@@ -53,7 +53,7 @@ func (p *Prover) Invariant() []Cube { return slices.Clone(p.proved) }
 func (p *Prover) Reach(ctx context.Context, bad circuit.Lit) (Trace, error) {
 	for depth := 1; ; {
 		s := p.solver(depth)
-		found, err := s.solve(ctx, s.lit(bad))
+		found, err := s.solve(ctx, []circuit.Lit{bad}, nil)
 		if err != nil {
 			return nil, err
 		}
@@ -76,7 +76,7 @@ func (p *Prover) Reach(ctx context.Context, bad circuit.Lit) (Trace, error) {
 
 // recycleAfter is the number of queries after which a solver is replaced, which drops the gates
 // and clauses that current queries do not need.
-const recycleAfter = 300
+const recycleAfter = 3000
 
 func (p *Prover) solver(k int) *solver {
 	f := p.frames[k]
@@ -139,18 +139,18 @@ func (p *Prover) block(ctx context.Context, goal *obligation, depth int) (Trace,
 }
 
 func (p *Prover) predecessor(o *obligation, s *solver) *obligation {
-	roots := []circuit.Lit{p.Enabled}
-	for _, l := range o.cube {
-		roots = append(roots, p.next(l))
-	}
-	return &obligation{p.lifter.lift(s, roots), s.inputs(), o}
+	return &obligation{p.lifter.lift(s, p.enters(o.cube)), s.inputs(), o}
 }
 
 // excluded returns the last frame from k on in which a lemma subsumes the cube, or 0.
 func (p *Prover) excluded(c Cube, k int) int {
+	in := make([]bool, 2*len(p.Latches))
+	for _, l := range c {
+		in[l] = true
+	}
 	for level := len(p.frames) - 1; level >= k; level-- {
 		for _, lemma := range p.frames[level].cubes {
-			if lemma.subsumes(c) {
+			if !slices.ContainsFunc(lemma, func(l Literal) bool { return !in[l] }) {
 				return level
 			}
 		}
@@ -182,11 +182,10 @@ func (p *Prover) reached(c Cube, guided bool) int {
 // the result contains none.
 func (p *Prover) inductive(ctx context.Context, c Cube, k int, guided bool) (Cube, error) {
 	s, order := p.solver(k), p.byActivity(c)
-	assumptions := s.enters(order)
-	if found, err := s.solve(ctx, slices.Insert(assumptions, 0, s.temporary(s.outside(c)))...); found || err != nil {
+	if found, err := s.solve(ctx, s.enters(order), s.outside(c)); found || err != nil {
 		return nil, err
 	}
-	failed := s.sat.Why(nil)
+	failed := s.sat.Core()
 	core := slices.DeleteFunc(slices.Clone(c), func(l Literal) bool { return !slices.Contains(failed, s.lit(p.next(l))) })
 	for len(core) < len(c) {
 		state := p.reached(core, guided)
@@ -258,7 +257,7 @@ func (p *Prover) propagate(ctx context.Context) (bool, error) {
 		var kept []Cube
 		for _, c := range p.frames[k].cubes {
 			s := p.solver(k)
-			if found, err := s.solve(ctx, s.enters(c)...); err != nil {
+			if found, err := s.solve(ctx, s.enters(c), nil); err != nil {
 				return false, err
 			} else if found {
 				kept = append(kept, c)

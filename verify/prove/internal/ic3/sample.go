@@ -54,8 +54,11 @@ func (s *Samples) Add(state []uint64) {
 }
 
 // find returns a state in the cube, or -1.
-func (s *Samples) find(c Cube) int {
-	for at := range (s.count + 63) / 64 {
+func (s *Samples) find(c Cube) int { return s.findFrom(c, 0) }
+
+// findFrom is find for the states from a word of the columns on.
+func (s *Samples) findFrom(c Cube, word int) int {
+	for at, end := word, (s.count+63)/64; at < end; at++ {
 		match := ^uint64(0)
 		for _, l := range c {
 			if match &= s.columns[l>>1][at] ^ -uint64(l&1); match == 0 {
@@ -71,4 +74,20 @@ func (s *Samples) find(c Cube) int {
 
 func (s *Samples) holds(state int, l Literal) bool {
 	return s.columns[l>>1][state/64]>>(state%64)&1 != uint64(l&1)
+}
+
+// Scatter puts a sample into each lane of a simulator's state. It draws two latches and then a
+// state in which both are true, so rare combinations are chosen as often as common ones.
+func (s *Samples) Scatter(state []uint64, random *rand.Rand) {
+	clear(state)
+	for lane := range 64 {
+		sample := -1
+		for try := 0; sample < 0 && try < 32; try++ {
+			pair := Cube{Literal(2 * random.IntN(len(state))), Literal(2 * random.IntN(len(state)))}
+			sample = s.findFrom(pair, random.IntN((s.count+63)/64))
+		}
+		for i := 0; sample >= 0 && i < len(state); i++ {
+			state[i] |= s.columns[i][sample/64] >> (sample % 64) & 1 << lane
+		}
+	}
 }

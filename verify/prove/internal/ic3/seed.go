@@ -5,8 +5,6 @@ import (
 	"math/rand/v2"
 	"slices"
 
-	"github.com/go-air/gini/z"
-
 	"molly/circuit"
 )
 
@@ -25,11 +23,7 @@ func (p *Prover) Seed(ctx context.Context, root circuit.Lit) error {
 		s.exclude(p.proved...)
 		for first := range candidates {
 			for len(candidates[first]) > 0 {
-				var some []z.Lit
-				for _, second := range candidates[first] {
-					some = append(some, s.lit(p.next(second)))
-				}
-				found, err := s.solve(ctx, append(s.enters(Cube{Literal(first)}), s.temporary(some))...)
+				found, err := s.solve(ctx, s.enters(Cube{Literal(first)}), s.enters(candidates[first])[1:])
 				if err != nil {
 					p.proved = nil
 					return err

@@ -2,130 +2,105 @@ package ic3
 
 import (
 	"context"
-
-	"github.com/go-air/gini"
-	"github.com/go-air/gini/z"
+	"slices"
 
 	"molly/circuit"
+	"molly/internal/base/cdcl"
 )
 
-// solver is a SAT solver for one step. It encodes a gate when a query first needs it.
-//
-// Its clauses must stay satisfiable without assumptions, because gini does not remember that
-// they are not. They are: the initial state is in no excluded cube.
+// solver is a SAT solver for one step. It encodes a gate when a query first needs it, and restricts
+// each query to the latches and the gates that the query depends on. The other gates are functions
+// of those, so a model of the restricted query extends to them.
 type solver struct {
 	*System
-	sat     *gini.Gini
-	encoded []z.Lit // by circuit node; z.LitNull until needed
-	spare   []z.Lit // unused activation literals
-	active  z.Lit   // of the temporary clause
+	sat     *cdcl.Solver
+	encoded []cdcl.Literal // by circuit node; 0 until needed
+	visited []int          // by circuit node: the last query whose domain has it
+	domain  []cdcl.Literal // the latches, then the other variables of the current query
+	assumed []cdcl.Literal
+	active  cdcl.Literal // activates the temporary clause of the last query; or 0
 	queries int
 }
 
 func newSolver(system *System) *solver {
-	s := &solver{System: system, sat: gini.New(), encoded: make([]z.Lit, system.Circuit.Len())}
-	s.encoded[0] = s.sat.Lit()
-	s.add(s.encoded[0])
+	nodes := system.Circuit.Len()
+	s := &solver{System: system, sat: cdcl.New(), encoded: make([]cdcl.Literal, nodes), visited: make([]int, nodes)}
+	s.sat.Add(s.lit(circuit.True))
+	for _, l := range s.Latches {
+		s.domain = append(s.domain, s.lit(l.Lit))
+		s.visited[l.Lit.Node()] = 1<<31 - 1
+	}
 	return s
 }
 
-func (s *solver) add(clause ...z.Lit) {
-	for _, l := range clause {
-		s.sat.Add(l)
-	}
-	s.sat.Add(z.LitNull)
-}
-
 // lit returns the solver's literal for a gate, after adding its Tseitin clauses.
-func (s *solver) lit(l circuit.Lit) z.Lit {
-	if s.encoded[l.Node()] == z.LitNull {
-		var clause []z.Lit
+func (s *solver) lit(l circuit.Lit) cdcl.Literal {
+	if s.encoded[l.Node()] == 0 {
+		var clause []cdcl.Literal
 		for _, child := range s.Circuit.Children(l) {
-			clause = append(clause, s.lit(child).Not())
+			clause = append(clause, -s.lit(child))
 		}
-		gate := s.sat.Lit()
+		gate := s.sat.NewVar()
 		for _, child := range clause {
-			s.add(gate.Not(), child.Not())
+			s.sat.Add(-gate, -child)
 		}
 		if len(clause) > 0 {
-			s.add(append(clause, gate)...)
+			s.sat.Add(append(clause, gate)...)
 		}
 		s.encoded[l.Node()] = gate
 	}
-	return s.encoded[l.Node()] ^ z.Lit(l&1)
+	return s.encoded[l.Node()] * (1 - 2*cdcl.Literal(l&1))
 }
 
-// outside returns the clause that the current state is not in the cube.
-func (s *solver) outside(c Cube) []z.Lit {
-	clause := make([]z.Lit, len(c), len(c)+1)
-	for i, l := range c {
-		clause[i] = s.lit(s.now(l)).Not()
+// visit adds the cone of an encoded gate to the domain.
+func (s *solver) visit(l circuit.Lit) {
+	s.visited[l.Node()] = s.queries
+	s.domain = append(s.domain, s.encoded[l.Node()])
+	for _, child := range s.Circuit.Children(l) {
+		if s.visited[child.Node()] < s.queries {
+			s.visit(child)
+		}
 	}
-	return clause
+}
+
+// need returns the solver's literals for gates, and adds their cones to the domain.
+func (s *solver) need(list []cdcl.Literal, gates []circuit.Lit) []cdcl.Literal {
+	for _, l := range gates {
+		if list = append(list, s.lit(l)); s.visited[l.Node()] < s.queries {
+			s.visit(l)
+		}
+	}
+	return list
 }
 
 func (s *solver) exclude(cubes ...Cube) {
 	for _, c := range cubes {
-		s.add(s.outside(c)...)
+		s.sat.Add(s.need(s.assumed[:0], s.outside(c))...)
 	}
 }
 
-// enters returns the assumptions that the next state is in the cube.
-func (s *solver) enters(c Cube) []z.Lit {
-	assumptions := append(make([]z.Lit, 0, len(c)+2), s.lit(s.Enabled))
-	for _, l := range c {
-		assumptions = append(assumptions, s.lit(s.next(l)))
-	}
-	return assumptions
-}
-
-// temporary replaces the temporary clause and returns the assumption that activates it.
-func (s *solver) temporary(clause []z.Lit) z.Lit {
-	if s.active != z.LitNull {
-		s.add(s.active.Not())
-	}
-	// gini scans all clauses if a query follows a new variable, so they are made in batches.
-	if len(s.spare) == 0 {
-		for range 32 {
-			s.spare = append(s.spare, s.sat.Lit())
-		}
-	}
-	s.active, s.spare = s.spare[0], s.spare[1:]
-	s.add(append(clause, s.active.Not())...)
-	return s.active
-}
-
-// interruptible is the number of variables above which a query can be cancelled while it runs.
-// Smaller queries cost less than the goroutine that this takes.
-const interruptible = 5000
-
-// solve reports whether the assumptions are satisfiable.
-func (s *solver) solve(ctx context.Context, assumptions ...z.Lit) (bool, error) {
-	if ctx.Err() != nil {
-		return false, context.Cause(ctx)
-	}
+// solve reports whether all gates of all can be true, together with one of some if there are any.
+func (s *solver) solve(ctx context.Context, all, some []circuit.Lit) (bool, error) {
 	s.queries++
-	s.add(s.encoded[0]) // discards the last conflict, which gini would otherwise analyze
-	s.sat.Assume(assumptions...)
-	if s.sat.MaxVar() < interruptible {
-		return s.sat.Solve() == 1, nil
+	s.domain, s.assumed = s.domain[:len(s.Latches)], s.assumed[:0]
+	if s.active != 0 {
+		s.sat.Add(-s.active)
+		s.active = 0
 	}
-	for running := s.sat.GoSolve(); ; {
-		answer, paused := running.Pause()
-		if !paused {
-			return answer == 1, nil
-		}
-		if running.Unpause(); ctx.Err() != nil {
-			running.Stop()
-			return false, context.Cause(ctx)
-		}
+	if len(some) > 0 {
+		s.active = s.sat.NewVar()
+		s.sat.Add(s.need([]cdcl.Literal{-s.active}, slices.Compact(slices.Sorted(slices.Values(some))))...)
+		s.domain, s.assumed = append(s.domain, s.active), append(s.assumed, s.active)
 	}
+	s.assumed = s.need(s.assumed, all)
+	s.sat.Restrict(s.domain)
+	return s.sat.Solve(ctx, cdcl.Unlimited, s.assumed...)
 }
 
 // holds returns the value of a literal in the last model. Variables outside it are false.
 func (s *solver) holds(l circuit.Lit) bool {
 	gate := s.encoded[l.Node()]
-	return (gate != z.LitNull && s.sat.Value(gate)) != l.Negated()
+	return (gate != 0 && s.sat.Holds(gate)) != l.Negated()
 }
 
 // inputs returns the true inputs of the last model.

@@ -71,6 +71,24 @@ type Trace [][]int
 func (s *System) now(l Literal) circuit.Lit  { return s.Latches[l>>1].Lit ^ circuit.Lit(l&1) }
 func (s *System) next(l Literal) circuit.Lit { return s.Latches[l>>1].Next ^ circuit.Lit(l&1) }
 
+// outside returns literals of which one holds unless the current state is in the cube.
+func (s *System) outside(c Cube) []circuit.Lit {
+	clause := make([]circuit.Lit, len(c))
+	for i, l := range c {
+		clause[i] = s.now(l).Not()
+	}
+	return clause
+}
+
+// enters returns literals that all hold if the next state is in the cube.
+func (s *System) enters(c Cube) []circuit.Lit {
+	all := append(make([]circuit.Lit, 0, len(c)+1), s.Enabled)
+	for _, l := range c {
+		all = append(all, s.next(l))
+	}
+	return all
+}
+
 // influence marks the circuit nodes on which root or Enabled depends in any number of steps.
 func (s *System) influence(root circuit.Lit) []bool {
 	next := map[int]circuit.Lit{}

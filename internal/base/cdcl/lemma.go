@@ -25,7 +25,26 @@ func (s *Solver) Derive(ctx context.Context, budget int64, lemma, focus []Litera
 	if sat || err != nil || s.refuted || s.conflicts == conflicts { // propagation suffices
 		return err
 	}
-	// The next assumption is false. Collect the assumptions and clauses that imply this.
+	if lits := s.refutation(); len(lits) > 1 { // watching the two latest literals keeps the trail valid
+		s.store(lits, 1, s.proof.derive(lits))
+	}
+	return nil
+}
+
+// Core returns the assumptions that made the last query unsatisfiable.
+func (s *Solver) Core() (core []Literal) {
+	if s.refuted {
+		return nil
+	}
+	for _, l := range s.refutation() {
+		core = append(core, Literal(l>>1)*(2*Literal(l&1)-1))
+	}
+	return core
+}
+
+// refutation returns the clause that the next assumption, which is false, contradicts the
+// assumptions that imply this. The negation of that assumption comes first.
+func (s *Solver) refutation() []lit {
 	lits := []lit{s.assumed[len(s.levels)] ^ 1}
 	s.mark(lits[0]>>1, implied)
 	for i := 0; i < len(s.marked); i++ {
@@ -44,10 +63,7 @@ func (s *Solver) Derive(ctx context.Context, budget int64, lemma, focus []Litera
 		}
 	}
 	s.unmark()
-	if len(lits) > 1 { // watching the two latest literals keeps the trail valid
-		s.store(lits, 1, s.proof.derive(lits))
-	}
-	return nil
+	return lits
 }
 
 // choose returns the next decision variable, or 0 if all are assigned.

@@ -39,6 +39,7 @@ type Solver struct {
 
 	analysis
 	schedule
+	domain
 	assumed []lit
 	focus   []Literal // variables to prefer at the next decision
 	refuted bool      // the clauses are unsatisfiable without assumptions
@@ -59,6 +60,7 @@ func New() *Solver {
 
 // NewVar returns a new variable.
 func (s *Solver) NewVar() Literal {
+	s.unrestrict()
 	v := len(s.vars)
 	s.vars = append(room(s.vars, 1), variable{})
 	s.value = append(room(s.value, 2), 0, 0)
@@ -81,6 +83,7 @@ func room[T any](list []T, n int) []T {
 
 // Add adds a clause in which no literal occurs twice. It invalidates the model.
 func (s *Solver) Add(literals ...Literal) {
+	s.unrestrict()
 	s.backtrack(0)
 	open := s.learned[:0]
 	for _, l := range literals {
@@ -102,8 +105,9 @@ func (s *Solver) Add(literals ...Literal) {
 	}
 }
 
-// Holds returns the value of a literal in the model that the last Solve found.
-func (s *Solver) Holds(l Literal) bool { return s.value[internal(l)] > 0 }
+// Holds returns the value of a literal in the model that the last Solve found. Both literals of
+// a variable outside the restriction are false.
+func (s *Solver) Holds(l Literal) bool { return s.value[internal(l)^1] < 0 }
 
 // Work counts the literals propagated and the clauses visited so far. It is roughly proportional
 // to CPU time.

@@ -61,11 +61,9 @@ func (s *Solver) Solve(ctx context.Context, budget int64, assumptions ...Literal
 			if s.work-start > budget {
 				return false, ErrBudget
 			}
-		case s.conflicts >= s.nextReduce:
+		case s.conflicts >= s.nextReduce && !s.restricted:
 			s.backtrack(0)
 			s.reduce()
-			s.reductions++
-			s.nextReduce = s.conflicts + firstReduce + reduceStep*s.reductions
 		case level < len(s.assumed):
 			if s.value[s.assumed[level]] < 0 {
 				return false, nil

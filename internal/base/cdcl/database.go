@@ -117,6 +117,8 @@ func (s *Solver) reduce() {
 		s.arena[c+glueWord] = deleted
 	}
 	s.compact()
+	s.reductions++
+	s.nextReduce = s.conflicts + firstReduce + reduceStep*s.reductions
 }
 
 // compact drops deleted and satisfied clauses and false literals, and rebuilds the watches.
