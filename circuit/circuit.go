@@ -104,7 +104,7 @@ func (c *Circuit) enter(node uint32) {
 	c.table[i] = node
 }
 
-// Bytes is about how much memory the circuit takes.
+// Bytes estimates the circuit's memory use.
 func (c *Circuit) Bytes() int64 {
 	const variable = 150 // a fault, by number and by name
 	return 4*int64(len(c.start)+len(c.lits)+len(c.varOf)+len(c.table)) + variable*int64(len(c.fault))

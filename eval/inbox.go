@@ -86,7 +86,7 @@ func (s *Stepper) enterFaults(observers []string, faults []failure.Fault) {
 }
 
 // give adds the program's facts for a time at the selected locations, and the inputs among faults.
-func (s *Stepper) give(time int, faults []failure.Fault, here func(place valueID) bool) {
+func (s *Stepper) give(time int, faults []failure.Fault, here func(location valueID) bool) {
 	m := s.machine
 	for _, g := range m.given[time] {
 		if here(g.tuple[0]) {

@@ -24,22 +24,22 @@ func (e *RemoteRuleError) Error() string {
 }
 
 // ruleLocation returns a rule's location term and whether the rule is local to it.
-func ruleLocation(r *datalog.Rule) (place datalog.Term, local bool) {
+func ruleLocation(r *datalog.Rule) (location datalog.Term, local bool) {
 	if r.Location != nil {
-		place = *r.Location
-	} else if place = r.Head.Args[0].Term; place.Kind != datalog.Constant {
-		return place, false
+		location = *r.Location
+	} else if location = r.Head.Args[0].Term; location.Kind != datalog.Constant {
+		return location, false
 	}
 	same := func(t datalog.Term) bool {
-		return t.Kind == place.Kind && t.Var == place.Var && t.Value == place.Value &&
+		return t.Kind == location.Kind && t.Var == location.Var && t.Value == location.Value &&
 			(t.Kind == datalog.Variable || t.Kind == datalog.Constant)
 	}
 	for _, l := range r.Body {
 		if l.Kind != datalog.Comparison && !same(l.Atom.Args[0]) {
-			return place, false
+			return location, false
 		}
 	}
-	return place, r.Timing == datalog.Asynchronous || same(r.Head.Args[0].Term)
+	return location, r.Timing == datalog.Asynchronous || same(r.Head.Args[0].Term)
 }
 
 // clock maps unbounded time to a fixed number of table rows. Rules read only a few absolute times,

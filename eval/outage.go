@@ -46,9 +46,9 @@ func (c *compiler) outageInfo(r *rule) outageInfo {
 	a := &r.Body[r.positives[res.premise]].Atom
 	res.asks = a.At > 0 || a.Relation == c.program.Crash || a.Relation == c.program.Outage ||
 		slices.Contains(c.program.Stable, a.Relation)
-	place := a.Args[0]
-	res.stays = place.Kind == head.Kind && (place.Kind == datalog.Variable && place.Var == head.Var ||
-		place.Kind == datalog.Constant && place.Value == head.Value)
+	location := a.Args[0]
+	res.stays = location.Kind == head.Kind && (location.Kind == datalog.Variable && location.Var == head.Var ||
+		location.Kind == datalog.Constant && location.Value == head.Value)
 	return res
 }
 
@@ -69,19 +69,19 @@ func (m *machine) updateDown() {
 }
 
 // at looks up a location in down. A location that is not a node is never down.
-func (m *machine) at(down []circuit.Lit, place valueID) circuit.Lit {
-	if node, isNode := m.nodeOf[place]; isNode {
+func (m *machine) at(down []circuit.Lit, location valueID) circuit.Lit {
+	if node, isNode := m.nodeOf[location]; isNode {
 		return down[node]
 	}
 	return circuit.False
 }
 
 // isUp returns the condition that a location is up now.
-func (m *machine) isUp(place valueID) circuit.Lit {
+func (m *machine) isUp(location valueID) circuit.Lit {
 	if !m.outages {
 		return circuit.True
 	}
-	return m.at(m.downNow, place).Not()
+	return m.at(m.downNow, location).Not()
 }
 
 // located returns the location of the current binding, defaulting to the head's.
@@ -99,8 +99,8 @@ func (m *machine) requireUp(r *rule, head valueID) bool {
 	if res.observer {
 		return true
 	}
-	place := m.located(r, head)
-	if (res.asks || res.premise < 0) && !m.require(m.at(m.downNow, place).Not()) {
+	location := m.located(r, head)
+	if (res.asks || res.premise < 0) && !m.require(m.at(m.downNow, location).Not()) {
 		return false
 	}
 	switch {

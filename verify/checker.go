@@ -155,12 +155,12 @@ func (j *checker) query(space *eval.Space) *violationQuery {
 		}
 		return circuit.False
 	}
-	var owed []circuit.Lit
+	var preconditions []circuit.Lit
 	switch {
 	case j.program.JudgesPersistence():
 		for _, v := range j.expected {
 			q.add(v, literal(v).Not())
-			owed = append(owed, circuit.True)
+			preconditions = append(preconditions, circuit.True)
 		}
 	case j.program.HasInvariant():
 		for _, f := range byTuple(&space.Lineage, space.At(j.program.Pre, j.eot)) {
@@ -169,10 +169,10 @@ func (j *checker) query(space *eval.Space) *violationQuery {
 				continue
 			}
 			q.add(v, c.And(space.Lit(f), literal(v).Not()))
-			owed = append(owed, space.Lit(f))
+			preconditions = append(preconditions, space.Lit(f))
 		}
 	}
-	q.pre = func() circuit.Lit { return c.Or(owed...) }
+	q.pre = func() circuit.Lit { return c.Or(preconditions...) }
 	if never := j.program.Never; never != datalog.NoRelation {
 		for t := 1; t <= j.eot; t++ {
 			for _, f := range byTuple(&space.Lineage, space.At(never, t)) {

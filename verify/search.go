@@ -201,8 +201,8 @@ func (s *search) emit(e Event) {
 }
 
 // found adds a counterexample that represents an orbit of the given size.
-func (s *search) found(j Judged, alike int) {
-	f := Finding{j.dropRun(), alike}
+func (s *search) found(j Judged, orbitSize int) {
+	f := Finding{j.dropRun(), orbitSize}
 	s.verdict.Findings = append(s.verdict.Findings, f)
 	s.emit(Event{Kind: Confirmed, Scenario: f.Scenario, Violated: true, Finding: f})
 }

@@ -69,13 +69,13 @@ func (s *search) askTies(q *hazard.Search, free Judged) error {
 	for {
 		var level []Finding
 		err := q.Ties(s.ctx, func(sc failure.Scenario) error {
-			alike := s.orbit(sc)
-			for _, other := range alike {
+			orbit := s.orbit(sc)
+			for _, other := range orbit {
 				q.Exclude(other)
 			}
-			j, err := s.confirm(alike[0], free)
+			j, err := s.confirm(orbit[0], free)
 			if err == nil {
-				level = append(level, Finding{j.dropRun(), len(alike)})
+				level = append(level, Finding{j.dropRun(), len(orbit)})
 			}
 			return err
 		})

@@ -83,11 +83,11 @@ func (s *search) nonVacuousUnderFaults() (bool, error) {
 	if !spec.AllowsFaults(len(s.options.Nodes)) && !spec.Inputs.HasOptional() {
 		return false, nil
 	}
-	owes := s.query.pre()
+	nonVacuous := s.query.pre()
 	// The circuit's variables are much cheaper to list than all admissible faults.
 	for node, tries := c.Len()-1, 3; node > 0 && tries > 0; node-- {
 		if f, ok := c.Fault(circuit.Lit(2 * node)); ok && (failure.Scenario{f}).Admissible(spec, s.options.Nodes) == nil {
-			if tries--; c.Evaluate(failure.Scenario{f}).Holds(owes) {
+			if tries--; c.Evaluate(failure.Scenario{f}).Holds(nonVacuous) {
 				return true, nil
 			}
 		}
@@ -97,8 +97,8 @@ func (s *search) nonVacuousUnderFaults() (bool, error) {
 	for i, f := range faults {
 		some[i] = c.Var(f)
 	}
-	q := s.ask(owes)
+	q := s.ask(nonVacuous)
 	q.Require(c.Or(some...))
-	_, owed, err := q.Any(s.ctx)
-	return owed, err
+	_, found, err := q.Any(s.ctx)
+	return found, err
 }

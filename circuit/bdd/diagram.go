@@ -38,7 +38,7 @@ type node struct {
 	low, high edge
 }
 
-// conjunction remembers one result of and. The cache forgets: a place holds the last
+// conjunction remembers one result of and. The cache forgets: a slot holds the last
 // result that belongs there.
 type conjunction struct{ f, g, result edge }
 
@@ -116,18 +116,18 @@ func (d *diagram) grow() {
 		}
 		d.table[i] = uint32(k)
 	}
-	if len(d.cache) < mostCached {
+	if len(d.cache) < maxCached {
 		old := d.cache
 		d.cache = make([]conjunction, 2*len(old))
 		for _, c := range old {
-			if c.f != c.g { // not a free place
-				*d.place(c.f, c.g) = c
+			if c.f != c.g { // not a free slot
+				*d.slot(c.f, c.g) = c
 			}
 		}
 	}
 }
 
-const mostCached = 1 << 22
+const maxCached = 1 << 22
 
 func (n node) hash() uint32 { return mix(uint64(n.level)<<32^uint64(n.low), uint64(n.high)) }
 
@@ -136,7 +136,7 @@ func mix(a, b uint64) uint32 {
 	return uint32(h>>32 ^ h>>15)
 }
 
-func (d *diagram) place(f, g edge) *conjunction {
+func (d *diagram) slot(f, g edge) *conjunction {
 	return &d.cache[mix(uint64(f), uint64(g))&uint32(len(d.cache)-1)]
 }
 
@@ -152,7 +152,7 @@ func (d *diagram) and(f, g edge) edge {
 	case f > g:
 		f, g = g, f
 	}
-	if c := d.place(f, g); c.f == f && c.g == g {
+	if c := d.slot(f, g); c.f == f && c.g == g {
 		return c.result
 	}
 	if d.ended() {
@@ -169,7 +169,7 @@ func (d *diagram) and(f, g edge) edge {
 	}
 	result := d.branch(level, d.and(f0, g0), d.and(f1, g1))
 	if !d.full && d.err == nil {
-		*d.place(f, g) = conjunction{f, g, result}
+		*d.slot(f, g) = conjunction{f, g, result}
 	}
 	return result
 }

@@ -36,13 +36,13 @@ func (n *Expr) Parse(lex *lexer.PeekingLexer) error {
 }
 
 func parseSum(lex *lexer.PeekingLexer) (*Expr, error) {
-	return parseRow(lex, "+", "-", "", func(lex *lexer.PeekingLexer) (*Expr, error) {
-		return parseRow(lex, "*", "/", "%", parseFactor)
+	return parseChain(lex, "+", "-", "", func(lex *lexer.PeekingLexer) (*Expr, error) {
+		return parseChain(lex, "*", "/", "%", parseFactor)
 	})
 }
 
-// parseRow parses operands with operators of one precedence between them.
-func parseRow(lex *lexer.PeekingLexer, op1, op2, op3 string, operand func(*lexer.PeekingLexer) (*Expr, error)) (*Expr, error) {
+// parseChain parses operands with operators of one precedence between them.
+func parseChain(lex *lexer.PeekingLexer, op1, op2, op3 string, operand func(*lexer.PeekingLexer) (*Expr, error)) (*Expr, error) {
 	left, err := operand(lex)
 	for err == nil {
 		t := lex.Peek()

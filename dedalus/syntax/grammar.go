@@ -30,7 +30,8 @@ type Tree struct {
 	LastLimit *Token `parser:"      ( 'up' 'to' @( Int | Ident ) 'times' )? )? )"`
 }
 
-// Name is a name in a list. (Of a slice of tokens, participle keeps the last one only.)
+// Name is a name in a list. It wraps the token because participle would keep only the last
+// element of a slice of tokens.
 type Name struct {
 	Name Token `parser:"@Ident"`
 }

@@ -152,7 +152,7 @@ func (c *Clause) stopped(err error) *Problem {
 		}
 	}
 	s := stuck{before: c.Tokens[:stop], after: c.Tokens[stop:], end: c.End}
-	p := s.place()
+	p := s.locate()
 	expected, hint := s.sugar()
 	p.Message = fmt.Sprintf("expected %s, found %s", cmp.Or(expected, s.expected()), s.found())
 	if p.Hint = hint; hint == "" {

@@ -19,8 +19,8 @@ func (s stuck) token() Token {
 	return s.end
 }
 
-// place returns a problem located at the error, with no message yet.
-func (s stuck) place() *Problem {
+// locate returns a problem located at the error, with no message yet.
+func (s stuck) locate() *Problem {
 	t := s.token()
 	if t.EOF() && len(s.before) > 0 {
 		return behind(s.before[len(s.before)-1])

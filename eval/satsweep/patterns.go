@@ -23,7 +23,7 @@ type patterns struct {
 const (
 	drawnLanes   = 4 // times circuit.LaneCount scenarios
 	learnedLanes = 8 // at most
-	alike        = 8 // scenarios kept per solver model
+	neighbors    = 8 // scenarios kept per solver model
 	fewScenarios = 1024
 )
 
@@ -75,7 +75,7 @@ func (p *patterns) learn(sc failure.Scenario) *circuit.Lanes {
 	}
 	lanes := circuit.NewLanes(list)
 	p.circuit.Simulate(lanes)
-	p.models = append(p.models, list[:alike]...)
+	p.models = append(p.models, list[:neighbors]...)
 	if len(p.models) == circuit.LaneCount {
 		l := circuit.NewLanes(p.models)
 		p.circuit.Simulate(l)

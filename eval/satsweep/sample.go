@@ -88,7 +88,7 @@ func (s *sampler) messages(faults []failure.Fault) []failure.Fault {
 		s.same = 1 + s.IntN(1+s.spec.Delay+s.spec.CopyDelay())
 	}
 	switch s.IntN(4) {
-	case 0: // none but the crashes
+	case 0: // no message faults
 	case 1: // evenly, densely or sparsely
 		density := [...]float64{0.02, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 0.95}[s.IntN(8)]
 		faults = s.losses(faults, 1, s.spec.EFF, func(string, string) bool { return s.Float64() < density })
@@ -145,7 +145,7 @@ func (s *sampler) suffer(faults []failure.Fault, from, to string, time int) []fa
 	i := s.IntN(len(fates))
 	faults = append(faults, fates[i])
 	if i < len(late) && len(twice) > 0 && s.IntN(2) == 0 {
-		faults = append(faults, twice[s.IntN(len(twice))]) // none of what is lost
+		faults = append(faults, twice[s.IntN(len(twice))]) // NewScenario drops the duplicate of a lost message
 	}
 	return faults
 }

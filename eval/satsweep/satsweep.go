@@ -58,7 +58,7 @@ func (s *Sweeper) Complete() bool { return s.complete }
 func (s *Sweeper) Simulate() { s.simulate() }
 
 // Candidate returns l or its complement, whichever is false in all scenarios that were
-// drawn. It reports false where neither is.
+// drawn. It reports false if neither is.
 func (s *Sweeper) Candidate(l circuit.Lit) (zero circuit.Lit, ok bool) {
 	switch {
 	case never(s.drawn, l):

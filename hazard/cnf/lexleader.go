@@ -133,7 +133,7 @@ func (q *Question) lexLeader(list []pair, of func(failure.Fault) solver.Literal,
 		if first == 0 || second == 0 {
 			return
 		}
-		next := q.NewVar() // true where the pairs so far are equal
+		next := q.NewVar() // true if the pairs so far are equal
 		for _, clause := range [][]solver.Literal{{first, -second}, {first, next}, {-second, next}} {
 			if equal != 0 {
 				clause = append([]solver.Literal{-equal}, clause...)

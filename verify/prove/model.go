@@ -16,7 +16,8 @@ import (
 // maxRefinements limits the rounds that build evaluates. A timer needs one for each value.
 const maxRefinements = 2 * maxTime
 
-// model holds what the successive transition systems of one program have in common.
+// model holds the analysis of a program and the current domains of its timers and counters. Each
+// widening of a domain builds a new transition system from it.
 type model struct {
 	Options
 	program    *datalog.Program

@@ -42,7 +42,7 @@ type Options struct {
 	// the verdict is Unknown.
 	SearchEOT, SearchEFF int
 
-	relativeTimes  bool // see deadlines
+	relativeTimes  bool // store times relative to now; see deadlines
 	skipSimulation bool // lets tests leave everything to IC3
 }
 

@@ -118,7 +118,8 @@ func (s *system) simulate(ctx context.Context, batches int, prefix ic3.Trace, vi
 	}
 }
 
-// survey is what random executions show about a system.
+// survey holds the results of random simulation: traces that leave the assumed domains (escape),
+// derive never (unsafe) or recover late (slowest).
 type survey struct {
 	escape    ic3.Trace
 	escapes   []escape

@@ -19,10 +19,11 @@ type search struct {
 	*model
 	result    *Result
 	slowest   ic3.Trace // violates the invariant result.Recovery-1 rounds after EFF
-	transient int       // as in survey
+	transient int       // the largest survey.transient so far
 }
 
-// window is the number of recovery times that one prover can try.
+// window is the number of successive recovery times that one IC3 prover can try. Each needs a latch,
+// and the circuit cannot grow once the prover exists.
 const window = 4
 
 func (h *search) run(ctx context.Context) error {
