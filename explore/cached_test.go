@@ -136,7 +136,7 @@ func (o observer) Check(w *node.World, e *node.Event) *node.Violation {
 	return nil
 }
 
-func randomSpace(r *rand.Rand, checker string) *Space {
+func randomSpace(r *rand.Rand, checker string, adapt func(*node.System)) *Space {
 	y, salt := newToy(r, true), r.Uint64()
 	if r.IntN(2) == 0 {
 		y.double(r)
@@ -168,7 +168,9 @@ func randomSpace(r *rand.Rand, checker string) *Space {
 		System: s, Externals: externals[:min(2, len(externals))], Ordered: r.IntN(4) == 0,
 		Fires: []Fires{{Node: -1, Most: r.IntN(3)}}, Drops: r.IntN(4) / 3, Duplicates: r.IntN(8) / 3,
 	}
+	adapt(s)
 	w, _ := node.Begin(s)
+	defer w.Close()
 	for range r.IntN(3) { // a prefix
 		if items := w.Enabled(nil); len(items) > 0 {
 			it := items[r.IntN(len(items))]
@@ -191,11 +193,12 @@ func TestCachedSearch(t *testing.T) {
 		t.Run(checker, func(t *testing.T) {
 			violated, merged, uncached, processes, n := 0, 0, 0, 0, *systems/2
 			for seed := range uint64(n) {
-				space, stop := randomSpace(rand.New(rand.NewPCG(seed, 39)), checker), func() {}
-				if seed%10 == 9 {
-					stop, processes = asProcesses(t, space.System), processes+1
-					space.Prefix = nil // its IDs depend on the nodes
-				}
+				stop := func() {}
+				space := randomSpace(rand.New(rand.NewPCG(seed, 39)), checker, func(s *node.System) {
+					if seed%10 == 9 {
+						stop, processes = asProcesses(t, s), processes+1
+					}
+				})
 				x, err := newWalk(space)
 				if err != nil {
 					t.Fatal(err)
