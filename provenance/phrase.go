@@ -16,7 +16,7 @@ func (t *textWriter) claim(ids family) string {
 	tuple := t.tuple(ids)
 	switch {
 	case t.purpose(n) != "":
-		return tuple + " " + t.helperClaim(n)
+		return tuple + " " + helperClaim(t.graph.Program, n.Fact, n.Kind)
 	case n.Kind == Holds:
 		return tuple + " holds"
 	case isPattern(n.Args):
@@ -273,7 +273,7 @@ func (t *textWriter) noRule(ids family) string {
 func (t *textWriter) tuple(ids family) string {
 	n := t.graph.Node(ids[0])
 	if t.purpose(n) != "" {
-		return t.helperTuple(ids)
+		return helperSubject(t.graph.Program, n.Fact) + "@" + t.times(ids)
 	}
 	if n.Relation == t.graph.Program.Outage {
 		return t.graph.Program.FormatFact(n.Fact)

@@ -49,12 +49,12 @@ var helperClaims = map[datalog.Purpose][2]string{
 	datalog.OffsetHelper:     {"is ahead", "is not ahead by that much"},
 }
 
-// helperClaim is the predicate for a tuple of a helper relation.
-func (t *textWriter) helperClaim(n *Node) string {
-	if claim := helperClaims[t.purpose(n)][n.Kind]; claim != "" {
+// helperClaim returns the predicate for a tuple of a helper relation. kind is Holds or Missing.
+func helperClaim(p *datalog.Program, f datalog.Fact, kind Kind) string {
+	if claim := helperClaims[p.Relations[f.Relation].Purpose][kind]; claim != "" {
 		return claim
 	}
-	return "is " + n.Args[len(n.Args)-1].String()
+	return "is " + f.Args[len(f.Args)-1].String()
 }
 
 // countText formats the count that a helper relation serves, with the values of one of its tuples.
@@ -108,21 +108,53 @@ func (t *textWriter) purpose(n *Node) datalog.Purpose {
 	return t.graph.Program.Relations[n.Relation].Purpose
 }
 
-// helperTuple is tuple for a helper relation, in terms of the relation that it serves.
-func (t *textWriter) helperTuple(ids family) string {
-	n, p := t.graph.Node(ids[0]), t.graph.Program
-	helper := p.Relations[n.Relation]
-	subject := cmp.Or(countText(p, n.Relation, n.Args), helper.For)
+// helperSubject describes a tuple of a helper relation in terms of the relation that it serves.
+func helperSubject(p *datalog.Program, f datalog.Fact) string {
+	helper := p.Relations[f.Relation]
 	if helper.Purpose.HasTuples() {
 		served, _ := p.Lookup(helper.For)
-		subject = datalog.FormatTuple(subject, n.Args[len(n.Args)-p.Relations[served].Arity():])
+		return datalog.FormatTuple(helper.For, f.Args[len(f.Args)-p.Relations[served].Arity():])
 	} else if form, ok := nodeSubjects[helper.Purpose]; ok {
-		subject = fmt.Sprintf(form, show(n.Args[0]))
+		return fmt.Sprintf(form, show(f.Args[0]))
 	} else if helper.Purpose == datalog.BuiltinHelper {
 		name, _, _ := strings.Cut(helper.Name, ".")
-		subject = datalog.FormatTuple(name, n.Args)
+		return datalog.FormatTuple(name, f.Args)
 	}
-	return subject + "@" + t.times(ids)
+	return cmp.Or(countText(p, f.Relation, f.Args), helper.For)
+}
+
+// Phrase describes a tuple or pattern in terms of the source program, without its time. For a
+// source or built-in relation, subject is the tuple and predicate is empty. For a helper relation,
+// predicate states what its presence or absence means, such as "is deleted" or "is not deleted".
+func Phrase(p *datalog.Program, f datalog.Fact, holds bool) (subject, predicate string) {
+	helper, kind := p.Relations[f.Relation], Missing
+	if helper.For == "" {
+		return datalog.FormatTuple(helper.Name, f.Args), ""
+	}
+	if holds {
+		kind = Holds
+	}
+	subject, predicate = helperSubject(p, f), helperClaim(p, f, kind)
+	// A diagram has no surrounding text, so it needs the columns that distinguish similar tuples.
+	switch helper.Purpose {
+	case datalog.BuiltinHelper:
+		predicate = ""
+	case datalog.FreshHelper, datalog.AmbiguousHelper, datalog.KeptHelper:
+		served, _ := p.Lookup(helper.For)
+		pattern := make([]datalog.Value, p.Relations[served].Arity())
+		for i, v := range f.Args {
+			if key := p.Relations[served].Key; key != nil {
+				i = key[i]
+			}
+			pattern[i] = v
+		}
+		subject = datalog.FormatTuple(helper.For, pattern)
+	case datalog.OffsetHelper:
+		if predicate = strings.TrimSuffix(predicate, " by that much"); !isPattern(f.Args[1:]) {
+			predicate += " by " + f.Args[1].String()
+		}
+	}
+	return subject, predicate
 }
 
 // choiceReasons replaces the generated rules that resolve a choice by the options and inputs that

@@ -1,50 +1,55 @@
 package viz
 
-// Graph is a rule/goal graph: goals, which hold or not, and the rules and messages that
-// make them hold, or do not.
+// Graph is a rule/goal graph: goals, which hold or are absent, and the rules and messages that
+// derive them or fail to.
 type Graph struct {
 	Title string
 	Nodes []GraphNode
 	Roots []int
-	// Places are the nodes of the system, in the order of their lanes.
+	// Places lists the nodes of the system in lane order.
 	Places []string
-	// Faults are those of the execution. A diagram shows each of them, also where no node names it.
+	// Faults lists the faults of the execution. A diagram shows all of them, even those that no
+	// node mentions.
 	Faults []Fault
 }
 
-// GraphKind tells the nodes of a graph apart.
+// GraphKind is the type of a [GraphNode].
 type GraphKind uint8
 
 const (
-	Goal GraphKind = iota // something that holds at a time, or does not
-	Rule                  // a step that makes it hold
-	Sent                  // such a step that is a message
-	Leaf                  // a reason without further reasons
+	Goal GraphKind = iota // a tuple that holds, or is absent, at a time
+	Rule                  // a rule firing that derives a goal
+	Sent                  // a rule firing that sends a message
+	Leaf                  // a reason that has no premises
 )
 
 // GraphNode is a node of a graph.
 type GraphNode struct {
 	Kind  GraphKind
 	Label string
-	Title string // all that there is to say of it
-	Place string // where it is, or ""
+	Title string // the full description, for tooltips
+	Place string // the node of the system at which it is located, or ""
 	Time  int
-	// Absent marks a goal that does not hold, a step that does not happen.
+	// Absent marks a goal that does not hold, or a rule that does not fire.
 	Absent bool
-	// Cut marks what faults took, and Late a message that they make late, or its second copy.
+	// Cut marks a goal or step that faults removed. Late marks a delayed or duplicated message.
 	Cut, Late bool
-	// Given marks a goal that needs no reasons, Crash one that is a crash.
+	// Given marks a base fact, and Crash a crash tuple.
 	Given, Crash bool
-	// Keeps marks a step that only keeps a goal from one time to the next.
+	// Keeps marks a rule that only persists a goal from one round to the next.
 	Keeps bool
-	// Faults are those that took it, or make it what it is, in symbols; of a crash, the crash.
+	// Faults lists, in fault notation, the faults that remove or change the node. For a crash
+	// tuple, it is the crash.
 	Faults []string
-	// Alike is what it has in common with itself at other times: of a goal its tuple, of a step
-	// its rule and place. Where it is "", a lineage never folds it with others.
+	// Alike identifies the node apart from its time: the tuple of a goal, or the rule and location
+	// of a step. A lineage diagram may merge nodes with the same value, unless it is "".
 	Alike string
-	// Frontier marks a goal at the border between what holds and what does not.
+	// Suffix is the part of a goal's label that follows its time, or "".
+	Suffix string
+	// Frontier marks a goal on the boundary between the tuples that faults removed and those that
+	// still hold.
 	Frontier bool
-	// Children are what it rests on: indices into Nodes.
+	// Children are the node's premises, as indices into Nodes.
 	Children []int
 	// In a causal slice, Edges has the kind of the edge to each child, and Roles has the role of
 	// each line of Label. Missing entries are zero.

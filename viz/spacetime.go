@@ -9,8 +9,8 @@ import (
 	"github.com/mattn/go-runewidth"
 )
 
-// SpaceTime draws a trace as text: one column a node, time from top to bottom, an
-// arrow for what a node sends at a time, with its label.
+// SpaceTime draws a trace as text, with one column per node, time running down, and a labelled
+// arrow for each send.
 //
 //	time  a              b              c
 //	   1  ●─────log──────✗──────────────▶
@@ -18,13 +18,12 @@ import (
 //	   3  †              │              │
 //	   4  ╎              │              │
 //
-// ▶ and ◀ are where something arrives, one time later; ✗ is where something lost
-// would have arrived. What a node sends at one time under one label is one line. A
-// node that crashed at † continues as ╎.
+// ▶ and ◀ mark a receiver, which gets the message one round later; ✗ marks the receiver of a lost
+// message. Messages with the same sender, time and label share a line. A node that crashes at †
+// continues as ╎.
 //
-// What else faults do is explained in a last line where it happens (see legend): what is late
-// leaves as ↘ or ↙ and arrives as label@sent; ┴ and ┬ are the ends of an outage, a gap in the
-// node's line; ◆ is an input.
+// A legend line explains the other symbols, if they occur: a delayed message leaves as ↘ or ↙ and
+// arrives as label@sent; ┴ and ┬ enclose an outage; ◆ is an input.
 func SpaceTime(t Trace) string {
 	t.Inputs = slices.Clip(t.Inputs)
 	for _, p := range t.Pauses {
@@ -34,7 +33,7 @@ func SpaceTime(t Trace) string {
 	d.heading()
 	for time := t.First; time <= t.Last; {
 		if quiet := d.quiet(time); t.Quiet > 0 && quiet > t.Quiet {
-			d.line(fmt.Sprintf(margin, "⋮") + string(d.lives(time)))
+			d.line(fmt.Sprintf(margin, "⋮") + string(d.lifelines(time)))
 			time += quiet
 			continue
 		}
@@ -45,22 +44,22 @@ func SpaceTime(t Trace) string {
 	return d.text.String()
 }
 
-// The narrowest distance between two columns, which leaves room for a label.
-const narrowest = 12
+// minColumnWidth is the minimum distance between two columns, which leaves room for a label.
+const minColumnWidth = 12
 
 type diagram struct {
 	Trace
 	column  map[string]int
 	crashed map[string]int
-	sent    map[int][]Message // by time, but those to oneself
-	arrives map[int][]Message // those that are late or come again, by the time before they do
-	busy    []int             // the times at which there is something to show, sorted
-	width   int               // from one column to the next
+	sent    map[int][]Message // by send time, without self-messages
+	arrives map[int][]Message // delayed and duplicated messages, by the time before their arrival
+	busy    []int             // the times that have events, sorted
+	width   int               // the distance between columns
 	text    strings.Builder
 }
 
 func newDiagram(t Trace) *diagram {
-	d := &diagram{Trace: t, column: map[string]int{}, crashed: map[string]int{}, sent: map[int][]Message{}, arrives: map[int][]Message{}, width: narrowest}
+	d := &diagram{Trace: t, column: map[string]int{}, crashed: map[string]int{}, sent: map[int][]Message{}, arrives: map[int][]Message{}, width: minColumnWidth}
 	for i, n := range t.Nodes {
 		d.column[n] = i
 		d.width = max(d.width, runewidth.StringWidth(n)+2)
@@ -75,7 +74,7 @@ func newDiagram(t Trace) *diagram {
 	for _, in := range t.Inputs {
 		d.busy = append(d.busy, in.Time)
 		if _, ok := d.column[in.Node]; ok {
-			d.width = max(d.width, min(runewidth.StringWidth(in.Text)+4, 2*narrowest))
+			d.width = max(d.width, min(runewidth.StringWidth(in.Text)+4, 2*minColumnWidth))
 		}
 	}
 	for _, m := range t.Messages {
@@ -84,7 +83,7 @@ func newDiagram(t Trace) *diagram {
 				d.sent[m.Sent] = append(d.sent[m.Sent], m)
 				d.busy = append(d.busy, m.Sent)
 			}
-			if apart(m) && m.Ending != AfterEnd {
+			if arrivesSeparately(m) && m.Ending != AfterEnd {
 				d.arrives[m.Arrives-1] = append(d.arrives[m.Arrives-1], m)
 				d.busy = append(d.busy, m.Arrives-1)
 				d.width = max(d.width, runewidth.StringWidth(arrivalLabel(m))+5)
@@ -96,7 +95,7 @@ func newDiagram(t Trace) *diagram {
 	return d
 }
 
-// margin is the width of what is left of the first column.
+// margin is the format of the time axis, left of the first column.
 const margin = "%4s  "
 
 func (d *diagram) heading() {
@@ -111,7 +110,7 @@ func (d *diagram) line(s string) {
 	d.text.WriteString(strings.TrimRight(s, " ") + "\n")
 }
 
-// quiet counts the times from one on in which there is nothing to show.
+// quiet counts the consecutive times without events, starting at time.
 func (d *diagram) quiet(time int) int {
 	if i, _ := slices.BinarySearch(d.busy, time); i < len(d.busy) {
 		return min(d.busy[i], d.Last+1) - time
@@ -119,22 +118,22 @@ func (d *diagram) quiet(time int) int {
 	return d.Last + 1 - time
 }
 
-// time draws one time: a line, and one more for each further arrow.
+// time draws one round, with a line for each arrow and at least one line.
 func (d *diagram) time(time int) {
 	var rows [][]rune
 	for _, a := range d.arrows(time) {
-		rows = append(rows, d.lives(time))
+		rows = append(rows, d.lifelines(time))
 		d.draw(rows[len(rows)-1], a)
 	}
 	if rows == nil {
-		rows = append(rows, d.lives(time))
+		rows = append(rows, d.lifelines(time))
 	}
 	for i, n := range d.Nodes {
 		if d.crashed[n] == time {
 			rows = d.crash(rows, time, i)
 		}
 	}
-	rows = d.switches(rows, time)
+	rows = d.markEvents(rows, time)
 	for i, row := range rows {
 		label := ""
 		if i == 0 {
@@ -144,14 +143,14 @@ func (d *diagram) time(time int) {
 	}
 }
 
-// crash marks a crash on the first of a time's lines where nothing arrives at the
-// node; there may have to be one more.
+// crash marks a crash on the first line of a round that has no arrival at the node, adding a line
+// if necessary.
 func (d *diagram) crash(rows [][]rune, time, node int) [][]rune {
 	at := node * d.width
 	free := slices.IndexFunc(rows, func(row []rune) bool { return strings.ContainsRune("│●┼", row[at]) })
 	if free < 0 {
 		free = len(rows)
-		rows = append(rows, d.lives(time))
+		rows = append(rows, d.lifelines(time))
 	}
 	rows[free][at] = '†'
 	for _, row := range rows[free+1:] {
@@ -162,9 +161,8 @@ func (d *diagram) crash(rows [][]rune, time, node int) [][]rune {
 	return rows
 }
 
-// lives draws the nodes' own lines. A node that crashes at just this time is still
-// alive here.
-func (d *diagram) lives(time int) []rune {
+// lifelines draws the lifelines. A node that crashes at this time is still drawn as alive.
+func (d *diagram) lifelines(time int) []rune {
 	row := []rune(strings.Repeat(" ", d.width*(len(d.Nodes)-1)+1))
 	for i, n := range d.Nodes {
 		row[i*d.width] = '│'
@@ -180,7 +178,7 @@ func (d *diagram) lives(time int) []rune {
 	return row
 }
 
-// arrow is what a node sends under one label at one time, or what arrives later.
+// arrow is the messages with one sender, time and label, or their late arrival.
 type arrow struct {
 	label   string
 	from    int
@@ -193,8 +191,7 @@ type target struct {
 	head   rune
 }
 
-// arrows collects what is sent at a time: by sender, then by first appearance of the
-// label.
+// arrows lists the arrows of a round, by sender and then by first occurrence of the label.
 func (d *diagram) arrows(time int) []arrow {
 	var list []arrow
 	for from, n := range d.Nodes {
@@ -210,7 +207,7 @@ func (d *diagram) arrows(time int) []arrow {
 			if i == len(list) {
 				list = append(list, arrow{label: m.Label, from: from})
 			}
-			list[i].add(target{d.column[m.To], d.head(m, apart(m))})
+			list[i].add(target{d.column[m.To], d.head(m, arrivesSeparately(m))})
 		}
 		for _, m := range d.arrives[time] {
 			if m.From != n {
@@ -235,7 +232,7 @@ func (a *arrow) add(t target) {
 	}
 }
 
-// draw puts an arrow over the nodes' lines.
+// draw draws an arrow over the lifelines.
 func (d *diagram) draw(row []rune, a arrow) {
 	at, line := a.from*d.width, '┄'
 	if !a.arrival {
@@ -247,7 +244,7 @@ func (d *diagram) draw(row []rune, a arrow) {
 	for _, t := range a.to {
 		row[t.column*d.width] = t.head
 	}
-	// The label is once on each side, between the sender and its neighbour.
+	// The label appears once on each side that has receivers, next to the sender.
 	if a.to[0].column < a.from {
 		d.label(row, at-d.width+1, a.label)
 	}
@@ -256,7 +253,7 @@ func (d *diagram) draw(row []rune, a arrow) {
 	}
 }
 
-// shaft draws the line between two columns; it crosses the nodes between them.
+// shaft draws the line between two columns, crossing the lifelines in between.
 func (d *diagram) shaft(row []rune, from, to int, line rune) {
 	low, high := min(from, to)*d.width, max(from, to)*d.width
 	for i := low + 1; i < high; i++ {
@@ -268,7 +265,7 @@ func (d *diagram) shaft(row []rune, from, to int, line rune) {
 	}
 }
 
-// label writes in the middle of the space between two columns.
+// label centers a text between two columns.
 func (d *diagram) label(row []rune, start int, label string) {
 	text := []rune(label)
 	start += max(0, (d.width-1-len(text))/2)

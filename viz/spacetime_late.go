@@ -8,13 +8,12 @@ import (
 	"github.com/mattn/go-runewidth"
 )
 
-// apart reports whether a message is drawn where it is sent and, as another arrow, where it
-// arrives.
-func apart(m Message) bool {
+// arrivesSeparately reports whether a message needs separate arrows for its send and its arrival.
+func arrivesSeparately(m Message) bool {
 	return m.Copy || m.Arrives > m.Sent+1 && (!m.Lost || m.Ending != OnItsWay)
 }
 
-// arrivalLabel names what arrives apart from where it was sent.
+// arrivalLabel returns the label of a delayed or duplicate arrival.
 func arrivalLabel(m Message) string {
 	label := fmt.Sprintf("%s@%d", m.Label, m.Sent)
 	if m.Copy {
@@ -23,13 +22,13 @@ func arrivalLabel(m Message) string {
 	return label
 }
 
-// head is what is at the end of an arrow: of one that is under way, or else arrives or is lost.
-func (d *diagram) head(m Message, underWay bool) rune {
+// head returns the arrowhead for a message that is in flight, lost or delivered.
+func (d *diagram) head(m Message, inFlight bool) rune {
 	left := d.column[m.To] < d.column[m.From]
 	switch {
-	case underWay && left:
+	case inFlight && left:
 		return '↙'
-	case underWay:
+	case inFlight:
 		return '↘'
 	case m.Lost:
 		return '✗'
@@ -39,8 +38,8 @@ func (d *diagram) head(m Message, underWay bool) rune {
 	return '▶'
 }
 
-// switches marks the outages that begin or end at a time, and the inputs.
-func (d *diagram) switches(rows [][]rune, time int) [][]rune {
+// markEvents marks the outages that begin or end at a time, and the inputs.
+func (d *diagram) markEvents(rows [][]rune, time int) [][]rune {
 	for _, o := range d.Outages {
 		switch column, ok := d.column[o.Node]; {
 		case !ok:
@@ -58,15 +57,15 @@ func (d *diagram) switches(rows [][]rune, time int) [][]rune {
 	return rows
 }
 
-// sign marks something at a node on the first of a time's lines, before what the node sends. There
-// may have to be one more line.
+// sign marks an event at a node on the first line of a round, before the node's sends, adding a
+// line if necessary.
 func (d *diagram) sign(rows [][]rune, time, column int, sign rune, text string) [][]rune {
 	at := column * d.width
 	if strings.ContainsRune("│╎ ", rows[0][at]) && text == "" {
 		rows[0][at] = sign
 		return rows
 	}
-	row := d.lives(time)
+	row := d.lifelines(time)
 	row[at] = sign
 	text = runewidth.Truncate(text, d.width-3, "…")
 	if column == len(d.Nodes)-1 {
@@ -77,7 +76,7 @@ func (d *diagram) sign(rows [][]rune, time, column int, sign rune, text string) 
 	return slices.Insert(rows, 0, row)
 }
 
-// legend explains the signs that are not in every diagram.
+// legend explains the less common symbols that the diagram uses.
 func (d *diagram) legend() {
 	var parts []string
 	add := func(format string, args ...any) { parts = append(parts, fmt.Sprintf(format, args...)) }
@@ -88,7 +87,7 @@ func (d *diagram) legend() {
 		}
 		return d.Messages[i], true
 	}
-	if m, ok := shown(func(m Message) bool { return apart(m) && !m.Copy && m.Ending != AfterEnd }); ok {
+	if m, ok := shown(func(m Message) bool { return arrivesSeparately(m) && !m.Copy && m.Ending != AfterEnd }); ok {
 		add("↘ delayed; %s delivers the message sent at %d", arrivalLabel(m), m.Sent)
 	}
 	if _, ok := shown(func(m Message) bool { return m.Ending == AfterEnd }); ok {

@@ -1,11 +1,11 @@
 package viz
 
-// Trace is one execution of a distributed system, as far as a diagram shows it.
+// Trace is the part of an execution that a space-time diagram shows.
 type Trace struct {
 	Title string   // the heading, which may be empty or have several lines
 	Nodes []string // one column each, in this order
-	// Outside, by name, marks nodes that are only names: nothing that they send, or that is
-	// sent to them, arrives.
+	// Outside marks the columns that are not nodes of the system. Messages to or from them never
+	// arrive.
 	Outside map[string]bool
 	// First and Last are the first and the last time that are drawn.
 	First, Last int
@@ -16,10 +16,10 @@ type Trace struct {
 	Bands       []Band
 	Marks       []Mark
 	Outcomes    []Outcome // from top to bottom, below the last time
-	// Quiet, where it is not 0, is how many times in a row without anything to show are
-	// drawn; more of them become one line.
+	// Quiet, if not 0, is the longest run of rounds without events that is drawn in full. A longer
+	// run is collapsed to one line.
 	Quiet int
-	// Faults are those of the execution, in its order. A diagram says which of them it does not
+	// Faults lists the faults of the execution, in order. A diagram names those that it does not
 	// show.
 	Faults []Fault
 	// Changes are marked on the lifelines. The text diagram omits them.
@@ -57,31 +57,30 @@ const (
 	Blocked // a rule that does not fire, with the reason
 )
 
-// Fault is a fault, in symbols.
+// Fault is a fault of the execution. Text is its notation, such as O(a,b,1).
 type Fault struct {
 	Text  string
-	Time  int    // of the first thing that it takes, or changes
-	Place string // of a crash or an outage the node, or else ""
+	Time  int    // the time of its first effect
+	Place string // the node of a crash or an outage; otherwise ""
 	Crash bool
 }
 
-// Message is something that one node sends another, or itself.
+// Message is a message from one node to another, or to itself.
 type Message struct {
 	Label    string
-	Detail   string // the rest of what it says, such as its arguments
+	Detail   string // the payload, such as the arguments
 	From, To string // nodes of the trace
 	Sent     int
-	// Arrives is the time at which it arrives, or would have arrived where it is lost.
+	// Arrives is the arrival time, or the intended arrival time of a lost message.
 	Arrives int
-	// Late is by how many rounds faults make it late, and Copy marks the second arrival of a
-	// message, which is a Message of its own.
+	// Late is the delay in rounds. Copy marks a duplicate, which is a separate Message.
 	Late   int
 	Copy   bool
 	Lost   bool
-	Ending Ending // of what is lost
-	// Cause says in symbols what took a message that is lost, or made it late.
+	Ending Ending // of a lost message
+	// Cause is the notation of the faults that lose or delay the message.
 	Cause string
-	// Faint marks what does not matter for what the diagram is about.
+	// Faint marks a message that is irrelevant to the diagram's subject.
 	Faint bool
 	// Brief is the part of Detail that every label shows.
 	Brief string
@@ -89,60 +88,60 @@ type Message struct {
 	Resent int
 }
 
-// Ending says where the way of a message that is lost ends.
+// Ending is the point at which a lost message disappears.
 type Ending uint8
 
 const (
-	OnItsWay   Ending = iota // before it is there
+	OnItsWay   Ending = iota // in transit
 	AtReceiver               // at Arrives: the receiver is down
-	AfterEnd                 // nowhere: the run ends before Arrives
+	AfterEnd                 // never: the run ends before Arrives
 )
 
-// Crash says that a node goes silent, from a time on: what it sends at that time is lost.
+// Crash is a permanent failure of a node. Messages that it sends at Time or later are lost.
 type Crash struct {
 	Node string
 	Time int
 }
 
-// Outage says that a node is down from a time on, and back at another one.
+// Outage is an interval in which a node is down. It restarts at Until.
 type Outage struct {
 	Node        string
 	From, Until int
 }
 
-// Input is something that the program leaves open, and that is there in this execution.
+// Input is an optional input that occurs in this execution.
 type Input struct {
-	Node string // or "", where it is at none
+	Node string // "" if it is not located at a node
 	Time int
 	Text string
 	// Fault marks a fault at the node, such as a clock change, instead of an input.
 	Fault bool
 }
 
-// Band shades the nodes from the first to the last of some ones at a stretch of times: what is
-// sent then between them is lost.
+// Band shades the lanes that span some nodes, for an interval in which the messages between them
+// are lost.
 type Band struct {
 	Nodes       []string
 	First, Last int
-	Text        string // it may be empty
+	Text        string // may be empty
 }
 
-// Mark points out a time, at a node or at all of them.
+// Mark highlights a time, at one node or at all nodes.
 type Mark struct {
-	Node string // or "", for all
+	Node string // "" for all nodes
 	Time int
 	Text string
 }
 
-// Outcome is a row of what the execution has led to.
+// Outcome is a row of results below the diagram, such as the tuples of post.
 type Outcome struct {
 	Name  string
 	Cells []Cell
 }
 
-// Cell is an entry of an outcome, under its node, or under none.
+// Cell is an entry of an outcome, shown under its node if it has one.
 type Cell struct {
 	Node    string // or ""
 	Text    string
-	Missing bool // it should be there and is not, or it is there and must not be
+	Missing bool // it violates the invariant: a required tuple is absent, or a forbidden one is present
 }

@@ -1,8 +1,8 @@
 package viz
 
-// Window is the part of a trace from a time to another one. What is sent before it, or arrives after
-// it, enters or leaves the picture; what has led to the outcomes is in it only where it goes to
-// the end.
+// Window returns the part of a trace from time first to time last. Messages that cross its
+// boundaries enter or leave the diagram. The outcomes are kept only if the window reaches the end
+// of the trace.
 func (t Trace) Window(first, last int) Trace {
 	first, last = max(first, t.First), min(last, t.Last)
 	if first == t.First && last == t.Last {
@@ -10,7 +10,7 @@ func (t Trace) Window(first, last int) Trace {
 	}
 	w := t
 	w.First, w.Last = first, last
-	w.Messages, w.Crashes, w.Outages, w.Inputs, w.Bands, w.Marks = nil, nil, nil, nil, nil, nil
+	w.Messages, w.Bands = nil, nil
 	for _, m := range t.Messages {
 		gone := m.Lost && m.Ending == OnItsWay
 		switch {
@@ -21,46 +21,30 @@ func (t Trace) Window(first, last int) Trace {
 		}
 		w.Messages = append(w.Messages, m)
 	}
-	for _, c := range t.Crashes {
-		if c.Time <= last {
-			w.Crashes = append(w.Crashes, c)
-		}
-	}
-	for _, o := range t.Outages {
-		if o.From <= last && o.Until >= first {
-			w.Outages = append(w.Outages, o)
-		}
-	}
-	w.Pauses = nil
-	for _, p := range t.Pauses {
-		if p.From <= last && p.Until > first {
-			w.Pauses = append(w.Pauses, p)
-		}
-	}
-	for _, in := range t.Inputs {
-		if first <= in.Time && in.Time <= last {
-			w.Inputs = append(w.Inputs, in)
-		}
-	}
+	inside := func(time int) bool { return first <= time && time <= last }
+	w.Crashes = filter(t.Crashes, func(c Crash) bool { return c.Time <= last })
+	w.Outages = filter(t.Outages, func(o Outage) bool { return o.From <= last && o.Until >= first })
+	w.Pauses = filter(t.Pauses, func(p Outage) bool { return p.From <= last && p.Until > first })
+	w.Inputs = filter(t.Inputs, func(in Input) bool { return inside(in.Time) })
+	w.Marks = filter(t.Marks, func(m Mark) bool { return inside(m.Time) })
+	w.Changes = filter(t.Changes, func(c Change) bool { return inside(c.Time) })
 	for _, b := range t.Bands {
 		if b.First < last && b.Last >= first {
 			b.First, b.Last = max(b.First, first), min(b.Last, last-1)
 			w.Bands = append(w.Bands, b)
 		}
 	}
-	for _, m := range t.Marks {
-		if first <= m.Time && m.Time <= last {
-			w.Marks = append(w.Marks, m)
-		}
-	}
-	w.Changes = nil
-	for _, c := range t.Changes {
-		if first <= c.Time && c.Time <= last {
-			w.Changes = append(w.Changes, c)
-		}
-	}
 	if last < t.Last {
 		w.Outcomes = nil
 	}
 	return w
+}
+
+func filter[T any](list []T, keep func(T) bool) (kept []T) {
+	for _, x := range list {
+		if keep(x) {
+			kept = append(kept, x)
+		}
+	}
+	return kept
 }

@@ -9,13 +9,14 @@ import (
 
 	"github.com/emicklei/dot"
 
+	"molly/viz/internal/decimal"
 	"molly/viz/scene"
 )
 
 // Write returns the scene's nodes and edges as a file.
 func Write(s *scene.Scene) []byte {
 	g := dot.NewGraph(dot.Directed)
-	g.Attr("bb", fmt.Sprintf("0,0,%s,%s", number(s.W), number(s.H)))
+	g.Attr("bb", fmt.Sprintf("0,0,%s,%s", decimal.Format(s.W), decimal.Format(s.H)))
 	g.Attr("label", "")
 	g.Attr("splines", "true")
 	nodes := map[string]dot.Node{}
@@ -48,7 +49,7 @@ func Write(s *scene.Scene) []byte {
 		d.Attr("fixedsize", "true")
 		d.Attr("fontsize", "9")
 		d.Attr("fontname", []string{"Helvetica", "Times", "Courier"}[s.Face.Family])
-		d.Attr("pos", place(n.Box.Centre(), s.H))
+		d.Attr("pos", point(n.Box.Centre(), s.H))
 		pen(d.AttributesMap, n.Style)
 		describe(d.AttributesMap, it)
 	}
@@ -99,12 +100,12 @@ func pen(a dot.AttributesMap, p scene.Pen) {
 	if p.Colour != 0 {
 		r, g, b := p.Colour.Parts()
 		a.Attr("color", fmt.Sprintf("#%02x%02x%02x", r, g, b))
-		a.Attr("penwidth", number(p.Width))
+		a.Attr("penwidth", decimal.Format(p.Width))
 	}
 }
 
-// head is how long an arrowhead is.
-const head = 6
+// arrowLength is the length of an arrowhead, in points.
+const arrowLength = 6
 
 // spline formats a route as a Graphviz spline of cubic curves.
 func spline(e *scene.Edge, height float64) string {
@@ -124,28 +125,22 @@ func spline(e *scene.Edge, height float64) string {
 	if last := len(points) - 1; e.Arrow {
 		// The line ends where the arrowhead begins.
 		tip, from := points[last], points[last-1]
-		if far := from.Distance(tip); far > head {
-			points[last] = tip.Between(from, head/far)
+		if far := from.Distance(tip); far > arrowLength {
+			points[last] = tip.Between(from, arrowLength/far)
 		}
-		parts = append(parts, "e,"+place(tip, height))
+		parts = append(parts, "e,"+point(tip, height))
 	}
 	for _, p := range points {
-		parts = append(parts, place(p, height))
+		parts = append(parts, point(p, height))
 	}
 	return strings.Join(parts, " ")
 }
 
-// place formats a point with y pointing up.
-func place(p scene.Point, height float64) string { return number(p.X) + "," + number(height-p.Y) }
+// point formats a point with y pointing up.
+func point(p scene.Point, height float64) string {
+	return decimal.Format(p.X) + "," + decimal.Format(height-p.Y)
+}
 
 func inches(points float64) string {
 	return strconv.FormatFloat(max(points, 1)/72, 'f', 4, 64)
-}
-
-func number(x float64) string {
-	text := strings.TrimRight(strings.TrimRight(strconv.FormatFloat(x, 'f', 2, 64), "0"), ".")
-	if text == "-0" {
-		return "0"
-	}
-	return text
 }

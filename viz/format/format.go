@@ -17,10 +17,10 @@ import (
 	"molly/viz/tikz"
 )
 
-// Format is a way to write a picture.
+// Format is a diagram file format.
 type Format struct {
 	Name    string
-	Endings []string // of files, each with its dot
+	Endings []string // file extensions, each with its dot
 	write   func(*scene.Scene) ([]byte, error)
 }
 
@@ -47,7 +47,7 @@ func Names() []string {
 	return list
 }
 
-// Endings lists the endings of files of all formats.
+// Endings lists the file extensions of all formats.
 func Endings() []string {
 	var list []string
 	for _, f := range All() {
@@ -61,10 +61,10 @@ func ByName(name string) (f Format, found bool) {
 	return find(func(f Format) bool { return f.Name == name })
 }
 
-// ByPath finds the format of a file by the ending of its name, in upper or lower case.
+// ByPath finds a file's format by its extension, ignoring case.
 func ByPath(path string) (f Format, found bool) {
-	ending := strings.ToLower(filepath.Ext(path))
-	return find(func(f Format) bool { return slices.Contains(f.Endings, ending) })
+	extension := strings.ToLower(filepath.Ext(path))
+	return find(func(f Format) bool { return slices.Contains(f.Endings, extension) })
 }
 
 func find(is func(Format) bool) (f Format, found bool) {
@@ -76,14 +76,14 @@ func find(is func(Format) bool) (f Format, found bool) {
 	return all[i], true
 }
 
-// Write writes a picture. The same picture gives the same bytes.
+// Write encodes a scene. The output is deterministic.
 func (f Format) Write(s *scene.Scene) ([]byte, error) { return f.write(s) }
 
-// readableText is how many pixels high a text has to be.
+// readableText is the minimum height of legible text, in pixels.
 const readableText = 6
 
-// TooLarge says what the format does to a picture that is too large for it; where it is not, it
-// says nothing.
+// TooLarge returns a warning if the format has to shrink the scene or makes its text illegible, and
+// otherwise "".
 func (f Format) TooLarge(s *scene.Scene) string {
 	switch f.Name {
 	case "pdf", "tikz":

@@ -11,13 +11,13 @@ import (
 	"slices"
 )
 
-// Target is where a picture is written, and in which format.
+// Target is the destination and format of a diagram.
 type Target struct {
-	Path   string // of a file; - is standard output
+	Path   string // a file, or - for standard output
 	Format Format
 }
 
-// File is the target that is a file, in the format that the ending of its name says.
+// File returns the target for a file, in the format of its extension.
 func File(path string) (Target, error) {
 	if f, found := ByPath(path); found {
 		return Target{path, f}, nil
@@ -29,8 +29,8 @@ func File(path string) (Target, error) {
 	return Target{}, fmt.Errorf("missing file extension: choose %s", all)
 }
 
-// Targets reads where a picture goes: files, and - for standard output, whose format is named
-// apart. Each may be given once. The error begins with what is wrong among the paths.
+// Targets parses output paths, which must be distinct. The path - is standard output, in the format
+// that standard names. An error message begins with the offending path.
 func Targets(paths []string, standard string) ([]Target, error) {
 	list := make([]Target, len(paths))
 	for i, path := range paths {
@@ -56,8 +56,8 @@ func Targets(paths []string, standard string) ([]Target, error) {
 	return list, nil
 }
 
-// Write writes a picture to all targets, or, where a format cannot have it, to none. Each file is
-// there whole or not at all.
+// Write writes a scene to all targets, or to none if some format cannot encode it. Each file is
+// written atomically.
 func Write(s *scene.Scene, targets []Target, standard io.Writer) error {
 	contents := make([][]byte, len(targets))
 	for i, to := range targets {

@@ -33,7 +33,7 @@ func BenchmarkBacklog(b *testing.B) {
 func TestBacklog(t *testing.T) {
 	const n = 1000
 	trace := backlog(n)
-	for time, arrows := range planned(trace, Options{}, natural(), busy(trace)).flying {
+	for time, arrows := range planned(trace, Options{}, natural(), busy(trace)).inFlight {
 		if len(arrows) > 100 {
 			t.Fatalf("row %d considers %d arrows", time, len(arrows))
 		}

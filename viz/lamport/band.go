@@ -8,14 +8,14 @@ import (
 	"molly/viz/scene"
 )
 
-// band is a stretch of times at which nodes do not hear each other.
+// band is an interval in which some nodes are partitioned from each other.
 type band struct {
 	viz.Band
 	left, right int // lanes
 	lines       []string
 }
 
-// gatherBands finds the lanes of bands, and what is said of them.
+// gatherBands finds each band's lanes and wraps its caption.
 func (d *diagram) gatherBands() {
 	for _, b := range d.Bands {
 		left, right := -1, -1
@@ -41,8 +41,8 @@ func (d *diagram) gatherBands() {
 // explains reports whether a band needs its text, which the heading may already have.
 func (d *diagram) explains(b viz.Band) bool { return !d.Neutral && !strings.Contains(d.Title, b.Text) }
 
-// saidWidth is how wide is what is said of bands, beside the lanes.
-func (d *diagram) saidWidth() float64 {
+// captionWidth is the width of the band captions, right of the lanes.
+func (d *diagram) captionWidth() float64 {
 	width := 0.0
 	for _, b := range d.bands {
 		width = max(width, d.face.WidthOf(b.lines, d.labelSize(), false))
@@ -53,16 +53,16 @@ func (d *diagram) saidWidth() float64 {
 	return width
 }
 
-// right is where the lanes end.
+// right is the x coordinate at which the lanes end.
 func (d *diagram) right() float64 {
-	if d.said > 0 {
-		return d.said
+	if d.captionX > 0 {
+		return d.captionX
 	}
 	return d.width
 }
 
-// stretch is where a band begins and ends.
-func (d *diagram) stretch(b band) (top, bottom float64) {
+// bandExtent returns the vertical extent of a band.
+func (d *diagram) bandExtent(b band) (top, bottom float64) {
 	top, bottom = d.at(b.First)-0.5*d.size, d.at(b.Last+1)-0.9*d.size
 	if b.Last >= d.Last {
 		bottom = d.departure(d.Last) + 0.9*d.size
@@ -70,14 +70,14 @@ func (d *diagram) stretch(b band) (top, bottom float64) {
 	return top, max(bottom, top+d.size)
 }
 
-// shadeBands draws the bands: their ground, and a bracket at the right with what is said of them.
+// shadeBands draws each band's background, and a bracket with its caption at the right.
 func (d *diagram) shadeBands() {
-	free := 0.0 // where there is room to say more
+	free := 0.0 // the y coordinate below the previous caption
 	for _, b := range d.bands {
-		top, bottom := d.stretch(b)
+		top, bottom := d.bandExtent(b)
 		shapes := []scene.Shape{scene.Rectangle(scene.Box{X0: d.x[b.left] - 0.6*d.size, Y0: top, X1: d.x[b.right] + 0.6*d.size, Y1: bottom}, 3).Filled(d.palette.Shade)}
 		if b.lines != nil {
-			x := d.said
+			x := d.captionX
 			shapes = append(shapes, scene.Polyline(
 				scene.Point{X: x - 0.5*d.size, Y: top}, scene.Point{X: x, Y: top}, scene.Point{X: x, Y: bottom}, scene.Point{X: x - 0.5*d.size, Y: bottom},
 			).Drawn(scene.Pen{Colour: d.palette.Lost, Width: 0.8}))

@@ -12,7 +12,7 @@ import (
 	"molly/viz/scene"
 )
 
-// diagram is a picture under way.
+// diagram is a space-time diagram under construction.
 type diagram struct {
 	viz.Trace
 	Options
@@ -21,33 +21,33 @@ type diagram struct {
 	face    *scene.Typeface
 	palette scene.Palette
 
-	lane      map[string]int
-	x         []float64 // by lane
-	width     float64
-	needs     float64 // the least width
-	aside     float64 // what is left of everything, where the picture is wider than it has to be
-	crammed   bool    // there is a label that has no place
-	windowed  bool    // the execution goes on after the last time
-	crashed   map[string]int
-	outages   [][]viz.Outage          // by lane
-	switches  map[[2]int][]viz.Outage // by lane and the time at which they begin or end
-	axisWidth float64                 // of the widest label on the time axis
-	inputs    map[int][]input
-	bands     []band
-	said      float64    // where what is said of bands is
-	bandEnd   float64    // and where it ends
-	names     [][]string // of the lanes, wrapped
-	arrows    []*arrow   // by time of sending, then lane
-	sent      map[int][]*arrow
-	labelled  map[int][]*arrow // by the time below which their label is
-	flying    map[int][]*arrow // under way from a time to the next
-	cells     []outcomeRow
-	title     []scene.Item
-	states    map[int][]state // by time
-	strip     map[int]float64 // by time: the height from its arrivals to its sends
-	legend    []string        // what the labels are that are numbers
-	numbers   map[string]int  // position in legend, from 1
-	below     []remark
+	lane        map[string]int
+	x           []float64 // by lane
+	width       float64
+	minWidth    float64 // the minimum width
+	padding     float64 // the left padding that centers a diagram narrower than Width
+	overcrowded bool    // some label could not be placed
+	windowed    bool    // the execution continues after the last time shown
+	crashed     map[string]int
+	outages     [][]viz.Outage          // by lane
+	switches    map[[2]int][]viz.Outage // by lane and the time at which they begin or end
+	axisWidth   float64                 // of the widest label on the time axis
+	inputs      map[int][]input
+	bands       []band
+	captionX    float64    // the x coordinate of the band captions
+	bandEnd     float64    // the y coordinate at which they end
+	names       [][]string // of the lanes, wrapped
+	arrows      []*arrow   // by time of sending, then lane
+	sent        map[int][]*arrow
+	labelled    map[int][]*arrow // by the row that holds their label
+	inFlight    map[int][]*arrow // by row: the arrows in flight
+	cells       []outcomeRow
+	title       []scene.Item
+	states      map[int][]state // by time
+	strip       map[int]float64 // by time: the height from its arrivals to its sends
+	legend      []string        // the texts of the numbered labels
+	numbers     map[string]int  // position in legend, from 1
+	below       []remark
 
 	top  float64   // of the first time
 	rows []row     // from top to bottom
@@ -57,18 +57,18 @@ type diagram struct {
 	items []scene.Item
 }
 
-// row is what is between a time and the next that is drawn.
+// row is the space between one drawn time and the next.
 type row struct {
 	time   int
 	label  string // replaces the time on the axis
-	more   int    // times after this one that it represents, too
-	gap    bool   // it represents times at which there is nothing to show
+	more   int    // the number of later times that it also represents
+	gap    bool   // it collapses times without events
 	height float64
 	labels grouping
-	tried  []tag // its labels, placed in this height; nil where they are to be placed
+	tried  []tag // its labels as placed for this height, or nil if they are not placed yet
 }
 
-// name is what the axis says of a row.
+// name is the row's label on the time axis.
 func (r row) name() string {
 	if r.more == 0 {
 		return cmp.Or(r.label, strconv.Itoa(r.time))
@@ -76,12 +76,12 @@ func (r row) name() string {
 	return fmt.Sprintf("%d…%d", r.time, r.time+r.more)
 }
 
-// planned plans a diagram that draws some busy times, and not all of those between them.
+// planned lays out the rows and columns of a diagram. busy marks the times that must be drawn.
 func planned(t viz.Trace, o Options, s setting, busy map[int]bool) *diagram {
 	d := &diagram{
 		Trace: t, Options: o, setting: s, size: o.Points(), face: scene.NewTypeface(o.Family), palette: o.Palette(),
 		lane: map[string]int{}, crashed: map[string]int{}, outages: make([][]viz.Outage, len(t.Nodes)), inputs: map[int][]input{},
-		sent: map[int][]*arrow{}, labelled: map[int][]*arrow{}, flying: map[int][]*arrow{}, tags: map[int][]tag{},
+		sent: map[int][]*arrow{}, labelled: map[int][]*arrow{}, inFlight: map[int][]*arrow{}, tags: map[int][]tag{},
 		switches: map[[2]int][]viz.Outage{}, numbers: map[string]int{},
 	}
 	for i, n := range t.Nodes {
@@ -122,8 +122,7 @@ func planned(t viz.Trace, o Options, s setting, busy map[int]bool) *diagram {
 	return d
 }
 
-// plan decides which times are drawn: of more than a few in a row at which there is nothing to show,
-// there is one row.
+// plan creates the rows. A run of more than Quiet times without events becomes one row.
 func (d *diagram) plan(busy map[int]bool) {
 	for t := d.First; t <= d.Last; t++ {
 		empty := 0
@@ -140,7 +139,7 @@ func (d *diagram) plan(busy map[int]bool) {
 	}
 }
 
-// arrow is what one node sends another at one time.
+// arrow is the messages that one node sends to another at one time, with the same fate.
 type arrow struct {
 	messages      []viz.Message
 	from, to      int // lanes
@@ -154,14 +153,14 @@ type arrow struct {
 	path          scene.Path
 }
 
-// span is how many times an arrow is under way: at least one.
+// span is the number of rounds in which an arrow is in flight, at least one.
 func (a *arrow) span() int { return max(1, a.arrives-a.sent) }
 
 // longSpan is the length, in rows, above which label placement ignores an arrow in crowded rows.
 // Otherwise a growing backlog of messages would take quadratic time and memory.
 const longSpan = 32
 
-// bundle makes arrows of messages.
+// bundle groups the messages into arrows.
 func (d *diagram) bundle() {
 	type key struct {
 		from, to, sent, arrives, late int
@@ -197,15 +196,15 @@ func (d *diagram) bundle() {
 		first := max(a.sent, d.First)
 		if a.span() > longSpan {
 			uncrowded = max(uncrowded, first)
-			for len(d.flying[uncrowded]) > many {
+			for len(d.inFlight[uncrowded]) > manyArrows {
 				uncrowded++
 			}
 			if first = uncrowded; middle < first {
-				d.flying[middle] = append(d.flying[middle], a)
+				d.inFlight[middle] = append(d.inFlight[middle], a)
 			}
 		}
 		for t := first; t < a.sent+a.span() && t <= max(d.Last, a.sent); t++ {
-			d.flying[t] = append(d.flying[t], a)
+			d.inFlight[t] = append(d.inFlight[t], a)
 		}
 	}
 }
@@ -222,13 +221,13 @@ type outcomeCell struct {
 	lines   []string
 	missing bool
 	text    string
-	first   int // the line in the lane at which it begins
+	first   int // the index of its first line in the lane
 }
 
-// mostCells is how many entries of one outcome are under one node.
-const mostCells = 4
+// maxCells limits the entries of one outcome under one node.
+const maxCells = 4
 
-// outcomes lays out what is below the lanes, in lines of so much width.
+// outcomes lays out the rows below the lanes. room returns the width available in a lane.
 func (d *diagram) outcomes(room func(lane int) float64) {
 	d.cells = nil
 	for _, o := range d.Outcomes {
@@ -236,18 +235,11 @@ func (d *diagram) outcomes(room func(lane int) float64) {
 		used, left := map[int]int{}, map[int]int{}
 		number := map[int]int{}
 		cells := slices.Clone(o.Cells)
-		slices.SortStableFunc(cells, func(a, b viz.Cell) int { // what is missing must be seen
-			switch {
-			case a.Missing == b.Missing:
-				return 0
-			case a.Missing:
-				return -1
-			}
-			return 1
-		})
+		// Violations come first, so that they are never cut off.
+		slices.SortStableFunc(cells, func(a, b viz.Cell) int { return falseFirst(!a.Missing, !b.Missing) })
 		for _, c := range cells {
 			lane, ok := d.lane[c.Node]
-			width, most := 0.0, d.setting.lines
+			width, maxLines := 0.0, d.setting.lines
 			switch {
 			case ok:
 				width = max(room(lane), d.column*d.size)
@@ -255,15 +247,15 @@ func (d *diagram) outcomes(room func(lane int) float64) {
 					width = max(width, min(word+0.01, 8*d.size)) // do not break an ordinary word
 				}
 			case d.Width > 0:
-				lane, width, most = -1, max(0.9*(d.Width-d.margin()-3*d.size), 5*d.size), 4
+				lane, width, maxLines = -1, max(0.9*(d.Width-d.margin()-3*d.size), 5*d.size), 4
 			default:
-				lane, width, most = -1, 60*d.size, 1
+				lane, width, maxLines = -1, 60*d.size, 1
 			}
-			if number[lane]++; number[lane] > mostCells {
+			if number[lane]++; number[lane] > maxCells {
 				left[lane]++
 				continue
 			}
-			cell := outcomeCell{lane: lane, lines: d.face.Wrap(c.Text, d.size, width, most), missing: c.Missing, text: c.Text, first: used[lane]}
+			cell := outcomeCell{lane: lane, lines: d.face.Wrap(c.Text, d.size, width, maxLines), missing: c.Missing, text: c.Text, first: used[lane]}
 			used[lane] += len(cell.lines)
 			r.cells = append(r.cells, cell)
 		}
@@ -281,7 +273,7 @@ func (d *diagram) outcomes(room func(lane int) float64) {
 	}
 }
 
-// margin is where the first lane may have its left edge.
+// margin is the width of the time axis, left of the first lane.
 func (d *diagram) margin() float64 {
 	w := d.face.Width("time", d.size, false)
 	for _, r := range d.cells {
@@ -290,17 +282,17 @@ func (d *diagram) margin() float64 {
 	return max(w, d.axisWidth) + d.side*d.size
 }
 
-// columns finds the places of the lanes: as close as names, labels and outcomes let them be.
+// columns positions the lanes, as close together as names, labels and outcomes allow.
 func (d *diagram) columns() {
 	n := len(d.Nodes)
-	half := make([]float64, n) // what a lane needs to each side
+	half := make([]float64, n) // by lane: the space needed on each side
 	for i, lines := range d.names {
 		half[i] = d.face.WidthOf(lines, d.size, true)/2 + 0.9*d.size
 		if d.outages[i] != nil {
 			half[i] = max(half[i], d.outageWidth()+0.9*d.size)
 		}
 	}
-	before := make([]float64, n) // what a lane needs to its left
+	before := make([]float64, n) // by lane: the space needed on the left
 	for _, list := range d.inputs {
 		for _, in := range list {
 			before[in.lane] = max(before[in.lane], in.width+0.9*d.size)
@@ -325,7 +317,7 @@ func (d *diagram) columns() {
 		w := d.labelWidth(a)
 		switch {
 		case a.from == a.to:
-			gap[a.from+1] = max(gap[a.from+1], w+(loop+1.5)*d.size)
+			gap[a.from+1] = max(gap[a.from+1], w+(loopWidth+1.5)*d.size)
 		case a.to > a.from:
 			gap[a.from+1] = max(gap[a.from+1], d.share*w+d.beside*d.size)
 		default:
@@ -346,7 +338,7 @@ func (d *diagram) columns() {
 	if n > 0 {
 		d.width = at + max(half[n-1], gap[n]) + 0.8*d.size
 	}
-	if spare := caption.TitleWidth(d.face, d.Title, d.size) - d.width - d.saidWidth(); spare > 0 && d.Width <= 0 {
+	if spare := caption.TitleWidth(d.face, d.Title, d.size) - d.width - d.captionWidth(); spare > 0 && d.Width <= 0 {
 		for i := 1; i < n; i++ {
 			d.x[i] += spare * float64(i) / float64(n-1)
 		}
@@ -359,18 +351,18 @@ func (d *diagram) columns() {
 			}
 		}
 	}
-	said := d.saidWidth()
-	d.needs = d.width + said
+	captions := d.captionWidth()
+	d.minWidth = d.width + captions
 	if d.spread(); d.Width > 0 {
 		d.outcomes(d.underLane)
 	}
-	if said > 0 {
-		d.said = d.width
-		d.width += said
+	if captions > 0 {
+		d.captionX = d.width
+		d.width += captions
 	}
 }
 
-// underLane is how wide an outcome under a node may be where the lanes have their places.
+// underLane is the width available for an outcome under a lane, once the lanes are positioned.
 func (d *diagram) underLane(lane int) float64 {
 	near := min(d.x[lane]-d.margin(), d.width-0.8*d.size-d.x[lane]) * 2
 	if lane > 0 {
@@ -379,5 +371,16 @@ func (d *diagram) underLane(lane int) float64 {
 	if lane < len(d.x)-1 {
 		near = min(near, d.x[lane+1]-d.x[lane])
 	}
-	return 0.94 * (near - 2.3*d.size) // it may be bold
+	return 0.94 * (near - 2.3*d.size) // leave room for bold text
+}
+
+// falseFirst compares two Booleans for sorting.
+func falseFirst(a, b bool) int {
+	switch {
+	case a == b:
+		return 0
+	case b:
+		return -1
+	}
+	return 1
 }

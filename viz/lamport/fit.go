@@ -55,8 +55,8 @@ func fitted(ways []candidate, draw func(candidate) (s *scene.Scene, fits bool)) 
 		return lowest
 	}
 	c := ways[len(ways)-1]
-	const step, most = 1.05, 200
-	for range most {
+	const step, maxTries = 1.05, 200
+	for range maxTries {
 		c.Width *= step
 		if s, fits := draw(c); fits {
 			return s
@@ -68,28 +68,28 @@ func fitted(ways []candidate, draw func(candidate) (s *scene.Scene, fits bool)) 
 }
 
 // fits reports whether the layout is within the width and has room for every label.
-func (d *diagram) fits() bool { return d.Width <= 0 || d.needs <= d.Width+0.01 && !d.crammed }
+func (d *diagram) fits() bool { return d.Width <= 0 || d.minWidth <= d.Width+0.01 && !d.overcrowded }
 
 // spread moves the lanes apart to fill the width.
 func (d *diagram) spread() {
-	spare := d.Width - d.needs
+	spare := d.Width - d.minWidth
 	if d.Width <= 0 || spare <= 0 {
 		return
 	}
 	if gaps := len(d.x) - 1; gaps > 0 {
-		most := 0.0
+		widest := 0.0
 		for i := 1; i < len(d.x); i++ {
-			most = max(most, d.x[i]-d.x[i-1])
+			widest = max(widest, d.x[i]-d.x[i-1])
 		}
-		more := max(min(spare/float64(gaps), farthest*d.size-most), 0)
+		more := max(min(spare/float64(gaps), maxLaneDistance*d.size-widest), 0)
 		for i := range d.x {
 			d.x[i] += more * float64(i)
 		}
 		d.width += more * float64(gaps)
 		spare -= more * float64(gaps)
 	}
-	d.aside = spare / 2
+	d.padding = spare / 2
 }
 
-// farthest is the largest distance, in font sizes, to which spread moves two lanes.
-const farthest = 36
+// maxLaneDistance is the largest distance, in font sizes, to which spread moves two lanes.
+const maxLaneDistance = 36

@@ -8,10 +8,11 @@ import (
 	"molly/viz"
 )
 
-// mostLines is how many lines a label has.
-const mostLines = 4
+// maxLabelLines limits the lines of a label.
+const maxLabelLines = 4
 
-// labelOf returns the lines of an arrow's label: what each message is called, once.
+// labelOf returns the lines of an arrow's label: the distinct message names, then any delay or
+// duplication.
 func (d *diagram) labelOf(a *arrow) []string {
 	lines := d.namesOf(a)
 	short := d.Neutral || d.keys
@@ -36,7 +37,7 @@ func (d *diagram) labelOf(a *arrow) []string {
 func (d *diagram) namesOf(a *arrow) []string {
 	var names []string
 	times := map[string]int{}
-	for _, faint := range []bool{false, true} { // what matters comes first
+	for _, faint := range []bool{false, true} { // relevant messages come first
 		for _, m := range a.messages {
 			if m.Faint != faint {
 				continue
@@ -74,7 +75,7 @@ func (d *diagram) namesOf(a *arrow) []string {
 		if last >= 0 && !d.Details {
 			lines[last] += ","
 		}
-		if left := len(names) - i; len(lines) >= mostLines-1 && left > 1 {
+		if left := len(names) - i; len(lines) >= maxLabelLines-1 && left > 1 {
 			return append(lines, plus(left))
 		}
 		lines = append(lines, d.face.Wrap(n, d.labelSize(), d.widest*d.size, 2)...)
@@ -82,7 +83,7 @@ func (d *diagram) namesOf(a *arrow) []string {
 	return lines
 }
 
-// key is the number that a legend explains.
+// key returns the numbered label that stands for a text, and adds the text to the legend.
 func (d *diagram) key(text string) string {
 	if d.numbers[text] == 0 {
 		d.legend = append(d.legend, text)
@@ -93,7 +94,7 @@ func (d *diagram) key(text string) string {
 
 func key(n int) string { return fmt.Sprintf("[%d]", n) }
 
-// full is a message with all that it says.
+// full formats a message with its payload.
 func full(m viz.Message) string {
 	if m.Detail == "" {
 		return m.Label

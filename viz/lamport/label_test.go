@@ -26,7 +26,7 @@ func TestMoreThanALabelHolds(t *testing.T) {
 		trace := viz.Trace{Nodes: []string{"a", "b"}, First: 1, Last: 2, Messages: calls(n, func(int) string { return "b" })}
 		d := planned(trace, Options{}, natural(), busy(trace))
 		lines := d.arrows[0].lines
-		if got := strings.Join(lines, " "); got != want || len(lines) > mostLines {
+		if got := strings.Join(lines, " "); got != want || len(lines) > maxLabelLines {
 			t.Errorf("%d messages: the label is %q, want %q", n, got, want)
 		}
 	}

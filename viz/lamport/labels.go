@@ -9,21 +9,21 @@ import (
 	"molly/viz/scene"
 )
 
-// tag is a label on its way to a place.
+// tag is a label to be positioned.
 type tag struct {
-	lines  []string
-	faint  bool
-	lost   bool
-	late   bool     // or a second copy
-	arrows []*arrow // on any of which it may be
-	w, h   float64
-	at     scene.Point
-	placed bool
+	lines       []string
+	faint       bool
+	lost        bool
+	late        bool     // delayed or duplicated
+	arrows      []*arrow // it may be placed on any of these
+	w, h        float64
+	at          scene.Point
+	placeLabels bool
 }
 
 func (t *tag) box(at scene.Point) scene.Box { return scene.Around(at, t.w, t.h) }
 
-// heights finds for each row how high it must be.
+// heights computes the height that each row needs.
 func (d *diagram) heights() []float64 {
 	list := make([]float64, len(d.rows))
 	for i := range d.rows {
@@ -33,8 +33,8 @@ func (d *diagram) heights() []float64 {
 }
 
 const (
-	usual = 4.4 // the height of a row in which something is under way, in sizes of the text
-	quiet = 1.9 // and of one in which nothing is
+	busyRowHeight = 4.4 // the height of a row with messages, in font sizes
+	idleRowHeight = 1.9 // the height of a row without messages
 )
 
 // idleHeight is the height of a row without messages. A flat layout leaves only the space that the
@@ -44,39 +44,39 @@ func (d *diagram) idleHeight(r *row) float64 {
 	marked := slices.ContainsFunc(d.Crashes, func(c viz.Crash) bool { return c.Time == next }) ||
 		slices.ContainsFunc(d.Outages, func(o viz.Outage) bool { return o.From == next || o.Until == next })
 	if d.row == 0 || r.gap || marked {
-		return quiet * d.size
+		return idleRowHeight * d.size
 	}
 	return max(1.3*d.size-d.strip[r.time], 0.6*d.size)
 }
 
-// height tries heights, from low to high, until the labels of a row fit: without crossing
-// other arrows, if that takes little more room.
+// height tries increasing heights until the labels of a row fit. It prefers a height at which they
+// cross no other arrows, if that is only a little larger.
 func (d *diagram) height(r *row) float64 {
 	passing := d.row > 0 && len(d.labelled[r.time]) == 0 && len(d.sent[r.time]) == 0
-	if len(d.flying[r.time]) == 0 || passing {
+	if len(d.inFlight[r.time]) == 0 || passing {
 		return d.idleHeight(r)
 	}
-	base := cmp.Or(d.row, usual) * d.size * (1 + min(1, float64(max(0, len(d.flying[r.time])-10))/90)) // steeper, where there are many
+	base := cmp.Or(d.row, busyRowHeight) * d.size * (1 + min(1, float64(max(0, len(d.inFlight[r.time])-10))/90)) // taller if there are many arrows
 	for _, t := range d.tagsOf(r.time, byArrow) {
-		base = max(base, t.h+cmp.Or(d.row, usual)/usual*1.6*d.size)
+		base = max(base, t.h+cmp.Or(d.row, busyRowHeight)/busyRowHeight*1.6*d.size)
 	}
 	best, least := 0.0, 0.0
 	ways := []grouping{byArrow, byFan}
-	if len(d.flying[r.time]) > many {
+	if len(d.inFlight[r.time]) > manyArrows {
 		ways = ways[1:]
 	}
 	for _, g := range ways {
 		for _, factor := range []float64{1, 1.25, 1.6, 2, 2.5} {
-			list, cost, fits := d.placed(r.time, base*factor, g)
+			list, cost, fits := d.placeLabels(r.time, base*factor, g)
 			if cost += (factor - 1) * 7; fits && (best == 0 || cost < least) {
 				best, least, r.labels = base*factor, cost, g
 				r.tried, r.height = list, best
 			}
-			if best > 0 && (least < clean || len(d.flying[r.time]) > many) {
+			if best > 0 && (least < cleanCost || len(d.inFlight[r.time]) > manyArrows) {
 				break
 			}
 		}
-		if best > 0 && least < 2*clean {
+		if best > 0 && least < 2*cleanCost {
 			return best
 		}
 	}
@@ -84,25 +84,25 @@ func (d *diagram) height(r *row) float64 {
 		return best
 	}
 	r.labels = bySender
-	most := 40 * base
+	maxHeight := 40 * base
 	if d.Width > 0 {
-		most = mostTall * base
+		maxHeight = maxRowGrowth * base
 	}
 	for h := base; ; h *= 1.25 {
-		if list, _, fits := d.placed(r.time, h, bySender); fits || h > most {
+		if list, _, fits := d.placeLabels(r.time, h, bySender); fits || h > maxHeight {
 			r.tried, r.height = list, h
-			d.crammed = d.crammed || !fits
+			d.overcrowded = d.overcrowded || !fits
 			return h
 		}
 	}
 }
 
 const (
-	clean = 1.5 // what labels cost that cover nothing of importance
-	many  = 30  // arrows, of which a row is not tried over and over
+	cleanCost  = 1.5 // the cost below which labels cover nothing important
+	manyArrows = 30  // the number of arrows above which a row gets fewer placement attempts
 )
 
-// settle fixes the heights of rows and the places of labels.
+// settle fixes the row heights and the label positions.
 func (d *diagram) settle(heights []float64) {
 	y := d.top
 	d.y = make([]float64, d.Last-d.First+1)
@@ -124,24 +124,24 @@ func (d *diagram) settle(heights []float64) {
 		}
 		list := r.tried
 		if list == nil {
-			list, _, _ = d.placed(r.time, r.height, r.labels)
-		} else if slices.ContainsFunc(d.flying[r.time], func(a *arrow) bool { return a.span() > 1 }) {
-			// Only now it is known where these go through the row.
-			if better, _, fits := d.placed(r.time, r.height, r.labels); fits {
+			list, _, _ = d.placeLabels(r.time, r.height, r.labels)
+		} else if slices.ContainsFunc(d.inFlight[r.time], func(a *arrow) bool { return a.span() > 1 }) {
+			// The routes of arrows that span several rows are known only now.
+			if better, _, fits := d.placeLabels(r.time, r.height, r.labels); fits {
 				list = better
 			}
 		}
-		for i := range list { // from the row's place to the picture's
+		for i := range list { // from row coordinates to diagram coordinates
 			list[i].at.Y += d.departure(r.time)
 		}
 		d.tags[r.time] = list
 	}
-	for _, a := range d.arrows { // placing has drawn them row by row
+	for _, a := range d.arrows { // label placement routed them in row coordinates
 		d.route(a, d.at)
 	}
 }
 
-// at is the height of a time. What arrives after the last one does so below it.
+// at returns the y coordinate of a time. A time after the last one is below the last row.
 func (d *diagram) at(time int) float64 {
 	if i := time - d.First; i < len(d.y) {
 		return d.y[max(i, 0)]
@@ -153,9 +153,9 @@ func (d *diagram) at(time int) float64 {
 type grouping uint8
 
 const (
-	byArrow  grouping = iota // each has its own
-	byFan                    // those to one side that say the same have one
-	bySender                 // all that a node sends at one time has one
+	byArrow  grouping = iota // one label per arrow
+	byFan                    // arrows with the same sender, direction and text share a label
+	bySender                 // arrows with the same sender and time share a label
 )
 
 // shares reports whether an arrow has the same label as another one.
@@ -172,7 +172,7 @@ func (g grouping) shares(a, b *arrow) bool {
 	return false
 }
 
-// tagsOf are the labels of what is sent at a time.
+// tagsOf returns the labels of a row.
 func (d *diagram) tagsOf(time int, g grouping) []tag {
 	var list []tag
 	for _, a := range d.labelled[time] {
@@ -185,13 +185,13 @@ func (d *diagram) tagsOf(time int, g grouping) []tag {
 			}
 			continue
 		}
-		list = append(list, tag{lines: slices.Clone(a.lines), faint: a.faint, lost: a.lost, late: a.moved(), arrows: []*arrow{a}})
+		list = append(list, tag{lines: slices.Clone(a.lines), faint: a.faint, lost: a.lost, late: a.delayedOrCopied(), arrows: []*arrow{a}})
 	}
 	list = slices.DeleteFunc(list, func(t tag) bool { return strings.Join(t.lines, "") == "" })
 	for i := range list {
 		t := &list[i]
-		if len(t.lines) > mostLines {
-			t.lines = append(t.lines[:mostLines-1], plus(len(t.lines)-mostLines+1))
+		if len(t.lines) > maxLabelLines {
+			t.lines = append(t.lines[:maxLabelLines-1], plus(len(t.lines)-maxLabelLines+1))
 		}
 		t.w = d.face.WidthOf(t.lines, d.labelSize(), false) + 0.5*d.size
 		t.h = d.labelSize() * (scene.Leading*float64(len(t.lines)-1) + scene.Ascent + scene.Descent + 0.1)
@@ -199,9 +199,9 @@ func (d *diagram) tagsOf(time int, g grouping) []tag {
 	return list
 }
 
-// placed finds places for the labels of a row that is so high, with 0 at its top. It
-// reports how much they cross, and whether all that matter have one.
-func (d *diagram) placed(time int, height float64, g grouping) (list []tag, cost float64, fits bool) {
+// placeLabels positions the labels of a row of a given height, with the row's top at 0. It also returns
+// the cost of their crossings, and whether every relevant label found a position.
+func (d *diagram) placeLabels(time int, height float64, g grouping) (list []tag, cost float64, fits bool) {
 	list = d.tagsOf(time, g)
 	w := &placing{diagram: d, height: height, axis: d.margin() - d.size, tags: list, marks: d.obstacles(time, height)}
 	at := func(t int) float64 {
@@ -213,10 +213,10 @@ func (d *diagram) placed(time int, height float64, g grouping) (list []tag, cost
 	if d.y != nil {
 		at = func(t int) float64 { return d.at(t) - d.departure(time) }
 	}
-	for _, a := range d.flying[time] {
+	for _, a := range d.inFlight[time] {
 		d.route(a, at)
 		w.arrows = append(w.arrows, a)
-		if a.lost || len(d.flying[time]) <= many { // the cross or the arrowhead
+		if a.lost || len(d.inFlight[time]) <= manyArrows { // the cross or the arrowhead
 			w.marks = append(w.marks, scene.Around(a.route[len(a.route)-1], 0.9*d.size, 0.9*d.size))
 		}
 	}
@@ -226,29 +226,23 @@ func (d *diagram) placed(time int, height float64, g grouping) (list []tag, cost
 	}
 	slices.SortStableFunc(order, func(i, j int) int {
 		a, b := &list[i], &list[j]
-		switch {
-		case a.faint != b.faint && b.faint:
-			return -1
-		case a.faint != b.faint:
-			return 1
-		}
-		return int(b.w - a.w)
+		return cmp.Or(falseFirst(a.faint, b.faint), int(b.w-a.w))
 	})
 	sweeps := 3
-	if len(w.arrows) > many {
+	if len(w.arrows) > manyArrows {
 		sweeps = 1
 	}
 	costs := make([]float64, len(list))
 	for range sweeps {
 		for _, i := range order {
-			list[i].placed = false
+			list[i].placeLabels = false
 			costs[i] = w.place(i)
 		}
 	}
 	fits = true
 	for i := range list {
-		if !list[i].placed {
-			// What does not matter can do without a label, where there is no room.
+		if !list[i].placeLabels {
+			// The label of an irrelevant message may be dropped as a last resort.
 			fits = fits && list[i].faint && g == bySender
 			continue
 		}

@@ -1,20 +1,19 @@
-// Package lamport draws a trace as a space-time diagram: an upright line for each node, time
-// downwards, an arrow from where a message is sent to where it arrives.
+// Package lamport draws a trace as a space-time diagram, with a vertical lifeline for each node,
+// time running down, and an arrow for each message.
 //
-//	●───▶   a message, with its label; what does not matter is faint
-//	●──✗    a message that is lost, dashed, ends before it arrives; one that comes to a node that
-//	        is down ends there
-//	●╲▶     a message that is late goes down to where it arrives; a second copy begins where the
-//	        first does; what would come after the last time leaves the picture
-//	†       a crash: from there on the node's line is dashed
-//	down    an outage is a gap in the node's line, to where it is back
-//	▸│      an input that is there
+//	●───▶   a message with its label; irrelevant messages are faint
+//	●──✗    a lost message: dashed, and ending early or at a node that is down
+//	●╲▶     a delayed message; a duplicate starts at the original's send; one that arrives
+//	        after the last time leaves the diagram
+//	†       a crash, after which the lifeline is dashed
+//	down    an outage: a gap in the lifeline until the restart
+//	▸│      an input
 //	[+ p]   a state change, between the arrivals and the sends of its round
-//	░       times at which nodes do not hear each other
+//	░       a partition
 //
-// What one node sends another at one time is one arrow. Labels are on or beside their arrows. They
-// never cover each other: a row grows until its labels fit (labels.go). Below the last time
-// are the outcomes, each under its node.
+// Messages with the same sender, receiver and time share an arrow. Labels lie on or beside their
+// arrows and never overlap, because a row grows until its labels fit (labels.go). The outcomes are
+// below the last time, each under its node.
 //
 // This package is low-level; docs/library.md lists the packages that most users need.
 package lamport
@@ -28,22 +27,22 @@ import (
 	"molly/viz/scene"
 )
 
-// Options say how a diagram looks.
+// Options configure a diagram.
 type Options struct {
 	scene.Style
-	// Details adds to the labels what else the messages say.
+	// Details adds the message payloads to the labels.
 	Details bool
-	// Strong leaves out what does not matter.
+	// Strong omits the irrelevant (faint) messages.
 	Strong bool
-	// Times are the first and the last time that are drawn; 0 is that of the trace.
+	// Times are the first and last time to draw; 0 selects the trace's own bound.
 	Times [2]int
-	// Every draws every time, also those at which there is nothing to show.
+	// Every draws every round, including those without events.
 	Every bool
 	// Height, with a width, is the height in points above which Draw tries more compact layouts.
 	Height float64
 }
 
-// part is what the options show of a trace.
+// part returns the window of a trace that the options select.
 func (o Options) part(t viz.Trace) viz.Trace {
 	if o.Every {
 		t.Quiet = 0
@@ -55,15 +54,15 @@ func (o Options) part(t viz.Trace) viz.Trace {
 	return t.Window(first, last)
 }
 
-// Draw returns the diagram of a trace. Where it cannot be as narrow as the options have it, it is as
-// narrow as it can be.
+// Draw returns the diagram of a trace. If it cannot fit the requested width, it is as narrow as
+// possible.
 func Draw(t viz.Trace, o Options) *scene.Scene {
 	whole := t
 	t = o.part(t)
 	draw := func(c candidate) (*scene.Scene, bool) {
 		d := planned(t, c.Options, c.setting, busy(t))
 		d.windowed = t.Last < whole.Last || t.Unfinished
-		if d.needs > d.Width && d.Width > 0 {
+		if d.minWidth > d.Width && d.Width > 0 {
 			return nil, false
 		}
 		d.settle(d.heights())
@@ -80,9 +79,8 @@ func Draw(t viz.Trace, o Options) *scene.Scene {
 	return fitted(candidates(o, false), draw)
 }
 
-// Compare returns the diagrams of two traces side by side, with the same heights for
-// the same times, and marks the first time at which they differ. Where it must be narrow, the second
-// one may be below the first one.
+// Compare draws two traces side by side with their times aligned, and marks the first time at which
+// they differ. If the width is too small, the second trace goes below the first.
 func Compare(left, right viz.Trace, o Options) *scene.Scene {
 	end := max(left.Last, right.Last)
 	left, right = aligned(o.part(left), o.part(right))
@@ -95,7 +93,7 @@ func Compare(left, right viz.Trace, o Options) *scene.Scene {
 		}
 		l, r := planned(left, c.Options, c.setting, both), planned(right, c.Options, c.setting, both)
 		l.windowed, r.windowed = left.Last < end, right.Last < end
-		if c.Width > 0 && max(l.needs, r.needs) > c.Width {
+		if c.Width > 0 && max(l.minWidth, r.minWidth) > c.Width {
 			return nil, false
 		}
 		top := max(l.top, r.top)
@@ -127,7 +125,7 @@ func Compare(left, right viz.Trace, o Options) *scene.Scene {
 		return s
 	}
 	beside := candidates(o, false)
-	beside = beside[:len(beside)-len(closer())+1] // below each other is better than small
+	beside = beside[:len(beside)-len(closer())+1] // prefer stacking to narrower spacing
 	return fitted(append(beside, candidates(o, true)...), draw)
 }
 
@@ -135,7 +133,7 @@ func Compare(left, right viz.Trace, o Options) *scene.Scene {
 func aligned(left, right viz.Trace) (viz.Trace, viz.Trace) {
 	first := min(left.First, right.First)
 	last := max(left.Last, right.Last)
-	for _, m := range append(left.Messages[:len(left.Messages):len(left.Messages)], right.Messages...) {
+	for _, m := range slices.Concat(left.Messages, right.Messages) {
 		if !m.Lost && m.Ending != viz.AfterEnd {
 			last = max(last, m.Arrives)
 		}
@@ -143,13 +141,13 @@ func aligned(left, right viz.Trace) (viz.Trace, viz.Trace) {
 	left.First, left.Last = first, last
 	right.First, right.Last, right.Quiet = first, last, left.Quiet
 	if time, differ := difference(left, right); differ {
-		left.Marks = append(left.Marks[:len(left.Marks):len(left.Marks)], viz.Mark{Time: time})
-		right.Marks = append(right.Marks[:len(right.Marks):len(right.Marks)], viz.Mark{Time: time})
+		left.Marks = append(slices.Clip(left.Marks), viz.Mark{Time: time})
+		right.Marks = append(slices.Clip(right.Marks), viz.Mark{Time: time})
 	}
 	return left, right
 }
 
-// busy are the times at which there is something to show.
+// busy returns the times that have events.
 func busy(t viz.Trace) map[int]bool {
 	times := map[int]bool{}
 	until := map[int]int{} // by send time: the latest arrival
@@ -184,8 +182,7 @@ func busy(t viz.Trace) map[int]bool {
 	return times
 }
 
-// difference returns the first time at which something happens in one trace and not in the
-// other.
+// difference returns the first time at which one trace has an event that the other lacks.
 func difference(left, right viz.Trace) (time int, differ bool) {
 	count := map[any]int{}
 	when := map[any]int{}

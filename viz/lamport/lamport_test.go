@@ -273,7 +273,7 @@ func TestLabelsKeepApart(t *testing.T) {
 			for _, r := range d.rows {
 				labelled := map[*arrow]bool{}
 				for _, tag := range d.tags[r.time] {
-					if !tag.placed {
+					if !tag.placeLabels {
 						t.Errorf("%s: the label %q has no place", name, tag.lines)
 						continue
 					}

@@ -9,8 +9,8 @@ import (
 	"molly/viz/scene"
 )
 
-// downY and backY are where a node's line ends at an outage, and begins again: a little before
-// the times.
+// downY and backY return the y coordinates at which an outage interrupts and resumes a lifeline.
+// Both are slightly above their times.
 func (d *diagram) downY(o viz.Outage) float64 {
 	if o.From < d.First { // it is down from the beginning
 		return d.top - 1.9*d.size
@@ -19,7 +19,7 @@ func (d *diagram) downY(o viz.Outage) float64 {
 }
 
 func (d *diagram) backY(o viz.Outage) float64 {
-	if o.Until > d.Last && d.windowed { // to the end
+	if o.Until > d.Last && d.windowed { // it stays down to the end of the window
 		return d.departure(d.Last) + 0.9*d.size
 	}
 	return d.at(min(o.Until, d.Last)) - 0.75*d.size
@@ -32,7 +32,7 @@ func (d *diagram) downAt(lane, time int) bool {
 	return i < len(outages) && outages[i].From <= time
 }
 
-// up lists the stretches of a node's line from a height to another one.
+// up lists the segments of a lifeline between two y coordinates in which the node is up.
 func (d *diagram) up(lane int, top, bottom float64) [][2]float64 {
 	var list [][2]float64
 	for _, o := range d.outages[lane] {
@@ -42,7 +42,7 @@ func (d *diagram) up(lane int, top, bottom float64) [][2]float64 {
 	return append(list, [2]float64{top, bottom})
 }
 
-// outageWords say what happens at the ends of an outage.
+// outageWords returns the labels for the start and the end of an outage.
 func (d *diagram) outageWords() (down, back string) {
 	if d.Neutral {
 		return "", ""
@@ -55,8 +55,8 @@ func (d *diagram) outageWidth() float64 {
 	return max(d.face.Width(down, d.labelSize(), false), d.face.Width(back, d.labelSize(), false))
 }
 
-// outagesOf draws where a node is down: a gap in its line, with a bar at either end.
-func (d *diagram) outagesOf(lane int) {
+// paintOutages draws a node's outages: gaps in its lifeline with a bar at each end.
+func (d *diagram) paintOutages(lane int) {
 	x, name := d.x[lane], d.Nodes[lane]
 	for _, o := range d.outages[lane] {
 		down, back := d.outageWords()
@@ -92,12 +92,11 @@ func (d *diagram) outagesOf(lane int) {
 	}
 }
 
-// switched adds the pieces of a node's line to where it goes down before a time, and from where it
-// is back.
-func (d *diagram) switched(lane, time int, last string, lastY float64) (string, float64) {
+// outageEdges adds the graph edges of a lifeline for the outages that begin or end at a time.
+func (d *diagram) outageEdges(lane, time int, last string, lastY float64) (string, float64) {
 	for _, o := range d.switches[[2]int{lane, time}] {
 		if o.From == time {
-			last, lastY = d.piece(lane, last, lastY, fmt.Sprintf("d%d.%d", lane, o.From), d.downY(o), false)
+			last, lastY = d.segment(lane, last, lastY, fmt.Sprintf("d%d.%d", lane, o.From), d.downY(o), false)
 		}
 		if o.Until == time {
 			id, y := fmt.Sprintf("u%d.%d", lane, o.Until), d.backY(o)
@@ -115,8 +114,8 @@ func (d *diagram) switched(lane, time int, last string, lastY float64) (string, 
 	return last, lastY
 }
 
-// obstacles are what labels must not cover in a row: the words at the ends of outages, and inputs.
-// The row's top is at 0.
+// obstacles returns the boxes that labels must not cover in a row: outage labels and inputs. The
+// row's top is at 0.
 func (d *diagram) obstacles(time int, height float64) []scene.Box {
 	var list []scene.Box
 	w := d.outageWidth() + 1.4*d.size

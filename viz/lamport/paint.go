@@ -9,7 +9,7 @@ import (
 
 func (d *diagram) add(it scene.Item) { d.items = append(d.items, it) }
 
-// paint adds the items, what lies below first.
+// paint adds the items, from back to front.
 func (d *diagram) paint() {
 	d.heading()
 	d.paintStrips()
@@ -19,7 +19,7 @@ func (d *diagram) paint() {
 	}
 	d.differences()
 	for i := range d.Nodes {
-		d.life(i)
+		d.lifeline(i)
 	}
 	d.paintPauses()
 	for _, faint := range []bool{true, false} {
@@ -34,20 +34,20 @@ func (d *diagram) paint() {
 	}
 	for _, r := range d.rows {
 		for _, t := range d.tags[r.time] {
-			d.tag(t, d.flying[r.time])
+			d.tag(t, d.inFlight[r.time])
 		}
 	}
 	for i := range d.Nodes {
-		d.outagesOf(i)
+		d.paintOutages(i)
 	}
 	d.paintInputs()
 	d.paintStates()
 	d.marks()
-	d.end()
+	d.paintOutcomes()
 }
 
 func (d *diagram) heading() {
-	d.items = append(d.items, scene.Moved(d.title, -d.aside, 0)...)
+	d.items = append(d.items, scene.Moved(d.title, -d.padding, 0)...)
 	word := "time"
 	if d.Neutral {
 		word = "t"
@@ -55,14 +55,14 @@ func (d *diagram) heading() {
 	d.margined(word, "time-axis", d.top-1.8*d.size)
 }
 
-// margined writes left of the lanes.
+// margined writes a text in the left margin.
 func (d *diagram) margined(text, class string, baseline float64) {
 	d.add(scene.Item{Class: class, Shapes: []scene.Shape{scene.Text{
 		String: text, At: scene.Point{X: d.margin() - 1.2*d.size, Y: baseline}, Anchor: scene.End, Size: d.labelSize(), Colour: d.palette.Soft,
 	}}})
 }
 
-// time draws a time's number and a line that guides the eye.
+// time draws a time's number and its grid line.
 func (d *diagram) time(r row) {
 	y := d.at(r.time)
 	number := strconv.Itoa(r.time)
@@ -80,8 +80,8 @@ func (d *diagram) time(r row) {
 	d.add(scene.Item{Class: class, Data: data, Shapes: shapes})
 }
 
-// life draws a node's name and its line.
-func (d *diagram) life(i int) {
+// lifeline draws a node's name and lifeline.
+func (d *diagram) lifeline(i int) {
 	n, x := d.Nodes[i], d.x[i]
 	lines := d.names[i]
 	w := d.face.WidthOf(lines, d.size, true) + 1.2*d.size
@@ -125,7 +125,7 @@ func (d *diagram) life(i int) {
 	d.breaks(i, stop, alive, dead)
 }
 
-// breaks draws where a node's line leaves times out: a zigzag in it.
+// breaks draws a zigzag in a lifeline wherever rounds are collapsed.
 func (d *diagram) breaks(lane int, stop float64, alive, dead scene.Pen) {
 	x := d.x[lane]
 	for _, r := range d.rows {
@@ -148,13 +148,14 @@ func (d *diagram) breaks(lane int, stop float64, alive, dead scene.Pen) {
 	}
 }
 
-// crashY is a little before a time: what is sent at it is lost.
+// crashY is the y coordinate of a crash. It is slightly above the time, because messages sent at
+// that time are lost.
 func (d *diagram) crashY(time int) float64 { return d.at(min(time, d.Last)) - 0.95*d.size }
 
 func event(lane, time int) string { return fmt.Sprintf("e%d.%d", lane, time) }
 
-// events draws the dots on a node's line, and its crash; the line's pieces are the edges
-// between them.
+// events draws the dots and the crash on a lifeline. For graph formats, the segments between them
+// become edges.
 func (d *diagram) events(i int) {
 	n, x := d.Nodes[i], d.x[i]
 	sends, touched := map[int]bool{}, map[int]bool{}
@@ -173,7 +174,7 @@ func (d *diagram) events(i int) {
 	for _, r := range d.rows {
 		t := r.time
 		y := d.at(t)
-		last, lastY = d.switched(i, t, last, lastY)
+		last, lastY = d.outageEdges(i, t, last, lastY)
 		if crashes && t == crash {
 			c := scene.Point{X: x, Y: d.crashY(t)}
 			d.add(scene.Item{
@@ -184,7 +185,7 @@ func (d *diagram) events(i int) {
 				},
 				Node: &scene.Node{ID: fmt.Sprintf("c%d", i), Label: "†", Box: scene.Around(c, d.size, d.size), Form: "plaintext", Style: scene.Pen{Colour: d.palette.Lost, Width: 1}},
 			})
-			last, lastY = d.piece(i, last, lastY, fmt.Sprintf("c%d", i), c.Y, false)
+			last, lastY = d.segment(i, last, lastY, fmt.Sprintf("c%d", i), c.Y, false)
 		}
 		if !touched[t] && t != d.Last {
 			continue
@@ -198,11 +199,11 @@ func (d *diagram) events(i int) {
 			Class: "event", Shapes: shapes,
 			Node: &scene.Node{ID: id, Box: scene.Around(scene.Point{X: x, Y: y}, 0.4*d.size, 0.4*d.size), Form: "point", Style: scene.Pen{Colour: d.palette.Ink, Width: 1}},
 		})
-		last, lastY = d.piece(i, last, lastY, id, y, crashes && t >= crash)
+		last, lastY = d.segment(i, last, lastY, id, y, crashes && t >= crash)
 	}
 }
 
-// dot is the colour of the place where something is sent.
+// dot returns the colour of a send event.
 func (d *diagram) dot(lane, time int) scene.Colour {
 	for _, a := range d.sent[time] {
 		if a.from == lane && !a.faint {
@@ -212,9 +213,9 @@ func (d *diagram) dot(lane, time int) scene.Colour {
 	return d.palette.Faint
 }
 
-// piece adds a piece of a node's line as an edge of the graph; the picture has the line
-// already.
-func (d *diagram) piece(i int, from string, fromY float64, to string, toY float64, dead bool) (string, float64) {
+// segment adds a lifeline segment as a graph edge. It has no shapes, because the lifeline is already
+// drawn.
+func (d *diagram) segment(i int, from string, fromY float64, to string, toY float64, dead bool) (string, float64) {
 	pen := scene.Pen{Colour: d.palette.Ink, Width: 0.9}
 	if dead {
 		pen = scene.Pen{Colour: d.palette.Faint, Width: 0.9, Dash: []float64{3, 2.5}}
@@ -226,7 +227,8 @@ func (d *diagram) piece(i int, from string, fromY float64, to string, toY float6
 	return to, toY
 }
 
-// differences draws the marks of times: a line across, with a wedge at its left end.
+// differences draws the marks that apply to all nodes: a horizontal line with a wedge at its left
+// end.
 func (d *diagram) differences() {
 	for _, m := range d.Marks {
 		if m.Node != "" {
@@ -252,7 +254,7 @@ func (d *diagram) ring(centre scene.Point, radius float64) scene.Shape {
 	return scene.Circle(centre, radius).Drawn(scene.Pen{Colour: d.palette.Lost, Width: 1.2, Dash: []float64{2, 1.2}})
 }
 
-// marks draws the marks of nodes: a ring around the place, with the text beside it.
+// marks draws the marks of single nodes as rings.
 func (d *diagram) marks() {
 	for _, m := range d.Marks {
 		lane, ok := d.lane[m.Node]

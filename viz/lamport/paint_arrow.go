@@ -33,18 +33,18 @@ func (d *diagram) arrowStyle(a *arrow) (scene.Pen, string) {
 	return scene.Pen{Colour: d.palette.Ink, Width: 1}, "message"
 }
 
-// arrow draws what one node sends another at one time.
+// arrow draws an arrow without its label.
 func (d *diagram) arrow(a *arrow) {
 	pen, _ := d.arrowStyle(a)
 	class := "message"
-	if len(d.flying[a.sent]) > many {
+	if len(d.inFlight[a.sent]) > manyArrows {
 		pen.Width *= 0.6
 	}
 	end := a.route[len(a.route)-1]
 	tail := a.route[len(a.route)-2]
 	shapes := []scene.Shape{a.path.Drawn(pen)}
 	origin, to := event(a.from, a.sent), event(a.to, a.arrives)
-	if a.sent < d.First { // it comes from above
+	if a.sent < d.First { // it was sent before the window
 		origin = a.name() + ".in"
 		shapes = append(shapes, d.onward(a.route[1], a.route[0], pen))
 		d.add(scene.Item{Class: "onward", Node: &scene.Node{ID: origin, Label: "…", Box: scene.Around(a.route[0], d.size, d.size), Form: "plaintext"}})
@@ -105,7 +105,7 @@ func (d *diagram) arrow(a *arrow) {
 	})
 }
 
-// name is that of the place where an arrow ends that does not arrive.
+// name returns the graph ID of the end of an arrow that does not arrive.
 func (a *arrow) name() string {
 	name := fmt.Sprintf("x%d.%d.%d", a.from, a.to, a.sent)
 	if a.copied {
@@ -114,7 +114,7 @@ func (a *arrow) name() string {
 	return name
 }
 
-// onward are three dots on the way on.
+// onward draws three dots that continue an arrow beyond the diagram.
 func (d *diagram) onward(tail, end scene.Point, pen scene.Pen) scene.Shape {
 	far := max(tail.Distance(end), 1)
 	step := scene.Point{X: (end.X - tail.X) / far * 0.45 * d.size, Y: (end.Y - tail.Y) / far * 0.45 * d.size}
@@ -126,7 +126,7 @@ func (d *diagram) onward(tail, end scene.Point, pen scene.Pen) scene.Shape {
 	return scene.Joined(dots...).Filled(pen.Colour)
 }
 
-// arrival is when an arrow arrives, or that it never does.
+// arrival formats an arrow's arrival time, or "never".
 func arrival(a *arrow) string {
 	if a.lost {
 		return "never"
@@ -157,11 +157,11 @@ func (d *diagram) backdrop(b scene.Box, arrows []*arrow) []scene.Shape {
 }
 
 // around lists the arrows just above and below a time.
-func (d *diagram) around(time int) []*arrow { return slices.Concat(d.flying[time-1], d.sent[time]) }
+func (d *diagram) around(time int) []*arrow { return slices.Concat(d.inFlight[time-1], d.sent[time]) }
 
 // tag draws a label among the arrows of its row.
 func (d *diagram) tag(t tag, arrows []*arrow) {
-	if !t.placed {
+	if !t.placeLabels {
 		return
 	}
 	colour := d.palette.Ink
@@ -174,7 +174,7 @@ func (d *diagram) tag(t tag, arrows []*arrow) {
 		colour = d.palette.Late
 	}
 	b := t.box(t.at)
-	if len(arrows) > many { // a mesh of lines would bury the text
+	if len(arrows) > manyArrows { // a mesh of lines would bury the text
 		arrows = t.arrows
 	} else if d.Width > 0 { // in small print, a label's own arrow would strike it through
 		arrows = slices.DeleteFunc(slices.Clone(arrows), func(a *arrow) bool { return slices.Contains(t.arrows, a) })

@@ -7,7 +7,7 @@ import (
 	"molly/viz/scene"
 )
 
-// placing finds places in one row.
+// placing positions the labels of one row.
 type placing struct {
 	*diagram
 	height float64
@@ -17,7 +17,7 @@ type placing struct {
 	marks  []scene.Box
 }
 
-// shares are the places on an arrow that a label may have, the best first.
+// shares are the candidate positions of a label as fractions of its arrow, best first.
 var shares = [...]float64{0.5, 0.44, 0.56, 0.38, 0.62, 0.32, 0.68, 0.26, 0.74, 0.2, 0.8, 0.15}
 
 // An offset moves a label away from the middle of its arrow.
@@ -38,7 +38,7 @@ func (w *placing) clearance(t *tag, a *arrow) scene.Point {
 	return scene.Point{X: nx * distance, Y: ny * distance}
 }
 
-// place gives a label the best place that is free, and returns what it crosses there.
+// place moves a label to the cheapest free position, and returns its cost.
 func (w *placing) place(i int) float64 {
 	t := &w.tags[i]
 	least := -1.0
@@ -48,7 +48,7 @@ func (w *placing) place(i int) float64 {
 		}
 		for _, share := range shares {
 			for n, o := range offsets {
-				if n > 0 && (a.from == a.to || len(w.arrows) > many) {
+				if n > 0 && (a.from == a.to || len(w.arrows) > manyArrows) {
 					break
 				}
 				at, ok := along(a.route, w.within(a, share))
@@ -77,7 +77,7 @@ func (w *placing) place(i int) float64 {
 					cost += w.crossing(t, b, least-cost)
 				}
 				if least < 0 || cost < least {
-					least, t.at, t.placed = cost, at, true
+					least, t.at, t.placeLabels = cost, at, true
 				}
 			}
 		}
@@ -85,7 +85,7 @@ func (w *placing) place(i int) float64 {
 	return max(least, 0)
 }
 
-// within is a share of an arrow's way through the row as one of its whole way.
+// within converts a fraction of an arrow's path through the row to a fraction of its whole path.
 func (w *placing) within(a *arrow, share float64) float64 {
 	top, bottom := a.route[0].Y, a.route[len(a.route)-1].Y
 	if a.from == a.to || bottom <= top {
@@ -95,17 +95,18 @@ func (w *placing) within(a *arrow, share float64) float64 {
 	return first + share*(last-first)
 }
 
-// taken reports whether another label or a mark is there.
+// taken reports whether a box overlaps another label or a mark.
 func (w *placing) taken(i int, b scene.Box) bool {
 	for j := range w.tags {
-		if j != i && w.tags[j].placed && w.tags[j].box(w.tags[j].at).Overlaps(b) {
+		if j != i && w.tags[j].placeLabels && w.tags[j].box(w.tags[j].at).Overlaps(b) {
 			return true
 		}
 	}
 	return slices.ContainsFunc(w.marks, b.Overlaps)
 }
 
-// crossing is how much a label would cover, or at least enough, where that is too much.
+// crossing returns the cost of the lifelines and arrows that a label would cover. It stops counting
+// at enough.
 func (w *placing) crossing(t *tag, b scene.Box, enough float64) float64 {
 	cost := 0.0
 	for _, x := range w.x {
@@ -130,7 +131,7 @@ func (w *placing) crossing(t *tag, b scene.Box, enough float64) float64 {
 	return cost
 }
 
-// along returns the point of a descending route at a share of its height.
+// along returns the point of a descending route at a fraction of its height.
 func along(route []scene.Point, share float64) (scene.Point, bool) {
 	y := route[0].Between(route[len(route)-1], share).Y
 	for i := 1; i < len(route); i++ {

@@ -5,10 +5,10 @@ import (
 	"molly/viz/scene"
 )
 
-// loop is how far a message to oneself swings out, in sizes of the text.
-const loop = 1.7
+// loopWidth is the width of a self-message's curve, in font sizes.
+const loopWidth = 1.7
 
-// route draws the line of an arrow. at is the height of a time.
+// route computes an arrow's path. at returns the y coordinate of a time.
 func (d *diagram) route(a *arrow, at func(time int) float64) {
 	d.direct(a, at)
 	if d.y == nil { // the other rows have no heights yet
@@ -35,9 +35,9 @@ func (d *diagram) direct(a *arrow, at func(time int) float64) {
 	from, to := d.ends(a, at)
 	top, bottom := from.Y, to.Y
 	if a.from == a.to {
-		out, part := loop*d.size, 0.25*(bottom-top)
+		out, part := loopWidth*d.size, 0.25*(bottom-top)
 		if a.lost && a.ending == viz.OnItsWay {
-			to.X, to.Y = to.X+short*d.size, bottom-0.12*(bottom-top)
+			to.X, to.Y = to.X+lossGap*d.size, bottom-0.12*(bottom-top)
 		} else {
 			to.X++
 		}
@@ -56,8 +56,8 @@ func (d *diagram) direct(a *arrow, at func(time int) float64) {
 	a.route = []scene.Point{from, to}
 }
 
-// ends are where an arrow begins, and where it arrives, or would do so. What is sent before the first
-// time comes from above.
+// ends returns an arrow's start and intended end. A message sent before the first time starts above
+// the diagram.
 func (d *diagram) ends(a *arrow, at func(time int) float64) (from, to scene.Point) {
 	from = scene.Point{X: d.x[a.from], Y: at(a.sent) + d.strip[a.sent]}
 	to = scene.Point{X: d.x[a.to], Y: at(a.sent + a.span())}
@@ -71,15 +71,15 @@ func (d *diagram) ends(a *arrow, at func(time int) float64) (from, to scene.Poin
 	return from, to
 }
 
-// short is how far from the line of its receiver a lost message ends at least, in sizes of the text.
-const short = 1.1
+// lossGap is the minimum distance between the end of a lost message and its receiver, in font sizes.
+const lossGap = 1.1
 
-// stop is where a lost message ends: just before it arrives, where no other arrow comes so near that
-// its cross could be taken for that one's.
+// stop returns the end of a lost message: near the receiver, but away from other arrows, so that
+// its cross is unambiguous.
 func (d *diagram) stop(a *arrow, from, to scene.Point, at func(time int) float64) scene.Point {
 	way := from.Distance(to)
 	best, fewest := to, -1
-	for _, far := range [...]float64{short, 1.6, 2.2, 2.9, 3.7, 4.6} {
+	for _, far := range [...]float64{lossGap, 1.6, 2.2, 2.9, 3.7, 4.6} {
 		share := 1 - far*d.size/way
 		if share < 0.55 && fewest >= 0 {
 			break
@@ -87,12 +87,12 @@ func (d *diagram) stop(a *arrow, from, to scene.Point, at func(time int) float64
 		p := from.Between(to, max(share, 0.55))
 		cross := scene.Around(p, d.size, d.size)
 		hits := 0
-		for _, b := range d.flying[a.sent+a.span()-1] {
+		for _, b := range d.inFlight[a.sent+a.span()-1] {
 			if b == a || b.from == b.to {
 				continue
 			}
 			start, end := d.ends(b, at)
-			if b.lost && b.ending == viz.OnItsWay && b.to == a.to && b.sent == a.sent && !cross.Overlaps(scene.Around(end.Between(start, short*d.size/max(start.Distance(end), 1)), d.size, d.size)) {
+			if b.lost && b.ending == viz.OnItsWay && b.to == a.to && b.sent == a.sent && !cross.Overlaps(scene.Around(end.Between(start, lossGap*d.size/max(start.Distance(end), 1)), d.size, d.size)) {
 				continue // it ends elsewhere
 			}
 			if cross.Meets(start, end) {
@@ -109,17 +109,17 @@ func (d *diagram) stop(a *arrow, from, to scene.Point, at func(time int) float64
 	return best
 }
 
-// moved reports whether faults make an arrow another one than it would be, and do not lose it.
-func (a *arrow) moved() bool { return a.late > 0 || a.copied }
+// delayedOrCopied reports whether an arrow is delayed or duplicated.
+func (a *arrow) delayedOrCopied() bool { return a.late > 0 || a.copied }
 
-// cutOff ends an arrow where its nodes' lines end.
+// cutOff ends an arrow at the bottom of the lifelines.
 func (a *arrow) cutOff(bottom float64) {
 	from, to := a.route[0], a.route[len(a.route)-1]
 	if to.Y <= bottom || to.Y <= from.Y {
 		return
 	}
 	share := (bottom - from.Y) / (to.Y - from.Y)
-	to = scene.Point{X: from.X + (to.X-from.X)*max(share, 0.12), Y: bottom} // it must be seen where it goes
+	to = scene.Point{X: from.X + (to.X-from.X)*max(share, 0.12), Y: bottom} // keep its direction visible
 	a.path = scene.Polyline(from, to)
 	a.route = []scene.Point{from, to}
 }

@@ -37,5 +37,5 @@ func closer() []setting {
 // flatRow is the least height of a round in a figure that would otherwise be too tall.
 const flatRow = 2.5
 
-// mostTall limits the factor by which a row grows for its labels before a narrower setting is tried.
-const mostTall = 3
+// maxRowGrowth limits the factor by which a row grows for its labels before a narrower setting is tried.
+const maxRowGrowth = 3

@@ -2,7 +2,7 @@ package layered
 
 import "slices"
 
-// crossings counts how often edges cross, in all.
+// crossings counts all edge crossings.
 func (g *graph) crossings() int {
 	sum := 0
 	for i := 1; i < len(g.layers); i++ {
@@ -11,9 +11,9 @@ func (g *graph) crossings() int {
 	return sum
 }
 
-// between counts the crossings between a layer and the one above: the pairs of edges of
-// which the upper ends are in one order and the lower ends in the other. It walks the edges
-// by their upper ends and counts with a binary indexed tree.
+// between counts the crossings between a layer and the one above: pairs of edges whose upper and
+// lower ends are in opposite orders. It visits the edges by upper end and counts inversions with a
+// binary indexed tree.
 func (g *graph) between(layer int) int {
 	tree := make([]int, len(g.layers[layer])+1)
 	sum, seen := 0, 0
@@ -40,14 +40,14 @@ func (g *graph) between(layer int) int {
 	return sum
 }
 
-// saved is how many crossings it saves to exchange two adjacent vertices of a layer.
+// saved is the number of crossings that swapping two adjacent vertices would remove.
 func (g *graph) saved(left, right int) int {
 	l, r := &g.vertices[left], &g.vertices[right]
 	return g.inverted(l.up, r.up) + g.inverted(l.down, r.down)
 }
 
-// inverted compares the pairs of neighbours that cross now with those that would cross after
-// an exchange.
+// inverted returns the number of neighbour pairs that cross now, minus those that would cross after
+// a swap.
 func (g *graph) inverted(left, right []int) int {
 	now, then := 0, 0
 	for _, a := range left {

@@ -16,38 +16,38 @@ type Node struct {
 // Edge joins two nodes of different layers.
 type Edge struct{ From, To int }
 
-// Gaps are the distances that are kept.
+// Gaps are the minimum distances of a layout.
 type Gaps struct {
 	Nodes  float64 // between nodes of a layer
-	Edges  float64 // between an edge and what is beside it
+	Edges  float64 // between an edge and its neighbours
 	Layers float64 // between layers, at least
 	Lanes  float64 // between lanes
-	// LaneWidths are the least widths of lanes, by lane; it may be shorter.
+	// LaneWidths are the minimum widths, by lane. It may have fewer entries than there are lanes.
 	LaneWidths []float64
-	// Width, where it is not 0, is how wide the layout is at most, if no layer is wider by itself.
-	// It is for one lane.
+	// Width, if not 0, is the maximum width, unless some layer alone is wider. It applies only to
+	// graphs with one lane.
 	Width float64
 }
 
-// Layout is where everything is, from 0 to W and from 0 to H.
+// Layout holds the positions of nodes and edges, within 0 to W and 0 to H.
 type Layout struct {
 	Boxes  []scene.Box  // by node
 	Layers []Span       // of y, by layer
 	Lanes  []Span       // of x, by lane
 	Routes []scene.Path // by edge, from the upper node to the lower one
 	W, H   float64
-	// Crossings is how often edges cross, where each piece between two layers counts.
+	// Crossings counts the edge crossings, separately between each pair of layers.
 	Crossings int
 }
 
-// Span is a part of an axis.
+// Span is an interval of an axis.
 type Span struct{ Low, High float64 }
 
 // vertex is a node, or a dummy that represents edges.
 type vertex struct {
 	w, h        float64
 	layer, lane int
-	target      int   // of a dummy, the node at which its edges end; of a node -1
+	target      int   // for a dummy, the node at which its edges end; otherwise -1
 	up, down    []int // neighbours, one layer above and below
 }
 
@@ -63,7 +63,7 @@ type graph struct {
 	lanes    int
 }
 
-// Compute lays out a graph. It panics where an edge stays in a layer.
+// Compute lays out a graph. It panics if an edge has both ends in one layer.
 func Compute(nodes []Node, edges []Edge, gaps Gaps) *Layout {
 	g := newGraph(nodes, edges, gaps)
 	crossings := g.order()

@@ -2,14 +2,14 @@ package layered
 
 import "math"
 
-// How often the layers are placed anew, and how much a straight piece of an edge counts beside one
-// between nodes.
+// narrowing is the number of placement sweeps. straight is the weight of a segment between dummies,
+// relative to other edges.
 const (
 	narrowing = 24
 	straight  = 6
 )
 
-// fits reports whether no layer is wider than a width by itself.
+// fits reports whether every layer, tightly packed, fits a width.
 func (g *graph) fits(width float64) bool {
 	for _, list := range g.layers {
 		sum := 0.0
@@ -17,7 +17,7 @@ func (g *graph) fits(width float64) bool {
 			if i == 0 {
 				sum += g.vertices[v].w / 2
 			} else {
-				sum += g.apart(list[i-1], v)
+				sum += g.separation(list[i-1], v)
 			}
 			if i == len(list)-1 {
 				sum += g.vertices[v].w / 2
@@ -30,8 +30,8 @@ func (g *graph) fits(width float64) bool {
 	return true
 }
 
-// within finds x for every vertex, from 0 to a width. Sweeps down and up place one layer after the
-// other as near to its neighbours as its order, the gaps and the width let it be.
+// within computes x for every vertex, from 0 to width. Alternating down and up sweeps place each
+// layer as close to its neighbours as its order, the gaps and the width allow.
 func (g *graph) within(x []float64, width float64) []float64 {
 	x = append([]float64(nil), x...)
 	low, high := math.Inf(1), math.Inf(-1)
@@ -56,9 +56,9 @@ func (g *graph) within(x []float64, width float64) []float64 {
 	return x
 }
 
-// placeLayer places the vertices of a layer. The sum of the squares of how far they are from where
-// they are drawn to is the least: that is a regression with an order, which pooling adjacent
-// violators solves; what leaves the width then goes to its border.
+// placeLayer minimizes the weighted squared distances of a layer's vertices from their targets.
+// That is an isotonic regression, solved by pooling adjacent violators. The result is clamped to
+// the width.
 func (g *graph) placeLayer(layer int, x []float64, width float64, near neighbours) {
 	list := g.layers[layer]
 	type block struct {
@@ -66,12 +66,12 @@ func (g *graph) placeLayer(layer int, x []float64, width float64, near neighbour
 		first       int
 	}
 	var blocks []block
-	offsets := make([]float64, len(list)) // of a vertex from the first one, where all are close
+	offsets := make([]float64, len(list)) // by vertex: its distance from the first one if the layer is tightly packed
 	for i, v := range list {
 		if i > 0 {
-			offsets[i] = offsets[i-1] + g.apart(list[i-1], v)
+			offsets[i] = offsets[i-1] + g.separation(list[i-1], v)
 		}
-		at, weight := g.drawn(v, x, near)
+		at, weight := g.target(v, x, near)
 		b := block{(at - offsets[i]) * weight, weight, i}
 		for len(blocks) > 0 && blocks[len(blocks)-1].sum/blocks[len(blocks)-1].weight >= b.sum/b.weight {
 			last := blocks[len(blocks)-1]
@@ -97,7 +97,7 @@ func (g *graph) placeLayer(layer int, x []float64, width float64, near neighbour
 	}
 }
 
-// neighbours are those that a vertex is drawn to, where it has some.
+// neighbours selects the neighbours that attract a vertex.
 type neighbours uint8
 
 const (
@@ -106,8 +106,8 @@ const (
 	toLower
 )
 
-// drawn is where a vertex is drawn to by its neighbours, and how much.
-func (g *graph) drawn(v int, x []float64, near neighbours) (at, weight float64) {
+// target returns the weighted mean position of a vertex's neighbours, and their total weight.
+func (g *graph) target(v int, x []float64, near neighbours) (at, weight float64) {
 	sum, n := 0.0, 0.0
 	add := func(list []int) {
 		for _, u := range list {

@@ -6,14 +6,14 @@ import (
 	"slices"
 )
 
-// The order is searched by several starts, each with sweeps until so many in a row do not
-// help, and then by restarts from the best order, shuffled in part.
+// The search sweeps from several initial orders, each until patience sweeps in a row bring no
+// improvement. It then restarts from partial shuffles of the best order.
 const (
-	mostSweeps = 24
-	patience   = 6
-	// effort bounds the restarts: they are as many as go into it with the graph's size.
+	maxSweeps = 24
+	patience  = 6
+	// effort divided by the number of vertices bounds the restarts.
 	effort = 12_000
-	// large is a number of vertices from which on the search takes less trouble.
+	// large is the number of vertices above which the search does less work.
 	large = 4000
 )
 
@@ -32,7 +32,7 @@ func (g *graph) order() int {
 			try()
 		}
 	}
-	random := rand.New(rand.NewPCG(1, 2)) // the same each time
+	random := rand.New(rand.NewPCG(1, 2)) // fixed seed, for deterministic output
 	for range min(40, effort/max(1, len(g.vertices))) {
 		if fewest == 0 {
 			break
@@ -44,8 +44,7 @@ func (g *graph) order() int {
 	return fewest
 }
 
-// shuffle starts from an order in which some adjacent vertices are exchanged, and a few far
-// from each other.
+// shuffle starts from a given order with some adjacent vertices swapped, and a few distant ones.
 func (g *graph) shuffle(layers [][]int, random *rand.Rand) {
 	layers = clone(layers)
 	for _, l := range layers {
@@ -75,7 +74,7 @@ func (g *graph) use(layers [][]int) {
 // improved sweeps from the current order, and returns the best.
 func (g *graph) improved() (best [][]int, fewest int) {
 	best, fewest = clone(g.layers), g.crossings()
-	for sweep, idle := 0, 0; sweep < mostSweeps && idle < patience && fewest > 0; sweep++ {
+	for sweep, idle := 0, 0; sweep < maxSweeps && idle < patience && fewest > 0; sweep++ {
 		if sweep%2 == 0 {
 			for i := 1; i < len(g.layers); i++ {
 				g.sort(i, true, sweep%4 == 2)
@@ -95,9 +94,9 @@ func (g *graph) improved() (best [][]int, fewest int) {
 	return best, fewest
 }
 
-// sort brings a layer in the order of the barycentres of the vertices' neighbours above or
-// below. One without neighbours stays where it is. Equal ones keep their order, or turn it
-// round, so that not every sweep ends in the same place.
+// sort orders a layer by the barycentres of its vertices' neighbours above or below. A vertex
+// without neighbours stays in place. Ties keep their order, or reverse it if turn is set, so that
+// sweeps can escape a local minimum.
 func (g *graph) sort(layer int, above, turn bool) {
 	list := g.layers[layer]
 	if turn {
@@ -132,16 +131,13 @@ func (g *graph) sort(layer int, above, turn bool) {
 	}
 }
 
-// transpose exchanges adjacent vertices as long as that saves crossings.
+// transpose swaps adjacent vertices while that removes crossings.
 func (g *graph) transpose() {
 	rounds := 10
 	if len(g.vertices) > large {
 		rounds = 2
 	}
-	dirty := make([]bool, len(g.layers))
-	for i := range dirty {
-		dirty[i] = true
-	}
+	dirty := slices.Repeat([]bool{true}, len(g.layers))
 	for better := true; better && rounds > 0; rounds-- {
 		better = false
 		for i, list := range g.layers {
@@ -165,10 +161,10 @@ func (g *graph) transpose() {
 	}
 }
 
-// depthFirst orders the layers as a walk from the top comes upon their vertices.
+// depthFirst orders the layers by a depth-first search from the top.
 func (g *graph) depthFirst() { g.walked(false) }
 
-// depthFirstFromRight is the same, with the last neighbours first.
+// depthFirstFromRight is like depthFirst, but visits the last neighbours first.
 func (g *graph) depthFirstFromRight() { g.walked(true) }
 
 func (g *graph) walked(fromRight bool) {

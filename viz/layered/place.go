@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// places finds x for every vertex, lane by lane.
+// places computes x for every vertex, lane by lane.
 func (g *graph) places() (x []float64, lanes []Span) {
 	x = make([]float64, len(g.vertices))
 	at := 0.0
@@ -34,7 +34,8 @@ type column struct {
 	*graph
 	lane   int
 	layers [][]int
-	// conflicts are the edges that cross an edge between dummies, which must be straight.
+	// conflicts marks the edges that cross an inner edge (between dummies), which must stay
+	// straight.
 	conflicts map[[2]int]bool
 }
 
@@ -53,8 +54,8 @@ func (g *graph) column(lane int) *column {
 	return c
 }
 
-// near are a vertex's neighbours above or below in the same lane, from left to right. A
-// dummy looks only at other dummies of its edges, where there are some.
+// near lists a vertex's neighbours above or below in the same lane, from left to right. For a
+// dummy, it lists only dummies if there are any.
 func (c *column) near(v int, above bool) []int {
 	all := c.vertices[v].down
 	if above {
@@ -82,8 +83,8 @@ func (c *column) inner(up, down int) bool {
 	return c.vertices[up].dummy() && c.vertices[down].dummy()
 }
 
-// findConflicts marks the edges that cross an inner one. Of two inner ones that cross, the
-// right one is marked.
+// findConflicts marks the edges that cross an inner edge. Of two crossing inner edges, it marks the
+// right one.
 func (c *column) findConflicts() {
 	for i := 1; i < len(c.layers); i++ {
 		type edge struct{ up, down int }
@@ -114,8 +115,8 @@ func (c *column) findConflicts() {
 	}
 }
 
-// place gives the vertices of a column their x: the average of the two middle ones of four
-// placements, which lean to the upper or lower and to the left or right neighbours.
+// place sets x for the vertices of a column to the average median of four placements, which align
+// with the upper or lower and the left or right neighbours.
 func (c *column) place(x []float64) (low, high float64) {
 	var all [4][]float64
 	narrowest, width := 0, math.Inf(1)
@@ -147,7 +148,7 @@ func (c *column) place(x []float64) (low, high float64) {
 	return c.extent(x)
 }
 
-// extent is how far the vertices reach to the left and right.
+// extent returns the horizontal extent of the vertices.
 func (c *column) extent(x []float64) (low, high float64) {
 	low, high = math.Inf(1), math.Inf(-1)
 	for _, list := range c.layers {
@@ -162,8 +163,8 @@ func (c *column) extent(x []float64) (low, high float64) {
 	return low, high
 }
 
-// apart is how far the middles of two adjacent vertices must be.
-func (g *graph) apart(u, v int) float64 {
+// separation is the minimum distance between the centers of two adjacent vertices.
+func (g *graph) separation(u, v int) float64 {
 	gap := g.gaps.Nodes
 	if g.vertices[u].dummy() || g.vertices[v].dummy() {
 		gap = g.gaps.Edges
@@ -198,8 +199,7 @@ func (c *column) leaning(above, left bool) []float64 {
 	return x
 }
 
-// align makes blocks: vertices that will be straight below each other. It returns the
-// vertex that each block is named for.
+// align groups vertices into vertically aligned blocks. It returns the root of each vertex's block.
 func (c *column) align(layers [][]int, rank []int, above, left bool) []int {
 	root := make([]int, len(c.vertices))
 	for v := range root {
@@ -236,15 +236,15 @@ func (c *column) align(layers [][]int, rank []int, above, left bool) []int {
 	return root
 }
 
-// packed gives blocks the least x that keeps the distances, and then pulls each as near to
-// its right neighbours as that allows.
+// packed gives each block the least x that respects the gaps, and then moves it as close to its
+// right neighbours as possible.
 func (c *column) packed(layers [][]int, root []int) []float64 {
 	type bound struct {
-		block int
-		apart float64
+		block      int
+		separation float64
 	}
 	before, after := map[int][]bound{}, map[int][]bound{}
-	waiting := map[int]int{} // blocks to the left that have no place yet
+	waiting := map[int]int{} // by block: the number of left neighbours not yet sorted
 	var blocks []int
 	for _, l := range layers {
 		for i, v := range l {
@@ -255,7 +255,7 @@ func (c *column) packed(layers [][]int, root []int) []float64 {
 				continue
 			}
 			a, b := root[l[i-1]], root[v]
-			d := c.apart(l[i-1], v)
+			d := c.separation(l[i-1], v)
 			before[b] = append(before[b], bound{a, d})
 			after[a] = append(after[a], bound{b, d})
 			waiting[b]++
@@ -277,13 +277,13 @@ func (c *column) packed(layers [][]int, root []int) []float64 {
 	}
 	for _, b := range sorted {
 		for _, p := range before[b] {
-			at[b] = max(at[b], at[p.block]+p.apart)
+			at[b] = max(at[b], at[p.block]+p.separation)
 		}
 	}
 	for _, b := range slices.Backward(sorted) {
 		right := math.Inf(1)
 		for _, n := range after[b] {
-			right = min(right, at[n.block]-n.apart)
+			right = min(right, at[n.block]-n.separation)
 		}
 		if !math.IsInf(right, 1) {
 			at[b] = max(at[b], right)

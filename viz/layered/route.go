@@ -8,11 +8,10 @@ import (
 	"molly/viz/scene"
 )
 
-// steepest is how many points of height there are, at least, for a point that an edge goes
-// to the side.
+// steepest is the minimum ratio of the gap between layers to an edge's horizontal run.
 const steepest = 0.16
 
-// routed finds the heights of layers, and the ways of edges.
+// routed computes the y coordinates of the layers and the routes of the edges.
 func (g *graph) routed(x []float64, lanes []Span, edges []Edge, nodes int) *Layout {
 	l := &Layout{Lanes: lanes}
 	ports := g.ports(x)
@@ -43,8 +42,7 @@ func (g *graph) routed(x []float64, lanes []Span, edges []Edge, nodes int) *Layo
 	return l
 }
 
-// gapAbove is the distance of a layer from the one above it: more, where edges go far to the
-// side.
+// gapAbove is the distance of a layer from the one above. It grows if edges run far sideways.
 func (g *graph) gapAbove(layer int, x []float64, ports map[[2]int]float64) float64 {
 	far := 0.0
 	for _, u := range g.layers[layer-1] {
@@ -55,8 +53,8 @@ func (g *graph) gapAbove(layer int, x []float64, ports map[[2]int]float64) float
 	return min(max(g.gaps.Layers, steepest*far), 4*g.gaps.Layers)
 }
 
-// ports are the places at which edges leave the lower side of vertices: beside each other, in
-// the order of where they go.
+// ports returns the x coordinates at which edges leave the bottom of their vertices, ordered by
+// destination.
 func (g *graph) ports(x []float64) map[[2]int]float64 {
 	ports := map[[2]int]float64{}
 	for u := range g.vertices {
@@ -71,8 +69,8 @@ func (g *graph) ports(x []float64) map[[2]int]float64 {
 	return ports
 }
 
-// route goes from an upper node to a lower one: upright beside the nodes of a layer, and over
-// to the next place between layers.
+// route leads an edge from its upper node to its lower node. It is vertical within layers and
+// curves between them.
 func (g *graph) route(l *Layout, chain []int, x []float64, ports map[[2]int]float64) scene.Path {
 	first := chain[0]
 	at := scene.Point{X: ports[[2]int{first, chain[1]}], Y: l.Boxes[first].Y1}
@@ -82,7 +80,7 @@ func (g *graph) route(l *Layout, chain []int, x []float64, ports map[[2]int]floa
 			return
 		}
 		at.Y = y
-		if last := &p.Steps[len(p.Steps)-1]; last.Kind == scene.Line { // it is upright, too
+		if last := &p.Steps[len(p.Steps)-1]; last.Kind == scene.Line { // extend the previous vertical segment
 			last.To = at
 			return
 		}

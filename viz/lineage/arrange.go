@@ -7,8 +7,8 @@ import (
 	"molly/viz/layered"
 )
 
-// layers are no more than there have to be: the times are bands of layers, the last one on top;
-// inside a time, what something rests on is in a lower layer.
+// layers returns the fewest possible layers. Each time is a band of layers, with the latest on top.
+// Within a band, a premise is below its conclusion.
 func (d *diagram) layers() [][]int {
 	depth := d.depths()
 	order := make([]int, len(d.Nodes))
@@ -29,7 +29,7 @@ func (d *diagram) layers() [][]int {
 	return layers
 }
 
-// arrange lets the layers be laid out.
+// arrange computes the layout for the given layers.
 func (d *diagram) arrange(layers [][]int) {
 	d.bands, d.edges, d.lanes = nil, nil, nil
 	nodes := make([]layered.Node, len(d.Nodes))
@@ -64,7 +64,7 @@ func (d *diagram) arrange(layers [][]int) {
 	d.layout = layered.Compute(nodes, d.edges, gaps)
 }
 
-// depths finds how deep each node is below the others of its band.
+// depths returns each node's depth within its band.
 func (d *diagram) depths() []int {
 	depth := make([]int, len(d.Nodes))
 	order, _ := d.topDown()
@@ -83,7 +83,8 @@ func (d *diagram) topDown() (order, rank []int) {
 	return reversePostorder(len(d.Nodes), d.Roots, func(i int) []int { return d.Nodes[i].Children })
 }
 
-// assign gives each node the lane of its place; what has none goes with what depends on it.
+// assign gives each node the lane of its location. A node without one goes in the lane of its
+// parent.
 func (d *diagram) assign(nodes []layered.Node) {
 	lane := map[string]int{}
 	add := func(place string) {
@@ -124,7 +125,7 @@ func (d *diagram) assign(nodes []layered.Node) {
 	}
 }
 
-// other is the lane of what has no place.
+// other returns the lane for nodes without a location, creating it if necessary.
 func (d *diagram) other(lane map[string]int) int {
 	if _, known := lane[""]; !known {
 		lane[""] = len(d.lanes)

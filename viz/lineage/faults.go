@@ -2,39 +2,38 @@ package lineage
 
 import "slices"
 
-// waysToFaults are the roots, and for each fault a way from them to where it took something, as
-// short as the ways to the faults before it let it be. These are never folded away.
-func (f *folder) waysToFaults() map[int]bool {
+// pathsToFaults marks the nodes that are never folded away: the roots, and for each fault a path to
+// a node that it removed. Each path is the shortest from the nodes marked so far.
+func (f *folder) pathsToFaults() map[int]bool {
 	keep := map[int]bool{}
 	for _, r := range f.Roots {
 		keep[r] = true
 	}
 	met := map[string]bool{}
 	for {
-		way := f.nextWay(keep, met)
-		if way == nil {
+		path := f.nextPath(keep, met)
+		if path == nil {
 			return keep
 		}
-		for _, i := range way {
+		for _, i := range path {
 			keep[i] = true
 		}
-		last := way[len(way)-1] // all that there is of its faults; before it the way meets none
+		last := path[len(path)-1] // the only node on the path with new faults
 		for _, fault := range f.Nodes[last].Faults {
 			met[fault] = true
 		}
 	}
 }
 
-// took reports whether a node shows what a fault took, or the crash itself.
-func (f *folder) took(i int, fault string) bool {
+// removedBy reports whether a node is removed by a fault, or is the crash itself.
+func (f *folder) removedBy(i int, fault string) bool {
 	n := &f.Nodes[i]
 	return (n.Cut || n.Crash) && slices.Contains(n.Faults, fault)
 }
 
-// nextWay is a shortest way from what is kept to something that a fault took which is not met
-// yet, or where there is nothing of that kind, to what else the fault touches. It is nil where
-// all faults are met.
-func (f *folder) nextWay(keep map[int]bool, met map[string]bool) []int {
+// nextPath returns a shortest path from the kept nodes to a node that a new fault removed or,
+// failing that, otherwise affects. It returns nil if met has all faults.
+func (f *folder) nextPath(keep map[int]bool, met map[string]bool) []int {
 	from := make([]int, len(f.Nodes))
 	var queue []int
 	for i := range f.Nodes {
@@ -49,7 +48,7 @@ func (f *folder) nextWay(keep map[int]bool, met map[string]bool) []int {
 		for _, fault := range f.Nodes[i].Faults {
 			switch {
 			case met[fault]:
-			case f.took(i, fault):
+			case f.removedBy(i, fault):
 				goal = i
 			case other < 0:
 				other = i
@@ -68,9 +67,9 @@ func (f *folder) nextWay(keep map[int]bool, met map[string]bool) []int {
 	if goal < 0 {
 		return nil
 	}
-	way := []int{goal}
-	for !keep[way[0]] {
-		way = slices.Insert(way, 0, from[way[0]])
+	path := []int{goal}
+	for !keep[path[0]] {
+		path = slices.Insert(path, 0, from[path[0]])
 	}
-	return way
+	return path
 }

@@ -2,31 +2,31 @@ package lineage
 
 import "molly/viz/scene"
 
-// A diagram of so many boxes may be laid out in more layers than it needs; of more than a few, the least
-// width is found only roughly.
+// Only a diagram of at most maxRelayered boxes gets extra layers to reduce its width. Above fineSearch
+// boxes, the search for the least width uses coarser steps.
 const (
-	mostThin = 1500
-	fewThin  = 400
+	maxRelayered = 1500
+	fineSearch   = 400
 )
 
-// fitted draws the diagram as wide as the options have it: if need be with smaller text, then with
-// more layers; of the ways that this takes, in the one that is the least high. Where none fits, it is
-// as narrow as it can be, and no wider than with the layers that it needs.
+// fitted fits the diagram to the requested width, first with smaller text and then with extra
+// layers, choosing the lowest result. If nothing fits, it is as narrow as possible, and never wider
+// than without extra layers.
 func (d *diagram) fitted() *scene.Scene {
-	if s := d.asItIs(); s != nil {
+	if s := d.withFewestLayers(); s != nil {
 		return s
 	}
 	sizes := d.Sizes()
-	smallest := sizes[len(sizes)-1] // in which it is laid out now
+	smallest := sizes[len(sizes)-1] // the size of the current layout
 	needs := d.layout.W + d.Width - d.room() + 0.01
-	if !d.Lanes && len(d.Nodes) <= mostThin {
+	if !d.Lanes && len(d.Nodes) <= maxRelayered {
 		for _, size := range sizes[min(1, len(sizes)-1):] {
 			if s := d.layeredFor(narrower(size)); s != nil {
 				return s
 			}
 		}
 		step := 1.04
-		if len(d.Nodes) > fewThin {
+		if len(d.Nodes) > fineSearch {
 			step = 1.25
 		}
 		for d.Width *= step; d.Width < needs; d.Width *= step {
@@ -41,8 +41,8 @@ func (d *diagram) fitted() *scene.Scene {
 	return d.paint()
 }
 
-// asItIs draws the diagram with no more layers than it needs, if it is narrow enough so.
-func (d *diagram) asItIs() *scene.Scene {
+// withFewestLayers draws the diagram without extra layers, or returns nil if that is too wide.
+func (d *diagram) withFewestLayers() *scene.Scene {
 	for _, size := range d.Sizes() {
 		d.set(natural(size))
 		d.arrange(d.layers())
@@ -53,8 +53,8 @@ func (d *diagram) asItIs() *scene.Scene {
 	return nil
 }
 
-// layeredFor draws the diagram with as many layers as its width takes, or returns nil where no
-// number of layers is enough.
+// layeredFor draws the diagram with as many layers as the width requires, or returns nil if no
+// number of layers suffices.
 func (d *diagram) layeredFor(settings []setting) *scene.Scene {
 	var best setting
 	var layers [][]int
@@ -78,10 +78,10 @@ func (d *diagram) layeredFor(settings []setting) *scene.Scene {
 	return d.paint()
 }
 
-// room is how wide the graph may be.
+// room is the width available for the graph.
 func (d *diagram) room() float64 { return d.Width - d.margin() - 1.2*d.size }
 
-// margin is what is left of the graph: the times.
+// margin is the width of the time axis, left of the graph.
 func (d *diagram) margin() float64 {
 	if d.Width > 0 {
 		return max(d.face.Width("time", d.small(), false), d.face.Width("000", d.small(), false)) + 1.2*d.size

@@ -6,22 +6,23 @@ import (
 	"slices"
 
 	"molly/viz"
+	"molly/viz/internal/reach"
 )
 
-// Readable is how many boxes of a lineage can be read at a glance. In one of more than repeating
-// boxes, what is the same at several times is one.
+// Readable is the number of boxes that can be read at a glance. In a graph with more than repeating
+// boxes, nodes that differ only in time are merged.
 const (
 	Readable  = 40
 	repeating = 24
 )
 
-// folding is what a folded graph has left out.
+// folding records what folding removed from a graph.
 type folding struct {
-	repeated map[int]int   // by step that keeps something: how many steps it represents
-	held     map[int][]int // by such a step: the times of the goals on its way
+	repeated map[int]int   // by persistence step: the number of steps that it represents
+	held     map[int][]int // by persistence step: the times of the goals that it skips
 	times    map[int][]int // by node: the times that it represents
-	hidden   map[int]int   // by node: how many nodes below it are left out
-	nodes    int           // how many are left out in all
+	hidden   map[int]int   // by node: the number of hidden nodes below it
+	nodes    int           // the total number of removed nodes
 }
 
 func newFolding() folding {
@@ -32,11 +33,11 @@ func times(n int) string { return fmt.Sprintf(" ×%d", n) }
 
 func more(n int) string { return fmt.Sprintf(" [+%d]", n) }
 
-// fold makes a graph smaller, unless the limit is 0: steps that only keep a goal from time to time
-// become one; where there are many nodes, what is the same at several times does. If it has more
-// nodes than the limit, the bindings of an aggregate become one; then what is below goals that lead to no message is left out, and after
-// that these goals; what is still too large is cut off far from the roots, but for the ways to
-// what faults took; and where even these are too large, rules are left out.
+// fold shrinks a graph, unless the limit is 0. It always merges chains of persistence steps and, in
+// a large graph, nodes that differ only in time. While the graph exceeds the limit, it then merges
+// the bindings of aggregates, hides the premises of goals that depend on no message, hides those
+// goals, cuts off nodes far from the roots except on paths to faults, and finally removes rule
+// nodes.
 func fold(g viz.Graph, limit int) (viz.Graph, folding) {
 	f := newFolder(g)
 	f.joinAlike(limit)
@@ -44,15 +45,15 @@ func fold(g viz.Graph, limit int) (viz.Graph, folding) {
 	return f.compact()
 }
 
-// Fits reports whether a graph has no more boxes than a limit, where what lasts or repeats is one,
-// and nothing is left out.
+// Fits reports whether a graph has at most limit boxes after merging repetitions, without hiding
+// anything.
 func Fits(g viz.Graph, limit int) bool {
 	f := newFolder(g)
 	f.joinAlike(limit)
-	return f.left() <= limit
+	return f.remaining() <= limit
 }
 
-// joinAlike lets one box represent what lasts or repeats.
+// joinAlike merges the nodes that persist or repeat.
 func (f *folder) joinAlike(limit int) {
 	if limit > 0 {
 		f.joinSteps()
@@ -69,10 +70,10 @@ func newFolder(g viz.Graph) *folder {
 	return f
 }
 
-// fold does one thing after the other while there are more nodes than a limit.
+// fold applies steps in order while the graph has more than limit nodes.
 func (f *folder) fold(limit int, steps ...func()) {
 	for _, step := range steps {
-		if limit > 0 && f.left() > limit {
+		if limit > 0 && f.remaining() > limit {
 			step()
 		}
 	}
@@ -84,7 +85,7 @@ type folder struct {
 	gone []bool
 }
 
-func (f *folder) left() int {
+func (f *folder) remaining() int {
 	n := 0
 	for _, g := range f.gone {
 		if !g {
@@ -94,11 +95,11 @@ func (f *folder) left() int {
 	return n
 }
 
-// parents counts for each node how many others rest on it.
+// parents counts each node's parents.
 func (f *folder) parents() []int {
 	count := make([]int, len(f.Nodes))
 	for _, r := range f.Roots {
-		count[r] += 2 // a root stays
+		count[r] += 2 // so that a root is never merged away
 	}
 	for i := range f.Nodes {
 		if f.gone[i] {
@@ -111,8 +112,8 @@ func (f *folder) parents() []int {
 	return count
 }
 
-// joinSteps lets one step represent several: a chain of goals that nothing else depends on,
-// and that rest on nothing but a step that keeps them.
+// joinSteps replaces a chain of persistence steps with one step, if nothing else depends on the
+// goals between them.
 func (f *folder) joinSteps() {
 	parents := f.parents()
 	for i := range f.Nodes {
@@ -160,74 +161,58 @@ func union(lists ...[]string) (all []string) {
 	return all
 }
 
-// hideBelowQuiet leaves out what is below goals that lead to no message.
+// hideBelowQuiet hides the premises of goals that depend on no message.
 func (f *folder) hideBelowQuiet() {
 	quiet := f.quiet()
-	f.stop(func(i, _ int) bool { return quiet[i] && f.Nodes[i].Kind == viz.Goal })
+	f.removeEdges(func(i, _ int) bool { return quiet[i] && f.Nodes[i].Kind == viz.Goal })
 }
 
-// hideQuiet leaves out the goals that lead to no message.
+// hideQuiet hides the goals that depend on no message.
 func (f *folder) hideQuiet() {
 	quiet := f.quiet()
-	f.stop(func(i, child int) bool { return quiet[child] && f.Nodes[child].Kind == viz.Goal })
+	f.removeEdges(func(i, child int) bool { return quiet[child] && f.Nodes[child].Kind == viz.Goal })
 }
 
-// quiet finds what leads to no message, and to nothing else that must be seen. Roots are
-// not among it.
+// quiet marks the nodes, other than roots, that depend on no message, fault or frontier goal.
 func (f *folder) quiet() []bool {
-	quiet := make([]bool, len(f.Nodes))
-	for i := range quiet {
-		quiet[i] = true
-	}
-	above := f.above()
-	var queue []int
-	see := func(i int) {
-		if quiet[i] {
-			quiet[i] = false
-			queue = append(queue, i)
-		}
-	}
+	var notable []int
 	for i := range f.Nodes {
 		n := &f.Nodes[i]
 		if !f.gone[i] && (n.Kind == viz.Sent || n.Cut || n.Frontier || n.Crash || len(n.Faults) > 0) {
-			see(i)
+			notable = append(notable, i)
 		}
 	}
-	for k := 0; k < len(queue); k++ {
-		for _, p := range above[queue[k]] {
-			see(p)
-		}
-	}
-	for _, r := range f.Roots {
-		quiet[r] = false
+	above := f.above()
+	quiet := reach.From(len(f.Nodes), notable, func(i int) []int { return above[i] })
+	for i, reached := range quiet {
+		quiet[i] = !reached && !slices.Contains(f.Roots, i)
 	}
 	return quiet
 }
 
-// cutOff keeps so many nodes, or some more: the ways to what faults took, then those next to the
-// roots.
-func (f *folder) cutOff(most int) {
-	keep := f.waysToFaults()
+// cutOff keeps about limit nodes: the paths to faults, and then the nodes nearest to the roots.
+func (f *folder) cutOff(limit int) {
+	keep := f.pathsToFaults()
 	queue := slices.Clone(f.Roots)
 	seen := map[int]bool{}
 	for _, r := range queue {
 		seen[r] = true
 	}
 	for k := 0; k < len(queue); k++ {
-		for _, c := range f.tookFirst(f.Nodes[queue[k]].Children) {
-			for _, n := range append([]int{c}, f.premises(c)...) { // a step comes with what it rests on
-				if !seen[n] && (keep[n] || len(keep) < most && (n == c || keep[c])) {
+		for _, c := range f.cutFirst(f.Nodes[queue[k]].Children) {
+			for _, n := range append([]int{c}, f.premises(c)...) { // a step is kept together with its premises
+				if !seen[n] && (keep[n] || len(keep) < limit && (n == c || keep[c])) {
 					keep[n], seen[n] = true, true
 					queue = append(queue, n)
 				}
 			}
 		}
 	}
-	f.stop(func(_, child int) bool { return !keep[child] })
+	f.removeEdges(func(_, child int) bool { return !keep[child] })
 }
 
-// tookFirst sorts what faults took before the rest.
-func (f *folder) tookFirst(list []int) []int {
+// cutFirst sorts the nodes that faults removed before the others.
+func (f *folder) cutFirst(list []int) []int {
 	list = slices.Clone(list)
 	rank := func(i int) int {
 		if f.Nodes[i].Cut {
@@ -239,7 +224,7 @@ func (f *folder) tookFirst(list []int) []int {
 	return list
 }
 
-// premises lists what a step rests on.
+// premises lists the premises of a step, or nil for a goal.
 func (f *folder) premises(i int) []int {
 	if f.Nodes[i].Kind == viz.Goal {
 		return nil
@@ -247,9 +232,8 @@ func (f *folder) premises(i int) []int {
 	return f.Nodes[i].Children
 }
 
-// stop takes away the children of nodes for which at says so, and what nothing rests on any
-// more.
-func (f *folder) stop(at func(node, child int) bool) {
+// removeEdges removes the edges that at selects, and the nodes that become unreachable.
+func (f *folder) removeEdges(at func(node, child int) bool) {
 	stopped := map[int][]int{}
 	for i := range f.Nodes {
 		if f.gone[i] {
@@ -265,23 +249,8 @@ func (f *folder) stop(at func(node, child int) bool) {
 		}
 		f.Nodes[i].Children = kept
 	}
-	seen := make([]bool, len(f.Nodes))
-	var walk func(i int)
-	walk = func(i int) {
-		if !seen[i] {
-			seen[i] = true
-			for _, c := range f.Nodes[i].Children {
-				walk(c)
-			}
-		}
-	}
-	for _, r := range f.Roots {
-		walk(r)
-	}
-	for i := range f.Nodes {
-		if !seen[i] && !f.gone[i] {
-			f.gone[i] = true
-		}
+	for i, reached := range reach.From(len(f.Nodes), f.Roots, func(i int) []int { return f.Nodes[i].Children }) {
+		f.gone[i] = f.gone[i] || !reached
 	}
 	for i, below := range stopped {
 		if f.gone[i] {
@@ -307,7 +276,7 @@ func (f *folder) stop(at func(node, child int) bool) {
 	}
 }
 
-// above lists for each node what rests on it.
+// above lists each node's parents.
 func (f *folder) above() [][]int {
 	list := make([][]int, len(f.Nodes))
 	for i := range f.Nodes {
@@ -321,7 +290,7 @@ func (f *folder) above() [][]int {
 	return list
 }
 
-// compact numbers the nodes that are left.
+// compact renumbers the remaining nodes.
 func (f *folder) compact() (viz.Graph, folding) {
 	number := make([]int, len(f.Nodes))
 	g := viz.Graph{Title: f.Title, Places: f.Places, Faults: f.Faults}

@@ -24,12 +24,12 @@ import (
 	"molly/viz/scene"
 )
 
-// Options say how a diagram looks.
+// Options configure a diagram.
 type Options struct {
 	scene.Style
-	// Fold is the number of nodes above which a graph is folded; 0 is never.
+	// Fold is the number of nodes above which a graph is folded; 0 disables folding.
 	Fold int
-	// Of is how many nodes there are, where the graph is a part of a larger one.
+	// Of is the number of nodes in the whole graph, if this one is only a part of it.
 	Of int
 	// Lanes gives each place a separate column.
 	Lanes bool
@@ -38,8 +38,8 @@ type Options struct {
 	Rules bool
 }
 
-// Draw returns the diagram of a graph. Where it cannot be as narrow as the options have it, it is as
-// narrow as it can be.
+// Draw returns the diagram of a graph. If it cannot fit the requested width, it is as narrow as
+// possible.
 func Draw(g viz.Graph, o Options) *scene.Scene {
 	d := &diagram{Options: o, face: scene.NewTypeface(o.Family), palette: o.Palette(), total: max(len(g.Nodes), o.Of)}
 	d.Graph, d.folded = fold(g, o.Fold)
@@ -58,15 +58,15 @@ func Draw(g viz.Graph, o Options) *scene.Scene {
 	return d.paint()
 }
 
-// diagram is a picture under way.
+// diagram is a rule/goal diagram under construction.
 type diagram struct {
 	viz.Graph
 	Options
 	face    *scene.Typeface
 	palette scene.Palette
 	folded  folding
-	total   int // the nodes of the whole graph
-	boxes   int // those of it that are drawn
+	total   int // the number of nodes in the whole graph
+	boxes   int // the number of them that are drawn
 	setting
 
 	goalLabel string // of the root before folding, if there is only one
@@ -80,13 +80,13 @@ type diagram struct {
 	lanes  []string
 }
 
-// cell is how large a node is.
+// cell is the size of a node.
 type cell struct{ w, h float64 }
 
 // band is the layers of one time.
 type band struct{ time, first, last int }
 
-// set finds how large the nodes are in a setting.
+// set applies a setting and measures the nodes.
 func (d *diagram) set(s setting) {
 	d.setting = s
 	d.lines = make([][]string, len(d.Nodes))
@@ -98,11 +98,11 @@ func (d *diagram) set(s setting) {
 		if n.Kind != viz.Goal {
 			width = d.step * d.size
 		}
-		most := d.most
-		if d.isFaults(i) { // none of them is left out
-			most = 1000
+		maxLines := d.maxLines
+		if d.isFaults(i) { // list all faults
+			maxLines = 1000
 		}
-		d.lines[i] = d.face.Wrap(d.labelOf(i), size, width, most)
+		d.lines[i] = d.face.Wrap(d.labelOf(i), size, width, maxLines)
 		w := d.face.WidthOf(d.lines[i], size, n.Frontier || slices.Contains(d.Roots, i))
 		h := size * (scene.Leading*float64(len(d.lines[i])-1) + 1)
 		switch n.Kind {
@@ -135,14 +135,14 @@ func (d *diagram) textSize(n *viz.GraphNode) float64 {
 	return max(0.85*d.size, min(d.size, scene.Legible))
 }
 
-// labelOf is a node's label, with what is folded into it.
+// labelOf returns a node's label, including the nodes folded into it.
 func (d *diagram) labelOf(i int) string {
 	n := &d.Nodes[i]
 	label := n.Label
 	if t := d.folded.times[i]; len(t) > 0 {
 		switch n.Kind {
 		case viz.Goal:
-			label = n.Alike + "@" + spans(t)
+			label = n.Alike + "@" + spans(t) + n.Suffix
 		case viz.Sent:
 			label += "  " + spans(t)
 		default:

@@ -11,7 +11,7 @@ import (
 	"molly/viz/scene"
 )
 
-// paint makes the picture.
+// paint draws the diagram.
 func (d *diagram) paint() *scene.Scene {
 	margin := d.margin()
 	top := 1.2 * d.size
@@ -65,7 +65,7 @@ func (d *diagram) paint() *scene.Scene {
 	return s
 }
 
-// notes say what is left out, and what boxes are that stand alone.
+// notes describes the hidden nodes and the unconnected fault boxes.
 func (d *diagram) notes() []string {
 	var list []string
 	if note := d.note(); note != "" {
@@ -80,7 +80,7 @@ func (d *diagram) notes() []string {
 // small is the size of text that accompanies the graph.
 func (d *diagram) small() float64 { return max(0.9*d.size, min(d.size, scene.Legible)) }
 
-// note says what is left out.
+// note describes the folding.
 func (d *diagram) note() string {
 	switch {
 	case d.total == d.boxes:
@@ -102,7 +102,7 @@ func (d *diagram) note() string {
 	return note
 }
 
-// bandItems are the times at the left, with every other one on a darker ground.
+// bandItems draws the time axis, and shades every other band.
 func (d *diagram) bandItems(margin, width float64) []scene.Item {
 	var items []scene.Item
 	for i, b := range d.bands {
@@ -143,7 +143,7 @@ func (d *diagram) bandItems(margin, width float64) []scene.Item {
 	return items
 }
 
-// laneItems are the names of lanes, with lines between them.
+// laneItems draws the lane names and the lines between lanes.
 func (d *diagram) laneItems() []scene.Item {
 	var items []scene.Item
 	for i, name := range d.lanes {
@@ -184,7 +184,7 @@ func (d *diagram) pen(n *viz.GraphNode, root bool) scene.Pen {
 	return pen
 }
 
-// edge draws how one node rests on another: the arrow goes up, as what follows does.
+// edge draws a dependency. The arrow points up, from premise to conclusion.
 func (d *diagram) edge(i, from, to int) scene.Item {
 	route := d.layout.Routes[i]
 	pen := scene.Pen{Colour: d.palette.Soft, Width: 0.7}
@@ -207,7 +207,7 @@ func (d *diagram) edge(i, from, to int) scene.Item {
 	}
 }
 
-// start is the upper end of a route, and a place from which it comes.
+// start returns the upper end of a route, and a point that gives its direction.
 func start(p scene.Path) (from, tip scene.Point) {
 	next := p.Steps[1]
 	if next.Kind == scene.Curve {
@@ -268,7 +268,7 @@ func (d *diagram) outline(n *viz.GraphNode, b scene.Box, root bool) (shapes []sc
 	return shapes
 }
 
-// node draws a node.
+// node draws a node with its label.
 func (d *diagram) node(i int) scene.Item {
 	n := &d.Nodes[i]
 	b := d.layout.Boxes[i]

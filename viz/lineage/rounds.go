@@ -6,12 +6,13 @@ import (
 	"strconv"
 	"strings"
 
+	"molly/internal/base/numeral"
 	"molly/viz"
 )
 
-// joinRounds lets one box represent what is the same at several times: a goal of one tuple, and
-// the steps of one rule from the same goals to the same goals. What then only leads from a box
-// to itself goes: the times in its label say as much.
+// joinRounds merges nodes that differ only in time: goals with the same tuple, and steps with the
+// same rule, conclusion and premises. It drops the steps that then form self-loops, because the
+// times in the label already show the persistence.
 func (f *folder) joinRounds() {
 	r := &rounds{folder: f, parent: make([]int, len(f.Nodes)), class: make([]int, len(f.Nodes)), number: map[string]int{}}
 	r.lap = make([]int, len(f.Nodes))
@@ -55,7 +56,7 @@ func (f *folder) joinRounds() {
 	r.dropEmpty()
 }
 
-// rounds finds which nodes are the same but for their times.
+// rounds partitions the nodes into classes that differ only in time.
 type rounds struct {
 	*folder
 	parent []int // of steps and leaves
@@ -86,13 +87,13 @@ func (r *rounds) classify() {
 	}
 }
 
-// classOf finds the class of a node: of a goal its tuple; of a step its rule, the class that it
-// is below, and those that it rests on.
+// classOf returns a node's class. A goal is classified by its tuple, and a step by its rule and the
+// classes of its parent and premises.
 func (r *rounds) classOf(i int) int {
 	if r.class[i] >= 0 {
 		return r.class[i]
 	}
-	key := r.likeness(i)
+	key := r.signature(i)
 	if r.Nodes[i].Kind != viz.Goal {
 		above := -1
 		if r.parent[i] >= 0 {
@@ -109,14 +110,14 @@ func (r *rounds) classOf(i int) int {
 	return c
 }
 
-func (r *rounds) likeness(i int) string {
+func (r *rounds) signature(i int) string {
 	n := &r.Nodes[i]
 	if n.Alike == "" && n.Kind != viz.Leaf {
 		return fmt.Sprintf("#%d", i)
 	}
 	key := fmt.Sprintf("%d %v %v %v %q", n.Kind, n.Absent, n.Cut, n.Crash, n.Alike)
 	if n.Kind == viz.Goal {
-		return key + strconv.Itoa(r.lap[i])
+		return key + n.Suffix + strconv.Itoa(r.lap[i])
 	}
 	if n.Kind == viz.Leaf {
 		return key + n.Label
@@ -126,17 +127,17 @@ func (r *rounds) likeness(i int) string {
 		if r.Nodes[c].Kind == viz.Goal {
 			below = append(below, strconv.Itoa(r.classOf(c)))
 		} else {
-			below = append(below, "("+r.likeness(c)+")")
+			below = append(below, "("+r.signature(c)+")")
 		}
 	}
 	slices.Sort(below)
 	return key + " " + strings.Join(slices.Compact(below), " ")
 }
 
-// mostTitles is how many titles a box for several has.
-const mostTitles = 8
+// maxTitles limits the titles of a merged box.
+const maxTitles = 8
 
-// join makes the first of some nodes represent all of them.
+// join merges some nodes into the first of them.
 func (f *folder) join(list []int) {
 	n := &f.Nodes[list[0]]
 	var titles []string
@@ -153,19 +154,19 @@ func (f *folder) join(list []int) {
 		n.Keeps = n.Keeps && m.Keeps
 		n.Faults = union(n.Faults, m.Faults)
 		if i != list[0] {
-			n.Children = append(n.Children[:len(n.Children):len(n.Children)], m.Children...)
+			n.Children = append(slices.Clip(n.Children), m.Children...)
 		}
 	}
 	slices.Sort(f.times[list[0]])
 	f.times[list[0]] = slices.Compact(f.times[list[0]])
 	n.Time = slices.Max(f.times[list[0]]) // keeps the roots on top
-	if more := len(titles) - mostTitles; more > 1 {
-		titles = append(titles[:mostTitles:mostTitles], fmt.Sprintf("and %d more", more))
+	if more := len(titles) - maxTitles; more > 1 {
+		titles = append(titles[:maxTitles:maxTitles], fmt.Sprintf("and %d more", more))
 	}
 	n.Title = strings.Join(titles, "\n")
 }
 
-// dropEmpty takes away the steps that led from a box to itself.
+// dropEmpty removes the persistence steps that became self-loops.
 func (r *rounds) dropEmpty() {
 	for again := true; again; {
 		again = false
@@ -192,23 +193,11 @@ func (r *rounds) dropEmpty() {
 	}
 }
 
-// spans writes times: stretches, where they follow each other.
+// spans formats sorted times as ranges, or as a summary if there are more than three ranges.
 func spans(times []int) string {
-	var parts []string
-	for i := 0; i < len(times); {
-		k := i
-		for k+1 < len(times) && times[k+1] == times[k]+1 {
-			k++
-		}
-		text := strconv.Itoa(times[i])
-		if k > i {
-			text += "…" + strconv.Itoa(times[k])
-		}
-		parts = append(parts, text)
-		i = k + 1
-	}
-	if len(parts) > 3 {
+	text := numeral.Ranges(times)
+	if strings.Count(text, ",") >= 3 {
 		return fmt.Sprintf("%d…%d ×%d", times[0], times[len(times)-1], len(times))
 	}
-	return strings.Join(parts, ", ")
+	return text
 }

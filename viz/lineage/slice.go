@@ -14,13 +14,13 @@ import (
 
 // Sizes of a slice's diagram, in font sizes.
 const (
-	sliceWidth = 34   // by default: that of a column of 84 mm with text of 7 points
-	boxPadding = 0.4  // between the frame of a box and its text
-	boxGap     = 0.7  // between the boxes of a row
-	edgeGap    = 0.45 // between an edge and its neighbours
-	rowGap     = 1.25
-	hanging    = 0.6 // indentation of a wrapped line
-	leastBox   = 9.5 // a row is split rather than making its boxes narrower
+	sliceWidth  = 34   // by default: that of a column of 84 mm with text of 7 points
+	boxPadding  = 0.4  // between the frame of a box and its text
+	boxGap      = 0.7  // between the boxes of a row
+	edgeGap     = 0.45 // between an edge and its neighbours
+	rowGap      = 1.25
+	hanging     = 0.6 // indentation of a wrapped line
+	minBoxWidth = 9.5 // a row is split rather than making its boxes narrower
 )
 
 // sliceDiagram is the diagram of a causal slice under construction.
@@ -150,7 +150,7 @@ func (d *sliceDiagram) assignRows() []int {
 			blocked := slices.ContainsFunc(d.edges, func(e layered.Edge) bool { return e.To == i && !placed[e.From] })
 			// A long text needs more than the least width, or its box would be tall.
 			area := d.face.Width(d.Nodes[i].Label, d.size, false)
-			need := min(d.wrap(i, math.Inf(1)), max(leastBox*d.size, area/7)) + boxGap*d.size
+			need := min(d.wrap(i, math.Inf(1)), max(minBoxWidth*d.size, area/7)) + boxGap*d.size
 			if d.Nodes[i].Kind == viz.Goal {
 				need = min(need, 5.5*d.size)
 			}

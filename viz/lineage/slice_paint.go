@@ -61,7 +61,7 @@ func (d *sliceDiagram) edgePen(kind viz.EdgeKind) scene.Pen {
 	}[kind]
 }
 
-// bands draws the time axis, with every other time on a darker ground.
+// bands draws the time axis, and shades every other time.
 func (d *sliceDiagram) bands(width float64) (items []scene.Item) {
 	node := func(row int) *viz.GraphNode { return &d.Nodes[d.rows[row][0]] }
 	spans := d.layout.Layers

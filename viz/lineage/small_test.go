@@ -26,7 +26,7 @@ func TestShortestWays(t *testing.T) {
 		"once for each fault":   {[]viz.GraphNode{goal(nil, 1, 2), goal(fault("x"), 3), goal(fault("x")), goal(fault("y"), 2)}, []int{0, 1, 3}},
 		"none":                  {[]viz.GraphNode{goal(nil, 1), goal(nil)}, []int{0}},
 	} {
-		keep := newFolder(viz.Graph{Roots: []int{0}, Nodes: c.nodes}).waysToFaults()
+		keep := newFolder(viz.Graph{Roots: []int{0}, Nodes: c.nodes}).pathsToFaults()
 		if got := slices.Sorted(maps.Keys(keep)); !slices.Equal(got, c.want) {
 			t.Errorf("%s: the ways are %v, want %v", name, got, c.want)
 		}

@@ -6,7 +6,7 @@ import (
 	"molly/viz"
 )
 
-// joinBindings lets a step that counts others represent them too.
+// joinBindings merges the bindings of an aggregate into the aggregate's step.
 func (f *folder) joinBindings() {
 	for i := range f.Nodes {
 		if f.gone[i] || f.Nodes[i].Kind == viz.Goal {
@@ -35,7 +35,7 @@ func (f *folder) joinBindings() {
 	}
 }
 
-// leaveRulesOut connects a goal directly to what its only rule depends on.
+// leaveRulesOut connects a goal directly to the premises of its only rule.
 func (f *folder) leaveRulesOut() {
 	for i := range f.Nodes {
 		n := &f.Nodes[i]

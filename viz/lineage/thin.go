@@ -6,38 +6,38 @@ import (
 	"slices"
 )
 
-// thinLayers finds layers that are no wider than there is room, from the top. The times come one after
-// the other, the last one first; a node comes after those of its time that rest on it. A layer takes
-// nodes in the order of a walk from the top, so that few edges pass it, while they and these edges
-// have room. Where that fails, layers have fewer nodes, which leaves fewer edges open. It reports
-// whether there are such layers.
+// thinLayers assigns the nodes to layers that fit a width, by list scheduling from the top. Later
+// times come first, and within a time a node follows its conclusions. A layer takes nodes in
+// depth-first order, so that few edges pass through it, while the nodes and those edges fit. If
+// that fails, it retries with fewer nodes per layer, which leaves fewer edges open. It reports
+// whether it succeeded.
 func (d *diagram) thinLayers(room float64) (layers [][]int, ok bool) {
-	for _, most := range []int{math.MaxInt, 4, 3, 2, 1} {
-		if layers, ok = d.scheduled(room, most); ok {
+	for _, maxNodes := range []int{math.MaxInt, 4, 3, 2, 1} {
+		if layers, ok = d.scheduled(room, maxNodes); ok {
 			return layers, true
 		}
 	}
 	return nil, false
 }
 
-// schedule is a list of layers under way.
+// schedule is a layer assignment under construction.
 type schedule struct {
 	*diagram
-	room   float64
-	most   int     // nodes in a layer
-	beside [][]int // by node: those that it rests on, and those that rest on it
-	layer  []int   // by node, or -1
-	open   map[int]bool
+	room       float64
+	maxNodes   int     // the maximum number of nodes in a layer
+	neighbours [][]int // by node: its premises and conclusions
+	layer      []int   // by node, or -1
+	open       map[int]bool
 }
 
-func (d *diagram) scheduled(room float64, most int) (layers [][]int, ok bool) {
-	s := &schedule{diagram: d, room: room, most: most, beside: make([][]int, len(d.Nodes)), layer: make([]int, len(d.Nodes)), open: map[int]bool{}}
+func (d *diagram) scheduled(room float64, maxNodes int) (layers [][]int, ok bool) {
+	s := &schedule{diagram: d, room: room, maxNodes: maxNodes, neighbours: make([][]int, len(d.Nodes)), layer: make([]int, len(d.Nodes)), open: map[int]bool{}}
 	for i := range d.Nodes {
 		s.layer[i] = -1
 		for _, c := range d.Nodes[i].Children {
 			if c != i {
-				s.beside[i] = append(s.beside[i], c)
-				s.beside[c] = append(s.beside[c], i)
+				s.neighbours[i] = append(s.neighbours[i], c)
+				s.neighbours[c] = append(s.neighbours[c], i)
 			}
 		}
 	}
@@ -46,7 +46,7 @@ func (d *diagram) scheduled(room float64, most int) (layers [][]int, ok bool) {
 	for len(order) > 0 {
 		time := d.bandOf(order[0])
 		ready := func(i int) bool {
-			return d.bandOf(i) == time && !slices.ContainsFunc(s.beside[i], func(o int) bool {
+			return d.bandOf(i) == time && !slices.ContainsFunc(s.neighbours[i], func(o int) bool {
 				return d.bandOf(o) == time && rank[o] < rank[i] && s.layer[o] < 0
 			})
 		}
@@ -60,24 +60,24 @@ func (d *diagram) scheduled(room float64, most int) (layers [][]int, ok bool) {
 	return layers, true
 }
 
-// fill takes nodes for a layer, at least one, if there is room.
+// fill selects the nodes of a layer, or returns nil if none fits.
 func (s *schedule) fill(order []int, ready func(int) bool, number int) []int {
-	var may []int
+	var candidates []int
 	for _, i := range order {
 		if ready(i) {
-			may = append(may, i)
+			candidates = append(candidates, i)
 		}
 	}
-	// What an edge waits for comes first: it takes the edge's place.
-	slices.SortStableFunc(may, func(a, b int) int { return cmp.Compare(s.waiting(b), s.waiting(a)) })
+	// The target of an open edge comes first, because it replaces that edge in the layer.
+	slices.SortStableFunc(candidates, func(a, b int) int { return cmp.Compare(s.waiting(b), s.waiting(a)) })
 	var list []int
 	width, passing := 0.0, len(s.open)
-	for _, i := range may {
+	for _, i := range candidates {
 		w, p := width+s.cells[i].w, passing-s.waiting(i)
 		if len(list) > 0 {
 			w += s.nodes * s.size
 		}
-		if len(list) < s.most && w+float64(p)*s.setting.edges*s.size <= s.room {
+		if len(list) < s.maxNodes && w+float64(p)*s.setting.edges*s.size <= s.room {
 			width, passing, list = w, p, append(list, i)
 		}
 	}
@@ -86,7 +86,7 @@ func (s *schedule) fill(order []int, ready func(int) bool, number int) []int {
 		delete(s.open, i)
 	}
 	for _, i := range list {
-		for _, o := range s.beside[i] {
+		for _, o := range s.neighbours[i] {
 			if s.layer[o] < 0 {
 				s.open[o] = true
 			}
@@ -95,7 +95,7 @@ func (s *schedule) fill(order []int, ready func(int) bool, number int) []int {
 	return list
 }
 
-// waiting is 1 for a node that an edge from above waits for, else 0.
+// waiting is 1 if an edge from an upper layer leads to the node, else 0.
 func (s *schedule) waiting(i int) int {
 	if s.open[i] {
 		return 1

@@ -7,21 +7,21 @@ import (
 	"molly/viz/scene"
 )
 
-// Axis is a direction of a plot.
+// Axis describes an axis of a plot.
 type Axis struct {
 	Label string
-	Log   bool // only numbers above 0 are then drawn
+	Log   bool // logarithmic; only positive numbers are drawn
 	Whole bool // ticks only at integers
 }
 
-// scale places numbers along a part of the paper.
+// scale maps numbers to coordinates.
 type scale struct {
 	Axis
-	low, high float64 // of the numbers
-	from, to  float64 // of the paper
+	low, high float64 // the range of the numbers
+	from, to  float64 // the range of the coordinates
 }
 
-// newScale makes a scale that has room for all numbers.
+// newScale returns a scale that covers all numbers.
 func newScale(a Axis, numbers []float64, from, to float64) scale {
 	s := scale{Axis: a, low: math.Inf(1), high: math.Inf(-1), from: from, to: to}
 	for _, n := range numbers {
@@ -52,7 +52,7 @@ func (s scale) drawable(n float64) bool {
 	return !math.IsNaN(n) && !math.IsInf(n, 0) && (!s.Log || n > 0)
 }
 
-// at returns where a number is.
+// at returns the coordinate of a number.
 func (s scale) at(n float64) float64 {
 	if s.Log {
 		return s.from + (s.to-s.from)*math.Log10(n/s.low)/math.Log10(s.high/s.low)
@@ -75,14 +75,14 @@ func (s scale) step() float64 {
 	return step
 }
 
-// tick is a number with its name.
+// tick is a labelled position on an axis.
 type tick struct {
 	value float64
 	text  string
-	power string // of 10, where the name is one
+	power string // the exponent, if the label is a power of 10
 }
 
-// ticks returns at most about nine numbers to name.
+// ticks returns at most about nine ticks.
 func (s scale) ticks() []tick {
 	var list []tick
 	if !s.Log {
@@ -104,7 +104,7 @@ func (s scale) ticks() []tick {
 	return list
 }
 
-// round drops what binary fractions add.
+// round removes floating-point noise.
 func round(x float64) float64 {
 	y, err := strconv.ParseFloat(strconv.FormatFloat(x, 'g', 9, 64), 64)
 	if err != nil {
@@ -113,7 +113,7 @@ func round(x float64) float64 {
 	return y
 }
 
-// label returns a tick's name, with its power raised.
+// label draws a tick's label, with its exponent as a superscript.
 func (t tick) label(at scene.Point, anchor scene.Anchor, size float64, c scene.Colour, face *scene.Typeface) []scene.Shape {
 	if t.power == "" {
 		return []scene.Shape{scene.Text{String: t.text, At: at, Anchor: anchor, Size: size, Colour: c}}

@@ -17,8 +17,8 @@ func newCanvas(title string, style scene.Style) *canvas {
 	return &canvas{title: title, style: style, size: style.Points(), face: scene.NewTypeface(style.Family), palette: style.Palette(), inks: inks(style)}
 }
 
-// drawn lays a plot out by a function of its style and of how wide what it shows is. Where the picture
-// has a width, that is as wide as its names let it be, if need be with smaller text.
+// drawn calls lay with a style and the width of the plot area. If the style has a width, the plot
+// area gets the space that the labels leave, with smaller text if necessary.
 func drawn(style scene.Style, usual float64, lay func(style scene.Style, width float64) *scene.Scene) *scene.Scene {
 	if style.Width <= 0 {
 		return lay(style, usual)
@@ -36,12 +36,12 @@ func drawn(style scene.Style, usual float64, lay func(style scene.Style, width f
 	return s
 }
 
-// narrowest is how wide what a plot shows is at least, in sizes of the text.
+// narrowest is the minimum width of the plot area, in font sizes.
 const narrowest = 12
 
 func (c *canvas) hair() scene.Pen { return scene.Pen{Colour: c.palette.Hair, Width: 0.5} }
 
-// axisX draws upright lines at the ticks, their names below, and the label below those.
+// axisX draws vertical grid lines at the ticks, with the tick labels and the axis label below.
 func (c *canvas) axisX(s scale, top, bottom float64) {
 	item := scene.Item{Class: "axis x", Title: s.Label}
 	for _, t := range s.ticks() {
@@ -55,7 +55,8 @@ func (c *canvas) axisX(s scale, top, bottom float64) {
 	c.items = append(c.items, item)
 }
 
-// axisY draws level lines at the ticks, their names on the left, and the label above.
+// axisY draws horizontal grid lines at the ticks, with the tick labels on the left and the axis
+// label above.
 func (c *canvas) axisY(s scale, left, right float64) {
 	item := scene.Item{Class: "axis y", Title: s.Label}
 	for _, t := range s.ticks() {

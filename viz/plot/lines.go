@@ -1,6 +1,7 @@
 package plot
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -73,18 +74,9 @@ type end struct {
 	ink  scene.Colour
 }
 
-// nameEnds writes each name beside the end of its line, and moves names apart that would
-// meet.
+// nameEnds writes each name beside the end of its line, and moves overlapping names apart.
 func (c *canvas) nameEnds(ends []end, x float64) {
-	slices.SortStableFunc(ends, func(a, b end) int {
-		switch {
-		case a.at.Y < b.at.Y:
-			return -1
-		case a.at.Y > b.at.Y:
-			return 1
-		}
-		return 0
-	})
+	slices.SortStableFunc(ends, func(a, b end) int { return cmp.Compare(a.at.Y, b.at.Y) })
 	places := make([]float64, len(ends))
 	for i, e := range ends {
 		places[i] = e.at.Y
@@ -95,7 +87,7 @@ func (c *canvas) nameEnds(ends []end, x float64) {
 	for i, e := range ends {
 		at := scene.Point{X: x, Y: places[i] + 0.33*c.size}
 		shapes := []scene.Shape{scene.Text{String: e.name, At: at, Size: c.size, Colour: e.ink}}
-		if e.at.X < x-1.5*c.size || places[i] != e.at.Y { // the line ends before, or its name was moved
+		if e.at.X < x-1.5*c.size || places[i] != e.at.Y { // the line ends early, or its name was moved
 			guide := scene.Polyline(scene.Point{X: e.at.X + 0.4*c.size, Y: e.at.Y}, scene.Point{X: x - 0.2*c.size, Y: places[i]})
 			shapes = append(shapes, guide.Drawn(scene.Pen{Colour: c.palette.Hair, Width: 0.6}))
 		}

@@ -2,9 +2,9 @@ package plot
 
 import "molly/viz/scene"
 
-// mark draws the mark of the i-th series: a filled circle, an open square, a cross, an
-// open circle, a filled square, an open diamond, and so on. inside is the colour of the
-// paper in open marks; none lets shine through what is below.
+// mark draws the mark of the i-th series: a filled circle, an open square, a cross, an open circle,
+// a filled square or an open diamond, cyclically. inside is the fill of open marks; the zero Colour
+// is transparent.
 func mark(i int, at scene.Point, r float64, ink, inside scene.Colour) scene.Path {
 	pen := scene.Pen{Colour: ink, Width: 0.8}
 	diamond := scene.Polygon(scene.Point{X: at.X, Y: at.Y - 1.2*r}, scene.Point{X: at.X + 1.2*r, Y: at.Y}, scene.Point{X: at.X, Y: at.Y + 1.2*r}, scene.Point{X: at.X - 1.2*r, Y: at.Y})
@@ -24,12 +24,12 @@ func mark(i int, at scene.Point, r float64, ink, inside scene.Colour) scene.Path
 	return diamond.Filled(inside).Drawn(pen)
 }
 
-// dash is the line of the i-th series.
+// dash is the dash pattern of the i-th series.
 func dash(i int) []float64 {
 	return [...][]float64{nil, {5, 2}, {1.5, 1.5}, {6, 1.5, 1.5, 1.5}, {3, 1}, {9, 2}}[i%6]
 }
 
-// inks are the colours of series, different in brightness, too.
+// inks returns the colours of the series, which also differ in brightness.
 func inks(s scene.Style) []scene.Colour {
 	if s.Mono {
 		return []scene.Colour{scene.RGB(0), scene.RGB(0x555555), scene.RGB(0x888888)}

@@ -6,8 +6,7 @@ import (
 	"molly/viz/scene"
 )
 
-// Rows is a plot with a row for each of some things, and in it a mark for each number
-// that was measured of it.
+// Rows is a dot plot, with one row per subject and one mark per measurement.
 type Rows struct {
 	Title string
 	X     Axis
@@ -15,7 +14,7 @@ type Rows struct {
 	Rows  []RowOf
 }
 
-// RowOf is a row of a plot: the numbers are those of the marks; NaN is none.
+// RowOf is a row of a dot plot. Numbers has a value for each mark; NaN means none.
 type RowOf struct {
 	Name    string
 	Numbers []float64
@@ -73,7 +72,7 @@ func (c *canvas) keyLines(marks []string, right float64) int {
 	return lines
 }
 
-// eachKey finds places for the names of the marks, in lines.
+// eachKey positions the names of the marks, wrapping them into lines.
 func (c *canvas) eachKey(marks []string, right float64, visit func(i int, at scene.Point)) {
 	at := scene.Point{X: 0.8 * c.size, Y: 1.3 * c.size}
 	for i, name := range marks {

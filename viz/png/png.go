@@ -16,13 +16,13 @@ const Resolution = 192
 
 // The resolution is lowered to stay within these pixel counts, per side and in total.
 const (
-	longest = 16_000
-	largest = 30e6
+	maxSide   = 16_000
+	maxPixels = 30e6
 )
 
 // Scale returns the pixels per point.
 func Scale(s *scene.Scene) float64 {
-	return min(Resolution/72.0, longest/max(s.W, s.H), math.Sqrt(largest/(s.W*s.H)))
+	return min(Resolution/72.0, maxSide/max(s.W, s.H), math.Sqrt(maxPixels/(s.W*s.H)))
 }
 
 // Write returns the scene as a PNG file.

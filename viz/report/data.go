@@ -20,16 +20,16 @@ type executionData struct {
 	Rules    []ruleData    `json:"rules"`
 }
 
-// pictureData says where a picture is.
+// pictureData refers to a diagram's file.
 type pictureData struct {
 	Tab  string `json:"tab"`
 	Name string `json:"name"` // of its file
-	// Whole is the name of the same lineage with what is folded, and Boxes how many boxes there are.
+	// Whole names the unfolded version of a lineage diagram, and Boxes is its number of boxes.
 	Whole string `json:"whole,omitempty"`
 	Boxes int    `json:"boxes,omitempty"`
 }
 
-// tableData is a relation, with stretches of rows.
+// tableData is a relation. Rows holds run-length encoded row numbers; see ranges.
 type tableData struct {
 	Name string `json:"name"`
 	Rows []int  `json:"rows"`
@@ -55,10 +55,10 @@ func (s *shared) tables(list []Table) []tableData {
 	return tables
 }
 
-// mostFirings is how many firings of one rule the page has.
-const mostFirings = 100
+// maxFirings limits the firings of one rule on the page.
+const maxFirings = 100
 
-// ruleData is a rule that fires, with stretches of firings.
+// ruleData is a rule that fires. Firings holds run-length encoded firing numbers; see ranges.
 type ruleData struct {
 	Rule    int   `json:"rule"`
 	Count   int   `json:"count"`
@@ -76,7 +76,7 @@ func (s *shared) rules(list []Firing) []ruleData {
 		slices.SortFunc(firings, func(a, b Firing) int {
 			return cmp.Or(cmp.Compare(a.Time, b.Time), cmp.Compare(a.Head, b.Head), slices.Compare(a.Premises, b.Premises))
 		})
-		numbers := make([]int, min(len(firings), mostFirings))
+		numbers := make([]int, min(len(firings), maxFirings))
 		for i := range numbers {
 			numbers[i] = s.firing(&firings[i])
 		}

@@ -9,30 +9,29 @@ import (
 	"molly/viz/svg"
 )
 
-// drawnData is a picture. Lengths are in tenths of a point.
+// drawnData is a diagram as the script reads it. Lengths are in tenths of a point.
 type drawnData struct {
 	Width  int `json:"width"`
 	Height int `json:"height"`
-	// Title and Family are numbers of strings.
+	// Title and Family are indices into the shared strings.
 	Title  int `json:"title"`
 	Family int `json:"family"`
-	// Times are where the times lie, from the top: a time and its height.
+	// Times lists each time with its y coordinate, from the top.
 	Times [][2]int `json:"times"`
-	// Shapes are paths and texts, in the order of drawing, each as some numbers: its style, the
-	// place where it begins, a string. Of a path that is how it continues from there, of a text
-	// what it says; then comes how wide the text is.
+	// Shapes holds the paths and texts in drawing order. Each is a style, the x and y of its start,
+	// and a string: the relative path data, or the text. A text is followed by its width.
 	Shapes []int `json:"shapes"`
-	// Parts can be pointed at: a time, the title, whether faults took it; then the number of
-	// the path where it is one, or else a box: left, top, width, height.
+	// Parts are the hover targets. Each has a time, a title and a flag for removal by faults,
+	// followed by a path index or by a box: left, top, width, height.
 	Parts [][]int `json:"parts"`
-	// Root is which part the picture is about, or -1.
+	// Root is the index of the root among Parts, or -1.
 	Root int `json:"root"`
 }
 
-// drawer makes the data of a picture.
+// drawer converts a scene to drawnData.
 type drawer struct {
 	*shared
-	scene *scene.Scene // ten times as large
+	scene *scene.Scene // scaled by 10
 	out   drawnData
 	paths int
 }
@@ -45,7 +44,7 @@ func (s *shared) picture(p *scene.Scene) drawnData {
 func (d *drawer) draw() drawnData {
 	s := d.scene
 	d.out = drawnData{
-		Width: whole(s.W), Height: whole(s.H), Title: d.strings.number(s.Title), Family: d.strings.number(svg.Family(s.Face)),
+		Width: round(s.W), Height: round(s.H), Title: d.strings.number(s.Title), Family: d.strings.number(svg.Family(s.Face)),
 		Times: [][2]int{}, Shapes: []int{}, Parts: [][]int{}, Root: -1,
 	}
 	for _, it := range s.Items {
@@ -63,15 +62,14 @@ func (d *drawer) draw() drawnData {
 	return d.out
 }
 
-// point adds what can be pointed at of an item. Of a space-time diagram these are the messages
-// and crashes; of a lineage its nodes.
+// point records an item as a hover target if it is a message, a crash or a lineage node.
 func (d *drawer) point(it scene.Item, first int) {
 	kind, _, _ := strings.Cut(it.Class, " ")
 	switch {
 	case kind == "time":
-		// A space-time diagram has a line at each time, a lineage some bands.
+		// A space-time diagram has a line at each time; a lineage diagram has bands instead.
 		if path, ok := it.Shapes[0].(scene.Path); ok && len(path.Steps) == 2 {
-			d.out.Times = append(d.out.Times, [2]int{number(it, "time"), whole(path.Steps[0].To.Y)})
+			d.out.Times = append(d.out.Times, [2]int{number(it, "time"), round(path.Steps[0].To.Y)})
 		}
 	case kind == "message" && it.Edge != nil: // its first shape is its line
 		d.out.Parts = append(d.out.Parts, []int{number(it, "sent"), d.strings.number(it.Title), 0, first})
@@ -84,7 +82,7 @@ func (d *drawer) point(it scene.Item, first int) {
 			d.out.Root = len(d.out.Parts)
 		}
 		d.out.Parts = append(d.out.Parts, []int{
-			number(it, "time"), d.strings.number(it.Title), cut, whole(b.X0), whole(b.Y0), whole(b.Width()), whole(b.Height()),
+			number(it, "time"), d.strings.number(it.Title), cut, round(b.X0), round(b.Y0), round(b.Width()), round(b.Height()),
 		})
 	}
 }
@@ -94,18 +92,18 @@ func (d *drawer) path(p scene.Path) {
 		return
 	}
 	start := p.Steps[0].To
-	x, y := whole(start.X), whole(start.Y)
-	d.out.Shapes = append(d.out.Shapes, d.style(svg.PathStyle(p)), x, y, d.strings.number(course(p, x, y)))
+	x, y := round(start.X), round(start.Y)
+	d.out.Shapes = append(d.out.Shapes, d.style(svg.PathStyle(p)), x, y, d.strings.number(relativePath(p, x, y)))
 	d.paths++
 }
 
-// course is how a path continues from where it begins, in steps from place to place, so that
-// paths of one form have one course.
-func course(p scene.Path, x, y int) string {
+// relativePath encodes a path in coordinates relative to its start, so that translated paths share one
+// string.
+func relativePath(p scene.Path, x, y int) string {
 	var b []byte
 	startX, startY := x, y
 	step := func(q scene.Point) {
-		for i, n := range [...]int{whole(q.X) - x, whole(q.Y) - y} {
+		for i, n := range [...]int{round(q.X) - x, round(q.Y) - y} {
 			if i > 0 || b[len(b)-1] <= '9' {
 				b = append(b, ' ')
 			}
@@ -119,7 +117,7 @@ func course(p scene.Path, x, y int) string {
 				b = append(b, 'm')
 				step(s.To)
 			}
-			startX, startY = whole(s.To.X), whole(s.To.Y)
+			startX, startY = round(s.To.X), round(s.To.Y)
 		case scene.Line:
 			b = append(b, 'l')
 			step(s.To)
@@ -133,7 +131,7 @@ func course(p scene.Path, x, y int) string {
 			x, y = startX, startY
 			continue
 		}
-		x, y = whole(s.To.X), whole(s.To.Y)
+		x, y = round(s.To.X), round(s.To.Y)
 	}
 	return string(b)
 }
@@ -143,18 +141,18 @@ func (d *drawer) text(t scene.Text) {
 		return
 	}
 	width := d.scene.Face.Width(t.String, t.Size, t.Bold)
-	d.out.Shapes = append(d.out.Shapes, d.style(svg.TextStyle(t)), whole(t.At.X), whole(t.At.Y), d.strings.number(t.String), whole(width))
+	d.out.Shapes = append(d.out.Shapes, d.style(svg.TextStyle(t)), round(t.At.X), round(t.At.Y), d.strings.number(t.String), round(width))
 }
 
-// number reads an attribute of an item.
+// number returns an integer attribute of an item, or 0.
 func number(it scene.Item, name string) int {
 	for _, a := range it.Data {
 		if a.Name == name {
-			n, _ := strconv.Atoi(a.Value) // the diagrams write numbers
+			n, _ := strconv.Atoi(a.Value) // the diagram packages write valid integers
 			return n
 		}
 	}
 	return 0
 }
 
-func whole(x float64) int { return int(math.Round(x)) }
+func round(x float64) int { return int(math.Round(x)) }

@@ -12,7 +12,7 @@ import (
 	"molly/viz/view"
 )
 
-// execution is all that a page shows of a run.
+// execution computes the page's data for a run.
 func (f *filler) execution(run sample.Run) (x Execution, err error) {
 	judged, err := f.Run(f.ctx, run.Scenario)
 	if err != nil {
@@ -61,17 +61,17 @@ func (f *filler) execution(run sample.Run) (x Execution, err error) {
 	return x, nil
 }
 
-// mostViolations is how many violations of an execution are explained.
-const mostViolations = 8
+// maxViolations limits the violations that are explained for one execution.
+const maxViolations = 8
 
 // timelineLines bounds the summary of the first violation.
 const timelineLines = 20
 
-// violations says what is violated, and what took it away.
+// violations describes each violation, with a causal timeline for the first.
 func violations(p *datalog.Program, list []verify.Violation, graph *provenance.Graph) []string {
 	var taught []string
 	for i, v := range list {
-		if i == mostViolations {
+		if i == maxViolations {
 			return append(taught, "and "+numeral.Count(len(list)-i, "tuple")+" more")
 		}
 		text := v.Describe(p)
@@ -83,10 +83,9 @@ func violations(p *datalog.Program, list []verify.Violation, graph *provenance.G
 	return taught
 }
 
-// lost adds the lineage in the failure-free run of what another run violates, compared with
-// that run, and what of the failure-free run matters for it. There is nothing of it where the
-// failure-free run does not have it either; but of what must never hold, the failure-free run is
-// there to compare.
+// lost adds the failure-free lineage of the violated tuples, marked with the parts that the
+// violating run loses, and the failure-free trace for comparison. If the failure-free run lacks
+// those tuples too, it adds nothing, except the trace for a violation of never.
 func (f *filler) lost(judged *verify.Judged, x *Execution) error {
 	var goals []provenance.Goal
 	for _, g := range verify.Goals(judged.Violated) {

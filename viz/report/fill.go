@@ -6,9 +6,8 @@ import (
 	"molly/viz/sample"
 )
 
-// Fill writes the page of a search: its executions, then the rest ([Writer.Close]). Where it fails,
-// nothing is left behind ([Writer.Abandon]). runs are from a [sample.Log]; the first one is the
-// failure-free run.
+// Fill writes the page for a search: it adds the executions and calls [Writer.Close]. On failure it
+// calls [Writer.Abandon]. runs come from a [sample.Log] and begin with the failure-free run.
 func (w *Writer) Fill(ctx context.Context, s Search, runs []sample.Run, o sample.Options) (sample.Result, error) {
 	f := &filler{Search: s, ctx: ctx}
 	written, err := sample.Write(ctx, runs, o, w.Bytes, func(run sample.Run) error {

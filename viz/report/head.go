@@ -12,7 +12,7 @@ import (
 	"molly/verify"
 )
 
-// head is what a report has besides the executions.
+// head returns the parts of a report other than the executions.
 func (f *filler) head(without []string) Report {
 	v, program := f.Verdict, f.Program.Datalog()
 	p := Report{Title: f.Name, Kind: kindOf(v), Verdict: v.Describe(f.Name), Without: without, Invariant: f.invariant()}
@@ -62,7 +62,7 @@ func (f *filler) head(without []string) Report {
 	return p
 }
 
-// kindOf says how a verdict is marked.
+// kindOf returns the badge of a verdict.
 func kindOf(v *verify.Verdict) Kind {
 	switch v.Kind {
 	case verify.Counterexample:
@@ -75,7 +75,7 @@ func kindOf(v *verify.Verdict) Kind {
 	return Doubt
 }
 
-// files are the texts of the program, with the places of its rules.
+// files returns the program's sources with the positions of their rules.
 func (f *filler) files() []File {
 	rules := f.Program.Datalog().Rules
 	var list []File
@@ -94,7 +94,7 @@ func (f *filler) files() []File {
 	return list
 }
 
-// invariant says what an execution must have, with the rules that say it.
+// invariant describes the invariant, followed by its rules.
 func (f *filler) invariant() []string {
 	p, eot := f.Program.Datalog(), f.Verdict.Spec.EOT
 	if p.OnlyClaims() {

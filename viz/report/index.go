@@ -23,13 +23,13 @@ type pageData struct {
 	Covered    *coverageData
 }
 
-// program is a file of the program, cut where rules begin and end.
+// program is a source file, split at the boundaries of its rules.
 type program struct {
 	Name   string
 	Pieces []piece
 }
 
-// piece is a stretch of coloured text; Rules are the rules that it is, with spaces between.
+// piece is a range of highlighted source. Rules lists the IDs of its rules, separated by spaces.
 type piece struct {
 	Code  template.HTML
 	Rules string
@@ -51,7 +51,7 @@ func index(r Report, list []entry) ([]byte, error) {
 	return b.Bytes(), nil
 }
 
-// pieces cuts a text at its rules.
+// pieces splits a source file at its rules.
 func pieces(f File) []piece {
 	var list []piece
 	text := syntax.Parse(f.Name, f.Text)

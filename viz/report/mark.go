@@ -10,7 +10,7 @@ import (
 // mark is in the first line of a page, and identifies it.
 const mark = "<!-- written by molly report -->"
 
-// IsReport reports whether a folder with these names in it is an earlier page, which may be
+// IsReport reports whether a directory with the given entries is an earlier report, which may be
 // replaced.
 func IsReport(folder string, names []string) bool {
 	for _, n := range names {

@@ -22,24 +22,24 @@ import (
 	"molly/viz"
 )
 
-// Report is all but the executions, which [Writer.Add] takes one by one.
+// Report is the content of a page except the executions, which [Writer.Add] takes one at a time.
 type Report struct {
 	Title   string
 	Kind    Kind
 	Verdict string // a sentence
 	Notes   []string
-	// Facts are what it is about, by name: the specification, the effort, the command.
+	// Facts are the rows of the summary table, such as the failure model and the command.
 	Facts []Fact
-	// Invariant says in sentences what an execution must have.
+	// Invariant describes the invariant in sentences.
 	Invariant []string
-	// Without says what the page leaves out.
+	// Without describes the executions that the page omits.
 	Without []string
 	Files   []File
 	// Coverage, if set, adds a section with the annotated rules.
 	Coverage *coverage.Result
 }
 
-// Kind tells how a verdict or an execution is marked.
+// Kind is the badge of a verdict or an execution.
 type Kind string
 
 // The kinds.
@@ -49,16 +49,16 @@ const (
 	Doubt Kind = "doubt" // unknown
 )
 
-// Fact is an entry of a list.
+// Fact is a row of the summary table.
 type Fact struct{ Name, Text string }
 
-// File is a text of the program.
+// File is a source file of the program.
 type File struct {
 	Name, Text string
-	Rules      []Place // in the order of the text
+	Rules      []Place // in source order
 }
 
-// Place is a rule in a text. Line and Column count characters from 1.
+// Place is the source position of a rule. Line and Column count characters from 1.
 type Place struct {
 	Rule         int
 	Line, Column int
@@ -66,23 +66,24 @@ type Place struct {
 
 // Execution is one run.
 type Execution struct {
-	Name string // what sets it apart, in symbols
+	Name string // its faults, in fault notation
 	Kind Kind
-	// Tried and Taught are sentences: which faults it had, and what became of it.
+	// Tried describes its faults and Taught its result, in sentences.
 	Tried, Taught []string
-	Command       string // that shows it in a terminal
+	Command       string // the command line that replays it
 	Trace         viz.Trace
-	// Before is the trace of the first execution, with what matters there of what this one
-	// violates; without nodes, it is the first one's own.
+	// Before is the trace of the first execution, highlighting the messages behind the tuples that
+	// this one violates. If it has no nodes, the first execution's own trace is used.
 	Before viz.Trace
-	// Lineage is of its outcome: of what it violates, or else of what it achieves. Lost is
-	// the lineage in the first execution of what this one violates, compared with this one.
+	// Lineage explains the violation, or else the tuples of post. Lost is the first execution's
+	// lineage of the violated tuples, marked with the parts that this execution loses.
 	Lineage, Lost Lineage
 	Tables        []Table
 	Firings       []Firing
 }
 
-// Lineage is a lineage as it is shown first, and all of it; without nodes, there is none.
+// Lineage holds the graph that is shown initially and the whole graph. Both are empty if there is
+// no lineage.
 type Lineage struct{ Shown, Whole viz.Graph }
 
 // Table is a relation.
@@ -97,7 +98,7 @@ type Row struct {
 	Times []int
 }
 
-// Firing is a rule that concludes something from what holds at a time.
+// Firing is a rule firing, with its premises at Time.
 type Firing struct {
 	Rule, Time int
 	Head       string

@@ -127,7 +127,7 @@ func TestCourse(t *testing.T) {
 	want := "l14 14m-14 0l14 -14" + // the cross
 		"m-92 -23l40 0c3 0 5 2 5 5l0 20c0 3 -2 5 -5 5l-40 0c-3 0 -5 -2 -5 -5l0 -20c0 -3 2 -5 5 -5z" +
 		"m-12 -16l-6 0"
-	if got := course(p, 93, 43); got != want {
+	if got := relativePath(p, 93, 43); got != want {
 		t.Errorf("the course is %s, want %s", got, want)
 	}
 }

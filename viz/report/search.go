@@ -10,7 +10,7 @@ import (
 	"molly/viz/sample"
 )
 
-// Search is a search that a page shows.
+// Search is the verification result that a page shows.
 type Search struct {
 	sample.Source
 	Program  *dedalus.Program
@@ -20,13 +20,13 @@ type Search struct {
 	Warnings dedalus.Diagnostics
 	// Coverage, if set, adds a section with the annotated rules.
 	Coverage *coverage.Result
-	// Command is the command line that searches again; Replay returns the one that runs a
-	// scenario.
+	// Command is the command line that repeats the search. Replay returns the command line that
+	// runs one scenario.
 	Command string
 	Replay  func(failure.Scenario) string
 }
 
-// filler makes of a search what a page shows.
+// filler converts a search to the content of a page.
 type filler struct {
 	Search
 	ctx  context.Context

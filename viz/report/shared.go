@@ -7,16 +7,16 @@ import (
 	"strings"
 )
 
-// shared is what executions have in common. Each thing is in it once, and has a number,
-// in the order in which it first comes; executions and pictures refer to it by that number.
+// shared interns the data that executions have in common. Each value is numbered in order of first
+// use, and executions and diagrams refer to it by number.
 type shared struct {
 	strings list[string]
 	styles  list[string]
-	rows    tuples // of tables: the tuple, then the first and last times at which it holds
+	rows    tuples // table rows: the tuple, then the first and last time of each interval in which it holds
 	firings tuples // the time, whether the message is lost, the head, then the premises
 }
 
-// sharedData is all of it, as the script reads it.
+// sharedData is the interned data as the script reads it.
 type sharedData struct {
 	Strings []string `json:"strings"`
 	// Styles are attributes of SVG, each followed by its value.
@@ -28,19 +28,19 @@ type sharedData struct {
 func (s *shared) data() sharedData {
 	d := sharedData{Strings: s.strings.ordered(), Styles: [][]string{}, Rows: s.rows.list, Firings: s.firings.list}
 	for _, style := range s.styles.ordered() {
-		d.Styles = append(d.Styles, strings.Split(style, between))
+		d.Styles = append(d.Styles, strings.Split(style, styleSeparator))
 	}
 	return d
 }
 
-// between separates the attributes of a style.
-const between = "\x00"
+// styleSeparator separates the attributes of a style.
+const styleSeparator = "\x00"
 
 func (s *shared) style(attributes []string) int {
-	return s.styles.number(strings.Join(attributes, between))
+	return s.styles.number(strings.Join(attributes, styleSeparator))
 }
 
-// list numbers things.
+// list assigns consecutive numbers to distinct values.
 type list[T comparable] struct{ known map[T]int }
 
 func (l *list[T]) number(x T) int {
@@ -55,7 +55,7 @@ func (l *list[T]) number(x T) int {
 	return n
 }
 
-// ordered lists the things by their numbers.
+// ordered lists the values by number.
 func (l *list[T]) ordered() []T {
 	all := make([]T, len(l.known))
 	for x, n := range maps.All(l.known) {
@@ -64,15 +64,15 @@ func (l *list[T]) ordered() []T {
 	return all
 }
 
-// tuples numbers lists of numbers.
+// tuples interns lists of integers.
 type tuples struct {
 	known list[string]
 	list  [][]int
 }
 
-// bytes is about how much the data takes.
+// bytes estimates the encoded size of the data.
 func (s *shared) bytes() int {
-	const number = 6 // characters of one, with a comma
+	const number = 6 // characters per number, including the comma
 	n := 0
 	for text := range s.strings.known {
 		n += len(text) + 3
@@ -97,8 +97,8 @@ func (t *tuples) number(x []int) int {
 	return n
 }
 
-// ranges writes numbers as stretches: the first of one, and how many follow each other. What
-// executions have in common has numbers in a row.
+// ranges run-length encodes consecutive numbers as pairs of first number and count. That is compact
+// because values that executions share have consecutive numbers.
 func ranges(numbers []int) []int {
 	stretches := []int{}
 	for _, n := range numbers {

@@ -8,7 +8,7 @@ import (
 	"molly/internal/base/numeral"
 )
 
-// tables are the relations of a run, with the times at which their tuples hold.
+// tables lists the relations of a run, with the times at which their tuples hold.
 func tables(run *eval.Run) []Table {
 	var times []int
 	for t := 1; t <= run.EOT(); t++ {
@@ -28,7 +28,8 @@ func tables(run *eval.Run) []Table {
 	return list
 }
 
-// firings are those of a run, and the messages that it lost or that come after its end. The error is the context's.
+// firings lists a run's firings, and its messages that are lost or arrive after EOT. The error is
+// the context's.
 func firings(ctx context.Context, run *eval.Run) ([]Firing, error) {
 	var list []Firing
 	for id := range eval.FiringID(run.Firings()) {
@@ -37,7 +38,7 @@ func firings(ctx context.Context, run *eval.Run) ([]Firing, error) {
 		}
 		f := run.Firing(id)
 		if f.Head < 0 || f.Rule >= len(run.Program().Rules) {
-			continue // a binding of an aggregate, or what is held over: the program has no such rule
+			continue // an aggregate binding, or the implicit rule for stable storage
 		}
 		list = append(list, Firing{Rule: f.Rule, Time: f.Time, Head: factAt(run, f.Head), Premises: factsAt(run, f.Premises)})
 	}

@@ -6,12 +6,12 @@ import (
 	"molly/viz"
 )
 
-// crowded is how many messages a diagram has before those go that do not matter.
+// crowded is the number of messages above which a diagram omits the irrelevant ones.
 const crowded = 300
 
-// thinned is a trace without the messages that do not matter, where there are too many. Beside
-// another trace it keeps what matters there, and what only one of the two has, so that they
-// differ in the same places. The title says what is left.
+// thinned drops the irrelevant messages of a crowded trace, and notes that in the title. In a
+// comparison with beside, it also keeps the messages that are relevant there or that only t has, so
+// that the differences are preserved.
 func thinned(t viz.Trace, beside *viz.Trace) viz.Trace {
 	if len(t.Messages) <= crowded && (beside == nil || len(beside.Messages) <= crowded) {
 		return t
@@ -45,7 +45,7 @@ func thinned(t viz.Trace, beside *viz.Trace) viz.Trace {
 	return t
 }
 
-// key is a message without what the diagram thinks of it.
+// key returns a message without its presentation attributes.
 func key(m viz.Message) viz.Message {
 	m.Faint, m.Cause = false, ""
 	return m

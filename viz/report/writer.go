@@ -19,14 +19,13 @@ var style string
 //go:embed assets/script.js
 var script []byte
 
-// Boxes is about how many boxes of a lineage the page shows first.
+// Boxes is the approximate size of the lineage diagram that the page shows initially.
 const Boxes = lineage.Readable
 
-// unfolded is how many boxes it shows when it is asked for all of them.
+// unfolded limits the boxes of an expanded lineage diagram.
 const unfolded = 800
 
-// Writer writes a page. It keeps of the executions what the list of them shows, and what they
-// have in common.
+// Writer writes a page. It retains only each execution's list entry and the shared data.
 type Writer struct {
 	folder *atomicfile.Folder
 	listed []entry
@@ -40,7 +39,7 @@ type entry struct {
 	Kind Kind
 }
 
-// NewWriter begins a page at a path. Its end must be Close or Abandon.
+// NewWriter starts a page at a path. The caller must call Close or Abandon.
 func NewWriter(path string) (*Writer, error) {
 	folder, err := atomicfile.Create(path, IsReport)
 	if err != nil {
@@ -49,14 +48,14 @@ func NewWriter(path string) (*Writer, error) {
 	return &Writer{folder: folder}, nil
 }
 
-// Bytes returns how much has been written, and what executions have in common, which is
-// written last, as far as it has come.
+// Bytes returns the bytes written so far plus the current size of the shared data, which is written
+// last.
 func (w *Writer) Bytes() int { return w.folder.Bytes() + w.shared.bytes() }
 
-// Abandon leaves nothing behind.
+// Abandon deletes the unfinished page.
 func (w *Writer) Abandon() { w.folder.Remove() }
 
-// Add adds an execution. The first one is what the others are compared with.
+// Add adds an execution. Later executions are compared with the first.
 func (w *Writer) Add(e Execution) error {
 	number := len(w.listed)
 	w.listed = append(w.listed, entry{e.Name, e.Kind})
@@ -97,8 +96,7 @@ func (p *pictures) add(tab, name string, s *scene.Scene) {
 	p.list = append(p.list, pictureData{Tab: tab, Name: p.write(name, s)})
 }
 
-// lineage adds a lineage, if there is one; where that leaves something out, a second time with
-// more.
+// lineage adds a lineage diagram, if there is one, and an expanded version if it is folded.
 func (p *pictures) lineage(tab, name string, l Lineage) {
 	boxes := len(l.Whole.Nodes)
 	if boxes == 0 {
@@ -120,19 +118,19 @@ func (p *pictures) write(name string, s *scene.Scene) string {
 	return name
 }
 
-// script writes a file with one call, which gives the page data under a name.
+// script writes a JavaScript file with one call that passes named data to the page.
 func (w *Writer) script(file, call string, name, data any) error {
 	var list [2][]byte
 	for i, x := range []any{name, data} {
 		var err error
-		if list[i], err = json.Marshal(x); err != nil { // escapes what HTML and scripts would misread
+		if list[i], err = json.Marshal(x); err != nil { // Marshal escapes the characters that are special in HTML
 			return err
 		}
 	}
 	return w.folder.Write(file, fmt.Appendf(nil, "report.%s(%s, %s);\n", call, list[0], list[1]))
 }
 
-// Close writes the rest, and puts the page in its place.
+// Close writes the remaining files and moves the page to its final path.
 func (w *Writer) Close(r Report) error {
 	page, err := index(r, w.listed)
 	if err != nil {

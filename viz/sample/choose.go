@@ -8,15 +8,14 @@ import (
 	"molly/datalog"
 )
 
-// Choose keeps at most n runs, in their order: the first, which is the one without faults, and
-// the first counterexample; then counterexamples before others, and of either those that differ
-// most. These are found one by one: the next is always the one whose difference from the nearest
-// of those that are kept is the largest, and of several the first.
+// Choose keeps at most n runs, in their original order. It always keeps the failure-free run and
+// the first counterexample. It then prefers counterexamples to passing runs, and within each kind
+// repeatedly picks the run farthest from those already kept, breaking ties by order.
 func Choose(list []Run, n int) []Run {
-	c := &chooser{list: list, traits: make([]map[string]bool, len(list)), apart: make([]int, len(list)), kept: make([]bool, len(list))}
+	c := &chooser{list: list, traits: make([]map[string]bool, len(list)), distance: make([]int, len(list)), kept: make([]bool, len(list))}
 	for i, r := range list {
 		c.traits[i] = traitsOf(r)
-		c.apart[i] = math.MaxInt
+		c.distance[i] = math.MaxInt
 	}
 	c.keep(0)
 	if first := slices.IndexFunc(list, func(r Run) bool { return r.Finding != nil }); first > 0 && n > 1 {
@@ -40,8 +39,9 @@ func Choose(list []Run, n int) []Run {
 	return kept
 }
 
-// traitsOf is what tells a run from others: its faults, the same without their times, and what
-// it violates. The difference between two runs is how many traits only one of them has.
+// traitsOf returns the features of a run: its faults, with and without their times, and its
+// violations. The distance between two runs is the size of the symmetric difference of their
+// features.
 func traitsOf(r Run) map[string]bool {
 	traits := map[string]bool{}
 	for _, f := range r.Scenario {
@@ -57,20 +57,20 @@ func traitsOf(r Run) map[string]bool {
 	return traits
 }
 
-// chooser keeps runs that differ.
+// chooser selects dissimilar runs.
 type chooser struct {
-	list   []Run
-	traits []map[string]bool
-	apart  []int // by run: how far the nearest one is that is kept
-	kept   []bool
-	count  int
+	list     []Run
+	traits   []map[string]bool
+	distance []int // by run: the distance to the nearest kept run
+	kept     []bool
+	count    int
 }
 
 func (c *chooser) keep(i int) {
 	c.kept[i] = true
 	c.count++
 	for k := range c.list {
-		c.apart[k] = min(c.apart[k], difference(c.traits[i], c.traits[k]))
+		c.distance[k] = min(c.distance[k], difference(c.traits[i], c.traits[k]))
 	}
 }
 
@@ -78,7 +78,7 @@ func (c *chooser) keep(i int) {
 func (c *chooser) farthest(bad bool) int {
 	best := -1
 	for i, r := range c.list {
-		if !c.kept[i] && (r.Finding != nil) == bad && (best < 0 || c.apart[i] > c.apart[best]) {
+		if !c.kept[i] && (r.Finding != nil) == bad && (best < 0 || c.distance[i] > c.distance[best]) {
 			best = i
 		}
 	}
@@ -107,7 +107,7 @@ func counterexamples(list []Run) int {
 	return n
 }
 
-// LeftOut says in sentences which of the runs are not shown.
+// LeftOut describes in sentences how many runs are not shown.
 func LeftOut(all, kept []Run) []string {
 	var list []string
 	bad, keptBad := counterexamples(all), counterexamples(kept)

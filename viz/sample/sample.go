@@ -18,7 +18,7 @@ import (
 // Source runs and explains the executions that are shown.
 type Source struct {
 	Name string // of the program, for headings
-	// Run runs and judges a scenario.
+	// Run runs a scenario and checks the invariant.
 	Run   func(context.Context, failure.Scenario) (*verify.Judged, error)
 	Space view.Space
 }
@@ -27,38 +27,38 @@ type Source struct {
 type Run struct {
 	Scenario failure.Scenario
 	Finding  *verify.Finding // of a counterexample
-	// Lesson returns what LDFI learned of an execution that violates nothing; else it is nil
-	// ([verify.Event]).
+	// Lesson returns the formula that LDFI learned from a passing execution. It is nil for other
+	// runs; see [verify.Event].
 	Lesson func() string
 }
 
-// Log notes what a search runs.
+// Log records the executions of a search.
 type Log struct {
 	Strategy verify.Strategy
 	// Limit is how many executions will be shown.
 	Limit int
 
-	enough func() // where set, it is called when more counterexamples need not be found
+	enough func() // if set, called when enough counterexamples have been found
 	found  int
 	runs   []Run // of LDFI, in order
 }
 
-// searched is how many counterexamples are found, at least, so that those that differ can be
-// shown.
-const searched = 200
+// minCollected is the minimum number of counterexamples to collect, so that dissimilar ones can be
+// chosen.
+const minCollected = 200
 
-// most is how many counterexamples are found.
-func (l *Log) most() int { return max(searched, l.Limit) }
+// wanted is the number of counterexamples to collect.
+func (l *Log) wanted() int { return max(minCollected, l.Limit) }
 
-// tell takes an event.
-func (l *Log) tell(e verify.Event) {
+// record records a search event.
+func (l *Log) record(e verify.Event) {
 	switch e.Kind {
 	case verify.Confirmed:
 		l.found++
 		if l.Strategy == verify.LDFI {
 			l.runs = append(l.runs, Run{Scenario: e.Scenario, Finding: &e.Finding})
 		}
-		if l.found == l.most() && l.enough != nil {
+		if l.found == l.wanted() && l.enough != nil {
 			l.enough()
 		}
 	case verify.Learned:
@@ -66,15 +66,15 @@ func (l *Log) tell(e verify.Event) {
 	}
 }
 
-// Runs lists the failure-free run, then the others in the order of the search: those that LDFI
-// made, or the counterexamples of the verdict.
+// Runs lists the failure-free run and then, in search order, LDFI's executions or the verdict's
+// counterexamples.
 func (l *Log) Runs(v *verify.Verdict) []Run {
 	list := l.runs
 	if l.Strategy != verify.LDFI {
 		list = nil
 		for i := range v.Findings {
-			if l.enough != nil && i == l.most() {
-				break // the search has ended a little later
+			if l.enough != nil && i == l.wanted() {
+				break // the search found a few more before it stopped
 			}
 			list = append(list, Run{Scenario: v.Findings[i].Scenario, Finding: &v.Findings[i]})
 		}

@@ -137,21 +137,21 @@ func TestLog(t *testing.T) {
 	}
 	ldfi := &Log{Strategy: verify.LDFI, Limit: 10}
 	for _, e := range events {
-		ldfi.tell(e)
+		ldfi.record(e)
 	}
 	runs := ldfi.Runs(&verify.Verdict{})
 	if got := scenariosOf(runs); got != "{} {C(a,1)} {C(b,2)}" || runs[0].Lesson() != "lesson" || runs[2].Finding == nil || runs[2].Lesson != nil {
 		t.Errorf("ldfi ran %s", got)
 	}
 	enough := 0
-	symbolic := &Log{Limit: searched + 1, enough: func() { enough++ }}
-	for range searched + 3 {
-		symbolic.tell(verify.Event{Kind: verify.Confirmed, Scenario: one})
+	symbolic := &Log{Limit: minCollected + 1, enough: func() { enough++ }}
+	for range minCollected + 3 {
+		symbolic.record(verify.Event{Kind: verify.Confirmed, Scenario: one})
 	}
 	if enough != 1 {
 		t.Errorf("it says %d times that there are enough", enough)
 	}
-	if got := symbolic.Runs(&verify.Verdict{Findings: make([]verify.Finding, searched+3)}); len(got) != searched+1 {
+	if got := symbolic.Runs(&verify.Verdict{Findings: make([]verify.Finding, minCollected+3)}); len(got) != minCollected+1 {
 		t.Errorf("it has %d runs", len(got))
 	}
 }
@@ -166,7 +166,7 @@ func TestSearch(t *testing.T) {
 	for _, c := range []struct {
 		events int
 		err    error
-	}{{searched, nil}, {searched - 1, wrong}} {
+	}{{minCollected, nil}, {minCollected - 1, wrong}} {
 		*l, told = Log{Limit: 1}, 0
 		v, err := l.Search(t.Context(), o, func(ctx context.Context, o verify.Options) (*verify.Verdict, error) {
 			if !o.All {

@@ -8,13 +8,13 @@ import (
 	"molly/verify"
 )
 
-// Watch has a search tell the log what it does, and then whom it tells already.
+// Watch makes a search report its progress to the log, and then to its previous callback.
 func (l *Log) Watch(o *verify.Options) {
-	tell := o.Progress
+	previous := o.Progress
 	o.Progress = func(e verify.Event) {
-		l.tell(e)
-		if tell != nil {
-			tell(e)
+		l.record(e)
+		if previous != nil {
+			previous(e)
 		}
 	}
 }
@@ -22,9 +22,9 @@ func (l *Log) Watch(o *verify.Options) {
 // errEnough ends a search that has found enough counterexamples.
 var errEnough = errors.New("counterexample limit reached")
 
-// Search asks for all minimal counterexamples, until there are more of them than anyone needs to
-// choose from. It leaves a quarter of the context's time to what shows them. The error, if any, says
-// why the search ended early otherwise.
+// Search enumerates minimal counterexamples until it has enough to choose from. It leaves a quarter
+// of the context's time for rendering. The error is any other reason for which the search ended
+// early.
 func (l *Log) Search(ctx context.Context, o verify.Options, search func(context.Context, verify.Options) (*verify.Verdict, error)) (*verify.Verdict, error) {
 	if end, bounded := ctx.Deadline(); bounded {
 		var cancel context.CancelFunc

@@ -5,40 +5,38 @@ import (
 	"errors"
 )
 
-// Options bound what is written.
+// Options limit the output.
 type Options struct {
-	Limit int // at most so many executions
-	// Progress, where set, is told which execution is about to be written.
+	Limit int // the maximum number of executions
+	// Progress, if set, is called before each execution is written.
 	Progress func(number, of int)
-	// Large, where set, is told about how many bytes there will be, where these are many, before
-	// they are written.
+	// Large, if set, is called with the estimated total size before a large output is written.
 	Large func(bytes, executions int)
 }
 
-// Result says what was written.
+// Result describes the output.
 type Result struct {
 	Shown   int      // executions
-	Without []string // what is left out, in sentences
-	// Cut is the cause of the context's end, where that came before all was written.
+	Without []string // sentences about the omitted executions
+	// Cut is the context's cause if it ended before all executions were written.
 	Cut error
 }
 
-// From so many bytes on, about, what will be written is announced; and this is the most that is
-// written.
+// An output of about large bytes or more is announced. largest is the size limit.
 const (
 	large   = 20_000_000
 	largest = 700_000_000
 )
 
-// sampled is how many executions tell how large the others are.
+// sampled is the number of executions from which the total size is estimated.
 const sampled = 3
 
-// Write chooses runs and adds them one by one, as many as the bounds allow. bytes returns how much
-// has been written. When the context ends, what there is until then is kept, unless it is nothing or
-// the context was cancelled; then the error is the cause.
+// Write chooses runs and adds them one at a time, within the limits. bytes returns the size written
+// so far. If the context ends, the partial output is kept, unless it is empty or the context was
+// cancelled; then the error is the cause.
 func Write(ctx context.Context, all []Run, o Options, bytes func() int, add func(Run) error) (Result, error) {
 	kept := Choose(all, o.Limit)
-	first := 0 // the bytes of the first one, which has most of what all have in common
+	first := 0 // the size after the first execution, which includes most of the shared data
 	for i := 0; i < len(kept); i++ {
 		if o.Progress != nil {
 			o.Progress(i+1, len(kept))

@@ -1,5 +1,7 @@
 package scene
 
+import "slices"
+
 // Beside returns a scene with b to the right of a, aligned at the top.
 func Beside(a, b *Scene, gap float64) *Scene { return joined(a, b, a.W+gap, 0) }
 
@@ -20,7 +22,7 @@ func joined(a, b *Scene, dx, dy float64) *Scene {
 	}
 	return &Scene{
 		Title: a.Title + " | " + b.Title, Face: a.Face, W: max(a.W, dx+b.W), H: max(a.H, dy+b.H),
-		Items: append(a.Items[:len(a.Items):len(a.Items)], items...),
+		Items: append(slices.Clip(a.Items), items...),
 	}
 }
 

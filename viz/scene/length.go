@@ -12,8 +12,8 @@ var units = []struct {
 	points float64
 }{{"mm", 72 / 25.4}, {"cm", 720 / 25.4}, {"in", 72}, {"pt", 1}, {"px", 0.75}}
 
-// ParseLength reads a length, such as 84mm, 3.3in or 240pt, and returns it in points. A px is that of
-// CSS, a 96th of an inch.
+// ParseLength parses a length, such as 84mm, 3.3in or 240pt, to points. A px is a CSS pixel, 1/96
+// inch.
 func ParseLength(text string) (points float64, err error) {
 	for _, u := range units {
 		number, found := strings.CutSuffix(text, u.name)

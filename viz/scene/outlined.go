@@ -1,7 +1,7 @@
 package scene
 
-// Outlined returns the scene with the outlines of its letters instead of text, so that it looks the
-// same where there are no fonts. A letter that the font lacks is a box with its number.
+// Outlined returns the scene with text converted to glyph outlines, so that it needs no fonts. A
+// character that the font lacks becomes a box with its code point.
 func (s *Scene) Outlined() *Scene {
 	t := *s
 	t.Items = make([]Item, len(s.Items))
@@ -20,7 +20,7 @@ func (s *Scene) Outlined() *Scene {
 	return &t
 }
 
-// outlines are the letters of a text.
+// outlines converts a text to paths.
 func (f *Typeface) outlines(t Text) (list []Shape) {
 	for _, r := range f.Runs(t) {
 		if !r.Missing {

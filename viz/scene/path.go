@@ -2,24 +2,24 @@ package scene
 
 import "math"
 
-// Path is a line that may be filled.
+// Path is a line that may be stroked and filled.
 type Path struct {
 	Steps  []Step
-	Stroke Pen // drawn where it has a colour
+	Stroke Pen // not drawn if it has no colour
 	Fill   Colour
 }
 
-// Step goes one step along a path: over two controls to a place, where it is a curve.
+// Step is a path segment that ends at To. A curve has the control points C1 and C2.
 type Step struct {
 	Kind   StepKind
 	To     Point
 	C1, C2 Point
 }
 
-// StepKind tells steps apart.
+// StepKind is the type of a [Step].
 type StepKind uint8
 
-// The kinds of steps. Every path begins with a Move; Close goes back to the last one.
+// The kinds of steps. Every path begins with a Move; Close returns to the last Move.
 const (
 	Move StepKind = iota
 	Line
@@ -28,31 +28,30 @@ const (
 )
 
 func (p Path) moved(dx, dy float64) Shape {
-	d := Point{dx, dy}
+	return p.mapped(func(q Point) Point { return q.Add(Point{dx, dy}) })
+}
+
+// mapped returns a copy of the path with f applied to every point.
+func (p Path) mapped(f func(Point) Point) Path {
 	steps := make([]Step, len(p.Steps))
 	for i, s := range p.Steps {
-		steps[i] = Step{s.Kind, s.To.Add(d), s.C1.Add(d), s.C2.Add(d)}
+		steps[i] = Step{s.Kind, f(s.To), f(s.C1), f(s.C2)}
 	}
 	p.Steps = steps
 	return p
 }
 
 func (p Path) scaled(by float64) Shape {
-	steps := make([]Step, len(p.Steps))
-	for i, s := range p.Steps {
-		steps[i] = Step{s.Kind, s.To.times(by), s.C1.times(by), s.C2.times(by)}
-	}
-	p.Steps, p.Stroke = steps, p.Stroke.scaled(by)
-	return p
+	return p.mapped(func(q Point) Point { return q.times(by) }).Drawn(p.Stroke.scaled(by))
 }
 
-// Drawn returns the path with a pen.
+// Drawn returns the path with a stroke.
 func (p Path) Drawn(pen Pen) Path { p.Stroke = pen; return p }
 
-// Filled returns the path with a colour inside.
+// Filled returns the path with a fill colour.
 func (p Path) Filled(c Colour) Path { p.Fill = c; return p }
 
-// Joined returns one path of the steps of several.
+// Joined concatenates the steps of several paths.
 func Joined(list ...Path) Path {
 	var p Path
 	for _, q := range list {
@@ -61,7 +60,7 @@ func Joined(list ...Path) Path {
 	return p
 }
 
-// Polyline goes straight from place to place.
+// Polyline connects points with straight lines.
 func Polyline(points ...Point) Path {
 	var p Path
 	for i, q := range points {
@@ -74,19 +73,19 @@ func Polyline(points ...Point) Path {
 	return p
 }
 
-// Polygon goes straight from place to place, and back to the first.
+// Polygon is a closed [Polyline].
 func Polygon(points ...Point) Path {
 	p := Polyline(points...)
 	p.Steps = append(p.Steps, Step{Kind: Close, To: points[0]})
 	return p
 }
 
-// Bezier is one curve.
+// Bezier returns a cubic Bézier curve.
 func Bezier(from, c1, c2, to Point) Path {
 	return Path{Steps: []Step{{Kind: Move, To: from}, {Kind: Curve, To: to, C1: c1, C2: c2}}}
 }
 
-// Rectangle has corners of a radius.
+// Rectangle returns a box with rounded corners, or sharp ones if radius is 0.
 func Rectangle(b Box, radius float64) Path {
 	if radius <= 0 {
 		return Polygon(Point{b.X0, b.Y0}, Point{b.X1, b.Y0}, Point{b.X1, b.Y1}, Point{b.X0, b.Y1})
@@ -107,13 +106,13 @@ func Rectangle(b Box, radius float64) Path {
 	}}
 }
 
-// kappa makes a quarter of a circle of a cubic curve.
+// kappa is the control point distance with which a cubic curve approximates a quarter circle.
 const kappa = 0.5522847498
 
-// Circle is a circle around a place.
+// Circle returns a circle with center c.
 func Circle(c Point, r float64) Path { return Rectangle(Around(c, 2*r, 2*r), r) }
 
-// Cross is ✗ at a place.
+// Cross returns ✗ centered on c.
 func Cross(c Point, r float64) Path {
 	return Joined(
 		Polyline(Point{c.X - r, c.Y - r}, Point{c.X + r, c.Y + r}),
@@ -121,7 +120,7 @@ func Cross(c Point, r float64) Path {
 	)
 }
 
-// Dagger is † at a place.
+// Dagger returns † centered on c.
 func Dagger(c Point, r float64) Path {
 	return Joined(
 		Polyline(Point{c.X, c.Y - r}, Point{c.X, c.Y + 1.2*r}),
@@ -129,12 +128,12 @@ func Dagger(c Point, r float64) Path {
 	)
 }
 
-// Tick is ✓ at a place.
+// Tick returns ✓ centered on c.
 func Tick(c Point, r float64) Path {
 	return Polyline(Point{c.X - r, c.Y + 0.1*r}, Point{c.X - 0.3*r, c.Y + 0.8*r}, Point{c.X + r, c.Y - 0.8*r})
 }
 
-// Arrowhead is a filled triangle that points from one place to another, where its tip is.
+// Arrowhead returns a triangle at tip that points away from from.
 func Arrowhead(from, tip Point, size float64) Path {
 	d := from.Distance(tip)
 	if d == 0 {
@@ -146,7 +145,7 @@ func Arrowhead(from, tip Point, size float64) Path {
 	return Polygon(tip, Point{back.X - side*uy, back.Y + side*ux}, Point{back.X + side*uy, back.Y - side*ux})
 }
 
-// Flat returns the places of straight lines that are nearly the path's last piece.
+// Flat approximates the path's last subpath with a polyline.
 func (p Path) Flat() []Point {
 	var list []Point
 	at := Point{}

@@ -2,48 +2,48 @@ package scene
 
 import "math"
 
-// Scene is a picture of W by H points.
+// Scene is a diagram of W by H points.
 type Scene struct {
-	Title string // what it shows, for viewers that read aloud
+	Title string // a description for screen readers
 	W, H  float64
 	Face  *Typeface
 	Items []Item // in the order of drawing
 }
 
-// Item is a part of a picture that means something.
+// Item is a meaningful part of a diagram, such as a message or a tuple.
 type Item struct {
-	// Class says what kind of part it is, in words such as "message lost". It is no style.
+	// Class names the kind of item in words such as "message lost". It does not affect the style.
 	Class string
-	Title string // what it means, for a viewer that is asked
+	Title string // its tooltip
 	Data  []Attribute
-	Node  *Node // where it is a node of a graph
-	Edge  *Edge // where it is an edge of a graph
+	Node  *Node // set if it is a graph node
+	Edge  *Edge // set if it is a graph edge
 
 	Shapes []Shape
 }
 
-// Attribute is something that a program can read of an item.
+// Attribute is machine-readable metadata of an item.
 type Attribute struct{ Name, Value string }
 
-// Node says that an item is a node of a graph.
+// Node describes an item as a graph node.
 type Node struct {
 	ID    string
 	Label string
 	Box   Box
-	Form  string // of Graphviz: box, rounded (a box), hexagon, point, plaintext
+	Form  string // its Graphviz shape: box, rounded (a box), hexagon, point or plaintext
 	Style Pen
 }
 
-// Edge says that an item is an edge of a graph.
+// Edge describes an item as a graph edge.
 type Edge struct {
 	From, To string // IDs of nodes
 	Label    string
-	Route    Path // one piece
+	Route    Path // a single subpath
 	Style    Pen
 	Arrow    bool
 }
 
-// Pen is how a line is drawn.
+// Pen is the style of a stroke.
 type Pen struct {
 	Colour Colour
 	Width  float64
@@ -56,29 +56,29 @@ type Shape interface {
 	scaled(by float64) Shape
 }
 
-// Point is a place.
+// Point is a position, in points.
 type Point struct{ X, Y float64 }
 
-// Add returns the place that lies d further.
+// Add returns p translated by d.
 func (p Point) Add(d Point) Point { return Point{p.X + d.X, p.Y + d.Y} }
 
 func (p Point) times(by float64) Point { return Point{p.X * by, p.Y * by} }
 
-// Between returns the place at a share of the way to another one.
+// Between interpolates linearly from p to q.
 func (p Point) Between(q Point, share float64) Point {
 	return Point{p.X + (q.X-p.X)*share, p.Y + (q.Y-p.Y)*share}
 }
 
-// Distance returns how far another place is.
+// Distance returns the Euclidean distance to q.
 func (p Point) Distance(q Point) float64 { return math.Hypot(q.X-p.X, q.Y-p.Y) }
 
 // Box is a rectangle, given by its corners.
 type Box struct{ X0, Y0, X1, Y1 float64 }
 
-// Around returns the box of a size around a place.
+// Around returns a box of the given size centered on p.
 func Around(p Point, w, h float64) Box { return Box{p.X - w/2, p.Y - h/2, p.X + w/2, p.Y + h/2} }
 
-// Overlaps reports whether two boxes have an inner point in common.
+// Overlaps reports whether the interiors of two boxes intersect.
 func (b Box) Overlaps(c Box) bool {
 	return b.X0 < c.X1 && c.X0 < b.X1 && b.Y0 < c.Y1 && c.Y0 < b.Y1
 }
@@ -89,13 +89,13 @@ func (b Box) Grown(by float64) Box { return Box{b.X0 - by, b.Y0 - by, b.X1 + by,
 // Centre returns the middle of the box.
 func (b Box) Centre() Point { return Point{(b.X0 + b.X1) / 2, (b.Y0 + b.Y1) / 2} }
 
-// Width and Height return the lengths of its sides.
+// Width returns the horizontal extent of the box.
 func (b Box) Width() float64 { return b.X1 - b.X0 }
 
-// Height returns the length of its upright sides.
+// Height returns the vertical extent of the box.
 func (b Box) Height() float64 { return b.Y1 - b.Y0 }
 
-// Meets reports whether a line from p to q has an inner point of the box.
+// Meets reports whether the segment from p to q intersects the interior of the box.
 func (b Box) Meets(p, q Point) bool {
 	if p.X <= b.X0 && q.X <= b.X0 || p.X >= b.X1 && q.X >= b.X1 || p.Y <= b.Y0 && q.Y <= b.Y0 || p.Y >= b.Y1 && q.Y >= b.Y1 {
 		return false
@@ -121,7 +121,7 @@ func (b Box) Clip(p, q Point) (from, to Point, ok bool) {
 	return p.Between(q, low), p.Between(q, high), low < high
 }
 
-// Moved returns a scene's items, shifted.
+// Moved returns translated copies of items.
 func Moved(items []Item, dx, dy float64) []Item {
 	list := make([]Item, len(items))
 	for i, it := range items {
@@ -145,19 +145,19 @@ func Moved(items []Item, dx, dy float64) []Item {
 	return list
 }
 
-// Colour is red, green and blue in the lowest three bytes. The zero value is no colour.
+// Colour is an RGB colour in the lowest three bytes. The zero value is transparent.
 type Colour uint32
 
-// RGB makes a colour of a number such as 0xff0000.
+// RGB converts a number such as 0xff0000 to a colour.
 func RGB(hex uint32) Colour { return Colour(hex&0xffffff | 1<<24) }
 
-// Parts returns its red, green and blue.
+// Parts returns the red, green and blue components.
 func (c Colour) Parts() (r, g, b uint8) { return uint8(c >> 16), uint8(c >> 8), uint8(c) }
 
-// White is the paper.
+// White is the background colour.
 const White Colour = 0x1ffffff
 
-// Scaled returns the scene in another size, text and lines included.
+// Scaled returns the scene scaled by a factor, including text and line widths.
 func (s *Scene) Scaled(by float64) *Scene {
 	t := *s
 	t.W, t.H = s.W*by, s.H*by

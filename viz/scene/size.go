@@ -1,15 +1,14 @@
 package scene
 
-// Within returns the scene, no side longer than so many points: where it is larger, in another
-// size, text and lines included.
-func (s *Scene) Within(most float64) *Scene {
-	if longest := max(s.W, s.H); longest > most {
-		return s.Scaled(most / longest)
+// Within returns the scene, scaled down if necessary so that no side exceeds a length in points.
+func (s *Scene) Within(limit float64) *Scene {
+	if longest := max(s.W, s.H); longest > limit {
+		return s.Scaled(limit / longest)
 	}
 	return s
 }
 
-// SmallestText returns the size of the smallest text, or 0 where there is none.
+// SmallestText returns the smallest font size, or 0 if the scene has no text.
 func (s *Scene) SmallestText() float64 {
 	smallest := 0.0
 	for _, it := range s.Items {

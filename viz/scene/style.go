@@ -1,23 +1,23 @@
 package scene
 
-// Style is how a picture looks.
+// Style configures the appearance of a diagram.
 type Style struct {
 	Family Family
-	Size   float64 // of its text, in points; 0 is DefaultSize
-	// Width is that of the whole picture, in points; 0 is as wide as it has to be. A diagram is laid
-	// out for it: its text and lines keep their sizes. Where Size is 0, the text may be smaller than
-	// DefaultSize, down to Legible. A picture that cannot be as narrow as this is wider.
+	Size   float64 // the font size, in points; 0 means DefaultSize
+	// Width is the total width in points; 0 means unlimited. The diagram is laid out for this
+	// width, not scaled to it. If Size is 0, the text may shrink from DefaultSize to Legible. A
+	// diagram that cannot fit is wider.
 	Width float64
-	// Mono leaves colours out: what they say is also said by lines and shapes.
+	// Mono uses only greys. Line styles and shapes carry the same information as colours.
 	Mono bool
-	// Neutral leaves words out that are not of the program, for figures in any language.
+	// Neutral omits English words, so that the figure suits a paper in any language.
 	Neutral bool
 	// NoLegend omits the explanation of symbols below a diagram.
 	NoLegend bool
 }
 
-// DefaultSize is the default size of text. Text of the size Legible can be read in print; none is
-// smaller, unless the Size of a style is.
+// DefaultSize is the default font size. Legible is the smallest size that is readable in print; no
+// text is smaller unless Style.Size is.
 const (
 	DefaultSize = 9
 	Legible     = 7
@@ -31,12 +31,12 @@ func (s Style) Points() float64 {
 	return s.Size
 }
 
-// Smaller returns the size of text that accompanies other text, by its share of that text's size.
+// Smaller returns the size of secondary text: a fraction of the main size, but still legible.
 func (s Style) Smaller(share float64) float64 {
 	return max(share*s.Points(), min(s.Points(), Legible))
 }
 
-// Sizes lists the sizes that the text of a picture of some width may have, the best first.
+// Sizes lists the font sizes to try when fitting a width, best first.
 func (s Style) Sizes() []float64 {
 	if s.Size > 0 {
 		return []float64{s.Size}
@@ -44,20 +44,20 @@ func (s Style) Sizes() []float64 {
 	return []float64{DefaultSize, (DefaultSize + Legible) / 2, Legible}
 }
 
-// Palette is the colours of a picture, by what they say.
+// Palette holds a diagram's colours by role.
 type Palette struct {
-	Ink    Colour // what matters
-	Soft   Colour // words that accompany
-	Faint  Colour // what does not matter
-	Hair   Colour // lines that only guide the eye
-	Lost   Colour // what faults took
-	Late   Colour // what faults made late, or doubled
-	Band   Colour // the ground of a band
-	Goal   Colour // the inside of a tuple
-	Fact   Colour // the inside of what is given
-	Sent   Colour // the inside of a message
-	Danger Colour // the inside of what faults took
-	Shade  Colour // the ground of times at which messages are lost
+	Ink    Colour // relevant lines and text
+	Soft   Colour // secondary text
+	Faint  Colour // irrelevant messages
+	Hair   Colour // grid lines
+	Lost   Colour // lost messages and removed tuples
+	Late   Colour // delayed and duplicated messages
+	Band   Colour // the background of a time band
+	Goal   Colour // the fill of a tuple
+	Fact   Colour // the fill of a base fact
+	Sent   Colour // the fill of a message
+	Danger Colour // the fill of a removed or violating tuple
+	Shade  Colour // the background of a partition
 }
 
 // Palette returns the colours of a style.

@@ -17,7 +17,7 @@ type Text struct {
 	Formulas string
 }
 
-// Anchor says which part of a text is at its place.
+// Anchor selects the part of a text that is aligned with its position.
 type Anchor uint8
 
 // The anchors.
@@ -37,27 +37,27 @@ func (t Text) scaled(by float64) Shape {
 	return t
 }
 
-// Left returns where the text begins.
+// Left returns the x coordinate at which the text begins.
 func (t Text) Left(f *Typeface) float64 {
 	return t.At.X - f.Width(t.String, t.Size, t.Bold)*[...]float64{Start: 0, Middle: 0.5, End: 1}[t.Anchor]
 }
 
-// Box returns what the text covers.
+// Box returns the text's bounding box.
 func (t Text) Box(f *Typeface) Box {
 	left := t.Left(f)
 	return Box{left, t.At.Y - Ascent*t.Size, left + f.Width(t.String, t.Size, t.Bold), t.At.Y + Descent*t.Size}
 }
 
-// Ascent, Descent and Leading are how far text reaches above and below its baseline, and
-// from one baseline to the next, in sizes of the font.
+// Ascent and Descent are the extent of text above and below its baseline, and Leading is the
+// distance between baselines, all in font sizes.
 const (
 	Ascent  = 0.78
 	Descent = 0.22
 	Leading = 1.15
 )
 
-// Wrap breaks a text into lines of at most a width: where it has spaces, else where a part of a name
-// or a tuple ends, else anywhere. What does not fit in so many lines ends in an ellipsis.
+// Wrap breaks a text into lines that fit a width. It breaks at spaces if possible, else after
+// punctuation, else anywhere. Text beyond the given number of lines is replaced by an ellipsis.
 func (f *Typeface) Wrap(text string, size, width float64, lines int) []string {
 	var list []string
 	for rest := text; rest != "" || list == nil; {

@@ -2,6 +2,7 @@ package scene
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -26,16 +27,13 @@ func (f Family) String() string { return familyNames[f] }
 
 // ParseFamily reads the name of a family.
 func ParseFamily(name string) (Family, error) {
-	for i, n := range familyNames {
-		if n == name {
-			return Family(i), nil
-		}
+	if i := slices.Index(familyNames[:], name); i >= 0 {
+		return Family(i), nil
 	}
 	return 0, fmt.Errorf("unknown font %q: choose %s", name, strings.Join(familyNames[:], ", "))
 }
 
-// Typeface measures text. A font is parsed when it is first asked for. One goroutine may
-// use it at a time.
+// Typeface measures text. It parses each font on first use, and is not safe for concurrent use.
 type Typeface struct {
 	Family Family
 	fonts  [2]*face // regular and bold
@@ -105,14 +103,14 @@ func (f *Typeface) Width(text string, size float64, bold bool) float64 {
 	return w * size
 }
 
-// Run is a part of a text that the font has, or one character that it lacks.
+// Run is a substring that the font can render, or one character that it lacks.
 type Run struct {
 	Text    string
 	X       float64 // where it begins
 	Missing bool
 }
 
-// Runs cuts a text into what the font has and what it lacks.
+// Runs splits a text at the characters that the font lacks.
 func (f *Typeface) Runs(t Text) []Run {
 	var list []Run
 	x := t.Left(f)
@@ -128,7 +126,7 @@ func (f *Typeface) Runs(t Text) []Run {
 	return list
 }
 
-// Box returns the shapes of a character that the font lacks: a box with its number.
+// Box returns the replacement for a character that the font lacks: a box with its code point.
 func (f *Typeface) Box(t Text, r Run) []Shape {
 	if shape, ok := connective(t, r); ok {
 		return []Shape{shape}
@@ -151,7 +149,7 @@ func (f *Typeface) Box(t Text, r Run) []Shape {
 	return shapes
 }
 
-// Outline returns the outline of a text that the font has, beginning at x.
+// Outline returns the glyph outlines of a text that the font can render, starting at x.
 func (f *Typeface) Outline(text string, x, baseline, size float64, bold bool) Path {
 	c := f.face(bold)
 	var p Path

@@ -17,15 +17,15 @@ import (
 	"molly/viz"
 )
 
-// Options say what of an execution is drawn.
+// Options select the details to draw.
 type Options struct {
-	// Bodies adds to the labels what the messages say.
+	// Bodies adds the message bodies to the labels.
 	Bodies bool
 	// Timers marks each timer that fires.
 	Timers bool
 }
 
-// Trace is the diagram of an execution.
+// Trace converts an execution to the input of a space-time diagram.
 func Trace(t *trace.Trace, o Options) viz.Trace {
 	d := &drawing{trace: t, options: o, ranks: t.Ranks(), out: viz.Trace{Title: t.System, Nodes: t.Nodes, First: 1, Last: 1, Quiet: 2}, made: map[node.ID]int{}, taken: map[node.ID]int{}}
 	for i, r := range t.Records {
@@ -45,17 +45,17 @@ func Trace(t *trace.Trace, o Options) viz.Trace {
 	return d.out
 }
 
-// drawing is one diagram in the making.
+// drawing is a conversion in progress.
 type drawing struct {
 	trace   *trace.Trace
 	options Options
 	ranks   []int
 	out     viz.Trace
-	made    map[node.ID]int // by message: the event that made it
+	made    map[node.ID]int // by message: the event that sent it
 	taken   map[node.ID]int // the event that delivered, dropped or changed it
 }
 
-// event marks what is no message.
+// event marks everything about an event except its messages.
 func (d *drawing) event(i int) {
 	r := d.trace.Records[i]
 	mark := func(name, text string) {
@@ -67,13 +67,13 @@ func (d *drawing) event(i int) {
 			mark(r.Node, r.Type)
 		}
 	case node.Command:
-		if r.Type == "crash" { // a node of a program falls silent
+		if r.Type == "crash" { // in a Dedalus program, this command crashes the node
 			d.out.Crashes = append(d.out.Crashes, viz.Crash{Node: r.Node, Time: d.ranks[i]})
 			break
 		}
 		mark(r.Node, strings.TrimSpace(r.Type+" "+d.body(r.Body)))
 	case node.Cut, node.Heal:
-		if i == 0 || d.trace.Records[i-1].Do != r.Do { // those that follow belong to it
+		if i == 0 || d.trace.Records[i-1].Do != r.Do { // consecutive link changes share one mark
 			mark(r.From, d.links(i))
 		}
 	case node.Stabilize:
@@ -100,7 +100,7 @@ func (d *drawing) event(i int) {
 	}
 }
 
-// links says which links are cut or healed by an event and those that follow it.
+// links describes a run of consecutive cut or heal events that starts at event i.
 func (d *drawing) links(i int) string {
 	kind := d.trace.Records[i].Do
 	n := 0
@@ -116,20 +116,20 @@ func (d *drawing) links(i int) string {
 	return fmt.Sprintf("%v %d links", kind, n)
 }
 
-// body is what a message or a command says, shortened.
+// body returns the truncated body of a message or a command.
 func (d *drawing) body(text json.RawMessage) string {
-	const most = 40
+	const maxLength = 40
 	s := string(text)
 	if s == "null" {
 		return ""
 	}
-	if r := []rune(s); len(r) > most {
-		return string(r[:most]) + "…"
+	if r := []rune(s); len(r) > maxLength {
+		return string(r[:maxLength]) + "…"
 	}
 	return s
 }
 
-// messages draws each message from the event that sent it to the one that took it.
+// messages draws each message from its send to its delivery or loss.
 func (d *drawing) messages() {
 	for i, r := range d.trace.Records {
 		for _, made := range r.Sent {
@@ -155,7 +155,7 @@ func (d *drawing) messages() {
 			case d.trace.Records[j].Do == node.Deliver:
 				m.Arrives = d.ranks[j]
 			case d.trace.Records[j].Do == node.Change:
-				continue // what it became is drawn
+				continue // the changed message is drawn instead
 			default:
 				m.Lost, m.Ending, m.Arrives, m.Cause = true, viz.OnItsWay, max(sent+1, d.ranks[j]), "dropped"
 			}
@@ -164,7 +164,7 @@ func (d *drawing) messages() {
 	}
 }
 
-// outages draws crashes, to where the node is back.
+// outages draws each crash, as an outage if the node restarts.
 func (d *drawing) outages() {
 	down := map[string]int{}
 	for i, r := range d.trace.Records {

@@ -9,10 +9,10 @@ import (
 	"bytes"
 	"encoding/xml"
 	"fmt"
-	"strconv"
 	"strings"
 	"unicode"
 
+	"molly/viz/internal/decimal"
 	"molly/viz/scene"
 )
 
@@ -20,9 +20,9 @@ import (
 func Write(s *scene.Scene) []byte {
 	w := &writer{face: s.Face}
 	fmt.Fprintf(&w.out, `<svg xmlns="http://www.w3.org/2000/svg" width="%spt" height="%spt" viewBox="0 0 %s %s" role="img" font-family="%s">`+"\n",
-		number(s.W), number(s.H), number(s.W), number(s.H), Family(s.Face))
+		decimal.Format(s.W), decimal.Format(s.H), decimal.Format(s.W), decimal.Format(s.H), Family(s.Face))
 	w.title(s.Title)
-	fmt.Fprintf(&w.out, `<rect width="%s" height="%s" fill="#ffffff"/>`+"\n", number(s.W), number(s.H))
+	fmt.Fprintf(&w.out, `<rect width="%s" height="%s" fill="#ffffff"/>`+"\n", decimal.Format(s.W), decimal.Format(s.H))
 	for _, it := range s.Items {
 		w.item(it)
 	}
@@ -91,11 +91,11 @@ func PathStyle(p scene.Path) []string {
 	}
 	list := []string{"fill", fill}
 	if pen := p.Stroke; pen.Colour != 0 {
-		list = append(list, "stroke", colour(pen.Colour), "stroke-width", number(pen.Width))
+		list = append(list, "stroke", colour(pen.Colour), "stroke-width", decimal.Format(pen.Width))
 		if pen.Dash != nil {
 			dash := make([]string, len(pen.Dash))
 			for i, d := range pen.Dash {
-				dash[i] = number(d)
+				dash[i] = decimal.Format(d)
 			}
 			list = append(list, "stroke-dasharray", strings.Join(dash, " "))
 		}
@@ -109,11 +109,11 @@ func PathData(p scene.Path) string {
 	for _, s := range p.Steps {
 		switch s.Kind {
 		case scene.Move:
-			parts = append(parts, "M"+place(s.To))
+			parts = append(parts, "M"+point(s.To))
 		case scene.Line:
-			parts = append(parts, "L"+place(s.To))
+			parts = append(parts, "L"+point(s.To))
 		case scene.Curve:
-			parts = append(parts, "C"+place(s.C1)+" "+place(s.C2)+" "+place(s.To))
+			parts = append(parts, "C"+point(s.C1)+" "+point(s.C2)+" "+point(s.To))
 		case scene.Close:
 			parts = append(parts, "Z")
 		}
@@ -125,17 +125,17 @@ func (w *writer) text(t scene.Text) {
 	if t.String == "" {
 		return
 	}
-	fmt.Fprintf(&w.out, `<text x="%s" y="%s"`, number(t.At.X), number(t.At.Y))
+	fmt.Fprintf(&w.out, `<text x="%s" y="%s"`, decimal.Format(t.At.X), decimal.Format(t.At.Y))
 	w.attributes(TextStyle(t))
 	fmt.Fprintf(&w.out, ` textLength="%s" lengthAdjust="spacingAndGlyphs" xml:space="preserve">%s</text>`+"\n",
-		number(w.face.Width(t.String, t.Size, t.Bold)), escape(t.String))
+		decimal.Format(w.face.Width(t.String, t.Size, t.Bold)), escape(t.String))
 }
 
 var anchors = [...]string{scene.Middle: "middle", scene.End: "end"}
 
 // TextStyle returns a text's SVG attributes as alternating names and values.
 func TextStyle(t scene.Text) []string {
-	list := []string{"font-size", number(t.Size)}
+	list := []string{"font-size", decimal.Format(t.Size)}
 	if t.Anchor != scene.Start {
 		list = append(list, "text-anchor", anchors[t.Anchor])
 	}
@@ -145,17 +145,7 @@ func TextStyle(t scene.Text) []string {
 	return append(list, "fill", colour(t.Colour))
 }
 
-func place(p scene.Point) string { return number(p.X) + " " + number(p.Y) }
-
-// number writes at most two digits after the point.
-func number(x float64) string {
-	text := strconv.FormatFloat(x, 'f', 2, 64)
-	text = strings.TrimRight(strings.TrimRight(text, "0"), ".")
-	if text == "-0" {
-		return "0"
-	}
-	return text
-}
+func point(p scene.Point) string { return decimal.Format(p.X) + " " + decimal.Format(p.Y) }
 
 func colour(c scene.Colour) string {
 	r, g, b := c.Parts()

@@ -7,9 +7,9 @@ package tikz
 import (
 	"bytes"
 	"fmt"
-	"strconv"
 	"strings"
 
+	"molly/viz/internal/decimal"
 	"molly/viz/scene"
 )
 
@@ -43,7 +43,7 @@ func Write(s *scene.Scene) []byte {
 		r, g, b := c.Parts()
 		fmt.Fprintf(&out, "  \\definecolor{molly%d}{RGB}{%d,%d,%d}\n", i, r, g, b)
 	}
-	fmt.Fprintf(&out, "  \\useasboundingbox (0,0) rectangle (%s,%s);\n", number(s.W), number(s.H))
+	fmt.Fprintf(&out, "  \\useasboundingbox (0,0) rectangle (%s,%s);\n", decimal.Format(s.W), decimal.Format(s.H))
 	out.Write(body.Bytes())
 	out.WriteString("\\end{tikzpicture}%\n")
 	return out.Bytes()
@@ -71,11 +71,11 @@ func (w *writer) path(out *bytes.Buffer, p scene.Path) {
 		options = append(options, "fill="+w.colour(p.Fill))
 	}
 	if pen := p.Stroke; pen.Colour != 0 {
-		options = append(options, "draw="+w.colour(pen.Colour), "line width="+number(pen.Width)+"bp")
+		options = append(options, "draw="+w.colour(pen.Colour), "line width="+decimal.Format(pen.Width)+"bp")
 		if pen.Dash != nil {
 			var dash strings.Builder
 			for i, d := range pen.Dash {
-				fmt.Fprintf(&dash, "%s %sbp ", [...]string{"on", "off"}[i%2], number(d))
+				fmt.Fprintf(&dash, "%s %sbp ", [...]string{"on", "off"}[i%2], decimal.Format(d))
 			}
 			options = append(options, "dash pattern="+strings.TrimSpace(dash.String()))
 		}
@@ -87,11 +87,11 @@ func (w *writer) path(out *bytes.Buffer, p scene.Path) {
 	for _, s := range p.Steps {
 		switch s.Kind {
 		case scene.Move:
-			steps = append(steps, place(s.To))
+			steps = append(steps, point(s.To))
 		case scene.Line:
-			steps = append(steps, "-- "+place(s.To))
+			steps = append(steps, "-- "+point(s.To))
 		case scene.Curve:
-			steps = append(steps, fmt.Sprintf(".. controls %s and %s .. %s", place(s.C1), place(s.C2), place(s.To)))
+			steps = append(steps, fmt.Sprintf(".. controls %s and %s .. %s", point(s.C1), point(s.C2), point(s.To)))
 		case scene.Close:
 			steps = append(steps, "-- cycle")
 		}
@@ -107,7 +107,7 @@ func (w *writer) text(out *bytes.Buffer, t scene.Text) {
 	if t.String == "" {
 		return
 	}
-	font := fmt.Sprintf(`\fontsize{%s}{%s}%s\selectfont`, number(t.Size), number(t.Size*1.2), families[w.face.Family])
+	font := fmt.Sprintf(`\fontsize{%s}{%s}%s\selectfont`, decimal.Format(t.Size), decimal.Format(t.Size*1.2), families[w.face.Family])
 	if t.Bold {
 		font += `\bfseries`
 	}
@@ -121,27 +121,14 @@ func (w *writer) text(out *bytes.Buffer, t scene.Text) {
 		width, source = width+0.5*t.Size, strings.Join(parts, "$")
 	}
 	fmt.Fprintf(out, "  \\node[anchor=%s, text=%s, font=%s] at %s {\\mollytext{%sbp}{%s}};\n",
-		anchors[t.Anchor], w.colour(t.Colour), font, place(t.At), number(width), source)
+		anchors[t.Anchor], w.colour(t.Colour), font, point(t.At), decimal.Format(width), source)
 }
 
-func place(p scene.Point) string { return "(" + number(p.X) + "," + number(p.Y) + ")" }
+func point(p scene.Point) string { return "(" + decimal.Format(p.X) + "," + decimal.Format(p.Y) + ")" }
 
-func number(x float64) string {
-	text := strings.TrimRight(strings.TrimRight(strconv.FormatFloat(x, 'f', 2, 64), "0"), ".")
-	if text == "-0" {
-		return "0"
-	}
-	return text
-}
-
-// comment keeps a text on one line.
+// comment replaces control characters with spaces, so that a text stays on one line.
 func comment(text string) string {
-	return strings.Map(func(r rune) rune {
-		if r < ' ' {
-			return ' '
-		}
-		return r
-	}, text)
+	return strings.Map(func(r rune) rune { return max(r, ' ') }, text)
 }
 
 // special maps the characters that are special to TeX, or that its older encodings misprint.
@@ -155,7 +142,7 @@ var special = map[rune]string{
 	'∨': `$\vee$`, '∧': `$\wedge$`, '\u00a0': `~`, '′': `$'$`,
 }
 
-// escape writes a text so that TeX shows it.
+// escape quotes a text so that TeX typesets it literally.
 func escape(text string) string {
 	var b strings.Builder
 	for _, r := range text {

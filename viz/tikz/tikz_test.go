@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"molly/viz/internal/decimal"
 	"molly/viz/scene"
 )
 
@@ -48,8 +49,8 @@ func TestLargest(t *testing.T) {
 			t.Errorf("%v times as large, it goes to %.0f pt", by, most)
 		}
 		want := 8 * min(by, Largest/300.0)
-		if got := size.FindStringSubmatch(written)[1]; got != number(want) {
-			t.Errorf("%v times as large, its text has %s pt, want %s", by, got, number(want))
+		if got := size.FindStringSubmatch(written)[1]; got != decimal.Format(want) {
+			t.Errorf("%v times as large, its text has %s pt, want %s", by, got, decimal.Format(want))
 		}
 	}
 }

@@ -6,8 +6,8 @@ import (
 	"molly/datalog"
 )
 
-// About finds the node that a tuple is about, if there is one: that of its first column, or else
-// the only one in it. It also returns the other columns, as text.
+// About returns the node that a tuple belongs to, if any: its first column, or else the only node
+// among its columns. It also returns the other columns as text.
 func About(nodes []string, tuple []datalog.Value) (node, rest string, ok bool) {
 	at := -1
 	for i, v := range tuple {

@@ -8,8 +8,8 @@ import (
 	"molly/viz/scene"
 )
 
-// Chances draws the probability of a violation (Y) over the probability that a message is lost
-// (X). Both axes are logarithmic, as the rates are.
+// Chances plots the probability of a violation (Y) against the message loss rate (X), on
+// logarithmic axes.
 func Chances(title string, chances []verify.ChanceAt, style scene.Style) *scene.Scene {
 	var points []scene.Point
 	for _, c := range chances {

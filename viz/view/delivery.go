@@ -9,7 +9,7 @@ import (
 	"molly/viz"
 )
 
-// delivered is a message of a trace with what becomes of it.
+// delivered returns a trace message with the outcome of a delivery.
 func delivered(m viz.Message, d failure.Delivery) viz.Message {
 	m.Arrives, m.Late, m.Copy, m.Lost = d.Time, d.Late, d.Copy, !d.Arrived()
 	switch {
@@ -22,7 +22,7 @@ func delivered(m viz.Message, d failure.Delivery) viz.Message {
 	return m
 }
 
-// causes says in symbols what took a message, or made it late.
+// causes returns the notation of the faults that lose or delay a message.
 func causes(d failure.Delivery) string {
 	list := d.Faults()
 	if d.Lost && len(list) == 0 {
@@ -31,8 +31,9 @@ func causes(d failure.Delivery) string {
 	return failure.Names(list)
 }
 
-// happenings are what happens to nodes: crashes, outages and inputs.
-func happenings(t *viz.Trace, run *eval.Run) {
+// addNodeEvents adds a run's node events to a trace: crashes, outages, pauses, clock faults and
+// inputs.
+func addNodeEvents(t *viz.Trace, run *eval.Run) {
 	p := run.Program()
 	for _, f := range run.Scenario {
 		switch f.Kind {
@@ -62,7 +63,7 @@ func happenings(t *viz.Trace, run *eval.Run) {
 	}
 }
 
-// bands are the times at which nodes do not hear each other, one for each run of times of a cut.
+// bands returns a band for each interval of each partition in a scenario.
 func bands(scenario failure.Scenario) (list []viz.Band) {
 	cuts, _ := scenario.Cuts()
 	for _, c := range cuts {
@@ -77,7 +78,7 @@ func bands(scenario failure.Scenario) (list []viz.Band) {
 				last++
 			}
 			list = append(list, viz.Band{Nodes: nodes, First: c.Times[i], Last: c.Times[last], Text: text})
-			text = "" // it is said once
+			text = "" // only the first interval has the caption
 			i = last + 1
 		}
 	}

@@ -11,10 +11,9 @@ import (
 	"molly/viz"
 )
 
-// compare marks what of the lineage is different in another run, and the frontier: the
-// goals that are different although nothing is that some way to them rests on, and what
-// that is.
-func (f *filler) compare(run *eval.Run) {
+// compare marks the goals whose truth differs in another run. It also marks the frontier: each
+// changed goal that has a derivation without changed premises, and those premises.
+func (f *graphBuilder) compare(run *eval.Run) {
 	changed := make([]bool, len(f.out.Nodes)) // goals
 	for i := range f.out.Nodes {
 		if p := f.graph.Node(f.source[i]); p.IsGoal() {
@@ -27,6 +26,7 @@ func (f *filler) compare(run *eval.Run) {
 		switch {
 		case changed[i]:
 			n.Absent, n.Cut = !n.Absent, true
+			f.label(n, f.graph.Node(f.source[i]).Fact)
 		case n.Kind == viz.Rule, n.Kind == viz.Sent:
 			intact := !slices.ContainsFunc(f.below(i), func(c int) bool { return changed[c] })
 			lost := f.lostIn(run, i)
@@ -57,8 +57,8 @@ func (f *filler) compare(run *eval.Run) {
 	}
 }
 
-// below lists the goals that a step rests on.
-func (f *filler) below(step int) []int {
+// below lists the goals that a step depends on.
+func (f *graphBuilder) below(step int) []int {
 	var list []int
 	for _, c := range f.out.Nodes[step].Children {
 		switch f.out.Nodes[c].Kind {
@@ -71,9 +71,9 @@ func (f *filler) below(step int) []int {
 	return list
 }
 
-// lostIn lists the faults by which the message of a step does not arrive in another run when it
-// does in this one, or by which the step's node is down there.
-func (f *filler) lostIn(run *eval.Run, step int) (faults []string) {
+// lostIn lists the faults of another run that prevent a step: those that keep its message from
+// arriving at the same time, or the outage of its node.
+func (f *graphBuilder) lostIn(run *eval.Run, step int) (faults []string) {
 	p := f.graph.Node(f.source[step])
 	for _, c := range p.Children {
 		n := f.graph.Node(c)
@@ -96,9 +96,9 @@ func (f *filler) lostIn(run *eval.Run, step int) (faults []string) {
 	return faults
 }
 
-// downIn returns the outage by which a rule that fires does not in another run: its node is down,
-// or, of what is kept, is so at the next time.
-func (f *filler) downIn(run *eval.Run, step int, p *provenance.Node) (failure.Fault, bool) {
+// downIn returns the outage that prevents a firing in another run: its node is down then or, for a
+// volatile @next tuple, in the next round.
+func (f *graphBuilder) downIn(run *eval.Run, step int, p *provenance.Node) (failure.Fault, bool) {
 	rule := f.graph.Program.Rule(p.Rule)
 	if rule.Timing == datalog.Deductive && eval.Observed(f.graph.Program)[rule.Head.Relation] || f.graph.Program.GhostRule(rule) {
 		return failure.Fault{}, false

@@ -7,18 +7,18 @@ import (
 	"molly/viz/lineage"
 )
 
-// Lineage is an explanation of a run as a diagram shows it, without what no message and no fault
-// has to do with.
+// Lineage converts an explanation of a run to a drawable graph. It omits the reasons for absences
+// that involve no message or fault.
 func Lineage(title string, run *eval.Run, graph *provenance.Graph) viz.Graph {
-	f := newFiller(title, run, graph)
+	f := newGraphBuilder(title, run, graph)
 	f.fill()
 	f.prune()
 	f.out.Faults = faultsOf(run.Scenario)
 	return f.out
 }
 
-// LineageWithin is [Lineage] as a diagram of so many boxes shows it first, and all of it. Where
-// all of it does not fit, one reason is shown.
+// LineageWithin returns the whole [Lineage] and the graph to show first. If the whole graph exceeds
+// the given number of boxes, that is one sufficient reason.
 func LineageWithin(boxes int, title string, run *eval.Run, graph *provenance.Graph) (shown, whole viz.Graph) {
 	whole = Lineage(title, run, graph)
 	if boxes == 0 || lineage.Fits(whole, boxes) {
@@ -27,19 +27,19 @@ func LineageWithin(boxes int, title string, run *eval.Run, graph *provenance.Gra
 	return Lineage(title, run, graph.Reason()), whole
 }
 
-// Difference is an explanation of the failure-free run as a diagram shows it, with what is left of
-// it in another run. All of it is shown, as no one way in the failure-free run need meet all that
-// the other run lost.
+// Difference converts an explanation of the failure-free run to a drawable graph, and marks the
+// parts that another run loses. It keeps all derivations, because no single one need include every
+// loss.
 func Difference(title string, run *eval.Run, before *provenance.Graph) viz.Graph {
-	f := newFiller(title, run, before)
+	f := newGraphBuilder(title, run, before)
 	f.fill()
 	f.compare(run)
 	f.out.Faults = faultsOf(run.Scenario)
 	return f.out
 }
 
-// fill adds what the explanation has, from its roots, level by level.
-func (f *filler) fill() {
+// fill adds the explanation's nodes breadth-first from its roots.
+func (f *graphBuilder) fill() {
 	var queue []pending
 	for _, r := range f.graph.Roots {
 		lacking := f.graph.Node(r).Kind == provenance.Missing
@@ -49,6 +49,6 @@ func (f *filler) fill() {
 		}
 	}
 	for i := 0; i < len(queue); i++ {
-		queue = append(queue, f.ways(queue[i])...)
+		queue = append(queue, f.derivations(queue[i])...)
 	}
 }

@@ -9,12 +9,12 @@ import (
 	"molly/verify"
 )
 
-// Space returns all executions at once, or nil where they are too many to be evaluated:
-// [verify.World.Space], for example. It is called where something has to be explained.
+// Space returns the symbolic evaluation of all executions, or nil if it is too large. An example is
+// [verify.World.Space]. It is called only when an explanation is needed.
 type Space func(context.Context) (*eval.Space, error)
 
-// Outcome explains what a run violates at EOT, or, where it violates nothing, the tuples of post
-// that it achieves. The graph is nil where there is neither.
+// Outcome explains a run's violations or, if it has none, its tuples of post at EOT. The graph is
+// nil if there are neither.
 func Outcome(ctx context.Context, judged *verify.Judged, space Space) (*provenance.Graph, error) {
 	if goals := verify.Goals(judged.Violated); len(goals) > 0 {
 		return explain(ctx, provenance.Violations, judged.Run, space, goals)
@@ -22,8 +22,8 @@ func Outcome(ctx context.Context, judged *verify.Judged, space Space) (*provenan
 	return explain(ctx, provenance.Explain, judged.Run, space, achieved(judged.Run))
 }
 
-// Before explains in the failure-free run what another run violates, or, where that violates
-// nothing, what the failure-free run achieves.
+// Before explains, in the failure-free run, the tuples that another run violates or, if it violates
+// none, the tuples of post.
 func Before(ctx context.Context, free, judged *verify.Judged, space Space) (*provenance.Graph, error) {
 	goals := verify.Goals(judged.Violated)
 	if len(goals) == 0 {
@@ -46,7 +46,7 @@ func explain(ctx context.Context, how explainer, run *eval.Run, space Space, goa
 	return how(ctx, run, all, goals...)
 }
 
-// achieved are the tuples of post at EOT.
+// achieved lists the tuples of post at EOT.
 func achieved(run *eval.Run) []provenance.Goal {
 	p := run.Program()
 	if !p.HasInvariant() {

@@ -19,7 +19,7 @@ import (
 const (
 	sliceMoments = 14
 	sliceTuples  = 24
-	leastMoments = 6
+	minMoments   = 6
 	sliceAspect  = 150.0 / 84
 )
 
@@ -35,7 +35,7 @@ func (s Subject) slice(ctx context.Context, e *editor, violated []provenance.Goa
 	}
 	var misplaced error
 	figure, err := within.Context(ctx, func() (figure *scene.Scene) {
-		for n := sliceMoments; n >= leastMoments; n-- {
+		for n := sliceMoments; n >= minMoments; n-- {
 			g, err := e.slice(sliceGraph(title, summary, n, sliceTuples-2*(sliceMoments-n), e))
 			if err != nil { // a smaller diagram would lose the box of a note
 				misplaced = err
@@ -53,8 +53,8 @@ func (s Subject) slice(ctx context.Context, e *editor, violated []provenance.Goa
 	return figure, err
 }
 
-// drawsSlice reports whether options leave the form of a violation's diagram open. The others ask
-// for features of the rule/goal graph.
+// drawsSlice reports whether a violation is drawn as a causal slice: the options request no feature
+// that only the rule/goal graph has.
 func drawsSlice(o lineage.Options) bool {
 	return o.Fold == lineage.Readable && !o.Rules && !o.Lanes && !o.Neutral
 }

@@ -12,15 +12,14 @@ import (
 	"molly/viz"
 )
 
-// pending is a node whose children are not there yet.
+// pending is a goal whose children have not been added yet.
 type pending struct {
 	id      provenance.NodeID
-	lacking bool // it is a goal that should hold, or on the way to one
+	lacking bool // it is a required tuple that is absent, or a missing premise of one
 }
 
-// ways adds the ways in which a goal comes about, or does not, and returns the goals that
-// are new.
-func (f *filler) ways(p pending) []pending {
+// derivations adds a goal's successful or failed derivations, and returns the new goals.
+func (f *graphBuilder) derivations(p pending) []pending {
 	goal := f.number[p.id]
 	var fresh []pending
 	possible := slices.ContainsFunc(f.graph.Node(p.id).Children, func(c provenance.NodeID) bool { return f.graph.Node(c).Possible })
@@ -29,11 +28,11 @@ func (f *filler) ways(p pending) []pending {
 		switch n.Kind {
 		case provenance.Given:
 			f.out.Nodes[goal].Given = true
-			f.concern(goal, n)
+			f.addFaults(goal, n)
 		case provenance.Crashed:
 			f.out.Nodes[goal].Crash = n.Fault.Kind == failure.Crash
-			f.concern(goal, n)
-		case provenance.NoRule: // a goal that is absent, and nothing below it, says as much
+			f.addFaults(goal, n)
+		case provenance.NoRule: // an absent goal without children already shows this
 		case provenance.Missing: // a tuple of a pattern
 			fresh = append(fresh, f.premise(goal, c, p.lacking)...)
 		case provenance.Blocked, provenance.Regrouped:
@@ -51,10 +50,10 @@ func (f *filler) ways(p pending) []pending {
 }
 
 // premise links a goal below a step.
-func (f *filler) premise(parent int, id provenance.NodeID, lacking bool) []pending {
+func (f *graphBuilder) premise(parent int, id provenance.NodeID, lacking bool) []pending {
 	n := f.graph.Node(id)
 	k, fresh := f.goal(id, lacking && n.Kind == provenance.Missing)
-	if n.Relation == f.graph.Program.Crash || n.Relation == f.graph.Program.Outage { // it is timeless: it is drawn where it is read
+	if n.Relation == f.graph.Program.Crash || n.Relation == f.graph.Program.Outage { // timeless, so it is drawn at the time of its reader
 		f.out.Nodes[k].Time = max(f.out.Nodes[k].Time, f.out.Nodes[parent].Time)
 	}
 	f.link(parent, k)
@@ -65,7 +64,7 @@ func (f *filler) premise(parent int, id provenance.NodeID, lacking bool) []pendi
 }
 
 // step adds a rule, or a message, below a goal or an aggregate.
-func (f *filler) step(parent int, goal, id provenance.NodeID, lacking bool) []pending {
+func (f *graphBuilder) step(parent int, goal, id provenance.NodeID, lacking bool) []pending {
 	n := f.graph.Node(id)
 	rule := f.graph.Program.Rule(n.Rule)
 	absent := n.Kind == provenance.Blocked || n.Kind == provenance.Regrouped
@@ -87,7 +86,7 @@ func (f *filler) step(parent int, goal, id provenance.NodeID, lacking bool) []pe
 	case datalog.Asynchronous:
 		if n.Kind != provenance.Grouped && n.Kind != provenance.Regrouped {
 			node.Kind = viz.Sent
-			node.Label = f.way(node.Place, f.graph.Node(goal))
+			node.Label = f.linkLabel(node.Place, f.graph.Node(goal))
 			node.Alike += " " + node.Label
 			node.Title = fmt.Sprintf("%s %s@%d\n%s", f.relation(rule.Head.Relation), node.Label, n.Time, node.Title)
 		}
@@ -100,14 +99,14 @@ func (f *filler) step(parent int, goal, id provenance.NodeID, lacking bool) []pe
 		case provenance.Arrived:
 			f.arrived(k, below)
 		case provenance.Lost:
-			f.out.Nodes[k].Cut = len(n.Children) == 1 // else it was never sent
-			f.concern(k, below)
+			f.out.Nodes[k].Cut = len(n.Children) == 1 // otherwise it was never sent
+			f.addFaults(k, below)
 		case provenance.OtherTime:
 			f.out.Nodes[k].Cut = len(n.Children) == 1 && len(below.Faults()) > 0
 			f.arrived(k, below)
 		case provenance.Down:
 			f.out.Nodes[k].Cut = absent && len(n.Children) == 1
-			f.concern(k, below)
+			f.addFaults(k, below)
 		case provenance.Holds, provenance.Missing:
 			fresh = append(fresh, f.premise(k, c, lacking)...)
 		case provenance.Fired, provenance.Blocked:
@@ -119,8 +118,8 @@ func (f *filler) step(parent int, goal, id provenance.NodeID, lacking bool) []pe
 	return fresh
 }
 
-// location is the node on which a rule works.
-func (f *filler) location(rule *datalog.Rule, vars []datalog.Value) (string, bool) {
+// location returns the node at which a rule fires.
+func (f *graphBuilder) location(rule *datalog.Rule, vars []datalog.Value) (string, bool) {
 	if rule.Location == nil || vars == nil {
 		return "", false
 	}
@@ -131,8 +130,8 @@ func (f *filler) location(rule *datalog.Rule, vars []datalog.Value) (string, boo
 	return v.Text(), true
 }
 
-// way says from where to where a message goes.
-func (f *filler) way(from string, goal *provenance.Node) string {
+// linkLabel labels a message with its sender and receiver.
+func (f *graphBuilder) linkLabel(from string, goal *provenance.Node) string {
 	to := "_"
 	if len(goal.Args) > 0 && goal.Args[0].Type() != datalog.Unknown {
 		if to = goal.Args[0].String(); isNode(f.nodes, goal.Args[0]) {
@@ -145,9 +144,9 @@ func (f *filler) way(from string, goal *provenance.Node) string {
 	return from + " → " + to
 }
 
-// keeps reports whether a step only keeps its goal from the time before, if need be on stable
+// keeps reports whether a step only persists its goal from the previous round, possibly on stable
 // storage.
-func (f *filler) keeps(goal provenance.NodeID, step *provenance.Node) bool {
+func (f *graphBuilder) keeps(goal provenance.NodeID, step *provenance.Node) bool {
 	held := len(step.Children) == 2 && f.graph.Node(step.Children[1]).Kind == provenance.Down
 	if len(step.Children) != 1 && !held {
 		return false
@@ -156,8 +155,8 @@ func (f *filler) keeps(goal provenance.NodeID, step *provenance.Node) bool {
 	return before.IsGoal() && before.Relation == now.Relation && slices.Equal(before.Args, now.Args)
 }
 
-// leaf adds a reason without reasons.
-func (f *filler) leaf(parent int, id provenance.NodeID) {
+// leaf adds a reason that has no premises.
+func (f *graphBuilder) leaf(parent int, id provenance.NodeID) {
 	n := f.graph.Node(id)
 	label, title := n.Text, n.Text
 	switch n.Kind {
@@ -165,10 +164,10 @@ func (f *filler) leaf(parent int, id provenance.NodeID) {
 		label = n.From.String() + " → " + n.To.String()
 		title = label + ": endpoint is not a node"
 	case provenance.Stated, provenance.NotYet:
-		label = f.fact(n.Fact)
+		label = f.absentLabel(n.Fact)
 		title = label + ": only at that time"
 	case provenance.Unchosen:
-		label = f.fact(n.Fact)
+		label = f.absentLabel(n.Fact)
 		title = label + ": input not supplied"
 	case provenance.Down:
 		label = n.From.Text() + " is down"
@@ -192,8 +191,8 @@ func (f *filler) leaf(parent int, id provenance.NodeID) {
 	f.link(parent, k)
 }
 
-// concern adds to a node the faults that it, or what is said of it, is about.
-func (f *filler) concern(k int, about *provenance.Node) {
+// addFaults adds the faults of a provenance node to a graph node.
+func (f *graphBuilder) addFaults(k int, about *provenance.Node) {
 	n := &f.out.Nodes[k]
 	for _, fault := range about.Faults() {
 		n.Title += "\n" + fault.String()
@@ -201,8 +200,8 @@ func (f *filler) concern(k int, about *provenance.Node) {
 	}
 }
 
-// arrived says of a message when it arrives, where that is not the next time.
-func (f *filler) arrived(k int, message *provenance.Node) {
+// arrived adds the arrival time to a message that does not arrive in the next round.
+func (f *graphBuilder) arrived(k int, message *provenance.Node) {
 	n := &f.out.Nodes[k]
 	late := message.Kind == provenance.OtherTime || len(message.Faults()) > 0
 	switch {
@@ -215,5 +214,5 @@ func (f *filler) arrived(k int, message *provenance.Node) {
 	}
 	n.Alike += n.Label
 	n.Late = !n.Absent && len(message.Faults()) > 0
-	f.concern(k, message)
+	f.addFaults(k, message)
 }

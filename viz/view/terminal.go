@@ -11,33 +11,32 @@ import (
 	"molly/viz"
 )
 
-// size is how many lines and how many nodes a diagram may have.
+// size limits the lines and nodes of a text diagram.
 type size struct{ lines, nodes int }
 
-// Terminal draws a run that violates something for a reason as text ([viz.SpaceTime]), in at most
-// 24 lines and of 10 nodes, where that is possible. Of more nodes it draws those that crashed, or
-// that lost messages go between, and if there is space, those that the reason names. If it is too
-// tall, it omits first long intervals without messages, then the messages that do not matter, then
-// those that arrive as they should. It never omits a message that is lost, late or doubled, nor
-// what happens to a node. without says what it omits.
+// Terminal draws a violating run as text ([viz.SpaceTime]), in at most 24 lines and with at most 10
+// nodes if possible. With more nodes, it draws those that faults affect and, if there is room,
+// those in the reason. If the diagram is too tall, it omits first long idle intervals, then
+// irrelevant messages, then messages that arrive normally. It never omits a lost, delayed or
+// duplicated message, or a node event. without describes the omissions.
 func Terminal(run *eval.Run, reason *provenance.Graph) (text, without string) {
 	return terminal(run, reason, size{24, 10})
 }
 
-func terminal(run *eval.Run, reason *provenance.Graph, most size) (text, without string) {
+func terminal(run *eval.Run, reason *provenance.Graph, limit size) (text, without string) {
 	t := terminalTrace(run, reason)
-	if len(t.Nodes) > most.nodes {
-		t.Nodes = readable(t, most.nodes)
+	if len(t.Nodes) > limit.nodes {
+		t.Nodes = readable(t, limit.nodes)
 		drawn := func(m viz.Message) bool { return slices.Contains(t.Nodes, m.From) && slices.Contains(t.Nodes, m.To) }
 		t.Messages = slices.DeleteFunc(t.Messages, func(m viz.Message) bool { return !drawn(m) })
 		without = fmt.Sprintf("only %s of %d", numeral.Count(len(t.Nodes), "node"), len(run.Nodes()))
 	}
 	fits := func() bool {
 		text = viz.SpaceTime(t)
-		return strings.Count(text, "\n") <= most.lines
+		return strings.Count(text, "\n") <= limit.lines
 	}
 	for _, t.Quiet = range []int{0, 2} {
-		if (t.Quiet > 0 || t.Last <= most.lines) && fits() {
+		if (t.Quiet > 0 || t.Last <= limit.lines) && fits() {
 			return text, without
 		}
 	}
@@ -64,29 +63,29 @@ func terminal(run *eval.Run, reason *provenance.Graph, most size) (text, without
 	return viz.SpaceTime(t), without + fmt.Sprintf("only the last %d of %d messages relevant to the violation", len(t.Messages), all)
 }
 
-// changed reports whether a message is lost, late, or a second copy.
+// changed reports whether a message is lost, delayed or a duplicate.
 func changed(m viz.Message) bool { return m.Lost || m.Late > 0 || m.Copy }
 
-// readable lists at most so many nodes, or those that faults concern, if these are more.
-func readable(t viz.Trace, most int) []string {
-	hit := concerned(t)
+// readable selects at most limit nodes, or all that faults affect if those are more.
+func readable(t viz.Trace, limit int) []string {
+	hit := affectedNodes(t)
 	matter := slices.DeleteFunc(slices.Clone(t.Nodes), func(n string) bool {
 		return !slices.Contains(hit, n) && !slices.ContainsFunc(t.Messages, func(m viz.Message) bool { return !m.Faint && (m.From == n || m.To == n) })
 	})
 	switch {
-	case 0 < len(matter) && len(matter) <= most:
+	case 0 < len(matter) && len(matter) <= limit:
 		return matter
 	case len(hit) > 0:
 		return hit
 	case len(matter) > 0:
-		return matter[:most]
+		return matter[:limit]
 	}
-	return t.Nodes[:most]
+	return t.Nodes[:limit]
 }
 
-// concerned lists the nodes that crashed or were down, that have an input, or that sent or should
-// have received a message that is lost, late, or a second copy.
-func concerned(t viz.Trace) []string {
+// affectedNodes lists the nodes that have a crash, an outage or an input, or are an endpoint of a lost,
+// delayed or duplicated message.
+func affectedNodes(t viz.Trace) []string {
 	hit := map[string]bool{}
 	for _, c := range t.Crashes {
 		hit[c.Node] = true
@@ -105,13 +104,12 @@ func concerned(t viz.Trace) []string {
 	return slices.DeleteFunc(slices.Clone(t.Nodes), func(n string) bool { return !hit[n] })
 }
 
-// terminalTrace is a run as a diagram in a terminal shows it: the messages between different
-// nodes, without what a node sends after it crashed. What arrives as it should and is no part of
-// the reason is faint.
+// terminalTrace converts a run for a text diagram. It omits self-messages and messages sent after a
+// crash. Messages that arrive normally and are not in the reason are faint.
 func terminalTrace(run *eval.Run, reason *provenance.Graph) viz.Trace {
 	matters, nodes := messagesOf(reason), run.Nodes()
 	t := viz.Trace{Nodes: nodes, First: 1, Last: run.EOT()}
-	happenings(&t, run)
+	addNodeEvents(&t, run)
 	for _, m := range run.Messages() {
 		if !isNode(nodes, m.From) || !isNode(nodes, m.To) || m.From == m.To {
 			continue

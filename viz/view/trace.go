@@ -14,23 +14,22 @@ import (
 	"molly/viz"
 )
 
-// longestCalm is how many times without anything to show a diagram has in a row.
-const longestCalm = 1
+// maxIdleRounds is the longest run of idle rounds that a diagram draws in full.
+const maxIdleRounds = 1
 
-// Trace is a judged run as a space-time diagram shows it: all of its messages. about explains
-// what the run is about ([Outcome]): messages that are not in it are faint. Where it is nil, no
-// message is.
+// Trace converts a checked run, with all its messages, for a space-time diagram. Messages that are
+// not in the explanation about (see [Outcome]) are faint. If about is nil, none is.
 func Trace(title string, judged *verify.Judged, about *provenance.Graph) viz.Trace {
 	run := judged.Run
 	p := run.Program()
 	t := viz.Trace{
 		Title: title, Nodes: slices.Clone(run.Nodes()), Outside: map[string]bool{},
-		First: 1, Last: run.EOT(), Quiet: longestCalm, Outcomes: outcomes(judged),
+		First: 1, Last: run.EOT(), Quiet: maxIdleRounds, Outcomes: outcomes(judged),
 		Changes: decidingChanges(run, about),
 	}
 	matters := messagesOf(about)
 	decided := decidedAt(t.Changes, run.EOT())
-	happenings(&t, run)
+	addNodeEvents(&t, run)
 	t.Faults = faultsOf(run.Scenario)
 	t.Bands = bands(run.Scenario)
 	var faults [][]failure.Fault // of each message
@@ -53,13 +52,13 @@ func Trace(title string, judged *verify.Judged, about *provenance.Graph) viz.Tra
 	return t
 }
 
-// showFaults lets no fault be faint: what an omission took, what is late and what comes twice is
-// always strong, and of what a crash took at least the first, where none of it matters for the
-// outcome. faults are those of each message.
+// showFaults keeps every fault visible: omitted, delayed and duplicated messages are never faint.
+// If all messages lost to a crash are irrelevant, the earliest are shown anyway. faults lists the
+// faults of each message.
 func showFaults(scenario failure.Scenario, messages []viz.Message, faults [][]failure.Fault) {
 	for _, f := range scenario {
 		if f.Kind == failure.Outage || f.Kind.OfInput() {
-			continue // they are drawn by themselves
+			continue // these have their own marks
 		}
 		first, strong := 0, false
 		for i, m := range messages {
@@ -74,8 +73,7 @@ func showFaults(scenario failure.Scenario, messages []viz.Message, faults [][]fa
 	}
 }
 
-// faultsOf are the faults of a scenario that a picture has to show: all but its inputs, which are no
-// faults.
+// faultsOf lists the faults of a scenario, without its inputs.
 func faultsOf(scenario failure.Scenario) (list []viz.Fault) {
 	for _, f := range scenario {
 		switch {
@@ -89,7 +87,7 @@ func faultsOf(scenario failure.Scenario) (list []viz.Fault) {
 	return list
 }
 
-// Title says in symbols what is drawn: the program, the specification, and the faults of the run.
+// Title returns a symbolic heading: the program, the failure model and the run's faults.
 func Title(program string, run *eval.Run) string {
 	text := program + "  " + strings.NewReplacer("⟨", "(", "⟩", ")", ", ", ", ", ",", ", ").Replace(run.Spec.String())
 	for _, f := range run.Scenario {
@@ -112,7 +110,7 @@ func Heading(program string, run *eval.Run) string {
 	return text
 }
 
-// lane is the name of a place in a diagram. One that is not a node gets a separate lane.
+// lane returns the lane name for a location. A location that is not a node gets an extra lane.
 func lane(t *viz.Trace, run *eval.Run, v datalog.Value) string {
 	if isNode(run.Nodes(), v) {
 		return v.Text()
@@ -128,7 +126,7 @@ func lane(t *viz.Trace, run *eval.Run, v datalog.Value) string {
 	return name
 }
 
-// messageKey tells messages apart.
+// messageKey identifies a message.
 type messageKey struct {
 	relation datalog.RelID
 	from     datalog.Value
@@ -140,8 +138,8 @@ func keyOf(m eval.Message) messageKey {
 	return messageKey{m.Relation, m.From, m.Sent, datalog.FormatArgs(m.Args)}
 }
 
-// messagesOf finds the messages in an explanation. It is nil where there is none: then all
-// messages matter.
+// messagesOf returns the messages in an explanation. It returns nil, meaning all messages, for a
+// nil graph.
 func messagesOf(graph *provenance.Graph) map[messageKey]bool {
 	if graph == nil {
 		return nil
@@ -157,8 +155,8 @@ func messagesOf(graph *provenance.Graph) map[messageKey]bool {
 
 const violatedAt = " at time "
 
-// outcomes are pre and post at EOT, or where the program has none, the relations of which tuples
-// are missing; and what must never hold and does, with its first time.
+// outcomes returns the rows below a diagram: pre and post at EOT, the other relations with missing
+// tuples, and the tuples of never with their first times.
 func outcomes(judged *verify.Judged) []viz.Outcome {
 	run := judged.Run
 	p := run.Program()

@@ -36,7 +36,7 @@ func (n Node) label() string {
 type Edge struct {
 	From, To        int
 	Message, Strong bool
-	Fault           string // that loses the message
+	Fault           string // the fault that loses the message, or ""
 }
 
 // Connect adds an edge, or merges it with a parallel one.

@@ -9,14 +9,14 @@ import (
 	"molly/viz/scene"
 )
 
-// remark is a line below a picture.
+// remark is a line of text below the diagram.
 type remark struct {
 	class, text string
 	colour      scene.Colour
 }
 
-// remarks are what is said below a picture: what the numbers of labels mean, what the ground of
-// some times does, and which faults of the execution are not in it.
+// remarks lists the lines below the diagram: the meaning of numbered labels, the band captions, and
+// the faults that the diagram does not show.
 func (d *diagram) remarks() []remark {
 	var list []remark
 	if d.keys {
@@ -38,7 +38,7 @@ func (d *diagram) remarks() []remark {
 			}
 		}
 	}
-	for _, text := range d.unseen() {
+	for _, text := range d.unmarkedFaults() {
 		for _, line := range d.face.Wrap(text, d.labelSize(), d.room(), 40) {
 			list = append(list, remark{"unseen", line, d.palette.Lost})
 		}
@@ -46,10 +46,10 @@ func (d *diagram) remarks() []remark {
 	return list
 }
 
-// room is how wide a line below the picture may be.
+// room is the maximum width of a remark.
 func (d *diagram) room() float64 { return max(d.width, d.Width) - d.size }
 
-// flowed puts parts in lines, beside each other where they fit.
+// flowed packs parts into as few lines as fit.
 func (d *diagram) flowed(parts []string) []string {
 	var lines []string
 	for _, p := range parts {
@@ -67,9 +67,9 @@ func (d *diagram) flowed(parts []string) []string {
 	return lines
 }
 
-// unseen says which faults are not in the picture, as they are before or after its times, or as
-// nothing was sent that they take.
-func (d *diagram) unseen() []string {
+// unmarkedFaults describes the faults that have no mark, because they are outside the time window or affect
+// no message, and the inputs without a node.
+func (d *diagram) unmarkedFaults() []string {
 	var elsewhere, idle []string
 	for _, f := range d.Faults {
 		switch {
@@ -80,7 +80,7 @@ func (d *diagram) unseen() []string {
 			idle = append(idle, f.Text)
 		}
 	}
-	say := func(words string, faults []string) (list []string) {
+	describe := func(words string, faults []string) (list []string) {
 		switch {
 		case faults == nil:
 		case d.Neutral:
@@ -96,7 +96,7 @@ func (d *diagram) unseen() []string {
 			global = append(global, in.Text+"@"+strconv.Itoa(in.Time))
 		}
 	}
-	return slices.Concat(say("at other times", elsewhere), say("not shown", idle), say("at no node", global))
+	return slices.Concat(describe("at other times", elsewhere), describe("not shown", idle), describe("at no node", global))
 }
 
 // shows reports whether a fault has a mark.
@@ -132,12 +132,12 @@ func (d *diagram) paintBelow(top float64) {
 	for _, r := range d.below {
 		y += 1.25 * d.labelSize()
 		d.add(scene.Item{Class: r.class, Shapes: []scene.Shape{scene.Text{
-			String: r.text, At: scene.Point{X: 0.5*d.size - d.aside, Y: y}, Size: d.labelSize(), Colour: r.colour,
+			String: r.text, At: scene.Point{X: 0.5*d.size - d.padding, Y: y}, Size: d.labelSize(), Colour: r.colour,
 		}}})
 	}
 }
 
-// belowHeight is how high the remarks are.
+// belowHeight is the total height of the remarks.
 func (d *diagram) belowHeight() float64 {
 	if len(d.below) == 0 {
 		return 0

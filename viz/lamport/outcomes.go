@@ -2,8 +2,8 @@ package lamport
 
 import "molly/viz/scene"
 
-// end draws the outcomes, below everything.
-func (d *diagram) end() {
+// paintOutcomes draws the outcomes below the lanes.
+func (d *diagram) paintOutcomes() {
 	y := d.departure(d.Last) + 1.4*d.size
 	for _, r := range d.cells {
 		h := d.size * (1.25*float64(r.lines) + 0.9)
@@ -59,7 +59,7 @@ func (d *diagram) cell(r outcomeRow, c outcomeCell, top float64, lanes int) {
 	})
 }
 
-// finished returns the picture.
+// finished adds the remarks and the legend, and returns the scene.
 func (d *diagram) finished() *scene.Scene {
 	h := d.departure(d.Last) + 1.9*d.size
 	for _, r := range d.cells {
@@ -71,11 +71,11 @@ func (d *diagram) finished() *scene.Scene {
 	}
 	h = max(h, d.bandEnd)
 	legend, height := d.caption().Legend(d.symbols())
-	d.items = append(d.items, scene.Moved(legend, -d.aside, h)...)
+	d.items = append(d.items, scene.Moved(legend, -d.padding, h)...)
 	h += height
 	s := &scene.Scene{Title: d.Title, W: d.width, H: h, Face: d.face, Items: d.items}
 	if d.Width > 0 {
-		s.W, s.Items = max(d.width, d.Width), scene.Moved(d.items, d.aside, 0)
+		s.W, s.Items = max(d.width, d.Width), scene.Moved(d.items, d.padding, 0)
 	}
 	return s
 }
