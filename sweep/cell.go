@@ -2,11 +2,11 @@ package sweep
 
 import "molly/failure"
 
-// Answer is what is known about a specification.
+// Answer is the verdict for one failure model.
 type Answer string
 
-// The answers. Overflow means that an admissible scenario reaches a number that does not
-// fit: an error of the program.
+// The answers. Overflow means that an admissible scenario causes an integer overflow, which is an
+// error in the program.
 const (
 	Undecided Answer = "undecided"
 	Holds     Answer = "certified"
@@ -14,28 +14,28 @@ const (
 	Overflow  Answer = "overflow"
 )
 
-// Cell is one specification and its answer. An EFF of 1 also represents 0.
+// Cell is one failure model and its verdict. An EFF of 1 also represents 0.
 type Cell struct {
 	Spec    failure.Spec
 	Answer  Answer
-	Vacuous bool // it holds, and no admissible execution owes anything
-	// OnlyUnder is, where it holds and something is owed under faults alone, the first
-	// scenario that owes something; such a cell was asked for.
+	Vacuous bool // the invariant holds, but its precondition holds in no admissible execution
+	// OnlyUnder is the first scenario in which the precondition holds, if the invariant is
+	// certified and the failure-free run is vacuous. It is set only in directly verified cells.
 	OnlyUnder failure.Scenario
-	// Scenario is, in a cell that was asked for, the first counterexample
-	// (failure.Scenario.Compare), or one in which a number does not fit.
+	// Scenario is, in a directly verified cell, the first counterexample (by
+	// failure.Scenario.Compare) or a scenario with an overflow.
 	Scenario failure.Scenario
-	// From is the cell that this one follows from, as it has more or fewer scenarios; nil
-	// where the cell was asked for.
+	// From is the cell that implies this one because it has a superset or subset of its scenarios.
+	// It is nil if the cell was verified directly.
 	From *failure.Spec
-	// Error says where a number does not fit.
+	// Error describes the overflow and its position.
 	Error string
 }
 
-// Alone reports whether the invariant is known to break without any fault.
+// Alone reports whether the invariant is known to be violated without faults.
 func (c Cell) Alone() bool { return c.Answer == Breaks && c.From == nil && len(c.Scenario) == 0 }
 
-// normal is the specification that represents all with the same scenarios.
+// normal returns the canonical form of a failure model: EFF 0 admits the same scenarios as 1.
 func normal(s failure.Spec) failure.Spec {
 	s.EFF = max(s.EFF, 1)
 	return s

@@ -23,7 +23,7 @@ type Entry struct {
 	Error string          `json:"error,omitempty"` // position of an integer overflow
 }
 
-// NewEntry returns a cell as it is written.
+// NewEntry converts a cell to its JSON form.
 func NewEntry(c Cell) Entry {
 	e := Entry{Bounds: c.Spec.Bounds(), Verdict: c.Answer, Vacuous: c.Vacuous, Error: c.Error}
 	if len(c.OnlyUnder) > 0 {
@@ -40,7 +40,7 @@ func NewEntry(c Cell) Entry {
 	return e
 }
 
-// cell is the cell that an entry tells of, which was asked for.
+// cell validates an entry and converts it to a directly verified cell.
 func (e Entry) cell(nodes []string) (Cell, error) {
 	c := Cell{Spec: e.Spec(), Answer: e.Verdict, Vacuous: e.Vacuous, Error: e.Error}
 	if err := c.Spec.Validate(len(nodes)); err != nil {
@@ -68,7 +68,7 @@ func (e Entry) cell(nodes []string) (Cell, error) {
 	return c, nil
 }
 
-// faults is a scenario without its inputs. Which there are the program says, not the entry.
+// faults returns a scenario without its inputs, which cannot be validated without the program.
 func faults(s failure.Scenario) failure.Scenario {
 	return slices.DeleteFunc(slices.Clone(s), func(f failure.Fault) bool { return f.Kind.OfInput() })
 }

@@ -7,24 +7,24 @@ import (
 	"molly/failure"
 )
 
-// Row is the part of the table with one EOT: for each number of crashes, from the
-// smallest on, the cells with an EFF of 1 … EOT.
+// Row is the part of the table with one EOT. For each number of crashes, in increasing order, it
+// has the cells with an EFF of 1 … EOT.
 type Row struct {
 	EOT   int
 	Cells [][]Cell // by crashes and EFF
 
-	overflows bool // in its largest cell, the one of all scenarios
+	overflows bool // the largest cell, which includes all scenarios of the row, has an overflow
 }
 
-// Grid decides the whole table, row by row, and tells visit of each row. It returns what
-// ended it early: of the row that it was at, what is not known is then undecided.
+// Grid decides the whole table and calls visit for each row. It returns the error that ended it
+// early, if any; the remaining cells of the current row are then undecided.
 //
-// With the same EOT, a larger EFF and more crashes mean that there are more scenarios.
-// So what a cell certifies holds for those that have less of both; where it is owed under
-// faults alone, they may be vacuous, and are asked for. An overflow is one for those that have
-// more of both; so is a counterexample, where the row has no overflow, which its largest cell
-// tells. For each number of crashes it is enough to find the first
-// EFF that breaks: by bisection. EOT has no such law.
+// For a fixed EOT, a larger EFF and more crashes admit more scenarios. A certified cell therefore
+// certifies all smaller ones, unless it is non-vacuous only under faults: smaller cells may then be
+// vacuous, and are verified directly. An overflow carries over to all larger cells. So does a
+// counterexample, if the row's largest cell shows that the row has no overflow. For each number of
+// crashes, bisection thus finds the first EFF with a violation. There is no such monotonicity in
+// EOT.
 func (s *Sweep) Grid(ctx context.Context, visit func(Row)) error {
 	for eot := 1; eot <= s.options.MaxEOT; eot++ {
 		row, err := s.row(ctx, eot)
@@ -59,7 +59,7 @@ func (s *Sweep) row(ctx context.Context, eot int) (Row, error) {
 	return row, nil
 }
 
-// bisect finds the first EFF that breaks and spreads each answer over the row.
+// bisect finds the first EFF with a violation, propagating each answer through the row.
 func (s *Sweep) bisect(ctx context.Context, row *Row, cells []Cell) error {
 	for {
 		first := slices.IndexFunc(cells, func(c Cell) bool { return c.Answer == Undecided })
@@ -78,7 +78,7 @@ func (s *Sweep) bisect(ctx context.Context, row *Row, cells []Cell) error {
 	}
 }
 
-// spread enters an answer and what follows from it.
+// spread records an answer in its cell and in the cells that it implies.
 func (r *Row) spread(c Cell) {
 	for _, cells := range r.Cells {
 		for i := range cells {
@@ -92,11 +92,11 @@ func (r *Row) spread(c Cell) {
 	}
 }
 
-// follows reports whether a specification of the row has the same answer as a cell.
+// follows reports whether a cell's answer also applies to another failure model of the row.
 func (r *Row) follows(c Cell, spec failure.Spec) bool {
 	switch c.Answer {
 	case Holds:
-		// With less that can fail, less may be owed.
+		// With fewer faults, the invariant may become vacuous.
 		return within(spec, c.Spec) && len(c.OnlyUnder) == 0
 	case Breaks:
 		return within(c.Spec, spec) && !r.overflows
@@ -106,5 +106,5 @@ func (r *Row) follows(c Cell, spec failure.Spec) bool {
 	return false
 }
 
-// within reports whether each scenario of a is one of b, which has the same EOT.
+// within reports whether every scenario of a is admissible under b, which has the same EOT.
 func within(a, b failure.Spec) bool { return a.EFF <= b.EFF && a.Crashes <= b.Crashes }

@@ -14,8 +14,8 @@ import (
 	"molly/verify"
 )
 
-// Journal is a file that keeps what a sweep has decided: a line that says of what, and a
-// line for each cell. A nil journal keeps nothing.
+// Journal is a file that makes a sweep resumable. It has a header line that identifies the sweep,
+// and a line for each verified cell. A nil Journal stores nothing.
 type Journal struct {
 	file  *os.File
 	nodes []string
@@ -29,7 +29,7 @@ const journalSchema = 3
 // its "vacuous" describes only the failure-free run.
 const oldSchema = 2
 
-// Subject is what a journal is about: only a sweep of the same subject continues from it.
+// Subject identifies a sweep. Only a sweep with the same subject can resume from a journal.
 type Subject struct {
 	Program  string // the digest of its sources
 	Nodes    []string
@@ -48,13 +48,13 @@ type head struct {
 	Outcomes int      `json:"outcomes"`
 }
 
-// line is a further line of a journal.
+// line is a journal line after the header.
 type line struct {
 	Shift string `json:"shift,omitempty"` // the variant
 	Entry
 }
 
-// JournalError means that a file is no journal of this sweep. The file is left as it is.
+// JournalError means that a file is not a valid journal of this sweep. The file is left unchanged.
 type JournalError struct {
 	Line int // from 1; 0 for the whole file
 	Text string
@@ -67,12 +67,12 @@ type WriteError struct{ Err error }
 
 func (e *WriteError) Error() string { return "the journal cannot be written: " + e.Err.Error() }
 
-// OpenJournal opens or begins the journal of a sweep. A last line that was cut off by a
-// crash of the machine is dropped. A journal of an earlier release is migrated: cells whose meaning
-// has changed are dropped, so that the sweep decides them again.
+// OpenJournal opens or creates the journal of a sweep. It drops a last line that a crash truncated.
+// A journal of an earlier release is migrated: cells whose meaning has changed are dropped, so that
+// the sweep verifies them again.
 func OpenJournal(name string, about Subject) (*Journal, error) {
 	if info, err := os.Stat(name); err == nil && !info.Mode().IsRegular() && !info.IsDir() {
-		return nil, &JournalError{0, "is not a regular file"} // a device may never end
+		return nil, &JournalError{0, "is not a regular file"} // reading a device may never end
 	}
 	stored, err := textfile.ReadFileRaw(name, textfile.MaxSize)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -112,7 +112,7 @@ func (j *Journal) read(text []byte, about Subject) ([]byte, error) {
 			if schema, err = about.checkHead(l); err != nil {
 				return nil, err
 			}
-		case !bytes.HasSuffix(whole, []byte("\n")) && !json.Valid(l): // cut off
+		case !bytes.HasSuffix(whole, []byte("\n")) && !json.Valid(l): // a truncated last line
 		default:
 			variant, c, err := j.parse(l)
 			if err != nil {
@@ -154,7 +154,7 @@ func (j *Journal) parse(text []byte) (variant string, c Cell, err error) {
 	return l.Shift, c, err
 }
 
-// Known are the cells of a variant that the journal had when it was opened.
+// Known returns the cells of a variant that the journal had when it was opened.
 func (j *Journal) Known(variant string) []Cell {
 	if j == nil {
 		return nil

@@ -6,47 +6,44 @@ import (
 	"slices"
 )
 
-// Ending is how a path ended.
+// Ending is the reason why a path ended.
 type Ending string
 
 // The endings of a path.
 const (
-	// Broken: a violation stays up to the largest EOT. Path.Minimal has it.
+	// Broken means that a violation persists up to the largest EOT. Path.Minimal is its first cell.
 	Broken Ending = "broken"
-	// Certified: the path came to the largest EOT without a violation that stays.
+	// Certified means that the path reached the largest EOT without a persistent violation.
 	Certified Ending = "certified"
-	// NoGoodRun: at no EOT is the failure-free run right, with something owed in it or under
-	// faults.
+	// NoGoodRun means that at every EOT the invariant is vacuous, or is violated without faults.
 	NoGoodRun Ending = "no-good-run"
-	// Overflows: a number does not fit, in the last cell of the path.
+	// Overflows means that the last cell of the path has an integer overflow.
 	Overflows Ending = "overflow"
-	// Stopped: a bound ended the sweep.
+	// Stopped means that a resource limit or an interrupt ended the sweep.
 	Stopped Ending = "stopped"
 )
 
-// Path is the way of the LDFI paper's §2.1.1 through the specifications with one number
-// of crashes: EOT grows until the failure-free run is good; then EFF grows, and EOT with
-// it where it must; at a violation EOT alone grows, to give the protocol time to recover.
+// Path is the sequence of failure models of the LDFI paper's §2.1.1, for one number of crashes. EOT
+// grows until the failure-free run satisfies the invariant non-vacuously. Then EFF grows, and EOT
+// with it if necessary. At a violation only EOT grows, to give the protocol time to recover.
 //
-// Where no failure-free run owes anything, the path begins at the first EOT at which a run
-// with faults does, and passes the cells whose EFF is too small for that.
+// If every failure-free run is vacuous, the path begins at the first EOT at which some run with
+// faults is not, and passes over the cells whose EFF is too small for that.
 type Path struct {
 	Crashes int
 	Cells   []Cell // in the order in which they were tried
 	Ending  Ending
-	// Minimal is, where the path is broken, the first cell of those that break and stay
-	// broken however large EOT becomes.
+	// Minimal is, for a broken path, the first cell whose violation persists at every larger EOT.
 	Minimal *Cell
-	// Largest is the last cell of the path that holds and is not vacuous.
+	// Largest is the last cell of the path that is certified and not vacuous.
 	Largest *Cell
-	// Transient are cells that break, where a later EOT cures it.
+	// Transient lists the cells with a violation that a later EOT resolves.
 	Transient []Cell
-	// Err ended a path that was stopped.
+	// Err is the reason why a stopped path ended.
 	Err error
 }
 
-// Path follows the path for one number of crashes. visit, where set, is told of each
-// cell of the path.
+// Path follows the path for one number of crashes. It calls visit, if not nil, for each cell.
 func (s *Sweep) Path(ctx context.Context, crashes int, visit func(Cell)) *Path {
 	p := &walk{sweep: s, ctx: ctx, path: &Path{Crashes: crashes}, visit: visit}
 	p.path.Ending, p.path.Err = p.follow()
@@ -56,28 +53,28 @@ func (s *Sweep) Path(ctx context.Context, crashes int, visit func(Cell)) *Path {
 	return p.path
 }
 
-// walk is a path that is being followed.
+// walk is the state of following a path.
 type walk struct {
 	sweep *Sweep
 	ctx   context.Context
 	path  *Path
 	visit func(Cell)
-	// underFaults means that no failure-free run owes anything: a cell is good, too, where
-	// something is owed at its EOT with a larger EFF.
+	// underFaults means that every failure-free run is vacuous. A vacuous cell then counts as good
+	// if a larger EFF at the same EOT is not vacuous.
 	underFaults bool
 }
 
 // errNever ends a path at a violation of never, which every longer run also has.
 var errNever = errors.New("never is violated")
 
-// look decides a cell of the path.
+// look decides a cell and adds it to the path.
 func (w *walk) look(eot, eff, crashes int) (Cell, error) {
 	c, err := w.sweep.decide(w.ctx, w.sweep.spec(eot, eff, crashes))
 	if err != nil {
 		return c, err
 	}
 	if slices.ContainsFunc(w.path.Cells, func(d Cell) bool { return d.Spec == c.Spec }) {
-		return c, nil // the path comes by where it began
+		return c, nil // the path has returned to its first cell
 	}
 	w.path.Cells = append(w.path.Cells, c)
 	if w.visit != nil {
@@ -93,7 +90,7 @@ func (w *walk) look(eot, eff, crashes int) (Cell, error) {
 	return c, err
 }
 
-// good reports whether a cell holds and something is owed.
+// good reports whether a cell is certified and not vacuous; see underFaults.
 func (w *walk) good(c Cell) (bool, error) {
 	if c.Answer != Holds || !c.Vacuous || !w.underFaults {
 		return c.Answer == Holds && !c.Vacuous, nil
@@ -102,7 +99,7 @@ func (w *walk) good(c Cell) (bool, error) {
 	return err == nil && !largest.Vacuous, err
 }
 
-// passed notes a good cell.
+// passed records a good cell.
 func (w *walk) passed(c Cell) {
 	if !c.Vacuous {
 		w.path.Largest = &c
@@ -155,8 +152,8 @@ func (w *walk) follow() (Ending, error) {
 	return Certified, nil
 }
 
-// firstGood lets EOT grow until a cell is good, or a number does not fit; nil when there
-// is no such cell.
+// firstGood increases EOT until a cell is good or has an overflow. It returns nil if there is no
+// such cell.
 func (w *walk) firstGood(eot, eff, crashes int) (*Cell, error) {
 	for ; eot <= w.sweep.options.MaxEOT; eot++ {
 		c, err := w.look(eot, eff, crashes)
@@ -171,7 +168,7 @@ func (w *walk) firstGood(eot, eff, crashes int) (*Cell, error) {
 	return nil, nil
 }
 
-// endedAt says whether the path ends here, and how.
+// endedAt reports whether the path ends at a cell, and why.
 func endedAt(c *Cell, err error) (Ending, bool) {
 	switch {
 	case err != nil:

@@ -7,33 +7,33 @@ import (
 	"molly/datalog"
 )
 
-// Plan says what a whole sweep decides: of each variant of a program a path for each number of
-// crashes, or the table.
+// Plan describes a whole sweep: for each variant of a program, either a path for each number of
+// crashes or the table.
 type Plan struct {
-	Options  // but for Known and Asked, which are the journal's
+	Options  // Known and Asked are ignored; the journal supplies them
 	Grid     bool
-	Variants []Variant // none: the program as it is
-	Journal  *Journal  // what it has is not asked for again; nil keeps nothing
+	Variants []Variant // nil means the unmodified program
+	Journal  *Journal  // its cells are not verified again; may be nil
 }
 
-// Result is what a whole sweep decided.
+// Result is the result of a whole sweep.
 type Result struct {
 	Variants []Swept
-	// Stopped is the bound that ended the sweep early, the last one where there were several.
+	// Stopped is the last resource limit that ended part of the sweep early, or nil.
 	Stopped error
 }
 
-// Swept is what a sweep decided of a variant: Paths, or the Rows of the table.
+// Swept is the result for one variant: Paths, or the Rows of the table.
 type Swept struct {
 	Variant Variant
 	Paths   []*Path
 	Rows    []Row
 }
 
-// Has reports whether some path ended so.
+// Has reports whether some path has the given ending.
 func (r *Result) Has(e Ending) bool { return r.first(e) != nil }
 
-// Broken is the minimal cell of the first path that is broken; nil where none is.
+// Broken returns the minimal cell of the first broken path, or nil.
 func (r *Result) Broken() *Cell {
 	if p := r.first(Broken); p != nil {
 		return p.Minimal
@@ -55,7 +55,7 @@ func (r *Result) first(e Ending) *Path {
 // Kind is the kind of an event.
 type Kind int
 
-// The events of a sweep, and which of its fields an event has.
+// The kinds of events, with the fields that each sets.
 const (
 	VariantBegins Kind = iota // Variant
 	PathBegins                // Variant, Crashes
@@ -65,7 +65,7 @@ const (
 	RowDecided                // Variant, Row
 )
 
-// Event is something that a sweep has just done.
+// Event reports the progress of a sweep.
 type Event struct {
 	Kind    Kind
 	Variant Variant
@@ -75,8 +75,8 @@ type Event struct {
 	Row     Row
 }
 
-// Run decides a plan, and tells what it does as it goes. A bound that is met ends a path or a table
-// early, and is in the result; any other error is returned.
+// Run executes a plan and reports its progress to tell. A resource limit ends a path or table early
+// and is recorded in the result; any other error is returned.
 func Run(ctx context.Context, p *datalog.Program, plan Plan, tell func(Event)) (*Result, error) {
 	variants := plan.Variants
 	if variants == nil {
@@ -91,7 +91,7 @@ func Run(ctx context.Context, p *datalog.Program, plan Plan, tell func(Event)) (
 	return r, nil
 }
 
-// sweep adds a variant.
+// sweep sweeps one variant and adds it to the result.
 func (r *Result) sweep(ctx context.Context, p *datalog.Program, plan Plan, v Variant, tell func(Event)) error {
 	o := plan.Options
 	o.Known = plan.Journal.Known(v.Name())
@@ -126,7 +126,7 @@ func (r *Result) sweep(ctx context.Context, p *datalog.Program, plan Plan, v Var
 	return nil
 }
 
-// stopped takes note of a bound; other errors are given back.
+// stopped records an error that is a resource limit, and returns any other.
 func (r *Result) stopped(err error) error {
 	if err == nil || !IsBound(err) {
 		return err
@@ -135,7 +135,7 @@ func (r *Result) stopped(err error) error {
 	return nil
 }
 
-// Reason says in words which bound ended a sweep; nothing where none did.
+// Reason describes the limit that ended a sweep, or returns "" for a nil error.
 func Reason(err error) string {
 	switch {
 	case err == nil:

@@ -7,15 +7,14 @@ import (
 	"molly/datalog"
 )
 
-// Shifted says at which time the earliest fact of a relation is, instead of the time that the
-// program says.
+// Shifted moves the facts of a relation, so that the earliest is at Time.
 type Shifted struct {
 	Relation string
 	Time     int // at least 1
 }
 
-// Shift returns the program with the facts of the relation at other times: the earliest of them
-// at s.Time, and the others as long after it as before.
+// Shift returns the program with the relation's facts and inputs moved by the same amount, so that
+// the earliest is at s.Time.
 func (s Shifted) Shift(p *datalog.Program) (*datalog.Program, error) {
 	earliest := 0
 	is := func(r datalog.RelID) bool { return p.Relations[p.Delivered(r)].Name == s.Relation }

@@ -11,27 +11,26 @@ import (
 	"molly/verify"
 )
 
-// Options of a sweep.
+// Options configure a sweep.
 type Options struct {
-	MaxEOT                 int // the sweep's end
+	MaxEOT                 int // the largest EOT to verify
 	MinCrashes, MaxCrashes int
-	// Verify are the options of each search. Of them Nodes, Outcomes, Solver and limits
-	// count, and of its specification what else may go wrong. Of it, no more nodes come back than
-	// crash in a cell.
+	// Verify configures each search. The sweep uses its Nodes, Outcomes, Solver and limits, and the
+	// fault kinds of its Spec other than losses and crashes. In each cell, restarts are limited to
+	// the number of crashes.
 	Verify verify.Options
 
-	// Known are cells that an earlier sweep of the same program has asked for.
+	// Known lists cells that an earlier sweep of the same program verified.
 	Known []Cell
-	// Asked, where set, is told of each further cell that was asked for, and may end the
-	// sweep with an error.
+	// Asked, if set, is called for each newly verified cell. An error from it ends the sweep.
 	Asked func(Cell) error
 }
 
-// Sweep decides specifications of one program and remembers them.
+// Sweep verifies one program under many failure models, and caches the results.
 type Sweep struct {
 	options  Options
 	horizons *verify.Horizons
-	known    map[failure.Spec]Cell // by normal specification
+	known    map[failure.Spec]Cell // by canonical failure model; see normal
 	asked    int
 }
 
@@ -52,24 +51,24 @@ func New(p *datalog.Program, o Options) (*Sweep, error) {
 	}
 	s := &Sweep{options: o, horizons: h, known: map[failure.Spec]Cell{}}
 	for _, c := range o.Known {
-		c.Spec.Inputs = o.Verify.Spec.Inputs // they are not kept with it
+		c.Spec.Inputs = o.Verify.Spec.Inputs // journals do not store the inputs
 		s.known[normal(c.Spec)] = c
 	}
 	return s, nil
 }
 
-// spec is the specification of a cell.
+// spec returns the failure model of a cell.
 func (s *Sweep) spec(eot, eff, crashes int) failure.Spec {
 	spec := s.options.Verify.Spec
 	spec.EOT, spec.EFF, spec.Crashes, spec.Restarts = eot, eff, crashes, min(spec.Restarts, crashes)
 	return spec
 }
 
-// Asked returns how many cells were asked for, those that were known apart.
+// Asked returns the number of cells that were verified, not counting known ones.
 func (s *Sweep) Asked() int { return s.asked }
 
-// decide asks for a cell that is not known yet. The error is that of a bound, the
-// context's, or an internal one.
+// decide returns a cached cell or verifies it. The error is a resource limit, the context's, or an
+// internal error.
 func (s *Sweep) decide(ctx context.Context, spec failure.Spec) (Cell, error) {
 	spec = normal(spec)
 	if c, ok := s.known[spec]; ok {
@@ -96,8 +95,8 @@ func (s *Sweep) decide(ctx context.Context, spec failure.Spec) (Cell, error) {
 	return c, nil
 }
 
-// IsBound reports whether an error that ended a sweep is that of a bound: on time, or on
-// the size of a program.
+// IsBound reports whether an error is a cancellation, a time limit or a limit on the program's
+// size.
 func IsBound(err error) bool {
 	var limit *eval.LimitError
 	return errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded) || errors.As(err, &limit)

@@ -8,16 +8,16 @@ import (
 	"molly/datalog"
 )
 
-// Shift is a relation whose facts are swept over times: its earliest fact is at each of From … To.
+// Shift sweeps the facts of a relation over time: its earliest fact is placed at each of From … To.
 type Shift struct {
 	Relation string
 	From, To int // From is at least 1
 }
 
-// A Variant is the program with the facts of some relations at other times.
+// A Variant is a version of the program with the facts of some relations moved in time.
 type Variant []Shifted
 
-// Name writes a variant in a line; the program as it is has an empty one.
+// Name formats a variant on one line. It is empty for the unmodified program.
 func (v Variant) Name() string {
 	words := make([]string, len(v))
 	for i, s := range v {
@@ -37,8 +37,8 @@ func (v Variant) Shift(p *datalog.Program) (*datalog.Program, error) {
 	return p, nil
 }
 
-// Variants returns all combinations of the shifts, the last one changing fastest; without shifts,
-// the program as it is. The error says that the program has no facts of a relation.
+// Variants returns all combinations of the shifts, with the last one varying fastest. Without
+// shifts, it returns the unmodified program. It fails if the program has no facts of some relation.
 func Variants(p *datalog.Program, shifts []Shift) ([]Variant, error) {
 	list := []Variant{nil}
 	for _, s := range shifts {

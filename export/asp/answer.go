@@ -12,8 +12,8 @@ import (
 	"molly/failure"
 )
 
-// ReadScenario reads what clingo prints, as text or with --outf=2, and returns the
-// faults of its last answer.
+// ReadScenario parses clingo's output, as text or with --outf=2, and returns the faults of its last
+// answer.
 func ReadScenario(output []byte) (failure.Scenario, error) {
 	atoms, err := lastAnswer(output)
 	if err != nil {
@@ -30,8 +30,8 @@ func ReadScenario(output []byte) (failure.Scenario, error) {
 	return failure.NewScenario(faults...), nil
 }
 
-// lastAnswer returns the atoms of the last answer. Nothing but a complete output that
-// says satisfiable will do: a part of an answer is another scenario.
+// lastAnswer returns the atoms of the last answer. It requires complete output with a satisfiable
+// result, because a truncated answer would be a different scenario.
 func lastAnswer(output []byte) ([]atom, error) {
 	var result string
 	var answer []string
@@ -84,7 +84,7 @@ func answerOfText(output string) (result string, answer []string, found bool) {
 	return result, answer, found
 }
 
-// answerOfJSON finds the same in what clingo prints with --outf=2.
+// answerOfJSON is answerOfText for the output of --outf=2.
 func answerOfJSON(text []byte) (result string, answer []string, found bool, err error) {
 	var report struct {
 		Result string
@@ -103,7 +103,7 @@ func answerOfJSON(text []byte) (result string, answer []string, found bool, err 
 	return report.Result, answer, found, nil
 }
 
-// atom is an atom of an answer: a relation with integers and strings.
+// atom is a ground atom of an answer, with integer and string arguments.
 type atom struct {
 	name string
 	args []datalog.Value
@@ -117,7 +117,7 @@ func (a atom) String() string {
 	return a.name + "(" + strings.Join(list, ",") + ")"
 }
 
-// fault is the fault that an atom names, or the input.
+// fault returns the fault or input that an atom names.
 func (a atom) fault() (failure.Fault, bool) {
 	types := ""
 	for _, v := range a.args {
@@ -145,7 +145,7 @@ func (a atom) fault() (failure.Fault, bool) {
 	return failure.Fault{}, false
 }
 
-// parseAtoms reads atoms with spaces between them.
+// parseAtoms parses space-separated atoms.
 func parseAtoms(line string) ([]atom, error) {
 	p := parser{line}
 	var list []atom
@@ -164,19 +164,21 @@ type parser struct{ rest string }
 
 func (p *parser) skip() { p.rest = strings.TrimLeft(p.rest, " ") }
 
-func (p *parser) accept(c byte) bool {
-	if p.rest == "" || p.rest[0] != c {
-		return false
+func (p *parser) accept(c byte) (found bool) {
+	p.rest, found = strings.CutPrefix(p.rest, string(c))
+	return found
+}
+
+// wordLength returns the length of the name or number at the front of rest.
+func (p *parser) wordLength() int {
+	if n := strings.IndexAny(p.rest, " (),\""); n >= 0 {
+		return n
 	}
-	p.rest = p.rest[1:]
-	return true
+	return len(p.rest)
 }
 
 func (p *parser) atom() (atom, error) {
-	n := 0
-	for n < len(p.rest) && strings.IndexByte(" (),\"", p.rest[n]) < 0 {
-		n++
-	}
+	n := p.wordLength()
 	a := atom{name: p.rest[:n]}
 	if n == 0 {
 		return a, p.unexpected()
@@ -222,10 +224,7 @@ func (p *parser) value() (datalog.Value, error) {
 		p.rest = ""
 		return datalog.Value{}, p.unexpected()
 	}
-	n := 0
-	for n < len(p.rest) && strings.IndexByte(" (),\"", p.rest[n]) < 0 {
-		n++
-	}
+	n := p.wordLength()
 	i, err := strconv.ParseInt(p.rest[:n], 10, 32)
 	if err != nil {
 		return datalog.Value{}, p.unexpected()

@@ -7,19 +7,19 @@ import (
 	"molly/datalog"
 )
 
-// While a node is down its rules do not fire, and nothing is concluded for it. A stable relation p
-// is written as two: kept_p has what @next rules conclude, and holds it over as long as its node is
-// down; p has that, too, and whatever else is concluded for it.
+// While a node is down, its rules do not fire and no tuples are derived at it. A stable relation p
+// becomes two: kept_p has the tuples that @next rules derive, and persists them while the node is
+// down; p has those and all its other tuples.
 
-// kept is the name of the relation that holds what @next rules conclude for a stable one.
+// kept names the relation that holds the @next tuples of a stable relation.
 func (e *encoder) kept(r datalog.RelID) string { return "kept_" + e.name(r) }
 
-// keeps reports whether what a relation holds survives an outage.
+// keeps reports whether a relation's tuples survive an outage.
 func (e *encoder) keeps(r datalog.RelID) bool {
 	return e.down() && slices.Contains(e.Program.Stable, r)
 }
 
-// stable writes what is held over.
+// stable writes the rules that persist stable tuples through outages.
 func (e *encoder) stable() {
 	if !e.down() || len(e.Program.Stable) == 0 {
 		return
@@ -36,8 +36,8 @@ func (e *encoder) stable() {
 	}
 }
 
-// up adds that the rule's node is not down, nor the node that it concludes for. What a message
-// meets is said where it arrives.
+// up adds the premises that neither the rule's node nor the head's node is down. For messages, the
+// receiver is checked in the arrival rules.
 func (r *ruleEncoder) up(head datalog.Term) {
 	if !r.down() || r.plain.Observes(r.Rule) {
 		return
@@ -62,7 +62,7 @@ func (r *ruleEncoder) not(relation string, place datalog.Term, time string) {
 	r.body = append(r.body, fmt.Sprintf("not %s(%s,%s)", relation, r.term(place), time))
 }
 
-// named reports whether a wildcard's variable is written: it is where the rule runs.
+// named reports whether a wildcard's variable must be named, because it is the rule's location.
 func (r *ruleEncoder) named(v datalog.VarID) bool {
 	place, ok := r.Place()
 	return r.down() && ok && place.Kind == datalog.Variable && place.Var == v

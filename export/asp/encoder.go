@@ -9,24 +9,24 @@ import (
 	"molly/dedalus/rewrite"
 )
 
-// free begins the names of a second copy of the program, which runs without faults.
+// free is the name prefix of a second, failure-free copy of the program.
 const free = "free_"
 
-// encoder writes one question.
+// encoder writes one verification problem.
 type encoder struct {
 	Question
 	plain  *rewrite.Program
 	text   strings.Builder
-	prefix string      // of the relations of the copy that is being written
-	used   []signature // what rules read
-	remote bool        // a rule concludes for a stable relation elsewhere
+	prefix string      // of the relations in the copy being written
+	used   []signature // the relations that rules read
+	remote bool        // some rule writes a stable relation at another node
 }
 
 func (q Question) encoder() *encoder {
 	return &encoder{Question: q, plain: rewrite.New(q.Program)}
 }
 
-// signature is a relation's name and number of columns, as clingo tells them apart.
+// signature is a relation's name and arity, which identify it in clingo.
 type signature struct {
 	name    string
 	columns int
@@ -45,8 +45,7 @@ func (e *encoder) use(name string, columns int) {
 	}
 }
 
-// name is the name of a relation of the program, or of a snapshot, in the copy that is being
-// written.
+// name returns the name of a relation or snapshot in the copy being written.
 func (e *encoder) name(r datalog.RelID) string {
 	if s, ok := e.plain.Snapshot(r); ok {
 		return fmt.Sprintf("%sat%d_%s", e.prefix, s.Time, e.relation(e.Program.Relations[s.Of].Name))

@@ -8,7 +8,7 @@ import (
 	"molly/datalog"
 )
 
-// facts writes what the program states: at a time, from a time on, and as an input that is chosen.
+// facts writes the program's timed facts, open-ended facts and optional inputs.
 func (e *encoder) facts() {
 	e.section("facts")
 	for _, f := range e.Program.Facts {
@@ -50,7 +50,7 @@ func (e *encoder) fact(r datalog.RelID, tuple []datalog.Value, time string, prem
 	e.line("%s(%s)%s.", e.name(r), strings.Join(append(args, time), ","), body)
 }
 
-// awake writes that the node of a tuple is not down at a time, where it may be.
+// awake returns the premise that a tuple's node is not down at a time, if outages are possible.
 func (e *encoder) awake(tuple []datalog.Value, time string) []string {
 	if !e.down() || tuple[0].Type() != datalog.Text || !slices.Contains(e.Nodes, tuple[0].Text()) {
 		return nil

@@ -7,20 +7,20 @@ import (
 	"molly/failure"
 )
 
-// faults writes the choice, of scenarios in normal form only.
+// faults writes the choice rules, which admit only scenarios in normal form.
 func (e *encoder) faults() {
 	e.limits()
 	if e.Spec.Crashes > 0 {
 		e.crashes()
 	}
 	if e.loses() || e.delays() {
-		e.latenesses()
+		e.lossesAndDelays()
 	}
-	if e.doubles() {
-		e.copies()
+	if e.mayDuplicate() {
+		e.duplicates()
 	}
 	if e.Spec.MaxFaults > 0 {
-		e.mostFaults()
+		e.maxFaults()
 	}
 	if e.Program.Choices().HasOptional() {
 		e.inputs()
@@ -43,9 +43,9 @@ func (e *encoder) declaredFaults(groups []failure.Group) {
 	}
 }
 
-// limits writes which links and nodes may fail, where not all may.
+// limits writes the links and nodes that may fail, if the failure model restricts them.
 func (e *encoder) limits() {
-	if e.Spec.Lossy != "" && e.suffers() {
+	if e.Spec.Lossy != "" && e.hasLinkFaults() {
 		e.section("links that may lose, delay or duplicate messages")
 		for _, l := range e.links() {
 			e.line("lossy(%s,%s).", text(l[0]), text(l[1]))
@@ -62,7 +62,7 @@ func (e *encoder) limits() {
 	}
 }
 
-// crashes writes the choice of crashes and outages: one of either, at most, for each node.
+// crashes writes the choice of crashes and outages: at most one per node.
 func (e *encoder) crashes() {
 	times, who := "time(T)", "node(N)"
 	if e.Spec.CrashUntil > 0 {
@@ -84,7 +84,7 @@ func (e *encoder) crashes() {
 	e.line("down(N,T) :- outage(N,K,U), T = K..U-1.")
 }
 
-// message writes the premises of a choice about what X sends Y at T.
+// message returns the body of a choice rule about the messages from X to Y at time T.
 func (e *encoder) message() string {
 	premises := "node(X), node(Y), X != Y"
 	if e.Spec.Lossy != "" {
@@ -100,8 +100,8 @@ func (e *encoder) message() string {
 	return premises
 }
 
-// latenesses writes the choice of what is lost or late. What is lost is not late.
-func (e *encoder) latenesses() {
+// lossesAndDelays writes the choice of omissions and delays, which exclude each other.
+func (e *encoder) lossesAndDelays() {
 	by := "by nodes that have not crashed"
 	if e.restarts() {
 		by = "by nodes that are up"
@@ -120,8 +120,8 @@ func (e *encoder) latenesses() {
 	}
 }
 
-// copies writes the choice of what arrives twice. What is lost does not.
-func (e *encoder) copies() {
+// duplicates writes the choice of duplicates. A lost message is not duplicated.
+func (e *encoder) duplicates() {
 	arrives := ""
 	if e.loses() {
 		arrives = ", not omit(X,Y,T)"
@@ -130,8 +130,8 @@ func (e *encoder) copies() {
 	e.line("{ twice(X,Y,T,D) : D = 1..%d } 1 :- %s%s.", e.Spec.CopyDelay(), e.message(), arrives)
 }
 
-// mostFaults bounds the number of faults.
-func (e *encoder) mostFaults() {
+// maxFaults bounds the number of faults.
+func (e *encoder) maxFaults() {
 	each := map[string]string{
 		"omit": `"lost",X,Y,T : omit(X,Y,T)`, "late": `"late",X,Y,T : late(X,Y,T,D)`, "twice": `"twice",X,Y,T : twice(X,Y,T,D)`,
 		"crash": `"crash",N : crash(N,T)`, "outage": `"outage",N : outage(N,T,U)`, "fault": `"fault",F : fault(C,F,T)`,
@@ -148,7 +148,7 @@ func (e *encoder) mostFaults() {
 	}
 }
 
-// inputs writes the choice of what the program leaves open.
+// inputs writes the choice of optional inputs.
 func (e *encoder) inputs() {
 	e.section("optional inputs")
 	for i, in := range e.Program.Inputs {

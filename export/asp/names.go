@@ -9,10 +9,10 @@ import (
 	"molly/internal/base/lazy"
 )
 
-// Names that clingo can read unchanged, and those among them that mean something else
-// here: its keyword, our own relations, and what begins as our other names do. (Relations
-// with different numbers of columns are different for clingo: node and time have one,
-// and a program's relations have two at least, with their time.)
+// Patterns for the names that clingo accepts unchanged, and for those that clash with its keyword,
+// with the encoding's own relations, or with their prefixes. clingo distinguishes relations by
+// arity, so the unary node and time do not clash: a program's relations have at least two columns,
+// including the time.
 var (
 	plainRelation = lazy.Regexp(`^[a-z][A-Za-z0-9_]*$`)
 	takenRelation = lazy.Regexp(`^(not|omit|crashed|delivers|fired[0-9]+|at[0-9]+_.*|free_.*|r_.*)$`)
@@ -20,8 +20,7 @@ var (
 	plainVariable = lazy.Regexp(`^[A-Z][A-Za-z0-9_]*$`)
 )
 
-// relation is the name of a program's relation. Different relations have different
-// names.
+// relation returns the clingo name of a program's relation. The mapping is injective.
 func relation(name string) string {
 	if plainRelation().MatchString(name) && !takenRelation().MatchString(name) {
 		return name
@@ -29,8 +28,8 @@ func relation(name string) string {
 	return "r_" + flat.Spelled(name)
 }
 
-// relation is the name of a relation in this question: more names are taken where more may happen
-// than losses and crashes.
+// relation is like the function relation, but also avoids the names that fault kinds other than
+// losses and crashes use.
 func (q Question) relation(name string) string {
 	ownOutage := name == "outage" && (q.Program.Outage == datalog.NoRelation || q.Program.Relations[q.Program.Outage].Name != name)
 	if ownOutage || q.wide() && takenWide().MatchString(name) {
@@ -47,8 +46,8 @@ func variable(name string) string {
 	return "V_" + flat.Spelled(name)
 }
 
-// value writes a constant. Clingo's strings have three escapes, and take all other bytes
-// but zero as they are.
+// value formats a constant. Clingo's strings have three escapes, and accept every other byte except
+// zero.
 func value(v datalog.Value) string {
 	if v.Type() == datalog.Integer {
 		return strconv.FormatInt(v.Number(), 10)
@@ -58,8 +57,8 @@ func value(v datalog.Value) string {
 
 func text(s string) string { return `"` + escape(s) + `"` }
 
-// A zero byte is written as two others; so is what could be taken for them. The order of
-// strings stays, which for clingo, too, is that of their bytes.
+// A zero byte is encoded as two bytes, and so is the byte that begins this encoding. That preserves
+// the byte order of strings, which clingo also uses.
 var (
 	escape   = strings.NewReplacer(`\`, `\\`, `"`, `\"`, "\n", `\n`, "\x00", "\x01\x01", "\x01", "\x01\x02").Replace
 	unescape = strings.NewReplacer(`\\`, `\`, `\"`, `"`, `\n`, "\n", "\x01\x01", "\x00", "\x01\x02", "\x01").Replace

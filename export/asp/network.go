@@ -6,17 +6,17 @@ import (
 	"molly/datalog"
 )
 
-// faulty reports whether the copy of the program that is being written has faults.
+// faulty reports whether the copy being written is the one with faults.
 func (e *encoder) faulty() bool { return e.prefix == "" }
 
-// down reports whether nodes may be down in the copy that is being written.
+// down reports whether nodes may be down in the copy being written.
 func (e *encoder) down() bool { return e.faulty() && e.restarts() }
 
-// timed reports whether messages arrive at other times than the next one, or meet nodes that are
-// down: then it is said when they arrive.
-func (e *encoder) timed() bool { return e.faulty() && (e.delays() || e.doubles() || e.restarts()) }
+// timed reports whether the encoding needs explicit arrival times, because messages may be delayed,
+// duplicated or sent to a node that is down.
+func (e *encoder) timed() bool { return e.faulty() && (e.delays() || e.mayDuplicate() || e.restarts()) }
 
-// network writes what arrives.
+// network writes the rules for message delivery.
 func (e *encoder) network() {
 	if e.timed() {
 		e.arrivals()
@@ -30,7 +30,7 @@ func (e *encoder) network() {
 	}
 }
 
-// fate writes what must not be true of a message that is not lost on its way.
+// fate returns the premises under which a message is not lost in transit.
 func (e *encoder) fate() (premises string) {
 	if e.faulty() && e.loses() {
 		premises += ", not omit(X,Y,T)"
@@ -41,8 +41,8 @@ func (e *encoder) fate() (premises string) {
 	return premises
 }
 
-// arrivals writes when messages arrive: for the first time, and the second copies; not at a node
-// that is down, nor after the end.
+// arrivals writes the arrival times of messages and their duplicates. Nothing arrives at a node
+// that is down, or after EOT.
 func (e *encoder) arrivals() {
 	first, fate := "first", e.fate()
 	if e.delays() {
@@ -70,12 +70,12 @@ func (e *encoder) arrivals() {
 		return fmt.Sprintf(", not down(Y,%s)", time)
 	}
 	e.line("arrives(X,Y,T,A) :- first(X,Y,T,A), time(A)%s.", up("A"))
-	if e.doubles() {
+	if e.mayDuplicate() {
 		e.line("arrives(X,Y,T,B) :- first(X,Y,T,A), twice(X,Y,T,D), B = A+D, time(B)%s.", up("B"))
 	}
 }
 
-// builtins writes the relations that no program defines, where it reads them.
+// builtins writes the built-in relations that the program reads.
 func (e *encoder) builtins() {
 	p := e.Program
 	if e.faulty() && e.Spec.Crashes > 0 && p.Crash != datalog.NoRelation {

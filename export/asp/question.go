@@ -7,16 +7,16 @@ import (
 	"molly/failure"
 )
 
-// Question is what is asked: whether some admissible scenario violates the invariant.
+// Question is a verification problem: whether some admissible scenario violates the invariant.
 type Question struct {
 	Program *datalog.Program // after WithChoices, if it uses choose
 	Nodes   []string
 	Spec    failure.Spec
-	// FailureFree keeps to the tuples that post has in the failure-free run.
+	// FailureFree requires only the tuples that post has in the failure-free run.
 	FailureFree bool
 }
 
-// compares reports whether the invariant speaks of the failure-free run.
+// compares reports whether the invariant refers to the failure-free run.
 func (q Question) compares() bool {
 	if q.Program.HasInvariant() {
 		return q.FailureFree
@@ -24,10 +24,10 @@ func (q Question) compares() bool {
 	return q.Program.Never == datalog.NoRelation
 }
 
-// wide reports whether more than losses and crashes may happen, or something is left open.
+// wide reports whether there are inputs, or faults other than losses and crashes.
 func (q Question) wide() bool { return !q.Spec.Classic() || len(q.Program.Inputs) > 0 }
 
-// links lists the links that lose, delay and double messages.
+// links lists the links that may lose, delay or duplicate messages.
 func (q Question) links() (list [][2]string) {
 	for _, from := range q.Nodes {
 		for _, to := range q.Nodes {
@@ -39,17 +39,17 @@ func (q Question) links() (list [][2]string) {
 	return list
 }
 
-// suffers reports whether messages may suffer by faults of their own.
-func (q Question) suffers() bool { return q.Spec.EFF > 1 && len(q.links()) > 0 }
+// hasLinkFaults reports whether link faults are possible.
+func (q Question) hasLinkFaults() bool { return q.Spec.EFF > 1 && len(q.links()) > 0 }
 
-func (q Question) loses() bool   { return q.suffers() && !q.Spec.NoLoss }
-func (q Question) delays() bool  { return q.suffers() && q.Spec.Delay > 0 }
-func (q Question) doubles() bool { return q.suffers() && q.Spec.Twice }
+func (q Question) loses() bool        { return q.hasLinkFaults() && !q.Spec.NoLoss }
+func (q Question) delays() bool       { return q.hasLinkFaults() && q.Spec.Delay > 0 }
+func (q Question) mayDuplicate() bool { return q.hasLinkFaults() && q.Spec.Twice }
 
-// restarts reports whether nodes may be down for some time.
+// restarts reports whether outages are possible.
 func (q Question) restarts() bool { return q.Spec.Restarts > 0 && q.Spec.EFF > 1 && len(q.Nodes) > 0 }
 
-// faultAtom is the atom by which an answer names a fault, or an input that is chosen.
+// faultAtom is the atom that represents a kind of fault or input in an answer.
 type faultAtom struct {
 	name      string
 	arguments []string
@@ -63,7 +63,7 @@ func (q Question) faultAtoms() []faultAtom {
 	return []faultAtom{
 		{"omit", message, "messages from From to To sent at Time are lost", q.loses()},
 		{"late", append(message[:3:3], "Rounds"), "messages from From to To sent at Time are delayed by Rounds", q.delays()},
-		{"twice", append(message[:3:3], "Rounds"), "messages from From to To sent at Time are duplicated Rounds later", q.doubles()},
+		{"twice", append(message[:3:3], "Rounds"), "messages from From to To sent at Time are duplicated Rounds later", q.mayDuplicate()},
 		{"crash", []string{"Node", "Time"}, "Node crashes", q.Spec.Crashes > 0},
 		{"outage", []string{"Node", "From", "Until"}, "Node goes down at From and restarts at Until", q.restarts()},
 		{"input", []string{"Clause", "Tuple", "Time"}, "the tuple of that may clause, counted from 1, holds at Time", q.Program.Choices().HasOptional()},

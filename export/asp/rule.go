@@ -13,16 +13,16 @@ import (
 type ruleEncoder struct {
 	*encoder
 	rewrite.Rule
-	firing *flat.Rule // concludes its firings
+	firing *flat.Rule // the rule that derives its firings
 	now    string     // the variable of the time at which the premises hold
 	then   string     // the time at which the conclusion holds
-	bound  bool       // a premise binds it
+	bound  bool       // some premise binds now
 	body   []string
 }
 
-// rule writes a rule, under a comment with what it says in the source. Where it aggregates,
-// its firings are a relation, as in the rewriting; else the two rules of the rewriting are one,
-// so that clingo need not ground the firings.
+// rule writes a rule below a comment with its source. An aggregate rule keeps its firings as a
+// relation, as in package rewrite. Otherwise the two rewritten rules are merged, so that clingo
+// need not ground the firings.
 func (e *encoder) rule(w rewrite.Rule) {
 	r := &ruleEncoder{encoder: e, Rule: w, firing: e.plain.Flat(w)}
 	r.now = variable(r.firing.Fresh("T"))
@@ -46,16 +46,16 @@ func (e *encoder) rule(w rewrite.Rule) {
 	for i, a := range head {
 		args[i] = r.term(a.Term)
 	}
-	r.conclude(args)
+	r.derive(args)
 }
 
-// arrives reports whether the rule sends what may arrive at several times.
+// arrives reports whether the rule sends messages with several possible arrival times.
 func (r *ruleEncoder) arrives() bool {
 	return r.Source.Timing == datalog.Asynchronous && r.timed()
 }
 
-// bindTime binds the present time, where no premise does: crash and outage, which hold at every time,
-// have no time here.
+// bindTime binds the current time if no premise does. crash and outage do not, because they have no
+// time column.
 func (r *ruleEncoder) bindTime() {
 	if !r.bound {
 		r.body = append(r.body, fmt.Sprintf("time(%s)", r.now))
@@ -63,7 +63,7 @@ func (r *ruleEncoder) bindTime() {
 	}
 }
 
-// comment keeps text on its line.
+// comment replaces control characters, so that a text stays on one line.
 func comment(text string) string {
 	return strings.Map(func(c rune) rune {
 		if c < ' ' {
@@ -73,7 +73,7 @@ func comment(text string) string {
 	}, text)
 }
 
-func (r *ruleEncoder) conclude(args []string) {
+func (r *ruleEncoder) derive(args []string) {
 	name := r.name(r.Source.Head.Relation)
 	if r.Source.Timing == datalog.Inductive && r.keeps(r.Source.Head.Relation) {
 		name = r.kept(r.Source.Head.Relation)
@@ -135,8 +135,8 @@ func (r *ruleEncoder) positive(a datalog.Atom) {
 	}
 }
 
-// clock writes that what is concluded arrives, and before the end of the run. What an
-// inductive rule concludes always arrives.
+// clock adds the premises that a message is delivered and that the head's time is within the run.
+// An inductive rule needs only the latter.
 func (r *ruleEncoder) clock(a datalog.Atom) {
 	r.bindTime()
 	if r.arrives() {
@@ -160,8 +160,8 @@ func (r *ruleEncoder) atom(a datalog.Atom) string {
 	return fmt.Sprintf("%s(%s)", name, strings.Join(args, ","))
 }
 
-// computed writes an operation. Where it divides, it goes by magnitudes and signs:
-// engines agree on those, and not on what a negative quotient is rounded to.
+// computed writes an arithmetic operation. Division is expressed by magnitudes and signs, because
+// engines disagree on how to round a negative quotient.
 func (r *ruleEncoder) computed(l flat.Literal) {
 	result := r.term(datalog.Term{Kind: datalog.Variable, Var: l.Result})
 	left, right := r.operand(l.Left), r.operand(l.Right)
@@ -172,7 +172,7 @@ func (r *ruleEncoder) computed(l flat.Literal) {
 	if l.Right.Kind != datalog.Constant {
 		r.body = append(r.body, r.term(l.Right)+" != 0")
 	} else if l.Right.Value.Number() == 0 {
-		r.body = append(r.body, "0 != 0", result+" = 0") // never: but clingo wants a value for it
+		r.body = append(r.body, "0 != 0", result+" = 0") // never true, but clingo needs the variable bound
 		return
 	}
 	sign, op := r.sign(l.Left), `\`
@@ -189,8 +189,8 @@ func (r *ruleEncoder) operand(t datalog.Term) string {
 	return r.term(t)
 }
 
-// sign writes the sign of a number as a factor, 1 or -1: an odd number, which is not 0,
-// by its magnitude.
+// sign writes the sign of a number as a factor, 1 or -1. It divides the number with its lowest bit
+// set, which is never 0, by its magnitude.
 func (r *ruleEncoder) sign(t datalog.Term) string {
 	switch {
 	case t.Kind != datalog.Constant:
@@ -208,7 +208,7 @@ func (r *ruleEncoder) magnitude(t datalog.Term) string {
 	return strings.TrimPrefix(r.term(t), "-")
 }
 
-// aggregate writes the firings as a relation, from which the groups and their rows are read.
+// aggregate writes the firings as a relation, and derives each group's tuple from it.
 func (r *ruleEncoder) aggregate(head []datalog.HeadTerm) {
 	group := make([]bool, len(r.Columns)) // the variables to group by
 	args := make([]string, len(head))
@@ -229,7 +229,7 @@ func (r *ruleEncoder) aggregate(head []datalog.HeadTerm) {
 		}
 	}
 	at := r.now
-	if r.arrives() { // what is sent at several times is one group, if it arrives at one
+	if r.arrives() { // messages sent at different times form one group if they arrive together
 		all, some, rest = append(all, r.now), append(some, "_"), append(rest, r.now)
 		at = r.then
 	}
@@ -243,11 +243,11 @@ func (r *ruleEncoder) aggregate(head []datalog.HeadTerm) {
 			args[i] = r.row(a, group[a.Term.Var], binding(all), rest)
 		}
 	}
-	r.conclude(args)
+	r.derive(args)
 }
 
-// row adds what computes an aggregate's column, and returns the column. The bindings of a
-// group differ in the variables rest.
+// row adds the literals that compute an aggregate column, and returns its variable. The bindings of
+// a group differ in the variables rest.
 func (r *ruleEncoder) row(a datalog.HeadTerm, grouped bool, condition string, rest []string) string {
 	element := r.term(a.Term)
 	if grouped {
@@ -261,17 +261,18 @@ func (r *ruleEncoder) row(a datalog.HeadTerm, grouped bool, condition string, re
 	}
 	result := variable(r.firing.Fresh("Value"))
 	r.body = append(r.body, fmt.Sprintf("%s = #%s { %s : %s }", result, a.Aggregate, element, condition))
-	if empty, ok := ofNothing[a.Aggregate]; ok {
+	if empty, ok := emptyAggregate[a.Aggregate]; ok {
 		r.body = append(r.body, fmt.Sprintf("%s != %s", result, empty))
 	}
 	return result
 }
 
-// ofNothing is what clingo aggregates nothing to. A group has a binding, so this never
-// comes out; but clingo would use it while it grounds. A sum may be 0.
-var ofNothing = map[datalog.Aggregate]string{datalog.Count: "0", datalog.Min: "#sup", datalog.Max: "#inf"}
+// emptyAggregate is clingo's aggregate of the empty set. Every group has a binding, so this value never
+// occurs in a model, but clingo would consider it during grounding. Sum is missing because it may
+// really be 0.
+var emptyAggregate = map[datalog.Aggregate]string{datalog.Count: "0", datalog.Min: "#sup", datalog.Max: "#inf"}
 
-// snapshot writes the rule of what held at an absolute time.
+// snapshot writes the rule for a relation's tuples at an absolute time.
 func (e *encoder) snapshot(s rewrite.Snapshot) {
 	arity := e.Program.Relations[s.Of].Arity()
 	x := columns(arity)

@@ -17,7 +17,7 @@ const wideHeader = `%% Is there an admissible scenario under %v that violates th
 %% unsatisfiable means that there is none.
 `
 
-// header says what is asked, and how an answer is to be read.
+// header writes the comment that states the problem and explains the answer's atoms.
 func (e *encoder) header() {
 	if !e.wide() {
 		fmt.Fprintf(&e.text, header, e.Spec)
@@ -32,7 +32,7 @@ func (e *encoder) header() {
 	e.line("%%\n%% The last column of a relation is the time at which a tuple holds.")
 }
 
-// Text writes the question as a program for clingo.
+// Text returns the problem as a clingo program.
 func (q Question) Text() string {
 	e := q.encoder()
 	e.header()
@@ -55,7 +55,7 @@ func (e *encoder) setting() {
 	}
 }
 
-// world writes a copy of the program: what arrives, the facts and the rules.
+// world writes one copy of the program: message delivery, facts and rules.
 func (e *encoder) world(prefix string) {
 	e.prefix = prefix
 	if prefix != "" {
@@ -76,7 +76,7 @@ func (e *encoder) world(prefix string) {
 	}
 }
 
-// undefined keeps clingo from warning of relations that no rule concludes.
+// undefined suppresses clingo's warnings about relations that no rule derives.
 func (e *encoder) undefined() {
 	if len(e.used) == 0 {
 		return
@@ -87,7 +87,7 @@ func (e *encoder) undefined() {
 	}
 }
 
-// goal asks for the violation, and shows the faults only.
+// goal requires a violation, and shows only the faults.
 func (e *encoder) goal() {
 	e.section("the invariant is violated")
 	p := e.Program

@@ -14,7 +14,8 @@ import (
 	"molly/dedalus"
 )
 
-// Write writes a command for each finding. Its message has the notes and the hint as further lines.
+// Write writes a workflow command for each diagnostic. Notes and the hint become extra lines of the
+// message.
 func Write(w io.Writer, list dedalus.Diagnostics) error {
 	var b strings.Builder
 	for _, d := range list {
@@ -35,7 +36,7 @@ func command(b *strings.Builder, d dedalus.Diagnostic) {
 	b.WriteString("title=" + property("molly: "+d.Code) + "::" + data(message(d)) + "\n")
 }
 
-// message is what a finding says, without its line.
+// message returns a diagnostic's text, without its source line.
 func message(d dedalus.Diagnostic) string {
 	text := d.Message
 	for _, n := range d.Notes {
@@ -56,6 +57,6 @@ var (
 	propertyEscapes = strings.NewReplacer("%", "%25", "\r", "%0D", "\n", "%0A", ":", "%3A", ",", "%2C")
 )
 
-// data writes a message, and property a value of a property.
+// data escapes a command's message, and property a property value.
 func data(text string) string     { return dataEscapes.Replace(text) }
 func property(text string) string { return propertyEscapes.Replace(text) }

@@ -7,8 +7,8 @@ import (
 	"molly/datalog"
 )
 
-// reserved are the keywords of Python, Rust and JavaScript. Readers of ITF make fields of
-// names, and refuse these.
+// reserved lists the keywords of Python, Rust and JavaScript. ITF readers turn variable names into
+// fields, and reject these.
 var reserved = strings.Fields(`
 	False None True and as assert async await break class continue def del elif else except finally for from global if
 	import in is lambda nonlocal not or pass raise return try while with yield
@@ -20,8 +20,8 @@ var reserved = strings.Fields(`
 	implements instanceof int interface long native new null package private protected public short switch
 	synchronized this throw throws transient var void volatile`)
 
-// names gives each relation of the program its variable, and the three that are no relations
-// theirs. A name that is reserved, or that another one has, gets an underscore.
+// names returns the ITF variable of each relation, and the three extra variables. A reserved or
+// duplicate name gets trailing underscores.
 func names(p *datalog.Program) (relations []string, timeVar, messagesVar, downVar string) {
 	var taken []string
 	for _, r := range p.Relations {

@@ -17,7 +17,7 @@ import (
 // Trace is an ITF trace, ready to be encoded as JSON. Its fields are Meta, Params, Vars and States.
 type Trace viewer.ITF[Meta]
 
-// Meta says what a trace is.
+// Meta describes a trace.
 type Meta struct {
 	Format      string `json:"format"`
 	Description string `json:"format-description"`

@@ -26,7 +26,7 @@ type Suites struct {
 	Suites   []Suite  `xml:"testsuite"`
 }
 
-// Suite is cases that belong together, such as those of a file.
+// Suite is a group of cases, such as those of one file.
 type Suite struct {
 	Name     string  `xml:"name,attr"`
 	Tests    int     `xml:"tests,attr"`
@@ -37,7 +37,7 @@ type Suite struct {
 	Cases    []Case  `xml:"testcase"`
 }
 
-// Case is something that is held against what is expected of it.
+// Case is one test case.
 type Case struct {
 	Name    string   `xml:"name,attr"`
 	Class   string   `xml:"classname,attr"`
@@ -49,19 +49,19 @@ type Case struct {
 	Skipped *Skipped `xml:"skipped"`
 }
 
-// Skipped says why a case has no answer.
+// Skipped gives the reason why a case was not run.
 type Skipped struct {
 	Message string `xml:"message,attr"`
 }
 
-// Problem says what is wrong.
+// Problem describes a failure or an error.
 type Problem struct {
 	Message string `xml:"message,attr"`
 	Type    string `xml:"type,attr"`
 	Text    string `xml:",chardata"`
 }
 
-// Add adds a case, and counts what came of it.
+// Add adds a case and updates the counts.
 func (s *Suite) Add(c Case) {
 	s.Tests++
 	s.Time += c.Time
@@ -76,7 +76,7 @@ func (s *Suite) Add(c Case) {
 	s.Cases = append(s.Cases, c)
 }
 
-// Add adds suites, and counts what came of their cases.
+// Add adds suites and updates the counts.
 func (all *Suites) Add(list ...Suite) {
 	for _, s := range list {
 		all.Tests += s.Tests
@@ -116,7 +116,7 @@ func Write(w io.Writer, report Suites) error {
 	return err
 }
 
-// WriteFile writes a report to a file, whole or not at all.
+// WriteFile writes a report to a file atomically.
 func WriteFile(name string, report Suites) error {
 	var content bytes.Buffer
 	if err := Write(&content, report); err != nil {

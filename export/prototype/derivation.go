@@ -36,8 +36,8 @@ func derivation(ctx context.Context, run *eval.Run, relations []datalog.RelID) (
 	return d.out, nil
 }
 
-// deriver turns an explanation of tuples that hold into goals, rules and edges. What a rule
-// negates is left out, and so is a way that would close a circle.
+// deriver converts a provenance graph to the prototype's goals, rules and edges. It omits negated
+// premises and derivations that would close a cycle.
 type deriver struct {
 	graph  *provenance.Graph
 	out    Provenance
@@ -49,14 +49,14 @@ type deriver struct {
 // relation is the name of a relation.
 func (d *deriver) relation(r datalog.RelID) string { return d.graph.Program.Relations[r].Name }
 
-// way is a step that concludes a goal.
+// way is a derivation of a goal.
 type way struct {
 	step     *provenance.Node
-	premises []provenance.NodeID // goals, once each
+	premises []provenance.NodeID // distinct goals
 }
 
-// founded finds the ways of all goals. Of goals that hold each other up, each keeps the ways
-// that rest on goals which can be concluded before it.
+// founded collects the derivations of all goals. Within a cycle, a goal keeps only the derivations
+// whose premises have a lower rank.
 func (d *deriver) founded() {
 	ids := map[provenance.NodeID][]way{}
 	for i := range d.graph.Nodes {
@@ -68,7 +68,7 @@ func (d *deriver) founded() {
 			}
 		}
 	}
-	circle := make([]int, len(d.graph.Nodes)) // which component a goal is in
+	component := make([]int, len(d.graph.Nodes)) // by goal: its strongly connected component
 	components := 0
 	datalog.Components(len(d.graph.Nodes), func(v int, yield func(w int)) {
 		for _, w := range ids[provenance.NodeID(v)] {
@@ -79,14 +79,14 @@ func (d *deriver) founded() {
 	}, func(members []int) {
 		components++
 		for _, m := range members {
-			circle[m] = components
+			component[m] = components
 		}
 	})
 	rank := d.ranks(ids)
 	for i := range d.graph.Nodes {
 		id := provenance.NodeID(i)
 		for _, w := range ids[id] {
-			back := func(p provenance.NodeID) bool { return circle[p] == circle[i] && rank[p] >= rank[i] }
+			back := func(p provenance.NodeID) bool { return component[p] == component[i] && rank[p] >= rank[i] }
 			if !slices.ContainsFunc(w.premises, back) {
 				d.ways[id] = append(d.ways[id], w)
 			}
@@ -94,7 +94,7 @@ func (d *deriver) founded() {
 	}
 }
 
-// ranks says in which round each goal can be concluded.
+// ranks returns the iteration of naive evaluation in which each goal is first derived.
 func (d *deriver) ranks(ways map[provenance.NodeID][]way) []int {
 	rank := make([]int, len(d.graph.Nodes))
 	for i := range d.graph.Nodes {
@@ -121,7 +121,7 @@ func (d *deriver) ranks(ways map[provenance.NodeID][]way) []int {
 	return rank
 }
 
-// goal adds a goal with all below it, and returns its ID.
+// goal adds a goal and its derivations, and returns its ID.
 func (d *deriver) goal(id provenance.NodeID) string {
 	if name, known := d.goals[id]; known {
 		return name
@@ -144,7 +144,7 @@ func (d *deriver) add(table string, args []string, time int) string {
 	return name
 }
 
-// premises lists the goals that a step rests on, once each.
+// premises lists the distinct goals that a firing depends on.
 func (d *deriver) premises(step *provenance.Node) (list []provenance.NodeID) {
 	for _, c := range step.Children {
 		switch below := d.graph.Node(c); below.Kind {
@@ -158,7 +158,7 @@ func (d *deriver) premises(step *provenance.Node) (list []provenance.NodeID) {
 	return slices.Compact(list)
 }
 
-// ruleTypes are the prototype's words.
+// ruleTypes are the prototype's names for the rule timings.
 var ruleTypes = [...]string{datalog.Deductive: "single", datalog.Inductive: "next", datalog.Asynchronous: "async"}
 
 // rule adds a rule below a goal.
@@ -189,8 +189,7 @@ func (d *deriver) rule(goal string, head *provenance.Node, w way) {
 	}
 }
 
-// senders are the places that messages of a step come from; one that is no message comes from
-// its own place.
+// senders lists the senders of a step's messages, or one empty name if it has none.
 func (d *deriver) senders(step *provenance.Node) []string {
 	var list []string
 	var visit func(n *provenance.Node)

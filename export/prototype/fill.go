@@ -15,8 +15,8 @@ import (
 	"molly/viz/view"
 )
 
-// Fill writes the folder of a search ([Writer.Close]). Where it fails, nothing is left behind
-// ([Writer.Abandon]). runs are from a [sample.Log].
+// Fill writes the directory for a search and calls [Writer.Close]. On failure it calls
+// [Writer.Abandon]. runs come from a [sample.Log].
 func (w *Writer) Fill(ctx context.Context, s sample.Source, runs []sample.Run, o sample.Options) (sample.Result, error) {
 	written, err := sample.Write(ctx, runs, o, w.Bytes, func(run sample.Run) error {
 		x, err := execution(ctx, s, run.Scenario)
@@ -34,7 +34,7 @@ func (w *Writer) Fill(ctx context.Context, s sample.Source, runs []sample.Run, o
 	return written, err
 }
 
-// execution is all that the folder has of a run.
+// execution computes the directory's data for a run.
 func execution(ctx context.Context, s sample.Source, sc failure.Scenario) (x Execution, err error) {
 	judged, err := s.Run(ctx, sc)
 	if err != nil {
@@ -69,7 +69,7 @@ func execution(ctx context.Context, s sample.Source, sc failure.Scenario) (x Exe
 	return x, err
 }
 
-// entry is a run in runs.json.
+// entry converts a run to its entry in runs.json.
 func entry(judged *verify.Judged) Run {
 	run := judged.Run
 	x := Run{Status: "success", Model: Model{Tables: map[string][][]string{}}, Messages: []Message{}}

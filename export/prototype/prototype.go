@@ -13,10 +13,10 @@ package prototype
 
 import "molly/viz/scene"
 
-// Never is the time of the arrival of what is lost.
+// Never is the arrival time of a lost message.
 const Never = 99999
 
-// Wildcard is the arrival of a clock goal that leaves it open.
+// Wildcard is the unspecified arrival time in a clock goal.
 const Wildcard = "__WILDCARD__"
 
 // Run is an entry of runs.json.
@@ -28,7 +28,7 @@ type Run struct {
 	Messages    []Message   `json:"messages"`
 }
 
-// FailureSpec is the specification, with the faults of the run.
+// FailureSpec is the failure model, with the faults of the run.
 type FailureSpec struct {
 	EOT        int        `json:"eot"`
 	EFF        int        `json:"eff"`
@@ -38,13 +38,13 @@ type FailureSpec struct {
 	Omissions  []Omission `json:"omissions"`
 }
 
-// Crash is a crash.
+// Crash is the crash of a node at a time.
 type Crash struct {
 	Node string `json:"node"`
 	Time int    `json:"time"`
 }
 
-// Omission is the loss of what one node sends another at a time.
+// Omission is the loss of the messages from one node to another at a time.
 type Omission struct {
 	From string `json:"from"`
 	To   string `json:"to"`
@@ -56,7 +56,7 @@ type Model struct {
 	Tables map[string][][]string `json:"tables"`
 }
 
-// Message is a message.
+// Message is a message of the run.
 type Message struct {
 	Table       string `json:"table"`
 	From        string `json:"from"`
@@ -65,8 +65,8 @@ type Message struct {
 	ReceiveTime int    `json:"receiveTime"` // or Never
 }
 
-// Provenance is a lineage. Its edges go from goals to the rules that conclude them, and from
-// rules to the goals that they rest on.
+// Provenance is a lineage graph. Its edges lead from goals to the rules that derive them, and from
+// rules to their premises.
 type Provenance struct {
 	Goals []Goal `json:"goals"`
 	Rules []Rule `json:"rules"`
@@ -81,7 +81,7 @@ type Goal struct {
 	Time  string `json:"time"`
 }
 
-// Rule is a rule that concludes a goal.
+// Rule is a rule firing that derives a goal.
 type Rule struct {
 	ID    string `json:"id"`
 	Label string `json:"label"`
@@ -89,16 +89,16 @@ type Rule struct {
 	Type  string `json:"type"` // single, next or async
 }
 
-// Edge goes from a goal to a rule, or back.
+// Edge leads from a goal to a rule, or from a rule to a goal.
 type Edge struct {
 	From string `json:"from"`
 	To   string `json:"to"`
 }
 
-// Execution is all that there is of a run. Its iteration is set by the writer.
+// Execution is the data of one run. The writer sets its iteration.
 type Execution struct {
 	Run       Run
 	Pre, Post Provenance
 	SpaceTime *scene.Scene
-	Lineage   *scene.Scene // nil where there is none
+	Lineage   *scene.Scene // may be nil
 }

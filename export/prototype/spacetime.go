@@ -7,9 +7,9 @@ import (
 	"strings"
 )
 
-// spaceTime is a run as a graph whose nodes have names that say what they are, which a
-// library that numbers them cannot write: proc_NAME is a node of the system, node_NAME_TIME
-// that node at a time.
+// spaceTime writes a run in DOT with the prototype's node IDs: proc_NAME for a process, and
+// node_NAME_TIME for that process at a time. The DOT library is not used because it numbers the
+// nodes.
 func spaceTime(r Run) []byte {
 	var b bytes.Buffer
 	f := r.FailureSpec
@@ -39,7 +39,7 @@ func spaceTime(r Run) []byte {
 	lost := 0
 	for _, m := range r.Messages {
 		if !slices.Contains(f.Nodes, m.From) {
-			continue // it has no place
+			continue // the sender has no lifeline
 		}
 		from, to := node(m.From, m.SendTime), node(m.To, m.ReceiveTime)
 		style := "solid"
@@ -56,7 +56,7 @@ func spaceTime(r Run) []byte {
 
 func node(name string, time int) string { return fmt.Sprintf("node_%s_%d", name, time) }
 
-// quoted writes text as Graphviz reads it.
+// quoted quotes a text for Graphviz.
 func quoted(text string) string {
 	return `"` + strings.NewReplacer(`\`, `\\`, `"`, `\"`, "\n", `\n`).Replace(text) + `"`
 }

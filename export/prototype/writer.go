@@ -12,13 +12,13 @@ import (
 	"molly/viz/svg"
 )
 
-// Writer writes the folder.
+// Writer writes the output directory.
 type Writer struct {
 	folder *atomicfile.Folder
 	runs   []Run
 }
 
-// NewWriter begins a folder at a path. Its end must be Close or Abandon.
+// NewWriter starts a directory at a path. The caller must call Close or Abandon.
 func NewWriter(path string) (*Writer, error) {
 	folder, err := atomicfile.Create(path, IsFolder)
 	if err != nil {
@@ -29,7 +29,8 @@ func NewWriter(path string) (*Writer, error) {
 
 var files = lazy.Regexp(`^(runs\.json|run_\d+_(spacetime\.(dot|svg)|provenance\.(dot|svg)|(pre|post)_provenance\.json))$`)
 
-// IsFolder reports whether the names are those of such a folder.
+// IsFolder reports whether a directory with the given entries is earlier output, which may be
+// replaced.
 func IsFolder(_ string, names []string) bool {
 	runs := false
 	for _, n := range names {
@@ -41,10 +42,10 @@ func IsFolder(_ string, names []string) bool {
 	return runs
 }
 
-// Bytes returns how much has been written.
+// Bytes returns the number of bytes written.
 func (w *Writer) Bytes() int { return w.folder.Bytes() }
 
-// Abandon leaves nothing behind.
+// Abandon deletes the unfinished directory.
 func (w *Writer) Abandon() { w.folder.Remove() }
 
 // Add adds the next run.
@@ -78,7 +79,7 @@ func (w *Writer) Add(x Execution) error {
 	return nil
 }
 
-// Close writes runs.json, and puts the folder in its place.
+// Close writes runs.json and moves the directory to its final path.
 func (w *Writer) Close() error {
 	runs, err := encode(w.runs)
 	if err != nil {

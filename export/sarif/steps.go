@@ -13,8 +13,8 @@ import (
 	"molly/verify/expect"
 )
 
-// Steps are what happens in an execution, by time: its faults, its messages and what becomes of them,
-// and in the end what it violates.
+// Steps lists the events of an execution in time order: its faults, its messages with their fates,
+// and finally its violations.
 func Steps(p *dedalus.Program, x *verify.Judged) []Step {
 	var list []Step
 	for _, f := range x.Run.Scenario {
@@ -31,7 +31,7 @@ func Steps(p *dedalus.Program, x *verify.Judged) []Step {
 		at := d.Rules[m.Rule].Pos
 		list = append(list, Step{
 			Kind: MessageStep, Time: m.Sent, Pos: at, Line: p.Line(at), Decides: decides,
-			Text: fmt.Sprintf("%s sends %s to %s at %d: %s", place(m.From), datalog.FormatTuple(d.SourceName(m.Relation), m.Args), place(m.To), m.Sent, strings.Join(fates, "; ")),
+			Text: fmt.Sprintf("%s sends %s to %s at %d: %s", location(m.From), datalog.FormatTuple(d.SourceName(m.Relation), m.Args), location(m.To), m.Sent, strings.Join(fates, "; ")),
 		})
 	}
 	slices.SortStableFunc(list, func(a, b Step) int { return cmp.Compare(a.Time, b.Time) })
@@ -42,8 +42,8 @@ func Steps(p *dedalus.Program, x *verify.Judged) []Step {
 	return list
 }
 
-// OfTest is a finding about an expectation, with the steps of the counterexample that a search found
-// instead, where there is one. It is without them where the context ends.
+// OfTest returns the finding for an expectation, with the steps of the unexpected counterexample if
+// there is one. The steps are omitted if the context ends.
 func OfTest(ctx context.Context, d dedalus.Diagnostic, t expect.Tested, r expect.Result) Finding {
 	f := Finding{Diagnostic: d}
 	if r.Found.Verdict != expect.Counterexample || r.Holds() {
@@ -59,8 +59,8 @@ func OfTest(ctx context.Context, d dedalus.Diagnostic, t expect.Tested, r expect
 	return f
 }
 
-// place names a node, or another place.
-func place(v datalog.Value) string {
+// location formats a location, without quotes if it is a string.
+func location(v datalog.Value) string {
 	if v.Type() == datalog.Text {
 		return v.Text()
 	}

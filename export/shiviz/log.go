@@ -24,15 +24,15 @@ import (
 // Parser is the regular expression with which ShiViz reads the log.
 const Parser = viewer.ShiVizParser
 
-// Note is what is to be said of a node at a time.
+// Note is a text to attach to a node's event at a time.
 type Note struct {
 	Node string
 	Time int
 	Text string
 }
 
-// Violations says of each violated tuple of p at which node it is shown: the one that it is about,
-// or else the first.
+// Violations returns a note for each violation of p, at the node that the tuple belongs to or else
+// at the first node.
 func Violations(p *datalog.Program, nodes []string, violated []verify.Violation) []Note {
 	var notes []Note
 	for _, v := range violated {
@@ -45,9 +45,8 @@ func Violations(p *datalog.Program, nodes []string, violated []verify.Violation)
 	return notes
 }
 
-// Write writes a run of p: first the expression that parses it, then an empty line in the
-// place of the delimiter of executions, then the events. It ends with ctx, and has then written
-// nothing.
+// Write writes a run of p: the parser expression, an empty line instead of an execution delimiter,
+// and the events. If ctx ends, it writes nothing.
 func Write(ctx context.Context, w io.Writer, p *datalog.Program, nodes []string, run *eval.Run, notes []Note) error {
 	l := &log{program: p, nodes: nodes, run: run, notes: notes, clocks: map[string]clock{}, sent: map[nodeTime]clock{}}
 	l.out.Nodes = nodes
@@ -84,21 +83,21 @@ type nodeTime struct {
 	time int
 }
 
-// clock is a vector clock: how many events of each node are known.
+// clock is a vector clock.
 type clock map[string]int
 
-// log is a log under way.
+// log is a log under construction.
 type log struct {
 	program *datalog.Program
 	nodes   []string
 	run     *eval.Run
 	notes   []Note
 	clocks  map[string]clock   // of each node
-	sent    map[nodeTime]clock // as they were when something was sent
+	sent    map[nodeTime]clock // the clock of each past event, for the messages that it sent
 	out     viewer.ShiVizLog
 }
 
-// step is what a node does at a time, if anything.
+// step adds a node's event for a round, unless the node is idle.
 func (l *log) step(node string, time int, arriving, sent []eval.Message) {
 	var words []string
 	if at, crashes := l.run.Scenario.CrashTime(node); crashes && at == time {
@@ -119,13 +118,13 @@ func (l *log) step(node string, time int, arriving, sent []eval.Message) {
 		}
 	}
 	for _, m := range arriving {
-		words = append(words, fmt.Sprintf("receive %s from %s", l.tuple(m), l.place(m.From)))
+		words = append(words, fmt.Sprintf("receive %s from %s", l.tuple(m), l.location(m.From)))
 		for n, c := range l.sent[nodeTime{m.From.Text(), m.Sent}] {
 			l.clocks[node][n] = max(l.clocks[node][n], c)
 		}
 	}
 	for _, m := range sent {
-		text := fmt.Sprintf("send %s to %s", l.tuple(m), l.place(m.To))
+		text := fmt.Sprintf("send %s to %s", l.tuple(m), l.location(m.To))
 		if fate := fate(l.run.Deliveries(m)); fate != "" {
 			text += " (" + fate + ")"
 		}
@@ -141,7 +140,7 @@ func (l *log) step(node string, time int, arriving, sent []eval.Message) {
 	}
 }
 
-// fate says what becomes of a message that does not arrive as usual.
+// fate describes the deliveries of a message, or returns "" if it arrives normally.
 func fate(list []failure.Delivery) string {
 	var words []string
 	for _, d := range list {
@@ -164,7 +163,7 @@ func fate(list []failure.Delivery) string {
 	return strings.Join(words, ", ")
 }
 
-// at is the node of an input: the first where it is at none.
+// at returns the node of an input, or the first node if it has none.
 func (l *log) at(f failure.Fault) string {
 	in, _ := l.program.InputOf(f)
 	if node, _, ok := view.About(l.nodes, in.Args); ok {
@@ -173,7 +172,7 @@ func (l *log) at(f failure.Fault) string {
 	return l.nodes[0]
 }
 
-// event adds an event, and moves its node's clock.
+// event adds an event and advances its node's clock.
 func (l *log) event(node string, time int, text string) {
 	c := l.clocks[node]
 	c[node]++
@@ -185,8 +184,8 @@ func (l *log) tuple(m eval.Message) string {
 	return datalog.FormatTuple(l.program.SourceName(m.Relation), m.Args)
 }
 
-// place names a node; another place is written as in a program.
-func (l *log) place(v datalog.Value) string {
+// location formats a node as its name, and any other location as a Dedalus value.
+func (l *log) location(v datalog.Value) string {
 	if l.isNode(v) {
 		return v.Text()
 	}

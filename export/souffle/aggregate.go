@@ -8,18 +8,18 @@ import (
 	"molly/datalog"
 )
 
-// group is how the firings of a rule are grouped.
+// group describes the firings relation of an aggregate rule.
 type group struct {
 	fired    string   // the relation of all firings
 	all      []string // its columns
-	outer    []string // the same, with only those to group by
+	outer    []string // the same columns, with wildcards except for the grouping variables
 	key      []string // the variables to group by
 	keyTypes []datalog.Type
-	time     int  // of the names of its relations
-	sent     bool // the last column is the time of sending, of which there are several
+	time     int  // the time in the names of its relations
+	sent     bool // the last column is the send time, because there are several
 }
 
-// group declares the firings of a rule that aggregates.
+// group declares the firings relation of an aggregate rule.
 func (r *ruleEncoder) group(head []datalog.HeadTerm) *group {
 	grouped := make([]bool, len(r.Columns))
 	for _, a := range head {
@@ -52,25 +52,25 @@ func (r *ruleEncoder) group(head []datalog.HeadTerm) *group {
 	return g
 }
 
-// firings writes the rule of the firings at the time of the premises.
+// firings writes the rule that derives the firings at the time of the premises.
 func (r *ruleEncoder) firings(g *group) {
 	row := g.all
 	if g.sent {
-		row = append(row[:len(row):len(row)], fmt.Sprint(r.now))
+		row = append(slices.Clip(row), fmt.Sprint(r.now))
 	}
 	r.clause(atom(g.fired, row))
 }
 
-// each is the atom of all firings, in variables.
+// each returns an atom that matches every firing and binds its variables.
 func (r *ruleEncoder) each(g *group) string {
 	if g.sent {
-		return atom(g.fired, append(g.all[:len(g.all):len(g.all)], r.name("Sent")))
+		return atom(g.fired, append(slices.Clip(g.all), r.name("Sent")))
 	}
 	return atom(g.fired, g.all)
 }
 
-// aggregate writes the rows of the groups. Count, min and max go over the values of a group, which
-// are another relation; sum over its firings.
+// aggregate writes the rule that derives each group's tuple. Count, min and max range over a
+// separate relation of the group's distinct values; sum ranges over its firings.
 func (r *ruleEncoder) aggregate(g *group, head []datalog.HeadTerm) {
 	args := make([]string, len(head))
 	r.body = []string{atom(g.fired, g.outer)}
@@ -80,14 +80,14 @@ func (r *ruleEncoder) aggregate(g *group, head []datalog.HeadTerm) {
 			args[i] = r.row(g, i, a)
 		}
 	}
-	r.conclude(args)
+	r.derive(args)
 }
 
 func atom(name string, args []string) string {
 	return fmt.Sprintf("%s(%s)", name, strings.Join(args, ", "))
 }
 
-// row adds what computes an aggregate's column, and returns the column.
+// row adds the literals that compute an aggregate column, and returns its variable.
 func (r *ruleEncoder) row(g *group, column int, a datalog.HeadTerm) string {
 	x, of, result := r.term(a.Term), r.name("Each"), r.name("Value")
 	if a.Aggregate == datalog.Sum {
@@ -95,7 +95,7 @@ func (r *ruleEncoder) row(g *group, column int, a datalog.HeadTerm) string {
 		return result
 	}
 	values := fmt.Sprintf("Values%d_%d_%d", r.Source.ID+1, column+1, g.time)
-	types := append(g.keyTypes[:len(g.keyTypes):len(g.keyTypes)], r.firing.Type(a.Term))
+	types := append(slices.Clip(g.keyTypes), r.firing.Type(a.Term))
 	collected := r.each(g)
 	if ranked(r.firing, a) {
 		types[len(types)-1] = datalog.Integer
@@ -104,12 +104,12 @@ func (r *ruleEncoder) row(g *group, column int, a datalog.HeadTerm) string {
 		x = rank
 	}
 	r.line(".decl %s(%s)", values, columns(types))
-	r.line("%s", once(fmt.Sprintf("%s :- %s.", atom(values, append(g.key[:len(g.key):len(g.key)], x)), collected)))
+	r.line("%s", once(fmt.Sprintf("%s :- %s.", atom(values, append(slices.Clip(g.key), x)), collected)))
 	aggregate := fmt.Sprintf("%s %s", a.Aggregate, of)
 	if a.Aggregate == datalog.Count {
 		aggregate = "count"
 	}
-	r.body = append(r.body, fmt.Sprintf("%s = %s : { %s }", result, aggregate, atom(values, append(g.key[:len(g.key):len(g.key)], of))))
+	r.body = append(r.body, fmt.Sprintf("%s = %s : { %s }", result, aggregate, atom(values, append(slices.Clip(g.key), of))))
 	if !ranked(r.firing, a) {
 		return result
 	}

@@ -8,9 +8,9 @@ import (
 	"molly/datalog"
 )
 
-// The run's outages are known. So a rule says at which nodes it does not fire, or conclude: those
-// that are down then. At a time at which a node is down, what @next rules conclude for a stable
-// relation is a relation of its own, from which it is kept to the next time.
+// The run's outages are known, so each copy of a rule excludes the nodes that are down at its time.
+// In a round in which some node is down, the @next tuples of a stable relation go into a separate
+// relation, from which they persist to the next round.
 
 // down lists the nodes that are down at a time.
 func (e *encoder) down(time int) []string {
@@ -20,18 +20,18 @@ func (e *encoder) down(time int) []string {
 	})
 }
 
-// isDown reports whether the place of a tuple is a node that is down at a time.
+// isDown reports whether a location is a node that is down at a time.
 func (e *encoder) isDown(place datalog.Value, time int) bool {
 	return place.Type() == datalog.Text && slices.Contains(e.down(time), place.Text())
 }
 
-// keeps reports whether some of what a relation holds at a time is kept by a node that is down.
+// keeps reports whether a relation is stable and some node is down at a time.
 func (e *encoder) keeps(r datalog.RelID, time int) bool {
 	types := e.Program.Relations[r].Types
 	return slices.Contains(e.Program.Stable, r) && len(e.down(time)) > 0 && types[0] != datalog.Integer
 }
 
-// written is the relation of what @next rules conclude for a time.
+// written names the relation that receives the @next tuples for a time.
 func (e *encoder) written(r datalog.RelID, time int) string {
 	if e.keeps(r, time) {
 		return fmt.Sprintf("Kept%d_%s", time, relation(e.Program.Relations[r].Name))
@@ -39,8 +39,8 @@ func (e *encoder) written(r datalog.RelID, time int) string {
 	return e.at(r, time)
 }
 
-// kept writes what stable relations hold at a time by @next rules, and what they hold over from the
-// time before.
+// kept writes the rules that persist stable tuples into a round, and that copy them to their
+// relations.
 func (e *encoder) kept(time int) {
 	for _, s := range e.Program.Stable {
 		types := e.Program.Relations[s].Types
@@ -51,19 +51,19 @@ func (e *encoder) kept(time int) {
 			}
 		}
 		if e.keeps(s, time) {
-			e.unconcluded(e.written(s, time), len(types))
+			e.ensureDefined(e.written(s, time), len(types))
 			e.conclusion(e.at(s, time), x, fmt.Sprintf("%s(%s)", e.written(s, time), x))
 		}
 	}
 }
 
 func (e *encoder) conclusion(relation, args, body string) {
-	e.concluded[relation] = true
+	e.defined[relation] = true
 	e.line("%s(%s) :- %s.", relation, args, body)
 }
 
-// up adds that the rule's node is not down, nor the node that it concludes for. What a message
-// meets is said where it arrives.
+// up adds the premises that neither the rule's node nor the head's node is down. For messages, the
+// receiver is checked in the arrival facts.
 func (r *ruleEncoder) up(head datalog.Term) {
 	if r.plain.Observes(r.Rule) {
 		return
@@ -82,7 +82,7 @@ func (r *ruleEncoder) up(head datalog.Term) {
 	}
 }
 
-// notAt adds that a place is none of some nodes.
+// notAt adds the premises that a location differs from the given nodes.
 func (r *ruleEncoder) notAt(place datalog.Term, nodes []string) {
 	for _, n := range nodes {
 		literal := fmt.Sprintf("%s != %s", r.term(place), text(n))
@@ -92,13 +92,13 @@ func (r *ruleEncoder) notAt(place datalog.Term, nodes []string) {
 	}
 }
 
-// located reports whether a wildcard's variable is that of where the rule runs.
+// located reports whether a wildcard's variable must be named, because it is the rule's location.
 func (r *ruleEncoder) located(v datalog.VarID) bool {
 	place, ok := r.Place()
 	return ok && place.Kind == datalog.Variable && place.Var == v && len(r.down(r.now)) > 0 && !r.plain.Observes(r.Rule)
 }
 
-// builtins writes the relations that no program defines, at a time.
+// builtins writes the built-in relations at a time.
 func (e *encoder) builtins(time int) {
 	p := e.Program
 	for _, n := range e.Nodes {
@@ -119,7 +119,7 @@ func (e *encoder) builtins(time int) {
 	}
 }
 
-// facts writes what the program states of a time, and the inputs that are chosen.
+// facts writes the program's facts and the scenario's inputs at a time.
 func (e *encoder) facts(time int) {
 	state := func(r datalog.RelID, tuple []datalog.Value) {
 		if e.isDown(tuple[0], time) && !e.Program.HoldsWhileDown(r) {

@@ -14,10 +14,10 @@ type encoder struct {
 	Execution
 	text  strings.Builder
 	plain *rewrite.Program
-	flats []*flat.Rule   // by rule: what concludes its firings
-	ranks map[string]int // of the strings, by their bytes; nil where none are ordered
+	flats []*flat.Rule   // by rule: the rule that derives its firings
+	ranks map[string]int // each string's rank in byte order; nil if the program orders no strings
 
-	concluded map[string]bool // the relations of program and faults that a fact or a rule concludes
+	defined map[string]bool // the relations that have a fact or a rule
 }
 
 func (e *encoder) section(title string) { fmt.Fprintf(&e.text, "\n// %s\n", title) }
@@ -26,7 +26,7 @@ func (e *encoder) line(format string, args ...any) {
 	fmt.Fprintf(&e.text, format+"\n", args...)
 }
 
-// comment keeps text on its line.
+// comment replaces control characters, so that a text stays on one line.
 func comment(text string) string {
 	return strings.Map(func(c rune) rune {
 		if c < ' ' {
@@ -36,7 +36,7 @@ func comment(text string) string {
 	}, text)
 }
 
-// columns declares columns.
+// columns formats the column list of a declaration.
 func columns(types []datalog.Type) string {
 	list := make([]string, len(types))
 	for i, t := range types {
@@ -54,8 +54,7 @@ func variables(n int) string {
 	return strings.Join(list, ", ")
 }
 
-// timeless reports whether a relation is the same at all times: what observers know of crashes and
-// outages.
+// timeless reports whether a relation is crash or outage, which are the same at all times.
 func (e *encoder) timeless(r datalog.RelID) bool {
 	return r == e.Program.Crash || r == e.Program.Outage
 }
@@ -70,14 +69,14 @@ func (e *encoder) at(r datalog.RelID, time int) string {
 }
 
 func (e *encoder) fact(relation, args string) {
-	e.concluded[relation] = true
+	e.defined[relation] = true
 	e.line("%s(%s).", relation, args)
 }
 
-// unconcluded gives a relation that nothing concludes a rule that concludes nothing, for
-// Soufflé warns of relations without rules and facts.
-func (e *encoder) unconcluded(relation string, columns int) {
-	if !e.concluded[relation] {
+// ensureDefined adds a tautological rule for a relation without rules or facts, which Soufflé would
+// otherwise warn about.
+func (e *encoder) ensureDefined(relation string, columns int) {
+	if !e.defined[relation] {
 		x := variables(columns)
 		e.line("// no rule derives %s", relation)
 		e.line("%s(%s) :- %s(%s).", relation, x, relation, x)

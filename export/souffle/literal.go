@@ -10,8 +10,8 @@ import (
 	"molly/dedalus/rewrite"
 )
 
-// ruleEncoder writes a rule of the program for one time: the columns that hold a time get
-// their values, and so go into the names of relations.
+// ruleEncoder writes the copy of a rule for one time. The time columns are constant, and become
+// part of the relation names.
 type ruleEncoder struct {
 	*encoder
 	rewrite.Rule
@@ -21,12 +21,12 @@ type ruleEncoder struct {
 	fresh     map[string]bool
 }
 
-func (r *ruleEncoder) conclude(args []string) {
+func (r *ruleEncoder) derive(args []string) {
 	name := r.at(r.Source.Head.Relation, r.then)
 	if r.Source.Timing == datalog.Inductive {
 		name = r.written(r.Source.Head.Relation, r.then)
 	}
-	r.concluded[name] = true
+	r.defined[name] = true
 	r.clause(fmt.Sprintf("%s(%s)", name, strings.Join(args, ", ")))
 }
 
@@ -54,8 +54,7 @@ func (r *ruleEncoder) wildcard(t datalog.Term) bool {
 	return int(t.Var) < len(r.Columns) && r.Columns[t.Var].Kind == rewrite.Wildcard
 }
 
-// name returns a variable that the rule does not have; the same rule is written for many
-// times, with the same names.
+// name returns a fresh variable. The names are the same in every copy of the rule.
 func (r *ruleEncoder) name(name string) string {
 	for slices.Contains(r.firing.Vars, name) || r.fresh[name] {
 		name += "_"
@@ -75,7 +74,8 @@ func (r *ruleEncoder) literal(l flat.Literal) {
 	}
 }
 
-// comparison writes a comparison. That an absolute time has come is known.
+// comparison writes a comparison. It skips the test that an absolute time has been reached, which
+// is decided statically.
 func (r *ruleEncoder) comparison(l flat.Literal) {
 	if l.Right.Kind == datalog.Variable && l.Right.Var == r.Now {
 		return
@@ -91,7 +91,7 @@ func (r *ruleEncoder) comparison(l flat.Literal) {
 	r.body = append(r.body, left+" "+op+" "+right)
 }
 
-// rank writes the rank of a string, for a variable as a new one.
+// rank returns the rank of a string: a number for a constant, and a fresh variable otherwise.
 func (r *ruleEncoder) rank(t datalog.Term) string {
 	if t.Kind == datalog.Constant {
 		return fmt.Sprint(r.ranks[t.Value.Text()])
@@ -101,8 +101,8 @@ func (r *ruleEncoder) rank(t datalog.Term) string {
 	return v
 }
 
-// time returns the time at which an atom is read, and the relation. For a snapshot these are
-// the relation and the time that it is of.
+// time returns the time and the relation that an atom reads. A snapshot resolves to its underlying
+// time and relation.
 func (r *ruleEncoder) time(a datalog.Atom) (int, datalog.RelID) {
 	if s, ok := r.plain.Snapshot(a.Relation); ok {
 		return s.Time, s.Of
@@ -113,8 +113,8 @@ func (r *ruleEncoder) time(a datalog.Atom) (int, datalog.RelID) {
 	return r.now, a.Relation
 }
 
-// atom writes an atom, but for clock and the times, which are known. What is read at an
-// absolute time is absent before.
+// atom writes an atom. It skips clock and time atoms, which are decided statically, and atoms at a
+// future absolute time, which have no tuples yet.
 func (r *ruleEncoder) atom(l flat.Literal) {
 	at, relation := r.time(l.Atom)
 	if at > r.now || relation == r.plain.Clock || relation == r.plain.Times {
@@ -132,8 +132,8 @@ func (r *ruleEncoder) atom(l flat.Literal) {
 	r.body = append(r.body, fmt.Sprintf("%s%s(%s)", negated, r.at(relation, at), strings.Join(args, ", ")))
 }
 
-// computed writes an operation. A division by zero ends Soufflé, so the divisor is never
-// 0: then it is 1, and the second literal fails.
+// computed writes an arithmetic operation. Division by zero aborts Soufflé, so a zero divisor is
+// replaced by 1 and another literal fails instead.
 func (r *ruleEncoder) computed(l flat.Literal) {
 	result, right := r.term(datalog.Term{Kind: datalog.Variable, Var: l.Result}), r.term(l.Right)
 	if l.Operator == datalog.Div || l.Operator == datalog.Rem {

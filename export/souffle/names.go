@@ -1,6 +1,7 @@
 package souffle
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -9,31 +10,24 @@ import (
 	"molly/internal/base/lazy"
 )
 
-// Names that Soufflé can read unchanged. Our own relations begin with a capital letter,
-// or with t and a time; a program's may not.
+// Patterns for the names that Soufflé accepts unchanged. The encoding's own relations begin with a
+// capital letter, or with t and a time, so a program's relations must not.
 var (
 	plainRelation = lazy.Regexp(`^[a-z][A-Za-z0-9_]*$`)
 	takenRelation = lazy.Regexp(`^(t[0-9]+_.*|r_.*)$`)
 	plainVariable = lazy.Regexp(`^[A-Z][A-Za-z0-9_]*$`)
 )
 
-// keywords are words of Soufflé, those of types among them.
-var keywords = func() map[string]bool {
-	set := map[string]bool{}
-	for _, w := range strings.Fields(`as autoinc band bnot bor brie bshl bshr bshru btree btree_delete bxor cat choice contains count
+// keywords are Soufflé's reserved words, including type names.
+var keywords = strings.Fields(`as autoinc band bnot bor brie bshl bshr bshru btree btree_delete bxor cat choice contains count
 		debug_delta eqrel false float from ftoi ftou functor inline input instantiation itof itou iterator lambda land lnot lor lxor magic
 		match max mean min nil no_inline no_magic number ord output overridable override plan printsize provenance range
 		recursive_iteration_cnt stateful strlen substr sum symbol temp to_float to_number to_string to_unsigned true type union
-		unsigned utof utoi`) {
-		set[w] = true
-	}
-	return set
-}()
+		unsigned utof utoi`)
 
-// relation is the name of a program's relation. Different relations have different
-// names.
+// relation returns the Soufflé name of a program's relation. The mapping is injective.
 func relation(name string) string {
-	if plainRelation().MatchString(name) && !takenRelation().MatchString(name) && !keywords[name] {
+	if plainRelation().MatchString(name) && !takenRelation().MatchString(name) && !slices.Contains(keywords, name) {
 		return name
 	}
 	return "r_" + flat.Spelled(name)
@@ -47,7 +41,7 @@ func variable(name string) string {
 	return "V_" + flat.Spelled(name)
 }
 
-// token is a string or a name in a clause; a relation's has its parenthesis.
+// token matches a string or a name in a clause. A relation name includes its opening parenthesis.
 var token = lazy.Regexp(`"(?:[^"\\]|\\.)*"|\b\w+\(?`)
 
 // variableIn reports whether a token is a variable.
@@ -55,8 +49,8 @@ func variableIn(token string) bool {
 	return 'A' <= token[0] && token[0] <= 'Z' && !strings.HasSuffix(token, "(")
 }
 
-// once puts an underscore before each variable that a clause has once. Else Soufflé warns
-// that it may be misspelled.
+// once prefixes each singleton variable of a clause with an underscore, which suppresses Soufflé's
+// warning.
 func once(clause string) string {
 	times := map[string]int{}
 	for _, t := range token().FindAllString(clause, -1) {
@@ -82,7 +76,8 @@ func text(s string) string { return `"` + escape(s) + `"` }
 
 var escape = strings.NewReplacer(`\`, `\\`, `"`, `\"`, "\n", `\n`, "\t", `\t`, "\r", `\r`).Replace
 
-// typeName is the type of a column. One whose type nothing tells holds nothing.
+// typeName returns a column's Soufflé type. A column of unknown type is always empty, so any type
+// will do.
 func typeName(t datalog.Type) string {
 	if t == datalog.Integer {
 		return "number"

@@ -7,13 +7,13 @@ import (
 	"molly/failure"
 )
 
-// timed reports whether messages may arrive at other times than the next one, or meet nodes that
-// are down: then the text says of each when it arrives.
+// timed reports whether the output lists each arrival time, because messages may be delayed,
+// duplicated or sent to a node that is down.
 func (e *encoder) timed() bool {
 	return e.Spec.Delay > 0 || e.Spec.Twice || e.Spec.Restarts > 0
 }
 
-// network writes nodes, losses and what arrives.
+// network writes the nodes and the message deliveries.
 func (e *encoder) network() {
 	e.section("nodes and message delivery")
 	e.line(".decl Node(name: symbol)")
@@ -29,7 +29,7 @@ func (e *encoder) network() {
 	e.known(e.Program.Outage, "from, until", failure.Outage)
 }
 
-// losses writes what is lost; everything else arrives one time later.
+// losses writes the lost messages. All others arrive in the next round.
 func (e *encoder) losses() {
 	e.line(".decl Time(time: number)")
 	for t := 1; t <= e.Spec.EOT; t++ {
@@ -45,12 +45,12 @@ func (e *encoder) losses() {
 			}
 		}
 	}
-	e.unconcluded("Lost", 3)
+	e.ensureDefined("Lost", 3)
 	e.line(".decl Clock(from: symbol, to: symbol, sent: number, arrives: number)")
 	e.line("Clock(X, Y, T, T + 1) :- Node(X), Node(Y), Time(T), Time(T + 1), !Lost(X, Y, T).")
 }
 
-// arrivals writes of each message when it arrives.
+// arrivals writes the arrival times of all possible messages.
 func (e *encoder) arrivals() {
 	e.line(".decl Clock(from: symbol, to: symbol, sent: number, arrives: number)")
 	for t := 1; t < e.Spec.EOT; t++ {
@@ -64,10 +64,10 @@ func (e *encoder) arrivals() {
 			}
 		}
 	}
-	e.unconcluded("Clock", 4)
+	e.ensureDefined("Clock", 4)
 }
 
-// sent lists the times at which something is sent that arrives at a time.
+// sent lists the send times of the messages that can arrive at a time.
 func (e *encoder) sent(arrives int) (times []int) {
 	for t := max(1, arrives-1-e.Spec.Delay-e.Spec.CopyDelay()); t < arrives; t++ {
 		times = append(times, t)
@@ -75,7 +75,7 @@ func (e *encoder) sent(arrives int) (times []int) {
 	return times
 }
 
-// known writes what observers know of the faults of a kind, where the program reads it.
+// known writes the relation that shows the faults of a kind to observers, if the program reads it.
 func (e *encoder) known(r datalog.RelID, times string, kind failure.Kind) {
 	if r == datalog.NoRelation {
 		return
@@ -92,6 +92,6 @@ func (e *encoder) known(r datalog.RelID, times string, kind failure.Kind) {
 			e.fact(name, args)
 		}
 	}
-	e.unconcluded(name, len(e.Program.Relations[r].Types))
+	e.ensureDefined(name, len(e.Program.Relations[r].Types))
 	e.line(".output %s", name)
 }

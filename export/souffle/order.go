@@ -8,12 +8,12 @@ import (
 	"molly/datalog/flat"
 )
 
-// Where a program orders strings, they are ranked by their bytes, and it is their ranks
-// that are compared: all strings of a run are in the program.
+// If a program orders strings, the output compares their ranks in byte order. That is possible
+// because every string of a run occurs in the program.
 
 func orders(op datalog.CompareOp) bool { return op != datalog.Equal && op != datalog.NotEqual }
 
-// ranked reports whether a head's column is the least or largest string.
+// ranked reports whether a head column is the minimum or maximum of strings.
 func ranked(f *flat.Rule, a datalog.HeadTerm) bool {
 	return (a.Aggregate == datalog.Min || a.Aggregate == datalog.Max) && f.Type(a.Term) == datalog.Text
 }
@@ -23,7 +23,7 @@ func ordered(f *flat.Rule, l flat.Literal) bool {
 	return l.Kind == flat.Comparison && orders(l.Op) && (f.Type(l.Left) == datalog.Text || f.Type(l.Right) == datalog.Text)
 }
 
-// ranking writes the ranks, where a rule needs them.
+// ranking writes the ranks of all strings, if some rule needs them.
 func (e *encoder) ranking() {
 	needed := false
 	for i, f := range e.flats {

@@ -8,9 +8,10 @@ import (
 	"molly/dedalus/rewrite"
 )
 
-// rule writes a rule whose premises hold now, and whose conclusion then. Where it aggregates,
-// its firings are a relation, as in the rewriting; else the two rules of the rewriting are one.
-// What is sent at several times may arrive at one.
+// rule writes the copies of a rule whose premises hold at the times now and whose head holds at
+// then. There are several if messages sent at different times can arrive together. An aggregate
+// rule keeps its firings as a relation, as in package rewrite; otherwise the two rewritten rules
+// are merged.
 func (e *encoder) rule(w rewrite.Rule, firing *flat.Rule, then int, now ...int) {
 	head := e.plain.Datalog.Rules[w.Head].Head.Args
 	head = head[:len(head)-1]
@@ -27,7 +28,7 @@ func (e *encoder) rule(w rewrite.Rule, firing *flat.Rule, then int, now ...int) 
 			for i, a := range head {
 				args[i] = r.term(a.Term)
 			}
-			r.conclude(args)
+			r.derive(args)
 			continue
 		}
 		if last = r; g == nil {
@@ -40,7 +41,8 @@ func (e *encoder) rule(w rewrite.Rule, firing *flat.Rule, then int, now ...int) 
 	}
 }
 
-// premises writes the body, under a comment with the rule. It is false where the rule concludes nothing.
+// premises writes a comment with the rule and collects its body. It returns false if this copy
+// cannot fire.
 func (r *ruleEncoder) premises() bool {
 	source := r.Source
 	where := fmt.Sprintf("rule %d, %s: %s", source.ID+1, source.Pos.Short(), r.Program.FormatRule(source))

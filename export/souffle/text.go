@@ -23,7 +23,7 @@ const timedHeader = `// One run under %v%s, as a program for Soufflé: souffle -
 
 // Text writes the run as a program for Soufflé.
 func (x Execution) Text() string {
-	e := &encoder{Execution: x, plain: rewrite.New(x.Program), concluded: map[string]bool{}}
+	e := &encoder{Execution: x, plain: rewrite.New(x.Program), defined: map[string]bool{}}
 	for _, r := range e.plain.Rules {
 		e.flats = append(e.flats, e.plain.Flat(r))
 	}
@@ -45,7 +45,7 @@ func (x Execution) Text() string {
 	return e.text.String()
 }
 
-// results declares what is printed: every relation with its times.
+// results declares the output: every relation, with a time column.
 func (e *encoder) results() {
 	e.section("output relations")
 	for id, r := range e.Program.Relations {
@@ -71,7 +71,7 @@ func (e *encoder) results() {
 	e.line("Violated(%s) :- %s(%s), !%s(%s).", x, e.at(p.Pre, e.Spec.EOT), x, e.at(p.Post, e.Spec.EOT), x)
 }
 
-// step writes what holds at a time: its facts, and what rules conclude for it.
+// step writes the facts and rules that derive the tuples of one round.
 func (e *encoder) step(t int) {
 	e.section(fmt.Sprintf("time %d", t))
 	for id, r := range e.Program.Relations {
@@ -97,7 +97,7 @@ func (e *encoder) step(t int) {
 	e.kept(t)
 	for id, r := range e.Program.Relations {
 		if !e.timeless(datalog.RelID(id)) {
-			e.unconcluded(e.at(datalog.RelID(id), t), r.Arity())
+			e.ensureDefined(e.at(datalog.RelID(id), t), r.Arity())
 		}
 	}
 }

@@ -5,7 +5,7 @@ import (
 	"io"
 )
 
-// Begun says that a protocol was written to a file, and what to do with it.
+// Begun reports that a new spec was created, and suggests the next commands.
 func Begun(w io.Writer, file string) error {
 	name := Quote(file)
 	_, err := fmt.Fprintf(w, `Created %[1]s: a client retries a request until the server answers.

@@ -18,8 +18,8 @@ type File struct {
 	Bytes int
 }
 
-// Certificate writes where the certificate of a verdict is, and how to check it; or, where there
-// is an error, why there is none.
+// Certificate prints the location of a certificate and the command that checks it. If missing is
+// not nil, it prints why there is no certificate.
 func Certificate(w io.Writer, style Style, s Subject, f File, missing error) error {
 	p := &printer{Style: style, w: w}
 	if missing != nil {
@@ -30,7 +30,7 @@ func Certificate(w io.Writer, style Style, s Subject, f File, missing error) err
 	return p.err
 }
 
-// NoCertificate says why there is no certificate.
+// NoCertificate describes the error that prevented a certificate.
 func NoCertificate(err error) string {
 	switch {
 	case errors.Is(err, context.Canceled):
@@ -41,8 +41,8 @@ func NoCertificate(err error) string {
 	return err.Error()
 }
 
-// Checked writes that a certificate is valid, and what it says about a program; and where its clauses
-// and its proof are, if they were written: if the files have names.
+// Checked prints that a certificate is valid and what it proves. It also prints the clause and
+// proof files, if they have names.
 func Checked(w io.Writer, style Style, program string, c *certify.Certificate, clauses, proof File) error {
 	p := &printer{Style: style, w: w}
 	p.printf("%s: ", p.Paint(Good, "valid"))

@@ -10,11 +10,11 @@ import (
 	"molly/verify/expect"
 )
 
-// Changes writes in what verdicts differ from a baseline. Verdicts that are the same of a program that
-// is not are one line for each file.
+// Changes prints the differences from a baseline. Unchanged verdicts of a modified program get one
+// line per file.
 func Changes(w io.Writer, style Style, list []expect.Change) error {
 	p := &printer{Style: style, w: w}
-	same := map[string]int{} // verdicts of changed programs, by file
+	same := map[string]int{} // by file: the unchanged verdicts of a modified program
 	counts := map[expect.ChangeKind]int{}
 	for _, c := range list {
 		counts[c.Kind]++
@@ -45,7 +45,7 @@ func Changes(w io.Writer, style Style, list []expect.Change) error {
 	return p.err
 }
 
-// becomes says what a verdict was, and is.
+// becomes describes the old and the new verdict.
 func becomes(c expect.Change) string {
 	switch {
 	case c.Before == nil:
@@ -56,7 +56,7 @@ func becomes(c expect.Change) string {
 	return c.Before.String() + ", now " + c.After.String()
 }
 
-// Changed is a difference from a baseline as a finding about the program.
+// Changed converts a difference from a baseline to a diagnostic.
 func Changed(c expect.Change, p *dedalus.Program) dedalus.Diagnostic {
 	d := dedalus.Diagnostic{Severity: dedalus.Error, Code: CodeChanged, Width: 1, Pos: c.Pos}
 	if p != nil {

@@ -2,6 +2,7 @@ package text
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -11,16 +12,10 @@ import (
 	"molly/verify"
 )
 
-// Command writes the command line that does something with the program in its setting, under some
-// faults: molly run, molly explain, molly verify.
+// Command returns the command line for a subcommand such as run, explain or verify, with the
+// subject's program and failure model and the given faults.
 func (s Subject) Command(command string, faults failure.Scenario) string {
-	words := append([]string{"molly", command}, s.quotedFiles()...)
-	for _, dir := range s.Include {
-		words = append(words, "-I", Quote(dir))
-	}
-	for _, d := range s.Define {
-		words = append(words, "-D", Quote(d))
-	}
+	words := slices.Concat([]string{"molly", command}, s.quotedFiles(), s.loaderFlags())
 	words = append(words,
 		"--eot", strconv.Itoa(s.Spec.EOT), "--eff", strconv.Itoa(s.Spec.EFF),
 		"--crashes", strconv.Itoa(s.Spec.Crashes), "--nodes", Quote(failure.QuoteNodes(s.Nodes)))
@@ -39,11 +34,11 @@ func (s Subject) Command(command string, faults failure.Scenario) string {
 	return strings.Join(words, " ")
 }
 
-// WiderFlags are the flags that allow what may go wrong beside losses and crashes, not quoted: what
-// is not off, and what is off though the program's own directive has it on. They are understood by
-// commands that search, and by those that run one scenario.
+// WiderFlags returns the unquoted flags for the fault kinds other than losses and crashes: those
+// that are enabled, and those that must be disabled because the program's directive enables them.
+// Both search and single-run commands accept them.
 func WiderFlags(spec failure.Spec, own dedalus.Settings) (words []string) {
-	said := dedalus.SettingsOf(spec, nil)
+	given := dedalus.SettingsOf(spec, nil)
 	number := func(flag string, value, own *int) {
 		switch {
 		case value != nil:
@@ -60,36 +55,32 @@ func WiderFlags(spec failure.Spec, own dedalus.Settings) (words []string) {
 			words = append(words, flag+"=no")
 		}
 	}
-	number("--delay", said.Delay, own.Delay)
-	yes("--no-loss", said.NoLoss, own.NoLoss)
-	if said.Twice != nil {
+	number("--delay", given.Delay, own.Delay)
+	yes("--no-loss", given.NoLoss, own.NoLoss)
+	if given.Twice != nil {
 		words = append(words, "--twice=yes")
 	} else if own.Twice != nil {
 		words = append(words, "--twice=no")
 	}
-	yes("--fifo", said.FIFO, own.FIFO)
-	number("--restarts", said.Restarts, own.Restarts)
-	number("--faults", said.MaxFaults, own.MaxFaults)
-	if spec.Lossy != "" {
-		words = append(words, "--lossy", string(spec.Lossy))
-	} else if own.Lossy != nil {
-		words = append(words, "--lossy", "*->*")
+	yes("--fifo", given.FIFO, own.FIFO)
+	number("--restarts", given.Restarts, own.Restarts)
+	number("--faults", given.MaxFaults, own.MaxFaults)
+	if spec.Lossy != "" || own.Lossy != nil {
+		words = append(words, "--lossy", cmp.Or(string(spec.Lossy), "*->*"))
 	}
-	if spec.Crashable != "" {
-		words = append(words, "--crashable", string(spec.Crashable))
-	} else if own.Crashable != nil {
-		words = append(words, "--crashable", "*")
+	if spec.Crashable != "" || own.Crashable != nil {
+		words = append(words, "--crashable", cmp.Or(string(spec.Crashable), "*"))
 	}
-	number("--crash-until", said.CrashUntil, own.CrashUntil)
-	number("--pauses", said.Pauses, own.Pauses)
+	number("--crash-until", given.CrashUntil, own.CrashUntil)
+	number("--pauses", given.Pauses, own.Pauses)
 	if spec.Pausable != "" || own.Pausable != nil {
 		words = append(words, "--pausable", cmp.Or(string(spec.Pausable), "*"))
 	}
-	number("--skew", said.Skew, own.Skew)
+	number("--skew", given.Skew, own.Skew)
 	return words
 }
 
-// SearchCommand writes the command line of a search with some options.
+// SearchCommand returns the verify command line for the given options.
 func (s Subject) SearchCommand(o verify.Options) string {
 	text := s.Command("verify", nil)
 	if o.Strategy != verify.Symbolic {
@@ -104,19 +95,24 @@ func (s Subject) SearchCommand(o verify.Options) string {
 	return text
 }
 
-// CheckCommand writes the command line that checks a certificate.
+// CheckCommand returns the command line that checks a certificate.
 func (s Subject) CheckCommand(file string) string {
-	text := "molly check-certificate " + Quote(file)
-	for _, dir := range s.Include {
-		text += " -I " + Quote(dir)
-	}
-	for _, d := range s.Define {
-		text += " -D " + Quote(d)
-	}
-	return text + " " + strings.Join(s.quotedFiles(), " ")
+	words := append([]string{"molly", "check-certificate", Quote(file)}, s.loaderFlags()...)
+	return strings.Join(words, " ") + " " + strings.Join(s.quotedFiles(), " ")
 }
 
-// quotedFiles are the files as words of a command line, where none looks like a flag.
+// loaderFlags returns the -I and -D flags.
+func (s Subject) loaderFlags() (words []string) {
+	for _, dir := range s.Include {
+		words = append(words, "-I", Quote(dir))
+	}
+	for _, d := range s.Define {
+		words = append(words, "-D", Quote(d))
+	}
+	return words
+}
+
+// quotedFiles returns the files as shell words that do not look like flags.
 func (s Subject) quotedFiles() []string {
 	words := make([]string, len(s.Files))
 	for i, f := range s.Files {

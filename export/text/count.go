@@ -14,7 +14,7 @@ import (
 	"molly/verify"
 )
 
-// Count writes how many scenarios violate the invariant, and how likely that is.
+// Count prints the number of violating scenarios and the probability of a violation.
 func Count(w io.Writer, style Style, s Subject, t *verify.Tally, chances []verify.ChanceAt, elapsed time.Duration) error {
 	p := &printer{Style: style, w: w}
 	bad, all := verify.Total(t.Violating), verify.Total(t.Scenarios)
@@ -34,7 +34,7 @@ func Count(w io.Writer, style Style, s Subject, t *verify.Tally, chances []verif
 	p.section("By number of faults")
 	p.table(byFaults(style, t))
 	for _, c := range chances {
-		p.section("If " + happening(c.Rates))
+		p.section("If " + describeRates(c.Rates))
 		p.printf("  admissible and violating  %s\n", decimal(c.Violating))
 		p.printf("  admissible                %s\n", decimal(c.Admissible))
 		if c.Admissible.Sign() > 0 {
@@ -62,7 +62,7 @@ func byFaults(style Style, t *verify.Tally) table.Writer {
 	return w
 }
 
-// Curve writes chances as CSV.
+// Curve writes violation probabilities as CSV.
 func Curve(w io.Writer, chances []verify.ChanceAt) error {
 	p := &printer{w: w}
 	for i, c := range chances {
@@ -84,9 +84,9 @@ func Curve(w io.Writer, chances []verify.ChanceAt) error {
 	return p.err
 }
 
-// happening says how likely faults are.
-func happening(r verify.Rates) string {
-	with := "with probability" // the first time
+// describeRates describes the fault rates.
+func describeRates(r verify.Rates) string {
+	with := "with probability" // only the first rate spells this out
 	add := func(to []string, what, rate, when string) []string {
 		if rate == "" {
 			return to
@@ -105,7 +105,7 @@ func happening(r verify.Rates) string {
 	return "messages " + strings.Join(messages, ", ") + ", and " + nodes
 }
 
-// percent writes a part of a whole with three digits.
+// percent formats a fraction as a percentage with three significant digits.
 func percent(part, whole *big.Int) string {
 	if part.Sign() == 0 {
 		return ""

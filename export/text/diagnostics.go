@@ -9,13 +9,13 @@ import (
 	"molly/verify"
 )
 
-// What executions show about a program, in the form in which the checks of dedalus show what they
-// find.
+// This file converts the problems that evaluation finds to diagnostics, like those of the static
+// checks.
 
-// InferredNodes is the code of the warning that nothing names the nodes.
+// InferredNodes is the code of the warning that no node list is given.
 const InferredNodes = "inferred-nodes"
 
-// Inferred warns that nothing names the nodes: they are what some fact begins with.
+// Inferred warns that the nodes were inferred from the first column of the facts.
 func Inferred(nodes []string) dedalus.Diagnostic {
 	return dedalus.Diagnostic{
 		Severity: dedalus.Warning, Code: InferredNodes, Width: 1,
@@ -24,7 +24,7 @@ func Inferred(nodes []string) dedalus.Diagnostic {
 	}
 }
 
-// naming says how to name the nodes of a run.
+// naming describes how to specify a node list.
 func naming(nodes []string) string {
 	text := "--nodes " + Quote(failure.QuoteNodes(nodes))
 	if dedalus.Directable(nodes) {
@@ -33,12 +33,12 @@ func naming(nodes []string) string {
 	return text
 }
 
-// Warned returns the warnings of a program with what executions have shown. Where the nodes are
-// inferred and some take no part, it hints at what to name instead.
+// Warned returns a program's static warnings together with those from evaluation. If some inferred
+// nodes do not participate, the hints suggest a node list without them.
 func Warned(warnings dedalus.Diagnostics, p *dedalus.Program, s dedalus.Setting, list []verify.Warning) dedalus.Diagnostics {
 	warnings = slices.Clone(warnings)
 	leaveOut := ""
-	if others := takingPart(s, list); others != nil {
+	if others := participants(s, list); others != nil {
 		leaveOut = "it was inferred as a node from the first column of " +
 			"a fact; to exclude it, list the other nodes: " + naming(others)
 		for i := range warnings {
@@ -65,9 +65,9 @@ func Warned(warnings dedalus.Diagnostics, p *dedalus.Program, s dedalus.Setting,
 	return p.Unignored(warnings)
 }
 
-// takingPart are the nodes that take part, where they are inferred and not all do: what a fact
-// begins with may be something else. It is nil where none would be left.
-func takingPart(s dedalus.Setting, list []verify.Warning) []string {
+// participants lists the inferred nodes that send or receive messages; the others may not be nodes at
+// all. It returns nil if the nodes are not inferred, or if all or none participate.
+func participants(s dedalus.Setting, list []verify.Warning) []string {
 	taking := slices.DeleteFunc(slices.Clone(s.Nodes), func(n string) bool {
 		return slices.ContainsFunc(list, func(w verify.Warning) bool { return w.Node == n })
 	})
@@ -77,7 +77,7 @@ func takingPart(s dedalus.Setting, list []verify.Warning) []string {
 	return taking
 }
 
-// Overflow is an error of the program that only evaluation could find.
+// Overflow converts an integer overflow found by evaluation to a diagnostic.
 func Overflow(p *dedalus.Program, err *verify.ProgramError) dedalus.Diagnostic {
 	return dedalus.Diagnostic{
 		Severity: dedalus.Error, Code: "overflow", Message: err.Text,
@@ -85,7 +85,7 @@ func Overflow(p *dedalus.Program, err *verify.ProgramError) dedalus.Diagnostic {
 	}
 }
 
-// Narrow is the error of a program that another engine cannot run.
+// Narrow converts a number that an external engine cannot represent to a diagnostic.
 func Narrow(p *dedalus.Program, err *verify.NarrowError) dedalus.Diagnostic {
 	d := dedalus.Diagnostic{
 		Severity: dedalus.Error, Code: "32-bits", Message: err.Text,
@@ -97,7 +97,7 @@ func Narrow(p *dedalus.Program, err *verify.NarrowError) dedalus.Diagnostic {
 	return d
 }
 
-// Disagreement warns that another engine's scenario, which should be a counterexample, is none.
+// Disagreement warns that an external engine's counterexample does not violate the invariant.
 func Disagreement() dedalus.Diagnostic {
 	return dedalus.Diagnostic{
 		Severity: dedalus.Warning, Code: "second-opinion", Width: 1,
@@ -106,7 +106,7 @@ func Disagreement() dedalus.Diagnostic {
 	}
 }
 
-// happens says in which scenario something happens.
+// happens describes the scenario in which an error occurs.
 func happens(s failure.Scenario) string {
 	if len(s) == 0 {
 		return "it happens in the failure-free run"

@@ -9,13 +9,13 @@ import (
 )
 
 const (
-	briefLines = 40   // that an explanation has at most, about, if it is not to be full
-	briefNodes = 1000 // of a graph that may have so few lines
+	briefLines = 40   // the approximate length of an explanation without --full
+	briefNodes = 1000 // the largest graph that is tried in full within that length
 )
 
-// Explanation writes why tuples hold, or do not: all of it, if that is short or full is asked for;
-// else one reason, or the main part of one, under a summary. violated are what the roots of the
-// graph are about, where it explains violations.
+// Explanation prints why tuples do or do not hold. It prints the whole graph if it is short or full
+// is set; otherwise it prints a summary and one reason, shortened if necessary. violated lists the
+// violations that the graph explains, if any.
 func Explanation(w io.Writer, s Subject, graph *provenance.Graph, violated []verify.Violation, full bool, o provenance.TextOptions) error {
 	p := &printer{w: w}
 	if full {
@@ -35,7 +35,7 @@ func Explanation(w io.Writer, s Subject, graph *provenance.Graph, violated []ver
 	return p.err
 }
 
-// brief is an explanation in about briefLines.
+// brief prints an explanation in about briefLines lines.
 func brief(graph *provenance.Graph, o provenance.TextOptions) string {
 	if len(graph.Nodes) <= briefNodes {
 		if text := graph.Text(o); strings.Count(text, "\n") <= briefLines {

@@ -16,16 +16,16 @@ import (
 	"molly/viz/view"
 )
 
-// MostViolations is how many violations of a counterexample are explained.
+// MostViolations limits the violations of a counterexample that are explained.
 const MostViolations = 8
 
-// Explained is what explains a counterexample: its run, and one reason for what it violates. The zero
-// value explains nothing.
+// Explained holds a counterexample's run and one reason for its violations. The zero value explains
+// nothing.
 type Explained struct {
 	// Run is the counterexample's run, or nil.
 	Run *eval.Run
-	// Reason is one reason (provenance.Graph.Reason) for the violations, as many of them as
-	// MostViolations allows; nil where there is none. Unexplained says why there is none.
+	// Reason is one reason (provenance.Graph.Reason) for the first MostViolations violations. If it
+	// is nil, Unexplained says why.
 	Reason      *provenance.Graph
 	Unexplained string
 	// Summary explains the first violation; by default it is that of Reason. With a Summary and
@@ -127,7 +127,7 @@ func violations(s Subject, list []verify.Violation, summary *provenance.Summary)
 	return text
 }
 
-// instead says in a line what the run holds instead of a missing tuple, if anything.
+// instead describes the tuples that the run has instead of a missing one, or returns "".
 func instead(s Subject, v verify.Violation) string {
 	if len(v.Instead) == 0 {
 		return ""

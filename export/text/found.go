@@ -11,7 +11,7 @@ import (
 	"molly/verify/expect"
 )
 
-// The codes of findings that are about a verdict.
+// The codes of diagnostics about a verdict.
 const (
 	CodeCounterexample = "counterexample"
 	CodeVacuous        = "vacuous"
@@ -20,8 +20,8 @@ const (
 	CodeChanged        = "changed"
 )
 
-// Found is a counterexample as a finding about the program, at the rule of what is violated. pre, where
-// it says what must hold, is a second place.
+// Found converts a counterexample to a diagnostic at the violated relation's definition. For a
+// missing tuple of post, a note points to pre.
 func Found(s Subject, p *dedalus.Program, f verify.Finding) dedalus.Diagnostic {
 	faults := "without any fault"
 	if len(f.Scenario) > 0 {
@@ -47,7 +47,7 @@ func Found(s Subject, p *dedalus.Program, f verify.Finding) dedalus.Diagnostic {
 	return d
 }
 
-// Vacuous is the finding that nothing could be violated.
+// Vacuous returns the diagnostic for a vacuous verdict.
 func Vacuous(s Subject, p *dedalus.Program, strict bool) dedalus.Diagnostic {
 	d := dedalus.Diagnostic{
 		Severity: dedalus.Warning, Code: CodeVacuous, Width: 1,
@@ -68,7 +68,7 @@ func Vacuous(s Subject, p *dedalus.Program, strict bool) dedalus.Diagnostic {
 	return d
 }
 
-// Unknown is the finding that a search ended before it had an answer, for a reason.
+// Unknown returns the diagnostic for a search that ended without a verdict.
 func Unknown(s Subject, p *dedalus.Program, reason string) dedalus.Diagnostic {
 	at := Settled(s, p)
 	return dedalus.Diagnostic{
@@ -77,8 +77,8 @@ func Unknown(s Subject, p *dedalus.Program, reason string) dedalus.Diagnostic {
 	}
 }
 
-// Failed is an expectation that does not hold, or was given up, as a finding about the program; it is
-// false of one that holds, or was not reached.
+// Failed returns the diagnostic for an expectation that failed or is undecided. ok is false if it
+// holds or was not reached.
 func Failed(f expect.Tested, include []string, x expect.Result) (d dedalus.Diagnostic, ok bool) {
 	if x.Holds() || x.NotReached {
 		return d, false
@@ -100,7 +100,7 @@ func Failed(f expect.Tested, include []string, x expect.Result) (d dedalus.Diagn
 	return d, true
 }
 
-// Settled is the place of the program's directive, or else where its text begins.
+// Settled returns the position of the program's directive, or else the start of its first file.
 func Settled(s Subject, p *dedalus.Program) datalog.Position {
 	if s.Own.Pos.IsValid() || len(p.Sources()) == 0 {
 		return s.Own.Pos

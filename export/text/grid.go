@@ -8,8 +8,8 @@ import (
 	"molly/sweep"
 )
 
-// tableHead writes the head of the table of a sweep. Of the options it reads MaxEOT, MinCrashes
-// and MaxCrashes.
+// tableHead prints the header of a sweep's table. It uses only MaxEOT, MinCrashes and MaxCrashes of
+// the options.
 func tableHead(w io.Writer, o sweep.Options) error {
 	line := "\n EOT"
 	for crashes := o.MinCrashes; crashes <= o.MaxCrashes; crashes++ {
@@ -19,12 +19,12 @@ func tableHead(w io.Writer, o sweep.Options) error {
 	return err
 }
 
-// columnWidth is the width of the column for a number of crashes: a sign for each EFF.
+// columnWidth is the width of the column for a number of crashes, which has a symbol for each EFF.
 func columnWidth(o sweep.Options, crashes int) int {
 	return max(o.MaxEOT, len(crashCount(crashes)))
 }
 
-// tableRow writes a row of the table: a sign for each EFF from 1 on.
+// tableRow prints a row of the table, with a symbol for each EFF from 1.
 func tableRow(w io.Writer, style Style, o sweep.Options, r sweep.Row, checked bool) error {
 	alone := false
 	for _, cells := range r.Cells {
@@ -46,7 +46,7 @@ func tableRow(w io.Writer, style Style, o sweep.Options, r sweep.Row, checked bo
 	return err
 }
 
-// sign is a cell of the table. alone means that the failure-free run of the row violates the
+// sign returns the symbol of a cell. alone means that the row's failure-free run violates the
 // invariant.
 func sign(style Style, c sweep.Cell, alone, checked bool) string {
 	switch {

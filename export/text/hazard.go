@@ -9,11 +9,11 @@ import (
 	"molly/verify"
 )
 
-// Hazard writes which faults the failure-free run suggests, and what became of them.
+// Hazard prints the candidate faults from the failure-free lineage, and the result of running each.
 func Hazard(w io.Writer, style Style, s Subject, r *verify.HazardReport) error {
 	p := &printer{Style: style, w: w}
 	p.printf("%s under %v: hazard analysis of the failure-free run (negation: %v)\n", s.Name(), r.Spec, r.Negation)
-	if r.Formula == "" { // a bound came first
+	if r.Formula == "" { // a resource limit was exceeded first
 		p.printf("\n%s No result: %s.\n", p.Paint(Doubt, "Incomplete."), r.Reason)
 		return p.err
 	}
@@ -34,7 +34,7 @@ func Hazard(w io.Writer, style Style, s Subject, r *verify.HazardReport) error {
 	return p.err
 }
 
-// outcomes writes what the invariant rests on, and what cuts it.
+// outcomes prints the tuples that the invariant depends on, and their minimum cut sets.
 func (p *printer) outcomes(s Subject, r *verify.HazardReport) {
 	p.section("Outcomes")
 	switch {
@@ -61,7 +61,7 @@ func (p *printer) outcomes(s Subject, r *verify.HazardReport) {
 	}
 }
 
-// alternatives says how many sets of as few faults cut an outcome.
+// alternatives describes the number of an outcome's minimum cut sets.
 func alternatives(o verify.Outcome) string {
 	switch {
 	case o.Cuts == nil:
@@ -90,7 +90,7 @@ func (p *printer) candidates(s Subject, r *verify.HazardReport) {
 	p.table(w)
 }
 
-// fate says what became of a candidate.
+// fate describes the result of running a candidate.
 func (p *printer) fate(s Subject, c verify.Hypothesis) string {
 	text := string(c.Fate)
 	if c.Fate != verify.FateConfirmed {

@@ -25,7 +25,7 @@ func (r *runText) invariant() {
 	}
 }
 
-// next takes the first tuple of two sorted lists, and says which of them had it.
+// next removes the least tuple from two sorted lists, and reports which of them had it.
 func next(a, b *[]eval.History) (tuple []datalog.Value, inA, inB bool) {
 	order := 0
 	switch {
@@ -45,7 +45,7 @@ func next(a, b *[]eval.History) (tuple []datalog.Value, inA, inB bool) {
 	return tuple, inA, inB
 }
 
-// judgement writes whether the run keeps the invariant, and what it violates.
+// judgement prints whether the run satisfies the invariant, and its violations.
 func (r *runText) judgement(x *verify.Judged) {
 	switch {
 	case len(x.Violated) > 0:
@@ -58,7 +58,7 @@ func (r *runText) judgement(x *verify.Judged) {
 	default:
 		r.printf("\n%s: the invariant holds in this run", r.Paint(Good, "holds"))
 		if x.Vacuous {
-			r.printf(", %s", r.Paint(Doubt, "but vacuously: "+r.nothingOwed()))
+			r.printf(", %s", r.Paint(Doubt, "but vacuously: "+r.whyVacuous()))
 		}
 		r.printf("\n")
 		return
@@ -69,8 +69,8 @@ func (r *runText) judgement(x *verify.Judged) {
 	}
 }
 
-// nothingOwed says why a run could violate nothing.
-func (r *runText) nothingOwed() string {
+// whyVacuous describes why a run is vacuous.
+func (r *runText) whyVacuous() string {
 	switch {
 	case r.Program.JudgesPersistence():
 		return "the persistent relations are empty"

@@ -11,8 +11,7 @@ import (
 	"molly/verify"
 )
 
-// Listed writes one counterexample of a list of all, with its number from 1 on. Group is that of
-// verify.Options.
+// Listed prints one counterexample of a list, numbered from 1. group is verify.Options.Group.
 func Listed(w io.Writer, style Style, s Subject, number int, f verify.Finding, group bool) error {
 	p := &printer{Style: style, w: w}
 	if number == 1 {
@@ -42,8 +41,7 @@ func Listed(w io.Writer, style Style, s Subject, number int, f verify.Finding, g
 	return p.err
 }
 
-// ListEnd writes, after the counterexamples of a list, how many there are, and whether they are
-// all.
+// ListEnd prints the number of listed counterexamples, and whether the list is complete.
 func ListEnd(w io.Writer, style Style, r Search) error {
 	p := &printer{Style: style, w: w}
 	p.printf("\n%s\n%s\n", found(r), effort(r))
@@ -65,7 +63,7 @@ func ListEnd(w io.Writer, style Style, r Search) error {
 	return p.err
 }
 
-// found says how many counterexamples there are.
+// found describes the number of counterexamples.
 func found(r Search) string {
 	n := 0
 	for _, f := range r.Findings {
@@ -78,7 +76,7 @@ func found(r Search) string {
 		numeral.Count(n, "counterexample"), numeral.Count(len(r.Findings), "group"))
 }
 
-// inputs says that a specification leaves some open.
+// inputs returns " and inputs" if the failure model has optional inputs.
 func inputs(spec failure.Spec) string {
 	if !spec.Inputs.HasOptional() {
 		return ""
@@ -86,7 +84,7 @@ func inputs(spec failure.Spec) string {
 	return " and inputs"
 }
 
-// larger says how a scenario that is above another one has its faults.
+// larger describes the ways in which a scenario can subsume another one's faults.
 func larger(spec failure.Spec) string {
 	ways := []string{"a crash may be earlier"}
 	if spec.Delay > 0 {

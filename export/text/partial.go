@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// partial writes how far an incomplete symbolic search came.
+// partial prints the progress of an incomplete symbolic search.
 func (p *printer) partial(r Search) {
 	so := r.Partial
 	if so == nil {

@@ -9,7 +9,7 @@ import (
 	"github.com/jedib0t/go-pretty/v6/text"
 )
 
-// printer writes text. It keeps the first error, and writes nothing after it.
+// printer is a writer with a sticky error: it writes nothing after the first one.
 type printer struct {
 	Style
 	w   io.Writer
@@ -55,8 +55,8 @@ func Section(w io.Writer, style Style, title string) error {
 	return p.err
 }
 
-// Figure writes a table with a title, and notes below it. What stands in parentheses at the end of a
-// column's head gets a line of its own.
+// Figure prints a table with a title and notes. A parenthesized suffix of a column header goes on
+// its own line.
 func Figure(w io.Writer, style Style, title string, head []string, rows [][]string, notes []string) error {
 	p := &printer{Style: style, w: w}
 	p.section(title)

@@ -9,7 +9,8 @@ import (
 	"molly/verify"
 )
 
-// properties writes the verdict on each invariant and claim, unless the headline says it all.
+// properties prints the verdict on each invariant and claim, unless it would only repeat the
+// headline.
 func (p *printer) properties(s Subject, r Search) {
 	if len(r.Properties) < 2 && len(r.PropertiesWith(verify.StatusVacuous)) == 0 && len(s.Program.Claims()) == 0 ||
 		len(r.Properties) == 1 && r.Vacuous && (s.Program.HasInvariant() || r.Trivial != nil) {
@@ -20,7 +21,7 @@ func (p *printer) properties(s Subject, r Search) {
 		title := "Invariants"
 		if q.Kind == datalog.SometimesProperty {
 			if title = "Reachability"; r.Kind != verify.Certified {
-				break // claims guard against a vacuous pass, and this is no pass
+				break // claims only guard against a vacuous pass
 			}
 		}
 		if title != heading {
@@ -31,8 +32,8 @@ func (p *printer) properties(s Subject, r Search) {
 	}
 }
 
-// tableRows lists the properties. Below a counterexample, which needs the room, the invariants
-// that hold share a row, and so do those that are undecided.
+// tableRows lists the properties. To save room below a counterexample, the invariants that hold
+// share a row, and so do the undecided ones.
 func tableRows(r Search) (rows []verify.PropertyVerdict) {
 	for _, q := range r.Properties {
 		i := slices.IndexFunc(rows, func(row verify.PropertyVerdict) bool {

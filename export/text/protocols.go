@@ -7,7 +7,7 @@ import (
 	"molly/verify/expect"
 )
 
-// Protocols writes a list of protocols, with what is expected of them.
+// Protocols prints a list of protocols with their expected verdicts.
 func Protocols(w io.Writer, style Style, list []expect.Protocol) error {
 	p := &printer{Style: style, w: w}
 	for i, x := range list {

@@ -9,15 +9,15 @@ import (
 	"molly/viz/sample"
 )
 
-// Written is a report that is on disk.
+// Written describes a report on disk.
 type Written struct {
-	Folder, File string // File is what to open
+	Folder, File string // File is the page to open
 	sample.Result
-	Cut   string // why not all is written, where it is not
-	Early string // why the search ended early, where it did
+	Cut   string // why the report is incomplete, or ""
+	Early string // why the search ended early, or ""
 }
 
-// Report says what is in a report.
+// Report prints a summary of a report.
 func Report(w io.Writer, program string, v *verify.Verdict, r Written) error {
 	p := &printer{w: w}
 	p.printf("%s\n%s: %s\n", v.Describe(program), filepath.Join(r.Folder, r.File), numeral.Count(r.Shown, "execution"))

@@ -10,10 +10,10 @@ import (
 	"molly/verify"
 )
 
-// mostMessages is how many lines about messages there are for a role.
-const mostMessages = 20
+// maxMessageLines limits the lines about messages for each role.
+const maxMessageLines = 20
 
-// rolesInWords says of each role what has it, in the order in which they are written.
+// rolesInWords describes each role, in output order.
 func rolesInWords(p *datalog.Program) []roleInWords {
 	obliges := "affects only the pre relation"
 	switch {
@@ -71,8 +71,8 @@ func (p *printer) roles(s Subject, r *verify.HazardReport) {
 			}
 		}
 		of := messages[role.role]
-		lines = append(lines, of[:min(len(of), mostMessages)]...)
-		if more := len(of) - mostMessages; more > 0 {
+		lines = append(lines, of[:min(len(of), maxMessageLines)]...)
+		if more := len(of) - maxMessageLines; more > 0 {
 			lines = append(lines, fmt.Sprintf("and %s about other messages (see --json)", numeral.Count(more, "line")))
 		}
 		if len(lines) > 0 {
@@ -85,10 +85,10 @@ func (p *printer) roles(s Subject, r *verify.HazardReport) {
 	}
 }
 
-// messageLines says for each role which messages have it. It leaves out the messages of dead rules, and
-// those that all have the role of the rules that send them.
+// messageLines lists the messages of each role. It omits the messages of dead rules, and those that
+// have the same role as the rules that send them.
 func messageLines(p *datalog.Program, r *verify.HazardReport) map[verify.Role][]string {
-	roles := map[datalog.RelID][]verify.Role{} // of the messages of a relation
+	roles := map[datalog.RelID][]verify.Role{} // by relation: the roles of its messages
 	for _, m := range r.Messages {
 		if !slices.Contains(roles[m.Relation], m.Role) {
 			roles[m.Relation] = append(roles[m.Relation], m.Role)

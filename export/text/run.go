@@ -15,8 +15,8 @@ import (
 	"molly/verify"
 )
 
-// Run writes a run: its relations over time, its messages, and whether it keeps the invariant. Where
-// the context ends, it leaves relations out, and returns the cause.
+// Run prints a run: its relations over time, its messages, and whether it satisfies the invariant.
+// If the context ends, it omits the remaining relations and returns the cause.
 func Run(ctx context.Context, w io.Writer, style Style, s Subject, x *verify.Judged, view eval.View) error {
 	p := &printer{Style: style, w: w}
 	r := &runText{printer: p, Subject: s, run: x.Run, view: view}
@@ -48,10 +48,10 @@ type runText struct {
 	Subject
 	run     *eval.Run
 	view    eval.View
-	storage bool // some tuple was shown that a node had on stable storage alone
+	storage bool // some table marks a tuple as on stable storage
 }
 
-// relations writes a table for each relation that holds anything.
+// relations prints a table for each non-empty relation.
 func (r *runText) relations(ctx context.Context) {
 	var empty []string
 	for _, relation := range r.view.Relations {
@@ -65,7 +65,7 @@ func (r *runText) relations(ctx context.Context) {
 			continue
 		}
 		r.section(name)
-		if len(r.view.Times) > mostColumns {
+		if len(r.view.Times) > maxColumns {
 			r.table(r.timesOf(list))
 		} else {
 			r.table(r.columnsOf(relation, list))
@@ -83,8 +83,8 @@ func (r *runText) relations(ctx context.Context) {
 	}
 }
 
-// mostColumns is how many times a table shows side by side.
-const mostColumns = 40
+// maxColumns is the largest number of times that get a column each.
+const maxColumns = 40
 
 // columnsOf is a table of tuples with a column for each time.
 func (r *runText) columnsOf(relation datalog.RelID, list []eval.History) table.Writer {
@@ -108,8 +108,7 @@ func (r *runText) columnsOf(relation datalog.RelID, list []eval.History) table.W
 	return w
 }
 
-// stored reports whether a tuple of a relation is one that a node has on stable storage alone at a
-// time: the node is down.
+// stored reports whether a tuple is only on stable storage at a time, because its node is down.
 func (r *runText) stored(relation datalog.RelID, tuple []datalog.Value, time int) bool {
 	if !slices.Contains(r.Program.Stable, relation) || !r.isNode(tuple[0]) {
 		return false
@@ -127,7 +126,7 @@ func (r *runText) timesOf(list []eval.History) table.Writer {
 	return w
 }
 
-// cross is the cell of a table that says yes or no.
+// cross formats a Boolean table cell.
 func cross(yes bool) string {
 	if yes {
 		return "x"
@@ -135,10 +134,10 @@ func cross(yes bool) string {
 	return ""
 }
 
-// changes writes what is new and what is gone at each time. Times at which nothing changes are
-// joined.
+// changes prints the tuples added and removed in each round. Consecutive rounds without changes are
+// merged.
 func (r *runText) changes() {
-	var quiet []int // the last times, at which nothing changed
+	var quiet []int // the current run of rounds without changes
 	endQuiet := func() {
 		if len(quiet) > 0 {
 			r.section("Time " + numeral.Ranges(quiet))
@@ -175,7 +174,7 @@ func (r *runText) changesAt(time int) (lines []string) {
 	return lines
 }
 
-// messages writes the messages of the relations that are sent at one of the times.
+// messages prints the messages that the view selects.
 func (r *runText) messages() {
 	r.section("Messages")
 	list := r.view.Messages(r.run)
@@ -189,13 +188,13 @@ func (r *runText) messages() {
 	}
 	w := r.newTable("sent", "from", "to", "message", "")
 	for _, m := range list {
-		w.AppendRow([]any{m.Sent, r.place(m.From), r.place(m.To), r.tuple(r.Program.Delivered(m.Relation), m.Args), r.fate(m)})
+		w.AppendRow([]any{m.Sent, r.location(m.From), r.location(m.To), r.tuple(r.Program.Delivered(m.Relation), m.Args), r.fate(m)})
 	}
 	r.table(w)
 }
 
-// place names a place: a node without quotes.
-func (r *runText) place(v datalog.Value) string {
+// location formats a location, without quotes if it is a node.
+func (r *runText) location(v datalog.Value) string {
 	if r.isNode(v) {
 		return v.Text()
 	}
@@ -206,7 +205,7 @@ func (r *runText) isNode(v datalog.Value) bool {
 	return v.Type() == datalog.Text && slices.Contains(r.Nodes, v.Text())
 }
 
-// fate says what became of a message, and of its second copy.
+// fate describes the deliveries of a message and its duplicate.
 func (r *runText) fate(m eval.Message) string {
 	if !r.isNode(m.From) || !r.isNode(m.To) {
 		return r.Paint(Bad, "lost") + ": sender or receiver is not a node"

@@ -8,8 +8,8 @@ import (
 	"molly/dedalus"
 )
 
-// SettingError says what is wrong with the setting of a program, and what to write instead: on the
-// command line, or into the file. Of other errors it says what they say.
+// SettingError describes an invalid failure model or node list, with the flag or directive that
+// fixes it. For other errors it returns their text.
 func SettingError(err error) string {
 	var missing *dedalus.MissingError
 	var none *dedalus.NoNodesError
@@ -29,7 +29,7 @@ func SettingError(err error) string {
 	return err.Error()
 }
 
-// missingSetting says what to give, and what to write into the file.
+// missingSetting suggests the flags and the directive that supply missing bounds.
 func missingSetting(err *dedalus.MissingError) string {
 	e := err.Example
 	line := fmt.Sprintf("// molly: eot=%d eff=%d crashes=%d", *e.EOT, *e.EFF, *e.Crashes)

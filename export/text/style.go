@@ -5,15 +5,15 @@ import (
 	"molly/internal/front/render/ansi"
 )
 
-// Style says how text may look. The zero value is plain: for files, pipes and tests.
+// Style configures the output. The zero value is plain text, for files, pipes and tests.
 type Style struct {
-	Colour bool // with the escape sequences of terminals
-	Boxes  bool // tables with lines instead of ASCII characters
-	// EachLoss says lost messages one by one, also those that belong together.
+	Colour bool // use ANSI escape sequences
+	Boxes  bool // draw tables with box-drawing characters instead of ASCII
+	// EachLoss lists every lost message, instead of summarizing related losses.
 	EachLoss bool
 }
 
-// faults says in words what the faults of a scenario do.
+// faults describes the faults of a scenario in words.
 func (s Style) faults(list failure.Scenario) []string {
 	if s.EachLoss {
 		return list.Describe()
@@ -21,7 +21,7 @@ func (s Style) faults(list failure.Scenario) []string {
 	return list.Summary()
 }
 
-// Colour is a colour, named by what it says.
+// Colour is a terminal colour, named by its meaning.
 type Colour string
 
 // The colours.
@@ -33,7 +33,7 @@ const (
 	Faint Colour = "2"
 )
 
-// Paint colours a text, where the style has colours.
+// Paint colours a text if the style has colours.
 func (s Style) Paint(c Colour, text string) string {
 	if !s.Colour {
 		return text

@@ -9,10 +9,10 @@ import (
 	"molly/verify"
 )
 
-// Subject is what a result is about: a program, and the setting in which it was run.
+// Subject is a program with the failure model and nodes under which it was run.
 type Subject struct {
-	// Files are the names of the program's files, and Include the folders in which included files
-	// are looked for as well, as the command line has them.
+	// Files are the program's files and Include the include directories, as given on the command
+	// line.
 	Files   []string
 	Include []string
 	Define  []string // constants that were given, as NAME=VALUE
@@ -21,7 +21,7 @@ type Subject struct {
 	Spec     failure.Spec
 	Nodes    []string
 	Outcomes verify.Outcomes
-	// Own is what the program's directive says, which command lines must override.
+	// Own holds the settings of the program's directive, which command lines must override.
 	Own dedalus.Settings
 
 	Selected  []string // the names given with --invariant
@@ -36,7 +36,7 @@ func (s Subject) tuple(r datalog.RelID, args []datalog.Value) string {
 	return datalog.FormatTuple(s.Program.Relations[r].Name, args)
 }
 
-// onlyUnderFaults is the note on an invariant that owes something under faults alone.
+// onlyUnderFaults is the note on an invariant that is non-vacuous only under faults.
 func (s Subject) onlyUnderFaults(owed verify.Owed) string {
 	return s.Outcomes.DescribeOnlyUnderFaults(s.Program, owed)
 }

@@ -10,7 +10,7 @@ import (
 	"molly/verify"
 )
 
-// Swept writes what a sweep has just done. The options are those that [SweepTitle] reads.
+// Swept prints a sweep's progress event. It uses the same options as [SweepTitle].
 func Swept(w io.Writer, style Style, s Subject, o sweep.Options, e sweep.Event) error {
 	checked := s.Unchecked == "" && (s.Program == nil || !s.Program.OnlyClaims())
 	switch e.Kind {
@@ -26,7 +26,7 @@ func Swept(w io.Writer, style Style, s Subject, o sweep.Options, e sweep.Event) 
 		return pathStep(w, style, e.Cell, checked)
 	case sweep.PathEnded:
 		err := pathEnd(w, style, o.MaxEOT, e.Path, checked)
-		if err != nil || e.Path.Minimal == nil || len(e.Variant) > 0 { // the file has other times than the variant
+		if err != nil || e.Path.Minimal == nil || len(e.Variant) > 0 { // a variant cannot be replayed from the file
 			return err
 		}
 		s.Spec = e.Path.Minimal.Spec
@@ -40,7 +40,8 @@ func Swept(w io.Writer, style Style, s Subject, o sweep.Options, e sweep.Event) 
 	return nil
 }
 
-// SweepTitle writes what is swept. Of the options it reads MaxEOT, MinCrashes and MaxCrashes.
+// SweepTitle prints the range of a sweep. It uses only MaxEOT, MinCrashes and MaxCrashes of the
+// options.
 func SweepTitle(w io.Writer, s Subject, o sweep.Options) error {
 	crashes := crashCount(o.MinCrashes)
 	if o.MinCrashes != o.MaxCrashes {
@@ -54,7 +55,7 @@ func SweepTitle(w io.Writer, s Subject, o sweep.Options) error {
 	return err
 }
 
-// crashCount says how many nodes crash.
+// crashCount describes a number of crashes.
 func crashCount(n int) string {
 	switch n {
 	case 0:
@@ -80,8 +81,7 @@ func pathStep(w io.Writer, style Style, c sweep.Cell, checked bool) error {
 	return err
 }
 
-// pathSpec writes a cell's specification with the paper's EFF 0 instead of 1, which means
-// the same.
+// pathSpec formats a cell's failure model, with the paper's EFF 0 instead of the equivalent 1.
 func pathSpec(c sweep.Cell) string {
 	spec := c.Spec
 	if spec.EFF == 1 {
@@ -107,7 +107,7 @@ func answer(style Style, c sweep.Cell) string {
 	return style.Paint(Doubt, string(c.Answer))
 }
 
-// pathEnd writes what a path came to.
+// pathEnd prints the result of a path.
 func pathEnd(w io.Writer, style Style, maxEOT int, path *sweep.Path, checked bool) error {
 	p := &printer{Style: style, w: w}
 	held, passed := "none certified", p.Paint(Good, "certified")
@@ -134,8 +134,8 @@ func pathEnd(w io.Writer, style Style, maxEOT int, path *sweep.Path, checked boo
 	return p.err
 }
 
-// SweepEnd ends the text of a sweep: what the signs of a table mean, and that it is not complete,
-// if a bound stopped it. journal is the file from which it can continue, or "".
+// SweepEnd prints the legend of a table, and a note if a resource limit stopped the sweep. journal
+// is the file from which it can resume, or "".
 func SweepEnd(w io.Writer, style Style, table bool, stopped error, journal string) error {
 	p := &printer{Style: style, w: w}
 	if table {

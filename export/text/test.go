@@ -10,9 +10,8 @@ import (
 	"molly/verify/expect"
 )
 
-// Tested writes what came of a file's expectations: those that do not hold, and a line about the
-// file. With verbose it writes those that hold as well. include are the folders in which the file's
-// parts were looked for.
+// Tested prints a file's failed expectations, or all of them if verbose is set, and a summary line.
+// include lists the include directories, for the commands that reproduce a result.
 func Tested(w io.Writer, style Style, f expect.Tested, include []string, verbose bool) error {
 	p := &printer{Style: style, w: w}
 	for _, x := range f.Results {
@@ -45,7 +44,7 @@ func Tested(w io.Writer, style Style, f expect.Tested, include []string, verbose
 	return p.err
 }
 
-// TestCommand writes the command line that shows the verdict which an expectation is about.
+// TestCommand returns the command line that reproduces an expectation's verdict.
 func TestCommand(f *expect.File, include []string, x expect.Result) string {
 	s := Subject{Files: []string{f.Name}, Include: include, Define: f.Define, Spec: x.Spec, Nodes: x.Nodes}
 	if f.Program != nil {
@@ -57,20 +56,20 @@ func TestCommand(f *expect.File, include []string, x expect.Result) string {
 	return s.Command("verify", nil)
 }
 
-// Tests writes what came of all files, and of traces.
+// Tests prints the totals for all files and traces.
 func Tests(w io.Writer, list []expect.Tested, traces []*replay.Result) error {
-	var said []string
+	var lines []string
 	if len(list) > 0 || len(traces) == 0 {
-		said = append(said, tests(list))
+		lines = append(lines, tests(list))
 	}
 	if len(traces) > 0 {
-		said = append(said, replay.Sum(traces).String())
+		lines = append(lines, replay.Sum(traces).String())
 	}
-	_, err := fmt.Fprintf(w, "\n%s\n", strings.Join(said, "\n"))
+	_, err := fmt.Fprintf(w, "\n%s\n", strings.Join(lines, "\n"))
 	return err
 }
 
-// tests says in a line what came of expectations.
+// tests summarizes the results of expectations in one line.
 func tests(list []expect.Tested) string {
 	s := expect.Sum(list)
 	text := fmt.Sprintf("%s in %s: ", numeral.Count(s.Expectations, "expectation"), numeral.Count(s.Files, "file"))

@@ -13,8 +13,8 @@ import (
 	"molly/node"
 )
 
-// CodeViolated is the code of the finding that a saved execution violates something. The codes of other findings about
-// traces are their statuses, too.
+// CodeViolated is the diagnostic code for a trace with a violation. Other trace diagnostics also
+// use their status as the code.
 const CodeViolated = string(replay.Violated)
 
 // Violated returns the diagnostic for a violation after event n. file is the saved trace, or "".
@@ -35,7 +35,7 @@ func Traces(w io.Writer, style Style, files []replay.File) *replay.Table {
 	return nodetext.Traces(w, style.Colour, files)
 }
 
-// Traced writes what came of a trace, among expectations: one that is not as expected, or with verbose each.
+// Traced prints the result of a trace in a test run, if it is unexpected or verbose is set.
 func Traced(w io.Writer, style Style, r *replay.Result, verbose bool) error {
 	p := &printer{Style: style, w: w}
 	switch {
@@ -48,7 +48,7 @@ func Traced(w io.Writer, style Style, r *replay.Result, verbose bool) error {
 	return p.err
 }
 
-// TracedFolders writes a line about the traces of each folder.
+// TracedFolders prints a summary line for the traces of each directory.
 func TracedFolders(w io.Writer, style Style, list []*replay.Result) error {
 	p := &printer{Style: style, w: w}
 	var order []string

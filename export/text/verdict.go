@@ -11,11 +11,11 @@ import (
 	"molly/verify"
 )
 
-// Search is a verdict, with what else there is to say of the search.
+// Search is a verdict with the details of its search.
 type Search struct {
 	*verify.Verdict
-	Options verify.Options // Seed, All and Group are read
-	Err     error          // what ended the search early; verify.ErrNegationIgnored is told apart
+	Options verify.Options // only Seed, All and Group are used
+	Err     error          // the error that ended the search early; verify.ErrNegationIgnored gets its own text
 	Elapsed time.Duration
 	Strict  bool   // a vacuous certificate counts as inconclusive
 	Doubt   string // see [dedalus.Diagnostics.Doubt]
@@ -24,8 +24,8 @@ type Search struct {
 	NoEffect      string // see [dedalus.Diagnostics.NoEffect]
 }
 
-// Verdict writes the answer of a search, what it rests on, and what to do next. why explains the
-// first counterexample; it is not read where there is none.
+// Verdict prints the result of a search, its evidence, and the next steps. why explains the first
+// counterexample, if there is one.
 func Verdict(w io.Writer, style Style, s Subject, r Search, why Explained) error {
 	p := &printer{Style: style, w: w}
 	switch {
@@ -41,7 +41,7 @@ func Verdict(w io.Writer, style Style, s Subject, r Search, why Explained) error
 	return p.err
 }
 
-// headline is the verdict in a sentence, with the words for it in colours.
+// headline returns the verdict as a sentence, with its keywords coloured.
 func (p *printer) headline(s Subject, r Search) string {
 	words, sentence, _ := strings.Cut(r.Describe(s.Name()), ": ")
 	words = strings.NewReplacer(
@@ -51,7 +51,7 @@ func (p *printer) headline(s Subject, r Search) string {
 	return words + ": " + sentence
 }
 
-// counterexample writes what was found.
+// counterexample prints a violation and whether it is minimal.
 func (p *printer) counterexample(s Subject, r Search, why Explained) {
 	p.printf("%s\n", p.headline(s, r))
 	var table strings.Builder
@@ -88,7 +88,7 @@ func (p *printer) counterexample(s Subject, r Search, why Explained) {
 	}
 }
 
-// certified writes what the certificate covers.
+// certified prints a pass and its scope.
 func (p *printer) certified(s Subject, r Search) {
 	if why := r.Inconclusive(); why != "" {
 		p.printf("%s: %s\nNo violation was found in %s under %v.\n", p.Paint(Doubt, "inconclusive"), why, s.Name(), r.Spec)
@@ -123,7 +123,7 @@ func (p *printer) doubt(warning string) {
 	}
 }
 
-// vacuous warns of a certificate that says nothing.
+// vacuous warns that a pass is vacuous.
 func (p *printer) vacuous(s Subject, r Search) {
 	p.printf("\n%s %s.\n", p.Paint(Doubt, "!!! VACUOUS:"), s.Outcomes.DescribeVacuous(s.Program))
 	advice := " Lengthen the run (--eot),\n!!! allow more faults (--eff, --crashes), or inspect the run: " + s.Command("run", nil)
@@ -143,11 +143,11 @@ func (p *printer) vacuous(s Subject, r Search) {
 	}
 }
 
-// everyTimeHint says where to read on about what a certificate does not see.
+// everyTimeHint follows the notes about transient violations that a check at EOT misses.
 const everyTimeHint = "To check a property at every time, write a never rule (see molly help language)."
 
-// covered writes what is owed in the executions that a certificate covers, and what it may not
-// see.
+// covered prints whether the invariant is vacuous under faults, and the transient violations that
+// the check may miss.
 func (p *printer) covered(s Subject, r Search) {
 	with := "with faults"
 	if r.Spec.Inputs.HasOptional() {
@@ -157,7 +157,7 @@ func (p *printer) covered(s Subject, r Search) {
 	case !r.Spec.AllowsFaults(len(r.Nodes)) && !r.Spec.Inputs.HasOptional():
 		p.printf("  No fault is admissible: only the failure-free run was checked.\n")
 	case r.Unchecked != "", r.Doubt != "", len(r.PropertiesWith(verify.StatusVacuous)) > 0, r.Vacuous:
-	case len(s.Program.Claims()) > 0: // their witnesses show more
+	case len(s.Program.Claims()) > 0: // their witnesses are stronger evidence
 	case r.Owed.Separately:
 		p.printf("  Non-vacuous: each premise of a never rule holds in some execution, but no execution has them all.\n")
 	case r.Owed.OnlyUnderFaults():
@@ -183,7 +183,7 @@ func (p *printer) covered(s Subject, r Search) {
 	p.printf("  %s\n", everyTimeHint)
 }
 
-// inexact writes that nothing was found where not everything was looked for.
+// inexact prints that an inexact search found no violation.
 func (p *printer) inexact(s Subject, r Search) {
 	p.printf("%s: negation ignored: no candidate faults from the "+
 		"lineage of %s under %v violate its invariant\n", p.Paint(Doubt, "not certified"), s.Name(), r.Spec)
@@ -194,7 +194,7 @@ func (p *printer) inexact(s Subject, r Search) {
 		"  may have been missed. Use --negation exact for a complete search.\n")
 }
 
-// unknown writes how far the search came.
+// unknown prints the progress of an incomplete search.
 func (p *printer) unknown(s Subject, r Search) {
 	p.printf("%s: %s\n", p.headline(s, r), r.Reason)
 	p.section("So far")
@@ -207,7 +207,7 @@ func (p *printer) unknown(s Subject, r Search) {
 	}
 }
 
-// effort says what the search cost.
+// effort describes the cost of a search.
 func effort(r Search) string {
 	text := numeral.Count(r.Executions, "execution")
 	if r.MinimizationExecutions > 0 {

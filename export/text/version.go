@@ -6,7 +6,7 @@ import (
 	"molly/export/wire"
 )
 
-// Version writes what molly was built from.
+// Version prints Molly's build information.
 func Version(w io.Writer, v wire.Version) error {
 	p := &printer{w: w}
 	p.printf("molly %s\n", v.Version)

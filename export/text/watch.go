@@ -9,19 +9,19 @@ import (
 	"molly/verify"
 )
 
-// Standing is what is known of a program that is verified again and again.
+// Standing is the latest result for a watched program.
 type Standing struct {
 	Verdict *verify.Verdict
 	Problem string // why there is no verdict
 }
 
-// Saved says which files have changed.
+// Saved prints the files that have changed.
 func Saved(w io.Writer, style Style, files []string) error {
 	_, err := fmt.Fprintf(w, "%s\n", style.Paint(Title, "--- changed: "+quoted(files)))
 	return err
 }
 
-// Since says what has changed since the last verdict, which is nil where there was none.
+// Since prints the difference from the last verdict, which is nil if there was none.
 func Since(w io.Writer, style Style, last *verify.Verdict, now Standing) error {
 	p := &printer{Style: style, w: w}
 	before, after := p.standing(last), p.standing(now.Verdict)
@@ -38,7 +38,7 @@ func Since(w io.Writer, style Style, last *verify.Verdict, now Standing) error {
 	return p.err
 }
 
-// standing is a verdict in a line.
+// standing formats a verdict on one line.
 func (p *printer) standing(v *verify.Verdict) string {
 	switch {
 	case v == nil:
@@ -57,7 +57,7 @@ func (p *printer) standing(v *verify.Verdict) string {
 	return fmt.Sprintf("%s under %v: %s", p.Paint(Doubt, string(v.Kind)), v.Spec, v.Reason)
 }
 
-// Watching says which files are watched.
+// Watching prints the watched files.
 func Watching(w io.Writer, files []string) error {
 	list := quoted(files)
 	if len(files) > 4 {
@@ -67,7 +67,7 @@ func Watching(w io.Writer, files []string) error {
 	return err
 }
 
-// quoted lists names of files.
+// quoted joins shell-quoted file names.
 func quoted(files []string) string {
 	list := make([]string, len(files))
 	for i, name := range files {

@@ -57,7 +57,7 @@ func NewVerdictChanges(list []expect.Change) []VerdictChange {
 	return out
 }
 
-// knownVerdict is nil where nothing is known.
+// knownVerdict converts a result, which may be nil.
 func knownVerdict(k *expect.Known) *KnownVerdict {
 	if k == nil {
 		return nil
@@ -65,7 +65,7 @@ func knownVerdict(k *expect.Known) *KnownVerdict {
 	return &KnownVerdict{string(k.Verdict), k.Faults, k.Program, k.Certificate}
 }
 
-// WriteBaseline writes a baseline, with a line for each part of it, so that its changes can be read.
+// WriteBaseline writes a baseline as indented JSON, so that its diffs are readable.
 func WriteBaseline(w io.Writer, b expect.Baseline) error {
 	file := Baseline{baselineVersion, []SavedVerdict{}}
 	for _, k := range b {
@@ -77,7 +77,7 @@ func WriteBaseline(w io.Writer, b expect.Baseline) error {
 	return e.Encode(file)
 }
 
-// ReadBaseline reads what WriteBaseline has written.
+// ReadBaseline parses the output of WriteBaseline.
 func ReadBaseline(text []byte) (expect.Baseline, error) {
 	var file Baseline
 	text = textfile.Decode(text)

@@ -36,7 +36,7 @@ type Written struct {
 	Reason string `json:"reason,omitempty"` // why it was not written
 }
 
-// NewWritten returns a file of so many bytes that was written; nil where it has no name.
+// NewWritten describes a written file. It returns nil if the name is empty.
 func NewWritten(file string, bytes int) *Written {
 	if file == "" {
 		return nil
@@ -44,13 +44,13 @@ func NewWritten(file string, bytes int) *Written {
 	return &Written{File: file, Bytes: bytes}
 }
 
-// InvalidCertificate returns the result for a certificate that is wrong.
+// InvalidCertificate returns the result for a rejected certificate.
 func InvalidCertificate(reason string) CheckCertificate {
 	return CheckCertificate{Schema: Schema, Reason: reason}
 }
 
-// ValidCertificate returns the result for a certificate about p that is right. cnf and lrat are the
-// files that were written, or nil.
+// ValidCertificate returns the result for a valid certificate about p. cnf and lrat are the files
+// that were written, or nil.
 func ValidCertificate(p *datalog.Program, c *certify.Certificate, cnf, lrat *Written) (CheckCertificate, error) {
 	spec, owed := NewSpec(c.Spec, c.Nodes), !c.Vacuous
 	out := CheckCertificate{

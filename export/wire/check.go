@@ -11,7 +11,7 @@ type Check struct {
 	Diagnostics []Diagnostic `json:"diagnostics"` // all diagnostics
 }
 
-// NewCheck returns the findings about a program.
+// NewCheck returns the result for a program's diagnostics.
 func NewCheck(ok bool, found dedalus.Diagnostics) Check {
 	return Check{Schema, ok, Diagnostics(found)}
 }

@@ -17,7 +17,7 @@ type Spec struct {
 	Nodes []string `json:"nodes"` // the nodes of the run
 }
 
-// NewSpec returns a specification over its nodes.
+// NewSpec converts a failure model and its nodes.
 func NewSpec(s failure.Spec, nodes []string) Spec {
 	return Spec{s.Bounds(), nodes}
 }
@@ -74,7 +74,8 @@ type Owed struct {
 	OnlyUnder *failure.Faults `json:"owed_only_under_faults,omitempty"`
 }
 
-// newOwed returns what is owed, where first is the first scenario that owes anything.
+// newOwed converts vacuity information. first is the first scenario in which the precondition
+// holds.
 func newOwed(vacuous bool, first failure.Scenario) Owed {
 	o := Owed{Vacuous: vacuous}
 	if len(first) > 0 {
@@ -83,7 +84,7 @@ func newOwed(vacuous bool, first failure.Scenario) Owed {
 	return o
 }
 
-// faults is a scenario that may be left out.
+// faults converts a scenario for an optional field.
 func faults(s failure.Scenario) *failure.Faults {
 	j := s.Faults()
 	return &j
@@ -96,7 +97,7 @@ type Position struct {
 	Column int    `json:"column"` // the character in the line, from 1
 }
 
-// newPosition is nil where there is no place.
+// newPosition converts a position, or returns nil if it is invalid.
 func newPosition(p datalog.Position) *Position {
 	if !p.IsValid() {
 		return nil
@@ -135,7 +136,7 @@ type Note struct {
 	Position *Position `json:"position,omitempty"` // source position
 }
 
-// Diagnostics returns findings about a program, such as the warnings of a result.
+// Diagnostics converts diagnostics, such as the warnings of a result.
 func Diagnostics(list dedalus.Diagnostics) []Diagnostic {
 	out := []Diagnostic{}
 	for _, d := range list {

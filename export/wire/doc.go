@@ -17,8 +17,8 @@ import (
 	"molly/internal/front/render/nodejson"
 )
 
-// Schema is the version of all documents. It grows when a key that was there changes its
-// meaning or goes away, and not when one is added.
+// Schema is the version of all documents. It increases if a key is removed or changes its meaning,
+// but not if one is added.
 const Schema = nodejson.Schema
 
 // Encode writes a document as one line.
@@ -27,13 +27,13 @@ func Encode(w io.Writer, document any) error { return nodejson.Encode(w, documen
 // Seconds converts a duration to seconds, rounded to the millisecond.
 func Seconds(d time.Duration) float64 { return nodejson.Seconds(d) }
 
-// EncodeUntil is Encode for a document that may be very long: it ends with the context, and has then
-// written nothing.
+// EncodeUntil is Encode for a document that may be very large. If the context ends first, it writes
+// nothing.
 func EncodeUntil(ctx context.Context, w io.Writer, document any) error {
 	var text bytes.Buffer
 	failed, err := within.Context(ctx, func() error { return Encode(&text, document) })
 	if err = cmp.Or(err, failed); err != nil {
-		return err // text may still be written to
+		return err // the encoder may still be writing to text
 	}
 	_, err = w.Write(text.Bytes())
 	return err

@@ -180,7 +180,7 @@ func newFault(f failure.Fault) *Fault {
 	return j
 }
 
-// plain is a value, or nil where it is none.
+// plain returns a pointer to a value, or nil for a wildcard.
 func plain(v datalog.Value) *datalog.Value {
 	if v.Type() == datalog.Unknown {
 		return nil

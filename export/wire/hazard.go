@@ -61,7 +61,7 @@ type MessageRole struct {
 	Role     verify.Role   `json:"role"`     // their role
 }
 
-// NewHazard returns what a failure-free run of p suggests, without warnings.
+// NewHazard converts the hazard analysis of p, without warnings.
 func NewHazard(p *datalog.Program, r *verify.HazardReport) Hazard {
 	out := Hazard{
 		Schema: Schema, Spec: NewSpec(r.Spec, r.Nodes), Negation: r.Negation, Formula: r.Formula,

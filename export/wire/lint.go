@@ -9,7 +9,7 @@ type Lint struct {
 	Diagnostics []Diagnostic `json:"diagnostics"` // diagnostics for all programs
 }
 
-// NewLint returns the findings about some programs.
+// NewLint returns the result for the diagnostics of some programs.
 func NewLint(found dedalus.Diagnostics) Lint {
 	return Lint{Schema, !found.HasErrors(), Diagnostics(found)}
 }

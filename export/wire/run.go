@@ -71,7 +71,8 @@ type Message struct {
 	Arrivals []int `json:"arrivals,omitempty"`
 }
 
-// NewRun returns what a view shows of an execution of p, without warnings. It ends with ctx.
+// NewRun converts the part of an execution of p that a view selects, without warnings. It stops if
+// ctx ends.
 func NewRun(ctx context.Context, p *datalog.Program, nodes []string, x *verify.Judged, view eval.View) (Run, error) {
 	out := Run{
 		Schema: Schema, Verdict: Holds, Spec: NewSpec(x.Run.Spec, nodes), Scenario: x.Run.Scenario.Faults(),
@@ -94,7 +95,7 @@ func NewRun(ctx context.Context, p *datalog.Program, nodes []string, x *verify.J
 	return out, context.Cause(ctx)
 }
 
-// arrivals are the times at which a message arrived, where these are not said by its sending.
+// arrivals lists a message's arrival times, unless the send time determines them.
 func arrivals(run *eval.Run, m eval.Message) (times []int) {
 	if run.Spec.Classic() {
 		return nil
@@ -107,7 +108,7 @@ func arrivals(run *eval.Run, m eval.Message) (times []int) {
 	return times
 }
 
-// relations lists what holds, until the context ends.
+// relations lists the tuples of each relation. It stops if the context ends.
 func relations(ctx context.Context, p *datalog.Program, run *eval.Run, view eval.View) []Relation {
 	list := []Relation{}
 	for _, r := range view.Relations {
@@ -123,7 +124,7 @@ func relations(ctx context.Context, p *datalog.Program, run *eval.Run, view eval
 	return list
 }
 
-// changes lists what changes, until the context ends.
+// changes lists the changes of each round. It stops if the context ends.
 func changes(ctx context.Context, p *datalog.Program, run *eval.Run, view eval.View) []Change {
 	list := []Change{}
 	for _, t := range view.Times {
@@ -145,7 +146,7 @@ func changes(ctx context.Context, p *datalog.Program, run *eval.Run, view eval.V
 	return list
 }
 
-// atEnd lists what a relation holds at EOT.
+// atEnd lists a relation's tuples at EOT.
 func atEnd(run *eval.Run, r datalog.RelID) []Tuple {
 	list := []Tuple{}
 	for _, h := range run.History(r, run.EOT()) {

@@ -10,13 +10,13 @@ import (
 	"molly/internal/base/lazy"
 )
 
-// document is what a command prints: one of some types.
+// document lists the types that a command can print.
 type document struct {
 	command string
 	types   []any
 }
 
-// documents are what commands print.
+// documents lists the output types of every command.
 var documents = []document{
 	{"verify", []any{Verify{}, Listed{}}},
 	{"prove", []any{Prove{}}},
@@ -57,8 +57,8 @@ func Commands() (names []string) {
 	return names
 }
 
-// JSONSchema is the JSON Schema (draft 2020-12) of what a command prints, or, where the command
-// is "", of what any command prints.
+// JSONSchema returns the JSON Schema (draft 2020-12) of a command's output, or of every command's
+// if command is "".
 func JSONSchema(command string) ([]byte, error) {
 	var defs map[string]json.RawMessage
 	if err := json.Unmarshal(definitions, &defs); err != nil {
@@ -97,12 +97,12 @@ func JSONSchema(command string) ([]byte, error) {
 	return text.Bytes(), err
 }
 
-// prefix is how a schema refers to a definition.
+// prefix begins a reference to a definition.
 const prefix = "#/$defs/"
 
 var referred = lazy.Regexp(`"#/\$defs/(\w+)"`)
 
-// reach gathers a definition and those that it refers to.
+// reach collects a definition and those that it refers to.
 func reach(name string, from, to map[string]json.RawMessage) {
 	if to[name] != nil {
 		return

@@ -55,7 +55,7 @@ type TestedExpectation struct {
 	Elapsed     float64 `json:"elapsed_s"` // elapsed time in seconds
 }
 
-// NewExpectations returns what comments expect.
+// NewExpectations converts the expectations of a file.
 func NewExpectations(list []expect.Expectation) []Expectation {
 	out := []Expectation{}
 	for _, e := range list {
@@ -75,7 +75,7 @@ func newExpectation(e expect.Expectation) Expectation {
 	return j
 }
 
-// NewTest returns what came of the expectations, file by file, and of traces.
+// NewTest converts the results of expectations, by file, and of traces.
 func NewTest(list []expect.Tested, traces []*replay.Result) Test {
 	j := Test{Schema: Schema, OK: true, Files: []TestFile{}}
 	for _, f := range list {

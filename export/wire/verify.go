@@ -88,9 +88,9 @@ type Unseen struct {
 	TakenBack []string `json:"taken_back,omitempty"`
 }
 
-// NewVerify returns the result of a search of p with some options, without certificate, warnings and
-// time. Where all counterexamples were asked for, it says how many there are: each has a line of its
-// own, [NewListed]. digits writes the large numbers, as (*big.Int).String does.
+// NewVerify converts the result of a search of p, without certificate, warnings and time. If all
+// counterexamples were requested, it only counts them, because each has its own line ([NewListed]).
+// digits formats large numbers, as (*big.Int).String does.
 func NewVerify(p *datalog.Program, v *verify.Verdict, o verify.Options, digits func(*big.Int) string) Verify {
 	out := Verify{
 		Schema: Schema, Verdict: v.Kind, Reason: v.Reason, Spec: NewSpec(v.Spec, v.Nodes), Strategy: v.Strategy,
@@ -116,7 +116,7 @@ func NewVerify(p *datalog.Program, v *verify.Verdict, o verify.Options, digits f
 	return out
 }
 
-// judgedAt says at which times the invariant is read.
+// judgedAt describes the times at which the invariant is checked.
 func judgedAt(p *datalog.Program) string {
 	switch {
 	case p.Never == datalog.NoRelation:
@@ -127,7 +127,7 @@ func judgedAt(p *datalog.Program) string {
 	return "every time"
 }
 
-// list says how many counterexamples there are.
+// list sets the number of counterexamples.
 func (out *Verify) list(v *verify.Verdict, grouped bool) {
 	n, groups := 0, len(v.Findings)
 	for _, f := range v.Findings {
@@ -157,7 +157,7 @@ func NewListed(p *datalog.Program, f verify.Finding, grouped bool) Listed {
 	return out
 }
 
-// newUnseen is nil where nothing is unseen.
+// newUnseen returns nil if no relation can hide a violation.
 func newUnseen(p *datalog.Program, u verify.Unseen) *Unseen {
 	if u.Nothing() {
 		return nil

@@ -17,9 +17,9 @@ type Version struct {
 	Platform   string `json:"platform"`              // operating system and architecture
 }
 
-// NewVersion reads what the go command writes into every program: the version of the module,
-// and in a git checkout the commit, and whether files were changed since. It may have written
-// nothing. A release has its own version.
+// NewVersion reads the build information that the go command embeds, if any: the module version
+// and, in a git checkout, the commit and whether it has uncommitted changes. A release overrides
+// the version.
 func NewVersion(info *debug.BuildInfo, release string) Version {
 	v := Version{Schema: Schema, Version: release, Go: runtime.Version(), Platform: runtime.GOOS + "/" + runtime.GOARCH}
 	if info == nil {

@@ -11,7 +11,8 @@ import (
 	"molly/export/junit"
 )
 
-// Suites are those of traces that were done again. again is the command that does a trace again.
+// Suites returns the suites for replayed traces. again returns the command line that replays a
+// trace.
 func Suites(list []*replay.Result, again func(*replay.Result) string) []junit.Suite {
 	var suites []junit.Suite
 	at := map[string]int{}
@@ -47,13 +48,13 @@ func newCase(r *replay.Result, folder string, again func(*replay.Result) string)
 
 // Violation is a violation that a search has found and saved.
 type Violation struct {
-	Fingerprint string // which names the bug
-	Text        string // what is violated, for people
-	File        string // the trace, or "" where it was not saved
-	Line        int    // of the violated event, or 0
+	Fingerprint string // identifies the bug
+	Text        string // a human-readable description
+	File        string // the trace, or "" if it was not saved
+	Line        int    // of the violating event, or 0
 }
 
-// Found is the suite of a search: a case that fails for each violation that it has found, or one that is well.
+// Found returns the suite for a search: a failing case for each violation, or one passing case.
 func Found(target string, list []Violation) junit.Suite {
 	s := junit.Suite{Name: target}
 	for _, v := range list {

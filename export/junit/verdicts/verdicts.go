@@ -12,7 +12,8 @@ import (
 	"molly/verify/expect"
 )
 
-// Suites are those of files. again is the command that shows the result of an expectation.
+// Suites returns a suite for each file. again returns the command line that shows an expectation's
+// result.
 func Suites(files []expect.Tested, again func(expect.Tested, expect.Result) string) (list []junit.Suite) {
 	for _, f := range files {
 		list = append(list, suite(f, again))

@@ -275,7 +275,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "a sweep forgets the inputs", file: "sweep/sweep.go",
-		old: "\t\tc.Spec.Inputs = o.Verify.Spec.Inputs // they are not kept with it\n", new: "",
+		old: "\t\tc.Spec.Inputs = o.Verify.Spec.Inputs // journals do not store the inputs\n", new: "",
 		packages: "./sweep",
 	},
 	{
