@@ -298,7 +298,7 @@ func (q *Question) View(names ...string) (eval.View, error) {
 // UnknownRelationError reports a name that matches no relation of the program.
 type UnknownRelationError struct {
 	Name string
-	Near string // what may be meant, or ""
+	Near string // a similar relation name, or ""
 }
 
 func (e *UnknownRelationError) Error() string {

@@ -7,17 +7,18 @@ import (
 	"molly/dedalus"
 )
 
-// The kinds of actions.
+// Code action kinds.
 const (
 	quickFix = "quickfix"
 	whyKind  = "molly.why"
 )
 
-// automatic says that an editor asks for actions by itself.
+// automatic is the trigger kind of a code action request that the editor sends without a user's
+// command.
 const automatic = 2
 
-// codeActions are the fixes of what is found in a range, and where somebody asks for actions, why the tuple there
-// holds, and why not.
+// codeActions returns the quick fixes for the diagnostics in a range. If the user asked for
+// actions, it adds "why" and "why not" for the tuple at the cursor.
 func (q *request) codeActions(p codeActionParams) ([]codeAction, error) {
 	d, err := q.document(p.TextDocument.URI)
 	if err != nil {
@@ -38,7 +39,7 @@ func (q *request) codeActions(p codeActionParams) ([]codeAction, error) {
 	if !wanted(whyKind) || p.Context.TriggerKind == automatic {
 		return list, nil
 	}
-	program := q.good(d.path)
+	program := q.validProgram(d.path)
 	if program == nil {
 		return list, nil
 	}
@@ -51,40 +52,40 @@ func (q *request) codeActions(p codeActionParams) ([]codeAction, error) {
 	return list, nil
 }
 
-// fixes are those of what is found in a range.
+// fixes returns the quick fixes whose diagnostic or edits overlap r.
 func (q *request) fixes(d *document, r Range) []codeAction {
 	list := []codeAction{}
 	for _, f := range q.findingsIn(q.Server, d.path) {
 		for i, fix := range f.Fixes {
-			edits := q.fixing(d, fix)
+			edits := q.fixEdits(d, fix)
 			here := func(e TextEdit) bool { return overlap(e.Range, r) }
 			if !overlap(f.shown.Range, r) && !slices.ContainsFunc(edits[d.path], here) {
 				continue
 			}
 			list = append(list, codeAction{
 				Title: fix.Title, Kind: quickFix, Diagnostics: []Diagnostic{f.shown}, IsPreferred: i == 0,
-				Edit: q.edit(edits),
+				Edit: q.workspaceEdit(edits),
 			})
 		}
 	}
 	return list
 }
 
-// fixing are the edits of a fix, by path.
-func (q *request) fixing(d *document, fix dedalus.Fix) map[string][]TextEdit {
+// fixEdits converts a fix to text edits, keyed by file path.
+func (q *request) fixEdits(d *document, fix dedalus.Fix) map[string][]TextEdit {
 	edits := map[string][]TextEdit{}
 	for _, e := range fix.Edits {
 		path := q.fileOf(e.Pos, d.path)
 		if t := q.text(path, q.enc); t != nil {
-			from, to := t.place(e.Pos.Line, e.Pos.Column), t.place(e.Pos.Line, e.Pos.Column+e.Width)
+			from, to := t.sourceOffset(e.Pos.Line, e.Pos.Column), t.sourceOffset(e.Pos.Line, e.Pos.Column+e.Width)
 			edits[path] = append(edits[path], TextEdit{t.between(from, to), e.Text})
 		}
 	}
 	return edits
 }
 
-// edit is a change of files in the form that the client takes.
-func (q *request) edit(edits map[string][]TextEdit) *WorkspaceEdit {
+// workspaceEdit wraps edits, keyed by file path, in the format that the client supports.
+func (q *request) workspaceEdit(edits map[string][]TextEdit) *WorkspaceEdit {
 	w := &WorkspaceEdit{}
 	for _, path := range sortedKeys(edits) {
 		if !q.client.Workspace.WorkspaceEdit.DocumentChanges {
@@ -103,7 +104,7 @@ func (q *request) edit(edits map[string][]TextEdit) *WorkspaceEdit {
 	return w
 }
 
-// overlap reports whether two ranges have a place in common; their ends belong to them.
+// overlap reports whether two ranges intersect. Both ends are inclusive.
 func overlap(a, b Range) bool {
 	return comparePositions(a.Start, b.End) <= 0 && comparePositions(b.Start, a.End) <= 0
 }

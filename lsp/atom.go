@@ -8,14 +8,16 @@ import (
 	"molly/dedalus/syntax"
 )
 
-// An atom is a relation with its arguments in a clause, by indices of the clause's tokens.
+// An atom locates a relation and its arguments in a clause, as indices of the clause's tokens.
 //
-// Invariant: name < open; the arguments are between open and closed; a time, where there is one, is up to end.
+// Invariant: name < open; the arguments lie between open and closed; the time annotation, if any,
+// ends before end.
 type atom struct {
 	name, open, closed, end int
 }
 
-// atomsOf are the atoms of a clause, in the order of the text. One that is not closed goes on to the end of the clause.
+// atomsOf returns the atoms of a clause in source order. An atom without a closing parenthesis
+// extends to the end of the clause.
 func atomsOf(c *syntax.Clause, roles []syntax.Role) []atom {
 	var list []atom
 	for i := range c.Tokens {
@@ -48,7 +50,7 @@ func atomsOf(c *syntax.Clause, roles []syntax.Role) []atom {
 	return list
 }
 
-// arguments cuts the arguments of an atom: each is a slice of the clause's tokens.
+// arguments returns the half-open token range of each argument.
 func (a atom) arguments(c *syntax.Clause) (list [][2]int) {
 	depth, from := 0, a.open+1
 	for j := a.open + 1; j < a.closed; j++ {
@@ -70,8 +72,8 @@ func (a atom) arguments(c *syntax.Clause) (list [][2]int) {
 	return list
 }
 
-// tupleAt writes the tuple that an offset of a document is in, as a pattern: what is no constant is a wildcard. It is
-// empty where there is none.
+// tupleAt returns the atom at a document offset as a tuple pattern, with a wildcard for each
+// non-constant argument. It returns "" if there is no atom.
 func (n *snapshot) tupleAt(d *document, offset int, p *molly.Program) string {
 	f := n.syntax(d.path)
 	_, base := d.text.body()
@@ -102,7 +104,7 @@ func (n *snapshot) tupleAt(d *document, offset int, p *molly.Program) string {
 	return ""
 }
 
-// pattern is an argument where it is a constant, else a wildcard.
+// pattern returns the text of a constant argument, or "_" for any other.
 func pattern(tokens []syntax.Token, constants map[string]datalog.Value) string {
 	switch {
 	case len(tokens) == 1 && (tokens[0].Type == syntax.String || tokens[0].Type == syntax.Int):

@@ -25,7 +25,8 @@ const (
 	repairCommand = "molly.repair"
 )
 
-// target is the argument of every command: what it is about. docs/lsp.md says which command reads what.
+// target is the single argument of every command. docs/lsp.md lists the fields that each command
+// reads.
 type target struct {
 	URI      string    `json:"uri"`
 	Line     *int      `json:"line,omitempty"`
@@ -36,7 +37,7 @@ type target struct {
 	Offer    bool      `json:"offer,omitempty"`
 }
 
-// commands are what workspace/executeCommand executes: each returns a text.
+// commands maps command names to their handlers, which return text.
 var commands = map[string]func(*request, target) (string, error){
 	verifyCommand: (*request).verify,
 	whyCommand:    (*request).why,
@@ -46,8 +47,8 @@ var commands = map[string]func(*request, target) (string, error){
 
 func commandNames() []string { return slices.Sorted(maps.Keys(commands)) }
 
-// execute executes a command. Where its argument says show, the client shows the text, because the editor drops what a
-// lens or an action returns.
+// execute runs a command. Editors discard the result of a code lens or action, so with target.Show
+// it also sends the result as a message.
 func (q *request) execute(p executeCommandParams) (string, error) {
 	command := commands[p.Command]
 	if command == nil {
@@ -63,35 +64,35 @@ func (q *request) execute(p executeCommandParams) (string, error) {
 	end := q.progress(p.WorkDoneToken, p.Command)
 	ctx, stop := memlimit.Watch(q.ctx, q.options.Memory)
 	defer stop()
-	said, err := command(&request{q.Server, q.snapshot, ctx}, t)
+	result, err := command(&request{q.Server, q.snapshot, ctx}, t)
 	end()
 	switch {
 	case !t.Show:
 	case err == nil:
-		q.notify("window/showMessage", messageParams{messageInfo, said})
+		q.notify("window/showMessage", messageParams{messageInfo, result})
 	case q.ctx.Err() == nil:
 		q.notify("window/showMessage", messageParams{messageError, err.Error()})
 	}
-	return said, err
+	return result, err
 }
 
 func invalid(format string, args ...any) error {
 	return &jsonrpc2.Error{Code: jsonrpc2.CodeInvalidParams, Message: fmt.Sprintf(format, args...)}
 }
 
-// progress tells the client that a command runs, until the function that it returns is called.
+// progress shows a progress indicator in the client until end is called.
 func (q *request) progress(token json.RawMessage, title string) (end func()) {
 	if len(token) == 0 {
 		return func() {}
 	}
-	say := func(value map[string]any) {
+	report := func(value map[string]any) {
 		q.notify("$/progress", map[string]any{"token": token, "value": value})
 	}
-	say(map[string]any{"kind": "begin", "title": title, "cancellable": true})
-	return func() { say(map[string]any{"kind": "end"}) }
+	report(map[string]any{"kind": "begin", "title": title, "cancellable": true})
+	return func() { report(map[string]any{"kind": "end"}) }
 }
 
-// question is the question that a document's directive asks.
+// question returns the verification problem that a document's directive defines.
 func (q *request) question(uri string) (*molly.Question, *document, error) {
 	d, err := q.document(uri)
 	if err != nil {
@@ -109,7 +110,8 @@ func (q *request) question(uri string) (*molly.Question, *document, error) {
 	return ask, d, nil
 }
 
-// verify is what "molly verify" prints, of what a line of a document asks, or of its directive.
+// verify returns the output of "molly verify" for the expectation on the target line, or else for
+// the directive.
 func (q *request) verify(t target) (string, error) {
 	ask, d, err := q.question(t.URI)
 	if err != nil {
@@ -132,7 +134,7 @@ func (q *request) verify(t target) (string, error) {
 	return verdict(q.ctx, ask)
 }
 
-// verdict verifies and says what came of it.
+// verdict verifies q and formats the verdict.
 func verdict(ctx context.Context, q *molly.Question) (string, error) {
 	start := time.Now()
 	v, err := q.Verify(ctx, molly.Search{Earliest: true})

@@ -9,14 +9,14 @@ import (
 )
 
 // comment completes a directive or an expectation.
-func (c *completing) comment(typed string) {
-	said := strings.TrimLeft(strings.TrimPrefix(typed, "//"), " \t")
-	from := strings.LastIndexAny(said, " \t") + 1
-	word := said[from:]
+func (c *completer) comment(typed string) {
+	body := strings.TrimLeft(strings.TrimPrefix(typed, "//"), " \t")
+	from := strings.LastIndexAny(body, " \t") + 1
+	word := body[from:]
 	c.from = c.to - len(word)
-	keyword, rest, ok := strings.Cut(said, ":")
+	keyword, rest, ok := strings.Cut(body, ":")
 	if !ok {
-		if !strings.ContainsAny(said, " \t") {
+		if !strings.ContainsAny(body, " \t") {
 			c.add(0, "molly:", "molly: ", completeKeyword, "failure model for this program", "")
 			c.add(1, "expect:", "expect: ", completeKeyword, "expected verdict", "")
 		}
@@ -47,7 +47,7 @@ func (c *completing) comment(typed string) {
 	}
 	for i, key := range dedalus.SettingKeys() {
 		if !slices.ContainsFunc(strings.Fields(rest), func(w string) bool { return strings.HasPrefix(w, key+"=") }) {
-			c.add(i/10, key, key+"=", completeProperty, settingWords[key], "")
+			c.add(i/10, key, key+"=", completeProperty, settingDocs[key], "")
 		}
 	}
 	if keyword == "expect" {

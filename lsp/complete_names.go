@@ -11,48 +11,48 @@ import (
 	"molly/dedalus/syntax"
 )
 
-// relations adds the relations of the programs, with their columns, and where they can be read also the builtins.
-func (c *completing) relations(builtins bool) {
+// relations offers the program's relations, with their columns. With builtins, for a premise, it
+// also offers the built-in relations.
+func (c *completer) relations(builtins bool) {
 	seen := map[string]bool{}
-	for _, file := range c.together(c.d.path) {
+	for _, file := range c.programFiles(c.d.path) {
 		x := c.index(file)
 		for _, name := range x.order {
-			places := slices.DeleteFunc(slices.Clone(x.relations[name]), func(s symbol) bool {
-				return s.clause == c.clause || s.role == syntax.RoleStable // what is being typed; what has no columns
+			uses := slices.DeleteFunc(slices.Clone(x.relations[name]), func(s symbol) bool {
+				return s.clause == c.clause || s.role == syntax.RoleStable // the clause being typed; declarations, which have no columns
 			})
-			if len(places) > 0 && !seen[name] && c.builtin(file, name) == nil {
+			if len(uses) > 0 && !seen[name] && c.builtin(file, name) == nil {
 				seen[name] = true
-				c.add(0, name, call(name, c.columns(places[0])), completeFunction, c.form(places[0]), outcomeWords[name])
+				c.add(0, name, call(name, c.columns(uses[0])), completeFunction, c.signatureOf(uses[0]), outcomeDocs[name])
 			}
 		}
 	}
 	if !builtins {
 		for _, name := range outcomes {
 			if !seen[name] {
-				c.add(1, name, name+"(", completeFunction, "invariant", outcomeWords[name])
+				c.add(1, name, name+"(", completeFunction, "invariant", outcomeDocs[name])
 			}
 		}
 		return
 	}
 	for _, b := range dedalus.Builtins() {
 		if !seen[b.Name] || c.builtin(c.d.path, b.Name) != nil {
-			_, columns, _ := strings.Cut(strings.TrimSuffix(b.Form, ")"), "(")
-			c.add(1, b.Name, call(b.Name, strings.Split(columns, ", ")), completeFunction, b.Form, builtinWords[b.Name])
+			c.add(1, b.Name, call(b.Name, columnsOf(b.Form)), completeFunction, b.Form, builtinDocs[b.Name])
 		}
 	}
 }
 
-// call is a relation with places for its columns.
+// call returns a snippet for an atom with a placeholder for each column.
 func call(name string, columns []string) string {
-	places := make([]string, len(columns))
+	placeholders := make([]string, len(columns))
 	for i, column := range columns {
-		places[i] = fmt.Sprintf("${%d:%s}", i+1, column)
+		placeholders[i] = fmt.Sprintf("${%d:%s}", i+1, column)
 	}
-	return name + "(" + strings.Join(places, ", ") + ")"
+	return name + "(" + strings.Join(placeholders, ", ") + ")"
 }
 
-// variables adds those of the clause.
-func (c *completing) variables(rank int) {
+// variables offers the variables of the current clause.
+func (c *completer) variables(rank int) {
 	if c.clause == nil {
 		return
 	}
@@ -68,14 +68,14 @@ func (c *completing) variables(rank int) {
 	}
 }
 
-func (c *completing) constants(rank int) {
+func (c *completer) constants(rank int) {
 	for _, name := range sortedKeys(c.request.constants(c.d.path)) {
 		c.add(rank, name, name, completeConstant, "constant", "")
 	}
 }
 
-// nodes adds the names of nodes: those that directives name, and what facts begin with.
-func (c *completing) nodes(quoted bool) {
+// nodes offers the node names found in directives and in the first column of facts.
+func (c *completer) nodes(quoted bool) {
 	seen := map[string]bool{}
 	add := func(name string) {
 		if seen[name] || name == "" {
@@ -88,15 +88,15 @@ func (c *completing) nodes(quoted bool) {
 		}
 		c.add(2, insert, strings.ReplaceAll(insert, "$", `\$`), completeValue, "node", "")
 	}
-	for _, file := range c.together(c.d.path) {
+	for _, file := range c.programFiles(c.d.path) {
 		f := c.syntax(file)
 		if f == nil {
 			continue
 		}
 		for _, t := range f.Comments() {
-			said, ok := strings.CutPrefix(t.Value, "//")
-			for _, word := range strings.Fields(said) {
-				if list, names := strings.CutPrefix(word, "nodes="); ok && names && isDirective(said) {
+			body, ok := strings.CutPrefix(t.Value, "//")
+			for _, word := range strings.Fields(body) {
+				if list, names := strings.CutPrefix(word, "nodes="); ok && names && isDirective(body) {
 					for _, name := range strings.Split(list, ",") {
 						add(name)
 					}
@@ -113,15 +113,21 @@ func (c *completing) nodes(quoted bool) {
 	}
 }
 
-// files adds the files that can be included: those in the folder, and below it.
-func (c *completing) files(typed string) {
-	folder := filepath.Dir(c.d.path)
-	for _, file := range c.folders.beside(c.d.path) {
-		if rel, err := filepath.Rel(folder, file); err == nil && file != c.d.path {
+// files offers the files that can be included, by relative path.
+func (c *completer) files(typed string) {
+	dir := filepath.Dir(c.d.path)
+	for _, file := range c.folders.nearby(c.d.path) {
+		if rel, err := filepath.Rel(dir, file); err == nil && file != c.d.path {
 			rel = filepath.ToSlash(rel)
 			if strings.HasPrefix(rel, typed) {
 				c.add(0, rel, rel, completeFile, "", "")
 			}
 		}
 	}
+}
+
+// columnsOf returns the columns of a signature such as "p(A, B)".
+func columnsOf(signature string) []string {
+	_, columns, _ := strings.Cut(strings.TrimSuffix(signature, ")"), "(")
+	return strings.Split(columns, ", ")
 }

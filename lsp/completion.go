@@ -8,7 +8,7 @@ import (
 	"molly/dedalus/syntax"
 )
 
-// The kinds of completions, as the protocol numbers them.
+// The protocol's CompletionItemKind values.
 const (
 	completeFunction = 3
 	completeVariable = 6
@@ -30,21 +30,21 @@ type completionItem struct {
 	TextEdit         *TextEdit      `json:"textEdit,omitempty"`
 }
 
-// snippet is the format of a text with places to fill in.
+// snippet is the InsertTextFormat of a text with placeholders.
 const snippet = 2
 
-// completing is a place where something is to be completed.
-type completing struct {
+// completer collects the completions at one cursor position.
+type completer struct {
 	*request
 	d      *document
 	clause *syntax.Clause
-	tokens []syntax.Token // of the clause, before the word that is being typed
-	from   int            // where the word begins
-	to     int            // the place
+	tokens []syntax.Token // the clause's tokens before the current word
+	from   int            // offset of the current word
+	to     int            // offset of the cursor
 	list   []completionItem
 }
 
-// completion is what may come at a place.
+// completion returns the completions at a cursor position.
 func (q *request) completion(p positionParams) ([]completionItem, error) {
 	d, offset, err := q.at(p)
 	if err != nil {
@@ -52,7 +52,7 @@ func (q *request) completion(p positionParams) ([]completionItem, error) {
 	}
 	_, base := d.text.body()
 	f := q.syntax(d.path)
-	c := &completing{request: q, d: d, to: offset, from: offset, list: []completionItem{}}
+	c := &completer{request: q, d: d, to: offset, from: offset, list: []completionItem{}}
 	if i := f.TokenAt(offset - base); i >= 0 {
 		t := f.Tokens[i]
 		inside := offset-base > t.Pos.Offset
@@ -91,14 +91,14 @@ func (q *request) completion(p positionParams) ([]completionItem, error) {
 }
 
 // add adds a completion. Those with a lower rank come first.
-func (c *completing) add(rank int, label, insert string, kind int, detail, explained string) {
+func (c *completer) add(rank int, label, insert string, kind int, detail, doc string) {
 	item := completionItem{Label: label, Kind: kind, Detail: detail, SortText: fmt.Sprintf("%d%s", rank, label)}
 	item.TextEdit = &TextEdit{c.d.text.between(c.from, c.to), insert}
 	if strings.Contains(insert, "(") && strings.HasPrefix(c.d.text.content[c.to:], "(") {
-		item.TextEdit.NewText, insert = label, label // its columns are there
+		item.TextEdit.NewText, insert = label, label // the argument list already follows
 	}
-	if explained != "" {
-		m := markdown(explained)
+	if doc != "" {
+		m := markdown(doc)
 		item.Documentation = &m
 	}
 	if strings.Contains(insert, "$") {
@@ -112,7 +112,7 @@ func (c *completing) add(rank int, label, insert string, kind int, detail, expla
 }
 
 // inClause completes outside comments and strings.
-func (c *completing) inClause() {
+func (c *completer) inClause() {
 	body, depth := false, 0
 	for _, t := range c.tokens {
 		switch {
@@ -131,7 +131,7 @@ func (c *completing) inClause() {
 	switch {
 	case last.Value == "@" && !body:
 		for i, word := range []string{"next", "async"} {
-			c.add(i, word, word, completeKeyword, "", words[word])
+			c.add(i, word, word, completeKeyword, "", keywordDocs[word])
 		}
 	case last.Value == "@", last.Type == syntax.Ident, last.Type == syntax.Int, last.Type == syntax.String:
 	case depth > 0:
@@ -140,14 +140,14 @@ func (c *completing) inClause() {
 		c.nodes(true)
 		if !body {
 			for _, word := range []string{"count", "sum", "min", "max", "choose"} {
-				c.add(3, word, word+"<${1:X}>", completeFunction, "aggregate", words[word])
+				c.add(3, word, word+"<${1:X}>", completeFunction, "aggregate", keywordDocs[word])
 			}
 		}
 	case last.Value == "notin":
 		c.relations(true)
 	case body && (last.Type == syntax.Implies || last.Value == "," || last.Value == ":"):
 		c.relations(true)
-		c.add(2, "notin", "notin ", completeKeyword, "", words["notin"])
+		c.add(2, "notin", "notin ", completeKeyword, "", keywordDocs["notin"])
 		c.variables(3)
 	case last.Type == syntax.Compare, slices.Contains([]string{"+", "-", "*", "/", "%"}, last.Value):
 		c.variables(0)
@@ -155,7 +155,7 @@ func (c *completing) inClause() {
 	case len(c.tokens) == 0:
 		c.relations(false)
 		for _, word := range []string{"include", "const", "stable", "persistent", "ghost", "may", "fault", "delete"} {
-			c.add(2, word, word+" ", completeKeyword, "", words[word])
+			c.add(2, word, word+" ", completeKeyword, "", keywordDocs[word])
 		}
 	case len(c.tokens) <= 2 && slices.Contains([]string{"stable", "persistent", "ghost", "may", "fault", "delete"}, last.Value):
 		c.relations(false)

@@ -1,13 +1,12 @@
 package lsp
 
 import (
-	"path/filepath"
 	"strconv"
 
 	"molly/dedalus/syntax"
 )
 
-// at returns the document and the offset of a place.
+// at resolves a protocol position to a document and a byte offset.
 func (q *request) at(p positionParams) (*document, int, error) {
 	d, err := q.document(p.TextDocument.URI)
 	if err != nil {
@@ -16,7 +15,8 @@ func (q *request) at(p positionParams) (*document, int, error) {
 	return d, d.text.offset(p.Position), nil
 }
 
-// definition is where a relation is concluded or stated, a constant declared, a variable bound, or an included file.
+// definition locates the heads and facts of a relation, the declaration of a constant, the binding
+// of a variable, or an included file.
 func (q *request) definition(p positionParams) ([]Location, error) {
 	d, offset, err := q.at(p)
 	if err != nil {
@@ -29,12 +29,12 @@ func (q *request) definition(p positionParams) ([]Location, error) {
 	if !ok {
 		return nil, nil
 	}
-	places := q.everywhere(s)
+	uses := q.allOccurrences(s)
 	if s.kind == variable {
-		return []Location{q.location(binding(places))}, nil
+		return []Location{q.location(binding(uses))}, nil
 	}
 	var list []Location
-	for _, o := range places {
+	for _, o := range uses {
 		if o.defines() {
 			list = append(list, q.location(o))
 		}
@@ -42,26 +42,26 @@ func (q *request) definition(p positionParams) ([]Location, error) {
 	return list, nil
 }
 
-// binding is the place of a variable's clause that binds it: the first argument of a positive premise, or else the
-// first place.
-func binding(places []symbol) symbol {
-	c := places[0].clause
+// binding returns the occurrence that binds a variable: the first that is a whole argument of a
+// positive premise, or else the first of all.
+func binding(uses []symbol) symbol {
+	c := uses[0].clause
 	for _, a := range atomsOf(c, c.Roles()) {
 		if a.name == 0 || c.Roles()[a.name] != syntax.RolePremise {
 			continue
 		}
 		for _, arg := range a.arguments(c) {
-			for _, o := range places {
+			for _, o := range uses {
 				if arg[0] == o.index && arg[1] == o.index+1 {
 					return o
 				}
 			}
 		}
 	}
-	return places[0]
+	return uses[0]
 }
 
-// includedAt is the path of the file that an include clause names at an offset; empty where there is none.
+// includedAt returns the path of the file that an include clause names at offset, or "".
 func (n *snapshot) includedAt(d *document, offset int) string {
 	_, base := d.text.body()
 	f := n.syntax(d.path)
@@ -74,19 +74,10 @@ func (n *snapshot) includedAt(d *document, offset int) string {
 		return ""
 	}
 	roots, _ := n.programsOf(d.path)
-	for _, folder := range []string{filepath.Dir(d.path), filepath.Dir(roots[0])} {
-		path := name
-		if !filepath.IsAbs(name) {
-			path = filepath.Join(folder, name)
-		}
-		if path = realPath(path); n.syntax(path) != nil {
-			return path
-		}
-	}
-	return ""
+	return n.resolveInclude(name, d.path, roots[0])
 }
 
-// references are all places where a symbol stands.
+// references returns all occurrences of the symbol at the cursor.
 func (q *request) references(p referenceParams) ([]Location, error) {
 	d, offset, err := q.at(p.positionParams)
 	if err != nil {
@@ -97,7 +88,7 @@ func (q *request) references(p referenceParams) ([]Location, error) {
 		return nil, nil
 	}
 	list := []Location{}
-	for _, o := range q.everywhere(s) {
+	for _, o := range q.allOccurrences(s) {
 		if p.Context.IncludeDeclaration || !o.defines() {
 			list = append(list, q.location(o))
 		}
@@ -110,7 +101,8 @@ type documentHighlight struct {
 	Kind  int   `json:"kind"`
 }
 
-// highlights are the places of the document where a symbol stands: written where it is defined, else read.
+// highlights returns the occurrences of a symbol in one document. Definitions are marked as writes,
+// the others as reads.
 func (q *request) highlights(p positionParams) ([]documentHighlight, error) {
 	d, offset, err := q.at(p)
 	if err != nil {
@@ -120,12 +112,12 @@ func (q *request) highlights(p positionParams) ([]documentHighlight, error) {
 	if !ok {
 		return nil, nil
 	}
-	places := inClause(s.file, s.clause, s.name, variable, q.constants(s.file))
+	uses := inClause(s.file, s.clause, s.name, variable, q.constants(s.file))
 	if s.kind != variable {
-		places = q.occurrences(s.file, s.name, s.kind)
+		uses = q.occurrences(s.file, s.name, s.kind)
 	}
 	list := []documentHighlight{}
-	for _, o := range places {
+	for _, o := range uses {
 		highlight := documentHighlight{q.span(o.file, o.token), 2}
 		if o.defines() {
 			highlight.Kind = 3

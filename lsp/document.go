@@ -5,17 +5,17 @@ import (
 	"maps"
 )
 
-// document is what a client has open. It is never changed.
+// document is an immutable version of a file that the client has open.
 type document struct {
-	uri     string // as the client spells it
+	uri     string // exactly as the client sent it
 	path    string
 	version int
 	text    *lines
-	opening int // which of the openings of the session made it
+	opening int // sequence number of its didOpen, which distinguishes reopened documents
 }
 
-// changing handles a notification that changes the state of the session.
-func changing[P any](s *Server, raw *json.RawMessage, f func(*Server, P) error) error {
+// applyNotification decodes the parameters of a notification and passes them to f.
+func applyNotification[P any](s *Server, raw *json.RawMessage, f func(*Server, P) error) error {
 	params, err := decode[P](raw)
 	if err != nil {
 		return err
@@ -23,7 +23,8 @@ func changing[P any](s *Server, raw *json.RawMessage, f func(*Server, P) error) 
 	return f(s, params)
 }
 
-// update makes a new snapshot of the documents as a function changes them, and has it diagnosed.
+// update applies change to a copy of the open documents, makes that the current snapshot, and
+// schedules diagnostics.
 func (s *Server) update(change func(docs map[string]*document) error) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -32,7 +33,7 @@ func (s *Server) update(change func(docs map[string]*document) error) error {
 		return err
 	}
 	s.current = newSnapshot(s.folders, docs)
-	s.publish.wake()
+	s.publish.woken.signal()
 	return nil
 }
 
@@ -78,7 +79,7 @@ func (s *Server) closed(p documentParams) error {
 	})
 }
 
-// unopenedError says that a document was not opened.
+// unopenedError reports a request about a document that is not open.
 type unopenedError struct{ uri string }
 
 func (e *unopenedError) Error() string { return e.uri + " is not open" }

@@ -15,20 +15,21 @@ import (
 	"molly/internal/base/numeral"
 )
 
-// A failureFree is the run of a program without faults, under its own directive, or why there is none.
+// A failureFree holds a program's failure-free run under its own directive, or the reason why it
+// could not be run.
 type failureFree struct {
 	run     *eval.Run
 	firings map[int][]int // by rule: the time of each firing
 	problem string
 }
 
-// brief is how long the run without faults may take where something is only explained.
-const brief = 3 * time.Second
+// hoverTimeout limits the failure-free run that hovers describe.
+const hoverTimeout = 3 * time.Second
 
-// failureFree runs a program without faults, once.
+// failureFree returns the program's failure-free run, computing it on first use.
 func (q *request) failureFree(p *program) *failureFree {
 	p.ran.Do(func() {
-		ctx, cancel := context.WithTimeout(q.Server.ctx, brief)
+		ctx, cancel := context.WithTimeout(q.Server.ctx, hoverTimeout)
 		defer cancel()
 		ctx, stop := memlimit.Watch(ctx, q.options.Memory)
 		defer stop()
@@ -40,16 +41,14 @@ func (q *request) failureFree(p *program) *failureFree {
 func runFree(ctx context.Context, p *program) *failureFree {
 	ask, err := p.Question(molly.Options{})
 	if err != nil {
-		first, _, _ := strings.Cut(text.SettingError(err), "\n")
-		return &failureFree{problem: first}
+		return &failureFree{problem: firstLine(text.SettingError(err))}
 	}
 	x, err := ask.Run(ctx, nil)
 	switch {
 	case ctx.Err() == context.DeadlineExceeded:
-		return &failureFree{problem: "the run takes longer than " + brief.String()}
+		return &failureFree{problem: "the run takes longer than " + hoverTimeout.String()}
 	case err != nil:
-		first, _, _ := strings.Cut(err.Error(), "\n")
-		return &failureFree{problem: first}
+		return &failureFree{problem: firstLine(err.Error())}
 	}
 	f := &failureFree{run: x.Run, firings: map[int][]int{}}
 	for id := range x.Run.Firings() {
@@ -59,7 +58,7 @@ func runFree(ctx context.Context, p *program) *failureFree {
 	return f
 }
 
-// fires says at which times a rule fires.
+// fires describes the times at which a rule fires.
 func (f *failureFree) fires(rule int) string {
 	if f.run == nil {
 		return "Firing times are unknown: " + f.problem + "\n\n"
@@ -71,14 +70,14 @@ func (f *failureFree) fires(rule int) string {
 	return fmt.Sprintf("Without faults it fires %s, %s (%v).\n\n", numeral.Count(len(times), "time"), atTimes(times), f.run.Spec)
 }
 
-// holds says at which times a relation holds tuples.
+// holds describes the times at which a relation has tuples.
 func (f *failureFree) holds(r datalog.RelID) string {
 	if f.run == nil {
 		return ""
 	}
 	var times []int
 	tuples := 0
-	for _, h := range f.run.History(r, until(f.run.EOT())...) {
+	for _, h := range f.run.History(r, timesUpTo(f.run.EOT())...) {
 		tuples++
 		times = append(times, h.Times...)
 	}
@@ -88,8 +87,8 @@ func (f *failureFree) holds(r datalog.RelID) string {
 	return fmt.Sprintf("Without faults it holds %s, %s (%v).\n\n", numeral.Count(tuples, "tuple"), atTimes(times), f.run.Spec)
 }
 
-// until are the times from 1 to the last.
-func until(last int) []int {
+// timesUpTo returns 1, 2, …, last.
+func timesUpTo(last int) []int {
 	var times []int
 	for t := 1; t <= last; t++ {
 		times = append(times, t)
@@ -97,11 +96,16 @@ func until(last int) []int {
 	return times
 }
 
-// atTimes names times, each once.
+// atTimes formats a list of times, without duplicates.
 func atTimes(times []int) string {
 	times = slices.Compact(slices.Sorted(slices.Values(times)))
 	if len(times) == 1 {
 		return fmt.Sprintf("at time %d", times[0])
 	}
 	return "at times " + numeral.Ranges(times)
+}
+
+func firstLine(s string) string {
+	line, _, _ := strings.Cut(s, "\n")
+	return line
 }

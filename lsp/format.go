@@ -6,7 +6,7 @@ import (
 	"molly/dedalus/format"
 )
 
-// formatting gives a document its canonical layout: one edit, of what changes.
+// formatting formats a document and returns a single edit that covers the changed part.
 func (q *request) formatting(p documentParams) ([]TextEdit, error) {
 	d, err := q.document(p.TextDocument.URI)
 	if err != nil {
@@ -16,21 +16,21 @@ func (q *request) formatting(p documentParams) ([]TextEdit, error) {
 	if len(old) > maxIndexed {
 		return nil, invalid("file is larger than %d MiB; use molly fmt", maxIndexed>>20)
 	}
-	laidOut, err := format.Source(d.path, old)
+	formatted, err := format.Source(d.path, old)
 	if err != nil {
 		return nil, err
 	}
-	if laidOut == old {
+	if formatted == old {
 		return []TextEdit{}, nil
 	}
-	from, end := common(old, laidOut)
-	edit := TextEdit{d.text.between(base+from, base+len(old)-end), laidOut[from : len(laidOut)-end]}
+	from, end := commonAffixes(old, formatted)
+	edit := TextEdit{d.text.between(base+from, base+len(old)-end), formatted[from : len(formatted)-end]}
 	return []TextEdit{edit}, nil
 }
 
-// common is how many bytes two texts have in common at the beginning, and then at the end, in whole characters and whole
-// ends of lines.
-func common(a, b string) (head, tail int) {
+// commonAffixes returns the lengths in bytes of the common prefix and the common suffix of a and b.
+// They do not overlap, and split neither a character nor a CRLF.
+func commonAffixes(a, b string) (head, tail int) {
 	for head < len(a) && head < len(b) && a[head] == b[head] {
 		head++
 	}

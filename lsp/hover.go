@@ -1,6 +1,7 @@
 package lsp
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -10,7 +11,7 @@ import (
 	"molly/internal/base/numeral"
 )
 
-// hover explains what is at a place.
+// hover describes the token at the cursor.
 func (q *request) hover(p positionParams) (*hover, error) {
 	d, offset, err := q.at(p)
 	if err != nil {
@@ -26,58 +27,52 @@ func (q *request) hover(p positionParams) (*hover, error) {
 		return q.hoverComment(d, t, offset)
 	}
 	s, ok := q.symbolAt(d, offset)
-	token, said := f.Tokens[i], ""
+	token, doc := f.Tokens[i], ""
 	switch {
 	case ok && s.kind == relation:
-		token, said = s.token, q.explainRelation(s)
+		token, doc = s.token, q.explainRelation(s)
 	case ok && s.kind == variable:
-		token, said = s.token, q.explainVariable(s)
+		token, doc = s.token, q.explainVariable(s)
 	case ok && s.kind == constant:
-		token, said = s.token, q.explainConstant(s)
+		token, doc = s.token, q.explainConstant(s)
 	case q.includedAt(d, offset) != "":
-		said = q.includedAt(d, offset)
+		doc = q.includedAt(d, offset)
 	default:
-		said = words[token.Value]
+		doc = keywordDocs[token.Value]
 	}
-	if said == "" {
+	if doc == "" {
 		return nil, nil
 	}
 	r := q.span(d.path, token)
-	return &hover{markdown(said), &r}, nil
+	return &hover{markdown(doc), &r}, nil
 }
 
 // hoverComment explains a key of a directive or an expectation.
 func (q *request) hoverComment(d *document, t syntax.Token, offset int) (*hover, error) {
 	_, base := d.text.body()
-	said, ok := strings.CutPrefix(t.Value, "//")
-	if !ok || !isDirective(said) && !strings.HasPrefix(strings.TrimLeft(said, " \t"), "expect:") {
+	body, ok := strings.CutPrefix(t.Value, "//")
+	if !ok || !isDirective(body) && !strings.HasPrefix(strings.TrimLeft(body, " \t"), "expect:") {
 		return nil, nil
 	}
 	from, to := wordAround(t.Value, offset-base-t.Pos.Offset)
 	key, _, _ := strings.Cut(t.Value[from:to], "=")
-	explained, ok := settingWords[key]
+	doc, ok := settingDocs[key]
 	if !ok {
 		return nil, nil
 	}
 	start := t.Pos.Offset + base + from
 	r := d.text.between(start, start+to-from)
-	return &hover{markdown("`" + key + "`: " + explained), &r}, nil
+	return &hover{markdown("`" + key + "`: " + doc), &r}, nil
 }
 
-// wordAround is the stretch of a text without spaces that an offset is in.
+// wordAround returns the bounds of the whitespace-delimited word at offset.
 func wordAround(text string, offset int) (from, to int) {
-	from, to = min(max(offset, 0), len(text)), min(max(offset, 0), len(text))
-	for from > 0 && text[from-1] != ' ' && text[from-1] != '\t' {
-		from--
-	}
-	for to < len(text) && text[to] != ' ' && text[to] != '\t' {
-		to++
-	}
-	return from, to
+	offset = min(max(offset, 0), len(text))
+	return strings.LastIndexAny(text[:offset], " \t") + 1, offset + strings.IndexAny(text[offset:]+" ", " \t")
 }
 
-// good is a program of a file that has no errors, the first one.
-func (q *request) good(path string) *program {
+// validProgram returns the first error-free program that the file belongs to, or nil.
+func (q *request) validProgram(path string) *program {
 	roots, _ := q.programsOf(path)
 	for _, root := range roots {
 		if p := q.program(q.Server.ctx, root); p.Program != nil {
@@ -87,35 +82,35 @@ func (q *request) good(path string) *program {
 	return nil
 }
 
-// block is code in Markdown.
-func block(lines ...string) string {
+// codeBlock formats lines as a Markdown code block.
+func codeBlock(lines ...string) string {
 	return "```dedalus\n" + strings.Join(lines, "\n") + "\n```\n"
 }
 
-// explainRelation says what is known of a relation, and where it is a head, of its clause.
+// explainRelation describes a relation. For a rule head, it also describes the rule.
 func (q *request) explainRelation(s symbol) string {
 	if b := q.builtin(s.file, s.name); b != nil {
-		return block(b.Form) + builtinWords[b.Name]
+		return codeBlock(b.Form) + builtinDocs[b.Name]
 	}
 	var b strings.Builder
-	b.WriteString(block(q.form(s)))
-	if said := outcomeWords[s.name]; said != "" {
-		b.WriteString(said + "\n\n")
+	b.WriteString(codeBlock(q.signatureOf(s)))
+	if doc := outcomeDocs[s.name]; doc != "" {
+		b.WriteString(doc + "\n\n")
 	}
 	var defined, read []string
-	for _, o := range q.everywhere(s) {
-		place := fmt.Sprintf("[%s:%d](%s#L%d)", shortName(o.file), o.token.Pos.Line, q.uri(o.file), o.token.Pos.Line)
+	for _, o := range q.allOccurrences(s) {
+		link := fmt.Sprintf("[%s:%d](%s#L%d)", shortName(o.file), o.token.Pos.Line, q.uri(o.file), o.token.Pos.Line)
 		if o.defines() {
-			defined = append(defined, place)
+			defined = append(defined, link)
 		} else if o.role != syntax.RoleStable {
-			read = append(read, place)
+			read = append(read, link)
 		}
 	}
-	b.WriteString(places("Defined", defined))
+	b.WriteString(linkList("Defined", defined))
 	if len(read) > 0 || !slices.Contains(outcomes, s.name) {
-		b.WriteString(places("Read", read))
+		b.WriteString(linkList("Read", read))
 	}
-	p := q.good(s.file)
+	p := q.validProgram(s.file)
 	if p == nil {
 		return b.String()
 	}
@@ -130,22 +125,22 @@ func (q *request) explainRelation(s symbol) string {
 	rule := q.ruleOf(p, s)
 	if rule == nil {
 		b.WriteString(run.holds(id))
-		b.WriteString("With an explicit time column:\n" + block(timed(p, id)...))
+		b.WriteString("With an explicit time column:\n" + codeBlock(timed(p, id)...))
 		return b.String()
 	}
 	b.WriteString(run.fires(rule.ID))
-	b.WriteString("As plain Datalog:\n" + block(rewritten(p, rule.ID)...))
+	b.WriteString("As plain Datalog:\n" + codeBlock(rewritten(p, rule.ID)...))
 	return b.String()
 }
 
-// places says where something is, in a line.
-func places(verb string, list []string) string {
+// linkList formats links to source locations as one paragraph, truncating a long list.
+func linkList(verb string, list []string) string {
 	if len(list) == 0 {
 		return verb + " nowhere.\n\n"
 	}
-	const most = 8
-	text := verb + " in " + numeral.Count(len(list), "place") + ": " + strings.Join(list[:min(len(list), most)], ", ")
-	if len(list) > most {
+	const limit = 8
+	text := verb + " in " + numeral.Count(len(list), "place") + ": " + strings.Join(list[:min(len(list), limit)], ", ")
+	if len(list) > limit {
 		text += ", …"
 	}
 	return text + "\n\n"
@@ -153,10 +148,10 @@ func places(verb string, list []string) string {
 
 func shortName(path string) string { return path[strings.LastIndexAny(path, `/\`)+1:] }
 
-// form is a relation with its columns: their names, as its first rule has them, and their types.
-func (q *request) form(s symbol) string {
+// signatureOf formats a relation with its column names and types.
+func (q *request) signatureOf(s symbol) string {
 	names := q.columns(s)
-	if p := q.good(s.file); p != nil {
+	if p := q.validProgram(s.file); p != nil {
 		if id, ok := p.Datalog().Lookup(s.name); ok {
 			for i, typ := range p.Datalog().Relations[id].Types {
 				if i < len(names) && typ != datalog.Unknown {
@@ -168,12 +163,12 @@ func (q *request) form(s symbol) string {
 	return s.name + "(" + strings.Join(names, ", ") + ")"
 }
 
-// columns are names for the columns of a relation: of each the first variable that stands there, in a head or else in a
-// premise.
+// columns names each column of a relation after the first variable in it, preferring heads to
+// premises.
 func (q *request) columns(s symbol) []string {
 	var names []string
 	for _, heads := range []bool{true, false} {
-		for _, o := range q.everywhere(s) {
+		for _, o := range q.allOccurrences(s) {
 			if o.role == syntax.RoleStable || heads != o.defines() {
 				continue
 			}
@@ -197,16 +192,13 @@ func (q *request) columns(s symbol) []string {
 	}
 	for i, name := range names {
 		if name == "" || slices.Contains(names[:i], name) {
-			names[i] = fmt.Sprintf("%s%d", name, i+1)
-			if name == "" {
-				names[i] = fmt.Sprintf("X%d", i+1)
-			}
+			names[i] = fmt.Sprintf("%s%d", cmp.Or(name, "X"), i+1)
 		}
 	}
 	return names
 }
 
-// ruleOf is the rule of a program whose head a symbol is; nil where it is none.
+// ruleOf returns the rule of p whose head is s, or nil.
 func (q *request) ruleOf(p *program, s symbol) *datalog.Rule {
 	if s.role != syntax.RoleHead {
 		return nil
@@ -220,7 +212,8 @@ func (q *request) ruleOf(p *program, s symbol) *datalog.Rule {
 	return nil
 }
 
-// timed is what a relation is in the rewriting: a relation with a time, and what its facts are.
+// timed returns a relation's signature in the plain Datalog rewriting, which has a time column,
+// followed by the rules that derive it.
 func timed(p *program, id datalog.RelID) []string {
 	r := p.Rewritten()
 	var columns []string
@@ -233,38 +226,38 @@ func timed(p *program, id datalog.RelID) []string {
 			lines = append(lines, r.Datalog.FormatRule(&r.Datalog.Rules[rule.Head]))
 		}
 	}
-	const most = 10
-	if len(lines) > most {
-		lines = append(lines[:most], "// …")
+	const limit = 10
+	if len(lines) > limit {
+		lines = append(lines[:limit], "// …")
 	}
 	return lines
 }
 
-// rewritten are the rules that a rule becomes in plain Datalog.
+// rewritten returns the two plain Datalog rules that a rule is rewritten to.
 func rewritten(p *program, id int) []string {
 	r := p.Rewritten()
 	rule := r.Rules[id]
 	return []string{r.Datalog.FormatRule(&r.Datalog.Rules[rule.Body]), r.Datalog.FormatRule(&r.Datalog.Rules[rule.Head])}
 }
 
-// explainVariable says what type a variable has and what binds it.
+// explainVariable describes a variable's type and the premise that binds it.
 func (q *request) explainVariable(s symbol) string {
-	said := "variable `" + s.name + "`"
+	doc := "variable `" + s.name + "`"
 	if typ := q.typeOf(s); typ != datalog.Unknown {
-		said += ": " + typ.String()
+		doc += ": " + typ.String()
 	}
-	o := binding(q.everywhere(s))
+	o := binding(q.allOccurrences(s))
 	for _, a := range atomsOf(o.clause, o.clause.Roles()) {
 		if a.name < o.index && o.index < a.closed && a.name > 0 {
-			said += "\n\nBound by `" + written(o.clause.Tokens[a.name:a.end]) + "`"
+			doc += "\n\nBound by `" + oneLine(o.clause.Tokens[a.name:a.end]) + "`"
 		}
 	}
-	return said
+	return doc
 }
 
-// typeOf is the type of a variable, where its program has no errors.
+// typeOf returns a variable's type, or Unknown if the program has errors.
 func (q *request) typeOf(s symbol) datalog.Type {
-	p := q.good(s.file)
+	p := q.validProgram(s.file)
 	if p == nil {
 		return datalog.Unknown
 	}
@@ -283,11 +276,11 @@ func (q *request) typeOf(s symbol) datalog.Type {
 	return datalog.Unknown
 }
 
-// explainConstant says what value a constant has.
+// explainConstant returns a constant's declaration.
 func (q *request) explainConstant(s symbol) string {
-	for _, o := range q.everywhere(s) {
+	for _, o := range q.allOccurrences(s) {
 		if o.defines() {
-			return block(written(o.clause.Tokens) + ";")
+			return codeBlock(oneLine(o.clause.Tokens) + ";")
 		}
 	}
 	return ""

@@ -1,6 +1,8 @@
 package lsp
 
-// codeLenses are the verdicts on the lines that ask for them.
+import "cmp"
+
+// codeLenses shows a verdict above each directive and expectation.
 func (q *request) codeLenses(p documentParams) ([]codeLens, error) {
 	d, err := q.document(p.TextDocument.URI)
 	if err != nil {
@@ -9,13 +11,10 @@ func (q *request) codeLenses(p documentParams) ([]codeLens, error) {
 	list := []codeLens{}
 	for _, j := range q.jobsOf(q.Server, d.path) {
 		if j.line == 0 {
-			continue // it is shown as diagnostics
+			continue // lint results appear as diagnostics
 		}
-		title := "verifying …"
-		if o, ok := q.verdicts.known(j.key); ok {
-			title = o.title
-		}
-		at := d.text.between(d.text.place(j.line, 1), d.text.place(j.line, len(d.text.content)+1))
+		title := cmp.Or(q.verdicts.title(j.key), "verifying …")
+		at := d.text.between(d.text.sourceOffset(j.line, 1), d.text.sourceOffset(j.line, len(d.text.content)+1))
 		list = append(list, codeLens{at, &Command{title, verifyCommand, []any{
 			target{URI: d.uri, Line: &at.Start.Line, Show: true},
 		}}})

@@ -9,7 +9,7 @@ import (
 	"github.com/sourcegraph/jsonrpc2"
 )
 
-// requests are the methods that are answered.
+// requests maps the supported request methods to their handlers.
 var requests = map[string]handler{
 	"textDocument/codeAction":          handling((*request).codeActions),
 	"textDocument/codeLens":            handling((*request).codeLenses),
@@ -50,17 +50,17 @@ func (s *Server) initialize(r *jsonrpc2.Request) (any, error) {
 	}
 	s.folders.open(roots)
 	if p.ProcessID != nil {
-		s.goes(func() { s.watchParent(*p.ProcessID) })
+		s.spawn(func() { s.watchParent(*p.ProcessID) })
 	}
-	s.goes(s.publish.run)
-	s.goes(s.verdicts.run)
+	s.spawn(s.publish.run)
+	s.spawn(s.verdicts.run)
 	return map[string]any{
 		"serverInfo":   map[string]string{"name": "molly", "version": s.options.Version},
 		"capabilities": s.capabilities(),
 	}, nil
 }
 
-// capabilities is what the server can do.
+// capabilities returns the ServerCapabilities for the initialize response.
 func (s *Server) capabilities() map[string]any {
 	var rename any = true // the protocol allows options only if the client has prepareSupport
 	if s.client.TextDocument.Rename.PrepareSupport {
@@ -95,7 +95,7 @@ func (s *Server) capabilities() map[string]any {
 
 // watchParent ends the session when the client's process is gone.
 func (s *Server) watchParent(pid int) {
-	tick := time.NewTicker(s.pulse)
+	tick := time.NewTicker(s.parentPoll)
 	defer tick.Stop()
 	for {
 		select {
@@ -110,7 +110,7 @@ func (s *Server) watchParent(pid int) {
 	}
 }
 
-// alive reports whether there is a process of a number, as far as the system tells.
+// alive reports whether a process exists. It returns true if the system cannot tell.
 func alive(pid int) bool {
 	p, err := os.FindProcess(pid)
 	if err != nil {
@@ -130,24 +130,24 @@ func (s *Server) notified(r *jsonrpc2.Request) error {
 		s.end(ErrNoShutdown)
 		return nil
 	case s.stage != initialized:
-		return nil // the protocol says that they are dropped
+		return nil // the protocol requires dropping them
 	}
 	switch r.Method {
 	case "initialized":
 		s.watchFiles()
 	case "textDocument/didOpen":
-		return changing(s, r.Params, (*Server).opened)
+		return applyNotification(s, r.Params, (*Server).opened)
 	case "textDocument/didChange":
-		return changing(s, r.Params, (*Server).changed)
+		return applyNotification(s, r.Params, (*Server).changed)
 	case "textDocument/didClose":
-		return changing(s, r.Params, (*Server).closed)
+		return applyNotification(s, r.Params, (*Server).closed)
 	case "textDocument/didSave", "workspace/didChangeWatchedFiles":
 		s.folders.forget()
 		s.update(func(map[string]*document) error { return nil })
 	case "workspace/didChangeWorkspaceFolders":
-		return changing(s, r.Params, (*Server).foldersChanged)
+		return applyNotification(s, r.Params, (*Server).foldersChanged)
 	case "$/cancelRequest":
-		return changing(s, r.Params, (*Server).cancelled)
+		return applyNotification(s, r.Params, (*Server).cancelled)
 	}
 	return nil
 }
@@ -156,7 +156,7 @@ type cancelParams struct {
 	ID jsonrpc2.ID `json:"id"`
 }
 
-// cancelled ends the work on a request.
+// cancelled handles $/cancelRequest.
 func (s *Server) cancelled(p cancelParams) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -166,7 +166,7 @@ func (s *Server) cancelled(p cancelParams) error {
 	return nil
 }
 
-// watchFiles asks the client to tell when files change on disk.
+// watchFiles registers for notifications about .ded files that change on disk.
 func (s *Server) watchFiles() {
 	if !s.client.Workspace.DidChangeWatchedFiles.DynamicRegistration {
 		return
@@ -188,7 +188,7 @@ type foldersParams struct {
 	} `json:"event"`
 }
 
-// foldersChanged adds folders to the workspace and removes some.
+// foldersChanged adds and removes workspace folders.
 func (s *Server) foldersChanged(p foldersParams) error {
 	for _, f := range p.Event.Removed {
 		s.folders.remove(f.URI)

@@ -6,17 +6,17 @@ import (
 	"unicode/utf8"
 )
 
-// Encoding is how a client counts the characters of a line.
+// Encoding is the unit in which a client counts columns.
 type Encoding string
 
-// The encodings of the protocol. A client that offers none counts in UTF-16.
+// The protocol's position encodings. The default is UTF-16.
 const (
 	UTF8  Encoding = "utf-8"
 	UTF16 Encoding = "utf-16"
 	UTF32 Encoding = "utf-32"
 )
 
-// units is how many units of the encoding a character has.
+// units returns the number of code units of r, whose UTF-8 encoding has size bytes.
 func (e Encoding) units(r rune, size int) int {
 	switch {
 	case e == UTF8:
@@ -29,14 +29,12 @@ func (e Encoding) units(r rune, size int) int {
 
 const byteOrderMark = "\uFEFF"
 
-// lines is the content of a file, whose lines end with \n, \r\n or \r.
-//
-// Invariant: it is never changed. starts and rows are the offsets of the lines of the two kinds.
+// lines is the immutable content of a file, indexed by line. Lines end with \n, \r\n or \r.
 type lines struct {
 	content string
 	source  string // content with each lone \r replaced by \n, so that offsets stay the same
-	starts  []int  // of the protocol
-	rows    []int  // of the language: the first comes after the byte order mark
+	starts  []int  // offset of each line, as the protocol counts
+	rows    []int  // like starts, but as the parser counts: line 1 begins after the byte order mark
 	enc     Encoding
 }
 
@@ -56,8 +54,8 @@ func newLines(content string, enc Encoding) *lines {
 	return t
 }
 
-// offset returns the byte that a position of the protocol is before. What is behind the end of a line is
-// its end, and what is behind the last line the end of the text.
+// offset converts a protocol position to a byte offset. Positions past the end of a line or of the
+// text are clamped.
 func (t *lines) offset(p Position) int {
 	if p.Line < 0 {
 		return 0
@@ -80,7 +78,7 @@ func (t *lines) offset(p Position) int {
 	return i
 }
 
-// position is where a byte is.
+// position converts a byte offset to a protocol position.
 func (t *lines) position(offset int) Position {
 	offset = min(max(offset, 0), len(t.content))
 	n := sort.SearchInts(t.starts, offset+1) - 1
@@ -95,11 +93,12 @@ func (t *lines) position(offset int) Position {
 	return p
 }
 
-// between is a range of bytes.
+// between converts two byte offsets to a protocol range.
 func (t *lines) between(from, to int) Range { return Range{t.position(from), t.position(to)} }
 
-// place returns the byte of a line and a column of the language, both from 1, the column in characters.
-func (t *lines) place(line, column int) int {
+// sourceOffset converts a parser position to a byte offset. Line and column start at 1, and columns
+// count characters.
+func (t *lines) sourceOffset(line, column int) int {
 	if line < 1 || line > len(t.rows) {
 		return min(t.rows[0], len(t.content))
 	}
@@ -114,12 +113,12 @@ func (t *lines) place(line, column int) int {
 	return i
 }
 
-// row is the line of the language, from 1, that a line of the protocol begins in.
+// row converts a protocol line to a parser line, which starts at 1.
 func (t *lines) row(line int) int {
 	return sort.SearchInts(t.rows, t.offset(Position{Line: line})+1)
 }
 
-// body is the text that the language reads, and the offset at which it begins.
+// body returns the text that the parser sees, and its offset in the content.
 func (t *lines) body() (string, int) { return t.source[t.rows[0]:], t.rows[0] }
 
 // replace returns the text with a range replaced.

@@ -10,10 +10,10 @@ import (
 	"molly/verify/expect"
 )
 
-// outline is what tells how a file belongs together with others.
+// outline holds what determines which programs a file belongs to.
 type outline struct {
 	includes []string // the names of included files
-	program  bool     // it says how it is run, or what a search finds
+	program  bool     // the file has a directive or an expectation
 }
 
 func newOutline(f *syntax.File) *outline {
@@ -31,7 +31,7 @@ func newOutline(f *syntax.File) *outline {
 	return o
 }
 
-// isDirective reports whether what follows the slashes of a comment is a directive.
+// isDirective reports whether a comment, without its slashes, is a directive.
 func isDirective(comment string) bool {
 	return strings.HasPrefix(strings.TrimLeft(comment, " \t"), "molly:")
 }

@@ -2,16 +2,15 @@ package lsp
 
 import "encoding/json"
 
-// The types of the protocol, version 3.17, as far as the server needs them. Their names are those of
-// the specification.
+// The subset of the LSP 3.17 types that the server needs, named as in the specification.
 
-// Position is a place between two characters of a text, counted from 0.
+// Position is a zero-based position between two characters.
 type Position struct {
 	Line      int `json:"line"`
 	Character int `json:"character"`
 }
 
-// Range is a stretch of text.
+// Range is a half-open range of text.
 type Range struct {
 	Start Position `json:"start"`
 	End   Position `json:"end"`
@@ -87,18 +86,18 @@ type didChangeParams struct {
 	ContentChanges []contentChange                 `json:"contentChanges"`
 }
 
-// contentChange replaces a range, or where that is nil the whole text.
+// contentChange replaces a range, or the whole text if Range is nil.
 type contentChange struct {
 	Range *Range `json:"range"`
 	Text  string `json:"text"`
 }
 
-// documentParams are those of a request about a document.
+// documentParams are the parameters of a request about a document.
 type documentParams struct {
 	TextDocument textDocumentIdentifier `json:"textDocument"`
 }
 
-// positionParams are those of a request about a place.
+// positionParams are the parameters of a request about a cursor position.
 type positionParams struct {
 	documentParams
 	Position Position `json:"position"`
@@ -131,7 +130,7 @@ type executeCommandParams struct {
 	WorkDoneToken json.RawMessage   `json:"workDoneToken"`
 }
 
-// Diagnostic is a finding, in the range that it is about.
+// Diagnostic is an error or a warning about a range.
 type Diagnostic struct {
 	Range              Range                `json:"range"`
 	Severity           int                  `json:"severity"`
@@ -153,7 +152,7 @@ const (
 	severityWarning = 2
 )
 
-// tagUnnecessary marks what an editor shows faded out.
+// tagUnnecessary makes an editor fade out the range.
 const tagUnnecessary = 1
 
 type relatedInformation struct {
@@ -167,7 +166,7 @@ type publishDiagnosticsParams struct {
 	Diagnostics []Diagnostic `json:"diagnostics"`
 }
 
-// Command is what an editor asks the server to execute.
+// Command is a server command that an editor can offer to the user.
 type Command struct {
 	Title     string `json:"title"`
 	Command   string `json:"command"`
@@ -180,7 +179,8 @@ type TextEdit struct {
 	NewText string `json:"newText"`
 }
 
-// WorkspaceEdit changes documents. A client that can, gets DocumentChanges, which name versions.
+// WorkspaceEdit changes documents. Clients that support it get DocumentChanges, which include
+// document versions.
 type WorkspaceEdit struct {
 	Changes         map[string][]TextEdit `json:"changes,omitempty"`
 	DocumentChanges []textDocumentEdit    `json:"documentChanges,omitempty"`
@@ -222,7 +222,7 @@ type messageParams struct {
 	Message string `json:"message"`
 }
 
-// The kinds of messages.
+// The protocol's MessageType values.
 const (
 	messageError = 1
 	messageInfo  = 3

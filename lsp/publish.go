@@ -11,30 +11,22 @@ import (
 	"molly/dedalus"
 )
 
-// publisher tells the client what is found in the latest snapshot: one goroutine, so that what is older never
-// comes later.
+// publisher sends the diagnostics of the latest snapshot. It is a single goroutine, so stale
+// diagnostics never overtake newer ones.
 type publisher struct {
 	*Server
-	woken chan struct{}
-	sent  map[string]sent // by path: what the client shows
+	woken wakeup
+	sent  map[string]sent // the diagnostics last sent, by path
 }
 
-// sent is what was published of a file, for which opening of its document.
+// sent is a published set of diagnostics, with the document.opening that it belongs to.
 type sent struct {
 	publishDiagnosticsParams
 	opening int
 }
 
 func newPublisher(s *Server) *publisher {
-	return &publisher{Server: s, woken: make(chan struct{}, 1), sent: map[string]sent{}}
-}
-
-// wake has the latest snapshot published.
-func (p *publisher) wake() {
-	select {
-	case p.woken <- struct{}{}:
-	default:
-	}
+	return &publisher{Server: s, woken: make(wakeup, 1), sent: map[string]sent{}}
 }
 
 func (p *publisher) run() {
@@ -43,13 +35,13 @@ func (p *publisher) run() {
 		case <-p.ctx.Done():
 			return
 		case <-p.woken:
-			p.once()
+			p.publishLatest()
 		}
 	}
 }
 
-// once publishes the latest snapshot.
-func (p *publisher) once() {
+// publishLatest publishes the diagnostics of the latest snapshot.
+func (p *publisher) publishLatest() {
 	defer p.recovered("publishing diagnostics", nil)
 	p.mu.Lock()
 	n := p.current
@@ -61,7 +53,8 @@ func (p *publisher) once() {
 			delete(p.sent, path)
 		}
 	}
-	// What has changed comes last: a client that has the diagnostics of its version has all others.
+	// Changed documents go last, so a client that has the diagnostics for its latest edit has all
+	// the others too.
 	changed := func(path string) bool {
 		d, old := n.docs[path], p.sent[path]
 		return d != nil && (old.Version == nil || *old.Version != d.version || old.opening != d.opening)
@@ -76,7 +69,7 @@ func (p *publisher) once() {
 	p.verdicts.consider(n)
 }
 
-// send publishes what is found in a file, unless the client has it.
+// send publishes a file's diagnostics, unless the client already has them.
 func (p *publisher) send(n *snapshot, path string, list []finding) {
 	params := sent{publishDiagnosticsParams: publishDiagnosticsParams{URI: n.uri(path), Diagnostics: []Diagnostic{}}}
 	if d := n.docs[path]; d != nil {
@@ -92,14 +85,13 @@ func (p *publisher) send(n *snapshot, path string, list []finding) {
 	p.notify("textDocument/publishDiagnostics", params.publishDiagnosticsParams)
 }
 
-// finding is a diagnostic, with what the client shows of it.
+// finding pairs a diagnostic with its protocol form.
 type finding struct {
 	dedalus.Diagnostic
 	shown Diagnostic
 }
 
-// diagnose finds out what is wrong in the programs of all open documents: for each of their files, in
-// the order of the text.
+// diagnose returns the findings for each file of the open documents' programs, in source order.
 func (n *snapshot) diagnose(s *Server) map[string][]finding {
 	found := map[string][]finding{}
 	for _, path := range sortedKeys(n.docs) {
@@ -116,18 +108,18 @@ func (n *snapshot) diagnose(s *Server) map[string][]finding {
 	return found
 }
 
-// findingsIn are the findings in a file. What is an error in one program of it is one; a warning counts only where all
-// of them warn.
+// findingsIn returns the findings in a file, which may belong to several programs. An error is
+// reported if any program has it, a warning only if all do.
 func (n *snapshot) findingsIn(s *Server, file string) []finding {
 	roots, alone := n.programsIncluding(file)
 	var list []finding
 	count := map[string]int{}
 	for _, root := range roots {
 		for _, d := range n.program(s.ctx, root).findings() {
-			if at := n.fileOf(d.Pos, root); at != file || alone && n.silent(s, d, root) {
+			if at := n.fileOf(d.Pos, root); at != file || alone && n.suppressed(s, d, root) {
 				continue
 			}
-			f := finding{d, n.shown(s, file, d, root)}
+			f := finding{d, n.toProtocol(s, file, d, root)}
 			key := d.Code + "\x00" + d.Message + "\x00" + d.Pos.String()
 			if count[key]++; count[key] == 1 {
 				list = append(list, f)
@@ -144,7 +136,8 @@ func (n *snapshot) findingsIn(s *Server, file string) []finding {
 	return list
 }
 
-// programsIncluding are the programs of the open documents that a file belongs to.
+// programsIncluding returns the open documents' programs that include file. See programsOf for
+// alone.
 func (n *snapshot) programsIncluding(file string) (list []string, alone bool) {
 	for _, path := range sortedKeys(n.docs) {
 		roots, single := n.programsOf(path)
@@ -158,17 +151,17 @@ func (n *snapshot) programsIncluding(file string) (list []string, alone bool) {
 	return list, alone && len(list) == 1
 }
 
-// silent reports whether a finding in a file that may be a part of a program says nothing: it is about what
-// other files may have, and the file has no invariant.
-func (n *snapshot) silent(s *Server, d dedalus.Diagnostic, root string) bool {
-	if !slices.Contains(lonely, d.Code) {
+// suppressed reports whether to hide d in a file that may be a fragment of a program: the file has
+// no invariant, and other files could resolve d.
+func (n *snapshot) suppressed(s *Server, d dedalus.Diagnostic, root string) bool {
+	if !slices.Contains(wholeProgramCodes, d.Code) {
 		return false
 	}
 	p := n.program(s.ctx, root)
 	return p.Program == nil || !p.Datalog().HasInvariant() && p.Datalog().Never == datalog.NoRelation
 }
 
-// fileOf is the path of the file that a position names: the program's own where it names none.
+// fileOf returns the path of the file that a position is in. The default is root.
 func (n *snapshot) fileOf(at datalog.Position, root string) string {
 	if at.File == "" || at.File == root {
 		return root
@@ -176,8 +169,8 @@ func (n *snapshot) fileOf(at datalog.Position, root string) string {
 	return realPath(at.File)
 }
 
-// shown is a diagnostic as the client shows it.
-func (n *snapshot) shown(s *Server, file string, d dedalus.Diagnostic, root string) Diagnostic {
+// toProtocol converts a diagnostic to its protocol form.
+func (n *snapshot) toProtocol(s *Server, file string, d dedalus.Diagnostic, root string) Diagnostic {
 	shown := Diagnostic{Range: n.rangeOf(s, file, d.Pos, d.Width), Severity: severityError, Code: d.Code, Source: "molly", Message: d.Message}
 	if _, known := dedalus.CodeNamed(d.Code); known && s.options.Docs != "" {
 		shown.CodeDescription = &codeDescription{s.options.Docs + "lint.md#" + d.Code}
@@ -210,18 +203,18 @@ func (n *snapshot) shown(s *Server, file string, d dedalus.Diagnostic, root stri
 	return shown
 }
 
-// rangeOf is the range of some characters of a file from a position of the language.
+// rangeOf returns the protocol range of width characters at a parser position.
 func (n *snapshot) rangeOf(s *Server, file string, at datalog.Position, width int) Range {
 	t := n.text(file, s.enc)
 	if t == nil || !at.IsValid() {
 		return Range{}
 	}
-	from := t.place(at.Line, at.Column)
-	to := t.place(at.Line, at.Column+max(1, width))
+	from := t.sourceOffset(at.Line, at.Column)
+	to := t.sourceOffset(at.Line, at.Column+max(1, width))
 	return t.between(from, to)
 }
 
-// compareRanges orders ranges as the text does.
+// compareRanges orders ranges by start, then by end.
 func compareRanges(a, b Range) int {
 	return cmp.Or(comparePositions(a.Start, b.Start), comparePositions(a.End, b.End))
 }
@@ -230,5 +223,15 @@ func comparePositions(a, b Position) int {
 	return cmp.Or(cmp.Compare(a.Line, b.Line), cmp.Compare(a.Character, b.Character))
 }
 
-// sortedKeys are the keys of a map in order.
 func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }
+
+// A wakeup is a channel with a buffer of one that coalesces requests to a background goroutine.
+type wakeup chan struct{}
+
+// signal wakes the goroutine, without blocking.
+func (w wakeup) signal() {
+	select {
+	case w <- struct{}{}:
+	default:
+	}
+}

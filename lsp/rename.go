@@ -13,17 +13,17 @@ type renameRange struct {
 	Placeholder string `json:"placeholder"`
 }
 
-// prepareRename says whether what is at a place can have another name.
+// prepareRename checks that the symbol at the cursor can be renamed.
 func (q *request) prepareRename(p positionParams) (*renameRange, error) {
-	s, err := q.renamed(p)
+	s, err := q.renameTarget(p)
 	if err != nil {
 		return nil, err
 	}
 	return &renameRange{q.span(s.file, s.token), s.name}, nil
 }
 
-// renamed is the symbol at a place, where it can have another name.
-func (q *request) renamed(p positionParams) (symbol, error) {
+// renameTarget returns the symbol at the cursor, or an error if it cannot be renamed.
+func (q *request) renameTarget(p positionParams) (symbol, error) {
 	d, offset, err := q.at(p)
 	if err != nil {
 		return symbol{}, err
@@ -40,24 +40,24 @@ func (q *request) renamed(p positionParams) (symbol, error) {
 	return s, nil
 }
 
-// outcomes are the relations to which the language gives a meaning, if a program defines them.
+// outcomes are the relation names that define a program's properties.
 var outcomes = []string{"pre", "post", "never", "sometimes"}
 
-// reserved are words that no name can be.
+// reserved are the words that cannot be names.
 var reserved = []string{"notin", "include", "_", "clock"}
 
 var nameForm = lazy.Regexp(`^[A-Za-z_][A-Za-z0-9_.?]*$`)
 
-// rename gives a symbol another name, wherever it stands.
+// rename renames all occurrences of a symbol.
 func (q *request) rename(p renameParams) (*WorkspaceEdit, error) {
-	s, err := q.renamed(p.positionParams)
+	s, err := q.renameTarget(p.positionParams)
 	if err != nil {
 		return nil, err
 	}
 	if p.NewName == s.name {
 		return &WorkspaceEdit{}, nil
 	}
-	if err := q.nameable(s, p.NewName); err != nil {
+	if err := q.checkNewName(s, p.NewName); err != nil {
 		return nil, err
 	}
 	roots, _ := q.programsOf(s.file)
@@ -69,14 +69,14 @@ func (q *request) rename(p renameParams) (*WorkspaceEdit, error) {
 		}
 	}
 	edits := map[string][]TextEdit{}
-	for _, o := range q.everywhere(s) {
+	for _, o := range q.allOccurrences(s) {
 		edits[o.file] = append(edits[o.file], TextEdit{q.span(o.file, o.token), p.NewName})
 	}
-	return q.edit(edits), nil
+	return q.workspaceEdit(edits), nil
 }
 
-// nameable says why a symbol cannot have a name, if it cannot.
-func (q *request) nameable(s symbol, name string) error {
+// checkNewName returns an error if s cannot be renamed to name.
+func (q *request) checkNewName(s symbol, name string) error {
 	switch {
 	case !nameForm().MatchString(name):
 		return invalid("invalid name %q: use letters, digits, _, . and ?, starting with a letter or _", name)
@@ -93,28 +93,20 @@ func (q *request) nameable(s symbol, name string) error {
 		}
 		return nil
 	}
-	if s.kind == relation {
-		if slices.Contains(outcomes, name) {
-			return invalid("%s is reserved for the invariant", name)
-		}
-		for _, b := range dedalus.Builtins() {
-			if b.Name == name {
-				return invalid("%s is built in", name)
-			}
-		}
+	if s.kind == relation && slices.Contains(outcomes, name) {
+		return invalid("%s is reserved for the invariant", name)
 	}
-	for _, file := range q.connected(s.file, s.name) {
-		if f := q.syntax(file); f == nil {
+	if s.kind == relation && slices.ContainsFunc(dedalus.Builtins(), func(b dedalus.Builtin) bool { return b.Name == name }) {
+		return invalid("%s is built in", name)
+	}
+	for _, file := range q.scopeFiles(s.file, s.name) {
+		if len(q.occurrences(file, name, s.kind)) == 0 {
 			continue
 		}
-		if s.kind == relation && len(q.occurrences(file, name, relation)) > 0 {
+		if s.kind == relation {
 			return invalid("relation %s already exists in %s", name, file)
 		}
-		if s.kind == constant {
-			if len(q.occurrences(file, name, constant)) > 0 {
-				return invalid("variable or constant %s already exists in %s", name, file)
-			}
-		}
+		return invalid("variable or constant %s already exists in %s", name, file)
 	}
 	return nil
 }

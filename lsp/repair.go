@@ -18,7 +18,7 @@ type messageAction struct {
 // repairAction offers the search for repairs on a document's directive. The search takes seconds,
 // so it is a command and runs only if the user selects it.
 func (q *request) repairAction(d *document, r Range) []codeAction {
-	program := q.good(d.path)
+	program := q.validProgram(d.path)
 	if program == nil {
 		return nil
 	}
@@ -41,7 +41,7 @@ func (q *request) repair(t target) (string, error) {
 		return "", err
 	}
 	if t.Offer && len(r.Suggestions) > 0 {
-		q.goes(func() { q.offer(d, r.Suggestions) })
+		q.spawn(func() { q.offer(d, r.Suggestions) })
 	}
 	var b bytes.Buffer
 	err = text.Repair(&b, text.Style{}, ask.Subject(), r)
@@ -84,8 +84,8 @@ func (q *request) offer(d *document, list []repair.Suggestion) {
 	}
 	last := strings.TrimSuffix(old[len(old)-1], "\n")
 	edit := TextEdit{
-		current.between(current.place(first+1, 1), current.place(len(old), utf8.RuneCountInString(last)+1)),
+		current.between(current.sourceOffset(first+1, 1), current.sourceOffset(len(old), utf8.RuneCountInString(last)+1)),
 		strings.TrimSuffix(strings.Join(edited[first:], ""), "\n"),
 	}
-	q.ask("workspace/applyEdit", map[string]any{"label": chosen.Title, "edit": now.edit(map[string][]TextEdit{path: {edit}})})
+	q.ask("workspace/applyEdit", map[string]any{"label": chosen.Title, "edit": now.workspaceEdit(map[string][]TextEdit{path: {edit}})})
 }

@@ -34,7 +34,7 @@ type semanticTokens struct {
 	Data []int `json:"data"`
 }
 
-// semanticTokens are what the tokens of a document stand for.
+// semanticTokens classifies the tokens of a document for highlighting.
 func (q *request) semanticTokens(p documentParams) (*semanticTokens, error) {
 	d, err := q.document(p.TextDocument.URI)
 	if err != nil {
@@ -50,7 +50,7 @@ func (q *request) semanticTokens(p documentParams) (*semanticTokens, error) {
 	out := &semanticTokens{Data: []int{}}
 	var last Position
 	emit := func(from, to, typ, modifiers int) {
-		for from < to { // a token is on one line
+		for from < to { // semantic tokens cannot span lines
 			end := to
 			if i := strings.IndexAny(d.text.content[from:to], "\r\n"); i >= 0 {
 				end = from + i
@@ -67,7 +67,7 @@ func (q *request) semanticTokens(p documentParams) (*semanticTokens, error) {
 			}
 		}
 	}
-	next := 0 // the clause
+	next := 0 // index of the current clause
 	for i := 0; i < len(f.Tokens); i++ {
 		for next < len(f.Clauses) && f.Clauses[next].Last <= i {
 			next++
@@ -78,7 +78,7 @@ func (q *request) semanticTokens(p documentParams) (*semanticTokens, error) {
 			for ; i < c.Last; i++ {
 				t := f.Tokens[i]
 				if t.Type == syntax.Comment {
-					q.comment(t, base, emit)
+					q.emitComment(t, base, emit)
 					continue
 				}
 				role := syntax.NoRole
@@ -94,14 +94,14 @@ func (q *request) semanticTokens(p documentParams) (*semanticTokens, error) {
 			continue
 		}
 		if t := f.Tokens[i]; t.Type == syntax.Comment || t.Type == syntax.OpenComment {
-			q.comment(t, base, emit)
+			q.emitComment(t, base, emit)
 		}
 	}
 	return out, nil
 }
 
-// comment emits a comment: the keyword of a directive or an expectation, and its settings, stand out.
-func (q *request) comment(t syntax.Token, base int, emit func(from, to, typ, modifiers int)) {
+// emitComment emits the tokens of a comment, highlighting a leading "molly:" or "expect:".
+func (q *request) emitComment(t syntax.Token, base int, emit func(from, to, typ, modifiers int)) {
 	start, end := t.Pos.Offset+base, t.Pos.Offset+base+len(t.Value)
 	said, ok := strings.CutPrefix(t.Value, "//")
 	trimmed := strings.TrimLeft(said, " \t")
@@ -116,7 +116,8 @@ func (q *request) comment(t syntax.Token, base int, emit func(from, to, typ, mod
 	emit(word+len(keyword)+1, end, tokenComment, 0)
 }
 
-// tokenType is the type and the modifiers of a token of a clause; -1 for what has none.
+// tokenType returns the semantic type and modifiers of a token in a clause. The type is -1 if the
+// token is not highlighted.
 func tokenType(t syntax.Token, role syntax.Role, constants, builtin map[string]bool) (typ, modifiers int) {
 	switch role {
 	case syntax.RoleHead:

@@ -13,45 +13,45 @@ import (
 	"github.com/sourcegraph/jsonrpc2"
 )
 
-// ErrNoShutdown says that a client told the server to exit and had not told it to shut down.
+// ErrNoShutdown is returned if the client sends exit without a preceding shutdown.
 var ErrNoShutdown = errors.New("the client sent exit before shutdown")
 
-// Options are what a server needs to know about the tool.
+// Options configure a server.
 type Options struct {
-	Version string // that it tells clients
-	Docs    string // the address of the folder docs, with a slash at its end, where diagnostics link to it
+	Version string // reported to clients
+	Docs    string // URL of the docs directory, with a trailing slash, for links in diagnostics
 	// Memory is the process size, in bytes, at which evaluation stops; 0 means no limit.
 	Memory int64
 }
 
 // Server is one session with a client.
 //
-// Invariant: what clients have open is changed by notifications alone, one after the other, in the
-// order in which they come; everything else reads a snapshot.
+// Invariant: only notifications change the open documents, sequentially and in arrival order.
+// Everything else reads a snapshot.
 type Server struct {
 	options Options
 	conn    *jsonrpc2.Conn
-	ctx     context.Context // of the session
+	ctx     context.Context // ends with the session
 	end     context.CancelCauseFunc
 
-	client   clientCapabilities // set by initialize, before anything else
-	enc      Encoding
-	folders  *workspace
-	stage    stage
-	ready    chan struct{} // closed when conn is there
-	pulse    time.Duration // between looks at the client's process
-	publish  *publisher
-	verdicts *verifier
+	client     clientCapabilities // set by initialize, before anything else
+	enc        Encoding
+	folders    *workspace
+	stage      stage
+	ready      chan struct{} // closed once conn is set
+	parentPoll time.Duration // interval between checks that the client's process is alive
+	publish    *publisher
+	verdicts   *verifier
 
 	mu       sync.Mutex
 	current  *snapshot
-	openings int // of documents
+	openings int // number of didOpen notifications so far
 	requests map[jsonrpc2.ID]context.CancelFunc
-	ended    bool           // nothing begins any more
-	running  sync.WaitGroup // what runs beside the reading of messages; waited for when ended is set
+	ended    bool           // no more goroutines may start
+	running  sync.WaitGroup // background goroutines, awaited once ended is set
 }
 
-// stage is how far the handshake is.
+// stage is the state of the protocol's lifecycle.
 type stage int
 
 const (
@@ -60,16 +60,16 @@ const (
 	shutDown
 )
 
-// Serve talks the language server protocol until the client says exit, its input or process ends, or the
-// context does. It writes nothing but messages of the protocol to out.
+// Serve runs a language server until the client sends exit, its input or process ends, or ctx ends.
+// It writes only protocol messages to out.
 //
-// The error is ErrNoShutdown, of the input or the output, or why the context ended.
+// It fails with ErrNoShutdown, an I/O error, or the context's cause.
 func Serve(ctx context.Context, in io.Reader, out io.Writer, o Options) error {
 	return newServer(ctx, o).serve(newStream(in, out))
 }
 
 func newServer(ctx context.Context, o Options) *Server {
-	s := &Server{options: o, enc: UTF16, folders: &workspace{}, requests: map[jsonrpc2.ID]context.CancelFunc{}, ready: make(chan struct{}), pulse: 3 * time.Second}
+	s := &Server{options: o, enc: UTF16, folders: &workspace{}, requests: map[jsonrpc2.ID]context.CancelFunc{}, ready: make(chan struct{}), parentPoll: 3 * time.Second}
 	s.ctx, s.end = context.WithCancelCause(ctx)
 	s.publish = newPublisher(s)
 	s.verdicts = newVerifier(s)
@@ -77,10 +77,10 @@ func newServer(ctx context.Context, o Options) *Server {
 	return s
 }
 
-// serve talks until the session ends.
+// serve handles messages until the session ends.
 func (s *Server) serve(messages *stream) error {
 	defer s.end(nil)
-	s.conn = jsonrpc2.NewConn(s.ctx, messages, s, jsonrpc2.SetLogger(silent{}))
+	s.conn = jsonrpc2.NewConn(s.ctx, messages, s, jsonrpc2.SetLogger(discardLogger{}))
 	close(s.ready)
 	<-s.conn.DisconnectNotify()
 	s.end(errDisconnected)
@@ -104,13 +104,13 @@ var (
 	errDisconnected = errors.New("the client disconnected")
 )
 
-// silent takes the messages of the connection: the stream knows what went wrong.
-type silent struct{}
+// discardLogger drops the connection's log messages. The stream records the errors that matter.
+type discardLogger struct{}
 
-func (silent) Printf(string, ...any) {}
+func (discardLogger) Printf(string, ...any) {}
 
-// Handle implements jsonrpc2.Handler. Notifications are handled at once; requests run side by side, each
-// on the snapshot that was there when it came.
+// Handle implements jsonrpc2.Handler. Notifications are handled synchronously. Requests run
+// concurrently, each on the snapshot that was current when it arrived.
 func (s *Server) Handle(_ context.Context, _ *jsonrpc2.Conn, r *jsonrpc2.Request) {
 	<-s.ready
 	if r.Notif {
@@ -125,10 +125,10 @@ func (s *Server) Handle(_ context.Context, _ *jsonrpc2.Conn, r *jsonrpc2.Request
 		s.answer(r, func() (any, error) { return s.initialize(r) })
 		return
 	case s.stage == uninitialized:
-		s.refuse(r, &jsonrpc2.Error{Code: codeNotInitialized, Message: "server not initialized"})
+		s.replyError(r, &jsonrpc2.Error{Code: codeNotInitialized, Message: "server not initialized"})
 		return
 	case s.stage == shutDown || r.Method == "initialize":
-		s.refuse(r, &jsonrpc2.Error{Code: jsonrpc2.CodeInvalidRequest, Message: r.Method + " is not allowed in this state"})
+		s.replyError(r, &jsonrpc2.Error{Code: jsonrpc2.CodeInvalidRequest, Message: r.Method + " is not allowed in this state"})
 		return
 	case r.Method == "shutdown":
 		s.stage = shutDown
@@ -138,7 +138,7 @@ func (s *Server) Handle(_ context.Context, _ *jsonrpc2.Conn, r *jsonrpc2.Request
 	}
 	handle, known := requests[r.Method]
 	if !known {
-		s.refuse(r, &jsonrpc2.Error{Code: jsonrpc2.CodeMethodNotFound, Message: "unknown method " + r.Method})
+		s.replyError(r, &jsonrpc2.Error{Code: jsonrpc2.CodeMethodNotFound, Message: "unknown method " + r.Method})
 		return
 	}
 	ctx, cancel := context.WithCancel(s.ctx)
@@ -146,7 +146,7 @@ func (s *Server) Handle(_ context.Context, _ *jsonrpc2.Conn, r *jsonrpc2.Request
 	s.requests[r.ID] = cancel
 	q := &request{s, s.current, ctx}
 	s.mu.Unlock()
-	s.goes(func() {
+	s.spawn(func() {
 		defer func() {
 			cancel()
 			s.mu.Lock()
@@ -157,22 +157,22 @@ func (s *Server) Handle(_ context.Context, _ *jsonrpc2.Conn, r *jsonrpc2.Request
 	})
 }
 
-// request is a request that is being answered.
+// request is the context of one request handler.
 type request struct {
 	*Server
 	*snapshot
 	ctx context.Context
 }
 
-// The codes of errors that the protocol adds.
+// Error codes that LSP adds to JSON-RPC.
 const (
 	codeNotInitialized   = -32002
 	codeRequestCancelled = -32800
 	codeRequestFailed    = -32803
 )
 
-// goes runs a part of the session beside the others, unless the session has ended.
-func (s *Server) goes(f func()) {
+// spawn runs f in a goroutine that the session waits for, unless the session has ended.
+func (s *Server) spawn(f func()) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if !s.ended {
@@ -180,12 +180,12 @@ func (s *Server) goes(f func()) {
 	}
 }
 
-// answer answers a request with what a function returns.
+// answer replies to r with the result of f.
 func (s *Server) answer(r *jsonrpc2.Request, f func() (any, error)) {
 	defer s.recovered(r.Method, r)
 	result, err := f()
 	if err != nil {
-		s.refuse(r, refusal(err))
+		s.replyError(r, protocolError(err))
 		return
 	}
 	if result == nil {
@@ -196,25 +196,25 @@ func (s *Server) answer(r *jsonrpc2.Request, f func() (any, error)) {
 	}
 }
 
-func (s *Server) refuse(r *jsonrpc2.Request, e *jsonrpc2.Error) {
+func (s *Server) replyError(r *jsonrpc2.Request, e *jsonrpc2.Error) {
 	if err := s.conn.ReplyWithError(s.ctx, r.ID, e); err != nil {
 		s.disconnect(err)
 	}
 }
 
-// refusal is an error in the form of the protocol.
-func refusal(err error) *jsonrpc2.Error {
-	var known *jsonrpc2.Error
-	switch {
-	case errors.As(err, &known):
+// protocolError converts an error to a JSON-RPC error.
+func protocolError(err error) *jsonrpc2.Error {
+	if known, ok := errors.AsType[*jsonrpc2.Error](err); ok {
 		return known
-	case errors.Is(err, context.Canceled):
+	}
+	if errors.Is(err, context.Canceled) {
 		return &jsonrpc2.Error{Code: codeRequestCancelled, Message: "cancelled"}
 	}
 	return &jsonrpc2.Error{Code: codeRequestFailed, Message: err.Error()}
 }
 
-// recovered turns a panic into an error of one message: the session goes on.
+// recovered, when deferred, logs a panic and fails only the request r, so that the session
+// continues.
 func (s *Server) recovered(method string, r *jsonrpc2.Request) {
 	p := recover()
 	if p == nil {
@@ -222,7 +222,7 @@ func (s *Server) recovered(method string, r *jsonrpc2.Request) {
 	}
 	s.log(messageError, "internal error in %s: %v\n%s", method, p, debug.Stack())
 	if r != nil {
-		s.refuse(r, &jsonrpc2.Error{Code: jsonrpc2.CodeInternalError, Message: fmt.Sprintf("internal error: %v", p)})
+		s.replyError(r, &jsonrpc2.Error{Code: jsonrpc2.CodeInternalError, Message: fmt.Sprintf("internal error: %v", p)})
 	}
 }
 
@@ -233,12 +233,12 @@ func (s *Server) notify(method string, params any) {
 	}
 }
 
-// ask sends a request whose answer does not matter.
+// ask sends a request and ignores the response.
 func (s *Server) ask(method string, params any) {
-	s.goes(func() { _ = s.conn.Call(s.ctx, method, params, nil) }) // a client that cannot says so; there is no more to do
+	s.spawn(func() { _ = s.conn.Call(s.ctx, method, params, nil) }) // nothing can be done about a failure
 }
 
-// log tells the client what it may show in a list of messages.
+// log writes to the client's log.
 func (s *Server) log(kind int, format string, args ...any) {
 	s.notify("window/logMessage", messageParams{kind, fmt.Sprintf(format, args...)})
 }
@@ -254,18 +254,18 @@ func (s *Server) disconnect(err error) {
 func decode[T any](raw *json.RawMessage) (T, error) {
 	var params T
 	if raw == nil {
-		return params, &jsonrpc2.Error{Code: jsonrpc2.CodeInvalidParams, Message: "the parameters are missing"}
+		return params, invalid("the parameters are missing")
 	}
 	if err := json.Unmarshal(*raw, &params); err != nil {
-		return params, &jsonrpc2.Error{Code: jsonrpc2.CodeInvalidParams, Message: err.Error()}
+		return params, invalid("%v", err)
 	}
 	return params, nil
 }
 
-// handler answers requests.
+// handler handles a request with undecoded parameters.
 type handler func(*request, *json.RawMessage) (any, error)
 
-// handling makes a handler of a method.
+// handling adapts a method with typed parameters to a handler.
 func handling[P any, R any](f func(*request, P) (R, error)) handler {
 	return func(q *request, raw *json.RawMessage) (any, error) {
 		params, err := decode[P](raw)

@@ -150,7 +150,7 @@ func TestEndings(t *testing.T) {
 			t.Skip(err)
 		}
 		c := begin(t, t.TempDir())
-		c.server.pulse = 10 * time.Millisecond
+		c.server.parentPoll = 10 * time.Millisecond
 		c.initialize(editor.Process.Pid, "")
 		_ = editor.Process.Kill()
 		_ = editor.Wait()
@@ -197,7 +197,7 @@ func TestCancelling(t *testing.T) {
 	c := connect(t, dir, "")
 	c.open("slow.ded", slow(t, dir))
 	// The lens is not known, and the session answers while it is being verified.
-	time.Sleep(quiet + 100*time.Millisecond)
+	time.Sleep(debounce + 100*time.Millisecond)
 	var lenses []codeLens
 	c.call("textDocument/codeLens", documentParams{textDocumentIdentifier{c.uri("slow.ded")}}, &lenses)
 	if len(lenses) != 1 || lenses[0].Command.Title != "verifying …" {

@@ -1,8 +1,6 @@
 package lsp
 
 import (
-	"strings"
-
 	"molly/dedalus/syntax"
 )
 
@@ -21,7 +19,7 @@ type parameter struct {
 	Label string `json:"label"`
 }
 
-// signatures are the columns of the relation among whose arguments a place is.
+// signatures returns the signature of the atom whose arguments contain the cursor.
 func (q *request) signatures(p positionParams) (*signatureHelp, error) {
 	d, offset, err := q.at(p)
 	if err != nil {
@@ -38,13 +36,12 @@ func (q *request) signatures(p positionParams) (*signatureHelp, error) {
 			continue
 		}
 		name := c.Tokens[a.name]
-		form := q.form(symbol{relation, name.Value, roles[a.name], name, d.path, c, a.name})
+		form := q.signatureOf(symbol{relation, name.Value, roles[a.name], name, d.path, c, a.name})
 		if b := q.builtin(d.path, name.Value); b != nil {
 			form = b.Form
 		}
 		help := &signatureHelp{Signatures: []signature{{Label: form}}}
-		_, columns, _ := strings.Cut(strings.TrimSuffix(form, ")"), "(")
-		for _, column := range strings.Split(columns, ", ") {
+		for _, column := range columnsOf(form) {
 			help.Signatures[0].Parameters = append(help.Signatures[0].Parameters, parameter{column})
 		}
 		for _, arg := range a.arguments(c) {

@@ -14,20 +14,21 @@ import (
 	"molly/verify/expect"
 )
 
-// snapshot is the open documents at one moment, and what is found out about them. It is safe for concurrent use.
+// snapshot holds the open documents at one moment and caches their analyses. It is safe for
+// concurrent use.
 //
-// Invariant: docs and overlay are never changed.
+// Invariant: docs and overlay never change.
 type snapshot struct {
 	work    *workspace
 	docs    map[string]*document // by path
-	overlay map[string]string    // what they hold
+	overlay map[string]string    // the content of docs, by path
 
 	mu       sync.Mutex
-	texts    map[string]*lines       // of files that are not open
+	texts    map[string]*lines       // files that are not open
 	syntaxes map[string]*syntax.File // by path
 	outlines map[string]*outline
 	indices  map[string]*index
-	parts    map[string][]string // the files of the program that a file is
+	parts    map[string][]string // results of filesOf, by root
 	programs map[string]*program
 }
 
@@ -50,7 +51,7 @@ func (n *snapshot) document(uri string) (*document, error) {
 	return nil, &unopenedError{uri}
 }
 
-// uri is how the client spells the URI of a file.
+// uri returns a file's URI, as the client sent it if the file is open.
 func (n *snapshot) uri(path string) string {
 	if d := n.docs[path]; d != nil {
 		return d.uri
@@ -58,7 +59,8 @@ func (n *snapshot) uri(path string) string {
 	return uriOf(path)
 }
 
-// text returns what a file holds: unsaved, or on disk. It is nil for a file that cannot be read.
+// text returns a file's content, from the editor if it is open and otherwise from disk. It returns
+// nil if the file cannot be read.
 func (n *snapshot) text(path string, enc Encoding) *lines {
 	if d := n.docs[path]; d != nil {
 		return d.text
@@ -75,26 +77,36 @@ func (n *snapshot) text(path string, enc Encoding) *lines {
 	return t
 }
 
-// outline returns that of a file, nil where it cannot be read.
+// outline returns a file's outline, or nil if it cannot be read.
 func (n *snapshot) outline(path string) *outline {
-	n.mu.Lock()
-	o, known := n.outlines[path]
-	n.mu.Unlock()
-	if known {
-		return o
-	}
-	if n.docs[path] != nil {
-		o = newOutline(n.syntax(path))
-	} else if f, err := n.work.read(path); err == nil {
-		o = f.outline
-	}
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	n.outlines[path] = o
-	return o
+	return cached(n, n.outlines, path, func() *outline {
+		if n.docs[path] != nil {
+			return newOutline(n.syntax(path))
+		}
+		if f, err := n.work.read(path); err == nil {
+			return f.outline
+		}
+		return nil
+	})
 }
 
-// syntax returns the tokens and clauses of a file, nil where it cannot be read. Positions name it by its path.
+// cached returns cache[key], computing it if it is missing. It does not hold
+// n.mu during compute, which may therefore use other caches and run twice.
+func cached[V any](n *snapshot, cache map[string]V, key string, compute func() V) V {
+	n.mu.Lock()
+	v, known := cache[key]
+	n.mu.Unlock()
+	if !known {
+		v = compute()
+		n.mu.Lock()
+		cache[key] = v
+		n.mu.Unlock()
+	}
+	return v
+}
+
+// syntax returns the tokens and clauses of a file, or nil if it cannot be read. Their positions use
+// path as the file name.
 func (n *snapshot) syntax(path string) *syntax.File {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -112,53 +124,61 @@ func (n *snapshot) syntax(path string) *syntax.File {
 	return f
 }
 
-// filesOf lists the files of the program that a file is: itself first, and all that are included, as the loader
-// finds them.
+// filesOf returns root followed by the files that it includes, directly or indirectly.
 func (n *snapshot) filesOf(root string) []string {
-	n.mu.Lock()
-	list, known := n.parts[root]
-	n.mu.Unlock()
-	if known {
-		return list
-	}
-	list = []string{root}
-	for i := 0; i < len(list); i++ {
-		o := n.outline(list[i])
-		if o == nil {
-			continue
-		}
-		for _, name := range o.includes {
-			for _, folder := range []string{filepath.Dir(list[i]), filepath.Dir(root)} {
-				path := name
-				if !filepath.IsAbs(name) {
-					path = filepath.Join(folder, name)
+	return cached(n, n.parts, root, func() []string {
+		list := []string{root}
+		for i := 0; i < len(list); i++ {
+			o := n.outline(list[i])
+			if o == nil {
+				continue
+			}
+			for _, name := range o.includes {
+				if path := n.resolveInclude(name, list[i], root); path != "" {
+					list = appendMissing(list, path)
 				}
-				if path = realPath(path); n.outline(path) == nil {
-					continue
-				}
-				if !slices.Contains(list, path) {
-					list = append(list, path)
-				}
-				break
 			}
 		}
+		return list
+	})
+}
+
+// resolveInclude returns the path of the file that from includes as name, or "".
+// Like the loader, it looks next to from and then next to root.
+func (n *snapshot) resolveInclude(name, from, root string) string {
+	for _, dir := range []string{filepath.Dir(from), filepath.Dir(root)} {
+		path := name
+		if !filepath.IsAbs(name) {
+			path = filepath.Join(dir, name)
+		}
+		if path = realPath(path); n.outline(path) != nil {
+			return path
+		}
 	}
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	n.parts[root] = list
+	return ""
+}
+
+// appendMissing appends the paths that list does not contain yet.
+func appendMissing(list []string, paths ...string) []string {
+	for _, path := range paths {
+		if !slices.Contains(list, path) {
+			list = append(list, path)
+		}
+	}
 	return list
 }
 
-// programsOf lists the files that are the programs of a file: itself, where it says how it is run; or else the
-// programs beside it that include it. Where there are none, a file is its own program, and maybe only a part of one
-// that is elsewhere: then it is alone.
+// programsOf returns the root files of the programs that a file belongs to. A file with a directive
+// or an expectation is its own root. Otherwise the roots are the nearby programs that include it.
+// If there are none, the file is its own root and alone is true: it may be a fragment of a program
+// elsewhere.
 func (n *snapshot) programsOf(path string) (roots []string, alone bool) {
 	o := n.outline(path)
 	if o == nil || o.program {
 		return []string{path}, false
 	}
 	var includers []string
-	for _, candidate := range n.beside(path) {
+	for _, candidate := range n.nearby(path) {
 		if candidate != path && slices.Contains(n.filesOf(candidate), path) {
 			includers = append(includers, candidate)
 		}
@@ -175,10 +195,10 @@ func (n *snapshot) programsOf(path string) (roots []string, alone bool) {
 	return roots, false
 }
 
-// beside are the files among which the programs of a file are: those on disk, and those of the open documents that are
-// in the same place.
-func (n *snapshot) beside(path string) []string {
-	list := slices.Clone(n.work.beside(path))
+// nearby returns the files that might include path: those in its workspace folder on disk, and the
+// open documents in its directory.
+func (n *snapshot) nearby(path string) []string {
+	list := slices.Clone(n.work.nearby(path))
 	for _, open := range sortedKeys(n.docs) {
 		if filepath.Dir(open) == filepath.Dir(path) && !slices.Contains(list, open) {
 			list = append(list, open)
@@ -187,23 +207,23 @@ func (n *snapshot) beside(path string) []string {
 	return list
 }
 
-// program is a program of the snapshot, read and checked.
+// program is a loaded and checked program of the snapshot.
 type program struct {
 	once           sync.Once
 	root           string
-	*molly.Program // nil where it has errors
+	*molly.Program // nil if the program has errors
 	found          dedalus.Diagnostics
 	expected       []expect.Expectation
-	linted         atomic.Pointer[dedalus.Diagnostics] // found, and what took an evaluation; nil until it is known
+	linted         atomic.Pointer[dedalus.Diagnostics] // found plus the diagnostics that need evaluation; nil until computed
 
 	written sync.Once
-	text    string // of canonical
+	text    string // cached result of canonical
 
 	ran  sync.Once
 	free *failureFree
 }
 
-// program reads and checks the program that a file is.
+// program returns the program whose root file is root, loading it on first use.
 func (n *snapshot) program(ctx context.Context, root string) *program {
 	n.mu.Lock()
 	p := n.programs[root]
@@ -233,7 +253,7 @@ func (p *program) load(ctx context.Context, n *snapshot) {
 	}
 }
 
-// findings are all that is known to be wrong with the program.
+// findings returns the program's diagnostics known so far.
 func (p *program) findings() dedalus.Diagnostics {
 	if more := p.linted.Load(); more != nil {
 		return *more
@@ -241,6 +261,6 @@ func (p *program) findings() dedalus.Diagnostics {
 	return p.found
 }
 
-// lonely are the codes of findings that say what a program lacks: in a file that may be a part of a program,
-// they say nothing.
-var lonely = strings.Fields("undefined unread never-defined unjudged good")
+// wholeProgramCodes are the diagnostics about something that a program lacks. They are meaningless
+// in a file that may be a fragment.
+var wholeProgramCodes = strings.Fields("undefined unread never-defined unjudged good")

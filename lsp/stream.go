@@ -16,17 +16,17 @@ import (
 	"github.com/sourcegraph/jsonrpc2"
 )
 
-// maxMessage is the greatest size of a message in bytes.
+// maxMessage is the size limit of one message, in bytes.
 const maxMessage = 256 << 20
 
-// stream frames messages as the protocol's base does: a header with their length. A message that is no
-// JSON, or no request and no response, is answered with an error and does not end the stream.
+// stream implements the LSP base protocol: each message has a Content-Length header. A message that
+// is not valid JSON-RPC gets an error reply and does not end the stream.
 type stream struct {
 	in *bufio.Reader
 
 	mu  sync.Mutex
 	out io.Writer
-	err error // why the stream ended, but for the end of the input
+	err error // the first error other than EOF
 }
 
 func newStream(in io.Reader, out io.Writer) *stream {
@@ -47,13 +47,13 @@ func (s *stream) ReadObject(v any) error {
 		if err == nil {
 			return nil
 		}
-		reflect.ValueOf(v).Elem().SetZero() // it may have been read in part
+		reflect.ValueOf(v).Elem().SetZero() // Unmarshal may have filled part of it
 		code := int64(jsonrpc2.CodeInvalidRequest)
 		if !json.Valid(body) {
 			code = jsonrpc2.CodeParseError
 		}
-		refusal := map[string]any{"jsonrpc": "2.0", "id": nil, "error": &jsonrpc2.Error{Code: code, Message: err.Error()}}
-		if err := s.WriteObject(refusal); err != nil {
+		reply := map[string]any{"jsonrpc": "2.0", "id": nil, "error": &jsonrpc2.Error{Code: code, Message: err.Error()}}
+		if err := s.WriteObject(reply); err != nil {
 			return err
 		}
 	}
@@ -85,14 +85,14 @@ func (s *stream) read() ([]byte, error) {
 	if length < 0 {
 		return nil, errors.New("missing Content-Length header")
 	}
-	var body bytes.Buffer // grows with what comes, not with what is announced
+	var body bytes.Buffer // grows with the data, so a false length allocates nothing
 	if n, err := io.CopyN(&body, s.in, int64(length)); err != nil {
 		return nil, fmt.Errorf("the input ends after %d of the %d bytes of a message: %w", n, length, io.ErrUnexpectedEOF)
 	}
 	return body.Bytes(), nil
 }
 
-// maxHeader is the greatest size of a header line in bytes.
+// maxHeader is the size limit of a header line, in bytes.
 const maxHeader = 4096
 
 // line reads a line of a header.
@@ -130,7 +130,7 @@ func (s *stream) WriteObject(v any) error {
 	return s.err
 }
 
-// Close implements jsonrpc2.ObjectStream. Standard input and output are not the stream's to close.
+// Close implements jsonrpc2.ObjectStream. It leaves standard input and output open.
 func (s *stream) Close() error { return nil }
 
 func (s *stream) fail(err error) {
@@ -139,7 +139,7 @@ func (s *stream) fail(err error) {
 	s.err = cmp.Or(s.err, err)
 }
 
-// failure is why the stream ended: nil where its input did.
+// failure returns the error that ended the stream, or nil after a normal EOF.
 func (s *stream) failure() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()

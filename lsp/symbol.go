@@ -7,7 +7,7 @@ import (
 	"molly/dedalus/syntax"
 )
 
-// kind is what a name of a program stands for.
+// kind classifies the names in a program.
 type kind int
 
 const (
@@ -17,7 +17,7 @@ const (
 	constant
 )
 
-// symbol is a name at a place of a document.
+// symbol is one occurrence of a name in a file.
 type symbol struct {
 	kind   kind
 	name   string
@@ -25,11 +25,11 @@ type symbol struct {
 	token  syntax.Token
 	file   string // the path
 	clause *syntax.Clause
-	index  int // of the token in the clause's tokens
+	index  int // index of token in clause.Tokens
 }
 
-// kindOf is what a name with a role stands for. In files that another one gives constants to, a constant looks like a
-// variable.
+// kindOf classifies a name by its syntactic role. A constant that another file declares parses as a
+// variable, so it needs the set of constants.
 func kindOf(role syntax.Role, name string, constants map[string]bool) kind {
 	switch role {
 	case syntax.RoleHead, syntax.RolePremise, syntax.RoleNegated, syntax.RoleStable:
@@ -45,7 +45,7 @@ func kindOf(role syntax.Role, name string, constants map[string]bool) kind {
 	return noSymbol
 }
 
-// symbolAt is the name that an offset of a document is in or at the end of.
+// symbolAt returns the symbol that contains offset or ends there.
 func (n *snapshot) symbolAt(d *document, offset int) (symbol, bool) {
 	f := n.syntax(d.path)
 	_, base := d.text.body()
@@ -65,10 +65,10 @@ func (n *snapshot) symbolAt(d *document, offset int) (symbol, bool) {
 	return symbol{}, false
 }
 
-// constants are the names of constants in the programs of a file.
+// constants returns the names of the constants in all programs that a file belongs to.
 func (n *snapshot) constants(path string) map[string]bool {
 	names := map[string]bool{}
-	for _, file := range n.together(path) {
+	for _, file := range n.programFiles(path) {
 		f := n.syntax(file)
 		if f == nil {
 			continue
@@ -82,87 +82,74 @@ func (n *snapshot) constants(path string) map[string]bool {
 	return names
 }
 
-// together are the files of the programs of a file, the file itself first.
-func (n *snapshot) together(path string) []string {
+// programFiles returns path followed by the other files of the programs that it belongs to.
+func (n *snapshot) programFiles(path string) []string {
 	list := []string{path}
 	roots, _ := n.programsOf(path)
 	for _, root := range roots {
-		for _, file := range n.filesOf(root) {
-			if !slices.Contains(list, file) {
-				list = append(list, file)
-			}
-		}
+		list = appendMissing(list, n.filesOf(root)...)
 	}
 	return list
 }
 
-// connected are the files in which a name means the same relation or constant as in one file: those of its programs, and
-// of all programs beside it that share a file with these in which the name occurs.
-func (n *snapshot) connected(path, name string) []string {
-	list := n.together(path)
-	candidates := n.beside(path)
+// scopeFiles returns the files in which name refers to the same relation or constant as in path.
+// These are the files of path's programs and, transitively, of all nearby programs that share a
+// file mentioning name.
+func (n *snapshot) scopeFiles(path, name string) []string {
+	list := n.programFiles(path)
+	candidates := n.nearby(path)
 	for i := 0; i < len(list); i++ {
 		if !n.mentions(list[i], name) {
 			continue
 		}
 		for _, root := range candidates {
-			files := n.filesOf(root)
-			if !slices.Contains(files, list[i]) {
-				continue
-			}
-			for _, file := range files {
-				if !slices.Contains(list, file) {
-					list = append(list, file)
-				}
+			if files := n.filesOf(root); slices.Contains(files, list[i]) {
+				list = appendMissing(list, files...)
 			}
 		}
 	}
 	return list
 }
 
-// index is where names stand in a file.
+// index records the names that occur in a file.
 type index struct {
-	names     map[string]bool     // all
-	relations map[string][]symbol // the places of each relation, in the order of the text
-	order     []string            // the relations, in the order of their first places
+	names     map[string]bool     // all identifiers
+	relations map[string][]symbol // each relation's occurrences, in source order
+	order     []string            // relation names, in order of first occurrence
 }
 
-// index returns that of a file.
+// index returns the index of a file.
 func (n *snapshot) index(path string) *index {
-	n.mu.Lock()
-	x, known := n.indices[path]
-	n.mu.Unlock()
-	if known {
+	return cached(n, n.indices, path, func() *index { return newIndex(path, n.syntax(path)) })
+}
+
+func newIndex(path string, f *syntax.File) *index {
+	x := &index{names: map[string]bool{}, relations: map[string][]symbol{}}
+	if f == nil {
 		return x
 	}
-	x = &index{names: map[string]bool{}, relations: map[string][]symbol{}}
-	if f := n.syntax(path); f != nil {
-		for _, c := range f.Clauses {
-			for i, role := range c.Roles() {
-				t := c.Tokens[i]
-				if t.Type == syntax.Ident {
-					x.names[t.Value] = true
-				}
-				if kindOf(role, t.Value, nil) != relation {
-					continue
-				}
-				if len(x.relations[t.Value]) == 0 {
-					x.order = append(x.order, t.Value)
-				}
-				x.relations[t.Value] = append(x.relations[t.Value], symbol{relation, t.Value, role, t, path, c, i})
+	for _, c := range f.Clauses {
+		for i, role := range c.Roles() {
+			t := c.Tokens[i]
+			if t.Type == syntax.Ident {
+				x.names[t.Value] = true
 			}
+			if kindOf(role, t.Value, nil) != relation {
+				continue
+			}
+			if len(x.relations[t.Value]) == 0 {
+				x.order = append(x.order, t.Value)
+			}
+			x.relations[t.Value] = append(x.relations[t.Value], symbol{relation, t.Value, role, t, path, c, i})
 		}
 	}
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	n.indices[path] = x
 	return x
 }
 
-// mentions reports whether a name stands in a file.
+// mentions reports whether name occurs in a file.
 func (n *snapshot) mentions(path, name string) bool { return n.index(path).names[name] }
 
-// occurrences are the places where a relation or a constant stands in a file, in the order of the text.
+// occurrences returns the occurrences of a relation or constant in a file, in source order.
 func (n *snapshot) occurrences(path, name string, k kind) []symbol {
 	if k == relation {
 		return n.index(path).relations[name]
@@ -178,7 +165,7 @@ func (n *snapshot) occurrences(path, name string, k kind) []symbol {
 	return list
 }
 
-// inClause are the places where a name stands in a clause.
+// inClause returns the occurrences of name in a clause that are of kind k.
 func inClause(path string, c *syntax.Clause, name string, k kind, constants map[string]bool) []symbol {
 	if !slices.ContainsFunc(c.Tokens, func(t syntax.Token) bool { return t.Value == name }) {
 		return nil
@@ -192,20 +179,20 @@ func inClause(path string, c *syntax.Clause, name string, k kind, constants map[
 	return list
 }
 
-// everywhere are the places where a symbol stands: in its clause, or in all files where it means the same.
-func (n *snapshot) everywhere(s symbol) []symbol {
+// allOccurrences returns all occurrences of a symbol: in its clause for a variable, and otherwise
+// in all files of its scope.
+func (n *snapshot) allOccurrences(s symbol) []symbol {
 	if s.kind == variable {
 		return inClause(s.file, s.clause, s.name, variable, n.constants(s.file))
 	}
 	var list []symbol
-	for _, file := range n.connected(s.file, s.name) {
+	for _, file := range n.scopeFiles(s.file, s.name) {
 		list = append(list, n.occurrences(file, s.name, s.kind)...)
 	}
 	return list
 }
 
-// defines reports whether a symbol is where its name gets its meaning: a head, a const clause, or the premise that binds
-// a variable.
+// defines reports whether s is the head of a rule or fact, or the name in a const declaration.
 func (s symbol) defines() bool {
 	switch s.kind {
 	case relation:
@@ -216,13 +203,14 @@ func (s symbol) defines() bool {
 	return false
 }
 
-// builtin returns the builtin that a relation of a file's programs is; nil where it is none.
+// builtin returns the built-in relation that name refers to in a file. It returns nil if there is
+// none, or if the program redefines it.
 func (n *snapshot) builtin(path, name string) *dedalus.Builtin {
 	for _, b := range dedalus.Builtins() {
 		if b.Name != name {
 			continue
 		}
-		for _, file := range n.together(path) {
+		for _, file := range n.programFiles(path) {
 			if b.Free && slices.ContainsFunc(n.occurrences(file, name, relation), symbol.defines) {
 				return nil
 			}
@@ -232,12 +220,11 @@ func (n *snapshot) builtin(path, name string) *dedalus.Builtin {
 	return nil
 }
 
-// location is where a symbol stands.
 func (q *request) location(s symbol) Location {
 	return Location{q.uri(s.file), q.span(s.file, s.token)}
 }
 
-// span is the range of a token of a file.
+// span returns the protocol range of a token.
 func (q *request) span(path string, t syntax.Token) Range {
 	text := q.text(path, q.enc)
 	_, base := text.body()

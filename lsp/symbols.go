@@ -7,7 +7,7 @@ import (
 	"molly/dedalus/syntax"
 )
 
-// The kinds of symbols, as the protocol numbers them.
+// The protocol's SymbolKind values.
 const (
 	symbolFile     = 1
 	symbolEvent    = 24
@@ -25,7 +25,7 @@ type documentSymbol struct {
 	SelectionRange Range  `json:"selectionRange"`
 }
 
-// documentSymbols are the clauses of a document.
+// documentSymbols lists the clauses of a document.
 func (q *request) documentSymbols(p documentParams) ([]documentSymbol, error) {
 	d, err := q.document(p.TextDocument.URI)
 	if err != nil {
@@ -35,35 +35,36 @@ func (q *request) documentSymbols(p documentParams) ([]documentSymbol, error) {
 	_, base := d.text.body()
 	f := q.syntax(d.path)
 	for _, c := range f.Clauses {
-		name, detail, kind, chosen := clauseSymbol(c)
+		name, detail, kind, selected := clauseSymbol(c)
 		if kind == 0 {
 			continue
 		}
 		last := f.Tokens[c.Last-1]
 		list = append(list, documentSymbol{
-			Name: name, Detail: detail, Kind: kind, SelectionRange: q.span(d.path, chosen),
+			Name: name, Detail: detail, Kind: kind, SelectionRange: q.span(d.path, selected),
 			Range: d.text.between(f.Tokens[c.First].Pos.Offset+base, last.Pos.Offset+len(last.Value)+base),
 		})
 	}
 	return list, nil
 }
 
-// clauseSymbol is how a clause is listed, and the token that is chosen in it. A clause that defines nothing is of kind 0.
-func clauseSymbol(c *syntax.Clause) (name, detail string, kind int, chosen syntax.Token) {
+// clauseSymbol returns a clause's entry in the outline and the token to select. The kind is 0 if
+// the clause defines nothing.
+func clauseSymbol(c *syntax.Clause) (name, detail string, kind int, selected syntax.Token) {
 	if len(c.Tokens) < 2 {
-		return "", "", 0, chosen
+		return "", "", 0, selected
 	}
 	switch first, second := c.Tokens[0], c.Tokens[1]; {
 	case first.Type == syntax.Keyword && first.Value == "include":
 		return second.Value, "include", symbolFile, second
 	case first.Value == "const" && second.Type == syntax.Ident:
-		return second.Value, written(c.Tokens[2:]), symbolConstant, second
+		return second.Value, oneLine(c.Tokens[2:]), symbolConstant, second
 	}
 	roles := c.Roles()
 	for i, t := range c.Tokens {
 		switch roles[i] {
 		case syntax.RoleStable:
-			return written(c.Tokens), c.Tokens[0].Value, symbolProperty, t
+			return oneLine(c.Tokens), c.Tokens[0].Value, symbolProperty, t
 		case syntax.RoleHead:
 			end, detail, kind := len(c.Tokens), "fact", symbolKey
 			if roles[0] == syntax.RoleWord {
@@ -78,14 +79,14 @@ func clauseSymbol(c *syntax.Clause) (name, detail string, kind int, chosen synta
 					break
 				}
 			}
-			return written(c.Tokens[i:end]), detail, kind, t
+			return oneLine(c.Tokens[i:end]), detail, kind, t
 		}
 	}
-	return "", "", 0, chosen
+	return "", "", 0, selected
 }
 
-// written writes tokens in a line: as they stand, with one space where there is any.
-func written(tokens []syntax.Token) string {
+// oneLine joins tokens into one line of at most 80 characters, collapsing whitespace.
+func oneLine(tokens []syntax.Token) string {
 	var b strings.Builder
 	for i, t := range tokens {
 		if i > 0 && tokens[i-1].Pos.Offset+len(tokens[i-1].Value) < t.Pos.Offset {
@@ -111,11 +112,11 @@ type workspaceSymbol struct {
 	ContainerName string   `json:"containerName,omitempty"`
 }
 
-// maxSymbols is how many symbols of a workspace are listed.
+// maxSymbols limits the results of a workspace symbol search.
 const maxSymbols = 500
 
-// workspaceSymbols are the clauses of all files of the workspace that define a relation or a constant whose name has
-// the letters of the query in their order.
+// workspaceSymbols finds the workspace's clauses that define a relation or constant whose name
+// fuzzily matches the query.
 func (q *request) workspaceSymbols(p workspaceSymbolParams) ([]workspaceSymbol, error) {
 	list := []workspaceSymbol{}
 	for _, file := range q.work.all() {
@@ -127,11 +128,11 @@ func (q *request) workspaceSymbols(p workspaceSymbolParams) ([]workspaceSymbol, 
 			continue
 		}
 		for _, c := range f.Clauses {
-			name, _, kind, chosen := clauseSymbol(c)
-			if kind == 0 || kind == symbolFile || !hasLetters(chosen.Value, p.Query) {
+			name, _, kind, selected := clauseSymbol(c)
+			if kind == 0 || kind == symbolFile || !fuzzyMatch(selected.Value, p.Query) {
 				continue
 			}
-			list = append(list, workspaceSymbol{name, kind, Location{q.uri(file), q.span(file, chosen)}, ""})
+			list = append(list, workspaceSymbol{name, kind, Location{q.uri(file), q.span(file, selected)}, ""})
 			if len(list) == maxSymbols {
 				return list, nil
 			}
@@ -140,8 +141,8 @@ func (q *request) workspaceSymbols(p workspaceSymbolParams) ([]workspaceSymbol, 
 	return list, nil
 }
 
-// hasLetters reports whether a name has the letters of a query in their order, in any case.
-func hasLetters(name, query string) bool {
+// fuzzyMatch reports whether query is a subsequence of name, ignoring case.
+func fuzzyMatch(name, query string) bool {
 	rest := strings.ToLower(name)
 	for _, r := range strings.ToLower(query) {
 		i := strings.IndexRune(rest, r)

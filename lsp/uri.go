@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// pathOf is the real absolute path of the file that a URI names: what tells files apart. A document that is
-// no file, such as one that was never saved, has a path that no file has.
+// pathOf returns the canonical path that identifies the file at a URI. A document that is not a
+// file, such as an unsaved buffer, gets a made-up path.
 func pathOf(uri string) string {
 	u, err := url.Parse(uri)
 	if err != nil || u.Scheme != "file" {
@@ -33,7 +33,7 @@ func slashPath(u *url.URL, goos string) string {
 	return u.Path
 }
 
-// realPath is the absolute path of a file, without symbolic links where the file exists.
+// realPath makes a path absolute and, if the file exists, resolves symbolic links.
 func realPath(path string) string {
 	if abs, err := filepath.Abs(path); err == nil {
 		path = abs
@@ -44,7 +44,7 @@ func realPath(path string) string {
 	return path
 }
 
-// uriOf is the URI of a file.
+// uriOf returns the file URI for a path.
 func uriOf(path string) string {
 	slashed := filepath.ToSlash(path)
 	if unc, ok := strings.CutPrefix(slashed, "//"); ok {

@@ -1,6 +1,7 @@
 package lsp
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"maps"
@@ -17,59 +18,49 @@ import (
 )
 
 const (
-	// quiet is for how long nothing must have changed before a verification begins.
-	quiet = 250 * time.Millisecond
-	// patience is how long a verification in the background may take.
-	patience = 30 * time.Second
+	// debounce is how long the documents must stay unchanged before verification starts.
+	debounce = 250 * time.Millisecond
+	// verifyTimeout limits each background verification.
+	verifyTimeout = 30 * time.Second
 )
 
-// verifier verifies what directives and expectations of the open documents say, one after the other, in the
-// background, and then finds out what takes an evaluation to be found. What is verified is known by its question: a
-// change that does not change the question does not verify it again.
+// verifier checks the directives and expectations of the open documents in the background, one at a
+// time, and then runs the lints that need evaluation. Results are keyed by program and failure
+// model, so an edit that changes neither does not verify again.
 type verifier struct {
 	*Server
-	woken chan struct{}
+	woken wakeup
 
 	guard   sync.Mutex
 	latest  *snapshot
-	results map[string]outcome // by key of a question
-}
-
-// outcome is what a lens shows. While it is not known, it is missing.
-type outcome struct {
-	title string
-	again bool // a verification without a bound may say more
+	results map[string]string // code lens titles, by job key
 }
 
 func newVerifier(s *Server) *verifier {
-	return &verifier{Server: s, woken: make(chan struct{}, 1), results: map[string]outcome{}}
+	return &verifier{Server: s, woken: make(wakeup, 1), results: map[string]string{}}
 }
 
-// consider has a snapshot verified, and what was verified for an earlier one no more.
+// consider schedules the jobs of n, replacing those of earlier snapshots.
 func (v *verifier) consider(n *snapshot) {
 	v.guard.Lock()
 	v.latest = n
 	v.guard.Unlock()
-	select {
-	case v.woken <- struct{}{}:
-	default:
-	}
+	v.woken.signal()
 }
 
-// stop forgets what is to be verified.
+// stop drops all pending jobs.
 func (v *verifier) stop() { v.consider(newSnapshot(v.folders, nil)) }
 
-// known returns what came of a question.
-func (v *verifier) known(key string) (outcome, bool) {
+// title returns the code lens title of a finished job, or "".
+func (v *verifier) title(key string) string {
 	v.guard.Lock()
 	defer v.guard.Unlock()
-	o, ok := v.results[key]
-	return o, ok
+	return v.results[key]
 }
 
 // run verifies until the session ends.
 func (v *verifier) run() {
-	for v.settled() {
+	for v.awaitChange() {
 		for {
 			j, ok := v.next()
 			if !ok {
@@ -82,66 +73,67 @@ func (v *verifier) run() {
 	}
 }
 
-// settled waits for a change, and then until nothing changes. It returns false at the end of the session.
-func (v *verifier) settled() bool {
+// awaitChange waits for a change and then for the debounce interval. It returns false if the
+// session ends.
+func (v *verifier) awaitChange() bool {
 	select {
 	case <-v.ctx.Done():
 		return false
 	case <-v.woken:
-		return v.calm()
+		return v.awaitQuiet()
 	}
 }
 
-// calm waits until nothing has changed for a while.
-func (v *verifier) calm() bool {
+// awaitQuiet waits until nothing has changed for the debounce interval. It returns false if the
+// session ends.
+func (v *verifier) awaitQuiet() bool {
 	for {
 		select {
 		case <-v.ctx.Done():
 			return false
 		case <-v.woken:
-		case <-time.After(quiet):
+		case <-time.After(debounce):
 			return true
 		}
 	}
 }
 
-// jobs are the questions of the latest snapshot.
+// jobs returns the jobs of the latest snapshot.
 func (v *verifier) jobs() []job {
 	v.guard.Lock()
 	n := v.latest
 	v.guard.Unlock()
 	var list []job
-	for _, path := range slices.Sorted(maps.Keys(n.docs)) {
+	for _, path := range sortedKeys(n.docs) {
 		list = append(list, n.jobsOf(v.Server, path)...)
 	}
 	return list
 }
 
-// next returns the first question that has no answer, and forgets the answers to questions that nobody asks any
-// more.
+// next returns the first unfinished job, and drops the results of obsolete jobs.
 func (v *verifier) next() (job, bool) {
 	jobs := v.jobs()
 	v.guard.Lock()
 	defer v.guard.Unlock()
-	maps.DeleteFunc(v.results, func(key string, _ outcome) bool {
+	maps.DeleteFunc(v.results, func(key string, _ string) bool {
 		return !slices.ContainsFunc(jobs, func(j job) bool { return j.key == key })
 	})
 	for _, j := range jobs {
-		if _, done := v.results[j.key]; !done && (j.known == nil || !j.known()) {
+		if _, done := v.results[j.key]; !done && (j.done == nil || !j.done()) {
 			return j, true
 		}
 	}
 	return job{}, false
 }
 
-// verify answers a question, unless nobody asks it any more before it is answered. It returns false at the end of the
-// session.
+// verify runs a job, cancelling it if an edit makes it obsolete. It returns false if the session
+// ends.
 func (v *verifier) verify(j job) bool {
-	ctx, cancel := context.WithTimeoutCause(v.ctx, patience, errPatience)
+	ctx, cancel := context.WithTimeoutCause(v.ctx, verifyTimeout, errVerifyTimeout)
 	defer cancel()
 	ctx, stop := memlimit.Watch(ctx, v.options.Memory)
 	defer stop()
-	done := make(chan outcome, 1)
+	done := make(chan string, 1)
 	go func() {
 		defer close(done)
 		defer v.recovered("verifying "+j.name, nil)
@@ -149,23 +141,20 @@ func (v *verifier) verify(j job) bool {
 	}()
 	for {
 		select {
-		case o, ok := <-done:
+		case title := <-done:
 			if v.ctx.Err() != nil {
 				return false
 			}
-			if j.known != nil {
+			if j.done != nil {
 				return true
 			}
-			if !ok {
-				o = outcome{title: "internal error: see the log"}
-			}
 			v.guard.Lock()
-			v.results[j.key] = o
+			v.results[j.key] = cmp.Or(title, "internal error: see the log") // empty after a panic
 			v.guard.Unlock()
 			v.refresh()
 			return true
 		case <-v.woken:
-			if !v.calm() {
+			if !v.awaitQuiet() {
 				cancel()
 				<-done
 				return false
@@ -179,45 +168,43 @@ func (v *verifier) verify(j job) bool {
 	}
 }
 
-var errPatience = errors.New("timed out after " + patience.String())
+var errVerifyTimeout = errors.New("timed out after " + verifyTimeout.String())
 
-// refresh has the client ask for lenses.
+// refresh asks the client to request code lenses again.
 func (v *verifier) refresh() {
 	if v.client.Workspace.CodeLens.RefreshSupport {
 		v.ask("workspace/codeLens/refresh", nil)
 	}
 }
 
-// job is a question that a line of a document asks; or, of a program, what evaluation finds in it: then line is 0, and
-// the program knows whether it has been done.
+// job verifies one directive or expectation, or lints a program. A lint job has line 0 and stores
+// its result in the program.
 type job struct {
-	key   string
-	line  int // of the language, from 1
-	name  string
-	ask   func(context.Context) (outcome, error)
-	of    *program // in whose place no other one is
-	known func() bool
+	key     string
+	line    int // starts at 1
+	name    string
+	ask     func(context.Context) (string, error)
+	program *program // the program to lint
+	done    func() bool
 }
 
-// same reports whether two jobs are one.
-func (j job) same(other job) bool { return j.key == other.key && j.of == other.of }
+// same reports whether two jobs do the same work.
+func (j job) same(other job) bool { return j.key == other.key && j.program == other.program }
 
-// answer answers the question, or says why there is no answer.
-func (j job) answer(ctx context.Context) outcome {
-	o, err := j.ask(ctx)
+// answer runs the job and returns its code lens title, which may describe an error.
+func (j job) answer(ctx context.Context) string {
+	title, err := j.ask(ctx)
 	switch {
 	case err == nil:
-		return o
-	case context.Cause(ctx) == errPatience:
-		return outcome{title: "no verdict yet: " + context.Cause(ctx).Error() + " (click to verify without a time limit)", again: true}
-	default:
-		first, _, _ := strings.Cut(err.Error(), "\n")
-		return outcome{title: "no verdict: " + first}
+		return title
+	case context.Cause(ctx) == errVerifyTimeout:
+		return "no verdict yet: " + errVerifyTimeout.Error() + " (click to verify without a time limit)"
 	}
+	return "no verdict: " + firstLine(err.Error())
 }
 
-// jobsOf are the questions that the directive and the expectations of a document ask; none where its program has
-// errors.
+// jobsOf returns the jobs for a document's directive and expectations, followed by its lint job. A
+// program with errors has none.
 func (n *snapshot) jobsOf(s *Server, path string) []job {
 	if o := n.outline(path); o == nil || !o.program {
 		return nil
@@ -229,51 +216,51 @@ func (n *snapshot) jobsOf(s *Server, path string) []job {
 	var list []job
 	text := p.canonical() + p.Unchecked() // a lint:ignore comment can change the verdict
 	if at := p.Settings().Pos; at.IsValid() {
-		list = append(list, job{key: text, line: at.Line, name: path, ask: func(ctx context.Context) (outcome, error) {
+		list = append(list, job{key: text, line: at.Line, name: path, ask: func(ctx context.Context) (string, error) {
 			q, err := p.Question(molly.Options{})
 			if err != nil {
-				return outcome{}, err
+				return "", err
 			}
 			v, err := q.Verify(ctx, molly.Search{Earliest: true})
 			if err != nil {
-				return outcome{}, err
+				return "", err
 			}
-			return outcome{title: titleOf(v)}, nil
+			return titleOf(v), nil
 		}})
 	}
 	for _, e := range p.expected {
 		list = append(list, job{key: text + "\x00" + e.String() + "\x00" + strings.Join(e.Nodes, ","), line: e.Pos.Line, name: e.Place(),
-			ask: func(ctx context.Context) (outcome, error) {
+			ask: func(ctx context.Context) (string, error) {
 				found, difference, err := e.Check(ctx, p.Datalog())
 				switch {
 				case err != nil:
-					return outcome{}, err
+					return "", err
 				case difference != "":
-					return outcome{title: "✗ " + difference}, nil
+					return "✗ " + difference, nil
 				case found.Unchecked(p.Program.Program) != "":
-					return outcome{title: "✗ " + p.Unchecked()}, nil
+					return "✗ " + p.Unchecked(), nil
 				}
-				return outcome{title: "✓ " + string(e.Verdict)}, nil
+				return "✓ " + string(e.Verdict), nil
 			}})
 	}
-	return append(list, job{key: "lint", name: path, of: p, known: func() bool { return p.linted.Load() != nil },
-		ask: func(ctx context.Context) (outcome, error) {
+	return append(list, job{key: "lint", name: path, program: p, done: func() bool { return p.linted.Load() != nil },
+		ask: func(ctx context.Context) (string, error) {
 			found, err := p.Lint(ctx)
-			if !errors.Is(context.Cause(ctx), context.Canceled) { // what was found in time is true
+			if !errors.Is(context.Cause(ctx), context.Canceled) { // partial results after a timeout are still valid
 				p.linted.Store(&found)
-				s.publish.wake()
+				s.publish.woken.signal()
 			}
-			return outcome{}, err
+			return "", err
 		}})
 }
 
-// canonical is the program without its layout and its comments.
+// canonical returns the program's text without layout and comments.
 func (p *program) canonical() string {
 	p.written.Do(func() { p.text = p.Program.Program.String() })
 	return p.text
 }
 
-// titleOf says a verdict in a line.
+// titleOf summarizes a verdict in one line.
 func titleOf(v *molly.Verdict) string {
 	switch unchecked := v.PropertiesWith(verify.StatusVacuous, verify.StatusUnreached); {
 	case v.Kind == verify.Counterexample && len(v.Findings[0].Scenario) == 0:

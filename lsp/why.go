@@ -14,11 +14,11 @@ import (
 	"molly/verify/expect"
 )
 
-// why explains why a tuple holds: in a run with the given faults, or else in the failure-free run, or, where it does not
-// hold there, in the counterexample of the directive.
+// why explains why a tuple holds in the run with the target's faults. Without faults, it uses the
+// failure-free run or, if the tuple does not hold there, the directive's counterexample.
 func (q *request) why(t target) (string, error) { return q.explain(t, true) }
 
-// whyNot explains why a tuple does not hold, likewise.
+// whyNot is like why for a tuple that does not hold.
 func (q *request) whyNot(t target) (string, error) { return q.explain(t, false) }
 
 func (q *request) explain(t target, holds bool) (string, error) {
@@ -88,7 +88,7 @@ func describeRun(sc failure.Scenario) string {
 	return "with " + expect.Written(sc)
 }
 
-// faultsOf reads faults as expectations name them, such as "omit=a:b:1 crash=c@2".
+// faultsOf parses faults in the syntax of expectations, such as "omit=a:b:1 crash=c@2".
 func faultsOf(q *molly.Question, written string) (failure.Scenario, error) {
 	var faults []failure.Fault
 	for _, word := range strings.Fields(written) {
@@ -104,8 +104,8 @@ func faultsOf(q *molly.Question, written string) (failure.Scenario, error) {
 	return q.Scenario(faults...)
 }
 
-// goalIn is what a tuple means in a run, and whether it holds there. A tuple without a time is one of the last time at
-// which it holds, or else of the end.
+// goalIn parses a tuple and reports whether it holds in a run. The time defaults to EOT or, if last
+// is set, to the last time at which the tuple holds.
 func goalIn(q *molly.Question, run *molly.Execution, tuple string, last bool) (g provenance.Goal, found bool, err error) {
 	g, err = q.Goal(tuple)
 	if err != nil {

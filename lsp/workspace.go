@@ -13,21 +13,19 @@ import (
 	"molly/internal/base/textfile"
 )
 
-// maxFiles is how many programs of a folder are looked at; those that come later in the order of their
-// names are not.
+// maxFiles limits the .ded files listed per folder. Files later in lexical order are ignored.
 const maxFiles = 5000
 
-// workspace knows the folders of the session, and remembers what their files hold. It is safe for concurrent
-// use.
+// workspace tracks the session's folders and caches their files. It is safe for concurrent use.
 type workspace struct {
 	mu      sync.Mutex
 	folders []string
-	listed  map[string][]string   // the .ded files at and below a folder
+	listed  map[string][]string   // cached results of list
 	files   map[string]*savedFile // by path
-	parsed  map[string]parsed     // by the name in positions: what was parsed last
+	parsed  map[string]parsed     // the latest parse of each file name
 }
 
-// savedFile is a file of the disk as it was when it was read last.
+// savedFile is a file on disk as of the last read.
 type savedFile struct {
 	modified time.Time
 	size     int64
@@ -36,7 +34,7 @@ type savedFile struct {
 	outline  *outline
 }
 
-// open begins with the folders of some URIs.
+// open adds the initial folders.
 func (w *workspace) open(uris []string) {
 	for _, uri := range uris {
 		if uri != "" {
@@ -60,16 +58,16 @@ func (w *workspace) remove(uri string) {
 	w.folders = slices.DeleteFunc(w.folders, func(f string) bool { return f == path })
 }
 
-// forget has the folders listed anew when they are needed next.
+// forget invalidates the cached folder listings.
 func (w *workspace) forget() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.listed = nil
 }
 
-// beside lists the .ded files among which the programs of a file are looked for: those of the workspace folder
-// that has it, or else of its own folder.
-func (w *workspace) beside(path string) []string {
+// nearby lists the .ded files that might include path: those in its workspace folder or, outside
+// the workspace, in its directory.
+func (w *workspace) nearby(path string) []string {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for _, f := range w.folders {
@@ -92,24 +90,25 @@ func (w *workspace) all() []string {
 	return slices.Compact(list)
 }
 
-// list lists the .ded files of a folder, or also of those below it, but for what begins with a dot.
-func (w *workspace) list(folder string, below bool) []string {
+// list lists the .ded files in a folder, optionally recursively, skipping hidden files and
+// node_modules.
+func (w *workspace) list(folder string, recursive bool) []string {
 	key := folder
-	if !below {
-		key += string(filepath.Separator) // not below
+	if !recursive {
+		key += string(filepath.Separator) // a separate cache key for the flat listing
 	}
 	if list, ok := w.listed[key]; ok {
 		return list
 	}
 	list := []string{}
-	_ = filepath.WalkDir(folder, func(p string, d fs.DirEntry, err error) error { // what cannot be read has no programs
+	_ = filepath.WalkDir(folder, func(p string, d fs.DirEntry, err error) error { // unreadable entries are skipped
 		hidden := err == nil && p != folder && (strings.HasPrefix(d.Name(), ".") || d.Name() == "node_modules")
 		switch {
 		case err != nil && d == nil, len(list) >= maxFiles:
 			return filepath.SkipAll
 		case err != nil:
 			return nil
-		case d.IsDir() && (hidden || p != folder && !below):
+		case d.IsDir() && (hidden || p != folder && !recursive):
 			return filepath.SkipDir
 		case !d.IsDir() && !hidden && filepath.Ext(p) == ".ded":
 			list = append(list, p)
@@ -123,7 +122,7 @@ func (w *workspace) list(folder string, below bool) []string {
 	return list
 }
 
-// read reads a file of the disk, unless it is as it was.
+// read returns a file from disk, using the cache if its size and modification time are unchanged.
 func (w *workspace) read(path string) (*savedFile, error) {
 	info, err := os.Stat(path)
 	if err != nil {
@@ -151,15 +150,15 @@ func (w *workspace) read(path string) (*savedFile, error) {
 	return f, nil
 }
 
-// parsed is what was parsed last of a file.
+// parsed is the latest parse of a file.
 type parsed struct {
 	*syntax.File
-	again int // how often it was parsed from what was before
+	reparses int // incremental parses since the last full one
 }
 
-// fresh is how often a text is parsed from what was before: then it is parsed from nothing, because what is taken
-// over keeps the texts that it is of.
-const fresh = 100
+// maxReparses limits consecutive incremental parses, because reused tokens keep old versions of the
+// text in memory.
+const maxReparses = 100
 
 // maxIndexed is the size of the largest file whose tokens are kept, at up to 300 bytes each.
 // Larger files get diagnostics, but no navigation, formatting or code lenses.
@@ -173,7 +172,7 @@ func (w *workspace) parseForLoader(name, text string) *syntax.File {
 	return w.parse(name, text)
 }
 
-// parse is syntax.Parse. It remembers what it parsed last under each name, and begins from that.
+// parse is like syntax.Parse, but reparses incrementally from the last text with the same name.
 func (w *workspace) parse(name, text string) *syntax.File {
 	if len(text) > maxIndexed {
 		return syntax.Parse(name, "")
@@ -189,8 +188,8 @@ func (w *workspace) parse(name, text string) *syntax.File {
 	switch {
 	case known && old.Text == text:
 		return old.File
-	case known && old.again < fresh:
-		next = parsed{old.Reparse(text), old.again + 1}
+	case known && old.reparses < maxReparses:
+		next = parsed{old.Reparse(text), old.reparses + 1}
 	default:
 		next.File = syntax.Parse(name, text)
 	}

@@ -23,8 +23,7 @@ type docsInput struct {
 	Page string `json:"page,omitempty" jsonschema:"page name; omit to list the pages"`
 }
 
-// addLibrary adds the protocols that come with molly and pages of the documentation: as tools, and as
-// resources.
+// addLibrary offers the bundled protocols and the documentation, both as tools and as resources.
 func addLibrary(s *sdk.Server, w *worker) {
 	add(s, w, "protocols", "Bundled protocols",
 		"List complete, commented protocols with their expected verdicts, or show the text of one.",
@@ -66,7 +65,7 @@ func protocolsTool(_ context.Context, _ progress, in protocolsInput) (answer, er
 		return answer{}, err
 	}
 	var b strings.Builder
-	_ = text.Protocols(&b, text.Style{}, list) // a Builder takes everything
+	_ = text.Protocols(&b, text.Style{}, list) // writing to a Builder cannot fail
 	return answer{b.String(), wire.NewProtocols(list)}, nil
 }
 

@@ -37,7 +37,7 @@ func addFormat(s *sdk.Server, w *worker) {
 }
 
 func formatTool(_ context.Context, _ progress, in formatInput) (answer, error) {
-	formatted, err := format.Source(given, in.Program)
+	formatted, err := format.Source(inlineName, in.Program)
 	return answer{text: formatted}, err
 }
 
@@ -58,7 +58,7 @@ func lintTool(ctx context.Context, _ progress, in lintInput) (answer, error) {
 	var b strings.Builder
 	b.WriteString(rendered(found))
 	if p != nil {
-		_ = text.Sound(&b, text.Style{}, p.Datalog(), len(found.Warnings())) // a Builder takes everything
+		_ = text.Sound(&b, text.Style{}, p.Datalog(), len(found.Warnings())) // writing to a Builder cannot fail
 	}
 	return answer{b.String(), wire.NewCheck(p != nil, found)}, nil
 }

@@ -12,8 +12,8 @@ import (
 	"molly/verify"
 )
 
-// progress tells the client, once a second until the context ends, how far a search is; the search says so to
-// the function. It is nil where the client does not want to know.
+// progress starts sending a progress notification every second until the context ends, and returns
+// the callback for the search's events. It returns nil if the client did not ask for progress.
 type progress func(context.Context) (tell func(verify.Event))
 
 func progressOf(call *sdk.CallToolRequest) progress {
@@ -34,10 +34,10 @@ func progressOf(call *sdk.CallToolRequest) progress {
 				case <-ticks.C:
 				}
 				lock.Lock()
-				doing := words(last)
+				doing := describeProgress(last)
 				lock.Unlock()
 				seconds := time.Since(begin).Seconds()
-				_ = call.Session.NotifyProgress(ctx, &sdk.ProgressNotificationParams{ // who does not listen misses nothing
+				_ = call.Session.NotifyProgress(ctx, &sdk.ProgressNotificationParams{ // best effort
 					ProgressToken: token, Progress: seconds, Message: fmt.Sprintf("%s after %.0f s", doing, seconds),
 				})
 			}
@@ -50,8 +50,8 @@ func progressOf(call *sdk.CallToolRequest) progress {
 	}
 }
 
-// words say how far a search is.
-func words(e verify.Event) string {
+// describeProgress summarizes the progress of a search.
+func describeProgress(e verify.Event) string {
 	if e.Kind == verify.Grounding {
 		return e.Growth.String()
 	}

@@ -11,15 +11,15 @@ import (
 	"molly/internal/front/verification"
 )
 
-// source says which program is meant.
+// source selects the program of a tool call.
 type source struct {
 	Program string   `json:"program,omitempty" jsonschema:"Dedalus source text, without includes; set either program or files"`
 	Files   []string `json:"files,omitempty" jsonschema:"paths of .ded files or names of bundled protocols, such as delivery/ack, loaded as one program; set either program or files"`
 	Define  []string `json:"define,omitempty" jsonschema:"constant overrides, as NAME=VALUE"`
 }
 
-// given is the name of a program that is given as a text.
-const given = "program.ded"
+// inlineName is the file name of a program that is passed as text.
+const inlineName = "program.ded"
 
 // load reads and checks the program.
 func (s source) load(ctx context.Context) (*molly.Program, error) {
@@ -34,12 +34,12 @@ func (s source) load(ctx context.Context) (*molly.Program, error) {
 		if len(s.Define) > 0 {
 			return nil, errors.New("define requires files: edit the constant in the source text instead")
 		}
-		return molly.ParseContext(ctx, given, s.Program)
+		return molly.ParseContext(ctx, inlineName, s.Program)
 	}
 	return molly.Sources{Define: s.Define}.Load(ctx, s.Files...)
 }
 
-// spec says what may go wrong in a run. What it leaves out is taken from the program's directive.
+// spec is the failure model. Omitted fields come from the program's directive.
 type spec struct {
 	EOT        *int     `json:"eot,omitempty" jsonschema:"the last time of a run; times begin at 1"`
 	EFF        *int     `json:"eff,omitempty" jsonschema:"the first time at which messages are no longer lost; 0 disables loss"`
@@ -59,7 +59,7 @@ type spec struct {
 	Skew       *int     `json:"skew,omitempty" jsonschema:"maximum number of ticks that localtime is ahead of now"`
 }
 
-// options are the specification for a question.
+// options converts the failure model to molly.Options.
 func (s spec) options() (molly.Options, error) {
 	o := molly.Options{
 		EOT: s.EOT, EFF: s.EFF, Crashes: s.Crashes, Nodes: s.Nodes, Delay: s.Delay, Restarts: s.Restarts, MaxFaults: s.Faults,
@@ -80,15 +80,15 @@ func (s spec) options() (molly.Options, error) {
 	return o.With(sets), nil
 }
 
-// asked is what all tools that ask about a program take.
-type asked struct {
+// commonInput holds the arguments of all tools that analyze a program.
+type commonInput struct {
 	source
 	Spec    spec    `json:"spec,omitzero" jsonschema:"failure model and run length; overrides the program's directive"`
 	Timeout float64 `json:"timeout,omitempty" jsonschema:"time limit in seconds, after which partial results are returned"`
 }
 
-// question is the question, with the warnings about the program under it.
-func (a asked) question(ctx context.Context) (*molly.Question, dedalus.Diagnostics, error) {
+// question loads the program and returns the verification problem and its warnings.
+func (a commonInput) question(ctx context.Context) (*molly.Question, dedalus.Diagnostics, error) {
 	p, err := a.load(ctx)
 	if err != nil {
 		return nil, nil, err
@@ -104,8 +104,9 @@ func (a asked) question(ctx context.Context) (*molly.Question, dedalus.Diagnosti
 	return q, verification.Warnings(q), nil
 }
 
-// execution is the question, with its warnings and the faults of one execution, which the specification is widened to allow.
-func (a asked) execution(ctx context.Context, faults []string) (*molly.Question, dedalus.Diagnostics, molly.Scenario, error) {
+// execution is like question, but also parses the faults of one execution and widens the failure
+// model to admit them.
+func (a commonInput) execution(ctx context.Context, faults []string) (*molly.Question, dedalus.Diagnostics, molly.Scenario, error) {
 	q, warnings, err := a.question(ctx)
 	if err != nil {
 		return nil, nil, nil, err

@@ -15,7 +15,7 @@ import (
 )
 
 type repairInput struct {
-	asked
+	commonInput
 	Speculative bool `json:"speculative,omitempty" jsonschema:"also try kinds of edits that are often certified but rarely right"`
 }
 
@@ -27,11 +27,11 @@ func addMutations(s *sdk.Server, w *worker) {
 	add(s, w, "coverage", "Check that a certified protocol can fail",
 		"Delete each rule and premise of a certified program in turn and verify the result. Reports invariants that no deletion violates, "+
 			"premises that no invariant needs, and bounds that are too small. Call it before trusting a certified verdict.",
-		func(in asked) float64 { return in.Timeout }, coverageTool)
+		func(in commonInput) float64 { return in.Timeout }, coverageTool)
 }
 
-// ticking sends progress notifications that count the edits processed in the current phase.
-func ticking(ctx context.Context, tell progress) func(string, int, int) {
+// editProgress sends progress notifications that count the edits processed in the current phase.
+func editProgress(ctx context.Context, tell progress) func(string, int, int) {
 	report := tell(ctx)
 	if report == nil {
 		return nil
@@ -45,9 +45,9 @@ func repairTool(ctx context.Context, tell progress, in repairInput) (answer, err
 		return answer{}, err
 	}
 	start := time.Now()
-	r, err := q.Repair(ctx, repair.Options{Speculative: in.Speculative, Progress: ticking(ctx, tell)})
+	r, err := q.Repair(ctx, repair.Options{Speculative: in.Speculative, Progress: editProgress(ctx, tell)})
 	if r == nil || err != nil && ctx.Err() == nil {
-		return answer{}, ofProgram(q, warnings, err)
+		return answer{}, withDiagnostics(q, warnings, err)
 	}
 	out := wire.NewRepair(r)
 	out.Warnings, out.Elapsed = wire.Diagnostics(warnings), wire.Seconds(time.Since(start))
@@ -56,15 +56,15 @@ func repairTool(ctx context.Context, tell progress, in repairInput) (answer, err
 	return answer{rendered(warnings) + b.String(), out}, err
 }
 
-func coverageTool(ctx context.Context, tell progress, in asked) (answer, error) {
+func coverageTool(ctx context.Context, tell progress, in commonInput) (answer, error) {
 	q, warnings, err := in.question(ctx)
 	if err != nil {
 		return answer{}, err
 	}
 	start := time.Now()
-	r, err := q.Coverage(ctx, coverage.Options{Progress: ticking(ctx, tell)})
+	r, err := q.Coverage(ctx, coverage.Options{Progress: editProgress(ctx, tell)})
 	if r == nil || err != nil && ctx.Err() == nil {
-		return answer{}, ofProgram(q, warnings, err)
+		return answer{}, withDiagnostics(q, warnings, err)
 	}
 	out := wire.NewSpecCoverage(r)
 	out.Warnings, out.Elapsed = wire.Diagnostics(warnings), wire.Seconds(time.Since(start))

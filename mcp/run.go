@@ -14,7 +14,7 @@ import (
 )
 
 type runInput struct {
-	asked
+	commonInput
 	FaultList []string `json:"faults,omitempty" jsonschema:"the faults of the run, each as one of omit=FROM:TO:TIME, crash=NODE@TIME, late=FROM:TO:TIME:ROUNDS, twice=FROM:TO:TIME:ROUNDS, outage=NODE@FROM..UNTIL, pause=NODE@FROM..UNTIL, clock=NODE@TIME:+1, lost-write=TUPLE@TIME, fault=TUPLE@TIME, input=TUPLE@TIME. Without any it is the failure-free run"`
 	Relations []string `json:"relations,omitempty" jsonschema:"show only these relations"`
 }
@@ -36,7 +36,7 @@ func runTool(ctx context.Context, _ progress, in runInput) (answer, error) {
 	}
 	x, err := q.Run(ctx, sc)
 	if err != nil {
-		return answer{}, ofProgram(q, warnings, err)
+		return answer{}, withDiagnostics(q, warnings, err)
 	}
 	warnings = text.Warned(warnings, q.Program.Program, q.Setting, x.Warnings())
 	var b strings.Builder
@@ -53,7 +53,7 @@ func runTool(ctx context.Context, _ progress, in runInput) (answer, error) {
 }
 
 type explainInput struct {
-	asked
+	commonInput
 	FaultList []string `json:"faults,omitempty" jsonschema:"faults to inject, in the syntax of the run tool"`
 	Tuples    []string `json:"tuples,omitempty" jsonschema:"tuples to explain, such as log(\"b\", _)@4; the time defaults to EOT. Omit to explain the violation"`
 	Full      bool     `json:"full,omitempty" jsonschema:"show all derivations and failing premises instead of one"`
@@ -66,8 +66,8 @@ func addExplain(s *sdk.Server, w *worker) {
 		func(in explainInput) float64 { return in.Timeout }, explainTool)
 }
 
-// deepest is how many tuples an explanation follows below the one that is asked for.
-const deepest = 100
+// maxDepth limits the depth of an explanation.
+const maxDepth = 100
 
 func explainTool(ctx context.Context, _ progress, in explainInput) (answer, error) {
 	q, warnings, sc, err := in.execution(ctx, in.FaultList)
@@ -84,7 +84,7 @@ func explainTool(ctx context.Context, _ progress, in explainInput) (answer, erro
 	}
 	x, err := q.Run(ctx, sc)
 	if err != nil {
-		return answer{}, ofProgram(q, warnings, err)
+		return answer{}, withDiagnostics(q, warnings, err)
 	}
 	warnings = text.Warned(warnings, q.Program.Program, q.Setting, x.Warnings())
 	graph, err := q.Explain(ctx, sc, goals...)
@@ -104,7 +104,7 @@ func explainTool(ctx context.Context, _ progress, in explainInput) (answer, erro
 	}
 	var b strings.Builder
 	b.WriteString(rendered(warnings))
-	if err := text.Explanation(&b, q.Subject(), graph, violated, in.Full, provenance.TextOptions{Depth: deepest}); err != nil {
+	if err := text.Explanation(&b, q.Subject(), graph, violated, in.Full, provenance.TextOptions{Depth: maxDepth}); err != nil {
 		return answer{}, err
 	}
 	b.WriteString(note)

@@ -16,16 +16,16 @@ import (
 	"molly/internal/front/process"
 )
 
-// Options say how a server works.
+// Options configure a server.
 type Options struct {
 	Version string
-	// Time bounds each call that asks for no other time; Memory, in bytes, bounds all calls together. 0 is no
-	// bound.
+	// Time is the default time limit of a call. Memory limits the whole process, in bytes. Zero
+	// means no limit.
 	Time   time.Duration
 	Memory int64
 }
 
-// instructions tell an assistant what the server is for.
+// instructions describe the server to an assistant.
 const instructions = `Molly finds the smallest set of faults that breaks a distributed protocol, or proves that none does.
 A protocol is a program in Dedalus: Datalog in which every tuple has a location (its first column) and a time. Read the page
 "language" (tool docs) before you write one; the page "cookbook" has idioms, and the tool protocols has complete examples.
@@ -34,14 +34,14 @@ the failure model; the argument spec overrides it.
 Usual order: lint until there are no diagnostics; format; verify; for a counterexample, run and explain with its faults.
 "certified" is a proof for these nodes, inputs and bounds, not for longer runs.`
 
-// Serve answers a client until it closes its stream, and what it has asked until then. The error is the context's, or
-// of the streams.
+// Serve serves a client until it closes its stream and all pending requests are answered. It fails
+// with an I/O error or the context's cause.
 func Serve(ctx context.Context, in io.Reader, out io.Writer, o Options) error {
 	s := sdk.NewServer(
 		&sdk.Implementation{Name: "molly", Title: "Molly", Version: o.Version},
 		&sdk.ServerOptions{Instructions: instructions, Capabilities: &sdk.ServerCapabilities{}},
 	)
-	w := &worker{options: o, free: make(chan struct{}, runtime.GOMAXPROCS(0))}
+	w := &worker{options: o, slots: make(chan struct{}, runtime.GOMAXPROCS(0))}
 	addVerify(s, w)
 	addMutations(s, w)
 	addRun(s, w)
@@ -51,32 +51,32 @@ func Serve(ctx context.Context, in io.Reader, out io.Writer, o Options) error {
 	addLibrary(s, w)
 	output := &lockedWriter{out: out}
 	input := &messageReader{in: bufio.NewReader(in), out: output}
-	err := s.Run(ctx, patient{&sdk.IOTransport{Reader: io.NopCloser(input), Writer: output}})
+	err := s.Run(ctx, drainingTransport{&sdk.IOTransport{Reader: io.NopCloser(input), Writer: output}})
 	switch {
 	case ctx.Err() != nil:
 		return context.Cause(ctx)
 	case err == nil || errors.Is(err, io.EOF):
-		return nil // the client has gone
+		return nil // the client disconnected
 	}
 	return fmt.Errorf("invalid MCP input: %w", err)
 }
 
-// worker does what tools are asked for.
+// worker runs tool calls within the server's limits.
 type worker struct {
 	options Options
-	free    chan struct{} // has room for so many calls at once
+	slots   chan struct{} // semaphore that limits concurrent calls
 }
 
 // answer is the result of a tool.
 type answer struct {
-	text     string // for people
-	document any    // of package wire; nil where there is none
+	text     string // the command line's output
+	document any    // a value of package wire, or nil
 }
 
-// largest is how many bytes a result may have, text and JSON each.
-const largest = 200_000
+// maxResultSize limits the text and the JSON of a result, each, in bytes.
+const maxResultSize = 200_000
 
-// add adds a tool to a server. timeout reads what an input says of the time, in seconds.
+// add registers a tool. timeout extracts the time limit from its input, in seconds.
 func add[In any](s *sdk.Server, w *worker, name, title, description string, timeout func(In) float64, do func(context.Context, progress, In) (answer, error)) {
 	tool := &sdk.Tool{
 		Name: name, Title: title, Description: description, InputSchema: schemaOf[In](),
@@ -89,19 +89,19 @@ func add[In any](s *sdk.Server, w *worker, name, title, description string, time
 			}
 		}()
 		select {
-		case w.free <- struct{}{}:
-			defer func() { <-w.free }()
+		case w.slots <- struct{}{}:
+			defer func() { <-w.slots }()
 		case <-ctx.Done():
 			return nil, nil, context.Cause(ctx)
 		}
-		bounded, stop, err := w.bound(ctx, timeout(in))
+		limited, stop, err := w.limit(ctx, timeout(in))
 		if err != nil {
 			return nil, nil, err
 		}
 		defer stop()
-		a, err := promptly(bounded, func() (answer, error) { return do(bounded, progressOf(call), in) })
+		a, err := runWithGrace(limited, func() (answer, error) { return do(limited, progressOf(call), in) })
 		if err != nil {
-			return nil, nil, inWords(err)
+			return nil, nil, userError(err)
 		}
 		return a.result(ctx)
 	})
@@ -110,8 +110,8 @@ func add[In any](s *sdk.Server, w *worker, name, title, description string, time
 // grace is how long a call may continue past a limit to produce a partial result.
 const grace = 2 * time.Second
 
-// promptly returns soon after ctx ends, even if work is in a step that cannot be interrupted.
-func promptly(ctx context.Context, work func() (answer, error)) (answer, error) {
+// runWithGrace returns soon after ctx ends, even if work is in a step that cannot be interrupted.
+func runWithGrace(ctx context.Context, work func() (answer, error)) (answer, error) {
 	overdue, cancel := context.WithCancel(context.Background())
 	defer cancel()
 	defer context.AfterFunc(ctx, func() { time.AfterFunc(grace, cancel) })()
@@ -126,8 +126,8 @@ func promptly(ctx context.Context, work func() (answer, error)) (answer, error) 
 	return a, err
 }
 
-// bound bounds a call.
-func (w *worker) bound(ctx context.Context, seconds float64) (context.Context, func(), error) {
+// limit applies the memory limit and a time limit to a call. Zero seconds selects the default.
+func (w *worker) limit(ctx context.Context, seconds float64) (context.Context, func(), error) {
 	if seconds < 0 || seconds > 86_400 {
 		return nil, nil, fmt.Errorf("timeout %v: it must be from 0 to 86400 seconds", seconds)
 	}

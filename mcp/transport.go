@@ -10,28 +10,28 @@ import (
 	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
 )
 
-// patient is a transport whose input ends when all that it asked for is answered: a client that writes its
-// requests and closes its stream gets the answers.
-type patient struct{ sdk.Transport }
+// drainingTransport delays the end of its input until all requests are answered, so that a client
+// can send its requests, close its stream and still get the responses.
+type drainingTransport struct{ sdk.Transport }
 
 // Connect implements sdk.Transport.
-func (t patient) Connect(ctx context.Context) (sdk.Connection, error) {
+func (t drainingTransport) Connect(ctx context.Context) (sdk.Connection, error) {
 	c, err := t.Transport.Connect(ctx)
-	return &patience{Connection: c, done: make(chan struct{})}, err
+	return &drainingConn{Connection: c, done: make(chan struct{})}, err
 }
 
-// patience is a connection that counts what is not answered yet.
-type patience struct {
+// drainingConn is a connection that counts unanswered requests.
+type drainingConn struct {
 	sdk.Connection
 
 	lock  sync.Mutex
 	open  int           // requests without an answer
-	ended bool          // there are no more requests
-	done  chan struct{} // closed when both is so: ended, and none is open
+	ended bool          // the input reached EOF
+	done  chan struct{} // closed once ended is set and open is 0
 }
 
 // Read implements sdk.Connection.
-func (p *patience) Read(ctx context.Context) (jsonrpc.Message, error) {
+func (p *drainingConn) Read(ctx context.Context) (jsonrpc.Message, error) {
 	m, err := p.Connection.Read(ctx)
 	if r, ok := m.(*jsonrpc.Request); ok && r.IsCall() {
 		p.count(1)
@@ -50,7 +50,7 @@ func (p *patience) Read(ctx context.Context) (jsonrpc.Message, error) {
 }
 
 // Write implements sdk.Connection.
-func (p *patience) Write(ctx context.Context, m jsonrpc.Message) error {
+func (p *drainingConn) Write(ctx context.Context, m jsonrpc.Message) error {
 	err := p.Connection.Write(ctx, m)
 	if _, ok := m.(*jsonrpc.Response); ok {
 		p.count(-1)
@@ -58,10 +58,10 @@ func (p *patience) Write(ctx context.Context, m jsonrpc.Message) error {
 	return err
 }
 
-func (p *patience) count(more int) {
+func (p *drainingConn) count(delta int) {
 	p.lock.Lock()
 	defer p.lock.Unlock()
-	p.open += more
+	p.open += delta
 	if p.ended && p.open <= 0 {
 		select {
 		case <-p.done:

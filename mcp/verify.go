@@ -12,7 +12,7 @@ import (
 )
 
 type verifyInput struct {
-	asked
+	commonInput
 	All bool `json:"all,omitempty" jsonschema:"list all minimal counterexamples, smallest first (at most 50)"`
 }
 
@@ -40,7 +40,7 @@ func verifyTool(ctx context.Context, tell progress, in verifyInput) (answer, err
 	}
 	r := verification.Run(ctx, q, warnings, molly.Search{All: in.All, Earliest: true, Progress: tell(ctx)})
 	if r.Verdict == nil {
-		return answer{}, ofProgram(q, warnings, r.Err)
+		return answer{}, withDiagnostics(q, warnings, r.Err)
 	}
 	ctx, cancel := process.Late(ctx)
 	defer cancel()

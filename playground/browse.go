@@ -9,8 +9,8 @@ import (
 	"molly/internal/front/browse"
 )
 
-// Open opens a file in the system's browser, and does not wait until it is closed. The error says
-// that there is none, or that it does not start.
+// Open opens a file in the system's browser without waiting for it to close. It fails if no browser
+// can be started.
 func Open(ctx context.Context, path string) error {
 	path, err := filepath.Abs(path)
 	if err != nil {
@@ -18,7 +18,7 @@ func Open(ctx context.Context, path string) error {
 	}
 	slashed := filepath.ToSlash(path)
 	if !strings.HasPrefix(slashed, "/") {
-		slashed = "/" + slashed // a drive
+		slashed = "/" + slashed // a Windows drive letter
 	}
 	return browse.Open(ctx, (&url.URL{Scheme: "file", Path: slashed}).String())
 }

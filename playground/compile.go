@@ -9,6 +9,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"os/exec"
@@ -20,7 +21,7 @@ import (
 	"molly/internal/base/atomicfile"
 )
 
-// NoGoError says that there is no Go here to compile with.
+// NoGoError reports that no Go toolchain is available.
 type NoGoError struct{ Err error }
 
 func (e *NoGoError) Error() string {
@@ -30,7 +31,7 @@ func (e *NoGoError) Error() string {
 
 func (e *NoGoError) Unwrap() error { return e.Err }
 
-// CompileError says what Go said when it could not compile the engine.
+// CompileError reports that the engine failed to compile. Said is the compiler's output.
 type CompileError struct {
 	Said string
 	Err  error
@@ -42,10 +43,11 @@ func (e *CompileError) Error() string {
 
 func (e *CompileError) Unwrap() error { return e.Err }
 
-// Compile compiles the engine. Where the folder cache, unless it is "", has that of the same
-// sources, it returns that, and else it leaves it there. Compiling is told before it begins.
+// Compile compiles the engine, calling compiling before it starts. If cache is not "", it is a
+// directory from which a module built from the same sources is reused, and in which a new one is
+// stored.
 //
-// The error is a *NoGoError, a *CompileError, of the file system, or the context's.
+// It fails with a *NoGoError, a *CompileError, a file system error or the context's error.
 func (s Sources) Compile(ctx context.Context, cache string, compiling func()) (Module, error) {
 	var env struct{ GOROOT, GOVERSION string }
 	out, err := s.goCommand(ctx, "env", "-json", "GOROOT", "GOVERSION")
@@ -81,12 +83,12 @@ func (s Sources) Compile(ctx context.Context, cache string, compiling func()) (M
 	}
 	m.Packed, m.Size = pack(module), len(module)
 	if file != "" {
-		err = keep(file, m.Packed)
+		err = storeInCache(file, m.Packed)
 	}
 	return m, err
 }
 
-// Cache is the folder of the user in which compiled engines are kept; "" where there is none.
+// Cache returns the user's cache directory for compiled engines, or "" if there is none.
 func Cache() string {
 	folder, err := os.UserCacheDir()
 	if err == nil {
@@ -107,19 +109,19 @@ func (s Sources) build(ctx context.Context) ([]byte, error) {
 	}
 	defer os.RemoveAll(folder)
 	file := filepath.Join(folder, "molly.wasm")
-	// Without symbols and paths, which are of no use in a browser.
+	// Symbols and paths are useless in a browser.
 	if _, err := s.goCommand(ctx, "build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-o", file, "./playground/wasm"); err != nil {
 		return nil, err
 	}
 	return os.ReadFile(file)
 }
 
-// goCommand runs Go for WebAssembly in the folder of the sources.
+// goCommand runs the go command in the source directory, targeting WebAssembly.
 func (s Sources) goCommand(ctx context.Context, args ...string) ([]byte, error) {
 	c := exec.CommandContext(ctx, "go", args...)
 	c.Dir = string(s)
 	c.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm", "CGO_ENABLED=0", "GOWORK=off", "GOFLAGS=")
-	c.Cancel = func() error { // so that it ends its own children
+	c.Cancel = func() error { // interrupt first, so that go stops its child processes
 		if c.Process.Signal(os.Interrupt) != nil {
 			return c.Process.Kill()
 		}
@@ -140,7 +142,7 @@ func (s Sources) goCommand(ctx context.Context, args ...string) ([]byte, error) 
 	return nil, &CompileError{stderr.String(), err}
 }
 
-// digest is of all that the engine is compiled from.
+// digest hashes the Go version and all source files of the engine.
 func (s Sources) digest(version string) (string, error) {
 	h := sha256.New()
 	fmt.Fprintln(h, version)
@@ -165,8 +167,8 @@ func (s Sources) digest(version string) (string, error) {
 	return hex.EncodeToString(h.Sum(nil)[:16]), err
 }
 
-// keep leaves a module for the next time, in the place of those of other sources.
-func keep(file string, packed []byte) error {
+// storeInCache writes a compressed module to the cache and evicts all others.
+func storeInCache(file string, packed []byte) error {
 	folder := filepath.Dir(file)
 	if err := os.MkdirAll(folder, 0o755); err != nil {
 		return err
@@ -176,7 +178,7 @@ func keep(file string, packed []byte) error {
 		return err
 	}
 	for _, o := range old {
-		_ = os.Remove(o) // what stays is only in the way of nothing
+		_ = os.Remove(o) // a leftover file is harmless
 	}
 	return atomicfile.Write(file, packed)
 }
@@ -184,26 +186,19 @@ func keep(file string, packed []byte) error {
 // pack compresses a module.
 func pack(module []byte) []byte {
 	var b bytes.Buffer
-	w, err := gzip.NewWriterLevel(&b, gzip.DefaultCompression)
-	if err == nil {
-		_, err = w.Write(module)
-	}
-	if err == nil {
-		err = w.Close()
-	}
-	if err != nil {
-		panic("playground: a buffer does not take everything: " + err.Error())
-	}
+	w := gzip.NewWriter(&b)
+	_, _ = w.Write(module) // writing to a Buffer cannot fail
+	_ = w.Close()
 	return b.Bytes()
 }
 
-// unpackedSize is how large a module is, and whether all of it is there.
+// unpackedSize returns the uncompressed size of a module. It fails if the data is truncated or
+// corrupt.
 func unpackedSize(packed []byte) (int, error) {
 	r, err := gzip.NewReader(bytes.NewReader(packed))
 	if err != nil {
 		return 0, err
 	}
-	var b bytes.Buffer
-	n, err := b.ReadFrom(r)
+	n, err := io.Copy(io.Discard, r)
 	return int(n), err
 }

@@ -6,12 +6,12 @@ import (
 	"path/filepath"
 )
 
-// Make returns the page: that of this release, where the program is of one; else one that is compiled
-// from a checkout or, without one, from the embedded sources.
-// Where a folder of sources is named, they are compiled. The other parameters, and
-// the errors, are those of [FindSources] and [Sources.Compile].
+// Make returns the playground page. If sources names a directory, it compiles the engine from
+// there. Otherwise it uses the page shipped with a release, or else compiles from a checkout, or
+// else from the embedded sources. See [FindSources] and [Sources.Compile] for the other parameters
+// and the errors.
 func Make(ctx context.Context, sources, cache string, compiling func()) ([]byte, error) {
-	if page, found := shipped(); found && sources == "" {
+	if page, found := releasePage(); found && sources == "" {
 		return page, nil
 	}
 	found, err := FindSources(sources)
@@ -29,8 +29,8 @@ func Make(ctx context.Context, sources, cache string, compiling func()) ([]byte,
 	return Page(module), nil
 }
 
-// shipped is the page that a release has beside the program.
-func shipped() (page []byte, found bool) {
+// releasePage returns the page that a release archive has next to the executable.
+func releasePage() (page []byte, found bool) {
 	program, err := os.Executable()
 	if err == nil {
 		program, err = filepath.EvalSymlinks(program)

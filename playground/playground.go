@@ -27,13 +27,14 @@ import (
 //go:embed assets
 var assets embed.FS
 
-// scripts are the parts of the page's script, in order: each uses what is above it.
+// scripts are the parts of the page's script, in dependency order.
 var scripts = []string{
 	"page.js", "engine.js", "paint.js", "editor.js", "settings.js", "share.js", "program.js",
 	"picture.js", "execution.js", "why.js", "search.js", "main.js",
 }
 
-// Page returns the page of a module. It opens with what its reader had last; [With] changes that.
+// Page returns the page that embeds m. The page opens with the user's last program, unless [With]
+// sets one.
 func Page(m Module) []byte {
 	var script strings.Builder
 	for _, name := range scripts {
@@ -49,18 +50,18 @@ func Page(m Module) []byte {
 			panic("playground: a script ends in the middle: " + name)
 		}
 	}
-	return []byte(place().ReplaceAllStringFunc(asset("page.html"), func(at string) string { return parts[strings.Trim(at, "{}")] }))
+	return []byte(placeholder().ReplaceAllStringFunc(asset("page.html"), func(at string) string { return parts[strings.Trim(at, "{}")] }))
 }
 
-// place is where a part of the page goes.
-var place = lazy.Regexp(`{{[a-z]+}}`)
+// placeholder matches the placeholders in page.html.
+var placeholder = lazy.Regexp(`{{[a-z]+}}`)
 
-// noFirst is where a page has the program that it opens with, when it has none.
+// noFirst is the empty element that [With] fills with the initial program.
 const noFirst = `<script type="application/json" id="first"></script>`
 
-// With returns a page that opens with a program, until its reader changes that.
+// With returns a copy of page that opens with p, until the user edits it.
 func With(page []byte, p Program) []byte {
-	first, err := json.Marshal(p) // which leaves no < in it
+	first, err := json.Marshal(p) // escapes <, so the script element cannot end early
 	if err != nil {
 		panic("playground: strings that JSON cannot hold: " + err.Error())
 	}
@@ -75,24 +76,24 @@ func asset(name string) string {
 	return string(text)
 }
 
-// mark is in the first line of every page.
+// mark identifies a playground page by its first line.
 const mark = "<!-- molly playground -->"
 
-// isPage reports whether a text is a page of some version.
+// isPage reports whether text is a playground page of any version.
 func isPage(text []byte) bool {
 	line, _, _ := bytes.Cut(text, []byte("\n"))
 	return bytes.Contains(line, []byte(mark))
 }
 
-// Module is the engine.
+// Module is the compiled engine.
 type Module struct {
 	Packed  []byte // the WebAssembly module, compressed by gzip
-	Glue    string // Go's script that runs it
-	Version string // of Go
-	Size    int    // of the module in bytes, not compressed
+	Glue    string // Go's wasm_exec.js
+	Version string // the Go version
+	Size    int    // uncompressed size in bytes
 }
 
-// String says how large it is.
+// String describes the module's size.
 func (m Module) String() string {
 	return fmt.Sprintf("%.1f MB of WebAssembly, %.1f MB compressed", float64(m.Size)/1e6, float64(len(m.Packed))/1e6)
 }

@@ -10,18 +10,18 @@ import (
 
 // Program is a program that a page opens with.
 type Program struct {
-	Main  string            `json:"main"`            // the name of its file
-	Files map[string]string `json:"files,omitempty"` // the texts of files by name, but for those of the library
+	Main  string            `json:"main"`            // name of the main file
+	Files map[string]string `json:"files,omitempty"` // file contents by name, except for bundled files
 }
 
-// Opens is a program by its sources; the first one is its main file. Files of the disk have names
-// below the lowest folder that has all of them.
+// Opens converts loaded sources to a Program. The first source is the main file. Files from disk
+// are named relative to their closest common directory.
 func Opens(sources []dedalus.Source) Program {
 	p := Program{Files: map[string]string{}}
 	top := ""
 	for _, s := range sources {
 		if s.Path != "" {
-			top = common(top, filepath.ToSlash(filepath.Dir(s.Path)))
+			top = commonDir(top, filepath.ToSlash(filepath.Dir(s.Path)))
 		}
 	}
 	for _, s := range sources {
@@ -42,8 +42,8 @@ func Opens(sources []dedalus.Source) Program {
 	return p
 }
 
-// common is the lowest folder that has two; the first one may be "", which is none.
-func common(a, b string) string {
+// commonDir returns the closest common ancestor of two directories, or b if a is "".
+func commonDir(a, b string) string {
 	if a == "" {
 		return b
 	}

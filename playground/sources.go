@@ -7,12 +7,12 @@ import (
 	"strings"
 )
 
-// Sources is the folder of the project's sources.
+// Sources is the root directory of Molly's source code.
 type Sources string
 
-// SourceError says that the sources are not there.
+// SourceError reports that Molly's source code was not found.
 type SourceError struct {
-	Folder string // where they were said to be, or ""
+	Folder string // the directory that the user specified, or ""
 }
 
 func (e *SourceError) Error() string {
@@ -24,37 +24,37 @@ func (e *SourceError) Error() string {
 
 const advice = "\nPass a checkout with --source DIR"
 
-// FindSources finds the sources: in a folder, where one is given; else in the working folder or one
-// above it, or where this program was compiled. The error is a *SourceError.
+// FindSources locates Molly's source code. If given is "", it tries the working directory, its
+// ancestors, and the directory in which this program was built. It fails with a *SourceError.
 func FindSources(given string) (Sources, error) {
 	if given != "" {
-		if s := Sources(given); s.there() {
+		if s := Sources(given); s.valid() {
 			return s, nil
 		}
 		return "", &SourceError{given}
 	}
-	if here, err := os.Getwd(); err == nil {
+	if dir, err := os.Getwd(); err == nil {
 		for {
-			if s := Sources(here); s.there() {
+			if s := Sources(dir); s.valid() {
 				return s, nil
 			}
-			above := filepath.Dir(here)
-			if above == here {
+			parent := filepath.Dir(dir)
+			if parent == dir {
 				break
 			}
-			here = above
+			dir = parent
 		}
 	}
-	if _, file, _, ok := runtime.Caller(0); ok { // a path of this machine, unless -trimpath hides it
-		if s := Sources(filepath.Dir(filepath.Dir(filepath.FromSlash(file)))); s.there() {
+	if _, file, _, ok := runtime.Caller(0); ok { // the build path, unless -trimpath removed it
+		if s := Sources(filepath.Dir(filepath.Dir(filepath.FromSlash(file)))); s.valid() {
 			return s, nil
 		}
 	}
 	return "", &SourceError{}
 }
 
-// there reports whether the folder has the sources.
-func (s Sources) there() bool {
+// valid reports whether the directory contains Molly's source code.
+func (s Sources) valid() bool {
 	text, err := os.ReadFile(filepath.Join(string(s), "go.mod"))
 	if err != nil {
 		return false

@@ -7,17 +7,17 @@ import (
 	"molly/internal/base/atomicfile"
 )
 
-// file is the name of the page in its folder.
+// file is the page's file name.
 const file = "index.html"
 
-// Check refuses a folder that a page cannot be written to: what is there stays there, unless it is
-// an earlier page. The error is an *atomicfile.Refused or of the file system.
-func Check(folder string) error { return atomicfile.Check(folder, known) }
+// Check returns an error if Write would fail or would overwrite anything but an earlier page. The
+// error is an *atomicfile.Refused or a file system error.
+func Check(folder string) error { return atomicfile.Check(folder, holdsOnlyPage) }
 
-// Write writes a page to a folder, which is there whole or not at all, and returns its path. What is
-// there is replaced if it is an earlier page. The error is as that of Check.
+// Write atomically creates a directory that contains the page, replacing an earlier page, and
+// returns the page's path. It fails like Check.
 func Write(folder string, page []byte) (path string, err error) {
-	f, err := atomicfile.Create(folder, known)
+	f, err := atomicfile.Create(folder, holdsOnlyPage)
 	if err != nil {
 		return "", err
 	}
@@ -28,8 +28,8 @@ func Write(folder string, page []byte) (path string, err error) {
 	return filepath.Join(folder, file), f.Finish()
 }
 
-// known reports whether a folder has a page and nothing else.
-func known(folder string, names []string) bool {
+// holdsOnlyPage reports whether a directory contains a playground page and nothing else.
+func holdsOnlyPage(folder string, names []string) bool {
 	if len(names) != 1 || names[0] != file {
 		return false
 	}

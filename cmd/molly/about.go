@@ -14,11 +14,11 @@ import (
 	"molly/internal/front/usage"
 )
 
-// release is the version of a release, set by the linker: -ldflags "-X main.release=1.2.0".
-// Other builds have the version of the module.
+// release is set by the linker for a release: -ldflags "-X main.release=1.2.0". Other builds report
+// the module version.
 var release string
 
-// build is what this program was built from.
+// build returns the version and build information of this executable.
 func build() wire.Version {
 	info, _ := debug.ReadBuildInfo()
 	return wire.NewVersion(info, release)
@@ -60,7 +60,7 @@ func (t *tool) schemaCommand() *cobra.Command {
 	}
 }
 
-// manCommand is for building a release: it is in no list of commands.
+// manCommand is hidden, because it is only needed to build a release.
 func (t *tool) manCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:    "man DIR",

@@ -10,7 +10,7 @@ import (
 	"molly/internal/front/process"
 )
 
-// checkBounds refuses bounds that mean nothing, where they were given.
+// checkBounds rejects limit flags that were set to less than 1.
 func checkBounds(c *cobra.Command) error {
 	for _, name := range []string{"max-executions", "max-facts", "limit", "depth", "steps", "max-nodes", "max-values"} {
 		f := c.Flags().Lookup(name)
@@ -24,8 +24,8 @@ func checkBounds(c *cobra.Command) error {
 	return nil
 }
 
-// boundSize adds --max-facts and --max-memory.
-func boundSize(c *cobra.Command, limit *int) {
+// registerSizeLimits adds --max-facts and --max-memory.
+func registerSizeLimits(c *cobra.Command, limit *int) {
 	process.MemoryFlag(c)
 	c.Flags().IntVar(limit, "max-facts", 0, fmt.Sprintf("stop after deriving `N` facts (default %d)", eval.DefaultMaxFacts))
 }

@@ -13,11 +13,11 @@ import (
 	"molly/verify"
 )
 
-// certificate is what became of --certificate.
+// certificate holds the --certificate flag and the outcome of writing the file.
 type certificate struct {
-	file  string // "" where none is wanted
+	file  string // "" if the flag is not set
 	bytes int
-	err   error // why there is none
+	err   error // why no certificate was written
 }
 
 // register adds --certificate.
@@ -25,10 +25,10 @@ func (c *certificate) register(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&c.file, "certificate", "", "write a certificate of the verdict to `FILE`, for molly check-certificate")
 }
 
-// fits refuses, before any work is done, a file that cannot be written.
-func (c *certificate) fits() error { return canWrite("certificate", c.file) }
+// validate checks, before any work is done, that the file can be written.
+func (c *certificate) validate() error { return canWrite("certificate", c.file) }
 
-// canWrite refuses a file that cannot be written. It may be "", where none is wanted.
+// canWrite returns a usage error if the file that a flag names cannot be written. It accepts "".
 func canWrite(flag, file string) error {
 	if file == "" {
 		return nil
@@ -39,9 +39,9 @@ func canWrite(flag, file string) error {
 	return nil
 }
 
-// make makes the certificate of a verdict and writes it. Only an internal error is
-// returned: it leaves no verdict.
-func (c *certificate) make(ctx context.Context, e *session, r text.Search) error {
+// write generates and writes the certificate of a verdict. It records errors in c.err, and returns
+// only an internal error, which invalidates the verdict.
+func (c *certificate) write(ctx context.Context, e *session, r text.Search) error {
 	if c.file == "" {
 		return nil
 	}
@@ -56,8 +56,7 @@ func (c *certificate) make(ctx context.Context, e *session, r text.Search) error
 	p.Say("generating the certificate")
 	made, err := e.Certify(ctx, r.Verdict)
 	p.End()
-	var internal *verify.InternalError
-	if errors.As(err, &internal) {
+	if isError[*verify.InternalError](err) {
 		return err
 	}
 	if err == nil {
@@ -79,10 +78,18 @@ func (c *certificate) withhold(e *session, inconclusive bool) bool {
 	return c.err != nil
 }
 
-// json is what became of --certificate, for the JSON of verify.
+// json returns the outcome for the JSON output, or nil without --certificate.
 func (c *certificate) json() *wire.Written {
 	if c.file != "" && c.err != nil {
 		return &wire.Written{File: c.file, Reason: text.NoCertificate(c.err)}
 	}
 	return wire.NewWritten(c.file, c.bytes)
+}
+
+// checkInvariants rejects --certificate together with --invariant.
+func (c *certificate) checkInvariants(s sources) error {
+	if c.file != "" && len(s.invariants) > 0 {
+		return usageError("--certificate cannot be combined with --invariant: a certificate covers all invariants")
+	}
+	return nil
 }

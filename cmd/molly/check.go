@@ -33,7 +33,7 @@ func (t *tool) checkCommand() *cobra.Command {
 func (t *tool) check(s sources, files []string) error {
 	program, err := t.read(s, files)
 	if ended := context.Cause(t.Context()); ended != nil {
-		return ended // in the middle of much text, or while it waited for standard input
+		return ended // while loading a large file or waiting for standard input
 	}
 	var found dedalus.Diagnostics
 	var wrong *molly.LoadError
@@ -57,7 +57,7 @@ func (t *tool) check(s sources, files []string) error {
 	case program == nil:
 		return usageError("%s, %s", numeral.Count(len(found.Errors()), "error"), numeral.Count(len(found.Warnings()), "warning"))
 	case t.Output.Format == cli.SARIF, t.Counted(exitOK) != exitOK:
-		return nil // it is all said
+		return nil // the diagnostics are the whole output
 	}
 	return text.Sound(&t.Out, t.style, program.Datalog(), len(found.Warnings()))
 }

@@ -24,14 +24,14 @@ import (
 	"molly/verify/prove"
 )
 
-// certificateCheck is a call of check-certificate.
+// certificateCheck holds the flags and state of check-certificate.
 type certificateCheck struct {
 	sources   sources
-	spec      flagvalue.Setting // what is asked, where it is given
+	spec      flagvalue.Setting // the failure model that the certificate must cover, if given
 	outcomes  verify.Outcomes
-	asked     bool   // something of the question is given
-	version1  bool   // the certificate holds only under version 1 of the language
-	cnf, lrat string // files to write; "" where none is wanted
+	asked     bool   // spec or outcomes was set on the command line
+	version1  bool   // the certificate is valid only under language version 1
+	cnf, lrat string // output files, or ""
 }
 
 func (t *tool) checkCertificateCommand() *cobra.Command {
@@ -162,8 +162,8 @@ func (k *certificateCheck) checkUnbounded(ctx context.Context, program *molly.Pr
 	return c, err
 }
 
-// check holds a certificate against the program and what is asked, and keeps its proof in LRAT, if that
-// is wanted.
+// check validates a certificate against the program and the requested failure model. With --lrat,
+// it writes the proof to proof.
 func (k *certificateCheck) check(ctx context.Context, program *molly.Program, c *certify.Certificate, proof *bytes.Buffer) error {
 	if c.Verdict != certify.Certified && (k.cnf != "" || k.lrat != "") {
 		return usageError("--cnf and --lrat require a proof, but this certificate contains a counterexample; replay it with molly run")
@@ -173,7 +173,7 @@ func (k *certificateCheck) check(ctx context.Context, program *molly.Program, c 
 			return err
 		}
 	}
-	var lrat io.Writer // nil, and not a nil buffer, where no proof is wanted
+	var lrat io.Writer // must be a nil interface, not a nil *bytes.Buffer, without --lrat
 	if k.lrat != "" {
 		lrat = proof
 	}

@@ -14,7 +14,6 @@ import (
 	"molly/verify/prove"
 )
 
-// compileFlags are the flags of compile.
 type compileFlags struct {
 	scenarioFlags
 	engine    engine
@@ -22,7 +21,7 @@ type compileFlags struct {
 	recovery  int
 }
 
-// engine is whose language a program is compiled to.
+// engine is the target language of compile.
 type engine uint8
 
 const (
@@ -34,12 +33,7 @@ const (
 
 func (t *tool) compileCommand() *cobra.Command {
 	var f compileFlags
-	c := &cobra.Command{
-		Use:   "compile FILE…",
-		Short: "Translate a spec to Datalog, clingo, Soufflé or AIGER",
-		Args:  needsFiles,
-		RunE:  func(c *cobra.Command, files []string) error { return t.compile(c, &f, files) },
-	}
+	c := specCommand("compile FILE…", "Translate a spec to Datalog, clingo, Soufflé or AIGER", &f, t.compile)
 	f.register(c)
 	flagvalue.Among(c, &f.engine, "to", "target language", []string{"datalog", "asp", "souffle", "aiger"}, toDatalog, toASP, toSouffle, toAIGER)
 	f.unbounded.register(c)
@@ -98,8 +92,8 @@ func (t *tool) aiger(c *cobra.Command, f *compileFlags, files []string) error {
 	return err
 }
 
-// rewrite prints the program as plain Datalog. Of the failure model, only the faults that are
-// rewritten to rules change it.
+// rewrite prints the program as plain Datalog. The failure model matters only for the faults that
+// are rewritten to rules.
 func (t *tool) rewrite(c *cobra.Command, f *compileFlags, files []string) error {
 	if err := checkBounds(c); err != nil {
 		return err

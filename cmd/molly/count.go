@@ -2,7 +2,6 @@ package main
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"time"
 
@@ -18,7 +17,6 @@ import (
 	"molly/viz/view"
 )
 
-// countFlags are the flags of count.
 type countFlags struct {
 	searchFlags
 	rates    verify.Rates
@@ -30,12 +28,7 @@ type countFlags struct {
 
 func (t *tool) countCommand() *cobra.Command {
 	var f countFlags
-	c := &cobra.Command{
-		Use:   "count FILE…",
-		Short: "Count violating scenarios and compute their probability",
-		Args:  needsFiles,
-		RunE:  func(c *cobra.Command, files []string) error { return t.count(c, &f, files) },
-	}
+	c := specCommand("count FILE…", "Count violating scenarios and compute their probability", &f, t.count)
 	flagvalue.TwiceRate(c, &f.spec.Wider, &f.rates.Copy,
 		"allow message duplication, or set the probability that a delivered message is duplicated")
 	f.register(c)
@@ -57,7 +50,7 @@ func (t *tool) countCommand() *cobra.Command {
 	return c
 }
 
-// check refuses flags that mean nothing without --curve.
+// check rejects invalid combinations of --curve and its related flags.
 func (f *countFlags) check(c *cobra.Command) error {
 	switch curve := c.Flags().Changed("curve"); {
 	case curve && f.rates.Loss != "":
@@ -83,8 +76,7 @@ func (t *tool) count(c *cobra.Command, f *countFlags, files []string) error {
 	start := time.Now()
 	tally, chances, err := e.count(f)
 	elapsed := time.Since(start)
-	var large *bdd.TooLargeError
-	if errors.As(err, &large) {
+	if isError[*bdd.TooLargeError](err) {
 		err = cli.Exit(exitInconclusive, "too large to count: "+err.Error()+"\nRaise the limit with --max-nodes")
 	}
 	if err != nil {
@@ -108,7 +100,7 @@ func (t *tool) count(c *cobra.Command, f *countFlags, files []string) error {
 	return cmp.Or(text.Count(&t.Out, t.style, e.Subject(), tally, chances, elapsed), e.passed())
 }
 
-// count counts, and weighs what it counted at the rates that the flags give.
+// count counts the violating scenarios and computes their probability at the given rates.
 func (e *session) count(f *countFlags) (*verify.Tally, []verify.ChanceAt, error) {
 	p := newProgress(e.Stderr, f.options)
 	defer p.End()

@@ -25,12 +25,8 @@ type coverageFlags struct {
 
 func (t *tool) coverageCommand() *cobra.Command {
 	var f coverageFlags
-	c := &cobra.Command{
-		Use:   "coverage FILE…",
-		Short: "Show that a certified spec can fail, by deleting rules and premises",
-		Args:  needsFiles,
-		RunE:  func(c *cobra.Command, files []string) error { return t.coverage(c, &f, files) },
-	}
+	c := specCommand("coverage FILE…",
+		"Show that a certified spec can fail, by deleting rules and premises", &f, t.coverage)
 	f.register(c)
 	flags := c.Flags()
 	flags.IntVar(&f.extraRounds, "extra-rounds", coverage.DefaultExtraRounds,
@@ -46,7 +42,7 @@ func (t *tool) coverage(c *cobra.Command, f *coverageFlags, files []string) erro
 	if f.extraRounds < 0 || f.extraRounds > 1000 {
 		return usageError("--extra-rounds %d: must be between 0 and 1000", f.extraRounds)
 	}
-	if err := f.page.fits(); err != nil {
+	if err := f.page.validate(); err != nil {
 		return err
 	}
 	e, err := f.begin(t, c, files)
@@ -70,7 +66,7 @@ func (t *tool) coverage(c *cobra.Command, f *coverageFlags, files []string) erro
 	}
 	shown, cancel := process.Late(c.Context())
 	defer cancel()
-	f.page.coverage, f.page.hurried = r, limit != nil
+	f.page.coverage, f.page.cachedOnly = r, limit != nil
 	if err := cmp.Or(err, f.page.write(shown, e, f.options, r.Verdict, &sample.Log{Limit: f.page.limit})); err != nil {
 		return err
 	}

@@ -18,7 +18,6 @@ import (
 	"molly/viz/view"
 )
 
-// drawFlags are the flags of draw.
 type drawFlags struct {
 	scenarioFlags
 	counterexample bool
@@ -202,9 +201,9 @@ func (f *drawFlags) picture(ctx context.Context, c *cobra.Command, q *molly.Ques
 		draw = q.DrawPair
 	}
 	picture, err := draw(ctx, sc, how, goals...)
-	if _, ok := errors.AsType[*view.NoteError](err); ok {
+	if isError[*view.NoteError](err) {
 		return nil, usageError("--note: %v", err)
-	} else if _, ok := errors.AsType[view.StyleError](err); ok {
+	} else if isError[view.StyleError](err) {
 		return nil, usageError("--style ldfi: %v", err)
 	}
 	if errors.Is(err, view.ErrNothingViolated) {
@@ -229,7 +228,7 @@ func (e *session) drawFound(ctx context.Context, f *cli.DrawFlag, found *failure
 	return f.Write(&e.Tool, picture, (&drawFlags{}).smaller())
 }
 
-// firstFound is the first counterexample of a verdict, or nil.
+// firstFound returns the first counterexample of a verdict, or nil.
 func firstFound(v *verify.Verdict) *failure.Scenario {
 	if len(v.Findings) == 0 {
 		return nil

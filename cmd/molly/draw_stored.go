@@ -17,7 +17,7 @@ import (
 // A comment such as "// figure race: --counterexample -o race.pdf" stores flags of draw.
 var figureComment = lazy.Regexp(`^\s*figure\s+([\w.-]+)\s*:\s*(-.*)$`)
 
-// storedLine is one such comment. The lines with the same name add up.
+// storedLine is one such comment. Lines with the same figure name are concatenated.
 type storedLine struct {
 	pos   datalog.Position
 	flags string

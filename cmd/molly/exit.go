@@ -30,25 +30,26 @@ func quote(word string) string { return text.Quote(word) }
 
 // classify extends cli.Classify with the errors of the verifier.
 func classify(err error) *cli.Outcome {
-	var o *cli.Outcome
-	var internal *verify.InternalError
-	var limit *eval.LimitError
-	var size *certify.SizeError
-	var unsupported *prove.UnsupportedError
-	var journal *sweep.WriteError
-	switch {
-	case errors.As(err, &o):
+	if o, ok := errors.AsType[*cli.Outcome](err); ok {
 		return o
-	case errors.As(err, &internal):
+	}
+	switch {
+	case isError[*verify.InternalError](err):
 		return cli.Exit(exitInternal, err.Error()+"\n"+howToReport)
-	case errors.As(err, &journal):
+	case isError[*sweep.WriteError](err):
 		return cli.Exit(exitInternal, err.Error())
-	case errors.As(err, &limit):
+	case isError[*eval.LimitError](err):
 		return cli.Exit(exitInconclusive, "the program grew too large: "+err.Error()+"\nRaise the limit with --max-facts")
-	case errors.As(err, &size), errors.As(err, &unsupported):
+	case isError[*certify.SizeError](err), isError[*prove.UnsupportedError](err):
 		return cli.Exit(exitInconclusive, err.Error())
 	}
 	return cli.Classify(err)
+}
+
+// isError reports whether err is or wraps an error of type E.
+func isError[E error](err error) bool {
+	_, ok := errors.AsType[E](err)
+	return ok
 }
 
 const howToReport = `This is a bug in molly, not in your program. Do not rely on the output.

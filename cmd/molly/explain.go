@@ -15,26 +15,20 @@ import (
 	"molly/provenance"
 )
 
-// explainFlags are the flags of explain.
 type explainFlags struct {
 	scenarioFlags
 	depth int
 	full  bool
-	path  pathFlag
+	path  traceFlags
 }
 
-// deepest is how many tuples an explanation follows below the one that is asked for,
-// where nobody says.
-const deepest = 100
+// defaultDepth is the default for --depth.
+const defaultDepth = 100
 
 func (t *tool) explainCommand() *cobra.Command {
 	var f explainFlags
-	c := &cobra.Command{
-		Use:   "explain FILE… ['TUPLE@TIME' …]",
-		Short: "Explain why a tuple does or does not hold in a run",
-		Args:  needsFiles,
-		RunE:  func(c *cobra.Command, args []string) error { return t.explain(c, &f, args) },
-	}
+	c := specCommand("explain FILE… ['TUPLE@TIME' …]",
+		"Explain why a tuple does or does not hold in a run", &f, t.explain)
 	f.register(c)
 	f.sources.registerJSON(c)
 	c.Flags().IntVar(&f.depth, "depth", 0, "limit the explanation to `N` levels (default 100)")
@@ -46,7 +40,7 @@ func (t *tool) explainCommand() *cobra.Command {
 func (t *tool) explain(c *cobra.Command, f *explainFlags, args []string) error {
 	files, asked := flagvalue.SplitTuples(args)
 	if len(files) == 0 {
-		return c.Args(c, nil) // there is none
+		return c.Args(c, nil) // reports the missing file
 	}
 	e, err := f.begin(t, c, files)
 	if err != nil {
@@ -79,7 +73,7 @@ func (t *tool) explain(c *cobra.Command, f *explainFlags, args []string) error {
 		out.Warnings = wire.Diagnostics(e.warnings)
 		ctx := t.Context()
 		if cut != nil {
-			ctx = context.WithoutCancel(ctx) // it timed out before
+			ctx = context.WithoutCancel(ctx) // the timeout has already expired
 		}
 		err = wire.EncodeUntil(ctx, &t.Out, out)
 	} else {
@@ -88,7 +82,7 @@ func (t *tool) explain(c *cobra.Command, f *explainFlags, args []string) error {
 		if len(goals) > 0 {
 			violated = nil
 		}
-		err = text.Explanation(&t.Out, e.Subject(), graph, violated, f.full, provenance.TextOptions{Depth: cmp.Or(f.depth, deepest)})
+		err = text.Explanation(&t.Out, e.Subject(), graph, violated, f.full, provenance.TextOptions{Depth: cmp.Or(f.depth, defaultDepth)})
 	}
 	if err == nil {
 		err = f.path.follow(e, &scenario)
@@ -106,8 +100,8 @@ func (t *tool) explain(c *cobra.Command, f *explainFlags, args []string) error {
 	return nil
 }
 
-// lineage explains goals, or what the run violates. When a bound is met before all executions
-// are known, which cut says, it explains them from the run alone.
+// lineage explains the goals, or else the run's violations. If a resource limit stops the
+// evaluation of all executions, it returns the cause as cut and explains from this run alone.
 func (e *session) lineage(ctx context.Context, sc failure.Scenario, goals []provenance.Goal) (g *provenance.Graph, cut, err error) {
 	g, err = e.Explain(ctx, sc, goals...)
 	if cut = context.Cause(ctx); cut == nil || err == nil {

@@ -22,13 +22,13 @@ func (f *scenarioFlags) register(c *cobra.Command) {
 	f.questionFlags.register(c)
 }
 
-// begin loads the program that is asked about.
+// begin loads the program and applies the failure model flags.
 func (f *scenarioFlags) begin(t *tool, c *cobra.Command, files []string) (*session, error) {
 	f.faults.Prepare()
 	return f.questionFlags.begin(t, c, files)
 }
 
-// scenario parses the faults, and widens the session's failure model as far as they need it.
+// scenario parses the fault flags and widens the session's failure model to admit the faults.
 func (f *scenarioFlags) scenario(e *session) (failure.Scenario, error) {
 	faults, err := f.faults.Parse(e.Nodes)
 	if err != nil {

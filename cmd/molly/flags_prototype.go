@@ -2,7 +2,8 @@ package main
 
 import "molly/internal/front/flagvalue"
 
-// prototypeFlags says what to use instead of flags, and of words for flags, of Molly's prototype.
+// prototypeFlags suggests replacements for the flags and flag values of the original Molly
+// prototype.
 var prototypeFlags = flagvalue.Foreign{
 	Flags: map[string]string{
 		"negative-support": "this flag of the prototype is not supported, because negation is exact by default\n" +

@@ -15,7 +15,8 @@ import (
 	"molly/internal/front/cli"
 )
 
-// fmtFlags say what becomes of a file that is not formatted. Where none is set, the result is printed.
+// fmtFlags select what to do with an unformatted file. If none is set, the formatted text is
+// printed.
 type fmtFlags struct{ write, diff, list, check bool }
 
 func (t *tool) fmtCommand() *cobra.Command {

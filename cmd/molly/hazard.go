@@ -14,7 +14,6 @@ import (
 	"molly/verify"
 )
 
-// hazardFlags are the flags of hazard.
 type hazardFlags struct {
 	searchFlags
 	negation provenance.Negation
@@ -23,12 +22,7 @@ type hazardFlags struct {
 
 func (t *tool) hazardCommand() *cobra.Command {
 	var f hazardFlags
-	c := &cobra.Command{
-		Use:   "hazard FILE…",
-		Short: "Derive candidate faults from lineage and test them",
-		Args:  needsFiles,
-		RunE:  func(c *cobra.Command, files []string) error { return t.hazard(c, &f, files) },
-	}
+	c := specCommand("hazard FILE…", "Derive candidate faults from lineage and test them", &f, t.hazard)
 	f.register(c)
 	flagvalue.Choose(c, &f.negation, "negation", "how the formula treats negation", provenance.ParseNegation, "exact", "ignore", "conservative")
 	flags := c.Flags()

@@ -11,13 +11,13 @@ import (
 	"molly/internal/base/nearest"
 )
 
-// helpTexts says what each command does, in a file for each: help/protocols-copy.txt is that of
-// molly protocols copy. After a line "Examples:" come examples.
+// helpTexts has one file per command, such as help/protocols-copy.txt for molly protocols copy.
+// Examples follow the line "Examples:".
 //
 //go:embed help/*.txt
 var helpTexts embed.FS
 
-// describe gives a command, and all below it, its help, unless it has one already.
+// describe loads the help texts of a command and its subcommands, unless it already has one.
 func describe(c *cobra.Command) {
 	if c.Long != "" {
 		return

@@ -28,7 +28,7 @@ func (t *tool) lintCommand() *cobra.Command {
 	return c
 }
 
-// lint prints what was found, also where a bound came first.
+// lint prints the diagnostics, even if a resource limit stopped it early.
 func (t *tool) lint(s sources, names []string) error {
 	var suggestions dedalus.Diagnostics
 	suggest := func(list dedalus.Diagnostics) { suggestions = list }

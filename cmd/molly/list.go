@@ -8,17 +8,17 @@ import (
 	"molly/verify"
 )
 
-// A listing prints all minimal counterexamples, each as soon as it is known to be the
-// next one.
+// A listing prints all minimal counterexamples in order, each as soon as it is confirmed.
 type listing struct {
 	*report
 	json    bool
 	printed int
-	err     error // standard output takes no more, of which the tool tells in the end
+	err     error // a write error on standard output, which the tool reports on exit
 }
 
-// tell takes an event of the search. What random finds is in no order until the end.
-func (l *listing) tell(e verify.Event) {
+// onEvent prints a confirmed counterexample. The random strategy's are sorted only at the end, so
+// they wait for printRest.
+func (l *listing) onEvent(e verify.Event) {
 	if e.Kind != verify.Confirmed || l.options.Strategy == verify.Random || l.err != nil {
 		return
 	}
@@ -27,8 +27,8 @@ func (l *listing) tell(e verify.Event) {
 	}
 }
 
-// rest prints what has not been printed. There is no list without --all.
-func (l *listing) rest() error {
+// printRest prints the remaining counterexamples. l is nil without --all.
+func (l *listing) printRest() error {
 	if l == nil {
 		return nil
 	}
@@ -40,7 +40,7 @@ func (l *listing) rest() error {
 	return nil
 }
 
-// print prints the next counterexample: as a line of JSON, or in words.
+// print prints the next counterexample, as text or as a line of JSON.
 func (l *listing) print(f verify.Finding) error {
 	l.printed++
 	if l.json {
@@ -49,8 +49,8 @@ func (l *listing) print(f verify.Finding) error {
 	return text.Listed(&l.Out, l.style, l.Subject(), l.printed, f, l.options.Group)
 }
 
-// listed refuses --group where it means nothing.
-func (f *searchFlags) listed() error {
+// checkListing rejects invalid combinations with --all and --group.
+func (f *searchFlags) checkListing() error {
 	switch o := f.options; {
 	case o.Group && !o.All:
 		return errors.New("--group requires --all")

@@ -12,7 +12,7 @@ import (
 	"molly/verify"
 )
 
-// sources are the flags that say where a program comes from.
+// sources holds the flags that control how a program is loaded.
 type sources struct {
 	include []string
 	define  []string
@@ -25,9 +25,7 @@ func (s *sources) register(c *cobra.Command) {
 	c.Flags().StringArrayVarP(&s.include, "include", "I", nil, "also search `directory` for included files (repeatable)")
 	c.Flags().StringArrayVarP(&s.define, "define", "D", nil, "override a constant: `NAME=VALUE` (repeatable)")
 	flagvalue.Complete(c, "define")
-	if err := c.MarkFlagDirname("include"); err != nil {
-		panic(err)
-	}
+	completeDirectory(c, "include")
 	c.ValidArgsFunction = flagvalue.CompleteFiles
 }
 
@@ -39,7 +37,7 @@ func (s *sources) registerInvariant(c *cobra.Command) {
 
 func (s *sources) registerJSON(c *cobra.Command) { cli.RegisterJSON(c, &s.json) }
 
-// options are what the flags say, and of the options of a search what belongs to the question.
+// options combines the failure model flags with the search options that belong to a molly.Question.
 func options(s flagvalue.Setting, o verify.Options) molly.Options {
 	return molly.Options{Outcomes: o.Outcomes, Solver: o.Solver, MaxFacts: o.MaxFacts}.With(s.Settings())
 }
@@ -49,17 +47,15 @@ func (t *tool) read(s sources, files []string) (*molly.Program, error) {
 	return molly.Sources{Include: s.include, Define: s.define, Stdin: t.Stdin}.Load(t.Context(), files...)
 }
 
-// load is read for commands that need a program without errors. The warnings are left
-// to the caller.
+// load is like read, but prints the program's errors and applies --invariant. The caller prints the
+// warnings.
 func (t *tool) load(s sources, files []string) (*molly.Program, error) {
 	program, err := t.read(s, files)
-	var wrong *molly.LoadError
-	if errors.As(err, &wrong) {
+	if wrong, ok := errors.AsType[*molly.LoadError](err); ok {
 		t.Show(wrong.Diagnostics)
 		return nil, cli.Exit(exitUsage, numeral.Count(len(wrong.Diagnostics.Errors()), "error"))
 	}
-	var definition *molly.DefinitionError
-	if errors.As(err, &definition) {
+	if isError[*molly.DefinitionError](err) {
 		return nil, usageError("--define: %v", err)
 	}
 	if err != nil {

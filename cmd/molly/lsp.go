@@ -22,7 +22,8 @@ func (t *tool) lspCommand() *cobra.Command {
 	return c
 }
 
-// lsp serves one session. The protocol says that a client which goes without saying so ends the server with 1.
+// lsp serves one session. The protocol requires exit code 1 if the client exits without a shutdown
+// request.
 func (t *tool) lsp(c *cobra.Command) error {
 	limits, err := process.LimitsOf(c)
 	if err != nil {

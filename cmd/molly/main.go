@@ -1,8 +1,7 @@
-// Command molly runs lineage-driven fault injection on protocols that are written in
-// Dedalus: see README.md.
+// Command molly runs lineage-driven fault injection on protocols written in Dedalus. See README.md.
 //
-// Each subcommand has a file of its own. They hold flags, wiring and presentation,
-// and decide nothing: verdicts come from package verify.
+// Each subcommand has its own file, with only flags, wiring and presentation. Verdicts come from
+// package verify.
 package main
 
 import "os"

@@ -14,7 +14,7 @@ func (t *tool) mcpCommand() *cobra.Command {
 		Use:               "mcp",
 		Short:             "Run the Model Context Protocol server",
 		Args:              cobra.NoArgs,
-		PersistentPreRunE: func(*cobra.Command, []string) error { return nil }, // the bounds are those of a call
+		PersistentPreRunE: func(*cobra.Command, []string) error { return nil }, // limits apply to each call, not to the server
 	}
 	c.Flags().Duration("timeout", time.Minute, "default `time` limit for each call")
 	process.MemoryFlag(c)

@@ -13,7 +13,6 @@ import (
 	"molly/playground"
 )
 
-// playgroundFlags are the flags of molly playground.
 type playgroundFlags struct {
 	folder, sources string
 	open            bool
@@ -38,11 +37,8 @@ func (t *tool) playgroundCommand() *cobra.Command {
 	flags.BoolVar(&f.open, "open", false, "open the page in a browser")
 	flags.StringVar(&f.sources, "source", "", "compile the engine from the Molly checkout in `directory`")
 	process.TimeFlag(c)
-	for _, folder := range []string{"output", "source"} {
-		if err := c.MarkFlagDirname(folder); err != nil {
-			panic(err)
-		}
-	}
+	completeDirectory(c, "output")
+	completeDirectory(c, "source")
 	return c
 }
 

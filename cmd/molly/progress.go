@@ -8,39 +8,40 @@ import (
 	"molly/verify"
 )
 
-// progress shows on a terminal how far a search is. Where there is no terminal, or for the zero value, it shows nothing.
+// progress displays the progress of a search on a terminal. The zero value displays nothing.
 type progress struct{ *terminal.Progress }
 
-// newProgress shows a search.
+// newProgress starts a progress display on w, if w is a terminal.
 func newProgress(w io.Writer, o verify.Options) progress {
 	p := progress{terminal.NewProgress(w, expected(o))}
 	p.Tell(verify.Event{})
 	return p
 }
 
-// Tell takes an event of the search.
+// Tell updates the display with a search event.
 func (p progress) Tell(e verify.Event) {
-	p.At(int64(e.Executions), func() string { return searching(e) })
+	p.At(int64(e.Executions), func() string { return describeProgress(e) })
 }
 
-// expected is how many executions there will be; 0 where it is unknown, or where they are so many that a bar would never move.
+// expected returns the number of executions that a search will run. It returns 0 if that is
+// unknown, or so large that a progress bar would not move.
 func expected(o verify.Options) int64 {
-	const most = 100_000_000
+	const limit = 100_000_000
 	switch {
 	case o.Strategy == verify.Random && o.MaxExecutions > 0:
 		return int64(o.MaxExecutions)
 	case o.Strategy == verify.Random:
 		return verify.DefaultMaxExecutions
 	case o.Strategy == verify.Exhaustive:
-		if n := o.Spec.Scenarios(o.Nodes); n.IsInt64() && n.Int64() <= most {
+		if n := o.Spec.Scenarios(o.Nodes); n.IsInt64() && n.Int64() <= limit {
 			return n.Int64()
 		}
 	}
 	return 0
 }
 
-// searching says how far a search is.
-func searching(e verify.Event) string {
+// describeProgress summarizes the progress of a search.
+func describeProgress(e verify.Event) string {
 	text := numeral.Count(e.Executions, "execution")
 	if e.Candidates > 0 {
 		text += ", " + numeral.Count(e.Candidates, "candidate")

@@ -1,8 +1,6 @@
 package main
 
 import (
-	"errors"
-
 	"github.com/spf13/cobra"
 
 	"molly"
@@ -99,10 +97,9 @@ func (t *tool) protocolsCopyCommand() *cobra.Command {
 	}
 }
 
-// protocolError adds to an error where the names of protocols are.
+// protocolError adds a hint to the error for an unknown protocol.
 func protocolError(err error) error {
-	var unknown *molly.UnknownProtocolError
-	if errors.As(err, &unknown) {
+	if isError[*molly.UnknownProtocolError](err) {
 		return usageError("%v\nSee: molly protocols", err)
 	}
 	return err

@@ -77,12 +77,7 @@ type proveFlags struct {
 
 func (t *tool) proveCommand() *cobra.Command {
 	var f proveFlags
-	c := &cobra.Command{
-		Use:   "prove FILE…",
-		Short: "Prove the invariant for every EOT and EFF",
-		Args:  needsFiles,
-		RunE:  func(c *cobra.Command, files []string) error { return t.prove(c, &f, files) },
-	}
+	c := specCommand("prove FILE…", "Prove the invariant for every EOT and EFF", &f, t.prove)
 	f.register(c)
 	f.sources.registerJSON(c)
 	t.RegisterWerror(c)
@@ -98,11 +93,8 @@ func (t *tool) proveCommand() *cobra.Command {
 func (t *tool) prove(c *cobra.Command, f *proveFlags, files []string) error {
 	ctx, start := c.Context(), time.Now()
 	e, err := f.unbounded.begin(t, c, &f.questionFlags, files)
-	if err = cmp.Or(err, f.certificate.fits()); err != nil {
+	if err = cmp.Or(err, f.certificate.validate(), f.certificate.checkInvariants(f.sources)); err != nil {
 		return err
-	}
-	if f.certificate.file != "" && len(f.sources.invariants) > 0 {
-		return usageError("--certificate cannot be combined with --invariant: a certificate covers all invariants")
 	}
 	if p := e.Datalog(); p.JudgesPersistence() && len(p.Persistent) == 0 && len(p.Claims()) == 0 {
 		e.Show(e.warnings)

@@ -29,12 +29,7 @@ type repairFlags struct {
 
 func (t *tool) repairCommand() *cobra.Command {
 	var f repairFlags
-	c := &cobra.Command{
-		Use:   "repair FILE…",
-		Short: "Suggest verified edits that remove a spec's counterexamples",
-		Args:  needsFiles,
-		RunE:  func(c *cobra.Command, files []string) error { return t.repair(c, &f, files) },
-	}
+	c := specCommand("repair FILE…", "Suggest verified edits that remove a spec's counterexamples", &f, t.repair)
 	f.register(c)
 	flags := c.Flags()
 	flags.IntVar(&f.apply, "apply", 0, "write suggestion `N` to its file")

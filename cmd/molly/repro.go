@@ -24,13 +24,12 @@ import (
 	"molly/protocols"
 )
 
-// reproFlags are the flags of repro.
 type reproFlags struct {
-	folder string
-	limit  time.Duration
-	demi   demi.Options
-	plot   cli.DrawFlag
-	page   pageFlag // a folder that has one report for each program
+	dir   string
+	limit time.Duration
+	demi  demi.Options
+	plot  cli.DrawFlag
+	page  pageFlag // a directory with one report per program
 }
 
 func (t *tool) reproCommand() *cobra.Command {
@@ -50,13 +49,13 @@ func (t *tool) reproCommand() *cobra.Command {
 			if args[0] == "macepc" {
 				return t.reproMacePC(c, &f)
 			}
-			if name := given(c, "seeds", "executions"); name != "" {
+			if name := firstSet(c, "seeds", "executions"); name != "" {
 				return usageError("--%s does not apply to the LDFI figures", name)
 			}
 			return t.repro(c.Context(), &f, args[0])
 		},
 	}
-	c.Flags().StringVarP(&f.folder, "output", "o", "", "also write the page, tables and plots to `dir`")
+	c.Flags().StringVarP(&f.dir, "output", "o", "", "also write the page, tables and plots to `dir`")
 	process.MemoryFlag(c)
 	process.TimeFlag(c)
 	c.Flags().DurationVar(&f.limit, "for", 120*time.Second, "`time` limit for each search and sweep")
@@ -75,7 +74,7 @@ func (t *tool) repro(ctx context.Context, f *reproFlags, which string) error {
 	if f.plot.Requested() && which == "all" {
 		return usageError("--draw requires a single figure; use -o to write all plots")
 	}
-	if f.page.folder != "" && which == "figure11" {
+	if f.page.dir != "" && which == "figure11" {
 		return usageError("--report applies only to figure12 and figure13")
 	}
 	if err := f.plot.Validate(); err != nil {
@@ -103,9 +102,9 @@ func (t *tool) repro(ctx context.Context, f *reproFlags, which string) error {
 	return t.writeFigures(f, repro.LDFI, fmt.Sprintf("--for %v", f.limit), figures)
 }
 
-// reproDEMi measures what the DEMi paper shows.
+// reproDEMi repeats the experiments of the DEMi paper.
 func (t *tool) reproDEMi(c *cobra.Command, f *reproFlags) error {
-	if name := given(c, "for", "draw", "report"); name != "" {
+	if name := firstSet(c, "for", "draw", "report"); name != "" {
 		return usageError("--%s applies only to the LDFI figures; use -o to write all plots", name)
 	}
 	if f.demi.Seeds < 1 || f.demi.Executions < 1 {
@@ -123,7 +122,7 @@ func (t *tool) reproDEMi(c *cobra.Command, f *reproFlags) error {
 
 // reproMacePC repeats the experiments of the MacePC paper.
 func (t *tool) reproMacePC(c *cobra.Command, f *reproFlags) error {
-	if name := given(c, "for", "draw", "report", "executions"); name != "" {
+	if name := firstSet(c, "for", "draw", "report", "executions"); name != "" {
 		return usageError("--%s does not apply to macepc", name)
 	}
 	seeds := f.demi.Seeds
@@ -140,7 +139,7 @@ func (t *tool) reproMacePC(c *cobra.Command, f *reproFlags) error {
 }
 
 func (t *tool) reproSTS(c *cobra.Command) error {
-	if name := given(c, "for", "draw", "report", "output", "seeds", "executions"); name != "" {
+	if name := firstSet(c, "for", "draw", "report", "output", "seeds", "executions"); name != "" {
 		return usageError("--%s does not apply to sts", name)
 	}
 	p := terminal.NewProgress(t.Stderr, 0)
@@ -153,8 +152,8 @@ func (t *tool) reproSTS(c *cobra.Command) error {
 	return err
 }
 
-// given is the first of some flags that is on the command line, or "".
-func given(c *cobra.Command, names ...string) string {
+// firstSet returns the first of the named flags that is set on the command line, or "".
+func firstSet(c *cobra.Command, names ...string) string {
 	i := slices.IndexFunc(names, c.Flags().Changed)
 	if i < 0 {
 		return ""
@@ -162,19 +161,19 @@ func given(c *cobra.Command, names ...string) string {
 	return names[i]
 }
 
-// printFigure prints a figure as soon as it is there.
+// printFigure prints a figure and flushes the output.
 func (t *tool) printFigure(g *repro.Figure) {
-	_ = text.Figure(&t.Out, t.style, g.Title, g.Table.Head, g.Table.Rows, g.Notes) // a buffer takes everything
-	_ = t.Flush()                                                                  // the end of the command says what went wrong
+	_ = text.Figure(&t.Out, t.style, g.Title, g.Table.Head, g.Table.Rows, g.Notes) // writing to a buffer cannot fail
+	_ = t.Flush()                                                                  // a write error is reported on exit
 }
 
-// writeFigures writes the page of figures, if it is asked for. how are the flags by which they were measured.
+// writeFigures writes the results page, if -o is set. how lists the flags of the measurement.
 func (t *tool) writeFigures(f *reproFlags, name, how string, figures []*repro.Figure) error {
-	if f.folder == "" {
+	if f.dir == "" {
 		return nil
 	}
 	commit := build().Commit
-	page, folder, err := repro.Write(f.folder, name, repro.About(time.Now(), how, commit[:min(7, len(commit))]), figures)
+	page, folder, err := repro.Write(f.dir, name, repro.About(time.Now(), how, commit[:min(7, len(commit))]), figures)
 	if err != nil {
 		return usageError("-o: %v", err)
 	}
@@ -182,9 +181,9 @@ func (t *tool) writeFigures(f *reproFlags, name, how string, figures []*repro.Fi
 	return nil
 }
 
-// reportOn writes a report of a program of a figure.
+// reportOn writes the report for one program of a figure, if --report is set.
 func (t *tool) reportOn(ctx context.Context, f *reproFlags, of repro.Searched) error {
-	if f.page.folder == "" {
+	if f.page.dir == "" {
 		return nil
 	}
 	e, err := t.begin(sources{}, molly.Options{EOT: &of.Spec.EOT, EFF: &of.Spec.EFF, Crashes: &of.Spec.Crashes}, []string{of.Name})
@@ -192,11 +191,11 @@ func (t *tool) reportOn(ctx context.Context, f *reproFlags, of repro.Searched) e
 		return err
 	}
 	page := f.page
-	page.folder = filepath.Join(f.page.folder, strings.ReplaceAll(of.Name, "/", "-"))
-	if err := os.MkdirAll(f.page.folder, 0o777); err != nil {
+	page.dir = filepath.Join(f.page.dir, strings.ReplaceAll(of.Name, "/", "-"))
+	if err := os.MkdirAll(f.page.dir, 0o777); err != nil {
 		return usageError("--report: %v", err)
 	}
-	if err := page.fits(); err != nil {
+	if err := page.validate(); err != nil {
 		return err
 	}
 	limited, cancel := process.WithTimeout(ctx, f.limit)
@@ -204,6 +203,6 @@ func (t *tool) reportOn(ctx context.Context, f *reproFlags, of repro.Searched) e
 	if err := page.search(limited, ctx, e, molly.Search{}); err != nil {
 		return err
 	}
-	t.Printf("%s: %s\n", filepath.Join(page.folder, "index.html"), numeral.Count(page.written.Shown, "execution"))
+	t.Printf("%s: %s\n", filepath.Join(page.dir, "index.html"), numeral.Count(page.written.Shown, "execution"))
 	return t.Flush()
 }

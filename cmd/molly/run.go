@@ -14,32 +14,25 @@ import (
 	"molly/verify"
 )
 
-// runFlags are the flags of run.
 type runFlags struct {
 	scenarioFlags
-	clingo    string // the file with the answer that names the faults
+	clingo    string // file with clingo's answer, which names the faults
 	relations []string
 	at        flagvalue.Number
 	changes   bool
 	format    runFormat
-	path      pathFlag
+	path      traceFlags
 }
 
 func (t *tool) runCommand() *cobra.Command {
 	var f runFlags
-	c := &cobra.Command{
-		Use:   "run FILE…",
-		Short: "Run one execution and print its relations and messages",
-		Args:  needsFiles,
-		RunE:  func(c *cobra.Command, files []string) error { return t.run(c, &f, files) },
-	}
+	c := specCommand("run FILE…", "Run one execution and print its relations and messages", &f, t.run)
 	f.register(c)
 	f.sources.registerJSON(c)
 	flags := c.Flags()
 	flags.StringVar(&f.clingo, "from-clingo", "",
 		"take the faults from the last answer in a clingo output `file` (- for standard input)")
-	flags.BoolVar(&t.style.EachLoss, "each-loss", false,
-		"list lost messages individually instead of grouping them")
+	t.registerEachLoss(c)
 	flags.StringArrayVar(&f.relations, "relation", nil, "show only this `relation` (repeatable)")
 	flags.Var(&f.at, "at", "show only this time")
 	f.format.register(c)
@@ -85,7 +78,7 @@ func (t *tool) run(c *cobra.Command, f *runFlags, files []string) error {
 		return err
 	}
 	if ended := context.Cause(t.Context()); ended != nil {
-		return ended // what is printed may not be all
+		return ended // the output may be incomplete
 	}
 	if len(x.Violated) > 0 {
 		return ended(exitCounterexample)
@@ -93,14 +86,14 @@ func (t *tool) run(c *cobra.Command, f *runFlags, files []string) error {
 	return nil
 }
 
-// execution is a run with what is to be shown of it.
+// execution is a run and the selection of it to print.
 type execution struct {
 	*session
 	*verify.Judged
 	view eval.View
 }
 
-// execute runs the program under one scenario, and adds what it shows to the warnings.
+// execute runs one scenario and adds the run's warnings to the session's.
 func (e *session) execute(ctx context.Context, sc failure.Scenario) (*verify.Judged, error) {
 	x, err := e.Run(ctx, sc)
 	if err != nil {
@@ -110,7 +103,7 @@ func (e *session) execute(ctx context.Context, sc failure.Scenario) (*verify.Jud
 	return x, nil
 }
 
-// view is what the flags show of a run.
+// view returns the relations and times that the flags select.
 func (f *runFlags) view(e *session) (eval.View, error) {
 	v, err := e.View(f.relations...)
 	v.Changes = f.changes
@@ -123,7 +116,7 @@ func (f *runFlags) view(e *session) (eval.View, error) {
 	return v, err
 }
 
-// answer reads the scenario that clingo's output names.
+// answer parses the scenario in clingo's output.
 func (f *runFlags) answer(e *session) (failure.Scenario, error) {
 	if f.faults.Given() {
 		return nil, usageError("--from-clingo cannot be combined with fault flags such as --omit and --crash")

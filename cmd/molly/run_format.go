@@ -12,11 +12,11 @@ import (
 	"molly/internal/front/flagvalue"
 )
 
-// runFormat is how run prints a run.
+// runFormat is an output format of run.
 type runFormat struct {
-	name  string
-	whole []string // flags that it does not go with, since it has the whole run
-	print func(*execution) error
+	name        string
+	unsupported []string // flags that it rejects, because it exports the whole run
+	print       func(*execution) error
 }
 
 var runFormats = []runFormat{
@@ -36,7 +36,7 @@ func (f *runFormat) register(c *cobra.Command) {
 		"output format; shiviz is a ShiViz log, itf the Informal Trace Format of Apalache and Quint", names, runFormats...)
 }
 
-// chooseFormat joins --format with --json, and refuses what a format cannot show.
+// chooseFormat reconciles --format with --json, and rejects flags that the format does not support.
 func (f *runFlags) chooseFormat(c *cobra.Command) error {
 	changed := c.Flags().Changed
 	if f.sources.json {
@@ -45,8 +45,8 @@ func (f *runFlags) chooseFormat(c *cobra.Command) error {
 		}
 		f.format = runFormat{name: "json", print: (*execution).printJSON}
 	}
-	if i := slices.IndexFunc(f.format.whole, changed); i >= 0 {
-		return usageError("--%s cannot be combined with --format %s, which exports the whole run", f.format.whole[i], f.format.name)
+	if i := slices.IndexFunc(f.format.unsupported, changed); i >= 0 {
+		return usageError("--%s cannot be combined with --format %s, which exports the whole run", f.format.unsupported[i], f.format.name)
 	}
 	return nil
 }
@@ -56,7 +56,7 @@ func (x *execution) printText() error {
 	return text.Run(x.Context(), &x.Out, x.style, x.Subject(), x.Judged, x.view)
 }
 
-// printJSON has the warnings inside.
+// printJSON includes the warnings in the document instead of printing them.
 func (x *execution) printJSON() error {
 	out, err := wire.NewRun(x.Context(), x.Datalog(), x.Nodes, x.Judged, x.view)
 	if err != nil {

@@ -15,7 +15,7 @@ import (
 	"molly/verify"
 )
 
-// questionFlags are the flags of commands that ask about a program under a failure specification.
+// questionFlags are the flags of commands that analyze a program under a failure model.
 type questionFlags struct {
 	sources sources
 	spec    flagvalue.Setting
@@ -27,11 +27,11 @@ func (f *questionFlags) register(c *cobra.Command) {
 	f.sources.registerInvariant(c)
 	f.spec.Register(c)
 	chooseOutcomes(c, &f.options.Outcomes)
-	boundSize(c, &f.options.MaxFacts)
+	registerSizeLimits(c, &f.options.MaxFacts)
 	process.TimeFlag(c)
 }
 
-// begin loads the program that is asked about.
+// begin validates the limits, loads the program and applies the failure model flags.
 func (f *questionFlags) begin(t *tool, c *cobra.Command, files []string) (*session, error) {
 	if err := checkBounds(c); err != nil {
 		return nil, err
@@ -57,7 +57,7 @@ func (f *searchFlags) registerSearch(c *cobra.Command) {
 	chooseSolver(c, &f.options.Solver)
 }
 
-// registerStrategy adds what says how a search chooses the next scenario, and what --group means.
+// registerStrategy adds --strategy and its related flags. group is the help text of --group.
 func (f *searchFlags) registerStrategy(c *cobra.Command, group string) {
 	o, flags := &f.options, c.Flags()
 	flagvalue.Choose(c, &o.Strategy, "strategy", "search strategy", verify.ParseStrategy, "symbolic", "ldfi", "exhaustive", "random")
@@ -68,8 +68,8 @@ func (f *searchFlags) registerStrategy(c *cobra.Command, group string) {
 	flags.IntVar(&o.MaxExecutions, "max-executions", 0, fmt.Sprintf("stop after `N` executions (default %d for --strategy random)", verify.DefaultMaxExecutions))
 }
 
-// unused warns of flags that only another strategy uses.
-func (f *searchFlags) unused(c *cobra.Command, e *session) {
+// warnUnused warns about flags that only another strategy uses.
+func (f *searchFlags) warnUnused(c *cobra.Command, e *session) {
 	for _, flag := range []struct {
 		name   string
 		usedBy verify.Strategy
@@ -83,7 +83,8 @@ func (f *searchFlags) unused(c *cobra.Command, e *session) {
 	}
 }
 
-// unusedFlags warns of flags that were given and change nothing; they are for something else.
+// unusedFlags returns a warning for each of the flags that is set, saying that it applies only to
+// purpose.
 func unusedFlags(c *cobra.Command, purpose string, flags ...string) dedalus.Diagnostics {
 	var list dedalus.Diagnostics
 	for _, name := range flags {

@@ -14,7 +14,7 @@ import (
 	"molly/verify"
 )
 
-// session is a program with the setting in which a command runs it.
+// session is a loaded program with the failure model and nodes that a command uses.
 type session struct {
 	*tool
 	*molly.Question
@@ -22,7 +22,7 @@ type session struct {
 	single   bool // the command runs one scenario
 }
 
-// begin loads the program and finds its setting.
+// begin loads the program and resolves its failure model and nodes.
 func (t *tool) begin(s sources, o molly.Options, files []string) (*session, error) {
 	program, err := t.load(s, files)
 	if err != nil {
@@ -36,18 +36,18 @@ func (t *tool) begin(s sources, o molly.Options, files []string) (*session, erro
 	return &session{tool: t, Question: q, warnings: verification.Warnings(q)}, nil
 }
 
-// warn adds what executions have shown.
+// warn adds the warnings from executions.
 func (e *session) warn(list []verify.Warning) {
 	e.warnings = text.Warned(e.warnings, e.Program.Program, e.Setting, list)
 }
 
-// note adds a warning that is about no place of the program.
+// note adds a warning without a source position.
 func (e *session) note(code, format string, args ...any) {
 	e.warnings = append(e.warnings, dedalus.Warned(code, format, args...))
 }
 
-// failed is the end of a command that has no result. What is wrong with the program is rendered as
-// the checks render theirs.
+// failed ends a command that has no result. It prints the warnings, and prints an evaluation error
+// as a diagnostic.
 func (e *session) failed(err error) error {
 	e.Show(e.warnings)
 	var program *verify.ProgramError
@@ -79,5 +79,26 @@ func (e *session) passed() error {
 	return nil
 }
 
-// needsFiles is the check of the arguments of all commands that read a program.
+// needsFiles validates the arguments of a command that reads a program.
 func needsFiles(c *cobra.Command, args []string) error { return cobra.MinimumNArgs(1)(c, args) }
+
+// specCommand returns a command that calls run with its flags and at least one file.
+func specCommand[F any](use, short string, flags *F, run func(*cobra.Command, *F, []string) error) *cobra.Command {
+	return &cobra.Command{
+		Use:   use,
+		Short: short,
+		Args:  needsFiles,
+		RunE:  func(c *cobra.Command, files []string) error { return run(c, flags, files) },
+	}
+}
+
+// completeDirectory makes the shell complete a flag with directory names.
+func completeDirectory(c *cobra.Command, flag string) {
+	if err := c.MarkFlagDirname(flag); err != nil {
+		panic(err)
+	}
+}
+
+func (t *tool) registerEachLoss(c *cobra.Command) {
+	c.Flags().BoolVar(&t.style.EachLoss, "each-loss", false, "list lost messages individually instead of grouping them")
+}

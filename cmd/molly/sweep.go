@@ -22,7 +22,6 @@ import (
 	"molly/verify"
 )
 
-// sweepFlags are the flags of sweep.
 type sweepFlags struct {
 	sources sources
 	nodes   flagvalue.Nodes
@@ -39,12 +38,7 @@ type sweepFlags struct {
 
 func (t *tool) sweepCommand() *cobra.Command {
 	f := sweepFlags{crashes: flagvalue.Interval{From: 0, To: 1}}
-	c := &cobra.Command{
-		Use:   "sweep FILE…",
-		Short: "Verify a spec under increasing bounds",
-		Args:  needsFiles,
-		RunE:  func(c *cobra.Command, files []string) error { return t.sweep(c, &f, files) },
-	}
+	c := specCommand("sweep FILE…", "Verify a spec under increasing bounds", &f, t.sweep)
 	f.sources.register(c)
 	f.sources.registerJSON(c)
 	flags := c.Flags()
@@ -58,7 +52,7 @@ func (t *tool) sweepCommand() *cobra.Command {
 	flags.StringVar(&f.journal, "journal", "", "record results in `file` and resume from it")
 	chooseSolver(c, &f.options.Solver)
 	chooseOutcomes(c, &f.options.Outcomes)
-	boundSize(c, &f.options.MaxFacts)
+	registerSizeLimits(c, &f.options.MaxFacts)
 	process.TimeFlag(c)
 	flags.Var(flagvalue.Former{Flag: flags.Lookup("timeout")}, "for", "alias for --timeout")
 	flags.Lookup("for").Hidden = true
@@ -78,11 +72,11 @@ func (t *tool) sweep(c *cobra.Command, f *sweepFlags, files []string) error {
 		if f.picture.Requested() {
 			return usageError("--draw cannot be combined with --grid or --shift")
 		}
-		if f.page.folder != "" {
+		if f.page.dir != "" {
 			return usageError("--report cannot be combined with --grid or --shift")
 		}
 	}
-	if err := cmp.Or(f.picture.Validate(), f.page.fits()); err != nil {
+	if err := cmp.Or(f.picture.Validate(), f.page.validate()); err != nil {
 		return err
 	}
 	e, err := t.begin(f.sources, molly.Options{
@@ -98,8 +92,7 @@ func (t *tool) sweep(c *cobra.Command, f *sweepFlags, files []string) error {
 	}
 	if f.journal != "" {
 		if plan.Journal, err = e.OpenJournal(f.journal); err != nil {
-			var system *fs.PathError
-			if errors.As(err, &system) {
+			if isError[*fs.PathError](err) {
 				err = fmt.Errorf("--journal: %w", err)
 			}
 			return err
@@ -107,26 +100,26 @@ func (t *tool) sweep(c *cobra.Command, f *sweepFlags, files []string) error {
 		defer plan.Journal.Close()
 	}
 	e.Show(e.warnings)
-	e.warnings = nil // they are shown
-	// say writes a part of the result at once: a sweep takes its time, and what is decided is worth
-	// reading.
-	say := func(write func(io.Writer) error) {
+	e.warnings = nil // already printed
+	// emit prints and flushes part of the result, because a sweep is slow and partial results are
+	// useful.
+	emit := func(write func(io.Writer) error) {
 		if !f.sources.json {
-			_ = write(&e.Out) // a buffer takes everything
-			_ = e.Flush()     // the end of the command says what went wrong
+			_ = write(&e.Out) // writing to a buffer cannot fail
+			_ = e.Flush()     // a write error is reported on exit
 		}
 	}
-	say(func(w io.Writer) error { return text.SweepTitle(w, e.Subject(), plan.Options) })
+	emit(func(w io.Writer) error { return text.SweepTitle(w, e.Subject(), plan.Options) })
 	result, err := e.SweepAll(c.Context(), plan, func(done sweep.Event) {
-		say(func(w io.Writer) error { return text.Swept(w, e.style, e.Subject(), plan.Options, done) })
+		emit(func(w io.Writer) error { return text.Swept(w, e.style, e.Subject(), plan.Options, done) })
 	})
 	if err != nil {
 		return err
 	}
-	if err := f.pictures(c.Context(), *e, result.Broken()); err != nil {
+	if err := f.reportAndDraw(c.Context(), *e, result.Broken()); err != nil {
 		return err
 	}
-	say(func(w io.Writer) error { return text.SweepEnd(w, e.style, f.grid, result.Stopped, f.journal) })
+	emit(func(w io.Writer) error { return text.SweepEnd(w, e.style, f.grid, result.Stopped, f.journal) })
 	if f.sources.json {
 		if err := wire.Encode(&e.Out, wire.NewSweep(e.Program.Files, e.Nodes, plan.Options, result)); err != nil {
 			return err
@@ -135,28 +128,29 @@ func (t *tool) sweep(c *cobra.Command, f *sweepFlags, files []string) error {
 	return cmp.Or(ended(sweepCode(result)), e.passed())
 }
 
-// pictures reports and draws the first specification that breaks, if there is one.
-func (f *sweepFlags) pictures(ctx context.Context, e session, broken *sweep.Cell) (err error) {
+// reportAndDraw handles --report and --draw for the first cell with a counterexample, if there is
+// one.
+func (f *sweepFlags) reportAndDraw(ctx context.Context, e session, broken *sweep.Cell) (err error) {
 	var found *failure.Scenario
 	if broken != nil {
 		found = &broken.Scenario
 		if e.Question, err = e.Under(broken.Spec); err != nil {
 			return err
 		}
-		if err := f.page.search(ctx, ctx, &e, f.options); err != nil { // it searches, and the picture shares what that evaluates
+		if err := f.page.search(ctx, ctx, &e, f.options); err != nil { // the diagram reuses this search's evaluation
 			return err
 		}
 	}
 	err = e.drawFound(ctx, &f.picture, found)
 	e.Show(e.warnings)
-	if err == nil && broken == nil && f.page.folder != "" {
+	if err == nil && broken == nil && f.page.dir != "" {
 		e.Show(dedalus.Diagnostics{dedalus.Warned("nothing-reported",
 			"--report: no counterexample, so no report was written")})
 	}
 	return err
 }
 
-// sweepCode is the exit code, the one that says most.
+// sweepCode returns the exit code of a sweep's most severe outcome.
 func sweepCode(r *sweep.Result) int {
 	switch {
 	case errors.Is(r.Stopped, context.Canceled):

@@ -33,7 +33,6 @@ import (
 	"molly/verify/expect"
 )
 
-// testFlags are the flags of test.
 type testFlags struct {
 	sources  sources
 	verbose  bool
@@ -82,8 +81,8 @@ func (t *tool) testCommand() *cobra.Command {
 	return c
 }
 
-// fits refuses flags that mean nothing, before any work is done.
-func (f *testFlags) fits(o cli.Output) error {
+// validate rejects invalid flags before any work is done.
+func (f *testFlags) validate(o cli.Output) error {
 	switch {
 	case f.jobs < 1:
 		return usageError("--jobs %d: must be at least 1", f.jobs)
@@ -101,7 +100,7 @@ func (f *testFlags) fits(o cli.Output) error {
 }
 
 func (t *tool) test(ctx context.Context, f *testFlags, dirs []string) error {
-	if err := f.fits(t.Output); err != nil {
+	if err := f.validate(t.Output); err != nil {
 		return err
 	}
 	if len(dirs) == 0 {
@@ -111,7 +110,7 @@ func (t *tool) test(ctx context.Context, f *testFlags, dirs []string) error {
 	if err != nil {
 		return err
 	}
-	w, err := t.toTest(ctx, f, dirs)
+	w, err := t.findTests(ctx, f, dirs)
 	if err == nil && f.shard.Given() {
 		err = t.beginTestShard(f, w)
 	}
@@ -121,7 +120,7 @@ func (t *tool) test(ctx context.Context, f *testFlags, dirs []string) error {
 	open := t.nodeCommands().Opener(w.traces, f.exec)
 	var found outcomes
 	var why error
-	found.tested, why = molly.Test(ctx, w.files, f.jobs, func(x expect.Tested) { t.tell(ctx, f, x) })
+	found.tested, why = molly.Test(ctx, w.files, f.jobs, func(x expect.Tested) { t.printFile(ctx, f, x) })
 	for _, x := range found.tested {
 		if err := x.Broken(); err != nil {
 			return err
@@ -129,7 +128,7 @@ func (t *tool) test(ctx context.Context, f *testFlags, dirs []string) error {
 	}
 	if len(w.traces) > 0 {
 		found.replayed, why = t.replayTraces(ctx, f, w.traces, open)
-		t.tellFolders(f, found.replayed)
+		t.printTraceSummary(f, found.replayed)
 	}
 	end := f.end(found, why)
 	if f.baseline.changed != nil {
@@ -152,33 +151,32 @@ func (t *tool) test(ctx context.Context, f *testFlags, dirs []string) error {
 	return end.OrNil()
 }
 
-// work is what is tested.
+// work lists the programs and traces to test.
 type work struct {
-	all    []*expect.File // programs, with all that they expect
-	files  []*expect.File // with what is to be checked of it
-	saved  []string       // all traces
-	traces []replay.File  // those that are to be done again
+	all    []*expect.File // all programs with expectations
+	files  []*expect.File // the programs with only their selected expectations
+	saved  []string       // all trace files
+	traces []replay.File  // the selected traces
 }
 
-// toTest finds what is to be tested. Names that end with the extension of traces lead to these, those of folders to programs and
-// to traces, other ones to programs.
-func (t *tool) toTest(ctx context.Context, f *testFlags, names []string) (w work, err error) {
+// findTests collects the tests under names, which are programs, trace files, or directories of
+// both.
+func (t *tool) findTests(ctx context.Context, f *testFlags, names []string) (w work, err error) {
 	pattern, err := regexp.Compile(f.pattern)
 	if err != nil {
 		return w, usageError("--run: %v", err)
 	}
-	programs, traces := split(names)
+	programs, traces := splitNames(names)
 	if w.saved, err = t.nodeCommands().FindTraces(traces); err != nil {
 		return w, err
 	}
 	if len(programs) > 0 {
-		w.all, err = t.expecting(ctx, f.sources, programs)
-		var none *molly.NoTestsError
-		if err != nil && !(errors.As(err, &none) && len(w.saved) > 0) {
+		w.all, err = t.loadTests(ctx, f.sources, programs)
+		if err != nil && !(isError[*molly.NoTestsError](err) && len(w.saved) > 0) {
 			return w, err
 		}
 	}
-	files := t.chosen(f, w.all, pattern)
+	files := t.selectExpectations(f, w.all, pattern)
 	chosen := matching(w.saved, pattern)
 	if len(files)+len(chosen) == 0 {
 		return w, usageError("--run %s: no expectation matches", quote(f.pattern))
@@ -187,7 +185,7 @@ func (t *tool) toTest(ctx context.Context, f *testFlags, names []string) (w work
 	return w, nil
 }
 
-// missing reports whether a verdict of a baseline is of something that is not there any more, and that names would lead to.
+// missing reports whether a baseline entry lies under names but no longer exists.
 func (w work) missing(k expect.Known, names []string) bool {
 	if slices.ContainsFunc(w.saved, func(name string) bool { return filepath.ToSlash(name) == k.File }) {
 		return false
@@ -195,15 +193,16 @@ func (w work) missing(k expect.Known, names []string) bool {
 	return expect.Missing(k, w.all, names)
 }
 
-// outcomes is what came of a test.
+// outcomes holds the results of molly test.
 type outcomes struct {
 	tested   []expect.Tested
 	replayed []*replay.Result
-	changes  []expect.Change // nil where nothing was compared
+	changes  []expect.Change // nil without --changed
 }
 
-// chosen are the files with what is to be checked of them.
-func (t *tool) chosen(f *testFlags, all []*expect.File, pattern *regexp.Regexp) []*expect.File {
+// selectExpectations returns the files with the expectations that match pattern, and applies the
+// flags to them.
+func (t *tool) selectExpectations(f *testFlags, all []*expect.File, pattern *regexp.Regexp) []*expect.File {
 	if t.Output.Format != cli.JSON || t.Output.Werror {
 		expect.Once(all)
 	}
@@ -217,15 +216,15 @@ func (t *tool) chosen(f *testFlags, all []*expect.File, pattern *regexp.Regexp) 
 	return files
 }
 
-// tell shows what came of a file.
-func (t *tool) tell(ctx context.Context, f *testFlags, x expect.Tested) {
+// printFile prints the results of one file.
+func (t *tool) printFile(ctx context.Context, f *testFlags, x expect.Tested) {
 	t.Show(x.Warnings)
 	t.Show(x.Errors)
 	if t.Output.IsText() {
 		if f.baseline.changed == nil || f.verbose || x.Held() < len(x.Results) || x.Bad() {
-			_ = text.Tested(t.words(f), t.style, x, f.sources.include, f.verbose) // a buffer takes everything
+			_ = text.Tested(t.textOutput(f), t.style, x, f.sources.include, f.verbose) // writing to a buffer cannot fail
 		}
-		_ = t.Flush() // the end of the command says what went wrong
+		_ = t.Flush() // a write error is reported on exit
 	}
 	if t.Output.Format < cli.SARIF {
 		return
@@ -237,15 +236,17 @@ func (t *tool) tell(ctx context.Context, f *testFlags, x expect.Tested) {
 	}
 }
 
-// words is where the result goes, in words.
-func (t *tool) words(f *testFlags) io.Writer {
+// textOutput returns the writer for the text results: standard error if JUnit XML goes to standard
+// output.
+func (t *tool) textOutput(f *testFlags) io.Writer {
 	if f.junit == "-" {
 		return t.Stderr
 	}
 	return &t.Out
 }
 
-// end is how the command ends.
+// end returns the exit code and message for the results. why is the error that stopped the tests
+// early, if any.
 func (f *testFlags) end(found outcomes, why error) *cli.Outcome {
 	sum, traces, end := expect.Sum(found.tested), replay.Sum(found.replayed), &cli.Outcome{}
 	if why != nil {
@@ -256,7 +257,7 @@ func (f *testFlags) end(found outcomes, why error) *cli.Outcome {
 	case sum.Bad > 0, traces[replay.Unreadable] > 0:
 		return &cli.Outcome{Code: exitUsage}
 	case !sum.OK(), traces.Failed() > 0:
-		end.Code = exitCounterexample // known, although not all was reached
+		end.Code = exitCounterexample // a failure takes precedence over an early stop
 	case sum.Undecided+traces[replay.Undecided] > 0 && why == nil:
 		all := numeral.Count(sum.Expectations, "expectation")
 		switch n := traces.All(); {
@@ -270,7 +271,7 @@ func (f *testFlags) end(found outcomes, why error) *cli.Outcome {
 	return end
 }
 
-// result prints what came of all files.
+// result prints the summary of all files.
 func (t *tool) result(f *testFlags, end *cli.Outcome, found outcomes) error {
 	switch t.Output.Format {
 	case cli.JSON:
@@ -287,12 +288,12 @@ func (t *tool) result(f *testFlags, end *cli.Outcome, found outcomes) error {
 	}
 	var err error
 	if found.changes != nil {
-		err = text.Changes(t.words(f), t.style, found.changes)
+		err = text.Changes(t.textOutput(f), t.style, found.changes)
 	}
-	return cmp.Or(err, text.Tests(t.words(f), found.tested, found.replayed))
+	return cmp.Or(err, text.Tests(t.textOutput(f), found.tested, found.replayed))
 }
 
-// writeJUnit writes the report, to a file whole or not at all.
+// writeJUnit writes the JUnit report, if requested. A file is replaced atomically.
 func (t *tool) writeJUnit(f *testFlags, found outcomes) error {
 	if f.junit == "" {
 		return nil
@@ -311,22 +312,23 @@ func (f *testFlags) junitReport(found outcomes) junit.Suites {
 	return report
 }
 
-// afterFiles is the end at a bound, or at an interrupt.
+// afterFiles returns the outcome of a command that a resource limit or an interrupt stopped after
+// done files.
 func afterFiles(why error, done, files int) *cli.Outcome {
 	return cli.Partial(why, done, numeral.Count(files, "file"))
 }
 
-// expecting reads the files that expect something.
-func (t *tool) expecting(ctx context.Context, s sources, dirs []string) ([]*expect.File, error) {
+// loadTests loads the files that have expectations.
+func (t *tool) loadTests(ctx context.Context, s sources, dirs []string) ([]*expect.File, error) {
 	list, err := molly.Sources{Include: s.include, Define: s.define}.Tests(ctx, nil, dirs...)
-	var unread *molly.UnreadError
-	if errors.As(err, &unread) {
+	if unread, ok := errors.AsType[*molly.UnreadError](err); ok {
 		return nil, afterFiles(unread.Err, 0, unread.Files)
 	}
 	return list, err
 }
 
-// goFlags lets test have its flags as go test spells them: -run is not -r -u -n.
+// goFlags rewrites -run and -junit to their long forms, so that molly test accepts them as go test
+// does.
 func goFlags(args []string) []string {
 	if len(args) == 0 || args[0] != "test" {
 		return args

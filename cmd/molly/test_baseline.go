@@ -15,9 +15,9 @@ import (
 	"molly/verify/expect"
 )
 
-// baselineFlags are the flags of test that have to do with verdicts of an earlier time.
+// baselineFlags are the flags of test that save verdicts and compare with saved ones.
 type baselineFlags struct {
-	save    string   // the file to write; "" where none is wanted
+	save    string   // the file to write, or ""
 	changed []string // the files to compare with
 }
 
@@ -26,7 +26,7 @@ func (f *baselineFlags) register(c *cobra.Command) {
 	c.Flags().StringArrayVar(&f.changed, "changed", nil, "compare the verdicts with the baseline in `file` (repeatable)")
 }
 
-// read reads the baselines; it is nil where none is asked for.
+// read reads and concatenates the baselines of --changed.
 func (f *baselineFlags) read(t *tool) (expect.Baseline, error) {
 	var all expect.Baseline
 	for _, name := range f.changed {
@@ -43,7 +43,8 @@ func (f *baselineFlags) read(t *tool) (expect.Baseline, error) {
 	return all, nil
 }
 
-// findChanges adds what is not as it was to the findings.
+// findChanges reports the significant changes from the baseline as diagnostics, in the SARIF and
+// GitHub formats.
 func (t *tool) findChanges(changes []expect.Change, tested []expect.Tested) {
 	if t.Output.Format < cli.SARIF {
 		return
@@ -59,7 +60,7 @@ func (t *tool) findChanges(changes []expect.Change, tested []expect.Tested) {
 	}
 }
 
-// write writes what was found, if everything has a result.
+// write saves the baseline, unless some test has no result.
 func (f *baselineFlags) write(found outcomes, end *cli.Outcome) error {
 	traces := replay.Sum(found.replayed)
 	switch sum := expect.Sum(found.tested); {

@@ -13,8 +13,8 @@ import (
 	"molly/verify/expect"
 )
 
-// split are the names that lead to programs, and those that lead to traces.
-func split(names []string) (programs, traces []string) {
+// splitNames separates programs from trace files. A directory goes in both lists.
+func splitNames(names []string) (programs, traces []string) {
 	for _, name := range names {
 		info, err := os.Stat(name)
 		ext := filepath.Ext(name)
@@ -29,7 +29,7 @@ func split(names []string) (programs, traces []string) {
 	return programs, traces
 }
 
-// matching are the traces whose names a pattern matches.
+// matching returns the traces whose names match pattern.
 func matching(traces []string, pattern *regexp.Regexp) (list []string) {
 	for _, name := range traces {
 		if pattern.MatchString(name) {
@@ -39,7 +39,8 @@ func matching(traces []string, pattern *regexp.Regexp) (list []string) {
 	return list
 }
 
-// ofShard are the traces of the shard, which come after so many expectations.
+// ofShard returns the traces that belong to this shard. They are numbered after the first before
+// tests.
 func (f *testFlags) ofShard(traces []string, before int) (list []string) {
 	for i, name := range traces {
 		if f.shard.Has(before + i) {
@@ -53,27 +54,27 @@ func (t *tool) replayTraces(
 	ctx context.Context, f *testFlags, files []replay.File, open replay.Open,
 ) ([]*replay.Result, error) {
 	run := t.nodeCommands().Runner(command.LiveReplay{Exec: f.exec, Jobs: f.liveJobs})
-	report := func(r *replay.Result) { t.tellTrace(f, r) }
+	report := func(r *replay.Result) { t.printTrace(f, r) }
 	return run(ctx, files, open, replay.Options{Jobs: f.jobs, Limit: f.each}, report)
 }
 
-// tellTrace shows what came of a trace.
-func (t *tool) tellTrace(f *testFlags, r *replay.Result) {
+// printTrace prints the result of one trace.
+func (t *tool) printTrace(f *testFlags, r *replay.Result) {
 	if t.Output.IsText() {
-		_ = text.Traced(t.words(f), t.style, r, f.verbose) // a buffer takes everything
+		_ = text.Traced(t.textOutput(f), t.style, r, f.verbose) // writing to a buffer cannot fail
 	}
 	command.ReportReplay(&t.Tool, r)
-	_ = t.Flush() // the end of the command says what went wrong
+	_ = t.Flush() // a write error is reported on exit
 }
 
-// tellFolders shows what came of the traces of each folder.
-func (t *tool) tellFolders(f *testFlags, list []*replay.Result) {
+// printTraceSummary prints the trace results of each directory.
+func (t *tool) printTraceSummary(f *testFlags, list []*replay.Result) {
 	if t.Output.IsText() {
-		_ = text.TracedFolders(t.words(f), t.style, list)
+		_ = text.TracedFolders(t.textOutput(f), t.style, list)
 	}
 }
 
-// judged is what was found, for baselines.
+// judged returns the results as baseline entries.
 func (o outcomes) judged() []expect.Judged {
 	all := expect.Judge(o.tested)
 	for _, r := range o.replayed {

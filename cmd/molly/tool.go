@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"errors"
 	"io"
 	"io/fs"
 	"os"
@@ -23,7 +22,7 @@ import (
 	"molly/protocols"
 )
 
-// tool is one call of molly.
+// tool is one invocation of molly.
 type tool struct {
 	cli.Tool
 	style text.Style // of standard output
@@ -31,7 +30,7 @@ type tool struct {
 }
 
 func newTool(p *process.Process) *tool {
-	about := sariflog.Tool{Version: build().Version, Docs: docs, Shipped: shipped}
+	about := sariflog.Tool{Version: build().Version, Docs: docs, Shipped: isBundled}
 	t := &tool{Tool: cli.Tool{Process: p, About: about, PanicHint: howToReport}}
 	t.style = text.Style{Colour: t.Colour(), Boxes: terminal.Dynamic(p.Stdout)}
 	return t
@@ -75,10 +74,7 @@ func (t *tool) rootCommand() *cobra.Command {
 	}
 	describe(root)
 	groupHelp(root)
-	flagvalue.Arguments(root, func(err error) bool {
-		var said *cli.Outcome
-		return errors.As(err, &said)
-	})
+	flagvalue.Arguments(root, isError[*cli.Outcome])
 	return root
 }
 
@@ -101,7 +97,7 @@ func (t *tool) nodeCommands() *command.Set {
 		WithLive(livecmd.NewTraces(&t.Tool))
 }
 
-// normalizeFlag lets the prototype's spellings mean the same flags.
+// normalizeFlag accepts the prototype's spellings --EOT and --EFF.
 func normalizeFlag(_ *pflag.FlagSet, name string) pflag.NormalizedName {
 	switch name {
 	case "EOT", "EFF":
@@ -110,12 +106,12 @@ func normalizeFlag(_ *pflag.FlagSet, name string) pflag.NormalizedName {
 	return pflag.NormalizedName(name)
 }
 
-// docs is the address of the documentation, with a slash at its end. A release has it, set by the
-// linker: -ldflags "-X main.docs=https://…/docs/".
+// docs is the URL of the documentation, with a trailing slash. The linker sets it for a release:
+// -ldflags "-X main.docs=https://…/docs/".
 var docs string
 
-// shipped reports whether a file is one of the library, and none of the disk.
-func shipped(file string) bool {
+// isBundled reports whether a name refers to a bundled protocol and not to a file on disk.
+func isBundled(file string) bool {
 	if _, err := os.Stat(file); err == nil {
 		return false
 	}

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 
@@ -18,7 +19,6 @@ import (
 
 const strictUsage = "treat a vacuous invariant or a rule without effect as inconclusive (exit code 3)"
 
-// verifyFlags are the flags of verify.
 type verifyFlags struct {
 	searchFlags
 	strict      bool
@@ -28,19 +28,14 @@ type verifyFlags struct {
 	certificate certificate
 	picture     cli.DrawFlag
 	page        pageFlag
-	path        pathFlag
+	path        traceFlags
 
-	found *report // what the search ended with, for who wants to compare it with another one
+	found *report // the result, which watch compares with the previous one
 }
 
 func (t *tool) verifyCommand() *cobra.Command {
 	var f verifyFlags
-	c := &cobra.Command{
-		Use:   "verify FILE…",
-		Short: "Find a minimal counterexample, or certify that none exists",
-		Args:  needsFiles,
-		RunE:  func(c *cobra.Command, files []string) error { return t.verify(c, &f, files) },
-	}
+	c := specCommand("verify FILE…", "Find a minimal counterexample, or certify that none exists", &f, t.verify)
 	f.registerSearch(c)
 	t.RegisterOutput(c, &f.sources.json)
 	o := &f.options
@@ -54,8 +49,7 @@ func (t *tool) verifyCommand() *cobra.Command {
 		"minimize over all rounds, even if a large spec violates never early")
 	flags.BoolVar(&o.NoMinimize, "no-minimize", false,
 		"report the first counterexample found, without proving it minimal")
-	flags.BoolVar(&t.style.EachLoss, "each-loss", false,
-		"list lost messages individually instead of grouping them")
+	t.registerEachLoss(c)
 	flags.BoolVar(&f.diagram, "diagram", false,
 		"print the message diagram even if the output exceeds 40 lines")
 	flags.BoolVar(&f.verbose, "verbose", false, "print every step of the cause with its rule and premises")
@@ -73,28 +67,26 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 	if err != nil {
 		return err
 	}
-	if err := f.listed(); err != nil {
+	if err := f.checkListing(); err != nil {
 		return usageError("%v", err)
 	}
-	if f.certificate.file != "" && len(f.sources.invariants) > 0 {
-		return usageError("--certificate cannot be combined with --invariant: a certificate covers all invariants")
+	if err := f.certificate.checkInvariants(f.sources); err != nil {
+		return err
 	}
 	if f.options.NoMinimize && (f.options.All || f.allRounds) {
 		return usageError("--no-minimize cannot be combined with --all or --all-rounds")
 	}
-	for _, fits := range []func() error{f.certificate.fits, f.picture.Validate, f.page.fits} {
-		if err := fits(); err != nil {
-			return err
-		}
+	if err := cmp.Or(f.certificate.validate(), f.picture.Validate(), f.page.validate()); err != nil {
+		return err
 	}
 	f.options.IgnoreNegation = f.options.IgnoreNegation && f.options.Strategy == verify.LDFI
 	f.options.Earliest = !f.allRounds
-	f.unused(c, e)
+	f.warnUnused(c, e)
 	r := &report{session: e, options: f.options, strict: f.strict, diagram: f.diagram, certificate: f.certificate}
 	r.verbose = f.verbose
 	if f.options.All && t.Output.Format != cli.SARIF {
 		r.list = &listing{report: r, json: f.sources.json}
-		r.options.Progress = r.list.tell
+		r.options.Progress = r.list.onEvent
 	}
 	log := f.page.watch(&r.options)
 	r.outcome = e.verify(ctx, r.options)
@@ -108,23 +100,23 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 	if err := r.settle(ctx); err != nil {
 		return err
 	}
-	f.page.hurried = process.IsBound(r.outcome.Err)
+	f.page.cachedOnly = process.IsBound(r.outcome.Err)
 	shown, cancel := process.Late(ctx)
 	defer cancel()
-	if err := r.certificate.make(shown, e, r.result()); err != nil {
+	if err := r.certificate.write(shown, e, r.result()); err != nil {
 		return err
 	}
 	if err := e.drawFound(shown, &f.picture, firstFound(r.verdict)); err != nil {
 		if shown.Err() == nil {
 			return err
 		}
-		e.givenUp("nothing-drawn", "--draw", context.Cause(shown)) // the verdict is there
+		e.warnNotWritten("nothing-drawn", "--draw", context.Cause(shown)) // the verdict is still printed
 	}
 	if err := f.page.write(shown, e, r.options, r.verdict, log); err != nil {
 		if shown.Err() == nil {
 			return err
 		}
-		e.givenUp("nothing-reported", f.page.name, context.Cause(shown))
+		e.warnNotWritten("nothing-reported", f.page.name, context.Cause(shown))
 	} else if f.page.written.Cut != nil {
 		e.note("cut-report", "--report: only %s written: %s", numeral.Count(f.page.written.Shown, "execution"), classify(f.page.written.Cut).Text)
 	}
@@ -140,18 +132,18 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 	return ended(r.code(ctx))
 }
 
-// settle notes the verdict without what is found out about it later: the end of the time
-// does not take it away.
+// settle saves a brief version of the verdict, to be printed if the time limit expires while it is
+// being explained.
 func (r *report) settle(ctx context.Context) error {
 	if r.list != nil {
-		return nil // the list so far is printed
+		return nil // the counterexamples so far are already printed
 	}
 	brief := *r
 	brief.brief = true
 	if r.certificate.file != "" {
 		brief.certificate.err = errors.New("time limit exceeded")
 	}
-	before := r.Output // what follows says it again
+	before := r.Output // the full result counts the warnings again
 	if r.Output.Format >= cli.SARIF {
 		r.Show(r.warnings)
 	} else {
@@ -166,8 +158,8 @@ func (r *report) settle(ctx context.Context) error {
 	return err
 }
 
-// givenUp warns that something was not written because of a timeout.
-func (e *session) givenUp(code, flag string, why error) {
+// warnNotWritten warns that a flag's output was not written because of a timeout.
+func (e *session) warnNotWritten(code, flag string, why error) {
 	e.note(code, "%s: nothing was written: %s", flag, classify(why).Text)
 }
 
@@ -181,7 +173,7 @@ func (e *session) search(ctx context.Context, o verify.Options) (*verify.Verdict
 func (e *session) verify(ctx context.Context, o verify.Options) verification.Result {
 	tell := o.Progress
 	var p progress
-	if tell == nil || !terminal.Is(e.Stdout) { // else a list shows how far it is
+	if tell == nil || !terminal.Is(e.Stdout) { // otherwise the list itself shows progress
 		p = newProgress(e.Stderr, o)
 		defer p.End()
 	}
@@ -194,7 +186,7 @@ func (e *session) verify(ctx context.Context, o verify.Options) verification.Res
 	return verification.Run(ctx, e.Question, e.warnings, o)
 }
 
-// report is how a search ended.
+// report holds the result of a search and the options for printing it.
 type report struct {
 	*session
 	options verify.Options
@@ -205,11 +197,11 @@ type report struct {
 	diagram bool // print the message diagram regardless of length
 	verbose bool // print every step of the cause
 
-	list        *listing // of --all
+	list        *listing // nil without --all
 	certificate certificate
 }
 
-// code is the exit code.
+// code returns the exit code.
 func (r *report) code(ctx context.Context) int {
 	switch {
 	case errors.Is(context.Cause(ctx), context.Canceled):

@@ -11,10 +11,10 @@ import (
 	"molly/verify"
 )
 
-// print prints the report in the form that is asked for.
+// print prints the result in the selected format.
 func (r *report) print(ctx context.Context) (err error) {
 	if r.verdict.Vacuous && r.Output.Format <= cli.JSON {
-		r.Raise(dedalus.Diagnostics{r.vacuous()}) // these forms say it in their own way
+		r.Raise(dedalus.Diagnostics{r.vacuous()}) // text and JSON show it themselves, so only count it
 	}
 	if found := text.PropertyFindings(r.Program.Program, r.result()); r.Output.Format > cli.JSON {
 		r.Show(found)
@@ -42,7 +42,8 @@ func (r *report) print(ctx context.Context) (err error) {
 	return nil
 }
 
-// counterexample is one as a finding, with the steps of its run where there is time for them.
+// counterexample converts a counterexample to a SARIF finding, with the steps of its run if there
+// is time to compute them.
 func (r *report) counterexample(ctx context.Context, f verify.Finding) sarif.Finding {
 	found := sarif.Finding{Diagnostic: text.Found(r.Subject(), r.Program.Program, f)}
 	if r.brief || r.Output.Format != cli.SARIF {
@@ -56,14 +57,13 @@ func (r *report) counterexample(ctx context.Context, f verify.Finding) sarif.Fin
 	return found
 }
 
-// vacuous is the finding that the verdict says nothing.
+// vacuous returns the diagnostic for a vacuous verdict.
 func (r *report) vacuous() dedalus.Diagnostic {
 	return text.Vacuous(r.Subject(), r.Program.Program, r.strict)
 }
 
-// json prints the report as JSON.
 func (r *report) json(ctx context.Context) error {
-	if err := r.list.rest(); err != nil {
+	if err := r.list.printRest(); err != nil {
 		return err
 	}
 	var why text.Explained
@@ -80,10 +80,9 @@ func (r *report) json(ctx context.Context) error {
 
 func (r *report) result() text.Search { return r.outcome.Search }
 
-// text prints the report for people.
 func (r *report) text(ctx context.Context) error {
 	found := r.result()
-	err := r.list.rest()
+	err := r.list.printRest()
 	if err == nil && r.list != nil && len(r.verdict.Findings) > 0 {
 		err = text.ListEnd(&r.Out, r.style, found)
 	} else if err == nil {
@@ -98,8 +97,8 @@ func (r *report) text(ctx context.Context) error {
 	return err
 }
 
-// explained explains the first counterexample, if there is one. When the context ends before, it
-// says so.
+// explained explains the first counterexample, if any. If the context ends first, the result says
+// so instead.
 func (r *report) explained(ctx context.Context) (why text.Explained, err error) {
 	if r.brief {
 		return text.Explained{Unexplained: "run molly explain for the cause"}, nil

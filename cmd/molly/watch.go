@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"os"
@@ -18,14 +19,14 @@ import (
 	"molly/verify/expect"
 )
 
-// watching is a call of watch.
+// watching holds the state of molly watch.
 type watching struct {
 	*tool
 	command *cobra.Command
 	flags   verifyFlags
 	files   []string
 	watcher *watch.Watcher
-	last    *verify.Verdict // nil before there is one
+	last    *verify.Verdict // the previous verdict, or nil
 }
 
 func (t *tool) watchCommand() *cobra.Command {
@@ -34,12 +35,11 @@ func (t *tool) watchCommand() *cobra.Command {
 		Use:               "watch FILE…",
 		Short:             "Verify a spec whenever it changes",
 		Args:              needsFiles,
-		PersistentPreRunE: func(*cobra.Command, []string) error { return nil }, // the bounds are those of a round
+		PersistentPreRunE: func(*cobra.Command, []string) error { return nil }, // limits apply to each verification
 		RunE:              w.run,
 	}
 	w.flags.registerSearch(w.command)
-	w.command.Flags().BoolVar(&t.style.EachLoss, "each-loss", false,
-		"list lost messages individually instead of grouping them")
+	t.registerEachLoss(w.command)
 	w.flags.picture.Register(w.command, "the counterexample")
 	w.flags.page.register(w.command, "the result")
 	return w.command
@@ -49,10 +49,8 @@ func (w *watching) run(c *cobra.Command, files []string) error {
 	if slices.Contains(files, "-") {
 		return usageError("cannot watch standard input: name a file")
 	}
-	for _, fits := range []func() error{func() error { return checkBounds(c) }, w.flags.picture.Validate, w.flags.page.fits} {
-		if err := fits(); err != nil {
-			return err
-		}
+	if err := cmp.Or(checkBounds(c), w.flags.picture.Validate(), w.flags.page.validate()); err != nil {
+		return err
 	}
 	if !slices.ContainsFunc(files, exists) {
 		if _, err := w.load(w.flags.sources, files); err != nil {
@@ -70,7 +68,8 @@ func exists(file string) bool {
 	return err == nil
 }
 
-// round verifies the files as they are now. What is wrong with them is told, and ends nothing.
+// round verifies the current files. It prints errors in them and does not return those, so watching
+// continues.
 func (w *watching) round(ctx context.Context, changed []string) error {
 	w.command.SetContext(ctx)
 	stop, err := process.Bound(w.command)
@@ -83,12 +82,12 @@ func (w *watching) round(ctx context.Context, changed []string) error {
 	program, err := t.read(flags.sources, w.files)
 	w.watch(program, err)
 	if len(changed) > 0 {
-		_ = text.Saved(&t.Out, w.style, changed) // a buffer takes everything
-		_ = t.Flush()                            // the end of the round says what went wrong
+		_ = text.Saved(&t.Out, w.style, changed) // writing to a buffer cannot fail
+		_ = t.Flush()                            // a write error is reported at the end of the round
 	}
 	end := classify(t.verify(w.command, &flags, w.files))
 	if cause := context.Cause(ctx); cause != nil {
-		return cause // and what was found is about an older text
+		return cause // the result is stale
 	}
 	if end.Code == exitInternal {
 		return end
@@ -102,7 +101,7 @@ func (w *watching) round(ctx context.Context, changed []string) error {
 		if err := t.Flush(); err != nil {
 			return err
 		}
-		err := t.expected(flags.sources, w.files)
+		err := t.checkExpectations(flags.sources, w.files)
 		if cause := context.Cause(ctx); cause != nil {
 			return cause
 		}
@@ -120,12 +119,12 @@ func (w *watching) round(ctx context.Context, changed []string) error {
 	return t.Flush()
 }
 
-// watch watches what the program is made of; where it could not be loaded, also what it may be made of.
+// watch watches the program's files. If the program failed to load, it watches all files that might
+// belong to it.
 func (w *watching) watch(program *molly.Program, err error) {
 	if program == nil {
 		names := slices.Concat(w.files, w.watcher.Files())
-		var wrong *molly.LoadError
-		if errors.As(err, &wrong) {
+		if wrong, ok := errors.AsType[*molly.LoadError](err); ok {
 			for _, d := range wrong.Diagnostics {
 				if exists(d.Pos.File) {
 					names = append(names, d.Pos.File)
@@ -144,11 +143,10 @@ func (w *watching) watch(program *molly.Program, err error) {
 	w.watcher.Watch(names, nil)
 }
 
-// expected checks what the files expect.
-func (t *tool) expected(s sources, files []string) error {
+// checkExpectations checks the files' expect comments.
+func (t *tool) checkExpectations(s sources, files []string) error {
 	list, err := molly.Sources{Include: s.include, Define: s.define}.Tests(t.Context(), nil, files...)
-	var none *molly.NoTestsError
-	if errors.As(err, &none) {
+	if isError[*molly.NoTestsError](err) {
 		return nil
 	}
 	if err != nil {

@@ -10,35 +10,36 @@ import (
 	"molly/internal/base/numeral"
 )
 
-// Asked is a program to be checked.
+// Asked holds the parameters of the check method.
 type Asked struct {
 	Project
-	Show string `json:"show"` // the file whose text is to be coloured
+	Show string `json:"show"` // the file to highlight
 }
 
-// Checked is what is known about a program without running it.
+// Checked is the result of the check method: the static analysis of a program.
 type Checked struct {
-	Sound    bool      `json:"sound"` // it has no errors
+	Sound    bool      `json:"sound"` // the program has no errors
 	Findings []Finding `json:"findings"`
-	Files    []string  `json:"files"` // that it was read from; of one with errors the main file only
+	Files    []string  `json:"files"` // the program's files; only the main file if it has errors
 	Colours
-	Setting *Setting `json:"setting,omitempty"` // of a program without errors
-	Problem string   `json:"problem,omitempty"` // with the setting, in words
+	Setting *Setting `json:"setting,omitempty"` // nil if the program has errors
+	Problem string   `json:"problem,omitempty"` // why the failure model is invalid
 }
 
-// Setting is what a program is run under, whoever says so.
+// Setting is the effective failure model and node list, from the page's settings and the program's
+// directive.
 type Setting struct {
 	failure.Bounds
-	Nodes    string `json:"nodes"` // as a flag has them
-	Count    int    `json:"count"` // how many they are
+	Nodes    string `json:"nodes"` // in the syntax of --nodes
+	Count    int    `json:"count"` // number of nodes
 	Inferred bool   `json:"inferred"`
-	Size     string `json:"size,omitempty"` // how many scenarios are admissible, in words
+	Size     string `json:"size,omitempty"` // number of admissible scenarios, as text
 }
 
-// mostTimes is the largest EOT for which scenarios are counted at each keystroke.
+// maxCountedEOT is the largest EOT for which scenarios are counted at each keystroke.
 const mostTimes = 200
 
-// check checks a program.
+// check analyzes and highlights a program without running it.
 func (*Engine) check(ctx context.Context, a Asked, _ Tell) (Checked, error) {
 	c := Checked{Findings: []Finding{}, Files: []string{a.Main}}
 	if text, found := a.text(a.Show); found {
@@ -65,24 +66,23 @@ func (*Engine) check(ctx context.Context, a Asked, _ Tell) (Checked, error) {
 		return c, nil
 	}
 	c.Setting = setting(q.Setting)
+	if q.Spec.EOT <= mostTimes {
+		c.Setting.Size = numeral.CountBig(q.Spec.Scenarios(q.Nodes), "admissible scenario")
+	}
 	return c, nil
 }
 
-// setting is a setting as the page has it.
+// setting converts a setting for the page, without its Size.
 func setting(s dedalus.Setting) *Setting {
-	out := &Setting{Bounds: s.Spec.Bounds(), Nodes: failure.QuoteNodes(s.Nodes), Count: len(s.Nodes), Inferred: s.Inferred}
-	if s.Spec.EOT <= mostTimes {
-		out.Size = numeral.CountBig(s.Spec.Scenarios(s.Nodes), "admissible scenario")
-	}
-	return out
+	return &Setting{Bounds: s.Spec.Bounds(), Nodes: failure.QuoteNodes(s.Nodes), Count: len(s.Nodes), Inferred: s.Inferred}
 }
 
-// known is as much of a setting as there is where it does not fit together.
+// partialSetting returns the known part of a setting that is invalid or incomplete.
 func known(p *molly.Program, given Settings) *Setting {
 	o, err := given.options()
 	if err != nil {
 		o = molly.Options{}
 	}
-	s, _ := p.Setting(o.Settings()) // with an error comes what is known
-	return &Setting{Bounds: s.Spec.Bounds(), Nodes: failure.QuoteNodes(s.Nodes), Count: len(s.Nodes), Inferred: s.Inferred}
+	s, _ := p.Setting(o.Settings()) // s is partially filled on error
+	return setting(s)
 }

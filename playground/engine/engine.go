@@ -28,14 +28,14 @@ import (
 
 // Engine answers requests, one at a time.
 type Engine struct {
-	asked    string // the program and the setting that question is about, as JSON
+	key      string // cache key of question: the Project as JSON
 	question *molly.Question
 }
 
-// Tell takes what is to be said about a request before its answer is there.
+// Tell receives progress reports while a request runs.
 type Tell func(Progress)
 
-// method is what a request can ask for; it reads its parameters from JSON.
+// method handles a request with JSON parameters.
 type method func(*Engine, context.Context, []byte, Tell) (any, error)
 
 var methods = map[string]method{
@@ -48,7 +48,7 @@ var methods = map[string]method{
 	"why":     with((*Engine).why),
 }
 
-// with makes a method of a function with parameters of its own.
+// with adapts a function with typed parameters to a method.
 func with[P, R any](f func(*Engine, context.Context, P, Tell) (R, error)) method {
 	return func(e *Engine, ctx context.Context, params []byte, tell Tell) (any, error) {
 		var p P
@@ -61,22 +61,22 @@ func with[P, R any](f func(*Engine, context.Context, P, Tell) (R, error)) method
 	}
 }
 
-// reply is an answer: a result, or a failure.
+// reply is the response to a request. Exactly one field is set.
 type reply struct {
 	Result any      `json:"result,omitempty"`
 	Failed *Failure `json:"failed,omitempty"`
 }
 
-// Failure says why a request has no result.
+// Failure is the error of a failed request.
 type Failure struct {
 	Message string `json:"message"`
-	// Findings are what is wrong with the program, where it is that.
+	// Findings are the diagnostics, if the error is in the program.
 	Findings []Finding `json:"findings,omitempty"`
 }
 
 func (f *Failure) Error() string { return f.Message }
 
-// Call answers a request with JSON: an object with result, or with failed.
+// Call handles a request and returns a JSON object with either "result" or "failed".
 func (e *Engine) Call(ctx context.Context, name string, params []byte, tell Tell) []byte {
 	var r reply
 	result, err := e.call(ctx, name, params, tell)

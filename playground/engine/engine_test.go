@@ -82,7 +82,7 @@ func TestCheckPlaces(t *testing.T) {
 	if c.Sound || c.Setting != nil || !slices.Equal(c.Files, []string{"my.ded"}) {
 		t.Errorf("%+v", c)
 	}
-	units := utf16(text)
+	units := toUTF16(text)
 	var marked []string
 	for _, f := range c.Findings {
 		if f.Severity == "error" {
@@ -107,8 +107,8 @@ func TestCheckPlaces(t *testing.T) {
 	}
 }
 
-// utf16 returns what cuts a text by units of UTF-16; -1 is its end.
-func utf16(text string) func(from, to int) string {
+// toUTF16 returns what cuts a text by units of UTF-16; -1 is its end.
+func toUTF16(text string) func(from, to int) string {
 	var characters []string // by unit; the second half of a pair is empty
 	for _, c := range text {
 		characters = append(characters, string(c))
@@ -314,8 +314,8 @@ func TestLint(t *testing.T) {
 	if _, failed := try[linted](t, &e, "lint", project("p(")); failed == nil {
 		t.Error("a broken program is linted")
 	}
-	late := hurried{t.Context(), time.Now().Add(-time.Second)}
-	if late.Err() != context.DeadlineExceeded || context.Cause(late) != context.DeadlineExceeded || (hurried{t.Context(), time.Now().Add(time.Hour)}).Err() != nil {
+	late := polledDeadline{t.Context(), time.Now().Add(-time.Second)}
+	if late.Err() != context.DeadlineExceeded || context.Cause(late) != context.DeadlineExceeded || (polledDeadline{t.Context(), time.Now().Add(time.Hour)}).Err() != nil {
 		t.Errorf("%v, %v", late.Err(), context.Cause(late))
 	}
 	program, err := Project{Main: "agreement/bully.ded"}.load(t.Context())

@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// file is a text that is read as a file.
+// file is an in-memory fs.File.
 type file struct {
 	name, text string
 	read       int
@@ -25,7 +25,7 @@ func (f *file) Read(into []byte) (int, error) {
 	return n, nil
 }
 
-// info is what there is to say of a file.
+// info implements fs.FileInfo for a file.
 type info struct{ *file }
 
 func (i info) Name() string     { return path.Base(i.name) }

@@ -1,12 +1,14 @@
 package engine
 
 import (
+	"unicode/utf16"
+
 	"molly/datalog"
 	"molly/dedalus"
 	"molly/dedalus/syntax"
 )
 
-// Finding is something that is wrong with a program, or that looks so.
+// Finding is an error or a warning about a program.
 type Finding struct {
 	Severity dedalus.Severity `json:"severity"`
 	Code     string           `json:"code"`
@@ -14,28 +16,28 @@ type Finding struct {
 	Hint     string           `json:"hint,omitempty"`
 	Place    *Place           `json:"place,omitempty"`
 	Notes    []Note           `json:"notes,omitempty"`
-	Fixes    []Fix            `json:"fixes,omitempty"` // each mends it
+	Fixes    []Fix            `json:"fixes,omitempty"` // alternative fixes
 }
 
-// Note is a further place that a finding is about.
+// Note is a related location of a finding.
 type Note struct {
 	Message string `json:"message"`
 	Place   *Place `json:"place,omitempty"`
 }
 
-// Fix is a change of the text; its edits are in the order of the text.
+// Fix is a suggested change. Its edits are in source order.
 type Fix struct {
 	Title string `json:"title"`
 	Edits []Edit `json:"edits"`
 }
 
-// Edit replaces what is at a place.
+// Edit replaces a source range.
 type Edit struct {
 	Place Place  `json:"place"`
 	Text  string `json:"text"`
 }
 
-// Place is a stretch of a text. From and To count as JavaScript does, in units of UTF-16.
+// Place is a source range. From and To are offsets in UTF-16 code units, as in JavaScript.
 type Place struct {
 	File   string `json:"file"`
 	Line   int    `json:"line"`
@@ -44,16 +46,16 @@ type Place struct {
 	To     int    `json:"to"`
 }
 
-// places finds stretches of the files of a project.
-type places struct {
+// locator converts source positions to Places, caching parsed files.
+type locator struct {
 	project Project
 	texts   map[string]*syntax.File
 }
 
-func (p Project) places() *places { return &places{p, map[string]*syntax.File{}} }
+func (p Project) locator() *locator { return &locator{p, map[string]*syntax.File{}} }
 
-// of is the stretch of some characters at a position, or nil where there is no such file.
-func (p *places) of(at datalog.Position, width int) *Place {
+// of returns the range of width characters at a position, or nil if the file is unknown.
+func (p *locator) of(at datalog.Position, width int) *Place {
 	f, known := p.texts[at.File]
 	if !known {
 		if text, found := p.project.text(at.File); found {
@@ -66,24 +68,21 @@ func (p *places) of(at datalog.Position, width int) *Place {
 	}
 	from := f.Offset(at.Line, at.Column)
 	to := f.Offset(at.Line, at.Column+width)
-	return &Place{at.File, at.Line, at.Column, units(f.Text[:from]), units(f.Text[:to])}
+	return &Place{at.File, at.Line, at.Column, utf16Len(f.Text[:from]), utf16Len(f.Text[:to])}
 }
 
-// units is how long a text is in units of UTF-16.
-func units(text string) int {
+// utf16Len returns the length of text in UTF-16 code units.
+func utf16Len(text string) int {
 	n := 0
 	for _, c := range text {
-		n++
-		if c > 0xFFFF {
-			n++
-		}
+		n += utf16.RuneLen(c)
 	}
 	return n
 }
 
-// findings are diagnostics with their places.
+// findings converts diagnostics for the page.
 func (p Project) findings(list dedalus.Diagnostics) []Finding {
-	at := p.places()
+	at := p.locator()
 	out := []Finding{}
 	for _, d := range list {
 		f := Finding{Severity: d.Severity, Code: d.Code, Message: d.Message, Hint: d.Hint, Place: at.of(d.Pos, d.Width)}
@@ -100,8 +99,8 @@ func (p Project) findings(list dedalus.Diagnostics) []Finding {
 	return out
 }
 
-// fix is a change with its places; it is not ok where a text is not there.
-func (p *places) fix(change dedalus.Fix) (fix Fix, ok bool) {
+// fix converts a suggested fix. It fails if an edit is in an unknown file.
+func (p *locator) fix(change dedalus.Fix) (fix Fix, ok bool) {
 	fix.Title = change.Title
 	for _, e := range change.Edits {
 		place := p.of(e.Pos, e.Width)

@@ -8,14 +8,14 @@ import (
 	"molly/protocols"
 )
 
-// Protocol is a protocol of the library.
+// Protocol describes a bundled protocol.
 type Protocol struct {
 	Name  string `json:"name"`  // such as delivery/ack
-	File  string `json:"file"`  // what opens it
-	Title string `json:"title"` // in a line
+	File  string `json:"file"`  // the name to pass to the open method
+	Title string `json:"title"` // a one-line description
 }
 
-// Nothing are the parameters of a request that has none.
+// Nothing is the parameter type of a method without parameters.
 type Nothing struct{}
 
 // library lists the protocols, sorted by name.
@@ -27,7 +27,7 @@ func (*Engine) library(context.Context, Nothing, Tell) ([]Protocol, error) {
 	return list, nil
 }
 
-// Name names a file of the library.
+// Name is the parameter of the open method: a bundled file.
 type Name struct {
 	Name string `json:"name"`
 }
@@ -38,7 +38,7 @@ type Text struct {
 	Text string `json:"text"`
 }
 
-// open reads a file of the library; its name may come without ".ded".
+// open returns a bundled file. The ".ded" suffix is optional.
 func (*Engine) open(_ context.Context, n Name, _ Tell) (Text, error) {
 	if text, found := protocols.Text(n.Name); found {
 		return Text{strings.TrimSuffix(n.Name, ".ded") + ".ded", text}, nil

@@ -7,16 +7,16 @@ import (
 	"molly/verify"
 )
 
-// Progress says how far a search is.
+// Progress reports the progress of a search.
 type Progress struct {
 	Words   string  `json:"words"`
 	Seconds float64 `json:"seconds"`
 }
 
-// between is the time between two of them, at least.
-const between = 100 * time.Millisecond
+// progressInterval is the minimum time between progress reports.
+const progressInterval = 100 * time.Millisecond
 
-// progress makes of the events of a search what the page shows of it, now and then.
+// progress converts search events to rate-limited progress reports.
 func progress(tell Tell) func(verify.Event) {
 	if tell == nil {
 		return nil
@@ -25,7 +25,7 @@ func progress(tell Tell) func(verify.Event) {
 	last := start
 	return func(e verify.Event) {
 		now := time.Now()
-		if now.Sub(last) < between {
+		if now.Sub(last) < progressInterval {
 			return
 		}
 		last = now

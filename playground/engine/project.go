@@ -18,16 +18,14 @@ import (
 
 // Project is a program and its setting.
 type Project struct {
-	// Main is the name of the program's file. Files are the texts of files by name; the others are
-	// those of the library, and an included file is looked up first in the folder of the one that
-	// includes it.
+	// Main is the name of the main file. Files holds file contents by name; other names refer to
+	// bundled files. An include is first resolved relative to the including file.
 	Main     string            `json:"main"`
 	Files    map[string]string `json:"files,omitempty"`
 	Settings Settings          `json:"settings"`
 }
 
-// Settings are what the page says of the setting of a program; the program's directive says the
-// rest.
+// Settings is the failure model set on the page. Unset fields come from the program's directive.
 type Settings struct {
 	EOT        *int  `json:"eot,omitempty"`
 	EFF        *int  `json:"eff,omitempty"`
@@ -42,14 +40,14 @@ type Settings struct {
 	Twice      *bool `json:"twice,omitempty"`
 	FIFO       *bool `json:"fifo,omitempty"`
 
-	// Lists, as flags have them.
+	// Lists, in the syntax of the command-line flags.
 	Nodes     *string `json:"nodes,omitempty"`     // a,b,c
 	Lossy     *string `json:"lossy,omitempty"`     // a->b,b->*
 	Crashable *string `json:"crashable,omitempty"` // a,b
 	Pausable  *string `json:"pausable,omitempty"`  // a,b
 }
 
-// options are the settings as package molly takes them.
+// options converts the settings to molly.Options.
 func (s Settings) options() (molly.Options, error) {
 	o := molly.Options{
 		EOT: s.EOT, EFF: s.EFF, Crashes: s.Crashes, Delay: s.Delay, Restarts: s.Restarts,
@@ -57,16 +55,16 @@ func (s Settings) options() (molly.Options, error) {
 		Pauses: s.Pauses, Skew: s.Skew,
 	}
 	err := cmp.Or(
-		read("nodes", s.Nodes, func(text string) (err error) { o.Nodes, err = failure.ParseNodes(text); return err }),
-		read("lossy links", s.Lossy, func(text string) error { return set(&o.Lossy)(failure.ParseLinks(text)) }),
-		read("crashable nodes", s.Crashable, func(text string) error { return set(&o.Crashable)(failure.ParseNodeSet(text)) }),
-		read("pausable nodes", s.Pausable, func(text string) error { return set(&o.Pausable)(failure.ParseNodeSet(text)) }),
+		parseSetting("nodes", s.Nodes, func(text string) (err error) { o.Nodes, err = failure.ParseNodes(text); return err }),
+		parseSetting("lossy links", s.Lossy, func(text string) error { return set(&o.Lossy)(failure.ParseLinks(text)) }),
+		parseSetting("crashable nodes", s.Crashable, func(text string) error { return set(&o.Crashable)(failure.ParseNodeSet(text)) }),
+		parseSetting("pausable nodes", s.Pausable, func(text string) error { return set(&o.Pausable)(failure.ParseNodeSet(text)) }),
 	)
 	return o, err
 }
 
-// read reads a list, where there is one.
-func read(what string, text *string, parse func(string) error) error {
+// parseSetting calls parse on text, if it is set, and labels the error.
+func parseSetting(what string, text *string, parse func(string) error) error {
 	if text == nil {
 		return nil
 	}
@@ -76,7 +74,7 @@ func read(what string, text *string, parse func(string) error) error {
 	return nil
 }
 
-// set returns what sets an option to a value, or passes an error on.
+// set returns a function that stores a parsed value in option and passes its error on.
 func set[T any](option **T) func(T, error) error {
 	return func(value T, err error) error {
 		*option = &value
@@ -84,22 +82,22 @@ func set[T any](option **T) func(T, error) error {
 	}
 }
 
-// load reads the program. Where all of it is the library's, it has the name that the command line
-// has for it.
+// load loads the program. An unmodified bundled protocol gets its command-line name.
 func (p Project) load(ctx context.Context) (*molly.Program, error) {
-	program, err := molly.Sources{FS: p.disk()}.Load(ctx, p.Main)
+	program, err := molly.Sources{FS: p.fileSystem()}.Load(ctx, p.Main)
 	if err != nil {
 		return nil, err
 	}
 	program.Files = []string{path.Base(p.Main)}
-	if name, known := p.shipped(program); known {
+	if name, known := p.bundledName(program); known {
 		program.Files = []string{name}
 	}
 	return program, nil
 }
 
-// shipped is the name of the protocol of the library that the program is.
-func (p Project) shipped(program *molly.Program) (name string, known bool) {
+// bundledName returns the name of the bundled protocol that program is, if all its files are
+// unmodified.
+func (p Project) bundledName(program *molly.Program) (name string, known bool) {
 	for _, s := range program.Sources() {
 		if shipped, found := protocols.Text(s.Name); !found || shipped != string(s.Bytes()) {
 			return "", false
@@ -108,14 +106,14 @@ func (p Project) shipped(program *molly.Program) (name string, known bool) {
 	return p.Main[:len(p.Main)-len(path.Ext(p.Main))], true
 }
 
-// ask returns the question that the project asks: the last one, where it is the same again. What
-// the page and the program leave open is as in the example that the error about it gives.
+// ask returns the project's verification problem, reusing the previous one if the project is
+// unchanged.
 func (e *Engine) ask(ctx context.Context, p Project) (*molly.Question, error) {
 	asked, err := json.Marshal(p)
 	if err != nil {
 		return nil, err
 	}
-	if e.question != nil && e.asked == string(asked) {
+	if e.question != nil && e.key == string(asked) {
 		return e.question, nil
 	}
 	program, err := p.load(ctx)
@@ -126,57 +124,57 @@ func (e *Engine) ask(ctx context.Context, p Project) (*molly.Question, error) {
 	if err != nil {
 		return nil, err
 	}
-	e.asked, e.question = string(asked), q
+	e.key, e.question = string(asked), q
 	return q, nil
 }
 
-// question asks about a program.
+// question applies the page's settings to a program. Required settings that are missing get the
+// example values from the MissingError.
 func (p Project) question(program *molly.Program) (*molly.Question, error) {
 	o, err := p.Settings.options()
 	if err != nil {
 		return nil, err
 	}
 	q, err := program.Question(o)
-	var missing *dedalus.MissingError
-	if errors.As(err, &missing) {
+	if missing, ok := errors.AsType[*dedalus.MissingError](err); ok {
 		q, err = program.Question(o.With(missing.Example))
 	}
 	return q, err
 }
 
-// failed says in words why there is no answer.
+// failed converts an error to a Failure with a message for the user.
 func failed(err error) *Failure {
-	var said *Failure
-	var wrong *molly.LoadError
-	var none *dedalus.NoNodesError
+	var known *Failure
+	var load *molly.LoadError
+	var noNodes *dedalus.NoNodesError
 	switch {
-	case errors.As(err, &said):
-		return said
-	case errors.As(err, &wrong):
-		return &Failure{Message: numeral.Count(len(wrong.Diagnostics.Errors()), "error") + " in the program"}
-	case errors.As(err, &none):
+	case errors.As(err, &known):
+		return known
+	case errors.As(err, &load):
+		return &Failure{Message: numeral.Count(len(load.Diagnostics.Errors()), "error") + " in the program"}
+	case errors.As(err, &noNodes):
 		return &Failure{Message: "no nodes: none can be inferred from the facts; list them in the settings or in a directive"}
 	}
 	return &Failure{Message: text.SettingError(err)}
 }
 
-// disk is the files of the project, before those of the library.
-type disk struct {
+// overlayFS serves the project's files, and falls back to the bundled ones.
+type overlayFS struct {
 	files map[string]string
 	fs.FS
 }
 
-func (p Project) disk() fs.FS { return disk{p.Files, protocols.Library()} }
+func (p Project) fileSystem() fs.FS { return overlayFS{p.Files, protocols.Library()} }
 
-// Open opens a file.
-func (d disk) Open(name string) (fs.File, error) {
+// Open implements fs.FS.
+func (d overlayFS) Open(name string) (fs.File, error) {
 	if text, known := d.files[name]; known {
 		return &file{name: name, text: text}, nil
 	}
 	return d.FS.Open(name)
 }
 
-// text is the text of a file.
+// text returns the content of a project file or a bundled file.
 func (p Project) text(name string) (string, bool) {
 	if text, known := p.Files[name]; known {
 		return text, true

@@ -15,51 +15,53 @@ import (
 	"molly/viz/svg"
 )
 
-// Execution names an execution of a program.
+// Execution selects one execution of a program.
 type Execution struct {
 	Project
 	Scenario failure.Faults `json:"scenario"`
 }
 
-// Executed is an execution as the page shows it.
+// Executed is the result of the run method.
 type Executed struct {
 	Name     string   `json:"name"`  // the faults, in symbols
-	Words    []string `json:"words"` // what fails
+	Words    []string `json:"words"` // the faults, in words
 	Command  string   `json:"command"`
 	EOT      int      `json:"eot"`
-	Holds    bool     `json:"holds"` // the invariant
+	Holds    bool     `json:"holds"` // the invariant holds
 	Vacuous  bool     `json:"vacuous"`
 	Violated []Goal   `json:"violated"`
-	// Diagram is the space-time diagram. Lineage is why the run violates what it does, or else why
-	// post has what it has; it is "" where there is neither. Both are SVG.
+	// Diagram is the space-time diagram. Lineage explains the violation, or else the tuples of
+	// post; it is "" if there are neither. Both are SVG.
 	Diagram   string            `json:"diagram"`
-	Thinned   bool              `json:"thinned"` // the diagram has only the messages that matter for the outcome
+	Thinned   bool              `json:"thinned"` // the diagram shows only the messages that the outcome depends on
 	Lineage   string            `json:"lineage"`
 	Relations []Relation        `json:"relations"`
-	Nodes     map[string]string `json:"nodes"` // how each node is written in a tuple
+	Nodes     map[string]string `json:"nodes"` // each node's name as a Dedalus literal
 }
 
-// Goal is a tuple at a time, that can be explained.
+// Goal is a violating tuple that the page can ask to explain.
 type Goal struct {
-	Text string `json:"text"` // what is wrong with it
-	Goal string `json:"goal"` // the tuple, as the method why takes it
+	Text string `json:"text"` // description of the violation
+	Goal string `json:"goal"` // the tuple, in the syntax of the why method
 }
 
-// Relation is what a relation holds.
+// Relation lists the tuples of a relation in a run.
 type Relation struct {
 	Name string `json:"name"`
 	Rows []Row  `json:"rows"`
 }
 
-// Row is a tuple with the times at which it holds: the first and the last one of each stretch.
+// Row is a tuple and the times at which it holds, as pairs of the first and last time of each
+// interval.
 type Row struct {
 	Tuple string `json:"tuple"` // its columns
 	Goal  string `json:"goal"`  // the tuple, without a time
 	Times []int  `json:"times"`
 }
 
-// crowded is how many messages a diagram has at most before it leaves out those that do not matter.
-const crowded = 300
+// maxMessages is the number of messages above which a diagram omits those that do not affect the
+// outcome.
+const maxMessages = 300
 
 // run runs one scenario.
 func (e *Engine) run(ctx context.Context, x Execution, _ Tell) (*Executed, error) {
@@ -86,20 +88,20 @@ func (e *Engine) run(ctx context.Context, x Execution, _ Tell) (*Executed, error
 		out.Nodes[n] = datalog.FormatArgs([]datalog.Value{datalog.String(n)})
 	}
 	out.Relations = relations(ran.Run)
-	out.Thinned = len(ran.Run.Messages()) > crowded
+	out.Thinned = len(ran.Run.Messages()) > maxMessages
 	diagram, err := q.Draw(ctx, sc, molly.Picture{Title: new(string), Diagram: lamport.Options{Strong: out.Thinned}})
 	if err != nil {
 		return nil, err
 	}
 	out.Diagram = string(svg.Write(diagram))
-	picture, err := outcome(ctx, q, ran)
+	picture, err := outcomeLineage(ctx, q, ran)
 	if picture != nil {
 		out.Lineage = string(svg.Write(picture))
 	}
 	return out, err
 }
 
-// relations are the tuples of a run. Relations without any come last.
+// relations returns the tuples of a run for each relation that the program declares.
 func relations(run *eval.Run) []Relation {
 	var times []int
 	for t := 1; t <= run.EOT(); t++ {
@@ -112,15 +114,15 @@ func relations(run *eval.Run) []Relation {
 		}
 		r := Relation{relation.Name, []Row{}}
 		for _, h := range run.History(datalog.RelID(i), times...) {
-			r.Rows = append(r.Rows, Row{datalog.FormatArgs(h.Tuple), datalog.FormatTuple(relation.Name, h.Tuple), stretches(h.Times)})
+			r.Rows = append(r.Rows, Row{datalog.FormatArgs(h.Tuple), datalog.FormatTuple(relation.Name, h.Tuple), intervals(h.Times)})
 		}
 		list = append(list, r)
 	}
 	return list
 }
 
-// stretches are the first and last numbers of each stretch of a sorted list.
-func stretches(times []int) []int {
+// intervals returns the first and last number of each run of consecutive numbers in a sorted list.
+func intervals(times []int) []int {
 	var list []int
 	for _, t := range times {
 		if n := len(list); n > 0 && list[n-1] == t-1 {
@@ -132,9 +134,9 @@ func stretches(times []int) []int {
 	return list
 }
 
-// outcome draws the lineage of what a run violates, or else of what post holds at EOT; nil where
-// there is nothing of either.
-func outcome(ctx context.Context, q *molly.Question, ran *molly.Execution) (*scene.Scene, error) {
+// outcomeLineage draws the lineage of a run's violations, or else of post at EOT. It returns nil if
+// there are neither.
+func outcomeLineage(ctx context.Context, q *molly.Question, ran *molly.Execution) (*scene.Scene, error) {
 	var goals []provenance.Goal
 	p := q.Datalog()
 	if len(ran.Violated) == 0 {

@@ -15,13 +15,13 @@ import (
 	"molly/verify"
 )
 
-// Wanted is a program to be verified.
+// Wanted holds the parameters of the verify method.
 type Wanted struct {
 	Project
-	All bool `json:"all"` // every minimal counterexample, those that differ only in names once
+	All bool `json:"all"` // list all minimal counterexamples, up to symmetry
 }
 
-// Verified is the end of a search.
+// Verified is the result of the verify method.
 type Verified struct {
 	Kind     verify.Kind `json:"kind"`
 	Vacuous  bool        `json:"vacuous"`
@@ -33,10 +33,10 @@ type Verified struct {
 
 // Found is a counterexample.
 type Found struct {
-	Name     string         `json:"name"`  // in symbols
-	Words    []string       `json:"words"` // what fails
+	Name     string         `json:"name"`  // the faults, in symbols
+	Words    []string       `json:"words"` // the faults, in words
 	Scenario failure.Faults `json:"scenario"`
-	Alike    int            `json:"alike"` // how many differ only in the names of nodes, itself included
+	Alike    int            `json:"alike"` // number of symmetric counterexamples, including this one
 }
 
 // verify searches for counterexamples.
@@ -63,11 +63,11 @@ func (e *Engine) verify(ctx context.Context, w Wanted, tell Tell) (*Verified, er
 	return out, err
 }
 
-// inProgram is an error of an execution, with the place in the program that it is about, where it
-// has one.
+// inProgram converts a *verify.ProgramError to a Failure with a source location. It returns other
+// errors unchanged.
 func (p Project) inProgram(q *molly.Question, err error) error {
-	var program *verify.ProgramError
-	if !errors.As(err, &program) {
+	program, ok := errors.AsType[*verify.ProgramError](err)
+	if !ok {
 		return err
 	}
 	d := text.Overflow(q.Program.Program, program)

@@ -9,24 +9,24 @@ import (
 	"molly/viz/svg"
 )
 
-// Why asks for an explanation of a tuple in an execution.
+// Why holds the parameters of the why method.
 type Why struct {
 	Execution
-	Goal string `json:"goal"` // such as log("b", _)@2; without a time it is at EOT
-	Full bool   `json:"full"` // all ways, not one reason
+	Goal string `json:"goal"` // such as log("b", _)@2; the time defaults to EOT
+	Full bool   `json:"full"` // show all derivations instead of one
 }
 
-// Because is an explanation.
+// Because is the result of the why method.
 type Because struct {
-	Goal    string `json:"goal"`    // with its time
-	Holds   bool   `json:"holds"`   // something matches it
+	Goal    string `json:"goal"`    // the goal, including its time
+	Holds   bool   `json:"holds"`   // some tuple matches the goal
 	Text    string `json:"text"`    // what molly explain prints
-	Lineage string `json:"lineage"` // the same as a picture: SVG
+	Lineage string `json:"lineage"` // the same explanation as SVG
 	Command string `json:"command"`
 }
 
-// deepest is how many tuples an explanation follows below the one that is asked for.
-const deepest = 100
+// maxDepth limits the depth of an explanation.
+const maxDepth = 100
 
 // why explains a tuple.
 func (e *Engine) why(ctx context.Context, w Why, _ Tell) (*Because, error) {
@@ -51,7 +51,7 @@ func (e *Engine) why(ctx context.Context, w Why, _ Tell) (*Because, error) {
 		out.Holds = out.Holds || graph.Node(root).Kind == provenance.Holds
 	}
 	var b strings.Builder
-	if err := text.Explanation(&b, q.Subject(), graph, nil, w.Full, provenance.TextOptions{Depth: deepest}); err != nil {
+	if err := text.Explanation(&b, q.Subject(), graph, nil, w.Full, provenance.TextOptions{Depth: maxDepth}); err != nil {
 		return nil, err
 	}
 	out.Text = b.String()

@@ -1,12 +1,12 @@
 //go:build js && wasm
 
-// Wasm is the engine of the playground in a browser, or in node: a program that lives in a worker
-// of the page. It gives JavaScript one function,
+// Wasm runs the playground's engine in a web worker or in Node.js. It exports one JavaScript
+// function:
 //
 //	molly(method, parameters, tell, done)
 //
-// where the parameters are JSON, tell is called with JSON about the progress of a search, and done
-// with JSON, the answer (package engine). When it is there, it calls mollyStarted.
+// The parameters are JSON. tell receives progress reports and done receives the response of package
+// engine, both as JSON. Once the function is defined, the program calls mollyStarted.
 package main
 
 import (
@@ -17,7 +17,7 @@ import (
 	"molly/playground/engine"
 )
 
-// request is what JavaScript asks.
+// request is one call from JavaScript.
 type request struct {
 	method     string
 	params     []byte
@@ -25,7 +25,7 @@ type request struct {
 }
 
 func main() {
-	requests := make(chan request, 64) // JavaScript must not wait for Go
+	requests := make(chan request, 64) // buffered, so that JavaScript does not block
 	js.Global().Set("molly", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		requests <- request{args[0].String(), []byte(args[1].String()), args[2], args[3]}
 		return nil

@@ -1,7 +1,7 @@
 package lsp
 
-// words explain the words of the language, and what stands between them.
-var words = map[string]string{
+// keywordDocs are the hover texts for keywords and operators.
+var keywordDocs = map[string]string{
 	"notin":   "`notin p(…)`: no tuple of `p` matches. A `_` in it means any value; every variable must be bound elsewhere.",
 	"include": "`include \"file.ded\";` loads another file once. The path is relative to this file, or else to a file on the command line.",
 	"const":   "`const K = 3;` declares a constant. `molly verify -D K=5` overrides it.",
@@ -29,8 +29,8 @@ var words = map[string]string{
 	"times":      "`may p(\"a\")@1..9 up to 3 times;` is an input that holds at no more than 3 of these times.",
 }
 
-// outcomeWords explain the relations that judge a run.
-var outcomeWords = map[string]string{
+// outcomeDocs are the hover texts for the relations that define properties.
+var outcomeDocs = map[string]string{
 	"pre":   "Precondition: a run violates the invariant if a tuple is in `pre` but not in `post` at EOT.",
 	"post":  "Postcondition: a run violates the invariant if a tuple is in `pre` but not in `post` at EOT.",
 	"never": "Safety invariant: a run violates it if `never` holds a tuple at any time.",
@@ -38,8 +38,8 @@ var outcomeWords = map[string]string{
 	"sometimes": "Reachability claim: `sometimes(\"name\") :- …;` must fire in at least one execution.",
 }
 
-// settingWords explain the keys of directives and expectations.
-var settingWords = map[string]string{
+// settingDocs are the hover texts for the keys of directives and expectations.
+var settingDocs = map[string]string{
 	"eot":         "the last time of a run",
 	"eff":         "the first time at which messages are no longer lost",
 	"crashes":     "maximum number of crashed nodes",
@@ -58,8 +58,8 @@ var settingWords = map[string]string{
 	"skew":        "maximum number of ticks that `localtime` is ahead of `now`",
 }
 
-// builtinWords explain the relations that the language gives.
-var builtinWords = map[string]string{
+// builtinDocs are the hover texts for built-in relations.
+var builtinDocs = map[string]string{
 	"localtime": "The node's own clock: the round plus an offset from 0 to `skew`.",
 	"paused":    "The node is paused in this round. Only invariants should read it.",
 	"crash":     "Built in. Lists every crash of the scenario at all times, even before the crash. Use it only in invariants, to exempt crashed nodes.",

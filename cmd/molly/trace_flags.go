@@ -9,19 +9,19 @@ import (
 	"molly/node"
 )
 
-// pathFlag is the flags by which an execution is opened as steps of nodes.
-type pathFlag struct {
+// traceFlags holds --debug and --trace, which convert an execution to a trace of node steps.
+type traceFlags struct {
 	debug bool
 	file  string
 }
 
-func (p *pathFlag) register(c *cobra.Command, what string) {
+func (p *traceFlags) register(c *cobra.Command, what string) {
 	c.Flags().BoolVar(&p.debug, "debug", false, "open "+what+" in the debugger")
 	c.Flags().StringVar(&p.file, "trace", "", "write "+what+" to a trace `file` for molly debug --open")
 }
 
-// follow opens an execution as its flags say. It does nothing where there is none.
-func (p *pathFlag) follow(e *session, sc *failure.Scenario) error {
+// follow writes the trace of a scenario or opens it in the debugger. It does nothing if sc is nil.
+func (p *traceFlags) follow(e *session, sc *failure.Scenario) error {
 	if sc == nil || !p.debug && p.file == "" {
 		return nil
 	}
