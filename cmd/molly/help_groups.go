@@ -13,7 +13,7 @@ var commandGroups = []struct{ title, commands string }{
 	{"Write a spec", "new protocols check lint fmt watch playground"},
 	{"Verify a spec", "verify prove coverage repair sweep test count hazard check-certificate"},
 	{"Inspect a run of a spec", "run explain draw report"},
-	{"Test code and asynchronous nodes", "fuzz explore perf live maelstrom merge minimize replay trace debug step"},
+	{"Test code and asynchronous nodes", "fuzz explore perf live build maelstrom merge minimize replay trace debug step"},
 	{"Integrate with other tools", "compile schema lsp mcp completion"},
 }
 

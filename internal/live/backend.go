@@ -7,7 +7,10 @@ package live
 
 import (
 	"context"
+	"errors"
 	"time"
+
+	"molly/internal/live/workload"
 )
 
 // Backend runs the nodes of one execution. Only one goroutine calls it.
@@ -42,6 +45,25 @@ type Serializer interface {
 	// Serialize makes each later line wait until its node is idle, for a limited time.
 	Serialize(patience time.Duration)
 }
+
+// Customizer is a Backend that adds its own operations or checker to the workload.
+type Customizer interface {
+	Customize(*workload.Workload) (*workload.Workload, error)
+}
+
+// Simulator is a Backend with its own network, disks and clocks. It adds events to the trace with
+// record, and ends the run by setting the trace's Violation or Gap.
+type Simulator interface {
+	// Boot starts the servers, before any call of Start. It may return ErrStopped.
+	Boot(t *Trace, record func(Event) int) error
+	// Inject applies the beginning or end of a fault, before any Kill, Pause or Start for it.
+	Inject(f *Input, begins bool, active []*Input)
+	// Finish completes the statistics of the trace.
+	Finish()
+}
+
+// ErrStopped reports that a run has ended with a verdict while its servers were starting.
+var ErrStopped = errors.New("the run has stopped")
 
 // Opener creates the backend of a run.
 type Opener func(context.Context, Config) (Backend, error)

@@ -21,6 +21,12 @@ import (
 type Config struct {
 	Command []string `json:"command,omitempty"` // the program and its arguments
 	Cluster string   `json:"cluster,omitempty"` // or a cluster file
+	Args    string   `json:"args,omitempty"`    // for its templates, quoted as for a shell
+
+	// Simulate runs modules from molly build, with sockets and disks.
+	Simulate   bool     `json:"simulate,omitempty"`
+	StrictDisk bool     `json:"strict_disk,omitempty"`
+	Never      []string `json:"never,omitempty"` // conditions on the published state
 
 	Workload    string   `json:"workload"`
 	Consistency string   `json:"consistency"` // models, separated by commas
@@ -38,7 +44,7 @@ type Config struct {
 	Settle         time.Duration `json:"settle"` // for convergence after the faults end
 	MaxMessages    int           `json:"max_messages"`
 
-	// Linger repeats the final reads after all of Settle. Runs in virtual time always do.
+	// Linger repeats the final reads after all of Settle. Plain WebAssembly runs always do.
 	Linger bool `json:"linger,omitempty"`
 	// Patience, if it exceeds Settle, is the time for operations to succeed again after the faults.
 	Patience time.Duration `json:"patience,omitempty"`
@@ -89,7 +95,9 @@ func Defaults() Config {
 var LatencyDists = []string{"constant", "uniform", "exponential"}
 
 // Exact reports whether runs are deterministic and use virtual time.
-func (c Config) Exact() bool { return len(c.Command) > 0 && strings.HasSuffix(c.Command[0], ".wasm") }
+func (c Config) Exact() bool {
+	return c.Simulate || len(c.Command) > 0 && strings.HasSuffix(c.Command[0], ".wasm")
+}
 
 // OpenFlow reports whether n0 is a controller and the other nodes are its switches.
 func (c Config) OpenFlow() bool { return c.Workload == workload.OpenFlow }
@@ -148,8 +156,12 @@ func (c Config) Validate() error {
 			return fmt.Errorf("--log-event: %w", err)
 		}
 	}
+	workloads := workload.Names()
+	if c.Cluster != "" {
+		workloads = append(workloads, workload.Custom)
+	}
 	return cmp.Or(
-		OneOf("--workload", c.Workload, workload.Names()),
+		OneOf("--workload", c.Workload, workloads),
 		c.validateModels(), c.validateNames(),
 		OneOf("--topology", c.Topology, workload.Topologies),
 		OneOf("--latency-dist", c.LatencyDist, LatencyDists),

@@ -6,24 +6,20 @@ func (r *run) beginFault(in *Input) {
 	r.record(Event{Kind: Begin, Input: in.ID})
 	r.trace.Stats.Faults++
 	r.faults = append(r.faults, in)
-	switch in.Fault {
-	case Partition, Cut:
-		r.publishCuts()
-	case Pause:
-		// A node that is restarting would miss the deadline of init through no fault of its own.
-		if r.status[in.Node] == up {
-			r.pause(in.Node, true)
+	r.publishFault(in, true)
+	for _, node := range in.Targets(r.Config) {
+		switch {
+		case in.Fault == Pause && r.status[node] == up:
+			// A node that is restarting would miss the deadline of init through no fault of its own.
+			r.pause(node, true)
+		case (in.Restarts() || in.Fault == Crash) && r.status[node] != down:
+			r.backend.Kill(node)
+			r.status[node] = down
 		}
-	case Kill, Crash:
-		if r.status[in.Node] == down {
-			return
-		}
-		r.backend.Kill(in.Node)
-		r.status[in.Node] = down
-		for _, c := range r.clients {
-			if c.node == in.Node {
-				r.resolve(c, c.lastID, nil)
-			}
+	}
+	for _, c := range r.clients {
+		if r.status[c.node] == down {
+			r.resolve(c, c.lastID, nil)
 		}
 	}
 }
@@ -31,13 +27,15 @@ func (r *run) beginFault(in *Input) {
 func (r *run) endFault(in *Input) {
 	r.record(Event{Kind: End, Input: in.ID})
 	r.faults = slices.DeleteFunc(r.faults, func(f *Input) bool { return f.ID == in.ID })
-	switch running := r.status[in.Node] != down; {
-	case in.Fault == Partition || in.Fault == Cut:
-		r.publishCuts()
-	case in.Fault == Pause && running:
-		r.pause(in.Node, false)
-	case in.Fault == Kill && !running:
-		r.boot(in.Node, func() { r.configure(in.Node) })
+	r.publishFault(in, false)
+	r.recovered = r.now()
+	for _, node := range in.Targets(r.Config) {
+		switch running := r.status[node] != down; {
+		case in.Fault == Pause && running:
+			r.pause(node, false)
+		case in.Restarts() && !running:
+			r.boot(node, func() { r.configure(node) })
+		}
 	}
 }
 
@@ -47,16 +45,20 @@ func (r *run) pause(node int, paused bool) {
 	}
 }
 
-func (r *run) publishCuts() {
+// publishFault informs a backend that has its own network.
+func (r *run) publishFault(in *Input, begins bool) {
+	if simulator, ok := r.backend.(Simulator); ok {
+		simulator.Inject(in, begins, r.faults)
+	}
 	network, ok := r.backend.(Network)
-	if !ok {
+	if !ok || in.Fault != Partition && in.Fault != Cut {
 		return
 	}
 	cut := make([][]bool, r.Nodes)
 	for from := range cut {
 		cut[from] = make([]bool, r.Nodes)
 		for to := range cut {
-			cut[from][to] = slices.ContainsFunc(r.faults, func(f *Input) bool { return f.cuts(from, to) })
+			cut[from][to] = slices.ContainsFunc(r.faults, func(f *Input) bool { return f.Cuts(from, to) })
 		}
 	}
 	network.SetCuts(cut)

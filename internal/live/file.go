@@ -12,8 +12,9 @@ import (
 )
 
 const (
-	fileFormat  = "molly-live"
-	fileVersion = 1
+	fileFormat = "molly-live"
+	// Version 2 adds the faults and events of the simulator. Other traces keep version 1.
+	fileVersion = 2
 )
 
 // header is the first line of a file. One line for each input and each event follows.
@@ -30,7 +31,11 @@ func (t *Trace) Encode() ([]byte, error) {
 	var out bytes.Buffer
 	e := json.NewEncoder(&out)
 	e.SetEscapeHTML(false)
-	err := e.Encode(header{fileFormat, fileVersion, t, len(t.Inputs), len(t.Events)})
+	version := 1
+	if t.Config.Simulate {
+		version = fileVersion
+	}
+	err := e.Encode(header{fileFormat, version, t, len(t.Inputs), len(t.Events)})
 	for _, in := range t.Inputs {
 		err = cmp.Or(err, e.Encode(in))
 	}
@@ -49,8 +54,8 @@ func Decode(text []byte) (*Trace, error) {
 	switch {
 	case h.Format != fileFormat:
 		err = fmt.Errorf(`not a live trace: expected a JSON object with "format":%q`, fileFormat)
-	case h.Version != fileVersion:
-		err = fmt.Errorf("unsupported version %d: this release reads version %d", h.Version, fileVersion)
+	case h.Version < 1 || h.Version > fileVersion:
+		err = fmt.Errorf("unsupported version %d: this release reads versions 1 to %d", h.Version, fileVersion)
 	case err == nil && (min(h.InputCount, h.EventCount) < 0 || h.InputCount+h.EventCount != len(lines)-1):
 		err = fmt.Errorf("the trace is truncated or edited: expected %d inputs and %d events in %d lines",
 			h.InputCount, h.EventCount, len(lines)-1)
@@ -100,7 +105,7 @@ func (t *Trace) validateEvent(i int, inputs map[int]*Input, places []string) err
 	switch e.Kind {
 	case Ready, Begin, End, Final:
 		valid = valid || e.Node == ""
-	case Invoke, Log:
+	case Invoke, Log, Print, State, Note:
 	case Send:
 		valid = valid && slices.Contains(places, e.To)
 	case Deliver, Drop:

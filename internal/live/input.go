@@ -23,7 +23,28 @@ const (
 	Crash     = "crash"     // kills Node permanently; only lineage-driven search injects it
 )
 
-// Faults lists the kinds of faults of a Plan.
+// The kinds of faults that only the simulator has.
+const (
+	Reset    = "reset"     // resets some connections that carry data
+	Power    = "power"     // is Kill, but Node also loses unsynced writes and sends no FIN
+	KillAll  = "kill-all"  // is Kill for all nodes at once
+	PowerAll = "power-all" // is Power for all nodes at once
+	SlowDisk = "slow-disk" // delays the syncs of Node
+	DiskFull = "disk-full" // fails the allocations of Node with ENOSPC
+	Clock    = "clock"     // moves the wall clock of Node by Offset
+)
+
+// faultLayers groups the kinds of faults by what they affect. Faults of different layers may overlap.
+var faultLayers = [][]string{
+	{Partition, Cut, Loss, Delay, Duplicate, Reset},
+	{Pause, Kill, Power, KillAll, PowerAll},
+	{SlowDisk, DiskFull, Clock},
+}
+
+// SimulatedFaults lists the kinds of faults of the simulator.
+var SimulatedFaults = slices.Concat(faultLayers...)
+
+// Faults lists the kinds of faults that every Maelstrom program supports.
 var Faults = []string{Partition, Cut, Loss, Delay, Duplicate, Pause, Kill}
 
 // Input is a client operation or a fault. A fault includes its recovery, so that minimization
@@ -36,11 +57,31 @@ type Input struct {
 	Client int          `json:"client,omitempty"`
 	Node   int          `json:"node,omitempty"`
 
-	Fault string        `json:"fault,omitempty"`
-	Until time.Duration `json:"until,omitempty"`
-	From  []int         `json:"from,omitempty"`
-	To    []int         `json:"to,omitempty"`
+	Fault  string        `json:"fault,omitempty"`
+	Until  time.Duration `json:"until,omitempty"`
+	From   []int         `json:"from,omitempty"`
+	To     []int         `json:"to,omitempty"`
+	Offset time.Duration `json:"offset,omitempty"`
 }
+
+// Targets returns the nodes that a fault strikes, or nil for a fault of the network.
+func (in Input) Targets(c Config) (nodes []int) {
+	switch {
+	case in.Fault == KillAll || in.Fault == PowerAll:
+		for n := range c.Nodes {
+			nodes = append(nodes, n)
+		}
+	case in.Op == nil && !slices.Contains(faultLayers[0], in.Fault):
+		nodes = []int{in.Node}
+	}
+	return nodes
+}
+
+// CutsPower reports whether the targets of a fault lose their unsynced writes.
+func (in Input) CutsPower() bool { return in.Fault == Power || in.Fault == PowerAll }
+
+// Restarts reports whether a fault stops its targets, and starts them again when it ends.
+func (in Input) Restarts() bool { return in.CutsPower() || in.Fault == Kill || in.Fault == KillAll }
 
 // Describe formats the input with the node names of a configuration.
 func (in Input) Describe(c Config) string {
@@ -60,13 +101,28 @@ func (in Input) Describe(c Config) string {
 		return "cut " + names(in.From) + " → " + names(in.To)
 	case Pause, Kill, Crash:
 		return in.Fault + " " + c.Name(in.Node)
+	case Power:
+		return "power failure at " + c.Name(in.Node)
+	case KillAll:
+		return "kill all nodes"
+	case PowerAll:
+		return "power failure at all nodes"
+	case SlowDisk:
+		return "slow disk at " + c.Name(in.Node)
+	case DiskFull:
+		return "full disk at " + c.Name(in.Node)
+	case Clock:
+		return fmt.Sprintf("clock skew of %+.3fs at %s", in.Offset.Seconds(), c.Name(in.Node))
+	case Reset:
+		return "connection resets"
 	case Duplicate:
 		return "message duplication"
 	}
 	return "message " + in.Fault
 }
 
-func (in Input) cuts(from, to int) bool {
+// Cuts reports whether a fault interrupts the link from one node to another.
+func (in Input) Cuts(from, to int) bool {
 	return slices.Contains(in.From, from) && slices.Contains(in.To, to) ||
 		in.Fault == Partition && slices.Contains(in.From, to) && slices.Contains(in.To, from)
 }
@@ -90,6 +146,8 @@ func (in Input) validate(c Config) error {
 		return nil
 	case in.Until <= in.At:
 		return errors.New("a fault must end after it begins")
+	case c.Simulate:
+		return OneOf("fault", in.Fault, SimulatedFaults)
 	}
 	return OneOf("fault", in.Fault, Faults)
 }

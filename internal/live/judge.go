@@ -11,10 +11,16 @@ import (
 	"molly/internal/live/workload"
 )
 
+// NoProgress is the violation of a simulated system that does not recover from its faults.
+const NoProgress = "no-progress"
+
 // judge decides a run whose inputs and faults have ended.
 func (r *run) judge() {
 	if r.OpenFlow() {
 		r.awaitReaction()
+	}
+	if r.Simulate && r.recovered > 0 { // a server that is still starting would miss the final reads
+		r.sleepUntil(r.recovered + 250*time.Millisecond)
 	}
 	if r.stopped() {
 		return
@@ -25,7 +31,7 @@ func (r *run) judge() {
 	}
 	audit := workload.Audit{
 		Workload: r.workload, Subject: subject{r}, Models: r.Models(), Settle: r.Settle,
-		Patience: r.Patience, Linger: r.Linger || r.Exact(),
+		Patience: r.Patience, Linger: r.Linger || r.Exact() && !r.Simulate,
 	}
 	var v workload.Verdict
 	if r.Idle > 0 { // the final reads need something to check
@@ -51,6 +57,10 @@ func (r *run) judge() {
 			"the faults ended\n%s", v.Stalled, patience, stats.LastError))
 	default:
 		stats.Warning, stats.Stable = v.Warning, r.stableLatencies()
+	}
+	// In virtual time, a slow machine cannot be the reason.
+	if r.Simulate && r.trace.Stats.Faults > 0 && r.trace.Gap != "" && v.Silent+v.Stalled != "" {
+		r.trace.Violation, r.trace.Gap = &Violation{Kind: NoProgress, Text: r.trace.Gap}, ""
 	}
 }
 

@@ -7,10 +7,12 @@ import (
 	"time"
 )
 
+// FaultProbability is the probability that Loss, Duplicate or Reset affects a message.
+const FaultProbability = 0.3
+
 const (
-	faultProbability = 0.3 // of each message under Loss or Duplicate
-	maxDelay         = 500 * time.Millisecond
-	maxInFlight      = 64 << 20 // bytes
+	maxDelay    = 500 * time.Millisecond
+	maxInFlight = 64 << 20 // bytes
 	// virtualLatency keeps a message loop from freezing virtual time.
 	virtualLatency = time.Millisecond
 )
@@ -75,22 +77,28 @@ func (r *run) send(m *message) {
 		return
 	}
 	r.after(r.latency(m), func() {
-		r.route(m, func(*Input) bool { return m.random.Float64() < faultProbability })
+		r.route(m, func(*Input) bool { return m.random.Float64() < FaultProbability })
 	})
 }
 
-func (r *run) latency(m *message) time.Duration {
-	d := r.Latency
-	switch r.LatencyDist {
+// DrawLatency returns a random latency, which is longer for a message under Delay.
+func (c Config) DrawLatency(random *rand.Rand, delayed bool) time.Duration {
+	d := c.Latency
+	switch c.LatencyDist {
 	case "uniform":
-		d = scale(d, 2*m.random.Float64())
+		d = scale(d, 2*random.Float64())
 	case "exponential":
-		d = scale(d, m.random.ExpFloat64())
+		d = scale(d, random.ExpFloat64())
 	}
+	if delayed {
+		d += scale(maxDelay, random.Float64())
+	}
+	return d
+}
+
+func (r *run) latency(m *message) time.Duration {
 	delays := func(f *Input) bool { return f.Fault == Delay }
-	if m.copiedBy != 0 || m.faultable() && slices.ContainsFunc(r.faults, delays) {
-		d += scale(maxDelay, m.random.Float64())
-	}
+	d := r.DrawLatency(m.random, m.copiedBy != 0 || m.faultable() && slices.ContainsFunc(r.faults, delays))
 	if r.Exact() {
 		return max(d, virtualLatency)
 	}
@@ -110,7 +118,7 @@ func (r *run) route(m *message, strikes func(*Input) bool) {
 	for _, f := range r.faults {
 		switch {
 		case !m.faultable() || e.Kind == Drop:
-		case f.cuts(m.from, m.to), f.Fault == Loss && strikes(f):
+		case f.Cuts(m.from, m.to), f.Fault == Loss && strikes(f):
 			e.Kind, e.Input = Drop, f.ID
 		case f.Fault == Duplicate && m.copiedBy == 0 && strikes(f):
 			e.Input = f.ID

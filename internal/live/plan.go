@@ -18,14 +18,16 @@ type Plan struct {
 	Faults    []string
 	Interval  time.Duration // the mean duration of a fault; 0 is a third of TimeLimit
 	Recovery  time.Duration `json:",omitempty"` // the mean time between faults; 0 is half of Interval
+	// Overlap gives each run a random subset of Faults, and each layer its own sequence of faults.
+	Overlap bool `json:",omitempty"`
 	workload.Mix
 }
 
 // Validate reports the first invalid setting by the name of its flag.
 func (p Plan) Validate() error {
 	for _, fault := range p.Faults {
-		if err := OneOf("--nemesis", fault, Faults); err != nil {
-			return fmt.Errorf("%w, or none", err)
+		if err := OneOf("--nemesis", fault, SimulatedFaults); err != nil {
+			return err
 		}
 	}
 	switch {
@@ -46,8 +48,25 @@ func (p Plan) Inputs(c Config) []Input {
 	r := rand.New(rand.NewPCG(c.Seed, 0))
 	inputs := p.operations(c, r)
 	kinds := slices.DeleteFunc(slices.Clone(p.Faults), func(kind string) bool {
-		return c.Nodes == 1 && kind != Pause && kind != Kill
+		return c.Nodes == 1 && slices.Contains(faultLayers[0], kind)
 	})
+	if !p.Overlap {
+		inputs = p.addFaults(inputs, kinds, c, r)
+	} else if len(kinds) > 0 {
+		// Swarm testing (Groce et al., 2012): a run with all kinds would rarely repeat any of them.
+		r.Shuffle(len(kinds), func(i, j int) { kinds[i], kinds[j] = kinds[j], kinds[i] })
+		kinds = kinds[:1+r.IntN(len(kinds))]
+		for _, layer := range faultLayers {
+			absent := func(kind string) bool { return !slices.Contains(kinds, kind) }
+			inputs = p.addFaults(inputs, slices.DeleteFunc(slices.Clone(layer), absent), c, r)
+		}
+	}
+	SortInputs(inputs)
+	return inputs
+}
+
+// addFaults appends a sequence of faults that do not overlap.
+func (p Plan) addFaults(inputs []Input, kinds []string, c Config, r *rand.Rand) []Input {
 	interval := cmp.Or(p.Interval, p.TimeLimit/3)
 	around := func(d time.Duration) time.Duration { return scale(d, 0.5+r.Float64()) }
 	// The last fault outlasts the operations, because later writes often repair a loss.
@@ -59,13 +78,15 @@ func (p Plan) Inputs(c Config) []Input {
 			in.From, in.To = nodes[:split], nodes[split:]
 			slices.Sort(in.From)
 			slices.Sort(in.To)
-		case Pause, Kill:
+		case Clock: // between 10 ms and 100 s, in either direction
+			in.Offset = scale(time.Duration(2*r.IntN(2)-1)*10*time.Millisecond, math.Pow(10, 4*r.Float64()))
+			fallthrough
+		case Pause, Kill, Power, SlowDisk, DiskFull:
 			in.Node = r.IntN(c.Nodes)
 		}
 		inputs = append(inputs, in)
 		until = in.At - around(cmp.Or(p.Recovery, interval/2))
 	}
-	SortInputs(inputs)
 	return inputs
 }
 

@@ -2,7 +2,6 @@ package live
 
 import (
 	"cmp"
-	"container/heap"
 	"context"
 	"errors"
 	"fmt"
@@ -23,21 +22,21 @@ type run struct {
 	trace    *Trace
 	err      error
 
-	timers    timers
-	scheduled int
-	started   bool
-	origin    time.Duration // the backend's time when the nodes were initialized
-	recorded  int           // bytes of internal events
+	timers   Timers
+	started  bool
+	origin   time.Duration // the backend's time when the nodes were initialized
+	recorded int           // bytes of internal events
 
-	names    []string
-	index    map[string]int
-	status   []status
-	stores   *Stores
-	faults   []*Input // active
-	inFlight int      // bytes
-	lines    int      // read from standard output
-	patterns []*regexp.Regexp
-	replay   *replayer // nil in a wall-clock run
+	names     []string
+	index     map[string]int
+	status    []status
+	stores    *Stores
+	faults    []*Input      // active
+	recovered time.Duration // when the latest fault ended
+	inFlight  int           // bytes
+	lines     int           // read from standard output
+	patterns  []*regexp.Regexp
+	replay    *replayer // nil in a wall-clock run
 
 	clients     []*client // the workload's clients, then one for each node
 	clientNamed map[string]*client
@@ -83,9 +82,14 @@ func Run(ctx context.Context, open Opener, c Config, inputs []Input, script Scri
 	if r.err != nil && ctx.Err() != nil {
 		r.salvage()
 	}
+	if simulator, ok := r.backend.(Simulator); ok {
+		simulator.Finish()
+	}
+	r.trace.Stats.Unchecked = r.workload.Unchecked
 	r.trace.Stats.Duration = r.now()
 	if v := r.trace.Violation; v != nil {
-		r.trace.Config.Linger = v.Late // replays need not wait otherwise
+		// Replays need not wait otherwise. A simulated program may fail by itself while Molly waits.
+		r.trace.Config.Linger = v.Late || c.Simulate && c.Linger && v.Witnesses == nil
 	}
 	if r.err != nil {
 		return nil, r.err
@@ -109,6 +113,16 @@ func start(ctx context.Context, open Opener, c Config, inputs []Input) (*run, er
 		stores: NewStores(c.Seed), clientNamed: map[string]*client{}, invocations: map[int]int{},
 	}
 	r.trace.Config.Tap = Tap{}
+	if customizer, ok := backend.(Customizer); ok {
+		r.workload, err = customizer.Customize(r.workload)
+	}
+	if simulator, ok := backend.(Simulator); ok && err == nil {
+		err = simulator.Boot(r.trace, r.record)
+	}
+	if err != nil && err != ErrStopped {
+		backend.Close()
+		return nil, err
+	}
 	for _, pattern := range c.LogEvents {
 		r.patterns = append(r.patterns, regexp.MustCompile(pattern))
 	}
@@ -150,10 +164,9 @@ func (r *run) loop(done func() bool) {
 		if r.ctx.Err() != nil {
 			break
 		}
-		if next := r.timers[0]; next.at <= r.backend.Now() {
-			heap.Pop(&r.timers)
-			next.fire()
-		} else if out, ok := r.backend.Next(next.at); ok {
+		if next := r.timers.Next(); next <= r.backend.Now() {
+			r.timers.Fire()
+		} else if out, ok := r.backend.Next(next); ok {
 			r.handle(out)
 		}
 	}
@@ -164,11 +177,13 @@ func (r *run) loop(done func() bool) {
 func (r *run) await(deadline time.Duration, done func() bool) bool {
 	if !done() {
 		expired := false
-		r.at(r.origin+deadline, func() { expired = true })
+		r.timers.At(r.origin+deadline, func() { expired = true })
 		r.loop(func() bool { return expired || done() })
 	}
 	return done()
 }
+
+func (r *run) after(d time.Duration, fire func()) { r.timers.At(r.backend.Now()+d, fire) }
 
 func (r *run) sleepUntil(t time.Duration) { r.await(t, func() bool { return false }) }
 
@@ -176,9 +191,9 @@ func (r *run) followClock() {
 	var last time.Duration
 	for i := range r.trace.Inputs {
 		in := &r.trace.Inputs[i]
-		r.at(r.origin+in.At, func() { r.inject(in) })
+		r.timers.At(r.origin+in.At, func() { r.inject(in) })
 		if in.Fault != "" && in.Fault != Crash {
-			r.at(r.origin+in.Until, func() { r.endFault(in) })
+			r.timers.At(r.origin+in.Until, func() { r.endFault(in) })
 		}
 		last = max(last, in.At, in.Until)
 	}
@@ -268,7 +283,7 @@ const maxRecorded = 32 << 20
 // record appends an event and returns its index, or -1 if the trace is full.
 func (r *run) record(e Event) int {
 	r.replay.observe(e)
-	if e.Kind == Send || e.Kind == Log {
+	if e.Kind == Send || e.Kind == Log || e.Kind == Print || e.Kind == State {
 		const overhead = 256 // this event and its delivery
 		if r.recorded += overhead + len(e.Body) + len(e.Text); r.recorded > maxRecorded {
 			r.trace.Truncated = true

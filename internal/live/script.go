@@ -81,6 +81,8 @@ func (t *Trace) Script(inputs []Input) Script {
 			s.key, keep = kept.key(s.Event), !removed(s.Input) && s.Text != string(history.Unknown)
 		case Log, Ready:
 			s.key = kept.key(s.Event)
+		case Print, State, Note:
+			continue
 		case Send:
 			s.Ref = i
 			fallthrough

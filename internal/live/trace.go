@@ -5,6 +5,8 @@ import (
 	"encoding/json"
 	"strings"
 	"time"
+
+	"molly/node"
 )
 
 // Trace is a recorded run.
@@ -33,6 +35,8 @@ type Violation struct {
 	Inputs    []int    `json:"inputs,omitempty"`    // the operations that witness it
 	Witnesses []int    `json:"witnesses,omitempty"` // their Invoke events, including final reads
 	Nodes     []string `json:"nodes,omitempty"`     // whose final reads are wrong
+	// Property is the violated assertion or condition.
+	Property string `json:"property,omitempty"`
 	// Transient marks a failure to converge, which depends on Config.Settle.
 	Transient bool `json:"transient,omitempty"`
 	// Late marks a violation that arose while Molly waited for Config.Settle.
@@ -74,6 +78,10 @@ const (
 	Begin    = "begin"    // fault Input begins
 	End      = "end"      // fault Input ends
 	Final    = "final"    // a round of final reads begins
+
+	Print = "print" // simulated Node writes the line Text to its log
+	State = "state" // simulated Node publishes the state Body
+	Note  = "note"  // Text is the effect of a fault on Node, such as a lost write
 )
 
 // Event is an entry of a trace. Its kind determines the meaning of the other fields.
@@ -102,6 +110,10 @@ type Stats struct {
 	Warning             string        // about legal but suspicious behavior
 	Absent              int           // expected events that a replay gave up on
 	Duration            time.Duration // on the backend's clock
+
+	Unchecked  bool            `json:",omitempty"` // the workload has no checker
+	Coverage   *node.Coverage  `json:",omitempty"` // of the assertions and conditions in a simulation
+	Assertions map[string]bool `json:",omitempty"` // by name of those reached: whether one was satisfied
 }
 
 // Add accumulates another run.
@@ -122,10 +134,20 @@ func (s *Stats) Add(run Stats) {
 	if s.Succeeded == nil {
 		s.Succeeded, s.Served = map[string]bool{}, map[string]bool{}
 	}
-	for node, ok := range run.Served {
-		s.Served[node] = s.Served[node] || ok
+	union(s.Served, run.Served)
+	union(s.Succeeded, run.Succeeded)
+	if s.Unchecked = s.Unchecked || run.Unchecked; run.Coverage == nil {
+		return
 	}
-	for f, ok := range run.Succeeded {
-		s.Succeeded[f] = s.Succeeded[f] || ok
+	if s.Coverage == nil {
+		s.Coverage, s.Assertions = node.NewCoverage(), map[string]bool{}
+	}
+	s.Coverage.Merge(run.Coverage)
+	union(s.Assertions, run.Assertions)
+}
+
+func union(into, from map[string]bool) {
+	for key, ok := range from {
+		into[key] = into[key] || ok
 	}
 }

@@ -34,11 +34,11 @@ var directories = map[layer][]string{
 	base: {"internal/base"},
 	engine: {
 		"circuit", "datalog", "dedalus", "eval", "explore", "failure", "hazard", "history",
-		"internal/live", "node", "protocols", "provenance", "sweep", "verify",
+		"internal/live", "node", "protocols", "provenance", "sim", "sweep", "verify",
 	},
 	output: {"export", "internal/front/render", "internal/live/view", "viz"},
 	front: {
-		".", "cluster", "cmd", "debug", "docs", "internal/front", "internal/live/livecmd", "lsp",
+		".", "cluster", "cmd", "debug", "docs", "examples/raftkv", "internal/front", "internal/live/livecmd", "lsp",
 		"mcp", "node/etcdraft/cmd", "node/host", "playground",
 	},
 	dev: {"internal/dev"},

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"runtime"
 	"slices"
 
 	"github.com/spf13/cobra"
@@ -14,8 +15,10 @@ import (
 	"molly/internal/front/cli"
 	"molly/internal/front/command"
 	"molly/internal/live"
+	"molly/internal/live/cluster"
 	"molly/internal/live/openflow"
 	"molly/internal/live/search"
+	"molly/internal/live/sim"
 	"molly/internal/live/stdio"
 	"molly/internal/live/tcp"
 	"molly/internal/live/wasm"
@@ -35,7 +38,8 @@ the history. A failure is reduced to a minimal sequence of inputs and reported w
 reproduction rate. minimize, replay, trace and debug --open accept the saved .live traces.
 
 PROGRAM speaks Maelstrom's protocol on standard input and output. A Go program built with
-GOOS=wasip1 GOARCH=wasm runs deterministically, in virtual time. --cluster runs TCP servers.
+GOOS=wasip1 GOARCH=wasm runs deterministically, in virtual time. --cluster runs TCP servers,
+and --simulate runs their modules from molly build with simulated sockets, disks and more faults.
 
 The last run waits for all of --settle and reads again. A run has at most 200 nodes, 10,000 clients
 and 299,999 operations. The guide is docs/live.md, which lists the other limits.
@@ -44,7 +48,8 @@ and 299,999 operations. The guide is docs/live.md, which lists the other limits.
 		Example: `  molly live -w broadcast --bin ./node --save traces --draw failure.svg
   molly live -w lin-kv --bin "python3 raft.py" --nodes 3 --nemesis partition,pause
   molly live -w broadcast --bin node.wasm --strategy ldfi --lineage lineage.svg
-  molly live --cluster examples/live/etcd/cluster.yaml`,
+  molly live --cluster examples/live/etcd/cluster.yaml
+  molly live --cluster cluster.yaml --simulate --save found`,
 		Args: func(c *cobra.Command, args []string) error {
 			if len(args) > 0 && c.ArgsLenAtDash() != 0 {
 				return cli.Usagef("unexpected argument %q: name the program with --bin, "+
@@ -71,14 +76,24 @@ func newEngine(
 	e = &search.Engine{
 		Open: stdio.Open, Jobs: cmp.Or(jobs, concurrentNodes/c.Nodes), Replays: f.replays, Peek: f.peek,
 	}
+	if c.Exact() {
+		e.Parallel = cmp.Or(jobs, runtime.GOMAXPROCS(0))
+	}
 	release := func() {}
 	switch {
 	case c.Cluster != "":
-		cluster, err := tcp.Load(c.Cluster)
+		file, err := cluster.Load(c.Cluster)
 		if err != nil {
 			return nil, nil, err
 		}
-		e.Open, e.Jobs = cluster.Open, jobs
+		e.Open, e.Jobs = (&tcp.Cluster{File: file}).Open, jobs
+		if c.Simulate {
+			simulator, err := sim.Load(ctx, file, c, out.showProgress)
+			if out.printf(""); err != nil {
+				return nil, nil, cmp.Or(context.Cause(ctx), err)
+			}
+			e.Open, release = simulator.Open, simulator.Close
+		}
 	case c.OpenFlow():
 		e.Open = openflow.Launcher(openflow.Process).Open
 	case c.Exact():
@@ -86,7 +101,14 @@ func newEngine(
 		if err != nil {
 			return nil, nil, cmp.Or(context.Cause(ctx), err)
 		}
-		e.Open, release = program.Open, program.Close
+		e.Open, release = program.Open, func() {
+			if program.Close(); program.Hint() != "" {
+				out.printf("warning: %s\n", program.Hint())
+			}
+		}
+		if c.Simulate {
+			e.Open = sim.Standalone(program, c).Open
+		}
 	}
 	e.Progress = out.showProgress
 	return e, func() { out.printf(""); release() }, nil
@@ -105,6 +127,9 @@ func run(t *cli.Tool, f *flags) error {
 	e, done, err := newEngine(ctx, out, f.config, f.replayFlags, int(f.jobs))
 	if err != nil {
 		return err
+	}
+	if f.store != "" || f.logStderr || f.logSend || f.logReceive {
+		e.Parallel = 1
 	}
 	strategy := e.Random
 	if f.strategy == "ldfi" {

@@ -4,11 +4,9 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"maps"
 	"math"
 	"os"
 	"path/filepath"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -25,7 +23,6 @@ import (
 	"molly/internal/live"
 	"molly/internal/live/check"
 	"molly/internal/live/search"
-	"molly/internal/live/tcp"
 	"molly/internal/live/workload"
 )
 
@@ -168,12 +165,17 @@ func (f *flags) register(c *cobra.Command) {
 		"availability", "key-count", "max-writes-per-key", "max-txn-length")
 
 	set.StringSliceVar(&plan.Faults, "nemesis", plan.Faults,
-		"`faults` to inject: "+list(live.Faults)+", or none")
+		"`faults` to inject: "+list(live.Faults)+", all or none")
 	seconds(&plan.Interval, "nemesis-interval", "mean duration of a fault (default: a third of --time-limit)")
 	set.Var(duration{&config.Latency, time.Millisecond}, "latency", "mean message latency; a number is in ms")
 	set.StringVar(&config.LatencyDist, "latency-dist", config.LatencyDist,
 		"latency `distribution`: "+list(live.LatencyDists))
 	usage.Flags(c, "Network and faults", "nemesis", "nemesis-interval", "latency", "latency-dist")
+
+	set.BoolVar(&config.Simulate, "simulate", false, "run the cluster's modules from molly build, deterministically")
+	set.StringArrayVar(&config.Never, "never", nil, "fail if a `condition` on the published state holds (repeatable)")
+	set.BoolVar(&config.StrictDisk, "strict-disk", false, "lose the entries of directories that are not synced")
+	usage.Flags(c, "Simulator", "simulate", "never", "strict-disk")
 
 	set.StringVar(&f.strategy, "strategy", "random", "`name` of the search: random or ldfi")
 	set.IntVar(&f.search.Runs, "runs", 0, "stop after `N` runs (default: 3, or 100 for ldfi)")
@@ -186,7 +188,7 @@ func (f *flags) register(c *cobra.Command) {
 
 	set.BoolVar(&f.noMinimize, "no-minimize", false, "only measure the reproduction rate of a failure")
 	set.UintVarP(&f.jobs, "jobs", "j", 0,
-		"run `N` replays at a time (default: up to 50 nodes, or one cluster)")
+		"run `N` replays or simulations at a time (default: up to 50 nodes, one cluster, or all cores)")
 	seconds(&config.Epsilon, "epsilon", "how long an ordered replay waits for a late event")
 	set.StringArrayVar(&config.LogEvents, "log-event", nil,
 		"record and await log lines that match `regexp` (repeatable)")
@@ -208,62 +210,26 @@ func (f *flags) register(c *cobra.Command) {
 	flagvalue.Complete(c, "workload", workload.Names()...)
 	flagvalue.Complete(c, "topology", workload.Topologies...)
 	flagvalue.Complete(c, "consistency-models", check.Isolations...)
-	flagvalue.Complete(c, "nemesis", live.Faults...)
+	flagvalue.Complete(c, "nemesis", live.SimulatedFaults...)
 	flagvalue.Complete(c, "latency-dist", live.LatencyDists...)
 	flagvalue.Complete(c, "strategy", "random", "ldfi")
-}
-
-// clusterOptions are the flags that a cluster file may set.
-var clusterOptions = strings.Fields("workload nodes time-limit rate concurrency consistency-models " +
-	"availability key-count max-writes-per-key max-txn-length " +
-	"nemesis nemesis-interval runs replays epsilon log-event init-timeout request-timeout settle")
-
-func (f *flags) applyCluster(set *pflag.FlagSet) error {
-	cluster, err := tcp.Load(f.config.Cluster)
-	if err != nil {
-		return err
-	}
-	for _, name := range slices.Sorted(maps.Keys(cluster.Options)) {
-		option, err := cluster.Options[name], live.OneOf("option", name, clusterOptions)
-		values := []string{strings.Join(option.Values, ",")}
-		if name == "log-event" {
-			values = option.Values
-		}
-		if set.Changed(name) || name == "runs" && set.Changed("test-count") {
-			values = nil
-		}
-		for _, value := range values {
-			err = cmp.Or(err, set.Set(name, value))
-		}
-		if err != nil {
-			return fmt.Errorf("%s: line %d: %w", f.config.Cluster, option.Line, err)
-		}
-	}
-	for _, fault := range splitList(f.search.Plan.Faults...) {
-		if err := live.OneOf("--cluster with --nemesis", fault, tcp.Faults); err != nil && fault != "none" {
-			return err
-		}
-	}
-	if f.config.Latency != 0 {
-		return errors.New("--latency does not apply to --cluster")
-	}
-	return nil
 }
 
 // resolve completes and validates the settings.
 func (f *flags) resolve(set *pflag.FlagSet, args []string) error {
 	c, plan := &f.config, &f.search.Plan
 	if c.Cluster != "" {
-		if err := f.applyCluster(set); err != nil {
+		if err := f.applyCluster(set, args); err != nil {
 			return err
 		}
+		args = nil
 	}
 	if err := f.apply(c); err != nil {
 		return err
 	}
 	c.Command = append(c.Command, args...)
-	if plan.Faults = splitList(plan.Faults...); slices.Equal(plan.Faults, []string{"none"}) {
-		plan.Faults = nil
+	if err := f.resolveFaults(); err != nil {
+		return err
 	}
 	if plan.Rate == 0 {
 		c.Idle = plan.TimeLimit
@@ -301,7 +267,10 @@ func (f *flags) resolve(set *pflag.FlagSet, args []string) error {
 	default:
 		f.search.Runs = cmp.Or(f.search.Runs, 3)
 	}
-	return cmp.Or(c.Validate(), plan.Validate(), f.output.validate(),
+	if err := c.Validate(); err != nil {
+		return err
+	}
+	return cmp.Or(validateConditions(*c), plan.Validate(), f.output.validate(),
 		live.OneOf("--strategy", f.strategy, []string{"random", "ldfi"}))
 }
 

@@ -79,6 +79,7 @@ func (r *report) document() nodejson.Live {
 			Kind: g.Violation.Kind, Text: g.Violation.Text, Seeds: g.seeds, Original: g.Original,
 			Inputs: view.Inputs(g.Trace), Minimality: string(g.Minimality), Runs: g.Runs,
 			Rates: []nodejson.LiveRate{}, File: g.file, Witnesses: view.Witnesses(g.Trace),
+			Effects: view.Effects(g.Trace),
 		}
 		for _, rate := range g.Rates {
 			f.Rates = append(f.Rates, nodejson.LiveRate{
@@ -112,6 +113,7 @@ func summarize(strategy string, r *search.Result) *nodejson.LiveSearch {
 		Faults: s.Faults, Messages: s.Messages, Dropped: s.Dropped,
 		PerOp:  math.Round(100*float64(s.Messages)/ops) / 100,
 		Median: latency.Median, P99: latency.P99, Max: latency.Max, Stable: quantiles(s.Stable),
+		Assertions: s.Assertions,
 	}
 }
 

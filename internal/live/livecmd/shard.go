@@ -5,12 +5,15 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 
 	"molly/internal/front/cli"
 	"molly/internal/front/command"
 	"molly/internal/front/shardfile"
 	"molly/internal/live"
+	"molly/internal/live/cluster"
 	"molly/internal/live/search"
+	"molly/internal/live/sim"
 )
 
 type shardSettings struct {
@@ -39,8 +42,12 @@ func (f *flags) beginShard(t *cli.Tool) error {
 	if f.strategy != "random" {
 		return errors.New("--strategy ldfi cannot be sharded, because each run depends on the earlier ones")
 	}
-	versions := shardfile.VersionsOf(append([]string{f.config.Cluster}, f.config.Command...)...)
-	c := shardfile.Campaign{Command: "live", Runs: f.search.Runs, Versions: versions}
+	files := append([]string{f.config.Cluster}, f.config.Command...)
+	if file, err := cluster.Load(f.config.Cluster); err == nil && f.config.Simulate {
+		modules, _ := sim.Modules(file, f.config) // loading them reports the error
+		files = append(files, slices.Compact(modules)...)
+	}
+	c := shardfile.Campaign{Command: "live", Runs: f.search.Runs, Versions: shardfile.VersionsOf(files...)}
 	err := f.shard.Begin(t, c, shardSettings{f.config, f.search, f.replays, f.peek, f.noMinimize})
 	if err == nil {
 		first, end := f.shard.Range(c.Runs)

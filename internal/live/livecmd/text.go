@@ -1,6 +1,7 @@
 package livecmd
 
 import (
+	"fmt"
 	"strings"
 
 	"molly/internal/base/numeral"
@@ -8,14 +9,24 @@ import (
 	"molly/internal/front/cli"
 	"molly/internal/live/search"
 	"molly/internal/live/view"
+	"molly/internal/live/workload"
 )
 
 func printReport(t *cli.Tool, r *report) {
 	doc := r.document()
 	if s := doc.Search; s != nil {
-		t.Printf("%s on %s: %s, %s\n", doc.Workload, numeral.Count(doc.Nodes, "node"),
+		noun := "node"
+		if r.config.Simulate {
+			noun = "simulated node"
+		}
+		t.Printf("%s on %s: %s, %s\n", doc.Workload, numeral.Count(doc.Nodes, noun),
 			numeral.Count(s.Runs, "run"), numeral.Count(s.Faults, "fault"))
-		t.Printf("  operations  %d ok, %d failed, %d unknown\n", s.OK, s.Failed, s.Unknown)
+		perOp := fmt.Sprintf(" (%.1f per operation)", s.PerOp)
+		if r.config.Workload == workload.Custom && r.config.Idle > 0 {
+			perOp = ""
+		} else {
+			t.Printf("  operations  %d ok, %d failed, %d unknown\n", s.OK, s.Failed, s.Unknown)
+		}
 		if s.OK > 0 {
 			t.Printf("  latency     median %.1f ms, p99 %.1f ms, max %.1f ms\n", s.Median, s.P99, s.Max)
 		}
@@ -23,9 +34,11 @@ func printReport(t *cli.Tool, r *report) {
 			t.Printf("  stable      median %.0f ms, p95 %.0f ms, p99 %.0f ms, max %.0f ms "+
 				"until all reads have a value\n", q.Median, q.P95, q.P99, q.Max)
 		}
-		if r.config.Cluster == "" {
-			t.Printf("  messages    %d between servers (%.1f per operation), %d dropped\n",
-				s.Messages, s.PerOp, s.Dropped)
+		if r.config.Cluster == "" || r.config.Simulate {
+			t.Printf("  messages    %d between servers%s, %d dropped\n", s.Messages, perOp, s.Dropped)
+		}
+		if len(s.Assertions) > 0 {
+			t.Printf("  assertions  %d evaluated\n", len(s.Assertions))
 		}
 		if r.store != "" {
 			t.Printf("  store       %s\n", r.store)
@@ -49,7 +62,7 @@ func printReport(t *cli.Tool, r *report) {
 	case r.search.Exhausted:
 		t.Printf("No violation found, and the observed lineage suggests no further faults. " +
 			"This is not a proof.\n")
-	case r.config.Idle > 0:
+	case r.config.Idle > 0 && r.config.Workload != workload.Custom:
 		t.Printf("No violation found. With --rate 0, only the final operations were checked.\n")
 	default:
 		t.Printf("No violation found.\n")
@@ -70,6 +83,10 @@ func printFailure(t *cli.Tool, g *group) {
 	inputs, witnesses := view.Inputs(g.Trace), view.Witnesses(g.Trace)
 	if len(inputs) <= maxInputs || len(witnesses) == 0 {
 		list(inputs, maxInputs)
+	}
+	if effects := view.Effects(g.Trace); len(effects) > 0 {
+		t.Printf("Effects on the disks:\n")
+		list(effects, maxWitnesses)
 	}
 	if len(witnesses) > 0 {
 		t.Printf("Witnesses:\n")

@@ -18,8 +18,8 @@ import (
 	"molly/internal/front/command"
 	"molly/internal/front/usage"
 	"molly/internal/live"
+	"molly/internal/live/cluster"
 	"molly/internal/live/search"
-	"molly/internal/live/tcp"
 	"molly/internal/live/view"
 	"molly/node"
 	"molly/node/trace"
@@ -73,11 +73,18 @@ func (s *saved) Playback() (*node.System, *trace.Trace, error) { return view.Pla
 func (s *saved) Commands() ([]string, error) {
 	c := s.trace.Config
 	if c.Cluster != "" {
-		cluster, err := tcp.Load(c.Cluster)
+		file, err := cluster.Load(c.Cluster)
 		if err != nil {
 			return nil, err
 		}
-		return cluster.Commands(), nil
+		if c.Simulate { // the modules have no access to the host
+			file = &cluster.File{Checker: file.Checker}
+		}
+		commands := file.Commands()
+		for i := range commands {
+			commands[i] = strings.ReplaceAll(commands[i], "{{.Args}}", c.Args)
+		}
+		return commands, nil
 	}
 	if s.flags.bin != "" {
 		return nil, nil

@@ -37,7 +37,7 @@ func (e *Engine) Lineage(ctx context.Context, c live.Config, o Options) (*Result
 		}
 		inputs = slices.Concat(faults, updates)
 		live.SortInputs(inputs)
-		t, err := e.try(ctx, c, inputs, r)
+		t, err := e.try(ctx, c, len(inputs), e.runner(ctx, inputs), r)
 		if err != nil || r.decided(o) {
 			return r, err
 		}
@@ -51,12 +51,12 @@ func (e *Engine) Lineage(ctx context.Context, c live.Config, o Options) (*Result
 		}
 		r.Exhausted = faults == nil
 	}
-	if !h.opaque && c.Exact() {
+	if !h.opaque && c.Exact() && !c.Simulate {
 		return r, nil
 	}
 	if !h.opaque { // the last run was not known to be the last
 		c.Linger = true
-		_, err := e.try(ctx, c, inputs, r)
+		_, err := e.try(ctx, c, len(inputs), e.runner(ctx, inputs), r)
 		return r, err
 	}
 	r.Notes = append(r.Notes, "The values are not visible in the messages. Lineage used happens-before, "+

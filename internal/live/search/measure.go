@@ -37,7 +37,7 @@ func (e *Engine) modes(c live.Config) []live.Mode {
 
 func reproduces(original, replay *live.Trace) bool {
 	return original.Violation != nil && replay.Violation != nil &&
-		original.Violation.Kind == replay.Violation.Kind
+		original.Violation.Kind == replay.Violation.Kind && original.Violation.Property == replay.Violation.Property
 }
 
 // Measure replays a trace in each mode.
@@ -81,7 +81,7 @@ func (e *Engine) reseed(ctx context.Context, t *live.Trace, m *Measurement) erro
 		c.Seed++
 		e.say("other seed %d of %d", m.Seeds, seeds)
 		var script live.Script
-		if m.Seeds%2 == 1 {
+		if m.Seeds%2 == 1 && (c.Cluster == "" || !c.Simulate) {
 			script = t.Script(t.Inputs)
 		}
 		replay, err := live.Run(ctx, e.Open, c, t.Inputs, script)

@@ -8,6 +8,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync"
 
 	"molly/history"
 	"molly/internal/live"
@@ -15,10 +16,13 @@ import (
 
 // Engine runs one system under test.
 type Engine struct {
-	Open    live.Opener
-	Jobs    int  // concurrent replays
-	Replays int  // for each mode, to measure a reproduction rate; a search with 0 replays nothing
-	Peek    bool // run PEEK before each ordered candidate
+	Open live.Opener
+	Jobs int // concurrent replays
+	// Parallel is the number of concurrent runs of Random, which needs a deterministic backend and
+	// an Observe without taps. It does not change the result.
+	Parallel int
+	Replays  int  // for each mode, to measure a reproduction rate; a search with 0 replays nothing
+	Peek     bool // run PEEK before each ordered candidate
 	// Modes restricts the replay modes. By default all that apply are tried.
 	Modes    []live.Mode
 	Progress func(string) // may be nil
@@ -86,25 +90,63 @@ func (r *Result) Merge(next *Result, o Options) (ended bool) {
 }
 
 func (e *Engine) random(ctx context.Context, c live.Config, o Options, r *Result) error {
-	for ; r.Runs < o.Runs && !r.decided(o); c.Seed++ {
-		c.Linger = r.Runs == o.Runs-1 && !o.Partial
-		if _, err := e.try(ctx, c, o.Plan.Inputs(c), r); err != nil {
+	firstSeed := c.Seed - uint64(r.Runs)
+	config := func(run int) live.Config {
+		c := c
+		c.Seed, c.Linger = firstSeed+uint64(run), run == o.Runs-1 && !o.Partial
+		return c
+	}
+	var wait sync.WaitGroup
+	defer wait.Wait()
+	ahead, cancel := context.WithCancel(ctx)
+	defer cancel()
+	var started []func() (*live.Trace, error) // of the next runs, in order
+	for r.Runs < o.Runs && !r.decided(o) {
+		for e.Parallel > 1 && len(started) < e.Parallel && r.Runs+len(started) < o.Runs {
+			c := config(r.Runs + len(started))
+			run := sync.OnceValues(func() (*live.Trace, error) { return live.Run(ahead, e.Open, c, o.Plan.Inputs(c), nil) })
+			wait.Go(func() { _, _ = run() })
+			started = append(started, run)
+		}
+		c := config(r.Runs)
+		inputs := o.Plan.Inputs(c)
+		run := e.runner(ctx, inputs)
+		if len(started) > 0 {
+			result := started[0]
+			run, started = func(live.Config) (*live.Trace, error) { return result() }, started[1:]
+		}
+		if _, err := e.try(ctx, c, len(inputs), run, r); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
+type runner func(live.Config) (*live.Trace, error)
+
+func (e *Engine) runner(ctx context.Context, inputs []live.Input) runner {
+	return func(c live.Config) (*live.Trace, error) { return live.Run(ctx, e.Open, c, inputs, nil) }
+}
+
 func (r *Result) decided(o Options) bool { return r.Gap != "" || len(r.Failures) > 0 && !o.KeepGoing }
 
-func (e *Engine) try(ctx context.Context, c live.Config, inputs []live.Input, r *Result) (*live.Trace, error) {
-	e.say("run %d: %d inputs", r.Runs+1, len(inputs))
+// try adds a run to the result.
+func (e *Engine) try(ctx context.Context, c live.Config, inputs int, run runner, r *Result) (*live.Trace, error) {
+	e.say("run %d: %d inputs", r.Runs+1, inputs)
 	observed := func(*live.Trace) {}
 	if e.Observe != nil {
 		observed = e.Observe(&c)
 	}
-	t, err := live.Run(ctx, e.Open, c, inputs, nil)
-	if err == nil && t.Violation == nil && t.Stats.OK == 0 && c.Idle == 0 {
+	t, err := run(c)
+	if err == nil && t.Violation != nil && t.Violation.Kind == live.NoProgress {
+		// The faults are only to blame if the system works without them.
+		ops := slices.DeleteFunc(slices.Clone(t.Inputs), func(in live.Input) bool { return in.Op == nil })
+		if control, err := live.Run(ctx, e.Open, t.Config, ops, nil); err == nil && control.Gap != "" {
+			t = control
+		}
+	}
+	// Overlapping faults may keep a simulated cluster down for a whole run.
+	if err == nil && t.Violation == nil && t.Stats.OK == 0 && c.Idle == 0 && !c.Simulate {
 		t.Gap = cmp.Or(t.Gap, strings.TrimSpace("no operation succeeded\n"+t.Stats.LastError))
 	}
 	observed(t)
@@ -127,7 +169,16 @@ func (r *Result) checkCoverage() {
 	if r.Gap != "" || len(r.Failures) > 0 {
 		return
 	}
-	r.Gap = unexercised(r.Stats)
+	r.Gap = cmp.Or(unexercised(r.Stats), strings.Join(r.Stats.Coverage.Gaps(), "\n"))
+	if c := r.Stats.Coverage; r.Stats.Unchecked && (c == nil || !c.Checked) {
+		r.Gap = cmp.Or(r.Gap, "nothing was checked: add a workload, a checker, a --never condition or an "+
+			"Always assertion")
+	}
+	if c := r.Stats.Coverage; c != nil {
+		for _, warning := range c.AllWarnings() {
+			r.Notes = append(r.Notes, "warning: "+warning)
+		}
+	}
 	if ok, invoked := r.Stats.Succeeded[history.CAS]; invoked && !ok {
 		r.Notes = append(r.Notes, "warning: no cas succeeded except the final one")
 	}
@@ -158,13 +209,13 @@ func unexercised(s live.Stats) string {
 // Signature is equal for failures with the same violation and the same sequence of inputs, up to
 // times, values, the sides of partitions and the names of nodes.
 func Signature(t *live.Trace) string {
-	parts, renamed := []string{t.Violation.Kind}, map[int]int{}
+	parts, renamed := []string{t.Violation.Kind, t.Violation.Property}, map[int]int{}
 	for _, in := range t.Inputs {
 		part := in.Fault
 		if in.Op != nil {
 			part = in.Op.F
 		}
-		if in.Op != nil || in.Fault == live.Kill || in.Fault == live.Pause || in.Fault == live.Crash {
+		if in.Op != nil || len(in.Targets(t.Config)) == 1 {
 			renamed[in.Node] = cmp.Or(renamed[in.Node], len(renamed)+1)
 			part += fmt.Sprint("@", renamed[in.Node])
 		}

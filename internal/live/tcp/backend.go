@@ -1,3 +1,4 @@
+// Package tcp runs real servers behind loopback proxies that can partition them.
 package tcp
 
 import (
@@ -14,14 +15,32 @@ import (
 
 	"molly/internal/live"
 	"molly/internal/live/child"
+	"molly/internal/live/cluster"
 	"molly/internal/live/stdio"
+	"molly/internal/live/workload"
 )
+
+// Faults lists the faults that apply to byte streams.
+var Faults = []string{live.Partition, live.Cut, live.Pause, live.Kill}
+
+// Cluster runs the programs of a cluster file as processes.
+type Cluster struct{ *cluster.File }
+
+func (c *Cluster) command(template string, m *cluster.Member) (*exec.Cmd, error) {
+	words, err := m.Words(template)
+	if err != nil {
+		return nil, err
+	}
+	cmd := exec.Command(words[0], words[1:]...)
+	cmd.Dir = c.Dir
+	return cmd, nil
+}
 
 // backend runs the client programs as its stdio nodes, and applies faults to the servers.
 type backend struct {
 	*stdio.Backend
 	ctx     context.Context
-	cluster *Cluster
+	file    *Cluster
 	timeout time.Duration
 	hosts   []*host // by node; the leader is first
 	network *network
@@ -29,7 +48,7 @@ type backend struct {
 
 // A host has the servers of a member.
 type host struct {
-	*member
+	*cluster.Member
 	servers []*child.Process
 
 	logMu  sync.Mutex
@@ -48,13 +67,16 @@ func (c *Cluster) Open(ctx context.Context, config live.Config) (live.Backend, e
 	if errPlatform != nil {
 		return nil, errPlatform
 	}
+	if len(c.Ports) == 0 || c.Client == "" {
+		return nil, errors.New("a cluster of processes needs ports and client; --simulate needs neither")
+	}
 	clients, err := stdio.New(ctx, config)
 	if err != nil {
 		return nil, err
 	}
-	b := &backend{Backend: clients, ctx: ctx, cluster: c, timeout: config.InitTimeout, network: newNetwork()}
-	b.Command = func(node int) (*exec.Cmd, error) { return c.command(c.Client, b.hosts[node].member) }
-	if err = b.allocate(config.Nodes); err == nil {
+	b := &backend{Backend: clients, ctx: ctx, file: c, timeout: config.InitTimeout, network: newNetwork()}
+	b.Command = func(node int) (*exec.Cmd, error) { return c.command(c.Client, b.hosts[node].Member) }
+	if err = b.allocate(config); err == nil {
 		err = b.launchAll()
 	}
 	if err != nil {
@@ -65,15 +87,18 @@ func (c *Cluster) Open(ctx context.Context, config live.Config) (live.Backend, e
 }
 
 // allocate gives each member a directory, free ports and a proxy for each port.
-func (b *backend) allocate(nodes int) error {
-	all := make([]*member, nodes)
+func (b *backend) allocate(c live.Config) error {
+	all := make([]*cluster.Member, c.Nodes)
 	for i := range all {
-		m := &member{i, filepath.Join(b.Group.Dir, fmt.Sprint("member", i)), map[string]int{}, map[string]int{}, all}
-		all[i], b.hosts = m, append(b.hosts, &host{member: m, events: io.Discard})
+		m := &cluster.Member{
+			Index: i, Args: c.Args, Host: "127.0.0.1", Dir: filepath.Join(b.Group.Dir, fmt.Sprint("member", i)),
+			Port: map[string]int{}, Proxy: map[string]int{}, All: all,
+		}
+		all[i], b.hosts = m, append(b.hosts, &host{Member: m, events: io.Discard})
 		if err := os.Mkdir(m.Dir, 0o700); err != nil {
 			return err
 		}
-		for _, name := range b.cluster.Ports {
+		for _, name := range b.file.Ports {
 			reserved, err := child.ReservePort()
 			if err != nil {
 				return err
@@ -89,10 +114,10 @@ func (b *backend) allocate(nodes int) error {
 }
 
 func (b *backend) launchAll() error {
-	for _, s := range b.cluster.Servers {
+	for _, s := range b.file.Servers {
 		for _, h := range b.hosts {
 			for name, text := range s.Files {
-				content, err := h.expand(text)
+				content, err := h.Expand(text)
 				if err == nil {
 					err = os.WriteFile(filepath.Join(h.Dir, name), []byte(content), 0o600)
 				}
@@ -105,27 +130,27 @@ func (b *backend) launchAll() error {
 			}
 		}
 		for _, h := range b.hosts {
-			if _, err := b.run(s.Ready, true, h); err != nil {
+			if err := b.awaitReady(h, s.Ready); err != nil {
 				return err
 			}
 		}
 	}
-	if b.cluster.Setup != "" {
-		if _, err := b.run(b.cluster.Setup, false, b.hosts[0]); err != nil {
+	if b.file.Setup != "" {
+		if _, err := b.run(b.file.Setup, false, b.hosts[0]); err != nil {
 			return fmt.Errorf("setup: %w", err)
 		}
 	}
-	if b.cluster.Leader == "" {
+	if b.file.Leader == "" {
 		return nil
 	}
 	// Naming nodes by role makes a trace independent of who wins the first election.
-	leader, err := b.run(b.cluster.Leader, true, b.hosts...)
+	leader, err := b.run(b.file.Leader, true, b.hosts...)
 	b.hosts[0], b.hosts[leader] = b.hosts[leader], b.hosts[0]
 	return err
 }
 
-func (b *backend) launch(h *host, s Server) error {
-	cmd, err := b.cluster.command(s.Command, h.member)
+func (b *backend) launch(h *host, s cluster.Server) error {
+	cmd, err := b.file.command(s.Command, h.Member)
 	if err != nil {
 		return err
 	}
@@ -141,6 +166,26 @@ func (b *backend) launch(h *host, s Server) error {
 	return nil
 }
 
+// awaitReady repeats a ready command. Without one, it waits until a port accepts connections.
+func (b *backend) awaitReady(h *host, ready string) error {
+	if ready != "" {
+		_, err := b.run(ready, true, h)
+		return err
+	}
+	for began := time.Now(); time.Since(began) < b.timeout && b.ctx.Err() == nil; time.Sleep(50 * time.Millisecond) {
+		if err := b.checkRunning(); err != nil {
+			return err
+		}
+		for _, port := range h.Port {
+			if conn, err := net.Dial("tcp4", fmt.Sprint("127.0.0.1:", port)); err == nil {
+				return conn.Close()
+			}
+		}
+	}
+	return &live.NodeError{Text: fmt.Sprintf("member %d opened no port within --init-timeout %v%s",
+		h.Index, b.timeout, &h.log)}
+}
+
 // run runs a command, if necessary repeatedly on the hosts in turn, and returns the index of the
 // host on which it succeeded.
 func (b *backend) run(command string, repeat bool, hosts ...*host) (int, error) {
@@ -151,7 +196,7 @@ func (b *backend) run(command string, repeat bool, hosts ...*host) (int, error) 
 		if err := b.checkRunning(); err != nil {
 			return 0, err
 		}
-		cmd, err := b.cluster.command(command, hosts[i].member)
+		cmd, err := b.file.command(command, hosts[i].Member)
 		if err != nil {
 			return 0, err
 		}
@@ -197,7 +242,7 @@ func (b *backend) Start(node int) error {
 	h.logMu.Lock()
 	h.events = b.LogWriter(node)
 	h.logMu.Unlock()
-	for _, s := range b.cluster.Servers[len(h.servers):] {
+	for _, s := range b.file.Servers[len(h.servers):] {
 		if err := b.launch(h, s); err != nil {
 			return err
 		}
@@ -231,6 +276,11 @@ func (b *backend) SetCuts(cut [][]bool) {
 		}
 	}
 	b.network.setCuts(links)
+}
+
+// Customize implements live.Customizer.
+func (b *backend) Customize(w *workload.Workload) (*workload.Workload, error) {
+	return b.file.Customize(b.ctx, w)
 }
 
 // Bypassed implements live.Network.

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"molly/internal/live"
+	"molly/internal/live/cluster"
 )
 
 func must[T any](v T, err error) T {
@@ -50,7 +51,7 @@ func TestCutHoldsBytesAndCloses(t *testing.T) {
 func TestInvalidClusters(t *testing.T) {
 	const start = "ports: [a]\nclient: cat\nservers:\n- ready: 'false'\n  command: "
 	for text, want := range map[string]string{
-		"":                                "needs ports",
+		"":                                "needs servers",
 		start + "x\nprots: 1":             "line 6: field prots",
 		start + "x\n  files: {../a: b}":   "must not have a directory",
 		start + "x {{.Port.b}}":           `no entry for key "b"`,
@@ -63,9 +64,9 @@ func TestInvalidClusters(t *testing.T) {
 	} {
 		file := filepath.Join(t.TempDir(), "cluster.yaml")
 		must(0, os.WriteFile(file, []byte(text), 0o600))
-		c, err := Load(file)
+		c, err := cluster.Load(file)
 		if err == nil {
-			_, err = c.Open(t.Context(), live.Config{Nodes: 1, InitTimeout: time.Hour})
+			_, err = (&Cluster{c}).Open(t.Context(), live.Config{Nodes: 1, InitTimeout: time.Hour})
 		}
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: got %v, want %q", text, err, want)

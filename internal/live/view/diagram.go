@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
+	"time"
 
 	"molly/internal/live"
 	"molly/internal/live/workload"
@@ -13,6 +15,7 @@ import (
 const (
 	// Above readableMessages, a diagram omits retransmissions and heartbeats.
 	readableMessages = 40
+	maxStates        = 30 // published states; with more, a diagram shows none
 	maxMessages      = 400
 )
 
@@ -41,6 +44,12 @@ func Diagram(t *live.Trace, bodies bool) viz.Trace {
 		d.Inputs = append(d.Inputs, viz.Input{Node: t.Config.Name(anchor(in)), Time: fault, Text: text})
 	}
 	var final []viz.Cell
+	states := 0
+	for _, e := range t.Events {
+		if e.Kind == live.State {
+			states++
+		}
+	}
 	converges := workload.Find(t.Config.Workload).Converges
 	for i, e := range t.Events {
 		ref, in := t.Events[e.Ref], inputs[e.Input]
@@ -48,8 +57,9 @@ func Diagram(t *live.Trace, bodies bool) viz.Trace {
 		case e.Kind == live.Final && converges:
 			final = nil
 		case e.Kind == live.Complete && in == nil:
-			wrong := t.Violation != nil && slices.Contains(t.Violation.Nodes, e.Node)
-			if v := t.Violation; converges || v != nil && slices.Contains(v.Witnesses, e.Ref) {
+			v := cmp.Or(t.Violation, &live.Violation{})
+			wrong := slices.Contains(v.Nodes, e.Node) || !converges && v.Nodes == nil
+			if converges || slices.Contains(v.Witnesses, e.Ref) {
 				final = append(final, viz.Cell{Node: e.Node, Text: shorten(result(e), 24), Missing: wrong})
 			}
 		case e.Kind == live.Complete:
@@ -60,6 +70,13 @@ func Diagram(t *live.Trace, bodies bool) viz.Trace {
 			mark(e.Node, completed, e.Text)
 		case e.Kind == live.Log:
 			mark(e.Node, 0, e.Text)
+		case e.Kind == live.State && states <= maxStates:
+			row := advance(e.Node, clock[e.Node]+1)
+			text := shorten(strings.Trim(string(e.Body), "{}"), 60)
+			d.Changes = append(d.Changes, viz.Change{Node: e.Node, Time: row, Kind: viz.Note, Text: text})
+		case e.Kind == live.Note:
+			note, _, _ := strings.Cut(e.Text, " (")
+			d.Changes = append(d.Changes, viz.Change{Node: e.Node, Time: max(fault, clock[e.Node]), Kind: viz.Removed, Text: note})
 		case e.Kind == live.Begin:
 			d.Last++
 			fault, began[in.ID] = d.Last, d.Last
@@ -71,9 +88,10 @@ func Diagram(t *live.Trace, bodies bool) viz.Trace {
 			d.Last++
 			fault = d.Last
 			label(in, recovery(in, t.Config))
-			if in.Fault == live.Kill {
-				d.Outages = append(d.Outages,
-					viz.Outage{Node: t.Config.Name(in.Node), From: began[in.ID], Until: fault})
+			if in.Restarts() {
+				for _, n := range in.Targets(t.Config) {
+					d.Outages = append(d.Outages, viz.Outage{Node: t.Config.Name(n), From: began[in.ID], Until: fault})
+				}
 			} else {
 				d.Bands = append(d.Bands, viz.Band{Nodes: t.Config.Names(), First: began[in.ID], Last: fault - 1})
 			}
@@ -125,6 +143,10 @@ func shownMessages(t *live.Trace) (shown map[int]bool, total int) {
 	routed := slices.DeleteFunc(slices.Clone(t.Events), func(e live.Event) bool {
 		return e.Kind != live.Deliver && e.Kind != live.Drop || e.Ref < ready
 	})
+	total = len(routed)
+	if t.Config.Simulate && t.Config.Cluster != "" && slices.ContainsFunc(routed, notable(t)) {
+		routed = slices.DeleteFunc(routed, func(e live.Event) bool { return !notable(t)(e) })
+	}
 	shown = map[int]bool{}
 	seen := map[string]bool{}
 	for _, e := range routed {
@@ -134,5 +156,14 @@ func shownMessages(t *live.Trace) (shown map[int]bool, total int) {
 			shown[e.Ref], seen[key] = true, true
 		}
 	}
-	return shown, len(routed)
+	return shown, total
+}
+
+// notable selects the arrivals of packets that carry a value of the workload or that a fault affected.
+func notable(t *live.Trace) func(live.Event) bool {
+	const late = 100 * time.Millisecond
+	return func(e live.Event) bool {
+		send := t.Events[e.Ref]
+		return e.Input != 0 || e.At-send.At > late || len(workload.Taints([]byte(send.Text))) > 0
+	}
 }

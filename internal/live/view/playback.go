@@ -26,10 +26,11 @@ type recordedStep struct {
 
 // playerState is what can be seen of a black box.
 type playerState struct {
-	Time   string          `json:"time"`
-	Reply  string          `json:"reply,omitempty"`
-	Result json.RawMessage `json:"result,omitempty"`
-	Log    string          `json:"log,omitempty"`
+	Time      string          `json:"time"`
+	Reply     string          `json:"reply,omitempty"`
+	Result    json.RawMessage `json:"result,omitempty"`
+	Log       string          `json:"log,omitempty"`
+	Published json.RawMessage `json:"published,omitempty"`
 }
 
 // A player is a node that repeats its recorded steps.
@@ -107,7 +108,13 @@ func recordedSteps(t *live.Trace, names []string) (all []*recordedStep, byNode [
 	}
 	for i, e := range t.Events {
 		n, ref := slices.Index(names, e.Node), t.Events[e.Ref]
-		switch now = seconds(e.At); e.Kind {
+		// A simulated node also acts on timers and on packets that the trace omits.
+		now = seconds(e.At)
+		if output := e.Kind == live.Send || e.Kind == live.Print || e.Kind == live.State || e.Kind == live.Note; output &&
+			t.Config.Simulate && latest(n).state.Time != now {
+			command(n, "runs")
+		}
+		switch e.Kind {
 		case live.Invoke:
 			command(n, e.Text)
 		case live.Begin, live.End, live.Final:
@@ -127,7 +134,9 @@ func recordedSteps(t *live.Trace, names []string) (all []*recordedStep, byNode [
 			if e.Text == string(history.OK) && e.Body != nil { // in full, to compare the nodes' reads
 				s.state.Reply, s.state.Result = ref.Text+" → "+e.Text, e.Body
 			}
-		case live.Log:
+		case live.State:
+			latest(n).state.Published = e.Body
+		case live.Log, live.Print, live.Note:
 			s := latest(n)
 			s.state.Log, s.effect.Notes = e.Text, append(s.effect.Notes, e.Text)
 		}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode"
 
 	"molly/history"
 	"molly/internal/live"
@@ -34,8 +35,10 @@ func recovery(in *live.Input, c live.Config) string {
 		return "heal"
 	case live.Cut:
 		return "heal" + strings.TrimPrefix(in.Describe(c), live.Cut)
-	case live.Kill:
+	case live.Kill, live.Power:
 		return "restart " + c.Name(in.Node)
+	case live.KillAll, live.PowerAll:
+		return "restart all nodes"
 	case live.Pause:
 		return "resume " + c.Name(in.Node)
 	}
@@ -68,6 +71,16 @@ func Inputs(t *live.Trace) []string {
 			text += ", until " + seconds(in.Until)
 		}
 		lines[i] = seconds(in.At) + "  " + text
+	}
+	return lines
+}
+
+// Effects describes what the faults did to the disks.
+func Effects(t *live.Trace) (lines []string) {
+	for _, e := range t.Events {
+		if e.Kind == live.Note {
+			lines = append(lines, seconds(e.At)+"  "+e.Node+" "+e.Text)
+		}
 	}
 	return lines
 }
@@ -140,7 +153,17 @@ func describe(e, ref live.Event, in *live.Input, c live.Config) string {
 		return e.Node + ": " + e.Text
 	case live.Complete:
 		return e.Node + ": " + ref.Text + " → " + result(e)
+	case live.Print:
+		return e.Node + " | " + strings.Map(printable, e.Text)
+	case live.State:
+		return e.Node + " publishes " + shorten(string(e.Body), 200)
+	case live.Note:
+		return e.Node + " " + e.Text
 	case live.Deliver, live.Drop:
+		if c.Simulate && c.Cluster != "" {
+			text := fmt.Sprintf("%s %s → %s %s %s", e.Kind, ref.Node, ref.To, ref.Text, ref.Body)
+			return strings.TrimSuffix(text, " {}")
+		}
 		return fmt.Sprintf("%s %s → %s %s", e.Kind, ref.Node, ref.To, shorten(string(ref.Body), 100))
 	case live.Log:
 		return fmt.Sprintf("%s logs %q", e.Node, e.Text)
@@ -152,6 +175,14 @@ func describe(e, ref live.Event, in *live.Input, c live.Config) string {
 		return "final reads"
 	}
 	return strings.TrimSpace(e.Node + " ready")
+}
+
+// printable keeps a program's log from controlling the terminal.
+func printable(r rune) rune {
+	if unicode.IsControl(r) {
+		return ' '
+	}
+	return r
 }
 
 // places returns the nodes, followed by the services that they use.

@@ -67,8 +67,14 @@ func (b *backend) Next(deadline time.Duration) (live.Output, bool) {
 	return out, true
 }
 
-func (b *backend) Now() time.Duration  { return b.now }
-func (b *backend) Stderr(i int) string { return b.nodes[i].log.String() }
+func (b *backend) Now() time.Duration { return b.now }
+
+func (b *backend) Stderr(i int) string {
+	if hint := b.program.Hint(); hint != "" {
+		return b.nodes[i].log.String() + "\n  hint: " + hint
+	}
+	return b.nodes[i].log.String()
+}
 
 func (b *backend) Close() {
 	for i := range b.nodes {

@@ -15,33 +15,44 @@ const fuelExport = "molly.fuel"
 const (
 	magic = "\x00asm\x01\x00\x00\x00"
 
-	globalSection, exportSection, codeSection = 6, 7, 10
+	customSection, importSection, globalSection, exportSection = 0, 2, 6, 7
+	codeSection, dataSection, dataCountSection                 = 10, 11, 12
 
 	opUnreachable, opLoop, opIf, opEnd, opBranchTable = 0x00, 0x03, 0x04, 0x0b, 0x0e
 	opBlock, opBranch, opBranchIf                     = 0x02, 0x0c, 0x0d
 	opLocalGet, opLocalSet                            = 0x20, 0x21
-	opI32Const, opI32IsZero                           = 0x41, 0x45
+	opI32Const, opI32IsZero, opI32Add                 = 0x41, 0x45, 0x6a
 	opGlobalGet, opGlobalSet                          = 0x23, 0x24
 	opI64Const, opI64IsZero, opI64Sub                 = 0x42, 0x50, 0x7d
 
 	typeEmpty, typeI64, mutable, kindGlobal = 0x40, 0x7e, 1, 3
 )
 
-// addFuel makes every loop of a module decrement a counter and trap at zero. Machine code cannot be
+// instrument makes every loop of a module decrement a counter and trap at zero. Machine code cannot be
 // preempted, so an endless loop would otherwise hang Molly. wazero's own check leaves the machine
-// code on every iteration, which halves the speed, and depends on real time. addFuel also applies
-// threadJumps, so that forward jumps use no fuel.
-func addFuel(module []byte) ([]byte, error) {
+// code on every iteration, which halves the speed, and depends on real time. instrument also applies
+// threadJumps, so that forward jumps use no fuel, merges data segments and disables os/signal.
+func instrument(module []byte) ([]byte, error) {
 	rest, ok := bytes.CutPrefix(module, []byte(magic))
 	if !ok {
 		return nil, errors.New("invalid header")
 	}
-	var global []byte // the counter's index
+	var global []byte   // the counter's index
+	var function uint64 // the index of the next body; Go imports only functions
+	inert, countsData := functionsNamed(module, blockingForever), false
 	out, r := []byte(magic), &reader{rest, new(error)}
 	for r.more() {
 		id, section := r.byte(), r.block()
 		content := section.data
 		switch id {
+		case importSection:
+			function = section.number()
+		case dataCountSection:
+			countsData = true
+		case dataSection:
+			if !countsData {
+				content = mergeData(content)
+			}
 		case globalSection:
 			n := section.number()
 			global = leb(n)
@@ -54,8 +65,12 @@ func addFuel(module []byte) ([]byte, error) {
 			charge := slices.Concat(
 				get, []byte{opI64IsZero, opIf, typeEmpty, opUnreachable, opEnd},
 				get, []byte{opI64Const, 1, opI64Sub, opGlobalSet}, global)
-			for content = leb(section.number()); section.more(); {
-				content = append(content, sized(chargeLoops(threadJumps(section.block()), charge))...)
+			for content = leb(section.number()); section.more(); function++ {
+				body := chargeLoops(threadJumps(section.block()), charge)
+				if slices.Contains(inert, function) {
+					body = emptyFunction
+				}
+				content = append(content, sized(body)...)
 			}
 		}
 		out = append(append(out, id), sized(content)...)

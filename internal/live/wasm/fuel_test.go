@@ -9,11 +9,11 @@ func FuzzAddFuel(f *testing.F) {
 		f.Add([]byte(module[:n]))
 	}
 	f.Fuzz(func(t *testing.T, data []byte) {
-		out, err := addFuel(data)
+		out, err := instrument(data)
 		if err != nil && string(data) == module {
 			t.Fatal(err)
 		}
-		if _, again := addFuel(out); string(data) == module && (again != nil || len(out) <= len(data)) {
+		if _, again := instrument(out); string(data) == module && (again != nil || len(out) <= len(data)) {
 			t.Errorf("the result is malformed: %v", again)
 		}
 	})

@@ -10,32 +10,58 @@ import (
 	"iter"
 	"math"
 	"math/rand/v2"
+	"runtime"
+	"strings"
 	"time"
 
 	"github.com/tetratelabs/wazero"
 	"github.com/tetratelabs/wazero/api"
+	"github.com/tetratelabs/wazero/experimental"
+	filesystem "github.com/tetratelabs/wazero/experimental/sys"
+	"github.com/tetratelabs/wazero/experimental/sysfs"
 	"github.com/tetratelabs/wazero/sys"
 )
 
 // Never is the deadline of a machine without timers.
 const Never = time.Duration(math.MaxInt64)
 
-// epoch is the virtual wall-clock time at the start of a run.
-var epoch = time.Date(2020, 1, 1, 0, 0, 0, 0, time.UTC)
+// Epoch is the virtual wall-clock time at the start of a run.
+var Epoch = time.Date(2020, 1, 1, 0, 0, 0, 0, time.UTC)
 
 // monotonicOrigin is the monotonic time at the start of a run. Go rejects time 0.
 const monotonicOrigin = time.Second
 
+// Process describes an instance.
+type Process struct {
+	Args, Env      []string
+	Seed           [2]uint64
+	Start          time.Duration // when it first runs
+	Stdout, Stderr io.Writer
+	// Skew is added to the wall clock. The scheduler may change it between steps.
+	Skew time.Duration
+	// Kernel and Files may be nil. The instance then has no sockets or files.
+	Kernel Kernel
+	Files  filesystem.FS
+}
+
 // An instance is a running module, as a coroutine.
 type instance struct {
+	Process
+	program *Program
+
 	now     time.Duration
 	input   []byte
 	wake    time.Duration // when its next timer expires
 	reading bool          // input wakes it, too
+	polling bool          // so do its sockets
 	status  string        // after it has exited
 
 	err error // why it was aborted
 
+	generator     *rand.PCG
+	generatorTime time.Duration
+
+	yields int // calls of sched_yield since it last blocked
 	budget uint64
 	fuel   api.MutableGlobal
 	yield  func(struct{}) bool
@@ -45,21 +71,32 @@ type instance struct {
 
 type instanceKey struct{}
 
-func (p *Program) instantiate(
-	ctx context.Context, args []string, seed [2]uint64, stdout, stderr io.Writer,
-) *instance {
-	in := &instance{budget: p.Fuel}
-	ctx = context.WithValue(ctx, instanceKey{}, in)
+func instanceOf(ctx context.Context) *instance { return ctx.Value(instanceKey{}).(*instance) }
+
+func (p *Program) instantiate(ctx context.Context, process Process) *instance {
+	in := &instance{Process: process, program: p, budget: p.Fuel, wake: process.Start}
+	if in.Kernel == nil {
+		in.Kernel = noKernel{}
+	}
+	ctx = experimental.WithMemoryAllocator(context.WithValue(ctx, instanceKey{}, in), &p.memories)
 	var key [32]byte
-	binary.LittleEndian.PutUint64(key[:], seed[0])
-	binary.LittleEndian.PutUint64(key[8:], seed[1])
-	config := wazero.NewModuleConfig().WithName("").WithArgs(append([]string{"node"}, args...)...).
-		WithStartFunctions().WithStdout(stdout).WithStderr(stderr).WithRandSource(rand.NewChaCha8(key)).
+	for i, word := range []uint64{in.Seed[0], in.Seed[1], uint64(in.Start)} {
+		binary.LittleEndian.PutUint64(key[8*i:], word)
+	}
+	config := wazero.NewModuleConfig().WithName("").WithArgs(in.Args...).WithStartFunctions().
+		WithStdout(in.Stdout).WithStderr(in.Stderr).WithRandSource(rand.NewChaCha8(key)).
 		WithNanotime(func() int64 { return int64(monotonicOrigin + in.now) }, 1).
 		WithWalltime(func() (int64, int32) {
-			t := epoch.Add(in.now)
+			t := Epoch.Add(in.now + in.Skew)
 			return t.Unix(), int32(t.Nanosecond())
 		}, 1)
+	for _, variable := range in.Env {
+		name, value, _ := strings.Cut(variable, "=")
+		config = config.WithEnv(name, value)
+	}
+	if in.Files != nil {
+		config = config.WithFSConfig(wazero.NewFSConfig().(sysfs.FSConfig).WithSysFSMount(in.Files, "/"))
+	}
 	in.resume, in.stop = iter.Pull(func(yield func(struct{}) bool) {
 		in.yield, in.status = yield, "exit status 0"
 		module, err := p.runtime.InstantiateModule(ctx, p.module, config)
@@ -75,6 +112,8 @@ func (p *Program) instantiate(
 		}
 		if exit, ok := errors.AsType[*sys.ExitError](err); ok {
 			in.status = fmt.Sprint("exit status ", exit.ExitCode())
+		} else if errors.As(err, new(runtime.Error)) { // in Molly's own code, so it is no violation
+			in.err = fmt.Errorf("caused an internal error in the simulator: %w", err)
 		} else if err != nil {
 			in.status = err.Error()
 		}
@@ -94,4 +133,5 @@ func (in *instance) block() {
 		panic(sys.NewExitError(1))
 	}
 	in.fuel.Set(in.budget)
+	in.yields = 0
 }

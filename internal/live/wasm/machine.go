@@ -22,8 +22,28 @@ func (p *Program) Start(ctx context.Context, c live.Config, node int, seed uint6
 	m := &Machine{node: node}
 	log = io.MultiWriter(log, c.LogWriter(node, m.emit))
 	stdout := &live.Lines{Node: node, Kind: live.Stdout, Emit: m.emit}
-	m.instance = p.instantiate(ctx, c.Command[1:], [2]uint64{c.Seed, seed}, stdout, log)
+	m.instance = p.instantiate(ctx, Process{
+		Args: append([]string{"node"}, c.Command[1:]...), Seed: [2]uint64{c.Seed, seed},
+		Stdout: stdout, Stderr: log,
+	})
 	return m
+}
+
+// Spawn creates a machine for a process of a node. If its Stdout is nil, the steps return the lines.
+func (p *Program) Spawn(ctx context.Context, node int, process Process) *Machine {
+	m := &Machine{node: node}
+	if process.Stdout == nil {
+		process.Stdout = &live.Lines{Node: node, Kind: live.Stdout, Emit: m.emit}
+	}
+	m.instance = p.instantiate(ctx, process)
+	return m
+}
+
+// Wake makes a machine that waits for its sockets poll them again.
+func (m *Machine) Wake() {
+	if m.polling {
+		m.wake = 0
+	}
 }
 
 func (m *Machine) emit(out live.Output) {
@@ -69,5 +89,5 @@ func (m *Machine) Step(now time.Duration) []live.Output {
 // Close releases the instance. It is never due again.
 func (m *Machine) Close() {
 	m.stop()
-	m.wake, m.reading = Never, false
+	m.wake, m.reading, m.polling = Never, false, false
 }

@@ -5,12 +5,16 @@
 package wasm
 
 import (
+	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"os"
-	"path/filepath"
+	"runtime"
+	"sync/atomic"
 
 	"github.com/tetratelabs/wazero"
+	"github.com/tetratelabs/wazero/experimental"
 )
 
 // maxPages limits the memory of an instance to 512 MiB.
@@ -20,9 +24,13 @@ const maxPages = 8192
 type Program struct {
 	// Fuel is how many loop iterations an instance may run without blocking.
 	Fuel uint64
+	// Manifest is nil unless molly build has produced the module.
+	Manifest *Manifest
 
-	runtime wazero.Runtime
-	module  wazero.CompiledModule
+	runtime  wazero.Runtime
+	module   wazero.CompiledModule
+	memories memoryPool
+	hint     atomic.Pointer[string]
 }
 
 // Compile loads a module. It keeps the machine code in cacheDir, if that is a usable directory.
@@ -37,12 +45,19 @@ func Compile(ctx context.Context, file, cacheDir string) (*Program, error) {
 			config = config.WithCompilationCache(cache)
 		}
 	}
-	p := &Program{Fuel: 1e9, runtime: wazero.NewRuntimeWithConfig(ctx, config)}
-	if err = exportWASI(ctx, p.runtime); err == nil {
-		code, err = addFuel(code)
+	manifest := ManifestOf(code)
+	if manifest != nil && manifest.Version > ManifestVersion {
+		return nil, fmt.Errorf("%s was built by a later release: run molly build again", file)
+	}
+	p := &Program{Fuel: 1e9, Manifest: manifest, runtime: wazero.NewRuntimeWithConfig(ctx, config)}
+	if manifest == nil && bytes.Contains(code, []byte("net.fakeListen")) {
+		p.lacks("sockets")
+	}
+	if err = cmp.Or(exportWASI(ctx, p.runtime), exportKernel(ctx, p.runtime)); err == nil {
+		code, err = instrumentCached(code, cacheDir)
 	}
 	if err == nil {
-		p.module, err = p.runtime.CompileModule(ctx, code)
+		p.module, err = p.runtime.CompileModule(experimental.WithCompilationWorkers(ctx, runtime.GOMAXPROCS(0)), code)
 	}
 	if err == nil && p.module.ExportedFunctions()["_start"] == nil {
 		err = fmt.Errorf("no function _start")
@@ -51,17 +66,17 @@ func Compile(ctx context.Context, file, cacheDir string) (*Program, error) {
 		p.Close()
 		return nil, fmt.Errorf("%s is not a WASI program (build with GOOS=wasip1 GOARCH=wasm): %w", file, err)
 	}
+	runtime.GC() // or the collector would pace itself by the compiler's garbage
 	return p, nil
 }
 
+func (p *Program) lacks(feature string) {
+	hint := "the module uses " + feature + ", which only molly live provides, and only to modules from molly build"
+	p.hint.CompareAndSwap(nil, &hint)
+}
+
+// Hint explains why sockets or files do not work in a program that has used them, or is "".
+func (p *Program) Hint() string { return *cmp.Or(p.hint.Load(), new("")) }
+
 // Close releases the machine code.
 func (p *Program) Close() { p.runtime.Close(context.Background()) }
-
-// CacheDir returns the user's directory for machine code, or "".
-func CacheDir() string {
-	dir, err := os.UserCacheDir()
-	if err != nil {
-		return ""
-	}
-	return filepath.Join(dir, "molly", "wasm")
-}

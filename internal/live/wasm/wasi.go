@@ -3,6 +3,8 @@ package wasm
 import (
 	"context"
 	"encoding/binary"
+	"errors"
+	"math"
 	"slices"
 	"time"
 
@@ -13,12 +15,16 @@ import (
 
 // Constants of WASI preview 1.
 const (
-	errAgain   = 6
-	errBadFile = 8
-	errFault   = 21
-	errInvalid = 28
+	errAgain       = 6
+	errBadFile     = 8
+	errFault       = 21
+	errInvalid     = 28
+	errNoSpace     = 51
+	errUnsupported = 52
+	errReadOnly    = 69
 
 	characterDevice = 2
+	streamSocket    = 6
 	nonblocking     = 4
 
 	subscriptionSize = 48 // user data at 0, kind at 8, clock or descriptor at 16, time at 24, flags at 40
@@ -32,26 +38,50 @@ const (
 	absoluteTime   = 1 // a flag
 )
 
-// exportWASI provides wazero's WASI with a nonblocking standard input and a simulated poll.
+// A handler serves a WASI call with its first four arguments, or returns passOn.
+type handler func(*instance, api.Memory, [4]uint32) uint64
+
+// passOn leaves a call to wazero.
+const passOn = math.MaxUint64
+
+// exportWASI provides wazero's WASI with a nonblocking standard input, sockets and a simulated poll.
 func exportWASI(ctx context.Context, r wazero.Runtime) error {
 	builder := r.NewHostModuleBuilder(wasi.ModuleName)
 	wasi.NewFunctionExporter().ExportFunctions(builder)
-	override := func(name string, arity int, f func(*instance, api.Memory, [4]uint32) uint64) {
+	original, err := builder.Compile(ctx)
+	if err != nil {
+		return err
+	}
+	handlers := map[string]handler{
+		"fd_fdstat_get": (*instance).stat, "fd_read": (*instance).read, "fd_write": (*instance).write,
+		"fd_close": (*instance).close, "path_open": (*instance).open, "poll_oneoff": (*instance).poll,
+		"fd_fdstat_set_flags": (*instance).setFlags, "sched_yield": (*instance).spin,
+		// These calls can fill the disk.
+		"fd_pwrite": nil, "fd_filestat_set_size": nil, "path_create_directory": nil,
+	}
+	for name, handle := range handlers {
+		definition := original.ExportedFunctions()[name]
+		fallback := definition.GoFunction().(api.GoModuleFunction)
 		call := func(ctx context.Context, m api.Module, stack []uint64) {
 			var args [4]uint32
-			for i := range arity {
+			for i := range min(len(args), len(stack)) {
 				args[i] = uint32(stack[i])
 			}
-			stack[0] = f(ctx.Value(instanceKey{}).(*instance), m.Memory(), args)
+			result := uint64(passOn)
+			if handle != nil {
+				result = handle(instanceOf(ctx), m.Memory(), args)
+			}
+			if result != passOn {
+				stack[0] = result
+			} else if fallback.Call(ctx, m, stack); stack[0] == errReadOnly {
+				stack[0] = errNoSpace // wazero has no such error, so a disk reports it as EROFS
+			}
 		}
-		i32 := []api.ValueType{api.ValueTypeI32}
 		builder.NewFunctionBuilder().
-			WithGoModuleFunction(api.GoModuleFunc(call), slices.Repeat(i32, arity), i32).Export(name)
+			WithGoModuleFunction(api.GoModuleFunc(call), definition.ParamTypes(), definition.ResultTypes()).
+			Export(name)
 	}
-	override("fd_fdstat_get", 2, (*instance).stat)
-	override("fd_read", 4, (*instance).read)
-	override("poll_oneoff", 4, (*instance).poll)
-	_, err := builder.Instantiate(ctx)
+	_, err = builder.Instantiate(ctx)
 	return err
 }
 
@@ -64,8 +94,10 @@ func errno(inBounds bool) uint64 {
 
 func (*instance) stat(memory api.Memory, args [4]uint32) uint64 {
 	fd, result := args[0], args[1]
-	if fd > 2 {
-		return errBadFile
+	if fd >= FirstSocket {
+		return errno(memory.Write(result, []byte{0: streamSocket, 2: nonblocking, 23: 0}))
+	} else if fd > 2 {
+		return passOn
 	}
 	stat := [24]byte{0: characterDevice}
 	if fd == 0 {
@@ -75,23 +107,78 @@ func (*instance) stat(memory api.Memory, args [4]uint32) uint64 {
 }
 
 func (in *instance) read(memory api.Memory, args [4]uint32) uint64 {
-	fd, vectors, count, result := args[0], args[1], args[2], args[3]
-	if fd != 0 {
-		return errBadFile
-	}
-	if len(in.input) == 0 {
+	switch fd := args[0]; {
+	case fd >= FirstSocket:
+		return transfer(memory, args, func(buffer []byte) int64 { return in.Kernel.Call(Receive, int32(fd), 0, buffer) })
+	case fd != 0:
+		return passOn
+	case len(in.input) == 0:
 		return errAgain
 	}
-	before := len(in.input)
+	return transfer(memory, args, func(buffer []byte) int64 {
+		n := copy(buffer, in.input)
+		in.input = in.input[n:]
+		return int64(n)
+	})
+}
+
+func (in *instance) write(memory api.Memory, args [4]uint32) uint64 {
+	if args[0] < FirstSocket {
+		return passOn
+	}
+	return transfer(memory, args, func(buffer []byte) int64 { return in.Kernel.Call(Send, int32(args[0]), 0, buffer) })
+}
+
+// transfer applies a read or write to the buffers of a call, until one is not used up.
+func transfer(memory api.Memory, args [4]uint32, apply func([]byte) int64) uint64 {
+	vectors, count, result := args[1], args[2], args[3]
+	var total int64
 	for i := range count {
 		vector, ok := memory.ReadUint64Le(vectors + 8*i)
 		buffer, inBounds := memory.Read(uint32(vector), uint32(vector>>32))
 		if !ok || !inBounds {
 			return errFault
 		}
-		in.input = in.input[copy(buffer, in.input):]
+		n := apply(buffer)
+		if n < 0 && total == 0 {
+			return uint64(-n)
+		}
+		if total += max(n, 0); n < int64(len(buffer)) {
+			break
+		}
 	}
-	return errno(memory.WriteUint32Le(result, uint32(before-len(in.input))))
+	return errno(memory.WriteUint32Le(result, uint32(total)))
+}
+
+func (in *instance) close(_ api.Memory, args [4]uint32) uint64 {
+	if args[0] < FirstSocket {
+		return passOn
+	}
+	return uint64(-in.Kernel.Call(Close, int32(args[0]), 0, nil))
+}
+
+func (*instance) setFlags(_ api.Memory, args [4]uint32) uint64 {
+	if args[0] < FirstSocket {
+		return passOn
+	}
+	return 0 // sockets never block
+}
+
+func (in *instance) open(api.Memory, [4]uint32) uint64 {
+	if in.Files == nil {
+		in.program.lacks("files")
+	}
+	return passOn
+}
+
+// spin serves sched_yield, which the Go runtime calls while it waits for a signal.
+func (in *instance) spin(api.Memory, [4]uint32) uint64 {
+	const maxYields = 100_000
+	if in.yields++; in.yields > maxYields {
+		in.abort(errors.New("spins without blocking, as signal.Notify does in a module without " +
+			"function names: link it without -s"))
+	}
+	return 0
 }
 
 func (in *instance) poll(memory api.Memory, args [4]uint32) uint64 {
@@ -105,7 +192,7 @@ func (in *instance) poll(memory api.Memory, args [4]uint32) uint64 {
 	}
 	for start := in.now; ; in.block() {
 		var ready []byte
-		in.wake, in.reading = Never, false
+		in.wake, in.reading, in.polling = Never, false, false
 		for s := range slices.Chunk(subscriptions, subscriptionSize) {
 			event, fired := [eventSize]byte{10: s[8]}, true
 			switch id := binary.LittleEndian.Uint32(s[16:]); {
@@ -116,6 +203,8 @@ func (in *instance) poll(memory api.Memory, args [4]uint32) uint64 {
 			case s[8] == clockEvent:
 				at := deadline(s, id, start)
 				in.wake, fired = min(in.wake, at), at <= in.now
+			case id >= FirstSocket:
+				in.polling, fired = true, in.Kernel.Ready(int32(id), s[8] == writeEvent)
 			case s[8] == readEvent && id == 0:
 				in.reading, fired = true, len(in.input) > 0
 				binary.LittleEndian.PutUint64(event[16:], uint64(len(in.input)))
@@ -139,7 +228,7 @@ func deadline(subscription []byte, clock uint32, start time.Duration) time.Durat
 	if subscription[40]&absoluteTime != 0 {
 		origin := uint64(monotonicOrigin)
 		if clock == realtimeClock {
-			origin = uint64(epoch.UnixNano())
+			origin = uint64(Epoch.UnixNano())
 		}
 		t, start = t-min(t, origin), 0
 	}

@@ -24,7 +24,7 @@ func TestPoll(t *testing.T) {
 	}{
 		"relative":           {id: monotonicClock, time: 2 * second, ends: 7 * time.Second},
 		"absolute monotonic": {id: monotonicClock, flags: absoluteTime, time: 9 * second, ends: 8 * time.Second},
-		"absolute realtime":  {flags: absoluteTime, time: uint64(epoch.UnixNano()) + 6*second, ends: 6 * time.Second},
+		"absolute realtime":  {flags: absoluteTime, time: uint64(Epoch.UnixNano()) + 6*second, ends: 6 * time.Second},
 		"in the past":        {flags: absoluteTime, time: second, ends: start},
 		"CPU clock":          {id: 2, failure: errInvalid, ends: start},
 		"read stdout":        {kind: readEvent, id: 1, failure: errBadFile, ends: start},

@@ -72,6 +72,12 @@ func (v Verdict) passed() bool {
 // Run returns the verdict.
 func (a Audit) Run() Verdict {
 	ops, deadline := a.Operations(), a.Now()+a.Settle
+	if a.Workload.Final.F == "" { // a custom workload without a final read
+		a.SleepUntil(deadline)
+		var v Verdict
+		a.Compute(func() { v.Anomaly, v.Undecided = a.Workload.Check(History{Ops: ops}) })
+		return v
+	}
 	reads := a.Workload.finalReads(ops)
 	v := a.read(reads, deadline, a.giveUp())
 	if v.passed() && a.Linger {

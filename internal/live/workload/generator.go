@@ -14,6 +14,8 @@ type Mix struct {
 	MaxWritesPerKey int  `json:",omitempty"` // before a new key replaces it
 	MaxTxnLength    int  `json:",omitempty"`
 	Skewed          bool `json:",omitempty"` // each key is twice as likely as the next
+	// Operations are the templates of the custom workload.
+	Operations []string `json:",omitempty"`
 }
 
 // Validate reports the first invalid setting by the name of its flag.

@@ -44,6 +44,8 @@ type Workload struct {
 	Set bool
 	// Sessions marks a checker that needs client names. The others get the names of the nodes.
 	Sessions bool
+	// Unchecked marks a Check that accepts every history.
+	Unchecked bool
 	// Check returns an error if it cannot decide.
 	Check func(History) (*check.Anomaly, error)
 
@@ -90,6 +92,9 @@ func Names() (names []string) {
 
 // Find returns the workload with a name, or nil.
 func Find(name string) *Workload {
+	if name == Custom {
+		return custom
+	}
 	for _, w := range all {
 		if w.Name == name {
 			return w
@@ -101,7 +106,7 @@ func Find(name string) *Workload {
 // Validate checks an operation from a trace file.
 func (w *Workload) Validate(op Op) error {
 	c, ok := w.calls[op.F]
-	if !ok {
+	if !ok && w.Name != Custom {
 		return fmt.Errorf("workload %s has no operation %q", w.Name, op.F)
 	}
 	if op.Key == nil && (w.Final.Key != nil || op.F == "send") {
@@ -123,7 +128,9 @@ func (w *Workload) Request(op Op, client string, earlier []history.Operation) (O
 	if op.Key != nil {
 		body["key"] = op.Key
 	}
-	if op.F == history.CAS {
+	if w.Name == Custom {
+		body["value"] = op.Value
+	} else if op.F == history.CAS {
 		values := check.Decode[[2]int](history.Value(op.Value))
 		body["from"], body["to"] = values[0], values[1]
 	} else if field := w.calls[op.F].argument; field != "" {
@@ -164,6 +171,8 @@ func (w *Workload) Reply(op Op, body json.RawMessage) (history.Type, json.RawMes
 		return history.Unknown, nil, nil
 	case kind != op.F+"_ok":
 		return "", nil, fmt.Errorf("expected type %q", op.F+"_ok")
+	case w.Name == Custom:
+		return history.OK, fields["value"], nil
 	case c.result == "":
 		return history.OK, nil, nil
 	case !present:

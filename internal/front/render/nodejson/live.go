@@ -33,6 +33,8 @@ type LiveSearch struct {
 
 	Availability float64        `json:"availability"`             // the fraction of the operations that succeeded
 	Stable       *LiveQuantiles `json:"stable_latency,omitempty"` // for sets: how long reads could miss a value
+
+	Assertions map[string]bool `json:"assertions,omitempty"` // in the simulator, by name: whether one evaluation was true
 }
 
 // LiveQuantiles summarizes durations.
@@ -56,6 +58,8 @@ type LiveFailure struct {
 	Runs       int        `json:"runs"`       // runs spent on minimization
 	Rates      []LiveRate `json:"rates"`      // best first; empty after an interruption
 	File       string     `json:"file"`       // the saved trace, or empty
+
+	Effects []string `json:"effects,omitempty"` // in the simulator: the writes that were lost, human-readable
 }
 
 // LiveRate is a reproduction rate.

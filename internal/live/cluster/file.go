@@ -1,12 +1,11 @@
-// Package tcp runs real servers behind loopback proxies that can partition them.
-package tcp
+// Package cluster reads cluster files, which describe servers for real and for simulated runs.
+package cluster
 
 import (
 	"bytes"
 	"errors"
 	"fmt"
 	"maps"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -16,18 +15,17 @@ import (
 
 	"molly/internal/base/shell"
 	"molly/internal/base/textfile"
-	"molly/internal/live"
+	"molly/internal/live/workload"
 )
 
-// Faults lists the faults that apply to byte streams.
-var Faults = []string{live.Partition, live.Cut, live.Pause, live.Kill}
-
-// Cluster is a cluster file. Commands and file contents are templates over a member.
-type Cluster struct {
+// File is a cluster file. Commands and file contents are templates over a Member.
+type File struct {
 	Version int // 1 if absent
 	// Options are defaults for the flags of molly live.
 	Options map[string]Option
-	Ports   []string
+	// Simulation has options that take precedence in the simulator.
+	Simulation map[string]Option
+	Ports      []string
 	// Servers run on every node. Each starts when the previous one is ready everywhere.
 	Servers []Server
 	// Setup runs once on the first member, when all servers of a new cluster are ready. It is optional.
@@ -37,7 +35,15 @@ type Cluster struct {
 	// Client translates Maelstrom requests for one node.
 	Client string
 
-	dir string
+	// Operations are the templates of a custom workload, and Final is its final read.
+	Operations []string
+	Final      string
+	// Checker is a command that judges a history. With Converges, it gets time to pass.
+	Checker   string
+	Converges bool
+
+	// Dir is the directory of the file, in which its commands run.
+	Dir string `yaml:"-"`
 }
 
 // version is the latest version of the file format.
@@ -61,20 +67,21 @@ func (o *Option) UnmarshalYAML(n *yaml.Node) error {
 // Server is a process of a node.
 type Server struct {
 	Command string
-	Ready   string            // repeated until it succeeds
+	Ready   string            // repeated until it succeeds; by default, a port must be open
 	Files   map[string]string // written to the member's directory before the first start
 }
 
-// member is the data of the templates.
-type member struct {
+// Member is the data of the templates.
+type Member struct {
 	Index       int
-	Dir         string
+	Args        string
+	Host, Dir   string
 	Port, Proxy map[string]int
-	All         []*member
+	All         []*Member
 }
 
 // Load reads and validates a cluster file.
-func Load(file string) (*Cluster, error) {
+func Load(file string) (*File, error) {
 	text, err := textfile.ReadFile(file, textfile.MaxSize)
 	if err != nil {
 		return nil, err
@@ -85,30 +92,44 @@ func Load(file string) (*Cluster, error) {
 		return nil, fmt.Errorf("%s: unsupported version %d of cluster files: this release reads version %d",
 			file, *header.Version, version)
 	}
-	c := &Cluster{dir: filepath.Dir(file)}
+	f := &File{Dir: filepath.Dir(file)}
 	decoder := yaml.NewDecoder(bytes.NewReader(text))
 	decoder.KnownFields(true)
-	if err = decoder.Decode(c); err == nil || len(bytes.TrimSpace(text)) == 0 {
-		err = c.validate()
+	if err = decoder.Decode(f); err == nil || len(bytes.TrimSpace(text)) == 0 {
+		err = f.validate()
 	}
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", file, err)
 	}
-	return c, nil
+	return f, nil
 }
 
-func (c *Cluster) validate() error {
-	if len(c.Ports) == 0 || len(c.Servers) == 0 || c.Client == "" {
-		return errors.New("a cluster needs ports, servers and client")
+func (f *File) validate() error {
+	switch {
+	case len(f.Servers) == 0:
+		return errors.New("a cluster needs servers")
+	case f.Client == "" && (len(f.Operations) > 0 || f.Checker != ""):
+		return errors.New("operations and checker need a client")
+	case f.Final != "" && len(f.Operations) == 0:
+		return errors.New("final needs operations")
+	case f.Converges && (f.Final == "" || f.Checker == ""):
+		return errors.New("converges needs final and checker")
 	}
-	for _, name := range slices.Sorted(maps.Keys(c.Options)) {
-		if c.Options[name].Line == 0 {
-			return fmt.Errorf("option %s has no value", name)
+	for _, options := range []map[string]Option{f.Options, f.Simulation} {
+		for _, name := range slices.Sorted(maps.Keys(options)) {
+			if options[name].Line == 0 {
+				return fmt.Errorf("option %s has no value", name)
+			}
 		}
 	}
-	for i, s := range c.Servers {
-		if s.Command == "" || s.Ready == "" {
-			return fmt.Errorf("server %d needs command and ready", i+1)
+	for _, text := range f.Operations {
+		if _, err := workload.ParseOperation(text); err != nil {
+			return err
+		}
+	}
+	for i, s := range f.Servers {
+		if s.Command == "" {
+			return fmt.Errorf("server %d needs a command", i+1)
 		}
 		for _, name := range slices.Sorted(maps.Keys(s.Files)) {
 			if !filepath.IsLocal(name) || filepath.Base(name) != name {
@@ -120,14 +141,15 @@ func (c *Cluster) validate() error {
 }
 
 // Commands returns the templates of all commands.
-func (c *Cluster) Commands() (list []string) {
-	for _, s := range c.Servers {
+func (f *File) Commands() (list []string) {
+	for _, s := range f.Servers {
 		list = append(list, s.Command, s.Ready)
 	}
-	return slices.DeleteFunc(append(list, c.Setup, c.Leader, c.Client), func(s string) bool { return s == "" })
+	return slices.DeleteFunc(append(list, f.Setup, f.Leader, f.Client, f.Checker), func(s string) bool { return s == "" })
 }
 
-func (m *member) expand(text string) (string, error) {
+// Expand executes a template.
+func (m *Member) Expand(text string) (string, error) {
 	var out strings.Builder
 	t, err := template.New("cluster").Option("missingkey=error").Parse(text)
 	if err == nil {
@@ -139,9 +161,9 @@ func (m *member) expand(text string) (string, error) {
 	return out.String(), nil
 }
 
-// command expands a template. The command runs in the directory of the cluster file.
-func (c *Cluster) command(text string, m *member) (*exec.Cmd, error) {
-	line, err := m.expand(text)
+// Words expands the template of a command.
+func (m *Member) Words(text string) ([]string, error) {
+	line, err := m.Expand(text)
 	if err != nil {
 		return nil, err
 	}
@@ -149,7 +171,5 @@ func (c *Cluster) command(text string, m *member) (*exec.Cmd, error) {
 	if err != nil || len(words) == 0 {
 		return nil, errors.Join(fmt.Errorf("invalid command %q", line), err)
 	}
-	cmd := exec.Command(words[0], words[1:]...)
-	cmd.Dir = c.dir
-	return cmd, nil
+	return words, nil
 }

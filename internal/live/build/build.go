@@ -1,0 +1,160 @@
+// Package build compiles Go programs for the simulator. It changes neither their source nor the
+// toolchain: go build -overlay connects the standard library to simulated sockets.
+package build
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"go/version"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"molly/internal/base/atomicfile"
+	"molly/internal/live/wasm"
+)
+
+// The overlay is tested with these versions of Go. Later ones work if it still applies.
+const oldestGo, newestGo = "go1.26", "go1.27"
+
+// Options describe a build.
+type Options struct {
+	Dir      string   // in which the go command runs; "" is the current directory
+	Packages []string // patterns; packages other than main are ignored
+	Output   string   // a directory, or a file that ends in .wasm
+	Flags    []string // of go build
+	Warn     func(string)
+}
+
+// A builder runs the go command with the overlay.
+type builder struct {
+	Options
+	ctx     context.Context
+	command string
+	env     []string
+	version string
+	goEnv   struct{ GOROOT, GOVERSION, GOMODCACHE, GOMOD string }
+	work    string // a temporary directory
+	overlay overlay
+	ported  map[string]bool // by import path
+}
+
+// Run builds each main package and returns the names of the modules.
+func Run(ctx context.Context, o Options) (files []string, err error) {
+	b := &builder{Options: o, ctx: ctx, command: "go", ported: map[string]bool{}}
+	if b.work, err = os.MkdirTemp("", "molly-build-"); err != nil {
+		return nil, err
+	}
+	defer os.RemoveAll(b.work)
+	if err := b.prepare(); err != nil {
+		return nil, err
+	}
+	packages, err := b.compile()
+	if err != nil {
+		return nil, err
+	}
+	mains := slices.DeleteFunc(slices.Clone(packages), func(p *goPackage) bool {
+		return p.Name != "main" || p.DepOnly
+	})
+	if len(mains) == 0 {
+		return nil, fmt.Errorf("%s has no main package: name a program, such as ./cmd/server",
+			strings.Join(o.Packages, " "))
+	}
+	for _, main := range mains {
+		file := b.Output
+		if !strings.HasSuffix(file, ".wasm") {
+			file = filepath.Join(file, filepath.Base(main.Dir)+".wasm")
+		}
+		if slices.Contains(files, file) {
+			return nil, fmt.Errorf("two programs would be written to %s: build them separately with -o", file)
+		}
+		files = append(files, file)
+	}
+	for i, main := range mains {
+		if err := b.link(main, packages, files[i]); err != nil {
+			return nil, err
+		}
+	}
+	return files, nil
+}
+
+func (b *builder) run(args ...string) ([]byte, error) {
+	var stderr bytes.Buffer
+	cmd := exec.CommandContext(b.ctx, b.command, args...)
+	cmd.Dir, cmd.Stderr = b.Dir, &stderr
+	cmd.Env = append(cmd.Environ(), b.env...)
+	out, err := cmd.Output()
+	if text := strings.TrimSpace(stderr.String()); err != nil && text != "" {
+		err = errors.New(text)
+	}
+	return out, cmp.Or(context.Cause(b.ctx), err)
+}
+
+// prepare selects the toolchain and prepares the overlay.
+func (b *builder) prepare() error {
+	out, err := b.run("env", "-json", "GOROOT", "GOVERSION", "GOMODCACHE", "GOMOD")
+	if errors.Is(err, exec.ErrNotFound) {
+		return errors.New("molly build needs the go command on PATH")
+	}
+	env := &b.goEnv
+	if err := cmp.Or(err, json.Unmarshal(out, env)); err != nil {
+		return err
+	}
+	b.version, _, _ = strings.Cut(env.GOVERSION, " ")
+	if version.IsValid(b.version) && version.Compare(b.version, oldestGo) < 0 {
+		return b.unsupported(errors.New("it is too old"))
+	}
+	b.env = []string{"GOOS=wasip1", "GOARCH=wasm", "CGO_ENABLED=0"}
+	if b.inCache(env.GOROOT) {
+		// An overlay must not name files in the module cache, which holds downloaded toolchains.
+		link := filepath.Join(b.work, "goroot")
+		if err := os.Symlink(env.GOROOT, link); err != nil {
+			return fmt.Errorf("cannot use the downloaded toolchain %s; install it instead: %w", b.version, err)
+		}
+		env.GOROOT, b.command = link, filepath.Join(link, "bin", "go")
+		b.env = append(b.env, "GOROOT="+link, "GOTOOLCHAIN=local")
+	}
+	if b.overlay, err = standardOverlay(env.GOROOT); err != nil {
+		return b.unsupported(err)
+	}
+	b.Flags = slices.Concat([]string{"-overlay", b.overlayFile(), "-trimpath", "-buildvcs=false"}, b.Flags)
+	return nil
+}
+
+func (b *builder) overlayFile() string { return filepath.Join(b.work, "overlay.json") }
+
+func (b *builder) unsupported(cause error) error {
+	return fmt.Errorf("the toolchain %s is not supported: %w\nSet GOTOOLCHAIN to a release from %s to %s, "+
+		"such as %[4]s.0.", b.version, cause, oldestGo, newestGo)
+}
+
+func (b *builder) link(main *goPackage, packages []*goPackage, file string) error {
+	linked := filepath.Join(b.work, "main.wasm")
+	targets := []string{main.ImportPath}
+	if main.ImportPath == "command-line-arguments" {
+		targets = b.Packages
+	}
+	if _, err := b.run(slices.Concat([]string{"build", "-o", linked}, b.Flags, targets)...); err != nil {
+		return err
+	}
+	module, err := os.ReadFile(linked)
+	if err != nil {
+		return err
+	}
+	manifest := wasm.Manifest{Version: wasm.ManifestVersion}
+	for _, p := range packages {
+		if p.isOwn() && (p == main || slices.Contains(main.Deps, p.ImportPath)) {
+			manifest.Assertions = append(manifest.Assertions, assertions(p)...)
+		}
+	}
+	if err := os.MkdirAll(filepath.Dir(file), 0o777); err != nil {
+		return err
+	}
+	return atomicfile.Write(file, manifest.AppendTo(module))
+}

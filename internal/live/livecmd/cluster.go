@@ -1,0 +1,146 @@
+package livecmd
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"os"
+	"slices"
+	"strings"
+
+	"github.com/spf13/pflag"
+
+	"molly/internal/base/shell"
+	"molly/internal/live"
+	"molly/internal/live/cluster"
+	"molly/internal/live/sim"
+	"molly/internal/live/tcp"
+	"molly/internal/live/wasm"
+	"molly/internal/live/workload"
+	"molly/node/predicate"
+)
+
+// clusterOptions are the flags that a cluster file may set.
+var clusterOptions = strings.Fields("workload nodes time-limit rate concurrency consistency-models " +
+	"availability key-count max-writes-per-key max-txn-length nemesis nemesis-interval " +
+	"runs replays epsilon log-event init-timeout request-timeout settle latency latency-dist never strict-disk")
+
+// simulationDefaults replace the defaults of flags for a simulated cluster, whose runs are cheap.
+var simulationDefaults = map[string]cluster.Option{
+	"nodes": {Values: []string{"3"}}, "nemesis": {Values: []string{"all"}}, "runs": {Values: []string{"30"}},
+	"time-limit": {Values: []string{"20s"}}, "nemesis-interval": {Values: []string{"3s"}},
+}
+
+// applyCluster sets the flags that the command line leaves to the cluster file.
+func (f *flags) applyCluster(set *pflag.FlagSet, args []string) error {
+	c, plan := &f.config, &f.search.Plan
+	file, err := cluster.Load(c.Cluster)
+	if err != nil {
+		return err
+	}
+	for _, arg := range args {
+		c.Args = strings.TrimSpace(c.Args + " " + shell.Quote(arg))
+	}
+	if c.Args != "" && !strings.Contains(strings.Join(file.Commands(), " "), ".Args") {
+		return fmt.Errorf("%s: no command has {{.Args}}, which stands for the arguments after --", c.Cluster)
+	}
+	if !set.Changed("simulate") {
+		c.Simulate = sim.Implied(file)
+	}
+	sources := []map[string]cluster.Option{file.Options}
+	if c.Simulate {
+		sources = []map[string]cluster.Option{file.Simulation, file.Options, simulationDefaults}
+	}
+	for _, options := range sources {
+		if err := applyOptions(set, options); err != nil {
+			return fmt.Errorf("%s: %w", c.Cluster, err)
+		}
+	}
+	if plan.Operations = file.Operations; len(file.Operations) > 0 || file.Client == "" {
+		if c.Workload != "" {
+			return fmt.Errorf("%s: --workload %s needs a client, and excludes operations", c.Cluster, c.Workload)
+		}
+		if c.Workload = workload.Custom; file.Client == "" {
+			plan.Rate = 0
+		}
+	}
+	switch {
+	case c.Workload == workload.Custom && file.Client != "" && len(file.Operations) == 0:
+		return fmt.Errorf("%s: a custom workload needs operations", c.Cluster)
+	case c.Simulate:
+		plan.Overlap, plan.Recovery = true, plan.Interval
+	case c.Latency != 0:
+		return errors.New("--latency does not apply to --cluster without --simulate")
+	}
+	return nil
+}
+
+func applyOptions(set *pflag.FlagSet, options map[string]cluster.Option) error {
+	for _, name := range slices.Sorted(maps.Keys(options)) {
+		option, err := options[name], live.OneOf("option", name, clusterOptions)
+		values := []string{strings.Join(option.Values, ",")}
+		if name == "log-event" || name == "never" {
+			values = option.Values
+		}
+		if set.Changed(name) || name == "runs" && set.Changed("test-count") {
+			values = nil
+		}
+		for _, value := range values {
+			err = cmp.Or(err, set.Set(name, value))
+		}
+		if err != nil {
+			return fmt.Errorf("line %d: %w", option.Line, err)
+		}
+	}
+	return nil
+}
+
+// resolveFaults checks the flags that depend on the backend. A module from molly build always runs in
+// the simulator.
+func (f *flags) resolveFaults() error {
+	c, plan := &f.config, &f.search.Plan
+	if c.Cluster == "" && len(c.Command) > 0 {
+		var module []byte
+		if strings.HasSuffix(c.Command[0], ".wasm") {
+			module, _ = os.ReadFile(c.Command[0]) // reported when it is compiled
+		}
+		built := wasm.ManifestOf(module) != nil
+		if c.Simulate && !built {
+			return errors.New("--simulate needs --cluster, or --bin with a module from molly build")
+		}
+		c.Simulate = built
+	}
+	available, flag := live.Faults, "--nemesis"
+	if c.Simulate {
+		available = live.SimulatedFaults
+	} else if c.Cluster != "" {
+		available, flag = tcp.Faults, "--cluster with --nemesis"
+	}
+	switch plan.Faults = splitList(plan.Faults...); strings.Join(plan.Faults, ",") {
+	case "none":
+		plan.Faults = nil
+	case "all":
+		plan.Faults = available
+	}
+	for _, fault := range plan.Faults {
+		if err := live.OneOf(flag, fault, available); err != nil && slices.Contains(live.SimulatedFaults, fault) {
+			return fmt.Errorf("%w; %s needs the simulator (docs/simulator.md)", err, fault)
+		} else if err != nil {
+			return fmt.Errorf("%w, all or none", err)
+		}
+	}
+	if !c.Simulate && (len(c.Never) > 0 || c.StrictDisk) {
+		return errors.New("--never and --strict-disk need the simulator; in a cluster file, put them under simulation")
+	}
+	return nil
+}
+
+func validateConditions(c live.Config) error {
+	for _, text := range c.Never {
+		if _, err := predicate.Parse(text, c.Names()); err != nil {
+			return fmt.Errorf("--never: %w", err)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,213 @@
+package sim
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"time"
+
+	"molly/internal/live"
+	"molly/internal/live/sim/disk"
+	"molly/internal/live/sim/network"
+	"molly/internal/live/wasm"
+	"molly/internal/live/workload"
+)
+
+// backend is one run. It implements live.Simulator.
+type backend struct {
+	*Simulator
+	ctx    context.Context
+	config live.Config
+	trace  *live.Trace
+	record func(live.Event) int
+
+	net        *network.Network // it also has the clock
+	hosts      []*host
+	processes  []*process // running, oldest first
+	outputs    []live.Output
+	properties *properties
+	booted     bool
+}
+
+type host struct {
+	index   int
+	disk    *disk.Disk
+	log     live.Tail
+	servers []*process // by entry of the cluster file; nil if not running
+	client  *process
+
+	up, paused bool
+	offset     time.Duration // of the wall clock, without faults
+	skew       time.Duration
+	slow       bool
+	refused    time.Duration // when the disk was last full
+}
+
+// Open is a live.Opener.
+func (s *Simulator) Open(ctx context.Context, c live.Config) (live.Backend, error) {
+	return &backend{Simulator: s, ctx: ctx, config: c}, nil
+}
+
+// Customize implements live.Customizer.
+func (b *backend) Customize(w *workload.Workload) (*workload.Workload, error) {
+	return b.file.Customize(b.ctx, w)
+}
+
+// Boot implements live.Simulator.
+func (b *backend) Boot(t *live.Trace, record func(live.Event) int) (err error) {
+	b.trace, b.record, b.net = t, record, network.New(b.config, record, &t.Stats)
+	if b.properties, err = newProperties(b); err != nil {
+		return err
+	}
+	for i, m := range b.members {
+		for name, port := range m.Port {
+			b.net.Ports[port] = network.Port{Host: i, Name: name}
+		}
+		// Programs that seed a generator from the clock must not all get the same numbers.
+		h := &host{index: i, up: true, servers: make([]*process, len(b.file.Servers))}
+		h.offset = time.Duration(b.random(i).Int64N(int64(time.Millisecond)))
+		h.disk = b.newDisk(h)
+		h.disk.Strict, h.disk.OnFull = b.config.StrictDisk, func() { h.refused = b.Now() }
+		b.hosts = append(b.hosts, h)
+	}
+	if err = b.launchAll(); err != nil {
+		return cmp.Or(context.Cause(b.ctx), err)
+	}
+	b.booted = true
+	return nil
+}
+
+func (b *backend) random(node int) *rand.Rand {
+	return rand.New(rand.NewPCG(b.config.Seed^uint64(node+1)<<40, uint64(b.Now())))
+}
+
+func (b *backend) newDisk(h *host) *disk.Disk {
+	d := disk.New(func() time.Time { return wasm.Epoch.Add(b.Now() + h.offset + h.skew) })
+	var hosts strings.Builder
+	for i := range b.members {
+		fmt.Fprintln(&hosts, network.HostAddress(i).IP(), b.config.Name(i))
+	}
+	d.Install("/etc/hosts", "127.0.0.1 localhost\n"+hosts.String())
+	d.Install("/etc/nsswitch.conf", "hosts: files\n")
+	d.Install("/tmp/", "")
+	d.Install(dataDir+"/", "")
+	return d
+}
+
+// Inject implements live.Simulator.
+func (b *backend) Inject(f *live.Input, begins bool, active []*live.Input) {
+	b.net.SetFaults(slices.Clone(active))
+	for _, h := range b.hosts {
+		h.slow, h.disk.Full, h.skew = false, false, 0
+		off := false
+		for _, other := range active {
+			if slices.Contains(other.Targets(b.config), h.index) {
+				h.slow = h.slow || other.Fault == live.SlowDisk
+				h.disk.Full = h.disk.Full || other.Fault == live.DiskFull
+				h.skew += other.Offset
+				off = off || other.CutsPower()
+			}
+		}
+		if f.CutsPower() && slices.Contains(f.Targets(b.config), h.index) {
+			if b.net.SetPower(h.index, !off); begins {
+				b.Kill(h.index)
+				for _, loss := range h.disk.PowerFail(b.config.Seed ^ uint64(f.ID)<<32 ^ uint64(h.index)<<56) {
+					b.note(h, loss)
+				}
+			}
+		}
+	}
+}
+
+func (b *backend) note(h *host, text string) {
+	b.record(live.Event{Kind: live.Note, Node: b.config.Name(h.index), Text: text})
+}
+
+func (b *backend) Start(node int) error {
+	h := b.hosts[node]
+	h.up = true
+	if err := b.launchServers(h); err != nil {
+		return err
+	}
+	return b.launchClient(h)
+}
+
+func (b *backend) Kill(node int) {
+	h := b.hosts[node]
+	for _, p := range slices.Clone(b.processes) {
+		if p.host == h {
+			b.end(p)
+		}
+	}
+	h.up, h.paused = false, false
+	b.properties.setRunning(node, false)
+	b.outputs = slices.DeleteFunc(b.outputs, func(out live.Output) bool { return out.Node == node })
+}
+
+func (b *backend) Pause(node int, paused bool) error {
+	b.hosts[node].paused = paused
+	return nil
+}
+
+func (b *backend) Send(node int, line []byte) error {
+	if client := b.hosts[node].client; client != nil {
+		return client.Send(line)
+	}
+	// Without a client there are no operations, and this is init.
+	if e, err := live.ParseEnvelope(line); err == nil && b.file.Client == "" && !b.standalone {
+		body := fmt.Appendf(nil, `{"type":"init_ok","in_reply_to":%s}`, live.ParseHead(e.Body).ID)
+		reply := live.Envelope{Src: e.Dest, Dest: e.Src, Body: body}.Line()
+		b.emit(live.Output{Node: node, Kind: live.Stdout, Data: reply})
+	}
+	return nil
+}
+
+func (b *backend) emit(out live.Output) { b.outputs = append(b.outputs, out) }
+
+func (b *backend) Next(deadline time.Duration) (out live.Output, ok bool) {
+	if b.advance(deadline, func() bool { return len(b.outputs) > 0 }); len(b.outputs) == 0 {
+		return out, false
+	}
+	out, b.outputs = b.outputs[0], b.outputs[1:]
+	return out, true
+}
+
+// advance runs the network and the processes until a time, or until done holds or the run has ended.
+func (b *backend) advance(deadline time.Duration, done func() bool) {
+	for !done() && b.ctx.Err() == nil && b.trace.Violation == nil && b.trace.Gap == "" {
+		var next *process
+		at := min(deadline, b.net.Timers.Next())
+		for _, p := range b.processes {
+			if due := p.Due(); due < at && !(p.host.paused && p.role == server) {
+				next, at = p, due
+			}
+		}
+		switch b.net.Now = max(b.net.Now, at); {
+		case next != nil:
+			b.step(next)
+		case at == deadline:
+			return
+		default:
+			b.net.Timers.Fire()
+		}
+		if b.trace.Stats.Messages > b.config.MaxMessages {
+			b.trace.Gap = fmt.Sprintf("the servers flood the network: the run exceeds --max-messages %d",
+				b.config.MaxMessages)
+		}
+	}
+}
+
+func (b *backend) Now() time.Duration     { return b.net.Now }
+func (b *backend) Stderr(node int) string { return b.hosts[node].log.String() }
+
+// Finish implements live.Simulator.
+func (b *backend) Finish() { b.properties.finish() }
+
+func (b *backend) Close() {
+	for _, p := range b.processes {
+		p.Close()
+	}
+}

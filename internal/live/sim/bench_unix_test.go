@@ -1,0 +1,31 @@
+//go:build unix
+
+package sim_test
+
+import (
+	"syscall"
+	"testing"
+	"time"
+
+	"molly/internal/live"
+)
+
+// BenchmarkRaft compares virtual time with CPU time, for three servers and their clients.
+func BenchmarkRaft(b *testing.B) {
+	cpuTime := func() time.Duration {
+		var usage syscall.Rusage
+		syscall.Getrusage(syscall.RUSAGE_SELF, &usage)
+		return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
+	}
+	for name, faults := range map[string][]string{"none": nil, "all": live.SimulatedFaults} {
+		b.Run(name, func(b *testing.B) {
+			run := raft(b, faults)
+			var virtual time.Duration
+			start := cpuTime()
+			for seed := uint64(1); b.Loop(); seed++ {
+				virtual += run(seed).Stats.Duration
+			}
+			b.ReportMetric(virtual.Seconds()/(cpuTime()-start).Seconds(), "virtual-s/CPU-s")
+		})
+	}
+}

@@ -1,0 +1,114 @@
+package disk
+
+import (
+	"fmt"
+	"hash/crc32"
+	"maps"
+	"math/rand/v2"
+	"path"
+	"slices"
+
+	"molly/internal/base/numeral"
+	"molly/internal/live/workload"
+)
+
+// PowerFail discards a random part of the changes that are not durable, and describes the losses.
+// No file may be open.
+func (d *Disk) PowerFail(seed uint64) (losses []string) {
+	// Each file has its own generator, so that its fate survives minimization.
+	random := func(name string) *rand.Rand {
+		return rand.New(rand.NewPCG(seed, uint64(crc32.ChecksumIEEE([]byte(name)))))
+	}
+	before, after := map[string]*inode{}, map[string]*inode{}
+	d.walk(d.root, "/", map[*inode]bool{}, func(name string, n *inode) { before[name] = n })
+	for _, r := range d.relinks[:surviving(len(d.relinks), random("/"))] {
+		r.commit()
+	}
+	d.walk(d.root, "/", map[*inode]bool{}, func(name string, n *inode) {
+		if lost, torn := d.tear(n, random(name)); len(lost) > 0 {
+			losses = append(losses, describeLoss(name, lost, torn))
+		}
+		n.entries, n.data, n.links = maps.Clone(n.durableEntries), slices.Clone(n.durableData), 0
+		after[name] = n
+	})
+	d.relinks, d.used, d.dirty = nil, 0, 0
+	for name, n := range after {
+		if n.links++; n.links == 1 && name != "/" {
+			d.used += inodeSize + len(n.data)
+		}
+	}
+	return append(losses, describeEntries(before, after)...)
+}
+
+// surviving returns how many of n ordered changes reach the disk. Half of the time, none do.
+func surviving(n int, random *rand.Rand) int { return random.IntN(2) * random.IntN(n+1) }
+
+// tear applies some unsynced writes of a file and returns the others. If the first of those is torn,
+// it also returns how many of its bytes survive.
+func (d *Disk) tear(n *inode, random *rand.Rand) (lost []write, torn int) {
+	kept, reordered := surviving(len(n.writes), random), d.Strict && random.IntN(4) == 0
+	for i, w := range n.writes {
+		if i < kept || reordered && random.IntN(2) == 0 {
+			n.durableData = w.applyTo(n.durableData)
+			continue
+		}
+		first, last := w.offset/sectorSize, (w.offset+len(w.data)-1)/sectorSize
+		if i == kept && first < last && random.IntN(2) == 0 {
+			torn = (first+1+random.IntN(last-first))*sectorSize - w.offset
+			n.durableData = write{w.offset, w.data[:torn]}.applyTo(n.durableData)
+		}
+		lost = append(lost, w)
+	}
+	n.writes = nil
+	return lost, torn
+}
+
+// describeData gives the size of some data, and the last values of the workload in it.
+func describeData(data []byte, position string) string {
+	const maxValues = 5
+	text, ids := numeral.Count(len(data), "byte")+position, workload.Taints(data)
+	if len(ids) > 0 {
+		text += ", with"
+	}
+	if len(ids) > maxValues {
+		text, ids = text+" …", ids[len(ids)-maxValues:]
+	}
+	for _, id := range ids {
+		text += fmt.Sprint(" ", workload.Value(id))
+	}
+	return text
+}
+
+func describeLoss(name string, lost []write, torn int) string {
+	var data []byte
+	for _, w := range lost {
+		data = append(data, w.data...)
+	}
+	details := describeData(data, fmt.Sprint(" from offset ", lost[0].offset))
+	if torn > 0 {
+		details += fmt.Sprintf("; the first is torn after %d of %d bytes", torn, len(lost[0].data))
+	}
+	return fmt.Sprintf("lost %s to %s (%s)", numeral.Count(len(lost), "unsynced write"), name, details)
+}
+
+// describeEntries lists the outermost paths that name another file than before.
+func describeEntries(before, after map[string]*inode) (losses []string) {
+	all := maps.Clone(before)
+	maps.Copy(all, after)
+	for _, name := range slices.Sorted(maps.Keys(all)) {
+		change := "replacement"
+		if before[name] == nil {
+			change = "removal"
+		} else if after[name] == nil {
+			change = "creation"
+		}
+		if parent := path.Dir(name); before[name] != after[name] && before[parent] == after[parent] {
+			text := "lost the unsynced " + change + " of " + name
+			if n := before[name]; n != nil && len(n.data) > 0 {
+				text += " (" + describeData(n.data, "") + ")"
+			}
+			losses = append(losses, text)
+		}
+	}
+	return losses
+}

@@ -1,0 +1,5 @@
+package main
+
+import "guest/linuxonly/lib"
+
+func main() { println(lib.System()) }

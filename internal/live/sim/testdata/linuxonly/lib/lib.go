@@ -1,0 +1,3 @@
+package lib
+
+func System() string { return Name }

@@ -1,0 +1,43 @@
+package wasm
+
+import (
+	"bytes"
+	"encoding/json"
+	"slices"
+)
+
+// ManifestVersion numbers the interface between a module and its Kernel.
+const ManifestVersion = 1
+
+const manifestSection = "molly"
+
+// Manifest marks a module that molly build has produced.
+type Manifest struct {
+	Version    int      `json:"version"`
+	Assertions []string `json:"assertions"` // that some run must satisfy
+}
+
+// AppendTo adds the manifest to a module, as a custom section.
+func (m Manifest) AppendTo(module []byte) []byte {
+	text, _ := json.Marshal(m)
+	content := slices.Concat(sized([]byte(manifestSection)), text)
+	return append(append(module, customSection), sized(content)...)
+}
+
+// ManifestOf returns the manifest of a module, or nil.
+func ManifestOf(module []byte) (m *Manifest) {
+	if json.Unmarshal(findCustom(module, manifestSection).data, &m) != nil {
+		return nil
+	}
+	return m
+}
+
+// findCustom returns the content of a custom section, which is empty if the section is missing.
+func findCustom(module []byte, name string) *reader {
+	for r := (&reader{bytes.TrimPrefix(module, []byte(magic)), new(error)}); r.more(); {
+		if id, section := r.byte(), r.block(); id == customSection && string(section.block().data) == name {
+			return section
+		}
+	}
+	return &reader{nil, new(error)}
+}

@@ -1,0 +1,3 @@
+module molly/sim
+
+go 1.22
