@@ -40,8 +40,9 @@ func (s *search) warmSweeper() *sweeper {
 	return w
 }
 
-// lastRoundRefuted reports whether the sweeper, having checked all earlier rounds within their
-// budgets, can do the same for the last. That is cheaper than a new query with symmetry.
+// lastRoundRefuted reports whether the sweeper's solver shows, within its work limit, that the last
+// round has no violation. It only tries after the solver has shown that for all earlier rounds;
+// reusing its learned clauses is then cheaper than a new query with symmetry breaking.
 func (s *search) lastRoundRefuted() bool {
 	w := s.warmSweeper()
 	if w == nil || w.swept || s.rounds.safe < s.options.Spec.EOT-1 {

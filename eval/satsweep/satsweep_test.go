@@ -182,7 +182,7 @@ func TestLearnedPatterns(t *testing.T) {
 		return rare, true, nil
 	})
 	just := c.And(lits...)
-	for range circuit.LaneCount / alike {
+	for range circuit.LaneCount / neighbors {
 		s.Simulate()
 		if zero, ok := s.Candidate(just); !ok || zero != just {
 			t.Fatal("the rare scenario was drawn")
@@ -192,7 +192,7 @@ func TestLearnedPatterns(t *testing.T) {
 		}
 	}
 	before := asked
-	if refuted, err := s.Refuted(t.Context(), []circuit.Lit{just}); err != nil || !refuted[0] || asked != before || before != circuit.LaneCount/alike {
+	if refuted, err := s.Refuted(t.Context(), []circuit.Lit{just}); err != nil || !refuted[0] || asked != before || before != circuit.LaneCount/neighbors {
 		t.Errorf("%v %v after %d questions, %d before", refuted, err, asked, before)
 	}
 	if l := s.learn(rare); l.Holds(just) == 0 || l.Holds(just) == ^uint64(0) {

@@ -8,7 +8,8 @@ import (
 )
 
 // OfTrace returns the steps of a trace. A trace stores no keys, so a step's key is the hash of its
-// body. In a system that computes keys differently, items therefore match only by identity or type.
+// body. If a system computes keys differently, replay can therefore match a step to a pending message
+// or timer only by its ID or its type.
 func OfTrace(t *trace.Trace) ([]Step, error) {
 	actions, err := t.Actions()
 	if err != nil {

@@ -12,10 +12,11 @@ import (
 // deadlines makes the times of a program relative to now, which keeps their number finite.
 //
 // Rules may add constants to times and compare them, so only their order and their small differences
-// matter. When now reaches the timer's bound it stands still, and each round instead removes one
+// matter. When now reaches a fixed bound it stands still, and each round instead removes one
 // value from the past: all stored times above that value decrease by 1. That is exact if the
 // value lies in a gap between the stored times that no later addition or subtraction can bridge.
-// An execution without such a gap escapes, and the bound grows.
+// If an execution has no such gap, the model does not cover it, and the proof restarts with a larger
+// bound.
 //
 // If stored times are only compared with now and with constants, then all old times are
 // equivalent. They merge into one, so that any number of them can be stored.

@@ -180,7 +180,8 @@ func (w *window) backward(falsified []uint64) {
 	}
 }
 
-// retain drops all slots that are not marked. Every slot must have been probed.
+// retain removes the circuit nodes whose slots are not marked from the window. The exclusions of
+// every node must already have been computed, because the remaining ones count as probed.
 func (w *window) retain(marked []bool) {
 	old := *w
 	w.nodes, w.gates, w.children = nil, nil, nil

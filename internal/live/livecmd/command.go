@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"runtime/debug"
 	"slices"
 
 	"github.com/spf13/cobra"
@@ -92,7 +93,9 @@ func newEngine(
 			if out.printf(""); err != nil {
 				return nil, nil, cmp.Or(context.Cause(ctx), err)
 			}
-			e.Open, release = simulator.Open, simulator.Close
+			// The heap is mostly the memory of the modules, which is large and costs nothing to scan.
+			previous := debug.SetGCPercent(20)
+			e.Open, release = simulator.Open, func() { simulator.Close(); debug.SetGCPercent(previous) }
 		}
 	case c.OpenFlow():
 		e.Open = openflow.Launcher(openflow.Process).Open
