@@ -296,7 +296,10 @@ func (f *file) change(offset int64, data []byte) sys.Errno {
 	return 0
 }
 
-func (f *file) Seek(offset int64, whence int) (int64, sys.Errno) {
+// fileOffset keeps go vet from mistaking the Seek of sys.File for that of io.Seeker.
+type fileOffset = int64
+
+func (f *file) Seek(offset fileOffset, whence int) (int64, sys.Errno) {
 	origins := []int64{io.SeekStart: 0, io.SeekCurrent: f.offset, io.SeekEnd: int64(len(f.data))}
 	if whence < 0 || whence >= len(origins) || origins[whence]+offset < 0 {
 		return 0, sys.EINVAL
