@@ -130,8 +130,8 @@ func (b *builder) prepare() error {
 func (b *builder) overlayFile() string { return filepath.Join(b.work, "overlay.json") }
 
 func (b *builder) unsupported(cause error) error {
-	return fmt.Errorf("the toolchain %s is not supported: %w\nSet GOTOOLCHAIN to a release from %s to %s, "+
-		"such as %[4]s.0.", b.version, cause, oldestGo, newestGo)
+	return fmt.Errorf("the toolchain %s is not supported: %w\nhint: set GOTOOLCHAIN to a release from %s to %s, "+
+		"such as %[4]s.0", b.version, cause, oldestGo, newestGo)
 }
 
 func (b *builder) link(main *goPackage, packages []*goPackage, file string) error {
