@@ -157,6 +157,9 @@ func (p *properties) finish() {
 			coverage.Expect("assertion "+name, satisfied, problem(name))
 		}
 	}
+	coverage.Expect("traffic", len(p.hosts) == 1 || p.trace.Stats.Messages > 0, func() string {
+		return "the servers never sent each other a packet, so network faults had no effect"
+	})
 	coverage.Checked = p.checksInvariant || len(p.conditions) > 0
 	p.trace.Stats.Coverage, p.trace.Stats.Assertions = coverage, p.satisfied
 }

@@ -84,7 +84,7 @@ func TestCommands(t *testing.T) {
 	}{
 		{"live --cluster unready.yaml --nodes 1", 0, `custom on 1 node`},
 		{"live --cluster c.yaml --nemesis power", 2, `power needs the simulator`},
-		{simulate + "-- selftest", 0, `(?s)2 simulated nodes: 8 runs.*assertions  10 evaluated`},
+		{simulate + "-- selftest", 0, `(?s)2 simulated nodes: 8 runs.*assertions  10 evaluated.*never sent each other a packet`},
 		{simulate + "--nemesis kill,kill-all,disk-full -- nosync selftest", 0, `No violation`},
 		{simulate + "--nemesis power --save found --draw x.svg -- nosync", 1,
 			`(?s)checker: n. has lost 7.*lost .* /data/set \(8 bytes.*, with 7.*to 2 in`},
