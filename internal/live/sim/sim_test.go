@@ -82,7 +82,7 @@ func TestCommands(t *testing.T) {
 		code int
 		want string
 	}{
-		{"live --cluster unready.yaml --nodes 1", 0, `custom on 1 node`},
+		{"live --cluster unready.yaml --nodes 1 --nemesis none", 0, `custom on 1 node`},
 		{"live --cluster c.yaml --nemesis power", 2, `power needs the simulator`},
 		{simulate + "-- selftest", 0, `(?s)2 simulated nodes: 8 runs.*assertions  10 evaluated.*never sent each other a packet`},
 		{simulate + "--nemesis kill,kill-all,disk-full -- nosync selftest", 0, `No violation`},
