@@ -38,15 +38,15 @@ func (l Lit) Positive() Lit { return l &^ 1 }
 type Circuit struct {
 	start  []uint32
 	lits   []Lit
-	fault  []failure.Fault // of variables, by variable number
+	fault  []failure.Fault // the fault of each variable, by variable number
 	varOf  []int32         // node → variable number, or -1
 	byName map[failure.Fault]Lit
-	table  []uint32 // open addressing: AND nodes by their children; 0 is free
+	table  []uint32 // hash table of the AND nodes, keyed by their children; 0 is a free slot
 	ands   int
 	buf    []Lit
 
 	reduction *Reduction  // nil if there is none
-	relaxable map[Lit]Lit // by AND node: the child that a Relaxation ignores
+	relaxable map[Lit]Lit // maps an AND node to the child that a Relaxation ignores
 }
 
 // New returns a circuit that holds only the constant.
@@ -62,8 +62,8 @@ func New() *Circuit {
 // Len returns the number of nodes, the constant and the variables included.
 func (c *Circuit) Len() int { return len(c.varOf) }
 
-// Prefix returns the circuit as it was with n nodes, so literals keep their meaning. n is from 1 to
-// Len.
+// Prefix returns a copy of the circuit's first n nodes, in which their literals keep their
+// meaning. n is from 1 to Len.
 func (c *Circuit) Prefix(n int) *Circuit {
 	p := New()
 	p.start = slices.Clone(c.start[:n+1])
@@ -106,7 +106,7 @@ func (c *Circuit) enter(node uint32) {
 
 // Bytes estimates the circuit's memory use.
 func (c *Circuit) Bytes() int64 {
-	const variable = 150 // a fault, by number and by name
+	const variable = 150 // bytes per variable, for its entries in fault and byName
 	return 4*int64(len(c.start)+len(c.lits)+len(c.varOf)+len(c.table)) + variable*int64(len(c.fault))
 }
 
@@ -129,7 +129,7 @@ func (c *Circuit) node(variable int32) Lit {
 	return Lit(n << 1)
 }
 
-// Fault returns the fault whose variable l's node is.
+// Fault returns the fault of l's node, if that node is a variable.
 func (c *Circuit) Fault(l Lit) (f failure.Fault, isVariable bool) {
 	v := c.varOf[l.Node()]
 	if v < 0 {
@@ -138,8 +138,8 @@ func (c *Circuit) Fault(l Lit) (f failure.Fault, isVariable bool) {
 	return c.fault[v], true
 }
 
-// Children returns the children of l's node, an AND of them; none for a variable
-// or constant. The caller must not change them.
+// Children returns the inputs of l's AND node, or none for a variable or constant. The caller must
+// not change them.
 func (c *Circuit) Children(l Lit) []Lit {
 	n := l.Node()
 	return c.lits[c.start[n]:c.start[n+1]]

@@ -4,8 +4,8 @@ import "molly/failure"
 
 // Valuation holds the value of every node of a circuit under one scenario.
 type Valuation struct {
-	happens happens
-	value   []bool
+	faults faultMasks
+	value  []bool
 }
 
 // Evaluate computes the value of every node under a scenario in normal form.
@@ -13,8 +13,8 @@ type Valuation struct {
 // Normal form drops the omissions of crashed nodes, so the circuit must not depend on them. Lineage
 // never does.
 func (c *Circuit) Evaluate(s failure.Scenario) *Valuation {
-	v := &Valuation{happens: happens{}, value: make([]bool, 0, c.Len())}
-	v.happens.add(s, 1)
+	v := &Valuation{faults: faultMasks{}, value: make([]bool, 0, c.Len())}
+	v.faults.add(s, 1)
 	c.Extend(v)
 	return v
 }
@@ -28,7 +28,7 @@ func (c *Circuit) Extend(v *Valuation) {
 
 func (c *Circuit) nodeValue(v *Valuation, n int) bool {
 	if x := c.varOf[n]; x >= 0 {
-		return v.happens.of(c.fault[x]) != 0
+		return v.faults.of(c.fault[x]) != 0
 	}
 	for _, l := range c.lits[c.start[n]:c.start[n+1]] {
 		if !v.Holds(l) {

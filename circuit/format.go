@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// Format writes the function l as a formula. A node that occurs more than once is
-// written once, as nK = …, and referred to afterwards; the last line is l itself.
+// Format returns l as a Boolean formula. A shared node is defined once, as nK = …, and then
+// referred to by name; the last line is l itself.
 func (c *Circuit) Format(l Lit) string {
 	uses := map[int]int{}
 	cone := c.Cone(l)

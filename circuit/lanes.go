@@ -8,20 +8,20 @@ const LaneCount = 64
 // Lanes holds the values of a circuit's nodes under 64 scenarios at a time, a bit for
 // each.
 type Lanes struct {
-	happens happens
-	value   []uint64
+	faults faultMasks
+	value  []uint64
 }
 
 // NewLanes returns lanes for 1 to LaneCount scenarios; the first also fills any unused lanes. Call
 // [Circuit.Simulate] to compute the values.
 func NewLanes(scenarios []failure.Scenario) *Lanes {
-	l := &Lanes{happens: happens{}}
+	l := &Lanes{faults: faultMasks{}}
 	for i := range LaneCount {
 		s := scenarios[0]
 		if i < len(scenarios) {
 			s = scenarios[i]
 		}
-		l.happens.add(s, 1<<i)
+		l.faults.add(s, 1<<i)
 	}
 	return l
 }
@@ -38,7 +38,7 @@ func (c *Circuit) Simulate(l *Lanes) {
 	l.value = l.value[:c.Len()]
 	for ; n < len(l.value); n++ {
 		if x := c.varOf[n]; x >= 0 {
-			l.value[n] = l.happens.of(c.fault[x])
+			l.value[n] = l.faults.of(c.fault[x])
 			continue
 		}
 		v := ^uint64(0)
@@ -49,7 +49,7 @@ func (c *Circuit) Simulate(l *Lanes) {
 	}
 }
 
-// Holds returns the value of a known literal in every lane.
+// Holds returns the value of a simulated literal in each of the 64 scenarios, one bit each.
 func (l *Lanes) Holds(lit Lit) uint64 {
 	return l.value[lit>>1] ^ -uint64(lit&1)
 }

@@ -11,12 +11,12 @@ import "molly/failure"
 // A message's variables thus form an implication chain, and a lost message has no duplicate. A SAT
 // query must assert these constraints ([Network.Demands]).
 type Network struct {
-	circuit *Circuit
-	spec    failure.Spec
-	begun   map[string][]Lit   // by node and time: crashed then or earlier
-	down    map[downAt]Lit     // by node and time
-	held    map[heldUp]Lit     // with fifo
-	lossy   map[[2]string]bool // by link
+	circuit   *Circuit
+	spec      failure.Spec
+	crashedBy map[string][]Lit   // caches, by node and time, "crashed at or before that time"
+	down      map[downAt]Lit     // caches Down
+	held      map[heldUp]Lit     // caches holdsUp
+	lossy     map[[2]string]bool // caches whether each link is in spec.Lossy
 }
 
 type downAt struct {
@@ -32,13 +32,13 @@ type heldUp struct {
 // NewNetwork returns a network that builds its functions in c.
 func NewNetwork(c *Circuit, spec failure.Spec) *Network {
 	return &Network{
-		circuit: c, spec: spec, begun: map[string][]Lit{},
+		circuit: c, spec: spec, crashedBy: map[string][]Lit{},
 		down: map[downAt]Lit{}, held: map[heldUp]Lit{}, lossy: map[[2]string]bool{},
 	}
 }
 
-// suffers reports whether the specification allows a message to be lost, delayed or duplicated.
-func (n *Network) suffers(from, to string, time int) bool {
+// mayFail reports whether the failure model allows a message to be lost, delayed or duplicated.
+func (n *Network) mayFail(from, to string, time int) bool {
 	if from == to || time < 1 || time >= n.spec.EFF {
 		return false
 	}
@@ -56,14 +56,14 @@ func (n *Network) Lost(from, to string, time int) Lit {
 	if from == to {
 		return False
 	}
-	by, begun := n.begun[from]
+	by, begun := n.crashedBy[from]
 	if !begun {
 		by = []Lit{False}
 	}
 	for t := len(by); t <= time; t++ {
 		by = append(by, n.circuit.Or(by[t-1], n.Crash(from, t)))
 	}
-	n.begun[from] = by
+	n.crashedBy[from] = by
 	return n.circuit.Or(n.omitted(from, to, time), by[time])
 }
 
@@ -71,7 +71,7 @@ func (n *Network) Lost(from, to string, time int) Lit {
 // time of its latest message".
 func (n *Network) Crashed(nodes []string) (lits []Lit) {
 	for _, node := range nodes {
-		if by := n.begun[node]; by != nil {
+		if by := n.crashedBy[node]; by != nil {
 			lits = append(lits, by[len(by)-1])
 		}
 	}
@@ -80,7 +80,7 @@ func (n *Network) Crashed(nodes []string) (lits []Lit) {
 
 // omitted returns the condition that an omission drops a message.
 func (n *Network) omitted(from, to string, time int) Lit {
-	if n.spec.NoLoss || !n.suffers(from, to, time) {
+	if n.spec.NoLoss || !n.mayFail(from, to, time) {
 		return False
 	}
 	return n.circuit.Var(failure.Omit(from, to, time))
@@ -93,7 +93,7 @@ func (n *Network) late(from, to string, time, rounds int) Lit {
 		return True
 	case rounds > n.spec.Delay:
 		return n.omitted(from, to, time)
-	case !n.suffers(from, to, time):
+	case !n.mayFail(from, to, time):
 		return False
 	}
 	return n.circuit.Var(failure.LateBy(from, to, time, rounds))
@@ -113,8 +113,8 @@ func (n *Network) heldUp(from, to string, time, rounds int) Lit {
 	return n.circuit.Or(n.late(from, to, time, rounds), n.holdsUp(from, to, time-1, rounds+1))
 }
 
-// holdsUp returns the condition that a message sent by a time, and not lost, arrives at least
-// rounds late relative to that time. A node that is down sends nothing.
+// holdsUp returns the condition that some message sent on a link at or before time is not lost and
+// arrives at time+1+rounds or later. A node that is down sends nothing.
 func (n *Network) holdsUp(from, to string, time, rounds int) Lit {
 	if time < 1 || rounds > n.spec.Delay {
 		return False
@@ -166,7 +166,7 @@ func (n *Network) first(from, to string, time, rounds int) Lit {
 
 // copied returns the condition that a duplicate arrives exactly rounds after the original.
 func (n *Network) copied(from, to string, time, rounds int) Lit {
-	if !n.suffers(from, to, time) {
+	if !n.mayFail(from, to, time) {
 		return False
 	}
 	l := n.circuit.Var(failure.TwiceBy(from, to, time, rounds))
@@ -231,7 +231,7 @@ func (n *Network) Chosen(tuple string, number, time int) Lit {
 	return n.circuit.Var(failure.Choose(tuple, number, time))
 }
 
-// Occurs returns the condition for a fault for which [failure.Kind.OfInput] holds.
+// Occurs returns the condition that an input or a declared fault occurs.
 func (n *Network) Occurs(f failure.Fault) Lit {
 	if f.Kind.IsFault() && !n.spec.InBounds(f) {
 		return False

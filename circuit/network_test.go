@@ -86,7 +86,7 @@ func TestNetwork(t *testing.T) {
 				}
 			}
 			for _, f := range spec.Faults(nodes) {
-				if v.happens.of(f) != 0 != s.Holds(f) {
+				if v.faults.of(f) != 0 != s.Holds(f) {
 					t.Fatalf("%v, %v: %v", spec, s, f)
 				}
 			}

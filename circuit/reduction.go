@@ -21,7 +21,7 @@ func (c *Circuit) Reduce() *Reduction {
 	return c.reduction
 }
 
-// FreezeReduction ends the work on c's reduction. Later queries each get a copy, so they do not
+// FreezeReduction makes c's reduction read-only. Later SAT queries each get a copy, so they do not
 // affect one another.
 func (c *Circuit) FreezeReduction() {
 	if c.reduction != nil {
@@ -66,7 +66,7 @@ func (r *Reduction) Image(c *Circuit, l Lit) Lit {
 	return r.Oldest(r.Images[l.Node()] ^ l&1)
 }
 
-// Oldest returns the oldest known equivalent of a literal of Reduced.
+// Oldest returns the lowest-numbered literal of Reduced that is known to be equivalent to l.
 func (r *Reduction) Oldest(l Lit) Lit {
 	for l.Node() < len(r.alias) && r.alias[l.Node()] != l.Positive() {
 		l = r.alias[l.Node()] ^ l&1

@@ -25,7 +25,7 @@ type Relaxation struct {
 // Relax returns a relaxation that adds its nodes to c.
 func (c *Circuit) Relax() *Relaxation { return &Relaxation{c, map[Lit]Lit{}} }
 
-// Upper returns a function that l implies, whichever gates are marked.
+// Upper returns an over-approximation of l: a function that l implies.
 func (r *Relaxation) Upper(l Lit) Lit {
 	c := r.circuit
 	if len(c.relaxable) == 0 || len(c.Children(l)) == 0 {

@@ -86,8 +86,8 @@ func boundVariables(c *clause) map[string]bool {
 	return bound
 }
 
-// singletons warns about variables that a rule uses only once. Rules with a sum are exempt, because
-// each binding of such a variable contributes to it.
+// singletons warns about variables that a rule uses only once. Rules with a sum aggregate are
+// exempt, because each binding of such a variable contributes to the sum.
 func (ch *checker) singletons(c *clause) {
 	for _, col := range c.cols {
 		if col.aggregate == datalog.Sum {

@@ -13,13 +13,13 @@ import (
 // maxOperators limits the operators in one expression.
 const maxOperators = 1000
 
-// builder converts parse trees to the syntax tree. It reports the errors that the grammar accepts
-// but a single token reveals.
+// builder converts the parser's output to the checker's syntax tree. It reports invalid tokens
+// that the grammar accepts, such as an integer that is too large.
 type builder struct {
 	*reporter
 	broken    bool    // the current clause has an error
-	operators int     // count in the current expression
-	counting  *clause // receives the counts; nil where none is allowed
+	operators int     // the number of operators in the current expression
+	counting  *clause // the rule that collects count<…> expressions; nil if none is allowed here
 }
 
 func (b *builder) fail(at span, code, message, hint string) {

@@ -19,16 +19,16 @@ const (
 // builtin is a relation that every program can read.
 type builtin struct {
 	name        string
-	form        string         // the signature, for messages
-	types       []datalog.Type // column types
-	description string         // a description, for messages
-	since       int            // the language version that introduced it
-	observe     bool           // only observer rules may read it
+	form        string // the signature, as shown in diagnostics
+	types       []datalog.Type
+	description string
+	since       int  // the language version that introduced it
+	observe     bool // only invariants and their helper rules may read it
 }
 
-// free reports whether a program's own definition shadows the built-in. This holds for every
+// shadowable reports whether a program's own definition shadows the built-in. This holds for every
 // built-in added after version 1, so that adding one never invalidates a program.
-func (b *builtin) free() bool { return b.since > 1 }
+func (b *builtin) shadowable() bool { return b.since > 1 }
 
 // builtins lists the built-in relations, except clock, which programs cannot read.
 var builtins = []builtin{
@@ -59,7 +59,7 @@ type Builtin struct {
 func Builtins() []Builtin {
 	var list []Builtin
 	for _, b := range builtins {
-		list = append(list, Builtin{b.name, b.form, b.free()})
+		list = append(list, Builtin{b.name, b.form, b.shadowable()})
 	}
 	return list
 }
@@ -70,7 +70,7 @@ func (ch *checker) builtinOf(name string) *builtin {
 		if b := &builtins[i]; ch.aliases[b.name] == name {
 			return b
 		} else if b.name == name {
-			if b.since > ch.language || b.free() && ch.defined(name) {
+			if b.since > ch.language || b.shadowable() && ch.defined(name) {
 				return nil
 			}
 			return b
@@ -79,13 +79,13 @@ func (ch *checker) builtinOf(name string) *builtin {
 	return nil
 }
 
-// observed reports whether name is a built-in that only observer rules may read.
+// observed reports whether name is a built-in, such as crash, that only invariants may read.
 func (ch *checker) observed(name string) bool {
 	b := ch.builtinOf(name)
 	return b != nil && b.observe
 }
 
-// reserved checks the uses of clock and of the builtins.
+// reserved rejects the reserved name clock, and built-ins that are redefined or misused.
 func (ch *checker) reserved() {
 	if r := ch.byName[clockName]; r != nil {
 		for _, u := range r.uses() {

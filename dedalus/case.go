@@ -32,7 +32,6 @@ func (r *relation) rename(name string) (edits []Edit) {
 	return edits
 }
 
-// uses lists the relation's definitions, then its reads.
 func (r *relation) uses() []use { return slices.Concat(r.defs, r.reads) }
 
 // firstSpan returns the relation's first definition, or else its first use.

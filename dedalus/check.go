@@ -26,7 +26,6 @@ func (ch *checker) shapes() {
 	}
 }
 
-// clauseByClause checks the rules one by one.
 func (ch *checker) clauseByClause() {
 	for _, c := range ch.clauses {
 		if ch.canceled() {

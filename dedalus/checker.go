@@ -14,20 +14,20 @@ type checker struct {
 	consts   []*constant
 	broken   bool
 	language int
-	nodes    []string // see isNode
+	nodes    []string // the node names; without a directive, nil until nodeNames infers them
 
 	declarations []*declaration
 	declared     map[string]*declaration
-	aliases      map[string]string // see desugaring.builtin
-	offNodes     map[string]bool   // see findOffNodes
-	misspelled   Diagnostics       // see Program.Misspelled
+	aliases      map[string]string // maps a built-in that the program shadows to its name in generated rules
+	offNodes     map[string]bool   // the relations that hold history at a location that is not a node
+	misspelled   Diagnostics       // the warnings that show a property is not checked as intended
 	overwrites   []overwrite
 
 	relations []*relation // in order of appearance
 	byName    map[string]*relation
 	types     typeInference
 	times     []timed
-	ranges    int // number of facts that time ranges expand to
+	ranges    int // the number of facts that time ranges have expanded to so far
 }
 
 // relation is the checker's record of a relation. IDs are assigned in order of appearance.
@@ -35,10 +35,10 @@ type relation struct {
 	name    string
 	id      datalog.RelID
 	columns int
-	first   span   // the use that determined the arity
-	defs    []use  // facts and heads
-	reads   []use  // premises
-	types   []node // one per column
+	first   span      // the use that determined the arity
+	defs    []use     // facts and heads
+	reads   []use     // uses as a premise
+	types   []typeVar // a type variable for each column
 }
 
 // named is a name with its source position.
@@ -59,13 +59,13 @@ const (
 	preName   = "pre"
 	postName  = "post"
 	neverName = "never"
-	goodName  = "good" // the prototype's older form of an invariant
+	goodName  = "good" // an obsolete way to state an invariant, from the original Molly prototype
 )
 
 // timed is an absolute time that the program mentions.
 type timed struct {
 	span
 	time        int
-	consequence string // the consequence if the run ends earlier, for the warning
+	consequence string // the end of the warning if the run ends earlier, such as "this fact never holds"
 	line        string
 }

@@ -73,12 +73,12 @@ func (s *desugaring) choice(c *clause) []*clause {
 	}
 }
 
-// markObserverChoices lets the choose rules of observers choose at nodes that are down.
+// markObserverChoices lets choose rules that only serve invariants fire at nodes that are down.
 func markObserverChoices(p *datalog.Program) {
 	if !p.HasChoices() {
 		return
 	}
-	var read []datalog.RelID // by @next and @async rules
+	var read []datalog.RelID // the relations that the protocol's @next and @async rules read
 	for i, r := range p.Rules {
 		for _, l := range r.Body {
 			if r.Timing != datalog.Deductive && !p.GhostRule(&p.Rules[i]) && l.Kind != datalog.Comparison {

@@ -22,7 +22,7 @@ func CodeNamed(name string) (Code, bool) {
 	return Code{}, false
 }
 
-// Invariant: sorted by Name; Warns, or Severity is Error.
+// allCodes is sorted by Name. A code that cannot be a warning has the severity Error.
 var allCodes = []Code{
 	{"32-bits", Error, "a number that another engine cannot represent", false},
 	{"aggregate", Error, "an unknown aggregate, or one in the first column", false},

@@ -11,7 +11,7 @@ import (
 // Comment is a line comment. This package interprets directives (Settings); others interpret
 // comments such as expectations.
 type Comment struct {
-	Pos  datalog.Position // of the slashes
+	Pos  datalog.Position // the position of the comment's opening slashes
 	Text string           // what follows the slashes
 	Line string           // the whole line, without its terminator
 }

@@ -24,7 +24,7 @@ func (p *Program) Constants() []Constant { return p.constants }
 
 // constant is a const clause.
 type constant struct {
-	span // of the name
+	span // the position of the name
 	Constant
 	used bool
 }
@@ -40,7 +40,7 @@ func (ld *loading) constants() bool {
 	for _, k := range ld.consts {
 		if first := byName[k.Name]; first != nil {
 			fail(k.span, fmt.Sprintf("constant %s is declared twice", k.Name), "", ld.note(first.span, "first declared here"))
-			if k.Value.Compare(first.Value) < 0 { // makes further diagnostics independent of the order
+			if k.Value.Compare(first.Value) < 0 { // keep the smaller value, so that later diagnostics do not depend on the clause order
 				first.Value = k.Value
 			}
 			continue

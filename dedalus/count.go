@@ -12,12 +12,12 @@ import (
 // count is the form count<M : premises> in a rule body. The rule's body also lists the count's
 // premises, so that the checks of names, types and locations need no special case.
 type count struct {
-	variable *expr // M
-	result   *expr // the variable that replaces the count in its expression
+	variable *expr
+	result   *expr // the generated variable that stands for the count's value
 	premises []*literal
 
-	// Set by scopeCounts:
-	shared []*expr // the variables that also occur outside the counts
+	// The remaining fields are set by scopeCounts.
+	shared []*expr // the premises' variables that the rule also uses outside its counts
 	// binds means that the rule cannot fire if the count is 0, and that the premises bind their own
 	// variables. The count then acts like a positive atom.
 	binds bool
@@ -34,7 +34,7 @@ func (b *builder) count(n *syntax.Expr) *expr {
 	b.counting = nil
 	k := &count{variable: name(n.Count.Variable), premises: b.premises(n.Count.Body)}
 	b.counting, b.operators = c, operators
-	// No user can write this name. Desugaring replaces it.
+	// The variable's name is not a valid identifier, so it cannot collide. Desugaring replaces it.
 	k.result = at.variable(fmt.Sprintf("count<%s%*s>", n.Count.Variable.Value, len(c.counts), ""))
 	for _, l := range k.premises {
 		l.count = k
@@ -54,7 +54,7 @@ func (c *clause) variableNames() map[string]bool {
 	return names
 }
 
-// freshName returns a name that is not taken, and takes it.
+// freshName makes base unique with a numeric suffix if necessary, and adds the result to taken.
 func freshName(taken map[string]bool, base string) string {
 	name := base
 	for n := 2; taken[name]; n++ {
@@ -64,8 +64,8 @@ func freshName(taken map[string]bool, base string) string {
 	return name
 }
 
-// scopeCounts decides which variables each count shares with its rule. The others are local to
-// the count, and are renamed if an earlier count has the same.
+// scopeCounts decides which variables each count<…> expression shares with its rule. The others
+// are local to the count, and are renamed if an earlier count uses the same name.
 func (ch *checker) scopeCounts(c *clause) {
 	outside := (&clause{cols: c.cols, body: c.outerPremises()}).variableNames()
 	taken, earlier := c.variableNames(), map[string]bool{}
@@ -140,7 +140,7 @@ func (k *count) location() *expr {
 	return nil
 }
 
-// givenPremises returns the premises that bind variables before any count is known.
+// givenPremises returns the premises that can bind variables before any count<…> is evaluated.
 func (c *clause) givenPremises() (list []*literal) {
 	candidates := slices.DeleteFunc(slices.Clone(c.body), func(l *literal) bool {
 		return l.count != nil && !l.count.binds
@@ -169,7 +169,8 @@ func (c *clause) givenPremises() (list []*literal) {
 	return list
 }
 
-// boundCounts checks that a count which can be 0 has values for the variables that it shares.
+// boundCounts checks that the rule binds each variable that it shares with a count<…> expression,
+// unless the count cannot be 0 and so binds the variable itself.
 func (ch *checker) boundCounts(c *clause) {
 	for _, k := range c.counts {
 		bound := boundVariables(&clause{body: c.givenPremises()})
@@ -202,7 +203,7 @@ func (s *desugaring) counts(c *clause) []*clause {
 		zero := c.constant(datalog.Int(0))
 		given = []*literal{c.comparison(zero, datalog.Equal, zero)}
 	}
-	var later []*literal // appended last, so that they cannot become the rule's location
+	var later []*literal // premises to append last, because a rule's first premise gives its location
 	for _, k := range c.counts {
 		at := k.location()
 		if !k.binds {

@@ -21,7 +21,8 @@ func (ch *checker) cycles() {
 		if c.fact || c.timing != datalog.Deductive {
 			continue
 		}
-		// A count that can be 0 aggregates over the other premises too.
+		// A count<…> that can be 0 is desugared to an aggregate over the rule's other premises
+		// too.
 		aggregates := c.aggregates() || slices.ContainsFunc(c.counts, func(k *count) bool { return !k.binds })
 		for _, l := range c.body {
 			if l.atom == nil {

@@ -10,20 +10,21 @@ import (
 	"molly/dedalus/syntax"
 )
 
-// declaration is a persistent or ghost relation.
+// declaration declares a persistent relation, or a ghost relation, which records history for
+// invariants and is invisible to the protocol.
 type declaration struct {
 	named
 	ghost   bool
 	columns []string // nil if the declaration does not name them
-	key     []int    // sorted, including the location; nil if tuples accumulate
+	key     []int    // the key columns, sorted, including the location; nil if tuples accumulate
 
-	extreme datalog.Aggregate // Max or Min if the column outside the key keeps such a value
-	initial *clause           // the default, as a fact at every node; or nil
+	extreme datalog.Aggregate // Max or Min if the one non-key column keeps its largest or smallest value
+	initial *clause           // the declared default value, as a fact at every node, or nil
 	synced  *named            // the relation after "synced by", or nil
 	deleted bool              // some rule deletes its tuples
 }
 
-// word is the keyword of the declaration, and the code of its diagnostics.
+// word returns the declaration's keyword, which is also the code of its diagnostics.
 func (d *declaration) word() string {
 	if d.ghost {
 		return "ghost"
@@ -64,7 +65,7 @@ func (ld *loading) declare(n *syntax.Declaration) {
 			d.synced = &named{spanOf(n.Name), n.Name.Value}
 		}
 		if len(d.key) == len(d.columns) {
-			d.key = nil // there is no value to replace
+			d.key = nil // every column is in the key, so tuples simply accumulate
 		}
 		if has("stable") {
 			ld.stable = append(ld.stable, d.named)
@@ -179,7 +180,8 @@ func (ch *checker) writesImmediately(c *clause) bool {
 	return !atBoot || ch.builtinOf(bootName) == nil || ch.ghost(c.name) || ch.isStable(c.name)
 }
 
-// competes reports whether a clause writes a value in the current round that can displace another.
+// competes reports whether a clause derives a keyed relation in the current round, so that its
+// value can displace the stored value or the default.
 func (ch *checker) competes(c *clause) bool {
 	d := ch.declared[c.name]
 	return ch.writesImmediately(c) ||

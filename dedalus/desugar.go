@@ -12,8 +12,8 @@ import (
 // never mention its helper relations. Generated clauses have the positions of their sources.
 type desugaring struct {
 	*checker
-	helpers map[string]datalog.Relation // without their types
-	chosen  map[string]int              // how many rules so far have inputs with each name
+	helpers map[string]datalog.Relation // the generated relations by name; column types are not set
+	chosen  map[string]int              // the number of choose or may rules so far with each input name, to number them
 }
 
 // sugared reports whether the program needs desugaring.
@@ -69,7 +69,7 @@ func (ch *checker) desugar() *datalog.Program {
 	return p
 }
 
-// hideBuiltins marks member and now as helpers if only generated rules read them.
+// hideBuiltins marks the built-ins member and now as generated if no source rule reads them.
 func (ch *checker) hideBuiltins(p *datalog.Program) {
 	for i := range p.Rules {
 		for _, l := range p.Rules[i].Body {
@@ -118,7 +118,7 @@ func expand(list []*clause, rewrite func(*clause) []*clause) (out []*clause) {
 	return out
 }
 
-// owner returns the source relation that a relation is, or serves.
+// owner returns the source relation that a helper relation was generated for, or name itself.
 func (s *desugaring) owner(name string) string {
 	if h, generated := s.helpers[name]; generated {
 		return h.For
@@ -126,7 +126,7 @@ func (s *desugaring) owner(name string) string {
 	return name
 }
 
-// helper returns an unused name for a relation that serves another.
+// helper registers a generated relation that serves another, and returns its unique name.
 func (s *desugaring) helper(of string, purpose datalog.Purpose) string {
 	of = s.owner(of)
 	name := s.unusedName(of + "." + string(purpose))
@@ -142,7 +142,8 @@ func (s *desugaring) unusedName(base string) string {
 	return name
 }
 
-// ghostFact derives a fact of a ghost relation from a fact at location 0, which is never down.
+// ghostFact rewrites a fact of a ghost relation so that it holds even if its node is down: a rule
+// derives it from a helper fact at location 0, which is not a node.
 func (s *desugaring) ghostFact(c *clause) []*clause {
 	if !c.fact || !s.ghost(s.owner(c.name)) {
 		return []*clause{c}

@@ -118,7 +118,7 @@ type reporter struct {
 	byName  map[string]*source
 	list    Diagnostics
 
-	ctx   context.Context // or nil
+	ctx   context.Context // nil if loading cannot be canceled
 	steps int
 	ended bool // the context has ended, so further work is wasted
 }
@@ -158,12 +158,10 @@ func (r *reporter) report(sev Severity, at span, code, message, hint string, not
 	})
 }
 
-// fail reports an error.
 func (r *reporter) fail(at span, code, message, hint string, notes ...Note) {
 	r.report(Error, at, code, message, hint, notes)
 }
 
-// warn reports a warning.
 func (r *reporter) warn(at span, code, message, hint string, notes ...Note) {
 	r.report(Warning, at, code, message, hint, notes)
 }

@@ -97,7 +97,7 @@ func (c Comment) Misspelled() bool {
 	return ok
 }
 
-// line parses the words of one directive, starting at a byte offset.
+// line parses the key=value words of one directive comment, starting at a byte offset.
 func (d *directives) line(r *reporter, t syntax.Token, start int) {
 	here := map[string]bool{}
 	words := 0
@@ -132,7 +132,7 @@ func SettingLength(text string) int {
 	}
 }
 
-// word reads key=value.
+// word parses one key=value setting of a directive. here holds the keys already on this line.
 func (d *directives) word(r *reporter, at span, word string, here map[string]bool) {
 	at.width = utf8.RuneCountInString(word)
 	key, value, ok := strings.Cut(word, "=")

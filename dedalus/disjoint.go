@@ -4,8 +4,8 @@ import (
 	"molly/datalog"
 )
 
-// maxSteadyStateTime is the number of rounds within which presence must reach a fixpoint for the
-// check to apply.
+// maxSteadyStateTime limits the rounds of the abstract interpretation that finds rules which never
+// fire. Without a fixpoint by then, the check is skipped.
 const maxSteadyStateTime = 1000
 
 // disjointPremises warns about rules whose premises can each hold, but never in the same round of

@@ -36,7 +36,7 @@ func (x *presence) since(a datalog.Atom) int {
 type expiredPremise struct {
 	atom datalog.Atom
 	time int
-	with *datalog.Atom // the other premise that is needed then; nil for the invariant at EOT
+	with *datalog.Atom // the other premise that first holds at that time; nil if the invariant needs it at EOT
 }
 
 // dropped warns about relations that are not persisted but are needed later: by pre or post at EOT,
@@ -65,8 +65,8 @@ func (p *Program) dropped(eot int) Diagnostics {
 	return list
 }
 
-// resent reports whether a rule misses a message that depends on a reported relation. Persisting
-// that relation may repeat the message.
+// resent reports whether an expired premise is a message that depends on a relation with a warning
+// already. Persisting that relation may resend the message, so one warning suffices.
 func (p *Program) resent(l expiredPremise, reported map[datalog.RelID]bool) bool {
 	sends := func(r datalog.Rule) bool {
 		return r.Head.Relation == l.atom.Relation && r.Timing == datalog.Asynchronous
@@ -89,7 +89,7 @@ func (x *presence) neverTogether(found []expiredPremise, r *datalog.Rule) []expi
 			return found
 		}
 	}
-	var latest *datalog.Atom // the premise that first holds last
+	var latest *datalog.Atom // the premise that is the last to become true
 	for i, l := range r.Body {
 		if l.Kind != datalog.Positive {
 			continue
@@ -135,7 +135,8 @@ func (x *presence) blame(found []expiredPremise, r datalog.RelID, need expiredPr
 	return found
 }
 
-// blameAtom is blame for a premise.
+// blameAtom appends an expired premise if its own relation must be persisted, and otherwise
+// follows that relation's rules with blame.
 func (x *presence) blameAtom(found []expiredPremise, l expiredPremise, seen map[datalog.RelID]bool) []expiredPremise {
 	r := l.atom.Relation
 	if first, _ := x.times(r); first == 0 || first > l.time {

@@ -44,7 +44,7 @@ func (ch *checker) headSpan(at datalog.Position) span {
 	return span{at, 1}
 }
 
-// cancelledKeeps warns about rules that keep tuples conditionally, in a relation that keeps them anyway.
+// cancelledKeeps warns about conditional persistence rules for a relation that always persists.
 func (ch *checker) cancelledKeeps(p *datalog.Program) {
 	kept := func(id datalog.RelID) bool {
 		return ch.declared[p.Relations[id].Name] != nil || slices.Contains(p.Persistent, id)
@@ -72,22 +72,24 @@ func (ch *checker) cancelledKeeps(p *datalog.Program) {
 	}
 }
 
-// A steadyWriter is a ranged fact, or a rule that fires in every round.
+// A steadyWriter derives the same tuples in every round: it is a fact with a time range, or a rule
+// that reads only configuration.
 type steadyWriter struct {
 	pos      datalog.Position
 	relation datalog.RelID
-	rule     *datalog.Rule // for a fact, one without a body
-	until    int           // the end of a range, or 0
+	rule     *datalog.Rule // for a fact, an equivalent rule without a body
+	until    int           // the last time of the fact's range, or 0 if there is no end
 }
 
-// An overwrite is a warning that applies only if the run ends within a fact's range.
+// An overwrite is a pending warning that a fact with a time range undoes every update of its
+// relation. It applies only if the range lasts until EOT.
 type overwrite struct {
 	Diagnostic
 	until int
 }
 
-// overwrittenChanges warns about steady writers that undo the updates or removals of other rules.
-// Such a writer is usually meant as an initial value.
+// overwrittenChanges warns about facts and rules that derive a tuple in every round, and so undo
+// the updates or removals of other rules. They are usually meant as initial values.
 func (ch *checker) overwrittenChanges(p *datalog.Program) {
 	changes := map[datalog.RelID][]*datalog.Rule{}
 	steady := steadyRules(p)
@@ -127,7 +129,7 @@ func (ch *checker) overwrittenChanges(p *datalog.Program) {
 	}
 }
 
-// mayChange reports whether a rule's head can have the key of a writer's tuple.
+// mayChange reports whether r may derive a tuple with the key that w writes in every round.
 func (ch *checker) mayChange(p *datalog.Program, r *datalog.Rule, w steadyWriter) bool {
 	key := p.Relations[w.relation].Key
 	for i, h := range r.Head.Args {
@@ -142,7 +144,8 @@ func (ch *checker) mayChange(p *datalog.Program, r *datalog.Rule, w steadyWriter
 	return true
 }
 
-// mayEqual reports whether a term of r can have the value of a term of another rule, if that is fixed.
+// mayEqual reports whether term t of rule r may equal term u of another rule. It returns true
+// unless u is a constant that t provably differs from.
 func (ch *checker) mayEqual(p *datalog.Program, r *datalog.Rule, t datalog.Term, other *datalog.Rule, u datalog.Term) bool {
 	value, fixed := other.Fixed(u)
 	if own, alsoFixed := r.Fixed(t); !fixed || alsoFixed {
@@ -162,7 +165,7 @@ func (ch *checker) mayEqual(p *datalog.Program, r *datalog.Rule, t datalog.Term,
 	})
 }
 
-// steadyWriters lists the steady writers of the accepted relations.
+// steadyWriters lists the accepted relations' facts with time ranges and rules marked in steady.
 func steadyWriters(p *datalog.Program, steady []bool, accept func(datalog.RelID) bool) (list []steadyWriter) {
 	fact := func(f datalog.Fact, until int) {
 		r := &datalog.Rule{}
@@ -176,7 +179,7 @@ func steadyWriters(p *datalog.Program, steady []bool, accept func(datalog.RelID)
 			fact(f, 0)
 		}
 	}
-	continues := func(i int) bool { // a range has become consecutive facts
+	continues := func(i int) bool { // lowering expands a time range to consecutive facts with one position
 		return i > 0 && i < len(p.Facts) && p.Facts[i].Pos == p.Facts[i-1].Pos && p.Facts[i].Time == p.Facts[i-1].Time+1
 	}
 	for i, f := range p.Facts {
@@ -192,8 +195,8 @@ func steadyWriters(p *datalog.Program, steady []bool, accept func(datalog.RelID)
 	return list
 }
 
-// steadyRules marks the deductive rules that read only configuration: facts that last, the built-in
-// member, and relations that such rules derive.
+// steadyRules marks the deductive rules that derive the same tuples in every round, because they
+// read only permanent facts, the built-in member, and relations that such rules derive.
 func steadyRules(p *datalog.Program) []bool {
 	varies := make([]bool, len(p.Relations))
 	for _, f := range p.Facts {
@@ -228,7 +231,8 @@ func (ds Diagnostics) NoEffect() string {
 	return ds.filter(func(d Diagnostic) bool { return d.Code == codeNoEffect }).Doubt()
 }
 
-// trivialInvariants warns about the invariants that no state violates. A search reports them itself.
+// trivialInvariants warns about invariants that no state can violate. Verification does not call
+// it, because the verdict reports them.
 func (p *Program) trivialInvariants() (list Diagnostics) {
 	trivial, _ := p.program.TrivialInvariants()
 	for _, q := range trivial {

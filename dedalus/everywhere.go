@@ -6,7 +6,7 @@ import (
 	"molly/datalog"
 )
 
-// star builds the location * of a fact. The checks see an empty string in its place.
+// star builds the location * (every node) of a fact. Until desugaring, "" stands for it.
 func (b *builder) star(c *clause, i int, at span) column {
 	switch {
 	case !c.fact:

@@ -8,9 +8,9 @@ import (
 	"molly/datalog"
 )
 
-// expiredPremises finds missing ghost declarations: an invariant joins an observer relation that
-// holds only in the round of an input with a relation that needs a message caused by that input.
-// Premises that merely exclude each other, as in mutual exclusion, do not have this order.
+// expiredPremises warns about a likely missing ghost declaration: an invariant joins a relation
+// that holds only in the round of an input with one that holds only after a message caused by that
+// input. Premises that merely exclude each other, as in mutual exclusion, get no warning.
 func (ch *checker) expiredPremises(p *datalog.Program) {
 	var stored []datalog.RelID
 	for i := range p.Rules {
@@ -43,7 +43,7 @@ func (ch *checker) expiredPremises(p *datalog.Program) {
 				fmt.Sprintf("%s holds only in the round of the input %s, but the resulting %s comes later",
 					name, p.Relations[input].Name, p.Relations[late.Relation].Name),
 				fmt.Sprintf("if it records history, declare `ghost %s;`", name))
-			if times == 1 { // without a second occurrence the rule cannot fire
+			if times == 1 { // the input occurs at most once, so the invariant's rule can never fire
 				ch.markMisspelled()
 			}
 		}

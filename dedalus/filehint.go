@@ -47,7 +47,7 @@ func (ld *loading) fileHint(name string, err error) string {
 		return err
 	}
 	if fs.WalkDir(library, ".", walk) != nil {
-		return "" // it is only a hint
+		return "" // the hint is optional, so the error is ignored
 	}
 	program := strings.TrimSuffix(dirName, ".ded")
 	near := nearest.Word(program, names)

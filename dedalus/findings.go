@@ -23,11 +23,11 @@ func (p *Program) AllFindings() Diagnostics {
 	return found
 }
 
-// evaluated lists the diagnostic codes that may need an evaluation to be found.
+// evaluated lists the diagnostic codes that static checks alone may miss.
 var evaluated = []string{"dropped", "inferred-nodes", "key-conflict", "no-node", "second-opinion", "silent-node", "unreachable", "vacuous", "wide-excuse"}
 
-// Judges reports whether AllFindings is complete for a code: it needs no evaluation, and the
-// directive has the settings that it depends on.
+// Judges reports whether AllFindings finds every warning with a code. That requires that the check
+// is static, and that the directive has the settings that it needs.
 func (p *Program) Judges(code string) bool {
 	switch {
 	case slices.Contains(evaluated, code):

@@ -31,10 +31,8 @@ func (r *reporter) fix(title string, edits ...Edit) {
 	d.Fixes = append(d.Fixes, Fix{title, edits})
 }
 
-// replace returns the edit that replaces the span with text.
 func (s span) replace(text string) Edit { return Edit{s.pos, s.width, text} }
 
-// insertAfter returns the edit that inserts text after the span.
 func (s span) insertAfter(text string) Edit {
 	at := s.pos
 	at.Column += s.width

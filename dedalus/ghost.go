@@ -48,8 +48,8 @@ func (ch *checker) ghostReads() {
 	}
 }
 
-// findOffNodes finds history that needs no ghost declaration: it is located at a constant that is
-// not a node, and neither messages nor node state depend on it.
+// findOffNodes finds the relations that record history without a ghost declaration: they are
+// located at a constant that is not a node, and no message or node state depends on them.
 func (ch *checker) findOffNodes() {
 	ch.offNodes = map[string]bool{}
 	nowhere, protocol := map[string]bool{}, map[string]bool{}
@@ -72,7 +72,7 @@ func (ch *checker) findOffNodes() {
 	}
 }
 
-// isNode reports whether the directive lists a node or, if it lists none, a fact is located there.
+// isNode reports whether v is a node: one in the directive or, by default, the location of a fact.
 func (ch *checker) isNode(v datalog.Value) bool {
 	return v.Type() == datalog.Text && slices.Contains(ch.nodeNames(), v.Text())
 }
@@ -102,7 +102,7 @@ func (p *Program) lostHistory(erasable func(datalog.RelID) bool) (list Diagnosti
 		return r
 	}
 	evidence := violationEvidence(d)
-	used := make([]bool, len(d.Relations)) // by messages or by other state
+	used := make([]bool, len(d.Relations)) // by relation: a message or another relation's stored state depends on it
 	for i := range d.Rules {
 		r := &d.Rules[i]
 		if r.Timing == datalog.Deductive || d.GhostRule(r) {
@@ -139,8 +139,8 @@ func expires(d *datalog.Program, id datalog.RelID) bool {
 	return !slices.Contains(d.Persistent, id) && d.Relations[id].Key == nil && d.CarriesOver(id)
 }
 
-// violationEvidence marks the relations whose tuples a violation needs. It leaves out those that
-// post needs as well as pre, because their loss is what such an invariant checks.
+// violationEvidence marks the relations that must have tuples for a violation to be detected. It
+// omits those that both pre and post depend on, because such an invariant checks for their loss.
 func violationEvidence(d *datalog.Program) []bool {
 	needs := func(roots ...datalog.RelID) []bool {
 		return d.Cone(roots, func(_ *datalog.Rule, l *datalog.Literal) bool {

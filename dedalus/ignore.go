@@ -20,7 +20,7 @@ import (
 //
 // Errors cannot be ignored.
 type Ignore struct {
-	Pos    datalog.Position // of the slashes
+	Pos    datalog.Position // the position of the comment's opening slashes
 	Code   string
 	Reason string
 	Whole  bool // it applies to the whole file
@@ -29,13 +29,12 @@ type Ignore struct {
 	line    string
 	named   bool // its file was loaded directly, not included
 	clauses []extent
-	spaces  int // white space between a clause and the comment on the same line
+	spaces  int // the number of spaces between a clause and the comment on the same line
 }
 
 // extent is the source range of a clause, from its first to its last character.
 type extent struct{ first, last datalog.Position }
 
-// has reports whether the range contains a position.
 func (e extent) has(at datalog.Position) bool {
 	return at.File == e.first.File && !before(at, e.first) && !before(e.last, at)
 }

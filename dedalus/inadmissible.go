@@ -53,7 +53,7 @@ func (p *Program) inadmissible(s Setting) (list Diagnostics) {
 	return list
 }
 
-// excluded returns why a fault is inadmissible wherever it occurs, or "".
+// excluded returns why a fault is inadmissible on the first node or link that may fail, or "".
 func excluded(s Setting, f failure.Fault) string {
 	reason := "no node or link may fail"
 	nodes := s.Nodes

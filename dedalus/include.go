@@ -15,13 +15,13 @@ func (ld *loading) lookUp(from *source, name string) (f fileRef, text, problem s
 	if name == "" {
 		return f, "", "missing file name in include"
 	}
-	folders := append([]directory{from.dir}, ld.roots...)
+	dirs := append([]directory{from.dir}, ld.roots...)
 	for _, dir := range ld.loader.IncludeDirs {
-		folders = append(folders, directory{dir: dir})
+		dirs = append(dirs, directory{dir: dir})
 	}
 	var tried []string
 	seen := map[string]bool{}
-	for _, dir := range folders {
+	for _, dir := range dirs {
 		f := dir.join(name)
 		if seen[f.key()] {
 			continue
@@ -42,15 +42,15 @@ func (ld *loading) lookUp(from *source, name string) (f fileRef, text, problem s
 	return f, "", fmt.Sprintf("cannot find %q; looked for %s", name, strings.Join(tried, ", "))
 }
 
-// Roots returns the files that are programs of their own: those that have a directive, and those
-// that no other root includes. The files need not be free of errors.
+// Roots returns the files that are standalone programs: those that have a directive, and those
+// that no other such file includes. The files may contain errors.
 func (l Loader) Roots(files []string) []string {
 	keys, directed := map[string]string{}, map[string]bool{}
 	reads := map[string]map[string]bool{}
 	for _, name := range files {
 		ld := newLoading(l)
 		if s := ld.open(name); s != nil {
-			for key := range ld.seen { // only the file itself so far
+			for key := range ld.seen { // no includes have been read yet, so this is the file's own key
 				keys[name] = key
 			}
 			ld.roots = append(ld.roots, s.dir)
@@ -61,7 +61,7 @@ func (l Loader) Roots(files []string) []string {
 	return slices.DeleteFunc(slices.Clone(files), func(name string) bool {
 		for other, seen := range reads {
 			if !directed[name] && other != name && seen[keys[name]] {
-				delete(reads, name) // one file of an include cycle remains
+				delete(reads, name) // so that one file of an include cycle remains a root
 				return true
 			}
 		}

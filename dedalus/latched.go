@@ -16,7 +16,7 @@ func (p *Program) latched() Diagnostics {
 	if d.Post == datalog.NoRelation {
 		return nil
 	}
-	missed := map[datalog.RelID]bool{} // negated by post
+	missed := map[datalog.RelID]bool{} // the relations that a rule for post negates
 	for i := range d.Rules {
 		if d.Rules[i].Head.Relation != d.Post {
 			continue
@@ -46,7 +46,8 @@ func (p *Program) latched() Diagnostics {
 	return list
 }
 
-// latch returns the first rule that derives a relation, or nil if it is not such a flag.
+// latch returns the first deductive rule for a relation that is only a violation flag: it is
+// persisted, and only post reads it, under notin. It returns nil for any other relation.
 func (p *Program) latch(r datalog.RelID) *datalog.Rule {
 	d := p.program
 	given := func(f datalog.Fact) bool { return f.Relation == r }

@@ -55,7 +55,7 @@ func ParseString(name, src string) (*Program, Diagnostics) {
 	return Loader{}.ParseString(name, src)
 }
 
-// ParseString is the function [ParseString] with the loader's context and constants.
+// ParseString is like the function [ParseString], but uses the loader's context and constants.
 func (l Loader) ParseString(name, src string) (*Program, Diagnostics) {
 	ld := newLoading(l)
 	ld.closed = true
@@ -254,7 +254,7 @@ func (ld *loading) finish() (*Program, Diagnostics) {
 		return nil, canceledLoad(ld.ctx)
 	}
 	p.warnings, p.misspelled, p.overwrites = ld.sorted(), ch.misspelled, ch.overwrites
-	// This defines localtime as now, and cannot fail without faults.
+	// Define the built-in localtime as the global time. Without faults, this cannot fail.
 	p.program, _ = p.program.WithFaults(nil, failure.Spec{})
 	p.inputs = p.program.Choices()
 	for _, s := range ld.sources {

@@ -34,16 +34,16 @@ type Loader struct {
 type loading struct {
 	*reporter
 	loader Loader
-	closed bool              // includes are not allowed
-	roots  []directory       // directories of the root files
-	seen   map[string]bool   // the files that were read, by key
-	build  builder           // builds the syntax tree
-	gather directives        // the settings
-	list   []*clause         // from all files
-	shapes map[factShape]int // the number of plain facts of each shape
-	consts []*constant       // from all files
+	closed bool            // includes are not allowed
+	roots  []directory     // directories of the root files
+	seen   map[string]bool // the files that were read, by key
+	build  builder
+	gather directives        // the settings from directives
+	list   []*clause         // the clauses of all files
+	shapes map[factShape]int // the number of plain facts per relation and column types; see addRow
+	consts []*constant       // the constants of all files
 	stable []named           // the relations declared stable
-	ignore []Ignore          // from all files
+	ignore []Ignore          // the comments that suppress warnings, from all files
 	broken bool              // some text could not be read or parsed
 
 	declarations []*declaration

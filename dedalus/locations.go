@@ -112,8 +112,8 @@ type globalOrigin struct {
 	text string
 }
 
-// observers warns if the protocol reads global state: crash, outage, relations derived from several
-// locations, and whatever deductive rules derive from those.
+// observers warns if the protocol reads global state, which no real node could: the built-ins
+// crash and outage, relations derived from several locations, and their consequences.
 func (ch *checker) observers() {
 	found := map[string]globalOrigin{}
 	for _, b := range builtins {

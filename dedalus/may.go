@@ -65,7 +65,7 @@ func (s *desugaring) optional(c *clause) []*clause {
 		point.Repeats = int(c.limit.value.Number()) - 1
 	}
 	args, names := c.args(), "may "+c.name
-	if point.Sent { // the inputs are named like those of choose
+	if point.Sent { // the inputs of an @async rule include the sender, and are named like those of choose rules
 		args, names = slices.Insert(args, 0, c.home().args[0]), c.name
 	} else if c.deletes {
 		names = "delete " + c.name

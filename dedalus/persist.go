@@ -115,9 +115,9 @@ func (s *desugaring) deletedPattern(c *clause) []*clause {
 type storage struct {
 	*desugaring
 	*declaration
-	list    []*clause // of the whole program
+	list    []*clause // the clauses of the whole program
 	tuple   []*expr   // a variable for each column
-	pattern []*expr   // tuple, with wildcards outside the key
+	pattern []*expr   // the same variables, with wildcards outside the key
 }
 
 // persist adds the rules that carry a declared relation p into the next round. With a key K:
@@ -180,7 +180,7 @@ func (s *desugaring) persist(list []*clause, d *declaration) []*clause {
 		old := p.holds(stored, p.tuple)
 		current := d.rule(d.name, p.tuple, old, p.displace(write, now, []*literal{old}))
 		p.list = append(p.list, current)
-	case now != nil: // initial values
+	case now != nil: // these writers only set initial values, so no stored value competes
 		write = p.copyWriters(datalog.WriteHelper, now)
 		p.displace(write, now, nil)
 	}
@@ -198,7 +198,7 @@ func (p *storage) lacks(name string, args []*expr) *literal {
 	return p.premise(datalog.Negative, name, args)
 }
 
-// copyWriters returns a helper relation with the tuples that some clauses write.
+// copyWriters generates a relation with the tuples that some clauses write, and returns its name.
 func (p *storage) copyWriters(purpose datalog.Purpose, writers []*clause) string {
 	name := p.helper(p.name, purpose)
 	for _, c := range writers {
@@ -209,7 +209,8 @@ func (p *storage) copyWriters(purpose datalog.Purpose, writers []*clause) string
 	return name
 }
 
-// displace returns the premise under which an old value survives the given writers. old lists the
+// displace returns the premise under which a keyed relation's old value survives the
+// given writers. old lists the
 // premises that bind p.tuple to the old values. With a max or min column, the writers also get that
 // premise, and a helper finds the losing values:
 //

@@ -17,16 +17,16 @@ type presence struct {
 	end     int
 }
 
-// presenceOf computes the presence of p's relations up to time end.
+// presenceOf over-approximates the rounds, up to end, in which each relation can be non-empty.
 func presenceOf(p *datalog.Program, end int) *presence {
 	x := &presence{program: p, rows: [][]bool{make([]bool, len(p.Relations))}, end: end}
-	given := make([]bool, len(p.Relations)) // undefined here, so assumed non-empty
+	given := make([]bool, len(p.Relations)) // relations that the program does not define are assumed non-empty
 	for r := range given {
 		given[r] = true
 	}
 	last := 1                                // the last time that the program mentions
-	facts := map[int][]datalog.RelID{}       // by time
-	lasting := make([]int, len(p.Relations)) // the first time of a fact that lasts, or 0
+	facts := map[int][]datalog.RelID{}       // the relations that have a fact or an input at each time
+	lasting := make([]int, len(p.Relations)) // by relation: the first time of an open-ended fact or input, or 0
 	state := func(r datalog.RelID, t int) {
 		facts[t] = append(facts[t], r)
 		given[r] = false

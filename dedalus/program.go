@@ -10,7 +10,7 @@ import (
 // Program is a checked program.
 type Program struct {
 	program   *datalog.Program
-	order     []clauseRef // nil if the rules no longer correspond to the clauses
+	order     []clauseRef // the clauses in source order; nil after desugaring or selection
 	settings  Settings
 	inputs    *failure.Inputs // shared, so that failure.Spec values compare equal
 	sources   []Source
@@ -23,9 +23,9 @@ type Program struct {
 
 	misspelled Diagnostics
 	overwrites []overwrite
-	offNodes   map[string]bool // as in checker
+	offNodes   map[string]bool // the relations that hold history at a location that is not a node
 	selected   []string
-	settled    *sync.Map // the inputs of each setting, so that equal specifications compare equal
+	settled    *sync.Map // caches the inputs of each setting, so that equal failure.Spec values compare equal
 }
 
 // clauseRef refers to the lowered form of a source clause.

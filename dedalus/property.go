@@ -12,8 +12,9 @@ import (
 
 const sometimesName = "sometimes"
 
-// hasClaims reports whether sometimes states reachability claims: no rule reads it, and only
-// deductive rules define it, with a name in the first column. Otherwise it is an ordinary relation.
+// hasClaims reports whether the relation "sometimes" states reachability claims: no rule reads it,
+// and only deductive rules define it, with a name in the first column. Otherwise it is an ordinary
+// relation.
 func (ch *checker) hasClaims() bool {
 	if ch.language < 2 || !ch.defined(sometimesName) || len(ch.byName[sometimesName].reads) > 0 {
 		return false
@@ -21,7 +22,7 @@ func (ch *checker) hasClaims() bool {
 	return !slices.ContainsFunc(ch.clauses, ch.disablesClaims)
 }
 
-// claimShaped reports whether a clause is a deductive rule for sometimes that begins with a string.
+// claimShaped reports whether a clause is a deductive rule with the head sometimes("name", …).
 func (c *clause) claimShaped() bool {
 	return c.name == sometimesName && !c.fact && c.timing == datalog.Deductive &&
 		len(c.cols) > 0 && c.cols[0].value.Type() == datalog.Text
@@ -31,7 +32,8 @@ func (ch *checker) disablesClaims(c *clause) bool {
 	return c.name == sometimesName && (!c.claimShaped() || ch.isNode(c.cols[0].value))
 }
 
-// disabledClaims warns about the clause that makes an unused sometimes an ordinary relation.
+// disabledClaims warns about the clause that keeps an unused relation "sometimes" from stating
+// reachability claims.
 func (ch *checker) disabledClaims() {
 	c := ch.clauses[slices.IndexFunc(ch.clauses, ch.disablesClaims)]
 	if c.claimShaped() {
@@ -42,7 +44,8 @@ func (ch *checker) disabledClaims() {
 		ch.warn(c.span, "unread", "unused relation sometimes",
 			"a reachability claim is a deductive rule with a name: `sometimes(\"name\") :- …;`")
 	}
-	// A program written before claims existed uses no sugar, and may derive sometimes at a node.
+	// Count this as a broken reachability claim unless the program may predate claims: such a
+	// program has no syntactic sugar, and derives "sometimes" at the rule's own node.
 	sugared := ch.sugared()
 	if slices.ContainsFunc(ch.clauses, func(c *clause) bool {
 		return c.claimShaped() && (sugared || c.home() == nil || !sameTerm(c.home().args[0], c.cols[0].expr))
@@ -73,8 +76,8 @@ func (ch *checker) unread(r *relation) {
 
 const unusedInvariantHint = "it is not checked: only `never`, `pre` and `post` state invariants"
 
-// invariantShaped reports whether a deductive rule gives a relation the name of a property, or a
-// phrase instead of a location.
+// invariantShaped reports whether a relation was probably meant as an invariant: a deductive rule
+// defines it, and it has a name such as "violation" or a phrase in its location column.
 func (ch *checker) invariantShaped(r *relation) bool {
 	names := []string{"always", "assert", "bad", "forbidden", "invariant", "unsafe", "violated", "violation"}
 	return slices.ContainsFunc(ch.clauses, func(c *clause) bool {
@@ -164,5 +167,5 @@ func (p *Program) Select(names ...string) (*Program, error) {
 // Selected returns the names that were passed to Select.
 func (p *Program) Selected() []string { return p.selected }
 
-// markMisspelled adds the last diagnostic to those of [Program.Misspelled].
+// markMisspelled records that the last diagnostic shows a property is not checked as intended.
 func (ch *checker) markMisspelled() { ch.misspelled = append(ch.misspelled, ch.list[len(ch.list)-1]) }

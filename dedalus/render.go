@@ -53,7 +53,7 @@ func (ds Diagnostics) Render(w io.Writer) error {
 // excerpt writes a source line and a caret line below it. A long line is cropped around the caret.
 func excerpt(b *strings.Builder, line string, column, width int) {
 	total := utf8.RuneCountInString(line)
-	start := min(max(column-1, 0), total) // the caret's character
+	start := min(max(column-1, 0), total) // the index of the character that the caret points to
 	end := start + max(width, 1)
 	from, to := 0, total
 	if total > lineLimit {

@@ -8,23 +8,24 @@ import (
 	"molly/dedalus/syntax"
 )
 
-// fullFacts is the number of plain facts of one shape that keep their syntax tree. Further facts
-// of that shape cannot affect type inference, so they are stored as rows.
+// fullFacts is the number of literal facts, per relation and column types, that keep their syntax
+// tree. Further such facts cannot affect type inference, so they are stored compactly.
 const fullFacts = 100
 
 // factShape is the relation and column types of a plain fact: literals at a single valid time.
 type factShape struct{ relation, types string }
 
-// row is a plain fact without its syntax tree.
+// row is the compact form of a fact that has only literals and a single time.
 type row struct {
-	span   // of the name
+	span   // the position of the name
 	name   string
 	values []datalog.Value
 	time   int
 	timeAt span
 }
 
-// addRow stores a clause as a row if possible, and reports whether it did.
+// addRow stores a fact in compact form, without its syntax tree, if enough similar facts have been
+// seen. It reports whether it did.
 func (ld *loading) addRow(n *syntax.Tree) bool {
 	h := n.Head
 	if n.Body != nil || n.May != nil || n.Fault != nil || n.Delete != nil || n.Limit != nil ||
@@ -52,7 +53,7 @@ func (ld *loading) addRow(n *syntax.Tree) bool {
 	return true
 }
 
-// expandRows turns the rows of some relations back into clauses.
+// expandRows turns the compactly stored facts of the selected relations back into clauses.
 func (ch *checker) expandRows(of func(relation string) bool) {
 	var list []*clause
 	for _, c := range ch.clauses {
@@ -91,7 +92,7 @@ func literalValue(e *syntax.Expr) (v datalog.Value, ok bool) {
 	return datalog.Int(n), err == nil
 }
 
-// rowTimes records the times of rows for horizon warnings.
+// rowTimes records the times of compactly stored facts, to warn about those after EOT.
 func (ch *checker) rowTimes(rows []*row) {
 	for _, r := range rows {
 		if r.time > 1 { // every run reaches time 1
@@ -100,7 +101,7 @@ func (ch *checker) rowTimes(rows []*row) {
 	}
 }
 
-// lowerRows adds rows to the program's facts and appends their references to order.
+// lowerRows adds compactly stored facts to the program and appends their references to order.
 func (ch *checker) lowerRows(p *datalog.Program, rows []*row, order []clauseRef) []clauseRef {
 	p.Facts, order = slices.Grow(p.Facts, len(rows)), slices.Grow(order, len(rows))
 	for _, r := range rows {

@@ -158,7 +158,7 @@ func (s *Settings) Set(key, value string) error {
 		if !b && value != "no" {
 			return wrong(fmt.Sprintf("write `%s=yes` or `%s=no`", key, key), "%s is neither yes nor no", syntax.Brief(value))
 		}
-		if key == "loss" { // the field is NoLoss
+		if key == "loss" { // the key loss is stored negated, as NoLoss
 			b = !b
 		}
 		*k.yes(s) = &b

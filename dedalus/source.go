@@ -44,7 +44,7 @@ func (s Source) Bytes() []byte {
 // source is a Source with a line index.
 type source struct {
 	Source
-	name   string    // Source.Name
+	name   string
 	dir    directory // where its includes are looked up first
 	starts []int     // the byte offset of each line
 	order  int       // its index in load order
@@ -97,7 +97,6 @@ func position(p lexer.Position) datalog.Position {
 	return datalog.Position{File: p.Filename, Line: p.Line, Column: p.Column}
 }
 
-// spanOf returns the span of a token.
 func spanOf(t syntax.Token) span { return span{position(t.Pos), syntax.Width(t)} }
 
 // checkEncoding reports an oversized text, or the first byte that is not UTF-8.

@@ -12,34 +12,34 @@ import (
 type expr struct {
 	span
 	kind        datalog.TermKind
-	name        string        // of a variable
-	value       datalog.Value // of a constant
+	name        string        // set for a variable
+	value       datalog.Value // set for a constant
 	op          datalog.Operator
-	left, right *expr // of an expression
+	left, right *expr // the operands of an arithmetic expression
 }
 
 // column is a column of a head: an expression, or an aggregate of a variable.
 type column struct {
 	aggregate datalog.Aggregate
 	*expr
-	function span // the aggregate's name
+	function span // the position of the aggregate's name
 	choose   bool // the aggregate is choose, which the checks treat as min
 }
 
 // timeSuffix is the annotation after an @. The zero value means none.
 type timeSuffix struct {
 	span
-	word string // as written
+	word string // the text after the @, such as "next" or "3"
 	time int    // the absolute time, if it is one
 	// For a time range, ranged is set, and until is its end or 0 if it is open.
 	ranged bool
 	until  int
-	whole  span // from the first time to the last
+	whole  span // the position of the whole range, such as 2..5
 }
 
 func (m timeSuffix) given() bool { return m.word != "" }
 
-// open reports whether it is a range without an end.
+// open reports whether the annotation is a time range without an end, as in p(1)@2.. for a fact.
 func (m timeSuffix) open() bool { return m.ranged && m.until == 0 }
 
 // last returns the end of the range, or the single time.
@@ -52,7 +52,7 @@ func (m timeSuffix) last() int {
 
 // atom is a relation applied to arguments in a body.
 type atom struct {
-	span // of the name
+	span // the position of the name
 	name string
 	args []*expr
 	when timeSuffix
@@ -71,7 +71,7 @@ type literal struct {
 
 // clause is a fact, an input or a rule.
 type clause struct {
-	span       // of the head's name
+	span       // the position of the head's name
 	name       string
 	cols       []column
 	when       timeSuffix
@@ -82,8 +82,8 @@ type clause struct {
 	everywhere bool           // a fact or an input whose location is *
 	limit      *expr          // what follows "up to", or nil
 	defaultOf  *declaration   // set if the fact stands for the default of a declaration
-	timing     datalog.Timing // of a rule
-	body       []*literal     // the premises of the counts come last
+	timing     datalog.Timing // set only for a rule
+	body       []*literal     // the premises, followed by those inside count<…> expressions
 	counts     []*count
 	last       span   // the last token before the semicolon
 	rows       []*row // the compactly stored facts between this clause and the next

@@ -48,8 +48,9 @@ func (b *builder) limitCases(c *clause) {
 	}
 }
 
-// tuples rewrites a rule with tuple comparisons to one rule per column that can decide them. An
-// aggregate must see all cases together, so they then derive a helper relation.
+// tuples rewrites a rule with lexicographic comparisons, such as (A, B) < (C, D), to one rule per
+// column that can decide them. If the rule aggregates, it must see all cases together, so the
+// cases derive a helper relation instead.
 func (s *desugaring) tuples(c *clause) []*clause {
 	first := slices.IndexFunc(c.body, (*literal).lexicographic)
 	if first < 0 {
@@ -98,7 +99,7 @@ func decidedBy(pairs []*literal, column int) (list []*literal) {
 	for _, l := range pairs[column+1:] {
 		for _, e := range []*expr{l.left, l.right} {
 			if e.kind == datalog.Expression {
-				add(e, datalog.Equal, e) // division by zero still discards the instance
+				add(e, datalog.Equal, e) // e == e keeps the expression, so that division by zero still discards the binding
 			}
 		}
 	}

@@ -35,8 +35,8 @@ func (ch *checker) inferTypes() {
 
 // side is an operand of unification: a type variable or a concrete type.
 type side struct {
-	node  node
-	known bool // node is set
+	node  typeVar
+	known bool // whether the side is the type variable in node, rather than a concrete type
 	evidence
 	term     *expr  // the source term, for messages
 	relation string // set if the side is a column
@@ -64,7 +64,7 @@ var constantHere = [...]string{datalog.Integer: "an integer here", datalog.Text:
 
 // clauseTypes adds the type constraints of one clause.
 func (ch *checker) clauseTypes(c *clause) {
-	variables := map[string]node{}
+	variables := map[string]typeVar{}
 	term := func(e *expr) side {
 		s := side{evidence: evidence{at: e.span}, term: e}
 		switch e.kind {

@@ -2,36 +2,36 @@ package dedalus
 
 import "molly/datalog"
 
-// Types are inferred by unification. Every column and every rule variable is a union-find node, and
-// nodes that are compared or joined are merged. Each class records its type, once known, and the
-// evidence for it.
+// Types are inferred by unification. Every column and every rule variable has a type variable, and
+// those that are compared or joined are merged by union-find. Each class records its type, once
+// known, and the evidence for it.
 
-// node is a column or a variable, by number.
-type node int
+// typeVar is the union-find node for the type of a column or a rule variable.
+type typeVar int
 
 // evidence is a source position that determines a type.
 type evidence struct {
 	typ  datalog.Type
 	at   span
-	note string // the note to show there
+	note string // the text of the diagnostic note for that position
 }
 
 // typeInference is the state of the unification.
 //
 // Invariant: parent[n] ≤ n, and evidence[n] is valid only for roots.
 type typeInference struct {
-	parent   []node
+	parent   []typeVar
 	evidence []evidence
 }
 
-func (t *typeInference) add() node {
-	n := node(len(t.parent))
+func (t *typeInference) add() typeVar {
+	n := typeVar(len(t.parent))
 	t.parent = append(t.parent, n)
 	t.evidence = append(t.evidence, evidence{})
 	return n
 }
 
-func (t *typeInference) root(n node) node {
+func (t *typeInference) root(n typeVar) typeVar {
 	for t.parent[n] != n {
 		t.parent[n] = t.parent[t.parent[n]]
 		n = t.parent[n]
@@ -39,9 +39,9 @@ func (t *typeInference) root(n node) node {
 	return n
 }
 
-func (t *typeInference) typeOf(n node) datalog.Type { return t.evidence[t.root(n)].typ }
+func (t *typeInference) typeOf(n typeVar) datalog.Type { return t.evidence[t.root(n)].typ }
 
-func (t *typeInference) learn(n node, e evidence) {
+func (t *typeInference) learn(n typeVar, e evidence) {
 	if r := t.root(n); t.evidence[r].typ == datalog.Unknown {
 		t.evidence[r] = e
 	}

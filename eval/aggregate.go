@@ -9,7 +9,7 @@ import (
 	"molly/datalog"
 )
 
-// Symbolic aggregates. An aggregate rule's bindings, each with its literal, are grouped by the
+// Symbolic aggregates. An aggregate rule's bindings, each with its condition, are grouped by the
 // non-aggregate columns. The result depends on which bindings hold, so a group has one row for each
 // possible value:
 //
@@ -24,7 +24,7 @@ import (
 type grouping struct {
 	keys     tupleSet
 	members  []member
-	sizes    []int // number of members, by group
+	sizes    []int // the number of bindings in each group
 	key, row []valueID
 }
 
@@ -35,7 +35,7 @@ type member struct {
 	columns int // offset of its values in grouping.row
 }
 
-// collect adds a binding to its group.
+// collect adds a binding of an aggregate rule to the group of its non-aggregate columns.
 func (m *machine) collect(r *rule, head []valueID, firing FiringID) {
 	g := &m.group
 	key := g.key[:0]
@@ -154,7 +154,8 @@ func (m *machine) choices(r *rule, a datalog.Aggregate, members []member, column
 		}
 		return c
 	})
-	// The first value that occurs is the result.
+	// The values are sorted best first, so each is the result if it occurs and no earlier one
+	// does.
 	none := circuit.True
 	var out []choice
 	for _, d := range distinct {
@@ -169,8 +170,7 @@ func (m *machine) choices(r *rule, a datalog.Aggregate, members []member, column
 	return out
 }
 
-// distinct lists the values of a column, each with the OR of the bindings that have
-// it.
+// distinct lists an aggregate column's values, each with the condition that a binding has it.
 func (m *machine) distinct(members []member, column int) []choice {
 	var order []valueID
 	lits := map[valueID][]circuit.Lit{}
@@ -273,7 +273,7 @@ func (m *machine) magnitude(members []member, column int) *big.Int {
 	return total
 }
 
-// summands merges bindings with the same literal into one summand, in order of appearance.
+// summands merges the bindings with the same condition into one summand, in order of appearance.
 func (m *machine) summands(members []member, column int) []sum {
 	var steps []sum
 	at := map[circuit.Lit]int{}

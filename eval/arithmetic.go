@@ -21,10 +21,9 @@ const (
 // only in how they look up variables.
 type arithmetic struct {
 	variable func(datalog.VarID) (int64, outcome)
-	limit    int64 // Options.MaxInteger
+	limit    int64 // the largest allowed absolute value, or 0; see Options.MaxInteger
 }
 
-// number evaluates an integer term.
 func (a *arithmetic) number(t *datalog.Term) (int64, outcome) {
 	switch t.Kind {
 	case datalog.Variable:

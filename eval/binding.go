@@ -6,8 +6,8 @@ import (
 	"molly/datalog"
 )
 
-// Helpers for packages that explain rule firings. A binding holds the values of a rule's variables,
-// with the zero Value for unbound ones.
+// This file has helpers for packages that explain rule firings. A binding holds the values of a
+// rule's variables, with the zero Value for unbound ones.
 
 // BindByEqualities binds variables by following chains of equalities.
 func BindByEqualities(rule *datalog.Rule, vars []datalog.Value) {
@@ -19,7 +19,6 @@ func BindByEqualities(rule *datalog.Rule, vars []datalog.Value) {
 	}
 }
 
-// bindByEquality binds a variable that l equates with a known value, and reports whether it did.
 func bindByEquality(l *datalog.Literal, vars []datalog.Value) bool {
 	if l.Kind != datalog.Comparison || l.Op != datalog.Equal {
 		return false

@@ -26,7 +26,7 @@ type Options struct {
 	MaxInteger int64
 	// Progress, if set, receives the size of the space after each round.
 	Progress func(Growth)
-	// SATSweep lets Space drop facts that hold in no admissible scenario.
+	// SATSweep lets [Evaluator.Space] drop facts that hold in no admissible scenario.
 	SATSweep satsweep.Options
 }
 
@@ -36,56 +36,57 @@ type Evaluator struct {
 	nodes   []string
 	options Options
 
-	rules     []*rule // by datalog.Rule.ID
-	strata    []stratum
-	inductive []*rule
-	async     []*rule
-	holds     []*rule             // carry stable tuples through an outage
-	given     map[int][]givenFact // by time
-	lasting   []lastingFact
-	inputs    map[int][]inputFact // by time
-	choices   *failure.Inputs     // the inputs, for failure.Spec
-	indexes   [][][]int           // by relation: the column sets of its indexes
-	observer  []bool              // by relation: can be skipped before EOT
-	watched   []bool              // by relation: only observers read it
-	scratch   int                 // the largest key buffer that any plan needs
-	values    *values             // the program's constants and the nodes
-	nodeOf    map[valueID]int
-	// Whether the program reads crash and outage, whose tuples are visible from time 1.
+	rules        []*rule // indexed by datalog.Rule.ID
+	strata       []stratum
+	inductive    []*rule
+	async        []*rule
+	stableRules  []*rule             // implicit rules that carry stable tuples through an outage
+	given        map[int][]givenFact // the program's facts, by time
+	lasting      []lastingFact
+	inputs       map[int][]inputFact // the optional inputs, by time
+	choices      *failure.Inputs     // the default for failure.Spec.Inputs
+	indexes      [][][]int           // by relation: the column sets of its indexes
+	endOnly      []bool              // by relation: it need not be computed before EOT
+	observerOnly []bool              // by relation: no node state or message depends on it
+	scratch      int                 // the largest key buffer that any plan needs
+	values       *values             // the program's constants and the nodes
+	nodeOf       map[valueID]int
+	// Whether the program reads the built-in relations crash and outage, which show all of a run's
+	// node failures from time 1 on.
 	readCrash, readOutage bool
 }
 
 // rule is a compiled rule.
 type rule struct {
 	*datalog.Rule
-	head       []expr // an aggregate column holds its variable
-	location   expr
-	aggregates bool
-	terminal   bool  // it sends messages on which no other message depends
-	positives  []int // body indices of the positive atoms
-	slots      int   // variables, and hidden columns of plans
-	plan       *plan
-	deltas     []delta // semi-naive plans, if the rule reads its own stratum
-	late       *plan   // the plan for overflow detection; nil if the rule cannot overflow
-	outage     outageInfo
-	// only restricts a rule without positive premises to one node in a Stepper. Otherwise it is
-	// noValue.
+	head         []expr // for an aggregate column, the aggregated variable
+	location     expr
+	aggregates   bool
+	terminal     bool  // no other message depends on the messages that this rule sends
+	positives    []int // body indices of the positive atoms
+	slots        int   // the number of variables, including the temporaries that join plans add
+	plan         *plan
+	deltas       []delta // semi-naive plans, if the rule reads its own stratum
+	overflowPlan *plan   // the plan for overflow detection; nil if the rule cannot overflow
+	outage       outageInfo
+	// only is the one node at which a Stepper fires a rule without positive premises. It is
+	// noValue for all other rules.
 	only valueID
 }
 
-// delta is a plan that begins with the new facts of one premise.
+// delta is a semi-naive join plan, which begins with the new facts of one premise.
 type delta struct {
 	plan     *plan
 	relation int
-	at       int // the premise's absolute time, or 0
+	at       int // k if the premise is p(…)@k, else 0
 }
 
 // stratum is one stratum's deductive rules.
 type stratum struct {
 	relations []int
 	recursive bool
-	once      []*rule // read only earlier strata
-	loop      []*rule // read this one
+	once      []*rule // rules that read only earlier strata
+	loop      []*rule // rules that read this stratum, and so are iterated
 }
 
 // New compiles a program for the given nodes. It fails if the node list is empty or has duplicates.
@@ -128,7 +129,7 @@ type compiler struct {
 }
 
 func (c *compiler) compile() {
-	c.watched = c.program.Observed()
+	c.observerOnly = c.program.Observed()
 	stratumOf := make([]int, len(c.program.Relations))
 	for i, s := range c.program.Strata {
 		st := stratum{recursive: s.Recursive}
@@ -161,15 +162,15 @@ func (c *compiler) compile() {
 	c.markTerminal()
 	c.readCrash = c.program.Crash != datalog.NoRelation
 	c.readOutage = c.program.Outage != datalog.NoRelation
-	c.observer = c.observers()
+	c.endOnly = c.endOnlyRelations()
 	for i := range c.program.Stable {
 		r := c.rule(c.program.Rule(len(c.program.Rules) + i))
-		c.rules, c.holds = append(c.rules, r), append(c.holds, r)
+		c.rules, c.stableRules = append(c.rules, r), append(c.stableRules, r)
 	}
 }
 
-// markTerminal finds the messages that end a protocol, such as votes for learners. Their delivery
-// affects no other node, so a safety proof can usually ignore it (circuit.Relaxation).
+// markTerminal finds the messages that end a protocol, such as votes for learners. No other
+// message depends on their delivery, so a safety proof can usually ignore it (circuit.Relaxation).
 func (c *compiler) markTerminal() {
 	var read []datalog.RelID
 	for _, r := range c.async {
@@ -206,7 +207,7 @@ func (c *compiler) rule(d *datalog.Rule) *rule {
 		computes = computes || l.Left.Kind == datalog.Expression || l.Right.Kind == datalog.Expression
 	}
 	if computes {
-		r.late = c.latePlan(r)
+		r.overflowPlan = c.overflowPlan(r)
 	}
 	r.outage = c.outageInfo(r)
 	return r
@@ -248,9 +249,10 @@ func (c *compiler) indexFor(relation int, columns []int) int {
 	return len(c.indexes[relation]) - 1
 }
 
-// observers marks the relations that can be skipped before EOT: those that no inductive or
-// asynchronous rule, absolute-time premise, rule that may overflow, never rule or claim depends on.
-func (c *compiler) observers() []bool {
+// endOnlyRelations marks the relations that need not be computed before EOT. A relation is needed
+// earlier if an @next or @async rule, a premise p@k, a rule that may overflow, a safety invariant
+// or a reachability claim depends on it.
+func (c *compiler) endOnlyRelations() []bool {
 	needed := make([]bool, len(c.program.Relations))
 	var need func(relation datalog.RelID)
 	needBody := func(r *rule) {
@@ -303,7 +305,7 @@ func (r *rule) mayOverflow() bool {
 			return true
 		}
 	}
-	return r.late != nil
+	return r.overflowPlan != nil
 }
 
 // maxTables limits the tables, one per relation and time, that an evaluation allocates at once.

@@ -7,8 +7,8 @@ import (
 	"molly/failure"
 )
 
-// Deliveries returns the fate of a message and of its duplicate, if any. A message whose sender or
-// receiver is not a node is lost without a fault.
+// Deliveries returns whether and when a message and its duplicate, if any, arrive. A message whose
+// sender or receiver is not a node is lost without a fault.
 func (r *Run) Deliveries(m Message) []failure.Delivery {
 	if !r.isNode(m.From) || !r.isNode(m.To) {
 		return []failure.Delivery{{Time: m.Sent + 1, Lost: true}}

@@ -16,15 +16,15 @@ import "molly/circuit"
 // Each coefficient collects its disjuncts and becomes a single OR when it is used.
 type elimination struct {
 	*machine
-	base  [][]circuit.Lit // by unknown
-	row   [][]int         // by unknown: cells of its equation
-	col   [][]int         // by unknown: cells that use it
+	base  [][]circuit.Lit // the disjuncts of each equation's constant term b_i
+	row   [][]int         // for each equation i, its coefficients a_ij as indices into cells
+	col   [][]int         // for each unknown j, its coefficients a_ij as indices into cells
 	cells []cell
-	at    map[[2]int]int // equation, unknown → cell
+	at    map[[2]int]int // maps (i, j) to the index of a_ij in cells
 	gone  []bool
 }
 
-// cell is a coefficient a_ij.
+// cell is the coefficient of unknown j in equation i, as a list of disjuncts.
 type cell struct {
 	i, j int
 	or   []circuit.Lit
@@ -100,7 +100,7 @@ func (e *elimination) choose() int {
 	return best
 }
 
-// live drops the cells that involve an eliminated unknown.
+// live drops the coefficients whose equation or unknown has been eliminated.
 func (e *elimination) live(cells []int) []int {
 	kept := cells[:0]
 	for _, c := range cells {

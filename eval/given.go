@@ -6,15 +6,15 @@ import (
 	"molly/failure"
 )
 
-// Base facts: timed facts, facts that hold from a time on, inputs, and the built-in relations boot,
-// member and now.
+// This file adds the base facts, which no rule derives: program facts, inputs, and the tuples of
+// the built-in relations boot, member and now.
 
 type givenFact struct {
 	relation int
 	tuple    []valueID
 }
 
-// lastingFact holds from a time on.
+// lastingFact is a fact such as p(…)@3.., which holds from its time to the end of the run.
 type lastingFact struct {
 	givenFact
 	from int
@@ -106,18 +106,18 @@ func (m *machine) give(g givenFact, lit circuit.Lit) {
 	id, _ := m.insert(m.table(g.relation, m.now), g.tuple)
 	f := &m.facts[id]
 	if f.given {
-		return // facts are added first and subsume inputs; inputs are distinct
+		return // program facts are added first and subsume inputs, and no two inputs are equal
 	}
 	f.given = true
 	if lit != circuit.True {
-		m.sometimes[id] = lit
+		m.baseConditions[id] = lit
 	}
 }
 
 // Stated returns the condition under which f is a base or built-in fact. It is false for a fact
 // that only rules derive.
 func (l *Lineage) Stated(f FactID) circuit.Lit {
-	switch lit, sometimes := l.sometimes[f]; {
+	switch lit, sometimes := l.baseConditions[f]; {
 	case l.Time(f) == 0:
 		return l.Lit(f)
 	case !l.facts[f].given:

@@ -16,7 +16,7 @@ type Growth struct {
 	// Expected extrapolates the size at EOT with that factor, or with 1 if it is smaller. It cannot
 	// foresee activity that starts or stops later.
 	Factor   float64
-	Expected float64 // bytes
+	Expected float64 // in bytes
 
 	previous float64 // Bytes after the previous round
 }

@@ -21,7 +21,7 @@ func (h History) Holds(time int) bool {
 
 // History lists the tuples that a relation holds at any of the given sorted times, in tuple order.
 func (r *Run) History(relation datalog.RelID, times ...int) []History {
-	var single []History // with one time each
+	var single []History // one entry per tuple and time, merged below
 	for _, t := range times {
 		for _, f := range r.At(relation, t) {
 			single = append(single, History{r.Args(f), []int{t}})

@@ -9,9 +9,9 @@ import (
 	"molly/failure"
 )
 
-// The inputs of a step: facts, messages and faults.
+// This file loads the inputs of a single-node step: facts, messages and faults.
 
-// enter adds facts. In a step of one node, they must be at that node.
+// enter loads facts into the step's tables. In a step of one node, they must be at that node.
 func (s *Stepper) enter(facts []datalog.Fact) error {
 	for _, f := range facts {
 		if f.Time < 1 || f.Time > s.clock.present {
@@ -26,7 +26,6 @@ func (s *Stepper) enter(facts []datalog.Fact) error {
 	return nil
 }
 
-// add adds a tuple.
 func (s *Stepper) add(r datalog.RelID, row int, args []datalog.Value) error {
 	m := s.machine
 	if err := s.check(r, args); err != nil {
@@ -66,7 +65,7 @@ func (s *Stepper) intern(args []datalog.Value) []valueID {
 	return m.head
 }
 
-// enterFaults adds the crash and outage tuples for the given observers.
+// enterFaults adds the tuples of the built-in relations crash and outage at the given nodes.
 func (s *Stepper) enterFaults(observers []string, faults []failure.Fault) {
 	m := s.machine
 	for _, f := range faults {
@@ -85,7 +84,8 @@ func (s *Stepper) enterFaults(observers []string, faults []failure.Fault) {
 	}
 }
 
-// give adds the program's facts for a time at the selected locations, and the inputs among faults.
+// give loads the program's facts for a time, and the optional inputs that occur according to
+// faults. It skips the locations that the function here rejects.
 func (s *Stepper) give(time int, faults []failure.Fault, here func(location valueID) bool) {
 	m := s.machine
 	for _, g := range m.given[time] {

@@ -5,7 +5,7 @@ import (
 	"molly/datalog"
 )
 
-// apply runs a rule's join and fires for each binding.
+// apply runs a rule's join plan and derives the head for each binding.
 func (m *machine) apply(p *plan) {
 	if m.err != nil || p.rule.only != noValue && p.rule.only != m.node {
 		return
@@ -36,27 +36,27 @@ func (m *machine) join(p *plan, i int) {
 			}
 		case checkStep:
 			holds, o := m.compare(s)
-			if m.interrupted(o) || !holds {
+			if m.lacksValue(o) || !holds {
 				return
 			}
 		case bindStep:
 			v, o := m.term(&s.left)
-			if m.interrupted(o) {
+			if m.lacksValue(o) {
 				return
 			}
 			m.slots[s.slot] = v
 		}
 	}
-	if p.late {
+	if p.forOverflow {
 		m.inspect(p.rule)
 	} else {
 		m.fire(p.rule)
 	}
 }
 
-// interrupted reports whether an expression has no value, which drops the binding. An overflow also
-// marks the rule for re-evaluation (overflow.go).
-func (m *machine) interrupted(o outcome) bool {
+// lacksValue reports whether an expression failed to evaluate, which drops the binding. An
+// overflow also marks the rule for re-evaluation (overflow.go).
+func (m *machine) lacksValue(o outcome) bool {
 	if o == overflow {
 		m.overflowed[m.running] = true
 	}
@@ -67,8 +67,8 @@ func (m *machine) interrupted(o outcome) bool {
 func (m *machine) keyOf(s *step) (key []valueID, ok bool) {
 	key = m.key[s.scratch : s.scratch+len(s.key)]
 	for k := range s.key {
-		v, o := m.sought(&s.key[k].value)
-		if m.interrupted(o) {
+		v, o := m.keyValue(&s.key[k].value)
+		if m.lacksValue(o) {
 			return nil, false
 		}
 		key[k] = v
@@ -157,7 +157,8 @@ func (m *machine) extend(p *plan, i int, t *table, local int) {
 	m.absent, m.lits = m.absent[:absent], m.lits[:lits]
 }
 
-// negate requires that no fact matching a negated atom holds, and reports whether that is possible.
+// negate evaluates a negated atom: it adds "no matching fact holds" to the current binding's
+// condition, and returns false if that is impossible.
 func (m *machine) negate(s *step) bool {
 	key, ok := m.keyOf(s)
 	if !ok {
@@ -166,8 +167,8 @@ func (m *machine) negate(s *step) bool {
 	return m.refute(s.relation, s.at, s.index, s.key, key)
 }
 
-// refute adds the complement of every fact that has the key. It reports false when
-// one of them holds in every scenario.
+// refute adds the negation of every fact that matches the key to the current binding's condition.
+// It returns false if one of those facts holds unconditionally.
 func (m *machine) refute(relation, at, indexNumber int, parts []keyPart, key []valueID) bool {
 	t := m.tableFor(relation, at)
 	if t == nil || t.n == 0 {
@@ -212,7 +213,7 @@ func (m *machine) fire(r *rule) {
 	head := m.head[:0]
 	for i := range r.head {
 		v, o := m.term(&r.head[i])
-		if m.interrupted(o) {
+		if m.lacksValue(o) {
 			return
 		}
 		head = append(head, v)

@@ -12,7 +12,7 @@ import (
 
 // LimitError reports that evaluation exceeded Options.MaxFacts.
 type LimitError struct {
-	What  string // "facts", "rule firings", "lost messages", "values of sum over 40 bindings"
+	What  string // the unit of Limit, such as "facts" or "rule firings"
 	Limit int
 	Time  int
 	// Largest names the largest relations with their numbers of facts, largest first.

@@ -23,31 +23,31 @@ type Lineage struct {
 	eot    int
 	values *values
 
-	tables         []table // by time, then relation; time 0 holds the timeless crash
+	tables         []table // indexed by time, then relation; time 0 holds crash and outage
 	facts          []factRecord
 	firings        []firingRecord
-	premises       []FactID // of all firings: positive premises, then absent facts
+	premises       []FactID // the premises of all firings, concatenated; see firingRecord
 	groups         []groupRecord
-	bindings       []FiringID // of all groups
+	bindings       []FiringID // the members of all aggregate groups, concatenated; see groupRecord
 	rows           []rowRecord
 	aggregateHeads []valueID // the heads of aggregate rules' bindings
 
-	sometimes map[FactID]circuit.Lit // conditions of base facts that hold only in some scenarios
-	lost      []lostRecord
-	overflows []Overflow
-	exchanges []bool // by node: some message goes to or from another node
+	baseConditions map[FactID]circuit.Lit // conditions of base facts that hold only in some scenarios
+	lost           []lostRecord
+	overflows      []Overflow
+	exchanges      []bool // by node: some message goes to or from another node
 }
 
 type table struct {
 	tupleSet
 	number  int32 // index into Lineage.tables
 	ids     []FactID
-	indexes []*index // by number; nil until used
+	indexes []*index // indexed like Evaluator.indexes; each is nil until first used
 }
 
 type factRecord struct {
 	table   int32 // index into Lineage.tables
-	local   int32 // number within the table
+	local   int32 // the tuple's index within the table
 	lit     circuit.Lit
 	firings int32 // head of the list of firings that derive it
 	rows    int32 // head of the list of aggregate rows that derive it
@@ -70,7 +70,7 @@ type firingRecord struct {
 	total int32
 }
 
-// groupRecord is a group of an aggregate rule: bindings[first:end].
+// groupRecord is one group of an aggregate rule. Its members are Lineage.bindings[first:end].
 type groupRecord struct {
 	rule, time int32
 	first, end int32
@@ -81,7 +81,7 @@ type rowRecord struct {
 	head  FactID
 	group int32
 	lit   circuit.Lit
-	next  int32 // the next row with the same head
+	next  int32 // the next rowRecord with the same head, or none
 }
 
 // lostRecord is a message that was sent and cannot arrive.
@@ -296,5 +296,5 @@ func (l *Lineage) Silent() []string {
 // Skips reports whether Options.SkipObservers skipped a relation at a time, so that its emptiness
 // there means nothing.
 func (l *Lineage) Skips(r datalog.RelID, time int) bool {
-	return l.options.SkipObservers && time < l.eot && l.observer[r]
+	return l.options.SkipObservers && time < l.eot && l.endOnly[r]
 }

@@ -18,8 +18,8 @@ import "molly/circuit"
 // it by (guard ∧ base of b ∧ a) keeps the least solution. Proof: take a proof tree of h with the
 // fewest firings. A rotation keeps their number and makes the subtree of the second premise
 // smaller, so rotating ends with a second premise that uses no unknown; the tree of e is smaller
-// than that of h, so the same holds for it. Where c, d or e is h, the tree has a smaller one of
-// h inside, so it is not one with the fewest firings, and nothing has to be rotated. ∎
+// than that of h, so the same holds for it. If c, d or e is h, the tree contains a
+// smaller proof of h, so it is not minimal, and nothing has to be rotated. ∎
 
 // maxLinearized limits the number of unknowns, because the lookup table is quadratic in it.
 const maxLinearized = 2048
@@ -61,15 +61,15 @@ func (s *system) linearize() bool {
 	return true
 }
 
-// rotations indexes terms by their unknowns.
+// rotations indexes the terms of an equation system by their unknowns, for linearize.
 type rotations struct {
 	*system
-	pairs  []int32        // a·n+b → the number of a term with a and b, or 0
-	terms  []production   // by number
-	single map[[2]int]int // head, unknown → the number of a term with only that unknown
+	pairs  []int32        // at index a·n+b: the number of a term with the unknowns a and b, or 0
+	terms  []production   // all terms; number 0 is unused
+	single map[[2]int]int // maps (h, a) to the number of a term of equation h whose only unknown is a
 }
 
-// production is a term with the unknown that it derives.
+// production is a term of an equation, with the unknown that the equation defines.
 type production struct {
 	head int
 	term
@@ -98,15 +98,15 @@ func (s *system) rotations() *rotations {
 	return t
 }
 
-// rotates reports whether every proof tree of h that ends with f can be rotated, whatever
-// derives f's second premise.
+// rotates reports whether every proof tree whose last step is h ← a, b (the term f) can be rotated
+// from h ← a, (b ← c, d) to h ← (e ← a, c), d, whichever term derives b.
 func (t *rotations) rotates(h int, f term) bool {
 	a, b := f.with[0], f.with[1]
 	n := len(t.equations)
 	t.tick(len(t.equations[b].terms))
 	for _, g := range t.equations[b].terms {
 		c := g.with[0]
-		last := c // d in the rotation; unused if g has only one premise
+		last := c // the last premise of the term that derives b
 		if len(g.with) == 2 {
 			last = g.with[1]
 		}
@@ -133,5 +133,5 @@ func (t *rotations) rotates(h int, f term) bool {
 	return true
 }
 
-// implied reports whether f ∧ g obviously implies l.
+// implied reports whether f ∧ g implies l, by a purely syntactic test.
 func implied(l, f, g circuit.Lit) bool { return l == circuit.True || l == f || l == g }

@@ -42,14 +42,15 @@ func ruleLocation(r *datalog.Rule) (location datalog.Term, local bool) {
 	return location, r.Timing == datalog.Asynchronous || same(r.Head.Args[0].Term)
 }
 
-// clock maps unbounded time to a fixed number of table rows. Rules read only a few absolute times,
+// clock maps unbounded time to a fixed number of table rows. Rules read only a few
+// absolute times, as in p@3,
 // so a step needs rows only for those, the present and the next time. The mapping preserves order:
 //
 //	row 2i     the i-th absolute time, from i = 1
 //	row 2i+1   the present, if it is between the i-th absolute time and the next
 //	last row   the next time
 type clock struct {
-	absolute []int // sorted
+	absolute []int // each k that occurs in a premise p@k, sorted
 	present  int   // the time of the step
 }
 
@@ -67,7 +68,8 @@ func newClock(p *datalog.Program) clock {
 	return c
 }
 
-// row returns the row for a time up to the present. ok is false if no rule reads that time.
+// row returns the table row that stores a time up to the present. ok is false for a past time that
+// no rule reads.
 func (c *clock) row(time int) (row int, ok bool) {
 	i, absolute := slices.BinarySearch(c.absolute, time)
 	if absolute {
@@ -76,10 +78,10 @@ func (c *clock) row(time int) (row int, ok bool) {
 	return 2*i + 1, time == c.present
 }
 
-// next is the row of the next time.
+// next returns the table row that stores the time after the present.
 func (c *clock) next() int { return 2*len(c.absolute) + 2 }
 
-// time is the inverse of row.
+// time returns the time that a table row stores.
 func (c *clock) time(row int) int {
 	switch {
 	case row == 0:
@@ -92,7 +94,7 @@ func (c *clock) time(row int) int {
 	return c.present
 }
 
-// byRow returns the program with each absolute time replaced by its row.
+// byRow returns the program with the k of each premise p@k replaced by its table row.
 func (c *clock) byRow(p *datalog.Program) *datalog.Program {
 	q := *p
 	q.Rules = slices.Clone(p.Rules)

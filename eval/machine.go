@@ -13,44 +13,44 @@ type machine struct {
 	ctx      context.Context
 	circuit  *circuit.Circuit
 	net      network // nil in a Stepper, whose messages go to the outbox
-	constant bool    // faults are constants: every literal is true
+	constant bool    // the faults are fixed, so every condition is the constant true
 
 	now     int     // the current round
 	next    int     // the time at which @next and @async heads hold
-	skip    []bool  // by relation: not computed at this time; nil for none
+	skip    []bool  // by relation: it is not computed in this round; may be nil
 	node    valueID // the node that a Stepper is running
 	running *rule   // the rule whose join is running
 	err     error   // aborts the evaluation once set
 	ticks   int
 
 	arithmetic arithmetic
-	slots      []valueID // the bindings of the running join
+	slots      []valueID // the variable bindings of the running join
 	key        []valueID // scratch space for keys
-	matched    []FactID  // premises of the running join, by number
-	absent     []FactID  // facts that its negated atoms match
+	matched    []FactID  // the facts that the running join has matched, one per positive atom
+	absent     []FactID  // the facts that the running join's negated atoms match
 	lits       []circuit.Lit
 	head       []valueID
-	windows    []windowBounds // by relation, of the recursive stratum that is running
+	windows    []windowBounds // by relation: the bounds of old and new facts in semi-naive iteration
 
-	links    [][]link               // by sender and receiver; nil until used
-	underWay []arrival              // the links' possible arrivals for the current round
+	links    [][]link               // caches arrivals, by sender and receiver; nil until used
+	inFlight []arrival              // the possible arrivals of messages sent in this round; see link
 	waiting  map[waiting][]FiringID // aggregate bindings that arrive after the next round
 	outages  bool                   // nodes may be down
-	downNow  []circuit.Lit          // by node; set only if outages is
-	downNext []circuit.Lit          // at the next time
+	downNow  []circuit.Lit          // by node: the condition that it is down now; set only if outages is
+	downNext []circuit.Lit          // by node: the condition that it is down in the next round
 
 	overflowed map[*rule]bool // rules that overflowed in this round
 	reached    circuit.Lit    // the condition that the inspected rule overflows (overflow.go)
 	group      grouping
 	growth     Growth
-	past       int64     // bytes in the tables of completed rounds
+	past       int64     // the memory used by the tables of completed rounds, in bytes
 	satSweep   *satSweep // nil if SAT sweeping is disabled
-	marks      []mark    // by time: after the deductive rules of that time
+	marks      []mark    // a checkpoint for each round, so that Resume can rewind to it
 
 	build       BuildOptions
-	reduction   *reduction      // nil if the circuit is not reduced
-	projections [][]circuit.Lit // by step of the running join; see project
-	projected   bool            // some join was projected
+	reduction   *reduction      // nil unless mutual exclusions are used to simplify the circuit
+	projections [][]circuit.Lit // for each step of the running join, the facts' conditions after projection
+	projected   bool            // some join merged facts by projection, so the lineage is incomplete
 }
 
 type windowBounds struct{ old, all int }
@@ -75,7 +75,7 @@ func newMachine(ctx context.Context, e *Evaluator, eot int, c *circuit.Circuit) 
 	m.overflowed = map[*rule]bool{}
 	m.links = make([][]link, len(e.nodes))
 	m.waiting = map[waiting][]FiringID{}
-	m.sometimes = map[FactID]circuit.Lit{}
+	m.baseConditions = map[FactID]circuit.Lit{}
 	m.marks = make([]mark, eot+1)
 	return m
 }
@@ -152,7 +152,7 @@ func (t *table) reset() {
 	}
 }
 
-// tableFor is the table that an atom reads at the current time, or nil.
+// tableFor returns the table that an atom p or p@at reads now, or nil if at is in the future.
 func (m *machine) tableFor(relation, at int) *table {
 	switch {
 	case at > m.now:

@@ -20,7 +20,7 @@ type Message struct {
 	// holds this message's contribution.
 	Args    []datalog.Value
 	Arrived bool // Arrivals is not empty
-	Rule    int  // the first rule that sends it
+	Rule    int  // the ID of the first rule that sends it
 }
 
 // Messages lists the messages of the run, each once, by time, relation, sender and

@@ -76,9 +76,9 @@ func constant(holds bool) circuit.Lit {
 	return circuit.False
 }
 
-// link caches the possible arrivals from one node to another: machine.underWay[first:end].
+// link caches a message's possible arrivals between two nodes, as machine.inFlight[first:end].
 type link struct {
-	sent       int32 // the send time that is cached; 0 if none
+	sent       int32 // the send time that the cache is valid for; 0 if it is empty
 	first, end int32
 }
 
@@ -107,16 +107,16 @@ func (m *machine) arrivals(from, to valueID) []arrival {
 	}
 	l := &m.links[f][t]
 	if l.sent != int32(m.now) {
-		l.sent, l.first = int32(m.now), int32(len(m.underWay))
+		l.sent, l.first = int32(m.now), int32(len(m.inFlight))
 		for at := m.next; at <= min(m.net.LastArrival(m.now), m.eot) && m.err == nil; at++ {
 			m.tick(at - m.now)
 			if lit := m.net.Arrives(m.nodes[f], m.nodes[t], m.now, at); lit != circuit.False {
-				m.underWay = append(m.underWay, arrival{at, lit})
+				m.inFlight = append(m.inFlight, arrival{at, lit})
 			}
 		}
-		l.end = int32(len(m.underWay))
+		l.end = int32(len(m.inFlight))
 	}
-	return m.underWay[l.first:l.end]
+	return m.inFlight[l.first:l.end]
 }
 
 // send derives the head of an asynchronous rule once for each possible arrival time.
@@ -193,7 +193,7 @@ func (m *machine) enterFaults() {
 	}
 }
 
-// observe adds a crash or outage tuple at every node, under the condition lit.
+// observe adds a tuple of the built-in crash or outage at every node, under the condition lit.
 func (m *machine) observe(relation datalog.RelID, lit circuit.Lit, node string, times ...int) {
 	if m.tick(1); lit == circuit.False {
 		return

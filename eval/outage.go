@@ -7,26 +7,26 @@ import (
 	"molly/datalog"
 )
 
-// While a node is down, its rules do not fire, and only observer rules derive tuples there. Only
-// the tuples that @next rules put in its stable relations survive: they are carried from each round
-// of the outage to the next.
+// While a node is down, its rules do not fire, except for observer rules, on which no state or
+// message depends. Only the tuples that @next rules put in its stable relations survive: they are
+// carried from each round of the outage to the next.
 //
 // A rule must check that its location is up only if its premise can hold at a node that is down.
 // Volatile relations are empty there anyway.
 
 // outageInfo describes how outages affect a rule.
 type outageInfo struct {
-	premise  int  // index of the positive atom at the rule's location, or -1
-	asks     bool // the premise may hold at a node that is down
-	observer bool // it is an observer rule
-	stays    bool // its head is at its location
-	stable   bool // its head's relation is stable
+	premise  int  // index of the positive atom that gives the rule's location, or -1
+	mustTest bool // that atom can hold at a node that is down, so the rule must test the node
+	observer bool // the rule only serves invariants, so it fires even at a node that is down
+	local    bool // the head has the same location as the rule
+	stable   bool // the head's relation survives restarts
 }
 
 func (c *compiler) outageInfo(r *rule) outageInfo {
 	res := outageInfo{
 		premise:  -1,
-		observer: r.Timing == datalog.Deductive && c.watched[r.Head.Relation] || c.program.GhostRule(r.Rule),
+		observer: r.Timing == datalog.Deductive && c.observerOnly[r.Head.Relation] || c.program.GhostRule(r.Rule),
 		stable:   slices.Contains(c.program.Stable, r.Head.Relation),
 	}
 	for i, literal := range r.positives {
@@ -40,14 +40,14 @@ func (c *compiler) outageInfo(r *rule) outageInfo {
 	}
 	head := r.Head.Args[0].Term
 	if res.premise < 0 {
-		res.stays = true
+		res.local = true
 		return res
 	}
 	a := &r.Body[r.positives[res.premise]].Atom
-	res.asks = a.At > 0 || a.Relation == c.program.Crash || a.Relation == c.program.Outage ||
+	res.mustTest = a.At > 0 || a.Relation == c.program.Crash || a.Relation == c.program.Outage ||
 		slices.Contains(c.program.Stable, a.Relation)
 	location := a.Args[0]
-	res.stays = location.Kind == head.Kind && (location.Kind == datalog.Variable && location.Var == head.Var ||
+	res.local = location.Kind == head.Kind && (location.Kind == datalog.Variable && location.Var == head.Var ||
 		location.Kind == datalog.Constant && location.Value == head.Value)
 	return res
 }
@@ -59,7 +59,7 @@ func (m *machine) updateDown() {
 	}
 	m.downNow, m.downNext = m.downNow[:0], m.downNext[:0]
 	for _, name := range m.nodes {
-		if m.tick(m.now * (m.eot - m.now)); m.err != nil { // the number of outages that span now
+		if m.tick(m.now * (m.eot - m.now)); m.err != nil { // the work is the number of possible outages that span this round
 			m.downNow, m.downNext = append(m.downNow, circuit.False), append(m.downNext, circuit.False)
 			continue
 		}
@@ -68,7 +68,8 @@ func (m *machine) updateDown() {
 	}
 }
 
-// at looks up a location in down. A location that is not a node is never down.
+// at returns a location's entry in a per-node list of "is down" conditions. A location that is not
+// a node is never down.
 func (m *machine) at(down []circuit.Lit, location valueID) circuit.Lit {
 	if node, isNode := m.nodeOf[location]; isNode {
 		return down[node]
@@ -84,7 +85,7 @@ func (m *machine) isUp(location valueID) circuit.Lit {
 	return m.at(m.downNow, location).Not()
 }
 
-// located returns the location of the current binding, defaulting to the head's.
+// located returns the location at which the current binding fires, or head if no atom gives it.
 func (m *machine) located(r *rule, head valueID) valueID {
 	if r.outage.premise < 0 {
 		return head
@@ -92,29 +93,29 @@ func (m *machine) located(r *rule, head valueID) valueID {
 	return m.row(m.matched[r.outage.premise])[0]
 }
 
-// requireUp adds the conditions that the nodes at which a binding fires and derives are up. It
-// returns false if that is impossible.
+// requireUp adds the conditions that the node that fires a rule, and the node that gets its head,
+// are up. It returns false if that is impossible.
 func (m *machine) requireUp(r *rule, head valueID) bool {
 	res := &r.outage
 	if res.observer {
 		return true
 	}
 	location := m.located(r, head)
-	if (res.asks || res.premise < 0) && !m.require(m.at(m.downNow, location).Not()) {
+	if (res.mustTest || res.premise < 0) && !m.require(m.at(m.downNow, location).Not()) {
 		return false
 	}
 	switch {
 	case r.Timing == datalog.Asynchronous:
-		return true // the network knows whether the receiver is down
+		return true // the delivery condition already covers the receiver
 	case r.Timing == datalog.Deductive:
-		return res.stays || m.require(m.at(m.downNow, head).Not())
+		return res.local || m.require(m.at(m.downNow, head).Not())
 	case !res.stable:
 		return m.require(m.at(m.downNext, head).Not())
 	}
-	return res.stays || m.require(m.circuit.Or(m.at(m.downNow, head).Not(), m.at(m.downNext, head).Not()))
+	return res.local || m.require(m.circuit.Or(m.at(m.downNow, head).Not(), m.at(m.downNext, head).Not()))
 }
 
-// require adds a literal, and reports whether it can hold.
+// require adds lit to the current binding's condition, and returns false if lit is false.
 func (m *machine) require(lit circuit.Lit) bool {
 	if lit != circuit.True {
 		m.lits = append(m.lits, lit)
@@ -122,12 +123,12 @@ func (m *machine) require(lit circuit.Lit) bool {
 	return lit != circuit.False
 }
 
-// holdOver carries the stable tuples of nodes that are down into the next round.
-func (m *machine) holdOver() {
+// carryStable carries the stable tuples of nodes that are down into the next round.
+func (m *machine) carryStable() {
 	if !m.outages {
 		return
 	}
-	for _, r := range m.holds {
+	for _, r := range m.stableRules {
 		relation := int(r.Head.Relation)
 		for _, id := range m.table(relation, m.now).ids {
 			down := m.at(m.downNow, m.row(id)[0])
@@ -146,11 +147,12 @@ func (m *machine) holdOver() {
 	}
 }
 
-// written returns the condition that a fact was derived by an @next rule or held over.
+// written returns the condition that a fact is on stable storage: an @next rule derived it, or it
+// was carried through an outage.
 func (m *machine) written(id FactID) circuit.Lit {
 	f := &m.facts[id]
 	relation := m.Relation(id)
-	if !m.watched[relation] {
+	if !m.observerOnly[relation] {
 		return f.lit // no other rule can derive it at a node that is down
 	}
 	lits := m.lits[:0]

@@ -7,9 +7,9 @@ import (
 	"molly/datalog"
 )
 
-// The outputs of a step: the next state, messages and lineage.
+// This file collects the outputs of a single-node step: the next state, messages and lineage.
 
-// kept lists the facts of the next state.
+// kept lists the node's next state: the results of @next rules, and past facts that p@k reads.
 func (s *Stepper) kept() []datalog.Fact {
 	m := s.machine
 	var ids []FactID
@@ -36,10 +36,10 @@ func (s *Stepper) inductive(id FactID) bool {
 			return true
 		}
 	}
-	return m.facts[id].rows != none // rows are always inductive here, because receivers aggregate messages
+	return m.facts[id].rows != none // an aggregate result here comes from an @next rule, because receivers aggregate messages
 }
 
-// list returns facts, sorted, as plain values.
+// list converts fact IDs to sorted datalog.Facts.
 func (s *Stepper) list(ids []FactID) []datalog.Fact {
 	m := s.machine
 	columns := 0
@@ -113,7 +113,6 @@ func (s *Step) Firings() []StepFiring {
 	return list
 }
 
-// facts returns facts as plain values, in their order.
 func (s *Stepper) facts(ids []FactID) []datalog.Fact {
 	m := s.machine
 	list := make([]datalog.Fact, len(ids))

@@ -18,7 +18,7 @@ func (m *machine) inspectOverflows() {
 	if len(m.overflowed) == 0 {
 		return
 	}
-	for _, r := range m.rules { // in the order of the rules
+	for _, r := range m.rules { // not over the map, whose order is random
 		if m.overflowed[r] {
 			delete(m.overflowed, r)
 			m.inspectRule(r)
@@ -27,25 +27,26 @@ func (m *machine) inspectOverflows() {
 }
 
 func (m *machine) inspectRule(r *rule) {
-	if r.late == nil {
+	if r.overflowPlan == nil {
 		return
 	}
 	m.reached = circuit.False
-	m.apply(r.late)
+	m.apply(r.overflowPlan)
 	if m.reached != circuit.False {
 		m.overflows = append(m.overflows, Overflow{Rule: r.ID, Time: m.now, Lit: m.reached})
 	}
 }
 
-// binding holds what is known about a rule's variables in one inspected instance.
+// binding holds the variables of one rule instance that is being checked for overflow.
 type binding struct {
 	m          *machine
 	r          *rule
-	known      []outcome // by variable
+	known      []outcome // by variable: whether it has a value, overflowed or is unassigned
 	arithmetic arithmetic
 }
 
-// inspect evaluates the rule instance for one binding of the positive atoms' plain columns.
+// inspect checks one rule instance for overflow, and adds its condition to m.reached if it
+// overflows. The join has bound only the variables that are direct arguments of positive atoms.
 func (m *machine) inspect(r *rule) {
 	b := &binding{m: m, r: r, known: make([]outcome, len(r.Vars))}
 	b.arithmetic = arithmetic{b.variable, m.options.MaxInteger}
@@ -59,7 +60,8 @@ func (m *machine) inspect(r *rule) {
 			}
 		}
 	}
-	// Values first; a variable overflows only if no equality gives it a value.
+	// Bind all computable variables first: a variable overflows only if no equality gives it a
+	// value.
 	for b.extend(defined) {
 	}
 	for b.extend(overflow) {
@@ -72,7 +74,7 @@ func (m *machine) inspect(r *rule) {
 	m.lits = m.lits[:lits]
 }
 
-// located adds the condition that the instance's location is up, and reports whether it can be.
+// located adds the condition that the rule instance's node is up, and reports whether it can be.
 func (b *binding) located() bool {
 	if !b.m.outages || b.r.outage.observer {
 		return true
@@ -84,7 +86,8 @@ func (b *binding) located() bool {
 	return o != defined || b.m.require(b.m.isUp(head))
 }
 
-// extend binds variables through equalities whose other side has the wanted outcome.
+// extend binds each variable X that has a premise X == e whose e evaluates with the wanted status,
+// and reports whether it bound any.
 func (b *binding) extend(wanted outcome) bool {
 	grown := false
 	for i := range b.r.Body {
@@ -131,8 +134,8 @@ func (b *binding) variable(v datalog.VarID) (int64, outcome) {
 	return b.m.slotNumber(v)
 }
 
-// evaluate decides the instance's literals and adds the conditions of its negated atoms to the
-// machine. It reports whether the instance can hold, and whether anything overflowed.
+// evaluate evaluates the rule instance's head and premises, and adds the conditions of its negated
+// atoms to m.lits. It reports whether the instance can hold, and whether it overflows.
 func (b *binding) evaluate() (holds, overflowed bool) {
 	m := b.m
 	holds = true

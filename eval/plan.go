@@ -10,18 +10,18 @@ import (
 // A plan is a rule's join order, chosen at compile time. Bound variables narrow later lookups, and
 // each filter comes as soon as its variables are bound.
 type plan struct {
-	rule  *rule
-	steps []step
-	late  bool // the plan is for overflow detection (overflow.go)
+	rule        *rule
+	steps       []step
+	forOverflow bool // the plan is for overflow detection (overflow.go)
 }
 
 type stepKind uint8
 
 const (
-	matchStep  stepKind = iota // a positive atom: for each matching fact
-	absentStep                 // a negated atom: no matching fact may hold
-	checkStep                  // a comparison
-	bindStep                   // slot = expression
+	matchStep  stepKind = iota // iterates over the facts that match a positive atom
+	absentStep                 // requires that no fact matches a negated atom
+	checkStep                  // tests a comparison
+	bindStep                   // assigns an expression to a variable
 )
 
 // window selects the facts of a growing relation that a step reads, so that semi-naive evaluation
@@ -32,25 +32,25 @@ const (
 	allFacts   window = iota
 	oldFacts          // known before the last iteration
 	newFacts          // found in the last iteration
-	knownFacts        // both
+	knownFacts        // old and new facts
 )
 
 type step struct {
 	kind stepKind
 
-	// For atoms.
+	// These fields apply to steps that look up an atom.
 	relation int
 	at       int
-	premise  int // number among the rule's positive atoms
+	premise  int // its index among the rule's positive atoms
 	window   window
 	key      []keyPart
 	index    int // the relation's index for the key, or -1 if none is needed
 	binds    []columnSlot
 	same     []columnPair // column pairs that repeat a variable first bound by this atom
-	read     []int        // the columns that the rule reads, if the others can be projected away
-	scratch  int          // where this step's key is in the plan's scratch space
+	read     []int        // the columns that the rule uses, or nil if none can be projected away
+	scratch  int          // the offset of this step's lookup key in machine.key
 
-	// For comparisons and bindings.
+	// These fields apply to comparisons and assignments.
 	op          datalog.CompareOp
 	left, right expr
 	slot        int
@@ -65,24 +65,22 @@ type columnSlot struct{ column, slot int }
 
 type columnPair struct{ column, earlier int }
 
-// full reports whether the key of an atom's step fixes every column.
 func (s *step) full(arity int) bool { return len(s.key) == arity }
 
-// planner chooses a plan.
 type planner struct {
 	compiler *compiler
 	rule     *rule
-	bound    []bool // by slot
+	bound    []bool // by variable slot: an earlier step binds it
 	pending  []int  // literals of the body that have no step yet
 	hidden   []hiddenColumn
 	steps    []step
-	windows  map[int]window // by literal
-	first    int            // literal to begin with, or -1
+	windows  map[int]window // the semi-naive window of each body literal
+	first    int            // the body literal that the join must begin with, or -1
 	scratch  int
 }
 
-// hiddenColumn is a computed column of an atom that was matched before the column
-// could be computed: the slot must equal the expression.
+// hiddenColumn is a deferred test. If an atom such as p(X+1) is matched before X is bound, its
+// column is stored in a temporary slot and later compared with the expression.
 type hiddenColumn struct {
 	slot  int
 	value expr
@@ -108,9 +106,9 @@ func (c *compiler) plan(r *rule, first int, windows map[int]window) *plan {
 	return p.finish(false)
 }
 
-// latePlan builds the plan for overflow detection, which matches only the plain columns of the
-// positive atoms.
-func (c *compiler) latePlan(r *rule) *plan {
+// overflowPlan builds the join plan for overflow detection. It matches only the positive atoms,
+// and ignores their columns that are arithmetic expressions.
+func (c *compiler) overflowPlan(r *rule) *plan {
 	p := &planner{compiler: c, rule: r, bound: make([]bool, len(r.Vars)), first: -1}
 	for i, l := range r.Body {
 		if l.Kind == datalog.Positive {
@@ -126,7 +124,7 @@ func (c *compiler) latePlan(r *rule) *plan {
 func (p *planner) finish(late bool) *plan {
 	p.rule.slots = max(p.rule.slots, len(p.bound))
 	p.compiler.scratch = max(p.compiler.scratch, p.scratch)
-	return &plan{rule: p.rule, steps: p.steps, late: late}
+	return &plan{rule: p.rule, steps: p.steps, forOverflow: late}
 }
 
 func (p *planner) drop(literal int) {
@@ -233,15 +231,15 @@ func (p *planner) choose() int {
 	return best
 }
 
-// placeAtom appends the match of a positive literal. With plainOnly, computed
-// columns are ignored.
+// placeAtom appends the join step for a positive literal. With plainOnly, columns that are
+// arithmetic expressions are ignored.
 func (p *planner) placeAtom(literal int, plainOnly bool) {
 	p.drop(literal)
 	atom := &p.rule.Body[literal].Atom
 	s := p.atomStep(atom, matchStep)
 	s.window, s.read = p.windows[literal], readColumns(p.rule, atom)
 	s.premise = slices.Index(p.rule.positives, literal)
-	here := map[int]int{} // slot → column of this atom that binds it
+	here := map[int]int{} // maps each variable that this atom binds to its first column
 	for c, a := range atom.Args {
 		if a.Kind == datalog.Wildcard || plainOnly && a.Kind == datalog.Expression {
 			continue

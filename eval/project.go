@@ -7,12 +7,13 @@ import (
 	"molly/datalog"
 )
 
-// Projection before joins. If a rule ignores some columns of an atom, facts that agree on the other
-// columns derive the same heads. The join then visits only the first of them, with the OR of their
-// literals.
+// Projection before joins: if a rule ignores some columns of an atom, facts that agree on the
+// other columns derive the same heads. The join then visits only the first of them, with the OR of
+// their conditions.
 
-// An atom is projected if it has more than projectAbove facts and the space has more than
-// projectAfter firings. A small space keeps its complete lineage, so explanations can reuse it.
+// An atom is projected if it has more than projectAbove facts and the evaluation has more than
+// projectAfter firings. A small evaluation keeps its complete lineage, so explanations can reuse
+// it.
 const (
 	projectAbove = 24
 	projectAfter = 3000
@@ -41,10 +42,11 @@ func readColumns(r *rule, atom *datalog.Atom) []int {
 	return columns
 }
 
-// project sets, for each large atom of a plan, the literal with which each fact enters the join.
+// project prepares a join: in each large atom, it merges the facts that differ only in unused
+// columns, and stores the resulting conditions in m.projections.
 func (m *machine) project(p *plan) {
 	m.projections = m.projections[:0]
-	if !m.build.Project || p.late || len(p.rule.deltas) > 0 { // recursive literals are not final
+	if !m.build.Project || p.forOverflow || len(p.rule.deltas) > 0 { // in a recursive stratum, the facts' conditions are not final yet
 		return
 	}
 	for i := range p.steps {
@@ -61,8 +63,9 @@ func (m *machine) project(p *plan) {
 	}
 }
 
-// projection returns a literal for each fact: the OR of its group for the first fact of a group,
-// and False for the others. It returns nil unless that halves the table.
+// projection groups a table's facts by some columns and returns a condition for each fact: the OR
+// of its group for the first, and False for the others. It returns nil unless that halves the
+// table.
 func (m *machine) projection(t *table, columns []int) []circuit.Lit {
 	keys, key := tupleSet{arity: len(columns)}, make([]valueID, len(columns))
 	var first []int

@@ -12,7 +12,8 @@ import (
 // component, Clark's completion ("a fact holds if and only if one of its firings does") would allow
 // unfounded sets, so the literals are computed as the least solution instead (system.go).
 
-// solve computes the literals of a recursive stratum and removes false facts and firings.
+// solve computes the conditions of a recursive stratum's facts, and removes the facts and firings
+// whose condition is false.
 func (m *machine) solve(s *stratum) {
 	var facts []FactID
 	number := map[FactID]int{}
@@ -48,13 +49,13 @@ func (m *machine) solve(s *stratum) {
 	}
 }
 
-// positives returns the positive premises of a firing.
 func (m *machine) positives(firing int) []FactID {
 	f := &m.firings[firing]
 	return m.premises[f.first : int(f.first)+len(m.rules[f.rule].positives)]
 }
 
-// solveComponent computes the literals of a component whose external premises are final.
+// solveComponent computes the conditions of the facts in a strongly connected component. Those of
+// premises outside it must be final.
 func (m *machine) solveComponent(s *stratum, component []FactID) {
 	if m.err != nil {
 		return
@@ -68,25 +69,25 @@ func (m *machine) solveComponent(s *stratum, component []FactID) {
 		return slices.Compare(m.row(a), m.row(b))
 	})
 	sys := &system{machine: m, equations: make([]equation, len(component))}
-	place := make(map[FactID]int, len(component))
+	position := make(map[FactID]int, len(component))
 	for i, id := range component {
-		place[id] = i
+		position[id] = i
 	}
 	for i, id := range component {
-		sys.equations[i] = m.equation(s, id, i, place)
+		sys.equations[i] = m.equation(s, id, i, position)
 	}
 	for i, lit := range sys.solve() {
 		m.facts[component[i]].lit = lit
 	}
 }
 
-// equation builds the equation of a fact, given its index in the component. Firings that depend on
-// the fact itself add nothing and are omitted.
-func (m *machine) equation(s *stratum, id FactID, number int, place map[FactID]int) equation {
+// equation builds the Boolean equation that defines a fact in terms of the other facts of its
+// component. Firings that depend on the fact itself add nothing and are omitted.
+func (m *machine) equation(s *stratum, id FactID, number int, position map[FactID]int) equation {
 	var e equation
 	f := &m.facts[id]
 	if f.given {
-		lit, sometimes := m.sometimes[id]
+		lit, sometimes := m.baseConditions[id]
 		if !sometimes {
 			e.base = append(e.base, circuit.True)
 			return e
@@ -100,7 +101,7 @@ func (m *machine) equation(s *stratum, id FactID, number int, place map[FactID]i
 		lits := append(m.lits[:0], m.firings[i].lit)
 		var with []int
 		for _, p := range m.positives(int(i)) {
-			if n, own := place[p]; own {
+			if n, own := position[p]; own {
 				if !slices.Contains(with, n) {
 					with = append(with, n)
 				}
@@ -122,7 +123,7 @@ func (m *machine) equation(s *stratum, id FactID, number int, place map[FactID]i
 	return e
 }
 
-// fullLiteral returns a firing's literal ANDed with those of its premises in the stratum.
+// fullLiteral returns a firing's condition, including those of its recursive premises.
 func (m *machine) fullLiteral(s *stratum, firing int) circuit.Lit {
 	lits := append(m.lits[:0], m.firings[firing].lit)
 	for _, p := range m.positives(firing) {
@@ -134,7 +135,8 @@ func (m *machine) fullLiteral(s *stratum, firing int) circuit.Lit {
 	return m.circuit.And(lits...)
 }
 
-// settleFirings sets the full literals of a fact's firings and unlinks the false ones.
+// settleFirings adds the conditions of recursive premises to a fact's firings, and unlinks the
+// firings that become false.
 func (m *machine) settleFirings(s *stratum, id FactID) {
 	link := &m.facts[id].firings
 	for *link != none {

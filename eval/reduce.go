@@ -5,20 +5,21 @@ import (
 	"molly/eval/internal/mutex"
 )
 
-// Reduction by mutual exclusions (package mutex) starts after the first round with reduceFirings
-// firings and catches up from round 1. Its cost is quadratic in the size of a round, so it stops
-// permanently once it no longer pays off.
+// Circuit simplification by mutual exclusions (package mutex) starts after the first round with
+// reduceFirings firings and catches up from round 1. Its cost is quadratic in the size of a round,
+// so it stops permanently once it no longer pays off.
 const reduceFirings = 120
 
-// reduction is the state of the reducer of a space.
+// reduction is the state of circuit simplification by mutual exclusions (package mutex).
 type reduction struct {
-	*mutex.Reducer // nil until it starts
+	*mutex.Reducer // nil until a round is large enough
 	network        *circuit.Network
-	rounds         []mutex.Round // not yet reduced
-	firings        int           // before the current round
+	rounds         []mutex.Round // completed rounds that the reducer has not seen yet
+	firings        int           // the number of firings before the current round
 }
 
-// reduceStratum replaces the facts of a complete stratum that the exclusions prove constant.
+// reduceStratum replaces the facts of a complete stratum by constants if the known mutual
+// exclusions prove them always true or always false.
 func (m *machine) reduceStratum(s *stratum) {
 	r := m.reduction
 	if r == nil || r.Reducer == nil || m.err != nil {
@@ -47,7 +48,7 @@ func (m *machine) reduceStratum(s *stratum) {
 	m.replace(s, constants)
 }
 
-// reduceRound passes the round whose facts are complete to the reducer.
+// reduceRound passes the completed round to the reducer, which finds mutually exclusive facts.
 func (m *machine) reduceRound() {
 	r := m.reduction
 	if r == nil || m.err != nil {
@@ -79,7 +80,8 @@ func (m *machine) dropReduction() {
 	m.reduction = nil
 }
 
-// completeRound collects the literals that later rounds can build on.
+// completeRound collects the conditions that later rounds can depend on: those of the current
+// facts, of messages in flight and of node failures.
 func (m *machine) completeRound(network *circuit.Network) mutex.Round {
 	round := mutex.Round{Time: m.now}
 	for at := m.now; at <= min(network.LastArrival(m.now), m.eot); at++ {

@@ -9,7 +9,7 @@ func (m *machine) rewind(t int) {
 	ahead := m.ahead(t, k)
 	m.facts, m.firings, m.premises = m.facts[:k.facts], m.firings[:k.firings], m.premises[:k.premises]
 	m.groups, m.bindings, m.rows = m.groups[:k.groups], m.bindings[:k.bindings], m.rows[:k.rows]
-	m.aggregateHeads = m.aggregateHeads[:k.drawn]
+	m.aggregateHeads = m.aggregateHeads[:k.aggregateHeads]
 	m.lost, m.overflows = m.lost[:k.lost], m.overflows[:k.overflows]
 	m.values.forget(k.values)
 	m.ticks = k.ticks
@@ -23,7 +23,7 @@ func (m *machine) rewind(t int) {
 	}
 	clear(m.links)
 	m.begin(t)
-	m.keepAndSend()
+	m.deriveNextRound()
 	for t++; t <= m.eot && m.err == nil; t++ {
 		m.step(t)
 	}
@@ -36,8 +36,8 @@ type aheadFact struct {
 	fact  FactID
 }
 
-// ahead clears the tables after time t. It returns the facts that they held at mark k, in order,
-// with their later derivations removed.
+// ahead clears the tables after time t. It returns the facts that they held at checkpoint k, such
+// as delayed messages, in order and without the derivations recorded since.
 func (m *machine) ahead(t int, k mark) []aheadFact {
 	var list []aheadFact
 	for i := (t + 1) * len(m.program.Relations); i < len(m.tables); i++ {

@@ -6,13 +6,14 @@ import (
 	"molly/circuit"
 )
 
-// Kleene iteration solves any system: the unknowns start as false, and each round recomputes them
-// from the previous one. Only a feedback vertex set (the cuts) is iterated; the other unknowns are
-// computed in between, in topological order. After k rounds, all derivations with at most k cuts on
-// each path are covered. Every true fact has a derivation that repeats no fact on a path, so one
-// round per cut plus a final pass suffices. Iteration stops early if no cut changes.
+// iterate solves any monotone system by Kleene iteration: the unknowns start as false, and each
+// round recomputes them from the previous one. Only a feedback vertex set (the cuts) is iterated;
+// the other unknowns are computed in between, in topological order. After k rounds, all
+// derivations with at most k cuts on each path are covered. Every true fact has a derivation that
+// repeats no fact on a path, so one round per cut plus a final pass suffices. Iteration stops
+// early if no cut changes.
 
-func (s *system) rounds() []circuit.Lit {
+func (s *system) iterate() []circuit.Lit {
 	value := make([]circuit.Lit, len(s.equations))
 	for i := range value {
 		value[i] = circuit.False
@@ -22,7 +23,7 @@ func (s *system) rounds() []circuit.Lit {
 	for i := range base {
 		base[i] = s.circuit.Or(s.equations[i].base...)
 	}
-	changed := make([]bool, len(s.equations)) // changed since its users were last computed
+	changed := make([]bool, len(s.equations)) // by unknown: its dependents must be recomputed
 	compute := func(i int, first bool) (circuit.Lit, bool) {
 		e := &s.equations[i]
 		stale := first
@@ -52,7 +53,7 @@ func (s *system) rounds() []circuit.Lit {
 			value[i], changed[i] = compute(i, round == 0)
 		}
 		if round == len(cuts) {
-			break // the last pass
+			break // the final pass updates only the unknowns outside the feedback vertex set
 		}
 		grown := false
 		for k, i := range cuts {
@@ -85,7 +86,7 @@ func (s *system) cut() (others, cuts []int) {
 			}
 		}
 	}
-	waits := make([]int, n) // number of dependencies not yet removed
+	waits := make([]int, n) // by unknown: its dependencies that are still in the graph
 	for i := range waits {
 		waits[i] = len(uses[i])
 	}

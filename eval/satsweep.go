@@ -6,48 +6,48 @@ import (
 	"molly/failure"
 )
 
-// SAT sweeping of a space (package satsweep). A circuit can be false in every admissible scenario
-// without folding to false. If a program keeps a counter, c(N, 3) and c(N, 4) are each possible but
-// never both, yet their joint consequences are joined again and again. Such facts are harmless, but
-// there can be hundreds for each real one.
+// SAT sweeping (package satsweep) simplifies a symbolic evaluation. A circuit can be false in
+// every admissible scenario without folding to false. If a program keeps a counter, c(N, 3) and
+// c(N, 4) are each possible but never both, yet their joint consequences are joined again and
+// again. Such facts are harmless, but there can be hundreds for each real one.
 //
 // So when a stratum is complete, facts that are false in all admissible scenarios are dropped, and
-// those true in all become constant. The space stays exact for admissible scenarios only. When to
-// sweep depends only on counts, so the space does not depend on the solver.
+// those true in all become constant. The result stays exact for admissible scenarios only. When to
+// sweep depends only on counts, so the result does not depend on the solver.
 
-// Sweeping begins after a round with at least beginFirings firings, and beginRatio times as many as
-// without faults. The space must also still be growing, because sweeping pays off by preventing
-// growth.
+// SAT sweeping begins after a round with at least beginFirings firings, and beginRatio times as
+// many as without faults. The rounds must also still be growing, because sweeping pays off by
+// preventing growth.
 const (
 	beginRatio   = 10
 	beginFirings = 1000
 	beginGrowth  = 115 // percent of the previous round's firings
 )
 
-// A sample of a stratum's candidates is checked first. If at least one in worthOf is constant, all
-// candidates are checked, and sampling is skipped while that rate holds. Otherwise the stratum is
-// skipped with exponential back-off, from one round up to longestBackoff.
+// SAT sweeping first checks a sample of a stratum's possibly constant facts. If at least one in
+// worthOf is constant, all are checked, and sampling is skipped while that rate holds. Otherwise
+// the stratum is skipped with exponential back-off, from one round up to longestBackoff.
 const (
 	sampleSize     = 4
 	worthOf        = 4
 	longestBackoff = 64
 )
 
-// satSweep is the state of SAT sweeping for a space.
+// satSweep is the state of SAT sweeping, which finds the facts that are constant.
 type satSweep struct {
 	*satsweep.Sweeper
 	spec     failure.Spec
 	always   bool
 	begun    bool
 	strata   []gain
-	without  circuit.Valuation // the valuation of the failure-free scenario
-	previous int               // firings of the previous round
-	known    int               // firings that have been counted
+	without  circuit.Valuation // the values of the circuit in the failure-free scenario
+	previous int               // the number of firings in the previous round
+	known    int               // the number of firings in all rounds examined so far
 }
 
-// gain records how well sweeping a stratum has paid off.
+// gain records how well SAT sweeping has paid off in one stratum.
 type gain struct {
-	worth   bool // enough candidates were constant in the last sweep
+	worth   bool // the last sweep found enough constant facts to skip sampling
 	until   int  // skip the stratum before this time
 	backoff int  // length of the last back-off, in rounds
 }
@@ -82,7 +82,7 @@ func (m *machine) considerSATSweep() {
 	w.begun = len(last) > beginRatio*without
 }
 
-// candidate is a fact that may be constant.
+// candidate is a fact that may be true in all admissible scenarios, or false in all.
 type candidate struct {
 	fact FactID
 	lit  circuit.Lit // the fact's literal or its complement, whichever may be always false
@@ -96,7 +96,7 @@ func (m *machine) satSweepStratum(number int) {
 		return
 	}
 	if m.now >= m.eot-1 && !w.always && !w.Complete() {
-		return // the last rounds have few readers and the hardest queries
+		return // in the last rounds, sweeping saves little and its SAT queries are hardest
 	}
 	s := &m.strata[number]
 	candidates := m.candidates(s)
@@ -138,8 +138,8 @@ func (m *machine) candidates(s *stratum) []candidate {
 	return list
 }
 
-// sample checks a few candidates individually. It returns the constant ones, and whether there are
-// enough to check all.
+// sample runs SAT checks on a few possibly constant facts. It returns those that are constant, and
+// whether they are frequent enough to check all candidates.
 func (m *machine) sample(candidates []candidate) (constants []candidate, worth bool) {
 	n := min(sampleSize, len(candidates))
 	for i := 0; i < n && worthOf*len(constants) < n; i++ {
@@ -149,7 +149,7 @@ func (m *machine) sample(candidates []candidate) (constants []candidate, worth b
 	return constants, worthOf*len(constants) >= n
 }
 
-// constants returns those of the candidates that are constant.
+// constants returns the candidates that the SAT solver proves constant.
 func (m *machine) constants(candidates []candidate) []candidate {
 	if m.err != nil {
 		return nil

@@ -15,7 +15,7 @@ type Space struct {
 	// Projected means that joins merged facts (BuildOptions.Project). Every literal is exact, but a
 	// firing may list only one of the premises that it stands for.
 	Projected bool
-	built     int // size of Circuit when evaluation finished
+	built     int // the number of circuit nodes when evaluation finished
 }
 
 // Fresh returns the space with a copy of its circuit as evaluation left it, so that later queries
@@ -32,7 +32,7 @@ func (e *Evaluator) Space(ctx context.Context, spec failure.Spec) (*Space, error
 	return e.Build(ctx, spec, BuildOptions{})
 }
 
-// BuildOptions adapt the evaluation of a space to a search.
+// BuildOptions configure [Evaluator.Build].
 type BuildOptions struct {
 	// Project merges facts that differ only in columns that a rule ignores before joining them.
 	Project bool

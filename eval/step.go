@@ -16,7 +16,7 @@ func (m *machine) step(t int) {
 		m.fail(m.describeMemoryError(m.build.Round(t, &m.Lineage, m.circuit)))
 	}
 	if t < m.eot { // @next and @async results at EOT are never read
-		m.keepAndSend()
+		m.deriveNextRound()
 	}
 	m.considerSATSweep()
 	if !m.constant {
@@ -31,9 +31,9 @@ func (m *machine) step(t int) {
 func (m *machine) begin(t int) {
 	m.now, m.next, m.skip = t, t+1, nil
 	if m.options.SkipObservers && t < m.eot {
-		m.skip = m.observer
+		m.skip = m.endOnly
 	}
-	m.underWay = m.underWay[:0]
+	m.inFlight = m.inFlight[:0]
 	m.updateDown()
 }
 
@@ -47,19 +47,19 @@ func (m *machine) complete() {
 	}
 }
 
-// keepAndSend applies the @next and @async rules.
-func (m *machine) keepAndSend() {
+// deriveNextRound applies the @next and @async rules.
+func (m *machine) deriveNextRound() {
 	for _, r := range m.inductive {
 		m.derive(r)
 	}
-	m.holdOver()
+	m.carryStable()
 	for _, r := range m.async {
 		m.derive(r)
 	}
 	m.inspectOverflows()
 }
 
-// derive applies a rule whose premises are complete.
+// derive applies a rule whose body relations are fully computed.
 func (m *machine) derive(r *rule) {
 	if len(m.waiting) > 0 {
 		m.collectWaiting(r)
@@ -70,14 +70,13 @@ func (m *machine) derive(r *rule) {
 	}
 }
 
-// skipped reports whether a relation is skipped in this round.
 func (m *machine) skipped(relation int) bool {
 	return m.skip != nil && m.skip[relation]
 }
 
 // mark is a checkpoint for rewind: the sizes of all lists after a round's deductive rules.
 type mark struct {
-	facts, firings, premises, groups, bindings, rows, drawn, lost, overflows, values, ticks int
+	facts, firings, premises, groups, bindings, rows, aggregateHeads, lost, overflows, values, ticks int
 }
 
 func (m *machine) mark() mark {

@@ -20,14 +20,14 @@ import (
 // The program is compiled once and the tables are reused, so a Stepper is not safe for concurrent
 // use. Create one per goroutine.
 type Stepper struct {
-	program  *datalog.Program // the original, with absolute times instead of rows
+	program  *datalog.Program // the original program; the compiled one has table rows instead of absolute times
 	clock    clock
-	observer []bool                  // by relation
-	protocol []bool                  // the complement
-	history  map[int][]datalog.RelID // by row: what the protocol reads at that absolute time
+	observer []bool                  // by relation: no node state or message depends on it
+	protocol []bool                  // by relation: the negation of observer
+	history  map[int][]datalog.RelID // for the table row of each time k, the relations that the protocol reads as p@k
 	machine  *machine
 	values   int // number of interned program constants
-	inbox    int // number of leading firings that represent received aggregate messages
+	inbox    int // the number of leading firings that stand for received messages of aggregate rules
 }
 
 // NewStepper compiles a program for single steps of the given nodes. It returns a *RemoteRuleError
@@ -46,12 +46,12 @@ func NewStepper(p *datalog.Program, nodes []string, o Options) (*Stepper, error)
 		if r.Timing == datalog.Deductive && s.observer[r.Head.Relation] {
 			continue
 		}
-		place, local := ruleLocation(r.Rule)
+		location, local := ruleLocation(r.Rule)
 		if !local {
 			return nil, &RemoteRuleError{r.ID, r.Pos}
 		}
 		if len(r.positives) == 0 {
-			r.only = e.values.id(place.Value)
+			r.only = e.values.id(location.Value)
 		}
 		for _, l := range r.Body {
 			if at := l.Atom.At; l.Kind != datalog.Comparison && at > 0 && !slices.Contains(s.history[at], l.Atom.Relation) {
@@ -118,7 +118,7 @@ func (s *Stepper) Step(ctx context.Context, node string, state State, inbox []Me
 		return nil, err
 	}
 	s.enterFaults([]string{node}, faults)
-	s.give(state.Time, faults, func(place valueID) bool { return place == id })
+	s.give(state.Time, faults, func(location valueID) bool { return location == id })
 	m.memberAndNow(id, state.Time, circuit.True)
 	if boot := m.program.Boot; state.Boot && boot != datalog.NoRelation {
 		m.give(givenFact{int(boot), []valueID{id}}, circuit.True)
@@ -127,7 +127,7 @@ func (s *Stepper) Step(ctx context.Context, node string, state State, inbox []Me
 		return nil, err
 	}
 	m.complete()
-	m.keepAndSend()
+	m.deriveNextRound()
 	if err := s.failed(); err != nil {
 		return nil, err
 	}
@@ -154,7 +154,7 @@ func (s *Stepper) Observe(ctx context.Context, time int, facts []datalog.Fact, f
 			down = append(down, m.values.id(datalog.String(f.Node)))
 		}
 	}
-	s.give(time, faults, func(place valueID) bool { return !slices.Contains(down, place) })
+	s.give(time, faults, func(location valueID) bool { return !slices.Contains(down, location) })
 	for _, name := range m.nodes {
 		if node := m.values.id(datalog.String(name)); !slices.Contains(down, node) {
 			m.memberAndNow(node, time, circuit.True)

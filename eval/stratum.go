@@ -7,7 +7,7 @@ import (
 )
 
 // closeStratum runs the deductive rules of one stratum to their least fixpoint and computes the
-// literals of its facts.
+// condition under which each of its facts holds.
 func (m *machine) closeStratum(number int) {
 	s := &m.strata[number]
 	for _, r := range s.once {
@@ -22,7 +22,7 @@ func (m *machine) closeStratum(number int) {
 		return
 	}
 	switch {
-	case m.constant: // every fact is true, and derived from facts found before it
+	case m.constant: // in a concrete run, every derived fact holds, so there is nothing to compute
 	case s.recursive:
 		m.solve(s)
 	default:
@@ -35,8 +35,8 @@ func (m *machine) closeStratum(number int) {
 	m.inspectOverflows()
 }
 
-// ground finds all facts and firings of a recursive stratum by semi-naive iteration. The firings
-// omit the literals of premises in the stratum until solve adds them.
+// ground finds all facts and firings of a recursive stratum by semi-naive iteration. A firing's
+// condition omits its recursive premises until solve adds them.
 func (m *machine) ground(s *stratum) {
 	for _, relation := range s.relations {
 		m.windows[relation] = windowBounds{}
@@ -57,8 +57,8 @@ func (m *machine) ground(s *stratum) {
 	}
 }
 
-// round is one semi-naive iteration of a rule. Premises at an earlier absolute time do not grow, so
-// a rule whose recursive premises are all of that kind is applied only once.
+// round is one semi-naive iteration of a rule. Premises that read an earlier time (p@k) do not
+// grow, so a rule whose recursive premises are all of that kind is applied only once.
 func (m *machine) round(r *rule, first bool) {
 	grows := false
 	for _, d := range r.deltas {
@@ -75,19 +75,19 @@ func (m *machine) round(r *rule, first bool) {
 	}
 }
 
-// settle gives each fact of a complete table its literal: the OR of its firings.
+// settle sets the condition of each fact in a complete table to the OR of its derivations.
 func (m *machine) settle(t *table) {
 	for _, id := range t.ids {
 		m.facts[id].lit = m.support(id)
 	}
 }
 
-// support is the OR of the literals of a fact's firings and rows.
+// support returns the condition under which a fact holds: the OR of all its derivations.
 func (m *machine) support(id FactID) circuit.Lit {
 	f := &m.facts[id]
 	lits := m.lits[:0]
 	if f.given {
-		lit, sometimes := m.sometimes[id]
+		lit, sometimes := m.baseConditions[id]
 		if !sometimes {
 			return circuit.True
 		}

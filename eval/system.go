@@ -5,7 +5,7 @@ import (
 	"molly/datalog"
 )
 
-// The facts of a component are the unknowns of monotone Boolean equations
+// The facts of a strongly connected component are the unknowns of monotone Boolean equations
 //
 //	x = base ∨ (guard ∧ y) ∨ (guard ∧ y ∧ z) ∨ …
 //
@@ -14,13 +14,13 @@ import (
 // (elimination.go). Some others can be linearized (linearize.go). The rest are solved by Kleene
 // iteration (rounds.go).
 
-// A system is the equations of a component.
+// A system holds one monotone Boolean equation for each of some mutually recursive facts.
 type system struct {
 	*machine
 	equations []equation
 }
 
-// equation is the OR of base and terms.
+// An equation defines an unknown as the OR of the conditions in base and of its terms.
 type equation struct {
 	base  []circuit.Lit
 	terms []term
@@ -38,7 +38,7 @@ type term struct {
 // solve returns the least solution, by unknown. The result is undefined if evaluation was aborted.
 func (s *system) solve() []circuit.Lit {
 	if !s.linear() && !s.linearize() {
-		return s.rounds()
+		return s.iterate()
 	}
 	return s.solveLinear()
 }
@@ -58,9 +58,9 @@ func (s *system) linear() bool {
 // solves each by elimination.
 func (s *system) solveLinear() []circuit.Lit {
 	solution := make([]circuit.Lit, len(s.equations))
-	place := make([]int, len(s.equations)) // index in the current component, or -1
-	for i := range place {
-		place[i] = -1
+	position := make([]int, len(s.equations)) // by unknown: its index in the current component, or -1
+	for i := range position {
+		position[i] = -1
 	}
 	datalog.Components(len(s.equations), func(v int, yield func(int)) {
 		for _, t := range s.equations[v].terms {
@@ -71,14 +71,14 @@ func (s *system) solveLinear() []circuit.Lit {
 			return
 		}
 		for i, v := range members {
-			place[v] = i
+			position[v] = i
 		}
 		e := newElimination(s.machine, len(members))
 		for i, v := range members {
 			q := &s.equations[v]
 			e.base[i] = append(e.base[i], q.base...)
 			for _, t := range q.terms {
-				if j := place[t.with[0]]; j >= 0 {
+				if j := position[t.with[0]]; j >= 0 {
 					e.add(i, j, t.guard)
 				} else {
 					e.base[i] = append(e.base[i], s.circuit.And(t.guard, solution[t.with[0]]))
@@ -89,7 +89,7 @@ func (s *system) solveLinear() []circuit.Lit {
 			solution[members[i]] = lit
 		}
 		for _, v := range members {
-			place[v] = -1
+			position[v] = -1
 		}
 	})
 	return solution

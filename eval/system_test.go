@@ -149,7 +149,7 @@ func TestSystems(t *testing.T) {
 			equations = s.paths()
 		}
 		solutions := map[string][]circuit.Lit{
-			"rounds": (&system{s.machine, cloned(equations)}).rounds(),
+			"rounds": (&system{s.machine, cloned(equations)}).iterate(),
 		}
 		one := &system{s.machine, cloned(equations)}
 		if one.linear() {

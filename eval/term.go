@@ -7,7 +7,7 @@ type expr struct {
 	kind  datalog.TermKind // Variable, Constant or Expression
 	slot  int
 	value valueID
-	term  *datalog.Term // of an Expression
+	term  *datalog.Term // set only for an Expression
 }
 
 func (c *compiler) expr(t datalog.Term) expr {
@@ -23,7 +23,6 @@ func (c *compiler) expr(t datalog.Term) expr {
 	return e
 }
 
-// number computes an expression under the current bindings.
 func (m *machine) number(e *expr) (int64, outcome) { return m.arithmetic.number(e.term) }
 
 // slotNumber returns the integer value of a variable of the running join.
@@ -46,9 +45,9 @@ func (m *machine) term(e *expr) (valueID, outcome) {
 	return m.values.number(n), defined
 }
 
-// sought evaluates e as part of a lookup key. It does not intern new integers, which match no
-// tuple, because a join may compute one for each pair of facts.
-func (m *machine) sought(e *expr) (valueID, outcome) {
+// keyValue evaluates e as part of a lookup key. An integer that is not interned matches no tuple
+// and becomes noValue; a join may compute one per pair of facts, too many to intern.
+func (m *machine) keyValue(e *expr) (valueID, outcome) {
 	if e.kind != datalog.Expression {
 		return m.term(e)
 	}

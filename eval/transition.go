@@ -12,10 +12,10 @@ import (
 // Transition evaluates one round of all nodes on a symbolic state, at a symbolic time. It runs
 // the same step as [Evaluator.Space]. It is not safe for concurrent use.
 type Transition struct {
-	evaluator *Evaluator // reads rows of the clock instead of absolute times
+	evaluator *Evaluator // compiled with table rows instead of absolute times; see clock
 	clock     clock
-	snapshots map[int][]datalog.RelID // relations that rules read at each absolute time
-	// Rules without premises, whose firings bring the state and the program's facts into a round.
+	snapshots map[int][]datalog.RelID // for each absolute time k, the relations that rules read as p@k
+	// Pseudo-rules whose firings inject the previous round's state and the program's facts.
 	carry, state *rule
 }
 
@@ -23,7 +23,7 @@ type Transition struct {
 type Conditional struct {
 	Relation datalog.RelID
 	Args     []datalog.Value
-	At       int // if positive, the tuple is a snapshot of this absolute time
+	At       int // if positive, the tuple is a copy kept from this time, for premises p@k
 	Wait     int // if positive, the tuple is a message that arrives this many rounds later
 	Lit      circuit.Lit
 }
@@ -32,7 +32,7 @@ type Conditional struct {
 type Environment struct {
 	// Reached is the condition that the current time is t or later.
 	Reached func(t int) circuit.Lit
-	// LastNow is the largest value of now. It stands for all later times.
+	// LastNow is the largest value of the built-in now. It stands for all later times.
 	LastNow int
 	// Inputs holds the `may` facts and choices of this round, Faults the tuples of crash and outage.
 	Inputs, Faults []Conditional
@@ -54,8 +54,8 @@ type Round struct {
 	cases   []timeCase
 }
 
-// timeCase is a round evaluated for some times. At time k, p@k is a read within the round, so
-// each absolute time needs its own case.
+// timeCase is a round evaluated under an assumption about the current time. At time k, a premise
+// p@k reads the current round, so each such k needs its own case.
 type timeCase struct {
 	*machine
 	when circuit.Lit
@@ -126,14 +126,15 @@ func (t *Transition) Step(ctx context.Context, c *circuit.Circuit, env *Environm
 	return r, context.Cause(ctx)
 }
 
-// phase is a row of the clock, with the condition that it is the present.
+// phase is one case of a split on the current time: a table row for the present, and its guard.
 type phase struct {
-	row, time int // time is 0 between absolute times
+	row, time int // time is k if the present is a time that rules read as p@k, else 0
 	when      circuit.Lit
 }
 
-// phases partitions time. Snapshots are empty before they are taken, so the last row can serve
-// all times that no rule names, unless a rule reads a timeless relation at an absolute time.
+// phases splits on the current time, with one case for each k that rules read as p@k. Saved copies
+// of p are empty before time k, so one case can serve all other times, unless p is crash or
+// outage, whose tuples exist from the start.
 func (t *Transition) phases(c *circuit.Circuit, env *Environment) []phase {
 	var list []phase
 	p, rest := t.evaluator.program, circuit.True
@@ -152,7 +153,7 @@ func (env *Environment) at(c *circuit.Circuit, time int) circuit.Lit {
 	return c.And(env.Reached(time), env.Reached(time+1).Not())
 }
 
-// evaluate runs the step with the present in the given row.
+// evaluate runs one symbolic round, with the current time stored in the given table row.
 func (t *Transition) evaluate(ctx context.Context, c *circuit.Circuit, env *Environment, state []Conditional, row int) *machine {
 	m := newMachine(ctx, t.evaluator, row+len(env.Arrives[0][0]), c)
 	m.net, m.outages = roundNetwork{env: env, machine: m}, true
@@ -169,11 +170,11 @@ func (t *Transition) evaluate(ctx context.Context, c *circuit.Circuit, env *Envi
 	}
 	t.receive(m, env)
 	m.complete()
-	m.keepAndSend()
+	m.deriveNextRound()
 	return m
 }
 
-// receive is machine.receive at a symbolic time.
+// receive adds the base facts of a symbolic round, each under the condition that its time is now.
 func (t *Transition) receive(m *machine, env *Environment) {
 	c, p := m.circuit, m.program
 	give := func(r datalog.RelID, lit circuit.Lit, args ...datalog.Value) {
@@ -243,7 +244,8 @@ func (r *Round) Tuples(relation datalog.RelID) []Conditional {
 	})
 }
 
-// combine selects among the cases by time. A condition on which all cases agree stays as it is.
+// combine merges the tuples of the round's time cases, guarding each with its case's condition. A
+// tuple that has the same condition in all cases needs no guard.
 func (r *Round) combine(tuples func(*machine) []Conditional) []Conditional {
 	lists := make([][]Conditional, len(r.cases))
 	for i, k := range r.cases {
@@ -296,8 +298,8 @@ func Unite(c *circuit.Circuit, list []Conditional) []Conditional {
 	return united
 }
 
-// roundNetwork presents an Environment to the step. The methods that it leaves out serve
-// machine.receive and machine.enterFaults, which a transition replaces.
+// roundNetwork implements network for one symbolic round. It omits the methods that only
+// machine.receive and machine.enterFaults call, because a Transition uses neither.
 type roundNetwork struct {
 	network
 	env     *Environment

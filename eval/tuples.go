@@ -12,7 +12,7 @@ type tupleSet struct {
 	arity int
 	n     int
 	cols  []valueID
-	slots []int32 // open addressing: number+1; 0 is free
+	slots []int32 // hash table with open addressing: a tuple's index plus 1, or 0 if free
 }
 
 func (s *tupleSet) row(i int) []valueID {
@@ -107,8 +107,8 @@ func mix(h uint64, v valueID) uint64 {
 type index struct {
 	columns []int
 	upto    int
-	first   []int32 // by slot: number+1 of the chain's first tuple; 0 is free
-	last    []int32 // by slot: number of the chain's last tuple
+	first   []int32 // by hash slot: the index plus 1 of its chain's first tuple, or 0 if free
+	last    []int32 // by hash slot: the index of its chain's last tuple
 	next    []int32 // by tuple: the next one with the same key, or -1
 }
 

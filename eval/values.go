@@ -63,7 +63,7 @@ func (v *values) forget(n int) {
 	v.list = v.list[:n]
 }
 
-// known finds the number of a value that has been interned.
+// known returns the ID of a value without interning it.
 func (v *values) known(x datalog.Value) (valueID, bool) {
 	if x.Type() == datalog.Integer {
 		id, ok := v.ints[x.Number()]

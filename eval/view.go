@@ -8,7 +8,7 @@ import (
 
 // View selects the relations and times of a run to display.
 type View struct {
-	Relations []datalog.RelID // in this order
+	Relations []datalog.RelID // in display order
 	Times     []int           // sorted
 	Changes   bool            // show only the tuples added and removed at each time
 }

@@ -10,40 +10,40 @@ import (
 	"molly/failure"
 )
 
-// TooLargeError says that a bound on memory came first.
+// TooLargeError reports that building or counting a decision diagram exceeded its size limit.
 type TooLargeError struct {
-	What  string // of which there would be more than the limit
+	What  string // the unit of Limit, such as "nodes of the decision diagram"
 	Limit int
-	// Done of Of steps were complete.
+	// The progress when the limit was exceeded: Done steps out of Of.
 	Done, Of int
-	Step     string // what a step is
+	Step     string // the unit of Done and Of, such as "choices"
 }
 
 func (e *TooLargeError) Error() string {
 	return fmt.Sprintf("more than %d %s, after %d of %d %s", e.Limit, e.What, e.Done, e.Of, e.Step)
 }
 
-// Compiled is a function of the faults, ready to be counted.
+// Compiled is a Boolean function of the faults as a decision diagram, for model counting.
 type Compiled struct {
-	choices *choices
-	diagram *diagram
-	root    edge
-	options Options
+	encoding *encoding
+	diagram  *diagram
+	root     edge
+	options  Options
 }
 
-// Compile makes a function ready to be counted over the admissible scenarios of a
-// specification, which must be valid. Faults that it does not admit are false.
+// Compile builds the decision diagram of l, for counting over the admissible scenarios of a valid
+// failure model. Faults that the model does not allow are false.
 //
-// The circuit must not tell omissions of crashed nodes apart, as lineage never does.
-// The error is the context's or a *TooLargeError.
+// The circuit must not depend on omissions of messages from crashed nodes; lineage never does. The
+// error is the context's or a *TooLargeError.
 func Compile(ctx context.Context, c *circuit.Circuit, l circuit.Lit, spec failure.Spec, nodes []string, o Options) (*Compiled, error) {
 	if o.MaxNodes == 0 {
 		o.MaxNodes = DefaultMaxNodes
 	}
-	ch := newChoices(spec, nodes)
+	ch := newEncoding(spec, nodes)
 	d := newDiagram(ctx, o)
 	cone := c.Cone(l)
-	image := make([]edge, l.Node()+1) // by the circuit's node; node 0 is true
+	image := make([]edge, l.Node()+1) // the BDD of each circuit node; node 0 is true
 	of := func(l circuit.Lit) edge { return image[l.Node()] ^ edge(l&1) }
 	var parts []edge
 	for i, n := range cone {
@@ -63,13 +63,13 @@ func Compile(ctx context.Context, c *circuit.Circuit, l circuit.Lit, spec failur
 			return nil, &TooLargeError{"nodes of the decision diagram", o.MaxNodes, i, len(cone), "parts of the circuit"}
 		}
 	}
-	compiled := &Compiled{choices: ch, root: of(l), options: o}
-	compiled.diagram, compiled.root = d.only(compiled.root)
+	compiled := &Compiled{encoding: ch, root: of(l), options: o}
+	compiled.diagram, compiled.root = d.extract(compiled.root)
 	return compiled, nil
 }
 
-// all returns the conjunction of functions. It begins with those whose first choices
-// are the last: what is small stays small for longest.
+// all returns the conjunction of functions. It starts with those whose top variable is deepest,
+// which keeps the intermediate diagrams small.
 func (d *diagram) all(list []edge) edge {
 	slices.SortFunc(list, func(a, b edge) int { return cmp.Or(cmp.Compare(d.level(b), d.level(a)), cmp.Compare(a, b)) })
 	e := yes
@@ -82,5 +82,5 @@ func (d *diagram) all(list []edge) edge {
 // Nodes returns the size of the function's diagram, the constant included.
 func (c *Compiled) Nodes() int { return len(c.diagram.nodes) }
 
-// Choices returns the number of binary choices that scenarios consist of.
-func (c *Compiled) Choices() int { return c.choices.levels }
+// Choices returns the number of BDD variables that encode a scenario.
+func (c *Compiled) Choices() int { return c.encoding.levels }

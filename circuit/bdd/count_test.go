@@ -47,7 +47,7 @@ func randomSpec(r *rand.Rand, most int) (failure.Spec, []string) {
 		nodes := names[:1+r.IntN(3)]
 		eot := 1 + r.IntN(5)
 		spec := failure.Spec{EOT: eot, EFF: min(r.IntN(eot+2), eot), Crashes: r.IntN(len(nodes) + 1)}
-		if n := newChoices(spec, nodes).levels; n <= most && (n >= most/2 || r.IntN(20) == 0) {
+		if n := newEncoding(spec, nodes).levels; n <= most && (n >= most/2 || r.IntN(20) == 0) {
 			return spec, nodes
 		}
 	}

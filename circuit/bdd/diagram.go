@@ -21,12 +21,12 @@ func (e edge) not() edge { return e ^ 1 }
 // high is never complemented and differs from low; no two nodes are equal.
 type diagram struct {
 	nodes []node
-	table []uint32 // open addressing: nodes by their content; 0 is free
+	table []uint32 // the unique table, with open addressing; 0 is a free slot
 	cache []conjunction
 
 	options Options
-	// full means that the limit on nodes was reached, err that the context ended; then
-	// results mean nothing.
+	// full is set when the node limit is exceeded, and err when the context ends. Results are
+	// invalid after either.
 	full  bool
 	ctx   context.Context
 	err   error
@@ -34,12 +34,12 @@ type diagram struct {
 }
 
 type node struct {
-	level     uint32 // the constant has the greatest one
+	level     uint32 // the variable's position in the order; the constant has the greatest level
 	low, high edge
 }
 
-// conjunction remembers one result of and. The cache forgets: a slot holds the last
-// result that belongs there.
+// conjunction is an entry of the computed table, which caches the results of and. A collision
+// overwrites the older entry.
 type conjunction struct{ f, g, result edge }
 
 const bottom = ^uint32(0)
@@ -54,8 +54,8 @@ func newDiagram(ctx context.Context, o Options) *diagram {
 	}
 }
 
-// ended reports whether to give up. It checks the context from time to time.
-func (d *diagram) ended() bool {
+// aborted reports whether the node limit was exceeded or the context has ended.
+func (d *diagram) aborted() bool {
 	if d.ticks++; d.ticks&(1<<16-1) == 0 {
 		if err := context.Cause(d.ctx); err != nil && d.err == nil {
 			d.err = err
@@ -69,7 +69,7 @@ func (d *diagram) ended() bool {
 
 func (d *diagram) level(e edge) uint32 { return d.nodes[e>>1].level }
 
-// children returns what e is when the variable of its node is false, and true.
+// children returns the cofactors of e for its top variable.
 func (d *diagram) children(e edge) (low, high edge) {
 	n := &d.nodes[e>>1]
 	return n.low ^ e&1, n.high ^ e&1
@@ -78,8 +78,7 @@ func (d *diagram) children(e edge) (low, high edge) {
 // variable returns the function "the variable of this level is true".
 func (d *diagram) variable(level int) edge { return d.branch(uint32(level), no, yes) }
 
-// branch returns the function that is low where the level's variable is false, else
-// high.
+// branch returns the function "if the variable at level then high else low".
 func (d *diagram) branch(level uint32, low, high edge) edge {
 	if low == high {
 		return low
@@ -105,7 +104,7 @@ func (d *diagram) branch(level uint32, low, high edge) edge {
 	return edge(len(d.nodes)-1)<<1 | complement
 }
 
-// grow doubles the table, and the cache with it.
+// grow doubles the unique table and the computed table.
 func (d *diagram) grow() {
 	d.table = make([]uint32, 2*len(d.table))
 	mask := uint32(len(d.table) - 1)
@@ -120,7 +119,7 @@ func (d *diagram) grow() {
 		old := d.cache
 		d.cache = make([]conjunction, 2*len(old))
 		for _, c := range old {
-			if c.f != c.g { // not a free slot
+			if c.f != c.g {
 				*d.slot(c.f, c.g) = c
 			}
 		}
@@ -155,7 +154,7 @@ func (d *diagram) and(f, g edge) edge {
 	if c := d.slot(f, g); c.f == f && c.g == g {
 		return c.result
 	}
-	if d.ended() {
+	if d.aborted() {
 		return no
 	}
 	level := min(d.level(f), d.level(g))
@@ -174,8 +173,8 @@ func (d *diagram) and(f, g edge) edge {
 	return result
 }
 
-// only returns a diagram with what e needs, and e in it. It is not for building.
-func (d *diagram) only(e edge) (*diagram, edge) {
+// extract copies the nodes that e reaches to a new, read-only diagram, and returns e there.
+func (d *diagram) extract(e edge) (*diagram, edge) {
 	// The children of a node come before it.
 	needed := make([]bool, e>>1+1)
 	needed[e>>1] = true

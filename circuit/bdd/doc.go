@@ -2,7 +2,7 @@
 // probability.
 //
 // [Compile] turns the circuit into a binary decision diagram (diagram.go) over binary choices in
-// time order (choices.go):
+// time order (encoding.go):
 //
 //   - "a crashes at t, unless it already has" and, with restarts, "a goes down at t, unless it
 //     already has or crashes" and "a restarts at t, if it is down";
@@ -15,10 +15,11 @@
 // the diagram does not test them.
 //
 // One pass then computes a weighted model count (weigh.go). Each step groups related choices and
-// has a few possible fates (fate.go). The pass tracks the weight of each residual function together
-// with the state of nodes and inputs (situation.go), which enforces normal form and the limits on
-// crashes and restarts. With weight x per fault, the result is a polynomial whose coefficient of
-// x^k counts the scenarios with k faults; with probabilities as weights, it is a probability.
+// has a few possible outcomes (decision.go). The pass tracks the weight of each residual function
+// together with the status of nodes and inputs (status.go), which enforces normal form and the
+// limits on crashes and restarts. With weight x per fault, the result is a polynomial whose
+// coefficient of x^k counts the scenarios with k faults; with probabilities as weights, it is a
+// probability.
 //
 // Time order works because the choices up to t matter only through the protocol state and the
 // crashed nodes, and protocols have few states. In reverse order, or with all crash times first,

@@ -5,28 +5,28 @@ import (
 	"math/big"
 )
 
-// ByFaults returns the number of admissible scenarios in normal form that make the
-// function true, by their number of faults: as many entries as there are choices that
-// can happen together, and one for no fault. Inputs are no faults: scenarios that differ in them
-// alone are counted apart.
+// ByFaults counts the admissible scenarios in normal form that make the function true. Entry k
+// counts those with k faults, from 0 to the most that are admissible. Inputs do not count as
+// faults, but scenarios that differ only in their inputs are distinct.
 //
 // The error is the context's or a *TooLargeError.
 func (c *Compiled) ByFaults(ctx context.Context) ([]*big.Int, error) {
-	// A polynomial with coefficients below 2^width is one number: its value at 2^width.
-	unlimited := c.choices.spec
+	// Kronecker substitution: a polynomial with coefficients below 2^width is stored as one
+	// integer, its value at 2^width.
+	unlimited := c.encoding.spec
 	unlimited.MaxFaults = 0
-	all := unlimited.Scenarios(c.choices.names)
+	all := unlimited.Scenarios(c.encoding.names)
 	width := uint(all.BitLen() + 1)
-	of, err := c.choices.spec.ScenariosByFaults(ctx, c.choices.names)
+	of, err := c.encoding.spec.ScenariosByFaults(ctx, c.encoding.names)
 	if err != nil {
 		return nil, err
 	}
 	list := make([]*big.Int, len(of))
-	// What has more faults than may be is cut off.
+	// This mask drops the coefficients for more faults than are admissible.
 	within := new(big.Int).Lsh(one.Num(), width*uint(len(list)))
 	within.Sub(within, one.Num())
 	polynomial, err := weigh(ctx, c, big.NewInt(1), new(big.Int), weights[*big.Int]{
-		times: func(v *big.Int, f *fate, usedUp bool) *big.Int {
+		times: func(v *big.Int, f *outcome, inPlace bool) *big.Int {
 			switch {
 			case f.faults > 0:
 				shifted := new(big.Int).Lsh(v, width*uint(f.faults))
@@ -34,7 +34,7 @@ func (c *Compiled) ByFaults(ctx context.Context) ([]*big.Int, error) {
 					shifted.And(shifted, within)
 				}
 				return shifted
-			case usedUp:
+			case inPlace:
 				return v
 			}
 			return new(big.Int).Set(v)

@@ -1,11 +1,11 @@
 package bdd
 
-// DefaultMaxNodes bounds diagrams where Options do not. It is about 700 MB.
+// DefaultMaxNodes is the default of Options.MaxNodes. Such a diagram takes about 700 MB.
 const DefaultMaxNodes = 10_000_000
 
-// Options of a compilation.
+// Options configure [Compile].
 type Options struct {
-	MaxNodes int // of the diagram; 0 is DefaultMaxNodes
-	// Progress, where set, is told now and then how many nodes the diagram has.
+	MaxNodes int // the size limit of the diagram; 0 means DefaultMaxNodes
+	// Progress, if set, periodically receives the number of nodes in the diagram.
 	Progress func(nodes int)
 }

@@ -7,26 +7,22 @@ import (
 	"molly/failure"
 )
 
-// Rates says how likely faults are, each from 0 to 1. What the specification does not allow has no
-// rate: it does not happen, whatever its rate here. But more nodes may crash, or come back, or more
-// faults happen than the specification allows: then the scenario is not admissible.
+// Rates holds the probabilities of faults, each from 0 to 1. A fault that the failure model
+// disallows never happens, whatever its rate. A random scenario can still exceed the limits on
+// crashes, restarts or faults, and is then inadmissible.
 //
-//   - Loss: each message that may be lost is, independently, also one of a crashed node.
-//   - Late: each message that may be late and is not lost is late, by each number of rounds with
-//     equal probability.
-//   - Copy: each message that may come twice and is not lost does, each number of rounds after its
-//     first arrival with equal probability.
-//   - Crash: each node that may crash, and has not crashed or been down, does at each time.
-//   - Restart: each node that crashes and may come back does, at each later time until EFF with equal
-//     probability.
+//   - Loss: a message is lost, independently of others, even if its sender has crashed.
+//   - Late: a message that is not lost is delayed, by a uniformly chosen number of rounds.
+//   - Copy: a message that is not lost is duplicated, after a uniformly chosen number of rounds.
+//   - Crash: a node that has not failed yet crashes in a given round.
+//   - Restart: a crashed node restarts, at a uniformly chosen later time up to EFF.
 //
-// Of an input each time at which it may be there, and its absence, are equally likely.
+// For an optional input, all allowed sets of occurrence times are equally likely.
 type Rates struct {
-	Loss, Crash, Late, Copy, Restart *big.Rat // nil is 0
+	Loss, Crash, Late, Copy, Restart *big.Rat // nil means 0
 }
 
-// known returns the rates with 0 for nil.
-func (r Rates) known() Rates {
+func (r Rates) withDefaults() Rates {
 	for _, p := range []**big.Rat{&r.Loss, &r.Crash, &r.Late, &r.Copy, &r.Restart} {
 		if *p == nil {
 			*p = new(big.Rat)
@@ -35,36 +31,37 @@ func (r Rates) known() Rates {
 	return r
 }
 
-// precision is that of all sums, in bits. They add and multiply numbers that are not
-// negative, so relative errors only add up: a result of s states and n choices is off by
-// less than (s+2)·n·2^-128 of itself, far beyond what anybody prints.
+// precision is the mantissa size of probabilities, in bits. Only non-negative numbers are added
+// and multiplied, so nothing cancels: with s states and n variables, the relative error is below
+// (s+2)·n·2^-128, far less than is printed.
 const precision = 128
 
-// Probability returns how likely it is that the function is true and the scenario
-// admissible: that no more nodes crash than may, and no more faults happen.
+// Probability returns the probability that a random scenario makes the function true and is
+// admissible, that is, within the limits on crashes, restarts and faults.
 //
 // The error is the context's or a *TooLargeError.
 func (c *Compiled) Probability(ctx context.Context, r Rates) (*big.Float, error) {
-	w := c.choices.chances(r)
-	p, err := weigh(ctx, c, w.start(c.choices.spared(r)), nil, w.weights())
+	w := c.encoding.probabilityModel(r)
+	p, err := weigh(ctx, c, w.start(c.encoding.noCrashFactor(r)), nil, w.weights())
 	if err != nil {
 		return nil, err
 	}
 	return p.total(), nil
 }
 
-// Admissible returns how likely it is that a scenario is admissible over the nodes.
+// Admissible returns the probability that a random scenario over the nodes is admissible.
 func Admissible(spec failure.Spec, nodes []string, r Rates) *big.Float {
-	ch := newChoices(spec, nodes)
-	w := ch.chances(r)
-	anything := &Compiled{choices: ch, diagram: newDiagram(context.Background(), Options{}), root: yes, options: Options{MaxNodes: DefaultMaxNodes}}
-	// Nodes are independent but for the limits on their number: first each by itself.
+	ch := newEncoding(spec, nodes)
+	w := ch.probabilityModel(r)
+	anything := &Compiled{encoding: ch, diagram: newDiagram(context.Background(), Options{}), root: yes, options: Options{MaxNodes: DefaultMaxNodes}}
+	// Nodes are independent except for the limits on faults, so each node is weighed separately
+	// and the results are convolved.
 	type ended struct{ crashes, outages int }
-	ways := map[ended]chance{{}: w.start(ch.spared(r))}
+	ways := map[ended]probability{{}: w.start(ch.noCrashFactor(r))}
 	for i := range nodes {
 		var own []step
 		for _, s := range ch.steps {
-			if s.place == i {
+			if s.entity == i {
 				own = append(own, s)
 			}
 		}
@@ -72,8 +69,8 @@ func Admissible(spec failure.Spec, nodes []string, r Rates) *big.Float {
 		if err != nil {
 			panic("bdd: one node has too many states: " + err.Error())
 		}
-		next := map[ended]chance{}
-		for k := 0; k <= spec.Crashes; k++ { // in order, so that the sums are made in one order
+		next := map[ended]probability{}
+		for k := 0; k <= spec.Crashes; k++ { // a fixed order makes floating-point rounding deterministic
 			for back := 0; back <= spec.Restarts; back++ {
 				before, reached := ways[ended{k, back}]
 				if !reached {
@@ -81,7 +78,7 @@ func Admissible(spec failure.Spec, nodes []string, r Rates) *big.Float {
 				}
 				for j, st := range f.states {
 					e := ended{k, back}
-					crashes, outages := f.situations.ended(f.situations.list[st.situation])
+					crashes, outages := f.vectors.failures(f.vectors.list[st.vector])
 					e.crashes += crashes
 					e.outages += outages
 					if e.crashes+e.outages <= spec.Crashes && e.outages <= spec.Restarts {
@@ -92,7 +89,7 @@ func Admissible(spec failure.Spec, nodes []string, r Rates) *big.Float {
 		}
 		ways = next
 	}
-	var sum chance
+	var sum probability
 	for k := 0; k <= spec.Crashes; k++ {
 		for back := 0; back <= spec.Restarts; back++ {
 			sum = sum.plus(ways[ended{k, back}])
@@ -101,13 +98,14 @@ func Admissible(spec failure.Spec, nodes []string, r Rates) *big.Float {
 	return sum.total()
 }
 
-// spared is how likely it is that no node crashes, where none may: then there are no steps for it.
-func (c *choices) spared(r Rates) *big.Float {
+// noCrashFactor returns the probability that no node crashes if the failure model allows no
+// crashes, because the encoding then has no steps to account for it. Otherwise it returns 1.
+func (c *encoding) noCrashFactor(r Rates) *big.Float {
 	p := float(one)
 	if c.spec.Crashes > 0 {
 		return p
 	}
-	alive := float(not(r.known().Crash))
+	alive := float(not(r.withDefaults().Crash))
 	for _, n := range c.names {
 		for t := 1; t <= c.spec.LastCrash() && c.spec.Crashable.Has(n); t++ {
 			p.Mul(p, alive)

@@ -4,35 +4,35 @@ import (
 	"context"
 )
 
-// weights says what fates contribute to a weight, which is of type T. times may change and
-// return its first argument where it may be used up, else it makes a new value; add may change
-// and return its first argument.
+// weights defines the arithmetic of a weighted model count over values of type T. times multiplies
+// by the weight of an outcome, and may modify its first argument only if inPlace is set. add may
+// always modify its first argument.
 type weights[T any] struct {
-	times func(weight T, f *fate, usedUp bool) T
+	times func(weight T, f *outcome, inPlace bool) T
 	add   func(sum, weight T) T
-	bytes func(T) int // nearly: for the bound
+	bytes func(T) int // estimates the memory use of a weight
 }
 
-// A state is what is left after some of the steps: a function of the later ones, and what has
-// happened to the places.
+// A state of the counting pass is the residual function after the steps so far, with the status
+// vector of the nodes and input groups.
 type state struct {
-	left      edge
-	situation int
+	residual edge
+	vector   int
 }
 
-// bytesPerNode is how much memory a node of a growing diagram costs, tables included. The
-// weights of a pass may take a quarter of what the largest diagram takes; going on from
-// one step to the next, it holds up to three times that.
+// bytesPerNode is the memory use of a BDD node, including the hash tables. The weights of a
+// counting pass are limited to a quarter of the largest diagram's memory, because the pass holds
+// up to three times as much while it advances by a step.
 const bytesPerNode = 70
 
-// bytesPerState is how much memory a state takes, without its weight's digits.
+// bytesPerState is the memory use of a state of the counting pass, without its weight's digits.
 const bytesPerState = 150
 
-// weigh adds up the weights of all scenarios in which the function is true, in one pass over
-// the diagram from the first step to the last.
+// weigh sums the weights of all scenarios in which the function is true, in one top-down pass over
+// the diagram.
 func weigh[T any](ctx context.Context, c *Compiled, start, zero T, w weights[T]) (T, error) {
 	sum := zero
-	f, err := pass(ctx, c, c.choices.steps, start, w)
+	f, err := pass(ctx, c, c.encoding.steps, start, w)
 	if err != nil {
 		var empty T
 		return empty, err
@@ -43,9 +43,9 @@ func weigh[T any](ctx context.Context, c *Compiled, start, zero T, w weights[T])
 	return sum, nil
 }
 
-// pass goes through some steps of the choices, those that the function depends on included.
+// pass propagates weights through steps, which must include all that the function depends on.
 func pass[T any](ctx context.Context, c *Compiled, steps []step, start T, w weights[T]) (*frontier[T], error) {
-	s := &frontier[T]{weights: w, number: map[state]int{}, situations: newSituations(c.choices.spec, len(c.choices.names), c.choices.places)}
+	s := &frontier[T]{weights: w, number: map[state]int{}, vectors: newStatusTable(c.encoding.spec, len(c.encoding.names), c.encoding.entities)}
 	if c.root != no {
 		s.reach(state{c.root, 0}, start)
 	}
@@ -59,17 +59,17 @@ func pass[T any](ctx context.Context, c *Compiled, steps []step, start T, w weig
 		size := 0
 		for i, st := range states {
 			if size += w.bytes(weight[i]); size > limit {
-				return nil, &TooLargeError{"bytes of weights to count with", limit, step.first, c.choices.levels, "choices"}
+				return nil, &TooLargeError{"bytes of weights to count with", limit, step.first, c.encoding.levels, "choices"}
 			}
 			if i%1024 == 1023 && context.Cause(ctx) != nil {
 				return nil, context.Cause(ctx)
 			}
-			fates := step.fates[s.situations.of(st.situation, step.place)]
-			for k, f := range fates {
-				left := step.follow(c.diagram, st.left, f)
-				after := s.situations.with(st.situation, step.place, f.after)
+			outcomes := step.outcomes[s.vectors.of(st.vector, step.entity)]
+			for k, f := range outcomes {
+				left := step.follow(c.diagram, st.residual, f)
+				after := s.vectors.with(st.vector, step.entity, f.after)
 				if left != no && after != impossible {
-					s.reach(state{left, after}, w.times(weight[i], f, k == len(fates)-1))
+					s.reach(state{left, after}, w.times(weight[i], f, k == len(outcomes)-1))
 				}
 			}
 		}
@@ -80,10 +80,10 @@ func pass[T any](ctx context.Context, c *Compiled, steps []step, start T, w weig
 // frontier holds the states that the steps so far lead to, in the order of discovery.
 type frontier[T any] struct {
 	weights[T]
-	situations *situations
-	states     []state
-	weight     []T
-	number     map[state]int
+	vectors *statusTable
+	states  []state
+	weight  []T
+	number  map[state]int
 }
 
 func (s *frontier[T]) next() {
@@ -91,7 +91,7 @@ func (s *frontier[T]) next() {
 	clear(s.number)
 }
 
-// reach adds a way to a state.
+// reach adds weight to a state, and inserts the state if it is new.
 func (s *frontier[T]) reach(st state, weight T) {
 	if i, known := s.number[st]; known {
 		s.weight[i] = s.add(s.weight[i], weight)

@@ -64,7 +64,7 @@ var asynchrony = []mutant{
 	},
 	{
 		name: "stable tuples that an observer concludes are held over", file: "eval/outage.go",
-		old: "if !m.watched[relation] {", new: "if m.watched[relation] || !m.watched[relation] {",
+		old: "if !m.observerOnly[relation] {", new: "if m.observerOnly[relation] || !m.observerOnly[relation] {",
 		packages: "./eval",
 	},
 	{

@@ -25,7 +25,7 @@ var wide = []mutant{
 	},
 	{
 		name: "what is written while the node is down is kept", file: "eval/outage.go",
-		old: "return res.stays || m.require(m.circuit.Or(m.at(m.downNow, head).Not(), m.at(m.downNext, head).Not()))", new: "return true",
+		old: "return res.local || m.require(m.circuit.Or(m.at(m.downNow, head).Not(), m.at(m.downNext, head).Not()))", new: "return true",
 		packages: "./eval",
 	},
 	{
@@ -69,7 +69,7 @@ var wide = []mutant{
 		packages: "./failure",
 	},
 	{
-		name: "a node that comes back counts twice, in counting", file: "circuit/bdd/situation.go",
+		name: "a node that comes back counts twice, in counting", file: "circuit/bdd/status.go",
 		old: "case crashes+outages > s.spec.Crashes,", new: "case crashes+2*outages > s.spec.Crashes,",
 		packages: "./circuit/bdd",
 	},

@@ -24,10 +24,10 @@ const (
 type Watcher struct {
 	notify *fsnotify.Watcher // nil if notifications are unavailable
 
-	lock    sync.Mutex
-	files   map[string]string      // the names as given, by absolute path
-	folders map[string]bool        // directories in which every .ded file is watched
-	polled  map[string]os.FileInfo // the last state of each polled file; nil if it does not exist
+	lock   sync.Mutex
+	files  map[string]string      // the names as given, by absolute path
+	dirs   map[string]bool        // directories in which every .ded file is watched
+	polled map[string]os.FileInfo // the last state of each polled file; nil if it does not exist
 }
 
 // New returns a watcher without files.
@@ -48,11 +48,11 @@ func (w *Watcher) Close() {
 
 // Watch sets the watched files, which need not exist, and the directories in which every .ded file
 // is watched.
-func (w *Watcher) Watch(files, folders []string) {
+func (w *Watcher) Watch(files, dirs []string) {
 	w.lock.Lock()
 	defer w.lock.Unlock()
 	before := w.polled
-	w.files, w.folders, w.polled = map[string]string{}, map[string]bool{}, map[string]os.FileInfo{}
+	w.files, w.dirs, w.polled = map[string]string{}, map[string]bool{}, map[string]os.FileInfo{}
 	for _, name := range files {
 		for _, path := range paths(name) {
 			w.files[path] = name
@@ -61,9 +61,9 @@ func (w *Watcher) Watch(files, folders []string) {
 			}
 		}
 	}
-	for _, name := range folders {
+	for _, name := range dirs {
 		for _, path := range paths(name) {
-			w.folders[path] = w.notified(path)
+			w.dirs[path] = w.notified(path)
 		}
 	}
 	for path, info := range before { // keep the old states, so that the next poll sees changes since then
@@ -90,11 +90,11 @@ func paths(name string) []string {
 }
 
 // notified subscribes to a directory's events, and reports whether that is possible.
-func (w *Watcher) notified(folder string) bool {
+func (w *Watcher) notified(dir string) bool {
 	if w.notify == nil {
 		return false
 	}
-	return slices.Contains(w.notify.WatchList(), folder) || w.notify.Add(folder) == nil
+	return slices.Contains(w.notify.WatchList(), dir) || w.notify.Add(dir) == nil
 }
 
 // state returns a file's metadata, or nil.
@@ -166,7 +166,7 @@ func (w *Watcher) of(e fsnotify.Event) []string {
 	if name, known := w.files[path]; known {
 		return []string{name}
 	}
-	if _, known := w.folders[filepath.Dir(path)]; known && filepath.Ext(path) == ".ded" {
+	if _, known := w.dirs[filepath.Dir(path)]; known && filepath.Ext(path) == ".ded" {
 		return []string{path}
 	}
 	var gone []string // removed together with their directory

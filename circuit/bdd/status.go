@@ -1,0 +1,71 @@
+package bdd
+
+import "molly/failure"
+
+// statusTable interns status vectors, which hold the status of every node and input group. Vector
+// 0 is the initial one.
+type statusTable struct {
+	spec     failure.Spec
+	nodes    int
+	list     []string // the vectors, with one byte per node or input group
+	number   map[string]int
+	next     []int // caches the results of with, plus 2, so that 0 means unknown
+	entities int
+	width    int // the number of distinct statuses
+}
+
+// impossible stands for a status vector that exceeds the limit on crashes or restarts.
+const impossible = -1
+
+func newStatusTable(spec failure.Spec, nodes, entities int) *statusTable {
+	first := string(make([]byte, entities))
+	width := int(statuses)
+	for _, g := range spec.Groups() {
+		width = max(width, g.Max+1)
+	}
+	return &statusTable{
+		spec: spec, nodes: nodes, entities: entities, list: []string{first}, number: map[string]int{first: 0},
+		next: make([]int, entities*width), width: width,
+	}
+}
+
+func (s *statusTable) of(vector, entity int) status { return status(s.list[vector][entity]) }
+
+// with returns the vector in which one node or input group has a new status, or impossible if that
+// exceeds the limit on crashes or restarts.
+func (s *statusTable) with(vector, entity int, to status) int {
+	if s.of(vector, entity) == to {
+		return vector
+	}
+	known := (vector*s.entities+entity)*s.width + int(to)
+	if next := s.next[known]; next != 0 {
+		return next - 2
+	}
+	changed := []byte(s.list[vector])
+	changed[entity] = byte(to)
+	n, there := s.number[string(changed)]
+	switch crashes, outages := s.failures(string(changed)); {
+	case crashes+outages > s.spec.Crashes, outages > s.spec.Restarts:
+		n = impossible
+	case !there:
+		n = len(s.list)
+		s.number[string(changed)] = n
+		s.list = append(s.list, string(changed))
+		s.next = append(s.next, make([]int, s.entities*s.width)...)
+	}
+	s.next[known] = n + 2
+	return n
+}
+
+// failures counts the nodes of a status vector that have crashed, and those with an outage.
+func (s *statusTable) failures(statuses string) (crashes, outages int) {
+	for _, b := range []byte(statuses[:s.nodes]) {
+		switch status(b) {
+		case crashed:
+			crashes++
+		case isDown, restarted:
+			outages++
+		}
+	}
+	return crashes, outages
+}
