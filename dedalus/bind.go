@@ -2,6 +2,7 @@ package dedalus
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"molly/datalog"
@@ -89,10 +90,8 @@ func boundVariables(c *clause) map[string]bool {
 // singletons warns about variables that a rule uses only once. Rules with a sum aggregate are
 // exempt, because each binding of such a variable contributes to the sum.
 func (ch *checker) singletons(c *clause) {
-	for _, col := range c.cols {
-		if col.aggregate == datalog.Sum {
-			return
-		}
+	if slices.ContainsFunc(c.cols, func(col column) bool { return col.aggregate == datalog.Sum }) {
+		return
 	}
 	uses := map[string]int{}
 	c.eachVariable(func(v *expr) { uses[v.name]++ })

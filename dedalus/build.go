@@ -118,10 +118,7 @@ func (b *builder) literal(n *syntax.Literal) *literal {
 		return &literal{span: a.span, kind: datalog.Positive, atom: a}
 	default:
 		left, right := b.expression(n.Compare.Left), b.expression(n.Compare.Right)
-		return &literal{
-			span: left.to(right.span), kind: datalog.Comparison,
-			op: compareOp(n.Compare.Op.Value), left: left, right: right,
-		}
+		return left.to(right.span).comparison(left, compareOp(n.Compare.Op.Value), right)
 	}
 }
 
@@ -205,7 +202,7 @@ func (b *builder) term(n *syntax.Expr) *expr {
 	case n.Count != nil:
 		return b.count(n)
 	case n.Token.Type == syntax.String:
-		return &expr{span: at, kind: datalog.Constant, value: datalog.String(b.text(n.Token))}
+		return at.constant(datalog.String(b.text(n.Token)))
 	case n.Token.Type == syntax.Ident:
 		return name(n.Token)
 	default:
@@ -213,7 +210,7 @@ func (b *builder) term(n *syntax.Expr) *expr {
 		if n.Minus != nil {
 			at, digits = spanOf(*n.Minus).to(at), "-"+digits
 		}
-		return &expr{span: at, kind: datalog.Constant, value: datalog.Int(b.integer(at, digits))}
+		return at.constant(datalog.Int(b.integer(at, digits)))
 	}
 }
 

@@ -35,12 +35,7 @@ func (r *relation) rename(name string) (edits []Edit) {
 func (r *relation) uses() []use { return slices.Concat(r.defs, r.reads) }
 
 // firstSpan returns the relation's first definition, or else its first use.
-func (r *relation) firstSpan() span {
-	if len(r.defs) > 0 {
-		return r.defs[0].span
-	}
-	return r.reads[0].span
-}
+func (r *relation) firstSpan() span { return r.uses()[0].span }
 
 // similarVariables warns about variables of a rule whose names differ only in case from each other or from a
 // constant.

@@ -37,10 +37,7 @@ func commentsOf(tokens []syntax.Token, line func(int) string, r *reporter) []Com
 		if r.canceled() {
 			break
 		}
-		if t.Type != syntax.Comment {
-			continue
-		}
-		if text, ok := lineComment(t); ok {
+		if text, ok := lineComment(t); ok && t.Type == syntax.Comment {
 			list = append(list, Comment{position(t.Pos), text, line(t.Pos.Line)})
 		}
 	}

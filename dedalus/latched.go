@@ -46,8 +46,8 @@ func (p *Program) latched() Diagnostics {
 	return list
 }
 
-// latch returns the first deductive rule for a relation that is only a violation flag: it is
-// persisted, and only post reads it, under notin. It returns nil for any other relation.
+// latch returns the first deductive rule for a persisted relation that post negates, if the
+// relation is only a violation flag: nothing else reads it or supplies it. Otherwise it returns nil.
 func (p *Program) latch(r datalog.RelID) *datalog.Rule {
 	d := p.program
 	given := func(f datalog.Fact) bool { return f.Relation == r }
@@ -56,7 +56,6 @@ func (p *Program) latch(r datalog.RelID) *datalog.Rule {
 		return nil
 	}
 	var first *datalog.Rule
-	missed := false
 	for i := range d.Rules {
 		rule := &d.Rules[i]
 		if rule.Head.Relation == r {
@@ -76,11 +75,7 @@ func (p *Program) latch(r datalog.RelID) *datalog.Rule {
 			if l.Kind != datalog.Negative || rule.Head.Relation != d.Post || l.Atom.At > 0 {
 				return nil
 			}
-			missed = true
 		}
-	}
-	if !missed {
-		return nil
 	}
 	return first
 }

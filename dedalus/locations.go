@@ -31,10 +31,7 @@ func (ch *checker) checkLocations(c *clause) {
 		return
 	}
 	home := c.home()
-	if c.timing == datalog.Asynchronous && !ch.sender(c, home) {
-		return
-	}
-	if home == nil {
+	if c.timing == datalog.Asynchronous && !ch.sender(c, home) || home == nil {
 		return
 	}
 	if c.timing == datalog.Asynchronous && c.equal(c.cols[0].expr, home.args[0]) {

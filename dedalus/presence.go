@@ -1,6 +1,7 @@
 package dedalus
 
 import (
+	"cmp"
 	"slices"
 
 	"molly/datalog"
@@ -20,13 +21,10 @@ type presence struct {
 // presenceOf over-approximates the rounds, up to end, in which each relation can be non-empty.
 func presenceOf(p *datalog.Program, end int) *presence {
 	x := &presence{program: p, rows: [][]bool{make([]bool, len(p.Relations))}, end: end}
-	given := make([]bool, len(p.Relations)) // relations that the program does not define are assumed non-empty
-	for r := range given {
-		given[r] = true
-	}
-	last := 1                                // the last time that the program mentions
-	facts := map[int][]datalog.RelID{}       // the relations that have a fact or an input at each time
-	lasting := make([]int, len(p.Relations)) // by relation: the first time of an open-ended fact or input, or 0
+	given := slices.Repeat([]bool{true}, len(p.Relations)) // undefined relations count as non-empty
+	last := 1                                              // the last time that the program mentions
+	facts := map[int][]datalog.RelID{}                     // the relations that have a fact or an input at each time
+	lasting := make([]int, len(p.Relations))               // by relation: the first time of an open-ended fact or input, or 0
 	state := func(r datalog.RelID, t int) {
 		facts[t] = append(facts[t], r)
 		given[r] = false
@@ -90,11 +88,7 @@ func (x *presence) holds(r datalog.RelID, t int) bool { return x.rows[min(t, len
 // fires reports whether a rule's positive premises can hold together at a time.
 func (x *presence) fires(r *datalog.Rule, t int) bool {
 	for _, l := range r.Body {
-		switch {
-		case l.Kind != datalog.Positive:
-		case l.Atom.At > t || !x.holds(l.Atom.Relation, t) && l.Atom.At == 0:
-			return false
-		case l.Atom.At > 0 && !x.holds(l.Atom.Relation, l.Atom.At):
+		if a := l.Atom; l.Kind == datalog.Positive && (a.At > t || !x.holds(a.Relation, cmp.Or(a.At, t))) {
 			return false
 		}
 	}

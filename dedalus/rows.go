@@ -67,7 +67,7 @@ func (ch *checker) expandRows(of func(relation string) bool) {
 			c = &clause{span: r.span, name: r.name, fact: true}
 			c.when = timeSuffix{span: r.timeAt, word: strconv.Itoa(r.time), time: r.time}
 			for _, v := range r.values {
-				c.cols = append(c.cols, column{expr: &expr{span: r.span, kind: datalog.Constant, value: v}})
+				c.cols = append(c.cols, column{expr: r.constant(v)})
 			}
 			list = append(list, c)
 		}

@@ -1,6 +1,7 @@
 package dedalus
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"unicode"
@@ -126,13 +127,7 @@ func (p *Program) example(given Settings, nodes []string) Settings {
 	}
 	own := p.settings
 	pick := func(value, directive *int, otherwise int) *int {
-		switch {
-		case value != nil:
-			return value
-		case directive != nil:
-			return directive
-		}
-		return &otherwise
+		return cmp.Or(value, directive, &otherwise)
 	}
 	e := Settings{Nodes: nodes}
 	e.EOT = pick(given.EOT, own.EOT, max(last+5, *pick(given.EFF, own.EFF, 0)+3))

@@ -16,7 +16,7 @@ func (ch *checker) stableRelations() {
 		switch {
 		case ch.builtinOf(s.name) != nil:
 			ch.fail(s.span, "stable", fmt.Sprintf("%s is built in and cannot be stable", s.name), "copy the tuples into a user-defined relation")
-		case r != nil && len(r.defs) == 0 && !ch.broken, r == nil && !ch.broken:
+		case !ch.defined(s.name) && !ch.broken:
 			ch.undefinedDeclaration(s, "stable")
 		case r != nil && !ch.broken && !ch.written(s.name) && ch.declared[s.name] == nil:
 			args := arguments(r.columns)

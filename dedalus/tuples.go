@@ -15,7 +15,7 @@ const maxCases = 256
 // is equality, the first literal records the number of columns, for later desugaring.
 func compareTuples(left []*expr, op datalog.CompareOp, right []*expr) (list []*literal) {
 	for i, l := range left {
-		list = append(list, &literal{span: l.span, kind: datalog.Comparison, op: op, left: l, right: right[i]})
+		list = append(list, l.comparison(l, op, right[i]))
 	}
 	if op != datalog.Equal {
 		list[0].tuple = len(list)
@@ -83,7 +83,7 @@ func (s *desugaring) tuples(c *clause) []*clause {
 // decidedBy returns the comparisons under which one column makes a tuple comparison true.
 func decidedBy(pairs []*literal, column int) (list []*literal) {
 	add := func(left *expr, op datalog.CompareOp, right *expr) {
-		list = append(list, &literal{span: left.span, kind: datalog.Comparison, op: op, left: left, right: right})
+		list = append(list, left.comparison(left, op, right))
 	}
 	for _, l := range pairs[:column] {
 		add(l.left, datalog.Equal, l.right)

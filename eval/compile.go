@@ -112,7 +112,7 @@ func New(p *datalog.Program, nodes []string, o Options) (*Evaluator, error) {
 		e.nodeOf[id] = i
 	}
 	e.compileFacts(p)
-	c := &compiler{Evaluator: e, program: p}
+	c := &compiler{e}
 	c.compile()
 	return e, nil
 }
@@ -123,10 +123,7 @@ func (e *Evaluator) Program() *datalog.Program { return e.program }
 // Nodes returns the nodes that e runs on. The caller must not change them.
 func (e *Evaluator) Nodes() []string { return e.nodes }
 
-type compiler struct {
-	*Evaluator
-	program *datalog.Program
-}
+type compiler struct{ *Evaluator }
 
 func (c *compiler) compile() {
 	c.observerOnly = c.program.Observed()
@@ -145,10 +142,8 @@ func (c *compiler) compile() {
 		switch r.Timing {
 		case datalog.Inductive:
 			c.inductive = append(c.inductive, r)
-			r.plan = c.plan(r, -1, nil)
 		case datalog.Asynchronous:
 			c.async = append(c.async, r)
-			r.plan = c.plan(r, -1, nil)
 		default:
 			st := &c.strata[stratumOf[r.Head.Relation]]
 			if c.planDeltas(r, st) {
@@ -156,8 +151,8 @@ func (c *compiler) compile() {
 			} else {
 				st.once = append(st.once, r)
 			}
-			r.plan = c.plan(r, -1, nil)
 		}
+		r.plan = c.plan(r, -1, nil)
 	}
 	c.markTerminal()
 	c.readCrash = c.program.Crash != datalog.NoRelation
@@ -240,10 +235,9 @@ func (c *compiler) planDeltas(r *rule, st *stratum) bool {
 
 // indexFor returns the number of the relation's index on the given columns.
 func (c *compiler) indexFor(relation int, columns []int) int {
-	for i, have := range c.indexes[relation] {
-		if slices.Equal(have, columns) {
-			return i
-		}
+	same := func(have []int) bool { return slices.Equal(have, columns) }
+	if i := slices.IndexFunc(c.indexes[relation], same); i >= 0 {
+		return i
 	}
 	c.indexes[relation] = append(c.indexes[relation], columns)
 	return len(c.indexes[relation]) - 1

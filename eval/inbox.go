@@ -27,11 +27,10 @@ func (s *Stepper) enter(facts []datalog.Fact) error {
 }
 
 func (s *Stepper) add(r datalog.RelID, row int, args []datalog.Value) error {
-	m := s.machine
 	if err := s.check(r, args); err != nil {
 		return err
 	}
-	m.insert(m.table(int(r), row), s.intern(args))
+	s.machine.enterTuple(r, row, args)
 	return nil
 }
 
@@ -55,9 +54,14 @@ func (s *Stepper) check(r datalog.RelID, args []datalog.Value) error {
 	return nil
 }
 
+// enterTuple inserts a tuple at a time or table row, and returns its fact.
+func (m *machine) enterTuple(r datalog.RelID, row int, args []datalog.Value) FactID {
+	id, _ := m.insert(m.table(int(r), row), m.intern(args))
+	return id
+}
+
 // intern returns the tuple's value IDs in a buffer that the next call overwrites.
-func (s *Stepper) intern(args []datalog.Value) []valueID {
-	m := s.machine
+func (m *machine) intern(args []datalog.Value) []valueID {
 	m.head = m.head[:0]
 	for _, v := range args {
 		m.head = append(m.head, m.values.id(v))
@@ -72,13 +76,13 @@ func (s *Stepper) enterFaults(observers []string, faults []failure.Fault) {
 		for _, o := range observers {
 			switch {
 			case f.Kind == failure.Crash && m.readCrash:
-				m.insert(m.table(int(m.program.Crash), 0), s.intern([]datalog.Value{
+				m.enterTuple(m.program.Crash, 0, []datalog.Value{
 					datalog.String(o), datalog.String(f.Node), datalog.Int(int64(f.Time)),
-				}))
+				})
 			case f.Kind == failure.Outage && m.readOutage:
-				m.insert(m.table(int(m.program.Outage), 0), s.intern([]datalog.Value{
+				m.enterTuple(m.program.Outage, 0, []datalog.Value{
 					datalog.String(o), datalog.String(f.Node), datalog.Int(int64(f.Time)), datalog.Int(int64(f.Until)),
-				}))
+				})
 			}
 		}
 	}
@@ -127,7 +131,7 @@ func (s *Stepper) receive(inbox []Message) error {
 			if msg.Args[0] != m.values.list[m.node] {
 				return fmt.Errorf("%s is not for %s", datalog.FormatTuple(s.program.Relations[msg.Relation].Name, msg.Args), m.values.list[m.node])
 			}
-			s.intern(msg.Args)
+			m.intern(msg.Args)
 			m.matched, m.absent = m.matched[:0], m.absent[:0]
 			m.collect(r, m.head, m.record(r, none, m.now, circuit.True))
 		}

@@ -164,8 +164,7 @@ func (m *machine) collectWaiting(r *rule) {
 }
 
 func (m *machine) lose(r *rule, from valueID, args []valueID) {
-	l := lostRecord{rule: int32(r.ID), time: int32(m.now), from: from}
-	l.args = append(l.args, args...)
+	l := lostRecord{rule: int32(r.ID), time: int32(m.now), from: from, args: slices.Clone(args)}
 	m.lost = append(m.lost, l)
 	if len(m.lost) > m.options.MaxFacts {
 		m.fail(m.limitError("lost messages"))

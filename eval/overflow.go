@@ -1,6 +1,8 @@
 package eval
 
 import (
+	"slices"
+
 	"molly/circuit"
 	"molly/datalog"
 )
@@ -48,11 +50,8 @@ type binding struct {
 // inspect checks one rule instance for overflow, and adds its condition to m.reached if it
 // overflows. The join has bound only the variables that are direct arguments of positive atoms.
 func (m *machine) inspect(r *rule) {
-	b := &binding{m: m, r: r, known: make([]outcome, len(r.Vars))}
+	b := &binding{m: m, r: r, known: slices.Repeat([]outcome{unassigned}, len(r.Vars))}
 	b.arithmetic = arithmetic{b.variable, m.options.MaxInteger}
-	for v := range b.known {
-		b.known[v] = unassigned
-	}
 	for _, i := range r.positives {
 		for _, a := range r.Body[i].Atom.Args {
 			if a.Kind == datalog.Variable {

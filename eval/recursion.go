@@ -152,15 +152,10 @@ func (m *machine) settleFirings(s *stratum, id FactID) {
 
 // dropFalse removes the facts whose literal is false from a table.
 func (m *machine) dropFalse(t *table) {
-	alive := true
-	for _, id := range t.ids {
-		alive = alive && m.facts[id].lit != circuit.False
-	}
-	if alive {
+	if !slices.ContainsFunc(t.ids, func(id FactID) bool { return m.facts[id].lit == circuit.False }) {
 		return
 	}
-	ids := append([]FactID(nil), t.ids...)
-	rows := append([]valueID(nil), t.cols...)
+	ids, rows := slices.Clone(t.ids), slices.Clone(t.cols)
 	t.reset()
 	for i, id := range ids {
 		if m.facts[id].lit == circuit.False {

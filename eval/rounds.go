@@ -14,10 +14,7 @@ import (
 // early if no cut changes.
 
 func (s *system) iterate() []circuit.Lit {
-	value := make([]circuit.Lit, len(s.equations))
-	for i := range value {
-		value[i] = circuit.False
-	}
+	value := slices.Repeat([]circuit.Lit{circuit.False}, len(s.equations))
 	others, cuts := s.cut()
 	base := make([]circuit.Lit, len(s.equations))
 	for i := range base {
@@ -90,10 +87,7 @@ func (s *system) cut() (others, cuts []int) {
 	for i := range waits {
 		waits[i] = len(uses[i])
 	}
-	left := make([]bool, n)
-	for i := range left {
-		left[i] = true
-	}
+	left := slices.Repeat([]bool{true}, n)
 	var ready []int
 	remove := func(i int) {
 		left[i] = false

@@ -1,6 +1,8 @@
 package eval
 
 import (
+	"slices"
+
 	"molly/circuit"
 	"molly/datalog"
 )
@@ -58,10 +60,8 @@ func (s *system) linear() bool {
 // solves each by elimination.
 func (s *system) solveLinear() []circuit.Lit {
 	solution := make([]circuit.Lit, len(s.equations))
-	position := make([]int, len(s.equations)) // by unknown: its index in the current component, or -1
-	for i := range position {
-		position[i] = -1
-	}
+	// position holds each unknown's index in the current component, or -1.
+	position := slices.Repeat([]int{-1}, len(s.equations))
 	datalog.Components(len(s.equations), func(v int, yield func(int)) {
 		for _, t := range s.equations[v].terms {
 			yield(t.with[0])

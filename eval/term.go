@@ -23,8 +23,6 @@ func (c *compiler) expr(t datalog.Term) expr {
 	return e
 }
 
-func (m *machine) number(e *expr) (int64, outcome) { return m.arithmetic.number(e.term) }
-
 // slotNumber returns the integer value of a variable of the running join.
 func (m *machine) slotNumber(v datalog.VarID) (int64, outcome) {
 	return m.values.list[m.slots[v]].Number(), defined
@@ -38,7 +36,7 @@ func (m *machine) term(e *expr) (valueID, outcome) {
 	case datalog.Constant:
 		return e.value, defined
 	}
-	n, o := m.number(e)
+	n, o := m.arithmetic.number(e.term)
 	if o != defined {
 		return 0, o
 	}
@@ -51,7 +49,7 @@ func (m *machine) keyValue(e *expr) (valueID, outcome) {
 	if e.kind != datalog.Expression {
 		return m.term(e)
 	}
-	n, o := m.number(e)
+	n, o := m.arithmetic.number(e.term)
 	if id, met := m.values.ints[n]; met {
 		return id, o
 	}
@@ -66,7 +64,7 @@ func (m *machine) side(e *expr) (datalog.Value, outcome) {
 	case datalog.Constant:
 		return m.values.list[e.value], defined
 	}
-	n, o := m.number(e)
+	n, o := m.arithmetic.number(e.term)
 	return datalog.Int(n), o
 }
 

@@ -210,15 +210,6 @@ func (t *Transition) receive(m *machine, env *Environment) {
 	}
 }
 
-func (m *machine) enterTuple(r datalog.RelID, row int, args []datalog.Value) FactID {
-	m.head = m.head[:0]
-	for _, v := range args {
-		m.head = append(m.head, m.values.id(v))
-	}
-	id, _ := m.insert(m.table(int(r), row), m.head)
-	return id
-}
-
 // derivedForLater lists the tuples that the step derived for later times.
 func (m *machine) derivedForLater() (list []Conditional) {
 	for row := m.next; row <= m.eot; row++ {

@@ -42,7 +42,7 @@ const precision = 128
 // The error is the context's or a *TooLargeError.
 func (c *Compiled) Probability(ctx context.Context, r Rates) (*big.Float, error) {
 	w := c.encoding.probabilityModel(r)
-	p, err := weigh(ctx, c, w.start(c.encoding.noCrashFactor(r)), nil, w.weights())
+	p, err := weigh(ctx, c, probability{c.encoding.noCrashFactor(r)}, nil, w.weights())
 	if err != nil {
 		return nil, err
 	}
@@ -57,7 +57,7 @@ func Admissible(spec failure.Spec, nodes []string, r Rates) *big.Float {
 	// Nodes are independent except for the limits on faults, so each node is weighed separately
 	// and the results are convolved.
 	type ended struct{ crashes, outages int }
-	ways := map[ended]probability{{}: w.start(ch.noCrashFactor(r))}
+	ways := map[ended]probability{{}: {ch.noCrashFactor(r)}}
 	for i := range nodes {
 		var own []step
 		for _, s := range ch.steps {
@@ -65,7 +65,7 @@ func Admissible(spec failure.Spec, nodes []string, r Rates) *big.Float {
 				own = append(own, s)
 			}
 		}
-		f, err := pass(context.Background(), anything, own, w.start(float(one)), w.weights())
+		f, err := pass(context.Background(), anything, own, probability{float(one)}, w.weights())
 		if err != nil {
 			panic("bdd: one node has too many states: " + err.Error())
 		}
@@ -77,10 +77,8 @@ func Admissible(spec failure.Spec, nodes []string, r Rates) *big.Float {
 					continue
 				}
 				for j, st := range f.states {
-					e := ended{k, back}
 					crashes, outages := f.vectors.failures(f.vectors.list[st.vector])
-					e.crashes += crashes
-					e.outages += outages
+					e := ended{k + crashes, back + outages}
 					if e.crashes+e.outages <= spec.Crashes && e.outages <= spec.Restarts {
 						next[e] = next[e].plus(w.product(before, f.weight[j]))
 					}

@@ -23,8 +23,6 @@ func (c *encoding) probabilityModel(r Rates) probabilityModel {
 
 func float(r *big.Rat) *big.Float { return new(big.Float).SetPrec(precision).SetRat(r) }
 
-func (w probabilityModel) start(p *big.Float) probability { return probability{p} }
-
 func (w probabilityModel) weights() weights[probability] {
 	return weights[probability]{
 		times: func(p probability, f *outcome, inPlace bool) probability {
@@ -49,7 +47,7 @@ func (w probabilityModel) weights() weights[probability] {
 			}
 			return product
 		},
-		add:   func(sum, p probability) probability { return sum.plus(p) },
+		add:   probability.plus,
 		bytes: func(p probability) int { return bytesPerState + len(p)*precision/8 },
 	}
 }

@@ -55,7 +55,8 @@ func pass[T any](ctx context.Context, c *Compiled, steps []step, start T, w weig
 			return nil, err
 		}
 		states, weight := s.states, s.weight
-		s.next()
+		s.states, s.weight = nil, nil
+		clear(s.number)
 		size := 0
 		for i, st := range states {
 			if size += w.bytes(weight[i]); size > limit {
@@ -84,11 +85,6 @@ type frontier[T any] struct {
 	states  []state
 	weight  []T
 	number  map[state]int
-}
-
-func (s *frontier[T]) next() {
-	s.states, s.weight = nil, nil
-	clear(s.number)
 }
 
 // reach adds weight to a state, and inserts the state if it is new.

@@ -51,19 +51,13 @@ func DecodeString(data string) string {
 	return data
 }
 
-// Read reads and decodes r. It fails with a [*SizeError] if r has more than limit bytes.
-func Read(r io.Reader, limit int64) ([]byte, error) {
-	data, err := ReadRaw(r, limit)
-	return Decode(data), err
-}
-
 // ReadFile reads and decodes a file. Errors are of type [*fs.PathError].
 func ReadFile(name string, limit int64) ([]byte, error) {
 	data, err := ReadFileRaw(name, limit)
 	return Decode(data), err
 }
 
-// ReadRaw is [Read] without decoding, for callers that also need the original bytes.
+// ReadRaw reads r without decoding. It fails with a [*SizeError] if r has more than limit bytes.
 func ReadRaw(r io.Reader, limit int64) ([]byte, error) {
 	var data bytes.Buffer
 	if file, ok := r.(fs.File); ok {
