@@ -47,8 +47,8 @@ func (q *Question) Run(ctx context.Context, sc Scenario) (*Execution, error) {
 	return w.Judge(ctx, sc)
 }
 
-// RunAtEOT executes one scenario, deriving relations that only the invariant reads at EOT only.
-// That is enough to explain a counterexample. It fails like Run.
+// RunAtEOT is like Run, but computes the relations that only the invariant reads just at EOT. That
+// is enough to explain a counterexample.
 func (q *Question) RunAtEOT(ctx context.Context, sc Scenario) (*eval.Run, error) {
 	w, err := q.search()
 	if err != nil {
@@ -78,7 +78,7 @@ func (q *Question) Explain(ctx context.Context, sc Scenario, goals ...provenance
 	return q.explain(ctx, x, space, goals)
 }
 
-// ExplainKnown is like Explain but never builds the symbolic space. If that is not cached, the
+// ExplainKnown is like Explain but never starts a symbolic evaluation. If none is cached, the
 // explanation uses only this run, not the tuples that other executions could derive.
 func (q *Question) ExplainKnown(ctx context.Context, sc Scenario, goals ...provenance.Goal) (*Explanation, error) {
 	x, err := q.Run(ctx, sc)

@@ -61,7 +61,7 @@ func (q *Question) DrawLineage(ctx context.Context, sc Scenario, p Picture, goal
 	if err != nil {
 		return nil, err
 	}
-	if len(goals) > 0 { // a goal may be before EOT
+	if len(goals) > 0 { // a goal may be before EOT, which needs the complete evaluation
 		s.Space = q.cheapSpace
 	}
 	return s.Lineage(ctx, goals, p.Lineage)

@@ -80,7 +80,7 @@ func (s Sources) Lint(ctx context.Context, names ...string) (dedalus.Diagnostics
 func (s Sources) programs(ctx context.Context, files []string) []string {
 	l, err := s.loader(ctx)
 	if err != nil {
-		return files // loading reports it
+		return files // loading the files reports the same error
 	}
 	return l.Roots(files)
 }

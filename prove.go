@@ -6,9 +6,9 @@ import (
 	"molly/verify/prove"
 )
 
-// Prove decides the program's invariant for every EOT and EFF, ignoring those bounds in o. It uses
-// the fields Settle, Caps, MaxValues and Progress of how, and its bounds to search, which default
-// to those of the directive. It fails like [Program.Question] and [prove.Prove].
+// Prove decides the program's invariant for every EOT and EFF, ignoring those bounds in o. Of the
+// parameter how, it uses Settle, Caps, MaxValues, Progress and the bounds for a bounded search,
+// which default to those of the directive. It fails like [Program.Question] and [prove.Prove].
 //
 // To minimize and explain a counterexample, verify a Question under the Spec of its Witness.
 func (p *Program) Prove(ctx context.Context, o Options, how prove.Options) (*prove.Result, error) {

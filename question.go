@@ -72,7 +72,6 @@ func (o Options) With(s dedalus.Settings) Options {
 	return o
 }
 
-// override sets an option if a value is given.
 func override[T any](option **T, given *T) {
 	if given != nil {
 		*option = given
@@ -91,8 +90,8 @@ type Question struct {
 	Solver   solver.Backend
 	MaxFacts int
 
-	// Lazily created evaluators. searched derives relations that only the invariant reads at EOT
-	// only; shown derives them at every time.
+	// Lazily created evaluators. shown computes all relations at every time; searched computes
+	// those that only the invariant reads just at EOT.
 	searched, shown *verify.World
 }
 
@@ -126,8 +125,8 @@ func (q *Question) Under(s Spec) (*Question, error) {
 	return &other, nil
 }
 
-// Allowing prepares the replay of parsed faults. It returns the question under
-// [failure.Spec.Allowing], and the faults as completed by [failure.Inputs.Find].
+// Allowing prepares the replay of parsed faults. It returns q with its failure model widened to
+// allow their kinds, and the faults matched to the program's inputs by [failure.Inputs.Find].
 func (q *Question) Allowing(faults []Fault) (_ *Question, found []Fault, err error) {
 	if wider := q.Spec.Allowing(faults); wider != q.Spec {
 		if q, err = q.Under(wider); err != nil {
@@ -230,8 +229,8 @@ func (q *Question) SpaceAtEOT(ctx context.Context) (*eval.Space, error) {
 	return q.Space(ctx)
 }
 
-// cheapSpace is like Space, but returns nil if that looks expensive. Explanations then use a single
-// run.
+// cheapSpace returns the symbolic evaluation of all executions, or nil if it looks expensive.
+// Explanations then use a single run.
 func (q *Question) cheapSpace(ctx context.Context) (*eval.Space, error) {
 	w, err := q.show()
 	if err != nil {

@@ -9,12 +9,13 @@ import (
 	"molly/node/trace"
 )
 
-// A search replays prefixes, so its result is void if the nodes are not deterministic.
+// The search replays prefixes, so it re-executes a sample to check that the nodes are
+// deterministic.
 const (
 	recheckInterval = 256 // executions between full re-executions
-	recheckEvents   = 500 // spent on an execution that covers a new handler
-	realRestarts    = 4   // per audited execution
-	maxRestartPairs = 256 // bounds the number of processes that audits start
+	recheckEvents   = 500 // the events to re-execute for an execution that runs a handler for the first time
+	realRestarts    = 4   // the most process restarts in one re-execution
+	maxRestartPairs = 256 // bounds the number of processes that re-executions start
 )
 
 // handler identifies a piece of node code.
@@ -85,7 +86,7 @@ func sameOutputs(a, b *node.Event) bool {
 		slices.EqualFunc(a.Gone, b.Gone, sameID) && (a.Broken == nil) == (b.Broken == nil)
 }
 
-// requireBounds adds a coverage gap for each timer bound or external event that had no effect.
+// requireBounds makes the result inconclusive if a timer bound or external event had no effect.
 func (x *walk) requireBounds() {
 	x.coverage.Require("events", x.count.Events > 0, func() string {
 		return "no event is enabled after the setup: raise --fires, or add a command with --do"

@@ -27,7 +27,6 @@ func (b bits) or(c bits) bits {
 	return b
 }
 
-// intersects reports whether two sets intersect.
 func (b bits) intersects(c bits) bool {
 	for i := range min(len(b), len(c)) {
 		if b[i]&c[i] != 0 {

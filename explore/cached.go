@@ -117,7 +117,8 @@ func (g *graph) visit(t *table, at address, s, next state, m move, k int) (state
 			return next, suspect{err}
 		}
 	}
-	// A state invariant may look only at the node that moved, so it also sees each local transition.
+	// An invariant may check only the node that took the step, so it must see each distinct step
+	// of a node even if the resulting state is known.
 	if !t.add(next, at, k) {
 		if g.count.Blocked++; step == nil || step.checked {
 			return next, nil
@@ -132,8 +133,9 @@ func (g *graph) visit(t *table, at address, s, next state, m move, k int) (state
 	return next, nil
 }
 
-// confirm replays a suspect move in the real world. If it shows no violation there, the cache is
-// unsound for this system and the original error is returned.
+// confirm re-executes a transition that failed in the cached state graph with real nodes. If it
+// shows no violation there, the cache is unsound for this system and the original error is
+// returned.
 func (g *graph) confirm(t *table, at address, k int, err error) error {
 	if !errors.As(err, new(suspect)) {
 		return err
@@ -144,7 +146,8 @@ func (g *graph) confirm(t *table, at address, k int, err error) error {
 	return cmp.Or(failed, err)
 }
 
-// execute brings the real world to a state, and then makes its k-th move unless k is negative.
+// execute replays the path to a state with real nodes, and then its k-th move unless k is
+// negative.
 func (g *graph) execute(t *table, at address, k int) error {
 	type edge struct {
 		from address
@@ -177,7 +180,7 @@ func (g *graph) execute(t *table, at address, k int) error {
 	return nil
 }
 
-// checkLivenessAt runs the fair suffix from a state, in the real world.
+// checkLivenessAt replays a state with real nodes, and checks liveness under a fair schedule.
 func (g *graph) checkLivenessAt(t *table, at address) error {
 	if !g.liveness {
 		return nil
@@ -189,7 +192,7 @@ func (g *graph) checkLivenessAt(t *table, at address) error {
 		return err
 	}
 	g.dirty = true
-	g.world.Close() // local worlds may need its processes
+	g.world.Close() // single-node executions may need its processes
 	events := g.world.Events()
 	if len(events) == 0 {
 		return nil

@@ -56,7 +56,7 @@ func (s *Space) checkClassesApply() error {
 // classes is the state of a source-DPOR search.
 type classes struct {
 	*search
-	frames []*frame // the states on the path, by depth
+	frames []*frame // the states on the current path, by depth
 	before []bits   // by path index: the steps that happen before it
 }
 
@@ -97,7 +97,7 @@ func (x *classes) visit(sleep []step) error {
 			return errNeedsStates
 		}
 		x.frames = x.frames[:depth+1]
-		x.path[depth].visibility = node.Invisible // the caller vouches that the checker is causal
+		x.path[depth].visibility = node.Invisible // Classes requires a checker that ignores the order of independent steps
 		x.relate()
 		x.races()
 		if err := x.visit(x.sleepSetAfter(f.sleep, &c)); err != nil {
@@ -149,8 +149,8 @@ func (x *classes) races() {
 }
 
 // enables reports whether the j-th step enables s without being its cause: it starts a node, heals
-// a link, delivers an earlier message on a FIFO link or, in lockstep, fires a timer that s must
-// follow.
+// a link, delivers an earlier message on a FIFO link or, in synchronous rounds, fires a timer that
+// s must follow.
 func (x *classes) enables(j int, s *step) bool {
 	switch p := &x.path[j]; p.action.Kind {
 	case node.Start, node.Restart, node.Heal:
@@ -196,7 +196,7 @@ func (x *classes) schedule(j int, v bits, then *step, past bits) {
 		if contains(f.todo, s.name) || contains(f.sleep, s.name) {
 			return
 		}
-		if first == nil && past.has(k) { // only steps that then depends on
+		if first == nil && past.has(k) { // consider only the steps that the step then depends on
 			first = s
 		}
 	}

@@ -6,7 +6,8 @@ import (
 	"molly/node"
 )
 
-// raceDisabled schedules the steps that the path's last step disabled before it.
+// raceDisabled treats each step that the path's last step disabled as a race, and schedules it
+// first.
 func (x *classes) raceDisabled(now *frame) {
 	j := len(x.path) - 1
 	if j < 0 {
@@ -19,8 +20,9 @@ func (x *classes) raceDisabled(now *frame) {
 	}
 }
 
-// raceBlocked handles the end of an execution: an undelivered message could have arrived before its
-// node crashed or its link was cut, and an external event could have occurred while enabled.
+// raceBlocked schedules, at the end of an execution, the steps that never ran: a message could
+// have arrived before its node crashed or its link was cut, and an external event could have
+// occurred while it was enabled.
 func (x *classes) raceBlocked() {
 	for _, it := range x.world.Pending() {
 		if !it.Timer {

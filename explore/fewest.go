@@ -65,7 +65,7 @@ func Fewest(ctx context.Context, s *Space, g Goal) (*Answer, error) {
 		return err
 	})
 	if _, hung := errors.AsType[*node.HangError](err); hung {
-		return &Answer{}, err // the abandoned search may still write to a
+		return &Answer{}, err // the canceled search may still be writing to the answer
 	}
 	a.ReadClock = r != nil && r.readClock
 	if r != nil && len(r.Violations) > 0 {

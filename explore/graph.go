@@ -9,14 +9,15 @@ import (
 	"molly/node"
 )
 
-// state is a global state: the numbers of the local states, the slots below, a flag per external
-// event and per link that can change, the counters of timer firings, and then the pending items.
+// state encodes a global state as integers: the ID of each node's local state, the slots below, a
+// flag per external event and per link that can change, the counters of timer firings, and then
+// the pending messages and timers.
 type state []int32
 
-// The slots that follow the local states.
+// The entries of a state that follow the nodes' local states.
 const (
-	slotCheckers = iota // see node.View.Remember
-	slotHistory         // of client operations
+	slotCheckers = iota // the ID of the invariant checkers' state; see node.View.Remember
+	slotHistory         // the ID of the history of client operations
 	slotDrops
 	slotDuplicates
 	slotExternals
@@ -32,26 +33,26 @@ type graph struct {
 	*search
 	view  *node.View
 	nodes int
-	width int  // of a state, without its pending items
-	byID  bool // items with different IDs are different, because nodes derive seeds from IDs
+	width int  // the length of a state without its pending messages and timers
+	byID  bool // equal messages with different IDs are distinct, because nodes derive seeds from IDs
 
 	items       []item
 	itemNumbers map[itemKey]int32
 	locals      []*local
 	localsByKey map[deepkey.Key]*local
 	histories   histories
-	cutSlots    map[int]int   // by link, if external events cut or heal it
-	counters    map[timer]int // slots
+	cutSlots    map[int]int   // the state entry of each link that external events cut or heal
+	counters    map[timer]int // the state entry that counts each bounded timer's firings
 	memoized    int           // the number of memoized local transitions
 	polled      int           // the value of work() at the last poll
 	audited     map[handler]bool
-	blocked     []bool // scratch space, by link
+	blocked     []bool // scratch space: by link, whether it cannot deliver
 }
 
-// move is an action in a state.
+// move is an action that is enabled in a global state.
 type move struct {
 	kind     node.Kind
-	position int // of the item in the state, or the number of the external event
+	position int // the index of the message or timer in the state, or of the external event
 }
 
 // begin resets the graph and returns the state after the prefix.
@@ -122,7 +123,7 @@ func (g *graph) show(s state) *node.View {
 	return v
 }
 
-// moves appends the moves that are enabled in a state.
+// moves appends the actions that are enabled in a state.
 func (g *graph) moves(list []move, s state) []move {
 	space, slots := g.space, s[g.nodes:]
 	g.loadCuts(s)
@@ -165,7 +166,7 @@ func (g *graph) moves(list []move, s state) []move {
 // confirms it.
 type suspect struct{ error }
 
-// apply changes a state by a move. The transition is nil if no node takes a step.
+// apply executes an action on a state. The transition is nil if no node takes a step.
 func (g *graph) apply(s state, m move) (state, *transition, error) {
 	slots := s[g.nodes:]
 	var i int
@@ -265,7 +266,7 @@ func (g *graph) addCounter(initial state, t timer) state {
 	return slices.Insert(initial, g.width-1, 0)
 }
 
-// eventOf returns the event for a move in which no node takes a step.
+// eventOf returns the event for an action, such as a drop, in which no node takes a step.
 func (g *graph) eventOf(s state, m move) *node.Event {
 	e := &node.Event{Node: -1, Cause: -1}
 	if m.kind.External() {
@@ -279,7 +280,7 @@ func (g *graph) eventOf(s state, m move) *node.Event {
 	return e
 }
 
-// stepOf returns a move as a step of the real world, which must be in the same state.
+// stepOf converts an action on a cached state to a step of the real execution in the same state.
 func (g *graph) stepOf(s state, m move) (step, error) {
 	if m.kind.External() {
 		return g.space.ofExternal(m.position, nil), nil

@@ -11,7 +11,7 @@ import (
 	"molly/node"
 )
 
-// report is a client's invocation, completion or restart.
+// report is an entry of a client history: an invocation, a completion or a client restart.
 type report struct {
 	client  int
 	restart bool
@@ -42,7 +42,7 @@ func newHistories(s *node.System, prefix []*node.Event) histories {
 }
 
 func appendReports(list []report, e *node.Event) []report {
-	// A restart only frees the IDs of the client's operations.
+	// A restart matters only if the node is a client, whose operation IDs it frees for reuse.
 	if e.Kind == node.Restart && slices.ContainsFunc(list, func(r report) bool { return r.client == e.Node }) {
 		list = append(list, report{client: e.Node, restart: true})
 	}

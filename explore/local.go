@@ -17,9 +17,9 @@ import (
 type item struct {
 	*node.Item
 	copies  int   // how often it was duplicated, if IDs are distinguished
-	rank    int32 // a state lists its items by rank, and within a rank by age
-	limit   int   // of a timer: how often it may fire, or -1
-	counter int   // of a timer: the slot that counts its firings, or 0
+	rank    int32 // the sort key of items in a state; items of equal rank are ordered by age
+	limit   int   // for a timer, how often it may fire, or -1 if unlimited
+	counter int   // for a timer, the state entry that counts its firings, or 0
 }
 
 type itemKey struct {
@@ -40,7 +40,8 @@ type local struct {
 	// be copied, so a state is recreated by replaying it.
 	history *link
 	start   node.ID // the event that gave the node its configuration and seed
-	// next is indexed by item number, or by the bitwise complement of an external event's index.
+	// next memoizes the node's transitions. The key is the number of a message or timer, or the
+	// bitwise complement of an external event's index.
 	next map[int32]*transition
 }
 
@@ -53,18 +54,19 @@ type link struct {
 type transition struct {
 	to          *local
 	event       *node.Event
-	gone, added []int32 // items
+	gone, added []int32 // the messages and timers that the step removes and creates
 	failed      error   // a violation or an error, which a real execution must confirm
 	checked     bool    // the checkers have seen the event
 }
 
-// These select the local transitions that are re-executed to detect nondeterminism.
+// The first auditFirst transitions of nodes, and then one in auditInterval, are re-executed to
+// detect nondeterminism.
 const (
 	auditFirst    = 4096
 	auditInterval = 16
 )
 
-// errNeedsIDs restarts a search in which the IDs of items turn out to matter.
+// errNeedsIDs restarts a search that merged equal messages whose IDs turn out to matter.
 var errNeedsIDs = errors.New("event IDs matter")
 
 func (g *graph) distinguishIDs(why string) error {
@@ -90,7 +92,7 @@ func (g *graph) internItem(it *node.Item, copies int) (int32, error) {
 	n, nodes := int32(len(g.items)), len(g.space.System.Nodes)
 	x := item{Item: it, copies: copies, rank: int32(nodes*nodes) + n, limit: -1}
 	switch {
-	case g.liveness: // the fair suffix follows the order in which each node created its items
+	case g.liveness: // the fair schedule for liveness depends on the order in which a node created its items
 		x.rank = int32(it.From)
 	case g.space.System.Order == node.FIFO && !it.Timer:
 		x.rank = int32(it.From*nodes + it.To)
@@ -102,8 +104,8 @@ func (g *graph) internItem(it *node.Item, copies int) (int32, error) {
 	return n, nil
 }
 
-// internLocal returns the state of node i in a local world. If the node has no complete encoding,
-// the state is new: its identity is the history that led to it.
+// internLocal interns the state of node i in a single-node execution. If the node's memory cannot
+// be encoded completely, the state counts as new, and its history identifies it.
 func (g *graph) internLocal(w *node.World, i int, history *link, start node.ID) (*local, error) {
 	l := &local{
 		Snapshot: w.Snapshot(i), number: int32(len(g.locals)), history: history, start: start,
@@ -240,14 +242,14 @@ func (g *graph) memoize(t *transition, w *node.World, from *local) (err error) {
 			return err
 		case !gone:
 			t.added = append(t.added, n)
-		case !slices.Contains(e.Set, it): // else the step replaced its own timer
+		case !slices.Contains(e.Set, it): // a timer that the same step set and then replaced was never pending
 			t.gone = append(t.gone, n)
 		}
 	}
 	return nil
 }
 
-// audit adds a new transition to the coverage, and re-executes a sample.
+// audit adds a new transition to the coverage, and re-executes a sample to detect nondeterminism.
 func (g *graph) audit(w *node.World, e *node.Event) error {
 	g.coverage.Add(w, e.Index)
 	g.readClock = g.readClock || e.ReadClock

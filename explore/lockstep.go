@@ -7,10 +7,10 @@ import (
 	"molly/node"
 )
 
-// In lockstep, a node's clock is the number of timers that it has fired. A message sent at clock t
-// arrives when the receiver's clock is t or later, so the receiver's next timer takes its clock
-// past t, as with Lamport clocks. The messages that one step sends to a node arrive together,
-// between two of its timers, and messages to self arrive at once.
+// In lockstep (synchronous rounds), a node's clock is the number of timers that it has fired. A
+// message sent at clock t arrives when the receiver's clock is t or later, so the receiver's next
+// timer takes its clock past t, as with Lamport clocks. The messages that one step sends to a node
+// arrive together, between two of its timers, and messages to self arrive at once.
 //
 // These rules depend only on the receiver's history and on item IDs, so nodes need not wait for
 // each other. Each execution is equivalent to one in which all nodes fire their first timer, then

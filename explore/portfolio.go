@@ -6,7 +6,8 @@ import (
 	"fmt"
 )
 
-// The budgets of the portfolio, in events. They are 20 times smaller for remote nodes.
+// The budgets of the searches that Explore interleaves, in events. They are 20 times smaller for
+// nodes in other processes.
 const (
 	firstProbe        = 2_000
 	firstClassesProbe = 200_000
@@ -74,9 +75,9 @@ func stateless(ctx context.Context, s *Space, o Options) (*Result, error) {
 type portfolio struct {
 	options Options
 	scale   int
-	budget  int // of the latest probe
-	next    int // the work at which the next probe runs
-	// The outcome of the latest probe:
+	budget  int // the event budget of the latest stateless search
+	next    int // the total work at which the next stateless search runs
+	// The outcome of the latest stateless search.
 	result  *Result
 	err     error
 	decided bool
@@ -88,7 +89,7 @@ func (p *portfolio) probe(ctx context.Context, s *Space) {
 		o.Progress = nil
 	}
 	p.result, p.err = stateless(ctx, s, o)
-	// A finite state graph can have infinite executions.
+	// An infinite execution decides nothing, because the state graph may still be finite.
 	p.decided = !errors.Is(p.err, errUnbounded) &&
 		(p.err != nil || p.result.Complete || len(p.result.Violations) > 0)
 }

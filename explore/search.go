@@ -60,7 +60,8 @@ type Result struct {
 	Coverage *node.Coverage
 	// Shortest reports that no execution with fewer events than the first violation has one.
 	Shortest bool
-	// Identity explains why cached states are distinguished by their history, or is "".
+	// Identity explains why cached states are identified by their history instead of their
+	// content, or is "".
 	Identity string
 	// Uncached explains why states could not be cached, or is "".
 	Uncached string
@@ -94,7 +95,7 @@ var errUnbounded = fmt.Errorf(
 // errStop stops a search that has reached its goal or limit.
 var errStop = errors.New("enough")
 
-// start runs a search under the watchdog.
+// start runs a search under a watchdog that detects handlers that hang.
 func start(ctx context.Context, s *Space, o Options, run func(*search) error) (*Result, error) {
 	return node.Watch(ctx, s.System, func(ctx context.Context, system *node.System) (*Result, error) {
 		watched := *s
@@ -123,7 +124,7 @@ func runSearch(ctx context.Context, s *Space, o Options, run func(*search) error
 		err = x.recheck(ctx)
 		x.requireBounds()
 	} else if errors.Is(err, errStop) && len(x.result.Violations) > 0 {
-		err = cmp.Or(trace.CheckDeterminism(ctx, x.world, 0), err) // the trace must replay
+		err = cmp.Or(trace.CheckDeterminism(ctx, x.world, 0), err) // a violation counts only if its trace replays
 	}
 	x.result.Count, x.result.readClock = x.count, x.readClock
 	x.result.Complete = err == nil
@@ -194,8 +195,9 @@ func (x *search) recordViolation(e *node.Event) error {
 	return nil
 }
 
-// confirmInTime reports whether a violation also occurs if timers move the clock. With a stopped
-// clock, a lease can expire by one node's timer and still be valid by another node's clock.
+// confirmInTime reports whether a violation also occurs if firing a timer advances the clock. With
+// a stopped clock, a lease can expire by one node's timer and still be valid by another node's
+// clock.
 func (x *search) confirmInTime(f *Found) bool {
 	lasts := func(e *node.Event) bool {
 		return slices.ContainsFunc(e.Timers, func(t node.Timer) bool { return t.After+t.Jitter > 0 })

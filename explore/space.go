@@ -77,7 +77,7 @@ func (s *Space) begin() (*Space, error) {
 			return nil, fmt.Errorf("%v is not an external event", a.Kind)
 		case a.Kind.External() && a.ID == 0:
 			plain := a.Name(0)
-			// A recorded prefix brings its own IDs.
+			// Skip the IDs that the actions of a recorded prefix already use.
 			for a.ID == 0 || slices.ContainsFunc(c.Prefix, func(p node.Action) bool { return p.ID == a.ID }) {
 				a.ID = a.Name(times[plain])
 				times[plain]++
@@ -91,7 +91,7 @@ func (s *Space) begin() (*Space, error) {
 // causal reports whether the system's invariant checker ignores the order of independent steps.
 func (s *Space) causal() bool {
 	if s.System.Oracle == nil {
-		return true // only panics are detected
+		return true // without a checker only panics are detected, and those depend on one node alone
 	}
 	o, ok := s.System.Oracle().(node.Causal)
 	return ok && o.Causal(append(slices.Clone(s.Prefix), s.Externals...))

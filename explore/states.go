@@ -54,7 +54,7 @@ func (x *search) states(sleep []step) error {
 			return err
 		}
 		if i >= 0 {
-			continue // the step had to be checked, but the state after it was already explored
+			continue // the step ran only for the invariant check; the state after it was already explored
 		}
 		explored, c = true, x.path[depth]
 		if err := x.states(x.sleepSetAfter(sleep, &c)); err != nil {
@@ -68,19 +68,19 @@ func (x *search) states(sleep []step) error {
 	return nil
 }
 
-// checkLiveness runs the fair suffix from the current state.
+// checkLiveness checks the liveness goals under a fair schedule from the current state.
 func (x *search) checkLiveness() error {
 	if !x.liveness {
 		return nil
 	}
 	if x.options.shortest && x.length() >= x.options.Events {
-		x.result.Cut = true // stabilize counts as an event
+		x.result.Cut = true // the liveness check counts as an event, and would exceed the bound
 		return nil
 	}
 	e, err := x.execute(&step{action: node.Action{Kind: node.Stabilize}, node: -1})
 	x.dirty = true
 	if err != nil || x.options.shortest && e.Kind != node.Stabilize {
-		return err // a suffix that violates an invariant may exceed the length bound
+		return err // a fair schedule that violates an invariant may exceed the length bound
 	}
 	return x.recordViolation(e)
 }

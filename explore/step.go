@@ -4,19 +4,19 @@ import "molly/node"
 
 // step is a transition. It occurs at most once in an execution.
 type step struct {
-	name        node.ID // the same in all executions that contain its causes
+	name        node.ID // identifies the step across executions
 	action      node.Action
-	item        *node.Item // or nil
-	batch       []node.ID  // in lockstep: the messages that arrive together with the item
+	item        *node.Item // the message or timer, or nil
+	batch       []node.ID  // in synchronous rounds, the messages that arrive together with the item
 	node        int        // the node that takes it, or -1
 	link        int        // the link whose messages it affects, or -1
 	affectsLink bool       // it changes which messages the link can deliver
 	external    int        // its index in Space.Externals, or -1
 
-	visibility node.Visibility // known once the step has run
+	visibility node.Visibility // how the step affects the invariant checkers; known once it has run
 }
 
-// ofItem returns a step on an item, given the number of earlier such steps.
+// ofItem returns a step that acts on a message or timer, given the number of earlier such steps.
 func (s *Space) ofItem(kind node.Kind, it *node.Item, n int) step {
 	x := step{name: it.ID, action: node.Action{Kind: kind, Item: it.ID}, item: it, node: it.To, link: -1, external: -1}
 	if !it.Timer {
@@ -29,7 +29,7 @@ func (s *Space) ofItem(kind node.Kind, it *node.Item, n int) step {
 	return x
 }
 
-// ofExternal returns the step for the i-th external. it is the action's item, or nil.
+// ofExternal returns the step for the i-th external event, and its message or timer, if any.
 func (s *Space) ofExternal(i int, it *node.Item) step {
 	a := s.Externals[i]
 	if it != nil {

@@ -20,21 +20,21 @@ type Count struct {
 	// If states are cached, Executions counts the states without a successor, Blocked the
 	// transitions to known states, and Depth is the greatest distance from the initial state.
 	States      int `json:"states,omitempty"`      // distinct states
-	Transitions int `json:"transitions,omitempty"` // between them
+	Transitions int `json:"transitions,omitempty"` // transitions between the states
 }
 
 // walk is an execution that can be extended and backtracked.
 type walk struct {
 	space  *Space
 	world  *node.World
-	path   []step        // after the prefix
+	path   []step        // the steps after the fixed prefix
 	events []*node.Event // by path index: the step's last event
 	begun  int           // number of events in the prefix
 	dirty  bool          // the world must be reset and replayed to match the path
 	count  Count
 	items  []*node.Item
 
-	externals     []node.Action // including those of the prefix
+	externals     []node.Action // the external events, including those of the prefix
 	coverage      *node.Coverage
 	covered       int  // number of the world's events already added to coverage
 	injected      bits // the external events that occurred in some execution
@@ -42,7 +42,7 @@ type walk struct {
 	newHandler    bool // a handler ran for the first time since the last recheck
 	recheckBudget int
 	resets        int
-	restarts      map[[2]handler]bool // see newRestart
+	restarts      map[[2]handler]bool // the pairs of handlers already tested with a real restart between them
 	readClock     bool
 }
 
@@ -162,7 +162,6 @@ func (x *walk) execute(s *step) (*node.Event, error) {
 	return e, nil
 }
 
-// act executes one action of a step.
 func (x *walk) act(s *step, a node.Action) (*node.Event, error) {
 	e, err := x.world.Do(a)
 	if err != nil {
@@ -173,7 +172,6 @@ func (x *walk) act(s *step, a node.Action) (*node.Event, error) {
 	return e, x.world.Err()
 }
 
-// length returns the number of events on the path.
 func (x *walk) length() int {
 	if len(x.events) == 0 {
 		return 0
@@ -252,7 +250,7 @@ func (x *walk) networkFaults(list []step, kind node.Kind, limit int) []step {
 	return list
 }
 
-// external returns the step for the i-th external and whether it is enabled.
+// external returns the step for the i-th external event, and whether it is enabled.
 func (x *walk) external(i int) (step, bool) {
 	s := x.space
 	before := 0

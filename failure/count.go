@@ -26,10 +26,10 @@ func (s Spec) CountScenarios(ctx context.Context, nodes []string) (*big.Int, err
 	return total, context.Cause(ctx)
 }
 
-// classic counts the scenarios of a classic failure model in closed form.
+// classic counts, in closed form, the scenarios of a model with only omissions and crashes.
 func (s Spec) classic(ctx context.Context, nodes int) *big.Int {
 	others := nodes - 1
-	alive := others * s.lossTimes() // a power of 2
+	alive := others * s.lossTimes() // a node that stays up has 2^alive sets of omissions
 	crashed := powers(others, s.lossTimes(), s.EOT)
 	total := new(big.Int)
 	for k := 0; k <= min(s.Crashes, nodes) && ctx.Err() == nil; k++ {
@@ -40,9 +40,9 @@ func (s Spec) classic(ctx context.Context, nodes int) *big.Int {
 	return total
 }
 
-// Combinations returns the LDFI paper's count of the fault space (its Figures 12
-// and 13): it counts EFF rounds of loss, one more than can be used, and exactly
-// Crashes crashes, each possibly after the end.
+// Combinations returns the LDFI paper's count of the fault space (its Figures 12 and 13). Unlike
+// [Spec.Scenarios], it counts losses in EFF rounds instead of EFF-1, and exactly Crashes crashes,
+// each of which may be after EOT.
 func (s Spec) Combinations(nodes int) *big.Int {
 	others := nodes - 1
 	total := new(big.Int).Binomial(int64(nodes), int64(s.Crashes))
@@ -87,7 +87,7 @@ func (s Spec) ScenariosByFaults(ctx context.Context, nodes []string) ([]*big.Int
 func (c *counting) scenarios(s Spec, nodes []string) polynomial {
 	type failed struct{ crashes, outages int }
 	ways := map[failed]polynomial{{}: {big.NewInt(1)}}
-	byLinks := map[int][3]polynomial{} // the results of ofNode
+	byLinks := map[int][3]polynomial{} // caches ofNode by the number of faulty links
 	for _, n := range nodes {
 		if c.ctx.Err() != nil {
 			return nil
@@ -131,18 +131,18 @@ func (c *counting) scenarios(s Spec, nodes []string) polynomial {
 	return total
 }
 
-// ofNode counts the faults of a node and its faulty outgoing links if it stays up, if it crashes,
-// and if it has an outage.
+// ofNode counts the sets of faults of one node and its outgoing links, in three cases: it stays
+// up, it crashes, or it has an outage.
 func (c *counting) ofNode(s Spec, links int) (ways [3]polynomial) {
 	latenesses, copies := s.perMessage()
 	inTime := s.Delay // the delays that can be combined with a duplicate
 	message := polynomial{big.NewInt(1), big.NewInt(int64(latenesses + copies)), big.NewInt(int64(inTime * copies))}
 	c.fit(&message)
-	round := polynomial{big.NewInt(1)} // the messages of one round
+	round := polynomial{big.NewInt(1)} // counts the fault sets of the node's messages in one round
 	for range links {
 		round = c.times(round, message)
 	}
-	sent := []polynomial{{big.NewInt(1)}} // by the number of rounds in which the node sends
+	sent := []polynomial{{big.NewInt(1)}} // sent[k] counts the fault sets of its messages in k rounds
 	for range s.lossTimes() {
 		sent = append(sent, c.times(sent[len(sent)-1], round))
 	}

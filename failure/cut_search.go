@@ -23,8 +23,8 @@ type lostLinks []bitset
 // lossTable holds the omissions that are not yet in a cut.
 type lossTable struct {
 	nodes []string    // sorted
-	times []int       // at which something is lost, sorted
-	lost  []lostLinks // by time
+	times []int       // the times at which some message is lost, sorted
+	lost  []lostLinks // the lost links at each of those times
 }
 
 // newLossTable returns nil if there are too many nodes or omissions.
@@ -62,7 +62,7 @@ func (t *lossTable) set(f Fault, lost bool) {
 	}
 }
 
-// bitCut is a cut by the numbers of nodes and of times.
+// bitCut is a network partition, with nodes and times as indices into a lossTable.
 type bitCut struct {
 	sides  []bitset
 	mutual bool
@@ -98,7 +98,7 @@ func (c *bitCut) better(d *bitCut) bool {
 	return cmp.Or(cmp.Compare(d.losses(), c.losses()), mutual, slices.Compare(c.times, d.times), slices.Compare(c.sides, d.sides)) < 0
 }
 
-// largest returns the largest cut in the table, or nil if all are too small.
+// largest returns the partition that covers the most omissions, or nil if all are too small.
 func (t *lossTable) largest() *bitCut {
 	var best *bitCut
 	try := func(sides []bitset, mutual bool) {
@@ -114,9 +114,9 @@ func (t *lossTable) largest() *bitCut {
 	}
 	for first := range t.times {
 		if first > 0 && slices.Equal(t.lost[first], t.lost[first-1]) {
-			continue // already covered from the previous time
+			continue // this interval extends one that was tried from the previous time
 		}
-		all := slices.Clone(t.lost[first]) // what is lost at each time from first on
+		all := slices.Clone(t.lost[first]) // the links that are lost at every time of the interval
 		for last := first; last < len(t.times); last++ {
 			before := slices.Clone(all)
 			for n := range all {
@@ -148,10 +148,10 @@ func (c *bitCut) within(lost lostLinks) bool {
 	return true
 }
 
-// cuts tries candidate cuts: the receivers that each pair of senders cannot reach, the senders that
-// cannot reach each pair of receivers, and the same in both directions.
+// cuts calls try with candidate partitions: the receivers that each pair of senders cannot reach,
+// the senders that cannot reach each pair of receivers, and the same in both directions.
 func (l lostLinks) cuts(try func(sides []bitset, mutual bool)) {
-	back := make(lostLinks, len(l)) // from receivers to senders
+	back := make(lostLinks, len(l)) // the transposed relation, from receivers to senders
 	for from := range l {
 		for to := range l {
 			if l[from].has(to) {
@@ -168,8 +168,8 @@ func (l lostLinks) cuts(try func(sides []bitset, mutual bool)) {
 	mutual.pairs(func(a, b bitset) { try(mutual.parts(a|b), true) })
 }
 
-// pairs calls f with the intersection of the sets of each one or two nodes, and with all nodes
-// whose sets contain it.
+// pairs calls f once for each node and each pair of nodes, with the receivers that they have in
+// common, and all senders that lose their messages to those receivers.
 func (l lostLinks) pairs(f func(nodes, common bitset)) {
 	for i := range l {
 		for j := i; j < len(l); j++ {
@@ -207,7 +207,7 @@ func (l lostLinks) parts(nodes bitset) []bitset {
 	return list
 }
 
-// named returns the cut with the names of its nodes, and its times.
+// named converts a partition from indices to node names and times.
 func (t *lossTable) named(c *bitCut) Cut {
 	out := Cut{Mutual: c.mutual}
 	for _, side := range c.sides {

@@ -14,7 +14,8 @@ func (s Spec) Each(nodes []string) iter.Seq[Scenario] {
 	}
 }
 
-// eachWithCrashes yields the scenarios with the given crashes and outages, plus any of later nodes.
+// eachWithCrashes yields the scenarios that extend the given crashes and outages with other
+// faults, and with failures of the nodes that come later in the list.
 func (s Spec) eachWithCrashes(nodes []string, crashes []Fault, yield func(Scenario) bool) bool {
 	e := &enumeration{spec: s, slots: s.slots(nodes, NewScenario(crashes...)), yield: yield}
 	if !e.each(0, crashes) {
@@ -65,7 +66,7 @@ func (s Spec) slots(nodes []string, crashes Scenario) []slot {
 		if g.Max == 1 {
 			list = append(list, sl)
 		} else {
-			list = slices.AppendSeq(list, slices.Chunk(sl, 1)) // each enforces the limit
+			list = slices.AppendSeq(list, slices.Chunk(sl, 1)) // one slot per occurrence; enumeration.each enforces the limit on their number
 		}
 	}
 	slices.SortStableFunc(list, func(a, b slot) int { return a[0][0].Time - b[0][0].Time })
@@ -74,7 +75,7 @@ func (s Spec) slots(nodes []string, crashes Scenario) []slot {
 
 // ofMessage lists the possible faults of a message, which is identified by its omission.
 func (s Spec) ofMessage(m Fault) slot {
-	var outcomes slot // excluding normal delivery
+	var outcomes slot // the alternatives to normal delivery
 	for late := 0; late <= s.Delay; late++ {
 		var outcome []Fault
 		if late > 0 {
@@ -150,7 +151,7 @@ func (s Spec) Faults(nodes []string) []Fault {
 	var list []Fault
 	for _, sl := range s.slots(nodes, nil) {
 		for _, outcome := range sl {
-			if len(outcome) == 1 { // the others are combinations of these
+			if len(outcome) == 1 { // an alternative with several faults only combines single ones
 				list = append(list, outcome[0])
 			}
 		}

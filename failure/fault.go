@@ -117,7 +117,7 @@ func (f Fault) Compare(g Fault) int {
 // tuple@time. Node names are quoted if they could be misread.
 func (f Fault) String() string { return f.format(descriptions[f.Kind].notation, quoted) }
 
-// format fills in a format of a [Description].
+// format formats the fault with one of the format strings in its kind's [Description].
 func (f Fault) format(format string, quote func(string) string) string {
 	if !f.Kind.OfTuple() {
 		f.Node, f.To = quote(f.Node), quote(f.To)

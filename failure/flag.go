@@ -43,7 +43,6 @@ func cutNumber(text, separator string) (before string, n int, ok bool) {
 
 func parseLink(_ Kind, text string, nodes []string) (Fault, error) { return ParseOmission(text, nodes) }
 
-// parseRounds reads from:to:time:rounds.
 func parseRounds(k Kind, text string, nodes []string) (Fault, error) {
 	link, rounds, ok := cutNumber(text, ":")
 	f, err := ParseOmission(link, nodes)
@@ -54,7 +53,6 @@ func parseRounds(k Kind, text string, nodes []string) (Fault, error) {
 	return f, nil
 }
 
-// parseTuple reads tuple@time.
 func parseTuple(k Kind, text string, _ []string) (Fault, error) {
 	tuple, time, ok := cutNumber(text, "@")
 	if !ok {
@@ -155,12 +153,10 @@ func ParseOmission(text string, nodes []string) (Fault, error) {
 // ParseCrash reads node@time. The name may be in double quotes.
 func ParseCrash(text string) (Fault, error) { return Crash.Parse(text, nil) }
 
-// parseNodeTime reads node@time.
 func parseNodeTime(k Kind, text string, _ []string) (Fault, error) {
 	return k.parseNode(text, text)
 }
 
-// parseInterval reads node@from..until.
 func parseInterval(k Kind, text string, _ []string) (Fault, error) {
 	start, until, ok := cutNumber(text, "..")
 	if !ok {
@@ -171,7 +167,6 @@ func parseInterval(k Kind, text string, _ []string) (Fault, error) {
 	return f, err
 }
 
-// parseStep reads node@time:+1 or node@time:-1.
 func parseStep(k Kind, text string, _ []string) (Fault, error) {
 	start, step, ok := cutNumber(text, ":")
 	if !ok || step != 1 && step != -1 {
@@ -247,7 +242,7 @@ func split(text string, separator byte) (names []string, quoted bool, err error)
 			if e != nil {
 				return nil, true, fmt.Errorf("the quoted name %s is unterminated or has an unknown escape", rest)
 			}
-			name, _ = strconv.Unquote(prefix) // QuotedPrefix has read it
+			name, _ = strconv.Unquote(prefix) // cannot fail after QuotedPrefix
 			text, quoted = strings.TrimLeft(rest[len(prefix):], " "), true
 			if text != "" && text[0] != separator {
 				return nil, true, fmt.Errorf("%q follows the name %s", text, prefix)

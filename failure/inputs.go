@@ -13,8 +13,7 @@ type Choice struct {
 	Times []int  // sorted
 	// Repeats is the number of occurrences allowed after the first.
 	Repeats int
-	// Fault is set if the occurrences are faults. It is the occurrence at time 0, and
-	// [Kind.IsDeclared] holds for its kind.
+	// Fault is set if this input is a declared fault. It is the fault with its time set to 0.
 	Fault Fault
 	// Budget names a limit that declared faults share: Repeats applies to their total.
 	Budget string
@@ -127,8 +126,8 @@ type Group struct {
 	Max    int     // from 1 to len(Faults)
 }
 
-// Groups partitions the admissible faults for which [Kind.OfInput] holds. The groups are
-// independent, except that MaxFaults limits their total.
+// Groups partitions the admissible inputs and declared faults by the limit that they count toward.
+// The groups are independent, except that MaxFaults limits their total.
 func (s Spec) Groups() (groups []Group) {
 	for _, list := range s.Inputs.Until(s.EOT) {
 		groups = append(groups, Group{list, min(len(list), s.Inputs.Most(list[0]))})
@@ -147,7 +146,7 @@ func (s Spec) Groups() (groups []Group) {
 	return groups
 }
 
-// declaredGroups lists the admissible faults of a kind by budget.
+// declaredGroups groups the admissible faults of a kind by the limit that they count toward.
 func (s Spec) declaredGroups(k Kind) (groups []Group) {
 	if !k.IsDeclared() {
 		return nil
@@ -171,7 +170,7 @@ func (s Spec) declaredGroups(k Kind) (groups []Group) {
 	return groups
 }
 
-// AllowsDeclared reports whether a fault for which [Kind.IsDeclared] holds is admissible.
+// AllowsDeclared reports whether a declared fault, pause, clock fault or lost write is admissible.
 func (s Spec) AllowsDeclared() bool {
 	return slices.ContainsFunc(s.Inputs.List(), func(c Choice) bool {
 		return c.Fault.Kind.IsDeclared() && len(c.Times) > 0 && s.InBounds(c.Fault.At(c.Times[0]))

@@ -49,8 +49,8 @@ type Description struct {
 	Example string // a value of the flag
 
 	subject  subject
-	notation string // a format with the arguments node, receiver, time, D, Until and Step
-	value    string // the flag's value, with the same arguments
+	notation string // the format of Fault.String, with the arguments node, receiver, time, D, Until and Step
+	value    string // the format of Fault.Flag, with the same arguments
 	parse    func(k Kind, text string, nodes []string) (Fault, error)
 	describe func(Fault) string
 	// check returns an error if a fault exceeds the bounds that are specific to its kind.
@@ -68,7 +68,7 @@ const (
 
 var descriptions [kindCount]Description
 
-// The table is filled here because its functions refer back to it.
+// The table is filled in init to avoid an initialization cycle: its functions refer to it.
 func init() {
 	descriptions = [...]Description{
 		Late: {
@@ -179,7 +179,6 @@ func (k Kind) IsDeclared() bool { return k.OfInput() && k.IsFault() }
 // OfTuple reports whether [Fault.Node] holds a tuple instead of a node name.
 func (k Kind) OfTuple() bool { return strings.HasPrefix(descriptions[k].Syntax, "tuple") }
 
-// syntaxError reports that a text is not a flag value of the kind.
 func (k Kind) syntaxError(text string) error {
 	d := &descriptions[k]
 	return fmt.Errorf("%q is not %s: write %s, such as %s", text, d.Noun, d.Syntax, d.Example)

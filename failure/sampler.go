@@ -16,7 +16,7 @@ type Sampler struct {
 	nodes            []string
 	messages         []Fault // the messages that can have faults, as omissions
 	inputs, declared []Group
-	some             bool // a nonempty scenario exists
+	some             bool // some scenario other than the failure-free one is admissible
 }
 
 // NewSampler returns a sampler whose draws are determined by the seed.

@@ -74,7 +74,7 @@ func links(text string) (list [][2]string, err error) {
 func linkEnd(text, separator string) (name, rest string, err error) {
 	text = strings.TrimSpace(text)
 	if prefix, err := strconv.QuotedPrefix(text); err == nil {
-		name, _ = strconv.Unquote(prefix) // QuotedPrefix has read it
+		name, _ = strconv.Unquote(prefix) // cannot fail after QuotedPrefix
 		rest = strings.TrimSpace(text[len(prefix):])
 	} else {
 		end := strings.Index(text, separator)
@@ -94,7 +94,7 @@ func (l Links) Has(from, to string) bool {
 	if l == "" {
 		return true
 	}
-	list, _ := links(string(l)) // ParseLinks has written it
+	list, _ := links(string(l)) // cannot fail, because ParseLinks produced the text
 	return slices.ContainsFunc(list, func(l [2]string) bool {
 		return (l[0] == from || l[0] == anyNode) && (l[1] == to || l[1] == anyNode)
 	})
@@ -140,6 +140,6 @@ func (s NodeSet) Names() []string {
 	if s == "" {
 		return nil
 	}
-	list, _ := ParseNodes(string(s)) // ParseNodeSet has written it
+	list, _ := ParseNodes(string(s)) // cannot fail, because ParseNodeSet produced the text
 	return list
 }

@@ -106,11 +106,11 @@ func (s Spec) Validate(nodes int) error {
 	return nil
 }
 
-// Limits on steps that cannot be interrupted.
+// Limits on settings whose cost arises in code that cannot be canceled.
 const (
 	maxDelay      = 10_000      // each round of delay adds a solver variable per message
-	maxSkew       = 100         // each tick adds four rules to the program
-	maxLinkRounds = 100_000_000 // each adds a bit to the number of scenarios
+	maxSkew       = 100         // each tick of clock skew adds four rules to the program
+	maxLinkRounds = 100_000_000 // links × rounds; each adds a bit to the exact count of scenarios
 )
 
 // CheckNames returns an error if a set of links or nodes in the failure model names an unknown
@@ -149,7 +149,8 @@ func (s Spec) LastCrash() int {
 // lossTimes returns the number of rounds in which link faults can occur.
 func (s Spec) lossTimes() int { return max(s.EFF-1, 0) }
 
-// perMessage returns the lengths of [Spec.Latenesses] and [Spec.Copies] for a faulty link.
+// perMessage returns the numbers of solver variables for a message's delay or loss, and for its
+// duplicate.
 func (s Spec) perMessage() (latenesses, copies int) {
 	latenesses = s.Delay
 	if !s.NoLoss {

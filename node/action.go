@@ -13,17 +13,17 @@ type Kind int
 // The kinds of actions.
 const (
 	Start     Kind = iota + 1
-	Command        // from a client or an administrator
+	Command        // a request from a client or an administrator
 	Crash          // cancels the node's timers; messages to it stay pending
-	Restart        // with or without stable storage
-	Deliver        // a message
-	Fire           // a timer
-	Drop           // a message, permanently
-	Duplicate      // a message, by adding a pending copy
+	Restart        // restarts a crashed node, with or without its stable storage
+	Deliver        // delivers a message
+	Fire           // fires a timer
+	Drop           // discards a message permanently
+	Duplicate      // adds a pending copy of a message
 	Change         // edits the body of a message or timer
 	SetState       // edits a node's state
-	Cut            // a link, whose messages stay pending
-	Heal           // a link
+	Cut            // blocks a link; its messages stay pending
+	Heal           // unblocks a link
 	// Stabilize heals all faults, runs a fair schedule and checks liveness. It ends the execution.
 	Stabilize
 )
@@ -66,20 +66,20 @@ type Action struct {
 	// ID is the event ID of an external action. If it is zero, the World assigns one. A recorded
 	// action keeps its ID even if earlier actions are removed.
 	ID   ID
-	Item ID              // deliver, fire, drop, duplicate, change: the message or timer
-	Node int             // start, command, crash, restart, set-state: the node; cut, heal: the sender
-	To   int             // cut, heal: the receiver
-	Type string          // command
-	Body json.RawMessage // start, command, change, set-state
-	Lost bool            // restart: stable storage is lost, too
-	Seed uint64          // start: seeds the node's random numbers (see Seeded); other steps: overrides that seed
+	Item ID              // the message or timer of a Deliver, Fire, Drop, Duplicate or Change
+	Node int             // the affected node; for Cut and Heal, the sender
+	To   int             // the receiver of a Cut or Heal
+	Type string          // the type of a Command
+	Body json.RawMessage // the argument of a Start, Command, Change or SetState
+	Lost bool            // for a Restart: stable storage is lost, too
+	Seed uint64          // for a Start, the node's random seed (see Seeded); otherwise it overrides that seed
 	At   time.Duration   // virtual time, in a timed execution; see Clocked
 	Skew time.Duration   // how far the clock of the step's node is ahead of At
 	// Timed makes the world advance its clock from this action on. At is then a lower bound: the
 	// clock never goes back, and firing a timer moves it to the timer's deadline.
 	Timed bool
 
-	injected *Item // see Inject
+	injected *Item // a message from another world, which Inject delivers
 }
 
 // Equal reports whether two actions are the same.

@@ -11,15 +11,15 @@ import (
 	"molly/internal/base/nearest"
 )
 
-// Coverage records what a set of executions exercised. A search without a violation passes only
-// if its coverage has no Gaps.
+// Coverage records what a set of executions exercised. A search without a violation passes only if
+// [Coverage.Gaps] is empty.
 type Coverage struct {
 	Messages   map[string]bool // by type sent: whether one was delivered
 	Timers     map[string]bool // by type set: whether one fired
 	Operations map[string]bool // by function invoked: whether one completed with ok
-	Conditions map[string]bool // by comparison in a condition: whether it held in some state
+	Conditions map[string]bool // for each comparison in a user's predicate: whether it held in some state
 	Warnings   map[string]bool // a set of messages for the user
-	Mistakes   map[string]bool // a set; see Effect.Mistakes
+	Mistakes   map[string]bool // the set of warnings about likely programming errors
 	// Checked is false if there was neither an invariant checker nor a client operation.
 	Checked bool
 	// Single marks the coverage of one replayed execution, which need not reach everything.
@@ -46,8 +46,8 @@ func NewCoverage() *Coverage {
 	}
 }
 
-// Require records whether an execution met a requirement that at least one execution must meet.
-// If none does, the first problem is a gap.
+// Require records whether an execution met a requirement that at least one execution must meet. If
+// none does, [Coverage.Gaps] reports the first problem.
 func (c *Coverage) Require(key string, met bool, problem func() string) {
 	if met {
 		c.requirements[key] = ""
@@ -56,15 +56,15 @@ func (c *Coverage) Require(key string, met bool, problem func() string) {
 	}
 }
 
-// advisory begins the keys of the requirements that Expect adds.
+// advisory prefixes the keys of requirements that only cause a warning; see Expect.
 const advisory = "advisory "
 
-// Expect is like Require, but the problem is a warning instead of a gap.
+// Expect is like Require, but an unmet requirement only causes a warning.
 func (c *Coverage) Expect(key string, met bool, problem func() string) {
 	c.Require(advisory+key, met, problem)
 }
 
-// AllWarnings returns Warnings and, if there are no gaps, the unmet expectations.
+// AllWarnings returns Warnings and, if Gaps is empty, the problems that Expect recorded.
 func (c *Coverage) AllWarnings() []string {
 	list := slices.Sorted(maps.Keys(c.Warnings))
 	if len(c.Gaps()) > 0 {
@@ -145,7 +145,7 @@ func (c *Coverage) AddOperations(ops []history.Operation) {
 	}
 }
 
-// AddEvent adds one event. Use it with a streaming world, which retains none.
+// AddEvent adds one event. Use it with [NewStreamingWorld], which retains no events.
 func (c *Coverage) AddEvent(e *Event) {
 	for _, it := range e.Sent {
 		mark(c.Messages, it.Type, false)

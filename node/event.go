@@ -18,7 +18,7 @@ type Item struct {
 	Key      Key
 	Cause    int // the index of the event that created it
 
-	Size, QueueLimit int // see Message
+	Size, QueueLimit int // the message's size and its link's queue limit, in bytes; see Message
 
 	due time.Duration // a timer's deadline in a timed world, by its node's clock
 }
@@ -37,22 +37,21 @@ type Event struct {
 	Set       []*Item  // timers that were set
 	Gone      []*Item  // timers that will not fire: cleared, replaced, or lost in a crash
 	Renewed   []*Item  // timers that were already pending with the same body
-	Notes     []string // reported by the node
+	Notes     []string // human-readable notes from the node
 	Broken    error    // why the node stopped responding
 	Digest    uint64   // hash of the node's new state, if World.Digests is set
 	Violation *Violation
 
 	Ops    []history.Event // client operations that the node invoked or completed
 	Timers []Timer         // Effect.Set, with the durations
-	Suffix []*Event        // stabilize: the events of the fair schedule
-	// ReadClock reports that the node read its clock in the step or in the suffix.
+	Suffix []*Event        // for a Stabilize action, the events of the fair schedule
+	// ReadClock reports that a node read its clock in this step or in Suffix.
 	ReadClock bool
 	Sampled   bool // the node drew a random number in the step
 
 	rejected error
 }
 
-// describe names an event in an error message.
 func (w *World) describe(e *Event) string {
 	return fmt.Sprintf("event %d (%s)", e.Index, w.label(e))
 }

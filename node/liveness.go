@@ -25,8 +25,8 @@ type Concluder interface {
 const DefaultRounds = 100
 
 const (
-	maxHops         = 20      // message delays between two timers, so that timers cannot starve
-	maxSuffixEvents = 200_000 // stops message storms
+	maxHops         = 20      // the longest chain of deliveries between two timers, so that timers cannot starve
+	maxSuffixEvents = 200_000 // ends a fair schedule in which messages multiply without bound
 	maxSuffixNotes  = 12
 )
 
@@ -46,9 +46,9 @@ func (w *World) goals() (list []Eventual) {
 // becomes quiescent, they must hold in the final state. Otherwise each must hold in some state
 // after the first tenth of the rounds.
 //
-// The suffix is recorded as one event. If its steps were separate events, a minimizer would remove
-// them and a replay would not extend them, and both would report an unfair schedule as a bug.
-// Steps that violate an invariant are an ordinary execution, so they stay separate.
+// The fair schedule is recorded as one event. If its steps were separate events, a minimizer would
+// remove them and a replay would not extend them, and both would report an unfair schedule as a
+// bug. Steps that violate an invariant are an ordinary execution, so they stay separate.
 func (w *World) stabilize(a Action) *Event {
 	s := &suffix{world: w, begin: len(w.events), open: w.goals()}
 	rounds := cmp.Or(w.System.Rounds, DefaultRounds)
@@ -139,7 +139,7 @@ func (s *suffix) conclude() (v *Violation) {
 		s.open, s.checking = []Eventual{goal}, false
 		if c, ok := goal.(Concluder); ok && v == nil && !s.done() {
 			v = c.Conclude(s.world, func(a Action) {
-				if a.Kind.External() { // the same action may occur many times
+				if a.Kind.External() { // the same action may occur many times, so each needs a distinct ID
 					a.ID = hashID(uint64(Stabilize), uint64(len(s.world.events)-s.begin))
 				}
 				s.do(a)
@@ -167,7 +167,8 @@ func (s *suffix) heal() {
 			}
 		}
 	}
-	// Equivalent interleavings must have the same suffix, or partial-order reduction is unsound.
+	// Sort the pending items, because equivalent interleavings must get the same fair schedule, or
+	// partial-order reduction is unsound.
 	slices.SortStableFunc(w.pending, func(a, b *Item) int { return cmp.Compare(a.From, b.From) })
 }
 

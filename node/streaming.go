@@ -31,7 +31,6 @@ func (w *World) listOf(i int) *[]*Item {
 	return &w.pending
 }
 
-// nextIndex returns the index of the next event.
 func (w *World) nextIndex() int { return w.discarded + len(w.events) }
 
 func (w *World) insert(it *Item, at int) {

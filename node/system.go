@@ -107,7 +107,7 @@ type Oracle interface {
 // not of properties of several nodes' simultaneous states.
 type Causal interface {
 	Oracle
-	// Causal reports whether that holds for executions with the given external events.
+	// Causal reports whether the verdict is order-independent, given these external events.
 	Causal(externals []Action) bool
 }
 

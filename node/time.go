@@ -40,9 +40,9 @@ func (w *World) ReadClock() bool {
 	return slices.ContainsFunc(w.events, func(e *Event) bool { return e.ReadClock })
 }
 
-// advance moves the clock of a timed world to an event: never back, and not before the deadline of
-// the timer that fires. Because the world enforces this, a schedule that was minimized, reordered
-// or replayed on changed code is still physically possible.
+// advance moves a timed world's clock to an event's time. The clock never goes back, and a timer
+// never fires before its deadline. Because the world enforces this, a schedule that was minimized,
+// reordered or replayed on changed code is still physically possible.
 func (w *World) advance(e *Event) {
 	if w.timed = w.timed || e.Timed; !w.timed {
 		return

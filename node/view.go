@@ -9,8 +9,9 @@ import (
 	"molly/internal/base/deepkey"
 )
 
-// This file supports searches that cache states. They run each node alone in a local world, keep a
-// Snapshot of each local state, and show combinations of snapshots to the checkers in a View.
+// This file supports searches that cache states. They run each node alone in a single-node
+// ("local") world, keep a Snapshot of each node state, and show combinations of snapshots to the
+// invariant checkers in a View.
 
 // Inspectable is a node, message body or checker that exposes all of its state.
 type Inspectable interface {
@@ -55,7 +56,7 @@ func NewLocalWorld(s *System, i int) *World {
 // Inject returns an action that delivers a message of another world in a local world.
 func Inject(message *Item) Action { return Action{Kind: Deliver, Item: message.ID, injected: message} }
 
-// Snapshot is a node that takes no more steps.
+// Snapshot is a frozen state of one node.
 type Snapshot struct {
 	Status Status
 
@@ -64,7 +65,8 @@ type Snapshot struct {
 	memo   any
 }
 
-// Snapshot returns node i. The world must be closed or reset before its next step.
+// Snapshot freezes node i without copying it, so the world must be closed or reset before its next
+// step.
 func (w *World) Snapshot(i int) *Snapshot {
 	return &Snapshot{Status: w.status[i], node: w.nodes[i], broken: w.broken[i]}
 }
@@ -90,12 +92,12 @@ func (w *World) needsPast(method string) {
 type View struct {
 	Nodes   []*Snapshot
 	Pending []*Item
-	Cut     []bool // by sender and receiver
+	Cut     []bool // whether each link is cut, indexed by sender and receiver
 
 	world     *World
 	externals []Action
 	stateless []Reducible
-	initial   deepkey.Key  // of the memory of the stateless checkers
+	initial   deepkey.Key  // a key of the stateless checkers' memory, to detect that it changes
 	memories  [][]Forkable // the distinct states of the other checkers
 	numbers   map[deepkey.Key]int
 }
@@ -104,8 +106,8 @@ type View struct {
 // execution does not confirm the violation.
 var errViolated = errors.New("a checker's verdict depends on more than it declares")
 
-// NewView takes over a world, whose checkers have seen a prefix. The error explains why its states
-// cannot be cached.
+// NewView takes ownership of a world that has run the initial events of a search. It returns an
+// error if the system's states cannot be cached.
 func NewView(w *World, externals []Action) (*View, error) {
 	v := &View{
 		Nodes: make([]*Snapshot, len(w.nodes)), Cut: w.cut,
@@ -127,7 +129,7 @@ func NewView(w *World, externals []Action) (*View, error) {
 		if closer, ok := n.(io.Closer); ok && !process {
 			return nil, fmt.Errorf("node %T holds resources", n)
 		} else if ok {
-			_ = closer.Close() // local worlds need the process
+			_ = closer.Close() // single-node executions need the node's process
 		}
 	}
 	v.initial, w.view = v.statelessKey(), v
@@ -140,7 +142,7 @@ func (v *View) statelessKey() deepkey.Key {
 	for i, o := range v.stateless {
 		memories[i] = MemoryOf(o)
 	}
-	key, _ := deepkey.Of(memories) // for opaque parts, the declaration is trusted
+	key, _ := deepkey.Of(memories) // if some part cannot be encoded, trust the checker's claim to be Forkable
 	return key
 }
 
@@ -169,7 +171,7 @@ func (v *View) number(forks []Forkable) (int, error) {
 	return n, nil
 }
 
-// Remembers reports whether a checker is Forkable.
+// Remembers reports whether some invariant checker keeps state, that is, implements Forkable.
 func (v *View) Remembers() bool { return len(v.memories[0]) > 0 }
 
 func (v *View) load() *World {
@@ -181,8 +183,8 @@ func (v *View) load() *World {
 	return w
 }
 
-// Remember shows an event to the Forkable checkers. Their states are numbered, from 0 for the state
-// after the prefix.
+// Remember passes an event to the Forkable checkers in the given state, and returns their next
+// state. States are numbered from 0, which is the state when the View was created.
 func (v *View) Remember(state int, e *Event) (next int, err error) {
 	w, forks := v.load(), slices.Clone(v.memories[state])
 	w.running.Store(e)
@@ -198,8 +200,8 @@ func (v *View) Remember(state int, e *Event) (next int, err error) {
 	return v.number(forks)
 }
 
-// Check shows the state after an event to the other checkers. Like Remember, it returns an error
-// for a violation too.
+// Check passes the state after an event to the stateless checkers. Like Remember, it reports a
+// violation as an error.
 func (v *View) Check(e *Event) error {
 	w := v.load()
 	w.running.Store(e)

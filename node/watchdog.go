@@ -79,7 +79,7 @@ func Watch[T any](
 	}
 }
 
-// watchdog samples the running step of each world, which costs a step two atomic stores.
+// watchdog detects hangs by polling each world's running step, at two atomic stores per step.
 type watchdog struct {
 	mu     sync.Mutex
 	worlds map[*World]runningStep

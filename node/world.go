@@ -23,13 +23,13 @@ type World struct {
 	broken  []error
 	pending []*Item
 	byID    map[ID]*Item
-	cut     []bool     // by sender and receiver
+	cut     []bool     // whether each link is cut, indexed by sender and receiver
 	times   map[ID]int // occurrences of each external action, and duplicates of each item
 	events  []*Event
 	oracles oracles
 	first   *Violation
 
-	seeds      []uint64 // by node
+	seeds      []uint64 // the random seed of each node
 	history    history.History
 	warnings   []string
 	mistakes   []string
@@ -38,14 +38,14 @@ type World struct {
 	cleanups   []func()
 	running    atomic.Pointer[Event] // the step in progress, for the watchdog
 
-	clocks    []time.Duration // by node; nil until a step has a time
+	clocks    []time.Duration // each node's clock; nil until a step has a time
 	timed     bool
-	now       time.Duration // if timed
-	local     bool          // see NewLocalWorld
+	now       time.Duration // the virtual time, if the world is timed
+	local     bool          // only one node exists; see NewLocalWorld
 	view      *View         // the View that owns the world, or nil
 	streaming bool
-	timers    [][]*Item // by node, if streaming
-	discarded int       // events, if streaming
+	timers    [][]*Item // each node's pending timers, in a streaming world
+	discarded int       // the number of events that a streaming world has not retained
 }
 
 // Status is the lifecycle state of a node.
@@ -120,7 +120,7 @@ func (w *World) Reset() {
 func (w *World) Close() {
 	for _, n := range w.nodes {
 		if c, ok := n.(io.Closer); ok {
-			_ = c.Close() // all its steps have completed
+			_ = c.Close() // all the node's steps have completed, so an error changes no result
 		}
 	}
 	for _, cleanup := range w.cleanups {

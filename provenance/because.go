@@ -19,7 +19,7 @@ func (g *Graph) RootsOf(violation, violations int) []NodeID {
 	for i := range violations {
 		each := 1
 		if g.Node(g.Roots[first]).Relation == g.Program.Pre {
-			each = 2 // and post
+			each = 2 // a post tuple follows the pre tuple
 		}
 		if i == violation {
 			return g.Roots[first : first+each]
@@ -29,9 +29,9 @@ func (g *Graph) RootsOf(violation, violations int) []NodeID {
 	return nil
 }
 
-// Because describes in a few lines the lost messages and observed crashes behind a violation, given
-// its roots ([Graph.RootsOf]). Call it on the result of [Graph.Reason]. It mentions every fault in
-// that graph.
+// Because describes in a few lines the lost messages and observed crashes behind a violation,
+// given its roots ([Graph.RootsOf]). Call it on the result of [Graph.Reason]. The text mentions
+// every fault in that graph.
 func (g *Graph) Because(roots []NodeID) string {
 	s := &becauseWriter{reason: g}
 	post := roots[len(roots)-1]
@@ -85,7 +85,8 @@ func (s *becauseWriter) line(format string, args ...any) {
 	fmt.Fprintf(&s.text, format+"\n", args...)
 }
 
-// unexplained lists the faults that an explanation without a space does not reach.
+// unexplained lists the scenario's faults that the text has not mentioned, as can happen if the
+// graph was built without a symbolic evaluation.
 func (s *becauseWriter) unexplained() {
 	var others []string
 	for _, f := range s.reason.Scenario {
@@ -138,8 +139,8 @@ func (s *becauseWriter) others(goals []NodeID) {
 	}
 }
 
-// losses describes a goal's lost messages. Once faults have been mentioned, it skips lines that add
-// none.
+// losses describes the lost messages below a goal, skipping those that add no new fault to the
+// text.
 func (s *becauseWriter) losses(goal NodeID, prefix string) {
 	lost, more, others := s.reason.LostSupports(goal, maxLosses)
 	before := slices.Clone(s.named)

@@ -42,7 +42,7 @@ func compare(l *datalog.Literal, vars []datalog.Value) (kind Kind, decided bool)
 	return False, true
 }
 
-// readTime is the time that an atom reads.
+// readTime returns the time that an atom reads: k for p@k, else now.
 func readTime(a *datalog.Atom, now int) int {
 	if a.At > 0 {
 		return a.At

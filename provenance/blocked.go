@@ -7,7 +7,7 @@ import (
 	"molly/eval"
 )
 
-// blocked adds a firing that the space has but the run does not. head is its head tuple.
+// blocked adds a firing that occurs in some admissible scenario but not in this run.
 func (b *builder) blocked(parent NodeID, firing eval.FiringID, head []datalog.Value) {
 	f := b.space.Firing(firing)
 	rule := b.program.Rule(f.Rule)

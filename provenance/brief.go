@@ -38,7 +38,8 @@ func (g *Graph) Brief(lines int, o TextOptions) (text string, all bool) {
 		path := w.shortest(faults[:named])
 		return g.part(path, path).Text(o)
 	}
-	// The line count grows with each fault, so binary search applies.
+	// The line count grows with the number of faults shown, so binary search finds the most that
+	// fit.
 	named := 1 + sort.Search(len(faults)-1, func(more int) bool { return !fits(first(more + 2)) })
 	text = first(named)
 	if rest := faults[named:]; len(rest) > 0 {
@@ -47,7 +48,7 @@ func (g *Graph) Brief(lines int, o TextOptions) (text string, all bool) {
 	return text, false
 }
 
-// shallow prints as many levels as fit.
+// shallow prints the graph to the greatest depth that fits in the given number of lines.
 func (g *Graph) shallow(lines int, o TextOptions) string {
 	deepest := o.Depth
 	o.Depth = 1
@@ -85,8 +86,8 @@ func (g *Graph) pathsToFaults() *pathsToFaults {
 	w := &pathsToFaults{graph: g, leads: make([]bool, len(g.Nodes)), parent: make([]NodeID, len(g.Nodes))}
 	above := make([][]NodeID, len(g.Nodes))
 	seen := make([]bool, len(g.Nodes))
-	// The nearest mention of a fault is often not where it made a difference, so goals outside
-	// the faults' causal chains are visited last.
+	// The nearest mention of a fault is often not where it made a difference, so goals outside the
+	// faults' causal chains are visited last.
 	decisive := g.decisive()
 	var postponed [][2]NodeID
 	visit := func(id, parent NodeID) {

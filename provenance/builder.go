@@ -16,11 +16,11 @@ import (
 type builder struct {
 	ctx          context.Context
 	run          *eval.Run
-	space        *eval.Space        // or nil
-	value        *circuit.Valuation // the space's valuation under the run's scenario
+	space        *eval.Space        // the symbolic evaluation of all scenarios, or nil
+	value        *circuit.Valuation // the values of space's circuit under the run's scenario
 	program      *datalog.Program
 	nodes        map[string]bool
-	observerOnly []bool // by relation: only observer rules read it
+	observerOnly []bool // by relation: no node state or message depends on it
 	graph        *Graph
 
 	goals    map[string]NodeID
@@ -66,13 +66,11 @@ func (b *builder) root(g Goal) error {
 	return nil
 }
 
-// add appends a node.
 func (b *builder) add(n Node) NodeID {
 	b.graph.Nodes = append(b.graph.Nodes, n)
 	return NodeID(len(b.graph.Nodes) - 1)
 }
 
-// child adds a node as the last child of parent.
 func (b *builder) child(parent NodeID, n Node) NodeID {
 	id := b.add(n)
 	b.link(parent, id)
@@ -99,7 +97,7 @@ func (b *builder) missing(r datalog.RelID, time int, args []datalog.Value, follo
 	if follow && !b.follow[id] {
 		b.follow[id] = true
 		if b.expanded[id] && len(b.graph.Nodes[id].Children) == 0 {
-			b.expanded[id] = false // it was skipped earlier, so queue it again
+			b.expanded[id] = false // an earlier visit left it unexplained, so queue it again
 			b.queue = append(b.queue, id)
 		}
 	}
@@ -121,7 +119,6 @@ func (b *builder) goal(k Kind, r datalog.RelID, time int, args []datalog.Value) 
 	return id
 }
 
-// rulesOf lists the rules that derive a relation.
 func (b *builder) rulesOf(r datalog.RelID) []*datalog.Rule {
 	var list []*datalog.Rule
 	for i := range b.program.Rules {

@@ -90,26 +90,28 @@ type relationTime struct {
 	time     int
 }
 
-// clocks computes the cut condition of each fact of a run, round by round.
+// clocks computes, round by round, the cut condition of each fact of a run: the formula over
+// faults under which all of the fact's derivations fail.
 type clocks struct {
 	run     *eval.Run
 	program *datalog.Program
 	network *circuit.Network
 	circuit *circuit.Circuit
-	cut     map[eval.FactID]circuit.Lit // facts without an entry are never cut
+	cut     map[eval.FactID]circuit.Lit // the condition under which each fact loses all derivations; absent means false
 
-	// Set only for Conservative.
+	// The following fields are set only for Conservative negation.
 	nonmonotonic []datalog.RelID // relations that some rule negates or aggregates
 	reach        []reach
 	growth       map[relationTime]circuit.Lit // the condition under which a relation may gain tuples at a time
-	before       []losses                     // by relation, over earlier times
+	before       []losses                     // by relation: the conditions that it lost a tuple in an earlier round
 
-	observerOnly []bool // by relation: only observer rules read it
+	observerOnly []bool // by relation: no node state or message depends on it
 	late         bool   // the failure model may have delays, duplicates or outages
 }
 
-// tick computes the cut conditions of one round. They and the growth of negated relations depend on
-// each other, so it iterates to a fixpoint, with at most one pass per such relation.
+// tick computes the conditions under which faults remove each fact of one round. They depend on
+// the conditions under which negated relations gain tuples, and vice versa, so it iterates to a
+// fixpoint, with at most one pass per negated relation.
 func (w *clocks) tick(t int) {
 	var facts []eval.FactID
 	for r := range w.program.Relations {
@@ -174,8 +176,9 @@ func (w *clocks) firings(f eval.FactID) func(yield func(eval.FiringID) bool) {
 	}
 }
 
-// solve computes a component's cut conditions as the greatest fixpoint, because facts that only
-// support each other do not hold.
+// solve computes the conditions under which faults remove the facts of a strongly connected
+// component. It takes the greatest fixpoint, because facts that only support each other do not
+// hold.
 func (w *clocks) solve(component []eval.FactID) {
 	for _, f := range component {
 		w.cut[f] = circuit.True
@@ -193,7 +196,7 @@ func (w *clocks) solve(component []eval.FactID) {
 	}
 }
 
-// cutOf returns a fact's cut condition. Crash facts are never cut.
+// cutOf returns the condition under which faults remove a fact. They never remove a crash fact.
 func (w *clocks) cutOf(f eval.FactID) circuit.Lit {
 	if l, ok := w.cut[f]; ok {
 		return l
@@ -201,7 +204,7 @@ func (w *clocks) cutOf(f eval.FactID) circuit.Lit {
 	return circuit.False
 }
 
-// support returns the condition that all derivations of a fact are cut.
+// support returns the condition that faults break all derivations of a fact.
 func (w *clocks) support(f eval.FactID) circuit.Lit {
 	to := w.run.Args(f)
 	var all []circuit.Lit
@@ -225,7 +228,7 @@ func (w *clocks) down(location datalog.Value, time int) circuit.Lit {
 	return w.network.Down(location.Text(), time)
 }
 
-// row returns the condition that changes an aggregate whose head tuple is to.
+// row returns the condition under which faults may change the aggregate result with the tuple to.
 func (w *clocks) row(row eval.Row, to []datalog.Value) circuit.Lit {
 	some := w.grown(row)
 	for _, firing := range row.Bindings {
@@ -234,7 +237,7 @@ func (w *clocks) row(row eval.Row, to []datalog.Value) circuit.Lit {
 	return w.circuit.Or(some...)
 }
 
-// firing returns the cut condition of a firing whose head tuple is to.
+// firing returns the condition under which faults prevent a firing that derives the tuple to.
 func (w *clocks) firing(id eval.FiringID, to []datalog.Value) circuit.Lit {
 	f := w.run.Firing(id)
 	rule := w.program.Rule(f.Rule)
@@ -287,7 +290,8 @@ func (w *clocks) mayGrow(r datalog.RelID, time int) circuit.Lit {
 	return circuit.False
 }
 
-// grow updates the growth conditions of a round and reports whether any changed.
+// grow updates the conditions under which relations may gain tuples in a round, and reports
+// whether any changed.
 func (w *clocks) grow(t int) bool {
 	all := make([]losses, len(w.program.Relations))
 	for r := range all {
@@ -301,7 +305,7 @@ func (w *clocks) grow(t int) bool {
 		}
 		for _, z := range w.reach[r].even {
 			some = append(some, all[z].rows)
-			if w.late { // a delayed tuple is cut at one time but appears at another
+			if w.late { // a delayed tuple disappears at one time but appears at another
 				some = append(some, all[z].tuples)
 			}
 		}
@@ -312,8 +316,8 @@ func (w *clocks) grow(t int) bool {
 	return changed
 }
 
-// losses holds, for a relation up to some time, the conditions that some tuple is cut and that some
-// aggregate changes its value, which removes one tuple and adds another.
+// losses holds two conditions for a relation up to some time: that faults remove some tuple, and
+// that they change some aggregate's value, which removes one tuple and adds another.
 type losses struct{ tuples, rows circuit.Lit }
 
 func (w *clocks) losses(r datalog.RelID, t int) losses {

@@ -110,7 +110,6 @@ func (b *builder) find(pattern datalog.Fact) []eval.FactID {
 	return matching(b.run.Lineage, pattern.Relation, pattern.Time, pattern.Args)
 }
 
-// has reports whether a fact of the run matches a pattern.
 func (b *builder) has(pattern datalog.Fact) bool { return len(b.find(pattern)) > 0 }
 
 // atomAt is the pattern that an atom reads under a binding.
@@ -123,8 +122,8 @@ func atTime(f datalog.Fact, time int) datalog.Fact {
 	return f
 }
 
-// obstacle is a premise that prevents a firing in another run or round: a positive premise that is
-// absent there, or a tuple that matches a negated premise.
+// obstacle is a reason why a firing does not recur in another run or round: a positive premise
+// that is absent there, or a tuple that matches a negated premise.
 type obstacle struct {
 	Claim
 	literal  int

@@ -40,7 +40,7 @@ func describeFaults(list []failure.Fault) string {
 	if len(list) == 1 {
 		return describeFault(list[0])
 	}
-	const maxListed = 3 // omissions listed individually
+	const maxListed = 3 // beyond this, omissions are summarized instead of listed
 	if len(list) <= maxListed {
 		return "the omissions " + failure.Names(list)
 	}

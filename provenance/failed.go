@@ -21,9 +21,9 @@ import (
 // branch and are its failures. Otherwise the atom with the smallest domain is assigned next.
 
 const (
-	maxShown      = 8         // failed derivations shown per rule and absence
-	maxSteps      = 20_000    // facts matched per rule and absence
-	maxTotalSteps = 5_000_000 // facts matched per graph
+	maxShown      = 8         // the most failed derivations shown per rule and absent tuple
+	maxSteps      = 20_000    // the most facts tried per rule and absent tuple
+	maxTotalSteps = 5_000_000 // the most facts tried per graph
 )
 
 // search finds one rule's failed derivations of a pattern.
@@ -35,22 +35,22 @@ type search struct {
 	// waived is a premise that the search skips, and reports as failing if all others hold.
 	waived *failedPremise
 
-	steps        int // facts that were matched
+	steps        int // the number of facts tried so far
 	maxSatisfied int // number of satisfied premises in each entry of failed
 	failed       []failedDerivation
-	seen         map[string]bool // the failure sets in failed
+	seen         map[string]bool // the sets of failing premises that are already in failed
 }
 
 // assignment is a partial assignment of a rule's variables.
 type assignment struct {
 	vars      []datalog.Value
-	satisfied []bool     // by premise
-	columns   []equation // computed columns whose variables have no values yet
+	satisfied []bool     // by body literal: it holds under the assignment
+	columns   []equation // constraints from arithmetic columns whose variables are not bound yet
 }
 
 // equation requires a computed column of a matched atom or of the head to have a given value.
 type equation struct {
-	datalog.Literal     // Left is the column
+	datalog.Literal     // Left is the column's expression
 	premise         int // the atom's index, or the number of premises for the head
 }
 
@@ -60,7 +60,8 @@ type failedDerivation struct {
 	failures []failedPremise
 }
 
-// failedPremise is a premise that fails. Index len(Body) means the head, and the next the message.
+// failedPremise is a premise that fails. Index len(Body) stands for an undefined head, and
+// len(Body)+1 for a message that does not arrive or a node that is down.
 type failedPremise struct {
 	kind    Kind
 	premise int
@@ -229,7 +230,7 @@ func (s *search) conclusion(a *assignment) []failedPremise {
 	head, _ := eval.Compute(s.rule.Head.Args[0].Term, a.vars)
 	end := failedPremise{Lost, len(s.rule.Body) + 1, fmt.Sprint(a.vars)}
 	if s.stopped(s.rule, a.vars, head, s.time, s.then) {
-		end.kind = Down // or Up, for a stable storage rule
+		end.kind = Down // for the implicit stable storage rule, this is later reported as Up
 		return []failedPremise{end}
 	}
 	if s.rule.Timing == datalog.Asynchronous {
@@ -272,7 +273,7 @@ func (s *search) record(a assignment, failures []failedPremise) {
 // text formats a literal with values for its variables.
 func (s *search) text(l datalog.Literal, vars []datalog.Value) string {
 	if l.Kind != datalog.Comparison && s.program.Relations[l.Atom.Relation].For != "" {
-		l.Kind = datalog.Positive // a generated premise repeats terms of the source rule
+		l.Kind = datalog.Positive // show a generated premise as the source relation whose terms it repeats
 		l.Atom.Relation, _ = s.program.Lookup(s.program.Relations[l.Atom.Relation].For)
 	}
 	return s.program.FormatLiteral(eval.Shown(s.rule, vars), l)

@@ -43,7 +43,7 @@ func (b *builder) failedRules(id NodeID, done []int, deep bool) {
 }
 
 // firstSending returns the earliest send time to consider for a message that arrives at last+1. If
-// the space covers the possible arrivals, last itself suffices.
+// the symbolic evaluation already supplies the delayed arrivals, last itself suffices.
 func (b *builder) firstSending(rule *datalog.Rule, last int, deep bool) int {
 	if rule.Timing != datalog.Asynchronous || !deep {
 		return last
@@ -55,7 +55,7 @@ func (b *builder) firstSending(rule *datalog.Rule, last int, deep bool) int {
 // the group, only the bindings that were lost as messages are shown.
 func (s *search) addFailures(id NodeID, want []datalog.Value, deep bool) {
 	parent := id
-	when := s.then // the group's time
+	when := s.then // the time of the aggregate's result
 	if s.rule.Timing != datalog.Deductive {
 		when--
 	}

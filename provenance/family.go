@@ -10,8 +10,8 @@ import (
 	"molly/failure"
 )
 
-// A family is a list of nodes that differ only in time, sorted by time. The text output explains
-// families, so that a repetition across rounds is printed once.
+// A family is a list of graph nodes that differ only in time, sorted by time. The text output
+// explains a family as a whole, so that a repetition across rounds is printed once.
 type family []NodeID
 
 // persistence links a goal to the same tuple in the previous round.
@@ -43,7 +43,7 @@ func (t *textWriter) persistedFrom(id NodeID) (k persistence, ok bool) {
 	return k, false
 }
 
-// withPast adds the earlier goals from which the given ones are, or would be, persisted.
+// withPast adds the goals for the same tuples in earlier rounds, following persistence rules.
 func (t *textWriter) withPast(ids family) family {
 	in := map[NodeID]bool{}
 	var all family
@@ -76,7 +76,7 @@ func (t *textWriter) when(id NodeID) int {
 	return n.Time
 }
 
-// times lists the times of a family, such as 1, 3…7.
+// times formats the times of a family of graph nodes, such as 1, 3…7.
 func (t *textWriter) times(ids family) string {
 	var list []int
 	for _, id := range ids {
@@ -90,8 +90,8 @@ func (t *textWriter) times(ids family) string {
 	return timeRanges(list, to)
 }
 
-// derivations groups the children of the nodes into families, in order of first occurrence, skipping those
-// that except selects.
+// derivations groups the children of some graph nodes into families that differ only in time, in
+// order of first occurrence. It skips the children that except selects.
 func (t *textWriter) derivations(ids family, except func(parent, child NodeID) bool) []family {
 	var list []family
 	index := map[string]int{}
@@ -117,7 +117,7 @@ func (t *textWriter) derivations(ids family, except func(parent, child NodeID) b
 	return list
 }
 
-// premises groups the children of a family of derivations by premise position.
+// premises groups the premises of derivations that differ only in time by their body position.
 func (t *textWriter) premises(ways family) []family {
 	var list []family
 	for i := range t.graph.Node(ways[0]).Children {
@@ -159,7 +159,7 @@ func (t *textWriter) familyKey(id NodeID, binding bool) string {
 	case OtherTime:
 		fmt.Fprintf(&b, "%v %v %d %d", n.From, n.To, n.At-n.Time, n.Fault.Time-n.Time)
 	case Lost:
-		fmt.Fprintf(&b, "%v %v %d", n.From, n.To, n.Fault.Kind) // a node crashes once
+		fmt.Fprintf(&b, "%v %v %d", n.From, n.To, n.Fault.Kind) // a node crashes at most once, so the fault's time is not needed
 	case Arrived:
 		fmt.Fprintf(&b, "%v %v %d %d", n.From, n.To, n.Fault.Kind, n.At-n.Time)
 		if n.Fault != (failure.Fault{}) {

@@ -7,7 +7,7 @@ import (
 	"molly/failure"
 )
 
-// Base facts: program facts, optional inputs and built-in relations.
+// This file explains base facts: program facts, optional inputs and built-in relations.
 
 // given adds the base facts that establish a Holds goal.
 func (b *builder) given(id NodeID) {
@@ -40,7 +40,7 @@ func (b *builder) given(id NodeID) {
 		}
 		b.child(id, boot)
 	case b.program.Member, b.program.Now:
-		b.child(id, about(Given, n.Goal)) // no rule derives it
+		b.child(id, about(Given, n.Goal)) // a built-in fact, which no rule derives
 	}
 }
 
@@ -53,8 +53,8 @@ func (b *builder) input(i int, g Goal) failure.Fault {
 	return b.run.Spec.Inputs.At(i, g.Time)
 }
 
-// notGiven explains why a base fact that the space considers possible is absent: the input does not
-// occur, or its node is down.
+// notGiven explains why a base fact that holds in some other scenario is absent: the input does
+// not occur, or its node is down.
 func (b *builder) notGiven(id NodeID) {
 	n := b.graph.Nodes[id]
 	offered := false

@@ -16,7 +16,6 @@ import (
 // the format of [datalog.Program.FormatFact].
 type Goal struct{ datalog.Fact }
 
-// goalOf returns the goal for a tuple or pattern at a time.
 func goalOf(r datalog.RelID, time int, args []datalog.Value) Goal {
 	return Goal{datalog.Fact{Relation: r, Args: args, Time: time}}
 }
@@ -81,7 +80,6 @@ func ParseGoal(p *datalog.Program, eot int, text string) (Goal, error) {
 	return g, nil
 }
 
-// goalScanner reads a goal from left to right.
 type goalScanner struct{ whole, rest string }
 
 func (s *goalScanner) goal(p *datalog.Program, eot int) (Goal, error) {
@@ -136,7 +134,6 @@ func example(p *datalog.Program, r datalog.RelID, eot int) string {
 	return p.FormatFact(g.Fact)
 }
 
-// args reads the columns and the closing parenthesis.
 func (s *goalScanner) args() ([]datalog.Value, error) {
 	if s.token(")") {
 		return nil, nil
@@ -183,7 +180,6 @@ func (s *goalScanner) value() (datalog.Value, error) {
 	return datalog.Value{}, fmt.Errorf("invalid value %s%s: use double quotes for a string, or _ for any value", minus, word)
 }
 
-// word reads a name or number.
 func (s *goalScanner) word() string {
 	s.space()
 	end := 0
@@ -200,7 +196,6 @@ func isWordByte(c byte) bool {
 	return c == '_' || c == '.' || c == '?' || c >= '0' && c <= '9' || c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z'
 }
 
-// token consumes t if it comes next.
 func (s *goalScanner) token(t string) bool {
 	s.space()
 	rest, ok := strings.CutPrefix(s.rest, t)
@@ -211,7 +206,6 @@ func (s *goalScanner) token(t string) bool {
 
 func (s *goalScanner) space() { s.rest = strings.TrimLeft(s.rest, " \t\r\n") }
 
-// unknownRelation is the error for a relation that the program does not have.
 func unknownRelation(p *datalog.Program, name string) error {
 	if name == "crash" {
 		return fmt.Errorf("the program does not read crash")

@@ -112,7 +112,7 @@ type Node struct {
 	// variables.
 	Text string
 	// Possible marks a Missing or Blocked node that holds or fires in some admissible scenario. It
-	// is never set without a space.
+	// is set only if the graph was built with an [eval.Space].
 	Possible bool
 	// More counts a Missing node's omitted failed derivations, which satisfy as many premises as
 	// those shown.
@@ -139,9 +139,9 @@ type Graph struct {
 	Program  *datalog.Program
 	Spec     failure.Spec
 	Scenario failure.Scenario
-	Space    bool // the graph was built with a space, so Node.Possible is set
+	Space    bool // the graph was built with an eval.Space, so Node.Possible is set
 	Nodes    []Node
-	Roots    []NodeID // goals
+	Roots    []NodeID // the goals that the graph explains
 	// Summary explains the first violation. It is nil unless the graph comes from [Violations].
 	Summary *Summary
 }

@@ -86,7 +86,7 @@ func (g *Graph) LostSupports(root NodeID, limit int) (list []LostSupport, more i
 	return choose(w.merged(), limit)
 }
 
-// choose selects at most limit supports, preferring those with new faults.
+// choose selects at most limit lost messages, preferring those whose faults are not yet listed.
 func choose(all []LostSupport, limit int) (list []LostSupport, more int, unnamed []failure.Fault) {
 	if limit <= 0 || len(all) <= limit {
 		return all, 0, nil
@@ -178,7 +178,7 @@ func (w *lossWalk) walk(root NodeID) {
 
 func (w *lossWalk) visit(id NodeID, next *UnsentMessage) {
 	if have := w.next[id]; have != nil && next != nil && next.Time < have.Time {
-		w.next[id] = next // keep the earliest
+		w.next[id] = next // keep the unsent message with the earliest time
 	}
 	if !w.seen[id] {
 		w.seen[id], w.next[id] = true, next
@@ -214,7 +214,7 @@ func (w *lossWalk) derivation(goal, id NodeID) {
 // blocked follows a failed derivation. A message counts as lost only if no other premise fails.
 func (w *lossWalk) blocked(id NodeID, way *Node) {
 	if w.graph.Space && !way.Possible {
-		return // no scenario would help
+		return // no admissible scenario has this derivation, so no fault is to blame
 	}
 	goal, next := w.graph.Node(id), w.next[id]
 	within := next
@@ -242,7 +242,7 @@ func (w *lossWalk) blocked(id NodeID, way *Node) {
 			switch {
 			case late:
 				l.Arrives = n.At
-			case n.At > 0: // the receiver is down then
+			case n.At > 0: // the message was lost because the receiver is down at its arrival time
 				l.at = n.At
 			}
 			w.goals = append(w.goals, id)
@@ -273,7 +273,7 @@ func (w *lossWalk) merged() []LostSupport {
 	})
 	type stream struct {
 		relation, from, to string
-		kind               failure.Kind // a node crashes once
+		kind               failure.Kind // a node crashes at most once, so the fault's time is not needed
 	}
 	first := map[stream]int{}
 	var list []LostSupport

@@ -6,7 +6,7 @@ import (
 	"molly/datalog"
 )
 
-// Graph nodes for message delivery.
+// This file builds the graph nodes for message delivery.
 
 // arrival fills in the endpoints, arrival time and faults of a message node.
 func (b *builder) arrival(n Node, from, to datalog.Value, at int) Node {
@@ -16,7 +16,7 @@ func (b *builder) arrival(n Node, from, to datalog.Value, at int) Node {
 	}
 	list := b.run.Scenario.Deliveries(b.run.Spec, from.Text(), to.Text(), n.Time)
 	n.Fault = list[0].By
-	if at != list[0].Time { // the duplicate
+	if at != list[0].Time { // this arrival is the duplicate, not the original
 		n.Fault, n.Also = list[1].By, list[0].By
 	}
 	return n

@@ -7,8 +7,8 @@ import (
 	"molly/eval"
 )
 
-// Outages: while a node is down, its rules do not fire, only observer rules derive tuples there,
-// and its stable tuples persist.
+// This file explains outages. While a node is down, its stable tuples persist, and its rules do
+// not fire unless they only serve invariants.
 
 // isStorageRule reports whether a rule is the implicit one that carries stable tuples through an
 // outage.
@@ -45,7 +45,8 @@ func location(rule *datalog.Rule, vars []datalog.Value, head datalog.Value) data
 	return v
 }
 
-// observes reports whether a rule is an observer rule, which fires even at nodes that are down.
+// observes reports whether a rule only serves invariants, and so fires even at a node that is
+// down.
 func (b *builder) observes(rule *datalog.Rule) bool {
 	return rule.Timing == datalog.Deductive && b.observerOnly[rule.Head.Relation] || b.program.GhostRule(rule)
 }

@@ -8,29 +8,29 @@ import (
 	"molly/failure"
 )
 
-// Outline is the part of a slice that fits on a slide: what each node does in each round that
-// matters. Text and lineage diagrams both present it.
+// Outline is a short version of a [Summary]: what each node does in each round that matters for
+// the violation. Text and lineage diagrams both present it.
 type Outline struct {
 	Moments []Moment // in time order
-	// Conflict parallels Summary.Conflict: the moments that lead directly to each tuple.
+	// Conflict has, for each tuple of Summary.Conflict, the moments that lead directly to it.
 	Conflict [][]Link
 
 	lines  int
-	tuples int // the number of tuples that the clauses spell out
+	tuples int // the number of tuples that the text prints in full
 }
 
 // Moment is what one node does in one round.
 type Moment struct {
-	Node    string // empty for an observer's rule
+	Node    string // empty for a rule that only serves the invariant
 	Time    int
 	Clauses []Clause
-	Links   []Link // to the moments that this one depends on
+	Links   []Link // the earlier moments that this one depends on
 }
 
 // Link is a dependency on an earlier moment.
 type Link struct {
 	Moment int
-	// Kind is that of the step in that moment: a message, a fault, or a change of local state.
+	// Kind is the kind of the step depended on: a message, a fault, or a change of local state.
 	Kind StepKind
 	// Indirect is set if the dependency passes through omitted steps at other nodes.
 	Indirect bool
@@ -38,41 +38,44 @@ type Link struct {
 	Prevents bool
 }
 
-// Clause is one statement about a moment.
+// Clause is one phrase of an outline's text, about what a node does in a round.
 type Clause struct {
 	Text string
 	// Step is the step that the clause describes, or nil if it describes a premise.
 	Step *Step
 	// Claims are the tuples that the clause states to be present or absent.
 	Claims []Claim
-	// Effects are the claims that the clause attributes to its faults or its input.
+	// Effects are the tuples that the clause states to be present or absent because of a fault or
+	// input.
 	Effects []Claim
-	// Redundant is set if the clause only repeats a link, as "receives vote from a" does.
+	// Redundant is set if a diagram's arrow already shows the clause, as for "receives vote from
+	// a".
 	Redundant bool
 	// Faults are the faults that the clause describes.
 	Faults []failure.Fault
 
-	verb    string // empty if the clause cannot be extended
+	verb    string // the leading verb, under which later clauses can be joined; empty if none can
 	objects []string
 }
 
-// OutlineOptions limit the size of an outline. Faults, inputs, their effects and guards are
-// included even if they exceed the limits.
+// OutlineOptions limit the size of an outline. Faults, inputs, their effects and the failed rules
+// that block progress are included even if they exceed the limits.
 type OutlineOptions struct {
 	Lines, Tuples int
-	// Width, if not 0, is the line width in characters at which a moment wraps.
+	// Width, if not 0, is the line width in characters at which the text wraps.
 	Width int
-	// Tuple formats a tuple in a moment of a node. The default is Dedalus syntax.
-	// node is empty for an input or a conflicting tuple.
+	// Tuple formats a tuple in the text about a node. The default is Dedalus syntax. node is empty
+	// for an input or a conflicting tuple.
 	Tuple func(f datalog.Fact, node string) string
 	// Hide, if not nil, selects relations to leave out, unless a fault affects them.
 	Hide func(datalog.RelID) bool
 }
 
-// nearby is the distance within which a step is a direct cause or effect of an essential one.
+// nearby is the causal distance (see rank) within which a step counts as a direct cause or effect
+// of a step that every explanation must include.
 const nearby = 2.5
 
-// item is a candidate for an outline: a step, or a premise that the step reads.
+// item is a candidate for inclusion in an outline: a step, or a premise that the step reads.
 type item struct {
 	step     int
 	premise  *read
@@ -84,10 +87,10 @@ type item struct {
 type outliner struct {
 	*Summary
 	OutlineOptions
-	effects  [][]int  // by step: the inverse of Causes
-	homes    []string // by step: its node, or for an observer's rule the node that it observes
-	shown    []bool   // by step
-	premises []item   // those that are shown
+	effects  [][]int  // by step: the steps that it causes
+	homes    []string // by step: its node or, for a rule of the invariant, the node that the rule reads
+	shown    []bool   // by step: it is selected for the outline
+	premises []item   // the premises that are selected for the outline
 }
 
 // Outline selects the most important steps and premises that fit, nearest to the conflict and the
@@ -132,7 +135,7 @@ func (s *Summary) Outline(options OutlineOptions) *Outline {
 	}
 	slices.SortStableFunc(items, func(a, b item) int { return cmp.Compare(a.distance, b.distance) })
 	best := o.render()
-	for pass := range 2 { // a later item can make an earlier one cheaper
+	for pass := range 2 { // selecting one item can reduce the lines that a rejected one needs, so retry
 		for _, it := range items {
 			if o.shown[it.step] == (it.premise == nil) || slices.Contains(o.premises, it) {
 				continue
@@ -142,8 +145,8 @@ func (s *Summary) Outline(options OutlineOptions) *Outline {
 				o.premises = append(o.premises, it)
 			}
 			next, step := o.render(), &o.Steps[it.step]
-			// A state change far from the essential steps may add a continuation line only in the
-			// second pass, after the other steps have been placed.
+			// In the first pass, a state change far from the faults and the conflict must not make
+			// a line wrap, so that the other steps get the space first.
 			if it.premise != nil || !step.IsMessage() && it.distance > nearby && pass == 0 {
 				lines = min(lines, best.lines+len(next.Moments)-len(best.Moments))
 			}
@@ -171,11 +174,11 @@ func (o *outliner) show(i int) {
 	}
 }
 
-// standsAlone reports whether a step can have a clause of its own. Views and absences are folded
-// into the steps that use or cause them.
+// standsAlone reports whether a step can have its own phrase in the outline. Tuples that deductive
+// rules derive, and absences, are mentioned with the steps that use or cause them.
 func (o *outliner) standsAlone(i int) bool {
 	step := &o.Steps[i]
-	// A fault with a tuple, such as a lost write, describes the loss of that tuple itself.
+	// A fault on a tuple, such as a lost write, already describes the loss of that tuple.
 	if step.Kind == StepExpired && slices.ContainsFunc(step.Causes, func(c int) bool {
 		return o.Steps[c].Kind == StepFault && o.Steps[c].Time == step.Time && covers(o.Steps[c].Tuple, step.Tuple)
 	}) {
@@ -190,8 +193,8 @@ func (o *outliner) standsAlone(i int) bool {
 
 func (o *outliner) hides(r datalog.RelID) bool { return o.Hide != nil && o.Hide(r) }
 
-// nextEffect finds the most important direct effect of a fault or an input, unless that is an
-// absence, which the fault's own clause names.
+// nextEffect finds the most important direct effect of a fault or an input. There is none if the
+// fault makes a tuple absent, because the fault's own description names that tuple.
 func (o *outliner) nextEffect(i int) (best int, ok bool) {
 	if _, named := o.absence(i); named || len(o.Steps[i].Faults) == 0 && o.Steps[i].Kind != StepInput {
 		return 0, false
@@ -223,7 +226,8 @@ func (o *outliner) absence(i int) (*Step, bool) {
 	return nil, false
 }
 
-// walk visits the premises of a step, and those of the views that it computes in the same round.
+// walk visits the premises of a step, and recursively those of the deductive rules that derive
+// them in the same round.
 func (o *outliner) walk(i int, visit func(reader *Step, premise *read, depth int)) {
 	seen := map[int]bool{}
 	var from func(int, int)
@@ -268,7 +272,7 @@ func (o *outliner) premisesOf(i int) (list []item) {
 	return list
 }
 
-// tested reports whether a comparison that a step lists uses a column of a relation.
+// tested reports whether one of the step's listed comparisons uses a column of a relation.
 func (s *Step) tested(p *datalog.Program, r datalog.RelID) bool {
 	if len(s.tests) == 0 { // the step may need another value of the relation
 		return slices.ContainsFunc(s.obstacles, func(c Claim) bool { return c.Relation == r && !c.Holds })
@@ -290,8 +294,8 @@ func (s *Step) tested(p *datalog.Program, r datalog.RelID) bool {
 	return found
 }
 
-// link connects each moment, and each tuple of the conflict, to the nearest moments that it
-// depends on.
+// link adds the dependency edges of an outline: from each node's round, and each conflicting
+// tuple, to the nearest shown rounds that it depends on.
 func (o *outliner) link(out *Outline) {
 	momentOf := func(i int) int {
 		return slices.IndexFunc(out.Moments, func(m Moment) bool { return m.Node == o.homes[i] && m.Time == o.Steps[i].Time })

@@ -134,8 +134,8 @@ func (p *phraser) consequence(steps []int) string {
 	return fmt.Sprintf(", so %s %s %s at time %d", numeral.And(nodes), verb, p.Tuple(tuple, missing.Node), missing.Time)
 }
 
-// follows reports whether the previous fault had the same effect. It is always false in a diagram,
-// which has no reading order.
+// follows reports whether the previously described fault had the same effect. It is always false
+// in a diagram, which has no reading order.
 func (p *phraser) follows(effect *Step) bool { return p.Width > 0 && p.lastEffect == effect }
 
 // enabled names the tuple that holds because a message is absent.

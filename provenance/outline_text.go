@@ -12,7 +12,7 @@ import (
 	"molly/internal/base/numeral"
 )
 
-// The size of the default cause.
+// The size limits of the explanation that [Summary.Cause] returns.
 const (
 	causeLines  = 15
 	causeTuples = 24
@@ -50,7 +50,7 @@ func (s *Summary) Cause() string {
 	return b.String()
 }
 
-// wrap joins the clauses into lines of about a width, if that is not 0.
+// wrap joins the clauses into lines of about width characters, or into one line if width is 0.
 func (m Moment) wrap(width int) (lines []string) {
 	for _, c := range m.Clauses {
 		if last := len(lines) - 1; last < 0 {
@@ -64,14 +64,14 @@ func (m Moment) wrap(width int) (lines []string) {
 	return lines
 }
 
-// phraser writes the clauses of one moment.
+// phraser writes the text about one node in one round of an outline.
 type phraser struct {
 	*outliner
 	out        *Outline
 	moment     Moment
-	claims     []Claim // of the clause under construction
-	caused     []Claim // its effects
-	lastEffect *Step   // the effect of a fault that was named last
+	claims     []Claim // the tuples that the clause under construction states to be present or absent
+	caused     []Claim // further such tuples, which the clause attributes to a fault or an input
+	lastEffect *Step   // the most recently described effect of a fault
 }
 
 // render phrases the selected steps and premises.
@@ -99,7 +99,8 @@ func (o *outliner) render() *Outline {
 	return p.out
 }
 
-// phrase adds a moment: the node's triggers, then the state that it reads, then its actions.
+// phrase describes one node in one round: the facts, inputs and faults that trigger it, then the
+// state that it reads, then its actions.
 func (p *phraser) phrase(steps []int) {
 	p.moment = Moment{Node: p.homes[steps[0]], Time: p.Steps[steps[0]].Time}
 	// A node that crashes still acts in that round, but its messages are lost.
@@ -151,7 +152,7 @@ func broadcast(a, b *Step) bool {
 func (p *phraser) add(step *Step, verb, object string) *Clause {
 	claims, caused, clauses := append(p.claims, p.caused...), p.caused, p.moment.Clauses
 	p.claims, p.caused = nil, nil
-	// A diagram, which has no width, highlights a conflicting tuple on a line of its own.
+	// In a diagram (Width is 0), a conflicting tuple needs its own line, to be highlighted.
 	plain := func(c *Step) bool { return c == nil || !c.Conflicting || p.Width > 0 }
 	if n := len(clauses); n > 0 && verb != "" && clauses[n-1].verb == verb && plain(step) == plain(clauses[n-1].Step) &&
 		len(clauses[n-1].objects) < 3 {
@@ -183,8 +184,8 @@ func (p *phraser) state(f datalog.Fact, holds bool) string {
 
 func (p *phraser) name(f datalog.Fact) string { return p.Program.Relations[f.Relation].Name }
 
-// receipts names the messages that the moment's steps read, selected or not. A message is spelled out only if the sender's
-// clause is omitted.
+// receipts describes the messages that the node receives and reads in this round. A message's
+// tuple is printed only if the outline omits its sending.
 func (p *phraser) receipts() {
 	var messages []int
 	held := map[int]datalog.Fact{} // a paused node reads a message after it arrives
@@ -266,7 +267,8 @@ func (p *phraser) selected(step int, premise *read) bool {
 	return slices.ContainsFunc(p.premises, func(it item) bool { return it.step == step && it.premise == premise })
 }
 
-// stated reports whether a premise is the tuple of a selected step, or of the input that enables it.
+// stated reports whether the outline already shows a premise, as the tuple of a selected step or
+// of that step's cause.
 func (p *phraser) stated(r *read) bool {
 	shows := func(i int) bool { return p.shown[i] && covers(p.Steps[i].Tuple, r.Fact) }
 	return r.step >= 0 && (shows(r.step) || slices.ContainsFunc(p.Steps[r.step].Causes, shows))
@@ -319,7 +321,7 @@ func (p *phraser) describe(group []int) {
 	p.add(step, verb, object).Faults = step.Faults
 }
 
-// testsInContext reports whether the outline has the tuples that a step's comparisons test.
+// testsInContext reports whether the outline shows all tuples that a step's comparisons test.
 func (p *phraser) testsInContext(i int) bool {
 	for k := range p.Steps[i].reads {
 		if r := &p.Steps[i].reads[k]; p.Steps[i].tested(p.Program, r.Relation) && !p.selected(i, r) && !p.stated(r) {

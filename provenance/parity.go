@@ -21,12 +21,12 @@ func nonmonotonic(p *datalog.Program) []datalog.RelID {
 	return list
 }
 
-// reach lists the relations that one relation depends on, ignoring time. Through an odd number of
-// negations, it may gain tuples when they lose some. Through an even number, which includes itself,
-// it may gain tuples when they do. An aggregate counts as both.
+// reach lists the relations that a relation depends on, ignoring time. It may gain tuples if an
+// odd dependency (through an odd number of negations) loses some, or if an even one, such as
+// itself, gains some. An aggregate counts as both.
 type reach struct{ odd, even []datalog.RelID }
 
-// reaches computes the reach of every relation.
+// reaches computes, for every relation, its dependencies by the parity of their negations.
 func reaches(p *datalog.Program) []reach {
 	type edge struct {
 		to        datalog.RelID

@@ -10,7 +10,7 @@ import (
 	"molly/internal/base/numeral"
 )
 
-// claim states whether a goal holds, and when.
+// claim returns the text that states whether a goal holds, and at which times.
 func (t *textWriter) claim(ids family) string {
 	n := t.graph.Node(ids[0])
 	tuple := t.tuple(ids)
@@ -110,7 +110,7 @@ func (t *textWriter) rule(id int) string {
 	return text
 }
 
-// leaf describes a family of childless nodes.
+// leaf describes childless graph nodes that differ only in time.
 func (t *textWriter) leaf(ids family) string {
 	n := t.graph.Node(ids[0])
 	switch n.Kind {
@@ -268,8 +268,8 @@ func (t *textWriter) noRule(ids family) string {
 	}
 }
 
-// tuple formats a tuple with its times. Crash tuples are timeless; a family of them differs in the
-// crash time and the observer.
+// tuple formats a tuple with its times. Crash tuples hold at all times, so a group of them differs
+// in the crash time and the observing node instead.
 func (t *textWriter) tuple(ids family) string {
 	n := t.graph.Node(ids[0])
 	if t.purpose(n) != "" {

@@ -9,14 +9,14 @@ import (
 	"molly/datalog"
 )
 
-// Reason returns a subgraph that is one sufficient explanation of the roots. A Holds node keeps its
-// cheapest derivation, and a Blocked node its cheapest failing premise. Derivations that are
+// Reason returns a subgraph that is one sufficient explanation of the roots. A Holds node keeps
+// its cheapest derivation, and a Blocked node its cheapest failing premise. Derivations that are
 // impossible in every admissible scenario are dropped if possible ones exist.
 //
-// If the graph has a space, the leaves form a conjunction of fault literals that is true in the run
-// and implies the roots: an implicant of their circuits. For a minimal counterexample the result
-// thus mentions every fault, because an unmentioned one could be removed without ending the
-// violation.
+// If the graph was built with an [eval.Space], the leaves form a conjunction of fault literals
+// that is true in the run and implies the roots: an implicant of their circuits. For a minimal
+// counterexample the result thus mentions every fault, because an unmentioned one could be removed
+// without ending the violation.
 //
 // This is a least-cost derivation in an AND-OR graph (Knuth, "A generalization of Dijkstra's
 // algorithm", 1977), and a goal's cost approximates its number of lines. Costs are computed per
@@ -51,16 +51,16 @@ const (
 	maxCost  = 1e200 // keeps sums finite
 )
 
-// chooser selects the children to keep for each node.
+// chooser selects the children that [Graph.Reason] keeps for each node.
 type chooser struct {
 	graph     *Graph
-	cost      []float64  // by node; infinite until known
-	kept      [][]NodeID // by node: children, in their order
-	component []int      // by node: its component, from 1; 0 until processed
+	cost      []float64  // by node: the cost of its cheapest explanation; infinite until known
+	kept      [][]NodeID // by node: the selected children, in their original order
+	component []int      // by node: its strongly connected component, from 1; 0 until processed
 	settled   int        // number of components processed
 }
 
-// settle computes the costs of a component whose successors' costs are known.
+// settle computes the explanation costs in a strongly connected component, given those below it.
 func (c *chooser) settle(members []int) {
 	c.settled++
 	for _, m := range members {
@@ -153,7 +153,7 @@ func (c *chooser) own(n *Node) float64 {
 		}
 	}
 	if n.IsGoal() {
-		return keepCost // it shares a line with its derivation
+		return keepCost // a persistence rule is printed on the line of the tuple that it persists
 	}
 	return lineCost
 }

@@ -9,7 +9,8 @@ import (
 	"molly/datalog"
 )
 
-// helperClaims phrase the node kinds Holds and Missing for the tuples of helper relations.
+// helperClaims has the predicates for a present and an absent tuple of each kind of relation that
+// desugaring generates.
 var helperClaims = map[datalog.Purpose][2]string{
 	datalog.OptionHelper:   {"is an option", "is not an option"},
 	datalog.ChoiceHelper:   {"is preferred", "is not preferred to smaller options"},
@@ -57,8 +58,8 @@ func helperClaim(p *datalog.Program, f datalog.Fact, kind Kind) string {
 	return "is " + f.Args[len(f.Args)-1].String()
 }
 
-// countText formats the count that a helper relation serves, with the values of one of its tuples.
-// It returns "" for other relations.
+// countText formats the count<…> expression that a generated relation implements, with the values
+// of one of its tuples. It returns "" for other relations.
 func countText(p *datalog.Program, id datalog.RelID, args []datalog.Value) string {
 	purpose := p.Relations[id].Purpose
 	if purpose != datalog.CountHelper && purpose != datalog.NonzeroHelper && purpose != datalog.GroupHelper {
@@ -98,7 +99,7 @@ func countText(p *datalog.Program, id datalog.RelID, args []datalog.Value) strin
 	return ""
 }
 
-// nodeSubjects name the subjects of the helpers that describe a node instead of a tuple.
+// nodeSubjects has the sentence subject for each generated relation that describes a node.
 var nodeSubjects = map[datalog.Purpose]string{
 	datalog.BeginsHelper: "a pause of %s", datalog.RemainingHelper: "a pause of %s",
 	datalog.StepHelper: "the clock of %s", datalog.OffsetHelper: "the clock of %s", datalog.FailingHelper: "%s",
@@ -108,7 +109,7 @@ func (t *textWriter) purpose(n *Node) datalog.Purpose {
 	return t.graph.Program.Relations[n.Relation].Purpose
 }
 
-// helperSubject describes a tuple of a helper relation in terms of the relation that it serves.
+// helperSubject describes a tuple of a generated relation in terms of its source relation.
 func helperSubject(p *datalog.Program, f datalog.Fact) string {
 	helper := p.Relations[f.Relation]
 	if helper.Purpose.HasTuples() {

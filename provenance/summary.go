@@ -16,9 +16,9 @@ type Summary struct {
 	Violated Claim
 	// Conflict lists the tuples, present or absent, that together violate the invariant.
 	Conflict []Claim
-	// Invariant is the rule that reads them, or NoRuleID.
+	// Invariant is the ID of the rule that reads the conflicting tuples, or NoRuleID.
 	Invariant int
-	// Steps lead to the conflict. They are sorted by time, then node, then causal order.
+	// Steps are the causes of the conflict, sorted by time, then node, then causal order.
 	Steps []Step
 	// Omitted is the number of low-ranked steps that were cut from a very long history.
 	Omitted int
@@ -50,7 +50,7 @@ const (
 	StepLost       StepKind = "lost"       // the rule sends the tuple, and it is lost
 	StepDelayed    StepKind = "delayed"    // the rule sends the tuple, and it is delayed
 	StepDuplicated StepKind = "duplicated" // the rule sends the tuple, and it is duplicated
-	StepFault      StepKind = "fault"      // a fault without a tuple, such as a crash or an outage
+	StepFault      StepKind = "fault"      // a fault that is not on a message, such as a crash or an outage
 )
 
 // Step is a state change, message or fault that contributes to a violation.
@@ -63,8 +63,8 @@ type Step struct {
 	// Rule is the rule that fires or fails. KeptBy is the rule that persists the tuple until a
 	// later step reads it. Either may be NoRuleID.
 	Rule, KeptBy int
-	// Premises are the rule's premises, with values for variables. A blocked or expired step
-	// lists only those that fail. Routine comparisons that hold are left out.
+	// Premises are the rule's premises, with values for variables. A blocked or expired step lists
+	// only those that fail. Obviously true comparisons are left out.
 	Premises []string
 	// ReplacedBy is the new tuple with the key of an expired tuple.
 	ReplacedBy *datalog.Fact
@@ -74,12 +74,13 @@ type Step struct {
 	State bool
 	// Conflicting is set if the tuple is part of Summary.Conflict.
 	Conflicting bool
-	// Rank orders steps by importance. Rank 0 is essential; other ranks are unique.
+	// Rank orders steps by importance. The steps that every explanation must include have rank 0;
+	// other ranks are unique.
 	Rank int
 
 	// Faults has the step's fault, followed by later losses of this relation on the same link.
 	Faults []failure.Fault
-	// Erased lists the state that matters and that an outage erases because it is not stable.
+	// Erased lists the relevant tuples that an outage erases because they are not stable.
 	Erased []datalog.Fact
 	// Effects is the causal chain from the fault to the violation. Each claim is true in this run
 	// and false in the run without the fault.
@@ -98,16 +99,16 @@ type Step struct {
 	obstacles []Claim  // the failing atoms; for a crash, the tuples that the invariant now ignores
 	tests     []string // the comparisons that hold; for a blocked or expired step, those that fail
 	affected  bool     // removing one of the faults or inputs removes this step
-	final     bool     // the message is lost, and its sender is live but never sends it again
+	final     bool     // the message is lost, and its sender never resends it although it has not crashed
 	setup     bool     // it only establishes the initial state
-	distance  float64  // from the nearest essential step; see rank
+	distance  float64  // the causal distance from the nearest fault, input or conflicting tuple; see rank
 }
 
 // read is a premise with the step that established it.
 type read struct {
 	datalog.Fact
-	from *event // only during slicing
-	step int    // an index into Summary.Steps, or -1 for configuration
+	from *event // the step that established it; set only while the slice is being built
+	step int    // an index into Summary.Steps, or -1 if the premise is constant configuration
 }
 
 // Batch is two messages that were sent in order on a FIFO link and arrive in the same round,
@@ -129,8 +130,8 @@ type Change struct {
 }
 
 // Summarize explains the first of a run's violations, which are given as for [Violations]. It
-// returns nil if there is none. It costs about one concrete run per fault, at most 40 in all,
-// and needs no space. The error is the context's.
+// returns nil if there is none. It costs about one concrete run per fault, at most 40 in all, and
+// needs no symbolic evaluation. The error is the context's.
 func Summarize(ctx context.Context, run *eval.Run, violated ...Goal) (*Summary, error) {
 	if len(violated) == 0 {
 		return nil, nil
@@ -158,7 +159,7 @@ func (s *Summary) Changes() []Change {
 	var conflicting, others []Change
 	for _, step := range steps {
 		c := Change{Time: step.Tuple.Time, Tuple: step.Tuple, Conflicting: step.Conflicting}
-		for _, reader := range steps { // a counter matters when it is read, not when it starts
+		for _, reader := range steps { // report a counter at the time of the step that reads it, not when it starts
 			for _, r := range reader.reads {
 				if r.step >= 0 && step.State && s.Steps[r.step].Rank == step.Rank && step.Rank > 0 && !covers(r.Fact, step.Tuple) {
 					c.Time, c.Tuple = r.Time, r.Fact

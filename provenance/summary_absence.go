@@ -16,7 +16,7 @@ type attempt struct {
 }
 
 // failedAttempts lists the derivations of a goal by a rule that fail in the rule's body. Those
-// that fail by a fault are left to attributeFaults. bind, if not nil, restricts the binding.
+// that fail only by a fault are left to attributeFaults. bind, if not nil, restricts the binding.
 func (s *slicer) failedAttempts(rule *datalog.Rule, goal datalog.Fact, bind func(*assignment) bool) (list []attempt) {
 	time := goal.Time - headTime(rule, 0)
 	start, unifies := unify(rule, goal.Args)
@@ -69,8 +69,8 @@ func (s *slicer) satisfied(a attempt) (list []eval.FactID) {
 	return list
 }
 
-// blocked records a failed attempt, with the tuples that the node has instead of the missing
-// premises. It returns nil if another rule or binding derives the tuple.
+// blocked records a failed derivation as an event, with the tuples that the node has instead of
+// the missing premises. It returns nil if another rule or binding derives the tuple.
 func (s *slicer) blocked(a attempt, levels int) *event {
 	head := a.goal
 	head.Args = groupOf(a.rule, s.message(a.rule, a.vars))
@@ -140,7 +140,7 @@ func (s *slicer) addObstacle(e *event, c Claim) {
 }
 
 // lacking explains an absent pattern by the node's current state: the tuple has expired, or a
-// guard blocks it. It returns nil if neither applies.
+// premise of its rule fails. It returns nil if neither applies.
 func (s *slicer) lacking(pattern datalog.Fact, levels int) *event {
 	if _, ok := s.otherValue(pattern); ok {
 		return nil
@@ -158,8 +158,8 @@ func (s *slicer) lacking(pattern datalog.Fact, levels int) *event {
 	return nil
 }
 
-// nearMiss records a derivation of a negated view that fails at only one comparison. Had it
-// succeeded, it would have disabled the rule that negates the view.
+// nearMiss records a deductive rule that would derive a negated premise if one comparison did not
+// fail. Had it fired, it would have disabled the rule with that negated premise.
 func (s *slicer) nearMiss(pattern datalog.Fact) *event {
 	if s.static[pattern.Relation] || s.purpose(pattern.Relation) != "" || s.steps > maxStallSteps {
 		return nil
@@ -244,7 +244,7 @@ func (s *slicer) ended(pattern datalog.Fact) *event {
 		e.ReplacedBy, e.causes = new(s.run.Fact(next)), append(e.causes, s.gained(next))
 		return e
 	}
-	// The best reason is a rule that would keep the tuple if a guard did not stop it.
+	// The best reason is a persistence rule whose condition fails.
 	for _, rule := range s.rulesOf(last.Relation) {
 		for _, a := range s.failedAttempts(rule, gone, nil) {
 			if rule.Timing == datalog.Inductive && len(a.missing()) == 0 || persists(rule) && !s.isStorageRule(rule) {
@@ -263,7 +263,7 @@ func (s *slicer) ended(pattern datalog.Fact) *event {
 		return e
 	}
 	o := obstacles[0]
-	if e.Rule = in.Rule; o.Relation == last.Relation && !o.Holds { // a counter has run out
+	if e.Rule = in.Rule; o.Relation == last.Relation && !o.Holds { // the rule needs another value of the same relation, as when a counter runs out
 		return e
 	}
 	e.Premises = []string{s.literalText(in.rule, in.vars, o.literal)}

@@ -25,7 +25,7 @@ func (s *slicer) conflict(violated datalog.Fact) {
 		if c.Holds {
 			f := s.find(c.Fact)[0]
 			if e = s.gained(f); e != nil && !covers(c.Fact, e.Tuple) {
-				first := c.Fact // the value of a counter matters here
+				first := c.Fact // the exact value of a counter matters here
 				for s.has(atTime(first, first.Time-1)) && first.Time > 1 {
 					first.Time--
 				}
@@ -38,7 +38,8 @@ func (s *slicer) conflict(violated datalog.Fact) {
 			e = s.missing(c.Fact)
 			loss := s.ended(c.Fact)
 			e.causes = append(e.causes, loss)
-			// Find the state change that caused the loss, and mark it as essential.
+			// Follow the loss back to the state change that caused it, which every explanation
+			// must show.
 			for loss != nil && loss.Kind == StepExpired && (loss.View || loss.ReplacedBy != nil) && len(loss.causes) > 1 {
 				loss = loss.causes[len(loss.causes)-1]
 			}
@@ -53,7 +54,7 @@ func (s *slicer) conflict(violated datalog.Fact) {
 	}
 }
 
-// nearRemoval records the last round in which a rule nearly removed a persisted fact.
+// nearRemoval records the last round in which a rule that removes a persisted fact almost fired.
 func (s *slicer) nearRemoval(f eval.FactID) {
 	for range maxStallRounds {
 		d, derived := s.derive(f)
@@ -170,7 +171,8 @@ func (s *slicer) unfold(f eval.FactID) {
 	}
 }
 
-// lostBinding adds to the conflict the latest state that a count included and no longer does.
+// lostBinding explains why a count shrank: it adds to the conflict the last tuple that the count
+// once included and no longer does.
 func (s *slicer) lostBinding(count datalog.Fact) {
 	for _, rule := range s.rulesOf(count.Relation) {
 		counts := slices.ContainsFunc(rule.Head.Args, func(t datalog.HeadTerm) bool { return t.Aggregate == datalog.Count })

@@ -32,7 +32,7 @@ func (s *slicer) attributeFaults(violated datalog.Fact) {
 			s.roots = append(s.roots, s.fault(f))
 		}
 		if f.Kind == failure.Input {
-			scenario = s.run.Scenario // the effect of a redundant fault is not that of an input
+			scenario = s.run.Scenario // restore the redundant faults, so that their effects are not blamed on the input
 		}
 		without := slices.DeleteFunc(slices.Clone(scenario), func(g failure.Fault) bool { return g == f })
 		var run *eval.Run
@@ -55,7 +55,7 @@ func (s *slicer) attributeFaults(violated datalog.Fact) {
 	slices.SortFunc(s.out.Redundant, failure.Fault.Compare)
 }
 
-// difference finds the part of a violation that the other run does not share.
+// difference finds a tuple of the violation whose presence differs in the other run.
 func (s *slicer) difference(other *builder, violated datalog.Fact) (Claim, bool) {
 	parts := []datalog.Fact{violated}
 	if violated.Relation == s.program.Post {
@@ -75,7 +75,7 @@ type divergence struct {
 	has, lacks *builder
 }
 
-// effect is a claim that is true in the sliced run and false in the run without a fault.
+// effect is a tuple's presence or absence in the violating run that is reversed without a fault.
 type effect struct {
 	Claim
 	by      *divergence // the firing that derives the tuple in one of the runs, if any
@@ -127,8 +127,8 @@ func (s *slicer) trace(other *builder, c Claim, fault failure.Fault) {
 	s.addEffects(e, chain)
 }
 
-// addEffects adds a causal chain to the slice. From each run of consecutive absences it keeps one
-// representative, and also the first if a tuple blocks it.
+// addEffects adds a fault's causal chain to the slice. Of each series of consecutive absent tuples
+// it keeps one representative, and also the first if a negated premise blocks it.
 func (s *slicer) addEffects(cause *event, chain []effect) {
 	s.roots = append(s.roots, cause)
 	add := func(e *event) {
@@ -214,7 +214,8 @@ func (s *slicer) isInvariant(r datalog.RelID) bool {
 	return r == s.program.Pre || r == s.program.Post || r == s.program.Never
 }
 
-// prevented records that a tuple blocks a firing of the other run.
+// prevented records that a tuple of this run, through a negated premise, blocks a firing that
+// occurs in the run without the fault.
 func (s *slicer) prevented(c effect) *event {
 	tuple, public := s.inSource(c.Fact)
 	switch {
@@ -245,7 +246,8 @@ func diverge(has, lacks *builder, f eval.FactID) *divergence {
 	return &divergence{has.deciding(d)[0], has, lacks}
 }
 
-// extraBinding finds a binding of one group that would change the value of the other group.
+// extraBinding compares an aggregate group in two runs, and finds a binding in one that would
+// change the result in the other.
 func extraBinding(has, lacks *builder, group, other derivation) *divergence {
 	counted := lacks.counted(other.rule, *other.row)
 	for _, in := range has.deciding(group) {
@@ -280,7 +282,7 @@ func (s *slicer) noteErased(outage *event, other *builder, chain []effect) {
 			continue
 		}
 		found := other.find(atTime(tuple, outage.Time))
-		if c.Holds { // the node started over with another value
+		if c.Holds { // after its restart, the node has another value for the tuple
 			found = other.find(s.keyPattern(atTime(tuple, outage.Time)))
 		}
 		if len(found) != 1 || s.has(other.run.Fact(found[0])) {
@@ -354,7 +356,7 @@ func (s *slicer) fault(f failure.Fault) *event {
 	}})
 }
 
-// erases notes that an outage erases a tuple that matters, and the event that wrote the tuple.
+// erases records that this outage erases a relevant tuple, and the event that wrote the tuple.
 func (e *event) erases(f datalog.Fact, write *event) {
 	if !slices.ContainsFunc(e.Erased, func(g datalog.Fact) bool { return covers(withoutNumbers(g), f) }) {
 		e.Erased, e.causes = append(e.Erased, f), append(e.causes, write)

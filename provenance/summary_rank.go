@@ -7,7 +7,7 @@ import (
 	"molly/failure"
 )
 
-// maxRank bounds the number of steps in a summary, other than the essential ones.
+// maxRank bounds the steps of a summary, apart from those that every explanation must include.
 const maxRank = 200
 
 // slice lists the roots and their transitive causes, causes first.
@@ -53,7 +53,7 @@ func (s *slicer) finish() {
 	}
 	events := s.slice()
 	standIn := mergeLosses(events)
-	for _, e := range events { // causes first, so one level of inlining is enough
+	for _, e := range events { // causes come first, so their own internal causes are already replaced
 		var causes []*event
 		for _, cause := range e.causes {
 			if cause != nil && cause.internal {
@@ -130,9 +130,9 @@ func trueFirst(a, b bool) int {
 	return 1
 }
 
-// rank orders the steps by their distance from the conflict and from the faults, inputs and guards,
-// so that the steps between the two come first. The unit of distance is one round of one node.
-// Steps that repeat a nearer step or only set up the initial state get a penalty.
+// rank orders the steps by their causal distance from the conflict and from the faults, inputs and
+// blocked rules, so that the steps between the two come first. The unit of distance is one round
+// of one node. Steps that repeat a nearer step or only set up the initial state get a penalty.
 func rank(events []*event) {
 	neighbours := map[*event][]*event{}
 	connect := func(a, b *event) { neighbours[a], neighbours[b] = append(neighbours[a], b), append(neighbours[b], a) }

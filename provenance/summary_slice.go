@@ -16,7 +16,7 @@ type slicer struct {
 	*builder
 	out     *Summary
 	horizon int    // the time of the violation
-	static  []bool // by relation: configuration, or a view of it and of the crashes
+	static  []bool // by relation: constant configuration, or derived only from that and the crashes
 	state   []bool // by relation: an @next rule derives it
 	kept    []bool // by relation: it is keyed, or a rule persists it
 
@@ -31,17 +31,18 @@ type slicer struct {
 type event struct {
 	Step
 	causes []*event // may contain nil
-	// nearMisses are also causes, but are ignored when deciding whether a view or counter changed.
+	// nearMisses are rules that almost fired. They count as causes, except when deciding whether a
+	// derived tuple or a counter has changed.
 	nearMisses []*event
-	// internal marks an event that is not a step of its own, such as a tuple of a helper relation.
-	// Its effects inherit its causes.
+	// internal marks an event that the summary omits, such as a tuple of a generated relation. Its
+	// effects inherit its causes.
 	internal bool
 	guard    bool   // it keeps a required tuple absent, or a conflicting tuple present
 	erasedBy *event // the outage that ends an expired tuple
 }
 
 func newSlicer(ctx context.Context, run *eval.Run, horizon int) *slicer {
-	b, _ := newBuilder(ctx, run, nil) // only a space can be rejected
+	b, _ := newBuilder(ctx, run, nil) // it can fail only for an invalid eval.Space, and none is passed
 	p := b.program
 	s := &slicer{
 		builder: b, out: &Summary{Program: p, Invariant: NoRuleID}, horizon: horizon,
@@ -109,7 +110,7 @@ func (s *slicer) record(e *event) *event {
 	return s.byKey[key]
 }
 
-// gained returns the event by which a fact came to hold, or nil for configuration.
+// gained returns the event by which a fact came to hold, or nil for constant configuration.
 func (s *slicer) gained(f eval.FactID) *event {
 	e, known := s.byFact[f]
 	if !known && s.ctx.Err() == nil {
@@ -150,7 +151,7 @@ func (s *slicer) origin(f eval.FactID) *event {
 	if counter := counterStart(e); counter != nil && d.rule.Timing == datalog.Inductive {
 		return counter
 	}
-	// A view is unchanged if the same rule derived it from the same events a round earlier.
+	// A deductive rule adds no event if it derived the tuple from the same events a round earlier.
 	recent := func(c *event) bool { return c != nil && max(c.Time, c.Tuple.Time) >= fact.Time }
 	if len(before) > 0 && d.rule.Timing == datalog.Deductive && !slices.ContainsFunc(e.causes, recent) {
 		if old := s.gained(before[0]); old != nil && old.Rule == e.Rule && slices.Equal(old.causes, e.causes) {
@@ -160,8 +161,8 @@ func (s *slicer) origin(f eval.FactID) *event {
 	return e
 }
 
-// continued finds the fact that a derivation merely continues: the same tuple in the previous
-// round or in a helper relation.
+// continued finds the fact that a derivation merely copies: the same tuple in the previous round
+// or in a generated relation.
 func (s *slicer) continued(f eval.FactID, d derivation) (eval.FactID, bool) {
 	fact, _ := s.inSource(s.run.Fact(f))
 	if before := s.find(atTime(fact, fact.Time-1)); d.rule.Timing == datalog.Inductive && len(before) > 0 &&
@@ -225,7 +226,7 @@ func (s *slicer) reads(d derivation, f eval.FactID, levels int) bool {
 	})
 }
 
-// given records a fact or an input.
+// given records the event for a program fact or an input.
 func (s *slicer) given(fact datalog.Fact) *event {
 	for i, in := range s.program.Inputs {
 		if chosen := s.input(i, Goal{fact}); chosen.Kind.OfInput() && s.run.Scenario.Has(chosen) {
@@ -247,7 +248,7 @@ func (s *slicer) given(fact datalog.Fact) *event {
 	return s.record(s.newEvent(StepFact, fact))
 }
 
-// derived records a derivation of the run.
+// derived records the event for a derivation in the run.
 func (s *slicer) derived(fact datalog.Fact, d derivation) *event {
 	deciding := s.deciding(d)
 	if d.row == nil || len(deciding) == 1 && slices.Equal(s.message(d.rule, deciding[0].vars), fact.Args) {
@@ -265,7 +266,8 @@ func (s *slicer) derived(fact datalog.Fact, d derivation) *event {
 	return s.record(e)
 }
 
-// firing describes a firing of the source run whose premises also hold in the sliced run.
+// firing returns the event for a firing of the run source, which may be the comparison run. Its
+// premises must also hold in the violating run.
 func (s *slicer) firing(source *eval.Run, in instantiation) *event {
 	head := datalog.Fact{Relation: in.rule.Head.Relation, Args: s.message(in.rule, in.vars), Time: in.Then}
 	e := s.newEvent(StepDerived, head)
@@ -286,8 +288,8 @@ func (s *slicer) firing(source *eval.Run, in instantiation) *event {
 	return e
 }
 
-// addPremises adds a firing's premises and their origins to an event. A negated premise has an
-// origin only if it is state that the node once had, or a near miss; attributeFaults adds the
+// addPremises adds a firing's premises and their causes to an event. A negated premise gets a
+// cause only if the node once had the tuple, or a rule almost derived it; attributeFaults adds the
 // absences that faults and inputs cause.
 func (s *slicer) addPremises(e *event, source *eval.Run, in instantiation) {
 	premises := in.Premises
@@ -363,7 +365,7 @@ func (s *slicer) keyPattern(f datalog.Fact) datalog.Fact {
 	return f
 }
 
-// regresses reports whether a write is anything but the routine advance of a number.
+// regresses reports whether overwriting old with next does anything but increase a number.
 func regresses(old, next datalog.Fact) bool {
 	for i, v := range old.Args {
 		if v != next.Args[i] {

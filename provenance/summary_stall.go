@@ -8,28 +8,28 @@ import (
 )
 
 // A required tuple may be missing although no fault prevents it directly. The slice then shows
-// where the system is stuck. The search goes backward from the tuple through each rule's nearest
-// miss at each live node, following the premises that stay absent, until it reaches a guard: a
-// rule whose trigger occurs but whose other premises fail.
+// where the system is stuck. The search goes backward from the tuple: at each live node, it takes
+// the derivation with the fewest failing premises and follows those that stay absent. It stops at
+// a guard, which is a rule whose trigger occurs but whose other premises fail.
 
 const (
 	maxGuards      = 3
-	maxStallRounds = 64      // the last rounds of a run, in which attempts are examined
-	maxStallSteps  = 300_000 // facts matched in the search
-	guardLevels    = 2       // levels of views to expand when explaining a guard's missing premise
+	maxStallRounds = 64      // only this many final rounds are searched for failed derivations
+	maxStallSteps  = 300_000 // the most facts that the search may try
+	guardLevels    = 2       // levels of deductive rules to expand when explaining a missing premise
 )
 
-// guard is a reason for a stall: a rule that was triggered but failed, or state that was lost.
+// guard is a reason why the protocol is stuck: a rule was triggered but failed, or state was lost.
 type guard struct {
 	attempts []attempt // the same failure in successive rounds
 	lost     *event
 	class    int  // lower classes are more informative
-	cyclic   bool // it blocks the removal of another guard's blocker, which is a deadlock
+	cyclic   bool // it prevents the removal of a tuple that blocks another rule, which is a deadlock
 }
 
 func (g guard) last() attempt { return g.attempts[len(g.attempts)-1] }
 
-// The classes of guards.
+// The classes of reasons why a protocol is stuck, most informative first.
 const (
 	rejectsMessage = iota
 	losesState
@@ -46,11 +46,12 @@ type stallSearch struct {
 	guards  []guard
 }
 
-// explainStall adds the guards that keep the absent tuples of the conflict absent.
+// explainStall adds the blocked rules and lost state that keep the conflict's required tuples
+// absent.
 func (s *slicer) explainStall() {
 	var absent []*event
 	for _, c := range s.out.Conflict {
-		// A safety invariant needs no more than the step that removes or blocks the tuple.
+		// For a safety invariant, the step that removes or blocks the tuple is explanation enough.
 		removes := func(e *event) bool { return e != nil && (e.Kind == StepExpired || e.Kind == StepBlocked) }
 		if !c.Holds && !(s.out.Violated.Holds && slices.ContainsFunc(s.missing(c.Fact).causes, removes)) {
 			absent = append(absent, s.missing(c.Fact))
@@ -74,15 +75,15 @@ func (s *slicer) explainStall() {
 	}
 }
 
-// search examines the queue from an index on.
+// search looks for the rules that block each queued absent pattern, starting at an index.
 func (q *stallSearch) search(from int) {
 	for i := from; i < len(q.queue) && q.steps < maxStallSteps && q.ctx.Err() == nil; i++ {
 		q.examine(q.queue[i])
 	}
 }
 
-// followBlockers finds a deadlock: a persisted tuple blocks a guard, and the tuple that would
-// release it is blocked in turn.
+// followBlockers finds a deadlock: a persisted tuple blocks a rule, and the rule that would remove
+// that tuple is blocked in turn.
 func (q *stallSearch) followBlockers() {
 	for i := 0; i < len(q.guards); i++ {
 		if q.guards[i].class != rejectsMessage {
@@ -155,11 +156,11 @@ func (q *stallSearch) nearest() (list []*event) {
 
 func notNil(e *event) bool { return e != nil }
 
-// best records the most informative guards, one for each rule. A node that only waits is shown if
-// nothing else explains the absence.
+// best records the most informative reasons for a stall, one for each rule. A node that merely
+// waits for a message is shown only if nothing else explains the absence.
 func (q *stallSearch) best(unexplained bool) (list []*event) {
 	slices.SortStableFunc(q.guards, func(a, b guard) int { return a.class - b.class })
-	decisive := false // a rejected message or lost state makes the other guards superfluous
+	decisive := false // a rejected message or lost state makes the other reasons superfluous
 	for _, g := range q.guards {
 		if len(list) == maxGuards || g.class >= failsTest && decisive || g.class == waits && (!unexplained || list != nil) {
 			break
@@ -172,7 +173,7 @@ func (q *stallSearch) best(unexplained bool) (list []*event) {
 			}
 			prompted := func(c *event) bool { return c != nil && c.Time > 1 }
 			if g.class == comparesFalse && !unexplained && e.tests != nil && !slices.ContainsFunc(e.causes, prompted) {
-				continue // it only tests the initial state
+				continue // the rule only tests the initial state, so its failure explains nothing
 			}
 			e.Repeats = nil
 			for _, a := range g.attempts[first+1:] {
@@ -200,14 +201,15 @@ func (q *stallSearch) push(pattern datalog.Fact) {
 	}
 }
 
-// staysAbsent reports whether a pattern has no match in the second half of the fault-free rounds.
+// staysAbsent reports whether a pattern has no match in the second half of the rounds after the
+// last fault.
 func (q *stallSearch) staysAbsent(pattern datalog.Fact) bool {
 	times := q.timesOf(pattern)
 	i, _ := slices.BinarySearch(times, min(q.horizon, (q.settled+q.horizon)/2))
 	return i == len(times) || times[i] > q.horizon
 }
 
-// examine looks for the guards of the rules that could derive a pattern.
+// examine looks for the reasons why the rules that could derive a pattern do not fire.
 func (q *stallSearch) examine(pattern datalog.Fact) {
 	if stated := len(q.rulesOf(pattern.Relation)) == 0; stated || q.kept[pattern.Relation] {
 		if e := q.ended(atTime(pattern, q.horizon)); e != nil && e.ReplacedBy == nil && q.live(e.Node, q.horizon) {
@@ -221,7 +223,7 @@ func (q *stallSearch) examine(pattern datalog.Fact) {
 	for i := range q.program.Rules {
 		rule := &q.program.Rules[i]
 		head, _ := q.inSource(datalog.Fact{Relation: rule.Head.Relation})
-		// A rule that writes a keyed relation has copies that derive the other helpers.
+		// Desugaring copies each rule that writes a keyed relation; skip the copies.
 		duplicate := slices.Contains([]datalog.Purpose{datalog.UpdateHelper, datalog.WriteHelper}, q.purpose(rule.Head.Relation))
 		if goal := pattern; head.Relation == pattern.Relation && !duplicate && rule.Pos.IsValid() && !q.carries(rule) {
 			goal.Relation = rule.Head.Relation
@@ -230,7 +232,8 @@ func (q *stallSearch) examine(pattern datalog.Fact) {
 	}
 }
 
-// examineRule follows a rule's nearest miss at each node, by binding the term each to the node.
+// examineRule follows the derivation by a rule that comes closest to succeeding at each node. each
+// is the term to bind to the node.
 func (q *stallSearch) examineRule(rule *datalog.Rule, goal datalog.Fact, each *datalog.Term) {
 	for _, node := range q.run.Nodes() {
 		bind := func(a *assignment) bool {
@@ -266,8 +269,9 @@ func (q *stallSearch) examineRule(rule *datalog.Rule, goal datalog.Fact, each *d
 	}
 }
 
-// remoteness orders attempts by their number of failing premises. Among equals it prefers the
-// round in which a rule had its premises, or at least its message, and rejected them.
+// remoteness scores how far a failed derivation is from succeeding: by its number of failing
+// premises, and among equals by whether the rule had its positive premises, or at least its
+// message.
 func (q *stallSearch) remoteness(a attempt) int {
 	n := 3*len(a.failures) + min(len(a.missing()), 1)
 	if q.awaitsMessage(a) {
@@ -280,7 +284,7 @@ func (q *stallSearch) awaitsMessage(a attempt) bool {
 	return slices.ContainsFunc(a.missing(), func(f datalog.Fact) bool { return q.sent(f.Relation) })
 }
 
-// follow classifies a nearest miss and queues its missing premises.
+// follow classifies why a derivation fails, and queues its missing premises for the search.
 func (q *stallSearch) follow(attempts []attempt) {
 	a, class := attempts[len(attempts)-1], waits
 	for _, pattern := range a.missing() {
@@ -305,14 +309,14 @@ func (q *stallSearch) follow(attempts []attempt) {
 		return
 	case q.state[a.missing()[0].Relation] && !q.sent(a.missing()[0].Relation) &&
 		q.has(withoutNumbers(a.missing()[0])) && len(q.timesOf(a.missing()[0])) == 0:
-		class = comparesFalse // a counter skips the value
+		class = comparesFalse // a counter has skipped the required value
 	case !slices.ContainsFunc(satisfied, func(f eval.FactID) bool { return !q.static[q.run.Relation(f)] }):
 		return
 	}
 	if !q.observerOnly[a.rule.Head.Relation] || class != waits || len(q.guards) == 0 {
 		q.guards = append(q.guards, guard{attempts: attempts, class: class})
 	}
-	// A count that is too small lacks the bindings of some nodes.
+	// If a count of nodes is too small, search for why the other nodes are not counted.
 	for _, f := range satisfied {
 		if term := q.countedNodes(f); term != nil && class == failsTest {
 			d, _ := q.derive(f)
@@ -338,7 +342,8 @@ func (s *slicer) countedNodes(f eval.FactID) *datalog.Term {
 	return nil
 }
 
-// handles reports whether the rule of an attempt fires for a message under another binding.
+// handles reports whether the rule of a failed derivation fires for the message under another
+// binding.
 func (s *slicer) handles(a attempt, message eval.FactID) bool {
 	anyHead := datalog.Fact{Relation: a.goal.Relation, Args: make([]datalog.Value, len(a.goal.Args)), Time: a.goal.Time}
 	for _, head := range s.find(anyHead) {

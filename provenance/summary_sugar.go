@@ -6,8 +6,8 @@ import (
 	"molly/datalog"
 )
 
-// Keyed relations, choose rules and other forms compile to helper relations. A slice passes
-// through the helpers but names only the relations of the source program.
+// Keyed relations, choose rules and other syntactic sugar compile to helper relations. A causal
+// slice passes through the helpers but names only the relations of the source program.
 
 // purpose returns the role of a helper relation, or "" for a source relation.
 func (s *slicer) purpose(r datalog.RelID) datalog.Purpose {
@@ -32,7 +32,8 @@ func (s *slicer) inSource(f datalog.Fact) (datalog.Fact, bool) {
 	return f, true
 }
 
-// offered returns the source tuple for an input. A helper's input ends with that tuple's columns.
+// offered restates an input of a generated relation as a tuple of the source relation, whose
+// columns come last in it.
 func (s *slicer) offered(input datalog.Fact) datalog.Fact {
 	if served, ok := s.program.Lookup(s.program.Relations[input.Relation].For); ok {
 		if extra := len(input.Args) - s.program.Relations[served].Arity(); extra >= 0 && s.purpose(input.Relation).HasTuples() {
@@ -55,7 +56,7 @@ func (s *slicer) generated(l datalog.Literal) bool {
 	return l.Kind != datalog.Comparison && s.purpose(l.Atom.Relation) != ""
 }
 
-// comparesCount reports whether a comparison tests a count that is written as a premise.
+// comparesCount reports whether a comparison tests the value of a count<…> expression.
 func (s *slicer) comparesCount(rule *datalog.Rule, comparison datalog.Literal) bool {
 	return slices.ContainsFunc(rule.Body, func(l datalog.Literal) bool {
 		return s.generated(l) && s.purpose(l.Atom.Relation) == datalog.CountHelper &&

@@ -13,7 +13,7 @@ import (
 )
 
 const (
-	maxListed = 6 // tuples listed for a conflict or a rule body
+	maxListed = 6 // the most tuples listed for a conflict or a rule body
 	maxErased = 3
 )
 
@@ -67,7 +67,7 @@ func (s *Summary) Timeline(lines int) string {
 
 type timeline struct {
 	*Summary
-	paths map[string]string // by base name; empty if the name is ambiguous
+	paths map[string]string // the full path for each base name; empty if the name is ambiguous
 }
 
 func newTimeline(s *Summary) *timeline {
@@ -142,7 +142,8 @@ func (t *timeline) notes() (lines []string) {
 	return lines
 }
 
-// relevantBatch prefers a batch that arrives in a round in which its receiver has a step.
+// relevantBatch picks a pair of FIFO messages that arrive together, preferably in a round in which
+// the summary shows a step of their receiver.
 func (t *timeline) relevantBatch() Batch {
 	return t.Batches[max(0, slices.IndexFunc(t.Batches, func(b Batch) bool {
 		return slices.ContainsFunc(t.Steps, func(s Step) bool { return s.Node == b.To && s.Time == b.Arrives })

@@ -65,7 +65,7 @@ func (t *textWriter) goal(ids family, first, rest, prefix string, depth int) {
 		t.line(first, line+reason)
 		return
 	}
-	if len(ways) == 0 { // only the times that are explained elsewhere remain
+	if len(ways) == 0 { // the goal is only persisted from times that are explained elsewhere
 		t.line(first, line+": "+t.see(old))
 		return
 	}

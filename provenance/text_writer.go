@@ -9,7 +9,7 @@ type TextOptions struct {
 	Depth int
 	// ASCII restricts the tree drawing to ASCII characters.
 	ASCII bool
-	// chains omits rules that have only one premise shown.
+	// chains omits the line for a rule if only one of its premises is shown.
 	chains bool
 }
 
@@ -19,7 +19,7 @@ type textWriter struct {
 	out     strings.Builder
 
 	explained map[NodeID]int // by goal: the index of its explanation
-	count     int            // explanations so far
+	count     int            // the number of explanations printed so far
 	referred  map[int]bool   // explanations that are cited
 	number    map[int]int    // the printed numbers of cited explanations
 }

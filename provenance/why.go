@@ -31,7 +31,7 @@ func (b *builder) why(id NodeID) {
 	for _, f := range firings[:circular] {
 		b.fired(id, f, n.Args[:min(1, len(n.Args))])
 	}
-	defer func() { // after the aggregates, which are not circular
+	defer func() { // add the firings after the aggregates, because the first derivation must not be circular
 		for _, f := range firings[circular:] {
 			b.fired(id, f, n.Args[:min(1, len(n.Args))])
 		}
@@ -48,7 +48,8 @@ func (b *builder) why(id NodeID) {
 	}
 }
 
-// uncounted adds the absent bindings that would change an aggregate's value. It needs a space.
+// uncounted adds the bindings of other scenarios that would change an aggregate's value. It does
+// nothing without a symbolic evaluation.
 func (b *builder) uncounted(group NodeID, row eval.Row, args []datalog.Value) {
 	if b.space == nil {
 		return
@@ -78,7 +79,7 @@ func (b *builder) uncounted(group NodeID, row eval.Row, args []datalog.Value) {
 type counted struct {
 	rule   *datalog.Rule
 	args   []datalog.Value          // the head tuple
-	values []map[datalog.Value]bool // by count column: the distinct values
+	values []map[datalog.Value]bool // for each column with a count, the distinct values counted
 }
 
 func (b *builder) counted(rule *datalog.Rule, row eval.Row) counted {

@@ -39,7 +39,8 @@ func (b *builder) whyNot(id NodeID) {
 	}
 }
 
-// possibleDerivations adds the derivations that a fact has in the space, and returns their rules.
+// possibleDerivations adds a fact's derivations in any admissible scenario, and returns their
+// rules.
 func (b *builder) possibleDerivations(id NodeID, fact eval.FactID) (rules []int) {
 	firings := slices.Collect(b.space.FiringsOf(fact))
 	sortFirings(&b.space.Lineage, firings)

@@ -57,7 +57,6 @@ func NewVerdictChanges(list []expect.Change) []VerdictChange {
 	return out
 }
 
-// knownVerdict converts a result, which may be nil.
 func knownVerdict(k *expect.Known) *KnownVerdict {
 	if k == nil {
 		return nil

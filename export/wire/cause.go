@@ -10,7 +10,7 @@ import (
 // matches any value.
 type Cause struct {
 	Conflict  []CauseTuple    `json:"conflict"`            // the tuples that together violate the invariant
-	Invariant *Position       `json:"invariant,omitempty"` // the rule that reads them
+	Invariant *Position       `json:"invariant,omitempty"` // the rule that reads the conflicting tuples
 	Steps     []CauseStep     `json:"steps"`               // the steps that lead to the conflict, in time order
 	Omitted   int             `json:"omitted,omitempty"`   // the number of steps cut from a very long history
 	Redundant *failure.Faults `json:"redundant,omitempty"` // faults without which the violation still occurs
@@ -39,10 +39,11 @@ type CauseStep struct {
 	ReplacedBy  string          `json:"replaced_by,omitempty"` // the new tuple with the key of an expired one
 	Replaces    string          `json:"replaces,omitempty"`    // the tuple that this step overwrites
 	Conflicting bool            `json:"conflicting,omitempty"` // whether the tuple is part of the conflict
-	Rank        int             `json:"rank"`                  // order of importance; 0 is essential
-	Faults      *failure.Faults `json:"faults,omitempty"`      // the faults that act here
+	Rank        int             `json:"rank"`                  // order of importance; every explanation includes the steps of rank 0
+	Faults      *failure.Faults `json:"faults,omitempty"`      // the faults that cause this step
 	Erased      []string        `json:"erased,omitempty"`      // relevant volatile tuples that an outage erases
-	// the causal chain from the first fault to the violation; each differs in the run without it
+	// the causal chain from the step's first fault to the violation; each tuple's presence is
+	// reversed in the run without that fault
 	Effects []CauseTuple `json:"effects,omitempty"`
 }
 

@@ -24,9 +24,9 @@ type CheckCertificate struct {
 	LRAT            *Written        `json:"lrat,omitempty"`              // with --lrat: the file with the proof
 	Unbounded       *Unbounded      `json:"unbounded,omitempty"`         // present for a certificate from prove; eot and eff of spec are then 0
 
-	Vacuous  bool      `json:"vacuous"`            // schema 2 form of owed_failure_free, negated; false if invalid
-	Faults   *[]string `json:"faults,omitempty"`   // schema 2 form of the counterexample's faults
-	Violated *[]string `json:"violated,omitempty"` // schema 2 form of the counterexample's violated tuples
+	Vacuous  bool      `json:"vacuous"`            // for readers of schema 2: the negation of owed_failure_free; false if the certificate is invalid
+	Faults   *[]string `json:"faults,omitempty"`   // for readers of schema 2: the faults of counterexample, as text
+	Violated *[]string `json:"violated,omitempty"` // for readers of schema 2: the violated tuples of counterexample, as text
 }
 
 // Written is a file that a command wrote, or the reason why it did not.

@@ -38,8 +38,8 @@ type Violations struct {
 	// if the program defines never, the time of each violation: EOT, or the first time of a never
 	// tuple
 	ViolatedTimes []int `json:"violated_times,omitempty"`
-	// for each violated tuple, up to three unexpected tuples at the same location that differ in one
-	// column; omitted if there are none
+	// for each violated tuple, up to three tuples that hold instead, at the same location and with
+	// one different column; omitted if there are none
 	Instead [][]Tuple `json:"instead,omitempty"`
 }
 
@@ -107,7 +107,7 @@ func newPosition(p datalog.Position) *Position {
 
 // Diagnostic is an error or warning about a program.
 type Diagnostic struct {
-	Severity dedalus.Severity `json:"severity"`           // a program with an error does not run
+	Severity dedalus.Severity `json:"severity"`           // the severity; a program with an error does not run
 	Code     string           `json:"code"`               // stable diagnostic code
 	Message  string           `json:"message"`            // human-readable message
 	Hint     string           `json:"hint,omitempty"`     // suggested action
@@ -156,7 +156,6 @@ func Diagnostics(list dedalus.Diagnostics) []Diagnostic {
 	return out
 }
 
-// relationNames returns the names of relations.
 func relationNames(p *datalog.Program, list []datalog.RelID) (names []string) {
 	for _, r := range list {
 		names = append(names, p.Relations[r].Name)

@@ -11,7 +11,7 @@ type Count struct {
 	Schema    int        `json:"schema"`
 	Spec      Spec       `json:"spec"`      // the failure model
 	Scenarios string     `json:"scenarios"` // the number of admissible scenarios in normal form
-	Violating string     `json:"violating"` // the number of those that violate the invariant
+	Violating string     `json:"violating"` // the number of admissible scenarios that violate the invariant
 	ByFaults  []ByFaults `json:"by_faults"` // counts for each number of faults, starting at 0
 	// one entry per loss rate, with --curve or a fault rate such as --loss
 	Probabilities []Chance `json:"probabilities,omitempty"`
@@ -25,13 +25,13 @@ type Count struct {
 type ByFaults struct {
 	Faults    int    `json:"faults"`    // the number of faults
 	Scenarios string `json:"scenarios"` // the number of admissible scenarios
-	Violating string `json:"violating"` // the number of those that violate the invariant
+	Violating string `json:"violating"` // the number of admissible scenarios with that many faults that violate the invariant
 }
 
 // Chance is the probability of a violation at given fault rates, to 10 digits.
 type Chance struct {
 	Loss       string `json:"loss"`               // probability of message loss; "" if loss is disabled
-	Crash      string `json:"crash"`              // the probability that a node crashes at a time
+	Crash      string `json:"crash"`              // the probability that a node crashes in a given round
 	Late       string `json:"late,omitempty"`     // probability that a delivered message is delayed, if enabled
 	Copy       string `json:"copy,omitempty"`     // probability that a delivered message is duplicated, if enabled
 	Restart    string `json:"restart,omitempty"`  // probability that a crashed node restarts, if enabled
@@ -71,5 +71,4 @@ func newChance(c verify.ChanceAt) Chance {
 	return out
 }
 
-// decimal writes a probability with 10 digits.
 func decimal(p *big.Float) string { return p.Text('g', 10) }

@@ -10,16 +10,16 @@ import (
 type SpecCoverage struct {
 	Schema  int         `json:"schema"`
 	Spec    Spec        `json:"spec"`    // the failure model
-	Verdict verify.Kind `json:"verdict"` // the verdict on the original; only a certified spec has mutants
+	Verdict verify.Kind `json:"verdict"` // the verdict on the unmodified spec; mutants are tried only if it is certified
 	// false if a time limit, a memory limit or an interrupt ended the analysis
 	Complete bool `json:"complete"`
 	// why the result does not show that every invariant can fail
 	Inconclusive string             `json:"inconclusive,omitempty"`
-	Invariants   []CoveredInvariant `json:"invariants"` // the evidence for each invariant
+	Invariants   []CoveredInvariant `json:"invariants"` // for each invariant, a mutant that violates it
 	Mutants      []Mutant           `json:"mutants"`    // the mutants, in source order
 	// the larger bounds at which surviving mutants were verified again
 	Larger        *failure.Bounds `json:"larger,omitempty"`
-	LargerVerdict verify.Kind     `json:"larger_verdict,omitempty"` // the verdict on the original at those bounds
+	LargerVerdict verify.Kind     `json:"larger_verdict,omitempty"` // the verdict on the unmodified spec at the larger bounds
 	// whether the original or a mutant fails only at the larger bounds
 	BoundsTooSmall bool         `json:"bounds_too_small"`
 	Warnings       []Diagnostic `json:"warnings"`  // warnings about the program
@@ -39,7 +39,7 @@ type Mutant struct {
 	Text     string          `json:"text"`     // its source text
 	Position *Position       `json:"position"` // its first character
 	Status   coverage.Status `json:"status"`   // the effect of the deletion
-	// the violated or disabled properties, or the changed outcome
+	// the properties that the deletion violates or disables, or the result that it changes
 	Names  []string `json:"names,omitempty"`
 	Reason string   `json:"reason,omitempty"` // why the mutant is undecided
 }

@@ -48,16 +48,16 @@ type Node struct {
 	Also     *Fault                   `json:"also,omitempty"`     // for a duplicate, the fault that delayed the original
 	Arrives  int                      `json:"arrives,omitempty"`  // actual or scheduled arrival time of a message affected by a fault
 	Text     string                   `json:"text,omitempty"`     // the premise that is false, undefined or unmatched
-	Possible bool                     `json:"possible,omitempty"` // it happens in some other admissible scenario
-	More     int                      `json:"more,omitempty"`     // the number of further bindings, which are not shown
+	Possible bool                     `json:"possible,omitempty"` // the tuple holds, or the rule fires, in some other admissible scenario
+	More     int                      `json:"more,omitempty"`     // the number of further failed derivations, which are omitted
 	// whether the node is part of one sufficient explanation of the roots, which has one derivation
 	// per tuple and one failing premise per blocked rule
 	Reason   bool                `json:"reason,omitempty"`
 	Children []provenance.NodeID `json:"children,omitempty"` // the nodes that it depends on
 
-	Args []*datalog.Value `json:"args,omitempty"` // schema 2 form of tuple
-	File string           `json:"file,omitempty"` // schema 2 form of position.file
-	Line int              `json:"line,omitempty"` // schema 2 form of position.line
+	Args []*datalog.Value `json:"args,omitempty"` // a copy of tuple, for readers of schema 2
+	File string           `json:"file,omitempty"` // a copy of position.file, for readers of schema 2
+	Line int              `json:"line,omitempty"` // a copy of position.line, for readers of schema 2
 }
 
 // Rule is a rule of the program.
@@ -66,8 +66,8 @@ type Rule struct {
 	Position *Position `json:"position,omitempty"` // source position
 	Text     string    `json:"text"`               // the formatted rule
 
-	File string `json:"file,omitempty"` // schema 2 form of position.file
-	Line int    `json:"line,omitempty"` // schema 2 form of position.line
+	File string `json:"file,omitempty"` // a copy of position.file, for readers of schema 2
+	Line int    `json:"line,omitempty"` // a copy of position.line, for readers of schema 2
 }
 
 // Fault is a single fault or a chosen input.
@@ -84,7 +84,7 @@ type Fault struct {
 	Step   int       `json:"step,omitempty"`   // change of a clock offset: 1 or -1
 }
 
-// FaultKind tells the kinds of faults apart.
+// FaultKind is the kind of a fault or input.
 type FaultKind string
 
 // The kinds of faults.

@@ -14,11 +14,12 @@ type Hazard struct {
 	Spec       Spec                `json:"spec"`       // the failure model
 	Negation   provenance.Negation `json:"negation"`   // how the formulas treat negation
 	Outcomes   []Outcome           `json:"outcomes"`   // tuples that the invariant depends on in the failure-free run
-	Formula    string              `json:"formula"`    // true for the faults that may break the invariant; nK are shared parts
+	Formula    string              `json:"formula"`    // a Boolean formula that is true for the faults that may break the invariant; n1, n2, … name shared subformulas
 	Candidates []Candidate         `json:"candidates"` // the minimal admissible solutions of the formula, smallest first
 	// role of each rule over all admissible executions; empty if a resource limit was exceeded
 	Rules []RuleRole `json:"rules"`
-	// deliverable messages that support no outcome; empty if a resource limit was exceeded
+	// deliverable messages on which no tuple of outcomes depends; empty if a resource limit was
+	// exceeded
 	Messages   []MessageRole `json:"messages"`
 	Executions int           `json:"executions"` // the number of concrete runs
 	Owed
@@ -30,13 +31,14 @@ type Hazard struct {
 // Outcome is a tuple that the invariant depends on in the failure-free run.
 type Outcome struct {
 	Fact
-	// true for the faults that cut every support that the failure-free run shows
+	// a Boolean formula that is true for the faults that break all of the tuple's derivations in
+	// the failure-free run
 	Formula string `json:"formula"`
 	// the smallest admissible solution of the formula, if any
 	Hypothesis *failure.Faults `json:"hypothesis,omitempty"`
-	// a smallest admissible cut set of the tuple, if any
+	// a smallest admissible set of faults that removes the tuple, if any
 	Cut *failure.Faults `json:"cut,omitempty"`
-	// number of cut sets of that size; omitted if there are too many to count
+	// the number of such sets of that size; omitted if there are too many to count
 	Cuts string `json:"cuts,omitempty"`
 }
 
@@ -46,19 +48,20 @@ type Candidate struct {
 	Fate verify.Fate `json:"fate"` // whether its run violates the invariant
 }
 
-// RuleRole is a rule and its contribution to the outcomes.
+// RuleRole is a rule and its contribution to the tuples that the invariant depends on.
 type RuleRole struct {
 	Rule
-	Role verify.Role `json:"role"` // its role
+	Role verify.Role `json:"role"` // how the rule contributes
 }
 
-// MessageRole is the contribution to the outcomes of one relation's messages on one link.
+// MessageRole is the contribution of one relation's messages on one link to the tuples that the
+// invariant depends on.
 type MessageRole struct {
 	Relation string        `json:"relation"` // the relation's name
 	From     datalog.Value `json:"from"`     // the sender
 	To       datalog.Value `json:"to"`       // the receiver
 	Times    []int         `json:"times"`    // the times of sending
-	Role     verify.Role   `json:"role"`     // their role
+	Role     verify.Role   `json:"role"`     // how the messages contribute
 }
 
 // NewHazard converts the hazard analysis of p, without warnings.

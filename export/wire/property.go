@@ -13,7 +13,7 @@ type PropertyVerdict struct {
 	Status verify.Status        `json:"status"` // the verdict
 	// the scenario that violates the invariant or reaches the claim
 	Scenario *failure.Faults `json:"scenario,omitempty"`
-	Time     int             `json:"time,omitempty"`   // the first time at which it does so
+	Time     int             `json:"time,omitempty"`   // the first time at which that scenario violates the invariant or reaches the claim
 	Reason   string          `json:"reason,omitempty"` // why it is vacuous or unreached
 	Note     string          `json:"note,omitempty"`   // a remark on an invariant that holds
 }

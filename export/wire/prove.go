@@ -19,20 +19,21 @@ type Prove struct {
 	Recovery *int     `json:"recovery,omitempty"`
 	Reason   string   `json:"reason,omitempty"`  // why the verdict is unknown
 	Growing  []string `json:"growing,omitempty"` // relations whose values may grow without bound
-	// if unknown, the largest EOT for which a bounded search found no violation of never
+	// if the verdict is unknown, the largest EOT for which a bounded search found no violation of
+	// a never rule
 	Searched int  `json:"searched_eot,omitempty"`
 	Spec     Spec `json:"spec"`             // the failure model; eot and eff are 0
 	Settle   bool `json:"settle,omitempty"` // crashes occur only until EFF
 	// caps on counters, such as term=3; a proof then covers only safety, and only within the caps
 	Caps        string   `json:"caps,omitempty"`
 	Vacuous     []string `json:"vacuous_invariants,omitempty"` // invariants that hold only trivially
-	Unreachable []string `json:"unreachable_claims,omitempty"` // sometimes claims that no execution satisfies
+	Unreachable []string `json:"unreachable_claims,omitempty"` // reachability claims that no execution satisfies
 	// the violation that prove found or, if proved with K > 0, a violation K−1 rounds after EFF; if unknown, a
 	// violation of pre and post under the directive's bounds
 	Witness *ProofWitness `json:"witness,omitempty"`
 	// the minimal counterexample under the bounds of the witness, unless minimization was cut short
 	Counterexample *Counterexample `json:"counterexample,omitempty"`
-	StateBits      int             `json:"state_bits"`            // the number of latches
+	StateBits      int             `json:"state_bits"`            // the number of state bits (latches) of the transition system
 	Proof          []string        `json:"proof,omitempty"`       // with --show-proof: the inductive invariant
 	Certificate    *Written        `json:"certificate,omitempty"` // with --certificate: the file
 	Warnings       []Diagnostic    `json:"warnings"`              // warnings about the program

@@ -13,7 +13,7 @@ import (
 type Repair struct {
 	Schema  int         `json:"schema"`
 	Spec    Spec        `json:"spec"`    // the failure model
-	Verdict verify.Kind `json:"verdict"` // the verdict on the original
+	Verdict verify.Kind `json:"verdict"` // the verdict on the unmodified spec
 	// why a certified verdict does not count as a pass
 	Inconclusive string       `json:"inconclusive,omitempty"`
 	Complete     bool         `json:"complete"`    // false if a limit or an interrupt ended the search
@@ -22,7 +22,7 @@ type Repair struct {
 	// a certified edit that disables or shortcuts the protocol, so the spec lacks a property
 	Loophole *Suggestion    `json:"loophole,omitempty"`
 	Tried    int            `json:"tried"`     // the number of edits tried
-	Rejected map[string]int `json:"rejected"`  // the number of edits that each guard rejected
+	Rejected map[string]int `json:"rejected"`  // the number of rejected edits, by reason
 	Warnings []Diagnostic   `json:"warnings"`  // warnings about the program
 	Elapsed  float64        `json:"elapsed_s"` // elapsed time in seconds
 }
@@ -35,14 +35,14 @@ type Suggestion struct {
 	Position    *Position        `json:"position"`    // the start of the edit
 	Diff        string           `json:"diff"`        // the edit as a unified diff
 	Certified   []failure.Bounds `json:"certified"`   // the bounds at which the edited text is certified
-	// larger bounds at which it has a counterexample
+	// larger bounds at which the edited spec has a counterexample
 	FailsAt *failure.Bounds `json:"fails_at,omitempty"`
 	Proof   prove.Verdict   `json:"proof"` // the verdict for every EOT and EFF, within a small budget
 	// if proved, the number of rounds that the protocol needs after EFF
 	Recovery  int          `json:"recovery,omitempty"`
 	Messages  int          `json:"messages"`            // the number of messages in the failure-free run
-	Guard     repair.Guard `json:"guard,omitempty"`     // the guard that rejects the edit
-	Objection string       `json:"objection,omitempty"` // that guard's reason
+	Guard     repair.Guard `json:"guard,omitempty"`     // the check that rejects the edit, if any
+	Objection string       `json:"objection,omitempty"` // why that check rejects the edit
 }
 
 // NewRepair returns the result of a search for repairs, without warnings and time.

@@ -30,7 +30,7 @@ type Run struct {
 	Warnings []Diagnostic `json:"warnings"` // warnings about the program
 }
 
-// RunVerdict says whether the invariant holds in one run.
+// RunVerdict reports whether the invariant holds in one run.
 type RunVerdict string
 
 // The verdicts on one run.
@@ -48,12 +48,12 @@ type Relation struct {
 // History is a tuple with the times at which it holds.
 type History struct {
 	Tuple Tuple `json:"tuple"` // the tuple
-	Times []int `json:"times"` // sorted
+	Times []int `json:"times"` // the times at which the tuple holds, sorted
 }
 
 // Change is the difference from the previous round.
 type Change struct {
-	Time int    `json:"time"` // the time
+	Time int    `json:"time"` // the round in which the changes occur
 	New  []Fact `json:"new"`  // added tuples
 	Gone []Fact `json:"gone"` // removed tuples
 }

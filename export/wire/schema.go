@@ -62,7 +62,7 @@ func Commands() (names []string) {
 func JSONSchema(command string) ([]byte, error) {
 	var defs map[string]json.RawMessage
 	if err := json.Unmarshal(definitions, &defs); err != nil {
-		panic(err) // a test has written it
+		panic(err) // cannot happen: a test generates the embedded file
 	}
 	type reference struct {
 		Ref string `json:"$ref"`
@@ -97,7 +97,7 @@ func JSONSchema(command string) ([]byte, error) {
 	return text.Bytes(), err
 }
 
-// prefix begins a reference to a definition.
+// prefix begins a JSON Schema reference to a definition.
 const prefix = "#/$defs/"
 
 var referred = lazy.Regexp(`"#/\$defs/(\w+)"`)

@@ -12,24 +12,25 @@ type Sweep struct {
 	MaxEOT   int        `json:"max_eot"`           // the largest EOT
 	Crashes  [2]int     `json:"crashes"`           // minimum and maximum number of crashes
 	Stopped  string     `json:"stopped,omitempty"` // reason for stopping early
-	Variants []*Variant `json:"variants"`          // one, or one for each combination of --shift
+	Variants []*Variant `json:"variants"`          // one result, or one for each combination of --shift
 }
 
 // Variant is the result for one combination of shifted facts.
 type Variant struct {
-	Shift string        `json:"shift,omitempty"` // the combination
-	Paths []Path        `json:"paths,omitempty"` // a path for each number of crashes
-	Cells []sweep.Entry `json:"cells,omitempty"` // with --grid, instead of paths: the table, by EOT, crashes and EFF
+	Shift string        `json:"shift,omitempty"` // the shifted facts and their times
+	Paths []Path        `json:"paths,omitempty"` // the sequence of bounds tried for each number of crashes
+	Cells []sweep.Entry `json:"cells,omitempty"` // with --grid, instead of paths: the result for each EOT, number of crashes and EFF
 }
 
-// Path is the path of the LDFI paper for one number of crashes.
+// Path is the sequence of growing bounds that a sweep tries for one number of crashes, as in the
+// LDFI paper.
 type Path struct {
 	Crashes   int           `json:"crashes"`             // maximum number of crashed nodes
-	Ending    sweep.Ending  `json:"ending"`              // how the path ends
-	Minimal   *sweep.Entry  `json:"minimal,omitempty"`   // the first failing cell of a broken path
-	Largest   *sweep.Entry  `json:"largest,omitempty"`   // the last cell that held, and was not vacuous
+	Ending    sweep.Ending  `json:"ending"`              // why the sweep stopped increasing the bounds
+	Minimal   *sweep.Entry  `json:"minimal,omitempty"`   // the first bounds with a counterexample, if the protocol is broken
+	Largest   *sweep.Entry  `json:"largest,omitempty"`   // the last bounds at which the invariant held non-vacuously
 	Transient []sweep.Entry `json:"transient,omitempty"` // violations that disappear at a later EOT
-	Cells     []sweep.Entry `json:"cells"`               // all cells tried, in order
+	Cells     []sweep.Entry `json:"cells"`               // the results for all bounds tried, in order
 }
 
 // NewSweep returns the result of a sweep of the files of a program.

@@ -34,19 +34,19 @@ type Expectation struct {
 	Expected expect.Verdict  `json:"expected"`           // the verdict
 	Faults   *failure.Faults `json:"faults,omitempty"`   // the expected counterexample, if specified
 
-	Line    int            `json:"line,omitempty"`    // schema 2 form of position.line
-	EOT     int            `json:"eot,omitempty"`     // schema 2 form of spec.eot, in protocols only
-	EFF     *int           `json:"eff,omitempty"`     // schema 2 form of spec.eff, in protocols only
-	Crashes *int           `json:"crashes,omitempty"` // schema 2 form of spec.crashes, in protocols only
-	Nodes   []string       `json:"nodes,omitempty"`   // schema 2 form of spec.nodes, in protocols only
-	Verdict expect.Verdict `json:"verdict,omitempty"` // schema 2 form of expected, in protocols only
+	Line    int            `json:"line,omitempty"`    // a copy of position.line, for readers of schema 2
+	EOT     int            `json:"eot,omitempty"`     // a copy of spec.eot, for readers of schema 2; only in the output of molly protocols
+	EFF     *int           `json:"eff,omitempty"`     // a copy of spec.eff, for readers of schema 2; only in the output of molly protocols
+	Crashes *int           `json:"crashes,omitempty"` // a copy of spec.crashes, for readers of schema 2; only in the output of molly protocols
+	Nodes   []string       `json:"nodes,omitempty"`   // a copy of spec.nodes, for readers of schema 2; only in the output of molly protocols
+	Verdict expect.Verdict `json:"verdict,omitempty"` // a copy of expected, for readers of schema 2; only in the output of molly protocols
 }
 
 // TestedExpectation is an expectation and its result.
 type TestedExpectation struct {
 	Expectation
 	Recovery   *int   `json:"recovery,omitempty"`    // the expected recovery time, if specified
-	OK         bool   `json:"ok"`                    // it holds
+	OK         bool   `json:"ok"`                    // whether the expectation holds
 	Problem    string `json:"problem,omitempty"`     // description of the mismatch
 	NotReached bool   `json:"not_reached,omitempty"` // a resource limit stopped the command first
 	Undecided  bool   `json:"undecided,omitempty"`   // the search exceeded --timeout-each

@@ -31,18 +31,18 @@ type Verify struct {
 	// exact number of admissible scenarios in normal form, or an estimate such as "about 1.06e37" if
 	// printing it times out
 	Scenarios string `json:"scenarios"`
-	// the LDFI paper's count, in the same way
+	// the size of the fault space as the LDFI paper counts it; exact or estimated, like scenarios
 	Combinations string `json:"combinations"`
 	// the counterexample, if any; omitted with --all
 	Counterexample *Counterexample `json:"counterexample,omitempty"`
 	Listed         *int            `json:"listed,omitempty"` // with --all: the number of counterexamples
-	Groups         *int            `json:"groups,omitempty"` // with --group: the number of lines before this one
+	Groups         *int            `json:"groups,omitempty"` // with --group: the number of groups of symmetric counterexamples, one per earlier line
 	// how the counterexample violates the invariant; omitted with --all
 	Cause *Cause `json:"cause,omitempty"`
 	// if a search with --all is incomplete, all minimal counterexamples with fewer faults than this
 	// are listed
 	AllBelow *int `json:"all_below,omitempty"`
-	// when the invariant was checked: "end" (at EOT), "every time" (never), or "both"
+	// when the invariant was checked: "end" (at EOT), "every time" (for never rules), or "both"
 	JudgedAt string `json:"judged_at"`
 	// possible transient violations that a check at EOT misses
 	Unseen *Unseen `json:"unseen,omitempty"`
@@ -50,11 +50,11 @@ type Verify struct {
 	// false if the search was interrupted or exceeded a limit; a counterexample is then valid but
 	// may not be minimal
 	Complete bool `json:"complete"`
-	// if the search stopped at the earliest violation of never, its time; the counterexample is
-	// minimal among those that violate never by then
+	// if the search stopped at the earliest violation of a never rule, its time; the
+	// counterexample is minimal among those with a violation by then
 	MinimalUntil int      `json:"minimal_until,omitempty"`
 	Partial      *Partial `json:"partial,omitempty"`     // search progress, if a limit was exceeded
-	Certificate  *Written `json:"certificate,omitempty"` // with --certificate
+	Certificate  *Written `json:"certificate,omitempty"` // with --certificate: the certificate file
 	// the verdict on each invariant and reachability claim
 	Properties []PropertyVerdict `json:"properties,omitempty"`
 	Warnings   []Diagnostic      `json:"warnings"`  // warnings about the program

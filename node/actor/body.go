@@ -14,7 +14,7 @@ type body struct {
 	value         any             // nil if text is set
 	text          json.RawMessage // set if the type can only be copied through JSON, or the message was edited
 	mask          func(any) string
-	bytes, masked atomic.Uint64 // the cached parts of its key, or 0
+	bytes, masked atomic.Uint64 // the cached hashes that Key returns, or 0
 }
 
 var _ node.Keyed = (*body)(nil)
@@ -45,7 +45,7 @@ func (b *body) Key() node.Key {
 	}
 	text, err := b.MarshalJSON()
 	if err != nil {
-		panic(err) // it was checked when it was sent
+		panic(err) // cannot happen: encoding succeeded when the message was sent
 	}
 	k := node.Key{Bytes: node.Hash(text)}
 	k.Masked = k.Bytes

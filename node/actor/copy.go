@@ -76,7 +76,6 @@ func copied(v reflect.Value, deep copier) reflect.Value {
 	return made
 }
 
-// eachCopier applies elem to each element of an array or slice.
 func eachCopier(elem copier) copier {
 	if elem == nil {
 		return nil
@@ -88,7 +87,6 @@ func eachCopier(elem copier) copier {
 	}
 }
 
-// structCopier returns the copier for a struct type.
 func structCopier(t reflect.Type, within []reflect.Type) (copier, bool) {
 	type part struct {
 		field int

@@ -46,7 +46,6 @@ func unsentFields(t reflect.Type, seen map[reflect.Type]bool) (warnings []string
 	return warnings
 }
 
-// decode unmarshals a value of this type.
 func (k *kind) decode(text json.RawMessage) (any, error) {
 	v := reflect.New(k.of)
 	if len(text) > 0 {
@@ -57,7 +56,6 @@ func (k *kind) decode(text json.RawMessage) (any, error) {
 	return v.Elem().Interface(), nil
 }
 
-// copy copies a value of a plain type.
 func (k *kind) copy(value any) any {
 	if k.deep == nil {
 		return value
@@ -88,7 +86,6 @@ func newRegistry(values []any) registry {
 	return r
 }
 
-// of returns the kind of a value.
 func (r registry) of(v any) (*kind, bool) {
 	t := reflect.TypeOf(v)
 	if t == nil {
@@ -98,7 +95,6 @@ func (r registry) of(v any) (*kind, bool) {
 	return k, ok && k.of == t
 }
 
-// named returns the kind with the given name.
 func (r registry) named(name string) (*kind, error) {
 	k, ok := r[name]
 	if !ok {
@@ -107,7 +103,6 @@ func (r registry) named(name string) (*kind, error) {
 	return k, nil
 }
 
-// decode unmarshals a value of the named type.
 func (r registry) decode(name string, text json.RawMessage) (any, error) {
 	k, err := r.named(name)
 	if err != nil {

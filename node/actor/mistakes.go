@@ -11,8 +11,8 @@ import (
 
 // blueprint holds what is known about a node's actor type before any handler runs.
 type blueprint struct {
-	key      deepkey.Key // the key of a new actor
-	opaque   bool        // the key is incomplete
+	key      deepkey.Key // a key of a new actor's memory, to compare restarted actors with
+	opaque   bool        // part of the actor's memory cannot be included in the key
 	err      error       // a mistake that invalidates every test
 	restart  error       // a mistake that invalidates restarts
 	mistakes []string
@@ -59,7 +59,7 @@ func (b *blueprint) inspectReceivers(v reflect.Value) {
 			problem := fmt.Sprintf("%s has value receivers (%s), which cannot change fields such as %s: "+
 				"use the receiver *%[1]s", t.Name(), strings.Join(byValue, ", "), f.Name)
 			if f.IsExported() && t.NumMethod() == reflect.PointerTo(t).NumMethod() {
-				b.err = fmt.Errorf("%s", problem) // no method can ever set the field
+				b.err = fmt.Errorf("%s", problem) // no method can ever set the field, so this is certainly a mistake
 				return
 			}
 			b.mistakes = []string{problem}

@@ -19,7 +19,7 @@ type actor struct {
 	content   json.RawMessage
 	it        Actor
 	storage   storage
-	seed      uint64 // of the current step
+	seed      uint64 // the random seed of the current step
 	now       time.Duration
 	context   Context // reused, because it would be a quarter of the bytes that a step allocates
 }
@@ -35,7 +35,6 @@ func newActor(s *system, i int) *actor {
 // Of returns the actor of node i, for use in invariant checkers.
 func Of[T Actor](w *node.World, i int) T { return w.Node(i).(*actor).it.(T) }
 
-// step runs one handler.
 func (a *actor) step(do func(c *Context)) node.Effect {
 	c := &a.context
 	*c = Context{n: a}

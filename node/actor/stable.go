@@ -137,7 +137,7 @@ func allFields(t reflect.Type) (s storage) {
 	}
 	if t.Kind() == reflect.Struct {
 		for _, f := range reflect.VisibleFields(t) {
-			f.Anonymous = false // its fields are listed too
+			f.Anonymous = false // VisibleFields also lists an embedded struct's own fields
 			s = append(s, storedField{StructField: f})
 		}
 	}

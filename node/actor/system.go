@@ -43,7 +43,7 @@ type system struct {
 	config             Config
 	number             map[string]int
 	messages, commands registry
-	blueprints         []func() *blueprint // by node
+	blueprints         []func() *blueprint // by node: lazily inspects its actor type
 }
 
 // System builds a node.System from actors. It panics if the Config is invalid.

@@ -17,7 +17,7 @@ type Baseline []Known
 
 // Known is the recorded result of one expectation, identified by File and Name.
 type Known struct {
-	File string // with slashes
+	File string // the file's path, with forward slashes
 	Name string // the expectation's name
 	// Program is a hash of the program's clauses, independent of comments and formatting.
 	Program string
@@ -127,7 +127,7 @@ func (c Change) Matters() bool { return c.Kind != New && c.Kind != ProgramChange
 func (b Baseline) Compare(list []Judged, gone func(Known) bool) []Change {
 	type key struct{ file, name string }
 	current := map[key]*Judged{}
-	list = slices.Clone(list) // the changes point into it
+	list = slices.Clone(list) // the returned changes point into the list
 	for i, j := range list {
 		current[key{j.File, j.Name}] = &list[i]
 	}
@@ -172,8 +172,8 @@ func (k Known) differs(now Known) ChangeKind {
 	return ""
 }
 
-// Missing reports whether k's expectation was removed: names cover its file, but no loaded file has
-// it. A file with errors may still have it.
+// Missing reports whether k's expectation was removed: its file is among or under the given names,
+// but no loaded file has it. A file with errors may still have it.
 func Missing(k Known, files []*File, names []string) bool {
 	for _, f := range files {
 		if filepath.ToSlash(f.Name) == k.File {

@@ -19,7 +19,7 @@ import (
 // Certificate identifies a saved certificate. The zero value means none.
 type Certificate struct {
 	File string
-	Hash string // of the file
+	Hash string // the hash of the file's content
 }
 
 // certify saves a verdict's certificate under f.Certificates. It skips the certificate if it is too

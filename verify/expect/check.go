@@ -93,7 +93,6 @@ func (e Expectation) search(ctx context.Context, p *datalog.Program) (v *verify.
 	return v, found, difference, err
 }
 
-// outcome converts a verdict to an Outcome.
 func outcome(v *verify.Verdict) Outcome {
 	switch {
 	case v.Kind == verify.Counterexample:

@@ -26,10 +26,10 @@ var verdicts = []string{string(Certified), string(Vacuous), string(Counterexampl
 // Invariant: Spec is valid over Nodes, unless Unbounded. Faults is admissible, in normal form, and
 // nil unless Verdict is Counterexample.
 type Expectation struct {
-	Pos     datalog.Position // of the comment
+	Pos     datalog.Position // the position of the comment
 	Spec    failure.Spec
 	Nodes   []string
-	Own     bool // Nodes are given in the line itself
+	Own     bool // the expectation lists its own nodes instead of using the directive's
 	Verdict Verdict
 	Faults  failure.Scenario // must be a minimal counterexample, unless empty
 	// Name identifies the expectation in its file, regardless of line and verdict. It is the
@@ -39,7 +39,7 @@ type Expectation struct {
 	// These apply only if the expectation is Unbounded.
 	Settle   bool
 	Caps     prove.Caps
-	Recovery *int // the least recovery time, unless nil
+	Recovery *int // the expected number of rounds to recover after EFF, or nil
 
 	acceptsTrivial bool // under language version 1, a trivial invariant counts as certified
 }

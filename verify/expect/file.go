@@ -60,7 +60,6 @@ func ReadShipped(l dedalus.Loader, name string) (*File, error) {
 	}), nil
 }
 
-// read loads a file whose text is known.
 func read(ctx context.Context, name, text string, load func(...string) (*dedalus.Program, dedalus.Diagnostics)) *File {
 	comments := dedalus.Comments(ctx, name, text)
 	if utf8.ValidString(text) && !Has(comments) {

@@ -12,7 +12,6 @@ import (
 	"molly/internal/base/walk"
 )
 
-// extension is the file name extension of Dedalus programs.
 const extension = ".ded"
 
 // Find lists the named files and the .ded files under the named directories, skipping entries that

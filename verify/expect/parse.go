@@ -35,7 +35,8 @@ func misspelled(c dedalus.Comment) (first string, ok bool) {
 	}, hasVerdict)
 }
 
-// boundedVerdict excludes proved and refuted, which existing programs may use in ordinary comments.
+// boundedVerdict reports whether a word is a verdict other than "proved" and "refuted", which
+// existing programs may use in ordinary comments.
 func boundedVerdict(word string) bool {
 	return slices.Contains(verdicts, word) && !Expectation{Verdict: Verdict(word)}.Unbounded()
 }
@@ -103,7 +104,6 @@ type word struct {
 	at   int
 }
 
-// fail records an error at a word.
 func (l *line) fail(w word, message, hint string) {
 	at := l.comment.Pos
 	at.Column += len("//") + utf8.RuneCountInString(l.comment.Text[:w.at])
@@ -128,7 +128,7 @@ func (l *line) words() []word {
 		n := dedalus.SettingLength(text[i:])
 		key, _, _ := strings.Cut(text[i:i+n], "=")
 		switch kind, isFault := failure.KindOfFlag(key); {
-		case strings.HasPrefix(text[i:], "lossy="): // its links have arrows, too
+		case strings.HasPrefix(text[i:], "lossy="): // its value contains arrows, which must not split it
 			n = len(strings.Split(text[i:i+n], "→")[0])
 		case isFault && kind.OfTuple(): // its tuple may have spaces
 			n = inputWord(text[i:], n)
@@ -168,7 +168,6 @@ func inputWord(text string, n int) int {
 
 func isArrow(word string) bool { return word == "→" || word == "->" }
 
-// read parses the expectation.
 func (l *line) read(p *dedalus.Program) Expectation {
 	e := Expectation{Pos: l.comment.Pos, acceptsTrivial: p.Language() == 1}
 	words := l.words()
@@ -234,7 +233,7 @@ func (l *line) specification(e *Expectation, words []word, whole word, p *dedalu
 		at := word{value, w.at + len(key) + 1}
 		if err := given.Set(key, value); err != nil {
 			var v *dedalus.ValueError
-			errors.As(err, &v) // the key is known
+			errors.As(err, &v) // the key is valid, so the error is a *ValueError
 			l.fail(at, v.Problem, v.Hint)
 		}
 	}

@@ -15,7 +15,7 @@ import (
 type Result struct {
 	Expectation
 	Found       Outcome
-	Certificate Certificate // for the verdict found
+	Certificate Certificate // the saved certificate of the verdict, if any
 	Difference  string
 	Err         error // a runtime, internal or context error
 	NotReached  bool  // the context ended before a verdict; Err is its cause
@@ -66,7 +66,6 @@ func Run(ctx context.Context, files []*File, jobs int, report func(Tested)) ([]T
 	return list, context.Cause(ctx)
 }
 
-// checkOne checks one expectation of a file.
 func checkOne(ctx context.Context, f *File, line int) Result {
 	r := Result{Expectation: f.Expectations[line]}
 	if r.Err = context.Cause(ctx); r.Err != nil {

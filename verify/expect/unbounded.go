@@ -40,8 +40,8 @@ func (e Expectation) failureModel() string {
 	return text
 }
 
-// unboundedSettings reads the settings that only prove has. It returns the others, with
-// placeholders for the bounds.
+// unboundedSettings parses the settings that apply only to unbounded proofs. It returns the other
+// words, with placeholders for EOT and EFF.
 func (l *line) unboundedSettings(e *Expectation, words []word) []word {
 	rest := slices.DeleteFunc(slices.Clone(words), func(w word) bool {
 		switch key, value, _ := strings.Cut(w.text, "="); key {
@@ -64,7 +64,7 @@ func (l *line) unboundedSettings(e *Expectation, words []word) []word {
 	return append(rest, word{text: "eot=1"}, word{text: "eff=0"})
 }
 
-// recovery reads what follows an unbounded verdict.
+// recovery parses the recovery=N that may follow an unbounded verdict.
 func (l *line) recovery(e *Expectation, words []word) {
 	for _, w := range words {
 		value, ok := strings.CutPrefix(w.text, "recovery=")

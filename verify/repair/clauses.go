@@ -13,7 +13,7 @@ import (
 
 // This file has the edits that add, delete or change whole clauses.
 
-// storage makes a relation persistent, stable or synced.
+// storage proposes edits that make a relation persistent, stable or synced.
 func (g *generator) storage(r *relation) {
 	if r.stored && !r.stable && g.restarts {
 		g.add(Stable, 1, r.name, nil, "keep "+r.name+" across restarts", g.declare("stable", r.name))
@@ -21,7 +21,8 @@ func (g *generator) storage(r *relation) {
 	if r.stable && g.restarts {
 		g.synced(r)
 	}
-	// Keeping a message lets a node collect replies over time, which only helps it to make progress.
+	// Persisting a message lets a node collect replies over time, which can only fix a missing
+	// outcome.
 	if r.kept || r.sorts[0] != 0 || g.isInput(r) || r.message && !g.missing || g.isView(r) {
 		return
 	}
@@ -40,7 +41,7 @@ func (g *generator) storage(r *relation) {
 func (g *generator) isView(r *relation) bool {
 	return len(r.rules) > 0 && !slices.ContainsFunc(r.rules, func(rule *mutate.Rule) bool {
 		return rule.Timing != "" || slices.ContainsFunc(rule.Atoms, func(a mutate.Atom) bool {
-			// Cone excludes recursion, which the call below would follow forever.
+			// The Cone test skips recursive relations, on which isView would not terminate.
 			from := g.named[a.Name]
 			return from == nil || !from.kept && (g.Cone(a.Name)[r.name] || !g.isView(from))
 		})
@@ -62,8 +63,8 @@ func columnNames(n int) []string {
 	return names[:n]
 }
 
-// synced handles a relation that is declared "synced by flush": a node either flushes each write, or
-// waits for the flush before it sends a message that depends on the relation.
+// synced proposes edits for a relation that is declared "synced by flush": a node either flushes
+// each write, or waits for the flush before it sends a message that depends on the relation.
 func (g *generator) synced(r *relation) {
 	flush := ""
 	for _, d := range g.Declarations {
@@ -102,7 +103,7 @@ func (g *generator) withoutSingletons(body, location string) string {
 	return body
 }
 
-// newRules derives state from another relation whose columns include those of the state.
+// newRules proposes rules that derive a stored relation from one whose columns include its own.
 func (g *generator) newRules(r *relation) {
 	if !g.speculative || !r.stored || len(r.rules) == 0 || !g.Sending[r.name] {
 		return
@@ -133,7 +134,7 @@ func (g *generator) newRules(r *relation) {
 	}
 }
 
-// namedConstants changes by 1 each integer constant that only the protocol's rules use.
+// namedConstants proposes changing by 1 each integer constant that only protocol rules use.
 func (g *generator) namedConstants() {
 	for file, f := range g.Files {
 		for _, c := range f.Clauses {
@@ -173,7 +174,8 @@ func (g *generator) onlyInProtocol(name syntax.Token) (site string, ok bool) {
 	return site, site != ""
 }
 
-// declare adds a relation to a matching declaration of the main file, or adds a declaration.
+// declare returns the edit that adds a relation to a matching declaration of the main file, or
+// adds a declaration.
 func (g *generator) declare(words, item string) mutate.Edit {
 	for _, d := range g.Declarations {
 		last := d.Items[len(d.Items)-1]

@@ -11,7 +11,7 @@ import (
 	"molly/verify/internal/mutate"
 )
 
-// generator lists the candidates. This file has the edits within one rule.
+// generator lists the candidate edits. This file has the edits within one rule.
 type generator struct {
 	*schema
 	restarts    bool // the counterexample has a restart
@@ -23,7 +23,8 @@ type generator struct {
 // add records an edit. The site is the relation that the edit concerns, and rule is the edited rule,
 // which must still fire afterwards, or nil.
 func (g *generator) add(kind Kind, cost int, site string, rule *mutate.Rule, title string, edits ...mutate.Edit) {
-	// Deleted rules are always tried, because they reveal a missing progress property.
+	// Deleting a rule is always tried: if the spec is then certified, it lacks a progress
+	// property.
 	if g.speculative || !kind.Speculative() || kind == DeleteRule {
 		g.list = append(g.list, &candidate{kind: kind, cost: cost, site: site, rule: rule, title: title, edits: edits})
 	}
@@ -73,7 +74,7 @@ func (g *generator) generate() []*candidate {
 			g.add(DropPremise, 1, r.Head.Name, r, title, mutate.DeleteItem(r.Premises, i))
 		}
 		if keeps(r) && len(r.Premises) == 1 && g.Outcomes[r.Head.Name] {
-			continue // forgetting an outcome would hide a violation
+			continue // an edit that forgets a result would hide the violation instead of fixing it
 		}
 		vars := g.variables(r)
 		g.operators(r)
@@ -125,14 +126,14 @@ func (g *generator) operators(r *mutate.Rule) {
 	}
 }
 
-// arguments changes one argument of the head or of a premise, or exchanges two.
+// arguments proposes changing one argument of the head or of a premise, or exchanging two.
 func (g *generator) arguments(r *mutate.Rule, vars []variable) {
 	for n, a := range append([]mutate.Atom{r.Head}, r.Atoms...) {
 		rel := g.named[a.Name]
 		for i := 0; rel != nil && i < len(a.Args); i++ {
 			arg, text := a.Args[i], g.Text(a.Args[i])
 			if i == 0 && (n > 0 || r.Timing != "async") {
-				continue // the location
+				continue // the first column is the location; only the receiver of a message may change
 			}
 			if rel.types[i] == datalog.Integer && n == 0 {
 				g.increments(r, arg)
@@ -161,7 +162,7 @@ func (g *generator) arguments(r *mutate.Rule, vars []variable) {
 	}
 }
 
-// increments fixes an off-by-one error in a column of the head.
+// increments proposes fixes for an off-by-one error in a column of the head.
 func (g *generator) increments(r *mutate.Rule, arg mutate.Span) {
 	text := g.Text(arg)
 	var others []string
@@ -189,8 +190,9 @@ func (g *generator) timing(r *mutate.Rule) {
 	}
 }
 
-// otherRelations makes a premise read another relation with the same sorts. If that turns the
-// trigger of a message into persistent state, the message is retransmitted.
+// otherRelations proposes replacing a premise's relation by another with the same kinds of
+// columns. If that turns the trigger of a message into persistent state, the message is
+// retransmitted.
 func (g *generator) otherRelations(r *mutate.Rule) {
 	for _, a := range r.Atoms {
 		old := g.named[a.Name]
@@ -214,8 +216,8 @@ func (g *generator) follows(state, event *relation) bool {
 		slices.ContainsFunc(state.rules, func(r *mutate.Rule) bool { return len(r.Premises) == 1 && g.reads(r, event.name) })
 }
 
-// patterns lists the atoms of a relation at a rule's location. Each other column is a wildcard or a
-// variable of its sort, and at most limit columns are variables.
+// patterns lists candidate atoms for a relation at a rule's location. Each other column is a
+// wildcard or a variable with the same kind of value, and at most limit columns are variables.
 func (g *generator) patterns(r *mutate.Rule, rel *relation, vars []variable, limit int) [][]string {
 	location := g.location(r)
 	if location == "" || rel.sorts[0] != 0 {
@@ -247,14 +249,15 @@ func bound(pattern []string) (n int) {
 	return n
 }
 
-// templates adds the two guards that protocols most often lack.
+// templates proposes the two premises that protocols most often lack: act at most once, and reject
+// stale messages.
 func (g *generator) templates(r *mutate.Rule, vars []variable) {
 	head := g.named[r.Head.Name]
 	if keeps(r) && len(r.Premises) == 1 {
 		return
 	}
 	for _, rel := range g.relations {
-		// Once per key: the rule's own effect, once it is stored, blocks the rule.
+		// At most once per key: negate the stored relation that records the rule's own effect.
 		records := slices.ContainsFunc(rel.rules, func(w *mutate.Rule) bool {
 			return w.Timing == "next" && !keeps(w) && (w == r || g.triggers(head.name, w, 3) || g.sameTrigger(w, r))
 		})
@@ -263,12 +266,13 @@ func (g *generator) templates(r *mutate.Rule, vars []variable) {
 			for _, pattern := range patterns {
 				cost := 2
 				if bound(pattern) == 0 && len(patterns) > 1 {
-					cost++ // acting once in a lifetime is rarely intended if there is a key
+					cost++ // if there is a key, acting only once in the whole run is rarely intended
 				}
 				g.require(Once, cost, r, "notin "+atom(rel.name, pattern))
 			}
 		}
-		// Reject old numbers: compare a number in a message with the node's current one.
+		// Reject stale messages: compare a number in a message, such as a term, with the node's
+		// own.
 		if len(rel.sorts) != 2 || !g.singleValued(rel) || g.reads(r, rel.name) || g.location(r) == "" {
 			continue
 		}

@@ -14,7 +14,7 @@ import (
 	"molly/verify/internal/mutate"
 )
 
-// The numbers of reference runs from each source.
+// The numbers of reference runs, on which an edited program is compared with the original.
 const (
 	maxNearMisses = 8  // the counterexample without one of its faults or inputs
 	maxFaultFree  = 8  // random inputs without faults
@@ -22,10 +22,10 @@ const (
 	maxWitnesses  = 6  // scenarios that fire a rule that the other runs do not
 )
 
-// behavior is what a run shows to the invariant.
+// behavior is a run with the tuples that the invariants and claims read.
 type behavior struct {
 	*eval.Run
-	outcomes map[string]outcome // by tuple
+	outcomes map[string]outcome // keyed by the tuple's text
 	fired    map[datalog.Position]bool
 }
 
@@ -136,7 +136,7 @@ func (s *search) collectReferences() error {
 
 func isFault(f failure.Fault) bool { return f.Kind.IsFault() }
 
-// position returns the position of the rules that a source rule is lowered to.
+// position returns the source position that identifies the compiled forms of a rule.
 func (s *search) position(r *mutate.Rule) datalog.Position { return s.schema.Position(r.Head.Span) }
 
 func fires(runs []behavior, rule datalog.Position) bool {
@@ -158,8 +158,8 @@ func (s *search) replay(m *mutate.Model, sc failure.Scenario) (*eval.Run, bool, 
 	return run.Run, len(run.Violated) == 0, nil
 }
 
-// screen runs a candidate on the counterexamples and the references. If it passes them, screen
-// scores it and applies the guards that need no solver.
+// screen runs an edited program on the known counterexamples and the reference runs. If it passes
+// them, screen scores it and applies the rejection tests that need no solver.
 func (s *search) screen(c *candidate) error {
 	m, err := mutate.NewModel(c.program, s.limited)
 	if err != nil {
@@ -182,7 +182,7 @@ func (s *search) screen(c *candidate) error {
 		c.objection = &Objection{Disables, "the edited rule no longer fires"}
 	}
 	if c.objection == nil && !slices.ContainsFunc(s.references, func(b behavior) bool { return len(b.outcomes) > 0 }) {
-		c.objection = lostClass([]behavior{s.violating}, runs) // nothing else shows the intended behavior
+		c.objection = lostClass([]behavior{s.violating}, runs) // no reference run has results, so compare with the violating run
 	}
 	if c.objection == nil || s.Unguarded {
 		c.distance = distance(s.violating, runs[0])
@@ -211,7 +211,8 @@ func distance(a, b behavior) (n int) {
 	return n
 }
 
-// difference lists the outcomes of a that b lacks, or does not keep until EOT as a does.
+// difference lists the property-relevant tuples of run a that b lacks, or loses before EOT while a
+// keeps them.
 func difference(a, b behavior) (list []string) {
 	for name, o := range a.outcomes {
 		if other, ok := b.outcomes[name]; !ok || o.final && !other.final {
@@ -222,7 +223,8 @@ func difference(a, b behavior) (list []string) {
 	return list
 }
 
-// compare scores a candidate's runs against the references, and returns an objection or nil.
+// compare scores an edited program's runs against the original's, and returns a reason to reject
+// the edit, or nil.
 func (s *search) compare(c *candidate, runs []behavior) *Objection {
 	var faultFree, objections, productive, preserved int
 	var first, failureFree *Objection
@@ -249,7 +251,7 @@ func (s *search) compare(c *candidate, runs []behavior) *Objection {
 	switch {
 	case failureFree != nil:
 		return failureFree
-	case 2*objections > faultFree: // inputs can race, so a fix may change some of these runs
+	case 2*objections > faultFree: // require a majority: inputs can race, so a valid fix may change some fault-free runs
 		return first
 	case 4*preserved < productive:
 		return &Objection{Disables, fmt.Sprintf("outcomes are lost in %d of %d correct runs", c.losses, productive)}
@@ -257,7 +259,7 @@ func (s *search) compare(c *candidate, runs []behavior) *Objection {
 	return lostClass(s.references, runs)
 }
 
-// faultFreeObjection compares two runs without faults.
+// faultFreeObjection returns a reason to reject an edit that changes a fault-free run, or nil.
 func (s *search) faultFreeObjection(want, got behavior, lost []string) *Objection {
 	if len(lost) > 0 {
 		verb := "no longer holds"
@@ -278,7 +280,8 @@ func (s *search) faultFreeObjection(want, got behavior, lost []string) *Objectio
 	return nil
 }
 
-// lostClass objects if a class of outcomes occurs in some run of want but in no run of got.
+// lostClass rejects an edit if some kind of result, such as decided(_, "abort"), occurs in a run
+// of want but in no run of got.
 func lostClass(want, got []behavior) *Objection {
 	classes := map[string]bool{}
 	for i, runs := range [][]behavior{want, got} {
@@ -296,7 +299,7 @@ func lostClass(want, got []behavior) *Objection {
 	return nil
 }
 
-// unexercised objects if the verdict on a candidate has a vacuous invariant or an unreached claim.
+// unexercised rejects an edit whose verdict has a vacuous invariant or an unreached claim.
 func unexercised(v *verify.Verdict) *Objection {
 	if list := v.PropertiesWith(verify.StatusVacuous, verify.StatusUnreached); len(list) > 0 {
 		return &Objection{Vacuous, list[0].Describe()}
@@ -324,8 +327,8 @@ func otherModels(own failure.Spec) (list []failure.Spec) {
 	return list
 }
 
-// regression objects if a candidate violates an invariant under another failure model although the
-// original satisfies it there.
+// regression rejects an edit that violates an invariant under another failure model, in which the
+// original satisfies it.
 func (s *search) regression(c *candidate) (*Objection, error) {
 	for _, spec := range otherModels(s.original.Spec) {
 		o := s.limited

@@ -19,11 +19,11 @@ import (
 const (
 	// MaxSuggestions is the largest number of suggestions in a result.
 	MaxSuggestions = 3
-	// extraRounds is how much longer the runs are in which a suggestion is verified again.
+	// extraRounds is the increase in EOT with which a suggestion is verified a second time.
 	extraRounds = 2
-	// maxLoopholeTries limits the verifications of rejected edits.
+	// maxLoopholeTries limits how many rejected edits are verified to expose a missing property.
 	maxLoopholeTries = 8
-	// The budget of a proof. Unlike a time limit, it keeps results deterministic.
+	// The budget of an unbounded proof. Unlike a time limit, it keeps results deterministic.
 	maxLatches, maxProofSteps = 300, 600
 )
 
@@ -31,7 +31,7 @@ const (
 type Options struct {
 	// Speculative adds the kinds of edits that are often certified but rarely right.
 	Speculative bool
-	// Unguarded also suggests edits that a guard rejects, after the others.
+	// Unguarded also suggests edits that a [Guard] rejects, after the others.
 	Unguarded bool
 	// Progress, if set, is called from one goroutine at a time.
 	Progress func(phase string, done, total int)
@@ -48,13 +48,13 @@ type candidate struct {
 	// exchangesNodes is set for a Swap of two node names.
 	exchangesNodes bool
 
-	relevance int // the rank of the site in the causal slice; lower is more relevant
+	relevance int // the edited relation's rank in the causal slice; lower is more relevant
 	valid     bool
-	program   *dedalus.Program // kept only if the candidate passes
+	program   *dedalus.Program // the edited program; kept only if it passes the known scenarios
 	passes    bool             // it satisfies the invariant in all known scenarios
 	objection *Objection
-	losses    int // the number of reference runs that lose an outcome
-	distance  int // the number of outcomes that differ, over all runs
+	losses    int // the number of reference runs in which the edit loses a result that a property reads
+	distance  int // the number of such results that differ from the original's, over all runs
 }
 
 type search struct {
@@ -66,11 +66,11 @@ type search struct {
 	schema   *schema
 
 	counterexamples []failure.Scenario
-	violating       behavior // of the first counterexample
+	violating       behavior // the run of the first counterexample
 	references      []behavior
 	tolerated       map[failure.Spec]map[string]mutate.Answer
 	chosen          []*candidate
-	warnings        map[string]int // of the original, by code
+	warnings        map[string]int // the number of the original's warnings, by code
 }
 
 // Search verifies p and, if it has a counterexample, looks for edits that remove all of them. Of
@@ -110,7 +110,8 @@ func (s *search) run(p *dedalus.Program) error {
 			far = append(far, c)
 		}
 	}
-	// The slice shows one counterexample, so the rest of the protocol is searched if it yields nothing.
+	// Try edits in the counterexample's causal slice first. The slice covers only one
+	// counterexample, so the rest of the protocol is searched if that yields nothing.
 	for _, list := range [][]*candidate{near, far} {
 		if len(s.Suggestions) > 0 {
 			break
@@ -198,7 +199,7 @@ func (s *search) screenAll(list []*candidate) ([]*candidate, error) {
 		c := list[i]
 		p, found := s.schema.Apply(s.ctx, c.edits...)
 		for code, n := range countWarnings(found) {
-			// This rejects, for example, a rule that reads the state of another node.
+			// Reject an edit that adds warnings, such as a rule that reads another node's state.
 			if n > s.warnings[code] && !slices.Contains(harmless, code) {
 				p = nil
 			}
@@ -278,8 +279,8 @@ func (c *candidate) repeats(chosen *candidate) bool {
 	return c.kind == chosen.kind && c.site == chosen.site && c.rule == chosen.rule
 }
 
-// verify checks the edited text from scratch. It returns nil unless that text is certified, and
-// applies the remaining guards to a candidate without an objection.
+// verify verifies the edited source text from scratch. It returns nil unless that text is
+// certified, and runs the remaining rejection tests if the edit has passed those so far.
 func (s *search) verify(c *candidate) (*Suggestion, error) {
 	file := c.edits[0].File
 	files := slices.Clone(s.schema.Files)

@@ -55,8 +55,8 @@ type Guard string
 
 // The guards.
 const (
-	Disables Guard = "disables" // an outcome is lost, or the edited rule no longer fires
-	Shortcut Guard = "shortcut" // without faults, an outcome is new or occurs earlier
+	Disables Guard = "disables" // a result that a property reads is lost, or the edited rule no longer fires
+	Shortcut Guard = "shortcut" // without faults, a result that a property reads is new or occurs earlier
 	Vacuous  Guard = "vacuous"  // an invariant is vacuous or a claim is not reached
 	Postpone Guard = "postpone" // the violation occurs in a longer run
 	Regress  Guard = "regress"  // a failure model that the original tolerates now violates an invariant
@@ -98,13 +98,13 @@ type Suggestion struct {
 type Result struct {
 	// Verdict is that of the original program. There is a search only if it is a counterexample.
 	Verdict     *verify.Verdict
-	Messages    int // in the original's failure-free run
+	Messages    int // the number of messages in the original's failure-free run
 	Suggestions []Suggestion
 	// Loophole is an edit that is certified although it disables or shortcuts the protocol. It shows
 	// that the spec lacks a progress or validity property.
 	Loophole *Suggestion
-	// Tried counts the valid edits, and Rejected those that passed the known counterexamples but not
-	// a guard.
+	// Tried counts the valid edits. Rejected counts, by reason, those that fix the known
+	// counterexamples but were rejected.
 	Tried    int
 	Rejected map[Guard]int
 	// Complete is false if a limit ended the search before all candidates were decided.

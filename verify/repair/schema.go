@@ -21,7 +21,7 @@ type relation struct {
 	builtIn bool
 	stable  bool
 	kept    bool // a declaration or a rule carries its tuples into the next round
-	stored  bool // it is kept or written by an @next rule
+	stored  bool // it is carried into the next round or written by an @next rule
 	message bool
 	rules   []*mutate.Rule
 }
@@ -30,7 +30,7 @@ type relation struct {
 type schema struct {
 	*mutate.Source
 	mutate.Roles
-	relations []*relation // in order of appearance, without the specification's
+	relations []*relation // in order of appearance, without those that only state properties
 	named     map[string]*relation
 	constants map[string]bool
 }
@@ -136,8 +136,8 @@ func inferSorts(p *datalog.Program) [][]sort {
 	return columns
 }
 
-// plausible rejects an exchange of arguments unless it separates two sorts, which a mistaken exchange
-// merges. Node names have one sort, so they may always be exchanged.
+// plausible rejects an exchange of arguments unless it increases the number of inferred column
+// sorts, because a mistaken exchange merges two sorts. Node names may always be exchanged.
 func (s *schema) plausible(c *candidate, edited *datalog.Program) bool {
 	if c.kind != Swap {
 		return true
@@ -156,7 +156,7 @@ type variable struct {
 	name    string
 	sort    sort
 	integer bool
-	source  *relation // of the first premise that binds it
+	source  *relation // the relation of the first premise that binds it
 }
 
 // variables lists the bound variables of a rule.
@@ -188,9 +188,9 @@ func (s *schema) location(r *mutate.Rule) string {
 	return ""
 }
 
-// editable reports whether a rule belongs to the protocol. Besides the frozen relations, this
-// excludes rules that only copy a relation for the invariant, and helpers of pre and post: an edit
-// to either would hide the violation instead of preventing it.
+// editable reports whether a rule belongs to the protocol. This excludes the relations that state
+// properties, rules that only copy a relation for the invariant, and helpers of pre and post:
+// editing those would hide the violation instead of preventing it.
 func (s *schema) editable(r *mutate.Rule) bool {
 	name := r.Head.Name
 	if s.Frozen[name] || s.Sending[name] {

@@ -11,7 +11,7 @@ func (s *search) stabilizers(g *Group, colours colouring) {
 		return
 	}
 	transpositions := len(g.generators)
-	chain := []colouring{colours} // chain[i]: with the first i nodes marked
+	chain := []colouring{colours} // chain[i] is the colouring with the first i nodes individualized
 	for i := range s.nodes {
 		chain = append(chain, s.refine(chain[i].mark(i, i)))
 	}

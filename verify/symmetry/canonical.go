@@ -30,7 +30,7 @@ type labelling struct {
 	left   int
 }
 
-// marked is the label of the variable whose occurrences are compared.
+// marked is the label of the one variable whose occurrences refine is serializing.
 const marked = -1
 
 // least returns the smallest text over all ways to break ties between labels.

@@ -13,14 +13,14 @@ type clause struct {
 
 // literal is an atom or one side of a comparison, with node names replaced by holes.
 type literal struct {
-	shape uint64  // a hash of everything else, with all variables treated as equal
+	shape uint64  // a hash of the literal without its node names, with all variables treated as equal
 	nodes []int32 // the nodes in the holes, from left to right
 }
 
 // reader turns a program into clauses.
 type reader struct {
 	number map[string]int32 // node index by name
-	nodes  []int32          // in the current literal
+	nodes  []int32          // the nodes that the current literal mentions
 	shape  uint64
 }
 
@@ -36,7 +36,6 @@ func mixText(h uint64, s string) uint64 {
 	return mix(h, uint64(len(s)))
 }
 
-// begin starts a literal.
 func (r *reader) begin(parts ...int) {
 	r.nodes, r.shape = nil, 1
 	for _, p := range parts {

@@ -15,7 +15,7 @@ type search struct {
 	nodes   []string
 	clauses []clause // only those that mention a node
 	size    int      // number of literals plus node occurrences in clauses
-	hashes  []uint64 // scratch: by literal of a clause
+	hashes  []uint64 // scratch space: a hash for each literal of a clause
 	verify  *verifier
 	work    int // remaining budget
 }
@@ -72,7 +72,7 @@ func newSearch(p *datalog.Program, nodes []string, spec failure.Spec) *search {
 	return s
 }
 
-// add keeps clause number i and notes which nodes occur in it.
+// add registers clause number i, and appends i to the list of each node that occurs in it.
 func (s *search) add(c clause, i int, of [][]int) {
 	s.clauses = append(s.clauses, c)
 	for len(s.hashes) < len(c.literals) {

@@ -80,7 +80,7 @@ func (n names) addAll() {
 type flow struct {
 	program *datalog.Program
 	number  map[string]int32
-	columns [][]names // by relation and column
+	columns [][]names // the possible node names, indexed by relation and column
 }
 
 func (f *flow) none() names { return make(names, len(f.number)) }
