@@ -33,8 +33,8 @@ type Picture struct {
 	// LDFI, if not nil, draws a lineage in the style of the LDFI paper.
 	LDFI *view.LDFIStyle
 
-	Diagram lamport.Options // for Draw
-	Lineage lineage.Options // for DrawLineage
+	Diagram lamport.Options // options for the space-time diagram
+	Lineage lineage.Options // options for the lineage diagram
 }
 
 // Draw draws the run of a scenario as a space-time diagram, which viz/svg, viz/pdf, viz/png,

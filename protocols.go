@@ -84,7 +84,7 @@ func CopyProtocol(name, folder string) ([]string, error) {
 		return nil, err
 	}
 	var paths []string
-	texts := map[string][]byte{} // by target path
+	texts := map[string][]byte{} // the contents of the copies, by target path
 	for _, f := range files {
 		content, err := fs.ReadFile(protocols.Library(), f)
 		if err != nil {

@@ -6,7 +6,7 @@ import "slices"
 type Code struct {
 	Name     string
 	Severity Severity // the highest severity of this kind
-	Summary  string   // a generic description
+	Summary  string   // a one-line description of the kind
 	// Warns means that this kind can be a warning, which a comment can ignore.
 	Warns bool
 }

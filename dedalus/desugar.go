@@ -99,7 +99,7 @@ func (ch *checker) quoteSources(p *datalog.Program) {
 		for c := range syntax.ScanClauses(s.name, s.Text) {
 			head := max(0, slices.IndexFunc(c.Tokens, func(t syntax.Token) bool { return t.Value == "(" })-1)
 			if word := c.Tokens[0].Value; head > 0 && word != "may" && word != "fault" && word != "delete" {
-				continue // a declaration
+				continue // a declaration, which the loop above has handled
 			}
 			for _, r := range rules[position(c.Tokens[head].Pos)] {
 				r.Source = oneLine(c)

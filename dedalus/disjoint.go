@@ -13,7 +13,7 @@ const maxSteadyStateTime = 1000
 func (p *Program) disjointPremises() Diagnostics {
 	x := presenceOf(p.program, maxSteadyStateTime)
 	if len(x.rows) > maxSteadyStateTime {
-		return nil // no fixpoint
+		return nil // the analysis reached no fixpoint, so its result is incomplete
 	}
 	var list Diagnostics
 	reported := map[datalog.RelID]bool{}

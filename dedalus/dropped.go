@@ -140,7 +140,7 @@ func (x *presence) blame(found []expiredPremise, r datalog.RelID, need expiredPr
 func (x *presence) blameAtom(found []expiredPremise, l expiredPremise, seen map[datalog.RelID]bool) []expiredPremise {
 	r := l.atom.Relation
 	if first, _ := x.times(r); first == 0 || first > l.time {
-		return found // it never held
+		return found // the relation is empty until then, so persisting it would not help
 	}
 	_, given := x.program.TransientOrigin(r)
 	switch {

@@ -120,7 +120,7 @@ func (p *Program) lostHistory(erasable func(datalog.RelID) bool) (list Diagnosti
 			id == d.Never || slices.Contains(d.Stable, id) || p.offNodes[name] || p.configuration(id) || guardsItself(d, id) {
 			continue
 		}
-		used[id] = true // one warning is enough
+		used[id] = true // report each relation only once
 		if expires(d, id) || !erasable(id) {
 			continue
 		}

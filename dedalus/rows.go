@@ -95,7 +95,7 @@ func literalValue(e *syntax.Expr) (v datalog.Value, ok bool) {
 // rowTimes records the times of compactly stored facts, to warn about those after EOT.
 func (ch *checker) rowTimes(rows []*row) {
 	for _, r := range rows {
-		if r.time > 1 { // every run reaches time 1
+		if r.time > 1 { // every run reaches time 1, so it needs no warning
 			ch.times = append(ch.times, timed{r.timeAt, r.time, factUnreached, ch.line(r.timeAt.pos)})
 		}
 	}

@@ -166,7 +166,7 @@ func (e *NodeNameError) Error() string {
 
 // SpecError reports bounds that conflict with each other or with the nodes.
 type SpecError struct {
-	Problem   error            // the conflict
+	Problem   error            // describes the conflict
 	Directed  []string         // the keys whose values come from the directive
 	Directive datalog.Position // the directive's position; zero if Directed is empty
 }

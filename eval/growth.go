@@ -11,12 +11,12 @@ import (
 type Growth struct {
 	Time, EOT int // Time is the last complete round
 	Firings   int
-	Bytes     int64 // estimated size of the space
+	Bytes     int64 // estimated memory use so far
 	// Factor is the last round's growth divided by that of the round before, or 0 before round 3.
 	// Expected extrapolates the size at EOT with that factor, or with 1 if it is smaller. It cannot
 	// foresee activity that starts or stops later.
 	Factor   float64
-	Expected float64 // in bytes
+	Expected float64 // the estimated memory use at EOT, in bytes
 
 	previous float64 // Bytes after the previous round
 }
@@ -88,7 +88,7 @@ func tableBytes(tables []table) (n int64) {
 // MemoryError reports that evaluation exceeded the memory limit.
 type MemoryError struct {
 	*memlimit.Exceeded
-	Growth  Growth // after the last complete round
+	Growth  Growth // the size after the last complete round
 	Time    int    // the round being evaluated
 	Largest []RelationSize
 }

@@ -244,7 +244,7 @@ func (l *Lineage) FiringsOf(f FactID) iter.Seq[FiringID] {
 // Row is a fact that an aggregate rule derives from a group of bindings.
 type Row struct {
 	Rule     int
-	Time     int // when the bindings held; for an asynchronous rule, the time before they arrive
+	Time     int // when the bindings held; for an @async rule, the round before the messages arrive
 	Head     FactID
 	Lit      circuit.Lit // the condition under which the group has this value
 	Bindings []FiringID  // all bindings of the group that may happen

@@ -19,7 +19,7 @@ type Message struct {
 	// Args is the tuple that arrives. If the rule aggregates at the receiver, the aggregate column
 	// holds this message's contribution.
 	Args    []datalog.Value
-	Arrived bool // Arrivals is not empty
+	Arrived bool // whether Arrivals is non-empty
 	Rule    int  // the ID of the first rule that sends it
 }
 

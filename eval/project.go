@@ -23,7 +23,7 @@ const (
 // cannot be projected.
 func readColumns(r *rule, atom *datalog.Atom) []int {
 	sums := func(a datalog.HeadTerm) bool { return a.Aggregate == datalog.Sum }
-	if len(r.positives) < 2 || slices.ContainsFunc(r.Head.Args, sums) { // a sum counts each binding
+	if len(r.positives) < 2 || slices.ContainsFunc(r.Head.Args, sums) { // merging facts would change a sum, which counts each binding
 		return nil
 	}
 	uses := make([]int, len(r.Vars))

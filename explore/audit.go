@@ -12,13 +12,13 @@ import (
 // The search replays prefixes, so it re-executes a sample to check that the nodes are
 // deterministic.
 const (
-	recheckInterval = 256 // executions between full re-executions
+	recheckInterval = 256 // executions between re-executions from scratch
 	recheckEvents   = 500 // the events to re-execute for an execution that runs a handler for the first time
 	realRestarts    = 4   // the most process restarts in one re-execution
 	maxRestartPairs = 256 // bounds the number of processes that re-executions start
 )
 
-// handler identifies a piece of node code.
+// handler identifies the code that handles one type of event at one node.
 type handler struct {
 	node int
 	kind node.Kind
@@ -79,7 +79,8 @@ func (x *walk) newRestart(w *node.World) (found bool) {
 	return found
 }
 
-// sameOutputs is the inexpensive comparison that every replayed step gets.
+// sameOutputs is the cheap determinism check on every replayed step: it compares the IDs of the
+// messages and timers of two executions of the step.
 func sameOutputs(a, b *node.Event) bool {
 	sameID := func(x, y *node.Item) bool { return x.ID == y.ID }
 	return slices.EqualFunc(a.Sent, b.Sent, sameID) && slices.EqualFunc(a.Set, b.Set, sameID) &&

@@ -36,11 +36,9 @@ func (b bits) intersects(c bits) bool {
 	return false
 }
 
-func (b bits) clone() bits { return slices.Clone(b) }
-
 // after returns the members greater than j.
 func (b bits) after(j int) bits {
-	c := b.clone()
+	c := slices.Clone(b)
 	for i := range c {
 		switch {
 		case i < j/64:

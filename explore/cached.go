@@ -98,7 +98,8 @@ func (g *graph) breadthFirst(initial state, poll func() error) error {
 	return g.view.Unchanged()
 }
 
-// visit applies the k-th move of state s to next, a copy of s, and checks and stores the result.
+// visit applies the k-th enabled action of state s to next, a copy of s, and checks and stores the
+// result.
 func (g *graph) visit(t *table, at address, s, next state, m move, k int) (state, error) {
 	g.count.Transitions++
 	next, step, err := g.apply(next, m)

@@ -57,7 +57,7 @@ func (s *Space) checkClassesApply() error {
 type classes struct {
 	*search
 	frames []*frame // the states on the current path, by depth
-	before []bits   // by path index: the steps that happen before it
+	before []bits   // for each step of the path, the earlier steps that happen before it
 }
 
 // frame is a state that is being explored.
@@ -103,7 +103,7 @@ func (x *classes) visit(sleep []step) error {
 		if err := x.visit(x.sleepSetAfter(f.sleep, &c)); err != nil {
 			return err
 		}
-		f.sleep = append(f.sleep[:len(f.sleep):len(f.sleep)], c)
+		f.sleep = append(slices.Clip(f.sleep), c)
 	}
 	return nil
 }
@@ -196,7 +196,7 @@ func (x *classes) schedule(j int, v bits, then *step, past bits) {
 		if contains(f.todo, s.name) || contains(f.sleep, s.name) {
 			return
 		}
-		if first == nil && past.has(k) { // consider only the steps that the step then depends on
+		if first == nil && past.has(k) { // a candidate must be a dependency of the step to schedule
 			first = s
 		}
 	}

@@ -45,7 +45,7 @@ func (x *classes) scheduleEarlier(s *step, n int) {
 		return
 	}
 	if cause >= 0 {
-		past = x.before[cause].clone().with(cause)
+		past = slices.Clone(x.before[cause]).with(cause)
 	}
 	for j := range n {
 		if !past.has(j) && x.path[j].name != s.name && x.blocks(j, s) {

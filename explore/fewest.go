@@ -30,8 +30,8 @@ type Answer struct {
 	Count
 	// Found is a shortest violating execution, or nil.
 	Found *Found
-	// Tried is the length, including the prefix, up to which no execution has the violation. There
-	// is none at all within the goal if it equals Goal.Events or Exhausted is set.
+	// Tried is the length, including the prefix, up to which no execution has the violation. The
+	// search is complete if it equals Goal.Events or Exhausted is set.
 	Tried int
 	// Exhausted means that no execution is longer than Tried.
 	Exhausted bool

@@ -44,7 +44,7 @@ type graph struct {
 	cutSlots    map[int]int   // the state entry of each link that external events cut or heal
 	counters    map[timer]int // the state entry that counts each bounded timer's firings
 	memoized    int           // the number of memoized local transitions
-	polled      int           // the value of work() at the last poll
+	polled      int           // the amount of work done when progress was last reported
 	audited     map[handler]bool
 	blocked     []bool // scratch space: by link, whether it cannot deliver
 }
@@ -109,7 +109,7 @@ func (g *graph) loadCuts(s state) {
 	}
 }
 
-// show loads a state into the view, for the invariant checkers.
+// show loads a state into the node.View that the invariant checkers read.
 func (g *graph) show(s state) *node.View {
 	v := g.view
 	for i := range v.Nodes {

@@ -16,7 +16,7 @@ import (
 // distinguishes IDs.
 type item struct {
 	*node.Item
-	copies  int   // how often it was duplicated, if IDs are distinguished
+	copies  int   // how often the message was duplicated; tracked only if items are distinguished by ID
 	rank    int32 // the sort key of items in a state; items of equal rank are ordered by age
 	limit   int   // for a timer, how often it may fire, or -1 if unlimited
 	counter int   // for a timer, the state entry that counts its firings, or 0
@@ -36,7 +36,7 @@ type itemKey struct {
 type local struct {
 	*node.Snapshot
 	number int32
-	// The first history that reached the state, as a list from the latest event back. Nodes cannot
+	// history is the first sequence of events that reached the state, latest first. Nodes cannot
 	// be copied, so a state is recreated by replaying it.
 	history *link
 	start   node.ID // the event that gave the node its configuration and seed
@@ -144,7 +144,7 @@ func (g *graph) internLocal(w *node.World, i int, history *link, start node.ID) 
 	return l, nil
 }
 
-// root returns the state of node i after the events of the prefix.
+// root returns the local state of node i after the initial events of the search.
 func (g *graph) root(i int, prefix []*node.Event) (*local, error) {
 	w := node.NewLocalWorld(g.space.System, i)
 	defer w.Close()

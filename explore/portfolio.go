@@ -11,9 +11,9 @@ import (
 const (
 	firstProbe        = 2_000
 	firstClassesProbe = 200_000
-	laterProbes       = 32_000    // the work after which an unbounded execution implies infinitely many states
-	unboundedWork     = 250_000   // the work after which Classes continues alone, because it needs no memory
-	classesWork       = 4_000_000 // after which Classes continues alone, because it needs no memory
+	laterProbes       = 32_000    // the work at which the second stateless search runs
+	unboundedWork     = 250_000   // the work after which an unbounded execution is taken to mean infinitely many states
+	classesWork       = 4_000_000 // the work after which Classes continues alone, because it needs no memory
 )
 
 // Explore searches a space with the methods that are sound for it.

@@ -18,7 +18,7 @@ type Options struct {
 	Events int
 	// Executions limits the number of executions; 0 means no limit.
 	Executions int
-	// States stops a search with cached states after that many; 0 means DefaultStates.
+	// States limits the number of cached states; 0 means DefaultStates.
 	States int
 	// All continues after a violation, to find others.
 	All bool
@@ -27,12 +27,12 @@ type Options struct {
 
 	fingerprint string // the violation to look for, or ""
 	budget      int    // limit on executed events; 0 means none
-	shortest    bool   // set by Fewest
+	shortest    bool   // the search is for a shortest violation; set by Fewest
 }
 
 // Found is an execution with a violation.
 type Found struct {
-	Actions   []node.Action // including the prefix
+	Actions   []node.Action // the whole execution, including Space.Prefix
 	Violation *node.Violation
 	Trace     *trace.Trace
 }
@@ -40,7 +40,7 @@ type Found struct {
 // Method is an exploration algorithm.
 type Method string
 
-// The methods.
+// The exploration algorithms: see [States] and [Classes].
 const (
 	ByStates  Method = "states"
 	ByClasses Method = "classes"
@@ -58,7 +58,7 @@ type Result struct {
 	Cut bool
 	// Coverage is what the executions exercised.
 	Coverage *node.Coverage
-	// Shortest reports that no execution with fewer events than the first violation has one.
+	// Shortest reports that no violating execution has fewer events than the first one found.
 	Shortest bool
 	// Identity explains why cached states are identified by their history instead of their
 	// content, or is "".
@@ -131,12 +131,12 @@ func runSearch(ctx context.Context, s *Space, o Options, run func(*search) error
 	if errors.Is(err, errStop) {
 		err = nil
 	} else if err != nil {
-		err = cmp.Or(context.Cause(ctx), err) // cancellation also stops node processes
+		err = cmp.Or(context.Cause(ctx), err) // cancellation also kills node processes, so report it instead of their failure
 	}
 	return x.result, err
 }
 
-// begin checks the prefix for violations.
+// begin checks the events of Space.Prefix for violations.
 func (x *search) begin() error {
 	for _, e := range x.world.Events() {
 		if err := x.recordViolation(e); err != nil {

@@ -51,8 +51,8 @@ func (s *Space) maxFirings(it *node.Item) int {
 	return limit
 }
 
-// begin validates the space and returns a copy whose externals have the IDs that the world would
-// assign.
+// begin validates the space and returns a copy whose external events have the IDs that an
+// execution would assign.
 func (s *Space) begin() (*Space, error) {
 	if err := s.checkLockstepApplies(); s.Lockstep && err != nil {
 		return nil, err

@@ -60,7 +60,7 @@ func (x *search) states(sleep []step) error {
 		if err := x.states(x.sleepSetAfter(sleep, &c)); err != nil {
 			return err
 		}
-		sleep = append(sleep[:len(sleep):len(sleep)], c)
+		sleep = append(slices.Clip(sleep), c)
 	}
 	if !explored {
 		x.count.Blocked++

@@ -19,8 +19,8 @@ type Count struct {
 
 	// If states are cached, Executions counts the states without a successor, Blocked the
 	// transitions to known states, and Depth is the greatest distance from the initial state.
-	States      int `json:"states,omitempty"`      // distinct states
-	Transitions int `json:"transitions,omitempty"` // transitions between the states
+	States      int `json:"states,omitempty"`      // the number of distinct cached states
+	Transitions int `json:"transitions,omitempty"` // the number of transitions between cached states
 }
 
 // walk is an execution that can be extended and backtracked.
@@ -28,7 +28,7 @@ type walk struct {
 	space  *Space
 	world  *node.World
 	path   []step        // the steps after the fixed prefix
-	events []*node.Event // by path index: the step's last event
+	events []*node.Event // the last event of each step of the path
 	begun  int           // number of events in the prefix
 	dirty  bool          // the world must be reset and replayed to match the path
 	count  Count

@@ -178,7 +178,8 @@ type counting struct {
 	limit     int  // the largest size that is counted; 0 means unlimited
 }
 
-// fit collapses or truncates a polynomial as the options require.
+// fit replaces a polynomial by the sum of its coefficients if only the total is needed, and drops
+// the coefficients beyond the size limit.
 func (c *counting) fit(p *polynomial) {
 	if c.totalOnly {
 		sum := new(big.Int)

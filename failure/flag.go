@@ -76,7 +76,7 @@ func (in *Inputs) Find(f Fault) (Fault, error) {
 		}
 		if plain(found.Node) == plain(f.Node) {
 			if f.Kind.IsFault() {
-				return found, nil // Spec.Allows checks the time
+				return found, nil // the fault's time is validated later, by Spec.Allows
 			} else if !in.has(found) && found.IsChoice() {
 				return Fault{}, fmt.Errorf("%s is not an alternative at time %d, only at %s", c.Tuple, f.Time, times(c.Times))
 			} else if !in.has(found) {

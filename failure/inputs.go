@@ -50,7 +50,7 @@ func Subsets(n, k int) *big.Int {
 // is empty.
 type Inputs struct {
 	list     []Choice
-	declared map[Fault]int  // the index of each Choice.Fault
+	declared map[Fault]int  // maps each declared fault, at time 0, to its index in list
 	budgets  map[string]int // the index of the first choice with each Budget
 }
 

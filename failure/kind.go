@@ -41,7 +41,7 @@ func AllKinds() iter.Seq[Kind] {
 
 // Description holds the names and the flag syntax of a kind.
 type Description struct {
-	Name    string // in JSON, such as "omission"
+	Name    string // the kind's name in JSON, such as "omission"
 	Flag    string // in flags and expectations, such as "omit"
 	Noun    string // with its article, such as "an omission"
 	Usage   string // the help text of the flag
@@ -63,7 +63,7 @@ type subject uint8
 const (
 	linkSubject  subject = iota // the messages on one link in one round
 	nodeSubject                 // a node, which fails at most once
-	inputSubject                // a tuple of the program
+	inputSubject                // a tuple that is supplied to the program
 )
 
 var descriptions [kindCount]Description

@@ -43,7 +43,7 @@ type Event struct {
 	Violation *Violation
 
 	Ops    []history.Event // client operations that the node invoked or completed
-	Timers []Timer         // Effect.Set, with the durations
+	Timers []Timer         // the timers that the step requested, with their durations
 	Suffix []*Event        // for a Stabilize action, the events of the fair schedule
 	// ReadClock reports that a node read its clock in this step or in Suffix.
 	ReadClock bool

@@ -111,7 +111,7 @@ type Timer struct {
 // different order. A zero field defaults to the body's own key if it is [Keyed], and otherwise to
 // the hash of its JSON.
 type Key struct {
-	Bytes  uint64 // covers the whole body
+	Bytes  uint64 // a hash of the whole message body
 	Masked uint64 // omits fields that vary between executions, such as terms and counters
 }
 

@@ -121,7 +121,7 @@ func (s *becauseWriter) others(goals []NodeID) {
 		}
 		fresh := slices.DeleteFunc(n.Faults(), func(f failure.Fault) bool { return slices.Contains(s.named, f) })
 		if len(fresh) == 0 || n.Kind == Lost || n.Kind == Crashed {
-			continue // Because describes these separately
+			continue // lost messages and crashes are described separately
 		}
 		s.named = append(s.named, fresh...)
 		switch n.Kind {

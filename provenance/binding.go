@@ -1,6 +1,8 @@
 package provenance
 
 import (
+	"cmp"
+
 	"molly/datalog"
 	"molly/eval"
 )
@@ -43,9 +45,4 @@ func compare(l *datalog.Literal, vars []datalog.Value) (kind Kind, decided bool)
 }
 
 // readTime returns the time that an atom reads: k for p@k, else now.
-func readTime(a *datalog.Atom, now int) int {
-	if a.At > 0 {
-		return a.At
-	}
-	return now
-}
+func readTime(a *datalog.Atom, now int) int { return cmp.Or(a.At, now) }

@@ -41,7 +41,7 @@ func (b *builder) addBlockers(id NodeID, a *datalog.Atom, now int, vars []datalo
 	if a.At > now {
 		return
 	}
-	for _, f := range matching(b.run.Lineage, a.Relation, readTime(a, now), eval.Pattern(a, vars)) {
+	for _, f := range b.find(atomAt(a, vars, now)) {
 		b.link(id, b.holds(f))
 	}
 }

@@ -78,8 +78,8 @@ func (g *Graph) Named() []failure.Fault {
 type pathsToFaults struct {
 	graph  *Graph
 	leads  []bool
-	parent []NodeID // on the shortest path from a root; -1 for a root
-	order  []NodeID // nearest first
+	parent []NodeID // each node's predecessor on its shortest path from a root; -1 for a root
+	order  []NodeID // the nodes in order of their distance from the roots
 }
 
 func (g *Graph) pathsToFaults() *pathsToFaults {

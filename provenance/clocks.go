@@ -66,10 +66,7 @@ func Clocks(run *eval.Run, goals []eval.FactID, spec failure.Spec, negation Nega
 	if negation == Conservative {
 		w.growth = map[relationTime]circuit.Lit{}
 		w.nonmonotonic, w.reach = nonmonotonic(w.program), reaches(w.program)
-		w.before = make([]losses, len(w.program.Relations))
-		for i := range w.before {
-			w.before[i] = losses{circuit.False, circuit.False}
-		}
+		w.before = slices.Repeat([]losses{{circuit.False, circuit.False}}, len(w.program.Relations))
 	}
 	last := 0
 	for _, g := range goals {
@@ -228,7 +225,7 @@ func (w *clocks) down(location datalog.Value, time int) circuit.Lit {
 	return w.network.Down(location.Text(), time)
 }
 
-// row returns the condition under which faults may change the aggregate result with the tuple to.
+// row returns the condition under which faults may change the result of an aggregate.
 func (w *clocks) row(row eval.Row, to []datalog.Value) circuit.Lit {
 	some := w.grown(row)
 	for _, firing := range row.Bindings {
@@ -237,7 +234,7 @@ func (w *clocks) row(row eval.Row, to []datalog.Value) circuit.Lit {
 	return w.circuit.Or(some...)
 }
 
-// firing returns the condition under which faults prevent a firing that derives the tuple to.
+// firing returns the condition under which faults prevent a firing, given its head tuple.
 func (w *clocks) firing(id eval.FiringID, to []datalog.Value) circuit.Lit {
 	f := w.run.Firing(id)
 	rule := w.program.Rule(f.Rule)

@@ -139,13 +139,13 @@ func (b *builder) obstacles(source *eval.Run, in instantiation, time int) (list 
 		case datalog.Positive:
 			f := atTime(source.Fact(premises[0]), readTime(&l.Atom, time))
 			premises = premises[1:]
-			if len(b.find(f)) > 0 {
+			if b.has(f) {
 				continue
 			}
 			o := obstacle{Claim: Claim{f, false}, literal: i}
 			if b.replaceable(in, i, f) {
 				o.weakness = 2
-			} else if len(b.find(atTime(f, f.Time-1)))+len(b.find(atTime(f, f.Time+1))) > 0 {
+			} else if b.has(atTime(f, f.Time-1)) || b.has(atTime(f, f.Time+1)) {
 				o.weakness = 1
 			}
 			list = append(list, o)

@@ -30,8 +30,8 @@ const (
 type search struct {
 	*builder
 	rule *datalog.Rule
-	time int // when the premises should hold
-	then int // when the head should hold
+	time int // the time at which the premises should hold
+	then int // the time at which the head should hold
 	// waived is a premise that the search skips, and reports as failing if all others hold.
 	waived *failedPremise
 
@@ -181,7 +181,7 @@ func (s *search) negated(atom *datalog.Atom, vars []datalog.Value) (kind Kind, d
 			return Undefined, true
 		}
 	}
-	if atom.At <= s.time && len(matching(s.run.Lineage, atom.Relation, readTime(atom, s.time), eval.Pattern(atom, vars))) > 0 {
+	if atom.At <= s.time && s.has(atomAt(atom, vars, s.time)) {
 		return Holds, true
 	}
 	return Missing, true
@@ -199,7 +199,7 @@ func (s *search) domain(a *assignment, premise int) (list []assignment, why Kind
 		}
 	}
 	why = Missing
-	for _, f := range matching(s.run.Lineage, atom.Relation, readTime(atom, s.time), eval.Pattern(atom, a.vars)) {
+	for _, f := range s.find(atomAt(atom, a.vars, s.time)) {
 		s.steps++
 		why = Unmatched
 		b := a.clone()

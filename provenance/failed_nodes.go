@@ -13,7 +13,7 @@ func (b *builder) failedRules(id NodeID, done []int, deep bool) {
 	n := b.graph.Nodes[id]
 	for _, rule := range b.rulesOf(n.Relation) {
 		if b.ctx.Err() != nil {
-			return // build returns the error
+			return // the caller, builder.build, returns the context's error
 		}
 		if slices.Contains(done, rule.ID) {
 			continue
@@ -94,7 +94,7 @@ func (s *search) failure(blocked NodeID, vars []datalog.Value, f failedPremise, 
 		head, _ := eval.Compute(s.rule.Head.Args[0].Term, vars)
 		s.addOutage(blocked, s.rule, vars, head, s.time, s.then)
 	case NotYet, Unmatched:
-		n := about(f.kind, goalOf(atom.Relation, readTime(atom, s.time), eval.Pattern(atom, vars)))
+		n := about(f.kind, Goal{atomAt(atom, vars, s.time)})
 		n.Text = f.text
 		s.child(blocked, n)
 	default:

@@ -59,7 +59,7 @@ func (t *textWriter) withPast(ids family) family {
 	return t.sorted(all)
 }
 
-// sorted sorts a family by time and removes duplicates.
+// sorted sorts graph nodes by time and removes duplicates.
 func (t *textWriter) sorted(ids family) family {
 	slices.SortFunc(ids, func(x, y NodeID) int {
 		return cmp.Or(cmp.Compare(t.when(x), t.when(y)), cmp.Compare(x, y))
@@ -67,7 +67,7 @@ func (t *textWriter) sorted(ids family) family {
 	return slices.Compact(ids)
 }
 
-// when returns the time that distinguishes the members of a family.
+// when returns a graph node's time or, for an absent crash tuple, its crash time.
 func (t *textWriter) when(id NodeID) int {
 	n := t.graph.Node(id)
 	if n.Kind == Missing && n.Relation == t.graph.Program.Crash {

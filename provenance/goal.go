@@ -72,7 +72,7 @@ func matches(pattern, args []datalog.Value) bool {
 // ParseGoal parses a goal such as log("b", "hello")@4. The time defaults to EOT, and _ matches any
 // value.
 func ParseGoal(p *datalog.Program, eot int, text string) (Goal, error) {
-	s := &goalScanner{whole: text, rest: text}
+	s := &goalScanner{text}
 	g, err := s.goal(p, eot)
 	if err != nil {
 		return Goal{}, fmt.Errorf("%s is not a tuple of this program: %w", text, err)
@@ -80,7 +80,7 @@ func ParseGoal(p *datalog.Program, eot int, text string) (Goal, error) {
 	return g, nil
 }
 
-type goalScanner struct{ whole, rest string }
+type goalScanner struct{ rest string }
 
 func (s *goalScanner) goal(p *datalog.Program, eot int) (Goal, error) {
 	name := s.word()

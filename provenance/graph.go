@@ -23,8 +23,8 @@ const (
 	// Missing or NotYet for a negated one, and Arrived for the message. A tuple kept on stable
 	// storage has an implicit rule (datalog.Program.Rule) and a Down child.
 	Fired
-	// Grouped is an aggregate. Its children are a Fired for each binding and, given a space, a
-	// Blocked for each absent binding that would change the value.
+	// Grouped is an aggregate. Its children are a Fired for each binding and, given an
+	// [eval.Space], a Blocked for each absent binding that would change the value.
 	Grouped
 	// Given is a program fact, an input (Fault) or a built-in fact. For boot, Fault is the outage
 	// that the node restarts from.

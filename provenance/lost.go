@@ -141,16 +141,12 @@ func (g *Graph) SeenCrashes(root NodeID) []failure.Fault {
 	var crashes []failure.Fault
 	for _, id := range w.queue {
 		n := g.Node(id)
-		if n.Kind != Holds || n.Relation != g.Program.Crash && n.Relation != g.Program.Outage {
-			continue
-		}
-		f := seenFault(g.Program, n.Fact)
-		if !slices.Contains(crashes, f) {
-			crashes = append(crashes, f)
+		if n.Kind == Holds && (n.Relation == g.Program.Crash || n.Relation == g.Program.Outage) {
+			crashes = append(crashes, seenFault(g.Program, n.Fact))
 		}
 	}
 	slices.SortFunc(crashes, failure.Fault.Compare)
-	return crashes
+	return slices.Compact(crashes)
 }
 
 // lossWalk searches the goals breadth-first for lost messages.
@@ -190,7 +186,7 @@ func (w *lossWalk) visit(id NodeID, next *UnsentMessage) {
 func (w *lossWalk) derivation(goal, id NodeID) {
 	next := w.next[goal]
 	switch way := w.graph.Node(id); way.Kind {
-	case Missing: // a tuple that matches a pattern
+	case Missing: // an absent pattern has a child for each tuple that could match it
 		w.visit(id, next)
 	case Grouped, Regrouped:
 		for _, c := range way.Children {

@@ -16,11 +16,8 @@ func (b *builder) isStorageRule(rule *datalog.Rule) bool { return rule.ID >= len
 
 // down adds a Down child if the location is down at that time, and reports whether it is.
 func (b *builder) down(parent NodeID, location datalog.Value, time int) bool {
-	if !b.isNode(location) {
-		return false
-	}
 	f, down := b.run.Scenario.OutageAt(location.Text(), time)
-	if !down {
+	if !down || !b.isNode(location) {
 		return false
 	}
 	n := about(Down, Goal{datalog.Fact{Time: time}})
@@ -55,11 +52,8 @@ func (b *builder) observes(rule *datalog.Rule) bool {
 // storage rule, because it is up.
 func (b *builder) stopped(rule *datalog.Rule, vars []datalog.Value, head datalog.Value, time, then int) bool {
 	down := func(node datalog.Value, at int) bool {
-		if !b.isNode(node) {
-			return false
-		}
 		_, down := b.run.Scenario.OutageAt(node.Text(), at)
-		return down
+		return down && b.isNode(node)
 	}
 	switch {
 	case b.run.Spec.Restarts == 0 || b.observes(rule):

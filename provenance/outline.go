@@ -8,10 +8,9 @@ import (
 	"molly/failure"
 )
 
-// Outline is a short version of a [Summary]: what each node does in each round that matters for
-// the violation. Text and lineage diagrams both present it.
+// Outline is a short version of a [Summary], which text and lineage diagrams both present.
 type Outline struct {
-	Moments []Moment // in time order
+	Moments []Moment // what each node does in each shown round, in time order
 	// Conflict has, for each tuple of Summary.Conflict, the moments that lead directly to it.
 	Conflict [][]Link
 
@@ -274,7 +273,7 @@ func (o *outliner) premisesOf(i int) (list []item) {
 
 // tested reports whether one of the step's listed comparisons uses a column of a relation.
 func (s *Step) tested(p *datalog.Program, r datalog.RelID) bool {
-	if len(s.tests) == 0 { // the step may need another value of the relation
+	if len(s.tests) == 0 { // without comparisons, test whether the step needs another tuple of the relation
 		return slices.ContainsFunc(s.obstacles, func(c Claim) bool { return c.Relation == r && !c.Holds })
 	}
 	compared, found, body := map[datalog.VarID]bool{}, false, p.Rule(s.Rule).Body

@@ -74,7 +74,7 @@ type phraser struct {
 	lastEffect *Step   // the most recently described effect of a fault
 }
 
-// render phrases the selected steps and premises.
+// render builds the outline's text from the selected steps and premises.
 func (o *outliner) render() *Outline {
 	p := &phraser{outliner: o, out: &Outline{}}
 	var order []int
@@ -218,7 +218,7 @@ func (p *phraser) receipts() {
 		if first.Tuple.Time < p.moment.Time {
 			verb = "has received "
 		}
-		if len(hidden) == len(senders) { // print the columns that the messages share
+		if len(hidden) == len(senders) { // no sending is shown, so print the columns that the messages share
 			shared := hidden[0].Tuple
 			shared.Args = slices.Clone(shared.Args)
 			for _, m := range hidden {

@@ -122,7 +122,7 @@ func (t *textWriter) leaf(ids family) string {
 		if f := n.Fault; f.Kind == failure.Outage {
 			return t.outage(f)
 		}
-		return fmt.Sprintf("%s crashes at %d", show(datalog.String(n.Fault.Node)), n.Fault.Time)
+		return fmt.Sprintf("%s crashes at %d", n.Fault.Node, n.Fault.Time)
 	case Arrived:
 		return t.arrives(ids)
 	case OtherTime:
@@ -202,9 +202,9 @@ func (t *textWriter) stated(n *Node) string {
 // outage describes how long a node is down.
 func (t *textWriter) outage(f failure.Fault) string {
 	if f.Until == f.Time+1 {
-		return fmt.Sprintf("%s is down at %d", show(datalog.String(f.Node)), f.Time)
+		return fmt.Sprintf("%s is down at %d", f.Node, f.Time)
 	}
-	return fmt.Sprintf("%s is down from %d to %d", show(datalog.String(f.Node)), f.Time, f.Until-1)
+	return fmt.Sprintf("%s is down from %d to %d", f.Node, f.Time, f.Until-1)
 }
 
 // arrives describes the arrival of messages, with the time if it is unusual.

@@ -30,11 +30,8 @@ func (g *Graph) InReason() []NodeID { return slices.Sorted(maps.Keys(g.reason().
 
 func (g *Graph) reason() *extraction {
 	c := &chooser{
-		graph: g, cost: make([]float64, len(g.Nodes)), kept: make([][]NodeID, len(g.Nodes)),
-		component: make([]int, len(g.Nodes)),
-	}
-	for i := range c.cost {
-		c.cost[i] = math.Inf(1)
+		graph: g, cost: slices.Repeat([]float64{math.Inf(1)}, len(g.Nodes)),
+		kept: make([][]NodeID, len(g.Nodes)), component: make([]int, len(g.Nodes)),
 	}
 	datalog.Components(len(g.Nodes), func(v int, yield func(int)) {
 		for _, ch := range g.Nodes[v].Children {
@@ -48,7 +45,7 @@ func (g *Graph) reason() *extraction {
 const (
 	lineCost = 1
 	keepCost = 1.0 / 64
-	maxCost  = 1e200 // keeps sums finite
+	maxCost  = 1e200 // caps costs so that their sums stay finite
 )
 
 // chooser selects the children that [Graph.Reason] keeps for each node.
@@ -153,7 +150,7 @@ func (c *chooser) own(n *Node) float64 {
 		}
 	}
 	if n.IsGoal() {
-		return keepCost // a persistence rule is printed on the line of the tuple that it persists
+		return keepCost // a goal shares a line with its derivation
 	}
 	return lineCost
 }

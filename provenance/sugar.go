@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"molly/datalog"
+	"molly/eval"
 )
 
 // helperClaims has the predicates for a present and an absent tuple of each kind of relation that
@@ -81,17 +82,11 @@ func countText(p *datalog.Program, id datalog.RelID, args []datalog.Value) strin
 				values[column.Term.Var] = args[j]
 			}
 		}
-		shown := *r
-		shown.Vars = slices.Clone(r.Vars)
-		for v, value := range values {
-			if value.Type() != datalog.Unknown {
-				shown.Vars[v] = value.String()
-			}
-		}
+		shown := eval.Shown(r, values)
 		var premises []string
 		for j, l := range r.Body {
 			if j > 0 || !grouped {
-				premises = append(premises, p.FormatLiteral(&shown, l))
+				premises = append(premises, p.FormatLiteral(shown, l))
 			}
 		}
 		return "count<" + r.Head.Args[last].Term.Format(r.Vars) + " : " + strings.Join(premises, ", ") + ">"

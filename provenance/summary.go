@@ -12,7 +12,7 @@ import (
 // Summary is the causal slice of a violation: the steps of a run that lead to the conflict.
 type Summary struct {
 	Program *datalog.Program
-	// Violated is the tuple of never that holds, or the required tuple that does not.
+	// Violated is the tuple that a never rule derives, or the required tuple that is absent.
 	Violated Claim
 	// Conflict lists the tuples, present or absent, that together violate the invariant.
 	Conflict []Claim
@@ -101,7 +101,7 @@ type Step struct {
 	affected  bool     // removing one of the faults or inputs removes this step
 	final     bool     // the message is lost, and its sender never resends it although it has not crashed
 	setup     bool     // it only establishes the initial state
-	distance  float64  // the causal distance from the nearest fault, input or conflicting tuple; see rank
+	distance  float64  // a score from the causal distances to the conflict and to the faults; see rank
 }
 
 // read is a premise with the step that established it.
@@ -116,7 +116,7 @@ type read struct {
 type Batch struct {
 	From, To      string
 	Arrives       int
-	First, Second datalog.Fact // with the times of sending
+	First, Second datalog.Fact // the two messages, each with its send time
 }
 
 // Change is a state change to mark on a node's lifeline. By default the node gains the tuple.

@@ -192,7 +192,7 @@ func (s *slicer) otherValue(pattern datalog.Fact) (eval.FactID, bool) {
 	return 0, false
 }
 
-// timesOf lists the times at which a pattern has a match. The cache keeps long runs linear.
+// timesOf lists the times at which a pattern has a match. Caching avoids quadratic time.
 func (s *slicer) timesOf(pattern datalog.Fact) []int {
 	key := s.out.tuple(pattern)
 	times, known := s.times[key]

@@ -17,7 +17,7 @@ const maxComparisons = 40
 // An input that is already in the slice needs no comparison.
 func (s *slicer) attributeFaults(violated datalog.Fact) {
 	scenario, comparisons := s.run.Scenario, 0
-	// Faults of nodes come first because they can mask faults of links. Inputs come last.
+	// Crashes and outages come first because they can mask message faults. Inputs come last.
 	order := func(f failure.Fault) bool { return !f.Kind.OfLink() && f.Kind != failure.Input }
 	faults := slices.Clone(scenario)
 	slices.SortStableFunc(faults, func(f, g failure.Fault) int {
@@ -111,7 +111,7 @@ func (s *slicer) trace(other *builder, c Claim, fault failure.Fault) {
 	if len(e.Faults) > 0 && e.Faults[0] != fault {
 		s.roots = append(s.roots, s.fault(fault)) // the chain ends at a redundant fault that masks this one
 	} else if e.Effects == nil {
-		for i, c := range chain { // a persisted difference is listed once
+		for i, c := range chain { // a difference that persists for several rounds is listed once
 			repeated := i > 0 && chain[i-1].Holds == c.Holds && covers(c.Fact, chain[i-1].Fact)
 			if !repeated && s.purpose(c.Relation) == "" {
 				e.Effects = append(e.Effects, c.Claim)
@@ -120,7 +120,7 @@ func (s *slicer) trace(other *builder, c Claim, fault failure.Fault) {
 	}
 	if fault.Kind == failure.Outage {
 		outage := s.fault(fault)
-		if s.noteErased(outage, other, chain); e.Time < outage.Time { // the message was in flight
+		if s.noteErased(outage, other, chain); e.Time < outage.Time { // the outage lost a message that was already in flight
 			outage.causes, e = append(outage.causes, e), outage
 		}
 	}
@@ -191,7 +191,7 @@ func (s *slicer) representative(absences []datalog.Fact) datalog.Fact {
 	}
 	best := absences[0]
 	for _, f := range absences {
-		advanced := covers(withoutNumbers(best), f) && !covers(best, f) // prefer a counter's first value
+		advanced := covers(withoutNumbers(best), f) && !covers(best, f) // a later value of the same counter does not replace its first value
 		if weight(f) >= weight(best) && !advanced {
 			best = f
 		}
@@ -263,7 +263,7 @@ func extraBinding(has, lacks *builder, group, other derivation) *divergence {
 	return nil
 }
 
-// faultAt records a fault at the firing that it disturbs. shared are the faults of both runs.
+// faultAt records a fault at the firing that it disturbs. shared lists the faults of both runs.
 func (s *slicer) faultAt(at *divergence, fault failure.Fault, shared failure.Scenario) *event {
 	if at != nil && at.rule.Timing == datalog.Asynchronous {
 		if e := s.messageFault(at, shared); e != nil {

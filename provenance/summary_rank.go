@@ -10,7 +10,7 @@ import (
 // maxRank bounds the steps of a summary, apart from those that every explanation must include.
 const maxRank = 200
 
-// slice lists the roots and their transitive causes, causes first.
+// slice lists the root events and their transitive causes, causes first.
 func (s *slicer) slice() (list []*event) {
 	seen := map[*event]bool{nil: true}
 	var visit func(*event)
@@ -29,7 +29,7 @@ func (s *slicer) slice() (list []*event) {
 	return list
 }
 
-// follows reports whether an event is another one or depends on it.
+// follows reports whether e is the given event or causally depends on it.
 func (e *event) follows(cause *event) bool {
 	seen := map[*event]bool{nil: true}
 	var visit func(*event) bool

@@ -27,10 +27,10 @@ type slicer struct {
 	unfolded map[eval.FactID]bool
 }
 
-// event is a step under construction.
+// event is a [Step] of the summary while the causal slice is being built.
 type event struct {
 	Step
-	causes []*event // may contain nil
+	causes []*event // the events that this one depends on; may contain nil
 	// nearMisses are rules that almost fired. They count as causes, except when deciding whether a
 	// derived tuple or a counter has changed.
 	nearMisses []*event
@@ -101,7 +101,7 @@ func (s *slicer) newEvent(kind StepKind, f datalog.Fact) *event {
 	return e
 }
 
-// record returns the event that equals e and was recorded first.
+// record deduplicates events: it returns the first recorded event that equals e.
 func (s *slicer) record(e *event) *event {
 	key := fmt.Sprint(e.Kind, e.Node, e.Time, s.out.Position(e.Step), e.Tuple.Relation, e.Tuple.Args, e.Tuple.Time, e.Faults)
 	if s.byKey[key] == nil {
@@ -266,8 +266,8 @@ func (s *slicer) derived(fact datalog.Fact, d derivation) *event {
 	return s.record(e)
 }
 
-// firing returns the event for a firing of the run source, which may be the comparison run. Its
-// premises must also hold in the violating run.
+// firing returns the event for a firing in source, which may be a run with one fault removed. The
+// firing's premises must also hold in the violating run.
 func (s *slicer) firing(source *eval.Run, in instantiation) *event {
 	head := datalog.Fact{Relation: in.rule.Head.Relation, Args: s.message(in.rule, in.vars), Time: in.Then}
 	e := s.newEvent(StepDerived, head)
@@ -332,7 +332,7 @@ func (s *slicer) addRead(e *event, f eval.FactID) {
 
 // noteOverwrite records the value that a write replaces, unless a number merely increases.
 func (s *slicer) noteOverwrite(e *event) {
-	if !s.kept[e.Tuple.Relation] || len(s.find(e.Tuple)) == 0 {
+	if !s.kept[e.Tuple.Relation] || !s.has(e.Tuple) {
 		return
 	}
 	old, ok := s.counterpart(e.Tuple, e.Tuple.Time-1)
@@ -341,8 +341,8 @@ func (s *slicer) noteOverwrite(e *event) {
 	}
 }
 
-// counterpart finds the one tuple that has the key of f at an adjacent time but does not hold at
-// the time of f.
+// counterpart finds the tuple that f replaces or is replaced by: the only one with f's key that
+// holds at an adjacent time but not at f's time.
 func (s *slicer) counterpart(f datalog.Fact, time int) (eval.FactID, bool) {
 	others := slices.DeleteFunc(s.find(s.keyPattern(atTime(f, time))), func(other eval.FactID) bool {
 		return s.has(atTime(s.run.Fact(other), f.Time))
@@ -365,7 +365,8 @@ func (s *slicer) keyPattern(f datalog.Fact) datalog.Fact {
 	return f
 }
 
-// regresses reports whether overwriting old with next does anything but increase a number.
+// regresses reports whether the first column that differs between old and next is a string or a
+// number that decreases.
 func regresses(old, next datalog.Fact) bool {
 	for i, v := range old.Args {
 		if v != next.Args[i] {

@@ -21,9 +21,9 @@ const (
 
 // guard is a reason why the protocol is stuck: a rule was triggered but failed, or state was lost.
 type guard struct {
-	attempts []attempt // the same failure in successive rounds
+	attempts []attempt // the same failed derivation in successive rounds
 	lost     *event
-	class    int  // lower classes are more informative
+	class    int  // the kind of reason; lower classes are more informative
 	cyclic   bool // it prevents the removal of a tuple that blocks another rule, which is a deadlock
 }
 
@@ -51,7 +51,7 @@ type stallSearch struct {
 func (s *slicer) explainStall() {
 	var absent []*event
 	for _, c := range s.out.Conflict {
-		// For a safety invariant, the step that removes or blocks the tuple is explanation enough.
+		// If a never rule fires, the step that removes or blocks the tuple is explanation enough.
 		removes := func(e *event) bool { return e != nil && (e.Kind == StepExpired || e.Kind == StepBlocked) }
 		if !c.Holds && !(s.out.Violated.Holds && slices.ContainsFunc(s.missing(c.Fact).causes, removes)) {
 			absent = append(absent, s.missing(c.Fact))
@@ -232,8 +232,8 @@ func (q *stallSearch) examine(pattern datalog.Fact) {
 	}
 }
 
-// examineRule follows the derivation by a rule that comes closest to succeeding at each node. each
-// is the term to bind to the node.
+// examineRule follows, for each node, the rule's failed derivation that comes closest to
+// succeeding. The parameter each is the rule's term that is bound to the node.
 func (q *stallSearch) examineRule(rule *datalog.Rule, goal datalog.Fact, each *datalog.Term) {
 	for _, node := range q.run.Nodes() {
 		bind := func(a *assignment) bool {

@@ -117,7 +117,7 @@ func (t *textWriter) see(explanations []int) string {
 	return "see " + strings.Join(parts, ", ")
 }
 
-// node prints a family of children of parent.
+// node prints children of parent that differ only in time.
 func (t *textWriter) node(parent *Node, ids family, first, rest string, depth int) {
 	n := t.graph.Node(ids[0])
 	switch n.Kind {

@@ -43,7 +43,8 @@ func weigh[T any](ctx context.Context, c *Compiled, start, zero T, w weights[T])
 	return sum, nil
 }
 
-// pass propagates weights through steps, which must include all that the function depends on.
+// pass runs the weighted model count over some steps and returns the final states. The steps must
+// cover all variables of the function.
 func pass[T any](ctx context.Context, c *Compiled, steps []step, start T, w weights[T]) (*frontier[T], error) {
 	s := &frontier[T]{weights: w, number: map[state]int{}, vectors: newStatusTable(c.encoding.spec, len(c.encoding.names), c.encoding.entities)}
 	if c.root != no {

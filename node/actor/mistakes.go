@@ -14,7 +14,7 @@ type blueprint struct {
 	key      deepkey.Key // a key of a new actor's memory, to compare restarted actors with
 	opaque   bool        // part of the actor's memory cannot be included in the key
 	err      error       // a mistake that invalidates every test
-	restart  error       // a mistake that invalidates restarts
+	restart  error       // a mistake in the actor that invalidates tests with restarts
 	mistakes []string
 }
 

@@ -33,7 +33,7 @@ func (c *Context) setTimed(timer string, after, jitter time.Duration, reset bool
 	}
 	c.Set(timer)
 	t := &c.effect.Set[len(c.effect.Set)-1]
-	t.After, t.Jitter, t.Reset = max(after, time.Nanosecond), jitter, reset // zero means unspecified
+	t.After, t.Jitter, t.Reset = max(after, time.Nanosecond), jitter, reset // at least 1 ns, because a zero duration lets the simulation choose
 }
 
 // SendSized is like Send for a message of size bytes. If queueLimit is not zero, a timed simulation

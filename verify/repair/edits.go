@@ -217,7 +217,7 @@ func (g *generator) follows(state, event *relation) bool {
 }
 
 // patterns lists candidate atoms for a relation at a rule's location. Each other column is a
-// wildcard or a variable with the same kind of value, and at most limit columns are variables.
+// wildcard or a variable of the same sort, and at most limit columns are variables.
 func (g *generator) patterns(r *mutate.Rule, rel *relation, vars []variable, limit int) [][]string {
 	location := g.location(r)
 	if location == "" || rel.sorts[0] != 0 {

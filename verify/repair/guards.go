@@ -14,7 +14,7 @@ import (
 	"molly/verify/internal/mutate"
 )
 
-// The numbers of reference runs, on which an edited program is compared with the original.
+// The limits on reference runs, on which an edited program is compared with the original.
 const (
 	maxNearMisses = 8  // the counterexample without one of its faults or inputs
 	maxFaultFree  = 8  // random inputs without faults
@@ -25,7 +25,7 @@ const (
 // behavior is a run with the tuples that the invariants and claims read.
 type behavior struct {
 	*eval.Run
-	outcomes map[string]outcome // keyed by the tuple's text
+	outcomes map[string]outcome // the tuples that properties read, by their text
 	fired    map[datalog.Position]bool
 }
 
@@ -299,7 +299,7 @@ func lostClass(want, got []behavior) *Objection {
 	return nil
 }
 
-// unexercised rejects an edit whose verdict has a vacuous invariant or an unreached claim.
+// unexercised returns an objection if a verdict has a vacuous invariant or an unreached claim.
 func unexercised(v *verify.Verdict) *Objection {
 	if list := v.PropertiesWith(verify.StatusVacuous, verify.StatusUnreached); len(list) > 0 {
 		return &Objection{Vacuous, list[0].Describe()}

@@ -45,7 +45,7 @@ type candidate struct {
 	rule  *mutate.Rule
 	title string
 	edits []mutate.Edit
-	// exchangesNodes is set for a Swap of two node names.
+	// exchangesNodes is set if the edit swaps two arguments that are node names.
 	exchangesNodes bool
 
 	relevance int // the edited relation's rank in the causal slice; lower is more relevant
@@ -54,7 +54,7 @@ type candidate struct {
 	passes    bool             // it satisfies the invariant in all known scenarios
 	objection *Objection
 	losses    int // the number of reference runs in which the edit loses a result that a property reads
-	distance  int // the number of such results that differ from the original's, over all runs
+	distance  int // the number of tuples that differ from the original's, over all runs
 }
 
 type search struct {
@@ -234,8 +234,8 @@ func (s *search) screenAll(list []*candidate) ([]*candidate, error) {
 	return passing, err
 }
 
-// tier orders the kinds of edits. If a restart causes the violation, durable state is the usual fix
-// even if it prevents some outcomes.
+// tier ranks the kinds of edits. If a restart causes the violation, durable state is the usual
+// fix, even if the protocol then produces fewer results.
 func (c *candidate) tier() int {
 	switch {
 	case c.kind == Stable || c.kind == Sync:
@@ -369,8 +369,8 @@ func (s *search) prove(c *candidate, suggestion *Suggestion) error {
 	return mutate.Fatal(s.ctx, err)
 }
 
-// findLoophole looks for a certified edit among those that disable or shortcut the protocol. Large
-// deletions come first, because they show the missing property best.
+// findLoophole looks for an edit that is certified although it disables or shortcuts the protocol.
+// Large deletions come first, because they show the missing property best.
 func (s *search) findLoophole(passing []*candidate) error {
 	passing = slices.DeleteFunc(passing, func(c *candidate) bool {
 		return c.objection == nil || c.objection.Guard != Disables && c.objection.Guard != Shortcut ||

@@ -53,7 +53,7 @@ func (k Kind) Speculative() bool { return !slices.Contains(reliable, k) }
 // Guard names a reason to reject an edit that removes the known counterexamples.
 type Guard string
 
-// The guards.
+// The reasons to reject an edit.
 const (
 	Disables Guard = "disables" // a result that a property reads is lost, or the edited rule no longer fires
 	Shortcut Guard = "shortcut" // without faults, a result that a property reads is new or occurs earlier
@@ -62,7 +62,7 @@ const (
 	Regress  Guard = "regress"  // a failure model that the original tolerates now violates an invariant
 )
 
-// Objection is a guard's reason to reject an edit.
+// Objection is the reason why an edit is rejected.
 type Objection struct {
 	Guard Guard
 	Text  string
@@ -70,7 +70,7 @@ type Objection struct {
 
 // Change is the new text of a source file.
 type Change struct {
-	File          string // as in [dedalus.Source.Name]
+	File          string // the file's name, as in [dedalus.Source.Name]
 	Before, After string
 }
 
@@ -90,7 +90,7 @@ type Suggestion struct {
 	Recovery int
 	// Messages is the number of messages in the failure-free run.
 	Messages int
-	// Objection is set if a guard rejects the edit.
+	// Objection is set if the edit is rejected; see [Guard].
 	Objection *Objection
 }
 
