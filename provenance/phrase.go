@@ -259,6 +259,10 @@ func (t *textWriter) noRule(ids family) string {
 	switch {
 	case t.purpose(n) != "":
 		return "no clause applies"
+	case n.Relation == p.Now:
+		return "now holds only the current time, at each node that is up"
+	case n.Relation == p.Member:
+		return "member lists only the nodes, at each node that is up"
 	case !concluded && !stated:
 		return "no rule or fact defines " + name
 	case !concluded:

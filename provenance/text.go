@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"molly/datalog"
+	"molly/internal/base/numeral"
 )
 
 // Text prints a graph as a tree, from the roots down to their premises.
@@ -91,12 +92,12 @@ func (t *textWriter) goal(ids family, first, rest, prefix string, depth int) {
 		tail = append(tail, "at other times: "+t.see(old))
 	}
 	if more > 0 {
-		tail = append(tail, fmt.Sprintf("and %d more bindings of these rules that fail at the same point", more))
+		tail = append(tail, "and "+numeral.Count(more, "more binding")+" of these rules, failing at the same point")
 	}
 	parent := t.graph.Node(fresh[0])
 	if n := len(ways) - maxShown; n > 0 && parent.Kind == Missing && isPattern(parent.Args) {
 		ways = ways[:maxShown]
-		tail = append(tail, fmt.Sprintf("and %d more such tuples", n))
+		tail = append(tail, "and "+numeral.Count(n, "more such case"))
 	}
 	for i, w := range ways {
 		last := i == len(ways)-1 && len(tail) == 0
