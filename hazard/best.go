@@ -32,22 +32,22 @@ func (s *Search) Best(ctx context.Context) (failure.Scenario, bool, error) {
 
 // Least is like Best but starts from a solution that Any returned, with no constraints added since.
 func (s *Search) Least(ctx context.Context, answer failure.Scenario) (failure.Scenario, error) {
-	among := &minimizer{search: s, best: answer}
-	if err := among.smallest(ctx); err != nil {
+	m := &minimizer{search: s, best: answer}
+	if err := m.smallest(ctx); err != nil {
 		return nil, err
 	}
-	if err := among.first(ctx); err != nil {
+	if err := m.first(ctx); err != nil {
 		return nil, err
 	}
-	s.last = among.best
-	return among.best, nil
+	s.last = m.best
+	return m.best, nil
 }
 
 // AtMost returns any solution with at most the given number of faults, or false if there is none.
 // It fails only with the context's error.
 func (s *Search) AtMost(ctx context.Context, faults int) (failure.Scenario, bool, error) {
-	if few, ok := s.clauses.AtMost(faults); ok {
-		return s.assuming(ctx, few)
+	if atMost, ok := s.clauses.AtMost(faults); ok {
+		return s.assuming(ctx, atMost)
 	}
 	return s.Any(ctx)
 }
@@ -55,30 +55,30 @@ func (s *Search) AtMost(ctx context.Context, faults int) (failure.Scenario, bool
 // Smallest returns a solution with the same inputs and failure.Measure as the first one; only its
 // faults may differ. Like Least, it starts from a known solution.
 func (s *Search) Smallest(ctx context.Context, answer failure.Scenario) (failure.Scenario, error) {
-	among := &minimizer{search: s, best: answer}
-	if err := among.smallest(ctx); err != nil {
+	m := &minimizer{search: s, best: answer}
+	if err := m.smallest(ctx); err != nil {
 		return nil, err
 	}
-	return among.best, nil
+	return m.best, nil
 }
 
 // First is like Best, given a result of Smallest and cases of which at least one holds in every
 // solution. Solving one case at a time is easier than solving their disjunction.
 func (s *Search) First(ctx context.Context, least failure.Scenario, cases []circuit.Lit) (failure.Scenario, error) {
 	s.fewest = max(s.fewest, least.Size())
-	among := &minimizer{search: s, best: least}
-	for _, step := range []func(context.Context) error{among.fewest, among.fixSize} {
+	m := &minimizer{search: s, best: least}
+	for _, step := range []func(context.Context) error{m.fewest, m.fixSize} {
 		if err := step(ctx); err != nil {
 			return nil, err
 		}
 	}
-	value := s.circuit.Evaluate(among.best)
+	value := s.circuit.Evaluate(m.best)
 	for _, original := range cases {
 		l := s.encoded(original)
 		if l == circuit.False {
 			continue
 		}
-		in := *among
+		in := *m
 		if l != circuit.True {
 			in.assume = append(in.assume[:len(in.assume):len(in.assume)], s.clauses.Either(l))
 		}
@@ -94,11 +94,11 @@ func (s *Search) First(ctx context.Context, least failure.Scenario, cases []circ
 		if err := in.first(ctx); err != nil {
 			return nil, err
 		}
-		among.best = in.best
-		value = s.circuit.Evaluate(among.best)
+		m.best = in.best
+		value = s.circuit.Evaluate(m.best)
 	}
-	s.last = among.best
-	return among.best, nil
+	s.last = m.best
+	return m.best, nil
 }
 
 // A minimizer adds assumptions until only the first solution remains.
@@ -108,9 +108,9 @@ type minimizer struct {
 	search *Search
 	best   failure.Scenario
 	assume []solver.Literal
-	// beyond means that best differs from the search's previous solution in a criterion fixed so
+	// diverged means that best differs from the search's previous solution in a criterion fixed so
 	// far. Until it does, that solution is a lower bound.
-	beyond bool
+	diverged bool
 }
 
 // ask looks for a solution that also satisfies the given literals, and stores it in best.
@@ -129,19 +129,19 @@ func (c *minimizer) ask(ctx context.Context, also ...solver.Literal) (bool, erro
 func (c *minimizer) fewest(ctx context.Context) error {
 	s := c.search
 	for ; s.fewest < c.best.Size(); s.fewest++ {
-		few, ok := s.clauses.AtMost(s.fewest)
+		atMost, ok := s.clauses.AtMost(s.fewest)
 		if !ok {
 			break
 		}
-		if found, err := c.ask(ctx, few); found || err != nil {
+		if found, err := c.ask(ctx, atMost); found || err != nil {
 			if err != nil {
 				return err
 			}
 			break
 		}
 	}
-	if few, ok := s.clauses.AtMost(s.fewest); ok {
-		c.assume = append(c.assume, few)
+	if atMost, ok := s.clauses.AtMost(s.fewest); ok {
+		c.assume = append(c.assume, atMost)
 	}
 	return nil
 }

@@ -15,8 +15,8 @@ func (s *Search) CountFewest(ctx context.Context, limit int) (n int, more bool, 
 	if !found || err != nil {
 		return 0, false, err
 	}
-	among := &minimizer{search: s, best: answer}
-	if err := among.fewest(ctx); err != nil {
+	m := &minimizer{search: s, best: answer}
+	if err := m.fewest(ctx); err != nil {
 		return 0, false, err
 	}
 	for found {
@@ -28,7 +28,7 @@ func (s *Search) CountFewest(ctx context.Context, limit int) (n int, more bool, 
 		// or has an additional input.
 		var clause []solver.Literal
 		for _, v := range s.clauses.Variables() {
-			switch has := among.best.Has(v.Fault); {
+			switch has := m.best.Has(v.Fault); {
 			case has:
 				clause = append(clause, -v.Happens)
 			case v.Kind == failure.Input:
@@ -36,7 +36,7 @@ func (s *Search) CountFewest(ctx context.Context, limit int) (n int, more bool, 
 			}
 		}
 		s.clauses.Add(clause...)
-		if found, err = among.ask(ctx); err != nil {
+		if found, err = m.ask(ctx); err != nil {
 			return n, false, err
 		}
 	}

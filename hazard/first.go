@@ -11,17 +11,17 @@ import (
 
 // first minimizes best's sorted list of faults and inputs lexicographically.
 func (c *minimizer) first(ctx context.Context) error {
-	return c.firstList(ctx, c.whole())
+	return c.firstList(ctx, c.faultOrder())
 }
 
-// whole returns the ordering of all faults and inputs.
-func (c *minimizer) whole() list {
-	return list{c.search.clauses.Variables(), failure.Fault.Compare, func(s failure.Scenario) []failure.Fault { return s }}
+// faultOrder returns the ordering of all faults and inputs.
+func (c *minimizer) faultOrder() ordering {
+	return ordering{c.search.clauses.Variables(), failure.Fault.Compare, func(s failure.Scenario) []failure.Fault { return s }}
 }
 
-// A list defines a lexicographic order on scenarios: the possible elements, sorted, and how to
+// A ordering defines a lexicographic order on scenarios: the possible elements, sorted, and how to
 // extract them from a scenario.
-type list struct {
+type ordering struct {
 	all     []cnf.Variable
 	compare func(f, g failure.Fault) int
 	of      func(failure.Scenario) []failure.Fault
@@ -31,7 +31,7 @@ type list struct {
 //
 // It fixes one position at a time, to the smallest fault after the previous position's that occurs
 // in any remaining solution. All solutions have lists of the same length.
-func (c *minimizer) firstList(ctx context.Context, l list) error {
+func (c *minimizer) firstList(ctx context.Context, l ordering) error {
 	all, best := l.all, l.of(c.best)
 	low := 0
 	// The previous solution is a lower bound while it shares the prefix fixed so far.
@@ -39,7 +39,7 @@ func (c *minimizer) firstList(ctx context.Context, l list) error {
 	for position := range best {
 		// Invariant: best's fault here is all[high]; none of all[:low] can come here.
 		high := l.index(best[position])
-		if !c.beyond {
+		if !c.diverged {
 			low = max(low, l.index(last[position]))
 		}
 		for middle := high; low < high; middle = low + (high-low+1)/2 {
@@ -54,7 +54,7 @@ func (c *minimizer) firstList(ctx context.Context, l list) error {
 				low = middle
 			}
 		}
-		c.beyond = c.beyond || all[high].Fault != last[position]
+		c.diverged = c.diverged || all[high].Fault != last[position]
 		c.assume = append(c.assume, all[high].Happens)
 		low = high + 1
 	}
@@ -62,7 +62,7 @@ func (c *minimizer) firstList(ctx context.Context, l list) error {
 }
 
 // index returns the position of a fault in l.all.
-func (l list) index(f failure.Fault) int {
+func (l ordering) index(f failure.Fault) int {
 	i, ok := slices.BinarySearchFunc(l.all, f, func(k cnf.Variable, f failure.Fault) int { return l.compare(k.Fault, f) })
 	if !ok {
 		panic("hazard: a scenario has the fault " + f.String() + ", which the search does not know")
@@ -77,16 +77,16 @@ func (l list) index(f failure.Fault) int {
 // the same inputs and number of faults.
 func (c *minimizer) earlier(ctx context.Context) (bool, error) {
 	clauses := c.search.clauses
-	whole := c.whole()
-	all := whole.all
+	order := c.faultOrder()
+	all := order.all
 	earlier := clauses.NewVar()
-	somewhere := []solver.Literal{-earlier}
+	differs := []solver.Literal{-earlier}
 	next := 0
 	var before solver.Literal // implies the prefix of best so far; 0 if it is empty
 	for _, f := range c.best {
 		here := clauses.NewVar()
 		clause := []solver.Literal{-here}
-		at := whole.index(f)
+		at := order.index(f)
 		for _, between := range all[next:at] {
 			clause = append(clause, between.Happens)
 		}
@@ -96,16 +96,16 @@ func (c *minimizer) earlier(ctx context.Context) (bool, error) {
 			if before != 0 {
 				clauses.Add(-here, before)
 			}
-			somewhere = append(somewhere, here)
+			differs = append(differs, here)
 		}
-		so := clauses.NewVar()
-		clauses.Add(-so, all[at].Happens)
+		prefix := clauses.NewVar()
+		clauses.Add(-prefix, all[at].Happens)
 		if before != 0 {
-			clauses.Add(-so, before)
+			clauses.Add(-prefix, before)
 		}
-		before = so
+		before = prefix
 	}
-	clauses.Add(somewhere...)
+	clauses.Add(differs...)
 	found, err := c.ask(ctx, earlier)
 	clauses.Add(-earlier)
 	return found, err

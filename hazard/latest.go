@@ -8,7 +8,7 @@ func (c *minimizer) latest(ctx context.Context) error {
 	// Invariant: best has the sum low, and no solution exceeds high.
 	low, high := c.best.CrashTimes(), crashes*c.search.spec.EOT
 	try := low + 1
-	if !c.beyond {
+	if !c.diverged {
 		high = c.search.last.CrashTimes()
 		try = high // the next solution often has the same sum as the last
 	}
@@ -31,7 +31,7 @@ func (c *minimizer) latest(ctx context.Context) error {
 			high = try - 1
 		}
 	}
-	c.beyond = c.beyond || c.best.CrashTimes() != c.search.last.CrashTimes()
+	c.diverged = c.diverged || c.best.CrashTimes() != c.search.last.CrashTimes()
 	return c.fixCrashTimes(ctx)
 }
 

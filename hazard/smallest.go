@@ -14,7 +14,7 @@ func (c *minimizer) smallest(ctx context.Context) error {
 	if err := c.fewest(ctx); err != nil {
 		return err
 	}
-	c.beyond = c.best.Size() != c.search.last.Size()
+	c.diverged = c.best.Size() != c.search.last.Size()
 	for _, step := range []func(context.Context) error{
 		c.least(cnf.Inputs), c.firstInputs,
 		c.least(cnf.NotLate), c.least(cnf.Rounds),
@@ -37,16 +37,16 @@ func (c *minimizer) least(m cnf.Measure) func(context.Context) error {
 		}
 		// Invariant: no solution is below low, and best has the value high.
 		low, high := 0, m.Of(c.best)
-		if !c.beyond {
+		if !c.diverged {
 			low = m.Of(s.last)
 		}
 		// The counter's size is quadratic in the bound, so try small bounds first.
 		for try := low; low < high; try = low + min(low+8, (high-low)/2) {
-			few, ok := s.clauses.AtMostOf(m, try)
+			atMost, ok := s.clauses.AtMostOf(m, try)
 			if !ok {
 				break
 			}
-			found, err := c.ask(ctx, few)
+			found, err := c.ask(ctx, atMost)
 			if err != nil {
 				return err
 			}
@@ -56,7 +56,7 @@ func (c *minimizer) least(m cnf.Measure) func(context.Context) error {
 				low = try + 1
 			}
 		}
-		c.beyond = c.beyond || high != m.Of(s.last)
+		c.diverged = c.diverged || high != m.Of(s.last)
 		c.fixMeasure(m)
 		return nil
 	}
@@ -67,8 +67,8 @@ func (c *minimizer) fixMeasure(m cnf.Measure) {
 	if !m.Matters(c.search.spec) {
 		return
 	}
-	if few, ok := c.search.clauses.AtMostOf(m, m.Of(c.best)); ok {
-		c.assume = append(c.assume, few)
+	if atMost, ok := c.search.clauses.AtMostOf(m, m.Of(c.best)); ok {
+		c.assume = append(c.assume, atMost)
 	}
 }
 
@@ -77,11 +77,11 @@ func (c *minimizer) firstInputs(ctx context.Context) error {
 	if c.search.spec.Inputs == nil {
 		return nil
 	}
-	return c.firstList(ctx, c.inputs())
+	return c.firstList(ctx, c.inputOrder())
 }
 
-// inputs returns the ordering of the inputs, by clause and time.
-func (c *minimizer) inputs() list {
+// inputOrder returns the ordering of the inputs, by clause and time.
+func (c *minimizer) inputOrder() ordering {
 	compare := func(f, g failure.Fault) int {
 		return cmp.Or(cmp.Compare(f.D, g.D), cmp.Compare(f.Time, g.Time))
 	}
@@ -92,13 +92,13 @@ func (c *minimizer) inputs() list {
 		}
 	}
 	slices.SortFunc(all, func(a, b cnf.Variable) int { return compare(a.Fault, b.Fault) })
-	return list{all, compare, failure.Scenario.Inputs}
+	return ordering{all, compare, failure.Scenario.Inputs}
 }
 
 // fixSize assumes the inputs and the measure of best, which has the fewest faults.
 func (c *minimizer) fixSize(ctx context.Context) error {
 	if c.search.spec.Inputs != nil {
-		in := c.inputs()
+		in := c.inputOrder()
 		for _, f := range c.best.Inputs() {
 			c.assume = append(c.assume, in.all[in.index(f)].Happens)
 		}
@@ -107,6 +107,6 @@ func (c *minimizer) fixSize(ctx context.Context) error {
 		c.fixMeasure(m)
 	}
 	last := c.search.last
-	c.beyond = c.best.Measure() != last.Measure() || !slices.Equal(c.best.Inputs(), last.Inputs())
+	c.diverged = c.best.Measure() != last.Measure() || !slices.Equal(c.best.Inputs(), last.Inputs())
 	return c.fixCrashTimes(ctx)
 }

@@ -18,16 +18,16 @@ func (s *Search) Ties(ctx context.Context, found func(failure.Scenario) error) e
 	if !some || err != nil {
 		return err
 	}
-	among := &minimizer{search: s, best: answer}
-	if err := among.smallest(ctx); err != nil {
+	m := &minimizer{search: s, best: answer}
+	if err := m.smallest(ctx); err != nil {
 		return err
 	}
 	for some {
-		s.Exclude(among.best)
-		if err := found(among.best); err != nil {
+		s.Exclude(m.best)
+		if err := found(m.best); err != nil {
 			return err
 		}
-		if some, err = among.ask(ctx); err != nil {
+		if some, err = m.ask(ctx); err != nil {
 			return err
 		}
 	}

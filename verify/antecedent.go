@@ -100,7 +100,7 @@ func (n *antecedents) visit(r datalog.RelID) {
 
 // equation evaluates the right-hand side of a relation's equation.
 func (n *antecedents) equation(r datalog.RelID) circuit.Lit {
-	ways := []circuit.Lit{n.nonempty[r]}
+	disjuncts := []circuit.Lit{n.nonempty[r]}
 	for i := range n.program.Rules {
 		if rule := &n.program.Rules[i]; rule.Head.Relation == r {
 			var premises []circuit.Lit
@@ -109,10 +109,10 @@ func (n *antecedents) equation(r datalog.RelID) circuit.Lit {
 					premises = append(premises, n.premise(rule, l.Atom))
 				}
 			}
-			ways = append(ways, n.circuit.And(premises...))
+			disjuncts = append(disjuncts, n.circuit.And(premises...))
 		}
 	}
-	return n.circuit.Or(ways...)
+	return n.circuit.Or(disjuncts...)
 }
 
 // exercised returns the condition that all positive premises of a source rule are matched.

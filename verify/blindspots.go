@@ -42,7 +42,7 @@ func newBlindSpotFinder(p *datalog.Program, spec failure.Spec) *blindSpotFinder 
 	e := &blindSpotFinder{
 		program: p, restarts: spec.Restarts > 0, deductive: make([][]*datalog.Rule, len(p.Relations)),
 		carried: make([]bool, len(p.Relations)), grows: make([]bool, len(p.Relations)),
-		seen: map[reading]bool{},
+		seen: map[polarRead]bool{},
 	}
 	for _, f := range p.Facts {
 		e.carried[f.Relation] = true
@@ -70,8 +70,8 @@ func newBlindSpotFinder(p *datalog.Program, spec failure.Spec) *blindSpotFinder 
 		}
 		e.grows[h] = e.grows[h] || !isPersistenceRule(r)
 	}
-	e.read(reading{p.Pre, true, false})
-	e.read(reading{p.Post, false, false})
+	e.read(polarRead{p.Pre, true, false})
+	e.read(polarRead{p.Post, false, false})
 	for _, list := range []*[]datalog.RelID{&e.out.Forgotten, &e.out.TakenBack} {
 		slices.SortFunc(*list, func(a, b datalog.RelID) int {
 			return strings.Compare(p.Relations[a].Name, p.Relations[b].Name)
@@ -93,10 +93,10 @@ func isPersistenceRule(r *datalog.Rule) bool {
 		})
 }
 
-// reading is a relation with the polarity in which the invariant reads it.
-type reading struct {
+// polarRead is a relation with the polarity in which the invariant reads it.
+type polarRead struct {
 	relation datalog.RelID
-	harms    bool // its tuples cause violations rather than end them
+	violates bool // its tuples cause violations rather than end them
 	negated  bool // it is read under some notin
 }
 
@@ -107,11 +107,11 @@ type blindSpotFinder struct {
 	deductive [][]*datalog.Rule // by head
 	carried   []bool            // has facts, or inductive or asynchronous rules
 	grows     []bool            // may gain tuples after time 1
-	seen      map[reading]bool
+	seen      map[polarRead]bool
 	out       Unseen
 }
 
-func (e *blindSpotFinder) read(r reading) {
+func (e *blindSpotFinder) read(r polarRead) {
 	id := r.relation
 	if e.seen[r] || id == e.program.Crash || id == e.program.Outage {
 		return
@@ -132,7 +132,7 @@ func (e *blindSpotFinder) read(r reading) {
 				continue
 			}
 			negative := l.Kind == datalog.Negative
-			e.read(reading{l.Atom.Relation, r.harms != negative, r.negated || negative})
+			e.read(polarRead{l.Atom.Relation, r.violates != negative, r.negated || negative})
 		}
 	}
 	if forgets {
@@ -141,15 +141,15 @@ func (e *blindSpotFinder) read(r reading) {
 }
 
 // change records a relation that may gain tuples, and lose them if loses is set.
-func (e *blindSpotFinder) change(r reading, loses bool) {
+func (e *blindSpotFinder) change(r polarRead, loses bool) {
 	if helper := e.program.Relations[r.relation]; helper.Purpose == datalog.StoredHelper {
 		r.relation, _ = e.program.Lookup(helper.For)
 	}
 	switch {
 	case e.program.Relations[r.relation].For != "":
-	case r.harms && loses:
+	case r.violates && loses:
 		e.out.Forgotten = append(e.out.Forgotten, r.relation)
-	case !r.harms && r.negated:
+	case !r.violates && r.negated:
 		e.out.TakenBack = append(e.out.TakenBack, r.relation)
 	}
 }

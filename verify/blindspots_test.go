@@ -91,7 +91,7 @@ func TestUnseenIsForgotten(t *testing.T) {
 			}
 			stays := true
 			for at := range e.seen {
-				for time := first; at.harms && time < spec.EOT; time++ {
+				for time := first; at.violates && time < spec.EOT; time++ {
 					for _, tuple := range run.At(at.relation, time) {
 						stays = stays && run.Holds(at.relation, time+1, tuple)
 					}

@@ -54,7 +54,7 @@ func (t *Tally) Curve(ctx context.Context, losses []string, rates Rates) ([]Chan
 	var list []ChanceAt
 	for _, loss := range losses {
 		rates.Loss = loss
-		written, exact, err := rates.read(t.Spec)
+		written, exact, err := rates.parse(t.Spec)
 		if err != nil {
 			return nil, err
 		}
@@ -67,8 +67,8 @@ func (t *Tally) Curve(ctx context.Context, losses []string, rates Rates) ([]Chan
 	return list, nil
 }
 
-// read parses the rates of the fault kinds that spec allows.
-func (r Rates) read(spec failure.Spec) (written Rates, exact bdd.Rates, err error) {
+// parse parses the rates of the fault kinds that spec allows.
+func (r Rates) parse(spec failure.Spec) (written Rates, exact bdd.Rates, err error) {
 	for _, rate := range []struct {
 		text       string
 		allowed    bool

@@ -49,7 +49,7 @@ func BenchmarkExecution(b *testing.B) {
 			for b.Loop() {
 				played = nil
 				start := time.Now()
-				if err := s.play(free); err != nil {
+				if err := s.ldfiLoop(free); err != nil {
 					b.Fatal(err)
 				}
 				game += time.Since(start)

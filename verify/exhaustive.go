@@ -11,14 +11,14 @@ import (
 	"molly/failure"
 )
 
-// chunk is the number of scenarios per job. Consecutive scenarios share their first rounds.
-const chunk = 256
+// chunkSize is the number of scenarios per job. Consecutive scenarios share their first rounds.
+const chunkSize = 256
 
 // exhaustive runs every admissible scenario, without using circuits.
 func (s *search) exhaustive(free Judged) error {
 	s.verdict.Warnings = free.Warnings()
 	e := &enumeration{search: s}
-	e.take(free.dropRun())
+	e.record(free.dropRun())
 	err := e.all()
 	if e.overflow != nil {
 		return s.overflowAt(*e.overflow)
@@ -71,7 +71,7 @@ func (e *enumeration) all() error {
 		workers.Go(func() {
 			w := worker{search: e.search}
 			for j := range work {
-				results <- w.guarded(j)
+				results <- w.runRecovering(j)
 			}
 		})
 	}
@@ -96,7 +96,7 @@ func (e *enumeration) all() error {
 		for b, ready := early[next]; ready && err == nil; b, ready = early[next] {
 			delete(early, next)
 			next++
-			e.gather(b)
+			e.merge(b)
 			err, panicked = b.err, b.panicked
 		}
 	}
@@ -109,11 +109,11 @@ func (e *enumeration) all() error {
 	return err
 }
 
-// gather merges a batch into the results.
-func (e *enumeration) gather(b batch) {
+// merge merges a batch into the results.
+func (e *enumeration) merge(b batch) {
 	e.verdict.Executions += b.executed
 	for _, j := range b.bad {
-		e.take(j)
+		e.record(j)
 	}
 	if b.nonVacuous != nil && (e.nonVacuous == nil || b.nonVacuous.Compare(e.nonVacuous) < 0) {
 		e.nonVacuous = b.nonVacuous
@@ -127,8 +127,8 @@ func (e *enumeration) gather(b batch) {
 // errPanicked stops the other workers when one panics.
 var errPanicked = errors.New("a worker panicked")
 
-// guarded runs a job and captures any panic, so that the caller's goroutine can re-raise it.
-func (w *worker) guarded(j job) (b batch) {
+// runRecovering runs a job and captures any panic, so that the caller's goroutine can re-raise it.
+func (w *worker) runRecovering(j job) (b batch) {
 	defer func() {
 		if p := recover(); p != nil {
 			b = batch{err: errPanicked, panicked: fmt.Sprintf("%v\n%s", p, debug.Stack())}
@@ -150,17 +150,17 @@ func (e *enumeration) dispatch(work chan<- job, stop <-chan struct{}) (bounded b
 			return false
 		}
 	}
-	dealt := 0
+	dispatched := 0
 	for sc := range e.options.Spec.Each(e.options.Nodes) {
-		dealt++
-		if dealt == 1 {
+		dispatched++
+		if dispatched == 1 {
 			continue // the failure-free run has been executed
 		}
-		if limit := e.options.MaxExecutions; limit > 0 && dealt > limit {
+		if limit := e.options.MaxExecutions; limit > 0 && dispatched > limit {
 			bounded = true
 			break
 		}
-		if j.scenarios = append(j.scenarios, sc); len(j.scenarios) == chunk && !send() {
+		if j.scenarios = append(j.scenarios, sc); len(j.scenarios) == chunkSize && !send() {
 			return false
 		}
 	}
@@ -203,8 +203,8 @@ func (w *worker) run(list []failure.Scenario) batch {
 	return b
 }
 
-// take records a violation if it is the first by Compare or all are wanted.
-func (e *enumeration) take(j Judged) {
+// record records a violation if it is the first by Compare or all are wanted.
+func (e *enumeration) record(j Judged) {
 	switch {
 	case len(j.Violated) == 0:
 	case e.options.All || len(e.bad) == 0:
@@ -227,10 +227,10 @@ func (e *enumeration) report() {
 		if represented[m.String()] {
 			continue
 		}
-		alike := e.orbit(m)
-		for _, other := range alike {
+		orbit := e.orbit(m)
+		for _, other := range orbit {
 			represented[other.String()] = true
 		}
-		e.found(judged[m.String()], len(alike))
+		e.found(judged[m.String()], len(orbit))
 	}
 }

@@ -66,23 +66,23 @@ func Fit32Run(ctx context.Context, p *datalog.Program, o Options, sc failure.Sce
 }
 
 // fit32 searches for a 32-bit overflow and, if there is one, for a 64-bit overflow.
-func (o Options) fit32(ctx context.Context, p *datalog.Program, look func(*search) error) error {
-	how := eval.Options{MaxFacts: o.MaxFacts, SkipObservers: true, MaxInteger: maxInt32}
-	s, err := newSearch(ctx, p, o, how)
+func (o Options) fit32(ctx context.Context, p *datalog.Program, findOverflow func(*search) error) error {
+	evalOptions := eval.Options{MaxFacts: o.MaxFacts, SkipObservers: true, MaxInteger: maxInt32}
+	s, err := newSearch(ctx, p, o, evalOptions)
 	if err != nil {
 		return err
 	}
 	s.bits = 32
-	err = look(s)
+	err = findOverflow(s)
 	var program *ProgramError
 	if !errors.As(err, &program) {
 		return err
 	}
-	how.MaxInteger = 0
-	if s, err = newSearch(ctx, p, o, how); err != nil {
+	evalOptions.MaxInteger = 0
+	if s, err = newSearch(ctx, p, o, evalOptions); err != nil {
 		return err
 	}
-	if err := look(s); err != nil {
+	if err := findOverflow(s); err != nil {
 		return err
 	}
 	return &NarrowError{Text: program.Text, Pos: program.Pos, Reached: true, Scenario: program.Scenario}

@@ -59,9 +59,9 @@ func (h *Horizons) Verify(ctx context.Context, spec failure.Spec) (*Verdict, err
 	if spec.EOT > h.largest.EOT || spec.EFF > h.largest.EFF || spec.Crashes > h.largest.Crashes || spec.Restarts > h.largest.Restarts {
 		return nil, fmt.Errorf("%v is beyond %v", spec, h.largest)
 	}
-	like := h.largest
-	like.EOT, like.EFF, like.Crashes, like.Restarts = spec.EOT, spec.EFF, spec.Crashes, spec.Restarts
-	if spec != like {
+	resized := h.largest
+	resized.EOT, resized.EFF, resized.Crashes, resized.Restarts = spec.EOT, spec.EFF, spec.Crashes, spec.Restarts
+	if spec != resized {
 		return nil, fmt.Errorf("%v and %v allow different kinds of faults", spec, h.largest)
 	}
 	o := h.options

@@ -67,10 +67,10 @@ func (s *search) inexact(free Judged) error {
 		s.found(free, 1)
 		return s.done()
 	}
-	return (&inexactLDFI{search: s}).play(free.Run)
+	return (&inexactLDFI{search: s}).loop(free.Run)
 }
 
-func (c *inexactLDFI) play(run *eval.Run) error {
+func (c *inexactLDFI) loop(run *eval.Run) error {
 	for {
 		known := len(c.open)
 		c.learn(run)
@@ -126,7 +126,7 @@ func (c *inexactLDFI) learn(run *eval.Run) {
 	c.runs = append(c.runs, r)
 	for _, name := range names {
 		if !slices.ContainsFunc(c.open, func(a openOutcome) bool { return a.outcome == name && a.base.AtMost(r.scenario) }) {
-			a := openOutcome{name, r.scenario, c.above(r.scenario)}
+			a := openOutcome{name, r.scenario, c.supersets(r.scenario)}
 			for _, earlier := range c.runs {
 				c.narrow(&a, earlier)
 			}
@@ -142,12 +142,12 @@ func (c *inexactLDFI) narrow(a *openOutcome, r passedRun) {
 	if cut, held := r.cut[a.outcome]; held {
 		a.faults = c.space.Circuit.And(a.faults, cut)
 	} else if a.base.AtMost(r.scenario) {
-		a.faults = c.space.Circuit.And(a.faults, c.above(r.scenario).Not())
+		a.faults = c.space.Circuit.And(a.faults, c.supersets(r.scenario).Not())
 	}
 }
 
-// above returns the condition that all faults of sc occur, with crashes possibly earlier.
-func (c *inexactLDFI) above(sc failure.Scenario) circuit.Lit {
+// supersets returns the condition that all faults of sc occur, with crashes possibly earlier.
+func (c *inexactLDFI) supersets(sc failure.Scenario) circuit.Lit {
 	all := c.space.Circuit
 	parts := make([]circuit.Lit, len(sc))
 	for i, f := range sc {
@@ -175,7 +175,7 @@ func (c *inexactLDFI) crashed(node string, by int) circuit.Lit {
 
 // reportMinimal reports the first counterexample that is a subset of j's scenario.
 func (c *inexactLDFI) reportMinimal(j Judged) error {
-	least, found, err := c.upTo(j.Scenario).Best(c.ctx)
+	least, found, err := c.subsumedBy(j.Scenario).Best(c.ctx)
 	if err != nil {
 		c.found(j, 1) // still a counterexample, though not minimal
 		return err

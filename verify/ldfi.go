@@ -16,11 +16,11 @@ func (s *search) ldfi(free Judged) error {
 	if err := s.ground(free); err != nil {
 		return err
 	}
-	return s.play(free)
+	return s.ldfiLoop(free)
 }
 
-// play runs the LDFI loop on the symbolic space.
-func (s *search) play(free Judged) error {
+// ldfiLoop runs the LDFI loop on the symbolic space.
+func (s *search) ldfiLoop(free Judged) error {
 	candidates := hazard.NewSearch(s.space.Circuit, s.options.Spec, s.options.Nodes, s.options.Solver).Within(s.ctx)
 	defer func() { s.verdict.Size.Question, s.verdict.AllBelow = candidates.Stats(), candidates.Fewest() }()
 	for last := free; ; {
@@ -52,9 +52,9 @@ func (s *search) learnFromRun(candidates *hazard.Search, j Judged) error {
 		return err
 	}
 	if len(j.Violated) > 0 {
-		alike := s.orbit(j.Scenario) // j is the first of its orbit
-		s.found(j, len(alike))
-		for _, other := range alike {
+		orbit := s.orbit(j.Scenario) // j is the first of its orbit
+		s.found(j, len(orbit))
+		for _, other := range orbit {
 			candidates.Exclude(other)
 		}
 		return nil

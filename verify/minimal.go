@@ -52,7 +52,7 @@ func (w *World) Minimal(ctx context.Context, o Options, sc failure.Scenario) (*M
 	if len(m.Violated) == 0 {
 		return m, nil
 	}
-	q := s.upTo(sc)
+	q := s.subsumedBy(sc)
 	q.Exclude(sc)
 	below, found, err := q.Best(s.ctx)
 	if err != nil {
@@ -62,8 +62,8 @@ func (w *World) Minimal(ctx context.Context, o Options, sc failure.Scenario) (*M
 	return m, nil
 }
 
-// upTo starts a query for counterexamples that are subsumed by sc (failure.Scenario.AtMost).
-func (s *search) upTo(sc failure.Scenario) *hazard.Search {
+// subsumedBy starts a query for counterexamples that are subsumed by sc (failure.Scenario.AtMost).
+func (s *search) subsumedBy(sc failure.Scenario) *hazard.Search {
 	q := s.ask(s.query.any)
 	for _, f := range s.options.Spec.Faults(s.options.Nodes) {
 		if !(failure.Scenario{f}).AtMost(sc) {

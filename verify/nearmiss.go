@@ -14,15 +14,15 @@ const maxNearMisses = 3
 // nearMisses lists the tuples at EOT that differ from a missing tuple in exactly one column, other
 // than the first, and that the invariant does not require. Differences further right come first,
 // because the left columns are more often keys.
-func (j *checker) nearMisses(run *eval.Run, lacking datalog.Fact) [][]datalog.Value {
+func (j *checker) nearMisses(run *eval.Run, missing datalog.Fact) [][]datalog.Value {
 	type candidate struct {
 		column int
 		tuple  []datalog.Value
 	}
 	var found []candidate
-	for _, f := range run.At(lacking.Relation, lacking.Time) {
+	for _, f := range run.At(missing.Relation, missing.Time) {
 		held := run.Fact(f)
-		if column := otherColumn(lacking.Args, held.Args); column > 0 && !j.requires(run, held) {
+		if column := otherColumn(missing.Args, held.Args); column > 0 && !j.requires(run, held) {
 			found = append(found, candidate{column, held.Args})
 		}
 	}

@@ -50,7 +50,7 @@ func (s *search) minimize(sc failure.Scenario, free Judged) error {
 			return err
 		}
 	}
-	least, found, err := s.upTo(sc).Best(s.ctx)
+	least, found, err := s.subsumedBy(sc).Best(s.ctx)
 	if err != nil {
 		return err
 	}

@@ -43,8 +43,8 @@ func (w *World) Reach(ctx context.Context) (*Reach, error) {
 		holds[r] = append(holds[r], space.Lit(f))
 	}
 	var when []circuit.Lit
-	for _, ways := range slices.Concat(fires, early, holds) {
-		when = append(when, space.Circuit.Or(ways...))
+	for _, disjuncts := range slices.Concat(fires, early, holds) {
+		when = append(when, space.Circuit.Or(disjuncts...))
 	}
 	possible, err := hazard.NewSearch(space.Circuit, space.Spec, w.options.Nodes, w.options.Solver).Within(ctx).Possible(ctx, when)
 	if err != nil {
@@ -80,7 +80,7 @@ func (w *World) Owing(ctx context.Context) (*Owing, error) {
 	if _, o.Messages, err = s.roles(); err != nil {
 		return nil, err
 	}
-	any := s.failures(func(string) bool { return true })
+	any := s.anyFails(func(string) bool { return true })
 	possible, err := s.ask(circuit.True).Possible(ctx, []circuit.Lit{s.space.Circuit.And(s.query.pre(), any)})
 	if err != nil {
 		return nil, err
@@ -89,8 +89,8 @@ func (w *World) Owing(ctx context.Context) (*Owing, error) {
 	return o, nil
 }
 
-// failures returns the condition that one of the selected nodes crashes or has an outage.
-func (s *search) failures(of func(node string) bool) circuit.Lit {
+// anyFails returns the condition that one of the selected nodes crashes or has an outage.
+func (s *search) anyFails(of func(node string) bool) circuit.Lit {
 	var some []circuit.Lit
 	for _, f := range s.options.Spec.Faults(s.options.Nodes) {
 		if f.Kind.OfNode() && of(f.Node) {
@@ -114,7 +114,7 @@ func (w *World) WhileOthersFail(ctx context.Context, r datalog.RelID) (bool, err
 	var when []circuit.Lit
 	for _, f := range s.space.At(r, s.options.Spec.EOT) {
 		args := s.space.Args(f)
-		named := s.failures(func(node string) bool { return slices.Contains(args, datalog.String(node)) })
+		named := s.anyFails(func(node string) bool { return slices.Contains(args, datalog.String(node)) })
 		when = append(when, s.space.Circuit.And(s.space.Lit(f), named.Not()))
 	}
 	possible, err := s.ask(circuit.True).Possible(ctx, when)

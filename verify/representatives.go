@@ -22,8 +22,8 @@ type representatives struct {
 // A part is a group of representatives that mention the same nodes.
 type part struct {
 	bad circuit.Lit // one of these violations occurs
-	// equal lists sets of interchangeable nodes that no representative in the part mentions.
-	equal [][]string
+	// symmetric lists sets of interchangeable nodes that no representative in the part mentions.
+	symmetric [][]string
 }
 
 // minNodesToSplit is the number of interchangeable nodes from which a separate query per part pays
@@ -51,15 +51,15 @@ func (s *search) representatives() *representatives {
 	var bad [][]circuit.Lit
 	gain := len(firsts) < len(s.query.facts)
 	for _, i := range firsts {
-		equal := withoutNamed(sets, named(i))
-		key := strings.Join(slices.Concat(equal...), "\x00")
+		symmetric := withoutNamed(sets, named(i))
+		key := strings.Join(slices.Concat(symmetric...), "\x00")
 		n, seen := at[key]
 		if !seen {
 			n = len(r.parts)
 			at[key] = n
-			r.parts = append(r.parts, part{equal: equal})
+			r.parts = append(r.parts, part{symmetric: symmetric})
 			bad = append(bad, nil)
-			gain = gain || len(equal) > 0
+			gain = gain || len(symmetric) > 0
 		}
 		bad[n] = append(bad[n], s.query.bad[i])
 	}
@@ -122,16 +122,16 @@ func withoutNamed(sets [][]string, tuple []datalog.Value) [][]string {
 // smallest finds a counterexample that is minimal by failure.Scenario.CompareSize. It need not be
 // the first by Compare, or even symmetric to it.
 func (s *search) smallest(r *representatives) (least failure.Scenario, found bool, err error) {
-	questions := make([]*hazard.Search, len(r.parts))
+	queries := make([]*hazard.Search, len(r.parts))
 	for i, p := range r.parts {
 		q := hazard.NewSearch(s.space.Circuit, s.options.Spec, s.options.Nodes, s.options.Solver)
-		q.Within(s.ctx).Observe(s.violating).Exchangeable(p.equal)
+		q.Within(s.ctx).Observe(s.violating).Exchangeable(p.symmetric)
 		q.Require(p.bad)
-		questions[i] = q
+		queries[i] = q
 	}
 	s.emit(Event{Kind: Encoded})
-	s.asked = append(s.asked, questions...)
-	for _, q := range questions {
+	s.asked = append(s.asked, queries...)
+	for _, q := range queries {
 		var sc failure.Scenario
 		var some bool
 		if found {
@@ -201,7 +201,7 @@ func (s *search) first() (sc failure.Scenario, found bool, err error) {
 
 // firstOfAll is like first, without symmetry reduction.
 func (s *search) firstOfAll() (sc failure.Scenario, found bool, err error) {
-	bad, err := s.unrefuted()
+	bad, err := s.openViolations()
 	if err != nil || len(bad) == 0 {
 		return nil, false, err
 	}

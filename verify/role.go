@@ -146,15 +146,15 @@ func (s *search) antecedentFacts() (list []eval.FactID) {
 	if p.Never == datalog.NoRelation {
 		return list
 	}
-	about := []datalog.RelID{p.Never}
+	relations := []datalog.RelID{p.Never}
 	for i := range p.Rules {
 		for _, l := range p.Rules[i].Body {
-			if l.Kind == datalog.Positive && p.Rules[i].Head.Relation == p.Never && !slices.Contains(about, l.Atom.Relation) {
-				about = append(about, l.Atom.Relation)
+			if l.Kind == datalog.Positive && p.Rules[i].Head.Relation == p.Never && !slices.Contains(relations, l.Atom.Relation) {
+				relations = append(relations, l.Atom.Relation)
 			}
 		}
 	}
-	for _, r := range about {
+	for _, r := range relations {
 		if r == p.Crash || r == p.Outage {
 			list = append(list, s.space.At(r, 0)...)
 			continue

@@ -35,11 +35,11 @@ func (s *support) reach(targets []eval.FactID) []circuit.Lit {
 	}
 	c := s.space.Circuit
 	update := func(v int) (changed bool) {
-		ways := []circuit.Lit{target[v]}
+		disjuncts := []circuit.Lit{target[v]}
 		for _, u := range s.uses[v] {
-			ways = append(ways, c.And(u.when, reach[u.by]))
+			disjuncts = append(disjuncts, c.And(u.when, reach[u.by]))
 		}
-		l := c.Or(ways...)
+		l := c.Or(disjuncts...)
 		changed = l != reach[v]
 		reach[v] = l
 		return changed

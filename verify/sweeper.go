@@ -28,10 +28,10 @@ type sweeper struct {
 }
 
 // satSweep lets the evaluator ask which facts are constant. begun receives each space's sweeper.
-func (o Options) satSweep(begun func(*sweeper)) satsweep.Options {
+func (o Options) satSweep(created func(*sweeper)) satsweep.Options {
 	ask := func(c *circuit.Circuit, spec failure.Spec, nodes []string) satsweep.Question {
 		w := &sweeper{circuit: c, spec: spec, nodes: nodes}
-		begun(w)
+		created(w)
 		return func(ctx context.Context, lits []circuit.Lit) (failure.Scenario, bool, error) {
 			w.swept = true
 			return w.some(ctx, lits, sweepBudget*int64(c.Len()))

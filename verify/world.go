@@ -41,7 +41,7 @@ func NewSearchWorld(p *datalog.Program, o Options) (*World, error) {
 	return newWorld(p, o, eval.Options{MaxFacts: o.MaxFacts, SkipObservers: true})
 }
 
-func newWorld(p *datalog.Program, o Options, how eval.Options) (*World, error) {
+func newWorld(p *datalog.Program, o Options, evalOptions eval.Options) (*World, error) {
 	if err := o.Spec.Validate(len(o.Nodes)); err != nil {
 		return nil, err
 	}
@@ -50,13 +50,13 @@ func newWorld(p *datalog.Program, o Options, how eval.Options) (*World, error) {
 		return nil, err
 	}
 	w := &World{program: p, options: o}
-	how.SATSweep = o.satSweep(func(q *sweeper) { w.satSweep = q })
-	how.Progress = func(g eval.Growth) {
+	evalOptions.SATSweep = o.satSweep(func(q *sweeper) { w.satSweep = q })
+	evalOptions.Progress = func(g eval.Growth) {
 		if w.progress != nil {
 			w.progress(Event{Kind: Grounding, Executions: 1, Growth: g})
 		}
 	}
-	w.eval, err = eval.New(p, o.Nodes, how)
+	w.eval, err = eval.New(p, o.Nodes, evalOptions)
 	return w, err
 }
 

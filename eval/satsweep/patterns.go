@@ -30,7 +30,7 @@ const (
 // simulate brings everything up to date with the circuit.
 func (p *patterns) simulate() {
 	if p.drawn == nil {
-		list := p.few()
+		list := p.enumerate()
 		if p.complete = list != nil; !p.complete {
 			list = append(list, nil) // without faults
 			for len(list) < drawnLanes*circuit.LaneCount {
@@ -49,16 +49,16 @@ func (p *patterns) simulate() {
 	}
 }
 
-// few returns all admissible scenarios, if they are few.
-func (p *patterns) few() []failure.Scenario {
+// enumerate returns all admissible scenarios, if they are few.
+func (p *patterns) enumerate() []failure.Scenario {
 	if n := p.spec.Scenarios(p.nodes); !n.IsInt64() || n.Int64() > fewScenarios {
 		return nil
 	}
 	return slices.Collect(p.spec.Each(p.nodes))
 }
 
-// never reports whether l is false in all lanes.
-func never(lanes []*circuit.Lanes, l circuit.Lit) bool {
+// alwaysFalse reports whether l is false in all lanes.
+func alwaysFalse(lanes []*circuit.Lanes, l circuit.Lit) bool {
 	for _, w := range lanes {
 		if w.Holds(l) != 0 {
 			return false
@@ -71,7 +71,7 @@ func never(lanes []*circuit.Lanes, l circuit.Lit) bool {
 func (p *patterns) learn(sc failure.Scenario) *circuit.Lanes {
 	list := []failure.Scenario{sc}
 	for len(list) < circuit.LaneCount {
-		list = append(list, p.like(sc))
+		list = append(list, p.neighbor(sc))
 	}
 	lanes := circuit.NewLanes(list)
 	p.circuit.Simulate(lanes)

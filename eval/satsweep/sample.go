@@ -10,10 +10,10 @@ import (
 // candidates but never prove a node constant.
 type sampler struct {
 	*rand.Rand
-	spec   failure.Spec
-	nodes  []string
-	groups []failure.Group
-	same   int // if nonzero, the one fault kind applied to this scenario's messages
+	spec      failure.Spec
+	nodes     []string
+	groups    []failure.Group
+	fixedKind int // if nonzero, the one fault kind applied to this scenario's messages
 }
 
 func newSampler(spec failure.Spec, nodes []string) *sampler {
@@ -25,18 +25,18 @@ func (s *sampler) lossy() bool {
 	return s.spec.EFF > 1 && len(s.nodes) > 1 && (!s.spec.NoLoss || s.spec.Delay > 0 || s.spec.Twice)
 }
 
-// onlyLost reports whether loss, on any link, is the only message fault.
-func (s *sampler) onlyLost() bool {
+// onlyLoss reports whether loss, on any link, is the only message fault.
+func (s *sampler) onlyLoss() bool {
 	return !s.spec.NoLoss && s.spec.Delay == 0 && !s.spec.Twice && s.spec.Lossy == ""
 }
 
 // scenario draws one: some or no crashes and outages, losses of one of several kinds, and inputs.
 func (s *sampler) scenario() failure.Scenario {
-	return s.bounded(s.inputs(s.messages(s.ends())))
+	return s.bounded(s.inputs(s.messages(s.nodeFaults())))
 }
 
-// ends draws crashes and outages.
-func (s *sampler) ends() []failure.Fault {
+// nodeFaults draws crashes and outages.
+func (s *sampler) nodeFaults() []failure.Fault {
 	var faults []failure.Fault
 	crashes, outages := s.IntN(s.spec.Crashes+1), 0
 	for _, n := range s.Perm(len(s.nodes))[:crashes] {
@@ -83,9 +83,9 @@ func (s *sampler) messages(faults []failure.Fault) []failure.Fault {
 	if !s.lossy() {
 		return faults
 	}
-	s.same = 0
-	if !s.onlyLost() && s.IntN(2) == 0 {
-		s.same = 1 + s.IntN(1+s.spec.Delay+s.spec.CopyDelay())
+	s.fixedKind = 0
+	if !s.onlyLoss() && s.IntN(2) == 0 {
+		s.fixedKind = 1 + s.IntN(1+s.spec.Delay+s.spec.CopyDelay())
 	}
 	switch s.IntN(4) {
 	case 0: // no message faults
@@ -94,7 +94,7 @@ func (s *sampler) messages(faults []failure.Fault) []failure.Fault {
 		faults = s.losses(faults, 1, s.spec.EFF, func(string, string) bool { return s.Float64() < density })
 	case 2: // a node is cut off for a while, one way or both
 		cut, way := s.nodes[s.IntN(len(s.nodes))], s.IntN(3)
-		from, to := s.while()
+		from, to := s.interval()
 		faults = s.losses(faults, from, to, func(x, y string) bool { return x == cut && way != 1 || y == cut && way != 0 })
 	default: // some links are down for a while
 		down := map[[2]string]bool{}
@@ -103,14 +103,14 @@ func (s *sampler) messages(faults []failure.Fault) []failure.Fault {
 				down[[2]string{x, y}] = s.IntN(3) == 0
 			}
 		}
-		from, to := s.while()
+		from, to := s.interval()
 		faults = s.losses(faults, from, to, func(x, y string) bool { return down[[2]string{x, y}] })
 	}
 	return faults
 }
 
-// while draws an interval of times at which messages can be lost.
-func (s *sampler) while() (from, to int) {
+// interval draws an interval of times at which messages can be lost.
+func (s *sampler) interval() (from, to int) {
 	from = 1 + s.IntN(s.spec.EFF-1)
 	return from, from + 1 + s.IntN(s.spec.EFF-from)
 }
@@ -121,7 +121,7 @@ func (s *sampler) losses(faults []failure.Fault, from, to int, lost func(x, y st
 		for _, x := range s.nodes {
 			for _, y := range s.nodes {
 				if x != y && lost(x, y) {
-					faults = s.suffer(faults, x, y, t)
+					faults = s.addMessageFault(faults, x, y, t)
 				}
 			}
 		}
@@ -129,30 +129,30 @@ func (s *sampler) losses(faults []failure.Fault, from, to int, lost func(x, y st
 	return faults
 }
 
-// suffer adds a fault for one message.
-func (s *sampler) suffer(faults []failure.Fault, from, to string, time int) []failure.Fault {
-	if s.onlyLost() {
+// addMessageFault adds a fault for one message.
+func (s *sampler) addMessageFault(faults []failure.Fault, from, to string, time int) []failure.Fault {
+	if s.onlyLoss() {
 		return append(faults, failure.Omit(from, to, time))
 	}
 	late, twice := s.spec.Latenesses(from, to, time), s.spec.Copies(from, to, time)
-	fates := append(late, twice...)
+	options := append(late, twice...)
 	switch {
-	case len(fates) == 0:
+	case len(options) == 0:
 		return faults
-	case s.same > 0:
-		return append(faults, fates[s.same%len(fates)])
+	case s.fixedKind > 0:
+		return append(faults, options[s.fixedKind%len(options)])
 	}
-	i := s.IntN(len(fates))
-	faults = append(faults, fates[i])
+	i := s.IntN(len(options))
+	faults = append(faults, options[i])
 	if i < len(late) && len(twice) > 0 && s.IntN(2) == 0 {
 		faults = append(faults, twice[s.IntN(len(twice))]) // NewScenario drops the duplicate of a lost message
 	}
 	return faults
 }
 
-// like draws a scenario near another one: with some faults and inputs left out, and perhaps a
+// neighbor draws a scenario near another one: with some faults and inputs left out, and perhaps a
 // loss more.
-func (s *sampler) like(model failure.Scenario) failure.Scenario {
+func (s *sampler) neighbor(model failure.Scenario) failure.Scenario {
 	var faults []failure.Fault
 	for _, f := range model {
 		if s.IntN(5) > 0 {
@@ -162,8 +162,8 @@ func (s *sampler) like(model failure.Scenario) failure.Scenario {
 	if s.lossy() && s.IntN(2) == 0 {
 		x := s.IntN(len(s.nodes))
 		y := (x + 1 + s.IntN(len(s.nodes)-1)) % len(s.nodes)
-		s.same = 0
-		faults = s.suffer(faults, s.nodes[x], s.nodes[y], 1+s.IntN(s.spec.EFF-1))
+		s.fixedKind = 0
+		faults = s.addMessageFault(faults, s.nodes[x], s.nodes[y], 1+s.IntN(s.spec.EFF-1))
 	}
 	return s.bounded(faults)
 }

@@ -27,7 +27,7 @@ func TestSamplerIsAdmissible(t *testing.T) {
 		}
 		empty := 0
 		for range 1200 {
-			for _, sc := range []failure.Scenario{s.scenario(), s.like(s.scenario())} {
+			for _, sc := range []failure.Scenario{s.scenario(), s.neighbor(s.scenario())} {
 				if err := sc.Admissible(spec, nodes); err != nil {
 					t.Fatalf("%v: %v: %v", spec, sc, err)
 				}

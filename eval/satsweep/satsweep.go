@@ -61,9 +61,9 @@ func (s *Sweeper) Simulate() { s.simulate() }
 // drawn. It reports false if neither is.
 func (s *Sweeper) Candidate(l circuit.Lit) (zero circuit.Lit, ok bool) {
 	switch {
-	case never(s.drawn, l):
+	case alwaysFalse(s.drawn, l):
 		return l, true
-	case never(s.drawn, l.Not()):
+	case alwaysFalse(s.drawn, l.Not()):
 		return l.Not(), true
 	}
 	return circuit.False, false
@@ -88,7 +88,7 @@ func (s *Sweeper) Refuted(ctx context.Context, candidates []circuit.Lit) ([]bool
 			}
 		}
 	}
-	refute(func(l circuit.Lit) bool { return !never(s.learned, l) })
+	refute(func(l circuit.Lit) bool { return !alwaysFalse(s.learned, l) })
 	for len(left) > 0 {
 		sc, found, err := s.ask(ctx, left)
 		if errors.Is(err, ErrUndecided) {

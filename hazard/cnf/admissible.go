@@ -22,8 +22,8 @@ type faults struct {
 	declared []Variable // the faults for which failure.Kind.IsDeclared holds
 	repeats  []bound    // by failure.Inputs.Budget, except for inputs that occur at most once
 
-	ending, returning bound // limits on failed nodes and on restarted nodes
-	most              solver.Literal
+	failed, restarted bound // limits on failed nodes and on restarted nodes
+	maxFaults         solver.Literal
 }
 
 // A Variable is an encoded fault or input.
@@ -42,7 +42,7 @@ func (f *faults) init() {
 func (q *Question) admits(f failure.Fault) bool {
 	switch {
 	case f.Kind.OfLink() && f.Time >= q.spec.EFF,
-		f.Kind.OfNode() && (q.spec.Crashes == 0 || f.Time > q.spec.EOT || q.spared[f.Node]):
+		f.Kind.OfNode() && (q.spec.Crashes == 0 || f.Time > q.spec.EOT || q.cannotFail[f.Node]):
 		return false // fast path for the common cases
 	}
 	return q.spec.Allows(f, q.nodes) == nil
@@ -67,15 +67,15 @@ func (q *Question) variable(f failure.Fault) solver.Literal {
 	happens := Variable{f, l}
 	q.faults.list = append(q.faults.list, happens)
 	if f.Kind.OfInput() {
-		q.choose(happens)
+		q.limitOccurrences(happens)
 	} else {
 		q.addNodeFault(happens)
 	}
 	return l
 }
 
-// choose limits how often an input or a declared fault occurs.
-func (q *Question) choose(v Variable) {
+// limitOccurrences limits how often an input or a declared fault occurs.
+func (q *Question) limitOccurrences(v Variable) {
 	f := &q.faults
 	if v.Kind.IsFault() {
 		f.declared, q.uncounted = append(f.declared, v), append(q.uncounted, v)
@@ -99,7 +99,7 @@ func (q *Question) choose(v Variable) {
 	if f.choice[v.D-1] == nil {
 		f.choice[v.D-1] = q.newRungs(q.spec.EOT)
 	}
-	q.first(v, *f.choice[v.D-1], v.Time)
+	q.occursAt(v, *f.choice[v.D-1], v.Time)
 }
 
 // bound is an incremental at-most-k constraint.
@@ -125,16 +125,16 @@ func (q *Question) limit() {
 	for i := range q.faults.repeats {
 		q.faults.repeats[i].atMost(q, q.spec.Inputs.List()[i].Repeats+1)
 	}
-	q.faults.ending.atMost(q, q.spec.Crashes)
+	q.faults.failed.atMost(q, q.spec.Crashes)
 	if q.spec.Restarts < q.spec.Crashes {
-		q.faults.returning.atMost(q, q.spec.Restarts)
+		q.faults.restarted.atMost(q, q.spec.Restarts)
 	}
 	if q.spec.MaxFaults == 0 {
 		return
 	}
-	if few, ok := q.AtMost(q.spec.MaxFaults); ok && few != q.faults.most {
-		q.faults.most = few
-		q.Add(few)
+	if atMost, ok := q.AtMost(q.spec.MaxFaults); ok && atMost != q.faults.maxFaults {
+		q.faults.maxFaults = atMost
+		q.Add(atMost)
 	}
 }
 

@@ -6,21 +6,21 @@ import "molly/hazard/solver"
 // (Bailleux and Boufkhad, 2003) whose nodes have outputs only as far as they are
 // used.
 type counter struct {
-	root *tally
+	root *counterNode
 }
 
-// A tally is a totalizer node.
+// A counterNode is a totalizer node.
 //
 // Invariant: output[j-1] is true if at least j inputs are. The converse is not encoded, so outputs
 // may only be constrained to be false.
-type tally struct {
+type counterNode struct {
 	inputs      int
-	left, right *tally // nil for a single input, which is then output[0]
+	left, right *counterNode // nil for a single input, which is then output[0]
 	output      []solver.Literal
 }
 
-// gate makes variables and clauses.
-type gate interface {
+// clauseSink makes variables and clauses.
+type clauseSink interface {
 	NewVar() solver.Literal
 	Add(clause ...solver.Literal)
 }
@@ -34,7 +34,7 @@ func (c *counter) insert(inputs []solver.Literal) {
 
 // atLeast returns a literal that is true when at least k ≥ 1 inputs are, or false
 // when there are fewer than k inputs.
-func (c *counter) atLeast(g gate, k int) (over solver.Literal, ok bool) {
+func (c *counter) atLeast(g clauseSink, k int) (over solver.Literal, ok bool) {
 	if c.root == nil || c.root.inputs < k {
 		return 0, false
 	}
@@ -42,23 +42,23 @@ func (c *counter) atLeast(g gate, k int) (over solver.Literal, ok bool) {
 	return c.root.output[k-1], true
 }
 
-func balanced(inputs []solver.Literal) *tally {
+func balanced(inputs []solver.Literal) *counterNode {
 	if len(inputs) == 1 {
-		return &tally{inputs: 1, output: []solver.Literal{inputs[0]}}
+		return &counterNode{inputs: 1, output: []solver.Literal{inputs[0]}}
 	}
 	half := len(inputs) / 2
 	return join(balanced(inputs[:half]), balanced(inputs[half:]))
 }
 
-func join(left, right *tally) *tally {
+func join(left, right *counterNode) *counterNode {
 	if left == nil {
 		return right
 	}
-	return &tally{inputs: left.inputs + right.inputs, left: left, right: right}
+	return &counterNode{inputs: left.inputs + right.inputs, left: left, right: right}
 }
 
 // extend creates t's outputs up to k, or up to its number of inputs.
-func (t *tally) extend(g gate, k int) {
+func (t *counterNode) extend(g clauseSink, k int) {
 	k = min(k, t.inputs)
 	if k <= len(t.output) {
 		return

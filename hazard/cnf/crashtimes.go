@@ -11,13 +11,13 @@ import (
 // sums encodes "the crash times sum to at least n" as a decision diagram with one level per ladder.
 // An outage counts with its start time.
 type sums struct {
-	defined map[need]solver.Literal
-	ends    int // number of crash and outage variables covered
+	defined  map[sumNode]solver.Literal
+	failures int // number of crash and outage variables covered
 }
 
-// A need is a node of that diagram: the ladders from this index on must reach sum with at most left
+// A sumNode is a node of that diagram: the ladders from this index on must reach sum with at most left
 // crashes or outages.
-type need struct {
+type sumNode struct {
 	ladder int
 	sum    int
 	left   int
@@ -38,12 +38,12 @@ func (q *Question) CrashTimes(ctx context.Context, crashes, sum int) (reached so
 	}
 	known := 0
 	for _, l := range q.faults.ladders {
-		known += len(l.ends)
+		known += len(l.failures)
 	}
-	if q.sums.defined == nil || q.sums.ends != known {
-		q.sums = sums{map[need]solver.Literal{}, known}
+	if q.sums.defined == nil || q.sums.failures != known {
+		q.sums = sums{map[sumNode]solver.Literal{}, known}
 	}
-	reached, ok = q.reach(ctx, need{0, sum, crashes})
+	reached, ok = q.reach(ctx, sumNode{0, sum, crashes})
 	if err := context.Cause(ctx); err != nil {
 		q.sums.defined = nil // some definitions are incomplete
 		return 0, false, err
@@ -55,7 +55,7 @@ func (q *Question) CrashTimes(ctx context.Context, crashes, sum int) (reached so
 func (q *Question) crashAt(time int) (reached solver.Literal, ok bool) {
 	clause := []solver.Literal{0}
 	for _, l := range q.faults.ladders {
-		for _, f := range l.ends {
+		for _, f := range l.failures {
 			if f.Time >= time {
 				clause = append(clause, f.Happens)
 			}
@@ -77,7 +77,7 @@ func (q *Question) crashAt(time int) (reached solver.Literal, ok bool) {
 // rest of the sum, or they supply all of it. ok is false if that is impossible. Pruning by the
 // crash limit here saves the solver a search that can take minutes. The result is undefined if ctx
 // has ended.
-func (q *Question) reach(ctx context.Context, n need) (reached solver.Literal, ok bool) {
+func (q *Question) reach(ctx context.Context, n sumNode) (reached solver.Literal, ok bool) {
 	if context.Cause(ctx) != nil || n.ladder == len(q.faults.ladders) || n.sum > n.left*q.spec.EOT {
 		return 0, false
 	}
@@ -85,16 +85,16 @@ func (q *Question) reach(ctx context.Context, n need) (reached solver.Literal, o
 		return l, l != 0
 	}
 	q.sums.defined[n] = 0
-	ends := slices.Clone(q.faults.ladders[n.ladder].ends)
-	slices.SortFunc(ends, func(a, b Variable) int { return cmp.Or(cmp.Compare(a.Time, b.Time), cmp.Compare(a.Until, b.Until)) })
+	failures := slices.Clone(q.faults.ladders[n.ladder].failures)
+	slices.SortFunc(failures, func(a, b Variable) int { return cmp.Or(cmp.Compare(a.Time, b.Time), cmp.Compare(a.Until, b.Until)) })
 	reached = q.NewVar()
 	clause := []solver.Literal{-reached}
-	if all, ok := q.reach(ctx, need{n.ladder + 1, n.sum, n.left}); ok {
+	if all, ok := q.reach(ctx, sumNode{n.ladder + 1, n.sum, n.left}); ok {
 		clause = append(clause, all)
 	}
-	for _, f := range ends {
+	for _, f := range failures {
 		if f.Time < n.sum {
-			rest, ok := q.reach(ctx, need{n.ladder + 1, n.sum - f.Time, n.left - 1})
+			rest, ok := q.reach(ctx, sumNode{n.ladder + 1, n.sum - f.Time, n.left - 1})
 			if !ok {
 				q.Add(-reached, -f.Happens)
 				continue

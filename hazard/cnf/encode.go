@@ -7,28 +7,28 @@ import (
 
 // encoding tracks which circuit nodes have been encoded.
 type encoding struct {
-	variable []solver.Literal  // by node; 0 when it has none
-	halves   []half            // by node: the directions that are encoded or pending
-	waiting  []circuit.Lit     // literals whose definition is pending
-	clause   []solver.Literal  // scratch
-	pair     [2]solver.Literal // scratch
-	hints    []int32           // by node: 1-based index of the first hint that waits for it
+	variable   []solver.Literal  // by node; 0 when it has none
+	directions []direction       // by node: the directions that are encoded or pending
+	waiting    []circuit.Lit     // literals whose definition is pending
+	clause     []solver.Literal  // scratch
+	pair       [2]solver.Literal // scratch
+	hints      []int32           // by node: 1-based index of the first hint that waits for it
 }
 
 // cover makes room for the nodes that the circuit has gained.
 func (e *encoding) cover(c *circuit.Circuit) {
 	if n := c.Len(); len(e.variable) < n {
-		e.variable, e.halves = extend(e.variable, n, 0), extend(e.halves, n, 0)
+		e.variable, e.directions = extend(e.variable, n, 0), extend(e.directions, n, 0)
 		e.hints = extend(e.hints, n, 0)
 	}
 }
 
-// half is a set of directions of a node's definition.
-type half uint8
+// direction is a set of directions of a node's definition.
+type direction uint8
 
 const (
-	whenTrue  half = 1 << iota // the node implies its children
-	whenFalse                  // the node's complement implies a child's complement
+	whenTrue  direction = 1 << iota // the node implies its children
+	whenFalse                       // the node's complement implies a child's complement
 )
 
 // need returns the solver's literal for a folded, non-constant literal that will
@@ -41,9 +41,9 @@ func (q *Question) need(l circuit.Lit) solver.Literal {
 	v := e.variable[n]
 	if v == 0 {
 		// Encoding a fault encodes all delays of its message, which is wasted after cancellation.
-		if fault, ok := q.circuit.Fault(l); ok && !q.broken {
+		if fault, ok := q.circuit.Fault(l); ok && !q.canceled {
 			v = q.variable(fault)
-			e.halves[n] = whenTrue | whenFalse
+			e.directions[n] = whenTrue | whenFalse
 		} else {
 			v = q.NewVar()
 		}
@@ -54,8 +54,8 @@ func (q *Question) need(l circuit.Lit) solver.Literal {
 	if l.Negated() {
 		v, h = -v, whenFalse
 	}
-	if e.halves[n]&h == 0 {
-		e.halves[n] |= h
+	if e.directions[n]&h == 0 {
+		e.directions[n] |= h
 		e.waiting = append(e.waiting, l)
 	}
 	return v

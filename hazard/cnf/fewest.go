@@ -8,7 +8,7 @@ import (
 )
 
 // AtMost returns a literal that implies at most k faults. ok is false if that always holds.
-func (q *Question) AtMost(k int) (few solver.Literal, ok bool) {
+func (q *Question) AtMost(k int) (atMost solver.Literal, ok bool) {
 	q.countAll()
 	over, ok := q.count.atLeast(q, k+1)
 	return -over, ok

@@ -24,8 +24,8 @@ func (q *Question) newRungs(n int) *rungs {
 	return &r
 }
 
-// first ties v to a time on the rungs, which excludes events at other times.
-func (q *Question) first(v Variable, r rungs, time int) {
+// occursAt ties v to a time on the rungs, which excludes events at other times.
+func (q *Question) occursAt(v Variable, r rungs, time int) {
 	q.Add(-v.Happens, r[time-1])
 	if time > 1 {
 		q.Add(-v.Happens, -r[time-2])
@@ -35,32 +35,32 @@ func (q *Question) first(v Variable, r rungs, time int) {
 // A ladder encodes when a node crashes or goes down, and when it restarts. It allows at most one
 // crash or outage, because any two differ in their start or end.
 type ladder struct {
-	rung  rungs // crashed or gone down at t or earlier, 1 ≤ t ≤ EOT
-	ends  []Variable
-	exact bool // a rung is true only after a crash or an outage
+	rung     rungs // crashed or gone down at t or earlier, 1 ≤ t ≤ EOT
+	failures []Variable
+	exact    bool // a rung is true only after a crash or an outage
 
-	// back encodes the restart time, 1 ≤ t ≤ EFF; nil if restarts are disabled. All rungs are false
+	// restart encodes the restart time, 1 ≤ t ≤ EFF; nil if restarts are disabled. All rungs are false
 	// after a permanent crash.
-	back rungs
-	// forGood is true if the node crashes permanently; 0 until needed.
-	forGood solver.Literal
+	restart rungs
+	// permanent is true if the node crashes permanently; 0 until needed.
+	permanent solver.Literal
 }
 
 // addNodeFault attaches a crash or outage to its node's ladder, which makes them mutually
 // exclusive.
 func (q *Question) addNodeFault(v Variable) {
 	l := q.ladderOf(v.Node)
-	l.ends = append(l.ends, v)
-	q.first(v, l.rung, v.Time)
+	l.failures = append(l.failures, v)
+	q.occursAt(v, l.rung, v.Time)
 	if v.Kind == failure.Outage {
-		q.first(v, l.back, v.Until)
+		q.occursAt(v, l.restart, v.Until)
 		return
 	}
-	if l.back != nil {
-		q.Add(-v.Happens, -l.back.top())
+	if l.restart != nil {
+		q.Add(-v.Happens, -l.restart.top())
 	}
-	if l.forGood != 0 {
-		q.Add(-v.Happens, l.forGood)
+	if l.permanent != 0 {
+		q.Add(-v.Happens, l.permanent)
 	}
 }
 
@@ -72,15 +72,15 @@ func (q *Question) ladderOf(node string) *ladder {
 	l := &ladder{rung: *q.newRungs(q.spec.EOT)}
 	q.faults.ladder[node] = l
 	q.faults.ladders = append(q.faults.ladders, l)
-	q.faults.ending.waiting = append(q.faults.ending.waiting, l.rung.top())
+	q.faults.failed.waiting = append(q.faults.failed.waiting, l.rung.top())
 	q.uncounted = append(q.uncounted, Variable{failure.Fault{Kind: failure.Crash, Node: node}, l.rung.top()})
 	if q.spec.Restarts > 0 && q.spec.EFF > 1 {
-		l.back = *q.newRungs(q.spec.EFF)
-		q.faults.returning.waiting = append(q.faults.returning.waiting, l.back.top())
+		l.restart = *q.newRungs(q.spec.EFF)
+		q.faults.restarted.waiting = append(q.faults.restarted.waiting, l.restart.top())
 	}
 	for _, c := range q.faults.chains {
 		if c.faults[0].Node == node {
-			q.silence(c, l)
+			q.forbidWhileDown(c, l)
 		}
 	}
 	return l
@@ -88,22 +88,22 @@ func (q *Question) ladderOf(node string) *ladder {
 
 // permanentCrash returns a literal that is true if the node crashes permanently.
 func (q *Question) permanentCrash(l *ladder) solver.Literal {
-	if l.forGood == 0 {
-		l.forGood = q.NewVar()
-		for _, v := range l.ends {
+	if l.permanent == 0 {
+		l.permanent = q.NewVar()
+		for _, v := range l.failures {
 			if v.Kind == failure.Crash {
-				q.Add(-v.Happens, l.forGood)
+				q.Add(-v.Happens, l.permanent)
 			}
 		}
 	}
-	return l.forGood
+	return l.permanent
 }
 
 // downAt returns literals that are true at the times at which the node is down.
 func (q *Question) downAt(l *ladder) (times []solver.Literal) {
-	for t := 1; t < len(l.back); t++ {
+	for t := 1; t < len(l.restart); t++ {
 		down := q.NewVar()
-		q.Add(-l.rung[t-1], l.back[t-1], -l.back.top(), down)
+		q.Add(-l.rung[t-1], l.restart[t-1], -l.restart.top(), down)
 		times = append(times, down)
 	}
 	return times

@@ -33,23 +33,23 @@ const maxPairs = 64
 // other fault variables by failure.Fault.Compare. The nodes of a set thus fail in order, so only
 // the first Crashes of them can; the crashes and outages of the others are folded away.
 func (q *Question) Exchangeable(sets [][]string) {
-	q.equal = sets
-	q.spared = map[string]bool{}
+	q.symmetric = sets
+	q.cannotFail = map[string]bool{}
 	for _, nodes := range sets {
 		for _, n := range nodes[min(q.spec.Crashes, len(nodes)):] {
-			q.spared[n] = true
+			q.cannotFail[n] = true
 		}
 	}
 }
 
 // breakSymmetry adds the constraints of Exchangeable once all faults are encoded.
 func (q *Question) breakSymmetry() {
-	sets := q.equal
-	q.equal = nil
-	q.eachNeighbours(sets, func(x, y string, of map[string][]*failure.Fault) {
+	sets := q.symmetric
+	q.symmetric = nil
+	q.eachAdjacentPair(sets, func(x, y string, of map[string][]*failure.Fault) {
 		if equal, ok := q.crashInOrder(x, y); ok {
 			counts := func(f failure.Fault) bool {
-				return f.Kind.OfLink() || f.Kind == failure.Outage && !q.spared[y]
+				return f.Kind.OfLink() || f.Kind == failure.Outage && !q.cannotFail[y]
 			}
 			variable := func(f failure.Fault) solver.Literal { return q.faults.literal[f] }
 			q.lexLeader(pairs(x, y, of, counts), variable, equal)
@@ -61,13 +61,13 @@ func (q *Question) breakSymmetry() {
 // failure.Scenario.Compare among those with the same measure and inputs. That is the lex-leader if
 // the variables are ordered by failure.Fault.Compare.
 func (q *Question) FirstOfExchangeable(sets [][]string) {
-	q.eachNeighbours(sets, func(x, y string, of map[string][]*failure.Fault) {
+	q.eachAdjacentPair(sets, func(x, y string, of map[string][]*failure.Fault) {
 		q.lexLeader(pairs(x, y, of, func(failure.Fault) bool { return true }), q.happens, 0)
 	})
 }
 
-// eachNeighbours calls do for each adjacent pair in a set, with the encoded faults by node.
-func (q *Question) eachNeighbours(sets [][]string, do func(x, y string, of map[string][]*failure.Fault)) {
+// eachAdjacentPair calls do for each adjacent pair in a set, with the encoded faults by node.
+func (q *Question) eachAdjacentPair(sets [][]string, do func(x, y string, of map[string][]*failure.Fault)) {
 	if len(sets) == 0 {
 		return
 	}
@@ -162,7 +162,7 @@ func (q *Question) crashInOrder(x, y string) (equal solver.Literal, ok bool) {
 	switch {
 	case first == nil && second == nil:
 		return 0, true
-	case first == nil || second == nil && !q.spared[y]:
+	case first == nil || second == nil && !q.cannotFail[y]:
 		return 0, false
 	case second == nil:
 		q.exact(first)
@@ -191,7 +191,7 @@ func (q *Question) exact(l *ladder) {
 	}
 	l.exact = true
 	begins := make([][]solver.Literal, len(l.rung))
-	for _, v := range l.ends {
+	for _, v := range l.failures {
 		begins[v.Time-1] = append(begins[v.Time-1], v.Happens)
 	}
 	for t, rung := range l.rung {

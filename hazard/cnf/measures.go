@@ -53,7 +53,7 @@ type measured struct {
 }
 
 // AtMostOf returns a literal that implies that a measure is at most k. ok is false if it always is.
-func (q *Question) AtMostOf(m Measure, k int) (few solver.Literal, ok bool) {
+func (q *Question) AtMostOf(m Measure, k int) (atMost solver.Literal, ok bool) {
 	if m == Faults {
 		return q.AtMost(k)
 	}

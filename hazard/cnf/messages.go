@@ -15,7 +15,7 @@ import (
 type chain struct {
 	faults   []failure.Fault
 	literals []solver.Literal
-	apart    bool // Variables has a literal for each exact delay
+	exact    bool // Variables has a literal for each exact delay
 }
 
 // lost returns the literal of the omission, or 0 if the chain has none.
@@ -45,7 +45,7 @@ func (q *Question) addChain(of failure.Fault) {
 	q.faults.chains = append(q.faults.chains, c)
 	q.uncounted = append(q.uncounted, Variable{c.faults[0], c.literals[0]})
 	if sender := q.faults.ladder[of.Node]; sender != nil {
-		q.silence(c, sender)
+		q.forbidWhileDown(c, sender)
 	}
 
 	lost := q.faults.literal[failure.Omit(of.Node, of.To, of.Time)]
@@ -55,15 +55,15 @@ func (q *Question) addChain(of failure.Fault) {
 	}
 }
 
-// silence forbids delay, loss and duplication of a message whose sender is down or has crashed.
-func (q *Question) silence(c *chain, sender *ladder) {
+// forbidWhileDown forbids delay, loss and duplication of a message whose sender is down or has crashed.
+func (q *Question) forbidWhileDown(c *chain, sender *ladder) {
 	if q.spec.Classic() {
 		return
 	}
 	sent := c.faults[0].Time
 	clause := []solver.Literal{-c.literals[0], -sender.rung[sent-1]}
-	if sender.back != nil {
-		clause = append(clause, sender.back[sent-1])
+	if sender.restart != nil {
+		clause = append(clause, sender.restart[sent-1])
 	}
 	q.Add(clause...)
 }
@@ -78,23 +78,23 @@ func (q *Question) chainOf(f failure.Fault) []failure.Fault {
 
 // defineExactDelays gives each fault in a chain a literal for exactly that delay.
 func (q *Question) defineExactDelays() {
-	just := map[failure.Fault]solver.Literal{}
+	exactly := map[failure.Fault]solver.Literal{}
 	for _, c := range q.faults.chains {
-		if c.apart {
+		if c.exact {
 			continue
 		}
-		c.apart = true
+		c.exact = true
 		for i, f := range c.faults[:len(c.faults)-1] { // the last variable is already exact
 			l, more := c.literals[i], c.literals[i+1]
 			exact := q.NewVar()
 			q.Add(-exact, l)
 			q.Add(-exact, -more)
 			q.Add(exact, -l, more)
-			just[f] = exact
+			exactly[f] = exact
 		}
 	}
 	for i := range q.faults.list {
-		if exact, ok := just[q.faults.list[i].Fault]; ok {
+		if exact, ok := exactly[q.faults.list[i].Fault]; ok {
 			q.faults.list[i].Happens = exact
 		}
 	}

@@ -15,14 +15,14 @@ type Question struct {
 	spec    failure.Spec
 	nodes   []string
 
-	solver solver.Solver
-	stats  Stats
-	dead   bool            // known to be unsatisfiable without assumptions
-	within context.Context // cancels encoding; may be nil
-	broken bool            // encoding was canceled, so clauses are missing
+	solver   solver.Solver
+	stats    Stats
+	unsat    bool            // known to be unsatisfiable without assumptions
+	within   context.Context // cancels encoding; may be nil
+	canceled bool            // encoding was canceled, so clauses are missing
 
-	equal  [][]string      // symmetric node sets whose constraints are pending
-	spared map[string]bool // nodes whose crashes symmetry breaking rules out
+	symmetric  [][]string      // symmetric node sets whose constraints are pending
+	cannotFail map[string]bool // nodes whose crashes symmetry breaking rules out
 
 	fold   fold
 	encode encoding
@@ -64,7 +64,7 @@ func (q *Question) Require(l circuit.Lit) {
 	switch l {
 	case circuit.True:
 	case circuit.False:
-		q.dead = true
+		q.unsat = true
 	default: // a unit clause also reaches the other gates that share the nodes of l
 		q.Add(q.need(l))
 	}
@@ -120,11 +120,11 @@ func (q *Question) lessThan(f failure.Fault) (some []solver.Literal, ok bool) {
 	l := q.ladderOf(f.Node)
 	some = []solver.Literal{-l.rung[f.Time-1]}
 	switch {
-	case l.back == nil:
+	case l.restart == nil:
 	case f.Kind == failure.Crash:
-		some = append(some, l.back.top())
+		some = append(some, l.restart.top())
 	default:
-		some = append(some, l.back[min(f.Until-1, q.spec.EFF)-1])
+		some = append(some, l.restart[min(f.Until-1, q.spec.EFF)-1])
 	}
 	return some, true
 }
@@ -132,10 +132,10 @@ func (q *Question) lessThan(f failure.Fault) (some []solver.Literal, ok bool) {
 // Solve reports whether the query is satisfiable under the assumptions. It fails only with the
 // context's error.
 func (q *Question) Solve(ctx context.Context, assumptions ...solver.Literal) (bool, error) {
-	if q.broken {
+	if q.canceled {
 		return false, context.Cause(q.within)
 	}
-	if q.dead {
+	if q.unsat {
 		return false, context.Cause(ctx)
 	}
 	q.breakSymmetry()
@@ -143,7 +143,7 @@ func (q *Question) Solve(ctx context.Context, assumptions ...solver.Literal) (bo
 	q.stats.Calls++
 	sat, err := q.solver.Solve(ctx, assumptions...)
 	if err == nil && !sat && len(assumptions) == 0 {
-		q.dead = true
+		q.unsat = true
 	}
 	return sat, err
 }
@@ -157,13 +157,13 @@ func (q *Question) NewVar() solver.Literal {
 // Add adds a clause permanently.
 func (q *Question) Add(clause ...solver.Literal) {
 	if len(clause) == 0 {
-		q.dead = true
+		q.unsat = true
 		return
 	}
 	if q.stats.Clauses++; q.stats.Clauses%4096 == 0 && q.within != nil && q.within.Err() != nil {
-		q.broken = true
+		q.canceled = true
 	}
-	if q.broken {
+	if q.canceled {
 		return
 	}
 	q.solver.Add(clause...)

@@ -18,8 +18,8 @@ func (e *Plain) admissible() {
 		var ever, restarts []int
 		for _, node := range n.nodes {
 			if n.crashable[node] {
-				ends, comesBack := e.ends(node)
-				ever, restarts = append(ever, ends), append(restarts, comesBack)
+				fails, restarted := e.nodeFailure(node)
+				ever, restarts = append(ever, fails), append(restarts, restarted)
 			}
 		}
 		e.atMost(n.spec.Crashes, ever)
@@ -28,8 +28,8 @@ func (e *Plain) admissible() {
 		}
 		faults = append(faults, ever...)
 	}
-	if most := n.spec.MaxFaults; most > 0 && most < len(faults) {
-		e.atMost(most, faults)
+	if limit := n.spec.MaxFaults; limit > 0 && limit < len(faults) {
+		e.atMost(limit, faults)
 	}
 }
 
@@ -41,13 +41,13 @@ func (e *Plain) message(l link, sent int) (faults []int) {
 	late := lost
 	for d := n.spec.Delay; d > 0; d-- {
 		late = e.chain(late, n.fault[failure.LateBy(l.from, l.to, sent, d)])
-		n.late[lateness{l, sent, d}] = late
+		n.late[delay{l, sent, d}] = late
 	}
 	if late != 0 {
 		faults = append(faults, late)
 	}
 	twice := 0
-	for d := n.copyBy(l, sent); d > 0; d-- {
+	for d := n.maxDuplicateGap(l, sent); d > 0; d-- {
 		twice = e.chain(twice, n.fault[failure.TwiceBy(l.from, l.to, sent, d)])
 	}
 	if twice != 0 {
@@ -72,14 +72,14 @@ func (e *Plain) chain(before, literal int) int {
 // inputs limits the occurrences of each input.
 func (e *Plain) inputs() {
 	for _, group := range e.network.spec.Inputs.Until(e.network.spec.EOT) {
-		there, occurs, most := 0, []int{}, e.network.spec.Inputs.Most(group[0])
+		occurred, occurs, limit := 0, []int{}, e.network.spec.Inputs.Most(group[0])
 		for _, f := range group {
-			if occurs = append(occurs, e.network.fault[f]); most == 1 {
-				there = e.chain(there, e.network.fault[f])
+			if occurs = append(occurs, e.network.fault[f]); limit == 1 {
+				occurred = e.chain(occurred, e.network.fault[f])
 			}
 		}
-		if 1 < most && most < len(occurs) {
-			e.atMost(most, occurs)
+		if 1 < limit && limit < len(occurs) {
+			e.atMost(limit, occurs)
 		}
 	}
 }
@@ -102,9 +102,9 @@ func (e *Plain) declared() (faults []int) {
 	return faults
 }
 
-// ends allows a node at most one crash or outage. It returns the literals for "it fails" and "it
+// nodeFailure allows a node at most one crash or outage. It returns the literals for "it fails" and "it
 // restarts".
-func (e *Plain) ends(node string) (ever, comesBack int) {
+func (e *Plain) nodeFailure(node string) (ever, restarted int) {
 	n := e.network
 	last := n.spec.LastCrash()
 	for k := 1; k <= last; k++ {
@@ -120,15 +120,15 @@ func (e *Plain) ends(node string) (ever, comesBack int) {
 		}
 	}
 	if n.spec.Restarts > 0 {
-		comesBack = e.some(outages...)
+		restarted = e.some(outages...)
 	}
-	return ever, comesBack
+	return ever, restarted
 }
 
 // atMost requires that at most the given number of literals hold.
-func (e *Plain) atMost(most int, literals []int) {
+func (e *Plain) atMost(limit int, literals []int) {
 	count := []int{e.both()} // count[k]: k or more of those so far hold
-	for range most + 1 {
+	for range limit + 1 {
 		count = append(count, e.some())
 	}
 	for _, l := range literals {
@@ -138,5 +138,5 @@ func (e *Plain) atMost(most int, literals []int) {
 		}
 		count = next
 	}
-	e.clause(-count[most+1])
+	e.clause(-count[limit+1])
 }

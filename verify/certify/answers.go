@@ -13,7 +13,7 @@ import (
 // program. A proof covers models with fewer faults and the same runs; a counterexample covers every
 // model that admits it. The error is an *InvalidError or a *SizeError.
 func (c *Certificate) Answers(q *Question) error {
-	if err := cmp.Or(q.contradiction(), q.tooLarge()); err != nil {
+	if err := cmp.Or(q.checkFields(), q.tooLarge()); err != nil {
 		return err
 	}
 	certified := c.Verdict == Certified

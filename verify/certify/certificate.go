@@ -205,11 +205,11 @@ func Parse(file []byte) (*Certificate, error) {
 	if err := fields.Decode(c); err != nil {
 		return nil, fmt.Errorf("invalid header: %w", err)
 	}
-	if err := c.contradiction(); err != nil {
+	if err := c.checkFields(); err != nil {
 		return nil, err
 	}
 	if printed := c.Bytes(); !bytes.Equal(printed, file) {
-		return nil, fmt.Errorf("line %d is not in canonical form or was edited", differ(string(printed), string(file)))
+		return nil, fmt.Errorf("line %d is not in canonical form or was edited", firstDifference(string(printed), string(file)))
 	}
 	n := 0
 	for line := range strings.Lines(c.Proof) {
@@ -224,8 +224,8 @@ func Parse(file []byte) (*Certificate, error) {
 	return c, nil
 }
 
-// contradiction checks the certificate's fields, independently of the program.
-func (c *Certificate) contradiction() error {
+// checkFields checks the certificate's fields, independently of the program.
+func (c *Certificate) checkFields() error {
 	certified := c.Verdict == Certified
 	switch {
 	case !certified && c.Verdict != Counterexample:
@@ -240,15 +240,15 @@ func (c *Certificate) contradiction() error {
 		return invalid("its verdict is %s, but it has loops or impossible facts", c.Verdict)
 	}
 	for i, l := range c.Loops {
-		if len(l) == 0 || repeats(l) {
+		if len(l) == 0 || hasDuplicates(l) {
 			return invalid("loop %d is empty, or has a fact twice", i+1)
 		}
 	}
-	return c.Question.contradiction()
+	return c.Question.checkFields()
 }
 
-// contradiction checks the question's fields, independently of the program.
-func (q *Question) contradiction() error {
+// checkFields checks the question's fields, independently of the program.
+func (q *Question) checkFields() error {
 	if q.Outcomes != AllOutcomes && q.Outcomes != FailureFree {
 		return invalid("invalid outcomes value %.40q", q.Outcomes)
 	}
@@ -257,10 +257,10 @@ func (q *Question) contradiction() error {
 			return invalid("invalid node name %.40q", n)
 		}
 	}
-	if repeats(q.Constants) {
+	if hasDuplicates(q.Constants) {
 		return invalid("duplicate constant in the header")
 	}
-	if len(q.Nodes) == 0 || repeats(q.Nodes) {
+	if len(q.Nodes) == 0 || hasDuplicates(q.Nodes) {
 		return invalid("the node list is empty or has duplicates")
 	}
 	if l, err := failure.ParseLinks(string(q.Spec.Lossy)); q.Spec.Lossy != "" && (err != nil || l != q.Spec.Lossy) {
@@ -280,27 +280,27 @@ func (q *Question) contradiction() error {
 // tooLarge returns a *SizeError if even the list of faults would be too large.
 func (q *Question) tooLarge() error {
 	n, eff, delay := float64(len(q.Nodes)), float64(q.Spec.EFF), float64(q.Spec.Delay)
-	much := (eff + float64(q.Spec.EOT)) * n * n
-	fates := 1 + delay
+	size := (eff + float64(q.Spec.EOT)) * n * n
+	variants := 1 + delay
 	if q.Spec.Twice {
-		fates += (1 + delay) * max(1, delay) // a duplicate after each possible arrival
+		variants += (1 + delay) * max(1, delay) // a duplicate after each possible arrival
 	}
-	much += (eff + delay) * n * n * (fates - 1)
+	size += (eff + delay) * n * n * (variants - 1)
 	if q.Spec.Restarts > 0 {
-		much += eff * eff * n * n
+		size += eff * eff * n * n
 	}
-	if q.Spec.EOT > maxEOT || much > maxHeld {
+	if q.Spec.EOT > maxEOT || size > maxHeld {
 		return &SizeError{fmt.Sprintf("%v over %d nodes", q.Spec, len(q.Nodes))}
 	}
 	return nil
 }
 
-func repeats(names []string) bool {
+func hasDuplicates(names []string) bool {
 	return len(slices.Compact(slices.Sorted(slices.Values(names)))) < len(names)
 }
 
-// differ returns the first line in which two texts differ.
-func differ(x, y string) int {
+// firstDifference returns the first line in which two texts differ.
+func firstDifference(x, y string) int {
 	n := 0
 	for n < min(len(x), len(y)) && x[n] == y[n] {
 		n++

@@ -35,7 +35,7 @@ func Check(ctx context.Context, program *dedalus.Program, c *Certificate, lrat i
 // the language. The first certificate format was written for both language versions and does not
 // record which, so the current one is tried first.
 func CheckVersion(ctx context.Context, program *dedalus.Program, c *Certificate, lrat io.Writer) (version1 bool, err error) {
-	if err := cmp.Or(c.checkProgram(program), c.contradiction(), c.constants(program)); err != nil {
+	if err := cmp.Or(c.checkProgram(program), c.checkFields(), c.constants(program)); err != nil {
 		return false, err
 	}
 	err = c.checkVerdict(ctx, program.Datalog(), lrat)
@@ -91,7 +91,7 @@ type check struct {
 }
 
 func newCheck(ctx context.Context, p *datalog.Program, q *Question) (*check, error) {
-	if err := cmp.Or(q.contradiction(), q.tooLarge()); err != nil {
+	if err := cmp.Or(q.checkFields(), q.tooLarge()); err != nil {
 		return nil, err
 	}
 	p, err := p.WithChoices(q.Nodes, q.Spec)
@@ -186,7 +186,7 @@ func (k *check) certified(ctx context.Context, c *Certificate, lrat io.Writer) e
 		}
 	}
 	if cnf := e.DIMACS(); cnf != c.CNF {
-		return invalid("its clauses do not match this program and failure model: they differ in line %d", differ(cnf, c.CNF))
+		return invalid("its clauses do not match this program and failure model: they differ in line %d", firstDifference(cnf, c.CNF))
 	}
 	return e.CheckHintedProof(ctx, c.Proof, c.Hints, lrat)
 }

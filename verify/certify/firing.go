@@ -19,7 +19,7 @@ func (g *grounder) firing(i naive.Instance, now int, read func(datalog.Atom) []n
 		}
 		matched := f.absent[first:]
 		slices.SortFunc(matched, func(x, y *Fact) int { return datalog.CompareTuples(x.Args, y.Args) })
-		return slices.ContainsFunc(matched, func(x *Fact) bool { return x.sure })
+		return slices.ContainsFunc(matched, func(x *Fact) bool { return x.certain })
 	})
 	if judgement == naive.Fails {
 		return nil
@@ -28,25 +28,25 @@ func (g *grounder) firing(i naive.Instance, now int, read func(datalog.Atom) []n
 		f.Premises = append(f.Premises, g.facts[t.Key()])
 	}
 	f.overflow = judgement == naive.Overflowed
-	f.doubtful = len(f.absent) > 0
+	f.conditional = len(f.absent) > 0
 	return f
 }
 
-// conclude derives a firing's head, once per possible arrival time for a message, and reports
+// deriveHead derives a firing's head, once per possible arrival time for a message, and reports
 // whether any fact is new.
-func (g *grounder) conclude(i naive.Instance, f *firing) (changed bool) {
+func (g *grounder) deriveHead(i naive.Instance, f *firing) (changed bool) {
 	r, now := i.Rule, f.instance.Time
-	own := r.Timing != datalog.Deductive && !g.program.GhostRule(r) || g.own[r.Head.Relation]
-	home := location(i)
-	if own {
+	protocol := r.Timing != datalog.Deductive && !g.program.GhostRule(r) || g.protocol[r.Head.Relation]
+	home := instanceLocation(i)
+	if protocol {
 		f.needs = g.network.ifUp(home, now)
 	}
-	then := now
+	headTime := now
 	if r.Timing != datalog.Deductive {
-		then++
+		headTime++
 	}
 	if f.overflow {
-		g.enter(r, f, then, nil)
+		g.addFiring(r, f, headTime, nil)
 		return false
 	}
 	args := i.Head()
@@ -59,47 +59,47 @@ func (g *grounder) conclude(i naive.Instance, f *firing) (changed bool) {
 		for _, at := range g.network.arrivals(l, now) {
 			received := *f
 			received.needs = append(slices.Clip(f.needs), g.network.ifArrives(l, now, at)...)
-			changed = g.enter(r, &received, at, args) || changed
+			changed = g.addFiring(r, &received, at, args) || changed
 		}
 		return changed
-	case r.Timing == datalog.Inductive && own:
-		f.needs = append(f.needs, g.ifKept(r.Head.Relation, home, place(args), then)...)
-	case own:
-		f.needs = append(f.needs, g.network.ifUp(place(args), now)...)
+	case r.Timing == datalog.Inductive && protocol:
+		f.needs = append(f.needs, g.ifKept(r.Head.Relation, home, locationOf(args), headTime)...)
+	case protocol:
+		f.needs = append(f.needs, g.network.ifUp(locationOf(args), now)...)
 	}
-	return g.enter(r, f, then, args)
+	return g.addFiring(r, f, headTime, args)
 }
 
-// location returns the node at which an instance runs: the first column of its first positive atom
+// instanceLocation returns the node at which an instance runs: the first column of its first positive atom
 // without an absolute time, else of its first positive atom, else of its head.
-func location(i naive.Instance) string {
+func instanceLocation(i naive.Instance) string {
 	if len(i.Premises) == 0 {
-		return place(i.Head())
+		return locationOf(i.Head())
 	}
 	other := func(l datalog.Literal) bool { return l.Kind != datalog.Positive }
 	atoms := slices.DeleteFunc(slices.Clone(i.Rule.Body), other)
 	current := slices.IndexFunc(atoms, func(l datalog.Literal) bool { return l.Atom.At == 0 })
-	return place(i.Premises[max(current, 0)].Args)
+	return locationOf(i.Premises[max(current, 0)].Args)
 }
 
 // ifKept returns the conditions for an inductive head to hold at a location: it is up or, for a
 // stable relation, was up in the previous round. A rule that runs there already implies the latter.
-func (g *grounder) ifKept(relation datalog.RelID, home, place string, then int) []need {
+func (g *grounder) ifKept(relation datalog.RelID, home, node string, headTime int) []need {
 	switch {
-	case !g.network.mayBeDown(place, then):
+	case !g.network.mayBeDown(node, headTime):
 		return nil
 	case !slices.Contains(g.program.Stable, relation):
-		return g.network.ifUp(place, then)
-	case home == place:
+		return g.network.ifUp(node, headTime)
+	case home == node:
 		return nil
 	}
-	return []need{{what: written, node: place, time: then}}
+	return []need{{kind: written, node: node, time: headTime}}
 }
 
-// enter adds a firing to its batch and reports whether its head is new.
-func (g *grounder) enter(r *datalog.Rule, f *firing, then int, args []datalog.Value) bool {
+// addFiring adds a firing to its batch and reports whether its head is new.
+func (g *grounder) addFiring(r *datalog.Rule, f *firing, headTime int, args []datalog.Value) bool {
 	g.firings++
-	b := g.batch(r.ID, then)
+	b := g.batch(r.ID, headTime)
 	b.firings = append(b.firings, f)
 	f.keeps = g.keeps(r)
 	switch {
@@ -109,7 +109,7 @@ func (g *grounder) enter(r *datalog.Rule, f *firing, then int, args []datalog.Va
 		b.collect(r, f, args)
 		return false
 	}
-	return g.add(naive.Tuple{Relation: r.Head.Relation, Time: then, Args: args}, &f.Support)
+	return g.add(naive.Tuple{Relation: r.Head.Relation, Time: headTime, Args: args}, &f.Support)
 }
 
 // keeps reports whether a rule writes to stable storage.
@@ -118,8 +118,8 @@ func (g *grounder) keeps(r *datalog.Rule) bool {
 }
 
 // batch returns the batch for a rule and the time of its heads.
-func (g *grounder) batch(rule, then int) *batch {
-	key := [2]int{rule, then}
+func (g *grounder) batch(rule, headTime int) *batch {
+	key := [2]int{rule, headTime}
 	if g.batches[key] == nil {
 		g.batches[key] = &batch{}
 	}

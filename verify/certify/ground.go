@@ -30,7 +30,7 @@ type Fact struct {
 	Given    bool   // the program states it
 	Supports []*Support
 	Literal  int  // its variable; for a fact of crash or outage that of the fault
-	sure     bool // every admissible run holds it
+	certain  bool // every admissible run holds it
 	pruned   bool // it is claimed to be impossible, so no rule reads it
 
 	// Supports without a rule, or nil: a program fact at a node that is up, an input that occurs,
@@ -42,15 +42,15 @@ type Fact struct {
 // Support is one derivation of a fact: a firing or an aggregate row. A row's premises are omitted,
 // because they are earlier in every run and cannot form a loop.
 type Support struct {
-	Premises []*Fact
-	Literal  int
-	needs    []need // its conditions on the faults
-	doubtful bool   // it has conditions beyond Premises and needs
-	keeps    bool   // it writes to stable storage
+	Premises    []*Fact
+	Literal     int
+	needs       []need // its conditions on the faults
+	conditional bool   // it has conditions beyond Premises and needs
+	keeps       bool   // it writes to stable storage
 }
 
-func (s *Support) sure() bool {
-	return !s.doubtful && len(s.needs) == 0 && !slices.ContainsFunc(s.Premises, func(f *Fact) bool { return !f.sure })
+func (s *Support) certain() bool {
+	return !s.conditional && len(s.needs) == 0 && !slices.ContainsFunc(s.Premises, func(f *Fact) bool { return !f.certain })
 }
 
 // firing is an instance of a rule whose body may hold.
@@ -70,16 +70,16 @@ type batch struct {
 // grounder over-approximates the facts and firings of all admissible runs.
 type grounder struct {
 	*check
-	network *network
-	work    naive.Work
-	facts   map[string]*Fact // by naive.Tuple.Key
-	tuples  map[naive.Where][]naive.Tuple
-	batches map[[2]int]*batch // by rule and time
-	early   []bool            // by relation: its tuples before EOT matter
-	own     []bool            // by relation: it is part of the protocol, not of an observer
-	known   map[string]bool   // instances, by naive.Firing.Key
-	firings int
-	err     error
+	network  *network
+	work     naive.Work
+	facts    map[string]*Fact // by naive.Tuple.Key
+	tuples   map[naive.Where][]naive.Tuple
+	batches  map[[2]int]*batch // by rule and time
+	early    []bool            // by relation: its tuples before EOT matter
+	protocol []bool            // by relation: it is part of the protocol, not of an observer
+	known    map[string]bool   // instances, by naive.Firing.Key
+	firings  int
+	err      error
 }
 
 // ground finds the facts and firings that some admissible run may have. A firing is
@@ -89,15 +89,15 @@ func (k *check) ground(ctx context.Context) (*grounder, error) {
 	g := &grounder{
 		check: k, network: newNetwork(k.Question), work: naive.Work{MaxLooked: maxLooked, MaxHolding: maxHeld, Context: ctx},
 		facts: map[string]*Fact{}, tuples: map[naive.Where][]naive.Tuple{}, batches: map[[2]int]*batch{},
-		early: early(p), own: own(p), known: map[string]bool{},
+		early: earlyRelations(p), protocol: protocolRelations(p), known: map[string]bool{},
 	}
 	g.timeless()
 	for now := 1; now <= k.Spec.EOT && g.err == nil; now++ {
-		g.state(now)
-		g.keep(now)
+		g.addBaseFacts(now)
+		g.carryStable(now)
 		g.receive(now)
 		for _, s := range p.Strata {
-			g.settle(s, now)
+			g.saturate(s, now)
 		}
 		for i := range p.Rules {
 			if r := &p.Rules[i]; r.Timing != datalog.Deductive && now < k.Spec.EOT {
@@ -137,10 +137,10 @@ func factName(p *datalog.Program, t naive.Tuple) string {
 	return fmt.Sprintf("%s@%d", datalog.FormatTuple(p.Relations[t.Relation].Name, t.Args), t.Time)
 }
 
-// early finds the relations whose tuples before EOT matter: an inductive or asynchronous
+// earlyRelations finds the relations whose tuples before EOT matter: an inductive or asynchronous
 // rule, an absolute time, a rule that may overflow, or never depends on them. The deductive
 // rules of the others need not run before EOT.
-func early(p *datalog.Program) []bool {
+func earlyRelations(p *datalog.Program) []bool {
 	early := make([]bool, len(p.Relations))
 	if p.Never != datalog.NoRelation {
 		early[p.Never] = true
@@ -157,21 +157,21 @@ func early(p *datalog.Program) []bool {
 			}
 		}
 	}
-	feeding(p, early)
+	addDependencies(p, early)
 	return early
 }
 
-// own marks the protocol relations: those that an inductive or asynchronous rule depends on. The
+// protocolRelations marks the protocol relations: those that an inductive or asynchronous rule depends on. The
 // others are observer relations.
-func own(p *datalog.Program) []bool {
-	own := make([]bool, len(p.Relations))
-	feeding(p, own)
-	return own
+func protocolRelations(p *datalog.Program) []bool {
+	protocol := make([]bool, len(p.Relations))
+	addDependencies(p, protocol)
+	return protocol
 }
 
-// feeding extends a set with the relations that inductive and asynchronous rules read, and closes
+// addDependencies extends a set with the relations that inductive and asynchronous rules read, and closes
 // it under the premises of deductive rules.
-func feeding(p *datalog.Program, set []bool) {
+func addDependencies(p *datalog.Program, set []bool) {
 	for changed := true; changed; {
 		changed = false
 		for _, r := range p.Rules {
@@ -185,9 +185,9 @@ func feeding(p *datalog.Program, set []bool) {
 	}
 }
 
-// settle runs a stratum's deductive rules to a fixpoint, then marks the facts that hold in every
+// saturate runs a stratum's deductive rules to a fixpoint, then marks the facts that hold in every
 // run.
-func (g *grounder) settle(s datalog.Stratum, now int) {
+func (g *grounder) saturate(s datalog.Stratum, now int) {
 	for first, changed := true, true; changed; first = false {
 		changed = false
 		for i := range g.program.Rules {
@@ -204,17 +204,17 @@ func (g *grounder) settle(s datalog.Stratum, now int) {
 		for _, relation := range s.Relations {
 			for _, t := range g.tuples[naive.Where{Relation: relation, Time: now}] {
 				f := g.facts[t.Key()]
-				if !f.sure && (f.Given || slices.ContainsFunc(f.Supports, (*Support).sure)) {
-					f.sure, changed = true, true
+				if !f.certain && (f.Given || slices.ContainsFunc(f.Supports, (*Support).certain)) {
+					f.certain, changed = true, true
 				}
 			}
 		}
 	}
 }
 
-// seen returns the relation and time that an atom reads. The time is -1 before the atom's absolute
+// readBy returns the relation and time that an atom reads. The time is -1 before the atom's absolute
 // time, and 0 for crash and outage.
-func (g *grounder) seen(a datalog.Atom, now int) naive.Where {
+func (g *grounder) readBy(a datalog.Atom, now int) naive.Where {
 	switch {
 	case a.At > now:
 		now = -1
@@ -231,7 +231,7 @@ func (g *grounder) fire(r *datalog.Rule, now int) (changed bool) {
 	if g.limit(g.firings, maxHeld, "instances of rules"); g.err != nil {
 		return false
 	}
-	read := func(a datalog.Atom) []naive.Tuple { return g.tuples[g.seen(a, now)] }
+	read := func(a datalog.Atom) []naive.Tuple { return g.tuples[g.readBy(a, now)] }
 	for _, i := range naive.Instances(r, read, &g.work) {
 		if g.limit(g.firings, maxHeld, "instances of rules"); g.err != nil {
 			return false
@@ -241,7 +241,7 @@ func (g *grounder) fire(r *datalog.Rule, now int) (changed bool) {
 			continue
 		}
 		g.known[f.instance.Key()] = true
-		changed = g.conclude(i, f) || changed
+		changed = g.deriveHead(i, f) || changed
 	}
 	if r.Timing == datalog.Deductive {
 		g.addRows(r, now)

@@ -44,7 +44,7 @@ type column struct {
 type item struct {
 	value   datalog.Value
 	members []*firing
-	sure    bool // some member holds in every admissible run
+	certain bool // some member holds in every admissible run
 }
 
 // collect puts a firing into its group.
@@ -93,9 +93,9 @@ func (g *grounder) rows(r *datalog.Rule, of *group) []*row {
 		}
 		of.rows = longer
 	}
-	sure := slices.ContainsFunc(of.members, func(m member) bool { return m.sure() })
+	certain := slices.ContainsFunc(of.members, func(m member) bool { return m.certain() })
 	for _, row := range of.rows {
-		row.doubtful = !sure || overflows || len(of.rows) > 1
+		row.conditional = !certain || overflows || len(of.rows) > 1
 	}
 	return of.rows
 }
@@ -103,16 +103,16 @@ func (g *grounder) rows(r *datalog.Rule, of *group) []*row {
 // column finds the possible results of one aggregate of a group.
 func (g *grounder) column(of *group, a datalog.Aggregate, at int) *column {
 	c := &column{aggregate: a, states: [][]*big.Int{{nil}}}
-	place := map[datalog.Value]int{}
+	itemIndex := map[datalog.Value]int{}
 	for _, m := range of.members {
-		i, known := place[m.args[at]]
+		i, known := itemIndex[m.args[at]]
 		if !known || a == datalog.Sum {
 			i = len(c.items)
-			place[m.args[at]] = i
+			itemIndex[m.args[at]] = i
 			c.items = append(c.items, item{value: m.args[at]})
 		}
 		c.items[i].members = append(c.items[i].members, m.firing)
-		c.items[i].sure = c.items[i].sure || m.sure()
+		c.items[i].certain = c.items[i].certain || m.certain()
 	}
 	if a != datalog.Sum {
 		slices.SortFunc(c.items, func(x, y item) int { return x.value.Compare(y.value) })
@@ -138,24 +138,24 @@ func (g *grounder) column(of *group, a datalog.Aggregate, at int) *column {
 
 // step calls way for each transition over item i: if the item does not occur, unless it always
 // does, and if it does.
-func (c *column) step(i int, way func(from, to *big.Int, occurs bool)) {
+func (c *column) step(i int, visit func(from, to *big.Int, occurs bool)) {
 	add := big.NewInt(1)
 	if c.aggregate == datalog.Sum {
 		add = big.NewInt(c.items[i].value.Number())
 	}
 	for _, s := range c.states[i] {
-		if !c.items[i].sure {
-			way(s, s, false)
+		if !c.items[i].certain {
+			visit(s, s, false)
 		}
 		switch {
 		case c.aggregate == datalog.Max, c.aggregate == datalog.Min && s == nil:
-			way(s, big.NewInt(int64(i)), true)
+			visit(s, big.NewInt(int64(i)), true)
 		case c.aggregate == datalog.Min:
-			way(s, s, true)
+			visit(s, s, true)
 		case s == nil:
-			way(s, add, true)
+			visit(s, add, true)
 		default:
-			way(s, new(big.Int).Add(s, add), true)
+			visit(s, new(big.Int).Add(s, add), true)
 		}
 	}
 }
@@ -178,8 +178,8 @@ func (c *column) value(s *big.Int) (datalog.Value, bool) {
 }
 
 // limit aborts grounding if n exceeds its limit or the context has ended.
-func (g *grounder) limit(n, most int, what string) {
-	if g.err == nil && (n > most || g.work.TooLarge()) {
+func (g *grounder) limit(n, limit int, what string) {
+	if g.err == nil && (n > limit || g.work.TooLarge()) {
 		if g.err = context.Cause(g.work.Context); g.err == nil {
 			g.err = &SizeError{fmt.Sprintf("%d %s", n, what)}
 		}

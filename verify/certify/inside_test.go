@@ -42,7 +42,7 @@ func TestDiffer(t *testing.T) {
 	}{
 		{"", "", 1}, {"a", "b", 1}, {"a\nb\n", "a\nc\n", 2}, {"a\nb\nc\n", "a\nb\nc\nd", 4}, {"a\nb", "x\nb", 1}, {"a\n\nb", "a\n\n\nb", 3}, {"a\nb", "a\n", 2},
 	} {
-		if got := differ(c.x, c.y); got != c.line || differ(c.y, c.x) != got {
+		if got := firstDifference(c.x, c.y); got != c.line || firstDifference(c.y, c.x) != got {
 			t.Errorf("%q and %q differ in line %d, want %d", c.x, c.y, got, c.line)
 		}
 	}

@@ -13,12 +13,12 @@ import (
 //
 // A nil tracer writes nothing.
 type tracer struct {
-	w     *bufio.Writer
-	last  int   // the last clause ID; the CNF's clauses come first
-	given int   // number of clauses in the CNF
-	added []int // the IDs of the clauses that proof steps added
-	unit  []int // by variable: the ID of its unit clause, or 0
-	told  int   // length of the trail prefix that has unit clauses
+	w      *bufio.Writer
+	last   int   // the last clause ID; the CNF's clauses come first
+	given  int   // number of clauses in the CNF
+	added  []int // the IDs of the clauses that proof steps added
+	unit   []int // by variable: the ID of its unit clause, or 0
+	traced int   // length of the trail prefix that has unit clauses
 
 	marks []int // by variable: the round in which it was marked
 	round int
@@ -46,8 +46,8 @@ func (t *tracer) drawn(r *refutation) {
 	if t == nil || r.err != nil {
 		return
 	}
-	for ; t.told < len(r.trail); t.told++ {
-		literal := r.trail[t.told]
+	for ; t.traced < len(r.trail); t.traced++ {
+		literal := r.trail[t.traced]
 		v := max(literal, -literal)
 		why := r.why[v]
 		if len(r.clauses[why]) > 1 {

@@ -7,7 +7,7 @@ import (
 	"molly/failure"
 )
 
-// network describes the possible faults of messages and nodes. admissible.go and arrive.go encode
+// network describes the possible faults of messages and nodes. admissible.go and arrivals.go encode
 // their effects.
 type network struct {
 	spec      failure.Spec
@@ -16,12 +16,12 @@ type network struct {
 	crashable map[string]bool
 
 	// The literals that the encoder has defined.
-	fault   map[failure.Fault]int // the fault or input occurs
-	late    map[lateness]int      // delayed by at least that many rounds, or lost
-	crashed map[at]int            // crashed at or before that time
-	down    map[at]int
-	back    map[at]int // restarts at that time
-	arrived map[arrival]int
+	fault    map[failure.Fault]int // the fault or input occurs
+	late     map[delay]int         // delayed by at least that many rounds, or lost
+	crashed  map[at]int            // crashed at or before that time
+	down     map[at]int
+	restarts map[at]int // restarts at that time
+	arrived  map[arrival]int
 }
 
 // link is a directed pair of nodes.
@@ -33,8 +33,8 @@ type at struct {
 	time int
 }
 
-// lateness is a delay, in rounds, of the messages sent on a link at a time.
-type lateness struct {
+// delay is a delay, in rounds, of the messages sent on a link at a time.
+type delay struct {
 	link
 	sent, rounds int
 }
@@ -48,8 +48,8 @@ type arrival struct {
 func newNetwork(q *Question) *network {
 	n := &network{
 		spec: q.Spec, nodes: q.Nodes, lossy: map[link]bool{}, crashable: map[string]bool{},
-		fault: map[failure.Fault]int{}, late: map[lateness]int{}, crashed: map[at]int{},
-		down: map[at]int{}, back: map[at]int{}, arrived: map[arrival]int{},
+		fault: map[failure.Fault]int{}, late: map[delay]int{}, crashed: map[at]int{},
+		down: map[at]int{}, restarts: map[at]int{}, arrived: map[arrival]int{},
 	}
 	for _, from := range q.Nodes {
 		n.crashable[from] = q.Spec.Crashes > 0 && q.Spec.Crashable.Has(from)
@@ -72,8 +72,8 @@ func (n *network) links() (list []link) {
 	return list
 }
 
-// lateBy returns the maximum delay of a message.
-func (n *network) lateBy(l link, sent int) int {
+// maxDelay returns the maximum delay of a message.
+func (n *network) maxDelay(l link, sent int) int {
 	last := n.spec.EFF - 1 // the last send time that a delay fault can have
 	switch {
 	case !n.lossy[l] || last < 1:
@@ -86,38 +86,40 @@ func (n *network) lateBy(l link, sent int) int {
 	return 0
 }
 
-// copyBy returns the maximum gap between a message and its duplicate, or 0 if it can have none.
-func (n *network) copyBy(l link, sent int) int {
+// maxDuplicateGap returns the maximum gap between a message and its duplicate, or 0 if it can have none.
+func (n *network) maxDuplicateGap(l link, sent int) int {
 	if !n.lossy[l] || !n.spec.Twice || sent >= n.spec.EFF {
 		return 0
 	}
 	return max(n.spec.Delay, 1)
 }
 
-// moves reports whether a message may be delayed or duplicated.
-func (n *network) moves(l link, sent int) bool { return n.lateBy(l, sent) > 0 || n.copyBy(l, sent) > 0 }
+// arrivalVaries reports whether a message may be delayed or duplicated.
+func (n *network) arrivalVaries(l link, sent int) bool {
+	return n.maxDelay(l, sent) > 0 || n.maxDuplicateGap(l, sent) > 0
+}
 
 // arrivals lists a message's possible arrival times up to EOT.
 func (n *network) arrivals(l link, sent int) (times []int) {
-	for t := sent + 1; t <= min(n.spec.EOT, sent+1+n.lateBy(l, sent)+n.copyBy(l, sent)); t++ {
+	for t := sent + 1; t <= min(n.spec.EOT, sent+1+n.maxDelay(l, sent)+n.maxDuplicateGap(l, sent)); t++ {
 		times = append(times, t)
 	}
 	return times
 }
 
 // mayBeDown reports whether a location may be down at a time.
-func (n *network) mayBeDown(place string, time int) bool {
-	return n.spec.Restarts > 0 && n.crashable[place] && time >= 1 && time < n.spec.EFF
+func (n *network) mayBeDown(node string, time int) bool {
+	return n.spec.Restarts > 0 && n.crashable[node] && time >= 1 && time < n.spec.EFF
 }
 
-// mayComeBack reports whether a node may restart at a time.
-func (n *network) mayComeBack(node string, time int) bool {
+// mayRestart reports whether a node may restart at a time.
+func (n *network) mayRestart(node string, time int) bool {
 	return n.mayBeDown(node, time-1)
 }
 
 // need is a condition on the faults that a support requires.
 type need struct {
-	what needed
+	kind needKind
 	node string
 	time int
 	to   string        // the receiver of the message that node sends at time
@@ -125,31 +127,31 @@ type need struct {
 	fact failure.Fault // the input that must occur
 }
 
-// needed is the kind of a need.
-type needed uint8
+// needKind is the kind of a need.
+type needKind uint8
 
 const (
-	arriving needed = iota // the message that node sends at time arrives
-	up                     // node is up at the time
-	written                // node is up at time or the time before
-	back                   // node restarts at time
-	isDown                 // node is down at time
-	chosen                 // the input occurs
+	arriving needKind = iota // the message that node sends at time arrives
+	up                       // node is up at the time
+	written                  // node is up at time or the time before
+	restarts                 // node restarts at time
+	isDown                   // node is down at time
+	chosen                   // the input occurs
 )
 
 // ifUp returns the condition that a location is up at a time, or nil if it always is.
-func (n *network) ifUp(place string, time int) []need {
-	if !n.mayBeDown(place, time) {
+func (n *network) ifUp(node string, time int) []need {
+	if !n.mayBeDown(node, time) {
 		return nil
 	}
-	return []need{{what: up, node: place, time: time}}
+	return []need{{kind: up, node: node, time: time}}
 }
 
 // ifArrives returns the conditions for a message to arrive at a time, or nil if it always does.
 func (n *network) ifArrives(l link, sent, time int) (needs []need) {
 	lost := n.lossy[l] && sent < n.spec.EFF && !n.spec.NoLoss || n.crashable[l.from]
-	if l.from != l.to && (lost || n.moves(l, sent)) {
-		needs = append(needs, need{what: arriving, node: l.from, to: l.to, time: sent, at: time})
+	if l.from != l.to && (lost || n.arrivalVaries(l, sent)) {
+		needs = append(needs, need{kind: arriving, node: l.from, to: l.to, time: sent, at: time})
 	}
 	return append(needs, n.ifUp(l.to, time)...)
 }
@@ -159,8 +161,8 @@ func (n *network) isNode(v datalog.Value) bool {
 	return v.Type() == datalog.Text && slices.Contains(n.nodes, v.Text())
 }
 
-// place returns a tuple's location, or "" if that is not a string.
-func place(args []datalog.Value) string {
+// locationOf returns a tuple's location, or "" if that is not a string.
+func locationOf(args []datalog.Value) string {
 	if len(args) == 0 || args[0].Type() != datalog.Text {
 		return ""
 	}

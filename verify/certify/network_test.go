@@ -98,14 +98,14 @@ func TestNetwork(t *testing.T) {
 			for _, from := range nodes {
 				for time := 1; time <= q.Spec.EOT; time++ {
 					_, isDown := s.OutageAt(from, time)
-					if n.mayBeDown(from, time) && is(need{what: up, node: from, time: time}) == isDown || isDown && !n.mayBeDown(from, time) {
+					if n.mayBeDown(from, time) && is(need{kind: up, node: from, time: time}) == isDown || isDown && !n.mayBeDown(from, time) {
 						t.Fatalf("seed %d, %v, %v: %s at %d", seed, q.Spec, s, from, time)
 					}
 					if isDown {
 						down++
 					}
 					boots := s.Boots(from, time)
-					if n.mayComeBack(from, time) && is(need{what: back, node: from, time: time}) != boots && time > 1 || boots && time > 1 && !n.mayComeBack(from, time) {
+					if n.mayRestart(from, time) && is(need{kind: restarts, node: from, time: time}) != boots && time > 1 || boots && time > 1 && !n.mayRestart(from, time) {
 						t.Fatalf("seed %d, %v, %v: %s boots at %d", seed, q.Spec, s, from, time)
 					}
 					if isDown {
@@ -118,7 +118,7 @@ func TestNetwork(t *testing.T) {
 						want := slices.DeleteFunc(s.Arrivals(q.Spec, from, to, time), func(t int) bool { return t > q.Spec.EOT })
 						var got []int
 						for _, at := range n.arrivals(link{from, to}, time) {
-							needs := slices.DeleteFunc(n.ifArrives(link{from, to}, time, at), func(of need) bool { return of.what == up })
+							needs := slices.DeleteFunc(n.ifArrives(link{from, to}, time, at), func(of need) bool { return of.kind == up })
 							if len(needs) == 0 || is(needs[0]) {
 								got = append(got, at)
 							}

@@ -109,7 +109,7 @@ func (n *truth) compare(t *testing.T, name string, p *datalog.Program, q *Questi
 			}
 		}
 		for _, f := range run.Tuples {
-			if f.Time > 0 && !known[factName(p, f)] && (f.Time == q.Spec.EOT || early(p)[f.Relation]) {
+			if f.Time > 0 && !known[factName(p, f)] && (f.Time == q.Spec.EOT || earlyRelations(p)[f.Relation]) {
 				t.Fatalf("%s\n%s holds under %v, and has no variable", name, factName(p, f), sc)
 			}
 		}

@@ -89,9 +89,9 @@ func newDeadlines(p *datalog.Program) *timer {
 
 // farthest returns how far rules can move a time in one direction. Additions to now do not count,
 // because they lead away from every gap.
-func (a *timeAnalysis) farthest(direction int64) (most int64) {
+func (a *timeAnalysis) farthest(direction int64) (longest int64) {
 	distance := map[column]int64{}
-	for changed := true; changed && most < maxTime; {
+	for changed := true; changed && longest < maxTime; {
 		changed = false
 		for _, s := range a.shifts {
 			d := direction * s.by
@@ -99,11 +99,11 @@ func (a *timeAnalysis) farthest(direction int64) (most int64) {
 				d += distance[*s.to]
 			}
 			if d > distance[s.from] && (direction < 0 || s.from.relation != a.program.Now) {
-				distance[s.from], most, changed = d, max(most, d), true
+				distance[s.from], longest, changed = d, max(longest, d), true
 			}
 		}
 	}
-	return most
+	return longest
 }
 
 // rule extends the columns by those that meet a time in a rule, and records how the rule uses times.

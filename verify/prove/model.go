@@ -282,7 +282,7 @@ func (s *system) round(ctx context.Context) error {
 		escapes = append(escapes, e.lit)
 	}
 	s.escaped = s.Circuit.Or(escapes...)
-	s.judge(run, twin)
+	s.checkProperties(run, twin)
 	return nil
 }
 

@@ -29,7 +29,7 @@ type Reducer struct {
 	faults map[subject][]circuit.Lit // the variables that can constrain each other
 
 	constants             int    // among the nodes of complete rounds
-	paidAt                int    // the work done when the latest of them was found
+	lastFoundAt           int    // the work done when the latest of them was found
 	sourceLen, reducedLen int    // at the end of the last round
 	whenTrue, whenFalse   bitset // scratch space of and
 }

@@ -24,7 +24,7 @@ func (r *Reducer) EndRound(ctx context.Context, round Round) error {
 	r.settle()
 	for n := r.sourceLen; n < round.Nodes; n++ {
 		if r.Oldest(r.Images[n]).Node() == 0 {
-			r.constants, r.paidAt = r.constants+1, r.work
+			r.constants, r.lastFoundAt = r.constants+1, r.work
 		}
 	}
 	r.sourceLen = round.Nodes
@@ -63,7 +63,7 @@ func (r *Reducer) manyConstants() bool { return 8*r.constants > r.sourceLen }
 // long ago.
 func (r *Reducer) Pays() bool {
 	const advance, perConstant = 10_000, 1000 // blocks of the matrix
-	return r.work <= advance+perConstant*r.constants && r.work <= r.paidAt+max(r.paidAt, advance/2)
+	return r.work <= advance+perConstant*r.constants && r.work <= r.lastFoundAt+max(r.lastFoundAt, advance/2)
 }
 
 // Swamped reports whether the unread nodes alone would fill the window, and too few of the earlier

@@ -40,7 +40,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "ties of any crash times are one level", file: "hazard/ties.go",
-		old: "among.smallest(ctx)", new: "among.fewest(ctx)",
+		old: "m.smallest(ctx)", new: "m.fewest(ctx)",
 		packages: "./hazard ./verify",
 	},
 	{
@@ -50,7 +50,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "a lineage goes through one use only", file: "verify/support.go",
-		old: "for _, u := range s.uses[v] {\n\t\t\tways", new: "for _, u := range s.uses[v][:min(1, len(s.uses[v]))] {\n\t\t\tways",
+		old: "for _, u := range s.uses[v] {\n\t\t\tdisjuncts", new: "for _, u := range s.uses[v][:min(1, len(s.uses[v]))] {\n\t\t\tdisjuncts",
 		packages: "./verify",
 	},
 	{
@@ -80,7 +80,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "one crash too many", file: "hazard/cnf/admissible.go",
-		old: "ending.atMost(q, q.spec.Crashes)", new: "ending.atMost(q, q.spec.Crashes+1)",
+		old: "failed.atMost(q, q.spec.Crashes)", new: "failed.atMost(q, q.spec.Crashes+1)",
 		packages: "./hazard/... ./verify",
 	},
 	{
@@ -375,17 +375,17 @@ var mutants = []mutant{
 	},
 	{
 		name: "the sum of crash times is bounded by that of a last answer with other faults", file: "hazard/latest.go",
-		old: "if !c.beyond {", new: "if len(c.search.last) > 0 {",
+		old: "if !c.diverged {", new: "if len(c.search.last) > 0 {",
 		packages: "./hazard ./verify",
 	},
 	{
 		name: "lists are looked for after the last one, whatever the sum of crash times", file: "hazard/first.go",
-		old: "c.beyond || all[high]", new: "all[high]",
+		old: "c.diverged || all[high]", new: "all[high]",
 		packages: "./hazard ./verify",
 	},
 	{
 		name: "a question that lacks clauses is answered", file: "hazard/cnf/question.go",
-		old: "q.broken = true", new: "q.broken = false",
+		old: "q.canceled = true", new: "q.canceled = false",
 		packages: "./hazard/...",
 	},
 }

@@ -75,7 +75,7 @@ var wide = []mutant{
 	},
 	{
 		name: "a node that comes back is not counted among those that do", file: "hazard/cnf/admissible.go",
-		old: "q.faults.returning.atMost(q, q.spec.Restarts)", new: "q.faults.returning.atMost(q, q.spec.Restarts+1)",
+		old: "q.faults.restarted.atMost(q, q.spec.Restarts)", new: "q.faults.restarted.atMost(q, q.spec.Restarts+1)",
 		packages: "./hazard",
 	},
 	{

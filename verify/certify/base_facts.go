@@ -30,22 +30,22 @@ func (g *grounder) timeless() {
 	}
 }
 
-// state adds the base facts of a time: program facts, inputs and built-in relations.
-func (g *grounder) state(now int) {
+// addBaseFacts adds the base facts of a time: program facts, inputs and built-in relations.
+func (g *grounder) addBaseFacts(now int) {
 	p := g.program
 	for _, f := range p.Facts {
 		if f.Time == now {
-			g.give(f.Relation, now, f.Args)
+			g.addBaseFact(f.Relation, now, f.Args)
 		}
 	}
 	for _, f := range p.Lasting {
 		if f.Time <= now {
-			g.give(f.Relation, now, f.Args)
+			g.addBaseFact(f.Relation, now, f.Args)
 		}
 	}
 	for i, in := range p.Inputs {
 		if slices.Contains(in.Times, now) {
-			g.mayGive(i, now)
+			g.addInput(i, now)
 		}
 	}
 	for _, name := range g.Nodes {
@@ -53,27 +53,27 @@ func (g *grounder) state(now int) {
 		switch {
 		case p.Boot == datalog.NoRelation:
 		case now == 1:
-			g.give(p.Boot, now, []datalog.Value{n})
-		case g.network.mayComeBack(name, now):
+			g.addBaseFact(p.Boot, now, []datalog.Value{n})
+		case g.network.mayRestart(name, now):
 			f, s := g.support(naive.Tuple{Relation: p.Boot, Time: now, Args: []datalog.Value{n}})
-			s.needs = []need{{what: back, node: name, time: now}}
+			s.needs = []need{{kind: restarts, node: name, time: now}}
 			f.stated = s
 		}
 		for _, m := range g.Nodes {
 			if p.Member != datalog.NoRelation {
-				g.give(p.Member, now, []datalog.Value{n, datalog.String(m)})
+				g.addBaseFact(p.Member, now, []datalog.Value{n, datalog.String(m)})
 			}
 		}
 		if p.Now != datalog.NoRelation {
-			g.give(p.Now, now, []datalog.Value{n, datalog.Int(int64(now))})
+			g.addBaseFact(p.Now, now, []datalog.Value{n, datalog.Int(int64(now))})
 		}
 	}
 }
 
-// give adds a fact that holds if its location is up.
-func (g *grounder) give(relation datalog.RelID, now int, args []datalog.Value) {
+// addBaseFact adds a fact that holds if its location is up.
+func (g *grounder) addBaseFact(relation datalog.RelID, now int, args []datalog.Value) {
 	t := naive.Tuple{Relation: relation, Time: now, Args: args}
-	needs := g.network.ifUp(place(args), now)
+	needs := g.network.ifUp(locationOf(args), now)
 	switch f, _ := g.fact(t); {
 	case len(needs) == 0:
 		f.Given = true
@@ -84,33 +84,33 @@ func (g *grounder) give(relation datalog.RelID, now int, args []datalog.Value) {
 	}
 }
 
-// mayGive adds an input's fact, which holds if the input occurs and its location is up.
-func (g *grounder) mayGive(number, now int) {
+// addInput adds an input's fact, which holds if the input occurs and its location is up.
+func (g *grounder) addInput(number, now int) {
 	in, fault := g.program.Inputs[number], g.Spec.Inputs.At(number, now)
 	if fault.Kind.IsFault() && !g.Spec.InBounds(fault) {
 		return
 	}
 	f, s := g.support(naive.Tuple{Relation: in.Relation, Time: now, Args: in.Args})
-	s.needs = []need{{what: chosen, fact: fault}}
+	s.needs = []need{{kind: chosen, fact: fault}}
 	if !g.program.HoldsWhileDown(in.Relation) {
-		s.needs = append(s.needs, g.network.ifUp(place(in.Args), now)...)
+		s.needs = append(s.needs, g.network.ifUp(locationOf(in.Args), now)...)
 	}
 	f.input = s
 }
 
-// keep carries the previous round's tuples on stable storage forward at nodes that may be down.
-func (g *grounder) keep(now int) {
+// carryStable carries the previous round's tuples on stable storage forward at nodes that may be down.
+func (g *grounder) carryStable(now int) {
 	for _, relation := range g.program.Stable {
 		for _, t := range g.tuples[naive.Where{Relation: relation, Time: now - 1}] {
 			before := g.facts[t.Key()]
 			kept := slices.ContainsFunc(before.Supports, func(s *Support) bool { return s.keeps })
-			if !kept || !g.network.mayBeDown(place(t.Args), now-1) {
+			if !kept || !g.network.mayBeDown(locationOf(t.Args), now-1) {
 				continue
 			}
 			t.Time = now
 			f, s := g.support(t)
 			s.Premises, s.keeps = []*Fact{before}, true
-			s.needs = []need{{what: isDown, node: place(t.Args), time: now - 1}}
+			s.needs = []need{{kind: isDown, node: locationOf(t.Args), time: now - 1}}
 			f.kept = s
 		}
 	}
@@ -134,11 +134,11 @@ func (g *grounder) receive(now int) {
 }
 
 // addRows adds the rows of a rule's groups at a time.
-func (g *grounder) addRows(r *datalog.Rule, then int) {
-	for _, group := range g.batch(r.ID, then).groups {
+func (g *grounder) addRows(r *datalog.Rule, headTime int) {
+	for _, group := range g.batch(r.ID, headTime).groups {
 		for _, row := range g.rows(r, group) {
 			row.keeps = g.keeps(r)
-			g.add(naive.Tuple{Relation: r.Head.Relation, Time: then, Args: row.args}, &row.Support)
+			g.add(naive.Tuple{Relation: r.Head.Relation, Time: headTime, Args: row.args}, &row.Support)
 		}
 	}
 }

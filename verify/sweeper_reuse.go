@@ -5,9 +5,9 @@ import (
 	"molly/hazard/solver"
 )
 
-// unrefuted returns the possible violations, without the leading ones that the sweeper refutes.
+// openViolations returns the possible violations, without the leading ones that the sweeper refutes.
 // The sweeper has already proved much about the program, and each refutation helps with the next.
-func (s *search) unrefuted() (bad []circuit.Lit, err error) {
+func (s *search) openViolations() (bad []circuit.Lit, err error) {
 	w := s.warmSweeper()
 	if s.satSweep, bad = nil, s.query.bad; w == nil {
 		return bad, nil

@@ -9,8 +9,8 @@ func (e *Plain) outages() {
 		for t := 1; n.mayBeDown(node, t); t++ {
 			n.down[at{node, t}] = e.some(n.outages(node, func(from, until int) bool { return from <= t && t < until })...)
 		}
-		for t := 2; n.mayComeBack(node, t); t++ {
-			n.back[at{node, t}] = e.some(n.outages(node, func(_, until int) bool { return until == t })...)
+		for t := 2; n.mayRestart(node, t); t++ {
+			n.restarts[at{node, t}] = e.some(n.outages(node, func(_, until int) bool { return until == t })...)
 		}
 	}
 }
@@ -30,30 +30,30 @@ func (n *network) outages(node string, is func(from, until int) bool) (list []in
 // arrivals defines the arrival times of messages that may be delayed or duplicated.
 func (e *Plain) arrivals() {
 	for _, l := range e.network.links() {
-		held := e.held(l)
+		backlog := e.backlog(l)
 		for sent := 1; sent < e.network.spec.EOT && !e.ended(); sent++ {
-			if e.network.moves(l, sent) {
-				e.arrivalsOf(l, sent, held)
+			if e.network.arrivalVaries(l, sent) {
+				e.arrivalsOf(l, sent, backlog)
 			}
 		}
 	}
 }
 
-// held defines, for a FIFO link, the literals "a message sent at or before this time is not lost
+// backlog defines, for a FIFO link, the literals "a message sent at or before this time is not lost
 // and arrives at least this many rounds later than one sent now would".
-func (e *Plain) held(l link) map[lateness]int {
+func (e *Plain) backlog(l link) map[delay]int {
 	n := e.network
-	held := map[lateness]int{}
+	backlog := map[delay]int{}
 	for sent := 1; sent < n.spec.EFF && n.spec.FIFO; sent++ {
 		for d := 2; d <= n.spec.Delay; d++ {
-			ways := []int{e.both(append([]int{n.late[lateness{l, sent, d}]}, n.sends(l, sent)...)...)}
-			if before := held[lateness{l, sent - 1, d + 1}]; before != 0 {
-				ways = append(ways, before)
+			disjuncts := []int{e.both(append([]int{n.late[delay{l, sent, d}]}, n.sends(l, sent)...)...)}
+			if before := backlog[delay{l, sent - 1, d + 1}]; before != 0 {
+				disjuncts = append(disjuncts, before)
 			}
-			held[lateness{l, sent, d}] = e.some(ways...)
+			backlog[delay{l, sent, d}] = e.some(disjuncts...)
 		}
 	}
-	return held
+	return backlog
 }
 
 // sends lists the literals for a message to be sent and not lost: no omission, crash or outage.
@@ -77,15 +77,15 @@ func (n *network) delivers(l link, sent int) (needs []int) {
 }
 
 // arrivalsOf defines a message's arrival times, given the earlier messages that hold it up.
-func (e *Plain) arrivalsOf(l link, sent int, held map[lateness]int) {
+func (e *Plain) arrivalsOf(l link, sent int, backlog map[delay]int) {
 	n := e.network
-	most := n.lateBy(l, sent)
-	late := make([]int, most+2) // by d: delayed by at least d rounds; unset for 0
-	for d := 1; d <= most; d++ {
-		late[d] = n.late[lateness{l, sent, d}]
+	maxDelay := n.maxDelay(l, sent)
+	late := make([]int, maxDelay+2) // by d: delayed by at least d rounds; unset for 0
+	for d := 1; d <= maxDelay; d++ {
+		late[d] = n.late[delay{l, sent, d}]
 		if n.spec.FIFO {
 			before := min(sent, n.spec.EFF) - 1
-			if h := held[lateness{l, before, d + sent - before}]; late[d] == 0 {
+			if h := backlog[delay{l, before, d + sent - before}]; late[d] == 0 {
 				late[d] = h
 			} else if h != 0 {
 				late[d] = e.some(late[d], h)
@@ -93,35 +93,35 @@ func (e *Plain) arrivalsOf(l link, sent int, held map[lateness]int) {
 		}
 	}
 	var first []int // by delay: the original arrives then
-	for d := 0; d <= most; d++ {
+	for d := 0; d <= maxDelay; d++ {
 		needs := n.delivers(l, sent)
 		if d > 0 {
 			needs = append(needs, late[d])
 		}
-		if d < most {
+		if d < maxDelay {
 			needs = append(needs, -late[d+1])
 		}
 		first = append(first, e.both(needs...))
 	}
 	for _, t := range n.arrivals(l, sent) {
 		rounds := t - sent - 1
-		var ways []int
-		if rounds <= most {
-			ways = append(ways, first[rounds])
+		var disjuncts []int
+		if rounds <= maxDelay {
+			disjuncts = append(disjuncts, first[rounds])
 		}
-		for c := 1; c <= min(rounds, n.copyBy(l, sent)); c++ {
-			if rounds-c <= most {
-				ways = append(ways, e.both(first[rounds-c], n.fault[failure.TwiceBy(l.from, l.to, sent, c)]))
+		for c := 1; c <= min(rounds, n.maxDuplicateGap(l, sent)); c++ {
+			if rounds-c <= maxDelay {
+				disjuncts = append(disjuncts, e.both(first[rounds-c], n.fault[failure.TwiceBy(l.from, l.to, sent, c)]))
 			}
 		}
-		n.arrived[arrival{l, sent, t}] = e.some(ways...)
+		n.arrived[arrival{l, sent, t}] = e.some(disjuncts...)
 	}
 }
 
 // literals returns the conjunction that encodes a fault condition.
 func (e *Plain) literals(of need) []int {
 	n := e.network
-	switch of.what {
+	switch of.kind {
 	case arriving:
 		l := link{of.node, of.to}
 		if arrived := n.arrived[arrival{l, of.time, of.at}]; arrived != 0 {
@@ -132,8 +132,8 @@ func (e *Plain) literals(of need) []int {
 		return []int{-n.down[at{of.node, of.time}]}
 	case written:
 		return []int{e.some(-n.down[at{of.node, of.time}], -n.down[at{of.node, of.time - 1}])}
-	case back:
-		return []int{n.back[at{of.node, of.time}]}
+	case restarts:
+		return []int{n.restarts[at{of.node, of.time}]}
 	case isDown:
 		return []int{n.down[at{of.node, of.time}]}
 	}

@@ -20,8 +20,8 @@ type goal struct {
 	atoms map[string]circuit.Lit
 }
 
-// judge builds the conditions that verify checks if the current time is EOT.
-func (s *system) judge(run, twin *eval.Round) {
+// checkProperties builds the conditions that verify checks if the current time is EOT.
+func (s *system) checkProperties(run, twin *eval.Round) {
 	c, p := s.Circuit, s.program
 	const failed = "[never held or an integer overflowed]"
 	unsafe := c.Or(s.get(failed), run.Overflow, s.some(run.Tuples(p.Never), nil))
