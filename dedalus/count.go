@@ -177,7 +177,7 @@ func (ch *checker) boundCounts(c *clause) {
 		for _, v := range k.shared {
 			if !k.binds && !bound[v.name] {
 				ch.fail(v.span, "unbound", fmt.Sprintf("unbound variable %s in a count", v.name),
-					"the count can be 0, so a premise outside it must bind "+v.name+", such as `member(N, N)` for a node")
+					"the count can be 0, so a premise outside it must bind "+v.name+", such as `member("+v.name+", "+v.name+")` for a node")
 			}
 		}
 	}
