@@ -41,6 +41,7 @@ func (s *Solver) learn(conflict clause) uint32 {
 		}
 	}
 	kept = s.shrink(kept)
+	s.markAntecedents(kept)
 	s.order.bump(s.marked)
 	s.unmark()
 	glue, level := max(1, s.glue(kept)-1), int32(0)
@@ -48,21 +49,37 @@ func (s *Solver) learn(conflict clause) uint32 {
 		level = s.vars[kept[1]>>1].level
 	}
 	s.backtrack(int(level))
-	lemma, reason := s.proof.derive(kept), clause(0)
-	if len(kept) > 1 {
-		reason = s.store(kept, glue, lemma)
+	if lemma := s.proof.derive(kept); len(kept) > 1 {
+		s.assign(kept[0], s.store(kept, glue, lemma), kept[1])
+	} else {
+		s.assign(kept[0], 0, 0)
 	}
-	s.assign(kept[0], reason)
 	return glue
+}
+
+// markAntecedents marks the variables that forced the literals of a learned clause, so that they
+// are bumped too (Liang et al., "Learning Rate Based Branching Heuristic for SAT Solvers", 2016).
+func (s *Solver) markAntecedents(learned []lit) {
+	for _, l := range learned {
+		if s.vars[l>>1].reason == 0 {
+			continue
+		}
+		for _, a := range s.antecedents(l >> 1) {
+			if v := a >> 1; s.marks[v] == 0 && s.vars[v].level > 0 {
+				s.mark(v, implied)
+			}
+		}
+	}
 }
 
 // resolve returns the first-UIP clause, with the asserting literal first.
 func (s *Solver) resolve(c clause) []lit {
 	s.learned = append(s.learned[:0], 0)
 	level, open, at := int32(len(s.levels)), 0, len(s.trail)
-	for {
+	s.recordConflict(c)
+	for lits := s.literals(c); ; {
 		s.use(c)
-		for _, l := range s.literals(c) {
+		for _, l := range lits {
 			if v := l >> 1; s.marks[v] == 0 && s.vars[v].level > 0 {
 				s.mark(v, implied)
 				if s.vars[v].level == level {
@@ -78,13 +95,14 @@ func (s *Solver) resolve(c clause) []lit {
 			s.learned[0] = s.trail[at] ^ 1
 			return s.learned
 		}
-		c = s.vars[s.trail[at]>>1].reason
+		v := s.trail[at] >> 1
+		c, lits = s.vars[v].reason, s.antecedents(v)
+		s.recordReason(v)
 	}
 }
 
 // use protects a clause that took part in a conflict from the next reduction.
 func (s *Solver) use(c clause) {
-	s.resolveWith(c)
 	if glue := s.arena[c+glueWord]; glue > coreGlue {
 		glue = min(glue, s.glue(s.literals(c)))
 		s.arena[c+glueWord], s.arena[c+usedWord] = glue, 1
@@ -112,11 +130,10 @@ func (s *Solver) glue(lits []lit) (n uint32) {
 // redundant reports whether the other literals of the learned clause imply v's assignment.
 func (s *Solver) redundant(v uint32, depth int) bool {
 	const maxDepth = 200
-	reason := s.vars[v].reason
-	if reason == 0 || depth > maxDepth || s.stamps[s.vars[v].level] != s.stamp {
+	if s.vars[v].reason == 0 || depth > maxDepth || s.stamps[s.vars[v].level] != s.stamp {
 		return false
 	}
-	for _, l := range s.literals(reason) {
+	for _, l := range s.antecedents(v) {
 		u := l >> 1
 		switch {
 		case u == v || s.marks[u] == implied || s.vars[u].level == 0:
@@ -129,6 +146,6 @@ func (s *Solver) redundant(v uint32, depth int) bool {
 			return false
 		}
 	}
-	s.resolveWith(reason)
+	s.recordReason(v)
 	return true
 }

@@ -5,8 +5,8 @@ import (
 	"slices"
 )
 
-// A clause is an offset into the arena. Its header is followed by its literals, of which the
-// first two are watched.
+// A clause of three or more literals is an offset into the arena. Its header is followed by its
+// literals, of which the first two are watched.
 type clause uint32
 
 // Header words, after the number of literals.
@@ -19,77 +19,56 @@ const (
 
 const deleted = 1 << 31 // in the glue word
 
-type watch struct {
-	blocker lit // if it is true, the clause need not be read
-	clause  clause
-}
-
-// A watchList is a range of the pool. Slices would cost an allocation per literal, and the garbage
-// collector would have to scan them.
-type watchList struct{ start, size, capacity uint32 }
+// binary stands for every clause of two literals. As a conflict, it has its literals in the arena.
+const (
+	binary      clause = 1
+	firstClause        = binary + headerSize + 2
+)
 
 // database stores the clauses.
 type database struct {
-	arena   []uint32
-	watches []watchList // two per literal
-	pool    []watch
-	lemmas  []clause // learned clauses that may be deleted
+	watches
+	arena      []uint32
+	lemmas     []clause // learned clauses that may be deleted
+	spare      []uint32 // the previous pool, for the next compaction
+	prefetched uint32   // keeps the compiler from dropping the reads of prefetch
 }
 
 func (d *database) literals(c clause) []lit {
 	return d.arena[c+headerSize : c+headerSize+clause(d.arena[c])]
 }
 
-// binaries and longer number the two watch lists of a literal.
-func binaries(l lit) uint32 { return 2 * l }
-func longer(l lit) uint32   { return 2*l + 1 }
-
-// listsOf returns the watch lists that hold a clause.
-func listsOf(lits []lit) (first, second uint32) {
-	if len(lits) == 2 {
-		return binaries(lits[0]), binaries(lits[1])
-	}
-	return longer(lits[0]), longer(lits[1])
-}
-
-func (d *database) list(number uint32) []watch {
-	list := &d.watches[number]
-	return d.pool[list.start : list.start+list.size]
-}
-
-func (d *database) watch(number uint32, w watch) {
-	list := &d.watches[number]
-	if list.size == list.capacity {
-		start := len(d.pool)
-		list.capacity = max(2, 2*list.capacity)
-		d.pool = room(d.pool, int(list.capacity))[:start+int(list.capacity)]
-		copy(d.pool[start:], d.pool[list.start:list.start+list.size])
-		list.start = uint32(start)
-	}
-	d.pool[list.start+list.size] = w
-	list.size++
+func (s *Solver) binaryConflict(a, b lit) clause {
+	s.arena[binary+lemmaWord] = s.proof.lemmaOf(a, b)
+	s.arena[binary+headerSize], s.arena[binary+headerSize+1] = a, b
+	return binary
 }
 
 // store adds a clause of at least two literals.
-func (d *database) store(lits []lit, glue, lemma uint32) clause {
-	c := clause(len(d.arena))
-	if c >= 1<<31 {
+func (s *Solver) store(lits []lit, glue, lemma uint32) clause {
+	if len(lits) == 2 {
+		s.addBinary(lits[0], lits[1])
+		s.addBinary(lits[1], lits[0])
+		s.proof.noteBinary(lits[0], lits[1], lemma)
+		return binary
+	}
+	c := clause(len(s.arena))
+	if c >= 1<<31 || len(s.pool) >= 1<<31-1 {
 		panic("cdcl: more than 8 GiB of clauses")
 	}
-	d.arena = append(room(d.arena, headerSize+len(lits)), uint32(len(lits)), glue, 1, lemma)
-	d.arena = append(d.arena, lits...)
-	d.attach(c)
+	s.arena = append(room(s.arena, headerSize+len(lits)), uint32(len(lits)), glue, 1, lemma)
+	s.arena = append(s.arena, lits...)
+	s.attach(c)
 	return c
 }
 
 func (d *database) attach(c clause) {
 	lits := d.literals(c)
-	if len(lits) > 2 && d.arena[c+glueWord] > coreGlue {
+	if d.arena[c+glueWord] > coreGlue {
 		d.lemmas = append(d.lemmas, c)
 	}
-	first, second := listsOf(lits)
-	d.watch(first, watch{lits[1], c})
-	d.watch(second, watch{lits[0], c})
+	d.watch(lits[0], lits[1], c)
+	d.watch(lits[1], lits[0], c)
 }
 
 // Learned clauses up to coreGlue stay forever; those up to usefulGlue stay longer than the rest.
@@ -123,31 +102,39 @@ func (s *Solver) reduce() {
 
 // compact drops deleted and satisfied clauses and false literals, and rebuilds the watches.
 func (s *Solver) compact() {
-	clear(s.watches)
-	end := clause(1)
-	for c := clause(1); int(c) < len(s.arena); {
+	watched := make([]uint32, len(s.blocks))
+	end := firstClause
+	for c := firstClause; int(c) < len(s.arena); {
 		from, lits := c, s.literals(c)
 		c += headerSize + clause(len(lits))
 		if s.arena[from+glueWord] == deleted ||
 			slices.ContainsFunc(lits, func(l lit) bool { return s.value[l] > 0 }) {
 			continue
 		}
-		lits = slices.DeleteFunc(lits, func(l lit) bool { return s.value[l] < 0 })
+		if lits = slices.DeleteFunc(lits, func(l lit) bool { return s.value[l] < 0 }); len(lits) == 2 {
+			s.store(lits, 0, s.arena[from+lemmaWord])
+			continue
+		}
 		s.arena[from] = uint32(len(lits))
-		first, second := listsOf(lits)
-		s.watches[first].capacity++
-		s.watches[second].capacity++
+		watched[lits[0]]++
+		watched[lits[1]]++
 		end += clause(copy(s.arena[end:], s.arena[from:from+headerSize+clause(len(lits))]))
 	}
 	s.arena, s.lemmas = s.arena[:end], s.lemmas[:0]
-	total := uint32(0)
-	for l := range s.watches {
-		list := &s.watches[l]
-		list.start, list.capacity = total, list.capacity+list.capacity/4+1
-		total += list.capacity
+	old := s.watches // shares blocks, whose entries are read before they are replaced
+	s.pool, s.spare = emptyPool(s.spare), s.pool
+	for l := range lit(len(s.blocks)) {
+		open := old.binaries(l)
+		if s.blocks[l] = emptyBlock; s.value[l] != 0 {
+			continue
+		}
+		open = slices.DeleteFunc(open, func(other lit) bool { return s.value[other] != 0 })
+		size := uint32(len(open))
+		at := s.allocate(size+size/8+1, 2*(watched[l]+watched[l]/4+1))
+		copy(s.pool[at-size:], open)
+		s.blocks[l], s.pool[at+binarySize] = at, size
 	}
-	s.pool = slices.Grow(s.pool[:0], int(total))[:total]
-	for c := clause(1); c < end; c += headerSize + clause(s.arena[c]) {
+	for c := firstClause; c < end; c += headerSize + clause(s.arena[c]) {
 		s.attach(c)
 	}
 }

@@ -54,8 +54,8 @@ func (s *Solver) refutation() []lit {
 		case at.reason == 0:
 			lits = append(lits, s.assumed[at.level-1]^1)
 		default:
-			s.resolveWith(at.reason)
-			for _, l := range s.literals(at.reason) {
+			s.recordReason(v)
+			for _, l := range s.antecedents(v) {
 				if s.marks[l>>1] == 0 {
 					s.mark(l>>1, implied)
 				}

@@ -19,7 +19,7 @@ const (
 const (
 	decay = 0.95
 	// queryBoost is how much more the conflicts of a new query count than those of the previous one.
-	queryBoost = 20
+	queryBoost = 3
 )
 
 func (o *order) add() {

@@ -10,10 +10,11 @@ import (
 type proof struct {
 	literals    []lit
 	antecedents []uint32
-	variables   []uint32   // of each lemma's derivation
-	seen        []uint32   // by variable: the latest lemma whose derivation has it
-	ends        []lemmaEnd // by lemma, from 1
-	units       int        // how much of the level 0 trail has lemmas
+	variables   []uint32          // of each lemma's derivation
+	seen        []uint32          // by variable: the latest lemma whose derivation has it
+	ends        []lemmaEnd        // by lemma, from 1
+	units       int               // how much of the level 0 trail has lemmas
+	binaries    map[uint64]uint32 // by pair: the first lemma of each learned binary clause
 }
 
 type lemmaEnd struct{ literals, antecedents, variables int }
@@ -21,7 +22,7 @@ type lemmaEnd struct{ literals, antecedents, variables int }
 // NewProving returns a solver that records a proof.
 func NewProving() *Solver {
 	s := New()
-	s.proof = &proof{ends: make([]lemmaEnd, 1)}
+	s.proof = &proof{ends: make([]lemmaEnd, 1), binaries: map[uint64]uint32{}}
 	return s
 }
 
@@ -32,18 +33,61 @@ func (p *proof) use(lemma uint32) {
 	}
 }
 
-// resolveWith records that the next lemma depends on a clause.
-func (s *Solver) resolveWith(c clause) {
-	if s.proof != nil {
-		s.record(c)
+// noteBinary records the lemma of a binary clause, which has no header for it.
+func (p *proof) noteBinary(a, b lit, lemma uint32) {
+	if lemma != 0 && p.lemmaOf(a, b) == 0 {
+		p.binaries[pair(a, b)] = lemma
 	}
 }
 
-func (s *Solver) record(c clause) {
+func pair(a, b lit) uint64 { return uint64(min(a, b))<<32 | uint64(max(a, b)) }
+
+// lemmaOf returns the lemma of a binary clause, or 0 for a problem clause.
+func (p *proof) lemmaOf(a, b lit) uint32 {
+	if p == nil {
+		return 0
+	}
+	return p.binaries[pair(a, b)]
+}
+
+// lemmaOfReason returns the lemma that forced the assignment of v, or 0.
+func (s *Solver) lemmaOfReason(v uint32) uint32 {
+	switch at := &s.vars[v]; at.reason {
+	case 0:
+		return 0
+	case binary:
+		return s.proof.lemmaOf(s.trail[at.position], at.other[0])
+	default:
+		return s.arena[at.reason+lemmaWord]
+	}
+}
+
+// recordConflict records that the next lemma depends on a falsified clause.
+func (s *Solver) recordConflict(c clause) {
+	if s.proof != nil {
+		s.record(s.arena[c+lemmaWord], s.literals(c))
+	}
+}
+
+// recordReason records that the next lemma depends on the reason of v.
+func (s *Solver) recordReason(v uint32) {
+	if s.proof != nil {
+		s.recordAntecedents(v)
+	}
+}
+
+func (s *Solver) recordAntecedents(v uint32) {
+	s.record(s.lemmaOfReason(v), s.antecedents(v))
+	s.record(0, []lit{v << 1})
+}
+
+func (s *Solver) record(lemma uint32, lits []lit) {
 	p, next := s.proof, uint32(len(s.proof.ends))
-	p.use(s.arena[c+lemmaWord])
-	p.seen = append(p.seen, make([]uint32, len(s.vars)-len(p.seen))...)
-	for _, l := range s.literals(c) {
+	p.use(lemma)
+	if len(p.seen) < len(s.vars) {
+		p.seen = append(p.seen, make([]uint32, len(s.vars)-len(p.seen))...)
+	}
+	for _, l := range lits {
 		if v := l >> 1; p.seen[v] != next && s.vars[v].level > 0 {
 			p.seen[v], p.variables = next, append(room(p.variables, 1), v)
 		}
@@ -70,8 +114,8 @@ func (p *proof) lemma(i uint32) (lits []lit, antecedents []uint32) {
 func (s *Solver) proveUnits(conflict clause) {
 	p := s.proof
 	for ; p.units < len(s.trail); p.units++ {
-		if c := s.vars[s.trail[p.units]>>1].reason; c != 0 && s.arena[c+lemmaWord] != 0 {
-			p.use(s.arena[c+lemmaWord])
+		if lemma := s.lemmaOfReason(s.trail[p.units] >> 1); lemma != 0 {
+			p.use(lemma)
 			p.derive(s.trail[p.units : p.units+1])
 		}
 	}

@@ -1,41 +1,62 @@
 package cdcl
 
+// lookahead is the number of literals whose blocks propagate loads in one batch.
+const lookahead = 16
+
 // propagate assigns all implied literals. It returns a falsified clause, or 0.
 func (s *Solver) propagate() (conflict clause) {
-	for value := s.value; s.head < len(s.trail) && conflict == 0; s.head++ {
+	value, loaded := s.value, s.head
+	for ; s.head < len(s.trail) && conflict == 0; s.head++ {
+		if s.head >= loaded {
+			loaded = min(s.head+lookahead, len(s.trail))
+			s.prefetch(s.trail[s.head:loaded])
+		}
 		falsified := s.trail[s.head] ^ 1
-		list := s.list(binaries(falsified))
-		s.work += int64(1 + len(list)/8)
-		for _, w := range list {
-			if v := value[w.blocker]; v == 0 {
-				s.assign(w.blocker, w.clause)
-			} else if v < 0 {
-				return w.clause
+		at := s.blocks[falsified]
+		implied := s.pool[at-s.pool[at+binarySize] : at]
+		s.work += int64(1 + len(implied)/8)
+		for i := len(implied) - 1; i >= 0; i-- {
+			if l := implied[i]; value[l] == 0 {
+				s.assign(l, binary, falsified)
+			} else if value[l] < 0 {
+				return s.binaryConflict(l, falsified)
 			}
 		}
-		if s.watches[longer(falsified)].size > 0 {
-			conflict = s.propagateLonger(falsified)
+		if s.pool[at+watchSize] > 0 {
+			conflict = s.propagateLonger(falsified, at)
 		}
 	}
 	return conflict
 }
 
-// propagateLonger visits the clauses of three or more literals that watch a false literal.
-func (s *Solver) propagateLonger(falsified lit) (conflict clause) {
-	value, list, kept := s.value, s.list(longer(falsified)), 0
-	s.work += int64(len(list) / 8)
-	for i := 0; i < len(list); i++ {
-		w := list[i]
-		list[kept] = w
-		kept++
-		if value[w.blocker] > 0 {
+// prefetch reads the blocks of the negated literals, so that their cache misses overlap.
+func (s *Solver) prefetch(lits []lit) {
+	blocks, pool, sum := s.blocks, s.pool, uint32(0)
+	for _, l := range lits {
+		at := blocks[l^1]
+		sum += pool[at-2] + pool[at+blockHeader+1]
+	}
+	s.prefetched = sum
+}
+
+// propagateLonger visits the clauses of three or more literals that watch a false literal, whose
+// block is at the given offset.
+func (s *Solver) propagateLonger(falsified lit, at uint32) (conflict clause) {
+	value, kept := s.value, 0
+	list := s.pool[at+blockHeader:][:s.pool[at+watchSize]]
+	s.work += int64(len(list) / 16)
+	for i := 0; i+1 < len(list); i += 2 {
+		blocker, c := list[i], clause(list[i+1])
+		list[kept], list[kept+1] = blocker, uint32(c)
+		kept += 2
+		if value[blocker] > 0 {
 			continue
 		}
 		s.work++
-		lits := s.literals(w.clause)
+		lits := s.literals(c)
 		other := lits[0] ^ lits[1] ^ falsified
 		if value[other] > 0 {
-			list[kept-1].blocker = other
+			list[kept-2] = other
 			continue
 		}
 		k := 2
@@ -44,19 +65,19 @@ func (s *Solver) propagateLonger(falsified lit) (conflict clause) {
 		}
 		switch {
 		case k < len(lits) && value[lits[k]] > 0:
-			list[kept-1].blocker = lits[k]
+			list[kept-2] = lits[k]
 		case k < len(lits):
 			lits[0], lits[1], lits[k] = other, lits[k], falsified
-			s.watch(longer(lits[1]), watch{other, w.clause})
-			list = s.list(longer(falsified)) // the pool may have moved
-			kept--
+			s.watch(lits[1], other, c)
+			list = s.pool[at+blockHeader:][:len(list)] // the pool may have moved
+			kept -= 2
 		case value[other] == 0:
-			s.assign(other, w.clause)
+			s.assign(other, c, 0)
 		default:
-			s.watches[longer(falsified)].size = uint32(kept + copy(list[kept:], list[i+1:]))
-			return w.clause
+			s.pool[at+watchSize] = uint32(kept + copy(list[kept:], list[i+2:]))
+			return c
 		}
 	}
-	s.watches[longer(falsified)].size = uint32(kept)
+	s.pool[at+watchSize] = uint32(kept)
 	return 0
 }

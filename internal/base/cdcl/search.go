@@ -24,7 +24,7 @@ type schedule struct {
 const (
 	firstReduce     = 2000
 	reduceStep      = 100 // added after each reduction
-	restartInterval = 5   // at least
+	restartInterval = 50  // at least; one decision implies hundreds of literals, so restarts are costly
 )
 
 func (s *schedule) conflict(glue uint32) {
@@ -107,7 +107,7 @@ func (s *Solver) assume(assumptions []Literal) {
 func (s *Solver) decide(l lit) {
 	s.levels = append(s.levels, len(s.trail))
 	if s.value[l] == 0 {
-		s.assign(l, 0)
+		s.assign(l, 0, 0)
 	}
 }
 

@@ -47,9 +47,8 @@ func (s *Solver) implicationPoint(block []lit) (lit, bool) {
 		if open--; open == 0 {
 			return s.trail[at] ^ 1, true
 		}
-		reason := s.vars[v].reason
-		s.resolveWith(reason)
-		for _, l := range s.literals(reason) {
+		s.recordReason(v)
+		for _, l := range s.antecedents(v) {
 			switch u := &s.vars[l>>1]; {
 			case u.level == last.level:
 				if s.visits[l>>1] != s.visit {

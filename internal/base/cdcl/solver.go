@@ -23,6 +23,7 @@ func internal(l Literal) lit {
 type variable struct {
 	level    int32
 	reason   clause // 0 for a decision
+	other    [1]lit // the false literal of a binary reason
 	position int32  // in the trail
 }
 
@@ -50,7 +51,8 @@ type Solver struct {
 // New returns a solver without clauses.
 func New() *Solver {
 	s := &Solver{}
-	s.arena = make([]uint32, 1, 1024) // no clause has offset 0
+	s.arena, s.pool = make([]uint32, firstClause, 1024), emptyPool(nil) // no clause has offset 0
+	s.arena[binary] = 2
 	s.order.increment = 1
 	s.nextReduce = firstReduce
 	s.NewVar()
@@ -64,7 +66,7 @@ func (s *Solver) NewVar() Literal {
 	v := len(s.vars)
 	s.vars = append(room(s.vars, 1), variable{})
 	s.value = append(room(s.value, 2), 0, 0)
-	s.watches = append(room(s.watches, 4), make([]watchList, 4)...)
+	s.blocks = append(room(s.blocks, 2), emptyBlock, emptyBlock)
 	s.phase = append(room(s.phase, 1), 1)
 	s.marks = append(room(s.marks, 1), 0)
 	s.visits = append(room(s.visits, 1), 0)
@@ -99,7 +101,7 @@ func (s *Solver) Add(literals ...Literal) {
 	case 0:
 		s.refuted = true
 	case 1:
-		s.assign(open[0], 0)
+		s.assign(open[0], 0, 0)
 	default:
 		s.store(open, 0, 0)
 	}
@@ -113,10 +115,19 @@ func (s *Solver) Holds(l Literal) bool { return s.value[internal(l)^1] < 0 }
 // to CPU time.
 func (s *Solver) Work() int64 { return s.work }
 
-func (s *Solver) assign(l lit, reason clause) {
+func (s *Solver) assign(l lit, reason clause, other lit) {
 	s.value[l], s.value[l^1] = 1, -1
-	s.vars[l>>1] = variable{int32(len(s.levels)), reason, int32(len(s.trail))}
+	s.vars[l>>1] = variable{int32(len(s.levels)), reason, [1]lit{other}, int32(len(s.trail))}
 	s.trail = append(s.trail, l)
+}
+
+// antecedents returns the literals that forced the assignment of v, perhaps along with v's own.
+func (s *Solver) antecedents(v uint32) []lit {
+	at := &s.vars[v]
+	if at.reason == binary {
+		return at.other[:]
+	}
+	return s.literals(at.reason)
 }
 
 func (s *Solver) backtrack(level int) {
