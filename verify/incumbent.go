@@ -32,6 +32,7 @@ func (in *incumbent) offer(sc failure.Scenario) {
 
 // violating records a scenario that violates the invariant in the complete space.
 func (s *search) violating(sc failure.Scenario) {
+	s.claims.stop()
 	in := &s.incumbent
 	if in.circuit == nil {
 		in.scenario = sc

@@ -3,7 +3,6 @@ package verify
 import (
 	"fmt"
 	"slices"
-	"sync"
 
 	"molly/circuit"
 	"molly/datalog"
@@ -192,33 +191,19 @@ func (s *search) enumerateProbes(probes []*probe) error {
 // answers with concrete runs.
 func (s *search) solveProbes(probes []*probe, space *eval.Space) error {
 	n := s.checker.antecedents(&space.Lineage, space.Circuit, true)
-	answers := make([]func() error, len(probes))
-	scenarios, satisfied := make([]failure.Scenario, len(probes)), make([]bool, len(probes))
+	conditions := make([]circuit.Lit, len(probes))
 	for i, q := range probes {
-		l := space.Circuit.Or(q.when(n)...)
-		answers[i] = sync.OnceValue(func() (err error) {
-			scenarios[i], satisfied[i], err = s.witness(space.Circuit, l, q.witness)
-			return err
-		})
+		conditions[i] = space.Circuit.Or(q.when(n)...)
 	}
-	// A second core starts with the last claim. Each query has its own solver and only reads the
-	// circuit, so the answers do not depend on the schedule.
-	var helper sync.WaitGroup
-	defer helper.Wait()
-	helper.Go(func() {
-		defer func() { _ = recover() }() // the loop below repeats the panic
-		for i, q := range slices.Backward(probes) {
-			if q.witness && space.Firings() >= smallSpace {
-				_ = answers[i]()
-			}
-		}
-	})
 	for i, q := range probes {
 		if q.decided {
 			continue
 		}
-		err := answers[i]()
-		sc, found := scenarios[i], satisfied[i]
+		w, early := s.claims.result(q.claim)
+		if !early {
+			w = s.options.witness(s.ctx, space.Circuit, conditions[i], q.witness)
+		}
+		sc, found, err := w.scenario, w.found, w.err
 		if err != nil {
 			return err
 		}

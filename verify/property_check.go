@@ -12,6 +12,7 @@ import (
 type probe struct {
 	when    func(*antecedents) []circuit.Lit // a disjunction, indexed by time if witness is set
 	witness bool                             // the first scenario by Compare is wanted
+	claim   string                           // the name of the sometimes claim, if the condition is one
 
 	decided, found bool
 	scenario       failure.Scenario
@@ -48,10 +49,10 @@ func (s *search) newPropertyCheck(q datalog.Property) *propertyCheck {
 	p := s.world.program
 	c := &propertyCheck{Property: q}
 	c.occurs = probe{witness: true, when: func(n *antecedents) []circuit.Lit { return n.byTime(q.Relation, q.Has) }}
-	if q.Kind != datalog.SometimesProperty {
-		if c.learn(s.verdict, p); c.occurs.found {
-			return c
-		}
+	if q.Kind == datalog.SometimesProperty {
+		c.occurs.claim = q.Name
+	} else if c.learn(s.verdict, p); c.occurs.found {
+		return c
 	}
 	for _, t := range s.verdict.Trivial {
 		if t.Kind == q.Kind && t.Name == q.Name {

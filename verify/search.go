@@ -38,6 +38,7 @@ type search struct {
 	rounds    rounds
 	incumbent incumbent
 	clock     phaseClock
+	claims    claimSearch
 }
 
 // Verify searches for counterexamples with o.Strategy.
@@ -68,6 +69,7 @@ func (w *World) Verify(ctx context.Context, o Options) (*Verdict, error) {
 		o.MaxExecutions = DefaultMaxExecutions
 	}
 	s := w.begin(ctx, o)
+	defer s.claims.stop()
 	v, err := s.finish(s.search())
 	if v != nil && o.Properties {
 		if err := s.decideProperties(); err != nil {

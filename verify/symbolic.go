@@ -15,6 +15,7 @@ func (s *search) symbolic(free Judged) error {
 	s.rounds.check = true
 	err := s.ground(free)
 	if err == nil {
+		s.startClaims()
 		err = s.askAll(free)
 	}
 	switch {

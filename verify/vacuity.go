@@ -58,7 +58,8 @@ func (s *search) checkVacuityInOneExecution() error {
 		if s.query.pre() == circuit.False {
 			return nil
 		}
-		first, found, err := s.witness(s.space.Circuit, s.query.pre(), true)
+		w := s.options.witness(s.ctx, s.space.Circuit, s.query.pre(), true)
+		first, found, err := w.scenario, w.found, w.err
 		if err != nil {
 			return err
 		}

@@ -1,6 +1,7 @@
 package verify
 
 import (
+	"context"
 	"math/bits"
 	"math/rand/v2"
 	"slices"
@@ -11,40 +12,43 @@ import (
 	"molly/hazard/solver"
 )
 
+// witness is the result of a query for a scenario.
+type witness struct {
+	scenario failure.Scenario
+	found    bool
+	err      error
+}
+
 // witness finds a scenario in which l holds: the first by Compare if best is set. It tries inputs
 // without faults first, which usually succeeds and folds most of the circuit away.
-func (s *search) witness(
-	c *circuit.Circuit, l circuit.Lit, best bool,
-) (sc failure.Scenario, found bool, err error) {
-	if sc, found = s.simpleWitness(c, l, best); found {
-		return sc, true, nil
+func (o Options) witness(ctx context.Context, c *circuit.Circuit, l circuit.Lit, best bool) (w witness) {
+	if w.scenario, w.found = o.simpleWitness(c, l, best); w.found {
+		return w
 	}
-	specs := []failure.Spec{s.options.Spec}
-	if quiet := s.options.Spec; quiet.Inputs.HasOptional() {
+	specs := []failure.Spec{o.Spec}
+	if quiet := o.Spec; quiet.Inputs.HasOptional() {
 		quiet.EFF, quiet.Crashes, quiet.Restarts = 0, 0, 0
 		specs = slices.Insert(specs, 0, quiet)
 	}
 	for fewest, spec := range specs {
-		q := hazard.NewSearch(c, spec, s.options.Nodes, s.options.incrementalSolver()).Within(s.ctx)
+		q := hazard.NewSearch(c, spec, o.Nodes, o.incrementalSolver()).Within(ctx)
 		q.AssumeFewest(fewest)
 		q.Require(l)
 		solve := q.Any
 		if best {
 			solve = q.Best
 		}
-		if sc, found, err = solve(s.ctx); found || err != nil {
+		if w.scenario, w.found, w.err = solve(ctx); w.found || w.err != nil {
 			break
 		}
 	}
-	return sc, found, err
+	return w
 }
 
 // simpleWitness simulates scenarios without faults: the first ones by Compare, which have at most
 // one input, and unless the best is wanted, some with all inputs at random times.
-func (s *search) simpleWitness(
-	c *circuit.Circuit, l circuit.Lit, best bool,
-) (failure.Scenario, bool) {
-	inputs := s.options.Spec.Inputs.Until(s.options.Spec.EOT)
+func (o Options) simpleWitness(c *circuit.Circuit, l circuit.Lit, best bool) (failure.Scenario, bool) {
+	inputs := o.Spec.Inputs.Until(o.Spec.EOT)
 	list := []failure.Scenario{nil}
 	for _, f := range slices.Concat(inputs...) {
 		list = append(list, failure.Scenario{f})

@@ -1,0 +1,63 @@
+package verify
+
+import (
+	"context"
+	"slices"
+	"sync"
+)
+
+// claimSearch finds the witnesses of the sometimes claims on a second core while the first proves
+// the invariant. Each query has its own solver and one right answer, so the results do not depend
+// on the schedule.
+type claimSearch struct {
+	witnesses map[string]func() witness // by claim; each runs once, on the core that asks first
+	cancel    context.CancelFunc
+	worker    sync.WaitGroup
+}
+
+// startClaims starts the search if the space is large and no counterexample is known.
+func (s *search) startClaims() {
+	claims, options := s.world.program.Claims(), s.options
+	if !options.Properties || len(claims) == 0 || s.rounds.violated > 0 || s.space.Firings() < smallSpace {
+		return
+	}
+	ctx, cancel := context.WithCancel(s.ctx)
+	c := &s.claims
+	c.witnesses, c.cancel = map[string]func() witness{}, cancel
+	space := s.space.Fresh() // the proof adds nodes to the original
+	n := s.checker.antecedents(&space.Lineage, space.Circuit, true)
+	var queries []func() witness
+	for _, q := range claims {
+		l := space.Circuit.Or(n.byTime(q.Relation, q.Has)...)
+		c.witnesses[q.Name] = sync.OnceValue(func() witness {
+			return options.witness(ctx, space.Circuit, l, true)
+		})
+		queries = append(queries, c.witnesses[q.Name])
+	}
+	c.worker.Go(func() {
+		defer func() { _ = recover() }() // result repeats the panic
+		// The first core will start with the first claim.
+		for _, query := range slices.Backward(queries) {
+			if ctx.Err() == nil {
+				query()
+			}
+		}
+	})
+}
+
+// result waits for the witness of a claim. It reports false if the search does not cover the claim.
+func (c *claimSearch) result(claim string) (witness, bool) {
+	if query := c.witnesses[claim]; query != nil {
+		return query(), true
+	}
+	return witness{}, false
+}
+
+// stop ends the search and discards its results.
+func (c *claimSearch) stop() {
+	if c.witnesses != nil {
+		c.cancel()
+		c.worker.Wait()
+		c.witnesses = nil
+	}
+}
