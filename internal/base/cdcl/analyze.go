@@ -41,8 +41,7 @@ func (s *Solver) learn(conflict clause) uint32 {
 		}
 	}
 	kept = s.shrink(kept)
-	s.markAntecedents(kept)
-	s.order.bump(s.marked)
+	s.bump(kept)
 	s.unmark()
 	glue, level := max(1, s.glue(kept)-1), int32(0)
 	if len(kept) > 1 {

@@ -68,6 +68,9 @@ func (s *Solver) refutation() []lit {
 
 // choose returns the next decision variable, or 0 if all are assigned.
 func (s *Solver) choose() uint32 {
+	if s.patience > 0 {
+		return s.nextInQueue()
+	}
 	if s.focus != nil {
 		for _, l := range s.focus {
 			if v := internal(l) >> 1; s.value[v<<1] == 0 {

@@ -69,7 +69,7 @@ func (s *Solver) Solve(ctx context.Context, budget int64, assumptions ...Literal
 				return false, nil
 			}
 			s.decide(s.assumed[level])
-		case s.shouldRestart():
+		case s.patience == 0 && s.shouldRestart():
 			s.restart()
 		default:
 			v := s.choose()

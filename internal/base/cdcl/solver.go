@@ -138,7 +138,9 @@ func (s *Solver) backtrack(level int) {
 	for _, l := range s.trail[start:] {
 		s.value[l], s.value[l^1] = 0, 0
 		s.phase[l>>1] = uint8(l & 1)
-		s.order.restore(l >> 1)
+		if s.patience == 0 {
+			s.order.restore(l >> 1)
+		}
 	}
-	s.trail, s.levels, s.head = s.trail[:start], s.levels[:level], start
+	s.trail, s.levels, s.head, s.skipped = s.trail[:start], s.levels[:level], start, 0
 }

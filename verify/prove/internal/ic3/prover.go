@@ -23,12 +23,6 @@ type Prover struct {
 	lifter   lifter
 }
 
-// frame excludes its own cubes, those of later frames and the proved ones.
-type frame struct {
-	cubes  []Cube
-	solver *solver
-}
-
 // obligation is a cube whose states all lead to bad.
 type obligation struct {
 	cube   Cube
@@ -67,34 +61,14 @@ func (p *Prover) Reach(ctx context.Context, bad circuit.Lit) (Trace, error) {
 		if depth++; depth < len(p.frames) {
 			continue
 		}
+		if err := p.support(ctx, depth-1); err != nil {
+			return nil, err
+		}
 		p.frames = append(p.frames, &frame{})
 		if done, err := p.propagate(ctx); done || err != nil {
 			return nil, err
 		}
 	}
-}
-
-// recycleAfter is the number of queries after which a solver is replaced, which drops the gates
-// and clauses that current queries do not need.
-const recycleAfter = 3000
-
-func (p *Prover) solver(k int) *solver {
-	f := p.frames[k]
-	if f.solver != nil && f.solver.queries < recycleAfter {
-		return f.solver
-	}
-	f.solver = newSolver(p.System)
-	if k == 0 {
-		for i := range p.Latches {
-			f.solver.exclude(Cube{Literal(2 * i)})
-		}
-		return f.solver
-	}
-	f.solver.exclude(p.proved...)
-	for _, later := range p.frames[k:] {
-		f.solver.exclude(later.cubes...)
-	}
-	return f.solver
 }
 
 // block excludes an obligation from a frame, or returns the trace that reaches it.
@@ -138,24 +112,33 @@ func (p *Prover) block(ctx context.Context, goal *obligation, depth int) (Trace,
 	return nil, nil
 }
 
-func (p *Prover) predecessor(o *obligation, s *solver) *obligation {
-	return &obligation{p.lifter.lift(s, p.enters(o.cube)), s.inputs(), o}
-}
-
-// excluded returns the last frame from k on in which a lemma subsumes the cube, or 0.
-func (p *Prover) excluded(c Cube, k int) int {
-	in := make([]bool, 2*len(p.Latches))
-	for _, l := range c {
-		in[l] = true
-	}
-	for level := len(p.frames) - 1; level >= k; level-- {
-		for _, lemma := range p.frames[level].cubes {
-			if !slices.ContainsFunc(lemma, func(l Literal) bool { return !in[l] }) {
-				return level
-			}
+// support tries to prove the lemmas that failed to reach the last frame, unless a sample refutes
+// them, as in Quip (Ivrii and Gurfinkel, "Pushing to the Top", 2015). Most of them are invariants,
+// and would otherwise be learned again in frame after frame. A refutation yields new samples.
+func (p *Prover) support(ctx context.Context, last int) error {
+	for _, l := range slices.Clone(p.frames[last-1].lemmas) {
+		if p.samples.find(l.Cube) >= 0 {
+			continue
+		}
+		trace, err := p.block(ctx, &obligation{cube: l.Cube}, last)
+		if err != nil {
+			return err
+		}
+		if trace == nil {
+			continue
+		}
+		sim := p.Simulate()
+		for _, step := range trace {
+			sim.Apply(step)
+			sim.Advance()
+			p.samples.Add(sim.State)
 		}
 	}
-	return 0
+	return nil
+}
+
+func (p *Prover) predecessor(o *obligation, s *solver) *obligation {
+	return &obligation{p.lifter.lift(s, p.enters(o.cube)), s.inputs(), o}
 }
 
 // byActivity returns the literals of a cube, the most active first.
@@ -216,12 +199,14 @@ func (p *Prover) learn(ctx context.Context, c Cube, k int, guided bool) (int, er
 			c = core
 		}
 	}
+	var blocker state
 	for ; k+1 < len(p.frames); k++ {
 		core, err := p.inductive(ctx, c, k, guided)
 		if err != nil {
 			return 0, err
 		}
 		if core == nil {
+			blocker = p.frames[k].solver.state()
 			break
 		}
 		c = core
@@ -232,46 +217,9 @@ func (p *Prover) learn(ctx context.Context, c Cube, k int, guided bool) (int, er
 	for _, l := range c {
 		p.activity[l]++
 	}
-	p.addLemma(c, 1, k)
+	p.addLemma(lemma{Cube: c, blocker: blocker}, 1, k)
 	if p.lemmas++; p.Progress != nil {
 		p.Progress(len(p.frames)-1, p.lemmas)
 	}
 	return k, nil
-}
-
-// addLemma excludes a cube from the frames first to last.
-func (p *Prover) addLemma(c Cube, first, last int) {
-	for _, f := range p.frames[first : last+1] {
-		f.cubes = slices.DeleteFunc(f.cubes, c.subsumes)
-		if f.solver != nil {
-			f.solver.exclude(c)
-		}
-	}
-	p.frames[last].cubes = append(p.frames[last].cubes, c)
-}
-
-// propagate moves lemmas to later frames. If two frames become equal, they are an inductive
-// invariant, and it reports true.
-func (p *Prover) propagate(ctx context.Context) (bool, error) {
-	for k := 1; k+1 < len(p.frames); k++ {
-		var kept []Cube
-		for _, c := range p.frames[k].cubes {
-			s := p.solver(k)
-			if found, err := s.solve(ctx, s.enters(c), nil); err != nil {
-				return false, err
-			} else if found {
-				kept = append(kept, c)
-			} else {
-				p.addLemma(c, k+1, k+1)
-			}
-		}
-		if p.frames[k].cubes = kept; len(kept) == 0 {
-			for _, f := range p.frames[k+1:] {
-				p.proved = append(p.proved, f.cubes...)
-			}
-			p.frames = p.frames[:k+1]
-			return true, nil
-		}
-	}
-	return false, nil
 }

@@ -103,6 +103,17 @@ func (s *solver) holds(l circuit.Lit) bool {
 	return (gate != 0 && s.sat.Holds(gate)) != l.Negated()
 }
 
+// state returns the latches of the last model.
+func (s *solver) state() state {
+	values := make(state, len(s.Latches)/64+1)
+	for i, latch := range s.domain[:len(s.Latches)] {
+		if s.sat.Holds(latch) {
+			values[i/64] |= 1 << (i % 64)
+		}
+	}
+	return values
+}
+
 // inputs returns the true inputs of the last model.
 func (s *solver) inputs() (step []int) {
 	for i, in := range s.Inputs {

@@ -65,6 +65,18 @@ func (c Cube) subsumes(d Cube) bool {
 	return true
 }
 
+// state is the set of true latches.
+type state []uint64
+
+func (c Cube) contains(s state) bool {
+	for _, l := range c {
+		if s[l>>7]>>(l>>1&63)&1 == uint64(l&1) {
+			return false
+		}
+	}
+	return true
+}
+
 // Trace lists, for each step from the initial state, the indexes of the true inputs.
 type Trace [][]int
 
