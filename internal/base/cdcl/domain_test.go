@@ -86,3 +86,36 @@ func TestRestrictedQueries(t *testing.T) {
 		t.Errorf("%d queries refuted, %d satisfied", refuted, satisfied)
 	}
 }
+
+// A hard restricted query outlasts the decision queue, and continues with the activity heap.
+func TestRestrictHardQuery(t *testing.T) {
+	const holes = 6
+	s := New()
+	var domain, placed []Literal
+	for pigeon := range holes + 1 {
+		required := s.NewVar()
+		somewhere := []Literal{-required}
+		for hole := range holes {
+			v := s.NewVar()
+			for other := range pigeon {
+				s.Add(-v, -domain[other*holes+hole])
+			}
+			domain, somewhere = append(domain, v), append(somewhere, v)
+		}
+		s.Add(somewhere...)
+		placed = append(placed, required)
+	}
+	domain = append(domain, placed...)
+	for _, pigeons := range []int{holes + 1, holes} {
+		s.Restrict(domain)
+		sat, err := s.Solve(t.Context(), Unlimited, placed[:pigeons]...)
+		if err != nil || sat != (pigeons == holes) || !sat && s.patience > 0 {
+			t.Fatalf("%d pigeons: got %v, %v with patience %d", pigeons, sat, err, s.patience)
+		}
+		for _, v := range domain {
+			if sat && s.Holds(v) == s.Holds(-v) {
+				t.Errorf("variable %d has no value", v)
+			}
+		}
+	}
+}
