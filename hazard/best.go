@@ -52,8 +52,8 @@ func (s *Search) AtMost(ctx context.Context, faults int) (failure.Scenario, bool
 	return s.Any(ctx)
 }
 
-// Smallest returns a solution with the same inputs and failure.Measure as the first one; only its
-// faults may differ. Like Least, it starts from a known solution.
+// Smallest returns a solution with the same inputs and failure.Measure as the result of Best; only
+// its faults may differ. Like Least, it starts from a known solution.
 func (s *Search) Smallest(ctx context.Context, answer failure.Scenario) (failure.Scenario, error) {
 	m := &minimizer{search: s, best: answer}
 	if err := m.smallest(ctx); err != nil {
@@ -101,15 +101,14 @@ func (s *Search) First(ctx context.Context, least failure.Scenario, cases []circ
 	return m.best, nil
 }
 
-// A minimizer adds assumptions until only the first solution remains.
-//
-// Invariant: best is a solution under the assumptions.
+// A minimizer adds SAT assumptions until only the smallest solution by failure.Scenario.Compare
+// remains. Invariant: best is a solution under the assumptions.
 type minimizer struct {
 	search *Search
 	best   failure.Scenario
 	assume []solver.Literal
-	// diverged means that best differs from the search's previous solution in a criterion fixed so
-	// far. Until it does, that solution is a lower bound.
+	// diverged means that best differs from search.last, the previous minimum, in a criterion fixed
+	// so far. Until it does, search.last is a lower bound.
 	diverged bool
 }
 
@@ -122,7 +121,7 @@ func (c *minimizer) ask(ctx context.Context, also ...solver.Literal) (bool, erro
 	return found, err
 }
 
-// fewest minimizes the number of faults and assumes that minimum.
+// fewest minimizes the number of faults and adds that minimum to the assumptions.
 //
 // Such solutions are always in normal form: otherwise, dropping a redundant fault would give a
 // smaller one.

@@ -14,12 +14,11 @@ func (c *minimizer) first(ctx context.Context) error {
 	return c.firstList(ctx, c.faultOrder())
 }
 
-// faultOrder returns the ordering of all faults and inputs.
 func (c *minimizer) faultOrder() ordering {
 	return ordering{c.search.clauses.Variables(), failure.Fault.Compare, func(s failure.Scenario) []failure.Fault { return s }}
 }
 
-// A ordering defines a lexicographic order on scenarios: the possible elements, sorted, and how to
+// An ordering defines a lexicographic order on scenarios: the possible elements, sorted, and how to
 // extract them from a scenario.
 type ordering struct {
 	all     []cnf.Variable
@@ -37,7 +36,7 @@ func (c *minimizer) firstList(ctx context.Context, l ordering) error {
 	// The previous solution is a lower bound while it shares the prefix fixed so far.
 	last := l.of(c.search.last)
 	for position := range best {
-		// Invariant: best's fault here is all[high]; none of all[:low] can come here.
+		// Invariant: best has all[high] at this position, and no solution has any of all[:low] there.
 		high := l.index(best[position])
 		if !c.diverged {
 			low = max(low, l.index(last[position]))
@@ -61,7 +60,6 @@ func (c *minimizer) firstList(ctx context.Context, l ordering) error {
 	return nil
 }
 
-// index returns the position of a fault in l.all.
 func (l ordering) index(f failure.Fault) int {
 	i, ok := slices.BinarySearchFunc(l.all, f, func(k cnf.Variable, f failure.Fault) int { return l.compare(k.Fault, f) })
 	if !ok {

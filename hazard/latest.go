@@ -2,7 +2,7 @@ package hazard
 
 import "context"
 
-// latest maximizes the sum of the crash and outage start times, and assumes that maximum.
+// latest maximizes the sum of the crash and outage start times, and fixes it by an assumption.
 func (c *minimizer) latest(ctx context.Context) error {
 	crashes := c.search.clauses.MaxCrashes(c.best.Size())
 	// Invariant: best has the sum low, and no solution exceeds high.
@@ -35,7 +35,7 @@ func (c *minimizer) latest(ctx context.Context) error {
 	return c.fixCrashTimes(ctx)
 }
 
-// fixCrashTimes assumes that the sum of the crash times is at least that of best.
+// fixCrashTimes adds the assumption that the sum of the crash times is at least that of best.
 func (c *minimizer) fixCrashTimes(ctx context.Context) error {
 	sum := c.best.CrashTimes()
 	if sum == 0 {

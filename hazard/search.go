@@ -17,8 +17,8 @@ type Search struct {
 	clauses *cnf.Question
 	solver  solver.Solver
 
-	reduction *circuit.Reduction // the circuit that is encoded instead, or nil
-	hinted    int                // number of the reduction's exclusions passed to clauses
+	reduction *circuit.Reduction // the simplified circuit that is encoded instead, or nil
+	hinted    int                // how many of reduction.Exclusions have been passed to clauses
 	observe   func(failure.Scenario)
 
 	// Invariants: no solution has fewer than fewest faults, and none precedes last, the previous
@@ -45,7 +45,7 @@ func newSearch(c *circuit.Circuit, spec failure.Spec, nodes []string, s solver.S
 	return search
 }
 
-// encoded returns the form of a literal that the clauses describe.
+// encoded maps a literal of s.circuit to its equivalent in the simplified circuit that is encoded.
 func (s *Search) encoded(l circuit.Lit) circuit.Lit {
 	if s.reduction != nil {
 		l = s.reduction.Image(s.circuit, l)
@@ -84,10 +84,9 @@ func (s *Search) Require(l circuit.Lit) { s.clauses.Require(s.encoded(l)) }
 // Exclude blocks m and every scenario that contains it (failure.Scenario.AtMost).
 func (s *Search) Exclude(m failure.Scenario) { s.clauses.Exclude(m) }
 
-// Exchangeable adds symmetry breaking for sets of interchangeable nodes
-// ([cnf.Question.Exchangeable]). If there is a solution, one with the inputs and measure of the
-// first remains. The symmetries must fix all inputs. Call it before Require, and add no constraints
-// after the first query.
+// Exchangeable adds symmetry breaking for sets of interchangeable nodes ([cnf.Question.Exchangeable]).
+// Some solution with the same inputs and failure.Measure as the best one remains. The symmetries must
+// fix all inputs. Call it before Require, and add no constraints after the first query.
 func (s *Search) Exchangeable(sets [][]string) { s.clauses.Exchangeable(sets) }
 
 // FirstOfExchangeable is like Exchangeable but preserves the first solution by
@@ -98,7 +97,7 @@ func (s *Search) FirstOfExchangeable(sets [][]string) { s.clauses.FirstOfExchang
 // context's error.
 func (s *Search) Any(ctx context.Context) (failure.Scenario, bool, error) { return s.assuming(ctx) }
 
-// assuming is Any under assumptions.
+// assuming returns any solution in which the assumption literals hold.
 func (s *Search) assuming(ctx context.Context, assumptions ...solver.Literal) (failure.Scenario, bool, error) {
 	if r := s.reduction; r != nil {
 		s.clauses.Hint(r.Exclusions[s.hinted:])

@@ -9,7 +9,7 @@ import (
 	"molly/hazard/cnf"
 )
 
-// smallest minimizes best's measure and inputs, and assumes the results.
+// smallest minimizes best's failure.Measure and inputs, and fixes them by assumptions.
 func (c *minimizer) smallest(ctx context.Context) error {
 	if err := c.fewest(ctx); err != nil {
 		return err
@@ -28,7 +28,7 @@ func (c *minimizer) smallest(ctx context.Context) error {
 	return nil
 }
 
-// least returns a step that minimizes one measure and assumes the minimum.
+// least returns a step that minimizes one measure and fixes it by an assumption.
 func (c *minimizer) least(m cnf.Measure) func(context.Context) error {
 	return func(ctx context.Context) error {
 		s := c.search
@@ -62,7 +62,7 @@ func (c *minimizer) least(m cnf.Measure) func(context.Context) error {
 	}
 }
 
-// fixMeasure assumes that a measure is at most that of best.
+// fixMeasure adds the assumption that a measure is at most that of best.
 func (c *minimizer) fixMeasure(m cnf.Measure) {
 	if !m.Matters(c.search.spec) {
 		return
@@ -72,7 +72,7 @@ func (c *minimizer) fixMeasure(m cnf.Measure) {
 	}
 }
 
-// firstInputs minimizes the list of inputs lexicographically and assumes the result.
+// firstInputs minimizes the list of inputs lexicographically and fixes it by assumptions.
 func (c *minimizer) firstInputs(ctx context.Context) error {
 	if c.search.spec.Inputs == nil {
 		return nil
@@ -80,7 +80,7 @@ func (c *minimizer) firstInputs(ctx context.Context) error {
 	return c.firstList(ctx, c.inputOrder())
 }
 
-// inputOrder returns the ordering of the inputs, by clause and time.
+// inputOrder orders the program's optional inputs by declaration and time.
 func (c *minimizer) inputOrder() ordering {
 	compare := func(f, g failure.Fault) int {
 		return cmp.Or(cmp.Compare(f.D, g.D), cmp.Compare(f.Time, g.Time))
@@ -95,7 +95,7 @@ func (c *minimizer) inputOrder() ordering {
 	return ordering{all, compare, failure.Scenario.Inputs}
 }
 
-// fixSize assumes the inputs and the measure of best, which has the fewest faults.
+// fixSize adds assumptions that fix the inputs and the measure of best, which has the fewest faults.
 func (c *minimizer) fixSize(ctx context.Context) error {
 	if c.search.spec.Inputs != nil {
 		in := c.inputOrder()

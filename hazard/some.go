@@ -21,13 +21,13 @@ func (s *Search) Some(ctx context.Context, lits []circuit.Lit) (failure.Scenario
 	either := s.clauses.Either(lits...)
 	sc, found, err := s.assuming(ctx, either)
 	if len(lits) > 1 {
-		s.clauses.Add(-either) // retire the clause
+		s.clauses.Add(-either) // disable the temporary clause
 	}
 	return sc, found, err
 }
 
-// SomeInTurn is [Search.Some] with one query per literal, oldest first. That suits an incremental
-// solver and literals that are mostly impossible: each refutation is small and helps with the next.
+// SomeInTurn is [Search.Some] with one query per literal, in creation order. That is faster if most of
+// the literals are unsatisfiable: each proof is small and its learned clauses help with the next.
 func (s *Search) SomeInTurn(ctx context.Context, lits []circuit.Lit) (failure.Scenario, bool, error) {
 	for _, l := range s.Within(ctx).distinct(lits) {
 		if l == circuit.True {

@@ -9,8 +9,8 @@ import (
 // Ties enumerates the solutions with the same inputs and failure.Measure as the best one, if any.
 // It passes each to found, in no particular order, and excludes it.
 //
-// No tie contains another, so each is minimal by failure.Scenario.AtMost. Each costs one SAT call,
-// whereas [Search.Best] needs dozens to order them.
+// None of them contains another, so each is minimal by failure.Scenario.AtMost. Each costs one SAT
+// call, whereas [Search.Best] needs dozens to order them.
 //
 // It stops at the first error from found or the context.
 func (s *Search) Ties(ctx context.Context, found func(failure.Scenario) error) error {

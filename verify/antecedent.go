@@ -21,32 +21,32 @@ func (p Pattern) Matches(args []datalog.Value) bool {
 	return true
 }
 
-// Exercised returns the condition under which an execution makes a never rule non-vacuous. The
-// function ever returns the condition that a relation has a matching tuple at some time.
+// Exercised returns the condition under which an execution makes a `never` rule non-vacuous. The
+// callback ever must return the condition that a relation has a matching tuple at some time.
 func Exercised(p *datalog.Program, r *datalog.Rule, c *circuit.Circuit, ever func(datalog.RelID, Pattern) circuit.Lit) circuit.Lit {
 	n := &antecedents{program: p, circuit: c, precise: true, ever: ever}
 	return n.solve().exercised(r)
 }
 
-// antecedents holds the conditions under which the premises of never rules match tuples, whatever
-// their values and times. A relation that observer rules derive may itself describe the forbidden
-// state, so it also counts as matched if all positive premises of one of its rules do. The
-// conditions are the least solution of one such equation per relation.
+// antecedents holds the conditions under which each premise of a `never` rule matches some tuple at
+// some time; without such matches the rule is vacuous. A relation that only invariants read may
+// itself describe the forbidden state, so it also counts as matched if all positive premises of one
+// of its rules match. The conditions are the least fixpoint of one such equation per relation.
 type antecedents struct {
 	program *datalog.Program
 	eot     int
 	lineage *eval.Lineage
 	circuit *circuit.Circuit
 	ever    func(datalog.RelID, Pattern) circuit.Lit // a matching tuple holds at some time
-	precise bool                                     // see premise
-	state   []bool                                   // by relation: see stateRelations
+	precise bool                                     // use the stricter check described at premise
+	state   []bool                                   // by relation: it is part of the protocol's state
 	order   []datalog.RelID                          // the relations with an equation, premises first
 
-	nonempty, matched map[datalog.RelID]circuit.Lit // for the relations that never depends on
+	nonempty, matched map[datalog.RelID]circuit.Lit // for the relations that `never` depends on
 }
 
-// antecedentHolds returns the condition under which every positive premise of some never rule
-// matches a tuple. The lineage's literals belong to the circuit; those of a run are constants.
+// antecedentHolds returns the condition under which every positive premise of some `never` rule
+// matches a tuple. l's literals must belong to c; for a concrete run they are constants.
 func (j *checker) antecedentHolds(l *eval.Lineage, c *circuit.Circuit) circuit.Lit {
 	return j.antecedents(l, c, false).matched[j.program.Never]
 }
@@ -63,7 +63,7 @@ func (n *antecedents) solve() *antecedents {
 	if n.program.Never != datalog.NoRelation {
 		n.visit(n.program.Never)
 	}
-	// Each pass adds one more rule application. Without recursion, the first pass is complete.
+	// Iterate to the fixpoint. Without recursion, the first pass reaches it.
 	for range n.order {
 		changed := false
 		for _, r := range n.order {
@@ -98,7 +98,7 @@ func (n *antecedents) visit(r datalog.RelID) {
 	n.order = append(n.order, r)
 }
 
-// equation evaluates the right-hand side of a relation's equation.
+// equation returns the condition that r has a tuple or all premises of one of its rules match.
 func (n *antecedents) equation(r datalog.RelID) circuit.Lit {
 	disjuncts := []circuit.Lit{n.nonempty[r]}
 	for i := range n.program.Rules {
@@ -115,7 +115,7 @@ func (n *antecedents) equation(r datalog.RelID) circuit.Lit {
 	return n.circuit.Or(disjuncts...)
 }
 
-// exercised returns the condition that all positive premises of a source rule are matched.
+// exercised returns the condition that all positive premises of r match, except generated helpers.
 func (n *antecedents) exercised(r *datalog.Rule) circuit.Lit {
 	var all []circuit.Lit
 	for _, l := range r.Body {
@@ -141,10 +141,10 @@ func (n *antecedents) byTime(r datalog.RelID, accept func([]datalog.Value) bool)
 	return when
 }
 
-// premise returns the condition that a premise is matched. The precise check, which is that of
-// individual invariants, requires a tuple with the premise's constants. It exempts premises that may
-// themselves describe the forbidden state: the only atom of a rule, and relations that observer
-// rules derive. A relation that the rule joins with itself is not such a state, and must hold.
+// premise returns the condition that atom a of rule r matches a tuple. The precise check, used for
+// individual invariants, requires the tuple to have the atom's constants. It exempts atoms that may
+// themselves describe the forbidden state: the only atom of a rule, and derived relations that only
+// invariants read. If r joins such a relation with itself, the relation must be non-empty.
 func (n *antecedents) premise(r *datalog.Rule, a datalog.Atom) circuit.Lit {
 	if !n.precise {
 		return n.matched[a.Relation]
@@ -177,7 +177,7 @@ func (n *antecedents) premise(r *datalog.Rule, a datalog.Atom) circuit.Lit {
 }
 
 // stateRelations marks the relations that @next and @async rules read, directly or through
-// deductive rules. The rules of never do not count.
+// deductive rules. Rules that derive `never` are ignored.
 func stateRelations(p *datalog.Program) []bool {
 	var roots []datalog.RelID
 	for i := range p.Rules {
@@ -194,10 +194,10 @@ func stateRelations(p *datalog.Program) []bool {
 	return state
 }
 
-// separately evaluates the antecedents over all executions at once: each premise may be matched in
-// a different execution. This is all that a correct protocol allows if the premises exclude each
-// other, as commit and abort do. The result has constant conditions; it is nil if the strategy cannot
-// decide them.
+// separately checks the premises of `never` rules for vacuity one by one: each may match in a
+// different execution. A correct protocol allows no more if the premises exclude each other, as
+// commit and abort do. The resulting conditions are constants. The result is nil if the search
+// strategy cannot decide them.
 func (s *search) separately(precise bool) (*antecedents, error) {
 	p := s.world.program
 	var probes []*probe
@@ -206,7 +206,7 @@ func (s *search) separately(precise bool) (*antecedents, error) {
 		n := &antecedents{program: p, circuit: circuit.New(), precise: precise}
 		n.ever = func(r datalog.RelID, pattern Pattern) circuit.Lit {
 			if r == p.Never {
-				return circuit.False // the search has proved that never is empty
+				return circuit.False // the search has proved that no execution derives `never`
 			}
 			atom := datalog.FormatTuple(p.Relations[r].Name, pattern)
 			if byAtom[atom] == nil {
@@ -220,7 +220,7 @@ func (s *search) separately(precise bool) (*antecedents, error) {
 		}
 		return n.solve()
 	}
-	evaluate() // collects the probes
+	evaluate() // this first pass only collects the queries in probes
 	if err := s.decideProbes(slices.Clone(probes)); err != nil || len(undecided(probes)) > 0 {
 		return nil, err
 	}

@@ -28,8 +28,8 @@ type Unseen struct {
 // Nothing reports whether every violation lasts until EOT unless post gains the missing tuple.
 func (u Unseen) Nothing() bool { return len(u.Forgotten) == 0 && len(u.TakenBack) == 0 }
 
-// findBlindSpots analyzes the rules of pre and post. Without them there are no blind spots: the
-// default invariant concerns only the final state, and never is checked at every time.
+// findBlindSpots lists the relations that can hide a violation of pre and post before EOT. Other
+// invariants have none: the default one concerns only EOT, and `never` is checked at every time.
 func findBlindSpots(p *datalog.Program, spec failure.Spec) Unseen {
 	if !p.HasInvariant() {
 		return Unseen{}
@@ -37,12 +37,11 @@ func findBlindSpots(p *datalog.Program, spec failure.Spec) Unseen {
 	return newBlindSpotFinder(p, spec).out
 }
 
-// newBlindSpotFinder traverses the rules that pre and post depend on.
 func newBlindSpotFinder(p *datalog.Program, spec failure.Spec) *blindSpotFinder {
 	e := &blindSpotFinder{
 		program: p, restarts: spec.Restarts > 0, deductive: make([][]*datalog.Rule, len(p.Relations)),
 		carried: make([]bool, len(p.Relations)), grows: make([]bool, len(p.Relations)),
-		seen: map[polarRead]bool{},
+		seen: map[signedRelation]bool{},
 	}
 	for _, f := range p.Facts {
 		e.carried[f.Relation] = true
@@ -70,8 +69,8 @@ func newBlindSpotFinder(p *datalog.Program, spec failure.Spec) *blindSpotFinder 
 		}
 		e.grows[h] = e.grows[h] || !isPersistenceRule(r)
 	}
-	e.read(polarRead{p.Pre, true, false})
-	e.read(polarRead{p.Post, false, false})
+	e.read(signedRelation{p.Pre, true, false})
+	e.read(signedRelation{p.Post, false, false})
 	for _, list := range []*[]datalog.RelID{&e.out.Forgotten, &e.out.TakenBack} {
 		slices.SortFunc(*list, func(a, b datalog.RelID) int {
 			return strings.Compare(p.Relations[a].Name, p.Relations[b].Name)
@@ -93,25 +92,24 @@ func isPersistenceRule(r *datalog.Rule) bool {
 		})
 }
 
-// polarRead is a relation with the polarity in which the invariant reads it.
-type polarRead struct {
+// signedRelation is a relation with the polarity in which the invariant reads it.
+type signedRelation struct {
 	relation datalog.RelID
 	violates bool // its tuples cause violations rather than end them
 	negated  bool // it is read under some notin
 }
 
-// blindSpotFinder traverses the deductive rules of an invariant.
 type blindSpotFinder struct {
 	program   *datalog.Program
 	restarts  bool              // nodes may restart and lose volatile state
 	deductive [][]*datalog.Rule // by head
 	carried   []bool            // has facts, or inductive or asynchronous rules
 	grows     []bool            // may gain tuples after time 1
-	seen      map[polarRead]bool
+	seen      map[signedRelation]bool
 	out       Unseen
 }
 
-func (e *blindSpotFinder) read(r polarRead) {
+func (e *blindSpotFinder) read(r signedRelation) {
 	id := r.relation
 	if e.seen[r] || id == e.program.Crash || id == e.program.Outage {
 		return
@@ -132,7 +130,7 @@ func (e *blindSpotFinder) read(r polarRead) {
 				continue
 			}
 			negative := l.Kind == datalog.Negative
-			e.read(polarRead{l.Atom.Relation, r.violates != negative, r.negated || negative})
+			e.read(signedRelation{l.Atom.Relation, r.violates != negative, r.negated || negative})
 		}
 	}
 	if forgets {
@@ -140,8 +138,8 @@ func (e *blindSpotFinder) read(r polarRead) {
 	}
 }
 
-// change records a relation that may gain tuples, and lose them if loses is set.
-func (e *blindSpotFinder) change(r polarRead, loses bool) {
+// change records that r may gain tuples over time and, if loses is set, also lose them.
+func (e *blindSpotFinder) change(r signedRelation, loses bool) {
 	if helper := e.program.Relations[r.relation]; helper.Purpose == datalog.StoredHelper {
 		r.relation, _ = e.program.Lookup(helper.For)
 	}

@@ -13,7 +13,7 @@ type Judged struct {
 	Scenario failure.Scenario
 	// Run is the execution, or nil if the search discarded it.
 	Run *eval.Run
-	// Violated lists the tuples missing at EOT, by relation name and tuple, then the never tuples.
+	// Violated lists the tuples missing at EOT, by relation name and tuple, then the `never` tuples.
 	Violated []Violation
 	// Vacuous means that the invariant's precondition does not hold in this execution.
 	Vacuous bool
@@ -34,8 +34,8 @@ func (j Judged) dropRun() Judged {
 }
 
 // Judge runs one scenario and checks the invariant as a search with the same options would. It uses
-// the options Spec, Nodes, Outcomes and MaxFacts. The run is complete: observer relations are
-// derived at every time.
+// the options Spec, Nodes, Outcomes and MaxFacts. The run is complete: relations that only the
+// invariant reads are derived at every time.
 //
 // It fails with a *ProgramError, an *eval.LimitError or the context's error, or if the scenario is
 // not admissible.

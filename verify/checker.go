@@ -10,15 +10,15 @@ import (
 	"molly/eval"
 )
 
-// checker checks the invariant: never must be empty at all times, and certain tuples must hold at
-// EOT. The required tuples are one of: post for every pre tuple; the same, restricted to the post
-// tuples of the failure-free run; or, if the program states no invariant, the persistent tuples of
-// the failure-free run. A program with only never rules requires none.
+// checker checks the invariant: the relation `never` must be empty at all times, and certain tuples
+// must hold at EOT. The required tuples are one of: post for every pre tuple; the same, restricted
+// to the post tuples of the failure-free run; or, if the program states no invariant, the
+// persistent tuples of the failure-free run. A program with only `never` rules requires none.
 type checker struct {
 	program *datalog.Program
 	eot     int
-	// expected holds the failure-free outcomes, sorted by relation name and tuple. It is ignored if
-	// expectAll is set.
+	// expected holds the post or persistent tuples of the failure-free run at EOT, sorted by relation
+	// name and tuple. It is ignored if expectAll is set.
 	expected  []datalog.Fact
 	expectAll bool
 }
@@ -62,7 +62,7 @@ func (j *checker) postFact(args []datalog.Value) datalog.Fact {
 }
 
 // nonVacuous reports whether the invariant requires some tuple in a run or, for a program with only
-// never rules, whether the antecedent of one holds.
+// `never` rules, whether all positive premises of one such rule match.
 func (j *checker) nonVacuous(run *eval.Run) bool {
 	switch {
 	case j.program.JudgesPersistence():
@@ -78,12 +78,11 @@ func (j *checker) nonVacuous(run *eval.Run) bool {
 	return false
 }
 
-// check checks the invariant on a run.
 func (j *checker) check(run *eval.Run) Judged {
 	return Judged{Scenario: run.Scenario, Run: run, Violated: j.violated(run), Vacuous: !j.nonVacuous(run)}
 }
 
-// violated lists a run's missing tuples, in the order of missing, and then its never tuples.
+// violated lists the required tuples that a run lacks, followed by its `never` tuples.
 func (j *checker) violated(run *eval.Run) []Violation {
 	var out []Violation
 	for _, f := range j.missing(run) {
@@ -95,7 +94,7 @@ func (j *checker) violated(run *eval.Run) []Violation {
 	return out
 }
 
-// neverFacts lists the first occurrence of each never tuple, sorted by time and tuple.
+// neverFacts lists the first occurrence of each `never` tuple, sorted by time and tuple.
 func (j *checker) neverFacts(l *eval.Lineage) (list []eval.FactID) {
 	known := map[string]bool{}
 	for t := 1; t <= j.eot && j.program.Never != datalog.NoRelation; t++ {
@@ -119,7 +118,7 @@ func byTuple(l *eval.Lineage, facts []eval.FactID) []eval.FactID {
 // missing lists the required tuples that a run lacks at EOT.
 func (j *checker) missing(run *eval.Run) []datalog.Fact {
 	var out []datalog.Fact
-	if !j.program.HasInvariant() { // expected is empty if there are never rules
+	if !j.program.HasInvariant() { // expected is empty if there are `never` rules
 		for _, f := range j.expected {
 			if _, holds := run.Find(f.Relation, f.Time, f.Args); !holds {
 				out = append(out, f)
@@ -139,13 +138,13 @@ func (j *checker) missing(run *eval.Run) []datalog.Fact {
 
 // violationQuery is the invariant over all executions: each possible violation and its condition.
 type violationQuery struct {
-	facts []datalog.Fact // missing facts at EOT, sorted, then never facts by time and tuple
+	facts []datalog.Fact // missing facts at EOT, sorted, then `never` facts by time and tuple
 	bad   []circuit.Lit
 	any   circuit.Lit        // the OR of bad
 	pre   func() circuit.Lit // the condition that the invariant is non-vacuous
 }
 
-// query is the symbolic counterpart of violated.
+// query returns each violation that some execution may have, with its condition on the faults.
 func (j *checker) query(space *eval.Space) *violationQuery {
 	q := &violationQuery{}
 	c := space.Circuit
@@ -194,7 +193,7 @@ func (q *violationQuery) add(f datalog.Fact, bad circuit.Lit) {
 	}
 }
 
-// predicted lists the violations under a valuation, with each never tuple at its first time.
+// predicted lists the violations under a valuation, with each `never` tuple at its first time.
 func (q *violationQuery) predicted(v *circuit.Valuation) []datalog.Fact {
 	var out []datalog.Fact
 	for i, l := range q.bad {

@@ -20,7 +20,7 @@ type Tally struct {
 	// Function is the BDD of the violation condition, for computing probabilities.
 	Function *bdd.Compiled
 
-	Owed     Owed // exact, as for a certified program
+	Owed     Owed // when the invariant is non-vacuous; exact, as for a certified program
 	Warnings []Warning
 }
 

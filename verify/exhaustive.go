@@ -35,12 +35,12 @@ func (s *search) exhaustive(free Judged) error {
 	return s.done()
 }
 
-// enumeration collects the workers' results.
+// enumeration collects the results of an exhaustive search.
 type enumeration struct {
 	*search
-	bad        []Judged         // the first violation by Compare, or all
-	overflow   *reachedOverflow // in the first scenario by Compare
-	nonVacuous failure.Scenario // the first non-vacuous scenario with a fault, by Compare
+	bad        []Judged         // the smallest violating run; with Options.All, every one
+	overflow   *reachedOverflow // the integer overflow of the first scenario that has one
+	nonVacuous failure.Scenario // the first scenario with a fault in which the invariant is non-vacuous
 }
 
 // job is a chunk of scenarios, numbered in dispatch order.
@@ -55,7 +55,7 @@ type batch struct {
 	executed   int
 	bad        []Judged
 	overflow   *reachedOverflow
-	nonVacuous failure.Scenario // the first non-vacuous scenario by Compare
+	nonVacuous failure.Scenario // the first scenario in which the invariant is non-vacuous
 	err        error
 	panicked   any // the worker's panic value
 }
@@ -109,7 +109,6 @@ func (e *enumeration) all() error {
 	return err
 }
 
-// merge merges a batch into the results.
 func (e *enumeration) merge(b batch) {
 	e.verdict.Executions += b.executed
 	for _, j := range b.bad {
@@ -203,7 +202,7 @@ func (w *worker) run(list []failure.Scenario) batch {
 	return b
 }
 
-// record records a violation if it is the first by Compare or all are wanted.
+// record keeps a violating run if it is the first by failure.Scenario.Compare or Options.All is set.
 func (e *enumeration) record(j Judged) {
 	switch {
 	case len(j.Violated) == 0:

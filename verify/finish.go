@@ -64,8 +64,8 @@ func (s *search) countScenarios() error {
 	return nil
 }
 
-// describeMemoryError adds the size of the space and the query to a memory limit error. Other
-// errors, and those that already have such details, are unchanged.
+// describeMemoryError adds the sizes of the circuit and the SAT query to a memory limit error.
+// Other errors, and those that already have such details, are unchanged.
 func (s *search) describeMemoryError(err error) error {
 	var evaluating *eval.MemoryError
 	var exceeded *memlimit.Exceeded
@@ -86,7 +86,6 @@ func fatal(err error) bool {
 	return errors.As(err, &program) || errors.As(err, &internal)
 }
 
-// reason describes the error that ended a search.
 func reason(err error) string {
 	if errors.Is(err, context.DeadlineExceeded) {
 		return "timed out"

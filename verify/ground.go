@@ -10,7 +10,7 @@ import (
 	"molly/hazard"
 )
 
-// ground builds the symbolic space and installs it in the search.
+// ground evaluates the program symbolically, over all fault scenarios, and stores the result in s.
 func (s *search) ground(free Judged) error {
 	space, swept, err := s.world.spaceOf(s.ctx, eval.BuildOptions{Project: s.rounds.check, Round: s.round})
 	if err != nil {
@@ -24,8 +24,8 @@ func (s *search) ground(free Judged) error {
 	return nil
 }
 
-// useSpace installs a space and cross-checks it against the failure-free run. An overflow in any
-// admissible scenario is a ProgramError.
+// useSpace stores a symbolic evaluation in s and cross-checks it against the failure-free run. An
+// integer overflow in any admissible scenario is a ProgramError.
 func (s *search) useSpace(space *eval.Space, free Judged) error {
 	s.space = space
 	s.query = s.checker.query(space)

@@ -12,9 +12,9 @@ import (
 )
 
 // Horizons verifies one program under many failure models that differ in EOT, EFF, Crashes and
-// Restarts. They share one symbolic space: EFF and Crashes only restrict the faults, and EOT only
-// selects the time at which pre and post are read. Except for warnings, the verdicts equal those of
-// Verify with the Symbolic strategy.
+// Restarts. They share one symbolic evaluation: EFF and Crashes only restrict the faults, and EOT
+// only selects the time at which pre and post are read. Except for warnings, the verdicts equal
+// those of Verify with the Symbolic strategy.
 //
 // It is not safe for concurrent use.
 type Horizons struct {
@@ -23,7 +23,7 @@ type Horizons struct {
 	eval    *eval.Evaluator
 	group   *symmetry.Group
 
-	// The failure-free run and the space up to the largest EOT evaluated so far; initially nil.
+	// The failure-free run and the symbolic evaluation up to the largest EOT so far; initially nil.
 	free  *eval.Run
 	space *eval.Space
 }
@@ -39,8 +39,8 @@ func NewHorizons(p *datalog.Program, o Options) (*Horizons, error) {
 		return nil, err
 	}
 	o.Strategy, o.All = Symbolic, false
-	// Observer relations are read at several times, so none are skipped. Smaller models admit a
-	// subset of o.Spec's scenarios, so SAT sweeping under o.Spec is sound for all of them.
+	// The invariant is read at several times, so its relations are derived in every round. SAT
+	// sweeping under o.Spec is sound for smaller models, which admit a subset of its scenarios.
 	ev, err := eval.New(p, o.Nodes, eval.Options{MaxFacts: o.MaxFacts, SATSweep: o.satSweep(func(*sweeper) {}), Progress: o.growth()})
 	if err != nil {
 		return nil, err
@@ -85,7 +85,7 @@ func (h *Horizons) decide(s *search) error {
 	return s.askAll(free)
 }
 
-// ViolatesNever reports whether a scenario derives a tuple of never. No larger EOT can fix that.
+// ViolatesNever reports whether a scenario derives a `never` tuple. No larger EOT can fix that.
 func (h *Horizons) ViolatesNever(ctx context.Context, spec failure.Spec, sc failure.Scenario) (bool, error) {
 	j := checker{program: h.eval.Program(), eot: spec.EOT}
 	if j.program.Never == datalog.NoRelation {
@@ -95,15 +95,15 @@ func (h *Horizons) ViolatesNever(ctx context.Context, spec failure.Spec, sc fail
 	return err == nil && len(j.neverFacts(run.Lineage)) > 0, err
 }
 
-// extendTo evaluates the space at least up to eot. It goes further so that a sweep does not rebuild
-// the space at every step, unless that would exceed the size limit.
+// extendTo evaluates the program symbolically at least up to eot. It goes further, if the size
+// limit allows, so that a series of growing EOTs does not repeat the evaluation at every step.
 func (h *Horizons) extendTo(ctx context.Context, eot int) error {
 	if h.space != nil && h.space.Spec.EOT >= eot {
 		return nil
 	}
 	horizon := max(2*eot, 8)
 	if h.space != nil && h.space.Firings() > smallSpace {
-		horizon = eot + eot/4 // the cost of a large space can double with each round
+		horizon = eot + eot/4 // the cost of a large evaluation can double with each round
 	}
 	err := h.ground(ctx, min(horizon, h.largest.EOT))
 	var limit *eval.LimitError

@@ -52,8 +52,8 @@ type HazardReport struct {
 // Outcome is a tuple of the failure-free run at EOT.
 type Outcome struct {
 	datalog.Fact
-	// Formula is true for the faults that cut every support that the failure-free run
-	// shows. Hypothesis is the first admissible scenario that makes it true, if Breakable.
+	// Formula is true for the faults that break every derivation of the tuple in the failure-free
+	// run. Hypothesis is the first admissible scenario that makes it true, if Breakable.
 	Formula    string
 	Breakable  bool
 	Hypothesis failure.Scenario
@@ -128,7 +128,6 @@ func (w *World) Hypotheses(ctx context.Context, o Options, negation provenance.N
 	return r, err
 }
 
-// hazardBuilder builds a HazardReport.
 type hazardBuilder struct {
 	*search
 	negation provenance.Negation
@@ -171,7 +170,8 @@ func (h *hazardBuilder) all() (err error) {
 	return ended
 }
 
-// formulas returns, for each outcome, the formula of the faults that may remove it.
+// formulas returns, for each fact of the failure-free run, the formula of the faults that may
+// remove it.
 func (h *hazardBuilder) formulas(outcomes []eval.FactID) []circuit.Lit {
 	if h.negation != provenance.Exact {
 		return provenance.Clocks(h.free.Run, outcomes, h.options.Spec, h.negation, h.space.Circuit)
@@ -193,7 +193,8 @@ func (h *hazardBuilder) literal(f eval.FactID) circuit.Lit {
 	return h.space.Lit(may)
 }
 
-// unjustified returns the complement of l's justification in the failure-free run.
+// unjustified returns the condition that the reason why l holds in the failure-free run no longer
+// applies (see hazard.Justify).
 func (h *hazardBuilder) unjustified(l circuit.Lit) circuit.Lit {
 	c := h.space.Circuit
 	v := c.Evaluate(nil)
@@ -215,7 +216,7 @@ func (h *hazardBuilder) joint(formulas []circuit.Lit) circuit.Lit {
 	}
 }
 
-// outcome adds one outcome to the report.
+// outcome adds a required tuple to the report, with its first hypothesis and its minimum cut sets.
 func (h *hazardBuilder) outcome(f eval.FactID, formula circuit.Lit) (err error) {
 	o := Outcome{
 		Fact:    h.free.Run.Fact(f),
@@ -259,7 +260,7 @@ func (h *hazardBuilder) cuts(l circuit.Lit, faults int) (*big.Int, error) {
 	return nil, err
 }
 
-// solutions runs the minimal solutions of a formula.
+// solutions enumerates the minimal scenarios that satisfy a formula and runs each.
 func (h *hazardBuilder) solutions(formula circuit.Lit) error {
 	q := h.ask(formula)
 	var ended error

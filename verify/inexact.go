@@ -30,10 +30,11 @@ func (w *World) supportsInexact() error {
 }
 
 // inexactLDFI is the LDFI loop as published (§4.3 and Appendix B, Algorithm 2), without why-not
-// provenance. Each outcome has its own query: which faults cut all supports seen so far? The next
-// candidate is the first scenario by failure.Scenario.Compare that satisfies any query.
+// provenance. Each outcome (a tuple that the invariant requires) has its own query: which faults
+// break all its derivations seen so far? The next candidate is the first scenario by
+// failure.Scenario.Compare that satisfies any query.
 //
-// A run that satisfies the invariant either has an outcome and reveals more supports, or has
+// A run that satisfies the invariant either has an outcome and reveals more derivations, or has
 // neither the outcome nor its pre tuple. In the latter case, more faults are assumed to restore
 // neither, which is true without negation. If a run has an outcome that runs with fewer faults
 // lacked, a new query covers the supersets of its faults.
@@ -44,13 +45,13 @@ type inexactLDFI struct {
 	candidates *hazard.Search
 }
 
-// passedRun records, for each outcome of a passing run, the condition that cuts all its supports.
+// passedRun records, for each required tuple of a passing run, the faults that break its lineage.
 type passedRun struct {
 	scenario failure.Scenario
 	cut      map[string]circuit.Lit
 }
 
-// openOutcome is the query for supersets of base that may remove an outcome.
+// openOutcome is the query for supersets of base that may remove a required tuple.
 type openOutcome struct {
 	outcome string
 	base    failure.Scenario
@@ -75,7 +76,7 @@ func (c *inexactLDFI) loop(run *eval.Run) error {
 		known := len(c.open)
 		c.learn(run)
 		if left := c.untried(); c.candidates == nil || len(c.open) > known {
-			c.candidates = c.ask(left) // a Search cannot be weakened, so start a new one
+			c.candidates = c.ask(left) // constraints cannot be retracted, so start a new query
 			c.asked = append(c.asked, c.candidates)
 		} else {
 			c.candidates.Require(left)
@@ -108,8 +109,7 @@ func (c *inexactLDFI) untried() circuit.Lit {
 	return c.space.Circuit.Or(some...)
 }
 
-// learn strengthens the queries with the lineage of a passing run, and adds queries for new
-// outcomes.
+// learn strengthens the queries with a passing run's lineage, and adds queries for its new tuples.
 func (c *inexactLDFI) learn(run *eval.Run) {
 	outcomes := c.outcomes(run)
 	cuts := provenance.Clocks(run, outcomes, c.options.Spec, provenance.Ignore, c.space.Circuit)

@@ -5,9 +5,9 @@ import (
 	"molly/hazard"
 )
 
-// ldfi plays the game of §3 of the LDFI paper. Each run yields a justification of the invariant,
-// and the adversary solves for admissible faults that falsify all justifications so far. A
-// justification implies the invariant, so the candidates run out only if there is no violation.
+// ldfi plays the game of §3 of the LDFI paper. Each run yields a justification, a condition on the
+// faults that holds in the run and implies the invariant. The adversary solves for admissible
+// faults that falsify all justifications so far, so it runs out only if there is no violation.
 //
 // The adversary always proposes the first candidate by failure.Scenario.Compare. The result is thus
 // independent of the solver, and the first violation found is the first overall: every earlier
@@ -19,7 +19,6 @@ func (s *search) ldfi(free Judged) error {
 	return s.ldfiLoop(free)
 }
 
-// ldfiLoop runs the LDFI loop on the symbolic space.
 func (s *search) ldfiLoop(free Judged) error {
 	candidates := hazard.NewSearch(s.space.Circuit, s.options.Spec, s.options.Nodes, s.options.Solver).Within(s.ctx)
 	defer func() { s.verdict.Size.Question, s.verdict.AllBelow = candidates.Stats(), candidates.Fewest() }()
@@ -44,7 +43,7 @@ func (s *search) ldfiLoop(free Judged) error {
 	}
 }
 
-// learnFromRun records a run's violation, or excludes all scenarios that share its justification.
+// learnFromRun records a run's violation, or excludes all scenarios that pass for the same reason.
 func (s *search) learnFromRun(candidates *hazard.Search, j Judged) error {
 	c := s.space.Circuit
 	v := c.Evaluate(j.Scenario)
@@ -52,7 +51,7 @@ func (s *search) learnFromRun(candidates *hazard.Search, j Judged) error {
 		return err
 	}
 	if len(j.Violated) > 0 {
-		orbit := s.orbit(j.Scenario) // j is the first of its orbit
+		orbit := s.orbit(j.Scenario) // j is the first among its symmetric images
 		s.found(j, len(orbit))
 		for _, other := range orbit {
 			candidates.Exclude(other)

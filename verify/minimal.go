@@ -62,7 +62,7 @@ func (w *World) Minimal(ctx context.Context, o Options, sc failure.Scenario) (*M
 	return m, nil
 }
 
-// subsumedBy starts a query for counterexamples that are subsumed by sc (failure.Scenario.AtMost).
+// subsumedBy starts a query for counterexamples that sc contains (failure.Scenario.AtMost).
 func (s *search) subsumedBy(sc failure.Scenario) *hazard.Search {
 	q := s.ask(s.query.any)
 	for _, f := range s.options.Spec.Faults(s.options.Nodes) {

@@ -64,15 +64,15 @@ type Options struct {
 
 	// Properties adds a verdict on each invariant and reachability claim.
 	Properties bool
-	// Earliest lets Symbolic stop at an early violation of never if the remaining rounds are
+	// Earliest lets Symbolic stop at an early violation of a `never` rule if the remaining rounds are
 	// expensive. See Verdict.MinimalUntil.
 	Earliest bool
 	// NoMinimize lets Symbolic report the first counterexample that the solver finds, after removing
 	// unnecessary faults greedily. Verdict.Complete is then false. All overrides it.
 	NoMinimize bool
 
-	// Width tunes LDFI: an OR with at most Width children is justified by all of them, not only by
-	// the true ones. 0 gives the paper's loop, and a negative value means no limit.
+	// Width sets how much LDFI learns from a run: an OR gate with at most Width children keeps all of
+	// them, not only the true ones. 0 gives the paper's loop; a negative value means no limit.
 	Width int
 	// IgnoreNegation makes LDFI assume that notin premises stay true, like the first formula in
 	// Appendix B of the paper. It may miss counterexamples, so it never certifies.
@@ -82,7 +82,7 @@ type Options struct {
 	MaxExecutions int
 	MaxFacts      int // as in eval.Options
 
-	satSweepAlways bool // for tests: as satsweep.Options.Always
+	satSweepAlways bool // for tests: run SAT sweeping even on small circuits
 
 	// Progress, if set, receives progress events, all from one goroutine.
 	Progress func(Event)
@@ -102,7 +102,7 @@ type Event struct {
 	Violated bool
 	// Finding is the counterexample of a Confirmed event.
 	Finding Finding
-	// Growth is the size of the symbolic space, for a Grounding event.
+	// Growth is the current size of the symbolic evaluation, for a Grounding event.
 	Growth eval.Growth
 	// Lesson returns the formula of the remaining candidates, for a Learned event. Scenarios that
 	// falsify it satisfy the invariant for the same reason as the run.
@@ -117,14 +117,14 @@ type EventKind uint8
 // The kinds of events.
 const (
 	Executed  EventKind = iota // a scenario was run
-	Grounding                  // the space of all executions is complete up to some time
-	Grounded                   // the space of all executions has been built
+	Grounding                  // the symbolic evaluation is complete up to some time
+	Grounded                   // the symbolic evaluation is complete
 	Encoded                    // Symbolic: the query has been encoded as CNF
 	Answered                   // Symbolic: the solver found a scenario, not yet minimized, or proved that there is none
 	Proposed                   // the solver proposed a scenario
 	Confirmed                  // a minimal counterexample was confirmed; in the order of Verdict.Findings
 	Compiling                  // a decision diagram is growing
-	Learned                    // LDFI: a run satisfied the invariant and yielded a justification
+	Learned                    // LDFI: a run satisfied the invariant, which rules out similar scenarios
 )
 
 // ParseIgnoreNegation parses LDFI's negation mode, "exact" or "ignore".

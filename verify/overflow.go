@@ -27,8 +27,8 @@ func overflowError(p *datalog.Program, r reachedOverflow, bits int) error {
 	}
 }
 
-// overflows returns the space's overflows that a run up to EOT can reach. The space may extend past
-// EOT, but a run does not evaluate @next and @async rules at EOT.
+// overflows returns the possible integer overflows in a run up to EOT. The symbolic evaluation may
+// extend past EOT, but a run does not evaluate @next and @async rules at EOT.
 func (s *search) overflows() []eval.Overflow {
 	var out []eval.Overflow
 	for _, o := range s.space.Overflows() {

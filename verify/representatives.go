@@ -13,22 +13,22 @@ import (
 
 // representatives holds one possible violation per orbit of the program's symmetry group. If a
 // scenario causes any violation, a symmetric scenario with as many faults at the same times causes
-// a representative one.
+// one of these.
 type representatives struct {
 	group *symmetry.Group
 	parts []part // empty if symmetry does not help
 }
 
-// A part is a group of representatives that mention the same nodes.
+// A part is a set of violations, one per symmetry orbit, that mention the same nodes.
 type part struct {
 	bad circuit.Lit // one of these violations occurs
-	// symmetric lists sets of interchangeable nodes that no representative in the part mentions.
+	// symmetric lists sets of interchangeable nodes that none of these violations mentions.
 	symmetric [][]string
 }
 
-// minNodesToSplit is the number of interchangeable nodes from which a separate query per part pays
-// off, since each is encoded and solved from scratch. With fewer, there is a single part. (Paxos
-// with five nodes, two of them symmetric: 1.4 s in parts, 0.6 s in one.)
+// minNodesToSplit is the number of interchangeable nodes from which it pays to split the violations
+// among several SAT queries, each encoded and solved from scratch. (Paxos with five nodes, two of
+// them symmetric, takes 1.4 s with split queries and 0.6 s with one.)
 const minNodesToSplit = 4
 
 // representatives reduces the possible violations by symmetry.
@@ -179,8 +179,8 @@ func (r *representatives) earlier(sc failure.Scenario) failure.Scenario {
 	return sc
 }
 
-// first finds the first counterexample by Compare. For a symmetric program, the representatives
-// decide whether one exists and its size; the full query runs only if one does.
+// first finds the first counterexample by failure.Scenario.Compare. For a symmetric program, one
+// violation per orbit decides whether one exists and its size; only then does the full query run.
 func (s *search) first() (sc failure.Scenario, found bool, err error) {
 	if s.lastRoundRefuted() {
 		return nil, false, nil

@@ -15,10 +15,10 @@ type Role string
 
 // The roles. If several apply, the first one is used.
 const (
-	// RoleSupports: in some admissible execution it is in the lineage of an outcome.
+	// RoleSupports: in some admissible execution it is in the lineage of a required tuple.
 	RoleSupports Role = "supports"
-	// RoleObliges: in some admissible execution it is in the lineage of a pre tuple, a never tuple
-	// or a premise of a never rule. The never rules also have this role.
+	// RoleObliges: in some admissible execution it is in the lineage of a pre tuple, a `never` tuple
+	// or a premise of a `never` rule. The `never` rules also have this role.
 	RoleObliges Role = "obliges"
 	// RoleGuards: it fires and feeds a relation that a rule with one of the above roles negates or
 	// aggregates, so it can block another derivation.
@@ -32,7 +32,6 @@ const (
 // MarshalText writes the role as one word.
 func (r Role) MarshalText() ([]byte, error) { return []byte(hyphenate(string(r))), nil }
 
-// hyphenate replaces spaces with hyphens.
 func hyphenate(text string) string { return strings.ReplaceAll(text, " ", "-") }
 
 // RuleRole is the role of a rule.
@@ -49,8 +48,8 @@ type MessageRole struct {
 	Role     Role
 }
 
-// roles classifies each rule and each message that can be delivered. Deleting the rules that are
-// idle or never fire changes no outcome, pre tuple or never tuple in any admissible execution.
+// roles classifies each rule and each message that can be delivered. Deleting the rules with
+// RoleIdle or RoleNever changes no required, pre or `never` tuple in any admissible execution.
 func (s *search) roles() ([]RuleRole, []MessageRole, error) {
 	lineage := newSupport(s.space)
 	outcomes, obliging := lineage.reach(s.outcomeFacts()), lineage.reach(s.antecedentFacts())
@@ -103,7 +102,7 @@ func (s *search) roles() ([]RuleRole, []MessageRole, error) {
 		head := s.checker.program.Rules[i].Head.Relation
 		role := u.role(guarding[head])
 		if head == s.checker.program.Never {
-			role = RoleObliges // a never rule is not supposed to fire
+			role = RoleObliges // a `never` rule is not supposed to fire
 		}
 		ofRules = append(ofRules, RuleRole{i, role})
 	}
@@ -120,7 +119,7 @@ func (s *search) roles() ([]RuleRole, []MessageRole, error) {
 func (s *search) outcomeFacts() []eval.FactID {
 	p := s.checker.program
 	var list []eval.FactID
-	if !p.HasInvariant() { // expected is empty if there are never rules
+	if !p.HasInvariant() { // expected is empty if there are `never` rules
 		for _, v := range s.checker.expected {
 			if f, may := s.space.Find(v.Relation, v.Time, v.Args); may {
 				list = append(list, f)
@@ -136,8 +135,8 @@ func (s *search) outcomeFacts() []eval.FactID {
 	return list
 }
 
-// antecedentFacts returns the pre facts at EOT, the never facts, and the facts of the positive
-// premises of never rules.
+// antecedentFacts returns the pre facts at EOT, the `never` facts, and the facts of the positive
+// premises of `never` rules.
 func (s *search) antecedentFacts() (list []eval.FactID) {
 	p := s.checker.program
 	if p.HasInvariant() {
@@ -205,7 +204,7 @@ func (s *search) guarding(rules []*usage) []bool {
 	return marked
 }
 
-// usage records whether a rule or message fires, supports an outcome, and supports a pre tuple.
+// usage records whether a rule or message can fire, derive a required tuple, and derive a pre tuple.
 type usage struct {
 	fires, supports, obliges possibility
 }
@@ -236,7 +235,6 @@ type possibility struct {
 	happens bool
 }
 
-// decidePossibilities sets the happens field of each possibility.
 func (s *search) decidePossibilities(list []*possibility) error {
 	functions := make([]circuit.Lit, len(list))
 	for i, o := range list {

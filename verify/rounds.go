@@ -11,42 +11,42 @@ import (
 	"molly/hazard"
 )
 
-// Sizes of a space, in rule firings.
+// Thresholds for the size of a symbolic evaluation, in rule firings.
 const (
-	// A space below smallSpace is checked once, when it is complete.
+	// Below smallSpace, `never` rules are checked once at the end, instead of after each round.
 	smallSpace = 3000
-	// A space is expensive if it is expected to exceed hugeSpace, or hardSpace if it
-	// needs SAT sweeping.
+	// An evaluation is expensive if it is expected to exceed hugeSpace, or hardSpace if it needs SAT
+	// sweeping.
 	hardSpace = 16_000
 	hugeSpace = 1_000_000
 )
 
-// roundBudget is the solver work that the check of one round may cost per node of the circuit. The
-// final query decides the rest, and can also use symmetry.
+// roundBudget limits the solver work, per circuit node, for checking the `never` rules in one
+// round. The final query, which can also use symmetry, covers the rounds that remain undecided.
 const roundBudget = 500
 
 // errShallow ends the evaluation after an early violation.
 var errShallow = errors.New("never is violated before EOT")
 
-// rounds is the state of the check of never while the space is built.
+// rounds is the state of checking the `never` rules round by round during symbolic evaluation.
 type rounds struct {
 	check    bool          // false if the search only records evaluation progress
 	lineage  *eval.Lineage // nil until the first round is complete
 	complete int           // the last complete round
 	firings  int           // up to that round
-	safe     int           // never is empty up to this time in every admissible execution
-	violated int           // the earliest time at which never can hold, or 0 if unknown
+	safe     int           // no admissible execution derives `never` up to this time
+	violated int           // the earliest time at which `never` can hold, or 0 if unknown
 	retry    int           // the next round at which to check, after a query ran out of budget
 }
 
-// advance records a complete round, and reports whether the whole space looks expensive.
+// advance records a complete round, and reports whether evaluating up to EOT looks expensive.
 func (r *rounds) advance(time int, l *eval.Lineage, w *sweeper) bool {
 	expected := l.Firings() + (l.EOT()-time)*(l.Firings()-r.firings)
 	r.lineage, r.complete, r.firings = l, time, l.Firings()
 	return time < l.EOT() && (expected > hugeSpace || w.swept && expected > hardSpace)
 }
 
-// round is called when the facts of a time are final.
+// round checks the `never` rules up to a time whose facts symbolic evaluation has just completed.
 func (s *search) round(time int, l *eval.Lineage, c *circuit.Circuit) error {
 	r, w, left := &s.rounds, s.world.satSweep, s.options.Spec.EOT-time
 	expensive := r.advance(time, l, w) || s.options.satSweepAlways
@@ -87,7 +87,7 @@ func (s *search) round(time int, l *eval.Lineage, c *circuit.Circuit) error {
 	return nil
 }
 
-// shallow reports the first scenario among those that violate never earliest.
+// shallow reports the smallest scenario among those that violate a `never` rule earliest.
 func (s *search) shallow() error {
 	s.emit(Event{Kind: Answered})
 	in, v := &s.incumbent, s.verdict

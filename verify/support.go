@@ -6,14 +6,14 @@ import (
 	"molly/eval"
 )
 
-// A support is the dependency graph of a space. Its vertices are the fact IDs, followed by the
-// aggregate groups.
+// A support is the dependency graph of a symbolic evaluation. Its vertices are the fact IDs,
+// followed by the aggregate groups.
 //
 // The lineage of a fact in a run consists of the firings that derive it and the lineage of their
 // positive premises. An aggregate depends on all bindings of its group.
 type support struct {
 	space  *eval.Space
-	groups map[*eval.FiringID]int // by the first binding
+	groups map[*eval.FiringID]int // the vertex of each aggregate group, keyed by its first binding
 	uses   [][]use                // by vertex
 }
 
@@ -97,7 +97,6 @@ func newSupport(space *eval.Space) *support {
 	return s
 }
 
-// facts yields all facts of a space.
 func facts(space *eval.Space) func(yield func(eval.FactID) bool) {
 	return func(yield func(eval.FactID) bool) {
 		for t := 0; t <= space.EOT(); t++ {
@@ -116,18 +115,18 @@ func facts(space *eval.Space) func(yield func(eval.FactID) bool) {
 	}
 }
 
-// A possibleFiring is a firing in some execution of the space.
+// A possibleFiring is a rule firing that occurs in some execution.
 type possibleFiring struct {
 	eval.Firing
 	id   eval.FiringID
 	head eval.FactID // the fact that it or its aggregate group derives
-	// serves is the vertex of that fact or group.
+	// serves is the dependency graph's vertex for head, or for the aggregate group.
 	serves int
 }
 
 // firings yields every firing, and every binding of an aggregate, once.
 func (s *support) firings(yield func(possibleFiring) bool) {
-	seen := map[int]bool{} // groups
+	seen := map[int]bool{} // the aggregate groups already yielded
 	for head := range facts(s.space) {
 		for id := range s.space.FiringsOf(head) {
 			if !yield(possibleFiring{s.space.Firing(id), id, head, int(head)}) {

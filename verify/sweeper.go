@@ -12,22 +12,22 @@ import (
 	"molly/hazard/solver"
 )
 
-// sweepBudget is the solver work that one sweeping query may cost per node of the circuit.
+// sweepBudget limits the solver work of one SAT sweeping query, per circuit node.
 const sweepBudget = 2000
 
-// sweeper answers queries about a space that is being built. They share one solver, so that the
-// proofs for one round serve the next. The solver is always CDCL, because only that has a
-// deterministic budget; the space therefore does not depend on Options.Solver.
+// sweeper answers SAT queries during symbolic evaluation. They share one solver, so that clauses
+// learned in one round help in the next. The solver is always CDCL, because only that has a
+// deterministic budget; the resulting circuit therefore does not depend on Options.Solver.
 type sweeper struct {
 	circuit *circuit.Circuit
 	spec    failure.Spec
 	nodes   []string
-	search  *hazard.Search // nil until the first query, when the circuit's reduction is available
+	search  *hazard.Search // created at the first query, when the simplified circuit is available
 	relaxed *circuit.Relaxation
-	swept   bool // the evaluator has made a query
+	swept   bool // the evaluator has made a SAT sweeping query
 }
 
-// satSweep lets the evaluator ask which facts are constant. begun receives each space's sweeper.
+// satSweep lets the evaluator ask which facts are constant. created receives each new sweeper.
 func (o Options) satSweep(created func(*sweeper)) satsweep.Options {
 	ask := func(c *circuit.Circuit, spec failure.Spec, nodes []string) satsweep.Question {
 		w := &sweeper{circuit: c, spec: spec, nodes: nodes}
@@ -55,16 +55,16 @@ func (w *sweeper) some(
 		upper[i] = w.relaxed.Upper(l)
 	}
 	sc, found, err := w.solve(ctx, upper)
-	if found && !slices.Equal(upper, lits) { // the scenario may satisfy only the relaxation
+	if found && !slices.Equal(upper, lits) { // the scenario may satisfy only the over-approximation
 		return w.solve(ctx, lits)
 	}
 	return sc, found, err
 }
 
-// solve is some without relaxation. It keeps a refutation as a lemma.
+// solve finds a scenario in which one of lits holds. If there is none, it asserts their negations.
 func (w *sweeper) solve(ctx context.Context, lits []circuit.Lit) (failure.Scenario, bool, error) {
 	ask := w.search.Some
-	if w.swept { // the queries are hard enough to gain from being split
+	if w.swept { // the queries are hard enough that one call per literal is faster
 		ask = w.search.SomeInTurn
 	}
 	sc, found, err := ask(ctx, lits)

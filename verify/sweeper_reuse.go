@@ -5,8 +5,8 @@ import (
 	"molly/hazard/solver"
 )
 
-// openViolations returns the possible violations, without the leading ones that the sweeper refutes.
-// The sweeper has already proved much about the program, and each refutation helps with the next.
+// openViolations tries the possible violations in order on the SAT sweeping solver, whose learned
+// clauses speed up each proof. It returns the first one that is satisfiable and all later ones.
 func (s *search) openViolations() (bad []circuit.Lit, err error) {
 	w := s.warmSweeper()
 	if s.satSweep, bad = nil, s.query.bad; w == nil {
@@ -30,8 +30,8 @@ func (s *search) openViolations() (bad []circuit.Lit, err error) {
 	return nil, nil
 }
 
-// warmSweeper returns the sweeper if it has answered a query, else nil. It also returns nil if the
-// user chose another solver, which then gets the whole query.
+// warmSweeper returns the SAT sweeping solver if it has answered a query, else nil. It also returns
+// nil if the user chose another solver, which then gets the whole query.
 func (s *search) warmSweeper() *sweeper {
 	w, backend := s.satSweep, s.options.Solver
 	if w == nil || w.search == nil || backend != solver.CDCL && backend != solver.Gini {
@@ -40,9 +40,9 @@ func (s *search) warmSweeper() *sweeper {
 	return w
 }
 
-// lastRoundRefuted reports whether the sweeper's solver shows, within its work limit, that the last
-// round has no violation. It only tries after the solver has shown that for all earlier rounds;
-// reusing its learned clauses is then cheaper than a new query with symmetry breaking.
+// lastRoundRefuted reports whether the SAT sweeping solver proves, within its work limit, that the
+// last round has no violation. It only tries after the solver has proved that for all earlier
+// rounds; reusing its learned clauses is then cheaper than a new query with symmetry breaking.
 func (s *search) lastRoundRefuted() bool {
 	w := s.warmSweeper()
 	if w == nil || w.swept || s.rounds.safe < s.options.Spec.EOT-1 {

@@ -46,8 +46,8 @@ type Verdict struct {
 	// Partial describes the progress of a search that a limit ended. It is nil if the search did
 	// not evaluate the program symbolically.
 	Partial *Partial
-	// MinimalUntil is the time of the earliest violation of never if Options.Earliest ended the
-	// search there, else 0. No scenario with fewer faults violates never by that time.
+	// MinimalUntil is the earliest time at which a `never` rule is violated, if Options.Earliest
+	// ended the search there, else 0. No scenario with fewer faults violates one by that time.
 	MinimalUntil int
 	// Salvaged means that a limit ended the search before its only finding was proved minimal.
 	Salvaged bool
@@ -60,9 +60,9 @@ type Verdict struct {
 	Vacuous bool
 	// Trivial lists the invariants of a certified program that no state can violate.
 	Trivial []datalog.TrivialInvariant
-	// Properties has the verdict on each invariant and claim, if Options.Properties is set.
+	// Properties has the verdict on each invariant and `sometimes` claim, with Options.Properties.
 	Properties []PropertyVerdict
-	// OnlyClaims means that Properties has claims, and that there was no invariant to check.
+	// OnlyClaims means that the program has `sometimes` claims but no invariant to check.
 	OnlyClaims bool
 	// Unchecked describes a mistake in the source that disables a property. The caller sets it,
 	// because the search does not see the source.
@@ -77,7 +77,7 @@ type Verdict struct {
 
 // Size is the size of a symbolic search. It is zero for strategies that use only concrete runs.
 type Size struct {
-	// Facts and Firings measure the symbolic space, and Nodes its circuit.
+	// Facts and Firings measure the symbolic evaluation, and Nodes its circuit.
 	Facts, Firings, Nodes int
 	// Question is the total size of Symbolic's SAT queries, or the final size of LDFI's.
 	Question hazard.Stats
@@ -91,9 +91,9 @@ type Finding struct {
 	Alike int
 }
 
-// Violation is a required tuple that is missing at EOT, or a never tuple that holds.
+// Violation is a required tuple that is missing at EOT, or a `never` tuple that holds.
 type Violation struct {
-	datalog.Fact // in post, never or a persistent relation
+	datalog.Fact // in post, `never` or a persistent relation
 	// Instead lists a few tuples of the run that differ from the missing one in exactly one column,
 	// other than the first.
 	Instead [][]datalog.Value

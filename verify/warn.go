@@ -6,8 +6,7 @@ import (
 	"molly/eval"
 )
 
-// warn records warnings from the space: messages to unknown nodes, and nodes that never
-// communicate.
+// warn records warnings about messages to unknown nodes and about nodes that never communicate.
 func (s *search) warn() {
 	s.verdict.Warnings = misdirected(&s.space.Lineage)
 	if s.options.Spec.EOT == 1 {

@@ -13,7 +13,7 @@ import (
 
 // A World is a caching evaluator for a program under a failure model, shared by searches and
 // output. It caches the failure-free run, the latest other run that was requested or violated the
-// invariant, and the symbolic space.
+// invariant, and the symbolic evaluation of all executions ([eval.Space]).
 //
 // It is not safe for concurrent use.
 type World struct {
@@ -25,9 +25,9 @@ type World struct {
 	free, last *eval.Run // nil until evaluated
 	checker    *checker  // nil until it is needed
 	space      *eval.Space
-	spaceFinal bool     // space is final and not projected
-	expensive  bool     // CheapSpace has given up
-	satSweep   *sweeper // answered the SAT sweeping queries for the last space, or nil
+	spaceFinal bool     // space has its full lineage, or is nil because it is too large
+	expensive  bool     // CheapSpace found the symbolic evaluation too expensive
+	satSweep   *sweeper // the SAT sweeping solver of the last symbolic evaluation, or nil
 }
 
 // NewWorld creates an evaluator. It uses the options Spec, Nodes, Outcomes, Solver and MaxFacts.
@@ -156,7 +156,7 @@ func (w *World) initChecker(ctx context.Context) error {
 	return err
 }
 
-// Known is the space if it has been built with its complete lineage, else nil.
+// Known returns the symbolic evaluation if it has been built with its full lineage, else nil.
 func (w *World) Known() *eval.Space {
 	if !w.spaceFinal {
 		return nil
@@ -164,14 +164,14 @@ func (w *World) Known() *eval.Space {
 	return w.space
 }
 
-// Space returns the symbolic space, with the same SAT sweeping as in a search, or nil if it exceeds
-// Options.MaxFacts. It fails only with the context's error.
+// Space returns the symbolic evaluation of all executions, with the same SAT sweeping as in a
+// search, or nil if it exceeds Options.MaxFacts. It fails only with the context's error.
 func (w *World) Space(ctx context.Context) (*eval.Space, error) {
 	return w.build(ctx, eval.BuildOptions{})
 }
 
-// CheapSpace is [World.Space], but also nil if building the space looks expensive. It is for
-// explanations, which can do without one.
+// CheapSpace is like [World.Space], but also returns nil if the evaluation looks expensive. It is
+// for explanations, for which the result is optional.
 func (w *World) CheapSpace(ctx context.Context) (*eval.Space, error) {
 	if w.expensive {
 		return w.Known(), nil
@@ -207,8 +207,8 @@ func (w *World) build(ctx context.Context, o eval.BuildOptions) (*eval.Space, er
 	return space, err
 }
 
-// spaceOf returns a space that a search may extend: a new one, or a fresh copy of the cached one,
-// so that results do not depend on earlier queries. A new space comes with its sweeper, if any.
+// spaceOf returns a symbolic evaluation to which a search may add gates: a new one with its SAT
+// solver, if any, or a copy of the cached one, so that results do not depend on earlier queries.
 func (w *World) spaceOf(ctx context.Context, o eval.BuildOptions) (*eval.Space, *sweeper, error) {
 	if w.space != nil && (o.Project || w.spaceFinal) {
 		return w.space.Fresh(), nil, nil

@@ -14,20 +14,20 @@ type patterns struct {
 	*sampler
 	circuit *circuit.Circuit
 	drawn   []*circuit.Lanes
-	learned []*circuit.Lanes // the latest
+	learned []*circuit.Lanes // the most recent solver models and their neighbors
 	models  []failure.Scenario
 	// complete means that the sample contains every admissible scenario.
 	complete bool
 }
 
 const (
-	drawnLanes   = 4 // times circuit.LaneCount scenarios
-	learnedLanes = 8 // at most
+	drawnLanes   = 4 // random scenarios, in multiples of circuit.LaneCount
+	learnedLanes = 8 // maximum length of patterns.learned
 	neighbors    = 8 // scenarios kept per solver model
 	fewScenarios = 1024
 )
 
-// simulate brings everything up to date with the circuit.
+// simulate evaluates the circuit's new nodes under all stored scenarios.
 func (p *patterns) simulate() {
 	if p.drawn == nil {
 		list := p.enumerate()
@@ -49,7 +49,7 @@ func (p *patterns) simulate() {
 	}
 }
 
-// enumerate returns all admissible scenarios, if they are few.
+// enumerate returns all admissible scenarios, or nil if there are more than fewScenarios.
 func (p *patterns) enumerate() []failure.Scenario {
 	if n := p.spec.Scenarios(p.nodes); !n.IsInt64() || n.Int64() > fewScenarios {
 		return nil
@@ -57,7 +57,7 @@ func (p *patterns) enumerate() []failure.Scenario {
 	return slices.Collect(p.spec.Each(p.nodes))
 }
 
-// alwaysFalse reports whether l is false in all lanes.
+// alwaysFalse reports whether l is false in every simulated scenario.
 func alwaysFalse(lanes []*circuit.Lanes, l circuit.Lit) bool {
 	for _, w := range lanes {
 		if w.Holds(l) != 0 {
@@ -67,7 +67,7 @@ func alwaysFalse(lanes []*circuit.Lanes, l circuit.Lit) bool {
 	return true
 }
 
-// learn records a solver model. It returns lanes with that scenario and its neighbors.
+// learn records a solver model. It returns a simulation of that scenario and of similar ones.
 func (p *patterns) learn(sc failure.Scenario) *circuit.Lanes {
 	list := []failure.Scenario{sc}
 	for len(list) < circuit.LaneCount {

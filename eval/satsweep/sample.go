@@ -6,14 +6,14 @@ import (
 	"molly/failure"
 )
 
-// A sampler draws diverse admissible scenarios, deterministically for a specification. They select
-// candidates but never prove a node constant.
+// A sampler draws diverse admissible scenarios from a fixed seed. Simulating them shows which
+// circuit nodes may be constant, but proves nothing.
 type sampler struct {
 	*rand.Rand
 	spec      failure.Spec
 	nodes     []string
 	groups    []failure.Group
-	fixedKind int // if nonzero, the one fault kind applied to this scenario's messages
+	fixedKind int // if nonzero, selects the same fault for all faulty messages of a scenario
 }
 
 func newSampler(spec failure.Spec, nodes []string) *sampler {
@@ -30,7 +30,7 @@ func (s *sampler) onlyLoss() bool {
 	return !s.spec.NoLoss && s.spec.Delay == 0 && !s.spec.Twice && s.spec.Lossy == ""
 }
 
-// scenario draws one: some or no crashes and outages, losses of one of several kinds, and inputs.
+// scenario draws a random scenario with node faults, message faults and inputs.
 func (s *sampler) scenario() failure.Scenario {
 	return s.bounded(s.inputs(s.messages(s.nodeFaults())))
 }
@@ -78,7 +78,6 @@ func (s *sampler) bounded(faults []failure.Fault) failure.Scenario {
 	return sc
 }
 
-// messages adds message faults.
 func (s *sampler) messages(faults []failure.Fault) []failure.Fault {
 	if !s.lossy() {
 		return faults
@@ -89,14 +88,14 @@ func (s *sampler) messages(faults []failure.Fault) []failure.Fault {
 	}
 	switch s.IntN(4) {
 	case 0: // no message faults
-	case 1: // evenly, densely or sparsely
+	case 1: // independent faults at a random rate
 		density := [...]float64{0.02, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 0.95}[s.IntN(8)]
 		faults = s.losses(faults, 1, s.spec.EFF, func(string, string) bool { return s.Float64() < density })
-	case 2: // a node is cut off for a while, one way or both
+	case 2: // one node is partitioned for an interval, in one or both directions
 		cut, way := s.nodes[s.IntN(len(s.nodes))], s.IntN(3)
 		from, to := s.interval()
 		faults = s.losses(faults, from, to, func(x, y string) bool { return x == cut && way != 1 || y == cut && way != 0 })
-	default: // some links are down for a while
+	default: // a random set of links is down for an interval
 		down := map[[2]string]bool{}
 		for _, x := range s.nodes {
 			for _, y := range s.nodes {
@@ -129,7 +128,6 @@ func (s *sampler) losses(faults []failure.Fault, from, to int, lost func(x, y st
 	return faults
 }
 
-// addMessageFault adds a fault for one message.
 func (s *sampler) addMessageFault(faults []failure.Fault, from, to string, time int) []failure.Fault {
 	if s.onlyLoss() {
 		return append(faults, failure.Omit(from, to, time))
@@ -150,8 +148,7 @@ func (s *sampler) addMessageFault(faults []failure.Fault, from, to string, time 
 	return faults
 }
 
-// neighbor draws a scenario near another one: with some faults and inputs left out, and perhaps a
-// loss more.
+// neighbor returns a variant of model that lacks some faults and inputs and may add a message fault.
 func (s *sampler) neighbor(model failure.Scenario) failure.Scenario {
 	var faults []failure.Fault
 	for _, f := range model {

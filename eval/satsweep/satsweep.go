@@ -32,11 +32,11 @@ type Options struct {
 	Always bool
 }
 
-// Question returns an admissible scenario in which some of the given functions are true,
-// or false when there is none. The error is the context's.
+// Question returns an admissible scenario in which at least one of the literals is true, or false
+// if there is none. The error is the context's or ErrUndecided.
 type Question func(ctx context.Context, some []circuit.Lit) (failure.Scenario, bool, error)
 
-// ErrUndecided is the error of a Question that gives up. Its candidates count as refuted.
+// ErrUndecided is the error of a Question that gives up. Its literals count as not constant.
 var ErrUndecided = errors.New("satsweep: undecided")
 
 // Sweeper finds constants in a circuit that grows.
@@ -45,20 +45,20 @@ type Sweeper struct {
 	patterns
 }
 
-// New makes a sweeper of a circuit over the faults that spec allows.
+// New returns a Sweeper for a circuit over the faults that spec allows.
 func New(c *circuit.Circuit, spec failure.Spec, nodes []string, ask Question) *Sweeper {
 	return &Sweeper{ask: ask, patterns: patterns{circuit: c, sampler: newSampler(spec, nodes)}}
 }
 
-// Complete reports whether all admissible scenarios are simulated, once Simulate has been
-// called: then every candidate is constant, and no solver is asked.
+// Complete reports, after Simulate, whether all admissible scenarios are simulated. If so, every
+// result of Candidate is constant and no solver is needed.
 func (s *Sweeper) Complete() bool { return s.complete }
 
-// Simulate brings the simulation up to date with the circuit.
+// Simulate evaluates the circuit's new nodes under the sampled scenarios.
 func (s *Sweeper) Simulate() { s.simulate() }
 
-// Candidate returns l or its complement, whichever is false in all scenarios that were
-// drawn. It reports false if neither is.
+// Candidate returns l or its complement, whichever is false in all sampled scenarios. It reports
+// false if neither is.
 func (s *Sweeper) Candidate(l circuit.Lit) (zero circuit.Lit, ok bool) {
 	switch {
 	case alwaysFalse(s.drawn, l):
@@ -77,7 +77,7 @@ func (s *Sweeper) Refuted(ctx context.Context, candidates []circuit.Lit) ([]bool
 		return refuted, nil
 	}
 	left := make([]circuit.Lit, 0, len(candidates))
-	// refute marks candidates and keeps the others in left.
+	// refute marks the candidates that can be true and collects the others in left.
 	refute := func(holds func(circuit.Lit) bool) {
 		left = left[:0]
 		for i, l := range candidates {

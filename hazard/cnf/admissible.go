@@ -13,14 +13,14 @@ type faults struct {
 	list    []Variable                       // list[:sorted] is sorted; the rest is in order of appearance
 	sorted  int
 
-	chains []*chain // in order of appearance
+	chains []*chain // the encoded message faults, in order of appearance
 
 	ladder   map[string]*ladder
-	ladders  []*ladder // in order of appearance
-	choice   []*rungs  // by input clause; nil until encoded
+	ladders  []*ladder // the encoded node failures, in order of appearance
+	choice   []*rungs  // by input declaration: when the input occurs; nil until encoded
 	inputs   []Variable
-	declared []Variable // the faults for which failure.Kind.IsDeclared holds
-	repeats  []bound    // by failure.Inputs.Budget, except for inputs that occur at most once
+	declared []Variable // pauses, clock faults and others for which failure.Kind.IsDeclared holds
+	repeats  []bound    // limits on repeated occurrences, indexed by failure.Inputs.Budget
 
 	failed, restarted bound // limits on failed nodes and on restarted nodes
 	maxFaults         solver.Literal
@@ -74,7 +74,7 @@ func (q *Question) variable(f failure.Fault) solver.Literal {
 	return l
 }
 
-// limitOccurrences limits how often an input or a declared fault occurs.
+// limitOccurrences bounds how often an input or a fault that the program declares occurs.
 func (q *Question) limitOccurrences(v Variable) {
 	f := &q.faults
 	if v.Kind.IsFault() {

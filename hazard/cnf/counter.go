@@ -19,7 +19,6 @@ type counterNode struct {
 	output      []solver.Literal
 }
 
-// clauseSink makes variables and clauses.
 type clauseSink interface {
 	NewVar() solver.Literal
 	Add(clause ...solver.Literal)

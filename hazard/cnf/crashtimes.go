@@ -8,15 +8,15 @@ import (
 	"molly/hazard/solver"
 )
 
-// sums encodes "the crash times sum to at least n" as a decision diagram with one level per ladder.
-// An outage counts with its start time.
+// sums encodes "the crash times sum to at least n" as a decision diagram with one level per node
+// that can fail. An outage counts with its start time.
 type sums struct {
 	defined  map[sumNode]solver.Literal
 	failures int // number of crash and outage variables covered
 }
 
-// A sumNode is a node of that diagram: the ladders from this index on must reach sum with at most left
-// crashes or outages.
+// A sumNode is a decision diagram node: the failure times in faults.ladders, from index ladder on,
+// must add up to at least sum, with at most left crashes or outages.
 type sumNode struct {
 	ladder int
 	sum    int
@@ -51,7 +51,7 @@ func (q *Question) CrashTimes(ctx context.Context, crashes, sum int) (reached so
 	return reached, ok, nil
 }
 
-// crashAt is CrashTimes for at most one crash.
+// crashAt returns a literal that implies a crash or outage at the given time or later.
 func (q *Question) crashAt(time int) (reached solver.Literal, ok bool) {
 	clause := []solver.Literal{0}
 	for _, l := range q.faults.ladders {

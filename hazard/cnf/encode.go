@@ -12,7 +12,7 @@ type encoding struct {
 	waiting    []circuit.Lit     // literals whose definition is pending
 	clause     []solver.Literal  // scratch
 	pair       [2]solver.Literal // scratch
-	hints      []int32           // by node: 1-based index of the first hint that waits for it
+	hints      []int32           // by node: 1-based index of the first lemma waiting for it
 }
 
 // cover makes room for the nodes that the circuit has gained.
@@ -23,7 +23,7 @@ func (e *encoding) cover(c *circuit.Circuit) {
 	}
 }
 
-// direction is a set of directions of a node's definition.
+// direction selects halves of a gate's definition (Plaisted-Greenbaum encoding).
 type direction uint8
 
 const (
@@ -31,9 +31,8 @@ const (
 	whenFalse                       // the node's complement implies a child's complement
 )
 
-// need returns the solver's literal for a folded, non-constant literal that will
-// occur positively in a clause: it may be true only if l holds. [Question.define] must
-// follow.
+// need returns the solver literal for l, which must be non-constant and a result of Fold. The
+// literal implies l, so it may occur only positively in clauses. Call define afterwards.
 func (q *Question) need(l circuit.Lit) solver.Literal {
 	e := &q.encode
 	e.cover(q.circuit)
@@ -88,8 +87,8 @@ func (q *Question) assertOr(l circuit.Lit, unless ...solver.Literal) {
 	q.Add(clause...)
 }
 
-// Either returns a literal that implies the disjunction of lits, which must be folded and not
-// constant. It adds no constraint.
+// Either returns a literal that implies the disjunction of lits, which must be non-constant results
+// of Fold. It adds no constraint.
 func (q *Question) Either(lits ...circuit.Lit) solver.Literal {
 	if len(lits) == 1 {
 		either := q.need(lits[0])

@@ -10,11 +10,11 @@ import (
 type fold struct {
 	// image maps each node to a constant, another literal or itself; unknown until computed.
 	image []circuit.Lit
-	// kids holds the length-prefixed child lists of nodes that fold to themselves but whose
+	// kids holds the length-prefixed child lists of gates that remain after simplification but whose
 	// children changed. Each has at least two literals, sorted, distinct and not complementary.
 	kids   []circuit.Lit
 	kidsAt []uint32 // by node: where its list starts, or 0
-	faults int      // admissible variables met so far
+	faults int      // admissible fault variables seen so far
 }
 
 const unknown = ^circuit.Lit(0)
@@ -26,7 +26,7 @@ func (q *Question) Fold(l circuit.Lit) circuit.Lit {
 		f.image = []circuit.Lit{circuit.True}
 	}
 	f.image, f.kidsAt = extend(f.image, q.circuit.Len(), unknown), extend(f.kidsAt, q.circuit.Len(), 0)
-	// Depth first with an explicit stack: circuits are as deep as runs are long.
+	// Traverse depth first with an explicit stack, because circuit depth grows with the run length.
 	stack := []circuit.Lit{l.Positive()}
 	for len(stack) > 0 {
 		top := stack[len(stack)-1]
@@ -49,7 +49,7 @@ func (q *Question) Fold(l circuit.Lit) circuit.Lit {
 	return f.of(l)
 }
 
-// extend fills a list up to length n, with one allocation at most.
+// extend pads a list with fill up to length n, with at most one allocation.
 func extend[T any](list []T, n int, fill T) []T {
 	for list = slices.Grow(list, n-len(list)); len(list) < n; {
 		list = append(list, fill)
@@ -57,7 +57,7 @@ func extend[T any](list []T, n int, fill T) []T {
 	return list
 }
 
-// of returns the image of l, which must already be folded.
+// of returns the simplified form of l, which must already have been computed.
 func (f *fold) of(l circuit.Lit) circuit.Lit {
 	image := f.image[l.Node()]
 	if l.Negated() {
@@ -66,7 +66,7 @@ func (f *fold) of(l circuit.Lit) circuit.Lit {
 	return image
 }
 
-// foldNode folds a node whose children are folded.
+// foldNode propagates constants through a node whose children are already simplified.
 func (q *Question) foldNode(n circuit.Lit) circuit.Lit {
 	if fault, ok := q.circuit.Fault(n); ok {
 		if q.admits(fault) {
@@ -96,7 +96,7 @@ func (q *Question) foldNode(n circuit.Lit) circuit.Lit {
 	slices.Sort(kids)
 	kids = slices.Compact(kids)
 	for i := 1; i < len(kids); i++ {
-		if kids[i] == kids[i-1].Not() { // neighbours: they differ in the lowest bit
+		if kids[i] == kids[i-1].Not() { // complements are adjacent: they differ in the lowest bit
 			return circuit.False
 		}
 	}
@@ -112,8 +112,7 @@ func (q *Question) foldNode(n circuit.Lit) circuit.Lit {
 	return n
 }
 
-// children returns the folded children of a node that folds to itself; none for a
-// variable.
+// children returns the simplified children of a gate that remains after constant propagation.
 func (q *Question) children(l circuit.Lit) []circuit.Lit {
 	if at := q.fold.kidsAt[l.Node()]; at != 0 {
 		return q.fold.kids[at:][:q.fold.kids[at-1]]

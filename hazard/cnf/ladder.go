@@ -7,8 +7,8 @@ import (
 
 // rungs is the order encoding of an event's time: rungs[t-1] means "at or before t".
 //
-// Invariant: each rung implies the next. An event at t makes the rung for t true and the previous
-// one false. Without an event, rungs may still be true.
+// Invariant: each literal implies the next. An event at t makes the literal for t true and the
+// previous one false. Without an event, literals may still be true.
 type rungs []solver.Literal
 
 func (r rungs) top() solver.Literal { return r[len(r)-1] }
@@ -24,7 +24,7 @@ func (q *Question) newRungs(n int) *rungs {
 	return &r
 }
 
-// occursAt ties v to a time on the rungs, which excludes events at other times.
+// occursAt makes v imply that the order-encoded time r equals time, which excludes other times.
 func (q *Question) occursAt(v Variable, r rungs, time int) {
 	q.Add(-v.Happens, r[time-1])
 	if time > 1 {
@@ -37,17 +37,16 @@ func (q *Question) occursAt(v Variable, r rungs, time int) {
 type ladder struct {
 	rung     rungs // crashed or gone down at t or earlier, 1 ≤ t ≤ EOT
 	failures []Variable
-	exact    bool // a rung is true only after a crash or an outage
+	exact    bool // a literal of rung is true only after a crash or an outage
 
-	// restart encodes the restart time, 1 ≤ t ≤ EFF; nil if restarts are disabled. All rungs are false
-	// after a permanent crash.
+	// restart is the order encoding of the restart time, 1 ≤ t ≤ EFF; nil if restarts are disabled.
+	// All its literals are false after a permanent crash.
 	restart rungs
 	// permanent is true if the node crashes permanently; 0 until needed.
 	permanent solver.Literal
 }
 
-// addNodeFault attaches a crash or outage to its node's ladder, which makes them mutually
-// exclusive.
+// addNodeFault ties a crash or outage to its node's failure time, so that at most one can occur.
 func (q *Question) addNodeFault(v Variable) {
 	l := q.ladderOf(v.Node)
 	l.failures = append(l.failures, v)
@@ -64,7 +63,7 @@ func (q *Question) addNodeFault(v Variable) {
 	}
 }
 
-// ladderOf returns the node's ladder, creating it if necessary.
+// ladderOf returns the encoding of a node's failure and restart times, creating it if necessary.
 func (q *Question) ladderOf(node string) *ladder {
 	if l, ok := q.faults.ladder[node]; ok {
 		return l

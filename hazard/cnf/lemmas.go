@@ -5,7 +5,7 @@ import (
 	"molly/hazard/solver"
 )
 
-// A hint is an exclusion that waits until both of its nodes are encoded.
+// A hint is a lemma that two literals are mutually exclusive. It is added once both are encoded.
 type hint struct {
 	pair [2]circuit.Lit
 	next int32 // 1-based index of the next hint that waits for the same node
@@ -24,7 +24,7 @@ func (q *Question) Hint(exclusions [][2]circuit.Lit) {
 	}
 }
 
-// tryHint adds the clause of an exclusion, or returns a node of it that is not encoded.
+// tryHint adds the clause ¬pair[0] ∨ ¬pair[1], or returns a circuit node that is not yet encoded.
 func (q *Question) tryHint(pair [2]circuit.Lit) (node int, waits bool) {
 	var clause [2]solver.Literal
 	for i, l := range pair {
@@ -39,7 +39,7 @@ func (q *Question) tryHint(pair [2]circuit.Lit) (node int, waits bool) {
 	return 0, false
 }
 
-// wakeHints retries the hints that wait for a node that has just been encoded.
+// wakeHints retries the lemmas that were postponed until this circuit node was encoded.
 func (q *Question) wakeHints(node int) {
 	for first := q.encode.hints; first[node] != 0; {
 		number := first[node]

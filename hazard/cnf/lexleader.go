@@ -66,7 +66,7 @@ func (q *Question) FirstOfExchangeable(sets [][]string) {
 	})
 }
 
-// eachAdjacentPair calls do for each adjacent pair in a set, with the encoded faults by node.
+// eachAdjacentPair calls do for consecutive nodes of each set, with the encoded faults by node.
 func (q *Question) eachAdjacentPair(sets [][]string, do func(x, y string, of map[string][]*failure.Fault)) {
 	if len(sets) == 0 {
 		return
@@ -90,7 +90,7 @@ func (q *Question) eachAdjacentPair(sets [][]string, do func(x, y string, of map
 	}
 }
 
-// A pair is two faults that a swap maps to each other, the smaller one first.
+// A pair is two faults that swapping two nodes maps to each other, the smaller one first.
 type pair struct{ first, second failure.Fault }
 
 // pairs returns the sorted pairs that swapping x and y forms from the faults that counts selects.
@@ -183,8 +183,8 @@ func (q *Question) crashInOrder(x, y string) (equal solver.Literal, ok bool) {
 	return equal, true
 }
 
-// exact forces the rungs to be false until the node fails. No crash or outage of the node may be
-// encoded afterwards.
+// exact forces the "failed at or before t" literals to be false until the node fails. No crash or
+// outage of the node may be encoded afterwards.
 func (q *Question) exact(l *ladder) {
 	if l.exact {
 		return

@@ -48,8 +48,8 @@ func (m Measure) Matters(spec failure.Spec) bool {
 // measured is the incremental counter for one measure.
 type measured struct {
 	counter                           counter
-	chains, ladders, inputs, declared int                              // how many of each the counter covers
-	paused                            map[failure.Fault]solver.Literal // by pause of one round: a pause includes that round
+	chains, ladders, inputs, declared int                              // how many of each are counted
+	paused                            map[failure.Fault]solver.Literal // by node and round: is paused
 }
 
 // AtMostOf returns a literal that implies that a measure is at most k. ok is false if it always is.
@@ -67,7 +67,7 @@ func (q *Question) AtMostOf(m Measure, k int) (atMost solver.Literal, ok bool) {
 func (q *Question) unitsOf(m Measure, of *measured) (units []solver.Literal) {
 	f := &q.faults
 	if m == Inputs {
-		// The inputs of a clause share a subtree, whose outputs mean that the clause is used.
+		// The inputs of one declaration share a totalizer subtree, whose outputs mean that it is used.
 		added := slices.SortedFunc(slices.Values(f.inputs[of.inputs:]), func(a, b Variable) int {
 			return cmp.Or(cmp.Compare(a.D, b.D), a.Compare(b.Fault))
 		})

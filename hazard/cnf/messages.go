@@ -15,7 +15,7 @@ import (
 type chain struct {
 	faults   []failure.Fault
 	literals []solver.Literal
-	exact    bool // Variables has a literal for each exact delay
+	exact    bool // defineExactDelays has added a literal for each exact delay
 }
 
 // lost returns the literal of the omission, or 0 if the chain has none.
@@ -30,7 +30,7 @@ func (c *chain) lost() solver.Literal {
 // isDelay reports whether the chain is for the original message rather than its duplicate.
 func (c *chain) isDelay() bool { return c.faults[0].Kind != failure.Twice }
 
-// addChain encodes the chain that contains a fault.
+// addChain encodes all delays of the message or duplicate that a fault affects.
 func (q *Question) addChain(of failure.Fault) {
 	c := &chain{faults: q.chainOf(of)}
 	for i, f := range c.faults {
@@ -68,7 +68,7 @@ func (q *Question) forbidWhileDown(c *chain, sender *ladder) {
 	q.Add(clause...)
 }
 
-// chainOf lists the faults in the same chain as f.
+// chainOf lists the possible delays, in increasing order, of the message or duplicate that f affects.
 func (q *Question) chainOf(f failure.Fault) []failure.Fault {
 	if f.Kind == failure.Twice {
 		return q.spec.Copies(f.Node, f.To, f.Time)
@@ -76,7 +76,7 @@ func (q *Question) chainOf(f failure.Fault) []failure.Fault {
 	return q.spec.Latenesses(f.Node, f.To, f.Time)
 }
 
-// defineExactDelays gives each fault in a chain a literal for exactly that delay.
+// defineExactDelays derives literals for "delayed by exactly d" from those for "by at least d".
 func (q *Question) defineExactDelays() {
 	exactly := map[failure.Fault]solver.Literal{}
 	for _, c := range q.faults.chains {

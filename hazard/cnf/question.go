@@ -65,7 +65,7 @@ func (q *Question) Require(l circuit.Lit) {
 	case circuit.True:
 	case circuit.False:
 		q.unsat = true
-	default: // a unit clause also reaches the other gates that share the nodes of l
+	default: // a unit clause also propagates to other gates that share nodes with l
 		q.Add(q.need(l))
 	}
 	q.define()

@@ -9,9 +9,9 @@ import (
 	"molly/failure"
 )
 
-// Answers checks that the certificate, assumed valid, covers another question about the same
-// program. A proof covers models with fewer faults and the same runs; a counterexample covers every
-// model that admits it. The error is an *InvalidError or a *SizeError.
+// Answers checks that the certificate, assumed valid, covers another verification problem for the
+// same program. A proof covers failure models with fewer faults and the same runs; a counterexample
+// covers every model that admits it. The error is an *InvalidError or a *SizeError.
 func (c *Certificate) Answers(q *Question) error {
 	if err := cmp.Or(q.checkFields(), q.tooLarge()); err != nil {
 		return err
@@ -30,8 +30,8 @@ func (c *Certificate) Answers(q *Question) error {
 	case certified:
 		return c.covers(q)
 	}
-	// Only the program can tell which declared faults exist, and Check does that for c.Spec. They
-	// remain admissible under a failure model that includes it.
+	// The faults that a program declares cannot be listed without the program. Check validates them
+	// under c.Spec, and they remain admissible under any failure model that includes it.
 	if slices.ContainsFunc(c.Faults, declared) {
 		if (&Certificate{Question: *q}).covers(&c.Question) != nil {
 			return invalid("the certificate covers %v, which %v does not include", c.Spec, q.Spec)
@@ -48,7 +48,7 @@ func (c *Certificate) Answers(q *Question) error {
 	return nil
 }
 
-// declared reports whether the notation of a fault is not that of a link fault, crash or outage.
+// declared reports whether a fault's notation denotes neither a link fault, a crash nor an outage.
 func declared(notation string) bool { return strings.IndexAny(notation, "LOTCD") != 0 }
 
 // covers checks that every scenario of q, which has the same EOT and nodes, is admissible for c and
@@ -99,7 +99,7 @@ func (c *Certificate) covers(q *Question) error {
 	return nil
 }
 
-// scenario resolves the notations of faults and inputs to a scenario.
+// scenario parses faults and inputs, such as O(a,b,1), into an admissible scenario.
 func (q *Question) scenario(faults, inputs []string) (failure.Scenario, error) {
 	var s failure.Scenario
 	for _, f := range q.Spec.Faults(q.Nodes) {

@@ -39,8 +39,8 @@ func (e *Plain) arrivals() {
 	}
 }
 
-// backlog defines, for a FIFO link, the literals "a message sent at or before this time is not lost
-// and arrives at least this many rounds later than one sent now would".
+// backlog defines, for a FIFO link, each send time t and each d, the literal "a message sent at or
+// before t is not lost and arrives at least d rounds after t+1".
 func (e *Plain) backlog(l link) map[delay]int {
 	n := e.network
 	backlog := map[delay]int{}
@@ -76,7 +76,7 @@ func (n *network) delivers(l link, sent int) (needs []int) {
 	return needs
 }
 
-// arrivalsOf defines a message's arrival times, given the earlier messages that hold it up.
+// arrivalsOf defines a message's arrival times. On a FIFO link, earlier messages can delay it.
 func (e *Plain) arrivalsOf(l link, sent int, backlog map[delay]int) {
 	n := e.network
 	maxDelay := n.maxDelay(l, sent)

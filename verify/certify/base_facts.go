@@ -8,7 +8,7 @@ import (
 	"molly/failure"
 )
 
-// timeless adds the crash and outage facts for every observer. Each holds if its fault occurs.
+// timeless adds the crash and outage facts, which every node sees at all times if the fault occurs.
 func (g *grounder) timeless() {
 	add := func(relation datalog.RelID, fault failure.Fault, times ...int) {
 		for _, o := range g.Nodes {
@@ -70,7 +70,7 @@ func (g *grounder) addBaseFacts(now int) {
 	}
 }
 
-// addBaseFact adds a fact that holds if its location is up.
+// addBaseFact adds a fact that holds if its node is up.
 func (g *grounder) addBaseFact(relation datalog.RelID, now int, args []datalog.Value) {
 	t := naive.Tuple{Relation: relation, Time: now, Args: args}
 	needs := g.network.ifUp(locationOf(args), now)
@@ -84,7 +84,7 @@ func (g *grounder) addBaseFact(relation datalog.RelID, now int, args []datalog.V
 	}
 }
 
-// addInput adds an input's fact, which holds if the input occurs and its location is up.
+// addInput adds an input's fact, which holds if the input occurs and its node is up.
 func (g *grounder) addInput(number, now int) {
 	in, fault := g.program.Inputs[number], g.Spec.Inputs.At(number, now)
 	if fault.Kind.IsFault() && !g.Spec.InBounds(fault) {
@@ -98,7 +98,7 @@ func (g *grounder) addInput(number, now int) {
 	f.input = s
 }
 
-// carryStable carries the previous round's tuples on stable storage forward at nodes that may be down.
+// carryStable copies the previous round's tuples on stable storage at nodes that may be down.
 func (g *grounder) carryStable(now int) {
 	for _, relation := range g.program.Stable {
 		for _, t := range g.tuples[naive.Where{Relation: relation, Time: now - 1}] {
@@ -116,7 +116,7 @@ func (g *grounder) carryStable(now int) {
 	}
 }
 
-// support gives a fact one more support, and returns both.
+// support adds an empty derivation to a tuple's fact, and returns both.
 func (g *grounder) support(t naive.Tuple) (*Fact, *Support) {
 	s := &Support{}
 	f, _ := g.fact(t)
@@ -133,7 +133,7 @@ func (g *grounder) receive(now int) {
 	}
 }
 
-// addRows adds the rows of a rule's groups at a time.
+// addRows adds the possible results of a rule's aggregate groups at a time.
 func (g *grounder) addRows(r *datalog.Rule, headTime int) {
 	for _, group := range g.batch(r.ID, headTime).groups {
 		for _, row := range g.rows(r, group) {

@@ -36,14 +36,14 @@ type Certificate struct {
 	Vacuous   bool   `json:"vacuous"`   // the invariant is vacuous in the failure-free run
 
 	// For a counterexample: its faults in order, such as O(a,b,1); its inputs in order, such as
-	// bcast("a", "x")@2; and its violations, sorted: missing tuples such as post("b", "hello")@4,
-	// and never tuples at their first times.
+	// bcast("a", "x")@2; and its violations, sorted: missing tuples such as post("b", "hello")@4, and
+	// `never` tuples at their first times.
 	Faults   []string `json:"faults,omitempty"`
 	Inputs   []string `json:"inputs,omitempty"`
 	Violated []string `json:"violated,omitempty"`
 
-	// Impossible names facts that no admissible run holds, in the order of their variables. No rule
-	// reads them, and the proof must rule them out.
+	// Impossible lists facts that hold in no admissible run, in the order of their variables. The
+	// encoding omits the rule instances that read them, and the proof must rule them out.
 	Impossible []string `json:"impossible,omitempty"`
 
 	// For a certified program: the sets of facts, by name, that get loop formulas; the CNF in
@@ -70,9 +70,9 @@ const (
 // The section markers of a certificate file.
 const (
 	begin         = "molly certificate 1\n"
-	beginWide     = "molly certificate 2\n" // for questions that version 1 cannot express
+	beginWide     = "molly certificate 2\n" // for problems that version 1 cannot express
 	beginIdentity = "molly certificate 3\n" // the program is named by its Identity
-	beginPruned   = "molly certificate 4\n" // it has impossible facts or hints
+	beginPruned   = "molly certificate 4\n" // the certificate has the Impossible field or proof hints
 	cnfStart      = "-- cnf\n"
 	proofStart    = "-- proof\n"
 	hintsStart    = "-- hints\n"
@@ -113,7 +113,7 @@ func InvariantOf(p *datalog.Program) string {
 	return Persistent
 }
 
-// Broken splits Violated into missing tuples and never tuples.
+// Broken splits Violated into missing tuples and `never` tuples.
 func (c *Certificate) Broken() (lacks, never []string) {
 	for _, tuple := range c.Violated {
 		if c.Invariant != Persistent && strings.HasPrefix(tuple, Never+"(") {
@@ -125,7 +125,7 @@ func (c *Certificate) Broken() (lacks, never []string) {
 	return lacks, never
 }
 
-// of returns the question with the inputs of a program.
+// of returns a copy of q whose failure model has the optional inputs of p.
 func (q Question) of(p *datalog.Program) *Question {
 	q.Spec.Inputs = p.Choices()
 	return &q
@@ -224,7 +224,7 @@ func Parse(file []byte) (*Certificate, error) {
 	return c, nil
 }
 
-// checkFields checks the certificate's fields, independently of the program.
+// checkFields checks the certificate's fields for consistency, independently of the program.
 func (c *Certificate) checkFields() error {
 	certified := c.Verdict == Certified
 	switch {
@@ -247,7 +247,7 @@ func (c *Certificate) checkFields() error {
 	return c.Question.checkFields()
 }
 
-// checkFields checks the question's fields, independently of the program.
+// checkFields validates q's fields, independently of the program.
 func (q *Question) checkFields() error {
 	if q.Outcomes != AllOutcomes && q.Outcomes != FailureFree {
 		return invalid("invalid outcomes value %.40q", q.Outcomes)
@@ -299,7 +299,7 @@ func hasDuplicates(names []string) bool {
 	return len(slices.Compact(slices.Sorted(slices.Values(names)))) < len(names)
 }
 
-// firstDifference returns the first line in which two texts differ.
+// firstDifference returns the number of the first line in which two texts differ.
 func firstDifference(x, y string) int {
 	n := 0
 	for n < min(len(x), len(y)) && x[n] == y[n] {

@@ -81,13 +81,13 @@ func (c *Certificate) constants(program *dedalus.Program) error {
 	return nil
 }
 
-// check is a question with its failure-free run, which determines the required tuples.
+// check is a verification problem with its failure-free run, which determines the required tuples.
 type check struct {
 	*Question
 	program   *datalog.Program
-	invariant string // its kind
+	invariant string // as InvariantOf returns it
 	free      *naive.Result
-	prunes    func(*Fact) bool // nil, or whether a fact is claimed to be impossible
+	prunes    func(*Fact) bool // reports whether a fact is claimed to hold in no run; may be nil
 }
 
 func newCheck(ctx context.Context, p *datalog.Program, q *Question) (*check, error) {
@@ -112,8 +112,8 @@ func (k *check) run(ctx context.Context, s failure.Scenario) (*naive.Result, err
 	return r, context.Cause(ctx)
 }
 
-// vacuous reports whether the invariant is vacuous in the failure-free run. An invariant with never
-// rules is not.
+// vacuous reports whether the invariant is vacuous in the failure-free run. It returns false for
+// every program with `never` rules.
 func (k *check) vacuous() bool {
 	return k.program.Never == datalog.NoRelation && !slices.ContainsFunc(k.free.Outcomes(k.program), func(t naive.Tuple) bool {
 		return !k.program.HasInvariant() || k.required(t.Args)
@@ -151,7 +151,7 @@ func (k *check) counterexample(ctx context.Context, c *Certificate) error {
 	return nil
 }
 
-// violations lists a run's missing tuples, and its never tuples at their first times.
+// violations lists a run's missing tuples, and its `never` tuples at their first times.
 func (k *check) violations(r *naive.Result) (list []naive.Tuple) {
 	if k.invariant == Persistent {
 		return r.Lost(k.program, k.free)
@@ -191,13 +191,13 @@ func (k *check) certified(ctx context.Context, c *Certificate, lrat io.Writer) e
 	return e.CheckHintedProof(ctx, c.Proof, c.Hints, lrat)
 }
 
-// Ask encodes a question as CNF.
+// Ask encodes a verification problem as CNF.
 func Ask(ctx context.Context, p *datalog.Program, q *Question) (*Plain, error) {
 	return AskPruned(ctx, p, q, nil)
 }
 
-// AskPruned is [Ask] without the consequences of the facts that are claimed to be impossible. Each
-// of those facts counts as a violation, so a wrong claim makes the clauses satisfiable.
+// AskPruned is like [Ask], but derives nothing from the facts that are claimed to be impossible.
+// Each of those facts counts as a violation, so a wrong claim makes the clauses satisfiable.
 func AskPruned(
 	ctx context.Context, p *datalog.Program, q *Question, impossible func(*Fact) bool,
 ) (*Plain, error) {

@@ -82,8 +82,8 @@ func instanceLocation(i naive.Instance) string {
 	return locationOf(i.Premises[max(current, 0)].Args)
 }
 
-// ifKept returns the conditions for an inductive head to hold at a location: it is up or, for a
-// stable relation, was up in the previous round. A rule that runs there already implies the latter.
+// ifKept returns the conditions for an @next head to hold at a node: the node is up or, for a stable
+// relation, was up in the previous round. If the rule ran on that node, the latter is implied.
 func (g *grounder) ifKept(relation datalog.RelID, home, node string, headTime int) []need {
 	switch {
 	case !g.network.mayBeDown(node, headTime):
@@ -96,7 +96,7 @@ func (g *grounder) ifKept(relation datalog.RelID, home, node string, headTime in
 	return []need{{kind: written, node: node, time: headTime}}
 }
 
-// addFiring adds a firing to its batch and reports whether its head is new.
+// addFiring records a firing and reports whether its head is a new fact.
 func (g *grounder) addFiring(r *datalog.Rule, f *firing, headTime int, args []datalog.Value) bool {
 	g.firings++
 	b := g.batch(r.ID, headTime)
@@ -117,7 +117,6 @@ func (g *grounder) keeps(r *datalog.Rule) bool {
 	return r.Timing == datalog.Inductive && slices.Contains(g.program.Stable, r.Head.Relation)
 }
 
-// batch returns the batch for a rule and the time of its heads.
 func (g *grounder) batch(rule, headTime int) *batch {
 	key := [2]int{rule, headTime}
 	if g.batches[key] == nil {

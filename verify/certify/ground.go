@@ -12,31 +12,31 @@ import (
 
 // Size limits of the direct encoding. Larger problems have no certificate.
 const (
-	maxLooked = 2_000_000_000 // tuples read by the grounder; a run may read a tenth of this
-	maxHeld   = 2_000_000     // instances of rules, and rows of one group
+	maxLooked = 2_000_000_000 // tuples read during grounding; a concrete run may read a tenth of this
+	maxHeld   = 2_000_000     // rule instances, and rows of one aggregate group
 	maxValues = 50_000        // results of one aggregate; each has clauses for each binding
 	maxEOT    = 100_000
 )
 
-// SizeError reports that a question is too large for the direct encoding.
+// SizeError reports that a verification problem is too large for the direct encoding.
 type SizeError struct{ Text string }
 
 func (e *SizeError) Error() string { return "the direct encoding is too large: " + e.Text }
 
-// Fact is a fact that some admissible run may hold.
+// Fact is a fact that may hold in some admissible run.
 type Fact struct {
 	naive.Tuple
 	Name     string // as it is printed, such as log("b", "hello")@2
-	Given    bool   // the program states it
+	Given    bool   // it is a base fact that holds unconditionally
 	Supports []*Support
-	Literal  int  // its variable; for a fact of crash or outage that of the fault
-	certain  bool // every admissible run holds it
+	Literal  int  // its variable; a crash or outage fact uses the variable of its fault
+	certain  bool // it holds in every admissible run
 	pruned   bool // it is claimed to be impossible, so no rule reads it
 
-	// Supports without a rule, or nil: a program fact at a node that is up, an input that occurs,
-	// and stable storage while the node is down.
+	// Derivations without a rule, or nil: a base fact at a node that is up, an input that occurs, and
+	// a tuple that stable storage keeps while its node is down.
 	stated, input, kept *Support
-	is                  failure.Fault // for a fact of crash or outage
+	is                  failure.Fault // the fault that a crash or outage fact denotes
 }
 
 // Support is one derivation of a fact: a firing or an aggregate row. A row's premises are omitted,
@@ -76,14 +76,14 @@ type grounder struct {
 	tuples   map[naive.Where][]naive.Tuple
 	batches  map[[2]int]*batch // by rule and time
 	early    []bool            // by relation: its tuples before EOT matter
-	protocol []bool            // by relation: it is part of the protocol, not of an observer
-	known    map[string]bool   // instances, by naive.Firing.Key
+	protocol []bool            // by relation: the protocol depends on it, not only the invariant
+	known    map[string]bool   // the rule instances found so far, by naive.Firing.Key
 	firings  int
 	err      error
 }
 
-// ground finds the facts and firings that some admissible run may have. A firing is
-// left out only where a negated atom matches a fact that every admissible run holds.
+// ground finds the facts and firings that some admissible run may have. A firing is omitted only if
+// a negated atom matches a fact that holds in every admissible run.
 func (k *check) ground(ctx context.Context) (*grounder, error) {
 	p := k.program
 	g := &grounder{
@@ -111,7 +111,7 @@ func (k *check) ground(ctx context.Context) (*grounder, error) {
 	return g, g.err
 }
 
-// add gives a fact one more support and reports whether the fact is new.
+// add records a derivation of a tuple and reports whether the fact is new.
 func (g *grounder) add(t naive.Tuple, s *Support) bool {
 	f, known := g.fact(t)
 	f.Supports = append(f.Supports, s)
@@ -124,7 +124,7 @@ func (g *grounder) fact(t naive.Tuple) (f *Fact, known bool) {
 	if !known {
 		f = &Fact{Tuple: t, Name: factName(g.program, t)}
 		g.facts[t.Key()] = f
-		// Timeless facts are faults, which the violation clause does not cover.
+		// Facts at time 0 are crashes and outages. The violation clause omits them, so none is pruned.
 		if f.pruned = t.Time > 0 && g.prunes != nil && g.prunes(f); !f.pruned {
 			at := naive.Where{Relation: t.Relation, Time: t.Time}
 			g.tuples[at] = append(g.tuples[at], t)
@@ -137,9 +137,9 @@ func factName(p *datalog.Program, t naive.Tuple) string {
 	return fmt.Sprintf("%s@%d", datalog.FormatTuple(p.Relations[t.Relation].Name, t.Args), t.Time)
 }
 
-// earlyRelations finds the relations whose tuples before EOT matter: an inductive or asynchronous
-// rule, an absolute time, a rule that may overflow, or never depends on them. The deductive
-// rules of the others need not run before EOT.
+// earlyRelations marks the relations whose tuples matter before EOT, because an inductive or
+// asynchronous rule, an absolute time, a rule that may overflow, or `never` depends on them. The
+// deductive rules of the others need not run before EOT.
 func earlyRelations(p *datalog.Program) []bool {
 	early := make([]bool, len(p.Relations))
 	if p.Never != datalog.NoRelation {
@@ -161,8 +161,8 @@ func earlyRelations(p *datalog.Program) []bool {
 	return early
 }
 
-// protocolRelations marks the protocol relations: those that an inductive or asynchronous rule depends on. The
-// others are observer relations.
+// protocolRelations marks the relations that an inductive or asynchronous rule depends on. The
+// others only observe the protocol.
 func protocolRelations(p *datalog.Program) []bool {
 	protocol := make([]bool, len(p.Relations))
 	addDependencies(p, protocol)
@@ -212,8 +212,8 @@ func (g *grounder) saturate(s datalog.Stratum, now int) {
 	}
 }
 
-// readBy returns the relation and time that an atom reads. The time is -1 before the atom's absolute
-// time, and 0 for crash and outage.
+// readBy returns the relation and time that an atom reads. The time is -1 before the atom's
+// absolute time, and 0 for crash and outage.
 func (g *grounder) readBy(a datalog.Atom, now int) naive.Where {
 	switch {
 	case a.At > now:

@@ -30,8 +30,8 @@ type row struct {
 	choices []*big.Int // by column: its result
 }
 
-// column computes one aggregate of a group, item by item. An item occurs if one of its members
-// holds. For sum, each member is an item; otherwise an item is all members with one value.
+// column computes one aggregate of a group, item by item. For sum, an item is one firing; otherwise
+// it is all firings with one value. An item occurs if one of its firings does.
 type column struct {
 	aggregate datalog.Aggregate
 	items     []item
@@ -44,10 +44,10 @@ type column struct {
 type item struct {
 	value   datalog.Value
 	members []*firing
-	certain bool // some member holds in every admissible run
+	certain bool // one of its firings occurs in every admissible run
 }
 
-// collect puts a firing into its group.
+// collect adds a firing of an aggregate rule to the group with the same non-aggregate columns.
 func (b *batch) collect(r *datalog.Rule, f *firing, args []datalog.Value) {
 	var key []datalog.Value
 	for i, a := range r.Head.Args {
@@ -64,7 +64,7 @@ func (b *batch) collect(r *datalog.Rule, f *firing, args []datalog.Value) {
 	b.groups[i].members = append(b.groups[i].members, member{f, args})
 }
 
-// rows finds the possible rows of a group whose members are complete.
+// rows finds the possible results of an aggregate group, once all its firings are known.
 func (g *grounder) rows(r *datalog.Rule, of *group) []*row {
 	slices.SortFunc(of.members, func(x, y member) int { return x.instance.Compare(y.instance) })
 	overflows := false
@@ -136,8 +136,8 @@ func (g *grounder) column(of *group, a datalog.Aggregate, at int) *column {
 	return c
 }
 
-// step calls way for each transition over item i: if the item does not occur, unless it always
-// does, and if it does.
+// step visits each way in which item i changes the partial aggregate: the item occurs or, unless it
+// is certain, does not.
 func (c *column) step(i int, visit func(from, to *big.Int, occurs bool)) {
 	add := big.NewInt(1)
 	if c.aggregate == datalog.Sum {
@@ -160,7 +160,7 @@ func (c *column) step(i int, visit func(from, to *big.Int, occurs bool)) {
 	}
 }
 
-// results lists the final states in which some item occurred.
+// results lists the possible final values of the aggregate, except that of an empty group.
 func (c *column) results() []*big.Int {
 	last := c.states[len(c.states)-1]
 	if last[0] == nil {

@@ -20,7 +20,7 @@ type tracer struct {
 	unit   []int // by variable: the ID of its unit clause, or 0
 	traced int   // length of the trail prefix that has unit clauses
 
-	marks []int // by variable: the round in which it was marked
+	marks []int // by variable: the value of round when it was last marked
 	round int
 	hints []int // for the current step
 }
@@ -41,7 +41,8 @@ func (t *tracer) number(clause int) int {
 	return t.added[clause-t.given]
 }
 
-// drawn writes the unit clauses that a new clause implies, and the empty clause at the end.
+// drawn writes the unit clauses that were derived since the last call, and then the empty clause if
+// the refutation is complete.
 func (t *tracer) drawn(r *refutation) {
 	if t == nil || r.err != nil {
 		return
@@ -69,7 +70,7 @@ func (t *tracer) drawn(r *refutation) {
 // step writes a proof step whose negation, assumed at trail position from, led to a conflict.
 func (t *tracer) step(r *refutation, clause []int, from int) {
 	t.begin(clause)
-	if r.broken == assumed { // one of its literals is true
+	if r.broken == assumed { // a literal of the clause is already true
 		i := slices.IndexFunc(clause, r.isTrue)
 		t.hints = append(t.hints, t.unit[max(clause[i], -clause[i])])
 	} else {
@@ -122,7 +123,6 @@ func (t *tracer) write(clause, hints []int) {
 	_, _ = t.w.Write(append(line, '\n')) // end returns the first write error
 }
 
-// end flushes the output and returns any write error.
 func (t *tracer) end() error {
 	if t == nil {
 		return nil

@@ -24,7 +24,6 @@ type network struct {
 	arrived  map[arrival]int
 }
 
-// link is a directed pair of nodes.
 type link struct{ from, to string }
 
 // at is a node at a time.
@@ -117,7 +116,7 @@ func (n *network) mayRestart(node string, time int) bool {
 	return n.mayBeDown(node, time-1)
 }
 
-// need is a condition on the faults that a support requires.
+// need is a condition on the faults that a derivation requires.
 type need struct {
 	kind needKind
 	node string
@@ -127,7 +126,6 @@ type need struct {
 	fact failure.Fault // the input that must occur
 }
 
-// needKind is the kind of a need.
 type needKind uint8
 
 const (
@@ -156,12 +154,11 @@ func (n *network) ifArrives(l link, sent, time int) (needs []need) {
 	return append(needs, n.ifUp(l.to, time)...)
 }
 
-// isNode reports whether a value is the name of a node.
 func (n *network) isNode(v datalog.Value) bool {
 	return v.Type() == datalog.Text && slices.Contains(n.nodes, v.Text())
 }
 
-// locationOf returns a tuple's location, or "" if that is not a string.
+// locationOf returns a tuple's first column, which names its node, or "" if that is not a string.
 func locationOf(args []datalog.Value) string {
 	if len(args) == 0 || args[0].Type() != datalog.Text {
 		return ""

@@ -18,7 +18,7 @@ func (a *analysis) classify() error {
 		return err
 	}
 	var outcomes, others []string
-	for _, name := range slices.Sorted(maps.Keys(a.roles.Frozen)) { // it has a key for each relation
+	for _, name := range slices.Sorted(maps.Keys(a.roles.Frozen)) { // Frozen has a key for every relation
 		if id, ok := a.original.Program.Lookup(name); a.roles.Outcomes[name] {
 			outcomes = append(outcomes, name)
 		} else if ok && a.original.Program.Relations[id].For == "" {

@@ -26,7 +26,6 @@ type Options struct {
 	Progress func(phase string, done, total int)
 }
 
-// mutant is a Mutant with its program.
 type mutant struct {
 	*Mutant
 	edit    mutate.Edit
@@ -149,8 +148,8 @@ func sameAs(q verify.PropertyVerdict) func(verify.PropertyVerdict) bool {
 	return func(r verify.PropertyVerdict) bool { return q.Name == r.Name && q.Kind == r.Kind }
 }
 
-// findWitnesses names a mutant for each invariant that lacks one. A counterexample may show only one
-// of the invariants that its mutant violates, so the others are verified separately.
+// findWitnesses finds a violating mutant for each invariant that lacks one. A counterexample may
+// show only one of the invariants that its mutant violates, so the others are verified separately.
 func (a *analysis) findWitnesses() error {
 	for i := range a.Invariants {
 		q := &a.Invariants[i]
@@ -167,7 +166,7 @@ func (a *analysis) findWitnesses() error {
 			a.progress("finding a mutant for "+q.Name, done, len(candidates))
 			p, search := m.program, a.search
 			if search.Spec = m.Spec; len(a.Invariants) > 1 {
-				p, _ = p.Select(q.Name) // properties are frozen, so the name exists
+				p, _ = p.Select(q.Name) // properties are not mutated, so the name exists
 			}
 			v, err := mutate.Check(a.ctx, p, search, mutate.Minimal)
 			if v != nil && v.Kind == verify.Counterexample {

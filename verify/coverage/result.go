@@ -17,10 +17,10 @@ import (
 	"molly/verify"
 )
 
-// Part is the kind of source text that a mutant lacks.
+// Part is the kind of source text that a mutant deletes.
 type Part string
 
-// The parts.
+// The kinds of deleted source text.
 const (
 	Rule        Part = "rule"
 	Premise     Part = "premise"
@@ -34,7 +34,7 @@ type Status string
 const (
 	Undecided      Status = "undecided"       // a limit was exceeded, or the mutant overflows
 	Violates       Status = "violates"        // it violates an invariant
-	Disables       Status = "disables"        // an invariant becomes vacuous or a claim unreached
+	Disables       Status = "disables"        // a property becomes vacuous or unreachable
 	ViolatesLater  Status = "violates-later"  // it violates an invariant only at larger bounds
 	ChangesOutcome Status = "changes-outcome" // a relation that a property reads changes
 	ChangesState   Status = "changes-state"   // only other relations change
@@ -54,14 +54,14 @@ type Excerpt struct {
 	Text   string
 }
 
-// Mutant is the program without one part.
+// Mutant is the program with one rule, premise or declaration deleted.
 type Mutant struct {
 	Part    Part
 	Deleted Excerpt
 	Clause  Excerpt // the clause that contains the deleted part
 	Status  Status
-	// Names lists the violated or disabled properties, or the changed outcome. The mutant may also
-	// violate other invariants.
+	// Names lists the violated or disabled properties, or the changed relation that a property reads.
+	// The mutant may also violate other invariants.
 	Names  []string
 	Spec   failure.Spec // the bounds at which the status was established
 	Reason string       // why the mutant is undecided

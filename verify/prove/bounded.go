@@ -9,14 +9,14 @@ import (
 	"molly/verify"
 )
 
-// The limits of the bounded search. It normally ends at a size, so that its result is deterministic.
+// The limits of the bounded search. A size limit normally ends it, so its result is deterministic.
 const (
 	searchEOT   = 32
 	searchFacts = 10_000
 	searchTime  = 10 * time.Second
 )
 
-// leaveTimeForSearch ends the proof shortly before the context's deadline.
+// leaveTimeForSearch ends the proof shortly before ctx's deadline, to allow for searchBounded.
 func leaveTimeForSearch(ctx context.Context) (context.Context, context.CancelFunc) {
 	deadline, limited := ctx.Deadline()
 	if !limited {
@@ -25,8 +25,8 @@ func leaveTimeForSearch(ctx context.Context) (context.Context, context.CancelFun
 	return context.WithDeadline(ctx, deadline.Add(-min(time.Until(deadline)/4, 2*time.Second)))
 }
 
-// searchBounded looks for a violation under some small bounds. A violation of never refutes the
-// program. One of pre and post only shows that the recovery time exceeds what the bounds allow.
+// searchBounded looks for a violation under small bounds. A violated `never` rule refutes the
+// program. A violation of pre and post only gives a lower bound on the recovery time.
 func (r *Result) searchBounded(ctx context.Context, p *datalog.Program) {
 	ctx, cancel := context.WithTimeout(ctx, searchTime)
 	defer cancel()

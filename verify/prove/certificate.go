@@ -25,7 +25,7 @@ const (
 // ErrOtherFormat means that a file is not a certificate of Prove.
 var ErrOtherFormat = errors.New("the file does not begin with \"" + formatName + "\"")
 
-// Certificate is a claim for all bounds, with the inductive invariant that proves it.
+// Certificate is a verdict for every EOT and EFF, with the inductive invariant that proves it.
 type Certificate struct {
 	Program     string       `json:"program"`             // as certify.Identity returns it
 	Constants   []string     `json:"constants,omitempty"` // all of the program's constants
@@ -109,8 +109,8 @@ func invalid(format string, args ...any) error {
 
 // Check returns nil if the certificate proves its claim about p, and a *certify.InvalidError if it
 // does not. It builds the transition system again and trusts that construction, package eval and
-// the SAT solver, but nothing that the search computed. It does not check that the recovery time
-// is the least, nor vacuity, nor sometimes claims.
+// the SAT solver, but nothing that the search computed. It does not check that the recovery time is
+// minimal, and checks neither vacuity nor `sometimes` claims.
 func (c *Certificate) Check(ctx context.Context, p *dedalus.Program) error {
 	if err := c.checkClaim(p); err != nil {
 		return invalid("%v", err)
@@ -198,7 +198,7 @@ func (c *Certificate) Covers(given dedalus.Settings, outcomes verify.Outcomes) e
 	bounded.Spec, bounded.Nodes = c.Options().Bounded(asked.Spec.EOT, asked.Spec.EFF), c.Nodes
 	err := bounded.Answers(&asked)
 	var mismatch *certify.InvalidError
-	if errors.As(err, &mismatch) { // the bounds served only the comparison
+	if errors.As(err, &mismatch) { // omit the bounds, which only served the comparison
 		mismatch.Text = strings.NewReplacer(
 			bounded.Spec.String(), withoutBounds(c.Spec), asked.Spec.String(), withoutBounds(asked.Spec),
 		).Replace(mismatch.Text)

@@ -122,8 +122,8 @@ func stored(p *datalog.Program, relation datalog.RelID) bool {
 	})
 }
 
-// readBeforeEnd marks the relations whose tuples matter before EOT, because the next round,
-// a snapshot, an overflow or one of the roots depends on them.
+// readBeforeEnd marks the relations whose tuples matter before EOT, because the next round, an atom
+// with an absolute time, an overflow or one of the roots depends on them.
 func readBeforeEnd(p *datalog.Program, roots ...datalog.RelID) map[datalog.RelID]bool {
 	read := map[datalog.RelID]bool{}
 	for known := -1; known < len(read); {

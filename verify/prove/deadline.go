@@ -9,21 +9,20 @@ import (
 	"molly/eval"
 )
 
-// deadlines makes the times of a program relative to now, which keeps their number finite.
+// deadlines represents a program's timestamps relative to the clock, which keeps the state finite.
 //
-// Rules may add constants to times and compare them, so only their order and their small differences
-// matter. When now reaches a fixed bound it stands still, and each round instead removes one
-// value from the past: all stored times above that value decrease by 1. That is exact if the
-// value lies in a gap between the stored times that no later addition or subtraction can bridge.
-// If an execution has no such gap, the model does not cover it, and the proof restarts with a larger
-// bound.
+// Rules may add constants to times and compare them, so only their order and their small
+// differences matter. When the clock (the relation now) reaches a fixed bound it stops, and each
+// round instead removes one value from the past: all stored times above that value decrease by 1.
+// That is exact if the value lies in a gap between the stored times that no later addition or
+// subtraction can bridge. If an execution has no such gap, the proof restarts with a larger bound.
 //
-// If stored times are only compared with now and with constants, then all old times are
+// If stored times are only compared with the clock and with constants, then all old times are
 // equivalent. They merge into one, so that any number of them can be stored.
 type deadlines struct {
-	floor   int64 // at least the largest constant time; values up to it never move
-	reach   int64 // rules cannot bridge a gap that is wider than this
-	ordered bool  // rules can tell two stored times apart
+	floor   int64 // at least the largest constant time; stored times up to it never change
+	reach   int64 // adding or subtracting constants cannot bridge a wider gap between times
+	ordered bool  // rules can distinguish two stored times
 }
 
 // linear is the sum of a constant and of multiples of variables.
@@ -49,8 +48,8 @@ type timeAnalysis struct {
 	inexact bool // some rule uses a time in an unsupported way
 }
 
-// newDeadlines returns the relative timer of now, or nil if the program's use of times does not
-// allow one.
+// newDeadlines returns a timer that stores times relative to the clock, or nil if the program's use
+// of times does not allow that.
 func newDeadlines(p *datalog.Program) *timer {
 	a := &timeAnalysis{program: p, columns: []column{{p.Now, 1}}}
 	for known := 0; known < len(a.columns); {
@@ -60,7 +59,7 @@ func newDeadlines(p *datalog.Program) *timer {
 		}
 	}
 	for _, c := range a.columns[1:] {
-		// An input with a time would need that time in its name.
+		// Inputs are identified by their arguments, which therefore cannot be relative times.
 		a.inexact = a.inexact || p.BuiltIn(c.relation) || p.Relations[c.relation].Choice != nil
 		a.ordered = a.ordered || c.relation == p.Pre || c.relation == p.Post
 		if c.relation == p.Pre || c.relation == p.Post {
@@ -87,8 +86,8 @@ func newDeadlines(p *datalog.Program) *timer {
 	return &timer{columns: a.columns, bound: least, least: least, relative: &a.deadlines}
 }
 
-// farthest returns how far rules can move a time in one direction. Additions to now do not count,
-// because they lead away from every gap.
+// farthest returns the largest total that rules can add to (direction 1) or subtract from (-1) a
+// time. Additions to the current time do not count, because they cannot reach a gap in the past.
 func (a *timeAnalysis) farthest(direction int64) (longest int64) {
 	distance := map[column]int64{}
 	for changed := true; changed && longest < maxTime; {
@@ -106,7 +105,7 @@ func (a *timeAnalysis) farthest(direction int64) (longest int64) {
 	return longest
 }
 
-// rule extends the columns by those that meet a time in a rule, and records how the rule uses times.
+// rule adds the columns that r joins with or fills with a time, and records how r uses times.
 func (a *timeAnalysis) rule(r *datalog.Rule) {
 	meet := func(c column, term datalog.Term) (linear, bool) {
 		if term.Kind == datalog.Wildcard || !slices.Contains(a.columns, c) && !a.mentionsTime(r, term) {
@@ -128,7 +127,7 @@ func (a *timeAnalysis) rule(r *datalog.Rule) {
 				binds := l.Kind == datalog.Positive && term.Kind == datalog.Variable && len(a.sources(r, v)) == 1
 				a.ordered = a.ordered || !binds && !a.isNow(r, v) && c.relation != a.program.Now
 			}
-			// A sum adds one term for each binding, also of a wildcard.
+			// A sum has one term per binding, even if the time is bound to a wildcard.
 			a.ordered = a.ordered || slices.Contains(a.columns, c) && aggregates(r, datalog.Sum)
 		}
 	}
@@ -172,7 +171,7 @@ func (a *timeAnalysis) comparison(r *datalog.Rule, l datalog.Literal) {
 		return
 	}
 	vars := slices.Sorted(maps.Keys(form.factors))
-	if len(vars) == 0 { // it defines a variable
+	if len(vars) == 0 { // the equation only defines a variable
 		return
 	}
 	x, y := vars[0], vars[len(vars)-1]
@@ -246,8 +245,8 @@ func definitions(r *datalog.Rule, v datalog.VarID) (list []datalog.Term) {
 	return list
 }
 
-// linearForm expresses a term by the variables that atoms bind. It returns nil unless the term only
-// adds and subtracts them and small constants. expanding holds the variables being replaced.
+// linearForm rewrites a term over the variables that atoms bind. It returns nil unless the term
+// only adds and subtracts them and small constants. expanding holds the variables being replaced.
 func linearForm(r *datalog.Rule, term datalog.Term, expanding []datalog.VarID) *linear {
 	if n, ok := constant(r, term); ok {
 		if n <= -maxTime || n >= maxTime {
@@ -282,7 +281,7 @@ func linearForm(r *datalog.Rule, term datalog.Term, expanding []datalog.VarID) *
 	return sum
 }
 
-// age moves the times of a next state one round into the past, if now stands still.
+// age decrements the times stored in the next state once the clock has stopped at its bound.
 func (s *system) age(t *timer, next []eval.Conditional) (aged []eval.Conditional) {
 	c := s.Circuit
 	times := func(f eval.Conditional) (list []int64) {
@@ -296,7 +295,7 @@ func (s *system) age(t *timer, next []eval.Conditional) (aged []eval.Conditional
 	}
 	moves := s.moves(t, next, times)
 	for _, f := range next {
-		// If a time moves, all later times do, so the first one that moves determines the tuple.
+		// If a time decreases, all later times do, so the earliest such time determines the tuple.
 		earlier := circuit.False
 		for _, first := range times(f) {
 			moved := f

@@ -9,8 +9,8 @@ import (
 	"molly/failure"
 )
 
-// declaredFaults builds the inputs of the program that are faults. The program has only pauses
-// of one round, and a longer pause repeats that input without spending the budgets again.
+// declaredFaults encodes the faults that are inputs of the program, such as pauses. A pause input
+// lasts one round; a longer pause repeats it without counting against the fault limits again.
 func (s *system) declaredFaults(env *eval.Environment, faults *budget) {
 	budgets := map[datalog.RelID]*budget{}
 	var opened []*budget
@@ -30,7 +30,7 @@ func (s *system) declaredFaults(env *eval.Environment, faults *budget) {
 			continues = c.And(possible, s.get(state), s.input(freeInput, quote(in.Fault.Node)+" stays paused"))
 		}
 		kind := nodeInput
-		if in.Repeats == failure.Unlimited { // random runs need several of these
+		if in.Repeats == failure.Unlimited { // random runs need several of these, so use the higher rate
 			kind = linkInput
 		}
 		lit := s.spend(c.And(possible, continues.Not(), s.input(kind, mayPrefix+name)), budgets[in.Relation], faults)

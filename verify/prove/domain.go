@@ -12,9 +12,9 @@ import (
 	"molly/eval"
 )
 
-// The state is finite because each column that could grow belongs to a timer or a counter. An
-// execution that leaves their domains escapes. A proof includes that no execution escapes, so
-// the domains can be guessed: each escape that the search finds widens one.
+// The state is finite because each column whose values could grow belongs to a timer, which
+// saturates, or a counter, whose values are enumerated. An execution "escapes" if it leaves these
+// domains. A proof also shows that none does, so the domains can be guessed and widened on demand.
 
 // counter is a set of columns whose stored values are enumerated.
 type counter struct {
@@ -22,7 +22,8 @@ type counter struct {
 	values  []int64 // sorted
 }
 
-// escape is the condition under which a round needs a new counter value or a higher timer bound.
+// escape is the condition that a round leaves the assumed finite domains: it needs a new counter
+// value or a higher timer bound.
 type escape struct {
 	lit     circuit.Lit
 	counter *counter
@@ -36,7 +37,7 @@ type UnsupportedError struct {
 	Growing []string // relations whose values kept growing
 	Cap     string   // a relation whose cap would limit them, or ""
 
-	times bool // the values that grow come from now
+	times bool // the growing values derive from the clock
 }
 
 func (e *UnsupportedError) Error() string { return e.Reason }
@@ -47,7 +48,7 @@ func unsupported(format string, args ...any) *UnsupportedError {
 
 var errNoDeadlines = unsupported("the program's times cannot be made relative to now")
 
-// classify finds the timers and counters.
+// classify assigns each column that can grow to a saturating timer or an enumerated counter.
 func (m *model) classify() error {
 	p := m.program
 	all := cycles(p)
@@ -167,7 +168,8 @@ func (m *model) storedNames(columns []column) (names []string) {
 	return names
 }
 
-// confine saturates the timers of a next state and removes the tuples that exceed a cap or escape.
+// confine saturates the timers of a next state, and removes the tuples that exceed a cap or have a
+// counter value outside its assumed domain.
 func (s *system) confine(next []eval.Conditional) []eval.Conditional {
 	c := s.Circuit
 	for i, f := range next {
@@ -199,7 +201,7 @@ func (s *system) confine(next []eval.Conditional) []eval.Conditional {
 	return eval.Unite(c, next)
 }
 
-// guardComparisons adds an escape for each comparison that saturation could change.
+// guardComparisons treats each comparison that saturation could change as leaving the domains.
 func (s *system) guardComparisons(rounds ...*eval.Round) {
 	for _, t := range s.timers {
 		for _, pair := range t.compared {
@@ -220,7 +222,7 @@ func (s *system) guardComparisons(rounds ...*eval.Round) {
 	}
 }
 
-// readable returns the current tuples of a relation and its snapshots.
+// readable returns a relation's current tuples and those saved for atoms with an absolute time.
 func (s *system) readable(relation datalog.RelID, rounds []*eval.Round) (list []eval.Conditional) {
 	for _, r := range rounds {
 		list = append(list, r.Tuples(relation)...)
@@ -233,7 +235,7 @@ func (s *system) readable(relation datalog.RelID, rounds []*eval.Round) (list []
 	return list
 }
 
-// widen extends the domains to cover escapes that an execution reached.
+// widen extends the domains of timers and counters to cover the values that an execution reached.
 func (m *model) widen(escapes []escape) error {
 	limit := int64(cmp.Or(m.MaxValues, DefaultMaxValues))
 	raised := map[*timer]bool{}

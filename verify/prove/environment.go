@@ -13,8 +13,8 @@ import (
 	"molly/failure"
 )
 
-// Inputs request faults, and gates grant them only within the failure model. Every input sequence
-// that stops in a round where canEnd holds is therefore an admissible scenario.
+// The circuit's inputs request faults, and gates grant them only within the failure model. Every
+// input sequence that stops in a round in which canEnd holds is therefore an admissible scenario.
 
 // event is a fault or a `may` input without its time, with the condition that it occurs now.
 type event struct {
@@ -61,7 +61,7 @@ func (s *system) closeBudgets(budgets ...*budget) {
 	}
 }
 
-// quote keeps the names of variables and inputs distinct, whatever the nodes are called.
+// quote keeps the names of variables and inputs distinct, even if node names contain punctuation.
 func quote(name string) string {
 	if strings.ContainsFunc(name, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }) {
 		return strconv.Quote(name)
@@ -133,7 +133,7 @@ func (s *system) environment() *eval.Environment {
 	return env
 }
 
-// mayPrefix distinguishes an input from the latch of the same tuple, as ABC requires.
+// mayPrefix distinguishes an input from the latch of the same tuple, as the ABC checker requires.
 const mayPrefix = "may "
 
 // choose returns the condition that an input of the program occurs now.
@@ -156,7 +156,7 @@ func (s *system) choose(in datalog.Input, name string) circuit.Lit {
 	return s.spend(s.Circuit.And(request, s.Circuit.Or(times...)), uses)
 }
 
-// offerChoices adds an input for each new option of a choose rule or a may rule.
+// offerChoices adds an input for each new option of a `choose` or `may` rule.
 func (s *system) offerChoices(run *eval.Round) {
 	for id, r := range s.program.Relations {
 		if r.Choice == nil {
@@ -181,8 +181,8 @@ type nodeState struct {
 
 func (n nodeState) variable(text string) string { return "[" + n.name + " " + text + "]" }
 
-// nodeFaults builds crashes, outages and EFF. The rules must know who is down in the next round,
-// so an outage is requested one round ahead, unless it begins at time 1.
+// nodeFaults encodes crashes, outages and the choice of EFF. The rules must know which nodes are
+// down in the next round, so an outage is requested one round ahead, unless it begins at time 1.
 func (s *system) nodeFaults(env *eval.Environment, faults *budget) []nodeState {
 	c, spec := s.Circuit, s.Spec
 	crashes, restarts := s.openBudget("crashes", spec.Crashes), s.openBudget("outages", spec.Restarts)

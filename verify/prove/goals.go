@@ -10,17 +10,17 @@ import (
 	"molly/verify"
 )
 
-// goal is a condition that some execution should reach: a sometimes claim, or a condition
-// without which an invariant is vacuous. The goals of one property are adjacent.
+// goal is a condition that some execution should reach: a `sometimes` claim, or a condition without
+// which an invariant is vacuous. The goals of one property are adjacent.
 type goal struct {
 	datalog.Property
 	lit circuit.Lit
-	// For a never rule: the rule, and the condition that each atom has matched a tuple so far.
+	// For a `never` rule: the rule, and the condition that each atom has matched a tuple so far.
 	rule  *datalog.Rule
 	atoms map[string]circuit.Lit
 }
 
-// checkProperties builds the conditions that verify checks if the current time is EOT.
+// checkProperties builds the conditions for violations and non-vacuity, taking this round as EOT.
 func (s *system) checkProperties(run, twin *eval.Round) {
 	c, p := s.Circuit, s.program
 	const failed = "[never held or an integer overflowed]"
@@ -86,7 +86,7 @@ func (s *system) some(tuples []eval.Conditional, filter func([]datalog.Value) bo
 	return s.Circuit.Or(lits...)
 }
 
-// exercised returns the goal that the rounds so far make a never rule non-vacuous.
+// exercised returns the goal that the rounds so far make a `never` rule non-vacuous.
 func (s *system) exercised(run *eval.Round, q datalog.Property, r *datalog.Rule) goal {
 	if _, found := s.program.Unmatchable(r, s.Nodes); found {
 		return goal{Property: q, lit: circuit.False}
@@ -101,7 +101,7 @@ func (s *system) exercised(run *eval.Round, q datalog.Property, r *datalog.Rule)
 	return g
 }
 
-// exercisedSeparately reports whether each premise of a never rule matches in some execution.
+// exercisedSeparately reports whether each premise of a `never` rule matches in some execution.
 func (s *system) exercisedSeparately(g goal, reachable func(circuit.Lit) bool) bool {
 	return circuit.True == verify.Exercised(s.program, g.rule, circuit.New(), func(relation datalog.RelID, pattern verify.Pattern) circuit.Lit {
 		if reachable(g.atoms[datalog.FormatTuple(s.program.Relations[relation].Name, pattern)]) {

@@ -8,7 +8,7 @@ import (
 	"molly/circuit"
 )
 
-// largeCircuit is the number of gates from which each widening is slow enough to justify a probe.
+// largeCircuit is the number of gates from which a rebuild is slow enough to justify probeGrowth.
 const largeCircuit = 20_000
 
 // probeGrowth looks for an unbounded counter in a few long random runs, and returns the error of
@@ -52,7 +52,7 @@ func (m *model) timerBounds() (sum int64) {
 	return sum
 }
 
-// runFixed runs one execution with the given inputs, and widens the domains whenever it escapes.
+// runFixed runs one execution with the given inputs, and widens any domain that it leaves.
 func (m *model) runFixed(ctx context.Context, rounds int, value func(in input, time int) bool) error {
 	m.variables = nil
 	for time := range rounds {
@@ -80,7 +80,7 @@ func (m *model) runFixed(ctx context.Context, rounds int, value func(in input, t
 	return nil
 }
 
-// widenAfter widens the domains of a system to cover escapes, unless they may grow forever.
+// widenAfter widens the domains that an execution of s left. It fails if they may grow forever.
 func (m *model) widenAfter(ctx context.Context, s *system, escapes []escape) error {
 	if err := m.widen(escapes); err != nil || m.probed || s.Circuit.Len() < largeCircuit && !m.relativeTimes {
 		return err

@@ -83,8 +83,8 @@ func (inv *Invariant) Formulas() (lines []string) {
 	return lines
 }
 
-// adopt takes the domains from an invariant. Any domains are sound, provided that each timer
-// saturates above the constants with which it is compared.
+// adopt takes the timer bounds and counter values from an invariant. Any choice is sound, provided
+// that each timer saturates above the constants with which it is compared.
 func (m *model) adopt(inv *Invariant) error {
 	for _, t := range m.timers {
 		name := t.columns[0].name(m.program)

@@ -13,7 +13,7 @@ import (
 	"molly/verify/prove/internal/ic3"
 )
 
-// maxRefinements limits the rounds that build evaluates. A timer needs one for each value.
+// maxRefinements limits the iterations of model.build. A timer needs one for each of its values.
 const maxRefinements = 2 * maxTime
 
 // model holds the analysis of a program and the current domains of its timers and counters. Each
@@ -23,7 +23,7 @@ type model struct {
 	program    *datalog.Program
 	transition *eval.Transition
 	early      map[datalog.RelID]bool // relations that matter before EOT
-	lastNamed  int                    // the last time that the program or the failure model names
+	lastNamed  int                    // the largest constant time in the program or the failure model
 
 	timers   []*timer
 	counters []*counter
@@ -40,7 +40,7 @@ type model struct {
 // variable is a bit of state that can become true.
 type variable struct {
 	name  string
-	tuple *eval.Conditional // nil for the state of the clock, the faults and the monitors
+	tuple *eval.Conditional // nil for bits that track the clock, the faults and the properties
 	twin  bool              // the tuple belongs to the failure-free run
 	latch int               // variables that are always equal share a latch
 }
@@ -71,8 +71,8 @@ type system struct {
 
 	calm      []circuit.Lit // calm[k]: the time is at least EFF+k
 	canEnd    circuit.Lit   // the rounds so far are an admissible execution with this time as EOT
-	unsafe    circuit.Lit   // that execution derives never or overflows
-	violation circuit.Lit   // it violates the invariant at EOT
+	unsafe    circuit.Lit   // canEnd holds, and the execution has derived `never` or overflowed
+	violation circuit.Lit   // canEnd holds, and a tuple that the invariant requires is missing
 	escaped   circuit.Lit
 	escapes   []escape
 	goals     []goal
@@ -150,8 +150,8 @@ func (m *model) isChoice(in datalog.Input) bool {
 	return m.program.Relations[in.Relation].Choice != nil
 }
 
-// needsTwin reports whether the invariant refers to the failure-free run, which then runs in
-// lockstep with the execution.
+// needsTwin reports whether the invariant refers to the failure-free run, which is then evaluated
+// in lockstep with the faulty execution.
 func (m *model) needsTwin() bool {
 	return m.program.JudgesPersistence() || m.program.HasInvariant() && m.Outcomes == verify.FailureFree
 }
@@ -165,8 +165,8 @@ func (m *model) newSystem() *system {
 // build returns the transition system for the current domains.
 //
 // It assumes that unknown variables are always false and that variables which share a latch are
-// always equal, and splits them until a round preserves the assumption gate for gate. The
-// assumption holds initially, and therefore always. Configuration folds to constants this way.
+// always equal, and splits latches until one round preserves the assumption structurally. The
+// assumption holds initially, and therefore always. Static configuration thus folds to constants.
 func (m *model) build(ctx context.Context) (*system, error) {
 	for range maxRefinements {
 		s := m.newSystem()
@@ -199,7 +199,7 @@ func (s *system) refine() bool {
 	next := map[string]circuit.Lit{}
 	for _, u := range s.updates {
 		if _, repeated := next[u.name]; repeated {
-			continue // several rules can ask for the same monitor
+			continue // several rules can track the same condition
 		}
 		next[u.name] = u.next
 		if _, known := s.current[u.name]; !known && u.next != circuit.False {
@@ -286,7 +286,7 @@ func (s *system) round(ctx context.Context) error {
 	return nil
 }
 
-// step evaluates the program's rules for the execution or for its failure-free twin.
+// step evaluates one round of the program's rules; for the failure-free run if twin is set.
 func (s *system) step(ctx context.Context, env *eval.Environment, twin bool) (*eval.Round, error) {
 	var state []eval.Conditional
 	for _, v := range s.variables {

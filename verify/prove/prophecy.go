@@ -11,8 +11,8 @@ import (
 // observe returns the tuples of crash or outage. They hold at all times, even before the fault.
 //
 // At EOT they are the faults so far, which past returns for one node. If the relation matters
-// earlier, the tuples are guessed at time 1, and the execution can end only while the guess
-// equals the faults so far.
+// earlier, the tuples are guessed at time 1 as prophecy variables, and the execution can end only
+// while the guess equals the faults so far.
 func (s *system) observe(relation datalog.RelID, nodes []nodeState, past func(nodeState) []eval.Conditional) (list []eval.Conditional) {
 	if relation == datalog.NoRelation {
 		return nil
@@ -22,7 +22,7 @@ func (s *system) observe(relation datalog.RelID, nodes []nodeState, past func(no
 	if relation == s.program.Outage {
 		limit = s.Spec.Restarts
 	}
-	guesses := s.openBudget("guesses", limit) // not closed, because it is spent within time 1
+	guesses := s.openBudget("guesses", limit) // needs no latches, because all guesses are made at time 1
 	for i, n := range nodes {
 		if !s.Spec.Crashable.Has(s.Nodes[i]) {
 			continue

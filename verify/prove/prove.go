@@ -42,7 +42,7 @@ type Options struct {
 	// the verdict is Unknown.
 	SearchEOT, SearchEFF int
 
-	relativeTimes  bool // store times relative to now; see deadlines
+	relativeTimes  bool // store times relative to the clock; see deadlines
 	skipSimulation bool // lets tests leave everything to IC3
 }
 
@@ -58,7 +58,7 @@ func (o *Options) report(p Progress) {
 	}
 }
 
-// Verdict is the answer for all bounds.
+// Verdict is the result for every EOT and EFF.
 type Verdict string
 
 // The verdicts.
@@ -86,28 +86,28 @@ type Result struct {
 	Reason  string
 	Growing []string
 	Cap     string
-	// Searched is the largest EOT for which a bounded search then found no violation of never, or 0.
+	// Searched is the largest EOT up to which a bounded search found no `never` violation, or 0.
 	Searched int
 
 	Latches int // the size of the state
 }
 
-// Property is an invariant or a sometimes claim of a proved program.
+// Property is an invariant or a `sometimes` claim of a proved program.
 type Property struct {
 	datalog.Property
 	// Reached means that the invariant is not vacuous, or that the claim holds.
 	Reached bool
-	Witness *Witness // of a claim that holds
-	// Trivial explains why no state at all violates the invariant, or is nil.
+	Witness *Witness // an execution that satisfies the claim, if any
+	// Trivial explains why no state can violate the invariant, or is nil.
 	Trivial *datalog.Contradiction
-	// Separately means that the premises of a never rule hold only in different executions.
+	// Separately means that the premises of a `never` rule hold only in different executions.
 	Separately bool
 }
 
 // Vacuous returns the names of the invariants that hold only trivially.
 func (r *Result) Vacuous() []string { return r.unreached(false) }
 
-// Unreachable returns the names of the sometimes claims that no execution satisfies.
+// Unreachable returns the names of the `sometimes` claims that no execution satisfies.
 func (r *Result) Unreachable() []string { return r.unreached(true) }
 
 func (r *Result) unreached(claims bool) (names []string) {
@@ -148,8 +148,8 @@ func Prove(ctx context.Context, p *datalog.Program, o Options) (*Result, error) 
 	return r, err
 }
 
-// withModel calls use with a model whose times are absolute. If these grow without bound, it tries
-// times that are relative to now.
+// withModel calls use with a model whose times are absolute. If these grow without bound, it
+// retries with times that are relative to the clock.
 func withModel(p *datalog.Program, o Options, use func(*model) error) error {
 	m, err := newModel(p, o)
 	if err == nil {

@@ -8,16 +8,16 @@ import (
 	"molly/verify/prove/internal/ic3"
 )
 
-// batch is 64 random executions with the same EFF, unless an outage postpones it.
+// batch is 64 bit-parallel random executions. They share EFF, unless an outage postpones it.
 type batch struct {
 	*ic3.Simulator
 	inputs [][]uint64 // by round
-	alive  uint64     // lanes that have neither escaped nor exceeded a cap in an earlier round
+	alive  uint64     // a bit per execution that kept to the domains and caps in earlier rounds
 	eff    [64]int
 	random *rand.Rand
 }
 
-// trace returns the inputs of the first of some lanes.
+// trace returns the inputs of the execution that the lowest bit of lanes selects.
 func (b *batch) trace(lanes uint64) ic3.Trace {
 	trace := make(ic3.Trace, len(b.inputs))
 	for time, words := range b.inputs {
@@ -30,7 +30,7 @@ func (b *batch) trace(lanes uint64) ic3.Trace {
 	return trace
 }
 
-// age returns the number of rounds since EFF in the first of some lanes.
+// age returns the rounds since EFF in the execution that the lowest bit of lanes selects.
 func (b *batch) age(lanes uint64) int { return len(b.inputs) - b.eff[bits.TrailingZeros64(lanes)] }
 
 // rare returns a word in which each bit is set with probability 2^-n.
@@ -60,7 +60,7 @@ func (b *batch) draw(inputs []input, style int, calm bool) []uint64 {
 		case nodeInput:
 			words[i] = b.rare(3 + style%5)
 		case freeInput:
-			words[i] = b.rare(1+style%7/3) ^ 0xffff // frequent in a quarter of the lanes
+			words[i] = b.rare(1+style%7/3) ^ 0xffff // inverted, and so frequent, in 16 of the 64 executions
 		}
 	}
 	return words
@@ -119,16 +119,16 @@ func (s *system) simulate(ctx context.Context, batches int, prefix ic3.Trace, vi
 }
 
 // survey holds the results of random simulation: traces that leave the assumed domains (escape),
-// derive never (unsafe) or recover late (slowest).
+// violate a `never` rule (unsafe) or recover late (slowest).
 type survey struct {
 	escape    ic3.Trace
 	escapes   []escape
 	unsafe    ic3.Trace
 	slowest   ic3.Trace // has the latest violation after EFF
-	transient int       // rounds after EFF within which the executions that recover early do so
+	transient int       // the longest recovery after EFF that was seen within the horizon
 }
 
-// survey simulates until an execution is unsafe or, if widening is possible, escapes.
+// survey simulates until an execution violates a `never` rule or, with widening, leaves the domains.
 func (s *system) survey(ctx context.Context, prefix ic3.Trace, widening bool) (v survey) {
 	latest, horizon := -1, s.horizon()
 	var violated uint64
@@ -145,7 +145,7 @@ func (s *system) survey(ctx context.Context, prefix ic3.Trace, widening bool) (v
 		recovered := violated & b.Lanes(s.calm[1]) & exact &^ b.Lanes(s.violation)
 		for _, e := range s.events {
 			if e.fault.Kind.OfNode() {
-				recovered &^= b.Lanes(e.lit) // a crash can exempt a node at any time
+				recovered &^= b.Lanes(e.lit) // a crash can exempt a node from the invariant at any time
 			}
 		}
 		if recovered != 0 && b.age(recovered) <= horizon {

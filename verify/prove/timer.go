@@ -15,9 +15,9 @@ const (
 	maxIncrement, maxSaturated = 1 << 20, 1 << 40
 )
 
-// timer is a set of columns in which all values from bound on behave alike, so that the state
-// stores bound instead. Rules may copy the values, add constants, take minima and maxima, and
-// compare them with constants below bound.
+// timer is a set of columns in which all values of at least bound are equivalent, so that the state
+// saturates at bound. Rules may copy the values, add constants, take minima and maxima, and compare
+// them with constants below bound.
 //
 // Rules may also compare or join two columns. That is exact unless both hold a value of at least
 // bound in the same round, which the proof must then rule out.
@@ -26,11 +26,11 @@ type timer struct {
 	bound    int64
 	least    int64 // one more than the largest constant compared
 	compared [][2]column
-	relative *deadlines // if set, the timer holds times that are relative to now, and bound is now
+	relative *deadlines // if set, times are relative to the clock, which stops at bound
 }
 
-// newTimer returns the timer of all columns to which the sources' values flow, or else the rule
-// that uses a value in another way.
+// newTimer returns the timer of all columns to which the sources' values flow. If a rule uses such
+// a value in a way that saturation would change, it returns that rule instead.
 func newTimer(p *datalog.Program, sources []column) (*timer, *datalog.Rule) {
 	t := &timer{columns: slices.Clone(sources), least: 1}
 	for known := 0; known < len(t.columns); {
@@ -59,7 +59,7 @@ func constant(r *datalog.Rule, term datalog.Term) (int64, bool) {
 	return v.Number(), ok
 }
 
-// admitConstant raises the least bound above a term, and reports whether it is a small constant.
+// admitConstant reports whether a term is a small constant, and if so raises t.least above it.
 func (t *timer) admitConstant(r *datalog.Rule, term datalog.Term) bool {
 	n, ok := constant(r, term)
 	if ok = ok && n < maxTime; ok {
@@ -100,7 +100,7 @@ func (t *timer) admitRule(r *datalog.Rule) bool {
 	return true
 }
 
-// admitBody checks the uses in a rule's body of a variable that a column of the timer binds.
+// admitBody reports whether a rule's body uses v, which holds a timer value, only in supported ways.
 func (t *timer) admitBody(r *datalog.Rule, v datalog.VarID, source column) bool {
 	joined := append(occurrences(r, v, datalog.Positive), occurrences(r, v, datalog.Negative)...)
 	for i, other := range joined {
@@ -129,7 +129,7 @@ func (t *timer) admitBody(r *datalog.Rule, v datalog.VarID, source column) bool 
 	return true
 }
 
-// admitHead adds the head columns that receive the variable's value.
+// admitHead adds the head columns that receive v to the timer. It reports false if unsupported.
 func (t *timer) admitHead(r *datalog.Rule, v datalog.VarID) bool {
 	for i, head := range r.Head.Args {
 		if !mentions(head.Term, v) {

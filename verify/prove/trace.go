@@ -12,9 +12,9 @@ import (
 // execution summarizes the run of a trace. Times count from 1, and 0 means none.
 type execution struct {
 	eff     int
-	last    int      // the last time at which the condition of the replay holds
+	last    int      // the last time at which the condition passed to replay holds
 	loop    Loop     // the first repetition of a state after EFF
-	escapes []escape // these ended the run
+	escapes []escape // the domain violations that ended the run
 	trace   ic3.Trace
 }
 
@@ -29,8 +29,8 @@ func (x execution) recovery() int {
 	return x.last - x.eff + 1
 }
 
-// replay runs a trace until it ends, escapes or exceeds a cap. If idle is set, it then continues
-// without faults and inputs until it has gone twice around a loop.
+// replay runs a trace until it ends, leaves the domains or exceeds a cap. If idle is set, it then
+// continues without faults and inputs until it has gone twice around a loop.
 func (s *system) replay(trace ic3.Trace, condition circuit.Lit, idle bool) (x execution) {
 	sim, seen, state := s.Simulate(), map[string]int{}, make([]byte, s.base)
 	end := len(trace)
@@ -131,7 +131,7 @@ func (s *system) shrink(ctx context.Context, trace ic3.Trace, acceptable func(ic
 	return trace
 }
 
-// faults returns the faults and inputs of a trace. The inputs lack their numbers.
+// faults returns the faults and inputs of a trace. Inputs have only their names, not their indexes.
 func (s *system) faults(trace ic3.Trace) (list []failure.Fault) {
 	sim, downSince := s.Simulate(), make([]int, len(s.Nodes))
 	for i, step := range trace {

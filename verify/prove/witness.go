@@ -66,7 +66,7 @@ func (s *system) confirm(ctx context.Context, x execution, shows func(*verify.Ju
 	for _, f := range s.faults(x.trace[:x.last]) {
 		if f.Kind.OfInput() {
 			if f, err = w.Spec.Inputs.Find(f); err != nil || w.Spec.Allows(f, s.Nodes) != nil {
-				continue // the default option of a choice, or a tuple that is no option at that time
+				continue // the default option of a choice, or a tuple that is not an option at that time
 			}
 		}
 		faults = append(faults, f)

@@ -6,7 +6,7 @@ import (
 	"molly/circuit"
 )
 
-// maxCases bounds the gates in which joinCases compares all pairs of children.
+// maxCases is the largest number of children for which joinCases compares all pairs.
 const maxCases = 16
 
 // joinCases rewrites ¬(x∧a) ∧ ¬(x∧¬a) as ¬x among the children of a conjunction.

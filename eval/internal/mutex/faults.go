@@ -12,7 +12,7 @@ type subject struct {
 	time, input int
 }
 
-// subjectOf reports false for a fault that is not pairwise related to any other.
+// subjectOf returns f's group of related faults, or false if no pairwise constraint involves f.
 func (r *Reducer) subjectOf(f failure.Fault) (subject, bool) {
 	switch {
 	case f.Kind.OfLink():
@@ -26,7 +26,7 @@ func (r *Reducer) subjectOf(f failure.Fault) (subject, bool) {
 	return subject{node: f.Node}, true
 }
 
-// variable returns the variable of a fault, and relates it to the variables in the window.
+// variable returns a fault's variable, and records which tracked variables it excludes or implies.
 func (r *Reducer) variable(f failure.Fault) circuit.Lit {
 	l := r.Reduced.Var(f)
 	if _, known := r.index(l); known || len(r.nodes) >= maxSlots {
@@ -53,8 +53,8 @@ func (r *Reducer) variable(f failure.Fault) circuit.Lit {
 	return l
 }
 
-// declare enters the inputs of all rounds in advance, so that a tuple can exclude a later
-// occurrence of the input that it came from.
+// declare tracks the inputs of all rounds in advance, so that a tuple derived from an input is
+// known to exclude a later occurrence of that input.
 func (r *Reducer) declare() {
 	for _, group := range r.spec.Groups() {
 		for _, f := range group.Faults {

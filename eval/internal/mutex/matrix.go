@@ -2,13 +2,13 @@ package mutex
 
 import "math/bits"
 
-// A bitset has one bit per literal of the window: twice the slot, plus one if negated.
+// A bitset has one bit per tracked literal, at twice its node's slot, plus one if it is negated.
 type bitset []uint64
 
 func (s bitset) has(i int32) bool { return s[i>>6]>>(i&63)&1 == 1 }
 func (s bitset) set(i int32)      { s[i>>6] |= 1 << (i & 63) }
 
-// setSlot adds both literals of a slot.
+// setSlot adds both literals of the node in a slot.
 func (s bitset) setSlot(slot int) { s[slot>>5] |= 3 << (2 * slot & 63) }
 
 func (s bitset) union(t bitset) {
@@ -98,7 +98,7 @@ func (m *matrix) restrict(keep bitset) {
 type packer struct {
 	mask     uint64
 	moves    [5]uint64 // the bits that take each step
-	word, to int       // its index, and the new position of its first kept bit
+	word, to int       // the word's index, and the new position of its first kept bit
 }
 
 func newPacker(mask uint64, word, to int) packer {
@@ -126,7 +126,7 @@ func (p *packer) pack(w uint64) uint64 {
 
 // transpose sets bit first+k of columns[j] to bit j of rows[k], and clears the other bits.
 func transpose(columns []uint64, rows []bitset, first int) {
-	const sparse = 128 // bits of a block that are cheaper to move one by one
+	const sparse = 128 // up to this many set bits per block are cheaper to move one by one
 	clear(columns)
 	for b := range len(columns) / 64 {
 		block, count := (*[64]uint64)(columns[64*b:]), 0
@@ -149,7 +149,7 @@ func transpose(columns []uint64, rows []bitset, first int) {
 	}
 }
 
-// transposeBlock transposes a square of bits.
+// transposeBlock transposes a 64 × 64 bit matrix.
 func transposeBlock(block *[64]uint64) {
 	for i := range 8 {
 		a, b, c, d := block[i], block[i+8], block[i+16], block[i+24]

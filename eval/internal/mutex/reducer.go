@@ -17,10 +17,10 @@ import (
 	"molly/failure"
 )
 
-// maxSlots bounds the window, whose matrix is quadratic.
+// maxSlots limits the circuit nodes that are tracked at once, because the matrix is quadratic.
 const maxSlots = 10240
 
-// Reducer fills the reduction of a circuit as the circuit grows.
+// Reducer maintains a simplified copy of a circuit as the circuit grows.
 type Reducer struct {
 	*circuit.Reduction
 	window
@@ -28,13 +28,13 @@ type Reducer struct {
 	spec   failure.Spec
 	faults map[subject][]circuit.Lit // the variables that can constrain each other
 
-	constants             int    // among the nodes of complete rounds
-	lastFoundAt           int    // the work done when the latest of them was found
-	sourceLen, reducedLen int    // at the end of the last round
-	whenTrue, whenFalse   bitset // scratch space of and
+	constants             int    // constant nodes found in complete rounds
+	lastFoundAt           int    // the value of work when the latest constant was found
+	sourceLen, reducedLen int    // circuit sizes at the end of the last round
+	whenTrue, whenFalse   bitset // scratch space for Reducer.and
 }
 
-// New attaches a reduction to c. It has read no node yet.
+// New attaches an empty simplified copy to c. Read and EndRound fill it.
 func New(c *circuit.Circuit, spec failure.Spec) *Reducer {
 	r := &Reducer{Reduction: c.Reduce(), source: c, spec: spec, faults: map[subject][]circuit.Lit{}}
 	r.declare()
@@ -53,7 +53,8 @@ func (r *Reducer) merge(a, b circuit.Lit) {
 	}
 }
 
-// falsify draws the consequences of an impossible literal. They outlast its gate in the window.
+// falsify records that l is always false and propagates that to its children, so that the
+// consequences remain known after l's gate is no longer tracked.
 func (r *Reducer) falsify(l circuit.Lit) {
 	if i, ok := r.index(l); ok {
 		r.impossible.set(i)
@@ -75,14 +76,14 @@ func (r *Reducer) falsify(l circuit.Lit) {
 // Refute records that a literal of the source is false in every admissible scenario.
 func (r *Reducer) Refute(l circuit.Lit) { r.merge(r.Image(r.source, l), circuit.False) }
 
-// Read reduces the first n nodes of the circuit. After an error the reducer is unusable.
+// Read simplifies the first n nodes of the circuit. After an error the reducer is unusable.
 func (r *Reducer) Read(ctx context.Context, n int) error {
 	first := len(r.Images)
 	if n <= first {
 		return nil
 	}
-	// A probe costs the same for 1 node as for 32, so it waits until a gate needs its result.
-	// Nodes of one depth are independent.
+	// Failed-literal probing costs the same for 1 node as for 32, so it is delayed until a gate needs
+	// its result. Nodes are read in order of depth, because those of one depth are independent.
 	depth, order := make([]int32, n-first), make([]int, n-first)
 	for i := range order {
 		order[i] = i
@@ -184,7 +185,7 @@ func (r *Reducer) equivalent(whenTrue, whenFalse bitset) (circuit.Lit, bool) {
 	return r.literal(i), ok
 }
 
-// settle probes the new slots and merges those that turn out redundant.
+// settle probes the newly tracked nodes, and merges those that equal a constant or an older node.
 func (r *Reducer) settle() {
 	for from := 2 * r.probed; from < 2*len(r.nodes); from = from&^63 + 64 {
 		to := min(from&^63+64, 2*len(r.nodes))

@@ -11,12 +11,12 @@ import (
 type Round struct {
 	Time    int
 	Nodes   int           // the size of the circuit
-	State   []circuit.Lit // the facts; their exclusions become lemmas
+	State   []circuit.Lit // the literals of the facts; their mutual exclusions become SAT lemmas
 	Pending []circuit.Lit // other functions that later rounds use, such as messages in flight
 }
 
-// EndRound reads a round and shrinks the window to what later rounds use.
-// The error is the context's.
+// EndRound simplifies a round's nodes, and stops tracking those that later rounds do not use. The
+// error is the context's.
 func (r *Reducer) EndRound(ctx context.Context, round Round) error {
 	if err := r.Read(ctx, round.Nodes); err != nil {
 		return err
@@ -50,8 +50,8 @@ func (r *Reducer) EndRound(ctx context.Context, round Round) error {
 	return nil
 }
 
-// thorough reports whether to keep the previous round in the window and to probe twice. That costs
-// 2.5 times as much, and pays if the window is small or many nodes are impossible.
+// thorough reports whether to keep tracking the previous round's nodes and to probe twice. That
+// costs 2.5 times as much, and pays off if few nodes are tracked or many are constant.
 func (r *Reducer) thorough() bool {
 	const smallWindow = 400
 	return len(r.nodes) < smallWindow || r.manyConstants() && r.retained < maxSlots/2
@@ -59,15 +59,14 @@ func (r *Reducer) thorough() bool {
 
 func (r *Reducer) manyConstants() bool { return 8*r.constants > r.sourceLen }
 
-// Pays reports whether the constants found so far justify the work, and the latest one is not
-// long ago.
+// Pays reports whether enough constants have been found, recently enough, to justify the work.
 func (r *Reducer) Pays() bool {
-	const advance, perConstant = 10_000, 1000 // blocks of the matrix
+	const advance, perConstant = 10_000, 1000 // in 64 × 64 blocks of the matrix
 	return r.work <= advance+perConstant*r.constants && r.work <= r.lastFoundAt+max(r.lastFoundAt, advance/2)
 }
 
-// Swamped reports whether the unread nodes alone would fill the window, and too few of the earlier
-// nodes were constant to justify that work.
+// Swamped reports whether the unread nodes alone exceed the number that can be tracked, and too few
+// of the earlier nodes were constant to justify that work.
 func (r *Reducer) Swamped() bool {
 	return !r.manyConstants() && r.source.Len()-len(r.Images) > maxSlots
 }
@@ -76,7 +75,7 @@ func (r *Reducer) Swamped() bool {
 // counter, gets none, because their number would be quadratic.
 const maxLemmas = 128
 
-// recordLemmas adds the transitive reduction of the implications among the marked slots.
+// recordLemmas exports the transitive reduction of the implications among the marked nodes.
 func (r *Reducer) recordLemmas(marked []bool) {
 	among, direct := make(bitset, r.excludes.words), make(bitset, r.excludes.words)
 	for slot, is := range marked {
@@ -84,7 +83,7 @@ func (r *Reducer) recordLemmas(marked []bool) {
 			among.setSlot(slot)
 		}
 	}
-	var words []int // where direct can be non-zero
+	var words []int // the indexes at which direct can be non-zero
 	for i := range among.each {
 		words = words[:0]
 		for k, word := range r.excludes.row(i) {

@@ -7,7 +7,7 @@ import (
 	"molly/circuit"
 )
 
-// window knows which pairs of literals exclude each other, among the recent nodes of a circuit.
+// window tracks the recent nodes of a circuit, each in a slot, and their mutually exclusive literals.
 type window struct {
 	excludes   matrix // symmetric after probe
 	impossible bitset
@@ -15,19 +15,19 @@ type window struct {
 	slots      []int32       // by node: its slot plus one, or 0
 	gates      []gate        // children first
 	children   []int32
-	probed     int // slots whose columns are complete
+	probed     int // number of slots whose exclusions are complete
 
-	retained int // slots that the current round started with
+	retained int // number of slots in use at the start of the round
 	work     int // blocks of the matrix probed so far
 
-	falsified, before []uint64 // scratch space of probe
+	falsified, before []uint64 // scratch space for probe
 	touched           []int32
 }
 
-// gate says that a literal of the window is the AND of children[from:to].
+// gate records that the literal at index output is the AND of window.children[from:to].
 type gate struct{ output, from, to int32 }
 
-// index returns the position of a literal in the window.
+// index returns a literal's row in the exclusion matrix, or false if its node is not tracked.
 func (w *window) index(l circuit.Lit) (int32, bool) {
 	if l.Node() >= len(w.slots) || w.slots[l.Node()] == 0 {
 		return 0, false
@@ -35,7 +35,7 @@ func (w *window) index(l circuit.Lit) (int32, bool) {
 	return 2*(w.slots[l.Node()]-1) + int32(l&1), true
 }
 
-// unprobed reports whether a literal is in the window, but its exclusions are incomplete.
+// unprobed reports whether a literal is tracked, but not all literals that it excludes are known.
 func (w *window) unprobed(l circuit.Lit) bool {
 	i, ok := w.index(l)
 	return ok && int(i>>1) >= w.probed
@@ -43,7 +43,7 @@ func (w *window) unprobed(l circuit.Lit) bool {
 
 func (w *window) literal(i int32) circuit.Lit { return w.nodes[i>>1] ^ circuit.Lit(i&1) }
 
-// enter is index, and adds a missing node with nothing known about it.
+// enter returns a literal's row in the exclusion matrix, adding its node if necessary.
 func (w *window) enter(l circuit.Lit) int32 {
 	if i, ok := w.index(l); ok {
 		return i
@@ -67,7 +67,7 @@ func (w *window) exclude(i, j int32) {
 	w.excludes.row(j).set(i)
 }
 
-// learn is exclude for all pairs of literals that imply i and j.
+// learn records that literals i and j are mutually exclusive, as are all that imply them.
 func (w *window) learn(i, j int32) {
 	if w.excludes.row(i).has(j) {
 		return
@@ -87,10 +87,10 @@ func (w *window) define(output int32, children []int32) {
 	w.gates = append(w.gates, gate{output, from, int32(len(w.children))})
 }
 
-// probe assumes each of the literals from..to-1, which share a word, at once. It runs unit
-// propagation from what they are known to exclude, and stores the result in their rows and columns.
-// If transitive is set, their rows also inherit from the newly implied literals, and probe reports
-// whether there were any.
+// probe runs bit-parallel failed-literal probing on the literals from..to-1, which share a word. It
+// propagates from the literals that each is known to exclude, and stores the results in their rows
+// and columns. If transitive is set, their rows also inherit the exclusions of newly implied
+// literals, and probe reports whether there were any.
 func (w *window) probe(from, to int, transitive bool) (again bool) {
 	m := &w.excludes
 	w.work += m.words
@@ -145,7 +145,7 @@ func nonZero(list []int32, words []uint64) []int32 {
 	return list[:n]
 }
 
-// forward derives gates from their children.
+// forward propagates values from children to their gates.
 func (w *window) forward(falsified []uint64) {
 	for _, g := range w.gates {
 		someFalse, allTrue := uint64(0), ^uint64(0)
@@ -158,7 +158,7 @@ func (w *window) forward(falsified []uint64) {
 	}
 }
 
-// backward derives children from their gates.
+// backward propagates values from gates to their children.
 func (w *window) backward(falsified []uint64) {
 	for _, g := range slices.Backward(w.gates) {
 		isTrue, isFalse := falsified[g.output^1], falsified[g.output]
@@ -180,8 +180,8 @@ func (w *window) backward(falsified []uint64) {
 	}
 }
 
-// retain removes the circuit nodes whose slots are not marked from the window. The exclusions of
-// every node must already have been computed, because the remaining ones count as probed.
+// retain stops tracking the circuit nodes whose slots are not marked. The exclusions of every node
+// must already have been computed, because the remaining nodes are not probed again.
 func (w *window) retain(marked []bool) {
 	old := *w
 	w.nodes, w.gates, w.children = nil, nil, nil
