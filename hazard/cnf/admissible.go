@@ -50,7 +50,7 @@ func (q *Question) admits(f failure.Fault) bool {
 
 // variable returns the solver literal for an admissible fault's circuit variable.
 func (q *Question) variable(f failure.Fault) solver.Literal {
-	if n := q.fold.faults; q.faults.list == nil { // the first query brings most of the faults
+	if n := q.fold.faults; q.faults.list == nil { // preallocate: the first query has most faults
 		q.faults.literal, q.faults.list = make(map[failure.Fault]solver.Literal, n), make([]Variable, 0, n)
 		q.uncounted = slices.Grow(q.uncounted, n)
 	}

@@ -52,7 +52,7 @@ func (m *model) timerBounds() (sum int64) {
 	return sum
 }
 
-// runFixed runs one execution with the given inputs, and widens any domain that it leaves.
+// runFixed runs one execution on given inputs, widening the timer and counter ranges as needed.
 func (m *model) runFixed(ctx context.Context, rounds int, value func(in input, time int) bool) error {
 	m.variables = nil
 	for time := range rounds {

@@ -71,8 +71,8 @@ type system struct {
 
 	calm      []circuit.Lit // calm[k]: the time is at least EFF+k
 	canEnd    circuit.Lit   // the rounds so far are an admissible execution with this time as EOT
-	unsafe    circuit.Lit   // canEnd holds, and the execution has derived `never` or overflowed
-	violation circuit.Lit   // canEnd holds, and a tuple that the invariant requires is missing
+	unsafe    circuit.Lit   // that execution has derived `never` or overflowed an integer
+	violation circuit.Lit   // that execution lacks a tuple that the invariant requires at EOT
 	escaped   circuit.Lit
 	escapes   []escape
 	goals     []goal

@@ -12,7 +12,7 @@ import (
 type batch struct {
 	*ic3.Simulator
 	inputs [][]uint64 // by round
-	alive  uint64     // a bit per execution that kept to the domains and caps in earlier rounds
+	alive  uint64     // a bit per execution whose timers and counters have stayed in range
 	eff    [64]int
 	random *rand.Rand
 }
@@ -128,7 +128,8 @@ type survey struct {
 	transient int       // the longest recovery after EFF that was seen within the horizon
 }
 
-// survey simulates until an execution violates a `never` rule or, with widening, leaves the domains.
+// survey runs random executions until one violates a `never` rule or, if widening is set, leaves
+// the assumed range of a timer or counter.
 func (s *system) survey(ctx context.Context, prefix ic3.Trace, widening bool) (v survey) {
 	latest, horizon := -1, s.horizon()
 	var violated uint64

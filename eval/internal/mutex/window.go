@@ -165,7 +165,7 @@ func (w *window) backward(falsified []uint64) {
 		if isTrue|isFalse == 0 {
 			continue
 		}
-		var one, two uint64 // at least one, or two, children are not known to be true
+		var one, two uint64 // by assumption: at least 1 or 2 children are not known to be true
 		children := w.children[g.from:g.to]
 		for _, c := range children {
 			falsified[c^1] |= isTrue
