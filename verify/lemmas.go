@@ -44,6 +44,7 @@ func lemmas(space *eval.Space, plain *certify.Plain) (list []solver.Lemma) {
 		}
 		list = append(list, lemma)
 	}
+	carried := readLater(plain.Facts)
 	for _, f := range inEvaluationOrder(space, plain.Facts) {
 		time = f.Time
 		l := circuit.False
@@ -73,18 +74,33 @@ func lemmas(space *eval.Space, plain *certify.Plain) (list []solver.Lemma) {
 			continue
 		}
 		known[l], known[l.Not()] = holds, fails
-		if f.Time == space.Spec.EOT && space.Program().Pre == datalog.NoRelation {
-			continue // the last round's exclusions are the most expensive, and little uses them
+		if !carried[f] {
+			continue // exclusions that no later round uses cost more to prove than they save
 		}
 		pairs := excluded[l.Node()]
 		slices.SortFunc(pairs, func(a, b [2]circuit.Lit) int { return slices.Compare(a[:], b[:]) })
 		for _, pair := range slices.Compact(pairs) {
-			if other, seen := known[pair[1].Not()]; seen && other.Fact != f {
+			if other, seen := known[pair[1].Not()]; seen && other.Fact != f && carried[other.Fact] {
 				add(known[pair[0].Not()], other)
 			}
 		}
 	}
 	return list
+}
+
+// readLater returns the facts that are premises of a fact of a later time.
+func readLater(facts []*certify.Fact) map[*certify.Fact]bool {
+	read := map[*certify.Fact]bool{}
+	for _, f := range facts {
+		for _, s := range f.Supports {
+			for _, premise := range s.Premises {
+				if premise.Time < f.Time {
+					read[premise] = true
+				}
+			}
+		}
+	}
+	return read
 }
 
 // roundEnds returns, for each time, the number of clauses before the first with a later fact.
