@@ -24,7 +24,7 @@ import (
 type Answer func(query string) (string, error)
 
 // Run checks every answer in the archives that match a pattern, or rewrites them if update is set.
-// It calls load once for each program.
+// It calls load once for each program, and with empty arguments for queries that precede the first.
 func Run(t *testing.T, pattern string, update bool, load func(name, source string) (Answer, error)) {
 	t.Helper()
 	files, err := filepath.Glob(pattern)
@@ -48,7 +48,9 @@ func Run(t *testing.T, pattern string, update bool, load func(name, source strin
 					continue
 				}
 				if answer == nil {
-					t.Fatalf("query %q precedes the first program", section.Name)
+					if answer, err = load("", ""); err != nil {
+						t.Fatalf("query %q precedes the first program: %v", section.Name, err)
+					}
 				}
 				got, err := answer(section.Name)
 				if err != nil {
