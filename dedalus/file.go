@@ -1,6 +1,7 @@
 package dedalus
 
 import (
+	"bytes"
 	"errors"
 	"io"
 	"io/fs"
@@ -95,6 +96,10 @@ var errIsDirectory = errors.New("it is a directory")
 // readAll returns undecoded text; newSource decodes it.
 func readAll(r io.Reader) (string, error) {
 	text, err := textfile.ReadRaw(r, textfile.MaxSize)
+	if bytes.HasPrefix(text, []byte(`{"format":"molly-trace"`)) ||
+		bytes.HasPrefix(text, []byte(`{"format":"molly-live"`)) {
+		err = errors.New("it is a trace, not a program; use molly trace to draw it, or molly debug --open")
+	}
 	return string(text), err
 }
 

@@ -58,7 +58,7 @@ func (r *run) dispatch(c *client) {
 			}
 			node := r.names[in.Node]
 			stats.Served[node] = stats.Served[node] || op.Outcome == history.OK
-			if !answered && !stats.Succeeded[op.F] {
+			if !answered && op.Outcome != history.Fail && !stats.Succeeded[op.F] { // Fail: the node was down
 				stats.LastError = r.blame(in.Node, "did not answer the request %s", op.F)
 			}
 			stats.Succeeded[op.F] = stats.Succeeded[op.F] || op.Outcome == history.OK

@@ -77,6 +77,9 @@ func (in Input) Targets(c Config) (nodes []int) {
 	return nodes
 }
 
+// AffectsNetwork reports whether the input is a fault of the links between nodes.
+func (in Input) AffectsNetwork() bool { return slices.Contains(faultLayers[0], in.Fault) }
+
 // CutsPower reports whether the targets of a fault lose their unsynced writes.
 func (in Input) CutsPower() bool { return in.Fault == Power || in.Fault == PowerAll }
 

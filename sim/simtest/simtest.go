@@ -34,6 +34,10 @@ func Run(t *testing.T, c Campaign) {
 	molly(t, slices.Concat([]string{"build", "-o", cmp.Or(c.Output, filepath.Dir(c.Cluster))}, c.Packages))
 	saved := filepath.Join("testdata", "molly", t.Name())
 	failures, _ := os.ReadDir(saved) // there may be none
+	failures = slices.DeleteFunc(failures, func(f fs.DirEntry) bool { return filepath.Ext(f.Name()) != ".live" })
+	if testing.Short() && len(failures) == 0 {
+		t.Skipf("-short only replays saved failures, and %s has none", saved)
+	}
 	for _, failure := range failures {
 		t.Run(failure.Name(), func(t *testing.T) {
 			molly(t, []string{"replay", "--exec", filepath.Join(saved, failure.Name())})

@@ -144,16 +144,25 @@ func (b *builder) link(main *goPackage, packages []*goPackage, file string) erro
 		return err
 	}
 	module, err := os.ReadFile(linked)
-	if err != nil {
+	dir, dirErr := filepath.Abs(filepath.Dir(file))
+	if err := cmp.Or(err, dirErr); err != nil {
 		return err
 	}
-	manifest := wasm.Manifest{Version: wasm.ManifestVersion}
+	manifest := wasm.Manifest{Version: wasm.ManifestVersion, Sources: map[string]string{}}
+	sources := []string{b.goEnv.GOMOD}
 	for _, p := range packages {
 		if p.isOwn() && (p == main || slices.Contains(main.Deps, p.ImportPath)) {
 			manifest.Assertions = append(manifest.Assertions, assertions(p)...)
+			for _, name := range slices.Concat(p.GoFiles, p.EmbedFiles) {
+				sources = append(sources, filepath.Join(p.Dir, name))
+			}
 		}
 	}
-	if err := os.MkdirAll(filepath.Dir(file), 0o777); err != nil {
+	for _, source := range sources {
+		name, _ := filepath.Rel(dir, source) // "" on another volume, which Stale ignores
+		manifest.Sources[filepath.ToSlash(name)] = wasm.SourceHash(source)
+	}
+	if err := os.MkdirAll(dir, 0o777); err != nil {
 		return err
 	}
 	return atomicfile.Write(file, manifest.AppendTo(module))

@@ -22,7 +22,7 @@ type goPackage struct {
 	}
 	Error *struct{ Pos, Err string }
 
-	GoFiles, IgnoredGoFiles, Imports, Deps []string
+	GoFiles, IgnoredGoFiles, EmbedFiles, Imports, Deps []string
 }
 
 // isOwn reports whether the package belongs to the user rather than to a dependency.
@@ -81,7 +81,12 @@ func (b *builder) diagnose(packages []*goPackage) error {
 		if p.Standard && len(p.GoFiles) > 0 {
 			return b.unsupported(fmt.Errorf("package %s does not compile:\n  %s", p.ImportPath, details))
 		}
-		if p.Dir != "" {
+		switch {
+		case p.Dir == "" && strings.HasPrefix(p.ImportPath+"/", "molly/sim/"):
+			details += "\nhint: go mod edit -require molly/sim@v0.0.0 -replace molly/sim=PATH/TO/molly/sim"
+		case strings.HasPrefix(details, "no Go files"):
+			details += "\nhint: name the programs, such as ./cmd/..."
+		case p.Dir != "":
 			details = explain(importChain(p, packages), details)
 		}
 		problems = append(problems, errors.New(details))

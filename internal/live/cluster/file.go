@@ -13,6 +13,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"molly/internal/base/nearest"
 	"molly/internal/base/shell"
 	"molly/internal/base/textfile"
 	"molly/internal/live/workload"
@@ -156,6 +157,10 @@ func (m *Member) Expand(text string) (string, error) {
 		err = t.Execute(&out, m)
 	}
 	if err != nil {
+		if _, port, ok := strings.Cut(err.Error(), "map has no entry for key "); ok {
+			known := slices.Sorted(maps.Keys(m.Port))
+			err = fmt.Errorf("ports has no entry %s%s", port, nearest.Hint(strings.Trim(port, `"`), known))
+		}
 		return "", fmt.Errorf("invalid template %.60q: %w", text, err)
 	}
 	return out.String(), nil

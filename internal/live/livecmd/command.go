@@ -93,6 +93,10 @@ func newEngine(
 			if out.printf(""); err != nil {
 				return nil, nil, cmp.Or(context.Cause(ctx), err)
 			}
+			e.Stale = simulator.Stale
+			for _, warning := range simulator.Warnings {
+				out.printf("warning: %s\n", warning)
+			}
 			// The heap is mostly the memory of the modules, which is large and costs nothing to scan.
 			previous := debug.SetGCPercent(20)
 			e.Open, release = simulator.Open, func() { simulator.Close(); debug.SetGCPercent(previous) }
@@ -112,6 +116,12 @@ func newEngine(
 		if c.Simulate {
 			e.Open = sim.Standalone(program, c).Open
 		}
+		if program.Manifest != nil {
+			e.Stale = program.Manifest.Stale(c.Command[0])
+		}
+	}
+	if e.Stale != "" {
+		out.printf("warning: %s\n", e.Stale)
 	}
 	e.Progress = out.showProgress
 	return e, func() { out.printf(""); release() }, nil
@@ -142,6 +152,9 @@ func run(t *cli.Tool, f *flags) error {
 	o := &observer{flags: f, tool: t, console: out, soFar: *r}
 	e.Observe = o.observe
 	r.search, r.err = strategy(ctx, f.config, f.search)
+	if s := r.search; len(s.Failures) == 0 {
+		s.Gap, s.RunGap = cmp.Or(s.Gap, e.Stale), cmp.Or(s.RunGap, e.Stale)
+	}
 	for i, trace := range r.search.Failures {
 		if err := context.Cause(ctx); err != nil {
 			r.err = cmp.Or(r.err, err)

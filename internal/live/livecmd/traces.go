@@ -75,7 +75,7 @@ func (s *saved) Commands() ([]string, error) {
 	if c.Cluster != "" {
 		file, err := cluster.Load(c.Cluster)
 		if err != nil {
-			return nil, err
+			return nil, fmt.Errorf("the recorded cluster file, relative to the current directory: %w", err)
 		}
 		if c.Simulate { // the modules have no access to the host
 			file = &cluster.File{Checker: file.Checker}

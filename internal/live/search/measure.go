@@ -52,6 +52,7 @@ func (e *Engine) Retest(ctx context.Context, t *live.Trace) (Measurement, error)
 	if err == nil && t.Violation != nil && (m.Diverged || t.Config.Exact()) {
 		err = e.reseed(ctx, t, &m)
 	}
+	m.Gap = cmp.Or(m.Gap, e.Stale)
 	if err != nil || m.Same != nil || m.Other != nil || m.Gap != "" || unexercised(m.passing) == "" {
 		return m, err
 	}

@@ -26,6 +26,7 @@ type Engine struct {
 	// Modes restricts the replay modes. By default all that apply are tried.
 	Modes    []live.Mode
 	Progress func(string) // may be nil
+	Stale    string       // why the programs are out of date, which makes a pass inconclusive
 	// Observe, if set, may tap each run of a search. The function that it returns gets the trace, or
 	// nil after an error, before anything is replayed.
 	Observe func(*live.Config) func(*live.Trace)

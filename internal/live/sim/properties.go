@@ -157,8 +157,12 @@ func (p *properties) finish() {
 			coverage.Expect("assertion "+name, satisfied, problem(name))
 		}
 	}
-	coverage.Expect("traffic", len(p.hosts) == 1 || p.trace.Stats.Messages > 0, func() string {
-		return "the servers never sent each other a packet, so network faults had no effect"
+	check, traffic := coverage.Expect, len(p.hosts) == 1 || p.trace.Stats.Messages > 0
+	if !p.standalone && (traffic || slices.ContainsFunc(p.trace.Inputs, live.Input.AffectsNetwork)) {
+		check = coverage.Require
+	}
+	check("traffic", traffic, func() string {
+		return "the servers never sent each other a packet: check the addresses of their peers, or use --nodes 1"
 	})
 	coverage.Checked = p.checksInvariant || len(p.conditions) > 0
 	p.trace.Stats.Coverage, p.trace.Stats.Assertions = coverage, p.satisfied

@@ -3,14 +3,17 @@
 package sim
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
+	"molly/internal/base/nearest"
 	"molly/internal/base/shell"
 	"molly/internal/live"
 	"molly/internal/live/cluster"
@@ -24,6 +27,9 @@ type Simulator struct {
 	programs map[string]*wasm.Program // by file name
 	// standalone marks a Maelstrom program, which is the client and the server of its node.
 	standalone bool
+
+	Warnings []string // about ready commands that the simulator does not run
+	Stale    string   // describes a module whose source has changed
 }
 
 // The ports of member i start at firstPort + i*portsPerMember.
@@ -66,6 +72,8 @@ func Load(ctx context.Context, file *cluster.File, c live.Config, progress func(
 			s.programs[name], err = wasm.Compile(ctx, name, wasm.CacheDir())
 			if err == nil && s.programs[name].Manifest == nil {
 				err = fmt.Errorf("%s has no sockets or files: build it with molly build instead of go build", name)
+			} else if err == nil {
+				s.Stale = cmp.Or(s.Stale, s.programs[name].Manifest.Stale(name))
 			}
 		}
 	}
@@ -92,9 +100,13 @@ func (s *Simulator) modules() (files []string, err error) {
 				files = append(files, name)
 			} else if !errors.Is(err, fs.ErrNotExist) {
 				return err
-			} else if !optional {
-				return fmt.Errorf("%s does not exist: the simulator runs %s as this module, which molly build "+
-					"makes from its Go package", name, shell.Quote(args[0]))
+			} else if !optional || isLocalPath(args[0]) && !isFile(filepath.Join(s.file.Dir, args[0])) {
+				built, _ := fs.Glob(os.DirFS(filepath.Dir(name)), "*.wasm")
+				return fmt.Errorf("%s does not exist%s\nhint: the simulator can run %s only as a Go program "+
+					"from molly build", name, nearest.Hint(filepath.Base(name), built), shell.Quote(args[0]))
+			} else {
+				s.Warnings = slices.Compact(append(s.Warnings, fmt.Sprintf("%s does not exist, so the simulator "+
+					"waits for an open port instead of running the ready command", name)))
 			}
 		}
 		return nil
@@ -132,11 +144,18 @@ func Implied(file *cluster.File) bool {
 	if len(words) == 0 || strings.HasSuffix(words[0], ".wasm") {
 		return len(words) > 0
 	}
-	exists := func(name string) bool {
-		info, err := os.Stat(filepath.Join(file.Dir, name))
-		return err == nil && !info.IsDir()
-	}
-	return strings.Contains(words[0], "/") && !exists(words[0]) && exists(words[0]+".wasm")
+	program := filepath.Join(file.Dir, words[0])
+	return isLocalPath(words[0]) && !isFile(program) && isFile(program+".wasm")
+}
+
+// isLocalPath reports whether a program is named relative to the cluster file.
+func isLocalPath(program string) bool {
+	return !filepath.IsAbs(program) && strings.Contains(program, "/")
+}
+
+func isFile(name string) bool {
+	info, err := os.Stat(name)
+	return err == nil && !info.IsDir()
 }
 
 // Close releases the machine code.

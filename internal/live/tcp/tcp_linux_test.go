@@ -54,7 +54,7 @@ func TestInvalidClusters(t *testing.T) {
 		"":                                "needs servers",
 		start + "x\nprots: 1":             "line 6: field prots",
 		start + "x\n  files: {../a: b}":   "must not have a directory",
-		start + "x {{.Port.b}}":           `no entry for key "b"`,
+		start + "x {{.Port.b}}":           `ports has no entry "b"`,
 		start + "x\nversion: 2\nnew: 1":   "unsupported version 2",
 		start + "x\noptions: {a: {b: c}}": "line 6: an option must be",
 		start + "x\noptions: {a: }":       "option a has no value",

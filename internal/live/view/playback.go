@@ -106,13 +106,13 @@ func recordedSteps(t *live.Trace, names []string) (all []*recordedStep, byNode [
 	command := func(n int, text string) {
 		add(n, &recordedStep{action: node.Action{Kind: node.Command, Node: n, Type: text}, body: []byte(text)})
 	}
+	causes := map[string]string{live.Send: "runs", live.Print: "runs", live.State: "runs", live.Note: "disk"}
 	for i, e := range t.Events {
 		n, ref := slices.Index(names, e.Node), t.Events[e.Ref]
 		// A simulated node also acts on timers and on packets that the trace omits.
 		now = seconds(e.At)
-		if output := e.Kind == live.Send || e.Kind == live.Print || e.Kind == live.State || e.Kind == live.Note; output &&
-			t.Config.Simulate && latest(n).state.Time != now {
-			command(n, "runs")
+		if cause := causes[e.Kind]; cause != "" && t.Config.Simulate && latest(n).state.Time != now {
+			command(n, cause)
 		}
 		switch e.Kind {
 		case live.Invoke:

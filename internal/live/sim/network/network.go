@@ -5,6 +5,7 @@
 package network
 
 import (
+	"bytes"
 	"encoding/json"
 	"fmt"
 	"math/rand/v2"
@@ -192,13 +193,16 @@ func (n *Network) sent(p path, kind string, data []byte, notable bool) (event in
 	if len(values) > maxValues {
 		words = append(words, "…")
 	}
-	body, _ := json.Marshal(struct {
+	var body bytes.Buffer
+	encoder := json.NewEncoder(&body)
+	encoder.SetEscapeHTML(false) // URLs stay readable
+	_ = encoder.Encode(struct {
 		Bytes int    `json:"bytes,omitempty"`
 		Text  string `json:"text,omitempty"`
 	}{len(data), firstLine(data)})
 	return n.record(live.Event{
 		Kind: live.Send, Node: n.config.Name(p.from.index), To: n.config.Name(p.to.index),
-		Text: strings.Join(words, " "), Body: body,
+		Text: strings.Join(words, " "), Body: bytes.TrimSpace(body.Bytes()),
 	})
 }
 

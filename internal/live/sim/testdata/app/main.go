@@ -38,14 +38,26 @@ func main() {
 		client.Serve(call)
 	case "ready":
 		must(net.Dial("tcp", os.Args[2])).Close()
+	case "setup":
+		conn := must(net.Dial("tcp", os.Args[2]))
+		must(io.WriteString(conn, createTable))
+		must(io.ReadAll(conn))
 	case "check":
 		check()
 	}
 }
 
+const createTable = "create table\n"
+
 func serve(address, dir string, switches []string) {
 	file := must(os.OpenFile(dir+"/set", os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600))
 	listener := must(net.Listen("tcp", address))
+	if slices.Contains(switches, "syncdir") {
+		must(0, must(os.Open(dir)).Sync())
+	}
+	if sim.Enabled() && !slices.Contains(switches, "mute") {
+		must(must(net.Dial("udp", "n0:9")).Write([]byte("hello")))
+	}
 	if slices.Contains(switches, "selftest") {
 		selfTest()
 	}
@@ -57,6 +69,14 @@ func serve(address, dir string, switches []string) {
 	for {
 		conn := must(listener.Accept())
 		value, _ := bufio.NewReader(conn).ReadString('\n')
+		if value == createTable { // a second setup would be fatal
+			must(os.OpenFile(dir+"/table", os.O_CREATE|os.O_EXCL, 0o600)).Close()
+			value = ""
+		}
+		if _, err := os.Stat(dir + "/table"); err != nil && slices.Contains(switches, "table") {
+			conn.Close()
+			continue
+		}
 		if len(value) > len("null\n") {
 			must(file.WriteString(value))
 			if !slices.Contains(switches, "nosync") {
@@ -64,6 +84,9 @@ func serve(address, dir string, switches []string) {
 			}
 		}
 		values := strings.Fields(string(must(os.ReadFile(dir + "/set"))))
+		if slices.Contains(switches, "lag") && time.Since(started) < 4*time.Second {
+			values = nil
+		}
 		sim.Publish("size", len(values))
 		skew := time.Now().Round(0).Sub(started.Round(0)) - time.Since(started)
 		sim.Always(skew == 0 || !slices.Contains(switches, "clock"), "the clock is steady", skew)
@@ -110,6 +133,9 @@ func call(r client.Request) (client.Reply, error) {
 	defer conn.Close()
 	fmt.Fprintf(conn, "%s\n", r.Value)
 	reply, err := io.ReadAll(conn)
+	if len(reply) == 0 {
+		return nil, errors.New("no reply")
+	}
 	return client.Reply{"value": json.RawMessage(reply)}, err
 }
 

@@ -1,0 +1,9 @@
+package main
+
+import (
+	"testing"
+
+	"molly/sim/simtest"
+)
+
+func TestCampaign(t *testing.T) { simtest.Run(t, simtest.Campaign{}) }
