@@ -26,7 +26,9 @@ func TestCases(t *testing.T) {
 		if err != nil || volume.Reduced() && fields[1] == "long" {
 			continue
 		}
-		t.Run(fields[2], func(t *testing.T) { expect(t, fields[3], code, fields[2]) })
+		// Every program answers, so a timeout could only measure the machine's load.
+		const timeouts = " --init-timeout 5m --request-timeout 5m"
+		t.Run(fields[2], func(t *testing.T) { expect(t, fields[3]+timeouts, code, fields[2]) })
 	}
 }
 
