@@ -57,6 +57,9 @@ func (w workspace) expect(line string, code int, pattern string) string {
 	cmd := exec.Command(words[0], words[1:]...)
 	cmd.Dir, cmd.Env = w.dir, append(os.Environ(), "MOLLY="+w.molly)
 	out, err := cmd.CombinedOutput()
+	if state := cmd.ProcessState; state != nil {
+		w.Logf("%.1f CPU seconds: %s", (state.UserTime() + state.SystemTime()).Seconds(), line)
+	}
 	if cmd.ProcessState.ExitCode() != code || !regexp.MustCompile(pattern).Match(out) {
 		w.Errorf("%s: %v, want exit code %d and %s\n%s", line, err, code, pattern, out)
 	}
