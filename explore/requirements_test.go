@@ -37,3 +37,15 @@ func TestStepsAreNotExternalEvents(t *testing.T) {
 		}
 	}
 }
+
+func TestExternalEventsNeedExistingNodes(t *testing.T) {
+	s := slipSystem(t, func(*slip, *actor.Context) {}, "a.Got > 0")
+	n := len(s.Nodes)
+	for _, a := range []node.Action{{Node: -1}, {Node: n}, {To: -1}, {To: n}} {
+		a.Kind = node.Cut
+		_, err := explore.Explore(t.Context(), &explore.Space{System: s, Externals: []node.Action{a}}, explore.Options{})
+		if err == nil || !strings.Contains(err.Error(), "there are") {
+			t.Errorf("a cut from %d to %d: %v", a.Node, a.To, err)
+		}
+	}
+}
