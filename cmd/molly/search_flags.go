@@ -116,6 +116,7 @@ func chooseSolver(c *cobra.Command, backend *solver.Backend) {
 		}
 		return external, err
 	}
+	*backend = solver.CDCL
 	flagvalue.Choose(c, backend, "solver", "SAT solver, or a command that reads DIMACS, such as cadical",
-		parse, "gini", "gophersat", "cdcl")
+		parse, "cdcl", "gini", "gophersat")
 }

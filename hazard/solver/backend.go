@@ -9,7 +9,7 @@ import (
 // Backend names a SAT solver.
 type Backend uint8
 
-// The solvers. Gini is the default because it is incremental and faster on large queries.
+// The solvers. Gini is the zero value; CDCL is usually faster, and the default of the command line.
 const (
 	Gini Backend = iota
 	Gophersat
