@@ -14,28 +14,32 @@ import (
 	"molly/internal/dev/bench/programs"
 )
 
-// medianCPU runs the commands in turn and returns the median CPU time of each, in seconds. Every
-// run must print a verdict.
-func medianCPU(b *testing.B, commands ...[]string) (medians []float64) {
-	samples := make([][]float64, len(commands))
+const hard = "cmd/molly/testdata/manifests/hard/"
+
+// medianTimes runs the commands in turn and returns the median CPU and wall-clock time of each, in
+// seconds. Every run must print a verdict.
+func medianTimes(b *testing.B, commands ...[]string) (cpu, wall []float64) {
+	cpuSamples, wallSamples := make([][]float64, len(commands)), make([][]float64, len(commands))
 	for b.Loop() {
 		for i, words := range commands {
-			c := exec.Command(words[0], words[1:]...)
+			c, start := exec.Command(words[0], words[1:]...), time.Now()
 			out, err := c.Output()
 			if !slices.Contains([]int{0, 1, 10, 20, 30}, c.ProcessState.ExitCode()) {
 				b.Fatalf("%v: %v\n%s", words, err, out)
 			}
-			cpu := c.ProcessState.UserTime() + c.ProcessState.SystemTime()
-			samples[i] = append(samples[i], cpu.Seconds())
+			used := c.ProcessState.UserTime() + c.ProcessState.SystemTime()
+			cpuSamples[i] = append(cpuSamples[i], used.Seconds())
+			wallSamples[i] = append(wallSamples[i], time.Since(start).Seconds())
 		}
 	}
-	for _, s := range samples {
-		slices.Sort(s)
-		medians = append(medians, median(s))
+	for i := range commands {
+		slices.Sort(cpuSamples[i])
+		slices.Sort(wallSamples[i])
+		cpu, wall = append(cpu, median(cpuSamples[i])), append(wall, median(wallSamples[i]))
 	}
 	b.ReportMetric(0, "ns/op")
-	b.ReportMetric(medians[0], "molly-s")
-	return medians
+	b.ReportMetric(cpu[0], "molly-s")
+	return cpu, wall
 }
 
 func benchmarkTools(b *testing.B) *tools {
@@ -76,7 +80,7 @@ func BenchmarkClingo(b *testing.B) {
 				b.Fatal(err)
 			}
 			verify := slices.Clip(append([]string{t.molly, "verify", "--no-minimize"}, args...))
-			cpu := medianCPU(b, verify, []string{t.clingo, "--quiet=2", file},
+			cpu, _ := medianTimes(b, verify, []string{t.clingo, "--quiet=2", file},
 				append(verify, "--certificate", filepath.Join(t.dir, "proof")))
 			b.ReportMetric(cpu[1], "clingo-s")
 			b.ReportMetric(cpu[2], "certificate-s")
@@ -99,7 +103,6 @@ func BenchmarkBaseline(b *testing.B) {
 	if err != nil {
 		b.Fatal(err)
 	}
-	const hard = "cmd/molly/testdata/manifests/hard/"
 	for name, command := range map[string]string{
 		"small":       "verify commit/3pc",
 		"raft":        "verify " + hard + "raft.ded -t 13 -f 12",
@@ -113,9 +116,65 @@ func BenchmarkBaseline(b *testing.B) {
 	} {
 		b.Run(name, func(b *testing.B) {
 			args := strings.Fields(command)
-			cpu := medianCPU(b, append([]string{t.molly}, args...), append([]string{baseline}, args...))
+			cpu, wall := medianTimes(b, append([]string{t.molly}, args...), append([]string{baseline}, args...))
 			b.ReportMetric(cpu[1], "baseline-s")
 			b.ReportMetric(cpu[1]/cpu[0], "speedup")
+			b.ReportMetric(wall[0], "molly-wall-s")
+			b.ReportMetric(wall[1], "baseline-wall-s")
 		})
 	}
+}
+
+// BenchmarkCertificate compares verification with writing and checking a certificate.
+func BenchmarkCertificate(b *testing.B) {
+	t := benchmarkTools(b)
+	for _, problem := range []string{
+		"agreement/paxos -t 20 -f 19 -c 1",
+		"internal/dev/bench/programs/replication.ded -t 20 -f 11 -c 1",
+		hard + "raft.ded -t 13 -f 12",
+	} {
+		args, file := strings.Fields(problem), filepath.Join(t.dir, "proof")
+		b.Run(filepath.Base(args[0]), func(b *testing.B) {
+			verify := slices.Clip(append([]string{t.molly, "verify"}, args...))
+			cpu, _ := medianTimes(b, verify, append(verify, "--certificate", file),
+				[]string{t.molly, "check-certificate", file, args[0]})
+			info, err := os.Stat(file)
+			if err != nil {
+				b.Fatal(err)
+			}
+			b.ReportMetric(cpu[1], "certificate-s")
+			b.ReportMetric(cpu[2], "check-s")
+			b.ReportMetric(float64(info.Size())/(1<<20), "MiB")
+		})
+	}
+}
+
+// BenchmarkStateright compares explore with Stateright on two-phase commit with six resource
+// managers. Both must find the same number of states.
+func BenchmarkStateright(b *testing.B) {
+	if _, err := exec.LookPath("cargo"); err != nil {
+		b.Skip("cargo is not installed")
+	}
+	dir := b.TempDir()
+	if err := os.CopyFS(dir, os.DirFS("testdata/stateright")); err != nil {
+		b.Fatal(err)
+	}
+	output := func(words ...string) string {
+		out, err := exec.Command(words[0], words[1:]...).CombinedOutput()
+		if err != nil {
+			b.Fatalf("%v: %v\n%s", words, err, out)
+		}
+		return string(out)
+	}
+	ours := []string{dir + "/explore", "-test.run=^$", "-test.bench=TwoPhaseCommit/cached/6", "-test.benchtime=1x"}
+	theirs := []string{dir + "/target/release/twopc", "6"}
+	output("go", "test", "-c", "-o", ours[0], "molly/explore")
+	output("cargo", "build", "--release", "--manifest-path", dir+"/Cargo.toml", "--target-dir", dir+"/target")
+	for _, words := range [][]string{ours, theirs} {
+		if out := output(words...); !strings.Contains(out, "266239 states") {
+			b.Fatalf("%v: wrong number of states:\n%s", words, out)
+		}
+	}
+	cpu, _ := medianTimes(b, ours, theirs)
+	b.ReportMetric(cpu[1], "stateright-s")
 }
