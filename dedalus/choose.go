@@ -73,7 +73,8 @@ func (s *desugaring) choice(c *clause) []*clause {
 	}
 }
 
-// markObserverChoices lets choose rules that only serve invariants fire at nodes that are down.
+// markObserverChoices lets a choose rule fire at a node that is down, if only invariants depend on
+// the rule.
 func markObserverChoices(p *datalog.Program) {
 	if !p.HasChoices() {
 		return

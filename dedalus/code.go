@@ -7,7 +7,7 @@ type Code struct {
 	Name     string
 	Severity Severity // the highest severity of this kind
 	Summary  string   // a one-line description of the kind
-	// Warns means that this kind can be a warning, which a comment can ignore.
+	// Warns means that a diagnostic with this code can be a warning, which lint:ignore can suppress.
 	Warns bool
 }
 

@@ -18,8 +18,8 @@ type count struct {
 
 	// The remaining fields are set by scopeCounts.
 	shared []*expr // the premises' variables that the rule also uses outside its counts
-	// binds means that the rule cannot fire if the count is 0, and that the premises bind their own
-	// variables. The count then acts like a positive atom.
+	// binds means that the rule cannot fire if its count<…> expression is 0, and that the count's
+	// premises bind their own variables. The count then acts like a positive atom.
 	binds bool
 }
 

@@ -126,7 +126,8 @@ func (s *desugaring) owner(name string) string {
 	return name
 }
 
-// helper registers a generated relation that serves another, and returns its unique name.
+// helper registers a generated helper relation for the relation named of, and returns its unique
+// name.
 func (s *desugaring) helper(of string, purpose datalog.Purpose) string {
 	of = s.owner(of)
 	name := s.unusedName(of + "." + string(purpose))

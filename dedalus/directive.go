@@ -70,8 +70,8 @@ const directiveWord = "molly"
 
 // Resembles reports whether a comment looks like a mistyped "keyword:", and returns its first word.
 // That word must equal the keyword ignoring case, begin with it, or be within an edit or two of it.
-// The function follows must accept the second word. If the first word differs by more than case and
-// has no colon, the function surely must also accept the rest of the comment.
+// follows(second word) must be true. If the first word differs by more than case and has no colon,
+// surely(rest of the comment) must be true too.
 func Resembles(comment, keyword string, follows, surely func(text string) bool) (first string, ok bool) {
 	comment = strings.TrimLeftFunc(comment, unicode.IsSpace)
 	if strings.HasPrefix(comment, keyword+":") {

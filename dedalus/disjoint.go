@@ -8,8 +8,8 @@ import (
 // fire. Without a fixpoint by then, the check is skipped.
 const maxSteadyStateTime = 1000
 
-// disjointPremises warns about rules whose premises can each hold, but never in the same round of
-// any run. It is used if the directive has no EOT.
+// disjointPremises warns about rules whose premises can each hold, but never in the same round of any
+// run. This check is for programs whose "// molly:" directive sets no end of time (EOT).
 func (p *Program) disjointPremises() Diagnostics {
 	x := presenceOf(p.program, maxSteadyStateTime)
 	if len(x.rows) > maxSteadyStateTime {

@@ -65,8 +65,8 @@ func (p *Program) dropped(eot int) Diagnostics {
 	return list
 }
 
-// resent reports whether an expired premise is a message that depends on a relation with a warning
-// already. Persisting that relation may resend the message, so one warning suffices.
+// resent reports whether an expired premise reads a message that depends on an already reported
+// relation. Persisting that relation may resend the message, so one warning suffices.
 func (p *Program) resent(l expiredPremise, reported map[datalog.RelID]bool) bool {
 	sends := func(r datalog.Rule) bool {
 		return r.Head.Relation == l.atom.Relation && r.Timing == datalog.Asynchronous

@@ -165,7 +165,8 @@ func (ch *checker) mayEqual(p *datalog.Program, r *datalog.Rule, t datalog.Term,
 	})
 }
 
-// steadyWriters lists the accepted relations' facts with time ranges and rules marked in steady.
+// steadyWriters lists the clauses that derive the same tuples in every round, for the relations that
+// accept selects: facts with a time range, and each rule i for which steady[i] is true.
 func steadyWriters(p *datalog.Program, steady []bool, accept func(datalog.RelID) bool) (list []steadyWriter) {
 	fact := func(f datalog.Fact, until int) {
 		r := &datalog.Rule{}
@@ -231,8 +232,8 @@ func (ds Diagnostics) NoEffect() string {
 	return ds.filter(func(d Diagnostic) bool { return d.Code == codeNoEffect }).Doubt()
 }
 
-// trivialInvariants warns about invariants that no state can violate. Verification does not call
-// it, because the verdict reports them.
+// trivialInvariants warns about invariants that no state can violate. Verification skips this check,
+// because its verdict already reports such invariants.
 func (p *Program) trivialInvariants() (list Diagnostics) {
 	trivial, _ := p.program.TrivialInvariants()
 	for _, q := range trivial {

@@ -50,8 +50,8 @@ func (ch *checker) expiredPremises(p *datalog.Program) {
 	}
 }
 
-// inputOccurrences bounds, by relation, the number of rounds in which it holds. The bound is 0
-// unless only may clauses define the relation.
+// inputOccurrences returns, for each relation, an upper bound on the number of rounds in which it
+// holds. The entry is 0 unless only optional inputs (`may` clauses) define the relation.
 func inputOccurrences(p *datalog.Program) []int {
 	times := make([]int, len(p.Relations))
 	for _, in := range p.Inputs {

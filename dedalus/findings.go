@@ -6,8 +6,8 @@ import (
 	"molly/datalog"
 )
 
-// Findings returns all warnings that need no evaluation: those of Load, OwnHorizon and Latched. It
-// omits ignored warnings and adds unused ignore comments.
+// Findings returns the warnings that can be found without running the program. It omits those that
+// lint:ignore comments suppress, and adds a warning for each such comment that is unused.
 func (p *Program) Findings() Diagnostics {
 	found := p.AllFindings()
 	return p.InOrder(slices.Concat(p.Unignored(found), p.UnusedIgnores(found, p.Judges)))
@@ -23,11 +23,11 @@ func (p *Program) AllFindings() Diagnostics {
 	return found
 }
 
-// evaluated lists the diagnostic codes that static checks alone may miss.
+// evaluated lists the codes of the warnings that may be found only by running the program.
 var evaluated = []string{"dropped", "inferred-nodes", "key-conflict", "no-node", "second-opinion", "silent-node", "unreachable", "vacuous", "wide-excuse"}
 
-// Judges reports whether AllFindings finds every warning with a code. That requires that the check
-// is static, and that the directive has the settings that it needs.
+// Judges reports whether AllFindings finds every warning with the given code. It does if the check is
+// static and the program's directive has the settings that the check needs.
 func (p *Program) Judges(code string) bool {
 	switch {
 	case slices.Contains(evaluated, code):

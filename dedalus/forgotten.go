@@ -9,9 +9,9 @@ import (
 	"molly/failure"
 )
 
-// Forgotten warns about configuration that a restart erases: relations that have only timed facts
-// and a persistence rule, are read by some rule, and are not stable. It also warns about history
-// that should be ghost. Without restarts it returns nothing.
+// Forgotten warns about configuration that a restart erases: relations that have only timed facts and
+// a persistence rule, are read by some rule, and are not stable. It also warns about erasable state
+// that only invariants read, which should be declared ghost. It returns nil without restarts.
 func (p *Program) Forgotten(restarts int) Diagnostics {
 	return p.ForgottenUnder(Setting{Spec: failure.Spec{Restarts: restarts}})
 }

@@ -30,8 +30,8 @@ func (p *Program) horizon(eot int) Diagnostics {
 	return append(list, p.dropped(eot)...)
 }
 
-// OwnHorizon is Horizon for the EOT of the program's directive, Forgotten for its restarts and
-// Misplaced for its nodes. It skips the settings that the directive lacks.
+// OwnHorizon runs the checks [Program.Horizon], [Program.Forgotten], [Program.Misplaced] and
+// [Program.Inadmissible] with the settings of the program's directive, if it has those they need.
 func (p *Program) OwnHorizon() Diagnostics { return p.Unignored(p.ownHorizon()) }
 
 func (p *Program) ownHorizon() Diagnostics {

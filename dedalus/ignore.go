@@ -192,9 +192,9 @@ func (p *Program) Unignored(found Diagnostics) Diagnostics { return withoutIgnor
 // unusedIgnore is the code of a comment that ignores nothing.
 const unusedIgnore = "unused-ignore"
 
-// UnusedIgnores warns about ignore comments that suppress nothing in found, which must have all
-// diagnostics, ignored or not, of the codes that judged accepts. Included files are skipped,
-// because other programs may need their comments.
+// UnusedIgnores warns about lint:ignore comments that suppress nothing in found. It checks only codes
+// for which judged is true; found must have all their diagnostics, ignored or not. Included files are
+// skipped, because other programs may need their comments.
 func (p *Program) UnusedIgnores(found Diagnostics, judged func(code string) bool) Diagnostics {
 	var list Diagnostics
 	for _, ig := range p.ignores {

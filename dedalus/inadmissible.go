@@ -28,7 +28,7 @@ func (p *Program) inadmissible(s Setting) (list Diagnostics) {
 			declared = c.Fault.At(c.Times[0])
 		}
 	}
-	// A kind is admissible if its earliest fault is, at some node or on some link.
+	// The bounds permit a kind of fault if they permit its earliest instance at some node or link.
 	for _, kind := range []struct {
 		requested bool
 		name      string

@@ -7,7 +7,8 @@ import (
 	"molly/datalog"
 )
 
-// invariant checks the program's invariant: pre and post, never, or else the persistent relations.
+// invariant checks the definition of the program's invariant: the relations `pre` and `post`, or the
+// relation `never`. Without them, the persistent relations give a default invariant.
 func (ch *checker) invariant() {
 	pre, post := ch.byName[preName], ch.byName[postName]
 	hasPre, hasPost := ch.defined(preName), ch.defined(postName)

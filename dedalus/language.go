@@ -31,7 +31,7 @@ func (d *directives) setLanguage(r *reporter, at span, value string) {
 // hasNever reports whether the program has a never invariant.
 func (ch *checker) hasNever() bool { return ch.language >= 2 && ch.defined(neverName) }
 
-// ordinaryNever warns about the first clause that treats the never invariant as protocol state.
+// ordinaryNever warns about the first clause that uses the invariant `never` as protocol state.
 func (ch *checker) ordinaryNever() {
 	if !ch.hasNever() {
 		return

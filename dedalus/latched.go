@@ -7,8 +7,8 @@ import (
 	"molly/datalog"
 )
 
-// Latched finds violation flags that a never rule could replace: persisted relations that deductive
-// rules derive and that only post reads, under notin.
+// Latched warns about relations that only record a violation, and that a `never` invariant could
+// replace: they are persisted, derived by deductive rules, and read only by `post`, under notin.
 func (p *Program) Latched() Diagnostics { return p.Unignored(p.latched()) }
 
 func (p *Program) latched() Diagnostics {

@@ -9,7 +9,7 @@ import (
 	"molly/failure"
 )
 
-// prefixes reads the words may, fault and delete, and the limit of a clause.
+// prefixes reads a clause's keywords `may`, `fault` and `delete`, and its limit `up to N times`.
 func (b *builder) prefixes(c *clause, n *syntax.Tree) {
 	c.may, c.fault, c.deletes = n.May != nil || n.Fault != nil, n.Fault != nil, n.Delete != nil
 	switch {

@@ -9,8 +9,8 @@ import (
 	"molly/internal/base/nearest"
 )
 
-// Misplaced warns about inputs that are located at none of the nodes. Facts often use such a
-// location for global data, so it reports facts and messages only if it resembles a node.
+// Misplaced warns about inputs whose location (first column) is not a node. Global data often has
+// such a location, so facts and messages are reported only if the location resembles a node name.
 func (p *Program) Misplaced(nodes []string) Diagnostics { return p.Unignored(p.misplaced(nodes)) }
 
 func (p *Program) misplaced(nodes []string) (list Diagnostics) {

@@ -209,10 +209,9 @@ func (p *storage) copyWriters(purpose datalog.Purpose, writers []*clause) string
 	return name
 }
 
-// displace returns the premise under which a keyed relation's old value survives the
-// given writers. old lists the
-// premises that bind p.tuple to the old values. With a max or min column, the writers also get that
-// premise, and a helper finds the losing values:
+// displace returns the premise under which a keyed relation's old value survives the clauses in
+// writers. old lists the premises that bind p.tuple to the old values. With a max or min column, the
+// writers also get the returned premise, and a helper relation finds the losing values:
 //
 //	p.beaten(K, V) :- V and W are old or written values of K, V < W;
 func (p *storage) displace(written string, writers []*clause, old []*literal) *literal {

@@ -47,7 +47,7 @@ func (p *Program) String() string {
 	return b.String()
 }
 
-// writeSources writes the clauses as the sources state them.
+// writeSources writes the program's clauses as they appear in its source files, before desugaring.
 func (p *Program) writeSources(b *strings.Builder) {
 	for _, k := range p.constants {
 		fmt.Fprintf(b, "const %s = %v;\n", k.Name, k.Value)

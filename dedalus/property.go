@@ -86,13 +86,14 @@ func (ch *checker) invariantShaped(r *relation) bool {
 	})
 }
 
-// DeadInvariant is [Diagnostics.Doubt] for the warnings that prove that an invariant cannot fire.
+// DeadInvariant describes the first warning that proves that an invariant's rule cannot fire, or
+// returns "".
 func (ds Diagnostics) DeadInvariant() string {
 	return ds.filter(func(d Diagnostic) bool { return d.Code == "swapped" }).Doubt()
 }
 
-// Doubt describes the first warning that may hide a violation, or returns "". Unlike those of
-// [Program.Unchecked], such a warning can also apply to a correct program.
+// Doubt describes the first warning about a possible mistake that would hide a violation, or returns
+// "". Unlike the warnings of [Program.Unchecked], it can also apply to a correct program.
 func (ds Diagnostics) Doubt() string {
 	doubtful := []string{"swapped", "lost-history", "no-node", codeNoEffect, codeInadmissible}
 	for _, d := range ds {

@@ -95,7 +95,7 @@ func (p *Program) WithChoices(s Setting) (*Program, error) {
 	return &q, nil
 }
 
-// setName returns a key's spelling in messages.
+// setName returns the name of a setting as error messages spell it, such as EOT for eot.
 func setName(key string) string {
 	if key == "eot" || key == "eff" {
 		return strings.ToUpper(key)

@@ -26,7 +26,7 @@ func (ch *checker) stableRelations() {
 	}
 }
 
-// syncedRelations checks the declarations with synced by.
+// syncedRelations checks declarations of the form `stable persistent p synced by q`.
 func (ch *checker) syncedRelations() {
 	for _, d := range ch.declarations {
 		if d.synced == nil || ch.broken {

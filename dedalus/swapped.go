@@ -23,7 +23,7 @@ func (ch *checker) columnStrings(p *datalog.Program) columnStrings {
 }
 
 // swappedColumns warns about a premise that cannot join with the others, but could if two of its
-// arguments were exchanged. A join that is merely empty may be what the invariant asserts.
+// arguments were exchanged. Other empty joins get no warning, because an invariant may assert them.
 func (ch *checker) swappedColumns(p *datalog.Program, r *datalog.Rule, values columnStrings) {
 	for _, l := range slices.Backward(r.Body) {
 		if l.Kind != datalog.Positive {

@@ -43,7 +43,7 @@ type side struct {
 	column   int
 }
 
-// name describes a side in messages.
+// name describes an operand of type unification, for error messages.
 func (s side) name() string {
 	switch {
 	case s.relation != "":

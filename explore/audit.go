@@ -9,8 +9,8 @@ import (
 	"molly/node/trace"
 )
 
-// The search replays prefixes, so it re-executes a sample to check that the nodes are
-// deterministic.
+// The search backtracks by replaying events, which requires deterministic nodes, so it repeats a
+// sample of its executions to check that they are.
 const (
 	recheckInterval = 256 // executions between re-executions from scratch
 	recheckEvents   = 500 // the events to re-execute for an execution that runs a handler for the first time
@@ -56,8 +56,8 @@ func (x *walk) recheck(ctx context.Context) error {
 	return err
 }
 
-// newRestart reports whether an execution is worth repeating with real restarts: a process runs a
-// handler after a restart, and another before it, in a combination that has not been tested.
+// newRestart reports whether an execution is worth repeating with real process restarts: a node runs
+// one handler before a restart and one after it, and that pair has not been tested.
 func (x *walk) newRestart(w *node.World) (found bool) {
 	if len(x.restarts) >= maxRestartPairs || !w.HasProcesses() {
 		return false

@@ -42,7 +42,7 @@ func Classes(ctx context.Context, s *Space, o Options) (*Result, error) {
 
 var errNeedsStates = errors.New("client operations and liveness require States")
 
-// checkClassesApply returns why Classes cannot explore the space, or nil.
+// checkClassesApply returns why [Classes] (source-DPOR) cannot explore these executions, or nil.
 func (s *Space) checkClassesApply() error {
 	switch {
 	case s.Drops > 0 || s.Duplicates > 0:
@@ -176,9 +176,9 @@ func (x *classes) reverse(j, i int) {
 	x.schedule(j, v, &x.path[i], x.before[i])
 }
 
-// schedule ensures that the steps v, followed by the step then, are explored before the j-th step.
-// past holds the dependencies of then. It suffices that one initial step of that sequence is in the
-// backtrack or sleep set.
+// schedule ensures that the search also tries a sequence before the path's j-th step: the steps with
+// indexes in v, followed by *then, whose dependencies are in past. It suffices that one initial step
+// of that sequence is in the backtrack or sleep set.
 func (x *classes) schedule(j int, v bits, then *step, past bits) {
 	f := x.frames[j]
 	var first *step

@@ -6,8 +6,8 @@ import (
 	"molly/node"
 )
 
-// raceDisabled treats each step that the path's last step disabled as a race, and schedules it
-// first.
+// raceDisabled finds the steps that the path's last step disabled, and schedules each to be tried
+// before that step, as in a race.
 func (x *classes) raceDisabled(now *frame) {
 	j := len(x.path) - 1
 	if j < 0 {

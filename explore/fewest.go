@@ -11,15 +11,15 @@ import (
 type Goal struct {
 	// Fingerprint selects the violation; "" matches any.
 	Fingerprint string
-	// Events is the maximum length, including the prefix. To check whether an execution of n events
-	// can be shorter, use n - 1.
+	// Events is the maximum length of an execution, including Space.Prefix. To check whether an
+	// execution of n events can be shorter, use n - 1.
 	Events int
 	// Budget limits the executed events, including replayed ones; 0 means no limit. Unlike a
 	// timeout, it does not depend on the machine.
 	Budget int
-	// Cache selects a breadth-first search of cached states, whose transitions count as a fraction
-	// of an event. The error is ErrNotCached if the system does not permit caching, or has a
-	// violation with another fingerprint.
+	// Cache selects a breadth-first search of cached states, in which a transition uses only a
+	// fraction of an event of the Budget. Fewest then returns ErrNotCached if the system does not
+	// permit caching, or has a violation with another fingerprint.
 	Cache bool
 	// Progress receives the current length bound and the work so far.
 	Progress func(events int, c Count)

@@ -55,7 +55,7 @@ type move struct {
 	position int // the index of the message or timer in the state, or of the external event
 }
 
-// begin resets the graph and returns the state after the prefix.
+// begin resets the state graph and returns its initial state, which the events in prefix lead to.
 func (g *graph) begin(prefix []*node.Event, pending []*node.Item, cut []bool) (state, error) {
 	g.items, g.itemNumbers = nil, map[itemKey]int32{}
 	g.locals, g.localsByKey = nil, map[deepkey.Key]*local{}
@@ -247,9 +247,9 @@ func (g *graph) duplicate(s state, at int) (state, error) {
 	return s, nil
 }
 
-// uncounted is the error that restarts the search with a firing counter for a bounded timer that is
-// set after the prefix. Other timers fire at most once, and counting them would only separate
-// states that have the same future.
+// uncounted is the error that restarts the search with a firing counter for a timer that has a firing
+// limit and is set during the search. Timers set only by Space.Prefix fire at most once, and counting
+// their firings would only separate states that have the same future.
 type uncounted struct{ timer }
 
 func (*uncounted) Error() string { return "a timer needs a counter" }

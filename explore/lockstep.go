@@ -16,7 +16,7 @@ import (
 // each other. Each execution is equivalent to one in which all nodes fire their first timer, then
 // their second, and so on.
 
-// checkLockstepApplies returns why the space cannot be explored in lockstep, or nil.
+// checkLockstepApplies returns why the search cannot use synchronous rounds (lockstep), or nil.
 func (s *Space) checkLockstepApplies() error {
 	switch {
 	case s.System.Commute == nil:
@@ -54,7 +54,7 @@ func (x *walk) inLockstep(s *step) bool {
 	return true
 }
 
-// clock returns the number of timers that node i fired in the first events of the execution.
+// clock returns how many timers node i fired in the execution before the event at index events.
 func (x *walk) clock(i, events int) int {
 	n := 0
 	for _, e := range x.world.Events()[:events] {

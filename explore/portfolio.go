@@ -16,11 +16,11 @@ const (
 	classesWork       = 4_000_000 // the work after which Classes continues alone, because it needs no memory
 )
 
-// Explore searches a space with the methods that are sound for it.
+// Explore searches the executions that s describes, with the algorithms that are sound for them.
 //
 // The main search caches states and is breadth-first. Depth-first search finds deep violations
-// sooner, and partial-order reduction wins if nodes are mostly independent, so each time that the
-// work doubles, [Classes] or [States] runs with a part of it. The first verdict counts.
+// sooner, and partial-order reduction wins if nodes are mostly independent, so each time the total
+// work doubles, [Classes] or [States] runs with a proportional budget. The first verdict wins.
 func Explore(ctx context.Context, s *Space, o Options) (*Result, error) {
 	if o.All || o.Executions > 0 || s.Lockstep {
 		return stateless(ctx, s, o)
@@ -89,7 +89,8 @@ func (p *portfolio) probe(ctx context.Context, s *Space) {
 		o.Progress = nil
 	}
 	p.result, p.err = stateless(ctx, s, o)
-	// An infinite execution decides nothing, because the state graph may still be finite.
+	// An infinite execution gives no verdict: the state graph may still be finite, so the search that
+	// caches states may terminate.
 	p.decided = !errors.Is(p.err, errUnbounded) &&
 		(p.err != nil || p.result.Complete || len(p.result.Violations) > 0)
 }

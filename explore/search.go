@@ -13,8 +13,8 @@ import (
 
 // Options limit an exploration.
 type Options struct {
-	// Events limits the events after the prefix; 0 means no limit. Only States and Fewest support
-	// it: the bound cuts equivalent executions differently, which breaks source sets.
+	// Events limits the events after Space.Prefix; 0 means no limit. Source-DPOR ([Classes]) does not
+	// support it, because the limit truncates equivalent executions differently.
 	Events int
 	// Executions limits the number of executions; 0 means no limit.
 	Executions int

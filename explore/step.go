@@ -16,7 +16,7 @@ type step struct {
 	visibility node.Visibility // how the step affects the invariant checkers; known once it has run
 }
 
-// ofItem returns a step that acts on a message or timer, given the number of earlier such steps.
+// ofItem returns a step that acts on a message or timer, after n earlier steps of that kind on it.
 func (s *Space) ofItem(kind node.Kind, it *node.Item, n int) step {
 	x := step{name: it.ID, action: node.Action{Kind: kind, Item: it.ID}, item: it, node: it.To, link: -1, external: -1}
 	if !it.Timer {

@@ -102,7 +102,7 @@ func (t *table) links(at address) (parent address, move int, end address) {
 	return address(p), int(m), block<<blockBits + address(len(t.blocks[block])-len(rest)+n+k)
 }
 
-// load appends a state to s.
+// load decodes the state stored at an address and appends its entries to s.
 func (t *table) load(s state, at address) state {
 	for key, _ := t.record(at); len(key) > 0; {
 		value, n := binary.Uvarint(key)

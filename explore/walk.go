@@ -86,7 +86,7 @@ func (x *walk) back(depth int) {
 	}
 }
 
-// syncWorld resets the world and replays the path if they differ.
+// syncWorld restarts the execution and replays the search path, if the search has backtracked.
 func (x *walk) syncWorld(ctx context.Context) error {
 	if !x.dirty {
 		return nil
@@ -135,7 +135,7 @@ func (x *walk) do(ctx context.Context, s step) ([]*node.Event, error) {
 	return x.world.Events()[begun:], nil
 }
 
-// execute applies a step to the world and returns its last event.
+// execute applies a step to the current execution and returns the step's last event.
 func (x *walk) execute(s *step) (*node.Event, error) {
 	begun := len(x.world.Events())
 	s.visibility = node.Invisible

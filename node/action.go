@@ -75,8 +75,8 @@ type Action struct {
 	Seed uint64          // for a Start, the node's random seed (see Seeded); otherwise it overrides that seed
 	At   time.Duration   // virtual time, in a timed execution; see Clocked
 	Skew time.Duration   // how far the clock of the step's node is ahead of At
-	// Timed makes the world advance its clock from this action on. At is then a lower bound: the
-	// clock never goes back, and firing a timer moves it to the timer's deadline.
+	// Timed makes the execution advance its virtual clock from this action on. Action.At is then a
+	// lower bound: the clock never goes back, and firing a timer moves it to the timer's deadline.
 	Timed bool
 
 	injected *Item // a message from another world, which Inject delivers

@@ -22,7 +22,8 @@ type Coverage struct {
 	Mistakes   map[string]bool // the set of warnings about likely programming errors
 	// Checked is false if there was neither an invariant checker nor a client operation.
 	Checked bool
-	// Single marks the coverage of one replayed execution, which need not reach everything.
+	// Single marks the coverage of one replayed execution, which is exempt from some requirements of
+	// a search, such as that each kind of client operation succeeds.
 	Single bool
 
 	requirements map[string]string // by key: the problem, or "" once it is met
@@ -64,7 +65,8 @@ func (c *Coverage) Expect(key string, met bool, problem func() string) {
 	c.Require(advisory+key, met, problem)
 }
 
-// AllWarnings returns Warnings and, if Gaps is empty, the problems that Expect recorded.
+// AllWarnings returns c.Warnings and, if coverage suffices for a pass, the unmet optional
+// requirements of [Coverage.Expect].
 func (c *Coverage) AllWarnings() []string {
 	list := slices.Sorted(maps.Keys(c.Warnings))
 	if len(c.Gaps()) > 0 {

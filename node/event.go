@@ -45,7 +45,8 @@ type Event struct {
 	Ops    []history.Event // client operations that the node invoked or completed
 	Timers []Timer         // the timers that the step requested, with their durations
 	Suffix []*Event        // for a Stabilize action, the events of the fair schedule
-	// ReadClock reports that a node read its clock in this step or in Suffix.
+	// ReadClock reports that a node read its clock in this event or, for a Stabilize action, in the
+	// fair schedule that it ran.
 	ReadClock bool
 	Sampled   bool // the node drew a random number in the step
 
@@ -56,7 +57,8 @@ func (w *World) describe(e *Event) string {
 	return fmt.Sprintf("event %d (%s)", e.Index, w.label(e))
 }
 
-// label reads only fields that are set before the step runs, so the watchdog can call it.
+// label describes an event briefly. It reads only fields that are set before the node's handler runs,
+// so the hang watchdog can call it concurrently.
 func (w *World) label(e *Event) string {
 	names := w.System.Nodes
 	switch {

@@ -118,7 +118,8 @@ func (s *suffix) do(a Action) {
 		return
 	}
 	if a.Kind.External() && a.Kind != Start && a.ID == 0 {
-		// The default ID counts earlier actions, which differs between a run and its replay.
+		// The default event ID depends on the number of earlier identical actions, which can differ
+		// between a run and its replay.
 		a.ID = hashID(uint64(Stabilize), uint64(a.Name(0)))
 	}
 	e, err := s.world.Do(a)

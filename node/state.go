@@ -11,8 +11,8 @@ type Durable interface {
 	StableState() any
 }
 
-// VisibleState returns the JSON state of a node as conditions see it. A node that is not up shows
-// only its stable storage, or nil. If the state cannot be encoded, the execution fails; see Err.
+// VisibleState returns the JSON state of a node as user predicates see it. A node that is not up
+// shows only its stable storage, or nil. If encoding fails, so does the execution; see Err.
 func (w *World) VisibleState(i int) json.RawMessage {
 	var state any
 	if w.status[i] == Up {
@@ -37,8 +37,8 @@ func (w *World) VisibleState(i int) json.RawMessage {
 	return text
 }
 
-// InvalidState is returned by a State method that cannot encode the state. Viewers show its text,
-// and conditions treat it as an error.
+// InvalidState is returned by a State method that cannot encode the state. Its text is displayed
+// instead of the state, and evaluating a user predicate on it is an error.
 type InvalidState string
 
 func (s InvalidState) Error() string { return string(s) }

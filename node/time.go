@@ -29,7 +29,7 @@ type Goal struct {
 // Timed reports whether the world advances its clock itself; see Action.Timed.
 func (w *World) Timed() bool { return w.timed }
 
-// Now returns the virtual time of a timed world, without any node's skew.
+// Now returns the virtual time of a timed execution, without any node's clock skew.
 func (w *World) Now() time.Duration {
 	w.needsPast("Now")
 	return w.now

@@ -53,7 +53,8 @@ func NewLocalWorld(s *System, i int) *World {
 	return w
 }
 
-// Inject returns an action that delivers a message of another world in a local world.
+// Inject returns an action that delivers a message from another execution to the single node of an
+// execution created by [NewLocalWorld].
 func Inject(message *Item) Action { return Action{Kind: Deliver, Item: message.ID, injected: message} }
 
 // Snapshot is a frozen state of one node.

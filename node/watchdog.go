@@ -79,7 +79,8 @@ func Watch[T any](
 	}
 }
 
-// watchdog detects hangs by polling each world's running step, at two atomic stores per step.
+// watchdog detects hangs by polling the running step of each execution. It costs two atomic stores
+// per step.
 type watchdog struct {
 	mu     sync.Mutex
 	worlds map[*World]runningStep

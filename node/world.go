@@ -293,8 +293,8 @@ func (w *World) node(a Action, states ...Status) error {
 	return nil
 }
 
-// prepare checks that an action is enabled and applies its effects on the world. It returns the
-// event and the node's step, if any.
+// prepare checks that an action is enabled and applies its effects outside the nodes. It returns the
+// event and a function that runs the node's handler, if the action has one.
 func (w *World) prepare(a Action) (*Event, func() Effect, error) {
 	e := &Event{Action: a, Node: -1, Cause: -1}
 	if !a.Kind.External() {

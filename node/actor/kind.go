@@ -15,9 +15,9 @@ type kind struct {
 	of   reflect.Type
 	// plain means that a deep copy equals a JSON round trip, so encoding can be skipped.
 	plain bool
-	// deep completes a shallow copy; nil if the type has no references.
+	// deep turns a shallow copy of a value into a deep one; nil if the type has no references.
 	deep copier
-	// unsent warns of the fields that JSON silently omits.
+	// unsent holds a warning for each message field that JSON encoding silently omits.
 	unsent []string
 }
 

@@ -66,10 +66,10 @@ func readTags(t reflect.Type, enclosing []reflect.Type) (s storage) {
 	return s
 }
 
-// resemblesTag matches a misspelt value or key, and missing quotes.
+// resemblesTag matches a struct tag that is `molly:"stable"` with a typo or without the quotes.
 var resemblesTag = regexp.MustCompile(`(?i)(^|[ ,])(mol+y\b|m[a-z]{2,5}: ?"stable"|stable\b)`)
 
-// check reports the fields with an ineffective tag that hold a value, which a crash would lose.
+// check reports non-zero fields whose `molly:"stable"` tag has no effect, so a crash loses them.
 func (s storage) check(v reflect.Value) (err error) {
 	if v = reflect.Indirect(v); !v.IsValid() {
 		return nil
@@ -130,7 +130,7 @@ func (s storage) view(state json.RawMessage) map[string]any {
 	return stable
 }
 
-// allFields is the storage of an embedded struct that is stable as a whole.
+// allFields marks every field of an embedded struct as stable, that is, as surviving a crash.
 func allFields(t reflect.Type) (s storage) {
 	if t.Kind() == reflect.Pointer {
 		t = t.Elem()

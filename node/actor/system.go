@@ -28,8 +28,8 @@ type Config struct {
 	Setup []node.Action
 	// Oracle, if set, creates the invariant checker for one execution.
 	Oracle func() node.Oracle
-	// Mask returns a fingerprint that matches a message across executions, such as its type without
-	// terms and counters. By default the whole message is compared.
+	// Mask returns a fingerprint that identifies a message across executions, omitting fields that
+	// vary, such as Raft terms and counters. By default the whole message is compared.
 	Mask func(message any) string
 	// Model specifies the operations of Context.Invoke. The default is history.Register.
 	Model *history.Model
