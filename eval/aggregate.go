@@ -58,7 +58,8 @@ func (m *machine) collect(r *rule, head []valueID, firing FiringID) {
 	g.members = append(g.members, b)
 }
 
-// aggregate derives the rows of the groups that the rule's join has collected.
+// aggregate derives the possible result tuples of each group of bindings that the rule's join has
+// collected.
 func (m *machine) aggregate(r *rule) {
 	g := &m.group
 	slices.SortStableFunc(g.members, func(a, b member) int { return a.group - b.group })
@@ -154,8 +155,8 @@ func (m *machine) choices(r *rule, a datalog.Aggregate, members []member, column
 		}
 		return c
 	})
-	// The values are sorted best first, so each is the result if it occurs and no earlier one
-	// does.
+	// The values are sorted ascending for min and descending for max, so each is the result if it
+	// occurs and no earlier one does.
 	none := circuit.True
 	var out []choice
 	for _, d := range distinct {

@@ -15,16 +15,16 @@ const DefaultMaxFacts = 10_000_000
 
 // Options change how programs are evaluated; the zero value is the default.
 type Options struct {
-	// MaxFacts limits each of the facts, rule firings, lost messages, values and circuit nodes of a
-	// run or space. Exceeding it returns a *LimitError. 0 means DefaultMaxFacts.
+	// MaxFacts limits each of the facts, rule firings, lost messages, values and circuit nodes of
+	// one evaluation. Exceeding it returns a *LimitError. 0 means DefaultMaxFacts.
 	MaxFacts int
-	// SkipObservers derives relations that only the invariant reads at EOT only. It affects neither
-	// the tuples at EOT nor overflow detection.
+	// SkipObservers skips, before EOT, the relations that only the invariant reads. It affects
+	// neither the tuples at EOT nor overflow detection.
 	SkipObservers bool
 	// MaxInteger emulates engines with narrower integers. A result beyond ±MaxInteger is an
 	// overflow, as is a sum whose absolute values may total more. 0 means the full 64 bits.
 	MaxInteger int64
-	// Progress, if set, receives the size of the space after each round.
+	// Progress, if set, receives the size of a symbolic evaluation after each round.
 	Progress func(Growth)
 	// SATSweep lets [Evaluator.Space] drop facts that hold in no admissible scenario.
 	SATSweep satsweep.Options

@@ -20,7 +20,7 @@ type lastingFact struct {
 	from int
 }
 
-// inputFact is a fact that holds only in scenarios with this input occurrence.
+// inputFact is an optional input at one time. It holds only in scenarios that contain occurrence.
 type inputFact struct {
 	givenFact
 	occurrence failure.Fault

@@ -12,9 +12,9 @@ type Growth struct {
 	Time, EOT int // Time is the last complete round
 	Firings   int
 	Bytes     int64 // estimated memory use so far
-	// Factor is the last round's growth divided by that of the round before, or 0 before round 3.
-	// Expected extrapolates the size at EOT with that factor, or with 1 if it is smaller. It cannot
-	// foresee activity that starts or stops later.
+	// Factor is the memory added in the last round divided by that added in the round before, or 0
+	// before round 3. Expected extrapolates the size at EOT with max(Factor, 1). It cannot foresee
+	// activity that starts or stops later.
 	Factor   float64
 	Expected float64 // the estimated memory use at EOT, in bytes
 

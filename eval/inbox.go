@@ -54,7 +54,7 @@ func (s *Stepper) check(r datalog.RelID, args []datalog.Value) error {
 	return nil
 }
 
-// enterTuple inserts a tuple at a time or table row, and returns its fact.
+// enterTuple inserts a tuple and returns its fact. row is the time, as mapped by [clock.row].
 func (m *machine) enterTuple(r datalog.RelID, row int, args []datalog.Value) FactID {
 	id, _ := m.insert(m.table(int(r), row), m.intern(args))
 	return id

@@ -63,7 +63,7 @@ func (m *machine) lacksValue(o outcome) bool {
 	return o != defined
 }
 
-// keyOf computes the lookup key of an atom's step. ok is false if an expression has no value.
+// keyOf computes the lookup key for a join step's atom. ok is false if an expression has no value.
 func (m *machine) keyOf(s *step) (key []valueID, ok bool) {
 	key = m.key[s.scratch : s.scratch+len(s.key)]
 	for k := range s.key {

@@ -7,7 +7,7 @@ import (
 	"molly/datalog"
 )
 
-// FactID numbers the facts of a run or space: tuples of a relation at a time.
+// FactID numbers the facts of a [Lineage]. A fact is a tuple of a relation at a time.
 type FactID int32
 
 // FiringID numbers the rule firings.
@@ -95,7 +95,7 @@ func (l *Lineage) table(relation, time int) *table {
 	return &l.tables[time*len(l.program.Relations)+relation]
 }
 
-// EOT is the last time of the run or space.
+// EOT returns the end of time: the last round that was evaluated.
 func (l *Lineage) EOT() int { return l.eot }
 
 // Facts returns the number of facts, including those removed for being false in every scenario.
@@ -142,8 +142,8 @@ func (l *Lineage) decode(row []valueID) []datalog.Value {
 // Run.
 func (l *Lineage) Lit(f FactID) circuit.Lit { return l.facts[f].lit }
 
-// Given reports whether f is a program fact, an input or a built-in fact. [Lineage.Stated] returns
-// the condition for that.
+// Given reports whether f is a program fact, an input or a built-in fact in some scenario.
+// [Lineage.Stated] returns the condition under which it is.
 func (l *Lineage) Given(f FactID) bool { return l.facts[f].given || l.Time(f) == 0 }
 
 // At returns the facts of a relation at a time, in the order in which they were
@@ -250,7 +250,7 @@ type Row struct {
 	Bindings []FiringID  // all bindings of the group that may happen
 }
 
-// RowsOf yields the aggregate rows that derive a fact.
+// RowsOf yields the derivations of a fact by aggregate rules.
 func (l *Lineage) RowsOf(f FactID) iter.Seq[Row] {
 	return func(yield func(Row) bool) {
 		for i := l.facts[f].rows; i != none; i = l.rows[i].next {

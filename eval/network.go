@@ -155,7 +155,8 @@ func (m *machine) send(r *rule, head []valueID) {
 // waiting is the key for an aggregate rule's in-flight bindings: the rule and the arrival time.
 type waiting struct{ rule, at int }
 
-// collectWaiting adds the bindings that arrive at the next time and were sent before now.
+// collectWaiting adds to an @async aggregate rule's groups the delayed bindings that were sent in
+// earlier rounds and arrive in the next.
 func (m *machine) collectWaiting(r *rule) {
 	for _, f := range m.waiting[waiting{r.ID, m.next}] {
 		start := int(m.firings[f].next)

@@ -85,7 +85,8 @@ func (m *machine) isUp(location valueID) circuit.Lit {
 	return m.at(m.downNow, location).Not()
 }
 
-// located returns the location at which the current binding fires, or head if no atom gives it.
+// located returns the location at which the current binding fires. If the rule has no positive
+// atom, it returns head, the location of the derived tuple.
 func (m *machine) located(r *rule, head valueID) valueID {
 	if r.outage.premise < 0 {
 		return head

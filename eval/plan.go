@@ -24,8 +24,8 @@ const (
 	bindStep                   // assigns an expression to a variable
 )
 
-// window selects the facts of a growing relation that a step reads, so that semi-naive evaluation
-// sees each combination of premises exactly once (old ⋈ new ⋈ known).
+// window selects the facts of a growing relation that a join step reads, so that semi-naive
+// evaluation sees each combination of premises exactly once (old ⋈ new ⋈ known).
 type window uint8
 
 const (

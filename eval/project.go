@@ -11,9 +11,9 @@ import (
 // other columns derive the same heads. The join then visits only the first of them, with the OR of
 // their conditions.
 
-// An atom is projected if it has more than projectAbove facts and the evaluation has more than
-// projectAfter firings. A small evaluation keeps its complete lineage, so explanations can reuse
-// it.
+// A join projects away an atom's unused columns if the atom has more than projectAbove facts and
+// the evaluation has more than projectAfter firings. A small evaluation keeps its complete lineage,
+// so explanations can reuse it.
 const (
 	projectAbove = 24
 	projectAfter = 3000
@@ -31,7 +31,7 @@ func readColumns(r *rule, atom *datalog.Atom) []int {
 	columns := []int{}
 	for c, a := range atom.Args {
 		unread := a.Kind == datalog.Wildcard || a.Kind == datalog.Variable && uses[a.Var] == 1
-		// The location determines the sender, and whether the rule's node is down.
+		// Keep column 0, the location: it determines the sender and whether the node is down.
 		if !unread || c == 0 && !r.outage.observer {
 			columns = append(columns, c)
 		}

@@ -66,7 +66,7 @@ func (m *machine) setScenario(spec failure.Spec, s failure.Scenario) {
 }
 
 // firstDifference returns the first time at which the @next or @async results of two scenarios may
-// differ. A result below 1 means that the run must restart.
+// differ. A result below 1 means that no round can be reused.
 func (e *Evaluator) firstDifference(s, t failure.Scenario, spec failure.Spec) int {
 	first := spec.EOT
 	for len(s) > 0 || len(t) > 0 {

@@ -16,8 +16,8 @@ import (
 // sweep depends only on counts, so the result does not depend on the solver.
 
 // SAT sweeping begins after a round with at least beginFirings firings, and beginRatio times as
-// many as without faults. The rounds must also still be growing, because sweeping pays off by
-// preventing growth.
+// many as without faults. The number of firings per round must also still be growing, because
+// sweeping pays off by preventing growth.
 const (
 	beginRatio   = 10
 	beginFirings = 1000

@@ -18,8 +18,8 @@ type Space struct {
 	built     int // the number of circuit nodes when evaluation finished
 }
 
-// Fresh returns the space with a copy of its circuit as evaluation left it, so that later queries
-// do not depend on nodes that earlier ones added.
+// Fresh returns a copy of s whose circuit has only the nodes that evaluation built, so that later
+// queries do not depend on nodes that earlier ones added.
 func (s *Space) Fresh() *Space {
 	fresh := *s
 	fresh.Circuit = s.Circuit.Prefix(s.built)

@@ -80,7 +80,7 @@ type State struct {
 type Step struct {
 	Next State
 	// Sent lists the node's messages, including those to itself and to unknown locations, sorted by
-	// relation and tuple and without duplicates. Arrived is left to the caller. An aggregate rule
+	// relation and tuple and without duplicates. Their arrival fields are unset. An aggregate rule
 	// sends one message per binding, and the receiver's step aggregates them.
 	Sent []Message
 
@@ -168,8 +168,8 @@ func (s *Stepper) Observe(ctx context.Context, time int, facts []datalog.Fact, f
 }
 
 // Restart returns a node's state when its outage ends at the given time. next is its state when the
-// outage began. Stable tuples survive, and also count as having held at the intervening absolute
-// times that the protocol reads.
+// outage began. Tuples on stable storage survive, and also count as having held at each time k
+// during the outage that a protocol rule reads as p@k.
 func (s *Stepper) Restart(next State, time int) State {
 	var list []datalog.Fact
 	for _, f := range next.Facts {

@@ -34,7 +34,8 @@ type Environment struct {
 	Reached func(t int) circuit.Lit
 	// LastNow is the largest value of the built-in now. It stands for all later times.
 	LastNow int
-	// Inputs holds the `may` facts and choices of this round, Faults the tuples of crash and outage.
+	// Inputs holds this round's optional inputs (`may` facts and nondeterministic choices). Faults
+	// holds the tuples of the built-in relations crash and outage.
 	Inputs, Faults []Conditional
 	// Arrives is, by sender and receiver, the condition that a message arrives 0, 1, … rounds
 	// late, whether or not the receiver is up. Aggregates in @async heads must not be delayed.
@@ -174,7 +175,8 @@ func (t *Transition) evaluate(ctx context.Context, c *circuit.Circuit, env *Envi
 	return m
 }
 
-// receive adds the base facts of a symbolic round, each under the condition that its time is now.
+// receive adds the base facts of a symbolic round, each under the condition that the symbolic
+// current time is one at which the fact holds.
 func (t *Transition) receive(m *machine, env *Environment) {
 	c, p := m.circuit, m.program
 	give := func(r datalog.RelID, lit circuit.Lit, args ...datalog.Value) {

@@ -13,7 +13,7 @@ type View struct {
 	Changes   bool            // show only the tuples added and removed at each time
 }
 
-// Messages lists the run's messages in the view's relations that are sent at its times.
+// Messages lists the run's messages whose relation is in v.Relations and send time in v.Times.
 func (v View) Messages(r *Run) []Message {
 	return slices.DeleteFunc(r.Messages(), func(m Message) bool {
 		_, shown := slices.BinarySearch(v.Times, m.Sent)

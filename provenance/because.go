@@ -12,8 +12,8 @@ import (
 // maxLosses limits the lost messages that are listed for one goal.
 const maxLosses = 4
 
-// RootsOf returns the roots for one violation of a graph from [Violations]: its pre and post
-// tuples, or its single tuple.
+// RootsOf returns the roots that belong to the violation with the given index, in a graph that
+// [Violations] built for that many violations: its pre and post tuples, or its single tuple.
 func (g *Graph) RootsOf(violation, violations int) []NodeID {
 	first := 0
 	for i := range violations {
@@ -99,8 +99,8 @@ func (s *becauseWriter) unexplained() {
 	}
 }
 
-// others describes the remaining faults below the goals, in fault order: delays, duplicates,
-// outages, restarts and inputs.
+// others describes the delays, duplicates, outages, restarts and inputs below the goals that the
+// text has not yet mentioned, sorted by fault.
 func (s *becauseWriter) others(goals []NodeID) {
 	type entry struct {
 		fault failure.Fault

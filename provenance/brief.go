@@ -74,7 +74,8 @@ func (g *Graph) Named() []failure.Fault {
 	return slices.Compact(list)
 }
 
-// pathsToFaults holds the shortest paths from the roots, and marks the nodes that lead to a fault.
+// pathsToFaults holds the shortest path from a root to each graph node, and marks the nodes that
+// have a fault at or below them.
 type pathsToFaults struct {
 	graph  *Graph
 	leads  []bool

@@ -132,8 +132,8 @@ func (b *builder) rulesOf(r datalog.RelID) []*datalog.Rule {
 	return list
 }
 
-// factsOf lists the program's facts that match a pattern, at any time. An open-ended fact has its
-// first time.
+// factsOf lists the program's facts that match a pattern, at any time. A fact such as p(…)@3..,
+// which holds until the end of the run, is listed with its start time.
 func (b *builder) factsOf(r datalog.RelID, pattern []datalog.Value) []datalog.Fact {
 	var list []datalog.Fact
 	for _, f := range slices.Concat(b.program.Facts, b.program.Lasting) {

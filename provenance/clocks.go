@@ -263,7 +263,7 @@ func (w *clocks) firing(id eval.FiringID, to []datalog.Value) circuit.Lit {
 	return w.circuit.Or(some...)
 }
 
-// grown returns the conditions that may add bindings to an aggregate.
+// grown returns the conditions under which faults may add bindings to an aggregate's group.
 func (w *clocks) grown(row eval.Row) []circuit.Lit {
 	var some []circuit.Lit
 	if w.growth == nil {

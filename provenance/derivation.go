@@ -130,8 +130,8 @@ type obstacle struct {
 	weakness int
 }
 
-// obstacles lists why a firing of the source run does not occur in b's run at a time, most
-// decisive first. A premise that merely has another value or time there is less decisive.
+// obstacles lists the premises that keep a firing of the source run from occurring in b's run at a
+// time. Premises that b's run has with another value or at an adjacent time come last.
 func (b *builder) obstacles(source *eval.Run, in instantiation, time int) (list []obstacle) {
 	premises := in.Premises
 	for i := range in.rule.Body {

@@ -29,9 +29,9 @@ func Explain(ctx context.Context, run *eval.Run, space *eval.Space, goals ...Goa
 	return b.graph, nil
 }
 
-// Violations explains each violated goal. For a missing post or persistent tuple, it explains the
-// pre tuple, if any, and then the absence. For a never tuple, it explains why it holds. The roots
-// are in that order; see [Graph.RootsOf].
+// Violations explains each violated goal. For a missing tuple of post or of a persistent relation,
+// it explains the matching pre tuple, if any, and then the absence. For a tuple of the relation
+// never, it explains why it holds. The roots are in that order; see [Graph.RootsOf].
 func Violations(ctx context.Context, run *eval.Run, space *eval.Space, violated ...Goal) (*Graph, error) {
 	pre := run.Program().Pre
 	var goals []Goal

@@ -42,8 +42,8 @@ func (b *builder) failedRules(id NodeID, done []int, deep bool) {
 	}
 }
 
-// firstSending returns the earliest send time to consider for a message that arrives at last+1. If
-// the symbolic evaluation already supplies the delayed arrivals, last itself suffices.
+// firstSending returns the earliest send time to consider for a message that arrives at last+1.
+// Without deep, the symbolic evaluation already supplies the delayed messages, so it returns last.
 func (b *builder) firstSending(rule *datalog.Rule, last int, deep bool) int {
 	if rule.Timing != datalog.Asynchronous || !deep {
 		return last

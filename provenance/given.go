@@ -44,7 +44,8 @@ func (b *builder) given(id NodeID) {
 	}
 }
 
-// input returns the occurrence of input i that would supply the goal, or the zero Fault.
+// input returns the scenario entry by which the program's i-th optional input would supply the
+// goal, or the zero Fault.
 func (b *builder) input(i int, g Goal) failure.Fault {
 	in := &b.program.Inputs[i]
 	if in.Relation != g.Relation || datalog.CompareTuples(in.Args, g.Args) != 0 {

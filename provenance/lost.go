@@ -26,8 +26,8 @@ type LostSupport struct {
 	// Arrives is the arrival time of a late message, which has one send time; otherwise 0.
 	Arrives int
 	at      int // when the tuple would have arrived
-	// Next is an unsent message that needed the tuple, if the path to the goal has one. It may lack
-	// other premises too. It is nil if there are several send times.
+	// Next is a message that was not sent because it needed the lost tuple, if the path to the goal
+	// has one. It may lack other premises too. It is nil if Sent has several times.
 	Next *UnsentMessage
 }
 
@@ -75,8 +75,8 @@ func (l LostSupport) wouldDeliver() string {
 }
 
 // LostSupports lists the lost messages below root by send time, at most limit of them (0 means no
-// limit), and preferably one per fault. It also returns the number omitted and the faults that only
-// those mention.
+// limit), and preferably one per fault. It also returns the number of omitted messages and the
+// faults that affect only omitted messages.
 //
 // In the result of [Graph.Reason], each of these messages was needed. In a full graph, any of them
 // might have helped.
@@ -133,8 +133,8 @@ func (l LostSupport) same(other LostSupport) bool {
 		l.From == other.From && l.To == other.To && l.Tuple == other.Tuple
 }
 
-// SeenCrashes lists, sorted, the crashes and outages that matter to a goal because a rule reads crash
-// or outage.
+// SeenCrashes lists, sorted, the crashes and outages that matter to a goal because a rule reads the
+// built-in relation crash or outage.
 func (g *Graph) SeenCrashes(root NodeID) []failure.Fault {
 	w := &lossWalk{graph: g}
 	w.walk(root)

@@ -22,7 +22,8 @@ func (b *builder) arrival(n Node, from, to datalog.Value, at int) Node {
 	return n
 }
 
-// delivery adds the reason why a Blocked node's message does not arrive at then, if it does not.
+// delivery adds a child to a Blocked node that explains why its message does not arrive at time
+// then. It adds nothing if the message arrives.
 func (b *builder) delivery(id NodeID, rule *datalog.Rule, vars []datalog.Value, from, to datalog.Value, then int) {
 	sent := b.graph.Nodes[id].Time
 	message := about(Lost, goalOf(rule.Head.Relation, sent, b.message(rule, vars)))

@@ -33,7 +33,8 @@ func (b *builder) up(parent NodeID, location datalog.Value, time int) {
 	b.child(parent, n)
 }
 
-// location returns the node at which a rule fires under a binding, defaulting to head.
+// location returns the node at which a rule fires under a binding. If the rule has no location
+// term, it returns head, the location of the derived tuple.
 func location(rule *datalog.Rule, vars []datalog.Value, head datalog.Value) datalog.Value {
 	if rule.Location == nil {
 		return head

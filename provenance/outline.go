@@ -11,7 +11,7 @@ import (
 // Outline is a short version of a [Summary], which text and lineage diagrams both present.
 type Outline struct {
 	Moments []Moment // what each node does in each shown round, in time order
-	// Conflict has, for each tuple of Summary.Conflict, the moments that lead directly to it.
+	// Conflict links each tuple of Summary.Conflict to the entries of Moments that directly cause it.
 	Conflict [][]Link
 
 	lines  int
@@ -26,14 +26,15 @@ type Moment struct {
 	Links   []Link // the earlier moments that this one depends on
 }
 
-// Link is a dependency on an earlier moment.
+// Link is a dependency on an earlier [Moment], which is one node's activity in one round.
 type Link struct {
 	Moment int
 	// Kind is the kind of the step depended on: a message, a fault, or a change of local state.
 	Kind StepKind
 	// Indirect is set if the dependency passes through omitted steps at other nodes.
 	Indirect bool
-	// Prevents is set if the dependency is on a tuple that a fault in that moment makes absent.
+	// Prevents is set if the dependency is on the absence of a tuple, caused by a fault in the
+	// linked [Moment].
 	Prevents bool
 }
 
@@ -163,7 +164,7 @@ func (s *Summary) Outline(options OutlineOptions) *Outline {
 	return best
 }
 
-// show selects a step and, if it is a message, the other messages of its broadcast.
+// show adds step i to the outline and, if it is a message, the other messages of its broadcast.
 func (o *outliner) show(i int) {
 	o.shown[i] = true
 	for j := range o.Steps {

@@ -66,7 +66,8 @@ func fate(step *Step) string {
 	return "lost" + lossDetail(step.Faults)
 }
 
-// sameEffect reports whether two faults cause the same absence, except for its node.
+// sameEffect reports whether the faults of steps i and j make the same tuple absent, ignoring the
+// tuple's location, or neither makes a tuple absent.
 func (p *phraser) sameEffect(i, j int) bool {
 	a, aOK := p.absence(i)
 	b, bOK := p.absence(j)

@@ -167,7 +167,7 @@ func (p *phraser) add(step *Step, verb, object string) *Clause {
 	return &p.moment.Clauses[len(clauses)]
 }
 
-// spell formats a tuple and counts it toward the outline's limit.
+// spell formats a tuple and counts it toward the limit OutlineOptions.Tuples.
 func (p *phraser) spell(f datalog.Fact) string {
 	p.out.tuples++
 	if slices.ContainsFunc(p.Conflict, func(c Claim) bool { return c.Holds && covers(c.Fact, f) }) {
@@ -240,7 +240,8 @@ func (p *phraser) receipts() {
 	}
 }
 
-// premiseClauses names the selected premises of the steps.
+// premiseClauses adds a "has …" or "derives …" clause for each premise of the steps that was
+// selected for the outline.
 func (p *phraser) premiseClauses(steps []int) {
 	var had, derived []datalog.Fact
 	for _, i := range steps {
@@ -331,7 +332,8 @@ func (p *phraser) testsInContext(i int) bool {
 	return true
 }
 
-// reason names the premises that fail in a blocked or expired step.
+// reason formats the failing premises of a step in which a rule is blocked or a tuple stops
+// holding, as in " because p is missing".
 func (p *phraser) reason(step *Step) string {
 	var parts []string
 	for _, c := range step.obstacles {

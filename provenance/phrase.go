@@ -26,7 +26,8 @@ func (t *textWriter) claim(ids family) string {
 	}
 }
 
-// claimWithPast is like claim, and also names the persistence rule. all is the result of withPast.
+// claimWithPast states whether a goal holds and when, and names the rule that persists it, if any.
+// all is ids plus the goals for the same tuple in earlier rounds.
 func (t *textWriter) claimWithPast(ids, all family) string {
 	rule := ""
 	for _, id := range all {
@@ -168,7 +169,8 @@ func (t *textWriter) leaf(ids family) string {
 	}
 }
 
-// messages describes one or more messages, with the singular or plural predicate.
+// messages describes one or more messages in a sentence that ends with the verb phrase one
+// (singular) or many (plural).
 func (t *textWriter) messages(ids family, one, many string) string {
 	n := t.graph.Node(ids[0])
 	if len(ids) == 1 {
@@ -217,7 +219,7 @@ func (t *textWriter) arrives(ids family) string {
 	return t.messages(ids, one, many)
 }
 
-// arrival returns the singular and plural predicates for a delayed or duplicated message.
+// arrival returns the singular and plural verb phrases for a delayed or duplicated message.
 func arrival(n *Node) (one, many string) {
 	if n.Fault.Kind == failure.Twice {
 		return fmt.Sprintf("arrives a second time at %d", n.At), "arrive a second time"
@@ -230,7 +232,7 @@ func arrival(n *Node) (one, many string) {
 	return fmt.Sprintf("arrives at %d, %s late%s", n.At, late, held), fmt.Sprintf("arrive %s late%s", late, held)
 }
 
-// lateness returns the predicates for a message that arrives at the wrong time.
+// lateness returns the singular and plural verb phrases for a message that arrives at the wrong time.
 func (t *textWriter) lateness(n *Node) (one, many string) {
 	switch {
 	case n.Fault == (failure.Fault{}):

@@ -216,7 +216,7 @@ type extraction struct {
 	queue  []NodeID
 }
 
-// want copies a node if necessary and adds to its selected children.
+// want copies a node to the output graph, once, and adds children to those that the copy keeps.
 func (x *extraction) want(id NodeID, children []NodeID) NodeID {
 	have, known := x.wanted[id]
 	more := slices.Clone(have)
@@ -236,8 +236,8 @@ func (x *extraction) want(id NodeID, children []NodeID) NodeID {
 	return x.number[id]
 }
 
-// follow copies a node's selected children. For the actual value of a Regrouped node, it keeps the
-// aggregate derivation, even if others exist.
+// follow copies the children selected for a node. Below a Regrouped node, the goal for the
+// aggregate's actual value keeps its derivation by that aggregate, even if it has others.
 func (x *extraction) follow(id NodeID) {
 	n := x.graph.Node(id)
 	for _, ch := range x.wanted[id] {
@@ -249,7 +249,7 @@ func (x *extraction) follow(id NodeID) {
 	}
 }
 
-// grouped returns the derivation of a goal by the aggregate of a Regrouped node.
+// grouped returns the Grouped child of goal that has the rule and time of the Regrouped node n.
 func (x *extraction) grouped(goal NodeID, n *Node) []NodeID {
 	for _, ch := range x.graph.Node(goal).Children {
 		if w := x.graph.Node(ch); w.Kind == Grouped && w.Rule == n.Rule && w.Time == n.Time {

@@ -10,7 +10,7 @@ import (
 	"molly/eval"
 )
 
-// helperClaims has the predicates for a present and an absent tuple of each kind of relation that
+// helperClaims has the verb phrases for a present and an absent tuple of each kind of relation that
 // desugaring generates.
 var helperClaims = map[datalog.Purpose][2]string{
 	datalog.OptionHelper:   {"is an option", "is not an option"},
@@ -51,7 +51,8 @@ var helperClaims = map[datalog.Purpose][2]string{
 	datalog.OffsetHelper:     {"is ahead", "is not ahead by that much"},
 }
 
-// helperClaim returns the predicate for a tuple of a helper relation. kind is Holds or Missing.
+// helperClaim returns the verb phrase, such as "is deleted", for a tuple of a relation that
+// desugaring generates. kind is Holds or Missing.
 func helperClaim(p *datalog.Program, f datalog.Fact, kind Kind) string {
 	if claim := helperClaims[p.Relations[f.Relation].Purpose][kind]; claim != "" {
 		return claim
@@ -153,8 +154,8 @@ func Phrase(p *datalog.Program, f datalog.Fact, holds bool) (subject, predicate 
 	return subject, predicate
 }
 
-// choiceReasons replaces the generated rules that resolve a choice by the options and inputs that
-// they read.
+// choiceReasons returns the options and inputs that decide a nondeterministic choice. They are
+// printed instead of the given derivations, whose rules are compiler-generated.
 func (t *textWriter) choiceReasons(ways []family) (reasons []family) {
 	for _, w := range ways {
 		if kind := t.graph.Node(w[0]).Kind; kind != Fired && kind != Blocked {

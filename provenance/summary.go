@@ -68,7 +68,8 @@ type Step struct {
 	Premises []string
 	// ReplacedBy is the new tuple with the key of an expired tuple.
 	ReplacedBy *datalog.Fact
-	// Replaces is the tuple that this step overwrites, unless a number merely increases.
+	// Replaces is the tuple that this step overwrites. It is nil if the new tuple merely increases
+	// a number, as a counter does.
 	Replaces *datalog.Fact
 	// State is set if the tuple's relation is carried from round to round.
 	State bool
@@ -78,7 +79,7 @@ type Step struct {
 	// other ranks are unique.
 	Rank int
 
-	// Faults has the step's fault, followed by later losses of this relation on the same link.
+	// Faults has the step's fault and, for a lost message, the omissions of its retransmissions.
 	Faults []failure.Fault
 	// Erased lists the relevant tuples that an outage erases because they are not stable.
 	Erased []datalog.Fact
@@ -90,7 +91,7 @@ type Step struct {
 	Causes []int
 	// View is set if a deductive rule computes the tuple from the node's state and messages.
 	View bool
-	// Input is the scenario's entry for an input step.
+	// Input is, for a StepInput, the scenario entry that makes the optional input occur.
 	Input failure.Fault
 	// Repeats lists the later times at which the rule of a blocked step fails in the same way.
 	Repeats []int
@@ -150,7 +151,8 @@ func Summarize(ctx context.Context, run *eval.Run, violated ...Goal) (*Summary, 
 	return s.out, nil
 }
 
-// Changes lists the deciding state changes, most important first. A nil summary has none.
+// Changes lists the state changes that lead to the violation, most important first. A nil summary
+// has none.
 func (s *Summary) Changes() []Change {
 	if s == nil {
 		return nil

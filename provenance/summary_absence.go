@@ -176,7 +176,8 @@ func (s *slicer) nearMiss(pattern datalog.Fact) *event {
 	return nil
 }
 
-// otherValue finds the value that an aggregate or a counter has instead of the wanted one.
+// otherValue finds the fact that holds instead of an absent pattern because an aggregate or a
+// counter has a different value.
 func (s *slicer) otherValue(pattern datalog.Fact) (eval.FactID, bool) {
 	for _, rule := range s.rulesOf(pattern.Relation) {
 		if !rule.Aggregates() {

@@ -7,7 +7,7 @@ import (
 	"molly/eval"
 )
 
-// conflict finds the protocol's tuples behind a violation and records their history.
+// conflict finds the protocol tuples that together violate the invariant, and records their causes.
 func (s *slicer) conflict(violated datalog.Fact) {
 	switch violated.Relation {
 	case s.program.Never:
@@ -38,8 +38,8 @@ func (s *slicer) conflict(violated datalog.Fact) {
 			e = s.missing(c.Fact)
 			loss := s.ended(c.Fact)
 			e.causes = append(e.causes, loss)
-			// Follow the loss back to the state change that caused it, which every explanation
-			// must show.
+			// Follow the tuple's disappearance back to the state change that caused it, which every
+			// explanation must show.
 			for loss != nil && loss.Kind == StepExpired && (loss.View || loss.ReplacedBy != nil) && len(loss.causes) > 1 {
 				loss = loss.causes[len(loss.causes)-1]
 			}
@@ -79,7 +79,7 @@ func (s *slicer) claim(c Claim) {
 	}
 }
 
-// postcondition finds the conflict behind a missing tuple of post.
+// postcondition finds the tuples, present or absent, that explain why a tuple of post is missing.
 func (s *slicer) postcondition(post datalog.Fact) {
 	var best *attempt
 	for _, rule := range s.rulesOf(post.Relation) {
@@ -135,7 +135,8 @@ func (s *slicer) partOfInvariant(f eval.FactID) bool {
 	})
 }
 
-// unfold adds a fact to the conflict, or its premises if it is part of the invariant.
+// unfold adds a fact to Summary.Conflict. If the fact belongs to the invariant's own rules or to a
+// generated relation, it recursively adds the fact's premises instead.
 func (s *slicer) unfold(f eval.FactID) {
 	if s.unfolded[f] {
 		return

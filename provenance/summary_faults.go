@@ -55,7 +55,8 @@ func (s *slicer) attributeFaults(violated datalog.Fact) {
 	slices.SortFunc(s.out.Redundant, failure.Fault.Compare)
 }
 
-// difference finds a tuple of the violation whose presence differs in the other run.
+// difference returns the violated tuple, or its matching pre tuple, if it holds in only one of this
+// run and the other run.
 func (s *slicer) difference(other *builder, violated datalog.Fact) (Claim, bool) {
 	parts := []datalog.Fact{violated}
 	if violated.Relation == s.program.Post {
@@ -177,8 +178,8 @@ func (s *slicer) addEffects(cause *event, chain []effect) {
 	flush()
 }
 
-// representative picks the absence that best represents a series: the last persistent state at the node
-// where the series begins, or else the last persistent state, or else the last tuple.
+// representative picks one of the consecutive absent tuples in a causal chain: the last persistent
+// one at the first tuple's node, or else the last persistent one, or else the last.
 func (s *slicer) representative(absences []datalog.Fact) datalog.Fact {
 	weight := func(f datalog.Fact) int {
 		switch {
@@ -273,8 +274,8 @@ func (s *slicer) faultAt(at *divergence, fault failure.Fault, shared failure.Sce
 	return s.fault(fault)
 }
 
-// noteErased lists the state that an outage erases and that its causal chain involves. The other
-// run shows what the node would have had in its first round down.
+// noteErased records the tuples in an outage's causal chain that the outage erases. other is the
+// run without the outage, which shows what the node would have had in its first round down.
 func (s *slicer) noteErased(outage *event, other *builder, chain []effect) {
 	for _, c := range chain {
 		tuple, public := s.inSource(c.Fact)

@@ -330,7 +330,7 @@ func (s *slicer) addRead(e *event, f eval.FactID) {
 	}
 }
 
-// noteOverwrite records the value that a write replaces, unless a number merely increases.
+// noteOverwrite records the tuple that a write replaces, unless the write merely increases a number.
 func (s *slicer) noteOverwrite(e *event) {
 	if !s.kept[e.Tuple.Relation] || !s.has(e.Tuple) {
 		return

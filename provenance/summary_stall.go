@@ -51,7 +51,8 @@ type stallSearch struct {
 func (s *slicer) explainStall() {
 	var absent []*event
 	for _, c := range s.out.Conflict {
-		// If a never rule fires, the step that removes or blocks the tuple is explanation enough.
+		// If the violation is a tuple of the relation never, an absent tuple needs no search if a
+		// step that removes or blocks it is already known.
 		removes := func(e *event) bool { return e != nil && (e.Kind == StepExpired || e.Kind == StepBlocked) }
 		if !c.Holds && !(s.out.Violated.Holds && slices.ContainsFunc(s.missing(c.Fact).causes, removes)) {
 			absent = append(absent, s.missing(c.Fact))
@@ -126,8 +127,8 @@ func (q *stallSearch) misaddressed() *event {
 	return nil
 }
 
-// nearest records the partial progress of the run: for the first absent patterns whose relations
-// have other tuples, the latest tuple that shares the most values with the pattern.
+// nearest records how far a stuck run got. For each of the first few queued absent patterns, it
+// picks the latest tuple of the same relation among those that share the most values with it.
 func (q *stallSearch) nearest() (list []*event) {
 	for _, pattern := range q.queue {
 		var best *event
@@ -269,9 +270,8 @@ func (q *stallSearch) examineRule(rule *datalog.Rule, goal datalog.Fact, each *d
 	}
 }
 
-// remoteness scores how far a failed derivation is from succeeding: by its number of failing
-// premises, and among equals by whether the rule had its positive premises, or at least its
-// message.
+// remoteness scores how far a failed derivation is from succeeding, by its number of failing
+// premises. Among equals, a missing positive premise scores higher, and a missing message highest.
 func (q *stallSearch) remoteness(a attempt) int {
 	n := 3*len(a.failures) + min(len(a.missing()), 1)
 	if q.awaitsMessage(a) {
@@ -330,7 +330,8 @@ func (q *stallSearch) follow(attempts []attempt) {
 	}
 }
 
-// countedNodes returns the counted term if a fact is a count of nodes and not configuration.
+// countedNodes returns the term X if a fact is derived by count<X> over nodes and its relation can
+// change during the run; otherwise nil.
 func (s *slicer) countedNodes(f eval.FactID) *datalog.Term {
 	if d, ok := s.derive(f); ok && d.row != nil && !s.static[s.run.Relation(f)] {
 		for i, t := range d.rule.Head.Args {

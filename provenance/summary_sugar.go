@@ -17,7 +17,8 @@ func (s *slicer) purpose(r datalog.RelID) datalog.Purpose {
 	return s.program.Relations[r].Purpose
 }
 
-// inSource restates a tuple in a source relation. It reports false if there is no equivalent.
+// inSource maps a tuple of a compiler-generated relation to the source program's relation that it
+// stands for. Source tuples are unchanged. It reports false if there is no equivalent.
 func (s *slicer) inSource(f datalog.Fact) (datalog.Fact, bool) {
 	switch s.purpose(f.Relation) {
 	case "":
@@ -32,8 +33,8 @@ func (s *slicer) inSource(f datalog.Fact) (datalog.Fact, bool) {
 	return f, true
 }
 
-// offered restates an input of a generated relation as a tuple of the source relation, whose
-// columns come last in it.
+// offered maps an input tuple of a compiler-generated relation to the source program's relation, by
+// dropping the extra leading columns.
 func (s *slicer) offered(input datalog.Fact) datalog.Fact {
 	if served, ok := s.program.Lookup(s.program.Relations[input.Relation].For); ok {
 		if extra := len(input.Args) - s.program.Relations[served].Arity(); extra >= 0 && s.purpose(input.Relation).HasTuples() {
@@ -43,7 +44,8 @@ func (s *slicer) offered(input datalog.Fact) datalog.Fact {
 	return input
 }
 
-// carries reports whether a rule copies a tuple to the next round, possibly through a helper.
+// carries reports whether a rule copies a tuple to the next round, possibly through a
+// compiler-generated relation.
 func (s *slicer) carries(r *datalog.Rule) bool {
 	renamed := *r
 	head, _ := s.inSource(datalog.Fact{Relation: r.Head.Relation})

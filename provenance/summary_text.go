@@ -53,8 +53,9 @@ func (s *Summary) conflictText() string {
 	return strings.Join(parts, ", but ")
 }
 
-// Timeline prints one line for each step, with its premises and its rule, and then the notes. If
-// that exceeds the given number of lines, it omits the least important steps, except those of rank 0.
+// Timeline prints one line for each step, with its premises and rule, then notes on redundant
+// faults and FIFO order. To fit in the given number of lines, it omits the least important steps,
+// but never those of rank 0.
 func (s *Summary) Timeline(lines int) string {
 	t, steps := newTimeline(s), s.Steps
 	room := lines - len(t.notes())
@@ -271,8 +272,8 @@ func (t *timeline) describeFault(step Step) string {
 	return text
 }
 
-// effects names the turning point in a fault's causal chain: the last tuple that it prevents and
-// the tuple that holds as a result, or the reverse.
+// effects formats the first point in a fault's causal chain at which an absent tuple makes another
+// tuple hold, or the reverse, as in " ⇒ no p ⇒ q".
 func (t *timeline) effects(step Step) string {
 	p := t.Program
 	chain := slices.DeleteFunc(slices.Clone(step.Effects), func(c Claim) bool {

@@ -48,8 +48,8 @@ func (b *builder) why(id NodeID) {
 	}
 }
 
-// uncounted adds the bindings of other scenarios that would change an aggregate's value. It does
-// nothing without a symbolic evaluation.
+// uncounted adds a Blocked child for each binding that is absent from this run, occurs in another
+// scenario and would change an aggregate's value. It does nothing without a symbolic evaluation.
 func (b *builder) uncounted(group NodeID, row eval.Row, args []datalog.Value) {
 	if b.space == nil {
 		return

@@ -76,7 +76,7 @@ func (b *builder) regrouped(parent NodeID, row eval.Row) {
 	}
 }
 
-// stated adds facts of the program that have the tuple, but at other times.
+// stated adds a Stated child for the first few program facts that match a missing goal at other times.
 func (b *builder) stated(id NodeID) {
 	const maxFacts = 3
 	n := b.graph.Nodes[id]
