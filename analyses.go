@@ -152,8 +152,8 @@ func (q *Question) SweepAll(ctx context.Context, plan sweep.Plan, tell func(swee
 	return sweep.Run(ctx, q.Datalog(), plan, tell)
 }
 
-// OpenJournal opens or creates the journal for a sweep of q. It fails with a *sweep.JournalError, a
-// *sweep.WriteError or a file system error.
+// OpenJournal opens or creates the file that records a sweep of q so that it can be resumed. It fails
+// with a *sweep.JournalError, a *sweep.WriteError or a file system error.
 func (q *Question) OpenJournal(name string) (*sweep.Journal, error) {
 	if len(q.Program.Selected()) > 0 {
 		return nil, errors.New("a journal cannot record a selection of invariants")

@@ -25,8 +25,8 @@ type Picture struct {
 	// a violation.
 	Show *view.Selection
 
-	// AllMessages also draws a counterexample's retransmissions and irrelevant self-messages. It
-	// still ends at the conflict, unless Diagram selects the times.
+	// AllMessages also draws a counterexample's retransmissions and irrelevant self-messages. The
+	// diagram still ends at the violation, unless Diagram.Times selects other times.
 	AllMessages bool
 	// Edits, if not nil, hide, rename and annotate parts of the figure.
 	Edits *view.Edits
@@ -68,7 +68,8 @@ func (q *Question) DrawLineage(ctx context.Context, sc Scenario, p Picture, goal
 }
 
 // DrawPair draws a lineage, as DrawLineage does, and the run's space-time diagram beside it or, in a
-// narrow figure, below it. Both use the style of p.Diagram, and only the second has the notes.
+// narrow figure, below it. Both use the style of p.Diagram; only the space-time diagram shows the
+// notes of p.Edits.
 func (q *Question) DrawPair(ctx context.Context, sc Scenario, p Picture, goals ...provenance.Goal) (*scene.Scene, error) {
 	titles := [2]string{"(a) Lineage", "(b) Execution"}
 	if p.Title != nil {

@@ -7,7 +7,7 @@ import (
 	"io/fs"
 )
 
-// The patterns must cover every package that playground/wasm imports; a test in package
+// The embed patterns must cover every package that playground/wasm imports; a test in package
 // playground checks this. Only the root package can embed files from the whole module.
 //
 //go:embed go.mod go.sum *.go protocols export/wire/schema.json dedalus/highlight/style.css

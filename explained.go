@@ -19,8 +19,8 @@ func (q *Question) Summarized(ctx context.Context, v *Verdict) (why text.Explain
 	if why.Run, err = q.RunAtEOT(ctx, f.Scenario); err != nil {
 		return why, err
 	}
-	// Only a complete run shows when the invariant's own relations changed, but it can exceed a
-	// limit that the search stayed within.
+	// Relations that only the invariant reads are derived before EOT only by q.Run, so prefer its
+	// result. It can fail on a size limit that the search stayed within.
 	run := why.Run
 	if complete, err := q.Run(ctx, f.Scenario); err == nil {
 		run = complete.Run

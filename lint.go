@@ -15,8 +15,8 @@ import (
 	"molly/verify/expect"
 )
 
-// Lint returns Findings plus the diagnostics that need evaluation under the program's directive,
-// such as rules that never fire and vacuous exemptions or invariants. docs/lint.md lists them.
+// Lint returns [Program.Findings] plus the diagnostics that need evaluation under the program's
+// directive, such as rules that never fire and vacuous invariants. docs/lint.md lists them.
 //
 // On an *eval.LimitError or the context's error, it also returns the diagnostics found so far.
 func (p *Program) Lint(ctx context.Context) (dedalus.Diagnostics, error) {

@@ -38,7 +38,8 @@ type Sources struct {
 	Syntax func(name, text string) *syntax.File
 	// FS, if set, replaces both the disk and the bundled protocols.
 	FS fs.FS
-	// Suggest, if set, receives from Lint the suggestions for the program that the files form.
+	// Suggest, if set, receives suggested simplifications from [Sources.Lint]. They cover only the
+	// program formed by the named files, not the programs in directories.
 	Suggest func(dedalus.Diagnostics)
 }
 
@@ -112,8 +113,8 @@ func (e *DefinitionError) Error() string {
 	return strconv.Quote(e.Text) + " is not a valid definition: " + e.Problem
 }
 
-// Findings returns the static diagnostics that "molly check" prints: warnings, times beyond the
-// directive's EOT, and suggested simplifications.
+// Findings returns the static diagnostics that "molly check" prints: the warnings that need no
+// evaluation, such as times beyond the directive's EOT, and unused ignore comments.
 func (p *Program) Findings() dedalus.Diagnostics { return p.Program.Findings() }
 
 // Select returns the program with only the named invariants and reachability claims. Without names
@@ -122,7 +123,7 @@ func (p *Program) Select(names ...string) (*Program, error) {
 	return p.with(p.Program.Select(names...))
 }
 
-// with returns p with the result of a transformation.
+// with returns a copy of p that wraps the transformed program, or p if it is unchanged or err is set.
 func (p *Program) with(changed *dedalus.Program, err error) (*Program, error) {
 	if err != nil || changed == p.Program {
 		return p, err

@@ -10,7 +10,7 @@ import (
 // parameter how, it uses Settle, Caps, MaxValues, Progress and the bounds for a bounded search,
 // which default to those of the directive. It fails like [Program.Question] and [prove.Prove].
 //
-// To minimize and explain a counterexample, verify a Question under the Spec of its Witness.
+// To minimize and explain a counterexample, verify a Question under the result's Witness.Spec.
 func (p *Program) Prove(ctx context.Context, o Options, how prove.Options) (*prove.Result, error) {
 	o.EOT, o.EFF = new(1), new(0)
 	s, err := p.Setting(o.Settings())

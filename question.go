@@ -79,7 +79,7 @@ func override[T any](option **T, given *T) {
 }
 
 // Question is a verification problem: a program, a failure model and a node list. It caches the
-// failure-free run, the latest other run and the symbolic space of all executions.
+// failure-free run, the latest other run and the symbolic evaluation of all executions.
 //
 // Its fields must not be changed. A Question is not safe for concurrent use, but separate Questions
 // can be used concurrently.
@@ -217,8 +217,8 @@ func (q *Question) Space(ctx context.Context) (*eval.Space, error) {
 	return w.Space(ctx)
 }
 
-// SpaceAtEOT is like Space, but the result may only explain tuples at EOT, because it reuses the
-// space of an earlier search.
+// SpaceAtEOT returns the symbolic evaluation like Space, but reuses that of an earlier search, which
+// derives the relations that only the invariant reads just at EOT. Use it only for tuples at EOT.
 func (q *Question) SpaceAtEOT(ctx context.Context) (*eval.Space, error) {
 	if known := q.KnownSpace(); known != nil {
 		return known, nil
@@ -239,7 +239,7 @@ func (q *Question) cheapSpace(ctx context.Context) (*eval.Space, error) {
 	return w.CheapSpace(ctx)
 }
 
-// cheapSpaceAtEOT is SpaceAtEOT, or nil if that looks expensive.
+// cheapSpaceAtEOT is like SpaceAtEOT, but returns nil if symbolic evaluation looks expensive.
 func (q *Question) cheapSpaceAtEOT(ctx context.Context) (*eval.Space, error) {
 	if known := q.KnownSpace(); known != nil {
 		return known, nil
@@ -250,7 +250,7 @@ func (q *Question) cheapSpaceAtEOT(ctx context.Context) (*eval.Space, error) {
 	return q.cheapSpace(ctx)
 }
 
-// KnownSpace returns the result of SpaceAtEOT if it is cached, or nil.
+// KnownSpace returns the cached symbolic evaluation, as SpaceAtEOT would, or nil if there is none.
 func (q *Question) KnownSpace() *eval.Space {
 	for _, w := range []*verify.World{q.searched, q.shown} {
 		if w != nil && w.Known() != nil {

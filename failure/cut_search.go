@@ -6,7 +6,7 @@ import (
 	"slices"
 )
 
-// Beyond these limits, omissions are grouped only by link.
+// Beyond these numbers of nodes and omissions, Cuts groups omissions by link, not into partitions.
 const (
 	maxCutNodes  = 64
 	maxCutLosses = 500
@@ -20,14 +20,15 @@ func (b bitset) has(i int) bool { return b>>i&1 == 1 }
 // lostLinks holds, for each sender, the receivers to which its messages are lost.
 type lostLinks []bitset
 
-// lossTable holds the omissions that are not yet in a cut.
+// lossTable holds the omissions that are not yet grouped into a network partition.
 type lossTable struct {
 	nodes []string    // sorted
 	times []int       // the times at which some message is lost, sorted
 	lost  []lostLinks // the lost links at each of those times
 }
 
-// newLossTable returns nil if there are too many nodes or omissions.
+// newLossTable indexes omissions by time and link. It returns nil if there are too many of them or
+// too many nodes.
 func newLossTable(list []Fault) *lossTable {
 	t := &lossTable{}
 	for _, f := range list {
@@ -148,8 +149,9 @@ func (c *bitCut) within(lost lostLinks) bool {
 	return true
 }
 
-// cuts calls try with candidate partitions: the receivers that each pair of senders cannot reach,
-// the senders that cannot reach each pair of receivers, and the same in both directions.
+// cuts calls try with candidate network partitions: for each pair of senders, the receivers that
+// neither can reach; for each pair of receivers, the senders that can reach neither; and likewise for
+// the links that are lost in both directions.
 func (l lostLinks) cuts(try func(sides []bitset, mutual bool)) {
 	back := make(lostLinks, len(l)) // the transposed relation, from receivers to senders
 	for from := range l {
@@ -168,8 +170,8 @@ func (l lostLinks) cuts(try func(sides []bitset, mutual bool)) {
 	mutual.pairs(func(a, b bitset) { try(mutual.parts(a|b), true) })
 }
 
-// pairs calls f once for each node and each pair of nodes, with the receivers that they have in
-// common, and all senders that lose their messages to those receivers.
+// pairs calls f for each sender and each pair of senders. common holds the receivers that neither
+// sender can reach, and nodes all senders that can reach none of those. It skips an empty common.
 func (l lostLinks) pairs(f func(nodes, common bitset)) {
 	for i := range l {
 		for j := i; j < len(l); j++ {

@@ -17,8 +17,8 @@ type Fault struct {
 	// tuple such as `bcast("a", "x")`.
 	Node string
 	To   string // the receiver for a link fault; otherwise empty
-	// D is the delay in rounds, or the rounds between an original and its duplicate; it is at least
-	// 1. For an Input it is the number of the clause, from 1. Otherwise it is 0.
+	// D is the delay in rounds, or the rounds between an original and its duplicate; it is at least 1.
+	// For an Input it is the position in [Inputs.List], from 1. Otherwise it is 0.
 	D     int
 	Until int // the first round after an outage or a pause; otherwise 0
 }
@@ -100,7 +100,8 @@ func (f Fault) At(time int) Fault {
 	return f
 }
 
-// Compare orders faults by time, kind, sender or node, receiver, D and Until; a clock gain precedes a loss.
+// Compare orders faults by time, kind, sender or node, receiver, D and Until. A forward clock step
+// sorts before a backward one.
 func (f Fault) Compare(g Fault) int {
 	return cmp.Or(
 		cmp.Compare(f.Time, g.Time),

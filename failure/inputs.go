@@ -15,14 +15,15 @@ type Choice struct {
 	Repeats int
 	// Fault is set if this input is a declared fault. It is the fault with its time set to 0.
 	Fault Fault
-	// Budget names a limit that declared faults share: Repeats applies to their total.
+	// Budget names a limit shared by several declared faults: together they may occur at most Repeats+1
+	// times.
 	Budget string
 }
 
 // Unlimited is the value of Repeats for an input that may occur at all of its times.
 const Unlimited = 1 << 30
 
-// MaxOccurrences is the largest limit that an input can have, other than Unlimited.
+// MaxOccurrences is the largest finite limit on how often an input may occur.
 const MaxOccurrences = 100
 
 const chooses = " chooses "
@@ -177,8 +178,9 @@ func (s Spec) AllowsDeclared() bool {
 	})
 }
 
-// Until lists the occurrences of inputs up to a time, in independent groups. A scenario has at most
-// [Inputs.Most] of each group. [Spec.Groups] also lists the declared faults.
+// Until lists the possible occurrences of optional inputs up to a time, in independent groups. A
+// scenario has at most [Inputs.Most] occurrences from each group. Unlike [Spec.Groups], it omits
+// declared faults.
 func (in *Inputs) Until(eot int) [][]Fault {
 	var list [][]Fault
 	for i, c := range in.List() {

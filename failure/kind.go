@@ -27,8 +27,8 @@ const (
 	kindCount = iota
 )
 
-// Kinds lists the kinds up to Input. Its length is part of its type, so it does not grow; use
-// [AllKinds].
+// Kinds lists only the kinds up to Input, because adding more would change its array type. Use
+// [AllKinds] for all of them.
 var Kinds = [...]Kind{Late, Omission, Twice, Crash, Outage, Input}
 
 // AllKinds yields every kind, in sort order.
@@ -68,7 +68,7 @@ const (
 
 var descriptions [kindCount]Description
 
-// The table is filled in init to avoid an initialization cycle: its functions refer to it.
+// init fills descriptions, whose functions refer to it; an initializer would be a cycle.
 func init() {
 	descriptions = [...]Description{
 		Late: {

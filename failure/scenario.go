@@ -77,7 +77,7 @@ func (s Scenario) Omissions() []Fault { return s.Of(Omission) }
 // Crashes returns the scenario's crashes in order.
 func (s Scenario) Crashes() []Fault { return s.Of(Crash) }
 
-// Inputs returns the input occurrences, ordered by clause and time.
+// Inputs returns the input occurrences, ordered by position in [Inputs.List], then by time.
 func (s Scenario) Inputs() []Fault {
 	chosen := s.Of(Input)
 	slices.SortFunc(chosen, byClause)

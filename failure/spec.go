@@ -106,7 +106,7 @@ func (s Spec) Validate(nodes int) error {
 	return nil
 }
 
-// Limits on settings whose cost arises in code that cannot be canceled.
+// Upper limits on failure model settings. Larger values would stall code that cannot be canceled.
 const (
 	maxDelay      = 10_000      // each round of delay adds a solver variable per message
 	maxSkew       = 100         // each tick of clock skew adds four rules to the program

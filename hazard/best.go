@@ -62,8 +62,8 @@ func (s *Search) Smallest(ctx context.Context, answer failure.Scenario) (failure
 	return m.best, nil
 }
 
-// First is like Best, given a result of Smallest and cases of which at least one holds in every
-// solution. Solving one case at a time is easier than solving their disjunction.
+// First returns the same solution as Best. least must be a result of Smallest, and every solution
+// must satisfy one of the cases. Solving one case at a time is easier than solving their disjunction.
 func (s *Search) First(ctx context.Context, least failure.Scenario, cases []circuit.Lit) (failure.Scenario, error) {
 	s.fewest = max(s.fewest, least.Size())
 	m := &minimizer{search: s, best: least}
@@ -107,8 +107,8 @@ type minimizer struct {
 	search *Search
 	best   failure.Scenario
 	assume []solver.Literal
-	// diverged means that best differs from search.last, the previous minimum, in a criterion fixed
-	// so far. Until it does, search.last is a lower bound.
+	// diverged means that best differs from search.last, the previous minimum, in a criterion of
+	// failure.Scenario.Compare that is already minimized. Until then, search.last is a lower bound.
 	diverged bool
 }
 
@@ -123,8 +123,8 @@ func (c *minimizer) ask(ctx context.Context, also ...solver.Literal) (bool, erro
 
 // fewest minimizes the number of faults and adds that minimum to the assumptions.
 //
-// Such solutions are always in normal form: otherwise, dropping a redundant fault would give a
-// smaller one.
+// Solutions with the fewest faults are always in normal form: otherwise, dropping a redundant fault
+// would give a smaller one.
 func (c *minimizer) fewest(ctx context.Context) error {
 	s := c.search
 	for ; s.fewest < c.best.Size(); s.fewest++ {

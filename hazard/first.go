@@ -28,8 +28,8 @@ type ordering struct {
 
 // firstList minimizes best lexicographically under l.
 //
-// It fixes one position at a time, to the smallest fault after the previous position's that occurs
-// in any remaining solution. All solutions have lists of the same length.
+// It fixes one list position at a time, to the smallest fault that sorts after the one just fixed and
+// occurs in some remaining solution. All solutions have lists of the same length.
 func (c *minimizer) firstList(ctx context.Context, l ordering) error {
 	all, best := l.all, l.of(c.best)
 	low := 0

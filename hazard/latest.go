@@ -5,7 +5,7 @@ import "context"
 // latest maximizes the sum of the crash and outage start times, and fixes it by an assumption.
 func (c *minimizer) latest(ctx context.Context) error {
 	crashes := c.search.clauses.MaxCrashes(c.best.Size())
-	// Invariant: best has the sum low, and no solution exceeds high.
+	// Invariant: c.best's crash times sum to low, and no solution's sum exceeds high.
 	low, high := c.best.CrashTimes(), crashes*c.search.spec.EOT
 	try := low + 1
 	if !c.diverged {

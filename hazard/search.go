@@ -84,9 +84,10 @@ func (s *Search) Require(l circuit.Lit) { s.clauses.Require(s.encoded(l)) }
 // Exclude blocks m and every scenario that contains it (failure.Scenario.AtMost).
 func (s *Search) Exclude(m failure.Scenario) { s.clauses.Exclude(m) }
 
-// Exchangeable adds symmetry breaking for sets of interchangeable nodes ([cnf.Question.Exchangeable]).
-// Some solution with the same inputs and failure.Measure as the best one remains. The symmetries must
-// fix all inputs. Call it before Require, and add no constraints after the first query.
+// Exchangeable adds symmetry breaking for sets of interchangeable nodes
+// ([cnf.Question.Exchangeable]). It preserves some solution with the same inputs and failure.Measure
+// as the result of Best. The symmetries must map each input to itself. Call it before Require, and
+// add no constraints after the first query.
 func (s *Search) Exchangeable(sets [][]string) { s.clauses.Exchangeable(sets) }
 
 // FirstOfExchangeable is like Exchangeable but preserves the first solution by

@@ -28,19 +28,19 @@ func (c *minimizer) smallest(ctx context.Context) error {
 	return nil
 }
 
-// least returns a step that minimizes one measure and fixes it by an assumption.
+// least returns a function that minimizes the cost m of c.best and fixes it by a SAT assumption.
 func (c *minimizer) least(m cnf.Measure) func(context.Context) error {
 	return func(ctx context.Context) error {
 		s := c.search
 		if !m.Matters(s.spec) {
 			return nil
 		}
-		// Invariant: no solution is below low, and best has the value high.
+		// Invariant: the cost m is high for c.best, and at least low for every solution.
 		low, high := 0, m.Of(c.best)
 		if !c.diverged {
 			low = m.Of(s.last)
 		}
-		// The counter's size is quadratic in the bound, so try small bounds first.
+		// The CNF of a cardinality constraint is quadratic in its bound, so try small bounds first.
 		for try := low; low < high; try = low + min(low+8, (high-low)/2) {
 			atMost, ok := s.clauses.AtMostOf(m, try)
 			if !ok {
@@ -95,7 +95,8 @@ func (c *minimizer) inputOrder() ordering {
 	return ordering{all, compare, failure.Scenario.Inputs}
 }
 
-// fixSize adds assumptions that fix the inputs and the measure of best, which has the fewest faults.
+// fixSize adds SAT assumptions that limit solutions to the inputs and failure.Measure of c.best,
+// which must already have the fewest faults.
 func (c *minimizer) fixSize(ctx context.Context) error {
 	if c.search.spec.Inputs != nil {
 		in := c.inputOrder()

@@ -78,7 +78,7 @@ func (n *antecedents) solve() *antecedents {
 	return n
 }
 
-// visit appends a relation to the order, after the relations that its rules read.
+// visit appends r to n.order, the evaluation order, after the relations that its rules read.
 func (n *antecedents) visit(r datalog.RelID) {
 	if _, seen := n.nonempty[r]; seen {
 		return
@@ -115,7 +115,8 @@ func (n *antecedents) equation(r datalog.RelID) circuit.Lit {
 	return n.circuit.Or(disjuncts...)
 }
 
-// exercised returns the condition that all positive premises of r match, except generated helpers.
+// exercised returns the condition that each positive premise of r matches a tuple. It ignores
+// premises on compiler-generated relations.
 func (n *antecedents) exercised(r *datalog.Rule) circuit.Lit {
 	var all []circuit.Lit
 	for _, l := range r.Body {
@@ -195,9 +196,9 @@ func stateRelations(p *datalog.Program) []bool {
 }
 
 // separately checks the premises of `never` rules for vacuity one by one: each may match in a
-// different execution. A correct protocol allows no more if the premises exclude each other, as
-// commit and abort do. The resulting conditions are constants. The result is nil if the search
-// strategy cannot decide them.
+// different execution. In a correct protocol, premises such as commit and abort never match in the
+// same one. The resulting conditions are constants. The result is nil if the search strategy cannot
+// decide them.
 func (s *search) separately(precise bool) (*antecedents, error) {
 	p := s.world.program
 	var probes []*probe

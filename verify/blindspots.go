@@ -25,7 +25,8 @@ type Unseen struct {
 	TakenBack []datalog.RelID
 }
 
-// Nothing reports whether every violation lasts until EOT unless post gains the missing tuple.
+// Nothing reports whether no relation can hide a violation: each violation lasts until EOT, unless
+// post gains the missing tuple.
 func (u Unseen) Nothing() bool { return len(u.Forgotten) == 0 && len(u.TakenBack) == 0 }
 
 // findBlindSpots lists the relations that can hide a violation of pre and post before EOT. Other

@@ -22,7 +22,7 @@ func Certificate(ctx context.Context, p *dedalus.Program, o Options, v *Verdict)
 	return certificate(ctx, p, o, v, nil)
 }
 
-// Certificate is like the function [Certificate] but reuses the space that the search built.
+// Certificate is like the function [Certificate] but reuses w's cached symbolic evaluation.
 func (w *World) Certificate(
 	ctx context.Context, p *dedalus.Program, v *Verdict,
 ) (*certify.Certificate, error) {
@@ -32,7 +32,7 @@ func (w *World) Certificate(
 	return certificate(ctx, p, w.options, v, w.space)
 }
 
-// certificate builds the space if it needs one and none is given.
+// certificate implements [Certificate]. If space is nil, a proof evaluates p symbolically itself.
 func certificate(
 	ctx context.Context, p *dedalus.Program, o Options, v *Verdict, space *eval.Space,
 ) (*certify.Certificate, error) {
@@ -45,7 +45,7 @@ func certificate(
 			Program: certify.Identity(p), Constants: constants, Nodes: v.Nodes, Spec: v.Spec, Outcomes: certify.AllOutcomes,
 		},
 		Invariant: certify.InvariantOf(p.Datalog()), Verdict: string(v.Kind),
-		// A never invariant applies to every execution, so the flag is not set for it.
+		// A `never` invariant applies to every execution, so it is not marked as vacuous.
 		Vacuous: !v.Owed.FailureFree && p.Datalog().Never == datalog.NoRelation,
 	}
 	if o.Outcomes == FailureFree {

@@ -13,7 +13,8 @@ type Judged struct {
 	Scenario failure.Scenario
 	// Run is the execution, or nil if the search discarded it.
 	Run *eval.Run
-	// Violated lists the tuples missing at EOT, by relation name and tuple, then the `never` tuples.
+	// Violated lists the required tuples that are missing at EOT, sorted by relation name and tuple,
+	// followed by the `never` tuples that hold.
 	Violated []Violation
 	// Vacuous means that the invariant's precondition does not hold in this execution.
 	Vacuous bool

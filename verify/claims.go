@@ -6,16 +6,17 @@ import (
 	"sync"
 )
 
-// claimSearch finds the witnesses of the sometimes claims on a second core while the first proves
-// the invariant. Each query has its own solver and one right answer, so the results do not depend
-// on the schedule.
+// claimSearch finds witness scenarios for the `sometimes` claims in a background goroutine while the
+// main one proves the invariant. Each query has its own solver and a unique answer, so the results do
+// not depend on scheduling.
 type claimSearch struct {
 	witnesses map[string]func() witness // by claim; each runs once, on the core that asks first
 	cancel    context.CancelFunc
 	worker    sync.WaitGroup
 }
 
-// startClaims starts the search if the space is large and no counterexample is known.
+// startClaims starts the background search for witnesses of the `sometimes` claims, if the symbolic
+// evaluation is large and no counterexample is known.
 func (s *search) startClaims() {
 	claims, options := s.world.program.Claims(), s.options
 	if !options.Properties || len(claims) == 0 || s.rounds.violated > 0 || s.space.Firings() < smallSpace {
@@ -36,7 +37,7 @@ func (s *search) startClaims() {
 	}
 	c.worker.Go(func() {
 		defer func() { _ = recover() }() // result repeats the panic
-		// The first core will start with the first claim.
+		// Go backward, because the main goroutine will start with the first claim.
 		for _, query := range slices.Backward(queries) {
 			if ctx.Err() == nil {
 				query()

@@ -107,8 +107,8 @@ func (o Outcomes) DescribeVacuous(p *datalog.Program) string {
 	return "pre is empty in every admissible execution"
 }
 
-// OnlyUnder returns "only with inputs" or "only under faults", given the first non-vacuous
-// scenario.
+// OnlyUnder returns "only with inputs" or "only under faults", given the first scenario in which the
+// invariant is not vacuous.
 func OnlyUnder(first failure.Scenario) string {
 	if len(first) > 0 && first.Size() == 0 {
 		return "only with inputs"

@@ -11,7 +11,8 @@ import (
 	"molly/failure"
 )
 
-// chunkSize is the number of scenarios per job. Consecutive scenarios share their first rounds.
+// chunkSize is the number of consecutive scenarios that a worker runs as one job. Their runs have the
+// same first rounds, which the worker reuses.
 const chunkSize = 256
 
 // exhaustive runs every admissible scenario, without using circuits.

@@ -52,13 +52,13 @@ type HazardReport struct {
 // Outcome is a tuple of the failure-free run at EOT.
 type Outcome struct {
 	datalog.Fact
-	// Formula is true for the faults that break every derivation of the tuple in the failure-free
-	// run. Hypothesis is the first admissible scenario that makes it true, if Breakable.
+	// Formula is true for the faults that break every derivation of the tuple in the failure-free run.
+	// Breakable means that an admissible scenario satisfies it; Hypothesis is the first one.
 	Formula    string
 	Breakable  bool
 	Hypothesis failure.Scenario
-	// Cut is the first admissible scenario in whose run the tuple is absent, if Cuttable. It is a
-	// minimum cut set.
+	// Cuttable means that the tuple is absent from the run of some admissible scenario. Cut is the
+	// first such scenario, which is a minimum cut set.
 	Cuttable bool
 	Cut      failure.Scenario
 	// Cuts counts the admissible cut sets in normal form that are as small as Cut. It is nil if
@@ -193,8 +193,8 @@ func (h *hazardBuilder) literal(f eval.FactID) circuit.Lit {
 	return h.space.Lit(may)
 }
 
-// unjustified returns the condition that the reason why l holds in the failure-free run no longer
-// applies (see hazard.Justify).
+// unjustified returns the condition that the faults falsify l's justification in the failure-free
+// run: the sufficient condition for l that hazard.Justify derives from that run.
 func (h *hazardBuilder) unjustified(l circuit.Lit) circuit.Lit {
 	c := h.space.Circuit
 	v := c.Evaluate(nil)

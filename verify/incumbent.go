@@ -11,7 +11,7 @@ import (
 	"molly/failure"
 )
 
-// Time limits for reporting the incumbent after a limit has ended the search.
+// Time allowed to shrink and confirm the best counterexample so far after a limit ends the search.
 const (
 	shrinkGrace  = 150 * time.Millisecond
 	confirmGrace = 5 * time.Second
@@ -30,7 +30,7 @@ func (in *incumbent) offer(sc failure.Scenario) {
 	}
 }
 
-// violating records a scenario that violates the invariant in the complete space.
+// violating records a counterexample that the solver found after symbolic evaluation reached EOT.
 func (s *search) violating(sc failure.Scenario) {
 	s.claims.stop()
 	in := &s.incumbent
@@ -65,7 +65,7 @@ var errUnminimized = errors.New("minimization is disabled")
 
 func (s *search) skipsMinimization() bool { return s.options.NoMinimize && !s.options.All }
 
-// unminimized reports the incumbent.
+// unminimized shrinks the best counterexample so far and reports it without proving it minimal.
 func (s *search) unminimized() error {
 	sc := s.incumbent.shrink(func() bool { return s.ctx.Err() == nil })
 	if err := s.report(s.ctx, sc); err != nil {
@@ -80,7 +80,7 @@ func (s *search) unminimized() error {
 	return nil
 }
 
-// salvage reports the incumbent of a search that a limit ended before it had a finding.
+// salvage reports the best counterexample so far if a limit ended the search before it reported any.
 func (s *search) salvage() error {
 	limit := s.options.MaxExecutions
 	if len(s.verdict.Findings) > 0 || limit > 0 && s.verdict.Executions >= limit {

@@ -34,10 +34,10 @@ func (w *World) supportsInexact() error {
 // break all its derivations seen so far? The next candidate is the first scenario by
 // failure.Scenario.Compare that satisfies any query.
 //
-// A run that satisfies the invariant either has an outcome and reveals more derivations, or has
-// neither the outcome nor its pre tuple. In the latter case, more faults are assumed to restore
-// neither, which is true without negation. If a run has an outcome that runs with fewer faults
-// lacked, a new query covers the supersets of its faults.
+// A run that satisfies the invariant either contains a given outcome and reveals more derivations of
+// it, or lacks both the outcome and its pre tuple. In the latter case, additional faults are assumed
+// to restore neither, which is true without negation. If an outcome was absent under fewer faults but
+// appears in a run, a new query covers the supersets of that run's faults.
 type inexactLDFI struct {
 	*search
 	runs       []passedRun
@@ -137,7 +137,7 @@ func (c *inexactLDFI) learn(run *eval.Run) {
 	c.emit(Event{Kind: Learned, Scenario: run.Scenario, Lesson: func() string { return c.space.Circuit.Format(left) }})
 }
 
-// narrow removes the candidates that a run rules out from a query.
+// narrow removes from query a the candidate scenarios that the passing run r rules out.
 func (c *inexactLDFI) narrow(a *openOutcome, r passedRun) {
 	if cut, held := r.cut[a.outcome]; held {
 		a.faults = c.space.Circuit.And(a.faults, cut)
@@ -152,7 +152,7 @@ func (c *inexactLDFI) supersets(sc failure.Scenario) circuit.Lit {
 	parts := make([]circuit.Lit, len(sc))
 	for i, f := range sc {
 		if f.Kind == failure.Omission {
-			// A node that has crashed by then sends nothing either.
+			// The message is also lost if its sender has crashed by the send time.
 			parts[i] = all.Or(all.Var(f), c.crashed(f.Node, f.Time))
 		} else {
 			parts[i] = c.crashed(f.Node, f.Time)

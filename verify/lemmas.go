@@ -12,9 +12,9 @@ import (
 	"molly/verify/certify"
 )
 
-// lemmas translates what the engine knows about a space into clauses over the facts of a
-// certificate: constants, equivalences and exclusions, in the order of evaluation. They guide the
-// solver, which must prove each one, so the certificate does not depend on them being right.
+// lemmas translates the constants, equivalences and mutual exclusions that symbolic evaluation found
+// into clauses over a certificate's facts, in evaluation order. They guide the solver, which must
+// prove each one, so the certificate does not depend on them being right.
 func lemmas(space *eval.Space, plain *certify.Plain) (list []solver.Lemma) {
 	if space == nil {
 		return nil
@@ -103,7 +103,7 @@ func readLater(facts []*certify.Fact) map[*certify.Fact]bool {
 	return read
 }
 
-// roundEnds returns, for each time, the number of clauses before the first with a later fact.
+// roundEnds returns, for each time t, the index of the first clause that mentions a fact after t.
 func roundEnds(plain *certify.Plain, eot int) []int {
 	times := make([]int, plain.Variables+1)
 	for _, f := range plain.Facts {
@@ -136,7 +136,8 @@ func inEvaluationOrder(space *eval.Space, facts []*certify.Fact) []*certify.Fact
 	})
 }
 
-// guide returns the space that prunes and guides a proof, or nil if the proof is easy without one.
+// guide returns the symbolic evaluation used to prune a certificate's CNF and to suggest lemmas for
+// its proof. It returns nil if the proof is easy without it or the evaluation exceeds a size limit.
 func guide(
 	ctx context.Context, p *datalog.Program, o Options, space *eval.Space,
 ) (*eval.Space, error) {

@@ -98,7 +98,7 @@ type Event struct {
 	// Scenario is the scenario that was run or is about to be. Exhaustive reports its runs in
 	// batches and leaves it unset.
 	Scenario failure.Scenario
-	// Violated reports whether an Executed scenario violated the invariant.
+	// Violated reports, for an Executed event, whether the scenario violated the invariant.
 	Violated bool
 	// Finding is the counterexample of a Confirmed event.
 	Finding Finding

@@ -13,7 +13,7 @@ import (
 // Status is the verdict on one invariant or reachability claim.
 type Status string
 
-// The statuses. Reached and Unreached are those of claims.
+// The statuses. StatusReached and StatusUnreached apply only to reachability claims.
 const (
 	StatusHolds     Status = "holds"
 	StatusViolated  Status = "violated"
@@ -30,10 +30,11 @@ type PropertyVerdict struct {
 	// Scenario violates the invariant or reaches the claim, for the first time at Time.
 	Scenario failure.Scenario
 	Time     int
-	// Reason explains a vacuous or unreached property, if possible. ReasonPos is the rule or premise.
+	// Reason explains, if possible, why an invariant is vacuous or a claim is unreached. ReasonPos is
+	// the source position of the rule or premise responsible.
 	Reason    string
 	ReasonPos datalog.Position
-	// Note qualifies an invariant that holds.
+	// Note is a caveat on an invariant that holds, such as [NeverTogether].
 	Note string
 }
 
@@ -62,7 +63,7 @@ func (v *Verdict) ClaimsFail() bool {
 	})
 }
 
-// NoInvariant is the caveat of a result that covers only claims.
+// NoInvariant is the caveat for a program that has reachability claims but no invariant.
 const NoInvariant = "no invariant was checked"
 
 // Inconclusive returns why a certified verdict does not count as a pass, or "".
@@ -76,12 +77,12 @@ func (v *Verdict) Inconclusive() string {
 	return v.Unchecked
 }
 
-// affordableFacts limits the evaluation that decides the remaining properties after a
-// counterexample. Unlike a time limit, it keeps the output deterministic.
+// affordableFacts limits the facts in the symbolic evaluation that decides the remaining properties
+// after a counterexample. Unlike a time limit, it keeps the output deterministic.
 const affordableFacts = 4000
 
 // decideProperties gives each invariant and claim a verdict after the search has ended. A resource
-// limit leaves properties undecided; the error is an internal one.
+// limit leaves properties undecided; only errors that invalidate the verdict are returned.
 func (s *search) decideProperties() error {
 	v, p := s.verdict, s.world.program
 	var checks []*propertyCheck
@@ -114,7 +115,8 @@ func (s *search) decideProperties() error {
 	return nil
 }
 
-// decideProbes decides as many probes as the strategy and the size of the problem allow.
+// decideProbes decides which of the probes' conditions hold in some admissible execution, as far as
+// the strategy and the size of the problem allow.
 func (s *search) decideProbes(probes []*probe) error {
 	if probes = undecided(probes); len(probes) == 0 {
 		return nil
@@ -139,7 +141,7 @@ func (s *search) decideProbes(probes []*probe) error {
 	return s.solveProbes(probes, space)
 }
 
-// affordableSpace returns the space of all executions, or nil if it is too large.
+// affordableSpace returns the symbolic evaluation of all executions, or nil if it is too large.
 func (s *search) affordableSpace() (*eval.Space, error) {
 	if known := s.world.Known(); known != nil && known.Facts() > affordableFacts {
 		return nil, nil
@@ -155,7 +157,8 @@ func (s *search) affordableSpace() (*eval.Space, error) {
 	return w.Space(s.ctx)
 }
 
-// observe records which probes a concrete run satisfies.
+// observe records a concrete run as the witness of each probe (query) whose condition it satisfies,
+// unless the probe is decided or has a smaller witness.
 func (s *search) observe(probes []*probe, run *eval.Run) {
 	n := s.checker.antecedents(run.Lineage, circuit.New(), true)
 	for _, q := range probes {
@@ -187,8 +190,8 @@ func (s *search) enumerateProbes(probes []*probe) error {
 	return nil
 }
 
-// solveProbes asks the solver about each probe that no earlier answer satisfies, and confirms the
-// answers with concrete runs.
+// solveProbes solves for a scenario that satisfies each probe's condition, unless one found earlier
+// does, and confirms each scenario with a concrete run.
 func (s *search) solveProbes(probes []*probe, space *eval.Space) error {
 	n := s.checker.antecedents(&space.Lineage, space.Circuit, true)
 	conditions := make([]circuit.Lit, len(probes))

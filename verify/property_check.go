@@ -27,7 +27,7 @@ func undecided(probes []*probe) []*probe {
 	return slices.DeleteFunc(probes, func(q *probe) bool { return q.decided })
 }
 
-// propertyCheck holds the probes that decide a property.
+// propertyCheck holds the reachability queries that decide one invariant or `sometimes` claim.
 type propertyCheck struct {
 	datalog.Property
 	occurs       probe // the invariant is violated, or the claim is reached
@@ -74,7 +74,7 @@ func (s *search) newPropertyCheck(q datalog.Property) *propertyCheck {
 	return c
 }
 
-// learn copies the search's result for an invariant.
+// learn records whether the main search's verdict already proves or refutes this invariant.
 func (c *propertyCheck) learn(v *Verdict, p *datalog.Program) {
 	c.occurs.decided = v.Kind == Certified
 	for _, f := range v.Findings {
@@ -113,19 +113,22 @@ func (c *propertyCheck) checkPost(j *checker) {
 		func(n *antecedents) circuit.Lit { return pre(n, false) })
 }
 
-// exercise requires an execution in which each positive premise of a never rule matches a tuple.
+// exercise adds a condition for non-vacuity: in some execution, each positive premise of the `never`
+// rule r matches a tuple.
 func (c *propertyCheck) exercise(r *datalog.Rule) {
 	c.require(requirement{rule: r}, func(n *antecedents) circuit.Lit { return n.exercised(r) })
 }
 
-// needsPremises reports whether the invariant holds, but no one execution exercises one of its rules.
+// needsPremises reports whether the invariant holds, but has a `never` rule whose positive premises
+// do not all match in any single execution. They must then be checked one by one.
 func (c *propertyCheck) needsPremises() bool {
 	return c.occurs.decided && !c.occurs.found && slices.ContainsFunc(c.requirements, (*requirement).unexercised)
 }
 
 func (r *requirement) unexercised() bool { return r.rule != nil && r.decided && !r.found }
 
-// matchPremises accepts such a rule if each premise matches in some execution: see search.separately.
+// matchPremises counts a `never` rule whose premises match in no single execution as non-vacuous if
+// each of them matches in some execution; see search.separately.
 func (c *propertyCheck) matchPremises(n *antecedents) {
 	for _, r := range c.requirements {
 		if !r.unexercised() {

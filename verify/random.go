@@ -43,7 +43,7 @@ func (s *search) subsumed(sc failure.Scenario) bool {
 	return false
 }
 
-// minimize reports the first counterexample that sc contains.
+// minimize reports the first counterexample, by failure.Scenario.Compare, that sc contains.
 func (s *search) minimize(sc failure.Scenario, free Judged) error {
 	if s.space == nil {
 		if err := s.ground(free); err != nil {

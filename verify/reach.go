@@ -56,7 +56,7 @@ func (w *World) Reach(ctx context.Context) (*Reach, error) {
 // Owing describes when the invariant is non-vacuous and which messages it depends on.
 type Owing struct {
 	Owed
-	// AfterFailure means that some execution with a crash or an outage is non-vacuous.
+	// AfterFailure means that the invariant is non-vacuous in some execution with a crash or outage.
 	AfterFailure bool
 	// Messages lists the messages that can be sent and delivered, with their roles.
 	Messages []MessageRole

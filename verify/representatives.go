@@ -105,7 +105,8 @@ func renameFact(p symmetry.Permutation, f datalog.Fact) datalog.Fact {
 	return f
 }
 
-// withoutNamed removes a tuple's nodes from the sets, and drops sets with fewer than two nodes.
+// withoutNamed removes the nodes that a tuple mentions from sets of interchangeable nodes, and drops
+// the sets that are left with fewer than two.
 func withoutNamed(sets [][]string, tuple []datalog.Value) [][]string {
 	var left [][]string
 	for _, set := range sets {
@@ -179,8 +180,9 @@ func (r *representatives) earlier(sc failure.Scenario) failure.Scenario {
 	return sc
 }
 
-// first finds the first counterexample by failure.Scenario.Compare. For a symmetric program, one
-// violation per orbit decides whether one exists and its size; only then does the full query run.
+// first finds the first counterexample by failure.Scenario.Compare. For a symmetric program, it
+// queries one violation per symmetry orbit to learn whether a counterexample exists and its minimum
+// size; only then does it query all violations.
 func (s *search) first() (sc failure.Scenario, found bool, err error) {
 	if s.lastRoundRefuted() {
 		return nil, false, nil

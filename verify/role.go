@@ -15,17 +15,17 @@ type Role string
 
 // The roles. If several apply, the first one is used.
 const (
-	// RoleSupports: in some admissible execution it is in the lineage of a required tuple.
+	// RoleSupports marks a rule or message in the lineage of a required tuple in some admissible run.
 	RoleSupports Role = "supports"
-	// RoleObliges: in some admissible execution it is in the lineage of a pre tuple, a `never` tuple
-	// or a premise of a `never` rule. The `never` rules also have this role.
+	// RoleObliges marks a rule or message that, in some admissible run, is in the lineage of a pre
+	// tuple, a `never` tuple or a premise of a `never` rule. The `never` rules also have this role.
 	RoleObliges Role = "obliges"
-	// RoleGuards: it fires and feeds a relation that a rule with one of the above roles negates or
-	// aggregates, so it can block another derivation.
+	// RoleGuards marks a rule or message that fires and can block another derivation: it feeds a
+	// relation that a rule with RoleSupports or RoleObliges negates or aggregates.
 	RoleGuards Role = "guards"
-	// RoleIdle: it fires, but the invariant does not depend on it.
+	// RoleIdle marks a rule or message that fires, but on which the invariant does not depend.
 	RoleIdle Role = "idle"
-	// RoleNever: it fires in no admissible execution.
+	// RoleNever marks a rule or message that fires in no admissible execution.
 	RoleNever Role = "never fires"
 )
 

@@ -15,8 +15,8 @@ import (
 const (
 	// Below smallSpace, `never` rules are checked once at the end, instead of after each round.
 	smallSpace = 3000
-	// An evaluation is expensive if it is expected to exceed hugeSpace, or hardSpace if it needs SAT
-	// sweeping.
+	// A symbolic evaluation is expensive if its expected number of rule firings exceeds hugeSpace, or
+	// exceeds hardSpace when it needs SAT sweeping.
 	hardSpace = 16_000
 	hugeSpace = 1_000_000
 )
@@ -25,7 +25,7 @@ const (
 // round. The final query, which can also use symmetry, covers the rounds that remain undecided.
 const roundBudget = 500
 
-// errShallow ends the evaluation after an early violation.
+// errShallow ends symbolic evaluation before EOT because a `never` rule can already be violated.
 var errShallow = errors.New("never is violated before EOT")
 
 // rounds is the state of checking the `never` rules round by round during symbolic evaluation.
@@ -46,7 +46,7 @@ func (r *rounds) advance(time int, l *eval.Lineage, w *sweeper) bool {
 	return time < l.EOT() && (expected > hugeSpace || w.swept && expected > hardSpace)
 }
 
-// round checks the `never` rules up to a time whose facts symbolic evaluation has just completed.
+// round is called after each round of symbolic evaluation. It checks the `never` rules up to time.
 func (s *search) round(time int, l *eval.Lineage, c *circuit.Circuit) error {
 	r, w, left := &s.rounds, s.world.satSweep, s.options.Spec.EOT-time
 	expensive := r.advance(time, l, w) || s.options.satSweepAlways

@@ -90,7 +90,7 @@ func (o Options) validate() error {
 	return nil
 }
 
-// newSearch creates a search with its own World.
+// newSearch creates a search with a new evaluator (a [World]) that shares no cached results.
 func newSearch(ctx context.Context, p *datalog.Program, o Options, how eval.Options) (*search, error) {
 	w, err := newWorld(p, o, how)
 	if err != nil {
@@ -99,7 +99,7 @@ func newSearch(ctx context.Context, p *datalog.Program, o Options, how eval.Opti
 	return w.begin(ctx, o), nil
 }
 
-// growth returns a callback that reports the size of the space to o.Progress.
+// growth returns a callback that reports the size of the symbolic evaluation to o.Progress.
 func (o Options) growth() func(eval.Growth) {
 	if o.Progress == nil {
 		return nil
@@ -180,7 +180,7 @@ func (s *search) checkRun(run *eval.Run) (Judged, error) {
 		s.verdict.Executions++
 	}
 	if o := run.Overflows(); len(o) > 0 && s.space == nil {
-		// A strategy with a space has already checked all scenarios for overflow.
+		// Strategies that evaluate symbolically have already checked all scenarios for integer overflow.
 		return Judged{}, s.overflowAt(reachedOverflow{run.Scenario, o[0]})
 	}
 	j := s.checker.check(run)
@@ -202,7 +202,7 @@ func (s *search) emit(e Event) {
 	}
 }
 
-// found adds a counterexample that represents an orbit of the given size.
+// found adds a counterexample to the verdict. It represents orbitSize symmetric counterexamples.
 func (s *search) found(j Judged, orbitSize int) {
 	f := Finding{j.dropRun(), orbitSize}
 	s.verdict.Findings = append(s.verdict.Findings, f)

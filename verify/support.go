@@ -44,8 +44,8 @@ func (s *support) reach(targets []eval.FactID) []circuit.Lit {
 		reach[v] = l
 		return changed
 	}
-	// A vertex is processed after its users. Within a cycle, one pass per member suffices, because
-	// a target is reachable by a simple path.
+	// A vertex is processed after the vertices derived from it. Within a cycle, one pass per member
+	// suffices, because a target is reachable by a simple path.
 	datalog.Components(len(s.uses), func(v int, yield func(int)) {
 		for _, u := range s.uses[v] {
 			yield(u.by)

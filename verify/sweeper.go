@@ -27,7 +27,8 @@ type sweeper struct {
 	swept   bool // the evaluator has made a SAT sweeping query
 }
 
-// satSweep lets the evaluator ask which facts are constant. created receives each new sweeper.
+// satSweep configures SAT sweeping, by which the evaluator finds facts that are constant over all
+// admissible scenarios. It passes each solver that it creates for those queries to created.
 func (o Options) satSweep(created func(*sweeper)) satsweep.Options {
 	ask := func(c *circuit.Circuit, spec failure.Spec, nodes []string) satsweep.Question {
 		w := &sweeper{circuit: c, spec: spec, nodes: nodes}

@@ -20,11 +20,11 @@ type Owed struct {
 	FailureFree bool
 	// UnderFaults means that some execution with a fault or an input is not vacuous.
 	UnderFaults bool
-	// First is the first such scenario by [failure.Scenario.Compare], if the program is certified
-	// and FailureFree is false.
+	// First is the first scenario, by [failure.Scenario.Compare], in which the invariant is not
+	// vacuous. It is set only if the program is certified and the failure-free run is vacuous.
 	First failure.Scenario
-	// Separately means that both flags are false, but each positive premise of some never rule
-	// matches a tuple in some execution: the protocol makes the premises mutually exclusive.
+	// Separately means that FailureFree and UnderFaults are false, but each positive premise of some
+	// `never` rule matches a tuple in some execution: the protocol makes them mutually exclusive.
 	Separately bool
 }
 
@@ -34,7 +34,7 @@ func (o Owed) Nothing() bool { return !o.FailureFree && !o.UnderFaults && !o.Sep
 // OnlyUnderFaults reports whether only executions with a fault or an input are not vacuous.
 func (o Owed) OnlyUnderFaults() bool { return !o.FailureFree && o.UnderFaults }
 
-// checkVacuity decides vacuity from the symbolic space.
+// checkVacuity uses the symbolic evaluation to decide whether the invariant is vacuous.
 func (s *search) checkVacuity() error {
 	if err := s.checkVacuityInOneExecution(); err != nil {
 		return err

@@ -21,8 +21,8 @@ func (s *search) warn() {
 	}
 }
 
-// misdirected warns about messages in a lineage whose sender or receiver is not a node. It omits
-// silent nodes, which a single run cannot establish.
+// misdirected warns about messages in a lineage whose sender or receiver is not a node. It does not
+// warn about nodes that never communicate, because a single run cannot establish that.
 func misdirected(l *eval.Lineage) []Warning {
 	var list []Warning
 	p := l.Program()

@@ -45,8 +45,9 @@ func (o Options) witness(ctx context.Context, c *circuit.Circuit, l circuit.Lit,
 	return w
 }
 
-// simpleWitness simulates scenarios without faults: the first ones by Compare, which have at most
-// one input, and unless the best is wanted, some with all inputs at random times.
+// simpleWitness looks for a fault-free scenario in which l holds, by simulating the circuit. It tries
+// the first scenarios by failure.Scenario.Compare, which have at most one input, and then, unless
+// best is set, some with all inputs at random times.
 func (o Options) simpleWitness(c *circuit.Circuit, l circuit.Lit, best bool) (failure.Scenario, bool) {
 	inputs := o.Spec.Inputs.Until(o.Spec.EOT)
 	list := []failure.Scenario{nil}
@@ -72,8 +73,8 @@ func (o Options) simpleWitness(c *circuit.Circuit, l circuit.Lit, best bool) (fa
 	return nil, false
 }
 
-// incrementalSolver returns the solver for a long series of related queries. CDCL replaces the
-// default there, because it keeps the consequences of assumptions between queries.
+// incrementalSolver returns the solver for a long series of related queries. It replaces Gini, the
+// default, with CDCL, which keeps the consequences of assumptions between queries.
 func (o Options) incrementalSolver() solver.Backend {
 	if o.Solver == solver.Gini {
 		return solver.CDCL

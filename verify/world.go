@@ -81,8 +81,8 @@ func withInputs(spec failure.Spec, p *datalog.Program) failure.Spec {
 	return spec
 }
 
-// begin creates a search. The World's options override those in o. Only one search may be active at
-// a time.
+// begin creates a search. The options that w was created with (see [NewWorld]) override those in o.
+// Only one search may be active at a time.
 func (w *World) begin(ctx context.Context, o Options) *search {
 	o.Spec, o.Nodes, o.Outcomes, o.Solver, o.MaxFacts = w.options.Spec, w.options.Nodes, w.options.Outcomes, w.options.Solver, w.options.MaxFacts
 	w.progress = o.Progress
@@ -170,8 +170,8 @@ func (w *World) Space(ctx context.Context) (*eval.Space, error) {
 	return w.build(ctx, eval.BuildOptions{})
 }
 
-// CheapSpace is like [World.Space], but also returns nil if the evaluation looks expensive. It is
-// for explanations, for which the result is optional.
+// CheapSpace returns the symbolic evaluation like [World.Space], or nil if it looks expensive. It is
+// meant for explanations, which can do without the result.
 func (w *World) CheapSpace(ctx context.Context) (*eval.Space, error) {
 	if w.expensive {
 		return w.Known(), nil
