@@ -8,6 +8,7 @@ import (
 
 	"molly/circuit"
 	"molly/datalog"
+	"molly/internal/base/numeral"
 )
 
 // LimitError reports that evaluation exceeded Options.MaxFacts.
@@ -47,7 +48,7 @@ func NameLargest(largest []RelationSize) string {
 		} else {
 			b.WriteString(", ")
 		}
-		fmt.Fprintf(&b, "%s (%d facts)", r.Name, r.Facts)
+		fmt.Fprintf(&b, "%s (%s)", r.Name, numeral.Count(r.Facts, "fact"))
 	}
 	return b.String()
 }

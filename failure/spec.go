@@ -82,6 +82,8 @@ func (s Spec) Validate(nodes int) error {
 		return fmt.Errorf("EFF is %d, after the end of the run: EOT is %d", s.EFF, s.EOT)
 	case s.Crashes < 0:
 		return fmt.Errorf("crashes is %d: it must be between 0 and the number of nodes", s.Crashes)
+	case s.Crashes > nodes && nodes == 1:
+		return fmt.Errorf("crashes is %d, but there is only one node", s.Crashes)
 	case s.Crashes > nodes:
 		return fmt.Errorf("crashes is %d, but there are only %d nodes", s.Crashes, nodes)
 	case s.Delay < 0:

@@ -32,8 +32,6 @@ type search struct {
 	rule *datalog.Rule
 	time int // the time at which the premises should hold
 	then int // the time at which the head should hold
-	// waived is a premise that the search skips, and reports as failing if all others hold.
-	waived *failedPremise
 
 	steps        int // the number of facts tried so far
 	maxSatisfied int // number of satisfied premises in each entry of failed
@@ -219,9 +217,6 @@ func (s *search) domain(a *assignment, premise int) (list []assignment, why Kind
 // undefined, the message does not arrive, or a node is down. If nothing fails, the assignment is a
 // binding of an aggregate.
 func (s *search) conclusion(a *assignment) []failedPremise {
-	if w := s.waived; w != nil {
-		return []failedPremise{{w.kind, w.premise, s.text(s.rule.Body[w.premise], a.vars)}}
-	}
 	for _, t := range s.rule.Head.Args {
 		if _, ok := eval.Compute(t.Term, a.vars); !ok {
 			return []failedPremise{{Undefined, len(s.rule.Body), t.Term.Format(eval.ShownVars(s.rule, a.vars))}}
