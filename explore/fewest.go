@@ -19,7 +19,7 @@ type Goal struct {
 	Budget int
 	// Cache selects a breadth-first search of cached states, in which a transition uses only a
 	// fraction of an event of the Budget. Fewest then returns ErrNotCached if the system does not
-	// permit caching, or has a violation with another fingerprint.
+	// permit caching, or has a different violation from the one that is sought.
 	Cache bool
 	// Progress receives the current length bound and the work so far.
 	Progress func(events int, c Count)

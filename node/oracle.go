@@ -43,7 +43,7 @@ func (s *System) AddOracle(create func() Oracle) {
 	s.Oracle = func() Oracle { return slices.Concat(flatten(previous()), flatten(create())) }
 }
 
-// oracles combines checkers. Each keeps its own optional interfaces.
+// oracles combines checkers. Optional interfaces, such as Forkable, are tested on each member.
 type oracles []Oracle
 
 func flatten(o Oracle) oracles {

@@ -19,7 +19,8 @@ type Chance struct {
 	Quotient *big.Float
 }
 
-// Chance computes the probability of the counted scenarios. It fails only with the context's error.
+// Chance computes the probabilities of the admissible and of the violating scenarios. It fails only
+// with the context's error.
 func (t *Tally) Chance(ctx context.Context, rates bdd.Rates) (Chance, error) {
 	if t.Spec.AllowsDeclared() {
 		return Chance{}, errors.New("pauses, clock faults, lost writes and declared faults have no rates: " +
