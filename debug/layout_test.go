@@ -63,7 +63,7 @@ func TestReadablePage(t *testing.T) {
 
 	const large = "9007199254740993" // 2^53 + 1
 	click(`#node-4 li:not(.timer) [data-action="Inspect"]`, `!$("detail").hidden && view.current === 9`)
-	p.keys("e")
+	p.dialog("e")
 	p.Do(chromedp.SetValue("#ask-text", `{"Term": `+large+`}`))
 	click("#ask-ok", `view.path.at(-1).kind === "change"`)
 	click(`#node-4 [data-action="Deliver"]`, `$("node-4").textContent.includes("term: `+large+`")`)

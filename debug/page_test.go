@@ -61,11 +61,19 @@ func (p *tab) keys(text string) {
 	}
 }
 
+// dialog types a key that opens a dialog, and waits for it. The page defers keys during a request,
+// and opening the dialog resets its fields.
+func (p *tab) dialog(key string) {
+	p.Helper()
+	p.Wait(`!document.getElementById("ask").open`)
+	p.keys(key)
+	p.Wait(`document.getElementById("ask").open`)
+}
+
 // ask types a key that opens a dialog, and answers.
 func (p *tab) ask(key, writeJSON string) {
 	p.Helper()
-	p.keys(key)
-	p.Wait(`document.getElementById("ask").open`)
+	p.dialog(key)
 	p.Do(chromedp.SetValue("#ask-text", writeJSON))
 	p.keys(kb.Enter)
 }
@@ -103,12 +111,13 @@ func TestPage(t *testing.T) {
 	p.Wait(`view.states.filter(s => s.parent === ` + fork + `).length === 2`)
 	// Run until a state, with progress and an end.
 	p.keys("u")
+	p.Wait(`document.activeElement.id === "condition"`)
 	p.Do(chromedp.SetValue("#condition", `S2.role == "leader"`), chromedp.SendKeys("#condition", kb.Enter))
 	p.Wait(`!view.search && view.nodes[1].state.role === "leader"`)
 	// A message is changed by hand; what is no JSON is told.
 	p.Wait(`view.nodes.some(n => n.items.some(i => i.type === "Append"))`)
 	p.Text(`(() => { const n = view.nodes.findIndex(n => n.items.some(i => i.type === "Append")); document.querySelector('[data-node="' + n + '"][data-type="Append"]').focus(); return n; })()`)
-	p.keys("e")
+	p.dialog("e")
 	p.Do(chromedp.SetValue("#ask-text", `{"Term": `), chromedp.Click("#ask-ok"))
 	p.Wait(`document.getElementById("ask-error").textContent.includes("Invalid JSON")`)
 	p.Do(chromedp.SetValue("#ask-text", `{"Term": "x"}`), chromedp.Click("#ask-ok"))
@@ -171,7 +180,7 @@ func TestReconfigurationInTheBrowser(t *testing.T) {
 	command := func(name, kind, body string) {
 		events := p.Text(`view.path.length`)
 		focus(name)
-		p.keys("m")
+		p.dialog("m")
 		p.Do(chromedp.SetValue("#ask-kind", kind), chromedp.SetValue("#ask-text", body), chromedp.Click("#ask-ok"))
 		p.Wait(`view.path.length > ` + events)
 	}
