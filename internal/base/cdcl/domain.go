@@ -43,7 +43,8 @@ func (s *Solver) Restrict(variables []Literal) {
 		s.reduce()
 	}
 	recent := slices.Delete(s.recent, 0, max(0, len(s.recent)-queueMemory))
-	s.domain = domain{true, append(s.saved[:0], s.value...), len(s.trail), queue{queueConflicts, variables, recent, 0}}
+	s.restricted, s.saved, s.units = true, append(s.saved[:0], s.value...), len(s.trail)
+	s.queue = queue{patience: queueConflicts, listed: variables, recent: recent}
 	for filled := copy(s.value, []int8{1}); filled < len(s.value); filled *= 2 {
 		copy(s.value[filled:], s.value[:filled])
 	}
