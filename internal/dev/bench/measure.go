@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"molly/eval"
+	"molly/hazard/solver"
 	"molly/verify"
 )
 
@@ -55,7 +56,9 @@ func once(ctx context.Context, t task, timeout time.Duration) (phases, *verify.V
 		return w.phases, nil, err
 	}
 	w.next(&w.Run)
-	v, err := verify.Verify(ctx, p, verify.Options{Spec: t.spec, Nodes: t.program.Nodes, Progress: w.tell})
+	v, err := verify.Verify(ctx, p, verify.Options{
+		Spec: t.spec, Nodes: t.program.Nodes, Solver: solver.CDCL, Progress: w.tell,
+	})
 	w.next(nil)
 	if v != nil && v.Kind == verify.Certified { // no counterexample, so the time after the answer was for something else
 		w.Fewest, w.Rest = 0, w.Fewest+w.Rest
