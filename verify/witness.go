@@ -74,7 +74,7 @@ func (o Options) simpleWitness(c *circuit.Circuit, l circuit.Lit, best bool) (fa
 }
 
 // incrementalSolver returns the solver for a long series of related queries. It replaces Gini, the
-// default, with CDCL, which keeps the consequences of assumptions between queries.
+// zero value, with CDCL, which keeps the consequences of assumptions between queries.
 func (o Options) incrementalSolver() solver.Backend {
 	if o.Solver == solver.Gini {
 		return solver.CDCL

@@ -53,7 +53,7 @@ func (s *Solver) store(lits []lit, glue, lemma uint32) clause {
 		return binary
 	}
 	c := clause(len(s.arena))
-	if c >= 1<<31 || len(s.pool) >= 1<<31-1 {
+	if c >= 1<<31 {
 		panic("cdcl: more than 8 GiB of clauses")
 	}
 	s.arena = append(room(s.arena, headerSize+len(lits)), uint32(len(lits)), glue, 1, lemma)

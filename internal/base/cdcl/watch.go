@@ -55,6 +55,9 @@ func (w *watches) watch(l, blocker lit, c clause) {
 // allocate returns the header of a new, empty block.
 func (w *watches) allocate(binaries, watches uint32) uint32 {
 	start, size := len(w.pool), int(binaries+blockHeader+watches)
+	if uint64(start)+uint64(size) >= 1<<31 {
+		panic("cdcl: more than 8 GiB of watches")
+	}
 	w.pool = room(w.pool, size)[:start+size]
 	at := uint32(start) + binaries
 	*(*[blockHeader]uint32)(w.pool[at:]) = [...]uint32{binaryRoom: binaries, watchRoom: watches}
