@@ -89,6 +89,7 @@ type Question struct {
 	Outcomes verify.Outcomes
 	Solver   solver.Backend
 	MaxFacts int
+	Lowered  []dedalus.Lowered // the bounds of the directive that the options reduced
 
 	// Lazily created evaluators. shown computes all relations at every time; searched computes
 	// those that only the invariant reads just at EOT.
@@ -104,7 +105,10 @@ func (p *Program) Question(o Options) (*Question, error) {
 	if p, err = p.with(p.WithChoices(s)); err != nil {
 		return nil, err
 	}
-	return &Question{Program: p, Setting: s, Outcomes: o.Outcomes, Solver: o.Solver, MaxFacts: o.MaxFacts}, nil
+	return &Question{
+		Program: p, Setting: s, Outcomes: o.Outcomes, Solver: o.Solver, MaxFacts: o.MaxFacts,
+		Lowered: p.Lowered(o.Settings()),
+	}, nil
 }
 
 // Under returns a Question like q with a different failure model. It shares no caches with q.

@@ -10,7 +10,7 @@ import (
 	"molly/datalog"
 )
 
-// Severity distinguishes errors, warnings and suggestions.
+// Severity distinguishes errors, warnings, suggestions and notes.
 type Severity int
 
 // The severities. A program with an error does not run.
@@ -18,6 +18,7 @@ const (
 	Error Severity = iota
 	Warning
 	Suggestion // only in [Program.Suggestions]
+	Info       // reports a decision that Molly made; never becomes an error
 )
 
 func (s Severity) String() string {
@@ -26,6 +27,8 @@ func (s Severity) String() string {
 		return "warning"
 	case Suggestion:
 		return "suggestion"
+	case Info:
+		return "note"
 	}
 	return "error"
 }
@@ -75,11 +78,13 @@ func (ds Diagnostics) Errors() Diagnostics { return ds.of(Error) }
 // Warnings returns the warnings.
 func (ds Diagnostics) Warnings() Diagnostics { return ds.of(Warning) }
 
-// WarningsAsErrors returns a copy in which every diagnostic is an error.
+// WarningsAsErrors returns a copy in which every diagnostic except notes is an error.
 func (ds Diagnostics) WarningsAsErrors() Diagnostics {
 	list := slices.Clone(ds)
 	for i := range list {
-		list[i].Severity = Error
+		if list[i].Severity != Info {
+			list[i].Severity = Error
+		}
 	}
 	return list
 }

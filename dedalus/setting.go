@@ -25,12 +25,13 @@ type Setting struct {
 const LargestEOT = 100_000
 
 // Setting merges the given settings over the program's directive, ignoring given.Pos. If neither
-// sets them, Crashes is 0 and the nodes are inferred from the facts.
+// sets them, Crashes is 0 and the nodes are inferred from the facts. An EFF from the directive
+// is lowered to a smaller given EOT, and its restarts to a smaller given Crashes.
 //
 // On a *MissingError, *NoNodesError, *NodeNameError or *SpecError, it also returns the partial
 // setting.
 func (p *Program) Setting(given Settings) (Setting, error) {
-	own := p.settings
+	own, _ := p.settings.within(given)
 	var s Setting
 	var missing, directed []string
 	for _, k := range settingKeys {

@@ -18,6 +18,7 @@ import (
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/process"
 	"molly/internal/front/terminal"
+	"molly/internal/front/verification"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -45,10 +46,7 @@ func (f *unboundedFlags) begin(t *tool, c *cobra.Command, q *questionFlags, file
 	}
 	// No fact lies beyond the end of every run, so the warnings about EOT do not apply.
 	e.warnings = slices.Concat(e.Program.Warnings, e.Program.ForgottenUnder(e.Setting), e.Program.Misplaced(e.Nodes),
-		unusedFlags(c, "bounded searches such as verify", "eot", "eff"))
-	if e.Inferred {
-		e.warnings = append(e.warnings, text.Inferred(e.Nodes))
-	}
+		unusedFlags(c, "bounded searches such as verify", "eot", "eff"), verification.SettingNotes(e.Question))
 	f.Spec, f.Nodes, f.Outcomes, f.MaxFacts = e.Spec, e.Nodes, e.Outcomes, e.MaxFacts
 	f.SearchEOT, f.SearchEFF = e.Program.Settings().Bounds()
 	return e, nil

@@ -26,7 +26,11 @@ func Write(w io.Writer, list dedalus.Diagnostics) error {
 }
 
 func command(b *strings.Builder, d dedalus.Diagnostic) {
-	b.WriteString("::" + d.Severity.String() + " ")
+	level := d.Severity.String()
+	if d.Severity == dedalus.Info {
+		level = "notice"
+	}
+	b.WriteString("::" + level + " ")
 	if d.Pos.IsValid() {
 		end := d.Pos.Column + max(d.Width, 1) - 1 // the last character
 		b.WriteString("file=" + property(filepath.ToSlash(d.Pos.File)) +

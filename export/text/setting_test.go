@@ -21,7 +21,7 @@ func TestSettingError(t *testing.T) {
 		{`p(1)@1;`, dedalus.Settings{EOT: new(4), EFF: new(2)}, []string{"no nodes: none can be inferred", "--nodes a,b,c"}},
 		{`p("a", 1)@1;`, dedalus.Settings{EOT: new(4), EFF: new(2), Nodes: []string{"a\a"}}, []string{`node "a\a"`, "\nList the nodes"}},
 		{"// molly: eot=4 eff=2\np(\"a\", 1)@1;", dedalus.Settings{Crashes: new(3)}, []string{"crashes"}},
-		{"// molly: eot=4 eff=2\np(\"a\", 1)@1;", dedalus.Settings{EOT: new(1)}, []string{"\n(EFF: from the directive at my.ded:1"}},
+		{"// molly: eot=4 eff=2\np(\"a\", 1)@1;", dedalus.Settings{EFF: new(5)}, []string{"\n(EOT: from the directive at my.ded:1"}},
 	} {
 		p, found := dedalus.ParseString("my.ded", c.program)
 		if p == nil {

@@ -19,9 +19,16 @@ import (
 
 // Warnings returns the warnings about a problem that need no evaluation.
 func Warnings(q *molly.Question) dedalus.Diagnostics {
-	list := q.Warnings()
+	return append(q.Warnings(), SettingNotes(q)...)
+}
+
+// SettingNotes reports the parts of a setting that Molly chose itself.
+func SettingNotes(q *molly.Question) (list dedalus.Diagnostics) {
 	if q.Inferred {
 		list = append(list, text.Inferred(q.Nodes))
+	}
+	for _, l := range q.Lowered {
+		list = append(list, l.Diagnostic())
 	}
 	return list
 }

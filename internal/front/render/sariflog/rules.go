@@ -14,6 +14,7 @@ var summaries = map[string]string{
 	"expectation":    "the verdict does not match an expect comment",
 	"undecided":      "a resource limit was exceeded before a verdict was reached",
 	"changed":        "the verdict differs from the baseline",
+	"lowered-bound":  "a bound of the directive was lowered to fit a flag",
 
 	string(replay.Violated):   "a saved trace violates an invariant",
 	string(replay.Gone):       "a saved trace no longer reproduces its expected violation",
