@@ -80,8 +80,8 @@ func (g *generator) synced(r *relation) {
 		}
 		flushes := atom(flush, []string{g.location(w)})
 		if w.Head.Name == r.name && w.Timing == "next" && !keeps(w) {
-			body := mutate.Span{File: w.File, Start: w.Premises[0].Start, End: w.End}
-			rule := flushes + " :- " + g.withoutSingletons(oneLine(g.Text(body)), g.location(w))
+			body := mutate.Span{File: w.File, Start: w.Premises[0].Start, End: w.Premises[len(w.Premises)-1].End}
+			rule := flushes + " :- " + g.withoutSingletons(oneLine(g.Text(body))+";", g.location(w))
 			g.add(Sync, 1, r.name, nil, "sync each write of "+r.name, g.insert(w, rule))
 		}
 		if w.Timing == "async" && g.editable(w) && g.reads(w, r.name) {

@@ -14,7 +14,7 @@ type Rule struct {
 	Timing   string // next, async or ""
 	Premises []Span
 	Atoms    []Atom         // the atoms of the body, including those inside a count
-	Tokens   []syntax.Token // the tokens of the body
+	Tokens   []syntax.Token // the tokens of the premises, without a limit that follows them
 }
 
 // Atom is a relation name with its arguments.
@@ -33,10 +33,16 @@ type Declaration struct {
 	Names []string
 }
 
+// limitWords is the form of the limit that can follow the premises of a may or fault rule.
+var limitWords = [...]string{"up", "to", "N", "times"}
+
 func newRule(whole Span, c *syntax.Clause) *Rule {
 	t := c.Tree()
 	arrow := slices.IndexFunc(c.Tokens, func(t syntax.Token) bool { return t.Value == ":-" })
 	r := &Rule{Span: whole, Tokens: c.Tokens[arrow+1:]}
+	if t.LastLimit != nil {
+		r.Tokens = r.Tokens[:len(r.Tokens)-len(limitWords)]
+	}
 	r.Head, r.Atoms = atoms(whole.File, c.Tokens[:arrow])[0], atoms(whole.File, r.Tokens)
 	if r.Head.Start > whole.Start {
 		r.Keyword = c.Tokens[0].Value
