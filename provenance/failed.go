@@ -26,14 +26,17 @@ const (
 	maxTotalSteps = 5_000_000 // the most facts tried per graph
 )
 
-// search finds one rule's failed derivations of a pattern.
-type search struct {
-	*builder
-	rule *datalog.Rule
-	time int // the time at which the premises should hold
-	then int // the time at which the head should hold
+// ruleSearch finds one rule's failed derivations of a pattern.
+type ruleSearch struct {
+	source *datalog.Program
+	rule   *datalog.Rule
+	time   int // the time at which the premises should hold
+	// tuples returns the tuples that match a pattern, in a fixed order.
+	tuples func(pattern datalog.Fact) [][]datalog.Value
+	// undelivered returns why the head does not hold under a binding that satisfies the body.
+	undelivered func(vars []datalog.Value) []failedPremise
 
-	steps        int // the number of facts tried so far
+	tried        int // the number of facts tried so far
 	maxSatisfied int // number of satisfied premises in each entry of failed
 	failed       []failedDerivation
 	seen         map[string]bool // the sets of failing premises that are already in failed
@@ -103,7 +106,7 @@ func (a *assignment) clone() assignment {
 }
 
 // extend searches all extensions of an assignment.
-func (s *search) extend(a assignment) {
+func (s *ruleSearch) extend(a assignment) {
 	failures := s.propagate(&a)
 	next, domain := -1, []assignment(nil)
 	for i, l := range s.rule.Body {
@@ -126,7 +129,7 @@ func (s *search) extend(a assignment) {
 		return
 	}
 	for _, b := range domain {
-		if s.steps > maxSteps {
+		if s.tried > maxSteps {
 			return
 		}
 		s.extend(b)
@@ -135,7 +138,7 @@ func (s *search) extend(a assignment) {
 
 // propagate evaluates the comparisons, negations and expressions whose variables are bound, and
 // returns those that fail.
-func (s *search) propagate(a *assignment) (failures []failedPremise) {
+func (s *ruleSearch) propagate(a *assignment) (failures []failedPremise) {
 	eval.BindByEqualities(s.rule, a.vars)
 	for i, l := range s.rule.Body {
 		if a.satisfied[i] || l.Kind == datalog.Positive {
@@ -167,7 +170,7 @@ func (s *search) propagate(a *assignment) (failures []failedPremise) {
 }
 
 // negated evaluates a negated atom to Missing, Holds or Undefined.
-func (s *search) negated(atom *datalog.Atom, vars []datalog.Value) (kind Kind, decided bool) {
+func (s *ruleSearch) negated(atom *datalog.Atom, vars []datalog.Value) (kind Kind, decided bool) {
 	for _, t := range atom.Args {
 		if t.Kind == datalog.Wildcard {
 			continue
@@ -179,14 +182,14 @@ func (s *search) negated(atom *datalog.Atom, vars []datalog.Value) (kind Kind, d
 			return Undefined, true
 		}
 	}
-	if atom.At <= s.time && s.has(atomAt(atom, vars, s.time)) {
+	if atom.At <= s.time && len(s.tuples(atomAt(atom, vars, s.time))) > 0 {
 		return Holds, true
 	}
 	return Missing, true
 }
 
 // domain returns the extensions of a that match one more atom, or the reason why there are none.
-func (s *search) domain(a *assignment, premise int) (list []assignment, why Kind) {
+func (s *ruleSearch) domain(a *assignment, premise int) (list []assignment, why Kind) {
 	atom := &s.rule.Body[premise].Atom
 	if atom.At > s.time {
 		return nil, NotYet
@@ -197,12 +200,12 @@ func (s *search) domain(a *assignment, premise int) (list []assignment, why Kind
 		}
 	}
 	why = Missing
-	for _, f := range s.find(atomAt(atom, a.vars, s.time)) {
-		s.steps++
+	for _, args := range s.tuples(atomAt(atom, a.vars, s.time)) {
+		s.tried++
 		why = Unmatched
 		b := a.clone()
 		fits := true
-		for c, v := range s.run.Args(f) {
+		for c, v := range args {
 			fits = fits && b.equate(atom.Args[c], v, premise)
 		}
 		if fits {
@@ -214,37 +217,19 @@ func (s *search) domain(a *assignment, premise int) (list []assignment, why Kind
 }
 
 // conclusion returns why an assignment that satisfies the whole body still fails: the head is
-// undefined, the message does not arrive, or a node is down. If nothing fails, the assignment is a
-// binding of an aggregate.
-func (s *search) conclusion(a *assignment) []failedPremise {
+// undefined, or its tuple does not arrive. If nothing fails, the assignment is a binding of an
+// aggregate.
+func (s *ruleSearch) conclusion(a *assignment) []failedPremise {
 	for _, t := range s.rule.Head.Args {
 		if _, ok := eval.Compute(t.Term, a.vars); !ok {
 			return []failedPremise{{Undefined, len(s.rule.Body), t.Term.Format(eval.ShownVars(s.rule, a.vars))}}
 		}
 	}
-	head, _ := eval.Compute(s.rule.Head.Args[0].Term, a.vars)
-	end := failedPremise{Lost, len(s.rule.Body) + 1, fmt.Sprint(a.vars)}
-	if s.stopped(s.rule, a.vars, head, s.time, s.then) {
-		end.kind = Down // for the implicit stable storage rule, this is later reported as Up
-		return []failedPremise{end}
-	}
-	if s.rule.Timing == datalog.Asynchronous {
-		if from, to := s.route(a.vars); !s.delivers(from, to, s.time, s.then) {
-			return []failedPremise{end}
-		}
-	}
-	return nil
-}
-
-// route returns the sender and receiver of a message.
-func (s *search) route(vars []datalog.Value) (from, to datalog.Value) {
-	from, _ = eval.Compute(*s.rule.Location, vars)
-	to, _ = eval.Compute(s.rule.Head.Args[0].Term, vars)
-	return from, to
+	return s.undelivered(a.vars)
 }
 
 // record keeps a failed derivation unless another satisfies more premises or has the same failures.
-func (s *search) record(a assignment, failures []failedPremise) {
+func (s *ruleSearch) record(a assignment, failures []failedPremise) {
 	satisfied := 0
 	for _, ok := range a.satisfied {
 		if ok {
@@ -258,6 +243,9 @@ func (s *search) record(a assignment, failures []failedPremise) {
 		s.maxSatisfied, s.failed = satisfied, nil
 		clear(s.seen)
 	}
+	if s.seen == nil {
+		s.seen = map[string]bool{}
+	}
 	slices.SortStableFunc(failures, func(x, y failedPremise) int { return x.premise - y.premise })
 	if key := fmt.Sprint(failures); !s.seen[key] {
 		s.seen[key] = true
@@ -266,10 +254,10 @@ func (s *search) record(a assignment, failures []failedPremise) {
 }
 
 // text formats a literal with values for its variables.
-func (s *search) text(l datalog.Literal, vars []datalog.Value) string {
-	if l.Kind != datalog.Comparison && s.program.Relations[l.Atom.Relation].For != "" {
+func (s *ruleSearch) text(l datalog.Literal, vars []datalog.Value) string {
+	if l.Kind != datalog.Comparison && s.source.Relations[l.Atom.Relation].For != "" {
 		l.Kind = datalog.Positive // show a generated premise as the source relation whose terms it repeats
-		l.Atom.Relation, _ = s.program.Lookup(s.program.Relations[l.Atom.Relation].For)
+		l.Atom.Relation, _ = s.source.Lookup(s.source.Relations[l.Atom.Relation].For)
 	}
-	return s.program.FormatLiteral(eval.Shown(s.rule, vars), l)
+	return s.source.FormatLiteral(eval.Shown(s.rule, vars), l)
 }

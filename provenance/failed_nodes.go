@@ -1,11 +1,55 @@
 package provenance
 
 import (
+	"fmt"
 	"slices"
 
 	"molly/datalog"
 	"molly/eval"
 )
+
+// search is a ruleSearch over the facts of a run.
+type search struct {
+	*builder
+	ruleSearch
+	then int // the time at which the head should hold
+}
+
+func (b *builder) newSearch(rule *datalog.Rule, time, then int) *search {
+	s := &search{builder: b, then: then}
+	s.ruleSearch = ruleSearch{source: b.program, rule: rule, time: time, tuples: b.matchingTuples, undelivered: s.faultFailure}
+	return s
+}
+
+func (b *builder) matchingTuples(pattern datalog.Fact) (list [][]datalog.Value) {
+	for _, f := range b.find(pattern) {
+		list = append(list, b.run.Args(f))
+	}
+	return list
+}
+
+// faultFailure returns a failure if a node is down or the message does not arrive.
+func (s *search) faultFailure(vars []datalog.Value) []failedPremise {
+	head, _ := eval.Compute(s.rule.Head.Args[0].Term, vars)
+	end := failedPremise{Lost, len(s.rule.Body) + 1, fmt.Sprint(vars)}
+	if s.stopped(s.rule, vars, head, s.time, s.then) {
+		end.kind = Down // for the implicit stable storage rule, this is later reported as Up
+		return []failedPremise{end}
+	}
+	if s.rule.Timing == datalog.Asynchronous {
+		if from, to := s.route(vars); !s.delivers(from, to, s.time, s.then) {
+			return []failedPremise{end}
+		}
+	}
+	return nil
+}
+
+// route returns the sender and receiver of a message.
+func (s *search) route(vars []datalog.Value) (from, to datalog.Value) {
+	from, _ = eval.Compute(*s.rule.Location, vars)
+	to, _ = eval.Compute(s.rule.Head.Args[0].Term, vars)
+	return from, to
+}
 
 // failedRules explains why the rules not in done fail to derive a goal. With deep, their missing
 // premises are explained even if no scenario derives them.
@@ -31,9 +75,9 @@ func (b *builder) failedRules(id NodeID, done []int, deep bool) {
 				b.child(id, about(Cut, Goal{}))
 				return
 			}
-			s := &search{builder: b, rule: rule, time: time, then: n.Time, seen: map[string]bool{}}
+			s := b.newSearch(rule, time, n.Time)
 			s.extend(start)
-			b.steps += s.steps + 1
+			b.steps += s.tried + 1
 			if time < last { // for earlier send times, only lost messages matter
 				s.failed = slices.DeleteFunc(s.failed, func(d failedDerivation) bool { return d.failures[0].kind != Lost })
 			}

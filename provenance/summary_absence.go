@@ -23,9 +23,9 @@ func (s *slicer) failedAttempts(rule *datalog.Rule, goal datalog.Fact, bind func
 	if !unifies || time < 1 || bind != nil && !bind(&start) || contradicts(rule, start.vars) {
 		return nil
 	}
-	q := &search{builder: s.builder, rule: rule, time: time, then: goal.Time, seen: map[string]bool{}}
+	q := s.newSearch(rule, time, goal.Time)
 	q.extend(start)
-	s.steps += q.steps + 1
+	s.steps += q.tried + 1
 	for _, d := range q.failed[:min(len(q.failed), maxShown)] {
 		if d.failures[len(d.failures)-1].premise < len(rule.Body) {
 			list = append(list, attempt{d, rule, goal, time})

@@ -29,7 +29,7 @@ func Ask(w *node.World, text string) (*Explanation, error) {
 	}
 	n := slices.Index(w.System.Nodes, g.Args[0].Text())
 	if n < 0 {
-		return nil, fmt.Errorf("%s has no location: its first column must be one of %s", h.pattern(g.Fact), strings.Join(w.System.Nodes, ", "))
+		return nil, fmt.Errorf("%s has no location: its first column must be one of %s", h.tuple(g.Fact), strings.Join(w.System.Nodes, ", "))
 	}
 	time := g.Time
 	if time == math.MaxInt32 {

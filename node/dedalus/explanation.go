@@ -19,7 +19,7 @@ const (
 	Absent  Kind = "absent"  // a premise under notin that nothing matches
 	ByHand  Kind = "by-hand" // the user edited the state
 
-	Blocked Kind = "blocked" // a rule that fails to derive the tuple; its children are the first failures
+	Blocked Kind = "blocked" // a rule that fails to derive the tuple; its children are the failing premises
 	False   Kind = "false"   // a comparison that is false, or has no value
 	Pending Kind = "pending" // a message with the tuple that was sent and has not been delivered
 	Dropped Kind = "dropped" // such a message was dropped

@@ -5,10 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"molly/datalog"
 	"molly/eval"
 	"molly/node"
+	"molly/provenance"
 )
 
 // History records the inputs of each step of each node, for explanations. It is built by replaying
@@ -160,7 +162,7 @@ func (h *History) Firings(n, time int) ([]Firing, error) {
 	var list []Firing
 	for _, f := range s.fired {
 		rule := p.Rule(f.Rule)
-		x := Firing{Rule: p.FormatRule(rule), Place: rule.Pos.Short(), Head: h.tuple(f.Head), Then: "now"}
+		x := Firing{Rule: p.SourceRule(rule), Place: rule.Pos.Short(), Head: h.tuple(f.Head), Then: "now"}
 		switch rule.Timing {
 		case datalog.Inductive:
 			x.Then = "next"
@@ -175,6 +177,25 @@ func (h *History) Firings(n, time int) ([]Firing, error) {
 	return list, nil
 }
 
+// tuple writes a tuple or pattern. A tuple of a helper relation is described in the source's terms.
 func (h *History) tuple(f datalog.Fact) string {
-	return datalog.FormatTuple(h.target.program.Relations[f.Relation].Name, f.Args)
+	subject, predicate := provenance.Phrase(h.target.program, f, true)
+	return strings.TrimSpace(subject + " " + predicate)
+}
+
+// claim returns the tuple to show for a fact, and the statement that it holds or does not.
+func (h *History) claim(f datalog.Fact, holds bool) (tuple, text string) {
+	tuple, predicate := provenance.Phrase(h.target.program, f, holds)
+	switch {
+	case predicate != "":
+		return tuple, tuple + " " + predicate
+	case holds:
+		return tuple, tuple + " holds"
+	}
+	return tuple, "no " + tuple
+}
+
+// reasonKey identifies the explanation of a tuple or pattern at a step.
+func reasonKey(kind Kind, s *step, f datalog.Fact) string {
+	return fmt.Sprint(kind, s.event, f.Relation, datalog.FormatArgs(f.Args))
 }

@@ -74,13 +74,13 @@ func (x *explainer) holds(s *step, f datalog.Fact) int {
 	if !x.load(s) {
 		return 0
 	}
-	tuple := x.tuple(f)
-	key := fmt.Sprintf("holds %d %s", s.event, tuple)
+	tuple, text := x.claim(f, true)
+	key := reasonKey(Holds, s, f)
 	if i, ok := x.made[key]; ok {
 		return i
 	}
 	time := s.begins.Time
-	i := x.add(Reason{Kind: Holds, Node: x.names[s.node], Time: time, Tuple: tuple, Event: s.event, Text: fmt.Sprintf("%s holds at time %d", tuple, time)})
+	i := x.add(Reason{Kind: Holds, Node: x.names[s.node], Time: time, Tuple: tuple, Event: s.event, Text: fmt.Sprintf("%s at time %d", text, time)})
 	x.made[key] = i
 	if x.full() {
 		x.addChild(i, Reason{Kind: Cut, Event: -1, Text: "… explanation truncated"})
@@ -264,7 +264,7 @@ func (x *explainer) fired(s *step, g eval.StepFiring, parent int) {
 		if rule.Aggregates() {
 			text = "a binding of the aggregate"
 		}
-		r = x.add(Reason{Kind: Fired, Node: x.names[s.node], Time: s.begins.Time, Rule: p.FormatRule(rule), Place: rule.Pos.Short(), Event: s.event, Text: text})
+		r = x.add(Reason{Kind: Fired, Node: x.names[s.node], Time: s.begins.Time, Rule: p.SourceRule(rule), Place: rule.Pos.Short(), Event: s.event, Text: text})
 		x.made[key] = r
 		for _, premise := range g.Premises {
 			at := s
@@ -279,7 +279,11 @@ func (x *explainer) fired(s *step, g eval.StepFiring, parent int) {
 		vars := binding(rule, g.Premises)
 		for _, l := range rule.Body {
 			if l.Kind == datalog.Negative {
-				x.addChild(r, Reason{Kind: Absent, Node: x.names[s.node], Time: s.begins.Time, Event: -1, Text: p.FormatLiteral(eval.Shown(rule, vars), l)})
+				absent := p.FormatLiteral(eval.Shown(rule, vars), l)
+				if p.Relations[l.Atom.Relation].For != "" {
+					_, absent = x.claim(datalog.Fact{Relation: l.Atom.Relation, Args: eval.Pattern(&l.Atom, vars)}, false)
+				}
+				x.addChild(r, Reason{Kind: Absent, Node: x.names[s.node], Time: s.begins.Time, Event: -1, Text: absent})
 			}
 		}
 	}

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"molly/datalog"
-	"molly/eval"
 	"molly/node"
+	"molly/provenance"
 )
 
 // WhyNot explains why nothing matches a pattern at a node's step. Zero values match anything. It
@@ -21,7 +21,7 @@ func (h *History) WhyNot(w *node.World, n, time int, pattern datalog.Fact) (*Exp
 		} else {
 			text += fmt.Sprintf("; its next step is at time %d", Of(w, n).next.Time)
 		}
-		x.add(Reason{Kind: NoStep, Node: h.names[n], Time: time, Event: -1, Tuple: h.pattern(pattern), Text: text})
+		x.add(Reason{Kind: NoStep, Node: h.names[n], Time: time, Event: -1, Tuple: h.tuple(pattern), Text: text})
 		return &x.out, nil
 	}
 	if err := h.open(s); err != nil {
@@ -49,33 +49,17 @@ func matches(pattern, f datalog.Fact) bool {
 	return true
 }
 
-// pattern writes a pattern; _ stands for anything.
-func (h *History) pattern(f datalog.Fact) string {
-	text := h.target.program.Relations[f.Relation].Name + "("
-	for i, v := range f.Args {
-		if i > 0 {
-			text += ", "
-		}
-		if v.Type() == datalog.Unknown {
-			text += "_"
-		} else {
-			text += v.String()
-		}
-	}
-	return text + ")"
-}
-
 // missing explains why nothing matches a pattern at a step.
 func (x *explainer) missing(w *node.World, s *step, f datalog.Fact) int {
 	if !x.load(s) {
 		return 0
 	}
-	tuple, time := x.pattern(f), s.begins.Time
-	key := fmt.Sprintf("missing %d %s", s.event, tuple)
+	tuple, text := x.claim(f, false)
+	key, time := reasonKey(Missing, s, f), s.begins.Time
 	if i, ok := x.made[key]; ok {
 		return i
 	}
-	i := x.add(Reason{Kind: Missing, Node: x.names[s.node], Time: time, Tuple: tuple, Event: s.event, Text: fmt.Sprintf("no %s at time %d", tuple, time)})
+	i := x.add(Reason{Kind: Missing, Node: x.names[s.node], Time: time, Tuple: tuple, Event: s.event, Text: fmt.Sprintf("%s at time %d", text, time)})
 	x.made[key] = i
 	if x.full() {
 		x.addChild(i, Reason{Kind: Cut, Event: -1, Text: "… explanation truncated"})
@@ -96,9 +80,9 @@ func (x *explainer) missing(w *node.World, s *step, f datalog.Fact) int {
 		case datalog.Inductive:
 			before := x.before(s)
 			if before == nil {
-				x.addChild(i, Reason{Kind: NoStep, Node: x.names[s.node], Event: -1, Rule: p.FormatRule(rule), Place: rule.Pos.Short(), Text: "the rule needs a previous step, and there is none"})
+				x.addChild(i, Reason{Kind: NoStep, Node: x.names[s.node], Event: -1, Rule: p.SourceRule(rule), Place: rule.Pos.Short(), Text: "the rule needs a previous step, and there is none"})
 			} else if s.begins.Boot && !slices.Contains(p.Stable, f.Relation) {
-				x.addChild(i, Reason{Kind: Blocked, Node: x.names[s.node], Event: s.event, Rule: p.FormatRule(rule), Place: rule.Pos.Short(), Text: "the node has restarted since, and the relation is not stable"})
+				x.addChild(i, Reason{Kind: Blocked, Node: x.names[s.node], Event: s.event, Rule: p.SourceRule(rule), Place: rule.Pos.Short(), Text: "the node has restarted since, and the relation is not stable"})
 			} else {
 				x.blocked(w, before, rule, f, i)
 			}
@@ -109,7 +93,9 @@ func (x *explainer) missing(w *node.World, s *step, f datalog.Fact) int {
 	if sends {
 		x.unsent(w, s, f, i)
 	}
-	if !concluded {
+	if purpose := p.Relations[f.Relation].Purpose; purpose == datalog.OccursHelper || purpose == datalog.ChoiceHelper {
+		x.addChild(i, Reason{Kind: NoRule, Event: -1, Text: "no command supplied this input"})
+	} else if !concluded {
 		x.addChild(i, Reason{Kind: NoRule, Event: -1, Text: "no rule derives it, and no fact matches at this time"})
 	}
 	return i
@@ -174,52 +160,71 @@ func (x *explainer) unsent(w *node.World, s *step, f datalog.Fact, parent int) {
 	}
 }
 
-// blocked explains why a rule fails to derive a pattern in a step, using the bindings that get
-// furthest.
+// blocked explains why a rule fails to derive a pattern in a step, by the failed derivations that
+// satisfy the most premises.
 func (x *explainer) blocked(w *node.World, s *step, rule *datalog.Rule, f datalog.Fact, parent int) {
 	if !x.load(s) {
 		return
 	}
-	vars := make([]datalog.Value, len(rule.Vars))
-	for c, t := range rule.Head.Args {
-		if v := f.Args[c]; t.Aggregate == datalog.NoAggregate && v.Type() != datalog.Unknown && !unify(t.Term, v, vars) {
-			return // the head does not match
-		}
-	}
-	a := attempt{explainer: x, step: s, rule: rule, pattern: f}
-	// The rule runs at the step's node.
-	if loc := rule.Location; loc != nil && !unify(*loc, datalog.String(x.names[s.node]), vars) {
-		return
-	}
-	a.try(0, vars)
 	p := x.target.program
-	r := x.add(Reason{Kind: Blocked, Node: x.names[s.node], Time: s.begins.Time, Event: s.event, Rule: p.FormatRule(rule), Place: rule.Pos.Short(), Text: "the rule does not derive it"})
-	x.child(parent, r)
-	if a.complete {
-		x.out.Reasons[r].Text = "the aggregate has a different value"
-		return
+	failed, fires := provenance.FailedDerivations(provenance.LocalStep{
+		Program: p, Node: x.names[s.node], Time: s.begins.Time,
+		Tuples: func(pattern datalog.Fact) [][]datalog.Value { return x.tuples(s.node, pattern) },
+	}, rule, f.Args)
+	add := func(text string) int {
+		r := x.add(Reason{
+			Kind: Blocked, Node: x.names[s.node], Time: s.begins.Time, Event: s.event,
+			Rule: p.SourceRule(rule), Place: rule.Pos.Short(), Text: text,
+		})
+		x.child(parent, r)
+		return r
 	}
-	if a.other != "" {
-		x.addChild(r, Reason{Kind: False, Event: -1, Text: "it derives " + a.other + " instead of the requested value"})
-		return
-	}
-	for _, fail := range a.fails {
-		l := fail.literal
-		text := p.FormatLiteral(eval.Shown(rule, fail.vars), l)
-		switch {
-		case l.Kind == datalog.Comparison:
-			x.addChild(r, Reason{Kind: False, Event: -1, Text: text + " is false"})
-		case l.Kind == datalog.Negative:
-			at := a.stepOf(l.Atom)
-			g, _ := a.find(l.Atom, fail.vars)
-			x.child(r, x.holds(at, g))
-		default:
-			at := a.stepOf(l.Atom)
-			if at == nil {
-				x.addChild(r, Reason{Kind: NoStep, Event: -1, Text: fmt.Sprintf("%s: the node took no step at that time", text)})
-				continue
+	switch {
+	case fires && rule.Aggregates():
+		add("the aggregate has a different value")
+	case fires:
+		add("the rule derives it, but the node's state was replaced since")
+	default:
+		for _, premises := range failed {
+			r := add("the rule does not derive it")
+			for _, premise := range premises {
+				x.child(r, x.failing(w, s.node, premise))
 			}
-			x.child(r, x.missing(w, at, datalog.Fact{Relation: l.Atom.Relation, Args: eval.Pattern(&l.Atom, fail.vars)}))
 		}
 	}
+}
+
+// failing explains why a premise fails at a node.
+func (x *explainer) failing(w *node.World, n int, premise provenance.FailedPremise) int {
+	pattern := premise.Pattern
+	switch premise.Kind {
+	case provenance.Holds:
+		blocker := datalog.Fact{Relation: pattern.Relation, Args: x.tuples(n, pattern)[0]}
+		return x.holds(x.at(n, pattern.Time), blocker)
+	case provenance.Missing, provenance.NotYet:
+		if at := x.at(n, pattern.Time); at != nil && premise.Kind == provenance.Missing {
+			return x.missing(w, at, pattern)
+		}
+		return x.add(Reason{Kind: NoStep, Event: -1, Text: premise.Text + ": the node took no step at that time"})
+	case provenance.Unmatched:
+		return x.add(Reason{Kind: False, Event: -1, Text: "no tuple matches " + premise.Text})
+	case provenance.Undefined:
+		return x.add(Reason{Kind: False, Event: -1, Text: premise.Text + " has no value"})
+	}
+	return x.add(Reason{Kind: False, Event: -1, Text: premise.Text + " is false"})
+}
+
+// tuples returns the tuples that match a pattern at a node's step at the pattern's time.
+func (x *explainer) tuples(n int, pattern datalog.Fact) (list [][]datalog.Value) {
+	s := x.at(n, pattern.Time)
+	if s == nil || !x.load(s) {
+		return nil
+	}
+	for _, f := range s.facts {
+		if matches(pattern, f) {
+			list = append(list, f.Args)
+		}
+	}
+	slices.SortFunc(list, datalog.CompareTuples)
+	return list
 }
