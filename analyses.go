@@ -30,9 +30,7 @@ func (q *Question) Verify(ctx context.Context, o Search) (*Verdict, error) {
 	o.Properties = true
 	v, err := w.Verify(ctx, o)
 	if v != nil {
-		if v.Unchecked = q.Program.Unchecked(); v.Unchecked == "" && (v.Vacuous || len(v.PropertiesWith(verify.StatusVacuous)) > 0) {
-			v.Unchecked = q.Program.MisspelledNode(q.Nodes)
-		}
+		v.CheckSource(q.Program.Program)
 	}
 	return v, err
 }

@@ -1,19 +1,18 @@
 package lsp
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"maps"
 	"slices"
-	"time"
 
 	"github.com/sourcegraph/jsonrpc2"
 
 	"molly"
 	"molly/export/text"
+	"molly/internal/front/verification"
 	"molly/internal/base/memlimit"
 )
 
@@ -136,19 +135,13 @@ func (q *request) verify(t target) (string, error) {
 
 // verdict verifies q and formats the verdict.
 func verdict(ctx context.Context, q *molly.Question) (string, error) {
-	start := time.Now()
-	v, err := q.Verify(ctx, molly.Search{Earliest: true})
+	r := verification.Run(ctx, q, verification.Warnings(q), molly.Search{Earliest: true})
 	if ended := context.Cause(ctx); ended != nil {
 		return "", ended
 	}
-	if v == nil {
-		return "", err
+	if r.Verdict == nil {
+		return "", r.Err
 	}
-	why, e := q.Summarized(ctx, v)
-	if e != nil {
-		return "", e
-	}
-	var b bytes.Buffer
-	err = text.Verdict(&b, text.Style{}, q.Subject(), text.Search{Verdict: v, Err: err, Elapsed: time.Since(start)}, why)
-	return b.String(), err
+	report, _, err := r.Report(ctx, 1)
+	return report, err
 }

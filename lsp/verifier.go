@@ -231,14 +231,12 @@ func (n *snapshot) jobsOf(s *Server, path string) []job {
 	for _, e := range p.expected {
 		list = append(list, job{key: text + "\x00" + e.String() + "\x00" + strings.Join(e.Nodes, ","), line: e.Pos.Line, name: e.Place(),
 			ask: func(ctx context.Context) (string, error) {
-				found, difference, err := e.Check(ctx, p.Datalog())
+				_, difference, err := e.CheckSource(ctx, p.Program.Program)
 				switch {
 				case err != nil:
 					return "", err
 				case difference != "":
 					return "✗ " + difference, nil
-				case found.Unchecked(p.Program.Program) != "":
-					return "✗ " + p.Unchecked(), nil
 				}
 				return "✓ " + string(e.Verdict), nil
 			}})
@@ -277,7 +275,9 @@ func titleOf(v *molly.Verdict) string {
 		return unchecked[0].Describe()
 	case v.Kind == verify.Certified && v.OnlyClaims:
 		return "claims reached; " + verify.NoInvariant
-	case v.Kind == verify.Certified:
+	case v.Inconclusive() != "":
+		return "inconclusive: " + v.Inconclusive()
+	case v.Grade().Passes():
 		return "✓ certified under " + v.Spec.String() + ": " + numeral.CountBig(v.Scenarios, "scenario")
 	}
 	return "unknown: " + v.Reason

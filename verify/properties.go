@@ -66,17 +66,6 @@ func (v *Verdict) ClaimsFail() bool {
 // NoInvariant is the caveat for a program that has reachability claims but no invariant.
 const NoInvariant = "no invariant was checked"
 
-// Inconclusive returns why a certified verdict does not count as a pass, or "".
-func (v *Verdict) Inconclusive() string {
-	switch {
-	case v.Kind != Certified:
-		return ""
-	case v.Unchecked == "" && v.ClaimsFail():
-		return "a sometimes claim was not reached"
-	}
-	return v.Unchecked
-}
-
 // affordableFacts limits the facts in the symbolic evaluation that decides the remaining properties
 // after a counterexample. Unlike a time limit, it keeps the output deterministic.
 const affordableFacts = 4000

@@ -64,9 +64,11 @@ type Verdict struct {
 	Properties []PropertyVerdict
 	// OnlyClaims means that the program has `sometimes` claims but no invariant to check.
 	OnlyClaims bool
-	// Unchecked describes a mistake in the source that disables a property. The caller sets it,
-	// because the search does not see the source.
+	// Unchecked describes a mistake in the source that disables a property. The caller sets it
+	// with [Verdict.CheckSource], because the search does not see the source.
 	Unchecked string
+	// Strictness, if the caller sets it, makes vacuity and rules without effect inconclusive.
+	Strictness *Strictness
 	// Owed describes the executions in which the invariant is non-vacuous.
 	Owed Owed
 	// Unseen describes transient violations that a check at EOT may miss.

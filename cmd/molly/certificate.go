@@ -49,7 +49,7 @@ func (c *certificate) write(ctx context.Context, e *session, r text.Search) erro
 		c.err = errors.New("there is no verdict")
 		return nil
 	}
-	if c.withhold(e, r.Inconclusive() != "" || r.Strict && r.Vacuous) {
+	if c.withhold(e, r.Grade() == verify.GradeInconclusive) {
 		return nil
 	}
 	p := terminal.NewProgress(e.Stderr, 0)

@@ -182,9 +182,8 @@ func (f *proveFlags) print(e *session, proof text.Proof) error {
 		out.Inconclusive = f.inconclusive(e, proof.Result)
 		return wire.Encode(&e.Out, out)
 	}
-	subject := e.Subject()
-	subject.Unchecked = f.unchecked(e, proof.Result)
-	err := text.Prove(&e.Out, e.style, subject, proof)
+	proof.NoPass = f.inconclusive(e, proof.Result)
+	err := text.Prove(&e.Out, e.style, e.Subject(), proof)
 	if err == nil && c.file != "" {
 		err = text.Certificate(&e.Out, e.style, e.Subject(), text.File{Name: c.file, Bytes: c.bytes}, c.err)
 	}
@@ -205,29 +204,9 @@ func (f *proveFlags) code(ctx context.Context, e *session, r *prove.Result) int 
 
 // inconclusive returns why a proof does not count as a pass, or "".
 func (f *proveFlags) inconclusive(e *session, r *prove.Result) string {
-	switch {
-	case r.Verdict != prove.Proved:
-	case f.unchecked(e, r) != "":
-		return f.unchecked(e, r)
-	case len(r.Unreachable()) > 0:
-		return "a sometimes claim is unreachable"
-	case f.strict && len(r.Vacuous()) > 0:
-		return "--strict requires every invariant to be non-vacuous"
+	var strictness *verify.Strictness
+	if f.strict {
+		strictness = verify.Strict(e.warnings)
 	}
-	return ""
-}
-
-// unchecked returns the mistake in the source that makes a proof inconclusive, or "".
-func (f *proveFlags) unchecked(e *session, r *prove.Result) string {
-	why := e.Program.Unchecked()
-	if why == "" && len(r.Vacuous()) > 0 {
-		why = e.Program.MisspelledNode(e.Nodes)
-	}
-	if dead := e.warnings.DeadInvariant(); why == "" && f.strict && dead != "" {
-		why = text.StrictVacuous + dead
-	}
-	if rule := e.warnings.NoEffect(); why == "" && f.strict && rule != "" {
-		why = text.StrictNoEffect + rule
-	}
-	return why
+	return r.Inconclusive(e.Program.Program, strictness)
 }

@@ -90,8 +90,12 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 	}
 	log := f.page.watch(&r.options)
 	r.outcome = e.verify(ctx, r.options)
-	if r.verdict, r.outcome.Strict = r.outcome.Verdict, f.strict; r.verdict == nil {
+	r.verdict = r.outcome.Verdict
+	if r.verdict == nil {
 		return e.failed(r.outcome.Err)
+	}
+	if f.strict {
+		r.outcome.MakeStrict()
 	}
 	f.found, e.warnings = r, r.outcome.Warnings
 	if errors.Is(context.Cause(ctx), watch.ErrChanged) {
@@ -203,14 +207,12 @@ type report struct {
 
 // code returns the exit code.
 func (r *report) code(ctx context.Context) int {
-	switch {
+	switch grade := r.verdict.Grade(); {
 	case errors.Is(context.Cause(ctx), context.Canceled):
 		return exitInterrupted
-	case r.verdict.Kind == verify.Counterexample:
+	case grade == verify.GradeViolated:
 		return exitCounterexample
-	case r.result().Inconclusive() != "":
-		return exitInconclusive
-	case r.verdict.Kind == verify.Unknown, r.strict && r.verdict.Vacuous, r.certificate.err != nil:
+	case !grade.Passes(), r.certificate.err != nil:
 		return exitInconclusive
 	}
 	return exitOK

@@ -16,7 +16,8 @@ func (r *report) print(ctx context.Context) (err error) {
 	if r.verdict.Vacuous && r.Output.Format <= cli.JSON {
 		r.Raise(dedalus.Diagnostics{r.vacuous()}) // text and JSON show it themselves, so only count it
 	}
-	if found := text.PropertyFindings(r.Program.Program, r.result()); r.Output.Format > cli.JSON {
+	found := text.PropertyFindings(r.Program.Program, r.result())
+	if r.Output.Format > cli.JSON {
 		r.Show(found)
 	} else {
 		r.Raise(found)
@@ -38,6 +39,11 @@ func (r *report) print(ctx context.Context) (err error) {
 		r.Show(dedalus.Diagnostics{r.vacuous()})
 	case r.verdict.Kind == verify.Unknown:
 		r.Show(dedalus.Diagnostics{text.Unknown(r.Subject(), r.Program.Program, r.verdict.Reason)})
+	}
+	// A CI system that reads only the findings must see an error whenever the result is not a pass.
+	reported := found.HasErrors() || r.verdict.Vacuous && r.strict
+	if why := r.verdict.Inconclusive(); why != "" && !reported {
+		r.Show(dedalus.Diagnostics{text.Inconclusive(r.Subject(), r.Program.Program, why)})
 	}
 	return nil
 }

@@ -68,6 +68,15 @@ func Vacuous(s Subject, p *dedalus.Program, strict bool) dedalus.Diagnostic {
 	return d
 }
 
+// Inconclusive returns the diagnostic for a certified verdict that does not count as a pass.
+func Inconclusive(s Subject, p *dedalus.Program, why string) dedalus.Diagnostic {
+	at := Settled(s, p)
+	return dedalus.Diagnostic{
+		Severity: dedalus.Error, Code: "inconclusive", Width: 1, Pos: at, Line: p.Line(at),
+		Message: "no violation was found under " + s.Spec.String() + ", but " + why,
+	}
+}
+
 // Unknown returns the diagnostic for a search that ended without a verdict.
 func Unknown(s Subject, p *dedalus.Program, reason string) dedalus.Diagnostic {
 	at := Settled(s, p)

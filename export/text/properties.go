@@ -73,26 +73,18 @@ func (p *printer) property(s Subject, r Search, q verify.PropertyVerdict) {
 }
 
 // StrictVacuous precedes a warning that makes a result inconclusive.
-const StrictVacuous = "--strict rejects a vacuous invariant: "
+const StrictVacuous = verify.StrictVacuous
 
 // StrictNoEffect precedes a warning about a rule that makes a result inconclusive.
-const StrictNoEffect = "--strict rejects a rule without effect: "
+const StrictNoEffect = verify.StrictNoEffect
 
-// Inconclusive returns why a certified result does not count as a pass, or "". It leaves the case
-// in which the whole program is vacuous to the caller.
+// Inconclusive is [verify.Verdict.Inconclusive] for a check that is strict if r.Strict is set.
 func (r Search) Inconclusive() string {
-	switch {
-	case r.Kind != verify.Certified:
-	case r.Verdict.Inconclusive() != "":
-		return r.Verdict.Inconclusive()
-	case r.Strict && r.NoEffect != "":
-		return StrictNoEffect + r.NoEffect
-	case r.Strict && !r.Vacuous && len(r.PropertiesWith(verify.StatusVacuous, verify.StatusUndecided)) > 0:
-		return "--strict requires every invariant to be non-vacuous"
-	case r.Strict && r.DeadInvariant != "":
-		return StrictVacuous + r.DeadInvariant
+	v := *r.Verdict
+	if r.Strict && v.Strictness == nil {
+		v.Strictness = &verify.Strictness{NoEffect: r.NoEffect, DeadInvariant: r.DeadInvariant}
 	}
-	return ""
+	return v.Inconclusive()
 }
 
 // PropertyFindings reports the vacuous invariants and unreached claims of a certified program.

@@ -1,6 +1,7 @@
 package text
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -19,6 +20,7 @@ type Proof struct {
 	*prove.Result
 	Minimized     *verify.Verdict // under the bounds of a counterexample; nil if verify found none in time
 	Why           Explained       // of Minimized
+	NoPass        string          // see [prove.Result.Inconclusive]
 	Doubt         string          // see [dedalus.Diagnostics.Doubt]
 	ShowInvariant bool
 	Elapsed       time.Duration
@@ -146,20 +148,17 @@ func (p *printer) inputWindows(program *datalog.Program) {
 }
 
 func (p *printer) proved(s Subject, r Proof) {
+	noPass := cmp.Or(r.NoPass, s.Unchecked, r.Grounds().Inconclusive())
 	verdict := p.Paint(Good, "proved")
-	if len(r.Unreachable()) > 0 {
-		verdict += ", but a claim is " + p.Paint(Bad, "unreachable")
-	} else if len(r.Vacuous()) > 0 {
+	if len(r.Vacuous()) > 0 {
 		verdict += ", but an invariant is " + p.Paint(Doubt, "vacuous")
 	}
 	switch {
-	case s.Unchecked != "":
-		p.printf("%s: %s\nNo violation was found in %s.\n", p.Paint(Doubt, "inconclusive"), s.Unchecked, s.Name())
+	case noPass != "":
+		p.printf("%s: %s\nNo violation was found in %s.\n", p.Paint(Doubt, "inconclusive"), noPass, s.Name())
 	case !s.Program.OnlyClaims():
 		p.printf("%s: %s\n", verdict, theorem(s.Name(), r.Options, r.Recovery))
 		p.doubt(r.Doubt)
-	case len(r.Unreachable()) > 0:
-		p.printf("%s: a claim of %s is unreachable; %s\n", p.Paint(Doubt, "inconclusive"), s.Name(), verify.NoInvariant)
 	default:
 		p.printf("reached: every checked claim of %s has a witness; %s\n", s.Name(), verify.NoInvariant)
 	}
@@ -178,7 +177,7 @@ func (p *printer) proved(s Subject, r Proof) {
 		switch {
 		case q.Witness != nil:
 			p.printf("  %s: reachable\n    %s\n", name, s.witnessCommand(q.Witness))
-		case q.Reached && (s.Unchecked != "" || r.Doubt != ""):
+		case q.Reached && (noPass != "" || r.Doubt != ""):
 			p.printf("  %s: holds as written\n", name)
 		case q.Reached && q.Separately:
 			p.printf("  %s: holds; %s\n", name, verify.NeverTogether)

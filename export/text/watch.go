@@ -51,7 +51,9 @@ func (p *printer) standing(v *verify.Verdict) string {
 		return fmt.Sprintf("reached under %v; %s", v.Spec, verify.NoInvariant)
 	case v.Kind == verify.Certified && v.Vacuous:
 		return fmt.Sprintf("%s under %v", p.Paint(Doubt, "vacuous"), v.Spec)
-	case v.Kind == verify.Certified:
+	case v.Grade() == verify.GradeWeakPass:
+		return fmt.Sprintf("%s under %v", p.Paint(Doubt, "partly vacuous"), v.Spec)
+	case v.Grade() == verify.GradePass:
 		return fmt.Sprintf("%s under %v", p.Paint(Good, "certified"), v.Spec)
 	}
 	return fmt.Sprintf("%s under %v: %s", p.Paint(Doubt, string(v.Kind)), v.Spec, v.Reason)

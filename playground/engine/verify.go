@@ -49,10 +49,8 @@ func (e *Engine) verify(ctx context.Context, w Wanted, tell Tell) (*Verified, er
 	if r.Verdict == nil {
 		return nil, w.inProgram(q, r.Err)
 	}
-	out := &Verified{Kind: r.Kind, Vacuous: r.Vacuous, Found: []Found{}}
-	if r.Kind == verify.Certified && (r.Inconclusive() != "" || r.OnlyClaims || len(r.PropertiesWith(verify.StatusVacuous)) > 0) {
-		out.Vacuous = true // the page must not show a clean pass
-	}
+	out := &Verified{Kind: r.Kind, Found: []Found{}}
+	out.Vacuous = r.Kind == verify.Certified && r.Grade() != verify.GradePass // the page must not show a clean pass
 	for _, f := range r.Findings {
 		out.Found = append(out.Found, Found{f.Scenario.String(), f.Scenario.Summary(), f.Scenario.Faults(), max(f.Alike, 1)})
 	}

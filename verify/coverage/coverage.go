@@ -56,7 +56,7 @@ func Analyze(ctx context.Context, p *dedalus.Program, search verify.Options, o O
 	if v == nil {
 		return nil, err
 	}
-	v.Unchecked = cmp.Or(v.Unchecked, p.Unchecked())
+	v.CheckSource(p)
 	a := &analysis{Options: o, Result: &Result{Verdict: v}, ctx: ctx, search: search, original: original}
 	if v.Kind != verify.Certified {
 		a.Complete = err == nil

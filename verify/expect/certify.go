@@ -28,7 +28,7 @@ func (f *File) certify(ctx context.Context, e Expectation, v *verify.Verdict) (c
 	if f.Certificates == "" || v == nil {
 		return c, nil
 	}
-	if v.Unchecked = f.Program.Unchecked(); v.Inconclusive() != "" || v.OnlyClaims {
+	if v.Inconclusive() != "" || v.OnlyClaims {
 		return c, nil
 	}
 	made, err := verify.Certificate(ctx, f.Program, verify.Options{Spec: e.Spec, Nodes: e.Nodes}, v)

@@ -44,15 +44,41 @@ func (e Expectation) Check(ctx context.Context, p *datalog.Program) (found Outco
 	if e.Unbounded() {
 		_, found, difference, err = e.prove(ctx, p)
 	} else {
-		_, found, difference, err = e.search(ctx, p)
+		_, found, difference, err = e.search(ctx, p, false)
 	}
 	return found, difference, err
 }
 
-// search is like Check but also returns the verdict, if any.
-func (e Expectation) search(ctx context.Context, p *datalog.Program) (v *verify.Verdict, found Outcome, difference string, err error) {
+// CheckSource is like Check, but a certified or proved outcome is also a mismatch if a mistake in
+// the source disables a property.
+func (e Expectation) CheckSource(ctx context.Context, p *dedalus.Program) (found Outcome, difference string, err error) {
+	if e.Unbounded() {
+		_, found, difference, err = e.proveSource(ctx, p)
+	} else {
+		_, found, difference, err = e.searchSource(ctx, p)
+	}
+	return found, difference, err
+}
+
+// searchSource is like CheckSource but also returns the verdict, if any.
+func (e Expectation) searchSource(ctx context.Context, p *dedalus.Program) (v *verify.Verdict, found Outcome, difference string, err error) {
+	// A misspelled node matters only if it makes an invariant vacuous, so decide each invariant.
+	v, found, difference, err = e.search(ctx, p.Datalog(), p.MisspelledNode(e.Nodes) != "")
+	if v == nil {
+		return nil, found, difference, err
+	}
+	v.CheckSource(p)
+	if difference == "" && found.Verdict == Certified {
+		difference = v.Inconclusive()
+	}
+	return v, found, difference, err
+}
+
+// search is like Check but also returns the verdict, if any. With properties, it decides each
+// invariant of a program that is expected to hold.
+func (e Expectation) search(ctx context.Context, p *datalog.Program, properties bool) (v *verify.Verdict, found Outcome, difference string, err error) {
 	o := verify.Options{Spec: e.Spec, Nodes: e.Nodes}
-	o.Properties = e.Verdict != Counterexample && len(p.Claims()) > 0
+	o.Properties = e.Verdict != Counterexample && (properties || len(p.Claims()) > 0)
 	w, err := verify.NewSearchWorld(p, o)
 	if err != nil {
 		return nil, found, "", err

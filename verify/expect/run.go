@@ -82,13 +82,10 @@ func checkOne(ctx context.Context, f *File, line int) Result {
 		f.prove(limited, &r)
 	} else {
 		var v *verify.Verdict
-		v, r.Found, r.Difference, r.Err = r.search(limited, f.Program.Datalog())
+		v, r.Found, r.Difference, r.Err = r.searchSource(limited, f.Program)
 		if r.Err == nil {
 			r.Certificate, r.Err = f.certify(limited, r.Expectation, v)
 		}
-	}
-	if r.Difference == "" {
-		r.Difference = r.Found.Unchecked(f.Program)
 	}
 	r.Elapsed = time.Since(start)
 	switch {

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"molly/datalog"
+	"molly/dedalus"
 	"molly/verify/prove"
 )
 
@@ -102,12 +103,21 @@ func (e Expectation) prove(ctx context.Context, p *datalog.Program) (r *prove.Re
 	return r, found, difference, nil
 }
 
+// proveSource is like CheckSource but also returns the result of the proof.
+func (e Expectation) proveSource(ctx context.Context, p *dedalus.Program) (r *prove.Result, found Outcome, difference string, err error) {
+	r, found, difference, err = e.prove(ctx, p.Datalog())
+	if difference == "" && found.Verdict == Proved {
+		difference = r.Inconclusive(p, nil)
+	}
+	return r, found, difference, err
+}
+
 // prove checks an unbounded expectation and saves the certificate of a proof.
 func (f *File) prove(ctx context.Context, r *Result) {
 	var proof *prove.Result
-	proof, r.Found, r.Difference, r.Err = r.prove(ctx, f.Program.Datalog())
+	proof, r.Found, r.Difference, r.Err = r.proveSource(ctx, f.Program)
 	if f.Certificates != "" && r.Found.Verdict != "" && proof.Verdict == prove.Proved &&
-		f.Program.Unchecked() == "" && !f.Program.Datalog().OnlyClaims() {
+		proof.Inconclusive(f.Program, nil) == "" && !f.Program.Datalog().OnlyClaims() {
 		r.Certificate, r.Err = f.save(r.Expectation, proof.Certificate(f.Program).Bytes())
 	}
 }

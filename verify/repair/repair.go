@@ -81,7 +81,7 @@ func Search(ctx context.Context, p *dedalus.Program, problem verify.Options, o O
 	if v == nil {
 		return nil, err
 	}
-	v.Unchecked = cmp.Or(v.Unchecked, p.Unchecked())
+	v.CheckSource(p)
 	s := &search{Options: o, Result: &Result{Verdict: v, Rejected: map[Guard]int{}}, ctx: ctx, limited: problem}
 	if v.Kind == verify.Counterexample && err == nil {
 		err = s.run(p)

@@ -64,13 +64,11 @@ func (f *filler) head(without []string) Report {
 
 // kindOf returns the badge of a verdict.
 func kindOf(v *verify.Verdict) Kind {
-	switch v.Kind {
-	case verify.Counterexample:
+	switch v.Grade() {
+	case verify.GradeViolated:
 		return Bad
-	case verify.Certified:
-		if v.Inconclusive() == "" {
-			return Good
-		}
+	case verify.GradePass:
+		return Good
 	}
 	return Doubt
 }

@@ -48,15 +48,20 @@ func Run(ctx context.Context, q *molly.Question, warnings dedalus.Diagnostics, o
 	if r.Verdict != nil {
 		r.Warnings = text.Warned(warnings, q.Program.Program, q.Setting, r.Verdict.Warnings)
 	}
-	r.Doubt, r.DeadInvariant, r.NoEffect = r.Warnings.Doubt(), r.Warnings.DeadInvariant(), r.Warnings.NoEffect()
+	r.Doubt = r.Warnings.Doubt()
 	return r
+}
+
+// MakeStrict makes vacuity and rules without effect inconclusive. It requires a verdict.
+func (r *Result) MakeStrict() {
+	r.Strict, r.Strictness = true, verify.Strict(r.Warnings)
 }
 
 // Document returns the JSON report.
 func (r Result) Document(ctx context.Context, why text.Explained) wire.Verify {
 	out := wire.NewVerify(r.Question.Datalog(), r.Verdict, r.Options, func(n *big.Int) string { return numeral.Exactly(ctx, n) })
 	out.Warnings, out.Elapsed = wire.Diagnostics(r.Warnings), wire.Seconds(r.Elapsed)
-	out.Inconclusive, out.Cause = r.Inconclusive(), wire.NewCause(why.Summary)
+	out.Cause = wire.NewCause(why.Summary)
 	return out
 }
 

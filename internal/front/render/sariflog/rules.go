@@ -13,6 +13,7 @@ var summaries = map[string]string{
 	"counterexample": "admissible faults violate the invariant",
 	"expectation":    "the verdict does not match an expect comment",
 	"undecided":      "a resource limit was exceeded before a verdict was reached",
+	"inconclusive":   "no violation was found, but the result is not a pass",
 	"changed":        "the verdict differs from the baseline",
 	"lowered-bound":  "a bound of the directive was lowered to fit a flag",
 
