@@ -7,6 +7,7 @@ import (
 	"molly/circuit"
 	"molly/datalog"
 	"molly/eval"
+	"molly/failure"
 )
 
 // deadlines represents a program's timestamps relative to the clock, which keeps the state finite.
@@ -22,6 +23,7 @@ import (
 type deadlines struct {
 	floor   int64 // at least the largest constant time; stored times up to it never change
 	reach   int64 // adding or subtracting constants cannot bridge a wider gap between times
+	back    int64 // the part of reach that is due to subtraction
 	ordered bool  // rules can distinguish two stored times
 }
 
@@ -59,8 +61,8 @@ func newDeadlines(p *datalog.Program) *timer {
 		}
 	}
 	for _, c := range a.columns[1:] {
-		// Inputs are identified by their arguments, which therefore cannot be relative times.
-		a.inexact = a.inexact || p.BuiltIn(c.relation) || p.Relations[c.relation].Choice != nil
+		a.inexact = a.inexact || p.BuiltIn(c.relation)
+		a.inexact = a.inexact || limitsEachTuple(p.Relations[c.relation].Choice)
 		a.ordered = a.ordered || c.relation == p.Pre || c.relation == p.Post
 		if c.relation == p.Pre || c.relation == p.Post {
 			both := slices.Contains(a.columns, column{p.Pre, c.index}) && slices.Contains(a.columns, column{p.Post, c.index})
@@ -78,12 +80,19 @@ func newDeadlines(p *datalog.Program) *timer {
 			}
 		}
 	}
-	a.reach = a.farthest(1) + a.farthest(-1)
+	a.back = a.farthest(-1)
+	a.reach = a.farthest(1) + a.back
 	least := a.floor + 2*(a.reach+1)
 	if a.inexact || least >= maxTime {
 		return nil
 	}
 	return &timer{columns: a.columns, bound: least, least: least, relative: &a.deadlines}
+}
+
+// limitsEachTuple reports whether a may rule counts the uses of each tuple. The count would need a
+// name for the tuple that lasts longer than a round, and relative times do not provide one.
+func limitsEachTuple(c *datalog.ChoicePoint) bool {
+	return c != nil && c.Optional && !c.Fault.IsDeclared() && c.Repeats < failure.Unlimited
 }
 
 // farthest returns the largest total that rules can add to (direction 1) or subtract from (-1) a
@@ -181,7 +190,6 @@ func (a *timeAnalysis) comparison(r *datalog.Rule, l datalog.Literal) {
 		a.inexact = true
 	case x == y:
 		a.floor = max(a.floor, -sign*form.constant)
-		a.use(r, x, 0, nil)
 	default:
 		a.use(r, x, sign*form.constant, nil)
 		a.use(r, y, 0, nil)
@@ -340,6 +348,8 @@ func (s *system) moves(t *timer, next []eval.Conditional, times func(eval.Condit
 			taken = append(taken, c.Or(stored[time]...))
 		}
 		gapBelow[last+1] = c.Or(gapBelow[last], c.Or(taken...).Not())
+		first := c.And(still, gapBelow[last+1], gapBelow[last].Not())
+		s.removals = append(s.removals, removal{last - d.back, first})
 	}
 	s.escapes = append(s.escapes, escape{lit: c.And(still, gapBelow[t.bound+1].Not(), s.Enabled), timer: t})
 	return func(time int64) circuit.Lit { return c.And(still, gapBelow[max(0, min(time, t.bound+1))]) }

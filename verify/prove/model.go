@@ -76,6 +76,7 @@ type system struct {
 	escaped   circuit.Lit
 	escapes   []escape
 	goals     []goal
+	removals  []removal // of relative times
 
 	events    []event
 	prolonged []event       // the latest pause of a node lasts for this round too

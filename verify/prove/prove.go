@@ -129,10 +129,16 @@ func Prove(ctx context.Context, p *datalog.Program, o Options) (*Result, error) 
 	r := &Result{Verdict: Unknown, Options: o}
 	proving, cancel := leaveTimeForSearch(ctx)
 	defer cancel()
-	err := withModel(p, o, func(m *model) error { return (&search{model: m, result: r}).run(proving) })
+	atLeast := 0
+	err := withModel(p, o, func(m *model) error {
+		// Each model finds its own lower bound, because the trace that shows it runs on no other.
+		atLeast, r.Recovery = r.Recovery, 0
+		return (&search{model: m, result: r}).run(proving)
+	})
 	if err == nil {
 		return r, nil
 	}
+	r.Recovery = max(r.Recovery, atLeast)
 	r.Reason = err.Error()
 	if u, ok := errors.AsType[*UnsupportedError](err); ok {
 		r.Growing, r.Cap, err = u.Growing, u.Cap, nil

@@ -142,6 +142,9 @@ const (
 	choice   = `o("a", 1)@1..; o("a", 2)@1..; g(N, choose<X>) :- o(N, X);`
 	history  = `up("a")@1; h(N)@next :- boot(N); h(N)@next :- h(N); never(N) :- h(N), boot(N);`
 	repeated = `may go("a")@1..9 up to 3 times; n("a", 0)@1; n(N, X + 1)@next :- n(N, X), go(N); n(N, X)@next :- n(N, X), notin go(N);`
+	// unsynced requires that a deadline which has passed survives a restart.
+	unsynced = `stable persistent u(N, T) key(N) synced by fl; u(N, T + 3)@next :- go(N), now(N, T);
+		ghost g(N, max<T>); g(N, U) :- u(N, U), now(N, T), T > U; never(N) :- g(N, _), boot(N), notin u(N, _);`
 	// epochs counts the rounds without a heartbeat.
 	epochs = beats + `e("b", 0)@1; e(N, E + 1)@next :- e(N, E), notin beat(N); e(N, E)@next :- e(N, E), beat(N);`
 	// password changes n only if 24 heartbeats arrive in one pattern, which random runs miss.
@@ -194,6 +197,14 @@ func TestVerdicts(t *testing.T) {
 		{"repeated input", repeated + `never(N) :- n(N, 3);`, "", "never"},
 		{"repetition limit", repeated + `never(N) :- n(N, 4);`, "", "K=0"},
 		{"claims", ticks + `never(N) :- t(N, -1); sometimes("late") :- t(_, 30); sometimes("two") :- t(N, 1), t(N, 2);`, "", "K=0 unreached two"},
+		{"recovery time before deadlines", `persistent w(N, max<T>); may go("a")@1..; m("b", T)@async :- go(N), now(N, T);
+			w(N, U)@next :- m(N, U); pre("x") :- w("b", U), U > 1; post("x") :- now("a", T), T > 5;`, "nodes=a,b", "K=5"},
+		{"two late times", `may e("a")@20..; may f("a")@20..; persistent p, q; p(N, T)@next :- e(N), now(N, T);
+			q(N, T)@next :- f(N), now(N, T); never(N) :- p(N, X), q(N, Y), now(N, T), X < Y, Y + 3 < T;`, "", "never"},
+		{"synced deadline", unsynced + `may go("a")@1.. up to 2 times; fl(N) :- u(N, U), now(N, T), T >= U;`, "crashes=1 restarts=1", "K=0"},
+		{"lost deadline", unsynced + `may go("a")@30..; fl(N) :- u(N, U), now(N, T), T >= U + 2;`, "crashes=1 restarts=1", "never"},
+		{"deadlines and the default invariant", `persistent p; p(N, T)@next :- now(N, T), notin p(N, _);
+			late(N) :- p(N, P), now(N, T), T > P + 2;`, "nodes=a", "grows: now"},
 		{"one vacuous invariant", repeated + `never("live") :- n(N, 1), n(N, 2); never("idle") :- n(N, 4), go(N);`, "", "K=0 unreached idle"},
 	} {
 		t.Run(test.name, func(t *testing.T) {

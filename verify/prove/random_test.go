@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 
@@ -136,26 +137,48 @@ func TestRandomPrograms(t *testing.T) {
 	}
 }
 
+// TestRandomDeadlines compares verdicts in relative times with those of verify. Most programs have
+// one node and one use of times. The others, which send times, are often too large to decide.
 func TestRandomDeadlines(t *testing.T) {
-	counts, programs := map[string]int{}, volume.Of(6, 200)
-	for seed := -1; seed >= -programs && !t.Failed(); seed-- {
-		source, p, o := randomProblem(t, seed)
+	uses := slices.DeleteFunc(slices.Clone(timeUses), func(use timeUse) bool { return use.inexact })
+	counts, programs := map[string]int{}, volume.Of(20, 600)
+	check := func(seed int, source string, o Options) {
 		ctx, cancel := context.WithCancel(t.Context())
+		defer cancel()
 		o.Progress = func(p Progress) {
 			if p.Latches > volume.Of(100, 200) || p.Lemmas > 1000 {
 				cancel()
 			}
 		}
-		outcome, err := agreeWithVerify(ctx, p, o, counts)
-		if cancel(); errors.Is(err, context.Canceled) {
+		outcome, err := agreeWithVerify(ctx, parse(t, source), o, counts)
+		if errors.Is(err, context.Canceled) {
 			outcome, err = "too large", nil
 		}
-		if counts[outcome]++; err != nil {
+		counts[outcome]++
+		if err != nil {
 			t.Errorf("seed %d, %+v: %v\n%s", seed, o, err, source)
 		}
 	}
-	if t.Log(counts); counts["proved"] <= programs/10 || counts["counterexample"] < programs/10 {
-		t.Error("too few programs were decided")
+	for seed := 0; seed < programs && !t.Failed(); seed++ {
+		r := rand.New(rand.NewPCG(46, uint64(seed)))
+		source, o := timeProblem(t, r, uses[r.IntN(len(uses))].rules)
+		check(seed, source, o)
+	}
+	t.Log("one node:", counts)
+	proved, refuted := counts["proved"], counts["counterexample"]
+	if proved < programs/5 || refuted < programs/5 || proved+refuted < programs*3/4 {
+		t.Errorf("of %d programs, only %d were proved and %d refuted", programs, proved, refuted)
+	}
+
+	clear(counts)
+	programs = volume.Of(3, 200)
+	for seed := -1; seed >= -programs && !t.Failed(); seed-- {
+		source, _, o := randomProblem(t, seed)
+		check(seed, source, o)
+	}
+	t.Log("two nodes:", counts)
+	if decided := counts["proved"] + counts["counterexample"]; decided*3 < programs {
+		t.Errorf("only %d of %d programs with messages were decided", decided, programs)
 	}
 }
 
@@ -200,7 +223,11 @@ func agreeWithVerify(ctx context.Context, p *dedalus.Program, o Options, counts 
 				problems = append(problems, fmt.Errorf("K = %d, but the witness has %v", r.Recovery, r.Witness.Spec))
 			}
 		}
-		for _, b := range [][2]int{{1, 0}, {2, 2}, {3, 3}, {6, 6}, {9, 4}} {
+		bounds := [][2]int{{1, 0}, {2, 2}, {3, 3}, {6, 6}, {9, 4}}
+		if o.relativeTimes { // they differ from absolute times only after the clock has stopped
+			bounds = append(bounds, [2]int{24, 20})
+		}
+		for _, b := range bounds {
 			problems = append(problems, expect(b[0]+r.Recovery, b[1], verify.Certified))
 		}
 		problems = append(problems, r.Certificate(p).Check(ctx, p))

@@ -56,6 +56,9 @@ func (s *system) lasso(ctx context.Context, x execution, rounds int) execution {
 // confirm runs an execution concretely and checks that the run shows what the circuit predicts.
 // If it overflows, the error is a *verify.ProgramError, and the witness is returned too.
 func (s *system) confirm(ctx context.Context, x execution, shows func(*verify.Judged) bool) (*Witness, error) {
+	if x.last == 0 {
+		return nil, &verify.InternalError{Text: "a trace does not reach its goal in the transition system"}
+	}
 	w := &Witness{Spec: s.Bounded(x.last, x.eff)}
 	p, err := s.program.WithChoices(s.Nodes, w.Spec)
 	if err != nil {
@@ -63,7 +66,7 @@ func (s *system) confirm(ctx context.Context, x execution, shows func(*verify.Ju
 	}
 	w.Spec.Inputs = p.Choices()
 	var faults []failure.Fault
-	for _, f := range s.faults(x.trace[:x.last]) {
+	for _, f := range s.absoluteFaults(x.trace[:x.last]) {
 		if f.Kind.OfInput() {
 			if f, err = w.Spec.Inputs.Find(f); err != nil || w.Spec.Allows(f, s.Nodes) != nil {
 				continue // the default option of a choice, or a tuple that is not an option at that time

@@ -1,0 +1,75 @@
+package prove
+
+import (
+	"slices"
+
+	"molly/circuit"
+	"molly/datalog"
+	"molly/failure"
+	"molly/verify/prove/internal/ic3"
+)
+
+// removal is the condition that a round removes a value from the past, so that all greater relative
+// times decrease. No rule can compute that value from a stored time.
+type removal struct {
+	value int64
+	lit   circuit.Lit
+}
+
+// absoluteFaults returns the faults and inputs of a trace. The circuit names an option, such as a
+// write that can be lost, by its relative times, and a scenario names it by its absolute times.
+func (s *system) absoluteFaults(trace ic3.Trace) []failure.Fault {
+	list := s.faults(trace)
+	if !s.relativeTimes {
+		return list
+	}
+	removed := s.removedValues(trace)
+	p, clock := s.program, s.timerOf(column{s.program.Now, 1})
+	options := map[string]datalog.Input{}
+	for _, in := range s.optional {
+		if s.isChoice(in) {
+			options[p.InputName(in)] = in
+		}
+	}
+	for i, f := range list {
+		in, isOption := options[f.Node]
+		if !isOption || !f.Kind.OfTuple() {
+			continue
+		}
+		in.Args = slices.Clone(in.Args)
+		for j, v := range in.Args {
+			if clock.has(column{in.Relation, j}) {
+				in.Args[j] = datalog.Int(absolute(v.Number(), removed[f.Time-1]))
+			}
+		}
+		list[i].Node = p.InputName(in)
+	}
+	return list
+}
+
+// removedValues returns, for each round of a trace, the values that the earlier rounds removed.
+func (s *system) removedValues(trace ic3.Trace) (before [][]int64) {
+	var removed []int64
+	sim := s.Simulate()
+	for _, step := range trace {
+		before = append(before, removed)
+		sim.Apply(step)
+		for _, r := range s.removals {
+			if sim.Holds(r.lit) {
+				removed = append(removed, r.value)
+			}
+		}
+		sim.Advance()
+	}
+	return before
+}
+
+// absolute undoes the removal of values from below a relative time.
+func absolute(time int64, removed []int64) int64 {
+	for _, value := range slices.Backward(removed) {
+		if time >= value {
+			time++
+		}
+	}
+	return time
+}
