@@ -18,7 +18,8 @@ func (q *Question) System(order node.Order) (*node.System, error) {
 }
 
 // Trace converts the run of a scenario to a trace of node steps, which a debugger can open and
-// branch from. The node states and violations are the same as in the run.
+// branch from. It replays on [Question.System], and the node states are the same as in the run. The
+// violations can differ, because nodes step one at a time and have no default invariant.
 func (q *Question) Trace(ctx context.Context, sc Scenario) (*trace.Trace, error) {
 	s, err := q.System(node.Any)
 	if err != nil {

@@ -254,6 +254,9 @@ func (s *Server) save(q request) (response, error) {
 	if s.options.Save == nil || q.File == "" {
 		return response{}, errors.New("a file name is required")
 	}
+	if s.options.Unsavable != nil {
+		return response{}, s.options.Unsavable
+	}
 	if err := s.options.Save(q.File, s.session.Save(s.options.Header)); err != nil {
 		return response{}, err
 	}

@@ -41,6 +41,9 @@ type Options struct {
 	// Save writes a trace to a file on the server's machine. If it is nil, the page offers only
 	// downloads.
 	Save func(file string, t *trace.Trace) error
+	// Unsavable, if set, is the reason why a trace of this session would not replay. The server then
+	// refuses to save or download one.
+	Unsavable error
 	// Recorded hides the controls that take new steps, for nodes that only play back a recording.
 	Recorded bool
 }
@@ -212,6 +215,10 @@ func (s *Server) get(w http.ResponseWriter, r *http.Request, endpoint string) {
 		defer s.mu.Unlock()
 		if s.search != nil {
 			http.Error(w, errBusy.Error(), http.StatusConflict)
+			return
+		}
+		if s.options.Unsavable != nil {
+			http.Error(w, s.options.Unsavable.Error(), http.StatusConflict)
 			return
 		}
 		w.Header().Set("Content-Type", "application/json")

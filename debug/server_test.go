@@ -228,3 +228,18 @@ func TestPartition(t *testing.T) {
 		}
 	}
 }
+
+func TestUnsavable(t *testing.T) {
+	save := func(string, *trace.Trace) error {
+		t.Error("the trace was saved")
+		return nil
+	}
+	url := serve(t, begin(t), Options{Save: save, Unsavable: errors.New("it would not replay")})
+	_, downloaded := ask(t, "GET", url+"trace", "", nil)
+	_, saved := ask(t, "POST", url+"save", `{"file": "path.trace"}`, nil)
+	for _, answer := range []string{downloaded, saved} {
+		if !strings.Contains(answer, "it would not replay") {
+			t.Errorf("the answer lacks the reason: %s", answer)
+		}
+	}
+}

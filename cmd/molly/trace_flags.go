@@ -1,6 +1,9 @@
 package main
 
 import (
+	"context"
+	"fmt"
+
 	"github.com/spf13/cobra"
 
 	"molly/failure"
@@ -25,11 +28,18 @@ func (p *traceFlags) follow(e *session, sc *failure.Scenario) error {
 	if sc == nil || !p.debug && p.file == "" {
 		return nil
 	}
-	tr, err := e.Question.Trace(e.Context(), *sc)
-	if err != nil {
-		return usageError("cannot convert the run to a trace: %v", err)
+	ctx := e.Context()
+	tr, t, err := target.Record(ctx, e.Question, *sc)
+	switch {
+	case ctx.Err() != nil:
+		return context.Cause(ctx)
+	case err != nil && p.file != "":
+		return usageError("--trace: %s was not written, because it would not replay: %v\nTo reproduce the run: %s",
+			p.file, err, e.Subject().Command("run", *sc))
+	case err != nil:
+		return debugUnsavable(e, *sc, err)
 	}
-	tr.Options = target.Options{Include: e.Program.Include, Define: e.Program.Define, EOT: &e.Spec.EOT, Nodes: e.Nodes}.Words(e.Program.Files)
+	defer t.Close()
 	if p.file != "" {
 		if err := tr.WriteFile(p.file); err != nil {
 			return err
@@ -38,11 +48,23 @@ func (p *traceFlags) follow(e *session, sc *failure.Scenario) error {
 	if !p.debug {
 		return nil
 	}
+	return t.Debug(ctx, command.Debug{Path: tr, Tell: command.AnnounceDebugger(&e.Tool, true)})
+}
+
+// debugUnsavable opens a run that has no replayable trace. The nodes run the program with the
+// rules for its faults, which the header of a trace cannot name.
+func debugUnsavable(e *session, sc failure.Scenario, why error) error {
+	tr, err := e.Question.Trace(e.Context(), sc)
+	if err != nil {
+		return usageError("cannot convert the run to a trace: %v", err)
+	}
 	s, err := e.System(node.Any)
 	if err != nil {
 		return err
 	}
-	subject := target.Program(s, e.Program)
-	subject.Words = tr.Options
-	return subject.Debug(e.Context(), command.Debug{Path: tr, Tell: command.AnnounceDebugger(&e.Tool, true)})
+	why = fmt.Errorf("the debugger cannot save this run, because the trace would not replay: %w", why)
+	e.Complain(why.Error())
+	return target.Program(s, e.Program).Debug(e.Context(), command.Debug{
+		Path: tr, Tell: command.AnnounceDebugger(&e.Tool, true), Unsavable: why,
+	})
 }

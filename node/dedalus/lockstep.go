@@ -16,7 +16,9 @@ import (
 // duplicated ones are copied; a crashed node is silenced, and an outage is a crash and a restart.
 // The node states then equal those of package eval.
 //
-// The world must run p and must have completed its setup.
+// The world must have completed its setup. It must run p, or the program that
+// [datalog.Program.WithFaults] rewrote to p. In the second case a paused node merely takes no steps,
+// so the states can differ, and the other rewritten faults are errors.
 func Lockstep(w *node.World, p *datalog.Program, spec failure.Spec, sc failure.Scenario) error {
 	l := &lockstep{World: w, program: p, spec: spec, scenario: sc, due: map[int][]node.ID{}}
 	for t := 1; t <= spec.EOT; t++ {
@@ -41,8 +43,13 @@ func (l *lockstep) round(t int) error {
 			return err
 		}
 	}
+	for i := range l.System.Nodes {
+		if err := l.resume(i, t); err != nil {
+			return err
+		}
+	}
 	for _, f := range l.scenario {
-		if f.Kind.OfInput() && f.Time == t {
+		if f.Kind.OfInput() && f.Time == t && !l.stalls(f) {
 			if err := l.input(f); err != nil {
 				return err
 			}
@@ -59,7 +66,7 @@ func (l *lockstep) round(t int) error {
 		}
 	}
 	for i := range l.System.Nodes {
-		if l.Status(i) != node.Up {
+		if l.Status(i) != node.Up || l.paused(i, t) {
 			continue
 		}
 		if err := l.tick(i, t); err != nil {
@@ -93,15 +100,69 @@ func (l *lockstep) ends(i int, name string, t int) error {
 
 // input supplies an input or a declared fault to its node.
 func (l *lockstep) input(f failure.Fault) error {
-	in, ok := l.program.InputOf(f)
+	in, kind, ok := l.command(f)
 	if !ok {
 		return fmt.Errorf("asynchronous nodes cannot replay the fault %v", f)
 	}
 	i := slices.Index(l.System.Nodes, in.Args[0].Text())
-	if i < 0 || l.Status(i) != node.Up {
-		return nil // the location is not a node, or is down
+	if i < 0 || l.Status(i) != node.Up || l.paused(i, f.Time) {
+		return nil // the location is not a node, or takes no step
 	}
-	_, err := l.Do(node.Action{Kind: node.Command, Node: i, Type: l.program.Relations[in.Relation].Name, Body: written(in.Args)})
+	_, err := l.Do(node.Action{Kind: node.Command, Node: i, Type: kind, Body: written(in.Args)})
+	return err
+}
+
+// command returns the input that a fault stands for, and the type of the command that supplies it.
+func (l *lockstep) command(f failure.Fault) (in datalog.Input, kind string, ok bool) {
+	in, ok = l.program.InputOf(f)
+	if !ok || !f.Kind.OfTuple() && l.running().FaultsMissing(l.spec) {
+		return in, "", false
+	}
+	r := l.program.Relations[in.Relation]
+	if _, rewritten := l.running().Lookup(r.Name); !rewritten {
+		r = l.program.Relations[l.program.Delivered(in.Relation)]
+	}
+	return in, CommandType(r), true
+}
+
+// running returns the program that the nodes run.
+func (l *lockstep) running() *datalog.Program { return Of(l.World, 0).target.program }
+
+// stalls reports whether a fault is a pause for which the nodes' program has no rules.
+func (l *lockstep) stalls(f failure.Fault) bool {
+	return f.Kind == failure.Pause && l.running().FaultsMissing(l.spec)
+}
+
+// paused reports whether a node skips its step at time t. An outage ends a pause.
+func (l *lockstep) paused(i, t int) bool {
+	name := l.System.Nodes[i]
+	return slices.ContainsFunc(l.scenario, func(f failure.Fault) bool {
+		if f.Node != name || t < f.Time || t >= f.Until || !l.stalls(f) {
+			return false
+		}
+		for time := f.Time; time <= t; time++ {
+			if _, down := l.scenario.OutageAt(name, time); down {
+				return false
+			}
+		}
+		return true
+	})
+}
+
+// resume advances the clock of a node whose pause ends at time t, and supplies the facts that it
+// missed.
+func (l *lockstep) resume(i, t int) error {
+	since, name := Of(l.World, i).next.Time, l.System.Nodes[i]
+	if since >= t || l.Status(i) != node.Up || l.paused(i, t) {
+		return nil
+	}
+	_, err := l.Do(node.Action{Kind: node.Command, Node: i, Type: Resume, Body: json.RawMessage(strconv.Itoa(t))})
+	p := l.running()
+	for _, f := range p.Facts {
+		if err == nil && f.Args[0] == datalog.String(name) && since <= f.Time && f.Time < t {
+			_, err = l.Do(node.Action{Kind: node.Command, Node: i, Type: p.Relations[f.Relation].Name, Body: written(f.Args)})
+		}
+	}
 	return err
 }
 

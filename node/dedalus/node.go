@@ -64,16 +64,19 @@ func (n *Node) Deliver(from int, m node.Message) node.Effect {
 	return node.Effect{}
 }
 
-// Commands other than tuples. Their names are built-ins, so they cannot clash with a relation.
+// Commands other than tuples. Their names are built-ins or have a hyphen, so they cannot clash with
+// a relation.
 const (
 	// Silence is a crash in the sense of package failure: from its next step on, the node sends
 	// nothing to others, and rules that read crash see it. In contrast, node.Crash stops the node.
 	Silence = "crash"
 	// SetClock sets the local time of the next step forward. Its body is the time.
 	SetClock = "now"
+	// Resume ends a pause. It is like SetClock, but the node keeps all of its state.
+	Resume = "resume-at"
 )
 
-// Command adds a tuple to the next step, or handles Silence or SetClock.
+// Command adds a tuple to the next step, or handles Silence, SetClock or Resume.
 func (n *Node) Command(kind string, body json.RawMessage) node.Effect {
 	switch kind {
 	case Silence:
@@ -81,8 +84,8 @@ func (n *Node) Command(kind string, body json.RawMessage) node.Effect {
 			n.silent = n.next.Time
 		}
 		return node.Effect{}
-	case SetClock:
-		return n.setClock(body)
+	case SetClock, Resume:
+		return n.setClock(kind, body)
 	}
 	r, args, err := n.target.tuple(kind, body)
 	if err != nil {
@@ -129,19 +132,32 @@ func (n *Node) Fire(node.Timer) node.Effect {
 	return effect
 }
 
-// setClock advances the node's clock as if it had been down until then.
-func (n *Node) setClock(body json.RawMessage) node.Effect {
+// setClock advances the node's clock as if it had been down (SetClock) or paused (Resume) until then.
+func (n *Node) setClock(kind string, body json.RawMessage) node.Effect {
 	var time int
 	if err := json.Unmarshal(body, &time); err != nil || time < n.next.Time {
 		return node.Effect{Notes: []string{fmt.Sprintf("the clock must be set to %d or later, not %s", n.next.Time, body)}}
 	}
-	if err := n.target.with(func(s *eval.Stepper) error { n.next = s.Restart(n.next, time); return nil }); err != nil {
+	if kind == Resume {
+		n.next = postponed(n.next, time)
+	} else if err := n.target.with(func(s *eval.Stepper) error { n.next = s.Restart(n.next, time); return nil }); err != nil {
 		return node.Effect{Broken: err, Err: err}
 	}
 	if len(n.ticking()) == 0 {
 		return node.Effect{Clear: []string{Tick}}
 	}
 	return node.Effect{}
+}
+
+// postponed moves the next step to a later time.
+func postponed(next eval.State, time int) eval.State {
+	facts := slices.Clone(next.Facts)
+	for i, f := range facts {
+		if f.Time == next.Time {
+			facts[i].Time = time
+		}
+	}
+	return eval.State{Time: time, Boot: next.Boot, Facts: sorted(facts)}
 }
 
 // Restart keeps the stable tuples and discards the inbox.

@@ -29,7 +29,7 @@ func (o *oracle) Causal(outside []node.Action) bool {
 }
 
 func resumes(a node.Action) bool {
-	return a.Kind == node.Restart || a.Kind == node.Command && a.Type == SetClock
+	return a.Kind == node.Restart || a.Kind == node.Command && (a.Type == SetClock || a.Type == Resume)
 }
 
 // Visibility implements node.Reducible. Deliveries only fill inboxes, which no invariant reads.
@@ -201,7 +201,7 @@ func (o *oracle) never(w *node.World, time int) (v *node.Violation) {
 	o.observe(w, time, func(facts []datalog.Fact) {
 		for _, f := range facts {
 			if f.Relation == p.Never && f.Time == time {
-				tuple := datalog.FormatTuple(p.Relations[p.Never].Name, f.Args)
+				tuple := Fingerprint(p, f)
 				v = &node.Violation{Fingerprint: tuple, Text: tuple + " holds", Nodes: o.witnesses(f)}
 				return
 			}
@@ -222,13 +222,22 @@ func (o *oracle) owed(w *node.World) (v *node.Violation) {
 				return g.Relation == p.Post && g.Time == time && datalog.CompareTuples(f.Args, g.Args) == 0
 			})
 			if !met {
-				tuple := datalog.FormatTuple(p.Relations[p.Post].Name, f.Args)
-				v = &node.Violation{Fingerprint: "no " + tuple, Text: "no " + tuple + ", which pre requires", Nodes: o.witnesses(f)}
+				missing := Fingerprint(p, datalog.Fact{Relation: p.Post, Args: f.Args})
+				v = &node.Violation{Fingerprint: missing, Text: missing + ", which pre requires", Nodes: o.witnesses(f)}
 				return
 			}
 		}
 	})
 	return v
+}
+
+// Fingerprint identifies a violation: a tuple of never, or a required tuple that is missing.
+func Fingerprint(p *datalog.Program, f datalog.Fact) string {
+	tuple := datalog.FormatTuple(p.Relations[f.Relation].Name, f.Args)
+	if f.Relation == p.Never {
+		return tuple
+	}
+	return "no " + tuple
 }
 
 // witnesses are the nodes that a tuple names.

@@ -125,9 +125,42 @@ type Tuple struct {
 // MarshalJSON writes the list of arguments.
 func (t Tuple) MarshalJSON() ([]byte, error) { return json.Marshal(t.Args) }
 
-// tuple reads a tuple of a relation by its name, and checks it.
+// CommandType returns the type of the command that adds a tuple to a relation. The decisions of a
+// may, fault or choose rule have a type such as fault:corrupt, named after the head of the rule.
+func CommandType(r datalog.Relation) string {
+	c := r.Choice
+	if c == nil {
+		return r.Name
+	}
+	word := "choose"
+	if c.Fault.IsDeclared() {
+		word = "fault"
+	} else if c.Optional {
+		word = "may"
+	}
+	if c.Deletes {
+		word += "-delete"
+	} else if c.Optional && c.Sent {
+		word += "-send"
+	}
+	if c.Number > 1 {
+		return fmt.Sprintf("%s:%s#%d", word, r.For, c.Number)
+	}
+	return word + ":" + r.For
+}
+
+// relation finds a relation by its name or its command type.
+func (t *target) relation(name string) (datalog.RelID, bool) {
+	if r, ok := t.program.Lookup(name); ok {
+		return r, true
+	}
+	i := slices.IndexFunc(t.program.Relations, func(r datalog.Relation) bool { return CommandType(r) == name })
+	return datalog.RelID(i), i >= 0
+}
+
+// tuple reads a tuple of a relation by its name or command type, and checks it.
 func (t *target) tuple(relation string, body json.RawMessage) (datalog.RelID, []datalog.Value, error) {
-	r, ok := t.program.Lookup(relation)
+	r, ok := t.relation(relation)
 	if !ok {
 		return 0, nil, fmt.Errorf("the program has no relation %q", relation)
 	}
@@ -144,6 +177,12 @@ func (t *target) tuple(relation string, body json.RawMessage) (datalog.RelID, []
 		}
 	}
 	return r, args, nil
+}
+
+// inserts reports whether a command adds a fact.
+func (t *target) inserts(command *node.Event, f datalog.Fact) bool {
+	r, ok := t.relation(command.Type)
+	return ok && r == f.Relation && string(command.Body) == string(written(f.Args))
 }
 
 // values reads a list of strings and integers.

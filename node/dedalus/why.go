@@ -144,7 +144,7 @@ func (x *explainer) kept(s *step, f datalog.Fact, i int) {
 			continue
 		}
 		switch {
-		case e.Kind == node.Command && e.Type == x.target.program.Relations[f.Relation].Name && string(e.Body) == string(written(f.Args)):
+		case e.Kind == node.Command && x.target.inserts(e, f):
 			x.addChild(i, Reason{Kind: Asked, Event: e.Index, Node: x.names[s.node], Text: "inserted by a command"})
 			found = true
 		case e.Kind == node.SetState && !found:

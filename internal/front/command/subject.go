@@ -42,6 +42,8 @@ type Debug struct {
 	Until string       // a condition to search for at the start, or ""
 	Port  int          // a loopback port; 0 selects a free one
 	Tell  func(url string)
+	// Unsavable, if set, is the reason why the debugger must not save traces.
+	Unsavable error
 }
 
 // untilSteps is the search depth for Debug.Until. The page and scripts have the same default.
@@ -64,7 +66,7 @@ func (s Subject) serve(ctx context.Context, system *node.System, d Debug) error 
 	server := debug.New(x, debug.Options{
 		Title: s.System.Name, Header: trace.Header{Options: s.Words}, Commands: s.Commands, Explain: s.Explain, Rules: s.Rules,
 		Save:     func(file string, t *trace.Trace) error { return t.WriteFile(file) },
-		Recorded: s.recorded,
+		Recorded: s.recorded, Unsavable: d.Unsavable,
 	})
 	if d.Path != nil {
 		if err := server.Open(d.Path); err != nil {

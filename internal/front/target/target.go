@@ -150,7 +150,7 @@ func Program(s *node.System, p *molly.Program) command.Subject {
 	t := command.Subject{System: s, Explain: dedalus.Explain, Rules: dedalus.LastRules}
 	for _, r := range p.Datalog().Relations {
 		if r.For == "" || r.Choice != nil {
-			t.Commands = append(t.Commands, r.Name)
+			t.Commands = append(t.Commands, dedalus.CommandType(r))
 		}
 	}
 	return t
