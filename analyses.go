@@ -165,7 +165,7 @@ func (q *Question) OpenJournal(name string) (*sweep.Journal, error) {
 	p := q.Program.Program
 	about := sweep.Subject{
 		Program: certify.Identity(p) + constants, Nodes: q.Nodes, Outcomes: q.Outcomes,
-		LanguageChanged: p.Version1() != nil,
+		LanguageChanged: p.Version1() != nil, DefaultsChanged: p.LegacyDefaults(context.Background()) != nil,
 	}
 	for _, digest := range certify.LegacyDigests(p) {
 		about.Aliases = append(about.Aliases, digest+constants)

@@ -30,7 +30,7 @@ type ChoicePoint struct {
 // HoldsWhileDown reports whether the inputs of a relation hold even at a node that is down.
 func (p *Program) HoldsWhileDown(r RelID) bool {
 	c := p.Relations[r].Choice
-	return c != nil && c.WhileDown
+	return c != nil && c.WhileDown || p.Relations[r].Purpose == StartHelper
 }
 
 // maxChoices limits the tuples and times that the choose and may rules of a program expand to.
@@ -184,6 +184,8 @@ func (p *Program) InputName(in Input) string {
 	}
 	if r.Purpose == RevertsHelper {
 		name = failure.OldPrefix + name
+	} else if r.Purpose == DurableHelper {
+		name = failure.AsOfPrefix + name
 	}
 	if r.Choice.Deletes {
 		name = "delete " + name

@@ -15,9 +15,12 @@ type rewritten struct {
 	pauses, storage, clocks bool
 	skew                    int
 	unbounded               bool
+	legacy                  bool    // as in [failure.Spec]
 	inputs                  []Input // the pauses and clock faults, which end Program.Inputs
 
-	begins, step, offset, failing, outage RelID // helpers, valid if their rewriting was applied
+	paused, begins, stalls, step, offset, start, failing, outage RelID // helpers, valid if their rewriting was applied
+	// protocol lists relations that messages or node state depend on in the source, and their copies.
+	protocol []RelID
 	// If the program is result, it is an unmodified rewriting of source.
 	source, result *Program
 }
@@ -25,9 +28,22 @@ type rewritten struct {
 // FaultsMissing reports whether the program needs [Program.WithFaults] for a failure model.
 func (p *Program) FaultsMissing(spec failure.Spec) bool {
 	done := &p.rewritten
-	return spec.Pauses > 0 && !done.pauses ||
+	return spec.Pauses > 0 && !done.pauses || done.otherModel(spec) ||
 		p.LocalTime != "" && (!done.clocks || done.skew != spec.Skew) ||
 		spec.Restarts > 0 && !done.storage && p.HasUnsynced()
+}
+
+// otherModel reports whether faults were rewritten with a meaning other than the one in spec.
+func (done *rewritten) otherModel(spec failure.Spec) bool {
+	return spec.Revised() && spec.Legacy != done.legacy && (done.pauses || done.storage || done.skew > 0)
+}
+
+// Weakened reports whether a failure model omits faults of this program because it has
+// [failure.Spec.Legacy] set.
+func (p *Program) Weakened(spec failure.Spec) bool {
+	keyed := slices.ContainsFunc(p.Relations, func(r Relation) bool { return r.SyncedBy != "" && r.Key != nil })
+	return spec.Legacy && (spec.Pauses > 0 || spec.Skew > 0 && p.LocalTime != "" ||
+		spec.Restarts > 0 && (spec.Crashes > 1 || keyed))
 }
 
 // HasUnsynced reports whether a restart can undo writes to a stable relation.
@@ -57,13 +73,16 @@ func (p *Program) WithFaults(nodes []string, spec failure.Spec) (*Program, error
 	if err := (failure.Spec{EOT: 1, Pauses: spec.Pauses, Skew: spec.Skew}).Validate(0); err != nil {
 		return nil, err
 	}
-	if spec.Pauses > 0 && !done.pauses && done.storage { // pauses must be rewritten first
+	if spec.Pauses > 0 && !done.pauses && done.storage || done.otherModel(spec) { // pauses must be rewritten first
 		if done.result != p {
-			return nil, errors.New("pauses cannot be added to a program that was prepared for restarts without them")
+			return nil, errors.New("the program was prepared for another failure model and then modified")
 		}
 		return done.source.WithFaults(nodes, spec)
 	}
 	w := newRewriter(p)
+	if spec.Revised() {
+		w.rewritten.legacy = spec.Legacy
+	}
 	if spec.Pauses > 0 && !done.pauses {
 		w.pauses()
 	}
@@ -99,7 +118,7 @@ func (p *Program) WithFaults(nodes []string, spec failure.Spec) (*Program, error
 
 // faultInputs lists the pauses and clock faults of a failure model.
 func (w *rewriter) faultInputs(nodes []string, spec failure.Spec) (list []Input, err error) {
-	eff, room := spec.EFF, maxChoices
+	eff, room := spec.EFF, 2*maxChoices // there are two pauses for each interval
 	if spec.EOT == 0 {
 		eff = 2
 	}
@@ -113,14 +132,21 @@ func (w *rewriter) faultInputs(nodes []string, spec failure.Spec) (list []Input,
 	for _, n := range nodes {
 		for length := 1; length < eff && spec.Pauses > 0 && spec.Pausable.Has(n); length++ {
 			add(w.rewritten.begins, failure.PauseOf(n, 0, length), length, spec.Pauses-1)
+			if !w.rewritten.legacy {
+				add(w.rewritten.stalls, failure.PauseBeforeSending(n, 0, length), length, spec.Pauses-1)
+			}
 		}
 		if w.rewritten.skew > 0 && eff > 1 {
 			add(w.rewritten.step, failure.ClockStep(n, 0, 1), 1, failure.Unlimited)
 			add(w.rewritten.step, failure.ClockStep(n, 0, -1), -1, failure.Unlimited)
 		}
+		for ticks := 1; ticks <= w.rewritten.skew && !w.rewritten.legacy; ticks++ {
+			args, f := []Value{String(n), Int(int64(ticks))}, failure.ClockOffset(n, ticks).At(0)
+			list = append(list, Input{Relation: w.rewritten.start, Args: args, Times: []int{1}, Fault: f})
+		}
 		if room < 0 {
 			return nil, fmt.Errorf("%d nodes with EFF %d have too many possible pauses and clock faults: the limit is %d",
-				len(nodes), spec.EFF, maxChoices)
+				len(nodes), spec.EFF, 2*maxChoices)
 		}
 	}
 	return list, nil
@@ -167,4 +193,24 @@ func (w *rewriter) clocks(skew int) {
 		}
 		w.add(Inductive, offset(k), append(noGain, not(loses))...)
 	}
+	if !done.legacy {
+		w.firstOffsets(local)
+	}
+}
+
+// firstOffsets lets a clock start ahead. The helper is a ghost, so that it outlasts an outage that
+// begins at time 1:
+//
+//	offset(N, K) :- start(N, K), now(N, _);
+//	start(N, K)@next :- start(N, K), notin now(N, _);
+func (w *rewriter) firstOffsets(local RelID) {
+	done := &w.rewritten
+	if !slices.ContainsFunc(w.Relations, func(r Relation) bool { return r.Purpose == StartHelper }) {
+		done.start = w.helper(local, StartHelper, Text, Integer)
+		w.Relations[done.start].Ghost = true
+	}
+	node, ticks := variableTerm(0), variableTerm(1)
+	start, up := holds(done.start, node, ticks), holds(w.Now, node, wildcardTerm)
+	w.add(Deductive, holds(done.offset, node, ticks), start, up)
+	w.add(Inductive, start, start, not(up))
 }

@@ -49,6 +49,15 @@ const (
 	RemainingHelper  Purpose = "remaining"  // the rounds that remain of a pause
 	StepHelper       Purpose = "step"       // the fault that changes a clock offset
 	OffsetHelper     Purpose = "offset"     // a clock offset other than 0
+	StartHelper      Purpose = "start"      // the fault that gives a clock its first offset
+	StallsHelper     Purpose = "stalls"     // the fault that begins a pause before messages leave, with its length
+	OutboxHelper     Purpose = "outbox"     // messages that wait at a paused sender
+	TimedHelper      Purpose = "timed"      // the tuples that a premise with an absolute time reads
+	SyncsHelper      Purpose = "syncs"      // the nodes that sync their disks and are not paused
+	CrowdedHelper    Purpose = "crowded"    // the keys with several stored values
+	AloneHelper      Purpose = "alone"      // the tuples that were the only value of their key since the last sync
+	DurableHelper    Purpose = "durable"    // the fault that marks the values of a key as the last durable ones
+	MarkedHelper     Purpose = "marked"     // the values that it marks
 )
 
 // SourceName returns the name of a relation or, for a helper, of the relation that it serves.
@@ -57,7 +66,7 @@ func (p *Program) SourceName(r RelID) string { return cmp.Or(p.Relations[r].For,
 // Delivered returns the relation that the tuples of r become unless their node is paused. For most
 // relations that is r itself.
 func (p *Program) Delivered(r RelID) RelID {
-	if h := &p.Relations[r]; h.Purpose == InboxHelper || h.Purpose == OfferedHelper {
+	if h := &p.Relations[r]; h.Purpose == InboxHelper || h.Purpose == OfferedHelper || h.Purpose == TimedHelper {
 		r, _ = p.Lookup(h.For)
 	}
 	return r
@@ -74,7 +83,8 @@ func (p *Program) IsDefault(r *Rule) bool {
 func (p Purpose) HasTuples() bool {
 	switch p {
 	case OrderedHelper, FactHelper, KeptHelper, GroupHelper, NonzeroHelper, CountHelper,
-		FreshHelper, AmbiguousHelper, FailingHelper, BuiltinHelper, BeginsHelper, RemainingHelper, StepHelper, OffsetHelper:
+		FreshHelper, AmbiguousHelper, FailingHelper, BuiltinHelper, BeginsHelper, RemainingHelper, StepHelper, OffsetHelper,
+		StartHelper, StallsHelper, SyncsHelper, CrowdedHelper:
 		return false
 	}
 	return true

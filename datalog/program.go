@@ -43,8 +43,8 @@ type Input struct {
 	Repeats  int      // as in [failure.Choice]
 	// Open marks a window without an end. [Program.WithChoices] extends Times to EOT.
 	Open bool
-	// Fault is set if the input is a fault, as in [failure.Choice]. The faults of one relation share
-	// their limit.
+	// Fault is set if the input is a fault, as in [failure.Choice]. Faults with the same
+	// [Program.Budget] share their limit.
 	Fault failure.Fault
 }
 
@@ -190,6 +190,17 @@ func (p *Program) InputOf(f failure.Fault) (in Input, ok bool) {
 func (p *Program) choice(in Input) failure.Choice {
 	return failure.Choice{
 		Tuple: p.InputName(in), Times: in.Times, Repeats: in.Repeats,
-		Fault: in.Fault, Budget: p.Relations[in.Relation].Name,
+		Fault: in.Fault, Budget: p.Budget(in),
 	}
+}
+
+// Budget names the limit that an input counts toward if it is a fault.
+func (p *Program) Budget(in Input) string {
+	name := p.Relations[in.Relation].Name
+	if in.Fault.Unsent {
+		return p.Relations[p.rewritten.begins].Name
+	} else if in.Fault.Kind == failure.Offset {
+		return FormatTuple(name, in.Args[:1])
+	}
+	return name
 }

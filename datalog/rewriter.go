@@ -20,7 +20,8 @@ func newRewriter(p *Program) *rewriter {
 	q.Inputs = slices.Clone(p.Inputs[:len(p.Inputs)-len(done.inputs)])
 	q.Rules = slices.DeleteFunc(slices.Clone(p.Rules), func(r Rule) bool {
 		head := r.Head.Relation
-		return head == p.Failing() || done.clocks && (head == done.offset || p.Relations[head].Name == p.LocalTime)
+		return head == p.Failing() || p.Relations[head].Purpose == StartHelper ||
+			done.clocks && (head == done.offset || p.Relations[head].Name == p.LocalTime)
 	})
 	return &rewriter{Program: &q}
 }
@@ -56,8 +57,13 @@ func (w *rewriter) builtin(id *RelID, name string, reader RelID, types ...Type) 
 	}
 }
 
-// add adds a rule whose first premise is positive. Its variables can have any numbers.
+// add adds the result of [rewriter.rule] to the program.
 func (w *rewriter) add(timing Timing, head Literal, body ...Literal) {
+	w.Rules = append(w.Rules, w.rule(timing, head, body...))
+}
+
+// rule returns a rule whose first premise is positive. Its variables can have any numbers.
+func (w *rewriter) rule(timing Timing, head Literal, body ...Literal) Rule {
 	r := Rule{Timing: timing, Head: Head{Relation: head.Atom.Relation}, Source: w.source}
 	var numbers []VarID
 	var renumber func(Term) Term
@@ -86,7 +92,7 @@ func (w *rewriter) add(timing Timing, head Literal, body ...Literal) {
 		r.Head.Args = append(r.Head.Args, HeadTerm{Term: renumber(t)})
 	}
 	r.Location = &r.Body[0].Atom.Args[0]
-	w.Rules = append(w.Rules, r)
+	return r
 }
 
 // edit returns a rule of the program for modification. It keeps the original text for reports.
@@ -118,6 +124,8 @@ func (h Head) terms() (list []Term) {
 	}
 	return list
 }
+
+var wildcardTerm = Term{Kind: Wildcard}
 
 func variableTerm(i int) Term { return Term{Kind: Variable, Var: VarID(i)} }
 

@@ -37,88 +37,53 @@ func (w *rewriter) defineFailing(unbounded bool) {
 	}
 }
 
+// disk is the rewriting of one relation p that is declared with synced by.
+type disk struct {
+	*rewriter
+	id            RelID
+	x, key        []Term // a variable for each column, and those of the key
+	keyTypes      []Type
+	unflushed     Literal
+	carried, next RelID
+}
+
 // unsynced lets an outage reset each key K of p to any state that it has had since the last flush.
 // Without a declared key, K is the whole tuple. The loss is applied in the last round before the
 // outage, because a node that is down runs no rules:
 //
 //	p.next(K, V) :- the body of each @next rule for p;
 //	p.carried(K, V)@next :- the same bodies, so that it has exactly the stored tuples;
-//	p.version(K, V) :- p.carried(K, V);
-//	p.fresh(K) :- p.next(K, V), notin p.carried(K, _);
-//	p.version and p.fresh persist until flush(N) holds;
+//	p.fresh(K) :- p.next(K, V), notin p.carried(K, _), and it persists until flush(N) holds;
 //
 //	p.lost(K, V) :- failing(N), notin flush(N), p.next(K, V), p.fresh(K), p.loses(K, V);
-//	p.reverted(K, V) :- failing(N), notin flush(N), p.version(K, V), notin p.next(K, V), p.reverts(K, V);
 //	p(K, V)@next :- the body of each @next rule, notin p.lost(K, _), notin p.reverted(K, _);
 //	p(K, V)@next :- p.reverted(K, V);
 func (w *rewriter) unsynced(id RelID) {
-	r, x := w.Relations[id], w.tuple(id)
-	w.source = "stable " + r.Name + " synced by " + r.SyncedBy + ";"
-	flush, _ := w.Lookup(r.SyncedBy)
-	unflushed := not(holds(flush, x[0]))
-	var key []Term
-	var keyTypes []Type
-	for i, t := range r.Types {
-		if r.Key == nil || slices.Contains(r.Key, i) {
-			key, keyTypes = append(key, x[i]), append(keyTypes, t)
-		}
-	}
-	// lacksKey is notin relation(K, _) for the key of a tuple.
-	lacksKey := func(relation RelID, tuple []Term) Literal {
-		pattern := slices.Repeat([]Term{{Kind: Wildcard}}, len(tuple))
-		for _, k := range key {
-			pattern[k.Var] = tuple[k.Var]
-		}
-		return not(holds(relation, pattern...))
-	}
-	// fault adds the tuples that a fault can affect, the fault, and the tuples that it does affect.
-	fault := func(purposes [3]Purpose, body []Literal, unless ...Literal) (input, affected RelID) {
-		options, input, affected := w.helper(id, purposes[0]), w.helper(id, purposes[1]), w.helper(id, purposes[2])
-		w.Relations[input].Choice = &ChoicePoint{
-			Options: w.Relations[options].Name, Optional: true, Repeats: failure.Unlimited, Fault: failure.LostWrite, Pos: w.Defined(id),
-		}
-		w.add(Deductive, holds(options, x...), append(body, holds(w.rewritten.failing, x[0]), unflushed)...)
-		w.add(Deductive, holds(affected, x...), append([]Literal{holds(options, x...), holds(input, x...)}, unless...)...)
-		return input, affected
-	}
-
-	carried, next, fresh := w.carried(id), w.helper(id, NextHelper), w.helper(id, FreshHelper, keyTypes...)
+	d, r := w.newDisk(id), w.Relations[id]
+	x := d.x
+	fresh := w.helper(id, FreshHelper, d.keyTypes...)
 	writes := w.nextRules(id)
-	w.add(Deductive, holds(fresh, key...), holds(next, x...), lacksKey(carried, x))
-	w.add(Inductive, holds(fresh, key...), holds(fresh, key...), unflushed)
-	_, lost := fault([3]Purpose{UnsyncedHelper, LosesHelper, LostHelper}, []Literal{holds(next, x...), holds(fresh, key...)})
+	w.add(Deductive, holds(fresh, d.key...), holds(d.next, x...), d.lacksKey(d.carried, x))
+	d.keepUntilFlush(holds(fresh, d.key...))
+	_, _, lost := d.fault([3]Purpose{UnsyncedHelper, LosesHelper, LostHelper}, []Literal{holds(d.next, x...), holds(fresh, d.key...)})
 	undone := []RelID{lost}
-	if !slices.ContainsFunc(writes, func(i int) bool { return w.Rules[i].isFrame() }) { // tuples can disappear
-		version, ambiguous := w.helper(id, VersionHelper), w.helper(id, AmbiguousHelper, keyTypes...)
-		w.add(Deductive, holds(version, x...), holds(carried, x...))
-		w.add(Inductive, holds(version, x...), holds(version, x...), unflushed)
-		reverts, reverted := fault([3]Purpose{RevertibleHelper, RevertsHelper, RevertedHelper},
-			[]Literal{holds(version, x...), not(holds(next, x...))}, lacksKey(lost, x), not(holds(ambiguous, key...)))
-		for i := range x {
-			if !slices.Contains(key, x[i]) {
-				other := lacksKey(reverts, x)
-				other.Kind, other.Atom.Args[i] = Positive, variableTerm(len(x))
-				w.add(Deductive, holds(ambiguous, key...), holds(reverts, x...), other, compare(x[i], NotEqual, variableTerm(len(x))))
-			}
-		}
-		w.add(Inductive, holds(id, x...), holds(reverted, x...))
-		w.add(Inductive, holds(carried, x...), holds(reverted, x...))
-		undone = append(undone, reverted)
+	if !w.hasFrame(writes) { // tuples can disappear
+		undone = append(undone, d.revert(lost))
 	}
 	survives := func(tuple []Term) (premises []Literal) {
 		for _, relation := range undone {
-			premises = append(premises, lacksKey(relation, tuple))
+			premises = append(premises, d.lacksKey(relation, tuple))
 		}
 		return premises
 	}
-	stored := append([]Literal{holds(next, x...)}, survives(x)...)
-	w.add(Inductive, holds(carried, x...), stored...)
+	stored := append([]Literal{holds(d.next, x...)}, survives(x)...)
+	w.add(Inductive, holds(d.carried, x...), stored...)
 	for _, i := range writes {
-		if w.copyRule(i, next, Deductive); w.Rules[i].Aggregates() { // its body does not bind the tuple
-			w.add(Inductive, holds(id, x...), stored...)
-			last := len(w.Rules) - 1
-			w.Rules[last].Pos, w.Rules[last].Source = w.Rules[i].Pos, w.Rules[i].Source
-			w.Rules[i], w.Rules = w.Rules[last], w.Rules[:last]
+		w.copyRule(i, d.next, Deductive)
+		if w.Rules[i].Aggregates() { // its body does not bind the tuple
+			rule := w.rule(Inductive, holds(id, x...), stored...)
+			rule.Pos, rule.Source = w.Rules[i].Pos, w.Rules[i].Source
+			w.Rules[i] = rule
 		} else {
 			rule := w.edit(i)
 			rule.Body = append(rule.Body, survives(rule.Head.terms())...)
@@ -132,12 +97,137 @@ func (w *rewriter) unsynced(id RelID) {
 		}
 		for _, j := range w.nextRules(RelID(i)) {
 			rule := w.edit(j)
-			rule.Body = append(rule.Body, lacksKey(lost, append(rule.Head.terms(), x[1:]...)))
+			rule.Body = append(rule.Body, d.lacksKey(lost, append(rule.Head.terms(), x[1:]...)))
 		}
 		for _, reverted := range undone[1:] {
 			w.add(Inductive, holds(RelID(i), x[0]), holds(reverted, x...))
 		}
 	}
+}
+
+func (w *rewriter) newDisk(id RelID) *disk {
+	d, r := &disk{rewriter: w, id: id, x: w.tuple(id)}, w.Relations[id]
+	w.source = "stable " + r.Name + " synced by " + r.SyncedBy + ";"
+	flush, _ := w.Lookup(r.SyncedBy)
+	node := d.x[0]
+	if done := &w.rewritten; done.pauses && !done.legacy { // a paused node does not sync its disk
+		syncs := w.helper(id, SyncsHelper, Text)
+		w.add(Deductive, holds(syncs, node), holds(flush, node), not(holds(done.paused, node)))
+		flush = syncs
+	}
+	d.unflushed = not(holds(flush, node))
+	for i, t := range r.Types {
+		if r.Key == nil || slices.Contains(r.Key, i) {
+			d.key, d.keyTypes = append(d.key, d.x[i]), append(d.keyTypes, t)
+		}
+	}
+	d.carried, d.next = w.carried(id), w.helper(id, NextHelper)
+	return d
+}
+
+// lacksKey returns notin relation(K, _) for the key of a tuple.
+func (d *disk) lacksKey(relation RelID, tuple []Term) Literal {
+	pattern := slices.Repeat([]Term{wildcardTerm}, len(tuple))
+	for _, k := range d.key {
+		pattern[k.Var] = tuple[k.Var]
+	}
+	return not(holds(relation, pattern...))
+}
+
+// otherValues returns, for each column outside the key, the premises that a relation has a tuple
+// with the key of d.x and another value in that column.
+func (d *disk) otherValues(relation RelID) (cases [][]Literal) {
+	value := variableTerm(len(d.x))
+	for i, column := range d.x {
+		if !slices.Contains(d.key, column) {
+			other := d.lacksKey(relation, d.x)
+			other.Kind, other.Atom.Args[i] = Positive, value
+			cases = append(cases, []Literal{other, compare(column, NotEqual, value)})
+		}
+	}
+	return cases
+}
+
+func (d *disk) keepUntilFlush(l Literal) { d.add(Inductive, l, l, d.unflushed) }
+
+// beforeOutage extends premises by those for an outage in the next round without a flush.
+func (d *disk) beforeOutage(body ...Literal) []Literal {
+	return append(body, holds(d.rewritten.failing, d.x[0]), d.unflushed)
+}
+
+// lostWrite adds the tuples that a lost write can name, and the fault itself.
+func (d *disk) lostWrite(optionsPurpose, inputPurpose Purpose) (options, input RelID) {
+	options, input = d.helper(d.id, optionsPurpose), d.helper(d.id, inputPurpose)
+	d.Relations[input].Choice = &ChoicePoint{
+		Options: d.Relations[options].Name, Optional: true, Repeats: failure.Unlimited, Fault: failure.LostWrite, Pos: d.Defined(d.id),
+	}
+	return options, input
+}
+
+// fault adds a lost write of the round before an outage, and the tuples that it affects.
+func (d *disk) fault(purposes [3]Purpose, body []Literal, unless ...Literal) (options, input, affected RelID) {
+	options, input = d.lostWrite(purposes[0], purposes[1])
+	affected = d.helper(d.id, purposes[2])
+	d.add(Deductive, holds(options, d.x...), d.beforeOutage(body...)...)
+	d.add(Deductive, holds(affected, d.x...), append([]Literal{holds(options, d.x...), holds(input, d.x...)}, unless...)...)
+	return options, input, affected
+}
+
+// revert lets an outage bring back an earlier tuple, and returns the relation of such tuples:
+//
+//	p.version(K, V) :- p.carried(K, V), and it persists until flush(N) holds;
+//	p.reverted(K, V) :- failing(N), notin flush(N), p.version(K, V), notin p.next(K, V), p.reverts(K, V);
+func (d *disk) revert(lost RelID) RelID {
+	x := d.x
+	version, ambiguous := d.helper(d.id, VersionHelper), d.helper(d.id, AmbiguousHelper, d.keyTypes...)
+	d.add(Deductive, holds(version, x...), holds(d.carried, x...))
+	d.keepUntilFlush(holds(version, x...))
+	options, reverts, reverted := d.fault([3]Purpose{RevertibleHelper, RevertsHelper, RevertedHelper},
+		[]Literal{holds(version, x...), not(holds(d.next, x...))}, d.lacksKey(lost, x), not(holds(ambiguous, d.key...)))
+	for _, other := range d.otherValues(reverts) {
+		d.add(Deductive, holds(ambiguous, d.key...), append([]Literal{holds(reverts, x...)}, other...)...)
+	}
+	d.add(Inductive, holds(d.id, x...), holds(reverted, x...))
+	d.add(Inductive, holds(d.carried, x...), holds(reverted, x...))
+	if len(d.key) < len(x) && !d.rewritten.legacy {
+		d.revertSets(options, reverted, d.lacksKey(lost, x), d.lacksKey(reverts, x))
+	}
+	return reverted
+}
+
+// revertSets covers the keys that have several values, before or after the loss. A key can return
+// to a single value that it still has among others. To return to several values, a fault marks the
+// round in which it has them:
+//
+//	p.alone(K, V) :- p.carried(K, V), notin p.crowded(K), and it persists until flush(N) holds;
+//	p.revertible(K, V) :- p.alone(K, V), p.next(K, W), V != W, failing(N), notin flush(N);
+//	p.marked(K, V) :- p.carried(K, V), p.crowded(K), p.carried(K, W), p.durable(K, W), if K has no mark;
+//	p.reverted(K, V) :- p.marked(K, V), failing(N), notin flush(N), if no other fault names K;
+func (d *disk) revertSets(revertible, reverted RelID, noOtherFault ...Literal) {
+	x, stored := d.x, holds(d.carried, d.x...)
+	crowded, alone := holds(d.helper(d.id, CrowdedHelper, d.keyTypes...), d.key...), holds(d.helper(d.id, AloneHelper), x...)
+	for _, other := range d.otherValues(d.carried) {
+		d.add(Deductive, crowded, append([]Literal{stored}, other...)...)
+	}
+	d.add(Deductive, alone, stored, not(crowded))
+	d.keepUntilFlush(alone)
+	for _, other := range d.otherValues(d.next) {
+		d.add(Deductive, holds(revertible, x...), d.beforeOutage(slices.Concat([]Literal{alone, holds(d.next, x...)}, other)...)...)
+	}
+
+	options, durable := d.lostWrite(VersionHelper, DurableHelper)
+	marked, earlier := holds(d.helper(d.id, MarkedHelper), x...), d.helper(d.id, MarkedHelper)
+	d.add(Deductive, holds(options, x...), stored, crowded, d.unflushed, d.lacksKey(earlier, x))
+	named := d.tuple(d.id)
+	for i, column := range x {
+		if !slices.Contains(d.key, column) {
+			named[i] = variableTerm(len(x) + i)
+		}
+	}
+	d.add(Deductive, marked, holds(durable, named...), holds(options, named...), stored)
+	d.add(Deductive, marked, holds(earlier, x...))
+	d.add(Inductive, holds(earlier, x...), marked, d.unflushed)
+	d.add(Deductive, holds(reverted, x...), append(d.beforeOutage(marked), noOtherFault...)...)
 }
 
 // nextRules lists the @next rules of a relation.

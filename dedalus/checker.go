@@ -9,6 +9,7 @@ import "molly/datalog"
 // parsed. Minor ones, such as unused relations, are skipped if there is any error.
 type checker struct {
 	*reporter
+	defaults
 	clauses  []*clause
 	stable   []named // the relations declared stable
 	consts   []*constant

@@ -40,7 +40,7 @@ func (p *Program) inadmissible(s Setting) (list Diagnostics) {
 		{spec.Delay > 0, "delay", failure.Fault{Kind: failure.Late, Time: 1, D: 1}},
 		{spec.Twice, "duplication", failure.Fault{Kind: failure.Twice, Time: 1, D: 1}},
 		{spec.Pauses > 0 || spec.Pausable != "", "pause", failure.PauseOf("", 1, 2)},
-		{spec.Skew > 0, "clock fault", failure.ClockStep("", 1, 1)},
+		{spec.Skew > 0, "clock fault", failure.ClockOffset("", 1)},
 		{declared.Time > 0, "declared fault", declared},
 	} {
 		if kind.requested {

@@ -227,6 +227,7 @@ func (ld *loading) finish() (*Program, Diagnostics) {
 		ld.broken = true
 	}
 	ch := &checker{reporter: ld.reporter, clauses: ld.list, stable: ld.stable, consts: ld.consts, broken: ld.broken}
+	ch.defaults = ld.defaults
 	ch.language = cmp.Or(ld.gather.language, latestLanguage)
 	ch.declarations, ch.nodes = ld.declarations, ld.gather.settings.Nodes
 	if ch.check(); ld.ended {
@@ -253,6 +254,7 @@ func (ld *loading) finish() (*Program, Diagnostics) {
 	if ld.ended {
 		return nil, canceledLoad(ld.ctx)
 	}
+	p.defaults = ch.defaults
 	p.warnings, p.misspelled, p.overwrites = ld.sorted(), ch.misspelled, ch.overwrites
 	// Define the built-in localtime as the global time. Without faults, this cannot fail.
 	p.program, _ = p.program.WithFaults(nil, failure.Spec{})

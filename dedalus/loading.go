@@ -33,6 +33,7 @@ type Loader struct {
 // loading is the state of loading one program.
 type loading struct {
 	*reporter
+	defaults
 	loader Loader
 	closed bool            // includes are not allowed
 	roots  []directory     // directories of the root files

@@ -118,6 +118,7 @@ type storage struct {
 	list    []*clause // the clauses of the whole program
 	tuple   []*expr   // a variable for each column
 	pattern []*expr   // the same variables, with wildcards outside the key
+	floored bool      // the current writers must compete with the default of a max or min column
 }
 
 // persist adds the rules that carry a declared relation p into the next round. With a key K:
@@ -168,8 +169,12 @@ func (s *desugaring) persist(list []*clause, d *declaration) []*clause {
 	var update, write string
 	if later != nil {
 		update = p.copyWriters(datalog.UpdateHelper, later)
+		// Unless it is deleted, the old value is at least the default.
+		p.floored = p.deleted || p.ghost
 		frame.body = append(frame.body, p.displace(update, later, survives))
+		update = p.notBeatenByDefault(update, datalog.UpdateHelper)
 	}
+	p.floored = true
 	switch {
 	case slices.ContainsFunc(now, s.writesImmediately):
 		stored := s.helper(d.name, datalog.StoredHelper)
@@ -185,7 +190,7 @@ func (s *desugaring) persist(list []*clause, d *declaration) []*clause {
 		p.displace(write, now, nil)
 	}
 	if d.initial != nil {
-		p.applyDefault(survives, update, write)
+		p.applyDefault(survives, update, p.notBeatenByDefault(write, datalog.WriteHelper))
 	}
 	return append(p.list, frame)
 }
@@ -234,6 +239,9 @@ func (p *storage) displace(written string, writers []*clause, old []*literal) *l
 		versus(p.tuple, worse, old...)
 		versus(other, better, old...)
 	}
+	if below := p.belowDefault(); below != nil {
+		p.list = append(p.list, p.rule(beaten, p.tuple, p.holds(written, p.tuple), p.isUp(p.tuple[0]), below))
+	}
 	for _, c := range writers {
 		if c.fact || c.aggregates() { // there is no body that binds the written tuple
 			rule := c.rule(c.name, p.tuple, p.holds(written, p.tuple))
@@ -243,6 +251,33 @@ func (p *storage) displace(written string, writers []*clause, old []*literal) *l
 		c.body = append(slices.Clip(c.body), p.lacks(beaten, c.args()))
 	}
 	return p.lacks(beaten, p.tuple)
+}
+
+// belowDefault returns the comparison under which p.tuple loses to the default of a max or min
+// column, or nil if it need not compete with one.
+func (p *storage) belowDefault() *literal {
+	if p.extreme == datalog.NoAggregate || p.initial == nil || !p.floored || p.legacyDefaults {
+		return nil
+	}
+	p.floors = true
+	if p.extreme == datalog.Min {
+		return p.comparison(p.tuple[1], datalog.Greater, p.initial.cols[1].expr)
+	}
+	return p.comparison(p.tuple[1], datalog.Less, p.initial.cols[1].expr)
+}
+
+// notBeatenByDefault returns a relation with the written tuples that can replace the default.
+func (p *storage) notBeatenByDefault(written string, purpose datalog.Purpose) string {
+	if written == "" || p.belowDefault() == nil {
+		return written
+	}
+	name, atLeast := p.helper(p.name, purpose), p.belowDefault()
+	atLeast.op = datalog.GreaterEqual
+	if p.extreme == datalog.Min {
+		atLeast.op = datalog.LessEqual
+	}
+	p.list = append(p.list, p.rule(name, p.tuple, p.holds(written, p.tuple), atLeast))
+	return name
 }
 
 // applyDefault turns the default D into a rule:

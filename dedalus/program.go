@@ -9,13 +9,14 @@ import (
 
 // Program is a checked program.
 type Program struct {
-	program   *datalog.Program
-	order     []clauseRef // the clauses in source order; nil after desugaring or selection
-	settings  Settings
-	inputs    *failure.Inputs // shared, so that failure.Spec values compare equal
-	sources   []Source
-	byName    map[string]*source
-	language  int
+	program  *datalog.Program
+	order    []clauseRef // the clauses in source order; nil after desugaring or selection
+	settings Settings
+	inputs   *failure.Inputs // shared, so that failure.Spec values compare equal
+	sources  []Source
+	byName   map[string]*source
+	language int
+	defaults
 	constants []Constant
 	times     []timed
 	ignores   []Ignore
@@ -61,4 +62,10 @@ func (p *Program) Line(at datalog.Position) string {
 		return s.line(at.Line)
 	}
 	return ""
+}
+
+// defaults records how the defaults of max and min columns are rewritten.
+type defaults struct {
+	legacyDefaults bool // see [Program.LegacyDefaults]
+	floors         bool // some write competes with a default
 }

@@ -10,6 +10,24 @@ import (
 // [Program.Sources]. It reads no files and ignores include clauses. Overridden constants and
 // selected properties are kept. The program is nil if there is an error.
 func (p *Program) Reload(ctx context.Context, files []*syntax.File) (*Program, Diagnostics) {
+	return p.reload(ctx, files, p.legacyDefaults)
+}
+
+// LegacyDefaults returns the program as release 06d24a3 interprets it, in which a write can take a
+// max column below its default. It returns nil if the rules are the same or the context ends.
+func (p *Program) LegacyDefaults(ctx context.Context) *Program {
+	if !p.floors {
+		return nil
+	}
+	var files []*syntax.File
+	for _, s := range p.sources {
+		files = append(files, syntax.Parse(s.Name, s.Text))
+	}
+	old, _ := p.reload(ctx, files, true)
+	return old
+}
+
+func (p *Program) reload(ctx context.Context, files []*syntax.File, legacyDefaults bool) (*Program, Diagnostics) {
 	var current *syntax.File
 	l := Loader{Context: ctx, Constants: map[string]string{}}
 	l.Syntax = func(string, string) *syntax.File { return current }
@@ -19,7 +37,7 @@ func (p *Program) Reload(ctx context.Context, files []*syntax.File) (*Program, D
 		}
 	}
 	ld := newLoading(l)
-	ld.reloading = true
+	ld.reloading, ld.legacyDefaults = true, legacyDefaults
 	for i, s := range p.sources {
 		current, s.Text = files[i], files[i].Text
 		ld.read(newSource(s, directory{}))

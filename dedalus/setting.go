@@ -90,7 +90,7 @@ func (p *Program) WithChoices(s Setting) (*Program, error) {
 	if err != nil || bound == p.program {
 		return p, err
 	}
-	inputs, _ := p.settled.LoadOrStore(fmt.Sprintf("%q %v", s.Nodes, s.Spec), bound.Choices())
+	inputs, _ := p.settled.LoadOrStore(fmt.Sprintf("%q %v %t", s.Nodes, s.Spec, s.Spec.Legacy), bound.Choices())
 	q := *p
 	q.program, q.inputs = bound, inputs.(*failure.Inputs)
 	return &q, nil

@@ -132,6 +132,18 @@ func checkClock(s Spec, f Fault) error {
 	return checkDeclared(s, f)
 }
 
+func checkOffset(s Spec, f Fault) error {
+	switch {
+	case s.Skew == 0:
+		return s.allowsNo("clock skew")
+	case f.D < 1 || f.D > s.Skew:
+		return fmt.Errorf("the offset must be between 1 and skew, which is %d", s.Skew)
+	case !s.Inputs.has(f):
+		return errors.New("the program does not read localtime")
+	}
+	return nil
+}
+
 func checkLostWrite(s Spec, f Fault) error {
 	switch {
 	case s.Restarts == 0:
@@ -148,25 +160,18 @@ func (s Spec) InBounds(f Fault) bool { return descriptions[f.Kind].check(s, f) =
 // Admissible returns an error that names the first fault or limit that violates the failure model
 // on the given nodes.
 func (s Scenario) Admissible(spec Spec, nodes []string) error {
-	failed := map[string]bool{}
+	var failures Scenario
 	used := map[int]int{}
-	restarts := 0
 	for _, f := range s {
 		if err := spec.Allows(f, nodes); err != nil {
 			return err
 		}
 		switch {
 		case f.Kind.OfNode():
-			if failed[f.Node] {
-				if f.Kind == Crash && len(s.Of(Outage)) == 0 {
-					return fmt.Errorf("%v: %s crashes twice", f, f.Node)
-				}
-				return fmt.Errorf("%v: %s crashes or goes down twice", f, f.Node)
+			if err := spec.canFollow(failures, f); err != nil {
+				return fmt.Errorf("%v: %w", f, err)
 			}
-			failed[f.Node] = true
-			if f.Kind == Outage {
-				restarts++
-			}
+			failures = append(failures, f)
 		case f.Kind.OfInput():
 			budget, limit := spec.Inputs.Budget(f)
 			if used[budget]++; used[budget] > limit && f.Kind.IsFault() {
@@ -178,22 +183,41 @@ func (s Scenario) Admissible(spec Spec, nodes []string) error {
 			}
 		}
 	}
-	switch {
-	case len(failed) > spec.Crashes:
-		return fmt.Errorf("%s, but the failure model %v allows %d", crashCount(len(failed)), spec, spec.Crashes)
+	switch restarts := len(failures.Of(Outage)); {
+	case len(failures) > spec.Crashes:
+		return fmt.Errorf("%s, but the failure model %v allows %d", crashCount(failures), spec, spec.Crashes)
 	case restarts > spec.Restarts:
-		return fmt.Errorf("%d nodes restart, but the failure model %v allows %d", restarts, spec, spec.Restarts)
+		return fmt.Errorf("there are %d restarts, but the failure model %v allows %d", restarts, spec, spec.Restarts)
 	case spec.MaxFaults > 0 && s.Size() > spec.MaxFaults:
 		return fmt.Errorf("there are %d faults, but the failure model %v allows %d", s.Size(), spec, spec.MaxFaults)
 	}
 	return nil
 }
 
-func crashCount(n int) string {
-	if n == 1 {
-		return "1 node crashes"
+// canFollow returns an error if a crash or outage conflicts with other failures of its node.
+func (s Spec) canFollow(failures Scenario, f Fault) error {
+	for _, g := range failures {
+		switch {
+		case g.Node != f.Node:
+		case f.Kind == Crash && g.Kind == Crash:
+			return fmt.Errorf("%s crashes twice", f.Node)
+		case f.Conflicts(g):
+			return fmt.Errorf("%s cannot also have %v: a node can fail again only after the round of its restart", f.Node, g)
+		case s.Legacy:
+			return fmt.Errorf("%s crashes or goes down twice", f.Node)
+		}
 	}
-	return fmt.Sprintf("%d nodes crash", n)
+	return nil
+}
+
+func crashCount(failures Scenario) string {
+	switch {
+	case len(failures) == 1:
+		return "1 node crashes"
+	case failures.Of(Outage) != nil:
+		return fmt.Sprintf("there are %d crashes", len(failures))
+	}
+	return fmt.Sprintf("%d nodes crash", len(failures))
 }
 
 func rounds(n int) string { return numeral.Count(n, "round") }

@@ -82,12 +82,11 @@ func (s Spec) ScenariosByFaults(ctx context.Context, nodes []string) ([]*big.Int
 	return total, nil
 }
 
-// scenarios counts the admissible scenarios. For each node it counts the ways to stay up, crash or
-// have an outage, each with the link faults of its messages. It then combines the nodes.
+// scenarios counts the admissible scenarios. For each node it counts the ways to have some
+// outages and perhaps a crash, each with the link faults of its messages. It then combines the nodes.
 func (c *counting) scenarios(s Spec, nodes []string) polynomial {
-	type failed struct{ crashes, outages int }
 	ways := map[failed]polynomial{{}: {big.NewInt(1)}}
-	byLinks := map[int][3]polynomial{} // caches ofNode by the number of faulty links
+	byLinks := map[int]map[failed]polynomial{} // caches ofNode by the number of faulty links
 	for _, n := range nodes {
 		if c.ctx.Err() != nil {
 			return nil
@@ -105,9 +104,10 @@ func (c *counting) scenarios(s Spec, nodes []string) polynomial {
 		}
 		next := map[failed]polynomial{}
 		for f, p := range ways {
-			for i, g := range []failed{f, {f.crashes + 1, f.outages}, {f.crashes, f.outages + 1}} {
-				if g == f || s.Crashable.Has(n) && g.crashes+g.outages <= s.Crashes && g.outages <= s.Restarts {
-					next[g] = c.plus(next[g], c.times(p, w[i]))
+			for own, q := range w {
+				g := failed{f.crashes + own.crashes, f.outages + own.outages}
+				if g == f || s.Crashable.Has(n) && g.within(s) {
+					next[g] = c.plus(next[g], c.times(p, q))
 				}
 			}
 		}
@@ -131,9 +131,15 @@ func (c *counting) scenarios(s Spec, nodes []string) polynomial {
 	return total
 }
 
-// ofNode counts the sets of faults of one node and its outgoing links, in three cases: it stays
-// up, it crashes, or it has an outage.
-func (c *counting) ofNode(s Spec, links int) (ways [3]polynomial) {
+// failed counts permanent crashes and outages.
+type failed struct{ crashes, outages int }
+
+func (f failed) within(s Spec) bool {
+	return f.crashes+f.outages <= s.Crashes && f.outages <= s.Restarts
+}
+
+// ofNode counts the sets of faults of one node and its outgoing links, by the node's failures.
+func (c *counting) ofNode(s Spec, links int) map[failed]polynomial {
 	latenesses, copies := s.perMessage()
 	inTime := s.Delay // the delays that can be combined with a duplicate
 	message := polynomial{big.NewInt(1), big.NewInt(int64(latenesses + copies)), big.NewInt(int64(inTime * copies))}
@@ -142,28 +148,32 @@ func (c *counting) ofNode(s Spec, links int) (ways [3]polynomial) {
 	for range links {
 		round = c.times(round, message)
 	}
-	sent := []polynomial{{big.NewInt(1)}} // sent[k] counts the fault sets of its messages in k rounds
-	for range s.lossTimes() {
-		sent = append(sent, c.times(sent[len(sent)-1], round))
-	}
 	fault := polynomial{new(big.Int), big.NewInt(1)}
 	c.fit(&fault)
-	ways[0] = sent[s.lossTimes()]
-	if s.Crashes == 0 {
-		return ways
+	ways := map[failed]polynomial{}
+	// up[k] and down[k] count the histories with k outages that leave the node up or down.
+	up, down := make([]polynomial, s.Restarts+2), make([]polynomial, s.Restarts+2)
+	up[0] = polynomial{big.NewInt(1)}
+	for t := 1; t <= max(s.LastCrash(), s.EFF) && c.ctx.Err() == nil; t++ {
+		for k := s.Restarts; k >= 0; k-- {
+			if t <= s.LastCrash() && k < s.Crashes && (k == 0 || s.RepeatsFailures()) {
+				fails := c.times(up[k], fault)
+				ways[failed{1, k}] = c.plus(ways[failed{1, k}], fails)
+				if t < s.EFF {
+					down[k+1] = c.plus(down[k+1], fails)
+				}
+			}
+			if t <= s.EFF {
+				up[k] = c.plus(up[k], down[k])
+			}
+			if t < s.EFF {
+				up[k] = c.times(up[k], round)
+			}
+		}
 	}
-	for t := 1; t <= s.LastCrash() && c.ctx.Err() == nil; t++ {
-		ways[1] = c.plus(ways[1], sent[min(s.lossTimes(), t-1)])
+	for k, p := range up[:s.Restarts+1] {
+		ways[failed{0, k}] = p
 	}
-	ways[1] = c.times(ways[1], fault)
-	if s.Restarts == 0 {
-		return ways
-	}
-	for length := 1; length < s.EFF && c.ctx.Err() == nil; length++ {
-		begins := min(s.LastCrash(), s.EFF-length)
-		ways[2] = c.plus(ways[2], c.times(sent[s.lossTimes()-length], polynomial{big.NewInt(int64(begins))}))
-	}
-	ways[2] = c.times(ways[2], fault)
 	return ways
 }
 

@@ -48,6 +48,9 @@ func describeInput(f Fault) string {
 func describeDeclared(f Fault) string { return fmt.Sprintf("%s occurs at time %d", f.Node, f.Time) }
 
 func describePause(f Fault) string {
+	if f.Unsent {
+		return fmt.Sprintf("%s is paused after its step at time %d, and its messages leave when it resumes at time %d", f.Node, f.Time, f.Until)
+	}
 	return fmt.Sprintf("%s is paused %s and resumes at time %d", f.Node, f.interval(), f.Until)
 }
 
@@ -58,7 +61,14 @@ func describeClock(f Fault) string {
 	return fmt.Sprintf("the clock of %s loses a tick after time %d", f.Node, f.Time)
 }
 
+func describeOffset(f Fault) string {
+	return fmt.Sprintf("the clock of %s starts %s ahead", f.Node, numeral.Count(f.D, "tick"))
+}
+
 func describeLostWrite(f Fault) string {
+	if tuple, found := strings.CutPrefix(f.Node, AsOfPrefix); found {
+		return fmt.Sprintf("changes to the key of %s are not synced from time %d on, and the next outage undoes them", tuple, f.Time)
+	}
 	if tuple, old := strings.CutPrefix(f.Node, OldPrefix); old {
 		return fmt.Sprintf("a change to %s is not synced at time %d, and the outage undoes it", tuple, f.Time)
 	}
@@ -130,7 +140,7 @@ func (s Spec) Describe() string {
 		}
 		parts = append(parts, fmt.Sprintf("at most %s%s ending by time %d", numeral.Count(s.Pauses, "pause"), of, s.EFF))
 	}
-	if s.declaredGroups(Clock) != nil {
+	if s.declaredGroups(Clock) != nil || s.declaredGroups(Offset) != nil {
 		parts = append(parts, fmt.Sprintf("clocks up to %s ahead", numeral.Count(s.Skew, "tick")))
 	}
 	for _, g := range s.declaredGroups(Declared) {

@@ -15,7 +15,7 @@ func (s Spec) Each(nodes []string) iter.Seq[Scenario] {
 }
 
 // eachWithCrashes yields the scenarios that extend the given crashes and outages with other
-// faults, and with failures of the nodes that come later in the list.
+// faults, and with later failures of the last failed node or of the nodes that follow it in the list.
 func (s Spec) eachWithCrashes(nodes []string, crashes []Fault, yield func(Scenario) bool) bool {
 	e := &enumeration{spec: s, slots: s.slots(nodes, NewScenario(crashes...)), yield: yield}
 	if !e.each(0, crashes) {
@@ -25,17 +25,21 @@ func (s Spec) eachWithCrashes(nodes []string, crashes []Fault, yield func(Scenar
 		return true
 	}
 	start, outages := 0, 0
-	for _, f := range crashes {
-		start = slices.Index(nodes, f.Node) + 1
-		if f.Kind == Outage {
+	var last Fault
+	for _, last = range crashes {
+		start = slices.Index(nodes, last.Node) + 1
+		if last.Kind == Outage {
 			outages++
 		}
+	}
+	if last.Kind == Outage && s.RepeatsFailures() {
+		start--
 	}
 	for _, n := range nodes[start:] {
 		if !s.Crashable.Has(n) {
 			continue
 		}
-		for t := s.LastCrash(); t >= 1; t-- {
+		for t := s.LastCrash(); t >= 1 && (n != last.Node || t > last.Until); t-- {
 			if !s.eachWithCrashes(nodes, append(crashes, CrashAt(n, t)), yield) {
 				return false
 			}

@@ -13,12 +13,16 @@ type Fault struct {
 	Time int
 	Kind Kind
 	Step int8 // the change of a clock offset, +1 or -1; otherwise 0
+	// Unsent marks a pause that begins after the node's step at Time, before that step's messages
+	// leave.
+	Unsent bool
 	// Node is the affected node, or the sender for a link fault. If [Kind.OfTuple] holds, it is a
 	// tuple such as `bcast("a", "x")`.
 	Node string
 	To   string // the receiver for a link fault; otherwise empty
 	// D is the delay in rounds, or the rounds between an original and its duplicate; it is at least 1.
-	// For an Input it is the position in [Inputs.List], from 1. Otherwise it is 0.
+	// For an Input it is the position in [Inputs.List], from 1, and for an Offset the number of ticks.
+	// Otherwise it is 0.
 	D     int
 	Until int // the first round after an outage or a pause; otherwise 0
 }
@@ -66,6 +70,17 @@ func PauseOf(node string, from, until int) Fault {
 	return Fault{Time: from, Kind: Pause, Node: node, Until: until}
 }
 
+// PauseBeforeSending returns the pause P(node, from+, until): the node takes its step in round from
+// and no more until it resumes. The messages of that step leave in round until.
+func PauseBeforeSending(node string, from, until int) Fault {
+	return Fault{Time: from, Kind: Pause, Node: node, Until: until, Unsent: true}
+}
+
+// ClockOffset returns K(node, ticks): the node's clock is that far ahead when the run begins.
+func ClockOffset(node string, ticks int) Fault {
+	return Fault{Time: 1, Kind: Offset, Node: node, D: ticks}
+}
+
 // ClockStep returns S(node, time, step), which changes the node's clock offset by +1 or -1 from the
 // next round on.
 func ClockStep(node string, time int, step int8) Fault {
@@ -78,6 +93,10 @@ func LoseWrite(tuple string, time int) Fault { return Fault{Time: time, Kind: Lo
 
 // OldPrefix marks a lost write's tuple as deleted or overwritten, so that the outage restores it.
 const OldPrefix = "old:"
+
+// AsOfPrefix marks a lost write whose key has several values at the fault's time. The next outage
+// restores all of them, unless the disk is synced before it.
+const AsOfPrefix = "as-of:"
 
 // Location returns the node at which a fault occurs: the sender of a message, or the first column
 // of a tuple. It is empty if that column is not a string.
@@ -100,8 +119,14 @@ func (f Fault) At(time int) Fault {
 	return f
 }
 
+// Round returns the part of a pause or outage that falls in one round.
+func (f Fault) Round(time int) Fault {
+	f.Time, f.Until = time, time+1
+	return f
+}
+
 // Compare orders faults by time, kind, sender or node, receiver, D and Until. A forward clock step
-// sorts before a backward one.
+// sorts before a backward one, and a pause that holds back messages after one that does not.
 func (f Fault) Compare(g Fault) int {
 	return cmp.Or(
 		cmp.Compare(f.Time, g.Time),
@@ -111,7 +136,23 @@ func (f Fault) Compare(g Fault) int {
 		cmp.Compare(f.D, g.D),
 		cmp.Compare(f.Until, g.Until),
 		cmp.Compare(g.Step, f.Step),
+		strings.Compare(f.unsentMark(), g.unsentMark()),
 	)
+}
+
+// unsentMark returns the suffix of the start time of a pause.
+func (f Fault) unsentMark() string {
+	if f.Unsent {
+		return "+"
+	}
+	return ""
+}
+
+// Conflicts reports whether two crashes or outages cannot both occur, whatever the bounds. A node
+// must be up for the round of its restart before it can fail again.
+func (f Fault) Conflicts(g Fault) bool {
+	precedes := func(f, g Fault) bool { return f.Kind == Outage && f.Until < g.Time }
+	return f.Node == g.Node && !precedes(f, g) && !precedes(g, f)
 }
 
 // String returns the notation of the fault, such as O(a,b,1) or C(a,2); an input is written as
@@ -123,7 +164,7 @@ func (f Fault) format(format string, quote func(string) string) string {
 	if !f.Kind.OfTuple() {
 		f.Node, f.To = quote(f.Node), quote(f.To)
 	}
-	return fmt.Sprintf(format, f.Node, f.To, f.Time, f.D, f.Until, f.Step)
+	return fmt.Sprintf(format, f.Node, f.To, f.Time, f.D, f.Until, f.Step, f.unsentMark())
 }
 
 // Names returns the notations of the faults, separated by commas.

@@ -167,6 +167,29 @@ func parseInterval(k Kind, text string, _ []string) (Fault, error) {
 	return f, err
 }
 
+func parsePause(k Kind, text string, nodes []string) (Fault, error) {
+	at := strings.LastIndex(text, "+..")
+	if at < strings.LastIndex(text, "@") || at < 0 {
+		return parseInterval(k, text, nodes)
+	}
+	f, err := parseInterval(k, text[:at]+text[at+1:], nodes)
+	if err != nil {
+		return Fault{}, k.syntaxError(text)
+	}
+	f.Unsent = true
+	return f, nil
+}
+
+func parseOffset(k Kind, text string, _ []string) (Fault, error) {
+	node, ticks, ok := cutNumber(text, ":")
+	if !ok {
+		return Fault{}, k.syntaxError(text)
+	}
+	f, err := k.parseNode(node+"@1", text)
+	f.D = ticks
+	return f, err
+}
+
 func parseStep(k Kind, text string, _ []string) (Fault, error) {
 	start, step, ok := cutNumber(text, ":")
 	if !ok || step != 1 && step != -1 {

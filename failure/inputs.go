@@ -155,7 +155,7 @@ func (s Spec) declaredGroups(k Kind) (groups []Group) {
 	index := map[string]int{}
 	for _, c := range s.Inputs.List() {
 		for _, t := range c.Times {
-			if c.Fault.Kind != k || t >= s.EFF || !s.InBounds(c.Fault.At(t)) {
+			if c.Fault.Kind != k || t >= max(s.EFF, 2) || !s.InBounds(c.Fault.At(t)) {
 				continue
 			}
 			if _, known := index[c.Budget]; !known {

@@ -4,13 +4,13 @@ package failure
 type Bounds struct {
 	EOT     int `json:"eot"`     // the last time of a run
 	EFF     int `json:"eff"`     // the first time at which messages are no longer lost, delayed or duplicated
-	Crashes int `json:"crashes"` // maximum number of crashed nodes, including those that restart
+	Crashes int `json:"crashes"` // maximum number of crashes, including those that end in a restart
 
 	Delay      int    `json:"delay,omitempty"`      // maximum message delay, in rounds
 	NoLoss     bool   `json:"noLoss,omitempty"`     // messages are lost only through crashes and outages
 	Twice      bool   `json:"twice,omitempty"`      // messages may be duplicated
 	FIFO       bool   `json:"fifo,omitempty"`       // links deliver in FIFO order
-	Restarts   int    `json:"restarts,omitempty"`   // maximum number of crashed nodes that restart
+	Restarts   int    `json:"restarts,omitempty"`   // maximum number of crashes that end in a restart
 	MaxFaults  int    `json:"faults,omitempty"`     // maximum total number of faults
 	Lossy      string `json:"lossy,omitempty"`      // links that may lose, delay or duplicate messages, such as a->b,b->*
 	Crashable  string `json:"crashable,omitempty"`  // the nodes that may crash or go down, such as a,b
@@ -53,7 +53,9 @@ type Faults struct {
 	Declared   []TupleFault `json:"declared,omitempty"`   // instances of the program's fault rules
 	Pauses     []PauseFault `json:"pauses,omitempty"`     // the nodes that are paused for some time
 	Clocks     []ClockFault `json:"clocks,omitempty"`     // changes of clock offsets
-	LostWrites []TupleFault `json:"lostWrites,omitempty"` // unsynced tuples that an outage in the next round loses or, with the prefix old:, brings back
+	LostWrites []TupleFault `json:"lostWrites,omitempty"` // unsynced tuples that an outage in the next round loses or, with the prefix old:, brings back; with as-of:, the next outage restores the values that the key has at that time
+
+	ClockOffsets []OffsetFault `json:"clockOffsets,omitempty"` // the clocks that are ahead from the start
 }
 
 // OmissionFault is the loss of the messages sent on one link in one round.
@@ -97,6 +99,14 @@ type PauseFault struct {
 	Node  string `json:"node"`  // the node that is paused
 	From  int    `json:"from"`  // the first time at which it is paused
 	Until int    `json:"until"` // the time at which it resumes
+	// whether the node still takes its step at the first time, and that step's messages leave when it resumes
+	Unsent bool `json:"unsent,omitempty"`
+}
+
+// OffsetFault is a clock that is ahead when the run begins.
+type OffsetFault struct {
+	Node  string `json:"node"`  // the node whose clock is ahead
+	Ticks int    `json:"ticks"` // the offset
 }
 
 // ClockFault is a change of a node's clock offset.
@@ -139,7 +149,9 @@ func (s Scenario) Faults() Faults {
 		case Declared:
 			j.Declared = append(j.Declared, TupleFault{f.Node, f.Time})
 		case Pause:
-			j.Pauses = append(j.Pauses, PauseFault{f.Node, f.Time, f.Until})
+			j.Pauses = append(j.Pauses, PauseFault{f.Node, f.Time, f.Until, f.Unsent})
+		case Offset:
+			j.ClockOffsets = append(j.ClockOffsets, OffsetFault{f.Node, f.D})
 		case Clock:
 			j.Clocks = append(j.Clocks, ClockFault{f.Node, f.Time, int(f.Step)})
 		case LostWrite:
@@ -174,7 +186,12 @@ func (j Faults) Scenario() Scenario {
 		list = append(list, Declare(d.Tuple, d.Time))
 	}
 	for _, p := range j.Pauses {
-		list = append(list, PauseOf(p.Node, p.From, p.Until))
+		pause := PauseOf(p.Node, p.From, p.Until)
+		pause.Unsent = p.Unsent
+		list = append(list, pause)
+	}
+	for _, o := range j.ClockOffsets {
+		list = append(list, ClockOffset(o.Node, o.Ticks))
 	}
 	for _, c := range j.Clocks {
 		list = append(list, ClockStep(c.Node, c.Time, int8(c.Step)))

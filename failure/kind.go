@@ -24,6 +24,7 @@ const (
 	Pause     // a node takes no steps for some rounds
 	Clock     // the clock of a node gains or loses a tick
 	LostWrite // a restart undoes a change to unsynced storage
+	Offset    // the clock of a node is ahead from the start
 	kindCount = iota
 )
 
@@ -49,7 +50,7 @@ type Description struct {
 	Example string // a value of the flag
 
 	subject  subject
-	notation string // the format of Fault.String, with the arguments node, receiver, time, D, Until and Step
+	notation string // the format of Fault.String, with the arguments node, receiver, time, D, Until, Step and the mark of Unsent
 	value    string // the format of Fault.Flag, with the same arguments
 	parse    func(k Kind, text string, nodes []string) (Fault, error)
 	describe func(Fault) string
@@ -62,7 +63,7 @@ type subject uint8
 
 const (
 	linkSubject  subject = iota // the messages on one link in one round
-	nodeSubject                 // a node, which fails at most once
+	nodeSubject                 // a node, whose failures must not overlap
 	inputSubject                // a tuple that is supplied to the program
 )
 
@@ -114,10 +115,10 @@ func init() {
 			parse: parseTuple, describe: describeDeclared, check: checkDeclared,
 		},
 		Pause: {
-			Name: "pause", Flag: "pause", Noun: "a pause", Usage: "pause a node",
+			Name: "pause", Flag: "pause", Noun: "a pause", Usage: "pause a node; with from+, after that round's step and before its messages leave",
 			Syntax: "node@from..until", Example: "a@2..5", subject: inputSubject,
-			notation: "P(%s,%[3]d,%[5]d)", value: "%s@%[3]d..%[5]d",
-			parse: parseInterval, describe: describePause, check: checkPause,
+			notation: "P(%s,%[3]d%[7]s,%[5]d)", value: "%s@%[3]d%[7]s..%[5]d",
+			parse: parsePause, describe: describePause, check: checkPause,
 		},
 		Clock: {
 			Name: "clock", Flag: "clock", Noun: "a clock fault", Usage: "let a node's clock gain or lose a tick",
@@ -130,6 +131,12 @@ func init() {
 			Syntax: "tuple@time", Example: `'log("a",1)@2'`, subject: inputSubject,
 			notation: "W(%s,%[3]d)", value: "%s@%[3]d",
 			parse: parseTuple, describe: describeLostWrite, check: checkLostWrite,
+		},
+		Offset: {
+			Name: "clock-offset", Flag: "clock-offset", Noun: "a clock offset", Usage: "start a node's clock ahead",
+			Syntax: "node:ticks", Example: "a:2", subject: inputSubject,
+			notation: "K(%s,%[4]d)", value: "%s:%[4]d",
+			parse: parseOffset, describe: describeOffset, check: checkOffset,
 		},
 	}
 }
@@ -173,7 +180,8 @@ func (k Kind) OfInput() bool { return descriptions[k].subject == inputSubject }
 func (k Kind) IsFault() bool { return k != Input }
 
 // IsDeclared reports whether the kind is both a fault and an input of the program. Such a fault
-// occurs before EFF, counts toward MaxFaults and is minimized; the program's rules give its effect.
+// counts toward MaxFaults and is minimized; the program's rules give its effect. It occurs before
+// EFF, except that an Offset needs no round of its own.
 func (k Kind) IsDeclared() bool { return k.OfInput() && k.IsFault() }
 
 // OfTuple reports whether [Fault.Node] holds a tuple instead of a node name.

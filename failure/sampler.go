@@ -39,10 +39,9 @@ func NewSampler(spec Spec, nodes []string, seed uint64) *Sampler {
 func (s *Sampler) Draw() Scenario {
 	for {
 		var faults []Fault
-		crashes := s.random.IntN(s.spec.Crashes + 1)
-		for _, n := range s.random.Perm(len(s.nodes))[:crashes] {
-			if s.spec.Crashable.Has(s.nodes[n]) {
-				faults = append(faults, s.nodeFault(s.nodes[n]))
+		for _, n := range s.spec.DrawFailing(s.random, s.nodes) {
+			if s.spec.Crashable.Has(n) {
+				faults = append(faults, s.nodeFault(n))
 			}
 		}
 		if len(s.messages) > 0 {
@@ -68,6 +67,20 @@ func (s *Sampler) Draw() Scenario {
 			return sc
 		}
 	}
+}
+
+// DrawFailing draws up to Crashes nodes, with repetitions if a node can fail more than once.
+func (s Spec) DrawFailing(random *rand.Rand, nodes []string) []string {
+	failing := make([]string, random.IntN(s.Crashes+1))
+	order := random.Perm(len(nodes))
+	for i := range failing {
+		if s.RepeatsFailures() || i >= len(order) {
+			failing[i] = nodes[random.IntN(len(nodes))]
+		} else {
+			failing[i] = nodes[order[i]]
+		}
+	}
+	return failing
 }
 
 // nodeFault draws a crash or an outage.

@@ -13,8 +13,8 @@ import (
 type Scenario []Fault
 
 // NewScenario returns a scenario in normal form. Of several delays or duplicates of a message it
-// keeps the latest. It keeps several crashes and outages of one node, which [Scenario.Admissible]
-// rejects.
+// keeps the latest. It keeps overlapping crashes and outages of one node, which
+// [Scenario.Admissible] rejects.
 func NewScenario(faults ...Fault) Scenario {
 	s := Scenario(slices.Clone(faults))
 	slices.SortFunc(s, Fault.Compare)
@@ -119,10 +119,32 @@ func (s Scenario) CrashTime(node string) (time int, crashes bool) {
 //   - a duplicate in s is in t, at least as long after the original;
 //   - a crash in s occurs in t at the same time or earlier;
 //   - an outage in s lies within an outage in t, or follows a crash of that node in t;
-//   - a pause in s lies within a pause in t;
+//   - different crashes and outages in s lie within different ones in t;
+//   - a pause in s lies within a pause in t, and both or neither hold back messages;
 //   - every other fault and input in s is also in t.
 func (s Scenario) AtMost(t Scenario) bool {
-	return !slices.ContainsFunc(s, func(f Fault) bool { return !t.covers(f) })
+	if slices.ContainsFunc(s, func(f Fault) bool { return !t.covers(f) }) {
+		return false
+	}
+	// Two short outages interrupt a recovery, which one long outage does not.
+	return !slices.ContainsFunc(s.RepeatedFailures(), t.covers)
+}
+
+// RepeatedFailures returns, for each two failures of one node, the single crash or outage that lasts
+// from the start of the first to the end of the second.
+func (s Scenario) RepeatedFailures() (spans []Fault) {
+	for i, first := range s {
+		if first.Kind != Outage {
+			continue
+		}
+		for _, second := range s[i+1:] {
+			if second.Kind.OfNode() && second.Node == first.Node {
+				second.Time = first.Time
+				spans = append(spans, second)
+			}
+		}
+	}
+	return spans
 }
 
 // covers reports whether {f} ≤ s.
@@ -141,7 +163,7 @@ func (s Scenario) covers(f Fault) bool {
 // Within reports whether f and g are faults of the same kind and node, and g lasts at least for
 // the rounds of f.
 func (f Fault) Within(g Fault) bool {
-	return f.Kind == g.Kind && f.Node == g.Node && g.Time <= f.Time && f.Until <= g.Until
+	return f.Kind == g.Kind && f.Unsent == g.Unsent && f.Node == g.Node && g.Time <= f.Time && f.Until <= g.Until
 }
 
 // Compare orders scenarios by preference as counterexamples:
@@ -216,11 +238,11 @@ func (s Scenario) Measure() Measure {
 		case Pause:
 			for t := f.Time; t < f.Until; t++ {
 				// Count a round once, even if pauses overlap.
-				if !s[:i].covers(PauseOf(f.Node, t, t+1)) {
+				if !s[:i].covers(f.Round(t)) {
 					m.Down++
 				}
 			}
-		case Omission, Declared, Clock, LostWrite:
+		case Omission, Declared, Clock, LostWrite, Offset:
 		}
 	}
 	return m

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"molly/internal/base/numeral"
 )
 
 // Spec is a failure model: the failure specification ⟨EOT, EFF, Crashes⟩ of the LDFI paper (§2.1.1),
@@ -12,13 +14,13 @@ import (
 type Spec struct {
 	EOT     int // end of time: the last round of a run; the first is 1
 	EFF     int // end of finite failures: the first round without message faults; 0 means 1
-	Crashes int // maximum number of nodes that crash, including those that restart
+	Crashes int // maximum number of crashes, including those that end in a restart
 
 	Delay    int  `json:",omitempty"` // maximum message delay, in rounds
 	NoLoss   bool `json:",omitempty"` // messages are lost only through crashes and outages
 	Twice    bool `json:",omitempty"` // messages may be duplicated
 	FIFO     bool `json:",omitempty"` // a delayed message holds up later messages on its link
-	Restarts int  `json:",omitempty"` // maximum number of crashed nodes that restart
+	Restarts int  `json:",omitempty"` // maximum number of crashes that end in a restart
 
 	MaxFaults  int     `json:",omitempty"` // maximum total number of faults; 0 means unlimited
 	Lossy      Links   `json:",omitempty"` // the links that may lose, delay or duplicate messages
@@ -28,6 +30,11 @@ type Spec struct {
 	Pauses   int     `json:",omitempty"` // maximum number of pauses
 	Pausable NodeSet `json:",omitempty"` // the nodes that may pause
 	Skew     int     `json:",omitempty"` // maximum offset of a node's clock, in ticks
+
+	// Legacy selects the weaker faults of release 06d24a3, to check the files that it stored: a node
+	// fails at most once, clocks start equal, a pause never holds back a message that its node has
+	// sent, and a lost write restores at most one value of a key.
+	Legacy bool `json:"-"`
 
 	Inputs *Inputs `json:"-"` // the optional inputs and declared faults of the program
 }
@@ -70,8 +77,14 @@ func (s Spec) Classic() bool {
 	return s == Spec{EOT: s.EOT, EFF: s.EFF, Crashes: s.Crashes}
 }
 
-// Validate checks that 1 ≤ EOT, 0 ≤ EFF ≤ EOT, 0 ≤ Crashes ≤ nodes and 0 ≤ Restarts ≤ Crashes, and
-// that no other number is negative or exceeds its limit. [Spec.CheckNames] checks the node names.
+// Revised reports whether the failure model has a kind of fault that Legacy can weaken.
+func (s Spec) Revised() bool { return s.Restarts > 0 || s.Pauses > 0 || s.Skew > 0 }
+
+// RepeatsFailures reports whether a node can fail again after a restart.
+func (s Spec) RepeatsFailures() bool { return s.Restarts > 0 && s.Crashes > 1 && !s.Legacy }
+
+// Validate checks that 1 ≤ EOT, 0 ≤ EFF ≤ EOT, 0 ≤ Restarts ≤ Crashes ≤ nodes + Restarts, and that
+// no other number is negative or exceeds its limit. [Spec.CheckNames] checks the node names.
 func (s Spec) Validate(nodes int) error {
 	switch {
 	case s.EOT < 1:
@@ -82,9 +95,14 @@ func (s Spec) Validate(nodes int) error {
 		return fmt.Errorf("EFF is %d, after the end of the run: EOT is %d", s.EFF, s.EOT)
 	case s.Crashes < 0:
 		return fmt.Errorf("crashes is %d: it must be between 0 and the number of nodes", s.Crashes)
-	case s.Crashes > nodes && nodes == 1:
+	case s.Restarts > max(nodes, MaxOccurrences):
+		return fmt.Errorf("restarts is %d: the limit is %d", s.Restarts, max(nodes, MaxOccurrences))
+	case s.Restarts > 0 && s.Crashes > nodes+s.Restarts:
+		return fmt.Errorf("crashes is %d, but %s with %s can crash at most %d times",
+			s.Crashes, numeral.Count(nodes, "node"), numeral.Count(s.Restarts, "restart"), nodes+s.Restarts)
+	case s.Restarts <= 0 && s.Crashes > nodes && nodes == 1:
 		return fmt.Errorf("crashes is %d, but there is only one node", s.Crashes)
-	case s.Crashes > nodes:
+	case s.Restarts <= 0 && s.Crashes > nodes:
 		return fmt.Errorf("crashes is %d, but there are only %d nodes", s.Crashes, nodes)
 	case s.Delay < 0:
 		return fmt.Errorf("delay is %d: it must not be negative", s.Delay)
@@ -219,6 +237,6 @@ func (s Spec) Allowing(faults []Fault) Spec {
 		s.Delay = delay
 	}
 	s.Restarts = cmp.Or(s.Restarts, count[Outage])
-	s.Pauses, s.Skew = cmp.Or(s.Pauses, count[Pause]), cmp.Or(s.Skew, min(count[Clock], maxSkew))
+	s.Pauses, s.Skew = cmp.Or(s.Pauses, count[Pause]), cmp.Or(s.Skew, min(longest[Offset]+count[Clock], maxSkew))
 	return s
 }

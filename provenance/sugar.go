@@ -49,6 +49,15 @@ var helperClaims = map[datalog.Purpose][2]string{
 	datalog.RemainingHelper:  {"continues", "does not continue"},
 	datalog.StepHelper:       {"has a clock fault", "has no clock fault"},
 	datalog.OffsetHelper:     {"is ahead", "is not ahead by that much"},
+	datalog.StartHelper:      {"starts ahead", "does not start ahead by that much"},
+	datalog.StallsHelper:     {"holds back its messages", "does not hold back its messages"},
+	datalog.OutboxHelper:     {"is waiting to be sent", "is not waiting to be sent"},
+	datalog.TimedHelper:      {"is due", "is not due"},
+	datalog.SyncsHelper:      {"syncs its disk", "does not sync its disk"},
+	datalog.CrowdedHelper:    {"has several values", "has at most one value"},
+	datalog.AloneHelper:      {"was the only value since the last sync", "was not the only value since the last sync"},
+	datalog.DurableHelper:    {"has lost writes from here on", "has no lost writes from here on"},
+	datalog.MarkedHelper:     {"is the last durable value", "is not marked as the last durable value"},
 }
 
 // helperClaim returns the verb phrase, such as "is deleted", for a tuple of a relation that
@@ -99,6 +108,7 @@ func countText(p *datalog.Program, id datalog.RelID, args []datalog.Value) strin
 var nodeSubjects = map[datalog.Purpose]string{
 	datalog.BeginsHelper: "a pause of %s", datalog.RemainingHelper: "a pause of %s",
 	datalog.StepHelper: "the clock of %s", datalog.OffsetHelper: "the clock of %s", datalog.FailingHelper: "%s",
+	datalog.StartHelper: "the clock of %s", datalog.StallsHelper: "a pause of %s", datalog.SyncsHelper: "%s",
 }
 
 func (t *textWriter) purpose(n *Node) datalog.Purpose {
@@ -136,7 +146,7 @@ func Phrase(p *datalog.Program, f datalog.Fact, holds bool) (subject, predicate 
 	switch helper.Purpose {
 	case datalog.BuiltinHelper:
 		predicate = ""
-	case datalog.FreshHelper, datalog.AmbiguousHelper, datalog.KeptHelper:
+	case datalog.FreshHelper, datalog.AmbiguousHelper, datalog.KeptHelper, datalog.CrowdedHelper:
 		served, _ := p.Lookup(helper.For)
 		pattern := make([]datalog.Value, p.Relations[served].Arity())
 		for i, v := range f.Args {
@@ -146,7 +156,7 @@ func Phrase(p *datalog.Program, f datalog.Fact, holds bool) (subject, predicate 
 			pattern[i] = v
 		}
 		subject = datalog.FormatTuple(helper.For, pattern)
-	case datalog.OffsetHelper:
+	case datalog.OffsetHelper, datalog.StartHelper:
 		if predicate = strings.TrimSuffix(predicate, " by that much"); !isPattern(f.Args[1:]) {
 			predicate += " by " + f.Args[1].String()
 		}

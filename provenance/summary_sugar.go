@@ -25,7 +25,7 @@ func (s *slicer) inSource(f datalog.Fact) (datalog.Fact, bool) {
 		return f, true
 	case datalog.UpdateHelper:
 		f.Time++
-	case datalog.WriteHelper, datalog.StoredHelper, datalog.InboxHelper, datalog.OfferedHelper:
+	case datalog.WriteHelper, datalog.StoredHelper, datalog.InboxHelper, datalog.OfferedHelper, datalog.TimedHelper:
 	default:
 		return f, false
 	}

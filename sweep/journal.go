@@ -9,6 +9,7 @@ import (
 	"os"
 	"slices"
 
+	"molly/failure"
 	"molly/internal/base/atomicfile"
 	"molly/internal/base/textfile"
 	"molly/verify"
@@ -38,6 +39,9 @@ type Subject struct {
 	Aliases []string
 	// LanguageChanged reports that the program had another meaning in language version 1.
 	LanguageChanged bool
+	// DefaultsChanged reports that the program had another meaning before revision 1, because it has a
+	// max or min column with a default.
+	DefaultsChanged bool
 }
 
 // head is the first line of a journal.
@@ -46,11 +50,14 @@ type head struct {
 	Program  string   `json:"program"`
 	Nodes    []string `json:"nodes"`
 	Outcomes int      `json:"outcomes"`
+	Revision int      `json:"revision,omitempty"` // 1 if Subject.DefaultsChanged
 }
 
 // line is a journal line after the header.
 type line struct {
 	Shift string `json:"shift,omitempty"` // the variant
+	// Revision is 1 if the failure model has restarts, pauses or skew, without failure.Spec.Legacy.
+	Revision int `json:"revision,omitempty"`
 	Entry
 }
 
@@ -99,17 +106,19 @@ func OpenJournal(name string, about Subject) (*Journal, error) {
 
 // read loads the cells that still apply and returns the journal in the current format.
 func (j *Journal) read(text []byte, about Subject) ([]byte, error) {
-	current, err := json.Marshal(head{journalSchema, about.Program, about.Nodes, int(about.Outcomes)})
+	wanted := head{journalSchema, about.Program, about.Nodes, int(about.Outcomes), revision(about.DefaultsChanged)}
+	current, err := json.Marshal(wanted)
 	if err != nil {
 		return nil, err
 	}
-	schema, number := 0, 0
+	var stored head
+	number := 0
 	for whole := range bytes.Lines(text) {
 		number++
 		switch l := bytes.TrimSpace(whole); {
 		case len(l) == 0:
-		case schema == 0:
-			if schema, err = about.checkHead(l); err != nil {
+		case stored.Schema == 0:
+			if stored, err = about.checkHead(l); err != nil {
 				return nil, err
 			}
 		case !bytes.HasSuffix(whole, []byte("\n")) && !json.Valid(l): // a truncated last line
@@ -118,7 +127,7 @@ func (j *Journal) read(text []byte, about Subject) ([]byte, error) {
 			if err != nil {
 				return nil, &JournalError{number, fmt.Sprintf("not a journal entry: %v", err)}
 			}
-			if schema > oldSchema || !c.Vacuous && !about.LanguageChanged {
+			if stored.Revision == wanted.Revision && (stored.Schema > oldSchema || !c.Vacuous && !about.LanguageChanged) {
 				j.cells[variant] = append(j.cells[variant], c)
 				current = append(append(current, '\n'), l...)
 			}
@@ -127,9 +136,15 @@ func (j *Journal) read(text []byte, about Subject) ([]byte, error) {
 	return append(current, '\n'), nil
 }
 
-// checkHead returns the schema in a journal's first line, or an error if its subject is not s.
-func (s Subject) checkHead(text []byte) (schema int, err error) {
-	var h head
+func revision(revised bool) int {
+	if revised {
+		return 1
+	}
+	return 0
+}
+
+// checkHead parses a journal's first line, and returns an error if its subject is not s.
+func (s Subject) checkHead(text []byte) (h head, err error) {
 	var problem string
 	switch {
 	case json.Unmarshal(text, &h) != nil || h.Program == "":
@@ -141,9 +156,9 @@ func (s Subject) checkHead(text []byte) (schema int, err error) {
 	case !slices.Equal(h.Nodes, s.Nodes) || h.Outcomes != int(s.Outcomes):
 		problem = "is the journal of a sweep with different --nodes or --outcomes"
 	default:
-		return h.Schema, nil
+		return h, nil
 	}
-	return 0, &JournalError{0, problem + "; it was not changed"}
+	return head{}, &JournalError{0, problem + "; it was not changed"}
 }
 
 func (j *Journal) parse(text []byte) (variant string, c Cell, err error) {
@@ -151,7 +166,24 @@ func (j *Journal) parse(text []byte) (variant string, c Cell, err error) {
 	if err = json.Unmarshal(text, &l); err == nil {
 		c, err = l.cell(j.nodes)
 	}
+	c.Spec.Legacy = c.Spec.Revised() && l.Revision == 0
 	return l.Shift, c, err
+}
+
+// Legacy reports whether an earlier release recorded cells with the fault kinds of spec. A sweep
+// then continues with [failure.Spec.Legacy], so that all its results cover the same faults.
+func (j *Journal) Legacy(spec failure.Spec) bool {
+	if j == nil {
+		return false
+	}
+	for _, cells := range j.cells {
+		if slices.ContainsFunc(cells, func(c Cell) bool {
+			return c.Spec.Legacy && c.Spec.Bounds() == cellSpec(spec, c.Spec.EOT, c.Spec.EFF, c.Spec.Crashes).Bounds()
+		}) {
+			return true
+		}
+	}
+	return false
 }
 
 // Known returns the cells of a variant that the journal had when it was opened.
@@ -167,7 +199,7 @@ func (j *Journal) Write(variant string, c Cell) error {
 	if j == nil {
 		return nil
 	}
-	return j.line(line{variant, NewEntry(c)})
+	return j.line(line{variant, revision(c.Spec.Revised() && !c.Spec.Legacy), NewEntry(c)})
 }
 
 func (j *Journal) line(v any) error {

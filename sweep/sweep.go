@@ -59,8 +59,12 @@ func New(p *datalog.Program, o Options) (*Sweep, error) {
 
 // spec returns the failure model of a cell.
 func (s *Sweep) spec(eot, eff, crashes int) failure.Spec {
-	spec := s.options.Verify.Spec
+	return cellSpec(s.options.Verify.Spec, eot, eff, crashes)
+}
+
+func cellSpec(spec failure.Spec, eot, eff, crashes int) failure.Spec {
 	spec.EOT, spec.EFF, spec.Crashes, spec.Restarts = eot, eff, crashes, min(spec.Restarts, crashes)
+	spec.Legacy = spec.Legacy && spec.Revised()
 	return spec
 }
 

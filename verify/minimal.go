@@ -3,6 +3,7 @@ package verify
 import (
 	"context"
 
+	"molly/circuit"
 	"molly/datalog"
 	"molly/failure"
 	"molly/hazard"
@@ -65,9 +66,22 @@ func (w *World) Minimal(ctx context.Context, o Options, sc failure.Scenario) (*M
 // subsumedBy starts a query for counterexamples that sc contains (failure.Scenario.AtMost).
 func (s *search) subsumedBy(sc failure.Scenario) *hazard.Search {
 	q := s.ask(s.query.any)
-	for _, f := range s.options.Spec.Faults(s.options.Nodes) {
+	c, faults := s.space.Circuit, s.options.Spec.Faults(s.options.Nodes)
+	for _, f := range faults {
 		if !(failure.Scenario{f}).AtMost(sc) {
-			q.Require(s.space.Circuit.Var(f).Not())
+			q.Require(c.Var(f).Not())
+		}
+	}
+	if !s.options.Spec.RepeatsFailures() {
+		return q
+	}
+	for _, long := range sc.Of(failure.Crash, failure.Outage) { // each contains at most one failure
+		earlier := circuit.False
+		for _, f := range faults {
+			if f.Kind.OfNode() && (failure.Scenario{f}).AtMost(failure.Scenario{long}) {
+				q.Require(c.And(earlier, c.Var(f)).Not())
+				earlier = c.Or(earlier, c.Var(f))
+			}
 		}
 	}
 	return q

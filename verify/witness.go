@@ -27,7 +27,7 @@ func (o Options) witness(ctx context.Context, c *circuit.Circuit, l circuit.Lit,
 	}
 	specs := []failure.Spec{o.Spec}
 	if quiet := o.Spec; quiet.Inputs.HasOptional() {
-		quiet.EFF, quiet.Crashes, quiet.Restarts = 0, 0, 0
+		quiet.EFF, quiet.Crashes, quiet.Restarts, quiet.Skew = 0, 0, 0, 0
 		specs = slices.Insert(specs, 0, quiet)
 	}
 	for fewest, spec := range specs {

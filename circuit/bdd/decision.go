@@ -148,6 +148,15 @@ func (c *encoding) restartDecision(later int) *decision {
 	return d
 }
 
+// recoveryDecision returns the step, without variables, after which a node that has restarted can
+// fail again.
+func (c *encoding) recoveryDecision() *decision {
+	d := &decision{}
+	c.addNoOp(d, healthy, crashed, isDown)
+	c.addOutcome(d, restarted, healthy, [2]int{}, 0, func(Rates) *big.Rat { return one })
+	return d
+}
+
 // inputDecision returns the decision on whether an input occurs now, given the number of its
 // remaining times, including this one, and its maximum number of occurrences. The status counts
 // the occurrences so far; it is reset after the last time, so that states merge.

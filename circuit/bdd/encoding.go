@@ -41,6 +41,7 @@ func newEncoding(spec failure.Spec, nodes []string) *encoding {
 	c := &encoding{spec: spec, names: nodes, entities: len(nodes), first: map[failure.Fault]int{}}
 	c.earlier = map[failure.Fault]failure.Group{}
 	messages, ends, inputs := c.messageDecision(), c.failureDecisions(), c.inputs()
+	recovers := c.recoveryDecision()
 	for t := 1; t <= spec.EOT; t++ {
 		for i, n := range nodes {
 			if !spec.Crashable.Has(n) || spec.Crashes == 0 {
@@ -53,6 +54,9 @@ func newEncoding(spec failure.Spec, nodes []string) *encoding {
 			if t <= spec.LastCrash() {
 				c.first[failure.CrashAt(n, t)], c.first[downKey(n, t)] = c.levels, c.levels+1
 				c.add(ends[spec.Restarts > 0 && t < spec.EFF], i)
+			}
+			if spec.RepeatsFailures() && 1 < t && t <= spec.EFF {
+				c.add(recovers, i)
 			}
 		}
 		for _, in := range inputs[t] {
@@ -182,10 +186,11 @@ func (c *encoding) outage(d *diagram, f failure.Fault) edge {
 	return d.cube(list)
 }
 
-// noEarlierFailure returns literals for "f's node neither crashes nor goes down before f.Time".
+// noEarlierFailure returns literals for "f's node neither crashes nor goes down before f.Time". They
+// only make the diagram smaller, and are omitted if a node can fail again.
 func (c *encoding) noEarlierFailure(f failure.Fault) []literal {
 	var list []literal
-	for t := 1; t < f.Time; t++ {
+	for t := 1; t < f.Time && !c.spec.RepeatsFailures(); t++ {
 		list = append(list, literal{c.first[failure.CrashAt(f.Node, t)], false})
 		if c.spec.Restarts > 0 && t < c.spec.EFF {
 			list = append(list, literal{c.first[downKey(f.Node, t)], false})

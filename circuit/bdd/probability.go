@@ -14,7 +14,7 @@ import (
 //   - Loss: a message is lost, independently of others, even if its sender has crashed.
 //   - Late: a message that is not lost is delayed, by a uniformly chosen number of rounds.
 //   - Copy: a message that is not lost is duplicated, after a uniformly chosen number of rounds.
-//   - Crash: a node that has not failed yet crashes in a given round.
+//   - Crash: a node that can fail, because it has not yet or can do so again, crashes in a given round.
 //   - Restart: a crashed node restarts, at a uniformly chosen later time up to EFF.
 //
 // For an optional input, all allowed sets of occurrence times are equally likely.

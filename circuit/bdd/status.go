@@ -7,7 +7,7 @@ import "molly/failure"
 type statusTable struct {
 	spec     failure.Spec
 	nodes    int
-	list     []string // the vectors, with one byte per node or input group
+	list     []string // the vectors, with one byte per node or input group, and one for the past outages of healthy nodes
 	number   map[string]int
 	next     []int // caches the results of with, plus 2, so that 0 means unknown
 	entities int
@@ -18,7 +18,7 @@ type statusTable struct {
 const impossible = -1
 
 func newStatusTable(spec failure.Spec, nodes, entities int) *statusTable {
-	first := string(make([]byte, entities))
+	first := string(make([]byte, entities+1))
 	width := int(statuses)
 	for _, g := range spec.Groups() {
 		width = max(width, g.Max+1)
@@ -42,6 +42,9 @@ func (s *statusTable) with(vector, entity int, to status) int {
 		return next - 2
 	}
 	changed := []byte(s.list[vector])
+	if entity < s.nodes && s.of(vector, entity) == restarted {
+		changed[s.entities]++
+	}
 	changed[entity] = byte(to)
 	n, there := s.number[string(changed)]
 	switch crashes, outages := s.failures(string(changed)); {
@@ -57,7 +60,7 @@ func (s *statusTable) with(vector, entity int, to status) int {
 	return n
 }
 
-// failures counts the nodes of a status vector that have crashed, and those with an outage.
+// failures counts the permanent crashes and the outages of a status vector.
 func (s *statusTable) failures(statuses string) (crashes, outages int) {
 	for _, b := range []byte(statuses[:s.nodes]) {
 		switch status(b) {
@@ -67,5 +70,5 @@ func (s *statusTable) failures(statuses string) (crashes, outages int) {
 			outages++
 		}
 	}
-	return crashes, outages
+	return crashes, outages + int(statuses[s.entities])
 }

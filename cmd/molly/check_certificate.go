@@ -29,8 +29,8 @@ type certificateCheck struct {
 	sources   sources
 	spec      flagvalue.Setting // the failure model that the certificate must cover, if given
 	outcomes  verify.Outcomes
-	asked     bool   // spec or outcomes was set on the command line
-	version1  bool   // the certificate is valid only under language version 1
+	asked     bool // spec or outcomes was set on the command line
+	scope     certify.Scope
 	cnf, lrat string // output files, or ""
 }
 
@@ -108,12 +108,20 @@ func (t *tool) checkCertificate(ctx context.Context, k *certificateCheck, name s
 		return cmp.Or(text.Invalid(&t.Out, t.style, invalid.Text), ended(exitCounterexample))
 	case err != nil:
 		return err
+	}
+	if warning := text.LegacyScope(k.scope); warning != "" {
+		t.Complain("warning: " + warning)
+	}
+	switch {
 	case unbounded != nil && k.sources.json:
-		return wire.Encode(&t.Out, wire.ValidProof(program.Datalog(), unbounded))
+		return wire.Encode(&t.Out, wire.ValidProof(program.Datalog(), unbounded).Within(k.scope))
 	case unbounded != nil:
 		return text.CheckedProof(&t.Out, t.style, program.Name(), program.Datalog(), unbounded)
 	}
-	if k.version1 {
+	if k.scope.LegacyDefaults {
+		program.Program = cmp.Or(program.LegacyDefaults(ctx), program.Program)
+	}
+	if k.scope.Version1 {
 		program.Program = program.Version1()
 		t.Complain("warning: the certificate holds only under language version 1, in which never, boot, outage, member\n" +
 			"and now are ordinary relations; verify uses that version only with `// molly: language=1`")
@@ -137,10 +145,7 @@ func (t *tool) checkCertificate(ctx context.Context, k *certificateCheck, name s
 	if err != nil {
 		return err
 	}
-	if k.version1 {
-		out.Language = 1
-	}
-	return wire.Encode(&t.Out, out)
+	return wire.Encode(&t.Out, out.Within(k.scope))
 }
 
 // checkUnbounded reads and checks a certificate from prove.
@@ -156,7 +161,8 @@ func (k *certificateCheck) checkUnbounded(ctx context.Context, program *molly.Pr
 	if k.cnf != "" || k.lrat != "" {
 		return nil, usageError("--cnf and --lrat require a certificate from verify; to cross-check prove, use compile --to aiger")
 	}
-	if err = c.Check(ctx, program.Program); err == nil && k.asked {
+	k.scope, err = c.CheckScope(ctx, program.Program)
+	if err == nil && k.asked {
 		err = c.Covers(k.spec.Settings(), k.outcomes)
 	}
 	return c, err
@@ -178,6 +184,6 @@ func (k *certificateCheck) check(ctx context.Context, program *molly.Program, c 
 		lrat = proof
 	}
 	var err error
-	k.version1, err = certify.CheckVersion(ctx, program.Program, c, lrat)
+	k.scope, err = certify.CheckScope(ctx, program.Program, c, lrat)
 	return err
 }

@@ -40,6 +40,9 @@ func (f *scenarioFlags) scenario(e *session) (failure.Scenario, error) {
 	}
 	e.Question = q
 	for _, f := range failure.Scenario(faults).Of(failure.LostWrite) {
+		if strings.HasPrefix(f.Node, failure.AsOfPrefix) {
+			continue // any later outage gives it an effect
+		}
 		if outage, _ := failure.Scenario(faults).OutageAt(f.Location(), f.Time+1); outage.Time != f.Time+1 {
 			e.note("unused-flag", "--lost-write %s has no effect: no outage of %s begins at time %d", f.Flag(), f.Location(), f.Time+1)
 		}

@@ -79,10 +79,8 @@ func (p *Program) outside(b *strings.Builder) {
 			}
 			fmt.Fprintf(b, "//\n// %s is %s, any subset of %s.\n", r.Name, role, r.Choice.Options)
 		}
-		if r.Purpose == datalog.BeginsHelper {
-			fmt.Fprintf(b, "//\n// %s(Node, Rounds) is a fault: Node pauses for that many rounds.\n", r.Name)
-		} else if r.Purpose == datalog.StepHelper {
-			fmt.Fprintf(b, "//\n// %s(Node, Step) is a fault: the clock offset of Node changes by 1 or -1.\n", r.Name)
+		if note := faultNotes[r.Purpose]; note != "" {
+			fmt.Fprintf(b, "//\n// %s%s\n", r.Name, note)
 		}
 		if r.Ghost && r.For == "" {
 			fmt.Fprintf(b, "//\n// %s is a ghost relation: its rules also fire while a node is down.\n", r.Name)
@@ -94,4 +92,12 @@ func (p *Program) outside(b *strings.Builder) {
 	for _, r := range source.Stable {
 		b.WriteString("//   " + source.Relations[r].Name + "\n")
 	}
+}
+
+// faultNotes defines the helper relations whose tuples are faults.
+var faultNotes = map[datalog.Purpose]string{
+	datalog.BeginsHelper: "(Node, Rounds) is a fault: Node pauses for that many rounds.",
+	datalog.StallsHelper: "(Node, Rounds) is a fault: the messages of this step leave that many rounds later.",
+	datalog.StepHelper:   "(Node, Step) is a fault: the clock offset of Node changes by 1 or -1.",
+	datalog.StartHelper:  "(Node, Ticks) is a fault at time 1, even if Node is down: its clock starts ahead.",
 }

@@ -2,6 +2,7 @@ package satsweep
 
 import (
 	"math/rand/v2"
+	"slices"
 
 	"molly/failure"
 )
@@ -38,17 +39,21 @@ func (s *sampler) scenario() failure.Scenario {
 // nodeFaults draws crashes and outages.
 func (s *sampler) nodeFaults() []failure.Fault {
 	var faults []failure.Fault
-	crashes, outages := s.IntN(s.spec.Crashes+1), 0
-	for _, n := range s.Perm(len(s.nodes))[:crashes] {
-		node := s.nodes[n]
-		switch {
-		case !s.spec.Crashable.Has(node):
-		case outages < s.spec.Restarts && s.spec.EFF > 1 && s.IntN(2) == 0:
+	outages := 0
+	for _, node := range s.spec.DrawFailing(s.Rand, s.nodes) {
+		if !s.spec.Crashable.Has(node) {
+			continue
+		}
+		var f failure.Fault
+		if outages < s.spec.Restarts && s.spec.EFF > 1 && s.IntN(2) == 0 {
 			outages++
 			from := 1 + s.IntN(min(s.spec.EFF-1, s.spec.LastCrash()))
-			faults = append(faults, failure.OutageOf(node, from, from+1+s.IntN(s.spec.EFF-from)))
-		default:
-			faults = append(faults, failure.CrashAt(node, 1+s.IntN(s.spec.LastCrash())))
+			f = failure.OutageOf(node, from, from+1+s.IntN(s.spec.EFF-from))
+		} else {
+			f = failure.CrashAt(node, 1+s.IntN(s.spec.LastCrash()))
+		}
+		if !slices.ContainsFunc(faults, f.Conflicts) {
+			faults = append(faults, f)
 		}
 	}
 	return faults

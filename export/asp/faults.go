@@ -62,7 +62,7 @@ func (e *encoder) limits() {
 	}
 }
 
-// crashes writes the choice of crashes and outages: at most one per node.
+// crashes writes the choice of crashes and outages.
 func (e *encoder) crashes() {
 	times, who := "time(T)", "node(N)"
 	if e.Spec.CrashUntil > 0 {
@@ -77,10 +77,21 @@ func (e *encoder) crashes() {
 		e.line(":- #count { N : crash(N,T) } > %d.", e.Spec.Crashes)
 		return
 	}
-	e.section(fmt.Sprintf("crashes and outages: at most %d nodes, once each; at most %d restart, by EFF", e.Spec.Crashes, e.Spec.Restarts))
-	e.line("{ crash(N,T) : %[1]s; outage(N,T,U) : %[1]s, U = T+1..%[2]d } 1 :- %[3]s.", times, e.Spec.EFF, who)
-	e.line(":- #count { N : crash(N,T); N : outage(N,T,U) } > %d.", e.Spec.Crashes)
-	e.line(":- #count { N : outage(N,T,U) } > %d.", e.Spec.Restarts)
+	if e.Spec.RepeatsFailures() {
+		e.section(fmt.Sprintf("crashes and outages: at most %d, of which %d end in a restart, by EFF", e.Spec.Crashes, e.Spec.Restarts))
+		e.line("{ crash(N,T); outage(N,T,U) : U = T+1..%d } 1 :- %s, %s.", e.Spec.EFF, who, times)
+		e.line(":- #count { N,T : crash(N,T); N,T : outage(N,T,U) } > %d.", e.Spec.Crashes)
+		e.line(":- #count { N,T : outage(N,T,U) } > %d.", e.Spec.Restarts)
+		e.line(":- crash(N,K), crash(N,T), K < T.")
+		e.line(":- crash(N,K), outage(N,T,_), K < T.")
+		e.line(":- outage(N,K,U), crash(N,T), K < T, T <= U.")
+		e.line(":- outage(N,K,U), outage(N,T,_), K < T, T <= U.")
+	} else {
+		e.section(fmt.Sprintf("crashes and outages: at most %d nodes, once each; at most %d restart, by EFF", e.Spec.Crashes, e.Spec.Restarts))
+		e.line("{ crash(N,T) : %[1]s; outage(N,T,U) : %[1]s, U = T+1..%[2]d } 1 :- %[3]s.", times, e.Spec.EFF, who)
+		e.line(":- #count { N : crash(N,T); N : outage(N,T,U) } > %d.", e.Spec.Crashes)
+		e.line(":- #count { N : outage(N,T,U) } > %d.", e.Spec.Restarts)
+	}
 	e.line("down(N,T) :- outage(N,K,U), T = K..U-1.")
 }
 
@@ -134,7 +145,7 @@ func (e *encoder) duplicates() {
 func (e *encoder) maxFaults() {
 	each := map[string]string{
 		"omit": `"lost",X,Y,T : omit(X,Y,T)`, "late": `"late",X,Y,T : late(X,Y,T,D)`, "twice": `"twice",X,Y,T : twice(X,Y,T,D)`,
-		"crash": `"crash",N : crash(N,T)`, "outage": `"outage",N : outage(N,T,U)`, "fault": `"fault",F : fault(C,F,T)`,
+		"crash": `"crash",N : crash(N,T)`, "outage": `"outage",N,T : outage(N,T,U)`, "fault": `"fault",F : fault(C,F,T)`,
 	}
 	var count []string
 	for _, a := range e.faultAtoms() {

@@ -85,6 +85,9 @@ func (p *printer) proofScope(program *datalog.Program, o prove.Options, recovery
 	crashes := "no crashes"
 	if n := o.Spec.Crashes; n > 0 {
 		crashes = "at most " + numeral.Count(n, "crashed node")
+		if o.Spec.RepeatsFailures() {
+			crashes = fmt.Sprintf("at most %d crashes", n)
+		}
 		if o.Settle {
 			crashes += " and no crash after EFF"
 		}

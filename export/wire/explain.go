@@ -82,6 +82,8 @@ type Fault struct {
 	Rounds int       `json:"rounds,omitempty"` // delay in rounds; for a duplicate, relative to the original
 	Until  int       `json:"until,omitempty"`  // the first time after an outage or a pause
 	Step   int       `json:"step,omitempty"`   // change of a clock offset: 1 or -1
+	Ticks  int       `json:"ticks,omitempty"`  // offset of a clock that is ahead from the start
+	Unsent bool      `json:"unsent,omitempty"` // a pause begins after the node's step, before its messages leave
 }
 
 // FaultKind is the kind of a fault or input.
@@ -99,6 +101,8 @@ const (
 	Pause     FaultKind = "pause"
 	Clock     FaultKind = "clock"
 	LostWrite FaultKind = "lost-write"
+
+	ClockOffset FaultKind = "clock-offset"
 )
 
 // NewGraph returns a graph as it is written to JSON.
@@ -175,7 +179,7 @@ func newFault(f failure.Fault) *Fault {
 	case f.Kind.OfTuple():
 		j.Tuple, j.Clause = f.Node, f.D
 	default:
-		j.Node = f.Node
+		j.Node, j.Ticks, j.Unsent = f.Node, f.D, f.Unsent
 	}
 	return j
 }

@@ -15,15 +15,16 @@ type faults struct {
 
 	chains []*chain // the encoded message faults, in order of appearance
 
-	ladder   map[string]*ladder
+	ladder   map[ladderKey]*ladder
 	ladders  []*ladder // the encoded node failures, in order of appearance
 	choice   []*rungs  // by input declaration: when the input occurs; nil until encoded
 	inputs   []Variable
 	declared []Variable // pauses, clock faults and others for which failure.Kind.IsDeclared holds
 	repeats  []bound    // limits on repeated occurrences, indexed by failure.Inputs.Budget
 
-	failed, restarted bound // limits on failed nodes and on restarted nodes
+	failed, restarted bound // limits on failures and on restarts
 	maxFaults         solver.Literal
+	never             solver.Literal // constant false; 0 until needed
 }
 
 // A Variable is an encoded fault or input.
@@ -35,7 +36,7 @@ type Variable struct {
 }
 
 func (f *faults) init() {
-	f.ladder = map[string]*ladder{}
+	f.ladder = map[ladderKey]*ladder{}
 }
 
 // admits reports whether the fault is admissible and not removed by symmetry breaking.

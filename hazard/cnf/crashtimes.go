@@ -8,8 +8,8 @@ import (
 	"molly/hazard/solver"
 )
 
-// sums encodes "the crash times sum to at least n" as a decision diagram with one level per node
-// that can fail. An outage counts with its start time.
+// sums encodes "the crash times sum to at least n" as a decision diagram with one level per
+// ladder. An outage counts with its start time.
 type sums struct {
 	defined  map[sumNode]solver.Literal
 	failures int // number of crash and outage variables covered
@@ -23,7 +23,7 @@ type sumNode struct {
 	left   int
 }
 
-// MaxCrashes returns how many nodes can fail in a solution with the given number of faults.
+// MaxCrashes returns how many failures there can be in a solution with the given number of faults.
 func (q *Question) MaxCrashes(faults int) int {
 	return min(q.spec.Crashes, faults, len(q.faults.ladders))
 }

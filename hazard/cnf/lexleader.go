@@ -127,11 +127,12 @@ func pairs(x, y string, of map[string][]*failure.Fault, counts func(failure.Faul
 
 // lexLeader requires that, in the first pair whose faults differ in value, the first fault is true.
 // An unencoded fault has literal 0. If equal is not 0, the constraint is conditional on it.
-func (q *Question) lexLeader(list []pair, of func(failure.Fault) solver.Literal, equal solver.Literal) {
+// It returns a literal that is true if all pairs are equal, and whether it compared all of them.
+func (q *Question) lexLeader(list []pair, of func(failure.Fault) solver.Literal, equal solver.Literal) (solver.Literal, bool) {
 	for _, p := range list[:min(maxPairs, len(list))] {
 		first, second := of(p.first), of(p.second)
 		if first == 0 || second == 0 {
-			return
+			return 0, false
 		}
 		next := q.NewVar() // true if the pairs so far are equal
 		for _, clause := range [][]solver.Literal{{first, -second}, {first, next}, {-second, next}} {
@@ -142,6 +143,7 @@ func (q *Question) lexLeader(list []pair, of func(failure.Fault) solver.Literal,
 		}
 		equal = next
 	}
+	return equal, len(list) <= maxPairs
 }
 
 // happens returns the literal for exactly this fault, or 0 if it is not encoded.
@@ -158,7 +160,10 @@ func (q *Question) happens(f failure.Fault) solver.Literal {
 // fail at the same time or never, or 0 if neither can fail. ok is false if only one of them has its
 // crashes encoded.
 func (q *Question) crashInOrder(x, y string) (equal solver.Literal, ok bool) {
-	first, second := q.faults.ladder[x], q.faults.ladder[y]
+	if q.spec.RepeatsFailures() {
+		return q.failuresInOrder(x, y)
+	}
+	first, second := q.faults.ladder[ladderKey{node: x}], q.faults.ladder[ladderKey{node: y}]
 	switch {
 	case first == nil && second == nil:
 		return 0, true
@@ -181,6 +186,27 @@ func (q *Question) crashInOrder(x, y string) (equal solver.Literal, ok bool) {
 	}
 	q.Add(otherwise...)
 	return equal, true
+}
+
+// failuresInOrder is crashInOrder for nodes that can fail repeatedly. It compares the times at which
+// their failures begin.
+func (q *Question) failuresInOrder(x, y string) (equal solver.Literal, ok bool) {
+	var starts []pair
+	for t := 1; t <= q.spec.LastCrash(); t++ {
+		if q.faults.ladder[ladderKey{x, t}] != nil || q.faults.ladder[ladderKey{y, t}] != nil {
+			starts = append(starts, pair{failure.CrashAt(x, t), failure.CrashAt(y, t)})
+		}
+	}
+	begins := func(f failure.Fault) solver.Literal {
+		if l := q.faults.ladder[ladderKey{f.Node, f.Time}]; l != nil {
+			q.exact(l)
+			return l.rung.top()
+		} else if q.cannotFail[f.Node] {
+			return q.faults.never
+		}
+		return 0
+	}
+	return q.lexLeader(starts, begins, 0)
 }
 
 // exact forces the "failed at or before t" literals to be false until the node fails. No crash or

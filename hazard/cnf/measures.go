@@ -101,7 +101,7 @@ func (q *Question) unitsOf(m Measure, of *measured) (units []solver.Literal) {
 			units = append(units, v.Happens)
 		}
 		for t := v.Time; m == Down && t < v.Until; t++ {
-			round := failure.PauseOf(v.Node, t, t+1)
+			round := v.Round(t)
 			if of.paused == nil {
 				of.paused = map[failure.Fault]solver.Literal{}
 			}

@@ -44,8 +44,10 @@ func (q *Question) addChain(of failure.Fault) {
 	}
 	q.faults.chains = append(q.faults.chains, c)
 	q.uncounted = append(q.uncounted, Variable{c.faults[0], c.literals[0]})
-	if sender := q.faults.ladder[of.Node]; sender != nil {
-		q.forbidWhileDown(c, sender)
+	for _, l := range q.faults.ladders {
+		if l.node == of.Node {
+			q.forbidWhileDown(c, l)
+		}
 	}
 
 	lost := q.faults.literal[failure.Omit(of.Node, of.To, of.Time)]
@@ -57,10 +59,10 @@ func (q *Question) addChain(of failure.Fault) {
 
 // forbidWhileDown forbids delay, loss and duplication of a message whose sender is down or has crashed.
 func (q *Question) forbidWhileDown(c *chain, sender *ladder) {
-	if q.spec.Classic() {
+	sent := c.faults[0].Time
+	if q.spec.Classic() || sent < sender.start {
 		return
 	}
-	sent := c.faults[0].Time
 	clause := []solver.Literal{-c.literals[0], -sender.rung[sent-1]}
 	if sender.restart != nil {
 		clause = append(clause, sender.restart[sent-1])

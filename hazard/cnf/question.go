@@ -83,6 +83,9 @@ func (q *Question) Exclude(m failure.Scenario) {
 		}
 		clause = append(clause, less...)
 	}
+	for _, span := range m.RepeatedFailures() { // one long failure does not contain two short ones
+		clause = append(clause, q.covering(span)...)
+	}
 	q.Add(clause...)
 }
 
@@ -101,7 +104,9 @@ func (q *Question) lessThan(f failure.Fault) (some []solver.Literal, ok bool) {
 		uncovered := q.NewVar()
 		for from := 1; from <= f.Time; from++ {
 			for until := f.Until; until <= q.spec.EFF; until++ {
-				if longer := failure.PauseOf(f.Node, from, until); q.admits(longer) {
+				longer := f
+				longer.Time, longer.Until = from, until
+				if q.admits(longer) {
 					q.Add(-uncovered, -q.variable(longer))
 				}
 			}
@@ -117,8 +122,20 @@ func (q *Question) lessThan(f failure.Fault) (some []solver.Literal, ok bool) {
 	if !q.admits(failure.CrashAt(f.Node, f.Time)) {
 		return nil, false
 	}
-	l := q.ladderOf(f.Node)
-	some = []solver.Literal{-l.rung[f.Time-1]}
+	if !q.spec.RepeatsFailures() {
+		return q.laterOrShorter(q.ladderOf(f.Node, f.Time), f), true
+	}
+	uncovered := q.NewVar()
+	for start := 1; start <= f.Time; start++ {
+		q.Add(append(q.laterOrShorter(q.ladderOf(f.Node, start), f), -uncovered)...)
+	}
+	return []solver.Literal{uncovered}, true
+}
+
+// laterOrShorter returns literals whose disjunction can be true exactly if the ladder's failure
+// does not contain f.
+func (q *Question) laterOrShorter(l *ladder, f failure.Fault) []solver.Literal {
+	some := []solver.Literal{-l.rung[f.Time-1]}
 	switch {
 	case l.restart == nil:
 	case f.Kind == failure.Crash:
@@ -126,7 +143,23 @@ func (q *Question) lessThan(f failure.Fault) (some []solver.Literal, ok bool) {
 	default:
 		some = append(some, l.restart[min(f.Until-1, q.spec.EFF)-1])
 	}
-	return some, true
+	return some
+}
+
+// covering returns the variables of the admissible failures that contain a crash or outage.
+func (q *Question) covering(f failure.Fault) (some []solver.Literal) {
+	for from := 1; from <= f.Time; from++ {
+		longer := []failure.Fault{failure.CrashAt(f.Node, from)}
+		for until := f.Until; f.Kind == failure.Outage && until <= q.spec.EFF; until++ {
+			longer = append(longer, failure.OutageOf(f.Node, from, until))
+		}
+		for _, g := range longer {
+			if q.admits(g) {
+				some = append(some, q.variable(g))
+			}
+		}
+	}
+	return some
 }
 
 // Solve reports whether the query is satisfiable under the assumptions. It fails only with the

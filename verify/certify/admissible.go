@@ -3,7 +3,7 @@ package certify
 import "molly/failure"
 
 // admissible encodes the failure model's limits: at most one delay and one duplicate per message,
-// one crash or outage per node, and the bounds on inputs, crashes, restarts and faults.
+// no overlapping failures of a node, and the bounds on inputs, crashes, restarts and faults.
 func (e *Plain) admissible() {
 	n := e.network
 	var faults []int // the literals that count toward MaxFaults
@@ -17,7 +17,10 @@ func (e *Plain) admissible() {
 	if n.spec.Crashes > 0 {
 		var ever, restarts []int
 		for _, node := range n.nodes {
-			if n.crashable[node] {
+			if n.crashable[node] && n.spec.RepeatsFailures() {
+				fails, restarted := e.repeatedFailures(node)
+				ever, restarts = append(ever, fails...), append(restarts, restarted...)
+			} else if n.crashable[node] {
 				fails, restarted := e.nodeFailure(node)
 				ever, restarts = append(ever, fails), append(restarts, restarted)
 			}
@@ -123,6 +126,27 @@ func (e *Plain) nodeFailure(node string) (ever, restarted int) {
 		restarted = e.some(outages...)
 	}
 	return ever, restarted
+}
+
+// repeatedFailures lets a node fail only if it has restarted from all earlier failures in an earlier
+// round. It returns, for each round, the literals for "a failure begins" and "an outage begins".
+func (e *Plain) repeatedFailures(node string) (fails, restarted []int) {
+	n := e.network
+	crashed := e.some()
+	for t := 1; t <= n.spec.LastCrash(); t++ {
+		crash := n.fault[failure.CrashAt(node, t)]
+		outages := n.outages(node, func(from, _ int) bool { return from == t })
+		begins := e.some(crash)
+		for _, l := range outages {
+			begins = e.chain(begins, l)
+		}
+		unfinished := n.outages(node, func(from, until int) bool { return from < t && t <= until })
+		e.clause(-begins, -e.some(append(unfinished, crashed)...))
+		crashed = e.some(crashed, crash)
+		n.crashed[at{node, t}] = crashed
+		fails, restarted = append(fails, begins), append(restarted, e.some(outages...))
+	}
+	return fails, restarted
 }
 
 // atMost requires that at most the given number of literals hold.

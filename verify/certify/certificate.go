@@ -73,6 +73,7 @@ const (
 	beginWide     = "molly certificate 2\n" // for problems that version 1 cannot express
 	beginIdentity = "molly certificate 3\n" // the program is named by its Identity
 	beginPruned   = "molly certificate 4\n" // the certificate has the Impossible field or proof hints
+	beginRevised  = "molly certificate 5\n" // it has restarts, pauses or skew, without failure.Spec.Legacy
 	cnfStart      = "-- cnf\n"
 	proofStart    = "-- proof\n"
 	hintsStart    = "-- hints\n"
@@ -133,6 +134,9 @@ func (q Question) of(p *datalog.Program) *Question {
 
 // begin returns the file's first line, with the oldest format version that can express c.
 func (c *Certificate) begin() string {
+	if c.Spec.Revised() && !c.Spec.Legacy {
+		return beginRevised
+	}
 	if len(c.Impossible)+len(c.Hints) > 0 {
 		return beginPruned
 	}
@@ -174,7 +178,7 @@ func (c *Certificate) header() []byte {
 }
 
 // ErrNoCertificate reports that a file is not a certificate of a supported version.
-var ErrNoCertificate = errors.New(`the first line must be "molly certificate N", with N from 1 to 4`)
+var ErrNoCertificate = errors.New(`the first line must be "molly certificate N", with N from 1 to 5`)
 
 // Parse reads a certificate file. The format is canonical: the result must print as the same bytes,
 // except for encoding, line endings and final newlines. It fails with ErrNoCertificate, or if the
@@ -188,7 +192,7 @@ func Parse(file []byte) (*Certificate, error) {
 	if bytes.HasPrefix(first, []byte("molly certificate ")) && len(bytes.TrimSpace(first)) < len(first)-1 {
 		return nil, errors.New("line 1 has trailing white space, which the format does not allow")
 	}
-	if !slices.Contains([]string{begin, beginWide, beginIdentity, beginPruned}, string(first)) {
+	if !slices.Contains([]string{begin, beginWide, beginIdentity, beginPruned, beginRevised}, string(first)) {
 		return nil, ErrNoCertificate
 	}
 	header, complete := bytes.CutSuffix(file[len(first):], []byte(end))
@@ -205,6 +209,7 @@ func Parse(file []byte) (*Certificate, error) {
 	if err := fields.Decode(c); err != nil {
 		return nil, fmt.Errorf("invalid header: %w", err)
 	}
+	c.Spec.Legacy = c.Spec.Revised() && string(first) != beginRevised
 	if err := c.checkFields(); err != nil {
 		return nil, err
 	}

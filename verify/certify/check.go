@@ -32,19 +32,39 @@ func Check(ctx context.Context, program *dedalus.Program, c *Certificate, lrat i
 }
 
 // CheckVersion is [Check], and also reports whether the certificate holds only under version 1 of
-// the language. The first certificate format was written for both language versions and does not
-// record which, so the current one is tried first.
+// the language.
 func CheckVersion(ctx context.Context, program *dedalus.Program, c *Certificate, lrat io.Writer) (version1 bool, err error) {
+	scope, err := CheckScope(ctx, program, c, lrat)
+	return scope.Version1, err
+}
+
+// Scope lists the ways in which a valid certificate of an earlier release covers less than a new one.
+type Scope struct {
+	Version1       bool // it holds only under version 1 of the language
+	LegacyFaults   bool // it omits some faults; see [failure.Spec.Legacy]
+	LegacyDefaults bool // it holds only for [dedalus.Program.LegacyDefaults]
+}
+
+// CheckScope is [Check], and also returns the limits of an old certificate. Certificates do not record
+// the meaning of the language that they were written for, so the current one is tried first.
+func CheckScope(ctx context.Context, program *dedalus.Program, c *Certificate, lrat io.Writer) (scope Scope, err error) {
 	if err := cmp.Or(c.checkProgram(program), c.checkFields(), c.constants(program)); err != nil {
-		return false, err
+		return scope, err
 	}
+	scope.LegacyFaults = program.Datalog().Weakened(c.Spec)
 	err = c.checkVerdict(ctx, program.Datalog(), lrat)
-	if _, wrong := err.(*InvalidError); wrong && c.begin() == begin {
-		if old := program.Version1(); old != nil {
-			return true, c.checkVerdict(ctx, old.Datalog(), lrat)
-		}
+	if _, wrong := err.(*InvalidError); !wrong || c.begin() == beginRevised {
+		return scope, err
 	}
-	return false, err
+	if old := program.Version1(); old != nil && c.begin() == begin {
+		scope.Version1 = true
+		return scope, c.checkVerdict(ctx, old.Datalog(), lrat)
+	}
+	if old := program.LegacyDefaults(ctx); old != nil && c.checkVerdict(ctx, old.Datalog(), lrat) == nil {
+		scope.LegacyDefaults = true
+		return scope, nil
+	}
+	return scope, cmp.Or(context.Cause(ctx), err)
 }
 
 func (c *Certificate) checkVerdict(ctx context.Context, p *datalog.Program, lrat io.Writer) error {

@@ -20,6 +20,8 @@ import (
 const (
 	formatName = "molly inductive invariant"
 	header     = formatName + " 1"
+	// revisedHeader is for failure models with restarts, pauses or skew, without failure.Spec.Legacy.
+	revisedHeader = formatName + " 2"
 )
 
 // ErrOtherFormat means that a file is not a certificate of Prove.
@@ -75,6 +77,9 @@ func (c *Certificate) Options() Options {
 // Bytes returns the certificate's file: a header line and a JSON object.
 func (c *Certificate) Bytes() []byte {
 	file := bytes.NewBufferString(header + "\n")
+	if c.Spec.Revised() && !c.Spec.Legacy {
+		file = bytes.NewBufferString(revisedHeader + "\n")
+	}
 	e := json.NewEncoder(file)
 	e.SetEscapeHTML(false)
 	if err := e.Encode(c); err != nil {
@@ -89,8 +94,9 @@ func ParseCertificate(file []byte) (*Certificate, error) {
 	if !bytes.HasPrefix(first, []byte(formatName)) {
 		return nil, ErrOtherFormat
 	}
-	if string(bytes.TrimSpace(first)) != header {
-		return nil, fmt.Errorf("line 1 is not %q: the file may come from a newer release", header)
+	version := string(bytes.TrimSpace(first))
+	if version != header && version != revisedHeader {
+		return nil, fmt.Errorf("line 1 is not %q or %q: the file may come from a newer release", header, revisedHeader)
 	}
 	c, d := &Certificate{}, json.NewDecoder(bytes.NewReader(body))
 	d.DisallowUnknownFields()
@@ -100,6 +106,7 @@ func ParseCertificate(file []byte) (*Certificate, error) {
 	if len(bytes.TrimSpace(body[d.InputOffset():])) > 0 {
 		return nil, errors.New("there is text after the JSON object")
 	}
+	c.Spec.Legacy = c.Spec.Revised() && version == header
 	return c, nil
 }
 
@@ -112,6 +119,24 @@ func invalid(format string, args ...any) error {
 // the SAT solver, but nothing that the search computed. It does not check that the recovery time is
 // minimal, and checks neither vacuity nor `sometimes` claims.
 func (c *Certificate) Check(ctx context.Context, p *dedalus.Program) error {
+	_, err := c.CheckScope(ctx, p)
+	return err
+}
+
+// CheckScope is [Certificate.Check], and also returns the limits of a certificate of an earlier release.
+func (c *Certificate) CheckScope(ctx context.Context, p *dedalus.Program) (certify.Scope, error) {
+	scope := certify.Scope{LegacyFaults: p.Datalog().Weakened(c.Spec)}
+	err := c.check(ctx, p)
+	if _, wrong := err.(*certify.InvalidError); wrong && (c.Spec.Legacy || !c.Spec.Revised()) {
+		if old := p.LegacyDefaults(ctx); old != nil && c.check(ctx, old) == nil {
+			scope.LegacyDefaults = true
+			return scope, nil
+		}
+	}
+	return scope, err
+}
+
+func (c *Certificate) check(ctx context.Context, p *dedalus.Program) error {
 	if err := c.checkClaim(p); err != nil {
 		return invalid("%v", err)
 	}

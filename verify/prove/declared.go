@@ -12,41 +12,51 @@ import (
 // declaredFaults encodes the faults that are inputs of the program, such as pauses. A pause input
 // lasts one round; a longer pause repeats it without counting against the fault limits again.
 func (s *system) declaredFaults(env *eval.Environment, faults *budget) {
-	budgets := map[datalog.RelID]*budget{}
+	c := s.Circuit
+	budgets := map[string]*budget{}
 	var opened []*budget
+	paused := make([][]circuit.Lit, len(s.Nodes))
 	for _, in := range s.optional {
 		if !in.Fault.Kind.IsDeclared() {
 			continue
 		}
-		if budgets[in.Relation] == nil && in.Repeats < failure.Unlimited {
-			budgets[in.Relation] = s.openBudget("uses of "+s.program.Relations[in.Relation].Name, 1+in.Repeats)
-			opened = append(opened, budgets[in.Relation])
+		limit := s.program.Budget(in)
+		if budgets[limit] == nil && in.Repeats < failure.Unlimited {
+			budgets[limit] = s.openBudget("uses of "+limit, 1+in.Repeats)
+			opened = append(opened, budgets[limit])
 		}
-		c, name := s.Circuit, s.program.InputName(in)
+		node := slices.Index(s.Nodes, in.Fault.Node)
 		possible, continues := s.calm[0].Not(), circuit.False
-		state := "[" + quote(in.Fault.Node) + " is paused]"
-		if in.Fault.Kind == failure.Pause {
-			possible = c.And(possible, env.Down[slices.Index(s.Nodes, in.Fault.Node)].Not())
-			continues = c.And(possible, s.get(state), s.input(freeInput, quote(in.Fault.Node)+" stays paused"))
+		if in.Fault.Kind == failure.Offset {
+			possible = s.at(1)
+		} else if in.Fault.Kind == failure.Pause {
+			possible = c.And(possible, env.Down[node].Not())
+		}
+		if in.Fault.Kind == failure.Pause && !in.Fault.Unsent {
+			continues = c.And(possible, s.get(pausedName(in.Fault.Node)), s.input(freeInput, quote(in.Fault.Node)+" stays paused"))
+			s.prolonged = append(s.prolonged, event{in.Fault, continues})
 		}
 		kind := nodeInput
 		if in.Repeats == failure.Unlimited { // random runs need several of these, so use the higher rate
 			kind = linkInput
 		}
-		lit := s.spend(c.And(possible, continues.Not(), s.input(kind, mayPrefix+name)), budgets[in.Relation], faults)
+		request := s.input(kind, mayPrefix+s.program.InputName(in))
+		lit := s.spend(c.And(possible, continues.Not(), request), budgets[limit], faults)
 		s.events = append(s.events, event{in.Fault, lit})
+		lit = c.Or(lit, continues)
 		if in.Fault.Kind == failure.Pause {
-			s.prolonged = append(s.prolonged, event{in.Fault, continues})
-			lit = c.Or(lit, continues)
-			s.set(state, lit)
+			paused[node] = append(paused[node], lit)
 		}
 		env.Inputs = append(env.Inputs, eval.Conditional{Relation: in.Relation, Args: in.Args, Lit: lit})
 	}
-	s.closeBudgets(opened...)
 	for i, node := range s.Nodes {
+		s.set(pausedName(node), c.Or(paused[i]...))
 		if failing := s.program.Failing(); failing != datalog.NoRelation {
-			lit := s.Circuit.And(env.DownNext[i], env.Down[i].Not())
+			lit := c.And(env.DownNext[i], env.Down[i].Not())
 			env.Inputs = append(env.Inputs, eval.Conditional{Relation: failing, Args: []datalog.Value{datalog.String(node)}, Lit: lit})
 		}
 	}
+	s.closeBudgets(opened...)
 }
+
+func pausedName(node string) string { return "[" + quote(node) + " is paused]" }

@@ -210,8 +210,13 @@ func (s *system) nodeFaults(env *eval.Environment, faults *budget) []nodeState {
 
 	for i, name := range s.Nodes {
 		n := &nodes[i]
-		wasDown := s.ever(n.variable("was down"), n.down)
-		crash := c.And(request(i, "crashes", 0), wasDown.Not(), s.get(n.variable("has crashed")).Not())
+		// A spared node cannot go down in the next round, and a recovering one cannot crash in this one.
+		spared, recovering := n.down, c.Or(n.down, n.restarts)
+		if !spec.RepeatsFailures() {
+			spared = s.ever(n.variable("was down"), n.down)
+			recovering = spared
+		}
+		crash := c.And(request(i, "crashes", 0), recovering.Not(), s.get(n.variable("has crashed")).Not())
 		if s.Settle {
 			crash = c.And(crash, s.calm[1].Not())
 		}
@@ -219,7 +224,7 @@ func (s *system) nodeFaults(env *eval.Environment, faults *budget) []nodeState {
 		n.crashed = s.ever(n.variable("has crashed"), n.crashes)
 		s.events = append(s.events, event{failure.CrashAt(name, 0), n.crashes})
 
-		fails := s.spend(c.And(request(i, "goes down", 1), calm.Not(), wasDown.Not(), n.crashed.Not()), restarts, crashes, faults)
+		fails := s.spend(c.And(request(i, "goes down", 1), calm.Not(), spared.Not(), n.crashed.Not()), restarts, crashes, faults)
 		stays := s.input(freeInput, n.name+" stays down")
 		env.DownNext[i] = c.Or(fails, c.And(n.down, stays))
 		s.set(n.variable("is down"), env.DownNext[i])

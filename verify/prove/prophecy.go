@@ -28,6 +28,9 @@ func (s *system) observe(relation datalog.RelID, nodes []nodeState, past func(no
 			continue
 		}
 		once := s.openBudget("guesses", 1)
+		if relation == s.program.Outage && s.Spec.RepeatsFailures() {
+			once = nil
+		}
 		for _, f := range past(n) {
 			args := append([]datalog.Value{{}, datalog.String(s.Nodes[i])}, f.Args...)
 			if s.early[relation] {
@@ -48,12 +51,35 @@ func (s *system) observe(relation datalog.RelID, nodes []nodeState, past func(no
 // timestamps records when an event occurs. The last time stands for all later ones.
 func (s *system) timestamps(n nodeState, verb string, occurs circuit.Lit, last int) (list []eval.Conditional) {
 	for time := 1; time <= last; time++ {
-		now, name := s.at(time), fmt.Sprint(verb, " at ", time)
-		if time == last {
-			now, name = s.reached(time), name+" or later"
-		}
+		now, name := s.moment(verb, time, last)
 		lit := s.ever(n.variable(name), s.Circuit.And(occurs, now))
 		list = append(list, eval.Conditional{Args: []datalog.Value{datalog.Int(int64(time))}, Lit: lit})
+	}
+	return list
+}
+
+// moment returns the condition that it is a given time, or that or later if it is the last, and the
+// name of an event at that time.
+func (s *system) moment(verb string, time, last int) (now circuit.Lit, name string) {
+	if time == last {
+		return s.reached(time), fmt.Sprint(verb, " at ", time, " or later")
+	}
+	return s.at(time), fmt.Sprint(verb, " at ", time)
+}
+
+// repeatedOutageTuples pairs each restart with the start of the outage that it ends.
+func (s *system) repeatedOutageTuples(n nodeState) (list []eval.Conditional) {
+	c, lastStart := s.Circuit, s.lastTime(s.program.Outage, 2)
+	begins := c.And(n.down, s.get(n.variable("was just down")).Not())
+	s.set(n.variable("was just down"), n.down)
+	for from := 1; from <= lastStart; from++ {
+		now, name := s.moment("went down", from, lastStart)
+		since := s.get(n.variable(name))
+		s.set(n.variable(name), c.Or(c.And(begins, now), c.And(since, n.down)))
+		for _, end := range s.timestamps(n, name+" and restarted", c.And(since, n.restarts), s.lastTime(s.program.Outage, 3)) {
+			end.Args = []datalog.Value{datalog.Int(int64(from)), end.Args[0]}
+			list = append(list, end)
+		}
 	}
 	return list
 }
@@ -63,6 +89,9 @@ func (s *system) crashTuples(n nodeState) []eval.Conditional {
 }
 
 func (s *system) outageTuples(n nodeState) (list []eval.Conditional) {
+	if s.Spec.RepeatsFailures() {
+		return s.repeatedOutageTuples(n)
+	}
 	begins := s.Circuit.And(n.down, s.get(n.variable("was down")).Not())
 	ends := s.timestamps(n, "restarted", n.restarts, s.lastTime(s.program.Outage, 3))
 	for _, from := range s.timestamps(n, "went down", begins, s.lastTime(s.program.Outage, 2)) {

@@ -46,6 +46,8 @@ func addNodeEvents(t *viz.Trace, run *eval.Run) {
 			t.Pauses = append(t.Pauses, viz.Outage{Node: f.Node, From: f.Time, Until: f.Until})
 		case failure.Clock:
 			t.Inputs = append(t.Inputs, viz.Input{Node: f.Node, Time: f.Time, Text: fmt.Sprintf("clock %+d", f.Step), Fault: true})
+		case failure.Offset:
+			t.Inputs = append(t.Inputs, viz.Input{Node: f.Node, Time: f.Time, Text: fmt.Sprintf("clock starts at +%d", f.D), Fault: true})
 		case failure.Input, failure.Declared, failure.LostWrite:
 			in, _ := p.InputOf(f)
 			node, rest, _ := About(run.Nodes(), in.Args)
@@ -53,7 +55,9 @@ func addNodeEvents(t *viz.Trace, run *eval.Run) {
 			if f.IsChoice() {
 				name = "chooses " + name
 			}
-			if f.Kind == failure.LostWrite && strings.HasPrefix(f.Node, failure.OldPrefix) {
+			if f.Kind == failure.LostWrite && strings.HasPrefix(f.Node, failure.AsOfPrefix) {
+				name = "last durable: " + name
+			} else if f.Kind == failure.LostWrite && strings.HasPrefix(f.Node, failure.OldPrefix) {
 				name = "reverts to " + name
 			} else if f.Kind == failure.LostWrite {
 				name = "loses " + name

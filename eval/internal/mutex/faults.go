@@ -41,6 +41,7 @@ func (r *Reducer) variable(f failure.Fault) circuit.Lit {
 		g, _ := r.Reduced.Fault(other)
 		switch j, inWindow := r.index(other); {
 		case !inWindow || i == j:
+		case f.Kind.OfNode() && r.spec.RepeatsFailures() && !f.Conflicts(g):
 		case !f.Kind.OfLink():
 			r.exclude(i, j)
 		case f.Implies(g):

@@ -1,0 +1,128 @@
+package datalog
+
+import "slices"
+
+// guardGhosts keeps ghost rules from recording one step of a node in every round of its pause. An
+// instance of a rule waits while all nodes whose tuples it reads are paused. If firing it twice can
+// differ from firing it once, it also waits while any node at which it reads an event is paused.
+// Rules that ask whether a node is paused always fire.
+func (p *pausing) guardGhosts() {
+	notGhost := func(r *Rule, _ *Literal) bool { return !p.GhostRule(r) }
+	aware, events := p.affected([]RelID{p.paused}, nil, notGhost), p.events()
+	var advancing []RelID // they can change while every node is paused
+	for id, r := range p.Relations {
+		if RelID(id) == p.Now || r.Name == p.LocalTime || r.Ghost {
+			advancing = append(advancing, RelID(id))
+		}
+	}
+	advances := p.affected(advancing, nil, func(r *Rule, _ *Literal) bool { return r.Timing == Deductive && !r.Everywhere })
+	for i := range p.Rules {
+		r := &p.Rules[i]
+		if !p.records(r) || r.reads(aware) {
+			continue
+		}
+		served, _ := p.Lookup(p.SourceName(r.Head.Relation))
+		idempotent := r.Timing == Deductive && r.Head.Relation == served && p.Relations[served].Key == nil && !r.reads(advances)
+		premises := p.observedPremises(r)
+		atEvents := slices.DeleteFunc(slices.Clone(premises), func(j int) bool { return !events[r.Body[j].Atom.Relation] })
+		if len(atEvents) > 0 && !idempotent {
+			p.requireRunning(i, atEvents, true)
+		} else {
+			p.requireRunning(i, premises, false)
+		}
+	}
+}
+
+// records reports whether a rule stands for a source rule that writes or deletes a ghost's tuples.
+func (p *Program) records(r *Rule) bool {
+	writers := []Purpose{"", UpdateHelper, WriteHelper, StoredHelper, DeleteHelper, OptionHelper}
+	return p.GhostRule(r) && !r.Generated() && slices.Contains(writers, p.Relations[r.Head.Relation].Purpose)
+}
+
+func (r *Rule) reads(relations []bool) bool {
+	return slices.ContainsFunc(r.Body, func(l Literal) bool { return l.Kind != Comparison && relations[l.Atom.Relation] })
+}
+
+// observedPremises lists the positive premises through which a ghost rule reads the current tuples
+// of nodes. Built-in relations such as now count only if there is no other premise.
+func (p *Program) observedPremises(r *Rule) []int {
+	var own, builtins []int
+	for j, l := range r.Body {
+		if l.Kind != Positive || l.Atom.At > 0 {
+			continue
+		}
+		id := l.Atom.Relation
+		switch relation := &p.Relations[id]; {
+		case !p.atNodes(id), id == p.Crash, id == p.Outage:
+		case relation.Ghost && relation.Purpose != CountHelper && relation.Purpose != NonzeroHelper:
+		case id == p.Now, id == p.Member, relation.Name == p.LocalTime:
+			builtins = append(builtins, j)
+		default:
+			own = append(own, j)
+		}
+	}
+	if own == nil {
+		return builtins
+	}
+	return own
+}
+
+// requireRunning lets a rule fire only if the nodes of all, or of any, of some premises are not paused.
+func (p *pausing) requireRunning(i int, premises []int, all bool) {
+	r := *p.edit(i)
+	var nodes []Term
+	for _, j := range premises {
+		if node := r.nameColumn(j, 0); !slices.Contains(nodes, node) {
+			nodes = append(nodes, node)
+		}
+	}
+	// Dropping some bindings of a group would falsify its aggregate.
+	inGroup := func(node Term) bool {
+		return node.Kind == Constant || slices.Contains(r.Head.Args, HeadTerm{Term: node})
+	}
+	if len(nodes) == 0 || r.Aggregates() && (len(nodes) > 1 || !inGroup(nodes[0])) {
+		return
+	}
+	body := slices.Clip(r.Body)
+	for k, node := range nodes {
+		if !all {
+			r.Body = body
+		}
+		r.Body = append(slices.Clip(r.Body), not(holds(p.paused, node)))
+		if all || k == 0 {
+			p.Rules[i] = r
+		} else {
+			p.Rules = append(p.Rules, r)
+		}
+	}
+}
+
+// events marks the relations whose tuples last one step: messages, inputs, boot, facts with a single
+// time, and the relations in which every tuple needs such a premise.
+func (p *Program) events() []bool {
+	lasting := make([]bool, len(p.Relations))
+	for id, r := range p.Relations {
+		lasting[id] = r.Ghost || r.Name == p.LocalTime || p.BuiltIn(RelID(id)) && RelID(id) != p.Boot
+	}
+	for i, ranged := range p.rangeFacts() {
+		lasting[p.Facts[i].Relation] = lasting[p.Facts[i].Relation] || ranged
+	}
+	for _, f := range p.Lasting {
+		lasting[f.Relation] = true
+	}
+	events := make([]bool, len(p.Relations))
+	for changed := true; changed; {
+		next := make([]bool, len(events))
+		for id := range next {
+			next[id] = !lasting[id]
+		}
+		for _, r := range p.Rules {
+			triggered := r.Timing == Asynchronous || r.Everywhere && r.singleRound() || slices.ContainsFunc(r.Body, func(l Literal) bool {
+				return l.Kind == Positive && l.Atom.At == 0 && events[l.Atom.Relation]
+			})
+			next[r.Head.Relation] = next[r.Head.Relation] && triggered
+		}
+		changed, events = !slices.Equal(events, next), next
+	}
+	return events
+}

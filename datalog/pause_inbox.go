@@ -1,0 +1,139 @@
+package datalog
+
+import (
+	"cmp"
+	"slices"
+)
+
+// inboxKey identifies a helper in which tuples wait. A paused node shows its initial tuples, which
+// are the facts of time 1 and boot, because they make up its state before its first step.
+type inboxKey struct {
+	relation RelID
+	initial  bool
+}
+
+// holdBack sends messages, facts and boot through an inbox, and drops the inputs of a paused node.
+// A fact with a range of times also holds directly, because it states a condition, not an event.
+func (p *pausing) holdBack(rules int) {
+	for i := range rules {
+		r := p.Rules[i]
+		id := r.Head.Relation
+		switch {
+		case p.GhostRule(&r) || !p.atNodes(id):
+		case r.Timing == Asynchronous:
+			entry := p.entry(id)
+			p.edit(i).Head.Relation = entry
+		case r.Everywhere && r.singleRound():
+			inbox := p.inboxOfFact(id, int(r.lastRound()))
+			p.edit(i).Head.Relation = inbox
+		case r.Everywhere && r.lastRound() > 0:
+			p.copyRule(i, p.inbox(id, false), Deductive)
+		}
+	}
+	p.holdBackFacts()
+	if p.Boot != NoRelation {
+		boot, node := p.Boot, variableTerm(0)
+		inbox := p.inbox(boot, !p.legacy)
+		p.Boot = p.helper(boot, BuiltinHelper)
+		p.add(Deductive, holds(inbox, node), holds(p.Boot, node))
+		p.alsoTimed(boot, holds(p.Boot, node))
+	}
+	p.dropInputs()
+}
+
+func (p *pausing) holdBackFacts() {
+	ranged := p.rangeFacts()
+	p.Facts = slices.Clone(p.Facts)
+	for i, f := range p.Facts {
+		if !p.atNodes(f.Relation) || int(f.Relation) >= len(p.framed) { // a helper of separateTimes
+			continue
+		}
+		if !ranged[i] {
+			p.Facts[i].Relation = p.inboxOfFact(f.Relation, f.Time)
+			continue
+		}
+		f.Relation = p.inbox(f.Relation, false)
+		if i+1 == len(ranged) || !p.Facts[i].continuedBy(p.Facts[i+1]) {
+			p.Facts = append(p.Facts, f)
+		}
+	}
+}
+
+func (p *pausing) dropInputs() {
+	offered := map[RelID]RelID{}
+	for i, in := range p.Inputs {
+		id := in.Relation
+		if p.Relations[id].Choice != nil || !p.atNodes(id) {
+			continue
+		}
+		if _, known := offered[id]; !known {
+			offered[id], p.source = p.helper(id, OfferedHelper), "a paused node gets no inputs"
+			x := p.tuple(id)
+			taken := []Literal{holds(offered[id], x...), not(holds(p.paused, x[0]))}
+			p.add(Deductive, holds(id, x...), taken...)
+			p.alsoTimed(id, taken...)
+		}
+		p.Inputs[i].Relation = offered[id]
+	}
+}
+
+// inboxOfFact returns the relation that takes a fact with a single time.
+func (p *pausing) inboxOfFact(id RelID, time int) RelID {
+	if time == 1 && p.framed[id] {
+		return id
+	}
+	return p.inbox(id, time == 1 && !p.legacy)
+}
+
+// inbox returns the helper in which the tuples of a relation wait:
+//
+//	p(X) :- p.inbox(X), notin paused(N);  // without the second premise for initial tuples
+//	p.inbox(X)@next :- p.inbox(X), paused(N);
+func (p *pausing) inbox(id RelID, initial bool) RelID {
+	key := inboxKey{id, initial}
+	if inbox, known := p.inboxes[key]; known {
+		return inbox
+	}
+	inbox, x := p.helper(id, InboxHelper), p.tuple(id)
+	p.inboxes[key] = inbox
+	waits, paused := holds(inbox, x...), holds(p.paused, x[0])
+	if initial {
+		p.source = "a node starts with its facts of time 1"
+		p.add(Deductive, holds(id, x...), waits)
+	} else {
+		p.source = "messages and facts wait until a paused node resumes"
+		p.add(Deductive, holds(id, x...), waits, not(paused))
+	}
+	p.add(Inductive, waits, waits, paused)
+	return inbox
+}
+
+// continuedBy reports whether g is the next round of the same range fact as f.
+func (f Fact) continuedBy(g Fact) bool {
+	return f.Pos == g.Pos && f.Relation == g.Relation && f.Time+1 == g.Time && slices.Equal(f.Args, g.Args)
+}
+
+// rangeFacts marks the facts that belong to a range of times.
+func (p *Program) rangeFacts() []bool {
+	ranged := make([]bool, len(p.Facts))
+	for i := 1; i < len(ranged); i++ {
+		if p.Facts[i-1].continuedBy(p.Facts[i]) {
+			ranged[i-1], ranged[i] = true, true
+		}
+	}
+	return ranged
+}
+
+// timeBound returns the constant that an Everywhere rule compares the time with, or 0.
+func (r *Rule) timeBound(op CompareOp) int64 {
+	for _, l := range r.Body {
+		if l.Kind == Comparison && l.Op == op {
+			return l.Right.Value.Number()
+		}
+	}
+	return 0
+}
+
+func (r *Rule) lastRound() int64 { return r.timeBound(LessEqual) }
+
+func (r *Rule) singleRound() bool { return cmp.Or(r.timeBound(GreaterEqual), 1) == r.lastRound() }

@@ -1,0 +1,146 @@
+package datalog
+
+import (
+	"cmp"
+	"slices"
+)
+
+// separateTimes keeps pauses from changing what p(…)@k reads. A pause moves events to a later round,
+// so such a premise reads a copy, p.timed, in which facts and messages hold when they are due. The
+// copy has the deductive rules of p, over the copies of their premises, and the node's stored tuples.
+func (p *pausing) separateTimes(premature []bool) {
+	p.timed, p.arrived = map[RelID]RelID{}, map[RelID]RelID{}
+	sameRound := func(r *Rule, l *Literal) bool {
+		return r.Timing == Deductive && l.Atom.At == 0 && !p.GhostRule(r)
+	}
+	// No event waits at time 1, so only skipped writes make a difference then.
+	skipped := p.affected(nil, premature, sameRound)
+	moved := p.affected(p.heldBack(), premature, sameRound)
+	differs := func(l Literal) bool {
+		return l.Kind != Comparison && (l.Atom.At == 1 && skipped[l.Atom.Relation] || l.Atom.At > 1 && moved[l.Atom.Relation])
+	}
+	var roots []RelID
+	for _, r := range p.Rules {
+		for _, l := range r.Body {
+			if differs(l) {
+				roots = append(roots, l.Atom.Relation)
+			}
+		}
+	}
+	observed := p.Observed()
+	for id, needed := range p.Cone(roots, sameRound) {
+		if needed && moved[id] {
+			p.addTimed(RelID(id), !observed[id])
+		}
+	}
+	for i := range p.Rules {
+		p.readTimed(i, differs)
+	}
+	for i := range p.Rules {
+		timed, copied := p.timed[p.Rules[i].Head.Relation]
+		if !copied || p.Rules[i].Timing != Deductive {
+			continue
+		}
+		p.copyRule(i, timed, Deductive)
+		last := len(p.Rules) - 1
+		p.readTimed(last, func(l Literal) bool { return l.Kind != Comparison && l.Atom.At == 0 })
+		if p.isMayRule(&p.Rules[last]) {
+			p.guard(last)
+		}
+	}
+	p.Facts, p.Lasting = p.withTimedFacts(p.Facts), p.withTimedFacts(p.Lasting)
+}
+
+func (p *pausing) addTimed(id RelID, protocol bool) {
+	timed := p.helper(id, TimedHelper)
+	p.Relations[timed].Purpose = cmp.Or(p.Relations[id].Purpose, TimedHelper)
+	p.timed[id] = timed
+	if protocol { // neither may become an observer relation, whose rules fire while a node is down
+		p.rewritten.protocol = append(p.rewritten.protocol, id, timed)
+	}
+}
+
+// readTimed lets the selected premises of a rule read the copies of their relations.
+func (p *pausing) readTimed(i int, selected func(Literal) bool) {
+	for j, l := range p.Rules[i].Body {
+		if timed, copied := p.timed[l.Atom.Relation]; copied && selected(l) {
+			p.edit(i).Body[j].Atom.Relation = timed
+		}
+	}
+}
+
+func (p *pausing) withTimedFacts(facts []Fact) []Fact {
+	all := slices.Clip(facts)
+	for _, f := range facts {
+		if timed, copied := p.timed[f.Relation]; copied {
+			f.Relation = timed
+			all = append(all, f)
+		}
+	}
+	return all
+}
+
+// alsoTimed adds a rule for the copy of a relation, if it has one. The first premise has its columns.
+func (p *pausing) alsoTimed(id RelID, body ...Literal) {
+	if timed, copied := p.timed[id]; copied {
+		p.add(Deductive, holds(timed, body[0].Atom.Args...), body...)
+	}
+}
+
+// entry returns the relation to which the messages of a relation are addressed.
+func (p *pausing) entry(id RelID) RelID {
+	inbox := p.inbox(id, false)
+	if _, copied := p.timed[id]; !copied {
+		return inbox
+	}
+	if _, known := p.arrived[id]; !known {
+		p.arrived[id] = p.helper(id, InboxHelper)
+		arrives := holds(p.arrived[id], p.tuple(id)...)
+		p.add(Deductive, holds(inbox, p.tuple(id)...), arrives)
+		p.alsoTimed(id, arrives)
+	}
+	return p.arrived[id]
+}
+
+// heldBack lists the relations whose messages or facts a pause can hold back.
+func (p *Program) heldBack() (list []RelID) {
+	for _, f := range p.Facts {
+		list = append(list, f.Relation)
+	}
+	for _, r := range p.Rules {
+		if r.Timing == Asynchronous || r.Everywhere && r.lastRound() > 0 {
+			list = append(list, r.Head.Relation)
+		}
+	}
+	if p.Boot != NoRelation {
+		list = append(list, p.Boot)
+	}
+	return slices.DeleteFunc(list, func(id RelID) bool { return !p.atNodes(id) || p.Relations[id].Ghost })
+}
+
+// affected marks some relations, the heads of some rules, and every relation that depends on them
+// through the premises that follow accepts.
+func (p *Program) affected(relations []RelID, rules []bool, follow func(*Rule, *Literal) bool) []bool {
+	marked := make([]bool, len(p.Relations))
+	for _, id := range relations {
+		marked[id] = true
+	}
+	p.markHeads(marked, func(i int, r *Rule) bool {
+		return i < len(rules) && rules[i] || slices.ContainsFunc(r.Body, func(l Literal) bool {
+			return l.Kind != Comparison && marked[l.Atom.Relation] && follow(r, &l)
+		})
+	})
+	return marked
+}
+
+// markHeads marks the head of each rule that passes a test, until that marks no more.
+func (p *Program) markHeads(marked []bool, passes func(i int, r *Rule) bool) {
+	for changed := true; changed; {
+		changed = false
+		for i := range p.Rules {
+			if r := &p.Rules[i]; !marked[r.Head.Relation] && passes(i, r) {
+				marked[r.Head.Relation], changed = true, true
+			}
+		}
+	}
+}
