@@ -240,7 +240,7 @@ func (p *storage) displace(written string, writers []*clause, old []*literal) *l
 		versus(other, better, old...)
 	}
 	if below := p.belowDefault(); below != nil {
-		p.list = append(p.list, p.rule(beaten, p.tuple, p.holds(written, p.tuple), p.isUp(p.tuple[0]), below))
+		p.list = append(p.list, p.rule(beaten, p.tuple, p.holds(written, p.tuple), below))
 	}
 	for _, c := range writers {
 		if c.fact || c.aggregates() { // there is no body that binds the written tuple

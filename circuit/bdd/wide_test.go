@@ -98,7 +98,10 @@ func likely(s failure.Scenario, spec failure.Spec, nodes []string, r Rates) *big
 			} else if mayReturn {
 				p.Mul(p, not(r.Restart))
 			}
-			break
+			if s[ends].Kind == failure.Crash || !spec.RepeatsFailures() {
+				break
+			}
+			t = s[ends].Until
 		}
 	}
 	for t := 1; t < spec.EFF; t++ {

@@ -221,6 +221,9 @@ func (q *Question) exact(l *ladder) {
 		begins[v.Time-1] = append(begins[v.Time-1], v.Happens)
 	}
 	for t, rung := range l.rung {
+		if l.start > 0 && t != l.start-1 {
+			continue // the other literals are constant or repeat this one
+		}
 		clause := []solver.Literal{-rung}
 		if t > 0 {
 			clause = append(clause, l.rung[t-1])

@@ -2,6 +2,7 @@ package cnf
 
 import (
 	"context"
+	"slices"
 
 	"molly/circuit"
 	"molly/failure"
@@ -84,7 +85,11 @@ func (q *Question) Exclude(m failure.Scenario) {
 		clause = append(clause, less...)
 	}
 	for _, span := range m.RepeatedFailures() { // one long failure does not contain two short ones
-		clause = append(clause, q.covering(span)...)
+		for _, l := range q.covering(span) {
+			if !slices.Contains(clause, l) {
+				clause = append(clause, l)
+			}
+		}
 	}
 	q.Add(clause...)
 }

@@ -93,6 +93,12 @@ func RandomSpec(r *rand.Rand, nodes int) failure.Spec {
 	if s.Crashes > 0 && r.IntN(3) > 0 {
 		s.Restarts = 1 + r.IntN(s.Crashes)
 	}
+	if s.RepeatsFailures() && !s.Twice { // two outages of one node need a longer run, which needs a quiet network
+		s.EOT, s.EFF, s.NoLoss, s.Delay = s.EOT+2, s.EFF+2, true, 0
+		if s.FIFO {
+			s.Crashes++
+		}
+	}
 	if r.IntN(4) == 0 {
 		s.MaxFaults = 1 + r.IntN(3)
 	}

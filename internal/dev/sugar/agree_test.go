@@ -61,6 +61,7 @@ var models = []string{
 	"eot=3 eff=3 crashes=1 restarts=1 loss=no crashable=a",
 	"eot=4 eff=4 crashes=1 restarts=1 loss=no crashable=a crash-until=2",
 	"eot=3 eff=3 crashes=2 restarts=2 loss=no crash-until=2",
+	"eot=4 eff=4 crashes=2 restarts=2 loss=no crashable=a",
 }
 
 const maxInputChoices = 64
@@ -204,10 +205,10 @@ func (t trace) first(property string) (time int) {
 func (k *task) sameBehaviors(faults failure.Scenario, explored failure.Spec) {
 	got, want := map[string]bool{}, map[string]bool{}
 	for run := range k.traces(faults, k.options.Spec) {
-		want[run.String()] = true
+		want[k.settled(run, faults).String()] = true
 	}
 	for inputs := range explored.Each(nodes) {
-		run := k.reference(failure.NewScenario(slices.Concat(faults, inputs)...)).String()
+		run := k.settled(k.reference(failure.NewScenario(slices.Concat(faults, inputs)...)), faults).String()
 		if got[run] = true; !want[run] {
 			k.Fatalf("under %v and %v the interpreter lacks:\n%s\nIt has:\n%s", faults, inputs, run, slices.Min(slices.Collect(maps.Keys(want))))
 		}

@@ -33,7 +33,7 @@ func (in *interpreter) isPaused(node string) bool {
 				return false
 			}
 		}
-		return f.Node == node && f.Time <= in.time && in.time < f.Until
+		return f.Node == node && f.Time <= in.time && in.time < f.Until && !(f.Unsent && f.Time == in.time)
 	})
 }
 
@@ -51,12 +51,96 @@ func (in *interpreter) deliver(name string, events table) table {
 	return events.where(in.isRunning)
 }
 
+// initially returns the facts of time 1 or boot tuples, which last until their node takes a step.
+func (in *interpreter) initially(name string, added table) table {
+	now, next := slot{"initial " + name, in.time}, slot{"initial " + name, in.time + 1}
+	tuples := union(added, in.arriving[now]).where(in.isUp)
+	in.arriving[next] = tuples.where(func(t tuple) bool { return !in.isRunning(t) })
+	return tuples
+}
+
+// leaving returns the messages of a relation that leave a node now, and keeps those that a pause
+// holds back for the next round.
+func (in *interpreter) leaving(name, from string, sent table) table {
+	outbox := "outbox of " + from + " for " + name
+	messages := union(sent, in.arriving[slot{outbox, in.time}])
+	stalls := slices.ContainsFunc(in.faults, func(f failure.Fault) bool { return f.Unsent && f.Node == from && f.Time == in.time })
+	switch {
+	case in.isDown(from, in.time):
+		return nil
+	case stalls, in.isPaused(from):
+		in.arriving[slot{outbox, in.time + 1}] = messages
+		return nil
+	}
+	return messages
+}
+
+// settled removes from a trace the tuples that depend on a static analysis, which the interpreter
+// does not repeat: when deductive writes become visible during a pause, and when ghost rules that
+// read several nodes or count wait. Package laws checks those by stuttering.
+func (p *program) settled(run trace, faults failure.Scenario) trace {
+	if faults.Of(failure.Pause) == nil {
+		return run
+	}
+	unsettled := map[string]bool{}
+	for _, name := range slices.Sorted(maps.Keys(p.byName)) { // rules read only lower relations
+		r := p.byName[name]
+		for _, rule := range r.rules {
+			if timing(rule) == "" || r.ghost {
+				keeps := r.persistent && !r.ghost || slices.ContainsFunc(r.rules, func(other *syntax.Tree) bool {
+					return timing(other) == "next" && readsAny(other.Body, map[string]bool{name: true})
+				}) && !r.ghost
+				unsettled[name] = unsettled[name] || keeps || readsAny(rule.Body, unsettled) || r.ghost && !readsOneNode(rule)
+			}
+		}
+	}
+	unsettled["flush"] = false
+	kept, in := trace{}, &interpreter{faults: faults}
+	for at, tuples := range run {
+		in.time = at.time
+		switch r := p.byName[at.relation]; {
+		case at.relation == "never" || at.relation == "sometimes":
+		case !unsettled[at.relation]:
+			kept[at] = tuples
+		case !r.ghost && r.name != fmt.Sprint("r", view):
+			kept[at] = tuples.where(in.isRunning)
+		}
+	}
+	return kept
+}
+
+func readsAny(body *syntax.Body, names map[string]bool) bool {
+	return slices.ContainsFunc(body.Literals, func(l *syntax.Literal) bool {
+		a := cmp.Or(l.Atom, l.Negated)
+		return a != nil && names[a.Name.Value]
+	}) || slices.ContainsFunc(body.Counts(), func(c *syntax.Count) bool { return readsAny(c.Body, names) })
+}
+
+func readsOneNode(rule *syntax.Tree) bool {
+	return len(rule.Body.Counts()) == 0 && !slices.ContainsFunc(rule.Body.Literals, func(l *syntax.Literal) bool {
+		return l.Atom != nil && l.Atom.Args[0].Token.Value != "N"
+	})
+}
+
+// awareOfPauses reports whether a rule depends on the built-in paused.
+func (p *program) awareOfPauses(rule *syntax.Tree) bool {
+	aware := map[string]bool{"paused": true}
+	observer := p.byName[fmt.Sprint("r", view)]
+	aware[observer.name] = slices.ContainsFunc(observer.rules, func(r *syntax.Tree) bool { return readsAny(r.Body, aware) })
+	return readsAny(rule.Body, aware)
+}
+
 // isEvent reports whether a fact has a single time.
 func isEvent(when *syntax.Time) bool {
 	return when.Range == nil || when.Range.Last != nil && number(*when.Range.Last) == number(when.Word)
 }
 
 func (in *interpreter) clockOffset(node string) (offset int) {
+	for _, f := range in.faults.Of(failure.Offset) {
+		if f.Node == node {
+			offset = f.D
+		}
+	}
 	for t := 1; t < in.time; t++ {
 		switch {
 		case in.isDown(node, t):
@@ -90,7 +174,7 @@ func (in *interpreter) loseWrites(r *relation) {
 	for _, n := range nodes {
 		here := func(t tuple) bool { return t.node() == n }
 		durable := slot{r.name + " at " + n, 0}
-		if in.isDown(n, in.time) || slices.ContainsFunc(in.read(r.syncedBy), here) {
+		if in.isDown(n, in.time) || slices.ContainsFunc(in.read(r.syncedBy), here) && !in.isPaused(n) {
 			in.syncedAt[durable] = next.time
 			continue
 		}
@@ -120,8 +204,10 @@ func (in *interpreter) loseWrites(r *relation) {
 			hasKey := func(t tuple) bool { return keyOf(t) == key }
 			current := in.stored[next].where(hasKey)
 			states := []table{current}
-			if slices.ContainsFunc(versions, func(v table) bool { return len(v.where(hasKey)) == 0 }) {
-				states = append(states, nil)
+			for _, v := range versions {
+				if old := v.where(hasKey); !slices.ContainsFunc(states, func(s table) bool { return slices.EqualFunc(s, old, tuple.equal) }) {
+					states = append(states, old)
+				}
 			}
 			for _, old := range union(versions...).where(hasKey) {
 				if !slices.ContainsFunc(current, old.equal) {
@@ -144,6 +230,7 @@ var faulty = family{
 		"eot=4 eff=4 loss=no crashes=1 restarts=1 crashable=a faults=2",
 		"eot=4 eff=4 loss=no crashes=1 restarts=1 crashable=a pauses=1 pausable=a skew=1 faults=2",
 		"eot=3 eff=3 delay=1 lossy=a->b faults=2",
+		"eot=4 eff=4 loss=no crashes=2 restarts=2 crashable=a faults=2",
 	},
 	faults: true,
 	fits:   func(k *task) bool { return k.options.Spec.Scenarios(nodes).Cmp(big.NewInt(400)) <= 0 },
@@ -159,7 +246,7 @@ func (k *task) explored(keep func(failure.Fault) bool) failure.Spec {
 	for i, c := range list {
 		list[i].Times = slices.DeleteFunc(slices.Clone(c.Times), func(time int) bool {
 			f := c.At(i, time)
-			return f.Kind == failure.Pause || f.Kind == failure.Clock || f.Kind == failure.LostWrite && !keep(f)
+			return f.Kind == failure.Pause || f.Kind == failure.Clock || f.Kind == failure.Offset || f.Kind == failure.LostWrite && !keep(f)
 		})
 	}
 	return failure.Spec{EOT: spec.EOT, EFF: spec.EFF, NoLoss: true, Restarts: spec.Restarts, Inputs: failure.NewInputs(list)}
@@ -175,7 +262,10 @@ func (k *task) drawFaults() bool {
 	}
 	k.lower()
 	all := failure.Scenario(spec.Faults(nodes))
-	for _, kind := range []failure.Kind{failure.Outage, failure.Pause, failure.Pause, failure.Omission, failure.Late, failure.Clock, failure.Clock, failure.Clock, failure.Clock} {
+	for _, kind := range []failure.Kind{
+		failure.Outage, failure.Outage, failure.Pause, failure.Pause, failure.Omission, failure.Late,
+		failure.Offset, failure.Clock, failure.Clock, failure.Clock, failure.Clock,
+	} {
 		if list := all.Of(kind); list != nil {
 			f := pick(k.random, list...)
 			if other := pick(k.random, list...); kind == failure.Outage && other.Time > f.Time {
@@ -187,19 +277,23 @@ func (k *task) drawFaults() bool {
 		}
 	}
 	offered, writes := map[failure.Fault]bool{}, all.Of(failure.LostWrite)
-	for sc := range inputs.Each(nodes) {
-		if writes == nil {
-			break
+	k.free = inputs
+	// A loss in one outage can leave an unsynced write for the next.
+	for range k.fixed.Of(failure.Outage) {
+		for sc := range k.free.Each(nodes) {
+			run := must(naive.Run(k.lowered, nodes, spec, failure.NewScenario(slices.Concat(k.fixed, sc)...)))
+			for _, f := range writes {
+				in := k.lowered.Inputs[spec.Inputs.Index(f)]
+				options, _ := k.lowered.Lookup(k.lowered.Relations[in.Relation].Choice.Options)
+				offered[f] = offered[f] || run.Holds(options, f.Time, in.Args)
+			}
 		}
-		run := must(naive.Run(k.lowered, nodes, spec, failure.NewScenario(slices.Concat(k.fixed, sc)...)))
-		for _, f := range writes {
-			in := k.lowered.Inputs[spec.Inputs.Index(f)]
-			options, _ := k.lowered.Lookup(k.lowered.Relations[in.Relation].Choice.Options)
-			offered[f] = offered[f] || run.Holds(options, f.Time, in.Args)
+		k.free = k.explored(func(f failure.Fault) bool { return offered[f] })
+		if !few(k.free, 32) {
+			return false
 		}
 	}
-	k.free = k.explored(func(f failure.Fault) bool { return offered[f] })
-	return few(k.free, 32)
+	return true
 }
 
 // The rewritten program has exactly the behaviors of the source under pauses, skew, fault rules and
@@ -211,6 +305,7 @@ func TestFaultsAgreeWithInterpreter(t *testing.T) {
 			"eot=4 eff=4 pauses=2 skew=1",
 			"eot=5 eff=5 delay=1 pauses=1 skew=2",
 			"eot=5 eff=5 crashes=1 restarts=1 loss=no crashable=a",
+			"eot=6 eff=6 crashes=2 restarts=2 loss=no crashable=a",
 			"eot=5 eff=5 crashes=1 restarts=1 loss=no crashable=a pauses=1 pausable=a skew=1",
 		},
 		faults: true,

@@ -184,15 +184,15 @@ func (in *interpreter) read(name string) table {
 	if tuples, known := in.holds[at]; known {
 		return tuples
 	}
-	direct, events := in.stated(r)
-	written := union(direct, in.deliver(name, events))
+	direct, events, initial := in.stated(r)
+	written := union(direct, in.deliver(name, events), in.initially(name, initial))
 	for _, rule := range r.rules {
 		if timing(rule) == "" {
 			derived := in.derive(r, rule, "")
 			written = union(written, derived.where(func(t tuple) bool { return r.observer || in.isUp(t) }))
 		}
 	}
-	tuples := r.write(in.stored[at], written)
+	tuples := r.write(in.stored[at], in.aboveDefault(r, written))
 	for _, n := range nodes {
 		if r.initial != nil && !in.isDown(n, in.time) && !slices.ContainsFunc(tuples, func(u tuple) bool { return u.node() == n }) {
 			tuples = union(tuples, table{append(tuple{datalog.String(n)}, in.constants(r.initial)...)})
@@ -224,13 +224,13 @@ func (in *interpreter) builtin(name string) (tuples table) {
 		}
 	}
 	if name == "boot" {
-		return in.deliver(name, tuples)
+		return in.initially(name, tuples)
 	}
 	return tuples.where(in.isUp)
 }
 
 // stated returns the facts and inputs of the current round. A pause holds back the events.
-func (in *interpreter) stated(r *relation) (tuples, events table) {
+func (in *interpreter) stated(r *relation) (tuples, events, initial table) {
 	for _, f := range r.facts {
 		if !covers(f.Head.Time, in.time) {
 			continue
@@ -246,7 +246,9 @@ func (in *interpreter) stated(r *relation) (tuples, events table) {
 			if !here || !present {
 				continue
 			}
-			if f.May == nil && !r.ghost {
+			if f.May == nil && !r.ghost && in.time == 1 && isEvent(f.Head.Time) {
+				initial = append(initial, t)
+			} else if f.May == nil && !r.ghost {
 				events = append(events, t)
 			}
 			if f.May == nil && (r.ghost || !isEvent(f.Head.Time)) || f.May != nil && in.isRunning(t) && in.occurs(f, "", t) {
@@ -254,7 +256,18 @@ func (in *interpreter) stated(r *relation) (tuples, events table) {
 			}
 		}
 	}
-	return tuples, events
+	return tuples, events, initial
+}
+
+// aboveDefault drops the writes to a max column that are below its default.
+func (in *interpreter) aboveDefault(r *relation, written table) table {
+	if r.extreme == "" || r.initial == nil {
+		return written
+	}
+	return written.where(func(t tuple) bool {
+		order := t[1:].compare(in.constants(r.initial))
+		return order == 0 || order > 0 == (r.extreme == "max")
+	})
 }
 
 // write returns the tuples of a relation after some writes.
@@ -294,7 +307,7 @@ func (in *interpreter) store(r *relation) {
 		return r.persistent && !slices.ContainsFunc(deleted, t.equal)
 	})
 	frozen := in.stored[slot{r.name, in.time}].where(func(t tuple) bool { return !r.ghost && !in.isRunning(t) })
-	in.stored[slot{r.name, in.time + 1}] = union(r.write(kept, written), frozen).where(func(t tuple) bool {
+	in.stored[slot{r.name, in.time + 1}] = union(r.write(kept, in.aboveDefault(r, written)), frozen).where(func(t tuple) bool {
 		return r.stable || r.ghost || !in.isDown(t.node(), in.time+1)
 	})
 	if r.syncedBy != "" {
@@ -304,17 +317,21 @@ func (in *interpreter) store(r *relation) {
 
 // send fires the @async rules of a relation.
 func (in *interpreter) send(r *relation) {
-	for _, rule := range r.rules {
-		for i := 0; i < len(nodes) && timing(rule) == "async"; i++ {
-			for _, m := range in.derive(r, rule, nodes[i]) {
-				from, at := nodes[i], slot{r.name, in.time + 1}
-				if in.faults.Has(failure.LateBy(from, m.node(), in.time, 1)) {
-					at.time++
-				} else if from != m.node() && !in.faults.Delivers(from, m.node(), in.time) {
-					continue
-				}
-				in.arriving[at] = append(in.arriving[at], m)
+	for _, from := range nodes {
+		var sent table
+		for _, rule := range r.rules {
+			if timing(rule) == "async" {
+				sent = union(sent, in.derive(r, rule, from))
 			}
+		}
+		for _, m := range in.leaving(r.name, from, sent) {
+			at := slot{r.name, in.time + 1}
+			if in.faults.Has(failure.LateBy(from, m.node(), in.time, 1)) {
+				at.time++
+			} else if from != m.node() && !in.faults.Delivers(from, m.node(), in.time) {
+				continue
+			}
+			in.arriving[at] = append(in.arriving[at], m)
 		}
 	}
 }

@@ -39,7 +39,11 @@ func (in *interpreter) derive(r *relation, rule *syntax.Tree, sender string) (tu
 	for _, b := range in.solve(rule.Body.Literals, unbound) {
 		location, _ := lookup(b, "")
 		at := location.Text()
-		if isStep := timing(rule) != "" || rule.May != nil || rule.Fault != nil; isStep && !r.ghost && in.isPaused(at) {
+		isStep := timing(rule) != "" || rule.May != nil || rule.Fault != nil
+		if r.ghost {
+			isStep = !in.awareOfPauses(rule)
+		}
+		if isStep && in.isPaused(at) {
 			continue
 		}
 		if (observes || !in.isDown(at, in.time)) && (sender == "" || sender == at) {
