@@ -14,6 +14,7 @@ type theory struct {
 	observed []bool    // see Observed
 	derived  []bool    // deductive rules are the only source of the relation's tuples
 	history  []bool    // a ghost relation whose tuples all come from rules, possibly in earlier rounds
+	unique   [][]int   // caches uniqueKeys
 }
 
 func newTheory(p *Program) *theory {

@@ -60,7 +60,7 @@ func TestTrivial(t *testing.T) {
 		`never(N) :- c(N, K), c(N, J), J != K; c(N, choose<T>) :- seen(N, T);`:                            together,
 		`never(N) :- seen(N, 3), notin ok(N); ok(N) :- seen(N, K), K > 2;`:                                together,
 		`never(N) :- a(N), b(N); a(N) :- seen(N, _), notin b(N); b(N) :- term(N, _);`:                     together,
-		`ghost g; g(N) :- term(N, T), term(N, U), T != U; never(N) :- g(N);`:                              "g(N) holds in no state, because term",
+		`ghost g; g(N) :- term(N, T), term(N, U), T != U; never(N) :- g(N);`:                              "g(N) cannot hold unless one round",
 		`ghost g; g(N, T) :- term(N, T); never(N) :- term(N, T), notin g(N, T);`:                          together,
 		`never(N) :- seen(N, 0); never(N) :- seen(N, K), K < K;`:                                          "K < K",
 		`pre(N) :- seen(N, K), K > 1; post(N) :- seen(N, _);`:                                             "pre implies post",
@@ -91,6 +91,45 @@ func TestTrivial(t *testing.T) {
 		if trivial != (want != "") || !strings.Contains(c.Text, want) {
 			t.Errorf("%s: trivial is %v (%s), want %q", src, trivial, c.Text, want)
 		}
+	}
+}
+
+// A key is unique only if no round writes two values for it.
+func TestSimultaneousWrites(t *testing.T) {
+	const frame = `persistent v(N, X) key(N); may in("a", 1)@1..; may in("a", 2)@1..; may go("a")@1..;
+two(N) :- v(N, X), v(N, Y), X != Y; never(N) :- two(N); `
+	for writers, want := range map[string]bool{
+		`v(N, X) :- in(N, X);`:                                                true,
+		`v(N, X)@next :- in(N, X);`:                                           true,
+		`v(N, 1)@next :- go(N); v(N, 2)@next :- in(N, _);`:                    true,
+		`v(N, min<X>) :- in(N, X); v(N, max<X>) :- in(N, X);`:                 true,
+		`v("a", 1)@1; v("a", 2)@1;`:                                           true,
+		`v("a", 1)@2; v(N, 2) :- go(N);`:                                      true,
+		`v(*, 1)@1; v(*, 2)@1;`:                                               true,
+		`may v(N, X)@next :- in(N, X);`:                                       true,
+		`persistent w(N, X) key(N); w(N, X) :- in(N, X); v(N, X) :- w(N, X);`: true,
+
+		`v(N, choose<X>) :- in(N, X);`:                                      false,
+		`v(N, min<X>)@next :- in(N, X);`:                                    false,
+		`v("a", 0)@1; v("b", 1)@1; v(N, X + 1)@next :- v(N, X), go(N);`:     false,
+		`v(N, 1)@next :- go(N); v(N, 2)@next :- in(N, _), notin go(N);`:     false,
+		`persistent w(N, max<X>); w(N, X) :- in(N, X); v(N, X) :- w(N, X);`: false,
+	} {
+		p := parse(t, frame+writers)
+		c, found := firstTrivial(p)
+		if dead := p.DeadRules() != nil; !found || c.Simultaneous != want || dead == want {
+			t.Errorf("%s: simultaneous is %v and dead is %v: %s", writers, c.Simultaneous, dead, c.Text)
+		}
+		if text := c.Describe("it"); strings.Contains(text, "no state") == want {
+			t.Errorf("%s: %s", writers, text)
+		}
+	}
+}
+
+func TestOneDeadRuleIsPartial(t *testing.T) {
+	c, _ := firstTrivial(parse(t, protocol+`never(N) :- seen(N, 0); never(N) :- seen(N, K), K < K;`))
+	if got, want := c.Describe("it"), "one rule of it never fires: K < K holds in no state"; got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }
 

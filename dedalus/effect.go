@@ -237,8 +237,7 @@ func (ds Diagnostics) NoEffect() string {
 func (p *Program) trivialInvariants() (list Diagnostics) {
 	trivial, _ := p.program.TrivialInvariants()
 	for _, q := range trivial {
-		list = append(list, p.warning(q.Reason.Pos, p.program.Relations[q.Relation].Name, "vacuous",
-			fmt.Sprintf("invariant %q is trivial: %s", q.Name, q.Reason.Text), q.Reason.Hint()))
+		list = append(list, p.warning(q.Reason.Pos, p.program.Relations[q.Relation].Name, "vacuous", q.String(), q.Reason.Hint()))
 	}
 	return list
 }

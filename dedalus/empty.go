@@ -29,14 +29,14 @@ func (ch *checker) missingBaseCases() {
 			if ch.canceled() {
 				return
 			}
-			if head := ch.byName[c.name].id; !derivable[head] && len(ch.missing(c, derivable)) == 0 {
+			if head := ch.byName[c.name].id; !derivable[head] && !c.deletes && len(ch.missing(c, derivable)) == 0 {
 				derivable[head], again = true, true
 			}
 		}
 	}
 	needs := make([][]datalog.RelID, len(ch.relations))
 	for _, c := range ch.clauses {
-		if head := ch.byName[c.name].id; !derivable[head] {
+		if head := ch.byName[c.name].id; !derivable[head] && !c.deletes {
 			needs[head] = append(needs[head], ch.missing(c, derivable)...)
 		}
 	}
@@ -63,14 +63,18 @@ func (ch *checker) missingBaseCases() {
 	})
 }
 
-// missing lists the relations of a clause's positive premises that are not known to be derivable.
+// missing lists the relations that a clause needs and that are not known to be derivable. The
+// premises of a count that can be 0 are not needed.
 func (ch *checker) missing(c *clause, derivable []bool) []datalog.RelID {
 	var list []datalog.RelID
-	c.atoms(func(a *atom, negated bool) {
-		if id := ch.byName[a.name].id; !negated && !derivable[id] {
+	for _, l := range c.body {
+		if l.kind != datalog.Positive || l.count != nil && !l.count.binds {
+			continue
+		}
+		if id := ch.byName[l.atom.name].id; !derivable[id] {
 			list = append(list, id)
 		}
-	})
+	}
 	return list
 }
 

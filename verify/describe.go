@@ -96,7 +96,7 @@ func DescribeJudged(p *datalog.Program, eot int) string {
 func (o Outcomes) DescribeVacuous(p *datalog.Program) string {
 	switch trivial, all := p.TrivialInvariants(); {
 	case all:
-		return fmt.Sprintf("no state at all violates invariant %q: %s", trivial[0].Name, trivial[0].Reason.Text)
+		return trivial[0].Reason.Describe(fmt.Sprintf("invariant %q", trivial[0].Name))
 	case p.JudgesPersistence():
 		return "no persistent relation has a tuple in the failure-free run"
 	case !p.HasInvariant():

@@ -99,7 +99,7 @@ func (e Expectation) search(ctx context.Context, p *datalog.Program, properties 
 	}
 	if len(v.Trivial) > 0 && e.Verdict == Certified {
 		q := v.Trivial[0]
-		return v, found, fmt.Sprintf("invariant %q is trivial: %s (%s)", q.Name, q.Reason.Text, q.Reason.Pos.Short()), nil
+		return v, found, fmt.Sprintf("%v (%s)", q, q.Reason.Pos.Short()), nil
 	}
 	if found.Verdict != e.Verdict {
 		return v, found, fmt.Sprintf("expected %s, found %s", e.Verdict, found), nil
