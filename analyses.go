@@ -29,6 +29,10 @@ func (q *Question) Verify(ctx context.Context, o Search) (*Verdict, error) {
 	}
 	o.Properties = true
 	v, err := w.Verify(ctx, o)
+	if err == nil && v.Kind == verify.Certified {
+		crashed, _ := w.CrashedState(ctx, o.Strategy) // a resource limit does not affect the verdict
+		v.Warnings = append(v.Warnings, crashed...)
+	}
 	if v != nil {
 		v.CheckSource(q.Program.Program)
 	}

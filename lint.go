@@ -12,7 +12,9 @@ import (
 	"molly/dedalus"
 	"molly/dedalus/lint"
 	"molly/protocols"
+	"molly/verify"
 	"molly/verify/expect"
+	"molly/verify/prove"
 )
 
 // Lint returns [Program.Findings] plus the diagnostics that need evaluation under the program's
@@ -21,6 +23,35 @@ import (
 // On an *eval.LimitError or the context's error, it also returns the diagnostics found so far.
 func (p *Program) Lint(ctx context.Context) (dedalus.Diagnostics, error) {
 	return lint.Program(ctx, p.Program)
+}
+
+// ProofWarnings returns the warnings that [Question.Verify] adds to a certified verdict, for a
+// proof. It searches within the bounds of the directive or, by default, in short runs, and returns
+// nil if a resource limit ends the search.
+func (q *Question) ProofWarnings(ctx context.Context, proof *prove.Result) []verify.Warning {
+	const roundsAfterFacts = 6
+	spec := q.Spec
+	if spec.Crashes == 0 || !q.Datalog().HasInvariant() {
+		return nil
+	}
+	spec.EOT, spec.EFF = q.Program.Settings().Bounds()
+	if spec.EOT == 0 {
+		for _, f := range q.Datalog().Facts {
+			spec.EFF = max(spec.EFF, f.Time)
+		}
+		spec.EFF += roundsAfterFacts
+		spec.EOT = spec.EFF + proof.Recovery + 1
+	}
+	bounded, err := q.Under(spec)
+	if err != nil {
+		return nil
+	}
+	w, err := bounded.search()
+	if err != nil {
+		return nil
+	}
+	list, _ := w.CrashedState(ctx, verify.Symbolic)
+	return list
 }
 
 // Lint runs Program.Lint on the named programs and returns the diagnostics without duplicates,

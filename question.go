@@ -172,14 +172,7 @@ func (q *Question) Datalog() *datalog.Program { return q.Program.Datalog() }
 // times beyond EOT and state that a restart loses.
 func (q *Question) Warnings() dedalus.Diagnostics {
 	list := append(dedalus.Diagnostics{}, q.Program.Warnings...)
-	for _, d := range q.Program.Horizon(q.Spec.EOT) {
-		// With delay or duplication, a tuple that normally holds once may hold again.
-		if d.Code != "dropped" || q.Spec.Delay == 0 && !q.Spec.Twice {
-			list = append(list, d)
-		}
-	}
-	list = append(list, q.Program.Misplaced(q.Nodes)...)
-	return slices.Concat(list, q.Program.ForgottenUnder(q.Setting), q.Program.Inadmissible(q.Setting))
+	return append(list, q.Program.WarningsUnder(q.Setting)...)
 }
 
 // options returns the options that configure a verify.World.

@@ -23,10 +23,11 @@ func (p *Program) TransientOrigin(r RelID) (Position, bool) {
 	return Position{}, false
 }
 
-// CarriesOver reports whether some @next rule derives a relation from itself.
+// CarriesOver reports whether some @next rule derives a relation from itself, or the relation has
+// a key.
 func (p *Program) CarriesOver(r RelID) bool {
 	reads := func(l Literal) bool { return l.Kind == Positive && l.Atom.Relation == r }
-	return slices.ContainsFunc(p.Rules, func(rule Rule) bool {
+	return p.Relations[r].Key != nil || slices.ContainsFunc(p.Rules, func(rule Rule) bool {
 		return rule.Head.Relation == r && rule.Timing == Inductive && slices.ContainsFunc(rule.Body, reads)
 	})
 }

@@ -13,14 +13,18 @@ import (
 type Mismatch struct {
 	Pos       Position
 	Relation  RelID
-	Undefined bool   // nothing defines the relation; otherwise a column cannot hold a string
-	Text      string // a human-readable description
-	Meant     string // the string that was probably misspelled, or empty
+	Undefined bool     // nothing defines the relation; otherwise a column cannot hold a string
+	Text      string   // a human-readable description
+	Meant     string   // the string that was probably misspelled, or empty
+	Wanted    string   // the string that the column cannot hold
+	Held      []string // a superset of the strings that it can hold, sorted
+	Negated   bool     // the premise tests that the string is absent, so that test always succeeds
 }
 
 // Unmatchable finds a positive premise of r whose relation is undefined, or that requires a string
 // in a column that the string cannot reach. If nodes is nil, any string may name a node.
 func (p *Program) Unmatchable(r *Rule, nodes []string) (m Mismatch, found bool) {
+	flows := newFlows(p, nodes)
 	for _, l := range r.Body {
 		if l.Kind != Positive {
 			continue
@@ -36,15 +40,82 @@ func (p *Program) Unmatchable(r *Rule, nodes []string) (m Mismatch, found bool) 
 			if !fixed || v.Type() != Text {
 				continue
 			}
-			f := flow{program: p, nodes: nodes, seen: map[[2]int]bool{}, strings: map[string]bool{}}
-			if f.column(m.Relation, i); !f.open && !f.strings[v.Text()] {
-				m.Text = fmt.Sprintf("column %d of %s never holds %v", i+1, name, v)
-				m.Meant = nearest.Typo(v.Text(), slices.Collect(maps.Keys(f.strings)))
-				return m, true
+			if held := flows.strings(m.Relation, i); held != nil && !held.strings[v.Text()] {
+				return p.mismatch(l.Atom, i, v, held), true
 			}
 		}
 	}
 	return Mismatch{}, false
+}
+
+func (p *Program) mismatch(a Atom, column int, v Value, held *flow) Mismatch {
+	m := Mismatch{Pos: a.Pos, Relation: a.Relation, Wanted: v.Text(), Held: slices.Sorted(maps.Keys(held.strings))}
+	m.Text = fmt.Sprintf("column %d of %s never holds %v", column+1, p.Relations[a.Relation].Name, v)
+	m.Meant = nearest.Typo(m.Wanted, m.Held)
+	return m
+}
+
+// UnmatchedStrings finds the premises and deletions, in all rules, that compare a column with a
+// string that cannot reach it. It omits columns that no string reaches or that depend on an
+// undefined relation, because the mistake is then elsewhere.
+func (p *Program) UnmatchedStrings(nodes []string) (found []Mismatch) {
+	type use struct {
+		clause Position
+		value Value
+	}
+	flows, seen := newFlows(p, nodes), map[use]bool{}
+	check := func(r *Rule, a Atom, negated bool) {
+		if p.Relations[a.Relation].For != "" {
+			return
+		}
+		for column, t := range a.Args {
+			required, excluded := r.comparedStrings(t)
+			for i, v := range slices.Concat(required, excluded) {
+				held := flows.strings(a.Relation, column)
+				if held == nil || held.undefined || len(held.strings) == 0 || held.strings[v.Text()] {
+					continue
+				}
+				if !seen[use{r.Pos, v}] {
+					m := p.mismatch(a, column, v, held)
+					m.Negated = negated || i >= len(required)
+					if !slices.ContainsFunc(found, func(known Mismatch) bool { return known.Pos == m.Pos }) {
+						found = append(found, m)
+					}
+					seen[use{r.Pos, v}] = !m.Negated
+				}
+			}
+		}
+	}
+	for i := range p.Rules {
+		r := &p.Rules[i]
+		for _, l := range r.Body {
+			if l.Kind != Comparison && !r.Generated() {
+				check(r, l.Atom, l.Kind == Negative)
+			}
+		}
+		if h := p.Relations[r.Head.Relation]; h.Purpose == DeleteHelper {
+			deleted, _ := p.Lookup(h.For)
+			check(&Rule{Pos: r.Pos}, Atom{Relation: deleted, Args: r.Head.terms(), Pos: r.Head.Pos}, false)
+		}
+	}
+	return found
+}
+
+// comparedStrings returns the strings that a term must equal, and those that it must differ from.
+func (r *Rule) comparedStrings(t Term) (required, excluded []Value) {
+	if v, fixed := r.Fixed(t); fixed && v.Type() == Text {
+		return []Value{v}, nil
+	}
+	for _, l := range r.Body {
+		for _, pair := range [][2]Term{{l.Left, l.Right}, {l.Right, l.Left}} {
+			other := pair[1]
+			if l.Kind == Comparison && l.Op == NotEqual && t.Kind == Variable && pair[0] == t &&
+				other.Kind == Constant && other.Value.Type() == Text {
+				excluded = append(excluded, other.Value)
+			}
+		}
+	}
+	return nil, excluded
 }
 
 // Fixed returns the value of a constant, or of a variable that the rule equates with a constant.
@@ -88,61 +159,4 @@ func (p *Program) stated(id RelID) iter.Seq[[]Value] {
 			}
 		}
 	}
-}
-
-// flow collects the strings that can reach a column.
-type flow struct {
-	program *Program
-	nodes   []string
-	seen    map[[2]int]bool
-	strings map[string]bool
-	open    bool // other strings can reach it too
-}
-
-func (f *flow) column(id RelID, i int) {
-	p, key := f.program, [2]int{int(id), i}
-	if f.seen[key] {
-		return
-	}
-	f.seen[key] = true
-	if p.BuiltIn(id) {
-		f.open = f.open || f.nodes == nil
-		for _, n := range f.nodes {
-			f.strings[n] = true
-		}
-	}
-	for args := range p.stated(id) {
-		f.strings[args[i].Text()] = true
-	}
-	for j := range p.Rules {
-		if r := &p.Rules[j]; r.Head.Relation == id {
-			f.term(r, r.Head.Args[i].Term)
-		}
-	}
-}
-
-func (f *flow) term(r *Rule, t Term) {
-	if v, fixed := r.Fixed(t); fixed {
-		f.strings[v.Text()] = true
-		return
-	}
-	for _, l := range r.Body {
-		if i := slices.Index(l.Atom.Args, t); l.Kind == Positive && i >= 0 {
-			f.column(l.Atom.Relation, i)
-			return
-		}
-	}
-	f.open = true
-}
-
-// Strings returns a superset of the strings that a column can hold, or nil if none is known.
-func (p *Program) Strings(id RelID, column int, nodes []string) map[string]bool {
-	if p.Relations[id].Types[column] != Text {
-		return nil
-	}
-	f := flow{program: p, nodes: nodes, seen: map[[2]int]bool{}, strings: map[string]bool{}}
-	if f.column(id, column); f.open {
-		return nil
-	}
-	return f.strings
 }

@@ -2,6 +2,7 @@ package dedalus
 
 import (
 	"molly/datalog"
+	"molly/failure"
 )
 
 // maxSteadyStateTime limits the rounds of the abstract interpretation that finds rules which never
@@ -11,18 +12,27 @@ const maxSteadyStateTime = 1000
 // disjointPremises warns about rules whose premises can each hold, but never in the same round of any
 // run. This check is for programs whose "// molly:" directive sets no end of time (EOT).
 func (p *Program) disjointPremises() Diagnostics {
-	x := presenceOf(p.program, maxSteadyStateTime)
+	var spec failure.Spec
+	p.settings.Apply(&spec)
+	if spec.Delay > 0 || spec.Twice || spec.Pauses > 0 {
+		return nil // these faults can bring the premises together
+	}
+	spec.EOT = maxSteadyStateTime
+	if spec.Restarts > 0 && p.settings.EFF == nil {
+		spec.EFF = maxSteadyStateTime / 2
+	}
+	x := presenceOf(p.loaded, p.loaded.Inputs, spec)
 	if len(x.rows) > maxSteadyStateTime {
 		return nil // the analysis reached no fixpoint, so its result is incomplete
 	}
 	var list Diagnostics
 	reported := map[datalog.RelID]bool{}
-	for i := range p.program.Rules {
-		r := &p.program.Rules[i]
+	for i := range p.loaded.Rules {
+		r := &p.loaded.Rules[i]
 		if !x.separate(r) {
 			continue
 		}
-		if p.program.Relations[r.Head.Relation].For != "" || r.Generated() {
+		if p.loaded.Relations[r.Head.Relation].For != "" || r.Generated() {
 			continue // the source rule has the same premises
 		}
 		found := x.neverTogether(nil, r)
@@ -33,7 +43,7 @@ func (p *Program) disjointPremises() Diagnostics {
 			}
 		}
 		if len(found) == 0 {
-			name := p.program.Relations[r.Head.Relation].Name
+			name := p.loaded.Relations[r.Head.Relation].Name
 			list = append(list, p.warning(r.Pos, name, "unreachable",
 				"this rule never fires: its premises never hold at the same time",
 				"`molly run` shows when each of them holds"))

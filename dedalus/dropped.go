@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"molly/datalog"
+	"molly/failure"
 )
 
 // times returns the first and last computed round in which a relation can be non-empty, or zeros.
@@ -41,18 +42,30 @@ type expiredPremise struct {
 
 // dropped warns about relations that are not persisted but are needed later: by pre or post at EOT,
 // or by a rule that never fires because another premise holds too late.
-func (p *Program) dropped(eot int) Diagnostics {
-	x := presenceOf(p.program, eot)
+func (p *Program) dropped(spec failure.Spec) Diagnostics {
+	if spec.Delay > 0 || spec.Twice {
+		return nil // a tuple that normally holds once may hold again
+	}
+	inputs := slices.Clip(p.loaded.Inputs)
+	for _, in := range p.program.Inputs {
+		if int(in.Relation) < len(p.loaded.Relations) && p.loaded.Relations[in.Relation].Purpose == datalog.OccursHelper {
+			inputs = append(inputs, in)
+		}
+	}
+	x, eot := presenceOf(p.loaded, inputs, spec), spec.EOT
 	var found []expiredPremise
-	for _, outcome := range []datalog.RelID{p.program.Pre, p.program.Post} {
+	for _, outcome := range []datalog.RelID{p.loaded.Pre, p.loaded.Post} {
 		if outcome == datalog.NoRelation || x.holds(outcome, eot) {
 			continue
 		}
 		at, _ := x.program.TransientOrigin(outcome)
 		found = x.blameAtom(found, expiredPremise{atom: datalog.Atom{Relation: outcome, Pos: at}, time: eot}, map[datalog.RelID]bool{})
 	}
-	for i := range p.program.Rules {
-		found = x.neverTogether(found, &p.program.Rules[i])
+	for i := range p.loaded.Rules {
+		// A count that can be 0 does not need its premises.
+		if r := &p.loaded.Rules[i]; !r.Generated() && p.loaded.Relations[r.Head.Relation].Purpose != datalog.NonzeroHelper {
+			found = x.neverTogether(found, r)
+		}
 	}
 	var list Diagnostics
 	reported := map[datalog.RelID]bool{}
@@ -71,10 +84,10 @@ func (p *Program) resent(l expiredPremise, reported map[datalog.RelID]bool) bool
 	sends := func(r datalog.Rule) bool {
 		return r.Head.Relation == l.atom.Relation && r.Timing == datalog.Asynchronous
 	}
-	if l.with == nil || !slices.ContainsFunc(p.program.Rules, sends) {
+	if l.with == nil || !slices.ContainsFunc(p.loaded.Rules, sends) {
 		return false
 	}
-	for id, source := range p.program.Cone([]datalog.RelID{l.atom.Relation}, nil) {
+	for id, source := range p.loaded.Cone([]datalog.RelID{l.atom.Relation}, nil) {
 		if source && reported[datalog.RelID(id)] {
 			return true
 		}
@@ -143,18 +156,33 @@ func (x *presence) blameAtom(found []expiredPremise, l expiredPremise, seen map[
 		return found // the relation is empty until then, so persisting it would not help
 	}
 	_, given := x.program.TransientOrigin(r)
+	helper := x.program.Relations[r].For != ""
 	switch {
-	case x.program.CarriesOver(r):
+	case x.program.CarriesOver(r), given && helper:
 		return found // it is persisted, and becomes empty for another reason
 	case given:
 		return append(found, l)
 	}
-	return x.blame(found, r, l, seen)
+	more := x.blame(found, r, l, seen)
+	if _, optional := x.mayRule(r); optional && !helper && len(more) == len(found) {
+		return append(found, l)
+	}
+	return more
+}
+
+// mayRule returns the position of the first may or fault rule for a relation.
+func (x *presence) mayRule(r datalog.RelID) (datalog.Position, bool) {
+	for _, h := range x.program.Relations {
+		if h.Choice != nil && h.Choice.Optional && !h.Choice.Deletes && h.For == x.program.Relations[r].Name {
+			return h.Choice.Pos, true
+		}
+	}
+	return datalog.Position{}, false
 }
 
 // droppedDiagnostic describes an expired relation and how to persist it.
 func (p *Program) droppedDiagnostic(x *presence, l expiredPremise) Diagnostic {
-	relation := p.program.Relations[l.atom.Relation]
+	relation := p.loaded.Relations[l.atom.Relation]
 	first, last := x.times(l.atom.Relation)
 	held := fmt.Sprintf("at time %d only", first)
 	if last > first {
@@ -165,16 +193,19 @@ func (p *Program) droppedDiagnostic(x *presence, l expiredPremise) Diagnostic {
 		needed = ", the end of the run"
 	}
 	hint := "persist it: `" + Persistence(relation.Name, relation.Arity()) + "`"
-	origin, _ := x.program.TransientOrigin(l.atom.Relation)
-	if first == last && slices.ContainsFunc(p.program.Facts, func(f datalog.Fact) bool { return f.Relation == l.atom.Relation }) {
+	origin, given := x.program.TransientOrigin(l.atom.Relation)
+	if !given {
+		origin, _ = x.mayRule(l.atom.Relation)
+	}
+	if first == last && slices.ContainsFunc(p.loaded.Facts, func(f datalog.Fact) bool { return f.Relation == l.atom.Relation }) {
 		hint += fmt.Sprintf("; or read its earlier value: `%s(…)@%d`", relation.Name, first)
 	}
 	d := p.warning(l.atom.Pos, relation.Name, "dropped",
 		fmt.Sprintf("%s is needed at time %d%s, but it holds %s: no rule persists it", relation.Name, l.time, needed, held), hint)
 	d.Notes = []Note{{origin, relation.Name + " comes from here", p.Line(origin)}}
 	d.Fixes = p.InsertAbove(origin, Persistence(relation.Name, relation.Arity()))
-	if l.with != nil {
-		d.Notes = append(d.Notes, Note{l.with.Pos, fmt.Sprintf("%s holds from time %d on", p.program.Relations[l.with.Relation].Name, l.time), p.Line(l.with.Pos)})
+	if l.with != nil && p.loaded.Relations[l.with.Relation].For == "" {
+		d.Notes = append(d.Notes, Note{l.with.Pos, fmt.Sprintf("%s does not hold before time %d", p.loaded.Relations[l.with.Relation].Name, l.time), p.Line(l.with.Pos)})
 	}
 	return d
 }

@@ -117,9 +117,9 @@ func (ch *checker) overwrittenChanges(p *datalog.Program) {
 		if w.rule.Body != nil {
 			subject, hint = "rule fires", "for an initial value, add the premise `boot(N)`"
 		}
-		effect, victim := "overwrites each update of "+relation.Name, "this update is lost"
+		effect, victim := "overwrites each update of its key in "+relation.Name, "this update is lost"
 		if relation.Key == nil {
-			effect, victim = "undoes each removal from "+relation.Name, "the condition for keeping the tuple has no effect"
+			effect, victim = "undoes each removal of its tuple from "+relation.Name, "the condition for keeping the tuple has no effect"
 		}
 		ch.warn(ch.headSpan(w.pos), codeNoEffect, fmt.Sprintf("this %s in every round, so it %s", subject, effect), hint,
 			ch.note(ch.headSpan(changes[w.relation][i].Pos), victim))
@@ -168,6 +168,7 @@ func (ch *checker) mayEqual(p *datalog.Program, r *datalog.Rule, t datalog.Term,
 // steadyWriters lists the clauses that derive the same tuples in every round, for the relations that
 // accept selects: facts with a time range, and each rule i for which steady[i] is true.
 func steadyWriters(p *datalog.Program, steady []bool, accept func(datalog.RelID) bool) (list []steadyWriter) {
+	const firstUpdate = 2 // a range that begins later leaves time for an update to take effect
 	fact := func(f datalog.Fact, until int) {
 		r := &datalog.Rule{}
 		for _, v := range f.Args {
@@ -176,15 +177,18 @@ func steadyWriters(p *datalog.Program, steady []bool, accept func(datalog.RelID)
 		list = append(list, steadyWriter{f.Pos, f.Relation, r, until})
 	}
 	for _, f := range p.Lasting {
-		if accept(f.Relation) {
+		if accept(f.Relation) && f.Time <= firstUpdate {
 			fact(f, 0)
 		}
 	}
 	continues := func(i int) bool { // lowering expands a time range to consecutive facts with one position
 		return i > 0 && i < len(p.Facts) && p.Facts[i].Pos == p.Facts[i-1].Pos && p.Facts[i].Time == p.Facts[i-1].Time+1
 	}
+	from := 0
 	for i, f := range p.Facts {
-		if continues(i) && !continues(i+1) && accept(f.Relation) {
+		if !continues(i) {
+			from = f.Time
+		} else if !continues(i+1) && accept(f.Relation) && from <= firstUpdate {
 			fact(f, f.Time)
 		}
 	}
@@ -201,7 +205,10 @@ func steadyWriters(p *datalog.Program, steady []bool, accept func(datalog.RelID)
 func steadyRules(p *datalog.Program) []bool {
 	varies := make([]bool, len(p.Relations))
 	for _, f := range p.Facts {
-		varies[f.Relation] = varies[f.Relation] || !slices.Contains(p.Persistent, f.Relation)
+		varies[f.Relation] = varies[f.Relation] || f.Time > 1 || !slices.Contains(p.Persistent, f.Relation)
+	}
+	for _, f := range p.Lasting {
+		varies[f.Relation] = varies[f.Relation] || f.Time > 1
 	}
 	for _, in := range p.Inputs {
 		varies[in.Relation] = true
@@ -211,7 +218,7 @@ func steadyRules(p *datalog.Program) []bool {
 	}
 	readsVarying := func(l datalog.Literal) bool {
 		everyRound := l.Atom.Relation == p.Now && l.Kind == datalog.Positive && l.Atom.Args[1].Kind == datalog.Wildcard
-		return l.Kind != datalog.Comparison && varies[l.Atom.Relation] && !everyRound
+		return l.Kind != datalog.Comparison && (varies[l.Atom.Relation] || l.Atom.At > 1) && !everyRound
 	}
 	steady := make([]bool, len(p.Rules))
 	for changed := true; changed; {
@@ -227,9 +234,9 @@ func steadyRules(p *datalog.Program) []bool {
 	return steady
 }
 
-// NoEffect describes the first warning about a rule without effect, or returns "".
+// NoEffect describes the first warning about a rule without effect or with a misspelled string, or returns "".
 func (ds Diagnostics) NoEffect() string {
-	return ds.filter(func(d Diagnostic) bool { return d.Code == codeNoEffect }).Doubt()
+	return ds.filter(func(d Diagnostic) bool { return d.Code == codeNoEffect || d.Code == codeMisspelled }).Doubt()
 }
 
 // trivialInvariants warns about invariants that no state can violate. Verification skips this check,

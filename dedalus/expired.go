@@ -42,7 +42,7 @@ func (ch *checker) expiredPremises(p *datalog.Program) {
 			ch.warn(span{early.Pos, utf8.RuneCountInString(name)}, "lost-history",
 				fmt.Sprintf("%s holds only in the round of the input %s, but the resulting %s comes later",
 					name, p.Relations[input].Name, p.Relations[late.Relation].Name),
-				fmt.Sprintf("if it records history, declare `ghost %s;`", name))
+				ghostHint(p, early.Relation, "if it records history"))
 			if times == 1 { // the input occurs at most once, so the invariant's rule can never fire
 				ch.markMisspelled()
 			}

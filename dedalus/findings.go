@@ -24,7 +24,7 @@ func (p *Program) AllFindings() Diagnostics {
 }
 
 // evaluated lists the codes of the warnings that may be found only by running the program.
-var evaluated = []string{"dropped", "inferred-nodes", "key-conflict", "no-node", "second-opinion", "silent-node", "unreachable", "vacuous", "wide-excuse"}
+var evaluated = []string{"crashed-state", "dropped", "inferred-nodes", "key-conflict", "no-node", "second-opinion", "silent-node", "unreachable", "vacuous", "wide-excuse"}
 
 // Judges reports whether AllFindings finds every warning with the given code. It does if the check is
 // static and the program's directive has the settings that the check needs.
@@ -34,6 +34,10 @@ func (p *Program) Judges(code string) bool {
 		return false
 	case code == "horizon", code == codeNoEffect, code == codeInadmissible:
 		return p.settings.EOT != nil
+	case code == codeNoMatch, code == codeMisspelled:
+		return p.settings.Nodes != nil
+	case code == codeNoSkew:
+		return p.settings.Pos.IsValid()
 	case code == "forgotten", code == "lost-history":
 		return p.settings.Restarts != nil
 	}

@@ -43,7 +43,7 @@ func (s span) insertAfter(text string) Edit {
 // the given position. It returns nil if that clause does not start its line.
 func (p *Program) InsertAbove(at datalog.Position, clause string) []Fix {
 	before := strings.TrimSpace(syntax.Prefix(p.Line(at), at.Column-1))
-	if before != "" && before != "may" {
+	if before != "" && before != "may" && before != "fault" {
 		return nil
 	}
 	at.Column = 1

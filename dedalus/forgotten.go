@@ -23,7 +23,7 @@ func (p *Program) forgotten(s Setting) Diagnostics {
 	if s.Spec.Restarts == 0 {
 		return nil
 	}
-	d := p.program
+	d := p.loaded
 	erasable := func(r datalog.RelID) bool {
 		locations := d.Strings(r, 0, s.Nodes)
 		return len(locations) == 0 || slices.ContainsFunc(slices.Collect(maps.Keys(locations)), s.Spec.Crashable.Has)
@@ -50,8 +50,8 @@ func (p *Program) forgotten(s Setting) Diagnostics {
 // reads it.
 func (p *Program) configuration(r datalog.RelID) bool {
 	read := false
-	for i := range p.program.Rules {
-		rule := &p.program.Rules[i]
+	for i := range p.loaded.Rules {
+		rule := &p.loaded.Rules[i]
 		own := rule.Head.Relation == r
 		if own && !persists(rule) {
 			return false

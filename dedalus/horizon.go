@@ -9,10 +9,13 @@ import (
 
 // Horizon warns about absolute times after eot, and about relations that expire before such a run
 // needs them.
-func (p *Program) Horizon(eot int) Diagnostics { return p.Unignored(p.horizon(eot)) }
+func (p *Program) Horizon(eot int) Diagnostics {
+	return p.Unignored(p.horizon(failure.Spec{EOT: eot}))
+}
 
-func (p *Program) horizon(eot int) Diagnostics {
+func (p *Program) horizon(spec failure.Spec) Diagnostics {
 	var list Diagnostics
+	eot := spec.EOT
 	for _, t := range p.times {
 		if t.time <= eot {
 			continue
@@ -27,11 +30,24 @@ func (p *Program) horizon(eot int) Diagnostics {
 			list = append(list, o.Diagnostic)
 		}
 	}
-	return append(list, p.dropped(eot)...)
+	return append(list, p.dropped(spec)...)
 }
 
-// OwnHorizon runs the checks [Program.Horizon], [Program.Forgotten], [Program.Misplaced] and
-// [Program.Inadmissible] with the settings of the program's directive, if it has those they need.
+// WarningsUnder returns the warnings that depend on a setting and need no evaluation.
+func (p *Program) WarningsUnder(s Setting) Diagnostics {
+	return p.Unignored(slices.Concat(p.horizon(s.Spec), p.unbounded(s), p.inadmissible(s)))
+}
+
+// UnboundedWarnings is like [Program.WarningsUnder], without the warnings about EOT and EFF.
+func (p *Program) UnboundedWarnings(s Setting) Diagnostics { return p.Unignored(p.unbounded(s)) }
+
+func (p *Program) unbounded(s Setting) Diagnostics {
+	mistakes := p.InOrder(slices.Concat(p.misplaced(s.Nodes), p.unmatchedStrings(s.Nodes), p.unskewed(s.Spec)))
+	return append(mistakes, p.forgotten(s)...)
+}
+
+// OwnHorizon runs those checks of [Program.WarningsUnder] for which the program's directive has
+// the settings.
 func (p *Program) OwnHorizon() Diagnostics { return p.Unignored(p.ownHorizon()) }
 
 func (p *Program) ownHorizon() Diagnostics {
@@ -49,11 +65,11 @@ func (p *Program) ownHorizon() Diagnostics {
 		}
 	}
 	if p.settings.EOT != nil {
-		list = append(list, p.horizon(*p.settings.EOT)...)
-		if own.Delay > 0 || own.Twice {
-			// With delay or duplication, a tuple that normally holds once may hold again.
-			list = slices.DeleteFunc(list, func(d Diagnostic) bool { return d.Code == "dropped" })
-		}
+		list = append(list, p.horizon(own)...)
 	}
-	return slices.Concat(list, p.forgotten(setting), p.misplaced(setting.Nodes))
+	list = append(list, p.unbounded(setting)...)
+	if !p.settings.Pos.IsValid() { // without a directive, flags set the failure model
+		list = list.filter(func(d Diagnostic) bool { return d.Code != codeNoSkew })
+	}
+	return list
 }

@@ -167,8 +167,10 @@ func (ig *Ignore) attach(clauses []extent) {
 // Ignores reports whether the comment suppresses a diagnostic. Any file-ignore can suppress one
 // without a position.
 func (ig Ignore) Ignores(d Diagnostic) bool {
+	// A premise without a match is the usual reason why a rule is unreachable.
+	covered := d.Code == ig.Code || d.Code == codeNoMatch && ig.Code == "unreachable"
 	switch {
-	case d.Severity != Warning || d.Code != ig.Code:
+	case d.Severity != Warning || !covered:
 		return false
 	case ig.Whole:
 		return d.Pos.File == ig.Pos.File || !d.Pos.IsValid()

@@ -8,7 +8,10 @@ import (
 	"molly/failure"
 )
 
-const codeInadmissible = "inadmissible"
+const (
+	codeInadmissible = "inadmissible"
+	codeNoSkew       = "no-skew"
+)
 
 // Inadmissible warns about each kind of fault that a setting requests but its other bounds exclude.
 func (p *Program) Inadmissible(s Setting) Diagnostics { return p.Unignored(p.inadmissible(s)) }
@@ -51,6 +54,25 @@ func (p *Program) inadmissible(s Setting) (list Diagnostics) {
 		warn("lost write", "only a restart loses unsynced writes; set crashes and restarts")
 	}
 	return list
+}
+
+// unskewed warns if the program reads localtime although all clocks are exact, unless the directive
+// sets skew: a setting of 0, there or in a flag that overrides it, is deliberate.
+func (p *Program) unskewed(spec failure.Spec) Diagnostics {
+	d := p.loaded
+	if d.LocalTime == "" || spec.Skew > 0 || p.settings.Skew != nil {
+		return nil
+	}
+	for _, r := range d.Rules {
+		for _, l := range r.Body {
+			if l.Kind != datalog.Comparison && d.Relations[l.Atom.Relation].Name == d.LocalTime {
+				return Diagnostics{p.warning(l.Atom.Pos, d.LocalTime, codeNoSkew,
+					"skew is not set, so localtime equals now at every node",
+					"to let clocks differ, add `skew=1` to the directive or pass --skew; for exact clocks, add `skew=0` to the directive")}
+			}
+		}
+	}
+	return nil
 }
 
 // excluded returns why a fault is inadmissible on the first node or link that may fail, or "".

@@ -67,7 +67,7 @@ func (p *Program) Version1() *Program {
 		return nil
 	}
 	old := *p
-	old.program, old.language = &d, 1
+	old.program, old.loaded, old.language = &d, &d, 1
 	return &old
 }
 

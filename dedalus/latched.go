@@ -12,7 +12,7 @@ import (
 func (p *Program) Latched() Diagnostics { return p.Unignored(p.latched()) }
 
 func (p *Program) latched() Diagnostics {
-	d := p.program
+	d := p.loaded
 	if d.Post == datalog.NoRelation {
 		return nil
 	}
@@ -49,7 +49,7 @@ func (p *Program) latched() Diagnostics {
 // latch returns the first deductive rule for a persisted relation that post negates, if the
 // relation is only a violation flag: nothing else reads it or supplies it. Otherwise it returns nil.
 func (p *Program) latch(r datalog.RelID) *datalog.Rule {
-	d := p.program
+	d := p.loaded
 	given := func(f datalog.Fact) bool { return f.Relation == r }
 	if slices.ContainsFunc(d.Facts, given) || slices.ContainsFunc(d.Lasting, given) ||
 		slices.ContainsFunc(d.Inputs, func(in datalog.Input) bool { return in.Relation == r }) {

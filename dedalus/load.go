@@ -247,6 +247,8 @@ func (ld *loading) finish() (*Program, Diagnostics) {
 		p.program, p.order = ch.lower()
 	}
 	if !ld.ended {
+		// Define the built-in localtime as the global time. Without faults, this cannot fail.
+		p.program, _ = p.program.WithFaults(nil, failure.Spec{})
 		ch.misspelledPremises(p.program)
 		ch.expiredPremises(p.program)
 		ch.ineffectiveRules(p.program)
@@ -256,9 +258,7 @@ func (ld *loading) finish() (*Program, Diagnostics) {
 	}
 	p.defaults = ch.defaults
 	p.warnings, p.misspelled, p.overwrites = ld.sorted(), ch.misspelled, ch.overwrites
-	// Define the built-in localtime as the global time. Without faults, this cannot fail.
-	p.program, _ = p.program.WithFaults(nil, failure.Spec{})
-	p.inputs = p.program.Choices()
+	p.loaded, p.inputs = p.program, p.program.Choices()
 	for _, s := range ld.sources {
 		p.sources = append(p.sources, s.Source)
 	}

@@ -15,12 +15,14 @@ func (p *Program) Misplaced(nodes []string) Diagnostics { return p.Unignored(p.m
 
 func (p *Program) misplaced(nodes []string) (list Diagnostics) {
 	if len(nodes) == 0 {
-		return nil
+		return p.quotedStars(nil)
 	}
 	seen, byLowerCase := map[string]bool{}, map[string]string{}
 	for _, n := range slices.Backward(nodes) {
 		seen[n], byLowerCase[strings.ToLower(n)] = true, n
 	}
+	list = p.quotedStars(nodes)
+	seen[everyNode] = seen[everyNode] || list != nil
 	check := func(kind string, id datalog.RelID, location datalog.Value, at datalog.Position) {
 		if location.Type() != datalog.Text || seen[location.Text()] {
 			return
@@ -37,22 +39,22 @@ func (p *Program) misplaced(nodes []string) (list Diagnostics) {
 		if similar {
 			hint = fmt.Sprintf("%s %q?", nodeHint, meant)
 		}
-		name := p.program.Relations[id].Name
+		name := p.loaded.Relations[id].Name
 		list = append(list, p.warning(at, name, "no-node",
 			fmt.Sprintf("the %s %s is located at %v, which is not a node", kind, name, location), hint))
 	}
-	for _, in := range p.program.Inputs {
-		if p.program.Relations[in.Relation].For == "" {
+	for _, in := range p.loaded.Inputs {
+		if p.loaded.Relations[in.Relation].For == "" {
 			check("input", in.Relation, in.Args[0], in.Pos)
 		}
 	}
-	for _, facts := range [][]datalog.Fact{p.program.Facts, p.program.Lasting} {
+	for _, facts := range [][]datalog.Fact{p.loaded.Facts, p.loaded.Lasting} {
 		for _, f := range facts {
 			check("fact", f.Relation, f.Args[0], f.Pos)
 		}
 	}
-	for i := range p.program.Rules {
-		if r := &p.program.Rules[i]; r.Timing == datalog.Asynchronous {
+	for i := range p.loaded.Rules {
+		if r := &p.loaded.Rules[i]; r.Timing == datalog.Asynchronous {
 			if to, fixed := r.Fixed(r.Head.Args[0].Term); fixed {
 				check("receiver of", r.Head.Relation, to, r.Pos)
 			}

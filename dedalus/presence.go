@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"molly/datalog"
+	"molly/failure"
 )
 
 // presence over-approximates the rounds in which each relation can be non-empty, for any faults and
@@ -18,8 +19,10 @@ type presence struct {
 	end     int
 }
 
-// presenceOf over-approximates the rounds, up to end, in which each relation can be non-empty.
-func presenceOf(p *datalog.Program, end int) *presence {
+// presenceOf over-approximates the rounds, up to EOT, in which each relation can be non-empty. It
+// does not cover delay and duplication. The inputs may include those of may rules.
+func presenceOf(p *datalog.Program, inputs []datalog.Input, spec failure.Spec) *presence {
+	end := spec.EOT
 	x := &presence{program: p, rows: [][]bool{make([]bool, len(p.Relations))}, end: end}
 	given := slices.Repeat([]bool{true}, len(p.Relations)) // undefined relations count as non-empty
 	last := 1                                              // the last time that the program mentions
@@ -39,7 +42,7 @@ func presenceOf(p *datalog.Program, end int) *presence {
 			lasting[f.Relation] = f.Time
 		}
 	}
-	for _, in := range p.Inputs {
+	for _, in := range inputs {
 		for _, t := range in.Times {
 			state(in.Relation, t)
 		}
@@ -51,6 +54,14 @@ func presenceOf(p *datalog.Program, end int) *presence {
 		given[p.Rules[i].Head.Relation] = false
 		for _, l := range p.Rules[i].Body {
 			last = max(last, l.Atom.At)
+		}
+	}
+	derived := make([]bool, len(p.Relations)) // only deductive rules derive it
+	if spec.Pauses > 0 || spec.Restarts > 0 {
+		last = max(last, spec.EFF+1)
+		for r := range derived {
+			_, transient := p.TransientOrigin(datalog.RelID(r))
+			derived[r] = !transient
 		}
 	}
 	for t := 1; t <= end; t++ {
@@ -65,6 +76,12 @@ func presenceOf(p *datalog.Program, end int) *presence {
 			if r := &p.Rules[i]; r.Timing != datalog.Deductive && t > 1 && x.fires(r, t-1) {
 				row[r.Head.Relation] = true
 			}
+		}
+		for r, held := range x.rows[t-1] {
+			// A pause holds back facts, messages and state. An outage holds back stable state.
+			frozen := spec.Pauses > 0 && t <= spec.EFF+1 && !derived[r]
+			stored := spec.Restarts > 0 && t <= spec.EFF && slices.Contains(p.Stable, datalog.RelID(r))
+			row[r] = row[r] || held && (frozen || stored)
 		}
 		x.rows = append(x.rows, row)
 		for again := true; again; {

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"molly/datalog"
+	"molly/failure"
 )
 
 // randomTimes is a program of random facts and rules in which times matter.
@@ -100,7 +101,7 @@ func TestPresence(t *testing.T) {
 		}
 		const end = 14
 		want := everPresent(p.program, end)
-		x := presenceOf(p.program, end)
+		x := presenceOf(p.program, p.program.Inputs, failure.Spec{EOT: end})
 		for r := range p.program.Relations {
 			for time := 1; time <= end; time++ {
 				if got := x.holds(datalog.RelID(r), time); got != want[[2]int{r, time}] {

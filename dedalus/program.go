@@ -10,7 +10,8 @@ import (
 // Program is a checked program.
 type Program struct {
 	program  *datalog.Program
-	order    []clauseRef // the clauses in source order; nil after desugaring or selection
+	loaded   *datalog.Program // program without the rules and inputs of a setting; warnings describe it
+	order    []clauseRef      // the clauses in source order; nil after desugaring or selection
 	settings Settings
 	inputs   *failure.Inputs // shared, so that failure.Spec values compare equal
 	sources  []Source

@@ -95,7 +95,10 @@ func (ds Diagnostics) DeadInvariant() string {
 // Doubt describes the first warning about a possible mistake that would hide a violation, or returns
 // "". Unlike the warnings of [Program.Unchecked], it can also apply to a correct program.
 func (ds Diagnostics) Doubt() string {
-	doubtful := []string{"swapped", "lost-history", "no-node", codeNoEffect, codeInadmissible}
+	doubtful := []string{
+		"swapped", "lost-history", "no-node", "crashed-state",
+		codeNoEffect, codeInadmissible, codeMisspelled, codeNoMatch, codeNoSkew,
+	}
 	for _, d := range ds {
 		if slices.Contains(doubtful, d.Code) || d.Hint == unusedInvariantHint {
 			if !d.Pos.IsValid() {
@@ -112,7 +115,7 @@ func (ch *checker) misspelledPremises(p *datalog.Program) {
 	checked := p.Cone([]datalog.RelID{p.Never, p.Pre}, func(r *datalog.Rule, l *datalog.Literal) bool {
 		return l.Kind == datalog.Positive && (r.Timing == datalog.Deductive || p.GhostRule(r))
 	})
-	values := ch.columnStrings(p)
+	values := p.ColumnStrings(ch.nodeNames())
 	for i := range p.Rules {
 		r := &p.Rules[i]
 		if !checked[r.Head.Relation] || ch.canceled() {
@@ -127,7 +130,7 @@ func (ch *checker) misspelledPremises(p *datalog.Program) {
 		switch {
 		case read == nil:
 		case m.Meant != "":
-			ch.warn(span{m.Pos, utf8.RuneCountInString(read.name)}, "misspelled", m.Text, fmt.Sprintf("did you mean %q?", m.Meant))
+			ch.warn(span{m.Pos, utf8.RuneCountInString(read.name)}, codeMisspelled, m.Text, fmt.Sprintf("did you mean %q?", m.Meant))
 			ch.markMisspelled()
 		case m.Undefined && (r.Head.Relation == p.Never || r.Head.Relation == p.Pre || nearest.Typo(read.name, ch.definedNames()) != ""):
 			// Other undefined relations may be hooks that an including file need not define.
@@ -161,8 +164,11 @@ func (p *Program) Select(names ...string) (*Program, error) {
 		return p, err
 	}
 	q := *p
-	q.program, q.order, q.selected = selected, nil, names
-	return &q, nil
+	q.program, q.loaded, q.order, q.selected = selected, selected, nil, names
+	if p.loaded != p.program {
+		q.loaded, err = p.loaded.Select(names...)
+	}
+	return &q, err
 }
 
 // Selected returns the names that were passed to Select.

@@ -11,17 +11,6 @@ import (
 // columnStrings returns the strings that can reach a column: see [datalog.Program.Strings].
 type columnStrings func(datalog.RelID, int) map[string]bool
 
-func (ch *checker) columnStrings(p *datalog.Program) columnStrings {
-	known := map[[2]int]map[string]bool{}
-	return func(id datalog.RelID, column int) map[string]bool {
-		key := [2]int{int(id), column}
-		if _, ok := known[key]; !ok {
-			known[key] = p.Strings(id, column, ch.nodeNames())
-		}
-		return known[key]
-	}
-}
-
 // swappedColumns warns about a premise that cannot join with the others, but could if two of its
 // arguments were exchanged. Other empty joins get no warning, because an invariant may assert them.
 func (ch *checker) swappedColumns(p *datalog.Program, r *datalog.Rule, values columnStrings) {

@@ -107,6 +107,7 @@ type Warning struct {
 	Text string
 	Pos  datalog.Position // the rule, if any
 	Node string           // the node, if any
+	Hint string           // how to fix it, if known
 }
 
 // ProgramError is a runtime error in the program, such as an integer overflow.

@@ -45,7 +45,7 @@ func (f *unboundedFlags) begin(t *tool, c *cobra.Command, q *questionFlags, file
 		return nil, err
 	}
 	// No fact lies beyond the end of every run, so the warnings about EOT do not apply.
-	e.warnings = slices.Concat(e.Program.Warnings, e.Program.ForgottenUnder(e.Setting), e.Program.Misplaced(e.Nodes),
+	e.warnings = slices.Concat(e.Program.Warnings, e.Program.UnboundedWarnings(e.Setting),
 		unusedFlags(c, "bounded searches such as verify", "eot", "eff"), verification.SettingNotes(e.Question))
 	f.Spec, f.Nodes, f.Outcomes, f.MaxFacts = e.Spec, e.Nodes, e.Outcomes, e.MaxFacts
 	f.SearchEOT, f.SearchEFF = e.Program.Settings().Bounds()
@@ -111,6 +111,9 @@ func (t *tool) prove(c *cobra.Command, f *proveFlags, files []string) error {
 		result.Reason = classify(err).Text
 	} else if err != nil {
 		return e.failed(err)
+	}
+	if result.Verdict == prove.Proved {
+		e.warn(e.ProofWarnings(ctx, result))
 	}
 	proof := text.Proof{Result: result, Doubt: e.warnings.Doubt(), ShowInvariant: f.showProof, Elapsed: time.Since(start)}
 	if result.Verdict == prove.Counterexample {

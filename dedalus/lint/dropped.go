@@ -46,11 +46,11 @@ func (l *linter) blame(run *eval.Run, f eval.FactID, need expiredTuple, seen map
 		return expiredTuple{}, false
 	}
 	seen[f] = true
-	p := l.datalog()
+	p := run.Program() // it has the rules that the failure model adds
 	for id := range run.FiringsOf(f) {
 		firing := run.Firing(id)
 		r := p.Rule(firing.Rule)
-		if r.Timing != datalog.Deductive {
+		if r.Timing != datalog.Deductive || r.Generated() {
 			continue
 		}
 		k := 0
@@ -61,7 +61,7 @@ func (l *linter) blame(run *eval.Run, f eval.FactID, need expiredTuple, seen map
 			}
 			premise := firing.Premises[k]
 			k++
-			if lit.Atom.At > 0 || p.BuiltIn(lit.Atom.Relation) {
+			if lit.Atom.At > 0 || p.BuiltIn(lit.Atom.Relation) || int(lit.Atom.Relation) >= len(l.datalog().Relations) {
 				continue
 			}
 			if _, holds := run.Find(lit.Atom.Relation, need.need, run.Args(premise)); holds {
@@ -82,7 +82,7 @@ func (l *linter) lost(run *eval.Run, lit *datalog.Literal, f eval.FactID, need e
 	switch {
 	case l.datalog().CarriesOver(lit.Atom.Relation):
 		return expiredTuple{}, false // a rule deletes it, perhaps on purpose
-	case transient:
+	case transient && l.datalog().Relations[lit.Atom.Relation].For == "":
 		need.premise, need.fact = lit, run.Fact(f)
 		return need, true
 	}

@@ -12,7 +12,7 @@
 //     (exemption.go);
 //   - dropped: a tuple of the failure-free run is not persisted, so a rule never fires (timing.go)
 //     or an outcome is missing (dropped.go);
-//   - no-node, silent-node: the warnings of a search.
+//   - crashed-state, no-node, silent-node: the warnings of a search.
 //
 // A program without a complete directive is not evaluated.
 //
@@ -54,7 +54,7 @@ func Program(ctx context.Context, p *dedalus.Program) (dedalus.Diagnostics, erro
 // evaluatedCodes are the findings that require evaluation; commandCodes are warnings about how a
 // command was invoked.
 var (
-	evaluatedCodes = []string{"dropped", "key-conflict", "no-node", "silent-node", "unreachable", "vacuous", "wide-excuse"}
+	evaluatedCodes = []string{"crashed-state", "dropped", "key-conflict", "no-node", "silent-node", "unreachable", "vacuous", "wide-excuse"}
 	commandCodes   = []string{"inferred-nodes", "second-opinion"}
 )
 
@@ -65,7 +65,7 @@ func evaluate(ctx context.Context, p *dedalus.Program, expected []expect.Expecta
 		return nil, false, nil // no complete directive, so nothing to evaluate
 	}
 	l := &linter{ctx: ctx, program: p, setting: s, expected: expected}
-	for _, check := range []func() error{l.evaluate, l.unreachable, l.expiredPostconditions, l.vacuity, l.keyConflicts, l.uncompared} {
+	for _, check := range []func() error{l.evaluate, l.unreachable, l.expiredPostconditions, l.vacuity, l.keyConflicts, l.uncompared, l.crashedState} {
 		var wrong *verify.ProgramError
 		switch err := check(); {
 		case errors.As(err, &wrong):
@@ -122,6 +122,8 @@ func (l *linter) warned(list []verify.Warning) {
 		}
 		d := dedalus.Diagnostic{Severity: dedalus.Warning, Code: w.Code, Message: w.Text, Pos: w.Pos, Line: l.program.Line(w.Pos), Width: 1}
 		switch {
+		case w.Hint != "":
+			d.Hint = w.Hint
 		case w.Node != "" && l.setting.Inferred:
 			d.Hint = "it was inferred as a node from the first column of a fact; list the nodes in the directive"
 		case w.Node == "" && l.setting.Inferred:
@@ -129,6 +131,13 @@ func (l *linter) warned(list []verify.Warning) {
 		}
 		l.found = append(l.found, d)
 	}
+}
+
+// crashedState warns if post holds only through the state of a crashed node.
+func (l *linter) crashedState() error {
+	list, err := l.world.CrashedState(l.ctx, verify.Symbolic)
+	l.warned(list)
+	return err
 }
 
 // overflow converts an arithmetic overflow to a diagnostic.
@@ -162,5 +171,15 @@ func (l *linter) reach(p *datalog.Program, s dedalus.Setting) (*verify.Reach, er
 	if err != nil {
 		return nil, err
 	}
-	return w.Reach(l.ctx)
+	reach, err := w.Reach(l.ctx)
+	if err != nil || p.LocalTime == "" {
+		return reach, err
+	}
+	// Skew replaces the rules of localtime, which renumbers the probes that follow them.
+	fires, early := slices.Clone(reach.Fires), slices.Clone(reach.Early)
+	for i := len(l.datalog().Rules); i < len(p.Rules); i++ {
+		j := slices.IndexFunc(w.Program().Rules, func(r datalog.Rule) bool { return r.Head.Relation == p.Rules[i].Head.Relation })
+		fires[i], early[i] = reach.Fires[j], reach.Early[j]
+	}
+	return &verify.Reach{Fires: fires, Early: early, Holds: reach.Holds}, nil
 }

@@ -160,6 +160,10 @@ func TestFindingsAgree(t *testing.T) {
 		for i := range d.Rules {
 			r := &d.Rules[i]
 			said, late := at("unreachable", r.Pos) || at("no-effect", r.Pos) && !e.fires[i], at("horizon", r.Pos)
+			for _, m := range d.UnmatchedStrings(s.Nodes) {
+				premise := slices.ContainsFunc(r.Body, func(l datalog.Literal) bool { return l.Atom.Pos == m.Pos })
+				said = said || premise && !m.Negated && (at("no-match", m.Pos) || at("misspelled", m.Pos))
+			}
 			ends := e.fires[i] && !e.early[i]
 			switch {
 			case said && e.fires[i]:

@@ -25,8 +25,14 @@ func (l *linter) unreachable() error {
 	bad := errorDetectors(p)
 	var dead []int
 	fires := sourceFires(p, reach.Fires)
+	reported := map[datalog.Position]bool{}
 	for _, d := range l.program.AllFindings() {
 		fires[d.Pos] = fires[d.Pos] || d.Code == "no-effect" // already reported
+		reported[d.Pos] = reported[d.Pos] || d.Code == "misspelled" || d.Code == "no-match"
+	}
+	unmatched := func(lit datalog.Literal) bool { return lit.Kind == datalog.Positive && reported[lit.Atom.Pos] }
+	for _, r := range p.Rules {
+		fires[r.Pos] = fires[r.Pos] || slices.ContainsFunc(r.Body, unmatched)
 	}
 	for i := range p.Rules {
 		if r := &p.Rules[i]; !fires[r.Pos] && !r.Generated() && l.named(r.Pos) && !bad[r.Head.Relation] && premisesNonEmpty(r, reach.Holds) {

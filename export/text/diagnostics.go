@@ -53,6 +53,7 @@ func Warned(warnings dedalus.Diagnostics, p *dedalus.Program, s dedalus.Setting,
 			continue
 		}
 		d := dedalus.Diagnostic{Severity: dedalus.Warning, Code: w.Code, Message: w.Text, Pos: w.Pos, Line: p.Line(w.Pos), Width: 1}
+		d.Hint = w.Hint
 		switch {
 		case w.Node != "":
 			d.Hint = leaveOut

@@ -185,7 +185,7 @@ func (p *printer) proved(s Subject, r Proof) {
 		case q.Reached && q.Separately:
 			p.printf("  %s: holds; %s\n", name, verify.NeverTogether)
 		case q.Trivial != nil:
-			p.printf("  %s: %s no state at all violates it: %s (%s)\n", name, p.Paint(Doubt, "VACUOUS:"), q.Trivial.Text, q.Trivial.Pos.Short())
+			p.printf("  %s: %s %s (%s)\n", name, p.Paint(Doubt, "VACUOUS:"), q.Trivial.Describe("it"), q.Trivial.Pos.Short())
 		case q.Reached:
 			p.printf("  %s: holds, non-vacuous\n", name)
 		case q.Kind == datalog.SometimesProperty:

@@ -4,9 +4,11 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"time"
 
+	"molly/datalog"
 	"molly/internal/base/numeral"
 	"molly/verify"
 )
@@ -129,7 +131,11 @@ func (p *printer) vacuous(s Subject, r Search) {
 	advice := " Lengthen the run (--eot),\n!!! allow more faults (--eff, --crashes), or inspect the run: " + s.Command("run", nil)
 	switch trivial, all := s.Program.TrivialInvariants(); {
 	case all:
-		p.printf("!!! The result says nothing about the protocol, under any bounds. Fix the rule at %s.\n", trivial[0].Reason.Pos.Short())
+		subject := "the protocol, under any bounds"
+		if slices.ContainsFunc(trivial, func(q datalog.TrivialInvariant) bool { return q.Reason.Simultaneous }) {
+			subject = "values that are written in different rounds"
+		}
+		p.printf("!!! The result says nothing about %s. Fix the rule at %s.\n", subject, trivial[0].Reason.Pos.Short())
 		if hint := trivial[0].Reason.Hint(); hint != "" {
 			p.printf("!!! Hint: %s.\n", hint)
 		}

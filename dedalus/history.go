@@ -1,0 +1,116 @@
+package dedalus
+
+import (
+	"fmt"
+	"slices"
+
+	"molly/datalog"
+)
+
+// lostHistory warns about volatile state that only invariants read, if losing it can hide a violation.
+// A relation whose tuples expire is current state instead of history.
+func (p *Program) lostHistory(erasable func(datalog.RelID) bool) (list Diagnostics) {
+	d := p.loaded
+	owner := func(r datalog.RelID) datalog.RelID {
+		if id, generated := d.Lookup(d.Relations[r].For); generated {
+			return id
+		}
+		return r
+	}
+	evidence := violationEvidence(d)
+	used := make([]bool, len(d.Relations)) // by relation: a message or another relation's stored state depends on it
+	for i := range d.Rules {
+		r := &d.Rules[i]
+		if r.Timing == datalog.Deductive || d.GhostRule(r) {
+			continue
+		}
+		reads := d.Cone([]datalog.RelID{r.Head.Relation}, nil)
+		for id, read := range reads {
+			used[id] = used[id] || read && (r.Timing == datalog.Asynchronous || datalog.RelID(id) != owner(r.Head.Relation))
+		}
+	}
+	for _, r := range d.Rules {
+		id := owner(r.Head.Relation)
+		name := d.Relations[id].Name
+		if r.Timing != datalog.Inductive || !evidence[id] || used[id] || d.Relations[id].Ghost ||
+			id == d.Never || slices.Contains(d.Stable, id) || p.offNodes[name] || p.configuration(id) || guardsItself(d, id) {
+			continue
+		}
+		used[id] = true // report each relation only once
+		if expires(d, id) || !erasable(id) {
+			continue
+		}
+		w := p.warning(r.Pos, name, "lost-history",
+			fmt.Sprintf("a restart erases %s, which only invariants read, so a violation can go unnoticed", name),
+			ghostHint(d, id, "if it records past events")+
+				"; if it is a status that ends with a crash, such as leadership, ignore this warning")
+		if canBeGhost(d, id) {
+			w.Fixes = p.InsertAbove(r.Pos, "ghost "+name+";")
+		}
+		list = append(list, w)
+	}
+	return list
+}
+
+// ghostHint tells how to turn a relation into history, after a condition.
+func ghostHint(d *datalog.Program, id datalog.RelID, condition string) string {
+	name := d.Relations[id].Name
+	if canBeGhost(d, id) {
+		return fmt.Sprintf("%s, declare `ghost %s;`", condition, name)
+	}
+	args := arguments(d.Relations[id].Arity())
+	return fmt.Sprintf("%s, let the invariant read a copy: `ghost %s_history; %[2]s_history(%[3]s) :- %[2]s(%[3]s);`",
+		condition, name, args)
+}
+
+// canBeGhost reports whether a relation is neither a message, an input nor the result of a choice,
+// and whether only invariants and other ghost relations depend on it.
+func canBeGhost(d *datalog.Program, id datalog.RelID) bool {
+	name := d.Relations[id].Name
+	var protocol []datalog.RelID
+	for i := range d.Rules {
+		r := &d.Rules[i]
+		own := d.SourceName(r.Head.Relation) == name
+		if own && r.Timing == datalog.Asynchronous {
+			return false
+		}
+		if !own && r.Timing != datalog.Deductive && !d.GhostRule(r) {
+			protocol = append(protocol, r.Head.Relation)
+		}
+	}
+	return !d.Cone(protocol, nil)[id] && !slices.Contains(d.Stable, id) &&
+		!slices.ContainsFunc(d.Inputs, func(in datalog.Input) bool { return in.Relation == id }) &&
+		!slices.ContainsFunc(d.Relations, func(r datalog.Relation) bool {
+			return r.For == name && r.Choice != nil || r.SyncedBy == name
+		})
+}
+
+// expires reports whether a relation's own @next rules decide how long its tuples last.
+func expires(d *datalog.Program, id datalog.RelID) bool {
+	return !slices.Contains(d.Persistent, id) && d.Relations[id].Key == nil && d.CarriesOver(id)
+}
+
+// violationEvidence marks the relations that must have tuples for a violation to be detected. It
+// omits those that both pre and post depend on, because such an invariant checks for their loss.
+func violationEvidence(d *datalog.Program) []bool {
+	needs := func(roots ...datalog.RelID) []bool {
+		return d.Cone(roots, func(_ *datalog.Rule, l *datalog.Literal) bool {
+			return l.Kind == datalog.Positive && l.Atom.At == 0
+		})
+	}
+	evidence, pre, post := needs(d.Never), needs(d.Pre), needs(d.Post)
+	for id := range evidence {
+		evidence[id] = evidence[id] || pre[id] && !post[id]
+	}
+	return evidence
+}
+
+// guardsItself reports whether a relation depends on its own negation, as protocol state does.
+func guardsItself(d *datalog.Program, id datalog.RelID) bool {
+	sources := d.Cone([]datalog.RelID{id}, nil)
+	return slices.ContainsFunc(d.Rules, func(r datalog.Rule) bool {
+		return sources[r.Head.Relation] && slices.ContainsFunc(r.Body, func(l datalog.Literal) bool {
+			return l.Kind == datalog.Negative && l.Atom.Relation == id
+		})
+	})
+}

@@ -1,0 +1,101 @@
+package verify
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"molly/datalog"
+	"molly/failure"
+)
+
+// Program returns the program with the rules and inputs that the failure model adds.
+func (w *World) Program() *datalog.Program { return w.program }
+
+// CrashedState warns if some admissible execution satisfies post only because a crashed node keeps
+// its tuples and still receives messages. It searches only if post can read such tuples, and fails
+// like [World.Verify].
+func (w *World) CrashedState(ctx context.Context, strategy Strategy) ([]Warning, error) {
+	o := w.options
+	if o.Spec.Crashes == 0 {
+		return nil, nil
+	}
+	crashes := func(node string) bool { return slices.Contains(o.Nodes, node) && o.Spec.Crashable.Has(node) }
+	p, premises := w.program.WithSurvivorsOnly(o.Nodes, crashes)
+	if p == nil {
+		return nil, nil
+	}
+	survivors, err := NewSearchWorld(p, o)
+	if err != nil {
+		return nil, err
+	}
+	v, err := survivors.Verify(ctx, Options{Strategy: strategy})
+	if v == nil || len(v.Findings) == 0 {
+		return nil, err
+	}
+	found := v.Findings[0]
+	premises = premisesOf(w.program, found.Violated[0].Args, premises)
+	if len(premises) == 0 {
+		return nil, &InternalError{"post needs a crashed node, but none of its premises reads one"}
+	}
+	blamed, err := survivors.premiseAtCrashedNode(ctx, premises, found.Scenario)
+	if err != nil {
+		return nil, err
+	}
+	return []Warning{{
+		Code: "crashed-state", Pos: blamed.Atom.Pos,
+		Text: fmt.Sprintf("%s holds only through the state of a crashed node under %v",
+			datalog.FormatTuple("post", found.Violated[0].Args), found.Scenario),
+		Hint: fmt.Sprintf("a crashed node keeps its tuples; to exclude them, write `%s`; if %s records past events, copy it into a ghost relation",
+			excludingCrashed(p, blamed), p.Relations[blamed.Atom.Relation].Name),
+	}}, nil
+}
+
+// premisesOf omits the premises that a tuple of post cannot depend on, because its rules have other
+// constants in their heads.
+func premisesOf(p *datalog.Program, tuple []datalog.Value, premises []datalog.Premise) []datalog.Premise {
+	other := func(r *datalog.Rule) bool {
+		for i, h := range r.Head.Args {
+			if r.Head.Relation == p.Post && h.Term.Kind == datalog.Constant && h.Term.Value != tuple[i] {
+				return true
+			}
+		}
+		return false
+	}
+	needed := p.Cone([]datalog.RelID{p.Post}, func(r *datalog.Rule, _ *datalog.Literal) bool { return !other(r) })
+	return slices.DeleteFunc(premises, func(x datalog.Premise) bool { return other(x.Rule) || !needed[x.Rule.Head.Relation] })
+}
+
+// premiseAtCrashedNode returns the first premise whose relation has a tuple at a crashed node at EOT.
+func (w *World) premiseAtCrashedNode(ctx context.Context, premises []datalog.Premise, sc failure.Scenario) (datalog.Premise, error) {
+	run, err := w.Run(ctx, sc)
+	if err != nil {
+		return datalog.Premise{}, err
+	}
+	for _, x := range premises {
+		named, fixed := x.Rule.Fixed(x.Atom.Args[0])
+		for _, f := range run.At(x.Atom.Relation, w.options.Spec.EOT) {
+			node := run.Args(f)[0]
+			crashed := func(c failure.Fault) bool { return c.Kind == failure.Crash && c.Node == node.Text() }
+			if slices.ContainsFunc(sc, crashed) && (!fixed || named == node) {
+				return x, nil
+			}
+		}
+	}
+	return premises[0], nil
+}
+
+// excludingCrashed formats a premise followed by the exemption for its node.
+func excludingCrashed(p *datalog.Program, x datalog.Premise) string {
+	r, a := datalog.Rule{Vars: x.Rule.Vars}, x.Atom
+	if a.Args[0].Kind == datalog.Wildcard {
+		name := "Node"
+		for slices.Contains(r.Vars, name) {
+			name += "1"
+		}
+		a.Args = slices.Clone(a.Args)
+		a.Args[0] = datalog.Term{Kind: datalog.Variable, Var: datalog.VarID(len(r.Vars))}
+		r.Vars = append(slices.Clip(r.Vars), name)
+	}
+	return fmt.Sprintf("%s, notin crash(_, %s, _)", p.FormatLiteral(&r, datalog.Literal{Atom: a}), a.Args[0].Format(r.Vars))
+}
