@@ -12,8 +12,8 @@ import (
 
 	"molly"
 	"molly/export/text"
-	"molly/internal/front/verification"
 	"molly/internal/base/memlimit"
+	"molly/internal/front/verification"
 )
 
 // The commands of workspace/executeCommand.
