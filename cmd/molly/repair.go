@@ -16,6 +16,7 @@ import (
 	"molly/export/wire"
 	"molly/internal/base/atomicfile"
 	"molly/internal/base/numeral"
+	"molly/internal/front/flagvalue"
 	"molly/internal/front/terminal"
 	"molly/verify"
 	"molly/verify/repair"
@@ -25,6 +26,7 @@ type repairFlags struct {
 	searchFlags
 	repair.Options
 	apply int
+	kinds []string
 }
 
 func (t *tool) repairCommand() *cobra.Command {
@@ -34,6 +36,8 @@ func (t *tool) repairCommand() *cobra.Command {
 	flags := c.Flags()
 	flags.IntVar(&f.apply, "apply", 0, "write suggestion `N` to its file")
 	flags.BoolVar(&f.Speculative, "speculative", false, "also try kinds of edits that are often certified but rarely right")
+	flags.StringSliceVar(&f.kinds, "kinds", nil, "try only these `kinds` of edits, such as once,fresh")
+	flagvalue.Complete(c, "kinds", kindNames()...)
 	flags.BoolVar(&f.Unguarded, "no-guards", false, "also suggest certified edits that change the behavior of correct runs")
 	return c
 }
@@ -42,6 +46,15 @@ func (t *tool) repair(c *cobra.Command, f *repairFlags, files []string) error {
 	defer relaxCollectorForMutants()()
 	if c.Flags().Changed("apply") && (f.apply < 1 || f.apply > repair.MaxSuggestions) {
 		return usageError("--apply %d: must be between 1 and %d", f.apply, repair.MaxSuggestions)
+	}
+	if len(f.kinds) > 0 && f.Speculative {
+		return usageError("--kinds cannot be combined with --speculative, which tries all kinds")
+	}
+	for _, name := range f.kinds {
+		if !slices.Contains(kindNames(), name) {
+			return usageError("--kinds: unknown kind %s; the kinds are %s", quote(name), strings.Join(kindNames(), ", "))
+		}
+		f.Kinds = append(f.Kinds, repair.Kind(name))
 	}
 	e, err := f.begin(t, c, files)
 	if err != nil {
@@ -82,6 +95,13 @@ func (t *tool) repair(c *cobra.Command, f *repairFlags, files []string) error {
 		fmt.Fprintf(t.Stderr, "applied suggestion %d to %s\n", f.apply, quote(change.File))
 	}
 	return ended(exitCounterexample)
+}
+
+func kindNames() (names []string) {
+	for _, k := range repair.Kinds() {
+		names = append(names, string(k))
+	}
+	return names
 }
 
 // applyChange rewrites a source file, keeping its line endings and byte order mark.

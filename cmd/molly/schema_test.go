@@ -251,7 +251,7 @@ func TestSchemaIsStrict(t *testing.T) {
 		`{"schema":2,"ok":true,"diagnostics":[]}`,
 		`{"schema":4,"ok":true,"diagnostics":null}`,
 		`{"schema":4,"ok":true}`,
-		`{"schema":4,"ok":true,"diagnostics":[{"severity":"note","code":"x","message":"x","width":1}]}`,
+		`{"schema":4,"ok":true,"diagnostics":[{"severity":"remark","code":"x","message":"x","width":1}]}`,
 	} {
 		var document any
 		if err := json.Unmarshal([]byte(text), &document); err != nil {
@@ -326,6 +326,8 @@ var rare = map[string]string{
 		p(N, V + V)@next :- p(N, V);
 		pre(N) :- p(N, _);
 		post(N) :- p(N, _);`,
+	"optional-news.ded": `persistent table, got; may write("a", 1)@1; table(N, X) :- write(N, X);
+		got("b", X)@async :- write("a", X); pre(X) :- table(_, X); post(X) :- got(_, X);`,
 	"late-news.ded": `
 		persistent got;
 		up("b")@1..; news("a", 1)@1..2;
@@ -398,6 +400,7 @@ coverage delivery/counter --json
 coverage counting.ded --eot 1 --eff 0 --max-facts 50 --json
 coverage delivery/simple --json
 repair delivery/simple --json
+repair optional-news.ded --eot 4 --eff 2 --nodes a,b --json
 repair agreement/paxos --eot 4 --eff 3 --json
 repair late-news.ded --eot 4 --eff 2 --nodes a,b --json
 count delivery/simple --crashes 1 --restarts 1 --delay 1 --late 0.1 --twice 0.1 --restart 0.5 --json

@@ -38,7 +38,7 @@ func Repair(w io.Writer, style Style, s Subject, r *repair.Result) error {
 		}
 		p.section(fmt.Sprintf("Suggestion %d%s: %s", i+1, label, x.Title))
 		p.diff(x.Change)
-		p.evidence(x, r.Messages)
+		p.evidence(x, r)
 	}
 	if x := r.Loophole; x != nil {
 		missing, effect := "progress", "disables the protocol"
@@ -53,6 +53,9 @@ func Repair(w io.Writer, style Style, s Subject, r *repair.Result) error {
 	switch {
 	case !r.Complete:
 		p.printf("%s: the search is incomplete\n", p.Paint(Doubt, "stopped"))
+	case len(r.Suggestions) == 0 && len(r.Untried) > 0:
+		p.printf("%s: no small edit repairs this spec among the kinds that were tried.\n"+
+			"With --speculative, repair tries all kinds, including those that are often wrong.\n", p.Paint(Doubt, "none found"))
 	case len(r.Suggestions) == 0:
 		p.printf("%s: no small edit repairs this spec. The fix may need new state or messages, or more rounds after EFF.\n",
 			p.Paint(Doubt, "none found"))
@@ -77,7 +80,7 @@ func (p *printer) diff(c repair.Change) {
 }
 
 // evidence prints what is known about the edited spec.
-func (p *printer) evidence(x repair.Suggestion, messages int) {
+func (p *printer) evidence(x repair.Suggestion, r *repair.Result) {
 	var bounds []string
 	for _, spec := range x.Certified {
 		bounds = append(bounds, spec.String())
@@ -96,7 +99,12 @@ func (p *printer) evidence(x repair.Suggestion, messages int) {
 	default:
 		p.printf("  prove      undecided within a small budget\n")
 	}
-	p.printf("  messages   %d in the failure-free run (was %d)\n", x.Messages, messages)
+	if r.InputRuns > 0 {
+		p.printf("  messages   %d in %s with inputs and no faults (was %d)\n",
+			x.InputMessages, numeral.Count(r.InputRuns, "run"), r.InputMessages)
+	} else {
+		p.printf("  messages   %d in the failure-free run (was %d)\n", x.Messages, r.Messages)
+	}
 	if x.Objection != nil {
 		p.printf("  %s    %s\n", p.Paint(Doubt, "warning"), x.Objection.Text)
 	}
@@ -111,7 +119,8 @@ func rejections(r *repair.Result) string {
 	}{
 		{repair.Disables, "disabling the protocol"}, {repair.Shortcut, "skipping part of the protocol"},
 		{repair.Vacuous, "vacuity"}, {repair.Postpone, "only postponing the violation"},
-		{repair.Regress, "failing under other faults"},
+		{repair.Regress, "failing under other faults"}, {repair.BreaksKey, "breaking a key"},
+		{repair.Shrinks, "lowering a bound of the model"},
 	} {
 		if n := r.Rejected[g.Guard]; n > 0 {
 			list = append(list, fmt.Sprintf("%d for %s", n, g.text))

@@ -15,10 +15,13 @@ type Repair struct {
 	Spec    Spec        `json:"spec"`    // the failure model
 	Verdict verify.Kind `json:"verdict"` // the verdict on the unmodified spec
 	// why a certified verdict does not count as a pass
-	Inconclusive string       `json:"inconclusive,omitempty"`
-	Complete     bool         `json:"complete"`    // false if a limit or an interrupt ended the search
-	Messages     int          `json:"messages"`    // the number of messages in the original's failure-free run
-	Suggestions  []Suggestion `json:"suggestions"` // at most three, best first
+	Inconclusive string `json:"inconclusive,omitempty"`
+	Complete     bool   `json:"complete"` // false if a limit or an interrupt ended the search
+	Messages     int    `json:"messages"` // the number of messages in the original's failure-free run
+	// the number of sampled runs with inputs and without faults, if the spec has optional inputs
+	InputRuns     int          `json:"input_runs,omitempty"`
+	InputMessages int          `json:"input_messages,omitempty"` // the total number of the original's messages in those runs
+	Suggestions   []Suggestion `json:"suggestions"`              // at most three, best first
 	// a certified edit that disables or shortcuts the protocol, so the spec lacks a property
 	Loophole *Suggestion    `json:"loophole,omitempty"`
 	Tried    int            `json:"tried"`     // the number of edits tried
@@ -39,10 +42,11 @@ type Suggestion struct {
 	FailsAt *failure.Bounds `json:"fails_at,omitempty"`
 	Proof   prove.Verdict   `json:"proof"` // the verdict for every EOT and EFF, within a small budget
 	// if proved, the number of rounds that the protocol needs after EFF
-	Recovery  int          `json:"recovery,omitempty"`
-	Messages  int          `json:"messages"`            // the number of messages in the failure-free run
-	Guard     repair.Guard `json:"guard,omitempty"`     // the check that rejects the edit, if any
-	Objection string       `json:"objection,omitempty"` // why that check rejects the edit
+	Recovery      int          `json:"recovery,omitempty"`
+	Messages      int          `json:"messages"`                 // the number of messages in the failure-free run
+	InputMessages int          `json:"input_messages,omitempty"` // the total number of messages in the runs with inputs
+	Guard         repair.Guard `json:"guard,omitempty"`          // the check that rejects the edit, if any
+	Objection     string       `json:"objection,omitempty"`      // why that check rejects the edit
 }
 
 // NewRepair returns the result of a search for repairs, without warnings and time.
@@ -51,6 +55,7 @@ func NewRepair(r *repair.Result) Repair {
 	out := Repair{
 		Schema: Schema, Spec: NewSpec(v.Spec, v.Nodes), Verdict: v.Kind, Inconclusive: r.Inconclusive(), Complete: r.Complete,
 		Messages: r.Messages, Suggestions: []Suggestion{}, Tried: r.Tried, Rejected: map[string]int{}, Warnings: []Diagnostic{},
+		InputRuns: r.InputRuns, InputMessages: r.InputMessages,
 	}
 	for _, s := range r.Suggestions {
 		out.Suggestions = append(out.Suggestions, newSuggestion(s))
@@ -68,7 +73,7 @@ func newSuggestion(s repair.Suggestion) Suggestion {
 	out := Suggestion{
 		Kind: s.Kind, Speculative: s.Kind.Speculative(), Title: s.Title, Position: newPosition(s.Pos),
 		Diff:  udiff.Unified(s.Change.File, s.Change.File, s.Change.Before, s.Change.After),
-		Proof: s.Proof, Recovery: s.Recovery, Messages: s.Messages,
+		Proof: s.Proof, Recovery: s.Recovery, Messages: s.Messages, InputMessages: s.InputMessages,
 	}
 	for _, spec := range s.Certified {
 		out.Certified = append(out.Certified, spec.Bounds())

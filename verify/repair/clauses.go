@@ -16,7 +16,11 @@ import (
 // storage proposes edits that make a relation persistent, stable or synced.
 func (g *generator) storage(r *relation) {
 	if r.stored && !r.stable && g.restarts {
-		g.add(Stable, 1, r.name, nil, "keep "+r.name+" across restarts", g.declare("stable", r.name))
+		kind := Stable
+		if g.observed(r) {
+			kind = StableOutcome
+		}
+		g.add(kind, 1, r.name, nil, "keep "+r.name+" across restarts", g.declare("stable", r.name))
 	}
 	if r.stable && g.restarts {
 		g.synced(r)
@@ -26,7 +30,11 @@ func (g *generator) storage(r *relation) {
 	if r.kept || r.sorts[0] != 0 || g.isInput(r) || r.message && !g.missing || g.isView(r) {
 		return
 	}
-	g.add(Persist, 1, r.name, nil, "make "+r.name+" persistent", g.declare("persistent", r.name))
+	kind := Persist
+	if g.missing && g.loses && !r.message && g.triggersMessage(r) {
+		kind = Resend
+	}
+	g.add(kind, 1, r.name, nil, "make "+r.name+" persistent", g.declare("persistent", r.name))
 	if g.restarts {
 		title := "make " + r.name + " persistent and keep it across restarts"
 		g.add(Persist, 2, r.name, nil, title, g.declare("stable persistent", r.name))
@@ -35,6 +43,19 @@ func (g *generator) storage(r *relation) {
 		item := atom(r.name, columns) + " " + atom("key", columns[:len(columns)-1])
 		g.add(Persist, 2, r.name, nil, "keep the latest value of "+r.name, g.declare("persistent", item))
 	}
+}
+
+// observed reports whether a property reads a relation or a copy of it. The loss of such data is
+// often the fault that the spec models, so declaring it stable only removes that fault.
+func (g *generator) observed(r *relation) bool {
+	return g.Outcomes[r.name] || slices.ContainsFunc(g.Rules, func(rule *mutate.Rule) bool {
+		return g.Outcomes[rule.Head.Name] && rule.Timing == "" && len(rule.Premises) == 1 && g.reads(rule, r.name)
+	})
+}
+
+// triggersMessage reports whether a rule sends a message in each round in which a relation holds.
+func (g *generator) triggersMessage(r *relation) bool {
+	return slices.ContainsFunc(g.Rules, func(rule *mutate.Rule) bool { return rule.Timing == "async" && g.reads(rule, r.name) })
 }
 
 // isView reports whether a relation is recomputed from persistent state in every round.
@@ -105,7 +126,7 @@ func (g *generator) withoutSingletons(body, location string) string {
 
 // newRules proposes rules that derive a stored relation from one whose columns include its own.
 func (g *generator) newRules(r *relation) {
-	if !g.speculative || !r.stored || len(r.rules) == 0 || !g.Sending[r.name] {
+	if !g.tries(AddRule) || !r.stored || len(r.rules) == 0 || !g.Sending[r.name] {
 		return
 	}
 	head := columnNames(len(r.sorts))
@@ -142,34 +163,44 @@ func (g *generator) namedConstants() {
 			if k == nil || k.Minus != nil {
 				continue
 			}
-			site, ok := g.onlyInProtocol(k.Name)
+			uses := g.uses(k.Name)
+			site, ok := g.onlyInProtocol(uses)
 			n, err := strconv.Atoi(k.Value.Value)
 			for _, other := range []int{n + 1, n - 1} {
 				if ok && err == nil && other >= 0 {
 					title := fmt.Sprintf("change %s from %d to %d", k.Name.Value, n, other)
-					g.add(Constant, 1, site, nil, title, mutate.Edit{Span: tokenSpan(file, k.Value), Text: strconv.Itoa(other)})
+					edit := mutate.Edit{Span: tokenSpan(file, k.Value), Text: strconv.Itoa(other)}
+					c := g.add(Constant, 1, site, nil, title, edit)
+					c.changesLimit = other < n && slices.ContainsFunc(uses, g.inLimit)
 				}
 			}
 		}
 	}
 }
 
-// onlyInProtocol reports whether every use of a constant is in an editable rule, and returns the
-// head of one of them.
-func (g *generator) onlyInProtocol(name syntax.Token) (site string, ok bool) {
+// uses lists the occurrences of a constant outside its definition.
+func (g *generator) uses(name syntax.Token) (list []mutate.Span) {
 	for file, f := range g.Files {
 		for _, t := range f.Tokens {
-			if t.Value != name.Value || t.Pos == name.Pos {
-				continue
+			if t.Value == name.Value && t.Pos != name.Pos {
+				list = append(list, tokenSpan(file, t))
 			}
-			i := slices.IndexFunc(g.Rules, func(r *mutate.Rule) bool {
-				return r.File == file && r.Start <= t.Pos.Offset && t.Pos.Offset < r.End
-			})
-			if i < 0 || !g.editable(g.Rules[i]) {
-				return "", false
-			}
-			site = g.Rules[i].Head.Name
 		}
+	}
+	return list
+}
+
+// onlyInProtocol reports whether every use is in the head or a premise of an editable rule, and
+// returns the head of one of them. This excludes the N of "up to N times", which bounds the inputs.
+func (g *generator) onlyInProtocol(uses []mutate.Span) (site string, ok bool) {
+	for _, at := range uses {
+		i := slices.IndexFunc(g.Rules, func(r *mutate.Rule) bool {
+			return r.Head.Contains(at) || slices.ContainsFunc(r.Premises, func(p mutate.Span) bool { return p.Contains(at) })
+		})
+		if i < 0 || !g.editable(g.Rules[i]) {
+			return "", false
+		}
+		site = g.Rules[i].Head.Name
 	}
 	return site, site != ""
 }

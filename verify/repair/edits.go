@@ -14,28 +14,33 @@ import (
 // generator lists the candidate edits. This file has the edits within one rule.
 type generator struct {
 	*schema
-	restarts    bool // the counterexample has a restart
-	missing     bool // the violation is a missing tuple, which a retransmission could supply
-	speculative bool
-	list        []*candidate
+	restarts bool // the counterexample has a restart
+	missing  bool // the violation is a missing tuple, which a retransmission could supply
+	loses    bool // the counterexample loses a message
+	tries    func(Kind) bool
+	list     []*candidate
 }
 
 // add records an edit. The site is the relation that the edit concerns, and rule is the edited rule,
 // which must still fire afterwards, or nil.
-func (g *generator) add(kind Kind, cost int, site string, rule *mutate.Rule, title string, edits ...mutate.Edit) {
-	// Deleting a rule is always tried: if the spec is then certified, it lacks a progress
+func (g *generator) add(kind Kind, cost int, site string, rule *mutate.Rule, title string, edits ...mutate.Edit) *candidate {
+	c := &candidate{kind: kind, cost: cost, site: site, rule: rule, title: title, edits: edits}
+	// Deletions are always tried: if the spec is then certified, it may lack a progress or validity
 	// property.
-	if g.speculative || !kind.Speculative() || kind == DeleteRule {
-		g.list = append(g.list, &candidate{kind: kind, cost: cost, site: site, rule: rule, title: title, edits: edits})
+	if g.tries(kind) || kind == DeleteRule || kind == DropPremise {
+		g.list = append(g.list, c)
 	}
+	return c
 }
 
 // replace records an edit that replaces a part of a rule.
-func (g *generator) replace(kind Kind, cost int, r *mutate.Rule, context, at mutate.Span, text string) {
+func (g *generator) replace(kind Kind, cost int, r *mutate.Rule, context, at mutate.Span, text string) *candidate {
 	before := g.Text(context)
 	after := before[:at.Start-context.Start] + text + before[at.End-context.Start:]
 	title := fmt.Sprintf("replace %s with %s", oneLine(before), oneLine(after))
-	g.add(kind, cost, r.Head.Name, r, title, mutate.Edit{Span: at, Text: text})
+	c := g.add(kind, cost, r.Head.Name, r, title, mutate.Edit{Span: at, Text: text})
+	c.changesLimit = g.inLimit(at)
+	return c
 }
 
 // require records an edit that appends premises to a rule, unless they repeat or contradict one.
@@ -103,12 +108,12 @@ var neighbors = map[string][]string{
 func (g *generator) operators(r *mutate.Rule) {
 	for _, t := range r.Tokens {
 		at := tokenSpan(r.File, t)
-		i := slices.IndexFunc(r.Premises, func(p mutate.Span) bool { return p.Start <= at.Start && at.End <= p.End })
+		i := slices.IndexFunc(r.Premises, func(p mutate.Span) bool { return p.Contains(at) })
 		if i < 0 || g.configures(r.Premises[i]) {
 			continue
 		}
 		for n, other := range neighbors[t.Value] {
-			g.replace(Operator, 1+min(n, 1), r, r.Premises[i], at, other)
+			g.replace(g.comparisonKind(r, r.Premises[i]), 1+min(n, 1), r, r.Premises[i], at, other)
 		}
 		if n, err := strconv.Atoi(t.Value); err == nil && t.Type == syntax.Int {
 			g.replace(Number, 2, r, r.Premises[i], at, strconv.Itoa(n+1))
@@ -120,10 +125,29 @@ func (g *generator) operators(r *mutate.Rule) {
 	for _, arg := range r.Head.Args {
 		for _, pair := range [][2]string{{"min<", "max<"}, {"max<", "min<"}} {
 			if rest, ok := strings.CutPrefix(g.Text(arg), pair[0]); ok {
-				g.replace(Operator, 1, r, arg, arg, pair[1]+rest)
+				g.replace(Order, 1, r, arg, arg, pair[1]+rest)
 			}
 		}
 	}
+}
+
+// comparisonKind classifies the edits of a comparison. A larger quorum or an order on node names
+// removes many counterexamples only by making the protocol less available.
+func (g *generator) comparisonKind(r *mutate.Rule, premise mutate.Span) Kind {
+	kind, vars := Operator, g.variables(r)
+	for _, t := range r.Tokens {
+		if !premise.Contains(tokenSpan(r.File, t)) {
+			continue
+		}
+		i := slices.IndexFunc(vars, func(v variable) bool { return v.name == t.Value })
+		switch {
+		case t.Value == "count", i >= 0 && vars[i].count:
+			return Threshold
+		case i >= 0 && !vars[i].integer:
+			kind = Order
+		}
+	}
+	return kind
 }
 
 // arguments proposes changing one argument of the head or of a premise, or exchanging two.
@@ -154,8 +178,8 @@ func (g *generator) arguments(r *mutate.Rule, vars []variable) {
 				if other := g.Text(a.Args[j]); rel.sorts[i] == rel.sorts[j] && other != text {
 					between := mutate.Span{File: r.File, Start: arg.End, End: a.Args[j].Start}
 					both := mutate.Span{File: r.File, Start: arg.Start, End: a.Args[j].End}
-					g.replace(Swap, 2, r, a.Span, both, other+g.Text(between)+text)
-					g.list[len(g.list)-1].exchangesNodes = rel.sorts[i] == 0
+					c := g.replace(Swap, 2, r, a.Span, both, other+g.Text(between)+text)
+					c.exchangesNodes = rel.sorts[i] == 0
 				}
 			}
 		}
@@ -328,7 +352,7 @@ func (g *generator) unused(r *mutate.Rule, name string) string {
 }
 
 func (g *generator) anyPremise(r *mutate.Rule, vars []variable) {
-	if !g.speculative {
+	if !g.tries(AddPremise) {
 		return
 	}
 	for i, v := range vars {

@@ -92,15 +92,12 @@ func (s *search) collectReferences() error {
 		}
 		return nil
 	}
-	var nearMisses, faultFree []failure.Scenario
+	var nearMisses []failure.Scenario
 	for i := range counterexample {
 		nearMisses = append(nearMisses, slices.Delete(slices.Clone(counterexample), i, i+1))
 	}
-	for _, sc := range append([]failure.Scenario{counterexample}, s.original.Samples()...) {
-		faultFree = append(faultFree, slices.DeleteFunc(slices.Clone(sc), isFault))
-	}
 	seen[counterexample.String()] = true
-	err := cmp.Or(add(1, failure.Scenario(nil)), add(maxFaultFree, faultFree...), add(maxNearMisses, nearMisses...),
+	err := cmp.Or(add(1, failure.Scenario(nil)), add(maxFaultFree, s.faultFree()...), add(maxNearMisses, nearMisses...),
 		add(maxRandom, s.original.Samples()...))
 	if err != nil {
 		return err
@@ -184,10 +181,20 @@ func (s *search) screen(c *candidate) error {
 	if c.objection == nil && !slices.ContainsFunc(s.references, func(b behavior) bool { return len(b.outcomes) > 0 }) {
 		c.objection = lostClass([]behavior{s.violating}, runs) // no reference run has results, so compare with the violating run
 	}
+	before := append([]behavior{s.violating}, s.references...)
+	after := append([]behavior{runs[0]}, runs[len(s.counterexamples):]...)
+	if c.objection == nil {
+		c.objection = newConflict(before, after)
+	}
+	if c.objection == nil && c.kind == Resend {
+		c.objection = newSelfSend(before, after)
+	}
+	if c.objection == nil && c.changesLimit {
+		c.objection = s.shrinks(before, after)
+	}
 	if c.objection == nil || s.Unguarded {
-		c.distance = distance(s.violating, runs[0])
-		for i, want := range s.references {
-			c.distance += distance(want, runs[len(s.counterexamples)+i])
+		for i := range before {
+			c.distance += distance(before[i], after[i])
 		}
 	}
 	return nil
@@ -294,6 +301,29 @@ func lostClass(want, got []behavior) *Objection {
 	for _, class := range slices.Sorted(maps.Keys(classes)) {
 		if classes[class] {
 			return &Objection{Disables, class + " no longer holds in any sampled run"}
+		}
+	}
+	return nil
+}
+
+// newSelfSend rejects a retransmission that makes a node send a message to itself. The state then
+// holds more than the event did, and the node can count its own vote or acknowledgement.
+func newSelfSend(want, got []behavior) *Objection {
+	selfSent := func(runs []behavior) map[string]bool {
+		names := map[string]bool{}
+		for _, b := range runs {
+			for _, m := range b.Messages() {
+				if m.From == m.To {
+					names[b.Program().SourceName(m.Relation)] = true
+				}
+			}
+		}
+		return names
+	}
+	known := selfSent(want)
+	for _, name := range slices.Sorted(maps.Keys(selfSent(got))) {
+		if !known[name] {
+			return &Objection{Shortcut, "a node now sends " + name + " to itself"}
 		}
 	}
 	return nil

@@ -31,10 +31,19 @@ const (
 type Options struct {
 	// Speculative adds the kinds of edits that are often certified but rarely right.
 	Speculative bool
+	// Kinds, if not empty, lists the kinds to try, whether or not they are speculative.
+	Kinds []Kind
 	// Unguarded also suggests edits that a [Guard] rejects, after the others.
 	Unguarded bool
 	// Progress, if set, is called from one goroutine at a time.
 	Progress func(phase string, done, total int)
+}
+
+func (o Options) tries(k Kind) bool {
+	if len(o.Kinds) > 0 {
+		return slices.Contains(o.Kinds, k)
+	}
+	return o.Speculative || !k.Speculative()
 }
 
 // candidate is an edit under consideration.
@@ -47,6 +56,8 @@ type candidate struct {
 	edits []mutate.Edit
 	// exchangesNodes is set if the edit swaps two arguments that are node names.
 	exchangesNodes bool
+	// changesLimit is set if the edit changes a comparison with a constant.
+	changesLimit bool
 
 	relevance int // the edited relation's rank in the causal slice; lower is more relevant
 	valid     bool
@@ -68,6 +79,7 @@ type search struct {
 	counterexamples []failure.Scenario
 	violating       behavior // the run of the first counterexample
 	references      []behavior
+	workloads       []failure.Scenario // the inputs with which messages are counted
 	tolerated       map[failure.Spec]map[string]mutate.Answer
 	chosen          []*candidate
 	warnings        map[string]int // the number of the original's warnings, by code
@@ -83,6 +95,7 @@ func Search(ctx context.Context, p *dedalus.Program, problem verify.Options, o O
 	}
 	v.CheckSource(p)
 	s := &search{Options: o, Result: &Result{Verdict: v, Rejected: map[Guard]int{}}, ctx: ctx, limited: problem}
+	s.Untried = slices.DeleteFunc(Kinds(), o.tries)
 	if v.Kind == verify.Counterexample && err == nil {
 		err = s.run(p)
 	}
@@ -97,8 +110,10 @@ func (s *search) run(p *dedalus.Program) error {
 	}
 	found := s.Verdict.Findings[0]
 	g := generator{
-		schema: s.schema, speculative: s.Speculative, restarts: len(found.Scenario.Of(failure.Outage)) > 0,
-		missing: found.Violated[0].Relation != s.original.Program.Never,
+		schema: s.schema, tries: s.tries,
+		restarts: len(found.Scenario.Of(failure.Outage)) > 0,
+		loses:    len(found.Scenario.Of(failure.Omission)) > 0,
+		missing:  found.Violated[0].Relation != s.original.Program.Never,
 	}
 	var near, far, passing []*candidate
 	matters := s.schema.Cone(slices.Collect(maps.Keys(s.schema.Outcomes))...)
@@ -179,7 +194,7 @@ func (s *search) prepare(p *dedalus.Program) (relevance map[string]int, err erro
 	for _, claim := range slice.Conflict {
 		note(slice.Program.Relations[claim.Relation].Name)
 	}
-	return relevance, s.collectReferences()
+	return relevance, cmp.Or(s.chooseWorkloads(), s.collectReferences())
 }
 
 // harmless lists the warnings that a sensible edit can cause.
@@ -238,15 +253,15 @@ func (s *search) screenAll(list []*candidate) ([]*candidate, error) {
 // fix, even if the protocol then produces fewer results.
 func (c *candidate) tier() int {
 	switch {
-	case c.kind == Stable || c.kind == Sync:
+	case c.kind == Stable || c.kind == StableOutcome || c.kind == Sync:
 		return 0
-	case c.kind.Speculative():
+	case slices.Contains(broad, c.kind):
 		return 2
 	}
 	return 1
 }
 
-func (s *search) offers(c *candidate) bool { return s.Speculative || !c.kind.Speculative() }
+func (s *search) offers(c *candidate) bool { return s.tries(c.kind) }
 
 // suggest verifies the selected candidates in order until there are enough suggestions.
 func (s *search) suggest(list []*candidate, selected func(*candidate) bool) error {
@@ -314,14 +329,18 @@ func (s *search) verify(c *candidate) (*Suggestion, error) {
 		Kind: c.kind, Title: c.title, Pos: s.schema.Position(c.edits[0].Span), Change: change,
 		Certified: []failure.Spec{v.Spec}, Proof: prove.Unknown, Messages: len(free.Messages()),
 	}
-	if c.objection = cmp.Or(unexercised(v), c.objection); c.objection == nil {
-		if c.objection, err = s.verifyLonger(c, suggestion); c.objection == nil && err == nil {
-			c.objection, err = s.regression(c)
+	suggestion.InputMessages, err = s.inputMessages(m)
+	c.objection = cmp.Or(unexercised(v), c.objection)
+	longer := func(c *candidate) (*Objection, error) { return s.verifyLonger(c, suggestion) }
+	for _, guard := range []func(*candidate) (*Objection, error){s.possibleConflict, longer, s.regression} {
+		if c.objection == nil && err == nil {
+			c.objection, err = guard(c)
 		}
 	}
-	if suggestion.Objection = c.objection; err != nil {
+	if err != nil {
 		return nil, err
 	}
+	suggestion.Objection = c.objection
 	return suggestion, nil
 }
 

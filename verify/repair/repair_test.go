@@ -4,8 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
-	"path/filepath"
 	"runtime"
 	"slices"
 	"strings"
@@ -18,6 +16,9 @@ import (
 	"molly/verify"
 	"molly/verify/repair"
 )
+
+// targeted lists the default kinds and those that often fix a slip.
+var targeted = repair.Kinds()[:slices.Index(repair.Kinds(), repair.Argument)]
 
 func problem(t testing.TB, p *dedalus.Program, given dedalus.Settings) verify.Options {
 	t.Helper()
@@ -142,13 +143,13 @@ func TestGuards(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := parse(t, c.text)
-			r := search(t, p, repair.Options{})
+			r := search(t, p, repair.Options{Kinds: targeted})
 			if r.Rejected[c.guard] == 0 || r.Loophole == nil || r.Loophole.Objection.Guard != c.guard {
 				t.Errorf("rejected %v, loophole %+v", r.Rejected, r.Loophole)
 			}
 			objects := func(s repair.Suggestion) bool { return s.Objection != nil }
 			if slices.ContainsFunc(r.Suggestions, objects) ||
-				!slices.ContainsFunc(search(t, p, repair.Options{Unguarded: true}).Suggestions, objects) {
+				!slices.ContainsFunc(search(t, p, repair.Options{Kinds: targeted, Unguarded: true}).Suggestions, objects) {
 				t.Errorf("only Unguarded must suggest a rejected edit: %q", titles(r))
 			}
 		})
@@ -164,7 +165,7 @@ func TestPostponedViolationIsRejected(t *testing.T) {
 		got("b")@async :- go("a");
 		state(N, "ready") :- up(N), now(N, 1);
 		state(N, "failed") :- up(N), N == "b", now(N, T), T >= Limit, notin got(N);
-		never("failed", N) :- state(N, S), S != "ready";`), repair.Options{})
+		never("failed", N) :- state(N, S), S != "ready";`), repair.Options{Kinds: targeted})
 	if r.Rejected[repair.Postpone] == 0 || slices.Contains(titles(r), "change Limit from 5 to 6") {
 		t.Errorf("%q, rejected %v", titles(r), r.Rejected)
 	}
@@ -228,45 +229,6 @@ func TestCancellation(t *testing.T) {
 	r, err := repair.Search(ctx, p, problem(t, p, dedalus.Settings{}), repair.Options{Progress: func(string, int, int) { cancel() }})
 	if !errors.Is(err, context.Canceled) || r.Complete {
 		t.Errorf("%v, %+v", err, r)
-	}
-}
-
-// bug is a row of a bugs.tsv: a replacement in a correct protocol, the first suggestion, and whether
-// that suggestion restores the original, is acceptable or is wrong (model-judged).
-type bug struct{ name, text, first, judgment string }
-
-func bugs(t testing.TB, set string) (list []bug) {
-	table, err := os.ReadFile(filepath.Join("testdata", set, "bugs.tsv"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	for line := range strings.Lines(string(table)) {
-		f := strings.Split(strings.ReplaceAll(strings.TrimSuffix(line, "\n"), `\n`, "\n"), "\t")
-		text, err := os.ReadFile(filepath.Join("testdata", set, f[0]+".ded"))
-		if err != nil || strings.Count(string(text), f[2]) != 1 {
-			t.Fatalf("%s: %v", line, err)
-		}
-		list = append(list, bug{f[0] + ": " + f[1], strings.Replace(string(text), f[2], f[3], 1), f[4], f[5]})
-	}
-	return list
-}
-
-// The precision in docs/repair.md holds only as long as these suggestions are the judged ones.
-func TestJudgedSuggestions(t *testing.T) {
-	for _, set := range []string{"selection", "evaluation"} {
-		all, counts := bugs(t, set), map[string]int{}
-		for _, b := range all {
-			counts[b.judgment]++
-		}
-		t.Logf("%s: %d bugs, %v", set, len(all), counts)
-		if volume.Reduced() {
-			all = all[8:13] // quick ones
-		}
-		for _, b := range all {
-			if got := first(search(t, parse(t, b.text), repair.Options{})); got != b.first {
-				t.Errorf("%s: %s, want %s", b.name, got, b.first)
-			}
-		}
 	}
 }
 

@@ -22,14 +22,17 @@ type Kind string
 
 // The kinds of edits.
 const (
-	Stable          Kind = "stable"           // keep a relation across restarts
+	Stable          Kind = "stable"           // keep a relation that no property reads across restarts
+	StableOutcome   Kind = "stable-outcome"   // keep a relation that a property reads across restarts
 	Sync            Kind = "sync"             // sync a write before relying on it
 	Persist         Kind = "persist"          // keep a relation from round to round
 	Resend          Kind = "resend"           // send from persistent state instead of on an event
 	Once            Kind = "once"             // act only if the action has not been recorded
 	Fresh           Kind = "fresh"            // compare a number in a message with the node's own
 	Bind            Kind = "bind"             // replace a wildcard with a variable
-	Operator        Kind = "operator"         // change a comparison, or exchange min and max
+	Operator        Kind = "operator"         // change a comparison of numbers other than counts
+	Threshold       Kind = "threshold"        // change a comparison with a count
+	Order           Kind = "order"            // exchange min and max, or change a comparison of names
 	Constant        Kind = "constant"         // change a named constant by 1
 	DropPremise     Kind = "drop-premise"     // delete a premise
 	Argument        Kind = "argument"         // replace a variable
@@ -42,12 +45,20 @@ const (
 	AddPremise      Kind = "add-premise"      // add any premise or comparison
 )
 
-// reliable lists the kinds that are tried by default. docs/repair.md has the measurements.
-var reliable = []Kind{
-	Stable, Sync, Persist, Resend, Once, Fresh, Bind, Operator, Constant, DropPremise, Swap,
-}
+// The kinds by precision. docs/repair.md has the measurements.
+var (
+	// reliable kinds are tried by default.
+	reliable = []Kind{Stable, Sync, Resend, Bind, Swap, Operator}
+	// targeted kinds often fix a slip, but rarely a design error.
+	targeted = []Kind{StableOutcome, Persist, Once, Fresh, Threshold, Order, Constant, DropPremise}
+	// broad kinds have many candidates, which rarely fix either.
+	broad = []Kind{Argument, Number, Timing, ReplaceRelation, DeleteRule, AddRule, AddPremise}
+)
 
-// Speculative reports whether edits of this kind are tried only with Options.Speculative.
+// Kinds returns all kinds of edits, the default ones first.
+func Kinds() []Kind { return slices.Concat(reliable, targeted, broad) }
+
+// Speculative reports whether edits of this kind are tried only on request.
 func (k Kind) Speculative() bool { return !slices.Contains(reliable, k) }
 
 // Guard names a reason to reject an edit that removes the known counterexamples.
@@ -55,11 +66,13 @@ type Guard string
 
 // The reasons to reject an edit.
 const (
-	Disables Guard = "disables" // a result that a property reads is lost, or the edited rule no longer fires
-	Shortcut Guard = "shortcut" // without faults, a result that a property reads is new or occurs earlier
-	Vacuous  Guard = "vacuous"  // an invariant is vacuous or a claim is not reached
-	Postpone Guard = "postpone" // the violation occurs in a longer run
-	Regress  Guard = "regress"  // a failure model that the original tolerates now violates an invariant
+	Disables  Guard = "disables"   // a result that a property reads is lost, or the edited rule no longer fires
+	Shortcut  Guard = "shortcut"   // without faults, a result that a property reads is new or occurs earlier
+	Vacuous   Guard = "vacuous"    // an invariant is vacuous or a claim is not reached
+	Postpone  Guard = "postpone"   // the violation occurs in a longer run
+	Regress   Guard = "regress"    // a failure model that the original tolerates now violates an invariant
+	BreaksKey Guard = "breaks-key" // a keyed relation gets several values for one key
+	Shrinks   Guard = "shrinks"    // a bound of the model, such as the largest term, is lowered
 )
 
 // Objection is the reason why an edit is rejected.
@@ -88,8 +101,10 @@ type Suggestion struct {
 	// [prove.Proved], Recovery is the number of rounds that the protocol needs after EFF.
 	Proof    prove.Verdict
 	Recovery int
-	// Messages is the number of messages in the failure-free run.
-	Messages int
+	// Messages is the number of messages in the failure-free run, and InputMessages their total in
+	// the runs that [Result.InputRuns] counts.
+	Messages      int
+	InputMessages int
 	// Objection is set if the edit is rejected; see [Guard].
 	Objection *Objection
 }
@@ -97,9 +112,12 @@ type Suggestion struct {
 // Result is the outcome of a search.
 type Result struct {
 	// Verdict is that of the original program. There is a search only if it is a counterexample.
-	Verdict     *verify.Verdict
-	Messages    int // the number of messages in the original's failure-free run
-	Suggestions []Suggestion
+	Verdict  *verify.Verdict
+	Messages int // the number of messages in the original's failure-free run
+	// InputRuns is the number of sampled runs with inputs and without faults; it is 0 if the spec has
+	// no optional inputs. InputMessages is the total number of the original's messages in them.
+	InputRuns, InputMessages int
+	Suggestions              []Suggestion
 	// Loophole is an edit that is certified although it disables or shortcuts the protocol. It shows
 	// that the spec lacks a progress or validity property.
 	Loophole *Suggestion
@@ -109,6 +127,8 @@ type Result struct {
 	Rejected map[Guard]int
 	// Complete is false if a limit ended the search before all candidates were decided.
 	Complete bool
+	// Untried lists the kinds of edits that the options left out.
+	Untried []Kind
 }
 
 // Inconclusive returns why a certified verdict does not show that no repair is needed, or "".

@@ -2,6 +2,7 @@ package repair
 
 import (
 	"slices"
+	"strings"
 
 	"molly/datalog"
 	"molly/internal/base/lazy"
@@ -156,6 +157,7 @@ type variable struct {
 	name    string
 	sort    sort
 	integer bool
+	count   bool      // a count aggregate computes it
 	source  *relation // the relation of the first premise that binds it
 }
 
@@ -167,7 +169,11 @@ func (s *schema) variables(r *mutate.Rule) (list []variable) {
 			name := s.Text(arg)
 			known := slices.ContainsFunc(list, func(v variable) bool { return v.name == name })
 			if rel != nil && !a.Negated && !known && s.isVariable(name) && name[0] != '_' {
-				list = append(list, variable{name, rel.sorts[i], rel.types[i] == datalog.Integer, rel})
+				counts := func(r *mutate.Rule) bool { return strings.HasPrefix(s.Text(r.Head.Args[i]), "count<") }
+				list = append(list, variable{
+					name: name, sort: rel.sorts[i], integer: rel.types[i] == datalog.Integer,
+					count: slices.ContainsFunc(rel.rules, counts), source: rel,
+				})
 			}
 		}
 	}

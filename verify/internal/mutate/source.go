@@ -19,6 +19,9 @@ import (
 // Span is a range of bytes in the source with index File.
 type Span struct{ File, Start, End int }
 
+// Contains reports whether another span lies within s.
+func (s Span) Contains(t Span) bool { return s.File == t.File && s.Start <= t.Start && t.End <= s.End }
+
 // Edit replaces a span with a text.
 type Edit struct {
 	Span
