@@ -18,10 +18,21 @@ func (ch *checker) similarRelations() {
 		}
 		ch.warn(r.firstSpan(), "case", fmt.Sprintf("%s and %s are different relations whose names differ only in case", r.name, other.name),
 			"use the same spelling, or more distinct names", ch.note(other.firstSpan(), other.name+" is here"))
-		if r.columns == other.columns {
+		if ch.inDeclaration(r.name) {
+			r, other = other, r
+		}
+		if r.columns == other.columns && !ch.inDeclaration(r.name) {
 			ch.fix("write `"+other.name+"` for "+r.name, r.rename(other.name)...)
 		}
 	}
+}
+
+// inDeclaration reports whether a declaration names a relation. Renaming only its uses would
+// leave the declaration without a relation.
+func (ch *checker) inDeclaration(name string) bool {
+	return ch.isStable(name) || slices.ContainsFunc(ch.declarations, func(d *declaration) bool {
+		return d.name == name || d.synced != nil && d.synced.name == name
+	})
 }
 
 // rename returns the edits that rename a relation.

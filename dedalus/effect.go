@@ -58,9 +58,14 @@ func (ch *checker) cancelledKeeps(p *datalog.Program) {
 		name := p.SourceName(r.Head.Relation)
 		message := fmt.Sprintf("this rule has no effect: %s keeps its tuples even if the condition fails", name)
 		if d := ch.declared[name]; d != nil {
-			ch.warn(ch.headSpan(r.Pos), codeNoEffect, message,
-				fmt.Sprintf("to let the rule decide which tuples stay, remove %s from the declaration", name),
-				ch.note(d.span, "declared "+d.word()+" here"))
+			hint := fmt.Sprintf("to let the rule decide which tuples stay, remove %s from the declaration", name)
+			if d.deleted || d.key != nil || d.ghost { // other clauses need the declaration
+				hint = "remove the rule; to remove tuples, write a `delete` rule"
+			}
+			// Beside a delete rule, a rule that does not read the relation is a redundant insertion.
+			if !d.deleted || findPremise(r, func(id datalog.RelID) bool { return p.Relations[id].Name == name }) != nil {
+				ch.warn(ch.headSpan(r.Pos), codeNoEffect, message, hint, ch.note(d.span, "declared "+d.word()+" here"))
+			}
 		}
 		for _, keep := range p.Rules {
 			if ch.declared[name] == nil && keep.Head.Relation == r.Head.Relation && persists(&keep) {
@@ -104,8 +109,9 @@ func (ch *checker) overwrittenChanges(p *datalog.Program) {
 		}
 	}
 	reported := map[datalog.RelID]bool{}
+	negated := func(l datalog.Literal) bool { return l.Kind == datalog.Negative } // the rule may never fire
 	for _, w := range steadyWriters(p, steady, func(id datalog.RelID) bool { return changes[id] != nil }) {
-		if reported[w.relation] || ch.canceled() {
+		if reported[w.relation] || slices.ContainsFunc(w.rule.Body, negated) || ch.canceled() {
 			continue
 		}
 		i := slices.IndexFunc(changes[w.relation], func(r *datalog.Rule) bool { return ch.mayChange(p, r, w) })

@@ -29,6 +29,15 @@ func (p *Program) lostHistory(erasable func(datalog.RelID) bool) (list Diagnosti
 			used[id] = used[id] || read && (r.Timing == datalog.Asynchronous || datalog.RelID(id) != owner(r.Head.Relation))
 		}
 	}
+	var syncs []datalog.RelID
+	for _, r := range d.Relations {
+		if id, synced := d.Lookup(r.SyncedBy); synced {
+			syncs = append(syncs, id)
+		}
+	}
+	for id, read := range d.Cone(syncs, nil) {
+		used[id] = used[id] || read
+	}
 	for _, r := range d.Rules {
 		id := owner(r.Head.Relation)
 		name := d.Relations[id].Name

@@ -69,7 +69,9 @@ func (ch *checker) unread(r *relation) {
 		ch.warn(at, "unread", message, hint)
 	default:
 		ch.warn(at, "unread", message, didYouMean(meant))
-		ch.fixWith(meant, r.rename(meant)...)
+		if !ch.inDeclaration(r.name) {
+			ch.fixWith(meant, r.rename(meant)...)
+		}
 		ch.markMisspelled()
 	}
 }

@@ -136,6 +136,8 @@ func TestWarningsIgnoreRewriting(t *testing.T) {
 			v(N)@next :- put(N); out(N)@next :- bad(N), v(N); never(N) :- out(N);`, "bad is needed at time 3"},
 		{"crashes=0", `persistent top(N, max<X>); top(N, 1)@next :- go(N); go("a")@1; never(N) :- top(N, 2);`, ""},
 		{"crashes=0", `go("a", 1)@1; ok("a")@2..; never(N) :- ok(N), count<X : go(N, X)> == 0;`, ""},
+		{"crashes=1 restarts=1", `stable persistent log synced by flush; put("a")@1; log(N)@next :- put(N);
+			flush(N)@next :- put(N); never(N) :- flush(N), notin log(N);`, ""},
 		{"crashes=0 pauses=1", `go("a")@1; ok("a")@3; out(N) :- go(N), ok(N); never(N) :- out(N);`, ""},
 		{"crashes=0 pauses=1", `go("a")@1; ok("a")@6; out(N) :- go(N), ok(N); never(N) :- out(N);`, "go is needed at time 6"},
 		{"crashes=1 restarts=1", `stable v; v(N)@next :- go(N); go("a")@1; ok("a")@3;
@@ -166,4 +168,19 @@ func TestProbesUnderSkew(t *testing.T) {
 		`got("b")@async :- now("a", 3);`: "first sent at time 3",
 		`got("b")@async :- now("a", 2);`: "",
 	})
+}
+
+// Under pauses, a run has rules that the linted program lacks.
+func TestDroppedUnderPauses(t *testing.T) {
+	checkCode(t, "dropped", "// molly: eot=3 eff=0 crashes=0 nodes=a pauses=1\n", map[string]string{
+		`go("a", 1)@1; go("a", 2)@3; has(N, X) :- go(N, X); pre(X) :- go(_, X)@1; post(X) :- has(_, X);`: `go("a", 1) holds at time 1`,
+	})
+}
+
+func TestCaseFixKeepsDeclaredName(t *testing.T) {
+	_, found := codesOf(t, `Store(N) :- boot(N); store(N) :- boot(N); ghost store; never(N) :- store(N), Store(N);`)
+	i := slices.IndexFunc(found, func(d dedalus.Diagnostic) bool { return d.Code == "case" })
+	if i < 0 || len(found[i].Fixes) != 1 || found[i].Fixes[0].Title != "write `store` for Store" {
+		t.Errorf("got %v", found)
+	}
 }
