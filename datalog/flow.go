@@ -99,10 +99,19 @@ func (f *flow) head(r *Rule, column int) {
 		}
 		return
 	}
-	for _, l := range r.Body {
-		if i := slices.Index(l.Atom.Args, t); l.Kind == Positive && i >= 0 {
-			f.column(l.Atom.Relation, i)
-			return
+	equal := []Term{t}
+	for k := 0; k < len(equal); k++ {
+		for _, l := range r.Body {
+			if i := slices.Index(l.Atom.Args, equal[k]); l.Kind == Positive && i >= 0 && f.program.Relations[l.Atom.Relation].Choice == nil {
+				f.column(l.Atom.Relation, i)
+				return
+			}
+			for _, pair := range [][2]Term{{l.Left, l.Right}, {l.Right, l.Left}} {
+				if l.Kind == Comparison && l.Op == Equal && pair[0] == equal[k] &&
+					pair[1].Kind == Variable && !slices.Contains(equal, pair[1]) {
+					equal = append(equal, pair[1])
+				}
+			}
 		}
 	}
 	f.open = true

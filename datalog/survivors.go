@@ -107,7 +107,8 @@ func (s *survivors) survives(node Term) Literal {
 func (s *survivors) mayReadCrashed(r *Rule, a Atom) bool {
 	p, node := s.theory.program, a.Args[0]
 	excludes := func(l Literal) bool {
-		return l.Kind == Negative && l.Atom.Relation == p.Crash && l.Atom.Args[1] == node && node.Kind != Wildcard
+		return l.Kind == Negative && l.Atom.Relation == p.Crash && node.Kind != Wildcard &&
+			l.Atom.Args[1] == node && l.Atom.Args[2].Kind == Wildcard
 	}
 	named := r.Head.Relation == p.Post && slices.Contains(r.Head.Args, HeadTerm{Term: node})
 	if named || slices.ContainsFunc(r.Body, excludes) || !s.isState(a.Relation) || s.asksForEvent(a) {
@@ -142,7 +143,7 @@ func (s *survivors) asksForEvent(a Atom) bool {
 	return !p.Cone(protocol, nil)[a.Relation]
 }
 
-// isState reports whether nodes learn the tuples of a relation, unlike history, configuration and
+// isState reports whether nodes receive or store the tuples of a relation, unlike history, configuration and
 // built-ins.
 func (s *survivors) isState(id RelID) bool {
 	p := s.theory.program
@@ -150,5 +151,9 @@ func (s *survivors) isState(id RelID) bool {
 		return false
 	}
 	sources := p.Cone([]RelID{id}, nil)
-	return slices.ContainsFunc(p.Rules, func(r Rule) bool { return sources[r.Head.Relation] && r.Timing == Asynchronous })
+	return slices.ContainsFunc(p.Rules, func(r Rule) bool {
+		head := r.Head.Relation
+		stores := !r.Generated() && !r.Keeps() && (r.Timing == Inductive || p.CarriesOver(head))
+		return sources[head] && (r.Timing == Asynchronous || stores)
+	})
 }

@@ -61,7 +61,7 @@ func (p *Program) mismatch(a Atom, column int, v Value, held *flow) Mismatch {
 func (p *Program) UnmatchedStrings(nodes []string) (found []Mismatch) {
 	type use struct {
 		clause Position
-		value Value
+		value  Value
 	}
 	flows, seen := newFlows(p, nodes), map[use]bool{}
 	check := func(r *Rule, a Atom, negated bool) {

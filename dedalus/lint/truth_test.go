@@ -42,6 +42,7 @@ never(N) :- out(N), now(N, 1);
 		`out(C)@next :- boot(C), notin phase(C, "wating");`:                    `did you mean "waiting"?`,
 		`out(C)@next :- boot(C), count<M : phase(M, "wating")> == 0;`:          `did you mean "waiting"?`,
 		`may out(C)@next :- phase(C, "wating");`:                               `did you mean "waiting"?`,
+		`copy(C, Q) :- phase(C, P), Q == P; out(C)@next :- copy(C, "wating");`: `did you mean "waiting"?`,
 		`out(C)@next :- boot(C), C == "clinet";`:                               `did you mean "client"?`,
 		`out(C)@next :- boot(C); delete seen(N, "ordr")@next :- boot(N);`:      `did you mean "order"?`,
 		`out(C)@next :- boot(C); seen(N, "ordr")@next :- seen(N, "ordr");`:     `did you mean "order"?`,
@@ -104,6 +105,9 @@ log("p", X)@async :- put(_C, X); log("r", X)@async :- log("p", X);
 		early + `post(X) :- pre(X), count<N : log(N, X)> >= 1;`:                            lost,
 		late + `n(X, count<N>) :- log(N, X); post(X) :- n(X, K), K > 1;`:                   lost,
 		`acked(N, X) :- log(N, X), N == "p"; pre(X) :- acked(_, X); post(X) :- log(_, X);`: lost,
+		early + `post(X) :- log(N, X), notin crash(_, N, 1);`:                              lost,
+		`persistent own; take("p", "x")@1; own(N, X) :- take(N, X); acked("c", X)@async :- own(_N, X);
+			pre(X) :- acked(_, X); post(X) :- own(_, X);`: lost,
 
 		late + `post(X) :- log(_, X);`:                                                       "",
 		early + `post(X) :- log(N, X), notin crash(_, N, _);`:                                "",
