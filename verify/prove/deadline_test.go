@@ -121,7 +121,7 @@ func timeProblem(t *testing.T, r *rand.Rand, rules string) (string, Options) {
 		}[r.IntN(4)]
 	}
 	_, o := problem(t, source, settings)
-	o.relativeTimes = true
+	o.relativeTimes, o.skipProbe = true, true
 	return source, o
 }
 

@@ -104,7 +104,7 @@ func newModel(p *datalog.Program, o Options) (*model, error) {
 	}
 	m := &model{
 		Options: o, program: p, early: readBeforeEnd(p, p.Never, p.Sometimes()),
-		caps: map[column]int64{}, inputIndex: map[string]int{},
+		caps: map[column]int64{}, inputIndex: map[string]int{}, probed: o.skipProbe,
 	}
 	m.optional = slices.DeleteFunc(slices.Clone(p.Inputs), m.isChoice)
 	m.relativeTimes = o.relativeTimes && p.Now != datalog.NoRelation

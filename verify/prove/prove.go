@@ -44,6 +44,7 @@ type Options struct {
 
 	relativeTimes  bool // store times relative to the clock; see deadlines
 	skipSimulation bool // lets tests leave everything to IC3
+	skipProbe      bool // spares tests of finite programs the time of probeGrowth
 }
 
 // Progress describes the current work.

@@ -141,7 +141,7 @@ func TestRandomPrograms(t *testing.T) {
 // one node and one use of times. The others, which send times, are often too large to decide.
 func TestRandomDeadlines(t *testing.T) {
 	uses := slices.DeleteFunc(slices.Clone(timeUses), func(use timeUse) bool { return use.inexact })
-	counts, programs := map[string]int{}, volume.Of(20, 600)
+	counts, programs := map[string]int{}, volume.Of(30, 600)
 	check := func(seed int, source string, o Options) {
 		ctx, cancel := context.WithCancel(t.Context())
 		defer cancel()
@@ -162,6 +162,7 @@ func TestRandomDeadlines(t *testing.T) {
 	for seed := 0; seed < programs && !t.Failed(); seed++ {
 		r := rand.New(rand.NewPCG(46, uint64(seed)))
 		source, o := timeProblem(t, r, uses[r.IntN(len(uses))].rules)
+		o.relativeTimes = seed%2 == 0 // the others first try absolute times, as Prove does
 		check(seed, source, o)
 	}
 	t.Log("one node:", counts)
@@ -224,7 +225,7 @@ func agreeWithVerify(ctx context.Context, p *dedalus.Program, o Options, counts 
 			}
 		}
 		bounds := [][2]int{{1, 0}, {2, 2}, {3, 3}, {6, 6}, {9, 4}}
-		if o.relativeTimes { // they differ from absolute times only after the clock has stopped
+		if r.Certificate(p).Relative { // they differ from absolute times only after the clock stops
 			bounds = append(bounds, [2]int{24, 20})
 		}
 		for _, b := range bounds {
