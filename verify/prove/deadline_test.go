@@ -62,6 +62,8 @@ var timeUses = []timeUse{
 	{"fault with a time", `fault g(N, D + #) :- d(N, D) up to 3 times; hit(N) :- g(N, _);`, false},
 	{"unsynced deadline", `stable persistent f(N, T) key(N) synced by flush; f(N, T + #)@next :- set(N), now(N, T);
 		flush(N) :- mark(N); hit(N) :- f(N, F), now(N, T), F ~ T;`, false},
+	{"unsynced pair of deadlines", `stable persistent f(N, T) key(N) synced by flush; f(N, T)@next :- set(N), now(N, T);
+		f(N, D)@next :- mark(N), d(N, D); flush(N) :- set(N), mark(N); hit(N) :- f(N, F), d(N, D), F < D;`, false},
 	{"unsynced log", `stable persistent f synced by flush; f(N, T)@next :- set(N), now(N, T);
 		flush(N) :- mark(N); hit(N) :- f(N, F), now(N, T), F + # < T;`, false},
 	{"unsynced maximum", `stable persistent f(N, max<T>) synced by flush; f(N, T)@next :- set(N), now(N, T);
@@ -131,7 +133,11 @@ func TestRelativeTimesAreExact(t *testing.T) {
 	for i, use := range timeUses {
 		t.Run(use.name, func(t *testing.T) {
 			r := rand.New(rand.NewPCG(45, uint64(i)))
-			for range volume.Of(2, 20) {
+			variants := volume.Of(2, 20)
+			if strings.Contains(use.rules, "synced by") { // its circuit is much larger
+				variants /= 2
+			}
+			for range variants {
 				source, o := timeProblem(t, r, use.rules)
 				m, err := newModel(parse(t, source).Datalog(), o)
 				if rejected := errors.Is(err, errNoDeadlines); rejected != use.inexact {

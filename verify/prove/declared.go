@@ -31,6 +31,8 @@ func (s *system) declaredFaults(env *eval.Environment, faults *budget) {
 			possible = s.at(1)
 		} else if in.Fault.Kind == failure.Pause {
 			possible = c.And(possible, env.Down[node].Not())
+		} else if s.revertsToRemembered(in.Relation) {
+			possible = c.And(possible, s.couldRevert(env, in))
 		}
 		if in.Fault.Kind == failure.Pause && !in.Fault.Unsent {
 			continues = c.And(possible, s.get(pausedName(in.Fault.Node)), s.input(freeInput, quote(in.Fault.Node)+" stays paused"))

@@ -301,7 +301,7 @@ func (s *system) step(ctx context.Context, env *eval.Environment, twin bool) (*e
 	if err != nil {
 		return nil, err
 	}
-	for _, f := range s.confine(round.Next) {
+	for _, f := range s.confine(s.forgetVersions(round)) {
 		name := datalog.FormatTuple(s.program.Relations[f.Relation].Name, f.Args)
 		if f.At > 0 {
 			name += fmt.Sprint("@", f.At)

@@ -145,6 +145,9 @@ const (
 	// unsynced requires that a deadline which has passed survives a restart.
 	unsynced = `stable persistent u(N, T) key(N) synced by fl; u(N, T + 3)@next :- go(N), now(N, T);
 		ghost g(N, max<T>); g(N, U) :- u(N, U), now(N, T), T > U; never(N) :- g(N, _), boot(N), notin u(N, _);`
+	// renewed can extend a deadline any number of times without a sync.
+	renewed = `stable persistent u(N, T) key(N) synced by fl; may go(N) :- member(N, N); may fl(N) :- member(N, N);
+		u(N, T + 3)@next :- go(N), now(N, T);`
 	// epochs counts the rounds without a heartbeat.
 	epochs = beats + `e("b", 0)@1; e(N, E + 1)@next :- e(N, E), notin beat(N); e(N, E)@next :- e(N, E), beat(N);`
 	// password changes n only if 24 heartbeats arrive in one pattern, which random runs miss.
@@ -203,6 +206,9 @@ func TestVerdicts(t *testing.T) {
 			q(N, T)@next :- f(N), now(N, T); never(N) :- p(N, X), q(N, Y), now(N, T), X < Y, Y + 3 < T;`, "", "never"},
 		{"synced deadline", unsynced + `may go("a")@1.. up to 2 times; fl(N) :- u(N, U), now(N, T), T >= U;`, "crashes=1 restarts=1", "K=0"},
 		{"lost deadline", unsynced + `may go("a")@30..; fl(N) :- u(N, U), now(N, T), T >= U + 2;`, "crashes=1 restarts=1", "never"},
+		{"any number of unsynced deadlines", renewed + `never(N) :- u(N, U), now(N, T), U > T + 2;`, "nodes=a crashes=1 restarts=1", "K=0"},
+		{"an early one of many unsynced deadlines", renewed + `ghost g(N, max<T>); g(N, U) :- u(N, U);
+			never(N) :- g(N, G), u(N, U), U + 2 < G;`, "nodes=a crashes=1 restarts=1", "never"},
 		{"deadlines and the default invariant", `persistent p; p(N, T)@next :- now(N, T), notin p(N, _);
 			late(N) :- p(N, P), now(N, T), T > P + 2;`, "nodes=a", "grows: now"},
 		{"one vacuous invariant", repeated + `never("live") :- n(N, 1), n(N, 2); never("idle") :- n(N, 4), go(N);`, "", "K=0 unreached idle"},
