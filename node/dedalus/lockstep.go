@@ -102,7 +102,7 @@ func (l *lockstep) ends(i int, name string, t int) error {
 func (l *lockstep) input(f failure.Fault) error {
 	in, kind, ok := l.command(f)
 	if !ok {
-		return fmt.Errorf("asynchronous nodes cannot replay the fault %v", f)
+		return fmt.Errorf("asynchronous nodes cannot replay %s, %v", f.Kind.Description().Noun, f)
 	}
 	i := slices.Index(l.System.Nodes, in.Args[0].Text())
 	if i < 0 || l.Status(i) != node.Up || l.paused(i, f.Time) {
@@ -137,7 +137,7 @@ func (l *lockstep) stalls(f failure.Fault) bool {
 func (l *lockstep) paused(i, t int) bool {
 	name := l.System.Nodes[i]
 	return slices.ContainsFunc(l.scenario, func(f failure.Fault) bool {
-		if f.Node != name || t < f.Time || t >= f.Until || !l.stalls(f) {
+		if f.Node != name || t < f.Time || t == f.Time && f.Unsent || t >= f.Until || !l.stalls(f) {
 			return false
 		}
 		for time := f.Time; time <= t; time++ {
@@ -147,6 +147,20 @@ func (l *lockstep) paused(i, t int) bool {
 		}
 		return true
 	})
+}
+
+// departure returns the round in which the messages of a node's step at time t leave. It is later if
+// the node pauses first, and ok is false if an outage then loses them.
+func (l *lockstep) departure(i, t int) (_ int, ok bool) {
+	name := l.System.Nodes[i]
+	holdsBack := func(f failure.Fault) bool { return f.Node == name && f.Time == t && f.Unsent && l.stalls(f) }
+	for l.paused(i, t) || slices.ContainsFunc(l.scenario, holdsBack) {
+		t++
+		if _, down := l.scenario.OutageAt(name, t); down {
+			return t, false
+		}
+	}
+	return t, true
 }
 
 // resume advances the clock of a node whose pause ends at time t, and supplies the facts that it
@@ -189,8 +203,11 @@ func (l *lockstep) tick(i, t int) error {
 // send applies the scenario's faults to a message.
 func (l *lockstep) send(m *node.Item, t int) error {
 	from, to := l.System.Nodes[m.From], l.System.Nodes[m.To]
+	t, leaves := l.departure(m.From, t)
 	times := []int{t + 1}
-	if from != to {
+	if !leaves {
+		times = nil
+	} else if from != to {
 		times = l.scenario.Arrivals(l.spec, from, to, t)
 	}
 	if len(times) == 0 {

@@ -20,6 +20,8 @@ type oracle struct {
 	faults  []failure.Fault // crashes and outages so far, by the clocks of their nodes
 	judged  bool
 	preHeld bool
+	// downSince has the start of the outage of each node that has taken no step since its restart.
+	downSince map[string]int
 }
 
 // Causal holds for pre and post, which read only the last steps, unless a node restarts or changes
@@ -103,27 +105,42 @@ func (o *oracle) Check(w *node.World, e *node.Event) *node.Violation {
 }
 
 // note records crashes for rules that read crash and outage. A restart turns a crash into an
-// outage.
+// outage, which lasts until the node's next step.
 func (o *oracle) note(w *node.World, e *node.Event) {
-	crashed := e.Kind == node.Crash || e.Broken != nil || e.Kind == node.Command && e.Type == Silence
-	if !crashed && e.Kind != node.Restart && (e.Kind != node.Command || e.Type != SetClock) {
+	if e.Node < 0 {
 		return
 	}
 	name, time := o.target.nodes[e.Node], max(1, Of(w, e.Node).next.Time)
-	if crashed {
-		if until := o.target.options.Until; until > 0 && time > until {
-			return
+	is := func(command string) bool { return e.Kind == node.Command && e.Type == command }
+	switch {
+	case e.Kind == node.Crash || e.Broken != nil || is(Silence):
+		if until := o.target.options.Until; until == 0 || time <= until {
+			o.faults = append(o.faults, failure.CrashAt(name, time))
 		}
-		o.faults = append(o.faults, failure.Fault{Kind: failure.Crash, Node: name, Time: time})
+	case e.Kind == node.Fire:
+		delete(o.downSince, name)
+	case e.Kind == node.Restart:
+		for _, f := range o.faults {
+			if _, known := o.downSince[name]; !known && f.Kind == failure.Crash && f.Node == name {
+				o.downSince[name] = f.Time
+			}
+		}
+		o.endOutage(name, time)
+	case is(SetClock):
+		o.endOutage(name, time)
+	}
+}
+
+// endOutage sets the end of the outage of a node that has restarted and taken no step since. A node
+// that missed no step has no outage.
+func (o *oracle) endOutage(name string, time int) {
+	since, restarted := o.downSince[name]
+	if !restarted {
 		return
 	}
-	for i := range o.faults {
-		if f := &o.faults[i]; f.Node == name && f.Time < time && (f.Kind == failure.Crash && e.Kind == node.Restart || f.Kind == failure.Outage) {
-			f.Kind, f.Until = failure.Outage, time
-		}
-	}
-	if e.Kind == node.Restart { // it restarted at the same local time, so it missed no step
-		o.faults = slices.DeleteFunc(o.faults, func(f failure.Fault) bool { return f.Kind == failure.Crash && f.Node == name && f.Time == time })
+	o.faults = slices.DeleteFunc(o.faults, func(f failure.Fault) bool { return f.Node == name && f.Time >= since })
+	if since < time {
+		o.faults = append(o.faults, failure.OutageOf(name, since, time))
 	}
 }
 

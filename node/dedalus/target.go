@@ -71,7 +71,7 @@ func System(name string, p *datalog.Program, nodes []string, o Options) (*node.S
 	}
 	s.Commute = func(a, b *node.Item) bool { return !a.Timer && !b.Timer } // an inbox is unordered
 	if t.hasInvariant() || o.Unchecked != "" {
-		s.Oracle = func() node.Oracle { return &oracle{target: t} }
+		s.Oracle = func() node.Oracle { return &oracle{target: t, downSince: map[string]int{}} }
 	}
 	for i := range nodes {
 		s.Setup = append(s.Setup, node.Action{Kind: node.Start, Node: i})
