@@ -102,7 +102,8 @@ func (f *flow) head(r *Rule, column int) {
 	equal := []Term{t}
 	for k := 0; k < len(equal); k++ {
 		for _, l := range r.Body {
-			if i := slices.Index(l.Atom.Args, equal[k]); l.Kind == Positive && i >= 0 && f.program.Relations[l.Atom.Relation].Choice == nil {
+			i := slices.Index(l.Atom.Args, equal[k])
+			if l.Kind == Positive && i >= 0 && f.program.Relations[l.Atom.Relation].Choice == nil {
 				f.column(l.Atom.Relation, i)
 				return
 			}

@@ -130,17 +130,8 @@ func (s *survivors) mayReadCrashed(r *Rule, a Atom) bool {
 // it constrains no value, and the protocol does not read its relation.
 func (s *survivors) asksForEvent(a Atom) bool {
 	p := s.theory.program
-	if slices.ContainsFunc(a.Args, func(t Term) bool { return t.Kind != Wildcard }) || !slices.Contains(p.Persistent, a.Relation) {
-		return false
-	}
-	var protocol []RelID
-	for i := range p.Rules {
-		r := &p.Rules[i]
-		if r.Timing != Deductive && !p.GhostRule(r) && p.SourceName(r.Head.Relation) != p.Relations[a.Relation].Name {
-			protocol = append(protocol, r.Head.Relation)
-		}
-	}
-	return !p.Cone(protocol, nil)[a.Relation]
+	constrains := slices.ContainsFunc(a.Args, func(t Term) bool { return t.Kind != Wildcard })
+	return !constrains && slices.Contains(p.Persistent, a.Relation) && !p.ReadByProtocol(a.Relation)
 }
 
 // isState reports whether nodes receive or store the tuples of a relation, unlike history, configuration and

@@ -31,3 +31,15 @@ func (p *Program) CarriesOver(r RelID) bool {
 		return rule.Head.Relation == r && rule.Timing == Inductive && slices.ContainsFunc(rule.Body, reads)
 	})
 }
+
+// ReadByProtocol reports whether a message, or the stored state of another relation, depends on r.
+func (p *Program) ReadByProtocol(r RelID) bool {
+	var heads []RelID
+	for i := range p.Rules {
+		rule := &p.Rules[i]
+		if rule.Timing != Deductive && !p.GhostRule(rule) && p.SourceName(rule.Head.Relation) != p.Relations[r].Name {
+			heads = append(heads, rule.Head.Relation)
+		}
+	}
+	return p.Cone(heads, nil)[r]
+}

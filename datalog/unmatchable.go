@@ -13,12 +13,17 @@ import (
 type Mismatch struct {
 	Pos       Position
 	Relation  RelID
-	Undefined bool     // nothing defines the relation; otherwise a column cannot hold a string
-	Text      string   // a human-readable description
-	Meant     string   // the string that was probably misspelled, or empty
-	Wanted    string   // the string that the column cannot hold
-	Held      []string // a superset of the strings that it can hold, sorted
-	Negated   bool     // the premise tests that the string is absent, so that test always succeeds
+	Undefined bool   // nothing defines the relation; otherwise a column cannot hold a string
+	Text      string // a human-readable description
+	Meant     string // the string that was probably misspelled, or empty
+}
+
+// UnmatchedString is a comparison of a column with a string that cannot reach it.
+type UnmatchedString struct {
+	Mismatch
+	Wanted  string
+	Held    []string // a superset of the strings that the column can hold, sorted
+	Negated bool     // the premise tests that the string is absent, so that test always succeeds
 }
 
 // Unmatchable finds a positive premise of r whose relation is undefined, or that requires a string
@@ -41,15 +46,16 @@ func (p *Program) Unmatchable(r *Rule, nodes []string) (m Mismatch, found bool) 
 				continue
 			}
 			if held := flows.strings(m.Relation, i); held != nil && !held.strings[v.Text()] {
-				return p.mismatch(l.Atom, i, v, held), true
+				return p.unmatched(l.Atom, i, v, held).Mismatch, true
 			}
 		}
 	}
 	return Mismatch{}, false
 }
 
-func (p *Program) mismatch(a Atom, column int, v Value, held *flow) Mismatch {
-	m := Mismatch{Pos: a.Pos, Relation: a.Relation, Wanted: v.Text(), Held: slices.Sorted(maps.Keys(held.strings))}
+func (p *Program) unmatched(a Atom, column int, v Value, held *flow) UnmatchedString {
+	m := UnmatchedString{Wanted: v.Text(), Held: slices.Sorted(maps.Keys(held.strings))}
+	m.Pos, m.Relation = a.Pos, a.Relation
 	m.Text = fmt.Sprintf("column %d of %s never holds %v", column+1, p.Relations[a.Relation].Name, v)
 	m.Meant = nearest.Typo(m.Wanted, m.Held)
 	return m
@@ -58,12 +64,12 @@ func (p *Program) mismatch(a Atom, column int, v Value, held *flow) Mismatch {
 // UnmatchedStrings finds the premises and deletions, in all rules, that compare a column with a
 // string that cannot reach it. It omits columns that no string reaches or that depend on an
 // undefined relation, because the mistake is then elsewhere.
-func (p *Program) UnmatchedStrings(nodes []string) (found []Mismatch) {
+func (p *Program) UnmatchedStrings(nodes []string) (found []UnmatchedString) {
 	type use struct {
 		clause Position
 		value  Value
 	}
-	flows, seen := newFlows(p, nodes), map[use]bool{}
+	flows, seen, reported := newFlows(p, nodes), map[use]bool{}, map[Position]bool{}
 	check := func(r *Rule, a Atom, negated bool) {
 		if p.Relations[a.Relation].For != "" {
 			return
@@ -72,17 +78,14 @@ func (p *Program) UnmatchedStrings(nodes []string) (found []Mismatch) {
 			required, excluded := r.comparedStrings(t)
 			for i, v := range slices.Concat(required, excluded) {
 				held := flows.strings(a.Relation, column)
-				if held == nil || held.undefined || len(held.strings) == 0 || held.strings[v.Text()] {
+				if held == nil || held.undefined || len(held.strings) == 0 || held.strings[v.Text()] ||
+					seen[use{r.Pos, v}] || reported[a.Pos] {
 					continue
 				}
-				if !seen[use{r.Pos, v}] {
-					m := p.mismatch(a, column, v, held)
-					m.Negated = negated || i >= len(required)
-					if !slices.ContainsFunc(found, func(known Mismatch) bool { return known.Pos == m.Pos }) {
-						found = append(found, m)
-					}
-					seen[use{r.Pos, v}] = !m.Negated
-				}
+				m := p.unmatched(a, column, v, held)
+				m.Negated = negated || i >= len(required)
+				seen[use{r.Pos, v}], reported[a.Pos] = !m.Negated, !m.Negated
+				found = append(found, m)
 			}
 		}
 	}

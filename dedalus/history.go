@@ -76,18 +76,8 @@ func ghostHint(d *datalog.Program, id datalog.RelID, condition string) string {
 // and whether only invariants and other ghost relations depend on it.
 func canBeGhost(d *datalog.Program, id datalog.RelID) bool {
 	name := d.Relations[id].Name
-	var protocol []datalog.RelID
-	for i := range d.Rules {
-		r := &d.Rules[i]
-		own := d.SourceName(r.Head.Relation) == name
-		if own && r.Timing == datalog.Asynchronous {
-			return false
-		}
-		if !own && r.Timing != datalog.Deductive && !d.GhostRule(r) {
-			protocol = append(protocol, r.Head.Relation)
-		}
-	}
-	return !d.Cone(protocol, nil)[id] && !slices.Contains(d.Stable, id) &&
+	sends := func(r datalog.Rule) bool { return r.Head.Relation == id && r.Timing == datalog.Asynchronous }
+	return !d.ReadByProtocol(id) && !slices.Contains(d.Stable, id) && !slices.ContainsFunc(d.Rules, sends) &&
 		!slices.ContainsFunc(d.Inputs, func(in datalog.Input) bool { return in.Relation == id }) &&
 		!slices.ContainsFunc(d.Relations, func(r datalog.Relation) bool {
 			return r.For == name && r.Choice != nil || r.SyncedBy == name

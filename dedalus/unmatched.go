@@ -38,7 +38,7 @@ func (p *Program) unmatchedStrings(nodes []string) (list Diagnostics) {
 }
 
 // switchedOff reports whether another value of a named constant could make a premise match.
-func (p *Program) switchedOff(m datalog.Mismatch, nodes []string) bool {
+func (p *Program) switchedOff(m datalog.UnmatchedString, nodes []string) bool {
 	return slices.ContainsFunc(p.constants, func(k Constant) bool {
 		text := k.Value.Text()
 		return k.Value.Type() == datalog.Text &&

@@ -46,7 +46,8 @@ func (w *World) CrashedState(ctx context.Context, strategy Strategy) ([]Warning,
 		Code: "crashed-state", Pos: blamed.Atom.Pos,
 		Text: fmt.Sprintf("%s holds only through the state of a crashed node under %v",
 			datalog.FormatTuple("post", found.Violated[0].Args), found.Scenario),
-		Hint: fmt.Sprintf("a crashed node keeps its tuples; to exclude them, write `%s`; if %s records past events, copy it into a ghost relation",
+		Hint: fmt.Sprintf("a crashed node keeps its tuples; to exclude them, write `%s`; "+
+			"if %s records past events, copy it into a ghost relation",
 			excludingCrashed(p, blamed), p.Relations[blamed.Atom.Relation].Name),
 	}}, nil
 }

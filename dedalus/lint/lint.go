@@ -178,7 +178,8 @@ func (l *linter) reach(p *datalog.Program, s dedalus.Setting) (*verify.Reach, er
 	// Skew replaces the rules of localtime, which renumbers the probes that follow them.
 	fires, early := slices.Clone(reach.Fires), slices.Clone(reach.Early)
 	for i := len(l.datalog().Rules); i < len(p.Rules); i++ {
-		j := slices.IndexFunc(w.Program().Rules, func(r datalog.Rule) bool { return r.Head.Relation == p.Rules[i].Head.Relation })
+		probe := p.Rules[i].Head.Relation
+		j := slices.IndexFunc(w.Program().Rules, func(r datalog.Rule) bool { return r.Head.Relation == probe })
 		fires[i], early[i] = reach.Fires[j], reach.Early[j]
 	}
 	return &verify.Reach{Fires: fires, Early: early, Holds: reach.Holds}, nil
