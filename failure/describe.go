@@ -2,6 +2,7 @@ package failure
 
 import (
 	"fmt"
+	"strconv"
 	"strings"
 
 	"molly/internal/base/numeral"
@@ -86,13 +87,7 @@ func (s Scenario) Describe() []string {
 
 // Describe lists the faults that the failure model allows, in prose.
 func (s Spec) Describe() string {
-	times := ""
-	switch {
-	case s.EFF == 2:
-		times = " at time 1"
-	case s.EFF > 2:
-		times = fmt.Sprintf(" at times 1 to %d", s.EFF-1)
-	}
+	times := duringTimes(1, s.EFF-1)
 	parts := []string{"no losses"}
 	if times != "" && !s.NoLoss {
 		parts[0] = "any losses" + times
@@ -107,7 +102,7 @@ func (s Spec) Describe() string {
 	if times != "" && s.Twice {
 		parts = append(parts, fmt.Sprintf("messages sent%s may be duplicated up to %s after the original", times, rounds(s.CopyDelay())))
 	}
-	if times != "" && s.Lossy != "" {
+	if times != "" && s.Lossy != "" && (!s.NoLoss || s.Delay > 0 || s.Twice) {
 		parts = append(parts, fmt.Sprintf("restricted to the links %s", s.Lossy))
 	}
 	crashes := "no crashes"
@@ -130,7 +125,7 @@ func (s Spec) Describe() string {
 	case s.Restarts > 0:
 		parts = append(parts, fmt.Sprintf("of which %d may restart up to time %d", s.Restarts, s.EFF))
 	}
-	if s.declaredGroups(LostWrite) != nil {
+	if s.mayLoseWrites() {
 		parts = append(parts, "a restart may undo unsynced writes")
 	}
 	if times != "" && s.Pauses > 0 {
@@ -144,11 +139,33 @@ func (s Spec) Describe() string {
 		parts = append(parts, fmt.Sprintf("clocks up to %s ahead", numeral.Count(s.Skew, "tick")))
 	}
 	for _, g := range s.declaredGroups(Declared) {
-		name, _, _ := strings.Cut(g.Faults[0].Node, "(")
-		parts = append(parts, fmt.Sprintf("fault %s at most %s%s", name, numeral.Count(g.Max, "time"), times))
+		first, last := g.Faults[0], g.Faults[len(g.Faults)-1]
+		most := numeral.Count(s.withinTotal(g.Max), "time")
+		parts = append(parts, fmt.Sprintf("fault %s at most %s%s", first.relation(), most, duringTimes(first.Time, last.Time)))
 	}
 	if s.MaxFaults > 0 {
-		parts = append(parts, fmt.Sprintf("at most %d faults in total", s.MaxFaults))
+		parts = append(parts, fmt.Sprintf("at most %s in total", numeral.Count(s.MaxFaults, "fault")))
 	}
 	return strings.Join(parts, ", ")
+}
+
+// duringTimes returns a phrase such as " at times 1 to 3", or "" if the range is empty.
+func duringTimes(first, last int) string {
+	switch {
+	case first > last:
+		return ""
+	case first == last:
+		return fmt.Sprintf(" at time %d", first)
+	}
+	return fmt.Sprintf(" at times %d to %d", first, last)
+}
+
+// relation returns the name of the relation of a fault's tuple, without the sender of a message.
+func (f Fault) relation() string {
+	sender, _ := strconv.QuotedPrefix(f.Node)
+	name, _, _ := strings.Cut(f.Node[len(sender):], "(")
+	if _, message, sent := strings.Cut(name, chooses); sent {
+		return message
+	}
+	return name
 }

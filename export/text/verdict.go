@@ -104,7 +104,7 @@ func (p *printer) certified(s Subject, r Search) {
 	p.properties(s, r)
 	p.section("Covered")
 	p.printf("  %s\n", r.DescribeSize())
-	p.printf("  nodes %s: %s\n", strings.Join(r.Nodes, ", "), r.Spec.Describe())
+	p.printf("  nodes %s: %s\n", strings.Join(r.Nodes, ", "), r.Spec.DescribeOn(r.Nodes))
 	p.covered(s, r)
 	input, rounds := "this input", "in synchronous rounds"
 	if r.Spec.Inputs.HasOptional() {

@@ -51,7 +51,7 @@ func (f *filler) head(without []string) Report {
 	}
 	p.Facts = []Fact{
 		{Name: "failure model", Text: fmt.Sprintf("%v: runs end at time EOT = %d, %s before EFF = %d, crashes up to %d", v.Spec, v.Spec.EOT, faults, v.Spec.EFF, v.Spec.Crashes)},
-		{Name: "admissible", Text: v.Spec.Describe()},
+		{Name: "admissible", Text: v.Spec.DescribeOn(v.Nodes)},
 		{Name: "nodes", Text: strings.Join(v.Nodes, ", ")},
 		{Name: "checked", Text: verify.DescribeJudged(program, v.Spec.EOT)},
 		{Name: "size", Text: v.DescribeSize()},
