@@ -100,7 +100,7 @@ func messageLines(p *datalog.Program, r *verify.HazardReport) map[verify.Role][]
 			continue
 		}
 		lines[g.Role] = append(lines[g.Role], fmt.Sprintf("the messages %s from %s to %s, sent at %s",
-			p.Relations[g.Relation].Name, g.From.Text(), g.To.Text(), numeral.Ranges(g.Times)))
+			p.SourceName(g.Relation), g.From.Text(), g.To.Text(), numeral.Ranges(g.Times)))
 	}
 	return lines
 }

@@ -1,6 +1,8 @@
 package wire
 
 import (
+	"strings"
+
 	"molly/datalog"
 	"molly/failure"
 	"molly/provenance"
@@ -47,7 +49,7 @@ type Node struct {
 	Fault    *Fault                   `json:"fault,omitempty"`    // the fault or input involved
 	Also     *Fault                   `json:"also,omitempty"`     // for a duplicate, the fault that delayed the original
 	Arrives  int                      `json:"arrives,omitempty"`  // actual or scheduled arrival time of a message affected by a fault
-	Text     string                   `json:"text,omitempty"`     // the premise that is false, undefined or unmatched
+	Text     string                   `json:"text,omitempty"`     // the premise that is false, undefined or unmatched; or an intermediate step, such as a deletion, that has no relation
 	Possible bool                     `json:"possible,omitempty"` // the tuple holds, or the rule fires, in some other admissible scenario
 	More     int                      `json:"more,omitempty"`     // the number of further failed derivations, which are omitted
 	// whether the node is part of one sufficient explanation of the roots, which has one derivation
@@ -127,11 +129,7 @@ func newNode(g *provenance.Graph, id provenance.NodeID) Node {
 	case provenance.Holds, provenance.Missing, provenance.Given, provenance.Crashed, provenance.Stated, provenance.NotYet,
 		provenance.Unmatched, provenance.NoRule, provenance.Arrived, provenance.Lost, provenance.NoNode, provenance.OtherTime,
 		provenance.Unchosen:
-		j.Relation = g.Program.Relations[n.Relation].Name
-		for _, v := range n.Args {
-			j.Tuple = append(j.Tuple, plain(v))
-		}
-		j.Args = j.Tuple
+		j.setTuple(g.Program, n)
 	}
 	switch n.Kind {
 	case provenance.Given, provenance.Stated, provenance.Unchosen:
@@ -167,8 +165,28 @@ func newNode(g *provenance.Graph, id provenance.NodeID) Node {
 	return j
 }
 
+// setTuple sets the relation and arguments of a node. A helper relation is not in the user's
+// program, so its tuple is described in words instead.
+func (j *Node) setTuple(p *datalog.Program, n *provenance.Node) {
+	relation := n.Relation
+	if j.Kind != provenance.Holds && j.Kind != provenance.Missing {
+		relation = p.Delivered(relation) // a message, fact or input, as the source states it
+	}
+	if p.Relations[relation].For != "" {
+		holds := n.Kind == provenance.Holds || n.Kind == provenance.Given
+		subject, predicate := provenance.Phrase(p, datalog.Fact{Relation: relation, Args: n.Args}, holds)
+		j.Text = strings.TrimSpace(subject + " " + predicate)
+		return
+	}
+	j.Relation = p.Relations[relation].Name
+	for _, v := range n.Args {
+		j.Tuple = append(j.Tuple, plain(v))
+	}
+	j.Args = j.Tuple
+}
+
 func newRule(p *datalog.Program, r *datalog.Rule) Rule {
-	return Rule{ID: r.ID, Position: newPosition(r.Pos), Text: p.FormatRule(r), File: r.Pos.File, Line: r.Pos.Line}
+	return Rule{ID: r.ID, Position: newPosition(r.Pos), Text: p.SourceRule(r), File: r.Pos.File, Line: r.Pos.Line}
 }
 
 func newFault(f failure.Fault) *Fault {

@@ -1,6 +1,8 @@
 package wire
 
 import (
+	"slices"
+
 	"molly/datalog"
 	"molly/failure"
 	"molly/provenance"
@@ -77,15 +79,37 @@ func NewHazard(p *datalog.Program, r *verify.HazardReport) Hazard {
 	for _, c := range r.Hypotheses {
 		out.Candidates = append(out.Candidates, Candidate{NewCounterexample(p, c.Judged), c.Fate})
 	}
-	for _, u := range r.Rules {
-		out.Rules = append(out.Rules, RuleRole{newRule(p, &p.Rules[u.Rule]), u.Role})
-	}
+	out.Rules = append(out.Rules, clauseRoles(p, r)...)
 	for _, g := range verify.GroupMessages(r.Messages) {
 		if g.Role != verify.RoleSupports {
-			out.Messages = append(out.Messages, MessageRole{p.Relations[g.Relation].Name, g.From, g.To, g.Times, g.Role})
+			out.Messages = append(out.Messages, MessageRole{p.SourceName(g.Relation), g.From, g.To, g.Times, g.Role})
 		}
 	}
 	return out
+}
+
+// roleOrder lists the roles, from the one that matters most to the invariant.
+var roleOrder = []verify.Role{verify.RoleSupports, verify.RoleObliges, verify.RoleGuards, verify.RoleIdle, verify.RoleNever}
+
+// clauseRoles returns the role of each clause. If a clause is rewritten to several rules, it has the
+// first role in roleOrder of those that derive its tuples.
+func clauseRoles(p *datalog.Program, r *verify.HazardReport) (list []RuleRole) {
+	index := map[datalog.Position]int{}
+	for _, u := range r.Rules {
+		rule := &p.Rules[u.Rule]
+		i, listed := index[rule.Pos]
+		switch {
+		case rule.Source == "":
+			list = append(list, RuleRole{newRule(p, rule), u.Role})
+		case !rule.Pos.IsValid() || !p.Relations[rule.Head.Relation].Purpose.HasTuples():
+		case !listed:
+			index[rule.Pos] = len(list)
+			list = append(list, RuleRole{newRule(p, rule), u.Role})
+		case slices.Index(roleOrder, u.Role) < slices.Index(roleOrder, list[i].Role):
+			list[i].Role = u.Role
+		}
+	}
+	return list
 }
 
 func newOutcome(p *datalog.Program, o verify.Outcome) Outcome {
