@@ -4,7 +4,9 @@ import (
 	"context"
 	"io"
 	"io/fs"
+	"maps"
 	"os"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -66,24 +68,39 @@ func (t *tool) rootCommand() *cobra.Command {
 	help := t.helpCommand(root)
 	describe(help)
 	root.SetHelpCommand(help)
-	// Building all commands takes longer than verifying a small spec.
-	if len(t.args) > 0 && t.args[0] == "verify" {
-		root.AddCommand(t.verifyCommand())
-	} else {
-		t.addCommands(root)
-	}
+	t.addCommands(root)
 	describe(root)
 	groupHelp(root)
 	flagvalue.Arguments(root, isError[*cli.Outcome])
 	return root
 }
 
+// quickCommands builds the commands that usually finish in milliseconds, by name.
+var quickCommands = map[string]func(*tool) *cobra.Command{
+	"check":             (*tool).checkCommand,
+	"check-certificate": (*tool).checkCertificateCommand,
+	"count":             (*tool).countCommand,
+	"coverage":          (*tool).coverageCommand,
+	"draw":              (*tool).drawCommand,
+	"explain":           (*tool).explainCommand,
+	"hazard":            (*tool).hazardCommand,
+	"lint":              (*tool).lintCommand,
+	"prove":             (*tool).proveCommand,
+	"run":               (*tool).runCommand,
+	"verify":            (*tool).verifyCommand,
+}
+
 func (t *tool) addCommands(root *cobra.Command) {
+	// Building all commands takes longer than verifying a small spec.
+	if len(t.args) > 0 && quickCommands[t.args[0]] != nil {
+		root.AddCommand(quickCommands[t.args[0]](t))
+		return
+	}
+	for _, name := range slices.Sorted(maps.Keys(quickCommands)) {
+		root.AddCommand(quickCommands[name](t))
+	}
 	root.AddCommand(
-		t.lintCommand(),
-		t.verifyCommand(), t.checkCertificateCommand(), t.runCommand(), t.checkCommand(), t.compileCommand(), t.explainCommand(), t.hazardCommand(), t.drawCommand(), t.reportCommand(),
-		t.coverageCommand(), t.repairCommand(),
-		t.proveCommand(), t.countCommand(), t.sweepCommand(), t.reproCommand(), t.testCommand(),
+		t.compileCommand(), t.reportCommand(), t.repairCommand(), t.sweepCommand(), t.reproCommand(), t.testCommand(),
 		t.newCommand(), t.watchCommand(), t.mcpCommand(), t.lspCommand(), t.fmtCommand(), t.playgroundCommand(),
 		t.protocolsCommand(), t.schemaCommand(), t.completionCommand(), t.versionCommand(), t.manCommand(),
 	)
