@@ -1,0 +1,39 @@
+package main
+
+import (
+	"io"
+	"testing"
+
+	"molly/internal/dev/laws"
+)
+
+func TestLawReplay(t *testing.T) { laws.Replay(run, t.TempDir()).Test(t) }
+
+func TestLawOutput(t *testing.T) { laws.Output(run, t.TempDir()).Test(t) }
+
+// Each law must notice a bug that is planted in the command line.
+func TestLawsCanFail(t *testing.T) {
+	// replacing returns a command line that runs other arguments instead of those of a command.
+	replacing := func(command string, edit func(args []string) []string) laws.Main {
+		return func(args []string, stdin io.Reader, stdout, stderr io.Writer) int {
+			if args[0] == command {
+				args = edit(args)
+			}
+			return run(args, stdin, stdout, stderr)
+		}
+	}
+	dropsLastFlag := replacing("run", func(args []string) []string { return args[:len(args)-2] })
+	ignoresTrace := replacing("replay", func([]string) []string { return []string{"version"} })
+	showsRewriting := replacing("lint", func(args []string) []string { return append([]string{"compile"}, args[1:4]...) })
+	rejectsProgram := replacing("verify", func(args []string) []string { return append(args, "--eot=0") })
+	for kind, law := range map[string]laws.Law{
+		"printed run command": laws.Replay(dropsLastFlag, t.TempDir()),
+		"saved trace":         laws.Replay(ignoresTrace, t.TempDir()),
+		"helper relation":     laws.Output(showsRewriting, t.TempDir()),
+		"exits with code 2":   laws.Output(rejectsProgram, t.TempDir()),
+	} {
+		if !law.Rejects(t.Context(), kind) {
+			t.Errorf("no violation of the kind %q was found", kind)
+		}
+	}
+}

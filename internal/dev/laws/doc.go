@@ -1,0 +1,16 @@
+// Package laws checks properties that must hold whichever language forms and fault kinds a program
+// combines. Each [Law] is a property test on small, seeded random programs:
+//
+//   - [Monotonic]: enabling a fault kind, or raising its bound, removes no counterexample.
+//   - [Covered]: some admissible scenario reaches each limit that a verdict prints.
+//   - [Stuttering]: pausing all nodes for the same rounds only shifts a run that reads no clock.
+//   - [Replay]: saved counterexamples and printed commands give the same violation.
+//   - [Diagnostics] and [Needed]: warnings, verdicts and coverage notes agree with enumeration.
+//   - [Hints]: applying a hint gives a valid program without the diagnostic.
+//   - [Output]: no internal name or error reaches the output of a command.
+//
+// Replay and Output run the command line in process, so their tests are in cmd/molly.
+//
+// To extend the generator, add a row to [forms], [faultKinds] or [mistakes]. Every law then covers
+// the new feature, and fails unless it occurs together with every other feature.
+package laws

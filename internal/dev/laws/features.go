@@ -1,0 +1,60 @@
+package laws
+
+import (
+	"math/rand/v2"
+	"slices"
+)
+
+// A feature is a language form, a fault kind or a restriction of the failure model.
+type feature struct {
+	name string
+	plan func(*generator)
+}
+
+// preferences adapt the generated programs to a law.
+type preferences struct {
+	excluded []string // the features to which the law does not apply
+	mistakes bool     // half of the programs have a mistake
+	violated bool     // prefer invariants that faults violate to those that hold
+}
+
+// allowed lists the features that are not excluded, in the order in which they are planned.
+func (p preferences) allowed() []feature {
+	list := slices.Clone(forms)
+	for _, k := range faultKinds {
+		list = append(list, feature{k.name, k.plan})
+	}
+	list = append(list, restrictions...)
+	return slices.DeleteFunc(list, func(f feature) bool { return slices.Contains(p.excluded, f.name) })
+}
+
+const (
+	groupSize   = 4
+	extraChance = 0.12 // of each feature outside the two groups of a program
+)
+
+// cycle returns the pairs of groups into which n features are divided.
+func cycle(n int) (pairs [][2]int) {
+	for i := range (n + groupSize - 1) / groupSize {
+		for j := range i {
+			pairs = append(pairs, [2]int{j, i})
+		}
+	}
+	return pairs
+}
+
+// choose returns the features of a seed. Consecutive seeds go through all pairs of groups, so one
+// cycle has every pair of features. Each cycle divides the features into other groups.
+func (p preferences) choose(seed uint64, random *rand.Rand) (chosen []feature) {
+	all := p.allowed()
+	pairs := cycle(len(all))
+	length := uint64(len(pairs))
+	pair := pairs[seed%length]
+	places := rand.New(rand.NewPCG(seed/length, 2)).Perm(len(all))
+	for i, f := range all {
+		if slices.Contains(pair[:], places[i]/groupSize) || random.Float64() < extraChance {
+			chosen = append(chosen, f)
+		}
+	}
+	return chosen
+}

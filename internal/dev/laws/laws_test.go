@@ -1,0 +1,114 @@
+package laws
+
+import (
+	"runtime/debug"
+	"strings"
+	"testing"
+
+	"molly/datalog"
+	"molly/dedalus"
+	"molly/failure"
+	"molly/verify/coverage"
+)
+
+func TestMain(m *testing.M) {
+	debug.SetGCPercent(800) // the tests allocate a lot and retain little
+	m.Run()
+}
+
+func TestMonotonic(t *testing.T)   { Monotonic().Test(t) }
+func TestCovered(t *testing.T)     { Covered().Test(t) }
+func TestStuttering(t *testing.T)  { Stuttering().Test(t) }
+func TestDiagnostics(t *testing.T) { Diagnostics().Test(t) }
+func TestNeeded(t *testing.T)      { Needed().Test(t) }
+func TestHints(t *testing.T)       { Hints().Test(t) }
+
+// Each law must notice a planted bug or a false statement.
+func TestLawsCanFail(t *testing.T) {
+	narrowing := []faultKind{{name: "no faults", widen: func(s *failure.Spec) { s.EFF, s.Crashes, s.Restarts = 0, 0, 0 }}}
+	exaggerate := func(edit func(*failure.Spec)) Law {
+		return covered(func(s failure.Spec, _ []string) string {
+			edit(&s)
+			return s.Describe()
+		})
+	}
+	forge := func(message string) Law {
+		return diagnostics(func(t *trial, _ files) dedalus.Diagnostics {
+			at := datalog.Position{File: mainFile, Line: 2 + t.IntN(len(t.clauses))}
+			return dedalus.Diagnostics{{Pos: at, Message: message}}
+		})
+	}
+	spoil := func(text string) Law {
+		return hints(func(t *trial, f files) dedalus.Diagnostics {
+			list := lint(t, f)
+			for i := range list {
+				list[i].Fixes = []dedalus.Fix{{Edits: []dedalus.Edit{{Pos: datalog.Position{File: mainFile, Line: 2, Column: 1}, Text: text}}}}
+			}
+			return list
+		})
+	}
+	relabel := func(from, to coverage.Status) Law {
+		return needed(func(m *coverage.Mutant) {
+			if m.Status == from {
+				m.Status = to
+			} else {
+				m.Status = coverage.Undecided
+			}
+		})
+	}
+	for _, c := range []struct {
+		law  Law
+		kind string
+	}{
+		{monotonic(narrowing), "removes a counterexample"},
+		{monotonic(narrowing), "removes a scenario"},
+		{exaggerate(func(s *failure.Spec) { s.Crashes++ }), "unreached limit on crashes"},
+		{exaggerate(func(s *failure.Spec) { s.Pauses++ }), "unreached limit on pauses"},
+		{exaggerate(func(s *failure.Spec) { s.Skew++ }), "unreached limit on skew"},
+		{exaggerate(func(s *failure.Spec) { s.EFF++ }), "unreached limit on losses"},
+		{stuttering("pauses"), "a pause changes"}, // these programs read clocks
+		{forge("this rule never fires"), "never fires"},
+		{forge("this rule has no effect"), "has no effect"},
+		{forge("start1 is always empty"), "always empty"},
+		{forge(`node "b" neither sends nor receives`), "silent node"},
+		{relabel(coverage.ChangesState, coverage.Violates), "needed by"},
+		{relabel(coverage.ChangesState, coverage.Equivalent), "equivalent"},
+		{spoil("("), "causes the error"},
+		{spoil(" "), "does not remove it"},
+	} {
+		t.Run(c.kind, func(t *testing.T) {
+			if !c.law.Rejects(t.Context(), c.kind) {
+				t.Error("the law holds")
+			}
+		})
+	}
+}
+
+func TestShrinkKeepsOnlyTheCause(t *testing.T) {
+	law := Law{check: func(t *trial) {
+		if t.spec.Pauses > 0 && strings.Contains(t.files().String(), "choose<") {
+			t.fail("planted", "")
+		}
+	}}
+	for seed := uint64(0); ; seed++ {
+		if trial := law.trySeed(t.Context(), seed); trial.violations != nil {
+			p, _ := law.shrink(t.Context(), trial.program, seed, trial.violations[0])
+			if len(p.clauses) != 1 || len(p.clauses[0].premises) != 1 || p.spec != (failure.Spec{Pauses: 1}) {
+				t.Errorf("seed %d shrinks to\n%v", seed, p.files())
+			}
+			return
+		}
+	}
+}
+
+func TestGapsAreReported(t *testing.T) {
+	law := Law{decides: 0.5, evidence: []string{"rare"}}
+	total := newTally()
+	total.add(&trial{program: &program{}}, 0)
+	gaps := strings.Join(law.gaps(total), "\n")
+	for _, want := range []string{"only 0 of 1", `case "rare"`, "both ghosts and pauses"} {
+		if !strings.Contains(gaps, want) {
+			t.Errorf("no gap mentions %q", want)
+		}
+	}
+}

@@ -1,0 +1,69 @@
+package laws
+
+import (
+	"slices"
+
+	"molly"
+	"molly/failure"
+	"molly/verify"
+)
+
+// Monotonic is the law that enabling a fault kind, or raising its bound, never removes a
+// counterexample. It also checks the reason: a scenario has the same run under the wider model.
+func Monotonic() Law { return monotonic(slices.Concat(faultKinds, relaxations)) }
+
+// relaxations lists the other ways to widen a failure model.
+var relaxations = []faultKind{
+	{name: "a later EFF", widen: func(s *failure.Spec) { s.EFF = min(s.EFF+1, s.EOT) }},
+	{name: "no fault limit", widen: func(s *failure.Spec) { s.MaxFaults = 0 }},
+	{name: "faults anywhere", widen: func(s *failure.Spec) {
+		s.Lossy, s.Crashable, s.Pausable, s.CrashUntil = "", "", "", 0
+	}},
+}
+
+func monotonic(kinds []faultKind) Law {
+	check := func(t *trial) {
+		s := t.load(t.program)
+		if s == nil {
+			return
+		}
+		verdict := must(s.Verify(t.ctx, molly.Search{}))
+		for _, i := range t.Perm(len(kinds)) {
+			wider := t.edited(func(p *program) { kinds[i].widen(&p.spec) })
+			if wider.spec == t.spec {
+				continue
+			}
+			if other := t.variant(wider); other != nil {
+				t.compareModels(s, verdict, other, kinds[i].name)
+			}
+			return
+		}
+	}
+	return Law{check: check, preferences: preferences{violated: true}, share: 1, decides: 0.9, evidence: []string{"same run", "counterexample with faults"}}
+}
+
+func (t *trial) compareModels(s *subject, verdict *verify.Verdict, wider *subject, kind string) {
+	sc := s.draw(t.Rand)
+	if wider.Spec.Skew > s.Spec.Skew { // a clock fault beyond the old bound had no effect
+		sc = slices.DeleteFunc(sc, func(f failure.Fault) bool { return f.Kind == failure.Clock })
+	}
+	t.checked("same run")
+	same, missing := wider.translate(sc)
+	if missing != nil || !wider.admits(same) {
+		t.fail(kind+" removes a scenario", "%v is not admissible under %v", sc, wider.Spec)
+	} else if d := s.run(sc).difference(wider.run(same)); d != "" {
+		t.fail(kind+" changes a run", "the run of %v differs under %v: %s", sc, wider.Spec, d)
+	}
+
+	if verdict.Kind != verify.Counterexample {
+		return
+	}
+	found := verdict.Findings[0].Scenario
+	if found.Size() > 0 {
+		t.checked("counterexample with faults")
+	}
+	after := must(wider.Verify(t.ctx, molly.Search{}))
+	if after.Kind != verify.Counterexample || after.Findings[0].Scenario.Size() > found.Size() {
+		t.fail(kind+" removes a counterexample", "%v is a counterexample, but under %v none is as small", found, wider.Spec)
+	}
+}

@@ -1,0 +1,147 @@
+package laws
+
+import (
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+
+	"molly/internal/base/shell"
+	"molly/internal/front/cli"
+)
+
+// Replay is the law that every saved counterexample, and every printed command that reproduces one,
+// gives the same violation. It writes its files to dir.
+func Replay(main Main, dir string) Law {
+	check := func(t *trial) {
+		if t.load(t.program) == nil {
+			return
+		}
+		w := t.open(main, dir)
+		w.replayVerdict()
+		if t.IntN(proveEvery) == 0 {
+			w.replayProof()
+		}
+	}
+	evidence := []string{"run", "explain", "trace", "certificate", "claim", "prove"}
+	return Law{check: check, share: 0.5, decides: 0.4, evidence: evidence, preferences: preferences{violated: true}}
+}
+
+// proveEvery limits the share of programs that run prove, which is expensive.
+const proveEvery = 8
+
+var (
+	violationPattern = regexp.MustCompile(`(?:never|post)\([^()]*\)|\w+\([^()]*\) is missing`)
+	commandPattern   = regexp.MustCompile(`(?m)^ +molly ((?:run|explain) .*)$`)
+	claimPattern     = regexp.MustCompile(`reached +(?P<name>\w+), at time (?P<time>\d+) of\n +molly (?P<command>.*)`)
+	violatedPattern  = regexp.MustCompile(`in another scenario \(see --invariant (?P<name>\w+)\)`)
+)
+
+// violatedTuples returns the tuples that an output lists as violations after a heading.
+func violatedTuples(output, heading string) (tuples []string) {
+	_, section, _ := strings.Cut(output, heading)
+	section, _, _ = strings.Cut(section, "\n\n")
+	for line := range strings.Lines(section) {
+		if tuple := violationPattern.FindString(line); tuple != "" && !strings.HasPrefix(line, "    ") {
+			tuples = append(tuples, strings.TrimSuffix(tuple, " is missing"))
+		}
+	}
+	return tuples
+}
+
+func (w *workspace) replayVerdict() {
+	saved := pick(w.Rand, "trace", "trace", "certificate")
+	file := w.file("saved." + saved)
+	_ = os.Remove(file) // it may be left from the previous program
+	verdict := w.onSpec("verify", "--"+saved, file)
+	w.replayWitnesses(verdict)
+	if !strings.HasPrefix(verdict.stdout, "counterexample") {
+		return
+	}
+	tuples := w.reproduce(verdict)
+	if _, err := os.Stat(file); err != nil {
+		if !strings.Contains(verdict.stderr+verdict.stdout, saved) {
+			w.fail("no "+saved+" and no reason", "%v", verdict)
+		}
+		return
+	}
+	w.checked(saved)
+	again, want := result{}, cli.Violation
+	if saved == "trace" {
+		again = w.molly("replay", file)
+	} else {
+		again, want = w.checkCertificate(file), cli.OK
+	}
+	same := slices.ContainsFunc(tuples, func(tuple string) bool { return strings.Contains(again.stdout, tuple) })
+	if again.code != want || !same {
+		w.fail("the saved "+saved+" gives another result", "%v\n%v", verdict, again)
+	}
+}
+
+func (w *workspace) checkCertificate(file string) result {
+	return w.molly("check-certificate", file, w.spec[0], "-I", w.file("library"))
+}
+
+// reproduce runs the commands under "To reproduce", and returns the violations of the verdict.
+func (w *workspace) reproduce(verdict result) (tuples []string) {
+	tuples = violatedTuples(verdict.stdout, "\nViolated")
+	_, section, _ := strings.Cut(verdict.stdout, "\nTo reproduce\n")
+	section, _, _ = strings.Cut(section, "\n\n")
+	commands := commandPattern.FindAllStringSubmatch(section, -1)
+	if tuples == nil || commands == nil {
+		w.fail("no violation or command is printed", "%v", verdict)
+	}
+	for _, command := range commands {
+		again := w.molly(must(shell.Split(command[1]))...)
+		name := again.args[0]
+		w.checked(name)
+		same := slices.ContainsFunc(tuples, func(tuple string) bool { return strings.Contains(again.stdout, tuple) })
+		if name == "run" {
+			same = again.code == cli.Violation && len(without(tuples, violatedTuples(again.stdout, "\nviolated:"))) == 0
+		}
+		if !same {
+			w.fail("the printed "+name+" command gives another result", "%v\n%v", verdict, again)
+		}
+	}
+	return tuples
+}
+
+// replayWitnesses follows the references in the table of properties.
+func (w *workspace) replayWitnesses(verdict result) {
+	if m := find(claimPattern, verdict.stdout); m != nil {
+		w.checked("claim")
+		again := w.molly(append(must(shell.Split(m["command"])), "--relation", "sometimes", "--at", m["time"])...)
+		if !strings.Contains(again.stdout, `"`+m["name"]+`"`) {
+			w.fail("the printed command does not reach the claim", "%v\n%v", verdict, again)
+		}
+	}
+	if m := find(violatedPattern, verdict.stdout); m != nil {
+		w.checked("another invariant")
+		w.reproduce(w.onSpec("verify", "--invariant", m["name"]))
+	}
+}
+
+var proofRunPattern = regexp.MustCompile(`(?:too early|no recovery time is enough):\n +molly (?P<command>.*)`)
+
+func (w *workspace) replayProof() {
+	proof := w.prove()
+	if m := find(proofRunPattern, proof.stdout); m != nil {
+		w.checked("prove")
+		again := w.molly(must(shell.Split(m["command"]))...)
+		if again.code != cli.Violation {
+			w.fail("the run that prove prints has no violation", "%v\n%v", proof, again)
+		}
+	}
+	if strings.Contains(proof.stdout, "\nTo reproduce\n") {
+		w.checked("prove")
+		w.reproduce(proof)
+	}
+}
+
+// prove runs prove with limits that keep it short.
+func (w *workspace) prove(args ...string) result {
+	spec := slices.DeleteFunc(slices.Clone(w.spec), func(arg string) bool {
+		return strings.HasPrefix(arg, "--eot") || strings.HasPrefix(arg, "--eff")
+	})
+	return w.molly(slices.Concat([]string{"prove", "--max-facts", "1000", "--max-values", "6"}, spec, args)...)
+}

@@ -1,0 +1,79 @@
+package laws
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+)
+
+// A tally summarizes the trials of a law.
+type tally struct {
+	programs, decided int
+	cases             map[string]int      // the number of programs with each case
+	pairs             map[[2]string]bool  // the features that occurred together in a decided program
+	failed            map[string][]uint64 // the seeds with each kind of violation
+}
+
+func newTally() *tally {
+	return &tally{cases: map[string]int{}, pairs: map[[2]string]bool{}, failed: map[string][]uint64{}}
+}
+
+// add records a trial, and returns its violations of new kinds.
+func (total *tally) add(t *trial, seed uint64) (novel []violation) {
+	total.programs++
+	for _, v := range t.violations {
+		if total.failed[v.kind] == nil {
+			novel = append(novel, v)
+		}
+		total.failed[v.kind] = slices.Compact(append(total.failed[v.kind], seed))
+	}
+	if len(t.cases) == 0 {
+		return novel
+	}
+	total.decided++
+	slices.Sort(t.cases)
+	for _, name := range slices.Compact(t.cases) {
+		total.cases[name]++
+	}
+	for i, a := range t.features {
+		for _, b := range t.features[:i] {
+			total.pairs[[2]string{b, a}] = true
+		}
+	}
+	return novel
+}
+
+func (total *tally) String() string {
+	var b strings.Builder
+	fmt.Fprintf(&b, "decided %d of %d programs", total.decided, total.programs)
+	for _, name := range slices.Sorted(maps.Keys(total.cases)) {
+		fmt.Fprintf(&b, "\n%6d  %s", total.cases[name], name)
+	}
+	for _, kind := range slices.Sorted(maps.Keys(total.failed)) {
+		seeds := total.failed[kind]
+		fmt.Fprintf(&b, "\n%6d  FAILED: %s; first seeds %v", len(seeds), kind, seeds[:min(len(seeds), 8)])
+	}
+	return b.String()
+}
+
+// gaps lists the reasons why a run without violations is too weak to support the law.
+func (l Law) gaps(total *tally) (gaps []string) {
+	if float64(total.decided) < l.decides*float64(total.programs) {
+		gaps = append(gaps, fmt.Sprintf("only %d of %d programs were decided", total.decided, total.programs))
+	}
+	for _, name := range l.evidence {
+		if total.cases[name] == 0 {
+			gaps = append(gaps, fmt.Sprintf("no program had the case %q", name))
+		}
+	}
+	features := l.allowed()
+	for i, a := range features {
+		for _, b := range features[:i] {
+			if !total.pairs[[2]string{b.name, a.name}] {
+				gaps = append(gaps, fmt.Sprintf("no decided program had both %s and %s", b.name, a.name))
+			}
+		}
+	}
+	return gaps
+}
