@@ -9,7 +9,6 @@ import (
 	"strings"
 	"testing"
 
-	"molly/circuit"
 	"molly/internal/dev/volume"
 	"molly/verify"
 	"molly/verify/prove/internal/ic3"
@@ -62,8 +61,9 @@ var timeUses = []timeUse{
 	{"fault with a time", `fault g(N, D + #) :- d(N, D) up to 3 times; hit(N) :- g(N, _);`, false},
 	{"unsynced deadline", `stable persistent f(N, T) key(N) synced by flush; f(N, T + #)@next :- set(N), now(N, T);
 		flush(N) :- mark(N); hit(N) :- f(N, F), now(N, T), F ~ T;`, false},
-	{"unsynced pair of deadlines", `stable persistent f(N, T) key(N) synced by flush; f(N, T)@next :- set(N), now(N, T);
-		f(N, D)@next :- mark(N), d(N, D); flush(N) :- set(N), mark(N); hit(N) :- f(N, F), d(N, D), F < D;`, false},
+	{"unsynced pair of deadlines", `stable persistent f(N, T) key(N) synced by flush; flush(N) :- set(N), boot(N);
+		f(N, T)@next :- set(N), now(N, T), count<F : f(N, F)> < 2; f(N, F)@next :- set(N), f(N, F);
+		hit(N) :- f(N, A), f(N, B), A < B;`, false},
 	{"unsynced log", `stable persistent f synced by flush; f(N, T)@next :- set(N), now(N, T);
 		flush(N) :- mark(N); hit(N) :- f(N, F), now(N, T), F + # < T;`, false},
 	{"unsynced maximum", `stable persistent f(N, max<T>) synced by flush; f(N, T)@next :- set(N), now(N, T);
@@ -156,12 +156,19 @@ func TestRelativeTimesAreExact(t *testing.T) {
 
 func compareLongRuns(ctx context.Context, m *model, r *rand.Rand) error {
 	s, err := m.build(ctx)
-	for runs := 0; err == nil && runs < 12; {
-		x := s.replay(sparseTrace(s, r), circuit.True, false)
+	for runs, attempts := 0, 0; err == nil && runs < 12; attempts++ {
+		if attempts == 200 {
+			return fmt.Errorf("only %d of %d traces ran to their end", runs, attempts)
+		}
+		trace := sparseTrace(s, r)
+		x := s.replay(trace, s.canEnd, false)
 		if x.escapes != nil {
 			if err = m.widen(x.escapes); err == nil {
 				s, err = m.build(ctx)
 			}
+			continue
+		}
+		if x.last < len(trace) { // it reverts to a forgotten value, or ends in an outage
 			continue
 		}
 		_, err = s.confirm(ctx, x, func(run *verify.Judged) bool { return sameRun(s, x.trace, run) })

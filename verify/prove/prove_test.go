@@ -207,8 +207,8 @@ func TestVerdicts(t *testing.T) {
 		{"synced deadline", unsynced + `may go("a")@1.. up to 2 times; fl(N) :- u(N, U), now(N, T), T >= U;`, "crashes=1 restarts=1", "K=0"},
 		{"lost deadline", unsynced + `may go("a")@30..; fl(N) :- u(N, U), now(N, T), T >= U + 2;`, "crashes=1 restarts=1", "never"},
 		{"any number of unsynced deadlines", renewed + `never(N) :- u(N, U), now(N, T), U > T + 2;`, "nodes=a crashes=1 restarts=1", "K=0"},
-		{"an early one of many unsynced deadlines", renewed + `ghost g(N, max<T>); g(N, U) :- u(N, U);
-			never(N) :- g(N, G), u(N, U), U + 2 < G;`, "nodes=a crashes=1 restarts=1", "never"},
+		{"an early one of many unsynced deadlines", renewed + `go("a")@1..; ghost g(N, max<T>); g(N, U) :- u(N, U);
+			never(N) :- g(N, G), u(N, U), U + 3 < G;`, "nodes=a crashes=1 restarts=1", "never"},
 		{"deadlines and the default invariant", `persistent p; p(N, T)@next :- now(N, T), notin p(N, _);
 			late(N) :- p(N, P), now(N, T), T > P + 2;`, "nodes=a", "grows: now"},
 		{"one vacuous invariant", repeated + `never("live") :- n(N, 1), n(N, 2); never("idle") :- n(N, 4), go(N);`, "", "K=0 unreached idle"},

@@ -163,6 +163,9 @@ func TestRandomDeadlines(t *testing.T) {
 		r := rand.New(rand.NewPCG(46, uint64(seed)))
 		source, o := timeProblem(t, r, uses[r.IntN(len(uses))].rules)
 		o.relativeTimes = seed%2 == 0 // the others first try absolute times, as Prove does
+		if seed%7 == 6 {
+			o.Spec.Pauses = 1
+		}
 		check(seed, source, o)
 	}
 	t.Log("one node:", counts)
