@@ -32,6 +32,19 @@ type Trace struct {
 	// if the run continues after Last.
 	Omitted, OmittedNodes int
 	Unfinished            bool
+	// Folds summarize steps that are not drawn one by one. They are in order of time.
+	Folds []Fold
+}
+
+// Fold is a caption that stands for the steps of some consecutive times.
+type Fold struct {
+	// First and Last are the times of the first and the last folded step. Those of these times that
+	// have no drawn event share one row.
+	First, Last int
+	// Text describes the steps, such as "a and b replicate entries 1 to 3". A diagram adds the
+	// times and the number of messages.
+	Text     string
+	Messages int // the number of folded messages, which are not in Trace.Messages
 }
 
 // Change is a change of a node's state.
