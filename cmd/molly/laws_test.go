@@ -1,15 +1,21 @@
 package main
 
 import (
+	"flag"
 	"io"
 	"testing"
 
 	"molly/internal/dev/laws"
 )
 
-func TestLawReplay(t *testing.T) { laws.Replay(run, t.TempDir()).Test(t) }
+var (
+	firstSeed    = flag.Uint64("seed", 0, "the seed of the first random program")
+	programCount = flag.Int("programs", 0, "the number of random programs; an expensive law takes a share of them")
+)
 
-func TestLawOutput(t *testing.T) { laws.Output(run, t.TempDir()).Test(t) }
+func TestLawReplay(t *testing.T) { laws.Replay(run, t.TempDir()).Test(t, *firstSeed, *programCount) }
+
+func TestLawOutput(t *testing.T) { laws.Output(run, t.TempDir()).Test(t, *firstSeed, *programCount) }
 
 // Each law must notice a bug that is planted in the command line.
 func TestLawsCanFail(t *testing.T) {

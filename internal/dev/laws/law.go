@@ -3,7 +3,6 @@ package laws
 import (
 	"cmp"
 	"context"
-	"flag"
 	"fmt"
 	"math"
 	"math/rand/v2"
@@ -12,11 +11,6 @@ import (
 	"testing"
 
 	"molly/internal/dev/volume"
-)
-
-var (
-	firstSeed = flag.Uint64("seed", 0, "the seed of the first random program")
-	programs  = flag.Int("programs", 0, "the number of random programs; an expensive law takes its share of them")
 )
 
 // fullPrograms is the number of programs in a run that is not reduced.
@@ -80,20 +74,20 @@ func (l Law) try(from loader, p *program, seed uint64) (t *trial) {
 	return t
 }
 
-// Test checks the law on the programs that -seed and -programs select. It reports each kind of
-// violation once, with a shrunk program.
+// Test checks the law on its share of a number of programs, or of the default if that is 0. It
+// reports each kind of violation once, with a shrunk program.
 //
 // A run of at least one cycle of features also fails if it has gaps. It first tries to close them
 // with more programs, so that an unrelated change to Molly does not fail the test.
-func (l Law) Test(t *testing.T) {
+func (l Law) Test(t *testing.T, firstSeed uint64, programs int) {
 	const maxCycles = 20
 	length := len(cycle(len(l.allowed())))
-	count := volume.Of(length, int(math.Ceil(l.share*float64(cmp.Or(*programs, fullPrograms)))))
+	count := volume.Of(length, int(math.Ceil(l.share*float64(cmp.Or(programs, fullPrograms)))))
 	total := newTally()
 	unfinished := func() bool {
 		return count >= length && total.programs < maxCycles*length && l.gaps(total) != nil
 	}
-	for seed := *firstSeed; total.programs < count || unfinished(); seed++ {
+	for seed := firstSeed; total.programs < count || unfinished(); seed++ {
 		trial := l.trySeed(t.Context(), seed)
 		for _, v := range total.add(trial, seed) {
 			p, v := l.shrink(t.Context(), trial.program, seed, v)

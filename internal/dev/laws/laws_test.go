@@ -1,6 +1,7 @@
 package laws
 
 import (
+	"flag"
 	"runtime/debug"
 	"strings"
 	"testing"
@@ -11,17 +12,22 @@ import (
 	"molly/verify/coverage"
 )
 
+var (
+	firstSeed = flag.Uint64("seed", 0, "the seed of the first random program")
+	programs  = flag.Int("programs", 0, "the number of random programs; an expensive law takes a share of them")
+)
+
 func TestMain(m *testing.M) {
 	debug.SetGCPercent(800) // the tests allocate a lot and retain little
 	m.Run()
 }
 
-func TestMonotonic(t *testing.T)   { Monotonic().Test(t) }
-func TestCovered(t *testing.T)     { Covered().Test(t) }
-func TestStuttering(t *testing.T)  { Stuttering().Test(t) }
-func TestDiagnostics(t *testing.T) { Diagnostics().Test(t) }
-func TestNeeded(t *testing.T)      { Needed().Test(t) }
-func TestHints(t *testing.T)       { Hints().Test(t) }
+func TestLawMonotonic(t *testing.T)   { Monotonic().Test(t, *firstSeed, *programs) }
+func TestLawCovered(t *testing.T)     { Covered().Test(t, *firstSeed, *programs) }
+func TestLawStuttering(t *testing.T)  { Stuttering().Test(t, *firstSeed, *programs) }
+func TestLawDiagnostics(t *testing.T) { Diagnostics().Test(t, *firstSeed, *programs) }
+func TestLawNeeded(t *testing.T)      { Needed().Test(t, *firstSeed, *programs) }
+func TestLawHints(t *testing.T)       { Hints().Test(t, *firstSeed, *programs) }
 
 // Each law must notice a planted bug or a false statement.
 func TestLawsCanFail(t *testing.T) {

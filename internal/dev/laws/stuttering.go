@@ -160,4 +160,3 @@ func (t *trial) checkPersistence(r *run) {
 		}
 	}
 }
-
