@@ -55,6 +55,8 @@ type GraphNode struct {
 	// each line of Label. Missing entries are zero.
 	Edges []EdgeKind
 	Roles []LineRole
+	// Until, if not 0, marks a fold: the label describes the rounds from Time to Until.
+	Until int
 }
 
 // EdgeKind is the way in which a step of a causal slice depends on an earlier one.
