@@ -120,7 +120,7 @@ func (ch *checker) overwrittenChanges(p *datalog.Program) {
 		}
 		reported[w.relation] = w.until == 0
 		relation, subject, hint := p.Relations[w.relation], "fact holds", "for an initial value, write `@1`"
-		if w.rule.Body != nil {
+		if w.rule.Body != nil && !w.rule.Generated() { // facts with * and ghost facts become rules
 			subject, hint = "rule fires", "for an initial value, add the premise `boot(N)`"
 		}
 		effect, victim := "overwrites each update of its key in "+relation.Name, "this update is lost"
