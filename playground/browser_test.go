@@ -108,6 +108,12 @@ func site(t *testing.T, opens *Program) string {
 	if opens != nil {
 		page = With(page, *opens)
 	}
+	return publish(t, page)
+}
+
+// publish writes a page to a directory and returns its URL.
+func publish(t *testing.T, page []byte) string {
+	t.Helper()
 	path, err := Write(filepath.Join(t.TempDir(), "a site"), page)
 	if err != nil {
 		t.Fatal(err)

@@ -19,10 +19,22 @@ const state = () => ({
   verified: search.asked !== "" && search.verified !== null && search.asked === JSON.stringify(search.project), all: byId("all").checked,
 });
 
-const keep = later(300, () => share.keep(state()));
+// save stores the program for the next visit. Until one is open, the page's empty state must not
+// replace the stored one.
+let unsaved = false;
+const save = () => {
+  if (unsaved && program.main !== "") share.keep(state());
+  unsaved = false;
+};
+const saveSoon = later(300, save);
+const keep = () => {
+  unsaved = true;
+  saveSoon();
+};
 
 // touched is what follows a change of the program or its setting.
 const touched = () => {
+  if (program.main === "") return;
   search.stale();
   share.leave(state());
   keep();
@@ -113,7 +125,7 @@ document.addEventListener("keydown", (event) => {
   }
 });
 
-window.addEventListener("pagehide", () => share.keep(state()));
+window.addEventListener("pagehide", save);
 
 window.addEventListener("hashchange", async () => {
   const next = await share.addressed();
@@ -126,6 +138,7 @@ window.addEventListener("hashchange", async () => {
     const addressed = await share.addressed();
     const kept = share.kept();
     const next = addressed || kept || first;
+    const opened = open(next); // the user's own files can be edited while the engine loads
     const protocols = await live.ask("library", {});
     const groups = new Map();
     for (const { name, file, title } of protocols) {
@@ -140,8 +153,9 @@ window.addEventListener("hashchange", async () => {
       groups.get(series).append(o);
     }
     byId("examples").append(...groups.values());
+    byId("examples").value = program.edited ? "" : program.main;
     performance.mark("started");
-    await open(next);
+    await opened;
     if (addressed && kept && Object.keys(kept.files).length > 0 && share.of(kept) !== share.of(addressed)) {
       say("Opened the shared program.", "Back to your program", () => open(kept));
     }
