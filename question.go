@@ -33,6 +33,7 @@ type Options struct {
 	Crashable                              *failure.NodeSet
 	Pauses, Skew                           *int
 	Pausable                               *failure.NodeSet
+	Async                                  *bool
 
 	Outcomes verify.Outcomes // require post for all of pre, or only for the failure-free run's post tuples
 	Solver   solver.Backend
@@ -45,7 +46,7 @@ func (o Options) Settings() dedalus.Settings {
 		EOT: o.EOT, EFF: o.EFF, Crashes: o.Crashes, Nodes: o.Nodes,
 		Delay: o.Delay, Restarts: o.Restarts, MaxFaults: o.MaxFaults, CrashUntil: o.CrashUntil,
 		NoLoss: o.NoLoss, Twice: o.Twice, FIFO: o.FIFO, Lossy: o.Lossy, Crashable: o.Crashable,
-		Pauses: o.Pauses, Pausable: o.Pausable, Skew: o.Skew,
+		Pauses: o.Pauses, Pausable: o.Pausable, Skew: o.Skew, Async: o.Async,
 	}
 }
 
@@ -69,6 +70,7 @@ func (o Options) With(s dedalus.Settings) Options {
 	override(&o.Pauses, s.Pauses)
 	override(&o.Pausable, s.Pausable)
 	override(&o.Skew, s.Skew)
+	override(&o.Async, s.Async)
 	return o
 }
 

@@ -46,7 +46,7 @@ func (p *Program) HasChoices() bool {
 func (p *Program) ChoicesMissing() bool { return !p.choicesAdded && p.inputsDependOnBounds() }
 
 func (p *Program) inputsDependOnBounds() bool {
-	return p.HasChoices() || slices.ContainsFunc(p.Inputs, func(in Input) bool { return in.Open })
+	return p.HasChoices() || p.rewritten.messages || slices.ContainsFunc(p.Inputs, func(in Input) bool { return in.Open })
 }
 
 // WithChoices returns the program with an input for every option that a choose rule can take
@@ -66,7 +66,7 @@ func (p *Program) WithChoices(nodes []string, spec failure.Spec) (*Program, erro
 		q.rewritten.result = &q
 	}
 	q.Inputs = slices.DeleteFunc(slices.Clone(p.Inputs), func(in Input) bool {
-		return p.Relations[in.Relation].Choice != nil
+		return p.Relations[in.Relation].Choice != nil || in.Fault.Kind.OfMessage()
 	})
 	for i, in := range q.Inputs {
 		if in.Open {
@@ -114,6 +114,11 @@ func (p *Program) WithChoices(nodes []string, spec failure.Spec) (*Program, erro
 			}
 		}
 	}
+	messages, err := d.messages.inputs()
+	if err != nil {
+		return nil, err
+	}
+	added = append(added, messages...)
 	// Pauses and clock faults come last, because their number depends on EFF.
 	q.Inputs = slices.Insert(q.Inputs, len(q.Inputs)-len(q.rewritten.inputs), added...)
 	same := func(a, b Input) bool {
@@ -169,6 +174,9 @@ func (c *ChoicePoint) alternatives(options table, room int) (list [][]Value, ok 
 // `a chooses grant("a", "c")`.
 func (p *Program) InputName(in Input) string {
 	r := p.Relations[in.Relation]
+	if r.Purpose == LoseHelper || r.Purpose == ArriveHelper {
+		return p.MessageName(in.Relation, in.Args[0], in.Args[1:])
+	}
 	if r.Choice == nil {
 		return FormatTuple(p.Relations[p.Delivered(in.Relation)].Name, in.Args)
 	}

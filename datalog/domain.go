@@ -12,17 +12,19 @@ const maxDomainWork = 100_000_000
 // domains over-approximates, round by round, the tuples that the options of choose and may rules
 // depend on. It ignores negation and the correlation between columns other than the location.
 type domains struct {
-	program *Program
-	nodes   domain
-	spec    failure.Spec      // if EOT is 0, round 1 stands for all rounds
-	needed  []bool            // by relation
-	tables  map[[2]int]table  // by relation and round
-	counts  map[[2]int]domain // by rule and column: the values counted so far
-	work    int
+	program  *Program
+	nodes    domain
+	names    []string          // of the nodes
+	spec     failure.Spec      // if EOT is 0, round 1 stands for all rounds
+	needed   []bool            // by relation
+	tables   map[[2]int]table  // by relation and round
+	counts   map[[2]int]domain // by rule and column: the values counted so far
+	work     int
+	messages *messages // nil unless the network is asynchronous
 }
 
 func newDomains(p *Program, nodes []string, spec failure.Spec) *domains {
-	d := &domains{program: p, spec: spec, tables: map[[2]int]table{}, counts: map[[2]int]domain{}}
+	d := &domains{program: p, names: nodes, spec: spec, tables: map[[2]int]table{}, counts: map[[2]int]domain{}}
 	for _, n := range nodes {
 		d.nodes = d.nodes.union(domainOf(String(n)))
 	}
@@ -31,6 +33,14 @@ func newDomains(p *Program, nodes []string, spec failure.Spec) *domains {
 		if r.Choice != nil {
 			id, _ := p.Lookup(r.Choice.Options)
 			options = append(options, id)
+		}
+	}
+	if spec.Async {
+		d.messages = &messages{domains: d, index: map[string]int{}}
+		for _, r := range p.Rules {
+			if r.Timing == Asynchronous {
+				options = append(options, r.Head.Relation)
+			}
 		}
 	}
 	d.needed = p.Cone(options, func(_ *Rule, l *Literal) bool { return l.Kind == Positive })
@@ -89,7 +99,12 @@ func (d *domains) round(now int) {
 		case r.Timing == Inductive:
 			d.fire(r, now, now+1, now+1)
 		case r.Timing == Asynchronous:
-			d.fire(r, now, now+1, min(d.spec.EOT, now+1+d.spec.Delay+d.spec.CopyDelay()))
+			last := now + 1 + d.spec.Delay + d.spec.CopyDelay()
+			if d.spec.Async {
+				last = max(last, d.spec.EFF-1)
+				d.messages.send(r, now)
+			}
+			d.fire(r, now, now+1, min(d.spec.EOT, last))
 		}
 	}
 }

@@ -13,12 +13,13 @@ import (
 // depend on the bounds are replaced by each call.
 type rewritten struct {
 	pauses, storage, clocks bool
+	messages, pool          bool // see async.go and pool.go
 	skew                    int
 	unbounded               bool
 	legacy                  bool    // as in [failure.Spec]
 	inputs                  []Input // the pauses and clock faults, which end Program.Inputs
 
-	paused, begins, stalls, step, offset, start, failing, outage RelID // helpers, valid if their rewriting was applied
+	paused, begins, stalls, step, offset, start, failing, outage, crashed RelID // helpers, valid if their rewriting was applied
 	// protocol lists relations that messages or node state depend on in the source, and their copies.
 	protocol []RelID
 	// If the program is result, it is an unmodified rewriting of source.
@@ -28,7 +29,7 @@ type rewritten struct {
 // FaultsMissing reports whether the program needs [Program.WithFaults] for a failure model.
 func (p *Program) FaultsMissing(spec failure.Spec) bool {
 	done := &p.rewritten
-	return spec.Pauses > 0 && !done.pauses || done.otherModel(spec) ||
+	return spec.Pauses > 0 && !done.pauses || done.otherModel(spec) || spec.Async && !done.messages ||
 		p.LocalTime != "" && (!done.clocks || done.skew != spec.Skew) ||
 		spec.Restarts > 0 && !done.storage && p.HasUnsynced()
 }
@@ -89,6 +90,11 @@ func (p *Program) WithFaults(nodes []string, spec failure.Spec) (*Program, error
 	if spec.Restarts > 0 && !done.storage && p.HasUnsynced() {
 		w.storage()
 	}
+	if spec.Async && !done.messages {
+		if err := w.messageFaults(); err != nil {
+			return nil, err
+		}
+	}
 	if p.LocalTime != "" {
 		w.clocks(spec.Skew)
 	}
@@ -108,12 +114,7 @@ func (p *Program) WithFaults(nodes []string, spec failure.Spec) (*Program, error
 	q := w.Program
 	q.Inputs, q.rewritten.inputs = append(q.Inputs, inputs...), inputs
 	q.rewritten.source, q.rewritten.result, q.choicesAdded = p, q, false
-	for i := range q.Rules {
-		q.Rules[i].ID = i
-	}
-	slices.Sort(q.Stable)
-	q.Strata, _ = Stratify(len(q.Relations), q.Dependencies())
-	return q, nil
+	return w.finish(), nil
 }
 
 // faultInputs lists the pauses and clock faults of a failure model.

@@ -58,6 +58,12 @@ const (
 	AloneHelper      Purpose = "alone"      // the tuples that were the only value of their key since the last sync
 	DurableHelper    Purpose = "durable"    // the fault that marks the values of a key as the last durable ones
 	MarkedHelper     Purpose = "marked"     // the values that it marks
+	LoseHelper       Purpose = "lose"       // the fault that keeps a message, with its sender, from arriving in the next round
+	ArriveHelper     Purpose = "arrive"     // the fault that delivers a message that was sent earlier
+	SentHelper       Purpose = "sent"       // the messages that are sent in this round, with their senders
+	PoolHelper       Purpose = "pool"       // the messages that were sent in earlier rounds
+	BindingHelper    Purpose = "binding"    // the arriving contributions to an aggregate
+	CrashedHelper    Purpose = "crashed"    // the nodes that have crashed permanently
 )
 
 // SourceName returns the name of a relation or, for a helper, of the relation that it serves.
@@ -84,7 +90,7 @@ func (p Purpose) HasTuples() bool {
 	switch p {
 	case OrderedHelper, FactHelper, KeptHelper, GroupHelper, NonzeroHelper, CountHelper,
 		FreshHelper, AmbiguousHelper, FailingHelper, BuiltinHelper, BeginsHelper, RemainingHelper, StepHelper, OffsetHelper,
-		StartHelper, StallsHelper, SyncsHelper, CrowdedHelper:
+		StartHelper, StallsHelper, SyncsHelper, CrowdedHelper, CrashedHelper:
 		return false
 	}
 	return true

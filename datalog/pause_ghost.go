@@ -5,32 +5,56 @@ import "slices"
 // guardGhosts keeps ghost rules from recording one step of a node in every round of its pause. An
 // instance of a rule waits while all nodes whose tuples it reads are paused. If firing it twice can
 // differ from firing it once, it also waits while any node at which it reads an event is paused.
-// Rules that ask whether a node is paused always fire.
+// Rules that ask whether a node is paused always fire, as do rules that record a lasting state once a
+// clock passes some time.
 func (p *pausing) guardGhosts() {
 	notGhost := func(r *Rule, _ *Literal) bool { return !p.GhostRule(r) }
 	aware, events := p.affected([]RelID{p.paused}, nil, notGhost), p.events()
-	var advancing []RelID // they can change while every node is paused
+	var clocks, ghosts []RelID
 	for id, r := range p.Relations {
-		if RelID(id) == p.Now || r.Name == p.LocalTime || r.Ghost {
-			advancing = append(advancing, RelID(id))
+		if RelID(id) == p.Now || r.Name == p.LocalTime {
+			clocks = append(clocks, RelID(id))
+		} else if r.Ghost {
+			ghosts = append(ghosts, RelID(id))
 		}
 	}
-	advances := p.affected(advancing, nil, func(r *Rule, _ *Literal) bool { return r.Timing == Deductive && !r.Everywhere })
+	sameRound := func(r *Rule, _ *Literal) bool { return r.Timing == Deductive && !r.Everywhere && !p.GhostRule(r) }
+	timed, historic := p.affected(clocks, nil, sameRound), p.affected(ghosts, nil, sameRound)
 	for i := range p.Rules {
 		r := &p.Rules[i]
 		if !p.records(r) || r.reads(aware) {
 			continue
 		}
 		served, _ := p.Lookup(p.SourceName(r.Head.Relation))
-		idempotent := r.Timing == Deductive && r.Head.Relation == served && p.Relations[served].Key == nil && !r.reads(advances)
+		inserts := r.Timing == Deductive && r.Head.Relation == served && p.Relations[served].Key == nil
 		premises := p.observedPremises(r)
 		atEvents := slices.DeleteFunc(slices.Clone(premises), func(j int) bool { return !events[r.Body[j].Atom.Relation] })
-		if len(atEvents) > 0 && !idempotent {
+		switch {
+		case len(atEvents) > 0 && (!inserts || r.reads(timed) || r.reads(historic)):
 			p.requireRunning(i, atEvents, true)
-		} else {
+		case inserts && r.reads(timed) && !r.storesFrom(timed):
+		default:
 			p.requireRunning(i, premises, false)
 		}
 	}
+}
+
+// storesFrom reports whether a value in the head can come from one of the given relations, other
+// than as its location.
+func (r *Rule) storesFrom(relations []bool) bool {
+	other := make([]bool, len(r.Vars))
+	for _, l := range r.Body {
+		for column, t := range l.Atom.Args {
+			if l.Kind == Positive && t.Kind == Variable && (column == 0 || !relations[l.Atom.Relation]) {
+				other[t.Var] = true
+			}
+		}
+	}
+	stores := false
+	for _, t := range r.Head.terms() {
+		t.Variables(func(v VarID) { stores = stores || !other[v] })
+	}
+	return stores
 }
 
 // records reports whether a rule stands for a source rule that writes or deletes a ghost's tuples.

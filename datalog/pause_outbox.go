@@ -39,10 +39,7 @@ func (p *pausing) holdMessagesOf(i int) {
 	release.Pos, release.Source = r.Pos, r.Source
 
 	held := r
-	held.Head = Head{Relation: outbox, Pos: r.Head.Pos}
-	for _, column := range columns {
-		held.Head.Args = append(held.Head.Args, HeadTerm{Term: column})
-	}
+	held.Head = headOf(outbox, columns, r.Head.Pos)
 	if r.Aggregates() {
 		// One rule must send both the new and the held bindings, so all pass through the outbox.
 		for j, column := range r.Head.Args {

@@ -26,6 +26,16 @@ func newRewriter(p *Program) *rewriter {
 	return &rewriter{Program: &q}
 }
 
+// finish numbers and stratifies the rules, and returns the program.
+func (w *rewriter) finish() *Program {
+	for i := range w.Rules {
+		w.Rules[i].ID = i
+	}
+	slices.Sort(w.Stable)
+	w.Strata, _ = Stratify(len(w.Relations), w.Dependencies())
+	return w.Program
+}
+
 // relation adds a relation, with a number after its name if that is taken.
 func (w *rewriter) relation(r Relation) RelID {
 	name := r.Name
@@ -123,6 +133,15 @@ func (h Head) terms() (list []Term) {
 		list = append(list, a.Term)
 	}
 	return list
+}
+
+// headOf returns a head without aggregates.
+func headOf(r RelID, columns []Term, pos Position) Head {
+	h := Head{Relation: r, Pos: pos}
+	for _, column := range columns {
+		h.Args = append(h.Args, HeadTerm{Term: column})
+	}
+	return h
 }
 
 var wildcardTerm = Term{Kind: Wildcard}

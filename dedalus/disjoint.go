@@ -14,7 +14,7 @@ const maxSteadyStateTime = 1000
 func (p *Program) disjointPremises() Diagnostics {
 	var spec failure.Spec
 	p.settings.Apply(&spec)
-	if spec.Delay > 0 || spec.Twice || spec.Pauses > 0 {
+	if spec.Untimely() || spec.Pauses > 0 {
 		return nil // these faults can bring the premises together
 	}
 	spec.EOT = maxSteadyStateTime

@@ -43,7 +43,7 @@ type expiredPremise struct {
 // dropped warns about relations that are not persisted but are needed later: by pre or post at EOT,
 // or by a rule that never fires because another premise holds too late.
 func (p *Program) dropped(spec failure.Spec) Diagnostics {
-	if spec.Delay > 0 || spec.Twice {
+	if spec.Untimely() {
 		return nil // a tuple that normally holds once may hold again
 	}
 	inputs := slices.Clip(p.loaded.Inputs)

@@ -1,6 +1,7 @@
 package dedalus
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -49,6 +50,9 @@ func (p *Program) inadmissible(s Setting) (list Diagnostics) {
 		if kind.requested {
 			warn(kind.name, excluded(s, kind.earliest))
 		}
+	}
+	if spec.Async && spec.EFF < 2 {
+		warn("fault of the asynchronous network", fmt.Sprintf("it is asynchronous only before EFF, which is %d", spec.EFF))
 	}
 	if spec.Restarts == 0 && slices.ContainsFunc(p.program.Relations, func(r datalog.Relation) bool { return r.SyncedBy != "" }) {
 		warn("lost write", "only a restart loses unsynced writes; set crashes and restarts")

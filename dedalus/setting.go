@@ -45,6 +45,9 @@ func (p *Program) Setting(given Settings) (Setting, error) {
 			missing = append(missing, name)
 		}
 	}
+	if s.Spec.Async {
+		s.Spec = s.Spec.WithAsync()
+	}
 	s.Spec.Inputs = p.inputs
 	switch {
 	case given.Nodes != nil:

@@ -28,6 +28,7 @@ type Settings struct {
 	Crashable                              *failure.NodeSet
 	Pauses, Skew                           *int
 	Pausable                               *failure.NodeSet
+	Async                                  *bool
 
 	Pos datalog.Position // the first directive line; zero if there is none
 }
@@ -59,6 +60,7 @@ var settingKeys = []settingKey{
 	number("pauses", func(s *Settings) **int { return &s.Pauses }, func(f *failure.Spec) *int { return &f.Pauses }),
 	list("pausable", failure.ParseNodeSet, func(s *Settings) **failure.NodeSet { return &s.Pausable }, func(f *failure.Spec) *failure.NodeSet { return &f.Pausable }),
 	number("skew", func(s *Settings) **int { return &s.Skew }, func(f *failure.Spec) *int { return &f.Skew }),
+	yes("async", func(s *Settings) **bool { return &s.Async }, func(f *failure.Spec) *bool { return &f.Async }),
 	{
 		name: "nodes",
 		list: func(s *Settings, value string) (err error) {
@@ -184,6 +186,9 @@ func SettingsOf(spec failure.Spec, nodes []string) Settings {
 	s.NoLoss, s.Twice, s.FIFO = unlessZero(spec.NoLoss), unlessZero(spec.Twice), unlessZero(spec.FIFO)
 	s.Lossy, s.Crashable = unlessZero(spec.Lossy), unlessZero(spec.Crashable)
 	s.Pauses, s.Pausable, s.Skew = unlessZero(spec.Pauses), unlessZero(spec.Pausable), unlessZero(spec.Skew)
+	if spec.Async {
+		s.Async, s.NoLoss = &spec.Async, nil
+	}
 	return s
 }
 
@@ -199,6 +204,9 @@ func unlessZero[T comparable](v T) *T {
 func (s *Settings) Apply(spec *failure.Spec) {
 	for _, k := range settingKeys {
 		k.use(s, spec)
+	}
+	if spec.Async {
+		*spec = spec.WithAsync()
 	}
 }
 

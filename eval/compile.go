@@ -311,7 +311,7 @@ func (e *Evaluator) check(spec failure.Spec) (failure.Spec, error) {
 		return spec, errors.New("the program has choose rules, may rules or open input windows: call datalog.Program.WithChoices first")
 	}
 	if e.program.FaultsMissing(spec) {
-		return spec, errors.New("the failure model has pauses, skew or lost writes: call datalog.Program.WithChoices first")
+		return spec, errors.New("the failure model has pauses, skew, lost writes or an asynchronous network: call datalog.Program.WithChoices first")
 	}
 	if spec.Inputs == nil {
 		spec.Inputs = e.choices

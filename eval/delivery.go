@@ -13,7 +13,18 @@ func (r *Run) Deliveries(m Message) []failure.Delivery {
 	if !r.isNode(m.From) || !r.isNode(m.To) {
 		return []failure.Delivery{{Time: m.Sent + 1, Lost: true}}
 	}
-	return r.Scenario.Deliveries(r.Spec, m.From.Text(), m.To.Text(), m.Sent)
+	if r.sendTimes == nil {
+		return r.Scenario.Deliveries(r.Spec, m.From.Text(), m.To.Text(), m.Sent)
+	}
+	name := r.program.MessageName(m.Relation, m.From, m.Args)
+	return r.Scenario.AsyncDeliveries(r.Spec, failure.Sending{
+		Message: name, From: m.From.Text(), To: m.To.Text(), Time: m.Sent, Times: r.sendTimes[name],
+	})
+}
+
+// DeliveriesOf is [Run.Deliveries] for a tuple that is, or would be, sent at its time.
+func (r *Run) DeliveriesOf(from datalog.Value, sent datalog.Fact) []failure.Delivery {
+	return r.Deliveries(Message{Relation: sent.Relation, From: from, To: sent.Args[0], Sent: sent.Time, Args: sent.Args})
 }
 
 func (r *Run) isNode(v datalog.Value) bool {

@@ -43,6 +43,9 @@ func (e *Evaluator) compileFacts(p *datalog.Program) {
 	}
 	for i := range e.choices.List() {
 		in := &p.Inputs[i]
+		if in.Fault.Kind.OfMessage() && !p.Pooled() {
+			continue // see asyncArrivals
+		}
 		for _, t := range in.Times {
 			e.inputs[t] = append(e.inputs[t], inputFact{given(in.Relation, in.Args), e.choices.At(i, t)})
 		}

@@ -10,10 +10,11 @@ import (
 // machine is the state of an evaluation: the lineage so far and scratch space for joins.
 type machine struct {
 	Lineage
-	ctx      context.Context
-	circuit  *circuit.Circuit
-	net      network // nil in a Stepper, whose messages go to the outbox
-	constant bool    // the faults are fixed, so every condition is the constant true
+	ctx        context.Context
+	circuit    *circuit.Circuit
+	net        network       // nil in a Stepper, whose messages go to the outbox
+	unreliable *asyncNetwork // nil unless single messages have faults
+	constant   bool          // the faults are fixed, so every condition is the constant true
 
 	now     int     // the current round
 	next    int     // the time at which @next and @async heads hold

@@ -26,18 +26,36 @@ type Message struct {
 // Messages lists the messages of the run, each once, by time, relation, sender and
 // tuple. Messages sent at EOT do not matter and are not listed.
 func (r *Run) Messages() []Message {
-	var list []Message
-	for i := range r.firings {
-		f := &r.firings[i]
-		rule := r.rules[f.rule]
-		if rule.Timing != datalog.Asynchronous {
-			continue
+	list := r.sendings()
+	once := list[:0]
+	for _, m := range list {
+		if last := len(once) - 1; last < 0 || compareMessages(once[last], m) != 0 {
+			once = append(once, m)
+		} else if n := &once[last]; len(m.Arrivals) > 0 && !slices.Contains(n.Arrivals, m.Arrivals[0]) {
+			n.Arrivals = append(n.Arrivals, m.Arrivals[0])
+			slices.Sort(n.Arrivals)
 		}
-		args := r.headOf(FiringID(i))
-		list = append(list, Message{
-			Relation: rule.Head.Relation, From: r.Sender(FiringID(i)), To: args[0],
-			Sent: int(f.time), Arrivals: []int{r.headTime(FiringID(i))}, Args: args, Arrived: true, Rule: int(f.rule),
-		})
+	}
+	for i := 0; i < len(once) && r.sendTimes != nil; i++ {
+		m := &once[i]
+		m.Arrivals = nil
+		for _, d := range r.Deliveries(*m) {
+			if d.Arrived() {
+				m.Arrivals = append(m.Arrivals, d.Time)
+			}
+		}
+		slices.Sort(m.Arrivals)
+		m.Arrived = m.Arrivals != nil
+	}
+	return once
+}
+
+// sendings lists a message for each firing of an @async rule, sorted.
+func (r *Run) sendings() (list []Message) {
+	for i := range r.firings {
+		if r.rules[r.firings[i].rule].Timing == datalog.Asynchronous {
+			list = append(list, r.sending(FiringID(i)))
+		}
 	}
 	for _, l := range r.lost {
 		args := r.decode(l.args)
@@ -49,16 +67,16 @@ func (r *Run) Messages() []Message {
 	slices.SortFunc(list, func(a, b Message) int {
 		return cmp.Or(compareMessages(a, b), cmp.Compare(a.Rule, b.Rule), slices.Compare(a.Arrivals, b.Arrivals))
 	})
-	once := list[:0]
-	for _, m := range list {
-		if last := len(once) - 1; last < 0 || compareMessages(once[last], m) != 0 {
-			once = append(once, m)
-		} else if n := &once[last]; len(m.Arrivals) > 0 && !slices.Contains(n.Arrivals, m.Arrivals[0]) {
-			n.Arrivals = append(n.Arrivals, m.Arrivals[0])
-			slices.Sort(n.Arrivals)
-		}
+	return list
+}
+
+// sending returns the message of a firing, with the one arrival that the firing derives.
+func (r *Run) sending(id FiringID) Message {
+	f, args := &r.firings[id], r.headOf(id)
+	return Message{
+		Relation: r.rules[f.rule].Head.Relation, From: r.Sender(id), To: args[0],
+		Sent: int(f.time), Arrivals: []int{r.headTime(id)}, Args: args, Arrived: true, Rule: int(f.rule),
 	}
-	return once
 }
 
 func compareMessages(a, b Message) int {

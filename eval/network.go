@@ -13,6 +13,8 @@ import (
 type network interface {
 	// Arrives is the condition that a message sent at one time arrives exactly at another.
 	Arrives(from, to string, sent, at int) circuit.Lit
+	// Lost is the condition that an omission or the sender's crash drops a message.
+	Lost(from, to string, sent int) circuit.Lit
 	// LastArrival is the latest possible arrival time for a given send time.
 	LastArrival(sent int) int
 	// Down is the condition that a node is down at a time.
@@ -44,6 +46,10 @@ func (g givenFaults) Arrives(from, to string, sent, at int) circuit.Lit {
 		return circuit.False
 	}
 	return g.Down(to, at).Not()
+}
+
+func (g givenFaults) Lost(from, to string, sent int) circuit.Lit {
+	return constant(!g.Delivers(from, to, sent))
 }
 
 func (g givenFaults) LastArrival(sent int) int {
@@ -123,6 +129,9 @@ func (m *machine) arrivals(from, to valueID) []arrival {
 func (m *machine) send(r *rule, head []valueID) {
 	from := m.location(r)
 	arrivals := m.arrivals(from, head[0])
+	if m.unreliable != nil {
+		arrivals = m.asyncArrivals(r, from, head, arrivals)
+	}
 	if len(arrivals) == 0 {
 		m.lose(r, from, head)
 		return

@@ -10,9 +10,10 @@ import (
 // Run is one execution.
 type Run struct {
 	*Lineage
-	Spec     failure.Spec
-	Scenario failure.Scenario
-	machine  *machine
+	Spec      failure.Spec
+	Scenario  failure.Scenario
+	machine   *machine
+	sendTimes map[string][]int // by message; nil unless the network is asynchronous
 }
 
 // Run executes the program under an admissible scenario. It fails with ctx's error or a
@@ -28,10 +29,15 @@ func (e *Evaluator) Run(ctx context.Context, spec failure.Spec, s failure.Scenar
 	m := newMachine(ctx, e, spec.EOT, circuit.New())
 	m.constant = true
 	m.setScenario(spec, s)
+	m.useAsync(spec)
 	if err := m.run(); err != nil {
 		return nil, err
 	}
-	return &Run{Lineage: &m.Lineage, Spec: spec, Scenario: s, machine: m}, nil
+	run := &Run{Lineage: &m.Lineage, Spec: spec, Scenario: s, machine: m}
+	if m.unreliable != nil {
+		run.attributeArrivals()
+	}
+	return run, nil
 }
 
 // Resume executes another scenario, reusing the rounds of prev before the first observable
@@ -41,7 +47,7 @@ func (e *Evaluator) Resume(ctx context.Context, prev *Run, s failure.Scenario) (
 		return nil, err
 	}
 	from := e.firstDifference(prev.Scenario, s, prev.Spec)
-	if from < 1 {
+	if from < 1 || prev.Spec.Async { // attributeArrivals has changed the earlier rounds
 		return e.Run(ctx, prev.Spec, s)
 	}
 	if err := context.Cause(ctx); err != nil {

@@ -51,6 +51,7 @@ func (e *Evaluator) Build(ctx context.Context, spec failure.Spec, o BuildOptions
 	network := circuit.NewNetwork(c, spec)
 	m.net, m.build = network, o
 	m.outages = spec.Restarts > 0
+	m.useAsync(spec)
 	if e.options.SATSweep.Ask != nil {
 		m.satSweep = newSATSweep(e.options.SATSweep, c, spec, e.nodes, len(e.strata))
 		m.reduction = &reduction{network: network}

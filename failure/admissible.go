@@ -70,6 +70,8 @@ func checkDuplicate(s Spec, f Fault) error {
 
 func (s Spec) checkLink(f Fault, enabled bool, what string, maxRounds int) error {
 	switch {
+	case s.Async:
+		return errors.New("an asynchronous network has faults of single messages instead: use --lose and --arrive")
 	case f.Node == f.To:
 		return errors.New("a message from a node to itself always arrives")
 	case f.Time >= s.EFF && f.Kind == Omission:

@@ -2,6 +2,7 @@ package failure
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -112,7 +113,8 @@ func quotedAll(nodes []string) []string {
 	return list
 }
 
-// Summary is [Scenario.Describe] with one line for each cut. Lines are ordered by their first
+// Summary is [Scenario.Describe] with one line for each cut, and for each loss that an
+// arrival turns into a delay. Lines are ordered by their first
 // fault.
 func (s Scenario) Summary() []string {
 	type line struct {
@@ -124,8 +126,12 @@ func (s Scenario) Summary() []string {
 	for _, c := range cuts {
 		lines = append(lines, line{c.Omissions()[0], c.Describe()})
 	}
+	delays := s.Delays()
+	delayed := slices.Collect(maps.Values(delays))
 	for _, f := range s {
-		if f.Kind != Omission || slices.Contains(rest, f) {
+		if arrives, late := delays[f]; late {
+			lines = append(lines, line{f, describeHeldUp(f, arrives)})
+		} else if (f.Kind != Omission || slices.Contains(rest, f)) && !slices.Contains(delayed, f) {
 			lines = append(lines, line{f, f.Describe()})
 		}
 	}

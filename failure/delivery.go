@@ -12,10 +12,12 @@ type Delivery struct {
 	Late int  // the delay of the original, in rounds
 	// By is the fault that determines the arrival time: the duplication, the message's own delay,
 	// or on a FIFO link the delay of an earlier message. It is zero if the message is on time.
-	By       Fault
-	Lost     bool
-	Taken    Fault // the cause of the loss: an omission, a crash, or an outage of the receiver
-	AfterEnd bool  // the message is not lost, but arrives after EOT
+	By   Fault
+	Lost bool
+	// Taken is the cause of the loss: an omission, a lost message, a crash, or an outage of the
+	// receiver. In an asynchronous network, it is also the reason why a late message was not on time.
+	Taken    Fault
+	AfterEnd bool // the message is not lost, but arrives after EOT
 }
 
 // Arrived reports whether the message arrives during the run.
@@ -78,6 +80,8 @@ func (d Delivery) Describe(sent int) string {
 		return fmt.Sprintf("lost: %s crashed at %d", d.Taken.Node, d.Taken.Time)
 	case d.Lost && d.Taken.Kind == Omission:
 		return "lost: omission"
+	case d.Lost && d.Taken.Kind == Lose:
+		return "lost"
 	case d.Lost && d.Copy:
 		return fmt.Sprintf("a duplicate was lost at %d: %s is down", d.Time, d.Taken.Node)
 	case d.Lost:

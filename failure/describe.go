@@ -92,6 +92,10 @@ func (s Spec) Describe() string {
 	if times != "" && !s.NoLoss {
 		parts[0] = "any losses" + times
 	}
+	async := s.allowsLostMessages()
+	if async {
+		parts[0] = "an asynchronous network" + times
+	}
 	if times != "" && s.Delay > 0 {
 		order := ""
 		if s.FIFO {
@@ -102,7 +106,7 @@ func (s Spec) Describe() string {
 	if times != "" && s.Twice {
 		parts = append(parts, fmt.Sprintf("messages sent%s may be duplicated up to %s after the original", times, rounds(s.CopyDelay())))
 	}
-	if times != "" && s.Lossy != "" && (!s.NoLoss || s.Delay > 0 || s.Twice) {
+	if times != "" && s.Lossy != "" && (!s.NoLoss || s.Delay > 0 || s.Twice || async) {
 		parts = append(parts, fmt.Sprintf("restricted to the links %s", s.Lossy))
 	}
 	crashes := "no crashes"

@@ -19,6 +19,8 @@ type Bounds struct {
 	Pauses   int    `json:"pauses,omitempty"`   // maximum number of pauses
 	Pausable string `json:"pausable,omitempty"` // the nodes that may pause, such as a,b
 	Skew     int    `json:"skew,omitempty"`     // maximum offset of a node's clock, in ticks
+
+	Async bool `json:"async,omitempty"` // single messages may be lost, and may arrive late and repeatedly; this replaces the faults of links
 }
 
 // Bounds returns the JSON form of the failure model. It omits the inputs, which belong to the
@@ -27,7 +29,7 @@ func (s Spec) Bounds() Bounds {
 	return Bounds{
 		EOT: s.EOT, EFF: s.EFF, Crashes: s.Crashes, Delay: s.Delay, NoLoss: s.NoLoss, Twice: s.Twice, FIFO: s.FIFO,
 		Restarts: s.Restarts, MaxFaults: s.MaxFaults, Lossy: string(s.Lossy), Crashable: string(s.Crashable), CrashUntil: s.CrashUntil,
-		Pauses: s.Pauses, Pausable: string(s.Pausable), Skew: s.Skew,
+		Pauses: s.Pauses, Pausable: string(s.Pausable), Skew: s.Skew, Async: s.Async,
 	}
 }
 
@@ -36,7 +38,7 @@ func (j Bounds) Spec() Spec {
 	return Spec{
 		EOT: j.EOT, EFF: j.EFF, Crashes: j.Crashes, Delay: j.Delay, NoLoss: j.NoLoss, Twice: j.Twice, FIFO: j.FIFO,
 		Restarts: j.Restarts, MaxFaults: j.MaxFaults, Lossy: Links(j.Lossy), Crashable: NodeSet(j.Crashable), CrashUntil: j.CrashUntil,
-		Pauses: j.Pauses, Pausable: NodeSet(j.Pausable), Skew: j.Skew,
+		Pauses: j.Pauses, Pausable: NodeSet(j.Pausable), Skew: j.Skew, Async: j.Async,
 	}
 }
 
@@ -56,6 +58,8 @@ type Faults struct {
 	LostWrites []TupleFault `json:"lostWrites,omitempty"` // unsynced tuples that an outage in the next round loses or, with the prefix old:, brings back; with as-of:, the next outage restores the values that the key has at that time
 
 	ClockOffsets []OffsetFault `json:"clockOffsets,omitempty"` // the clocks that are ahead from the start
+	LostMessages []TupleFault  `json:"lostMessages,omitempty"` // the messages of an asynchronous network that do not arrive in the next round, with their send times
+	Arrivals     []TupleFault  `json:"arrivals,omitempty"`     // the late or repeated arrivals in an asynchronous network
 }
 
 // OmissionFault is the loss of the messages sent on one link in one round.
@@ -118,7 +122,7 @@ type ClockFault struct {
 
 // TupleFault is a fault that is identified by a tuple.
 type TupleFault struct {
-	Tuple string `json:"tuple"` // the tuple, such as corrupt("a")
+	Tuple string `json:"tuple"` // the tuple, such as corrupt("a"), or a message, such as ack("b") from a
 	Time  int    `json:"time"`  // the time at which the fault occurs
 }
 
@@ -150,6 +154,10 @@ func (s Scenario) Faults() Faults {
 			j.Declared = append(j.Declared, TupleFault{f.Node, f.Time})
 		case Pause:
 			j.Pauses = append(j.Pauses, PauseFault{f.Node, f.Time, f.Until, f.Unsent})
+		case Lose:
+			j.LostMessages = append(j.LostMessages, TupleFault{f.Node, f.Time})
+		case Arrive:
+			j.Arrivals = append(j.Arrivals, TupleFault{f.Node, f.Time})
 		case Offset:
 			j.ClockOffsets = append(j.ClockOffsets, OffsetFault{f.Node, f.D})
 		case Clock:
@@ -189,6 +197,12 @@ func (j Faults) Scenario() Scenario {
 		pause := PauseOf(p.Node, p.From, p.Until)
 		pause.Unsent = p.Unsent
 		list = append(list, pause)
+	}
+	for _, m := range j.LostMessages {
+		list = append(list, LoseMessage(m.Tuple, m.Time))
+	}
+	for _, m := range j.Arrivals {
+		list = append(list, ArriveAt(m.Tuple, m.Time))
 	}
 	for _, o := range j.ClockOffsets {
 		list = append(list, ClockOffset(o.Node, o.Ticks))

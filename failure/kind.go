@@ -25,6 +25,8 @@ const (
 	Clock     // the clock of a node gains or loses a tick
 	LostWrite // a restart undoes a change to unsynced storage
 	Offset    // the clock of a node is ahead from the start
+	Lose      // in an asynchronous network, one message does not arrive in the next round
+	Arrive    // in an asynchronous network, a message that was sent earlier arrives
 	kindCount = iota
 )
 
@@ -138,6 +140,18 @@ func init() {
 			notation: "K(%s,%[4]d)", value: "%s:%[4]d",
 			parse: parseOffset, describe: describeOffset, check: checkOffset,
 		},
+		Lose: {
+			Name: "lost-message", Flag: "lose", Noun: "a lost message", Usage: "with --async, lose one message at the time at which it is sent",
+			Syntax: "tuple from sender@time", Example: `'ack("b")from a@2'`, subject: inputSubject,
+			notation: "X(%s,%[3]d)", value: "%s@%[3]d",
+			parse: parseTuple, describe: describeLose, check: checkMessage,
+		},
+		Arrive: {
+			Name: "arrival", Flag: "arrive", Noun: "an arrival", Usage: "with --async, deliver a message that was sent earlier",
+			Syntax: "tuple from sender@time", Example: `'ack("b")from a@4'`, subject: inputSubject,
+			notation: "A(%s,%[3]d)", value: "%s@%[3]d",
+			parse: parseTuple, describe: describeArrive, check: checkMessage,
+		},
 	}
 }
 
@@ -169,6 +183,9 @@ func Examples() string {
 // OfLink reports whether the kind affects the messages on one link in one round: a delay, an
 // omission or a duplication.
 func (k Kind) OfLink() bool { return descriptions[k].subject == linkSubject }
+
+// OfMessage reports whether the kind affects a single message of an asynchronous network.
+func (k Kind) OfMessage() bool { return k == Lose || k == Arrive }
 
 // OfNode reports whether the kind is a crash or an outage.
 func (k Kind) OfNode() bool { return descriptions[k].subject == nodeSubject }

@@ -242,7 +242,7 @@ func (s Scenario) Measure() Measure {
 					m.Down++
 				}
 			}
-		case Omission, Declared, Clock, LostWrite, Offset:
+		case Omission, Declared, Clock, LostWrite, Offset, Lose, Arrive:
 		}
 	}
 	return m

@@ -2,6 +2,7 @@ package failure
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -31,6 +32,10 @@ type Spec struct {
 	Pausable NodeSet `json:",omitempty"` // the nodes that may pause
 	Skew     int     `json:",omitempty"` // maximum offset of a node's clock, in ticks
 
+	// Async replaces the faults of links by those of single messages: before EFF each can be lost,
+	// and can arrive in any later round, any number of times. Set it with [Spec.WithAsync].
+	Async bool `json:",omitempty"`
+
 	// Legacy selects the weaker faults of release 06d24a3, to check the files that it stored: a node
 	// fails at most once, clocks start equal, a pause never holds back a message that its node has
 	// sent, and a lost write restores at most one value of a key.
@@ -56,7 +61,8 @@ func (s Spec) More() string {
 			more = append(more, fmt.Sprintf(format, args...))
 		}
 	}
-	add(s.NoLoss, "no loss")
+	add(s.Async, "async")
+	add(s.NoLoss && !s.Async, "no loss")
 	add(s.Delay > 0, "delay %d", s.Delay)
 	add(s.Twice, "twice")
 	add(s.FIFO, "fifo")
@@ -76,6 +82,16 @@ func (s Spec) More() string {
 func (s Spec) Classic() bool {
 	return s == Spec{EOT: s.EOT, EFF: s.EFF, Crashes: s.Crashes}
 }
+
+// WithAsync returns the failure model with an asynchronous network, which subsumes the loss, delay
+// and duplication of all messages on a link.
+func (s Spec) WithAsync() Spec {
+	s.Async, s.NoLoss, s.Delay, s.Twice = true, true, 0, false
+	return s
+}
+
+// Untimely reports whether a message can arrive later than in the next round.
+func (s Spec) Untimely() bool { return s.Delay > 0 || s.Twice || s.Async }
 
 // Revised reports whether the failure model has a kind of fault that Legacy can weaken.
 func (s Spec) Revised() bool { return s.Restarts > 0 || s.Pauses > 0 || s.Skew > 0 }
@@ -104,6 +120,11 @@ func (s Spec) Validate(nodes int) error {
 		return fmt.Errorf("crashes is %d, but there is only one node", s.Crashes)
 	case s.Restarts <= 0 && s.Crashes > nodes:
 		return fmt.Errorf("crashes is %d, but there are only %d nodes", s.Crashes, nodes)
+	case s.Async && s.FIFO:
+		return errors.New("an asynchronous network reorders messages, so it cannot be FIFO: " +
+			"for ordered links use --delay N --fifo, or remove the order with --fifo=no")
+	case s.Async && s != s.WithAsync():
+		return errors.New("an asynchronous network replaces loss, delay and duplication: use Spec.WithAsync")
 	case s.Delay < 0:
 		return fmt.Errorf("delay is %d: it must not be negative", s.Delay)
 	case s.Restarts < 0:
@@ -229,6 +250,9 @@ func (s Spec) Allowing(faults []Fault) Spec {
 		count[f.Kind]++
 		longest[f.Kind] = max(longest[f.Kind], f.D)
 	}
+	if s.Async { // it has no faults of links
+		longest[Late], longest[Twice] = 0, 0
+	}
 	delay, copyDelay := longest[Late], longest[Twice]
 	s.Twice = s.Twice || copyDelay > 0
 	if s.Delay == 0 && max(delay, copyDelay) > 1 {
@@ -238,5 +262,8 @@ func (s Spec) Allowing(faults []Fault) Spec {
 	}
 	s.Restarts = cmp.Or(s.Restarts, count[Outage])
 	s.Pauses, s.Skew = cmp.Or(s.Pauses, count[Pause]), cmp.Or(s.Skew, min(longest[Offset]+count[Clock], maxSkew))
+	if count[Lose]+count[Arrive] > 0 {
+		return s.WithAsync()
+	}
 	return s
 }

@@ -43,13 +43,14 @@ func (s source) load(ctx context.Context) (*molly.Program, error) {
 type spec struct {
 	EOT        *int     `json:"eot,omitempty" jsonschema:"the last time of a run; times begin at 1"`
 	EFF        *int     `json:"eff,omitempty" jsonschema:"the first time at which messages are no longer lost; 0 disables loss"`
-	Crashes    *int     `json:"crashes,omitempty" jsonschema:"maximum number of crashed nodes"`
+	Crashes    *int     `json:"crashes,omitempty" jsonschema:"maximum number of crashes"`
 	Nodes      []string `json:"nodes,omitempty" jsonschema:"the nodes of a run"`
 	Delay      *int     `json:"delay,omitempty" jsonschema:"maximum message delay, in rounds"`
 	Loss       *bool    `json:"loss,omitempty" jsonschema:"false disables message loss, but not delay or duplication"`
 	Twice      *bool    `json:"twice,omitempty" jsonschema:"allow message duplication"`
+	Async      *bool    `json:"async,omitempty" jsonschema:"lose, delay, reorder and duplicate single messages without bounds"`
 	FIFO       *bool    `json:"fifo,omitempty" jsonschema:"deliver in FIFO order on each link"`
-	Restarts   *int     `json:"restarts,omitempty" jsonschema:"maximum number of crashed nodes that restart"`
+	Restarts   *int     `json:"restarts,omitempty" jsonschema:"maximum number of crashes that end in a restart"`
 	Faults     *int     `json:"faults,omitempty" jsonschema:"maximum total number of faults"`
 	Lossy      string   `json:"lossy,omitempty" jsonschema:"only these links lose, delay or duplicate messages, such as a->b,b->*"`
 	Crashable  string   `json:"crashable,omitempty" jsonschema:"only these nodes crash or go down, such as a,b"`
@@ -63,7 +64,7 @@ type spec struct {
 func (s spec) options() (molly.Options, error) {
 	o := molly.Options{
 		EOT: s.EOT, EFF: s.EFF, Crashes: s.Crashes, Nodes: s.Nodes, Delay: s.Delay, Restarts: s.Restarts, MaxFaults: s.Faults,
-		CrashUntil: s.CrashUntil, Twice: s.Twice, FIFO: s.FIFO, Pauses: s.Pauses, Skew: s.Skew,
+		CrashUntil: s.CrashUntil, Twice: s.Twice, FIFO: s.FIFO, Pauses: s.Pauses, Skew: s.Skew, Async: s.Async,
 	}
 	if s.Loss != nil {
 		o.NoLoss = new(!*s.Loss)

@@ -37,7 +37,9 @@ func (s *search) faultFailure(vars []datalog.Value) []failedPremise {
 		return []failedPremise{end}
 	}
 	if s.rule.Timing == datalog.Asynchronous {
-		if from, to := s.route(vars); !s.delivers(from, to, s.time, s.then) {
+		from, to := s.route(vars)
+		sent := datalog.Fact{Relation: s.rule.Head.Relation, Args: s.message(s.rule, vars), Time: s.time}
+		if !s.isNode(from) || !s.isNode(to) || !s.delivers(from, sent, s.then) {
 			return []failedPremise{end}
 		}
 	}
@@ -91,6 +93,9 @@ func (b *builder) failedRules(id NodeID, done []int, deep bool) {
 func (b *builder) firstSending(rule *datalog.Rule, last int, deep bool) int {
 	if rule.Timing != datalog.Asynchronous || !deep {
 		return last
+	}
+	if b.run.Spec.Async && last+1 < b.run.Spec.EFF {
+		return 1
 	}
 	return last - b.run.Spec.Delay - b.run.Spec.CopyDelay()
 }

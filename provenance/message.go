@@ -4,9 +4,15 @@ import (
 	"slices"
 
 	"molly/datalog"
+	"molly/failure"
 )
 
 // This file builds the graph nodes for message delivery.
+
+// deliveries returns the fate of the message that a graph node is about.
+func (b *builder) deliveries(n *Node) []failure.Delivery {
+	return b.run.DeliveriesOf(n.From, datalog.Fact{Relation: n.Relation, Args: n.Args, Time: n.Time})
+}
 
 // arrival fills in the endpoints, arrival time and faults of a message node.
 func (b *builder) arrival(n Node, from, to datalog.Value, at int) Node {
@@ -14,10 +20,12 @@ func (b *builder) arrival(n Node, from, to datalog.Value, at int) Node {
 	if from == to {
 		return n
 	}
-	list := b.run.Scenario.Deliveries(b.run.Spec, from.Text(), to.Text(), n.Time)
+	list := b.deliveries(&n)
 	n.Fault = list[0].By
-	if at != list[0].Time { // this arrival is the duplicate, not the original
-		n.Fault, n.Also = list[1].By, list[0].By
+	if i := slices.IndexFunc(list, func(d failure.Delivery) bool { return d.Time == at }); i > 0 { // a duplicate
+		n.Fault, n.Also = list[i].By, list[0].By
+	} else if list[0].Taken.Kind == failure.Lose {
+		n.Also = list[0].Taken
 	}
 	return n
 }
@@ -33,36 +41,22 @@ func (b *builder) delivery(id NodeID, rule *datalog.Rule, vars []datalog.Value, 
 		b.child(id, message)
 		return
 	}
-	if f, lost := b.run.Scenario.LostBy(from.Text(), to.Text(), sent); lost {
-		message.Fault = f
+	list := b.deliveries(&message)
+	due := slices.IndexFunc(list, func(d failure.Delivery) bool { return d.Time == then })
+	switch first := list[0]; {
+	case first.Lost && first.Taken.Kind != failure.Outage:
+		message.Fault = first.Taken
 		b.child(id, message)
-		return
-	}
-	arrivals := b.arrivals(from, to, sent)
-	if !slices.Contains(arrivals, then) {
+	case due < 0:
 		message.Kind = OtherTime
-		b.child(id, b.arrival(message, from, to, arrivals[0]))
-		return
-	}
-	if f, down := b.run.Scenario.OutageAt(to.Text(), then); down {
-		message.Fault, message.At = f, then
+		b.child(id, b.arrival(message, from, to, first.Time))
+	case list[due].Lost:
+		message.Fault, message.At = list[due].Taken, then
 		b.child(id, message)
 	}
-}
-
-// arrivals lists a message's arrival times, ignoring outages of the receiver.
-func (b *builder) arrivals(from, to datalog.Value, sent int) []int {
-	if from == to {
-		return []int{sent + 1}
-	}
-	return b.run.Scenario.Arrivals(b.run.Spec, from.Text(), to.Text(), sent)
 }
 
 // delivers reports whether a message arrives at the given time.
-func (b *builder) delivers(from, to datalog.Value, sent, at int) bool {
-	if !b.isNode(from) || !b.isNode(to) {
-		return false
-	}
-	_, down := b.run.Scenario.OutageAt(to.Text(), at)
-	return !down && slices.Contains(b.arrivals(from, to, sent), at)
+func (b *builder) delivers(from datalog.Value, sent datalog.Fact, at int) bool {
+	return slices.ContainsFunc(b.run.DeliveriesOf(from, sent), func(d failure.Delivery) bool { return !d.Lost && d.Time == at })
 }

@@ -50,7 +50,7 @@ var helperClaims = map[datalog.Purpose][2]string{
 	datalog.StepHelper:       {"has a clock fault", "has no clock fault"},
 	datalog.OffsetHelper:     {"is ahead", "is not ahead by that much"},
 	datalog.StartHelper:      {"starts ahead", "does not start ahead by that much"},
-	datalog.StallsHelper:     {"holds back its messages", "does not hold back its messages"},
+	datalog.StallsHelper:     {"is paused before its messages leave", "is not paused before its messages leave"},
 	datalog.OutboxHelper:     {"is waiting to be sent", "is not waiting to be sent"},
 	datalog.TimedHelper:      {"is due", "is not due"},
 	datalog.SyncsHelper:      {"syncs its disk", "does not sync its disk"},
@@ -108,7 +108,7 @@ func countText(p *datalog.Program, id datalog.RelID, args []datalog.Value) strin
 var nodeSubjects = map[datalog.Purpose]string{
 	datalog.BeginsHelper: "a pause of %s", datalog.RemainingHelper: "a pause of %s",
 	datalog.StepHelper: "the clock of %s", datalog.OffsetHelper: "the clock of %s", datalog.FailingHelper: "%s",
-	datalog.StartHelper: "the clock of %s", datalog.StallsHelper: "a pause of %s", datalog.SyncsHelper: "%s",
+	datalog.StartHelper: "the clock of %s", datalog.StallsHelper: "%s", datalog.SyncsHelper: "%s",
 }
 
 func (t *textWriter) purpose(n *Node) datalog.Purpose {

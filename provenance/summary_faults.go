@@ -18,10 +18,11 @@ const maxComparisons = 40
 func (s *slicer) attributeFaults(violated datalog.Fact) {
 	scenario, comparisons := s.run.Scenario, 0
 	// Crashes and outages come first because they can mask message faults. Inputs come last.
-	order := func(f failure.Fault) bool { return !f.Kind.OfLink() && f.Kind != failure.Input }
+	inTransit := func(f failure.Fault) bool { return f.Kind.OfLink() || f.Kind.OfMessage() }
+	order := func(f failure.Fault) bool { return !inTransit(f) && f.Kind != failure.Input }
 	faults := slices.Clone(scenario)
 	slices.SortStableFunc(faults, func(f, g failure.Fault) int {
-		return 2*trueFirst(order(f), order(g)) + trueFirst(f.Kind.OfLink(), g.Kind.OfLink())
+		return 2*trueFirst(order(f), order(g)) + trueFirst(inTransit(f), inTransit(g))
 	})
 	for _, f := range faults {
 		if f.Kind == failure.Input && slices.ContainsFunc(s.slice(), func(e *event) bool { return e.Input == f }) {
@@ -310,17 +311,19 @@ func (s *slicer) noteErased(outage *event, other *builder, chain []effect) {
 
 // messageFault records the fault that disturbs a message. It returns nil if there is none.
 func (s *slicer) messageFault(at *divergence, shared failure.Scenario) *event {
-	from, to := show(at.has.run.Sender(at.id)), show(s.message(at.rule, at.vars)[0])
+	sender, sent := at.has.run.Sender(at.id), datalog.Fact{Relation: at.rule.Head.Relation, Args: s.message(at.rule, at.vars), Time: at.Time}
+	from := show(sender)
 	if _, down := s.run.Scenario.OutageAt(from, at.Time); down {
 		return nil
 	}
-	for _, d := range s.run.Scenario.Deliveries(s.run.Spec, from, to, at.Time) {
+	for _, d := range s.run.DeliveriesOf(sender, sent) {
 		for _, f := range d.Faults() {
 			if shared.Has(f) {
 				continue
 			}
 			e := s.firing(at.has.run, at.instantiation)
-			if e.setFault(f, d); !f.Kind.OfLink() && f.Time <= e.Time {
+			e.setFault(f, d)
+			if f.Kind.OfNode() && f.Time <= e.Time {
 				e.causes = append(e.causes, s.fault(f))
 			}
 			e.final = !s.out.Violated.Holds && at.Time+1 < s.horizon && s.live(from, s.horizon) &&
@@ -337,9 +340,12 @@ func (s *slicer) messageFault(at *divergence, shared failure.Scenario) *event {
 // setFault marks a message event as lost, delayed or duplicated by a fault.
 func (e *event) setFault(f failure.Fault, d failure.Delivery) {
 	e.Kind, e.Faults, e.Tuple.Time = StepLost, []failure.Fault{f}, d.Time
-	if f.Kind == failure.Late {
+	switch {
+	case f.Kind.OfMessage() && d.Late > 0 && !d.Lost: // a loss and a later arrival
+		e.Kind, e.Faults = StepDelayed, slices.DeleteFunc(d.Faults(), func(g failure.Fault) bool { return g.Kind.OfNode() })
+	case f.Kind == failure.Late:
 		e.Kind = StepDelayed
-	} else if f.Kind == failure.Twice {
+	case f.Kind == failure.Twice, f.Kind == failure.Arrive:
 		e.Kind = StepDuplicated
 	}
 }

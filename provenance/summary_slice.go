@@ -279,7 +279,7 @@ func (s *slicer) firing(source *eval.Run, in instantiation) *event {
 		return e
 	}
 	e.Kind, e.Node = StepSent, show(source.Sender(in.id))
-	for _, d := range s.run.Scenario.Deliveries(s.run.Spec, e.Node, e.Receiver(), in.Time) {
+	for _, d := range s.run.DeliveriesOf(source.Sender(in.id), datalog.Fact{Relation: head.Relation, Args: head.Args, Time: in.Time}) {
 		if d.Time == in.Then && d.By != (failure.Fault{}) && !d.Lost {
 			e.setFault(d.By, d)
 			break

@@ -167,7 +167,7 @@ func (t *timeline) cite(step Step) string {
 		return ""
 	}
 	text := short(pos, "")
-	if step.KeptBy != NoRuleID && step.KeptBy != step.Rule {
+	if step.KeptBy != NoRuleID && step.KeptBy != step.Rule && t.Program.Rule(step.KeptBy).Pos.IsValid() {
 		text += ", kept by " + short(t.Program.Rule(step.KeptBy).Pos, pos.File)
 	}
 	return " [" + text + "]"

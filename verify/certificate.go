@@ -86,7 +86,7 @@ func prove(
 	ctx context.Context, p *datalog.Program, o Options, guide *eval.Space, c *certify.Certificate,
 ) error {
 	plain, err := certify.AskPruned(ctx, p, &c.Question, func(f *certify.Fact) bool {
-		if guide == nil || guide.Skips(f.Relation, f.Time) {
+		if guide == nil || int(f.Relation) >= len(guide.Program().Relations) || guide.Skips(f.Relation, f.Time) {
 			return false
 		}
 		_, possible := guide.Find(f.Relation, f.Time, f.Args)

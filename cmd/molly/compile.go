@@ -115,6 +115,6 @@ func (t *tool) rewrite(c *cobra.Command, f *compileFlags, files []string) error 
 	if err != nil {
 		return err
 	}
-	t.Printf("%s", rewrite.New(withFaults))
+	t.Printf("%s", rewrite.New(withFaults.WithPool(spec)))
 	return context.Cause(t.Context())
 }

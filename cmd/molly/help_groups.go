@@ -32,7 +32,7 @@ var flagGroups = []struct{ title, commands, flags string }{
 	{"AIGER", "compile", "recovery settle cap max-values"},
 	{"Continuous integration", "test", "format junit werror save-baseline changed certificates"},
 	{"Failure model", specCommands,
-		"delay twice fifo no-loss lossy restarts crashable crash-until pauses pausable skew faults"},
+		"async delay twice fifo no-loss lossy restarts crashable crash-until pauses pausable skew faults"},
 	{"Program", specCommands, "define include outcomes"},
 	{"Search", "verify report", "strategy solver negation width seed"},
 	{"Output", "verify", "format certificate trace debug each-loss strict werror"},

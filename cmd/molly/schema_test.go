@@ -145,7 +145,7 @@ func (j *judge) encode(t *testing.T, command string, document any) {
 
 // shared are keys of specifications and scenarios, which many types have. It is enough that one
 // prints each.
-var shared = strings.Fields("pauses pausable skew clocks declared lostWrites late twice outages inputs violated_times crashUntil crashable delay faults fifo lossy noLoss restarts")
+var shared = strings.Fields("async lostMessages arrivals clockOffsets pauses pausable skew clocks declared lostWrites late twice outages inputs violated_times crashUntil crashable delay faults fifo lossy noLoss restarts")
 
 // Everything that commands print with --json is as molly schema says, for all protocols that
 // ship with molly; and there is nothing in the schema that no command prints.
@@ -428,5 +428,9 @@ verify replication/leader-lease --eot 7 --eff 5 --pauses 0 --skew 2 --json
 verify replication/wal --eot 5 --eff 5 --json
 verify agreement/pbft-small-quorum --eot 5 --eff 2 --json
 explain replication/leader-lease --eot 3 --eff 2 --clock b@1:+1 'localtime("b", 3)@2' --json
+explain replication/leader-lease --eot 3 --eff 2 --clock-offset b:1 'localtime("b", 2)@1' --json
+explain delivery/simple --pause a@1+..2 'log("b", "hello")@3' --json
+run delivery/simple --eff 4 --lose 'log("b","hello")from a@1' --arrive 'log("b","hello")from a@3' --json
+check-certificate testdata/compat/06d24a3/pause.cert testdata/compat/06d24a3/specs/faults.ded --json
 count delivery/retry --eot 4 --eff 3 --crashes 1 --restarts 1 --delay 1 --late 0.1 --twice 0.1 --restart 0.5 --json
 `

@@ -1,6 +1,7 @@
 package naive
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -24,6 +25,9 @@ func Run(p *datalog.Program, nodes []string, spec failure.Spec, s failure.Scenar
 
 // RunWithin is Run with custom limits.
 func RunWithin(w Work, p *datalog.Program, nodes []string, spec failure.Spec, s failure.Scenario) (*Result, error) {
+	if spec.Async && !p.Pooled() {
+		return nil, errors.New("the network is asynchronous: call datalog.Program.WithPool first")
+	}
 	r := &run{
 		program: p, network: &network{nodes, spec.FIFO, s}, eot: spec.EOT, feeds: feeds(p),
 		tuples: map[Where][]Tuple{}, holds: map[string]bool{}, written: map[string]bool{},

@@ -23,6 +23,7 @@ type encoder struct {
 }
 
 func (q Question) encoder() *encoder {
+	q.Program = q.Program.WithPool(q.Spec)
 	return &encoder{Question: q, plain: rewrite.New(q.Program)}
 }
 

@@ -113,7 +113,7 @@ func (l *log) step(node string, time int, arriving, sent []eval.Message) {
 			words = append(words, "resume")
 		case f.Kind.OfInput() && !f.Kind.OfTuple() && f.Node == node && f.Time == time:
 			words = append(words, f.Kind.Flag()+" "+f.Flag())
-		case f.Kind.OfTuple() && f.Time == time && l.at(f) == node:
+		case f.Kind.OfTuple() && !f.Kind.OfMessage() && f.Time == time && l.at(f) == node:
 			words = append(words, f.Kind.Flag()+" "+f.Node)
 		}
 	}

@@ -23,6 +23,7 @@ const timedHeader = `// One run under %v%s, as a program for Soufflé: souffle -
 
 // Text writes the run as a program for Soufflé.
 func (x Execution) Text() string {
+	x.Program = x.Program.WithPool(x.Spec)
 	e := &encoder{Execution: x, plain: rewrite.New(x.Program), defined: map[string]bool{}}
 	for _, r := range e.plain.Rules {
 		e.flats = append(e.flats, e.plain.Flat(r))

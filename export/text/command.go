@@ -55,12 +55,15 @@ func WiderFlags(spec failure.Spec, own dedalus.Settings) (words []string) {
 			words = append(words, flag+"=no")
 		}
 	}
-	number("--delay", given.Delay, own.Delay)
-	yes("--no-loss", given.NoLoss, own.NoLoss)
-	if given.Twice != nil {
-		words = append(words, "--twice=yes")
-	} else if own.Twice != nil {
-		words = append(words, "--twice=no")
+	yes("--async", given.Async, own.Async)
+	if !spec.Async { // which replaces these
+		number("--delay", given.Delay, own.Delay)
+		yes("--no-loss", given.NoLoss, own.NoLoss)
+		if given.Twice != nil {
+			words = append(words, "--twice=yes")
+		} else if own.Twice != nil {
+			words = append(words, "--twice=no")
+		}
 	}
 	yes("--fifo", given.FIFO, own.FIFO)
 	number("--restarts", given.Restarts, own.Restarts)

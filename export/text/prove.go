@@ -81,6 +81,8 @@ func (p *printer) proofScope(program *datalog.Program, o prove.Options, recovery
 	var faults []string
 	if !o.Spec.NoLoss {
 		faults = append(faults, "any losses before EFF")
+	} else if o.Spec.Async {
+		faults = append(faults, "any loss, delay, reordering and duplication of messages before EFF")
 	}
 	crashes := "no crashes"
 	if n := o.Spec.Crashes; n > 0 {

@@ -110,7 +110,7 @@ func (p *printer) certified(s Subject, r Search) {
 	if r.Spec.Inputs.HasOptional() {
 		input = "every choice of inputs"
 	}
-	if r.Spec.Delay > 0 {
+	if r.Spec.Delay > 0 || r.Spec.Async {
 		rounds = "in rounds"
 	}
 	p.printf("\n%s\nThe result applies to these nodes, %s and these bounds, %s; %s.\n",

@@ -105,6 +105,8 @@ const (
 	LostWrite FaultKind = "lost-write"
 
 	ClockOffset FaultKind = "clock-offset"
+	LostMessage FaultKind = "lost-message"
+	Arrival     FaultKind = "arrival"
 )
 
 // NewGraph returns a graph as it is written to JSON.

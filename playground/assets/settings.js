@@ -7,7 +7,7 @@ const settings = {
 
   sliders: ["eot", "eff", "crashes"],
   numbers: ["delay", "restarts", "faults", "crashUntil", "pauses", "skew"],
-  boxes: ["twice", "fifo", "noLoss"],
+  boxes: ["twice", "fifo", "noLoss", "async"],
   lists: ["nodes", "lossy", "crashable", "pausable"],
 
   begin() {

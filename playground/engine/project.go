@@ -39,6 +39,7 @@ type Settings struct {
 	NoLoss     *bool `json:"noLoss,omitempty"`
 	Twice      *bool `json:"twice,omitempty"`
 	FIFO       *bool `json:"fifo,omitempty"`
+	Async      *bool `json:"async,omitempty"`
 
 	// Lists, in the syntax of the command-line flags.
 	Nodes     *string `json:"nodes,omitempty"`     // a,b,c
@@ -52,7 +53,7 @@ func (s Settings) options() (molly.Options, error) {
 	o := molly.Options{
 		EOT: s.EOT, EFF: s.EFF, Crashes: s.Crashes, Delay: s.Delay, Restarts: s.Restarts,
 		MaxFaults: s.MaxFaults, CrashUntil: s.CrashUntil, NoLoss: s.NoLoss, Twice: s.Twice, FIFO: s.FIFO,
-		Pauses: s.Pauses, Skew: s.Skew,
+		Pauses: s.Pauses, Skew: s.Skew, Async: s.Async,
 	}
 	err := cmp.Or(
 		parseSetting("nodes", s.Nodes, func(text string) (err error) { o.Nodes, err = failure.ParseNodes(text); return err }),

@@ -118,6 +118,7 @@ func newCheck(ctx context.Context, p *datalog.Program, q *Question) (*check, err
 	if err != nil {
 		return nil, &SizeError{err.Error()}
 	}
+	p = p.WithPool(q.Spec)
 	k := &check{q.of(p), p, InvariantOf(p), nil, nil}
 	k.free, err = k.run(ctx, nil)
 	return k, err

@@ -42,7 +42,7 @@ func (s *system) declaredFaults(env *eval.Environment, faults *budget) {
 		if in.Repeats == failure.Unlimited { // random runs need several of these, so use the higher rate
 			kind = linkInput
 		}
-		request := s.input(kind, mayPrefix+s.program.InputName(in))
+		request := s.input(kind, s.requestName(in))
 		lit := s.spend(c.And(possible, continues.Not(), request), budgets[limit], faults)
 		s.events = append(s.events, event{in.Fault, lit})
 		lit = c.Or(lit, continues)

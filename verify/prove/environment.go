@@ -118,6 +118,11 @@ func (s *system) environment() *eval.Environment {
 			}
 		}
 	}
+	for i, n := range nodes {
+		if crashed := p.Crashed(); crashed != datalog.NoRelation {
+			env.Inputs = append(env.Inputs, eval.Conditional{Relation: crashed, Args: []datalog.Value{datalog.String(s.Nodes[i])}, Lit: n.crashed})
+		}
+	}
 	s.declaredFaults(env, faults)
 	s.closeBudgets(faults)
 	env.Faults = append(s.observe(p.Crash, nodes, s.crashTuples), s.observe(p.Outage, nodes, s.outageTuples)...)
@@ -135,6 +140,15 @@ func (s *system) environment() *eval.Environment {
 
 // mayPrefix distinguishes an input from the latch of the same tuple, as the ABC checker requires.
 const mayPrefix = "may "
+
+// requestName returns the name of the circuit input that requests an input of the program. The two
+// faults of a message have the same name in the program.
+func (s *system) requestName(in datalog.Input) string {
+	if in.Fault.Kind.OfMessage() {
+		return mayPrefix + in.Fault.Kind.Flag() + " " + in.Fault.Node
+	}
+	return mayPrefix + s.program.InputName(in)
+}
 
 // choose returns the condition that an input of the program occurs now.
 func (s *system) choose(in datalog.Input, name string) circuit.Lit {
@@ -164,8 +178,11 @@ func (s *system) offerChoices(run *eval.Round) {
 		}
 		options, _ := s.program.Lookup(r.Choice.Options)
 		for _, f := range run.Tuples(options) {
+			if r.Choice.Fault.OfMessage() && !datalog.Unreliable(s.Spec, s.Nodes, f.Args[0], f.Args[1]) {
+				continue
+			}
 			in := s.program.OptionInput(datalog.RelID(id), f.Args)
-			if _, known := s.inputIndex[mayPrefix+s.program.InputName(in)]; !known {
+			if _, known := s.inputIndex[s.requestName(in)]; !known {
 				s.optional = append(s.optional, in)
 			}
 		}

@@ -20,6 +20,7 @@ const maxRefinements = 2 * maxTime
 // widening of a domain builds a new transition system from it.
 type model struct {
 	Options
+	source     *datalog.Program // with its faults; program also has the rules of an asynchronous network
 	program    *datalog.Program
 	transition *eval.Transition
 	early      map[datalog.RelID]bool // relations that matter before EOT
@@ -98,12 +99,13 @@ func newModel(p *datalog.Program, o Options) (*model, error) {
 		return nil, err
 	}
 	spec.EOT = 0
-	p, err := p.WithFaults(o.Nodes, spec)
+	source, err := p.WithFaults(o.Nodes, spec)
 	if err != nil {
 		return nil, err
 	}
+	p = source.WithPool(spec)
 	m := &model{
-		Options: o, program: p, early: readBeforeEnd(p, p.Never, p.Sometimes()),
+		Options: o, source: source, program: p, early: readBeforeEnd(p, p.Never, p.Sometimes()),
 		caps: map[column]int64{}, inputIndex: map[string]int{}, probed: o.skipProbe,
 	}
 	m.optional = slices.DeleteFunc(slices.Clone(p.Inputs), m.isChoice)

@@ -60,7 +60,7 @@ func (s *system) confirm(ctx context.Context, x execution, shows func(*verify.Ju
 		return nil, &verify.InternalError{Text: "a trace does not reach its goal in the transition system"}
 	}
 	w := &Witness{Spec: s.Bounded(x.last, x.eff)}
-	p, err := s.program.WithChoices(s.Nodes, w.Spec)
+	p, err := s.source.WithChoices(s.Nodes, w.Spec)
 	if err != nil {
 		return nil, unsupported("a witness under %v cannot be run: %v", w.Spec, err)
 	}

@@ -80,7 +80,7 @@ func (f *graphBuilder) lostIn(run *eval.Run, step int) (faults []string) {
 		if n.Kind != provenance.Arrived || !isNode(f.nodes, n.From) || !isNode(f.nodes, n.To) {
 			continue
 		}
-		list := run.Scenario.Deliveries(run.Spec, n.From.Text(), n.To.Text(), n.Time)
+		list := run.DeliveriesOf(n.From, datalog.Fact{Relation: n.Relation, Args: n.Args, Time: n.Time})
 		if slices.ContainsFunc(list, func(d failure.Delivery) bool { return d.Arrived() && d.Time == n.At }) {
 			continue
 		}

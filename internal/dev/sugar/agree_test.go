@@ -39,6 +39,7 @@ type task struct {
 	random  *rand.Rand
 	source  *dedalus.Program
 	lowered *datalog.Program
+	pooled  *datalog.Program // lowered, with the rules of an asynchronous network
 	options verify.Options
 	fixed   failure.Scenario // see drawFaults
 	free    failure.Spec
@@ -49,6 +50,8 @@ type family struct {
 	models []string
 	faults bool             // see generator
 	fits   func(*task) bool // whether the task is small enough
+	// messages skips, before parsing them, the programs without messages or with many inputs.
+	messages bool
 }
 
 var plain = family{models: models, fits: func(k *task) bool {
@@ -94,6 +97,9 @@ func (f family) each(t *testing.T, n int, check func(*task)) {
 	for seed, done := *firstSeed, 0; done < n; seed++ {
 		r := rand.New(rand.NewPCG(seed, 0))
 		text = fmt.Sprintf("// molly: nodes=a,b %s\n// seed %d\n%s", pick(r, f.models...), seed, generate(r, f.faults))
+		if f.messages && (!strings.Contains(text, "@async") || len(nondeterministic.FindAllString(text, -1)) > 1) {
+			continue
+		}
 		k := newTask(t, r, text)
 		if !f.fits(k) {
 			continue
@@ -121,6 +127,8 @@ func (f family) each(t *testing.T, n int, check func(*task)) {
 		}
 	}
 }
+
+var nondeterministic = regexp.MustCompile(`(?m)^(may |fault |.*choose<).*`)
 
 // forms recognizes the additions that the generator must produce.
 var forms = map[string]*regexp.Regexp{
@@ -159,6 +167,7 @@ func (k *task) lower() {
 	if k.lowered == nil {
 		k.program = parse(k.text)
 		k.lowered = must(k.source.Datalog().WithChoices(nodes, k.options.Spec))
+		k.pooled = k.lowered.WithPool(k.options.Spec)
 	}
 }
 
@@ -177,8 +186,8 @@ func (k *task) faults() []failure.Scenario {
 // reference runs the desugared program with the reference evaluator.
 func (k *task) reference(sc failure.Scenario) trace {
 	t := trace{}
-	for _, f := range must(naive.Run(k.lowered, nodes, k.options.Spec, sc)).Tuples {
-		if name := k.lowered.Relations[f.Relation].Name; k.byName[name] != nil {
+	for _, f := range must(naive.Run(k.pooled, nodes, k.options.Spec, sc)).Tuples {
+		if name := k.pooled.Relations[f.Relation].Name; k.byName[name] != nil {
 			t[slot{name, f.Time}] = append(t[slot{name, f.Time}], f.Args)
 		}
 	}

@@ -77,12 +77,12 @@ func (in *interpreter) leaving(name, from string, sent table) table {
 
 // settled removes from a trace the tuples that depend on a static analysis, which the interpreter
 // does not repeat: when deductive writes become visible during a pause, and when ghost rules that
-// read several nodes or count wait. Package laws checks those by stuttering.
+// read several nodes, a count or a clock wait. Package laws checks those by stuttering.
 func (p *program) settled(run trace, faults failure.Scenario) trace {
 	if faults.Of(failure.Pause) == nil {
 		return run
 	}
-	unsettled := map[string]bool{}
+	unsettled, timed := map[string]bool{}, map[string]bool{"localtime": true}
 	for _, name := range slices.Sorted(maps.Keys(p.byName)) { // rules read only lower relations
 		r := p.byName[name]
 		for _, rule := range r.rules {
@@ -90,11 +90,12 @@ func (p *program) settled(run trace, faults failure.Scenario) trace {
 				keeps := r.persistent && !r.ghost || slices.ContainsFunc(r.rules, func(other *syntax.Tree) bool {
 					return timing(other) == "next" && readsAny(other.Body, map[string]bool{name: true})
 				}) && !r.ghost
-				unsettled[name] = unsettled[name] || keeps || readsAny(rule.Body, unsettled) || r.ghost && !readsOneNode(rule)
+				unsettled[name] = unsettled[name] || keeps || readsAny(rule.Body, unsettled) ||
+					r.ghost && (!readsOneNode(rule) || readsAny(rule.Body, timed))
+				timed[name] = timed[name] || readsAny(rule.Body, timed)
 			}
 		}
 	}
-	unsettled["flush"] = false
 	kept, in := trace{}, &interpreter{faults: faults}
 	for at, tuples := range run {
 		in.time = at.time
@@ -230,6 +231,7 @@ var faulty = family{
 		"eot=4 eff=4 loss=no crashes=1 restarts=1 crashable=a faults=2",
 		"eot=4 eff=4 loss=no crashes=1 restarts=1 crashable=a pauses=1 pausable=a skew=1 faults=2",
 		"eot=3 eff=3 delay=1 lossy=a->b faults=2",
+		"eot=4 eff=4 async=yes faults=2",
 		"eot=4 eff=4 loss=no crashes=2 restarts=2 crashable=a faults=2",
 	},
 	faults: true,
@@ -246,7 +248,8 @@ func (k *task) explored(keep func(failure.Fault) bool) failure.Spec {
 	for i, c := range list {
 		list[i].Times = slices.DeleteFunc(slices.Clone(c.Times), func(time int) bool {
 			f := c.At(i, time)
-			return f.Kind == failure.Pause || f.Kind == failure.Clock || f.Kind == failure.Offset || f.Kind == failure.LostWrite && !keep(f)
+			return f.Kind == failure.Pause || f.Kind == failure.Clock || f.Kind == failure.Offset || f.Kind.OfMessage() ||
+				f.Kind == failure.LostWrite && !keep(f)
 		})
 	}
 	return failure.Spec{EOT: spec.EOT, EFF: spec.EFF, NoLoss: true, Restarts: spec.Restarts, Inputs: failure.NewInputs(list)}
@@ -263,7 +266,7 @@ func (k *task) drawFaults() bool {
 	k.lower()
 	all := failure.Scenario(spec.Faults(nodes))
 	for _, kind := range []failure.Kind{
-		failure.Outage, failure.Outage, failure.Pause, failure.Pause, failure.Omission, failure.Late,
+		failure.Outage, failure.Outage, failure.Crash, failure.Pause, failure.Pause, failure.Omission, failure.Late,
 		failure.Offset, failure.Clock, failure.Clock, failure.Clock, failure.Clock,
 	} {
 		if list := all.Of(kind); list != nil {
@@ -281,7 +284,7 @@ func (k *task) drawFaults() bool {
 	// A loss in one outage can leave an unsynced write for the next.
 	for range k.fixed.Of(failure.Outage) {
 		for sc := range k.free.Each(nodes) {
-			run := must(naive.Run(k.lowered, nodes, spec, failure.NewScenario(slices.Concat(k.fixed, sc)...)))
+			run := must(naive.Run(k.pooled, nodes, spec, failure.NewScenario(slices.Concat(k.fixed, sc)...)))
 			for _, f := range writes {
 				in := k.lowered.Inputs[spec.Inputs.Index(f)]
 				options, _ := k.lowered.Lookup(k.lowered.Relations[in.Relation].Choice.Options)
@@ -321,7 +324,7 @@ func TestFaultsAgreeWithInterpreter(t *testing.T) {
 		}
 	})
 	for kind := range failure.AllKinds() {
-		if kind.IsDeclared() {
+		if kind.IsDeclared() && !kind.OfMessage() {
 			if t.Logf("%s changes a run of %d programs", kind.Description().Noun, matters[kind]); matters[kind] == 0 {
 				t.Fail()
 			}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"iter"
+	"math/rand/v2"
 	"slices"
 	"strconv"
 	"strings"
@@ -77,6 +78,7 @@ type interpreter struct {
 	*program
 	spec      failure.Spec
 	faults    failure.Scenario
+	adversary *rand.Rand // if set, adds faults of messages to faults, and takes the decisions
 	decisions []decision
 	next      int // the index of the next decision
 
@@ -87,6 +89,7 @@ type interpreter struct {
 	arriving trace // messages
 	uses     map[occurrence]int
 	syncedAt map[slot]int // the last round whose stored tuples are durable
+	pool     []message    // every message that an asynchronous network has accepted
 }
 
 type decision struct{ taken, options int }
@@ -102,11 +105,15 @@ func (p *program) traces(faults failure.Scenario, spec failure.Spec) iter.Seq[tr
 	return func(yield func(trace) bool) { p.explore(faults, spec, yield) }
 }
 
-func (p *program) explore(faults failure.Scenario, spec failure.Spec, yield func(trace) bool) {
-	in := &interpreter{
+func (p *program) interpreter(faults failure.Scenario, spec failure.Spec) *interpreter {
+	return &interpreter{
 		program: p, spec: spec, faults: faults,
 		holds: trace{}, stored: trace{}, arriving: trace{}, uses: map[occurrence]int{}, syncedAt: map[slot]int{},
 	}
+}
+
+func (p *program) explore(faults failure.Scenario, spec failure.Spec, yield func(trace) bool) {
+	in := p.interpreter(faults, spec)
 	for ; ; in.next = 0 {
 		if in.run(spec.EOT); !yield(in.holds) {
 			return
@@ -126,6 +133,9 @@ func (p *program) explore(faults failure.Scenario, spec failure.Spec, yield func
 
 // decide returns a number below options. Later runs take the other numbers.
 func (in *interpreter) decide(options int) int {
+	if in.adversary != nil {
+		return in.adversary.IntN(options)
+	}
 	if in.next++; in.next > len(in.decisions) {
 		in.decisions = append(in.decisions, decision{0, options})
 	}
@@ -160,6 +170,7 @@ func (in *interpreter) run(eot int) {
 	clear(in.arriving)
 	clear(in.uses)
 	clear(in.syncedAt)
+	in.pool = nil
 	for in.time = 1; ; in.time++ {
 		in.read("boot") // it waits during a pause even if no rule reads it now
 		for _, r := range in.relations {
@@ -185,7 +196,7 @@ func (in *interpreter) read(name string) table {
 		return tuples
 	}
 	direct, events, initial := in.stated(r)
-	written := union(direct, in.deliver(name, events), in.initially(name, initial))
+	written := union(direct, in.deliver(name, union(events, in.fromPool(name))), in.initially(name, initial))
 	for _, rule := range r.rules {
 		if timing(rule) == "" {
 			derived := in.derive(r, rule, "")
@@ -328,7 +339,7 @@ func (in *interpreter) send(r *relation) {
 			at := slot{r.name, in.time + 1}
 			if in.faults.Has(failure.LateBy(from, m.node(), in.time, 1)) {
 				at.time++
-			} else if from != m.node() && !in.faults.Delivers(from, m.node(), in.time) {
+			} else if from != m.node() && !in.faults.Delivers(from, m.node(), in.time) || !in.onTime(message{r.name, from, m}) {
 				continue
 			}
 			in.arriving[at] = append(in.arriving[at], m)

@@ -19,7 +19,7 @@ type Setting struct {
 // Wider holds the flags for faults other than loss and crashes, and for restricting faults.
 type Wider struct {
 	delay, restarts, faults, until, pauses, skew Number
-	noLoss, twice, fifo                          YesNo
+	noLoss, twice, fifo, async                   YesNo
 	lossy                                        Text[failure.Links]
 	crashable, pausable                          Text[failure.NodeSet]
 }
@@ -30,7 +30,7 @@ func (s *Setting) Register(c *cobra.Command) {
 	f.VarP(&s.EOT, "eot", "t", "end of time: the number of rounds in a run (alias --EOT)")
 	f.VarP(&s.EFF, "eff", "f",
 		"end of finite failures: the first round without message loss (alias --EFF)")
-	f.VarP(&s.Crashes, "crashes", "c", "maximum number of nodes that crash")
+	f.VarP(&s.Crashes, "crashes", "c", "maximum number of crashes")
 	f.VarP(&s.Nodes, "nodes", "N", "node names")
 	for _, flag := range []string{"eot", "eff", "crashes", "nodes"} {
 		Complete(c, flag)
@@ -48,7 +48,8 @@ func (w *Wider) Register(c *cobra.Command) {
 		w.twice.register(c, "twice", "allow message duplication")
 	}
 	w.fifo.register(c, "fifo", "deliver messages in FIFO order on each link")
-	f.Var(&w.restarts, "restarts", "restart at most `N` crashed nodes")
+	w.async.register(c, "async", "lose, delay, reorder and duplicate single messages without bounds")
+	f.Var(&w.restarts, "restarts", "restart after at most `N` crashes")
 	f.Var(&w.faults, "faults", "inject at most `N` faults in total (0: no limit)")
 	w.lossy.parse, w.lossy.word = failure.ParseLinks, "a->b,b->*"
 	f.Var(&w.lossy, "lossy", "restrict loss, delay and duplication to these links")
@@ -80,7 +81,7 @@ func (w *Wider) Settings() dedalus.Settings {
 		Delay: w.delay.OrNil(), Restarts: w.restarts.OrNil(), MaxFaults: w.faults.OrNil(), CrashUntil: w.until.OrNil(),
 		NoLoss: w.noLoss.OrNil(), Twice: w.twice.OrNil(), FIFO: w.fifo.OrNil(),
 		Lossy: w.lossy.OrNil(), Crashable: w.crashable.OrNil(),
-		Pauses: w.pauses.OrNil(), Pausable: w.pausable.OrNil(), Skew: w.skew.OrNil(),
+		Pauses: w.pauses.OrNil(), Pausable: w.pausable.OrNil(), Skew: w.skew.OrNil(), Async: w.async.OrNil(),
 	}
 }
 

@@ -1,0 +1,130 @@
+package datalog
+
+import (
+	"slices"
+
+	"molly/failure"
+)
+
+// WithPool rewrites an asynchronous network to plain rules, for the evaluators and exports that know
+// only the faults of links. Relations, rules and inputs keep their numbers. The program must come from
+// [Program.WithFaults]; it is returned unchanged if the network is not asynchronous. For a sender S:
+//
+//	p.sent(S, X) :- the body of each @async rule for p;
+//	p(X)@async :- p.sent(S, X), notin p.lose(S, X);
+//	p.pool(S, X)@next :- p.sent(S, X), notin crashed(S);
+//	p(X) :- member(N, N), p.pool(S, X), p.arrive(S, X);
+//
+// The pool is a ghost, so it keeps its messages while either end is down. If spec.EOT is 0, the
+// caller must supply [Program.Crashed].
+func (p *Program) WithPool(spec failure.Spec) *Program {
+	if !spec.Async || p.rewritten.pool {
+		return p
+	}
+	q := *p
+	q.Relations, q.Rules = slices.Clone(p.Relations), slices.Clone(p.Rules)
+	q.rewritten.pool, q.rewritten.crashed = true, NoRelation
+	w := &rewriter{Program: &q, source: "a message can be lost, and can arrive again in any later round"}
+	pools := map[RelID]RelID{} // by the relation of the faults
+	for i := range p.Rules {
+		if p.Rules[i].Timing == Asynchronous {
+			w.sendThroughPool(i, pools, spec)
+		}
+	}
+	return w.finish()
+}
+
+// Pooled reports whether the program comes from [Program.WithPool].
+func (p *Program) Pooled() bool { return p.rewritten.pool }
+
+// Crashed returns the relation of the nodes that have crashed permanently, or NoRelation.
+func (p *Program) Crashed() RelID {
+	if !p.rewritten.pool {
+		return NoRelation
+	}
+	return p.rewritten.crashed
+}
+
+func (w *rewriter) sendThroughPool(i int, sentBy map[RelID]RelID, spec failure.Spec) {
+	r := *w.edit(i)
+	lose, arrive := w.messageHelper(&r, LoseHelper), w.messageHelper(&r, ArriveHelper)
+	x, head := w.tuple(lose), r.Head.Relation
+	sent, known := sentBy[lose]
+	if !known || r.Aggregates() {
+		sent = w.messageRelation(lose, SentHelper)
+		if r.Aggregates() {
+			head = w.aggregateAtReceiver(&r, lose)
+		} else {
+			sentBy[lose] = sent
+		}
+		w.add(Asynchronous, holds(head, x[1:]...), holds(sent, x...), not(holds(lose, x...)))
+		w.addPool(head, sent, lose, arrive, spec)
+	}
+	r.Timing, r.Head = Deductive, headOf(sent, append([]Term{*r.Location}, r.Head.terms()...), r.Head.Pos)
+	w.Rules[i] = r
+}
+
+func (w *rewriter) messageRelation(like RelID, purpose Purpose) RelID {
+	served, _ := w.Lookup(w.SourceName(like))
+	return w.helper(served, purpose, w.Relations[like].Types...)
+}
+
+// aggregateAtReceiver computes a rule's aggregate from a new relation of messages, and returns that.
+func (w *rewriter) aggregateAtReceiver(r *Rule, lose RelID) RelID {
+	bindings := w.helper(r.Head.Relation, BindingHelper, w.Relations[lose].Types[1:]...)
+	x := w.tuple(bindings)
+	total := w.rule(Deductive, holds(r.Head.Relation, x...), holds(bindings, x...))
+	for i, column := range r.Head.Args {
+		total.Head.Args[i].Aggregate = column.Aggregate
+	}
+	w.Rules = append(w.Rules, total)
+	return bindings
+}
+
+func (w *rewriter) addPool(head, sent, lose, arrive RelID, spec failure.Spec) {
+	x, pool := w.tuple(sent), w.messageRelation(sent, PoolHelper)
+	w.Relations[pool].Ghost = true
+	enters := []Literal{holds(sent, x...), compare(x[0], NotEqual, x[1])}
+	if spec.Crashes > 0 {
+		enters = append(enters, not(holds(w.crashedNodes(lose, spec.EOT == 0), x[0])))
+	}
+	w.add(Inductive, holds(pool, x...), enters...)
+	w.add(Inductive, holds(pool, x...), holds(pool, x...))
+	w.builtin(&w.Member, "member", head, Text, Text)
+	w.add(Deductive, holds(head, x[1:]...), holds(w.Member, x[1], x[1]), holds(pool, x...), holds(arrive, x...))
+	w.offer(lose, sent, failure.Lose)
+	w.offer(arrive, pool, failure.Arrive)
+}
+
+// offer makes the tuples of a relation options of a fault.
+func (w *rewriter) offer(fault, tuples RelID, kind failure.Kind) {
+	if w.Relations[fault].Choice == nil {
+		w.Relations[fault].Choice = &ChoicePoint{
+			Options: w.Relations[tuples].Name, Optional: true, Repeats: failure.Unlimited, WhileDown: true, Fault: kind,
+		}
+		return
+	}
+	// Several pools share the fault, so its options are their union.
+	x := w.tuple(tuples)
+	first, _ := w.Lookup(w.Relations[fault].Choice.Options)
+	union := w.messageRelation(tuples, PossibleHelper)
+	w.add(Deductive, holds(union, x...), holds(first, x...))
+	w.add(Deductive, holds(union, x...), holds(tuples, x...))
+	w.Relations[fault].Choice.Options = w.Relations[union].Name
+}
+
+// crashedNodes returns the relation crashed(N) :- now(N, T), crash(N, N, C), C <= T.
+func (w *rewriter) crashedNodes(reader RelID, unbounded bool) RelID {
+	done := &w.rewritten
+	if done.crashed != NoRelation {
+		return done.crashed
+	}
+	done.crashed = w.helper(reader, CrashedHelper, Text)
+	if !unbounded {
+		w.builtin(&w.Now, "now", reader, Text, Integer)
+		w.builtin(&w.Crash, "crash", reader, Text, Text, Integer)
+		node, now, time := variableTerm(0), variableTerm(1), variableTerm(2)
+		w.add(Deductive, holds(done.crashed, node), holds(w.Now, node, now), holds(w.Crash, node, node, time), compare(time, LessEqual, now))
+	}
+	return done.crashed
+}

@@ -1,0 +1,202 @@
+package sugar
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"math/big"
+	"slices"
+	"testing"
+
+	"molly/datalog"
+	"molly/eval"
+	"molly/failure"
+	"molly/internal/dev/volume"
+	"molly/verify"
+	"molly/verify/certify"
+	"molly/verify/prove"
+)
+
+// This file gives the interpreter an asynchronous network, as a pool of all messages sent so far.
+
+type message struct {
+	relation, from string
+	tuple
+}
+
+func (m message) name() string {
+	return datalog.FormatTuple(m.relation, m.tuple) + " from " + m.from
+}
+
+// strikes reports whether a fault of a message occurs.
+func (in *interpreter) strikes(f failure.Fault) bool {
+	if in.adversary != nil && in.adversary.IntN(3) == 0 {
+		in.faults = failure.NewScenario(append(in.faults, f)...)
+	}
+	return in.faults.Has(f)
+}
+
+// onTime adds a message to the pool, and reports whether it arrives in the next round.
+func (in *interpreter) onTime(m message) bool {
+	if !in.spec.Async || in.time >= in.spec.EFF || m.from == m.node() || !in.spec.Lossy.Has(m.from, m.node()) {
+		return true
+	}
+	in.pool = append(in.pool, m)
+	return !in.strikes(failure.LoseMessage(m.name(), in.time))
+}
+
+// fromPool returns the earlier messages of a relation that arrive now.
+func (in *interpreter) fromPool(relation string) (tuples table) {
+	for _, m := range in.pool {
+		if m.relation == relation && in.time < in.spec.EFF && in.strikes(failure.ArriveAt(m.name(), in.time)) {
+			tuples = append(tuples, m.tuple)
+		}
+	}
+	return tuples
+}
+
+// sendsMessages reports whether a task has faults of messages.
+func (k *task) sendsMessages() bool {
+	return slices.ContainsFunc(k.options.Spec.Inputs.List(), func(c failure.Choice) bool { return c.Fault.Kind == failure.Arrive })
+}
+
+var asynchronous = family{
+	models: []string{
+		"eot=5 eff=5 async=yes",
+		"eot=5 eff=4 async=yes lossy=a->b crashes=1",
+		"eot=5 eff=5 async=yes crashes=1 restarts=1",
+		"eot=5 eff=5 async=yes pauses=1 skew=1",
+		"eot=6 eff=6 async=yes crashes=2 restarts=2 pauses=1",
+	},
+	faults: true, messages: true,
+	fits: func(k *task) bool { return k.sendsMessages() && k.drawFaults() },
+}
+
+// Every run of the interpreter's network is admissible. The rules of the pool, the evaluator's own
+// delivery and its symbolic evaluation all give that run.
+func TestAsyncAgreesWithInterpreter(t *testing.T) {
+	disturbed, n := 0, cmp.Or(*programs, volume.Of(25, 1000))
+	asynchronous.each(t, n, func(k *task) {
+		spec := k.options.Spec
+		in := k.interpreter(k.fixed, spec)
+		in.adversary = k.random
+		in.run(spec.EOT)
+		if err := in.faults.Admissible(spec, nodes); err != nil {
+			k.Fatal(err)
+		}
+		if k.reference(in.faults).String() != k.reference(k.fixed).String() {
+			disturbed++
+		}
+		k.sameBehaviors(in.faults, k.free)
+		k.sameFacts(failure.NewScenario(slices.Concat(in.faults, failure.NewSampler(k.free, nodes, k.random.Uint64()).Draw())...))
+	})
+	if t.Logf("the network changes the run of %d programs", disturbed); disturbed < n/10 {
+		t.Fail()
+	}
+}
+
+// sameFacts compares the reference evaluator with a concrete run and with the symbolic evaluation.
+func (k *task) sameFacts(sc failure.Scenario) {
+	e := must(eval.New(k.lowered, nodes, eval.Options{}))
+	run, space := must(e.Run(k.Context(), k.options.Spec, sc)), must(e.Space(k.Context(), k.options.Spec))
+	value := space.Circuit.Evaluate(sc)
+	concrete, symbolic := trace{}, trace{}
+	for id, r := range k.lowered.Relations {
+		for time := 1; time <= k.options.Spec.EOT && k.byName[r.Name] != nil; time++ {
+			at := slot{r.Name, time}
+			for _, f := range run.At(datalog.RelID(id), time) {
+				concrete[at] = union(concrete[at], table{run.Args(f)})
+			}
+			for _, f := range space.At(datalog.RelID(id), time) {
+				if value.Holds(space.Lit(f)) {
+					symbolic[at] = union(symbolic[at], table{space.Args(f)})
+				}
+			}
+		}
+	}
+	if want := k.reference(sc).String(); concrete.String() != want || symbolic.String() != want {
+		k.Fatalf("under %v the run is\n%v\nthe symbolic run is\n%v\nwant\n%s", sc, concrete, symbolic, want)
+	}
+}
+
+// An asynchronous network with a late enough EFF has every violation that delay and duplication have.
+// The invariant forbids a tuple that a run has only because of such faults.
+func TestAsyncSubsumesDelay(t *testing.T) {
+	var forbidden string
+	delayed := family{
+		models:   []string{"eot=5 eff=4 delay=2 twice=yes", "eot=5 eff=4 delay=2 twice=yes crashes=1 restarts=1"},
+		messages: true,
+		fits: func(k *task) bool {
+			forbidden = k.onlyIfUntimely()
+			return forbidden != ""
+		},
+	}
+	delayed.each(t, volume.Of(15, 1000), func(k *task) {
+		k = newTask(t, k.random, k.text+`never("late", "a") :- `+forbidden+";")
+		// Old messages arrive only before EFF, which cannot exceed EOT.
+		o := k.options
+		o.Spec = o.Spec.WithAsync()
+		o.Spec.EOT++
+		o.Spec.EFF, o.Spec.Inputs = o.Spec.EOT, nil
+		if v := must(verify.Verify(k.Context(), must(k.source.Datalog().Select("late")), o)); v.Kind != verify.Counterexample {
+			k.Fatalf("%s holds with delay and duplication, but not under %v", forbidden, o.Spec)
+		}
+	})
+}
+
+// onlyIfUntimely returns a premise that holds in a run with many delays and duplicates, and not in
+// the same run without them. It returns "" if there is none.
+func (k *task) onlyIfUntimely() string {
+	k.lower()
+	spec := k.options.Spec
+	timely := slices.DeleteFunc(failure.NewSampler(spec, nodes, k.random.Uint64()).Draw(), func(f failure.Fault) bool { return f.Kind.OfLink() })
+	untimely := slices.Clone(timely)
+	for _, f := range failure.Scenario(spec.Faults(nodes)).Of(failure.Late, failure.Twice) {
+		if k.random.IntN(3) == 0 {
+			untimely = append(untimely, f)
+		}
+	}
+	without := k.reference(timely)
+	var premises []string
+	for at, tuples := range k.reference(failure.NewScenario(untimely...)) {
+		for _, t := range tuples {
+			if at.relation[0] == 'r' && !slices.ContainsFunc(without[at], t.equal) {
+				premises = append(premises, fmt.Sprintf("%s@%d", datalog.FormatTuple(at.relation, t), at.time))
+			}
+		}
+	}
+	if premises == nil {
+		return ""
+	}
+	slices.Sort(premises)
+	return pick(k.random, premises...)
+}
+
+// Proofs and certificates use the rules of the pool, and the search does not.
+func TestAsyncProofsAndCertificates(t *testing.T) {
+	verdicts, n := map[prove.Verdict]int{}, volume.Of(10, 1000)
+	small := family{
+		models:   []string{"eot=5 eff=5 async=yes", "eot=5 eff=4 async=yes lossy=a->b crashes=1", "eot=4 eff=4 async=yes crashes=1 restarts=1"},
+		messages: true,
+		fits: func(k *task) bool {
+			return k.sendsMessages() && k.explored(func(failure.Fault) bool { return false }).Scenarios(nodes).Cmp(big.NewInt(64)) <= 0
+		},
+	}
+	small.each(t, n, func(k *task) {
+		v := k.verify(verify.Symbolic)
+		file := must(verify.Certificate(k.Context(), k.source, k.options, v)).Bytes()
+		if err := certify.Check(k.Context(), k.source, must(certify.Parse(file)), nil); err != nil {
+			k.Fatal(err)
+		}
+		r, err := prove.Prove(k.Context(), k.source.Datalog(), prove.Options{Spec: k.options.Spec, Nodes: nodes, MaxFacts: 400})
+		if limit := new(eval.LimitError); err != nil && !errors.As(err, &limit) {
+			k.Fatal(err)
+		}
+		if verdicts[r.Verdict]++; r.Verdict == prove.Proved && v.Kind != verify.Certified {
+			k.Fatalf("proved, but %v violates the invariant", v.Findings[0].Scenario)
+		}
+	})
+	if t.Log(verdicts); verdicts[prove.Proved] == 0 || verdicts[prove.Counterexample] == 0 {
+		t.Error("the verdicts do not vary")
+	}
+}
