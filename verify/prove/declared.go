@@ -24,6 +24,7 @@ func (s *system) declaredFaults(env *eval.Environment, faults *budget) {
 		if budgets[limit] == nil && in.Repeats < failure.Unlimited {
 			budgets[limit] = s.openBudget("uses of "+limit, 1+in.Repeats)
 			opened = append(opened, budgets[limit])
+			s.labelBudget(budgets[limit], in)
 		}
 		node := slices.Index(s.Nodes, in.Fault.Node)
 		possible, continues := s.calm[0].Not(), circuit.False

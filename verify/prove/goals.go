@@ -94,6 +94,7 @@ func (s *system) exercised(run *eval.Round, q datalog.Property, r *datalog.Rule)
 	g := goal{Property: q, rule: r, atoms: map[string]circuit.Lit{}}
 	g.lit = verify.Exercised(s.program, r, s.Circuit, func(relation datalog.RelID, pattern verify.Pattern) circuit.Lit {
 		atom := datalog.FormatTuple(s.program.Relations[relation].Name, pattern)
+		s.labelSeen("[seen "+atom+"]", relation, pattern)
 		g.atoms[atom] = s.ever("[seen "+atom+"]", s.some(run.Tuples(relation), pattern.Matches))
 		return g.atoms[atom]
 	})

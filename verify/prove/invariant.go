@@ -24,12 +24,14 @@ type Invariant struct {
 	State [][]string `json:"state"`
 	// Clauses are disjunctions. The number n stands for the nth group of State, −n for its negation.
 	Clauses [][]int `json:"clauses"`
+
+	labels [][]string // State in the terms of the source; nil if it was read from a certificate
 }
 
 func (s *system) export(cubes []ic3.Cube) *Invariant {
 	inv := &Invariant{
 		Timers: map[string]int64{}, Counters: map[string][]int64{}, Rounds: len(s.calm) - 1,
-		Relative: s.relativeTimes, State: s.groups(), Clauses: [][]int{},
+		Relative: s.relativeTimes, State: s.groups(), Clauses: [][]int{}, labels: s.labeledGroups(),
 	}
 	for _, t := range s.timers {
 		inv.Timers[t.columns[0].name(s.program)] = t.bound
@@ -64,7 +66,11 @@ func (s *system) groups() [][]string {
 
 // Formulas returns the equivalences and the clauses in readable form.
 func (inv *Invariant) Formulas() (lines []string) {
-	for _, group := range inv.State {
+	state := inv.State
+	if inv.labels != nil {
+		state = inv.labels
+	}
+	for _, group := range state {
 		for _, name := range group[1:] {
 			lines = append(lines, name+" <-> "+group[0])
 		}
@@ -73,9 +79,9 @@ func (inv *Invariant) Formulas() (lines []string) {
 		var premises, conclusions []string
 		for _, n := range clause {
 			if n < 0 {
-				premises = append(premises, inv.State[-n-1][0])
+				premises = append(premises, state[-n-1][0])
 			} else {
-				conclusions = append(conclusions, inv.State[n-1][0])
+				conclusions = append(conclusions, state[n-1][0])
 			}
 		}
 		lines = append(lines, strings.Join(premises, " & ")+" -> "+cmp.Or(strings.Join(conclusions, " | "), "false"))

@@ -32,7 +32,8 @@ type model struct {
 	probed   bool // probeGrowth has run
 
 	variables []variable
-	optional  []datalog.Input // the `may` facts, and the options of choose rules found so far
+	labels    map[string]string // by name, for the variables without a tuple whose name is not readable
+	optional  []datalog.Input   // the `may` facts, and the options of choose rules found so far
 	// Inputs keep their indexes, so that a trace of one system runs on the next.
 	inputs     []input
 	inputIndex map[string]int
@@ -106,7 +107,8 @@ func newModel(p *datalog.Program, o Options) (*model, error) {
 	p = source.WithPool(spec)
 	m := &model{
 		Options: o, source: source, program: p, early: readBeforeEnd(p, p.Never, p.Sometimes()),
-		caps: map[column]int64{}, inputIndex: map[string]int{}, probed: o.skipProbe,
+		caps: map[column]int64{}, inputIndex: map[string]int{}, labels: map[string]string{},
+		probed: o.skipProbe,
 	}
 	m.optional = slices.DeleteFunc(slices.Clone(p.Inputs), m.isChoice)
 	m.relativeTimes = o.relativeTimes && p.Now != datalog.NoRelation

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -252,6 +253,27 @@ func TestCancel(t *testing.T) {
 		}
 		if r.Verdict != Unknown || !errors.Is(err, context.Canceled) {
 			t.Fatalf("cancelled at event %d: %s, %v", after, r.Verdict, err)
+		}
+	}
+}
+
+// A printed proof names no helper relation, and no tuple without its columns.
+func TestFormulasUseSourceTerms(t *testing.T) {
+	p, o := problem(t, `stable persistent v(N, X) key(N) default 0 synced by fl; fl("a")@2;
+		may put("a", 1)@1..2 up to 2 times; m(N, X)@async :- put(N, X); v(N, X)@next :- m(N, X);
+		fault glitch(N) :- v(N, _); v(N, 2)@next :- glitch(N), localtime(N, 1);
+		never(N) :- v(N, X), X > 2;`, "nodes=a crashes=1 restarts=1 pauses=1 skew=1")
+	r, err := Prove(t.Context(), p.Datalog(), o)
+	if must(t, err); r.Verdict != Proved {
+		t.Fatal(r.Verdict, r.Reason)
+	}
+	internal := regexp.MustCompile(`\w\.\w|\(\)`)
+	if !slices.ContainsFunc(slices.Concat(r.Invariant.State...), internal.MatchString) {
+		t.Fatal("the program has no helpers")
+	}
+	for _, formula := range r.Invariant.Formulas() {
+		if internal.MatchString(formula) {
+			t.Error(formula)
 		}
 	}
 }

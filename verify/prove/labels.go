@@ -1,0 +1,84 @@
+package prove
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"molly/datalog"
+	"molly/failure"
+	"molly/provenance"
+)
+
+// Certificates identify variables by their names, which can mention helper relations. A printed
+// proof uses labels in the terms of the source instead.
+
+// labeledGroups returns the labels of the variables of each latch. No two latches share a label.
+func (s *system) labeledGroups() [][]string {
+	labels := map[string]string{}
+	for _, v := range s.variables {
+		labels[v.name] = s.label(v)
+	}
+	groups, uses := s.groups(), map[string]int{}
+	for i, names := range groups {
+		var distinct []string
+		for _, name := range names {
+			label, known := labels[name]
+			if !known {
+				label = name
+			}
+			if !slices.Contains(distinct, label) {
+				distinct = append(distinct, label)
+			}
+		}
+		for j, label := range distinct {
+			uses[label]++
+			if uses[label] > 1 {
+				distinct[j] = fmt.Sprintf("%s#%d", label, uses[label])
+			}
+		}
+		groups[i] = distinct
+	}
+	return groups
+}
+
+func (m *model) label(v variable) string {
+	if label, known := m.labels[v.name]; known {
+		return label
+	}
+	if v.tuple == nil {
+		return v.name
+	}
+	f := datalog.Fact{Relation: v.tuple.Relation, Args: v.tuple.Args}
+	raw := datalog.FormatTuple(m.program.Relations[f.Relation].Name, f.Args)
+	return strings.Replace(v.name, raw, m.describe(f), 1)
+}
+
+// describe returns a tuple, or in brackets the meaning of a helper's tuple.
+func (m *model) describe(f datalog.Fact) string {
+	subject, predicate := provenance.Phrase(m.program, f, true)
+	if predicate == "" {
+		return subject
+	}
+	return "[" + subject + " " + predicate + "]"
+}
+
+// labelSeen labels the variable that records a match of a pattern, which can lack columns.
+func (m *model) labelSeen(name string, relation datalog.RelID, pattern []datalog.Value) {
+	args := make([]datalog.Value, m.program.Relations[relation].Arity())
+	copy(args, pattern)
+	m.labels[name] = "[seen " + m.describe(datalog.Fact{Relation: relation, Args: args}) + "]"
+}
+
+// labelBudget labels the variables that count the faults of an input's kind.
+func (m *model) labelBudget(b *budget, in datalog.Input) {
+	counted := "uses of " + m.program.SourceName(in.Relation)
+	if in.Fault.Kind == failure.Pause {
+		counted = "pauses"
+	} else if in.Fault.Kind == failure.Offset {
+		counted = "initial clock offsets of " + quote(in.Fault.Node)
+	}
+	for n := 1; n < len(b.atLeast); n++ {
+		m.labels[b.variable(n)] = (&budget{name: counted}).variable(n)
+	}
+}
