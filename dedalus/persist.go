@@ -91,8 +91,11 @@ func (ch *checker) deleteRule(c *clause) {
 	if d := ch.declared[c.name]; d != nil {
 		d.deleted = true
 	} else if !ch.broken {
-		ch.fail(c.span, "delete", "cannot delete from "+c.name+", which is not declared persistent",
-			fmt.Sprintf("declare `persistent %s;`, and remove any @next rule that only keeps its tuples", c.name))
+		hint := fmt.Sprintf("declare `persistent %s;`, and remove any @next rule that only keeps its tuples", c.name)
+		if !ch.defined(c.name) {
+			hint = "no fact or rule defines " + c.name // the warning about it suggests a name
+		}
+		ch.fail(c.span, "delete", "cannot delete from "+c.name+", which is not declared persistent", hint)
 	}
 }
 

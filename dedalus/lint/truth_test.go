@@ -188,3 +188,10 @@ func TestCaseFixKeepsDeclaredName(t *testing.T) {
 		t.Errorf("got %v", found)
 	}
 }
+
+func TestDeleteFromUndefinedRelation(t *testing.T) {
+	_, found := codesOf(t, `persistent store; store("a")@1; delete stroe(N)@next :- store(N);`)
+	if errors := found.Errors(); len(errors) != 1 || errors[0].Hint != "no fact or rule defines stroe" {
+		t.Errorf("got %v", found)
+	}
+}
