@@ -35,6 +35,7 @@ type lockstep struct {
 	spec     failure.Spec
 	scenario failure.Scenario
 	due      map[int][]node.ID // by round: the messages that arrive
+	copied   []failure.Fault   // the arrival faults whose message is already due
 }
 
 func (l *lockstep) round(t int) error {
@@ -49,7 +50,7 @@ func (l *lockstep) round(t int) error {
 		}
 	}
 	for _, f := range l.scenario {
-		if f.Kind.OfInput() && f.Time == t && !l.stalls(f) {
+		if f.Kind.OfInput() && !f.Kind.OfMessage() && f.Time == t && !l.stalls(f) {
 			if err := l.input(f); err != nil {
 				return err
 			}
@@ -200,6 +201,34 @@ func (l *lockstep) tick(i, t int) error {
 	return nil
 }
 
+// withMessageFaults applies the faults of an asynchronous network to the arrival times of a message
+// that leaves at time t. An arrival fault delivers a copy of the first message that it names.
+func (l *lockstep) withMessageFaults(times []int, m *node.Item, t int) []int {
+	if len(times) == 0 {
+		return nil // the sender has crashed
+	}
+	var again []int
+	for _, f := range l.scenario {
+		switch {
+		case !f.Kind.OfMessage() || !l.names(f, m):
+		case f.Kind == failure.Lose && f.Time == t:
+			times = nil
+		case f.Kind == failure.Arrive && f.Time > t && !slices.Contains(l.copied, f):
+			again = append(again, f.Time)
+			l.copied = append(l.copied, f)
+		}
+	}
+	return append(times, again...)
+}
+
+// names reports whether the fault of a single message refers to m.
+func (l *lockstep) names(f failure.Fault, m *node.Item) bool {
+	in, ok := l.program.InputOf(f)
+	sent, _ := l.running().Lookup(m.Type)
+	args := slices.Concat([]datalog.Value{datalog.String(l.System.Nodes[m.From])}, m.Body.(Tuple).Args)
+	return ok && l.program.SourceName(in.Relation) == l.running().SourceName(sent) && slices.Equal(in.Args, args)
+}
+
 // send applies the scenario's faults to a message.
 func (l *lockstep) send(m *node.Item, t int) error {
 	from, to := l.System.Nodes[m.From], l.System.Nodes[m.To]
@@ -208,7 +237,7 @@ func (l *lockstep) send(m *node.Item, t int) error {
 	if !leaves {
 		times = nil
 	} else if from != to {
-		times = l.scenario.Arrivals(l.spec, from, to, t)
+		times = l.withMessageFaults(l.scenario.Arrivals(l.spec, from, to, t), m, t)
 	}
 	if len(times) == 0 {
 		_, err := l.Do(node.Action{Kind: node.Drop, Item: m.ID})

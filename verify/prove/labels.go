@@ -57,6 +57,9 @@ func (m *model) label(v variable) string {
 // describe returns a tuple, or in brackets the meaning of a helper's tuple.
 func (m *model) describe(f datalog.Fact) string {
 	subject, predicate := provenance.Phrase(m.program, f, true)
+	if m.program.Relations[f.Relation].Purpose == datalog.PoolHelper {
+		predicate = "was sent by " + quote(f.Args[0].Text())
+	}
 	if predicate == "" {
 		return subject
 	}

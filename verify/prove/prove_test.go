@@ -210,6 +210,9 @@ func TestVerdicts(t *testing.T) {
 		{"any number of unsynced deadlines", renewed + `never(N) :- u(N, U), now(N, T), U > T + 2;`, "nodes=a crashes=1 restarts=1", "K=0"},
 		{"an early one of many unsynced deadlines", renewed + `go("a")@1..; ghost g(N, max<T>); g(N, U) :- u(N, U);
 			never(N) :- g(N, G), u(N, U), U + 3 < G;`, "nodes=a crashes=1 restarts=1", "never"},
+		{"a time that arrives again", `persistent got(N, T) key(N); may go("a")@20.. up to 2 times;
+			m("b", T)@async :- go(N), now(N, T); got(N, U)@next :- m(N, U);
+			never(N) :- m(N, U), got(N, G), U + 1 < G, now(N, T), T > G + 4;`, "nodes=a,b async=yes", "never"},
 		{"deadlines and the default invariant", `persistent p; p(N, T)@next :- now(N, T), notin p(N, _);
 			late(N) :- p(N, P), now(N, T), T > P + 2;`, "nodes=a", "grows: now"},
 		{"one vacuous invariant", repeated + `never("live") :- n(N, 1), n(N, 2); never("idle") :- n(N, 4), go(N);`, "", "K=0 unreached idle"},
