@@ -41,6 +41,9 @@ func SpaceTime(t Trace) string {
 		time++
 	}
 	d.legend()
+	for _, f := range t.Folds {
+		d.line(fmt.Sprintf(margin, "") + f.Caption())
+	}
 	return d.text.String()
 }
 

@@ -1,5 +1,12 @@
 package viz
 
+import (
+	"fmt"
+	"strings"
+
+	"molly/internal/base/numeral"
+)
+
 // Trace is the part of an execution that a space-time diagram shows.
 type Trace struct {
 	Title string   // the heading, which may be empty or have several lines
@@ -45,6 +52,22 @@ type Fold struct {
 	// times and the number of messages.
 	Text     string
 	Messages int // the number of folded messages, which are not in Trace.Messages
+}
+
+// Caption describes a fold with its times and its number of messages.
+func (f Fold) Caption() string {
+	times := fmt.Sprintf("times %d–%d", f.First, f.Last)
+	if f.First == f.Last {
+		times = fmt.Sprint("time ", f.First)
+	}
+	var parts []string
+	if f.Text != "" {
+		parts = append(parts, f.Text)
+	}
+	if f.Messages > 0 {
+		parts = append(parts, numeral.Count(f.Messages, "message"))
+	}
+	return strings.TrimSuffix(times+": "+strings.Join(parts, "; "), ": ")
 }
 
 // Change is a change of a node's state.

@@ -28,6 +28,7 @@ func (t Trace) Window(first, last int) Trace {
 	w.Inputs = filter(t.Inputs, func(in Input) bool { return inside(in.Time) })
 	w.Marks = filter(t.Marks, func(m Mark) bool { return inside(m.Time) })
 	w.Changes = filter(t.Changes, func(c Change) bool { return inside(c.Time) })
+	w.Folds = filter(t.Folds, func(f Fold) bool { return f.First <= last && f.Last >= first })
 	for _, b := range t.Bands {
 		if b.First < last && b.Last >= first {
 			b.First, b.Last = max(b.First, first), min(b.Last, last-1)

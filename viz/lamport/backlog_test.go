@@ -42,7 +42,7 @@ func TestBacklog(t *testing.T) {
 	for _, item := range Draw(trace, Options{}).Items {
 		count[item.Class]++
 	}
-	if count["message after"] != n || count["label"] < n/2 {
+	if count["message after"] != n || count["label sender"] < n/2 {
 		t.Errorf("want %d labelled messages, got %v", n, count)
 	}
 }

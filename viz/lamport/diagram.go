@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
-	"strings"
 
 	"molly/viz"
 	"molly/viz/internal/caption"
@@ -21,33 +20,32 @@ type diagram struct {
 	face    *scene.Typeface
 	palette scene.Palette
 
-	lane        map[string]int
-	x           []float64 // by lane
-	width       float64
-	minWidth    float64 // the minimum width
-	padding     float64 // the left padding that centers a diagram narrower than Width
-	overcrowded bool    // some label could not be placed
-	windowed    bool    // the execution continues after the last time shown
-	crashed     map[string]int
-	outages     [][]viz.Outage          // by lane
-	switches    map[[2]int][]viz.Outage // by lane and the time at which they begin or end
-	axisWidth   float64                 // of the widest label on the time axis
-	inputs      map[int][]input
-	bands       []band
-	captionX    float64    // the x coordinate of the band captions
-	bandEnd     float64    // the y coordinate at which they end
-	names       [][]string // of the lanes, wrapped
-	arrows      []*arrow   // by time of sending, then lane
-	sent        map[int][]*arrow
-	labelled    map[int][]*arrow // by the row that holds their label
-	inFlight    map[int][]*arrow // by row: the arrows in flight
-	cells       []outcomeRow
-	title       []scene.Item
-	states      map[int][]state // by time
-	strip       map[int]float64 // by time: the height from its arrivals to its sends
-	legend      []string        // the texts of the numbered labels
-	numbers     map[string]int  // position in legend, from 1
-	below       []remark
+	lane      map[string]int
+	x         []float64 // by lane
+	width     float64
+	minWidth  float64 // the minimum width
+	padding   float64 // the left padding that centers a diagram narrower than Width
+	windowed  bool    // the execution continues after the last time shown
+	crashed   map[string]int
+	outages   [][]viz.Outage          // by lane
+	switches  map[[2]int][]viz.Outage // by lane and the time at which they begin or end
+	axisWidth float64                 // of the widest label on the time axis
+	inputs    map[int][]input
+	bands     []band
+	captionX  float64    // the x coordinate of the band captions
+	bandEnd   float64    // the y coordinate at which they end
+	names     [][]string // of the lanes, wrapped
+	arrows    []*arrow   // by time of sending, then lane
+	sent      map[int][]*arrow
+	labelled  map[int][]*arrow // by the row that holds their label
+	inFlight  map[int][]*arrow // by row: the arrows in flight
+	cells     []outcomeRow
+	title     []scene.Item
+	states    map[int][]state // by time
+	strip     map[int]float64 // by time: the height from its arrivals to its sends
+	legend    []string        // the texts of the numbered labels
+	numbers   map[string]int  // position in legend, from 1
+	counted   bool            // some label has a count
 
 	top  float64   // of the first time
 	rows []row     // from top to bottom
@@ -63,6 +61,7 @@ type row struct {
 	label  string // replaces the time on the axis
 	more   int    // the number of later times that it also represents
 	gap    bool   // it collapses times without events
+	folded bool   // its times lie in a fold, so they are not idle
 	height float64
 	labels grouping
 	tried  []tag // its labels as placed for this height, or nil if they are not placed yet
@@ -106,31 +105,48 @@ func planned(t viz.Trace, o Options, s setting, busy map[int]bool) *diagram {
 	}
 	d.gatherInputs()
 	d.bundle()
-	d.gatherStates()
 	d.plan(busy)
-	lines := 1
+	d.gatherStates()
 	for _, n := range t.Nodes {
-		d.names = append(d.names, d.face.Wrap(n, d.size, d.name*d.size, 3))
-		lines = max(lines, len(d.names[len(d.names)-1]))
+		d.names = append(d.names, d.face.WrapWords(n, d.size, d.name*d.size, 3))
 	}
 	d.outcomes(func(int) float64 { return d.column * d.size })
 	d.gatherBands()
-	d.columns()
+	if d.packed {
+		d.packColumns()
+	} else {
+		d.columns()
+	}
+	if d.Width > 0 {
+		d.outcomes(d.underLane)
+		d.boxInputs()
+	}
+	d.gatherFolds()
+	for time := range d.states {
+		d.packStrip(time)
+	}
+	lines := 1
+	for _, name := range d.names {
+		lines = max(lines, len(name))
+	}
 	d.title, d.top = d.caption().Heading(d.Title)
 	d.top += d.size * (3.6 + 1.15*float64(lines))
-	d.below = d.remarks()
+	if d.row > 0 {
+		d.top -= 0.7 * d.size
+	}
 	return d
 }
 
-// plan creates the rows. A run of more than Quiet times without events becomes one row.
+// plan creates the rows. A run of more than Quiet times without events becomes one row, and so does
+// any such run within a fold.
 func (d *diagram) plan(busy map[int]bool) {
 	for t := d.First; t <= d.Last; t++ {
-		empty := 0
-		for t+empty < d.Last && !busy[t+empty] {
+		fold, empty := d.foldAt(t), 0
+		for t+empty < d.Last && !busy[t+empty] && d.foldAt(t+empty) == fold {
 			empty++
 		}
-		r := row{time: t, label: d.TimeLabels[t]}
-		if d.Quiet > 0 && empty > d.Quiet {
+		r := row{time: t, label: d.TimeLabels[t], folded: fold >= 0 && empty > 0}
+		if r.folded && empty > 1 || d.Quiet > 0 && empty > d.Quiet {
 			r.more, r.gap = empty-1, true
 		}
 		d.axisWidth = max(d.axisWidth, d.face.Width(r.name(), d.labelSize(), false))
@@ -148,7 +164,9 @@ type arrow struct {
 	lost, faint   bool
 	copied        bool
 	ending        viz.Ending
-	lines         []string // its label
+	label         string
+	lines         []string // the label, wrapped
+	atSender      bool     // the label is on the sender's lifeline
 	route         []scene.Point
 	path          scene.Path
 }
@@ -189,7 +207,7 @@ func (d *diagram) bundle() {
 	})
 	uncrowded := d.First // the first row, from the current arrow on, with room for long arrows
 	for _, a := range d.arrows {
-		a.lines = d.labelOf(a)
+		a.label, a.lines = d.labelOf(a)
 		d.sent[a.sent] = append(d.sent[a.sent], a)
 		middle := max(a.sent+min(a.span()/2, max(d.Last-1-a.sent, 0)), d.First)
 		d.labelled[middle] = append(d.labelled[middle], a)
@@ -218,6 +236,7 @@ type outcomeRow struct {
 
 type outcomeCell struct {
 	lane    int // or -1
+	node    string
 	lines   []string
 	missing bool
 	text    string
@@ -238,24 +257,13 @@ func (d *diagram) outcomes(room func(lane int) float64) {
 		// Violations come first, so that they are never cut off.
 		slices.SortStableFunc(cells, func(a, b viz.Cell) int { return falseFirst(!a.Missing, !b.Missing) })
 		for _, c := range cells {
-			lane, ok := d.lane[c.Node]
-			width, maxLines := 0.0, d.setting.lines
-			switch {
-			case ok:
-				width = max(room(lane), d.column*d.size)
-				if word := d.face.WidthOf(strings.Fields(c.Text), d.size, false); d.Height > 0 && !d.keys {
-					width = max(width, min(word+0.01, 8*d.size)) // do not break an ordinary word
-				}
-			case d.Width > 0:
-				lane, width, maxLines = -1, max(0.9*(d.Width-d.margin()-3*d.size), 5*d.size), 4
-			default:
-				lane, width, maxLines = -1, 60*d.size, 1
-			}
+			cell := d.outcomeCell(c, room)
+			lane := cell.lane
 			if number[lane]++; number[lane] > maxCells {
 				left[lane]++
 				continue
 			}
-			cell := outcomeCell{lane: lane, lines: d.face.Wrap(c.Text, d.size, width, maxLines), missing: c.Missing, text: c.Text, first: used[lane]}
+			cell.first = used[lane]
 			used[lane] += len(cell.lines)
 			r.cells = append(r.cells, cell)
 		}
@@ -272,6 +280,28 @@ func (d *diagram) outcomes(room func(lane int) float64) {
 		d.cells = append(d.cells, r)
 	}
 }
+
+// outcomeCell wraps a cell. If it does not fit under its node, it spans the lanes and names the node.
+func (d *diagram) outcomeCell(c viz.Cell, room func(lane int) float64) outcomeCell {
+	cell, text := outcomeCell{lane: -1, missing: c.Missing, text: c.Text}, c.Text
+	if lane, ok := d.lane[c.Node]; ok {
+		width := max(room(lane), d.column*d.size)
+		cell.node, cell.lines = c.Node, d.face.WrapWords(text, d.size, width, maxCellLines)
+		if !d.packed || len(cell.lines) <= d.lines && d.face.WidthOf(cell.lines, d.size, false) <= width {
+			cell.lane = lane
+			return cell
+		}
+		text = c.Node + ": " + text
+	}
+	if d.Width > 0 {
+		cell.lines = d.face.Wrap(text, d.size, max(0.9*(d.Width-d.margin()-3*d.size), 5*d.size), maxCellLines)
+	} else {
+		cell.lines = d.face.Wrap(text, d.size, 60*d.size, 1)
+	}
+	return cell
+}
+
+const maxCellLines = 4
 
 // margin is the width of the time axis, left of the first lane.
 func (d *diagram) margin() float64 {
@@ -353,9 +383,7 @@ func (d *diagram) columns() {
 	}
 	captions := d.captionWidth()
 	d.minWidth = d.width + captions
-	if d.spread(); d.Width > 0 {
-		d.outcomes(d.underLane)
-	}
+	d.spread()
 	if captions > 0 {
 		d.captionX = d.width
 		d.width += captions
@@ -364,7 +392,7 @@ func (d *diagram) columns() {
 
 // underLane is the width available for an outcome under a lane, once the lanes are positioned.
 func (d *diagram) underLane(lane int) float64 {
-	near := min(d.x[lane]-d.margin(), d.width-0.8*d.size-d.x[lane]) * 2
+	near := min(d.x[lane]-d.margin()+0.7*d.size, d.right()-0.8*d.size-d.x[lane]) * 2
 	if lane > 0 {
 		near = min(near, d.x[lane]-d.x[lane-1])
 	}

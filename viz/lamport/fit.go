@@ -1,6 +1,10 @@
 package lamport
 
-import "molly/viz/scene"
+import (
+	"slices"
+
+	"molly/viz/scene"
+)
 
 // candidate is one way to fit a diagram to a width.
 type candidate struct {
@@ -9,8 +13,7 @@ type candidate struct {
 	stacked bool // in a comparison, the second trace is below the first
 }
 
-// candidates lists the layouts from best to worst: large text and wide spacing come first, and
-// numbered labels last.
+// candidates lists the layouts from best to worst: large text and wide spacing come first.
 func candidates(o Options, stacked bool) []candidate {
 	sizes := o.Sizes()
 	var list []candidate
@@ -25,26 +28,22 @@ func candidates(o Options, stacked bool) []candidate {
 		}
 	}
 	add(natural(), sizes)
-	for i, s := range closer() {
-		from := len(sizes) - 1
-		if i == 0 {
-			from = min(1, from)
-		}
-		add(s, sizes[from:])
+	if o.Width > 0 {
+		add(packed(), sizes[min(1, len(sizes)-1):])
 	}
 	return list
 }
 
 // fitted returns the first layout that fits the width and the height, or else the lowest that fits
-// the width. If none does, it widens the last one until it fits.
+// the width. Only the last size of text may need numbered labels. If no layout fits, it widens the
+// last one until it does.
 func fitted(ways []candidate, draw func(candidate) (s *scene.Scene, fits bool)) *scene.Scene {
 	var lowest *scene.Scene
+	last := ways[len(ways)-1]
 	for _, c := range ways {
-		if c.keys && lowest != nil {
-			break // a taller figure is easier to read than numbered labels
-		}
+		final := c.Size == last.Size && c.packed == last.packed && c.stacked == last.stacked
 		switch s, fits := draw(c); {
-		case !fits:
+		case !fits, !final && slices.ContainsFunc(s.Items, isNumberedLabel):
 		case c.Height <= 0 || s.H <= c.Height:
 			return s
 		case lowest == nil || s.H < lowest.H:
@@ -54,7 +53,7 @@ func fitted(ways []candidate, draw func(candidate) (s *scene.Scene, fits bool)) 
 	if lowest != nil {
 		return lowest
 	}
-	c := ways[len(ways)-1]
+	c := last
 	const step, maxTries = 1.05, 200
 	for range maxTries {
 		c.Width *= step
@@ -62,13 +61,15 @@ func fitted(ways []candidate, draw func(candidate) (s *scene.Scene, fits bool)) 
 			return s
 		}
 	}
-	c.Width = 0
+	c.Width, c.setting = 0, natural()
 	s, _ := draw(c)
 	return s
 }
 
-// fits reports whether the layout is within the width and has room for every label.
-func (d *diagram) fits() bool { return d.Width <= 0 || d.minWidth <= d.Width+0.01 && !d.overcrowded }
+func isNumberedLabel(it scene.Item) bool { return it.Class == "legend" }
+
+// fits reports whether the lanes are within the width.
+func (d *diagram) fits() bool { return d.Width <= 0 || d.minWidth <= d.Width+0.01 }
 
 // spread moves the lanes apart to fill the width.
 func (d *diagram) spread() {

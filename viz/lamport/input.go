@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"molly/viz"
 	"molly/viz/scene"
 )
 
@@ -14,6 +15,7 @@ type input struct {
 	texts []string
 	lines []string // the last one is level with the arrow
 	fault bool
+	boxed bool    // it is drawn in the strip, not beside the lifeline
 	width float64 // to the left of the lifeline
 }
 
@@ -29,20 +31,52 @@ func (d *diagram) gatherInputs() {
 		}
 		g := &d.inputs[in.Time][i]
 		g.texts, g.fault = append(g.texts, in.Text), g.fault || in.Fault
-		g.lines = strings.Split(d.inputLabel(g.texts), "\n")
+		g.lines = d.face.WrapWords(strings.Join(g.texts, ", "), d.labelSize(), d.input*d.size, maxInputLines)
 		g.width = d.face.WidthOf(g.lines, d.labelSize(), false) + 2*d.size
 	}
 }
 
-func (d *diagram) inputLabel(texts []string) string {
-	text := strings.Join(texts, ", ")
-	if d.keys {
-		return d.key(text)
+const (
+	maxInputLines = 2
+	inputIndent   = 1.4 // the room for the arrow in an input's box, in font sizes
+)
+
+// boxInputs moves an input into its round's strip if its label would cover a lifeline or an arrow,
+// or has several lines.
+func (d *diagram) boxInputs() {
+	for time, list := range d.inputs {
+		near := d.inFlight[time-1]
+		if d.states[time] == nil {
+			near = slices.Concat(near, d.inFlight[time])
+		}
+		for i := range list {
+			in := &list[i]
+			room := d.x[in.lane] - d.margin() + 1.2*d.size
+			if in.lane > 0 {
+				room = d.x[in.lane] - d.x[in.lane-1]
+			}
+			crosses := func(a *arrow) bool {
+				return min(a.from, a.to) < in.lane && in.lane <= max(a.from, a.to) || a.from == a.to && a.to == in.lane-1
+			}
+			in.boxed = in.width > room || len(in.lines) > 1 || slices.ContainsFunc(near, crosses)
+			if !in.boxed {
+				continue
+			}
+			pen, _ := d.inputArrow(scene.Point{}, in.fault)
+			d.states[time] = append(d.states[time], state{
+				Change: viz.Change{Node: d.Nodes[in.lane], Time: time, Text: strings.Join(in.texts, "\n")},
+				role:   inputBox, lane: in.lane, label: strings.Join(in.texts, ", "), colour: pen.Colour, fault: in.fault,
+			})
+		}
 	}
-	return strings.Join(d.face.Wrap(text, d.labelSize(), d.input*d.size, maxInputLines), "\n")
 }
 
-const maxInputLines = 2
+func inputClass(fault bool) string {
+	if fault {
+		return "fault"
+	}
+	return "input"
+}
 
 // inputArrow returns a short arrow that points right: straight for an input, a bolt for a fault.
 func (d *diagram) inputArrow(tip scene.Point, fault bool) (scene.Pen, []scene.Shape) {
@@ -58,10 +92,10 @@ func (d *diagram) inputArrow(tip scene.Point, fault bool) (scene.Pen, []scene.Sh
 func (d *diagram) paintInputs() {
 	for time := d.First; time <= d.Last; time++ {
 		for _, in := range d.inputs[time] {
-			x, y, class := d.x[in.lane], d.at(time), "input"
-			if in.fault {
-				class = "fault"
+			if in.boxed {
+				continue
 			}
+			x, y := d.x[in.lane], d.at(time)
 			pen, arrow := d.inputArrow(scene.Point{X: x - 0.25*d.size, Y: y}, in.fault)
 			var shapes, labels []scene.Shape
 			for k, line := range in.lines {
@@ -74,7 +108,7 @@ func (d *diagram) paintInputs() {
 				labels = append(labels, label)
 			}
 			d.add(scene.Item{
-				Class: class, Title: strings.Join(in.texts, "\n") + "\n" + d.Nodes[in.lane] + "@" + strconv.Itoa(time),
+				Class: inputClass(in.fault), Title: strings.Join(in.texts, "\n") + "\n" + d.Nodes[in.lane] + "@" + strconv.Itoa(time),
 				Data:   []scene.Attribute{{Name: "node", Value: d.Nodes[in.lane]}, {Name: "time", Value: strconv.Itoa(time)}},
 				Shapes: slices.Concat(shapes, arrow, labels),
 				Node: &scene.Node{

@@ -2,42 +2,66 @@ package lamport
 
 import (
 	"fmt"
-	"strconv"
 	"strings"
 
+	"molly/internal/base/numeral"
 	"molly/viz"
 )
 
-// maxLabelLines limits the lines of a label.
-const maxLabelLines = 4
+// A label names at most maxNames relevant messages. It stops naming other messages at maxLabelLines.
+const (
+	maxNames      = 8
+	maxLabelLines = 4
+)
 
-// labelOf returns the lines of an arrow's label: the distinct message names, then any delay or
-// duplication.
-func (d *diagram) labelOf(a *arrow) []string {
-	lines := d.namesOf(a)
-	short := d.Neutral || d.keys
-	switch rounds := strconv.Itoa(a.late); {
-	case len(lines) == 0:
-	case a.copied && short:
-		lines = append(lines, "2×")
-	case a.copied:
-		lines = append(lines, "second copy")
-	case a.late == 0:
-	case short:
-		lines = append(lines, "+"+rounds)
-	case a.late == 1:
-		lines = append(lines, "1 round late")
-	default:
-		lines = append(lines, rounds+" rounds late")
+// labelOf returns an arrow's label, whole and wrapped: the distinct message names, then any delay
+// or duplication.
+func (d *diagram) labelOf(a *arrow) (label string, lines []string) {
+	names, relevant := d.namesOf(a)
+	for i, n := range names {
+		last := len(lines) - 1
+		if last >= 0 && d.face.Width(lines[last]+", "+n, d.labelSize(), false) <= d.joined*d.size {
+			lines[last] += ", " + n
+			continue
+		}
+		if last >= 0 && !d.Details {
+			lines[last] += ","
+		}
+		if left := len(names) - i; len(lines) >= maxLabelLines-1 && left > 1 && i >= min(relevant, maxNames) {
+			names = append(names[:i], d.more(left))
+			lines = append(lines, names[i])
+			break
+		}
+		lines = append(lines, d.face.WrapWords(n, d.labelSize(), d.widest*d.size, maxLabelLines)...)
 	}
-	return lines
+	label = strings.Join(names, ", ")
+	if fate := d.fate(a); fate != "" {
+		label, lines = label+", "+fate, append(lines, fate)
+	}
+	return label, lines
 }
 
-// namesOf returns the names of an arrow's messages, in lines.
-func (d *diagram) namesOf(a *arrow) []string {
-	var names []string
-	times := map[string]int{}
-	for _, faint := range []bool{false, true} { // relevant messages come first
+// fate describes an arrow's delay or duplication, or returns "".
+func (d *diagram) fate(a *arrow) string {
+	switch {
+	case a.copied && d.Neutral:
+		return "#2"
+	case a.copied:
+		return "second copy"
+	case a.late == 0:
+		return ""
+	case d.Neutral:
+		return plus(a.late)
+	}
+	return numeral.Count(a.late, "round") + " late"
+}
+
+// namesOf returns the distinct names of an arrow's messages. The relevant ones come first. "×n"
+// always means that a name stands for n messages.
+func (d *diagram) namesOf(a *arrow) (names []string, relevant int) {
+	count := map[string]int{}
+	for _, faint := range []bool{false, true} {
+		relevant = len(names)
 		for _, m := range a.messages {
 			if m.Faint != faint {
 				continue
@@ -48,40 +72,30 @@ func (d *diagram) namesOf(a *arrow) []string {
 			} else if m.Brief != "" {
 				name += "(" + m.Brief + ")"
 			}
-			if m.Resent > 0 {
-				name += fmt.Sprintf(" ×%d", m.Resent+1)
-			}
-			if times[name] == 0 {
+			if count[name] == 0 {
 				names = append(names, name)
 			}
-			times[name]++
+			count[name] += 1 + m.Resent
 		}
 	}
 	for i, n := range names {
-		if times[n] > 1 {
-			names[i] = fmt.Sprintf("%s ×%d", n, times[n])
+		if count[n] > 1 {
+			names[i], d.counted = fmt.Sprintf("%s ×%d", n, count[n]), true
 		}
 	}
-	if d.keys && len(names) > 0 {
-		return []string{d.key(strings.Join(names, ", "))}
-	}
-	var lines []string
-	for i, n := range names {
-		last := len(lines) - 1
-		if last >= 0 && d.face.Width(lines[last]+", "+n, d.labelSize(), false) <= d.joined*d.size {
-			lines[last] += ", " + n
-			continue
-		}
-		if last >= 0 && !d.Details {
-			lines[last] += ","
-		}
-		if left := len(names) - i; len(lines) >= maxLabelLines-1 && left > 1 {
-			return append(lines, plus(left))
-		}
-		lines = append(lines, d.face.Wrap(n, d.labelSize(), d.widest*d.size, 2)...)
-	}
-	return lines
+	return names, relevant
 }
+
+// more stands for n entries that are left out.
+func (d *diagram) more(n int) string {
+	if d.Neutral {
+		return fmt.Sprintf("…%d", n)
+	}
+	return fmt.Sprintf("%d more", n)
+}
+
+// widestKey reserves the room for a number that is not assigned yet.
+const widestKey = "[00]"
 
 // key returns the numbered label that stands for a text, and adds the text to the legend.
 func (d *diagram) key(text string) string {

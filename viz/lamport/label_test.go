@@ -2,51 +2,55 @@ package lamport
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 
 	"molly/viz"
+	"molly/viz/scene"
 )
 
 // calls are so many messages that are called differently, so long that no two stand in one line.
-func calls(n int, to func(i int) string) (list []viz.Message) {
+func calls(n int) (list []viz.Message) {
 	for i := range n {
-		list = append(list, sent(fmt.Sprintf("accepted_%c", 'a'+i), "a", to(i), 1))
+		list = append(list, sent(fmt.Sprintf("accepted_%c", 'a'+i), "a", "b", 1))
 	}
 	return list
 }
 
-// Of more messages than a label has lines for, it says how many it leaves out.
-func TestMoreThanALabelHolds(t *testing.T) {
-	for n, want := range map[int]string{
-		1: "accepted_a", 3: "accepted_a, accepted_b, accepted_c", 4: "accepted_a, accepted_b, accepted_c, accepted_d",
-		5: "accepted_a, accepted_b, accepted_c, +2", 6: "accepted_a, accepted_b, accepted_c, +3",
+// A label names relevant messages up to a high limit, and counts the rest.
+func TestLongLabel(t *testing.T) {
+	for _, c := range []struct {
+		messages, relevant int
+		end                string
+	}{
+		{1, 1, "accepted_a"}, {4, 0, "accepted_c, accepted_d"}, {5, 0, "accepted_c, 2 more"},
+		{6, 6, "accepted_e, accepted_f"}, {7, 5, "accepted_e, 2 more"}, {12, 12, "accepted_h, 4 more"},
 	} {
-		trace := viz.Trace{Nodes: []string{"a", "b"}, First: 1, Last: 2, Messages: calls(n, func(int) string { return "b" })}
-		d := planned(trace, Options{}, natural(), busy(trace))
-		lines := d.arrows[0].lines
-		if got := strings.Join(lines, " "); got != want || len(lines) > maxLabelLines {
-			t.Errorf("%d messages: the label is %q, want %q", n, got, want)
+		trace := viz.Trace{Nodes: []string{"a", "b"}, First: 1, Last: 2, Messages: calls(c.messages)}
+		for i := c.relevant; i < c.messages; i++ {
+			trace.Messages[i].Faint = true
+		}
+		a := planned(trace, Options{}, natural(), busy(trace)).arrows[0]
+		if !strings.HasSuffix(a.label, c.end) || strings.Join(a.lines, " ") != a.label {
+			t.Errorf("%+v: the label is %q, wrapped as %q", c, a.label, a.lines)
 		}
 	}
 }
 
-// So does a label that the messages of a sender share.
-func TestMoreThanASharedLabelHolds(t *testing.T) {
-	for n, want := range map[int][]string{
-		2: {"accepted_a", "accepted_b"}, 4: {"accepted_a", "accepted_b", "accepted_c", "accepted_d"},
-		5: {"accepted_a", "accepted_b", "accepted_c", "+2"}, 7: {"accepted_a", "accepted_b", "accepted_c", "+4"},
+// "×n" is the number of messages that a name stands for, and no other label uses the sign.
+func TestTimesSignHasOneMeaning(t *testing.T) {
+	resent, duplicate := lost("vote", "a", "b", 1, "O(a,b,1)"), sent("vote", "a", "b", 1)
+	resent.Resent, duplicate.Copy, duplicate.Arrives = 2, true, 3
+	for want, messages := range map[string][]viz.Message{
+		"vote ×2":  {sent("vote", "a", "b", 1), sent("vote", "a", "b", 1)},
+		"vote ×3":  {resent},
+		"vote ×6":  {resent, resent},
+		"vote, #2": {duplicate},
 	} {
-		trace := viz.Trace{Nodes: []string{"a"}, First: 1, Last: 2}
-		for i := range n {
-			trace.Nodes = append(trace.Nodes, fmt.Sprint("n", i))
-		}
-		trace.Messages = calls(n, func(i int) string { return trace.Nodes[i+1] })
-		d := planned(trace, Options{}, natural(), busy(trace))
-		tags := d.tagsOf(1, bySender)
-		if len(tags) != 1 || !slices.Equal(tags[0].lines, want) {
-			t.Errorf("%d messages: the labels are %v, want %q", n, tags, want)
+		trace := viz.Trace{Nodes: []string{"a", "b"}, First: 1, Last: 3, Messages: messages}
+		o := Options{Style: scene.Style{Neutral: true}}
+		if got := planned(trace, o, natural(), busy(trace)).arrows[0].label; got != want {
+			t.Errorf("the label is %q, want %q", got, want)
 		}
 	}
 }

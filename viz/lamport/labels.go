@@ -2,6 +2,7 @@ package lamport
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strings"
 
@@ -11,24 +12,24 @@ import (
 
 // tag is a label to be positioned.
 type tag struct {
-	lines       []string
-	faint       bool
-	lost        bool
-	late        bool     // delayed or duplicated
-	arrows      []*arrow // it may be placed on any of these
-	w, h        float64
-	at          scene.Point
-	placeLabels bool
+	lines  []string
+	faint  bool
+	arrows []*arrow // it may be placed on any of these
+	w, h   float64
+	at     scene.Point
+	placed bool
 }
 
 func (t *tag) box(at scene.Point) scene.Box { return scene.Around(at, t.w, t.h) }
 
-// heights computes the height that each row needs.
+// heights computes the height that each row needs, and moves the labels that fit no row to their
+// senders.
 func (d *diagram) heights() []float64 {
 	list := make([]float64, len(d.rows))
 	for i := range d.rows {
 		list[i] = d.height(&d.rows[i])
 	}
+	d.labelSenders()
 	return list
 }
 
@@ -43,67 +44,89 @@ func (d *diagram) idleHeight(r *row) float64 {
 	next := r.time + r.more + 1
 	marked := slices.ContainsFunc(d.Crashes, func(c viz.Crash) bool { return c.Time == next }) ||
 		slices.ContainsFunc(d.Outages, func(o viz.Outage) bool { return o.From == next || o.Until == next })
-	if d.row == 0 || r.gap || marked {
+	if marked || (d.row == 0 || r.gap) && !(r.folded && d.strip[r.time] > 0) {
 		return idleRowHeight * d.size
 	}
 	return max(1.3*d.size-d.strip[r.time], 0.6*d.size)
 }
 
-// height tries increasing heights until the labels of a row fit. It prefers a height at which they
-// cross no other arrows, if that is only a little larger.
+// height returns the height of a row. Labels that have no free position even in a tall row move to
+// their senders, until the others fit.
 func (d *diagram) height(r *row) float64 {
+	arrows := len(d.inFlight[r.time])
 	passing := d.row > 0 && len(d.labelled[r.time]) == 0 && len(d.sent[r.time]) == 0
-	if len(d.inFlight[r.time]) == 0 || passing {
+	if arrows == 0 || passing {
 		return d.idleHeight(r)
 	}
-	base := cmp.Or(d.row, busyRowHeight) * d.size * (1 + min(1, float64(max(0, len(d.inFlight[r.time])-10))/90)) // taller if there are many arrows
-	for _, t := range d.tagsOf(r.time, byArrow) {
-		base = max(base, t.h+cmp.Or(d.row, busyRowHeight)/busyRowHeight*1.6*d.size)
+	for _, a := range d.labelled[r.time] {
+		a.atSender = arrows > manyArrows
 	}
-	best, least := 0.0, 0.0
-	ways := []grouping{byArrow, byFan}
-	if len(d.inFlight[r.time]) > manyArrows {
-		ways = ways[1:]
-	}
-	for _, g := range ways {
-		for _, factor := range []float64{1, 1.25, 1.6, 2, 2.5} {
-			list, cost, fits := d.placeLabels(r.time, base*factor, g)
-			if cost += (factor - 1) * 7; fits && (best == 0 || cost < least) {
-				best, least, r.labels = base*factor, cost, g
-				r.tried, r.height = list, best
-			}
-			if best > 0 && (least < cleanCost || len(d.inFlight[r.time]) > manyArrows) {
-				break
-			}
+	for {
+		left := d.fitRow(r)
+		if left == nil {
+			return r.height
 		}
-		if best > 0 && least < 2*cleanCost {
-			return best
-		}
-	}
-	if best > 0 {
-		return best
-	}
-	r.labels = bySender
-	maxHeight := 40 * base
-	if d.Width > 0 {
-		maxHeight = maxRowGrowth * base
-	}
-	for h := base; ; h *= 1.25 {
-		if list, _, fits := d.placeLabels(r.time, h, bySender); fits || h > maxHeight {
-			r.tried, r.height = list, h
-			d.overcrowded = d.overcrowded || !fits
-			return h
+		for _, a := range left {
+			a.atSender = true
 		}
 	}
 }
 
+// fitRow tries increasing heights until the labels of a row fit. It prefers a height at which they
+// cross no lifelines, if that is only a little larger. If no height suffices, it returns the arrows
+// that the best attempt left without a label.
+func (d *diagram) fitRow(r *row) (left []*arrow) {
+	least := cmp.Or(d.row, busyRowHeight) * d.size
+	base := least * (1 + min(1, float64(max(0, len(d.inFlight[r.time])-10))/90)) // taller if there are many arrows
+	for _, t := range d.tagsOf(r.time, byArrow) {
+		base = max(base, t.h+least/busyRowHeight*1.6)
+	}
+	factors := []float64{1, 1.25, 1.6, 2}
+	if d.row > 0 {
+		factors = factors[:3] // a label at the sender needs less height
+	}
+	best := math.Inf(1)
+	for _, g := range []grouping{byArrow, byFan} {
+		for _, factor := range factors {
+			list, cost, unplaced := d.placeLabels(r.time, base*factor, g)
+			cost += (factor - 1) * 7
+			if unplaced == nil && cost < best {
+				best, r.labels, r.tried, r.height = cost, g, list, base*factor
+			} else if unplaced != nil && (left == nil || len(unplaced) < len(left)) {
+				left = unplaced
+			}
+			if best < cleanCost {
+				break
+			}
+		}
+		if best < 2*cleanCost {
+			break
+		}
+	}
+	if best < math.Inf(1) {
+		return nil
+	}
+	return left
+}
+
 const (
 	cleanCost  = 1.5 // the cost below which labels cover nothing important
-	manyArrows = 30  // the number of arrows above which a row gets fewer placement attempts
+	manyArrows = 30  // the number of arrows above which all labels of a row are at their senders
 )
 
-// settle fixes the row heights and the label positions.
+// settle fixes the row heights and the label positions. Labels that move to their senders make
+// strips taller and so change the routes; then it starts again.
 func (d *diagram) settle(heights []float64) {
+	for d.settleOnce(heights) {
+		d.labelSenders()
+	}
+	for _, a := range d.arrows { // label placement routed them in row coordinates
+		d.route(a, d.at)
+	}
+}
+
+// settleOnce reports whether labels have moved to their senders.
+func (d *diagram) settleOnce(heights []float64) (moved bool) {
 	y := d.top
 	d.y = make([]float64, d.Last-d.First+1)
 	for i := range d.rows {
@@ -122,13 +145,16 @@ func (d *diagram) settle(heights []float64) {
 		if len(d.labelled[r.time]) == 0 {
 			continue
 		}
-		list := r.tried
-		if list == nil {
-			list, _, _ = d.placeLabels(r.time, r.height, r.labels)
-		} else if slices.ContainsFunc(d.inFlight[r.time], func(a *arrow) bool { return a.span() > 1 }) {
-			// The routes of arrows that span several rows are known only now.
-			if better, _, fits := d.placeLabels(r.time, r.height, r.labels); fits {
-				list = better
+		list := slices.Clone(r.tried)
+		// The routes of arrows that span several rows are known only now.
+		if list == nil || slices.ContainsFunc(d.inFlight[r.time], func(a *arrow) bool { return a.span() > 1 }) {
+			var unplaced []*arrow
+			list, _, unplaced = d.placeLabels(r.time, r.height, r.labels)
+			if unplaced != nil {
+				for _, a := range unplaced {
+					a.atSender = true
+				}
+				moved = true
 			}
 		}
 		for i := range list { // from row coordinates to diagram coordinates
@@ -136,9 +162,7 @@ func (d *diagram) settle(heights []float64) {
 		}
 		d.tags[r.time] = list
 	}
-	for _, a := range d.arrows { // label placement routed them in row coordinates
-		d.route(a, d.at)
-	}
+	return moved
 }
 
 // at returns the y coordinate of a time. A time after the last one is below the last row.
@@ -153,9 +177,8 @@ func (d *diagram) at(time int) float64 {
 type grouping uint8
 
 const (
-	byArrow  grouping = iota // one label per arrow
-	byFan                    // arrows with the same sender, direction and text share a label
-	bySender                 // arrows with the same sender and time share a label
+	byArrow grouping = iota // one label per arrow
+	byFan                   // arrows with the same sender, direction and text share a label
 )
 
 // shares reports whether an arrow has the same label as another one.
@@ -163,46 +186,37 @@ func (g grouping) shares(a, b *arrow) bool {
 	if a.from != b.from || a.faint != b.faint || a.lost != b.lost || a.ending != b.ending || a.copied != b.copied || (a.late > 0) != (b.late > 0) {
 		return false
 	}
-	switch g {
-	case byFan:
-		return a.to != a.from && b.to != b.from && (a.to > a.from) == (b.to > b.from) && slices.Equal(a.lines, b.lines)
-	case bySender:
-		return true
-	}
-	return false
+	return g == byFan && a.to != a.from && b.to != b.from && (a.to > a.from) == (b.to > b.from) && a.label == b.label
 }
 
 // tagsOf returns the labels of a row.
 func (d *diagram) tagsOf(time int, g grouping) []tag {
 	var list []tag
 	for _, a := range d.labelled[time] {
-		if i := slices.IndexFunc(list, func(t tag) bool { return g.shares(t.arrows[0], a) }); i >= 0 {
-			list[i].arrows = append(list[i].arrows, a)
-			for _, l := range a.lines {
-				if !slices.Contains(list[i].lines, l) {
-					list[i].lines = append(list[i].lines, l)
-				}
-			}
+		if a.atSender {
 			continue
 		}
-		list = append(list, tag{lines: slices.Clone(a.lines), faint: a.faint, lost: a.lost, late: a.delayedOrCopied(), arrows: []*arrow{a}})
+		if i := slices.IndexFunc(list, func(t tag) bool { return g.shares(t.arrows[0], a) }); i >= 0 {
+			list[i].arrows = append(list[i].arrows, a)
+			continue
+		}
+		list = append(list, tag{lines: a.lines, faint: a.faint, arrows: []*arrow{a}})
 	}
 	list = slices.DeleteFunc(list, func(t tag) bool { return strings.Join(t.lines, "") == "" })
 	for i := range list {
 		t := &list[i]
-		if len(t.lines) > maxLabelLines {
-			t.lines = append(t.lines[:maxLabelLines-1], plus(len(t.lines)-maxLabelLines+1))
-		}
-		t.w = d.face.WidthOf(t.lines, d.labelSize(), false) + 0.5*d.size
+		t.w = d.face.WidthOf(t.lines, d.labelSize(), false) + 0.3*d.size
 		t.h = d.labelSize() * (scene.Leading*float64(len(t.lines)-1) + scene.Ascent + scene.Descent + 0.1)
 	}
 	return list
 }
 
 // placeLabels positions the labels of a row of a given height, with the row's top at 0. It also returns
-// the cost of their crossings, and whether every relevant label found a position.
-func (d *diagram) placeLabels(time int, height float64, g grouping) (list []tag, cost float64, fits bool) {
-	list = d.tagsOf(time, g)
+// the cost of their positions, and the arrows whose labels found none.
+func (d *diagram) placeLabels(time int, height float64, g grouping) (list []tag, cost float64, unplaced []*arrow) {
+	if list = d.tagsOf(time, g); len(list) == 0 {
+		return nil, 0, nil
+	}
 	w := &placing{diagram: d, height: height, axis: d.margin() - d.size, tags: list, marks: d.obstacles(time, height)}
 	at := func(t int) float64 {
 		if t <= time {
@@ -216,9 +230,7 @@ func (d *diagram) placeLabels(time int, height float64, g grouping) (list []tag,
 	for _, a := range d.inFlight[time] {
 		d.route(a, at)
 		w.arrows = append(w.arrows, a)
-		if a.lost || len(d.inFlight[time]) <= manyArrows { // the cross or the arrowhead
-			w.marks = append(w.marks, scene.Around(a.route[len(a.route)-1], 0.9*d.size, 0.9*d.size))
-		}
+		w.marks = append(w.marks, scene.Around(a.route[len(a.route)-1], 0.9*d.size, 0.9*d.size)) // the cross or the arrowhead
 	}
 	order := make([]int, len(list))
 	for i := range order {
@@ -228,25 +240,19 @@ func (d *diagram) placeLabels(time int, height float64, g grouping) (list []tag,
 		a, b := &list[i], &list[j]
 		return cmp.Or(falseFirst(a.faint, b.faint), int(b.w-a.w))
 	})
-	sweeps := 3
-	if len(w.arrows) > manyArrows {
-		sweeps = 1
-	}
+	const sweeps = 2
 	costs := make([]float64, len(list))
 	for range sweeps {
 		for _, i := range order {
-			list[i].placeLabels = false
+			list[i].placed = false
 			costs[i] = w.place(i)
 		}
 	}
-	fits = true
 	for i := range list {
-		if !list[i].placeLabels {
-			// The label of an irrelevant message may be dropped as a last resort.
-			fits = fits && list[i].faint && g == bySender
-			continue
+		if !list[i].placed {
+			unplaced = append(unplaced, list[i].arrows...)
 		}
 		cost += costs[i]
 	}
-	return list, cost, fits
+	return list, cost, unplaced
 }

@@ -10,10 +10,12 @@
 //	▸│      an input
 //	[+ p]   a state change, between the arrivals and the sends of its round
 //	░       a partition
+//	[times] a fold: a caption across the lanes for steps that are not drawn
 //
-// Messages with the same sender, receiver and time share an arrow. Labels lie on or beside their
-// arrows and never overlap, because a row grows until its labels fit (labels.go). The outcomes are
-// below the last time, each under its node.
+// Messages with the same sender, receiver and time share an arrow. Labels lie beside their
+// arrows and cover neither each other nor any arrow. A label without such a place moves to its
+// sender's lifeline (labels.go), and a box that is too wide there gets a number, which is explained
+// below the diagram (strip.go). The outcomes are below the last time, each under its node.
 //
 // This package is low-level; docs/library.md lists the packages that most users need.
 package lamport
@@ -38,7 +40,7 @@ type Options struct {
 	Times [2]int
 	// Every draws every round, including those without events.
 	Every bool
-	// Height, with a width, is the height in points above which Draw tries more compact layouts.
+	// Height, if not 0, is the height in points above which Draw tries more compact layouts.
 	Height float64
 }
 
@@ -62,17 +64,14 @@ func Draw(t viz.Trace, o Options) *scene.Scene {
 	draw := func(c candidate) (*scene.Scene, bool) {
 		d := planned(t, c.Options, c.setting, busy(t))
 		d.windowed = t.Last < whole.Last || t.Unfinished
-		if d.minWidth > d.Width && d.Width > 0 {
-			return nil, false
-		}
-		d.settle(d.heights())
 		if !d.fits() {
 			return nil, false
 		}
+		d.settle(d.heights())
 		d.paint()
 		return d.finished(), true
 	}
-	if o.Width <= 0 {
+	if o.Width <= 0 && o.Height <= 0 {
 		s, _ := draw(candidate{o, natural(), false})
 		return s
 	}
@@ -93,26 +92,23 @@ func Compare(left, right viz.Trace, o Options) *scene.Scene {
 		}
 		l, r := planned(left, c.Options, c.setting, both), planned(right, c.Options, c.setting, both)
 		l.windowed, r.windowed = left.Last < end, right.Last < end
-		if c.Width > 0 && max(l.minWidth, r.minWidth) > c.Width {
+		if !l.fits() || !r.fits() {
 			return nil, false
 		}
 		top := max(l.top, r.top)
 		if !c.stacked {
 			l.top, r.top = top, top
 		}
+		heights, others := l.heights(), r.heights()
 		for time, height := range r.strip {
 			l.strip[time] = max(l.strip[time], height)
 		}
 		r.strip = l.strip
-		heights, others := l.heights(), r.heights()
 		for i := range heights {
 			heights[i] = max(heights[i], others[i])
 		}
 		l.settle(heights)
 		r.settle(heights)
-		if !l.fits() || !r.fits() {
-			return nil, false
-		}
 		l.paint()
 		r.paint()
 		if c.stacked {
@@ -120,14 +116,23 @@ func Compare(left, right viz.Trace, o Options) *scene.Scene {
 		}
 		return scene.Beside(l.finished(), r.finished(), gap), true
 	}
-	if o.Width <= 0 {
+	if o.Width <= 0 && o.Height <= 0 {
 		s, _ := draw(candidate{o, natural(), false})
 		return s
 	}
 	beside := candidates(o, false)
-	beside = beside[:len(beside)-len(closer())+1] // prefer stacking to narrower spacing
+	if o.Width <= 0 {
+		return fitted(beside, draw)
+	}
+	lanes := float64(max(len(left.Nodes), len(right.Nodes)) + 1)
+	beside = slices.DeleteFunc(beside, func(c candidate) bool { // prefer stacking to close lanes
+		return c.packed && o.Width/2 < lanes*comfortable*c.Points()
+	})
 	return fitted(append(beside, candidates(o, true)...), draw)
 }
+
+// comfortable is the distance between lanes, in font sizes, at which most labels fit their arrows.
+const comfortable = 5.5
 
 // aligned gives two traces the same times, and marks the first one at which they differ.
 func aligned(left, right viz.Trace) (viz.Trace, viz.Trace) {

@@ -273,7 +273,7 @@ func TestLabelsKeepApart(t *testing.T) {
 			for _, r := range d.rows {
 				labelled := map[*arrow]bool{}
 				for _, tag := range d.tags[r.time] {
-					if !tag.placeLabels {
+					if !tag.placed {
 						t.Errorf("%s: the label %q has no place", name, tag.lines)
 						continue
 					}
@@ -283,14 +283,14 @@ func TestLabelsKeepApart(t *testing.T) {
 					boxes = append(boxes, tag.box(tag.at))
 				}
 				for _, a := range d.labelled[r.time] {
-					if !labelled[a] {
+					if !labelled[a] && !a.atSender {
 						t.Errorf("%s: an arrow has no label", name)
 					}
 				}
 			}
 			for _, r := range d.rows {
 				for _, b := range d.obstacles(r.time, r.height) {
-					b.Y0, b.Y1 = b.Y0+d.at(r.time), b.Y1+d.at(r.time)
+					b.Y0, b.Y1 = b.Y0+d.departure(r.time), b.Y1+d.departure(r.time)
 					if slices.ContainsFunc(boxes, b.Overlaps) {
 						t.Errorf("%s: a label is where an input or an outage is written, at %v", name, b)
 					}

@@ -54,14 +54,16 @@ func (d *diagram) symbols() (entries []caption.Entry) {
 			if s.Violating {
 				meaning = "conflicting state"
 			}
-			add(s.Kind != viz.Note && s.Kind != viz.Blocked, meaning, d.stateFrame(box, s.Change))
+			add(s.role == changeBox && s.Kind != viz.Note && s.Kind != viz.Blocked, meaning, d.stateFrame(box, s.Change))
 		}
 	}
 	for _, m := range d.Marks {
 		add(m.Node != "", "invariant violated", d.ring(origin, 0.5*d.size))
 		add(m.Node == "", "first difference", line.Drawn(d.differencePen()))
 	}
-	add(slices.ContainsFunc(d.Messages, func(m viz.Message) bool { return m.Resent > 0 }), "×n: lost in n rounds")
+	resent := slices.ContainsFunc(d.Messages, func(m viz.Message) bool { return m.Resent > 0 })
+	add(resent, "×n: n messages, including lost retransmissions")
+	add(d.counted && !resent, "×n: n messages")
 	add(d.OmittedNodes > 0, "omitted: "+numeral.Count(d.Omitted, "message")+", "+numeral.Count(d.OmittedNodes, "node"))
 	add(d.OmittedNodes == 0 && d.Omitted > 0, "omitted: "+numeral.Count(d.Omitted, "message"))
 	violated := func(name string) bool {

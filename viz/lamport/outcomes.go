@@ -49,13 +49,9 @@ func (d *diagram) cell(r outcomeRow, c outcomeCell, top float64, lanes int) {
 	for k, line := range c.lines {
 		shapes = append(shapes, scene.Text{String: line, At: scene.Point{X: left + 1.2*d.size, Y: y + 1.25*float64(k)*d.size}, Size: d.size, Bold: c.missing, Colour: colour})
 	}
-	node := ""
-	if c.lane >= 0 {
-		node = d.Nodes[c.lane]
-	}
 	d.add(scene.Item{
 		Class: class, Title: r.name + "(" + c.text + ")", Shapes: shapes,
-		Data: []scene.Attribute{{Name: "outcome", Value: r.name}, {Name: "node", Value: node}},
+		Data: []scene.Attribute{{Name: "outcome", Value: r.name}, {Name: "node", Value: c.node}},
 	})
 }
 
@@ -65,10 +61,7 @@ func (d *diagram) finished() *scene.Scene {
 	for _, r := range d.cells {
 		h += d.size * (1.25*float64(r.lines) + 1.25)
 	}
-	if d.below != nil {
-		d.paintBelow(h)
-		h += d.belowHeight()
-	}
+	h += d.paintRemarks(h)
 	h = max(h, d.bandEnd)
 	legend, height := d.caption().Legend(d.symbols())
 	d.items = append(d.items, scene.Moved(legend, -d.padding, h)...)

@@ -11,6 +11,7 @@ func (d *diagram) add(it scene.Item) { d.items = append(d.items, it) }
 
 // paint adds the items, from back to front.
 func (d *diagram) paint() {
+	d.numberBoxes()
 	d.heading()
 	d.paintStrips()
 	d.shadeBands()
@@ -34,7 +35,7 @@ func (d *diagram) paint() {
 	}
 	for _, r := range d.rows {
 		for _, t := range d.tags[r.time] {
-			d.tag(t, d.inFlight[r.time])
+			d.tag(t)
 		}
 	}
 	for i := range d.Nodes {
@@ -125,12 +126,12 @@ func (d *diagram) lifeline(i int) {
 	d.breaks(i, stop, alive, dead)
 }
 
-// breaks draws a zigzag in a lifeline wherever rounds are collapsed.
+// breaks draws a zigzag in a lifeline wherever idle rounds are collapsed.
 func (d *diagram) breaks(lane int, stop float64, alive, dead scene.Pen) {
 	x := d.x[lane]
 	for _, r := range d.rows {
 		y := d.at(r.time)
-		if !r.gap || d.downAt(lane, r.time) {
+		if !r.gap || r.folded || d.downAt(lane, r.time) {
 			continue
 		}
 		pen := alive

@@ -159,27 +159,23 @@ func (d *diagram) backdrop(b scene.Box, arrows []*arrow) []scene.Shape {
 // around lists the arrows just above and below a time.
 func (d *diagram) around(time int) []*arrow { return slices.Concat(d.inFlight[time-1], d.sent[time]) }
 
-// tag draws a label among the arrows of its row.
-func (d *diagram) tag(t tag, arrows []*arrow) {
-	if !t.placeLabels {
-		return
-	}
-	colour := d.palette.Ink
+// labelColour returns the colour of an arrow's label.
+func (d *diagram) labelColour(a *arrow) scene.Colour {
 	switch {
-	case t.faint:
-		colour = d.palette.Soft
-	case t.lost && t.arrows[0].ending != viz.AfterEnd:
-		colour = d.palette.Lost
-	case t.late:
-		colour = d.palette.Late
+	case a.faint:
+		return d.palette.Soft
+	case a.lost && a.ending != viz.AfterEnd:
+		return d.palette.Lost
+	case a.delayedOrCopied():
+		return d.palette.Late
 	}
-	b := t.box(t.at)
-	if len(arrows) > manyArrows { // a mesh of lines would bury the text
-		arrows = t.arrows
-	} else if d.Width > 0 { // in small print, a label's own arrow would strike it through
-		arrows = slices.DeleteFunc(slices.Clone(arrows), func(a *arrow) bool { return slices.Contains(t.arrows, a) })
-	}
-	shapes := d.backdrop(b, arrows)
+	return d.palette.Ink
+}
+
+// tag draws a label beside its arrow.
+func (d *diagram) tag(t tag) {
+	b, colour := t.box(t.at), d.labelColour(t.arrows[0])
+	shapes := d.backdrop(b, nil)
 	for k, line := range t.lines {
 		at := scene.Point{X: t.at.X, Y: b.Y0 + d.labelSize()*(0.05+scene.Ascent+scene.Leading*float64(k))}
 		shapes = append(shapes, scene.Text{String: line, At: at, Anchor: scene.Middle, Size: d.labelSize(), Colour: colour})

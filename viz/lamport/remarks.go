@@ -19,14 +19,12 @@ type remark struct {
 // the faults that the diagram does not show.
 func (d *diagram) remarks() []remark {
 	var list []remark
-	if d.keys {
-		var parts []string
-		for i, text := range d.legend {
-			parts = append(parts, key(i+1)+"\u00a0"+strings.ReplaceAll(text, " ", "\u00a0"))
-		}
-		for _, line := range d.flowed(parts) {
-			list = append(list, remark{"legend", line, d.palette.Ink})
-		}
+	var parts []string
+	for i, text := range d.legend {
+		parts = append(parts, key(i+1)+"\u00a0"+strings.ReplaceAll(text, " ", "\u00a0"))
+	}
+	for _, line := range d.flowed(parts) {
+		list = append(list, remark{"legend", line, d.palette.Ink})
 	}
 	if d.band == 0 {
 		for _, b := range d.bands {
@@ -59,7 +57,7 @@ func (d *diagram) flowed(parts []string) []string {
 			continue
 		}
 		p = strings.ReplaceAll(p, "\u00a0", " ")
-		lines = append(lines, d.face.Wrap(p, d.labelSize(), d.room(), 6)...)
+		lines = append(lines, d.face.Wrap(p, d.labelSize(), d.room(), maxBoxLines)...)
 	}
 	for i := range lines {
 		lines[i] = strings.ReplaceAll(lines[i], "\u00a0", " ")
@@ -126,21 +124,18 @@ func (d *diagram) shows(f viz.Fault) bool {
 	return false
 }
 
-// paintBelow writes the remarks.
-func (d *diagram) paintBelow(top float64) {
+// paintRemarks writes the remarks and returns their height.
+func (d *diagram) paintRemarks(top float64) float64 {
+	remarks := d.remarks()
+	if remarks == nil {
+		return 0
+	}
 	y := top
-	for _, r := range d.below {
+	for _, r := range remarks {
 		y += 1.25 * d.labelSize()
 		d.add(scene.Item{Class: r.class, Shapes: []scene.Shape{scene.Text{
 			String: r.text, At: scene.Point{X: 0.5*d.size - d.padding, Y: y}, Size: d.labelSize(), Colour: r.colour,
 		}}})
 	}
-}
-
-// belowHeight is the total height of the remarks.
-func (d *diagram) belowHeight() float64 {
-	if len(d.below) == 0 {
-		return 0
-	}
-	return 1.25*d.labelSize()*float64(len(d.below)) + 0.7*d.size
+	return y - top + 0.7*d.size
 }

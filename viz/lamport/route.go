@@ -1,6 +1,8 @@
 package lamport
 
 import (
+	"slices"
+
 	"molly/viz"
 	"molly/viz/scene"
 )
@@ -21,13 +23,34 @@ func (d *diagram) route(a *arrow, at func(time int) float64) {
 		return
 	}
 	from, to := a.route[0], a.route[len(a.route)-1]
-	if corners := d.detour(from, to, a.sent+1, a.arrives-1, at); corners != nil {
+	if a.from == a.to && d.crossesStrip(a) { // a curve could meet boxes that its chord misses
+		out, in := from.Add(scene.Point{X: d.size, Y: 0.5 * d.size}), to.Add(scene.Point{X: d.size, Y: -0.4 * d.size})
+		corners := d.detour(out, in, a.sent+1, a.arrives-1, at)
+		a.route = slices.Concat([]scene.Point{from, out}, corners, []scene.Point{in, to})
+		if a.ending == viz.AfterEnd {
+			a.route = a.route[:len(a.route)-1]
+			if n := len(corners); n > 0 && corners[n-1].Y > at(d.Last) {
+				a.route[len(a.route)-1].X = corners[n-1].X
+			}
+		}
+		a.path = scene.Polyline(a.route...)
+	} else if corners := d.detour(from, to, a.sent+1, a.arrives-1, at); corners != nil {
 		if a.ending == viz.AfterEnd && corners[len(corners)-1].Y > at(d.Last) {
 			to.X = corners[len(corners)-1].X
 		}
 		a.route = append(append([]scene.Point{from}, corners...), to)
 		a.path = scene.Polyline(a.route...)
 	}
+}
+
+// crossesStrip reports whether an arrow is in flight during a round that has boxes.
+func (d *diagram) crossesStrip(a *arrow) bool {
+	for time := max(a.sent+1, d.First); time < a.arrives && time <= d.Last; time++ {
+		if len(d.states[time]) > 0 {
+			return true
+		}
+	}
+	return false
 }
 
 // direct routes an arrow as if there were no state boxes.

@@ -12,67 +12,84 @@ import (
 	"molly/viz/scene"
 )
 
-// A state is a box on a lifeline. Its round is stretched into a strip: messages arrive above the
+// A state is a box in a round. The round is stretched into a strip: messages arrive above the
 // strip and leave below it, so the box covers none of them.
 type state struct {
 	viz.Change
-	lane      int
-	lines     []string
-	top, w, h float64 // top is relative to the strip
+	role     role
+	lane     int
+	label    string
+	colour   scene.Colour
+	fault    bool // of an inputBox
+	lines    []string
+	numbered bool    // lines end with a number that stands for the label
+	x        float64 // of the centre
+	top      float64 // relative to the strip
+	w, h     float64
 }
 
-// maxStates limits the boxes of one node in one round. The last one counts the rest.
-const maxStates = 6
+// role is the purpose of a box. The boxes of a strip are in this order.
+type role uint8
+
+const (
+	inputBox role = iota
+	changeBox
+	sendBox
+	foldBox
+)
+
+// maxStates limits the ordinary changes of one node in one round. The last box counts the rest.
+const maxStates = 8
 
 var changePrefix = map[viz.ChangeKind]string{viz.Added: "+", viz.Removed: "−", viz.Missing: "no", viz.Held: "has"}
 
-// gatherStates sizes the boxes and the strips.
+// gatherStates creates the boxes of the changes, at their natural width.
 func (d *diagram) gatherStates() {
 	d.states, d.strip = map[int][]state{}, map[int]float64{}
-	groups := map[[2]int][]viz.Change{}
-	var order [][2]int
+	ordinary := func(c viz.Change) bool { return !c.Violating && c.Kind != viz.Note && c.Kind != viz.Blocked }
+	type place struct {
+		node string
+		time int
+	}
+	total, seen, summary := map[place]int{}, map[place]int{}, map[place]int{}
+	for _, c := range d.Changes {
+		if ordinary(c) {
+			total[place{c.Node, c.Time}]++
+		}
+	}
 	for _, c := range d.Changes {
 		lane, ok := d.lane[c.Node]
 		if !ok || c.Time < d.First || c.Time > d.Last {
 			continue
 		}
-		at, prefix := [2]int{lane, c.Time}, changePrefix[c.Kind]
-		if c.Kind == viz.Missing && d.Neutral {
-			prefix = "¬"
-		} else if c.Kind == viz.Held && d.Neutral {
-			prefix = ""
+		c.Text = d.prefixed(c)
+		s := state{Change: c, role: changeBox, lane: lane, label: c.Text, colour: d.palette.Ink}
+		if c.Violating {
+			s.colour = d.palette.Lost
 		}
-		if groups[at] == nil {
-			order = append(order, at)
-		}
-		if prefix != "" {
-			c.Text = prefix + "\u00a0" + c.Text
-		}
-		groups[at] = append(groups[at], c)
-	}
-	for _, at := range order {
-		group, top, bottom := groups[at], 0.75*d.size, 0.35*d.size
-		if d.row > 0 && d.inputs[at[1]] == nil && !slices.ContainsFunc(d.Marks, func(m viz.Mark) bool { return m.Time == at[1] }) {
-			top, bottom = 0.55*d.size, 0.2*d.size
-		}
-		for i, c := range group[:min(len(group), maxStates)] {
-			label := c.Text
-			if i == maxStates-1 && len(group) > maxStates {
-				label = fmt.Sprintf("…%d", len(group)-i)
-				for _, more := range group[maxStates:] {
-					c.Text += "\n" + more.Text
-				}
-			} else if d.keys {
-				label = d.key(label)
+		if at := (place{c.Node, c.Time}); ordinary(c) && total[at] > maxStates {
+			seen[at]++
+			if seen[at] > maxStates {
+				d.states[c.Time][summary[at]].Text += "\n" + c.Text
+				continue
+			} else if seen[at] == maxStates {
+				s.label, summary[at] = d.more(total[at]-maxStates+1), len(d.states[c.Time])
 			}
-			s := state{Change: c, lane: at[0], top: top, lines: d.face.Wrap(label, d.labelSize(), d.widest*d.size, 8)}
-			s.w = d.face.WidthOf(s.lines, d.labelSize(), c.Violating) + 0.7*d.size
-			s.h = scene.Leading*d.labelSize()*float64(len(s.lines)) + 0.3*d.size
-			top += s.h + 0.2*d.size
-			d.states[c.Time] = append(d.states[c.Time], s)
-			d.strip[c.Time] = max(d.strip[c.Time], top+bottom)
 		}
+		d.wrapBox(&s, s.label, math.Inf(1))
+		d.states[c.Time] = append(d.states[c.Time], s)
 	}
+}
+
+func (d *diagram) prefixed(c viz.Change) string {
+	prefix := changePrefix[c.Kind]
+	if c.Kind == viz.Missing && d.Neutral {
+		prefix = "¬"
+	}
+	if prefix == "" || c.Kind == viz.Held && d.Neutral {
+		return c.Text
+	}
+	return prefix + "\u00a0" + c.Text
 }
 
 // spaceStates widens the gaps left of each lane, so that a message can pass beside every box.
@@ -99,7 +116,7 @@ func (d *diagram) departure(time int) float64 { return d.at(time) + d.strip[time
 
 // stateBox returns a state's box in a strip that starts at y.
 func (d *diagram) stateBox(s state, y float64) scene.Box {
-	return scene.Around(scene.Point{X: d.x[s.lane], Y: y + s.top + s.h/2}, s.w, s.h)
+	return scene.Around(scene.Point{X: s.x, Y: y + s.top + s.h/2}, s.w, s.h)
 }
 
 func (d *diagram) stateFrame(b scene.Box, c viz.Change) scene.Shape {
@@ -117,39 +134,72 @@ func (d *diagram) stateFrame(b scene.Box, c viz.Change) scene.Shape {
 
 func (d *diagram) paintStrips() {
 	for _, r := range d.rows {
-		if d.strip[r.time] > 0 {
+		if d.strip[r.time] > 0 && !r.folded {
 			b := scene.Box{X0: d.margin() - 0.7*d.size, Y0: d.at(r.time), X1: d.right() - 0.8*d.size, Y1: d.departure(r.time)}
 			d.add(scene.Item{Class: "strip", Shapes: []scene.Shape{scene.Rectangle(b, 0).Filled(d.palette.Band)}})
 		}
 	}
 }
 
+// frame returns the class and the shapes of a box, without its text.
+func (d *diagram) frame(s state, b scene.Box) (class string, shapes []scene.Shape) {
+	plain := scene.Rectangle(b, 2).Filled(scene.White)
+	switch {
+	case s.role == sendBox:
+		return "label sender", []scene.Shape{plain}
+	case s.role == foldBox:
+		pen := scene.Pen{Colour: d.palette.Soft, Width: 0.6, Dash: []float64{1, 1.5}}
+		return "fold", []scene.Shape{plain.Filled(d.palette.Band).Drawn(pen)}
+	case s.role == inputBox:
+		tip := scene.Point{X: b.X0 + (inputIndent+0.15)*d.size, Y: b.Y0 + 0.72*d.size}
+		_, arrow := d.inputArrow(tip, s.fault)
+		return inputClass(s.fault), append([]scene.Shape{plain.Drawn(scene.Pen{Colour: s.colour, Width: 0.4})}, arrow...)
+	case s.Violating:
+		class = "change violating"
+	case s.Kind == viz.Note:
+		class = "note"
+	default:
+		class = "change"
+	}
+	shapes = []scene.Shape{d.stateFrame(b, s.Change)}
+	if slices.ContainsFunc(d.x, func(x float64) bool { return x != d.x[s.lane] && b.X0 < x && x < b.X1 }) {
+		// A wedge shows to which of the lifelines the box belongs.
+		at := func(dx, dy float64) scene.Point { return scene.Point{X: d.x[s.lane] + dx*d.size, Y: b.Y0 + dy*d.size} }
+		shapes = append(shapes, scene.Polygon(at(-0.45, 0.05), at(0.45, 0.05), at(0, -0.5)).Filled(d.palette.Ink))
+	}
+	return class, shapes
+}
+
 func (d *diagram) paintStates() {
 	plain := strings.NewReplacer("\u00a0", " ").Replace
 	for _, r := range d.rows {
 		for i, s := range d.states[r.time] {
-			b, class, colour := d.stateBox(s, d.at(s.Time)), "change", d.palette.Ink
-			if s.Violating {
-				class, colour = "change violating", d.palette.Lost
-			} else if s.Kind == viz.Note {
-				class = "note"
+			b, x := d.stateBox(s, d.at(s.Time)), s.x
+			class, shapes := d.frame(s, b)
+			if s.role == inputBox {
+				x += inputIndent * d.size / 2
 			}
-			shapes := []scene.Shape{d.stateFrame(b, s.Change)}
 			for k, line := range s.lines {
 				y := b.Y0 + 0.22*d.size + d.labelSize()*(scene.Ascent+scene.Leading*float64(k))
 				shapes = append(shapes, scene.Text{
-					String: plain(line), At: scene.Point{X: d.x[s.lane], Y: y}, Anchor: scene.Middle,
-					Size: d.labelSize(), Bold: s.Violating, Colour: colour,
+					String: plain(line), At: scene.Point{X: x, Y: y}, Anchor: scene.Middle,
+					Size: d.labelSize(), Bold: s.Violating, Colour: s.colour,
 				})
 			}
-			d.add(scene.Item{
-				Class: class, Title: fmt.Sprintf("%s\n%s@%d", plain(s.Text), s.Node, s.Time), Shapes: shapes,
+			it := scene.Item{
+				Class: class, Title: plain(s.Text), Shapes: shapes,
 				Data: []scene.Attribute{{Name: "node", Value: s.Node}, {Name: "time", Value: strconv.Itoa(s.Time)}},
-				Node: &scene.Node{
+			}
+			if s.role != foldBox {
+				it.Title += fmt.Sprintf("\n%s@%d", s.Node, s.Time)
+			}
+			if s.role != sendBox { // graph formats label the edges
+				it.Node = &scene.Node{
 					ID: fmt.Sprintf("s%d.%d", s.Time, i), Label: plain(strings.Join(s.lines, "\n")), Box: b,
-					Form: "box", Style: scene.Pen{Colour: colour, Width: 0.8},
-				},
-			})
+					Form: "box", Style: scene.Pen{Colour: s.colour, Width: 0.8},
+				}
+			}
+			d.add(it)
 		}
 	}
 }
@@ -157,25 +207,34 @@ func (d *diagram) paintStates() {
 // detour returns the corners that lead a line from p to q around the boxes of the times first to
 // last. Only delayed messages cross a strip.
 func (d *diagram) detour(p, q scene.Point, first, last int, at func(int) float64) []scene.Point {
-	for time := first; time <= last; time++ {
+	for time := max(first, d.First); time <= min(last, d.Last); time++ {
 		for _, s := range d.states[time] {
 			top, bottom := at(time), at(time)+d.strip[time]
 			b := d.stateBox(s, top).Grown(0.2 * d.size)
 			if !b.Meets(p, q) {
 				continue
 			}
-			width := 0.0
-			for _, other := range d.states[time] {
-				if other.lane == s.lane {
-					width = max(width, other.w)
-				}
-			}
-			side := p.Between(q, (b.Centre().Y-p.Y)/(q.Y-p.Y)).X - d.x[s.lane]
-			x := d.x[s.lane] + math.Copysign(width/2+0.4*d.size, side)
+			x := d.channel(time, p.Between(q, (b.Centre().Y-p.Y)/(q.Y-p.Y)).X)
 			in, out := scene.Point{X: x, Y: top}, scene.Point{X: x, Y: bottom}
 			return slices.Concat(d.detour(p, in, first, time-1, at), []scene.Point{in, out},
 				d.detour(out, q, time+1, last, at))
 		}
 	}
 	return nil
+}
+
+// channel returns the x coordinate nearest to x at which a vertical line passes all boxes of a strip.
+// There is always one at the right edge.
+func (d *diagram) channel(time int, x float64) float64 {
+	best := d.right() - 0.4*d.size
+	for _, s := range d.states[time] {
+		for _, side := range []float64{-1, 1} {
+			edge := s.x + side*(s.w/2+0.3*d.size)
+			blocked := slices.ContainsFunc(d.states[time], func(o state) bool { return math.Abs(o.x-edge) < o.w/2+0.25*d.size })
+			if !blocked && edge > d.margin()-1.1*d.size && math.Abs(edge-x) < math.Abs(best-x) {
+				best = edge
+			}
+		}
+	}
+	return best
 }

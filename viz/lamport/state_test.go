@@ -50,30 +50,32 @@ func TestStateBoxes(t *testing.T) {
 	}
 }
 
-// A label is clear of all arrows if there is room, and otherwise redraws those behind it.
-func TestLabelsHideNoArrow(t *testing.T) {
-	for crowded, trace := range map[bool]viz.Trace{false: cases()["lost"], true: crowd([]string{"a", "b", "c", "d", "e"}, 2)} {
-		s, total := Draw(trace, Options{}), 0
-		for _, label := range s.Items {
-			if label.Class != "label" {
-				continue
-			}
-			text, behind := label.Shapes[len(label.Shapes)-1].(scene.Text).Box(s.Face), 0
-			for _, it := range s.Items {
-				if strings.HasPrefix(it.Class, "message") {
-					behind += scenes.Crossings(it.Edge.Route, text)
+// Every arrow has a label, beside it or at its sender, and no label covers an arrow.
+func TestLabelsCoverNoArrow(t *testing.T) {
+	for name, trace := range traces() {
+		for _, c := range []candidate{{setting: natural()}, {Options: Options{Style: scene.Style{Width: 238, Size: 7}}, setting: packed()}} {
+			d := planned(trace, c.Options, c.setting, busy(trace))
+			d.settle(d.heights())
+			labelled := map[*arrow]bool{}
+			for _, tags := range d.tags {
+				for _, tag := range tags {
+					covered := slices.DeleteFunc(slices.Clone(d.arrows), func(a *arrow) bool { return !a.meets(tag.box(tag.at)) })
+					if len(covered) > 0 {
+						t.Errorf("%s at %v: %q covers %q", name, c.Width, tag.lines, covered[0].label)
+					}
+					for _, a := range tag.arrows {
+						labelled[a] = tag.placed
+					}
 				}
 			}
-			total += behind
-			for _, shape := range label.Shapes[1 : len(label.Shapes)-1] {
-				behind -= scenes.Crossings(shape.(scene.Path), text)
+			for _, a := range d.arrows {
+				atSender := slices.ContainsFunc(d.states[a.sent], func(s state) bool {
+					return s.role == sendBox && s.lane == a.from && strings.HasPrefix(s.label, a.label)
+				})
+				if !labelled[a] && !atSender {
+					t.Errorf("%s at %v: %q, sent at %d, has no label", name, c.Width, a.label, a.sent)
+				}
 			}
-			if behind != 0 {
-				t.Errorf("the label at %v hides %d arrows", text, behind)
-			}
-		}
-		if (total > 0) != crowded {
-			t.Errorf("crowded %v: %d arrows pass behind labels", crowded, total)
 		}
 	}
 }

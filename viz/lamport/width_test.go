@@ -54,36 +54,76 @@ func TestWidths(t *testing.T) {
 	}
 }
 
-// Where labels have no room, numbers stand for them, and a legend says what they are.
-func TestLegend(t *testing.T) {
-	nodes := []string{"a", "b", "c", "d", "e"}
-	trace := viz.Trace{Nodes: nodes, First: 1, Last: 3, Outcomes: []viz.Outcome{{Name: "post", Cells: []viz.Cell{{Node: "a", Text: `"x"`}}}}}
-	for i := 1; i < len(nodes); i++ {
-		trace.Messages = append(trace.Messages,
-			sent("acknowledgement_of_all", nodes[i], nodes[0], 1), lost("acknowledgement_of_none", nodes[0], nodes[i], 1, fmt.Sprintf("O(a,%s,1)", nodes[i])))
-	}
-	s := Draw(trace, Options{Style: scene.Style{Width: 150}})
-	var legend, labels []string
+// texts returns the lines of the items whose class starts with a prefix.
+func texts(s *scene.Scene, class string) (lines []string) {
 	for _, it := range s.Items {
 		for _, shape := range it.Shapes {
-			if text, ok := shape.(scene.Text); ok {
-				switch it.Class {
-				case "legend":
-					legend = append(legend, text.String)
-				case "label":
-					labels = append(labels, text.String)
-				}
+			if text, ok := shape.(scene.Text); ok && strings.HasPrefix(it.Class, class) {
+				lines = append(lines, text.String)
 			}
 		}
 	}
-	if got := strings.Join(legend, " "); !strings.Contains(got, "[1] acknowledgement_of_") || !strings.Contains(got, "[2] acknowledgement_of_") || strings.Contains(got, "[3]") {
-		t.Errorf("the legend is %q", got)
+	return lines
+}
+
+// Only the labels that do not fit get numbers, and no word is broken.
+func TestLabelsDegradeOneAtATime(t *testing.T) {
+	const long = "acknowledgement_of_every_single_entry"
+	trace := viz.Trace{
+		Nodes: []string{"a", "b", "c", "d", "e", "f"}, First: 1, Last: 4,
+		Messages: []viz.Message{sent("ask", "a", "b", 1), sent(long, "c", "d", 2), sent("prewrite_done", "d", "c", 3)},
+		Changes: []viz.Change{
+			{Node: "b", Time: 2, Text: "version(t1, 5)"}, {Node: "c", Time: 2, Text: "snapshot(3)"},
+			{Node: "d", Time: 3, Text: "log(" + long + ")"},
+		},
+		Outcomes: []viz.Outcome{{Name: "never", Cells: []viz.Cell{{Node: "e", Text: `"causal reversal" at time 4`, Missing: true}}}},
 	}
-	if slices.ContainsFunc(labels, func(l string) bool { return l != "[1]" && l != "[2]" }) || !slices.Contains(labels, "[1]") || !slices.Contains(labels, "[2]") {
-		t.Errorf("the labels are %q", labels)
+	s := Draw(trace, Options{Style: scene.Style{Width: 238}})
+	if got, want := strings.Join(texts(s, "legend"), "|"), "[1] "+long+" → d|[2] + log("+long+")"; got != want {
+		t.Errorf("the numbered labels are %q, want %q", got, want)
 	}
-	if s.W != 150 {
-		t.Errorf("it is %v wide", s.W)
+	all := strings.Join(texts(s, ""), "|")
+	for _, want := range []string{"|ask|", "prewrite_done", "version(t1, 5)", "snapshot(3)", "+ log [2]", `e: "causal reversal" at time 4`} {
+		if !strings.Contains(all, want) {
+			t.Errorf("the diagram lacks %q: %s", want, all)
+		}
+	}
+	if s.W != 238 {
+		t.Errorf("the width is %v", s.W)
+	}
+}
+
+func TestLongNamesAreNumberedOneAtATime(t *testing.T) {
+	trace := viz.Trace{Nodes: []string{"a", "transaction_coordinator", "resource_manager", "b"}, First: 1, Last: 2}
+	s := Draw(trace, Options{Style: scene.Style{Width: 170}})
+	if got := texts(s, "node"); !slices.Equal(got, []string{"a", "[1]", "resource_manager", "b"}) {
+		t.Errorf("the names are %q", got)
+	}
+}
+
+// A fold has its caption and no zigzag, whether or not its times have drawn events.
+func TestFolds(t *testing.T) {
+	late := sent("old", "c", "a", 1)
+	late.Late, late.Arrives = 10, 12
+	for name, others := range map[string][]viz.Message{"empty": nil, "partly drawn": {sent("x", "a", "b", 5)}, "crossed": {late}} {
+		trace := viz.Trace{
+			Nodes: []string{"a", "b", "c"}, First: 1, Last: 20, Quiet: 1,
+			Messages: append(others, sent("ask", "a", "b", 1), sent("vote", "b", "a", 12)),
+			Folds:    []viz.Fold{{First: 2, Last: 11, Text: "a and b replicate entries 1 to 3", Messages: 14}},
+		}
+		for _, width := range []float64{0, 130, 238} {
+			s := Draw(trace, Options{Style: scene.Style{Width: width}})
+			if got := strings.Join(texts(s, "fold"), " "); got != "times 2–11: a and b replicate entries 1 to 3; 14 messages" {
+				t.Errorf("%s at %v: the caption is %q", name, width, got)
+			}
+			zigzags := slices.DeleteFunc(slices.Clone(s.Items), func(it scene.Item) bool { return it.Class != "break" })
+			if len(zigzags) != len(trace.Nodes) { // for the idle times 14 to 19
+				t.Errorf("%s at %v: %d zigzags", name, width, len(zigzags))
+			}
+			for _, fault := range scenes.Unreadable(s) {
+				t.Errorf("%s at %v: %s", name, width, fault)
+			}
+		}
 	}
 }
 

@@ -36,6 +36,8 @@ type Options struct {
 	// Rules asks for the rule/goal graph of a violation. Its diagram is otherwise that of
 	// [DrawSlice] if Fold is [Readable] and neither Lanes nor Neutral is set.
 	Rules bool
+	// Height, if not 0, is the height in points that the diagram should not exceed.
+	Height float64
 }
 
 // Draw returns the diagram of a graph. If it cannot fit the requested width, it is as narrow as

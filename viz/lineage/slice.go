@@ -50,6 +50,12 @@ type textLine struct {
 // one place does at one time.
 func DrawSlice(g viz.Graph, style scene.Style) (s *scene.Scene) {
 	d := &sliceDiagram{Graph: g, Style: style, face: scene.NewTypeface(style.Family), palette: style.Palette()}
+	d.Nodes = slices.Clone(g.Nodes)
+	for i := range d.Nodes {
+		if n := &d.Nodes[i]; n.Until > 0 {
+			n.Label = viz.Fold{First: n.Time, Last: n.Until, Text: n.Label}.Caption()
+		}
+	}
 	d.connect()
 	sizes := style.Sizes()
 	if style.Width == 0 {
@@ -116,7 +122,12 @@ func (d *sliceDiagram) arrange() {
 		members = slices.Clone(members)
 		slices.SortStableFunc(members, func(a, b int) int { return cmp.Compare(d.wrap(a, math.Inf(1)), d.wrap(b, math.Inf(1))) })
 		for k, i := range members {
-			width := d.wrap(i, max(left/float64(len(members)-k), 5*d.size))
+			others := 0.0
+			for _, later := range members[k+1:] {
+				others += d.leastWidth(later)
+			}
+			share := min(left/float64(len(members)-k), left-others)
+			width := d.wrap(i, max(share, min(d.leastWidth(i), left), 5*d.size))
 			height := d.size * (scene.Leading*float64(max(len(d.lines[i]), 1)) + 0.45)
 			nodes[i], left = layered.Node{W: width, H: height, Layer: r}, left-width
 		}
@@ -154,6 +165,7 @@ func (d *sliceDiagram) assignRows() []int {
 			if d.Nodes[i].Kind == viz.Goal {
 				need = min(need, 5.5*d.size)
 			}
+			need = max(need, d.leastWidth(i)+boxGap*d.size)
 			if level(i) == level(waiting[0]) && !blocked && (members == nil || used+need <= d.room()) {
 				members, used = append(members, i), used+need
 			}
@@ -168,6 +180,13 @@ func (d *sliceDiagram) assignRows() []int {
 		waiting = slices.DeleteFunc(waiting, func(i int) bool { return placed[i] })
 	}
 	return row
+}
+
+// leastWidth is the width at which a box breaks no word.
+func (d *sliceDiagram) leastWidth(i int) float64 {
+	words := d.face.WrapWords(strings.ReplaceAll(d.Nodes[i].Label, "\n", " "), d.size, 0, math.MaxInt)
+	bold := d.Nodes[i].Kind == viz.Goal || slices.Contains(d.Nodes[i].Roles, viz.KeyLine)
+	return d.face.WidthOf(words, d.size, bold) + d.tagWidth(i) + (2*boxPadding+hanging)*d.size + 0.01
 }
 
 // tagWidth is the width of the strip that names a box's place.
@@ -228,5 +247,8 @@ func (d *sliceDiagram) firstLine(text string, bold bool, width float64) string {
 		return name
 	}
 	share := d.face.Width(text, d.size, false) / d.face.Width(text, d.size, bold)
+	if line := d.face.WrapWords(text, d.size, share*width, math.MaxInt)[0]; d.face.Width(line, d.size, bold) <= width {
+		return line
+	}
 	return d.face.Wrap(text, d.size, share*width, math.MaxInt)[0]
 }

@@ -108,6 +108,9 @@ func (d *sliceDiagram) box(i int) scene.Item {
 	if n.Absent {
 		pen.Dash, class = []float64{3, 1.5}, class+" absent"
 	}
+	if n.Until > 0 {
+		pen.Dash, fill, class = []float64{1, 1.5}, d.palette.Band, "fold"
+	}
 	if n.Cut {
 		pen, class = scene.Pen{Colour: d.palette.Lost, Width: 1}, class+" cut"
 	}
@@ -151,7 +154,7 @@ func (d *sliceDiagram) box(i int) scene.Item {
 		data = append(data, scene.Attribute{Name: "faults", Value: strings.Join(n.Faults, " ")})
 	}
 	label := n.Label
-	if n.Kind != viz.Goal {
+	if n.Kind != viz.Goal && n.Until == 0 {
 		label = strings.TrimSpace(n.Place+" at time "+strconv.Itoa(n.Time)) + "\n" + label
 	}
 	return scene.Item{

@@ -16,7 +16,7 @@ func misdrawn(s *scene.Scene) (faults []string) {
 		if it.Node != nil {
 			boxes[it.Node.ID] = it.Node
 		}
-		if strings.HasPrefix(it.Class, "change") {
+		if strings.HasPrefix(it.Class, "change") || it.Class == "fold" {
 			changes = append(changes, it.Node)
 		}
 	}
