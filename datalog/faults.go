@@ -19,9 +19,8 @@ type rewritten struct {
 	legacy                  bool    // as in [failure.Spec]
 	inputs                  []Input // the pauses and clock faults, which end Program.Inputs
 
-	paused, begins, stalls, step, offset, start, failing, outage, crashed RelID // helpers, valid if their rewriting was applied
-	// protocol lists relations that messages or node state depend on in the source, and their copies.
-	protocol []RelID
+	paused, begins, stalls, step, offset, start, failing, outage, crashed RelID      // helpers, valid if their rewriting was applied
+	storedCopies                                                          [][2]RelID // for each stable relation that is read as p(…)@k: p.carried and p.timed
 	// If the program is result, it is an unmodified rewriting of source.
 	source, result *Program
 }
@@ -90,6 +89,7 @@ func (p *Program) WithFaults(nodes []string, spec failure.Spec) (*Program, error
 	if spec.Restarts > 0 && !done.storage && p.HasUnsynced() {
 		w.storage()
 	}
+	w.storeTimed()
 	if spec.Async && !done.messages {
 		if err := w.messageFaults(); err != nil {
 			return nil, err

@@ -53,6 +53,7 @@ const (
 	StallsHelper     Purpose = "stalls"     // the fault that begins a pause before messages leave, with its length
 	OutboxHelper     Purpose = "outbox"     // messages that wait at a paused sender
 	TimedHelper      Purpose = "timed"      // the tuples that a premise with an absolute time reads
+	AnchorHelper     Purpose = "anchor"     // always empty; its rule keeps a relation part of the protocol
 	SyncsHelper      Purpose = "syncs"      // the nodes that sync their disks and are not paused
 	CrowdedHelper    Purpose = "crowded"    // the keys with several stored values
 	AloneHelper      Purpose = "alone"      // the tuples that were the only value of their key since the last sync

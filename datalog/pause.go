@@ -164,7 +164,7 @@ func (p *pausing) freeze(id RelID, rules []int, active bool) {
 			p.copyRule(i, from, Inductive)
 		}
 		p.add(Inductive, holds(from, x...), holds(from, x...), holds(p.paused, x[0]))
-		p.alsoTimed(id, holds(from, x...))
+		p.keepTimed(id, from)
 	} else if p.hasFrame(rules) {
 		return
 	}

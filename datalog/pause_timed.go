@@ -55,8 +55,34 @@ func (p *pausing) addTimed(id RelID, protocol bool) {
 	timed := p.helper(id, TimedHelper)
 	p.Relations[timed].Purpose = cmp.Or(p.Relations[id].Purpose, TimedHelper)
 	p.timed[id] = timed
-	if protocol { // neither may become an observer relation, whose rules fire while a node is down
-		p.rewritten.protocol = append(p.rewritten.protocol, id, timed)
+	if !protocol {
+		return
+	}
+	// Neither may become an observer relation, whose rules fire while a node is down. An @next rule
+	// that reads both prevents that, although it never fires.
+	p.source = "a node derives nothing while it is down"
+	x, zero := p.tuple(id), integerTerm(0)
+	p.add(Inductive, holds(p.helper(id, AnchorHelper), x...), holds(id, x...), holds(timed, x...), compare(zero, Less, zero))
+}
+
+// keepTimed gives the copy of a relation, if it has one, the tuples that @next rules store.
+func (p *pausing) keepTimed(id, carried RelID) {
+	timed, copied := p.timed[id]
+	if copied && slices.Contains(p.Stable, id) {
+		p.Stable = append(p.Stable, timed)
+		p.rewritten.storedCopies = append(p.rewritten.storedCopies, [2]RelID{carried, timed})
+		return
+	}
+	p.alsoTimed(id, holds(carried, p.tuple(id)...))
+}
+
+// storeTimed writes the copies of stable relations to stable storage too, so that they hold while a
+// node is down. It must follow the rewriting of lost writes.
+func (w *rewriter) storeTimed() {
+	for _, pair := range w.rewritten.storedCopies {
+		for _, i := range w.nextRules(pair[0]) {
+			w.copyRule(i, pair[1], Inductive)
+		}
 	}
 }
 

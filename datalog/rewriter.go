@@ -20,7 +20,8 @@ func newRewriter(p *Program) *rewriter {
 	q.Inputs = slices.Clone(p.Inputs[:len(p.Inputs)-len(done.inputs)])
 	q.Rules = slices.DeleteFunc(slices.Clone(p.Rules), func(r Rule) bool {
 		head := r.Head.Relation
-		return head == p.Failing() || p.Relations[head].Purpose == StartHelper ||
+		copied := slices.ContainsFunc(done.storedCopies, func(pair [2]RelID) bool { return pair[1] == head })
+		return copied && r.Timing == Inductive || head == p.Failing() || p.Relations[head].Purpose == StartHelper ||
 			done.clocks && (head == done.offset || p.Relations[head].Name == p.LocalTime)
 	})
 	return &rewriter{Program: &q}

@@ -118,7 +118,7 @@ func (t *theory) observing(roots ...RelID) *tableau {
 // Observed reports, by relation, whether only observer rules read it: no message and no node state
 // depends on it. Its deductive rules also fire while a node is down.
 func (p *Program) Observed() []bool {
-	roots := slices.Clone(p.rewritten.protocol)
+	var roots []RelID
 	for i := range p.Rules {
 		r := &p.Rules[i]
 		for _, l := range r.Body {

@@ -157,6 +157,9 @@ func TestOutputFitsSchema(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+	if err := os.CopyFS(filepath.Join(folder, "legacy"), os.DirFS("testdata/compat/06d24a3")); err != nil {
+		t.Fatal(err)
+	}
 	for name, text := range rare {
 		if err := os.WriteFile(filepath.Join(folder, name), []byte(text), 0o666); err != nil {
 			t.Fatal(err)
@@ -431,6 +434,6 @@ explain replication/leader-lease --eot 3 --eff 2 --clock b@1:+1 'localtime("b", 
 explain replication/leader-lease --eot 3 --eff 2 --clock-offset b:1 'localtime("b", 2)@1' --json
 explain delivery/simple --pause a@1+..2 'log("b", "hello")@3' --json
 run delivery/simple --eff 4 --lose 'log("b","hello")from a@1' --arrive 'log("b","hello")from a@3' --json
-check-certificate testdata/compat/06d24a3/pause.cert testdata/compat/06d24a3/specs/faults.ded --json
+check-certificate legacy/pause.cert legacy/specs/faults.ded --json
 count delivery/retry --eot 4 --eff 3 --crashes 1 --restarts 1 --delay 1 --late 0.1 --twice 0.1 --restart 0.5 --json
 `

@@ -19,12 +19,17 @@ const hard = "cmd/molly/testdata/manifests/hard/"
 // medianTimes runs the commands in turn and returns the median CPU and wall-clock time of each, in
 // seconds. Every run must print a verdict.
 func medianTimes(b *testing.B, commands ...[]string) (cpu, wall []float64) {
+	return medianTimesOf(b, []int{0, 1, 10, 20, 30}, commands...)
+}
+
+// medianTimesOf is medianTimes for commands that must exit with one of the given codes.
+func medianTimesOf(b *testing.B, codes []int, commands ...[]string) (cpu, wall []float64) {
 	cpuSamples, wallSamples := make([][]float64, len(commands)), make([][]float64, len(commands))
 	for b.Loop() {
 		for i, words := range commands {
 			c, start := exec.Command(words[0], words[1:]...), time.Now()
 			out, err := c.Output()
-			if !slices.Contains([]int{0, 1, 10, 20, 30}, c.ProcessState.ExitCode()) {
+			if !slices.Contains(codes, c.ProcessState.ExitCode()) {
 				b.Fatalf("%v: %v\n%s", words, err, out)
 			}
 			used := c.ProcessState.UserTime() + c.ProcessState.SystemTime()
