@@ -120,6 +120,9 @@ func (p *Program) Rule(id int) *Rule {
 	}
 	r.Body = []Literal{{Kind: Positive, Atom: atom}}
 	r.Location = &atom.Args[0]
+	if p.Relations[relation].For != "" {
+		r.Source = p.SourceName(relation) + " survives an outage"
+	}
 	return r
 }
 

@@ -128,7 +128,7 @@ func (s *becauseWriter) others(goals []NodeID) {
 		case Arrived, OtherTime:
 			one, _ := arrival(n)
 			list = append(list, entry{fresh[0], fmt.Sprintf("the message %s from %s to %s, sent at %d, %s",
-				s.reason.Program.Relations[n.Relation].Name, show(n.From), show(n.To), n.Time, one)})
+				s.reason.Program.SourceName(n.Relation), show(n.From), show(n.To), n.Time, one)})
 		default:
 			list = append(list, entry{fresh[0], fresh[0].Describe()})
 		}

@@ -229,8 +229,8 @@ func (w *lossWalk) blocked(id NodeID, way *Node) {
 				tuple = n.Args
 			}
 			w.found = append(w.found, LostSupport{
-				Tuple:    datalog.FormatTuple(w.graph.Program.Relations[goal.Relation].Name, tuple),
-				Relation: w.graph.Program.Relations[n.Relation].Name,
+				Tuple:    datalog.FormatTuple(w.graph.Program.SourceName(goal.Relation), tuple),
+				Relation: w.graph.Program.SourceName(n.Relation),
 				From:     show(n.From), To: show(n.To), Sent: []int{n.Time}, Faults: []failure.Fault{n.Fault},
 			})
 			l := &w.found[len(w.found)-1]
@@ -254,7 +254,7 @@ func (w *lossWalk) unsent(goal, way *Node) *UnsentMessage {
 	}
 	from, ok := eval.Compute(*rule.Location, way.Vars)
 	if to := goal.Args[0]; ok && to.Type() != datalog.Unknown && from != to {
-		return &UnsentMessage{w.graph.Program.Relations[goal.Relation].Name, show(from), show(to), way.Time}
+		return &UnsentMessage{w.graph.Program.SourceName(goal.Relation), show(from), show(to), way.Time}
 	}
 	return nil
 }

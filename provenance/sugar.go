@@ -96,6 +96,9 @@ func countText(p *datalog.Program, id datalog.RelID, args []datalog.Value) strin
 		var premises []string
 		for j, l := range r.Body {
 			if j > 0 || !grouped {
+				if l.Kind != datalog.Comparison {
+					l.Atom.Relation = p.Delivered(l.Atom.Relation)
+				}
 				premises = append(premises, p.FormatLiteral(shown, l))
 			}
 		}

@@ -41,6 +41,9 @@ func representsSource(p *datalog.Program, r *verify.HazardReport, rule *datalog.
 	if rule.Source == "" {
 		return true
 	}
+	if !rule.Pos.IsValid() {
+		return false // it implements a fault or a built-in relation
+	}
 	first, roles := -1, map[verify.Role]bool{}
 	for _, u := range r.Rules {
 		other := &p.Rules[u.Rule]

@@ -2,10 +2,13 @@ package report
 
 import (
 	"context"
+	"fmt"
+	"strings"
 
 	"molly/datalog"
 	"molly/eval"
 	"molly/internal/base/numeral"
+	"molly/provenance"
 )
 
 // tables lists the relations of a run, with the times at which their tuples hold.
@@ -72,9 +75,14 @@ func firings(ctx context.Context, run *eval.Run) ([]Firing, error) {
 	return list, nil
 }
 
-// factAt is a tuple with its time.
-func factAt(run *eval.Run, f eval.FactID) string {
-	return run.Program().FormatFact(run.Fact(f))
+// factAt is a tuple with its time. A tuple of a helper relation is described in the source's terms.
+func factAt(run *eval.Run, id eval.FactID) string {
+	p, f := run.Program(), run.Fact(id)
+	if p.Relations[f.Relation].For == "" {
+		return p.FormatFact(f)
+	}
+	subject, predicate := provenance.Phrase(p, f, true)
+	return strings.TrimSpace(fmt.Sprintf("%s@%d %s", subject, f.Time, predicate))
 }
 
 func factsAt(run *eval.Run, facts []eval.FactID) []string {
