@@ -53,7 +53,14 @@ func (ch *checker) undefinedDeclaration(s named, word string) {
 	near := nearest.Similar(s.name, ch.definedNames())
 	hint := cmp.Or(didYouMean(near), "a "+word+" relation must be defined by the program's rules")
 	ch.fail(s.span, word, fmt.Sprintf("%s relation %s is not defined", word, s.name), hint)
-	ch.fixWith(near, s.span.replace(near))
+	edits := []Edit{s.span.replace(near)}
+	if r := ch.byName[s.name]; r != nil { // delete rules and premises must follow the declaration
+		edits = append(edits, r.rename(near)...)
+	}
+	slices.SortFunc(edits, func(a, b Edit) int {
+		return cmp.Or(cmp.Compare(a.Pos.File, b.Pos.File), a.Pos.Line-b.Pos.Line, a.Pos.Column-b.Pos.Column)
+	})
+	ch.fixWith(near, slices.Compact(edits)...)
 }
 
 // written reports whether an @next rule derives a relation.
