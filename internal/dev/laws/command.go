@@ -2,10 +2,12 @@ package laws
 
 import (
 	"bytes"
+	"fmt"
 	"io"
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 
 	"molly/internal/base/shell"
@@ -33,10 +35,8 @@ func (t *trial) open(main Main, dir string) *workspace {
 		library = filepath.Join(dir, "library")
 		w.spec = append(append(w.spec, "-I", library), flags(t.settings())...)
 	}
-	for _, name := range []string{includedFile, "library/" + includedFile} {
-		_ = os.Remove(w.file(name)) // it may be left from the previous program
-	}
-	must(0, os.MkdirAll(library, 0o777))
+	w.unusedFile(includedFile)
+	must(0, os.MkdirAll(w.unusedFile("library"), 0o777))
 	must(0, os.WriteFile(w.spec[0], []byte(source[mainFile]), 0o666))
 	if text := source[includedFile]; text != "" {
 		must(0, os.WriteFile(filepath.Join(library, includedFile), []byte(text), 0o666))
@@ -84,4 +84,29 @@ func (w *workspace) molly(args ...string) result {
 // onSpec runs a command on the program under its failure model.
 func (w *workspace) onSpec(command string, args ...string) result {
 	return w.molly(append(append([]string{command}, w.spec...), args...)...)
+}
+
+// unbounded runs a command that chooses EOT and EFF itself.
+func (w *workspace) unbounded(command string, args ...string) result {
+	spec := slices.DeleteFunc(slices.Clone(w.spec), func(arg string) bool {
+		return strings.HasPrefix(arg, "--eot") || strings.HasPrefix(arg, "--eff")
+	})
+	return w.molly(slices.Concat([]string{command}, spec, args)...)
+}
+
+func (w *workspace) prove(args ...string) result {
+	limits := []string{fmt.Sprint("--max-facts=", maxProofFacts), fmt.Sprint("--max-values=", maxProofValues)}
+	return w.unbounded("prove", append(limits, args...)...)
+}
+
+// unusedFile returns the path of a file that does not exist, even if an earlier program wrote it.
+func (w *workspace) unusedFile(name string) string {
+	must(0, os.RemoveAll(w.file(name)))
+	return w.file(name)
+}
+
+// withDirective runs a command that takes no failure model from flags.
+func (w *workspace) withDirective(command string, args ...string) result {
+	must(0, os.WriteFile(w.spec[0], []byte(w.files()[mainFile]), 0o666))
+	return w.molly(append([]string{command, w.spec[0], "-I", w.file("library")}, args...)...)
 }

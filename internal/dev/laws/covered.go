@@ -31,6 +31,7 @@ var limits = []limit{
 	phrase("losses", `any losses`+timesPhrase, linkFault(failure.Omission)),
 	phrase("delay", `messages sent`+timesPhrase+` delayed by up to (?P<n>\d+) rounds?`, linkFault(failure.Late)),
 	phrase("duplicates", `messages sent`+timesPhrase+` may be duplicated up to (?P<n>\d+) rounds? after the original`, linkFault(failure.Twice)),
+	phrase("asynchrony", `an asynchronous network`+timesPhrase, asynchronousNetwork),
 	phrase("links", `restricted to the links \S+`, anyLinkFault),
 	phrase("crashes", `at most (?P<n>\d+) crash(?:es)?(?: of \S+)?(?: up to time (?P<time>\d+))?`, crashes),
 	phrase("restarts", `(?:with restarts|of which (?P<n>\d+) may restart) up to time (?P<time>\d+)`, restarts),
@@ -163,7 +164,12 @@ func linkFault(kind failure.Kind) func(*witnesses, match) bool {
 }
 
 func anyLinkFault(w *witnesses, _ match) bool {
-	return w.extends(nil, 1, w.faultsOf(failure.Omission, failure.Late, failure.Twice))
+	return w.extends(nil, 1, w.faultsOf(failure.Omission, failure.Late, failure.Twice, failure.Lose))
+}
+
+// asynchronousNetwork does not check the time, at which the program may have nothing to send.
+func asynchronousNetwork(w *witnesses, _ match) bool {
+	return w.extends(nil, 1, w.faultsOf(failure.Lose))
 }
 
 // failures are rules that count the crashes and outages of a run.

@@ -2,6 +2,7 @@ package laws
 
 import (
 	"errors"
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -40,11 +41,12 @@ var statements = []statement{
 	{"has no effect", regexp.MustCompile(`this rule has no effect`), noEffect},
 	{"always empty", regexp.MustCompile(`^(?P<names>.*) (?:is|are) always empty`), alwaysEmpty},
 	{"pre never holds", regexp.MustCompile(`^(?P<names>pre) holds in no admissible`), emptyAtEOT},
-	{"trivial", regexp.MustCompile(`invariant "(?P<name>.*)" is trivial`), neverViolated},
+	{"trivial", regexp.MustCompile(`invariant "(?P<name>[^"]*)" is trivial`), neverViolated},
 	{"holds only at", regexp.MustCompile(`^(?P<name>\S+) is needed at time (?P<time>\d+).*, but it holds`), absentWhenNeeded},
 	{"loss is irrelevant", regexp.MustCompile(`message loss cannot affect it`), independentOfLoss},
 	{"sent at EOT", regexp.MustCompile(`this message is first sent at time`), neverFires},
 	{"inadmissible", regexp.MustCompile(`^no (?P<kind>.*) is admissible under`), inadmissible},
+	{"string never held", regexp.MustCompile(`column (?P<column>\d+) of (?P<name>\S+) never holds (?P<value>"[^"]*")`), neverHeld},
 	{"silent node", regexp.MustCompile(`node "(?P<name>.*)" neither sends nor receives`), silent},
 }
 
@@ -94,6 +96,12 @@ func diagnostics(lint func(*trial, files) dedalus.Diagnostics) Law {
 		if verdict.Kind == verify.Certified {
 			e.forAll("certified", "the program is certified", func(r *run) string { return strings.Join(r.violations(), ", ") })
 		}
+		if t.IntN(2) == 0 {
+			e.checkExplanation()
+		}
+		if t.IntN(proveEvery) == 0 {
+			e.checkProof()
+		}
 		seen := map[string]bool{}
 		for _, d := range slices.Concat(lint(t, t.files()), s.Warnings()) {
 			if !seen[d.String()] {
@@ -102,7 +110,8 @@ func diagnostics(lint func(*trial, files) dedalus.Diagnostics) Law {
 			}
 		}
 	}
-	evidence := []string{"all scenarios", "certified", "holds", "violated", "reached", "unreached", "never fires", "holds only at"}
+	evidence := []string{"all scenarios", "certified", "holds", "violated", "reached", "unreached",
+		"never fires", "holds only at", "trivial", "explanation", "proved"}
 	return Law{check: check, preferences: preferences{mistakes: true}, share: 0.5, decides: 0.7, evidence: evidence}
 }
 
@@ -122,7 +131,7 @@ func (e *enumeration) checkWarning(d dedalus.Diagnostic) {
 }
 
 func (e *enumeration) checkProperty(q verify.PropertyVerdict) {
-	text := q.Name + ": " + q.Describe()
+	text := fmt.Sprintf("%s: %s", q.Name, q.Status)
 	switch q.Status {
 	case verify.StatusViolated, verify.StatusReached:
 		e.checked(string(q.Status))
@@ -179,10 +188,13 @@ func when(contradicts bool, how string) string {
 
 // neverFires checks the rules that the marked clause is rewritten to, if their heads hold its tuples.
 func neverFires(e *enumeration, d dedalus.Diagnostic, _ match) func(*run) string {
-	p := e.Datalog()
+	p := e.pooled
 	derives := func(f naive.Firing) bool {
 		rule := p.Rule(f.Rule)
 		marked := rule.Pos.File == d.Pos.File && rule.Pos.Line == d.Pos.Line
+		if f.Time == e.Spec.EOT && p.Relations[rule.Head.Relation].For != "" {
+			return false // it may prepare a message or a write for the next round
+		}
 		return marked && p.Relations[rule.Head.Relation].Purpose.HasTuples() && len(f.Premises) > 0
 	}
 	return func(r *run) string { return when(slices.ContainsFunc(r.Firings, derives), "it fires") }
@@ -231,7 +243,7 @@ func neverViolated(e *enumeration, _ dedalus.Diagnostic, m match) func(*run) str
 
 func independentOfLoss(e *enumeration, _ dedalus.Diagnostic, _ match) func(*run) string {
 	return func(r *run) string {
-		lossless := slices.DeleteFunc(slices.Clone(r.scenario), func(f failure.Fault) bool { return f.Kind == failure.Omission })
+		lossless := slices.DeleteFunc(slices.Clone(r.scenario), func(f failure.Fault) bool { return f.Kind == failure.Omission || f.Kind == failure.Lose })
 		d := difference(e.run(lossless).violations(), r.violations())
 		return when(d != "", "the list of violations "+d)
 	}
@@ -253,4 +265,12 @@ func silent(_ *enumeration, _ dedalus.Diagnostic, m match) func(*run) string {
 		return len(msg.Arrivals) > 0 && msg.From != msg.To && (msg.From == m["name"] || msg.To == m["name"])
 	}
 	return func(r *run) string { return when(slices.ContainsFunc(r.Messages, involves), "a message arrives") }
+}
+
+func neverHeld(e *enumeration, _ dedalus.Diagnostic, m match) func(*run) string {
+	id, _ := e.Datalog().Lookup(m["name"])
+	holds := func(t naive.Tuple) bool {
+		return t.Relation == id && t.Args[m.number("column")-1].String() == m["value"]
+	}
+	return func(r *run) string { return when(slices.ContainsFunc(r.Tuples, holds), "it does") }
 }

@@ -56,5 +56,11 @@ func (p preferences) choose(seed uint64, random *rand.Rand) (chosen []feature) {
 			chosen = append(chosen, f)
 		}
 	}
+	for _, pair := range conflicts {
+		named := func(name string) func(feature) bool { return func(f feature) bool { return f.name == name } }
+		if slices.ContainsFunc(chosen, named(pair[0])) && slices.ContainsFunc(chosen, named(pair[1])) {
+			chosen = slices.DeleteFunc(chosen, named(pair[random.IntN(2)]))
+		}
+	}
 	return chosen
 }

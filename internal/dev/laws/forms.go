@@ -33,6 +33,9 @@ var forms = []feature{
 	{"now", guard(clock("now"))},
 	{"localtime", guard(clock("localtime"))},
 	{"strings", stage(labels)},
+	{"deadlines", stage(deadline)},
+	{"feedback", observer(feedback)},
+	{"observer rules", observer(view)},
 	{"never", func(g *generator) { g.never = true }},
 	{"pre and post", func(g *generator) { g.pre = true }},
 	{"sometimes", finisher(claim)},
@@ -47,6 +50,10 @@ func guard(f func(*generator, *rule) string) func(*generator) {
 	return func(g *generator) {
 		g.guards = append(g.guards, func(r *rule) string { return f(g, r) })
 	}
+}
+
+func observer(f func(*generator)) func(*generator) {
+	return func(g *generator) { g.observers = append(g.observers, func() { f(g) }) }
 }
 
 func finisher(f func(*generator)) func(*generator) {
@@ -123,7 +130,11 @@ func aggregate(g *generator) {
 }
 
 func messageAggregate(g *generator) {
-	g.derive("gathered", "", g.of("min<V>", "max<V>", "count<V>", "count<N>", "sum<V>"), "@async")
+	aggregates := []string{"min<V>", "max<V>", "count<V>", "count<N>"}
+	if !g.spec.Async { // an asynchronous network has no sums of messages
+		aggregates = append(aggregates, "sum<V>")
+	}
+	g.derive("gathered", "", g.of(aggregates...), "@async")
 }
 
 // recursion adds a cycle within a round, or one through the network.
@@ -162,6 +173,53 @@ func labels(g *generator) {
 	g.rule(label, label.tuple("N", `"large"`, "V"), from, "V > 0")
 	r := g.relation("labeled", from.first)
 	g.rule(r, r.atom("N", "V"), label).premises[0] = label.tuple("N", g.of(`"small"`, `"large"`), "V")
+}
+
+// deadline stores a time, and derives a tuple when that time has come.
+func deadline(g *generator) {
+	from, clock, due := g.source(), g.of("now", "localtime"), g.name("due")
+	g.add("persistent %s", due)
+	r := g.relation("expired", from.first+1)
+	g.rule(r, due+"(N, V, T + 1)@next", from, clock+"(N, T)")
+	g.rule(r, r.atom("N", "V"), from, clock+"(N, T)", "T "+g.of(">=", ">", "==", "<")+" Due").premises[0] = due + "(N, V, Due)"
+}
+
+// feedback gives a protocol relation another kind of writer, which may close a cycle through time.
+func feedback(g *generator) {
+	to, from := g.protocolRelation(), pick(g.Rand, g.relations[:g.protocols]...)
+	keywords, value := "", g.term()
+	if to == from {
+		value = "(V + 1) % 3" // a keyed relation cannot have a persistence rule
+	}
+	switch g.IntN(5) {
+	case 0:
+		keywords = "may "
+	case 1:
+		keywords = "fault "
+	case 2:
+		value = g.of("choose<V>", "max<V>", "count<V>")
+	}
+	extra := "0"
+	if !to.keyed {
+		extra = "N"
+	}
+	if to.keyed || g.oneIn(2) {
+		g.rule(to, keywords+to.tuple("N", extra, value)+"@next", from)
+	} else {
+		g.rule(to, keywords+to.tuple("To", extra, value)+"@async", from, "member(N, To)", "To != N")
+	}
+	g.rules[len(g.rules)-1].readable = g.relations[:g.protocols]
+}
+
+// view adds an observer rule that reads several nodes.
+func view(g *generator) {
+	from, other := g.source(), g.source()
+	r := g.relation("view", max(from.first, other.first))
+	g.rule(r, r.atom("N", "V"), from, pick(g.Rand,
+		[]string{other.atom("M", g.of("V", "_")), "M != N"},
+		[]string{"notin " + other.atom("_", "V")},
+		[]string{"count<M : " + other.atom("M", "_") + "> " + g.of(">= 2", "< 2")},
+	)...)
 }
 
 func negation(g *generator, r *rule) string {

@@ -3,6 +3,7 @@ package laws
 import (
 	"fmt"
 	"math/rand/v2"
+	"reflect"
 	"slices"
 
 	"molly/failure"
@@ -36,7 +37,8 @@ type generator struct {
 type relation struct {
 	name  string
 	extra bool // it has a column between the location and the value
-	first int  // an estimate of the first round in which it holds
+	keyed bool
+	first int // an estimate of the first round in which it holds
 }
 
 // atom matches the tuples with a location and a value.
@@ -98,7 +100,7 @@ func (g *generator) build() {
 	if len(g.stages) < 2 {
 		g.stage(localRule)
 	}
-	g.Shuffle(len(g.stages), func(i, j int) { g.stages[i], g.stages[j] = g.stages[j], g.stages[i] })
+	g.Shuffle(len(g.stages), reflect.Swapper(g.stages))
 	for _, stage := range g.stages {
 		stage()
 	}
@@ -106,6 +108,7 @@ func (g *generator) build() {
 		localRule(g)
 	}
 	g.protocols = len(g.relations)
+	g.Shuffle(len(g.observers), reflect.Swapper(g.observers))
 	for _, observer := range g.observers {
 		observer()
 	}

@@ -3,6 +3,7 @@ package laws
 import (
 	"fmt"
 	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -47,14 +48,21 @@ type command struct {
 
 var commands = []command{
 	{"lint", 4, (*workspace).lint},
-	{"verify", 8, withOneOf("verify", "", "--verbose", "--diagram", "--json", "--format=sarif")},
+	{"verify", 8, withOneOf("verify", "", "--verbose", "--diagram", "--json", "--format=sarif", "--all --max-executions=20")},
 	{"run", 3, onScenario("run", "", "--changes", "--json", "--format=shiviz", "--format=itf")},
 	{"explain", 6, (*workspace).explain},
 	{"draw", 3, (*workspace).draw},
-	{"prove", 1, func(w *workspace, _ *subject) result { return w.prove(w.oneOf("", "--json")...) }},
+	{"prove", 1, func(w *workspace, _ *subject) result { return w.prove(w.oneOf("", "--json", "--show-proof")...) }},
 	{"coverage", 1, withOneOf("coverage", "--extra-rounds=0", "--extra-rounds=0 --json")},
 	{"hazard", 1, withOneOf("hazard", "--limit=3", "--limit=3 --json")},
 	{"count", 1, withOneOf("count", "", "--json")},
+	{"sweep", 1, func(w *workspace, _ *subject) result { return w.unbounded("sweep", "--max-eot=3") }},
+	{"report", 1, (*workspace).report},
+	{"trace", 2, (*workspace).trace},
+	{"step", 2, (*workspace).step},
+	{"fuzz", 1, func(w *workspace, _ *subject) result {
+		return w.withDirective("fuzz", "--runs=5", "--seed=1", "--jobs=1")
+	}},
 }
 
 // oneOf returns one of several sets of flags.
@@ -77,22 +85,7 @@ func scenarioFlags(sc failure.Scenario) (flags []string) {
 	return flags
 }
 
-func (w *workspace) lint(*subject) result {
-	must(0, os.WriteFile(w.spec[0], []byte(w.files()[mainFile]), 0o666)) // lint needs the directive
-	must(0, os.MkdirAll(w.file("library"), 0o777))
-	return w.molly(append([]string{"lint", w.spec[0], "-I", w.file("library")}, w.oneOf("", "--json")...)...)
-}
-
-// goal returns a tuple of the program at a random time, which may or may not hold.
-func (w *workspace) goal(s *subject) string {
-	var goals []string
-	for _, r := range s.Datalog().Relations {
-		if r.For == "" && !slices.Contains(builtins, r.Name) {
-			goals = append(goals, r.Name+"(_"+strings.Repeat(", _", r.Arity()-1)+")")
-		}
-	}
-	return fmt.Sprintf("%s@%d", pick(w.Rand, goals...), 1+w.IntN(s.Spec.EOT))
-}
+func (w *workspace) lint(*subject) result { return w.withDirective("lint", w.oneOf("", "--json")...) }
 
 func (w *workspace) explain(s *subject) result {
 	args := append(scenarioFlags(s.draw(w.Rand)), w.goal(s))
@@ -113,13 +106,47 @@ func (w *workspace) draw(s *subject) result {
 	return r
 }
 
+// report returns the data of the pages, without the scripts and styles that all reports share.
+func (w *workspace) report(*subject) result {
+	dir := w.unusedFile("report")
+	r := w.onSpec("report", "--limit=1", "-o", dir)
+	pages := must(filepath.Glob(filepath.Join(dir, "*", "*")))
+	for _, page := range append(pages, must(filepath.Glob(filepath.Join(dir, "*.html")))...) {
+		r.stdout += scriptPattern.ReplaceAllString(string(must(os.ReadFile(page))), "")
+	}
+	return r
+}
+
+var scriptPattern = regexp.MustCompile(`(?s)<script>.*?</script>|<style.*?</style>`)
+
+// trace saves a run and prints the trace.
+func (w *workspace) trace(s *subject) result {
+	file := w.unusedFile("run.trace")
+	saving := w.onSpec("run", append(scenarioFlags(s.draw(w.Rand)), "--trace", file)...)
+	if _, err := os.Stat(file); err != nil {
+		return saving
+	}
+	return w.molly(append([]string{"trace", file}, w.oneOf("", "--check", "--json")...)...)
+}
+
+// step asks the debugger why a tuple holds. It does not show node state, which is stored in traces
+// and can be edited, and so includes helper relations.
+func (w *workspace) step(s *subject) result {
+	script := strings.Repeat("fire a tick\nfire b tick\nsettle\n", w.IntN(2))
+	goal, _, _ := strings.Cut(w.goal(s), "@")
+	script += "why " + strings.Replace(goal, "_", `"a"`, 1) + "\n"
+	must(0, os.WriteFile(w.file("script.step"), []byte(script), 0o666))
+	return w.withDirective("step", "--script", w.file("script.step"))
+}
+
 // internalPatterns match text that only a bug prints. A generated relation has a name with a digit
 // or a built-in name, and its helpers add a dot and a purpose.
 var internalPatterns = map[string]*regexp.Regexp{
-	"helper relation": regexp.MustCompile(`\b(?:[a-zA-Z]+\d+|never|pre|post|sometimes|` + strings.Join(builtins, "|") + `)(?:\.\d+)?\.[a-z]{2,}`),
-	"helper variable": regexp.MustCompile(`\b_Node\b`),
-	"internal error":  regexp.MustCompile(`panic|goroutine |bug in molly|internal error|EOT is 0`),
-	"format error":    regexp.MustCompile(`%!|<nil>|\b0xc[0-9a-f]{6}`),
+	"helper relation":  regexp.MustCompile(`\b(?:[a-zA-Z]+\d+|never|pre|post|sometimes|` + strings.Join(builtins, "|") + `)(?:\.\d+)?\.[a-z]{2,}`),
+	"helper variable":  regexp.MustCompile(`\b_Node\b`),
+	"internal error":   regexp.MustCompile(`panic|goroutine |bug in molly|internal error|EOT is 0`),
+	"missing position": regexp.MustCompile(`kept by \.|\[\.?\]\n|\(\.?\)|[\[( ]\.?:0\b`),
+	"format error":     regexp.MustCompile(`%!|<nil>|\b0xc[0-9a-f]{6}`),
 }
 
 // inspect checks the output of a command. A valid program must not cause a usage error.
@@ -142,4 +169,12 @@ func (w *workspace) inspect(name string, r result, valid bool) {
 }
 
 // refusals are the reasons for which a command may reject a valid program.
-var refusals = []string{"too many possible", "the tuple has no derivation"}
+var refusals = []string{
+	"from relations with few values",
+	"the tuple has no derivation",
+	"was not written, because it would not replay",
+	"--difference requires a run with faults",
+	"is a global relation",
+	"spans several locations",
+	"is not supported: use molly verify",
+}

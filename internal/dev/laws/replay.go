@@ -27,9 +27,6 @@ func Replay(main Main, dir string) Law {
 	return Law{check: check, share: 0.5, decides: 0.4, evidence: evidence, preferences: preferences{violated: true}}
 }
 
-// proveEvery limits the share of programs that run prove, which is expensive.
-const proveEvery = 8
-
 var (
 	violationPattern = regexp.MustCompile(`(?:never|post)\([^()]*\)|\w+\([^()]*\) is missing`)
 	commandPattern   = regexp.MustCompile(`(?m)^ +molly ((?:run|explain) .*)$`)
@@ -51,11 +48,11 @@ func violatedTuples(output, heading string) (tuples []string) {
 
 func (w *workspace) replayVerdict() {
 	saved := pick(w.Rand, "trace", "trace", "certificate")
-	file := w.file("saved." + saved)
-	_ = os.Remove(file) // it may be left from the previous program
+	file := w.unusedFile("saved." + saved)
 	verdict := w.onSpec("verify", "--"+saved, file)
 	w.replayWitnesses(verdict)
 	if !strings.HasPrefix(verdict.stdout, "counterexample") {
+		w.checkSaved(verdict, file) // a pass has no trace, so any file is a certificate
 		return
 	}
 	tuples := w.reproduce(verdict)
@@ -75,6 +72,17 @@ func (w *workspace) replayVerdict() {
 	same := slices.ContainsFunc(tuples, func(tuple string) bool { return strings.Contains(again.stdout, tuple) })
 	if again.code != want || !same {
 		w.fail("the saved "+saved+" gives another result", "%v\n%v", verdict, again)
+	}
+}
+
+// checkSaved checks the certificate that a verdict has just saved, if any.
+func (w *workspace) checkSaved(verdict result, file string) {
+	if _, err := os.Stat(file); err != nil {
+		return
+	}
+	w.checked("certificate of " + verdict.args[0])
+	if again := w.checkCertificate(file); again.code != cli.OK {
+		w.fail("the certificate of "+verdict.args[0]+" is rejected", "%v\n%v", verdict, again)
 	}
 }
 
@@ -124,7 +132,9 @@ func (w *workspace) replayWitnesses(verdict result) {
 var proofRunPattern = regexp.MustCompile(`(?:too early|no recovery time is enough):\n +molly (?P<command>.*)`)
 
 func (w *workspace) replayProof() {
-	proof := w.prove()
+	file := w.unusedFile("proof.certificate")
+	proof := w.prove("--certificate", file)
+	w.checkSaved(proof, file)
 	if m := find(proofRunPattern, proof.stdout); m != nil {
 		w.checked("prove")
 		again := w.molly(must(shell.Split(m["command"]))...)
@@ -136,12 +146,4 @@ func (w *workspace) replayProof() {
 		w.checked("prove")
 		w.reproduce(proof)
 	}
-}
-
-// prove runs prove with limits that keep it short.
-func (w *workspace) prove(args ...string) result {
-	spec := slices.DeleteFunc(slices.Clone(w.spec), func(arg string) bool {
-		return strings.HasPrefix(arg, "--eot") || strings.HasPrefix(arg, "--eff")
-	})
-	return w.molly(slices.Concat([]string{"prove", "--max-facts", "1000", "--max-values", "6"}, spec, args)...)
 }

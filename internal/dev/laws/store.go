@@ -51,6 +51,7 @@ func (s *store) build(g *generator) {
 	from, other := g.source(), g.source()
 	r := g.relation("store", from.first)
 	r.extra = s.hasKey() && !s.defaulted && g.oneIn(3)
+	r.keyed = s.hasKey()
 	s.declare(g, r, other)
 
 	timing := func() string {

@@ -12,7 +12,7 @@ import (
 
 // Stuttering is the law that pausing all nodes for the same rounds only shifts the run of a program
 // that reads no clock. The times in its facts, in its premises and in the scenario shift too.
-func Stuttering() Law { return stuttering("now", "localtime", "skew", "pauses") }
+func Stuttering() Law { return stuttering("now", "localtime", "deadlines", "skew", "pauses") }
 
 func stuttering(excluded ...string) Law {
 	check := func(t *trial) {
@@ -24,6 +24,9 @@ func stuttering(excluded ...string) Law {
 		if t.readsTime(g.start) { // the gap splits that round, except for the initial state
 			g.start = 1
 		}
+		if g.start == 1 && t.readsTime(1) && slices.Contains(t.features, "ghosts") {
+			return // ghost rules wait for paused nodes, so a ghost is not part of the initial state
+		}
 		t.stutter(s, g)
 	}
 	return Law{check: check, preferences: preferences{excluded: excluded}, share: 1, decides: 0.8, evidence: []string{"pause at time 1", "later pause"}}
@@ -33,6 +36,14 @@ func stuttering(excluded ...string) Law {
 func (p *program) readsTime(time int) bool {
 	return slices.ContainsFunc(p.clauses, func(c clause) bool {
 		return strings.Contains(strings.Join(c.premises, ", "), fmt.Sprint("@", time))
+	})
+}
+
+func (p *program) isGhostFact(c clause) bool {
+	name, _, _ := strings.Cut(c.head, "(")
+	return c.premises == nil && slices.ContainsFunc(p.clauses, func(d clause) bool {
+		declared, _, _ := strings.Cut(d.head, "(")
+		return declared == "ghost "+name
 	})
 }
 
@@ -49,11 +60,11 @@ func (g gap) shifted(time int) int {
 
 var timePattern = regexp.MustCompile(`@(?P<from>\d+)(?P<range>\.\.(?P<to>\d*))?`)
 
-// shiftTimes shifts the times in a fact or premise. A fact at the start of the gap keeps its time,
-// because it waits for the node; an input does not wait.
-func (g gap) shiftTimes(text string) string {
+// shiftTimes shifts the times in a fact or premise. A time at the start of the gap stays if the fact
+// waits for its node.
+func (g gap) shiftTimes(text string, waits bool) string {
 	shift := func(time int) int {
-		if time == g.start && !strings.HasPrefix(text, "may ") {
+		if time == g.start && waits {
 			return time
 		}
 		return g.shifted(time)
@@ -76,9 +87,9 @@ func (g gap) stretch(p *program) *program {
 		q.spec.MaxFaults, q.spec.CrashUntil = 0, 0
 		for i := range q.clauses {
 			c := &q.clauses[i]
-			c.head = g.shiftTimes(c.head)
+			c.head = g.shiftTimes(c.head, !strings.HasPrefix(c.head, "may ") && !p.isGhostFact(*c))
 			for j, premise := range c.premises {
-				c.premises[j] = g.shiftTimes(premise)
+				c.premises[j] = g.shiftTimes(premise, true)
 			}
 		}
 	})

@@ -20,6 +20,7 @@ import (
 type subject struct {
 	*molly.Question
 	faults map[failure.Kind][]failure.Fault // the admissible faults; see faultsOf
+	pooled *datalog.Program                 // the program for the reference evaluator, once it is needed
 	free   *run                             // the failure-free run, once it is needed
 }
 
@@ -60,7 +61,7 @@ func (l loader) subject(p *program) (*subject, error) {
 
 // tooLarge reports whether a program exceeds the documented limit on the options of an input.
 func tooLarge(err error) bool {
-	return err != nil && strings.Contains(err.Error(), "too many possible")
+	return err != nil && strings.Contains(err.Error(), "from relations with few values")
 }
 
 // faultsOf lists the admissible faults of some kinds.
@@ -87,7 +88,7 @@ func (s *subject) draw(r *rand.Rand) (sc failure.Scenario) {
 	for _, k := range kinds {
 		list := s.faultsOf(k)
 		attempts := pick(r, 0, 1, 1, 2)
-		if k.OfTuple() {
+		if k.OfTuple() && !k.OfMessage() {
 			attempts = r.IntN(len(list)/2 + 2)
 		}
 		for range min(attempts, len(list)) {
@@ -145,7 +146,10 @@ func (s *subject) run(sc failure.Scenario) *run {
 	if len(sc) == 0 && s.free != nil {
 		return s.free
 	}
-	r := &run{must(naive.Run(s.Datalog(), s.Nodes, s.Spec, sc)), s, sc}
+	if s.pooled == nil {
+		s.pooled = s.Datalog().WithPool(s.Spec)
+	}
+	r := &run{must(naive.Run(s.pooled, s.Nodes, s.Spec, sc)), s, sc}
 	if len(sc) == 0 {
 		s.free = r
 	}

@@ -70,7 +70,8 @@ func (l Law) gaps(total *tally) (gaps []string) {
 	features := l.allowed()
 	for i, a := range features {
 		for _, b := range features[:i] {
-			if !total.pairs[[2]string{b.name, a.name}] {
+			pair := [2]string{b.name, a.name}
+			if !total.pairs[pair] && !slices.Contains(conflicts, pair) {
 				gaps = append(gaps, fmt.Sprintf("no decided program had both %s and %s", b.name, a.name))
 			}
 		}
