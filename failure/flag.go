@@ -64,7 +64,7 @@ func parseTuple(k Kind, text string, _ []string) (Fault, error) {
 // Find completes a parsed fault: it matches its tuple against the inputs, ignoring spaces, and
 // returns it with the input's number and spelling. A fault without a tuple is returned unchanged.
 func (in *Inputs) Find(f Fault) (Fault, error) {
-	if !f.Kind.OfTuple() {
+	if !f.Kind.OfTuple() || f.Kind.IsFault() && in.Index(f) >= 0 {
 		return f, nil
 	}
 	plain := func(tuple string) string { return strings.ReplaceAll(tuple, " ", "") }

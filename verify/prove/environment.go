@@ -182,8 +182,10 @@ func (s *system) offerChoices(run *eval.Round) {
 				continue
 			}
 			in := s.program.OptionInput(datalog.RelID(id), f.Args)
-			if _, known := s.inputIndex[s.requestName(in)]; !known {
+			if index, known := s.inputIndex[s.requestName(in)]; !known {
 				s.optional = append(s.optional, in)
+			} else if in.Fault.Kind.OfMessage() {
+				s.exists[index] = f.Lit
 			}
 		}
 	}

@@ -80,6 +80,7 @@ type system struct {
 	goals     []goal
 	removals  []removal // of relative times
 
+	exists    map[int]circuit.Lit // by input for a fault of a message: the message is sent, or in the pool
 	events    []event
 	prolonged []event       // the latest pause of a node lasts for this round too
 	down      []circuit.Lit // by node
@@ -162,7 +163,7 @@ func (m *model) needsTwin() bool {
 }
 
 func (m *model) newSystem() *system {
-	s := &system{model: m, current: map[string]circuit.Lit{}}
+	s := &system{model: m, current: map[string]circuit.Lit{}, exists: map[int]circuit.Lit{}}
 	s.Circuit, s.Enabled = circuit.New(), circuit.True
 	return s
 }

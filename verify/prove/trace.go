@@ -107,6 +107,9 @@ func (s *system) shrink(ctx context.Context, trace ic3.Trace, acceptable func(ic
 		}
 		return ok
 	}
+	if len(s.exists) > 0 {
+		replace(0, len(trace), s.withoutIdleFaults(trace)...)
+	}
 	for size := len(trace) / 2; size > 0; size /= 2 {
 		for i := len(trace) - size; i >= 0; i -= size {
 			replace(i, i+size)
@@ -129,6 +132,20 @@ func (s *system) shrink(ctx context.Context, trace ic3.Trace, acceptable func(ic
 		replace(i, i+1)
 	}
 	return trace
+}
+
+// withoutIdleFaults removes the faults of messages that do not exist, which are most of a random run's.
+func (s *system) withoutIdleFaults(trace ic3.Trace) (pruned ic3.Trace) {
+	sim := s.Simulate()
+	for _, step := range trace {
+		sim.Apply(step)
+		pruned = append(pruned, slices.DeleteFunc(slices.Clone(step), func(input int) bool {
+			exists, ofMessage := s.exists[input]
+			return ofMessage && !sim.Holds(exists)
+		}))
+		sim.Advance()
+	}
+	return pruned
 }
 
 // faults returns the faults and inputs of a trace. Inputs have only their names, not their indexes.
