@@ -16,7 +16,8 @@ import (
 
 // Picture holds the options for drawing a run or a lineage graph.
 type Picture struct {
-	// Title is the heading. It defaults to the program, the failure model and the faults.
+	// Title is the heading. It defaults to the program, the failure model and the faults. It may
+	// contain LaTeX math between dollar signs.
 	Title *string
 	// Difference compares the run with the failure-free run. Draw shows the two side by side, and
 	// DrawLineage marks the parts of the failure-free lineage that the run has lost.
@@ -43,7 +44,8 @@ func (q *Question) Draw(ctx context.Context, sc Scenario, p Picture) (*scene.Sce
 	p.LDFI = nil
 	if x, err := q.Run(ctx, sc); err == nil && len(x.Violated) > 0 &&
 		p.Title == nil && p.Diagram.Width > 0 && !p.Diagram.Neutral && !p.Difference {
-		p.Title = new(q.Program.Name() + ": counterexample") // the diagram shows the faults and inputs
+		name := strings.ReplaceAll(q.Program.Name(), "$", `\$`) // a file name is not math
+		p.Title = new(name + ": counterexample")                // the diagram shows the faults and inputs
 	}
 	s, err := q.subject(ctx, sc, p)
 	if err != nil {
@@ -104,7 +106,7 @@ func (q *Question) DrawPair(ctx context.Context, sc Scenario, p Picture, goals .
 }
 
 func (q *Question) subject(ctx context.Context, sc Scenario, p Picture) (s view.Subject, err error) {
-	s.Space, s.Show = q.cheapSpaceAtEOT, p.Show
+	s.Space, s.Show, s.Authored = q.cheapSpaceAtEOT, p.Show, p.Title != nil
 	s.Edits, s.LDFI, s.Difference, s.AllMessages = p.Edits, p.LDFI, p.Difference, p.AllMessages
 	if p.Edits != nil {
 		if err := p.Edits.Check(q.Datalog(), q.Nodes, q.Spec.EOT); err != nil {

@@ -113,13 +113,29 @@ func (t *tool) draw(c *cobra.Command, f *drawFlags, files []string) error {
 			return err
 		}
 	}
-	picture, err := f.picture(ctx, c, e.Question, scenario, goals)
+	how := f.options(c)
+	picture, err := f.picture(ctx, e.Question, scenario, how, goals)
 	if err != nil {
 		return err
 	}
 	f.show.noteEmpty(e, picture)
+	if err := f.edits.warnUnapplied(ctx, e, scenario, picture); err != nil {
+		return err
+	}
 	e.Show(e.warnings)
-	return t.WriteFigure(picture, &f.figure, targets, f.smaller())
+	if err := t.WriteFigure(picture, &f.figure, targets, f.smaller()); err != nil {
+		return err
+	}
+	for _, l := range f.labels() {
+		t.WarnMath(l.option, l.text, targets)
+	}
+	t.WarnTall(picture, f.figure.Height, func() []cli.Remedy {
+		return f.remedies(picture, how, e.Spec.EOT, func(how molly.Picture) *scene.Scene {
+			other, _ := f.picture(ctx, e.Question, scenario, how, goals) // a remedy that fails is not proposed
+			return other
+		})
+	})
+	return nil
 }
 
 // check rejects flags that contradict each other.
@@ -178,23 +194,33 @@ func (f *drawFlags) smaller() string {
 	return "a smaller --fold draws fewer boxes"
 }
 
-// picture draws the figure that the flags select.
-func (f *drawFlags) picture(ctx context.Context, c *cobra.Command, q *molly.Question, sc failure.Scenario, goals []provenance.Goal) (*scene.Scene, error) {
-	style, how := f.figure.Style(c), molly.Picture{Difference: f.difference, Show: f.show.selection, Edits: &f.edits.Edits}
+// options converts the flags to the options of a figure.
+func (f *drawFlags) options(c *cobra.Command) molly.Picture {
+	style, height := f.figure.Style(c), f.figure.Height.Points
+	how := molly.Picture{Difference: f.difference, Show: f.show.selection, Edits: &f.edits.Edits, AllMessages: f.only == "all"}
 	if c.Flags().Changed("title") {
 		how.Title = &f.figure.Title
 	}
+	how.Diagram = lamport.Options{
+		Style: style, Height: height, Details: f.arguments, Strong: f.only == "lineage",
+		Times: [2]int{f.times.First, f.times.Last}, Every: f.times.All,
+	}
+	if f.lineage.goal != "" {
+		how.Lineage = lineage.Options{Style: style, Height: height, Fold: f.lineage.fold, Lanes: f.lineage.lanes, Rules: f.lineage.rules}
+	}
+	if f.lineage.ldfi {
+		how.LDFI = &view.LDFIStyle{Support: f.lineage.support}
+	}
+	return how
+}
+
+// picture draws the kind of figure that the flags select.
+func (f *drawFlags) picture(ctx context.Context, q *molly.Question, sc failure.Scenario, how molly.Picture, goals []provenance.Goal) (*scene.Scene, error) {
 	if first := f.times.First; first >= q.Spec.EOT && (f.lineage.goal == "" || f.lineage.pair) {
 		return nil, usageError("--times %v: the run ends at time EOT = %d", &f.times, q.Spec.EOT)
 	}
-	how.AllMessages = f.only == "all"
-	how.Diagram = lamport.Options{Style: style, Details: f.arguments, Strong: f.only == "lineage", Times: [2]int{f.times.First, f.times.Last}, Every: f.times.All}
 	if f.lineage.goal == "" {
 		return q.Draw(ctx, sc, how)
-	}
-	how.Lineage = lineage.Options{Style: style, Fold: f.lineage.fold, Lanes: f.lineage.lanes, Rules: f.lineage.rules}
-	if f.lineage.ldfi {
-		how.LDFI = &view.LDFIStyle{Support: f.lineage.support}
 	}
 	draw := q.DrawLineage
 	if f.lineage.pair {
@@ -221,11 +247,20 @@ func (e *session) drawFound(ctx context.Context, f *cli.DrawFlag, found *failure
 		e.note("nothing-drawn", "--draw: no counterexample to draw")
 		return nil
 	}
-	picture, err := e.Draw(ctx, *found, molly.Picture{})
+	draw := func(style scene.Style) (*scene.Scene, error) {
+		return e.Draw(ctx, *found, molly.Picture{Diagram: lamport.Options{Style: style, Height: f.Height.Points}})
+	}
+	picture, err := draw(f.Style())
 	if err != nil {
 		return err
 	}
-	return f.Write(&e.Tool, picture, (&drawFlags{}).smaller())
+	e.WarnTall(picture, f.Height, func() []cli.Remedy {
+		return cli.WidthRemedies(f.Style(), func(style scene.Style) *scene.Scene {
+			other, _ := draw(style) // a remedy that fails is not proposed
+			return other
+		})
+	})
+	return f.Write(&e.Tool, picture, "molly draw has flags that draw less")
 }
 
 // firstFound returns the first counterexample of a verdict, or nil.

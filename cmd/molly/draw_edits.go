@@ -1,13 +1,17 @@
 package main
 
 import (
+	"context"
 	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
 
+	"molly/dedalus"
+	"molly/failure"
 	"molly/internal/base/lazy"
 	"molly/internal/front/flagvalue"
+	"molly/viz/scene"
 	"molly/viz/view"
 )
 
@@ -20,8 +24,8 @@ type editFlags struct {
 func (f *editFlags) register(c *cobra.Command) {
 	flags := c.Flags()
 	flags.StringSliceVar(&f.Hide, "hide", nil, "leave out this `relation`; '*' hides all that are not kept (repeatable)")
-	flags.StringSliceVar(&f.Keep, "keep", nil, "draw this `relation` even if it would be left out (repeatable)")
-	flags.StringArrayVar(&f.renames, "rename", nil, "label a node or relation: `NAME=LABEL`, such as 'a=$p_1$' (repeatable)")
+	flags.StringSliceVar(&f.Keep, "keep", nil, "draw the messages and state changes of this `relation` (repeatable)")
+	flags.StringArrayVar(&f.renames, "rename", nil, "label a node, relation or value: `NAME=LABEL`, such as 'a=$p_1$' (repeatable)")
 	flags.StringSliceVar(&f.Order, "order", nil, "put these `nodes` first, from left to right")
 	flags.StringArrayVar(&f.notes, "note", nil, "annotate an event: `NODE@TIME=TEXT`, such as 'b@3=votes again' (repeatable)")
 	for _, name := range []string{"hide", "keep", "rename", "order", "note"} {
@@ -39,6 +43,9 @@ func (f *editFlags) resolve(e *session) error {
 		if strings.TrimSpace(label) == "" {
 			return usageError("--rename %q: expected NAME=LABEL, such as 'a=$p_1$' in single quotes", text)
 		}
+		if unquoted, err := strconv.Unquote(name); err == nil {
+			name = unquoted
+		}
 		f.Labels[name] = label
 	}
 	for _, text := range f.notes {
@@ -53,4 +60,33 @@ func (f *editFlags) resolve(e *session) error {
 		return usageError("--%v", err)
 	}
 	return nil
+}
+
+// warnUnapplied warns about the edits that a figure does not show.
+func (f *editFlags) warnUnapplied(ctx context.Context, e *session, sc failure.Scenario, figure *scene.Scene) error {
+	x, err := e.Run(ctx, sc)
+	if err != nil {
+		return err
+	}
+	for _, text := range f.Unapplied(x.Run, figure) {
+		e.warnings = append(e.warnings, dedalus.Warned("unused-flag", "--%s", text))
+	}
+	return nil
+}
+
+// label is an author's text, which may contain math.
+type label struct{ option, text string }
+
+func (f *drawFlags) labels() []label {
+	list := []label{{"--title", f.figure.Title}}
+	for _, text := range f.edits.renames {
+		_, text, _ = strings.Cut(text, "=")
+		list = append(list, label{"--rename", text})
+	}
+	for _, text := range f.edits.notes {
+		if m := noteSyntax().FindStringSubmatch(text); m != nil {
+			list = append(list, label{"--note", m[3]})
+		}
+	}
+	return list
 }

@@ -1,21 +1,32 @@
 package main
 
 import (
+	"context"
+	"errors"
 	"fmt"
+	"io/fs"
+	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
+	"molly"
 	"molly/datalog"
 	"molly/dedalus"
+	"molly/internal/base/latex"
 	"molly/internal/base/lazy"
 	"molly/internal/base/nearest"
 	"molly/internal/base/shell"
+	"molly/viz/format"
 )
 
 // A comment such as "// figure race: --counterexample -o race.pdf" stores flags of draw.
 var figureComment = lazy.Regexp(`^\s*figure\s+([\w.-]+)\s*:\s*(-.*)$`)
+
+// A comment that starts like a stored figure and has a flag is probably meant as one.
+var nearFigureComment = lazy.Regexp(`(?i)^[\s/]*(molly:?\s*)?fig(ures?|\.)?\b.*[\s:]([-–—]{2}\pL|[–—]\pL{2}|[-–—]o\s)`)
 
 // storedLine is one such comment. Lines with the same figure name are concatenated.
 type storedLine struct {
@@ -32,18 +43,7 @@ func (t *tool) drawStored(c *cobra.Command, f *drawFlags, files []string) error 
 	if err != nil {
 		return err
 	}
-	var names []string
-	lines := map[string][]storedLine{}
-	for _, source := range program.Sources() {
-		for _, comment := range dedalus.Comments(c.Context(), source.Name, source.Text) {
-			if m := figureComment().FindStringSubmatch(comment.Text); m != nil && source.Named {
-				if lines[m[1]] == nil {
-					names = append(names, m[1])
-				}
-				lines[m[1]] = append(lines[m[1]], storedLine{comment.Pos, m[2]})
-			}
-		}
-	}
+	names, lines := t.storedFigures(c.Context(), program)
 	switch {
 	case names == nil:
 		return usageError("--figure: %s stores no figure; add a comment such as\n"+
@@ -64,11 +64,43 @@ func (t *tool) drawStored(c *cobra.Command, f *drawFlags, files []string) error 
 	return nil
 }
 
+// storedFigures reads the figure comments of the files on the command line, and warns about
+// malformed ones. The names are in order of appearance.
+func (t *tool) storedFigures(ctx context.Context, program *molly.Program) (names []string, lines map[string][]storedLine) {
+	lines = map[string][]storedLine{}
+	for _, source := range program.Sources() {
+		if !source.Named {
+			continue
+		}
+		for _, comment := range dedalus.Comments(ctx, source.Name, source.Text) {
+			if m := figureComment().FindStringSubmatch(comment.Text); m != nil {
+				if lines[m[1]] == nil {
+					names = append(names, m[1])
+				}
+				lines[m[1]] = append(lines[m[1]], storedLine{comment.Pos, m[2]})
+			} else if nearFigureComment().MatchString(comment.Text) {
+				warning := dedalus.Warned("figure-comment", "this comment is ignored: %s", figureMistake(comment.Text))
+				warning.Pos = comment.Pos
+				t.Show(dedalus.Diagnostics{warning})
+			}
+		}
+	}
+	return names, lines
+}
+
+func figureMistake(comment string) string {
+	if figureComment().MatchString(strings.NewReplacer("–", "-", "—", "-").Replace(comment)) {
+		return "its first flag starts with a typographic dash instead of a hyphen"
+	}
+	return "a stored figure has the form // figure NAME: FLAGS"
+}
+
 // drawFigure draws with the stored flags, followed by those of the command line.
 func (t *tool) drawFigure(outer *cobra.Command, lines []storedLine, redirected bool, files []string) error {
 	c, f := t.newDrawCommand()
 	c.SetContext(outer.Context())
 	c.Flags().SetNormalizeFunc(normalizeFlag)
+	var unsafe error // applies only to TikZ, which is not known to be a target yet
 	for _, line := range lines {
 		words, err := shell.Split(line.flags)
 		if err == nil {
@@ -76,6 +108,12 @@ func (t *tool) drawFigure(outer *cobra.Command, lines []storedLine, redirected b
 		}
 		if err == nil {
 			err = checkStored(c, f)
+		}
+		if err == nil && !redirected {
+			err = checkReplaced(f.figure.Outputs)
+		}
+		if problem := checkCommands(f.labels()); unsafe == nil && problem != nil {
+			unsafe = usageError("%v: %v", line.pos, problem)
 		}
 		if err != nil {
 			return usageError("%v: %v", line.pos, err)
@@ -86,6 +124,13 @@ func (t *tool) drawFigure(outer *cobra.Command, lines []storedLine, redirected b
 	}
 	if err := c.Flags().Parse(t.args); err != nil {
 		return usageError("%v", err)
+	}
+	targets, err := f.figure.Targets()
+	if err != nil {
+		return err
+	}
+	if unsafe != nil && slices.ContainsFunc(targets, func(to format.Target) bool { return to.Format.Name == "tikz" }) {
+		return unsafe
 	}
 	return t.draw(c, f, files)
 }
@@ -102,6 +147,48 @@ func checkStored(c *cobra.Command, f *drawFlags) error {
 	for _, path := range f.figure.Outputs {
 		if !filepath.IsLocal(path) { // a downloaded spec must not overwrite arbitrary files
 			return fmt.Errorf("-o %s: a stored path must be inside the working directory", path)
+		}
+	}
+	return nil
+}
+
+// checkReplaced keeps a downloaded spec from replacing the user's files, also through symbolic links.
+func checkReplaced(paths []string) error {
+	root, err := os.OpenRoot(".")
+	if err != nil {
+		return err
+	}
+	defer root.Close()
+	for _, path := range paths {
+		info, err := root.Lstat(path)
+		switch {
+		case path == "-" || errors.Is(err, fs.ErrNotExist):
+			continue
+		case err != nil:
+			return fmt.Errorf("-o %s: a stored path must be inside the working directory: %w", path, errors.Unwrap(err))
+		case info.Mode().IsRegular():
+			if content, err := root.ReadFile(path); err == nil && format.IsFigure(content) {
+				continue
+			}
+		}
+		return fmt.Errorf("-o %s: the file exists and is not a figure that Molly wrote; "+
+			"remove it, or pass -o on the command line", path)
+	}
+	return nil
+}
+
+// checkCommands keeps a downloaded spec from running LaTeX commands in the user's document.
+func checkCommands(labels []label) error {
+	for _, l := range labels {
+		// --pair splits the title first, which can change what is math.
+		for _, text := range append(strings.SplitN(l.text, "|", 2), l.text) {
+			parts, _ := latex.Split(text) // a malformed label is never math
+			for _, p := range parts {
+				if command := latex.Unsafe(p.Text); p.Math && command != "" {
+					return fmt.Errorf("%s: a stored label may use only standard math commands, not %s; "+
+						"pass the label on the command line", l.option, command)
+				}
+			}
 		}
 	}
 	return nil

@@ -28,7 +28,7 @@ var flagGroups = []struct{ title, commands, flags string }{
 		"omit crash outage late twice input fault pause clock lost-write from-clingo"},
 	{"Diagram content", "draw", "show only times lanes arguments fold full style support pair title"},
 	{"Editing a figure", "draw", "hide keep rename order note figure"},
-	{"Diagram style", "draw", "width size font mono neutral no-legend outlines"},
+	{"Diagram style", "draw", "width height size font mono neutral no-legend outlines"},
 	{"AIGER", "compile", "recovery settle cap max-values"},
 	{"Continuous integration", "test", "format junit werror save-baseline changed certificates"},
 	{"Failure model", specCommands,

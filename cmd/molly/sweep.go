@@ -57,6 +57,7 @@ func (t *tool) sweepCommand() *cobra.Command {
 	flags.Var(flagvalue.Former{Flag: flags.Lookup("timeout")}, "for", "alias for --timeout")
 	flags.Lookup("for").Hidden = true
 	f.picture.Register(c, "the first counterexample")
+	f.picture.RegisterSize(c)
 	f.page.register(c, "the first counterexample")
 	return c
 }

@@ -55,6 +55,7 @@ func (t *tool) verifyCommand() *cobra.Command {
 	flags.BoolVar(&f.verbose, "verbose", false, "print every step of the cause with its rule and premises")
 	f.certificate.register(c)
 	f.picture.Register(c, "the counterexample")
+	f.picture.RegisterSize(c)
 	f.page.register(c, "the result")
 	f.path.register(c, "the counterexample")
 	return c
@@ -81,6 +82,11 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 	}
 	f.options.IgnoreNegation = f.options.IgnoreNegation && f.options.Strategy == verify.LDFI
 	f.options.Earliest = !f.allRounds
+	if f.picture.Style().Width > 0 && !f.picture.Requested() {
+		return usageError("--width with a unit requires --draw")
+	} else if f.picture.Style().Width > 0 && f.options.Width == 0 {
+		c.Flags().Lookup("width").Changed = false // it is not the option of --strategy ldfi
+	}
 	f.warnUnused(c, e)
 	r := &report{session: e, options: f.options, strict: f.strict, diagram: f.diagram, certificate: f.certificate}
 	r.verbose = f.verbose

@@ -26,6 +26,7 @@ import (
 	"slices"
 
 	"molly/viz"
+	"molly/viz/internal/formula"
 	"molly/viz/scene"
 )
 
@@ -76,6 +77,13 @@ func Draw(t viz.Trace, o Options) *scene.Scene {
 		return s
 	}
 	return fitted(candidates(o, false), draw)
+}
+
+// DrawTitled is like Draw, with an author's title, which may contain LaTeX math between dollar signs.
+func DrawTitled(t viz.Trace, title string, o Options) *scene.Scene {
+	var formulas formula.Table
+	t.Title = formulas.Embed(title)
+	return formulas.Resolve(Draw(t, o))
 }
 
 // Compare draws two traces side by side with their times aligned, and marks the first time at which

@@ -3,8 +3,11 @@ package png
 
 import (
 	"bytes"
+	"encoding/binary"
 	"fmt"
+	"hash/crc32"
 	"math"
+	"slices"
 
 	"git.sr.ht/~sbinet/gg"
 
@@ -46,7 +49,15 @@ func Write(s *scene.Scene) ([]byte, error) {
 	if err := c.EncodePNG(&out); err != nil {
 		return nil, err
 	}
-	return out.Bytes(), nil
+	return signed(out.Bytes()), nil
+}
+
+// signed adds a text chunk that names Molly as the software, after the header chunk.
+func signed(file []byte) []byte {
+	const headerEnd, kind, text = 33, "tEXt", "Software\x00molly"
+	chunk := append(binary.BigEndian.AppendUint32(nil, uint32(len(text))), kind+text...)
+	chunk = binary.BigEndian.AppendUint32(chunk, crc32.ChecksumIEEE([]byte(kind+text)))
+	return slices.Insert(file, headerEnd, chunk...)
 }
 
 type writer struct {

@@ -17,8 +17,10 @@ import (
 // Subject is the run that a diagram shows.
 type Subject struct {
 	Title string
-	Run   *verify.Judged
-	Space Space
+	// Authored marks the titles as an author's. They may then contain LaTeX math between dollar signs.
+	Authored bool
+	Run      *verify.Judged
+	Space    Space
 	// Free is the failure-free run to compare with, or nil.
 	Free      *verify.Judged
 	FreeTitle string
@@ -37,6 +39,12 @@ type Subject struct {
 // Selection lists the relations whose changes are marked on the lifelines. It may be empty.
 type Selection struct{ Relations []datalog.RelID }
 
+func (s Subject) editor() *editor {
+	e := newEditor(s.Edits)
+	e.run, e.authored = s.Run.Run, s.Authored
+	return e
+}
+
 func (s Subject) trace(title string, judged *verify.Judged, about *provenance.Graph) viz.Trace {
 	t := Trace(title, judged, about)
 	if s.Show != nil {
@@ -51,7 +59,7 @@ func (s Subject) SpaceTime(ctx context.Context, o lamport.Options) (*scene.Scene
 	if err != nil {
 		return nil, err
 	}
-	e := newEditor(s.Edits)
+	e := s.editor()
 	trace := s.trace(s.Title, s.Run, about)
 	if s.Free == nil && about != nil && about.Summary != nil {
 		f := newFocus(trace, s.Run.Run, about.Summary, e)
@@ -66,7 +74,8 @@ func (s Subject) SpaceTime(ctx context.Context, o lamport.Options) (*scene.Scene
 	if s.Show == nil {
 		before.Changes = Counterparts(s.Free.Run, trace.Changes)
 	}
-	trace, e.Notes = e.trace(trace), nil // the notes are about the run with faults
+	trace = e.trace(trace)
+	e.Notes, e.run = nil, s.Free.Run // the notes are about the run with faults
 	return within.Context(ctx, func() *scene.Scene { return e.formulas.Resolve(lamport.Compare(e.trace(before), trace, o)) })
 }
 
@@ -76,7 +85,7 @@ var ErrNothingViolated = errors.New("the run has no violation")
 // Lineage draws why goals hold in the run, or why they do not. Without goals, it explains the
 // violation. If Free is set, it draws the failure-free lineage and marks the parts that are lost.
 func (s Subject) Lineage(ctx context.Context, goals []provenance.Goal, o lineage.Options) (*scene.Scene, error) {
-	e := newEditor(s.Edits)
+	e := s.editor()
 	draw := s.ruleGoalGraph
 	if s.LDFI != nil {
 		if draw = s.ldfi; len(goals) == 0 {
@@ -87,6 +96,10 @@ func (s Subject) Lineage(ctx context.Context, goals []provenance.Goal, o lineage
 		}
 	}
 	picture, err := draw(ctx, e, goals, o)
+	if err == nil && o.Height > 0 && picture.H > o.Height && o.Size == 0 {
+		o.Size = scene.Legible
+		picture, err = draw(ctx, e, goals, o)
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -12,6 +12,9 @@ import (
 	"unicode/utf8"
 
 	"molly/datalog"
+	"molly/eval"
+	"molly/internal/base/latex"
+	"molly/internal/base/lazy"
 	"molly/internal/base/nearest"
 	"molly/viz"
 	"molly/viz/internal/formula"
@@ -21,9 +24,9 @@ import (
 // LaTeX math between dollar signs.
 type Edits struct {
 	// Hide lists relations to leave out; "*" matches all. Keep lists relations to draw even if Hide
-	// or the diagram's defaults would leave them out.
+	// or the diagram's defaults would leave them out: their messages, and the changes of their tuples.
 	Hide, Keep []string
-	Labels     map[string]string // by node or relation
+	Labels     map[string]string // by node, relation or value
 	Order      []string          // the leftmost nodes
 	Notes      []Note
 }
@@ -52,7 +55,7 @@ func (e *Edits) Check(p *datalog.Program, nodes []string, eot int) error {
 		}
 	}
 	wellFormed := func(option, label string) {
-		if _, err := new(formula.Table).Embed(label); err != nil {
+		if _, err := latex.Split(label); err != nil {
 			errs = append(errs, fmt.Errorf("%s: %s: %w", option, label, err))
 		}
 	}
@@ -61,7 +64,9 @@ func (e *Edits) Check(p *datalog.Program, nodes []string, eot int) error {
 	known("order", "node", nodes, e.Order...)
 	labelled := map[string]string{}
 	for _, name := range slices.Sorted(maps.Keys(e.Labels)) {
-		known("rename", "node or relation", slices.Concat(nodes, relations), name)
+		if !isInteger(name) {
+			known("rename", "node, relation or value", slices.Concat(nodes, relations, constants(p)), name)
+		}
 		wellFormed("rename", e.Labels[name])
 	}
 	for _, n := range nodes {
@@ -80,11 +85,49 @@ func (e *Edits) Check(p *datalog.Program, nodes []string, eot int) error {
 	return cmp.Or(errs...)
 }
 
+func isInteger(name string) bool {
+	n, err := strconv.ParseInt(name, 10, 64)
+	return err == nil && strconv.FormatInt(n, 10) == name
+}
+
+// constants lists the strings of a program. A run has no others, except the names of the nodes.
+func constants(p *datalog.Program) (list []string) {
+	add := func(values ...datalog.Value) {
+		for _, v := range values {
+			if v.Type() == datalog.Text {
+				list = append(list, v.Text())
+			}
+		}
+	}
+	for _, f := range slices.Concat(p.Facts, p.Lasting) {
+		add(f.Args...)
+	}
+	for _, in := range p.Inputs {
+		add(in.Args...)
+	}
+	for _, r := range p.Rules {
+		for _, arg := range r.Head.Args {
+			add(arg.Term.Value)
+		}
+		for _, l := range r.Body {
+			add(l.Left.Value, l.Right.Value)
+			for _, arg := range l.Atom.Args {
+				add(arg.Value)
+			}
+		}
+	}
+	slices.Sort(list)
+	return slices.Compact(list)
+}
+
 // editor applies checked edits to the inputs of the diagrams.
 type editor struct {
 	Edits
 	formulas formula.Table
 	words    *regexp.Regexp // matches a renamed name or a quoted string; nil without labels
+	run      *eval.Run      // the source of the kept relations; nil adds none
+	// authored is set if the title is the author's. It may then contain math, and nothing in it is renamed.
+	authored bool
 }
 
 func newEditor(edits *Edits) *editor {
@@ -98,30 +141,26 @@ func newEditor(edits *Edits) *editor {
 	})
 	pattern := quotedString().String()
 	for _, name := range names {
-		e.Labels[name] = e.embed(edits.Labels[name])
+		e.Labels[name] = e.formulas.Embed(edits.Labels[name])
 		pattern += "|" + regexp.QuoteMeta(name)
 	}
 	if names != nil {
 		e.words = regexp.MustCompile(pattern)
 	}
 	for i, n := range e.Notes {
-		e.Notes[i].Text = e.embed(n.Text)
+		e.Notes[i].Text = e.formulas.Embed(n.Text)
 	}
 	return e
-}
-
-// embed leaves a label that is not valid math as it is.
-func (e *editor) embed(label string) string {
-	if marked, err := e.formulas.Embed(label); err == nil {
-		return marked
-	}
-	return label
 }
 
 func inWord(r rune) bool { return r == '_' || unicode.IsLetter(r) || unicode.IsDigit(r) }
 
 // text renames whole words and whole quoted strings.
-func (e *editor) text(text string) string {
+func (e *editor) text(text string) string { return e.renamed(text, false) }
+
+// renamed is like text. A value is renamed only where it cannot be a time or an English word: in
+// quotes, or among the arguments of a tuple, which may be the whole text.
+func (e *editor) renamed(text string, arguments bool) string {
 	if e.words == nil {
 		return text
 	}
@@ -129,19 +168,40 @@ func (e *editor) text(text string) string {
 	done := 0
 	for _, at := range e.words.FindAllStringIndex(text, -1) {
 		name := text[at[0]:at[1]]
-		if unquoted, err := strconv.Unquote(name); err == nil {
+		unquoted, err := strconv.Unquote(name)
+		quoted := err == nil
+		if quoted {
 			name = unquoted
 		}
 		before, _ := utf8.DecodeLastRuneInString(text[:at[0]])
 		after, _ := utf8.DecodeRuneInString(text[at[1]:])
 		// A node called C is not the C of a fault such as C(a,1).
 		symbol := after == '(' && len(name) == 1 && unicode.IsUpper(rune(name[0]))
-		if label, ok := e.Labels[name]; ok && !inWord(before) && !inWord(after) && !symbol {
+		label, ok := e.Labels[name]
+		if !ok || inWord(before) || inWord(after) || symbol {
+			continue
+		}
+		if quoted || !e.isValue(name) || before != '-' && (arguments || inTuple(text[:at[0]])) {
 			b.WriteString(text[done:at[0]] + label)
 			done = at[1]
 		}
 	}
 	return b.String() + text[done:]
+}
+
+func (e *editor) isValue(name string) bool {
+	if e.run == nil {
+		return false
+	}
+	_, isRelation := e.run.Program().Lookup(name)
+	return !isRelation && !slices.Contains(e.run.Nodes(), name)
+}
+
+// openTuple matches a text that ends among the arguments of a tuple, but not of a fault such as C(a,1).
+var openTuple = lazy.Regexp(`(\p{Ll}|[\pL\d_.?][\pL\d_?])\([^()]*$`)
+
+func inTuple(before string) bool {
+	return openTuple().MatchString(quotedString().ReplaceAllString(before, ""))
 }
 
 func (e *editor) node(name string) string { return cmp.Or(e.Labels[name], name) }
@@ -194,6 +254,9 @@ func (e *editor) faults(list []viz.Fault) []viz.Fault {
 
 // heading renames in all lines but the first, which has the file's name.
 func (e *editor) heading(title string) string {
+	if e.authored {
+		return e.formulas.Embed(title)
+	}
 	if first, rest, ok := strings.Cut(title, "\n"); ok {
 		return first + "\n" + e.text(rest)
 	} else if first, rest, ok := strings.Cut(title, "  "); ok {
@@ -203,6 +266,8 @@ func (e *editor) heading(title string) string {
 }
 
 func (e *editor) trace(t viz.Trace) viz.Trace {
+	t = e.withKept(t)
+	t.Folds = edited(t.Folds, func(f *viz.Fold) bool { f.Text = e.text(f.Text); return true })
 	at := func(node, text *string) { *node, *text = e.node(*node), e.text(*text) }
 	interval := func(o *viz.Outage) bool { o.Node = e.node(o.Node); return true }
 	t.Title, t.Nodes, t.Faults = e.heading(t.Title), e.lanes(t.Nodes), e.faults(t.Faults)
@@ -213,8 +278,8 @@ func (e *editor) trace(t viz.Trace) viz.Trace {
 	t.Messages = edited(t.Messages, func(m *viz.Message) bool {
 		shown := !e.hidden(m.Label)
 		at(&m.From, &m.Label)
-		at(&m.To, &m.Detail)
-		m.Cause, m.Brief = e.text(m.Cause), e.text(m.Brief)
+		m.To, m.Cause = e.node(m.To), e.text(m.Cause)
+		m.Detail, m.Brief = e.renamed(m.Detail, true), e.renamed(m.Brief, true)
 		return shown
 	})
 	t.Inputs = edited(t.Inputs, func(in *viz.Input) bool {
@@ -229,7 +294,14 @@ func (e *editor) trace(t viz.Trace) viz.Trace {
 	})
 	t.Outcomes = edited(t.Outcomes, func(o *viz.Outcome) bool {
 		shown := e.kept(o.Name) || !slices.Contains(e.Hide, o.Name)
-		o.Name, o.Cells = e.text(o.Name), edited(o.Cells, func(c *viz.Cell) bool { at(&c.Node, &c.Text); return true })
+		o.Name, o.Cells = e.text(o.Name), edited(o.Cells, func(c *viz.Cell) bool {
+			tuple, time, dated := strings.Cut(c.Text, violatedAt)
+			c.Node, c.Text = e.node(c.Node), e.renamed(tuple, true)
+			if dated {
+				c.Text += violatedAt + e.text(time)
+			}
+			return true
+		})
 		return shown
 	})
 	for _, n := range e.Notes {

@@ -17,7 +17,7 @@ func (e *NoteError) Error() string {
 
 // graph edits a rule/goal graph. The parents of a hidden tuple or rule adopt its children.
 func (e *editor) graph(g viz.Graph) (viz.Graph, error) {
-	if e.Hide == nil && e.words == nil && e.Order == nil && e.Notes == nil {
+	if e.Hide == nil && e.words == nil && e.Order == nil && e.Notes == nil && !e.authored {
 		return g, nil
 	}
 	out := viz.Graph{Title: e.heading(g.Title), Places: e.lanes(g.Places), Faults: e.faults(g.Faults)}
@@ -64,23 +64,17 @@ func (e *editor) graph(g viz.Graph) (viz.Graph, error) {
 
 // slice edits the graph of a causal slice, whose outline already lacks the hidden relations.
 func (e *editor) slice(g viz.Graph) (viz.Graph, error) {
+	g.Nodes, g.Places = slices.Clone(g.Nodes), slices.Clone(g.Places)
+	e.sliceWithKept(&g)
+	for i := range g.Nodes {
+		g.Nodes[i].Label = e.text(g.Nodes[i].Label)
+	}
 	for _, note := range e.Notes {
-		i := slices.IndexFunc(g.Nodes, func(n viz.GraphNode) bool { return n.Place == note.Node && n.Time == note.Time })
-		if i < 0 {
-			return g, &NoteError{note}
-		}
+		addLine(stepBox(&g, note.Node, note.Time), strings.ReplaceAll(note.Text, "\n", " "), viz.NoteLine)
+	}
+	for i := range g.Nodes {
+		g.Nodes[i].Place = e.node(g.Nodes[i].Place)
 	}
 	g.Title, g.Places = e.heading(g.Title), e.lanes(g.Places)
-	g.Nodes = edited(g.Nodes, func(n *viz.GraphNode) bool {
-		n.Label = e.text(n.Label)
-		for _, note := range e.Notes {
-			if n.Place == note.Node && n.Time == note.Time {
-				n.Label = strings.TrimPrefix(n.Label+"\n"+strings.ReplaceAll(note.Text, "\n", " "), "\n")
-				n.Roles = append(n.Roles, viz.NoteLine)
-			}
-		}
-		n.Place = e.node(n.Place)
-		return true
-	})
 	return g, nil
 }

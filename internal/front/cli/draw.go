@@ -1,7 +1,10 @@
 package cli
 
 import (
+	"strconv"
+
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"molly/internal/base/atomicfile"
 	"molly/internal/front/flagvalue"
@@ -13,6 +16,7 @@ import (
 type DrawFlag struct {
 	paths   []string
 	width   flagvalue.Length
+	Height  flagvalue.Length
 	targets []format.Target
 }
 
@@ -27,11 +31,40 @@ func (f *DrawFlag) RegisterWidth(c *cobra.Command) {
 	flagvalue.Complete(c, "width")
 }
 
+// RegisterSize adds --height and --width. If the command has a numeric --width already, a value with
+// a unit is the figure's.
+func (f *DrawFlag) RegisterSize(c *cobra.Command) {
+	c.Flags().Var(&f.Height, "height", "with --draw, "+heightUsage)
+	flagvalue.Complete(c, "height")
+	flag := c.Flags().Lookup("width")
+	if flag == nil {
+		f.RegisterWidth(c)
+		return
+	}
+	flag.Value = numberOrLength{flag.Value, &f.width}
+	flag.Usage += "; with a unit, such as 84mm: the width of the --draw figure"
+}
+
+type numberOrLength struct {
+	pflag.Value
+	length *flagvalue.Length
+}
+
+func (v numberOrLength) Set(text string) error {
+	if _, err := strconv.ParseInt(text, 0, 64); err == nil {
+		return v.Value.Set(text)
+	}
+	return v.length.Set(text)
+}
+
 // Style returns the style of the diagram.
 func (f *DrawFlag) Style() scene.Style { return scene.Style{Width: f.width.Points} }
 
 // Validate parses the file names, and checks before the search that they can be written.
 func (f *DrawFlag) Validate() (err error) {
+	if !f.Requested() && f.Height.Points > 0 {
+		return Usagef("--height requires --draw")
+	}
 	if f.targets, err = format.Targets(f.paths, "svg"); err != nil {
 		return Usagef("--draw %v", err)
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"molly/dedalus"
+	"molly/internal/base/latex"
 	"molly/internal/base/shell"
 	"molly/internal/front/flagvalue"
 	"molly/viz/format"
@@ -21,6 +22,7 @@ type FigureFlags struct {
 	format  string
 	style   scene.Style
 	width   flagvalue.Length
+	Height  flagvalue.Length
 	Title   string
 	letters bool // convert text to outlines
 }
@@ -32,8 +34,9 @@ func (f *FigureFlags) Register(c *cobra.Command) {
 	flags.StringVar(&f.format, "format", "", "figure format for -o -")
 	flagvalue.Choose(c, &f.style.Family, "font", "font family", scene.ParseFamily, "sans", "serif", "mono")
 	flags.Float64Var(&f.style.Size, "size", scene.DefaultSize,
-		"font size in `points`; if not set, --width may reduce it to 7")
+		"font size in `points`; if not set, --width or --height may reduce it to 7")
 	flags.Var(&f.width, "width", "fit the figure to this width, such as 84mm, 3.3in or 240pt")
+	flags.Var(&f.Height, "height", heightUsage)
 	flags.BoolVar(&f.style.Mono, "mono", false, "draw in grayscale")
 	flags.BoolVar(&f.style.NoLegend, "no-legend", false, "omit the legend")
 	flags.BoolVar(&f.style.Neutral, "neutral", false,
@@ -42,16 +45,17 @@ func (f *FigureFlags) Register(c *cobra.Command) {
 		"convert text to outlines, which need no fonts but are not searchable")
 	flags.StringVar(&f.Title, "title", "", "replace the generated title")
 	flagvalue.Complete(c, "format", format.Names()...)
-	for _, flag := range []string{"size", "width", "title"} {
+	for _, flag := range []string{"size", "width", "height", "title"} {
 		flagvalue.Complete(c, flag)
 	}
 }
 
-// Style returns the style of the diagram. With --width but not --size, the layout chooses the font
-// size.
+// Style returns the style of the diagram. With --width or --height but not --size, the layout
+// chooses the font size.
 func (f *FigureFlags) Style(c *cobra.Command) scene.Style {
 	style := f.style
-	if style.Width = f.width.Points; style.Width > 0 && !c.Flags().Changed("size") {
+	style.Width = f.width.Points
+	if (style.Width > 0 || f.Height.Points > 0) && !c.Flags().Changed("size") {
 		style.Size = 0
 	}
 	return style
@@ -67,6 +71,9 @@ func (f *FigureFlags) Targets() ([]format.Target, error) {
 	}
 	if f.format != "" && !slices.Contains(f.Outputs, "-") {
 		return nil, Usagef("--format requires -o -; for files, the extension selects the format")
+	}
+	if _, err := latex.Split(f.Title); err != nil {
+		return nil, Usagef("--title: %s: %v", f.Title, err)
 	}
 	list, err := format.Targets(f.Outputs, f.format)
 	if err != nil {
@@ -101,4 +108,18 @@ func (t *Tool) WriteFigure(s *scene.Scene, f *FigureFlags, targets []format.Targ
 		}
 	}
 	return nil
+}
+
+// WarnMath warns about the formulas of an option's label that some target shows as source.
+func (t *Tool) WarnMath(option, label string, targets []format.Target) {
+	if !slices.ContainsFunc(targets, func(to format.Target) bool { return to.Format.Name != "tikz" }) {
+		return
+	}
+	parts, _ := latex.Split(label) // the flags were validated
+	for _, p := range parts {
+		if _, command := latex.Plain(p.Text); p.Math && command != "" {
+			t.Show(dedalus.Diagnostics{dedalus.Warned("unsupported-math",
+				"%s: only TikZ can typeset this use of %s; other formats show the source $%s$", option, command, p.Text)})
+		}
+	}
 }

@@ -18,6 +18,7 @@ import (
 	"molly/node/trace"
 	"molly/viz"
 	"molly/viz/lamport"
+	"molly/viz/scene"
 	diagram "molly/viz/steps"
 )
 
@@ -47,7 +48,7 @@ func (s *Set) traceCommand() *cobra.Command {
 	f.figure.Register(c)
 	c.Flags().BoolVar(&f.content.Bodies, "arguments", false, "label messages with their bodies")
 	c.Flags().BoolVar(&f.content.Timers, "timers", false, "mark timers that fire")
-	usage.Flags(c, "Diagram", "output", "format", "arguments", "timers", "title", "width", "size",
+	usage.Flags(c, "Diagram", "output", "format", "arguments", "timers", "title", "width", "height", "size",
 		"font", "mono", "neutral", "no-legend", "outlines")
 	f.exec.Register(c)
 	process.TimeFlag(c)
@@ -122,9 +123,18 @@ func (s *Set) drawTrace(c *cobra.Command, f *traceFlags, content func() viz.Trac
 		return err
 	}
 	input := content()
-	if c.Flags().Changed("title") {
-		input.Title = f.figure.Title
+	draw := func(style scene.Style) *scene.Scene {
+		o := lamport.Options{Style: style, Details: f.content.Bodies, Height: f.figure.Height.Points}
+		if c.Flags().Changed("title") {
+			return lamport.DrawTitled(input, f.figure.Title, o)
+		}
+		return lamport.Draw(input, o)
 	}
-	figure := lamport.Draw(input, lamport.Options{Style: f.figure.Style(c), Details: f.content.Bodies})
+	style := f.figure.Style(c)
+	figure := draw(style)
+	s.WarnMath("--title", f.figure.Title, files)
+	s.WarnTall(figure, f.figure.Height, func() []cli.Remedy {
+		return cli.StyleRemedies(style, figure, f.figure.Height.Points, draw)
+	})
 	return s.WriteFigure(figure, &f.figure, files, "")
 }

@@ -3,93 +3,36 @@
 package formula
 
 import (
-	"errors"
-	"slices"
 	"strings"
 
-	"molly/internal/base/lazy"
+	"molly/internal/base/latex"
 	"molly/viz/scene"
 )
 
 // Table holds the sources of the formulas of one figure.
 type Table struct{ sources []string }
 
-// Embed replaces each $…$ in a label with marked plain text. \$ is a dollar sign.
-func (t *Table) Embed(label string) (string, error) {
-	const dollar = "\x00"
-	parts := strings.Split(strings.ReplaceAll(label, `\$`, dollar), "$")
-	if len(parts)%2 == 0 {
-		return "", errors.New(`unmatched $; write \$ for a dollar sign`)
+// Embed replaces each formula of a label with marked plain text. It leaves a malformed label as it is.
+func (t *Table) Embed(label string) string {
+	parts, err := latex.Split(label)
+	if err != nil {
+		return label
 	}
-	for i := 1; i < len(parts); i += 2 {
-		source := strings.ReplaceAll(parts[i], dollar, `\$`)
-		if err := check(source); err != nil {
-			return "", err
+	var b strings.Builder
+	for _, p := range parts {
+		if !p.Math {
+			b.WriteString(p.Text)
+			continue
 		}
-		parts[i] = string(scene.FirstFormula+rune(len(t.sources))) + plain(source) + string(scene.EndFormula)
-		t.sources = append(t.sources, source)
+		text, _ := latex.Plain(p.Text)
+		b.WriteString(string(scene.FirstFormula+rune(len(t.sources))) + text + string(scene.EndFormula))
+		t.sources = append(t.sources, p.Text)
 	}
-	return strings.ReplaceAll(strings.Join(parts, ""), dollar, "$"), nil
+	return b.String()
 }
 
-var escaped = lazy.Regexp(`\\.`)
-
-// check rejects the mistakes that would make LaTeX fail far from the formula.
-func check(source string) error {
-	depth := 0
-	for _, r := range escaped().ReplaceAllString(source, "x") {
-		switch r {
-		case '%', '#', '&', '\n':
-			return errors.New(`a formula cannot contain a line break, or %, # or & without a backslash`)
-		case '{':
-			depth++
-		case '}':
-			depth--
-		}
-		if depth < 0 {
-			break
-		}
-	}
-	if depth != 0 {
-		return errors.New("unbalanced braces in a formula")
-	} else if strings.TrimSpace(source) == "" {
-		return errors.New("empty formula")
-	}
-	return nil
-}
-
-var (
-	// A command that takes an argument, such as \mathit{, only changes the font or adds an accent.
-	command   = lazy.Regexp(`\\([a-zA-Z]+\{?|.)`)
-	subscript = lazy.Regexp(`_(\d|\{\d+\})`)
-	symbols   = strings.Fields(`alpha α beta β gamma γ delta δ epsilon ε varepsilon ε zeta ζ eta η theta θ
-		iota ι kappa κ lambda λ mu μ nu ν xi ξ pi π rho ρ sigma σ tau τ phi φ varphi φ chi χ psi ψ omega ω
-		Gamma Γ Delta Δ Theta Θ Lambda Λ Pi Π Sigma Σ Phi Φ Psi Ψ Omega Ω ell ℓ infty ∞ prime ′
-		le ≤ leq ≤ ge ≥ geq ≥ ne ≠ neq ≠ neg ¬ lnot ¬ lor ∨ vee ∨ land ∧ wedge ∧ times × cdot ·
-		to → rightarrow → gets ← leftarrow ← dots … ldots … langle ‹ rangle ›`)
-)
-
-// plain approximates a formula with characters that the fonts have.
-func plain(source string) string {
-	text := subscript().ReplaceAllStringFunc(source, func(s string) string {
-		return strings.Map(func(r rune) rune {
-			if r < '0' || r > '9' {
-				return -1
-			}
-			return '₀' + r - '0'
-		}, s)
-	})
-	text = command().ReplaceAllStringFunc(text, func(s string) string {
-		name := strings.TrimSuffix(s[1:], "{")
-		if i := slices.Index(symbols, name); i >= 0 && i%2 == 0 {
-			return symbols[i+1]
-		} else if strings.HasSuffix(s, "{") || strings.Contains(",;:! ", name) {
-			return ""
-		}
-		return name
-	})
-	return strings.NewReplacer("{", "", "}", "", " ", "\u00a0", "'", "′").Replace(text)
-}
+// Plain returns a label as the formats other than TikZ show it.
+func Plain(label string) string { return unmarked(new(Table).Embed(label)) }
 
 // Resolve removes the marks from a scene and sets Text.Formulas.
 func (t *Table) Resolve(s *scene.Scene) *scene.Scene {
