@@ -128,8 +128,10 @@ func (f Fault) Round(time int) Fault {
 // Compare orders faults by time, kind, sender or node, receiver, D and Until. A forward clock step
 // sorts before a backward one, and a pause that holds back messages after one that does not.
 func (f Fault) Compare(g Fault) int {
+	if f.Time != g.Time { // the common case, without comparing strings
+		return cmp.Compare(f.Time, g.Time)
+	}
 	return cmp.Or(
-		cmp.Compare(f.Time, g.Time),
 		cmp.Compare(f.Kind, g.Kind),
 		strings.Compare(f.Node, g.Node),
 		strings.Compare(f.To, g.To),

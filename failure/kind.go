@@ -142,13 +142,13 @@ func init() {
 		},
 		Lose: {
 			Name: "lost-message", Flag: "lose", Noun: "a lost message", Usage: "with --async, lose one message at the time at which it is sent",
-			Syntax: "tuple from sender@time", Example: `'ack("b")from a@2'`, subject: inputSubject,
+			Syntax: "tuple from sender@time", Example: `'ack("b") from a@2'`, subject: inputSubject,
 			notation: "X(%s,%[3]d)", value: "%s@%[3]d",
 			parse: parseTuple, describe: describeLose, check: checkMessage,
 		},
 		Arrive: {
 			Name: "arrival", Flag: "arrive", Noun: "an arrival", Usage: "with --async, deliver a message that was sent earlier",
-			Syntax: "tuple from sender@time", Example: `'ack("b")from a@4'`, subject: inputSubject,
+			Syntax: "tuple from sender@time", Example: `'ack("b") from a@4'`, subject: inputSubject,
 			notation: "A(%s,%[3]d)", value: "%s@%[3]d",
 			parse: parseTuple, describe: describeArrive, check: checkMessage,
 		},

@@ -19,12 +19,14 @@ type Chance struct {
 	Quotient *big.Float
 }
 
+var errNoRates = errors.New("pauses, clock faults, lost writes, declared faults and the faults of an asynchronous network " +
+	"have no rates: omit the probabilities to count scenarios instead")
+
 // Chance computes the probabilities of the admissible and of the violating scenarios. It fails only
 // with the context's error.
 func (t *Tally) Chance(ctx context.Context, rates bdd.Rates) (Chance, error) {
 	if t.Spec.AllowsDeclared() {
-		return Chance{}, errors.New("pauses, clock faults, lost writes and declared faults have no rates: " +
-			"omit the probabilities to count scenarios instead")
+		return Chance{}, errNoRates
 	}
 	violating, err := t.Function.Probability(ctx, rates)
 	if err != nil {
@@ -70,6 +72,9 @@ func (t *Tally) Curve(ctx context.Context, losses []string, rates Rates) ([]Chan
 
 // parse parses the rates of the fault kinds that spec allows.
 func (r Rates) parse(spec failure.Spec) (written Rates, exact bdd.Rates, err error) {
+	if spec.Async && r.Loss+r.Late+r.Copy != "" {
+		return Rates{}, bdd.Rates{}, errNoRates
+	}
 	for _, rate := range []struct {
 		text       string
 		allowed    bool

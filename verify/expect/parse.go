@@ -3,6 +3,7 @@ package expect
 import (
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -154,16 +155,15 @@ func beforeArrow(text string, n int) int {
 	return n
 }
 
+// tupleEnd matches the end of a fault that names a tuple or a message.
+var tupleEnd = regexp.MustCompile(`\)(\s*from\s*("[^"]*"|[^\s@]+))?@\d*`)
+
 // inputWord returns the length of a leading word such as input=p("a", "b")@2, or else n.
 func inputWord(text string, n int) int {
-	end := strings.Index(text, ")@")
-	if end < 0 {
-		return n
+	if match := tupleEnd.FindStringIndex(text); match != nil {
+		return match[1]
 	}
-	for end += len(")@"); end < len(text) && text[end] >= '0' && text[end] <= '9'; {
-		end++
-	}
-	return end
+	return n
 }
 
 func isArrow(word string) bool { return word == "→" || word == "->" }
