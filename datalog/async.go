@@ -19,7 +19,7 @@ func (w *rewriter) messageFaults() error {
 	w.rewritten.messages = true
 	for i := range w.Rules {
 		r := &w.Rules[i]
-		if r.Timing != Asynchronous {
+		if r.Timing != Asynchronous || w.PartOf(r.Head.Relation) != nil {
 			continue
 		}
 		if slices.ContainsFunc(r.Head.Args, func(a HeadTerm) bool { return a.Aggregate == Sum }) {
@@ -78,7 +78,7 @@ type messages struct {
 
 // send adds the messages that a rule can send in a round.
 func (m *messages) send(r *Rule, now int) {
-	if now >= m.spec.EFF || m.err != nil {
+	if now >= m.spec.EFF || m.err != nil || m.program.PartOf(r.Head.Relation) != nil {
 		return
 	}
 	columns := append([]Term{*r.Location}, r.Head.terms()...)

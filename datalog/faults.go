@@ -13,7 +13,7 @@ import (
 // depend on the bounds are replaced by each call.
 type rewritten struct {
 	pauses, storage, clocks bool
-	messages, pool          bool // see async.go and pool.go
+	messages, parts, pool   bool // see async.go, part.go and pool.go
 	skew                    int
 	unbounded               bool
 	legacy                  bool    // as in [failure.Spec]
@@ -29,6 +29,7 @@ type rewritten struct {
 func (p *Program) FaultsMissing(spec failure.Spec) bool {
 	done := &p.rewritten
 	return spec.Pauses > 0 && !done.pauses || done.otherModel(spec) || spec.Async && !done.messages ||
+		done.parts != (spec.Async && p.Parts != nil) ||
 		p.LocalTime != "" && (!done.clocks || done.skew != spec.Skew) ||
 		spec.Restarts > 0 && !done.storage && p.HasUnsynced()
 }
@@ -94,6 +95,10 @@ func (p *Program) WithFaults(nodes []string, spec failure.Spec) (*Program, error
 		if err := w.messageFaults(); err != nil {
 			return nil, err
 		}
+	}
+	w.rewritten.parts = spec.Async && p.Parts != nil
+	if w.rewritten.parts {
+		w.parts()
 	}
 	if p.LocalTime != "" {
 		w.clocks(spec.Skew)

@@ -67,6 +67,17 @@ const (
 	CrashedHelper    Purpose = "crashed"    // the nodes that have crashed permanently
 )
 
+// The purposes of the helpers for messages with parts. Their first column is the sender.
+const (
+	LeavingHelper   Purpose = "leaving"   // the headers or parts that are sent in this round
+	EnclosedHelper  Purpose = "enclosed"  // the parts that are sent in this round, after their headers
+	HistoryHelper   Purpose = "history"   // the headers or enclosed parts that were sent to other nodes earlier
+	OrphanedHelper  Purpose = "orphaned"  // the error that a part has no header
+	ContestedHelper Purpose = "contested" // the error that a part has two headers
+	AddedHelper     Purpose = "added"     // the error that a header was sent without this part earlier
+	RemovedHelper   Purpose = "removed"   // the error that a header is now sent without this part
+)
+
 // SourceName returns the name of a relation or, for a helper, of the relation that it serves.
 func (p *Program) SourceName(r RelID) string { return cmp.Or(p.Relations[r].For, p.Relations[r].Name) }
 

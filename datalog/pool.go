@@ -27,9 +27,12 @@ func (p *Program) WithPool(spec failure.Spec) *Program {
 	w := &rewriter{Program: &q, source: "a message can be lost, and can arrive again in any later round"}
 	pools := map[RelID]RelID{} // by the relation of the faults
 	for i := range p.Rules {
-		if p.Rules[i].Timing == Asynchronous {
+		if r := &p.Rules[i]; r.Timing == Asynchronous && p.PartOf(r.Head.Relation) == nil {
 			w.sendThroughPool(i, pools, spec)
 		}
+	}
+	for i := range p.Parts {
+		w.sendWithHeader(&p.Parts[i])
 	}
 	return w.finish()
 }
@@ -60,8 +63,33 @@ func (w *rewriter) sendThroughPool(i int, sentBy map[RelID]RelID, spec failure.S
 		w.add(Asynchronous, holds(head, x[1:]...), holds(sent, x...), not(holds(lose, x...)))
 		w.addPool(head, sent, lose, arrive, spec)
 	}
+	w.Rules[i] = w.recordSending(r, sent)
+}
+
+// recordSending returns a rule that derives the sender and the message of an @async rule.
+func (w *rewriter) recordSending(r Rule, sent RelID) Rule {
+	r.Source = w.SourceRule(&r)
 	r.Timing, r.Head = Deductive, headOf(sent, append([]Term{*r.Location}, r.Head.terms()...), r.Head.Pos)
-	w.Rules[i] = r
+	return r
+}
+
+// sendWithHeader lets the faults of a header H decide when its part X arrives. The history has the
+// parts of a header in the pool, because a run aborts if they change:
+//
+//	p(X)@async :- p.enclosed(S, H, X), notin h.lose(S, H);
+//	p(X) :- member(N, N), h.pool(S, H), h.arrive(S, H), p.history(S, H, X);
+func (w *rewriter) sendWithHeader(d *Part) {
+	head := d.Relation // or its inbox
+	for i, r := range w.Rules {
+		if r.Timing == Asynchronous && w.PartOf(r.Head.Relation) == d {
+			head, w.Rules[i] = r.Head.Relation, w.recordSending(r, w.findHelper(d.Relation, LeavingHelper))
+		}
+	}
+	e := w.enclosure(d)
+	header := func(purpose Purpose) Literal { return holds(w.findHelper(d.Header, purpose), e.withHeader()...) }
+	part := func(purpose Purpose) Literal { return holds(w.findHelper(d.Relation, purpose), e.all()...) }
+	w.add(Asynchronous, holds(head, e.part...), part(EnclosedHelper), not(header(LoseHelper)))
+	w.add(Deductive, holds(head, e.part...), holds(w.Member, e.part[0], e.part[0]), header(PoolHelper), header(ArriveHelper), part(HistoryHelper))
 }
 
 func (w *rewriter) messageRelation(like RelID, purpose Purpose) RelID {

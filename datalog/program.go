@@ -60,6 +60,7 @@ type Program struct {
 	Inputs    []Input // optional facts
 	Rules     []Rule
 	Strata    []Stratum
+	Parts     []Part // messages that travel inside others
 
 	// Crash is the built-in relation crash(Observer, Node, Time), or NoRelation if the program does
 	// not read it. No rule or fact defines it.

@@ -12,7 +12,7 @@ type rewriter struct {
 	source string // the Source of the rules that add creates
 }
 
-// newRewriter copies p, without the rules and inputs that depend on the bounds.
+// newRewriter copies p, without the rules and inputs that depend on the bounds or the network.
 func newRewriter(p *Program) *rewriter {
 	q := *p
 	done := &q.rewritten
@@ -21,7 +21,8 @@ func newRewriter(p *Program) *rewriter {
 	q.Rules = slices.DeleteFunc(slices.Clone(p.Rules), func(r Rule) bool {
 		head := r.Head.Relation
 		copied := slices.ContainsFunc(done.storedCopies, func(pair [2]RelID) bool { return pair[1] == head })
-		return copied && r.Timing == Inductive || head == p.Failing() || p.Relations[head].Purpose == StartHelper ||
+		return copied && r.Timing == Inductive || head == p.Failing() ||
+			p.Relations[head].Purpose == StartHelper || p.Relations[head].Purpose.ofParts() ||
 			done.clocks && (head == done.offset || p.Relations[head].Name == p.LocalTime)
 	})
 	return &rewriter{Program: &q}

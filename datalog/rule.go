@@ -106,6 +106,9 @@ type Rule struct {
 	Source   string   // the clause or declaration as written, if the program was desugared
 	// Everywhere marks the rule that a fact at every node, such as p(*, 1)@3, is rewritten to.
 	Everywhere bool
+	// Aborts marks a generated rule that detects an error in the program. Each of its instances
+	// counts as an overflow, and derives nothing. See [Program.AbortReason].
+	Aborts bool
 }
 
 // Aggregates reports whether the rule's head has an aggregate.
@@ -113,8 +116,11 @@ func (r *Rule) Aggregates() bool {
 	return slices.ContainsFunc(r.Head.Args, func(a HeadTerm) bool { return a.Aggregate != NoAggregate })
 }
 
-// MayOverflow reports whether the rule computes a number: it has an expression or a sum.
+// MayOverflow reports whether the rule aborts, or computes a number: it has an expression or a sum.
 func (r *Rule) MayOverflow() bool {
+	if r.Aborts {
+		return true
+	}
 	expression := func(t Term) bool { return t.Kind == Expression }
 	for _, a := range r.Head.Args {
 		if a.Aggregate == Sum || expression(a.Term) {

@@ -121,6 +121,9 @@ func (p *Program) Observed() []bool {
 	var roots []RelID
 	for i := range p.Rules {
 		r := &p.Rules[i]
+		if p.Relations[r.Head.Relation].Purpose == LeavingHelper { // it stands for a message
+			roots = append(roots, r.Head.Relation)
+		}
 		for _, l := range r.Body {
 			if l.Kind != Comparison && r.Timing != Deductive && !p.GhostRule(r) {
 				roots = append(roots, l.Atom.Relation)

@@ -3,7 +3,8 @@ package dedalus
 func (ch *checker) check() {
 	phases := []func(){
 		ch.mergeDeclarations, ch.shapes, ch.collect, ch.arities, ch.reserved, ch.clauseByClause, ch.inferTypes,
-		ch.findOffNodes, ch.observers, ch.stableRelations, ch.declaredRelations, ch.syncedRelations, ch.ghostReads, ch.inputs, ch.cycles, ch.invariant,
+		ch.findOffNodes, ch.observers, ch.stableRelations, ch.declaredRelations, ch.syncedRelations, ch.ghostReads,
+		ch.partDeclarations, ch.inputs, ch.cycles, ch.invariant,
 	}
 	if !ch.broken {
 		phases = append(phases, ch.definitions, ch.missingBaseCases, ch.similarRelations, ch.ordinaryNever)

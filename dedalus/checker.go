@@ -1,6 +1,9 @@
 package dedalus
 
-import "molly/datalog"
+import (
+	"molly/datalog"
+	"molly/dedalus/syntax"
+)
 
 // checker runs the static checks of one program. Each check has its own file and reports all that
 // it finds.
@@ -18,6 +21,7 @@ type checker struct {
 	nodes    []string // the node names; without a directive, nil until nodeNames infers them
 
 	declarations []*declaration
+	parts        []*syntax.Part
 	declared     map[string]*declaration
 	aliases      map[string]string // maps a built-in that the program shadows to its name in generated rules
 	offNodes     map[string]bool   // the relations that hold history at a location that is not a node

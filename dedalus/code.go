@@ -64,6 +64,7 @@ var allCodes = []Code{
 	{"no-node", Warning, "a sender, receiver or input location that is not a node", true},
 	{"no-skew", Warning, "localtime without clock skew", true},
 	{"overflow", Error, "arithmetic that does not fit into 64 bits", false},
+	{"part", Error, "an invalid part declaration, or a header that does not identify its parts", false},
 	{"persistent", Error, "an invalid persistent or keyed relation", false},
 	{"remote-read", Warning, "a protocol rule that reads global state", true},
 	{"remote-write", Warning, "a rule that writes remote state without a message", true},

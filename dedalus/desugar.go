@@ -18,7 +18,7 @@ type desugaring struct {
 
 // sugared reports whether the program needs desugaring.
 func (ch *checker) sugared() bool {
-	return len(ch.declarations) > 0 || slices.ContainsFunc(ch.clauses, func(c *clause) bool {
+	return len(ch.declarations) > 0 || len(ch.parts) > 0 || slices.ContainsFunc(ch.clauses, func(c *clause) bool {
 		return c.chooses() || c.everywhere || c.counts != nil || c.may && !c.fact ||
 			slices.ContainsFunc(c.body, (*literal).lexicographic)
 	})
@@ -63,6 +63,7 @@ func (ch *checker) desugar() *datalog.Program {
 			}
 		}
 	}
+	ch.lowerParts(p)
 	ch.hideBuiltins(p)
 	markObserverChoices(p)
 	ch.quoteSources(p)

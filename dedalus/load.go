@@ -159,6 +159,8 @@ func (ld *loading) read(s *source) {
 			ld.include(s, n)
 		case n.Declare != nil:
 			ld.declare(n.Declare)
+		case n.Part != nil:
+			ld.parts = append(ld.parts, n.Part)
 		case n.Stable != nil:
 			for _, s := range n.Stable {
 				ld.stable = append(ld.stable, named{spanOf(s.Name), s.Name.Value})
@@ -227,7 +229,7 @@ func (ld *loading) finish() (*Program, Diagnostics) {
 		ld.broken = true
 	}
 	ch := &checker{reporter: ld.reporter, clauses: ld.list, stable: ld.stable, consts: ld.consts, broken: ld.broken}
-	ch.defaults = ld.defaults
+	ch.defaults, ch.parts = ld.defaults, ld.parts
 	ch.language = cmp.Or(ld.gather.language, latestLanguage)
 	ch.declarations, ch.nodes = ld.declarations, ld.gather.settings.Nodes
 	if ch.check(); ld.ended {

@@ -48,6 +48,7 @@ type loading struct {
 	broken bool              // some text could not be read or parsed
 
 	declarations []*declaration
+	parts        []*syntax.Part
 	reloading    bool // the sources are given, so include clauses are ignored
 }
 

@@ -86,6 +86,7 @@ func (ch *checker) definitions() {
 				ch.fixWith(near, r.rename(near)...)
 			}
 		case slices.ContainsFunc(ch.declarations, func(d *declaration) bool { return d.synced != nil && d.synced.name == r.name }):
+		case ch.isHeader(r.name): // it carries its parts
 		case len(r.reads) == 0 && !failed && !outcome && (invariant || r.name != goodName && ch.declared[r.name] == nil):
 			ch.unread(r)
 		}

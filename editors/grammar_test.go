@@ -23,6 +23,7 @@ var scopeClass = []struct {
 	{"keyword.control", highlight.Keyword},
 	{"storage.type.const", highlight.Keyword},
 	{"storage.modifier.stable", highlight.Keyword},
+	{"storage.modifier.part", highlight.Keyword},
 	{"storage.modifier.may", highlight.Keyword},
 	{"storage.modifier.time", highlight.Timing},
 	{"support.function.builtin", highlight.Builtin},

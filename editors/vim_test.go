@@ -27,6 +27,7 @@ var groups = map[string]highlight.Class{
 	"dedalusNotin":         highlight.Keyword,
 	"dedalusInclude":       highlight.Keyword,
 	"dedalusMay":           highlight.Keyword,
+	"dedalusOf":            highlight.Keyword,
 	"dedalusModifier":      highlight.Keyword,
 	"dedalusDeclaration":   highlight.Keyword,
 	"dedalusTiming":        highlight.Timing,
@@ -58,6 +59,7 @@ var groups = map[string]highlight.Class{
 	"dedalusConst":         "",
 	"dedalusLimit":         "",
 	"dedalusStable":        "",
+	"dedalusPart":          "",
 	"dedalusOtherTime":     "",
 }
 

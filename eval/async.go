@@ -25,7 +25,7 @@ func (m *machine) useAsync(spec failure.Spec) {
 // asyncArrivals lists the possible arrivals of a message that is sent now, given its arrival on a
 // reliable link.
 func (m *machine) asyncArrivals(r *rule, sender valueID, head []valueID, punctual []arrival) []arrival {
-	n, c := m.unreliable, m.circuit
+	n := m.unreliable
 	from, to := m.values.list[sender], m.values.list[head[0]]
 	if m.now >= n.spec.EFF || !datalog.Unreliable(n.spec, m.nodes, from, to) {
 		return punctual
@@ -34,11 +34,24 @@ func (m *machine) asyncArrivals(r *rule, sender valueID, head []valueID, punctua
 		clear(n.arrivals)
 		n.sent = m.now
 	}
-	name := m.program.MessageName(r.Head.Relation, from, m.decode(head))
+	args := m.decode(head)
+	name := m.program.MessageName(r.Head.Relation, from, args)
 	list, known := n.arrivals[name]
 	if known {
 		return list
 	}
+	if d := m.program.PartOf(r.Head.Relation); d != nil {
+		list = m.partArrivals(d, from, args)
+	} else {
+		list = m.messageArrivals(name, from, to)
+	}
+	m.tick(len(list))
+	n.arrivals[name] = list
+	return list
+}
+
+func (m *machine) messageArrivals(name string, from, to datalog.Value) (list []arrival) {
+	n, c := m.unreliable, m.circuit
 	sent := m.net.Lost(from.Text(), to.Text(), m.now).Not()
 	for at := m.next; at <= min(max(m.next, n.spec.EFF-1), m.eot); at++ {
 		arrives := m.net.Occurs(failure.ArriveAt(name, at))
@@ -49,9 +62,49 @@ func (m *machine) asyncArrivals(r *rule, sender valueID, head []valueID, punctua
 			list = append(list, arrival{at, lit})
 		}
 	}
-	m.tick(len(list))
-	n.arrivals[name] = list
 	return list
+}
+
+// partArrivals lists the arrivals of the header that is sent with a part. The header can depend on
+// the scenario.
+func (m *machine) partArrivals(d *datalog.Part, from datalog.Value, args []datalog.Value) (list []arrival) {
+	c := m.circuit
+	headers := m.matchingHeaders(m.table(int(m.program.Leaving(d)), m.now).ids, d, from, args)
+	for _, id := range headers {
+		name := m.program.MessageName(d.Header, from, m.Args(id)[1:])
+		for _, a := range m.messageArrivals(name, from, args[0]) {
+			if len(headers) > 1 { // otherwise it is implied, because a part without a header aborts the run
+				a.lit = c.And(a.lit, m.Lit(id))
+			}
+			if i := slices.IndexFunc(list, func(b arrival) bool { return b.at == a.at }); i >= 0 {
+				list[i].lit = c.Or(list[i].lit, a.lit)
+			} else {
+				list = append(list, a)
+			}
+		}
+	}
+	return list
+}
+
+// matchingHeaders selects the headers of a part from facts of [datalog.Program.Leaving].
+func (l *Lineage) matchingHeaders(leaving []FactID, d *datalog.Part, from datalog.Value, part []datalog.Value) (list []FactID) {
+	for _, id := range leaving {
+		if sent := l.Args(id); sent[0] == from && d.Matches(sent[1:], part) {
+			list = append(list, id)
+		}
+	}
+	return list
+}
+
+// carrier returns the name by which faults refer to a message. For a part, that is the name of the
+// header that is sent with it.
+func (r *Run) carrier(m Message) string {
+	if d := r.program.PartOf(m.Relation); d != nil {
+		if headers := r.matchingHeaders(r.At(r.program.Leaving(d), m.Sent), d, m.From, m.Args); headers != nil {
+			return r.program.MessageName(d.Header, m.From, r.Args(headers[0])[1:])
+		}
+	}
+	return r.program.MessageName(m.Relation, m.From, m.Args)
 }
 
 // attributeArrivals keeps, for each arrival of a message that was sent several times, only the
@@ -59,7 +112,7 @@ func (m *machine) asyncArrivals(r *rule, sender valueID, head []valueID, punctua
 func (r *Run) attributeArrivals() {
 	r.sendTimes = map[string][]int{}
 	for _, m := range r.sendings() {
-		name := r.program.MessageName(m.Relation, m.From, m.Args)
+		name := r.carrier(m)
 		if !slices.Contains(r.sendTimes[name], m.Sent) {
 			r.sendTimes[name] = append(r.sendTimes[name], m.Sent)
 		}

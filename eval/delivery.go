@@ -16,7 +16,7 @@ func (r *Run) Deliveries(m Message) []failure.Delivery {
 	if r.sendTimes == nil {
 		return r.Scenario.Deliveries(r.Spec, m.From.Text(), m.To.Text(), m.Sent)
 	}
-	name := r.program.MessageName(m.Relation, m.From, m.Args)
+	name := r.carrier(m)
 	return r.Scenario.AsyncDeliveries(r.Spec, failure.Sending{
 		Message: name, From: m.From.Text(), To: m.To.Text(), Time: m.Sent, Times: r.sendTimes[name],
 	})

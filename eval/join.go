@@ -234,6 +234,10 @@ func (m *machine) fire(r *rule) {
 	if lit == circuit.False {
 		return
 	}
+	if r.Aborts {
+		m.abort(r, head, lit)
+		return
+	}
 	if r.aggregates {
 		f := m.record(r, none, m.next, lit)
 		if r.Timing != datalog.Asynchronous || m.net != nil {

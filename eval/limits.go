@@ -80,11 +80,14 @@ func (l *Lineage) Largest() []RelationSize {
 	return largest
 }
 
-// Overflow records that a rule computed an integer that does not fit in 64 bits.
+// Overflow records that a rule computed an integer that does not fit in 64 bits, or that it
+// aborted the run.
 type Overflow struct {
 	Rule int
 	Time int
 	Lit  circuit.Lit // the scenarios in which it happens
+	// Reason describes the error if the rule is marked [datalog.Rule.Aborts].
+	Reason string
 }
 
 // Overflows returns the overflows that some scenario may reach, in the order of time.

@@ -39,6 +39,12 @@ func (m *machine) inspectRule(r *rule) {
 	}
 }
 
+// abort records an instance of a rule that detects an error in the program.
+func (m *machine) abort(r *rule, head []valueID, lit circuit.Lit) {
+	reason := m.program.AbortReason(r.Rule, m.decode(head), m.now)
+	m.overflows = append(m.overflows, Overflow{Rule: r.ID, Time: m.now, Lit: lit, Reason: reason})
+}
+
 // binding holds the variables of one rule instance that is being checked for overflow.
 type binding struct {
 	m          *machine

@@ -154,10 +154,12 @@ func (c *completer) inClause() {
 		c.constants(1)
 	case len(c.tokens) == 0:
 		c.relations(false)
-		for _, word := range []string{"include", "const", "stable", "persistent", "ghost", "may", "fault", "delete"} {
+		for _, word := range []string{"include", "const", "stable", "persistent", "ghost", "part", "may", "fault", "delete"} {
 			c.add(2, word, word+" ", completeKeyword, "", keywordDocs[word])
 		}
-	case len(c.tokens) <= 2 && slices.Contains([]string{"stable", "persistent", "ghost", "may", "fault", "delete"}, last.Value):
+	case len(c.tokens) <= 2 && slices.Contains([]string{"stable", "persistent", "ghost", "part", "may", "fault", "delete"}, last.Value):
 		c.relations(false)
+	case c.tokens[0].Value == "part" && c.tokens[min(1, len(c.tokens)-1)].Type == syntax.Ident && last.Value == ")":
+		c.add(0, "of", "of ", completeKeyword, "", keywordDocs["part"])
 	}
 }

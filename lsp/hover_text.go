@@ -24,6 +24,7 @@ var keywordDocs = map[string]string{
 	"delete":     "`delete p(N, X)@next :- …;` removes tuples of a persistent relation. An insertion in the same round wins.",
 	"fault":      "`fault corrupt(N) :- …;` is like a `may` rule, but counts as a fault: it occurs before EFF, once in a run unless it says `up to N times`.",
 	"synced":     "`stable persistent log synced by flush;`: a restart can undo the changes to `log` since `flush` last held at the node.",
+	"part":       "`part report(P, R, _) of promise(P, R);`: in an asynchronous network, a `report` arrives exactly when the `promise` that it was sent with does.",
 	"ghost":      "`ghost p;`: `p` records history for invariants. It persists, faults do not affect it, and the protocol cannot read it.",
 	"choose":     "`choose<X>` is any one value of `X` in a group. A search tries all choices.",
 	"times":      "`may p(\"a\")@1..9 up to 3 times;` is an input that holds at no more than 3 of these times.",

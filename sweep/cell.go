@@ -5,7 +5,8 @@ import "molly/failure"
 // Answer is the verdict for one failure model.
 type Answer string
 
-// The answers. Overflow means that an admissible scenario causes an integer overflow, which is an
+// The answers. Overflow means that an admissible scenario causes an integer overflow or violates a
+// part declaration, which is an
 // error in the program.
 const (
 	Undecided Answer = "undecided"

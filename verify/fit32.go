@@ -122,22 +122,9 @@ func checkConstants32(p *datalog.Program, eot int) error {
 	return nil
 }
 
-// computes reports whether any rule uses arithmetic or sum.
+// computes reports whether any rule uses arithmetic or sum, or aborts.
 func computes(p *datalog.Program) bool {
-	for i := range p.Rules {
-		r := &p.Rules[i]
-		for t := range terms(r) {
-			if t.Kind == datalog.Expression {
-				return true
-			}
-		}
-		for _, a := range r.Head.Args {
-			if a.Aggregate == datalog.Sum {
-				return true
-			}
-		}
-	}
-	return false
+	return slices.ContainsFunc(p.Rules, func(r datalog.Rule) bool { return r.MayOverflow() })
 }
 
 // terms yields all terms of a rule, including subexpressions.

@@ -115,6 +115,16 @@ type ProgramError struct {
 	Text     string
 	Pos      datalog.Position
 	Scenario failure.Scenario // the scenario that triggers it
+	// Fix is set if a message violates its part declaration, and suggests a correction.
+	Fix string
+}
+
+// Code returns the error's diagnostic code.
+func (e *ProgramError) Code() string {
+	if e.Fix != "" {
+		return "part"
+	}
+	return "overflow"
 }
 
 func (e *ProgramError) Error() string {

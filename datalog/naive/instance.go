@@ -142,7 +142,7 @@ func bindEqualities(rule *datalog.Rule, b binding) binding {
 type Judgement uint8
 
 // The judgements: some literal fails; all hold; the decided ones hold, but some value
-// overflowed.
+// overflowed or the rule aborts.
 const (
 	Fails Judgement = iota
 	Holds
@@ -204,7 +204,7 @@ func (i Instance) Judge(present func(datalog.Atom, Pattern) bool) Judgement {
 			}
 		}
 	}
-	if poisoned {
+	if poisoned || i.Rule.Aborts {
 		return Overflowed
 	}
 	return Holds

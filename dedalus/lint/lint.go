@@ -142,7 +142,7 @@ func (l *linter) crashedState() error {
 
 // overflow converts an arithmetic overflow to a diagnostic.
 func (l *linter) overflow(err *verify.ProgramError) dedalus.Diagnostic {
-	d := l.warning(err.Pos, 1, "overflow", err.Text)
+	d := l.warning(err.Pos, 1, err.Code(), err.Text)
 	d.Severity = dedalus.Error
 	return d
 }

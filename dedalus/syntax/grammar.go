@@ -11,15 +11,16 @@ import (
 // the language (any word after @, an expression in a fact), because later checks give better error
 // messages.
 //
-// The words stable, persistent, ghost, const, may, fault and delete are keywords only before a
+// The words stable, persistent, ghost, const, part, may, fault and delete are keywords only before a
 // name, so relations can have these names.
 //
-// Invariant: one of Include, Declare, Stable, Const and Head is set; the other fields need a Head.
+// Invariant: one of Include, Declare, Stable, Const, Part and Head is set; the other fields need a Head.
 type Tree struct {
 	Include *Token       `parser:"  'include' @String"`
 	Declare *Declaration `parser:"| (?= 'stable'? ( 'persistent' | 'ghost' ) Ident ) @@"`
 	Stable  []*Name      `parser:"| (?= 'stable' Ident ) 'stable' @@ ( ',' @@ )*"`
 	Const   *Const       `parser:"| (?= 'const' Ident ) @@"`
+	Part    *Part        `parser:"| (?= 'part' Ident ) @@"`
 	May     *Token       `parser:"| ( (?= 'may' Ident ) @'may' )?"`
 	Fault   *Token       `parser:"  ( (?= 'fault' Ident ) @'fault' )?"`
 	Delete  *Token       `parser:"  ( (?= 'delete' Ident ) @'delete' )?"`

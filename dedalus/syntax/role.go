@@ -9,7 +9,7 @@ const (
 	RoleHead           // the head relation of a rule, a fact or an input
 	RolePremise        // a relation in a positive premise
 	RoleNegated        // a relation under notin
-	RoleStable         // a relation that a stable, persistent or ghost clause names
+	RoleStable         // a relation that a stable, persistent, ghost or part clause names
 	RoleVariable       // a variable; in the file that declares it, a constant's name is RoleConstant
 	RoleWildcard       // _
 	RoleAggregate      // count, sum, min, max, or another name in that position
@@ -76,6 +76,8 @@ func (r *reader) contextual(i int) bool {
 	switch word := list[i].Value; {
 	case r.depth > 0 || i == 0:
 		return false
+	case r.declares == "part":
+		return word == "of" && i+1 < len(list) && list[i+1].Type == Ident
 	case isModifier(r.declares):
 		before := list[i-1].Value
 		named := i > modifiers(list) && before != "," && before != "by" && before != "default"
@@ -106,7 +108,7 @@ func (r *reader) name(i int) Role {
 		return RoleConstant
 	case isModifier(r.declares) && p.Value == "by", r.inBody && p.Value == ":":
 		return RolePremise
-	case isModifier(r.declares) && r.depth <= 0:
+	case (isModifier(r.declares) || r.declares == "part") && r.depth <= 0:
 		return RoleStable
 	case r.declares == "const" && i == 1:
 		return RoleConstant

@@ -44,9 +44,14 @@ func (s shift) tree(t *Tree) *Tree {
 			Declare: maybe(t.Declare, s.declaration), Limit: maybe(t.Limit, s.token),
 			Fault: maybe(t.Fault, s.token), Delete: maybe(t.Delete, s.token), LastLimit: maybe(t.LastLimit, s.token),
 			May: maybe(t.May, s.token), Head: maybe(t.Head, s.head), Body: maybe(t.Body, s.body),
+			Part: maybe(t.Part, s.part),
 		}
 	})
 }
+
+func (s shift) part(p Part) Part { return Part{maybe(p.Part, s.pattern), maybe(p.Header, s.pattern)} }
+
+func (s shift) pattern(p Pattern) Pattern { return Pattern{s.token(p.Name), each(p.Columns, s.name)} }
 
 func (s shift) name(n Name) Name { return Name{s.token(n.Name)} }
 

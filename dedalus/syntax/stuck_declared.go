@@ -10,7 +10,7 @@ func (s stuck) declaration() string {
 		next = s.before[1]
 	}
 	switch word := s.before[0].Value; {
-	case !isModifier(word) && word != "const" && !isPrefix(word):
+	case !isModifier(word) && word != "const" && word != "part" && !isPrefix(word):
 		return ""
 	case next.Type == Ident, len(s.before) == 1 && next.Value != "(" && next.Value != "@" && next.Value != ":-":
 		return word

@@ -17,6 +17,8 @@ const (
 func (s stuck) sugar() (expected, hint string) {
 	t, p, inside := s.token(), s.previous(1), s.opener() >= 0
 	switch n := modifiers(s.before); {
+	case s.declaration() == "part":
+		return s.inPart()
 	case n > 1, n == 1 && s.before[0].Value != "stable":
 		return s.inDeclaration()
 	case n == 1 && t.Value == "synced":

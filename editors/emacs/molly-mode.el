@@ -129,7 +129,7 @@ that begins a declaration.")
             (setq depth 0 body nil count 0 last nil declares nil))
            (t
             (when name
-              (when (and (= count 0) (member token `("const" ,@molly--prefixes ,@molly--modifiers))
+              (when (and (= count 0) (member token `("const" "part" ,@molly--prefixes ,@molly--modifiers))
                          (looking-at "[ \t]+[A-Za-z_]"))
                 (setq declares token))
               (when (>= from target)
@@ -156,6 +156,7 @@ DEPTH, BODY, COUNT, LAST and DECLARES are as in `molly--scan'."
                    (and (member name '("key" "default")) (equal last ")"))
                    (and (equal name "synced") (looking-at "[ \t]+by[ \t]"))
                    (and (equal name "by") (equal last "synced"))))
+          (and (equal declares "part") (equal name "of") (looking-at "[ \t]+[A-Za-z_]"))
           (and (member last molly--prefixes) (member name molly--prefixes)
                (looking-at "[ \t]+[A-Za-z_]"))
           (and (member declares `(nil ,@molly--prefixes)) (= depth 0) (> count 2)

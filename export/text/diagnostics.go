@@ -78,12 +78,16 @@ func participants(s dedalus.Setting, list []verify.Warning) []string {
 	return taking
 }
 
-// Overflow converts an integer overflow found by evaluation to a diagnostic.
+// Overflow converts an error found by evaluation, such as an integer overflow, to a diagnostic.
 func Overflow(p *dedalus.Program, err *verify.ProgramError) dedalus.Diagnostic {
-	return dedalus.Diagnostic{
-		Severity: dedalus.Error, Code: "overflow", Message: err.Text,
+	d := dedalus.Diagnostic{
+		Severity: dedalus.Error, Code: err.Code(), Message: err.Text,
 		Pos: err.Pos, Line: p.Line(err.Pos), Width: 1, Hint: happens(err.Scenario),
 	}
+	if err.Fix != "" {
+		d.Notes, d.Hint = []dedalus.Note{{Text: d.Hint}}, err.Fix
+	}
+	return d
 }
 
 // Narrow converts a number that an external engine cannot represent to a diagnostic.

@@ -71,6 +71,7 @@ func (p *printer) finding(s Subject, f verify.Finding, why Explained, room int) 
 	} else if why.Summary != nil {
 		section("Cause", why.Summary.Cause())
 	}
+	section("Note", separation(cmp.Or(why.Run, f.Run)))
 	if always := why.Reason != nil || why.Summary == nil; why.Run != nil && (always || room > headingLines) {
 		diagram, without := view.Terminal(why.Run, why.Reason)
 		if without != "" {
@@ -81,6 +82,22 @@ func (p *printer) finding(s Subject, f verify.Finding, why Explained, room int) 
 		}
 	}
 	section("To reproduce", s.Command("run", f.Scenario)+"\n"+s.Command("explain", f.Scenario)+"\n")
+}
+
+// separation mentions the part declaration if a run separates tuples that were sent together.
+func separation(run *eval.Run) string {
+	s, found := verify.Separated(run)
+	if !found {
+		return ""
+	}
+	p := run.Program()
+	tuple := func(m eval.Message) string { return datalog.FormatTuple(p.SourceName(m.Relation), m.Args) }
+	advice := "If they are one message, send them with a header and add `part … of …;` (see molly help language)."
+	if declaration := s.Declaration(p); declaration != "" {
+		advice = "If they are one message, declare it, for example: " + declaration
+	}
+	return fmt.Sprintf("The network separates %s and %s, which %s sent together at time %d.\n%s\n",
+		tuple(s.Header), tuple(s.Part), s.Header.From.Text(), s.Header.Sent, advice)
 }
 
 // inputLines lists the inputs of a scenario in time order, several to a line.

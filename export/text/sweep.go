@@ -103,6 +103,8 @@ func answer(style Style, c sweep.Cell) string {
 		return style.Paint(Bad, "violated without faults")
 	case c.Answer == sweep.Breaks:
 		return style.Paint(Bad, "counterexample")
+	case c.Answer == sweep.Overflow:
+		return style.Paint(Doubt, "error")
 	}
 	return style.Paint(Doubt, string(c.Answer))
 }
@@ -127,7 +129,7 @@ func pathEnd(w io.Writer, style Style, maxEOT int, path *sweep.Path, checked boo
 	case sweep.NoGoodRun:
 		p.printf("  %s: every EOT up to %d is vacuous or violates the invariant without faults\n", p.Paint(Doubt, "nothing to sweep"), maxEOT)
 	case sweep.Overflows:
-		p.printf("  integer overflow; %s\n", held)
+		p.printf("  error in the program; %s\n", held)
 	case sweep.Stopped:
 		p.printf("  %s: %s; %s\n", p.Paint(Doubt, "not complete"), sweep.Reason(path.Err), held)
 	}
@@ -142,7 +144,7 @@ func SweepEnd(w io.Writer, style Style, table bool, stopped error, journal strin
 		p.printf("\nThe columns are EFF 1, 2, 3 … up to EOT; EFF 0 is the same as 1.\n" +
 			"+ certified  f certified, non-vacuous only under " +
 			"faults or with inputs  - certified, but vacuous\n" +
-			"x counterexample  0 violated without faults  ! integer overflow  ? undecided\n")
+			"x counterexample  0 violated without faults  ! program error  ? undecided\n")
 	}
 	if stopped == nil {
 		return p.err

@@ -156,7 +156,9 @@ func (k *check) counterexample(ctx context.Context, c *Certificate) error {
 	if err != nil {
 		return err
 	}
-	if len(r.Overflows) > 0 {
+	if len(r.Overflows) > 0 && k.program.Rules[r.Overflows[0].Rule].Aborts {
+		return invalid("a message violates its part declaration in the run of %v: the program has no result", s)
+	} else if len(r.Overflows) > 0 {
 		return invalid("64-bit integer overflow in the run of %v: the program has no result", s)
 	}
 	var violated []string

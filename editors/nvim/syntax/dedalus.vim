@@ -58,6 +58,7 @@ call s:match('dedalusInclude', 'include' . s:stop, '')
 call s:match('dedalusMay', '\%(may\|fault\|delete\)\ze[ \t]\+\h', '')
 call s:match('dedalusModifier', '\%(stable\|persistent\|ghost\)\ze[ \t]\+\h\|key\ze[ \t]*(\|synced[ \t]\+by\ze[ \t]', 'contained')
 call s:match('dedalusDefault', 'default\ze\%([ \t]*[-0-9"]\|[ \t]\+\%((\|\%(synced\)\@!\h\)\)', 'contained skipwhite nextgroup=dedalusVariable')
+call s:match('dedalusOf', 'of\ze[ \t]\+\h', 'contained')
 call s:region('dedalusLimit', 'dedalusMay', 'up[ \t]\+to' . s:stop, 'dedalusMay', [['times', '']], 'oneline contains=dedalusNumber,dedalusVariable')
 
 " Regions end before what belongs to the clause, so that a missing parenthesis colours one clause.
@@ -69,6 +70,7 @@ call s:region('dedalusColumns', 'dedalusParen', '(', 'dedalusParen', [[')', '']]
 call s:region('dedalusBody', 'dedalusImplies', ':-', 'dedalusEnd', s:clause, 'contains=@dedalusTerms,dedalusRelation,dedalusBuiltin,dedalusInvariant,dedalusTiming,dedalusOtherTime,dedalusLimit')
 call s:region('dedalusConst', 'dedalusDeclaration', 'const\ze[ \t]\+\h', 'dedalusEnd', s:clause, 'contains=@dedalusTerms,dedalusAssign')
 call s:region('dedalusStable', 'dedalusDeclaration', '\%(stable\|persistent\|ghost\)\ze[ \t]\+\h', 'dedalusEnd', s:clause, 'contains=@dedalusComments,dedalusIllegal,dedalusNumber,dedalusHead,dedalusStableBuiltin,dedalusModifier,dedalusDefault,dedalusColumns,dedalusParenAlone,dedalusOperator,dedalusComma,dedalusNotin,dedalusInclude,dedalusString,dedalusOpenString')
+call s:region('dedalusPart', 'dedalusDeclaration', 'part\ze[ \t]\+\h', 'dedalusEnd', s:clause, 'contains=@dedalusComments,dedalusIllegal,dedalusHead,dedalusOf,dedalusColumns,dedalusParenAlone,dedalusComma,dedalusString,dedalusOpenString')
 
 " Strings and comments come last: nothing begins inside them.
 syntax region dedalusString start=/"\%(\%(\\.\|[^"\\]\)*"\)\@=/ skip=/\\./ end=/"/ oneline contains=dedalusEscape,dedalusBadEscape
@@ -94,6 +96,7 @@ highlight default link dedalusWildcard SpecialChar
 highlight default link dedalusAggregate Special
 highlight default link dedalusCount dedalusAggregate
 highlight default link dedalusDefault dedalusModifier
+highlight default link dedalusOf dedalusModifier
 highlight default link dedalusNumber Number
 highlight default link dedalusString String
 highlight default link dedalusEscape SpecialChar

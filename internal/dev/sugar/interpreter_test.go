@@ -90,6 +90,7 @@ type interpreter struct {
 	uses     map[occurrence]int
 	syncedAt map[slot]int // the last round whose stored tuples are durable
 	pool     []message    // every message that an asynchronous network has accepted
+	parcels               // the messages with parts
 }
 
 type decision struct{ taken, options int }
@@ -170,7 +171,7 @@ func (in *interpreter) run(eot int) {
 	clear(in.arriving)
 	clear(in.uses)
 	clear(in.syncedAt)
-	in.pool = nil
+	in.pool, in.parcels = nil, parcels{}
 	for in.time = 1; ; in.time++ {
 		in.read("boot") // it waits during a pause even if no rule reads it now
 		for _, r := range in.relations {
@@ -183,6 +184,7 @@ func (in *interpreter) run(eot int) {
 			in.store(r)
 			in.send(r)
 		}
+		in.sendParts()
 	}
 }
 
@@ -196,7 +198,7 @@ func (in *interpreter) read(name string) table {
 		return tuples
 	}
 	direct, events, initial := in.stated(r)
-	written := union(direct, in.deliver(name, union(events, in.fromPool(name))), in.initially(name, initial))
+	written := union(direct, in.deliver(name, union(events, in.fromPool(name), in.partsFromPool(r))), in.initially(name, initial))
 	for _, rule := range r.rules {
 		if timing(rule) == "" {
 			derived := in.derive(r, rule, "")
@@ -336,6 +338,10 @@ func (in *interpreter) send(r *relation) {
 			}
 		}
 		for _, m := range in.leaving(r.name, from, sent) {
+			in.unpacked = append(in.unpacked, message{r.name, from, m})
+			if r.part != nil && in.spec.Async {
+				continue
+			}
 			at := slot{r.name, in.time + 1}
 			if in.faults.Has(failure.LateBy(from, m.node(), in.time, 1)) {
 				at.time++

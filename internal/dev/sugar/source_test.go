@@ -24,6 +24,7 @@ type relation struct {
 	extreme                   string         // "max" or "min" if the last column is declared so
 	initial                   []*syntax.Expr // the default
 	syncedBy                  string
+	part                      *syntax.Part // the declaration that makes it a part
 	facts, rules              []*syntax.Tree
 }
 
@@ -48,6 +49,8 @@ func parse(text string) *program {
 			for _, d := range n.Declare.Relations {
 				p.relation(d.Name.Value).declare(n.Declare.Words, d)
 			}
+		case n.Part != nil:
+			p.relation(n.Part.Part.Name.Value).part = n.Part
 		case n.Stable != nil:
 			for _, name := range n.Stable {
 				p.relation(name.Name.Value).stable = true

@@ -1,0 +1,103 @@
+package verify
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"molly/datalog"
+	"molly/eval"
+)
+
+// Separation is a pair of tuples that a node sent to another in one round, and that an asynchronous
+// network did not deliver together. The author may have meant them as one message.
+type Separation struct {
+	Header, Part eval.Message // which is which is a guess
+}
+
+// Separated finds a separation in a run. It returns the one that most resembles a header and its
+// part.
+func Separated(run *eval.Run) (s Separation, found bool) {
+	if run == nil || !run.Spec.Async {
+		return s, false
+	}
+	p := run.Program()
+	// The header of a declared part stands for it.
+	messages := slices.DeleteFunc(run.Messages(), func(m eval.Message) bool { return p.PartOf(m.Relation) != nil })
+	for i, a := range messages {
+		for _, b := range messages[i+1:] {
+			if b.Sent != a.Sent {
+				break
+			}
+			if a.From != b.From || a.To != b.To || slices.Equal(a.Arrivals, b.Arrivals) {
+				continue
+			}
+			if next := guessHeader(p, a, b); !found || next.likeness(p) > s.likeness(p) {
+				s, found = next, true
+			}
+		}
+	}
+	return s, found
+}
+
+// likeness ranks separations. It prefers, in this order, different relations, rules with a common
+// premise, and a part that never arrives.
+func (s Separation) likeness(p *datalog.Program) (rank int) {
+	related := slices.ContainsFunc(p.Rules[s.Header.Rule].Body, func(l datalog.Literal) bool {
+		return l.Kind == datalog.Positive && !p.BuiltIn(l.Atom.Relation) &&
+			slices.ContainsFunc(p.Rules[s.Part.Rule].Body, func(k datalog.Literal) bool {
+				return k.Kind == datalog.Positive && k.Atom.Relation == l.Atom.Relation
+			})
+	})
+	for _, preferred := range []bool{s.Header.Relation != s.Part.Relation, related, !s.Part.Arrived} {
+		rank *= 2
+		if preferred {
+			rank++
+		}
+	}
+	return rank
+}
+
+// guessHeader relies on a part needing the premises of its header, and more.
+func guessHeader(p *datalog.Program, a, b eval.Message) Separation {
+	premises := cmp.Compare(len(p.Rules[a.Rule].Body), len(p.Rules[b.Rule].Body))
+	if isHeader(p, b) || !isHeader(p, a) && cmp.Or(premises, cmp.Compare(len(a.Args), len(b.Args))) > 0 {
+		return Separation{b, a}
+	}
+	return Separation{a, b}
+}
+
+func isHeader(p *datalog.Program, m eval.Message) bool {
+	return slices.ContainsFunc(p.Parts, func(d datalog.Part) bool { return p.SourceName(d.Header) == p.SourceName(m.Relation) })
+}
+
+// Declaration returns a part declaration that joins the two tuples, or "" if the rules need other
+// changes too. It shares the columns that have the same variable name and value.
+func (s Separation) Declaration(p *datalog.Program) string {
+	headerRule, partRule := &p.Rules[s.Header.Rule], &p.Rules[s.Part.Rule]
+	if s.Header.Relation == s.Part.Relation || isHeader(p, s.Part) || headerRule.Aggregates() || partRule.Aggregates() {
+		return ""
+	}
+	header, part := slices.Repeat([]string{"_"}, len(s.Header.Args)), slices.Repeat([]string{"_"}, len(s.Part.Args))
+	header[0] = cmp.Or(headVariable(headerRule, 0), "Receiver")
+	part[0] = header[0]
+	for i := 1; i < len(header); i++ {
+		name := headVariable(headerRule, i)
+		for j := 1; j < len(part) && name != "" && !slices.Contains(part, name); j++ {
+			if headVariable(partRule, j) == name && s.Part.Args[j] == s.Header.Args[i] {
+				header[i], part[j] = name, name
+			}
+		}
+	}
+	return fmt.Sprintf("part %s(%s) of %s(%s);",
+		p.SourceName(s.Part.Relation), strings.Join(part, ", "), p.SourceName(s.Header.Relation), strings.Join(header, ", "))
+}
+
+// headVariable returns the name of the variable in a column of a rule's head, or "".
+func headVariable(r *datalog.Rule, column int) string {
+	if t := r.Head.Args[column].Term; t.Kind == datalog.Variable {
+		return r.Vars[t.Var]
+	}
+	return ""
+}
