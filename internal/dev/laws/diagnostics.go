@@ -112,7 +112,13 @@ func diagnostics(lint func(*trial, files) dedalus.Diagnostics) Law {
 	}
 	evidence := []string{"all scenarios", "certified", "holds", "violated", "reached", "unreached",
 		"never fires", "holds only at", "trivial", "explanation", "proved"}
-	return Law{check: check, preferences: preferences{mistakes: true}, share: 0.5, decides: 0.7, evidence: evidence}
+	return Law{
+		check:       check,
+		preferences: preferences{mistakes: true},
+		share:       0.5,
+		decides:     0.7,
+		evidence:    evidence,
+	}
 }
 
 func (e *enumeration) checkWarning(d dedalus.Diagnostic) {
@@ -243,7 +249,9 @@ func neverViolated(e *enumeration, _ dedalus.Diagnostic, m match) func(*run) str
 
 func independentOfLoss(e *enumeration, _ dedalus.Diagnostic, _ match) func(*run) string {
 	return func(r *run) string {
-		lossless := slices.DeleteFunc(slices.Clone(r.scenario), func(f failure.Fault) bool { return f.Kind == failure.Omission || f.Kind == failure.Lose })
+		lossless := slices.DeleteFunc(slices.Clone(r.scenario), func(f failure.Fault) bool {
+			return f.Kind == failure.Omission || f.Kind == failure.Lose
+		})
 		d := difference(e.run(lossless).violations(), r.violations())
 		return when(d != "", "the list of violations "+d)
 	}

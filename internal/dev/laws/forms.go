@@ -256,7 +256,8 @@ func clock(builtin string) func(*generator, *rule) string {
 }
 
 func claim(g *generator) {
-	g.clauses = append(g.clauses, clause{head: `sometimes("seen")`, premises: []string{g.source().atom("_", g.of("_", "0", "1", "2"))}})
+	premise := g.source().atom("_", g.of("_", "0", "1", "2"))
+	g.clauses = append(g.clauses, clause{head: `sometimes("seen")`, premises: []string{premise}})
 }
 
 // include moves some clauses to another file.

@@ -1,6 +1,7 @@
 package laws
 
 import (
+	"iter"
 	"maps"
 	"regexp"
 	"slices"
@@ -26,10 +27,12 @@ var recipes = []recipe{
 	{regexp.MustCompile("add the premise `(?P<premise>.*)`"), addPremise},
 	{regexp.MustCompile("for an initial value, write `(?P<time>@1)`"), setTime},
 	{regexp.MustCompile("to state a fact at every time, write `(?P<time>@1..)`"), setTime},
-	{regexp.MustCompile(`use a longer run: eot=(?P<eot>\d+)`), func(p *program, _ int, m match) { p.spec.EOT = m.number("eot") }},
+	{regexp.MustCompile(`use a longer run: eot=(?P<eot>\d+)`), setEOT},
 }
 
 func addClause(p *program, _ int, m match) { *p = *p.withClauses(m["clause"]) }
+
+func setEOT(p *program, _ int, m match) { p.spec.EOT = m.number("eot") }
 
 func addPremise(p *program, at int, m match) {
 	p.clauses[at].premises = append(p.clauses[at].premises, m["premise"])
@@ -54,11 +57,17 @@ func hints(lint func(*trial, files) dedalus.Diagnostics) Law {
 			}
 		}
 	}
-	return Law{check: check, preferences: preferences{mistakes: true}, share: 0.5, decides: 0.3, evidence: []string{"dropped", "single-use", "lost-history"}}
+	return Law{
+		check:       check,
+		preferences: preferences{mistakes: true},
+		share:       0.5,
+		decides:     0.3,
+		evidence:    []string{"dropped", "single-use", "lost-history"},
+	}
 }
 
 // remedies yields the source text after each fix and hint of a diagnostic.
-func (t *trial) remedies(d dedalus.Diagnostic) func(func(string, files) bool) {
+func (t *trial) remedies(d dedalus.Diagnostic) iter.Seq2[string, files] {
 	return func(yield func(string, files) bool) {
 		for _, fix := range d.Fixes {
 			if !yield(fix.Title, t.files().fixed(fix)) {
@@ -67,7 +76,8 @@ func (t *trial) remedies(d dedalus.Diagnostic) func(func(string, files) bool) {
 		}
 		for _, r := range recipes {
 			m := find(r.hint, d.Hint)
-			if m == nil || slices.ContainsFunc(d.Fixes, func(f dedalus.Fix) bool { return m["clause"] != "" && strings.Contains(f.Title, m["clause"]) }) {
+			offered := func(f dedalus.Fix) bool { return m["clause"] != "" && strings.Contains(f.Title, m["clause"]) }
+			if m == nil || slices.ContainsFunc(d.Fixes, offered) {
 				continue
 			}
 			if !yield(m[""], t.edited(func(p *program) { r.apply(p, t.clauseAt(d.Pos), m) }).files()) {

@@ -48,7 +48,8 @@ func TestLawsCanFail(t *testing.T) {
 		return hints(func(t *trial, f files) dedalus.Diagnostics {
 			list := lint(t, f)
 			for i := range list {
-				list[i].Fixes = []dedalus.Fix{{Edits: []dedalus.Edit{{Pos: datalog.Position{File: mainFile, Line: 2, Column: 1}, Text: text}}}}
+				edit := dedalus.Edit{Pos: datalog.Position{File: mainFile, Line: 2, Column: 1}, Text: text}
+				list[i].Fixes = []dedalus.Fix{{Edits: []dedalus.Edit{edit}}}
 			}
 			return list
 		})

@@ -40,7 +40,13 @@ func monotonic(kinds []faultKind) Law {
 			return
 		}
 	}
-	return Law{check: check, preferences: preferences{violated: true}, share: 1, decides: 0.9, evidence: []string{"same run", "counterexample with faults"}}
+	return Law{
+		check:       check,
+		preferences: preferences{violated: true},
+		share:       1,
+		decides:     0.9,
+		evidence:    []string{"same run", "counterexample with faults"},
+	}
 }
 
 // widensTo reports whether another failure model is valid, and is meant to allow more. An

@@ -39,11 +39,16 @@ func needed(falsify func(*coverage.Mutant)) Law {
 			}
 		}
 	}
-	return Law{check: check, share: 0.1, decides: 0.7, evidence: []string{"violates", "disables", "equivalent", "changes-state"}}
+	return Law{
+		check:    check,
+		share:    0.1,
+		decides:  0.7,
+		evidence: []string{"violates", "disables", "equivalent", "changes-state"},
+	}
 }
 
-// certifiedPart returns a certified version of the program, which coverage needs. It replaces the
-// invariants with those of several about the last relations that hold.
+// certifiedPart returns a certified version of the program, which coverage needs. Usually it
+// replaces the invariants with new ones, and keeps those that hold.
 func (t *trial) certifiedPart() (*program, *subject) {
 	s := t.load(t.program)
 	if s == nil {
@@ -76,8 +81,8 @@ func (t *trial) certifiedPart() (*program, *subject) {
 	return p, t.load(p)
 }
 
-// without returns the program without the part that a mutant deletes, or nil if the part is not one
-// of its clauses or premises.
+// without returns the program without the part that a mutant deletes. It returns nil for a premise
+// that the generator wrote as part of a longer one.
 func (p *program) without(m *coverage.Mutant) *program {
 	i := p.clauseAt(m.Clause.Pos)
 	switch m.Part {

@@ -15,7 +15,11 @@ import (
 // Output is the law that no internal name or error reaches the output of a command. It writes its
 // files to dir.
 func Output(main Main, dir string) Law {
-	law := Law{preferences: preferences{mistakes: true, violated: true}, share: 0.25, decides: 0.9}
+	law := Law{
+		preferences: preferences{mistakes: true, violated: true},
+		share:       0.25,
+		decides:     0.9,
+	}
 	var weighted []command
 	for _, c := range commands {
 		weighted = append(weighted, slices.Repeat([]command{c}, c.weight)...)
@@ -142,7 +146,8 @@ func (w *workspace) step(s *subject) result {
 // internalPatterns match text that only a bug prints. A generated relation has a name with a digit
 // or a built-in name, and its helpers add a dot and a purpose.
 var internalPatterns = map[string]*regexp.Regexp{
-	"helper relation":  regexp.MustCompile(`\b(?:[a-zA-Z]+\d+|never|pre|post|sometimes|` + strings.Join(builtins, "|") + `)(?:\.\d+)?\.[a-z]{2,}`),
+	"helper relation": regexp.MustCompile(`\b(?:[a-zA-Z]+\d+|never|pre|post|sometimes|` +
+		strings.Join(builtins, "|") + `)(?:\.\d+)?\.[a-z]{2,}`),
 	"helper variable":  regexp.MustCompile(`\b_Node\b`),
 	"internal error":   regexp.MustCompile(`panic|goroutine |bug in molly|internal error|EOT is 0`),
 	"missing position": regexp.MustCompile(`kept by \.|\[\.?\]\n|\(\.?\)|[\[( ]\.?:0\b`),

@@ -24,7 +24,13 @@ func Replay(main Main, dir string) Law {
 		}
 	}
 	evidence := []string{"run", "explain", "trace", "certificate", "claim", "prove"}
-	return Law{check: check, share: 0.5, decides: 0.4, evidence: evidence, preferences: preferences{violated: true}}
+	return Law{
+		check:       check,
+		share:       0.5,
+		decides:     0.4,
+		evidence:    evidence,
+		preferences: preferences{violated: true},
+	}
 }
 
 var (

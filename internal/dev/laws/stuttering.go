@@ -29,7 +29,13 @@ func stuttering(excluded ...string) Law {
 		}
 		t.stutter(s, g)
 	}
-	return Law{check: check, preferences: preferences{excluded: excluded}, share: 1, decides: 0.8, evidence: []string{"pause at time 1", "later pause"}}
+	return Law{
+		check:       check,
+		preferences: preferences{excluded: excluded},
+		share:       1,
+		decides:     0.8,
+		evidence:    []string{"pause at time 1", "later pause"},
+	}
 }
 
 // readsTime reports whether a premise has the absolute time.
@@ -110,6 +116,9 @@ func (g gap) spans(f failure.Fault, sc failure.Scenario, spec failure.Spec) bool
 func (g gap) shiftFault(f failure.Fault) failure.Fault {
 	if f.Kind == failure.LostWrite && !strings.HasPrefix(f.Node, failure.AsOfPrefix) {
 		return f.At(g.shifted(f.Time+1) - 1) // it belongs to the outage in the next round
+	}
+	if f.Kind == failure.Arrive && f.Time == g.start {
+		return f // it waits with the other messages of its round, which an aggregate counts together
 	}
 	return f.At(g.shifted(f.Time))
 }
