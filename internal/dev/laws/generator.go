@@ -57,9 +57,11 @@ type rule struct {
 	readable []*relation // the relations that it can negate or aggregate
 }
 
+func randomFor(seed uint64) *rand.Rand { return rand.New(rand.NewPCG(seed, 0)) }
+
 // generate returns the program of a seed. An error means that Molly rejects a valid program.
 func generate(from loader, seed uint64, prefer preferences) (*program, error) {
-	random := rand.New(rand.NewPCG(seed, 0))
+	random := randomFor(seed)
 	for {
 		g := &generator{Rand: random, preferences: prefer, loader: from}
 		err := g.generate(prefer.choose(seed, random))

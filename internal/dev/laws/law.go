@@ -88,6 +88,9 @@ func (l Law) Test(t *testing.T, firstSeed uint64, programs int) {
 		return count >= length && total.programs < maxCycles*length && l.gaps(total) != nil
 	}
 	for seed := firstSeed; total.programs < count || unfinished(); seed++ {
+		if total.programs >= count && !l.closesGap(total, seed) {
+			continue
+		}
 		trial := l.trySeed(t.Context(), seed)
 		for _, v := range total.add(trial, seed) {
 			p, v := l.shrink(t.Context(), trial.program, seed, v)

@@ -67,14 +67,27 @@ func (l Law) gaps(total *tally) (gaps []string) {
 			gaps = append(gaps, fmt.Sprintf("no program had the case %q", name))
 		}
 	}
-	features := l.allowed()
+	for _, pair := range total.missingPairs(l.allowed()) {
+		gaps = append(gaps, fmt.Sprintf("no decided program had both %s and %s", pair[0], pair[1]))
+	}
+	return gaps
+}
+
+// missingPairs lists the pairs of features that could occur together, but have not.
+func (total *tally) missingPairs(features []feature) (missing [][2]string) {
 	for i, a := range features {
 		for _, b := range features[:i] {
 			pair := [2]string{b.name, a.name}
 			if !total.pairs[pair] && !slices.Contains(conflicts, pair) {
-				gaps = append(gaps, fmt.Sprintf("no decided program had both %s and %s", b.name, a.name))
+				missing = append(missing, pair)
 			}
 		}
 	}
-	return gaps
+	return missing
+}
+
+// closesGap reports whether the program of a seed may close a gap. Missing pairs come first.
+func (l Law) closesGap(total *tally, seed uint64) bool {
+	features := l.choose(seed, randomFor(seed))
+	return total.missingPairs(l.allowed()) == nil || total.missingPairs(features) != nil
 }
