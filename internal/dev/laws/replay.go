@@ -45,7 +45,10 @@ func violatedTuples(output, heading string) (tuples []string) {
 	_, section, _ := strings.Cut(output, heading)
 	section, _, _ = strings.Cut(section, "\n\n")
 	for line := range strings.Lines(section) {
-		if tuple := violationPattern.FindString(line); tuple != "" && !strings.HasPrefix(line, "    ") {
+		if strings.HasPrefix(line, "    ") {
+			continue // a conflict
+		}
+		for _, tuple := range violationPattern.FindAllString(line, -1) {
 			tuples = append(tuples, strings.TrimSuffix(tuple, " is missing"))
 		}
 	}
