@@ -1,11 +1,13 @@
 package protocols_test
 
 import (
+	"errors"
 	"testing"
 
 	"molly/failure"
 	"molly/internal/dev/volume"
 	"molly/verify"
+	"molly/verify/prove"
 )
 
 // Each invariant of the replicated logs detects a known mistake within the expected bounds.
@@ -35,5 +37,28 @@ func TestReplicatedLogMistakes(t *testing.T) {
 		if err != nil || v.Kind != verify.Counterexample {
 			t.Errorf("%s with %q: no violation of %s (%v)", name, c.wrong, c.invariant, err)
 		}
+	}
+}
+
+// Multi-Paxos is safe in an asynchronous network only with both changes that its description names.
+func TestAsyncMultiPaxos(t *testing.T) {
+	const name = "agreement/multi-paxos-parts"
+	source := load(t, name).Program
+	o := verify.Options{Spec: failure.Spec{EOT: 8, EFF: 8}.WithAsync(), Nodes: source.Settings().Nodes}
+	repeats := changed(t, name, name, ", notin promised(N, R, P)", "")
+	_, err := verify.Verify(t.Context(), repeats.Datalog(), o)
+	if wrong, ok := errors.AsType[*verify.ProgramError](err); !ok || wrong.Code() != "part" {
+		t.Errorf("a repeated promise gives %v", err)
+	}
+	if volume.Reduced() {
+		return
+	}
+	separate := changed(t, name, name, "part report(P, R, _, _, _, _) of promise(P, R, _);", "")
+	if v, err := verify.Verify(t.Context(), separate.Datalog(), o); err != nil || v.Kind != verify.Counterexample {
+		t.Errorf("no violation without the part declaration (%v)", err)
+	}
+	r, err := prove.Prove(t.Context(), source.Datalog(), prove.Options{Spec: o.Spec, Nodes: o.Nodes})
+	if err != nil || r.Verdict != prove.Proved {
+		t.Errorf("not proved (%v)", err)
 	}
 }

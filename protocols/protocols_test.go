@@ -46,7 +46,7 @@ func load(t *testing.T, name string) *expect.File {
 // many.
 var unbreakable = []string{
 	"agreement/paxos", "agreement/paxos-stable", "agreement/raft-election", "agreement/raft-stable",
-	"agreement/multi-paxos", "agreement/raft", "agreement/pbft", "replication/wal-batch",
+	"agreement/multi-paxos", "agreement/multi-paxos-parts", "agreement/raft", "agreement/pbft", "replication/wal-batch",
 	"replication/abd-atomic", "replication/append-indexed", "replication/lease-fenced",
 }
 
