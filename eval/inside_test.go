@@ -221,7 +221,7 @@ func TestOverflowOfOtherBindings(t *testing.T) {
 			t.Fatal(err)
 		}
 		delivered := space.Circuit.Var(failure.Omit("a", "b", 1)).Not()
-		want := []Overflow{{3, 2, delivered}, {3, 3, delivered}}
+		want := []Overflow{{Rule: 3, Time: 2, Lit: delivered}, {Rule: 3, Time: 3, Lit: delivered}}
 		if negated == `r(_, _)` {
 			want = nil // of no binding
 		}
