@@ -16,7 +16,7 @@ import (
 //go:embed eval/*.go eval/*/*.go failure/*.go hazard/*.go hazard/*/*.go provenance/*.go
 //go:embed sweep/*.go verify/*.go verify/*/*.go verify/internal/*/*.go export/*/*.go viz/*.go viz/*/*.go viz/internal/*/*.go
 //go:embed explore/*.go explore/*/*.go node/*.go node/dedalus/*.go node/predicate/*.go node/trace/*.go
-//go:embed internal/base/*/*.go playground/engine/*.go playground/wasm/*.go
+//go:embed internal/base/*/*.go internal/tolerance/*.go playground/engine/*.go playground/wasm/*.go
 //go:embed history/*.go internal/front/render/*/*.go internal/front/verification/*.go verify/certify/released.txt
 var engineSource embed.FS
 

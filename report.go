@@ -8,6 +8,7 @@ import (
 	"molly/dedalus"
 	"molly/eval"
 	"molly/export/prototype"
+	"molly/export/text"
 	"molly/failure"
 	"molly/verify/coverage"
 	"molly/viz/report"
@@ -28,6 +29,8 @@ type ReportOptions struct {
 	Warnings dedalus.Diagnostics
 	// Coverage, if set, adds the result of [Question.Coverage] to the page.
 	Coverage *coverage.Result
+	// Tolerance, if set, adds the result of [Program.Tolerance] to the page.
+	Tolerance *Tolerance
 	// KnownOnly explains executions from cached evaluations only.
 	KnownOnly bool
 
@@ -83,10 +86,14 @@ func (q *Question) Report(ctx context.Context, folder string, v *Verdict, o Repo
 	}
 	begun(w)
 	subject := q.Subject()
+	var table *report.Tolerance
+	if o.Tolerance != nil {
+		table = &report.Tolerance{Table: o.Tolerance, Command: text.Tolerated{Subject: subject, Table: o.Tolerance}.Command}
+	}
 	return w.Fill(ctx, report.Search{
 		Source: source, Program: q.Program.Program, Outcomes: q.Outcomes, Seed: o.Search.Seed, Verdict: v, Warnings: o.Warnings,
-		Coverage: o.Coverage,
-		Command:  subject.SearchCommand(o.Search),
-		Replay:   func(sc failure.Scenario) string { return subject.Command("run", sc) },
+		Coverage: o.Coverage, Tolerance: table,
+		Command: subject.SearchCommand(o.Search),
+		Replay:  func(sc failure.Scenario) string { return subject.Command("run", sc) },
 	}, runs, bounds)
 }

@@ -11,14 +11,14 @@ import (
 // commandGroups lists the commands by task. The rest appear under "Other commands".
 var commandGroups = []struct{ title, commands string }{
 	{"Write a spec", "new protocols check lint fmt watch playground"},
-	{"Verify a spec", "verify prove coverage repair sweep test count hazard check-certificate"},
+	{"Verify a spec", "verify prove tolerance coverage repair sweep test count hazard check-certificate"},
 	{"Inspect a run of a spec", "run explain draw report"},
 	{"Test code and asynchronous nodes", "fuzz explore perf live build maelstrom merge minimize replay trace debug step"},
 	{"Integrate with other tools", "compile schema lsp mcp completion"},
 }
 
 const specCommands = "verify prove sweep test count hazard check-certificate run explain draw report " +
-	"watch compile coverage repair"
+	"watch compile coverage repair tolerance"
 
 // flagGroups lists the less common flags of the spec commands. A flag joins the first group that
 // names it, because some names, such as --width, mean different things in different commands.
@@ -37,7 +37,7 @@ var flagGroups = []struct{ title, commands, flags string }{
 	{"Search", "verify report", "strategy solver negation width seed"},
 	{"Output", "verify", "format certificate trace debug each-loss strict werror"},
 	{"Resource limits", specCommands,
-		"timeout timeout-each max-memory max-facts max-executions max-nodes max-values"},
+		"timeout timeout-each max-memory max-facts max-executions max-nodes max-values effort"},
 }
 
 // groupHelp arranges the commands and flags in the help of root.

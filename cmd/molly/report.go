@@ -110,6 +110,7 @@ type pageFlag struct {
 	cachedOnly bool // a resource limit ended the search, so use only cached evaluations
 	written    sample.Result
 	coverage   *coverage.Result // shown on the page, if set
+	tolerance  *molly.Tolerance // likewise
 }
 
 func (f *pageFlag) register(c *cobra.Command, what string) {
@@ -171,7 +172,7 @@ func (f *pageFlag) write(ctx context.Context, e *session, o verify.Options, v *v
 	f.written, err = e.Report(ctx, f.dir, v, molly.ReportOptions{
 		Limit: f.limit, Prototype: f.prototype, Log: log, Search: o, Warnings: e.warnings, KnownOnly: f.cachedOnly,
 		Progress: func(number, of int) { p.Say(fmt.Sprintf("writing execution %d of %d", number, of)) },
-		Large:    e.warnLarge, Begun: e.Backstop.Unfinished, Coverage: f.coverage,
+		Large:    e.warnLarge, Begun: e.Backstop.Unfinished, Coverage: f.coverage, Tolerance: f.tolerance,
 	})
 	switch {
 	case isError[*atomicfile.Refused](err):

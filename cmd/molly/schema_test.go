@@ -400,6 +400,8 @@ hazard delivery/ack --max-executions 2 --json
 count takeover.ded --json
 coverage agreement/paxos --eot 7 --eff 6 --extra-rounds 1 --json
 coverage delivery/counter --json
+tolerance commit/2pc-log delivery/retry takeover.ded --json
+tolerance counting.ded --eot 3 --eff 2 --json
 coverage counting.ded --eot 1 --eff 0 --max-facts 50 --json
 coverage delivery/simple --json
 repair delivery/simple --json

@@ -28,6 +28,11 @@ func (t *tool) begin(s sources, o molly.Options, files []string) (*session, erro
 	if err != nil {
 		return nil, err
 	}
+	return t.newSession(program, o)
+}
+
+// newSession resolves the failure model and nodes of a loaded program.
+func (t *tool) newSession(program *molly.Program, o molly.Options) (*session, error) {
 	q, err := program.Question(o)
 	if err != nil {
 		t.Show(program.Warnings)

@@ -87,6 +87,7 @@ var quickCommands = map[string]func(*tool) *cobra.Command{
 	"lint":              (*tool).lintCommand,
 	"prove":             (*tool).proveCommand,
 	"run":               (*tool).runCommand,
+	"tolerance":         (*tool).toleranceCommand,
 	"verify":            (*tool).verifyCommand,
 }
 

@@ -27,6 +27,7 @@ var documents = []document{
 	{"explain", []any{Explain{}}},
 	{"hazard", []any{Hazard{}}},
 	{"count", []any{Count{}}},
+	{"tolerance", []any{Tolerance{}}},
 	{"coverage", []any{SpecCoverage{}}},
 	{"repair", []any{Repair{}}},
 	{"sweep", []any{Sweep{}}},

@@ -58,7 +58,7 @@ func (f *filler) head(without []string) Report {
 		{Name: "search", Text: effort},
 		{Name: "command", Text: f.Command},
 	}
-	p.Files, p.Coverage = f.files(), f.Coverage
+	p.Files, p.Coverage, p.Tolerance = f.files(), f.Coverage, f.Tolerance
 	return p
 }
 

@@ -21,6 +21,7 @@ type pageData struct {
 	Executions []entry
 	Programs   []program
 	Covered    *coverageData
+	Tolerated  *toleranceData
 }
 
 // program is a source file, split at the boundaries of its rules.
@@ -41,6 +42,7 @@ func index(r Report, list []entry) ([]byte, error) {
 		return nil, err
 	}
 	d := pageData{Report: r, Mark: template.HTML(mark), Executions: list, Covered: newCoverage(r.Coverage)}
+	d.Tolerated = newTolerance(r.Tolerance)
 	for _, f := range r.Files {
 		d.Programs = append(d.Programs, program{f.Name, pieces(f)})
 	}

@@ -37,6 +37,8 @@ type Report struct {
 	Files   []File
 	// Coverage, if set, adds a section with the annotated rules.
 	Coverage *coverage.Result
+	// Tolerance, if set, adds a section with the tolerance table.
+	Tolerance *Tolerance
 }
 
 // Kind is the badge of a verdict or an execution.

@@ -20,6 +20,8 @@ type Search struct {
 	Warnings dedalus.Diagnostics
 	// Coverage, if set, adds a section with the annotated rules.
 	Coverage *coverage.Result
+	// Tolerance, if set, adds a section with the tolerance table.
+	Tolerance *Tolerance
 	// Command is the command line that repeats the search. Replay returns the command line that
 	// runs one scenario.
 	Command string

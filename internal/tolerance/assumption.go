@@ -1,0 +1,203 @@
+package tolerance
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"molly/datalog"
+	"molly/failure"
+	"molly/internal/base/numeral"
+)
+
+// assumption describes a row: a kind of fault, or more nodes.
+type assumption struct {
+	name string
+	// words describes the assumption in a model that has it.
+	words func(failure.Spec) string
+	// allow enables the faults. It never lowers a bound.
+	allow    func(*failure.Spec)
+	newNodes int
+	// irrelevant and unsupported, if set, return why the assumption cannot affect a program or cannot
+	// be checked on it, or "".
+	irrelevant, unsupported func(*datalog.Program, []string) string
+	// within names a row that admits every run of this row, or is "".
+	within string
+}
+
+// addedDelay is the least delay of the row for delay. It lets a message overtake two others.
+const addedDelay = 2
+
+const (
+	asyncRow   = "async"
+	restartRow = "restarts"
+)
+
+// assumptions lists the rows between the own model and the combination.
+func assumptions(own failure.Spec, nodes []string) []assumption {
+	list := []assumption{{
+		name: "loss", words: onLinks("lost messages"), irrelevant: ignoresMessageFaults, within: asyncRow,
+		allow: func(s *failure.Spec) { s.NoLoss = false },
+	}}
+	list = append(list, crashAssumptions(own, nodes)...)
+	return append(list, assumption{
+		name:  restartRow,
+		words: func(s failure.Spec) string { return numeral.Count(s.Restarts, "restart") + of(s.Crashable) },
+		allow: func(s *failure.Spec) { s.Crashes, s.Restarts = max(s.Crashes, 1), max(s.Restarts, 1) },
+	}, assumption{
+		name: "delay", words: describeDelay, irrelevant: ignoresMessageFaults, within: asyncRow,
+		allow: func(s *failure.Spec) { s.Delay, s.FIFO = max(s.Delay, addedDelay), false },
+	}, assumption{
+		name: "duplication", words: onLinks("duplicated messages"), irrelevant: ignoresMessageFaults, within: asyncRow,
+		allow: func(s *failure.Spec) { s.Twice = true },
+	}, assumption{
+		name: asyncRow, words: onLinks("asynchronous network"), irrelevant: ignoresMessageFaults,
+		unsupported: refusesAsync, allow: allowAsync,
+	}, assumption{
+		name:  "pauses",
+		words: func(s failure.Spec) string { return numeral.Count(s.Pauses, "pause") + of(s.Pausable) },
+		allow: func(s *failure.Spec) { s.Pauses = max(s.Pauses, 1) },
+	}, assumption{
+		name: "skew", irrelevant: ignoresSkew,
+		words: func(s failure.Spec) string { return "clock skew of " + numeral.Count(s.Skew, "tick") },
+		allow: func(s *failure.Spec) { s.Skew = max(s.Skew, 1) },
+	}, nodeAssumption(1), nodeAssumption(2))
+}
+
+func describeDelay(s failure.Spec) string {
+	if s.Async {
+		return onLinks("any delay, reordering")(s)
+	}
+	return onLinks(fmt.Sprintf("delay ≤ %d, reordering", s.Delay))(s)
+}
+
+// allowAsync also postpones EFF, after which an asynchronous network delivers no old message. The
+// bounds then include the delayed messages and duplicates of the other rows.
+func allowAsync(s *failure.Spec) {
+	if !s.Async && s.EFF > 1 {
+		s.EFF = min(s.EFF+2*max(s.Delay, addedDelay), s.EOT)
+	}
+	s.Async, s.FIFO = true, false
+}
+
+// crashAssumptions has a row for each number of crashes, up to all nodes that may crash.
+func crashAssumptions(own failure.Spec, nodes []string) (list []assumption) {
+	crashable := len(nodes)
+	if own.Crashable != "" {
+		crashable = len(own.Crashable.Names())
+	}
+	for n := 1; n <= crashable; n++ {
+		words := "1 crash"
+		if n > 1 {
+			words = fmt.Sprint(n, " crashes")
+		}
+		list = append(list, assumption{
+			name: crashRow(n), within: crashRow(n + 1), irrelevant: ignoresCrashes,
+			words: func(s failure.Spec) string { return words + of(s.Crashable) },
+			allow: func(s *failure.Spec) {
+				s.Crashes = max(s.Crashes, n)
+				if s.MaxFaults > 0 {
+					s.MaxFaults = max(s.MaxFaults, n)
+				}
+			},
+		})
+	}
+	return list
+}
+
+const crashPrefix = "crashes="
+
+func crashRow(n int) string { return crashPrefix + strconv.Itoa(n) }
+
+// Crashes returns the number of crashes that the row is about, or 0 for other rows.
+func (r *Row) Crashes() int {
+	n, _ := strconv.Atoi(strings.TrimPrefix(r.Name, crashPrefix))
+	return n
+}
+
+func nodeAssumption(n int) assumption {
+	return assumption{
+		name: fmt.Sprint("nodes+", n), newNodes: n, unsupported: ignoresNewNodes,
+		words: func(failure.Spec) string { return numeral.Count(n, "more node") },
+		allow: func(*failure.Spec) {},
+	}
+}
+
+func onLinks(words string) func(failure.Spec) string {
+	return func(s failure.Spec) string {
+		if s.Lossy != "" {
+			return words + " on lossy links"
+		}
+		return words
+	}
+}
+
+func of(nodes failure.NodeSet) string {
+	if nodes == "" {
+		return ""
+	}
+	return " of " + string(nodes)
+}
+
+// RowNames returns the names of the rows of a table, in order.
+func RowNames(own failure.Spec, nodes []string) []string {
+	names := []string{OwnRow}
+	for _, a := range assumptions(own, nodes) {
+		names = append(names, a.name)
+	}
+	return append(names, CombinedRow)
+}
+
+// widen adds assumptions to a model. If their faults need time before EFF and the model has none,
+// it moves EFF to the end of the run.
+func widen(spec failure.Spec, added ...assumption) failure.Spec {
+	skew := spec.Skew
+	for _, a := range added {
+		a.allow(&spec)
+	}
+	if spec.Async {
+		spec = spec.WithAsync()
+	}
+	if spec.EFF <= 1 && (effective(spec) != spec || spec.Skew > skew) {
+		spec.EOT = max(spec.EOT, 3)
+		spec.EFF = spec.EOT - 1
+		if spec.Async {
+			spec.EFF = spec.EOT // as in allowAsync
+		}
+	}
+	return spec
+}
+
+// faultless returns a model with the bounds and restrictions of spec, but no built-in faults.
+func faultless(spec failure.Spec) failure.Spec {
+	spec = withoutFiniteFaults(spec)
+	spec.Crashes, spec.Skew = 0, 0
+	return spec
+}
+
+// withNewNodes appends n nodes whose names continue those of the last node, as in a, b, c or n1, n2.
+func withNewNodes(p *datalog.Program, nodes []string, n int) []string {
+	taken := append(p.Places(), nodes...)
+	nodes = slices.Clone(nodes)
+	for name := nodes[len(nodes)-1]; n > 0; {
+		name = nextName(name)
+		if !slices.Contains(taken, name) {
+			nodes = append(nodes, name)
+			n--
+		}
+	}
+	return nodes
+}
+
+func nextName(name string) string {
+	if len(name) == 1 && name >= "a" && name < "z" {
+		return string(name[0] + 1)
+	}
+	stem := strings.TrimRight(name, "0123456789")
+	number, err := strconv.Atoi(name[len(stem):])
+	if err != nil {
+		return "n1"
+	}
+	return stem + strconv.Itoa(number+1)
+}

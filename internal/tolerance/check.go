@@ -1,0 +1,222 @@
+package tolerance
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+
+	"molly/datalog"
+	"molly/failure"
+	"molly/verify"
+	"molly/verify/prove"
+)
+
+// check decides one class of invariants under one failure model.
+type check struct {
+	program *datalog.Program // has only the invariants of the class
+	options verify.Options
+	effort  int
+	// unprovable is why a smaller model has no proof, or "". This model would fare no better.
+	unprovable string
+}
+
+const (
+	// lengthenings limits how often a search is repeated with a longer run.
+	lengthenings = 3
+	// proofWork is the work that one unit of effort allows: lemmas × state bits.
+	proofWork = 500_000
+)
+
+// errEndsEarly means that the smallest violation of pre and post ends if the run continues.
+var errEndsEarly = errors.New("the smallest violation ends if the run continues")
+
+// decide searches within the bounds, and then tries a proof. Without a proof, it lengthens runs that
+// end too early. With an error, the outcome holds the result of the search, if that finished.
+func (c *check) decide(ctx context.Context) (Outcome, error) {
+	spec := c.options.Spec
+	attempt := sync.OnceValues(func() (*prove.Result, error) { return c.prove(ctx) })
+	if spec.Async { // a proof is then usually cheaper than the search
+		if proof, err := attempt(); err == nil && proof.Verdict == prove.Proved {
+			return proved(spec, proof), nil
+		}
+	}
+	found, err := c.search(ctx, spec)
+	early := errors.Is(err, errEndsEarly)
+	if err != nil && !early || found.Verdict == Breaks && found.Lasts == 0 {
+		return found, err
+	}
+	proof, err := attempt()
+	if err != nil {
+		return found, err
+	}
+	switch proof.Verdict {
+	case prove.Proved:
+		return proved(spec, proof), nil
+	case prove.Counterexample:
+		broken := found
+		if found.Verdict != Breaks {
+			broken, err = c.minimize(ctx, proof.Witness)
+		}
+		if !errors.Is(err, errEndsEarly) {
+			broken.Permanent = broken.Lasts > 0
+			return broken, err
+		}
+		proof.Reason = "inputs or choices can postpone recovery without limit"
+	}
+	if early {
+		found, err = c.searchLonger(ctx, lengthened(spec, spec.EOT))
+	} else {
+		err = nil
+	}
+	if found.Verdict == Certified {
+		found.Reason = proof.Reason
+	}
+	return found, err
+}
+
+func proved(spec failure.Spec, proof *prove.Result) Outcome {
+	return Outcome{Verdict: Proved, Spec: spec, Recovery: proof.Recovery, Vacuous: proof.Vacuous()}
+}
+
+// search verifies one bounded model. The error is errEndsEarly if its counterexample is no break.
+func (c *check) search(ctx context.Context, spec failure.Spec) (Outcome, error) {
+	o := c.options
+	o.Spec, o.Earliest, o.Properties = spec, true, true
+	o.Spec.Inputs = nil
+	v, err := verify.Verify(ctx, c.program, o)
+	if err != nil {
+		return Outcome{}, err
+	}
+	if v.Kind == verify.Certified {
+		return Outcome{Verdict: Certified, Spec: o.Spec, Vacuous: vacuous(v)}, nil
+	}
+	broken, err := c.confirm(ctx, o.Spec, v.Findings[0].Scenario, v.Findings[0].Violated)
+	broken.Minimal = err == nil && v.Complete
+	return broken, err
+}
+
+func vacuous(v *verify.Verdict) (names []string) {
+	for _, q := range v.PropertiesWith(verify.StatusVacuous) {
+		names = append(names, q.Name)
+	}
+	if v.Vacuous && names == nil {
+		return []string{"default"}
+	}
+	return names
+}
+
+// searchLonger is search with more rounds after the faults for as long as the run ends too early.
+func (c *check) searchLonger(ctx context.Context, spec failure.Spec) (Outcome, error) {
+	for range lengthenings - 1 {
+		found, err := c.search(ctx, spec)
+		if !errors.Is(err, errEndsEarly) {
+			return found, err
+		}
+		spec = lengthened(spec, c.options.Spec.EOT)
+	}
+	found, err := c.search(ctx, spec)
+	if errors.Is(err, errEndsEarly) {
+		err = fmt.Errorf("even with EOT %d, %w", spec.EOT, err)
+	}
+	return found, err
+}
+
+// minimize finds the smallest break under the bounds of a proof's counterexample.
+func (c *check) minimize(ctx context.Context, w *prove.Witness) (Outcome, error) {
+	found, err := c.searchLonger(ctx, w.Spec)
+	if errors.Is(err, errEndsEarly) || found.Verdict == Certified {
+		return c.confirm(ctx, w.Spec, w.Scenario, w.Violated)
+	}
+	return found, err
+}
+
+// lengthened appends rounds without faults to a model.
+func lengthened(spec failure.Spec, rounds int) failure.Spec {
+	if spec.Crashes > 0 {
+		spec.CrashUntil = spec.LastCrash()
+	}
+	spec.EOT += rounds
+	return spec
+}
+
+// confirm turns a counterexample into a break. A violation of pre and post must still be there in a
+// run that is twice as long, which the outcome shows, and in a much longer one.
+func (c *check) confirm(ctx context.Context, spec failure.Spec, sc failure.Scenario, violated []verify.Violation) (Outcome, error) {
+	broken := Outcome{Verdict: Breaks, Spec: spec, Scenario: sc, Violated: violated}
+	broken.Spec.Inputs, broken.Spec.CrashUntil = nil, c.options.Spec.CrashUntil
+	if slices.ContainsFunc(violated, func(v verify.Violation) bool { return v.Relation == c.program.Never }) {
+		return broken, nil
+	}
+	broken.Lasts = 4*spec.EOT + 40
+	for _, eot := range []int{broken.Lasts, 2 * spec.EOT} {
+		broken.Spec.EOT = eot
+		run, err := c.replay(ctx, broken.Spec, sc)
+		if err != nil {
+			return Outcome{}, err
+		}
+		if len(run.Violated) == 0 {
+			return Outcome{}, errEndsEarly
+		}
+		broken.Scenario, broken.Violated = run.Scenario, run.Violated
+	}
+	return broken, nil
+}
+
+// replay runs a scenario that was found under other bounds.
+func (c *check) replay(ctx context.Context, spec failure.Spec, sc failure.Scenario) (*verify.Judged, error) {
+	o := c.options
+	p, err := c.program.WithChoices(o.Nodes, spec)
+	if err != nil {
+		return nil, err
+	}
+	o.Spec = spec
+	o.Spec.Inputs = p.Choices()
+	faults := slices.Clone(sc)
+	for i, f := range faults {
+		if faults[i], err = o.Spec.Inputs.Find(f); err != nil {
+			return nil, err
+		}
+	}
+	world, err := verify.NewSearchWorld(p, o)
+	if err != nil {
+		return nil, err
+	}
+	return world.Judge(ctx, failure.NewScenario(faults...))
+}
+
+// prove attempts a proof in which crashes stop with the other faults. It limits the work instead of
+// the time, so that the verdict is the same on every machine.
+func (c *check) prove(ctx context.Context) (*prove.Result, error) {
+	o := c.options
+	if c.unprovable != "" {
+		return &prove.Result{Verdict: prove.Unknown, Reason: c.unprovable}, nil
+	}
+	if o.Spec.EFF <= 1 && (o.Spec.Skew > 0 || declaresFaults(c.program)) {
+		return &prove.Result{Verdict: prove.Unknown, Reason: "a proof covers every EFF, so it would add faults"}, nil
+	}
+	limited, stop := context.WithCancel(ctx)
+	defer stop()
+	left := int64(c.effort) * proofWork
+	charge := func(p prove.Progress) {
+		left -= int64(p.Latches)
+		if left < 0 {
+			stop()
+		}
+	}
+	o.Spec.EOT, o.Spec.EFF = 1, 0
+	proof, err := prove.Prove(limited, c.program, prove.Options{
+		Spec: o.Spec, Nodes: o.Nodes, Outcomes: o.Outcomes, MaxFacts: o.MaxFacts, Settle: true, Progress: charge,
+	})
+	if left < 0 && ctx.Err() == nil {
+		return &prove.Result{Verdict: prove.Unknown, Reason: fmt.Sprintf("the proof needs more than --effort %d", c.effort)}, nil
+	}
+	return proof, err
+}
+
+func declaresFaults(p *datalog.Program) bool {
+	return slices.ContainsFunc(p.Relations, func(r datalog.Relation) bool {
+		return r.Choice != nil && r.Choice.Fault == failure.Declared
+	})
+}

@@ -1,0 +1,212 @@
+package tolerance
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"molly/internal/base/numeral"
+)
+
+// Introduction returns sentences that describe the own model and the classes of the invariants.
+func (r *Result) Introduction() []string {
+	list := []string{fmt.Sprintf("The spec's own failure model is %v, with nodes %s.", r.Spec, strings.Join(r.Nodes, ", "))}
+	switch {
+	case r.Own().Verdict != Breaks:
+		list = append(list, "Each row adds one assumption to it.")
+	case declaresFaults(r.Program):
+		list = append(list, "The spec fails under it, so each other row allows only its own faults and those of fault rules.")
+	default:
+		list = append(list, "The spec fails under it, so each other row allows only the faults that it names.")
+	}
+	if len(r.Safety) > 0 {
+		list = append(list, "Safety: "+quoted(r.Safety)+".")
+	}
+	if len(r.Progress) > 0 {
+		list = append(list, "Progress: "+quoted(r.Progress)+".")
+	}
+	if r.Program.JudgesPersistence() {
+		list = append(list, "Progress: the default invariant, that persistent tuples of the failure-free run hold.")
+	}
+	return list
+}
+
+func quoted(names []string) string {
+	list := make([]string, len(names))
+	for i, name := range names {
+		list[i] = strconv.Quote(name)
+	}
+	return strings.Join(list, ", ")
+}
+
+// Describe returns the result of a row as a phrase that begins with its verdict.
+func (r *Result) Describe(row *Row) string {
+	o := row.Decisive()
+	if o == nil {
+		return string(row.Verdict) + ": " + row.Reason
+	}
+	var text string
+	switch row.Verdict {
+	case Proved:
+		text = "proved for all run lengths"
+		if rounds := row.recovery(); rounds > 0 {
+			text += ", recovers in " + numeral.Count(rounds, "round")
+		}
+	case Certified:
+		text = "certified within " + row.certifiedBounds()
+	case Breaks:
+		text = "breaks " + row.class(o) + r.describeCause(row)
+	default:
+		text = "undecided: " + o.Reason
+	}
+	for _, other := range row.Outcomes() {
+		if other.Verdict != row.Verdict {
+			text += fmt.Sprintf("; %s is %s", row.class(other), other.Verdict)
+		}
+	}
+	if row.ifRestarted() {
+		text += ", if the node restarts"
+	}
+	if names := row.Vacuous(); names != nil {
+		text += "; VACUOUS: " + quoted(names)
+	}
+	return text
+}
+
+func (r *Row) ifRestarted() bool {
+	return slices.ContainsFunc(r.Outcomes(), func(o *Outcome) bool { return o.IfRestarted })
+}
+
+func (r *Row) recovery() (rounds int) {
+	for _, o := range r.Outcomes() {
+		rounds = max(rounds, o.Recovery)
+	}
+	return rounds
+}
+
+// certifiedBounds returns the bounds of the certified outcomes, with their classes if they differ.
+func (r *Row) certifiedBounds() string {
+	both := r.Safety != nil && r.Progress != nil && r.Safety.Verdict == r.Progress.Verdict
+	if both && r.Safety.Spec != r.Progress.Spec {
+		return fmt.Sprintf("%v, progress within %v", r.Safety.Spec, r.Progress.Spec)
+	}
+	return r.Decisive().Spec.String()
+}
+
+func (r *Row) class(o *Outcome) string {
+	if o == r.Safety {
+		return "safety"
+	}
+	return "progress"
+}
+
+// describeCause summarizes the scenario of a row that breaks.
+func (r *Result) describeCause(row *Row) string {
+	if first := r.FirstWithBreak(row); first != row {
+		return ", as in " + first.Name
+	}
+	if n := row.Decisive().Scenario.Size(); n > 0 {
+		return " with " + numeral.Count(n, "fault")
+	}
+	return " without faults"
+}
+
+// FirstWithBreak returns the first row in which the same scenario breaks the same class of
+// invariants on the same nodes. row must break.
+func (r *Result) FirstWithBreak(row *Row) *Row {
+	o := row.Decisive()
+	for i := range r.Rows {
+		other := &r.Rows[i]
+		if other.Verdict != Breaks || !slices.Equal(other.Nodes, row.Nodes) {
+			continue
+		}
+		if earlier := other.Decisive(); other.class(earlier) == row.class(o) && slices.Equal(earlier.Scenario, o.Scenario) {
+			return other
+		}
+	}
+	return row
+}
+
+// DescribeViolation returns sentences about the violation in a row that breaks.
+func (r *Result) DescribeViolation(row *Row) []string {
+	o := row.Decisive()
+	violation := o.Violated[0].Describe(r.Program)
+	if more := len(o.Violated) - 1; more > 0 {
+		violation += " (and " + numeral.Count(more, "more violation") + ")"
+	}
+	list := []string{"Violated: " + violation + "."}
+	switch {
+	case o.Permanent:
+		list = append(list, "A longer run does not help: no recovery time is enough.")
+	case o.Lasts > 0:
+		list = append(list, fmt.Sprintf("The violation is still there at time %d; it is not proved to be permanent.", o.Lasts))
+	}
+	if !o.Minimal {
+		list = append(list, "The scenario is not proved to be the smallest.")
+	}
+	if row.Hint != "" {
+		list = append(list, row.Hint)
+	}
+	return list
+}
+
+// Notes returns sentences that qualify the table.
+func (r *Result) Notes() (list []string) {
+	if r.Inconclusive != "" {
+		list = append(list, "Inconclusive: "+r.Inconclusive+".")
+	}
+	if names := r.Row(CombinedRow).Combines; names != nil {
+		list = append(list, "The last row combines "+strings.Join(names, ", ")+".")
+	}
+	if lost := factsLostInRestart(r.Program); lost != nil && r.Row(restartRow).Verdict.Holds() {
+		list = append(list, "A restart loses the initial facts of "+strings.Join(lost, ", ")+
+			", so a restarted node may take no further part.")
+	}
+	return append(list, r.missingProofs()...)
+}
+
+// missingProofs explains why rows are certified instead of proved.
+func (r *Result) missingProofs() (list []string) {
+	var reasons []string
+	rows := map[string][]string{}
+	for _, row := range r.Rows {
+		for _, o := range row.Outcomes() {
+			if o.Verdict != Certified || slices.Contains(rows[o.Reason], row.Name) {
+				continue
+			}
+			if rows[o.Reason] == nil {
+				reasons = append(reasons, o.Reason)
+			}
+			rows[o.Reason] = append(rows[o.Reason], row.Name)
+		}
+	}
+	for _, reason := range reasons {
+		which := strings.Join(rows[reason], ", ")
+		if rows[reason][0] == OwnRow {
+			which = "the own model, so none was tried for the other rows"
+		}
+		list = append(list, "No proof for "+which+": "+reason+".")
+	}
+	return list
+}
+
+// Word returns the result of a row as one word for a comparison. A final * means that every
+// crashed node must restart.
+func (r *Result) Word(row *Row) string {
+	switch {
+	case row.Verdict == NotApplicable:
+		return "n/a"
+	case row.Verdict == Breaks && row.Decisive() == row.Safety:
+		return "unsafe"
+	case row.Verdict == Breaks:
+		return "stalls"
+	case row.Verdict.Holds() && r.Inconclusive != "":
+		return "inconclusive"
+	case row.Verdict.Holds() && r.allVacuous(row):
+		return "vacuous"
+	case row.Verdict.Holds() && row.ifRestarted():
+		return string(row.Verdict) + "*"
+	}
+	return string(row.Verdict)
+}

@@ -1,0 +1,162 @@
+// Package tolerance finds the kinds of faults that a spec tolerates.
+//
+// Each row of the result adds one assumption to the spec's own failure model (assumption.go). The
+// invariants are split into safety and progress (class.go), and each class is decided by a bounded
+// search and a proof (check.go). Rows run in parallel and reuse each other's results (analyze.go).
+package tolerance
+
+import (
+	"slices"
+
+	"molly/datalog"
+	"molly/failure"
+	"molly/verify"
+)
+
+// Verdict is the answer for one assumption.
+type Verdict string
+
+// The verdicts.
+const (
+	Proved        Verdict = "proved"    // for all run lengths
+	Certified     Verdict = "certified" // within bounds
+	Breaks        Verdict = "breaks"
+	NotApplicable Verdict = "not applicable"
+	Undecided     Verdict = "undecided"
+)
+
+// Holds reports whether the verdict is a pass.
+func (v Verdict) Holds() bool { return v == Proved || v == Certified }
+
+// The names of the first and the last row.
+const (
+	OwnRow      = "own"
+	CombinedRow = "combined"
+)
+
+// Result is the tolerance table of a spec.
+type Result struct {
+	Program *datalog.Program
+	Spec    failure.Spec // the spec's own failure model
+	Nodes   []string
+	// Safety and Progress name the invariants of each class. Both are empty if the program has only
+	// the default invariant, which counts as progress.
+	Safety, Progress []string
+	// Rows has the own model first and the combination last. If the own model breaks, the other rows
+	// start from a model without its faults.
+	Rows []Row
+	// Inconclusive is why verify does not count the own model as a pass although it holds, or "".
+	Inconclusive string
+	Warnings     []verify.Warning // from the search under the own model
+}
+
+// Own returns the row of the spec's own failure model.
+func (r *Result) Own() *Row { return &r.Rows[0] }
+
+// Row returns the row with a name, such as "crashes=2", or nil.
+func (r *Result) Row(name string) *Row {
+	i := slices.IndexFunc(r.Rows, func(row Row) bool { return row.Name == name })
+	if i < 0 {
+		return nil
+	}
+	return &r.Rows[i]
+}
+
+// Row is the result for one assumption.
+type Row struct {
+	Name       string // such as "duplication" or "crashes=2"
+	Assumption string // in words
+	Spec       failure.Spec
+	Nodes      []string
+	Verdict    Verdict // the weakest verdict of the two classes
+	// Safety and Progress are nil if the spec has no such invariant or the row was not checked.
+	Safety, Progress *Outcome
+	// Reason explains why the row is not applicable or was not checked.
+	Reason string
+	// Harmless means that the row is not applicable because its faults cannot affect the spec.
+	Harmless bool
+	// SameAs names an earlier row with the same failure model and nodes, or is "".
+	SameAs string
+	// Combines names the rows that the last row combines.
+	Combines []string
+	// Hint describes a trait of the spec that makes a break unsurprising, or is "".
+	Hint string
+}
+
+// Outcome is the result for one class of invariants in one row.
+type Outcome struct {
+	Verdict Verdict
+	// Spec has the bounds of the search or of the scenario. They can be larger than the row's.
+	Spec failure.Spec
+	// Recovery is, if proved, the number of rounds after the last fault from which the invariants hold.
+	Recovery int
+	// IfRestarted means that the invariants hold only in the runs in which every crashed node restarts.
+	IfRestarted bool
+	// Vacuous names the invariants that hold only trivially.
+	Vacuous []string
+	// Reason explains an undecided verdict, or why a certified one is not proved.
+	Reason string
+
+	// Scenario breaks the invariants, with these violations.
+	Scenario failure.Scenario
+	Violated []verify.Violation
+	Minimal  bool // no scenario of the search has fewer faults
+	// Lasts is a much later time at which the scenario still violates pre and post, or 0 if it
+	// violates a never rule. Permanent means that prove shows that no recovery time is enough.
+	Lasts     int
+	Permanent bool
+}
+
+// Outcomes returns the outcomes that the row has, safety first.
+func (r *Row) Outcomes() []*Outcome {
+	return slices.DeleteFunc([]*Outcome{r.Safety, r.Progress}, func(o *Outcome) bool { return o == nil })
+}
+
+// Decisive returns the first outcome that has the row's verdict, or nil if the row was not checked.
+func (r *Row) Decisive() *Outcome {
+	for _, o := range r.Outcomes() {
+		if o.Verdict == r.Verdict {
+			return o
+		}
+	}
+	return nil
+}
+
+// Vacuous returns the names of the invariants that hold only trivially.
+func (r *Row) Vacuous() (names []string) {
+	for _, o := range r.Outcomes() {
+		names = append(names, o.Vacuous...)
+	}
+	return names
+}
+
+// Unmet returns why a row does not show that the spec tolerates its assumption, or "".
+func (r *Result) Unmet(row *Row) string {
+	switch {
+	case row.Verdict == Breaks:
+		return "breaks"
+	case r.Inconclusive != "":
+		return "is inconclusive: " + r.Inconclusive
+	case row.Harmless:
+		return ""
+	case !row.Verdict.Holds():
+		return "is " + string(row.Verdict)
+	case r.allVacuous(row):
+		return "holds only vacuously"
+	}
+	return ""
+}
+
+func (r *Result) allVacuous(row *Row) bool {
+	return len(row.Vacuous()) >= max(len(r.Safety)+len(r.Progress), 1)
+}
+
+// weakest returns the verdict of a row with these outcomes.
+func weakest(outcomes []*Outcome) Verdict {
+	for _, v := range []Verdict{Breaks, Undecided, Certified} {
+		if slices.ContainsFunc(outcomes, func(o *Outcome) bool { return o.Verdict == v }) {
+			return v
+		}
+	}
+	return Proved
+}

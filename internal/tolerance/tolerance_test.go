@@ -1,0 +1,403 @@
+package tolerance
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"molly/dedalus"
+	"molly/failure"
+	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
+	"molly/protocols"
+	"molly/verify"
+)
+
+// load reads a bundled protocol or a file, or parses source text.
+func load(t testing.TB, spec string) (*dedalus.Program, verify.Options) {
+	t.Helper()
+	var p *dedalus.Program
+	var found dedalus.Diagnostics
+	if strings.Contains(spec, "\n") {
+		p, found = dedalus.ParseString("spec.ded", spec)
+	} else {
+		p, found = dedalus.Loader{Library: protocols.Library()}.Load(spec)
+	}
+	if p == nil {
+		t.Fatal(found)
+	}
+	s, err := p.Setting(dedalus.Settings{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return p, verify.Options{Spec: s.Spec, Nodes: s.Nodes}
+}
+
+func analyze(t testing.TB, spec string) *Result {
+	t.Helper()
+	p, o := load(t, spec)
+	r, err := Analyze(t.Context(), p, o, Options{RowTime: -1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r
+}
+
+// retry delivers a message in the end, unless its sender crashes or a node restarts.
+const retry = `
+persistent value, got;
+value("a", "b")@1;
+got(M)@async :- value(_N, M);
+pre("delivery", M) :- value(_, M);
+post("delivery", M) :- got(M);
+`
+
+// unbounded is a counter that rules out a proof.
+const unbounded = `
+age("a", 0)@1;
+age(N, K + 1)@next :- age(N, K);
+value(N, "b") :- age(N, K), K * K == 3;
+`
+
+func TestRows(t *testing.T) {
+	for _, test := range []struct {
+		name, spec string
+		want       map[string]string // the results of some rows
+	}{
+		{"a run that ends too early is no break", "// molly: eot=4 eff=4 nodes=a,b\n" + retry, map[string]string{
+			"own":       "proved for all run lengths, recovers in 1 round",
+			"pauses":    "proved for all run lengths, recovers in 1 round",
+			"crashes=1": "breaks progress with 1 fault",
+			"crashes=2": "breaks progress, as in crashes=1",
+			"skew":      "not applicable: no rule reads localtime",
+			"nodes+1":   "not applicable: no rule reads the built-in member",
+		}},
+		{"without a proof the run is lengthened", "// molly: eot=4 eff=4 nodes=a,b\n" + retry + unbounded, map[string]string{
+			"own":       "certified within ⟨8,4,0⟩",
+			"crashes=1": "breaks progress with 1 fault",
+		}},
+		{"eff=0 means no loss", `// molly: eot=4 eff=0 nodes=a,b
+			persistent value, got;
+			value("a", "b")@1;
+			got(M)@async :- value(N, M), boot(N);
+			pre(M) :- value(_, M);
+			post(M) :- got(M);`, map[string]string{
+			"own":   "proved for all run lengths, recovers in 1 round",
+			"loss":  "breaks progress with 1 fault",
+			"delay": "proved for all run lengths, recovers in 2 rounds",
+		}},
+		{"safety survives a break of progress", "// molly: eot=4 eff=2 nodes=a,b\n" + retry +
+			`never("no invention", M) :- got(M), notin value(_, M);`, map[string]string{
+			"crashes=1": "breaks progress with 1 fault; safety is proved",
+			"restarts":  "breaks safety with 1 fault; progress is proved, if the node restarts",
+		}},
+		{"a violation beyond the own bounds", `// molly: eot=3 eff=2 nodes=a,b
+			late("a")@6;
+			never("too late", N) :- late(N);`, map[string]string{
+			"own":       "breaks safety without faults",
+			"loss":      "not applicable: no node sends a message to another",
+			"crashes=1": "not applicable: no node sends a message to another, and no rule reads crash",
+			"combined":  "not applicable: no kind of fault is known to be tolerated",
+		}},
+		{"faults that are harmless alone", `// molly: eot=7 eff=5 loss=no nodes=a,b
+			ping("b")@async :- boot("a");
+			seen(N, T)@next :- ping(N), now(N, T);
+			seen(N, T)@next :- seen(N, T);
+			never("a late copy", N) :- ping(N), seen(N, 2), now(N, 4);`, map[string]string{
+			"delay":       "proved for all run lengths",
+			"duplication": "proved for all run lengths",
+			"async":       "breaks safety with 1 fault",
+			"combined":    "breaks safety with 1 fault",
+		}},
+		{"a fixed quorum and more nodes", `// molly: eot=4 eff=2 nodes=n1,n2,n3
+			persistent vote;
+			may stands("n1")@1; may stands("n2")@1;
+			ask(M, N)@async :- stands(N), member(N, M);
+			grants(N, min<C>) :- ask(N, C), now(N, 2);
+			vote(C, N)@async :- grants(N, C);
+			leader(N) :- member(N, N), count<M : vote(N, M)> >= 2;
+			never("two leaders", N, M) :- leader(N), leader(M), N < M;`, map[string]string{
+			"own":     "proved for all run lengths",
+			"nodes+1": "breaks safety with 2 faults",
+		}},
+		{"a sum cannot be sent asynchronously", `// molly: eot=3 eff=2 nodes=a,b
+			part("a", 1)@1;
+			total("b", sum<X>)@async :- part(_N, X);
+			never("too much", N) :- total(N, X), X > 1;`, map[string]string{
+			"async": "not applicable: ",
+		}},
+		{"an asynchronous own model", "// molly: eot=4 eff=3 async=yes nodes=a,b\n" + retry, map[string]string{
+			"delay": "proved for all run lengths, recovers in 1 round",
+		}},
+		{"a restart is tolerated although a permanent crash is not", "// molly: eot=4 eff=3 nodes=a,b\n" +
+			strings.Replace(retry, "persistent value, got;\nvalue(\"a\", \"b\")@1;", "stable persistent got;\nvalue(\"a\", \"b\")@1..;", 1), map[string]string{
+			"crashes=1": "breaks progress with 1 fault",
+			"restarts":  "proved for all run lengths, recovers in 1 round, if the node restarts",
+			"combined":  "proved for all run lengths, recovers in 1 round, if the node restarts",
+		}},
+		{"skew", `// molly: eot=4 eff=0 nodes=a
+			never("ahead", N) :- localtime(N, 3), now(N, 2);`, map[string]string{
+			"skew": "breaks safety with 1 fault",
+		}},
+		{"an overflow under a fault", `// molly: eot=3 eff=2 loss=no nodes=a,b
+			ping("b", 4611686018427387904)@async :- boot("a");
+			sum(N, X + X) :- ping(N, X), now(N, 3);
+			never("negative", N) :- sum(N, X), X < 0;`, map[string]string{
+			"duplication": "undecided: ",
+		}},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			r := analyze(t, test.spec)
+			for name, want := range test.want {
+				got := r.Describe(r.Row(name))
+				if got != want && !(strings.HasSuffix(want, ": ") && strings.HasPrefix(got, want)) {
+					t.Errorf("%s: got %q, want %q", name, got, want)
+				}
+			}
+		})
+	}
+}
+
+func TestOnlyAProofMakesABreakPermanent(t *testing.T) {
+	const directive = "// molly: eot=4 eff=2 nodes=a,b\n"
+	if o := analyze(t, directive+retry).Row("crashes=1").Progress; !o.Permanent {
+		t.Errorf("got %+v", o)
+	}
+	if o := analyze(t, directive+retry+unbounded).Row("crashes=1").Progress; o.Permanent || o.Lasts <= o.Spec.EOT {
+		t.Errorf("got %+v", o)
+	}
+}
+
+func TestHints(t *testing.T) {
+	const directive = "// molly: eot=4 eff=3 nodes=a,b\n"
+	const heard = `persistent heard;
+		heard("b", N)@async :- now(N, _);
+		pre(N) :- now(N, _);
+		post(N) :- heard("b", N);`
+	for _, test := range []struct{ rules, row, want string }{
+		{retry + `never(M) :- got(M), notin value(_, M);`, "restarts", "The spec has no stable relation, so a restart loses all state."},
+		{retry, "crashes=1", ""}, // the sender crashes, and the receiver is affected
+		{heard, "crashes=1", "No rule reads crash, so the invariant does not exempt the crashed node a."},
+	} {
+		if got := analyze(t, directive+test.rules).Row(test.row).Hint; got != test.want {
+			t.Errorf("%s: got %q, want %q", test.row, got, test.want)
+		}
+	}
+}
+
+// A node that restarts without its configuration is as harmless as a crashed one.
+func TestNoteOnLostFacts(t *testing.T) {
+	const spec = "// molly: eot=4 eff=3 nodes=a,b\n" + retry
+	const note = "A restart loses the initial facts of value"
+	for source, want := range map[string]bool{spec: true, "stable value;\n" + spec: false} {
+		r := analyze(t, source)
+		if got := strings.Contains(strings.Join(r.Notes(), " "), note); got != want || !r.Row("restarts").Verdict.Holds() {
+			t.Errorf("restarts %s, with the notes %q", r.Row("restarts").Verdict, r.Notes())
+		}
+	}
+}
+
+func TestClassify(t *testing.T) {
+	for spec, want := range map[string]string{
+		"agreement/paxos": "[agreement] []",
+		"commit/2pc-log":  "[agreement] [termination]",
+		"delivery/ack":    "[] [post]",
+	} {
+		p, o := load(t, spec)
+		safety, progress, err := classify(t.Context(), p.Datalog(), o)
+		if got := fmt.Sprint(safety, progress); got != want || err != nil {
+			t.Errorf("%s: got %s (%v), want %s", spec, got, err, want)
+		}
+	}
+}
+
+func TestCoresDoNotAffectResults(t *testing.T) {
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(0))
+	var tables []string
+	for _, cores := range []int{1, 8} {
+		runtime.GOMAXPROCS(cores)
+		r := analyze(t, "delivery/retry")
+		var table strings.Builder
+		for _, row := range r.Rows {
+			fmt.Fprintln(&table, row.Name, r.Describe(&row), row.Progress)
+		}
+		tables = append(tables, table.String())
+	}
+	if tables[0] != tables[1] {
+		t.Errorf("one core:\n%s\neight cores:\n%s", tables[0], tables[1])
+	}
+}
+
+func TestLimitsLeaveRowsUndecided(t *testing.T) {
+	p, o := load(t, "delivery/ack")
+	canceled, cancel := context.WithCancel(t.Context())
+	cancel()
+	r, err := Analyze(canceled, p, o, Options{})
+	if !errors.Is(err, context.Canceled) {
+		t.Fatalf("got %v", err)
+	}
+	for _, row := range r.Rows {
+		if got := r.Describe(&row); got != "undecided: interrupted" && row.Verdict != NotApplicable {
+			t.Errorf("%s: %s", row.Name, got)
+		}
+	}
+	p, o = load(t, "agreement/raft")
+	r, err = Analyze(t.Context(), p, o, Options{RowTime: time.Nanosecond})
+	if err != nil || r.Describe(r.Own()) != "undecided: timed out after 1ns" || r.Unmet(r.Own()) == "" {
+		t.Errorf("got %q, %v", r.Describe(r.Own()), err)
+	}
+}
+
+func TestWorkLimitLeavesACertifiedRow(t *testing.T) {
+	p, o := load(t, "delivery/ack")
+	c := check{program: p.Datalog(), options: o, effort: 0}
+	found, err := c.decide(t.Context())
+	if err != nil || found.Verdict != Certified || !strings.Contains(found.Reason, "--effort") {
+		t.Errorf("got %+v, %v", found, err)
+	}
+}
+
+func TestUnmet(t *testing.T) {
+	const directive = "// molly: eot=4 eff=2 nodes=a,b\n"
+	for _, test := range []struct{ spec, row, want string }{
+		{directive + retry, "duplication", ""},
+		{directive + retry, "skew", ""},
+		{directive + retry, "crashes=1", "breaks"},
+		{directive + retry, "nodes+1", "is not applicable"},
+		{directive + retry + `sometimes("a gets it") :- got("a");`, "own", "is inconclusive: a sometimes claim was not reached"},
+		{directive + "p(\"a\", 1)@1;\npre(N) :- p(N, 2);\npost(N) :- p(N, 3);", "own", "holds only vacuously"},
+	} {
+		r := analyze(t, test.spec)
+		if got := r.Unmet(r.Row(test.row)); got != test.want {
+			t.Errorf("%s: got %q, want %q\n%s", test.row, got, test.want, test.spec)
+		}
+	}
+}
+
+func TestNotCovered(t *testing.T) {
+	const (
+		local = "p(\"a\")@1;\nq(N)@async :- p(N);\nnever(N) :- q(N), p(N);"
+		clock = "never(N) :- localtime(N, 0);"
+	)
+	for _, test := range []struct{ directive, rules, verify, prove string }{
+		{"eff=2", retry, "delay duplication crashes restarts pauses", ""},
+		{"eff=0 delay=2 twice=yes crashes=1 restarts=1 pauses=1", retry, "loss delay duplication restarts pauses", "unbounded delay"},
+		{"eff=2 loss=no delay=1 fifo=yes crashes=1", retry, "loss reordering unbounded delay duplication restarts pauses", ""},
+		{"eff=2 async=yes", retry, "crashes restarts pauses", ""},
+		{"eff=1 async=yes crashes=1", retry, "loss delay duplication restarts pauses", "restarts pauses"},
+		{"eff=2", local, "restarts pauses", ""},
+		{"eff=2", clock, "restarts pauses skew", ""},
+		{"eff=2 skew=1 pauses=1", clock, "restarts", ""},
+	} {
+		p, o := load(t, "// molly: eot=4 nodes=a,b "+test.directive+"\n"+test.rules)
+		if got := strings.Join(NotCovered(p.Datalog(), o.Spec, o.Nodes), " "); got != test.verify {
+			t.Errorf("%s: verify leaves out %q, want %q", test.directive, got, test.verify)
+		}
+		if test.prove == "" {
+			test.prove = test.verify
+		}
+		if got := strings.Join(NotProved(p.Datalog(), o.Spec, o.Nodes), " "); got != test.prove {
+			t.Errorf("%s: prove leaves out %q, want %q", test.directive, got, test.prove)
+		}
+	}
+}
+
+func TestNewNodes(t *testing.T) {
+	p, _ := load(t, "// molly: eot=2 eff=0\np(\"d\")@1;")
+	for nodes, want := range map[string]string{
+		"a b c": "a b c e f", "x y z": "x y z n1 n2", "n1 s9": "n1 s9 s10 s11", "n1 client": "n1 client n2 n3",
+	} {
+		if got := strings.Join(withNewNodes(p.Datalog(), strings.Fields(nodes), 2), " "); got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
+	}
+}
+
+// Each row of a random program is checked by verify, which knows nothing of classes, reuse or proofs.
+func TestRowsAgreeWithVerify(t *testing.T) {
+	seen := map[Verdict]int{}
+	for seed := range uint64(volume.Of(12, 1500)) {
+		task := randprog.NewTask(rand.New(rand.NewPCG(seed, volume.Seed())), randprog.Options{}, 100)
+		p, _ := dedalus.ParseString("p.ded", task.Source)
+		r, err := Analyze(t.Context(), p, verify.Options{Spec: task.Spec, Nodes: task.Nodes}, Options{RowTime: -1})
+		if _, overflows := errors.AsType[*verify.ProgramError](err); overflows || errors.Is(err, ErrNoInvariant) {
+			continue
+		}
+		if err != nil {
+			t.Fatalf("%v\n%s", err, task.Source)
+		}
+		for _, row := range r.Rows {
+			seen[row.Verdict]++
+			if problem := contradiction(t, r, &row); problem != "" {
+				t.Fatalf("%v, row %s %s, but %s\n%s", task.Spec, row.Name, r.Describe(&row), problem, task.Source)
+			}
+		}
+	}
+	if seen[Proved] < 10 || seen[Breaks] < 10 {
+		t.Errorf("too few verdicts: %v", seen)
+	}
+}
+
+// contradiction returns how verify disagrees with a row, or "".
+func contradiction(t *testing.T, r *Result, row *Row) string {
+	violated := func(spec failure.Spec) bool {
+		v, err := verify.Verify(t.Context(), r.Program, verify.Options{Spec: spec, Nodes: row.Nodes})
+		return err == nil && v.Kind == verify.Counterexample
+	}
+	switch row.Verdict {
+	case Proved:
+		spec := row.Spec
+		spec.EFF = max(spec.EFF, 2)
+		spec.CrashUntil = min(spec.LastCrash(), spec.EFF)
+		spec.EOT = spec.EFF + row.recovery()
+		if violated(spec) && !row.ifRestarted() {
+			return fmt.Sprint("verify finds a violation under ", spec)
+		}
+	case Breaks:
+		c := check{program: r.Program, options: verify.Options{Nodes: row.Nodes}}
+		run, err := c.replay(t.Context(), row.Decisive().Spec, row.Decisive().Scenario)
+		if err != nil || len(run.Violated) == 0 {
+			return fmt.Sprint("its scenario does not replay: ", err)
+		}
+	case NotApplicable:
+		own := r.Spec
+		own.EOT, own.EFF = row.Spec.EOT, row.Spec.EFF
+		if row.Harmless && violated(row.Spec) && !violated(own) {
+			return "its faults cause a violation"
+		}
+	}
+	return ""
+}
+
+// BenchmarkTables reports the median time of a table. Run it with -cpu 1 to measure CPU time.
+// MOLLY_MODELS is a pattern for the spec files, such as "bugs/*_fixed.ded".
+func BenchmarkTables(b *testing.B) {
+	specs := []string{"delivery/ack", "commit/2pc-log", "agreement/paxos", "replication/wal-batch", "replication/lease"}
+	if pattern := os.Getenv("MOLLY_MODELS"); pattern != "" {
+		if specs, _ = filepath.Glob(pattern); specs == nil {
+			b.Fatalf("no file matches %s", pattern)
+		}
+	}
+	var seconds []float64
+	for b.Loop() {
+		for _, spec := range specs {
+			p, o := load(b, spec)
+			start := time.Now()
+			if _, err := Analyze(b.Context(), p, o, Options{}); err != nil {
+				b.Fatal(err)
+			}
+			seconds = append(seconds, time.Since(start).Seconds())
+			b.Logf("%s: %.2f s", spec, seconds[len(seconds)-1])
+		}
+	}
+	slices.Sort(seconds)
+	b.ReportMetric(seconds[len(seconds)/2], "median-s")
+}

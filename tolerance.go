@@ -1,0 +1,50 @@
+package molly
+
+import (
+	"context"
+
+	"molly/internal/tolerance"
+	"molly/verify"
+)
+
+// The options and results of [Program.Tolerance].
+type (
+	// ToleranceOptions has the fields RowTime, the time after which a row is undecided; Effort, a
+	// factor for the work of each proof; and Progress, a callback.
+	ToleranceOptions = tolerance.Options
+	// Tolerance is a table with one row per assumption. Its method Row finds a row by name.
+	Tolerance = tolerance.Result
+	// ToleranceRow has the Verdict for one assumption, and the outcomes for Safety and Progress.
+	ToleranceRow = tolerance.Row
+	// ToleranceOutcome has a Verdict with its bounds (Spec) and, for a break, its Scenario.
+	ToleranceOutcome = tolerance.Outcome
+	// ToleranceVerdict is the answer for one assumption.
+	ToleranceVerdict = tolerance.Verdict
+)
+
+// The verdicts of a tolerance table.
+const (
+	ToleranceProved        = tolerance.Proved
+	ToleranceCertified     = tolerance.Certified
+	ToleranceBreaks        = tolerance.Breaks
+	ToleranceNotApplicable = tolerance.NotApplicable
+	ToleranceUndecided     = tolerance.Undecided
+)
+
+// Tolerance adds one kind of fault at a time to the failure model in o, and decides for each whether
+// the program stays safe and makes progress. It uses all cores.
+//
+// It fails like [Program.Question] and [Question.Verify], or if the program has no invariant. If the
+// context ends, it returns the table so far with the context's error.
+func (p *Program) Tolerance(ctx context.Context, o Options, how ToleranceOptions) (*Tolerance, error) {
+	s, err := p.Setting(o.Settings())
+	if err != nil {
+		return nil, err
+	}
+	search := verify.Options{Spec: s.Spec, Nodes: s.Nodes, Outcomes: o.Outcomes, Solver: o.Solver, MaxFacts: o.MaxFacts}
+	return tolerance.Analyze(ctx, p.Program, search, how)
+}
+
+// NotCovered lists the kinds of faults that could affect the program but are outside the failure
+// model, such as "duplication" and "restarts".
+func (q *Question) NotCovered() []string { return tolerance.NotCovered(q.Datalog(), q.Spec, q.Nodes) }
