@@ -10,6 +10,7 @@ import (
 
 	"molly/datalog"
 	"molly/internal/base/numeral"
+	"molly/internal/tolerance"
 	"molly/verify"
 )
 
@@ -106,6 +107,7 @@ func (p *printer) certified(s Subject, r Search) {
 	p.printf("  %s\n", r.DescribeSize())
 	p.printf("  nodes %s: %s\n", strings.Join(r.Nodes, ", "), r.Spec.DescribeOn(r.Nodes))
 	p.covered(s, r)
+	p.notCovered(tolerance.NotCovered(s.Program, r.Spec, r.Nodes))
 	input, rounds := "this input", "in synchronous rounds"
 	if r.Spec.Inputs.HasOptional() {
 		input = "every choice of inputs"

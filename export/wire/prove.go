@@ -3,6 +3,7 @@ package wire
 import (
 	"molly/datalog"
 	"molly/failure"
+	"molly/internal/tolerance"
 	"molly/verify"
 	"molly/verify/certify"
 	"molly/verify/prove"
@@ -24,6 +25,9 @@ type Prove struct {
 	Searched int  `json:"searched_eot,omitempty"`
 	Spec     Spec `json:"spec"`             // the failure model; eot and eff are 0
 	Settle   bool `json:"settle,omitempty"` // crashes occur only until EFF
+	// if proved, the kinds of faults that could affect the spec but are outside the failure model,
+	// as in verify
+	NotCovered []string `json:"not_covered,omitempty"`
 	// caps on counters, such as term=3; a proof then covers only safety, and only within the caps
 	Caps        string   `json:"caps,omitempty"`
 	Vacuous     []string `json:"vacuous_invariants,omitempty"` // invariants that hold only trivially
@@ -70,6 +74,7 @@ func NewProve(p *datalog.Program, r *prove.Result, minimized *verify.Verdict, sh
 		OnlyClaims: p.OnlyClaims(), Searched: r.Searched,
 	}
 	if r.Verdict == prove.Proved {
+		out.NotCovered = tolerance.NotProved(p, o.Spec, o.Nodes)
 		if out.Recovery = &r.Recovery; showProof {
 			out.Proof = r.Invariant.Formulas()
 		}

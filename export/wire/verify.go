@@ -5,6 +5,7 @@ import (
 
 	"molly/datalog"
 	"molly/failure"
+	"molly/internal/tolerance"
 	"molly/provenance"
 	"molly/verify"
 )
@@ -55,6 +56,9 @@ type Verify struct {
 	MinimalUntil int      `json:"minimal_until,omitempty"`
 	Partial      *Partial `json:"partial,omitempty"`     // search progress, if a limit was exceeded
 	Certificate  *Written `json:"certificate,omitempty"` // with --certificate: the certificate file
+	// if certified, the kinds of faults that could affect the spec but are outside the failure model:
+	// loss, delay, reordering, unbounded delay, duplication, crashes, restarts, pauses or skew
+	NotCovered []string `json:"not_covered,omitempty"`
 	// the verdict on each invariant and reachability claim
 	Properties []PropertyVerdict `json:"properties,omitempty"`
 	Warnings   []Diagnostic      `json:"warnings"`  // warnings about the program
@@ -100,6 +104,9 @@ func NewVerify(p *datalog.Program, v *verify.Verdict, o verify.Options, digits f
 		MinimalUntil: v.MinimalUntil, Partial: newPartial(v.Partial),
 		Warnings: []Diagnostic{}, Properties: newProperties(v),
 		Inconclusive: v.Inconclusive(), OnlyClaims: v.OnlyClaims,
+	}
+	if v.Kind == verify.Certified {
+		out.NotCovered = tolerance.NotCovered(p, v.Spec, v.Nodes)
 	}
 	if v.IgnoreNegation {
 		out.Negation = provenance.Ignore

@@ -9,6 +9,7 @@ import (
 
 	"molly/datalog"
 	"molly/internal/base/numeral"
+	"molly/internal/tolerance"
 	"molly/verify"
 )
 
@@ -57,6 +58,9 @@ func (f *filler) head(without []string) Report {
 		{Name: "size", Text: v.DescribeSize()},
 		{Name: "search", Text: effort},
 		{Name: "command", Text: f.Command},
+	}
+	if kinds := tolerance.NotCovered(program, v.Spec, v.Nodes); v.Kind == verify.Certified && kinds != nil {
+		p.Facts = append(p.Facts, Fact{Name: "not covered", Text: strings.Join(kinds, ", ")})
 	}
 	p.Files, p.Coverage, p.Tolerance = f.files(), f.Coverage, f.Tolerance
 	return p
