@@ -283,6 +283,16 @@ var rare = map[string]string{
 		log(N, P) :- bcast(N, P); log(N, P)@next :- log(N, P); log(M, P)@async :- bcast(N, P), peer(N, M);
 		seen(N, P)@next :- log(N, P); seen(N, P)@next :- seen(N, P);
 		never(N, P) :- log(N, P), closed(N), P == "y", notin seen(N, P);`,
+	// b gets the value unless a crashes for good. One invariant is vacuous, and the claim is unreachable.
+	"waits.ded": `
+		stable persistent got;
+		value("a", "b")@1..;
+		got(M)@async :- value(_N, M);
+		pre("delivery", M) :- value(_, M);
+		pre("return", M) :- got(M), value(M, _);
+		post("delivery", M) :- got(M);
+		post("return", M) :- got(M), now(M, 1);
+		sometimes("a gets it") :- got("a");`,
 	// One node takes over from a silent one: something is owed only under faults.
 	"takeover.ded": `
 		say("a", "b")@1;
@@ -400,8 +410,9 @@ hazard delivery/ack --max-executions 2 --json
 count takeover.ded --json
 coverage agreement/paxos --eot 7 --eff 6 --extra-rounds 1 --json
 coverage delivery/counter --json
-tolerance commit/2pc-log delivery/retry takeover.ded --json
-tolerance counting.ded --eot 3 --eff 2 --json
+tolerance delivery/retry delivery/simple --json
+tolerance waits.ded --eot 4 --eff 3 --nodes a,b --json
+tolerance delivery/simple replication/wal --max-facts 20 --json
 coverage counting.ded --eot 1 --eff 0 --max-facts 50 --json
 coverage delivery/simple --json
 repair delivery/simple --json
