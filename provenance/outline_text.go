@@ -182,7 +182,7 @@ func (p *phraser) state(f datalog.Fact, holds bool) string {
 	return p.spell(f)
 }
 
-func (p *phraser) name(f datalog.Fact) string { return p.Program.SourceName(f.Relation) }
+func (p *phraser) name(f datalog.Fact) string { return p.Program.Relations[p.Program.Delivered(f.Relation)].Name }
 
 // receipts describes the messages that the node receives and reads in this round. A message's
 // tuple is printed only if the outline omits its sending.
