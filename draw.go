@@ -5,7 +5,6 @@ import (
 	"context"
 	"strings"
 
-	"molly/eval"
 	"molly/failure"
 	"molly/provenance"
 	"molly/viz/lamport"
@@ -52,7 +51,7 @@ func (q *Question) Draw(ctx context.Context, sc Scenario, p Picture) (*scene.Sce
 		return nil, err
 	}
 	// The concrete run is enough here, and evaluating all executions can take minutes.
-	s.Space = func(context.Context) (*eval.Space, error) { return nil, nil }
+	s.Space = view.NoSpace
 	return s.SpaceTime(ctx, p.Diagram)
 }
 

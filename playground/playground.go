@@ -21,6 +21,7 @@ import (
 
 	"molly/dedalus/highlight"
 	"molly/internal/base/lazy"
+	"molly/internal/base/viewer"
 	"molly/internal/front/skeleton"
 )
 
@@ -37,11 +38,12 @@ var scripts = []string{
 // sets one.
 func Page(m Module) []byte {
 	var script strings.Builder
+	script.WriteString(viewer.Script)
 	for _, name := range scripts {
 		script.WriteString(asset(name) + "\n")
 	}
 	parts := map[string]string{
-		"style": highlight.Style + asset("style.css"), "help": asset("help.html"), "version": m.Version, "first": "",
+		"style": highlight.Style + viewer.Style + asset("style.css"), "help": asset("help.html"), "version": m.Version, "first": "",
 		"blank": skeleton.Text("program"), "go": m.Glue, "worker": asset("worker.js"), "script": script.String(),
 		"packed": base64.StdEncoding.EncodeToString(m.Packed),
 	}

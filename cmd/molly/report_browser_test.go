@@ -95,9 +95,9 @@ func (v *visit) drawn(tab string) {
 	v.Wait(fmt.Sprintf(`(document.getElementById("image")?.getAttribute("aria-label") ?? "").startsWith(%s)`, written))
 	v.Expect(`document.querySelectorAll("#image path, #image text").length > 10`, "true")
 	v.Expect(`(r => r.width > 100 && r.height > 100)(document.getElementById("image").getBoundingClientRect())`, "true")
-	if tab == "lineage" || tab == "lost lineage" { // the first part is a goal
+	if tab == "lineage" || tab == "lost lineage" {
 		v.Expect(`((p, f) => p.left < f.right && p.right > f.left && p.top < f.bottom && p.bottom > f.top)(
-			document.querySelector("#above .part").getBoundingClientRect(), document.getElementById("frame").getBoundingClientRect())`, "true")
+			document.querySelector("#image .root").getBoundingClientRect(), document.getElementById("frame").getBoundingClientRect())`, "true")
 	}
 }
 
@@ -276,5 +276,41 @@ func TestReportOfOddNames(t *testing.T) {
 	}
 	v.narrow()
 	v.picture("odd names")
+	v.quiet(folder)
+}
+
+// A report opens on the diagram beside the cause that verify prints. The filters apply to the
+// diagram and the tables, and the URL keeps the view.
+func TestReportView(t *testing.T) {
+	folder := writeReport(t, "commit/3pc", "--limit", "3")
+	v := open(t, browser(t), filepath.Join(folder, "index.html"))
+	v.drawn("diagram")
+	var verdict bytes.Buffer
+	run([]string{"verify", "commit/3pc"}, nil, &verdict, &verdict)
+	squeeze := func(text string) string { return strings.Join(strings.Fields(text), " ") }
+	if cause := squeeze(v.Text(`document.getElementById("cause").textContent`)); cause == "" || !strings.Contains(squeeze(verdict.String()), "Cause "+cause) {
+		t.Errorf("the cause %q is not that of the verdict %s", cause, &verdict)
+	}
+	v.seen("#image", "#cause")
+	v.Expect(`(f => f.scrollWidth <= f.clientWidth)(document.getElementById("frame"))`, "true")
+	v.Expect(`/^1\. [a-z]/.test(document.getElementById("name").textContent)`, "true")
+	v.picture("diagram and cause")
+
+	v.first()
+	v.drawn("diagram")
+	v.Do(chromedp.KeyEvent(kb.ArrowRight))
+	v.Run(`for (const name of ["b", "vote"]) document.querySelector("#filters input[value=" + name + "]").click()`)
+	for range 2 {
+		v.Expect(`location.hash`, "#execution=0&tab=diagram&time=2&hide-node=b&hide-relation=vote")
+		v.Expect(`document.getElementById("now").textContent`, "2")
+		v.Expect(`[...new Set([...document.querySelectorAll("#image .message")].map(m => m.classList.contains("filtered") + " " +
+			(m.dataset.from === "b" || m.dataset.to === "b" || /^vote\b/.test(m.textContent))))].sort()`, "false false,true true")
+		v.Expect(`[...document.querySelectorAll("#tables td")].some(c => c.textContent.startsWith('"b"'))`, "false")
+		v.Do(chromedp.Reload())
+		v.drawn("diagram")
+	}
+	v.Run(`location.hash = "execution=2&tab=lineage&time=99"`)
+	v.drawn("lineage")
+	v.Expect(`document.getElementById("name").textContent.startsWith("2. ") && !document.querySelector(".filtered")`, "true")
 	v.quiet(folder)
 }

@@ -9,6 +9,7 @@ const execution = {
 
   begin(engine) {
     this.engine = engine;
+    this.filters = new viewer.Filters(byId("filters"), () => this.go(this.time));
     byId("time").oninput = () => this.go(Number(byId("time").value));
     byId("earlier").onclick = () => this.go(this.time - 1);
     byId("later").onclick = () => this.go(this.time + 1);
@@ -35,8 +36,36 @@ const execution = {
     const copy = image.cloneNode(true);
     copy.removeAttribute("style");
     for (const wide of copy.querySelectorAll(".wide")) wide.remove();
+    for (const item of copy.querySelectorAll(".filtered")) item.setAttribute("opacity", "0.12");
     return new XMLSerializer().serializeToString(copy);
   },
+
+  // remember stores the view in the URL's query. The fragment holds a shared program.
+  remember() {
+    if (!this.ran) return;
+    const view = { execution: byId("execution").value, tab: this.viewed, time: this.time };
+    if (this.viewed === "why" && why.before.length > 0) view.goal = why.before.at(-1);
+    viewer.replaceURL("?" + this.filters.query(view) + location.hash);
+  },
+
+  // forget drops the view, because another program is opened.
+  forget() {
+    this.ran = null;
+    this.filters.restore(new URLSearchParams());
+    viewer.replaceURL(location.pathname + location.hash);
+  },
+
+  // restore shows a remembered view of the current execution.
+  async restore(view) {
+    if (!this.ran) return;
+    this.filters.restore(view);
+    this.offerFilters();
+    if (["diagram", "lineage", "why"].includes(view.get("tab"))) this.view(view.get("tab"));
+    this.go(Number.parseInt(view.get("time"), 10) || 1);
+    if (view.has("goal")) await why.ask(view.get("goal"));
+  },
+
+  offerFilters() { this.filters.offer(Object.keys(this.ran.nodes), this.ran.relations.map((r) => r.name)); },
 
   async show(project, scenario) {
     const ran = await this.engine.ask("run", { ...project, scenario });
@@ -44,11 +73,15 @@ const execution = {
     byId("happened").replaceChildren(...(ran.words.length > 0 ? ran.words : ["no faults"]).map((text) => element("li", text)));
     byId("kept").textContent = ran.holds ? (ran.vacuous ? "The invariant holds vacuously." : "The invariant holds.") : "Violated:";
     byId("kept").className = ran.holds ? "good" : "bad";
-    byId("violated").replaceChildren(...ran.violated.map(({ text, goal }) => {
+    byId("violated").replaceChildren(...ran.violated.map(({ text, goal }, i) => {
       const item = element("li", text + " ");
       item.append(button("why", () => why.ask(goal)));
+      if (i === 0 && ran.conflict) item.append("\n" + ran.conflict);
       return item;
     }));
+    byId("caused").hidden = !ran.cause;
+    showOutput(byId("cause"), ran.cause);
+    this.offerFilters();
     byId("thinned").hidden = !ran.thinned;
     picture(byId("view-diagram"), ran.diagram, "space-time diagram", ofDiagram(ran.nodes));
     if (ran.lineage) picture(byId("view-lineage"), ran.lineage, "lineage", ofLineage);
@@ -68,6 +101,8 @@ const execution = {
     }
     byId("save").disabled = !byId("view-" + name).querySelector("svg");
     centre(name === "why" ? byId("why-picture") : byId("view-" + name));
+    this.filters.apply(byId("views"));
+    this.remember();
   },
 
   // go shows the tuples at a time, and marks it in the diagram.
@@ -78,18 +113,21 @@ const execution = {
     byId("now").textContent = this.time;
     for (const line of document.querySelectorAll("#view-diagram .time")) line.classList.toggle("now", Number(line.dataset.time) === this.time);
     this.tables();
+    this.filters.apply(byId("views"));
+    this.remember();
   },
 
   // tables shows what holds, with what is new and what is gone; the relations that change first.
   tables() {
     const groups = { changing: [], steady: [], empty: [] };
     for (const relation of this.ran.relations) {
+      if (this.filters.hidden.relation.has(relation.name)) continue;
       const rows = [];
       let changes = 0;
       for (const row of relation.rows) {
         const is = holds(row, this.time);
         const was = holds(row, this.time - 1);
-        if (!is && !was) continue;
+        if (!is && !was || !this.filters.showsTuple(relation.name, row.tuple)) continue;
         if (is !== was) changes++;
         rows.push({ ...row, kind: is ? (was ? "" : "new") : "gone" });
       }

@@ -47,9 +47,10 @@ settings.changed = () => {
 };
 
 // open shows a program, and verifies it where that was shared.
-const open = async (next) => {
+const open = async (next, view = new URLSearchParams()) => {
   if (worker.busy) worker.cancel();
   byId("results").hidden = true;
+  if (!view.has("execution")) execution.forget();
   search.asked = "";
   search.verified = null;
   byId("all").checked = Boolean(next.all);
@@ -62,7 +63,9 @@ const open = async (next) => {
     say(error.message);
     return;
   }
-  if (next.verified) await search.verify();
+  if (next.verified) await search.verify(Number(view.get("execution") ?? 1));
+  else if (view.get("execution") === "0") await search.run();
+  if (view.has("execution")) await execution.restore(view);
 };
 
 // instead shows another program, and offers the way back to one that was edited.
@@ -138,7 +141,7 @@ window.addEventListener("hashchange", async () => {
     const addressed = await share.addressed();
     const kept = share.kept();
     const next = addressed || kept || first;
-    const opened = open(next); // the user's own files can be edited while the engine loads
+    const opened = open(next, new URLSearchParams(location.search)); // the user's own files can be edited while the engine loads
     const protocols = await live.ask("library", {});
     const groups = new Map();
     for (const { name, file, title } of protocols) {

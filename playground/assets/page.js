@@ -47,18 +47,4 @@ const download = (name, text, type) => {
 // base is the name of a file without its folder.
 const base = (name) => name.slice(name.lastIndexOf("/") + 1);
 
-/**
- * Shows terminal output. Long lines wrap below their indentation, except the rows of a diagram.
- * @param {HTMLElement} place
- * @param {string} text
- */
-const showOutput = (place, text) => {
-  place.replaceChildren();
-  let diagram = false;
-  for (const line of text.match(/[^\n]*\n|[^\n]+/g) ?? []) {
-    diagram = /^ *time {2}/.test(line) || diagram && /^[ \d⋮]{4}/.test(line) && /[│╎●†┼]/.test(line);
-    const row = element("span", line, diagram ? "" : "wrapped");
-    row.style.setProperty("--indent", Math.min(40, /^[ │├└─]*(@\d+ +\S+ +)?([✗!] )?/.exec(line)[0].length + 2) + "ch");
-    place.append(row);
-  }
-};
+const { showOutput } = viewer;

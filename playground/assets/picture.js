@@ -3,7 +3,7 @@ const picture = (place, svg, label, asks) => {
   const image = new DOMParser().parseFromString(svg, "image/svg+xml").documentElement;
   image.setAttribute("aria-label", label);
   for (const part of image.querySelectorAll("g")) {
-    const goals = asks(part.dataset, part.classList);
+    const goals = asks(part.dataset, part);
     if (!goals || goals.length === 0) continue;
     part.classList.add("ask");
     part.setAttribute("tabindex", "0");
@@ -18,7 +18,7 @@ const picture = (place, svg, label, asks) => {
   }
   place.replaceChildren(document.importNode(image, true));
   for (const part of place.querySelectorAll(".ask")) {
-    const goals = asks(part.dataset, part.classList);
+    const goals = asks(part.dataset, part);
     const ask = () => why.ask(goals[0], goals);
     part.addEventListener("click", ask);
     part.addEventListener("keydown", (event) => {
@@ -51,5 +51,9 @@ const ofDiagram = (nodes) => ({ from, to, sent, arrives, messages }) => {
   });
 };
 
-// Of a lineage, goals are.
-const ofLineage = ({ label }) => (label && /^[A-Za-z_][\w.?]*\(.*\)@\d+$/s.test(label) ? [label] : null);
+// Of a lineage, goals are. In a causal slice, their titles have the times.
+const ofLineage = ({ label }, part) => {
+  const title = part.classList.contains("goal") ? part.querySelector("title")?.textContent : "";
+  const goal = [label, title].find((text) => text && /^[A-Za-z_][\w.?]*\(.*\)@\d+$/s.test(text));
+  return goal ? [goal] : null;
+};

@@ -52,7 +52,8 @@ class Search {
     if (this.running) this.engine.cancel();
   }
 
-  verify() {
+  // verify shows the execution with a number, or else the first counterexample.
+  verify(number = 1) {
     const project = this.project;
     const all = byId("all").checked;
     return this.search("verifying", async (tell) => {
@@ -60,7 +61,9 @@ class Search {
       this.begin(project, verified);
       this.say(verified);
       this.done();
-      await this.execution.show(project, (verified.found[0] || this.free).scenario);
+      const shown = number === 0 || verified.found[number - 1] ? number : Math.min(verified.found.length, 1);
+      byId("execution").value = shown;
+      await this.execution.show(project, (verified.found[shown - 1] || this.free).scenario);
     });
   }
 
@@ -69,6 +72,7 @@ class Search {
     const project = this.project;
     return this.search("running", async () => {
       if (this.asked !== JSON.stringify(project)) this.begin(project, null);
+      byId("execution").value = 0;
       await this.execution.show(project, this.free.scenario);
     });
   }
@@ -84,11 +88,11 @@ class Search {
     const found = verified ? verified.found : [];
     const list = [this.free, ...found];
     byId("execution").replaceChildren(...list.map((x, i) => {
-      const o = element("option", i === 0 ? x.name : x.name + (x.alike > 1 ? ", and " + (x.alike - 1) + " symmetric" : ""));
+      const o = element("option", i === 0 ? x.name : i + ". " + x.short + (x.alike > 1 ? ", and " + (x.alike - 1) + " symmetric" : ""));
       o.value = i;
+      o.title = x.name;
       return o;
     }));
-    byId("execution").value = found.length > 0 ? 1 : 0;
     byId("execution").onchange = () => this.search("running", () => this.execution.show(project, list[byId("execution").value].scenario));
     this.stale();
   }

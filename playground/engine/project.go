@@ -12,6 +12,7 @@ import (
 	"molly/dedalus"
 	"molly/export/text"
 	"molly/failure"
+	"molly/hazard/solver"
 	"molly/internal/base/numeral"
 	"molly/protocols"
 )
@@ -53,7 +54,8 @@ func (s Settings) options() (molly.Options, error) {
 	o := molly.Options{
 		EOT: s.EOT, EFF: s.EFF, Crashes: s.Crashes, Delay: s.Delay, Restarts: s.Restarts,
 		MaxFaults: s.MaxFaults, CrashUntil: s.CrashUntil, NoLoss: s.NoLoss, Twice: s.Twice, FIFO: s.FIFO,
-		Pauses: s.Pauses, Skew: s.Skew, Async: s.Async,
+		Pauses: s.Pauses, Skew: s.Skew, Solver: solver.CDCL, // as on the command line
+		Async: s.Async,
 	}
 	err := cmp.Or(
 		parseSetting("nodes", s.Nodes, func(text string) (err error) { o.Nodes, err = failure.ParseNodes(text); return err }),

@@ -13,6 +13,7 @@ import (
 	"molly/viz/lineage"
 	"molly/viz/scene"
 	"molly/viz/svg"
+	"molly/viz/view"
 )
 
 // Execution selects one execution of a program.
@@ -30,6 +31,9 @@ type Executed struct {
 	Holds    bool     `json:"holds"` // the invariant holds
 	Vacuous  bool     `json:"vacuous"`
 	Violated []Goal   `json:"violated"`
+	// Conflict and Cause explain the first violation, as molly verify does.
+	Conflict string `json:"conflict"`
+	Cause    string `json:"cause"`
 	// Diagram is the space-time diagram. Lineage explains the violation, or else the tuples of
 	// post; it is "" if there are neither. Both are SVG.
 	Diagram   string            `json:"diagram"`
@@ -88,13 +92,22 @@ func (e *Engine) run(ctx context.Context, x Execution, _ Tell) (*Executed, error
 		out.Nodes[n] = datalog.FormatArgs([]datalog.Value{datalog.String(n)})
 	}
 	out.Relations = relations(ran.Run)
+	if !out.Holds {
+		why, err := view.Explain(ctx, ran)
+		if err != nil {
+			return nil, err
+		}
+		out.Conflict, out.Cause = why.Conflict, why.Cause
+		out.Diagram, out.Lineage = string(svg.Write(why.Diagram)), string(svg.Write(why.Lineage))
+		return out, nil
+	}
 	out.Thinned = len(ran.Run.Messages()) > maxMessages
 	diagram, err := q.Draw(ctx, sc, molly.Picture{Title: new(string), Diagram: lamport.Options{Strong: out.Thinned}})
 	if err != nil {
 		return nil, err
 	}
 	out.Diagram = string(svg.Write(diagram))
-	picture, err := outcomeLineage(ctx, q, ran)
+	picture, err := postLineage(ctx, q, ran)
 	if picture != nil {
 		out.Lineage = string(svg.Write(picture))
 	}
@@ -134,21 +147,18 @@ func intervals(times []int) []int {
 	return list
 }
 
-// outcomeLineage draws the lineage of a run's violations, or else of post at EOT. It returns nil if
-// there are neither.
-func outcomeLineage(ctx context.Context, q *molly.Question, ran *molly.Execution) (*scene.Scene, error) {
-	var goals []provenance.Goal
+// postLineage draws the lineage of post at EOT. It returns nil if post is empty.
+func postLineage(ctx context.Context, q *molly.Question, ran *molly.Execution) (*scene.Scene, error) {
 	p := q.Datalog()
-	if len(ran.Violated) == 0 {
-		if !p.HasInvariant() {
-			return nil, nil
-		}
-		for _, h := range ran.Run.History(p.Post, q.Spec.EOT) {
-			goals = append(goals, provenance.Goal{Fact: datalog.Fact{Relation: p.Post, Args: slices.Clone(h.Tuple), Time: q.Spec.EOT}})
-		}
-		if goals == nil {
-			return nil, nil
-		}
+	if !p.HasInvariant() {
+		return nil, nil
+	}
+	var goals []provenance.Goal
+	for _, h := range ran.Run.History(p.Post, q.Spec.EOT) {
+		goals = append(goals, provenance.Goal{Fact: datalog.Fact{Relation: p.Post, Args: slices.Clone(h.Tuple), Time: q.Spec.EOT}})
+	}
+	if goals == nil {
+		return nil, nil
 	}
 	return q.DrawLineage(ctx, ran.Run.Scenario, folded(), goals...)
 }

@@ -13,6 +13,7 @@ import (
 	"molly/failure"
 	"molly/internal/front/verification"
 	"molly/verify"
+	"molly/viz/view"
 )
 
 // Wanted holds the parameters of the verify method.
@@ -34,6 +35,7 @@ type Verified struct {
 // Found is a counterexample.
 type Found struct {
 	Name     string         `json:"name"`  // the faults, in symbols
+	Short    string         `json:"short"` // the faults, in a few words
 	Words    []string       `json:"words"` // the faults, in words
 	Scenario failure.Faults `json:"scenario"`
 	Alike    int            `json:"alike"` // number of symmetric counterexamples, including this one
@@ -52,7 +54,10 @@ func (e *Engine) verify(ctx context.Context, w Wanted, tell Tell) (*Verified, er
 	out := &Verified{Kind: r.Kind, Found: []Found{}}
 	out.Vacuous = r.Kind == verify.Certified && r.Grade() != verify.GradePass // the page must not show a clean pass
 	for _, f := range r.Findings {
-		out.Found = append(out.Found, Found{f.Scenario.String(), f.Scenario.Summary(), f.Scenario.Faults(), max(f.Alike, 1)})
+		out.Found = append(out.Found, Found{
+			Name: f.Scenario.String(), Short: view.ShortName(f.Scenario), Words: f.Scenario.Summary(),
+			Scenario: f.Scenario.Faults(), Alike: max(f.Alike, 1),
+		})
 	}
 	var b strings.Builder
 	_ = r.Warnings.Render(&b) // writing to a Builder cannot fail

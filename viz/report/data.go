@@ -9,6 +9,9 @@ import (
 // executionData is an execution as the script reads it.
 type executionData struct {
 	Name     string        `json:"name"`
+	Short    string        `json:"short"`
+	Cause    string        `json:"cause"`
+	Nodes    []string      `json:"nodes"`
 	Kind     Kind          `json:"kind"`
 	Tried    []string      `json:"tried"`
 	Taught   []string      `json:"taught"`

@@ -21,6 +21,9 @@ type drawnData struct {
 	// Shapes holds the paths and texts in drawing order. Each is a style, the x and y of its start,
 	// and a string: the relative path data, or the text. A text is followed by its width.
 	Shapes []int `json:"shapes"`
+	// Items group the shapes for the filters. Each is the index of its first number in Shapes, its
+	// class, its title, and pairs of an attribute that names a node and its value.
+	Items [][]int `json:"items"`
 	// Parts are the hover targets. Each has a time, a title and a flag for removal by faults,
 	// followed by a path index or by a box: left, top, width, height.
 	Parts [][]int `json:"parts"`
@@ -45,10 +48,11 @@ func (d *drawer) draw() drawnData {
 	s := d.scene
 	d.out = drawnData{
 		Width: round(s.W), Height: round(s.H), Title: d.strings.number(s.Title), Family: d.strings.number(svg.Family(s.Face)),
-		Times: [][2]int{}, Shapes: []int{}, Parts: [][]int{}, Root: -1,
+		Times: [][2]int{}, Shapes: []int{}, Items: [][]int{}, Parts: [][]int{}, Root: -1,
 	}
 	for _, it := range s.Items {
 		first := d.paths
+		d.group(it)
 		for _, shape := range it.Shapes {
 			switch shape := shape.(type) {
 			case scene.Path:
@@ -60,6 +64,23 @@ func (d *drawer) draw() drawnData {
 		d.point(it, first)
 	}
 	return d.out
+}
+
+func (d *drawer) group(it scene.Item) {
+	if len(it.Shapes) == 0 {
+		return
+	}
+	title := ""
+	if strings.HasPrefix(it.Class, "message") { // an arrow has no text
+		title = it.Title
+	}
+	item := []int{len(d.out.Shapes), d.strings.number(it.Class), d.strings.number(title)}
+	for _, a := range it.Data {
+		if a.Name == "node" || (a.Name == "from" || a.Name == "to") && !strings.HasPrefix(it.Class, "edge") {
+			item = append(item, d.strings.number(a.Name), d.strings.number(a.Value))
+		}
+	}
+	d.out.Items = append(d.out.Items, item)
 }
 
 // point records an item as a hover target if it is a message, a crash or a lineage node.

@@ -2,7 +2,6 @@ package report
 
 import (
 	"fmt"
-	"strings"
 
 	"molly/datalog"
 	"molly/internal/base/numeral"
@@ -22,7 +21,7 @@ func (f *filler) execution(run sample.Run) (x Execution, err error) {
 		f.free = judged
 	}
 	x = Execution{
-		Name: "failure-free", Kind: Good, Tried: []string{"no faults"}, Command: f.Replay(run.Scenario),
+		Name: "failure-free", Short: view.ShortName(run.Scenario), Kind: Good, Tried: []string{"no faults"}, Command: f.Replay(run.Scenario),
 		Tables: tables(judged.Run),
 	}
 	if x.Firings, err = firings(f.ctx, judged.Run); err != nil {
@@ -37,16 +36,20 @@ func (f *filler) execution(run sample.Run) (x Execution, err error) {
 	}
 	title := view.Heading(f.Name, judged.Run)
 	x.Trace = view.Trace(title, judged, graph)
-	if graph != nil {
-		x.Lineage.Shown, x.Lineage.Whole = view.LineageWithin(Boxes, title, judged.Run, graph)
-	}
 	if len(judged.Violated) > 0 {
 		x.Kind = Bad
-		x.Taught = violations(judged.Run.Program(), judged.Violated, graph)
+		if x.Explanation, err = view.Explain(f.ctx, judged); err != nil {
+			return x, err
+		}
+		x.Lineage.Whole = view.Lineage(title, judged.Run, graph)
+		x.Taught = violations(judged.Run.Program(), judged.Violated, x.Explanation.Conflict)
 		if err := f.lost(judged, &x); err != nil {
 			return x, err
 		}
 	} else {
+		if graph != nil {
+			x.Lineage.Shown, x.Lineage.Whole = view.LineageWithin(Boxes, title, judged.Run, graph)
+		}
 		x.Taught = []string{"The invariant holds in this execution."}
 		if judged.Vacuous {
 			x.Taught[0] += " It holds vacuously."
@@ -64,19 +67,16 @@ func (f *filler) execution(run sample.Run) (x Execution, err error) {
 // maxViolations limits the violations that are explained for one execution.
 const maxViolations = 8
 
-// timelineLines bounds the summary of the first violation.
-const timelineLines = 20
-
-// violations describes each violation, with a causal timeline for the first.
-func violations(p *datalog.Program, list []verify.Violation, graph *provenance.Graph) []string {
+// violations describes each violation, with the conflict of the first.
+func violations(p *datalog.Program, list []verify.Violation, conflict string) []string {
 	var taught []string
 	for i, v := range list {
 		if i == maxViolations {
 			return append(taught, "and "+numeral.Count(len(list)-i, "tuple")+" more")
 		}
 		text := v.Describe(p)
-		if s := graph.Summary; i == 0 && s != nil {
-			text += strings.TrimRight("\n"+s.DescribeConflict()+"\n"+s.Timeline(timelineLines), "\n")
+		if i == 0 && conflict != "" {
+			text += "\n" + conflict
 		}
 		taught = append(taught, text)
 	}

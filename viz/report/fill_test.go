@@ -86,8 +86,8 @@ func TestFill(t *testing.T) {
 	if !slices.Equal(x.Tried, []string{"messages from a to b at time 1 are lost"}) {
 		t.Errorf("tried: %q", x.Tried)
 	}
-	if len(x.Taught) != 1 || !strings.Contains(x.Taught[0], `pre("b", "m") holds, post("b", "m") does not`) || !strings.Contains(x.Taught[0], `log("b", "m") to b is lost`) {
-		t.Errorf("taught: %q", x.Taught)
+	if len(x.Taught) != 1 || !strings.Contains(x.Taught[0], `pre("b", "m") holds, post("b", "m") does not`) || !strings.Contains(x.Cause, "lost") {
+		t.Errorf("taught: %q, cause: %s", x.Taught, x.Cause)
 	}
 	var tabs []string
 	for _, p := range x.Pictures {

@@ -20,6 +20,7 @@ package report
 import (
 	"molly/verify/coverage"
 	"molly/viz"
+	"molly/viz/view"
 )
 
 // Report is the content of a page except the executions, which [Writer.Add] takes one at a time.
@@ -69,7 +70,9 @@ type Place struct {
 // Execution is one run.
 type Execution struct {
 	Name string // its faults, in fault notation
-	Kind Kind
+	// Short, if not empty, is its name in the list.
+	Short string
+	Kind  Kind
 	// Tried describes its faults and Taught its result, in sentences.
 	Tried, Taught []string
 	Command       string // the command line that replays it
@@ -80,8 +83,10 @@ type Execution struct {
 	// Lineage explains the violation, or else the tuples of post. Lost is the first execution's
 	// lineage of the violated tuples, marked with the parts that this execution loses.
 	Lineage, Lost Lineage
-	Tables        []Table
-	Firings       []Firing
+	// Explanation, if it has a diagram, replaces the diagrams of Trace and Lineage.Shown.
+	Explanation view.Explanation
+	Tables      []Table
+	Firings     []Firing
 }
 
 // Lineage holds the graph that is shown initially and the whole graph. Both are empty if there is

@@ -1,12 +1,14 @@
 package report
 
 import (
+	"cmp"
 	_ "embed"
 	"encoding/json"
 	"fmt"
 
 	"molly/dedalus/highlight"
 	"molly/internal/base/atomicfile"
+	"molly/internal/base/viewer"
 	"molly/viz"
 	"molly/viz/lamport"
 	"molly/viz/lineage"
@@ -17,7 +19,7 @@ import (
 var style string
 
 //go:embed assets/script.js
-var script []byte
+var script string
 
 // Boxes is the approximate size of the lineage diagram that the page shows initially.
 const Boxes = lineage.Readable
@@ -35,8 +37,8 @@ type Writer struct {
 
 // entry is an execution in the list.
 type entry struct {
-	Name string
-	Kind Kind
+	Name, Short string
+	Kind        Kind
 }
 
 // NewWriter starts a page at a path. The caller must call Close or Abandon.
@@ -58,14 +60,25 @@ func (w *Writer) Abandon() { w.folder.Remove() }
 // Add adds an execution. Later executions are compared with the first.
 func (w *Writer) Add(e Execution) error {
 	number := len(w.listed)
-	w.listed = append(w.listed, entry{e.Name, e.Kind})
+	short := cmp.Or(e.Short, e.Name)
+	if number > 0 {
+		short = fmt.Sprintf("%d. %s", number, short)
+	}
+	w.listed = append(w.listed, entry{e.Name, short, e.Kind})
 	d := executionData{
+		Short: short, Cause: e.Explanation.Cause, Nodes: e.Trace.Nodes,
 		Name: e.Name, Kind: e.Kind, Tried: e.Tried, Taught: e.Taught, Command: e.Command,
 		First: e.Trace.First, Last: e.Trace.Last, Tables: w.shared.tables(e.Tables), Rules: w.shared.rules(e.Firings),
 	}
 	p := &pictures{writer: w, number: number}
-	p.add("diagram", "run", lamport.Draw(thinned(e.Trace, nil), lamport.Options{}))
-	p.lineage("lineage", "lineage", e.Lineage)
+	if x := e.Explanation; x.Diagram != nil {
+		p.add("diagram", "run", x.Diagram)
+		p.add("lineage", "lineage", x.Lineage)
+		p.expandable("lineage", e.Lineage.Whole)
+	} else {
+		p.add("diagram", "run", lamport.Draw(thinned(e.Trace, nil), lamport.Options{}))
+		p.lineage("lineage", "lineage", e.Lineage)
+	}
 	if number == 0 {
 		w.first = e.Trace
 	} else {
@@ -104,10 +117,15 @@ func (p *pictures) lineage(tab, name string, l Lineage) {
 	}
 	p.add(tab, name, lineage.Draw(l.Shown, lineage.Options{Fold: Boxes, Of: boxes}))
 	if boxes > Boxes {
-		last := &p.list[len(p.list)-1]
-		last.Boxes = boxes
-		last.Whole = p.write(name+"-whole", lineage.Draw(l.Whole, lineage.Options{Fold: unfolded}))
+		p.expandable(name, l.Whole)
 	}
+}
+
+// expandable adds the whole lineage graph behind the last picture.
+func (p *pictures) expandable(name string, whole viz.Graph) {
+	last := &p.list[len(p.list)-1]
+	last.Boxes = len(whole.Nodes)
+	last.Whole = p.write(name+"-whole", lineage.Draw(whole, lineage.Options{Fold: unfolded}))
 }
 
 func (p *pictures) write(name string, s *scene.Scene) string {
@@ -142,7 +160,7 @@ func (w *Writer) Close(r Report) error {
 	for _, f := range []struct {
 		name    string
 		content []byte
-	}{{"style.css", []byte(style + "\n" + highlight.Style)}, {"script.js", script}, {"index.html", page}} {
+	}{{"style.css", []byte(style + "\n" + viewer.Style + highlight.Style)}, {"script.js", []byte(viewer.Script + script)}, {"index.html", page}} {
 		if err := w.folder.Write(f.name, f.content); err != nil {
 			return err
 		}

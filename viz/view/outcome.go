@@ -13,6 +13,9 @@ import (
 // [verify.World.Space]. It is called only when an explanation is needed.
 type Space func(context.Context) (*eval.Space, error)
 
+// NoSpace is the Space of a diagram that needs only the concrete run.
+func NoSpace(context.Context) (*eval.Space, error) { return nil, nil }
+
 // Outcome explains a run's violations or, if it has none, its tuples of post at EOT. The graph is
 // nil if there are neither.
 func Outcome(ctx context.Context, judged *verify.Judged, space Space) (*provenance.Graph, error) {

@@ -20,6 +20,32 @@ const report = (() => {
   let rule = null; // the rule that was pointed at
   let zoom = ""; // of the picture: a number, fit, width, or as it opens
 
+  const filters = new viewer.Filters(byId("filters"), () => {
+    const e = known.get(number);
+    if (e) step(e, false);
+  });
+
+  // The URL's fragment holds the view, unless it is an anchor such as #coverage that is still being
+  // opened.
+  const remember = () => {
+    const view = { execution: number, tab: chosen(known.get(number)).tab, time };
+    if (unfolded.has(view.tab)) view.whole = "yes";
+    if (document.readyState === "complete" || !document.querySelector(":target")) viewer.replaceURL("#" + filters.query(view));
+  };
+
+  // restore shows the view of the URL, and reports whether there is one.
+  const restore = () => {
+    const view = new URLSearchParams(location.hash.slice(1));
+    if (!view.has("execution")) return false;
+    tab = view.get("tab") ?? "";
+    time = Number.parseInt(view.get("time"), 10) || 1;
+    unfolded.clear();
+    if (view.has("whole")) unfolded.add(tab);
+    filters.restore(view);
+    choose(Number.parseInt(view.get("execution"), 10) || 0);
+    return true;
+  };
+
   const element = (name, text, className) => {
     const e = document.createElement(name);
     if (text !== undefined) e.textContent = text;
@@ -91,11 +117,14 @@ const report = (() => {
   const show = () => {
     const e = known.get(number);
     if (!e) return;
-    byId("name").textContent = e.name;
+    byId("name").textContent = e.short;
+    byId("name").title = e.name;
+    byId("caused").hidden = !e.cause;
+    viewer.showOutput(byId("cause"), e.cause);
+    filters.offer(e.nodes ?? [], e.tables.map((t) => t.name));
     for (const part of ["tried", "taught"]) {
       byId(part).replaceChildren(...e[part].map((text) => element("li", text)));
     }
-    byId("taught").classList.toggle("timeline", e.taught.some((text) => text.includes("\n")));
     byId("command").textContent = e.command;
     const range = byId("time");
     range.min = e.first;
@@ -135,17 +164,25 @@ const report = (() => {
       return style;
     });
     const paths = [];
+    const starts = new Map(d.items.map(([start, ...item]) => [start, item.map(text)]));
+    let group = image;
     for (let i = 0; i < d.shapes.length;) {
+      if (starts.has(i)) {
+        const [className, name, ...data] = starts.get(i);
+        group = image.appendChild(drawn("g", { class: className }));
+        for (let k = 0; k < data.length; k += 2) group.dataset[data[k]] = data[k + 1];
+        if (name) group.appendChild(drawn("title", {})).textContent = name;
+      }
       const [style, x, y, string] = d.shapes.slice(i, i + 4);
       i += 4;
       if (styles[style]["font-size"]) {
         const t = drawn("text", { ...styles[style], x, y, textLength: d.shapes[i++], lengthAdjust: "spacingAndGlyphs" });
         t.style.whiteSpace = "pre";
         t.textContent = text(string);
-        image.append(t);
+        group.append(t);
       } else {
         paths.push("M" + x + " " + y + text(string));
-        image.append(drawn("path", { ...styles[style], d: paths[paths.length - 1] }));
+        group.append(drawn("path", { ...styles[style], d: paths[paths.length - 1] }));
       }
     }
     const above = drawn("svg", { viewBox: "0 0 " + d.width + " " + d.height, id: "above" });
@@ -210,6 +247,8 @@ const report = (() => {
       width = d.width * life * zoom;
     } else if (zoom === "" && width > room) {
       width = Math.max(room, d.width * 0.11);
+    } else if (zoom === "") {
+      width = Math.min(room, 1.25 * width);
     }
     place.style.width = width + "px";
     place.style.height = width * d.height / d.width + "px";
@@ -281,6 +320,7 @@ const report = (() => {
     if (!e || !image) return;
     const alone = image.cloneNode(true);
     alone.removeAttribute("id");
+    for (const item of alone.querySelectorAll(".filtered")) item.setAttribute("opacity", "0.12");
     const a = document.createElement("a");
     a.href = URL.createObjectURL(new Blob([new XMLSerializer().serializeToString(alone)], { type: "image/svg+xml" }));
     a.download = nameOf(chosen(e)) + ".svg";
@@ -293,7 +333,11 @@ const report = (() => {
     byId("now").textContent = time;
     byId("time").value = time;
     const d = byId("image") && drawings.get(nameOf(chosen(e)));
-    if (d) mark(e, d, follow);
+    if (d) {
+      mark(e, d, follow);
+      filters.apply(byId("image"));
+    }
+    remember();
     tables(e);
     firings(e);
   };
@@ -335,10 +379,12 @@ const report = (() => {
     const steady = [];
     const empty = [];
     for (const t of e.tables) {
+      if (filters.hidden.relation.has(t.name)) continue;
       const rows = [];
       let now = 0;
       let changes = 0;
       for (const r of each(t.rows, common.rows)) {
+        if (!filters.showsTuple(t.name, common.strings[r[0]])) continue;
         const is = holds(r, time);
         const was = time > e.first && holds(r, time - 1);
         if (is) now++;
@@ -508,6 +554,7 @@ const report = (() => {
       act();
     }
   });
+  window.addEventListener("hashchange", () => common && restore());
   window.addEventListener("resize", () => {
     const d = current();
     if (d) fit(d);
@@ -517,7 +564,7 @@ const report = (() => {
     // The files of data call these.
     shared: (count, data) => {
       common = data;
-      choose(Math.max(entries.findIndex((e) => e.className === "bad"), 0)); // what the page is about
+      if (!restore()) choose(Math.max(entries.findIndex((e) => e.className === "bad"), 0)); // what the page is about
     },
     execution: (n, data) => {
       known.set(n, data);
