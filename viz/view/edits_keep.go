@@ -96,13 +96,22 @@ func (e *editor) sliceWithKept(g *viz.Graph) {
 		}
 		add(c.Node, c.Time, c.Text, verb+c.Text)
 	}
+	type send struct {
+		node, relation string
+		time           int
+	}
+	shown := map[send]bool{} // whether the box had the relation's messages to begin with
 	for _, m := range e.run.Messages() {
-		name := e.run.Program().SourceName(m.Relation)
-		if crash, crashes := e.run.Scenario.CrashTime(m.From.Text()); !e.kept(name) || crashes && m.Sent >= crash {
+		s := send{m.From.Text(), e.run.Program().SourceName(m.Relation), m.Sent}
+		if crash, crashes := e.run.Scenario.CrashTime(s.node); !e.kept(s.relation) || s.time > last || crashes && s.time >= crash {
 			continue
 		}
-		tuple := terse(name + "(" + datalog.FormatArgs(m.Args) + ")")
-		add(m.From.Text(), m.Sent, tuple, "sends "+tuple)
+		if _, known := shown[s]; !known {
+			shown[s] = strings.Contains(stepBox(g, s.node, s.time).Label, "sends "+s.relation+"(")
+		}
+		if tuple := terse(s.relation + "(" + datalog.FormatArgs(m.Args) + ")"); !shown[s] {
+			add(s.node, s.time, tuple, "sends "+tuple)
+		}
 	}
 }
 

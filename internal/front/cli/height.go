@@ -27,10 +27,16 @@ type Remedy struct {
 func StyleRemedies(style scene.Style, figure *scene.Scene, height float64, draw func(scene.Style) *scene.Scene) []Remedy {
 	bare, small := style, style
 	bare.NoLegend = true
-	small.Size = max(math.Floor(figure.SmallestText()*height/figure.H*10)/10, 1)
+	// Smaller text may let a figure show more, so one estimate of the size is not always enough.
+	const tries = 4
+	small.Size = figure.SmallestText()
+	for i := 0; i < tries && figure != nil && figure.H > height; i++ {
+		small.Size = max(math.Floor(small.Size*height/figure.H*10)/10, 1)
+		figure = draw(small)
+	}
 	return append(WidthRemedies(style, draw),
 		Remedy{"--no-legend", func() *scene.Scene { return draw(bare) }},
-		Remedy{fmt.Sprintf("--size %g", small.Size), func() *scene.Scene { return draw(small) }})
+		Remedy{fmt.Sprintf("--size %g", small.Size), func() *scene.Scene { return figure }})
 }
 
 // WidthRemedies proposes the width of two columns to a narrower figure.
