@@ -76,12 +76,19 @@ var asynchronous = family{
 // delivery and its symbolic evaluation all give that run.
 func TestAsyncAgreesWithInterpreter(t *testing.T) {
 	disturbed, n := 0, cmp.Or(*programs, volume.Of(25, 1000))
-	asynchronous.each(t, n, func(k *task) {
-		spec := k.options.Spec
-		in := k.interpreter(k.fixed, spec)
+	var in *interpreter
+	withNetwork := asynchronous
+	withNetwork.fits = func(k *task) bool {
+		if !asynchronous.fits(k) {
+			return false
+		}
+		in = k.interpreter(k.fixed, k.options.Spec)
 		in.adversary = k.random
-		in.run(spec.EOT)
-		if err := in.faults.Admissible(spec, nodes); err != nil {
+		in.run(k.options.Spec.EOT)
+		return k.freeLostWrites(in.faults) // a late message can cause another write
+	}
+	withNetwork.each(t, n, func(k *task) {
+		if err := in.faults.Admissible(k.options.Spec, nodes); err != nil {
 			k.Fatal(err)
 		}
 		if k.reference(in.faults).String() != k.reference(k.fixed).String() {

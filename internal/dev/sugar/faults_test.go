@@ -258,9 +258,8 @@ func (k *task) explored(keep func(failure.Fault) bool) failure.Spec {
 // drawFaults fixes some faults, and reports whether the rest are few enough to explore. Most lost
 // writes have no effect, so it keeps those whose tuple the reference evaluator offers in some run.
 func (k *task) drawFaults() bool {
-	spec, few := k.options.Spec, func(s failure.Spec, n int64) bool { return s.Scenarios(nodes).Cmp(big.NewInt(n)) <= 0 }
-	inputs := k.explored(func(failure.Fault) bool { return false })
-	if !few(inputs, 16) {
+	spec := k.options.Spec
+	if !few(k.explored(func(failure.Fault) bool { return false }), 16) {
 		return false
 	}
 	k.lower()
@@ -279,12 +278,23 @@ func (k *task) drawFaults() bool {
 			}
 		}
 	}
-	offered, writes := map[failure.Fault]bool{}, all.Of(failure.LostWrite)
-	k.free = inputs
+	return k.freeLostWrites(k.fixed)
+}
+
+func few(spec failure.Spec, scenarios int64) bool {
+	return spec.Scenarios(nodes).Cmp(big.NewInt(scenarios)) <= 0
+}
+
+// freeLostWrites sets k.free to the inputs and the writes that can be lost under some faults. It
+// reports whether they are few enough to enumerate.
+func (k *task) freeLostWrites(faults failure.Scenario) bool {
+	spec := k.options.Spec
+	offered, writes := map[failure.Fault]bool{}, failure.Scenario(spec.Faults(nodes)).Of(failure.LostWrite)
+	k.free = k.explored(func(failure.Fault) bool { return false })
 	// A loss in one outage can leave an unsynced write for the next.
-	for range k.fixed.Of(failure.Outage) {
+	for range faults.Of(failure.Outage) {
 		for sc := range k.free.Each(nodes) {
-			run := must(naive.Run(k.pooled, nodes, spec, failure.NewScenario(slices.Concat(k.fixed, sc)...)))
+			run := must(naive.Run(k.pooled, nodes, spec, failure.NewScenario(slices.Concat(faults, sc)...)))
 			for _, f := range writes {
 				in := k.lowered.Inputs[spec.Inputs.Index(f)]
 				options, _ := k.lowered.Lookup(k.lowered.Relations[in.Relation].Choice.Options)
