@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"unicode"
 
 	"molly/viz/dot"
 	"molly/viz/pdf"
@@ -98,4 +99,25 @@ func (f Format) TooLarge(s *scene.Scene) string {
 		}
 	}
 	return ""
+}
+
+// Lacks returns the characters of a scene that the format shows as boxes, because it uses the
+// bundled fonts. Converting text to outlines has that effect in every format.
+func (f Format) Lacks(s *scene.Scene, outlines bool) string {
+	if f.Name == "dot" || !outlines && f.Name != "png" && f.Name != "pdf" {
+		return ""
+	}
+	var missing []rune
+	for _, it := range s.Items {
+		for _, shape := range it.Shapes {
+			text, _ := shape.(scene.Text)
+			for _, r := range text.String {
+				drawn := r == '∧' || r == '∨' // as paths
+				if r > unicode.MaxASCII && !drawn && !s.Face.Has(r, text.Bold) && !slices.Contains(missing, r) {
+					missing = append(missing, r)
+				}
+			}
+		}
+	}
+	return string(missing)
 }

@@ -66,8 +66,10 @@ func (d *diagram) height(r *row) float64 {
 		if left == nil {
 			return r.height
 		}
-		for _, a := range left {
-			a.atSender = true
+		for _, a := range d.labelled[r.time] { // arrows with the same sender and text share the box
+			a.atSender = a.atSender || slices.ContainsFunc(left, func(b *arrow) bool {
+				return a.from == b.from && a.sent == b.sent && a.label == b.label && d.labelColour(a) == d.labelColour(b)
+			})
 		}
 	}
 }

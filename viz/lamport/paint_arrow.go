@@ -180,9 +180,9 @@ func (d *diagram) tag(t tag) {
 		at := scene.Point{X: t.at.X, Y: b.Y0 + d.labelSize()*(0.05+scene.Ascent+scene.Leading*float64(k))}
 		shapes = append(shapes, scene.Text{String: line, At: at, Anchor: scene.Middle, Size: d.labelSize(), Colour: colour})
 	}
-	data := []scene.Attribute{{Name: "from", Value: d.Nodes[t.arrows[0].from]}}
+	data := []scene.Attribute{{Name: "sender", Value: d.Nodes[t.arrows[0].from]}}
 	if len(t.arrows) == 1 {
-		data = append(data, scene.Attribute{Name: "to", Value: d.Nodes[t.arrows[0].to]})
+		data = append(data, scene.Attribute{Name: "receiver", Value: d.Nodes[t.arrows[0].to]})
 	}
 	d.add(scene.Item{Class: "label", Data: data, Shapes: shapes})
 }

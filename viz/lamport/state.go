@@ -146,7 +146,7 @@ func (d *diagram) frame(s state, b scene.Box) (class string, shapes []scene.Shap
 	plain := scene.Rectangle(b, 2).Filled(scene.White)
 	switch {
 	case s.role == sendBox:
-		return "label sender", []scene.Shape{plain}
+		return "label sender", []scene.Shape{plain.Drawn(scene.Pen{Colour: d.palette.Hair, Width: 0.5})}
 	case s.role == foldBox:
 		pen := scene.Pen{Colour: d.palette.Soft, Width: 0.6, Dash: []float64{1, 1.5}}
 		return "fold", []scene.Shape{plain.Filled(d.palette.Band).Drawn(pen)}

@@ -160,10 +160,7 @@ func (d *diagram) measureBox(b *state) {
 }
 
 func (d *diagram) boxPadding(b *state) float64 {
-	switch b.role {
-	case sendBox:
-		return 0.3 * d.size
-	case inputBox:
+	if b.role == inputBox {
 		return (0.7 + inputIndent) * d.size
 	}
 	return 0.7 * d.size

@@ -2,6 +2,7 @@ package report
 
 import (
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -76,7 +77,8 @@ func (d *drawer) group(it scene.Item) {
 	}
 	item := []int{len(d.out.Shapes), d.strings.number(it.Class), d.strings.number(title)}
 	for _, a := range it.Data {
-		if a.Name == "node" || (a.Name == "from" || a.Name == "to") && !strings.HasPrefix(it.Class, "edge") {
+		namesNode := slices.Contains([]string{"node", "from", "to", "sender", "receiver"}, a.Name)
+		if namesNode && !strings.HasPrefix(it.Class, "edge") {
 			item = append(item, d.strings.number(a.Name), d.strings.number(a.Value))
 		}
 	}

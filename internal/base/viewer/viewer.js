@@ -88,9 +88,10 @@
      */
     apply(diagram) {
       for (const item of diagram.querySelectorAll("g")) {
-        const { node, from, to } = item.dataset;
+        const { node, from, to, sender, receiver } = item.dataset;
         const isEdge = item.classList.contains("edge"); // its ends are boxes, not nodes
-        const atHiddenNode = !isEdge && [node, from, to].some((name) => name !== undefined && this.hidden.node.has(name));
+        const places = [node, from, to, sender, receiver];
+        const atHiddenNode = !isEdge && places.some((name) => name !== undefined && this.hidden.node.has(name));
         const relations = this.relationsOf(item);
         const hidden = relations.length > 0 && relations.every((name) => this.hidden.relation.has(name));
         item.classList.toggle("filtered", atHiddenNode || hidden);

@@ -103,6 +103,11 @@ func (t *Tool) WriteFigure(s *scene.Scene, f *FigureFlags, targets []format.Targ
 		return Usagef("%v", err)
 	}
 	for _, to := range targets {
+		if missing := to.Format.Lacks(s, f.letters); missing != "" {
+			t.Show(dedalus.Diagnostics{dedalus.Warned("missing-glyph",
+				"%s: the bundled fonts lack %.20q, so the figure shows character codes instead; SVG text uses the viewer's fonts",
+				shell.Quote(to.Path), missing)})
+		}
 		if problem := to.Format.TooLarge(s); problem != "" {
 			t.Show(dedalus.Diagnostics{dedalus.Warned("large-picture", "%s: the figure measures %.0f by %.0f points: %s; %s", shell.Quote(to.Path), s.W, s.H, problem, strings.TrimPrefix(smaller+", and SVG has no such limit", ", "))})
 		}
