@@ -36,7 +36,8 @@ func (g *grounder) firing(i naive.Instance, now int, read func(datalog.Atom) []n
 // whether any fact is new.
 func (g *grounder) deriveHead(i naive.Instance, f *firing) (changed bool) {
 	r, now := i.Rule, f.instance.Time
-	protocol := r.Timing != datalog.Deductive && !g.program.GhostRule(r) || g.protocol[r.Head.Relation]
+	// An outage affects no ghost, even if generated protocol rules read it, as they read a pool.
+	protocol := !g.program.GhostRule(r) && (r.Timing != datalog.Deductive || g.protocol[r.Head.Relation])
 	home := instanceLocation(i)
 	if protocol {
 		f.needs = g.network.ifUp(home, now)

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math/big"
 	"slices"
+	"strings"
 	"testing"
 
 	"molly/datalog"
@@ -205,5 +206,20 @@ func TestAsyncProofsAndCertificates(t *testing.T) {
 	})
 	if t.Log(verdicts); verdicts[prove.Proved] == 0 || verdicts[prove.Counterexample] == 0 {
 		t.Error("the verdicts do not vary")
+	}
+}
+
+// A message can arrive after its sender has restarted. No certificate may overlook that violation.
+func TestAsyncCertificateCoversRestartedSender(t *testing.T) {
+	k := newTask(t, nil, `// molly: nodes=a,b eot=5 eff=5 async=yes crashes=1 restarts=1
+		ping("b")@async :- now("a", 1);
+		never("stale") :- ping("b"), now("b", 4), boot("a");`)
+	if v := k.verify(verify.Symbolic); v.Kind != verify.Counterexample {
+		t.Fatalf("the verdict is %v", v.Kind)
+	}
+	forged := &verify.Verdict{Kind: verify.Certified, Spec: k.options.Spec, Nodes: nodes, Complete: true}
+	_, err := verify.Certificate(t.Context(), k.source, k.options, forged)
+	if err == nil || !strings.Contains(err.Error(), "the direct encoding has one") {
+		t.Errorf("the error is %v, want a counterexample of the encoding", err)
 	}
 }
