@@ -70,6 +70,18 @@ func (w *rewriter) parts() {
 	}
 }
 
+// WithoutPartChecks removes the rules that [Program.WithFaults] adds for parts, for runtimes in which
+// a message contains its parts.
+func (p *Program) WithoutPartChecks() *Program {
+	if !p.rewritten.parts {
+		return p
+	}
+	q := *p
+	q.Stable = slices.Clone(p.Stable)
+	q.Rules = slices.DeleteFunc(slices.Clone(p.Rules), func(r Rule) bool { return p.Relations[r.Head.Relation].Purpose.ofParts() })
+	return (&rewriter{Program: &q}).finish()
+}
+
 // enclosure holds the variables of a sender, a header and its part.
 type enclosure struct{ sender, header, part []Term }
 

@@ -161,7 +161,11 @@ func describeLineage(b *strings.Builder, l *eval.Lineage) {
 	fmt.Fprintf(b, "%d firings: %d derivations with %d premises and %d negated facts, %d aggregated bindings\n",
 		l.Firings(), derivations, premises, absent, bindings)
 	if len(l.Overflows())+len(l.Misdirected())+len(l.Silent()) > 0 {
-		fmt.Fprintf(b, "overflows %v, misdirected %v, silent %v\n", l.Overflows(), l.Misdirected(), l.Silent())
+		var overflows []string
+		for _, o := range l.Overflows() {
+			overflows = append(overflows, fmt.Sprintf("{%d %d %v}", o.Rule, o.Time, o.Lit))
+		}
+		fmt.Fprintf(b, "overflows %v, misdirected %v, silent %v\n", overflows, l.Misdirected(), l.Silent())
 	}
 }
 

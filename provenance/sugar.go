@@ -58,6 +58,10 @@ var helperClaims = map[datalog.Purpose][2]string{
 	datalog.AloneHelper:      {"was the only value since the last sync", "was not the only value since the last sync"},
 	datalog.DurableHelper:    {"has lost writes from here on", "has no lost writes from here on"},
 	datalog.MarkedHelper:     {"is the last durable value", "is not marked as the last durable value"},
+
+	datalog.LeavingHelper:  {"is sent", "is not sent"},
+	datalog.EnclosedHelper: {"is sent with a header", "is not sent with a header"},
+	datalog.HistoryHelper:  {"was sent earlier", "was not sent earlier"},
 }
 
 // helperClaim returns the verb phrase, such as "is deleted", for a tuple of a relation that

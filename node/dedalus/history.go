@@ -94,7 +94,9 @@ func NewHistory(w *node.World) (*History, error) {
 		switch e.Kind {
 		case node.Deliver:
 			inbox := Of(again, e.Node).inbox
-			waiting[e.Node] = append(waiting[e.Node], entry{inbox[len(inbox)-1], e.Item, e.Index})
+			for _, m := range inbox[len(inbox)-1-len(e.Item.Body.(Tuple).parts):] {
+				waiting[e.Node] = append(waiting[e.Node], entry{m, e.Item, e.Index})
+			}
 			h.sent[e.Item.ID].event = e.Index
 		case node.Drop:
 			h.sent[e.Item.ID].event, h.sent[e.Item.ID].dropped = e.Index, true

@@ -51,7 +51,7 @@ func (n *Node) Start(json.RawMessage) node.Effect {
 	return node.Effect{Set: n.ticking()}
 }
 
-// Deliver puts a message into the inbox.
+// Deliver puts a message and its parts into the inbox.
 func (n *Node) Deliver(from int, m node.Message) node.Effect {
 	r, ok := n.target.program.Lookup(m.Type)
 	body, is := m.Body.(Tuple)
@@ -61,6 +61,7 @@ func (n *Node) Deliver(from int, m node.Message) node.Effect {
 	n.inbox = append(n.inbox, eval.Message{
 		Relation: r, From: datalog.String(n.target.nodes[from]), To: datalog.String(n.name), Args: body.Args, Rule: body.rule,
 	})
+	n.inbox = append(n.inbox, body.parts...)
 	return node.Effect{}
 }
 
@@ -116,12 +117,9 @@ func (n *Node) Fire(node.Timer) node.Effect {
 		if slices.Contains(n.target.absolute, n.next.Time) {
 			n.past = append(n.past, n.closed...)
 		}
-		for _, m := range step.Sent {
-			to := slices.Index(n.target.nodes, m.To.Text())
-			if to >= 0 && m.To.Type() == datalog.Text && (n.silent == 0 || n.target.nodes[to] == n.name) {
-				effect.Send = append(effect.Send, node.Message{To: to, Type: n.target.program.Relations[m.Relation].Name, Body: Tuple{m.Args, m.Rule}})
-			}
-		}
+		effect.Send = slices.DeleteFunc(n.target.pack(step.Sent), func(m node.Message) bool {
+			return n.silent != 0 && n.target.nodes[m.To] != n.name
+		})
 		n.next, n.inbox = step.Next, nil
 		return nil
 	})

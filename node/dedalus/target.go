@@ -42,7 +42,7 @@ func System(name string, p *datalog.Program, nodes []string, o Options) (*node.S
 	if p.HasUnsynced() {
 		return nil, errors.New("asynchronous nodes do not lose unsynced writes, so `synced by` is not supported: use molly verify")
 	}
-	p = p.GhostsAsStable()
+	p = p.WithoutPartChecks().GhostsAsStable()
 	t := &target{program: p, nodes: nodes, options: o}
 	first, err := t.newStepper()
 	if err != nil {
@@ -66,7 +66,7 @@ func System(name string, p *datalog.Program, nodes []string, o Options) (*node.S
 				return nil, fmt.Errorf("a %s has no body to edit", Tick)
 			}
 			_, args, err := t.tuple(kind, body)
-			return Tuple{args, -1}, err
+			return Tuple{Args: args, rule: -1}, err
 		},
 	}
 	s.Commute = func(a, b *node.Item) bool { return !a.Timer && !b.Timer } // an inbox is unordered
@@ -118,8 +118,9 @@ func (t *target) with(use func(s *eval.Stepper) error) error {
 
 // Tuple is the body of a message: a tuple of the message's relation.
 type Tuple struct {
-	Args []datalog.Value
-	rule int // the rule that sent it, or -1
+	Args  []datalog.Value
+	rule  int            // the rule that sent it, or -1
+	parts []eval.Message // if it is a header
 }
 
 // MarshalJSON writes the list of arguments.

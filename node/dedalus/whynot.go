@@ -106,8 +106,7 @@ func (x *explainer) unsent(w *node.World, s *step, f datalog.Fact, parent int) {
 	found := false
 	for _, e := range x.events {
 		for _, it := range e.Sent {
-			body, ok := it.Body.(Tuple)
-			if !ok || it.To != s.node || it.Type != x.target.program.Relations[f.Relation].Name || !matches(f, datalog.Fact{Relation: f.Relation, Args: body.Args}) {
+			if it.To != s.node || !x.target.contains(it, f) {
 				continue
 			}
 			m := x.sent[it.ID]

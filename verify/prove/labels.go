@@ -57,8 +57,14 @@ func (m *model) label(v variable) string {
 // describe returns a tuple, or in brackets the meaning of a helper's tuple.
 func (m *model) describe(f datalog.Fact) string {
 	subject, predicate := provenance.Phrase(m.program, f, true)
-	if m.program.Relations[f.Relation].Purpose == datalog.PoolHelper {
+	switch d := m.program.PartOf(f.Relation); m.program.Relations[f.Relation].Purpose {
+	case datalog.PoolHelper:
 		predicate = "was sent by " + quote(f.Args[0].Text())
+	case datalog.HistoryHelper: // unlike the pool, it has the messages of a crashed node
+		predicate = "was produced by " + quote(f.Args[0].Text())
+		if d != nil {
+			predicate += " with " + datalog.FormatTuple(m.program.SourceName(d.Header), f.Args[1:][:len(d.Shared)])
+		}
 	}
 	if predicate == "" {
 		return subject
