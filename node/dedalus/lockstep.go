@@ -175,7 +175,7 @@ func (l *lockstep) resume(i, t int) error {
 	p := l.running()
 	for _, f := range p.Facts {
 		if err == nil && f.Args[0] == datalog.String(name) && since <= f.Time && f.Time < t {
-			_, err = l.Do(node.Action{Kind: node.Command, Node: i, Type: p.Relations[f.Relation].Name, Body: written(f.Args)})
+			_, err = l.Do(node.Action{Kind: node.Command, Node: i, Type: CommandType(p.Relations[f.Relation]), Body: written(f.Args)})
 		}
 	}
 	return err

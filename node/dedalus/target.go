@@ -127,9 +127,13 @@ type Tuple struct {
 func (t Tuple) MarshalJSON() ([]byte, error) { return json.Marshal(t.Args) }
 
 // CommandType returns the type of the command that adds a tuple to a relation. The decisions of a
-// may, fault or choose rule have a type such as fault:corrupt, named after the head of the rule.
+// may, fault or choose rule have a type such as fault:corrupt, named after the head of the rule, and
+// a write to a keyed relation has one such as write:term.
 func CommandType(r datalog.Relation) string {
 	c := r.Choice
+	if r.Purpose == datalog.WriteHelper {
+		return "write:" + r.For
+	}
 	if c == nil {
 		return r.Name
 	}
