@@ -213,6 +213,7 @@ func TestAsyncProofsAndCertificates(t *testing.T) {
 func TestAsyncCertificateCoversRestartedSender(t *testing.T) {
 	k := newTask(t, nil, `// molly: nodes=a,b eot=5 eff=5 async=yes crashes=1 restarts=1
 		ping("b")@async :- now("a", 1);
+		pong("a")@async :- ping("b");
 		never("stale") :- ping("b"), now("b", 4), boot("a");`)
 	if v := k.verify(verify.Symbolic); v.Kind != verify.Counterexample {
 		t.Fatalf("the verdict is %v", v.Kind)
