@@ -231,10 +231,10 @@ func TestCausesOfMutants(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		mutants, before, attempts := mutantsOf(original, files, edits), sizes.total, 0
+		mutants, before, attempts := mutantsOf(original, files, edits), len(sizes.causes), 0
 		random.Shuffle(len(mutants), reflect.Swapper(mutants))
 		for _, m := range mutants {
-			if sizes.total-before == sampleSize || attempts == sampleAttempts {
+			if len(sizes.causes)-before == sampleSize || attempts == sampleAttempts {
 				break
 			}
 			files := protocolFiles(t, protocol)
@@ -260,7 +260,7 @@ func TestCausesOfMutants(t *testing.T) {
 			}
 			if a := accountOf(t, q, v); a != nil {
 				t.Logf("%s with %s:%d changed to %s\n%s", protocol, m.file, m.line, m.text, a.cause)
-				sizes.add(t, a)
+				sizes.add(a)
 			}
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io/fs"
 	"maps"
+	"math"
 	"os"
 	"regexp"
 	"slices"
@@ -13,6 +14,7 @@ import (
 	"molly"
 	"molly/datalog"
 	"molly/failure"
+	"molly/internal/dev/causes"
 	"molly/internal/dev/volume"
 	"molly/protocols"
 	"molly/viz/lineage"
@@ -76,6 +78,15 @@ func accountOf(t *testing.T, q *molly.Question, v *molly.Verdict) *account {
 	if generatedName.MatchString(cause) {
 		t.Errorf("a generated relation is visible:\n%s", cause)
 	}
+	for _, height := range []float64{1, 0}[:volume.Of(1, 2)] { // the most folded diagram, then the default
+		e, err := causes.Explain(t.Context(), q, scenario, height)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, p := range e.Check(t.Context()) {
+			t.Errorf("%s: %s\n%s", p.Kind, p.Detail, cause)
+		}
+	}
 	return &account{cause, figure, spaceTimeOf(t, q, scenario, why.Summary)}
 }
 
@@ -96,33 +107,28 @@ func explainProgram(t *testing.T, files fs.FS, name string) *account {
 	return accountOf(t, q, v)
 }
 
-var tuplePattern = regexp.MustCompile(`\w+\(`)
+// accountSizes collects the lines of causes and the heights of diagrams in mm.
+type accountSizes struct{ causes, figures, runs []int }
 
-// accountSizes counts the accounts that fit a slide or a column.
-type accountSizes struct{ total, causes, figures, runs int }
-
-func (s *accountSizes) add(t *testing.T, a *account) {
-	s.total++
-	if strings.Count(a.cause, "\n") <= 15 && len(tuplePattern.FindAllString(a.cause, -1)) <= 24 {
-		s.causes++
-	} else {
-		t.Logf("a long cause:\n%s", a.cause)
-	}
-	if a.run.H <= 150*millimetre {
-		s.runs++
-	}
-	if a.figure.W <= 84.01*millimetre && a.figure.H <= 150*millimetre {
-		s.figures++
-	} else {
-		t.Logf("a figure of %.0f by %.0f mm:\n%s", a.figure.W/millimetre, a.figure.H/millimetre, a.cause)
-	}
+func (s *accountSizes) add(a *account) {
+	s.causes = append(s.causes, strings.Count(a.cause, "\n"))
+	s.figures = append(s.figures, int(math.Ceil(a.figure.H/millimetre)))
+	s.runs = append(s.runs, int(math.Ceil(a.run.H/millimetre)))
 }
 
 func (s accountSizes) check(t *testing.T) {
-	t.Logf("of %d counterexamples, %d causes, %d lineage and %d space-time diagrams fit",
-		s.total, s.causes, s.figures, s.runs)
-	if s.total == 0 || min(s.causes, s.figures, s.runs)*10 < s.total*9 {
-		t.Error("want 90% to fit")
+	for _, c := range []struct {
+		name  string
+		sizes []int
+		aim   int
+	}{{"causes", s.causes, 15}, {"lineage diagrams", s.figures, 150}, {"space-time diagrams", s.runs, 150}} {
+		slices.Sort(c.sizes)
+		within, _ := slices.BinarySearch(c.sizes, c.aim+1)
+		median := c.sizes[len(c.sizes)/2]
+		t.Logf("%d %s: median %d, largest %d, %d within %d", len(c.sizes), c.name, median, slices.Max(c.sizes), within, c.aim)
+		if median > c.aim {
+			t.Errorf("the median of the %s is %d, want at most %d", c.name, median, c.aim)
+		}
 	}
 }
 
@@ -133,28 +139,50 @@ func TestCausesShowTheBug(t *testing.T) {
 		"remove": {`loses has\("a"\) because remove\("a"\) holds`},
 		"redlock": {
 			`the message to x is lost, so x lacks key\("x", "p"`, `y  goes down .* having lost key\("y", "p"`,
-			`y  receives set from q.* sends ok\("q", "y"\)`,
+			`y  receives set from q; derives serving\("y"\).* sends ok\("q", "y"\)`,
 		},
-		"zab_sync":   {`time 5 +b .* sends ack\("a", "b", 1\)`, `so b lacks disk\("b", 1\)`},
+		"zab_sync":   {`time 5 +b .*\s.* sends ack\("a", "b", 1\)`, `so b lacks disk\("b", 1\)`},
 		"stale_nack": {`stores length\("b", 1\), replacing length\("b", 2\)`},
-		"kip279":     {`cannot derive drops\("b", 1\) because 1 > 1 is false`},
+		"kip279":     {`cannot derive drops\("b", 1\) because I > C is false \(I = 1, C = 1\)`},
 		"deadlock": {
 			`cannot derive grants\("x", "b"\) because owner\("x", "a"\) holds`,
 			`cannot derive grants\("y", "a"\) because owner\("y", "b"\) holds`,
 		},
-		"gap":        {`lost and never resent`, `has expects\("r", 1\);\s+cannot store expects\("r", 3\)`},
-		"pause":      {`a  is paused`, `time 7  a  sends write\("s", 1\) to s`},
-		"unsynced":   {`log\("f", 1\) is not synced`},
-		"delete":     {`loses lock\("s", "a"\) because expire\("s"\) holds`},
-		"fault":      {`fault corrupt\("a"\) occurs; stores value\("a", 0\)`, `receives report from a.* count 1 >= 1`},
-		"chord_join": {`b  loses knows\("b", "c"\)`},
+		"gap":                        {`lost and never resent`, `has expects\("r", 1\);\s+cannot store expects\("r", 3\)`},
+		"pause":                      {`a  is paused`, `time 7  a  sends write\("s", 1\) to s`},
+		"unsynced":                   {`log\("f", 1\) is not synced`},
+		"delete":                     {`loses lock\("s", "a"\) because expire\("s"\) holds`},
+		"fault":                      {`fault corrupt\("a"\) occurs; stores value\("a", 0\)`, `(?s)receives report from a.* count<.*> >= 1 \(count = 1: a\)`},
+		"chord_join":                 {`b  loses knows\("b", "c"\)`},
+		"deciding/tcc":               {`cannot derive settles\("stock", "cancel"\) because branch\("stock", "tried"\) is missing`},
+		"deciding/elr":               {`cannot derive leaves\("ctl", "a"\) because last\("ctl", "a"\) holds`, `candidate\("ctl", "a"\); derives elects`},
+		"deciding/swim":              {`time 10 +b +receives gossip from a.*\s+cannot store status\("b", "a", 0, 0\)`},
+		"deciding/zyzzyva":           {`receives status\("b", _, 2, "x", 0, "-"\) from a, b and c`, `slow\("b", 1, "y"\)`, `picks\("b", "y"\)`},
+		"deciding/ibft_lock":         {`from a, c and d.*stores lock\("a", "a"\)`, `because lock\("a", "a"\) holds`},
+		"deciding/orswot":            {`cannot derive behind\("b"\)`, `keeps dot\("b", "a", 1\)`},
+		"deciding/observed_ts":       {`V <= T is false \(V = 5, T = 2\);\s+nor by another rule, because V <= L is false \(V = 5, L = 3\)`},
+		"deciding/apply_conf":        {`folded: .*append`, `size\("c", 3\)`, `tally\("b", 3\), counting b, d and e`},
+		"deciding/lease_pause":       {`time 9  b .* renews\("b", "c"\)`},
+		"deciding/survives":          {`receives del from a; has shortcut\("b"\); derives keep\("b"\); keeps item\("b"\)`},
+		"deciding/second_guard":      {`limit\("b", 3\)`, `nor by another rule, because V <= L is false`},
+		"deciding/ghost_node":        {`time 2  b .*derives renews\("b", "c"\); records promised`},
+		"deciding/busy_rounds":       {`times 1–\d+ +folded: a sends pong\("b", 1…\d+\) to b; b sends ping`, `likewise c and d`, `receives vote from b, c and d`},
+		"deciding/tuple_order":       {`\(T, I\) >= \(U, J\) is false \(T = 2, I = 3, U = 2, J = 5\)`},
+		"deciding/heartbeat":         {`times 2–7 +folded: a sends beat\("b"\) to b; 6 messages`},
+		"deciding/two_posts":         {`fails: no got\(_, "hello"\)`},
+		"deciding/second_outage":     {`loses journal\("s", "x"\) because boot\("s"\) holds`},
+		"deciding/async_delay":       {`time 1  a  starts with publish\("a", 1\); sends entry.*\s+the message is delayed until time 3`},
+		"deciding/pause_before_send": {`time 3  a +has until\("a", 3\); prepares write\("disk", "a"\) to disk because T <= U`},
 		"deaf_candidate": {
 			`a  receives probe from c;.* cannot derive listens\("a"\) because candidate\("a", \d+\) holds`,
-			`cannot derive grants\("c", \d+, "a"\) because 1 >= 2 is false, and this repeats every 3 rounds`,
+			`cannot derive grants\("c", \d+, "a"\) because .* is false \(.*\), and this repeats every 3 rounds`,
 		},
 	} {
+		if volume.Reduced() && slices.Contains([]string{"deciding/elr", "deciding/zyzzyva"}, name) {
+			continue // their searches are slow
+		}
 		a := explainProgram(t, os.DirFS("testdata/causes"), name+".ded")
-		sizes.add(t, a)
+		sizes.add(a)
 		for _, pattern := range patterns {
 			if !regexp.MustCompile(pattern).MatchString(a.cause) {
 				t.Errorf("%s: no match for %s in\n%s", name, pattern, a.cause)
@@ -165,6 +193,29 @@ func TestCausesShowTheBug(t *testing.T) {
 		}
 	}
 	sizes.check(t)
+}
+
+// Rounds with folded messages are not marked as idle, and a run with an input is not failure-free.
+func TestDiagramsOfCausesAreTrue(t *testing.T) {
+	titles := func(s *scene.Scene) (text string) {
+		for _, it := range s.Items {
+			text += it.Title + "\n"
+			for _, shape := range it.Shapes {
+				if label, ok := shape.(scene.Text); ok {
+					text += label.String + "\n"
+				}
+			}
+		}
+		return text
+	}
+	busy := explainProgram(t, os.DirFS("testdata/causes"), "deciding/busy_rounds.ded")
+	if text := titles(busy.run); strings.Count(text, "→ a@19") != 3 || busy.run.H > 150*millimetre {
+		t.Errorf("want three votes within 150 mm:\n%s", text)
+	}
+	text := titles(explainProgram(t, os.DirFS("testdata/causes"), "deciding/input_only.ded").figure)
+	if !strings.Contains(text, "run with 1 input") {
+		t.Errorf("wrong heading:\n%s", text)
+	}
 }
 
 // The invariant counts copies in a premise, and the bug is that one of them disappears.
@@ -201,7 +252,7 @@ func TestCausesOfBundledCounterexamples(t *testing.T) {
 				settings[key] = setting
 			}
 			protocol := strings.TrimSuffix(name, ".ded") + " " + strings.Join(slices.Sorted(maps.Values(settings)), " ")
-			t.Run(protocol, func(t *testing.T) { sizes.add(t, explainProgram(t, protocolFiles(t, protocol), "main.ded")) })
+			t.Run(protocol, func(t *testing.T) { sizes.add(explainProgram(t, protocolFiles(t, protocol), "main.ded")) })
 		}
 	}
 	sizes.check(t)

@@ -132,7 +132,7 @@ func (m *machine) send(r *rule, head []valueID) {
 	if m.unreliable != nil {
 		arrivals = m.asyncArrivals(r, from, head, arrivals)
 	}
-	if len(arrivals) == 0 {
+	if len(arrivals) == 0 || m.withholds(r, from, head) {
 		m.lose(r, from, head)
 		return
 	}

@@ -85,9 +85,11 @@ func (c Cut) Describe() string {
 	case len(a) == 1 && len(b) == 1:
 		return fmt.Sprintf("%s → %s lost at %s: %s", quoted(a[0]), quoted(b[0]), numeral.Ranges(c.Times), losses)
 	case len(b) == 1:
-		return fmt.Sprintf("%s, %s receives nothing from %s: %s", when, quoted(b[0]), numeral.And(quotedAll(a)), losses)
+		return fmt.Sprintf("%s receives nothing that %s send %s: %s", quoted(b[0]), numeral.And(quotedAll(a)), when, losses)
+	case len(a) == 1:
+		return fmt.Sprintf("%s receive nothing that %s sends %s: %s", numeral.And(quotedAll(b)), quoted(a[0]), when, losses)
 	default:
-		return fmt.Sprintf("%s, %s receive nothing from %s: %s", when, numeral.And(quotedAll(b)), numeral.And(quotedAll(a)), losses)
+		return fmt.Sprintf("%s receive nothing that %s send %s: %s", numeral.And(quotedAll(b)), numeral.And(quotedAll(a)), when, losses)
 	}
 }
 

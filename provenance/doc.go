@@ -42,8 +42,13 @@
 // [Summarize] computes the causal slice of a violation from concrete runs alone. It starts from the
 // conflicting tuples and takes one derivation of each. It follows an absence if a fault or an input
 // causes it, which it finds by comparing the run with the run that lacks that fault or input. If a
-// required tuple stays absent, it adds the guards that block the tuple. [Summary.Outline] selects
-// the steps that fit on a slide, for [Summary.Cause] and for lineage diagrams.
+// required tuple stays absent, it adds the guards that block the tuple (summary_stall.go). It then
+// adds the choices and quorums (summary_decisions.go), the events that fail to change a tuple on
+// which the slice relies (summary_unchanged.go), and the messages without which the violation would
+// not occur (summary_complete.go).
+//
+// [Summary.Outline] selects the steps that fit on a slide, for [Summary.Cause] and for diagrams. It
+// puts every other message and state change in a [Fold].
 //
 // The package neither parses programs nor draws diagrams.
 //

@@ -101,6 +101,16 @@ func (a *assignment) equate(t datalog.Term, v datalog.Value, premise int) bool {
 	return true
 }
 
+// match constrains an atom to read a tuple and reports whether that is consistent.
+func (a *assignment) match(atom *datalog.Atom, args []datalog.Value, premise int) bool {
+	for column, v := range args {
+		if !a.equate(atom.Args[column], v, premise) {
+			return false
+		}
+	}
+	return true
+}
+
 func (a *assignment) clone() assignment {
 	return assignment{slices.Clone(a.vars), slices.Clone(a.satisfied), slices.Clone(a.columns)}
 }
@@ -204,11 +214,7 @@ func (s *ruleSearch) domain(a *assignment, premise int) (list []assignment, why 
 		s.tried++
 		why = Unmatched
 		b := a.clone()
-		fits := true
-		for c, v := range args {
-			fits = fits && b.equate(atom.Args[c], v, premise)
-		}
-		if fits {
+		if b.match(atom, args, premise) {
 			b.satisfied[premise] = true
 			list = append(list, b)
 		}

@@ -24,7 +24,13 @@ func (p *phraser) sends(group []int) {
 		message.Args = slices.Concat([]datalog.Value{{}}, message.Args[1:])
 	}
 	p.out.tuples++
-	p.add(first, "", "sends "+p.Tuple(message, first.Receiver())+" to "+numeral.And(receivers))
+	text := p.Tuple(message, first.Receiver()) + to(receivers)
+	if first.AfterCrash() {
+		faults := p.Steps[group[0]].Faults
+		p.add(first, "", "has crashed and does not send "+text+p.consequence(group[:1])).Faults = faults
+		return
+	}
+	p.add(first, "", "sends "+text+p.grounds(group[0]))
 	faulty := slices.DeleteFunc(slices.Clone(group), func(i int) bool { return len(p.Steps[i].Faults) == 0 })
 	for len(faulty) > 0 {
 		var same []int
@@ -55,8 +61,6 @@ func fate(step *Step) string {
 		return fmt.Sprintf("delayed until time %d", step.Tuple.Time)
 	case step.Kind == StepDuplicated:
 		return fmt.Sprintf("delivered twice, again at time %d", step.Tuple.Time)
-	case f.Kind == failure.Crash && f.Time < step.Time:
-		return "lost because " + f.Node + " has crashed"
 	case f.Kind == failure.Crash:
 		return "lost"
 	}
@@ -92,7 +96,10 @@ func (p *phraser) fault(step *Step) (text string) {
 		p.out.tuples++
 		text = "fault " + p.Tuple(step.Tuple, "") + " occurs"
 	default:
-		text = strings.TrimPrefix(f.Describe(), step.Node+" ")
+		text = f.Describe()
+		if f.Kind != failure.LostWrite { // its description can begin with the article a
+			text = strings.TrimPrefix(text, step.Node+" ")
+		}
 		p.out.tuples += strings.Count(text, "(")
 	}
 	for _, c := range step.obstacles {

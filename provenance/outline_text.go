@@ -3,7 +3,10 @@ package provenance
 import (
 	"cmp"
 	"fmt"
+	"maps"
+	"math"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode/utf8"
 
@@ -12,15 +15,16 @@ import (
 	"molly/internal/base/numeral"
 )
 
-// The size limits of the explanation that [Summary.Cause] returns.
+// The size aims of the explanation that [Summary.Cause] returns.
 const (
 	causeLines  = 15
-	causeTuples = 24
+	causeTuples = 45
 	causeWidth  = 120
 )
 
 // Cause returns the default explanation of the violation: one line for each node and round that
-// matters, and then the conflict. It has at most 15 lines unless the faults and inputs need more.
+// matters, one for each fold, and then the conflict. It has at most 15 lines unless the deciding
+// steps need more.
 func (s *Summary) Cause() string {
 	nodeWidth, timeWidth := 0, len(fmt.Sprint(s.Violated.Time))
 	for _, step := range s.Steps {
@@ -32,10 +36,23 @@ func (s *Summary) Cause() string {
 		Width: max(causeWidth-margin, causeWidth/2),
 	}
 	var b strings.Builder
-	for _, m := range s.Outline(options).Moments {
-		fmt.Fprintf(&b, "time %-*d  %-*s  %s\n", timeWidth, m.Time, nodeWidth, m.Node,
-			strings.Join(m.wrap(options.Width), "\n"+strings.Repeat(" ", margin+2)))
+	outline := s.Outline(options)
+	folds := outline.Folds
+	writeFolds := func(before int) {
+		for ; len(folds) > 0 && folds[0].First < before; folds = folds[1:] {
+			lines := wrapWords("folded: "+folds[0].Caption(), options.Width)
+			fmt.Fprintf(&b, "%-*s %s\n", margin-1, folds[0].times(), strings.Join(lines, "\n"+strings.Repeat(" ", margin+2)))
+		}
 	}
+	for i, m := range outline.Moments {
+		if m.echo {
+			continue
+		}
+		writeFolds(m.Time)
+		fmt.Fprintf(&b, "time %-*d  %-*s  %s%s\n", timeWidth, m.Time, nodeWidth, m.Node,
+			strings.Join(m.wrap(options.Width), "\n"+strings.Repeat(" ", margin+2)), echoes(outline.Moments[i+1:]))
+	}
+	writeFolds(math.MaxInt)
 	verdict := s.tuple(s.Violated.Fact)
 	if !s.Violated.Holds {
 		verdict += " fails"
@@ -48,6 +65,46 @@ func (s *Summary) Cause() string {
 		b.WriteString(note + "\n")
 	}
 	return b.String()
+}
+
+func (f Fold) times() string {
+	if f.First == f.Last {
+		return fmt.Sprint("time ", f.First)
+	}
+	return fmt.Sprintf("times %d–%d", f.First, f.Last)
+}
+
+// wrapWords breaks a text at spaces into lines of at most width characters.
+func wrapWords(text string, width int) (lines []string) {
+	for _, word := range strings.Split(text, " ") {
+		if last := len(lines) - 1; last >= 0 && utf8.RuneCountInString(lines[last]+word) < width {
+			lines[last] += " " + word
+		} else {
+			lines = append(lines, word)
+		}
+	}
+	return lines
+}
+
+// echoes names the nodes of the leading moments that repeat the one before them.
+func echoes(moments []Moment) string {
+	var nodes []string
+	for i := 0; i < len(moments) && moments[i].echo; i++ {
+		nodes = append(nodes, moments[i].Node)
+	}
+	if nodes == nil {
+		return ""
+	}
+	return "; likewise " + numeral.And(nodes)
+}
+
+// repeats reports whether a moment has the text of another, except for its own node.
+func (m Moment) repeats(other Moment) bool {
+	anonymous := func(c Clause, node string) string { return strings.ReplaceAll(c.Text, strconv.Quote(node), "\x00") }
+	return m.Time == other.Time && slices.EqualFunc(m.Clauses, other.Clauses, func(c, d Clause) bool {
+		plain := c.Faults == nil && (c.Step == nil || c.Step.Kind != StepInput && !c.Step.Conflicting)
+		return plain && anonymous(c, m.Node) == anonymous(d, other.Node)
+	})
 }
 
 // wrap joins the clauses into lines of about width characters, or into one line if width is 0.
@@ -76,7 +133,7 @@ type phraser struct {
 
 // render builds the outline's text from the selected steps and premises.
 func (o *outliner) render() *Outline {
-	p := &phraser{outliner: o, out: &Outline{}}
+	p := &phraser{outliner: o, out: &Outline{Shown: slices.Clone(o.shown)}}
 	var order []int
 	for i := range o.Steps {
 		if o.shown[i] {
@@ -96,6 +153,11 @@ func (o *outliner) render() *Outline {
 		p.phrase(order[:n])
 		order = order[n:]
 	}
+	p.out.Folds = o.folds(p.out.Shown)
+	for _, f := range p.out.Folds {
+		p.out.lines += o.linesOf(f)
+	}
+	p.out.tuples += len(p.out.Folds)
 	return p.out
 }
 
@@ -103,8 +165,13 @@ func (o *outliner) render() *Outline {
 // state that it reads, then its actions.
 func (p *phraser) phrase(steps []int) {
 	p.moment = Moment{Node: p.homes[steps[0]], Time: p.Steps[steps[0]].Time}
-	// A node that crashes still acts in that round, but its messages are lost.
-	crashes := func(i int) bool { return p.Steps[i].Kind == StepFault && p.Steps[i].Faults[0].Kind == failure.Crash }
+	// A node that crashes still acts in that round, but its messages are lost. So does a node that
+	// is paused before its messages leave.
+	holds := slices.ContainsFunc(steps, func(i int) bool { return p.Steps[i].Kind == StepHeld })
+	crashes := func(i int) bool {
+		step := &p.Steps[i]
+		return step.Kind == StepFault && (step.Faults[0].Kind == failure.Crash || holds && step.Faults[0].Kind == failure.Pause)
+	}
 	trigger := func(i int) bool {
 		return slices.Contains([]StepKind{StepFact, StepInput, StepFault}, p.Steps[i].Kind) && !crashes(i)
 	}
@@ -113,17 +180,17 @@ func (p *phraser) phrase(steps []int) {
 			p.describe([]int{i})
 		}
 	}
-	p.receipts()
+	p.receipts(steps)
 	p.premiseClauses(steps)
 	actions := slices.DeleteFunc(slices.Clone(steps), func(i int) bool { return trigger(i) || crashes(i) })
 	slices.SortStableFunc(actions, func(i, j int) int {
 		a, b := &p.Steps[i], &p.Steps[j]
-		return cmp.Or(trueFirst(!a.IsMessage(), !b.IsMessage()), trueFirst(len(a.Faults) == 0, len(b.Faults) == 0))
+		return cmp.Or(a.phase()-b.phase(), trueFirst(len(a.Faults) == 0, len(b.Faults) == 0))
 	})
 	for len(actions) > 0 {
 		first, group := &p.Steps[actions[0]], []int(nil)
 		actions = slices.DeleteFunc(actions, func(i int) bool {
-			same := group == nil || broadcast(first, &p.Steps[i])
+			same := group == nil || broadcast(first, &p.Steps[i]) || p.alternatives(first, &p.Steps[i])
 			if same {
 				group = append(group, i)
 			}
@@ -131,20 +198,40 @@ func (p *phraser) phrase(steps []int) {
 		})
 		p.describe(group)
 	}
-	if i := slices.IndexFunc(steps, crashes); i >= 0 {
+	for i := range steps {
+		if !crashes(steps[i]) {
+			continue
+		}
 		lost := slices.IndexFunc(p.moment.Clauses, func(c Clause) bool { return c.Faults != nil && c.Step.Kind == StepLost })
 		p.describe(steps[i : i+1])
 		if last := len(p.moment.Clauses) - 1; lost >= 0 {
 			p.moment.Clauses = slices.Insert(p.moment.Clauses[:last:last], lost, p.moment.Clauses[last])
 		}
 	}
+	previous := len(p.out.Moments) - 1
+	p.moment.echo = p.Width > 0 && previous >= 0 && p.moment.repeats(p.out.Moments[previous])
 	p.out.Moments = append(p.out.Moments, p.moment)
-	p.out.lines += len(p.moment.wrap(p.Width))
+	if !p.moment.echo {
+		p.out.lines += len(p.moment.wrap(p.Width))
+	}
+}
+
+// phase orders the steps of a round: deductions, the next state, the deciding failures, and messages.
+func (s *Step) phase() int {
+	switch {
+	case s.IsMessage() || s.Kind == StepHeld:
+		return 3
+	case s.Kind == StepBlocked && s.Rank == 0:
+		return 2
+	case s.Tuple.Time > s.Time:
+		return 1
+	}
+	return 0
 }
 
 // broadcast reports whether two messages differ only in their receivers.
 func broadcast(a, b *Step) bool {
-	return a.IsMessage() && b.IsMessage() && a.Tuple.Relation == b.Tuple.Relation &&
+	return a.IsMessage() && b.IsMessage() && a.AfterCrash() == b.AfterCrash() && a.Tuple.Relation == b.Tuple.Relation &&
 		slices.Equal(a.Tuple.Args[1:], b.Tuple.Args[1:])
 }
 
@@ -184,98 +271,115 @@ func (p *phraser) state(f datalog.Fact, holds bool) string {
 
 func (p *phraser) name(f datalog.Fact) string { return p.Program.Relations[p.Program.Delivered(f.Relation)].Name }
 
-// receipts describes the messages that the node receives and reads in this round. A message's
-// tuple is printed only if the outline omits its sending.
-func (p *phraser) receipts() {
-	var messages []int
+// receipts describes the messages that some steps of this round read or count. A message's tuple is
+// printed only if the outline omits its sending.
+func (p *phraser) receipts(steps []int) {
 	held := map[int]datalog.Fact{} // a paused node reads a message after it arrives
-	for i, step := range p.Steps {
-		if step.Time != p.moment.Time || p.homes[i] != p.moment.Node || !p.standsAlone(i) {
-			continue
-		}
+	for _, i := range steps {
 		p.walk(i, func(_ *Step, r *read, _ int) {
 			if r.step >= 0 && p.Steps[r.step].IsMessage() && p.Steps[r.step].Receiver() == p.moment.Node {
-				messages, held[r.step] = append(messages, r.step), r.Fact
+				held[r.step] = r.Fact
 			}
 		})
+		for _, vote := range p.Steps[i].Votes {
+			if _, known := held[vote]; !known && p.Steps[vote].Receiver() == p.moment.Node {
+				held[vote] = datalog.Fact{} // the node has only stored its content
+			}
+		}
+		for _, ballot := range p.Steps[i].ballots {
+			p.out.Shown[ballot] = true
+		}
 	}
-	messages = slices.Compact(slices.Sorted(slices.Values(messages)))
-	for len(messages) > 0 {
-		first, senders, hidden := &p.Steps[messages[0]], []string(nil), []*Step(nil)
+	for messages := slices.Sorted(maps.Keys(held)); len(messages) > 0; {
+		first, group := messages[0], []int(nil)
 		messages = slices.DeleteFunc(messages, func(i int) bool {
-			m := &p.Steps[i]
-			if m.Tuple.Relation != first.Tuple.Relation || m.Kind != first.Kind ||
-				(m.Tuple.Time == p.moment.Time) != (first.Tuple.Time == p.moment.Time) {
-				return false
+			same := p.sameReceipt(first, i)
+			if same {
+				group = append(group, i)
 			}
-			if p.claims = append(p.claims, Claim{held[i], true}); !p.shown[i] {
-				hidden = append(hidden, m)
+			if same && held[i].Args != nil {
+				p.claims = append(p.claims, Claim{held[i], true})
 			}
-			senders = append(senders, m.Node)
-			return true
+			return same
 		})
-		verb, object := "receives ", p.name(first.Tuple)
-		if first.Tuple.Time < p.moment.Time {
-			verb = "has received "
-		}
-		if len(hidden) == len(senders) { // no sending is shown, so print the columns that the messages share
-			shared := hidden[0].Tuple
-			shared.Args = slices.Clone(shared.Args)
-			for _, m := range hidden {
-				for column, v := range m.Tuple.Args {
-					if v != shared.Args[column] {
-						shared.Args[column] = datalog.Value{}
-					}
-				}
-			}
-			object = p.spell(shared)
-		}
-		if first.Kind == StepDelayed {
-			object = "the delayed " + object
-		} else if first.Kind == StepDuplicated {
-			object = "the duplicate " + object
-		}
-		senders = slices.Compact(slices.Sorted(slices.Values(senders)))
-		p.add(nil, "", verb+object+" from "+numeral.And(senders)).Redundant = hidden == nil && first.Kind == StepSent
+		p.receipt(group)
 	}
 }
 
-// premiseClauses adds a "has …" or "derives …" clause for each premise of the steps that was
-// selected for the outline.
+// sameReceipt reports whether one clause can describe the arrival of two messages.
+func (p *phraser) sameReceipt(i, j int) bool {
+	a, b := &p.Steps[i], &p.Steps[j]
+	if a.Tuple.Relation != b.Tuple.Relation || a.Kind != b.Kind || (a.Tuple.Time == p.moment.Time) != (b.Tuple.Time == p.moment.Time) {
+		return false
+	}
+	for column, v := range a.Tuple.Args {
+		senders := v == datalog.String(a.Node) && b.Tuple.Args[column] == datalog.String(b.Node)
+		if v != b.Tuple.Args[column] && !senders {
+			return p.shown[i] && p.shown[j]
+		}
+	}
+	return true
+}
+
+func (p *phraser) receipt(messages []int) {
+	first, senders, hidden := &p.Steps[messages[0]], []string(nil), false
+	shared := first.Tuple
+	shared.Args = slices.Clone(shared.Args)
+	for _, i := range messages {
+		senders, hidden, p.out.Shown[i] = union(senders, p.Steps[i].Node), hidden || !p.shown[i], true
+		for column, v := range p.Steps[i].Tuple.Args {
+			if v != shared.Args[column] {
+				shared.Args[column] = datalog.Value{}
+			}
+		}
+	}
+	verb, object := "receives ", p.name(first.Tuple)
+	if first.Tuple.Time < p.moment.Time {
+		verb = "has received "
+	}
+	if hidden {
+		object = p.spell(shared)
+	}
+	if first.Kind == StepDelayed {
+		object = "the delayed " + object
+	} else if first.Kind == StepDuplicated {
+		object = "the duplicate " + object
+	}
+	p.add(nil, "", verb+object+" from "+numeral.And(senders)).Redundant = !hidden && first.Kind == StepSent
+}
+
+// premiseClauses adds a clause for the selected premises of some steps.
 func (p *phraser) premiseClauses(steps []int) {
-	var had, derived []datalog.Fact
+	var had []datalog.Fact
 	for _, i := range steps {
 		p.walk(i, func(_ *Step, r *read, _ int) {
-			switch {
-			case p.Steps[i].Replaces != nil && covers(*p.Steps[i].Replaces, r.Fact):
-			case !p.selected(i, r) || p.stated(r) || slices.ContainsFunc(slices.Concat(had, derived), func(f datalog.Fact) bool { return covers(f, r.Fact) }):
-			case r.step >= 0 && p.Steps[r.step].View && p.Steps[r.step].Time == p.moment.Time:
-				derived = append(derived, r.Fact)
-			default:
+			replaced := p.Steps[i].Replaces != nil && covers(*p.Steps[i].Replaces, r.Fact)
+			listed := slices.ContainsFunc(had, func(f datalog.Fact) bool { return covers(f, r.Fact) })
+			if slices.Contains(p.premises, r) && !replaced && !listed && !p.stated(r) {
 				had = append(had, r.Fact)
 			}
 		})
 	}
 	for _, f := range had {
-		p.add(nil, "has ", p.state(f, true))
+		verb := "has "
+		if locationOf(f) != p.moment.Node {
+			verb = "reads " // an invariant or a ghost can read other nodes
+		}
+		p.add(nil, verb, p.state(f, true))
 	}
-	for _, f := range derived {
-		p.add(nil, "derives ", p.state(f, true))
-	}
-}
-
-func (p *phraser) selected(step int, premise *read) bool {
-	return slices.ContainsFunc(p.premises, func(it item) bool { return it.step == step && it.premise == premise })
 }
 
 // stated reports whether the outline already shows a premise, as the tuple of a selected step or
 // of that step's cause.
 func (p *phraser) stated(r *read) bool {
-	shows := func(i int) bool { return p.shown[i] && covers(p.Steps[i].Tuple, r.Fact) }
+	shows := func(i int) bool {
+		return p.shown[i] && covers(p.Steps[i].Tuple, r.Fact) && p.Steps[i].Kind != StepBlocked && p.Steps[i].Kind != StepExpired
+	}
 	return r.step >= 0 && (shows(r.step) || slices.ContainsFunc(p.Steps[r.step].Causes, shows))
 }
 
-// describe adds the clauses for a step, or for the messages of a broadcast.
+// describe adds the clauses for a step, the messages of a broadcast, or the rules that fail to derive
+// one tuple.
 func (p *phraser) describe(group []int) {
 	step := &p.Steps[group[0]]
 	verb, object, rest := "derives ", "", ""
@@ -300,6 +404,14 @@ func (p *phraser) describe(group []int) {
 	case step.Kind == StepBlocked:
 		verb = [...]string{"cannot derive ", "cannot store ", "cannot send "}[p.Program.Rule(step.Rule).Timing]
 		object, rest = p.state(step.Tuple, false), p.reason(step)+repeats(step, p.Violated.Time)
+	case step.Kind == StepKept:
+		verb, object, rest = "does not delete ", p.state(step.Tuple, true), p.reason(step)
+	case step.Kind == StepHeld:
+		verb, object = "prepares ", p.spell(step.Tuple)+to([]string{step.Receiver()})
+	case step.Keeps:
+		verb, object = "keeps ", p.state(step.Tuple, true)
+	case step.State && p.Program.Relations[step.Tuple.Relation].Ghost:
+		verb, object = "records ", p.state(step.Tuple, true)
 	case step.Kind == StepDiscarded:
 		verb, object = "stores ", p.spell(step.Tuple)
 	case step.State && step.Rule != NoRuleID && p.Program.IsDefault(p.Program.Rule(step.Rule)):
@@ -313,23 +425,41 @@ func (p *phraser) describe(group []int) {
 	default:
 		object = p.state(step.Tuple, true)
 	}
-	if step.Conflicting && step.Kind == StepDerived && len(step.tests) > 0 && p.testsInContext(group[0]) {
-		rest += " because " + numeral.And(step.tests)
-	}
-	if rest += p.consequence(group); rest != "" {
+	rest += p.grounds(group[0])
+	if rest += p.consequence(group[:1]); rest != "" {
 		verb, object = "", verb+object+rest
 	}
 	p.add(step, verb, object).Faults = step.Faults
+	for _, i := range group[1:] {
+		p.add(&p.Steps[i], "", "nor by another rule,"+p.reason(&p.Steps[i]))
+	}
 }
 
-// testsInContext reports whether the outline shows all tuples that a step's comparisons test.
-func (p *phraser) testsInContext(i int) bool {
-	for k := range p.Steps[i].reads {
-		if r := &p.Steps[i].reads[k]; p.Steps[i].tested(p.Program, r.Relation) && !p.selected(i, r) && !p.stated(r) {
-			return false
+// alternatives reports whether two steps are different rules that fail to derive the same tuple.
+func (p *phraser) alternatives(a, b *Step) bool {
+	return a.Kind == StepBlocked && b.Kind == StepBlocked && a.Tuple.Equal(b.Tuple) && p.Position(*a) != p.Position(*b)
+}
+
+// grounds formats the members of a count, and the comparisons that hold if they are selected.
+func (p *phraser) grounds(i int) (text string) {
+	step := &p.Steps[i]
+	var senders []string // of the votes that arrive in this round, which the receipts name
+	for _, vote := range step.Votes {
+		if p.Steps[vote].Tuple.Time == step.Time {
+			senders = union(senders, p.Steps[vote].Node)
 		}
 	}
-	return true
+	if step.Votes != nil && step.counted != nil && !slices.Equal(senders, step.counted) {
+		text = ", counting " + numeral.And(step.counted)
+	}
+	if !p.tested[i] || step.Kind != StepDerived && step.Kind != StepHeld && !step.IsMessage() {
+		return text
+	}
+	var parts []string
+	for _, t := range step.tests {
+		parts = append(parts, t.source+t.values)
+	}
+	return text + " because " + numeral.And(parts)
 }
 
 // reason formats the failing premises of a step in which a rule is blocked or a tuple stops
@@ -337,20 +467,23 @@ func (p *phraser) testsInContext(i int) bool {
 func (p *phraser) reason(step *Step) string {
 	var parts []string
 	for _, c := range step.obstacles {
-		if c.Holds {
+		switch {
+		case c.Holds && c.Relation == step.Tuple.Relation && c.Time == step.Tuple.Time && step.Kind == StepBlocked:
+			parts = append(parts, p.state(c.Fact, true)+" takes its place")
+		case c.Holds:
 			parts = append(parts, p.state(c.Fact, true)+" holds")
-		} else {
+		default:
 			parts = append(parts, p.state(c.Fact, false)+" is missing")
 		}
 	}
-	for _, test := range step.tests {
-		parts = append(parts, test+" is false")
+	for _, t := range step.tests {
+		parts = append(parts, t.source+" is false"+t.values)
 	}
 	switch {
 	case parts != nil:
 		return " because " + numeral.And(parts)
 	case step.Kind == StepBlocked:
-		return ", which needs " + numeral.And(step.Premises)
+		return " because the rule needs " + numeral.And(step.Premises)
 	case step.Kind == StepExpired && step.Premises == nil && step.Rule == NoRuleID:
 		return ", which no rule keeps"
 	case step.Kind == StepExpired && step.Premises == nil:

@@ -140,7 +140,9 @@ func (t *textWriter) leaf(ids family) string {
 			return t.cross() + t.messages(ids, fmt.Sprintf("would arrive at %d, when %s is down", n.At, show(n.To)), fmt.Sprintf("would arrive when %s is down", show(n.To)))
 		}
 		by := "to omissions"
-		if len(ids) == 1 || n.Fault.Kind == failure.Crash {
+		if n.Fault.Kind == failure.Lose {
+			by = "in transit"
+		} else if len(ids) == 1 || n.Fault.Kind == failure.Crash {
 			by = "to " + describeFault(n.Fault)
 		}
 		return t.cross() + t.messages(ids, "is lost "+by, "are lost "+by)
@@ -224,8 +226,11 @@ func arrival(n *Node) (one, many string) {
 	if n.Fault.Kind == failure.Twice {
 		return fmt.Sprintf("arrives a second time at %d", n.At), "arrive a second time"
 	}
+	if n.Fault.Kind == failure.Arrive && n.Also.Kind != failure.Lose {
+		return fmt.Sprintf("arrives again at %d", n.At), "arrive again"
+	}
 	held := ""
-	if n.Fault.Time != n.Time {
+	if n.Fault.Kind == failure.Late && n.Fault.Time != n.Time {
 		held = fmt.Sprintf(", queued behind a message sent at %d", n.Fault.Time)
 	}
 	late := numeral.Count(n.At-n.Time-1, "round")

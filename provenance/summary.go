@@ -20,8 +20,11 @@ type Summary struct {
 	Invariant int
 	// Steps are the causes of the conflict, sorted by time, then node, then causal order.
 	Steps []Step
-	// Omitted is the number of low-ranked steps that were cut from a very long history.
+	// Omitted is 0: Steps has the whole slice, however long.
 	Omitted int
+	// Insufficient is set if the violation does not occur when only the messages of Steps are
+	// delivered, because the search for the others exceeded its limit.
+	Insufficient bool
 	// Redundant is a set of faults without which the violation still occurs.
 	Redundant []failure.Fault
 	// Batches lists the rounds in which a FIFO link delivers messages sent at different times.
@@ -50,6 +53,8 @@ const (
 	StepLost       StepKind = "lost"       // the rule sends the tuple, and it is lost
 	StepDelayed    StepKind = "delayed"    // the rule sends the tuple, and it is delayed
 	StepDuplicated StepKind = "duplicated" // the rule sends the tuple, and it is duplicated
+	StepKept       StepKind = "kept"       // the rule fails to delete the tuple
+	StepHeld       StepKind = "held"       // the rule derives the message, but a pause begins before it leaves
 	StepFault      StepKind = "fault"      // a fault that is not on a message, such as a crash or an outage
 )
 
@@ -95,10 +100,22 @@ type Step struct {
 	Input failure.Fault
 	// Repeats lists the later times at which the rule of a blocked step fails in the same way.
 	Repeats []int
+	// Keeps is set if the tuple already held, and the rule derives it again from a message or input.
+	Keeps bool
+	// Votes are the messages that the step counts, as indices into Summary.Steps.
+	Votes []int
 
 	reads     []read   // the positive premises that hold
 	obstacles []Claim  // the failing atoms; for a crash, the tuples that the invariant now ignores
-	tests     []string // the comparisons that hold; for a blocked or expired step, those that fail
+	tests     []test   // the comparisons that hold; for a step that has obstacles, those that fail
+	counted   []string // the values that a count aggregate counts
+	ballots   []int    // the steps that store Votes
+	decides   bool     // it is a choice among options, or counts a quorum
+	fromEvent bool     // it reads a message or an input of its round, possibly through deductive rules
+	differs   bool     // the nearest run without the violation lacks its tuple
+	restated  bool     // another step describes the same tuple
+	indirect  bool     // it only keeps other steps from happening; see complete
+	repeat    int      // the number of nearer steps of the same rule at the same node
 	affected  bool     // removing one of the faults or inputs removes this step
 	final     bool     // the message is lost, and its sender never resends it although it has not crashed
 	setup     bool     // it only establishes the initial state
@@ -131,7 +148,7 @@ type Change struct {
 }
 
 // Summarize explains the first of a run's violations, which are given as for [Violations]. It
-// returns nil if there is none. It costs about one concrete run per fault, at most 40 in all, and
+// returns nil if there is none. It costs about one concrete run per fault, at most 80 in all, and
 // needs no symbolic evaluation. The error is the context's.
 func Summarize(ctx context.Context, run *eval.Run, violated ...Goal) (*Summary, error) {
 	if len(violated) == 0 {
@@ -143,6 +160,8 @@ func Summarize(ctx context.Context, run *eval.Run, violated ...Goal) (*Summary, 
 	s.conflict(goal)
 	s.attributeFaults(goal)
 	s.explainStall()
+	s.explainDecisions()
+	s.complete(goal)
 	if err := context.Cause(ctx); err != nil {
 		return nil, err
 	}
@@ -173,7 +192,7 @@ func (s *Summary) Changes() []Change {
 		switch {
 		case len(step.Erased) > 0:
 			c.Time, c.Tuple, c.Lost = step.Time, step.Erased[0], true
-		case step.Kind == StepBlocked, step.Kind == StepDiscarded, step.Kind == StepMissing,
+		case step.Kind == StepBlocked, step.Kind == StepKept, step.Kind == StepHeld, step.Kind == StepDiscarded, step.Kind == StepMissing,
 			!step.Conflicting && ((!step.State || step.IsMessage()) && !recurs || len(step.Faults) > 0):
 			continue
 		case step.Kind == StepExpired:

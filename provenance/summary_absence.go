@@ -1,6 +1,7 @@
 package provenance
 
 import (
+	"fmt"
 	"slices"
 
 	"molly/datalog"
@@ -17,17 +18,25 @@ type attempt struct {
 
 // failedAttempts lists the derivations of a goal by a rule that fail in the rule's body. Those
 // that fail only by a fault are left to attributeFaults. bind, if not nil, restricts the binding.
-func (s *slicer) failedAttempts(rule *datalog.Rule, goal datalog.Fact, bind func(*assignment) bool) (list []attempt) {
-	time := goal.Time - headTime(rule, 0)
+func (s *slicer) failedAttempts(rule *datalog.Rule, goal datalog.Fact, bind func(*assignment) bool) []attempt {
 	start, unifies := unify(rule, goal.Args)
-	if !unifies || time < 1 || bind != nil && !bind(&start) || contradicts(rule, start.vars) {
+	if !unifies || bind != nil && !bind(&start) || contradicts(rule, start.vars) {
+		return nil
+	}
+	return s.attemptsFrom(rule, goal, start)
+}
+
+// attemptsFrom is failedAttempts for the extensions of a binding.
+func (s *slicer) attemptsFrom(rule *datalog.Rule, goal datalog.Fact, start assignment) (list []attempt) {
+	time := goal.Time - headTime(rule, 0)
+	if time < 1 {
 		return nil
 	}
 	q := s.newSearch(rule, time, goal.Time)
 	q.extend(start)
 	s.steps += q.tried + 1
 	for _, d := range q.failed[:min(len(q.failed), maxShown)] {
-		if d.failures[len(d.failures)-1].premise < len(rule.Body) {
+		if d.failures[len(d.failures)-1].premise < len(rule.Body) && !s.wrongCase(rule, d) {
 			list = append(list, attempt{d, rule, goal, time})
 		}
 	}
@@ -83,6 +92,12 @@ func (s *slicer) blocked(a attempt, levels int) *event {
 	if s.has(e.Tuple) {
 		return nil
 	}
+	if s.purpose(head.Relation) == datalog.DeleteHelper {
+		served, _ := s.program.Lookup(s.program.SourceName(head.Relation))
+		if kept := s.find(datalog.Fact{Relation: served, Args: head.Args, Time: a.time + 1}); len(kept) > 0 {
+			e = s.newEvent(StepKept, s.run.Fact(kept[0]))
+		}
+	}
 	e.Time, e.Rule = a.time, a.rule.ID
 	if at := location(a.rule, a.vars, datalog.Value{}); s.isNode(at) {
 		e.Node = at.Text()
@@ -97,7 +112,18 @@ func (s *slicer) blocked(a attempt, levels int) *event {
 			s.addRead(e, f)
 		}
 	}
+	for _, f := range s.blockers(a) { // a derived tuple means little without its premises
+		if by := s.gained(f); by != nil && by.View && !by.internal {
+			for _, r := range by.reads {
+				if fact := atTime(r.Fact, a.time); s.has(fact) {
+					e.reads = append(e.reads, read{Fact: fact, from: r.from})
+				}
+			}
+		}
+	}
 	s.addObstacles(e, a, func(pattern datalog.Fact) *event { return s.lacking(pattern, levels-1) })
+	// If only generated premises fail, the reason is a fault, which has its own step.
+	e.internal = e.internal || e.obstacles == nil && e.tests == nil
 	return s.record(e)
 }
 
@@ -116,21 +142,64 @@ func (s *slicer) addObstacles(e *event, a attempt, absent func(datalog.Fact) *ev
 			text = s.literalText(a.rule, a.vars, f.premise)
 			e.causes = append(e.causes, s.gained(blocker))
 			s.addObstacle(e, Claim{s.run.Fact(blocker), true})
-			if by := s.gained(blocker); by != nil && s.purpose(s.run.Relation(blocker)) == datalog.DeleteHelper {
-				for _, r := range by.reads {
-					if r.Relation != e.Tuple.Relation && r.from != nil {
-						s.addObstacle(e, Claim{r.Fact, true})
-					}
-				}
+			s.addHelperObstacles(e, blocker)
+			if e.Kind == StepExpired {
+				s.addRead(e, blocker)
 			}
 		default:
-			if l := a.rule.Body[f.premise]; l.Kind == datalog.Comparison && s.comparesCount(a.rule, l) {
-				text = "count " + text
+			t := test{source: text, ground: text}
+			if l := a.rule.Body[f.premise]; l.Kind == datalog.Comparison {
+				t = s.testOf(a.rule, a.vars, l, a.time)
 			}
-			e.tests = append(e.tests, text)
+			text = t.ground
+			e.addTest(t)
+		}
+		if slices.Contains(e.Premises, text) {
+			continue
 		}
 		e.Premises = append(e.Premises, text)
 	}
+}
+
+// addHelperObstacles names the source tuples behind a blocking tuple of a generated relation.
+func (s *slicer) addHelperObstacles(e *event, blocker eval.FactID) {
+	var winners []eval.FactID
+	switch s.purpose(s.run.Relation(blocker)) {
+	case datalog.RejectedHelper, datalog.BeatenHelper:
+		winners = s.find(s.rivals(e.Tuple, blocker))
+	case datalog.UpdateHelper, datalog.WriteHelper:
+		winners = s.find(s.keyPattern(e.Tuple))
+	case datalog.DeleteHelper:
+		d, _ := s.derive(blocker)
+		for _, p := range d.firings[0].Premises {
+			if r := s.run.Relation(p); r != e.Tuple.Relation && !s.static[r] && r != s.program.Now {
+				s.addObstacle(e, Claim{s.run.Fact(p), true})
+			}
+		}
+	}
+	if len(winners) > 0 {
+		s.addObstacle(e, Claim{s.run.Fact(winners[0]), true})
+	}
+}
+
+// rivals returns the pattern of the tuples that agree with a rejected tuple wherever the option that
+// is preferred to it does.
+func (s *slicer) rivals(rejected datalog.Fact, blocker eval.FactID) datalog.Fact {
+	rejected.Args = slices.Clone(rejected.Args)
+	d, derived := s.derive(blocker)
+	if !derived {
+		return rejected
+	}
+	for _, p := range d.firings[0].Premises {
+		args := s.run.Args(p)
+		extra := len(args) - len(rejected.Args)
+		for column := 0; extra >= 0 && column < len(rejected.Args); column++ {
+			if args[extra+column] != rejected.Args[column] {
+				rejected.Args[column] = datalog.Value{}
+			}
+		}
+	}
+	return rejected
 }
 
 func (s *slicer) addObstacle(e *event, c Claim) {
@@ -168,7 +237,7 @@ func (s *slicer) nearMiss(pattern datalog.Fact) *event {
 		for _, a := range s.failedAttempts(rule, pattern, nil) {
 			first := a.failures[0]
 			if rule.Timing == datalog.Deductive && len(a.failures) == 1 && first.kind == False &&
-				rule.Body[first.premise].Op != datalog.NotEqual {
+				rule.Body[first.premise].Op != datalog.NotEqual && !s.comparesWithItself(a) {
 				return s.blocked(a, 0)
 			}
 		}
@@ -195,7 +264,7 @@ func (s *slicer) otherValue(pattern datalog.Fact) (eval.FactID, bool) {
 
 // timesOf lists the times at which a pattern has a match. Caching avoids quadratic time.
 func (s *slicer) timesOf(pattern datalog.Fact) []int {
-	key := s.out.tuple(pattern)
+	key := fmt.Sprint(pattern.Relation, s.out.tuple(pattern)) // helper relations can share a name
 	times, known := s.times[key]
 	for t := 1; !known && t <= s.run.EOT() && s.ctx.Err() == nil; t++ {
 		if s.has(atTime(pattern, t)) {
@@ -225,7 +294,8 @@ func (s *slicer) ended(pattern datalog.Fact) *event {
 	}
 	d, derived := s.derive(f)
 	last := s.run.Fact(f)
-	if !s.state[last.Relation] && last.Time > 1 && !derived || !s.kept[last.Relation] && s.sent(last.Relation) {
+	initial := !derived && last.Time == 1 && len(s.factsOf(last.Relation, last.Args)) > 0
+	if !s.state[last.Relation] && !derived && !initial || !s.kept[last.Relation] && s.sent(last.Relation) {
 		return nil
 	}
 	gone := atTime(last, last.Time+1)

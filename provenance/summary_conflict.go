@@ -1,6 +1,7 @@
 package provenance
 
 import (
+	"cmp"
 	"slices"
 
 	"molly/datalog"
@@ -33,7 +34,6 @@ func (s *slicer) conflict(violated datalog.Fact) {
 					e = s.derived(first, d)
 				}
 			}
-			s.nearRemoval(f)
 		} else {
 			e = s.missing(c.Fact)
 			loss := s.ended(c.Fact)
@@ -54,24 +54,6 @@ func (s *slicer) conflict(violated datalog.Fact) {
 	}
 }
 
-// nearRemoval records the last round in which a rule that removes a persisted fact almost fired.
-func (s *slicer) nearRemoval(f eval.FactID) {
-	for range maxStallRounds {
-		d, derived := s.derive(f)
-		if !derived || !persists(d.rule) {
-			return
-		}
-		in := d.firings[0]
-		for _, removal := range in.negated() {
-			if e := s.nearMiss(removal); e != nil {
-				e.guard, s.roots = true, append(s.roots, e)
-				return
-			}
-		}
-		f = s.find(atTime(s.run.Fact(f), in.Time))[0]
-	}
-}
-
 func (s *slicer) claim(c Claim) {
 	known := slices.ContainsFunc(s.out.Conflict, func(other Claim) bool { return other.Equal(c.Fact) })
 	if !known && s.purpose(c.Relation) == "" {
@@ -84,7 +66,7 @@ func (s *slicer) postcondition(post datalog.Fact) {
 	var best *attempt
 	for _, rule := range s.rulesOf(post.Relation) {
 		for _, a := range s.failedAttempts(rule, post, nil) {
-			if rule.Timing == datalog.Deductive && (best == nil || len(a.failures) < len(best.failures)) {
+			if rule.Timing == datalog.Deductive && (best == nil || s.comparePosts(a, *best) < 0) {
 				best = &a
 			}
 		}
@@ -114,6 +96,25 @@ func (s *slicer) postcondition(post datalog.Fact) {
 		s.claim(Claim{pattern, false})
 	}
 	s.out.Invariant = best.rule.ID
+}
+
+// comparePosts orders the failed derivations of a tuple of post. A rule for another invariant can
+// match the tuple if its head has a variable instead of the invariant's name, so rules that take a
+// name for a node come last, and rules whose heads have more constants first.
+func (s *slicer) comparePosts(a, b attempt) int {
+	located := func(a attempt) bool {
+		at := location(a.rule, a.vars, datalog.Value{})
+		return at == datalog.Value{} || s.isNode(at) || len(s.satisfied(a)) > 0
+	}
+	constants := func(a attempt) (n int) {
+		for _, t := range a.rule.Head.Args {
+			if t.Term.Kind == datalog.Constant {
+				n++
+			}
+		}
+		return n
+	}
+	return cmp.Or(trueFirst(located(a), located(b)), constants(b)-constants(a), len(a.failures)-len(b.failures))
 }
 
 // partOfInvariant reports whether a fact belongs to the invariant instead of a node's state. That

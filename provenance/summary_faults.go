@@ -14,7 +14,7 @@ const maxComparisons = 40
 
 // attributeFaults finds where each fault and input makes a difference. It runs the scenario without
 // the fault and follows the difference between the two runs from the violation back to its source.
-// An input that is already in the slice needs no comparison.
+// An input that is already in the slice needs no such chain.
 func (s *slicer) attributeFaults(violated datalog.Fact) {
 	scenario, comparisons := s.run.Scenario, 0
 	// Crashes and outages come first because they can mask message faults. Inputs come last.
@@ -25,11 +25,8 @@ func (s *slicer) attributeFaults(violated datalog.Fact) {
 		return 2*trueFirst(order(f), order(g)) + trueFirst(inTransit(f), inTransit(g))
 	})
 	for _, f := range faults {
-		if f.Kind == failure.Input && slices.ContainsFunc(s.slice(), func(e *event) bool { return e.Input == f }) {
-			s.roots = append(s.roots, s.fault(f))
-			continue
-		}
-		if order(f) {
+		inSlice := f.Kind == failure.Input && slices.ContainsFunc(s.slice(), func(e *event) bool { return e.Input == f })
+		if order(f) || inSlice {
 			s.roots = append(s.roots, s.fault(f))
 		}
 		if f.Kind == failure.Input {
@@ -45,8 +42,14 @@ func (s *slicer) attributeFaults(violated datalog.Fact) {
 			continue
 		}
 		other, _ := newBuilder(s.ctx, run, nil)
-		if start, differs := s.difference(other, violated); differs {
+		start, differs := s.difference(other, violated)
+		if differs {
+			s.considerNearest(other)
+		}
+		if differs && !inSlice {
 			s.trace(other, start, f)
+		}
+		if differs || inSlice {
 			continue
 		}
 		// Leaving the fault out of later comparisons exposes faults that it masks.
@@ -84,11 +87,10 @@ type effect struct {
 	literal int         // the premise of that firing that fails in the other run
 }
 
-// trace follows a tuple that only one run has back to a firing whose premises hold in both
-// runs. That is where the fault acts. Each step goes down a well-founded derivation, a stratum
-// or a round, so the walk ends.
-func (s *slicer) trace(other *builder, c Claim, fault failure.Fault) {
-	var chain []effect
+// causalChain follows a tuple that only one run has back to a firing whose premises hold in both
+// runs, and returns the way forward from there. Each step goes down a well-founded derivation, a
+// stratum or a round, so the walk ends.
+func (s *slicer) causalChain(other *builder, c Claim) (chain []effect) {
 	for {
 		has, lacks := s.builder, other
 		if !c.Holds {
@@ -109,8 +111,14 @@ func (s *slicer) trace(other *builder, c Claim, fault failure.Fault) {
 		c = Claim{list[0].Fact, list[0].Holds == (by.lacks == s.builder)}
 	}
 	slices.Reverse(chain)
+	return chain
+}
+
+// trace adds a fault to the slice at the firing on which it acts, with its effects.
+func (s *slicer) trace(other *builder, c Claim, fault failure.Fault) {
+	chain := s.causalChain(other, c)
 	e := s.faultAt(chain[0].by, fault, other.run.Scenario)
-	if len(e.Faults) > 0 && e.Faults[0] != fault {
+	if len(e.Faults) > 0 && !slices.Contains(e.Faults, fault) {
 		s.roots = append(s.roots, s.fault(fault)) // the chain ends at a redundant fault that masks this one
 	} else if e.Effects == nil {
 		for i, c := range chain { // a difference that persists for several rounds is listed once
@@ -144,6 +152,7 @@ func (s *slicer) addEffects(cause *event, chain []effect) {
 		s.roots = append(s.roots, e)
 	}
 	var absences []datalog.Fact
+	byInput := cause.Kind == StepInput
 	flush := func() {
 		if len(absences) > 0 {
 			add(s.missing(s.representative(absences)))
@@ -155,7 +164,11 @@ func (s *slicer) addEffects(cause *event, chain []effect) {
 			if s.program.BuiltIn(chain[i-1].Relation) && s.observerOnly[c.Relation] {
 				s.disqualify(cause, c.by)
 			} else {
-				add(s.prevented(c))
+				e := s.prevented(c)
+				add(e)
+				if e == cause && byInput && !e.internal { // an input's own description names no effect
+					e.guard, byInput = true, false
+				}
 			}
 		}
 		if tuple, public := s.inSource(c.Fact); !c.Holds && public && !s.has(tuple) && !s.isInvariant(tuple.Relation) {
@@ -303,7 +316,7 @@ func (s *slicer) noteErased(outage *event, other *builder, chain []effect) {
 			outage.erases(erased, s.gained(held[0]))
 		} else if in := other.deciding(d)[0]; len(s.obstacles(other.run, in, in.Time)) == 0 {
 			write := s.firing(other.run, in)
-			write.Kind, write.Tuple = StepDiscarded, erased
+			write.Kind, write.Tuple, write.internal, write.View = StepDiscarded, erased, false, false
 			outage.erases(erased, cmp.Or(counterStart(write), s.record(write)))
 		}
 	}
@@ -367,5 +380,8 @@ func (s *slicer) fault(f failure.Fault) *event {
 func (e *event) erases(f datalog.Fact, write *event) {
 	if !slices.ContainsFunc(e.Erased, func(g datalog.Fact) bool { return covers(withoutNumbers(g), f) }) {
 		e.Erased, e.causes = append(e.Erased, f), append(e.causes, write)
+		if write != nil && write.fromEvent && len(e.Erased) == 1 {
+			write.guard = true
+		}
 	}
 }

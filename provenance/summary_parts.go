@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"molly/datalog"
+	"molly/failure"
 )
 
 // IsMessage reports whether a step sends its tuple, whether or not the message arrives.
@@ -38,4 +39,10 @@ func (s *Summary) ranked() []Step {
 	steps := slices.Clone(s.Steps)
 	slices.SortStableFunc(steps, func(a, b Step) int { return a.Rank - b.Rank })
 	return steps
+}
+
+// AfterCrash reports whether a step is a message that its node would send had it not crashed in an
+// earlier round.
+func (s Step) AfterCrash() bool {
+	return s.Kind == StepLost && s.Faults[0].Kind == failure.Crash && s.Faults[0].Time < s.Time
 }

@@ -108,7 +108,7 @@ func (w *world) summaryErrors(t *testing.T, run *eval.Run, s *provenance.Summary
 	placed := slices.Clone(s.Redundant)
 	for _, step := range s.Steps {
 		switch step.Kind {
-		case provenance.StepFact, provenance.StepInput, provenance.StepDerived, provenance.StepSent:
+		case provenance.StepFact, provenance.StepInput, provenance.StepDerived, provenance.StepKept:
 			expect("gained", run, step.Tuple, true)
 		case provenance.StepBlocked:
 			expect("blocked", run, step.Tuple, false)
@@ -123,7 +123,10 @@ func (w *world) summaryErrors(t *testing.T, run *eval.Run, s *provenance.Summary
 			expect("expired", run, step.Tuple, false)
 			step.Tuple.Time--
 			expect("before expiry", run, step.Tuple, true)
-		case provenance.StepLost, provenance.StepDelayed, provenance.StepDuplicated:
+		case provenance.StepSent, provenance.StepLost, provenance.StepDelayed, provenance.StepDuplicated:
+			if step.Kind == provenance.StepSent && !w.program.Rule(step.Rule).Aggregates() {
+				expect("received", run, step.Tuple, true)
+			}
 			if !slices.ContainsFunc(run.Messages(), func(m eval.Message) bool {
 				return m.Sent == step.Time && m.From.Text() == step.Node && slices.Equal(m.Args, step.Tuple.Args)
 			}) {

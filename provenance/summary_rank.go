@@ -7,9 +7,6 @@ import (
 	"molly/failure"
 )
 
-// maxRank bounds the steps of a summary, apart from those that every explanation must include.
-const maxRank = 200
-
 // slice lists the root events and their transitive causes, causes first.
 func (s *slicer) slice() (list []*event) {
 	seen := map[*event]bool{nil: true}
@@ -52,6 +49,7 @@ func (s *slicer) finish() {
 		}
 	}
 	events := s.slice()
+	hideMessageFaults(events)
 	standIn := mergeLosses(events)
 	for _, e := range events { // causes come first, so their own internal causes are already replaced
 		var causes []*event
@@ -67,30 +65,21 @@ func (s *slicer) finish() {
 	for i, e := range s.roots {
 		s.roots[i] = cmp.Or(standIn[e], e)
 	}
-	events = slices.DeleteFunc(s.slice(), func(e *event) bool { return e.internal })
-	slices.SortStableFunc(events, func(a, b *event) int {
-		return cmp.Or(cmp.Compare(a.Time, b.Time), trueFirst(a.Node != "", b.Node != ""),
-			cmp.Compare(a.Node, b.Node), trueFirst(a.Kind == StepFault, b.Kind == StepFault))
-	})
-	rank(events)
-
+	events = s.ranked()
 	index := map[*event]int{}
-	for _, e := range events {
-		if e.Rank > maxRank {
-			s.out.Omitted++
-		} else {
-			index[e] = len(index)
-		}
+	for i, e := range events {
+		index[e] = i
 	}
-	for _, e := range events {
-		if e.Rank > maxRank {
-			continue
-		}
-		for _, cause := range e.causes {
-			if i, ok := index[cause]; ok && !slices.Contains(e.Causes, i) {
-				e.Causes = append(e.Causes, i)
+	indices := func(list []*event) (steps []int) {
+		for _, e := range list {
+			if i, ok := index[e]; ok && !slices.Contains(steps, i) {
+				steps = append(steps, i)
 			}
 		}
+		return steps
+	}
+	for _, e := range events {
+		e.Causes, e.Votes, e.ballots = indices(e.causes), indices(e.votes), indices(e.stores)
 		for i, r := range e.reads {
 			step, ok := index[cmp.Or(standIn[r.from], r.from)]
 			if !ok {
@@ -98,7 +87,35 @@ func (s *slicer) finish() {
 			}
 			e.reads[i] = read{Fact: r.Fact, step: step}
 		}
+		e.restated = e.isRestated(events)
 		s.out.Steps = append(s.out.Steps, e.Step)
+	}
+}
+
+// ranked ranks the slice's events, except the internal ones, and returns them in time order.
+func (s *slicer) ranked() []*event {
+	events := slices.DeleteFunc(s.slice(), func(e *event) bool { return e.internal })
+	slices.SortStableFunc(events, func(a, b *event) int {
+		return cmp.Or(cmp.Compare(a.Time, b.Time), trueFirst(a.Node != "", b.Node != ""),
+			cmp.Compare(a.Node, b.Node), trueFirst(a.Kind == StepFault, b.Kind == StepFault))
+	})
+	for _, e := range events {
+		e.differs = s.nearest != nil && e.absentFrom(s.nearest)
+	}
+	rank(events)
+	return events
+}
+
+// hideMessageFaults makes the fault of a single message internal if that message has the fault.
+func hideMessageFaults(events []*event) {
+	placed := map[failure.Fault]bool{}
+	for _, e := range events {
+		for _, f := range e.Faults {
+			placed[f] = placed[f] || e.IsMessage() && f.Kind.OfMessage()
+		}
+	}
+	for _, e := range events {
+		e.internal = e.internal || e.Kind == StepFault && placed[e.Faults[0]]
 	}
 }
 
@@ -132,14 +149,15 @@ func trueFirst(a, b bool) int {
 
 // rank orders the steps by their causal distance from the conflict and from the faults, inputs and
 // blocked rules, so that the steps between the two come first. The unit of distance is one round
-// of one node. Steps that repeat a nearer step or only set up the initial state get a penalty.
+// of one node. Steps that repeat the rule of a nearer step or only set up the initial state get a
+// penalty, and steps that the nearest passing run lacks get a bonus.
 func rank(events []*event) {
 	neighbours := map[*event][]*event{}
 	connect := func(a, b *event) { neighbours[a], neighbours[b] = append(neighbours[a], b), append(neighbours[b], a) }
 	fromConflict, fromFaults := map[*event]float64{}, map[*event]float64{}
 	for i, e := range events {
-		e.setup = e.Time == 1 && (e.Kind == StepDerived || e.Kind == StepFact)
-		for _, cause := range e.causes {
+		e.Rank, e.setup = 0, e.Time == 1 && (e.Kind == StepDerived || e.Kind == StepFact)
+		for _, cause := range e.publicCauses() {
 			connect(e, cause)
 			e.setup = e.setup && cause.setup
 		}
@@ -167,15 +185,31 @@ func rank(events []*event) {
 	byDistance := func(a, b *event) int { return cmp.Compare(a.distance, b.distance) }
 	slices.SortStableFunc(order, byDistance)
 	uses := map[[2]int]int{}
+	use := func(e *event) [2]int { return [2]int{e.Rule, int(e.Tuple.Relation)} }
+	for _, e := range events {
+		if e.essential() {
+			uses[use(e)] = 1
+		}
+	}
+	type local struct {
+		use  [2]int
+		node string
+	}
+	repeats := map[local]int{}
 	for _, e := range order {
-		if use := [2]int{e.Rule, int(e.Tuple.Relation)}; e.setup || e.IsMessage() && e.Node == e.Receiver() {
+		e.repeat = repeats[local{use(e), e.Node}]
+		repeats[local{use(e), e.Node}]++
+		if e.Kind == StepBlocked {
+			e.distance++
+		}
+		if e.setup || e.indirect || e.IsMessage() && e.Node == e.Receiver() {
 			e.distance += 3
 		} else {
-			e.distance += 0.4 * float64(min(uses[use], 4))
-			uses[use]++
+			e.distance += [...]float64{0, 1, 1.4, 1.8, 2.2}[min(uses[use(e)], 4)]
+			uses[use(e)]++
 		}
-		if e.affected {
-			e.distance -= 0.5
+		if e.affected || e.differs {
+			e.distance -= 0.75
 		}
 	}
 	slices.SortStableFunc(order, byDistance)
@@ -211,5 +245,39 @@ func spread(distance map[*event]float64, events []*event, neighbours map[*event]
 
 // essential reports whether every explanation of the violation must include a step.
 func (e *event) essential() bool {
-	return e.Conflicting || len(e.Faults) > 0 || e.Kind == StepInput || e.guard
+	return e.Conflicting || len(e.Faults) > 0 || e.Kind == StepInput || e.guard && !e.indirect
+}
+
+// publicCauses lists the causes of an event, with each internal one replaced by its own causes.
+func (e *event) publicCauses() (list []*event) {
+	seen := map[*event]bool{nil: true}
+	for todo := slices.Concat(e.causes, e.nearMisses); len(todo) > 0; todo = todo[1:] {
+		switch cause := todo[0]; {
+		case seen[cause]:
+		case cause.internal:
+			todo = append(todo, cause.causes...)
+		default:
+			list = append(list, cause)
+		}
+		seen[todo[0]] = true
+	}
+	return list
+}
+
+// isRestated reports whether another step already describes an event: the input or fault that lets a
+// rule derive the tuple, a fault on a lost tuple, or the tuple's loss for the same reason.
+func (e *event) isRestated(events []*event) bool {
+	if e.Kind == StepDerived && e.View && !e.essential() {
+		return slices.ContainsFunc(e.causes, func(c *event) bool {
+			return (c.Kind == StepInput || c.Kind == StepFault) && c.Tuple.Equal(e.Tuple)
+		})
+	}
+	if e.Kind == StepExpired {
+		return slices.ContainsFunc(e.causes, func(c *event) bool {
+			return c.Kind == StepFault && c.Time == e.Time && covers(c.Tuple, e.Tuple)
+		})
+	}
+	return e.Kind == StepBlocked && e.obstacles != nil && slices.ContainsFunc(events, func(o *event) bool {
+		return o.Kind == StepExpired && o.Time == e.Time && o.essential() && covers(e.Tuple, o.Tuple) && slices.Equal(o.Premises, e.Premises)
+	})
 }

@@ -25,6 +25,9 @@ type slicer struct {
 	byFact   map[eval.FactID]*event
 	times    map[string][]int
 	unfolded map[eval.FactID]bool
+
+	nearest     *builder // the run without the violation that shares the most steps with the slice
+	differences int      // the number of steps that it lacks
 }
 
 // event is a [Step] of the summary while the causal slice is being built.
@@ -36,9 +39,11 @@ type event struct {
 	nearMisses []*event
 	// internal marks an event that the summary omits, such as a tuple of a generated relation. Its
 	// effects inherit its causes.
-	internal bool
-	guard    bool   // it keeps a required tuple absent, or a conflicting tuple present
-	erasedBy *event // the outage that ends an expired tuple
+	internal      bool
+	guard         bool     // it keeps a required tuple absent, or a conflicting tuple present
+	erasedBy      *event   // the outage that ends an expired tuple
+	votes, stores []*event // see Step.Votes and Step.ballots
+	survived      []string // the sequences of rules that have kept the tuple; see survival
 }
 
 func newSlicer(ctx context.Context, run *eval.Run, horizon int) *slicer {
@@ -145,7 +150,10 @@ func (s *slicer) origin(f eval.FactID) *event {
 		if e != nil && s.carries(d.rule) && !s.isStorageRule(d.rule) {
 			e.KeptBy = d.rule.ID
 		}
-		return e
+		if e != nil && e.Kind == StepFact && s.purpose(fact.Relation) == "" && !s.has(e.Tuple) {
+			e.Time, e.Tuple.Time = fact.Time, fact.Time // the fact has waited for the end of a pause
+		}
+		return s.survival(f, d, e)
 	}
 	e := s.derived(fact, d)
 	if counter := counterStart(e); counter != nil && d.rule.Timing == datalog.Inductive {
@@ -161,12 +169,15 @@ func (s *slicer) origin(f eval.FactID) *event {
 	return e
 }
 
+// keepingLevels is the most deductive rules through which a tuple is carried to the next round.
+const keepingLevels = 3
+
 // continued finds the fact that a derivation merely copies: the same tuple in the previous round
 // or in a generated relation.
 func (s *slicer) continued(f eval.FactID, d derivation) (eval.FactID, bool) {
 	fact, _ := s.inSource(s.run.Fact(f))
 	if before := s.find(atTime(fact, fact.Time-1)); d.rule.Timing == datalog.Inductive && len(before) > 0 &&
-		(s.kept[fact.Relation] || s.reads(d, before[0], 3)) {
+		(s.kept[fact.Relation] || s.reads(d, before[0], keepingLevels)) {
 		return before[0], true
 	}
 	if d.row != nil || d.rule.Timing == datalog.Asynchronous {
@@ -259,9 +270,16 @@ func (s *slicer) derived(fact datalog.Fact, d derivation) *event {
 		e.Time--
 	}
 	for _, in := range deciding {
-		s.addPremises(e, s.run, in)
+		if d.rule.Timing != datalog.Asynchronous {
+			s.addPremises(e, s.run, in)
+			continue
+		}
+		message := s.record(s.firing(s.run, in)) // the receiver computes the aggregate
+		e.causes, e.fromEvent = append(e.causes, message), true
+		e.reads = append(e.reads, read{Fact: fact, from: message})
 	}
 	e.View = !e.State
+	s.noteQuorum(e, d)
 	s.noteOverwrite(e)
 	return s.record(e)
 }
@@ -272,13 +290,21 @@ func (s *slicer) firing(source *eval.Run, in instantiation) *event {
 	head := datalog.Fact{Relation: in.rule.Head.Relation, Args: s.message(in.rule, in.vars), Time: in.Then}
 	e := s.newEvent(StepDerived, head)
 	e.Time, e.Rule = in.Time, in.Rule
+	if in.rule.Everywhere && in.rule.Timing == datalog.Deductive {
+		e.Kind = StepFact
+		return e
+	}
 	s.addPremises(e, source, in)
 	if in.rule.Timing != datalog.Asynchronous {
 		e.View = !e.State
+		if s.purpose(head.Relation) != "" && !s.has(e.Tuple) { // another write or a fault prevails
+			e.internal, e.View = true, true
+		}
 		s.noteOverwrite(e)
 		return e
 	}
 	e.Kind, e.Node = StepSent, show(source.Sender(in.id))
+	s.noteHeld(e)
 	for _, d := range s.run.DeliveriesOf(source.Sender(in.id), datalog.Fact{Relation: head.Relation, Args: head.Args, Time: in.Time}) {
 		if d.Time == in.Then && d.By != (failure.Fault{}) && !d.Lost {
 			e.setFault(d.By, d)
@@ -305,9 +331,13 @@ func (s *slicer) addPremises(e *event, source *eval.Run, in instantiation) {
 		case l.Kind == datalog.Comparison && s.routine(in, *l):
 			continue
 		case l.Kind == datalog.Comparison:
+			t := s.testOf(in.rule, in.vars, *l, in.Time)
+			text = t.ground
 			if l.Op != datalog.Equal {
-				e.tests = append(e.tests, text)
+				e.addTest(t)
 			}
+		case s.purpose(l.Atom.Relation) == datalog.RejectedHelper:
+			e.decides = true
 		case s.state[l.Atom.Relation] && l.Atom.At <= in.Time:
 			e.causes = append(e.causes, s.ended(atomAt(&l.Atom, in.vars, in.Time)))
 		case l.Atom.At == 0:
@@ -317,12 +347,42 @@ func (s *slicer) addPremises(e *event, source *eval.Run, in instantiation) {
 			e.Premises = append(e.Premises, text)
 		}
 	}
+	s.placeGhost(e)
+}
+
+// placeGhost moves the write of a ghost tuple to the node whose step it records, which is that of
+// its latest premise. The tuple's first column need not name that node.
+func (s *slicer) placeGhost(e *event) {
+	ghost := func(f datalog.Fact) bool { return s.program.Relations[f.Relation].Ghost }
+	latest := 0
+	for _, r := range e.reads {
+		if !ghost(e.Tuple) || ghost(r.Fact) || r.from == nil || !s.nodes[locationOf(r.Fact)] {
+			continue
+		}
+		if r.from.Tuple.Time > latest {
+			e.Node, latest = locationOf(r.Fact), r.from.Tuple.Time
+		}
+	}
+}
+
+// noteHeld shows the step that derived a message, if a pause kept the message from leaving.
+func (s *slicer) noteHeld(message *event) {
+	for _, e := range message.causes {
+		if e != nil && e.internal && s.purpose(e.Tuple.Relation) == datalog.OutboxHelper && e.Time < message.Time {
+			e.Kind, e.Tuple, e.internal, e.View = StepHeld, atTime(message.Tuple, e.Time), false, false
+			e.guard = true
+		}
+	}
 }
 
 // addRead makes a fact a premise of an event.
 func (s *slicer) addRead(e *event, f eval.FactID) {
 	cause := s.gained(f)
 	e.causes = append(e.causes, cause)
+	e.fromEvent = e.fromEvent || cause.prompted(s.run.Time(f))
+	if cause != nil && cause.internal && cause.votes != nil {
+		e.votes, e.stores, e.decides = cause.votes, cause.stores, true
+	}
 	if fact := s.run.Fact(f); s.purpose(fact.Relation) == "" && !s.program.BuiltIn(fact.Relation) {
 		e.reads = append(e.reads, read{Fact: fact, from: cause})
 	} else if cause != nil && cause.internal && cause.View {
@@ -379,7 +439,7 @@ func regresses(old, next datalog.Fact) bool {
 // routine reports whether a true comparison is too obvious to print beside its tuples. Thresholds
 // and ties in protocol rules are never routine, because they may be the bug.
 func (s *slicer) routine(in instantiation, l datalog.Literal) bool {
-	if l.Kind != datalog.Comparison || s.comparesCount(in.rule, l) || l.Left.Kind == datalog.Expression || l.Right.Kind == datalog.Expression {
+	if len(s.sourceComparison(in.rule, l).left) > 1 || s.comparesCount(in.rule, l) || l.Left.Kind == datalog.Expression || l.Right.Kind == datalog.Expression {
 		return false
 	}
 	switch l.Op {
@@ -399,9 +459,6 @@ func (s *slicer) literalText(rule *datalog.Rule, vars []datalog.Value, literal i
 	l := rule.Body[literal]
 	if s.generated(l) {
 		return s.helperText(l)
-	}
-	if l.Kind == datalog.Comparison && s.comparesCount(rule, l) {
-		return "count " + s.program.FormatLiteral(eval.Shown(rule, vars), l)
 	}
 	if l.Kind == datalog.Comparison || l.Atom.At > 0 {
 		return s.program.FormatLiteral(eval.Shown(rule, vars), l)

@@ -58,10 +58,7 @@ func (s *slicer) explainStall() {
 			absent = append(absent, s.missing(c.Fact))
 		}
 	}
-	q := &stallSearch{slicer: s, seen: map[string]bool{}, settled: 1}
-	for _, f := range s.run.Scenario {
-		q.settled = max(q.settled, f.Time+1, f.Until)
-	}
+	q := &stallSearch{slicer: s, seen: map[string]bool{}, settled: s.settledAt()}
 	for _, e := range absent {
 		q.guards, q.queue = nil, nil
 		q.push(e.Tuple)
@@ -74,6 +71,15 @@ func (s *slicer) explainStall() {
 			e.causes = append(e.causes, q.nearest()...)
 		}
 	}
+}
+
+// settledAt returns the first round after the last fault and input.
+func (s *slicer) settledAt() int {
+	time := 1
+	for _, f := range s.run.Scenario {
+		time = max(time, f.Time+1, f.Until)
+	}
+	return time
 }
 
 // search looks for the rules that block each queued absent pattern, starting at an index.
@@ -221,16 +227,25 @@ func (q *stallSearch) examine(pattern datalog.Fact) {
 			q.guards = append(q.guards, guard{lost: e, class: class})
 		}
 	}
-	for i := range q.program.Rules {
-		rule := &q.program.Rules[i]
-		head, _ := q.inSource(datalog.Fact{Relation: rule.Head.Relation})
+	for _, rule := range q.writers(pattern.Relation) {
+		goal := pattern
+		goal.Relation = rule.Head.Relation
+		q.examineRule(rule, goal, rule.Location)
+	}
+}
+
+// writers lists the source program's rules that derive new tuples of a relation.
+func (s *slicer) writers(r datalog.RelID) (list []*datalog.Rule) {
+	for i := range s.program.Rules {
+		rule := &s.program.Rules[i]
+		head, _ := s.inSource(datalog.Fact{Relation: rule.Head.Relation})
 		// Desugaring copies each rule that writes a keyed relation; skip the copies.
-		duplicate := slices.Contains([]datalog.Purpose{datalog.UpdateHelper, datalog.WriteHelper}, q.purpose(rule.Head.Relation))
-		if goal := pattern; head.Relation == pattern.Relation && !duplicate && rule.Pos.IsValid() && !q.carries(rule) {
-			goal.Relation = rule.Head.Relation
-			q.examineRule(rule, goal, rule.Location)
+		duplicate := slices.Contains([]datalog.Purpose{datalog.UpdateHelper, datalog.WriteHelper}, s.purpose(rule.Head.Relation))
+		if head.Relation == r && !duplicate && rule.Pos.IsValid() && !s.carries(rule) {
+			list = append(list, rule)
 		}
 	}
+	return list
 }
 
 // examineRule follows, for each node, the rule's failed derivation that comes closest to

@@ -70,7 +70,7 @@ func (s *slicer) comparesCount(rule *datalog.Rule, comparison datalog.Literal) b
 func (s *slicer) helperText(l datalog.Literal) string {
 	switch s.purpose(l.Atom.Relation) {
 	case datalog.RejectedHelper:
-		return "to be chosen"
+		return "no other option to be chosen"
 	case datalog.OrderedHelper:
 		return "its tuple comparison"
 	case datalog.DeleteHelper:

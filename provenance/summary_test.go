@@ -199,6 +199,6 @@ won(N) :- votes(N, K), K > 1;
 won(N)@next :- won(N);
 never(N) :- check(N), notin won(N);`, []string{"a", "b"}, failure.Spec{EOT: 4, EFF: 2},
 	}.violation(t, `never("b")@4`, failure.Omit("a", "b", 1)).Summary
-	wantText(t, s.Cause(), `cannot send vote("b", "a") because 1 > 5 is false`,
-		`derives votes("b", 1)`, `cannot derive won("b") because 1 > 1 is false`)
+	wantText(t, s.Cause(), `cannot send vote("b", "a") because K > 5 is false (K = 1)`,
+		`derives votes("b", 1)`, `cannot derive won("b") because K > 1 is false (K = 1)`)
 }

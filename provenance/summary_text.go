@@ -37,10 +37,14 @@ func (s *Summary) DescribeConflict() string {
 func (s *Summary) conflictText() string {
 	var present, absent, parts []string
 	for _, c := range s.Conflict {
+		text := s.tuple(c.Fact)
+		if c.Time > 0 && c.Time != s.Violated.Time {
+			text += fmt.Sprint("@", c.Time)
+		}
 		if c.Holds {
-			present = append(present, s.tuple(c.Fact))
+			present = append(present, text)
 		} else {
-			absent = append(absent, "no "+s.tuple(c.Fact))
+			absent = append(absent, "no "+text)
 		}
 	}
 	for _, list := range [][]string{present, absent} {
@@ -112,11 +116,30 @@ func (t *timeline) print(steps []Step) string {
 		}
 		lines = append(lines, label+" "+marker(step)+" "+text)
 	}
-	if omitted := t.Omitted + len(t.Steps) - len(steps); omitted > 0 {
-		lines = append(lines, "("+numeral.Count(omitted, "step")+" omitted)")
+	if omitted := len(t.Steps) - len(steps); omitted > 0 {
+		lines = append(lines, "("+numeral.Count(omitted, "step")+" omitted"+t.omitted(steps)+")")
 	}
 	lines = append(lines, t.notes()...)
 	return strings.Join(append(lines, ""), "\n")
+}
+
+// omitted describes the events that rank below the given steps, after a colon.
+func (t *timeline) omitted(shown []Step) string {
+	var fold Fold
+	last := 0
+	for _, step := range shown {
+		last = max(last, step.Rank)
+	}
+	for i, step := range t.Steps {
+		if step.Rank > last && step.IsEvent() {
+			fold.Steps = append(fold.Steps, i)
+		}
+	}
+	if fold.Steps == nil {
+		return ""
+	}
+	t.newOutliner(OutlineOptions{}).describe(&fold)
+	return ": " + fold.Text
 }
 
 func marker(step Step) string {
@@ -132,6 +155,9 @@ func marker(step Step) string {
 func (t *timeline) notes() (lines []string) {
 	if len(t.Redundant) > 0 {
 		lines = append(lines, "Note: this violation also occurs without "+failure.Names(t.Redundant)+".")
+	}
+	if t.Insufficient {
+		lines = append(lines, "Note: the violation also needs messages that are not listed, because they prevent other steps.")
 	}
 	if len(t.Batches) > 0 {
 		b := t.relevantBatch()
@@ -217,6 +243,10 @@ func (t *timeline) describe(step Step) string {
 			verb = "cannot send "
 		}
 		text = verb + text + ": needs " + premises
+	case StepKept:
+		text = "cannot delete " + text + ": needs " + premises
+	case StepHeld:
+		text = "prepares " + text + " :- " + premises
 	case StepDelayed:
 		text += fmt.Sprintf(" is delayed until %d", step.Tuple.Time)
 	case StepDuplicated:

@@ -12,7 +12,7 @@ type Cause struct {
 	Conflict  []CauseTuple    `json:"conflict"`            // the tuples that together violate the invariant
 	Invariant *Position       `json:"invariant,omitempty"` // the rule that reads the conflicting tuples
 	Steps     []CauseStep     `json:"steps"`               // the steps that lead to the conflict, in time order
-	Omitted   int             `json:"omitted,omitempty"`   // the number of steps cut from a very long history
+	Omitted   int             `json:"omitted,omitempty"`   // no longer set, because steps has the whole slice
 	Redundant *failure.Faults `json:"redundant,omitempty"` // faults without which the violation still occurs
 	Batches   []CauseBatch    `json:"batches,omitempty"`   // messages of a FIFO link that arrive in one round
 }
@@ -26,7 +26,7 @@ type CauseTuple struct {
 
 // CauseStep is a state change, message or fault that contributes to a violation.
 type CauseStep struct {
-	// fact, input, derived, sent, expired, discarded, blocked, missing, lost, delayed, duplicated or fault
+	// fact, input, derived, sent, expired, discarded, blocked, kept, missing, held, lost, delayed, duplicated or fault
 	Kind      string    `json:"kind"`
 	Node      string    `json:"node,omitempty"`       // the node at which it happens
 	Time      int       `json:"time"`                 // the time at which it happens
@@ -34,7 +34,7 @@ type CauseStep struct {
 	TupleTime int       `json:"tuple_time,omitempty"` // the time at which the tuple holds or arrives, or would
 	Position  *Position `json:"position,omitempty"`   // the rule, fact or input
 	KeptBy    *Position `json:"kept_by,omitempty"`    // the rule that persists the tuple
-	// the rule's premises; for a blocked or expired step, those that fail
+	// the rule's premises; for a blocked, kept or expired step, those that fail
 	Premises    []string        `json:"premises,omitempty"`
 	ReplacedBy  string          `json:"replaced_by,omitempty"` // the new tuple with the key of an expired one
 	Replaces    string          `json:"replaces,omitempty"`    // the tuple that this step overwrites

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"molly/internal/base/numeral"
 	"molly/provenance"
 	"molly/viz"
 	"molly/viz/lamport"
@@ -18,17 +19,15 @@ const columnHeight = 150 * 72 / 25.4
 type detail struct {
 	tuples  int  // the budget of the outline that supplies the state changes
 	context bool // draw messages outside the slice, faintly
-	// compact drops idle nodes, a node's share of its own broadcast, constant arguments, and the
-	// invariant's tuples that hold.
-	compact  bool
-	outlined bool // draw only the messages of the outline
+	compact bool // drop idle nodes, constant arguments, and the invariant's tuples that hold
+	folded  bool // fold the messages that the outline does not show
 }
 
-// details are tried in order until the figure fits a column.
+// details are tried in order until the figure fits a column. Each has the deciding steps.
 var details = []detail{
-	{tuples: 22, context: true}, {tuples: 22}, {tuples: 22, compact: true}, {tuples: 16, compact: true},
-	{tuples: 16, compact: true, outlined: true}, {tuples: 10, compact: true}, {tuples: 10, compact: true, outlined: true},
-	{tuples: 1, compact: true, outlined: true},
+	{tuples: 30, context: true}, {tuples: 30}, {tuples: 30, compact: true}, {tuples: 20, compact: true},
+	{tuples: 20, compact: true, folded: true}, {tuples: 12, compact: true}, {tuples: 12, compact: true, folded: true},
+	{tuples: 6, compact: true, folded: true}, {tuples: 1, compact: true, folded: true},
 }
 
 // counterexample draws a violating run up to its conflict.
@@ -41,49 +40,115 @@ func (s Subject) counterexample(f *focus, o lamport.Options) (best *scene.Scene)
 		o.Height = columnHeight
 	}
 	f.neutral = o.Neutral
-	// Numbered labels are hard to read, so any figure without them is better.
-	legible := func(picture *scene.Scene) bool {
-		return picture.W <= o.Width+0.01 && !slices.ContainsFunc(picture.Items, func(it scene.Item) bool { return it.Class == "legend" })
-	}
+	fitsWidth := func(picture *scene.Scene) bool { return picture.W <= o.Width+0.01 }
 	for _, d := range details {
 		d.context = d.context && !o.Strong
-		outline := f.summary.Outline(provenance.OutlineOptions{
-			Lines: d.tuples, Tuples: d.tuples, Tuple: f.label, Hide: f.hiddenIn(f.run.Program()),
-		})
-		t := f.relevant(last, d, outline)
+		t := f.counterexample(s, last, d)
 		if faint := len(edited(t.Messages, func(m *viz.Message) bool { return m.Faint })); o.Width > 0 &&
 			d.context && !s.AllMessages && faint > max(3, len(t.Messages)/4) {
 			continue // in a column, that much context would bury the slice
 		}
-		if s.AllMessages {
-			t = f.whole
-			f.distinguish(t.Messages, f.sent, false)
-		}
-		t.Inputs = edited(t.Inputs, func(in *viz.Input) bool { in.Text = terse(in.Text); return true })
-		t = until(t, last)
-		t.Changes = edited(t.Changes, func(c *viz.Change) bool { c.Text = terse(c.Text); return true })
-		if s.Show == nil {
-			t.Changes = f.changes(outline)
-		}
-		if d.compact && !s.AllMessages {
-			t = f.compacted(t)
-		}
-		if cells := f.unmarked(t.Changes); s.Show == nil && cells != nil {
-			t.Outcomes = append(slices.Clip(t.Outcomes), viz.Outcome{Name: map[bool]string{false: "why"}[o.Neutral], Cells: cells})
-		}
 		picture := lamport.Draw(f.trace(t), o)
-		if o.Width <= 0 || s.AllMessages || legible(picture) && picture.H <= o.Height {
+		if o.Height <= 0 || s.AllMessages || (o.Width <= 0 || fitsWidth(picture)) && picture.H <= o.Height {
 			return picture
 		}
-		if best == nil || !legible(best) && (legible(picture) || picture.W < best.W) || legible(picture) && picture.H < best.H {
+		if best == nil || picture.W < best.W-0.01 || picture.W <= best.W+0.01 && picture.H < best.H {
 			best = picture
 		}
 	}
 	return best
 }
 
+// counterexample returns the trace up to a round, in some detail.
+func (f *focus) counterexample(s Subject, last int, d detail) viz.Trace {
+	p := f.run.Program()
+	outline := f.summary.Outline(provenance.OutlineOptions{
+		Lines: d.tuples, Tuples: d.tuples, Tuple: f.label, Hide: f.hiddenIn(p), Keep: f.keptIn(p), AllMessages: !d.folded,
+	})
+	t, omitted := f.relevant(last, d, outline)
+	if s.AllMessages {
+		t, omitted = f.whole, nil
+		f.distinguish(t.Messages, f.sent, false)
+	}
+	t.Inputs = edited(t.Inputs, func(in *viz.Input) bool { in.Text = terse(in.Text); return true })
+	t = until(t, last)
+	t.Changes = edited(t.Changes, func(c *viz.Change) bool { c.Text = terse(c.Text); return true })
+	if s.Show == nil {
+		t.Changes = f.changes(outline)
+	}
+	for _, fold := range outline.Folds {
+		if s.Show == nil || fold.Messages > 0 {
+			t.Folds = append(t.Folds, viz.Fold{First: fold.First, Last: fold.Last, Text: fold.Text, Messages: fold.Messages})
+		}
+	}
+	t = f.foldUnrelated(t, omitted)
+	if d.compact && !s.AllMessages {
+		t = f.compacted(t, outline)
+	}
+	if cells := f.unmarked(t.Changes); s.Show == nil && cells != nil {
+		t.Outcomes = append(slices.Clip(t.Outcomes), viz.Outcome{Name: map[bool]string{false: "why"}[f.neutral], Cells: cells})
+	}
+	return t
+}
+
+// foldUnrelated folds the rounds that have omitted messages and no drawn event, because a diagram
+// would mark them as idle.
+func (f *focus) foldUnrelated(t viz.Trace, omitted []viz.Message) viz.Trace {
+	busy := busyTimes(t)
+	for first := t.First; first <= t.Last; first++ {
+		last := first - 1
+		for last < t.Last && !busy[last+1] {
+			last++
+		}
+		var labels []string
+		for _, m := range omitted {
+			if first <= m.Sent && m.Sent <= last {
+				labels = append(labels, m.Label)
+			}
+		}
+		if count := len(labels); count > 0 && last-first >= t.Quiet {
+			slices.Sort(labels)
+			text := numeral.And(slices.Compact(labels))
+			if !f.summary.Insufficient {
+				text += " (not needed)"
+			}
+			t.Folds, t.Omitted = append(t.Folds, viz.Fold{First: first, Last: last, Text: text, Messages: count}), t.Omitted-count
+		}
+		first = max(first, last)
+	}
+	slices.SortFunc(t.Folds, func(a, b viz.Fold) int { return a.First - b.First })
+	return t
+}
+
+// busyTimes marks the times that have a drawn event or lie in a fold.
+func busyTimes(t viz.Trace) map[int]bool {
+	busy := map[int]bool{}
+	for _, m := range t.Messages {
+		busy[m.Sent] = true
+		busy[m.Arrives] = busy[m.Arrives] || !m.Lost
+	}
+	for _, c := range t.Changes {
+		busy[c.Time] = true
+	}
+	for _, in := range t.Inputs {
+		busy[in.Time] = true
+	}
+	for _, c := range t.Crashes {
+		busy[c.Time] = true
+	}
+	for _, o := range slices.Concat(t.Outages, t.Pauses) {
+		busy[o.From], busy[o.Until] = true, true
+	}
+	for _, fold := range t.Folds {
+		for time := fold.First; time <= fold.Last; time++ {
+			busy[time] = true
+		}
+	}
+	return busy
+}
+
 // compacted drops the nodes without events and the invariant's tuples that hold.
-func (f *focus) compacted(t viz.Trace) viz.Trace {
+func (f *focus) compacted(t viz.Trace, outline *provenance.Outline) viz.Trace {
 	t.Outcomes = edited(t.Outcomes, func(o *viz.Outcome) bool {
 		o.Cells = mergeCells(edited(o.Cells, func(c *viz.Cell) bool { return c.Missing }))
 		return o.Cells != nil
@@ -91,6 +156,11 @@ func (f *focus) compacted(t viz.Trace) viz.Trace {
 	active := slices.Clone(f.Order)
 	for _, m := range t.Messages {
 		active = append(active, m.From, m.To)
+	}
+	for _, fold := range outline.Folds {
+		for _, i := range fold.Steps {
+			active = append(active, f.summary.Steps[i].Node)
+		}
 	}
 	for _, o := range t.Outcomes {
 		for _, c := range o.Cells {

@@ -35,19 +35,41 @@ type content struct{ label, detail, from, to string }
 
 func contentOf(m viz.Message) content { return content{m.Label, m.Detail, m.From, m.To} }
 
-// markDecisive makes the messages faint, except those of the slice and one for each other link fault.
+// sending identifies a message of the run or of the slice.
+type sending struct {
+	relation, from, args string
+	time                 int
+}
+
+func (f *focus) sendingOf(m eval.Message) sending {
+	return sending{f.run.Program().SourceName(m.Relation), m.From.Text(), datalog.FormatArgs(m.Args), m.Sent}
+}
+
+func (f *focus) sendingAt(s provenance.Step) sending {
+	return sending{f.run.Program().SourceName(s.Tuple.Relation), s.Node, datalog.FormatArgs(s.Tuple.Args), s.Time}
+}
+
+func (e *editor) keptIn(p *datalog.Program) func(datalog.RelID) bool {
+	return func(r datalog.RelID) bool { return e.kept(p.SourceName(r)) }
+}
+
+// afterCrash reports whether the sender of a lost message crashed in an earlier round. Only the
+// semantics has such a message.
+func (f *focus) afterCrash(m viz.Message) bool {
+	crash, crashes := f.run.Scenario.CrashTime(m.From)
+	return crashes && crash < m.Sent && (m.Lost || m.Faint)
+}
+
+// markDecisive makes the messages faint, except those of the slice and one for each other fault of
+// a link or message.
 func (f *focus) markDecisive() {
-	type send struct {
-		relation, from, args string
-		time                 int
-	}
-	decisive := map[send]bool{}
+	decisive := map[sending]bool{}
 	for _, s := range f.summary.Messages() {
-		decisive[send{f.run.Program().SourceName(s.Tuple.Relation), s.Node, datalog.FormatArgs(s.Tuple.Args), s.Time}] = true
+		decisive[f.sendingAt(s)] = true
 	}
 	messages := slices.Clone(f.whole.Messages)
 	for i, m := range f.sent {
-		messages[i].Faint = !decisive[send{f.run.Program().SourceName(m.Relation), m.From.Text(), datalog.FormatArgs(m.Args), m.Sent}]
+		messages[i].Faint = !decisive[f.sendingOf(m)]
 	}
 	lost := map[content]bool{} // a retransmission that is lost as well matters as much
 	for i, m := range messages {
@@ -56,7 +78,9 @@ func (f *focus) markDecisive() {
 		}
 	}
 	for _, fault := range f.run.Scenario {
-		hit := func(m viz.Message) bool { return fault.Kind.OfLink() && strings.Contains(m.Cause, fault.String()) }
+		hit := func(m viz.Message) bool {
+			return (fault.Kind.OfLink() || fault.Kind.OfMessage()) && strings.Contains(m.Cause, fault.String())
+		}
 		if i := slices.IndexFunc(messages, hit); i >= 0 &&
 			!slices.ContainsFunc(messages, func(m viz.Message) bool { return !m.Faint && hit(m) }) {
 			messages[i].Faint = false
@@ -65,46 +89,36 @@ func (f *focus) markDecisive() {
 	f.whole.Messages = messages
 }
 
-// relevant returns the trace without retransmissions and without the self-messages outside the
-// slice. The detail may leave out more, but never a decisive message that a fault affects.
-func (f *focus) relevant(last int, d detail, outline *provenance.Outline) viz.Trace {
-	t := f.whole
+// relevant returns the trace without folded messages and lost retransmissions, and the messages
+// outside the slice that it omits.
+func (f *focus) relevant(last int, d detail, outline *provenance.Outline) (t viz.Trace, omitted []viz.Message) {
+	t = f.whole
 	t.Messages = nil
 	type fate struct {
 		content
 		fault failure.Kind
 	}
-	type step struct {
-		label, node string
-		time        int
-	}
-	outlined, broadcast := map[step]bool{}, map[step]bool{}
-	for _, moment := range outline.Moments {
-		for _, c := range moment.Clauses {
-			if c.Step != nil && c.Step.IsMessage() {
-				outlined[step{f.run.Program().SourceName(c.Step.Tuple.Relation), c.Step.Node, c.Step.Time}] = true
+	folded := map[sending]bool{}
+	for _, fold := range outline.Folds {
+		for _, i := range fold.Steps {
+			if step := f.summary.Steps[i]; step.IsMessage() {
+				folded[f.sendingAt(step)] = true
 			}
 		}
 	}
 	drawn, firstLoss := map[content]bool{}, map[fate]int{}
 	for _, m := range f.whole.Messages {
-		if !m.Faint {
-			drawn[contentOf(m)] = true
-			if m.From != m.To { // the receiver's own share has the same label and round
-				broadcast[step{m.Label, m.From, m.Sent}], broadcast[step{m.Label, m.To, m.Sent}] = true, true
-			}
-		}
+		drawn[contentOf(m)] = drawn[contentOf(m)] || !m.Faint
 	}
 	var sent []eval.Message
 	for i, m := range f.whole.Messages {
-		c, at := contentOf(m), step{m.Label, m.From, m.Sent}
+		c := contentOf(m)
 		switch {
-		case m.Sent >= last:
+		case m.Sent >= last, f.afterCrash(m), folded[f.sendingOf(f.sent[i])] && m.Cause == "":
 			continue
 		case f.kept(m.Label):
-		case m.Faint && (!d.context || m.From == m.To || drawn[c] || m.Arrives > last),
-			m.Cause == "" && (d.outlined && !outlined[at] || d.compact && m.From == m.To && broadcast[at]):
-			t.Omitted++
+		case m.Faint && (!d.context || m.From == m.To || drawn[c] || m.Arrives > last):
+			omitted = append(omitted, m)
 			continue
 		case !m.Faint && m.Lost && m.Ending == viz.OnItsWay:
 			fault, _ := f.run.Scenario.LostBy(m.From, m.To, m.Sent)
@@ -121,7 +135,8 @@ func (f *focus) relevant(last int, d detail, outline *provenance.Outline) viz.Tr
 		t.Messages, sent = append(t.Messages, m), append(sent, f.sent[i])
 	}
 	f.distinguish(t.Messages, sent, d.compact)
-	return t
+	t.Omitted += len(omitted)
+	return t, omitted
 }
 
 // maxArguments limits the arguments in a label, unless more are needed to tell two messages apart.
@@ -162,7 +177,7 @@ func labelColumns(all, drawn []eval.Message, compact bool) (columns []int) {
 	varying := slices.DeleteFunc(slices.Clone(columns), func(c int) bool {
 		return !slices.ContainsFunc(all, func(m eval.Message) bool { return m.Args[c] != all[0].Args[c] })
 	})
-	if len(columns) > maxArguments || compact && len(columns) > maxArguments/2 {
+	if len(columns) > maxArguments || compact && len(columns) > maxArguments/2 && len(varying) > 0 {
 		columns = varying
 	}
 	distinct := func(columns []int) int {

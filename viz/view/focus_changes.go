@@ -45,11 +45,11 @@ type marks struct {
 func (f *focus) changes(outline *provenance.Outline) []viz.Change {
 	m := &marks{focus: f}
 	for _, moment := range outline.Moments {
-		guarded := slices.ContainsFunc(moment.Clauses, func(c provenance.Clause) bool {
-			return c.Step != nil && c.Step.Kind == provenance.StepBlocked
+		deciding := slices.ContainsFunc(moment.Clauses, func(c provenance.Clause) bool {
+			return c.Step != nil && (c.Step.Rank == 0 && c.Step.Faults == nil || c.Step.Kind == provenance.StepBlocked)
 		})
 		for _, c := range moment.Clauses {
-			m.clause(moment, c, guarded)
+			m.clause(moment, c, deciding)
 		}
 	}
 	for _, step := range f.summary.Steps {
@@ -76,16 +76,16 @@ func (f *focus) changes(outline *provenance.Outline) []viz.Change {
 	return m.list
 }
 
-func (m *marks) clause(at provenance.Moment, c provenance.Clause, guarded bool) {
+func (m *marks) clause(at provenance.Moment, c provenance.Clause, deciding bool) {
 	kind := provenance.StepKind("")
 	if c.Step != nil {
 		kind = c.Step.Kind
 	}
 	switch {
-	case kind == provenance.StepBlocked && !m.neutral:
-		if isNode(m.run.Nodes(), datalog.String(at.Node)) && !m.hidden(m.run.Program().SourceName(c.Step.Tuple.Relation)) {
-			m.list = append(m.list, viz.Change{Node: at.Node, Time: at.Time, Kind: viz.Blocked, Text: terse(c.Text)})
-		}
+	case m.neutral && (kind == provenance.StepKept || kind == provenance.StepHeld):
+	case !m.neutral && c.Step != nil && (kind == provenance.StepBlocked || kind == provenance.StepKept ||
+		kind == provenance.StepHeld || c.Step.Keeps || c.Step.AfterCrash()):
+		m.remark(at, c)
 	case kind == provenance.StepBlocked:
 		m.add(at.Node, at.Time, viz.Missing, c.Step.Tuple)
 	case kind == provenance.StepExpired:
@@ -99,7 +99,13 @@ func (m *marks) clause(at provenance.Moment, c provenance.Clause, guarded bool) 
 	case kind == provenance.StepDerived && c.Step.Replaces != nil:
 		m.add(at.Node, at.Time, viz.Removed, *c.Step.Replaces)
 		m.add(at.Node, at.Time, viz.Added, c.Step.Tuple)
-	case kind == provenance.StepDerived, kind == provenance.StepFact && at.Time > 1, kind == "" && guarded:
+	case kind == provenance.StepDerived && c.Step.View && len(c.Claims) > 1: // one box for a chain of deductions
+		before := len(m.list)
+		for _, claim := range c.Claims {
+			m.add(at.Node, at.Time, viz.Added, claim.Fact)
+		}
+		m.join(before)
+	case kind == provenance.StepDerived, kind == provenance.StepFact && at.Time > 1, kind == "" && deciding:
 		for _, claim := range c.Claims {
 			if !claim.Holds || claim.Time < at.Time || m.isMessage(claim.Fact) {
 				continue
@@ -110,6 +116,25 @@ func (m *marks) clause(at provenance.Moment, c provenance.Clause, guarded bool) 
 				m.add(at.Node, at.Time, viz.Added, claim.Fact)
 			}
 		}
+	}
+}
+
+// join merges the boxes from an index on, unless one of them is part of the conflict.
+func (m *marks) join(from int) {
+	boxes := m.list[from:]
+	if len(boxes) == 0 || slices.ContainsFunc(boxes, func(c viz.Change) bool { return c.Violating || c.Node != boxes[0].Node }) {
+		return
+	}
+	for _, c := range boxes[1:] {
+		boxes[0].Text += ", " + c.Text
+	}
+	m.list = m.list[:from+1]
+}
+
+// remark adds a box with the text of a clause.
+func (m *marks) remark(at provenance.Moment, c provenance.Clause) {
+	if isNode(m.run.Nodes(), datalog.String(at.Node)) && !m.hidden(m.run.Program().SourceName(c.Step.Tuple.Relation)) {
+		m.list = append(m.list, viz.Change{Node: at.Node, Time: at.Time, Kind: viz.Blocked, Text: terse(c.Text)})
 	}
 }
 
@@ -130,8 +155,12 @@ func (m *marks) shows(tuple datalog.Fact, kind viz.ChangeKind) bool {
 	})
 }
 
-// home returns the node in a tuple's first column, or else the given one.
+// home returns the node in a tuple's first column, or else the given one. A ghost tuple belongs to
+// the node whose step it records.
 func (f *focus) home(tuple datalog.Fact, node string) string {
+	if node != "" && f.run.Program().Relations[tuple.Relation].Ghost {
+		return node
+	}
 	if len(tuple.Args) > 0 && isNode(f.run.Nodes(), tuple.Args[0]) {
 		return tuple.Args[0].Text()
 	}

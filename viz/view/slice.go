@@ -1,6 +1,7 @@
 package view
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -18,8 +19,8 @@ import (
 // The limits of a slice's diagram. The height is that of 150 mm in a column of 84 mm.
 const (
 	sliceMoments = 14
-	sliceTuples  = 24
-	minMoments   = 6
+	sliceTuples  = 36
+	minMoments   = 2
 	sliceAspect  = 150.0 / 84
 )
 
@@ -35,13 +36,17 @@ func (s Subject) slice(ctx context.Context, e *editor, violated []provenance.Goa
 	}
 	var misplaced error
 	figure, err := within.Context(ctx, func() (figure *scene.Scene) {
-		for n := sliceMoments; n >= minMoments; n-- {
-			g, err := e.slice(sliceGraph(title, summary, n, sliceTuples-2*(sliceMoments-n), e))
+		for n := sliceMoments; n >= minMoments; n -= 2 {
+			g, err := e.slice(sliceGraph(title, summary, n, sliceTuples*n/sliceMoments, e))
 			if err != nil { // a smaller diagram would lose the box of a note
 				misplaced = err
 				break
 			}
-			if figure = lineage.DrawSlice(g, o.Style); figure.H <= sliceAspect*figure.W {
+			next := lineage.DrawSlice(g, o.Style)
+			if figure == nil || next.H < figure.H {
+				figure = next
+			}
+			if figure.H <= cmp.Or(o.Height, sliceAspect*figure.W) {
 				break
 			}
 		}
@@ -77,7 +82,7 @@ func sliceGraph(title string, s *provenance.Summary, moments, tuples int, e *edi
 		}
 		return datalog.FormatTuple(name, f.Args[1:])
 	}
-	outline := s.Outline(provenance.OutlineOptions{Lines: moments, Tuples: tuples, Tuple: format, Hide: e.hiddenIn(s.Program)})
+	outline := s.Outline(provenance.OutlineOptions{Lines: moments, Tuples: tuples, Tuple: format, Hide: e.hiddenIn(s.Program), Keep: e.keptIn(s.Program)})
 	g := viz.Graph{Title: title}
 	for _, m := range outline.Moments {
 		g.Nodes = append(g.Nodes, momentNode(m))
@@ -85,6 +90,7 @@ func sliceGraph(title string, s *provenance.Summary, moments, tuples int, e *edi
 			g.Places = append(g.Places, m.Node)
 		}
 	}
+	addFolds(&g, outline)
 	goal := func(c provenance.Claim) viz.GraphNode {
 		n := viz.GraphNode{Label: format(c.Fact, ""), Title: s.Program.FormatFact(c.Fact), Time: s.Violated.Time, Absent: !c.Holds}
 		if n.Absent {
@@ -102,8 +108,37 @@ func sliceGraph(title string, s *provenance.Summary, moments, tuples int, e *edi
 		link(&n, outline.Conflict[i])
 		g.Nodes, root.Children = append(g.Nodes, n), append(root.Children, len(g.Nodes))
 	}
+	for i := range outline.Folds { // a fold can lead to the conflict without another box in between
+		fold := len(outline.Moments) + i
+		if !slices.ContainsFunc(g.Nodes, func(n viz.GraphNode) bool { return slices.Contains(n.Children, fold) }) {
+			root.Edges = append(append(root.Edges, make([]viz.EdgeKind, len(root.Children)-len(root.Edges))...), viz.IndirectEdge)
+			root.Children = append(root.Children, fold)
+		}
+	}
 	g.Nodes, g.Roots = append(g.Nodes, root), []int{len(g.Nodes)}
 	return g
+}
+
+// addFolds adds a box for each fold, after those of the moments. A fold can overlap the moments in
+// time, so only the edges that point to the past are drawn.
+func addFolds(g *viz.Graph, outline *provenance.Outline) {
+	for _, f := range outline.Folds {
+		n := viz.GraphNode{Kind: viz.Rule, Time: f.First, Until: f.Last, Label: f.Caption(), Title: f.Caption()}
+		link(&n, f.Links)
+		for i, kind := range n.Edges {
+			if kind == viz.StateEdge { // the fold is not one node's state
+				n.Edges[i] = viz.IndirectEdge
+			}
+		}
+		g.Nodes = append(g.Nodes, n)
+	}
+	for i, m := range outline.Moments {
+		for _, fold := range m.Folds {
+			if n := &g.Nodes[i]; outline.Folds[fold].First <= m.Time {
+				n.Children, n.Edges = append(n.Children, len(outline.Moments)+fold), append(n.Edges, viz.IndirectEdge)
+			}
+		}
+	}
 }
 
 func momentNode(m provenance.Moment) viz.GraphNode {

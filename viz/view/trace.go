@@ -57,7 +57,7 @@ func Trace(title string, judged *verify.Judged, about *provenance.Graph) viz.Tra
 // faults of each message.
 func showFaults(scenario failure.Scenario, messages []viz.Message, faults [][]failure.Fault) {
 	for _, f := range scenario {
-		if f.Kind == failure.Outage || f.Kind.OfInput() {
+		if f.Kind == failure.Outage || f.Kind.OfInput() && !f.Kind.OfMessage() {
 			continue // these have their own marks
 		}
 		first, strong := 0, false
@@ -78,7 +78,7 @@ func faultsOf(scenario failure.Scenario) (list []viz.Fault) {
 	for _, f := range scenario {
 		switch {
 		case !f.Kind.IsFault():
-		case !f.Kind.OfLink():
+		case !f.Kind.OfLink() && !f.Kind.OfMessage():
 			list = append(list, viz.Fault{Text: f.String(), Time: f.Time, Place: f.Location(), Crash: f.Kind == failure.Crash})
 		default:
 			list = append(list, viz.Fault{Text: f.String(), Time: f.Time})
@@ -101,6 +101,8 @@ func Heading(program string, run *eval.Run) string {
 	name := "failure-free run"
 	if n := len(faultsOf(run.Scenario)); n > 0 {
 		name = "run with " + numeral.Count(n, "fault")
+	} else if len(run.Scenario) > 0 {
+		name = "run with " + inputCount(run.Scenario)
 	}
 	text := fmt.Sprintf("%s: %s\nFailure model: %s; %s",
 		program, name, numeral.Count(run.EOT(), "round"), run.Spec.Describe())
@@ -108,6 +110,19 @@ func Heading(program string, run *eval.Run) string {
 		text += "\n• " + line
 	}
 	return text
+}
+
+// inputCount counts the inputs and choices of a scenario without faults.
+func inputCount(scenario failure.Scenario) string {
+	inputs := len(slices.DeleteFunc(slices.Clone(scenario), failure.Fault.IsChoice))
+	var parts []string
+	if inputs > 0 {
+		parts = append(parts, numeral.Count(inputs, "input"))
+	}
+	if choices := len(scenario) - inputs; choices > 0 {
+		parts = append(parts, numeral.Count(choices, "choice"))
+	}
+	return numeral.And(parts)
 }
 
 // lane returns the lane name for a location. A location that is not a node gets an extra lane.

@@ -9,6 +9,7 @@ import (
 	"molly/datalog"
 	"molly/dedalus"
 	"molly/failure"
+	"molly/internal/dev/causes"
 	"molly/verify/coverage"
 )
 
@@ -27,6 +28,7 @@ func TestLawCovered(t *testing.T)     { Covered().Test(t, *firstSeed, *programs)
 func TestLawStuttering(t *testing.T)  { Stuttering().Test(t, *firstSeed, *programs) }
 func TestLawDiagnostics(t *testing.T) { Diagnostics().Test(t, *firstSeed, *programs) }
 func TestLawNeeded(t *testing.T)      { Needed().Test(t, *firstSeed, *programs) }
+func TestLawCauses(t *testing.T)      { Causes().Test(t, *firstSeed, *programs) }
 func TestLawHints(t *testing.T)       { Hints().Test(t, *firstSeed, *programs) }
 
 // Each law must notice a planted bug or a false statement.
@@ -67,6 +69,8 @@ func TestLawsCanFail(t *testing.T) {
 		law  Law
 		kind string
 	}{
+		{explained(func(e *causes.Explanation) { e.Diagram.Items = nil }), "dropped message"},
+		{explained(func(e *causes.Explanation) { e.Summary.Steps, e.Summary.Conflict = nil, nil }), "insufficient"},
 		{monotonic(narrowing), "removes a counterexample"},
 		{monotonic(narrowing), "removes a scenario"},
 		{exaggerate(func(s *failure.Spec) { s.Crashes++ }), "unreached limit on crashes"},

@@ -1,0 +1,44 @@
+package laws
+
+import (
+	"strings"
+
+	"molly"
+	"molly/internal/dev/causes"
+)
+
+// Causes is the law that the cause and the diagrams of a violation are true, and show or fold every
+// step that it needs.
+func Causes() Law { return explained(func(*causes.Explanation) {}) }
+
+// explained is [Causes] for explanations that a function has edited.
+func explained(edit func(*causes.Explanation)) Law {
+	check := func(t *trial) {
+		s := t.load(t.program)
+		if s == nil {
+			return
+		}
+		scenarios := []molly.Scenario{s.draw(t.Rand)}
+		if verdict := must(s.Verify(t.ctx, molly.Search{})); len(verdict.Findings) > 0 {
+			scenarios = append(scenarios, verdict.Findings[0].Scenario)
+		}
+		for _, sc := range scenarios {
+			e := must(causes.Explain(t.ctx, s.Question, sc, pick(t.Rand, 0.0, 1)))
+			if e == nil {
+				continue
+			}
+			edit(e)
+			t.checked("violation")
+			if len(e.Summary.Messages()) > 0 {
+				t.checked("messages")
+			}
+			if e.Summary.Insufficient {
+				t.checked("insufficient, with a note")
+			}
+			for _, p := range e.Check(t.ctx) {
+				t.fail(p.Kind, "%s\nunder %v\n%s", p.Detail, sc, strings.TrimSpace(e.Summary.Cause()))
+			}
+		}
+	}
+	return Law{check: check, preferences: preferences{violated: true}, share: 1, decides: 0.5, evidence: []string{"violation", "messages"}}
+}
