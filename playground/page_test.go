@@ -131,7 +131,7 @@ func TestVerify(t *testing.T) {
 	if !strings.Contains(seconds.ReplaceAllString(native, "0.000 s"), quoted(words)) {
 		t.Errorf("the page says\n%s\nnatively it is\n%s", words, native)
 	}
-	v.Expect(`document.getElementById("execution").selectedOptions[0].textContent`, "1. loss a→b at 1")
+	v.Expect(`document.getElementById("execution").selectedOptions[0].textContent`, "#1: loss a→b at 1")
 	v.Expect(`document.getElementById("happened").textContent`, "messages from a to b at time 1 are lost")
 	v.picture("counterexample")
 	v.narrow()

@@ -293,7 +293,7 @@ func TestReportView(t *testing.T) {
 	}
 	v.seen("#image", "#cause")
 	v.Expect(`(f => f.scrollWidth <= f.clientWidth)(document.getElementById("frame"))`, "true")
-	v.Expect(`/^1\. [a-z]/.test(document.getElementById("name").textContent)`, "true")
+	v.Expect(`/^#1: [a-z]/.test(document.getElementById("name").textContent)`, "true")
 	v.picture("diagram and cause")
 
 	v.first()
@@ -311,6 +311,6 @@ func TestReportView(t *testing.T) {
 	}
 	v.Run(`location.hash = "execution=2&tab=lineage&time=99"`)
 	v.drawn("lineage")
-	v.Expect(`document.getElementById("name").textContent.startsWith("2. ") && !document.querySelector(".filtered")`, "true")
+	v.Expect(`document.getElementById("name").textContent.startsWith("#2: ") && !document.querySelector(".filtered")`, "true")
 	v.quiet(folder)
 }

@@ -88,7 +88,7 @@ class Search {
     const found = verified ? verified.found : [];
     const list = [this.free, ...found];
     byId("execution").replaceChildren(...list.map((x, i) => {
-      const o = element("option", i === 0 ? x.name : i + ". " + x.short + (x.alike > 1 ? ", and " + (x.alike - 1) + " symmetric" : ""));
+      const o = element("option", i === 0 ? x.name : "#" + i + ": " + x.short + (x.alike > 1 ? ", and " + (x.alike - 1) + " symmetric" : ""));
       o.value = i;
       o.title = x.name;
       return o;

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"molly/viz"
 	"molly/viz/internal/caption"
@@ -254,6 +255,9 @@ func (d *diagram) outcomes(room func(lane int) float64) {
 		used, left := map[int]int{}, map[int]int{}
 		number := map[int]int{}
 		cells := slices.Clone(o.Cells)
+		if d.packed && slices.ContainsFunc(cells, func(c viz.Cell) bool { return d.overflows(c, room) }) {
+			cells = spanning(cells)
+		}
 		// Violations come first, so that they are never cut off.
 		slices.SortStableFunc(cells, func(a, b viz.Cell) int { return falseFirst(!a.Missing, !b.Missing) })
 		for _, c := range cells {
@@ -281,22 +285,44 @@ func (d *diagram) outcomes(room func(lane int) float64) {
 	}
 }
 
-// outcomeCell wraps a cell. If it does not fit under its node, it spans the lanes and names the node.
-func (d *diagram) outcomeCell(c viz.Cell, room func(lane int) float64) outcomeCell {
-	cell, text := outcomeCell{lane: -1, missing: c.Missing, text: c.Text}, c.Text
-	if lane, ok := d.lane[c.Node]; ok {
-		width := max(room(lane), d.column*d.size)
-		cell.node, cell.lines = c.Node, d.face.WrapWords(text, d.size, width, maxCellLines)
-		if !d.packed || len(cell.lines) <= d.lines && d.face.WidthOf(cell.lines, d.size, false) <= width {
-			cell.lane = lane
-			return cell
+// overflows reports whether a cell is too large for the room under its node.
+func (d *diagram) overflows(c viz.Cell, room func(lane int) float64) bool {
+	cell := d.outcomeCell(c, room)
+	return cell.lane >= 0 && (len(cell.lines) > d.lines || d.face.WidthOf(cell.lines, d.size, false) > room(cell.lane))
+}
+
+// spanning converts cells under nodes to cells across the lanes that name their nodes.
+func spanning(cells []viz.Cell) (list []viz.Cell) {
+	nodes := map[viz.Cell][]string{}
+	for _, c := range cells {
+		content := viz.Cell{Text: c.Text, Missing: c.Missing}
+		if !slices.Contains(list, content) {
+			list = append(list, content)
 		}
-		text = c.Node + ": " + text
+		if c.Node != "" {
+			nodes[content] = append(nodes[content], c.Node)
+		}
 	}
-	if d.Width > 0 {
-		cell.lines = d.face.Wrap(text, d.size, max(0.9*(d.Width-d.margin()-3*d.size), 5*d.size), maxCellLines)
-	} else {
-		cell.lines = d.face.Wrap(text, d.size, 60*d.size, 1)
+	for i, c := range list {
+		if nodes[c] != nil {
+			list[i].Text = strings.Join(nodes[c], ", ") + ": " + c.Text
+		}
+	}
+	return list
+}
+
+// outcomeCell wraps a cell for its lane, or else for the whole width.
+func (d *diagram) outcomeCell(c viz.Cell, room func(lane int) float64) outcomeCell {
+	cell := outcomeCell{lane: -1, missing: c.Missing, text: c.Text}
+	lane, located := d.lane[c.Node]
+	switch {
+	case located:
+		cell.lane, cell.node = lane, c.Node
+		cell.lines = d.face.WrapWords(c.Text, d.size, max(room(lane), d.column*d.size), maxCellLines)
+	case d.Width > 0:
+		cell.lines = d.face.Wrap(c.Text, d.size, max(0.9*(d.Width-d.margin()-3*d.size), 5*d.size), maxCellLines)
+	default:
+		cell.lines = d.face.Wrap(c.Text, d.size, 60*d.size, 1)
 	}
 	return cell
 }

@@ -76,14 +76,16 @@ func TestLabelsDegradeOneAtATime(t *testing.T) {
 			{Node: "b", Time: 2, Text: "version(t1, 5)"}, {Node: "c", Time: 2, Text: "snapshot(3)"},
 			{Node: "d", Time: 3, Text: "log(" + long + ")"},
 		},
-		Outcomes: []viz.Outcome{{Name: "never", Cells: []viz.Cell{{Node: "e", Text: `"causal reversal" at time 4`, Missing: true}}}},
+		Outcomes: []viz.Outcome{{Name: "never", Cells: []viz.Cell{
+			{Node: "e", Text: `"causal reversal" at time 4`, Missing: true}, {Node: "f", Text: `"causal reversal" at time 4`, Missing: true},
+		}}},
 	}
 	s := Draw(trace, Options{Style: scene.Style{Width: 238}})
 	if got, want := strings.Join(texts(s, "legend"), "|"), "[1] "+long+" → d|[2] + log("+long+")"; got != want {
 		t.Errorf("the numbered labels are %q, want %q", got, want)
 	}
 	all := strings.Join(texts(s, ""), "|")
-	for _, want := range []string{"|ask|", "prewrite_done", "version(t1, 5)", "snapshot(3)", "+ log [2]", `e: "causal reversal" at time 4`} {
+	for _, want := range []string{"|ask|", "prewrite_done", "version(t1, 5)", "snapshot(3)", "+ log [2]", `e, f: "causal reversal" at time 4`} {
 		if !strings.Contains(all, want) {
 			t.Errorf("the diagram lacks %q: %s", want, all)
 		}

@@ -62,7 +62,7 @@ func (w *Writer) Add(e Execution) error {
 	number := len(w.listed)
 	short := cmp.Or(e.Short, e.Name)
 	if number > 0 {
-		short = fmt.Sprintf("%d. %s", number, short)
+		short = fmt.Sprintf("#%d: %s", number, short)
 	}
 	w.listed = append(w.listed, entry{e.Name, short, e.Kind})
 	d := executionData{
