@@ -418,14 +418,20 @@ func (d *diagram) columns() {
 
 // underLane is the width available for an outcome under a lane, once the lanes are positioned.
 func (d *diagram) underLane(lane int) float64 {
-	near := min(d.x[lane]-d.margin()+0.7*d.size, d.right()-0.8*d.size-d.x[lane]) * 2
+	left, right := d.cellRoom(lane)
+	return 0.94 * (right - left - 2.3*d.size) // leave room for bold text
+}
+
+// cellRoom returns the interval of an outcome row that belongs to a lane.
+func (d *diagram) cellRoom(lane int) (left, right float64) {
+	left, right = d.margin()-0.7*d.size, d.right()-0.8*d.size
 	if lane > 0 {
-		near = min(near, d.x[lane]-d.x[lane-1])
+		left = (d.x[lane-1] + d.x[lane]) / 2
 	}
 	if lane < len(d.x)-1 {
-		near = min(near, d.x[lane+1]-d.x[lane])
+		right = (d.x[lane] + d.x[lane+1]) / 2
 	}
-	return 0.94 * (near - 2.3*d.size) // leave room for bold text
+	return left, right
 }
 
 // falseFirst compares two Booleans for sorting.

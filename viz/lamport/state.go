@@ -34,8 +34,8 @@ type role uint8
 const (
 	inputBox role = iota
 	changeBox
-	sendBox
 	foldBox
+	sendBox
 )
 
 // maxStates limits the ordinary changes of one node in one round. The last box counts the rest.

@@ -161,7 +161,7 @@ func (d *sliceDiagram) assignRows() []int {
 			blocked := slices.ContainsFunc(d.edges, func(e layered.Edge) bool { return e.To == i && !placed[e.From] })
 			// A long text needs more than the least width, or its box would be tall.
 			area := d.face.Width(d.Nodes[i].Label, d.size, false)
-			need := min(d.wrap(i, math.Inf(1)), max(minBoxWidth*d.size, area/7)) + boxGap*d.size
+			need := min(d.wrap(i, math.Inf(1)), max(minBoxWidth*d.size, area/5)) + boxGap*d.size
 			if d.Nodes[i].Kind == viz.Goal {
 				need = min(need, 5.5*d.size)
 			}
