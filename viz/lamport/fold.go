@@ -32,3 +32,17 @@ func (d *diagram) gatherFolds() {
 		})
 	}
 }
+
+// foldRoom narrows the interval of a caption, so that delayed messages pass it on their way.
+func (d *diagram) foldRoom(time int, left, right float64) (float64, float64) {
+	low, high := right, left
+	for _, a := range d.passing(time) {
+		x := d.x[a.from] + (d.x[a.to]-d.x[a.from])*float64(time-a.sent)/float64(a.span())
+		low, high = min(low, x-1.3*d.size), max(high, x+1.3*d.size)
+	}
+	least := 0.6 * (right - left)
+	if low-left > right-high {
+		return left, max(low, left+least)
+	}
+	return min(high, right-least), right
+}

@@ -25,7 +25,7 @@ func (d *diagram) route(a *arrow, at func(time int) float64) {
 	from, to := a.route[0], a.route[len(a.route)-1]
 	if a.from == a.to && d.crossesStrip(a) { // a curve could meet boxes that its chord misses
 		out, in := from.Add(scene.Point{X: d.size, Y: 0.5 * d.size}), to.Add(scene.Point{X: d.size, Y: -0.4 * d.size})
-		corners := d.detour(out, in, a.sent+1, a.arrives-1, at)
+		corners := d.detour(a, out, in, a.sent+1, a.arrives-1, at)
 		a.route = slices.Concat([]scene.Point{from, out}, corners, []scene.Point{in, to})
 		if a.ending == viz.AfterEnd {
 			a.route = a.route[:len(a.route)-1]
@@ -34,7 +34,7 @@ func (d *diagram) route(a *arrow, at func(time int) float64) {
 			}
 		}
 		a.path = scene.Polyline(a.route...)
-	} else if corners := d.detour(from, to, a.sent+1, a.arrives-1, at); corners != nil {
+	} else if corners := d.detour(a, from, to, a.sent+1, a.arrives-1, at); corners != nil {
 		if a.ending == viz.AfterEnd && corners[len(corners)-1].Y > at(d.Last) {
 			to.X = corners[len(corners)-1].X
 		}

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"molly/internal/base/lazy"
 	"molly/viz"
 	"molly/viz/internal/caption"
 	"molly/viz/scene"
@@ -43,6 +44,9 @@ const maxStates = 8
 
 var changePrefix = map[viz.ChangeKind]string{viz.Added: "+", viz.Removed: "−", viz.Missing: "no", viz.Held: "has"}
 
+// A line does not break at the operator of a comparison.
+var comparison = lazy.Regexp(` ([<>=!]=?) `)
+
 // gatherStates creates the boxes of the changes, at their natural width.
 func (d *diagram) gatherStates() {
 	d.states, d.strip = map[int][]state{}, map[int]float64{}
@@ -63,6 +67,9 @@ func (d *diagram) gatherStates() {
 			continue
 		}
 		c.Text = d.prefixed(c)
+		if c.Kind == viz.Blocked {
+			c.Text = comparison().ReplaceAllString(c.Text, "\u00a0$1\u00a0")
+		}
 		s := state{Change: c, role: changeBox, lane: lane, label: c.Text, colour: d.palette.Ink}
 		if c.Violating {
 			s.colour = d.palette.Lost
@@ -153,7 +160,8 @@ func (d *diagram) frame(s state, b scene.Box) (class string, shapes []scene.Shap
 	case s.role == inputBox:
 		tip := scene.Point{X: b.X0 + (inputIndent+0.15)*d.size, Y: b.Y0 + 0.72*d.size}
 		_, arrow := d.inputArrow(tip, s.fault)
-		return inputClass(s.fault), append([]scene.Shape{plain.Drawn(scene.Pen{Colour: s.colour, Width: 0.4})}, arrow...)
+		frame := plain.Drawn(scene.Pen{Colour: s.colour, Width: 0.4})
+		return inputClass(s.fault), slices.Concat([]scene.Shape{frame}, arrow, d.wedge(s, b))
 	case s.Violating:
 		class = "change violating"
 	case s.Kind == viz.Note:
@@ -161,13 +169,16 @@ func (d *diagram) frame(s state, b scene.Box) (class string, shapes []scene.Shap
 	default:
 		class = "change"
 	}
-	shapes = []scene.Shape{d.stateFrame(b, s.Change)}
-	if slices.ContainsFunc(d.x, func(x float64) bool { return x != d.x[s.lane] && b.X0 < x && x < b.X1 }) {
-		// A wedge shows to which of the lifelines the box belongs.
-		at := func(dx, dy float64) scene.Point { return scene.Point{X: d.x[s.lane] + dx*d.size, Y: b.Y0 + dy*d.size} }
-		shapes = append(shapes, scene.Polygon(at(-0.45, 0.05), at(0.45, 0.05), at(0, -0.5)).Filled(d.palette.Ink))
+	return class, append([]scene.Shape{d.stateFrame(b, s.Change)}, d.wedge(s, b)...)
+}
+
+// wedge marks the lifeline to which a box belongs, if it covers several.
+func (d *diagram) wedge(s state, b scene.Box) []scene.Shape {
+	if !slices.ContainsFunc(d.x, func(x float64) bool { return x != d.x[s.lane] && b.X0 < x && x < b.X1 }) {
+		return nil
 	}
-	return class, shapes
+	at := func(dx, dy float64) scene.Point { return scene.Point{X: d.x[s.lane] + dx*d.size, Y: b.Y0 + dy*d.size} }
+	return []scene.Shape{scene.Polygon(at(-0.45, 0.05), at(0.45, 0.05), at(0, -0.5)).Filled(s.colour)}
 }
 
 func (d *diagram) paintStates() {
@@ -206,7 +217,7 @@ func (d *diagram) paintStates() {
 
 // detour returns the corners that lead a line from p to q around the boxes of the times first to
 // last. Only delayed messages cross a strip.
-func (d *diagram) detour(p, q scene.Point, first, last int, at func(int) float64) []scene.Point {
+func (d *diagram) detour(a *arrow, p, q scene.Point, first, last int, at func(int) float64) []scene.Point {
 	for time := max(first, d.First); time <= min(last, d.Last); time++ {
 		for _, s := range d.states[time] {
 			top, bottom := at(time), at(time)+d.strip[time]
@@ -214,24 +225,35 @@ func (d *diagram) detour(p, q scene.Point, first, last int, at func(int) float64
 			if !b.Meets(p, q) {
 				continue
 			}
-			x := d.channel(time, p.Between(q, (b.Centre().Y-p.Y)/(q.Y-p.Y)).X)
+			x := d.channel(a, time, p.Between(q, (b.Centre().Y-p.Y)/(q.Y-p.Y)).X)
 			in, out := scene.Point{X: x, Y: top}, scene.Point{X: x, Y: bottom}
-			return slices.Concat(d.detour(p, in, first, time-1, at), []scene.Point{in, out},
-				d.detour(out, q, time+1, last, at))
+			return slices.Concat(d.detour(a, p, in, first, time-1, at), []scene.Point{in, out},
+				d.detour(a, out, q, time+1, last, at))
 		}
 	}
 	return nil
 }
 
-// channel returns the x coordinate nearest to x at which a vertical line passes all boxes of a strip.
-// There is always one at the right edge.
-func (d *diagram) channel(time int, x float64) float64 {
+// tracks is the number of arrows that pass a box side by side.
+const tracks = 4
+
+// channel returns the x coordinate nearest to x at which an arrow passes all boxes of a strip
+// vertically, apart from lifelines and other arrows if possible. There is always one at the right edge.
+func (d *diagram) channel(a *arrow, time int, x float64) float64 {
+	track := max(slices.Index(d.passing(time), a), 0) % tracks
 	best := d.right() - 0.4*d.size
 	for _, s := range d.states[time] {
 		for _, side := range []float64{-1, 1} {
 			edge := s.x + side*(s.w/2+0.3*d.size)
+			for _, lifeline := range d.x {
+				if math.Abs(lifeline-edge) < 0.45*d.size {
+					edge = lifeline + side*0.5*d.size
+				}
+			}
+			edge += side * 0.5 * d.size * float64(track)
 			blocked := slices.ContainsFunc(d.states[time], func(o state) bool { return math.Abs(o.x-edge) < o.w/2+0.25*d.size })
-			if !blocked && edge > d.margin()-1.1*d.size && math.Abs(edge-x) < math.Abs(best-x) {
+			inside := d.margin()-1.1*d.size < edge && edge < d.right()
+			if !blocked && inside && math.Abs(edge-x) < math.Abs(best-x) {
 				best = edge
 			}
 		}

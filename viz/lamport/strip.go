@@ -13,7 +13,7 @@ import (
 // maxBoxLines limits the lines of a box. Only extreme values reach it.
 const maxBoxLines = 16
 
-// maxReach is the farthest lane, counted from its own, that the box of a long sentence may reach.
+// maxReach is the farthest lane, counted from its own, that the box of a long sentence or input may reach.
 const maxReach = 3
 
 func (s *state) isSentence() bool { return s.Kind == viz.Blocked || s.Kind == viz.Note }
@@ -32,11 +32,16 @@ func (d *diagram) packStrip(time int) {
 	slices.SortStableFunc(d.states[time], func(a, b state) int { return cmp.Compare(a.role, b.role) })
 	best, shared := d.stacked(time, false), d.stacked(time, true)
 	// Shared gaps leave a channel for delayed messages.
-	crossed := d.packed && slices.ContainsFunc(d.inFlight[time], func(a *arrow) bool { return a.sent < time })
+	crossed := d.packed && len(d.passing(time)) > 0
 	if shared.numbered <= best.numbered && (shared.height < best.height-0.01 || crossed) {
 		best = shared
 	}
 	d.states[time], d.strip[time] = best.boxes, max(d.strip[time], best.height)
+}
+
+// passing lists the arrows that cross the strip of a time.
+func (d *diagram) passing(time int) []*arrow {
+	return slices.DeleteFunc(slices.Clone(d.inFlight[time]), func(a *arrow) bool { return a.sent >= time })
 }
 
 func (d *diagram) stacked(time int, share bool) (s stack) {
@@ -50,7 +55,7 @@ func (d *diagram) stacked(time int, share bool) (s stack) {
 		b := &s.boxes[i]
 		left, right := d.boxRoom(b, 1, occupied)
 		d.fitBox(b, right-left)
-		for reach := 2; reach <= maxReach && !share && b.isSentence() && len(b.lines) > 2; reach++ {
+		for reach := 2; reach <= maxReach && !share && (b.isSentence() || b.role == inputBox) && len(b.lines) > 2; reach++ {
 			left, right = d.boxRoom(b, reach, occupied)
 			d.fitBox(b, right-left)
 		}
@@ -59,18 +64,30 @@ func (d *diagram) stacked(time int, share bool) (s stack) {
 		} else {
 			b.x = max(min(d.x[b.lane], right-b.w/2), left+b.w/2)
 		}
-		b.top = top
-		for _, other := range s.boxes[:i] {
-			if math.Abs(other.x-b.x) < (other.w+b.w)/2+0.2*d.size {
-				b.top = max(b.top, other.top+other.h+0.2*d.size)
-			}
-		}
+		b.top = d.freeTop(b, top, s.boxes[:i])
 		s.height = max(s.height, b.top+b.h+0.2*d.size+bottom)
 		if b.numbered {
 			s.numbered++
 		}
 	}
 	return s
+}
+
+// freeTop returns the highest position for a box that meets none of the placed ones. It stays below
+// those of its own lane, and a fold keeps its place in the order.
+func (d *diagram) freeTop(b *state, top float64, placed []state) float64 {
+	gap := 0.2 * d.size
+	for moved := true; moved; {
+		moved = false
+		for _, o := range placed {
+			ordered := o.lane == b.lane || o.role == foldBox || b.role == foldBox
+			meets := math.Abs(o.x-b.x) < (o.w+b.w)/2+gap && o.top < top+b.h+gap
+			if below := o.top + o.h + gap; (ordered || meets) && top < below {
+				top, moved = below, true
+			}
+		}
+	}
+	return top
 }
 
 // stripPadding returns the space above and below the boxes of a strip.
@@ -91,7 +108,7 @@ func (d *diagram) stripPadding(time int) (top, bottom float64) {
 func (d *diagram) boxRoom(b *state, reach int, occupied map[int]bool) (left, right float64) {
 	left, right = 0.3*d.size, d.right()-0.8*d.size
 	if b.role == foldBox {
-		return d.margin() - 0.7*d.size, right
+		return d.foldRoom(b.Time, d.margin()-0.7*d.size, right)
 	}
 	bound := func(lane int) float64 {
 		if occupied[lane] {
