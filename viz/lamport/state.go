@@ -241,6 +241,9 @@ const tracks = 4
 // vertically, apart from lifelines and other arrows if possible. There is always one at the right edge.
 func (d *diagram) channel(a *arrow, time int, x float64) float64 {
 	track := max(slices.Index(d.passing(time), a), 0) % tracks
+	blocked := func(x float64) bool {
+		return slices.ContainsFunc(d.states[time], func(s state) bool { return math.Abs(s.x-x) < s.w/2+0.25*d.size })
+	}
 	best := d.right() - 0.4*d.size
 	for _, s := range d.states[time] {
 		for _, side := range []float64{-1, 1} {
@@ -250,10 +253,12 @@ func (d *diagram) channel(a *arrow, time int, x float64) float64 {
 					edge = lifeline + side*0.5*d.size
 				}
 			}
+			if blocked(edge) {
+				continue
+			}
 			edge += side * 0.5 * d.size * float64(track)
-			blocked := slices.ContainsFunc(d.states[time], func(o state) bool { return math.Abs(o.x-edge) < o.w/2+0.25*d.size })
 			inside := d.margin()-1.1*d.size < edge && edge < d.right()
-			if !blocked && inside && math.Abs(edge-x) < math.Abs(best-x) {
+			if !blocked(edge) && inside && math.Abs(edge-x) < math.Abs(best-x) {
 				best = edge
 			}
 		}

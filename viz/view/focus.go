@@ -146,8 +146,19 @@ const maxArguments = 4
 // If there are too many, it prefers those that vary within the relation.
 func (f *focus) distinguish(messages []viz.Message, sent []eval.Message, compact bool) {
 	columns := map[datalog.RelID][]int{}
+	type arrow struct {
+		label, from, to string
+		sent, arrives   int
+	}
+	arrowOf := func(m viz.Message) arrow { return arrow{m.Label, m.From, m.To, m.Sent, m.Arrives} }
+	count := map[arrow]int{}
+	for _, m := range messages {
+		count[arrowOf(m)]++
+	}
 	for i, m := range sent {
-		if messages[i].Faint {
+		// A few faint messages on one arrow need their arguments too, or they would look equal.
+		const few = 3
+		if n := count[arrowOf(messages[i])]; messages[i].Faint && (n == 1 || n > few) {
 			continue
 		}
 		if _, known := columns[m.Relation]; !known {
