@@ -86,7 +86,11 @@ func (t *tool) tolerance(c *cobra.Command, f *toleranceFlags, files []string) er
 	}
 	specs := make([]toleranceSpec, len(files))
 	for i, file := range files {
-		if err := f.load(t, file, &specs[i]); err != nil {
+		err := f.load(t, file, &specs[i])
+		if err != nil && len(files) > 1 && classify(err).Code == exitUsage {
+			return usageError("%s: %s\nmolly tolerance reads each file as a separate spec.", file, classify(err).Text)
+		}
+		if err != nil {
 			return err
 		}
 	}
@@ -117,8 +121,8 @@ func (f *toleranceFlags) load(t *tool, file string, s *toleranceSpec) (err error
 	names := tolerance.RowNames(s.Spec, s.Nodes)
 	for _, name := range f.require {
 		if !slices.Contains(names, name) {
-			return usageError("--require: %s has no row %q%s\nIts rows are %s",
-				file, name, nearest.Question(nearest.Word(name, names)), strings.Join(names, ", "))
+			return usageError("--require: there is no row %q%s\nThe rows are %s",
+				name, nearest.Question(nearest.Word(name, names)), strings.Join(names, ", "))
 		}
 	}
 	return nil

@@ -12,8 +12,6 @@ import (
 
 	"molly/datalog"
 	"molly/dedalus"
-	"molly/eval"
-	"molly/failure"
 	"molly/verify"
 )
 
@@ -41,6 +39,7 @@ type analysis struct {
 	*Result
 	Options
 	search           verify.Options
+	list             []assumption
 	safety, progress *datalog.Program // nil if the class is empty
 	base             *Row             // the model to which the rows add their assumptions
 	pool             *pool
@@ -57,27 +56,29 @@ func Analyze(ctx context.Context, source *dedalus.Program, search verify.Options
 	}
 	search.Spec.Inputs = nil
 	a := &analysis{Result: &Result{Program: p, Spec: search.Spec, Nodes: search.Nodes}, Options: o, search: search}
-	list := assumptions(a.Spec, a.Nodes)
-	a.Rows = make([]Row, len(list)+2)
+	a.list = assumptions(a.Spec, a.Nodes)
+	a.Rows = make([]Row, len(a.list)+2)
 	a.pool = newPool(runtime.GOMAXPROCS(0), len(a.Rows), o.Progress)
 	a.checkOwn(ctx)
-	a.checkAssumptions(ctx, source, list)
-	a.checkCombination(ctx, list)
+	a.checkAssumptions(ctx, source)
+	a.checkCombination(ctx)
+	a.finishProofs(ctx)
+	a.checkCombination(ctx) // a proof attempt can have refuted a row
 	if err := a.pool.failure(); err != nil {
 		return nil, err
 	}
 	return a.Result, context.Cause(ctx)
 }
 
-// budget limits a context to the time of one row.
-func (a *analysis) budget(ctx context.Context) (context.Context, context.CancelFunc) {
+// budget limits a context to the time of one row, of which some is already spent.
+func (a *analysis) budget(ctx context.Context, spent time.Duration) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	limit := cmp.Or(a.RowTime, DefaultRowTime)
 	if limit < 0 {
 		return ctx, func() { cancel(nil) }
 	}
 	// A deadline would make prove reserve part of the time for a bounded search.
-	timer := time.AfterFunc(limit, func() { cancel(fmt.Errorf("timed out after %v", limit)) })
+	timer := time.AfterFunc(limit-spent, func() { cancel(fmt.Errorf("timed out after %v", limit)) })
 	return ctx, func() {
 		timer.Stop()
 		cancel(nil)
@@ -89,14 +90,12 @@ func (a *analysis) checkOwn(ctx context.Context) {
 	own := a.Own()
 	*own = Row{Name: OwnRow, Assumption: "the spec's failure model", Spec: effective(a.Spec), Nodes: a.Nodes}
 	a.base = own
-	a.pool.run(OwnRow, func() error {
-		ctx, cancel := a.budget(ctx)
-		defer cancel()
+	a.runRow(ctx, own, func(ctx context.Context) error {
 		if err := a.split(ctx); err != nil {
 			own.Verdict, own.Reason = Undecided, describeError(ctx, err)
 			return fatal(err, own)
 		}
-		return a.decide(ctx, own, nil)
+		return a.decide(ctx, own, neighbors{&Row{}, &Row{}})
 	})
 	if own.Verdict == Breaks {
 		a.base = &Row{Spec: faultless(a.Spec), Nodes: a.Nodes}
@@ -121,30 +120,65 @@ func (a *analysis) split(ctx context.Context) (err error) {
 	return err
 }
 
-// checkAssumptions fills the rows between the first and the last. A row waits for the row that
-// includes it, whose proof can make its own unnecessary.
-func (a *analysis) checkAssumptions(ctx context.Context, source *dedalus.Program, list []assumption) {
-	rows, ended := a.Rows[1:], make([]chan struct{}, len(list))
-	for i, added := range list {
-		rows[i], ended[i] = a.newRow(added), make(chan struct{})
+// eachRow calls visit in parallel for the rows between the first and the last. A row waits for the
+// wider or the smaller row that its assumption names, whose results can make a proof unnecessary.
+func (a *analysis) eachRow(visit func(row *Row, others neighbors)) {
+	rows, ended := a.Rows[1:], make([]chan struct{}, len(a.list))
+	for i := range ended {
+		ended[i] = make(chan struct{})
+	}
+	await := func(name string, otherwise *Row) *Row {
+		i := slices.IndexFunc(a.list, func(other assumption) bool { return other.name == name })
+		if i < 0 {
+			return otherwise
+		}
+		<-ended[i]
+		return &rows[i]
 	}
 	var tasks sync.WaitGroup
-	for i, added := range list {
-		including := slices.IndexFunc(list, func(other assumption) bool { return other.name == added.within })
+	for i, added := range a.list {
 		tasks.Go(func() {
 			defer close(ended[i])
-			var wider *Row
-			if including >= 0 {
-				<-ended[including]
-				wider = &rows[including]
-			}
-			a.checkRow(ctx, &rows[i], wider)
+			visit(&rows[i], neighbors{smaller: await(added.extends, a.base), wider: await(added.within, &Row{})})
 		})
 	}
-	if a.Own().Verdict.Holds() {
-		a.pool.runUnlisted(func() error { return a.checkEvidence(ctx, source) })
-	}
 	tasks.Wait()
+}
+
+// neighbors are finished rows with fewer and more runs than some row. Their outcomes can be nil.
+type neighbors struct{ smaller, wider *Row }
+
+// checkAssumptions fills the rows between the first and the last, except for postponed proofs.
+func (a *analysis) checkAssumptions(ctx context.Context, source *dedalus.Program) {
+	for i, added := range a.list {
+		a.Rows[i+1] = a.newRow(added)
+	}
+	var evidence sync.WaitGroup
+	if a.Own().Verdict.Holds() {
+		evidence.Go(func() { a.pool.runUnlisted(func() error { return a.checkEvidence(ctx, source) }) })
+	}
+	a.eachRow(func(row *Row, others neighbors) { a.checkRow(ctx, row, others) })
+	evidence.Wait()
+}
+
+// finishProofs decides the safety of the rows that waited for the combination. Its proof covers the
+// rows that it combines, and the others get their own.
+func (a *analysis) finishProofs(ctx context.Context) {
+	combined := a.Row(CombinedRow)
+	a.eachRow(func(row *Row, others neighbors) {
+		if row.Safety == nil || !row.Safety.postponed {
+			return
+		}
+		if row.Verdict.Holds() && combined.Safety.alwaysHolds() {
+			others.wider = combined
+		}
+		a.runRow(ctx, row, func(ctx context.Context) (err error) {
+			c := a.newCheck(a.safety, row, others.smaller.Safety)
+			c.certified = &Outcome{Verdict: Certified, Spec: row.Safety.Spec, Vacuous: row.Safety.Vacuous}
+			row.Safety, err = a.decideClass(ctx, c, row, others.smaller.Safety, others.wider.Safety)
+			return err
+		})
+	})
 }
 
 // newRow returns the row of an assumption, with a verdict if it needs no check.
@@ -181,153 +215,47 @@ func (r *Row) reuse(finished []Row) {
 }
 
 // checkCombination fills the last row with all kinds of faults that the spec tolerates separately.
-func (a *analysis) checkCombination(ctx context.Context, list []assumption) {
+// A second call keeps the result of the first if it is still valid.
+func (a *analysis) checkCombination(ctx context.Context) {
 	last := len(a.Rows) - 1
-	row := &a.Rows[last]
-	*row = Row{Name: CombinedRow, Assumption: "all tolerated faults", Nodes: a.Nodes}
-	tolerated := func(name string) bool { return a.Row(name) != nil && a.Row(name).Verdict.Holds() }
+	row := Row{Name: CombinedRow, Assumption: "all tolerated faults", Nodes: a.Nodes}
+	tolerated := func(name string) bool {
+		other := a.Row(name)
+		return other != nil && other.Verdict.Holds()
+	}
 	var added []assumption
-	for _, kind := range list {
+	for _, kind := range a.list {
 		if kind.newNodes == 0 && tolerated(kind.name) && (kind.within == "" || !tolerated(kind.within)) {
 			added = append(added, kind)
 			row.Combines = append(row.Combines, kind.name)
 		}
 	}
+	if first := a.Rows[last]; first.Verdict != "" && first.SameAs == "" && slices.Equal(first.Combines, row.Combines) {
+		return
+	}
 	row.Spec = widen(a.base.Spec, added...)
-	row.reuse(a.Rows[:last])
 	if added == nil && a.Own().Verdict == Breaks {
-		*row = Row{Name: row.Name, Assumption: row.Assumption, Spec: row.Spec, Nodes: row.Nodes}
 		row.Verdict, row.Reason = NotApplicable, "no kind of fault is known to be tolerated"
+	} else {
+		row.reuse(a.Rows[:last])
 	}
-	a.checkRow(ctx, row, nil)
-}
-
-// checkRow decides a row that has no verdict yet. wider is a finished row that includes it, or nil.
-func (a *analysis) checkRow(ctx context.Context, row, wider *Row) {
-	a.pool.run(row.Name, func() error {
-		if row.Verdict != "" {
-			return nil
-		}
-		if a.safety == nil && a.progress == nil {
-			row.Verdict, row.Reason = Undecided, a.Own().Reason
-			return nil
-		}
-		ctx, cancel := a.budget(ctx)
-		defer cancel()
-		return a.decide(ctx, row, wider)
-	})
-}
-
-// decide checks both classes of invariants in a row.
-func (a *analysis) decide(ctx context.Context, row, wider *Row) (err error) {
-	if wider == nil {
-		wider = &Row{}
-	}
-	base := *a.base
-	if row.Safety, err = a.decideClass(ctx, a.safety, row, base.Safety, wider.Safety); err != nil {
-		return err
-	}
-	if row.Progress, err = a.decideClass(ctx, a.progress, row, base.Progress, wider.Progress); err != nil {
-		return err
-	}
-	row.Verdict = weakest(row.Outcomes())
-	row.Hint = hint(a.Program, row)
-	return nil
-}
-
-// decideClass checks the invariants of p, given their outcomes in a smaller and a larger model.
-// Any of the three can be nil.
-func (a *analysis) decideClass(ctx context.Context, p *datalog.Program, row *Row, base, wider *Outcome) (*Outcome, error) {
-	if p == nil {
-		return nil, nil
-	}
-	// A smaller model can have a shorter recovery time, or be vacuous.
-	nonVacuous := base != nil && base.Verdict.Holds() && base.Vacuous == nil
-	if wider != nil && wider.Verdict == Proved && wider.Recovery == 0 && nonVacuous {
-		return &Outcome{Verdict: Proved, Spec: row.Spec}, nil
-	}
-	c := check{program: p, options: a.search, effort: max(a.Effort, 1)}
-	c.options.Spec, c.options.Nodes = row.Spec, row.Nodes
-	if base != nil && base.Verdict == Certified {
-		c.unprovable = base.Reason
-	}
-	found, err := c.decide(ctx)
-	if err == nil && len(found.Scenario.Crashes()) > 0 && a.onlyRestarts(row) && !p.JudgesPersistence() {
-		c.program = exemptingCrashes(p)
-		found, err = c.decide(ctx)
-		found.IfRestarted = found.Verdict.Holds()
-	}
-	if err == nil {
-		return &found, nil
-	}
-	reason := describeError(ctx, err)
-	if found.Verdict == Certified {
-		reason += fmt.Sprintf(" in the proof; no violation under %v", found.Spec)
-	}
-	return &Outcome{Verdict: Undecided, Spec: row.Spec, Reason: reason}, fatal(err, row)
-}
-
-// onlyRestarts reports whether a row allows crashes only for the sake of restarts.
-func (a *analysis) onlyRestarts(row *Row) bool {
-	combinesCrashes := slices.ContainsFunc(row.Combines, func(name string) bool { return a.Row(name).Crashes() > 0 })
-	return a.base.Spec.Crashes == 0 && row.Spec.Restarts > 0 && !combinesCrashes
+	a.Rows[last] = row
+	a.checkRow(ctx, &a.Rows[last], neighbors{a.base, &Row{}})
 }
 
 // checkEvidence runs verify on the whole program, for the findings that put a pass in doubt.
 func (a *analysis) checkEvidence(ctx context.Context, source *dedalus.Program) error {
-	ctx, cancel := a.budget(ctx)
+	ctx, cancel := a.budget(ctx, 0)
 	defer cancel()
 	o := a.search
 	o.Properties, o.Earliest = true, true
-	v, err := verify.Verify(ctx, a.Program, o)
+	v, err := verifyPromptly(ctx, a.Program, o)
 	if err != nil {
 		a.Inconclusive = "the check for vacuity and unreachable claims ended early: " + describeError(ctx, err)
 		return fatal(err, a.Own())
 	}
 	v.CheckSource(source)
+	a.EndsEarly = v.Kind == verify.Counterexample
 	a.Inconclusive, a.Warnings = cmp.Or(v.Unchecked, v.Inconclusive()), v.Warnings
 	return nil
 }
-
-// fatal returns err if it invalidates the whole table instead of leaving one row undecided.
-func fatal(err error, row *Row) error {
-	_, internal := errors.AsType[*verify.InternalError](err)
-	_, overflow := errors.AsType[*verify.ProgramError](err)
-	if internal || overflow && row.Name == OwnRow {
-		return err
-	}
-	return nil
-}
-
-func describeError(ctx context.Context, err error) string {
-	err = cmp.Or(context.Cause(ctx), err)
-	limit, tooLarge := errors.AsType[*eval.LimitError](err)
-	switch {
-	case tooLarge:
-		return fmt.Sprintf("more than %d %s; raise --max-facts", limit.Limit, limit.What)
-	case errors.Is(err, context.DeadlineExceeded):
-		return "timed out"
-	case errors.Is(err, context.Canceled):
-		return "interrupted"
-	}
-	return err.Error()
-}
-
-// hint points out a break that any spec without stable storage or exemptions has.
-func hint(p *datalog.Program, row *Row) string {
-	if row.Verdict != Breaks {
-		return ""
-	}
-	broken := row.Decisive()
-	if slices.ContainsFunc(broken.Scenario, isOutage) && len(p.Stable) == 0 {
-		return "The spec has no stable relation, so a restart loses all state."
-	}
-	for _, crash := range broken.Scenario.Crashes() {
-		if p.Crash == datalog.NoRelation && slices.Contains(broken.Violated[0].Args, datalog.String(crash.Node)) {
-			return "No rule reads crash, so the invariant does not exempt the crashed node " + crash.Node + "."
-		}
-	}
-	return ""
-}
-
-func isOutage(f failure.Fault) bool { return f.Kind == failure.Outage }

@@ -22,8 +22,9 @@ type assumption struct {
 	// irrelevant and unsupported, if set, return why the assumption cannot affect a program or cannot
 	// be checked on it, or "".
 	irrelevant, unsupported func(*datalog.Program, []string) string
-	// within names a row that admits every run of this row, or is "".
-	within string
+	// within names a row that admits every run of this row, and extends one that is easier to prove.
+	// Either can be "".
+	within, extends string
 }
 
 // addedDelay is the least delay of the row for delay. It lets a message overtake two others.
@@ -118,7 +119,7 @@ func (r *Row) Crashes() int {
 
 func nodeAssumption(n int) assumption {
 	return assumption{
-		name: fmt.Sprint("nodes+", n), newNodes: n, unsupported: ignoresNewNodes,
+		name: fmt.Sprint("nodes+", n), newNodes: n, extends: fmt.Sprint("nodes+", n-1), unsupported: ignoresNewNodes,
 		words: func(failure.Spec) string { return numeral.Count(n, "more node") },
 		allow: func(*failure.Spec) {},
 	}

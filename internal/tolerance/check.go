@@ -1,14 +1,17 @@
 package tolerance
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"slices"
 	"sync"
+	"time"
 
 	"molly/datalog"
 	"molly/failure"
+	"molly/internal/base/within"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -20,11 +23,20 @@ type check struct {
 	effort  int
 	// unprovable is why a smaller model has no proof, or "". This model would fare no better.
 	unprovable string
+	// postpone leaves the proof to a later check if the search finds no violation. certified, if set,
+	// is the known result of that search.
+	postpone  bool
+	certified *Outcome
+
+	// unminimized is the latest counterexample that no search has minimized yet, or nil.
+	unminimized *prove.Witness
 }
 
 const (
 	// lengthenings limits how often a search is repeated with a longer run.
 	lengthenings = 3
+	// grace is the time for confirming a counterexample after a limit has ended its minimization.
+	grace = 300 * time.Millisecond
 	// proofWork is the work that one unit of effort allows: lemmas × state bits.
 	proofWork = 500_000
 )
@@ -32,9 +44,36 @@ const (
 // errEndsEarly means that the smallest violation of pre and post ends if the run continues.
 var errEndsEarly = errors.New("the smallest violation ends if the run continues")
 
-// decide searches within the bounds, and then tries a proof. Without a proof, it lengthens runs that
-// end too early. With an error, the outcome holds the result of the search, if that finished.
+// decide returns the outcome. With an error, it holds the result of the search, if that finished.
+// If only minimization exceeds a limit, the outcome is a break that may not be the smallest.
 func (c *check) decide(ctx context.Context) (Outcome, error) {
+	if ctx.Err() != nil {
+		return Outcome{}, context.Cause(ctx)
+	}
+	c.unminimized = nil
+	found, err := c.searchAndProve(ctx)
+	w := c.unminimized
+	if err == nil || w == nil || invalidatesRow(err) {
+		return found, err
+	}
+	late, cancel := context.WithTimeout(context.WithoutCancel(ctx), grace)
+	defer cancel()
+	if broken, unconfirmed := c.confirm(late, w.Spec, w.Scenario, w.Violated); unconfirmed == nil {
+		return broken, nil
+	}
+	return found, err
+}
+
+// invalidatesRow reports whether an error is a finding itself, unlike an exceeded limit.
+func invalidatesRow(err error) bool {
+	_, internal := errors.AsType[*verify.InternalError](err)
+	_, overflow := errors.AsType[*verify.ProgramError](err)
+	return internal || overflow
+}
+
+// searchAndProve searches within the bounds, and then tries a proof. Without a proof, it lengthens
+// runs that end too early.
+func (c *check) searchAndProve(ctx context.Context) (Outcome, error) {
 	spec := c.options.Spec
 	attempt := sync.OnceValues(func() (*prove.Result, error) { return c.prove(ctx) })
 	if spec.Async { // a proof is then usually cheaper than the search
@@ -42,7 +81,11 @@ func (c *check) decide(ctx context.Context) (Outcome, error) {
 			return proved(spec, proof), nil
 		}
 	}
-	found, err := c.search(ctx, spec)
+	found, err := c.firstSearch(ctx)
+	if found.Verdict == Certified && c.postpone && !spec.Async {
+		found.postponed = true
+		return found, nil
+	}
 	early := errors.Is(err, errEndsEarly)
 	if err != nil && !early || found.Verdict == Breaks && found.Lasts == 0 {
 		return found, err
@@ -76,6 +119,13 @@ func (c *check) decide(ctx context.Context) (Outcome, error) {
 	return found, err
 }
 
+func (c *check) firstSearch(ctx context.Context) (Outcome, error) {
+	if c.certified != nil {
+		return *c.certified, nil
+	}
+	return c.search(ctx, c.options.Spec)
+}
+
 func proved(spec failure.Spec, proof *prove.Result) Outcome {
 	return Outcome{Verdict: Proved, Spec: spec, Recovery: proof.Recovery, Vacuous: proof.Vacuous()}
 }
@@ -85,8 +135,11 @@ func (c *check) search(ctx context.Context, spec failure.Spec) (Outcome, error) 
 	o := c.options
 	o.Spec, o.Earliest, o.Properties = spec, true, true
 	o.Spec.Inputs = nil
-	v, err := verify.Verify(ctx, c.program, o)
+	v, err := verifyPromptly(ctx, c.program, o)
 	if err != nil {
+		if v != nil && len(v.Findings) > 0 {
+			c.unminimized = &prove.Witness{Spec: o.Spec, Scenario: v.Findings[0].Scenario, Violated: v.Findings[0].Violated}
+		}
 		return Outcome{}, err
 	}
 	if v.Kind == verify.Certified {
@@ -95,6 +148,26 @@ func (c *check) search(ctx context.Context, spec failure.Spec) (Outcome, error) 
 	broken, err := c.confirm(ctx, o.Spec, v.Findings[0].Scenario, v.Findings[0].Violated)
 	broken.Minimal = err == nil && v.Complete
 	return broken, err
+}
+
+// verifyPromptly is verify.Verify, except that it does not wait for the enumeration of the inputs and
+// message faults if the context ends. That step takes seconds for a large asynchronous model.
+func verifyPromptly(ctx context.Context, p *datalog.Program, o verify.Options) (*verify.Verdict, error) {
+	type prepared struct {
+		world *verify.World
+		err   error
+	}
+	if ctx.Err() != nil {
+		return nil, context.Cause(ctx)
+	}
+	made, err := within.Context(ctx, func() prepared {
+		world, err := verify.NewSearchWorld(p, o)
+		return prepared{world, err}
+	})
+	if err = cmp.Or(err, made.err); err != nil {
+		return nil, err
+	}
+	return made.world.Verify(ctx, o)
 }
 
 func vacuous(v *verify.Verdict) (names []string) {
@@ -211,6 +284,9 @@ func (c *check) prove(ctx context.Context) (*prove.Result, error) {
 	})
 	if left < 0 && ctx.Err() == nil {
 		return &prove.Result{Verdict: prove.Unknown, Reason: fmt.Sprintf("the proof needs more than --effort %d", c.effort)}, nil
+	}
+	if proof.Verdict == prove.Counterexample {
+		c.unminimized = proof.Witness
 	}
 	return proof, err
 }

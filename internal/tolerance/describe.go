@@ -156,6 +156,9 @@ func (r *Result) Notes() (list []string) {
 	if r.Inconclusive != "" {
 		list = append(list, "Inconclusive: "+r.Inconclusive+".")
 	}
+	if r.EndsEarly {
+		list = append(list, fmt.Sprintf("verify reports a violation under %v, but only because the run ends too early.", r.Spec))
+	}
 	if names := r.Row(CombinedRow).Combines; names != nil {
 		list = append(list, "The last row combines "+strings.Join(names, ", ")+".")
 	}

@@ -14,23 +14,26 @@ type pool struct {
 	progress func(done, total int, running []string) // may be nil
 
 	mu       sync.Mutex
-	done     int
+	done     map[string]bool
 	running  []string
 	err      error
 	panicked any
 }
 
 func newPool(workers, total int, progress func(int, int, []string)) *pool {
-	return &pool{slots: make(chan struct{}, workers), total: total, progress: progress}
+	return &pool{slots: make(chan struct{}, workers), total: total, progress: progress, done: map[string]bool{}}
 }
 
-// run is runUnlisted for a task that counts toward the total.
+// run is runUnlisted for a task that counts toward the total. Tasks with the same name count once.
 func (p *pool) run(name string, task func() error) {
 	p.runUnlisted(func() error {
-		p.update(func() { p.running = append(p.running, name) })
+		p.update(func() {
+			p.running = append(p.running, name)
+			delete(p.done, name)
+		})
 		defer p.update(func() {
 			p.running = slices.DeleteFunc(p.running, func(other string) bool { return other == name })
-			p.done++
+			p.done[name] = true
 		})
 		return task()
 	})
@@ -62,7 +65,7 @@ func (p *pool) update(change func()) {
 	defer p.mu.Unlock()
 	change()
 	if p.progress != nil {
-		p.progress(p.done, p.total, slices.Clone(p.running))
+		p.progress(len(p.done), p.total, slices.Clone(p.running))
 	}
 }
 

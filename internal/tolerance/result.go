@@ -2,11 +2,13 @@
 //
 // Each row of the result adds one assumption to the spec's own failure model (assumption.go). The
 // invariants are split into safety and progress (class.go), and each class is decided by a bounded
-// search and a proof (check.go). Rows run in parallel and reuse each other's results (analyze.go).
+// search and a proof (check.go). Rows run in parallel (analyze.go) and reuse each other's
+// results (row.go).
 package tolerance
 
 import (
 	"slices"
+	"time"
 
 	"molly/datalog"
 	"molly/failure"
@@ -48,6 +50,8 @@ type Result struct {
 	// Inconclusive is why verify does not count the own model as a pass although it holds, or "".
 	Inconclusive string
 	Warnings     []verify.Warning // from the search under the own model
+	// EndsEarly means that the own model holds, but its EOT leaves too little time to recover.
+	EndsEarly bool
 }
 
 // Own returns the row of the spec's own failure model.
@@ -81,6 +85,8 @@ type Row struct {
 	Combines []string
 	// Hint describes a trait of the spec that makes a break unsurprising, or is "".
 	Hint string
+
+	spent time.Duration
 }
 
 // Outcome is the result for one class of invariants in one row.
@@ -105,6 +111,8 @@ type Outcome struct {
 	// violates a never rule. Permanent means that prove shows that no recovery time is enough.
 	Lasts     int
 	Permanent bool
+
+	postponed bool // certified, with the proof still to be attempted
 }
 
 // Outcomes returns the outcomes that the row has, safety first.

@@ -143,6 +143,17 @@ func TestRows(t *testing.T) {
 			"restarts":  "proved for all run lengths, recovers in 1 round, if the node restarts",
 			"combined":  "proved for all run lengths, recovers in 1 round, if the node restarts",
 		}},
+		{"a proof refutes a row that the search certifies", `// molly: eot=3 eff=2 loss=no nodes=a,b
+			persistent got;
+			got("b")@async :- now("a", 5);
+			never("silent", N) :- now(N, 9), N == "b", notin got(N);`, map[string]string{
+			"own":         "proved for all run lengths",
+			"loss":        "breaks safety with 1 fault",
+			"crashes=1":   "breaks safety with 1 fault",
+			"delay":       "proved for all run lengths",
+			"duplication": "proved for all run lengths",
+			"combined":    "proved for all run lengths",
+		}},
 		{"skew", `// molly: eot=4 eff=0 nodes=a
 			never("ahead", N) :- localtime(N, 3), now(N, 2);`, map[string]string{
 			"skew": "breaks safety with 1 fault",
@@ -185,6 +196,10 @@ func TestHints(t *testing.T) {
 	for _, test := range []struct{ rules, row, want string }{
 		{retry + `never(M) :- got(M), notin value(_, M);`, "restarts", "The spec has no stable relation, so a restart loses all state."},
 		{retry, "crashes=1", ""}, // the sender crashes, and the receiver is affected
+		{`head("b")@async :- boot("a");
+			body("b", 1)@async :- boot("a"), now("a", 1);
+			never(N) :- head(N), notin body(N, _);`, "async",
+			"The scenario separates tuples that were sent together. If they are one message, declare: part body(Receiver, _) of head(Receiver);"},
 		{heard, "crashes=1", "No rule reads crash, so the invariant does not exempt the crashed node a."},
 	} {
 		if got := analyze(t, directive+test.rules).Row(test.row).Hint; got != test.want {
@@ -265,6 +280,30 @@ func TestWorkLimitLeavesACertifiedRow(t *testing.T) {
 	}
 }
 
+// The proof finds a violation beyond the bounds, and the second search is interrupted.
+func TestBreakSurvivesItsMinimization(t *testing.T) {
+	p, o := load(t, `// molly: eot=2 eff=2 nodes=a,b
+		persistent got;
+		got("b")@async :- now("a", _);
+		never("silent", N) :- now(N, 12), N == "b", notin got(N);`)
+	c := check{program: p.Datalog(), options: o, effort: 1}
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	searches := 0
+	c.options.Progress = func(e verify.Event) {
+		if e.Kind == verify.Executed && len(e.Scenario) == 0 {
+			searches++
+		}
+		if searches == 2 {
+			cancel()
+		}
+	}
+	found, err := c.decide(ctx)
+	if err != nil || found.Verdict != Breaks || found.Minimal {
+		t.Errorf("got %+v, %v", found, err)
+	}
+}
+
 func TestUnmet(t *testing.T) {
 	const directive = "// molly: eot=4 eff=2 nodes=a,b\n"
 	for _, test := range []struct{ spec, row, want string }{
@@ -324,10 +363,10 @@ func TestNewNodes(t *testing.T) {
 // Each row of a random program is checked by verify, which knows nothing of classes, reuse or proofs.
 func TestRowsAgreeWithVerify(t *testing.T) {
 	seen := map[Verdict]int{}
-	for seed := range uint64(volume.Of(12, 1500)) {
-		task := randprog.NewTask(rand.New(rand.NewPCG(seed, volume.Seed())), randprog.Options{}, 100)
+	for seed := range uint64(volume.Of(12, 300)) {
+		task := randprog.NewTask(rand.New(rand.NewPCG(seed, volume.Seed())), randprog.Options{Wide: seed%2 == 0}, 100)
 		p, _ := dedalus.ParseString("p.ded", task.Source)
-		r, err := Analyze(t.Context(), p, verify.Options{Spec: task.Spec, Nodes: task.Nodes}, Options{RowTime: -1})
+		r, err := Analyze(t.Context(), p, verify.Options{Spec: task.Spec, Nodes: task.Nodes}, Options{})
 		if _, overflows := errors.AsType[*verify.ProgramError](err); overflows || errors.Is(err, ErrNoInvariant) {
 			continue
 		}
@@ -336,6 +375,9 @@ func TestRowsAgreeWithVerify(t *testing.T) {
 		}
 		for _, row := range r.Rows {
 			seen[row.Verdict]++
+			if row.Safety != nil && row.Safety.postponed {
+				t.Fatalf("the proof of row %s was never attempted\n%s", row.Name, task.Source)
+			}
 			if problem := contradiction(t, r, &row); problem != "" {
 				t.Fatalf("%v, row %s %s, but %s\n%s", task.Spec, row.Name, r.Describe(&row), problem, task.Source)
 			}

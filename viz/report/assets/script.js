@@ -97,7 +97,8 @@ const report = (() => {
     entries.forEach((e, i) => {
       if (i === number) {
         e.setAttribute("aria-current", "true");
-        e.scrollIntoView({ block: "nearest" });
+        // A page with a tolerance table opens at that table.
+        if (window.scrollY > 0 || !document.getElementById("tolerance")) e.scrollIntoView({ block: "nearest" });
       } else {
         e.removeAttribute("aria-current");
       }
