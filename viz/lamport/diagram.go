@@ -419,7 +419,11 @@ func (d *diagram) columns() {
 // underLane is the width available for an outcome under a lane, once the lanes are positioned.
 func (d *diagram) underLane(lane int) float64 {
 	left, right := d.cellRoom(lane)
-	return 0.94 * (right - left - 2.3*d.size) // leave room for bold text
+	room := right - left
+	if !d.packed { // the lanes were placed for centred cells
+		room = 2 * min(d.x[lane]-left, right-d.x[lane])
+	}
+	return 0.94 * (room - 2.3*d.size) // leave room for bold text
 }
 
 // cellRoom returns the interval of an outcome row that belongs to a lane.

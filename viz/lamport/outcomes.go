@@ -30,8 +30,11 @@ func (d *diagram) cell(r outcomeRow, c outcomeCell, top float64, lanes int) {
 	w := d.face.WidthOf(c.lines, d.size, c.missing) + 1.3*d.size
 	left := d.margin()
 	if c.lane >= 0 {
-		from, to := d.cellRoom(c.lane)
-		left = max(min(d.x[c.lane]-w/2, to-w-0.5*d.size), from+0.5*d.size)
+		left = d.x[c.lane] - w/2
+		if d.packed {
+			from, to := d.cellRoom(c.lane)
+			left = max(min(left, to-w-0.5*d.size), from+0.5*d.size)
+		}
 	} else {
 		first += lanes
 	}
