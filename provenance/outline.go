@@ -205,6 +205,8 @@ func (o *outliner) worthwhile(it item, best, next *Outline, pass int) bool {
 		return true
 	case next.tuples > max(o.Tuples, best.tuples), step.indirect, it.tests && o.repeatsTests(it):
 		return false
+	case best.Shown[it.step] && !it.isDetail() && !step.IsMessage(): // a quorum already lists the vote that it stores
+		return false
 	case step.setup, step.repeat > 1, step.Kind == StepBlocked && it.distance > nearby, it.isDetail() && it.distance > 2*nearby:
 		return free
 	case it.isDetail() && it.distance > nearby && pass == 0: // the other steps get the space first
@@ -239,7 +241,7 @@ func (o *outliner) hasUnseenRule(i int, out *Outline) bool {
 		}
 		return true
 	}
-	if !out.Shown[i] && !o.busy(i) && unseen(i) {
+	if (o.Steps[i].IsMessage() || !out.Shown[i]) && !o.busy(i) && unseen(i) {
 		return true
 	}
 	return slices.ContainsFunc(o.details(i), func(it item) bool {

@@ -269,7 +269,9 @@ func (p *phraser) state(f datalog.Fact, holds bool) string {
 	return p.spell(f)
 }
 
-func (p *phraser) name(f datalog.Fact) string { return p.Program.Relations[p.Program.Delivered(f.Relation)].Name }
+func (p *phraser) name(f datalog.Fact) string {
+	return p.Program.Relations[p.Program.Delivered(f.Relation)].Name
+}
 
 // receipts describes the messages that some steps of this round read or count. A message's tuple is
 // printed only if the outline omits its sending.

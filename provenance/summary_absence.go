@@ -228,21 +228,35 @@ func (s *slicer) lacking(pattern datalog.Fact, levels int) *event {
 }
 
 // nearMiss records a deductive rule that would derive a negated premise if one comparison did not
-// fail. Had it fired, it would have disabled the rule with that negated premise.
+// fail, or if the node had not lost one tuple. Had it fired, it would have disabled the rule with
+// that negated premise.
 func (s *slicer) nearMiss(pattern datalog.Fact) *event {
 	if s.static[pattern.Relation] || s.purpose(pattern.Relation) != "" || s.steps > maxStallSteps {
 		return nil
 	}
 	for _, rule := range s.rulesOf(pattern.Relation) {
 		for _, a := range s.failedAttempts(rule, pattern, nil) {
-			first := a.failures[0]
-			if rule.Timing == datalog.Deductive && len(a.failures) == 1 && first.kind == False &&
-				rule.Body[first.premise].Op != datalog.NotEqual && !s.comparesWithItself(a) {
+			if rule.Timing == datalog.Deductive && len(a.failures) == 1 && s.isNear(a) {
 				return s.blocked(a, 0)
 			}
 		}
 	}
 	return nil
+}
+
+func (s *slicer) isNear(a attempt) bool {
+	switch f := a.failures[0]; f.kind {
+	case False:
+		return a.rule.Body[f.premise].Op != datalog.NotEqual && !s.comparesWithItself(a)
+	case Missing:
+		pattern := a.atom(f.premise)
+		if !s.kept[pattern.Relation] {
+			return false
+		}
+		loss := s.ended(pattern)
+		return loss != nil && loss.fromEvent
+	}
+	return false
 }
 
 // otherValue finds the fact that holds instead of an absent pattern because an aggregate or a

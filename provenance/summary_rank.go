@@ -47,6 +47,9 @@ func (s *slicer) finish() {
 			e.erasedBy.erases(atTime(e.Tuple, e.Time-1), e.causes[0])
 			e.causes, e.internal = []*event{e.erasedBy}, true
 		}
+		if e.Kind == StepFact && !s.has(e.Tuple) { // it still waits for the end of a pause
+			e.internal = true
+		}
 	}
 	events := s.slice()
 	hideMessageFaults(events)

@@ -7,6 +7,7 @@ import (
 
 	"molly/datalog"
 	"molly/eval"
+	"molly/failure"
 )
 
 // A slice relies on tuples that stay present, or absent, for several rounds. Many bugs are an event
@@ -115,6 +116,8 @@ func (s *slicer) reliances(events []*event) (list []reliance) {
 		// The faults explain an absence while they last. The question is why nothing repairs it.
 		if times := s.timesOf(c.Fact); !s.out.Violated.Holds && (times == nil || times[len(times)-1] < c.Time) {
 			r.since, r.Time = max(r.since, s.settledAt()), s.horizon
+		} else if !c.Holds && reader.restarts() > 0 {
+			r.since, r.Time = reader.restarts(), min(reader.restarts()+1, s.horizon)
 		} else if !c.Holds && reader.Kind != StepMissing {
 			return
 		}
@@ -210,6 +213,10 @@ func (q *rejectionSearch) search(on reliance, goal datalog.Fact, t, hops int) {
 		if rule.Timing == datalog.Asynchronous || head.Time > on.Time || q.observerOnly[goal.Relation] && !q.state[goal.Relation] {
 			continue
 		}
+		// A rule that initializes a tuple at a restart is meant to leave a surviving value alone.
+		if _, down := q.run.Scenario.OutageAt(locationOf(on.Fact), t-1); down && on.Holds && q.readsBoot(rule) {
+			continue
+		}
 		if a, ok := q.triggered(rule, head, t); ok {
 			q.found = append(q.found, rejection{a, on})
 			continue
@@ -222,6 +229,12 @@ func (q *rejectionSearch) search(on reliance, goal datalog.Fact, t, hops int) {
 			}
 		}
 	}
+}
+
+func (s *slicer) readsBoot(rule *datalog.Rule) bool {
+	return slices.ContainsFunc(rule.Body, func(l datalog.Literal) bool {
+		return l.Kind == datalog.Positive && s.program.SourceName(l.Atom.Relation) == "boot"
+	})
 }
 
 // triggered finds a derivation of a goal that uses a new event and fails only at a guard.
@@ -273,8 +286,16 @@ func (q *rejectionSearch) isNews(f eval.FactID) bool {
 	return e != nil && (e.prompted(fact.Time) || e.View && e.Time == fact.Time && e.Time > 1 && q.inSlice[e])
 }
 
-// prompted reports whether an event is a message or input of a round, or is derived from one by
-// deductive rules.
+// restarts returns the time at which the node restarts if the event is an outage, and otherwise 0.
+func (e *event) restarts() int {
+	if e.Kind == StepFault && e.Faults[0].Kind == failure.Outage {
+		return e.Faults[0].Until
+	}
+	return 0
+}
+
+// prompted reports whether an event is a message, input or restart of a round, or is derived from
+// one by deductive rules.
 func (e *event) prompted(time int) bool {
 	switch {
 	case e == nil:
@@ -283,6 +304,8 @@ func (e *event) prompted(time int) bool {
 		return e.Tuple.Time == time || !e.State
 	case e.Kind == StepInput, e.Kind == StepFact && time > 1, e.Kind == StepFault && e.Tuple.Relation != datalog.NoRelation:
 		return e.Time == time
+	case e.Kind == StepFault:
+		return e.restarts() == time
 	}
 	return e.Kind == StepDerived && e.Tuple.Time == time && e.Time == time && e.fromEvent
 }

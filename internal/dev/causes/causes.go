@@ -122,19 +122,28 @@ func (c *checker) outline(o *provenance.Outline) {
 		if step.IsEvent() && o.Shown[i] == (folds[i] == 1) {
 			c.report("dropped step", "a %s step of %s at time %d: shown is %v, in %d folds", step.Kind, step.Node, step.Time, o.Shown[i], folds[i])
 		}
-		for _, vote := range step.Votes {
-			if o.Shown[i] && !o.Shown[vote] && steps[vote].Receiver() == step.Node {
-				c.report("dropped vote", "%s at time %d lacks the vote of %s", step.Node, step.Time, steps[vote].Node)
-			}
+		if o.Shown[i] && !step.IsMessage() { // a message is also shown if only its receipt is
+			c.votes(o, step)
 		}
 	}
 	for _, m := range o.Moments {
 		for _, clause := range m.Clauses {
+			if clause.Step != nil && clause.Step.IsMessage() {
+				c.votes(o, *clause.Step)
+			}
 			for _, claim := range clause.Claims {
 				if holds(c.Run, claim.Fact) != claim.Holds {
 					c.report("false statement", "%s at time %d %s", m.Node, m.Time, clause.Text)
 				}
 			}
+		}
+	}
+}
+
+func (c *checker) votes(o *provenance.Outline, quorum provenance.Step) {
+	for _, i := range quorum.Votes {
+		if vote := c.Summary.Steps[i]; !o.Shown[i] && vote.Receiver() == quorum.Node {
+			c.report("dropped vote", "%s at time %d lacks the vote of %s", quorum.Node, quorum.Time, vote.Node)
 		}
 	}
 }

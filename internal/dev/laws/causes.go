@@ -40,5 +40,8 @@ func explained(edit func(*causes.Explanation)) Law {
 			}
 		}
 	}
-	return Law{check: check, preferences: preferences{violated: true}, share: 1, decides: 0.5, evidence: []string{"violation", "messages"}}
+	return Law{
+		check: check, preferences: preferences{violated: true}, decides: 0.5, evidence: []string{"violation", "messages"},
+		share: 1.6, // a third of the programs have no violation
+	}
 }
