@@ -19,7 +19,7 @@ const columnHeight = 150 * 72 / 25.4
 type detail struct {
 	tuples  int  // the budget of the outline that supplies the state changes
 	context bool // draw messages outside the slice, faintly
-	compact bool // drop idle nodes, constant arguments, and the invariant's tuples that hold
+	compact bool // drop idle nodes and the invariant's tuples that hold
 	folded  bool // fold the messages that the outline does not show
 }
 
@@ -68,7 +68,7 @@ func (f *focus) counterexample(s Subject, last int, d detail) viz.Trace {
 	t, omitted := f.relevant(last, d, outline)
 	if s.AllMessages {
 		t, omitted = f.whole, nil
-		f.distinguish(t.Messages, f.sent, false)
+		f.distinguish(t.Messages, f.sent)
 	}
 	t.Inputs = edited(t.Inputs, func(in *viz.Input) bool { in.Text = terse(in.Text); return true })
 	t = until(t, last)

@@ -134,7 +134,7 @@ func (f *focus) relevant(last int, d detail, outline *provenance.Outline) (t viz
 		drawn[c] = true
 		t.Messages, sent = append(t.Messages, m), append(sent, f.sent[i])
 	}
-	f.distinguish(t.Messages, sent, d.compact)
+	f.distinguish(t.Messages, sent)
 	t.Omitted += len(omitted)
 	return t, omitted
 }
@@ -144,7 +144,7 @@ const maxArguments = 4
 
 // distinguish labels the decisive messages with their arguments, except the sender and the receiver.
 // If there are too many, it prefers those that vary within the relation.
-func (f *focus) distinguish(messages []viz.Message, sent []eval.Message, compact bool) {
+func (f *focus) distinguish(messages []viz.Message, sent []eval.Message) {
 	columns := map[datalog.RelID][]int{}
 	type arrow struct {
 		label, from, to string
@@ -164,7 +164,7 @@ func (f *focus) distinguish(messages []viz.Message, sent []eval.Message, compact
 		if _, known := columns[m.Relation]; !known {
 			other := func(x eval.Message) bool { return x.Relation != m.Relation }
 			all, drawn := slices.DeleteFunc(slices.Clone(f.sent), other), slices.DeleteFunc(slices.Clone(sent), other)
-			columns[m.Relation] = labelColumns(all, drawn, compact)
+			columns[m.Relation] = labelColumns(all, drawn)
 		}
 		messages[i].Brief = terse(datalog.FormatArgs(project(m.Args, columns[m.Relation])))
 	}
@@ -178,7 +178,7 @@ func project(args []datalog.Value, columns []int) (values []datalog.Value) {
 }
 
 // labelColumns selects the columns to show for the messages of one relation.
-func labelColumns(all, drawn []eval.Message, compact bool) (columns []int) {
+func labelColumns(all, drawn []eval.Message) (columns []int) {
 	for c := 1; c < len(all[0].Args); c++ {
 		if slices.ContainsFunc(all, func(m eval.Message) bool { return m.Args[c] != m.From }) &&
 			slices.ContainsFunc(all, func(m eval.Message) bool { return m.Args[c] != m.To }) {
@@ -188,7 +188,7 @@ func labelColumns(all, drawn []eval.Message, compact bool) (columns []int) {
 	varying := slices.DeleteFunc(slices.Clone(columns), func(c int) bool {
 		return !slices.ContainsFunc(all, func(m eval.Message) bool { return m.Args[c] != all[0].Args[c] })
 	})
-	if len(columns) > maxArguments || compact && len(columns) > maxArguments/2 && len(varying) > 0 {
+	if len(columns) > maxArguments {
 		columns = varying
 	}
 	distinct := func(columns []int) int {
