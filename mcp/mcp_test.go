@@ -162,7 +162,7 @@ p("a", 9223372036854775807)@1; q(N, X + 1) :- p(N, X); pre(X) :- q(_, X); post(X
 		{"run", m{"program": overflow}, "error: "},
 		{"format", m{"program": "p(\"a\"@1;"}, "program.ded:1:6: error: "},
 		{"format", m{}, "program"},
-		{"run", m{"program": ping, "faults": []string{"lose=a:b:1"}}, `lose=a:b:1 is not a fault: faults are written late=`},
+		{"run", m{"program": ping, "faults": []string{"drop=a:b:1"}}, `drop=a:b:1 is not a fault: faults are written late=`},
 		{"run", m{"program": ping, "faults": []string{"omit=a:b"}}, `"a:b" is not an omission`},
 		{"run", m{"program": ping, "faults": []string{"omit=a:b:3"}}, "not admissible"},
 		{"run", m{"program": ping, "relations": []string{"answr"}}, "did you mean answer?"},
