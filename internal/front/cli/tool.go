@@ -6,9 +6,11 @@ import (
 	"fmt"
 	"os"
 	"runtime/debug"
+	"strings"
 
 	"github.com/spf13/cobra"
 
+	"molly/internal/front/flagvalue"
 	"molly/internal/front/process"
 	"molly/internal/front/render/sariflog"
 	"molly/internal/front/terminal"
@@ -34,6 +36,9 @@ func (t *Tool) Execute(root *cobra.Command, args []string, classify func(error) 
 			code = Internal
 		}
 	}()
+	if len(args) > 0 && strings.HasPrefix(args[0], cobra.ShellCompRequestCmd) {
+		flagvalue.RegisterCompletions(root)
+	}
 	root.SetArgs(args)
 	root.SetIn(t.Stdin)
 	root.SetOut(&t.Out)

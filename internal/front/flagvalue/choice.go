@@ -50,9 +50,27 @@ func Among[T any](c *cobra.Command, value *T, name, usage string, words []string
 
 // Complete sets a flag's shell completions. Without words, it disables completion, even of files.
 func Complete(c *cobra.Command, flag string, words ...string) {
-	fixed := cobra.FixedCompletions(words, cobra.ShellCompDirectiveNoFileComp)
-	if err := c.RegisterFlagCompletionFunc(flag, fixed); err != nil {
-		panic(err)
+	f := c.Flag(flag)
+	if f.Annotations == nil {
+		f.Annotations = map[string][]string{}
+	}
+	f.Annotations[completions] = words
+}
+
+// completions is the annotation that holds the words of Complete.
+const completions = "molly_completions"
+
+// RegisterCompletions activates the completions of a command and its subcommands. Call it only to
+// answer a shell: cobra never releases a registered flag, or the command's state that it points to.
+func RegisterCompletions(c *cobra.Command) {
+	c.LocalFlags().VisitAll(func(f *pflag.Flag) {
+		if words, ok := f.Annotations[completions]; ok {
+			// The only possible error is that another command shares the flag and has registered it.
+			_ = c.RegisterFlagCompletionFunc(f.Name, cobra.FixedCompletions(words, cobra.ShellCompDirectiveNoFileComp))
+		}
+	})
+	for _, sub := range c.Commands() {
+		RegisterCompletions(sub)
 	}
 }
 
