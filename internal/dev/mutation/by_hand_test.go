@@ -92,12 +92,12 @@ var byHand = []mutant{
 	},
 	{
 		name: "the sampler always crashes as many as can", file: "failure/sampler.go",
-		old: "s.random.IntN(s.spec.Crashes + 1)", new: "s.spec.Crashes",
+		old: "random.IntN(s.Crashes+1)", new: "s.Crashes",
 		packages: "./failure",
 	},
 	{
 		name: "the sampler crashes the first nodes", file: "failure/sampler.go",
-		old: "[:crashes] {", new: "[:crashes] {\n\t\t\tn *= 0",
+		old: "order := random.Perm(len(nodes))", new: "order := make([]int, len(nodes))",
 		packages: "./failure",
 	},
 	{

@@ -205,7 +205,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "Exclude forgets that earlier crashes are larger", file: "hazard/cnf/question.go",
-		old: "some = []solver.Literal{-l.rung[f.Time-1]}", new: "some = []solver.Literal{-q.variable(f)}",
+		old: "some := []solver.Literal{-l.rung[f.Time-1]}", new: "some := []solver.Literal{-q.variable(f)}",
 		packages: "./hazard/... ./verify",
 	},
 	{

@@ -60,12 +60,12 @@ var wide = []mutant{
 	},
 	{
 		name: "a node that comes back counts twice among the crashes", file: "failure/admissible.go",
-		old: "len(failed) > spec.Crashes", new: "len(failed)+restarts > spec.Crashes",
+		old: "len(failures) > spec.Crashes", new: "len(failures)+restarts > spec.Crashes",
 		packages: "./failure",
 	},
 	{
 		name: "a node that comes back counts twice, in numbers", file: "failure/count.go",
-		old: "g.crashes+g.outages <= s.Crashes &&", new: "g.crashes+2*g.outages <= s.Crashes &&",
+		old: "f.crashes+f.outages <= s.Crashes &&", new: "f.crashes+2*f.outages <= s.Crashes &&",
 		packages: "./failure",
 	},
 	{
