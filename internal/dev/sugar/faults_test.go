@@ -126,8 +126,9 @@ func readsOneNode(rule *syntax.Tree) bool {
 // awareOfPauses reports whether a rule depends on the built-in paused.
 func (p *program) awareOfPauses(rule *syntax.Tree) bool {
 	aware := map[string]bool{"paused": true}
-	observer := p.byName[fmt.Sprint("r", view)]
-	aware[observer.name] = slices.ContainsFunc(observer.rules, func(r *syntax.Tree) bool { return readsAny(r.Body, aware) })
+	if observer := p.byName[fmt.Sprint("r", view)]; observer != nil { // only random programs have one
+		aware[observer.name] = slices.ContainsFunc(observer.rules, func(r *syntax.Tree) bool { return readsAny(r.Body, aware) })
+	}
 	return readsAny(rule.Body, aware)
 }
 
