@@ -89,7 +89,7 @@ func TestHolds(t *testing.T) {
 // What stands after a verdict must be a fault.
 func TestNoFaults(t *testing.T) {
 	for line, want := range map[string]string{
-		"// expect: eot=4 eff=2 → counterexample lose=a:b:1": "lose=a:b:1 is not a fault",
+		"// expect: eot=4 eff=2 → counterexample drop=a:b:1": "drop=a:b:1 is not a fault",
 		"// expect: eot=4 eff=2 → counterexample a":          "a is not a fault",
 		"// expect: eot=4 eff=2 → certified omit=a:b:1":      "a certified result has no faults",
 		"// expect: eot=4 eff=2 → certified now":             "now is not a fault",
