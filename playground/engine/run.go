@@ -93,7 +93,7 @@ func (e *Engine) run(ctx context.Context, x Execution, _ Tell) (*Executed, error
 	}
 	out.Relations = relations(ran.Run)
 	if !out.Holds {
-		why, err := view.Explain(ctx, ran)
+		why, err := view.Explain(ctx, ran, nil)
 		if err != nil {
 			return nil, err
 		}

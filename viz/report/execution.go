@@ -38,7 +38,7 @@ func (f *filler) execution(run sample.Run) (x Execution, err error) {
 	x.Trace = view.Trace(title, judged, graph)
 	if len(judged.Violated) > 0 {
 		x.Kind = Bad
-		if x.Explanation, err = view.Explain(f.ctx, judged); err != nil {
+		if x.Explanation, err = view.Explain(f.ctx, judged, graph); err != nil {
 			return x, err
 		}
 		x.Lineage.Whole = view.Lineage(title, judged.Run, graph)

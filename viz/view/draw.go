@@ -34,6 +34,23 @@ type Subject struct {
 	Difference bool
 	// AllMessages also draws a counterexample's retransmissions and irrelevant self-messages.
 	AllMessages bool
+
+	known *provenance.Graph // the Outcome of Run, if several pictures share it
+}
+
+func (s Subject) outcome(ctx context.Context) (*provenance.Graph, error) {
+	if s.known != nil {
+		return s.known, nil
+	}
+	return Outcome(ctx, s.Run, s.Space)
+}
+
+// summary returns the causal slice of the violations of Run.
+func (s Subject) summary(ctx context.Context) (*provenance.Summary, error) {
+	if s.known != nil {
+		return s.known.Summary, nil
+	}
+	return provenance.Summarize(ctx, s.Run.Run, verify.Goals(s.Run.Violated)...)
 }
 
 // Selection lists the relations whose changes are marked on the lifelines. It may be empty.
@@ -55,7 +72,7 @@ func (s Subject) trace(title string, judged *verify.Judged, about *provenance.Gr
 
 // SpaceTime draws the run as a space-time diagram, beside the failure-free run if Free is set.
 func (s Subject) SpaceTime(ctx context.Context, o lamport.Options) (*scene.Scene, error) {
-	about, err := Outcome(ctx, s.Run, s.Space)
+	about, err := s.outcome(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -114,7 +131,7 @@ func (s Subject) ruleGoalGraph(ctx context.Context, e *editor, goals []provenanc
 			return nil, ErrNothingViolated
 		}
 		if s.Free == nil && drawsSlice(o) {
-			return s.slice(ctx, e, goals, o)
+			return s.slice(ctx, e, o)
 		}
 		how = provenance.Violations
 	}

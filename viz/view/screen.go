@@ -26,20 +26,21 @@ const (
 	laneWidth   = 36
 )
 
-// Explain explains the violation of a run, or returns ErrNothingViolated.
-func Explain(ctx context.Context, judged *verify.Judged) (x Explanation, err error) {
+// Explain explains the violation of a run, or returns ErrNothingViolated. The graph is the run's
+// [Outcome], or nil if the caller does not have it yet.
+func Explain(ctx context.Context, judged *verify.Judged, graph *provenance.Graph) (x Explanation, err error) {
 	if len(judged.Violated) == 0 {
 		return x, ErrNothingViolated
 	}
-	summary, err := provenance.Summarize(ctx, judged.Run, verify.Goals(judged.Violated)...)
-	if err != nil {
+	s := Subject{Run: judged, Space: NoSpace, known: graph}
+	if s.known, err = s.outcome(ctx); err != nil {
 		return x, err
 	}
+	summary := s.known.Summary
 	if summary.Invariant != provenance.NoRuleID {
 		x.Conflict = summary.DescribeConflict()
 	}
 	x.Cause = summary.Cause()
-	s := Subject{Run: judged, Space: NoSpace}
 	style := scene.Style{Width: max(screenWidth, laneWidth*float64(len(judged.Run.Nodes())))}
 	if x.Diagram, err = s.SpaceTime(ctx, lamport.Options{Style: style}); err != nil {
 		return x, err

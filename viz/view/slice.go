@@ -25,8 +25,8 @@ const (
 )
 
 // slice draws as much of a violation's causal slice as fits a column.
-func (s Subject) slice(ctx context.Context, e *editor, violated []provenance.Goal, o lineage.Options) (*scene.Scene, error) {
-	summary, err := provenance.Summarize(ctx, s.Run.Run, violated...)
+func (s Subject) slice(ctx context.Context, e *editor, o lineage.Options) (*scene.Scene, error) {
+	summary, err := s.summary(ctx)
 	if err != nil {
 		return nil, err
 	}
