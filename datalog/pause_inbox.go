@@ -6,7 +6,8 @@ import (
 )
 
 // inboxKey identifies a helper in which tuples wait. A paused node shows its initial tuples, which
-// are the facts of time 1 and boot, because they make up its state before its first step.
+// are the facts of time 1 and boot, because they make up its state before its first step. A fact with
+// a range of times waits in the same way, so that what the node derived from it does not disappear.
 type inboxKey struct {
 	relation RelID
 	initial  bool
@@ -27,7 +28,7 @@ func (p *pausing) holdBack(rules int) {
 			inbox := p.inboxOfFact(id, int(r.lastRound()))
 			p.edit(i).Head.Relation = inbox
 		case r.Everywhere && r.lastRound() > 0:
-			p.copyRule(i, p.inbox(id, false), Deductive)
+			p.copyRule(i, p.inbox(id, !p.legacy), Deductive)
 		}
 	}
 	p.holdBackFacts()
@@ -52,7 +53,7 @@ func (p *pausing) holdBackFacts() {
 			p.Facts[i].Relation = p.inboxOfFact(f.Relation, f.Time)
 			continue
 		}
-		f.Relation = p.inbox(f.Relation, false)
+		f.Relation = p.inbox(f.Relation, !p.legacy)
 		if i+1 == len(ranged) || !p.Facts[i].continuedBy(p.Facts[i+1]) {
 			p.Facts = append(p.Facts, f)
 		}
@@ -98,7 +99,7 @@ func (p *pausing) inbox(id RelID, initial bool) RelID {
 	p.inboxes[key] = inbox
 	waits, paused := holds(inbox, x...), holds(p.paused, x[0])
 	if initial {
-		p.source = "a node starts with its facts of time 1"
+		p.source = "a paused node keeps its initial facts and its facts with a range of times"
 		p.add(Deductive, holds(id, x...), waits)
 	} else {
 		p.source = "messages and facts wait until a paused node resumes"

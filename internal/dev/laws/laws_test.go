@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"molly/datalog"
+	"molly/datalog/naive"
 	"molly/dedalus"
 	"molly/failure"
 	"molly/internal/dev/causes"
@@ -120,6 +121,26 @@ func TestGapsAreReported(t *testing.T) {
 	for _, want := range []string{"only 0 of 1", `case "rare"`, "both ghosts and pauses"} {
 		if !strings.Contains(gaps, want) {
 			t.Errorf("no gap mentions %q", want)
+		}
+	}
+}
+
+// A range fact that ended during a pause took the persistent tuples that were derived from it along.
+func TestRangeFactEndsInPause(t *testing.T) {
+	program, found := dedalus.ParseString("range.ded", `// molly: nodes=a eot=6 eff=6 pauses=1
+		persistent log;
+		start("a", 1)@2..3;
+		log(N, V) :- start(N, V);`)
+	if program == nil {
+		t.Fatal(found.Errors())
+	}
+	spec := must(program.Setting(dedalus.Settings{})).Spec
+	p := must(program.Datalog().WithChoices([]string{"a"}, spec))
+	run := must(naive.Run(p, []string{"a"}, spec, failure.NewScenario(failure.PauseOf("a", 2, 6))))
+	log, _ := p.Lookup("log")
+	for time := 2; time <= spec.EOT; time++ {
+		if !run.Holds(log, time, []datalog.Value{datalog.String("a"), datalog.Int(1)}) {
+			t.Errorf("log is empty at time %d", time)
 		}
 	}
 }

@@ -259,7 +259,7 @@ func (in *interpreter) stated(r *relation) (tuples, events, initial table) {
 			if !here || !present {
 				continue
 			}
-			if f.May == nil && !r.ghost && in.time == 1 && isEvent(f.Head.Time) {
+			if f.May == nil && !r.ghost && (in.time == 1 || !isEvent(f.Head.Time)) {
 				initial = append(initial, t)
 			} else if f.May == nil && !r.ghost {
 				events = append(events, t)
