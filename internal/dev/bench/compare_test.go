@@ -116,7 +116,7 @@ func BenchmarkBaseline(b *testing.B) {
 		"raft-long":   "verify agreement/raft -t 20 -f 19 -D MaxTerm=3",
 		"raft-five":   "verify agreement/raft -t 14 -f 13 -D MaxTerm=3 -N a,b,c,d,e",
 		"paxos-five":  "verify agreement/multi-paxos -t 16 -f 15 -N a,b,c,d,e",
-		"outage":      "verify agreement/raft-stable -t 14 -f 13",
+		"outage":      "verify agreement/raft-stable -t 24 -f 23",
 		"prove-raft":  "prove agreement/raft",
 		"prove-paxos": "prove agreement/multi-paxos",
 	} {
