@@ -56,7 +56,7 @@ func (p *Program) Unmatchable(r *Rule, nodes []string) (m Mismatch, found bool) 
 func (p *Program) unmatched(a Atom, column int, v Value, held *flow) UnmatchedString {
 	m := UnmatchedString{Wanted: v.Text(), Held: slices.Sorted(maps.Keys(held.strings))}
 	m.Pos, m.Relation = a.Pos, a.Relation
-	m.Text = fmt.Sprintf("column %d of %s never holds %v", column+1, p.Relations[a.Relation].Name, v)
+	m.Text = fmt.Sprintf("column %d of %s never holds %v", column+1, p.SourceName(a.Relation), v)
 	m.Meant = nearest.Typo(m.Wanted, m.Held)
 	return m
 }

@@ -62,13 +62,19 @@ func (m *machine) limitError(what string) error {
 	return e
 }
 
-// Largest returns the three largest relations, largest first.
+// Largest returns the three largest relations, largest first. Each includes the facts of its helpers.
 func (l *Lineage) Largest() []RelationSize {
 	sizes := make([]RelationSize, len(l.program.Relations))
-	for i := range l.tables {
-		r := i % len(sizes)
-		sizes[r].Name = l.program.Relations[r].Name
-		sizes[r].Facts += l.tables[i].n
+	for r := range datalog.RelID(len(sizes)) {
+		name := l.program.SourceName(r)
+		source, ok := l.program.Lookup(name)
+		if !ok {
+			source = r
+		}
+		sizes[source].Name = name
+		for i := int(r); i < len(l.tables); i += len(sizes) {
+			sizes[source].Facts += l.tables[i].n
+		}
 	}
 	slices.SortStableFunc(sizes, func(a, b RelationSize) int { return cmp.Compare(b.Facts, a.Facts) })
 	var largest []RelationSize

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"sync"
 
 	"molly/datalog"
@@ -128,11 +129,12 @@ func (t Tuple) MarshalJSON() ([]byte, error) { return json.Marshal(t.Args) }
 
 // CommandType returns the type of the command that adds a tuple to a relation. The decisions of a
 // may, fault or choose rule have a type such as fault:corrupt, named after the head of the rule, and
-// a write to a keyed relation has one such as write:term.
+// a fact of a keyed or ghost relation has one such as write:term or fact:history.
 func CommandType(r datalog.Relation) string {
 	c := r.Choice
-	if r.Purpose == datalog.WriteHelper {
-		return "write:" + r.For
+	if r.Purpose == datalog.WriteHelper || r.Purpose == datalog.FactHelper {
+		number := strings.TrimPrefix(r.Name, r.For+"."+string(r.Purpose)) // if the relation has several
+		return string(r.Purpose) + ":" + r.For + number
 	}
 	if c == nil {
 		return r.Name
