@@ -60,6 +60,11 @@ func adviseOnFiles(root *cobra.Command) {
 		next := c.Args
 		c.Args = func(c *cobra.Command, args []string) error {
 			err := checkFiles(c, args)
+			if err != nil && slices.ContainsFunc([]string{"json", "format", "junit"}, c.Flags().Changed) {
+				// The command still runs, so that its machine-readable output reports the file.
+				fmt.Fprintf(c.ErrOrStderr(), "molly: %v\n", err)
+				err = nil
+			}
 			if err != nil || next == nil {
 				return err
 			}
@@ -80,10 +85,6 @@ func adviseOnFiles(root *cobra.Command) {
 }
 
 func checkFiles(c *cobra.Command, args []string) error {
-	// Machine-readable output keeps its own report of a bad file.
-	if slices.ContainsFunc([]string{"json", "format", "junit"}, c.Flags().Changed) {
-		return nil
-	}
 	for _, f := range flagInputs {
 		if f.command == c.Name() && c.Flags().Changed(f.flag) {
 			return f.check(fmt.Sprintf("%s --%s", f.command, f.flag), c.Flag(f.flag).Value.String())
