@@ -311,19 +311,25 @@ func TestDocumentedCommands(t *testing.T) {
 			fmt.Fprintf(&tables, "| `molly %s` | %s |\n", name, findCommand(root, name).Short)
 		}
 	}
-	page := readPage(t, "docs/cli.md")
-	before, rest, _ := strings.Cut(page, "<!-- commands -->\n")
+	checkGenerated(t, "docs/cli.md", "commands", tables.String())
+}
+
+// checkGenerated compares a generated section of a page with its text, or rewrites it under -update.
+func checkGenerated(t *testing.T, name, section, text string) {
+	t.Helper()
+	page, start := readPage(t, name), "<!-- "+section+" -->\n"
+	before, rest, _ := strings.Cut(page, start)
 	_, after, _ := strings.Cut(rest, "<!-- end -->")
-	want := before + "<!-- commands -->\n" + tables.String() + "<!-- end -->" + after
+	want := before + start + text + "<!-- end -->" + after
 	switch {
 	case page == want:
 	case *update:
-		err := os.WriteFile("../../docs/cli.md", []byte(want), 0o666)
+		err := os.WriteFile(filepath.Join("../..", name), []byte(want), 0o666)
 		if err != nil {
 			t.Fatal(err)
 		}
 	default:
-		t.Error("docs/cli.md lists other commands; go test ./cmd/molly -run TestDocumentedCommands -update rewrites it")
+		t.Errorf("%s lists other %s; go test ./cmd/molly -run %s -update rewrites it", name, section, t.Name())
 	}
 }
 

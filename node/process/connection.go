@@ -40,12 +40,14 @@ type Limits struct {
 	AllowExit bool
 }
 
+const defaultSize = 16 << 20
+
 func (l Limits) orDefault() Limits {
 	if l.Answer == 0 {
 		l.Answer = 5 * time.Second
 	}
 	if l.Size == 0 {
-		l.Size = 16 << 20
+		l.Size = defaultSize
 	}
 	return l
 }
