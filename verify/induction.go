@@ -90,6 +90,9 @@ func (p *partialSpaces) complete() error {
 		return err
 	}
 	p.setSpace(space)
+	if wait := p.options.beforeWitnesses; wait != nil {
+		wait()
+	}
 	return p.crossCheck(p.free, space.Circuit.Evaluate(nil))
 }
 

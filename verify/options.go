@@ -89,6 +89,7 @@ type Options struct {
 	Prover Prover
 
 	beforeEvaluation func() // if set, IC3 calls it before it evaluates the whole failure model
+	beforeWitnesses  func() // if set, is called when that evaluation is needed only for witnesses
 
 	rival          bool // the search competes with a symbolic one; see race
 	raceAlways     bool // for tests: start the rivals at once

@@ -61,6 +61,7 @@ type race struct {
 	enumerating atomic.Bool  // IC3 waits meanwhile, so that a race needs only two cores
 	inducing    atomic.Bool  // IC3 is running
 	proofWork   atomic.Int64 // of IC3 so far
+	witnessing  atomic.Value // the Strategy that first had only witnesses left to find
 	executions  atomic.Int64 // of the enumeration so far
 	winner      atomic.Pointer[Verdict]
 	panicked    atomic.Pointer[string]
@@ -78,6 +79,10 @@ func (w *World) race(ctx context.Context, o Options) (*Verdict, error) {
 	ctx, r.overtake = context.WithCancelCause(ctx)
 	defer r.overtake(nil)
 	o.Progress = r.observe
+	o.beforeWitnesses = func() {
+		r.witnessing.CompareAndSwap(nil, Symbolic)
+		r.advance(0)
+	}
 	if o.raceAlways {
 		_, _ = w.Free(ctx) // decide reports the error
 		r.advance(0)
@@ -154,6 +159,9 @@ func (r *race) givesWay() bool {
 	if r.enumerating.Load() {
 		return r.ahead > r.cost.work
 	}
+	if r.witnessing.Load() == IC3 {
+		return r.inducing.Load()
+	}
 	return r.inducing.Load() && r.waited < r.ahead/yieldShare && r.proofWork.Load() < proofAllowance
 }
 
@@ -167,9 +175,9 @@ func (r *race) start(strategy Strategy) {
 		defer cancel()
 		return r.options.Prover(meter.With(ctx, r.pace(ctx, cancel)))
 	}
-	o.beforeEvaluation = r.awaitSolving
 	ctx := r.ctx
 	if strategy == IC3 { // the search for witnesses is counted, but not paced
+		o.beforeEvaluation, o.beforeWitnesses = r.awaitSolving, r.claimWitnesses
 		ctx = meter.With(ctx, func(work meter.Work) { r.proofWork.Add(work) })
 	}
 	r.rivals.Go(func() {
@@ -196,8 +204,19 @@ func (r *race) start(strategy Strategy) {
 // awaitSolving blocks IC3 before it evaluates the whole failure model, until SAT queries are most of
 // the symbolic search's work. A proof saves only those, so IC3 would just repeat that search.
 func (r *race) awaitSolving() {
-	r.inducing.Store(false)
-	for r.ctx.Err() == nil && !r.final.Load() && 2*r.solving.Load() < r.work.Load() {
+	r.suspendProof(func() bool { return r.witnessing.Load() == Symbolic || 2*r.solving.Load() < r.work.Load() })
+}
+
+// claimWitnesses is called when IC3 has evaluated the whole failure model. Both strategies would now
+// solve the same queries for witnesses, so only the first to get here continues.
+func (r *race) claimWitnesses() {
+	r.suspendProof(func() bool { return !r.witnessing.CompareAndSwap(nil, IC3) })
+}
+
+// suspendProof blocks IC3 while a condition holds and the symbolic search runs.
+func (r *race) suspendProof(condition func() bool) {
+	for r.ctx.Err() == nil && !r.final.Load() && condition() {
+		r.inducing.Store(false)
 		time.Sleep(pollInterval)
 	}
 	r.inducing.Store(true)

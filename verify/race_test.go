@@ -144,6 +144,23 @@ func TestProofNeedsTimeToRecover(t *testing.T) {
 	}
 }
 
+// A run that ends before the broadcast starts needs a long recovery, which a later EOT rules out.
+func TestProofSkipsStartup(t *testing.T) {
+	late := strings.Replace(broadcast, "@1;", "@8;", 1)
+	for bounds, want := range map[string]verify.Kind{
+		"eot=9 eff=8": verify.Certified, "eot=60 eff=59": verify.Certified,
+		"eot=9 eff=9": verify.Unknown, "eot=60 eff=60": verify.Unknown,
+	} {
+		p, o := problem(t, "// molly: crashes=0 nodes=a,b,c "+bounds+late)
+		symbolic := result(verify.Verify(t.Context(), p.Datalog(), o))
+		o.Strategy = verify.IC3
+		v, err := verify.Verify(t.Context(), p.Datalog(), o)
+		if v.Kind != want || want == verify.Certified && result(v, err) != symbolic {
+			t.Errorf("%s: %s\nwant %s\nsymbolic: %s", bounds, result(v, err), want, symbolic)
+		}
+	}
+}
+
 // A late misdirected message is beyond the short runs that IC3 evaluates for witnesses.
 func TestProofKeepsLateWarnings(t *testing.T) {
 	p, o := problem(t, "// molly: eot=40 eff=2 crashes=0 nodes=a,b,c"+broadcast+`

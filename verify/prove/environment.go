@@ -102,7 +102,8 @@ func (s *system) failureFree() *eval.Environment {
 // environment builds the clock, the faults and the inputs of a round.
 func (s *system) environment() *eval.Environment {
 	p, env := s.program, s.failureFree()
-	last := max(s.lastNamed+1, env.LastNow, s.lastTime(p.Crash, 2), s.lastTime(p.Outage, 2), s.lastTime(p.Outage, 3))
+	last := max(s.lastNamed+1, s.earliestEnd, env.LastNow,
+		s.lastTime(p.Crash, 2), s.lastTime(p.Outage, 2), s.lastTime(p.Outage, 3))
 	for time := 2; time <= last; time++ {
 		s.set(clockName(time), s.reached(time-1))
 	}

@@ -33,7 +33,7 @@ func (s *system) checkProperties(run, twin *eval.Round) {
 	for _, f := range required {
 		missing = append(missing, c.And(f.Lit, f.In(held).Not()))
 	}
-	s.violation = c.And(c.Or(missing...), s.canEnd)
+	s.violation = c.And(c.Or(missing...), s.canEnd, s.reached(s.earliestEnd))
 
 	for _, q := range append(p.Invariants(), p.Claims()...) {
 		var lit circuit.Lit

@@ -42,6 +42,7 @@ type Options struct {
 	// the verdict is Unknown.
 	SearchEOT, SearchEFF int
 
+	earliestEnd    int  // pre and post are checked only from this time on
 	relativeTimes  bool // store times relative to the clock; see deadlines
 	skipSimulation bool // lets tests leave everything to IC3
 	skipProbe      bool // spares tests of finite programs the time of probeGrowth

@@ -70,7 +70,7 @@ func (b *batch) draw(inputs []input, style int, calm bool) []uint64 {
 
 // horizon estimates how many rounds the protocol needs.
 func (s *system) horizon() int {
-	longest := s.lastNamed
+	longest := max(s.lastNamed, s.earliestEnd)
 	for _, t := range s.timers {
 		longest = max(longest, int(t.bound))
 	}

@@ -24,6 +24,7 @@ type search struct {
 	// whether the invariant holds.
 	available *int
 	gates     int // of the latest system
+	rounds    int // its horizon
 }
 
 // window is the number of successive recovery times that one IC3 prover can try. Each needs a latch,
@@ -37,7 +38,7 @@ func (h *search) run(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		h.result.Latches, h.gates = s.base, s.Circuit.Len()
+		h.result.Latches, h.gates, h.rounds = s.base, s.Circuit.Len(), s.horizon()
 		v := s.survey(ctx, escaping, true)
 		if v.escapes == nil {
 			if err = h.review(ctx, s, v); err == nil && !h.decided() {
