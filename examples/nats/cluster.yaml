@@ -1,7 +1,7 @@
-options: {workload: g-set, rate: 5} # each read fetches the whole stream
-simulation:
-  # All faults except disk-full, after which NATS disables JetStream until it is restarted.
-  nemesis: [partition, cut, loss, delay, duplicate, reset, pause, kill, power, kill-all, power-all, slow-disk, clock]
+options:
+  workload: g-set
+  rate: 5 # each read fetches the whole stream
+  settle: 30s # JetStream can take 10 s to elect a leader
 ports: [client, route]
 servers:
   - command: ./nats-server --config {{.Dir}}/nats.conf {{.Args}}

@@ -135,6 +135,9 @@ func (r *run) noteError(in *Input, reply json.RawMessage) string {
 	}
 	_ = json.Unmarshal(reply, &failure) // both fields are optional
 	stats, answer := &r.trace.Stats, fmt.Sprintf("answered %s with %.1000s", in.Op.F, reply)
+	if failure.Text != "" {
+		answer = fmt.Sprintf("answered %s with error %d: %.1000q", in.Op.F, failure.Code, failure.Text)
+	}
 	if in.Op.F == history.CAS && failure.Code == workload.NotSupported {
 		stats.LacksCAS = true
 		if in.ID != 0 {

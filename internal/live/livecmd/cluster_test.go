@@ -113,5 +113,5 @@ func TestWithoutCompareAndSet(t *testing.T) {
 
 func TestErrorOfAFinalRead(t *testing.T) {
 	expect(t, patient+"-w broadcast --nodes 1 --runs 1 --bin 'SELF bad unreadable'", 3,
-		"completed no final read", `it answered read with {"code":11`, "stream not found")
+		"completed no final read", `it answered read with error 11: "`, "stream not found")
 }

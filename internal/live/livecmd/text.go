@@ -7,6 +7,7 @@ import (
 	"molly/internal/base/numeral"
 	"molly/internal/base/shell"
 	"molly/internal/front/cli"
+	"molly/internal/live"
 	"molly/internal/live/search"
 	"molly/internal/live/view"
 	"molly/internal/live/workload"
@@ -91,6 +92,9 @@ func printFailure(t *cli.Tool, g *group) {
 	if len(witnesses) > 0 {
 		t.Printf("Witnesses:\n")
 		list(witnesses, maxWitnesses)
+	}
+	if g.Violation.Kind == live.NoProgress {
+		t.Printf("If the system may take longer to recover, raise --settle.\n")
 	}
 	t.Printf("Found with seed %s.", strings.Join(g.seeds, ", "))
 	switch {
