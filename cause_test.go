@@ -15,6 +15,7 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/dev/causes"
+	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/protocols"
 	"molly/viz/lineage"
@@ -133,6 +134,7 @@ func (s accountSizes) check(t *testing.T) {
 }
 
 func TestCausesShowTheBug(t *testing.T) {
+	tier.Slow(t, "checks the whole library")
 	var sizes accountSizes
 	for name, patterns := range map[string][]string{
 		"flush":  {`input flush\("f"\); stores saved\("f"\)`, `cannot store data\("f"\) because saved\("f"\) holds`},

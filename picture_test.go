@@ -9,6 +9,7 @@ import (
 	"molly"
 	"molly/failure"
 	"molly/internal/dev/scenes"
+	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/provenance"
 	"molly/verify/expect"
@@ -21,6 +22,7 @@ import (
 // as wide as they have to be, and laid out for a column and for a page of print. No text leaves the paper,
 // covers other text or is smaller than 7 points; no boxes meet; every fault has a mark that is not faint.
 func TestPicturesOfTheLibrary(t *testing.T) {
+	tier.Slow(t, "checks the whole library")
 	list, err := molly.Protocols()
 	if err != nil {
 		t.Fatal(err)

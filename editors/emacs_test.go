@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"molly/dedalus/highlight"
+	"molly/internal/dev/tier"
 )
 
 var faces = map[string]highlight.Class{
@@ -40,6 +41,7 @@ func emacs(t *testing.T, function string) *exec.Cmd {
 
 // The faces of Emacs agree with the tool's own tokens.
 func TestEmacs(t *testing.T) {
+	tier.Slow(t, "starts an editor")
 	list := sample(programs(t))
 	for i, runs := range asked[[]run](t, emacs(t, "faces"), list) {
 		compare(t, list[i], classes(t, list[i].text, runs, faces))
@@ -48,6 +50,7 @@ func TestEmacs(t *testing.T) {
 
 // Emacs indents as molly fmt does.
 func TestEmacsIndents(t *testing.T) {
+	tier.Slow(t, "starts an editor")
 	list, want := flattened(t)
 	for i, got := range asked[string](t, emacs(t, "indented"), list) {
 		if got != want[i] {

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"molly/dedalus/highlight"
+	"molly/internal/dev/tier"
 )
 
 // scopeClass is what the last scope of a byte that is in the list says about its class.
@@ -66,6 +67,7 @@ func textmate(t *testing.T) func(text string) []highlight.Class {
 
 // Every token of every program has the scope that the tool's own tokens and roles call for.
 func TestGrammar(t *testing.T) {
+	tier.Slow(t, "checks the whole library")
 	classify := textmate(t)
 	for _, p := range programs(t) {
 		compare(t, p, classify(p.text))
@@ -77,6 +79,7 @@ var columnsBelow = regexp.MustCompile(`[\w.?]\s*\n\s*\(`)
 
 // What is being typed is coloured, too: programs with a piece left out, twice, or from elsewhere.
 func TestGrammarOnBrokenPrograms(t *testing.T) {
+	tier.Slow(t, "checks the whole library")
 	classify := textmate(t)
 	list := programs(t)
 	r := rand.New(rand.NewPCG(1, 2))

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"molly/dedalus/highlight"
+	"molly/internal/dev/tier"
 )
 
 var groups = map[string]highlight.Class{
@@ -67,6 +68,7 @@ var groups = map[string]highlight.Class{
 
 // The syntax groups of Vim and Neovim agree with the tool's own tokens.
 func TestVim(t *testing.T) {
+	tier.Slow(t, "starts an editor")
 	vims(t, func(t *testing.T, start []string) {
 		list := sample(programs(t))
 		for i, runs := range vim[[]run](t, start, "groups", list) {
@@ -77,6 +79,7 @@ func TestVim(t *testing.T) {
 
 // Vim and Neovim indent as molly fmt does.
 func TestVimIndents(t *testing.T) {
+	tier.Slow(t, "starts an editor")
 	vims(t, func(t *testing.T, start []string) {
 		list, want := flattened(t)
 		for i, got := range vim[string](t, start, "indented", list) {

@@ -9,6 +9,7 @@ import (
 	"molly/datalog"
 	"molly/datalog/naive"
 	"molly/dedalus"
+	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/protocols"
 	"molly/verify"
@@ -118,6 +119,7 @@ func naivelyBroken(t *testing.T, p *datalog.Program, e expect.Expectation) bool 
 // Where the paper's combinations are below a million, all scenarios are run, too. Every
 // counterexample that is named is one when it is run, also by the reference evaluator.
 func TestExpectationsAreConfirmed(t *testing.T) {
+	tier.Slow(t, "checks the whole library")
 	million := big.NewInt(1_000_000)
 	enumerated := 0
 	for _, p := range protocols.All() {

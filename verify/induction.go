@@ -72,6 +72,9 @@ type partialSpaces struct {
 func (p *partialSpaces) build(spec failure.Spec) (space *eval.Space, err error) {
 	spec.Skew = p.options.Spec.Skew // the program has been rewritten for it
 	if p.built[spec] == nil {
+		if wait := p.options.beforeEvaluation; wait != nil && spec == p.options.Spec {
+			wait()
+		}
 		p.built[spec], err = p.eval.Build(p.ctx, spec, eval.BuildOptions{Project: true, SweepAbove: 2 * p.proof.RoundSize})
 	}
 	return p.built[spec], tooLarge(err)
@@ -81,9 +84,6 @@ func (p *partialSpaces) build(spec failure.Spec) (space *eval.Space, err error) 
 func (p *partialSpaces) complete() error {
 	if p.space != nil {
 		return nil
-	}
-	if wait := p.options.beforeEvaluation; wait != nil {
-		wait()
 	}
 	space, err := p.build(p.options.Spec)
 	if err != nil {

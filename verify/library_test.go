@@ -7,12 +7,14 @@ import (
 
 	"molly/circuit/bdd"
 	"molly/dedalus"
+	"molly/internal/dev/tier"
 	"molly/protocols"
 )
 
 // Every protocol of the library is counted, and nothing violates where and only where the
 // search certifies; the fewest faults are those of the counterexample.
 func TestCountLibrary(t *testing.T) {
+	tier.Slow(t, "checks the whole library")
 	counted := 0
 	for _, entry := range protocols.All() {
 		p, _ := dedalus.Loader{Library: protocols.Library()}.LoadShipped(entry.Name)

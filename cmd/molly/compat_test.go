@@ -10,16 +10,9 @@ import (
 	"molly/internal/dev/tier"
 )
 
-// secondTier lists the expensive manifests.
-var secondTier = map[string]string{
-	"async": "solves large problems",
-	"hard":  "solves large problems",
-	"code":  "starts many processes",
-	"nodes": "starts many processes",
-}
-
 // TestManifests runs every testdata/GROUP/NAME directory that has a manifest.tsv.
 func TestManifests(t *testing.T) {
+	tier.Slow(t, "starts many processes")
 	t.Parallel()
 	manifests, err := filepath.Glob("testdata/*/*/manifest.tsv")
 	if err != nil || len(manifests) == 0 {
@@ -28,10 +21,6 @@ func TestManifests(t *testing.T) {
 	for _, manifest := range manifests {
 		dir := filepath.Dir(manifest)
 		t.Run(filepath.Base(dir), func(t *testing.T) {
-			reason, expensive := secondTier[filepath.Base(dir)]
-			if expensive {
-				tier.Second(t, reason)
-			}
 			compat.RunManifest(t, dir)
 		})
 	}

@@ -18,12 +18,14 @@ import (
 	"time"
 
 	"molly/eval"
+	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/verify"
 )
 
 // An interrupt ends a search cleanly, with its own code.
 func TestInterrupt(t *testing.T) {
+	tier.Slow(t, "starts many processes")
 	if testing.Short() {
 		t.Skip("takes two seconds")
 	}
@@ -132,6 +134,7 @@ func waiting(t *testing.T, args ...string) {
 
 // One interrupt ends what cannot listen to it, too, such as a write that nobody reads.
 func TestInterruptedWrite(t *testing.T) {
+	tier.Slow(t, "starts many processes")
 	if testing.Short() {
 		t.Skip("takes two seconds")
 	}
@@ -177,6 +180,7 @@ p("a", "b")@1; p(N, X)@next :- p(N, X);`
 
 // On a terminal there is colour, and a bar that goes away; NO_COLOR takes the colour.
 func TestTerminal(t *testing.T) {
+	tier.Slow(t, "starts many processes")
 	if testing.Short() {
 		t.Skip("takes a second")
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"molly/explore/fuzz"
+	"molly/internal/dev/tier"
 	"molly/node"
 	"molly/node/host"
 	"molly/node/sample/lock"
@@ -28,6 +29,7 @@ func locksMain() {
 // TestBothBinaries runs the same scripts against molly and a node/host program. $TARGET is the
 // word that selects the lock sample.
 func TestBothBinaries(t *testing.T) {
+	tier.Slow(t, "starts many processes")
 	for program, word := range map[string]string{"molly": "lock", "locks": "--fifo=false"} {
 		t.Run(program, func(t *testing.T) {
 			testscript.Run(t, testscript.Params{

@@ -7,10 +7,13 @@ import (
 	"os/exec"
 	"regexp"
 	"testing"
+
+	"molly/internal/dev/tier"
 )
 
 // Each kind of figure compiles with pdfLaTeX and fits the columns of a two-column article.
 func TestFiguresInArticle(t *testing.T) {
+	tier.Slow(t, "runs LaTeX")
 	if _, err := exec.LookPath("pdflatex"); err != nil {
 		t.Skip(err)
 	}

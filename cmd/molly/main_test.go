@@ -73,7 +73,7 @@ func TestScripts(t *testing.T) {
 			case "long":
 				return !volume.Reduced(), nil
 			case "all":
-				return tier.All(), nil
+				return tier.Enabled(), nil
 			}
 			return false, errors.New("unknown condition " + name)
 		},

@@ -11,6 +11,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 )
 
@@ -34,6 +35,7 @@ func runShards(t *testing.T, line string, n int) (dir string) {
 }
 
 func TestMergeEqualsOneMachine(t *testing.T) {
+	tier.Slow(t, "starts many processes")
 	const broken = "fuzz lock --bug any-unlock --runs 40 "
 	const perf = "perf randtree --train 0 --learn 10 --effort 1000 --continuations 2 "
 	for line, code := range map[string]int{

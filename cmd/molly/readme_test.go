@@ -15,6 +15,7 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/dev/tier"
 	"molly/verify"
 )
 
@@ -51,6 +52,7 @@ var (
 // A block of a page is the text between its fences; a block of a program or a script whose
 // first line names a file is that file.
 func TestSessions(t *testing.T) {
+	tier.Slow(t, "starts many processes")
 	for _, name := range docPages(t) {
 		// The fuzzing tutorial needs a Go module and has its own test.
 		if name == "docs/tutorial-fuzz.md" || !console.MatchString(readPage(t, name)) {

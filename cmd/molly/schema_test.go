@@ -22,6 +22,7 @@ import (
 	"molly/explore/replay"
 	"molly/export/wire"
 	"molly/failure"
+	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/node"
 	"molly/node/trace"
@@ -150,6 +151,7 @@ var shared = strings.Fields("async lostMessages arrivals clockOffsets pauses pau
 // Everything that commands print with --json is as molly schema says, for all protocols that
 // ship with molly; and there is nothing in the schema that no command prints.
 func TestOutputFitsSchema(t *testing.T) {
+	tier.Slow(t, "starts many processes")
 	j := newJudge(t)
 	folder := t.TempDir()
 	for _, dir := range []string{"testdata/cases", "testdata/compat/9c7cf0f/names", "../../docs"} {

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"molly/explore/fuzz"
+	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/node"
 )
@@ -24,6 +25,7 @@ func campaign(t testing.TB, s *node.System, plan fuzz.Plan, seed uint64, runs in
 }
 
 func TestDefaultPlan(t *testing.T) {
+	tier.Slow(t, "runs many campaigns")
 	more := slices.Concat(replicated[1:], heldOut, heldOutReplicated)
 	for _, p := range slices.Concat(protocols, replicated[:1], more[:volume.Of(0, len(more))]) {
 		// These bugs need thousands of runs; the benchmark tracks them.

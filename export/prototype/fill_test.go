@@ -17,6 +17,7 @@ import (
 	"molly/datalog"
 	"molly/dedalus"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/protocols"
 	"molly/verify"
@@ -29,6 +30,7 @@ const odd = "// molly: eot=3 eff=2\np(\"a\\\"<&\\\\\", \"\")@1; p(\"é→\", \"a
 // The folder has the runs, and lineages in which every goal follows from facts: on the library, on
 // random programs, whose tuples hold each other up, too.
 func TestFill(t *testing.T) {
+	tier.Slow(t, "exports many runs")
 	seen, goals := 0, 0
 	check := func(i int, name string, p *datalog.Program, o verify.Options) {
 		t.Helper()

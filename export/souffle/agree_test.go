@@ -19,6 +19,7 @@ import (
 	"molly/failure"
 	"molly/internal/dev/clingo"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/verify"
 )
@@ -123,6 +124,7 @@ func compare(t *testing.T, x Execution) string {
 
 // derived asks Soufflé, or else clingo.
 func derived(t *testing.T, x Execution, text string) []string {
+	tier.Slow(t, "runs Soufflé or clingo")
 	if path, err := exec.LookPath("souffle"); err == nil {
 		return bySouffle(t, path, x, text)
 	}

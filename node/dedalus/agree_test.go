@@ -18,6 +18,7 @@ import (
 	"molly/explore"
 	"molly/failure"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/node"
 	"molly/node/dedalus"
@@ -267,6 +268,7 @@ func TestAgrees(t *testing.T) {
 
 // Protocols of the library likewise: what is certified, and what is violated.
 func TestLibraryAgrees(t *testing.T) {
+	tier.Slow(t, "checks the whole library")
 	for _, c := range []struct {
 		name     string
 		eot      int

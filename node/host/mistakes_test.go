@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"molly/internal/dev/tier"
 	"molly/node"
 	"molly/node/actor"
 	"molly/node/host"
@@ -178,6 +179,7 @@ func TestActorMistakes(t *testing.T) {
 }
 
 func TestTime(t *testing.T) {
+	tier.Slow(t, "runs many campaigns")
 	const both = "--never=a.Holds and b.Holds"
 	expectRun(t, "lease", 3, "the nodes read the clock", "explore", both, "--fires=2")
 	expectRun(t, "lease", 3, "add --clock", "fuzz", both, "--runs=5", "--clock=false")

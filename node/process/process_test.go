@@ -17,6 +17,7 @@ import (
 
 	"molly/explore/fuzz"
 	"molly/internal/dev/python"
+	"molly/internal/dev/tier"
 	"molly/node"
 	"molly/node/nodetest"
 )
@@ -253,11 +254,13 @@ func lock(t testing.TB) *node.System {
 }
 
 func TestPythonSample(t *testing.T) {
+	tier.Slow(t, "starts many processes")
 	s := lock(t)
 	nodetest.Replays(t, s, fuzz.Plan{Events: 120, Timer: 0.3, Crash: 0.01, Restart: 0.2, Duplicate: 0.02, Drop: 0.02}, 10)
 }
 
 func TestJavaScriptSample(t *testing.T) {
+	tier.Slow(t, "starts many processes")
 	program, err := exec.LookPath("node")
 	if err != nil {
 		t.Skip("node is not installed: the sample in JavaScript is not run")

@@ -16,6 +16,7 @@ import (
 	"molly/failure"
 	"molly/internal/base/textfile"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/protocols"
 	"molly/verify"
@@ -86,6 +87,7 @@ var slow = []string{"agreement/raft-election ⟨20,19,1⟩", "agreement/paxos-st
 
 // Every verdict that the library expects has a valid certificate.
 func TestLibrary(t *testing.T) {
+	tier.Slow(t, "checks the whole library")
 	loader := dedalus.Loader{Library: protocols.Library()}
 	certified := 0
 	for _, p := range protocols.All() {

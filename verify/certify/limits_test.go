@@ -8,12 +8,14 @@ import (
 	"testing"
 
 	"molly/dedalus"
+	"molly/internal/dev/tier"
 	"molly/verify/certify"
 )
 
 // A sum that may have 2^24 values, and two that may have 2^12 each in one row, are too
 // much, and that is said at once.
 func TestTooLarge(t *testing.T) {
+	tier.Slow(t, "solves large problems")
 	for name, head := range map[string]string{"sum": "t(N, sum<K>)", "rows": "t(N, sum<K>, sum<L>)"} {
 		var src strings.Builder
 		bits := map[string]int{"sum": 24, "rows": 12}[name]

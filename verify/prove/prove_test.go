@@ -12,6 +12,7 @@ import (
 
 	"molly/dedalus"
 	"molly/failure"
+	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/protocols"
 	"molly/verify"
@@ -123,6 +124,7 @@ var library = []struct {
 }
 
 func TestLibrary(t *testing.T) {
+	tier.Slow(t, "checks the whole library")
 	for _, test := range library {
 		if test.slow && volume.Reduced() {
 			continue

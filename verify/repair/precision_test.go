@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/verify/repair"
 )
@@ -54,6 +55,7 @@ func bugs(t testing.TB, set string) (list []bug) {
 }
 
 func TestJudgedSuggestions(t *testing.T) {
+	tier.Slow(t, "checks the whole library")
 	for _, set := range []string{"selection", "evaluation"} {
 		all, wide, byDefault := bugs(t, set), map[string]int{}, map[string]int{}
 		for _, b := range all {

@@ -11,6 +11,7 @@ import (
 
 	"molly/dedalus"
 	"molly/dedalus/syntax"
+	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/protocols"
 	"molly/verify"
@@ -106,6 +107,7 @@ func TestFromSimpleToRedundantBroadcast(t *testing.T) {
 }
 
 func TestBundledProtocols(t *testing.T) {
+	tier.Slow(t, "checks the whole library")
 	for i, c := range [][2]string{
 		{"delivery/classic", "make first persistent"},
 		{"commit/2pc-ctp", "none"}, // aborting after a vote is certified here, but unsafe under loss

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/dev/tier"
 	"molly/viz/internal/decimal"
 	"molly/viz/scene"
 )
@@ -67,6 +68,7 @@ func TestEscape(t *testing.T) {
 
 // What is written is read by LaTeX, whatever the texts are.
 func TestCompiles(t *testing.T) {
+	tier.Slow(t, "runs LaTeX")
 	latex, err := exec.LookPath("pdflatex")
 	if err != nil {
 		t.Skip("no pdflatex here: that LaTeX reads the pictures is not tested")

@@ -10,12 +10,15 @@ import (
 	"sync"
 	"testing"
 	"time"
+
+	"molly/internal/dev/tier"
 )
 
 // Run runs clingo, one process at a time, and returns its output. It skips the test if clingo is
-// not installed.
+// not installed, or outside the second tier.
 func Run(t *testing.T, program string, args ...string) []byte {
 	t.Helper()
+	tier.Slow(t, "runs clingo")
 	path, err := exec.LookPath("clingo")
 	if err != nil {
 		t.Skip("clingo is not installed (Debian has it in the package gringo)")

@@ -49,7 +49,7 @@ func (m mutant) caught(t *testing.T) []string {
 	}
 	args := append([]string{"test", "-overlay", overlayFile, "-short", "-count=1", "-timeout=5m"}, strings.Fields(m.packages)...)
 	cmd := exec.Command("go", args...)
-	cmd.Dir = root
+	cmd.Dir, cmd.Env = root, append(os.Environ(), "MOLLY_ALL=1")
 	out, err := cmd.CombinedOutput()
 	if strings.Contains(string(out), "[build failed]") || strings.Contains(string(out), "[setup failed]") {
 		t.Fatalf("the mutant does not build:\n%s", out)

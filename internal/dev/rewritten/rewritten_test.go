@@ -8,6 +8,7 @@ import (
 
 	"molly"
 	"molly/dedalus/syntax"
+	"molly/internal/dev/tier"
 	"molly/verify"
 )
 
@@ -65,6 +66,7 @@ func countRules(p *molly.Program) int {
 }
 
 func TestSameVerdictsWithFewerRules(t *testing.T) {
+	tier.Slow(t, "solves large problems")
 	want, names := specs()
 	for _, spec := range names {
 		t.Run(spec, func(t *testing.T) {

@@ -1,6 +1,6 @@
 // Package tier keeps expensive integration tests out of a plain go test. The second tier has the
-// tests that build programs, run WebAssembly, open a browser, start many processes or solve large
-// problems. It runs if MOLLY_ALL is set, as it is in .ci/run, or if MOLLY_LONG is set.
+// tests that build programs, run WebAssembly, open a browser, run other tools, start many processes
+// or solve large problems. It runs if MOLLY_ALL is set, as it is in .ci/run, or if MOLLY_LONG is set.
 package tier
 
 import (
@@ -8,16 +8,29 @@ import (
 	"testing"
 )
 
-// All reports whether the second tier runs. It never runs with -short.
-func All() bool {
-	return !testing.Short() && (os.Getenv("MOLLY_ALL") != "" || os.Getenv("MOLLY_LONG") != "")
-}
+// Enabled reports whether the environment asks for the second tier.
+func Enabled() bool { return os.Getenv("MOLLY_ALL") != "" || os.Getenv("MOLLY_LONG") != "" }
 
-// Second skips a test unless the second tier runs. Benchmarks are never skipped.
+// All reports whether the whole second tier runs, which -short prevents.
+func All() bool { return Enabled() && !testing.Short() }
+
+// Second skips a test unless the whole second tier runs. Benchmarks are never skipped.
 func Second(t testing.TB, reason string) {
 	t.Helper()
+	skipUnless(t, All(), reason)
+}
+
+// Slow is like Second, but keeps the test under -short, as used by the race detector and by
+// mutation testing. It suits tests that take a few seconds and build nothing.
+func Slow(t testing.TB, reason string) {
+	t.Helper()
+	skipUnless(t, Enabled(), reason)
+}
+
+func skipUnless(t testing.TB, runs bool, reason string) {
+	t.Helper()
 	_, benchmark := t.(*testing.B)
-	if !benchmark && !All() {
+	if !benchmark && !runs {
 		t.Skipf("second tier (%s): set MOLLY_ALL=1", reason)
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"molly/failure"
+	"molly/internal/dev/tier"
 	"molly/protocols"
 	"molly/verify"
 )
@@ -20,6 +21,7 @@ func options() Options { return Options{Library: protocols.Library(), For: time.
 // The programs fail at the paper's bounds, with the paper's number of combinations, and both searches
 // finish after the executions that docs/internals/reproduction.md lists.
 func TestFigure12(t *testing.T) {
+	tier.Slow(t, "reproduces a paper's experiments")
 	ldfi := map[string]string{
 		"delivery/simple": "2", "delivery/retry": "3", "delivery/classic": "2", "commit/2pc": "2",
 		"commit/2pc-ctp": "2", "commit/3pc": "34", "replication/kafka-0.8": "101",

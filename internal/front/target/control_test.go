@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"molly/explore/fuzz"
+	"molly/internal/dev/tier"
 	"molly/internal/front/command"
 	"molly/node"
 )
@@ -17,6 +18,7 @@ var (
 
 // Without a bug no sample violates anything under the plan that it has, whether links keep their order or not.
 func TestControl(t *testing.T) {
+	tier.Slow(t, "runs many campaigns")
 	for _, s := range Samples() {
 		t.Run(s.Name, func(t *testing.T) {
 			events := 0

@@ -9,11 +9,13 @@ import (
 	"testing"
 	"time"
 
+	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 )
 
 // The cases run in real time, so the default is to run only those that do not wait.
 func TestCases(t *testing.T) {
+	tier.Slow(t, "starts many processes")
 	need(t, "python3")
 	t.Chdir("testdata/cases")
 	manifest, err := os.ReadFile("manifest.tsv")
@@ -33,6 +35,7 @@ func TestCases(t *testing.T) {
 }
 
 func TestMaelstromStore(t *testing.T) {
+	tier.Slow(t, "starts many processes")
 	if runtime.GOOS == "windows" {
 		t.Skip("links need a privilege")
 	}

@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"github.com/spf13/cobra"
+
+	"molly/internal/dev/tier"
 )
 
 func writeCluster(t *testing.T, text string) {
@@ -59,6 +61,7 @@ func TestInvalidOptions(t *testing.T) {
 }
 
 func TestStartAndRestartOfProcesses(t *testing.T) {
+	tier.Slow(t, "starts many processes")
 	need(t, "python3")
 	if runtime.GOOS != "linux" {
 		t.Skip("clusters of processes need Linux")
@@ -103,6 +106,7 @@ func TestFaultThatCannotApply(t *testing.T) {
 }
 
 func TestWithoutCompareAndSet(t *testing.T) {
+	tier.Slow(t, "starts many processes")
 	const line = patient + "-w lin-kv --nodes 1 --runs 1 --no-minimize --bin 'SELF register "
 	expect(t, line+"10'", 0, "warning: cas is not supported")
 	expect(t, line+"14'", 3, "no cas operation succeeded", "--no-cas")

@@ -6,9 +6,12 @@ import (
 	"runtime"
 	"strings"
 	"testing"
+
+	"molly/internal/dev/tier"
 )
 
 func TestWorkflow(t *testing.T) {
+	tier.Slow(t, "starts many processes")
 	t.Chdir(t.TempDir())
 	expect(t, patient+"-w echo --node-count 1 --bin 'SELF node echo wrong' --no-minimize --save found", 1,
 		"wrong-echo: ", "Reproduced in 1 of 1 ordered and 1 of 1 wall-clock replays")
@@ -46,11 +49,13 @@ func TestWorkflow(t *testing.T) {
 }
 
 func TestEqualFailuresAreGrouped(t *testing.T) {
+	tier.Slow(t, "starts many processes")
 	expect(t, patient+"-w echo --nodes 2 --runs 2 --keep-going --json --bin SELF -- node echo wrong", 1,
 		`"seeds":["1","2"]`)
 }
 
 func TestBadPrograms(t *testing.T) {
+	tier.Slow(t, "starts many processes")
 	const line = patient + "-w echo --nodes 1 --rate 5 --settle 1ms --no-minimize --bin "
 	expect(t, line+"./missing", 2, "n0 cannot start")
 	if runtime.GOOS != "windows" {
@@ -78,6 +83,7 @@ func TestBadPrograms(t *testing.T) {
 }
 
 func TestRefusingUpdatesIsNotAFix(t *testing.T) {
+	tier.Slow(t, "starts many processes")
 	t.Chdir(t.TempDir())
 	expect(t, patient+"-w broadcast --nodes 1 --settle 1ms --no-minimize --save . --bin 'SELF bad forget'", 1, "lost-value")
 	text := expect(t, "trace lost-value-1.live", 0, "final reads")
@@ -101,6 +107,7 @@ func TestInvalidFlags(t *testing.T) {
 }
 
 func TestOtherLanguages(t *testing.T) {
+	tier.Slow(t, "starts many processes")
 	for _, c := range []struct{ interpreter, script, fix, workload, kind string }{
 		{"python3", "broadcast.py", "--retry", "broadcast", "lost-value"},
 		{"node", "counter.mjs", "--cas", "g-counter", "wrong-count"},

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"molly/internal/dev/livenodes"
+	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/internal/live"
 	"molly/internal/live/view"
@@ -30,6 +31,7 @@ func outcome(t *testing.T, e *Engine, c live.Config, o Options) string {
 
 // Wrong results must be violations. Missing ones must be inconclusive.
 func TestDefects(t *testing.T) {
+	tier.Slow(t, "runs many campaigns")
 	for _, name := range workload.Names() {
 		if name == workload.OpenFlow {
 			continue

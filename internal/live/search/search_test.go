@@ -9,6 +9,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/internal/live"
 	"molly/internal/live/view"
@@ -47,6 +48,7 @@ func firstFailure(t *testing.T, e *Engine, c live.Config, o Options) *live.Trace
 }
 
 func TestWorkloads(t *testing.T) {
+	tier.Slow(t, "runs many campaigns")
 	for _, name := range workload.Names() {
 		if name == "openflow" {
 			continue // tested with its backend

@@ -154,6 +154,7 @@ func (s *suite) execute(ctx context.Context, active []*mutant, seconds int, test
 	script := fmt.Sprintf(`ulimit -t %d; ulimit -v %d; exec "$@"`, seconds, maxKilobytes)
 	cmd := exec.CommandContext(limited, "sh", append([]string{"-c", script, "sh", s.path("test"), "-test.short"}, flags...)...)
 	cmd.Dir, cmd.WaitDelay = s.pkg.Dir, time.Second
+	cmd.Env = append(os.Environ(), "MOLLY_ALL=1") // with -short, this adds only the tests marked tier.Slow
 	out, err := cmd.CombinedOutput()
 	if cmd.ProcessState == nil || ctx.Err() != nil {
 		return result{}, cmp.Or(context.Cause(ctx), err)

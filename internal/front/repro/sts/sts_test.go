@@ -5,6 +5,7 @@ import (
 	"testing"
 	"testing/synctest"
 
+	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/internal/live/view"
 )
@@ -22,6 +23,7 @@ func TestCorrectControllerPasses(t *testing.T) {
 }
 
 func TestBugsAreFound(t *testing.T) {
+	tier.Slow(t, "reproduces a paper's experiments")
 	const exit = "node-exit: n0 exited (panic: "
 	const nilPointer = exit + "runtime error: invalid memory address"
 	violations := map[bug]string{

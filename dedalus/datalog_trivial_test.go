@@ -1,4 +1,4 @@
-package datalog_test
+package dedalus_test
 
 import (
 	"fmt"

@@ -1,4 +1,4 @@
-package eval_test
+package verify_test
 
 import (
 	"context"
