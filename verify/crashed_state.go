@@ -32,6 +32,12 @@ func (w *World) CrashedState(ctx context.Context, strategy Strategy) ([]Warning,
 	if strategy == IC3 { // the prover is for the original program
 		strategy = Auto
 	}
+	if w.space != nil && (strategy == Auto || strategy == Symbolic) { // the programs differ only in views
+		survivors.space, err = survivors.eval.Extend(ctx, w.space)
+		if err != nil {
+			return nil, err
+		}
+	}
 	v, err := survivors.Verify(ctx, Options{Strategy: strategy})
 	if v == nil || len(v.Findings) == 0 {
 		return nil, err

@@ -1,0 +1,43 @@
+package eval
+
+import (
+	"context"
+
+	"molly/circuit"
+	"molly/datalog"
+)
+
+// Extend evaluates additional views of a finished symbolic evaluation, without repeating its rounds.
+// e's program must be that of base, followed by built-in relations and by relations that only
+// deductive rules derive and that base's rules do not read.
+//
+// Only the facts at EOT of the result are complete, and those of base have no firings. It fails like
+// [Evaluator.Space].
+func (e *Evaluator) Extend(ctx context.Context, base *Space) (*Space, error) {
+	base = base.Fresh()
+	c, eot, known := base.Circuit, base.Spec.EOT, len(base.program.Relations)
+	m := newMachine(ctx, e, eot, c)
+	m.net, m.outages = circuit.NewNetwork(c, base.Spec), base.Spec.Restarts > 0
+	m.enterFaults()
+	for _, time := range append(newClock(e.program).absolute, eot) {
+		for r := range datalog.RelID(known) {
+			if m.timeless(r) {
+				continue
+			}
+			for _, f := range base.At(r, time) {
+				id := m.enterTuple(r, time, base.Args(f))
+				m.facts[id].lit = base.Lit(f)
+			}
+		}
+	}
+	m.begin(eot)
+	for i, s := range m.strata {
+		if m.err == nil && s.relations[0] >= known {
+			m.closeStratum(i)
+		}
+	}
+	if m.err != nil {
+		return nil, m.err
+	}
+	return &Space{Lineage: m.Lineage, Circuit: c, Spec: base.Spec, Projected: true, built: c.Len()}, nil
+}
