@@ -233,6 +233,7 @@ func TestConflictHasLostBinding(t *testing.T) {
 var modelLine = regexp.MustCompile(`(?m)^// (?:molly: (.*)|expect: (.*)→ counterexample)`)
 
 func TestCausesOfBundledCounterexamples(t *testing.T) {
+	tier.Slow(t, "checks the whole library")
 	names, err := fs.Glob(protocols.Library(), "*/*.ded")
 	if err != nil {
 		t.Fatal(err)

@@ -9,11 +9,13 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"molly"
+	"molly/internal/dev/tier"
 	"molly/provenance"
 )
 
 // The golden files hold the cause, the timeline and the explanation of each counterexample.
 func TestExplanationsMatchGoldenFiles(t *testing.T) {
+	tier.Slow(t, "checks the whole library")
 	causes, _ := filepath.Glob("testdata/causes/*.ded")
 	bugs, _ := filepath.Glob("examples/bugs/*_bug.ded")
 	for _, path := range append(causes, bugs...) {

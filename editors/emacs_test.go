@@ -61,6 +61,7 @@ func TestEmacsIndents(t *testing.T) {
 
 // The mode compiles without warnings.
 func TestEmacsCompiles(t *testing.T) {
+	tier.Slow(t, "starts an editor")
 	path, err := exec.LookPath("emacs")
 	if err != nil {
 		t.Skip("NO EMACS: Debian has one: apt-get install emacs-nox")

@@ -6,6 +6,7 @@ import (
 
 	"molly"
 	"molly/explore"
+	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/node"
 	"molly/node/dedalus"
@@ -51,6 +52,7 @@ func election(s *node.System) *explore.Space {
 // Classes and States end as many executions as there are classes, on protocols that are small enough to be executed in all orders;
 // they find what is violated.
 func TestCases(t *testing.T) {
+	tier.Slow(t, "solves large problems")
 	once := []explore.Fires{{Node: -1, Most: 1}}
 	for _, c := range []struct {
 		name  string

@@ -9,6 +9,7 @@ import (
 	"molly/circuit"
 	"molly/failure"
 	"molly/hazard/solver"
+	"molly/internal/dev/tier"
 )
 
 // That few nodes may crash bounds what the others can still add to a sum of crash times.
@@ -45,6 +46,7 @@ func TestLatestOfMany(t *testing.T) {
 // Long runs make many definitions. That ends with the context, and does no harm to what
 // is asked afterwards.
 func TestLatestEndsWithContext(t *testing.T) {
+	tier.Slow(t, "solves large problems")
 	spec := failure.Spec{EOT: 3000, EFF: 1, Crashes: 2}
 	c := circuit.New()
 	nodes := []string{"a", "b", "c"}

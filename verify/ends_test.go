@@ -12,6 +12,7 @@ import (
 	"molly/dedalus"
 	"molly/failure"
 	"molly/hazard/solver"
+	"molly/internal/dev/tier"
 	"molly/provenance"
 )
 
@@ -144,6 +145,7 @@ post(N) :- got(N, _); post(N) :- to(_, N), cnt(_, C), C < TOO; post(N) :- to(_, 
 // is the one of a context that does not end. Of random and exhaustive searches, what comes
 // out beside the error may say how far they came.
 func TestEndsAnywhere(t *testing.T) {
+	tier.Slow(t, "solves large problems")
 	for _, few := range []string{"1", "3"} {
 		whole, diagnostics := dedalus.ParseString("lossy.ded", strings.Replace(lossy, "TOO", few, 1))
 		if diagnostics.HasErrors() {

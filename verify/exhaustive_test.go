@@ -8,11 +8,13 @@ import (
 
 	"molly/dedalus"
 	"molly/failure"
+	"molly/internal/dev/tier"
 )
 
 // Where some run is too large, what the search says does not depend on the number of
 // workers, nor on which of them was the first.
 func TestExhaustiveLimit(t *testing.T) {
+	tier.Slow(t, "solves large problems")
 	parsed, diagnostics := dedalus.ParseString("limit.ded", `
 		n("a", 1)@1; n("a", 2)@1; n("a", 3)@1; n(N, X)@next :- n(N, X);
 		n("b", X)@async :- n("a", X); n("a", X)@async :- n("b", X);

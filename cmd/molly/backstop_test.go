@@ -12,6 +12,7 @@ import (
 
 	"molly"
 	"molly/internal/dev/sarifschema"
+	"molly/internal/dev/tier"
 	"molly/internal/front/cli"
 	"molly/internal/front/process"
 	"molly/verify"
@@ -21,6 +22,7 @@ import (
 // A command that is ended while it runs leaves no folder that it has begun, and prints the result
 // that no bound takes away.
 func TestAbandonedFolder(t *testing.T) {
+	tier.Slow(t, "starts many processes")
 	dir := t.TempDir()
 	w, err := pages.NewWriter(filepath.Join(dir, "page"))
 	if err != nil {

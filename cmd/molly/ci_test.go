@@ -97,6 +97,7 @@ func (s *ciShell) run(t *testing.T, script string) (code int, output string) {
 // The workflow of docs/ci.md is one, and its commands do what the page says: they pass on protocols that are
 // as they should be, and fail on others.
 func TestGitHubWorkflow(t *testing.T) {
+	tier.Slow(t, "starts many processes")
 	page, _, _, _ := ciPage(t)
 	var w workflow
 	d := yaml.NewDecoder(strings.NewReader(page))
@@ -193,6 +194,7 @@ func shortened(script string) string {
 
 // The workflow for the night does the saved traces again, searches, and reduces what it finds.
 func TestNightlyWorkflow(t *testing.T) {
+	tier.Slow(t, "starts many processes")
 	_, _, page, _ := ciPage(t)
 	var w workflow
 	if err := yaml.Unmarshal([]byte(page), &w); err != nil {

@@ -27,6 +27,7 @@ func TestManifests(t *testing.T) {
 }
 
 func TestReleasedFlags(t *testing.T) {
+	tier.Slow(t, "starts many processes")
 	compat.CheckFlags(t, "testdata/compat/flags.txt", func(args []string, out io.Writer) int {
 		return run(args, strings.NewReader(""), out, out)
 	})

@@ -282,6 +282,7 @@ func TestClassify(t *testing.T) {
 
 // The debugger ends with an interrupt, well, and with its terminal; so do the processes that it has started.
 func TestDebuggerEnds(t *testing.T) {
+	tier.Slow(t, "starts many processes")
 	python, err := exec.LookPath("python3")
 	if err != nil {
 		t.Skip("python3 is not installed: no process is debugged")

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"molly/internal/dev/tier"
 )
 
 var (
@@ -18,6 +20,7 @@ var (
 
 // The pictures in docs/gallery are what the commands in docs/figures.md and the gallery draw.
 func TestGallery(t *testing.T) {
+	tier.Slow(t, "checks the whole library")
 	page := readPage(t, "docs/figures.md") + readPage(t, "docs/internals/gallery.md")
 	top, err := filepath.Abs("../..")
 	if err != nil {

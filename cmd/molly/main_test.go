@@ -11,6 +11,7 @@ import (
 	"runtime/debug"
 	"slices"
 	"strconv"
+	"strings"
 	"testing"
 
 	"github.com/rogpeppe/go-internal/testscript"
@@ -59,7 +60,7 @@ func TestScripts(t *testing.T) {
 	record := t.TempDir()
 	t.Cleanup(func() { judgeRecord(t, record) }) // the scripts run in parallel, and end after this function
 	testscript.Run(t, testscript.Params{
-		Dir:                 "testdata/script",
+		Files:               scripts(t),
 		UpdateScripts:       *update,
 		RequireExplicitExec: true,
 		RequireUniqueNames:  true,
@@ -69,11 +70,8 @@ func TestScripts(t *testing.T) {
 			"cut":     cut,
 		},
 		Condition: func(name string) (bool, error) {
-			switch name {
-			case "long":
+			if name == "long" {
 				return !volume.Reduced(), nil
-			case "all":
-				return tier.Enabled(), nil
 			}
 			return false, errors.New("unknown condition " + name)
 		},
@@ -86,6 +84,24 @@ func TestScripts(t *testing.T) {
 			}
 			return os.CopyFS(filepath.Join(e.WorkDir, "cases"), os.DirFS("testdata/cases"))
 		},
+	})
+}
+
+// firstTier lists the scripts of a plain go test: those of the main commands for specs.
+const firstTier = `certified check counterexample defaults determinism diagnostics draw_counterexample explain
+	fmt ghost_fact lint new no_minimize overflow pass run schema silent trivial_beside_violation vacuous wrong_file`
+
+// scripts lists the scripts to run. All of them do in the second tier, or if -run selects some.
+func scripts(t *testing.T) []string {
+	files, err := filepath.Glob("testdata/script/*.txtar")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if tier.Enabled() || flag.Lookup("test.run").Value.String() != "" {
+		return files
+	}
+	return slices.DeleteFunc(files, func(file string) bool {
+		return !slices.Contains(strings.Fields(firstTier), strings.TrimSuffix(filepath.Base(file), ".txtar"))
 	})
 }
 
@@ -103,7 +119,7 @@ func judgeRecord(t *testing.T, folder string) {
 		}
 		j.judge(t, f.Name(), string(text))
 	}
-	if all := flag.Lookup("test.run").Value.String() == ""; all && j.printed < 30 {
+	if all := flag.Lookup("test.run").Value.String() == ""; all && tier.Enabled() && j.printed < 30 {
 		t.Errorf("only %d documents were recorded", j.printed)
 	}
 }

@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"molly/internal/dev/tier"
 )
 
 // diagnose expects molly perf to report a slow run, and its traces to replay.
@@ -45,6 +47,7 @@ func TestPerfDedalus(t *testing.T) {
 }
 
 func TestPerfPython(t *testing.T) {
+	tier.Slow(t, "starts many processes")
 	const file = "node/process/samples/retry.py"
 	_, rest, _ := strings.Cut(readPage(t, "docs/searching.md"), "```python\n")
 	if excerpt, _, ok := strings.Cut(rest, "```"); !ok || !strings.Contains(readPage(t, file), excerpt) {

@@ -9,6 +9,7 @@ import (
 
 	"molly/dedalus"
 	"molly/export/text"
+	"molly/internal/dev/tier"
 	"molly/protocols"
 	"molly/verify/expect"
 )
@@ -53,6 +54,7 @@ func TestProtocolsPage(t *testing.T) {
 
 // Every counterexample that a comment names is one for molly run, too.
 func TestExpectedFaultsReplay(t *testing.T) {
+	tier.Slow(t, "checks the whole library")
 	replayed := 0
 	for _, p := range protocols.All() {
 		f, err := expect.ReadShipped(dedalus.Loader{Library: protocols.Library()}, p.File())
@@ -80,6 +82,7 @@ func TestExpectedFaultsReplay(t *testing.T) {
 // What the comments expect to be certified has a certificate on the command line, too. The long
 // runs are left out: TestLibrary of verify/certify checks the others.
 func TestExpectedCertificates(t *testing.T) {
+	tier.Slow(t, "checks the whole library")
 	if testing.Short() {
 		t.Skip("takes seconds")
 	}

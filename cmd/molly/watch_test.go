@@ -9,11 +9,13 @@ import (
 	"testing"
 	"time"
 
+	"molly/internal/dev/tier"
 	"molly/internal/front/skeleton"
 )
 
 // A session with molly watch: saves of all kinds, and what it says of them.
 func TestWatch(t *testing.T) {
+	tier.Slow(t, "starts many processes")
 	if testing.Short() {
 		t.Skip("takes two seconds")
 	}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"molly/explore/fuzz"
+	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/node"
 	"molly/node/sample/raft"
@@ -45,6 +46,7 @@ func requests() fuzz.Plan {
 
 // Each bug is reduced to few events, by few executions beside those of the search near the minimum.
 func TestRaft(t *testing.T) {
+	tier.Slow(t, "runs many campaigns")
 	few, clusters := 0, clusters[:volume.Of(2, len(clusters))]
 	for _, c := range clusters {
 		t.Run(c.bug, func(t *testing.T) {

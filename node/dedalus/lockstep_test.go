@@ -13,6 +13,7 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
+	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/node"
 	"molly/node/dedalus"
@@ -24,6 +25,7 @@ var scenarios = flag.Int("scenarios", volume.Of(5, 20), "how many scenarios of e
 // A program whose nodes are stepped in lockstep does what its run does: every protocol of the library under
 // random scenarios of all kinds of faults, fact by fact, and with the same judgement.
 func TestLockstep(t *testing.T) {
+	tier.Slow(t, "checks the whole library")
 	violated := 0
 	for _, proto := range protocols.All() {
 		p, err := molly.Load(t.Context(), proto.Name)

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"molly/failure"
+	"molly/internal/dev/tier"
 	"molly/verify"
 	"molly/verify/certify"
 )
@@ -27,6 +28,7 @@ func (c *counted) Err() error {
 // Wherever a check is when its context ends, it says so, and nothing else: neither that the
 // certificate is valid, nor that it is not.
 func TestChecksEnd(t *testing.T) {
+	tier.Slow(t, "solves large problems")
 	const never = 1 << 40
 	abc := []string{"a", "b", "c"}
 	for _, s := range []*sample{

@@ -161,6 +161,7 @@ const (
 )
 
 func TestVerdicts(t *testing.T) {
+	tier.Slow(t, "solves large problems")
 	for _, test := range []struct{ name, program, settings, want string }{
 		{"delay", "delivery/ack", "delay=2 twice=yes", "K=3"},
 		{"reliable network", "replication/chain", "loss=no", "K=6"},

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"molly/internal/dev/scenes"
+	"molly/internal/dev/tier"
 	"molly/viz"
 	"molly/viz/scene"
 )
@@ -28,6 +29,7 @@ func traces() map[string]viz.Trace {
 // However narrow a diagram has to be, it can be read; and it has its width, or as little more as it
 // can have.
 func TestWidths(t *testing.T) {
+	tier.Slow(t, "draws many diagrams")
 	for name, trace := range traces() {
 		for _, width := range []float64{90, 130, 180, 240, 505} {
 			for _, details := range []bool{false, true} {

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"molly/explore/fuzz"
+	"molly/internal/dev/tier"
 	"molly/node/nodetest"
 )
 
@@ -32,5 +33,6 @@ func TestPage(t *testing.T) {
 }
 
 func TestReplays(t *testing.T) {
+	tier.Slow(t, "runs many campaigns")
 	nodetest.Replays(t, System(Options{}), fuzz.Faults(200), 40)
 }

@@ -4,11 +4,13 @@ import (
 	"testing"
 
 	"molly/explore/fuzz"
+	"molly/internal/dev/tier"
 	"molly/node"
 	"molly/node/nodetest"
 )
 
 func TestReplays(t *testing.T) {
+	tier.Slow(t, "runs many campaigns")
 	for _, order := range []node.Order{node.Any, node.FIFO} {
 		s := System()
 		s.Order = order

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"molly/explore/fuzz"
+	"molly/internal/dev/tier"
 	"molly/node"
 	"molly/node/actor"
 	"molly/node/nodetest"
@@ -46,6 +47,7 @@ func TestControl(t *testing.T) {
 
 // Each bug is found by random executions.
 func TestBugs(t *testing.T) {
+	tier.Slow(t, "runs many campaigns")
 	for _, bug := range Names {
 		t.Run(bug.Name, func(t *testing.T) {
 			walk := walk

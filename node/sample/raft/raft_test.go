@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"molly/explore/fuzz"
+	"molly/internal/dev/tier"
 	"molly/node"
 	"molly/node/actor"
 	"molly/node/nodetest"
@@ -34,6 +35,7 @@ func run(t *testing.T, o Options, p fuzz.Plan, seed uint64) *node.World {
 }
 
 func TestReplays(t *testing.T) {
+	tier.Slow(t, "runs many campaigns")
 	for _, order := range []node.Order{node.Any, node.FIFO} {
 		nodetest.Replays(t, System(Options{Nodes: 4, Members: 3, Order: order}), harsh(200), 25)
 	}
@@ -95,6 +97,7 @@ var bugs = []struct {
 
 // Each bug is found by random executions, also by one with 300 deliveries and more, as the first in DEMi's evaluation.
 func TestBugs(t *testing.T) {
+	tier.Slow(t, "runs many campaigns")
 	if len(bugs) != len(Names) {
 		t.Fatalf("%d of %d bugs are tried", len(bugs), len(Names))
 	}

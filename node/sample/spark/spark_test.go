@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"molly/explore/fuzz"
+	"molly/internal/dev/tier"
 	"molly/node"
 	"molly/node/nodetest"
 )
@@ -84,6 +85,7 @@ func TestBugs(t *testing.T) {
 }
 
 func TestReplays(t *testing.T) {
+	tier.Slow(t, "runs many campaigns")
 	plan := Plan()
 	plan.Events = 300
 	for _, order := range []node.Order{node.Any, node.FIFO} {
