@@ -72,18 +72,25 @@ type partialSpaces struct {
 func (p *partialSpaces) build(spec failure.Spec) (space *eval.Space, err error) {
 	spec.Skew = p.options.Spec.Skew // the program has been rewritten for it
 	if p.built[spec] == nil {
-		if wait := p.options.beforeEvaluation; wait != nil && spec == p.options.Spec {
-			wait()
+		how := eval.BuildOptions{Project: true, SweepAbove: 2 * p.proof.RoundSize}
+		if p.faultless() {
+			how.SweepAbove = 0 // sweeping is cheap, and every later round would repeat what it removes
 		}
-		p.built[spec], err = p.eval.Build(p.ctx, spec, eval.BuildOptions{Project: true, SweepAbove: 2 * p.proof.RoundSize})
+		p.built[spec], err = p.eval.Build(p.ctx, spec, how)
 	}
 	return p.built[spec], tooLarge(err)
 }
+
+// faultless reports whether the whole failure model has only inputs.
+func (p *partialSpaces) faultless() bool { return withoutFaults(p.options.Spec) == p.options.Spec }
 
 // complete evaluates the whole failure model.
 func (p *partialSpaces) complete() error {
 	if p.space != nil {
 		return nil
+	}
+	if wait := p.options.beforeEvaluation; wait != nil {
+		wait()
 	}
 	space, err := p.build(p.options.Spec)
 	if err != nil {
@@ -148,7 +155,7 @@ func (p *partialSpaces) checkVacuity() error {
 		for _, f := range faults[max(0, len(faults)-3):] {
 			candidates = append(candidates, failure.Scenario{f})
 		}
-	case spec.Inputs.HasOptional():
+	case spec.Inputs.HasOptional() && !p.faultless():
 		nonVacuous := func(space *eval.Space) circuit.Lit { return p.checker.query(space).pre() }
 		w := p.witness(withoutFaults(spec), nonVacuous, true)
 		if w.err != nil {
@@ -199,7 +206,7 @@ func (p *partialSpaces) decideProbes(probes []*probe) error {
 	needsFirst := func() bool {
 		return slices.ContainsFunc(probes, func(q *probe) bool { return q.witness && !q.decided })
 	}
-	if spec := p.options.Spec; p.space == nil && needsFirst() && spec.Inputs.HasOptional() {
+	if spec := p.options.Spec; p.space == nil && needsFirst() && spec.Inputs.HasOptional() && !p.faultless() {
 		if err := p.solveIn(withoutFaults(spec), probes); err != nil {
 			return err
 		}

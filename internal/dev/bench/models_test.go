@@ -12,12 +12,12 @@ import (
 // ten seconds or more. EOT − EFF is that of the model's directive, unless EFF is the directive's.
 var scaledModels = []string{
 	"kip279 -t 450 -f 444", "ledger_fence -t 1300 -f 1298", "elr -t 15 -f 12", "observed_ts -t 280 -f 278",
-	"torn_tail -t 235 -f 233", "tcc -t 3600 -f 3591", "apply_conf -t 850 -f 849", "ibft_lock -t 46 -f 27",
+	"torn_tail -t 235 -f 233", "tcc -t 3600 -f 3591", "apply_conf -t 850 -f 849", "ibft_lock -t 52 -f 33",
 	"stale_nack -t 330 -f 328", "cindex -t 125 -f 119", "late_endtxn -t 8000 -f 7994", "swim -t 48 -f 35",
 	"redlock -t 320 -f 319", "chord_join -t 4600", "mark_first -t 1080 -f 1076", "zab_sync -t 120 -f 115",
 	"timeout_now -t 1100 -f 1099", "ibft_quorum -t 520 -f 519", "async_commit -t 3400",
-	"stale_isr -t 70 -f 68", "zyzzyva -t 2500 -f 2499", "lease_pause -t 620 -f 616",
-	"orswot -t 2800 -f 2797", "stale_vote -t 12000 -f 11999", "deaf_candidate -t 150",
+	"stale_isr -t 66 -f 64", "zyzzyva -t 2500 -f 2499", "lease_pause -t 620 -f 616",
+	"orswot -t 2800 -f 2797", "stale_vote -t 12000 -f 11999", "deaf_candidate -t 160",
 	"dup_vote -t 60000 -f 59999", "read_context -t 50000 -f 49999",
 }
 
