@@ -13,8 +13,8 @@ import (
 	"molly/internal/base/meter"
 )
 
-// The schedule of a race depends on counted work, not on time. Whether a strategy can finish is
-// therefore the same in every run; only the winner varies.
+// The starts and allowances of a race depend on counted work, not on time. Whether a strategy can
+// finish is therefore the same in every run; only the winner varies.
 const (
 	// headStart is the work that the symbolic search does alone.
 	headStart = meter.Second / 4
@@ -22,6 +22,7 @@ const (
 	proofAllowance = 10 * meter.Second
 	proofShare     = 4
 	// The symbolic search gives way to IC3 for one part in yieldShare of the time that it still needs.
+	// That is wall-clock time, because much of IC3's preparation is not counted as work.
 	yieldShare = 5
 	// The enumeration starts when the symbolic search has done one part in enumerationShare of the
 	// enumeration's expected work.
@@ -47,7 +48,9 @@ type race struct {
 	rivals   sync.WaitGroup
 
 	// Only the goroutine of the symbolic search uses these.
-	waited    meter.Work // that IC3 did while the symbolic search gave way
+	started   time.Time
+	waited    time.Duration // while the symbolic search gave way
+	patience  time.Duration // how long it may give way to IC3 in total
 	proving   bool
 	grounded  bool // its evaluation is complete
 	confirmed bool // it has a counterexample
@@ -73,7 +76,7 @@ func (w *World) race(ctx context.Context, o Options) (*Verdict, error) {
 	if o.MaxExecutions > 0 {
 		return w.decide(ctx, o)
 	}
-	r := &race{world: w, options: o}
+	r := &race{world: w, options: o, started: time.Now()}
 	r.ctx, r.stop = context.WithCancel(ctx)
 	defer r.stop()
 	ctx, r.overtake = context.WithCancelCause(ctx)
@@ -116,7 +119,10 @@ func (r *race) observe(e Event) {
 		r.grounded = true
 	case Grounding:
 		last := r.work.Load() - r.rounds
-		r.rounds, r.ahead = r.rounds+last, last*meter.Work(e.Growth.EOT-e.Growth.Time)
+		left := e.Growth.EOT - e.Growth.Time
+		r.rounds, r.ahead = r.rounds+last, last*meter.Work(left)
+		perRound := (time.Since(r.started) - r.waited) / time.Duration(e.Growth.Time)
+		r.patience = perRound * time.Duration(left) / yieldShare
 	}
 	if r.options.Progress != nil {
 		r.options.Progress(e)
@@ -147,9 +153,9 @@ func (r *race) advance(work meter.Work) {
 	}
 	for r.ctx.Err() == nil && r.givesWay() {
 		r.reportRivals()
-		before := r.proofWork.Load()
+		before := time.Now()
 		time.Sleep(pollInterval)
-		r.waited += r.proofWork.Load() - before
+		r.waited += time.Since(before)
 	}
 }
 
@@ -162,7 +168,7 @@ func (r *race) givesWay() bool {
 	if r.witnessing.Load() == IC3 {
 		return r.inducing.Load()
 	}
-	return r.inducing.Load() && r.waited < r.ahead/yieldShare && r.proofWork.Load() < proofAllowance
+	return r.inducing.Load() && r.waited < r.patience && r.proofWork.Load() < proofAllowance
 }
 
 // start runs a rival in the background.
