@@ -65,6 +65,9 @@ type Result struct {
 	Identity string
 	// Uncached explains why states could not be cached, or is "".
 	Uncached string
+	// ClockProbed means that some nodes are processes, and that moving the clock did not change their
+	// responses. That does not prove that they ignore it.
+	ClockProbed bool
 
 	readClock bool
 }
@@ -123,6 +126,7 @@ func runSearch(ctx context.Context, s *Space, o Options, run func(*search) error
 	if err == nil {
 		err = x.recheck(ctx)
 		x.requireBounds()
+		x.result.ClockProbed = x.world.HasProcesses() && !x.readClock
 	} else if errors.Is(err, errStop) && len(x.result.Violations) > 0 {
 		err = cmp.Or(trace.CheckDeterminism(ctx, x.world, 0), err) // a violation counts only if its trace replays
 	}

@@ -48,6 +48,9 @@ func (x *Explored) Text(out io.Writer) error {
 	if x.Uncached != "" && x.Verdict != Violated {
 		fmt.Fprintf(&b, "  %s\n", x.Uncached)
 	}
+	if x.ClockProbed && x.Verdict == Certified {
+		b.WriteString("  assumes that the processes ignore now_ms: moving the clock changed none of their responses\n")
+	}
 	if x.Verdict != Violated {
 		b.WriteString(nodetext.Coverage(x.Coverage))
 	}

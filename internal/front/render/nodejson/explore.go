@@ -25,6 +25,8 @@ type Explore struct {
 	Transitions int    `json:"transitions,omitempty"` // transitions between cached states
 	Identity    string `json:"identity,omitempty"`    // why cached states are distinguished by their history
 	Uncached    string `json:"uncached,omitempty"`    // why states could not be cached
+	// the verdict assumes that the node processes ignore the clock, which was only tested
+	ClockProbed bool `json:"clock_probed,omitempty"`
 
 	Violation *NodeViolation `json:"violation,omitempty"` // the violation in the shortest known failing execution
 	Steps     []string       `json:"steps,omitempty"`     // descriptions of that execution's events
@@ -40,7 +42,7 @@ func NewExplore(r *explore.Result, verdict, reason, bounds string, target []stri
 		Schema: Schema, Target: target, Verdict: verdict, Reason: reason, Bounds: bounds, Method: string(r.Method),
 		Executions: r.Executions, Blocked: r.Blocked, Events: r.Events, Depth: r.Depth,
 		States: r.States, Transitions: r.Transitions, Identity: r.Identity, Uncached: r.Uncached,
-		Coverage: newCoverage(r.Coverage),
+		ClockProbed: r.ClockProbed, Coverage: newCoverage(r.Coverage),
 	}
 }
 
