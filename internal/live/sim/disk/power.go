@@ -85,6 +85,9 @@ func describeLoss(name string, lost []change, torn int) string {
 	for _, w := range lost {
 		data = append(data, w.data...)
 	}
+	if len(data) == 0 {
+		return fmt.Sprintf("lost %s to the size or allocation of %s", numeral.Count(len(lost), "unsynced change"), name)
+	}
 	details := describeData(len(data), data, fmt.Sprint(" from offset ", lost[0].offset))
 	if torn > 0 {
 		details += fmt.Sprintf("; the first is torn after %d of %d bytes", torn, len(lost[0].data))
