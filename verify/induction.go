@@ -89,6 +89,9 @@ func (p *partialSpaces) complete() error {
 	if p.space != nil {
 		return nil
 	}
+	if p.options.rival && p.faultless() {
+		return errWithdrawn // the symbolic search is making the same evaluation
+	}
 	if wait := p.options.beforeEvaluation; wait != nil {
 		wait()
 	}

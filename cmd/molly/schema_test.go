@@ -218,6 +218,7 @@ func TestOutputFitsSchema(t *testing.T) {
 	}, nil, time.Second))
 	j.encode(t, "explore", wire.NewExplore(&explore.Result{
 		Method: explore.ByStates, Identity: "a is a process", Uncached: "a checker reads the order of events",
+		ClockProbed: true,
 	}, "certified", "", "unordered links", []string{"lock"}))
 	j.encode(t, "minimize", wire.NewMinimize("long.trace", "", &reduce.Result{
 		Trace: &trace.Trace{Header: trace.Header{Nodes: []string{"a"}}, Records: []trace.Record{{Do: node.Start, Node: "a"}}}, Violation: &other,
