@@ -15,7 +15,7 @@ func TestCrashedStateReusesTheSpace(t *testing.T) {
 	n, checked, warned := *verify.Programs/2, 0, 0
 	for i := range n {
 		seed := *verify.Seed + uint64(i)
-		task := randprog.NewTask(rand.New(rand.NewPCG(seed, 11)), randprog.Options{}, 200)
+		task := randprog.NewTask(rand.New(rand.NewPCG(seed, 11)), randprog.Options{Wide: i%2 == 1}, 200)
 		survivors, _ := task.Program.WithSurvivorsOnly(task.Nodes, task.Spec.Crashable.Has)
 		if survivors == nil || task.Spec.Crashes == 0 {
 			continue
