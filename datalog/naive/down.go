@@ -46,18 +46,21 @@ func (r *run) fires(i Instance, now int) bool {
 // location returns the location of an instance: the first column of its first positive premise without
 // an absolute time, else of its first positive premise, else of its head, if that is defined.
 func (i Instance) location() (at datalog.Value, present bool) {
-	var atoms []datalog.Atom
+	premise := 0
 	for _, l := range i.Rule.Body {
-		if l.Kind == datalog.Positive {
-			atoms = append(atoms, l.Atom)
+		if l.Kind != datalog.Positive {
+			continue
 		}
+		if l.Atom.At == 0 {
+			return i.Premises[premise].Args[0], true
+		}
+		premise++
 	}
-	if len(atoms) == 0 {
-		v, s := i.binding.eval(i.Rule.Head.Args[0].Term)
-		return v, s == known
+	if len(i.Premises) > 0 {
+		return i.Premises[0].Args[0], true
 	}
-	first := max(0, slices.IndexFunc(atoms, func(a datalog.Atom) bool { return a.At == 0 }))
-	return i.Premises[first].Args[0], true
+	v, s := i.binding.eval(i.Rule.Head.Args[0].Term)
+	return v, s == known
 }
 
 // concludesAt returns the times at which an instance's head, args, holds: one time for a deductive

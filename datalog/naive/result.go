@@ -149,21 +149,18 @@ func (r *Result) format(t Tuple) string {
 }
 
 func (t Tuple) compare(u Tuple) int {
-	return cmp.Or(
-		cmp.Compare(t.Relation, u.Relation),
-		cmp.Compare(t.Time, u.Time),
-		datalog.CompareTuples(t.Args, u.Args),
-	)
+	if c := cmp.Or(cmp.Compare(t.Relation, u.Relation), cmp.Compare(t.Time, u.Time)); c != 0 {
+		return c
+	}
+	return datalog.CompareTuples(t.Args, u.Args)
 }
 
 // Compare orders firings by rule, times and premises.
 func (f Firing) Compare(g Firing) int {
-	return cmp.Or(
-		cmp.Compare(f.Rule, g.Rule),
-		cmp.Compare(f.Time, g.Time),
-		cmp.Compare(f.Then, g.Then),
-		slices.CompareFunc(f.Premises, g.Premises, Tuple.compare),
-	)
+	if c := cmp.Or(cmp.Compare(f.Rule, g.Rule), cmp.Compare(f.Time, g.Time), cmp.Compare(f.Then, g.Then)); c != 0 {
+		return c
+	}
+	return slices.CompareFunc(f.Premises, g.Premises, Tuple.compare)
 }
 
 func (m Message) compare(n Message) int {

@@ -146,7 +146,9 @@ func (r *run) instancesOf(rule *datalog.Rule, now int) (holding, overflowing []I
 		}
 		return false
 	}
-	for _, i := range Instances(rule, read, &r.work) {
+	all := Instances(rule, read, &r.work)
+	holding = all[:0] // filtered in place
+	for _, i := range all {
 		if r.work.TooLarge() { // evaluating an instance also reads tuples
 			break
 		}
@@ -285,11 +287,13 @@ func (r *run) groups(then int, rule *datalog.Rule) *groups {
 // result returns the run as sorted lists.
 func (r *run) result() *Result {
 	out := &Result{EOT: r.eot, program: r.program, holds: r.holds}
+	out.Tuples = slices.Grow(out.Tuples, len(r.holds))
 	for _, list := range r.tuples {
 		out.Tuples = append(out.Tuples, list...)
 	}
 	slices.SortFunc(out.Tuples, Tuple.compare)
-	out.Firings = slices.SortedFunc(maps.Values(r.firings), Firing.Compare)
+	out.Firings = slices.AppendSeq(slices.Grow(out.Firings, len(r.firings)), maps.Values(r.firings))
+	slices.SortFunc(out.Firings, Firing.Compare)
 	out.Messages = slices.SortedFunc(maps.Values(r.messages), Message.compare)
 	out.Overflows = slices.SortedFunc(maps.Keys(r.overflows), Overflow.compare)
 	return out
