@@ -85,14 +85,7 @@ func (d *domains) state(r RelID, args []Value, time int) {
 func (d *domains) round(now int) {
 	p := d.program
 	d.given(now)
-	for grew := true; grew && !d.exhausted(); {
-		grew = false
-		for i := range p.Rules {
-			if r := &p.Rules[i]; d.needed[r.Head.Relation] && (r.Timing == Deductive || d.unbounded()) {
-				grew = d.fire(r, now, now, now) || grew
-			}
-		}
-	}
+	d.settle(now)
 	for i := range p.Rules {
 		switch r := &p.Rules[i]; {
 		case !d.needed[r.Head.Relation] || now >= d.spec.EOT:
@@ -105,6 +98,33 @@ func (d *domains) round(now int) {
 				d.messages.send(r, now)
 			}
 			d.fire(r, now, now+1, min(d.spec.EOT, last))
+		}
+	}
+}
+
+// settle fires the rules of a round to a fixpoint. A rule fires again only if a premise has grown.
+func (d *domains) settle(now int) {
+	p := d.program
+	fired := make([]int, len(p.Rules))     // by rule: the step at which it last fired
+	grown := make([]int, len(p.Relations)) // by relation: the step at which it last grew
+	step := 0
+	for grew := true; grew && !d.exhausted(); {
+		grew = false
+		for i := range p.Rules {
+			r := &p.Rules[i]
+			if !d.needed[r.Head.Relation] || r.Timing != Deductive && !d.unbounded() {
+				continue
+			}
+			changed := func(l Literal) bool { return l.Kind == Positive && grown[l.Atom.Relation] >= fired[i] }
+			if fired[i] > 0 && !slices.ContainsFunc(r.Body, changed) {
+				continue
+			}
+			step++
+			fired[i] = step
+			if d.fire(r, now, now, now) {
+				grown[r.Head.Relation] = step
+				grew = true
+			}
 		}
 	}
 }
