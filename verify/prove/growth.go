@@ -61,7 +61,7 @@ func (m *model) runFixed(ctx context.Context, rounds int, value func(in input, t
 		for _, v := range m.variables {
 			s.current[v.name] = circuit.True
 		}
-		if err := s.round(ctx); err != nil || s.Enabled == circuit.False {
+		if _, _, err := s.advance(ctx); err != nil || s.Enabled == circuit.False {
 			return err
 		}
 		if s.escaped == circuit.True { // widen, and repeat the round

@@ -274,16 +274,24 @@ func (s *system) ever(name string, lit circuit.Lit) circuit.Lit {
 
 // round builds the gates of one round.
 func (s *system) round(ctx context.Context) error {
-	run, err := s.step(ctx, s.environment(), false)
-	if err != nil {
-		return err
+	run, twin, err := s.advance(ctx)
+	if err == nil {
+		s.checkProperties(run, twin)
+	}
+	return err
+}
+
+// advance builds the next state and the escapes of a round, which do not depend on the properties.
+func (s *system) advance(ctx context.Context) (run, twin *eval.Round, err error) {
+	if run, err = s.step(ctx, s.environment(), false); err != nil {
+		return nil, nil, err
 	}
 	s.offerChoices(run)
 	s.misdirects = run.Misdirects()
-	twin := run
+	twin = run
 	if s.needsTwin() {
 		if twin, err = s.step(ctx, s.failureFree(), true); err != nil {
-			return err
+			return nil, nil, err
 		}
 	}
 	s.guardComparisons(run, twin)
@@ -292,8 +300,7 @@ func (s *system) round(ctx context.Context) error {
 		escapes = append(escapes, e.lit)
 	}
 	s.escaped = s.Circuit.Or(escapes...)
-	s.checkProperties(run, twin)
-	return nil
+	return run, twin, nil
 }
 
 // step evaluates one round of the program's rules; for the failure-free run if twin is set.
