@@ -1,31 +1,37 @@
-package datalog
+package datalog_test
 
-import "testing"
+import (
+	"testing"
 
-func variable(v VarID) Term { return Term{Kind: Variable, Var: v} }
+	"molly/datalog"
+)
 
-func integer(n int64) Term { return Term{Kind: Constant, Value: Int(n)} }
+func variable(v datalog.VarID) datalog.Term { return datalog.Term{Kind: datalog.Variable, Var: v} }
 
-func operation(left Term, op Operator, right Term) Term {
-	return Term{Kind: Expression, Op: op, Left: &left, Right: &right}
+func integer(n int64) datalog.Term {
+	return datalog.Term{Kind: datalog.Constant, Value: datalog.Int(n)}
+}
+
+func operation(left datalog.Term, op datalog.Operator, right datalog.Term) datalog.Term {
+	return datalog.Term{Kind: datalog.Expression, Op: op, Left: &left, Right: &right}
 }
 
 func TestTermFormat(t *testing.T) {
 	x, y := variable(0), variable(1)
-	for want, term := range map[string]Term{
+	for want, term := range map[string]datalog.Term{
 		"X":                 x,
-		"_":                 {Kind: Wildcard},
-		`"a\n"`:             {Kind: Constant, Value: String("a\n")},
-		"X + -1":            operation(x, Add, integer(-1)),
-		"X - Y - 1":         operation(operation(x, Sub, y), Sub, integer(1)),
-		"X - (Y - 1)":       operation(x, Sub, operation(y, Sub, integer(1))),
-		"X * Y + 1":         operation(operation(x, Mul, y), Add, integer(1)),
-		"X * (Y + 1)":       operation(x, Mul, operation(y, Add, integer(1))),
-		"(X - 1) % Y":       operation(operation(x, Sub, integer(1)), Rem, y),
-		"X / Y / 2":         operation(operation(x, Div, y), Div, integer(2)),
-		"X / (Y * 2)":       operation(x, Div, operation(y, Mul, integer(2))),
-		"X + (1 + Y)":       operation(x, Add, operation(integer(1), Add, y)),
-		"(X + 1) * (X + Y)": operation(operation(x, Add, integer(1)), Mul, operation(x, Add, y)),
+		"_":                 {Kind: datalog.Wildcard},
+		`"a\n"`:             {Kind: datalog.Constant, Value: datalog.String("a\n")},
+		"X + -1":            operation(x, datalog.Add, integer(-1)),
+		"X - Y - 1":         operation(operation(x, datalog.Sub, y), datalog.Sub, integer(1)),
+		"X - (Y - 1)":       operation(x, datalog.Sub, operation(y, datalog.Sub, integer(1))),
+		"X * Y + 1":         operation(operation(x, datalog.Mul, y), datalog.Add, integer(1)),
+		"X * (Y + 1)":       operation(x, datalog.Mul, operation(y, datalog.Add, integer(1))),
+		"(X - 1) % Y":       operation(operation(x, datalog.Sub, integer(1)), datalog.Rem, y),
+		"X / Y / 2":         operation(operation(x, datalog.Div, y), datalog.Div, integer(2)),
+		"X / (Y * 2)":       operation(x, datalog.Div, operation(y, datalog.Mul, integer(2))),
+		"X + (1 + Y)":       operation(x, datalog.Add, operation(integer(1), datalog.Add, y)),
+		"(X + 1) * (X + Y)": operation(operation(x, datalog.Add, integer(1)), datalog.Mul, operation(x, datalog.Add, y)),
 	} {
 		if got := term.Format([]string{"X", "Y"}); got != want {
 			t.Errorf("%s, want %s", got, want)
@@ -34,51 +40,51 @@ func TestTermFormat(t *testing.T) {
 }
 
 // example is a program with one rule of each timing, written by hand.
-func example() *Program {
-	at := Position{File: "x.ded", Line: 7, Column: 1}
+func example() *datalog.Program {
+	at := datalog.Position{File: "x.ded", Line: 7, Column: 1}
 	n := variable(0)
-	return &Program{
-		Relations: []Relation{
-			{Name: "p", Types: []Type{Text, Integer}},
-			{Name: "q", Types: []Type{Text, Integer}},
-			{Name: "time", Types: []Type{Text}},
+	return &datalog.Program{
+		Relations: []datalog.Relation{
+			{Name: "p", Types: []datalog.Type{datalog.Text, datalog.Integer}},
+			{Name: "q", Types: []datalog.Type{datalog.Text, datalog.Integer}},
+			{Name: "time", Types: []datalog.Type{datalog.Text}},
 		},
-		Facts: []Fact{{Relation: 0, Args: []Value{String("a"), Int(-1)}, Time: 2, Pos: at}},
-		Rules: []Rule{
+		Facts: []datalog.Fact{{Relation: 0, Args: []datalog.Value{datalog.String("a"), datalog.Int(-1)}, Time: 2, Pos: at}},
+		Rules: []datalog.Rule{
 			{
 				ID: 0, Pos: at, Vars: []string{"N", "Time"}, Location: &n,
-				Head: Head{Relation: 1, Args: []HeadTerm{{Term: n}, {Aggregate: Count, Term: variable(1)}}},
-				Body: []Literal{
-					{Kind: Positive, Atom: Atom{Relation: 0, Args: []Term{n, variable(1)}}},
-					{Kind: Positive, Atom: Atom{Relation: 0, Args: []Term{n, {Kind: Wildcard}}, At: 2}},
-					{Kind: Negative, Atom: Atom{Relation: 0, Args: []Term{n, {Kind: Wildcard}}, At: 3}},
+				Head: datalog.Head{Relation: 1, Args: []datalog.HeadTerm{{Term: n}, {Aggregate: datalog.Count, Term: variable(1)}}},
+				Body: []datalog.Literal{
+					{Kind: datalog.Positive, Atom: datalog.Atom{Relation: 0, Args: []datalog.Term{n, variable(1)}}},
+					{Kind: datalog.Positive, Atom: datalog.Atom{Relation: 0, Args: []datalog.Term{n, {Kind: datalog.Wildcard}}, At: 2}},
+					{Kind: datalog.Negative, Atom: datalog.Atom{Relation: 0, Args: []datalog.Term{n, {Kind: datalog.Wildcard}}, At: 3}},
 				},
 			},
 			{
-				ID: 1, Pos: at, Vars: []string{"N", "X"}, Location: &n, Timing: Inductive,
-				Head: Head{Relation: 0, Args: []HeadTerm{{Term: n}, {Term: operation(variable(1), Div, integer(2))}}},
-				Body: []Literal{
-					{Kind: Positive, Atom: Atom{Relation: 0, Args: []Term{n, variable(1)}}},
-					{Kind: Comparison, Op: Less, Left: variable(1), Right: integer(3)},
+				ID: 1, Pos: at, Vars: []string{"N", "X"}, Location: &n, Timing: datalog.Inductive,
+				Head: datalog.Head{Relation: 0, Args: []datalog.HeadTerm{{Term: n}, {Term: operation(variable(1), datalog.Div, integer(2))}}},
+				Body: []datalog.Literal{
+					{Kind: datalog.Positive, Atom: datalog.Atom{Relation: 0, Args: []datalog.Term{n, variable(1)}}},
+					{Kind: datalog.Comparison, Op: datalog.Less, Left: variable(1), Right: integer(3)},
 				},
 			},
 			{
-				ID: 2, Pos: at, Vars: []string{"N"}, Location: &n, Timing: Asynchronous,
-				Head: Head{Relation: 2, Args: []HeadTerm{{Term: Term{Kind: Constant, Value: String("b")}}}},
-				Body: []Literal{
-					{Kind: Positive, Atom: Atom{Relation: 1, Args: []Term{n, {Kind: Wildcard}}}},
-					{Kind: Negative, Atom: Atom{Relation: 2, Args: []Term{n}}},
+				ID: 2, Pos: at, Vars: []string{"N"}, Location: &n, Timing: datalog.Asynchronous,
+				Head: datalog.Head{Relation: 2, Args: []datalog.HeadTerm{{Term: datalog.Term{Kind: datalog.Constant, Value: datalog.String("b")}}}},
+				Body: []datalog.Literal{
+					{Kind: datalog.Positive, Atom: datalog.Atom{Relation: 1, Args: []datalog.Term{n, {Kind: datalog.Wildcard}}}},
+					{Kind: datalog.Negative, Atom: datalog.Atom{Relation: 2, Args: []datalog.Term{n}}},
 				},
 			},
 			{
 				ID: 3, Pos: at, Vars: nil,
-				Head: Head{Relation: 2, Args: []HeadTerm{{Term: Term{Kind: Constant, Value: String("c")}}}},
-				Body: []Literal{{Kind: Comparison, Op: Equal, Left: integer(1), Right: integer(1)}},
+				Head: datalog.Head{Relation: 2, Args: []datalog.HeadTerm{{Term: datalog.Term{Kind: datalog.Constant, Value: datalog.String("c")}}}},
+				Body: []datalog.Literal{{Kind: datalog.Comparison, Op: datalog.Equal, Left: integer(1), Right: integer(1)}},
 			},
 		},
-		Strata: []Stratum{{Relations: []RelID{0}}, {Relations: []RelID{1}}, {Relations: []RelID{2}}},
-		Crash:  NoRelation, Boot: NoRelation, Outage: NoRelation, Member: NoRelation, Now: NoRelation,
-		Pre: NoRelation, Post: NoRelation, Never: NoRelation,
+		Strata: []datalog.Stratum{{Relations: []datalog.RelID{0}}, {Relations: []datalog.RelID{1}}, {Relations: []datalog.RelID{2}}},
+		Crash:  datalog.NoRelation, Boot: datalog.NoRelation, Outage: datalog.NoRelation, Member: datalog.NoRelation, Now: datalog.NoRelation,
+		Pre: datalog.NoRelation, Post: datalog.NoRelation, Never: datalog.NoRelation,
 	}
 }
 

@@ -1,26 +1,28 @@
-package datalog
+package datalog_test
 
 import (
 	"math/rand/v2"
 	"slices"
 	"testing"
+
+	"molly/datalog"
 )
 
 // randomDependencies is a small random graph, with dependencies of the same relations.
-func randomDependencies(r *rand.Rand) (relations int, deps []Dependency) {
+func randomDependencies(r *rand.Rand) (relations int, deps []datalog.Dependency) {
 	relations = 1 + r.IntN(7)
 	for i := range r.IntN(16) {
-		deps = append(deps, Dependency{
-			Head: RelID(r.IntN(relations)), Body: RelID(r.IntN(relations)),
-			Strict: r.IntN(3) == 0, Rule: i, Pos: Position{File: "t", Line: i + 1, Column: 1},
+		deps = append(deps, datalog.Dependency{
+			Head: datalog.RelID(r.IntN(relations)), Body: datalog.RelID(r.IntN(relations)),
+			Strict: r.IntN(3) == 0, Rule: i, Pos: datalog.Position{File: "t", Line: i + 1, Column: 1},
 		})
 	}
 	return relations, deps
 }
 
 // reaches reports whether a relation depends on another one, by the definition.
-func reaches(deps []Dependency, from, to RelID) bool {
-	seen := []RelID{from}
+func reaches(deps []datalog.Dependency, from, to datalog.RelID) bool {
+	seen := []datalog.RelID{from}
 	for i := 0; i < len(seen); i++ {
 		for _, d := range deps {
 			if d.Head == seen[i] && !slices.Contains(seen, d.Body) {
@@ -37,8 +39,8 @@ func TestCyclesNameAllThatIsToMend(t *testing.T) {
 	several := 0
 	for seed := range uint64(5000) {
 		relations, deps := randomDependencies(rand.New(rand.NewPCG(seed, 0)))
-		_, found := Stratify(relations, deps)
-		named := map[Dependency]int{}
+		_, found := datalog.Stratify(relations, deps)
+		named := map[datalog.Dependency]int{}
 		for _, e := range found {
 			if !e.Cycle[0].Strict {
 				t.Fatalf("seed %d: a cycle does not begin with what is strict: %v", seed, e.Cycle)
@@ -53,11 +55,11 @@ func TestCyclesNameAllThatIsToMend(t *testing.T) {
 			}
 		}
 		for _, e := range found {
-			if !slices.ContainsFunc(e.Cycle, func(d Dependency) bool { return named[d] == 1 }) {
+			if !slices.ContainsFunc(e.Cycle, func(d datalog.Dependency) bool { return named[d] == 1 }) {
 				t.Fatalf("seed %d: a needless cycle: %v", seed, e.Cycle)
 			}
 		}
-		var rest []Dependency
+		var rest []datalog.Dependency
 		for _, d := range deps {
 			if faulty := d.Strict && reaches(deps, d.Body, d.Head); faulty != (named[d] > 0) {
 				t.Fatalf("seed %d: %v is to be named: %v; named %d times", seed, d, faulty, named[d])
@@ -66,7 +68,7 @@ func TestCyclesNameAllThatIsToMend(t *testing.T) {
 				rest = append(rest, d)
 			}
 		}
-		if _, left := Stratify(relations, rest); len(left) > 0 {
+		if _, left := datalog.Stratify(relations, rest); len(left) > 0 {
 			t.Fatalf("seed %d: %v is reported only when the others are mended", seed, left[0].Cycle)
 		}
 		if len(found) > 1 {

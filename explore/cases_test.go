@@ -4,29 +4,30 @@ import (
 	"context"
 	"testing"
 
-	"molly"
+	"molly/dedalus"
 	"molly/explore"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/node"
-	"molly/node/dedalus"
+	nodededalus "molly/node/dedalus"
 	"molly/node/sample/lock"
 	"molly/node/sample/primarybackup"
 	"molly/node/sample/raft"
+	"molly/protocols"
 )
 
 // program is a program of the library with so many ticks a node.
 func program(t testing.TB, name string, ticks int, nodes ...string) *node.System {
 	t.Helper()
-	p, err := molly.Load(t.Context(), name)
+	p, diagnostics := dedalus.Loader{Library: protocols.Library()}.LoadShipped(name)
+	if diagnostics.HasErrors() {
+		t.Fatal(diagnostics)
+	}
+	setting, err := p.Setting(dedalus.Settings{EOT: &ticks, EFF: new(int), Nodes: nodes})
 	if err != nil {
 		t.Fatal(err)
 	}
-	q, err := p.Question(molly.Options{EOT: &ticks, EFF: new(int), Nodes: nodes})
-	if err != nil {
-		t.Fatal(err)
-	}
-	s, err := dedalus.System(name, q.Datalog(), q.Nodes, dedalus.Options{Until: ticks})
+	s, err := nodededalus.System(name, p.Datalog(), setting.Nodes, nodededalus.Options{Until: ticks})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,4 +1,4 @@
-package flat
+package flat_test
 
 import (
 	"fmt"
@@ -7,16 +7,17 @@ import (
 	"testing"
 
 	"molly/datalog"
+	"molly/datalog/flat"
 	"molly/dedalus"
 )
 
 // text writes a flat rule's body, with the types of its variables.
-func text(p *datalog.Program, f *Rule) string {
+func text(p *datalog.Program, f *flat.Rule) string {
 	var b strings.Builder
 	for _, l := range f.Body {
 		switch l.Kind {
-		case Positive, Negative:
-			if l.Kind == Negative {
+		case flat.Positive, flat.Negative:
+			if l.Kind == flat.Negative {
 				b.WriteString("notin ")
 			}
 			b.WriteString(p.Relations[l.Atom.Relation].Name + "(")
@@ -24,9 +25,9 @@ func text(p *datalog.Program, f *Rule) string {
 				b.WriteString(t.Format(f.Vars) + ",")
 			}
 			b.WriteString(") ")
-		case Comparison:
+		case flat.Comparison:
 			fmt.Fprintf(&b, "%s%s%s ", l.Left.Format(f.Vars), l.Op, l.Right.Format(f.Vars))
-		case Computed:
+		case flat.Computed:
 			fmt.Fprintf(&b, "%s:=%s%c%s ", f.Vars[l.Result], l.Left.Format(f.Vars), l.Operator, l.Right.Format(f.Vars))
 		}
 	}
@@ -48,7 +49,7 @@ func TestNew(t *testing.T) {
 	}
 	p := parsed.Datalog()
 	r := &p.Rules[0]
-	f := New(p, r)
+	f := flat.New(p, r)
 	const want = "p(N,X,) Result2:=X+1 p(N,Result2,) Result3:=Y-1 X>Result3 Y:=X/2 Result4:=Result1%3 notin p(N,Result4,) " +
 		"Result5:=X+1 Result1:=Result5*2 M==N p(M,_,) Result6:=X*7 7==Result6 Result8:=X*2 Result7:=Result8+1 | N| Result7" +
 		" N:string X:integer Y:integer Result1:integer M:string" +
@@ -61,7 +62,7 @@ func TestNew(t *testing.T) {
 	}
 	// Y is a result, and named as one: between those before and after it.
 	y := datalog.VarID(slices.Index(r.Vars, "Y"))
-	renamed := New(p, r, y)
+	renamed := flat.New(p, r, y)
 	if got := []string{renamed.Vars[y], text(p, renamed)}; got[0] != "Result4" || !strings.Contains(got[1], " Result4:=X/2 Result5:=Result1%3 ") {
 		t.Errorf("with a result: %s", got)
 	}

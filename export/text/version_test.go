@@ -1,4 +1,4 @@
-package text
+package text_test
 
 import (
 	"runtime"
@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"molly/export/text"
 	"molly/export/wire"
 )
 
@@ -33,7 +34,7 @@ func TestVersion(t *testing.T) {
 			"molly 1.2.0\n  commit    c0398631 of 2026-11-28T15:40:00Z\n"},
 	} {
 		var out strings.Builder
-		err := Version(&out, wire.NewVersion(c.info, c.release))
+		err := text.Version(&out, wire.NewVersion(c.info, c.release))
 		if got := out.String(); err != nil || got != c.want+end {
 			t.Errorf("%s: %q, want %q", name, got, c.want+end)
 		}

@@ -1,4 +1,4 @@
-package host
+package host_test
 
 import (
 	"bytes"
@@ -12,6 +12,7 @@ import (
 
 	"molly/internal/front/cli"
 	"molly/node"
+	"molly/node/host"
 	"molly/node/sample/lock"
 )
 
@@ -25,7 +26,7 @@ func TestOwnFlagsWin(t *testing.T) {
 	}
 	line := "--timeout=x --json x fuzz --jobs=x --format=x --max-memory=x --seed=7 --runs=1 --molly-json"
 	var out bytes.Buffer
-	code := Run(t.Context(), program, strings.Fields(line), nil, &out, &out)
+	code := host.Run(t.Context(), program, strings.Fields(line), nil, &out, &out)
 	if code != cli.OK || !strings.Contains(out.String(), `"--timeout=x"],"seed":7`) {
 		t.Fatalf("exit code %d: %s", code, &out)
 	}
@@ -47,12 +48,12 @@ func TestRecordedFlagsDoNotLeak(t *testing.T) {
 
 func TestTimeoutEndsBlockedProgram(t *testing.T) {
 	t.Parallel()
-	program := Target{Name: "blocked", System: func() (*node.System, error) {
+	program := host.Target{Name: "blocked", System: func() (*node.System, error) {
 		<-t.Context().Done()
 		return lock.System(lock.Options{}), nil
 	}}
 	args := []string{"fuzz", "--timeout=1ms"}
-	if code := Run(t.Context(), program, args, nil, io.Discard, io.Discard); code != cli.Inconclusive {
+	if code := host.Run(t.Context(), program, args, nil, io.Discard, io.Discard); code != cli.Inconclusive {
 		t.Errorf("exit code %d", code)
 	}
 }

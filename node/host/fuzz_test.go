@@ -1,4 +1,4 @@
-package host
+package host_test
 
 import (
 	"bytes"
@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"molly/internal/front/cli"
+	"molly/node/host"
 )
 
 // A program of one's own makes random executions, saves what they violate, and replays that.
@@ -42,7 +43,7 @@ func TestFuzzInterrupted(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	var stdout, stderr bytes.Buffer
-	if code := Run(ctx, locks(), []string{"fuzz"}, nil, &stdout, &stderr); code != cli.Interrupted || !strings.Contains(stdout.String(), "interrupted: ") {
+	if code := host.Run(ctx, locks(), []string{"fuzz"}, nil, &stdout, &stderr); code != cli.Interrupted || !strings.Contains(stdout.String(), "interrupted: ") {
 		t.Errorf("%d: %s%s", code, stdout.String(), stderr.String())
 	}
 }

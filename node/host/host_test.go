@@ -1,4 +1,4 @@
-package host
+package host_test
 
 import (
 	"bytes"
@@ -12,12 +12,13 @@ import (
 
 	"molly/internal/front/cli"
 	"molly/node"
+	"molly/node/host"
 	"molly/node/sample/lock"
 )
 
-func locks() Target {
+func locks() host.Target {
 	var o lock.Options
-	return Target{
+	return host.Target{
 		Name: "locks", About: "a lock server and its clients",
 		Flags: func(f *flag.FlagSet) {
 			f.BoolVar(&o.AnyUnlock, "any-unlock", false, "an Unlock counts whatever number it has")
@@ -29,7 +30,7 @@ func locks() Target {
 func run(t *testing.T, stdin string, args ...string) (code int, out, wrong string) {
 	t.Helper()
 	var stdout, stderr bytes.Buffer
-	code = Run(t.Context(), locks(), args, strings.NewReader(stdin), &stdout, &stderr)
+	code = host.Run(t.Context(), locks(), args, strings.NewReader(stdin), &stdout, &stderr)
 	return code, stdout.String(), stderr.String()
 }
 
@@ -94,7 +95,7 @@ func TestDebug(t *testing.T) {
 	done := make(chan int, 1)
 	var stderr bytes.Buffer
 	go func() {
-		done <- Run(ctx, locks(), []string{"debug", "--browser=false", "--open", file}, nil, writer(said), &stderr)
+		done <- host.Run(ctx, locks(), []string{"debug", "--browser=false", "--open", file}, nil, writer(said), &stderr)
 	}()
 	select {
 	case text := <-said:

@@ -1,4 +1,4 @@
-package predicate
+package predicate_test
 
 import (
 	"encoding/json"
@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"molly/node"
+	"molly/node/predicate"
 )
 
 type fixed struct{ node.Node }
@@ -58,7 +59,7 @@ func TestPredicates(t *testing.T) {
 		`not (violation or S1.term == 4)`:               true,
 		`S1.term == 4 or S1.term == 3 and S1.term == 3`: true,
 	} {
-		p, err := Parse(text, w.System.Nodes)
+		p, err := predicate.Parse(text, w.System.Nodes)
 		if err != nil {
 			t.Errorf("%s: %v", text, err)
 		} else if got := p.Eval(w); got != want {
@@ -78,8 +79,8 @@ func TestParseErrors(t *testing.T) {
 		`S1.role == "x" and`:  "column 19",
 		`S1.role == 'x'`:      "column 12",
 	} {
-		_, err := Parse(text, []string{"S1", "b"})
-		var where *ParseError
+		_, err := predicate.Parse(text, []string{"S1", "b"})
+		var where *predicate.ParseError
 		if !errors.As(err, &where) || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v, want %s", text, err, want)
 		}
@@ -89,7 +90,7 @@ func TestParseErrors(t *testing.T) {
 func FuzzParse(f *testing.F) {
 	f.Add(`S1.role == "leader" and not some post("b", _)`)
 	f.Fuzz(func(t *testing.T, text string) {
-		p, err := Parse(text, []string{"S1", "b-2", "c"})
+		p, err := predicate.Parse(text, []string{"S1", "b-2", "c"})
 		if err == nil {
 			p.Eval(world(t))
 		}
@@ -99,11 +100,11 @@ func FuzzParse(f *testing.F) {
 // What must never hold is a violation when it does, beside what the system's own judge finds.
 func TestNever(t *testing.T) {
 	s := &node.System{Nodes: []string{"S1", "b-2", "c"}, New: func(int) node.Node { return fixed{} }}
-	p, err := Parse(`S1.term == 3 and "b-2".status == "up"`, s.Nodes)
+	p, err := predicate.Parse(`S1.term == 3 and "b-2".status == "up"`, s.Nodes)
 	if err != nil {
 		t.Fatal(err)
 	}
-	Never(s, p)
+	predicate.Never(s, p)
 	w := node.NewWorld(s)
 	for i, want := range []string{"", `never S1.term == 3 and "b-2".status == "up"`} {
 		e, err := w.Do(node.Action{Kind: node.Start, Node: i})

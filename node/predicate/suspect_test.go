@@ -1,4 +1,4 @@
-package predicate
+package predicate_test
 
 import (
 	"encoding/json"
@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"molly/node"
+	"molly/node/predicate"
 )
 
 type stated struct {
@@ -31,7 +32,7 @@ func TestSuspectConditions(t *testing.T) {
 			Nodes: []string{"a", "b"}, New: func(i int) node.Node { return stated{state: states[i]} },
 			Setup: []node.Action{{Kind: node.Start, Node: 0}, {Kind: node.Start, Node: 1}},
 		}
-		if err := NeverAll(s, []string{c.never}); err != nil {
+		if err := predicate.NeverAll(s, []string{c.never}); err != nil {
 			t.Fatal(err)
 		}
 		w, err := node.Begin(s)

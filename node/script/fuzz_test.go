@@ -1,4 +1,4 @@
-package script
+package script_test
 
 import (
 	"context"
@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"molly/node/sample/lock"
+	"molly/node/script"
 	"molly/node/session"
 )
 
@@ -23,7 +24,7 @@ func FuzzRun(f *testing.F) {
 		}
 		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 		defer cancel()
-		r := Runner{Session: x, Out: io.Discard}
+		r := script.Runner{Session: x, Out: io.Discard}
 		if err := r.Run(ctx, "s", strings.NewReader(text)); err != nil && len([]rune(err.Error())) > 5000 {
 			t.Errorf("the error has %d bytes", len(err.Error()))
 		}

@@ -1,4 +1,4 @@
-package script
+package script_test
 
 import (
 	"bytes"
@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"molly/node/sample/pingpong"
+	"molly/node/script"
 	"molly/node/session"
 	"molly/node/trace"
 )
@@ -19,7 +20,7 @@ func run(t *testing.T, text string) (string, error) {
 	}
 	defer x.Close()
 	var out bytes.Buffer
-	r := Runner{Session: x, Out: &out, Save: func(file string, tr *trace.Trace) error { out.WriteString("saved " + file + "\n"); return nil }}
+	r := script.Runner{Session: x, Out: &out, Save: func(file string, tr *trace.Trace) error { out.WriteString("saved " + file + "\n"); return nil }}
 	err = r.Run(t.Context(), "s", strings.NewReader(text))
 	return out.String(), err
 }
@@ -98,7 +99,7 @@ func TestErrors(t *testing.T) {
 		"set a [1]":                   "the state of a:",
 	} {
 		_, err := run(t, text)
-		var where *Error
+		var where *script.Error
 		if !errors.As(err, &where) || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v, want %s", text, err, want)
 		}

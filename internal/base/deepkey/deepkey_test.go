@@ -1,8 +1,10 @@
-package deepkey
+package deepkey_test
 
 import (
 	"sync"
 	"testing"
+
+	"molly/internal/base/deepkey"
 )
 
 type sample struct {
@@ -41,12 +43,12 @@ var distinct = []func(*sample){
 }
 
 func TestKeys(t *testing.T) {
-	seen := map[Key]int{}
+	seen := map[deepkey.Key]int{}
 	for range 20 {
 		for i, build := range distinct {
 			x := new(sample)
 			build(x)
-			key, err := Of(x)
+			key, err := deepkey.Of(x)
 			if j, ok := seen[key]; err != nil || ok && j != i {
 				t.Fatalf("values %d and %d have the same key (%v)", i, j, err)
 			}
@@ -62,7 +64,7 @@ func TestOpaque(t *testing.T) {
 	for _, value := range []any{
 		&sample{action: func() {}}, make(chan int), map[*int]int{new(1): 1}, &struct{ mu sync.Mutex }{},
 	} {
-		if _, err := Of(value); err == nil {
+		if _, err := deepkey.Of(value); err == nil {
 			t.Errorf("%T has a complete key", value)
 		}
 	}

@@ -1,4 +1,4 @@
-package target
+package target_test
 
 import (
 	"flag"
@@ -8,6 +8,7 @@ import (
 	"molly/explore/fuzz"
 	"molly/internal/dev/tier"
 	"molly/internal/front/command"
+	"molly/internal/front/target"
 	"molly/node"
 )
 
@@ -19,11 +20,11 @@ var (
 // Without a bug no sample violates anything under the plan that it has, whether links keep their order or not.
 func TestControl(t *testing.T) {
 	tier.Slow(t, "runs many campaigns")
-	for _, s := range Samples() {
+	for _, s := range target.Samples() {
 		t.Run(s.Name, func(t *testing.T) {
 			events := 0
 			for _, fifo := range []bool{false, true} {
-				x, err := Open(t.Context(), []string{s.Name}, Options{Common: command.Common{FIFO: fifo}})
+				x, err := target.Open(t.Context(), []string{s.Name}, target.Options{Common: command.Common{FIFO: fifo}})
 				if err != nil {
 					t.Fatal(err)
 				}

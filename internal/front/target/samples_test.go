@@ -1,4 +1,4 @@
-package target
+package target_test
 
 import (
 	"flag"
@@ -9,18 +9,19 @@ import (
 	"testing"
 
 	"molly/internal/front/command"
+	"molly/internal/front/target"
 	"molly/node"
 )
 
 // Every sample opens, with and without each of its bugs, and refuses others.
 func TestSamples(t *testing.T) {
-	for _, s := range Samples() {
-		for _, bugs := range append([]Bug{{}}, s.Bugs...) {
-			o := Options{Common: command.Common{FIFO: true}}
+	for _, s := range target.Samples() {
+		for _, bugs := range append([]target.Bug{{}}, s.Bugs...) {
+			o := target.Options{Common: command.Common{FIFO: true}}
 			if bugs.Name != "" {
 				o.Bugs = []string{bugs.Name}
 			}
-			x, err := Open(t.Context(), []string{s.Name}, o)
+			x, err := target.Open(t.Context(), []string{s.Name}, o)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -34,7 +35,7 @@ func TestSamples(t *testing.T) {
 			w.Close()
 			x.Close()
 		}
-		if _, err := Open(t.Context(), []string{s.Name}, Options{Bugs: []string{"none-such"}}); err == nil || !strings.Contains(err.Error(), "--bug none-such: unknown bug") {
+		if _, err := target.Open(t.Context(), []string{s.Name}, target.Options{Bugs: []string{"none-such"}}); err == nil || !strings.Contains(err.Error(), "--bug none-such: unknown bug") {
 			t.Errorf("%s: %v", s.Name, err)
 		}
 	}
@@ -43,15 +44,15 @@ func TestSamples(t *testing.T) {
 func TestFlagsOfSamples(t *testing.T) {
 	for _, c := range []struct {
 		args []string
-		o    Options
+		o    target.Options
 		want string
 	}{
-		{[]string{"lock"}, Options{Nodes: []string{"a"}}, "remove --nodes"},
-		{[]string{"raft"}, Options{Nodes: []string{"0"}}, "between 1 and 100"},
-		{[]string{"raft"}, Options{Members: 9}, "the number of nodes, 3"},
-		{[]string{"delivery/simple"}, Options{Bugs: []string{"race"}}, "apply only to samples"},
+		{[]string{"lock"}, target.Options{Nodes: []string{"a"}}, "remove --nodes"},
+		{[]string{"raft"}, target.Options{Nodes: []string{"0"}}, "between 1 and 100"},
+		{[]string{"raft"}, target.Options{Members: 9}, "the number of nodes, 3"},
+		{[]string{"delivery/simple"}, target.Options{Bugs: []string{"race"}}, "apply only to samples"},
 	} {
-		if _, err := Open(t.Context(), c.args, c.o); err == nil || !strings.Contains(err.Error(), c.want) {
+		if _, err := target.Open(t.Context(), c.args, c.o); err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%v: %v, want %s", c.args, err, c.want)
 		}
 	}
@@ -63,7 +64,7 @@ var update = flag.Bool("update", false, "rewrite the table of docs/protocols.md"
 func TestPage(t *testing.T) {
 	var table strings.Builder
 	table.WriteString("| Sample | Bug | Description |\n|---|---|---|\n")
-	for _, s := range Samples() {
+	for _, s := range target.Samples() {
 		fmt.Fprintf(&table, "| `%s` | | %s |\n", s.Name, s.About)
 		for _, b := range s.Bugs {
 			fmt.Fprintf(&table, "| | `%s` | %s |\n", b.Name, b.About)

@@ -1,4 +1,4 @@
-package check
+package check_test
 
 import (
 	"encoding/json"
@@ -9,6 +9,7 @@ import (
 
 	"molly/history"
 	"molly/internal/dev/volume"
+	"molly/internal/live/check"
 )
 
 type ops = []history.Operation
@@ -57,7 +58,7 @@ func inRealTime(order ops) bool {
 }
 
 // agree compares a checker with brute force. If the checker is incomplete, it may miss anomalies.
-func agree(t *testing.T, trial func(*rand.Rand, ops) (found *Anomaly, legal bool)) {
+func agree(t *testing.T, trial func(*rand.Rand, ops) (found *check.Anomaly, legal bool)) {
 	n, passed := volume.Of(1000, 30_000), 0
 	for seed := range n {
 		r := rand.New(rand.NewPCG(uint64(seed), 0))
@@ -79,15 +80,15 @@ func agree(t *testing.T, trial func(*rand.Rand, ops) (found *Anomaly, legal bool
 func someOf(r *rand.Rand, n int) []int { return r.Perm(n)[:r.IntN(n+1)] }
 
 func TestEchoAndUnique(t *testing.T) {
-	agree(t, func(r *rand.Rand, h ops) (*Anomaly, bool) {
+	agree(t, func(r *rand.Rand, h ops) (*check.Anomaly, bool) {
 		legal := true
 		for i := range h {
 			h[i].Input, h[i].Output = "0", value(r.IntN(4)/3)
 			legal = legal && (h[i].Outcome != history.OK || h[i].Output == "0")
 		}
-		return Echo(h), legal
+		return check.Echo(h), legal
 	})
-	agree(t, func(r *rand.Rand, h ops) (*Anomaly, bool) {
+	agree(t, func(r *rand.Rand, h ops) (*check.Anomaly, bool) {
 		legal := true
 		for i := range h {
 			h[i].Output = value(r.IntN(4))
@@ -95,7 +96,7 @@ func TestEchoAndUnique(t *testing.T) {
 				legal = legal && (op.Outcome != history.OK || h[i].Outcome != history.OK || op.Output != h[i].Output)
 			}
 		}
-		return Unique(h), legal
+		return check.Unique(h), legal
 	})
 }
 
@@ -104,27 +105,27 @@ func finalRead(v any) ops {
 }
 
 func TestSet(t *testing.T) {
-	agree(t, func(r *rand.Rand, h ops) (*Anomaly, bool) {
+	agree(t, func(r *rand.Rand, h ops) (*check.Anomaly, bool) {
 		for i := range h {
 			h[i].F, h[i].Input = "add", value(i)
 		}
 		read := someOf(r, len(h))
-		return Set(append(h, finalRead(read)...), finalRead(read)), anyOrder(nil, h, func(order ops) bool {
+		return check.Set(append(h, finalRead(read)...), finalRead(read)), anyOrder(nil, h, func(order ops) bool {
 			return slices.EqualFunc(order, read, func(op history.Operation, v int) bool { return op.Input == value(v) })
 		})
 	})
 }
 
 func TestCounter(t *testing.T) {
-	agree(t, func(r *rand.Rand, h ops) (*Anomaly, bool) {
+	agree(t, func(r *rand.Rand, h ops) (*check.Anomaly, bool) {
 		for i := range h {
 			h[i].F, h[i].Input = "add", value(r.IntN(5)-2)
 		}
 		read := r.IntN(5) - 2
-		return Counter(h, finalRead(read)), anyOrder(nil, h, func(order ops) bool {
+		return check.Counter(h, finalRead(read)), anyOrder(nil, h, func(order ops) bool {
 			sum := 0
 			for _, op := range order {
-				sum += Decode[int](op.Input)
+				sum += check.Decode[int](op.Input)
 			}
 			return sum == read
 		})
@@ -132,14 +133,14 @@ func TestCounter(t *testing.T) {
 }
 
 func TestRegisters(t *testing.T) {
-	agree(t, func(r *rand.Rand, h ops) (*Anomaly, bool) {
+	agree(t, func(r *rand.Rand, h ops) (*check.Anomaly, bool) {
 		for i := range h {
 			h[i].F, h[i].Output = history.Read, value(r.IntN(2))
 			if r.IntN(2) == 0 {
 				h[i].F, h[i].Input = history.Write, value(r.IntN(2))
 			}
 		}
-		found, err := Registers(h)
+		found, err := check.Registers(h)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -159,7 +160,7 @@ func TestRegisters(t *testing.T) {
 
 // The brute force places each message at one of three offsets, or nowhere.
 func TestLogs(t *testing.T) {
-	agree(t, func(r *rand.Rand, h ops) (*Anomaly, bool) {
+	agree(t, func(r *rand.Rand, h ops) (*check.Anomaly, bool) {
 		sends, from := h[1:], r.IntN(2)
 		for i := range sends {
 			s := &sends[i]
@@ -167,10 +168,10 @@ func TestLogs(t *testing.T) {
 		}
 		var polled [][2]int
 		for _, i := range someOf(r, len(sends)) {
-			polled = append(polled, [2]int{(Decode[int](sends[i].Output) + r.IntN(8)/7) % 3, i})
+			polled = append(polled, [2]int{(check.Decode[int](sends[i].Output) + r.IntN(8)/7) % 3, i})
 		}
 		h[0].F, h[0].Outcome = "poll", history.OK
-		h[0].Input, h[0].Output = value(Offsets{"k": from}), value(Polled{"k": polled})
+		h[0].Input, h[0].Output = value(check.Offsets{"k": from}), value(check.Polled{"k": polled})
 		for placement := range 1 << (2 * len(sends)) {
 			legal, log, last := true, map[int]int{}, map[string]int{}
 			for i, s := range sends {
@@ -190,15 +191,15 @@ func TestLogs(t *testing.T) {
 				}
 			}
 			if legal && slices.Equal(suffix, polled) {
-				return Logs(h), true
+				return check.Logs(h), true
 			}
 		}
-		return Logs(h), false
+		return check.Logs(h), false
 	})
 }
 
 func TestCommittedOffsets(t *testing.T) {
-	agree(t, func(r *rand.Rand, h ops) (*Anomaly, bool) {
+	agree(t, func(r *rand.Rand, h ops) (*check.Anomaly, bool) {
 		entries, all := someOf(r, 4), ops{}
 		for _, offset := range entries {
 			all = append(all, history.Operation{
@@ -207,7 +208,7 @@ func TestCommittedOffsets(t *testing.T) {
 			})
 		}
 		for i := range h {
-			offsets := value(Offsets{[]string{"k", "other"}[r.IntN(4)/3]: r.IntN(5)})
+			offsets := value(check.Offsets{[]string{"k", "other"}[r.IntN(4)/3]: r.IntN(5)})
 			h[i].F = "commit_offsets"
 			if r.IntN(2) == 0 {
 				h[i].Input = offsets
@@ -218,19 +219,19 @@ func TestCommittedOffsets(t *testing.T) {
 		legal := true
 		for _, list := range h {
 			for _, entry := range entries {
-				if list.Outcome != history.OK || entry >= Decode[Offsets](list.Output)["k"] {
+				if list.Outcome != history.OK || entry >= check.Decode[check.Offsets](list.Output)["k"] {
 					continue
 				}
 				// A consumer skips the entry, so some order must commit it before the listing.
 				legal = legal && anyOrder(nil, h, func(order ops) bool {
 					before := order[:slices.Index(order, list)]
 					return inRealTime(order) && slices.ContainsFunc(before, func(op history.Operation) bool {
-						offset, ok := Decode[Offsets](op.Input)["k"]
+						offset, ok := check.Decode[check.Offsets](op.Input)["k"]
 						return ok && offset >= entry
 					})
 				})
 			}
 		}
-		return Logs(append(all, h...)), legal
+		return check.Logs(append(all, h...)), legal
 	})
 }

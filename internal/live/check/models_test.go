@@ -1,9 +1,10 @@
-package check
+package check_test
 
 import (
 	"testing"
 
 	"molly/history"
+	"molly/internal/live/check"
 )
 
 func TestModels(t *testing.T) {
@@ -35,7 +36,7 @@ func TestModels(t *testing.T) {
 		{lostUpdate, "monotonic-atomic-view", ""},
 	} {
 		got := ""
-		if a, err := Consistent(c.history, true, []string{c.model}); a != nil {
+		if a, err := check.Consistent(c.history, true, []string{c.model}); a != nil {
 			got = a.Kind
 		} else if err != nil {
 			got = "undecided"
@@ -50,10 +51,10 @@ func TestRepeatedSetValues(t *testing.T) {
 	add := history.Operation{Client: "n0", F: "add", Input: "1", Outcome: history.OK}
 	refused := add
 	refused.Outcome = history.Fail
-	if a := Set(append(ops{add, add, refused}, finalRead([]int{1})...), finalRead([]int{1})); a != nil {
+	if a := check.Set(append(ops{add, add, refused}, finalRead([]int{1})...), finalRead([]int{1})); a != nil {
 		t.Error(a)
 	}
-	if a := Set(append(ops{add, add}, finalRead([]int{1, 1})...), nil); a == nil || a.Kind != "duplicate-value" {
+	if a := check.Set(append(ops{add, add}, finalRead([]int{1, 1})...), nil); a == nil || a.Kind != "duplicate-value" {
 		t.Error(a)
 	}
 }
@@ -65,7 +66,7 @@ func TestRegisterWitnesses(t *testing.T) {
 	} {
 		h = append(h, history.Operation{F: string(op[0]), Input: op[1], Output: op[2], Outcome: history.OK, Call: 2*i + 1, Return: 2*i + 2})
 	}
-	if a, _ := Registers(h); a == nil || len(a.Ops) != 3 || a.Ops[0].Input != "2" {
+	if a, _ := check.Registers(h); a == nil || len(a.Ops) != 3 || a.Ops[0].Input != "2" {
 		t.Error(a)
 	}
 }

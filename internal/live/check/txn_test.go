@@ -1,4 +1,4 @@
-package check
+package check_test
 
 import (
 	"fmt"
@@ -7,11 +7,12 @@ import (
 	"testing"
 
 	"molly/history"
+	"molly/internal/live/check"
 )
 
 type store [2][]int
 
-func (s store) after(steps []Micro) store {
+func (s store) after(steps []check.Micro) store {
 	for _, m := range steps {
 		if m.F == "w" {
 			s[m.Key] = m.Values
@@ -23,15 +24,15 @@ func (s store) after(steps []Micro) store {
 }
 
 // randomTransactions simulates a database that reads from, and writes to, arbitrary old states.
-func randomTransactions(r *rand.Rand, h ops, write string) map[int][]Micro {
-	states, byCall := []store{{}}, map[int][]Micro{}
+func randomTransactions(r *rand.Rand, h ops, write string) map[int][]check.Micro {
+	states, byCall := []store{{}}, map[int][]check.Micro{}
 	pick := func() store { return states[min(r.IntN(len(states)+1), len(states)-1)] }
 	for _, i := range r.Perm(len(h)) {
-		var steps []Micro
+		var steps []check.Micro
 		var encoded [][3]any
 		snapshot := pick()
 		for j := range 1 + r.IntN(3) {
-			m := Micro{F: write, Key: r.IntN(2), Values: []int{10*i + j}}
+			m := check.Micro{F: write, Key: r.IntN(2), Values: []int{10*i + j}}
 			if r.IntN(6) == 0 {
 				snapshot = pick()
 			}
@@ -47,7 +48,7 @@ func randomTransactions(r *rand.Rand, h ops, write string) map[int][]Micro {
 }
 
 // explains applies the state-based definitions of the models to a commit order.
-func explains(order ops, byCall map[int][]Micro, level Isolation) bool {
+func explains(order ops, byCall map[int][]check.Micro, level check.Isolation) bool {
 	states := []store{{}}
 	for n, op := range order {
 		steps := byCall[op.Call]
@@ -64,11 +65,11 @@ func explains(order ops, byCall map[int][]Micro, level Isolation) bool {
 		}
 		legal := true
 		switch level {
-		case ReadCommitted:
+		case check.ReadCommitted:
 			for i := range steps {
 				legal = legal && slices.ContainsFunc(states, func(s store) bool { return reads(s, i) })
 			}
-		case SnapshotIsolation:
+		case check.SnapshotIsolation:
 			legal = slices.ContainsFunc(states, snapshot)
 		default:
 			legal = snapshot(states[n])
@@ -78,16 +79,16 @@ func explains(order ops, byCall map[int][]Micro, level Isolation) bool {
 		}
 		states = append(states, states[n].after(steps))
 	}
-	return level != StrictSerializable || inRealTime(order)
+	return level != check.StrictSerializable || inRealTime(order)
 }
 
 func TestTransactions(t *testing.T) {
 	for _, write := range []string{"append", "w"} {
-		for level := ReadCommitted; level <= StrictSerializable; level++ {
-			t.Run(fmt.Sprint(write, " ", Isolations[level]), func(t *testing.T) {
-				agree(t, func(r *rand.Rand, h ops) (*Anomaly, bool) {
+		for level := check.ReadCommitted; level <= check.StrictSerializable; level++ {
+			t.Run(fmt.Sprint(write, " ", check.Isolations[level]), func(t *testing.T) {
+				agree(t, func(r *rand.Rand, h ops) (*check.Anomaly, bool) {
 					byCall := randomTransactions(r, h, write)
-					return Transactions(h, write == "append", level),
+					return check.Transactions(h, write == "append", level),
 						anyOrder(nil, h, func(order ops) bool { return explains(order, byCall, level) })
 				})
 			})
@@ -110,8 +111,8 @@ func TestWeakestViolatedModel(t *testing.T) {
 		for i, txn := range c.txns {
 			h = append(h, history.Operation{Outcome: history.OK, Output: txn, Call: 2 * i, Return: 2*i + 1})
 		}
-		for level, name := range Isolations {
-			if a := Transactions(h, true, Isolation(level)); (a != nil) != (level >= weakest) || a != nil && a.Kind != c.kind {
+		for level, name := range check.Isolations {
+			if a := check.Transactions(h, true, check.Isolation(level)); (a != nil) != (level >= weakest) || a != nil && a.Kind != c.kind {
 				t.Errorf("%s under %s: got %v", c.kind, name, a)
 			}
 		}

@@ -1,4 +1,4 @@
-package check
+package check_test
 
 import (
 	"math/rand/v2"
@@ -6,16 +6,17 @@ import (
 	"testing"
 
 	"molly/history"
+	"molly/internal/live/check"
 )
 
 // dirtyTransactions interleaves the steps of transactions without locks, and corrupts some reads.
 // The value 10i+j is written by step j of the operation whose Call is 10i.
-func dirtyTransactions(r *rand.Rand, h ops, write string) map[int][]Micro {
+func dirtyTransactions(r *rand.Rand, h ops, write string) map[int][]check.Micro {
 	var shared store
-	byCall := map[int][]Micro{}
+	byCall := map[int][]check.Micro{}
 	for _, turn := range r.Perm(4 * len(h)) {
 		call := h[turn/4].Call
-		m := Micro{F: write, Key: r.IntN(2), Values: []int{call + len(byCall[call])}}
+		m := check.Micro{F: write, Key: r.IntN(2), Values: []int{call + len(byCall[call])}}
 		if r.IntN(2) == 0 {
 			var seen store
 			values := slices.DeleteFunc(slices.Clone(shared[m.Key]), func(v int) bool { return v-v%10 == call })
@@ -28,7 +29,7 @@ func dirtyTransactions(r *rand.Rand, h ops, write string) map[int][]Micro {
 				m.Values = []int{10*r.IntN(len(h)) + r.IntN(4)}
 			}
 		}
-		shared, byCall[call] = shared.after([]Micro{m}), append(byCall[call], m)
+		shared, byCall[call] = shared.after([]check.Micro{m}), append(byCall[call], m)
 	}
 	for i := range h {
 		var encoded [][3]any
@@ -42,7 +43,7 @@ func dirtyTransactions(r *rand.Rand, h ops, write string) map[int][]Micro {
 
 // explainsDirty defines read uncommitted for an order in which transactions install their writes.
 // A read sees its own writes on top of any version, or of writes that are rolled back.
-func explainsDirty(order ops, byCall map[int][]Micro, lists bool) bool {
+func explainsDirty(order ops, byCall map[int][]check.Micro, lists bool) bool {
 	// position is -1 for the value of a transaction that is rolled back.
 	position := func(v int) int {
 		return slices.IndexFunc(order, func(op history.Operation) bool { return op.Call == v-v%10 })
@@ -93,9 +94,9 @@ func TestReadUncommitted(t *testing.T) {
 	for write, lists := range map[string]bool{"append": true, "w": false} {
 		t.Run(write, func(t *testing.T) {
 			kinds := map[string]int{}
-			agree(t, func(r *rand.Rand, h ops) (*Anomaly, bool) {
+			agree(t, func(r *rand.Rand, h ops) (*check.Anomaly, bool) {
 				byCall := dirtyTransactions(r, h, write)
-				found := Transactions(h, lists, ReadUncommitted)
+				found := check.Transactions(h, lists, check.ReadUncommitted)
 				if found != nil {
 					kinds[found.Kind]++
 				}

@@ -1,4 +1,4 @@
-package cluster
+package cluster_test
 
 import (
 	"os"
@@ -7,14 +7,15 @@ import (
 	"testing"
 
 	"molly/internal/live"
+	"molly/internal/live/cluster"
 )
 
-func load(t *testing.T, text string) (*File, error) {
+func load(t *testing.T, text string) (*cluster.File, error) {
 	t.Chdir(t.TempDir())
 	if err := os.WriteFile("c.yaml", []byte(text), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	return Load("c.yaml")
+	return cluster.Load("c.yaml")
 }
 
 const oneServer = "servers:\n  - command: ./s\n"
@@ -93,17 +94,17 @@ converges: "yes"
 		t.Fatal(err)
 	}
 	first, second := f.Servers[0], f.Servers[1]
-	if !f.Converges || first.Restart != Never || second.Restart != Always {
+	if !f.Converges || first.Restart != cluster.Never || second.Restart != cluster.Always {
 		t.Errorf("got %+v", f)
 	}
-	env, err := (&Member{Index: 4}).Environment(f.Env, second.Env)
+	env, err := (&cluster.Member{Index: 4}).Environment(f.Env, second.Env)
 	if want := []string{"DEBUG=yes", "EMPTY=", "LEVEL=0x2", "NAME=n4"}; err != nil || !reflect.DeepEqual(env, want) {
 		t.Errorf("got %q, %v, want %q", env, err, want)
 	}
-	if len(Batches(first, []int{0, 1, 2})) != 1 || len(Batches(second, []int{0, 1, 2})) != 3 {
+	if len(cluster.Batches(first, []int{0, 1, 2})) != 1 || len(cluster.Batches(second, []int{0, 1, 2})) != 3 {
 		t.Error("wrong start order")
 	}
-	if _, err := new(Member).Words(first.Command); err == nil || !strings.Contains(err.Error(), "with 0 members") {
+	if _, err := new(cluster.Member).Words(first.Command); err == nil || !strings.Contains(err.Error(), "with 0 members") {
 		t.Errorf("a missing member: %v", err)
 	}
 }
@@ -111,8 +112,8 @@ converges: "yes"
 func TestRestartPolicies(t *testing.T) {
 	clean, failure := live.Exit{Status: live.Success}, live.Exit{Status: "exit status 1"}
 	defect := live.Exit{Status: "exit status 2", Runtime: true}
-	for policy, want := range map[Restart][3]bool{
-		Never: {}, "": {2: true}, OnDiskFull: {2: true}, OnFailure: {false, true, true}, Always: {true, true, true},
+	for policy, want := range map[cluster.Restart][3]bool{
+		cluster.Never: {}, "": {2: true}, cluster.OnDiskFull: {2: true}, cluster.OnFailure: {false, true, true}, cluster.Always: {true, true, true},
 	} {
 		got := [3]bool{policy.Allows(clean, false), policy.Allows(failure, false), policy.Allows(failure, true)}
 		if got != want || policy.Allows(defect, true) {

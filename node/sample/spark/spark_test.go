@@ -1,4 +1,4 @@
-package spark
+package spark_test
 
 import (
 	"flag"
@@ -11,13 +11,14 @@ import (
 	"molly/internal/dev/tier"
 	"molly/node"
 	"molly/node/nodetest"
+	"molly/node/sample/spark"
 )
 
 var control = flag.Int("control", 60_000, "how many events without a bug to check (the long run: 1000000)")
 
-func run(t *testing.T, bugs Bugs, order node.Order, plan fuzz.Plan, seed uint64) *node.World {
+func run(t *testing.T, bugs spark.Bugs, order node.Order, plan fuzz.Plan, seed uint64) *node.World {
 	t.Helper()
-	s := System(bugs)
+	s := spark.System(bugs)
 	s.Order = order
 	w, err := node.Begin(s)
 	if err != nil {
@@ -29,17 +30,17 @@ func run(t *testing.T, bugs Bugs, order node.Order, plan fuzz.Plan, seed uint64)
 
 // Without a bug nothing is violated, whatever the network does, and tasks are done.
 func TestControl(t *testing.T) {
-	harsh := Plan()
+	harsh := spark.Plan()
 	harsh.Duplicate, harsh.Drop, harsh.Cut, harsh.Heal, harsh.Externals = 0.03, 0.02, 0.003, 0.1, 0
 	for _, c := range []struct {
 		name  string
 		order node.Order
 		plan  fuzz.Plan
-	}{{"fifo", node.FIFO, Plan()}, {"any", node.Any, Plan()}, {"harsh", node.Any, harsh}} {
+	}{{"fifo", node.FIFO, spark.Plan()}, {"any", node.Any, spark.Plan()}, {"harsh", node.Any, harsh}} {
 		t.Run(c.name, func(t *testing.T) {
 			done, events := 0, 0
 			for seed := uint64(0); events < *control/3; seed++ {
-				w := run(t, Bugs{}, c.order, c.plan, seed)
+				w := run(t, spark.Bugs{}, c.order, c.plan, seed)
 				if v := w.Violation(); v != nil {
 					t.Fatalf("seed %d, after %d events: %s", seed, len(w.Events()), v.Text)
 				}
@@ -60,13 +61,13 @@ func TestControl(t *testing.T) {
 
 // Each bug is found by random executions, also by long ones, which are worth being minimized.
 func TestBugs(t *testing.T) {
-	for _, bug := range Names {
+	for _, bug := range spark.Names {
 		t.Run(bug.Name, func(t *testing.T) {
-			var bugs Bugs
+			var bugs spark.Bugs
 			*bug.On(&bugs) = true
 			found := map[string]bool{}
 			for seed := range uint64(200) {
-				w := run(t, bugs, node.FIFO, Plan(), seed)
+				w := run(t, bugs, node.FIFO, spark.Plan(), seed)
 				v := w.Violation()
 				if v == nil {
 					continue
@@ -86,10 +87,10 @@ func TestBugs(t *testing.T) {
 
 func TestReplays(t *testing.T) {
 	tier.Slow(t, "runs many campaigns")
-	plan := Plan()
+	plan := spark.Plan()
 	plan.Events = 300
 	for _, order := range []node.Order{node.Any, node.FIFO} {
-		s := System(Bugs{})
+		s := spark.System(spark.Bugs{})
 		s.Order = order
 		nodetest.Replays(t, s, plan, 10)
 	}

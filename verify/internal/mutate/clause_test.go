@@ -1,10 +1,11 @@
-package mutate
+package mutate_test
 
 import (
 	"slices"
 	"testing"
 
 	"molly/dedalus"
+	"molly/verify/internal/mutate"
 )
 
 // An edit of one premise must leave the other premises and the rule's limit in place.
@@ -36,7 +37,7 @@ func TestEditsChangeOnePremise(t *testing.T) {
 		if p == nil {
 			t.Fatal(found)
 		}
-		s := Parse(p)
+		s := mutate.Parse(p)
 		r := s.Rules[0]
 		var premises []string
 		for _, at := range r.Premises {
@@ -45,8 +46,8 @@ func TestEditsChangeOnePremise(t *testing.T) {
 		if !slices.Equal(premises, c.premises) {
 			t.Errorf("%s: got premises %q", c.rule, premises)
 		}
-		for want, e := range map[string]Edit{c.deleted: DeleteItem(r.Premises, len(r.Premises)-1), c.disabled: s.Disable(r)[0]} {
-			if got := s.Edited(0, []Edit{e}); got != declarations+want {
+		for want, e := range map[string]mutate.Edit{c.deleted: mutate.DeleteItem(r.Premises, len(r.Premises)-1), c.disabled: s.Disable(r)[0]} {
+			if got := s.Edited(0, []mutate.Edit{e}); got != declarations+want {
 				t.Errorf("got %s, want %s", got, want)
 			}
 		}
