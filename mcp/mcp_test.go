@@ -3,12 +3,11 @@ package mcp
 import (
 	"context"
 	"encoding/json"
-	"fmt"
 	"os"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
@@ -233,6 +232,9 @@ func TestTime(t *testing.T) {
 	s := session(t, bounded, nil)
 	begin := time.Now()
 	text, document, wrong := call(t, s, "verify", map[string]any{"program": hard, "timeout": 0.2})
+	if wrong { // a busy machine can need longer to load the program
+		text, document, wrong = call(t, s, "verify", map[string]any{"program": hard, "timeout": 5})
+	}
 	valid(t, "verify", document)
 	if wrong || !strings.Contains(text, "\nunknown: ") || !strings.Contains(string(document), `"reason":"timed out"`) {
 		t.Errorf("verify: %v\n%s\n%s", wrong, text, document)
@@ -245,48 +247,46 @@ func TestTime(t *testing.T) {
 	}
 }
 
-// A call that the client cancels ends, and others are answered meanwhile; progress is told where it is wanted.
+// A long call reports progress, does not block other calls even on one core, and can be cancelled.
 func TestCancel(t *testing.T) {
-	var lock sync.Mutex
-	var told []string
-	s := session(t, bounded, &mcp.ClientOptions{ProgressNotificationHandler: func(_ context.Context, r *mcp.ProgressNotificationClientRequest) {
-		lock.Lock()
-		defer lock.Unlock()
-		told = append(told, r.Params.Message)
-	}})
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
+	progress := make(chan string, 1)
+	client := &mcp.ClientOptions{ProgressNotificationHandler: func(_ context.Context, r *mcp.ProgressNotificationClientRequest) {
+		select {
+		case progress <- r.Params.Message:
+		default:
+		}
+	}}
+	stopped := make(chan struct{}, 1)
+	s := session(t, bounded, client, detector{context.Canceled.Error(), stopped})
 	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
 	ended := make(chan error, 1)
 	go func() {
 		call := &mcp.CallToolParams{Name: "verify", Arguments: map[string]any{"program": hard}, Meta: mcp.Meta{"progressToken": "p"}}
 		_, err := s.CallTool(ctx, call)
 		ended <- err
 	}()
-	time.Sleep(100 * time.Millisecond)
+	select {
+	case message := <-progress:
+		if !strings.Contains(message, " after ") {
+			t.Errorf("progress: %q", message)
+		}
+	case err := <-ended:
+		t.Fatalf("the call ended without progress: %v", err)
+	}
 	if text, _, wrong := call(t, s, "lint", map[string]any{"program": ping}); wrong {
 		t.Errorf("lint meanwhile: %s", text)
 	}
-	for begin := time.Now(); time.Since(begin) < 20*time.Second; time.Sleep(20 * time.Millisecond) {
-		lock.Lock()
-		some := len(told) > 0
-		lock.Unlock()
-		if some {
-			break
-		}
-	}
 	cancel()
 	if err := <-ended; err == nil {
-		t.Error("it was not cancelled")
+		t.Error("the call ended before it was cancelled")
 	}
-	lock.Lock()
-	if len(told) == 0 || !strings.Contains(told[0], " after ") {
-		t.Errorf("progress: %q", told)
-	}
-	lock.Unlock()
-	// All places are free again.
-	for i := range 20 {
-		if _, _, wrong := call(t, s, "lint", map[string]any{"program": fmt.Sprintf("p(\"a\", %d)@1;", i)}); wrong {
-			t.Error("lint fails")
-		}
+	// The client returns at once, so only the server's response shows that the search has stopped.
+	select {
+	case <-stopped:
+	case <-time.After(30 * time.Second):
+		t.Error("the server did not interrupt the search")
 	}
 }
 

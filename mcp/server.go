@@ -41,7 +41,8 @@ func Serve(ctx context.Context, in io.Reader, out io.Writer, o Options) error {
 		&sdk.Implementation{Name: "molly", Title: "Molly", Version: o.Version},
 		&sdk.ServerOptions{Instructions: instructions, Capabilities: &sdk.ServerCapabilities{}},
 	)
-	w := &worker{options: o, slots: make(chan struct{}, runtime.GOMAXPROCS(0))}
+	// Even on one core, a long search must not block all other calls.
+	w := &worker{options: o, slots: make(chan struct{}, max(2, runtime.GOMAXPROCS(0)))}
 	addVerify(s, w)
 	addMutations(s, w)
 	addRun(s, w)

@@ -14,14 +14,15 @@ import (
 	"molly/export/wire"
 )
 
-// session is a client of a server in this process, over two pipes.
-func session(t *testing.T, o Options, c *mcp.ClientOptions) *mcp.ClientSession {
+// session is a client of a server in this process, over two pipes. The taps also receive the
+// server's output.
+func session(t *testing.T, o Options, c *mcp.ClientOptions, taps ...io.Writer) *mcp.ClientSession {
 	t.Helper()
 	fromClient, toServer := io.Pipe()
 	fromServer, toClient := io.Pipe()
 	served := make(chan error, 1)
 	go func() {
-		served <- Serve(context.Background(), fromClient, toClient, o)
+		served <- Serve(context.Background(), fromClient, io.MultiWriter(append([]io.Writer{toClient}, taps...)...), o)
 		_ = toClient.Close()
 	}()
 	s, err := mcp.NewClient(&mcp.Implementation{Name: "test", Version: "1"}, c).
@@ -41,6 +42,19 @@ func session(t *testing.T, o Options, c *mcp.ClientOptions) *mcp.ClientSession {
 		}
 	})
 	return s
+}
+
+// detector is a writer that signals each write that contains a text.
+type detector struct {
+	text string
+	seen chan<- struct{} // buffered
+}
+
+func (d detector) Write(p []byte) (int, error) {
+	if bytes.Contains(p, []byte(d.text)) {
+		d.seen <- struct{}{}
+	}
+	return len(p), nil
 }
 
 var bounded = Options{Version: "test", Time: time.Minute}
