@@ -2,6 +2,7 @@ package provenance_test
 
 import (
 	"context"
+	"flag"
 	"fmt"
 	"slices"
 	"strconv"
@@ -16,6 +17,8 @@ import (
 	"molly/internal/dev/randprog"
 	"molly/provenance"
 )
+
+var update = flag.Bool("update", false, "rewrite the expected output in testdata/corpus")
 
 // TestCorpus compares complete explanations with those in testdata/corpus. A query names a view
 // with its numeric arguments, the goals, and the faults of the run:

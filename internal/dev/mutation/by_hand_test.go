@@ -63,12 +63,12 @@ var byHand = []mutant{
 	{
 		name: "what counts less does not make an aggregate larger", file: "provenance/parity.go",
 		old: "odd: negated || aggregates,", new: "odd: negated,",
-		packages: "./provenance",
+		packages: "./provenance/...",
 	},
 	{
 		name: "what counts more does not make an aggregate larger where it is negated", file: "provenance/parity.go",
 		old: "even: !negated || aggregates,", new: "even: !negated,",
-		packages: "./provenance",
+		packages: "./provenance/...",
 	},
 	{
 		name: "rules that never fire guard", file: "verify/role.go",

@@ -135,11 +135,14 @@ func (m *module) packageMutants(p *goPackage) ([]*mutant, error) {
 func (p *goPackage) hasTests() bool { return len(p.TestGoFiles)+len(p.XTestGoFiles) > 0 }
 
 // tests reports whether p's tests can execute the named package. If own is set, only that
-// package's tests count, or those of its importers if it has none.
+// package's tests count, including its crosscheck directory, or those of its importers if it has none.
 func (m *module) tests(p *goPackage, name string, own bool) bool {
 	target := m.packages[name]
-	if p == target || own {
-		return p == target || !target.hasTests() && slices.Contains(p.Imports, target.ImportPath)
+	if p == target || p.ImportPath == target.ImportPath+"/crosscheck" {
+		return true
+	}
+	if own {
+		return !target.hasTests() && slices.Contains(p.Imports, target.ImportPath)
 	}
 	return slices.ContainsFunc(slices.Concat(p.Imports, p.TestImports, p.XTestImports), func(path string) bool {
 		q := m.packages[below(path)]
