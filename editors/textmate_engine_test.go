@@ -5,10 +5,13 @@ import (
 	"os/exec"
 	"strings"
 	"testing"
+
+	"molly/internal/dev/tier"
 )
 
 // The engine of VS Code finds the same scopes as the interpreter of these tests.
 func TestGrammarInVSCode(t *testing.T) {
+	tier.Second(t, "runs VS Code's grammar engine")
 	node, err := exec.LookPath("node")
 	if err != nil {
 		t.Skip("NO NODE: the grammar is not tried in VS Code's engine")

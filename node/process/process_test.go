@@ -109,6 +109,7 @@ var patient = Limits{Answer: time.Minute}
 
 // What a process does wrong is said; the others go on, and a restart starts it anew.
 func TestBadProcesses(t *testing.T) {
+	tier.Slow(t, "starts many processes")
 	for exitErr, want := range badProcesses {
 		t.Run(exitErr, func(t *testing.T) {
 			t.Parallel()
