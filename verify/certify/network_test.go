@@ -2,49 +2,14 @@ package certify
 
 import (
 	"context"
-	"math/big"
 	"math/rand/v2"
 	"slices"
 	"testing"
 
 	"molly/failure"
+	"molly/internal/dev/randprog"
 	"molly/internal/dev/volume"
 )
-
-// WideSpec is for the tests from outside.
-var WideSpec = wideSpec
-
-// wideSpec draws a specification with everything that may go wrong, of few scenarios over nodes
-// that have a and b among them.
-func wideSpec(r *rand.Rand, nodes []string, inputs *failure.Inputs, limit int64) failure.Spec {
-	some := func(n int) bool { return r.IntN(n) == 0 }
-	for {
-		s := failure.Spec{EOT: 2 + r.IntN(4), Crashes: r.IntN(len(nodes) + 1), Inputs: inputs}
-		s.EFF = max(r.IntN(s.EOT+1), r.IntN(s.EOT+1))
-		if some(2) {
-			s.Delay = 1 + r.IntN(3)
-		}
-		s.NoLoss, s.Twice, s.FIFO = some(3), some(3), some(2)
-		if s.Crashes > 0 && some(2) {
-			s.Restarts = 1 + r.IntN(s.Crashes)
-		}
-		if some(4) {
-			s.MaxFaults = 1 + r.IntN(3)
-		}
-		if len(nodes) > 1 && some(3) {
-			s.Lossy = []failure.Links{"a->b", "*->a", "a->b,b->*"}[r.IntN(3)]
-		}
-		if some(4) {
-			s.Crashable = []failure.NodeSet{"a", "b"}[r.IntN(min(2, len(nodes)))]
-		}
-		if some(4) {
-			s.CrashUntil = 1 + r.IntN(4)
-		}
-		if s.CheckNames(nodes) == nil && s.Scenarios(nodes).Cmp(big.NewInt(limit)) <= 0 {
-			return s
-		}
-	}
-}
 
 // given is what the clauses say of some faults, each of which is there or not.
 func given(e *Plain, s failure.Scenario) *refutation {
@@ -74,7 +39,7 @@ func TestNetwork(t *testing.T) {
 	for seed := range uint64(cases) {
 		r := rand.New(rand.NewPCG(seed, 31))
 		nodes := []string{"a", "b", "c"}[:1+r.IntN(3)]
-		q := &Question{Nodes: nodes, Spec: wideSpec(r, nodes, []*failure.Inputs{nil, inputs}[r.IntN(2)], 600)}
+		q := &Question{Nodes: nodes, Spec: randprog.ShortSpec(r, nodes, []*failure.Inputs{nil, inputs}[r.IntN(2)], 600)}
 		n := newNetwork(q)
 		e := newPlain(context.Background(), n)
 		e.admissible()

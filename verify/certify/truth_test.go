@@ -53,7 +53,7 @@ func TestClausesAreRunsOfAllKinds(t *testing.T) {
 		task := randprog.NewTask(r, randprog.Options{}, 1000)
 		p := widen(r, task.Program)
 		q := &Question{
-			Nodes: task.Nodes, Spec: wideSpec(r, task.Nodes, p.Choices(), 20_000),
+			Nodes: task.Nodes, Spec: randprog.ShortSpec(r, task.Nodes, p.Choices(), 20_000),
 			Outcomes: []string{AllOutcomes, FailureFree}[r.IntN(2)],
 		}
 		scenarios := slices.Collect(q.Spec.Each(q.Nodes))

@@ -123,3 +123,35 @@ func (t Task) needsWideFault(r *rand.Rand, free *naive.Result) bool {
 	}
 	return false
 }
+
+// ShortSpec is like WideSpec, but favors short runs and allows any number of crashes. The model has
+// at most limit scenarios, so the inputs alone must not exceed it.
+func ShortSpec(r *rand.Rand, nodes []string, inputs *failure.Inputs, limit int64) failure.Spec {
+	some := func(n int) bool { return r.IntN(n) == 0 }
+	for {
+		s := failure.Spec{EOT: 2 + r.IntN(4), Crashes: r.IntN(len(nodes) + 1), Inputs: inputs}
+		s.EFF = max(r.IntN(s.EOT+1), r.IntN(s.EOT+1))
+		if some(2) {
+			s.Delay = 1 + r.IntN(3)
+		}
+		s.NoLoss, s.Twice, s.FIFO = some(3), some(3), some(2)
+		if s.Crashes > 0 && some(2) {
+			s.Restarts = 1 + r.IntN(s.Crashes)
+		}
+		if some(4) {
+			s.MaxFaults = 1 + r.IntN(3)
+		}
+		if len(nodes) > 1 && some(3) {
+			s.Lossy = []failure.Links{"a->b", "*->a", "a->b,b->*"}[r.IntN(3)]
+		}
+		if some(4) {
+			s.Crashable = []failure.NodeSet{"a", "b"}[r.IntN(min(2, len(nodes)))]
+		}
+		if some(4) {
+			s.CrashUntil = 1 + r.IntN(4)
+		}
+		if s.CheckNames(nodes) == nil && s.Scenarios(nodes).Cmp(big.NewInt(limit)) <= 0 {
+			return s
+		}
+	}
+}

@@ -1,13 +1,3 @@
 // These tests compare explanations with concrete runs. They have their own directory because they
 // import verify and export/wire, which go test would compile again for the tests inside provenance.
 package crosscheck_test
-
-import (
-	"runtime/debug"
-	"testing"
-)
-
-func TestMain(m *testing.M) {
-	debug.SetGCPercent(400) // the tests allocate a lot and retain little
-	m.Run()
-}

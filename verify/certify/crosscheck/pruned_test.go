@@ -1,4 +1,4 @@
-package certify_test
+package crosscheck_test
 
 import (
 	"bytes"

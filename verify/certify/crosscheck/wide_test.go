@@ -1,4 +1,4 @@
-package certify_test
+package crosscheck_test
 
 import (
 	"fmt"
@@ -47,7 +47,7 @@ func TestWideVerdicts(t *testing.T) {
 		r := rand.New(rand.NewPCG(seed, 33))
 		task := randprog.NewTask(r, randprog.Options{}, 700)
 		p := parse(t, task.Source)
-		spec := certify.WideSpec(r, task.Nodes, p.Datalog().Choices(), int64(volume.Of(500, 3000)))
+		spec := randprog.ShortSpec(r, task.Nodes, p.Datalog().Choices(), int64(volume.Of(500, 3000)))
 		s := newSample(t, fmt.Sprintf("seed %d, %v: %v", seed, spec, task), p, verify.Options{Spec: spec, Nodes: task.Nodes})
 		if s == nil {
 			continue
@@ -155,7 +155,7 @@ func TestWideAnswers(t *testing.T) {
 		r := rand.New(rand.NewPCG(seed, 34))
 		task := randprog.NewTask(r, randprog.Options{}, 700)
 		p := parse(t, task.Source)
-		spec := certify.WideSpec(r, task.Nodes, nil, 3000)
+		spec := randprog.ShortSpec(r, task.Nodes, nil, 3000)
 		s := newSample(t, task.String(), p, verify.Options{Spec: spec, Nodes: task.Nodes})
 		if s == nil {
 			continue
