@@ -165,7 +165,7 @@ func testClusters(w workspace) {
 		{"trace found/checker-1.live --json", 0, `"system":"live custom"`},
 		{simulate + "--nemesis clock -- clock", 1, `(?s)"the clock is steady" is violated at n. \(main.go:\d+\).*clock skew of`},
 		{simulate + "-- selftest vacuous", 3, `no run satisfied the assertion "a request is served"`},
-		{simulate + "--nemesis kill -- lock", 1, `(?s)no-progress: .*kill n.*to 1 in`},
+		{simulate + "--nemesis kill -- lock", 1, `(?s)no-progress: .*kill n.*raise --settle.*to 1 in`},
 		{simulate + "--nemesis kill -- deaf", 3, `Inconclusive: n0 completed no final read`},
 		{simulate + "--runs 1 --nemesis none", 3, `no run satisfied the assertion "flow control"`},
 		{simulate + "--never 'any.size > 1'", 1, `(?s)never: any.size > 1 holds.*to 2 in`},
