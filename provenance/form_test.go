@@ -157,6 +157,10 @@ func TestMoreWays(t *testing.T) {
 		if root := g.Node(g.Roots[0]); root.More != more || len(root.Children) != maxShown {
 			t.Errorf("%d ways and %d more: %d are shown, %d more", maxShown, more, len(root.Children), root.More)
 		}
+		text := g.Text(TextOptions{})
+		if strings.Contains(text, fmt.Sprintf("and %d more binding", more)) != (more > 0) {
+			t.Errorf("%d more bindings:\n%s", more, text)
+		}
 	}
 }
 

@@ -56,6 +56,7 @@ func TestAnswers(t *testing.T) {
 		{"the same", violated, func(q *certify.Question) {}, true},
 		{"its faults are there", violated, func(q *certify.Question) { q.Spec.EFF, q.Spec.Crashes = 2, 1 }, true},
 		{"more faults", violated, func(q *certify.Question) { q.Spec.EFF, q.Spec.Crashes = 4, 3 }, true},
+		{"FIFO links, and no fault is a delay", violated, func(q *certify.Question) { q.Spec.Delay, q.Spec.FIFO = 1, true }, true},
 		{"no losses", violated, func(q *certify.Question) { q.Spec.EFF = 1 }, false},
 		{"no crashes", violated, func(q *certify.Question) { q.Spec.Crashes = 0 }, false},
 		{"longer runs", violated, func(q *certify.Question) { q.Spec.EOT = 5 }, false},
