@@ -138,7 +138,7 @@ func (p *goPackage) hasTests() bool { return len(p.TestGoFiles)+len(p.XTestGoFil
 // package's tests count, including its crosscheck directory, or those of its importers if it has none.
 func (m *module) tests(p *goPackage, name string, own bool) bool {
 	target := m.packages[name]
-	if p == target || p.ImportPath == target.ImportPath+"/crosscheck" {
+	if p == target || p.ImportPath == target.ImportPath+"/internal/crosscheck" {
 		return true
 	}
 	if own {

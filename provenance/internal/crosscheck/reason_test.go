@@ -27,7 +27,7 @@ var tasks = flag.Int("tasks", volume.Of(80, 300), "how many random programs to s
 // every fault of it, for each tuple that is violated; in the graph and its JSON, in the text, whole
 // or brief, and in the list of lost messages; with a space that is swept and one that is not.
 //
-//	go test ./provenance/crosscheck -run NamesEveryFault -tasks 10000 -seed 1000
+//	go test ./provenance/internal/crosscheck -run NamesEveryFault -tasks 10000 -seed 1000
 func TestReasonNamesEveryFault(t *testing.T) {
 	explained, several := 0, 0
 	for i := range *tasks {

@@ -73,7 +73,7 @@ func TestForeignTools(t *testing.T) {
 				defer cancel()
 				cmd := exec.CommandContext(ctx, path, args...)
 				if tool.input != "" {
-					text, err := os.ReadFile(filepath.Join("../testdata", tool.input))
+					text, err := os.ReadFile(filepath.Join("../../testdata", tool.input))
 					if err != nil {
 						t.Fatal(err)
 					}
@@ -174,7 +174,7 @@ func TestSecondEncoder(t *testing.T) {
 			if err := errors.Join(os.WriteFile(program, []byte(text), 0o666), os.WriteFile(certificate, c.Bytes(), 0o666)); err != nil {
 				t.Fatal(err)
 			}
-			out, err := exec.Command(python, "../testdata/second.py", program, certificate).CombinedOutput()
+			out, err := exec.Command(python, "../../testdata/second.py", program, certificate).CombinedOutput()
 			if err != nil || !strings.HasPrefix(string(out), "same") {
 				t.Errorf("%s %v: %v\n%s", name, spec, err, out)
 			}
