@@ -92,6 +92,8 @@ type Question struct {
 	Solver   solver.Backend
 	MaxFacts int
 	Lowered  []dedalus.Lowered // the bounds of the directive that the options reduced
+	// Overridden has a note for each setting that an asynchronous network overrides.
+	Overridden dedalus.Diagnostics
 
 	source *Program // Program without the faults and inputs of the failure model
 
@@ -112,7 +114,7 @@ func (p *Program) Question(o Options) (*Question, error) {
 	}
 	return &Question{
 		Program: p, Setting: s, Outcomes: o.Outcomes, Solver: o.Solver, MaxFacts: o.MaxFacts,
-		Lowered: p.Lowered(o.Settings()), source: source,
+		Lowered: p.Lowered(o.Settings()), Overridden: p.Overridden(o.Settings()), source: source,
 	}, nil
 }
 

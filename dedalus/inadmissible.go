@@ -53,6 +53,9 @@ func (p *Program) inadmissible(s Setting) (list Diagnostics) {
 	}
 	if spec.Async && spec.EFF < 2 {
 		warn("fault of the asynchronous network", fmt.Sprintf("it is asynchronous only before EFF, which is %d", spec.EFF))
+	} else if spec.Async && spec.EFF < 4 {
+		warn("late or repeated arrival of a single message",
+			fmt.Sprintf("it must be before EFF, which is %d; the earliest needs EFF 4", spec.EFF))
 	}
 	if spec.Restarts == 0 && slices.ContainsFunc(p.program.Relations, func(r datalog.Relation) bool { return r.SyncedBy != "" }) {
 		warn("lost write", "only a restart loses unsynced writes; set crashes and restarts")

@@ -47,7 +47,7 @@ func (p *Program) Setting(given Settings) (Setting, error) {
 		}
 	}
 	if s.Spec.Async {
-		s.Spec = s.Spec.WithAsync()
+		s.Spec = s.Spec.AddAsync()
 	}
 	s.Spec.Inputs = p.inputs
 	switch {

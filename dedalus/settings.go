@@ -188,8 +188,9 @@ func SettingsOf(spec failure.Spec, nodes []string) Settings {
 	s.NoLoss, s.Twice, s.FIFO = unlessZero(spec.NoLoss), unlessZero(spec.Twice), unlessZero(spec.FIFO)
 	s.Lossy, s.Crashable = unlessZero(spec.Lossy), unlessZero(spec.Crashable)
 	s.Pauses, s.Pausable, s.Skew = unlessZero(spec.Pauses), unlessZero(spec.Pausable), unlessZero(spec.Skew)
-	if spec.Async {
-		s.Async, s.NoLoss = &spec.Async, nil
+	s.Async = unlessZero(spec.Async)
+	if spec.Async && spec.MaxFaults == 0 { // see failure.Spec.AddAsync
+		s.NoLoss = nil
 	}
 	return s
 }
@@ -208,7 +209,7 @@ func (s *Settings) Apply(spec *failure.Spec) {
 		k.use(s, spec)
 	}
 	if spec.Async {
-		*spec = spec.WithAsync()
+		*spec = spec.AddAsync()
 	}
 }
 

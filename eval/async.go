@@ -22,13 +22,13 @@ func (m *machine) useAsync(spec failure.Spec) {
 	}
 }
 
-// asyncArrivals lists the possible arrivals of a message that is sent now, given its arrival on a
-// reliable link.
-func (m *machine) asyncArrivals(r *rule, sender valueID, head []valueID, punctual []arrival) []arrival {
+// asyncArrivals lists the possible arrivals of a message that is sent now, given those that the
+// faults of its link allow.
+func (m *machine) asyncArrivals(r *rule, sender valueID, head []valueID, onLink []arrival) []arrival {
 	n := m.unreliable
 	from, to := m.values.list[sender], m.values.list[head[0]]
 	if m.now >= n.spec.EFF || !datalog.Unreliable(n.spec, m.nodes, from, to) {
-		return punctual
+		return onLink
 	}
 	if n.sent != m.now {
 		clear(n.arrivals)
@@ -41,38 +41,52 @@ func (m *machine) asyncArrivals(r *rule, sender valueID, head []valueID, punctua
 		return list
 	}
 	if d := m.program.PartOf(r.Head.Relation); d != nil {
-		list = m.partArrivals(d, from, args)
+		list = m.partArrivals(d, from, args, onLink)
 	} else {
-		list = m.messageArrivals(name, from, to)
+		list = m.messageArrivals(name, from, to, onLink)
 	}
 	m.tick(len(list))
 	n.arrivals[name] = list
 	return list
 }
 
-func (m *machine) messageArrivals(name string, from, to datalog.Value) (list []arrival) {
+func (m *machine) messageArrivals(name string, from, to datalog.Value, onLink []arrival) (list []arrival) {
 	n, c := m.unreliable, m.circuit
-	sent := m.net.Lost(from.Text(), to.Text(), m.now).Not()
-	for at := m.next; at <= min(max(m.next, n.spec.EFF-1), m.eot); at++ {
-		arrives := m.net.Occurs(failure.ArriveAt(name, at))
-		if at == m.next {
-			arrives = c.Or(arrives, m.net.Occurs(failure.LoseMessage(name, m.now)).Not())
+	sent := m.crashedSender(from.Text(), to.Text()).Not()
+	kept := m.net.Occurs(failure.LoseMessage(name, m.now)).Not()
+	for at := m.next; at <= min(max(m.net.LastArrival(m.now), n.spec.EFF-1), m.eot); at++ {
+		lit := c.And(sent, m.net.Occurs(failure.ArriveAt(name, at)), m.net.Down(to.Text(), at).Not())
+		if len(onLink) > 0 && onLink[0].at == at {
+			lit = c.Or(lit, c.And(onLink[0].lit, kept))
+			onLink = onLink[1:]
 		}
-		if lit := c.And(sent, arrives, m.net.Down(to.Text(), at).Not()); lit != circuit.False {
+		if lit != circuit.False {
 			list = append(list, arrival{at, lit})
 		}
 	}
 	return list
 }
 
+// crashedSender returns the condition that the sender on a link has crashed by now.
+func (m *machine) crashedSender(from, to string) circuit.Lit {
+	if m.unreliable.spec.NoLoss {
+		return m.net.Lost(from, to, m.now)
+	}
+	crashed := circuit.False
+	for t := 1; t <= m.now; t++ {
+		crashed = m.circuit.Or(crashed, m.net.Crash(from, t))
+	}
+	return crashed
+}
+
 // partArrivals lists the arrivals of the header that is sent with a part. The header can depend on
 // the scenario.
-func (m *machine) partArrivals(d *datalog.Part, from datalog.Value, args []datalog.Value) (list []arrival) {
+func (m *machine) partArrivals(d *datalog.Part, from datalog.Value, args []datalog.Value, onLink []arrival) (list []arrival) {
 	c := m.circuit
 	headers := m.matchingHeaders(m.table(int(m.program.Leaving(d)), m.now).ids, d, from, args)
 	for _, id := range headers {
 		name := m.program.MessageName(d.Header, from, m.Args(id)[1:])
-		for _, a := range m.messageArrivals(name, from, args[0]) {
+		for _, a := range m.messageArrivals(name, from, args[0], onLink) {
 			if len(headers) > 1 { // otherwise it is implied, because a part without a header aborts the run
 				a.lit = c.And(a.lit, m.Lit(id))
 			}

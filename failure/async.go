@@ -84,15 +84,17 @@ type Sending struct {
 // times, each arrival belongs to one of them: a lost one as in [Scenario.Delays], or else the latest.
 func (s Scenario) AsyncDeliveries(spec Spec, m Sending) []Delivery {
 	list := s.Deliveries(spec, m.From, m.To, m.Time)
-	if !s.Delivers(m.From, m.To, m.Time) {
-		return list // the sender has crashed
+	crashTime, crashes := s.CrashTime(m.From)
+	crashed := func(t int) bool { return crashes && crashTime <= t }
+	if crashed(m.Time) {
+		return list
 	}
-	sent := slices.DeleteFunc(append(slices.Clone(m.Times), m.Time), func(t int) bool { return !s.Delivers(m.From, m.To, t) })
+	sent := slices.DeleteFunc(append(slices.Clone(m.Times), m.Time), crashed)
 	own := slices.DeleteFunc(slices.Clone(s), func(f Fault) bool {
 		return !f.Kind.OfMessage() || f.Node != m.Message || f.Kind == Lose && !slices.Contains(sent, f.Time)
 	})
 	if lost := LoseMessage(m.Message, m.Time); own.Has(lost) {
-		list[0] = Delivery{Time: m.Time + 1, Lost: true, Taken: lost}
+		list = []Delivery{{Time: m.Time + 1, Lost: true, Taken: lost}}
 	}
 	sentAt := map[Fault]int{}
 	for lost, arrives := range own.Delays() {
@@ -109,7 +111,7 @@ func (s Scenario) AsyncDeliveries(spec Spec, m Sending) []Delivery {
 		case first.Lost && !d.Lost:
 			d.Late, d.Taken = f.Time-m.Time-1, first.Taken
 			list[0] = d
-		case f.Time > m.Time+1:
+		case !slices.ContainsFunc(list, func(other Delivery) bool { return other.Time == f.Time }):
 			d.Copy = true
 			list = append(list, d)
 		}

@@ -2,6 +2,7 @@ package failure
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -93,7 +94,9 @@ func (s Spec) Describe() string {
 		parts[0] = "any losses" + times
 	}
 	async := s.allowsLostMessages()
-	if async {
+	if async && !s.NoLoss {
+		parts = slices.Insert(parts, 0, "an asynchronous network"+times)
+	} else if async {
 		parts[0] = "an asynchronous network" + times
 	}
 	if times != "" && s.Delay > 0 {

@@ -20,7 +20,7 @@ type Bounds struct {
 	Pausable string `json:"pausable,omitempty"` // the nodes that may pause, such as a,b
 	Skew     int    `json:"skew,omitempty"`     // maximum offset of a node's clock, in ticks
 
-	Async bool `json:"async,omitempty"` // single messages may be lost, and may arrive late and repeatedly; this replaces the faults of links
+	Async bool `json:"async,omitempty"` // single messages may be lost, and may arrive late and repeatedly, in addition to the faults of links above
 }
 
 // Bounds returns the JSON form of the failure model. It omits the inputs, which belong to the

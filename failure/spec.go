@@ -32,8 +32,8 @@ type Spec struct {
 	Pausable NodeSet `json:",omitempty"` // the nodes that may pause
 	Skew     int     `json:",omitempty"` // maximum offset of a node's clock, in ticks
 
-	// Async replaces the faults of links by those of single messages: before EFF each can be lost,
-	// and can arrive in any later round, any number of times. Set it with [Spec.WithAsync].
+	// Async adds the faults of single messages: before EFF each can be lost, and can arrive in any
+	// later round, any number of times. Set it with [Spec.AddAsync] or [Spec.WithAsync].
 	Async bool `json:",omitempty"`
 
 	// Legacy selects the weaker faults of release 06d24a3, to check the files that it stored: a node
@@ -63,6 +63,7 @@ func (s Spec) More() string {
 	}
 	add(s.Async, "async")
 	add(s.NoLoss && !s.Async, "no loss")
+	add(!s.NoLoss && s.Async, "omissions")
 	add(s.Delay > 0, "delay %d", s.Delay)
 	add(s.Twice, "twice")
 	add(s.FIFO, "fifo")
@@ -83,8 +84,18 @@ func (s Spec) Classic() bool {
 	return s == Spec{EOT: s.EOT, EFF: s.EFF, Crashes: s.Crashes}
 }
 
-// WithAsync returns the failure model with an asynchronous network, which subsumes the loss, delay
-// and duplication of all messages on a link.
+// AddAsync returns the failure model with an asynchronous network and every run of s.
+//
+// It keeps the delays and duplicates of links, which can arrive after EFF. It keeps omissions only
+// under a limit on faults, because one omission can stand for the loss of many messages.
+func (s Spec) AddAsync() Spec {
+	s.Async = true
+	s.NoLoss = s.NoLoss || s.MaxFaults == 0
+	return s
+}
+
+// WithAsync returns the failure model with an asynchronous network instead of the faults of links.
+// Unlike [Spec.AddAsync], it can lack runs of s.
 func (s Spec) WithAsync() Spec {
 	s.Async, s.NoLoss, s.Delay, s.Twice = true, true, 0, false
 	return s
@@ -123,8 +134,6 @@ func (s Spec) Validate(nodes int) error {
 	case s.Async && s.FIFO:
 		return errors.New("an asynchronous network reorders messages, so it cannot be FIFO: " +
 			"for ordered links use --delay N --fifo, or remove the order with --fifo=no")
-	case s.Async && s != s.WithAsync():
-		return errors.New("an asynchronous network replaces loss, delay and duplication: use Spec.WithAsync")
 	case s.Delay < 0:
 		return fmt.Errorf("delay is %d: it must not be negative", s.Delay)
 	case s.Restarts < 0:
@@ -250,7 +259,7 @@ func (s Spec) Allowing(faults []Fault) Spec {
 		count[f.Kind]++
 		longest[f.Kind] = max(longest[f.Kind], f.D)
 	}
-	if s.Async { // it has no faults of links
+	if s.Async { // the faults of single messages can express these
 		longest[Late], longest[Twice] = 0, 0
 	}
 	delay, copyDelay := longest[Late], longest[Twice]
@@ -262,8 +271,8 @@ func (s Spec) Allowing(faults []Fault) Spec {
 	}
 	s.Restarts = cmp.Or(s.Restarts, count[Outage])
 	s.Pauses, s.Skew = cmp.Or(s.Pauses, count[Pause]), cmp.Or(s.Skew, min(longest[Offset]+count[Clock], maxSkew))
-	if count[Lose]+count[Arrive] > 0 {
-		return s.WithAsync()
+	if count[Lose]+count[Arrive] > 0 && !s.Async {
+		return s.AddAsync()
 	}
 	return s
 }

@@ -56,14 +56,14 @@ func WiderFlags(spec failure.Spec, own dedalus.Settings) (words []string) {
 		}
 	}
 	yes("--async", given.Async, own.Async)
-	if !spec.Async { // which replaces these
-		number("--delay", given.Delay, own.Delay)
+	number("--delay", given.Delay, own.Delay)
+	if !spec.Async || spec.MaxFaults > 0 { // see failure.Spec.AddAsync
 		yes("--no-loss", given.NoLoss, own.NoLoss)
-		if given.Twice != nil {
-			words = append(words, "--twice=yes")
-		} else if own.Twice != nil {
-			words = append(words, "--twice=no")
-		}
+	}
+	if given.Twice != nil {
+		words = append(words, "--twice=yes")
+	} else if own.Twice != nil {
+		words = append(words, "--twice=no")
 	}
 	yes("--fifo", given.FIFO, own.FIFO)
 	number("--restarts", given.Restarts, own.Restarts)

@@ -204,8 +204,8 @@ func (l *lockstep) tick(i, t int) error {
 // withMessageFaults applies the faults of an asynchronous network to the arrival times of a message
 // that leaves at time t. An arrival fault delivers a copy of the first message that it names.
 func (l *lockstep) withMessageFaults(times []int, m *node.Item, t int) []int {
-	if len(times) == 0 {
-		return nil // the sender has crashed
+	if at, crashes := l.scenario.CrashTime(l.System.Nodes[m.From]); crashes && at <= t {
+		return nil
 	}
 	var again []int
 	for _, f := range l.scenario {

@@ -265,6 +265,10 @@ var kindsByNoun = map[string]failure.Kind{
 
 func inadmissible(_ *enumeration, _ dedalus.Diagnostic, m match) func(*run) string {
 	kind, known := kindsByNoun[m["kind"]]
+	if strings.HasPrefix(m["kind"], "late or repeated arrival") { // an arrival at time 2 is on time
+		late := func(f failure.Fault) bool { return f.Kind == failure.Arrive && f.Time > 2 }
+		return func(r *run) string { return when(slices.ContainsFunc(r.scenario, late), "a message arrives late") }
+	}
 	return func(r *run) string { return when(!known || r.scenario.Of(kind) != nil, "such a fault occurs") }
 }
 

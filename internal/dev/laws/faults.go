@@ -16,7 +16,7 @@ var faultKinds = []faultKind{
 	{"loss", func(s *failure.Spec) { s.NoLoss = false }, planMessages},
 	{"delay", func(s *failure.Spec) { s.Delay++ }, planMessages},
 	{"duplication", func(s *failure.Spec) { s.Twice = true }, planMessages},
-	{asynchrony, func(s *failure.Spec) { *s = s.WithAsync() }, planMessages},
+	{asynchrony, func(s *failure.Spec) { s.Async = true }, planMessages},
 	{"crashes", func(s *failure.Spec) { s.Crashes = min(s.Crashes+1, 2) }, planMessages},
 	{"restarts", addRestart, nil},
 	{"lost writes", addRestart, planSync},
@@ -27,7 +27,7 @@ var faultKinds = []faultKind{
 const asynchrony = "an asynchronous network"
 
 // conflicts lists the pairs of features that no failure model combines.
-var conflicts = [][2]string{{"loss", asynchrony}, {"delay", asynchrony}, {"duplication", asynchrony}, {asynchrony, "fifo"}}
+var conflicts = [][2]string{{asynchrony, "fifo"}}
 
 // restrictions lists the settings that narrow the enabled fault kinds.
 var restrictions = []feature{

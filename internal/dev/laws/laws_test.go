@@ -26,6 +26,7 @@ func TestMain(m *testing.M) {
 }
 
 func TestLawMonotonic(t *testing.T)   { Monotonic().Test(t, *firstSeed, *programs) }
+func TestLawAsync(t *testing.T)       { AsyncKeepsCounterexamples().Test(t, *firstSeed, *programs) }
 func TestLawCovered(t *testing.T)     { Covered().Test(t, *firstSeed, *programs) }
 func TestLawStuttering(t *testing.T)  { Stuttering().Test(t, *firstSeed, *programs) }
 func TestLawDiagnostics(t *testing.T) { Diagnostics().Test(t, *firstSeed, *programs) }
@@ -37,6 +38,7 @@ func TestLawStrategies(t *testing.T)  { Strategies().Test(t, *firstSeed, *progra
 // Each law must notice a planted bug or a false statement.
 func TestLawsCanFail(t *testing.T) {
 	narrowing := []faultKind{{name: "no faults", widen: func(s *failure.Spec) { s.EFF, s.Crashes, s.Restarts = 0, 0, 0 }}}
+	replacing := []faultKind{{name: "async", widen: func(s *failure.Spec) { *s = s.WithAsync() }}}
 	exaggerate := func(edit func(*failure.Spec)) Law {
 		return covered(func(s failure.Spec, _ []string) string {
 			edit(&s)
@@ -76,6 +78,7 @@ func TestLawsCanFail(t *testing.T) {
 		{explained(func(e *causes.Explanation) { e.Summary.Steps, e.Summary.Conflict = nil, nil }), "insufficient"},
 		{monotonic(narrowing), "removes a counterexample"},
 		{monotonic(narrowing), "removes a scenario"},
+		{monotonic(replacing), "async removes a scenario"},
 		{exaggerate(func(s *failure.Spec) { s.Crashes++ }), "unreached limit on crashes"},
 		{exaggerate(func(s *failure.Spec) { s.Pauses++ }), "unreached limit on pauses"},
 		{exaggerate(func(s *failure.Spec) { s.Skew++ }), "unreached limit on skew"},

@@ -13,6 +13,15 @@ import (
 // counterexample. It also checks the reason: a scenario has the same run under the wider model.
 func Monotonic() Law { return monotonic(slices.Concat(faultKinds, relaxations)) }
 
+// AsyncKeepsCounterexamples is [Monotonic] for the step to an asynchronous network.
+func AsyncKeepsCounterexamples() Law {
+	i := slices.IndexFunc(faultKinds, func(k faultKind) bool { return k.name == asynchrony })
+	law := monotonic(faultKinds[i : i+1])
+	law.excluded = []string{asynchrony, "fifo"}
+	law.decides = 0.7 // an asynchronous network has no sums
+	return law
+}
+
 // relaxations lists the other ways to widen a failure model.
 var relaxations = []faultKind{
 	{name: "a later EFF", widen: func(s *failure.Spec) { s.EFF = min(s.EFF+1, s.EOT) }},
@@ -49,14 +58,17 @@ func monotonic(kinds []faultKind) Law {
 	}
 }
 
-// widensTo reports whether another failure model is valid, and is meant to allow more. An
-// asynchronous network replaces the faults of links, and counts those of single messages.
+// widensTo reports whether another failure model is valid and differs from that of the program.
 func (p *program) widensTo(wider failure.Spec) bool {
-	if wider.Async && !p.spec.Async {
-		sums := strings.Contains(p.files().String(), "sum<V>)@async")
-		return !sums && !wider.FIFO && wider.MaxFaults == 0 && !p.spec.Untimely()
+	own := p.spec
+	if own.Async {
+		own = own.AddAsync()
 	}
-	return wider != p.spec && (!wider.Async || wider == wider.WithAsync())
+	if wider.Async {
+		sums := strings.Contains(p.files().String(), "sum<V>)@async")
+		return !sums && !wider.FIFO && wider.AddAsync() != own
+	}
+	return wider != own
 }
 
 func (t *trial) compareModels(s *subject, verdict *verify.Verdict, wider *subject, kind string) {
@@ -64,9 +76,10 @@ func (t *trial) compareModels(s *subject, verdict *verify.Verdict, wider *subjec
 	if wider.Spec.Skew > s.Spec.Skew { // a clock fault beyond the old bound had no effect
 		sc = slices.DeleteFunc(sc, func(f failure.Fault) bool { return f.Kind == failure.Clock })
 	}
-	replacesLinks := wider.Spec.Async != s.Spec.Async
-	if replacesLinks {
-		sc = slices.DeleteFunc(sc, func(f failure.Fault) bool { return f.Kind.OfLink() })
+	// Without a limit on faults, an asynchronous network loses single messages instead.
+	splitsOmissions := wider.Spec.Async && wider.Spec.NoLoss && !s.Spec.NoLoss
+	if splitsOmissions {
+		sc = slices.DeleteFunc(sc, func(f failure.Fault) bool { return f.Kind == failure.Omission })
 	}
 	t.checked("same run")
 	same, missing := wider.translate(sc)
@@ -84,7 +97,7 @@ func (t *trial) compareModels(s *subject, verdict *verify.Verdict, wider *subjec
 		t.checked("counterexample with faults")
 	}
 	after := must(wider.Verify(t.ctx, molly.Search{}))
-	if after.Kind != verify.Counterexample || !replacesLinks && after.Findings[0].Scenario.Size() > found.Size() {
+	if after.Kind != verify.Counterexample || !splitsOmissions && after.Findings[0].Scenario.Size() > found.Size() {
 		t.fail(kind+" removes a counterexample", "%v is a counterexample, but under %v none is as small", found, wider.Spec)
 	}
 }

@@ -68,6 +68,7 @@ var asynchronous = family{
 		"eot=5 eff=5 async=yes crashes=1 restarts=1",
 		"eot=5 eff=5 async=yes pauses=1 skew=1",
 		"eot=6 eff=6 async=yes crashes=2 restarts=2 pauses=1",
+		"eot=5 eff=4 async=yes delay=1 crashes=1 faults=50",
 	},
 	faults: true, messages: true,
 	fits: func(k *task) bool { return k.sendsMessages() && k.drawFaults() },

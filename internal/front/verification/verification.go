@@ -30,7 +30,7 @@ func SettingNotes(q *molly.Question) (list dedalus.Diagnostics) {
 	for _, l := range q.Lowered {
 		list = append(list, l.Diagnostic())
 	}
-	return list
+	return append(list, q.Overridden...)
 }
 
 // Result is the outcome of a search. If Verdict is nil, Err holds the reason.

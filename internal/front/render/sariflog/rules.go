@@ -10,12 +10,13 @@ import (
 
 // summaries describes the rules for verdicts. docs/ci.md has a section on each.
 var summaries = map[string]string{
-	"counterexample": "admissible faults violate the invariant",
-	"expectation":    "the verdict does not match an expect comment",
-	"undecided":      "a resource limit was exceeded before a verdict was reached",
-	"inconclusive":   "no violation was found, but the result is not a pass",
-	"changed":        "the verdict differs from the baseline",
-	"lowered-bound":  "a bound of the directive was lowered to fit a flag",
+	"counterexample":     "admissible faults violate the invariant",
+	"expectation":        "the verdict does not match an expect comment",
+	"undecided":          "a resource limit was exceeded before a verdict was reached",
+	"inconclusive":       "no violation was found, but the result is not a pass",
+	"changed":            "the verdict differs from the baseline",
+	"overridden-setting": "an asynchronous network overrides a setting of the failure model",
+	"lowered-bound":      "a bound of the directive was lowered to fit a flag",
 
 	string(replay.Violated):   "a saved trace violates an invariant",
 	string(replay.Gone):       "a saved trace no longer reproduces its expected violation",
