@@ -64,6 +64,7 @@ var allCodes = []Code{
 	{"no-match", Warning, "a premise with a string that its column never holds", true},
 	{"no-node", Warning, "a sender, receiver or input location that is not a node", true},
 	{"no-skew", Warning, "localtime without clock skew", true},
+	{"node-name", Warning, "a node name that looks like a list or a range of nodes", true},
 	{"overflow", Error, "arithmetic that does not fit into 64 bits", false},
 	{"part", Error, "an invalid part declaration, or a header that does not identify its parts", false},
 	{"persistent", Error, "an invalid persistent or keyed relation", false},
@@ -93,4 +94,5 @@ var allCodes = []Code{
 	{"vacuous", Warning, "a vacuous invariant", true},
 	{"wide-excuse", Warning, "an exemption that covers more than the failed node", true},
 	{"wildcard", Error, "a wildcard where a value is needed", false},
+	{"wrong-role", Warning, "a message to a role that never reads it", true},
 }

@@ -42,7 +42,8 @@ func (p *Program) WarningsUnder(s Setting) Diagnostics {
 func (p *Program) UnboundedWarnings(s Setting) Diagnostics { return p.Unignored(p.unbounded(s)) }
 
 func (p *Program) unbounded(s Setting) Diagnostics {
-	mistakes := p.InOrder(slices.Concat(p.misplaced(s.Nodes), p.unmatchedStrings(s.Nodes), p.unskewed(s.Spec)))
+	mistakes := p.InOrder(slices.Concat(
+		p.oddNodes(s), p.misplaced(s.Nodes), p.misaddressed(s.Nodes), p.unmatchedStrings(s.Nodes), p.unskewed(s.Spec)))
 	return append(mistakes, p.forgotten(s)...)
 }
 

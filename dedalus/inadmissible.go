@@ -100,6 +100,12 @@ func excluded(s Setting, f failure.Fault) string {
 				f.Kind.OfNode() && !s.Spec.Crashable.Has(f.Node) || f.Kind == failure.Pause && !s.Spec.Pausable.Has(f.Node) {
 				continue
 			}
+			if f.Kind == failure.Crash && s.Spec.Crashes == 0 {
+				return "crashable is set, but crashes is 0"
+			}
+			if f.Kind == failure.Pause && s.Spec.Pauses == 0 {
+				return "pausable is set, but pauses is 0"
+			}
 			if err := (failure.Scenario{f}).Admissible(s.Spec, s.Nodes); err != nil {
 				return strings.TrimPrefix(err.Error(), f.String()+": ")
 			}

@@ -99,7 +99,7 @@ func (ds Diagnostics) DeadInvariant() string {
 func (ds Diagnostics) Doubt() string {
 	doubtful := []string{
 		"swapped", "lost-history", "no-node", "crashed-state",
-		codeNoEffect, codeInadmissible, codeMisspelled, codeNoMatch, codeNoSkew,
+		codeNoEffect, codeInadmissible, codeMisspelled, codeNoMatch, codeNoSkew, codeNodeName, codeWrongRole,
 	}
 	for _, d := range ds {
 		if slices.Contains(doubtful, d.Code) || d.Hint == unusedInvariantHint {

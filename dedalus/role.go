@@ -55,7 +55,7 @@ func (r Role) String() string {
 
 func isNumber(text string) bool { return text != "" && strings.Trim(text, " 0123456789") == "" }
 
-// ParseRole reads a role in the form that [Role.String] returns.
+// ParseRole reads a role in the form that [Role.String] returns, and expands ranges such as c1..c5.
 func ParseRole(text string) (Role, error) {
 	name, list, ok := strings.Cut(text, "=")
 	name = strings.TrimSpace(name)
@@ -68,7 +68,7 @@ func ParseRole(text string) (Role, error) {
 		return Role{}, fmt.Errorf("role %s takes node names, such as n1,n2,n3, not their number", syntax.Brief(name))
 	}
 	nodes, err := failure.ParseNodes(list)
-	return Role{Name: name, Nodes: nodes}, err
+	return Role{Name: name, Nodes: expandRanges(nodes)}, err
 }
 
 // Roles returns the program's roles in source order.
@@ -89,6 +89,7 @@ func (p *Program) WithRoles(ctx context.Context, roles ...Role) (*Program, Diagn
 type role struct {
 	span // the position of the name
 	Role
+	written map[string]span // the position of each node, unless they are overridden
 }
 
 type roles []*role
@@ -130,14 +131,15 @@ func (list roles) nodes() (all []string) {
 }
 
 func (ld *loading) readRole(n *syntax.NodeRole) {
-	r := &role{spanOf(n.Name), Role{Name: n.Name.Value}}
+	r := &role{spanOf(n.Name), Role{Name: n.Name.Value}, map[string]span{}}
 	if first := ld.roles.find(r.Name); first != nil {
 		ld.fail(r.span, roleKey, fmt.Sprintf("role %s is declared twice", r.Name),
 			"list all its nodes in one declaration", ld.note(first.span, "first declared here"))
 		return
 	}
 	for _, node := range n.Nodes {
-		r.Nodes = append(r.Nodes, ld.build.text(node.Name))
+		name := ld.build.text(node.Name)
+		r.Nodes, r.written[name] = append(r.Nodes, nodesInRange(name)...), spanOf(node.Name)
 	}
 	ld.roles = append(ld.roles, r)
 }
@@ -150,7 +152,7 @@ func (d *directives) setRole(r *reporter, at span, value string) {
 	case err != nil:
 		r.fail(at, "directive", err.Error(), "write `role=writer=w1,w2`")
 	case first == nil:
-		d.roles = append(d.roles, &role{at, given})
+		d.roles = append(d.roles, &role{span: at, Role: given})
 	case !slices.Equal(first.Nodes, given.Nodes):
 		r.fail(at, "directive", "two directives disagree on role "+given.Name, "", r.note(first.span, "first set here"))
 	}
@@ -160,12 +162,12 @@ func (d *directives) setRole(r *reporter, at span, value string) {
 func (ld *loading) resolveRoles() {
 	overrides := slices.Clone(ld.gather.roles)
 	for _, name := range slices.Sorted(maps.Keys(ld.loader.Roles)) {
-		overrides = append(overrides, &role{Role: Role{name, ld.loader.Roles[name], true}})
+		overrides = append(overrides, &role{Role: Role{name, expandRanges(ld.loader.Roles[name]), true}})
 	}
 	for _, o := range overrides {
 		if r := ld.roles.find(o.Name); r != nil {
 			ld.replacedNodes = append(ld.replacedNodes, r.Nodes...)
-			r.Role = o.Role
+			r.Role, r.written = o.Role, nil
 		} else if !ld.broken {
 			message, hint := ld.roles.unknown(o.Name)
 			ld.fail(o.span, roleKey, message, hint)
@@ -174,6 +176,7 @@ func (ld *loading) resolveRoles() {
 	all := ld.roles.nodes()
 	for _, r := range ld.roles {
 		ld.checkRole(r, all)
+		ld.checkNodeNames(r)
 	}
 	ld.gather.settings = ld.gather.settings.withoutRoles(ld.roles.values())
 	if ld.gather.settings.Nodes == nil && all != nil {
@@ -216,17 +219,19 @@ func (ld *loading) checkRole(r *role, all []string) {
 	}
 }
 
-// Nodes replaces the role names in a list by their nodes.
+// Nodes replaces the role names and ranges in a list by their nodes.
 func (p *Program) Nodes(names []string) []string { return nodesOf(p.roles, names) }
 
 func nodesOf(roles []Role, names []string) (nodes []string) {
+	seen := map[string]bool{}
 	for _, name := range names {
-		members := []string{name}
+		members := nodesInRange(name)
 		if i := slices.IndexFunc(roles, func(r Role) bool { return r.Name == name }); i >= 0 {
 			members = roles[i].Nodes
 		}
 		for _, n := range members {
-			if !slices.Contains(nodes, n) {
+			if !seen[n] {
+				seen[n] = true
 				nodes = append(nodes, n)
 			}
 		}
@@ -234,11 +239,8 @@ func nodesOf(roles []Role, names []string) (nodes []string) {
 	return nodes
 }
 
-// withoutRoles replaces the role names in the settings by their nodes.
+// withoutRoles replaces the role names and ranges in the settings by their nodes.
 func (s Settings) withoutRoles(roles []Role) Settings {
-	if roles == nil {
-		return s
-	}
 	expand := func(name string) []string { return nodesOf(roles, []string{name}) }
 	if s.Lossy != nil {
 		s.Lossy = new(s.Lossy.Expand(expand))
@@ -249,7 +251,9 @@ func (s Settings) withoutRoles(roles []Role) Settings {
 	if s.Pausable != nil {
 		s.Pausable = new(s.Pausable.Expand(expand))
 	}
-	s.Nodes = nodesOf(roles, s.Nodes)
+	if len(s.Nodes) > 0 {
+		s.Nodes = nodesOf(roles, s.Nodes)
+	}
 	return s
 }
 

@@ -1,0 +1,123 @@
+package dedalus
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"molly/dedalus/syntax"
+)
+
+// This file expands ranges of nodes, and warns about names that were probably meant as several.
+
+const codeNodeName = "node-name"
+
+var (
+	numberedRange = regexp.MustCompile(`^([^\s,]*?)(\d+) *\.\. *([^\s,]*?)(\d+)$`)
+	letterRange   = regexp.MustCompile(`^(?:[a-z]\.\.[a-z]|[A-Z]\.\.[A-Z])$`)
+	separators    = regexp.MustCompile(`[\s\p{Z},;|，、]+`)
+	otherRange    = regexp.MustCompile(`\.\.|…|[\[{(].*[\]})]|\*`)
+	dashedRange   = regexp.MustCompile(`^(\D+)\d+[-–:](\D+)\d+$`)
+)
+
+// expandRanges replaces each range in a list, such as c1..c5, c1..5 or a..e, by its nodes.
+func expandRanges(names []string) (nodes []string) {
+	for _, name := range names {
+		nodes = append(nodes, nodesInRange(name)...)
+	}
+	return nodes
+}
+
+// nodesInRange returns the nodes of a range, or the name itself if it is not a valid range.
+func nodesInRange(name string) (nodes []string) {
+	if letterRange.MatchString(name) && name[0] <= name[3] {
+		for c := name[0]; c <= name[3]; c++ {
+			nodes = append(nodes, string(c))
+		}
+		return nodes
+	}
+	m := numberedRange.FindStringSubmatch(name)
+	if m == nil || m[3] != "" && m[3] != m[1] {
+		return []string{name}
+	}
+	first, errFirst := strconv.Atoi(m[2])
+	last, errLast := strconv.Atoi(m[4])
+	if errFirst != nil || errLast != nil || last < first || last-first >= maxRoleNodes {
+		return []string{name}
+	}
+	for i := range last - first + 1 {
+		nodes = append(nodes, fmt.Sprintf("%s%0*d", m[1], len(m[2]), first+i))
+	}
+	return nodes
+}
+
+// namesIn returns the words of a node name, if it has several.
+func namesIn(name string) []string {
+	words := slices.DeleteFunc(separators.Split(name, -1), func(w string) bool { return w == "" })
+	if len(words) < 2 {
+		return nil
+	}
+	return words
+}
+
+// severalNodes returns a hint if a name looks like a list or a range of nodes, and otherwise "".
+// list formats the list that was meant.
+func severalNodes(name string, list func([]string) string) string {
+	dashed := dashedRange.FindStringSubmatch(name)
+	if otherRange.MatchString(name) && name != everyNode || dashed != nil && dashed[1] == dashed[2] {
+		return fmt.Sprintf("write a range as `%s`: in ascending order, with at most %d nodes",
+			list([]string{"c1..c5"}), maxRoleNodes)
+	}
+	if words := namesIn(name); words != nil {
+		return fmt.Sprintf("for %d nodes, write `%s`", len(words), list(words))
+	}
+	return ""
+}
+
+func declaredList(names []string) string {
+	var quoted []string
+	for _, n := range names {
+		quoted = append(quoted, strconv.Quote(n))
+	}
+	return strings.Join(quoted, ", ")
+}
+
+func settingList(names []string) string { return strings.Join(names, ",") }
+
+// checkNodeNames warns about each node of a role whose name looks like several.
+func (ld *loading) checkNodeNames(r *role) {
+	for _, node := range r.Nodes {
+		at, declared := r.written[node]
+		list := declaredList
+		if !declared {
+			at, list = r.span, settingList
+		}
+		hint := severalNodes(node, list)
+		if hint == "" {
+			continue
+		}
+		ld.warn(at, codeNodeName, fmt.Sprintf("%s is a single node of role %s", strconv.Quote(syntax.Brief(node)), r.Name), hint)
+		if words := namesIn(node); declared && words != nil && !otherRange.MatchString(node) {
+			ld.fix("list the nodes separately", at.replace(declaredList(words)))
+		}
+	}
+}
+
+// oddNodes is checkNodeNames for the listed nodes that have no role.
+func (p *Program) oddNodes(s Setting) (list Diagnostics) {
+	for _, node := range s.Nodes {
+		hint := severalNodes(node, settingList)
+		if hint == "" || s.Inferred || slices.ContainsFunc(p.roles, func(r Role) bool { return slices.Contains(r.Nodes, node) }) {
+			continue
+		}
+		d := Warned(codeNodeName, "%s is a single node", strconv.Quote(syntax.Brief(node)))
+		d.Hint = hint
+		if slices.Contains(p.settings.Nodes, node) {
+			d.Pos, d.Line = p.settings.Pos, p.Line(p.settings.Pos)
+		}
+		list = append(list, d)
+	}
+	return list
+}
