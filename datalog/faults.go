@@ -122,6 +122,14 @@ func (p *Program) WithFaults(nodes []string, spec failure.Spec) (*Program, error
 	return w.finish(), nil
 }
 
+// WithoutFaults returns the program that [Program.WithFaults] rewrote, or p if there is none.
+func (p *Program) WithoutFaults() *Program {
+	for p.rewritten.source != nil {
+		p = p.rewritten.source
+	}
+	return p
+}
+
 // faultInputs lists the pauses and clock faults of a failure model.
 func (w *rewriter) faultInputs(nodes []string, spec failure.Spec) (list []Input, err error) {
 	eff, room := spec.EFF, 2*maxChoices // there are two pauses for each interval

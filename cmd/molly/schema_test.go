@@ -416,6 +416,7 @@ coverage delivery/counter --json
 tolerance delivery/retry delivery/simple --json
 tolerance waits.ded --eot 4 --eff 3 --nodes a,b --json
 tolerance delivery/simple replication/wal --max-facts 20 --json
+tolerance starter/outbox-bug --max-facts 20 --json
 coverage counting.ded --eot 1 --eff 0 --max-facts 50 --json
 coverage delivery/simple --json
 repair delivery/simple --json

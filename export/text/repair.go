@@ -3,6 +3,7 @@ package text
 import (
 	"fmt"
 	"io"
+	"strconv"
 	"strings"
 
 	"github.com/aymanbagabas/go-udiff"
@@ -41,11 +42,11 @@ func Repair(w io.Writer, style Style, s Subject, r *repair.Result) error {
 		p.evidence(x, r)
 	}
 	if x := r.Loophole; x != nil {
-		missing, effect := "progress", "disables the protocol"
+		effect := "disables the protocol"
 		if x.Objection.Guard == repair.Shortcut {
-			missing, effect = "validity", "skips part of the protocol"
+			effect = "skips part of the protocol"
 		}
-		p.section("The spec may lack a " + missing + " property")
+		p.section(loopholeTitle(s, r))
 		p.printf("  This edit is certified too, but it %s: %s.\n", effect, x.Objection.Text)
 		p.diff(x.Change)
 	}
@@ -63,6 +64,25 @@ func Repair(w io.Writer, style Style, s Subject, r *repair.Result) error {
 		p.printf("A suggestion satisfies the stated properties; review whether it is the protocol that you intend.\n")
 	}
 	return p.err
+}
+
+// loopholeTitle states what a loophole shows about the properties.
+func loopholeTitle(s Subject, r *repair.Result) string {
+	var names []string
+	for _, name := range r.ProgressProperties {
+		names = append(names, strconv.Quote(name))
+	}
+	switch {
+	case r.Loophole.Objection.Guard == repair.Shortcut && len(s.Selected) == 0:
+		return "A validity property may be missing or too weak"
+	case r.Loophole.Objection.Guard == repair.Shortcut || names == nil && len(s.Selected) > 0:
+		return "The properties that --invariant selects do not rule out this edit"
+	case len(names) == 1:
+		return "The progress property " + names[0] + " may be too weak"
+	case len(names) > 1:
+		return "The progress properties " + numeral.And(names) + " may be too weak"
+	}
+	return "The spec may lack a progress property"
 }
 
 func (p *printer) diff(c repair.Change) {

@@ -2,9 +2,11 @@ package text
 
 import (
 	"io"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
+	"molly/dedalus"
 	"molly/internal/tolerance"
 )
 
@@ -18,6 +20,10 @@ type Tolerated struct {
 func (t Tolerated) Command(row *tolerance.Row) string {
 	s, broken := t.Subject, row.Decisive()
 	s.Spec, s.Nodes = broken.Spec, row.Nodes
+	for _, role := range row.Roles {
+		replaced := func(d string) bool { return strings.HasPrefix(d, dedalus.RolePrefix+role.Name+"=") }
+		s.Define = append(slices.DeleteFunc(slices.Clone(s.Define), replaced), dedalus.RolePrefix+role.String())
+	}
 	return s.Command("run", broken.Scenario)
 }
 
@@ -102,7 +108,11 @@ func (p *printer) columns(cells [][]string) {
 
 // notCovered prints the kinds of faults that a pass leaves out.
 func (p *printer) notCovered(kinds []string) {
-	if len(kinds) > 0 {
-		p.printf("  %s %s; see molly tolerance\n", p.Paint(Doubt, "Not covered:"), strings.Join(kinds, ", "))
+	line := func(advice string, omit func(string) bool) {
+		if list := slices.DeleteFunc(slices.Clone(kinds), omit); len(list) > 0 {
+			p.printf("  %s %s; see %s\n", p.Paint(Doubt, "Not covered:"), strings.Join(list, ", "), advice)
+		}
 	}
+	line("molly tolerance", tolerance.HasRecipe)
+	line("molly help cookbook", func(kind string) bool { return !tolerance.HasRecipe(kind) })
 }

@@ -22,12 +22,14 @@ type Repair struct {
 	InputRuns     int          `json:"input_runs,omitempty"`
 	InputMessages int          `json:"input_messages,omitempty"` // the total number of the original's messages in those runs
 	Suggestions   []Suggestion `json:"suggestions"`              // at most three, best first
-	// a certified edit that disables or shortcuts the protocol, so the spec lacks a property
-	Loophole *Suggestion    `json:"loophole,omitempty"`
-	Tried    int            `json:"tried"`     // the number of edits tried
-	Rejected map[string]int `json:"rejected"`  // the number of rejected edits, by reason
-	Warnings []Diagnostic   `json:"warnings"`  // warnings about the program
-	Elapsed  float64        `json:"elapsed_s"` // elapsed time in seconds
+	// a certified edit that disables or shortcuts the protocol, so a property is missing or too weak
+	Loophole *Suggestion `json:"loophole,omitempty"`
+	// if there is a loophole, the checked properties that require progress
+	ProgressProperties []string       `json:"progress_properties,omitempty"`
+	Tried              int            `json:"tried"`     // the number of edits tried
+	Rejected           map[string]int `json:"rejected"`  // the number of rejected edits, by reason
+	Warnings           []Diagnostic   `json:"warnings"`  // warnings about the program
+	Elapsed            float64        `json:"elapsed_s"` // elapsed time in seconds
 }
 
 // Suggestion is an edit after which the spec is certified.
@@ -61,7 +63,7 @@ func NewRepair(r *repair.Result) Repair {
 		out.Suggestions = append(out.Suggestions, newSuggestion(s))
 	}
 	if r.Loophole != nil {
-		out.Loophole = new(newSuggestion(*r.Loophole))
+		out.Loophole, out.ProgressProperties = new(newSuggestion(*r.Loophole)), r.ProgressProperties
 	}
 	for guard, n := range r.Rejected {
 		out.Rejected[string(guard)] = n

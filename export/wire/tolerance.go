@@ -31,6 +31,8 @@ type ToleranceRow struct {
 	Verdict    tolerance.Verdict `json:"verdict"`          // the weaker of the verdicts on safety and progress
 	Reason     string            `json:"reason,omitempty"` // why the row is not applicable or undecided
 	Spec       Spec              `json:"spec"`             // the row's failure model
+	// the roles that have more nodes in this row, as for --role
+	Roles []string `json:"roles,omitempty"`
 	// an earlier row with the same failure model
 	SameAs   string            `json:"same_as,omitempty"`
 	Combines []string          `json:"combines,omitempty"` // in the last row, the rows that it combines
@@ -71,6 +73,9 @@ func NewToleranceTable(file string, r *tolerance.Result, command func(*tolerance
 			Name: row.Name, Assumption: row.Assumption, Verdict: row.Verdict, Reason: row.Reason,
 			Spec: NewSpec(row.Spec, row.Nodes), SameAs: row.SameAs, Combines: row.Combines,
 			Safety: newToleranceOutcome(r, row, row.Safety), Progress: newToleranceOutcome(r, row, row.Progress),
+		}
+		for _, role := range row.Roles {
+			out.Roles = append(out.Roles, role.String())
 		}
 		if row.Verdict == tolerance.Breaks {
 			out.Command = command(row)

@@ -57,7 +57,8 @@ type Verify struct {
 	Partial      *Partial `json:"partial,omitempty"`     // search progress, if a limit was exceeded
 	Certificate  *Written `json:"certificate,omitempty"` // with --certificate: the certificate file
 	// if certified, the kinds of faults that could affect the spec but are outside the failure model:
-	// loss, delay, reordering, unbounded delay, duplication, crashes, restarts, pauses or skew
+	// loss, delay, reordering, unbounded delay, duplication, crashes, restarts, pauses, skew,
+	// a crash between sends, a crash between writes, or a clock that steps back
 	NotCovered []string `json:"not_covered,omitempty"`
 	// the verdict on each invariant and reachability claim
 	Properties []PropertyVerdict `json:"properties,omitempty"`

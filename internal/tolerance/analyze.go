@@ -10,7 +10,6 @@ import (
 	"sync"
 	"time"
 
-	"molly/datalog"
 	"molly/dedalus"
 	"molly/verify"
 )
@@ -38,11 +37,12 @@ type Options struct {
 type analysis struct {
 	*Result
 	Options
-	search           verify.Options
-	list             []assumption
-	safety, progress *datalog.Program // nil if the class is empty
-	base             *Row             // the model to which the rows add their assumptions
-	pool             *pool
+	source     *dedalus.Program
+	search     verify.Options
+	list       []assumption
+	classified bool // Safety and Progress are set
+	base       *Row // the model to which the rows add their assumptions
+	pool       *pool
 }
 
 // Analyze computes the tolerance table of a program, starting from the failure model in search.
@@ -55,12 +55,13 @@ func Analyze(ctx context.Context, source *dedalus.Program, search verify.Options
 		return nil, ErrNoInvariant
 	}
 	search.Spec.Inputs = nil
-	a := &analysis{Result: &Result{Program: p, Spec: search.Spec, Nodes: search.Nodes}, Options: o, search: search}
+	a := &analysis{Result: &Result{Program: p, Spec: search.Spec, Nodes: search.Nodes}, Options: o}
+	a.source, a.search = source, search
 	a.list = assumptions(a.Spec, a.Nodes)
 	a.Rows = make([]Row, len(a.list)+2)
 	a.pool = newPool(runtime.GOMAXPROCS(0), len(a.Rows), o.Progress)
 	a.checkOwn(ctx)
-	a.checkAssumptions(ctx, source)
+	a.checkAssumptions(ctx)
 	a.checkCombination(ctx)
 	a.finishProofs(ctx)
 	a.checkCombination(ctx) // a proof attempt can have refuted a row
@@ -89,35 +90,18 @@ func (a *analysis) budget(ctx context.Context, spent time.Duration) (context.Con
 func (a *analysis) checkOwn(ctx context.Context) {
 	own := a.Own()
 	*own = Row{Name: OwnRow, Assumption: "the spec's failure model", Spec: effective(a.Spec), Nodes: a.Nodes}
-	a.base = own
-	a.runRow(ctx, own, func(ctx context.Context) error {
-		if err := a.split(ctx); err != nil {
+	own.program, a.base = a.Program, own
+	a.runRow(ctx, own, func(ctx context.Context) (err error) {
+		if a.Safety, a.Result.Progress, err = Classify(ctx, a.Program, a.search); err != nil {
 			own.Verdict, own.Reason = Undecided, describeError(ctx, err)
 			return fatal(err, own)
 		}
+		a.classified = true
 		return a.decide(ctx, own, neighbors{&Row{}, &Row{}})
 	})
 	if own.Verdict == Breaks {
 		a.base = &Row{Spec: faultless(a.Spec), Nodes: a.Nodes}
 	}
-}
-
-// split creates a program for each class of invariants.
-func (a *analysis) split(ctx context.Context) (err error) {
-	if a.Program.JudgesPersistence() {
-		a.progress = a.Program
-		return nil
-	}
-	if a.Safety, a.Result.Progress, err = classify(ctx, a.Program, a.search); err != nil {
-		return err
-	}
-	if len(a.Safety) > 0 {
-		a.safety, err = a.Program.Select(a.Safety...)
-	}
-	if len(a.Result.Progress) > 0 && err == nil {
-		a.progress, err = a.Program.Select(a.Result.Progress...)
-	}
-	return err
 }
 
 // eachRow calls visit in parallel for the rows between the first and the last. A row waits for the
@@ -145,52 +129,56 @@ func (a *analysis) eachRow(visit func(row *Row, others neighbors)) {
 	tasks.Wait()
 }
 
-// neighbors are finished rows with fewer and more runs than some row. Their outcomes can be nil.
+// neighbors are finished rows that may have fewer and more runs than some row. Their outcomes can be nil.
 type neighbors struct{ smaller, wider *Row }
 
 // checkAssumptions fills the rows between the first and the last, except for postponed proofs.
-func (a *analysis) checkAssumptions(ctx context.Context, source *dedalus.Program) {
+func (a *analysis) checkAssumptions(ctx context.Context) {
 	for i, added := range a.list {
-		a.Rows[i+1] = a.newRow(added)
+		a.Rows[i+1] = a.newRow(ctx, added)
 	}
 	var evidence sync.WaitGroup
 	if a.Own().Verdict.Holds() {
-		evidence.Go(func() { a.pool.runUnlisted(func() error { return a.checkEvidence(ctx, source) }) })
+		evidence.Go(func() { a.pool.runUnlisted(func() error { return a.checkEvidence(ctx) }) })
 	}
 	a.eachRow(func(row *Row, others neighbors) { a.checkRow(ctx, row, others) })
 	evidence.Wait()
 }
 
 // finishProofs decides the safety of the rows that waited for the combination. Its proof covers the
-// rows that it combines, and the others get their own.
+// rows that it includes, and the others get their own.
 func (a *analysis) finishProofs(ctx context.Context) {
 	combined := a.Row(CombinedRow)
 	a.eachRow(func(row *Row, others neighbors) {
 		if row.Safety == nil || !row.Safety.postponed {
 			return
 		}
-		if row.Verdict.Holds() && combined.Safety.alwaysHolds() {
-			others.wider = combined
-		}
-		a.runRow(ctx, row, func(ctx context.Context) (err error) {
-			c := a.newCheck(a.safety, row, others.smaller.Safety)
+		a.runRow(ctx, row, func(ctx context.Context) error {
+			c, err := a.newCheck(row, a.Safety, others.smaller.Safety)
+			if err != nil {
+				return err
+			}
 			c.certified = &Outcome{Verdict: Certified, Spec: row.Safety.Spec, Vacuous: row.Safety.Vacuous}
-			row.Safety, err = a.decideClass(ctx, c, row, others.smaller.Safety, others.wider.Safety)
+			c.proved = c.provedBy(row, safetyOf, others.smaller, others.wider, combined)
+			row.Safety, err = a.decideClass(ctx, c, row)
 			return err
 		})
 	})
 }
 
 // newRow returns the row of an assumption, with a verdict if it needs no check.
-func (a *analysis) newRow(added assumption) Row {
-	row := Row{Name: added.name, Spec: widen(a.base.Spec, added)}
-	row.Assumption, row.Nodes = added.words(row.Spec), withNewNodes(a.Program, a.Nodes, added.newNodes)
+func (a *analysis) newRow(ctx context.Context, added assumption) Row {
+	row := Row{Name: added.name, Spec: widen(a.base.Spec, added), Nodes: a.Nodes, program: a.Program}
+	row.Assumption = added.words(row.Spec)
 	if added.irrelevant != nil {
 		row.Reason = added.irrelevant(a.Program, a.Nodes)
 	}
 	row.Harmless = row.Reason != ""
 	if added.unsupported != nil && !row.Harmless {
 		row.Reason = added.unsupported(a.Program, a.Nodes)
+	}
+	if added.newNodes > 0 {
+		row.Reason = a.addNodes(ctx, &row, added.newNodes)
 	}
 	if row.Reason != "" {
 		row.Verdict = NotApplicable
@@ -218,17 +206,10 @@ func (r *Row) reuse(finished []Row) {
 // A second call keeps the result of the first if it is still valid.
 func (a *analysis) checkCombination(ctx context.Context) {
 	last := len(a.Rows) - 1
-	row := Row{Name: CombinedRow, Assumption: "all tolerated faults", Nodes: a.Nodes}
-	tolerated := func(name string) bool {
-		other := a.Row(name)
-		return other != nil && other.Verdict.Holds()
-	}
-	var added []assumption
-	for _, kind := range a.list {
-		if kind.newNodes == 0 && tolerated(kind.name) && (kind.within == "" || !tolerated(kind.within)) {
-			added = append(added, kind)
-			row.Combines = append(row.Combines, kind.name)
-		}
+	row := Row{Name: CombinedRow, Assumption: "all tolerated faults", Nodes: a.Nodes, program: a.Program}
+	added := a.toleratedFaults()
+	for _, kind := range added {
+		row.Combines = append(row.Combines, kind.name)
 	}
 	if first := a.Rows[last]; first.Verdict != "" && first.SameAs == "" && slices.Equal(first.Combines, row.Combines) {
 		return
@@ -243,8 +224,20 @@ func (a *analysis) checkCombination(ctx context.Context) {
 	a.checkRow(ctx, &a.Rows[last], neighbors{a.base, &Row{}})
 }
 
+// toleratedFaults returns the kinds of faults whose rows hold, except those within another of them.
+func (a *analysis) toleratedFaults() (list []assumption) {
+	for _, kind := range a.list {
+		row, wider := a.Row(kind.name), a.Row(kind.within)
+		covered := wider != nil && wider.Verdict.Holds() && admitsRuns(wider.Spec, row.Spec)
+		if kind.newNodes == 0 && row.Verdict.Holds() && !covered {
+			list = append(list, kind)
+		}
+	}
+	return list
+}
+
 // checkEvidence runs verify on the whole program, for the findings that put a pass in doubt.
-func (a *analysis) checkEvidence(ctx context.Context, source *dedalus.Program) error {
+func (a *analysis) checkEvidence(ctx context.Context) error {
 	ctx, cancel := a.budget(ctx, 0)
 	defer cancel()
 	o := a.search
@@ -254,7 +247,7 @@ func (a *analysis) checkEvidence(ctx context.Context, source *dedalus.Program) e
 		a.Inconclusive = "the check for vacuity and unreachable claims ended early: " + describeError(ctx, err)
 		return fatal(err, a.Own())
 	}
-	v.CheckSource(source)
+	v.CheckSource(a.source)
 	a.EndsEarly = v.Kind == verify.Counterexample
 	a.Inconclusive, a.Warnings = cmp.Or(v.Unchecked, v.Inconclusive()), v.Warnings
 	return nil

@@ -2,7 +2,6 @@ package tolerance
 
 import (
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -22,8 +21,8 @@ type assumption struct {
 	// irrelevant and unsupported, if set, return why the assumption cannot affect a program or cannot
 	// be checked on it, or "".
 	irrelevant, unsupported func(*datalog.Program, []string) string
-	// within names a row that admits every run of this row, and extends one that is easier to prove.
-	// Either can be "".
+	// within names a row whose proof may cover this row; see includes. extends names one that is
+	// easier to prove. Either can be "".
 	within, extends string
 }
 
@@ -67,7 +66,7 @@ func assumptions(own failure.Spec, nodes []string) []assumption {
 }
 
 func describeDelay(s failure.Spec) string {
-	if s.Async {
+	if coversLinks(s) {
 		return onLinks("any delay, reordering")(s)
 	}
 	return onLinks(fmt.Sprintf("delay ≤ %d, reordering", s.Delay))(s)
@@ -119,7 +118,7 @@ func (r *Row) Crashes() int {
 
 func nodeAssumption(n int) assumption {
 	return assumption{
-		name: fmt.Sprint("nodes+", n), newNodes: n, extends: fmt.Sprint("nodes+", n-1), unsupported: ignoresNewNodes,
+		name: fmt.Sprint("nodes+", n), newNodes: n, extends: fmt.Sprint("nodes+", n-1),
 		words: func(failure.Spec) string { return numeral.Count(n, "more node") },
 		allow: func(*failure.Spec) {},
 	}
@@ -155,10 +154,12 @@ func RowNames(own failure.Spec, nodes []string) []string {
 func widen(spec failure.Spec, added ...assumption) failure.Spec {
 	skew := spec.Skew
 	for _, a := range added {
-		a.allow(&spec)
+		if a.within != asyncRow || !coversLinks(spec) {
+			a.allow(&spec)
+		}
 	}
 	if spec.Async {
-		spec = spec.WithAsync()
+		spec = spec.AddAsync()
 	}
 	if spec.EFF <= 1 && (effective(spec) != spec || spec.Skew > skew) {
 		spec.EOT = max(spec.EOT, 3)
@@ -175,30 +176,4 @@ func faultless(spec failure.Spec) failure.Spec {
 	spec = withoutFiniteFaults(spec)
 	spec.Crashes, spec.Skew = 0, 0
 	return spec
-}
-
-// withNewNodes appends n nodes whose names continue those of the last node, as in a, b, c or n1, n2.
-func withNewNodes(p *datalog.Program, nodes []string, n int) []string {
-	taken := append(p.Places(), nodes...)
-	nodes = slices.Clone(nodes)
-	for name := nodes[len(nodes)-1]; n > 0; {
-		name = nextName(name)
-		if !slices.Contains(taken, name) {
-			nodes = append(nodes, name)
-			n--
-		}
-	}
-	return nodes
-}
-
-func nextName(name string) string {
-	if len(name) == 1 && name >= "a" && name < "z" {
-		return string(name[0] + 1)
-	}
-	stem := strings.TrimRight(name, "0123456789")
-	number, err := strconv.Atoi(name[len(stem):])
-	if err != nil {
-		return "n1"
-	}
-	return stem + strconv.Itoa(number+1)
 }

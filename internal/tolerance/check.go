@@ -27,6 +27,7 @@ type check struct {
 	// is the known result of that search.
 	postpone  bool
 	certified *Outcome
+	proved    bool // by the proofs of other rows
 
 	// unminimized is the latest counterexample that no search has minimized yet, or nil.
 	unminimized *prove.Witness
@@ -215,6 +216,9 @@ func lengthened(spec failure.Spec, rounds int) failure.Spec {
 	return spec
 }
 
+// longRun returns a time by which a protocol that recovers at all has usually recovered.
+func longRun(spec failure.Spec) int { return 4*spec.EOT + 40 }
+
 // confirm turns a counterexample into a break. A violation of pre and post must still be there in a
 // run that is twice as long, which the outcome shows, and in a much longer one.
 func (c *check) confirm(ctx context.Context, spec failure.Spec, sc failure.Scenario, violated []verify.Violation) (Outcome, error) {
@@ -223,7 +227,7 @@ func (c *check) confirm(ctx context.Context, spec failure.Spec, sc failure.Scena
 	if slices.ContainsFunc(violated, func(v verify.Violation) bool { return v.Relation == c.program.Never }) {
 		return broken, nil
 	}
-	broken.Lasts = 4*spec.EOT + 40
+	broken.Lasts = longRun(spec)
 	for _, eot := range []int{broken.Lasts, 2 * spec.EOT} {
 		broken.Spec.EOT = eot
 		run, err := c.replay(ctx, broken.Spec, sc)

@@ -7,30 +7,52 @@ import (
 	"molly/circuit"
 	"molly/datalog"
 	"molly/eval"
+	"molly/failure"
 	"molly/hazard"
 	"molly/verify"
 )
 
-// classify splits the invariants into safety and progress. A never rule is safety. Specs write both
-// classes with pre and post, so such an invariant is safety if runs of the failure model satisfy it,
-// and none satisfies it late.
-func classify(ctx context.Context, p *datalog.Program, o verify.Options) (safety, progress []string, err error) {
-	if p.HasInvariant() {
+// Classify splits the named invariants into safety and progress. A never rule is safety. Specs write
+// both classes with pre and post, so such an invariant is safety if runs of the failure model satisfy
+// it, none satisfies it late, and no run without faults violates it temporarily.
+func Classify(ctx context.Context, p *datalog.Program, o verify.Options) (safety, progress []string, err error) {
+	o.Spec.Inputs = nil
+	undecided := slices.DeleteFunc(p.Invariants(), func(q datalog.Property) bool { return q.Kind != datalog.PostProperty })
+	quiet := faultless(o.Spec)
+	quiet.EFF = 0
+	// The last model has the violations that outlast EOT, but may be too large for all inputs.
+	for i, spec := range []failure.Spec{o.Spec, quiet, lengthened(quiet, longRun(quiet)-quiet.EOT)} {
+		if len(undecided) == 0 {
+			break
+		}
+		o.Spec = spec
 		runs, err := newRunSet(ctx, p, o)
-		if err != nil {
+		if err != nil && (i == 0 || ctx.Err() != nil) {
 			return nil, nil, err
 		}
-		for _, q := range p.Invariants() {
-			if q.Kind != datalog.PostProperty {
-				continue
-			}
-			immediate, err := runs.satisfyAtOnce(ctx, q)
+		if err != nil {
+			continue // the rows report a limit or an overflow that concerns them
+		}
+		isProgress := runs.heal
+		if i == 0 {
+			isProgress = runs.lag
+		}
+		var rest []datalog.Property
+		for _, q := range undecided {
+			found, err := isProgress(ctx, q)
 			if err != nil {
 				return nil, nil, err
 			}
-			if !immediate {
-				progress = append(progress, q.Name)
+			if !found {
+				rest = append(rest, q)
 			}
+		}
+		undecided = rest
+	}
+	for _, q := range p.Invariants() {
+		immediate := slices.ContainsFunc(undecided, func(other datalog.Property) bool { return other.Name == q.Name })
+		if q.Kind == datalog.PostProperty && !immediate {
+			progress = append(progress, q.Name)
 		}
 	}
 	for _, q := range p.Invariants() {
@@ -68,34 +90,57 @@ func newRunSet(ctx context.Context, p *datalog.Program, o verify.Options) (*runS
 	return &runSet{free.Lineage, circuit.New(), o}, nil
 }
 
-// satisfyAtOnce reports whether some run has a tuple in both pre and post, and no run adds a tuple
-// to post in the round after it was missing.
-func (r *runSet) satisfyAtOnce(ctx context.Context, q datalog.Property) (bool, error) {
-	post := func(time int, args []datalog.Value) circuit.Lit {
-		if f, found := r.Find(r.Program().Post, time, args); found {
-			return r.Lit(f)
-		}
-		return circuit.False
+// holds returns the condition under which a tuple holds.
+func (r *runSet) holds(relation datalog.RelID, time int, args []datalog.Value) circuit.Lit {
+	if f, found := r.Find(relation, time, args); found {
+		return r.Lit(f)
 	}
-	c := r.circuit
-	var satisfied, late []circuit.Lit
+	return circuit.False
+}
+
+// obligations returns a condition for each time and each tuple that an invariant can have in pre.
+// Each is the conjunction of that tuple and the result of also.
+func (r *runSet) obligations(q datalog.Property, also func(time int, args []datalog.Value) circuit.Lit) (list []circuit.Lit) {
 	for time := 1; time <= r.EOT(); time++ {
 		for _, f := range r.At(q.Relation, time) {
-			args := r.Args(f)
-			if !q.Has(args) {
-				continue
-			}
-			satisfied = append(satisfied, c.And(r.Lit(f), post(time, args)))
-			if time < r.EOT() {
-				missing := c.And(r.Lit(f), post(time, args).Not())
-				late = append(late, c.And(missing, post(time+1, args)))
+			if args := r.Args(f); q.Has(args) {
+				list = append(list, r.circuit.And(r.Lit(f), also(time, args)))
 			}
 		}
 	}
-	if found, err := r.some(ctx, late); found || err != nil {
-		return false, err
+	return list
+}
+
+// endsViolation reports whether a tuple of pre is missing from post in some run, and ended holds
+// for it in the next round.
+func (r *runSet) endsViolation(ctx context.Context, q datalog.Property, ended func(int, []datalog.Value) circuit.Lit) (bool, error) {
+	return r.some(ctx, r.obligations(q, func(time int, args []datalog.Value) circuit.Lit {
+		if time == r.EOT() {
+			return circuit.False
+		}
+		return r.circuit.And(r.post(time, args).Not(), ended(time+1, args))
+	}))
+}
+
+func (r *runSet) post(time int, args []datalog.Value) circuit.Lit {
+	return r.holds(r.Program().Post, time, args)
+}
+
+// lag reports whether some run adds a tuple to post in the round after it was missing, or no run has
+// a tuple in both pre and post.
+func (r *runSet) lag(ctx context.Context, q datalog.Property) (bool, error) {
+	if late, err := r.endsViolation(ctx, q, r.post); late || err != nil {
+		return late, err
 	}
-	return r.some(ctx, satisfied)
+	satisfied, err := r.some(ctx, r.obligations(q, r.post))
+	return !satisfied, err
+}
+
+// heal reports whether a violation ends in some run, because post gains the tuple or pre loses it.
+func (r *runSet) heal(ctx context.Context, q datalog.Property) (bool, error) {
+	return r.endsViolation(ctx, q, func(time int, args []datalog.Value) circuit.Lit {
+		return r.circuit.Or(r.post(time, args), r.holds(q.Relation, time, args).Not())
+	})
 }
 
 // some reports whether one of the conditions holds in some run.

@@ -166,7 +166,27 @@ func (r *Result) Notes() (list []string) {
 		list = append(list, "A restart loses the initial facts of "+strings.Join(lost, ", ")+
 			", so a restarted node may take no further part.")
 	}
-	return append(list, r.missingProofs()...)
+	return slices.Concat(list, r.missingRows(), r.missingProofs())
+}
+
+// missingRows names the assumptions without a row that a row that holds rests on. The combination
+// covers a crash between sends if it has both crashes and loss.
+func (r *Result) missingRows() []string {
+	var kinds []string
+	for _, row := range r.Rows {
+		if !row.Verdict.Holds() || !slices.Equal(row.Nodes, r.Nodes) {
+			continue
+		}
+		if row.Name == CombinedRow && row.Spec.Crashes > 0 {
+			kinds = slices.DeleteFunc(kinds, func(kind string) bool { return kind == betweenSends })
+		}
+		kinds = append(kinds, withoutRow(r.Program, row.Spec, r.Nodes)...)
+	}
+	if len(kinds) == 0 {
+		return nil
+	}
+	slices.Sort(kinds)
+	return []string{"Not covered by the rows that hold: " + strings.Join(slices.Compact(kinds), ", ") + "; see molly help cookbook."}
 }
 
 // missingProofs explains why rows are certified instead of proved.

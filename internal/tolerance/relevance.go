@@ -48,21 +48,6 @@ func refusesAsync(p *datalog.Program, nodes []string) string {
 	return ""
 }
 
-func ignoresNewNodes(p *datalog.Program, _ []string) string {
-	if slices.ContainsFunc(p.Relations, func(r datalog.Relation) bool { return r.Purpose == datalog.RoleHelper }) {
-		return "a new node would have no role: use --role"
-	}
-	readsMember := func(l datalog.Literal) bool {
-		return l.Kind != datalog.Comparison && l.Atom.Relation == p.Member
-	}
-	for _, r := range p.Rules {
-		if !r.Everywhere && slices.ContainsFunc(r.Body, readsMember) {
-			return ""
-		}
-	}
-	return "no rule reads the built-in member"
-}
-
 // NotCovered lists the kinds of faults that a failure model leaves out although they could affect
 // the program.
 func NotCovered(p *datalog.Program, spec failure.Spec, nodes []string) (kinds []string) {
@@ -83,7 +68,7 @@ func NotCovered(p *datalog.Program, spec failure.Spec, nodes []string) (kinds []
 	add(spec.Restarts == 0, "restarts")
 	add(spec.Pauses == 0, "pauses")
 	add(spec.Skew == 0 && ignoresSkew(p, nodes) == "", "skew")
-	return kinds
+	return append(kinds, withoutRow(p, spec, nodes)...)
 }
 
 // NotProved is [NotCovered] for a proof, which covers every EFF.
@@ -100,9 +85,10 @@ func effective(spec failure.Spec) failure.Spec {
 	return withoutFiniteFaults(spec)
 }
 
-// withoutFiniteFaults disables the kinds of faults that occur only before EFF.
+// withoutFiniteFaults disables the kinds of faults that occur only before EFF. It keeps FIFO, which
+// also orders the messages in a queue.
 func withoutFiniteFaults(spec failure.Spec) failure.Spec {
-	spec.NoLoss, spec.Delay, spec.Twice, spec.FIFO = true, 0, false, false
+	spec.NoLoss, spec.Delay, spec.Twice = true, 0, false
 	spec.Async, spec.Restarts, spec.Pauses = false, 0, 0
 	return spec
 }

@@ -3,7 +3,7 @@
 // Each row of the result adds one assumption to the spec's own failure model (assumption.go). The
 // invariants are split into safety and progress (class.go), and each class is decided by a bounded
 // search and a proof (check.go). Rows run in parallel (analyze.go) and reuse each other's
-// results (row.go).
+// results (row.go) if one failure model includes another (inclusion.go).
 package tolerance
 
 import (
@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"molly/datalog"
+	"molly/dedalus"
 	"molly/failure"
 	"molly/verify"
 )
@@ -72,7 +73,9 @@ type Row struct {
 	Assumption string // in words
 	Spec       failure.Spec
 	Nodes      []string
-	Verdict    Verdict // the weakest verdict of the two classes
+	// Roles are the roles that have more nodes in this row.
+	Roles   []dedalus.Role
+	Verdict Verdict // the weakest verdict of the two classes
 	// Safety and Progress are nil if the spec has no such invariant or the row was not checked.
 	Safety, Progress *Outcome
 	// Reason explains why the row is not applicable or was not checked.
@@ -86,7 +89,8 @@ type Row struct {
 	// Hint describes a trait of the spec that makes a break unsurprising, or is "".
 	Hint string
 
-	spent time.Duration
+	program *datalog.Program // the spec with these roles
+	spent   time.Duration
 }
 
 // Outcome is the result for one class of invariants in one row.

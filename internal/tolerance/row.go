@@ -16,7 +16,7 @@ import (
 
 // checkRow decides a row that has no verdict yet.
 func (a *analysis) checkRow(ctx context.Context, row *Row, others neighbors) {
-	if row.Verdict == "" && a.safety == nil && a.progress == nil {
+	if row.Verdict == "" && !a.classified {
 		row.Verdict, row.Reason = Undecided, a.Own().Reason
 	}
 	a.runRow(ctx, row, func(ctx context.Context) error {
@@ -44,38 +44,59 @@ func (a *analysis) runRow(ctx context.Context, row *Row, task func(context.Conte
 }
 
 // decide checks both classes of invariants in a row.
-func (a *analysis) decide(ctx context.Context, row *Row, others neighbors) (err error) {
+func (a *analysis) decide(ctx context.Context, row *Row, others neighbors) error {
 	smaller, wider := others.smaller, others.wider
-	if a.safety != nil {
-		c := a.newCheck(a.safety, row, smaller.Safety)
+	if len(a.Safety) > 0 {
+		c, err := a.newCheck(row, a.Safety, smaller.Safety)
+		if err != nil {
+			return err
+		}
 		// One proof of the combination is cheaper than one for each kind of fault.
 		c.postpone = smaller.Safety.alwaysHolds() && row.Name != CombinedRow && len(row.Nodes) == len(a.Nodes)
 		if c.postpone && wider.Safety != nil && wider.Safety.postponed {
-			c.certified = &Outcome{Verdict: Certified, Spec: row.Spec}
+			c.certified = &Outcome{Verdict: Certified, Spec: row.Spec} // as with more crashes and equal bounds
 		}
-		if row.Safety, err = a.decideClass(ctx, c, row, smaller.Safety, wider.Safety); err != nil {
+		c.proved = c.provedBy(row, safetyOf, smaller, wider)
+		if row.Safety, err = a.decideClass(ctx, c, row); err != nil {
 			return err
 		}
 	}
-	if a.progress != nil {
-		c := a.newCheck(a.progress, row, smaller.Progress)
-		row.Progress, err = a.decideClass(ctx, c, row, smaller.Progress, wider.Progress)
+	if len(a.Result.Progress) == 0 && !a.Program.JudgesPersistence() {
+		return nil
 	}
+	c, err := a.newCheck(row, a.Result.Progress, smaller.Progress)
+	if err != nil {
+		return err
+	}
+	c.proved = c.provedBy(row, progressOf, smaller, wider)
+	row.Progress, err = a.decideClass(ctx, c, row)
 	return err
 }
 
-func (a *analysis) newCheck(p *datalog.Program, row *Row, smaller *Outcome) *check {
+// newCheck prepares the check of the named invariants, or without names of all, in a row.
+func (a *analysis) newCheck(row *Row, names []string, smaller *Outcome) (*check, error) {
+	p, err := row.program.Select(names...)
 	c := &check{program: p, options: a.search, effort: max(a.Effort, 1)}
 	c.options.Spec, c.options.Nodes = row.Spec, row.Nodes
 	if smaller != nil && smaller.Verdict == Certified {
 		c.unprovable = smaller.Reason
 	}
-	return c
+	return c, err
 }
 
-// decideClass runs a check, unless the outcomes in a smaller and a wider model decide it.
-func (a *analysis) decideClass(ctx context.Context, c *check, row *Row, smaller, wider *Outcome) (*Outcome, error) {
-	if smaller.alwaysHolds() && wider.alwaysHolds() {
+func safetyOf(r *Row) *Outcome   { return r.Safety }
+func progressOf(r *Row) *Outcome { return r.Progress }
+
+// provedBy reports whether a row lies between two rows in which a class of invariants always holds.
+// The wider row shows that they hold, and the smaller that they are not vacuous.
+func (c *check) provedBy(row *Row, class func(*Row) *Outcome, smaller *Row, wider ...*Row) bool {
+	covers := func(w *Row) bool { return class(w).alwaysHolds() && includes(c.program, w, row) }
+	return class(smaller).alwaysHolds() && includes(c.program, row, smaller) && slices.ContainsFunc(wider, covers)
+}
+
+// decideClass runs a check, unless other rows have decided it.
+func (a *analysis) decideClass(ctx context.Context, c *check, row *Row) (*Outcome, error) {
+	if c.proved {
 		return &Outcome{Verdict: Proved, Spec: row.Spec}, nil
 	}
 	found, err := c.decide(ctx)
@@ -156,7 +177,9 @@ func (a *analysis) partHint(ctx context.Context, row *Row) string {
 		return ""
 	}
 	broken := row.Decisive()
-	judged, err := a.newCheck(a.Program, row, nil).replay(ctx, broken.Spec, broken.Scenario)
+	c := check{program: row.program, options: a.search}
+	c.options.Nodes = row.Nodes
+	judged, err := c.replay(ctx, broken.Spec, broken.Scenario)
 	if err != nil {
 		return "" // the break stands without the hint
 	}

@@ -220,14 +220,31 @@ func TestNoteOnLostFacts(t *testing.T) {
 	}
 }
 
+const cache = `// molly: eot=6 eff=2 loss=no
+role db = "db";
+role cache = "c";
+persistent value(D, V) key(D) default 1 at db, copy;
+copy(cache, 1)@1;
+value(D, 2)@next, evict(C)@async :- update(D), cache(C);
+delete copy(C, _)@next :- evict(C);
+pre("fresh", C) :- copy(C, _);
+post("fresh", C) :- copy(C, V), value(_, V);
+`
+
 func TestClassify(t *testing.T) {
 	for spec, want := range map[string]string{
 		"agreement/paxos": "[agreement] []",
 		"commit/2pc-log":  "[agreement] [termination]",
 		"delivery/ack":    "[] [post]",
+		// The cache is stale until the eviction arrives: within the run, after it, or after an input.
+		cache + "update(db)@2;":       "[] [fresh]",
+		cache + "update(db)@20;":      "[] [fresh]",
+		cache + "may update(db)@2..;": "[] [fresh]",
+		// Without the eviction it stays stale.
+		strings.Replace(cache, "evict(C);", "evict(C), db(C);", 1) + "update(db)@2;": "[fresh] []",
 	} {
 		p, o := load(t, spec)
-		safety, progress, err := classify(t.Context(), p.Datalog(), o)
+		safety, progress, err := Classify(t.Context(), p.Datalog(), o)
 		if got := fmt.Sprint(safety, progress); got != want || err != nil {
 			t.Errorf("%s: got %s (%v), want %s", spec, got, err, want)
 		}
@@ -333,8 +350,8 @@ func TestNotCovered(t *testing.T) {
 		{"eff=2 async=yes", retry, "crashes restarts pauses", ""},
 		{"eff=1 async=yes crashes=1", retry, "loss delay duplication restarts pauses", "restarts pauses"},
 		{"eff=2", local, "restarts pauses", ""},
-		{"eff=2", clock, "restarts pauses skew", ""},
-		{"eff=2 skew=1 pauses=1", clock, "restarts", ""},
+		{"eff=2", clock, "restarts pauses skew " + clockStepBack, ""},
+		{"eff=2 skew=1 pauses=1", clock, "restarts " + clockStepBack, ""},
 	} {
 		p, o := load(t, "// molly: eot=4 nodes=a,b "+test.directive+"\n"+test.rules)
 		if got := strings.Join(NotCovered(p.Datalog(), o.Spec, o.Nodes), " "); got != test.verify {
@@ -345,17 +362,6 @@ func TestNotCovered(t *testing.T) {
 		}
 		if got := strings.Join(NotProved(p.Datalog(), o.Spec, o.Nodes), " "); got != test.prove {
 			t.Errorf("%s: prove leaves out %q, want %q", test.directive, got, test.prove)
-		}
-	}
-}
-
-func TestNewNodes(t *testing.T) {
-	p, _ := load(t, "// molly: eot=2 eff=0\np(\"d\")@1;")
-	for nodes, want := range map[string]string{
-		"a b c": "a b c e f", "x y z": "x y z n1 n2", "n1 s9": "n1 s9 s10 s11", "n1 client": "n1 client n2 n3",
-	} {
-		if got := strings.Join(withNewNodes(p.Datalog(), strings.Fields(nodes), 2), " "); got != want {
-			t.Errorf("got %s, want %s", got, want)
 		}
 	}
 }

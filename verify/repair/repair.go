@@ -410,8 +410,10 @@ func (s *search) findLoophole(passing []*candidate) error {
 		s.progress("verifying rejected edits", i, min(len(passing), maxLoopholeTries))
 		suggestion, err := s.verify(c)
 		if suggestion != nil && suggestion.Objection.Guard != Vacuous {
-			s.Loophole = suggestion
-			return nil
+			if s.ProgressProperties, err = s.progressProperties(s.schema.Program.Datalog()); err == nil {
+				s.Loophole = suggestion
+			}
+			return mutate.Fatal(s.ctx, err)
 		}
 		if err := mutate.Fatal(s.ctx, err); err != nil {
 			return err

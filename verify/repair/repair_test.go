@@ -124,6 +124,28 @@ func TestBundledProtocols(t *testing.T) {
 	}
 }
 
+// The only certified edit silences a. It is a loophole whichever progress property the spec has.
+func TestLoopholeNamesProgressProperties(t *testing.T) {
+	const spec = `// molly: eot=4 eff=3 nodes=a,b,c
+		persistent got, ready;
+		say("a", 1)@1; say("a", 2)@2; peer("a", "b")@1..; peer("a", "c")@1..;
+		got(M, X)@async :- say(N, X), peer(N, M), X <= 2;
+		ready(N)@next :- say(N, _);
+		never("gap", N) :- got(N, X), X > 1, notin got(N, X - 1);
+	`
+	for property, want := range map[string]string{
+		``: "[]",
+		`pre("starts", N) :- peer(N, _); post("starts", N) :- ready(N);`: "[starts]",
+		`never("late", N) :- peer(N, _), now(N, 3), notin ready(N);`:     "[late]",
+		`sometimes("gets ready") :- ready(_);`:                           "[gets ready]",
+	} {
+		r := search(t, parse(t, spec+property), repair.Options{Kinds: targeted})
+		if got := fmt.Sprint(r.ProgressProperties); r.Loophole == nil || got != want {
+			t.Errorf("%s: got %s and the loophole %v, want %s", property, got, r.Loophole, want)
+		}
+	}
+}
+
 func TestGuards(t *testing.T) {
 	for name, c := range map[string]struct {
 		text  string

@@ -123,8 +123,11 @@ type Result struct {
 	InputRuns, InputMessages int
 	Suggestions              []Suggestion
 	// Loophole is an edit that is certified although it disables or shortcuts the protocol. It shows
-	// that the spec lacks a progress or validity property.
+	// that a progress or validity property is missing or too weak.
 	Loophole *Suggestion
+	// ProgressProperties names, if there is a loophole, the checked properties that require something
+	// to happen: progress invariants, deadlines and reachability claims.
+	ProgressProperties []string
 	// Tried counts the valid edits. Rejected counts, by reason, those that fix the known
 	// counterexamples but were rejected.
 	Tried    int

@@ -9,6 +9,7 @@
 //   - [Hints]: applying a hint gives a valid program without the diagnostic.
 //   - [Causes]: causes and diagrams are true, and fold steps instead of dropping them.
 //   - [Strategies]: the strategies that verify races print the same result.
+//   - [Tolerance]: each row of a tolerance table equals a direct prove or verify.
 //   - [Output]: no internal name or error reaches the output of a command.
 //
 // Replay and Output run the command line in process, so their tests are in cmd/molly.

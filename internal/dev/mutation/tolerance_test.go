@@ -1,0 +1,35 @@
+package mutation
+
+// tolerance are bugs in the failure models of a tolerance table, and in the roles that they name.
+var tolerance = []mutant{
+	{
+		name: "a row outside the combination inherits its proof", file: "internal/tolerance/row.go",
+		old: "class(w).alwaysHolds() && includes(c.program, w, row)", new: "class(w).alwaysHolds() && (w.Name == CombinedRow || includes(c.program, w, row))",
+		packages: "./internal/tolerance ./internal/dev/laws -run Toleran|Rows|Admits",
+	},
+	{
+		name: "the reordering row keeps FIFO", file: "internal/tolerance/assumption.go",
+		old: "max(s.Delay, addedDelay), false }", new: "max(s.Delay, addedDelay), s.FIFO }",
+		packages: "./internal/tolerance ./internal/dev/laws -run Toleran|Rows|Admits",
+	},
+	{
+		name: "async covers the faults of links under a limit on faults", file: "internal/tolerance/inclusion.go",
+		old: "spec.Async && spec.MaxFaults == 0", new: "spec.Async",
+		packages: "./internal/tolerance ./internal/dev/laws -run Toleran|Rows|Admits",
+	},
+	{
+		name: "reordering covers FIFO links under a limit on faults", file: "internal/tolerance/inclusion.go",
+		old: "narrow.Delay > 0 && !wide.FIFO", new: "false",
+		packages: "./internal/tolerance ./internal/dev/laws -run Toleran|Rows|Admits",
+	},
+	{
+		name: "async covers a late message in the last round", file: "internal/tolerance/inclusion.go",
+		old: "if lateAtEnd && (", new: "if lateAtEnd && false && (",
+		packages: "./internal/tolerance ./internal/dev/laws -run Toleran|Rows|Admits",
+	},
+	{
+		name: "pausable does not expand a role", file: "dedalus/role.go",
+		old: "s.Pausable = new(s.Pausable.Expand(expand))", new: "_ = s.Pausable",
+		packages: "./dedalus",
+	},
+}
