@@ -2,6 +2,7 @@ package eval
 
 import (
 	"iter"
+	"slices"
 
 	"molly/circuit"
 	"molly/datalog"
@@ -35,7 +36,7 @@ type Lineage struct {
 	baseConditions map[FactID]circuit.Lit // conditions of base facts that hold only in some scenarios
 	lost           []lostRecord
 	overflows      []Overflow
-	exchanges      []bool // by node: some message goes to or from another node
+	exchanges      [][]circuit.Lit // by node: see Exchanges
 }
 
 type table struct {
@@ -89,6 +90,7 @@ type lostRecord struct {
 	rule, time int32
 	from       valueID
 	args       []valueID
+	sent       circuit.Lit // the condition that it is sent, if one of its ends is not a node
 }
 
 func (l *Lineage) table(relation, time int) *table {
@@ -282,11 +284,17 @@ func (l *Lineage) Sender(id FiringID) datalog.Value {
 	return datalog.Value{}
 }
 
-// Silent returns the nodes that exchange no messages with other nodes.
+// Exchanges returns the conditions under which a message between a node and another node arrives.
+// In a symbolic evaluation, they can be unsatisfiable. The caller must not change them.
+func (l *Lineage) Exchanges(node string) []circuit.Lit {
+	return l.exchanges[slices.Index(l.nodes, node)]
+}
+
+// Silent returns the nodes that have no [Lineage.Exchanges].
 func (l *Lineage) Silent() []string {
 	var silent []string
 	for i, exchanges := range l.exchanges {
-		if !exchanges {
+		if len(exchanges) == 0 {
 			silent = append(silent, l.nodes[i])
 		}
 	}

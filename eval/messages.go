@@ -2,8 +2,10 @@ package eval
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
+	"molly/circuit"
 	"molly/datalog"
 )
 
@@ -101,25 +103,38 @@ func (r *Lineage) headOf(id FiringID) []datalog.Value {
 // Misdirected lists the messages whose sender or receiver is not a node, sorted and without
 // duplicates. They never arrive.
 func (l *Lineage) Misdirected() []Misdirected {
-	var list []Misdirected
+	return slices.SortedFunc(maps.Keys(l.Misdirections()), Misdirected.Compare)
+}
+
+// Misdirections maps each message of [Lineage.Misdirected] to the conditions under which it is sent.
+// In a symbolic evaluation, they can be unsatisfiable.
+func (l *Lineage) Misdirections() (sent map[Misdirected][]circuit.Lit) {
 	for _, lost := range l.lost {
-		_, fromNode := l.nodeOf[lost.from]
-		_, toNode := l.nodeOf[lost.args[0]]
-		if fromNode && toNode {
+		if !l.misdirects(lost) {
 			continue
 		}
-		list = append(list, Misdirected{
-			Rule: int(lost.rule), From: l.values.list[lost.from], To: l.values.list[lost.args[0]],
-		})
+		if sent == nil {
+			sent = map[Misdirected][]circuit.Lit{}
+		}
+		m := Misdirected{Rule: int(lost.rule), From: l.values.list[lost.from], To: l.values.list[lost.args[0]]}
+		sent[m] = append(sent[m], lost.sent)
 	}
-	slices.SortFunc(list, func(a, b Misdirected) int {
-		return cmp.Or(cmp.Compare(a.Rule, b.Rule), a.From.Compare(b.From), a.To.Compare(b.To))
-	})
-	return slices.Compact(list)
+	return sent
+}
+
+func (l *Lineage) misdirects(lost lostRecord) bool {
+	_, fromNode := l.nodeOf[lost.from]
+	_, toNode := l.nodeOf[lost.args[0]]
+	return !fromNode || !toNode
 }
 
 // Misdirected is a message whose sender or receiver is not a node.
 type Misdirected struct {
 	Rule     int
 	From, To datalog.Value
+}
+
+// Compare orders messages by rule, sender and receiver.
+func (m Misdirected) Compare(other Misdirected) int {
+	return cmp.Or(cmp.Compare(m.Rule, other.Rule), m.From.Compare(other.From), m.To.Compare(other.To))
 }

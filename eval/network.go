@@ -105,9 +105,6 @@ func (m *machine) arrivals(from, to valueID) []arrival {
 	if !isNode {
 		return nil
 	}
-	if f != t {
-		m.exchanges[f], m.exchanges[t] = true, true
-	}
 	if m.links[f] == nil {
 		m.links[f] = make([]link, len(m.nodes))
 	}
@@ -143,6 +140,10 @@ func (m *machine) send(r *rule, head []valueID) {
 		if r.terminal {
 			m.circuit.MarkRelaxable(lit, a.lit)
 		}
+		if lit != circuit.False && from != head[0] {
+			m.exchange(from, lit)
+			m.exchange(head[0], lit)
+		}
 		switch {
 		case lit == circuit.False:
 		case !r.aggregates:
@@ -161,6 +162,14 @@ func (m *machine) send(r *rule, head []valueID) {
 	m.lits = m.lits[:lits]
 }
 
+// exchange records a condition under which a node exchanges a message with another.
+func (m *machine) exchange(node valueID, lit circuit.Lit) {
+	list := &m.exchanges[m.nodeOf[node]]
+	if n := len(*list); n == 0 || (*list)[n-1] != circuit.True && (*list)[n-1] != lit {
+		*list = append(*list, lit)
+	}
+}
+
 // waiting is the key for an aggregate rule's in-flight bindings: the rule and the arrival time.
 type waiting struct{ rule, at int }
 
@@ -175,6 +184,9 @@ func (m *machine) collectWaiting(r *rule) {
 
 func (m *machine) lose(r *rule, from valueID, args []valueID) {
 	l := lostRecord{rule: int32(r.ID), time: int32(m.now), from: from, args: slices.Clone(args)}
+	if m.misdirects(l) {
+		l.sent = m.circuit.And(m.lits...)
+	}
 	m.lost = append(m.lost, l)
 	if len(m.lost) > m.options.MaxFacts {
 		m.fail(m.limitError("lost messages"))

@@ -1,9 +1,11 @@
 package verify
 
 import (
+	"fmt"
 	"slices"
 
 	"molly/datalog"
+	"molly/eval"
 	"molly/failure"
 	"molly/verify/symmetry"
 )
@@ -16,6 +18,7 @@ const maxRenamings = 720
 // scenario with any symmetric property, such as a violation, is among them.
 type classes struct {
 	renamings []symmetry.Permutation // without the identity; generators first
+	group     *symmetry.Group        // nil if no symmetry is used
 }
 
 // newClasses uses no symmetry if a rule names a node that a symmetry moves. The symmetry could then
@@ -46,7 +49,7 @@ func newClasses(p *datalog.Program, o Options) *classes {
 			break
 		}
 	}
-	c.renamings = c.renamings[1:]
+	c.renamings, c.group = c.renamings[1:], group
 	return c
 }
 
@@ -89,9 +92,33 @@ func (s *silence) intersect(silent []string) {
 	*s = slices.DeleteFunc(*s, func(node string) bool { return !slices.Contains(silent, node) })
 }
 
-// nodes returns the nodes that are also silent in the runs that the classes stand for.
+// nodes returns the nodes that are also silent in the runs that the classes, if any, stand for.
 func (s silence) nodes(c *classes) []string {
+	if c == nil || c.group == nil {
+		return s
+	}
 	return slices.DeleteFunc(slices.Clone(s), func(node string) bool {
-		return slices.ContainsFunc(c.renamings, func(p symmetry.Permutation) bool { return !slices.Contains(s, p.Of(node)) })
+		images := symmetry.Orbit(c.group, node, symmetry.Permutation.Of, func(node string) string { return node })
+		return slices.ContainsFunc(slices.Collect(images), func(image string) bool { return !slices.Contains(s, image) })
 	})
+}
+
+// withImages adds the misdirected messages of the runs that the classes, if any, stand for.
+func (c *classes) withImages(messages []eval.Misdirected) (all []eval.Misdirected) {
+	if c == nil || c.group == nil {
+		return messages
+	}
+	rename := func(p symmetry.Permutation, m eval.Misdirected) eval.Misdirected {
+		for _, end := range []*datalog.Value{&m.From, &m.To} {
+			if end.Type() == datalog.Text {
+				*end = datalog.String(p.Of(end.Text()))
+			}
+		}
+		return m
+	}
+	key := func(m eval.Misdirected) string { return fmt.Sprint(m.From, " ", m.To) }
+	for _, m := range messages {
+		all = slices.AppendSeq(all, symmetry.Orbit(c.group, m, rename, key))
+	}
+	return union(all, nil)
 }

@@ -56,6 +56,7 @@ func (w *World) Count(ctx context.Context, o Options, maxNodes int) (*Tally, err
 	if err := s.ground(free); err != nil {
 		return nil, err
 	}
+	s.warn()
 	if err := s.checkVacuity(); err != nil {
 		return nil, err
 	}

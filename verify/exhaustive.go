@@ -19,18 +19,18 @@ const chunkSize = 256
 // exhaustive runs every admissible scenario or, for Classes, one of each symmetry class. It uses no
 // circuits.
 func (s *search) exhaustive(free Judged) error {
-	s.verdict.Warnings = free.Warnings()
 	if s.withdraws(free) {
 		return errWithdrawn
 	}
-	e := &enumeration{search: s, silent: free.Run.Silent()}
+	e := &enumeration{search: s, silent: free.Run.Silent(), misdirected: free.Run.Misdirected()}
 	e.record(free.dropRun())
 	err := e.all()
 	if e.overflow != nil {
 		return s.overflowAt(*e.overflow)
 	}
 	e.report()
-	if s.classes != nil && err == nil {
+	s.verdict.Warnings = misdirected(s.world.program, s.classes.withImages(e.misdirected))
+	if err == nil {
 		s.warnSilent(e.silent.nodes(s.classes))
 	}
 	owed := &s.verdict.Owed
@@ -45,24 +45,24 @@ func (s *search) exhaustive(free Judged) error {
 }
 
 // withdraws reports whether a run makes a rival leave the result to the symbolic search. That search
-// has its own warnings, and may report a counterexample other than the first.
+// may report a counterexample other than the first.
 func (s *search) withdraws(j Judged) bool {
 	o := &s.options
 	if !o.rival {
 		return false
 	}
 	early := func(v Violation) bool { return v.Relation == s.checker.program.Never && v.Time < o.Spec.EOT }
-	return len(j.Run.Misdirected()) > 0 ||
-		len(j.Violated) > 0 && (o.All || o.NoMinimize || o.Earliest && slices.ContainsFunc(j.Violated, early))
+	return len(j.Violated) > 0 && (o.All || o.NoMinimize || o.Earliest && slices.ContainsFunc(j.Violated, early))
 }
 
 // enumeration collects the results of an exhaustive search.
 type enumeration struct {
 	*search
-	bad        []Judged         // the smallest violating run; with Options.All, every one
-	overflow   *reachedOverflow // the integer overflow of the first scenario that has one
-	nonVacuous failure.Scenario // the first scenario with a fault in which the invariant is non-vacuous
-	silent     silence
+	bad         []Judged         // the smallest violating run; with Options.All, every one
+	overflow    *reachedOverflow // the integer overflow of the first scenario that has one
+	nonVacuous  failure.Scenario // the first scenario with a fault in which the invariant is non-vacuous
+	silent      silence
+	misdirected []eval.Misdirected
 }
 
 // job is a chunk of scenarios, numbered in dispatch order.
@@ -73,14 +73,15 @@ type job struct {
 
 // batch is a worker's result for a job.
 type batch struct {
-	number     int
-	executed   int
-	bad        []Judged
-	overflow   *reachedOverflow
-	nonVacuous failure.Scenario // the first scenario in which the invariant is non-vacuous
-	silent     silence
-	err        error
-	panicked   any // the worker's panic value
+	number      int
+	executed    int
+	bad         []Judged
+	overflow    *reachedOverflow
+	nonVacuous  failure.Scenario // the first scenario in which the invariant is non-vacuous
+	silent      silence
+	misdirected []eval.Misdirected
+	err         error
+	panicked    any // the worker's panic value
 }
 
 // all runs every scenario except the failure-free one on all cores. It merges the results in
@@ -139,6 +140,7 @@ func (e *enumeration) all() error {
 func (e *enumeration) merge(b batch) {
 	e.verdict.Executions += b.executed
 	e.silent.intersect(b.silent)
+	e.misdirected = union(e.misdirected, b.misdirected)
 	for _, j := range b.bad {
 		e.record(j)
 	}
@@ -149,6 +151,13 @@ func (e *enumeration) merge(b batch) {
 		e.overflow = o
 	}
 	e.emit(Event{Kind: Executed, Violated: len(e.bad) > 0})
+}
+
+// union merges two lists of messages into a sorted one.
+func union(list, more []eval.Misdirected) []eval.Misdirected {
+	list = append(list, more...)
+	slices.SortFunc(list, eval.Misdirected.Compare)
+	return slices.Compact(list)
 }
 
 // errPanicked stops the other workers when one panics.
@@ -230,6 +239,7 @@ func (w *worker) run(list []failure.Scenario) batch {
 		if len(b.silent) > 0 {
 			b.silent.intersect(w.last.Silent())
 		}
+		b.misdirected = union(b.misdirected, w.last.Misdirected())
 		violated := w.checker.violated(w.last)
 		if w.withdraws(Judged{Run: w.last, Violated: violated}) {
 			b.err = errWithdrawn

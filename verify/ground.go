@@ -17,11 +17,7 @@ func (s *search) ground(free Judged) error {
 		return tooLarge(err)
 	}
 	s.satSweep = swept
-	if err := s.useSpace(space, free); err != nil {
-		return err
-	}
-	s.warn()
-	return nil
+	return s.useSpace(space, free)
 }
 
 // useSpace stores a symbolic evaluation in s and cross-checks it against the failure-free run. An

@@ -124,6 +124,7 @@ func (w *World) Hypotheses(ctx context.Context, o Options, negation provenance.N
 		}
 		r.Complete, r.Reason = false, reason(err)
 	}
+	s.warn()
 	r.Executions, r.Owed, r.Warnings = s.verdict.Executions, s.verdict.Owed, s.verdict.Warnings
 	return r, err
 }

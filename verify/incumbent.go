@@ -71,9 +71,6 @@ func (s *search) unminimized() error {
 	if err := s.report(s.ctx, sc); err != nil {
 		return err
 	}
-	if s.space == nil {
-		s.verdict.Warnings = misdirected(s.rounds.lineage)
-	}
 	s.verdict.Complete = len(sc) == 0
 	if !s.verdict.Complete {
 		s.verdict.Reason = errUnminimized.Error()

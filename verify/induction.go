@@ -48,7 +48,7 @@ func (s *search) induction(free Judged) error {
 		return fmt.Errorf("%w: %s", ErrNoProof, proof.Reason)
 	}
 	s.proved = &partialSpaces{search: s, free: free, proof: proof, built: map[failure.Spec]*eval.Space{}}
-	if err := s.proved.warn(); err != nil {
+	if err := s.proved.prepareWarnings(); err != nil {
 		return err
 	}
 	if err := s.proved.checkVacuity(); err != nil {
@@ -121,27 +121,35 @@ func shortened(spec failure.Spec, eot int) failure.Spec {
 	return spec
 }
 
-// warn evaluates the whole failure model unless there can be no warning.
-func (p *partialSpaces) warn() error {
+// prepareWarnings evaluates the whole failure model for search.warn, unless there can be no warning.
+func (p *partialSpaces) prepareWarnings() error {
 	silent := silence(p.free.Run.Silent())
 	for _, spec := range p.short() {
-		if len(silent) == 0 || p.proof.Misdirects {
-			break
+		for _, node := range slices.Clone(silent) {
+			if p.proof.Misdirects || !slices.Contains(silent, node) {
+				continue
+			}
+			exchanges := func(space *eval.Space) circuit.Lit { return space.Circuit.Or(space.Exchanges(node)...) }
+			w := p.witness(spec, exchanges, false)
+			if w.err != nil {
+				return w.err
+			}
+			if !w.found {
+				continue
+			}
+			run, err := p.confirm(w.scenario)
+			if err != nil {
+				return err
+			}
+			if run != nil {
+				silent.intersect(run.Silent())
+			}
 		}
-		space, err := p.build(spec)
-		if err != nil {
-			return err
-		}
-		silent.intersect(space.Silent())
 	}
 	if len(silent) == 0 && !p.proof.Misdirects {
 		return nil
 	}
-	err := p.complete()
-	if err == nil {
-		p.search.warn()
-	}
-	return err
+	return p.complete()
 }
 
 // checkVacuity sets Verdict.Owed if a simple scenario decides it, and otherwise evaluates the whole

@@ -103,8 +103,9 @@ func (w *World) race(ctx context.Context, o Options) (*Verdict, error) {
 	if won := r.winner.Load(); won != nil && !fatal(err) {
 		v, err = r.adopt(won), nil
 	}
-	if w.contested && v != nil && len(v.Findings) > 0 {
-		w.space, w.spaceFinal = nil, false // explanations must not depend on the winner
+	// A rival can win without a symbolic evaluation, so explanations must not find one.
+	if w.contested || r.proving && v != nil && v.Kind == Certified {
+		w.spaceFinal = false
 	}
 	w.contested = false
 	return v, err
@@ -228,11 +229,10 @@ func (r *race) suspendProof(condition func() bool) {
 	r.inducing.Store(true)
 }
 
-// stands reports whether a rival's verdict can replace that of the symbolic search. Warnings come
-// from the symbolic evaluation, which can find more of them.
+// stands reports whether a rival's verdict can replace that of the symbolic search.
 func (v *Verdict) stands() bool {
 	undecided := v.Kind == Certified && len(v.PropertiesWith(StatusUndecided)) > 0
-	return v.Complete && len(v.Warnings) == 0 && !undecided
+	return v.Complete && !undecided
 }
 
 // pace returns the meter of IC3. It blocks IC3 while that exceeds its share of the work, and ends it

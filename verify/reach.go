@@ -76,6 +76,7 @@ func (w *World) Owing(ctx context.Context) (*Owing, error) {
 	if err != nil {
 		return nil, err
 	}
+	s.warn()
 	o := &Owing{Owed: s.verdict.Owed, Warnings: s.verdict.Warnings}
 	if _, o.Messages, err = s.roles(); err != nil {
 		return nil, err

@@ -101,7 +101,6 @@ func (s *search) shallow() error {
 	if err := s.report(s.ctx, sc); err != nil {
 		return err
 	}
-	v.Warnings = misdirected(s.rounds.lineage)
 	v.Complete = len(sc) == 0
 	if !v.Complete {
 		v.MinimalUntil = s.rounds.violated

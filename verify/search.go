@@ -82,6 +82,9 @@ func (w *World) decide(ctx context.Context, o Options) (*Verdict, error) {
 	s := w.begin(ctx, o)
 	defer s.claims.stop()
 	v, err := s.finish(s.search())
+	if v != nil && !errors.Is(err, errOvertaken) {
+		s.warn()
+	}
 	if v != nil && o.Properties && !errors.Is(err, errOvertaken) {
 		if err := s.decideProperties(); err != nil {
 			return nil, err

@@ -47,7 +47,7 @@ post(N) :- to(_, N);`)
 			var want []string
 			if eot > 1 {
 				want = slices.Clone(misdirected)
-				if strategy == Symbolic || strategy == LDFI {
+				if strategy != Random {
 					want = append(want, silent)
 				}
 			}

@@ -46,9 +46,10 @@ func strategies(edit func(*verify.Verdict)) Law {
 				edit(got.Verdict)
 				t.checked(strategy.String() + ": " + string(got.Kind))
 			}
-			// A strategy that has warnings of its own does not win a race.
-			warned := got.Verdict != nil && len(got.Verdict.Warnings) > 0
-			if a, b := t.printed(want, warned), t.printed(got, warned); a != b {
+			if got.Verdict != nil && len(got.Verdict.Warnings) > 0 {
+				t.checked("warnings")
+			}
+			if a, b := t.printed(want), t.printed(got); a != b {
 				t.fail("strategies disagree", "symbolic:\n%s\n\n%v:\n%s", a, strategy, b)
 			}
 		}
@@ -57,7 +58,7 @@ func strategies(edit func(*verify.Verdict)) Law {
 		check:    check,
 		share:    1,
 		decides:  0.4,
-		evidence: []string{"classes: certified", "classes: counterexample", "ic3: certified"},
+		evidence: []string{"classes: certified", "classes: counterexample", "ic3: certified", "warnings"},
 	}
 }
 
@@ -85,12 +86,9 @@ func (t *trial) search(s *subject, strategy verify.Strategy) verification.Result
 var statistics = regexp.MustCompile(`(?m)^.* executions?, strategy .*$`)
 
 // printed returns the text and JSON reports without statistics.
-func (t *trial) printed(r verification.Result, withoutWarnings bool) string {
+func (t *trial) printed(r verification.Result) string {
 	if r.Verdict == nil {
 		return r.Err.Error()
-	}
-	if withoutWarnings {
-		r.Warnings, r.Doubt = nil, ""
 	}
 	r.Options.Strategy = verify.Symbolic
 	text, document, err := r.Report(t.ctx, 1)

@@ -42,7 +42,7 @@ var byHand = []mutant{
 	},
 	{
 		name: "messages to no node are not warned about", file: "verify/warn.go",
-		old: "for _, m := range l.Misdirected() {", new: "for _, m := range l.Misdirected()[:0] {",
+		old: "for _, m := range messages {", new: "for _, m := range messages[:0] {",
 		packages: "./verify",
 	},
 	{

@@ -105,6 +105,34 @@ func TestAsyncAgreesWithInterpreter(t *testing.T) {
 	}
 }
 
+// A crashed node's messages never arrive, not even through an arrival fault. The interpreter's
+// adversary does not try that, so this test requests every arrival, with every crash.
+func TestAsyncDeliversNothingFromCrashedNodes(t *testing.T) {
+	silenced, n := 0, cmp.Or(*programs, volume.Of(6, 300))
+	crashing := family{
+		models:   []string{"eot=5 eff=5 async=yes crashes=1", "eot=5 eff=4 async=yes crashes=2 delay=1 faults=500"},
+		messages: true,
+		fits:     (*task).sendsMessages,
+	}
+	crashing.each(t, n, func(k *task) {
+		all := failure.Scenario(k.options.Spec.Faults(nodes))
+		arrivals := failure.NewScenario(all.Of(failure.Arrive)...)
+		for _, crash := range all.Crashes() {
+			if crash.Time > 2 {
+				break
+			}
+			sc := failure.NewScenario(append(slices.Clip(arrivals), crash)...)
+			k.sameFacts(sc)
+			if k.reference(sc).String() != k.reference(arrivals).String() {
+				silenced++
+			}
+		}
+	})
+	if silenced < n {
+		t.Errorf("only %d crashes change a run", silenced)
+	}
+}
+
 // sameFacts compares the reference evaluator with a concrete run and with the symbolic evaluation.
 func (k *task) sameFacts(sc failure.Scenario) {
 	e := must(eval.New(k.lowered, nodes, eval.Options{}))

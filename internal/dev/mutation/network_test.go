@@ -1,0 +1,34 @@
+package mutation
+
+// network lists bugs in the asynchronous network.
+var network = []mutant{
+	{
+		name: "a crashed sender's messages enter the pool if crashes is 1", file: "datalog/pool.go",
+		old: "if spec.Crashes > 0 {", new: "if spec.Crashes > 1 {",
+		packages: "./internal/dev/sugar",
+	},
+	{
+		name: "an asynchronous network drops the faults of links", file: "failure/spec.go",
+		old: "\ts.Async = true\n", new: "\ts.Async, s.Delay, s.Twice = true, 0, false\n",
+		packages: "./internal/dev/laws",
+	},
+}
+
+// race lists bugs that let the winner of a race change the result.
+var race = []mutant{
+	{
+		name: "an explanation depends on the winner of a race with the enumeration", file: "verify/race.go",
+		old: "if w.contested || r.proving &&", new: "if r.proving &&",
+		packages: "./verify",
+	},
+	{
+		name: "an explanation depends on the winner of a race with IC3", file: "verify/race.go",
+		old: "if w.contested || r.proving &&", new: "if w.contested || false &&",
+		packages: "./verify",
+	},
+	{
+		name: "a message that no run sends causes a warning", file: "verify/warn.go",
+		old: "return slices.Contains(unsent, m)", new: "return slices.Contains(unsent[:0], m)",
+		packages: "./verify",
+	},
+}
