@@ -53,10 +53,10 @@ func nodesInRange(name string) (nodes []string) {
 	return nodes
 }
 
-// namesIn returns the words of a node name, if it has several.
+// namesIn returns the words of a node name, if it has a separator.
 func namesIn(name string) []string {
 	words := slices.DeleteFunc(separators.Split(name, -1), func(w string) bool { return w == "" })
-	if len(words) < 2 {
+	if !separators.MatchString(name) {
 		return nil
 	}
 	return words
@@ -70,7 +70,10 @@ func severalNodes(name string, list func([]string) string) string {
 		return fmt.Sprintf("write a range as `%s`: in ascending order, with at most %d nodes",
 			list([]string{"c1..c5"}), maxRoleNodes)
 	}
-	if words := namesIn(name); words != nil {
+	switch words := namesIn(name); {
+	case len(words) == 1:
+		return fmt.Sprintf("without the stray separator, write `%s`", list(words))
+	case len(words) > 1:
 		return fmt.Sprintf("for %d nodes, write `%s`", len(words), list(words))
 	}
 	return ""
@@ -87,7 +90,7 @@ func declaredList(names []string) string {
 func settingList(names []string) string { return strings.Join(names, ",") }
 
 // checkNodeNames warns about each node of a role whose name looks like several.
-func (ld *loading) checkNodeNames(r *role) {
+func (ld *loading) checkNodeNames(r *role, all []string) {
 	for _, node := range r.Nodes {
 		at, declared := r.written[node]
 		list := declaredList
@@ -95,11 +98,15 @@ func (ld *loading) checkNodeNames(r *role) {
 			at, list = r.span, settingList
 		}
 		hint := severalNodes(node, list)
+		numbered := func(other string) bool { return other != node && isNumber(other) }
+		if declared && len(r.Nodes) == 1 && isNumber(node) && !slices.ContainsFunc(all, numbered) {
+			hint = "a role lists its nodes, not their number: write a range such as `\"c1..c5\"`"
+		}
 		if hint == "" {
 			continue
 		}
 		ld.warn(at, codeNodeName, fmt.Sprintf("%s is a single node of role %s", strconv.Quote(syntax.Brief(node)), r.Name), hint)
-		if words := namesIn(node); declared && words != nil && !otherRange.MatchString(node) {
+		if words := namesIn(node); declared && len(words) > 0 && !otherRange.MatchString(node) {
 			ld.fix("list the nodes separately", at.replace(declaredList(words)))
 		}
 	}

@@ -176,7 +176,7 @@ func (ld *loading) resolveRoles() {
 	all := ld.roles.nodes()
 	for _, r := range ld.roles {
 		ld.checkRole(r, all)
-		ld.checkNodeNames(r)
+		ld.checkNodeNames(r, all)
 	}
 	ld.gather.settings = ld.gather.settings.withoutRoles(ld.roles.values())
 	if ld.gather.settings.Nodes == nil && all != nil {

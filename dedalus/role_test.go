@@ -70,7 +70,7 @@ func TestNamesThatLookLikeSeveralNodes(t *testing.T) {
 	for name, want := range map[string]bool{
 		"c1, c2": true, "c1,c2": true, "c1 c2": true, "c1;c2": true, "c1\tc2": true, "c1|c2": true, "c1-c5": true,
 		"c5..c1": true, "c1..d5": true, "c1...c5": true, "c1…c5": true, "c1..": true, "c{1..5}": true, "c[1-5]": true,
-		"c1..c5000": true, "c1..c99999999999999999999": true,
+		"c1,": true, " c1": true, "c1..c5000": true, "c1..c99999999999999999999": true,
 		"c1": false, "node-1": false, "dc1-n2": false, "10.0.0.1:80": false, "db.example.com": false,
 	} {
 		_, declared := ParseString("spec.ded", fmt.Sprintf("role client = %q;", name)+rules)
@@ -81,6 +81,14 @@ func TestNamesThatLookLikeSeveralNodes(t *testing.T) {
 			if got := len(found) == 1 && found[0].Code == codeNodeName && found.Doubt() != ""; got != want {
 				t.Errorf("%q: got %v", name, found)
 			}
+		}
+	}
+}
+
+func TestNumberInsteadOfNodes(t *testing.T) {
+	for roles, want := range map[string]int{`role a = "s"; role b = "3";`: 1, `role a = "1"; role b = "2";`: 0} {
+		if _, found := ParseString("spec.ded", roles+`p(b)@1; never(N) :- p(N), a(N);`); len(found) != want {
+			t.Errorf("%s: got %v", roles, found)
 		}
 	}
 }

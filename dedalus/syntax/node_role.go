@@ -13,6 +13,8 @@ type NodeName struct {
 
 const roleHint = "write `role writer = \"w1\", \"w2\";`"
 
+const listHint = roleHint + " or, for a range, `role writer = \"w1..w5\";`"
+
 // inRole explains a syntax error in a role declaration.
 func (s stuck) inRole() (expected, hint string) {
 	switch {
@@ -21,7 +23,7 @@ func (s stuck) inRole() (expected, hint string) {
 	case len(s.before) == 2:
 		return "`=`", roleHint
 	case s.previous(1).Type == String:
-		return "`,` or `;`", ""
+		return "`,` or `;`", listHint
 	}
-	return "a node name in double quotes", roleHint
+	return "a node name in double quotes", listHint
 }

@@ -154,6 +154,24 @@ func TestRows(t *testing.T) {
 			"duplication": "proved for all run lengths",
 			"combined":    "proved for all run lengths",
 		}},
+		{"one delay is two faults of an asynchronous network", `// molly: eot=4 eff=2 loss=no faults=1 nodes=a,b
+			persistent got;
+			one("b")@async :- now("a", 3);
+			got("b")@async :- now("a", 4);
+			never("overtaken", N) :- one(N), got(N), notin seen(N);
+			persistent seen;
+			seen(N)@next :- one(N);`, map[string]string{
+			"async": "proved for all run lengths",
+			"delay": "breaks safety with 1 fault",
+		}},
+		{"a late message in the last round", `// molly: eot=4 eff=2 loss=no nodes=a,b
+			one("b")@async :- boot("a");
+			late(N) :- one(N), now(N, T), T > 2;
+			pre(N) :- now(N, _);
+			post(N) :- now(N, _), notin late(N);`, map[string]string{
+			"async": "proved for all run lengths",
+			"delay": "proved for all run lengths, recovers in 3 rounds",
+		}},
 		{"skew", `// molly: eot=4 eff=0 nodes=a
 			never("ahead", N) :- localtime(N, 3), now(N, 2);`, map[string]string{
 			"skew": "breaks safety with 1 fault",

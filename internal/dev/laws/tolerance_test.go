@@ -15,7 +15,7 @@ func TestLawTolerance(t *testing.T) {
 }
 
 func TestToleranceLawCanFail(t *testing.T) {
-	p := programOf(failure.Spec{EOT: 4, EFF: 3, NoLoss: true}, `start("a")@1`, detectors[2], `never(N) :- bad(N)`)
+	p := programOf(failure.Spec{EOT: 4, EFF: 3, NoLoss: true}, `start("a")@1`, detectors[3], `never(N) :- bad(N)`)
 	for kind, edit := range map[string]func(*molly.ToleranceRow){
 		"wrong failure model": func(row *molly.ToleranceRow) { row.Spec.Twice = false },
 		"prove disagrees":     func(row *molly.ToleranceRow) { row.Safety.Verdict = molly.ToleranceProved },
@@ -33,6 +33,10 @@ var detectors = []string{
 	// Two messages of one round are both missing.
 	`one("b")@async, two("b")@async :- start(_N)
 	bad(N) :- now(N, 5), N == "b", notin one(N), notin two(N)`,
+	// A message never arrives.
+	`persistent one
+	one("b")@async :- start(_N)
+	bad(N) :- now(N, 8), N == "b", notin one(N)`,
 	// A message overtakes another.
 	`persistent got
 	one("b")@async, later(N)@next :- start(N)
@@ -54,10 +58,17 @@ var detectors = []string{
 // Random programs rarely fail only after their bounds, and only under one kind of fault. These do, so
 // a proof that a row takes from the wrong row is false.
 func TestToleranceOfLateViolations(t *testing.T) {
+	tier.Slow(t, "proves a table for each program")
 	invariants := []string{
 		`never("late", N) :- bad(N), notin exempt(N)`,
 		`pre("late", N) :- member(N, N), notin exempt(N)
 		post("late", N) :- member(N, N), notin bad(N)`,
+		// A loss breaks progress within the bounds, which keeps its row out of the combination.
+		`never("late", N) :- bad(N), notin exempt(N)
+		persistent greeted
+		greeted("b")@async :- boot("a"), now("a", 1)
+		pre("greeting", "b") :- member("b", "b"), notin exempt("b")
+		post("greeting", N) :- greeted(N)`,
 	}
 	models := []failure.Spec{
 		{NoLoss: true},
@@ -66,7 +77,10 @@ func TestToleranceOfLateViolations(t *testing.T) {
 	}
 	const common = `start("a")@4
 		exempt(N) :- member(N, N), outage(N, _, _, _)
-		exempt(N) :- member(N, N), crash(N, _, _)`
+		exempt(N) :- member(N, N), crash(N, _, _)
+		ghost stalled
+		stalled(N) :- paused(N)
+		exempt(N) :- member(N, N), stalled(_)`
 	var all []*program
 	for _, rules := range detectors {
 		for _, invariant := range invariants {

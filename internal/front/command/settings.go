@@ -72,7 +72,7 @@ func Changed(flags *pflag.FlagSet) (s Settings) {
 		if !f.Changed {
 			return
 		}
-		if list, ok := f.Value.(pflag.SliceValue); ok {
+		if list, ok := f.Value.(interface{ GetSlice() []string }); ok {
 			s = s.Add(f.Name, list.GetSlice()...)
 		} else {
 			s = s.Add(f.Name, f.Value.String())

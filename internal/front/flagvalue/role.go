@@ -1,6 +1,10 @@
 package flagvalue
 
-import "molly/dedalus"
+import (
+	"strings"
+
+	"molly/dedalus"
+)
 
 // Roles is the value of the flag --role, which adds to a list of definitions.
 type Roles struct{ Define *[]string }
@@ -19,3 +23,23 @@ func (Roles) String() string { return "" }
 
 // Type implements pflag.Value.
 func (Roles) Type() string { return "NAME=a,b" }
+
+// RoleList is [Roles] for commands that read their flags back, in order to record them.
+type RoleList struct{ Definitions []string }
+
+// Set implements pflag.Value.
+func (r *RoleList) Set(text string) error { return Roles{&r.Definitions}.Set(text) }
+
+// String implements pflag.Value.
+func (r *RoleList) String() string { return strings.Join(r.GetSlice(), " ") }
+
+// Type implements pflag.Value.
+func (*RoleList) Type() string { return Roles{}.Type() }
+
+// GetSlice returns the values as [RoleList.Set] takes them.
+func (r *RoleList) GetSlice() (values []string) {
+	for _, d := range r.Definitions {
+		values = append(values, strings.TrimPrefix(d, dedalus.RolePrefix))
+	}
+	return values
+}

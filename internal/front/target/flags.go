@@ -20,6 +20,7 @@ type flags struct {
 	options Options
 	eot     flagvalue.Number
 	nodes   flagvalue.Nodes
+	roles   flagvalue.RoleList
 }
 
 func (f *flags) register(set *pflag.FlagSet) {
@@ -28,7 +29,7 @@ func (f *flags) register(set *pflag.FlagSet) {
 		"Dedalus: search `dir` for included files (repeatable)")
 	set.StringArrayVarP(&o.Define, "define", "D", nil,
 		"Dedalus: override a constant, as `NAME=VALUE` (repeatable)")
-	set.Var(flagvalue.Roles{Define: &o.Define}, "role", "Dedalus: replace the nodes of a role (repeatable)")
+	set.Var(&f.roles, "role", "Dedalus: replace the nodes of a role (repeatable)")
 	set.VarP(&f.eot, "eot", "t", "Dedalus: local time of each node's last step (0: unlimited)")
 	set.VarP(&f.nodes, "nodes", "N", "node names; for raft and the overlay samples, the number of nodes")
 	set.IntVar(&o.Members, "members", 0, "raft: start with only `N` nodes as members")

@@ -45,6 +45,7 @@ func (r Resolver) Open(ctx context.Context, own command.Settings, common command
 		return nil, err
 	}
 	f.options.EOT, f.options.Nodes = f.eot.OrNil(), f.nodes.List
+	f.options.Define = append(f.options.Define, f.roles.Definitions...)
 	t, err := Open(ctx, args, f.options)
 	var invalid *molly.LoadError
 	switch {
