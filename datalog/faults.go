@@ -16,6 +16,7 @@ type rewritten struct {
 	messages, parts, pool   bool // see async.go, part.go and pool.go
 	skew                    int
 	unbounded               bool
+	dueTimes                bool    // see [Program.WithDueTimes]
 	legacy                  bool    // as in [failure.Spec]
 	inputs                  []Input // the pauses and clock faults, which end Program.Inputs
 

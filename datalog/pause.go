@@ -11,7 +11,7 @@ type pausing struct {
 	legacy         bool // rewrite as release 06d24a3 did, because stored certificates depend on the rules
 	paused         RelID
 	inboxes        map[inboxKey]RelID
-	timed, arrived map[RelID]RelID // see pause_timed.go
+	timed, arrived map[RelID]RelID // only for [Program.WithDueTimes]
 	// framed marks the volatile relations whose frame rule also fires during a pause. They need no
 	// helpers to keep their tuples.
 	framed []bool
@@ -42,7 +42,9 @@ func (w *rewriter) pauses() {
 	if !p.legacy {
 		premature = p.prematureWrites()
 		p.guardGhosts()
-		p.separateTimes(premature)
+		if w.rewritten.dueTimes {
+			p.separateTimes(premature)
+		}
 		for id, rules := range state {
 			_, timed := p.timed[id]
 			p.framed[id] = !timed && !slices.Contains(p.Stable, id) && p.hasFrame(rules)

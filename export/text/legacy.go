@@ -12,6 +12,8 @@ func LegacyScope(scope certify.Scope) string {
 	switch {
 	case scope.LegacyFaults:
 		return "the certificate covers " + legacyFaults + "." + advice
+	case scope.DueTimes:
+		return "the certificate covers an earlier model, in which p(…)@k reads the facts and messages that a pause\nholds back in round k." + advice
 	case scope.LegacyDefaults:
 		return "the certificate covers an earlier model, in which a write can replace a better default of a\nmax or min column." + advice
 	}

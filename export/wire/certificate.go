@@ -20,7 +20,7 @@ type CheckCertificate struct {
 	OwedFailureFree *bool           `json:"owed_failure_free,omitempty"` // whether the precondition holds in the failure-free run
 	Counterexample  *Counterexample `json:"counterexample,omitempty"`    // the confirmed counterexample
 	Language        int             `json:"language,omitempty"`          // 1 if the certificate holds only under language version 1
-	Legacy          bool            `json:"legacy,omitempty"`            // the certificate covers only the weaker model of release 06d24a3 or earlier
+	Legacy          bool            `json:"legacy,omitempty"`            // the certificate covers only the model of an earlier release
 	CNF             *Written        `json:"cnf,omitempty"`               // with --cnf: the file with the clauses
 	LRAT            *Written        `json:"lrat,omitempty"`              // with --lrat: the file with the proof
 	Unbounded       *Unbounded      `json:"unbounded,omitempty"`         // present for a certificate from prove; eot and eff of spec are then 0
@@ -91,6 +91,6 @@ func (c CheckCertificate) Within(scope certify.Scope) CheckCertificate {
 	if scope.Version1 {
 		c.Language = 1
 	}
-	c.Legacy = scope.LegacyFaults || scope.LegacyDefaults
+	c.Legacy = scope.LegacyFaults || scope.LegacyDefaults || scope.DueTimes
 	return c
 }

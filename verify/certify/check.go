@@ -43,6 +43,7 @@ type Scope struct {
 	Version1       bool // it holds only under version 1 of the language
 	LegacyFaults   bool // it omits some faults; see [failure.Spec.Legacy]
 	LegacyDefaults bool // it holds only for [dedalus.Program.LegacyDefaults]
+	DueTimes       bool // it holds only for [datalog.Program.WithDueTimes]
 }
 
 // CheckScope is [Check], and also returns the limits of an old certificate. Certificates do not record
@@ -53,6 +54,10 @@ func CheckScope(ctx context.Context, program *dedalus.Program, c *Certificate, l
 	}
 	scope.LegacyFaults = program.Datalog().Weakened(c.Spec)
 	err = c.checkVerdict(ctx, program.Datalog(), lrat)
+	if old := program.Datalog().WithDueTimes(c.Spec); old != nil && isInvalid(err) && c.checkVerdict(ctx, old, lrat) == nil {
+		scope.DueTimes = true
+		return scope, nil
+	}
 	if _, wrong := err.(*InvalidError); !wrong || c.begin() == beginRevised {
 		return scope, err
 	}
@@ -65,6 +70,11 @@ func CheckScope(ctx context.Context, program *dedalus.Program, c *Certificate, l
 		return scope, nil
 	}
 	return scope, cmp.Or(context.Cause(ctx), err)
+}
+
+func isInvalid(err error) bool {
+	_, wrong := err.(*InvalidError)
+	return wrong
 }
 
 func (c *Certificate) checkVerdict(ctx context.Context, p *datalog.Program, lrat io.Writer) error {

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"molly/datalog"
 	"molly/dedalus"
 	"molly/failure"
 	"molly/internal/base/textfile"
@@ -133,6 +134,12 @@ func (c *Certificate) CheckScope(ctx context.Context, p *dedalus.Program) (certi
 			return scope, nil
 		}
 	}
+	if _, wrong := err.(*certify.InvalidError); wrong && c.checkClaim(p) == nil {
+		if old := p.Datalog().WithDueTimes(c.Spec); old != nil && c.checkInvariant(ctx, old) == nil {
+			scope.DueTimes = true
+			return scope, nil
+		}
+	}
 	return scope, err
 }
 
@@ -140,7 +147,11 @@ func (c *Certificate) check(ctx context.Context, p *dedalus.Program) error {
 	if err := c.checkClaim(p); err != nil {
 		return invalid("%v", err)
 	}
-	m, err := newModel(p.Datalog(), c.Options())
+	return c.checkInvariant(ctx, p.Datalog())
+}
+
+func (c *Certificate) checkInvariant(ctx context.Context, p *datalog.Program) error {
+	m, err := newModel(p, c.Options())
 	if err != nil {
 		return invalid("%v", err)
 	}

@@ -29,6 +29,7 @@ func TestLawMonotonic(t *testing.T)   { Monotonic().Test(t, *firstSeed, *program
 func TestLawAsync(t *testing.T)       { AsyncKeepsCounterexamples().Test(t, *firstSeed, *programs) }
 func TestLawCovered(t *testing.T)     { Covered().Test(t, *firstSeed, *programs) }
 func TestLawStuttering(t *testing.T)  { Stuttering().Test(t, *firstSeed, *programs) }
+func TestLawPast(t *testing.T)        { Past().Test(t, *firstSeed, *programs) }
 func TestLawDiagnostics(t *testing.T) { Diagnostics().Test(t, *firstSeed, *programs) }
 func TestLawNeeded(t *testing.T)      { Needed().Test(t, *firstSeed, *programs) }
 func TestLawCauses(t *testing.T)      { Causes().Test(t, *firstSeed, *programs) }

@@ -21,12 +21,6 @@ func stuttering(excluded ...string) Law {
 			return
 		}
 		g := gap{start: 1 + t.IntN(max(t.spec.EFF, 1)), length: 1 + t.IntN(2)}
-		if t.readsTime(g.start) { // the gap splits that round, except for the initial state
-			g.start = 1
-		}
-		if g.start == 1 && t.readsTime(1) && slices.Contains(t.features, "ghosts") {
-			return // ghost rules wait for paused nodes, so a ghost is not part of the initial state
-		}
 		t.stutter(s, g)
 	}
 	return Law{
@@ -36,13 +30,6 @@ func stuttering(excluded ...string) Law {
 		decides:     0.8,
 		evidence:    []string{"pause at time 1", "later pause"},
 	}
-}
-
-// readsTime reports whether a premise has the absolute time.
-func (p *program) readsTime(time int) bool {
-	return slices.ContainsFunc(p.clauses, func(c clause) bool {
-		return strings.Contains(strings.Join(c.premises, ", "), fmt.Sprint("@", time))
-	})
 }
 
 func (p *program) isGhostFact(c clause) bool {
@@ -95,7 +82,7 @@ func (g gap) stretch(p *program) *program {
 			c := &q.clauses[i]
 			c.head = g.shiftTimes(c.head, !strings.HasPrefix(c.head, "may ") && !p.isGhostFact(*c))
 			for j, premise := range c.premises {
-				c.premises[j] = g.shiftTimes(premise, true)
+				c.premises[j] = g.shiftTimes(premise, false)
 			}
 		}
 	})
@@ -126,8 +113,8 @@ func (g gap) shiftFault(f failure.Fault) failure.Fault {
 func (t *trial) stutter(s *subject, g gap) {
 	drawn := s.draw(t.Rand)
 	sc := slices.DeleteFunc(slices.Clone(drawn), func(f failure.Fault) bool {
-		// After the shift, a fault no longer changes the initial state or what p(…)@1 reads.
-		initial := g.start == 1 && f.Time == 1 && (f.Kind == failure.Outage || t.readsTime(1))
+		// After the shift, a fault no longer changes the initial state.
+		initial := g.start == 1 && f.Time == 1 && f.Kind == failure.Outage
 		return initial || g.spans(f, drawn, s.Spec)
 	})
 	var faults []failure.Fault

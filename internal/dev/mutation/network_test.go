@@ -1,6 +1,6 @@
 package mutation
 
-// network lists bugs in the asynchronous network.
+// network lists bugs in the asynchronous network and in pauses.
 var network = []mutant{
 	{
 		name: "a crashed sender's messages enter the pool if crashes is 1", file: "datalog/pool.go",
@@ -10,6 +10,11 @@ var network = []mutant{
 	{
 		name: "an asynchronous network drops the faults of links", file: "failure/spec.go",
 		old: "\ts.Async = true\n", new: "\ts.Async, s.Delay, s.Twice = true, 0, false\n",
+		packages: "./internal/dev/laws",
+	},
+	{
+		name: "p(…)@k reads the tuples that a pause holds back", file: "datalog/pause.go",
+		old: "if w.rewritten.dueTimes {", new: "if !w.rewritten.legacy {",
 		packages: "./internal/dev/laws",
 	},
 }
