@@ -116,6 +116,43 @@ func allLossy(lossy failure.Links, senders, receivers []string) bool {
 	return true
 }
 
+// roleHint points out a break in a role whose nodes the spec does not treat alike.
+func roleHint(row *Row) string {
+	if row.Verdict != Breaks || row.Roles == nil {
+		return ""
+	}
+	p, mentions := row.program, map[datalog.Value]int{}
+	for _, f := range slices.Concat(p.Facts, p.Lasting) {
+		for _, v := range f.Args {
+			if p.Relations[f.Relation].Purpose != datalog.RoleHelper {
+				mentions[v]++
+			}
+		}
+	}
+	for _, r := range p.Rules {
+		var terms []datalog.Term
+		for _, h := range r.Head.Args {
+			terms = append(terms, h.Term)
+		}
+		for _, l := range r.Body {
+			terms = append(append(terms, l.Left, l.Right), l.Atom.Args...)
+		}
+		for _, t := range terms {
+			if t.Kind == datalog.Constant {
+				mentions[t.Value]++
+			}
+		}
+	}
+	nodes := row.Roles[0].Nodes
+	added := nodes[len(nodes)-1]
+	for _, node := range nodes {
+		if mentions[datalog.String(node)] > mentions[datalog.String(added)] {
+			return fmt.Sprintf("Some facts or rules name %s instead of its role, so they do not apply to a new node.", node)
+		}
+	}
+	return ""
+}
+
 func ignoresNewNodes(p *datalog.Program) string {
 	readsMember := func(l datalog.Literal) bool {
 		return l.Kind != datalog.Comparison && l.Atom.Relation == p.Member

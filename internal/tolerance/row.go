@@ -37,7 +37,7 @@ func (a *analysis) runRow(ctx context.Context, row *Row, task func(context.Conte
 		row.spent += time.Since(start)
 		if outcomes := row.Outcomes(); err == nil && len(outcomes) > 0 {
 			row.Verdict = weakest(outcomes)
-			row.Hint = cmp.Or(hint(a.Program, row), a.partHint(ctx, row))
+			row.Hint = cmp.Or(hint(a.Program, row), roleHint(row), a.partHint(ctx, row))
 		}
 		return err
 	})

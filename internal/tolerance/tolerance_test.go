@@ -218,6 +218,9 @@ func TestHints(t *testing.T) {
 			body("b", 1)@async :- boot("a"), now("a", 1);
 			never(N) :- head(N), notin body(N, _);`, "async",
 			"The scenario separates tuples that were sent together. If they are one message, declare: part body(Receiver, _) of head(Receiver);"},
+		{`role r = "a", "b"; go("b")@1..; pre(N) :- r(N), N != "a"; post(N) :- go(N);`, "nodes+1",
+			"Some facts or rules name a instead of its role, so they do not apply to a new node."},
+		{`role r = "a", "b"; go(r)@1..; never(N) :- go(N), count<M : go(M)> > 2;`, "nodes+1", ""},
 		{heard, "crashes=1", "No rule reads crash, so the invariant does not exempt the crashed node a."},
 	} {
 		if got := analyze(t, directive+test.rules).Row(test.row).Hint; got != test.want {
