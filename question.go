@@ -33,7 +33,7 @@ type Options struct {
 	Crashable                              *failure.NodeSet
 	Pauses, Skew                           *int
 	Pausable                               *failure.NodeSet
-	Async                                  *bool
+	Async, Reliable                        *bool // see dedalus.Settings
 
 	Outcomes verify.Outcomes // require post for all of pre, or only for the failure-free run's post tuples
 	Solver   solver.Backend
@@ -46,7 +46,7 @@ func (o Options) Settings() dedalus.Settings {
 		EOT: o.EOT, EFF: o.EFF, Crashes: o.Crashes, Nodes: o.Nodes,
 		Delay: o.Delay, Restarts: o.Restarts, MaxFaults: o.MaxFaults, CrashUntil: o.CrashUntil,
 		NoLoss: o.NoLoss, Twice: o.Twice, FIFO: o.FIFO, Lossy: o.Lossy, Crashable: o.Crashable,
-		Pauses: o.Pauses, Pausable: o.Pausable, Skew: o.Skew, Async: o.Async,
+		Pauses: o.Pauses, Pausable: o.Pausable, Skew: o.Skew, Async: o.Async, Reliable: o.Reliable,
 	}
 }
 
@@ -70,7 +70,9 @@ func (o Options) With(s dedalus.Settings) Options {
 	override(&o.Pauses, s.Pauses)
 	override(&o.Pausable, s.Pausable)
 	override(&o.Skew, s.Skew)
-	override(&o.Async, s.Async)
+	if s.Async != nil || s.Reliable != nil {
+		o.Async, o.Reliable = s.Async, s.Reliable
+	}
 	return o
 }
 
@@ -146,6 +148,9 @@ func (q *Question) Allowing(faults []Fault) (_ *Question, found []Fault, err err
 		}
 	}
 	for _, f := range faults {
+		if f.Kind.OfMessage() && q.Spec.Reliable != (f.Kind == failure.Hold) {
+			return nil, nil, q.Spec.Allows(f, q.Nodes) // the other kind of network
+		}
 		if f, err = q.Spec.Inputs.Find(f); err != nil {
 			return nil, nil, err
 		}

@@ -14,7 +14,7 @@ import (
 // fixes are certified. A file's expectations describe the bug, and its line "// with Fixed=1:"
 // describes the fix.
 func TestTextbook(t *testing.T) {
-	kinds := "loss delay duplication crash restart pause skew lostwrite declared"
+	kinds := "loss delay duplication crash restart pause skew lostwrite declared reliable"
 	for _, kind := range strings.Fields(kinds) {
 		names, err := filepath.Glob(filepath.Join("verify", "testdata", "textbook", kind+"_*.ded"))
 		if err != nil || len(names) < 3 {

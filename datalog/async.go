@@ -23,7 +23,7 @@ func (w *rewriter) messageFaults() error {
 			continue
 		}
 		if slices.ContainsFunc(r.Head.Args, func(a HeadTerm) bool { return a.Aggregate == Sum }) {
-			return fmt.Errorf("%s: an asynchronous network cannot deliver a sum, because each term can arrive any number of times: "+
+			return fmt.Errorf("%s: an asynchronous network cannot deliver a sum, because its terms are separate messages: "+
 				"send the terms, and add them up at the receiver", r.Pos)
 		}
 		if w.messageHelper(r, LoseHelper) == NoRelation {
@@ -136,6 +136,10 @@ func (m *messages) add(lose, arrive RelID, args []Value, now int) {
 		return
 	}
 	name := m.program.MessageName(lose, args[0], args[1:])
+	if m.spec.Reliable {
+		m.addHolds(lose, name, args, now)
+		return
+	}
 	i, known := m.index[name]
 	if !known {
 		i, m.index[name] = len(m.list), len(m.list)

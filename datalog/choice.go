@@ -34,7 +34,7 @@ type ChoicePoint struct {
 // HoldsWhileDown reports whether the inputs of a relation hold even at a node that is down.
 func (p *Program) HoldsWhileDown(r RelID) bool {
 	c := p.Relations[r].Choice
-	return c != nil && c.WhileDown || p.Relations[r].Purpose == StartHelper
+	return c != nil && c.WhileDown || p.Relations[r].Purpose == StartHelper || p.Relations[r].Purpose == FlushHelper
 }
 
 // maxChoices limits the tuples and times that the choose and may rules of a program expand to.
@@ -189,6 +189,9 @@ func (c *ChoicePoint) alternatives(options table, room int) (list [][]Value, ok 
 // `a chooses grant("a", "c")`.
 func (p *Program) InputName(in Input) string {
 	r := p.Relations[in.Relation]
+	if r.Purpose == HoldHelper {
+		return in.Fault.Node
+	}
 	if r.Purpose == LoseHelper || r.Purpose == ArriveHelper {
 		return p.MessageName(in.Relation, in.Args[0], in.Args[1:])
 	}

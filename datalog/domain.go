@@ -94,7 +94,7 @@ func (d *domains) round(now int) {
 		case r.Timing == Asynchronous:
 			last := now + 1 + d.spec.Delay + d.spec.CopyDelay()
 			if d.spec.Async {
-				last = max(last, d.spec.EFF-1)
+				last = max(last, d.spec.LastAsyncArrival())
 				d.messages.send(r, now)
 			}
 			d.fire(r, now, now+1, min(d.spec.EOT, last))

@@ -16,6 +16,7 @@ type rewritten struct {
 	messages, parts, pool   bool // see async.go, part.go and pool.go
 	skew                    int
 	unbounded               bool
+	holds                   bool    // see reliable.go
 	dueTimes                bool    // see [Program.WithDueTimes]
 	legacy                  bool    // as in [failure.Spec]
 	inputs                  []Input // the pauses and clock faults, which end Program.Inputs
@@ -30,6 +31,7 @@ type rewritten struct {
 func (p *Program) FaultsMissing(spec failure.Spec) bool {
 	done := &p.rewritten
 	return spec.Pauses > 0 && !done.pauses || done.otherModel(spec) || spec.Async && !done.messages ||
+		spec.Reliable && !done.holds ||
 		done.parts != (spec.Async && p.Parts != nil) ||
 		p.LocalTime != "" && (!done.clocks || done.skew != spec.Skew) ||
 		spec.Restarts > 0 && !done.storage && p.HasUnsynced()
@@ -96,6 +98,9 @@ func (p *Program) WithFaults(nodes []string, spec failure.Spec) (*Program, error
 		if err := w.messageFaults(); err != nil {
 			return nil, err
 		}
+	}
+	if spec.Reliable && !done.holds {
+		w.holdFaults()
 	}
 	w.rewritten.parts = spec.Async && p.Parts != nil
 	if w.rewritten.parts {

@@ -72,6 +72,15 @@ const (
 	CrashedHelper    Purpose = "crashed"    // the nodes that have crashed permanently
 )
 
+// The purposes of the helpers for a reliable asynchronous network. Their first column is the sender.
+const (
+	HoldHelper      Purpose = "hold"      // the fault that delays a message, with the number of rounds
+	OutlastedHelper Purpose = "outlasted" // the delays of a message that has a longer one too
+	TransitHelper   Purpose = "transit"   // the delayed messages, with the rounds that remain
+	CopiesHelper    Purpose = "copies"    // the messages of which at least that many copies are delayed
+	FlushHelper     Purpose = "flush"     // the messages of which all delayed copies arrive now
+)
+
 // The purposes of the helpers for messages with parts. Their first column is the sender.
 const (
 	LeavingHelper   Purpose = "leaving"   // the headers or parts that are sent in this round
@@ -108,7 +117,8 @@ func (p Purpose) HasTuples() bool {
 	switch p {
 	case OrderedHelper, FactHelper, KeptHelper, GroupHelper, NonzeroHelper, CountHelper, RoleHelper, LeadingHelper,
 		FreshHelper, AmbiguousHelper, FailingHelper, BuiltinHelper, BeginsHelper, RemainingHelper, StepHelper, OffsetHelper,
-		StartHelper, StallsHelper, SyncsHelper, CrowdedHelper, CrashedHelper:
+		StartHelper, StallsHelper, SyncsHelper, CrowdedHelper, CrashedHelper,
+		HoldHelper, OutlastedHelper, TransitHelper, CopiesHelper:
 		return false
 	}
 	return true

@@ -16,7 +16,7 @@ import (
 //	p(X) :- member(N, N), p.pool(S, X), p.arrive(S, X);
 //
 // The pool is a ghost, so it keeps its messages while either end is down. If spec.EOT is 0, the
-// caller must supply [Program.Crashed].
+// caller must supply [Program.Crashed]. A reliable network has another pool: see reliable.go.
 func (p *Program) WithPool(spec failure.Spec) *Program {
 	if !spec.Async || p.rewritten.pool {
 		return p
@@ -25,6 +25,9 @@ func (p *Program) WithPool(spec failure.Spec) *Program {
 	q.Relations, q.Rules = slices.Clone(p.Relations), slices.Clone(p.Rules)
 	q.rewritten.pool, q.rewritten.crashed = true, NoRelation
 	w := &rewriter{Program: &q, source: "a message can be lost, and can arrive again in any later round"}
+	if spec.Reliable {
+		w.source = "a message can be delayed, and arrives once"
+	}
 	pools := map[RelID]RelID{} // by the relation of the faults
 	for i := range p.Rules {
 		if r := &p.Rules[i]; r.Timing == Asynchronous && p.PartOf(r.Head.Relation) == nil {
@@ -116,12 +119,21 @@ func (w *rewriter) addPool(head, sent, lose, arrive RelID, spec failure.Spec) {
 	if spec.Crashes > 0 {
 		enters = append(enters, not(holds(w.crashedNodes(lose, spec.EOT == 0), x[0])))
 	}
-	w.add(Inductive, holds(pool, x...), enters...)
-	w.add(Inductive, holds(pool, x...), holds(pool, x...))
+	switch {
+	case !spec.Reliable:
+		w.add(Inductive, holds(pool, x...), enters...)
+		w.add(Inductive, holds(pool, x...), holds(pool, x...))
+	case spec.EOT == 0:
+		w.countCopies(pool, arrive, append(enters, holds(lose, x...)))
+	default:
+		w.countDown(pool, lose, arrive, enters)
+	}
 	w.builtin(&w.Member, "member", head, Text, Text)
 	w.add(Deductive, holds(head, x[1:]...), holds(w.Member, x[1], x[1]), holds(pool, x...), holds(arrive, x...))
-	w.offer(lose, sent, failure.Lose)
-	w.offer(arrive, pool, failure.Arrive)
+	if !spec.Reliable || spec.EOT == 0 {
+		w.offer(lose, sent, failure.Lose)
+		w.offer(arrive, pool, failure.Arrive)
+	}
 }
 
 // offer makes the tuples of a relation options of a fault.

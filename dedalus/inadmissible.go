@@ -51,9 +51,11 @@ func (p *Program) inadmissible(s Setting) (list Diagnostics) {
 			warn(kind.name, excluded(s, kind.earliest))
 		}
 	}
-	if spec.Async && spec.EFF < 2 {
+	if spec.Reliable && spec.EFF < 3 {
+		warn("delay of a single message", fmt.Sprintf("it must end by EFF, which is %d; the shortest needs EFF 3", spec.EFF))
+	} else if spec.Async && spec.EFF < 2 {
 		warn("fault of the asynchronous network", fmt.Sprintf("it is asynchronous only before EFF, which is %d", spec.EFF))
-	} else if spec.Async && spec.EFF < 4 {
+	} else if spec.Async && !spec.Reliable && spec.EFF < 4 {
 		warn("late or repeated arrival of a single message",
 			fmt.Sprintf("it must be before EFF, which is %d; the earliest needs EFF 4", spec.EFF))
 	}

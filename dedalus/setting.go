@@ -32,12 +32,13 @@ const LargestEOT = 100_000
 // setting.
 func (p *Program) Setting(given Settings) (Setting, error) {
 	given = given.withoutRoles(p.roles)
-	own, _ := p.settings.within(given)
+	own, _ := p.settings.raisedFor(given)
+	own, _ = own.within(given)
 	var s Setting
+	own.override(&s.Spec)
+	given.override(&s.Spec)
 	var missing, directed []string
 	for _, k := range settingKeys {
-		k.use(&own, &s.Spec)
-		k.use(&given, &s.Spec)
 		switch name := setName(k.name); {
 		case k.name == "nodes", k.value(&given) != "":
 		case k.value(&own) != "":

@@ -28,7 +28,9 @@ type Settings struct {
 	Crashable                              *failure.NodeSet
 	Pauses, Skew                           *int
 	Pausable                               *failure.NodeSet
-	Async                                  *bool
+	// Async and Reliable form the one setting async: if either is set, the other defaults to false,
+	// except that Reliable implies Async. Reliable also disables loss and duplication by default.
+	Async, Reliable *bool
 
 	Pos datalog.Position // the first directive line; zero if there is none
 
@@ -62,7 +64,7 @@ var settingKeys = []settingKey{
 	number("pauses", func(s *Settings) **int { return &s.Pauses }, func(f *failure.Spec) *int { return &f.Pauses }),
 	list("pausable", failure.ParseNodeSet, func(s *Settings) **failure.NodeSet { return &s.Pausable }, func(f *failure.Spec) *failure.NodeSet { return &f.Pausable }),
 	number("skew", func(s *Settings) **int { return &s.Skew }, func(f *failure.Spec) *int { return &f.Skew }),
-	yes("async", func(s *Settings) **bool { return &s.Async }, func(f *failure.Spec) *bool { return &f.Async }),
+	{name: "async", list: (*Settings).setNetwork, text: (*Settings).network, use: (*Settings).useNetwork},
 	{
 		name: "nodes",
 		list: func(s *Settings, value string) (err error) {
@@ -189,7 +191,10 @@ func SettingsOf(spec failure.Spec, nodes []string) Settings {
 	s.Lossy, s.Crashable = unlessZero(spec.Lossy), unlessZero(spec.Crashable)
 	s.Pauses, s.Pausable, s.Skew = unlessZero(spec.Pauses), unlessZero(spec.Pausable), unlessZero(spec.Skew)
 	s.Async = unlessZero(spec.Async)
-	if spec.Async && spec.MaxFaults == 0 { // see failure.Spec.AddAsync
+	s.Reliable = unlessZero(spec.Reliable)
+	if spec.Reliable && !spec.NoLoss {
+		s.NoLoss = &spec.NoLoss
+	} else if spec.Reliable || spec.Async && spec.MaxFaults == 0 { // see failure.Spec.AddAsync
 		s.NoLoss = nil
 	}
 	return s
@@ -205,11 +210,18 @@ func unlessZero[T comparable](v T) *T {
 
 // Apply copies the non-nil settings into spec.
 func (s *Settings) Apply(spec *failure.Spec) {
-	for _, k := range settingKeys {
-		k.use(s, spec)
-	}
+	s.override(spec)
 	if spec.Async {
 		*spec = spec.AddAsync()
+	}
+}
+
+func (s *Settings) override(spec *failure.Spec) {
+	if s.network() == reliable {
+		spec.NoLoss, spec.Twice = true, false
+	}
+	for _, k := range settingKeys {
+		k.use(s, spec)
 	}
 }
 

@@ -1,6 +1,7 @@
 package eval
 
 import (
+	"maps"
 	"slices"
 
 	"molly/circuit"
@@ -53,6 +54,9 @@ func (m *machine) asyncArrivals(r *rule, sender valueID, head []valueID, onLink 
 func (m *machine) messageArrivals(name string, from, to datalog.Value, onLink []arrival) (list []arrival) {
 	n, c := m.unreliable, m.circuit
 	sent := m.crashedSender(from.Text(), to.Text()).Not()
+	if n.spec.Reliable {
+		return m.heldArrivals(name, to.Text(), sent, onLink)
+	}
 	kept := m.net.Occurs(failure.LoseMessage(name, m.now)).Not()
 	for at := m.next; at <= min(max(m.net.LastArrival(m.now), n.spec.EFF-1), m.eot); at++ {
 		lit := c.And(sent, m.net.Occurs(failure.ArriveAt(name, at)), m.net.Down(to.Text(), at).Not())
@@ -62,6 +66,30 @@ func (m *machine) messageArrivals(name string, from, to datalog.Value, onLink []
 		}
 		if lit != circuit.False {
 			list = append(list, arrival{at, lit})
+		}
+	}
+	return list
+}
+
+// heldArrivals is messageArrivals for a reliable network, in which the longest delay counts.
+func (m *machine) heldArrivals(name, to string, sent circuit.Lit, onLink []arrival) (list []arrival) {
+	c := m.circuit
+	lits, held := map[int]circuit.Lit{}, circuit.False
+	for at := m.unreliable.spec.EFF; at > m.next; at-- {
+		hold := m.net.Occurs(failure.HoldMessage(name, m.now, at-m.next))
+		lits[at] = c.And(sent, hold, held.Not(), m.net.Down(to, at).Not())
+		held = c.Or(held, hold)
+	}
+	for _, a := range onLink {
+		lit := c.And(a.lit, held.Not())
+		if late, known := lits[a.at]; known {
+			lit = c.Or(lit, late)
+		}
+		lits[a.at] = lit
+	}
+	for _, at := range slices.Sorted(maps.Keys(lits)) {
+		if lits[at] != circuit.False {
+			list = append(list, arrival{at, lits[at]})
 		}
 	}
 	return list

@@ -70,7 +70,7 @@ func checkDuplicate(s Spec, f Fault) error {
 
 func (s Spec) checkLink(f Fault, enabled bool, what string, maxRounds int) error {
 	switch {
-	case s.Async && !enabled:
+	case s.Async && !s.Reliable && !enabled:
 		return errors.New("an asynchronous network has faults of single messages instead: use --lose and --arrive")
 	case f.Node == f.To:
 		return errors.New("a message from a node to itself always arrives")

@@ -25,6 +25,8 @@ func checkMessage(s Spec, f Fault) error {
 	switch {
 	case !s.Async:
 		return s.allowsNo("faults of single messages")
+	case s.Reliable:
+		return errors.New("a reliable asynchronous network only delays messages: use --hold")
 	case f.Time >= s.EFF:
 		return fmt.Errorf("messages are lost or arrive late only at times before EFF, which is %d", s.EFF)
 	case !s.Inputs.has(f) && f.Kind == Lose:
@@ -35,9 +37,10 @@ func checkMessage(s Spec, f Fault) error {
 	return nil
 }
 
-func (s Spec) allowsLostMessages() bool {
+// allowsMessageFault reports whether a message can have a fault of a kind.
+func (s Spec) allowsMessageFault(k Kind) bool {
 	return slices.ContainsFunc(s.Inputs.List(), func(c Choice) bool {
-		return c.Fault.Kind == Lose && s.InBounds(c.Fault.At(c.Times[0]))
+		return c.Fault.Kind == k && s.InBounds(c.Fault.At(c.Times[0]))
 	})
 }
 
@@ -88,6 +91,11 @@ func (s Scenario) AsyncDeliveries(spec Spec, m Sending) []Delivery {
 	crashed := func(t int) bool { return crashes && crashTime <= t }
 	if crashed(m.Time) {
 		return list
+	}
+	if hold, held := s.HoldOf(m.Message, m.Time); held {
+		d := Delivery{Time: hold.arrival(), Late: hold.D, By: hold}
+		d.Taken, d.Lost = s.OutageAt(m.To, d.Time)
+		return []Delivery{d}
 	}
 	sent := slices.DeleteFunc(append(slices.Clone(m.Times), m.Time), crashed)
 	own := slices.DeleteFunc(slices.Clone(s), func(f Fault) bool {

@@ -93,11 +93,15 @@ func (s Spec) Describe() string {
 	if times != "" && !s.NoLoss {
 		parts[0] = "any losses" + times
 	}
-	async := s.allowsLostMessages()
+	async := s.allowsMessageFault(Lose)
 	if async && !s.NoLoss {
 		parts = slices.Insert(parts, 0, "an asynchronous network"+times)
 	} else if async {
 		parts[0] = "an asynchronous network" + times
+	}
+	if s.allowsMessageFault(Hold) {
+		async = true
+		parts = append(parts, fmt.Sprintf("single messages delayed in any order until time %d", s.EFF))
 	}
 	if times != "" && s.Delay > 0 {
 		order := ""

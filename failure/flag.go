@@ -76,7 +76,8 @@ func (in *Inputs) Find(f Fault) (Fault, error) {
 		}
 		if plain(found.Node) == plain(f.Node) {
 			if f.Kind.IsFault() {
-				return found, nil // the fault's time is validated later, by Spec.Allows
+				found.D = f.D
+				return found, nil // the fault's times are validated later, by Spec.Allows
 			} else if !in.has(found) && found.IsChoice() {
 				return Fault{}, fmt.Errorf("%s is not an alternative at time %d, only at %s", c.Tuple, f.Time, times(c.Times))
 			} else if !in.has(found) {
@@ -84,7 +85,7 @@ func (in *Inputs) Find(f Fault) (Fault, error) {
 			}
 			return found, nil
 		}
-		if !found.IsChoice() {
+		if !found.IsChoice() && (found.Kind != Hold || found.D == 1) {
 			offered = append(offered, found.Node)
 		}
 	}

@@ -20,7 +20,8 @@ type Bounds struct {
 	Pausable string `json:"pausable,omitempty"` // the nodes that may pause, such as a,b
 	Skew     int    `json:"skew,omitempty"`     // maximum offset of a node's clock, in ticks
 
-	Async bool `json:"async,omitempty"` // single messages may be lost, and may arrive late and repeatedly, in addition to the faults of links above
+	Async    bool `json:"async,omitempty"`    // single messages may be lost, and may arrive late and repeatedly, in addition to the faults of links above
+	Reliable bool `json:"reliable,omitempty"` // with async, single messages are only delayed, and arrive by eff
 }
 
 // Bounds returns the JSON form of the failure model. It omits the inputs, which belong to the
@@ -29,7 +30,7 @@ func (s Spec) Bounds() Bounds {
 	return Bounds{
 		EOT: s.EOT, EFF: s.EFF, Crashes: s.Crashes, Delay: s.Delay, NoLoss: s.NoLoss, Twice: s.Twice, FIFO: s.FIFO,
 		Restarts: s.Restarts, MaxFaults: s.MaxFaults, Lossy: string(s.Lossy), Crashable: string(s.Crashable), CrashUntil: s.CrashUntil,
-		Pauses: s.Pauses, Pausable: string(s.Pausable), Skew: s.Skew, Async: s.Async,
+		Pauses: s.Pauses, Pausable: string(s.Pausable), Skew: s.Skew, Async: s.Async, Reliable: s.Reliable,
 	}
 }
 
@@ -38,7 +39,7 @@ func (j Bounds) Spec() Spec {
 	return Spec{
 		EOT: j.EOT, EFF: j.EFF, Crashes: j.Crashes, Delay: j.Delay, NoLoss: j.NoLoss, Twice: j.Twice, FIFO: j.FIFO,
 		Restarts: j.Restarts, MaxFaults: j.MaxFaults, Lossy: Links(j.Lossy), Crashable: NodeSet(j.Crashable), CrashUntil: j.CrashUntil,
-		Pauses: j.Pauses, Pausable: NodeSet(j.Pausable), Skew: j.Skew, Async: j.Async,
+		Pauses: j.Pauses, Pausable: NodeSet(j.Pausable), Skew: j.Skew, Async: j.Async, Reliable: j.Reliable,
 	}
 }
 
@@ -60,6 +61,14 @@ type Faults struct {
 	ClockOffsets []OffsetFault `json:"clockOffsets,omitempty"` // the clocks that are ahead from the start
 	LostMessages []TupleFault  `json:"lostMessages,omitempty"` // the messages of an asynchronous network that do not arrive in the next round, with their send times
 	Arrivals     []TupleFault  `json:"arrivals,omitempty"`     // the late or repeated arrivals in an asynchronous network
+	HeldMessages []HoldFault   `json:"heldMessages,omitempty"` // the delayed messages of a reliable asynchronous network
+}
+
+// HoldFault is the delay of a single message.
+type HoldFault struct {
+	Message string `json:"message"` // the message, such as ack("b") from a
+	Time    int    `json:"time"`    // the time of sending
+	Rounds  int    `json:"rounds"`  // delay in rounds
 }
 
 // OmissionFault is the loss of the messages sent on one link in one round.
@@ -158,6 +167,8 @@ func (s Scenario) Faults() Faults {
 			j.LostMessages = append(j.LostMessages, TupleFault{f.Node, f.Time})
 		case Arrive:
 			j.Arrivals = append(j.Arrivals, TupleFault{f.Node, f.Time})
+		case Hold:
+			j.HeldMessages = append(j.HeldMessages, HoldFault{f.Node, f.Time, f.D})
 		case Offset:
 			j.ClockOffsets = append(j.ClockOffsets, OffsetFault{f.Node, f.D})
 		case Clock:
@@ -203,6 +214,9 @@ func (j Faults) Scenario() Scenario {
 	}
 	for _, m := range j.Arrivals {
 		list = append(list, ArriveAt(m.Tuple, m.Time))
+	}
+	for _, m := range j.HeldMessages {
+		list = append(list, HoldMessage(m.Message, m.Time, m.Rounds))
 	}
 	for _, o := range j.ClockOffsets {
 		list = append(list, ClockOffset(o.Node, o.Ticks))

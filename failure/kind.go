@@ -27,6 +27,7 @@ const (
 	Offset    // the clock of a node is ahead from the start
 	Lose      // in an asynchronous network, one message does not arrive in the next round
 	Arrive    // in an asynchronous network, a message that was sent earlier arrives
+	Hold      // in a reliable asynchronous network, one message arrives late
 	kindCount = iota
 )
 
@@ -152,6 +153,12 @@ func init() {
 			notation: "A(%s,%[3]d)", value: "%s@%[3]d",
 			parse: parseTuple, describe: describeArrive, check: checkMessage,
 		},
+		Hold: {
+			Name: "held-message", Flag: "hold", Noun: "a delayed message", Usage: "with --async=reliable, delay one message",
+			Syntax: "tuple from sender@time:rounds", Example: `'ack("b") from a@2:1'`, subject: inputSubject,
+			notation: "H(%s,%[3]d,%[4]d)", value: "%s@%[3]d:%[4]d",
+			parse: parseHold, describe: describeHold, check: checkHold,
+		},
 	}
 }
 
@@ -185,7 +192,7 @@ func Examples() string {
 func (k Kind) OfLink() bool { return descriptions[k].subject == linkSubject }
 
 // OfMessage reports whether the kind affects a single message of an asynchronous network.
-func (k Kind) OfMessage() bool { return k == Lose || k == Arrive }
+func (k Kind) OfMessage() bool { return k == Lose || k == Arrive || k == Hold }
 
 // OfNode reports whether the kind is a crash or an outage.
 func (k Kind) OfNode() bool { return descriptions[k].subject == nodeSubject }

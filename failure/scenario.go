@@ -242,7 +242,7 @@ func (s Scenario) Measure() Measure {
 					m.Down++
 				}
 			}
-		case Omission, Declared, Clock, LostWrite, Offset, Lose, Arrive:
+		case Omission, Declared, Clock, LostWrite, Offset, Lose, Arrive, Hold:
 		}
 	}
 	return m

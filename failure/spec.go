@@ -35,6 +35,8 @@ type Spec struct {
 	// Async adds the faults of single messages: before EFF each can be lost, and can arrive in any
 	// later round, any number of times. Set it with [Spec.AddAsync] or [Spec.WithAsync].
 	Async bool `json:",omitempty"`
+	// Reliable restricts Async: the only fault of a single message is a delay that ends by EFF.
+	Reliable bool `json:",omitempty"`
 
 	// Legacy selects the weaker faults of release 06d24a3, to check the files that it stored: a node
 	// fails at most once, clocks start equal, a pause never holds back a message that its node has
@@ -61,7 +63,8 @@ func (s Spec) More() string {
 			more = append(more, fmt.Sprintf(format, args...))
 		}
 	}
-	add(s.Async, "async")
+	add(s.Async && !s.Reliable, "async")
+	add(s.Reliable, "async reliable")
 	add(s.NoLoss && !s.Async, "no loss")
 	add(!s.NoLoss && s.Async, "omissions")
 	add(s.Delay > 0, "delay %d", s.Delay)
@@ -87,10 +90,11 @@ func (s Spec) Classic() bool {
 // AddAsync returns the failure model with an asynchronous network and every run of s.
 //
 // It keeps the delays and duplicates of links, which can arrive after EFF. It keeps omissions only
-// under a limit on faults, because one omission can stand for the loss of many messages.
+// under a limit on faults, because one omission can stand for the loss of many messages, or
+// if the network is [Spec.Reliable].
 func (s Spec) AddAsync() Spec {
 	s.Async = true
-	s.NoLoss = s.NoLoss || s.MaxFaults == 0
+	s.NoLoss = s.NoLoss || s.MaxFaults == 0 && !s.Reliable
 	return s
 }
 
@@ -98,7 +102,19 @@ func (s Spec) AddAsync() Spec {
 // Unlike [Spec.AddAsync], it can lack runs of s.
 func (s Spec) WithAsync() Spec {
 	s.Async, s.NoLoss, s.Delay, s.Twice = true, true, 0, false
+	s.Reliable = false
 	return s
+}
+
+// LastAsyncArrival returns the last round in which the fault of a single message can deliver it.
+func (s Spec) LastAsyncArrival() int {
+	switch {
+	case s.Reliable:
+		return s.EFF
+	case s.Async:
+		return s.EFF - 1
+	}
+	return 0
 }
 
 // Untimely reports whether a message can arrive later than in the next round.
@@ -134,6 +150,8 @@ func (s Spec) Validate(nodes int) error {
 	case s.Async && s.FIFO:
 		return errors.New("an asynchronous network reorders messages, so it cannot be FIFO: " +
 			"for ordered links use --delay N --fifo, or remove the order with --fifo=no")
+	case s.Reliable && !s.Async:
+		return errors.New("only an asynchronous network can be Reliable: set Async too")
 	case s.Delay < 0:
 		return fmt.Errorf("delay is %d: it must not be negative", s.Delay)
 	case s.Restarts < 0:
@@ -259,7 +277,7 @@ func (s Spec) Allowing(faults []Fault) Spec {
 		count[f.Kind]++
 		longest[f.Kind] = max(longest[f.Kind], f.D)
 	}
-	if s.Async { // the faults of single messages can express these
+	if s.Async && !s.Reliable { // the faults of single messages can express these
 		longest[Late], longest[Twice] = 0, 0
 	}
 	delay, copyDelay := longest[Late], longest[Twice]
@@ -273,6 +291,9 @@ func (s Spec) Allowing(faults []Fault) Spec {
 	s.Pauses, s.Skew = cmp.Or(s.Pauses, count[Pause]), cmp.Or(s.Skew, min(longest[Offset]+count[Clock], maxSkew))
 	if count[Lose]+count[Arrive] > 0 && !s.Async {
 		return s.AddAsync()
+	}
+	if count[Hold] > 0 && !s.Async {
+		s.Async, s.Reliable = true, true
 	}
 	return s
 }

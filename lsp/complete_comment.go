@@ -55,9 +55,12 @@ func (c *completer) comment(typed string) {
 func (c *completer) settingValue(key, typed string) {
 	c.from = c.to - len(typed[strings.LastIndexAny(typed, ",=>")+1:])
 	switch {
-	case slices.Contains([]string{"loss", "twice", "fifo"}, key):
+	case slices.Contains([]string{"loss", "twice", "fifo", "async"}, key):
 		c.add(0, "yes", "yes", completeValue, "", "")
 		c.add(1, "no", "no", completeValue, "", "")
+		if key == "async" {
+			c.add(2, "reliable", "reliable", completeValue, "", "")
+		}
 	case key == roleKey && !strings.Contains(typed, "="):
 		c.roleNames(0, func(name string) string { return name + "=" })
 	case key == roleKey:

@@ -66,7 +66,7 @@ var settingDocs = map[string]string{
 	"crashable":   "the only nodes that may crash",
 	"crash-until": "the last time at which a node may crash",
 	"pauses":      "maximum number of pauses",
-	"async":       "single messages can be lost, delayed without bound, reordered and duplicated before EFF",
+	"async":       "single messages can be lost, delayed without bound, reordered and duplicated before EFF; with `reliable`, each arrives exactly once, in any order",
 	"pausable":    "the only nodes that may pause",
 	"skew":        "maximum number of ticks that `localtime` is ahead of `now`",
 }

@@ -49,6 +49,7 @@ type spec struct {
 	Loss       *bool    `json:"loss,omitempty" jsonschema:"false disables message loss, but not delay or duplication"`
 	Twice      *bool    `json:"twice,omitempty" jsonschema:"allow message duplication"`
 	Async      *bool    `json:"async,omitempty" jsonschema:"lose, delay, reorder and duplicate single messages without bounds"`
+	Reliable   *bool    `json:"reliable,omitempty" jsonschema:"true selects async=reliable: every message arrives exactly once, in any order"`
 	FIFO       *bool    `json:"fifo,omitempty" jsonschema:"deliver in FIFO order on each link"`
 	Restarts   *int     `json:"restarts,omitempty" jsonschema:"maximum number of crashes that end in a restart"`
 	Faults     *int     `json:"faults,omitempty" jsonschema:"maximum total number of faults"`
@@ -64,7 +65,7 @@ type spec struct {
 func (s spec) options() (molly.Options, error) {
 	o := molly.Options{
 		EOT: s.EOT, EFF: s.EFF, Crashes: s.Crashes, Nodes: s.Nodes, Delay: s.Delay, Restarts: s.Restarts, MaxFaults: s.Faults,
-		CrashUntil: s.CrashUntil, Twice: s.Twice, FIFO: s.FIFO, Pauses: s.Pauses, Skew: s.Skew, Async: s.Async,
+		CrashUntil: s.CrashUntil, Twice: s.Twice, FIFO: s.FIFO, Pauses: s.Pauses, Skew: s.Skew, Async: s.Async, Reliable: s.Reliable,
 	}
 	if s.Loss != nil {
 		o.NoLoss = new(!*s.Loss)

@@ -94,7 +94,7 @@ func (b *builder) firstSending(rule *datalog.Rule, last int, deep bool) int {
 	if rule.Timing != datalog.Asynchronous || !deep {
 		return last
 	}
-	if b.run.Spec.Async && last+1 < b.run.Spec.EFF {
+	if last < b.run.Spec.LastAsyncArrival() {
 		return 1
 	}
 	return last - b.run.Spec.Delay - b.run.Spec.CopyDelay()

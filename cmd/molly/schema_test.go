@@ -146,7 +146,7 @@ func (j *judge) encode(t *testing.T, command string, document any) {
 
 // shared are keys of specifications and scenarios, which many types have. It is enough that one
 // prints each.
-var shared = strings.Fields("async lostMessages arrivals clockOffsets pauses pausable skew clocks declared lostWrites late twice outages inputs violated_times crashUntil crashable delay faults fifo lossy noLoss restarts")
+var shared = strings.Fields("async reliable heldMessages lostMessages arrivals clockOffsets pauses pausable skew clocks declared lostWrites late twice outages inputs violated_times crashUntil crashable delay faults fifo lossy noLoss restarts")
 
 // Everything that commands print with --json is as molly schema says, for all protocols that
 // ship with molly; and there is nothing in the schema that no command prints.
@@ -451,6 +451,7 @@ explain replication/leader-lease --eot 3 --eff 2 --clock b@1:+1 'localtime("b", 
 explain replication/leader-lease --eot 3 --eff 2 --clock-offset b:1 'localtime("b", 2)@1' --json
 explain delivery/simple --pause a@1+..2 'log("b", "hello")@3' --json
 run delivery/simple --eff 4 --lose 'log("b","hello")from a@1' --arrive 'log("b","hello")from a@3' --json
+run delivery/simple --eff 4 --hold 'log("b","hello")from a@1:1' --json
 check-certificate legacy/pause.cert legacy/specs/faults.ded --json
 count delivery/retry --eot 4 --eff 3 --crashes 1 --restarts 1 --delay 1 --late 0.1 --twice 0.1 --restart 0.5 --json
 `

@@ -55,10 +55,18 @@ func WiderFlags(spec failure.Spec, own dedalus.Settings) (words []string) {
 			words = append(words, flag+"=no")
 		}
 	}
-	yes("--async", given.Async, own.Async)
+	if spec.Reliable {
+		words = append(words, "--async=reliable")
+	} else {
+		yes("--async", given.Async, own.Async)
+	}
 	number("--delay", given.Delay, own.Delay)
-	if !spec.Async || spec.MaxFaults > 0 { // see failure.Spec.AddAsync
-		yes("--no-loss", given.NoLoss, own.NoLoss)
+	switch {
+	case spec.Reliable && !spec.NoLoss:
+		words = append(words, "--no-loss=no")
+	case spec.Reliable, spec.Async && spec.MaxFaults == 0: // the network implies the value
+	default:
+		yes("--no-loss", given.NoLoss, cmp.Or(own.NoLoss, own.Reliable))
 	}
 	if given.Twice != nil {
 		words = append(words, "--twice=yes")

@@ -80,7 +80,10 @@ func theorem(program string, o prove.Options, recovery int) string {
 // proofScope lists the executions that a proof covers.
 func (p *printer) proofScope(program *datalog.Program, o prove.Options, recovery int) {
 	var faults []string
-	if o.Spec.Async {
+	if o.Spec.Reliable {
+		faults = append(faults, "any delay and reordering of messages until EFF")
+	}
+	if o.Spec.Async && !o.Spec.Reliable {
 		faults = append(faults, "any loss, delay, reordering and duplication of messages before EFF")
 	} else if !o.Spec.NoLoss {
 		faults = append(faults, "any losses before EFF")

@@ -107,6 +107,7 @@ const (
 	ClockOffset FaultKind = "clock-offset"
 	LostMessage FaultKind = "lost-message"
 	Arrival     FaultKind = "arrival"
+	HeldMessage FaultKind = "held-message"
 )
 
 // NewGraph returns a graph as it is written to JSON.
@@ -196,6 +197,8 @@ func newFault(f failure.Fault) *Fault {
 	switch {
 	case f.Kind.OfLink():
 		j.From, j.To, j.Rounds = f.Node, f.To, f.D
+	case f.Kind == failure.Hold:
+		j.Tuple, j.Rounds = f.Node, f.D
 	case f.Kind.OfTuple():
 		j.Tuple, j.Clause = f.Node, f.D
 	default:

@@ -75,10 +75,10 @@ func describeDelay(s failure.Spec) string {
 // allowAsync also postpones EFF, after which an asynchronous network delivers no old message. The
 // bounds then include the delayed messages and duplicates of the other rows.
 func allowAsync(s *failure.Spec) {
-	if !s.Async && s.EFF > 1 {
+	if (!s.Async || s.Reliable) && s.EFF > 1 {
 		s.EFF = min(s.EFF+2*max(s.Delay, addedDelay), s.EOT)
 	}
-	s.Async, s.FIFO = true, false
+	s.Async, s.Reliable, s.FIFO = true, false, false
 }
 
 // crashAssumptions has a row for each number of crashes, up to all nodes that may crash.

@@ -37,7 +37,7 @@ func withoutRow(p *datalog.Program, spec failure.Spec, nodes []string) (kinds []
 // sendsSeveral reports whether a node that may crash can send several messages in one step, of which
 // the failure model cannot lose all.
 func (s *steps) sendsSeveral(spec failure.Spec) bool {
-	reliable := spec.NoLoss && !spec.Async
+	reliable := spec.NoLoss && (!spec.Async || spec.Reliable)
 	if !reliable && spec.Lossy == "" {
 		return false
 	}

@@ -46,4 +46,4 @@ func admitsRuns(wide, narrow failure.Spec) bool {
 
 // coversLinks reports whether the faults of single messages can stand for all faults of links. They
 // cannot under a limit on faults, because one fault of a link affects all messages of a round.
-func coversLinks(spec failure.Spec) bool { return spec.Async && spec.MaxFaults == 0 }
+func coversLinks(spec failure.Spec) bool { return spec.Async && !spec.Reliable && spec.MaxFaults == 0 }

@@ -57,7 +57,10 @@ func NotCovered(p *datalog.Program, spec failure.Spec, nodes []string) (kinds []
 			kinds = append(kinds, kind)
 		}
 	}
-	if !spec.Async && ignoresMessageFaults(p, nodes) == "" {
+	if spec.Reliable && ignoresMessageFaults(p, nodes) == "" {
+		add(spec.NoLoss, "loss")
+		add(!spec.Twice, "duplication")
+	} else if !spec.Async && ignoresMessageFaults(p, nodes) == "" {
 		add(spec.NoLoss, "loss")
 		add(spec.Delay == 0, "delay")
 		add(spec.Delay > 0 && spec.FIFO, "reordering")
@@ -89,6 +92,6 @@ func effective(spec failure.Spec) failure.Spec {
 // also orders the messages in a queue.
 func withoutFiniteFaults(spec failure.Spec) failure.Spec {
 	spec.NoLoss, spec.Delay, spec.Twice = true, 0, false
-	spec.Async, spec.Restarts, spec.Pauses = false, 0, 0
+	spec.Async, spec.Reliable, spec.Restarts, spec.Pauses = false, false, 0, 0
 	return spec
 }

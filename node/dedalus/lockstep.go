@@ -213,6 +213,8 @@ func (l *lockstep) withMessageFaults(times []int, m *node.Item, t int) []int {
 		case !f.Kind.OfMessage() || !l.names(f, m):
 		case f.Kind == failure.Lose && f.Time == t:
 			times = nil
+		case f.Kind == failure.Hold && f.Time == t: // the longest is last
+			times = []int{t + 1 + f.D}
 		case f.Kind == failure.Arrive && f.Time > t && !slices.Contains(l.copied, f):
 			again = append(again, f.Time)
 			l.copied = append(l.copied, f)
@@ -226,7 +228,8 @@ func (l *lockstep) names(f failure.Fault, m *node.Item) bool {
 	in, ok := l.program.InputOf(f)
 	sent, _ := l.running().Lookup(m.Type)
 	args := slices.Concat([]datalog.Value{datalog.String(l.System.Nodes[m.From])}, m.Body.(Tuple).Args)
-	return ok && l.program.SourceName(in.Relation) == l.running().SourceName(sent) && slices.Equal(in.Args, args)
+	return ok && l.program.SourceName(in.Relation) == l.running().SourceName(sent) &&
+		slices.Equal(in.Args[:min(len(in.Args), len(args))], args) // a delay has one more column
 }
 
 // send applies the scenario's faults to a message.

@@ -7,7 +7,7 @@ const settings = {
 
   sliders: ["eot", "eff", "crashes"],
   numbers: ["delay", "restarts", "faults", "crashUntil", "pauses", "skew"],
-  boxes: ["twice", "fifo", "noLoss", "async"],
+  boxes: ["twice", "fifo", "noLoss", "async", "reliable"],
   lists: ["nodes", "roles", "lossy", "crashable", "pausable"],
 
   begin() {
@@ -25,6 +25,9 @@ const settings = {
   give(key, value) {
     if (value === undefined || Number.isNaN(value)) delete this.given[key];
     else this.given[key] = value;
+    // The two boxes form one setting, and a reliable network is asynchronous.
+    if (key === "async") this.given.reliable = false;
+    if (key === "reliable") this.given.async = true;
     if (key === "eot" && this.whole && Number(byId("eff").value) > value) this.given.eff = value; // as far as it makes a difference
     this.show();
     this.changed();

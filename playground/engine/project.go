@@ -41,6 +41,7 @@ type Settings struct {
 	Twice      *bool `json:"twice,omitempty"`
 	FIFO       *bool `json:"fifo,omitempty"`
 	Async      *bool `json:"async,omitempty"`
+	Reliable   *bool `json:"reliable,omitempty"`
 
 	// Lists, in the syntax of the command-line flags.
 	Nodes     *string `json:"nodes,omitempty"`     // a,b,c
@@ -56,7 +57,7 @@ func (s Settings) options() (molly.Options, error) {
 		EOT: s.EOT, EFF: s.EFF, Crashes: s.Crashes, Delay: s.Delay, Restarts: s.Restarts,
 		MaxFaults: s.MaxFaults, CrashUntil: s.CrashUntil, NoLoss: s.NoLoss, Twice: s.Twice, FIFO: s.FIFO,
 		Pauses: s.Pauses, Skew: s.Skew, Solver: solver.CDCL, // as on the command line
-		Async: s.Async,
+		Async: s.Async, Reliable: s.Reliable,
 	}
 	err := cmp.Or(
 		parseSetting("nodes", s.Nodes, func(text string) (err error) { o.Nodes, err = failure.ParseNodes(text); return err }),

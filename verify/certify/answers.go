@@ -76,6 +76,8 @@ func (c *Certificate) covers(q *Question) error {
 	switch {
 	case s.Async != t.Async:
 		return invalid("the certificate covers %v, but %v was requested: only one has an asynchronous network", s, q.Spec)
+	case s.Reliable != t.Reliable:
+		return invalid("the certificate covers %v, but %v was requested: only one network is reliable", s, q.Spec)
 	case s.NoLoss && !t.NoLoss:
 		return invalid("the certificate covers %v, but message loss was requested", s)
 	case !s.Twice && t.Twice:

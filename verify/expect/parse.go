@@ -156,7 +156,7 @@ func beforeArrow(text string, n int) int {
 }
 
 // tupleEnd matches the end of a fault that names a tuple or a message.
-var tupleEnd = regexp.MustCompile(`\)(\s*from\s*("[^"]*"|[^\s@]+))?@\d*`)
+var tupleEnd = regexp.MustCompile(`\)(\s*from\s*("[^"]*"|[^\s@]+))?@\d*(:\d+)?`)
 
 // inputWord returns the length of a leading word such as input=p("a", "b")@2, or else n.
 func inputWord(text string, n int) int {

@@ -63,6 +63,7 @@ func newDeadlines(p *datalog.Program) *timer {
 	for _, c := range a.columns[1:] {
 		a.inexact = a.inexact || p.BuiltIn(c.relation)
 		a.inexact = a.inexact || limitsEachTuple(p.Relations[c.relation].Choice)
+		a.ordered = a.ordered || p.Relations[c.relation].Purpose == datalog.FlushHelper // each message arrives once
 		a.ordered = a.ordered || c.relation == p.Pre || c.relation == p.Post
 		if c.relation == p.Pre || c.relation == p.Post {
 			both := slices.Contains(a.columns, column{p.Pre, c.index}) && slices.Contains(a.columns, column{p.Post, c.index})

@@ -20,6 +20,10 @@ func (s *system) declaredFaults(env *eval.Environment, faults *budget) {
 		if !in.Fault.Kind.IsDeclared() {
 			continue
 		}
+		if s.Spec.Reliable && in.Fault.Kind == failure.Arrive {
+			s.release(env, in)
+			continue
+		}
 		limit := s.program.Budget(in)
 		if budgets[limit] == nil && in.Repeats < failure.Unlimited {
 			budgets[limit] = s.openBudget("uses of "+limit, 1+in.Repeats)

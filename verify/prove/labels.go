@@ -56,6 +56,12 @@ func (m *model) label(v variable) string {
 
 // describe returns a tuple, or in brackets the meaning of a helper's tuple.
 func (m *model) describe(f datalog.Fact) string {
+	if r := &m.program.Relations[f.Relation]; r.Purpose == datalog.CopiesHelper {
+		last := len(f.Args) - 1
+		return fmt.Sprintf("[at least %v copies of %s are delayed]", f.Args[last], m.program.MessageName(f.Relation, f.Args[0], f.Args[1:last]))
+	} else if r.Purpose == datalog.PoolHelper && m.Spec.Reliable {
+		return "[" + m.program.MessageName(f.Relation, f.Args[0], f.Args[1:]) + " is delayed]"
+	}
 	subject, predicate := provenance.Phrase(m.program, f, true)
 	switch d := m.program.PartOf(f.Relation); m.program.Relations[f.Relation].Purpose {
 	case datalog.PoolHelper:

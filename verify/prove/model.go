@@ -152,7 +152,7 @@ func (m *model) checkSupported() error {
 	if m.needsTwin() && len(m.caps) > 0 {
 		return unsupported("a cap cannot be combined with an invariant that refers to the failure-free run")
 	}
-	return nil
+	return m.checkReliable()
 }
 
 func (m *model) isChoice(in datalog.Input) bool {
@@ -287,6 +287,7 @@ func (s *system) advance(ctx context.Context) (run, twin *eval.Round, err error)
 		return nil, nil, err
 	}
 	s.offerChoices(run)
+	s.keepEffectiveDelays()
 	s.misdirects = run.Misdirects()
 	twin = run
 	if s.needsTwin() {

@@ -231,7 +231,7 @@ func TestVerdicts(t *testing.T) {
 
 // A kind of fault that the transition system ignores would make proofs unsound.
 func TestFailureModelIsCovered(t *testing.T) {
-	modeled := strings.Fields("EOT EFF Crashes Delay NoLoss Twice FIFO Restarts MaxFaults Lossy Crashable CrashUntil Pauses Pausable Skew Inputs Legacy Async")
+	modeled := strings.Fields("EOT EFF Crashes Delay NoLoss Twice FIFO Restarts MaxFaults Lossy Crashable CrashUntil Pauses Pausable Skew Inputs Legacy Async Reliable")
 	for field := range reflect.TypeFor[failure.Spec]().Fields() {
 		if !slices.Contains(modeled, field.Name) {
 			t.Errorf("model Spec.%s in environment.go, or reject it in checkSupported", field.Name)

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"molly/circuit"
+	"molly/datalog"
 	"molly/failure"
 	"molly/verify"
 	"molly/verify/prove/internal/ic3"
@@ -66,7 +67,11 @@ func (s *system) confirm(ctx context.Context, x execution, shows func(*verify.Ju
 	}
 	w.Spec.Inputs = p.Choices()
 	var faults []failure.Fault
-	for _, f := range s.absoluteFaults(x.trace[:x.last]) {
+	events, exact := s.absoluteFaults(x.trace[:x.last]), true
+	if s.Spec.Reliable {
+		events, exact = delays(events)
+	}
+	for _, f := range events {
 		if f.Kind.OfInput() {
 			if f, err = w.Spec.Inputs.Find(f); err != nil || w.Spec.Allows(f, s.Nodes) != nil {
 				continue // the default option of a choice, or a tuple that is not an option at that time
@@ -86,6 +91,10 @@ func (s *system) confirm(ctx context.Context, x execution, shows func(*verify.Ju
 	run, err := world.Judge(context.WithoutCancel(ctx), w.Scenario)
 	if err != nil {
 		return w, err
+	}
+	if !shows(run) && !exact {
+		return nil, unsupported("prove tracks at most %d delayed copies of one message, and no faults of their link; "+
+			"that admits a violation which a concrete run does not confirm", datalog.ExactCopies)
 	}
 	if !shows(run) {
 		return nil, &verify.InternalError{Text: fmt.Sprintf("the run of %v under %v contradicts the transition system", w.Scenario, w.Spec)}

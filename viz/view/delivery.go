@@ -37,7 +37,7 @@ func addNodeEvents(t *viz.Trace, run *eval.Run) {
 	p := run.Program()
 	for _, f := range run.Scenario {
 		switch f.Kind {
-		case failure.Late, failure.Omission, failure.Twice, failure.Lose, failure.Arrive: // drawn on their messages
+		case failure.Late, failure.Omission, failure.Twice, failure.Lose, failure.Arrive, failure.Hold: // drawn on their messages
 		case failure.Crash:
 			t.Crashes = append(t.Crashes, viz.Crash{Node: f.Node, Time: f.Time})
 		case failure.Outage:

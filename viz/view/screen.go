@@ -86,7 +86,7 @@ func faultNoun(kind failure.Kind) string {
 	switch kind {
 	case failure.Omission, failure.Lose:
 		return "loss"
-	case failure.Late:
+	case failure.Late, failure.Hold:
 		return "delay"
 	case failure.Twice:
 		return "duplicate"

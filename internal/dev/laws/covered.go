@@ -33,6 +33,7 @@ var limits = []limit{
 	phrase("duplicates", `messages sent`+timesPhrase+` may be duplicated up to (?P<n>\d+) rounds? after the original`,
 		linkFault(failure.Twice)),
 	phrase("asynchrony", `an asynchronous network`+timesPhrase, asynchronousNetwork),
+	phrase("reliable asynchrony", `single messages delayed in any order until time (?P<time>\d+)`, heldMessage),
 	phrase("links", `restricted to the links \S+`, anyLinkFault),
 	phrase("crashes", `at most (?P<n>\d+) crash(?:es)?(?: of \S+)?(?: up to time (?P<time>\d+))?`, crashes),
 	phrase("restarts", `(?:with restarts|of which (?P<n>\d+) may restart) up to time (?P<time>\d+)`, restarts),
@@ -165,12 +166,16 @@ func linkFault(kind failure.Kind) func(*witnesses, match) bool {
 }
 
 func anyLinkFault(w *witnesses, _ match) bool {
-	return w.extends(nil, 1, w.faultsOf(failure.Omission, failure.Late, failure.Twice, failure.Lose))
+	return w.extends(nil, 1, w.faultsOf(failure.Omission, failure.Late, failure.Twice, failure.Lose, failure.Hold))
 }
 
 // asynchronousNetwork does not check the time, at which the program may have nothing to send.
 func asynchronousNetwork(w *witnesses, _ match) bool {
 	return w.extends(nil, 1, w.faultsOf(failure.Lose))
+}
+
+func heldMessage(w *witnesses, m match) bool {
+	return w.occurs(1, failure.Hold, func(f failure.Fault) bool { return f.Time+1+f.D == m.number("time") })
 }
 
 // failures are rules that count the crashes and outages of a run.

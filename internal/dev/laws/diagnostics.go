@@ -260,7 +260,7 @@ func independentOfLoss(e *enumeration, _ dedalus.Diagnostic, _ match) func(*run)
 var kindsByNoun = map[string]failure.Kind{
 	"crash": failure.Crash, "restart": failure.Outage, "message loss": failure.Omission, "delay": failure.Late,
 	"duplication": failure.Twice, "pause": failure.Pause, "clock fault": failure.Clock,
-	"declared fault": failure.Declared, "lost write": failure.LostWrite,
+	"declared fault": failure.Declared, "lost write": failure.LostWrite, "delay of a single message": failure.Hold,
 }
 
 func inadmissible(_ *enumeration, _ dedalus.Diagnostic, m match) func(*run) string {

@@ -17,6 +17,7 @@ var faultKinds = []faultKind{
 	{"delay", func(s *failure.Spec) { s.Delay++ }, planMessages},
 	{"duplication", func(s *failure.Spec) { s.Twice = true }, planMessages},
 	{asynchrony, func(s *failure.Spec) { s.Async = true }, planMessages},
+	{reliability, addReliable, planMessages},
 	{"crashes", func(s *failure.Spec) { s.Crashes = min(s.Crashes+1, 2) }, planMessages},
 	{"restarts", addRestart, nil},
 	{"lost writes", addRestart, planSync},
@@ -24,10 +25,20 @@ var faultKinds = []faultKind{
 	{"skew", func(s *failure.Spec) { s.Skew++ }, guard(clock("localtime"))},
 }
 
-const asynchrony = "an asynchronous network"
+const (
+	asynchrony  = "an asynchronous network"
+	reliability = "a reliable asynchronous network"
+)
+
+// addReliable leaves an asynchronous network as it is, because that allows more.
+func addReliable(s *failure.Spec) {
+	if !s.Async {
+		s.Async, s.Reliable = true, true
+	}
+}
 
 // conflicts lists the pairs of features that no failure model combines.
-var conflicts = [][2]string{{asynchrony, "fifo"}}
+var conflicts = [][2]string{{asynchrony, "fifo"}, {reliability, "fifo"}, {asynchrony, reliability}}
 
 // restrictions lists the settings that narrow the enabled fault kinds.
 var restrictions = []feature{

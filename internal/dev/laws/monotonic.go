@@ -17,7 +17,7 @@ func Monotonic() Law { return monotonic(slices.Concat(faultKinds, relaxations)) 
 func AsyncKeepsCounterexamples() Law {
 	i := slices.IndexFunc(faultKinds, func(k faultKind) bool { return k.name == asynchrony })
 	law := monotonic(faultKinds[i : i+1])
-	law.excluded = []string{asynchrony, "fifo"}
+	law.excluded = []string{asynchrony, reliability, "fifo"}
 	law.decides = 0.7 // an asynchronous network has no sums
 	return law
 }

@@ -97,6 +97,9 @@ func (g gap) spans(f failure.Fault, sc failure.Scenario, spec failure.Spec) bool
 	if f.Kind.OfLink() {
 		return slices.ContainsFunc(sc.Arrivals(spec, f.Node, f.To, f.Time), func(time int) bool { return time > g.start })
 	}
+	if f.Kind == failure.Hold {
+		return f.Time+1+f.D > g.start
+	}
 	return f.Until > g.start
 }
 

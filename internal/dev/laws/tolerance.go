@@ -51,7 +51,7 @@ func tolerated(edit func(*molly.Tolerance)) Law {
 
 // addRow enables the faults of a row, as docs/internals/tolerance.md defines them.
 func addRow(s *failure.Spec, row *molly.ToleranceRow) {
-	if s.Async && s.MaxFaults == 0 && slices.Contains([]string{"loss", "delay", "duplication"}, row.Name) {
+	if s.Async && !s.Reliable && s.MaxFaults == 0 && slices.Contains([]string{"loss", "delay", "duplication"}, row.Name) {
 		return
 	}
 	switch row.Name {
@@ -64,7 +64,7 @@ func addRow(s *failure.Spec, row *molly.ToleranceRow) {
 	case "duplication":
 		s.Twice = true
 	case "async":
-		s.Async, s.FIFO = true, false
+		s.Async, s.Reliable, s.FIFO = true, false, false
 	case "pauses":
 		s.Pauses = max(s.Pauses, 1)
 	case "skew":

@@ -13,6 +13,16 @@ var network = []mutant{
 		packages: "./internal/dev/laws",
 	},
 	{
+		name: "a proof delivers the delayed copies of a message only together", file: "datalog/reliable.go",
+		old: "w.add(Inductive, atLeast(n), atLeast(min(n+1, many)), someStay)", new: "",
+		packages: "./verify/prove",
+	},
+	{
+		name: "a message with two delays arrives twice", file: "eval/async.go",
+		old: "c.And(sent, hold, held.Not(), m.net", new: "c.And(sent, hold, m.net",
+		packages: "./internal/dev/sugar",
+	},
+	{
 		name: "p(…)@k reads the tuples that a pause holds back", file: "datalog/pause.go",
 		old: "if w.rewritten.dueTimes {", new: "if !w.rewritten.legacy {",
 		packages: "./internal/dev/laws",

@@ -14,7 +14,7 @@ var tolerance = []mutant{
 	},
 	{
 		name: "async covers the faults of links under a limit on faults", file: "internal/tolerance/inclusion.go",
-		old: "spec.Async && spec.MaxFaults == 0", new: "spec.Async",
+		old: "!spec.Reliable && spec.MaxFaults == 0", new: "!spec.Reliable",
 		packages: "./internal/tolerance ./internal/dev/laws -run Toleran|Rows|Admits",
 	},
 	{

@@ -37,13 +37,43 @@ func (in *interpreter) strikes(f failure.Fault) bool {
 	return in.faults.Has(f)
 }
 
-// onTime adds a message to the pool, and reports whether it arrives in the next round.
-func (in *interpreter) onTime(m message) bool {
-	if !in.spec.Async || in.time >= in.spec.EFF || m.from == m.node() || !in.spec.Lossy.Has(m.from, m.node()) {
-		return true
+// arrival returns the time at which a message that is sent now arrives, apart from its repetitions,
+// for which it adds the message to the pool.
+func (in *interpreter) arrival(m message) (time int, arrives bool) {
+	from, to, next := m.from, m.node(), in.time+1
+	if from == to {
+		return next, true
 	}
-	in.pool = append(in.pool, m)
-	return !in.strikes(failure.LoseMessage(m.name(), in.time))
+	if in.hasCrashed(from) {
+		return 0, false
+	}
+	if in.spec.Async && in.time < in.spec.EFF && in.spec.Lossy.Has(from, to) {
+		for at := in.spec.EFF; at > next && in.spec.Reliable; at-- {
+			if in.strikes(failure.HoldMessage(m.name(), in.time, at-next)) {
+				return at, true
+			}
+		}
+		if !in.spec.Reliable {
+			in.pool = append(in.pool, m)
+			if in.strikes(failure.LoseMessage(m.name(), in.time)) {
+				return 0, false
+			}
+		}
+	}
+	return in.linkArrival(from, to)
+}
+
+// linkArrival is arrival without the faults of single messages.
+func (in *interpreter) linkArrival(from, to string) (time int, arrives bool) {
+	if in.faults.Has(failure.LateBy(from, to, in.time, 1)) {
+		return in.time + 2, true
+	}
+	return in.time + 1, from == to || in.faults.Delivers(from, to, in.time)
+}
+
+func (in *interpreter) hasCrashed(node string) bool {
+	time, crashes := in.faults.CrashTime(node)
+	return crashes && time <= in.time
 }
 
 // fromPool returns the earlier messages of a relation that arrive now.
@@ -58,7 +88,9 @@ func (in *interpreter) fromPool(relation string) (tuples table) {
 
 // sendsMessages reports whether a task has faults of messages.
 func (k *task) sendsMessages() bool {
-	return slices.ContainsFunc(k.options.Spec.Inputs.List(), func(c failure.Choice) bool { return c.Fault.Kind == failure.Arrive })
+	return slices.ContainsFunc(k.options.Spec.Inputs.List(), func(c failure.Choice) bool {
+		return c.Fault.Kind == failure.Arrive || c.Fault.Kind == failure.Hold
+	})
 }
 
 var asynchronous = family{
@@ -69,6 +101,8 @@ var asynchronous = family{
 		"eot=5 eff=5 async=yes pauses=1 skew=1",
 		"eot=6 eff=6 async=yes crashes=2 restarts=2 pauses=1",
 		"eot=5 eff=4 async=yes delay=1 crashes=1 faults=50",
+		"eot=5 eff=5 async=reliable crashes=1",
+		"eot=6 eff=5 async=reliable crashes=2 restarts=2 pauses=1 delay=1",
 	},
 	faults: true, messages: true,
 	fits: func(k *task) bool { return k.sendsMessages() && k.drawFaults() },
@@ -110,13 +144,13 @@ func TestAsyncAgreesWithInterpreter(t *testing.T) {
 func TestAsyncDeliversNothingFromCrashedNodes(t *testing.T) {
 	silenced, n := 0, cmp.Or(*programs, volume.Of(6, 300))
 	crashing := family{
-		models:   []string{"eot=5 eff=5 async=yes crashes=1", "eot=5 eff=4 async=yes crashes=2 delay=1 faults=500"},
+		models:   []string{"eot=5 eff=5 async=yes crashes=1", "eot=5 eff=4 async=yes crashes=2 delay=1 faults=500", "eot=5 eff=5 async=reliable crashes=1"},
 		messages: true,
 		fits:     (*task).sendsMessages,
 	}
 	crashing.each(t, n, func(k *task) {
 		all := failure.Scenario(k.options.Spec.Faults(nodes))
-		arrivals := failure.NewScenario(all.Of(failure.Arrive)...)
+		arrivals := failure.NewScenario(all.Of(failure.Arrive, failure.Hold)...)
 		for _, crash := range all.Crashes() {
 			if crash.Time > 2 {
 				break
@@ -214,7 +248,8 @@ func (k *task) onlyIfUntimely() string {
 func TestAsyncProofsAndCertificates(t *testing.T) {
 	verdicts, n := map[prove.Verdict]int{}, volume.Of(10, 1000)
 	small := family{
-		models:   []string{"eot=5 eff=5 async=yes", "eot=5 eff=4 async=yes lossy=a->b crashes=1", "eot=4 eff=4 async=yes crashes=1 restarts=1"},
+		models: []string{"eot=5 eff=5 async=yes", "eot=5 eff=4 async=yes lossy=a->b crashes=1", "eot=4 eff=4 async=yes crashes=1 restarts=1",
+			"eot=5 eff=5 async=reliable crashes=1", "eot=4 eff=4 async=reliable crashes=1 restarts=1"},
 		messages: true,
 		fits: func(k *task) bool {
 			return k.sendsMessages() && k.explored(func(failure.Fault) bool { return false }).Scenarios(nodes).Cmp(big.NewInt(64)) <= 0

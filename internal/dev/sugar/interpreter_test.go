@@ -353,12 +353,11 @@ func (in *interpreter) send(r *relation) {
 			if r.part != nil && in.spec.Async {
 				continue
 			}
-			at := slot{r.name, in.time + 1}
-			if in.faults.Has(failure.LateBy(from, m.node(), in.time, 1)) {
-				at.time++
-			} else if from != m.node() && !in.faults.Delivers(from, m.node(), in.time) || !in.onTime(message{r.name, from, m}) {
+			time, arrives := in.arrival(message{r.name, from, m})
+			if !arrives {
 				continue
 			}
+			at := slot{r.name, time}
 			in.arriving[at] = append(in.arriving[at], m)
 		}
 	}

@@ -83,12 +83,16 @@ func (in *interpreter) post(p parcel) {
 		key, parts := p.relation+p.header.name(), fmt.Sprint(p.parts)
 		in.contents[key] = cmp.Or(in.contents[key], parts)
 		in.misused = in.misused || in.contents[key] != parts
-		if !in.faults.Delivers(from, to, in.time) {
+		if in.hasCrashed(from) {
 			return
 		}
 		in.inPool = append(in.inPool, p)
 	}
-	if at := (slot{p.relation, in.time + 1}); !in.faults.Has(failure.LoseMessage(p.header.name(), in.time)) {
+	time, arrives := in.linkArrival(from, to)
+	if hold, held := in.faults.HoldOf(p.header.name(), in.time); held {
+		time, arrives = in.time+1+hold.D, true
+	}
+	if at := (slot{p.relation, time}); arrives && !in.faults.Has(failure.LoseMessage(p.header.name(), in.time)) {
 		in.arriving[at] = append(in.arriving[at], p.parts...)
 	}
 }
@@ -180,7 +184,8 @@ func TestPartsAgreeWithInterpreter(t *testing.T) {
 // Neither a proof nor a certificate accepts a program in which the search finds an error.
 func TestPartsInProofsAndCertificates(t *testing.T) {
 	results := map[string]int{}
-	models := []string{"eot=5 eff=5 async=yes", "eot=5 eff=4 async=yes lossy=b->a crashes=1", "eot=5 eff=5 async=yes crashes=1 restarts=1"}
+	models := []string{"eot=5 eff=5 async=yes", "eot=5 eff=4 async=yes lossy=b->a crashes=1", "eot=5 eff=5 async=yes crashes=1 restarts=1",
+		"eot=5 eff=5 async=reliable crashes=1 restarts=1"}
 	eachWithParts(t, volume.Of(10, 500), models, func(k *task) {
 		v, err := verify.Verify(k.Context(), k.source.Datalog(), k.options)
 		_, misused := errors.AsType[*verify.ProgramError](err)

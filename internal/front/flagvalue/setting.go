@@ -19,7 +19,8 @@ type Setting struct {
 // Wider holds the flags for faults other than loss and crashes, and for restricting faults.
 type Wider struct {
 	delay, restarts, faults, until, pauses, skew Number
-	noLoss, twice, fifo, async                   YesNo
+	noLoss, twice, fifo                          YesNo
+	async                                        network
 	lossy                                        Text[failure.Links]
 	crashable, pausable                          Text[failure.NodeSet]
 }
@@ -48,7 +49,9 @@ func (w *Wider) Register(c *cobra.Command) {
 		w.twice.register(c, "twice", "allow message duplication")
 	}
 	w.fifo.register(c, "fifo", "deliver messages in FIFO order on each link")
-	w.async.register(c, "async", "lose, delay, reorder and duplicate single messages without bounds")
+	f.Var(&w.async, "async", "lose, delay, reorder and duplicate single messages without bounds; reliable only delays and reorders them")
+	f.Lookup("async").NoOptDefVal = "yes"
+	Complete(c, "async", "yes", "no", "reliable")
 	f.Var(&w.restarts, "restarts", "restart after at most `N` crashes")
 	f.Var(&w.faults, "faults", "inject at most `N` faults in total (0: no limit)")
 	w.lossy.parse, w.lossy.word = failure.ParseLinks, "a->b,b->*"
@@ -81,7 +84,8 @@ func (w *Wider) Settings() dedalus.Settings {
 		Delay: w.delay.OrNil(), Restarts: w.restarts.OrNil(), MaxFaults: w.faults.OrNil(), CrashUntil: w.until.OrNil(),
 		NoLoss: w.noLoss.OrNil(), Twice: w.twice.OrNil(), FIFO: w.fifo.OrNil(),
 		Lossy: w.lossy.OrNil(), Crashable: w.crashable.OrNil(),
-		Pauses: w.pauses.OrNil(), Pausable: w.pausable.OrNil(), Skew: w.skew.OrNil(), Async: w.async.OrNil(),
+		Pauses: w.pauses.OrNil(), Pausable: w.pausable.OrNil(), Skew: w.skew.OrNil(),
+		Async: w.async.OrNil(), Reliable: w.async.reliable,
 	}
 }
 
@@ -129,6 +133,35 @@ func (y *YesNo) OrNil() *bool {
 	}
 	return &y.Value
 }
+
+// network is the value of --async.
+type network struct {
+	YesNo
+	reliable *bool
+}
+
+// Set implements pflag.Value.
+func (n *network) Set(text string) error {
+	n.reliable = nil
+	if text == "reliable" {
+		n.reliable, text = new(true), "yes"
+	}
+	if n.YesNo.Set(text) != nil {
+		return errors.New("expected yes, no or reliable")
+	}
+	return nil
+}
+
+// String implements pflag.Value.
+func (n *network) String() string {
+	if n.reliable != nil {
+		return "reliable"
+	}
+	return n.YesNo.String()
+}
+
+// Type implements pflag.Value.
+func (n *network) Type() string { return "yes|no|reliable" }
 
 // Text is an optional string value with a parser.
 type Text[T ~string] struct {

@@ -135,7 +135,7 @@ func programPlan(p *molly.Program, until int) fuzz.Plan {
 	}
 	// A plan cannot restrict faults to some links, nodes or times, so such faults stay off.
 	s := p.Settings()
-	lossy := s.EFF != nil && *s.EFF > 1 && (s.NoLoss == nil || !*s.NoLoss)
+	lossy := s.EFF != nil && *s.EFF > 1 && !*cmp.Or(s.NoLoss, s.Reliable, new(false))
 	if lossy && s.Lossy == nil && s.MaxFaults == nil {
 		plan.Drop, plan.ReliableSelf = 0.1, true
 	}

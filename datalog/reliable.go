@@ -1,0 +1,118 @@
+package datalog
+
+import (
+	"fmt"
+	"slices"
+
+	"molly/failure"
+)
+
+// This file adapts async.go and pool.go to a reliable asynchronous network. Within bounds, a fault
+// names the delay of one sending. Runs of any length have no longest delay, so there the pool counts
+// the delayed copies of each message instead.
+
+// holdFaults adds the relation of the delays for each relation of messages.
+func (w *rewriter) holdFaults() {
+	w.rewritten.holds = true
+	for id, r := range w.Relations {
+		if r.Purpose == LoseHelper {
+			w.numberedMessages(RelID(id), HoldHelper)
+		}
+	}
+}
+
+// numberedMessages adds a helper with the columns of a relation of messages, and a number.
+func (w *rewriter) numberedMessages(like RelID, purpose Purpose) RelID {
+	served, _ := w.Lookup(w.SourceName(like))
+	return w.helper(served, purpose, append(slices.Clip(w.Relations[like].Types), Integer)...)
+}
+
+// companion returns the first helper with a purpose that has the columns of a relation of messages,
+// followed by the given ones.
+func (p *Program) companion(of RelID, purpose Purpose, more ...Type) RelID {
+	types := slices.Concat(p.Relations[of].Types, more)
+	return RelID(slices.IndexFunc(p.Relations, func(h Relation) bool {
+		return h.For == p.SourceName(of) && h.Purpose == purpose && slices.Equal(h.Types, types)
+	}))
+}
+
+// addHolds lists the delays of a message that can be sent now.
+func (m *messages) addHolds(lose RelID, name string, args []Value, now int) {
+	hold := m.program.companion(lose, HoldHelper, Integer)
+	for rounds := 1; now+1+rounds <= m.spec.EFF; rounds++ {
+		key := fmt.Sprint(name, ":", rounds)
+		if _, known := m.index[key]; !known {
+			m.index[key] = len(m.list)
+			m.list = append(m.list, Input{
+				Relation: hold, Args: append(slices.Clip(args), Int(int64(rounds))),
+				Repeats: failure.Unlimited, Fault: failure.HoldMessage(name, 0, rounds),
+			})
+		}
+		if in := &m.list[m.index[key]]; !slices.Contains(in.Times, now) {
+			in.Times = append(in.Times, now)
+			m.faults++
+		}
+	}
+}
+
+// countDown defines a pool of the delayed messages that are due, for a sender S and a message X:
+//
+//	p.lose(S, X) :- p.hold(S, X, _);
+//	p.outlasted(S, X, D) :- p.hold(S, X, D), p.hold(S, X, E), D < E;
+//	p.transit(S, X, D)@next :- p.sent(S, X), p.hold(S, X, D), notin p.outlasted(S, X, D), notin crashed(S);
+//	p.transit(S, X, D - 1)@next :- p.transit(S, X, D), D > 0;
+//	p.pool(S, X) :- p.transit(S, X, 0);
+//	p.arrive(S, X) :- p.pool(S, X);
+func (w *rewriter) countDown(pool, lose, arrive RelID, enters []Literal) {
+	x := w.tuple(pool)
+	with := func(r RelID, number Term) Literal { return holds(r, append(slices.Clip(x), number)...) }
+	d, e := variableTerm(len(x)), variableTerm(len(x)+1)
+	hold, outlasted := w.companion(lose, HoldHelper, Integer), w.companion(lose, OutlastedHelper, Integer)
+	if outlasted == NoRelation { // several pools can share the fault
+		outlasted = w.numberedMessages(lose, OutlastedHelper)
+		w.add(Deductive, holds(lose, x...), with(hold, wildcardTerm))
+		w.add(Deductive, with(outlasted, d), with(hold, d), with(hold, e), compare(d, Less, e))
+	}
+	transit := w.numberedMessages(lose, TransitHelper)
+	w.Relations[transit].Ghost, w.Relations[arrive].Ghost = true, true
+	w.add(Inductive, with(transit, d), append(enters, with(hold, d), not(with(outlasted, d)))...)
+	w.add(Inductive, with(transit, plus(d, -1)), with(transit, d), compare(d, Greater, integerTerm(0)))
+	w.add(Deductive, holds(pool, x...), with(transit, integerTerm(0)))
+	w.add(Deductive, holds(arrive, x...), holds(pool, x...))
+}
+
+// ExactCopies is the number of delayed copies of one message that a program for runs of any length
+// counts. If there are more, the message can arrive any number of times, and does so at least once.
+const ExactCopies = 2
+
+// countCopies defines a pool of the delayed messages. The input p.lose adds a copy, and p.arrive
+// delivers one, or all of them if p.flush holds too.
+func (w *rewriter) countCopies(pool, arrive RelID, enters []Literal) {
+	x, copies := w.tuple(pool), w.numberedMessages(pool, CopiesHelper)
+	w.Relations[copies].Ghost = true
+	flush := w.Flush(arrive)
+	if flush == NoRelation {
+		flush = w.messageRelation(arrive, FlushHelper)
+	}
+	atLeast := func(n int) Literal {
+		if n == 1 {
+			return holds(pool, x...)
+		}
+		return holds(copies, append(slices.Clip(x), integerTerm(n))...)
+	}
+	const many = ExactCopies + 1
+	noneArrives, someStay := not(holds(arrive, x...)), not(holds(flush, x...))
+	w.add(Inductive, atLeast(1), enters...)
+	for n := 1; n <= many; n++ {
+		w.add(Inductive, atLeast(n), atLeast(n), noneArrives)
+		w.add(Inductive, atLeast(n), atLeast(min(n+1, many)), someStay)
+		if n > 1 {
+			w.add(Inductive, atLeast(n), append(slices.Clip(enters), atLeast(n-1), noneArrives)...)
+			w.add(Inductive, atLeast(n), append(slices.Clip(enters), atLeast(n), someStay)...)
+		}
+	}
+}
+
+// Flush returns the relation that turns the arrivals of a reliable asynchronous network into arrivals
+// of all delayed copies. The caller of [Program.WithPool] must supply it if spec.EOT is 0.
+func (p *Program) Flush(arrive RelID) RelID { return p.companion(arrive, FlushHelper) }
