@@ -1,7 +1,6 @@
 package molly_test
 
 import (
-	"fmt"
 	"io/fs"
 	"maps"
 	"math"
@@ -17,6 +16,7 @@ import (
 	"molly/internal/dev/causes"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
+	"molly/internal/story"
 	"molly/protocols"
 	"molly/viz/lineage"
 	"molly/viz/scene"
@@ -48,47 +48,36 @@ func accountOf(t *testing.T, q *molly.Question, v *molly.Verdict) *account {
 	if err != nil {
 		t.Fatal(err)
 	}
-	cause, drawn := why.Summary.Cause(), ""
-	for i, item := range figure.Items {
-		if item.Node != nil {
-			drawn += fmt.Sprintln(item.Node.Label, item.Data)
-			for _, other := range figure.Items[:i] {
-				if other.Node != nil && other.Node.Box.Overlaps(item.Node.Box) {
-					t.Errorf("%q overlaps %q", item.Node.Label, other.Node.Label)
-				}
-			}
-		}
-	}
+	cause := why.Summary.Cause()
 	var tuples []string
 	for _, c := range why.Summary.Conflict[:min(len(why.Summary.Conflict), 6)] {
 		tuples = append(tuples, datalog.FormatTuple(why.Summary.Program.Relations[c.Relation].Name, c.Args))
 	}
 	for _, f := range scenario {
-		switch {
-		case f.Kind == failure.Input && !f.IsChoice():
+		if f.Kind == failure.Input && !f.IsChoice() {
 			tuples = append(tuples, f.Node)
-		case f.Kind != failure.Input && !strings.Contains(drawn, f.String()):
-			t.Errorf("the diagram lacks %v:\n%s", f, drawn)
 		}
 	}
 	for _, tuple := range tuples {
-		if !strings.Contains(cause, tuple) || !strings.Contains(drawn, tuple) {
-			t.Errorf("%s is missing:\n%s\n%s", tuple, cause, drawn)
+		if !strings.Contains(cause, tuple) {
+			t.Errorf("%s is missing:\n%s", tuple, cause)
 		}
 	}
 	if generatedName.MatchString(cause) {
 		t.Errorf("a generated relation is visible:\n%s", cause)
 	}
-	for _, height := range []float64{1, 0}[:volume.Of(1, 2)] { // the most folded diagram, then the default
+	var told *story.Story
+	for _, height := range []float64{1, 0}[:volume.Of(1, 2)] { // the shortest figures, then the default
 		e, err := causes.Explain(t.Context(), q, scenario, height)
 		if err != nil {
 			t.Fatal(err)
 		}
+		told = e.Story
 		for _, p := range e.Check(t.Context()) {
 			t.Errorf("%s: %s\n%s", p.Kind, p.Detail, cause)
 		}
 	}
-	return &account{cause, figure, spaceTimeOf(t, q, scenario, why.Summary)}
+	return &account{cause, figure, spaceTimeOf(t, q, scenario, told)}
 }
 
 func explainProgram(t *testing.T, files fs.FS, name string) *account {
@@ -195,29 +184,6 @@ func TestCausesShowTheBug(t *testing.T) {
 		}
 	}
 	sizes.check(t)
-}
-
-// Rounds with folded messages are not marked as idle, and a run with an input is not failure-free.
-func TestDiagramsOfCausesAreTrue(t *testing.T) {
-	titles := func(s *scene.Scene) (text string) {
-		for _, it := range s.Items {
-			text += it.Title + "\n"
-			for _, shape := range it.Shapes {
-				if label, ok := shape.(scene.Text); ok {
-					text += label.String + "\n"
-				}
-			}
-		}
-		return text
-	}
-	busy := explainProgram(t, os.DirFS("testdata/causes"), "deciding/busy_rounds.ded")
-	if text := titles(busy.run); strings.Count(text, "→ a@19") != 3 || busy.run.H > 150*millimetre {
-		t.Errorf("want three votes within 150 mm:\n%s", text)
-	}
-	text := titles(explainProgram(t, os.DirFS("testdata/causes"), "deciding/input_only.ded").figure)
-	if !strings.Contains(text, "run with 1 input") {
-		t.Errorf("wrong heading:\n%s", text)
-	}
 }
 
 // The invariant counts copies in a premise, and the bug is that one of them disappears.

@@ -25,30 +25,35 @@ type Picture struct {
 	// a violation.
 	Show *view.Selection
 
-	// AllMessages also draws a counterexample's retransmissions and irrelevant self-messages. The
+	// AllMessages also draws the messages on which a violation does not depend. The
 	// diagram still ends at the violation, unless Diagram.Times selects other times.
 	AllMessages bool
 	// Edits, if not nil, hide, rename and annotate parts of the figure.
 	Edits *view.Edits
 	// LDFI, if not nil, draws a lineage in the style of the LDFI paper.
 	LDFI *view.LDFIStyle
+	// Style selects how Draw draws the run. Rounds are the columns of a view.StateTable; by default
+	// it shows the rounds after the most important changes.
+	Style  view.RunStyle
+	Rounds []int
+	// Against, if not nil, is a fixed program. The figure of a violation then marks the deciding
+	// step, if [Question.Against] finds one, and Difference compares with the run of the fix.
+	Against *Program
 
 	Diagram lamport.Options // options for the space-time diagram
 	Lineage lineage.Options // options for the lineage diagram
 }
 
-// Draw draws the run of a scenario as a space-time diagram, which viz/svg, viz/pdf, viz/png,
-// viz/tikz and viz/dot can write. It fails like Run.
+// Draw draws the run of a scenario: by default a violation as a step chart, and any other run as a
+// Lamport diagram. viz/svg, viz/pdf, viz/png, viz/tikz and viz/dot write it. It fails like Run.
 func (q *Question) Draw(ctx context.Context, sc Scenario, p Picture) (*scene.Scene, error) {
 	p.LDFI = nil
-	if x, err := q.Run(ctx, sc); err == nil && len(x.Violated) > 0 &&
-		p.Title == nil && p.Diagram.Width > 0 && !p.Diagram.Neutral && !p.Difference {
-		name := strings.ReplaceAll(q.Program.Name(), "$", `\$`) // a file name is not math
-		p.Title = new(name + ": counterexample")                // the diagram shows the faults and inputs
-	}
 	s, err := q.subject(ctx, sc, p)
 	if err != nil {
 		return nil, err
+	}
+	if len(s.Run.Violated) > 0 && p.Title == nil && p.Diagram.Width > 0 && !p.Diagram.Neutral && !p.Difference {
+		s.Title = q.Program.Name() + ": counterexample" // the diagram shows the faults and inputs
 	}
 	// The concrete run is enough here, and evaluating all executions can take minutes.
 	s.Space = view.NoSpace
@@ -98,6 +103,9 @@ func (q *Question) DrawPair(ctx context.Context, sc Scenario, p Picture, goals .
 	}, func(style scene.Style) *scene.Scene {
 		half := p
 		half.Title, half.Diagram.Style, half.Difference = &titles[1], style, false
+		if p.LDFI != nil {
+			half.Style = view.LamportDiagram // as in the paper
+		}
 		return keep(q.Draw(ctx, sc, half))
 	})
 	if failed != nil {
@@ -120,6 +128,12 @@ func (q *Question) subject(ctx context.Context, sc Scenario, p Picture) (s view.
 	if s.Run, err = q.Run(ctx, sc); err != nil {
 		return s, err
 	}
+	s.Style, s.Rounds = p.Style, p.Rounds
+	if p.Against != nil && len(s.Run.Violated) > 0 {
+		if _, s.Fixed, err = q.against(ctx, sc, p.Against); err != nil {
+			return s, err
+		}
+	}
 	title := func(x *Execution) string {
 		if p.Title != nil {
 			return *p.Title
@@ -134,7 +148,7 @@ func (q *Question) subject(ctx context.Context, sc Scenario, p Picture) (s view.
 		s.Free, err = q.Run(ctx, inputs)
 		return s, err
 	}
-	if !p.Difference || p.LDFI != nil {
+	if !p.Difference || p.LDFI != nil || p.Against != nil {
 		return s, nil
 	}
 	if s.Free, err = q.Run(ctx, nil); err != nil {

@@ -31,6 +31,7 @@ func TestDrawMarksDecisions(t *testing.T) {
 	q := libraryQuestion(t, "commit/3pc")
 	marks := func(p molly.Picture) (violating, others []string) {
 		faults := molly.Scenario{failure.Omit("C", "a", 3), failure.CrashAt("C", 6)}
+		p.Style = view.LamportDiagram
 		s, err := q.Draw(t.Context(), faults, p)
 		if err != nil {
 			t.Fatal(err)

@@ -34,7 +34,8 @@ import (
 //go:embed internal/tolerance/*[^t].go internal/tolerance/*[^s]t.go playground/engine/*[^t].go
 //go:embed playground/engine/*[^s]t.go playground/wasm/*[^t].go history/*[^t].go
 //go:embed internal/front/render/*/*[^t].go internal/front/render/*/*[^s]t.go
-//go:embed internal/front/verification/*[^t].go
+//go:embed internal/front/verification/*[^t].go internal/story/*[^t].go internal/story/*[^s]t.go
+//go:embed internal/story/against.go against.go viz/internal/figure/*[^s]t.go export/*/against.go
 var engineSource embed.FS
 
 // EngineSource returns the source files from which package playground compiles its WebAssembly

@@ -11,7 +11,7 @@ import (
 	"molly/internal/dev/scenes"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
-	"molly/provenance"
+	"molly/internal/story"
 	"molly/verify/expect"
 	"molly/viz/lamport"
 	"molly/viz/lineage"
@@ -117,6 +117,10 @@ func faultsShown(t *testing.T, name string, s *scene.Scene, faults failure.Scena
 	for _, f := range faults {
 		shown := slices.ContainsFunc(s.Items, func(it scene.Item) bool {
 			switch {
+			case slices.ContainsFunc(it.Data, func(a scene.Attribute) bool {
+				return a.Name == "faults" && strings.Contains(a.Value, f.String())
+			}):
+				return true // in a step chart
 			case f.Kind == failure.Crash:
 				return it.Class == "crash" && it.Title == fmt.Sprintf("† %s@%d", f.Node, f.Time)
 			case f.Kind == failure.Outage:
@@ -152,7 +156,7 @@ func faultsNamed(t *testing.T, name string, s *scene.Scene, faults failure.Scena
 
 // spaceTimeOf draws a counterexample for a column, and checks that the diagram is readable and has
 // every fault, input and conflicting tuple.
-func spaceTimeOf(t *testing.T, q *molly.Question, faults failure.Scenario, why *provenance.Summary) *scene.Scene {
+func spaceTimeOf(t *testing.T, q *molly.Question, faults failure.Scenario, why *story.Story) *scene.Scene {
 	t.Helper()
 	name, style := fmt.Sprint(q.Program.Name(), faults), scene.Style{Width: 84 * millimetre}
 	s, err := q.Draw(t.Context(), faults, molly.Picture{Diagram: lamport.Options{Style: style}})
@@ -162,15 +166,8 @@ func spaceTimeOf(t *testing.T, q *molly.Question, faults failure.Scenario, why *
 	readable(t, name, s, style.Width)
 	faultsShown(t, name, s, faults)
 	for _, c := range why.Conflict {
-		if c.Relation == why.Program.Crash || c.Equal(why.Violated.Fact) {
-			continue
-		}
-		relation := why.Program.SourceName(c.Relation)
-		if !slices.ContainsFunc(s.Items, func(it scene.Item) bool {
-			marked := it.Class == "change violating" || strings.HasPrefix(it.Title, "why(")
-			return marked && strings.Contains(it.Title, relation)
-		}) {
-			t.Errorf("%s: the conflicting %s has no mark", name, why.Program.FormatFact(c.Fact))
+		if !strings.Contains(s.Title, q.Datalog().SourceName(c.Relation)) {
+			t.Errorf("%s: the conflicting %s has no mark", name, q.Datalog().FormatFact(c.Fact))
 		}
 	}
 	return s

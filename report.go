@@ -31,6 +31,8 @@ type ReportOptions struct {
 	Coverage *coverage.Result
 	// Tolerance, if set, adds the result of [Program.Tolerance] to the page.
 	Tolerance *Tolerance
+	// Against, if set, is a fixed program with which each counterexample is compared.
+	Against *Program
 	// KnownOnly explains executions from cached evaluations only.
 	KnownOnly bool
 
@@ -90,9 +92,19 @@ func (q *Question) Report(ctx context.Context, folder string, v *Verdict, o Repo
 	if o.Tolerance != nil {
 		table = &report.Tolerance{Table: o.Tolerance, Command: text.Tolerated{Subject: subject, Table: o.Tolerance}.Command}
 	}
+	var against func(failure.Scenario) (*Execution, string, error)
+	if o.Against != nil {
+		against = func(sc failure.Scenario) (*Execution, string, error) {
+			result, fixed, err := q.against(ctx, sc, o.Against)
+			if err != nil {
+				return nil, "", err
+			}
+			return fixed, result.String(), nil
+		}
+	}
 	return w.Fill(ctx, report.Search{
 		Source: source, Program: q.Program.Program, Outcomes: q.Outcomes, Seed: o.Search.Seed, Verdict: v, Warnings: o.Warnings,
-		Coverage: o.Coverage, Tolerance: table,
+		Coverage: o.Coverage, Tolerance: table, Against: against,
 		Command: subject.SearchCommand(o.Search),
 		Replay:  func(sc failure.Scenario) string { return subject.Command("run", sc) },
 	}, runs, bounds)

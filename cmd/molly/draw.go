@@ -29,6 +29,9 @@ type drawFlags struct {
 	times          flagvalue.Times
 	lineage        lineageFlags
 	edits          editFlags
+	style          string
+	rounds         []int
+	against        againstFlag
 	stored         string // the name of a figure in the spec
 	figure         cli.FigureFlags
 }
@@ -42,7 +45,7 @@ func (t *tool) newDrawCommand() (*cobra.Command, *drawFlags) {
 	var f drawFlags
 	c := &cobra.Command{
 		Use:   "draw FILE…",
-		Short: "Draw a space-time diagram or a lineage graph",
+		Short: "Draw a run, its state or the lineage of a tuple",
 		Args:  needsFiles,
 		RunE: func(c *cobra.Command, files []string) error {
 			if c.Flags().Changed("figure") {
@@ -55,12 +58,18 @@ func (t *tool) newDrawCommand() (*cobra.Command, *drawFlags) {
 	flags := c.Flags()
 	flags.BoolVar(&f.counterexample, "counterexample", false, "draw the counterexample that molly verify finds")
 	flags.BoolVar(&f.failureFree, "failure-free", false, "draw the failure-free run (default)")
-	flags.BoolVar(&f.difference, "difference", false, "compare with the failure-free run")
+	flags.BoolVar(&f.difference, "difference", false, "compare with the failure-free run, or with the run of --against")
 	flags.BoolVar(&f.arguments, "arguments", false, "include arguments in message labels")
 	flags.Var(&f.times, "times", "time range to draw, such as 3..9; all includes idle rounds and those after the conflict")
 	flagvalue.Complete(c, "times", "all")
 	kinds := []string{"relevant", "all", "lineage"}
 	flagvalue.Among(c, &f.only, "only", "messages to draw", kinds, kinds...)
+	styles := []string{"default", "steps", "lamport", "table", "ldfi"}
+	flagvalue.Among(c, &f.style, "style", "a step chart, a Lamport diagram, a state table, or a lineage as in the LDFI paper",
+		styles, styles...)
+	flags.IntSliceVar(&f.rounds, "rounds", nil, "with --style table, the `rounds` to show, such as 3,7,10")
+	flagvalue.Complete(c, "rounds")
+	f.against.register(c)
 	f.show.register(c)
 	f.lineage.register(c)
 	f.edits.register(c)
@@ -96,6 +105,14 @@ func (t *tool) draw(c *cobra.Command, f *drawFlags, files []string) error {
 	if err := f.edits.resolve(e); err != nil {
 		return err
 	}
+	for _, round := range f.rounds {
+		if round < 1 || round > e.Spec.EOT {
+			return usageError("--rounds: time %d is outside the run, which lasts from 1 to %d", round, e.Spec.EOT)
+		}
+	}
+	if err := f.against.load(t, f.sources); err != nil {
+		return err
+	}
 	if f.counterexample {
 		found, err := e.findCounterexample(c)
 		if err != nil {
@@ -112,6 +129,11 @@ func (t *tool) draw(c *cobra.Command, f *drawFlags, files []string) error {
 		if _, err := e.execute(ctx, nil); err != nil {
 			return err
 		}
+	}
+	if err := f.against.noteProblem(ctx, e, scenario); errors.Is(err, view.ErrNothingViolated) {
+		return usageError("--against: this run has no violation; add --counterexample")
+	} else if err != nil {
+		return err
 	}
 	how := f.options(c)
 	picture, err := f.picture(ctx, e.Question, scenario, how, goals)
@@ -138,20 +160,34 @@ func (t *tool) draw(c *cobra.Command, f *drawFlags, files []string) error {
 	return nil
 }
 
+var runStyles = map[string]view.RunStyle{"steps": view.StepChart, "lamport": view.LamportDiagram, "table": view.StateTable}
+
 // check rejects flags that contradict each other.
 func (f *drawFlags) check(c *cobra.Command) error {
 	faults := f.faults.Given()
+	f.lineage.ldfi = f.style == "ldfi"
+	ofRun := runStyles[f.style] != view.AutomaticStyle
 	switch {
+	case f.rounds != nil && f.style != "table":
+		return usageError("--rounds requires --style table")
+	case ofRun && f.lineage.goal != "" && !f.lineage.pair:
+		return usageError("--style %s cannot be combined with --lineage, unless --pair draws both", f.style)
+	case f.difference && f.against.file == "" && ofRun && f.style != "lamport":
+		return usageError("--difference with --style %s requires --against", f.style)
+	case f.against.file != "" && (f.style == "lamport" || f.lineage.ldfi || f.lineage.goal != "" && !f.lineage.ofSteps(c)):
+		return usageError("--against requires a step chart, a state table or the default diagram of --lineage violation")
+	case f.against.file != "" && f.difference && f.lineage.goal != "":
+		return usageError("--against with --difference cannot be combined with --lineage")
 	case f.counterexample && faults:
 		return usageError("--counterexample cannot be combined with fault flags such as --omit and --crash")
 	case f.failureFree && (faults || f.counterexample):
 		return usageError("--failure-free cannot be combined with --omit, --crash or --counterexample")
-	case f.difference && !faults && !f.counterexample:
+	case f.difference && !faults && !f.counterexample && f.against.file == "":
 		return usageError("--difference requires a run with faults: add --omit, --crash or --counterexample")
 	case f.lineage.pair: // the second half uses the flags of space-time diagrams
 	case f.lineage.goal != "" && c.Flags().Changed("only"):
 		return usageError("--only cannot be combined with --lineage")
-	case f.lineage.goal != "" && c.Flags().Changed("show"):
+	case f.lineage.goal != "" && c.Flags().Changed("show") && (f.difference || !f.lineage.ofSteps(c)):
 		return usageError("--show cannot be combined with --lineage")
 	case f.lineage.goal != "" && f.arguments:
 		return usageError("--arguments cannot be combined with --lineage")
@@ -182,6 +218,8 @@ func (e *session) findCounterexample(c *cobra.Command) (*verify.Verdict, error) 
 // smaller suggests a flag that shrinks the figure.
 func (f *drawFlags) smaller() string {
 	switch {
+	case f.style == "table":
+		return "--rounds and --show select fewer columns and rows"
 	case f.lineage.goal == "":
 		return "--only lineage draws fewer messages"
 	case f.lineage.lanes:
@@ -198,6 +236,7 @@ func (f *drawFlags) smaller() string {
 func (f *drawFlags) options(c *cobra.Command) molly.Picture {
 	style, height := f.figure.Style(c), f.figure.Height.Points
 	how := molly.Picture{Difference: f.difference, Show: f.show.selection, Edits: &f.edits.Edits, AllMessages: f.only == "all"}
+	how.Style, how.Rounds, how.Against = runStyles[f.style], f.rounds, f.against.program
 	if c.Flags().Changed("title") {
 		how.Title = &f.figure.Title
 	}
@@ -240,6 +279,11 @@ func (f *drawFlags) picture(ctx context.Context, q *molly.Question, sc failure.S
 
 // drawFound draws a counterexample, or reports that there is none.
 func (e *session) drawFound(ctx context.Context, f *cli.DrawFlag, found *failure.Scenario) error {
+	return e.drawAgainst(ctx, f, found, nil)
+}
+
+// drawAgainst is drawFound with a fixed spec, which may be nil.
+func (e *session) drawAgainst(ctx context.Context, f *cli.DrawFlag, found *failure.Scenario, fix *molly.Program) error {
 	if !f.Requested() {
 		return nil
 	}
@@ -248,7 +292,7 @@ func (e *session) drawFound(ctx context.Context, f *cli.DrawFlag, found *failure
 		return nil
 	}
 	draw := func(style scene.Style) (*scene.Scene, error) {
-		return e.Draw(ctx, *found, molly.Picture{Diagram: lamport.Options{Style: style, Height: f.Height.Points}})
+		return e.Draw(ctx, *found, molly.Picture{Against: fix, Diagram: lamport.Options{Style: style, Height: f.Height.Points}})
 	}
 	picture, err := draw(f.Style())
 	if err != nil {

@@ -17,10 +17,11 @@ func TestPicturesInOtherFonts(t *testing.T) {
 	folder := t.TempDir()
 	var page bytes.Buffer
 	page.WriteString(`<!DOCTYPE html><meta charset="utf-8"><p id="name">pictures</p>`)
+	page.WriteString(`<style>svg { width: 1200px; height: auto }</style>`) // or the boxes of texts are rounded to pixels
 	for _, args := range [][]string{
 		{"draw", "replication/kafka-0.8", "--counterexample", "--width", "84mm"},
 		{"draw", "replication/kafka-0.8", "--counterexample", "--lineage", "violation", "--width", "84mm"},
-		{"draw", "delivery/retry", "--counterexample", "--arguments"},
+		{"draw", "delivery/retry", "--counterexample", "--arguments", "--style", "lamport"},
 	} {
 		var stdout, stderr bytes.Buffer
 		if code := run(append(args, "-o", "-", "--format", "svg"), nil, &stdout, &stderr); code != exitOK {

@@ -23,12 +23,14 @@ type editFlags struct {
 
 func (f *editFlags) register(c *cobra.Command) {
 	flags := c.Flags()
-	flags.StringSliceVar(&f.Hide, "hide", nil, "leave out this `relation`; '*' hides all that are not kept (repeatable)")
-	flags.StringSliceVar(&f.Keep, "keep", nil, "draw the messages and state changes of this `relation` (repeatable)")
+	flags.StringSliceVar(&f.Hide, "hide", nil, "leave out this `relation`, or its steps as in --mark; '*' hides all that are not kept (repeatable)")
+	flags.StringSliceVar(&f.Keep, "keep", nil, "draw the messages and state changes of this `relation`, or its steps as in --mark (repeatable)")
+	flags.StringSliceVar(&f.Mark, "mark", nil, "add and emphasize `steps`: [NODE:]RELATION[@ROUND[..ROUND]], such as vote@3 (repeatable)")
+	flags.BoolVar(&f.Number, "number", false, "number the steps of a counterexample, or only the marked ones")
 	flags.StringArrayVar(&f.renames, "rename", nil, "label a node, relation or value: `NAME=LABEL`, such as 'a=$p_1$' (repeatable)")
 	flags.StringSliceVar(&f.Order, "order", nil, "put these `nodes` first, from left to right")
 	flags.StringArrayVar(&f.notes, "note", nil, "annotate an event: `NODE@TIME=TEXT`, such as 'b@3=votes again' (repeatable)")
-	for _, name := range []string{"hide", "keep", "rename", "order", "note"} {
+	for _, name := range []string{"hide", "keep", "mark", "rename", "order", "note"} {
 		flagvalue.Complete(c, name)
 	}
 }

@@ -31,8 +31,6 @@ func (f *lineageFlags) register(c *cobra.Command) {
 	flags.IntVar(&f.fold, "fold", lineage.Readable, "collapse the lineage graph to about `N` boxes")
 	flags.BoolVar(&f.full, "full", false, "draw the complete lineage graph")
 	flagvalue.Complete(c, "lineage", violation)
-	flagvalue.Among(c, &f.ldfi, "style", "lineage style; ldfi draws only tuples, as in the LDFI paper",
-		[]string{"default", "ldfi"}, false, true)
 	flags.IntVar(&f.support, "support", 1, "with --style ldfi, highlight the `N`th smallest support (0: none)")
 	flags.BoolVar(&f.pair, "pair", false, "draw the lineage and the space-time diagram in one figure")
 	flagvalue.Complete(c, "support")
@@ -42,7 +40,7 @@ func (f *lineageFlags) register(c *cobra.Command) {
 func (f *lineageFlags) check(c *cobra.Command) error {
 	f.rules = c.Flags().Changed("fold")
 	for _, flag := range []string{"lanes", "fold", "full", "style", "support", "pair"} {
-		if c.Flags().Changed(flag) && f.goal == "" {
+		if c.Flags().Changed(flag) && f.goal == "" && (flag != "style" || f.ldfi) {
 			return usageError("--%s requires --lineage", flag)
 		}
 	}
@@ -57,6 +55,11 @@ func (f *lineageFlags) check(c *cobra.Command) error {
 		f.fold = 0
 	}
 	return nil
+}
+
+// ofSteps reports whether the flags select the lineage of a violation's selected steps.
+func (f *lineageFlags) ofSteps(c *cobra.Command) bool {
+	return f.goal == violation && !f.ldfi && !f.lanes && !f.full && !c.Flags().Changed("fold") && !c.Flags().Changed("order")
 }
 
 // parse returns the goal, or nil for the violation.

@@ -44,9 +44,12 @@ func (f *showFlag) resolve(p *datalog.Program) error {
 	return nil
 }
 
+// drawnChanges are the classes of the items that can show state.
+var drawnChanges = []string{"change", "value", "step"}
+
 // noteEmpty explains a diagram in which the selected relations leave no mark.
 func (f *showFlag) noteEmpty(e *session, picture *scene.Scene) {
-	isChange := func(it scene.Item) bool { return strings.HasPrefix(it.Class, "change") }
+	isChange := func(it scene.Item) bool { return slices.Contains(drawnChanges, strings.Fields(it.Class + " none")[0]) }
 	if f.selection != nil && f.selection.Relations != nil && !slices.ContainsFunc(picture.Items, isChange) {
 		e.note("nothing-drawn", "%s", "--show: no node gains or loses a tuple of "+
 			strings.Join(f.names, " or ")+" in the rounds drawn")

@@ -25,6 +25,8 @@ func TestFiguresInArticle(t *testing.T) {
 		{"figure", "draw agreement/raft-forgets --counterexample --width 84mm" + math},
 		{"figure", "draw commit/3pc --eot 9 --eff 7 --crashes 0 --no-loss --delay 2 --counterexample --width 84mm --font serif"},
 		{"figure", "draw commit/2pc --counterexample --lineage violation --width 84mm --mono --rename 'C=$\\mathcal{C}$'"},
+		{"figure", "draw agreement/raft-forgets --counterexample --style table --width 84mm --neutral"},
+		{"figure*", "draw delivery/simple --counterexample --against delivery/retry --difference --number --width 178mm"},
 		{"figure", `draw delivery/redun --eot 4 --lineage 'log("b", _)' --style ldfi --support 5 --width 84mm` + math},
 		{"figure*", "draw delivery/retry --counterexample --lineage violation --style ldfi --pair --width 178mm" + math},
 	} {

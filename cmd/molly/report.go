@@ -28,6 +28,7 @@ type reportFlags struct {
 	dir       string
 	limit     int
 	prototype bool
+	against   againstFlag
 }
 
 func (t *tool) reportCommand() *cobra.Command {
@@ -38,6 +39,7 @@ func (t *tool) reportCommand() *cobra.Command {
 	flags.IntVar(&f.limit, "limit", molly.DefaultReported, "show at most `N` executions")
 	flagvalue.Among(c, &f.prototype, "format",
 		"output format: an HTML page, or the file layout of the Molly prototype", []string{"html", "molly"}, false, true)
+	f.against.register(c)
 	f.registerSearch(c)
 	f.registerStrategy(c, "show one counterexample from each group of symmetric counterexamples")
 	completeDirectory(c, "output")
@@ -57,6 +59,13 @@ func (t *tool) report(c *cobra.Command, f *reportFlags, files []string) error {
 	if err != nil {
 		return err
 	}
+	if f.prototype && f.against.file != "" {
+		return usageError("--against cannot be combined with --format molly")
+	}
+	if err := f.against.load(t, f.sources); err != nil {
+		return err
+	}
+	page.against = f.against.program
 	f.options.All = true
 	if err := f.checkListing(); err != nil {
 		return usageError("%v", err)
@@ -111,6 +120,7 @@ type pageFlag struct {
 	written    sample.Result
 	coverage   *coverage.Result // shown on the page, if set
 	tolerance  *molly.Tolerance // likewise
+	against    *molly.Program   // a fixed spec to compare counterexamples with
 }
 
 func (f *pageFlag) register(c *cobra.Command, what string) {
@@ -172,7 +182,7 @@ func (f *pageFlag) write(ctx context.Context, e *session, o verify.Options, v *v
 	f.written, err = e.Report(ctx, f.dir, v, molly.ReportOptions{
 		Limit: f.limit, Prototype: f.prototype, Log: log, Search: o, Warnings: e.warnings, KnownOnly: f.cachedOnly,
 		Progress: func(number, of int) { p.Say(fmt.Sprintf("writing execution %d of %d", number, of)) },
-		Large:    e.warnLarge, Begun: e.Backstop.Unfinished, Coverage: f.coverage, Tolerance: f.tolerance,
+		Large:    e.warnLarge, Begun: e.Backstop.Unfinished, Coverage: f.coverage, Tolerance: f.tolerance, Against: f.against,
 	})
 	switch {
 	case isError[*atomicfile.Refused](err):

@@ -228,7 +228,8 @@ func TestOutputFitsSchema(t *testing.T) {
 	j.encode(t, "verify", wire.Verify{
 		Schema: wire.Schema, Verdict: "counterexample", Spec: wire.NewSpec(failure.Spec{EOT: 9}, []string{"a"}),
 		Scenarios: "1", Combinations: "1", JudgedAt: "every time", MinimalUntil: 7, Warnings: []wire.Diagnostic{},
-		Cause: &wire.Cause{Conflict: []wire.CauseTuple{}, Steps: []wire.CauseStep{{Kind: "expired", ReplacedBy: "p(1)", Replaces: "p(0)"}}, Omitted: 1},
+		Against: &wire.Against{Spec: "fixed.ded", Inapplicable: "no such input", Violated: "never()", Bug: []string{"stores p(1)"}, On: []string{"q(1)"}},
+		Cause:   &wire.Cause{Conflict: []wire.CauseTuple{}, Steps: []wire.CauseStep{{Kind: "expired", ReplacedBy: "p(1)", Replaces: "p(0)"}}, Omitted: 1},
 	})
 	j.encode(t, "live", wire.Live{
 		Schema: wire.Schema, Verdict: "failed", Search: &wire.LiveSearch{Strategy: "random", Notes: []string{}, Stable: &wire.LiveQuantiles{}, Assertions: map[string]bool{"a": true}},
@@ -360,6 +361,7 @@ var rare = map[string]string{
 const unusual = `
 verify agreement/paxos-forgets --json
 verify fifo.ded --json
+verify delivery/simple --against delivery/retry --json
 explain delivery/simple --omit a:b:1 --omit b:c:1 --json
 verify agreement/raft --eot 3 --eff 2 --json
 perf randtree --train 0 --runs 20 --save-baseline baseline.json --json

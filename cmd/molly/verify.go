@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"molly"
 	"molly/internal/base/numeral"
 	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
@@ -29,6 +30,7 @@ type verifyFlags struct {
 	picture     cli.DrawFlag
 	page        pageFlag
 	path        traceFlags
+	against     againstFlag
 
 	found *report // the result, which watch compares with the previous one
 }
@@ -53,6 +55,7 @@ func (t *tool) verifyCommand() *cobra.Command {
 	flags.BoolVar(&f.diagram, "diagram", false,
 		"print the message diagram even if the output exceeds 40 lines")
 	flags.BoolVar(&f.verbose, "verbose", false, "print every step of the cause with its rule and premises")
+	f.against.register(c)
 	f.certificate.register(c)
 	f.picture.Register(c, "the counterexample")
 	f.picture.RegisterSize(c)
@@ -80,6 +83,13 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 	if err := cmp.Or(f.certificate.validate(), f.picture.Validate(), f.page.validate()); err != nil {
 		return err
 	}
+	if f.against.file != "" && f.options.All {
+		return usageError("--against cannot be combined with --all; molly report --against compares several counterexamples")
+	}
+	if err := f.against.load(t, f.sources); err != nil {
+		return err
+	}
+	f.page.against = f.against.program
 	f.options.IgnoreNegation = f.options.IgnoreNegation && f.options.Strategy == verify.LDFI
 	f.options.Earliest = !f.allRounds
 	if f.picture.Style().Width > 0 && !f.picture.Requested() {
@@ -89,7 +99,7 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 	}
 	f.warnUnused(c, e)
 	r := &report{session: e, options: f.options, strict: f.strict, diagram: f.diagram, certificate: f.certificate}
-	r.verbose = f.verbose
+	r.verbose, r.against = f.verbose, f.against.program
 	if f.options.All && t.Output.Format != cli.SARIF {
 		r.list = &listing{report: r, json: f.sources.json}
 		r.options.Progress = r.list.onEvent
@@ -116,7 +126,7 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 	if err := r.certificate.write(shown, e, r.result()); err != nil {
 		return err
 	}
-	if err := e.drawFound(shown, &f.picture, firstFound(r.verdict)); err != nil {
+	if err := e.drawAgainst(shown, &f.picture, firstFound(r.verdict), r.against); err != nil {
 		if shown.Err() == nil {
 			return err
 		}
@@ -209,6 +219,7 @@ type report struct {
 
 	list        *listing // nil without --all
 	certificate certificate
+	against     *molly.Program // nil without --against
 }
 
 // code returns the exit code.

@@ -80,6 +80,7 @@ func (r *report) json(ctx context.Context) error {
 		}
 	}
 	out := r.outcome.Document(ctx, why)
+	out.Against = (*wire.Against)(why.Against)
 	out.Certificate, out.Warnings = r.certificate.json(), wire.Diagnostics(r.Raise(r.warnings))
 	return wire.Encode(&r.Out, out)
 }
@@ -115,6 +116,9 @@ func (r *report) explained(ctx context.Context) (why text.Explained, err error) 
 		why, err = r.Summarized(ctx, r.verdict)
 	}
 	why.Verbose = r.verbose
+	if err == nil && r.against != nil && len(r.verdict.Findings) > 0 {
+		why.Against, err = r.Against(ctx, r.verdict.Findings[0].Scenario, r.against)
+	}
 	if err != nil && ctx.Err() != nil {
 		why.Unexplained, err = classify(context.Cause(ctx)).Text+" before the cause was found; run molly explain", nil
 	}

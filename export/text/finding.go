@@ -33,6 +33,8 @@ type Explained struct {
 	Summary *provenance.Summary
 	// Verbose prints every step of the summary with its rule and premises instead of the outline.
 	Verbose bool
+	// Against, if not nil, compares the counterexample with a fixed spec.
+	Against *Against
 }
 
 const (
@@ -70,6 +72,9 @@ func (p *printer) finding(s Subject, f verify.Finding, why Explained, room int) 
 		section("Cause", why.Summary.Timeline(math.MaxInt))
 	} else if why.Summary != nil {
 		section("Cause", why.Summary.Cause())
+	}
+	if why.Against != nil {
+		section("Against the fix", why.Against.String())
 	}
 	section("Note", separation(cmp.Or(why.Run, f.Run)))
 	if always := why.Reason != nil || why.Summary == nil; why.Run != nil && (always || room > headingLines) {

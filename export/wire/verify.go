@@ -40,6 +40,8 @@ type Verify struct {
 	Groups         *int            `json:"groups,omitempty"` // with --group: the number of groups of symmetric counterexamples, one per earlier line
 	// how the counterexample violates the invariant; omitted with --all
 	Cause *Cause `json:"cause,omitempty"`
+	// Against is present with --against and a counterexample.
+	Against *Against `json:"against,omitempty"`
 	// if a search with --all is incomplete, all minimal counterexamples with fewer faults than this
 	// are listed
 	AllBelow *int `json:"all_below,omitempty"`

@@ -18,13 +18,13 @@ func (d *diagram) arrowStyle(a *arrow) (scene.Pen, string) {
 	case a.lost && a.faint && a.ending == viz.AfterEnd:
 		return faintDashes, "still in flight"
 	case a.lost && a.faint:
-		return faintDashes, "lost, but not decisive"
+		return faintDashes, "other lost message"
 	case a.ending == viz.AfterEnd:
 		return scene.Pen{Colour: d.palette.Late, Width: 1.3}, "still in flight"
 	case a.lost:
 		return scene.Pen{Colour: d.palette.Lost, Width: 1.1, Dash: []float64{3, 2}}, "lost"
 	case a.faint:
-		return scene.Pen{Colour: d.palette.Faint, Width: 0.7}, "not decisive"
+		return scene.Pen{Colour: d.palette.Faint, Width: 0.7}, "other message"
 	case a.copied:
 		return scene.Pen{Colour: d.palette.Late, Width: 1, Dash: []float64{7, 1.5}}, "duplicate"
 	case a.late > 0:

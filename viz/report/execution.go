@@ -2,6 +2,7 @@ package report
 
 import (
 	"fmt"
+	"strings"
 
 	"molly/datalog"
 	"molly/internal/base/numeral"
@@ -38,11 +39,20 @@ func (f *filler) execution(run sample.Run) (x Execution, err error) {
 	x.Trace = view.Trace(title, judged, graph)
 	if len(judged.Violated) > 0 {
 		x.Kind = Bad
-		if x.Explanation, err = view.Explain(f.ctx, judged, graph); err != nil {
+		subject, comparison := view.Subject{Run: judged}, ""
+		if f.Against != nil {
+			if subject.Fixed, comparison, err = f.Against(run.Scenario); err != nil {
+				return x, err
+			}
+		}
+		if x.Explanation, err = subject.Explain(f.ctx, graph); err != nil {
 			return x, err
 		}
 		x.Lineage.Whole = view.Lineage(title, judged.Run, graph)
 		x.Taught = violations(judged.Run.Program(), judged.Violated, x.Explanation.Conflict)
+		if comparison != "" {
+			x.Taught = append(x.Taught, strings.TrimSpace(comparison))
+		}
 		if err := f.lost(judged, &x); err != nil {
 			return x, err
 		}

@@ -22,6 +22,9 @@ type Search struct {
 	Coverage *coverage.Result
 	// Tolerance, if set, adds a section with the tolerance table.
 	Tolerance *Tolerance
+	// Against, if set, replays a counterexample on a fixed spec. It returns that run, or nil if it has
+	// no deciding step, and a description of the result.
+	Against func(failure.Scenario) (*verify.Judged, string, error)
 	// Command is the command line that repeats the search. Replay returns the command line that
 	// runs one scenario.
 	Command string

@@ -140,6 +140,7 @@ var special = map[rune]string{
 	'→': `$\rightarrow$`, '←': `$\leftarrow$`, '≤': `$\leq$`, '≥': `$\geq$`, '≠': `$\neq$`, '×': `$\times$`, '¬': `$\neg$`,
 	'…': `\ldots{}`, '·': `$\cdot$`, '†': `\dag{}`, '–': `--`, '−': `$-$`, '•': `$\bullet$`, '↑': `$\uparrow$`,
 	'∨': `$\vee$`, '∧': `$\wedge$`, '\u00a0': `~`, '′': `$'$`,
+	'“': "``", '”': `''`, '»': `$\gg$`, '↓': `$\downarrow$`, 'Δ': `$\Delta$`, '∞': `$\infty$`,
 }
 
 // escape quotes a text so that TeX typesets it literally.

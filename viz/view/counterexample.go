@@ -1,238 +1,108 @@
 package view
 
 import (
-	"fmt"
+	"context"
 	"slices"
-	"strings"
 
-	"molly/internal/base/numeral"
-	"molly/provenance"
-	"molly/viz"
+	"molly/datalog"
+	"molly/internal/base/within"
+	"molly/internal/story"
+	"molly/viz/internal/figure"
 	"molly/viz/lamport"
+	"molly/viz/lineage"
 	"molly/viz/scene"
 )
 
-// columnHeight is the height, in points, that a counterexample with a given width should not exceed.
-const columnHeight = 150 * 72 / 25.4
+// RunStyle is a way to draw a run.
+type RunStyle uint8
 
-// detail selects how much of a counterexample is drawn.
-type detail struct {
-	tuples  int  // the budget of the outline that supplies the state changes
-	context bool // draw messages outside the slice, faintly
-	compact bool // drop idle nodes and the invariant's tuples that hold
-	folded  bool // fold the messages that the outline does not show
-}
+// The styles.
+const (
+	// AutomaticStyle is a step chart for a violation, and a Lamport diagram for a whole run.
+	AutomaticStyle RunStyle = iota
+	StepChart
+	LamportDiagram
+	StateTable
+)
 
-// details are tried in order until the figure fits a column. Each has the deciding steps.
-var details = []detail{
-	{tuples: 30, context: true}, {tuples: 30}, {tuples: 30, compact: true}, {tuples: 20, compact: true},
-	{tuples: 20, compact: true, folded: true}, {tuples: 12, compact: true}, {tuples: 12, compact: true, folded: true},
-	{tuples: 6, compact: true, folded: true}, {tuples: 1, compact: true, folded: true},
-}
-
-// counterexample draws a violating run up to its conflict.
-func (s Subject) counterexample(f *focus, o lamport.Options) (best *scene.Scene) {
-	last := f.whole.Last
-	if !o.Every && o.Times == [2]int{} {
-		last = f.conflictTime()
+// tell selects the steps to draw: those of the first violation, or all if there is none.
+func (s Subject) tell(ctx context.Context, e *editor) (told *story.Story, err error) {
+	if len(s.Run.Violated) == 0 {
+		told, err = story.Whole(ctx, s.Run.Run)
+	} else if told, err = story.Tell(ctx, s.Run.Run, s.Run.Violated[0].Fact); err == nil && s.Fixed != nil {
+		told.Against(ctx, s.Fixed.Run)
 	}
-	if o.Width > 0 && o.Height == 0 {
-		o.Height = columnHeight
+	if err != nil {
+		return nil, err
 	}
-	f.neutral = o.Neutral
-	fitsWidth := func(picture *scene.Scene) bool { return picture.W <= o.Width+0.01 }
-	for _, d := range details {
-		d.context = d.context && !o.Strong
-		t := f.counterexample(s, last, d)
-		if faint := len(edited(t.Messages, func(m *viz.Message) bool { return m.Faint })); o.Width > 0 &&
-			d.context && !s.AllMessages && faint > max(3, len(t.Messages)/4) {
-			continue // in a column, that much context would bury the slice
-		}
-		picture := lamport.Draw(f.trace(t), o)
-		if o.Height <= 0 || s.AllMessages || (o.Width <= 0 || fitsWidth(picture)) && picture.H <= o.Height {
-			return picture
-		}
-		if best == nil || picture.W < best.W-0.01 || picture.W <= best.W+0.01 && picture.H < best.H {
-			best = picture
-		}
-	}
-	return best
-}
-
-// counterexample returns the trace up to a round, in some detail.
-func (f *focus) counterexample(s Subject, last int, d detail) viz.Trace {
-	p := f.run.Program()
-	outline := f.summary.Outline(provenance.OutlineOptions{
-		Lines: d.tuples, Tuples: d.tuples, Tuple: f.label, Hide: f.hiddenIn(p), Keep: f.keptIn(p), AllMessages: !d.folded,
-	})
-	t, omitted := f.relevant(last, d, outline)
-	if s.AllMessages {
-		t, omitted = f.whole, nil
-		f.distinguish(t.Messages, f.sent)
-	}
-	t.Inputs = edited(t.Inputs, func(in *viz.Input) bool { in.Text = terse(in.Text); return true })
-	t = until(t, last)
-	t.Changes = edited(t.Changes, func(c *viz.Change) bool { c.Text = terse(c.Text); return true })
-	if s.Show == nil {
-		t.Changes = f.changes(outline)
-	}
-	for _, fold := range outline.Folds {
-		if s.Show == nil || fold.Messages > 0 {
-			t.Folds = append(t.Folds, viz.Fold{First: fold.First, Last: fold.Last, Text: fold.Text, Messages: fold.Messages})
-		}
-	}
-	t = f.foldUnrelated(t, omitted)
-	if d.compact && !s.AllMessages {
-		t = f.compacted(t, outline)
-	}
-	if cells := f.unmarked(t.Changes); s.Show == nil && cells != nil {
-		t.Outcomes = append(slices.Clip(t.Outcomes), viz.Outcome{Name: map[bool]string{false: "why"}[f.neutral], Cells: cells})
-	}
-	return t
-}
-
-// foldUnrelated folds the rounds that have omitted messages and no drawn event, because a diagram
-// would mark them as idle.
-func (f *focus) foldUnrelated(t viz.Trace, omitted []viz.Message) viz.Trace {
-	busy := busyTimes(t)
-	for first := t.First; first <= t.Last; first++ {
-		last := first - 1
-		for last < t.Last && !busy[last+1] {
-			last++
-		}
-		var labels []string
-		for _, m := range omitted {
-			if first <= m.Sent && m.Sent <= last {
-				labels = append(labels, m.Label)
+	edit := story.Edit{Hide: selectors(e.Hide), Keep: selectors(e.Keep), Mark: selectors(e.Mark), AllMessages: s.AllMessages}
+	if s.Show != nil {
+		edit.State = []datalog.RelID{}
+		for _, r := range s.Show.Relations {
+			if !slices.Contains(edit.State, r) {
+				edit.State = append(edit.State, r)
 			}
 		}
-		if count := len(labels); count > 0 && last-first >= t.Quiet {
-			slices.Sort(labels)
-			text := numeral.And(slices.Compact(labels))
-			if !f.summary.Insufficient {
-				text += " (not needed)"
-			}
-			t.Folds, t.Omitted = append(t.Folds, viz.Fold{First: first, Last: last, Text: text, Messages: count}), t.Omitted-count
-		}
-		first = max(first, last)
 	}
-	slices.SortFunc(t.Folds, func(a, b viz.Fold) int { return a.First - b.First })
-	return t
+	told.Apply(edit)
+	return told, context.Cause(ctx)
 }
 
-// busyTimes marks the times that have a drawn event or lie in a fold.
-func busyTimes(t viz.Trace) map[int]bool {
-	busy := map[int]bool{}
-	for _, m := range t.Messages {
-		busy[m.Sent] = true
-		busy[m.Arrives] = busy[m.Arrives] || !m.Lost
-	}
-	for _, c := range t.Changes {
-		busy[c.Time] = true
-	}
-	for _, in := range t.Inputs {
-		busy[in.Time] = true
-	}
-	for _, c := range t.Crashes {
-		busy[c.Time] = true
-	}
-	for _, o := range slices.Concat(t.Outages, t.Pauses) {
-		busy[o.From], busy[o.Until] = true, true
-	}
-	for _, fold := range t.Folds {
-		for time := fold.First; time <= fold.Last; time++ {
-			busy[time] = true
+// selectors parses names that have passed Edits.Check.
+func selectors(names []string) (list []story.Selector) {
+	for _, name := range names {
+		if s, err := story.ParseSelector(name); err == nil {
+			list = append(list, s)
 		}
 	}
-	return busy
+	return list
 }
 
-// compacted drops the nodes without events and the invariant's tuples that hold.
-func (f *focus) compacted(t viz.Trace, outline *provenance.Outline) viz.Trace {
-	t.Outcomes = edited(t.Outcomes, func(o *viz.Outcome) bool {
-		o.Cells = mergeCells(edited(o.Cells, func(c *viz.Cell) bool { return c.Missing }))
-		return o.Cells != nil
-	})
-	active := slices.Clone(f.Order)
-	for _, m := range t.Messages {
-		active = append(active, m.From, m.To)
+func (s Subject) figureOptions(e *editor, style scene.Style, height float64) figure.Options {
+	o := figure.Options{Style: style, Height: height, Labels: e.Labels, Order: e.Order, Number: e.Number, Rounds: s.Rounds}
+	if s.Authored { // otherwise the figure itself states the violation and the faults
+		o.Title = e.heading(s.Title)
 	}
-	for _, fold := range outline.Folds {
-		for _, i := range fold.Steps {
-			active = append(active, f.summary.Steps[i].Node)
-		}
+	for _, n := range e.Notes {
+		o.Notes = append(o.Notes, figure.Note(n))
 	}
-	for _, o := range t.Outcomes {
-		for _, c := range o.Cells {
-			active = append(active, c.Node)
-		}
-	}
-	for _, c := range t.Changes {
-		active = append(active, c.Node)
-	}
-	for _, in := range t.Inputs {
-		active = append(active, in.Node)
-	}
-	for _, n := range f.Notes {
-		active = append(active, n.Node)
-	}
-	for _, fault := range f.run.Scenario {
-		active = append(active, fault.Node, fault.To)
-	}
-	if nodes := edited(t.Nodes, func(n *string) bool { return slices.Contains(active, *n) }); nodes != nil {
-		t.OmittedNodes, t.Nodes = len(t.Nodes)-len(nodes), nodes
-	}
-	return t
+	return o
 }
 
-// mergeCells replaces equal cells under several nodes with one, because their widths add up.
-func mergeCells(cells []viz.Cell) []viz.Cell {
-	nodes := map[string][]string{}
-	for _, c := range cells {
-		if c.Node != "" {
-			nodes[c.Text] = append(nodes[c.Text], c.Node)
-		}
+// steps draws a step chart or a state table, beside that of the fixed run if Difference is set.
+func (s Subject) steps(ctx context.Context, o lamport.Options) (*scene.Scene, error) {
+	e := s.editor()
+	told, err := s.tell(ctx, e)
+	if err != nil {
+		return nil, err
 	}
-	return edited(cells, func(c *viz.Cell) bool {
-		at, node := nodes[c.Text], c.Node
-		if len(at) < 2 || node == "" {
-			return true
+	options, draw := s.figureOptions(e, o.Style, o.Height), figure.Chart
+	options.Times, options.AllColumns, options.ChainsOnly = o.Times, o.Details, o.Strong
+	if s.Style == StateTable {
+		draw = figure.Table
+	}
+	return within.Context(ctx, func() *scene.Scene {
+		if !s.Difference || told.Decision == nil {
+			return e.formulas.Resolve(draw(told, options).Scene)
 		}
-		c.Node, c.Text = "", c.Text+" ("+strings.Join(at, ", ")+")"
-		return node == at[0]
+		told.Decision.Fixed.Apply(story.Edit{Hide: selectors(e.Hide)})
+		return e.formulas.Resolve(figure.BesideFix(told, options, draw))
 	})
 }
 
-// conflictTime returns the last round to draw: that of the first violation of never, or else EOT.
-func (f *focus) conflictTime() int {
-	violated := f.summary.Violated
-	if violated.Relation != f.run.Program().Never {
-		return f.whole.Last
+// violationLineage draws the selected steps as a graph.
+func (s Subject) violationLineage(ctx context.Context, e *editor, o lineage.Options) (*scene.Scene, error) {
+	told, err := s.tell(ctx, e)
+	if err != nil {
+		return nil, err
 	}
-	last := max(violated.Time, 2)
-	for _, n := range f.Notes {
-		last = max(last, n.Time)
-	}
-	return min(last, f.whole.Last)
+	return within.Context(ctx, func() *scene.Scene {
+		return figure.Lineage(told, s.figureOptions(e, o.Style, o.Height)).Scene
+	})
 }
 
-// until cuts a trace off after a round, and keeps the violations up to that round.
-func until(t viz.Trace, last int) viz.Trace {
-	outcomes := t.Outcomes
-	if last >= t.Last {
-		return t
-	}
-	t = t.Window(t.First, last)
-	t.Unfinished = true
-	t.Outcomes = edited(outcomes, func(o *viz.Outcome) bool {
-		o.Cells = edited(o.Cells, func(c *viz.Cell) bool {
-			time := 0
-			if i := strings.LastIndex(c.Text, violatedAt); i >= 0 {
-				fmt.Sscan(c.Text[i+len(violatedAt):], &time)
-			}
-			return c.Missing && 0 < time && time <= last
-		})
-		return o.Cells != nil
-	})
-	return t
+// drawsSteps reports whether a violation is drawn from the selected steps: the options request no
+// feature that only the rule/goal graph has.
+func drawsSteps(o lineage.Options) bool {
+	return o.Fold == lineage.Readable && !o.Rules && !o.Lanes
 }

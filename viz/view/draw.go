@@ -34,6 +34,12 @@ type Subject struct {
 	Difference bool
 	// AllMessages also draws a counterexample's retransmissions and irrelevant self-messages.
 	AllMessages bool
+	// Style selects how SpaceTime draws the run, and Rounds the columns of a StateTable.
+	Style  RunStyle
+	Rounds []int
+	// Fixed, if not nil, is the run of the same scenario on a fixed program, without a violation. The
+	// figures of a violation then mark the deciding step, and Difference draws both runs.
+	Fixed *verify.Judged
 
 	known *provenance.Graph // the Outcome of Run, if several pictures share it
 }
@@ -43,14 +49,6 @@ func (s Subject) outcome(ctx context.Context) (*provenance.Graph, error) {
 		return s.known, nil
 	}
 	return Outcome(ctx, s.Run, s.Space)
-}
-
-// summary returns the causal slice of the violations of Run.
-func (s Subject) summary(ctx context.Context) (*provenance.Summary, error) {
-	if s.known != nil {
-		return s.known.Summary, nil
-	}
-	return provenance.Summarize(ctx, s.Run.Run, verify.Goals(s.Run.Violated)...)
 }
 
 // Selection lists the relations whose changes are marked on the lifelines. It may be empty.
@@ -70,18 +68,24 @@ func (s Subject) trace(title string, judged *verify.Judged, about *provenance.Gr
 	return t
 }
 
-// SpaceTime draws the run as a space-time diagram, beside the failure-free run if Free is set.
+// SpaceTime draws the run in its Style, or as a Lamport diagram beside the failure-free run if Free
+// is set.
 func (s Subject) SpaceTime(ctx context.Context, o lamport.Options) (*scene.Scene, error) {
+	violated := len(s.Run.Violated) > 0
+	switch whole := !violated || s.AllMessages || o.Every; {
+	case s.Free != nil:
+	case s.Style == StepChart, s.Style == StateTable, s.Style == AutomaticStyle && (!whole || s.Fixed != nil):
+		return s.steps(ctx, o)
+	case violated:
+		return s.slanted(ctx, o)
+	}
 	about, err := s.outcome(ctx)
 	if err != nil {
 		return nil, err
 	}
 	e := s.editor()
 	trace := s.trace(s.Title, s.Run, about)
-	if s.Free == nil && about != nil && about.Summary != nil {
-		f := newFocus(trace, s.Run.Run, about.Summary, e)
-		return within.Context(ctx, func() *scene.Scene { return e.formulas.Resolve(s.counterexample(f, o)) })
-	} else if s.Free == nil {
+	if s.Free == nil {
 		return within.Context(ctx, func() *scene.Scene { return e.formulas.Resolve(lamport.Draw(e.trace(trace), o)) })
 	}
 	if about, err = Before(ctx, s.Free, s.Run, s.Space); err != nil {
@@ -131,8 +135,8 @@ func (s Subject) ruleGoalGraph(ctx context.Context, e *editor, goals []provenanc
 		if goals = verify.Goals(s.Run.Violated); len(goals) == 0 {
 			return nil, ErrNothingViolated
 		}
-		if s.Free == nil && drawsSlice(o) {
-			return s.slice(ctx, e, o)
+		if s.Free == nil && drawsSteps(o) {
+			return s.violationLineage(ctx, e, o)
 		}
 		how = provenance.Violations
 	}

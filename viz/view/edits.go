@@ -16,6 +16,7 @@ import (
 	"molly/internal/base/latex"
 	"molly/internal/base/lazy"
 	"molly/internal/base/nearest"
+	"molly/internal/story"
 	"molly/viz"
 	"molly/viz/internal/formula"
 )
@@ -29,6 +30,11 @@ type Edits struct {
 	Labels     map[string]string // by node, relation or value
 	Order      []string          // the leftmost nodes
 	Notes      []Note
+	// Mark lists the steps of a counterexample to add and emphasize. Its entries, and those of Hide and
+	// Keep, have the form [NODE:]RELATION[@ROUND[..ROUND]].
+	Mark []string
+	// Number numbers the steps of a counterexample, or only the marked ones if there are any.
+	Number bool
 }
 
 // Note is a remark about the step of a node in one round.
@@ -59,8 +65,26 @@ func (e *Edits) Check(p *datalog.Program, nodes []string, eot int) error {
 			errs = append(errs, fmt.Errorf("%s: %s: %w", option, label, err))
 		}
 	}
-	known("hide", "relation", relations, e.Hide...)
-	known("keep", "relation", relations, e.Keep...)
+	inRun := func(option string, time int) {
+		if time < 1 || time > eot {
+			errs = append(errs, fmt.Errorf("%s: time %d is outside the run, which lasts from 1 to %d", option, time, eot))
+		}
+	}
+	for i, names := range [][]string{e.Hide, e.Keep, e.Mark} {
+		option := [...]string{"hide", "keep", "mark"}[i]
+		for _, name := range names {
+			s, err := story.ParseSelector(name)
+			if err != nil {
+				errs = append(errs, fmt.Errorf("%s: %w", option, err))
+				continue
+			}
+			known(option, "relation", relations, s.Relation)
+			if s.Node != "" {
+				known(option, "node", nodes, s.Node)
+			}
+			inRun(option, max(s.First, 1))
+		}
+	}
 	known("order", "node", nodes, e.Order...)
 	labelled := map[string]string{}
 	for _, name := range slices.Sorted(maps.Keys(e.Labels)) {
@@ -79,9 +103,7 @@ func (e *Edits) Check(p *datalog.Program, nodes []string, eot int) error {
 	for _, n := range e.Notes {
 		known("note", "node", nodes, n.Node)
 		wellFormed("note", n.Text)
-		if n.Time < 1 || n.Time > eot {
-			errs = append(errs, fmt.Errorf("note: time %d is outside the run, which lasts from 1 to %d", n.Time, eot))
-		}
+		inRun("note", n.Time)
 	}
 	return cmp.Or(errs...)
 }
@@ -213,10 +235,6 @@ func (e *editor) hidden(relation string) bool {
 	return !e.kept(relation) && (slices.Contains(e.Hide, relation) || slices.Contains(e.Hide, "*"))
 }
 
-func (e *editor) hiddenIn(p *datalog.Program) func(datalog.RelID) bool {
-	return func(r datalog.RelID) bool { return e.hidden(p.SourceName(r)) }
-}
-
 // hides reports whether a label such as p("a") starts with a hidden relation.
 func (e *editor) hides(label string) bool {
 	if i := strings.IndexAny(label, "(@"); i >= 0 {
@@ -268,7 +286,6 @@ func (e *editor) heading(title string) string {
 
 func (e *editor) trace(t viz.Trace) viz.Trace {
 	t = e.withKept(t)
-	t.Folds = edited(t.Folds, func(f *viz.Fold) bool { f.Text = e.text(f.Text); return true })
 	at := func(node, text *string) { *node, *text = e.node(*node), e.text(*text) }
 	interval := func(o *viz.Outage) bool { o.Node = e.node(o.Node); return true }
 	t.Title, t.Nodes, t.Faults = e.heading(t.Title), e.lanes(t.Nodes), e.faults(t.Faults)

@@ -3,7 +3,6 @@ package view
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"molly/viz"
 )
@@ -60,21 +59,4 @@ func (e *editor) graph(g viz.Graph) (viz.Graph, error) {
 		out.Nodes = append(out.Nodes, viz.GraphNode{Kind: viz.Leaf, Label: note.Text, Title: note.Text, Place: n.Place, Time: n.Time})
 	}
 	return out, nil
-}
-
-// slice edits the graph of a causal slice, whose outline already lacks the hidden relations.
-func (e *editor) slice(g viz.Graph) (viz.Graph, error) {
-	g.Nodes, g.Places = slices.Clone(g.Nodes), slices.Clone(g.Places)
-	e.sliceWithKept(&g)
-	for i := range g.Nodes {
-		g.Nodes[i].Label = e.text(g.Nodes[i].Label)
-	}
-	for _, note := range e.Notes {
-		addLine(stepBox(&g, note.Node, note.Time), strings.ReplaceAll(note.Text, "\n", " "), viz.NoteLine)
-	}
-	for i := range g.Nodes {
-		g.Nodes[i].Place = e.node(g.Nodes[i].Place)
-	}
-	g.Title, g.Places = e.heading(g.Title), e.lanes(g.Places)
-	return g, nil
 }

@@ -1,6 +1,8 @@
 package view
 
 import (
+	"cmp"
+	"context"
 	"fmt"
 	"maps"
 	"regexp"
@@ -9,6 +11,7 @@ import (
 
 	"molly/datalog"
 	"molly/eval"
+	"molly/internal/story"
 	"molly/viz/internal/formula"
 	"molly/viz/scene"
 )
@@ -26,13 +29,25 @@ func (e *Edits) Unapplied(run *eval.Run, figure *scene.Scene) (list []string) {
 		found, _ := regexp.MatchString(edge+strings.Join(pattern, `[\s\x{a0}]*`)+edge, visible)
 		return found
 	}
-	for _, name := range e.Keep {
-		label, renamed := e.Labels[name]
-		if !renamed {
-			label = name
-		}
-		if !shows(label) {
-			list = append(list, fmt.Sprintf("keep %s: %s", name, whyNotKept(run, name, figure)))
+	ofSteps := slices.ContainsFunc(figure.Items, func(it scene.Item) bool {
+		return it.Class == "rule" || it.Class == "goal root" && it.Node.Form == "box"
+	})
+	for i, names := range [][]string{e.Hide, e.Keep, e.Mark} {
+		option := [...]string{"hide", "keep", "mark"}[i]
+		for k, s := range selectors(names) {
+			problem := ""
+			switch qualified := s.Relation != names[k]; {
+			case !ofSteps && (qualified || option == "mark"):
+				problem = "only a step chart, a state table and the lineage of a violation can select single steps"
+			case option == "hide":
+			case qualified && !happens(run, s):
+				problem = "the run has no such message or change; a message belongs to the round in which it is sent"
+			case !shows(cmp.Or(e.Labels[s.Relation], s.Relation)):
+				problem = whyNotKept(run, s.Relation, figure)
+			}
+			if problem != "" {
+				list = append(list, fmt.Sprintf("%s %s: %s", option, names[k], problem))
+			}
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(e.Labels)) {
@@ -46,6 +61,13 @@ func (e *Edits) Unapplied(run *eval.Run, figure *scene.Scene) (list []string) {
 		}
 	}
 	return list
+}
+
+// happens reports whether a run has a step that a selector names.
+func happens(run *eval.Run, s story.Selector) bool {
+	whole, _ := story.Whole(context.Background(), run) // it fails only if the context ends
+	return len(whole.Named(s)) > 0 ||
+		slices.ContainsFunc(whole.Steps, func(step *story.Step) bool { return s.Matches(run.Program(), step) })
 }
 
 // visibleText returns the text of a figure without its heading and legend.

@@ -29,10 +29,16 @@ const (
 // Explain explains the violation of a run, or returns ErrNothingViolated. The graph is the run's
 // [Outcome], or nil if the caller does not have it yet.
 func Explain(ctx context.Context, judged *verify.Judged, graph *provenance.Graph) (x Explanation, err error) {
+	return Subject{Run: judged}.Explain(ctx, graph)
+}
+
+// Explain is like the function [Explain], but its figures also follow the subject's Fixed run.
+func (s Subject) Explain(ctx context.Context, graph *provenance.Graph) (x Explanation, err error) {
+	judged := s.Run
 	if len(judged.Violated) == 0 {
 		return x, ErrNothingViolated
 	}
-	s := Subject{Run: judged, Space: NoSpace, known: graph}
+	s.Space, s.known = NoSpace, graph
 	if s.known, err = s.outcome(ctx); err != nil {
 		return x, err
 	}

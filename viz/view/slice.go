@@ -1,77 +1,22 @@
 package view
 
 import (
-	"cmp"
-	"context"
 	"fmt"
 	"slices"
 	"strings"
 
 	"molly/datalog"
 	"molly/failure"
-	"molly/internal/base/within"
 	"molly/provenance"
 	"molly/viz"
-	"molly/viz/lineage"
-	"molly/viz/scene"
 )
-
-// The limits of a slice's diagram. The height is that of 150 mm in a column of 84 mm.
-const (
-	sliceMoments = 14
-	sliceTuples  = 36
-	minMoments   = 2
-	sliceAspect  = 150.0 / 84
-)
-
-// slice draws as much of a violation's causal slice as fits a column.
-func (s Subject) slice(ctx context.Context, e *editor, o lineage.Options) (*scene.Scene, error) {
-	summary, err := s.summary(ctx)
-	if err != nil {
-		return nil, err
-	}
-	title := s.Title
-	if len(summary.Redundant) == 0 { // the boxes have all faults and inputs
-		title, _, _ = strings.Cut(title, "\n• ")
-	}
-	var misplaced error
-	figure, err := within.Context(ctx, func() (figure *scene.Scene) {
-		for n := sliceMoments; n >= minMoments; n -= 2 {
-			g, err := e.slice(sliceGraph(title, summary, n, sliceTuples*n/sliceMoments, e))
-			if err != nil { // a smaller diagram would lose the box of a note
-				misplaced = err
-				break
-			}
-			next := lineage.DrawSlice(g, o.Style)
-			if figure == nil || next.H < figure.H {
-				figure = next
-			}
-			if figure.H <= cmp.Or(o.Height, sliceAspect*figure.W) {
-				break
-			}
-		}
-		return figure
-	})
-	if err == nil && figure == nil {
-		err = misplaced
-	}
-	return figure, err
-}
-
-// drawsSlice reports whether a violation is drawn as a causal slice: the options request no feature
-// that only the rule/goal graph has.
-func drawsSlice(o lineage.Options) bool {
-	return o.Fold == lineage.Readable && !o.Rules && !o.Lanes && !o.Neutral
-}
 
 // Slice returns the outline of a violation for [lineage.DrawSlice]: the violated tuple, the
 // conflicting tuples, and a box for each node and round, with at most about the given numbers of
 // such boxes and of tuples in them.
+//
+// Deprecated: [Subject.Lineage] draws a violation as a graph of tuples instead.
 func Slice(title string, s *provenance.Summary, moments, tuples int) viz.Graph {
-	return sliceGraph(title, s, moments, tuples, newEditor(nil))
-}
-
-func sliceGraph(title string, s *provenance.Summary, moments, tuples int, e *editor) viz.Graph {
 	format := func(f datalog.Fact, node string) string {
 		name := s.Program.Relations[f.Relation].Name
 		switch {
@@ -82,7 +27,7 @@ func sliceGraph(title string, s *provenance.Summary, moments, tuples int, e *edi
 		}
 		return datalog.FormatTuple(name, f.Args[1:])
 	}
-	outline := s.Outline(provenance.OutlineOptions{Lines: moments, Tuples: tuples, Tuple: format, Hide: e.hiddenIn(s.Program), Keep: e.keptIn(s.Program)})
+	outline := s.Outline(provenance.OutlineOptions{Lines: moments, Tuples: tuples, Tuple: format})
 	g := viz.Graph{Title: title}
 	for _, m := range outline.Moments {
 		g.Nodes = append(g.Nodes, momentNode(m))

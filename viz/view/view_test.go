@@ -203,7 +203,7 @@ pre(M) :- start(M, _)@1; post(M) :- log(_, M);
 		t.Fatalf("violated: %v", lost.Violated)
 	}
 	s := Subject{Title: "right", Run: lost, Space: w.Space}
-	if picture, err := s.SpaceTime(t.Context(), lamport.Options{}); err != nil || picture.Title != "right" {
+	if picture, err := s.SpaceTime(t.Context(), lamport.Options{Every: true}); err != nil || picture.Title != "right" {
 		t.Errorf("%+v, %v", picture, err)
 	}
 	if picture, err := s.Lineage(t.Context(), nil, lineage.Options{Fold: lineage.Readable}); err != nil || len(picture.Items) == 0 {

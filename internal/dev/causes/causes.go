@@ -1,22 +1,20 @@
-// Package causes checks that the explanation of a counterexample folds steps but never drops them.
+// Package causes checks the explanations and figures of a counterexample against its run.
 package causes
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"regexp"
-	"slices"
-	"strconv"
 	"strings"
 
 	"molly"
 	"molly/datalog"
 	"molly/eval"
+	"molly/internal/story"
 	"molly/provenance"
 	"molly/verify"
-	"molly/viz"
 	"molly/viz/lamport"
+	"molly/viz/lineage"
 	"molly/viz/scene"
 	"molly/viz/view"
 )
@@ -24,15 +22,16 @@ import (
 // Column is the width in points of the diagrams that are checked.
 const Column = 84 * 72 / 25.4
 
-// Explanation is a violating run with its slice and its space-time diagram.
+// Explanation is a violating run with its slice, its selected steps and its figures.
 type Explanation struct {
-	Run     *eval.Run
-	Summary *provenance.Summary
-	Diagram *scene.Scene
+	Run            *eval.Run
+	Summary        *provenance.Summary
+	Story          *story.Story
+	Chart, Lineage *scene.Scene
 }
 
 // Explain explains the violation of a scenario. It returns nil if there is none. With a small
-// height, the diagram folds as much as it can; 0 is the default.
+// height, the figures leave out as much as they can; 0 is the default.
 func Explain(ctx context.Context, q *molly.Question, sc molly.Scenario, height float64) (*Explanation, error) {
 	run, err := q.Run(ctx, sc)
 	if err != nil || len(run.Violated) == 0 {
@@ -42,8 +41,14 @@ func Explain(ctx context.Context, q *molly.Question, sc molly.Scenario, height f
 	if e.Summary, err = provenance.Summarize(ctx, run.Run, verify.Goals(run.Violated)...); err != nil {
 		return nil, err
 	}
-	subject := view.Subject{Run: run, Space: func(context.Context) (*eval.Space, error) { return nil, nil }}
-	e.Diagram, err = subject.SpaceTime(ctx, lamport.Options{Style: scene.Style{Width: Column}, Height: height})
+	if e.Story, err = story.Tell(ctx, run.Run, run.Violated[0].Fact); err != nil {
+		return nil, err
+	}
+	subject, style := view.Subject{Run: run, Space: view.NoSpace}, scene.Style{Width: Column}
+	if e.Chart, err = subject.SpaceTime(ctx, lamport.Options{Style: style, Height: height}); err != nil {
+		return nil, err
+	}
+	e.Lineage, err = subject.Lineage(ctx, nil, lineage.Options{Style: style, Height: height, Fold: lineage.Readable})
 	return e, err
 }
 
@@ -67,8 +72,8 @@ func (e *Explanation) Check(ctx context.Context) []Problem {
 		c.outline(e.Summary.Outline(provenance.OutlineOptions{Lines: lines, Tuples: 3 * lines, Width: 100}))
 	}
 	c.wording(e.Summary.Cause())
-	c.lineage(view.Slice("", e.Summary, 6, 12))
-	c.diagram()
+	c.steps(ctx)
+	c.figures()
 	return c.problems
 }
 
@@ -155,68 +160,4 @@ func (c *checker) wording(cause string) {
 	if phrase := emptyPhrase.FindString(cause); phrase != "" {
 		c.report("empty phrase", "%q", phrase)
 	}
-}
-
-func (c *checker) lineage(g viz.Graph) {
-	for _, n := range g.Nodes {
-		for k, child := range n.Children {
-			from := g.Nodes[child].Place
-			if n.Kind == viz.Rule && n.Edges[k] == viz.StateEdge && from != n.Place {
-				c.report("state edge between nodes", "from %s to %s", g.Nodes[child].Title, n.Title)
-			}
-		}
-	}
-}
-
-var foldCaption = regexp.MustCompile(`^times? (\d+)(?:–(\d+))?: .*; (\d+) messages?$`)
-
-// diagram checks that each message of the slice is drawn or counted in a fold, and that no node
-// sends after its crash.
-func (c *checker) diagram() {
-	type fold struct{ first, last, room int }
-	var folds []*fold
-	drawn := map[string][]int{} // the send times of each message
-	for _, it := range c.Diagram.Items {
-		data := map[string]string{}
-		for _, a := range it.Data {
-			data[a.Name] = a.Value
-		}
-		if m := foldCaption.FindStringSubmatch(it.Title); m != nil && !strings.Contains(it.Title, "not needed") {
-			folds = append(folds, &fold{number(m[1]), max(number(m[1]), number(m[2])), number(m[3])})
-		}
-		var texts []string
-		if json.Unmarshal([]byte(data["messages"]), &texts) != nil {
-			continue
-		}
-		sent := number(data["sent"])
-		for _, text := range texts {
-			key := text + " " + data["from"] + " " + data["to"]
-			drawn[key] = append(drawn[key], sent)
-		}
-		if crash, crashes := c.Run.Scenario.CrashTime(data["from"]); crashes && crash < sent && data["from"] != data["to"] {
-			c.report("crashed sender", "%s", it.Title)
-		}
-	}
-	for _, m := range c.Summary.Messages() {
-		text := c.Run.Program().SourceName(m.Tuple.Relation)
-		if len(m.Tuple.Args) > 1 {
-			text = datalog.FormatTuple(text, m.Tuple.Args[1:])
-		}
-		times := drawn[text+" "+m.Node+" "+m.Receiver()]
-		resent := m.Kind == provenance.StepLost && len(times) > 0 && slices.Min(times) < m.Time
-		if slices.Contains(times, m.Time) || resent || m.AfterCrash() {
-			continue
-		}
-		i := slices.IndexFunc(folds, func(f *fold) bool { return f.first <= m.Time && m.Time <= f.last && f.room > 0 })
-		if i < 0 {
-			c.report("dropped message", "%s (%s)", c.key(m.Tuple.Relation, m.Node, m.Tuple.Args, m.Time), m.Kind)
-			continue
-		}
-		folds[i].room--
-	}
-}
-
-func number(text string) int {
-	n, _ := strconv.Atoi(text) // 0 for a missing number
-	return n
 }

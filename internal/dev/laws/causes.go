@@ -1,14 +1,16 @@
 package laws
 
 import (
+	"slices"
 	"strings"
 
 	"molly"
 	"molly/internal/dev/causes"
+	"molly/internal/story"
 )
 
-// Causes is the law that the cause and the diagrams of a violation are true, and show or fold every
-// step that it needs.
+// Causes is the law that the cause and the diagrams of a violation are true: each message, change
+// and absence that they show is in the run, at that node and round.
 func Causes() Law { return explained(func(*causes.Explanation) {}) }
 
 // explained is [Causes] for explanations that a function has edited.
@@ -31,6 +33,9 @@ func explained(edit func(*causes.Explanation)) Law {
 			t.checked("violation")
 			if len(e.Summary.Messages()) > 0 {
 				t.checked("messages")
+			}
+			if slices.ContainsFunc(e.Story.Steps, func(s *story.Step) bool { return s.Kind == story.Refusal }) {
+				t.checked("refusal")
 			}
 			if e.Summary.Insufficient {
 				t.checked("insufficient, with a note")

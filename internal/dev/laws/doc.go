@@ -8,7 +8,7 @@
 //   - [Replay]: saved counterexamples and printed commands give the same violation.
 //   - [Diagnostics] and [Needed]: warnings, verdicts and coverage notes agree with enumeration.
 //   - [Hints]: applying a hint gives a valid program without the diagnostic.
-//   - [Causes]: causes and diagrams are true, and fold steps instead of dropping them.
+//   - [Causes]: each message, change and absence in a cause or figure is in the run.
 //   - [Strategies]: the strategies that verify races print the same result.
 //   - [Tolerance]: each row of a tolerance table equals a direct prove or verify.
 //   - [Output]: no internal name or error reaches the output of a command.

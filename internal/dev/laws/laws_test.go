@@ -75,7 +75,12 @@ func TestLawsCanFail(t *testing.T) {
 		law  Law
 		kind string
 	}{
-		{explained(func(e *causes.Explanation) { e.Diagram.Items = nil }), "dropped message"},
+		{explained(func(e *causes.Explanation) { e.Chart.Items = nil }), "dropped message"},
+		{explained(func(e *causes.Explanation) {
+			for _, s := range e.Story.Steps {
+				s.Time++
+			}
+		}), "false step"},
 		{explained(func(e *causes.Explanation) { e.Summary.Steps, e.Summary.Conflict = nil, nil }), "insufficient"},
 		{monotonic(narrowing), "removes a counterexample"},
 		{monotonic(narrowing), "removes a scenario"},

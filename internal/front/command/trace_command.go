@@ -25,6 +25,7 @@ import (
 type traceFlags struct {
 	check, json bool
 	as          string
+	chart       bool
 	figure      cli.FigureFlags
 	content     diagram.Options
 	exec        ExecPolicy
@@ -48,7 +49,8 @@ func (s *Set) traceCommand() *cobra.Command {
 	f.figure.Register(c)
 	c.Flags().BoolVar(&f.content.Bodies, "arguments", false, "show the bodies of messages")
 	c.Flags().BoolVar(&f.content.Timers, "timers", false, "mark timers that fire")
-	usage.Flags(c, "Diagram", "output", "format", "timers", "title", "width", "height", "size",
+	flagvalue.Among(c, &f.chart, "style", "draw a Lamport diagram or a step chart", []string{"lamport", "steps"}, false, true)
+	usage.Flags(c, "Diagram", "output", "format", "style", "timers", "title", "width", "height", "size",
 		"font", "mono", "neutral", "no-legend", "outlines")
 	f.exec.Register(c)
 	process.TimeFlag(c)
@@ -126,6 +128,9 @@ func (s *Set) drawTrace(c *cobra.Command, f *traceFlags, content func() viz.Trac
 	}
 	input := content()
 	draw := func(style scene.Style) *scene.Scene {
+		if f.chart {
+			return diagram.Chart(input, f.figure.Title, style)
+		}
 		o := lamport.Options{Style: style, Details: f.content.Bodies, Height: f.figure.Height.Points}
 		if c.Flags().Changed("title") {
 			return lamport.DrawTitled(input, f.figure.Title, o)

@@ -1,0 +1,167 @@
+package causes
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"molly/datalog"
+	"molly/eval"
+	"molly/internal/story"
+)
+
+func at(f datalog.Fact, time int) datalog.Fact {
+	f.Time = time
+	return f
+}
+
+func (c *checker) holds(f datalog.Fact) bool {
+	return f.Time >= 1 && f.Time <= c.Run.EOT() && holds(c.Run, f)
+}
+
+// steps checks that each claim and each selected step is in the run, at its node and round.
+func (c *checker) steps(ctx context.Context) {
+	words := story.Wording{Story: c.Story}
+	for _, claim := range c.Story.Conflict {
+		if c.holds(claim.Fact) != claim.Holds {
+			c.report("false conflict", "%s", words.Violation())
+		}
+	}
+	for _, s := range c.Story.Shown(c.Story.MaxLevel()) {
+		if problem := c.step(ctx, s); problem != "" {
+			c.report("false step", "%s at time %d: %s: %s", s.Node, s.Time, words.Line([]*story.Step{s}), problem)
+		}
+	}
+}
+
+// step returns what is false about a step, or "".
+func (c *checker) step(ctx context.Context, s *story.Step) string {
+	if s.Kind == story.Fault || s.Kind == story.Input && s.Faults != nil {
+		return unless(c.Run.Scenario.Has(s.Faults[0]) && s.Faults[0].Time == s.Time, "it is not in the scenario")
+	}
+	if c.Run.Program().Relations[s.Tuple.Relation].For != "" {
+		return "it shows a helper relation"
+	}
+	switch s.Kind {
+	case story.Message:
+		return c.message(s)
+	case story.Gain, story.Loss:
+		return c.change(s)
+	case story.Refusal:
+		return c.refusal(ctx, s)
+	default:
+		return unless(s.Tuple.Args[0].Text() == s.Node && c.holds(at(s.Tuple, s.Time)), "the node lacks the tuple")
+	}
+}
+
+func unless(condition bool, problem string) string {
+	if condition {
+		return ""
+	}
+	return problem
+}
+
+// is reports whether a message of the run, which may travel in a helper relation, is that of a step.
+func (c *checker) is(m eval.Message, s *story.Step, sent int) bool {
+	p, extra := c.Run.Program(), len(m.Args)-len(s.Tuple.Args)
+	return m.From.Text() == s.Node && m.To.Text() == s.To && m.Sent == sent &&
+		p.SourceName(m.Relation) == p.SourceName(s.Tuple.Relation) && slices.Equal(m.Args[extra:], s.Tuple.Args)
+}
+
+func (c *checker) message(s *story.Step) string {
+	if crash, crashes := c.Run.Scenario.CrashTime(s.Node); crashes && crash < s.Time && s.Node != s.To {
+		return "its sender has crashed"
+	}
+	for i, sent := range append([]int{s.Time}, s.Repeats...) {
+		found := slices.ContainsFunc(c.Run.Messages(), func(m eval.Message) bool {
+			if !c.is(m, s, sent) {
+				return false
+			}
+			deliveries := c.Run.Deliveries(m)
+			if i > 0 {
+				return deliveries[0].Lost
+			}
+			return slices.Contains(deliveries, s.Delivery) && (s.Lost() || slices.Contains(m.Arrivals, s.Delivery.Time))
+		})
+		if !found {
+			return fmt.Sprint("the run has no such delivery at time ", sent)
+		}
+	}
+	return ""
+}
+
+func (c *checker) change(s *story.Step) string {
+	now, before := c.holds(s.Tuple), c.holds(at(s.Tuple, s.Tuple.Time-1))
+	_, down := c.Run.Scenario.OutageAt(s.Node, s.Time)
+	switch node := s.Tuple.Args[0].Text(); {
+	case s.Time != s.Tuple.Time && s.Time != s.Tuple.Time-1, slices.Contains(c.Run.Nodes(), node) && node != s.Node:
+		return "it is misplaced"
+	case s.Discarded:
+		return unless(!now && !before && down, "no outage discards it")
+	case s.Kind == story.Loss:
+		return unless(before && !now, "the tuple does not disappear")
+	case s.Old != nil && (!c.holds(at(*s.Old, s.Tuple.Time-1)) || c.holds(at(*s.Old, s.Tuple.Time))):
+		return "it does not replace the old tuple"
+	case slices.ContainsFunc(s.Counts, func(count datalog.Fact) bool { return !c.holds(count) }):
+		return "a count is wrong"
+	}
+	return unless(now && !before, "the tuple does not appear")
+}
+
+func (c *checker) refusal(ctx context.Context, s *story.Step) string {
+	if g := s.Guard; g != nil {
+		fails := !g.Op.Holds(g.Values[0].Compare(g.Values[1]))
+		if g.Kind != datalog.Comparison {
+			fails = c.holds(g.Tuple) == (g.Kind == datalog.Negative) && g.Tuple.Time <= s.Time
+		}
+		if !fails {
+			return "the guard does not fail"
+		}
+	}
+	if s.Trigger != nil {
+		for _, time := range append([]int{s.Time}, s.Repeats...) {
+			if !c.holds(at(s.Trigger.Tuple, time)) || s.Trigger.Tuple.Args[0].Text() != s.Node {
+				return fmt.Sprint("the node does not get the message at time ", time)
+			}
+		}
+	}
+	if s.Ignored {
+		return c.ignored(ctx, s)
+	}
+	if !c.holds(s.Tuple) {
+		return ""
+	}
+	sends := func(m eval.Message) bool { // another node may have sent an equal message
+		return m.From.Text() == s.Node && m.Sent == s.Time && c.Run.Program().SourceName(m.Relation) == c.Run.Program().SourceName(s.Tuple.Relation) &&
+			slices.EqualFunc(m.Args[len(m.Args)-len(s.Tuple.Args):], s.Tuple.Args, func(v, w datalog.Value) bool { return v == w || w == datalog.Value{} })
+	}
+	return unless(!c.Story.IsStored(s.Tuple.Relation) && s.Tuple.Time > s.Time && !slices.ContainsFunc(c.Run.Messages(), sends), "the tuple is derived")
+}
+
+// ignored repeats the run without a message, and compares the receiver's step.
+func (c *checker) ignored(ctx context.Context, s *story.Step) string {
+	m, p := s.Trigger, c.Run.Program()
+	// Removing a message that waits, or arrives twice, would also change other steps.
+	if m.Kind != story.Message || m.Delivery.Time != s.Time || m.Faults != nil || p.QueueOf(m.Tuple.Relation) != nil ||
+		c.Run.Spec.Twice || c.Run.Spec.Async {
+		return ""
+	}
+	other, err := c.Run.Restricted(ctx, func(sent eval.Message) bool { return !c.is(sent, m, m.Time) })
+	if err != nil {
+		return err.Error()
+	}
+	step := func(run *eval.Run) (text string) {
+		for r := range p.Relations {
+			if c.Story.IsStored(datalog.RelID(r)) {
+				text += fmt.Sprint(run.History(datalog.RelID(r), s.Time, s.Time+1))
+			}
+		}
+		for _, sent := range run.Messages() {
+			if sent.Sent == s.Time {
+				text += fmt.Sprint(sent.Relation, sent.From, sent.Args)
+			}
+		}
+		return text
+	}
+	return unless(step(other) == step(c.Run), "the message has an effect")
+}

@@ -1,0 +1,233 @@
+package story
+
+import (
+	"context"
+	"slices"
+
+	"molly/datalog"
+	"molly/eval"
+)
+
+// Decision is the step of a violation's cause that a fixed program takes differently, although the
+// messages and the state that it reads are the same in both runs.
+type Decision struct {
+	Node string
+	Time int
+	// Bug and Fix are what only the violating run and only the fixed run do in that step. One of
+	// them may be empty.
+	Bug, Fix []*Step
+	// Triggers are the messages and inputs of that round that the step reads in the violating run.
+	Triggers []*Step
+	// Fixed has the steps of the fixed run that correspond to the story's, or follow from Fix.
+	Fixed *Story
+}
+
+// maxSequel limits the steps of the fixed run that are shown after the deciding one.
+const maxSequel = 8
+
+// Decide finds the deciding step, given the run of the same scenario on a fixed program, without
+// changing the story's selection. It returns nil if the violation's cause has no such step, as when
+// only the invariants differ.
+func (s *Story) Decide(ctx context.Context, fixed *eval.Run) *Decision {
+	tellers := [2]*teller{s.teller, newTeller(ctx, fixed)}
+	c := compare(tellers[0].history, tellers[1].history)
+	start := c.ofViolation(s.Violated)
+	if start == nil {
+		return nil
+	}
+	end := start.end()
+	ending := tellers[end.side]
+	if end.binding.rule == nil || ending.location(end.binding) == "" || ending.ofInvariant(end.fact) && ending.observer[end.binding.rule.Head.Relation] {
+		return nil
+	}
+	d := &Decision{Node: ending.location(end.binding), Time: end.binding.time, Fixed: tellers[1].story}
+	var own *Step // the last step on the trail, if it is in the deciding round
+	side := 0
+	for link := start; link != nil; link = link.next {
+		if step := tellers[link.side].stepOn(link); step != nil && step.Node == d.Node && step.Time == d.Time {
+			own, side = step, link.side
+		}
+	}
+	only := [2][]*Step{}
+	for i, t := range tellers {
+		for _, step := range t.stepsAt(d.Node, d.Time) {
+			if !c.hasTwin(tellers, i, step) {
+				only[i] = append(only[i], step)
+			}
+		}
+	}
+	if own == nil && only[0] == nil && only[1] == nil && ending.isSource(ending.run.Relation(end.fact)) {
+		own, side = ending.gain(end.fact), end.side
+	}
+	if own != nil {
+		only[side] = []*Step{own}
+		same := slices.DeleteFunc(slices.Clone(only[1-side]), func(other *Step) bool {
+			return c.relation[side][own.Tuple.Relation] != other.Tuple.Relation
+		})
+		if len(same) > 0 || side == 1 {
+			only[1-side] = same
+		}
+	}
+	d.Bug, d.Fix = only[0], only[1]
+	d.Triggers = c.triggers(tellers, d, end)
+	return d
+}
+
+// stepOn returns the message or change that a fact on a trail stands for, or nil.
+func (t *teller) stepOn(link *trail) *Step {
+	switch rule := link.binding.rule; {
+	case rule != nil && rule.Timing == datalog.Asynchronous:
+		return t.delivery(link.binding, t.run.Time(link.fact))
+	case t.stored[t.run.Relation(link.fact)]:
+		return t.gain(link.fact)
+	}
+	return nil
+}
+
+// stepsAt returns the messages and changes of a node in one round.
+func (t *teller) stepsAt(node string, time int) []*Step {
+	return slices.DeleteFunc(append(t.allChanges(), t.messages...), func(s *Step) bool {
+		return s.Node != node || s.Time != time || s.received || s.original != nil
+	})
+}
+
+// hasTwin reports whether the other run has a message or change too.
+func (c *comparison) hasTwin(tellers [2]*teller, side int, s *Step) bool {
+	return c.twin(tellers, side, s) != nil
+}
+
+// twin returns the same message or change in the other run, or nil.
+func (c *comparison) twin(tellers [2]*teller, side int, s *Step) *Step {
+	other, tuple := tellers[1-side], s.Tuple
+	if s.Kind == Fault || s.Kind == Refusal || s.Kind == Still {
+		return nil
+	}
+	tuple.Relation = c.relation[side][tuple.Relation]
+	if tuple.Relation == datalog.NoRelation {
+		return nil
+	}
+	now, before := other.find(tuple), other.find(at(tuple, tuple.Time-1))
+	switch {
+	case s.Kind == Message:
+		for _, m := range other.arrivals[arrival{s.Node, keyOf(tuple)}] {
+			if m.Time == s.Time {
+				return m
+			}
+		}
+	case s.Kind == Gain && now != nil && before == nil:
+		return other.gain(now[0])
+	case s.Kind == Loss && now == nil && before != nil:
+		return other.loss(before[0])
+	case s.Kind == Input && now != nil:
+		if in := other.steps[stepKey{Input, keyOf(tuple)}]; in != nil {
+			return in
+		}
+		return other.given(tuple)
+	}
+	return nil
+}
+
+// triggers returns the events of the deciding round that the differing rule reads.
+func (c *comparison) triggers(tellers [2]*teller, d *Decision, end *trail) (list []*Step) {
+	r := &reads{}
+	tellers[end.side].readBinding(r, end.binding)
+	for _, step := range [2][]*Step{d.Bug, d.Fix}[end.side] {
+		r.merge(tellers[end.side].readsOf(step), Cause{})
+	}
+	for i := 0; i < len(r.causes); i++ {
+		cause := r.causes[i]
+		step := cause.Step
+		if step.Kind == Gain && step.Time == d.Time { // a message that is stored at once
+			r.merge(tellers[end.side].readsOf(step), cause)
+		}
+		current := step.Kind == Message && step.Arrives == d.Time || step.Time == d.Time && (step.Kind == Input || step.Kind == Handle)
+		if step.Kind == Handle {
+			step = step.Trigger
+		}
+		if end.side == 1 {
+			step = c.twin(tellers, 1, step)
+		}
+		if current && step != nil && !cause.weak && !slices.Contains(list, step) {
+			list = append(list, step)
+		}
+	}
+	return list
+}
+
+// Contains reports whether some steps show the deciding one: what only the violating run does or,
+// if that does nothing, the event that it fails to act on.
+func (d *Decision) Contains(shown []*Step) bool {
+	wanted := d.Bug
+	if len(wanted) == 0 {
+		wanted = d.Triggers
+	}
+	if len(wanted) == 0 {
+		return slices.ContainsFunc(shown, func(s *Step) bool { return s.Node == d.Node && s.Time == d.Time })
+	}
+	return slices.ContainsFunc(shown, func(s *Step) bool { return slices.Contains(wanted, s) })
+}
+
+// Against adds the deciding step to the story and marks it, and selects the steps of the fixed run.
+// It reports whether there is such a step; see [Story.Decide].
+func (s *Story) Against(ctx context.Context, fixed *eval.Run) bool {
+	d := s.Decide(ctx, fixed)
+	if d == nil {
+		return false
+	}
+	t := s.teller
+	for _, step := range slices.Concat(d.Bug, d.Triggers) {
+		t.add(step)
+		step.Marked = len(d.Bug) == 0 || slices.Contains(d.Bug, step)
+	}
+	s.Decision = d
+	t.sort()
+	d.Fixed.Violated = Claim{Fact: datalog.Fact{Relation: datalog.NoRelation, Time: fixed.EOT()}}
+	d.Fixed.teller.mirror(t, d)
+	return true
+}
+
+// mirror selects the steps of a fixed run for a comparison with the story of the bug.
+func (t *teller) mirror(bug *teller, d *Decision) {
+	tellers := [2]*teller{bug, t}
+	c := compare(bug.history, t.history)
+	for _, r := range bug.story.State {
+		if same := c.relation[0][r]; same != datalog.NoRelation {
+			t.story.State = append(t.story.State, same)
+		}
+	}
+	for _, s := range bug.story.Steps {
+		if twin := c.twin(tellers, 0, s); twin != nil && !s.Hidden {
+			t.includeAlone(twin)
+			twin.Level, twin.Chain = s.Level, s.Chain && s.Time < d.Time
+		}
+	}
+	for _, f := range t.run.Scenario {
+		if s := t.events[f]; s != nil && s.Node != "" {
+			t.includeAlone(s)
+		}
+	}
+	follows := map[*Step]bool{}
+	for _, s := range d.Fix {
+		t.includeAlone(s)
+		s.Marked, s.Level, follows[s] = true, Essential, true
+	}
+	later := append(t.allChanges(), t.messages...)
+	slices.SortStableFunc(later, func(a, b *Step) int { return a.Time - b.Time })
+	var sequel []*Step
+	for _, s := range later {
+		if s.Time < d.Time || s.selected || c.hasTwin(tellers, 1, s) {
+			continue
+		}
+		follows[s] = d.Fix == nil || slices.ContainsFunc(t.readsOf(s).causes, func(c Cause) bool {
+			return follows[c.Step] || follows[c.Trigger]
+		})
+		repeats := slices.ContainsFunc(sequel, func(known *Step) bool { return known.Node == s.Node && covers(known.Tuple, s.Tuple) })
+		shown := s.Kind == Message || slices.Contains(t.story.State, s.Tuple.Relation) && !t.implied(s)
+		if follows[s] && shown && !repeats && len(sequel) < maxSequel {
+			sequel = append(sequel, s)
+			t.includeAlone(s)
+			s.Level, s.Chain = OnChain, true
+		}
+	}
+	t.sort()
+}

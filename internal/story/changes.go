@@ -1,0 +1,271 @@
+package story
+
+import (
+	"slices"
+
+	"molly/datalog"
+	"molly/eval"
+	"molly/failure"
+)
+
+// gain returns the step since which a fact of a source relation has held.
+func (t *teller) gain(f eval.FactID) *Step {
+	fact := t.run.Fact(f)
+	for time := fact.Time - 1; time >= 1; time-- {
+		if before, held := t.run.Find(fact.Relation, time, fact.Args); held {
+			f = before
+		} else if !t.isPaused(t.nodeOf(fact), time) { // a pause hides derived tuples, but keeps them
+			break
+		}
+	}
+	fact = t.run.Fact(f)
+	s, fresh := t.step(Gain, fact)
+	if !fresh {
+		return s
+	}
+	s.Old = t.replaced(fact)
+	if outage := t.restart(fact); outage != nil && !t.program.Relations[fact.Relation].Ghost &&
+		t.revertsTo(fact) {
+		s.basis = func() *reads { return outage }
+		return s
+	}
+	s.basis = func() *reads { return t.expand(f) }
+	if b, ok := t.writing(f); ok && t.program.IsDefault(b.rule) {
+		t.explainDefault(s)
+	} else if ok {
+		s.received = b.rule.Timing == datalog.Asynchronous
+		if b.rule.Timing == datalog.Inductive {
+			s.Time--
+		}
+		if s.Node == "" && !s.received {
+			s.Node = t.location(b)
+		}
+	}
+	return s
+}
+
+// explainDefault attributes the return of a default value to the deletion or restart before it.
+func (t *teller) explainDefault(s *Step) {
+	r := t.restart(at(s.Tuple, s.Time-1))
+	if r == nil && s.Old != nil {
+		if b, ok := t.unkept(at(*s.Old, s.Time)); ok {
+			s.Time = b.time
+			s.basis = func() *reads {
+				r := &reads{}
+				t.readObstacles(r, b)
+				return r
+			}
+		}
+	} else if r != nil {
+		s.basis = func() *reads { return r }
+	}
+}
+
+// revertsTo reports whether a fault of the disk brings back a tuple.
+func (t *teller) revertsTo(fact datalog.Fact) bool {
+	d := t.derive(t.find(fact)[0])
+	return d != nil && slices.ContainsFunc(d.winners[0].premises, func(p eval.FactID) bool {
+		return t.purpose(t.run.Relation(p)) == datalog.RevertedHelper
+	})
+}
+
+// writing returns the binding that writes a new fact, behind the helpers that pass it on.
+func (t *teller) writing(f eval.FactID) (binding, bool) {
+	d := t.derive(f)
+	if d == nil {
+		return binding{}, false
+	}
+	b := d.winners[0]
+	if i := t.copied(b.rule); i >= 0 && b.rule.Timing == datalog.Deductive {
+		if from := t.find(b.atom(i)); from != nil && from[0] < f {
+			return t.writing(from[0])
+		}
+	}
+	return b, true
+}
+
+// changed returns the tuples with the key of a tuple that appear and disappear at its time.
+func (t *teller) changed(tuple datalog.Fact) (added, removed []datalog.Fact) {
+	key := t.keyPattern(tuple)
+	only := func(time, other int) (list []datalog.Fact) {
+		for _, f := range t.find(at(key, time)) {
+			if _, both := t.run.Find(key.Relation, other, t.run.Args(f)); !both {
+				list = append(list, t.run.Fact(f))
+			}
+		}
+		return list
+	}
+	if tuple.Time == 1 {
+		return nil, nil
+	}
+	return only(key.Time, key.Time-1), only(key.Time-1, key.Time)
+}
+
+// replaced returns the only tuple that makes way for a new one, or nil.
+func (t *teller) replaced(tuple datalog.Fact) *datalog.Fact {
+	if added, removed := t.changed(tuple); len(added) == 1 && len(removed) == 1 && t.stored[tuple.Relation] {
+		return &removed[0]
+	}
+	return nil
+}
+
+// restart returns the outage that begins at a tuple's node and time, with the writes of its
+// relation that it loses, or nil.
+func (t *teller) restart(tuple datalog.Fact) *reads {
+	outage, down := t.run.Scenario.OutageAt(t.nodeOf(tuple), tuple.Time)
+	if !down {
+		return nil
+	}
+	r := &reads{}
+	for _, f := range t.run.Scenario.Of(failure.LostWrite) {
+		if s := t.events[f]; f.Time < tuple.Time && covers(t.keyPattern(tuple), s.Tuple) {
+			r.add(Cause{Step: s})
+		}
+	}
+	r.add(Cause{Step: t.events[outage]})
+	return r
+}
+
+// loss returns the step that ends a fact, which must not hold in the next round. That is a Gain if
+// another tuple replaces it. It is nil if the tuple is only hidden by a pause.
+func (t *teller) loss(f eval.FactID) *Step {
+	gone := at(t.run.Fact(f), t.run.Time(f)+1)
+	if t.isPaused(t.nodeOf(gone), gone.Time) {
+		return nil
+	}
+	if added, _ := t.changed(gone); len(added) == 1 && t.replaced(added[0]) != nil {
+		return t.gain(t.find(added[0])[0])
+	}
+	s, fresh := t.step(Loss, gone)
+	if !fresh {
+		return s
+	}
+	if outage := t.restart(gone); outage != nil {
+		s.basis = func() *reads { return outage }
+		return s
+	}
+	b, kept := t.unkept(gone)
+	if kept {
+		s.Time = b.time
+	} else if d := t.derive(f); d != nil && d.rule.Timing == datalog.Inductive {
+		s.Time--
+	}
+	s.basis = func() *reads {
+		r := &reads{}
+		if d := t.derive(f); !kept && d != nil && d.rule.Timing != datalog.Asynchronous {
+			b = d.winners[0]
+			b.time++
+		}
+		if b.rule != nil {
+			t.readObstacles(r, b)
+		}
+		return r
+	}
+	return s
+}
+
+// unkept returns the attempt that fails to carry a tuple into its round.
+func (t *teller) unkept(gone datalog.Fact) (binding, bool) {
+	keeping := slices.DeleteFunc(slices.Clone(t.rules[gone.Relation]), func(r *datalog.Rule) bool {
+		return t.copied(r) < 0 || !r.Pos.IsValid()
+	})
+	attempts := t.failedAttempts(keeping, gone)
+	for _, b := range attempts {
+		if !slices.Contains(b.failed, t.copied(b.rule)) {
+			return b, true
+		}
+	}
+	for _, b := range attempts {
+		if from := b.atom(t.copied(b.rule)); t.purpose(from.Relation) == datalog.StoredHelper && from.Relation != gone.Relation {
+			return t.unkept(from)
+		}
+	}
+	return binding{}, false
+}
+
+// readObstacles adds the steps that make the atoms of a binding fail.
+func (t *teller) readObstacles(r *reads, b binding) {
+	for i, l := range b.rule.Body {
+		if l.Kind == datalog.Comparison || l.Atom.At > 0 {
+			continue
+		}
+		pattern := b.atom(i)
+		found := t.find(pattern)
+		if l.Kind == datalog.Negative && found != nil {
+			r.merge(t.read(found[0]), Cause{})
+		}
+		before := t.find(at(pattern, b.time-1))
+		if l.Kind != datalog.Positive || found != nil || before == nil {
+			continue
+		}
+		if t.stored[pattern.Relation] {
+			r.add(Cause{Step: t.loss(before[0])})
+		} else if d := t.derive(before[0]); d != nil && d.rule.Timing == datalog.Deductive && t.ctx.Err() == nil {
+			for _, earlier := range d.winners {
+				earlier.time++
+				t.readObstacles(r, earlier)
+			}
+			if d.rule.Aggregates() { // the group now has another value
+				for _, other := range t.find(at(d.winners[0].group(), b.time)) {
+					r.merge(t.read(other), Cause{})
+				}
+			}
+		}
+	}
+}
+
+// changesOf returns the steps that change a source relation up to a time.
+func (t *teller) changesOf(relation datalog.RelID, last int) (list []*Step) {
+	for time := 1; time <= min(last+1, t.run.EOT()); time++ {
+		added, removed := t.run.Changes(relation, time)
+		var steps []*Step
+		for _, args := range added {
+			f, _ := t.run.Find(relation, time, args)
+			steps = append(steps, t.gain(f))
+		}
+		for _, args := range removed {
+			f, _ := t.run.Find(relation, time-1, args)
+			steps = append(steps, t.loss(f))
+		}
+		for _, s := range steps {
+			if s != nil && s.Node != "" && s.Time <= last && !t.crashedBefore(s.Node, s.Time) && !slices.Contains(list, s) {
+				list = append(list, s)
+			}
+		}
+	}
+	return list
+}
+
+// allChanges returns the changes of the nodes' stored state.
+func (t *teller) allChanges() (list []*Step) {
+	for r, stored := range t.stored {
+		if stored && !t.constant[r] && !t.program.Relations[r].Ghost {
+			list = append(list, t.changesOf(datalog.RelID(r), t.run.EOT())...)
+		}
+	}
+	return list
+}
+
+// isTick reports whether a change only advances a counter or a timer: it follows from the previous
+// value of its relation and from the passing of time, not from another step.
+func (t *teller) isTick(s *Step) bool {
+	tick, known := t.ticks[s]
+	if known || s.Kind != Gain || s.Tuple.Time == 1 {
+		return tick
+	}
+	t.ticks[s] = false
+	own, driven := false, false
+	for _, c := range t.readsOf(s).causes {
+		same := c.IsChange() && c.Tuple.Relation == s.Tuple.Relation
+		own = own || same
+		if max(c.Time, c.Tuple.Time) < s.Time {
+			continue
+		}
+		if !same && !t.isTick(c.Step) && (c.Kind != Gain || c.Tuple.Time > 1) {
+			return false
+		}
+		driven = true
+	}
+	t.ticks[s] = own && driven
+	return own && driven
+}

@@ -1,0 +1,18 @@
+// Package story selects the steps of a run that explain its violation. The step chart, the
+// lineage, the state table and the cause text all present this one selection.
+//
+// A [Step] is in the terms of the source program: a message, a change of stored state, an input, a
+// fault, or a remark about a step that did not happen. Views and helper relations are looked
+// through (reads.go). Changes come from comparing consecutive rounds (changes.go).
+//
+// [Tell] needs only concrete runs. It works backward from the conflict (conflict.go):
+//
+//   - A tuple that holds is explained by one derivation (reads.go).
+//   - An absent tuple is explained by the step that removed it, the tuple in its place, or the
+//     guard that refused a message (absence.go, refusal.go).
+//   - A fault or input that no derivation reads is connected to its effect by comparing the run
+//     with the run that lacks it (difference.go, faults.go).
+//
+// Each step then gets a level (levels.go), so that a figure can leave out the remote ones.
+// [Story.Against] uses the same comparison on a fixed program to find the deciding step.
+package story

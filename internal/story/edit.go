@@ -1,0 +1,187 @@
+package story
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+
+	"molly/datalog"
+	"molly/internal/base/lazy"
+)
+
+// Selector names steps by their relation, and optionally by node and rounds: had, had@10,
+// C:had@10 or had@8..10. The node of a message is its sender or its receiver.
+type Selector struct {
+	Node, Relation string
+	First, Last    int // 0 for all rounds
+}
+
+var selectorSyntax = lazy.Regexp(`^(?:(.+):)?([^:@\s]+)(?:@(\d{1,9})(?:\.\.(\d{1,9}))?)?$`)
+
+// ParseSelector reads a selector. It does not check the names.
+func ParseSelector(text string) (Selector, error) {
+	m := selectorSyntax().FindStringSubmatch(text)
+	if m == nil {
+		return Selector{}, fmt.Errorf("%q: expected [NODE:]RELATION[@ROUND], such as vote, vote@3 or b:vote@3..5", text)
+	}
+	s := Selector{Node: m[1], Relation: m[2]}
+	s.First, _ = strconv.Atoi(m[3]) // 0 if it is absent
+	s.Last = s.First
+	if m[4] != "" {
+		s.Last, _ = strconv.Atoi(m[4])
+	}
+	if m[3] != "" && (s.First < 1 || s.Last < s.First) {
+		return Selector{}, fmt.Errorf("%q: rounds start at 1, and a range must not be empty", text)
+	}
+	return s, nil
+}
+
+// Matches reports whether a selector names a step. The relation * matches all.
+func (s Selector) Matches(p *datalog.Program, step *Step) bool {
+	tuple := step.Tuple
+	if step.Kind == Refusal && step.Ignored {
+		tuple = step.Trigger.Tuple
+	}
+	return tuple.Relation != datalog.NoRelation &&
+		(s.Relation == "*" || s.Relation == p.SourceName(tuple.Relation)) &&
+		(s.Node == "" || s.Node == step.Node || s.Node == step.To) &&
+		(s.First == 0 || s.First <= step.Time && step.Time <= s.Last)
+}
+
+// Edit is an author's changes to the selection. Keep and Mark prevail over Hide.
+type Edit struct {
+	// State, if not nil, replaces the relations whose changes are shown, and shows all of them.
+	State            []datalog.RelID
+	Hide, Keep, Mark []Selector
+	AllMessages      bool
+}
+
+// Apply changes the selection.
+func (s *Story) Apply(e Edit) {
+	t, p := s.teller, s.Run.Program()
+	last := s.Violated.Time
+	if e.State != nil {
+		s.State = e.State
+		for _, step := range s.Steps {
+			step.Hidden = step.Hidden || step.IsChange()
+		}
+		for _, r := range e.State {
+			for _, step := range t.changesOf(r, last) {
+				if !step.Initial() || step.Conflict {
+					t.add(step)
+				}
+			}
+		}
+	}
+	for _, m := range t.messages {
+		if e.AllMessages && m.Time < last && !t.repeated(m) {
+			t.add(m)
+		}
+	}
+	for _, step := range s.Steps {
+		hide := func(sel Selector) bool { return sel.Matches(p, step) }
+		step.Hidden = step.Hidden || step.Kind != Fault && slices.ContainsFunc(e.Hide, hide)
+	}
+	for i, sel := range slices.Concat(e.Keep, e.Mark) {
+		marks := i >= len(e.Keep)
+		steps := slices.DeleteFunc(slices.Clone(s.Steps), func(step *Step) bool {
+			return !sel.Matches(p, step) || step.Node == "" || step.received && !step.Conflict || step.Kind == Input && step.Hidden && e.Hide == nil
+		})
+		if !marks || len(steps) == 0 { // a mark prefers the steps that the story has
+			steps = append(steps, s.Named(sel)...)
+		}
+		for _, step := range steps {
+			t.add(step)
+			step.Marked = step.Marked || marks
+		}
+	}
+	t.sort()
+}
+
+// Named returns the messages and changes of the run that a selector names. Without rounds, those
+// after the violation are left out.
+func (s *Story) Named(sel Selector) (list []*Step) {
+	t, p := s.teller, s.Run.Program()
+	last := s.Violated.Time
+	if sel.First > 0 {
+		last = sel.Last
+	}
+	steps := slices.Clone(t.messages)
+	if r, ok := p.Lookup(sel.Relation); ok && t.isSource(r) && (t.stored[r] || !t.sent[r]) {
+		steps = append(steps, t.changesOf(r, last)...)
+	}
+	for _, step := range steps {
+		transient := step.Kind == Loss && !t.stored[step.Tuple.Relation] && !t.has(at(step.Tuple, step.Tuple.Time-2))
+		if sel.Matches(p, step) && step.Time <= last && !step.received && !transient && !t.repeated(step) {
+			list = append(list, step)
+		}
+	}
+	return list
+}
+
+// add shows a step at every level. Its causes stay hidden unless the story has them already.
+func (t *teller) add(s *Step) {
+	known := len(t.story.Steps)
+	t.include(s)
+	for _, cause := range t.story.Steps[known:] {
+		cause.Hidden = true
+	}
+	s.Level, s.Hidden, s.Aside = Essential, false, false
+}
+
+// Omitted counts the messages between nodes, up to the violation, that some steps do not stand for.
+func (s *Story) Omitted(shown []*Step) int {
+	n := 0
+	for _, m := range s.teller.messages {
+		if m.Node != m.To && m.Time < s.Violated.Time && !slices.Contains(shown, m) && !s.teller.repeated(m) {
+			n++
+		}
+	}
+	return n
+}
+
+// Holding returns the tuples of a relation at a node and a time, sorted.
+func (s *Story) Holding(relation datalog.RelID, node string, time int) (list []datalog.Fact) {
+	pattern := datalog.Fact{Relation: relation, Time: time}
+	pattern.Args = make([]datalog.Value, s.Run.Program().Relations[relation].Arity())
+	pattern.Args[0] = datalog.String(node)
+	for _, f := range s.teller.find(pattern) {
+		list = append(list, s.Run.Fact(f))
+	}
+	return list
+}
+
+// IsStored reports whether nodes keep the tuples of a relation from round to round.
+func (s *Story) IsStored(relation datalog.RelID) bool { return s.teller.stored[relation] }
+
+// Links returns the nearest shown steps on which some causes depend. Indirect is set for those that
+// are behind a message that is not shown.
+func Links(causes []Cause, shown func(*Step) bool) (list []Link) {
+	seen := map[*Step]bool{}
+	var work []Link
+	for _, c := range causes {
+		work = append(work, Link{Cause: c})
+	}
+	for ; len(work) > 0; work = work[1:] {
+		l := work[0]
+		if seen[l.Step] {
+			continue
+		}
+		seen[l.Step] = true
+		if shown(l.Step) {
+			list = append(list, l)
+			continue
+		}
+		for _, c := range l.Causes {
+			c.Absence = c.Absence || l.Absence
+			work = append(work, Link{c, l.Indirect || l.Kind == Message})
+		}
+	}
+	return list
+}
+
+// Link is a dependency on a shown step.
+type Link struct {
+	Cause
+	Indirect bool
+}

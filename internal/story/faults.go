@@ -1,0 +1,254 @@
+package story
+
+import (
+	"slices"
+
+	"molly/datalog"
+	"molly/failure"
+)
+
+// maxComparisons limits the runs with which a story compares its own.
+const maxComparisons = 60
+
+// connectFaults selects every fault and input, and links it to the step that it affects.
+func (t *teller) connectFaults() {
+	scenario, comparisons := t.run.Scenario, 0
+	for _, f := range t.run.Scenario {
+		if t.stepFor(f) != nil {
+			continue
+		}
+		without := slices.DeleteFunc(slices.Clone(scenario), func(g failure.Fault) bool { return g == f })
+		comparisons++
+		if comparisons <= maxComparisons {
+			// A scenario that is not admissible, or exceeds a limit, leaves the effect unknown.
+			if other, err := t.run.Evaluator.Run(t.ctx, t.run.Spec, without); err == nil {
+				c := compare(t.history, newHistory(t.ctx, other, t.schema))
+				if start := c.ofViolation(t.story.Violated); start != nil {
+					t.connect(c, start, f, nil)
+					t.connectOld(c, f)
+				} else { // leaving it out from now on exposes the faults that it masks
+					scenario = without
+					t.story.Redundant = append(t.story.Redundant, f)
+				}
+			}
+		}
+		if t.stepFor(f) == nil {
+			t.include(t.defaultStep(f))
+		}
+	}
+	for _, s := range t.story.Steps {
+		erased := s.Kind == Loss && slices.ContainsFunc(s.Causes, func(c Cause) bool { return c.Kind == Fault })
+		s.essential = s.essential || s.Faults != nil || erased
+	}
+}
+
+// stepFor returns a selected step that stands for a fault or input, or nil.
+func (t *teller) stepFor(f failure.Fault) *Step {
+	if s := t.events[f]; s != nil {
+		if !s.selected {
+			return nil
+		}
+		return s
+	}
+	for _, s := range t.story.Steps {
+		if slices.Contains(s.Faults, f) {
+			return s
+		}
+	}
+	return nil
+}
+
+// defaultStep returns a step for a fault: its own, or the first message that it affects.
+func (t *teller) defaultStep(f failure.Fault) *Step {
+	if s := t.events[f]; s != nil {
+		return s
+	}
+	for _, m := range t.messages {
+		if slices.Contains(m.Faults, f) {
+			return t.firstLoss(m)
+		}
+	}
+	s := &Step{Kind: Fault, Node: f.Location(), Time: f.Time, Faults: []failure.Fault{f}}
+	s.Tuple.Relation = datalog.NoRelation
+	if t.nodes[s.Node] == 0 {
+		s.Node = ""
+	}
+	return s
+}
+
+// firstLoss merges a lost retransmission into the selected step for the same message.
+func (t *teller) firstLoss(m *Step) *Step {
+	if m.selected || !m.Delivery.Lost || m.Delivery.Taken.Kind.OfNode() || m.Late() {
+		return m
+	}
+	for _, s := range t.story.Steps {
+		if s.Lost() && !s.Late() && s.Delivery.Taken.Kind == m.Delivery.Taken.Kind &&
+			s.Node == m.Node && s.Time < m.Time && covers(s.Tuple, m.Tuple) {
+			if !slices.Contains(s.Repeats, m.Time) {
+				s.Repeats = append(s.Repeats, m.Time)
+				s.Faults = append(slices.Clip(s.Faults), m.Faults...)
+			}
+			return s
+		}
+	}
+	return m
+}
+
+// connectOld links a fault to the old tuples that would have been replaced without it.
+func (t *teller) connectOld(c *comparison, f failure.Fault) {
+	for _, s := range slices.Clone(t.story.Steps) {
+		if s.Kind != Still || len(s.Causes) > 1 {
+			continue
+		}
+		if start := c.trace(0, t.find(s.Tuple)[0]); start != nil {
+			t.connect(c, start, f, s)
+		}
+	}
+}
+
+// connection walks a trail from an effect to its fault, and links the steps that it passes.
+type connection struct {
+	*teller
+	*comparison
+	affected *Step    // the last step reached; nil at the violation
+	causes   *[]Cause // those of the affected step
+	absence  bool     // the trail has passed a fact of the other run since then
+}
+
+// connect selects the steps of the run on a trail to a fault, from a step or from the violation.
+func (t *teller) connect(c *comparison, start *trail, f failure.Fault, from *Step) {
+	k := &connection{teller: t, comparison: c, affected: from, causes: &t.story.Violated.Causes}
+	if from != nil {
+		k.causes = &from.Causes
+	}
+	for link := start; link != nil; link = link.next {
+		fact := c.sides[link.side].run.Fact(link.fact)
+		for i, claim := range t.story.Conflict {
+			if k.affected == nil && claim.Time == fact.Time && covers(claim.Fact, fact) {
+				k.causes = &t.story.Conflict[i].Causes
+			}
+		}
+		if link.side == 0 {
+			k.passOwn(link, fact)
+		} else {
+			k.passOther(link, fact)
+		}
+	}
+	k.finish(start.end(), f)
+}
+
+func (k *connection) reach(s *Step) {
+	if s == nil || s == k.affected || k.affected != nil && (s.Time > k.affected.Time || dependsOn(s, k.affected)) {
+		return
+	}
+	k.link(k.causes, Cause{Step: s, Absence: k.absence})
+	k.affected, k.causes, k.absence = s, &s.Causes, false
+}
+
+// passOwn reaches the steps for a fact that only the violating run has.
+func (k *connection) passOwn(link *trail, fact datalog.Fact) {
+	if k.stored[fact.Relation] || k.steps[stepKey{Gain, keyOf(fact)}] != nil {
+		s := k.gain(link.fact)
+		if found, _ := k.across(0, s.Tuple); found == nil {
+			k.reach(s)
+		} else if k.affected != nil && fact.Time == k.affected.Time { // the other run has replaced it by now
+			k.reach(k.still(s, k.affected))
+		}
+	}
+	if link.binding.rule != nil && link.binding.rule.Timing == datalog.Asynchronous {
+		k.reach(k.delivery(link.binding, fact.Time))
+	}
+}
+
+// passOther reaches the step that removes a stored fact which the other run keeps, or that the
+// violating run takes instead of storing it.
+func (k *connection) passOther(link *trail, fact datalog.Fact) {
+	if k.affected != nil && !k.absence && !k.isTick(k.affected) {
+		k.affected.essential = true
+	}
+	k.absence = true
+	if !k.stored[fact.Relation] || k.crashedBefore(k.nodeOf(fact), fact.Time) {
+		return
+	}
+	var s *Step
+	if before := k.find(at(fact, fact.Time-1)); before != nil {
+		s = k.loss(before[0])
+	} else if _, removed := k.changed(fact); removed != nil && !k.sides[1].has(at(fact, fact.Time-1)) {
+		s = k.loss(k.find(removed[0])[0])
+	} else if outage := k.restart(fact); outage != nil && link.next == nil && link.binding.rule != nil {
+		s, _ = k.step(Loss, fact)
+		s.Discarded = true
+		s.basis = func() *reads { return outage }
+	}
+	if s != nil && (s.Discarded || !k.isTick(s)) {
+		k.reach(s)
+		s.essential = true
+	}
+}
+
+// finish reaches the step of the fault. If a crash keeps a node from answering, it also selects the
+// request.
+func (k *connection) finish(end *trail, f failure.Fault) {
+	if b := end.binding; b.rule != nil && b.rule.Timing == datalog.Asynchronous {
+		tuple, _ := k.source(at(b.head(), b.time))
+		if m := k.sentAt(k.location(b), tuple); m != nil && slices.Contains(m.Faults, f) {
+			k.reach(k.firstLoss(m))
+		} else if m == nil && end.side == 1 {
+			k.addRequests(b)
+		}
+	}
+	s := k.stepFor(f)
+	if s == nil {
+		s = k.defaultStep(f)
+	}
+	k.reach(s)
+	if !s.selected {
+		k.link(&k.story.Violated.Causes, Cause{Step: s, Absence: true})
+	}
+}
+
+func (k *connection) addRequests(answer binding) {
+	for _, p := range answer.premises {
+		found, _ := k.across(1, k.sides[1].run.Fact(p))
+		for _, f := range found {
+			for _, c := range k.read(f).causes {
+				if c.Kind == Message && c.Arrives == answer.time && (k.affected == nil || c.Time <= k.affected.Time) {
+					k.link(k.causes, Cause{Step: c.Step, Absence: true})
+					c.essential = true
+				}
+			}
+		}
+	}
+}
+
+// dependsOn reports whether a step is a direct or indirect effect of another of the same round.
+func dependsOn(s, cause *Step) bool {
+	seen := map[*Step]bool{}
+	var visit func(*Step) bool
+	visit = func(s *Step) bool {
+		if s == cause || seen[s] || s.Time < cause.Time {
+			return s == cause
+		}
+		seen[s] = true
+		return slices.ContainsFunc(s.Causes, func(c Cause) bool { return visit(c.Step) })
+	}
+	return visit(s)
+}
+
+// still returns the remark that a step uses an old tuple, or nil if the tuple is new or a counter.
+func (t *teller) still(stored, user *Step) *Step {
+	tuple := at(stored.Tuple, user.Time)
+	if user.Kind == Still || stored.Node != user.Node || tuple.Time <= stored.Tuple.Time || !t.has(tuple) ||
+		stored.received || t.isTick(stored) {
+		return nil
+	}
+	for _, known := range t.story.Steps { // one remark per tuple
+		if known.Kind == Still && covers(known.Tuple, tuple) && known.Time <= user.Time {
+			return known
+		}
+	}
+	s, _ := t.step(Still, tuple)
+	s.essential = true
+	s.basis = func() *reads { return &reads{causes: []Cause{{Step: stored}}} }
+	return s
+}

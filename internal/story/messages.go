@@ -1,0 +1,156 @@
+package story
+
+import (
+	"slices"
+
+	"molly/datalog"
+	"molly/eval"
+	"molly/failure"
+)
+
+// arrival identifies the deliveries of a tuple from one sender at one time.
+type arrival struct {
+	from string
+	tupleAt
+}
+
+// indexScenario creates the steps for the inputs and for the faults of nodes.
+func (t *teller) indexScenario() {
+	for _, f := range t.run.Scenario {
+		if f.Kind.OfLink() || f.Kind.OfMessage() {
+			continue
+		}
+		s := &Step{Kind: Fault, Node: f.Location(), Time: f.Time, Faults: []failure.Fault{f}, essential: true}
+		s.Tuple.Relation = datalog.NoRelation
+		t.events[f] = s
+		in, ok := t.program.InputOf(f)
+		if !ok || !f.Kind.OfInput() {
+			continue
+		}
+		supplied := datalog.Fact{Relation: in.Relation, Args: in.Args, Time: f.Time}
+		t.inputs[keyOf(supplied)] = s
+		if tuple, ok := t.source(supplied); ok {
+			s.Tuple, s.Node = tuple, t.nodeOf(supplied)
+			if t.program.Relations[in.Relation].Queue > 0 {
+				s.Node = t.nodeOf(tuple)
+			}
+		}
+		if f.Kind == failure.Input {
+			s.Kind = Input
+			t.steps[stepKey{Input, keyOf(s.Tuple)}] = s
+		}
+	}
+}
+
+// indexMessages creates a step for each delivery between nodes.
+func (t *teller) indexMessages() {
+	for _, m := range t.run.Messages() {
+		tuple, ok := t.source(datalog.Fact{Relation: m.Relation, Args: m.Args})
+		from, to := m.From.Text(), m.To.Text()
+		if !ok || t.nodes[from] == 0 || t.nodes[to] == 0 || from != to && t.crashedBefore(from, m.Sent) {
+			continue
+		}
+		var original *Step
+		for _, d := range t.run.Deliveries(m) {
+			s := &Step{
+				Kind: Message, Node: from, To: to, Time: m.Sent, Tuple: at(tuple, d.Time),
+				Delivery: d, Arrives: d.Time, Faults: d.Faults(), original: original,
+			}
+			for d.Arrived() && t.isPaused(to, s.Arrives) {
+				s.Arrives++
+			}
+			s.basis = func() *reads { return t.sending(s, m) }
+			t.absorbChoice(s)
+			key := arrival{from, keyOf(s.Tuple)}
+			t.arrivals[key] = append(t.arrivals[key], s)
+			t.messages = append(t.messages, s)
+			if original == nil {
+				original = s
+			}
+		}
+	}
+}
+
+// absorbChoice lets a message stand for the input that makes its sender send it.
+func (t *teller) absorbChoice(m *Step) {
+	for _, f := range t.run.Scenario {
+		in := t.events[f]
+		if in == nil || in.Kind != Input || in.Node != m.Node || in.Time != m.Time || !covers(in.Tuple, m.Tuple) {
+			continue
+		}
+		supplied, _ := t.program.InputOf(f)
+		if choice := t.program.Relations[supplied.Relation].Choice; choice != nil && choice.Sent {
+			m.Faults = append(m.Faults, f)
+			t.events[f], in.Hidden = m, true
+		}
+	}
+}
+
+// sending returns what the sender of a message reads. A lost message has no firing in the run, so
+// the binding is searched for.
+func (t *teller) sending(s *Step, m eval.Message) *reads {
+	r := &reads{}
+	rule := t.program.Rule(m.Rule)
+	start, _ := forHead(rule, datalog.Fact{Args: m.Args, Time: m.Sent + 1}, true)
+	bind([]datalog.Term{*rule.Location}, []datalog.Value{m.From}, start.vars)
+	for _, b := range t.attempts(start, 0) {
+		if slices.Equal(b.head().Args, m.Args) {
+			t.readBinding(r, b)
+			break
+		}
+	}
+	for _, f := range s.Delivery.Faults() {
+		if f.Kind.OfNode() {
+			r.add(Cause{Step: t.events[f]})
+		}
+	}
+	return r
+}
+
+// delivery returns the message of an @async binding that arrives at a time, or nil.
+func (t *teller) delivery(b binding, time int) *Step {
+	tuple, _ := t.source(at(b.head(), time))
+	var found *Step
+	for _, m := range t.arrivals[arrival{t.location(b), keyOf(tuple)}] {
+		if m.Delivery.Arrived() && (found == nil || m.Time == b.time) {
+			found = m
+		}
+	}
+	return found
+}
+
+// sentAt returns the first delivery of a tuple that a node sends at the tuple's time, or nil.
+func (t *teller) sentAt(from string, tuple datalog.Fact) *Step {
+	i := slices.IndexFunc(t.messages, func(m *Step) bool {
+		return m.Node == from && m.Time == tuple.Time && covers(tuple, m.Tuple)
+	})
+	if i < 0 {
+		return nil
+	}
+	return t.messages[i]
+}
+
+// handling returns what a node reads when it takes a message from a queue: the message itself, or a
+// step that shows that the message has waited or is out of order.
+func (t *teller) handling(tuple datalog.Fact, waiting *reads) *reads {
+	i := slices.IndexFunc(waiting.causes, func(c Cause) bool { return c.Kind == Message })
+	chosen := t.steps[stepKey{Input, keyOf(tuple)}]
+	if chosen != nil && chosen.Hidden { // the sender's choice of an equal message
+		chosen = nil
+	}
+	if i < 0 || chosen == nil && (waiting.causes[i].Arrives == tuple.Time || t.isPart(tuple.Relation)) {
+		return waiting
+	}
+	s, _ := t.step(Handle, tuple)
+	s.Trigger = waiting.causes[i].Step
+	s.basis = func() *reads { return &reads{causes: []Cause{{Step: s.Trigger}}} }
+	if chosen != nil {
+		s.Faults, s.essential = chosen.Faults, true
+		t.events[chosen.Faults[0]] = s
+	}
+	return &reads{causes: []Cause{{Step: s}}}
+}
+
+func (s *schema) isPart(r datalog.RelID) bool {
+	return slices.ContainsFunc(s.program.Parts, func(p datalog.Part) bool { return s.served[p.Relation] == r })
+}

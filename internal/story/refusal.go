@@ -1,0 +1,324 @@
+package story
+
+import (
+	"slices"
+
+	"molly/datalog"
+	"molly/eval"
+)
+
+// maxRefusals limits the refusals of a story, because each takes a line of text.
+const maxRefusals = 4
+
+// cone is the rules through which an arriving message can derive a pattern within its round.
+type cone struct {
+	pattern  datalog.Fact
+	writers  []*datalog.Rule
+	rules    []*datalog.Rule // the writers, and the rules of the views that they read
+	triggers []datalog.RelID // the messages and inputs that these rules read
+	// passed marks the triggers whose last arrival got through, after the last fault.
+	passed map[datalog.RelID]bool
+}
+
+// coneOf returns the cone of a pattern. With removals set, it includes the rules that delete.
+func (t *teller) coneOf(pattern datalog.Fact, removals bool) *cone {
+	c := &cone{pattern: pattern, writers: t.writers(pattern.Relation), passed: map[datalog.RelID]bool{}}
+	for r, served := range t.served {
+		if removals && served == pattern.Relation && t.purpose(datalog.RelID(r)) == datalog.DeleteHelper {
+			c.writers = append(c.writers, t.rules[r]...)
+		}
+	}
+	c.writers = slices.DeleteFunc(c.writers, func(r *datalog.Rule) bool {
+		_, unifies := forHead(r, at(pattern, 2), false)
+		return !unifies
+	})
+	c.rules, c.triggers = t.below(c.writers, removals)
+	return c
+}
+
+// below returns some rules with those of the views that they read, and the events that all read.
+// With stores set, a stored relation counts as a view if deductive rules write it.
+func (s *schema) below(roots []*datalog.Rule, stores bool) (rules []*datalog.Rule, events []datalog.RelID) {
+	rules = slices.Clone(roots)
+	seen := map[datalog.RelID]bool{}
+	for i := 0; i < len(rules); i++ {
+		for _, l := range rules[i].Body {
+			r := l.Atom.Relation
+			if l.Kind != datalog.Positive || seen[r] {
+				continue
+			}
+			seen[r] = true
+			if s.isEvent(r) {
+				events = append(events, r)
+			} else if s.isView(r) {
+				rules = append(rules, s.rules[r]...)
+			} else if stores && s.stored[r] {
+				for _, writer := range s.writers(r) {
+					if writer.Timing == datalog.Deductive && !slices.Contains(rules, writer) {
+						rules = append(rules, writer)
+					}
+				}
+			}
+		}
+	}
+	return rules, events
+}
+
+func (s *schema) needsEvent(r *datalog.Rule) bool {
+	_, events := s.below([]*datalog.Rule{r}, false)
+	return slices.ContainsFunc(events, func(e datalog.RelID) bool { return !s.stored[e] })
+}
+
+// miss is a message that arrives but does not get through a cone.
+type miss struct {
+	fact    eval.FactID
+	trigger *Step // the message, or its handling
+	time    int
+	guard   *Guard // nil if a writer fires but changes nothing
+	head    datalog.Fact
+	repeats []int
+}
+
+type guardKey struct{ rule, literal int }
+
+func (g *Guard) key() guardKey {
+	if g == nil {
+		return guardKey{-1, -1}
+	}
+	return guardKey{g.attempt.rule.ID, g.literal}
+}
+
+// misses lists the messages in (since, until] that fail to get through a cone, unless an equal one
+// does. Those that fail at the same guard of a node are one miss: the first one after the
+// last fault, or else the last one.
+func (t *teller) misses(c *cone, since, until int) (list []*miss) {
+	quiet := 0
+	for _, f := range t.run.Scenario {
+		quiet = max(quiet, f.Time, f.Until)
+	}
+	var all []*miss
+	passed := map[tupleAt]bool{}
+	for time := since + 1; time <= min(until, t.run.EOT()-1) && t.ctx.Err() == nil; time++ {
+		for _, relation := range c.triggers {
+			for _, f := range t.arrivalsAt(c, relation, time) {
+				m, passes := t.advance(c, f, map[eval.FactID]bool{})
+				c.passed[relation] = passes && time > quiet
+				if message := keyOf(at(t.run.Fact(f), 0)); passes {
+					passed[message] = true
+				} else if m != nil {
+					m.fact, m.time, m.trigger = f, time, t.triggerOf(f)
+					all = append(all, m)
+				}
+			}
+		}
+	}
+	for _, m := range all {
+		if passed[keyOf(at(t.run.Fact(m.fact), 0))] {
+			continue
+		}
+		i := slices.IndexFunc(list, func(known *miss) bool {
+			return known.guard.key() == m.guard.key() && t.run.Args(known.fact)[0] == t.run.Args(m.fact)[0]
+		})
+		switch {
+		case i < 0:
+			list = append(list, m)
+		case list[i].time <= quiet:
+			list[i] = m
+		case covers(t.run.Fact(list[i].fact), t.run.Fact(m.fact)) && m.time > list[i].time:
+			list[i].repeats = append(list[i].repeats, m.time)
+		}
+	}
+	return list
+}
+
+// arrivalsAt returns the messages of a relation that nodes of a cone's pattern read at a time.
+func (t *teller) arrivalsAt(c *cone, relation datalog.RelID, time int) (list []eval.FactID) {
+	pattern := datalog.Fact{Relation: relation, Time: time}
+	pattern.Args = make([]datalog.Value, t.program.Relations[relation].Arity())
+	if !t.sent[c.pattern.Relation] {
+		pattern.Args[0] = c.pattern.Args[0]
+	}
+	for _, f := range t.find(pattern) {
+		if t.sent[relation] && t.triggerOf(f) != nil && !t.crashedBefore(t.run.Args(f)[0].Text(), c.pattern.Time+1) {
+			list = append(list, f)
+		}
+	}
+	return list
+}
+
+// triggerOf returns the message, or its handling, that delivers a fact in the fact's round, or nil.
+func (t *teller) triggerOf(f eval.FactID) *Step {
+	for _, c := range t.expand(f).causes {
+		current := c.Kind == Handle || c.Kind == Message && c.Arrives == t.run.Time(f)
+		if current && covers(c.Tuple, t.run.Fact(f)) { // not a contribution to an aggregate
+			return c.Step
+		}
+	}
+	return nil
+}
+
+// advance follows a fact through a cone. Unless it passes, it returns the furthest point reached.
+func (t *teller) advance(c *cone, f eval.FactID, seen map[eval.FactID]bool) (furthest *miss, passes bool) {
+	seen[f] = true
+	var refused []binding
+	for _, b := range t.readers(c.rules, f, 2) {
+		writes := slices.Contains(c.writers, b.rule)
+		head, _ := t.source(b.group())
+		switch {
+		case writes && !agree(head.Args, t.keyPattern(c.pattern).Args):
+		case b.failed != nil:
+			refused = append(refused, b)
+		case writes && t.changes(b):
+			return nil, true
+		case writes:
+			furthest = &miss{head: head}
+		default:
+			for _, view := range t.find(b.group()) {
+				if seen[view] || t.stored[head.Relation] && t.isSource(b.rule.Head.Relation) && !t.changes(b) {
+					continue
+				}
+				m, passes := t.advance(c, view, seen)
+				if passes {
+					return nil, true
+				}
+				if furthest == nil {
+					furthest = m
+				}
+			}
+		}
+	}
+	slices.SortStableFunc(refused, closerFirst)
+	for _, b := range refused {
+		head, ok := t.source(b.group())
+		g := t.rootGuard(b, b.failed[0], 0)
+		if furthest == nil && ok && t.possible(b) && g != nil && !t.awaitsEvent(g) {
+			furthest = &miss{guard: g, head: head}
+		}
+	}
+	return furthest, false
+}
+
+func agree(a, b []datalog.Value) bool {
+	return slices.EqualFunc(a, b, func(v, w datalog.Value) bool { return isAny(v) || isAny(w) || v == w })
+}
+
+// readers returns the attempts of some rules that read a fact.
+func (t *teller) readers(rules []*datalog.Rule, f eval.FactID, failures int) (list []binding) {
+	for _, rule := range rules {
+		for _, l := range rule.Body {
+			if l.Kind != datalog.Positive || l.Atom.Relation != t.run.Relation(f) || l.Atom.At > 0 {
+				continue
+			}
+			start := binding{rule: rule, time: t.run.Time(f), vars: make([]datalog.Value, len(rule.Vars))}
+			if bind(l.Atom.Args, t.run.Args(f), start.vars) {
+				list = append(list, t.attempts(start, failures)...)
+			}
+		}
+	}
+	return list
+}
+
+// changes reports whether a firing sends a message or changes what is stored.
+func (t *teller) changes(b binding) bool {
+	head, ok := t.source(b.group())
+	switch {
+	case !ok || !t.stored[head.Relation] || b.rule.Timing == datalog.Asynchronous:
+		return true
+	case t.purpose(b.rule.Head.Relation) == datalog.DeleteHelper:
+		return t.has(head) && !t.has(at(head, b.time+1))
+	case b.rule.Timing == datalog.Inductive:
+		return t.has(head) && (b.rule.Aggregates() || !t.has(at(head, b.time)))
+	}
+	return t.has(head) && !t.has(at(head, b.time-1)) || t.has(at(head, b.time+1)) && !t.has(head)
+}
+
+// hasEffect reports whether a fact contributes to a message or to a change of any stored relation.
+// It errs toward true.
+func (t *teller) hasEffect(f eval.FactID, seen map[eval.FactID]bool) bool {
+	seen[f] = true
+	relation := t.run.Relation(f)
+	for i := range t.program.Rules {
+		rule := &t.program.Rules[i]
+		if t.observer[rule.Head.Relation] && !t.stored[rule.Head.Relation] {
+			continue
+		}
+		for _, b := range t.readers([]*datalog.Rule{rule}, f, 0) {
+			served := t.served[rule.Head.Relation]
+			if rule.Timing != datalog.Deductive || served != datalog.NoRelation && t.stored[served] {
+				if t.changes(b) {
+					return true
+				}
+				continue
+			}
+			for _, view := range t.find(b.group()) {
+				if !seen[view] && t.hasEffect(view, seen) {
+					return true
+				}
+			}
+		}
+		for j, l := range rule.Body { // the fact can also keep a rule from firing
+			if l.Kind != datalog.Negative || l.Atom.Relation != relation {
+				continue
+			}
+			start := binding{rule: rule, time: t.run.Time(f), vars: make([]datalog.Value, len(rule.Vars))}
+			if bind(l.Atom.Args, t.run.Args(f), start.vars) &&
+				slices.ContainsFunc(t.attempts(start, 1), func(b binding) bool { return slices.Contains(b.failed, j) }) {
+				return true
+			}
+		}
+	}
+	return t.stored[relation] && !t.has(at(t.run.Fact(f), t.run.Time(f)-1))
+}
+
+// report selects the step for a miss. It returns nil if there is nothing true to say.
+func (t *teller) report(m *miss) *Step {
+	if m == nil {
+		return nil
+	}
+	counts := m.guard != nil && m.guard.Counted != datalog.NoRelation // it counts, but is not enough
+	ignored := !counts && !t.hasEffect(m.fact, map[eval.FactID]bool{})
+	if !ignored && (m.guard == nil || t.derives(m.head, m.guard.attempt)) {
+		return nil
+	}
+	s := t.refusal(t.run.Args(m.fact)[0].Text(), m.head, m.guard, m)
+	if s != nil {
+		s.Ignored, s.Repeats = ignored, m.repeats
+	}
+	return s
+}
+
+// derives reports whether the node of a failed attempt derives or sends a pattern in another way.
+func (t *teller) derives(head datalog.Fact, attempt binding) bool {
+	if t.sent[head.Relation] && t.sentAt(t.location(attempt), at(head, attempt.time)) != nil {
+		return true
+	}
+	return t.has(head)
+}
+
+// refusal selects a step for a guard, or for a message without effect if the guard is nil.
+func (t *teller) refusal(node string, head datalog.Fact, g *Guard, m *miss) *Step {
+	s := &Step{Kind: Refusal, Node: node, Tuple: head, Guard: g, essential: true}
+	r := &reads{}
+	if m != nil {
+		s.Time, s.Trigger = m.time, m.trigger
+		r.add(Cause{Step: m.trigger})
+	}
+	if g != nil {
+		s.Time = g.attempt.time
+		r.merge(t.guardReads(g), Cause{})
+	}
+	for _, known := range t.story.Steps {
+		if known.Kind == Refusal && (g != nil && known.Guard.key() == g.key() || m != nil && known.Trigger == m.trigger) {
+			return nil // one example of a guard is enough
+		}
+	}
+	t.refusals++
+	if t.refusals > maxRefusals {
+		return nil
+	}
+	if m != nil {
+		m.trigger.essential = true
+	}
+	s.basis = func() *reads { return r }
+	return t.include(s)
+}

@@ -1,0 +1,216 @@
+package story
+
+import (
+	"slices"
+
+	"molly/datalog"
+	"molly/eval"
+)
+
+// schema classifies the relations of a program. All slices are indexed by relation.
+type schema struct {
+	program *datalog.Program
+	rules   [][]*datalog.Rule // by head
+	// served is the source relation whose tuples a relation ends with: itself, the relation that a
+	// helper serves, or NoRelation.
+	served   []datalog.RelID
+	stored   []bool // a source relation that @next rules write, or a ghost
+	sent     []bool // a source relation that @async rules derive
+	input    []bool // a source relation with optional or timed facts
+	constant []bool // configuration: it does not change while a node is up
+	observer []bool
+	paused   datalog.RelID
+}
+
+func newSchema(p *datalog.Program) *schema {
+	n := len(p.Relations)
+	s := &schema{
+		program: p, rules: make([][]*datalog.Rule, n), served: make([]datalog.RelID, n),
+		stored: make([]bool, n), sent: make([]bool, n), input: make([]bool, n),
+		observer: eval.Observed(p),
+	}
+	s.paused, _ = p.Lookup(p.Paused)
+	for i, r := range p.Relations {
+		s.served[i] = datalog.RelID(i)
+		if r.For != "" {
+			served, ok := p.Lookup(r.For)
+			if !ok || !r.Purpose.HasTuples() || r.Arity() < p.Relations[served].Arity() {
+				served = datalog.NoRelation
+			}
+			s.served[i] = served
+		} else if r.Name == p.Paused || r.Name == p.LocalTime {
+			s.served[i] = datalog.NoRelation
+		}
+		s.stored[i] = r.For == "" && (r.Ghost || r.Key != nil)
+	}
+	for i := range p.Rules {
+		r := &p.Rules[i]
+		head := r.Head.Relation
+		s.rules[head] = append(s.rules[head], r)
+		if served := s.served[head]; served != datalog.NoRelation {
+			s.sent[served] = s.sent[served] || r.Timing == datalog.Asynchronous
+			keeps := head == served || s.purpose(head) == datalog.StoredHelper
+			s.stored[served] = s.stored[served] || r.Timing == datalog.Inductive && keeps
+		}
+	}
+	for _, in := range p.Inputs {
+		if choice := p.Relations[in.Relation].Choice; choice == nil || choice.Optional {
+			s.markInput(in.Relation)
+		}
+	}
+	s.findConstants()
+	for _, f := range p.Facts {
+		if !s.constant[f.Relation] && !s.stored[f.Relation] {
+			s.markInput(f.Relation)
+		}
+	}
+	return s
+}
+
+func (s *schema) markInput(r datalog.RelID) {
+	if served := s.served[r]; served != datalog.NoRelation && !s.stored[served] {
+		s.input[served] = true
+	}
+}
+
+func (s *schema) findConstants() {
+	p := s.program
+	s.constant = make([]bool, len(p.Relations))
+	for r := range s.constant {
+		s.constant[r] = datalog.RelID(r) != p.Now && datalog.RelID(r) != p.Boot
+	}
+	for _, f := range p.Facts {
+		s.constant[f.Relation] = s.constant[f.Relation] && f.Time == 1 && s.stored[f.Relation]
+	}
+	for _, f := range p.Lasting {
+		s.constant[f.Relation] = s.constant[f.Relation] && f.Time == 1
+	}
+	for _, in := range p.Inputs {
+		s.constant[in.Relation] = false
+	}
+	varies := func(l datalog.Literal) bool {
+		return l.Kind != datalog.Comparison && !s.constant[l.Atom.Relation] && l.Atom.Relation != s.paused
+	}
+	for changed := true; changed; {
+		changed = false
+		for i := range p.Rules {
+			r := &p.Rules[i]
+			writes := r.Timing != datalog.Deductive && s.copied(r) < 0 || r.Timing == datalog.Asynchronous
+			if s.constant[r.Head.Relation] && (writes || slices.ContainsFunc(r.Body, varies)) {
+				s.constant[r.Head.Relation], changed = false, true
+			}
+		}
+	}
+}
+
+func (s *schema) purpose(r datalog.RelID) datalog.Purpose { return s.program.Relations[r].Purpose }
+
+// isSource reports whether the program's author defined a relation, or it is an ordinary built-in.
+func (s *schema) isSource(r datalog.RelID) bool { return s.served[r] == r }
+
+// isEvent reports whether a relation's tuples come from outside a node.
+func (s *schema) isEvent(r datalog.RelID) bool { return s.sent[r] || s.input[r] }
+
+// isView reports whether a relation is computed from others within a round. That includes helpers.
+func (s *schema) isView(r datalog.RelID) bool {
+	return !s.stored[r] && !s.isEvent(r) && !s.constant[r] && len(s.rules[r]) > 0
+}
+
+// source returns a tuple as the program's author knows it. A queued or delayed message travels in a
+// helper relation, whose extra columns come first.
+func (s *schema) source(f datalog.Fact) (datalog.Fact, bool) {
+	served := s.served[f.Relation]
+	if served == datalog.NoRelation {
+		return f, false
+	}
+	args := f.Args[len(f.Args)-s.program.Relations[served].Arity():]
+	return datalog.Fact{Relation: served, Args: args, Time: f.Time}, true
+}
+
+// copied returns the index of the premise that a rule passes on unchanged, to the next round or
+// from one helper of a relation to another, or -1.
+func (s *schema) copied(r *datalog.Rule) int {
+	served := s.served[r.Head.Relation]
+	if served == datalog.NoRelation || r.Aggregates() {
+		return -1
+	}
+	arity := s.program.Relations[served].Arity()
+	same := func(h datalog.HeadTerm, t datalog.Term) bool {
+		return h.Term.Format(r.Vars) == t.Format(r.Vars)
+	}
+	return slices.IndexFunc(r.Body, func(l datalog.Literal) bool {
+		if l.Kind != datalog.Positive || s.served[l.Atom.Relation] != served || l.Atom.At > 0 {
+			return false
+		}
+		purpose := s.purpose(l.Atom.Relation)
+		return purpose != datalog.OccursHelper && purpose != datalog.ChoiceHelper &&
+			slices.EqualFunc(tail(r.Head.Args, arity), tail(l.Atom.Args, arity), same)
+	})
+}
+
+func tail[T any](list []T, n int) []T { return list[len(list)-n:] }
+
+// writers returns the rules that decide the tuples of a source relation, except those that only
+// pass them on.
+func (s *schema) writers(relation datalog.RelID) (list []*datalog.Rule) {
+	for r, served := range s.served {
+		if served != relation {
+			continue
+		}
+		switch s.purpose(datalog.RelID(r)) {
+		case "", datalog.StoredHelper, datalog.OptionHelper, datalog.InboxHelper,
+			datalog.WaitingHelper, datalog.ArrivedHelper:
+			for _, rule := range s.rules[r] {
+				if s.copied(rule) < 0 && !s.program.IsDefault(rule) {
+					list = append(list, rule)
+				}
+			}
+		}
+	}
+	return list
+}
+
+// counted returns the relation whose tuples a column counts, or NoRelation.
+func (s *schema) counted(relation datalog.RelID, column int) datalog.RelID {
+	for _, r := range s.rules[relation] {
+		term := r.Head.Args[column]
+		if term.Term.Kind != datalog.Variable {
+			continue
+		}
+		for _, l := range r.Body {
+			at := slices.IndexFunc(l.Atom.Args, func(t datalog.Term) bool { return isVar(t, term.Term.Var) })
+			switch {
+			case l.Kind != datalog.Positive || at < 0:
+			case term.Aggregate == datalog.Count && s.purpose(l.Atom.Relation) != datalog.GroupHelper:
+				return l.Atom.Relation
+			case s.purpose(l.Atom.Relation) == datalog.NonzeroHelper:
+				return s.counted(l.Atom.Relation, at)
+			}
+		}
+	}
+	return datalog.NoRelation
+}
+
+// isCounted reports whether some rule counts the tuples of a relation.
+func (s *schema) isCounted(relation datalog.RelID) bool {
+	for r, rel := range s.program.Relations {
+		if s.counted(datalog.RelID(r), rel.Arity()-1) == relation {
+			return true
+		}
+	}
+	return false
+}
+
+func isVar(t datalog.Term, v datalog.VarID) bool { return t.Kind == datalog.Variable && t.Var == v }
+
+// keyPattern returns the pattern of the tuples that can replace a tuple. Without a declared key,
+// the key is the location.
+func (s *schema) keyPattern(f datalog.Fact) datalog.Fact {
+	args := make([]datalog.Value, len(f.Args))
+	args[0] = f.Args[0]
+	for _, column := range s.program.Relations[f.Relation].Key {
+		args[column] = f.Args[column]
+	}
+	f.Args = args
+	return f
+}

@@ -1,0 +1,294 @@
+package story
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"molly/datalog"
+	"molly/eval"
+	"molly/failure"
+)
+
+// Kind is the kind of a [Step]. Within a round, a node's steps are in this order.
+type Kind uint8
+
+// The kinds of steps.
+const (
+	Fault   Kind = iota // a fault of a node; a fault of a link belongs to its Message
+	Input               // an optional input, a choice, or a fact for one time
+	Handle              // the node takes Tuple from its queue, after a wait or out of order
+	Still               // the node uses Tuple, which it stored long ago
+	Refusal             // Guard keeps the node from deriving Tuple, or Trigger has no effect
+	Loss                // Tuple held in the previous round, and no longer does
+	Gain                // Tuple did not hold in the previous round, and now does
+	Message
+)
+
+// The levels of steps. Higher levels are further from these.
+const (
+	Essential = 0 // the conflict, the faults and inputs, and the remarks
+	OnChain   = 1 // the steps that supply the values of the conflict
+)
+
+// Step is one thing that a node does, or fails to do, in one round.
+type Step struct {
+	Kind Kind
+	Node string
+	Time int
+	// Tuple is in a source relation. Its time is when it holds, or for a Loss first does not,
+	// which is the round after Time if an @next rule makes the change.
+	Tuple datalog.Fact
+	// Faults are the entries of the scenario that the step stands for, including inputs.
+	Faults []failure.Fault
+
+	Old    *datalog.Fact  // of a Gain: the tuple that it replaces
+	Counts []datalog.Fact // of a conflicting Gain: the counts that its rule reads
+
+	// Discarded is set for a Loss of a tuple that the node writes just before an outage, and that
+	// therefore never holds.
+	Discarded bool
+
+	// Of a Message. Arrives is when the receiver can read it, which a pause postpones.
+	To       string
+	Delivery failure.Delivery
+	Arrives  int
+
+	// Of a Refusal. Trigger is the message that is refused, if any. Ignored is set if it has no
+	// effect at all. Guard is nil if its rules fire but change nothing.
+	Trigger *Step
+	Guard   *Guard
+	Ignored bool
+
+	// Repeats lists the later rounds in which a message is lost or refused in the same way.
+	Repeats []int
+
+	Causes   []Cause
+	Level    int
+	Chain    bool // it supplies a value of the conflict
+	Conflict bool // it makes a claim of the conflict true
+	Marked   bool // the author or [Story.Against] emphasizes it
+	// Hidden is set for a step that only connects others, such as a change of a relation that is
+	// not shown.
+	Hidden bool
+	// Aside is set for a change that the violation does not depend on, but that a shown message makes.
+	Aside bool
+
+	basis     func() *reads // computes what the step reads; nil if nothing
+	reads     *reads
+	selected  bool
+	essential bool
+	received  bool  // a Gain that only stores a message of the same relation
+	original  *Step // of a duplicate
+}
+
+// Cause is a dependency on an earlier step, or on one of the same round.
+type Cause struct {
+	*Step
+	// Absence is set if the dependency passes through a tuple that does not hold.
+	Absence bool
+
+	weak bool // the cause is background, such as a value that lost to a maximum
+}
+
+// Claim states that a tuple holds, or that nothing matches a pattern.
+type Claim struct {
+	datalog.Fact
+	Holds  bool
+	Causes []Cause
+}
+
+// Story is the explanation of a violation.
+type Story struct {
+	Run      *eval.Run
+	Violated Claim   // the tuple of never that holds, or the required tuple that does not
+	Conflict []Claim // the tuples that together violate the invariant
+	// Shortfall is the comparison of a count that the invariant fails, or nil.
+	Shortfall *Guard
+	Steps     []*Step         // sorted by time, kind and node
+	State     []datalog.RelID // the relations whose changes are shown, most important first
+	// Redundant lists faults and inputs that can all be removed without ending the violation.
+	Redundant []failure.Fault
+	Decision  *Decision // set by [Story.Against]
+
+	teller *teller
+}
+
+// teller builds a story. It creates each step of the run once, and selects some of them.
+type teller struct {
+	*history
+	story *Story
+
+	messages  []*Step
+	arrivals  map[arrival][]*Step
+	events    map[failure.Fault]*Step // the faults of nodes, and the inputs
+	inputs    map[tupleAt]*Step
+	steps     map[stepKey]*Step
+	collected map[eval.FactID]*reads
+	asked     map[tupleAt]bool // the absences and old tuples that are already explained
+	refusals  int
+	ticks     map[*Step]bool
+}
+
+type stepKey struct {
+	kind Kind
+	tupleAt
+}
+
+func newTeller(ctx context.Context, run *eval.Run) *teller {
+	t := &teller{
+		history:  newHistory(ctx, run, newSchema(run.Program())),
+		arrivals: map[arrival][]*Step{}, events: map[failure.Fault]*Step{},
+		inputs: map[tupleAt]*Step{}, steps: map[stepKey]*Step{},
+		collected: map[eval.FactID]*reads{}, asked: map[tupleAt]bool{}, ticks: map[*Step]bool{},
+	}
+	t.story = &Story{Run: run, teller: t}
+	t.indexScenario()
+	t.indexMessages()
+	return t
+}
+
+// Tell explains a violation: a tuple of never that holds in the run, or a required tuple that does
+// not. It costs at most one concrete run per fault. The error is the context's.
+func Tell(ctx context.Context, run *eval.Run, violated datalog.Fact) (*Story, error) {
+	t := newTeller(ctx, run)
+	s := t.story
+	s.Violated = Claim{Fact: violated, Holds: t.has(violated)}
+	t.findConflict()
+	t.explainConflict()
+	t.followValues()
+	t.connectFaults()
+	t.followValues()
+	t.chooseState()
+	t.assignLevels()
+	t.addCompanions()
+	t.addAsides()
+	t.sort()
+	return s, context.Cause(ctx)
+}
+
+// Whole selects all messages, faults and inputs of a run, and the changes of a few relations. It
+// serves a run without a violation.
+func Whole(ctx context.Context, run *eval.Run) (*Story, error) {
+	t := newTeller(ctx, run)
+	t.story.Violated = Claim{Fact: datalog.Fact{Relation: datalog.NoRelation, Time: run.EOT()}}
+	for _, m := range t.messages {
+		t.include(m).essential = true
+	}
+	for _, f := range run.Scenario {
+		if t.stepFor(f) == nil {
+			t.include(t.defaultStep(f))
+		}
+	}
+	for _, s := range t.allChanges() {
+		t.include(s).essential = true
+	}
+	t.chooseState()
+	t.assignLevels()
+	t.sort()
+	return t.story, context.Cause(ctx)
+}
+
+// step returns the step of a kind for a tuple, and whether it is new.
+func (t *teller) step(kind Kind, tuple datalog.Fact) (*Step, bool) {
+	key := stepKey{kind, keyOf(tuple)}
+	if s := t.steps[key]; s != nil {
+		return s, false
+	}
+	t.steps[key] = &Step{Kind: kind, Node: t.nodeOf(tuple), Time: tuple.Time, Tuple: tuple}
+	return t.steps[key], true
+}
+
+// include selects a step and, transitively, its causes.
+func (t *teller) include(s *Step) *Step {
+	if s.selected || t.ctx.Err() != nil {
+		return s
+	}
+	t.includeAlone(s)
+	if s.original != nil {
+		t.include(s.original).essential = true
+	}
+	for _, c := range t.readsOf(s).causes {
+		t.link(&s.Causes, c)
+	}
+	s.Causes = slices.DeleteFunc(s.Causes, func(c Cause) bool { return c.Step == s })
+	return s
+}
+
+// includeAlone selects a step without its causes.
+func (t *teller) includeAlone(s *Step) {
+	if !s.selected {
+		s.selected = true
+		t.story.Steps = append(t.story.Steps, s)
+	}
+}
+
+// link selects a cause and adds it to a list.
+func (t *teller) link(causes *[]Cause, c Cause) {
+	if c.Step == nil {
+		return
+	}
+	t.include(c.Step)
+	if !slices.ContainsFunc(*causes, func(known Cause) bool { return known.Step == c.Step }) {
+		*causes = append(*causes, c)
+	}
+}
+
+func (t *teller) sort() {
+	slices.SortStableFunc(t.story.Steps, func(a, b *Step) int {
+		return cmp.Or(
+			a.Time-b.Time, a.phase()-b.phase(), int(a.Kind)-int(b.Kind), t.nodes[a.Node]-t.nodes[b.Node],
+			int(a.Tuple.Relation-b.Tuple.Relation), t.nodes[a.To]-t.nodes[b.To],
+			datalog.CompareTuples(a.Tuple.Args, b.Tuple.Args), a.Arrives-b.Arrives,
+		)
+	})
+}
+
+// phase orders the steps of a round by kind, and changes by when they take effect. A conflicting
+// change comes after those on which it may depend.
+func (s *Step) phase() int {
+	const perKind = 4
+	if !s.IsChange() {
+		return perKind * int(s.Kind)
+	}
+	phase := perKind*int(Loss) + 2*(s.Tuple.Time-s.Time)
+	if s.Conflict {
+		phase++
+	}
+	return phase
+}
+
+// Lost reports whether the step is a message that does not arrive during the run.
+func (s *Step) Lost() bool { return s.Kind == Message && !s.Delivery.Arrived() }
+
+// Late reports whether the step is a message that is not due in the next round.
+func (s *Step) Late() bool { return s.Kind == Message && s.Arrives > s.Time+1 }
+
+// IsChange reports whether the step changes stored state or a conflicting tuple.
+func (s *Step) IsChange() bool { return s.Kind == Gain || s.Kind == Loss }
+
+// Initial reports whether the step only gives a node its first state.
+func (s *Step) Initial() bool {
+	return s.Kind == Gain && s.Time == 1 && !slices.ContainsFunc(s.Causes, func(c Cause) bool {
+		return c.Kind != Gain || len(c.Causes) > 0
+	})
+}
+
+// Shown lists the steps that a figure draws at a level of detail.
+func (s *Story) Shown(level int) (list []*Step) {
+	for _, step := range s.Steps {
+		if !step.Hidden && step.Level <= level {
+			list = append(list, step)
+		}
+	}
+	return list
+}
+
+// MaxLevel returns the level at which [Story.Shown] leaves out only hidden steps.
+func (s *Story) MaxLevel() int {
+	level := OnChain
+	for _, step := range s.Steps {
+		level = max(level, step.Level)
+	}
+	return level
+}

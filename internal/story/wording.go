@@ -1,0 +1,461 @@
+package story
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"unicode"
+
+	"molly/datalog"
+	"molly/failure"
+	"molly/internal/base/lazy"
+)
+
+// Wording writes the short labels of figures.
+type Wording struct {
+	*Story
+	Labels     map[string]string // replaces names of nodes, relations and values
+	Neutral    bool              // use symbols instead of English words
+	AllColumns bool              // include the sender among the arguments of a message
+}
+
+// Name returns the label of a node, relation or value.
+func (w Wording) Name(name string) string { return cmp.Or(w.Labels[name], name) }
+
+// Word returns an English phrase or its neutral form.
+func (w Wording) Word(english, neutral string) string {
+	if w.Neutral {
+		return neutral
+	}
+	return english
+}
+
+var plainWord = lazy.Regexp(`^\pL[\pL\d_-]*$`)
+
+func (w Wording) value(v datalog.Value) string {
+	if v.Type() == datalog.Text && (w.Labels[v.Text()] != "" || plainWord().MatchString(v.Text())) {
+		return w.Name(v.Text())
+	}
+	if v.Type() == datalog.Integer {
+		return w.Name(v.String())
+	}
+	return v.String()
+}
+
+// Values joins arguments.
+func (w Wording) Values(args []datalog.Value) string {
+	var list []string
+	for _, v := range args {
+		list = append(list, w.value(v))
+	}
+	return strings.Join(list, ",")
+}
+
+// Relation returns the label of a relation.
+func (w Wording) Relation(r datalog.RelID) string { return w.Name(w.Run.Program().SourceName(r)) }
+
+func (w Wording) call(r datalog.RelID, args []datalog.Value) string {
+	if !slices.ContainsFunc(args, func(v datalog.Value) bool { return !isAny(v) }) {
+		return w.Relation(r)
+	}
+	return w.Relation(r) + "(" + w.Values(args) + ")"
+}
+
+// Tuple writes a tuple as seen from a node, without the column that names that node.
+func (w Wording) Tuple(f datalog.Fact, node string) string {
+	if isAny(f.Args[0]) || f.Args[0] == datalog.String(node) {
+		return w.call(f.Relation, f.Args[1:])
+	}
+	return w.call(f.Relation, f.Args)
+}
+
+// Payload writes a message without its receiver and sender.
+func (w Wording) Payload(f datalog.Fact) string {
+	var args []datalog.Value
+	for _, column := range w.payloadColumns(f.Relation) {
+		args = append(args, f.Args[column])
+	}
+	return w.call(f.Relation, args)
+}
+
+func (w Wording) payloadColumns(r datalog.RelID) (columns []int) {
+	for column := 1; column < w.Run.Program().Relations[r].Arity(); column++ {
+		if w.AllColumns || !w.teller.namesSender(r, column) {
+			columns = append(columns, column)
+		}
+	}
+	return columns
+}
+
+// namesSender reports whether every rule that sends a relation puts the sender in a column.
+func (s *schema) namesSender(relation datalog.RelID, column int) bool {
+	arity, sends := s.program.Relations[relation].Arity(), false
+	for _, r := range s.writers(relation) {
+		if r.Timing == datalog.Asynchronous {
+			term := tail(r.Head.Args, arity)[column].Term
+			sends = true
+			if term.Format(r.Vars) != r.Location.Format(r.Vars) {
+				return false
+			}
+		}
+	}
+	return sends
+}
+
+// Label writes a step without its node, its time and, for a message, its receiver and fate.
+func (w Wording) Label(s *Step) string {
+	switch s.Kind {
+	case Message:
+		return w.Payload(s.Tuple)
+	case Gain, Loss:
+		return w.Changes([]*Step{s})
+	case Still:
+		return w.Word("still ", "") + w.Tuple(s.Tuple, s.Node)
+	case Handle:
+		return w.Word("handles ", "» ") + w.Payload(s.Tuple)
+	case Input:
+		if s.Faults != nil && s.Faults[0].IsChoice() {
+			return w.Word(s.Faults[0].ChoiceVerb()+" ", "» ") + w.Tuple(s.Tuple, s.Node)
+		}
+		return "» " + w.Tuple(s.Tuple, s.Node)
+	case Refusal:
+		return w.refusal(s)
+	default:
+		return w.fault(s)
+	}
+}
+
+// longestArrow is the most characters of an old and a new value that are joined by an arrow.
+const longestArrow = 22
+
+// Changes writes the changes of one relation in one step of a node.
+func (w Wording) Changes(steps []*Step) string {
+	s := steps[0]
+	name, local := w.Relation(s.Tuple.Relation), s.Tuple.Args[0] == datalog.String(s.Node)
+	if len(steps) == 1 && s.Old != nil && local {
+		old, now := w.Values(s.Old.Args[1:]), w.Values(s.Tuple.Args[1:])
+		switch {
+		case len(s.Tuple.Args) == 2:
+			return name + " " + old + "→" + now
+		case len([]rune(old+now)) <= longestArrow && (s.Conflict || s.Marked || s.Level == Essential):
+			return name + " (" + old + ")→(" + now + ")"
+		}
+	}
+	var parts []string
+	for _, s := range steps {
+		text := w.Tuple(s.Tuple, s.Node)
+		if s.Discarded {
+			text = w.Word("loses ", "−") + text
+		} else if s.Kind == Loss {
+			text = "−" + text
+		}
+		for i, count := range s.Counts {
+			text += [...]string{w.Word(" by ", " ← "), w.Word(" and ", ", ")}[min(i, 1)] + w.Tuple(count, s.Node)
+		}
+		parts = append(parts, text)
+	}
+	return strings.Join(parts, ", ")
+}
+
+func (w Wording) refusal(s *Step) string {
+	var text string
+	switch {
+	case s.Ignored && s.Guard == nil:
+		return w.Payload(s.Trigger.Tuple) + w.Word(" has no effect", " → ø")
+	case s.Ignored:
+		text = w.Word("ignores ", "") + w.Payload(s.Trigger.Tuple) + w.Word("", " → ø")
+	case w.teller.sent[s.Tuple.Relation] && !w.teller.stored[s.Tuple.Relation]:
+		text = w.Word("no ", "¬") + w.Payload(s.Tuple)
+	default:
+		text = w.Word("no ", "¬") + w.Tuple(s.Tuple, s.Node)
+	}
+	if len(s.Repeats) > 0 {
+		text += fmt.Sprintf(" ×%d", len(s.Repeats)+1)
+	}
+	return text + ": " + w.Guard(s.Guard, s.Node)
+}
+
+var operators = [...]string{"=", "≠", "<", "≤", ">", "≥"}
+
+// Guard writes why a premise fails.
+func (w Wording) Guard(g *Guard, node string) string {
+	switch g.Kind {
+	case datalog.Positive:
+		return w.Word("needs ", "¬") + w.Tuple(g.Tuple, node)
+	case datalog.Negative:
+		return w.Word("has ", "") + w.Tuple(g.Tuple, node)
+	default:
+		tight := strings.NewReplacer(" * ", "·", " + ", "+", " - ", "−").Replace
+		needed := tight(g.Left) + " " + operators[g.Op] + " " + tight(g.Right)
+		found := w.value(g.Values[0]) + [...]string{" < ", " = ", " > "}[g.Values[0].Compare(g.Values[1])+1] + w.value(g.Values[1])
+		if g.Counted != datalog.NoRelation && g.Right == g.Values[1].String() && !w.Neutral {
+			return "needs " + needed + ", has " + w.value(g.Values[0])
+		}
+		return w.Word("needs "+needed+", but "+found, "¬("+needed+"), "+found)
+	}
+}
+
+func (w Wording) fault(s *Step) string {
+	f := s.Faults[0]
+	if w.Neutral && !f.Kind.OfTuple() {
+		return f.Rename(w.Name).String()
+	}
+	switch f.Kind {
+	case failure.Crash:
+		return "crashes"
+	case failure.Outage:
+		if f.Until == f.Time+1 {
+			return "restarts"
+		}
+		return "goes down"
+	case failure.Pause:
+		return "pauses"
+	case failure.Clock:
+		return fmt.Sprintf("clock %+d", f.Step)
+	case failure.Offset:
+		return fmt.Sprintf("clock starts at +%d", f.D)
+	case failure.LostWrite:
+		verb := "never syncs "
+		if strings.HasPrefix(f.Node, failure.OldPrefix) {
+			verb = "disk keeps "
+		} else if strings.HasPrefix(f.Node, failure.AsOfPrefix) {
+			verb = "last durable: "
+		}
+		return w.Word(verb, "W ") + w.Tuple(s.Tuple, s.Node)
+	case failure.Declared, failure.Input:
+		return w.Word("fault ", "! ") + w.Tuple(s.Tuple, s.Node)
+	case failure.Omission, failure.Late, failure.Twice, failure.Lose, failure.Arrive:
+	}
+	return f.Rename(w.Name).String() + w.Word(" hits no message", "")
+}
+
+// Violation writes the name of the invariant and the conflict, or returns "" if there is none.
+func (w Wording) Violation() string {
+	if w.Violated.Relation == datalog.NoRelation {
+		return ""
+	}
+	var claims []string
+	for i, c := range w.Conflict {
+		text, nodes := w.claim(c)
+		if slices.ContainsFunc(w.Conflict[:i], func(d Claim) bool { other, _ := w.claim(d); return other == text }) {
+			continue
+		}
+		for _, d := range w.Conflict[i+1:] {
+			if other, more := w.claim(d); other == text {
+				nodes = append(nodes, more...)
+			}
+		}
+		if nodes != nil {
+			text += w.Word(" at\u00a0", "\u00a0@\u00a0") + strings.Join(nodes, w.Word(" and ", ", "))
+		}
+		claims = append(claims, text)
+	}
+	if w.Shortfall != nil {
+		claims = append(claims, w.Guard(w.Shortfall, ""))
+	}
+	return w.Word("Violation", "×") + w.invariant() + ": " + strings.Join(claims, ", ")
+}
+
+func (w Wording) claim(c Claim) (text string, nodes []string) {
+	node := w.teller.nodeOf(c.Fact)
+	if node != "" {
+		nodes = []string{w.Name(node)}
+	}
+	if !c.Holds {
+		text = w.Word("no\u00a0", "¬")
+	}
+	return text + w.Tuple(c.Fact, node), nodes
+}
+
+// invariant returns the quoted name of the violated invariant, or "".
+func (w Wording) invariant() string {
+	for _, property := range w.Run.Program().Invariants() {
+		if property.Named() && (property.Kind == datalog.NeverProperty) == w.Violated.Holds && property.Has(w.Violated.Args) {
+			if w.Violated.Holds {
+				return " “" + property.Name + "”"
+			}
+			return w.Word(" of", "") + " “" + property.Name + "”"
+		}
+	}
+	return ""
+}
+
+// Start writes the initial state of the shown relations at some nodes, or returns "".
+func (w Wording) Start(nodes []string) string {
+	var tuples []string
+	holders := map[string][]string{}
+	for _, s := range w.Steps {
+		informative := slices.ContainsFunc(s.Tuple.Args[min(1, len(s.Tuple.Args)):], func(v datalog.Value) bool {
+			return v != datalog.Int(0)
+		})
+		if !s.Initial() || s.Tuple.Time > 1 || !s.Hidden || !informative || !slices.Contains(nodes, s.Node) || !w.showsState(s) {
+			continue
+		}
+		text := w.Tuple(s.Tuple, s.Node)
+		if holders[text] == nil {
+			tuples = append(tuples, text)
+		}
+		holders[text] = append(holders[text], w.Name(s.Node))
+	}
+	for i, text := range tuples {
+		tuples[i] += w.Word(" at ", " @ ") + strings.Join(holders[text], ", ")
+	}
+	if tuples == nil {
+		return ""
+	}
+	return w.Word("Initially ", "1: ") + strings.Join(tuples, "; ")
+}
+
+func (w Wording) showsState(s *Step) bool { return slices.Contains(w.State, s.Tuple.Relation) }
+
+// Columns names the columns of the relations in some steps and in the conflict, if they have
+// several.
+func (w Wording) Columns(steps []*Step) string {
+	var list []string
+	add := func(r datalog.RelID, message bool) {
+		names := w.teller.columnNames(r)
+		shown := names[1:]
+		if message {
+			shown = nil
+			for _, column := range w.payloadColumns(r) {
+				shown = append(shown, names[column])
+			}
+		}
+		if text := w.Relation(r) + "(" + strings.Join(shown, ",") + ")"; len(shown) > 1 && !slices.Contains(list, text) {
+			list = append(list, text)
+		}
+	}
+	for _, s := range steps {
+		if s.Kind != Fault && s.Kind != Refusal && w.teller.nodeOf(s.Tuple) != "" {
+			add(s.Tuple.Relation, s.Kind == Message || s.Kind == Handle)
+		}
+	}
+	for _, c := range w.Conflict {
+		if !slices.ContainsFunc(c.Args[1:], isAny) && (isAny(c.Args[0]) || w.teller.nodeOf(c.Fact) != "") {
+			add(c.Relation, false)
+		}
+	}
+	if list == nil {
+		return ""
+	}
+	return w.Word("Columns: ", "") + strings.Join(list, " ")
+}
+
+// columnNames returns the variables that the program uses most often for a relation's columns.
+// Those of its declaration win.
+func (s *schema) columnNames(relation datalog.RelID) []string {
+	arity := s.program.Relations[relation].Arity()
+	names, uses := slices.Repeat([]string{"_"}, arity), make([]map[string]int, arity)
+	note := func(r *datalog.Rule, column int, t datalog.Term, weight int) {
+		if t.Kind != datalog.Variable || generatedName().MatchString(r.Vars[t.Var]) {
+			return
+		}
+		name := strings.TrimLeftFunc(r.Vars[t.Var], func(r rune) bool { return !unicode.IsLetter(r) })
+		if uses[column] == nil {
+			uses[column] = map[string]int{}
+		}
+		uses[column][name] += weight
+		if uses[column][name] > uses[column][names[column]] && name != "" {
+			names[column] = name
+		}
+	}
+	for i := range s.program.Rules {
+		r := &s.program.Rules[i]
+		weight := 1
+		if r.Generated() {
+			weight = len(s.program.Rules)
+		}
+		if s.served[r.Head.Relation] == relation {
+			for column, t := range tail(r.Head.Args, arity) {
+				if t.Aggregate != datalog.Count {
+					note(r, column, t.Term, weight)
+				}
+			}
+		}
+		for _, l := range r.Body {
+			if l.Kind != datalog.Comparison && l.Atom.Relation == relation {
+				for column, t := range l.Atom.Args {
+					note(r, column, t, 1)
+				}
+			}
+		}
+	}
+	return names
+}
+
+var generatedName = lazy.Regexp(`^([XY]\d+|Other\d*|Any\d*)$`)
+
+// Instead writes what the fixed program does in the deciding step.
+func (w Wording) Instead() string {
+	d, fixed := w.Decision, w
+	fixed.Story = d.Fixed
+	if len(d.Fix) == 0 {
+		return w.Word("the fix skips this", "Δ ø")
+	}
+	return w.Word("the fix: ", "Δ ") + strings.Join(fixed.Lines(d.Fix), ", ")
+}
+
+// Lines writes the steps of a node in one round, with one line for each broadcast and for the
+// changes of each relation.
+func (w Wording) Lines(steps []*Step) (lines []string) {
+	for _, group := range w.Groups(steps) {
+		lines = append(lines, w.Line(group))
+	}
+	return lines
+}
+
+// Groups splits the steps of a node in one round into those that share a line.
+func (w Wording) Groups(steps []*Step) (groups [][]*Step) {
+	for _, s := range steps {
+		i := slices.IndexFunc(groups, func(g []*Step) bool {
+			first := g[0]
+			if first.Marked != s.Marked || first.Conflict != s.Conflict {
+				return false
+			}
+			if s.Kind == Message {
+				return first.Kind == Message && w.Label(first) == w.Label(s) && w.Fate(first) == w.Fate(s)
+			}
+			return s.IsChange() && first.IsChange() && first.Tuple.Relation == s.Tuple.Relation && s.Counts == nil
+		})
+		if i < 0 {
+			groups = append(groups, []*Step{s})
+		} else {
+			groups[i] = append(groups[i], s)
+		}
+	}
+	return groups
+}
+
+// Line writes one of the [Wording.Groups].
+func (w Wording) Line(group []*Step) string {
+	s := group[0]
+	if s.IsChange() {
+		return w.Changes(group)
+	}
+	if s.Kind != Message {
+		return w.Label(s)
+	}
+	var receivers []string
+	for _, m := range group {
+		receivers = append(receivers, w.Name(m.To))
+	}
+	return strings.TrimSpace(w.Label(s) + " → " + strings.Join(slices.Compact(receivers), ", ") + " " + w.Fate(s))
+}
+
+// Fate writes what happens to a message, or returns "" if it arrives on time.
+func (w Wording) Fate(s *Step) string {
+	switch d := s.Delivery; {
+	case d.Lost && len(s.Repeats) > 0:
+		return fmt.Sprintf("%s×%d", w.Word("lost ", "× "), len(s.Repeats)+1)
+	case d.Lost:
+		return w.Word("lost", "×")
+	case d.AfterEnd || s.Arrives > w.Run.EOT():
+		return w.Word("after the end", "@∞")
+	case d.Copy:
+		return fmt.Sprintf("%s@%d", w.Word("again ", "+"), s.Arrives)
+	case s.Late():
+		return fmt.Sprintf("%s@%d", w.Word("late ", ""), s.Arrives)
+	}
+	return ""
+}

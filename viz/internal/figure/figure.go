@@ -1,0 +1,114 @@
+// Package figure draws the selected steps of a counterexample for print: as a step chart
+// (chart.go), as a lineage (lineage.go) or as a state table (table.go).
+package figure
+
+import (
+	"math"
+	"slices"
+	"strings"
+
+	"molly/internal/story"
+	"molly/viz/scene"
+)
+
+// Options configure a figure. Its texts may contain the marks of package formula.
+type Options struct {
+	scene.Style
+	// Height is the height in points above which remote steps are left out. 0 selects a default.
+	Height     float64
+	Title      string
+	Labels     map[string]string
+	Order      []string // the leftmost nodes
+	Notes      []Note
+	AllColumns bool
+	Number     bool   // number the steps, or only the marked ones if there are any
+	Times      [2]int // the first and last round to draw; 0 means no bound
+	Rounds     []int  // the columns of a state table
+	// ChainsOnly leaves out the steps that are neither essential nor on a chain.
+	ChainsOnly bool
+	// BesideFix is set if the fixed run is drawn too, so that no note needs to describe it.
+	BesideFix bool
+	// Footer, if not empty, replaces the violation.
+	Footer string
+}
+
+// Note is an author's remark about a node in one round.
+type Note struct {
+	Node string
+	Time int
+	Text string
+}
+
+// Figure is a drawing with the steps that it shows.
+type Figure struct {
+	*scene.Scene
+	Steps []*story.Step
+}
+
+// The defaults of Options.Height, in font sizes: 120 mm and 110 mm at 7 points.
+const (
+	tallestChart   = 120 * 72 / 25.4 / scene.Legible
+	tallestLineage = 110 * 72 / 25.4 / scene.Legible
+)
+
+// size returns the font size. A figure for a given width or height has the size of printed figures.
+func (o Options) size() float64 {
+	if o.Size <= 0 && (o.Width > 0 || o.Height > 0) {
+		return scene.Legible
+	}
+	return o.Points()
+}
+
+func (o Options) within(time int) bool {
+	return time >= o.Times[0] && (o.Times[1] == 0 || time <= o.Times[1])
+}
+
+// mostDetailed draws a story at the highest level that fits the height, or else with its chains.
+// draw also reports whether its picture is easy to read.
+func mostDetailed(s *story.Story, o Options, tallest float64, draw func([]*story.Step) (*scene.Scene, bool)) Figure {
+	limit := o.Height
+	if limit <= 0 {
+		limit = tallest * o.size()
+	}
+	var best Figure
+	for level := story.OnChain; level <= s.MaxLevel() && (best.Scene == nil || !o.ChainsOnly); level++ {
+		steps := slices.DeleteFunc(s.Shown(level), func(step *story.Step) bool {
+			return !o.within(step.Time) && !(step.Late() && o.within(step.Arrives))
+		})
+		if best.Scene != nil && len(steps) == len(best.Steps) {
+			continue
+		}
+		picture, clear := draw(steps)
+		next := Figure{picture, steps}
+		tooWide := o.Width > 0 && next.W > o.Width+0.01
+		if best.Scene != nil && (next.H > math.Max(limit, best.H) || tooWide || !clear) {
+			break
+		}
+		best = next
+	}
+	return best
+}
+
+// BesideFix draws the violating run and the fixed run of a story that has a deciding step. A title
+// of the form "LEFT|RIGHT" names them.
+func BesideFix(s *story.Story, o Options, draw func(*story.Story, Options) Figure) *scene.Scene {
+	words := story.Wording{Neutral: o.Neutral}
+	titles := [2]string{words.Word("(a) With the bug", "(a)"), words.Word("(b) With the fix", "(b)")}
+	if o.Title != "" {
+		titles[0], titles[1], _ = strings.Cut(o.Title, "|")
+	}
+	o.BesideFix = true
+	var first Figure
+	return scene.Pair(o.Style, func(style scene.Style) *scene.Scene {
+		bug := o
+		bug.Style, bug.Title = style, titles[0]
+		first = draw(s, bug)
+		return first.Scene
+	}, func(style scene.Style) *scene.Scene {
+		fix := o
+		fix.Style, fix.Title, fix.Notes, fix.Number = style, titles[1], nil, false
+		fix.Order = newCanvas(s, o).nodesOf(first.Steps)
+		fix.Footer = words.Word("The invariant holds.", " ")
+		return draw(s.Decision.Fixed, fix).Scene
+	})
+}

@@ -1,0 +1,123 @@
+package figure_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"molly"
+	"molly/internal/story"
+	"molly/viz/internal/figure"
+	"molly/viz/scene"
+)
+
+// listing writes one line for each step, as in "b@3 vote(1) → a".
+func listing(s *story.Story, steps []*story.Step) (lines []string) {
+	for _, step := range steps {
+		lines = append(lines, fmt.Sprintf("%s@%d %s", step.Node, step.Time, story.Wording{Story: s}.Line([]*story.Step{step})))
+	}
+	return lines
+}
+
+func texts(s *scene.Scene) (list []string) {
+	for _, it := range s.Items {
+		for _, shape := range it.Shapes {
+			if text, ok := shape.(scene.Text); ok {
+				list = append(list, text.String)
+			}
+		}
+	}
+	return list
+}
+
+func TestChartsExplainAbsences(t *testing.T) {
+	for name, wanted := range map[string][]string{
+		"cache":     {"redis@4 invalidate → cache", "cache@5 invalidate has no effect"},
+		"cdc":       {"cdc@9 cursor(1)", "pg@11 ignores poll(1) ×15: needs wal(2,_)"},
+		"rejoin":    {"c@3 accepted(1,1) → a late @6", "a@11 ignores refused(2,1) ×15: needs Prev > M, but 1 = 1"},
+		"tcc":       {"stock@6 no settles(cancel): needs branch(tried)"},
+		"ibft_lock": {"a@7 no decided(b): needs #commit ≥ 3, has 2"},
+		"redlock":   {"y@3 loses key(p,4)"},
+		"kubelet":   {"api2@11 still pod(1,k1,running)", "etcd@4 event(2,k1,terminating) → api2 lost ×6"},
+		"epaxos":    {"A@10 had(4,2,v2) → p4", "C@10 had(4,3,v1) → p4"},
+	} {
+		_, x := bugNamed(name).replay(t, "bug")
+		s := tell(t, x)
+		lines := listing(s, figure.Chart(s, column).Steps)
+		for _, want := range wanted {
+			if !slices.Contains(lines, want) {
+				t.Errorf("%s lacks %q:\n%s", name, want, strings.Join(lines, "\n"))
+			}
+		}
+	}
+}
+
+func TestDecidingSteps(t *testing.T) {
+	for name, want := range map[string]string{
+		"cache":  "cache@6 [slot (empty,0)→(full,1)] []",
+		"cdc":    "cdc@9 [cursor(1)] [cursor(0)]",
+		"epaxos": "C@10 [had(4,3,v1) → p4] [had(4,1,v1) → p4]",
+		"tcc":    "stock@6 [] [branch none→suspended]",
+	} {
+		_, x := bugNamed(name).replay(t, "bug")
+		_, fixed := bugNamed(name).replay(t, "fixed")
+		s := tell(t, x)
+		if !s.Against(t.Context(), fixed.Run) {
+			t.Fatalf("%s has no deciding step", name)
+		}
+		d := s.Decision
+		got := fmt.Sprintf("%s@%d %v %v", d.Node, d.Time, story.Wording{Story: s}.Lines(d.Bug), story.Wording{Story: d.Fixed}.Lines(d.Fix))
+		if got != want {
+			t.Errorf("%s: %s, want %s", name, got, want)
+		}
+		checkFits(t, name, figure.BesideFix(s, column, figure.Chart))
+		checkFits(t, name, figure.Lineage(s, column).Scene)
+	}
+}
+
+func TestEdits(t *testing.T) {
+	_, x := bugNamed("epaxos").replay(t, "bug")
+	s := tell(t, x)
+	selector := func(text string) []story.Selector { return []story.Selector{must(story.ParseSelector(text))} }
+	s.Apply(story.Edit{Mark: selector("C:had@10"), Hide: selector("yes@2..6"), Keep: selector("C:vote@4")})
+	o := column
+	o.Number = true
+	chart := figure.Chart(s, o)
+	lines := listing(s, chart.Steps)
+	if !slices.Contains(lines, "C@4 vote(1,v1) → p1") || slices.Contains(lines, "A@2 yes(1) → p1") ||
+		!slices.Contains(lines, "A@10 yes(4) → p4") {
+		t.Errorf("the edits are not applied:\n%s", strings.Join(lines, "\n"))
+	}
+	for _, f := range []figure.Figure{chart, figure.Lineage(s, o)} {
+		checkFits(t, "the edited figure", f.Scene)
+		all := texts(f.Scene)
+		if i := slices.IndexFunc(all, func(text string) bool { return strings.HasPrefix(text, "had(4,3,v1)") }); i < 1 || all[i-1] != "1" {
+			t.Errorf("the marked step has no number: %q", all)
+		}
+	}
+}
+
+// Each of these programs once had a false statement in its figure.
+func TestSmallCases(t *testing.T) {
+	for name, want := range map[string]string{
+		"1-unchanged-state":    "b@3 » tick; b@3 bad; Violation “old term”: bad at b",
+		"2-decisive-loss":      "a@1 » put; a@1 acked; a@2 crashes; a@2 mark(2) → b lost; b@5 led; b@6 still hw(0); b@6 cut; Violation “lost”: led at b, cut at b",
+		"3-wrong-lost-message": "a@1 append(2) → b lost ×3; b@5 vote → a; a@6 vote(b); Violation “votes with a short log”: vote(b) at a",
+		"4-fold":               "b@2 pong(1) → c; c@3 ping(3) → b; b@4 pong(3) → c",
+		"5-delete-round":       "a@1 » ask; a@1 promised 0→2; a@3 » wipe; a@3 promised 2→0; a@5 » old; a@5 takes; Violation “breaks promise”: takes at a",
+		"6-queued-message":     "a@1 » go; a@1 req(1) → b; a@1 req(2) → b; b@2 done(1); b@3 handles req(2); b@3 done(2); Violation “both”: done(1) at b, done(2) at b",
+		"7-keep-twice":         "a@1 » go; a@1 update(a) → b; b@2 owner b→a; Violation of “mine”: no owner(b) at b",
+		"8-fold-nodes":         "a@21 heartbeat_request(6) → b; b@22 highest_seen(6)",
+		"clock_as_state":       "a@2 » go; a@2 until(3); Violation “set”: until(3) at a",
+		"count_cause":          "api@2 » kill(2); api@2 −pod(2); Violation of “two pods”: needs #pod = 2, has 1",
+	} {
+		q := must(must(molly.Load(t.Context(), "testdata/small/"+name+".ded")).Question(molly.Options{}))
+		verdict := must(q.Verify(t.Context(), molly.Search{}))
+		s := tell(t, must(q.Run(t.Context(), verdict.Findings[0].Scenario)))
+		lines := append(listing(s, figure.Chart(s, column).Steps), story.Wording{Story: s}.Violation())
+		if got := strings.ReplaceAll(strings.Join(lines, "; "), "\u00a0", " "); !strings.Contains(got, want) {
+			t.Errorf("%s:\n got %s\nwant %s", name, got, want)
+		}
+	}
+}

@@ -1,0 +1,195 @@
+package figure
+
+import (
+	"slices"
+
+	"molly/internal/story"
+)
+
+// vertex is a box of a lineage: the step of a node in one round, or the same step of several nodes.
+// The root, which is the violation, has no nodes.
+type vertex struct {
+	nodes []string
+	time  int
+	steps []*story.Step
+	equal []*story.Step // the steps of the other nodes
+	notes []string
+	edges []edge // to the boxes on which it depends
+}
+
+type edge struct {
+	to   *vertex
+	kind edgeKind
+	// minor is set for a dependency that is neither a message, nor a fault, nor part of a chain.
+	minor bool
+}
+
+// edgeKind is ordered: of two edges between the same boxes, the greater one is drawn.
+type edgeKind uint8
+
+const (
+	absenceEdge edgeKind = iota
+	stateEdge
+	messageEdge
+	lateEdge
+)
+
+func kindOf(l story.Link) edgeKind {
+	switch {
+	case l.Lost() || l.Absence && (l.Kind != story.Message || l.Indirect):
+		return absenceEdge
+	case l.Kind != story.Message || l.Indirect:
+		return stateEdge
+	case l.Late():
+		return lateEdge
+	}
+	return messageEdge
+}
+
+// graph returns the boxes of some steps, the root first and then the latest.
+func (c *canvas) graph(steps []*story.Step) []*vertex {
+	root := &vertex{time: c.words.Violated.Time}
+	var boxes []*vertex
+	boxAt := func(node string, time int) *vertex {
+		i := slices.IndexFunc(boxes, func(v *vertex) bool { return v.nodes[0] == node && v.time == time })
+		if i < 0 {
+			i, boxes = len(boxes), append(boxes, &vertex{nodes: []string{node}, time: time})
+		}
+		return boxes[i]
+	}
+	boxOf := map[*story.Step]*vertex{}
+	for _, s := range steps {
+		boxOf[s] = boxAt(s.Node, s.Time)
+		boxOf[s].steps = append(boxOf[s].steps, s)
+	}
+	for _, n := range c.remarks() {
+		v := boxAt(n.Node, n.Time)
+		v.notes = append(v.notes, n.Text)
+	}
+	connect := func(v *vertex, causes []story.Cause, chain bool) {
+		for _, l := range story.Links(causes, func(s *story.Step) bool { return boxOf[s] != nil }) {
+			if to := boxOf[l.Step]; to.time <= v.time && !to.reaches(v, nil) {
+				direct := l.Kind == story.Message && !l.Indirect || l.Kind == story.Fault || l.Lost()
+				v.connect(edge{to, kindOf(l), v != root && !direct && !(chain && l.Chain && !l.Indirect && !l.Absence)})
+			} else if l.Kind == story.Fault && !v.reaches(to, nil) { // a message is lost to a later outage
+				to.connect(edge{to: v, kind: absenceEdge})
+			}
+		}
+	}
+	connect(root, c.words.Roots(), true)
+	for _, s := range steps {
+		connect(boxOf[s], s.Causes, s.Chain || s.Kind == story.Still || s.Kind == story.Refusal)
+	}
+	slices.SortStableFunc(boxes, func(a, b *vertex) int { return b.time - a.time })
+	for _, v := range boxes {
+		if !root.reaches(v, nil) && slices.ContainsFunc(v.steps, c.needed) {
+			root.connect(edge{to: v, kind: absenceEdge})
+		}
+	}
+	boxes = c.mergeEqual(append([]*vertex{root}, boxes...))
+	for _, v := range boxes {
+		v.dropImplied()
+	}
+	dropMinor(boxes)
+	return boxes
+}
+
+// needed reports whether a step has a fault or input without which the violation would end.
+func (c *canvas) needed(s *story.Step) bool {
+	for _, f := range s.Faults {
+		if !slices.Contains(c.words.Redundant, f) {
+			return true
+		}
+	}
+	return false
+}
+
+func (v *vertex) connect(e edge) {
+	i := slices.IndexFunc(v.edges, func(known edge) bool { return known.to == e.to })
+	if i < 0 {
+		v.edges = append(v.edges, e)
+		return
+	}
+	known := &v.edges[i]
+	known.kind, known.minor = max(known.kind, e.kind), known.minor && e.minor
+}
+
+// dropMinor removes the minor edges whose ends both stay connected, the longest first.
+func dropMinor(boxes []*vertex) {
+	for _, v := range boxes {
+		slices.SortStableFunc(v.edges, func(a, b edge) int { return b.to.time - a.to.time })
+		for i := len(v.edges) - 1; i >= 0 && len(v.edges) > 1; i-- {
+			e := v.edges[i]
+			v.edges = slices.Delete(v.edges, i, i+1)
+			if !e.minor || !boxes[0].reaches(e.to, nil) {
+				v.edges = slices.Insert(v.edges, i, e)
+			}
+		}
+	}
+}
+
+func (v *vertex) reaches(target *vertex, seen map[*vertex]bool) bool {
+	if seen == nil {
+		seen = map[*vertex]bool{}
+	}
+	if v == target || seen[v] {
+		return v == target
+	}
+	seen[v] = true
+	return slices.ContainsFunc(v.edges, func(e edge) bool { return e.to.reaches(target, seen) })
+}
+
+// dropImplied removes the edges that longer paths imply, except messages, the effects of faults,
+// and the edges from the violation to its own tuples.
+func (v *vertex) dropImplied() {
+	all := slices.Clone(v.edges)
+	v.edges = slices.DeleteFunc(v.edges, func(e edge) bool {
+		stays := func(s *story.Step) bool {
+			return v.nodes == nil && s.Conflict || e.kind == absenceEdge && (s.Lost() || s.Kind == story.Fault)
+		}
+		return e.kind < messageEdge && !slices.ContainsFunc(e.to.steps, stays) &&
+			slices.ContainsFunc(all, func(other edge) bool { return other.to != e.to && other.to.reaches(e.to, nil) })
+	})
+}
+
+// mergeEqual joins the boxes of a round that have the same text, such as the votes of a quorum.
+func (c *canvas) mergeEqual(boxes []*vertex) (merged []*vertex) {
+	into := map[*vertex]*vertex{}
+	for _, v := range boxes {
+		into[v] = v
+		for _, other := range merged {
+			if other.nodes != nil && other.time == v.time && v.notes == nil && other.notes == nil &&
+				slices.Equal(c.words.Lines(other.steps), c.words.Lines(v.steps)) &&
+				!slices.ContainsFunc(slices.Concat(v.steps, other.steps), func(s *story.Step) bool { return s.Marked }) &&
+				!v.hasEdgeInRound(boxes) && !other.hasEdgeInRound(boxes) {
+				other.nodes, into[v] = append(other.nodes, v.nodes...), other
+				other.equal = append(other.equal, v.steps...)
+				break
+			}
+		}
+		if into[v] == v {
+			merged = append(merged, v)
+		}
+	}
+	edges := map[*vertex][]edge{}
+	for _, v := range boxes {
+		edges[v], v.edges = v.edges, nil
+	}
+	for _, v := range boxes {
+		for _, e := range edges[v] {
+			e.to = into[e.to]
+			into[v].connect(e)
+		}
+	}
+	return merged
+}
+
+// hasEdgeInRound reports whether an edge joins a box to one that is not earlier, so that merging it
+// could close a cycle.
+func (v *vertex) hasEdgeInRound(boxes []*vertex) bool {
+	return slices.ContainsFunc(boxes, func(from *vertex) bool {
+		return from.nodes != nil && slices.ContainsFunc(from.edges, func(e edge) bool {
+			return e.to.time >= from.time && (from == v || e.to == v)
+		})
+	})
+}

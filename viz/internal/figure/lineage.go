@@ -1,0 +1,321 @@
+package figure
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"molly/failure"
+	"molly/internal/story"
+	"molly/viz/internal/caption"
+	"molly/viz/layered"
+	"molly/viz/scene"
+)
+
+// maxCrossings is the most edge crossings for which a lineage adds steps that are not on a chain.
+const maxCrossings = 1
+
+// Lineage draws the steps as a graph, with the violation at the top and time running upward. A box
+// is one step of a node.
+func Lineage(s *story.Story, o Options) Figure {
+	f := mostDetailed(s, o, tallestLineage, func(steps []*story.Step) (best *scene.Scene, clear bool) {
+		steps = slices.DeleteFunc(slices.Clone(steps), func(step *story.Step) bool { return step.Aside })
+		least := math.Inf(1)
+		for _, perRow := range []float64{1, 2, 3} { // how many boxes of full width fit side by side
+			next, crossings := drawLineage(s, steps, o, perRow)
+			cost := next.H + o.size()*(2*perRow+4*float64(crossings))
+			if o.Width > 0 {
+				cost += 1000 * (next.W - o.Width)
+			}
+			if cost < least {
+				best, least, clear = next, cost, crossings <= maxCrossings
+			}
+		}
+		return best, clear
+	})
+	f.Steps = slices.DeleteFunc(f.Steps, func(step *story.Step) bool { return step.Aside })
+	return f
+}
+
+// card is a laid-out box.
+type card struct {
+	*vertex
+	name, round block
+	rows        []row
+	inline      bool // the first row is beside the name
+	w, h        float64
+}
+
+type row struct {
+	block
+	fill scene.Colour
+}
+
+// drawLineage returns a picture and its number of edge crossings.
+func drawLineage(s *story.Story, steps []*story.Step, o Options, perRow float64) (*scene.Scene, int) {
+	c := newCanvas(s, o)
+	if c.width <= 0 {
+		c.width = 44 * c.em
+	}
+	boxes := c.graph(steps)
+	cards := make([]card, len(boxes))
+	for i := len(boxes) - 1; i >= 0; i-- { // the earliest step has the first number
+		cards[i] = c.card(boxes[i], (c.width-2*c.em)/perRow-c.em)
+	}
+	edges, kinds := edgesOf(boxes)
+	layout := c.arrange(cards, edges, kinds)
+	if o.Width <= 0 {
+		c.width = math.Max(layout.W+c.em, 30*c.em)
+	}
+	c.width = math.Max(c.width, layout.W+0.3*c.em)
+	var items []scene.Item
+	for i, e := range edges {
+		items = append(items, c.edge(layout.Routes[i], e, kinds[i]))
+	}
+	for i, card := range cards {
+		items = append(items, c.paintCard(card, i, layout.Boxes[i]))
+	}
+	items = scene.Moved(items, (c.width-layout.W)/2, 0.2*c.em)
+	footer := []paragraph{{}, {"start", c.words.Start(c.nodesOf(steps)), c.soft}, c.columns(steps)}
+	picture := c.finish(items, layout.H+0.5*c.em, footer, c.edgeKey(kinds))
+	if o.Title == "" {
+		picture.Title = c.words.Violation()
+	}
+	return picture, layout.Crossings
+}
+
+func edgesOf(boxes []*vertex) (edges []layered.Edge, kinds []edgeKind) {
+	for i, v := range boxes {
+		for _, e := range v.edges {
+			edges = append(edges, layered.Edge{From: i, To: slices.Index(boxes, e.to)})
+			kinds = append(kinds, e.kind)
+		}
+	}
+	return edges, kinds
+}
+
+// The padding of a box, and the distance between its rows, in font sizes.
+const cardPad, rowGap = 0.32, 0.15
+
+func (c *canvas) card(v *vertex, width float64) card {
+	k := card{vertex: v}
+	room := width - 2*cardPad*c.em
+	if v.nodes == nil {
+		k.rows = []row{{block: c.wrap(c.words.Violation(), true, c.bad, c.width-2*c.em, "")}}
+	} else {
+		var names []string
+		for _, n := range v.nodes {
+			names = append(names, c.words.Name(n))
+		}
+		k.name = c.wrap(strings.Join(names, ", "), true, c.ink, room-2*c.em, "")
+		k.round = c.wrap(fmt.Sprint("@", v.time), false, c.soft, room, "")
+	}
+	for _, group := range c.words.Groups(v.steps) {
+		k.rows = append(k.rows, c.row(group, room))
+	}
+	for _, note := range v.notes {
+		k.rows = append(k.rows, row{c.wrap(note, false, c.ink, room, ""), caption.NoteColour(c.Style)})
+	}
+	header := k.name.w + k.round.w + 0.7*c.em
+	k.inline = v.nodes == nil || len(k.name.lines) == 1 && len(k.rows[0].lines) == 1 && header+k.rows[0].w <= room
+	if v.nodes != nil && k.inline {
+		k.w = header + k.rows[0].w
+	} else if v.nodes != nil {
+		k.w, k.h = header, k.name.h+rowGap*c.em
+	}
+	for _, r := range k.rows {
+		k.w, k.h = math.Max(k.w, r.w), k.h+r.h+rowGap*c.em
+	}
+	k.w, k.h = k.w+2*cardPad*c.em, k.h+0.25*c.em
+	return k
+}
+
+func (c *canvas) row(group []*story.Step, width float64) row {
+	s := group[0]
+	colour, fill := c.ink, scene.Colour(0)
+	switch {
+	case s.Conflict, s.Kind == story.Fault, s.Kind == story.Message && c.words.Fate(s) != "":
+		colour = c.bad
+	case s.Kind == story.Message:
+		colour = c.chain
+	case s.Kind == story.Still || s.Kind == story.Refusal:
+		fill = c.remark
+	}
+	if s.Marked {
+		fill = c.mark
+	}
+	text := c.words.Line(group)
+	if s.Kind == story.Fault && absenceOf(s.Faults[0]) >= down && !c.Neutral {
+		text += fmt.Sprint(" until @", s.Faults[0].Until)
+	}
+	return row{c.wrap(text, s.Conflict || s.Kind == story.Fault, colour, width, c.number(s.Marked)), fill}
+}
+
+// arrange puts each box in the highest layer below its effects that has room for it. If the edges
+// that pass a layer make it too wide, it tries again with less room.
+func (c *canvas) arrange(cards []card, edges []layered.Edge, kinds []edgeKind) (layout *layered.Layout) {
+	gaps := layered.Gaps{Nodes: 0.8 * c.em, Edges: 0.6 * c.em, Layers: 1.2 * c.em, Width: c.width - 0.3*c.em}
+	for room := gaps.Width; room > 0 && (layout == nil || layout.W > gaps.Width+0.01); room -= c.width / 12 {
+		nodes, used := make([]layered.Node, len(cards)), map[int]float64{}
+		done := make([]bool, len(cards))
+		var assign func(i int)
+		assign = func(i int) {
+			if done[i] {
+				return
+			}
+			done[i] = true
+			layer := min(i, 1)
+			for _, e := range edges {
+				if e.To == i {
+					assign(e.From)
+					layer = max(layer, nodes[e.From].Layer+1)
+				}
+			}
+			for used[layer] > 0 && used[layer]+cards[i].w > room {
+				layer++
+			}
+			nodes[i] = layered.Node{W: cards[i].w, H: cards[i].h, Layer: layer}
+			used[layer] += cards[i].w + gaps.Nodes
+		}
+		for i := range cards {
+			assign(i)
+		}
+		layout = computeApart(nodes, edges, kinds, gaps)
+	}
+	return layout
+}
+
+// computeApart is [layered.Compute], except that long edges to one box share their way only if they
+// are of the same kind. The others end at a point just above the box.
+func computeApart(nodes []layered.Node, edges []layered.Edge, kinds []edgeKind, gaps layered.Gaps) *layered.Layout {
+	type bundle struct {
+		to   int
+		kind edgeKind
+	}
+	nodes, edges = slices.Clone(nodes), slices.Clone(edges)
+	first, lastLeg, legOf := map[int]edgeKind{}, map[bundle]int{}, map[int]int{}
+	for i, kind := range kinds {
+		to := edges[i].To
+		if nodes[to].Layer-nodes[edges[i].From].Layer < 2 {
+			continue
+		}
+		if shared, ok := first[to]; !ok || shared == kind {
+			first[to] = kind
+			continue
+		}
+		if _, ok := lastLeg[bundle{to, kind}]; !ok {
+			lastLeg[bundle{to, kind}] = len(edges)
+			edges = append(edges, layered.Edge{From: len(nodes), To: to})
+			nodes = append(nodes, layered.Node{Layer: nodes[to].Layer - 1})
+		}
+		legOf[i] = lastLeg[bundle{to, kind}]
+		edges[i].To = edges[legOf[i]].From
+	}
+	layout := layered.Compute(nodes, edges, gaps)
+	for i, leg := range legOf {
+		layout.Routes[i].Steps = slices.Concat(layout.Routes[i].Steps, layout.Routes[leg].Steps[1:])
+	}
+	return layout
+}
+
+var edgeNames = [...]string{absenceEdge: "absence", stateEdge: "state", messageEdge: "message", lateEdge: "late message"}
+
+func (c *canvas) edgePen(kind edgeKind) scene.Pen {
+	return [...]scene.Pen{
+		absenceEdge: c.pen(c.bad, 0.8, 0.8, 1.4), stateEdge: c.pen(c.ink, 0.55),
+		messageEdge: c.pen(c.chain, 0.7, 2.4, 1.2), lateEdge: c.pen(c.bad, 1, 4, 1.2),
+	}[kind]
+}
+
+func (c *canvas) edge(route scene.Path, e layered.Edge, kind edgeKind) scene.Item {
+	pen, points := c.edgePen(kind), route.Flat()
+	tip := points[0]
+	behind := points[max(1, slices.IndexFunc(points, func(p scene.Point) bool { return p.Distance(tip) > 0.5*c.em }))]
+	from, to := strconv.Itoa(e.From), strconv.Itoa(e.To)
+	return scene.Item{
+		Class: "edge " + strings.Fields(edgeNames[kind])[0], Data: attributes("from", to, "to", from),
+		Shapes: []scene.Shape{route.Drawn(pen), scene.Arrowhead(behind, tip, 0.55*c.em).Filled(pen.Colour)},
+		Edge:   &scene.Edge{From: from, To: to, Route: route, Style: pen},
+	}
+}
+
+func (c *canvas) edgeKey(kinds []edgeKind) (entries []caption.Entry) {
+	for _, kind := range []edgeKind{messageEdge, lateEdge, stateEdge, absenceEdge} {
+		if slices.Contains(kinds, kind) {
+			sample := line(-c.em, 0, c.em, 0, c.edgePen(kind))
+			entries = append(entries, caption.Entry{Text: edgeNames[kind], Sample: []scene.Shape{sample}})
+		}
+	}
+	return entries
+}
+
+// goalOf returns a box's main tuple with its time, which the playground explains on a click.
+func (c *canvas) goalOf(v *vertex) string {
+	p := c.words.Run.Program()
+	if v.nodes == nil {
+		return p.FormatFact(c.words.Violated.Fact)
+	}
+	for _, kind := range []story.Kind{story.Gain, story.Loss, story.Message} {
+		for _, s := range slices.Backward(v.steps) {
+			if s.Kind == kind && s.Tuple.Time <= c.words.Run.EOT() {
+				return p.FormatFact(s.Tuple)
+			}
+		}
+	}
+	return ""
+}
+
+func (c *canvas) paintCard(k card, id int, b scene.Box) scene.Item {
+	class, fill, frame := "step", scene.White, c.pen(c.rule, 0.5)
+	var faults []failure.Fault
+	for _, s := range slices.Concat(k.steps, k.equal) {
+		faults = append(faults, s.Faults...)
+		if s.IsChange() && fill == scene.White {
+			fill = c.state
+		}
+		if s.Conflict {
+			fill = c.danger
+		}
+	}
+	if slices.ContainsFunc(faults, func(f failure.Fault) bool { return f.Kind.IsFault() }) {
+		class, frame = "step cut", c.pen(c.bad, 0.7)
+	}
+	if k.nodes == nil {
+		class, fill, frame = "goal root", c.danger, c.pen(c.bad, 0.9)
+	}
+	outline := scene.Rectangle(b, 0.2*c.em)
+	shapes := []scene.Shape{outline.Filled(fill)}
+	left, y := b.X0+cardPad*c.em, b.Y0+0.2*c.em
+	x := left
+	if k.nodes != nil {
+		shapes = append(shapes, c.text(k.name, x, y)...)
+		shapes = append(shapes, c.text(k.round, x+k.name.w+0.2*c.em, y)...)
+		x += k.name.w + k.round.w + 0.7*c.em
+		if !k.inline {
+			x, y = left, y+k.name.h+rowGap*c.em
+		}
+	}
+	lines := slices.Clone(k.name.lines)
+	for _, r := range k.rows {
+		if r.fill != 0 {
+			shapes = append(shapes, scene.Rectangle(box(x-0.15*c.em, y-0.05*c.em, r.w+0.3*c.em, r.h+0.1*c.em), 0).Filled(r.fill))
+		}
+		shapes = append(shapes, c.text(r.block, x, y)...)
+		lines = append(lines, strings.Join(r.lines, " "))
+		x, y = left, y+r.h+rowGap*c.em
+	}
+	label := strings.Join(lines, "\n")
+	data := attributes("id", strconv.Itoa(id), "label", c.goalOf(k.vertex), "time", strconv.Itoa(k.time))
+	if k.nodes != nil {
+		data = append(data, attributes("node", c.words.Name(k.nodes[0]))...)
+	}
+	if faults != nil {
+		data = append(data, attributes("faults", failure.Names(faults))...)
+	}
+	return scene.Item{
+		Class: class, Title: label, Data: data, Shapes: append(shapes, outline.Drawn(frame)),
+		Node: &scene.Node{ID: strconv.Itoa(id), Label: label, Box: b, Form: "box", Style: frame},
+	}
+}

@@ -1,0 +1,274 @@
+package figure
+
+import (
+	"fmt"
+	"math"
+	"slices"
+
+	"molly/datalog"
+	"molly/internal/story"
+	"molly/viz/internal/caption"
+	"molly/viz/scene"
+)
+
+// maxRounds limits the columns of a state table whose rounds the author has not chosen.
+const maxRounds = 5
+
+// table is a state table: a row for each node and relation, and a column for each of a few rounds.
+type table struct {
+	*canvas
+	rows   []tableRow
+	values map[datalog.RelID][]string // in order of appearance, which selects their colours
+}
+
+type tableRow struct {
+	node     string
+	relation datalog.RelID
+}
+
+// Table draws the shown relations at the rounds after the most important changes.
+func Table(s *story.Story, o Options) Figure {
+	t := &table{canvas: newCanvas(s, o)}
+	var changes []*story.Step
+	for _, step := range s.Steps {
+		if step.IsChange() && slices.Contains(s.State, step.Tuple.Relation) && (!step.Hidden || step.Initial()) {
+			changes = append(changes, step)
+		}
+	}
+	rounds := slices.Compact(slices.Sorted(slices.Values(o.Rounds)))
+	t.findRows(changes)
+	if len(rounds) == 0 {
+		rounds = t.chooseRounds(changes)
+	}
+	t.rows = slices.DeleteFunc(t.rows, func(r tableRow) bool {
+		return !slices.ContainsFunc(rounds, func(time int) bool { return s.Holding(r.relation, r.node, time) != nil })
+	})
+	return Figure{t.draw(rounds, changes), changes}
+}
+
+// findRows lists each shown relation at the nodes that take part in the story.
+func (t *table) findRows(changes []*story.Step) {
+	for _, node := range t.nodesOf(slices.Concat(changes, t.words.Shown(t.words.MaxLevel()))) {
+		for _, relation := range t.words.State {
+			changed := func(s *story.Step) bool { return s.Node == node && s.Tuple.Relation == relation }
+			if t.words.IsStored(relation) || slices.ContainsFunc(changes, changed) {
+				t.rows = append(t.rows, tableRow{node, relation})
+			}
+		}
+	}
+}
+
+// chooseRounds takes the round of the violation, and then those just after the changes of the
+// lowest levels, as long as their states differ and the table fits.
+func (t *table) chooseRounds(changes []*story.Step) []int {
+	last := t.words.Violated.Time
+	if t.Times[1] > 0 {
+		last = min(last, t.Times[1])
+	}
+	rounds := []int{last}
+	changes = slices.Clone(changes)
+	slices.Reverse(changes)
+	slices.SortStableFunc(changes, func(a, b *story.Step) int { return a.Level - b.Level })
+	var candidates []int
+	for _, s := range t.words.Shown(story.Essential) {
+		if s.Kind == story.Still || s.Kind == story.Refusal {
+			candidates = append(candidates, s.Time)
+		}
+	}
+	for _, s := range changes {
+		candidates = append(candidates, s.Tuple.Time)
+	}
+	for _, distance := range []int{2, 1} { // neighboring rounds differ little, so they come last
+		for _, time := range append(candidates, max(t.Times[0], 1)) {
+			near := func(other int) bool {
+				return max(time-other, other-time) < distance || t.snapshot(other) == t.snapshot(time)
+			}
+			more := append(slices.Clone(rounds), time)
+			if time < last && t.within(time) && len(rounds) < maxRounds && t.snapshot(time) != t.snapshot(0) &&
+				!slices.ContainsFunc(rounds, near) && (t.Width <= 0 || t.leastWidth(more) <= t.Width) {
+				rounds = more
+			}
+		}
+	}
+	slices.Sort(rounds)
+	return rounds
+}
+
+func (t *table) snapshot(time int) string {
+	var cells [][]string
+	for _, r := range t.rows {
+		cells = append(cells, t.cell(r, time))
+	}
+	return fmt.Sprint(cells)
+}
+
+// cell returns the values of a row at a time. A tuple without values is a dot.
+func (t *table) cell(r tableRow, time int) (values []string) {
+	for _, f := range t.words.Holding(r.relation, r.node, time) {
+		if len(f.Args) == 1 {
+			values = append(values, "•")
+		} else {
+			values = append(values, t.words.Values(f.Args[1:]))
+		}
+	}
+	return values
+}
+
+func (t *table) heading(time int) string { return fmt.Sprint(t.words.Word("round ", "@"), time) }
+
+func (t *table) valueWidth(value string) float64 { return t.face.Width(value, t.em, false) + 0.6*t.em }
+
+// margins returns where the relation names and the first column begin.
+func (t *table) margins() (names, cells float64) {
+	for _, r := range t.rows {
+		names = math.Max(names, t.face.Width(t.words.Name(r.node), t.em, true)+0.8*t.em)
+		cells = math.Max(cells, t.face.Width(t.words.Relation(r.relation), t.em, false)+0.8*t.em)
+	}
+	return names, names + cells
+}
+
+// columnWidth returns the width of a column with one value per line, and with one line per cell.
+func (t *table) columnWidth(time int) (least, most float64) {
+	least = t.face.Width(t.heading(time), t.em, true)
+	for _, r := range t.rows {
+		sum := 0.0
+		for _, v := range t.cell(r, time) {
+			least, sum = math.Max(least, t.valueWidth(v)), sum+t.valueWidth(v)+0.2*t.em
+		}
+		most = math.Max(most, sum)
+	}
+	return least + 0.7*t.em, math.Max(least, most) + 0.7*t.em
+}
+
+func (t *table) leastWidth(rounds []int) float64 {
+	_, width := t.margins()
+	for _, time := range rounds {
+		least, _ := t.columnWidth(time)
+		width += least
+	}
+	return width
+}
+
+// edges returns the left edge of each column, and the right edge of the last one.
+func (t *table) edges(rounds []int) []float64 {
+	_, left := t.margins()
+	least, wanted := t.leastWidth(rounds), 0.0
+	for _, time := range rounds {
+		narrow, full := t.columnWidth(time)
+		wanted += full - narrow
+	}
+	if t.width <= 0 {
+		t.width = math.Max(least+math.Min(wanted, 30*t.em), 30*t.em)
+	}
+	t.width = math.Max(t.width, least)
+	spare := t.width - least
+	share, even := math.Min(1, spare/math.Max(wanted, 0.01)), math.Max(0, spare-wanted)/float64(len(rounds))
+	edges := []float64{left}
+	for i, time := range rounds {
+		narrow, full := t.columnWidth(time)
+		edges = append(edges, edges[i]+narrow+share*(full-narrow)+even)
+	}
+	return edges
+}
+
+func (t *table) draw(rounds []int, changes []*story.Step) *scene.Scene {
+	t.values = map[datalog.RelID][]string{}
+	edges := t.edges(rounds)
+	names, _ := t.margins()
+	plain := func(text string, bold bool, colour scene.Colour, x, y float64) scene.Shape {
+		return scene.Text{String: text, At: point(x, y+0.93*t.em), Size: t.em, Bold: bold, Colour: colour}
+	}
+	y := 1.55 * t.em
+	head := scene.Item{Class: "heading", Shapes: []scene.Shape{line(0, y, t.width, y, t.pen(t.ink, 0.5))}}
+	for i, time := range rounds {
+		head.Shapes = append(head.Shapes, plain(t.heading(time), true, t.ink, edges[i], 0.15*t.em))
+	}
+	items := []scene.Item{head}
+	for i, r := range t.rows {
+		item := scene.Item{Class: "row", Data: attributes("node", t.words.Name(r.node))}
+		if i == 0 || t.rows[i-1].node != r.node {
+			if i > 0 {
+				item.Shapes = append(item.Shapes, line(0, y, t.width, y, t.pen(t.rule, 0.4)))
+			}
+			y += 0.25 * t.em
+			item.Shapes = append(item.Shapes, plain(t.words.Name(r.node), true, t.ink, 0.3*t.em, y))
+		}
+		item.Shapes = append(item.Shapes, plain(t.words.Relation(r.relation), false, t.soft, names+0.2*t.em, y))
+		items = append(items, item)
+		bottom := y + 1.5*t.em
+		for column := range rounds {
+			cells, end := t.paintCell(r, rounds[:column+1], box(edges[column], y, edges[column+1]-edges[column], 0))
+			items, bottom = append(items, cells...), math.Max(bottom, end)
+		}
+		y = bottom
+	}
+	items = append(items, scene.Item{Class: "rule", Shapes: []scene.Shape{line(0, y, t.width, y, t.pen(t.ink, 0.5))}})
+	footer := []paragraph{t.violation()}
+	for _, n := range t.remarks() {
+		footer = append(footer, paragraph{"note", fmt.Sprintf("%s @%d: %s", t.words.Name(n.Node), n.Time, n.Text), t.ink})
+	}
+	sample := scene.Rectangle(scene.Around(point(0, 0), 1.4*t.em, 0.8*t.em), 0).Drawn(t.pen(t.ink, 1))
+	key := []caption.Entry{{Text: "new since the previous column", Sample: []scene.Shape{sample}}}
+	return t.finish(items, y+0.1*t.em, append(footer, t.columns(changes)), key[:count(len(rounds) > 1)])
+}
+
+// paintCell draws the values of a row at the last of some rounds, and returns their lower edge.
+func (t *table) paintCell(r tableRow, rounds []int, area scene.Box) (items []scene.Item, bottom float64) {
+	time, x, y := rounds[len(rounds)-1], area.X0, area.Y0
+	tuples := t.words.Holding(r.relation, r.node, time)
+	for i, value := range t.cell(r, time) {
+		w := t.valueWidth(value)
+		if x > area.X0 && x+w > area.X1-0.4*t.em {
+			x, y = area.X0, y+1.5*t.em
+		}
+		class, frame, ink, fill := "value", t.pen(t.rule, 0.4), t.ink, t.colourOf(r.relation, value)
+		if len(rounds) > 1 && !slices.Contains(t.cell(r, rounds[len(rounds)-2]), value) {
+			class, frame = "value new", t.pen(t.ink, 1)
+		}
+		if slices.ContainsFunc(t.words.Conflict, func(c story.Claim) bool { return c.Holds && c.Equal(tuples[i]) }) {
+			class, frame.Colour, ink = class+" violating", t.bad, t.bad
+		}
+		if t.isMarked(tuples[i]) {
+			class, fill = class+" marked", t.mark
+		}
+		b := box(x, y, w, 1.25*t.em)
+		items = append(items, scene.Item{
+			Class: class, Title: fmt.Sprintf("%s %s@%d", t.words.Tuple(tuples[i], r.node), t.words.Name(r.node), time),
+			Data: attributes("node", t.words.Name(r.node), "time", fmt.Sprint(time)),
+			Node: &scene.Node{ID: fmt.Sprint(r, time, i), Label: value, Box: b, Form: "box", Style: frame},
+			Shapes: []scene.Shape{
+				scene.Rectangle(b, 0.12*t.em).Filled(fill).Drawn(frame),
+				scene.Text{String: value, At: point(x+0.3*t.em, y+0.93*t.em), Size: t.em, Colour: ink},
+			},
+		})
+		x += w + 0.2*t.em
+	}
+	return items, y + 1.5*t.em
+}
+
+func (t *table) isMarked(tuple datalog.Fact) bool {
+	return slices.ContainsFunc(t.words.Steps, func(s *story.Step) bool {
+		return s.Marked && s.Kind == story.Gain && s.Tuple.Relation == tuple.Relation &&
+			s.Tuple.Time <= tuple.Time && slices.Equal(s.Tuple.Args, tuple.Args)
+	})
+}
+
+var (
+	valueColours = []uint32{0xffffff, 0xcfe3f5, 0xfde2b8, 0xd5ecc9, 0xe6d5f0, 0xf6d0d8, 0xd0eeea, 0xe0e0e0}
+	valueGreys   = []uint32{0xffffff, 0xe8e8e8, 0xd4d4d4}
+)
+
+// colourOf gives equal values of a relation equal colours. When the colours run out, it uses none.
+func (t *table) colourOf(relation datalog.RelID, value string) scene.Colour {
+	if !slices.Contains(t.values[relation], value) {
+		t.values[relation] = append(t.values[relation], value)
+	}
+	palette, i := valueColours, slices.Index(t.values[relation], value)
+	if t.Mono {
+		palette = valueGreys
+	}
+	if i >= len(palette) {
+		return scene.White
+	}
+	return scene.RGB(palette[i])
+}

@@ -1,0 +1,144 @@
+package view
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"molly/datalog"
+	"molly/failure"
+	"molly/internal/base/within"
+	"molly/internal/story"
+	"molly/viz"
+	"molly/viz/lamport"
+	"molly/viz/scene"
+)
+
+// columnHeight is the height, in points, that a diagram with a given width should not exceed.
+const columnHeight = 150 * 72 / 25.4
+
+// slanted draws the selected steps of a violation as a Lamport diagram.
+func (s Subject) slanted(ctx context.Context, o lamport.Options) (*scene.Scene, error) {
+	e := s.editor()
+	all := s.AllMessages
+	s.AllMessages = false // the other messages are faint
+	told, err := s.tell(ctx, e)
+	if err != nil {
+		return nil, err
+	}
+	e.Keep = nil // the selection has the kept steps
+	e.Hide = slices.DeleteFunc(slices.Clone(e.Hide), func(name string) bool { return name == "*" })
+	if o.Width > 0 && o.Height == 0 {
+		o.Height = columnHeight
+	}
+	return within.Context(ctx, func() (picture *scene.Scene) {
+		level := told.MaxLevel()
+		if o.Strong {
+			level = story.OnChain
+		}
+		for drawn := -1; level >= story.OnChain && (picture == nil || o.Height > 0 && picture.H > o.Height); level-- {
+			if steps := told.Shown(level); len(steps) != drawn {
+				picture, drawn = lamport.Draw(e.trace(s.selectedTrace(told, steps, o, all)), o), len(steps)
+			}
+		}
+		return e.formulas.Resolve(picture)
+	})
+}
+
+// selectedTrace returns the trace of some steps, up to the violation.
+func (s Subject) selectedTrace(told *story.Story, steps []*story.Step, o lamport.Options, all bool) viz.Trace {
+	words := story.Wording{Story: told, Neutral: o.Neutral}
+	t := withMessages(Trace(s.Title, s.Run, nil), words, steps, all)
+	t.Changes = marks(words, steps)
+	if s.Show != nil {
+		t.Changes = slices.DeleteFunc(t.Changes, func(c viz.Change) bool { return c.Kind == viz.Missing })
+	}
+	t.Inputs = edited(t.Inputs, func(in *viz.Input) bool { in.Text = terse(in.Text); return true })
+	if !told.Violated.Holds || o.Every || o.Times != [2]int{} {
+		return t
+	}
+	last := max(told.Violated.Time, 2)
+	for _, n := range s.editor().Notes {
+		last = max(last, n.Time)
+	}
+	return until(t, last)
+}
+
+// withMessages leaves out the messages that are not among some steps or, with all set, makes them
+// faint.
+func withMessages(t viz.Trace, words story.Wording, steps []*story.Step, all bool) viz.Trace {
+	p, total := words.Run.Program(), len(t.Messages)
+	t.Messages = edited(t.Messages, func(m *viz.Message) bool {
+		i := slices.IndexFunc(steps, func(s *story.Step) bool {
+			return s.Kind == story.Message && s.Node == m.From && s.To == m.To && s.Time == m.Sent && s.Delivery.Time == m.Arrives &&
+				p.SourceName(s.Tuple.Relation) == m.Label && strings.HasSuffix(m.Detail, datalog.FormatArgs(s.Tuple.Args[1:]))
+		})
+		if i < 0 {
+			m.Faint = m.Cause == "" || m.Faint
+			return all
+		}
+		_, arguments, _ := strings.Cut(words.Label(steps[i]), "(")
+		m.Faint, m.Brief = false, strings.ReplaceAll(strings.TrimSuffix(arguments, ")"), ",", ", ")
+		if !all && len(steps[i].Repeats) > 0 {
+			m.Resent = len(steps[i].Repeats)
+			m.Cause = failure.Names(steps[i].Faults)
+		}
+		return true
+	})
+	if len(t.Messages) < total {
+		t.Omitted = words.Omitted(steps)
+	}
+	return t
+}
+
+// marks returns the boxes on the lifelines.
+func marks(words story.Wording, steps []*story.Step) (list []viz.Change) {
+	add := func(node string, time int, kind viz.ChangeKind, tuple datalog.Fact, violating bool) {
+		text := strings.ReplaceAll(words.Tuple(tuple, node), ",", ", ")
+		list = append(list, viz.Change{Node: node, Time: time, Kind: kind, Text: text, Violating: violating})
+	}
+	for _, s := range steps {
+		switch s.Kind {
+		case story.Gain:
+			if s.Old != nil {
+				add(s.Node, s.Time, viz.Removed, *s.Old, false)
+			}
+			add(s.Node, s.Time, viz.Added, s.Tuple, s.Conflict)
+		case story.Loss:
+			add(s.Node, s.Time, viz.Removed, s.Tuple, s.Conflict)
+		case story.Still:
+			add(s.Node, s.Time, viz.Held, s.Tuple, false)
+		case story.Refusal:
+			list = append(list, viz.Change{Node: s.Node, Time: s.Time, Kind: viz.Blocked, Text: words.Label(s)})
+		default: // the trace has its messages, inputs and faults
+		}
+	}
+	for _, c := range words.Conflict {
+		if node, _, ok := About(words.Run.Nodes(), c.Args); ok && !c.Holds && c.Relation != words.Run.Program().Crash {
+			add(node, c.Time, viz.Missing, c.Fact, true)
+		}
+	}
+	return list
+}
+
+// until cuts a trace off after a round, and keeps the violations up to that round.
+func until(t viz.Trace, last int) viz.Trace {
+	outcomes := t.Outcomes
+	if last >= t.Last {
+		return t
+	}
+	t = t.Window(t.First, last)
+	t.Unfinished = true
+	t.Outcomes = edited(outcomes, func(o *viz.Outcome) bool {
+		o.Cells = edited(o.Cells, func(c *viz.Cell) bool {
+			time := 0
+			if i := strings.LastIndex(c.Text, violatedAt); i >= 0 {
+				fmt.Sscan(c.Text[i+len(violatedAt):], &time)
+			}
+			return c.Missing && 0 < time && time <= last
+		})
+		return o.Cells != nil
+	})
+	return t
+}
