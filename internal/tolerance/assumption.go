@@ -78,6 +78,9 @@ func allowAsync(s *failure.Spec) {
 	if (!s.Async || s.Reliable) && s.EFF > 1 {
 		s.EFF = min(s.EFF+2*max(s.Delay, addedDelay), s.EOT)
 	}
+	if s.Reliable {
+		s.MaxFaults *= 2 // each of its delays is now a loss and an arrival
+	}
 	s.Async, s.Reliable, s.FIFO = true, false, false
 }
 

@@ -195,6 +195,13 @@ func TestRows(t *testing.T) {
 	}
 }
 
+func TestAsyncRowIncludesAReliableNetwork(t *testing.T) {
+	r := analyze(t, "// molly: eot=4 eff=3 async=reliable faults=1 nodes=a,b\n"+retry)
+	if spec := r.Row("async").Spec; spec.Reliable || spec.MaxFaults != 2 {
+		t.Errorf("got %v", spec)
+	}
+}
+
 func TestOnlyAProofMakesABreakPermanent(t *testing.T) {
 	const directive = "// molly: eot=4 eff=2 nodes=a,b\n"
 	if o := analyze(t, directive+retry).Row("crashes=1").Progress; !o.Permanent {

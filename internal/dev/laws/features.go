@@ -14,6 +14,7 @@ type feature struct {
 // preferences adapt the generated programs to a law.
 type preferences struct {
 	excluded []string // the features to which the law does not apply
+	favored  string   // a feature that at least half of the programs have
 	mistakes bool     // half of the programs have a mistake
 	violated bool     // prefer invariants that faults violate to those that hold
 }
@@ -52,7 +53,8 @@ func (p preferences) choose(seed uint64, random *rand.Rand) (chosen []feature) {
 	pair := pairs[seed%length]
 	places := rand.New(rand.NewPCG(seed/length, 2)).Perm(len(all))
 	for i, f := range all {
-		if slices.Contains(pair[:], places[i]/groupSize) || random.Float64() < extraChance {
+		if slices.Contains(pair[:], places[i]/groupSize) || random.Float64() < extraChance ||
+			f.name == p.favored && random.IntN(2) == 0 {
 			chosen = append(chosen, f)
 		}
 	}

@@ -42,10 +42,11 @@ func tolerated(edit func(*molly.Tolerance)) Law {
 		}
 	}
 	return Law{
-		check:    check,
-		share:    0.25,
-		decides:  0.8,
-		evidence: []string{"proved", "proved under a fault limit", "breaks", "breaks under a fault limit", "a larger role"},
+		check:       check,
+		preferences: preferences{favored: "fault limit"},
+		share:       0.25,
+		decides:     0.8,
+		evidence:    []string{"proved", "proved under a fault limit", "breaks", "breaks under a fault limit", "a larger role"},
 	}
 }
 
@@ -64,6 +65,9 @@ func addRow(s *failure.Spec, row *molly.ToleranceRow) {
 	case "duplication":
 		s.Twice = true
 	case "async":
+		if s.Reliable {
+			s.MaxFaults *= 2
+		}
 		s.Async, s.Reliable, s.FIFO = true, false, false
 	case "pauses":
 		s.Pauses = max(s.Pauses, 1)
