@@ -106,3 +106,33 @@ func TestStepSummaries(t *testing.T) {
 		}
 	}
 }
+
+// On a phone every part of the page has the whole width, and the inspector covers no control for good.
+func TestPhoneLayout(t *testing.T) {
+	p := visit(t, browser(t), page5(t, raft.Options{Nodes: 3}))
+	p.Do(chromedp.EmulateViewport(390, 844))
+	const problems = `[...document.querySelectorAll("button, input, #figure, #history, #detail, .node, dialog")].flatMap((e) => {
+		const box = e.getBoundingClientRect();
+		const narrow = e.matches("section") && box.width < 370;
+		return box.width > 0 && (box.left < 0 || box.right > 390 || narrow) ? [e.id || e.textContent] : [];
+	}).concat(document.documentElement.scrollWidth > 390 ? ["page"] : []).join()`
+	click := func(selector, then string) {
+		t.Helper()
+		p.Do(chromedp.Click(selector))
+		p.Wait("working === 0 && " + then)
+		p.Expect(problems, "")
+	}
+	click(`#node-0 [data-action="Fire"]`, `view.path.at(-1).kind === "fire"`)
+	click(`#node-1 [data-action="Deliver"]`, `view.path.at(-1).kind === "deliver"`)
+	p.Run(`scrollTo(0, 0)`)
+	p.Picture("phone")
+	p.Expect(`$("diagram").clientHeight > 200 && document.querySelectorAll("#space .msg").length > 1`, "true")
+	click(`#node-2 li:not(.timer) [data-action="Inspect"]`, `!$("detail").hidden`)
+	p.Run(`scrollTo(0, document.body.scrollHeight)`)
+	p.Expect(`$("history").getBoundingClientRect().bottom <= $("detail").getBoundingClientRect().top + 1`, "true")
+	p.Picture("phone inspector")
+	click("#detail-close", `$("detail").hidden`)
+	click("#back", `view.path.at(-1).kind === "fire"`)
+	p.dialog("m")
+	p.Expect(problems, "")
+}
