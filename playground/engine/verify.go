@@ -53,9 +53,14 @@ func (e *Engine) verify(ctx context.Context, w Wanted, tell Tell) (*Verified, er
 	}
 	out := &Verified{Kind: r.Kind, Found: []Found{}}
 	out.Vacuous = r.Kind == verify.Certified && r.Grade() != verify.GradePass // the page must not show a clean pass
+	var scenarios []failure.Scenario
 	for _, f := range r.Findings {
+		scenarios = append(scenarios, f.Scenario)
+	}
+	names := view.ShortNames(scenarios)
+	for i, f := range r.Findings {
 		out.Found = append(out.Found, Found{
-			Name: f.Scenario.String(), Short: view.ShortName(f.Scenario), Words: f.Scenario.Summary(),
+			Name: f.Scenario.String(), Short: names[i], Words: f.Scenario.Summary(),
 			Scenario: f.Scenario.Faults(), Alike: max(f.Alike, 1),
 		})
 	}

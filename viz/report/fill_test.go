@@ -183,3 +183,34 @@ func TestPersistentInvariant(t *testing.T) {
 		t.Errorf("%q", got)
 	}
 }
+
+// A page whose search or rendering timed out reports that outside its folded notes.
+func TestFillReportsTimeouts(t *testing.T) {
+	s, runs := searched(t, verify.Symbolic, 3)
+	s.Verdict.Complete, s.Verdict.Reason = false, "timed out"
+	ctx, cancel := context.WithCancelCause(t.Context())
+	defer cancel(nil)
+	expire := func(number, _ int) {
+		if number == 3 {
+			cancel(context.DeadlineExceeded)
+		}
+	}
+	path := filepath.Join(t.TempDir(), "page")
+	w, err := NewWriter(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := w.Fill(ctx, s, runs, sample.Options{Limit: 3, Progress: expire}); err != nil {
+		t.Fatal(err)
+	}
+	page, err := os.ReadFile(filepath.Join(path, "index.html"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	unfolded, _, _ := strings.Cut(string(page), "<details")
+	for _, want := range []string{"The search is incomplete: timed out.", "The report is incomplete after 2 executions: timed out."} {
+		if !strings.Contains(unfolded, want) {
+			t.Errorf("the top of the page lacks %q:\n%s", want, unfolded)
+		}
+	}
+}

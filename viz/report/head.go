@@ -2,6 +2,8 @@ package report
 
 import (
 	"cmp"
+	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -11,14 +13,23 @@ import (
 	"molly/internal/base/numeral"
 	"molly/internal/tolerance"
 	"molly/verify"
+	"molly/viz/sample"
 )
 
 // head returns the parts of a report other than the executions.
-func (f *filler) head(without []string) Report {
+func (f *filler) head(written sample.Result) Report {
 	v, program := f.Verdict, f.Program.Datalog()
-	p := Report{Title: f.Name, Kind: kindOf(v), Verdict: v.Describe(f.Name), Without: without, Invariant: f.invariant()}
+	p := Report{Title: f.Name, Kind: kindOf(v), Verdict: v.Describe(f.Name), Without: written.Without, Invariant: f.invariant()}
 	if !v.Complete {
-		p.Notes = append(p.Notes, "The search is incomplete: "+v.Reason+".")
+		p.Incomplete = append(p.Incomplete, "The search is incomplete: "+v.Reason+".")
+	}
+	if written.Cut != nil {
+		reason := written.Cut.Error()
+		if errors.Is(written.Cut, context.DeadlineExceeded) {
+			reason = "timed out"
+		}
+		p.Incomplete = append(p.Incomplete,
+			fmt.Sprintf("The report is incomplete after %s: %s.", numeral.Count(written.Shown, "execution"), reason))
 	}
 	if v.Vacuous {
 		p.Notes = append(p.Notes, fmt.Sprintf("Vacuous: %s. The invariant holds trivially.", f.Outcomes.DescribeVacuous(program)))

@@ -28,7 +28,9 @@ type Report struct {
 	Title   string
 	Kind    Kind
 	Verdict string // a sentence
-	Notes   []string
+	// Incomplete lists the limits that ended the search or the report. Unlike Notes, it is never folded.
+	Incomplete []string
+	Notes      []string
 	// Facts are the rows of the summary table, such as the failure model and the command.
 	Facts []Fact
 	// Invariant describes the invariant in sentences.

@@ -217,6 +217,7 @@ const report = (() => {
     byId("save").disabled = !d;
     if (!d) {
       byId("picture").replaceChildren();
+      pinNames();
       fetchScript(drawings, nameOf(p), "pictures/" + nameOf(p) + ".js", (text) => { byId("pointed").textContent = text; });
       step(e, false);
       return;
@@ -229,8 +230,36 @@ const report = (() => {
       const frame = byId("frame");
       frame.scrollLeft = (x + width / 2) * byId("picture").clientWidth / d.width - frame.clientWidth / 2;
       frame.scrollTop = 0;
+    } else {
+      byId("frame").scrollLeft = 0;
+      if (p.tab === "difference") showSecondRun();
     }
     step(e, diagram);
+    pinNames();
+  };
+
+  const nodeLabels = () => [...document.querySelectorAll("#image g.node[data-node]")];
+
+  // showSecondRun scrolls a comparison to the chosen execution, which is beside the failure-free one.
+  const showSecondRun = () => {
+    const labels = nodeLabels();
+    if (labels.length < 2) return;
+    const frame = byId("frame");
+    const [before, first] = [labels[Math.ceil(labels.length / 2) - 1], labels[Math.ceil(labels.length / 2)]].map((l) => l.getBoundingClientRect());
+    frame.scrollLeft = (before.right + first.left) / 2 - frame.getBoundingClientRect().left;
+  };
+
+  // pinNames repeats the names of the nodes at the top of the frame once a diagram's own have scrolled away.
+  const pinNames = () => {
+    const place = byId("names").getBoundingClientRect();
+    const labels = current()?.times.length > 0 ? nodeLabels() : [];
+    byId("names").replaceChildren(...labels.flatMap((label) => {
+      const box = label.getBoundingClientRect();
+      if (box.top >= place.top) return [];
+      const name = element("span", label.dataset.node);
+      name.style.left = (box.left + box.right) / 2 - place.left + "px";
+      return [name];
+    }));
   };
 
   // fit gives a picture its size: that of the zoom, or as large as all of it, or its width, fits into
@@ -277,6 +306,7 @@ const report = (() => {
     fit(d);
     frame.scrollLeft = across * place.clientWidth - at;
     frame.scrollTop = down * place.clientHeight - level;
+    pinNames();
   };
 
   // scaled is a zoom by a factor.
@@ -492,6 +522,7 @@ const report = (() => {
   byId("larger").onclick = () => resize(scaled(1.25));
   byId("fit").onclick = () => resize(zoom === "fit" ? "" : "fit");
   byId("width").onclick = () => resize(zoom === "width" ? "" : "width");
+  byId("frame").addEventListener("scroll", pinNames);
   byId("frame").addEventListener("wheel", (ev) => {
     if (!ev.ctrlKey && !ev.metaKey) return;
     ev.preventDefault();
@@ -559,6 +590,7 @@ const report = (() => {
   window.addEventListener("resize", () => {
     const d = current();
     if (d) fit(d);
+    pinNames();
   });
 
   return {
