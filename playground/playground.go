@@ -30,7 +30,7 @@ var assets embed.FS
 
 // scripts are the parts of the page's script, in dependency order.
 var scripts = []string{
-	"page.js", "engine.js", "paint.js", "editor.js", "settings.js", "share.js", "program.js",
+	"page.js", "engine.js", "paint.js", "editor.js", "settings.js", "share.js", "drafts.js", "program.js",
 	"picture.js", "execution.js", "why.js", "search.js", "main.js",
 }
 

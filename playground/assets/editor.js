@@ -8,7 +8,7 @@ class Editor {
     const pre = element("pre");
     pre.setAttribute("aria-hidden", "true");
     this.area = element("textarea");
-    Object.assign(this.area, { spellcheck: false, autocomplete: "off", wrap: "off", value: text });
+    Object.assign(this.area, { spellcheck: false, autocomplete: "off", wrap: "soft", value: text });
     for (const [key, value] of [["autocapitalize", "off"], ["autocorrect", "off"], ["aria-label", name], ["aria-describedby", "keys"]]) this.area.setAttribute(key, value);
     const code = element("div", undefined, "code");
     code.append(pre, this.area);

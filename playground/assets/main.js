@@ -22,9 +22,33 @@ const state = () => ({
 // save stores the program for the next visit. Until one is open, the page's empty state must not
 // replace the stored one.
 let unsaved = false;
+const drafts = new Drafts();
 const save = () => {
-  if (unsaved && program.main !== "") share.keep(state());
+  if (!unsaved || program.main === "") return;
   unsaved = false;
+  try {
+    drafts.save(state());
+  } catch {
+    say("The browser cannot store this draft. Use Save file to keep it.");
+  }
+  share.keep({ ...state(), draft: drafts.key });
+  listDrafts();
+};
+
+// listDrafts offers the drafts above the examples, and selects the open program.
+const listDrafts = () => {
+  const options = drafts.list().map(({ draft, main, files, saved }) => {
+    const [firstLine] = String(files[main] ?? Object.values(files)[0]).trim().replace(/^\/\/\s*/, "").split("\n");
+    const time = new Date(saved).toLocaleString([], { dateStyle: "short", timeStyle: "medium" });
+    const o = element("option", base(main) + ", " + time + ": " + firstLine.slice(0, 40));
+    o.value = draft;
+    return o;
+  });
+  byId("drafts").replaceChildren(...options);
+  byId("drafts").hidden = options.length === 0;
+  const listed = options.some((o) => o.value === drafts.key);
+  byId("discard").hidden = !listed;
+  byId("examples").value = !program.edited ? program.main : listed ? drafts.key : "";
 };
 const saveSoon = later(300, save);
 const keep = () => {
@@ -38,7 +62,7 @@ const touched = () => {
   search.stale();
   share.leave(state());
   keep();
-  byId("examples").value = program.edited ? "" : program.main;
+  byId("examples").value = program.edited ? drafts.key : program.main;
 };
 
 settings.changed = () => {
@@ -48,6 +72,8 @@ settings.changed = () => {
 
 // open shows a program, and verifies it where that was shared.
 const open = async (next, view = new URLSearchParams()) => {
+  save();
+  drafts.begin(next);
   if (worker.busy) worker.cancel();
   byId("results").hidden = true;
   if (!view.has("execution")) execution.forget();
@@ -70,14 +96,30 @@ const open = async (next, view = new URLSearchParams()) => {
 
 // instead shows another program, and offers the way back to one that was edited.
 const instead = (next, words) => {
-  const before = program.edited ? state() : null;
+  save();
+  const before = program.edited ? { ...state(), draft: drafts.key } : null;
   open(next);
   if (before) say(words, "Back to your program", () => open(before));
 };
 
 byId("examples").onchange = () => {
   const name = byId("examples").value;
-  if (name) instead({ main: name }, "Opened " + name + ".");
+  save();
+  const draft = drafts.list().find((d) => d.draft === name);
+  if (draft) instead({ ...share.sound(draft), draft: name }, "Opened the draft.");
+  else if (name) instead({ main: name }, "Opened " + name + ".");
+};
+byId("discard").onclick = () => {
+  save();
+  const before = state();
+  drafts.remove();
+  open({ main: "delivery/simple.ded" });
+  listDrafts();
+  say("Deleted the draft.", "Undo", () => {
+    const restored = new Drafts();
+    restored.save(before);
+    open({ ...before, draft: restored.key });
+  });
 };
 byId("new").onclick = () => instead(blank, "Created a new program.");
 byId("file").onchange = async () => {
@@ -129,6 +171,8 @@ document.addEventListener("keydown", (event) => {
 });
 
 window.addEventListener("pagehide", save);
+document.addEventListener("visibilitychange", save); // a phone can discard a hidden page without another event
+window.addEventListener("storage", listDrafts);
 
 window.addEventListener("hashchange", async () => {
   const next = await share.addressed();
@@ -139,6 +183,7 @@ window.addEventListener("hashchange", async () => {
   try {
     const first = share.first ? share.sound(JSON.parse(share.first)) : { main: "delivery/simple.ded" };
     const addressed = await share.addressed();
+    share.rescue();
     const kept = share.kept();
     const next = addressed || kept || first;
     const opened = open(next, new URLSearchParams(location.search)); // the user's own files can be edited while the engine loads
@@ -157,7 +202,7 @@ window.addEventListener("hashchange", async () => {
       groups.get(series).append(o);
     }
     byId("examples").append(...groups.values());
-    byId("examples").value = program.edited ? "" : program.main;
+    listDrafts();
     performance.mark("started");
     await opened;
     if (addressed && kept && Object.keys(kept.files).length > 0 && share.of(kept) !== share.of(addressed)) {

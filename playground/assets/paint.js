@@ -9,6 +9,16 @@ class Paint {
     this.spans = []; // [from, to, kind]
     this.findings = []; // with a place in this text
     this.lines = []; // what is there
+    new ResizeObserver(() => this.align()).observe(pre);
+  }
+
+  // align gives each line number the height of its line, which can wrap.
+  align() {
+    const heights = [...this.pre.children].map((line) => line.getBoundingClientRect().height + "px");
+    heights.forEach((height, i) => {
+      const { style } = this.gutter.children[i];
+      if (style.height !== height) style.height = height;
+    });
   }
 
   // edited takes a changed text. What is coloured stays so around the change, until somebody says
@@ -104,6 +114,7 @@ class Paint {
     }
     this.lines = lines;
     this.number(first, lines.length === old.length ? lines.length - last : lines.length);
+    this.align();
   }
 
   // number writes the numbers of the lines, and marks those with findings; from the first to the

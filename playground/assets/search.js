@@ -61,9 +61,11 @@ class Search {
       this.begin(project, verified);
       this.say(verified);
       this.done();
+      this.reveal();
       const shown = number === 0 || verified.found[number - 1] ? number : Math.min(verified.found.length, 1);
       byId("execution").value = shown;
       await this.execution.show(project, (verified.found[shown - 1] || this.free).scenario);
+      this.reveal(); // the page may have been too short before
     });
   }
 
@@ -74,7 +76,15 @@ class Search {
       if (this.asked !== JSON.stringify(project)) this.begin(project, null);
       byId("execution").value = 0;
       await this.execution.show(project, this.free.scenario);
+      this.reveal();
     });
+  }
+
+  // reveal scrolls to the result if it begins low in the window, as it does below the editor on a phone.
+  reveal() {
+    const { top } = byId("results").getBoundingClientRect();
+    const typing = byId("editors").contains(document.activeElement) && JSON.stringify(this.project) !== this.asked;
+    if (!typing && top > 0.6 * innerHeight) scrollBy(0, top - byId("bar").offsetHeight);
   }
 
   free = { name: "without faults", scenario: { omissions: [], crashes: [] } };

@@ -44,9 +44,21 @@ const share = {
     try {
       const text = localStorage.getItem(this.key);
       const state = text ? JSON.parse(text) : null;
-      return state && (this.first === "" || state.first === this.first) ? this.sound(state) : null;
+      return state && (this.first === "" || state.first === this.first) ? { ...this.sound(state), draft: String(state.draft ?? "") } : null;
     } catch {
       return null;
+    }
+  },
+
+  // rescue turns the program that a page without drafts has kept into a draft.
+  rescue() {
+    try {
+      const state = JSON.parse(localStorage.getItem(this.key));
+      if (!state || "draft" in state) return;
+      const rescued = new Drafts();
+      rescued.save(this.sound(state));
+      localStorage.setItem(this.key, JSON.stringify({ ...state, draft: rescued.key }));
+    } catch { // there is no such storage here
     }
   },
 
@@ -57,8 +69,8 @@ const share = {
       const state = await this.unpack(location.hash.slice(1));
       this.addressedAs = this.of(state);
       return state;
-    } catch (error) {
-      say("Cannot load the program from this link: " + error.message);
+    } catch { // the browser's own messages, such as "Failed to fetch", mislead
+      say("Cannot load the program from this link, because the link is truncated or damaged. Copy all of it, or ask for the file.");
       return null;
     }
   },
