@@ -32,8 +32,7 @@ func (q *Question) Verify(ctx context.Context, o Search) (*Verdict, error) {
 	o.Properties, o.Prover = true, q.prover()
 	v, err := w.Verify(ctx, o)
 	if err == nil && v.Kind == verify.Certified {
-		crashed, _ := w.CrashedState(ctx, o.Strategy) // a resource limit does not affect the verdict
-		v.Warnings = append(v.Warnings, crashed...)
+		v.Warnings = append(v.Warnings, searchedWarnings(ctx, w, o.Strategy)...)
 	}
 	if v != nil {
 		v.CheckSource(q.Program.Program)
@@ -176,6 +175,7 @@ func (q *Question) OpenJournal(name string) (*sweep.Journal, error) {
 	about := sweep.Subject{
 		Program: certify.Identity(p) + constants, Nodes: q.Nodes, Outcomes: q.Outcomes,
 		LanguageChanged: p.Version1() != nil, DefaultsChanged: p.LegacyDefaults(context.Background()) != nil,
+		QueuesChanged: p.Datalog().Queues != nil, PausesChanged: p.Datalog().WithDueTimes(Spec{Pauses: 1}) != nil,
 	}
 	for _, digest := range certify.LegacyDigests(p) {
 		about.Aliases = append(about.Aliases, digest+constants)

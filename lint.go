@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"molly/datalog"
 	"molly/dedalus"
 	"molly/dedalus/lint"
 	"molly/protocols"
@@ -31,7 +32,8 @@ func (p *Program) Lint(ctx context.Context) (dedalus.Diagnostics, error) {
 func (q *Question) ProofWarnings(ctx context.Context, proof *prove.Result) []verify.Warning {
 	const roundsAfterFacts = 6
 	spec := q.Spec
-	if spec.Crashes == 0 || !q.Datalog().HasInvariant() {
+	keyed := slices.ContainsFunc(q.Datalog().Relations, func(r datalog.Relation) bool { return r.Key != nil })
+	if !keyed && (spec.Crashes == 0 || !q.Datalog().HasInvariant()) {
 		return nil
 	}
 	spec.EOT, spec.EFF = q.Program.Settings().Bounds()
@@ -50,8 +52,15 @@ func (q *Question) ProofWarnings(ctx context.Context, proof *prove.Result) []ver
 	if err != nil {
 		return nil
 	}
-	list, _ := w.CrashedState(ctx, verify.Symbolic)
-	return list
+	return searchedWarnings(ctx, w, verify.Symbolic)
+}
+
+// searchedWarnings returns the warnings about a pass that need searches of their own. A resource limit
+// in those does not affect the verdict.
+func searchedWarnings(ctx context.Context, w *verify.World, strategy verify.Strategy) []verify.Warning {
+	crashed, _ := w.CrashedState(ctx, strategy)
+	racing, _ := w.RacingUpdates(ctx, strategy)
+	return append(crashed, racing...)
 }
 
 // Lint runs Program.Lint on the named programs and returns the diagnostics without duplicates,

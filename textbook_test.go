@@ -10,11 +10,11 @@ import (
 	"molly/verify/expect"
 )
 
-// TestTextbook checks that each kind of fault finds the textbook bugs of its name, and that their
-// fixes are certified. A file's expectations describe the bug, and its line "// with Fixed=1:"
+// TestTextbook checks that each kind of fault, and the orders of a queue, find their textbook bugs, and that
+// the fixes are certified. A file's expectations describe the bug, and its line "// with Fixed=1:"
 // describes the fix.
 func TestTextbook(t *testing.T) {
-	kinds := "loss delay duplication crash restart pause skew lostwrite declared reliable"
+	kinds := "loss delay duplication crash restart pause skew lostwrite declared reliable queue"
 	for _, kind := range strings.Fields(kinds) {
 		names, err := filepath.Glob(filepath.Join("verify", "testdata", "textbook", kind+"_*.ded"))
 		if err != nil || len(names) < 3 {

@@ -58,7 +58,8 @@ func (p *Program) messageHelper(r *Rule, purpose Purpose) RelID {
 // MessageName returns the name of a message in the faults of an asynchronous network. The relation
 // can be a helper.
 func (p *Program) MessageName(r RelID, from Value, args []Value) string {
-	return failure.MessageName(FormatTuple(p.SourceName(r), args), from.Text())
+	served, _ := p.Lookup(p.SourceName(r))
+	return failure.MessageName(FormatTuple(p.SourceName(r), args[:p.Relations[served].Arity()]), from.Text())
 }
 
 // Unreliable reports whether an asynchronous network can disturb the messages between two locations.

@@ -2,7 +2,6 @@ package datalog
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 
 	"molly/failure"
@@ -18,9 +17,12 @@ type ChoicePoint struct {
 	Number  int    // among the rules whose inputs would have the same names, from 1
 	Pos     Position
 
-	// Outranked means that the options wait in a queue in which another relation comes first, so even the smallest option needs
-	// an input.
+	// Outranked means that the options wait in a queue in which other messages can come first, so even
+	// the smallest option can need an input.
 	Outranked bool
+	// Taken names the relation of the options that a queue takes, or is empty. An input for another
+	// option has no effect.
+	Taken string
 
 	Optional bool // the rule is a may rule, and Columns is empty
 	Deletes  bool // the may rule deletes its tuples
@@ -36,9 +38,6 @@ func (p *Program) HoldsWhileDown(r RelID) bool {
 	c := p.Relations[r].Choice
 	return c != nil && c.WhileDown || p.Relations[r].Purpose == StartHelper || p.Relations[r].Purpose == FlushHelper
 }
-
-// maxChoices limits the tuples and times that the choose and may rules of a program expand to.
-const maxChoices = 200_000
 
 // HasChoices reports whether the program has a choose rule or a may rule.
 func (p *Program) HasChoices() bool {
@@ -88,52 +87,10 @@ func (p *Program) WithChoices(nodes []string, spec failure.Spec) (*Program, erro
 			}
 		}
 	}
-	d := newDomains(&q, nodes, spec)
-	var added []Input
-	index, room := map[string]int{}, maxChoices
-	// Inputs are ordered by their first time, so that a longer run does not renumber them.
-	for t := 1; t <= max(1, spec.EOT); t++ {
-		d.round(t)
-		for id, r := range p.Relations {
-			if r.Choice == nil {
-				continue
-			}
-			options, _ := p.Lookup(r.Choice.Options)
-			tuples, ok := r.Choice.alternatives(d.at(options, t), room)
-			if !ok || d.exhausted() {
-				problem := "options for choose in this rule"
-				if r.Choice.Optional {
-					problem = "possible tuples in this rule"
-				}
-				if r.Queue > 0 {
-					problem = "possible messages in this queue"
-				}
-				if r.Choice.Fault == failure.LostWrite {
-					problem = "possible unsynced writes"
-				}
-				return nil, fmt.Errorf("%s: too many %s for %s: "+
-					"take its columns from relations with few values, or shorten the run", r.Choice.Pos, problem, r.For)
-			}
-			room -= len(tuples)
-			for _, args := range tuples {
-				if r.Choice.Fault == failure.LostWrite && (!spec.Crashable.Has(args[0].Text()) || spec.CrashUntil > 0 && t >= spec.CrashUntil) {
-					continue // no outage can follow
-				}
-				name := FormatTuple(r.Name, args)
-				if _, known := index[name]; !known {
-					index[name] = len(added)
-					added = append(added, p.OptionInput(RelID(id), args))
-				}
-				in := &added[index[name]]
-				in.Times = append(in.Times, t)
-			}
-		}
-	}
-	messages, err := d.messages.inputs()
+	added, err := q.listInputs(nodes, spec)
 	if err != nil {
 		return nil, err
 	}
-	added = append(added, messages...)
 	// Pauses and clock faults come last, because their number depends on EFF.
 	q.Inputs = slices.Insert(q.Inputs, len(q.Inputs)-len(q.rewritten.inputs), added...)
 	same := func(a, b Input) bool {
@@ -156,33 +113,6 @@ func (p *Program) OptionInput(r RelID, option []Value) Input {
 		in.Fault = failure.Fault{Kind: c.Fault, Node: p.InputName(in)}
 	}
 	return in
-}
-
-// alternatives lists the options in order, except those that a choose rule takes by default. It
-// fails if a location has more options than there is room for.
-func (c *ChoicePoint) alternatives(options table, room int) (list [][]Value, ok bool) {
-	for _, location := range slices.SortedFunc(maps.Keys(options), Value.Compare) {
-		b := options[location]
-		tuples := [][]Value{nil}
-		for _, column := range b {
-			if column.all || len(list)+len(tuples)*len(column.values) > room {
-				return nil, false
-			}
-			var longer [][]Value
-			for _, prefix := range tuples {
-				for _, v := range column.values {
-					longer = append(longer, append(slices.Clip(prefix), v))
-				}
-			}
-			tuples = longer
-		}
-		for _, args := range tuples {
-			if c.Optional || c.Outranked || slices.ContainsFunc(c.Columns, func(i int) bool { return args[i] != b[i].values[0] }) {
-				list = append(list, args)
-			}
-		}
-	}
-	return list, true
 }
 
 // InputName returns the name of an input in scenarios: its tuple, or a phrase such as
@@ -218,6 +148,9 @@ func (p *Program) InputName(in Input) string {
 	}
 	if r.Choice.Optional && !r.Choice.Sent {
 		return FormatTuple(name, args)
+	}
+	if r.Envelope > 0 {
+		return failure.HandlingName(chooser, p.MessageName(in.Relation, args[len(args)-1], args))
 	}
 	if r.Queue > 0 {
 		return failure.HandlingName(chooser, FormatTuple(name, args))

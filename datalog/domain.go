@@ -92,14 +92,21 @@ func (d *domains) round(now int) {
 		case r.Timing == Inductive:
 			d.fire(r, now, now+1, now+1)
 		case r.Timing == Asynchronous:
-			last := now + 1 + d.spec.Delay + d.spec.CopyDelay()
 			if d.spec.Async {
-				last = max(last, d.spec.LastAsyncArrival())
 				d.messages.send(r, now)
 			}
-			d.fire(r, now, now+1, min(d.spec.EOT, last))
+			d.fire(r, now, now+1, lastArrival(d.spec, now))
 		}
 	}
+}
+
+// lastArrival bounds the time at which a message arrives within a run.
+func lastArrival(spec failure.Spec, sent int) int {
+	last := sent + 1 + spec.Delay + spec.CopyDelay()
+	if spec.Async {
+		last = max(last, spec.LastAsyncArrival())
+	}
+	return min(spec.EOT, last)
 }
 
 // settle fires the rules of a round to a fixpoint. A rule fires again only if a premise has grown.

@@ -14,6 +14,7 @@ import (
 type rewritten struct {
 	pauses, storage, clocks bool
 	messages, parts, pool   bool // see async.go, part.go and pool.go
+	queues                  rewrittenQueues
 	skew                    int
 	unbounded               bool
 	holds                   bool    // see reliable.go
@@ -32,7 +33,7 @@ func (p *Program) FaultsMissing(spec failure.Spec) bool {
 	done := &p.rewritten
 	return spec.Pauses > 0 && !done.pauses || done.otherModel(spec) || spec.Async && !done.messages ||
 		spec.Reliable && !done.holds ||
-		done.parts != (spec.Async && p.Parts != nil) ||
+		done.parts != (spec.Async && p.Parts != nil) || p.queuesMissing(spec) ||
 		p.LocalTime != "" && (!done.clocks || done.skew != spec.Skew) ||
 		spec.Restarts > 0 && !done.storage && p.HasUnsynced()
 }
@@ -63,8 +64,8 @@ func (p *Program) Failing() RelID {
 	return p.rewritten.failing
 }
 
-// WithFaults rewrites the pauses, clock skew and lost writes of a failure model to plain rules and
-// declared faults. Relations and rules of p keep their numbers. It returns p itself if nothing
+// WithFaults rewrites queues, and the pauses, clock skew and lost writes of a failure model, to plain
+// rules and declared faults. Relations and source rules keep their numbers. It returns p itself if nothing
 // changes. [Program.WithChoices] calls it.
 //
 // If spec.EOT is 0, the result is for runs of any length. The caller must then allow each fault in
@@ -77,7 +78,9 @@ func (p *Program) WithFaults(nodes []string, spec failure.Spec) (*Program, error
 	if err := (failure.Spec{EOT: 1, Pauses: spec.Pauses, Skew: spec.Skew}).Validate(0); err != nil {
 		return nil, err
 	}
-	if spec.Pauses > 0 && !done.pauses && done.storage || done.otherModel(spec) { // pauses must be rewritten first
+	// Queues must be rewritten before pauses, and pauses before storage.
+	requeue := p.queuesMissing(spec) && (done.pauses || done.queues.stamped)
+	if spec.Pauses > 0 && !done.pauses && done.storage || done.otherModel(spec) || requeue {
 		if done.result != p {
 			return nil, errors.New("the program was prepared for another failure model and then modified")
 		}
@@ -86,6 +89,9 @@ func (p *Program) WithFaults(nodes []string, spec failure.Spec) (*Program, error
 	w := newRewriter(p)
 	if spec.Revised() {
 		w.rewritten.legacy = spec.Legacy
+	}
+	if p.queuesMissing(spec) {
+		w.queues(p.queueMode(spec))
 	}
 	if spec.Pauses > 0 && !done.pauses {
 		w.pauses()

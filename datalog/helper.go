@@ -29,7 +29,7 @@ const (
 	RoleHelper     Purpose = "role"     // the nodes of a role, at location 0, which is never down
 	WaitingHelper  Purpose = "waiting"  // the messages in a queue, including those that arrive now
 	DeferredHelper Purpose = "deferred" // the waiting messages that are not handled in this round
-	ArrivedHelper  Purpose = "arrived"  // the messages from which a receiver takes the largest or smallest
+	ArrivedHelper  Purpose = "arrived"  // the arriving messages, before a receiver aggregates or queues them
 	LeadingHelper  Purpose = "leading"  // the first columns of the largest or smallest tuples
 )
 
@@ -92,6 +92,33 @@ const (
 	RemovedHelper   Purpose = "removed"   // the error that a header is now sent without this part
 )
 
+// The purposes of the other helpers for queues.
+const (
+	BacklogHelper   Purpose = "backlog"   // the messages that were deferred in the previous round
+	MixedHelper     Purpose = "mixed"     // the error that a header waits twice, with different parts
+	PresentHelper   Purpose = "present"   // the messages of a FIFO link that arrive now or are in the backlog
+	MergedHelper    Purpose = "merged"    // the retransmissions on a FIFO link that merge with an older copy
+	LatestHelper    Purpose = "latest"    // the latest send time that has arrived on a FIFO link
+	EligibleHelper  Purpose = "eligible"  // the waiting messages that the order of their links lets a node take
+	CandidateHelper Purpose = "candidate" // the messages of which a node takes the smallest
+	TakenHelper     Purpose = "taken"     // the message that a node handles
+	DueHelper       Purpose = "due"       // the messages that the current pass must handle
+	OvertookHelper  Purpose = "overtook"  // the senders of the newer messages that the current pass has handled
+	UnfairHelper    Purpose = "unfair"    // the messages that it is unfair to take
+	StarvesHelper   Purpose = "starves"   // see [Program.Starving]
+	TurnHelper      Purpose = "turn"      // any other intermediate result
+)
+
+// OrdersQueue reports whether a helper only serves to decide which waiting message a node takes.
+func (p Purpose) OrdersQueue() bool {
+	switch p {
+	case PresentHelper, MergedHelper, EligibleHelper, CandidateHelper, TakenHelper, DueHelper, OvertookHelper, UnfairHelper,
+		StarvesHelper, LatestHelper, TurnHelper:
+		return true
+	}
+	return false
+}
+
 // SourceName returns the name of a relation or, for a helper, of the relation that it serves.
 func (p *Program) SourceName(r RelID) string { return cmp.Or(p.Relations[r].For, p.Relations[r].Name) }
 
@@ -99,7 +126,7 @@ func (p *Program) SourceName(r RelID) string { return cmp.Or(p.Relations[r].For,
 // pause or a queue can delay. For most relations that is r itself.
 func (p *Program) Delivered(r RelID) RelID {
 	switch h := &p.Relations[r]; h.Purpose {
-	case InboxHelper, OfferedHelper, TimedHelper, WaitingHelper, ArrivedHelper:
+	case InboxHelper, OfferedHelper, TimedHelper, WaitingHelper, ArrivedHelper, BacklogHelper:
 		r, _ = p.Lookup(h.For)
 	}
 	return r
@@ -112,13 +139,14 @@ func (p *Program) IsDefault(r *Rule) bool {
 	})
 }
 
-// HasTuples reports whether a helper ends with the columns of the relation that it serves.
+// HasTuples reports whether a helper ends with the columns of the relation that it serves, except
+// for an envelope.
 func (p Purpose) HasTuples() bool {
 	switch p {
 	case OrderedHelper, FactHelper, KeptHelper, GroupHelper, NonzeroHelper, CountHelper, RoleHelper, LeadingHelper,
 		FreshHelper, AmbiguousHelper, FailingHelper, BuiltinHelper, BeginsHelper, RemainingHelper, StepHelper, OffsetHelper,
 		StartHelper, StallsHelper, SyncsHelper, CrowdedHelper, CrashedHelper,
-		HoldHelper, OutlastedHelper, TransitHelper, CopiesHelper:
+		HoldHelper, OutlastedHelper, TransitHelper, CopiesHelper, TurnHelper, StarvesHelper, OvertookHelper, LatestHelper:
 		return false
 	}
 	return true

@@ -104,6 +104,17 @@ func (e enclosure) headerVariables(d *Part, first int) (list []Term) {
 	return list
 }
 
+// anyHeader returns a pattern for the headers that match the part.
+func (e enclosure) anyHeader(d *Part) []Term {
+	pattern := slices.Clone(e.header)
+	for i, column := range d.Shared {
+		if column < 0 {
+			pattern[i] = wildcardTerm
+		}
+	}
+	return pattern
+}
+
 func (e enclosure) all() []Term        { return slices.Concat(e.sender, e.header, e.part) }
 func (e enclosure) withHeader() []Term { return slices.Concat(e.sender, e.header) }
 func (e enclosure) withPart() []Term   { return slices.Concat(e.sender, e.part) }
@@ -155,10 +166,9 @@ func (w *rewriter) checkParts(d *Part) {
 	}
 	enclosed, history := holds(w.findHelper(p, EnclosedHelper), e.all()...), holds(w.findHelper(p, HistoryHelper), e.all()...)
 	anyHeader, rival := e, e
-	anyHeader.header, rival.header = slices.Clone(e.header), e.headerVariables(d, len(e.all()))
+	anyHeader.header, rival.header = e.anyHeader(d), e.headerVariables(d, len(e.all()))
 	for i, column := range d.Shared {
 		if column < 0 {
-			anyHeader.header[i] = wildcardTerm
 			abort(w.partHelper(p, ContestedHelper, h, h, p), slices.Concat(e.withHeader(), rival.header, e.part),
 				enclosed, holds(w.Leaving(d), rival.withHeader()...), compare(e.header[i], Less, rival.header[i]))
 		}
@@ -172,6 +182,9 @@ func (w *rewriter) checkParts(d *Part) {
 // AbortReason describes the error that an instance of an aborting rule detects, given its head.
 func (p *Program) AbortReason(r *Rule, head []Value, time int) string {
 	d := p.PartOf(r.Head.Relation)
+	if p.Relations[r.Head.Relation].Purpose == MixedHelper {
+		return p.mixedReason(d, head, time)
+	}
 	sender, width := head[0].Text(), len(d.Shared)
 	header := func(i int) string { return FormatTuple(p.Relations[d.Header].Name, head[1+i*width:][:width]) }
 	part := FormatTuple(p.Relations[d.Relation].Name, head[len(head)-p.Relations[d.Relation].Arity():])

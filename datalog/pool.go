@@ -72,7 +72,8 @@ func (w *rewriter) sendThroughPool(i int, sentBy map[RelID]RelID, spec failure.S
 // recordSending returns a rule that derives the sender and the message of an @async rule.
 func (w *rewriter) recordSending(r Rule, sent RelID) Rule {
 	r.Source = w.SourceRule(&r)
-	r.Timing, r.Head = Deductive, headOf(sent, append([]Term{*r.Location}, r.Head.terms()...), r.Head.Pos)
+	columns := append([]Term{*r.Location}, r.Head.terms()...)
+	r.Timing, r.Head = Deductive, headOf(sent, columns[:w.Relations[sent].Arity()], r.Head.Pos) // sent may omit the envelope
 	return r
 }
 
@@ -91,8 +92,12 @@ func (w *rewriter) sendWithHeader(d *Part) {
 	e := w.enclosure(d)
 	header := func(purpose Purpose) Literal { return holds(w.findHelper(d.Header, purpose), e.withHeader()...) }
 	part := func(purpose Purpose) Literal { return holds(w.findHelper(d.Relation, purpose), e.all()...) }
-	w.add(Asynchronous, holds(head, e.part...), part(EnclosedHelper), not(header(LoseHelper)))
-	w.add(Deductive, holds(head, e.part...), holds(w.Member, e.part[0], e.part[0]), header(PoolHelper), header(ArriveHelper), part(HistoryHelper))
+	arrives := holds(head, e.part...)
+	if w.Relations[head].Envelope > 0 {
+		arrives = holds(head, slices.Concat(e.part, e.sender, []Term{unstamped})...)
+	}
+	w.add(Asynchronous, arrives, part(EnclosedHelper), not(header(LoseHelper)))
+	w.add(Deductive, arrives, holds(w.Member, e.part[0], e.part[0]), header(PoolHelper), header(ArriveHelper), part(HistoryHelper))
 }
 
 func (w *rewriter) messageRelation(like RelID, purpose Purpose) RelID {

@@ -23,6 +23,9 @@ type Relation struct {
 	Purpose Purpose      // of a helper relation
 	Choice  *ChoicePoint // set if the relation's inputs resolve a choose rule or a may rule
 	Queue   int          // for the waiting messages of a queue and for its inputs: its number, from 1
+	// Envelope is the number of columns that a queue has appended to the tuples of a helper, beginning
+	// with their sender. See [Program.Payload].
+	Envelope int
 }
 
 // Arity returns the relation's number of columns.
@@ -62,6 +65,7 @@ type Program struct {
 	Rules     []Rule
 	Strata    []Stratum
 	Parts     []Part // messages that travel inside others
+	Queues    []Queue
 
 	// Crash is the built-in relation crash(Observer, Node, Time), or NoRelation if the program does
 	// not read it. No rule or fact defines it.
@@ -84,6 +88,8 @@ type Program struct {
 	Persistent []RelID
 
 	choicesAdded bool // by WithChoices
+	coarse       bool // see WithCoarseChoices
+	refined      bool // see RefinedChoices
 	choicesFor   choicesFor
 	rewritten    rewritten // by WithFaults
 }

@@ -1,6 +1,18 @@
 package datalog
 
-import "slices"
+import (
+	"maps"
+	"slices"
+
+	"molly/failure"
+)
+
+// Queue declares message relations of which a node handles one message per round.
+// [Program.WithFaults] rewrites it to plain rules.
+type Queue struct {
+	Relations []RelID
+	Positions []Position // of the relations' names in the declaration
+}
 
 // Dequeues reports whether a rule takes a message from a queue.
 func (p *Program) Dequeues(r *Rule) bool {
@@ -27,4 +39,238 @@ func (p *Program) QueueOf(r RelID) (queue []Queued) {
 		}
 	}
 	return queue
+}
+
+// Payload returns a tuple of a relation without its envelope, if it still has one.
+func (p *Program) Payload(r RelID, args []Value) []Value {
+	h := &p.Relations[r]
+	return slices.Clip(args[:min(len(args), h.Arity()-h.Envelope)])
+}
+
+// queueMode is the part of a failure model that the rules of a queue depend on.
+type queueMode struct {
+	fifo       bool // a node handles the messages of a link in the order in which they were sent
+	duplicates bool // the links are FIFO, but duplicates ignore their order
+	stamped    bool // envelopes have the send time instead of 0
+}
+
+func (p *Program) queueMode(spec failure.Spec) queueMode {
+	if p.Queues == nil {
+		return queueMode{}
+	}
+	// If two copies of a header arrive together, only their send times tell their parts apart.
+	together := spec.Delay > 0 || spec.Twice || spec.Pauses > 0
+	headers := slices.ContainsFunc(p.Parts, func(d Part) bool { return p.isQueued(d.Header) })
+	return queueMode{spec.FIFO, spec.FIFO && spec.Twice, spec.FIFO || headers && together && !spec.Async}
+}
+
+func (p *Program) isQueued(r RelID) bool {
+	return slices.ContainsFunc(p.Queues, func(q Queue) bool { return slices.Contains(q.Relations, r) })
+}
+
+// rewrittenQueues records the work of [rewriter.queues].
+type rewrittenQueues struct {
+	queueMode
+	fair    bool // the program has a progress property
+	helpers map[queueHelper]RelID
+}
+
+// queueHelper identifies a helper by the relation that it serves and the suffix of its name.
+type queueHelper struct {
+	of     RelID
+	suffix string
+}
+
+func (p *Program) queuesMissing(spec failure.Spec) bool {
+	done := &p.rewritten.queues
+	return p.Queues != nil && (done.helpers == nil || done.queueMode != p.queueMode(spec))
+}
+
+// queueing is the rewriting of one queue.
+type queueing struct {
+	*rewriter
+	*rewrittenQueues
+	number   int // from 1
+	inboxes  []*inbox
+	position Position // of the rules that add creates
+	ordering bool     // the rules that all FIFO relations share have been added
+}
+
+// inbox holds the terms and helpers for one relation of a queue. A message is a tuple followed by its
+// envelope: the sender, and the send time or 0.
+type inbox struct {
+	relation                            RelID
+	position                            Position
+	tuple                               []Term
+	gathered                            bool // the receiver aggregates the tuples, so it counts as their sender
+	arrived, backlog, waiting, deferred RelID
+}
+
+// The variables that the rules of queues share. The columns of tuples are numbered from 0.
+var (
+	receiver  = variableTerm(0)
+	sender    = Term{Kind: Variable, Var: -1}
+	stamp     = Term{Kind: Variable, Var: -2}
+	older     = Term{Kind: Variable, Var: -3}
+	barrier   = Term{Kind: Variable, Var: -4}
+	unstamped = integerTerm(0)
+)
+
+func enveloped(tuple []Term, time Term) []Term { return append(slices.Clip(tuple), sender, time) }
+
+func (b *inbox) message() []Term { return enveloped(b.tuple, stamp) }
+
+// queues rewrites the queues, and replaces the rules of an earlier call. For a message M of a
+// relation p, with the tuple X:
+//
+//	p.arrived(M)@async :- the body of each @async rule for p;
+//	p.waiting(M) :- p.arrived(M) or p.backlog(M);
+//	p.deferred(M) :- p.waiting(M), notin p.taken(M);
+//	p.backlog(M)@next :- p.waiting(M), p.deferred(M);
+//	p(X) :- p.waiting(M), notin p.deferred(M);
+//
+// The files queue_*.go define p.taken, the order of FIFO links, fairness and parts.
+func (w *rewriter) queues(mode queueMode) {
+	done := &w.rewritten.queues
+	if done.helpers == nil {
+		done.helpers, done.fair = map[queueHelper]RelID{}, w.HasInvariant() || w.JudgesPersistence()
+	}
+	done.helpers, done.queueMode = maps.Clone(done.helpers), mode
+	for i, declared := range w.Queues {
+		q := &queueing{rewriter: w, rewrittenQueues: done, number: i + 1}
+		for j, r := range declared.Relations {
+			q.open(r, declared.Positions[j])
+		}
+		for _, b := range q.inboxes {
+			q.at(b)
+			q.wait(b)
+			q.take(b)
+			q.waitWithHeader(b)
+		}
+	}
+}
+
+// at attributes the following rules to the declaration of a relation.
+func (q *queueing) at(b *inbox) {
+	q.source, q.position = "queue "+q.Relations[b.relation].Name+";", b.position
+}
+
+func (q *queueing) add(timing Timing, head Literal, body ...Literal) *Rule {
+	q.rewriter.add(timing, head, body...)
+	r := &q.Rules[len(q.Rules)-1]
+	r.Pos, r.Head.Pos = q.position, q.position
+	for i := range r.Vars {
+		r.Vars[i] = "X" + Int(int64(i+1)).String()
+	}
+	return r
+}
+
+// named returns a helper of a relation, which it adds on first use. The helper has the relation's
+// columns, and then those of an envelope.
+func (q *queueing) named(of RelID, suffix string, purpose Purpose, envelope ...Type) RelID {
+	id := q.declare(of, suffix, purpose, slices.Concat(q.Relations[of].Types, envelope))
+	q.Relations[id].Envelope = len(envelope)
+	return id
+}
+
+func (q *queueing) declare(of RelID, suffix string, purpose Purpose, types []Type) RelID {
+	key, name := queueHelper{of, suffix}, q.Relations[of].Name
+	if _, known := q.helpers[key]; !known {
+		q.helpers[key] = q.relation(Relation{Name: name + "." + suffix, Types: types, For: name, Purpose: purpose})
+	}
+	return q.helpers[key]
+}
+
+// marking returns a helper that holds some of the messages of a relation.
+func (q *queueing) marking(b *inbox, purpose Purpose) RelID {
+	return q.named(b.relation, string(purpose), purpose, Text, Integer)
+}
+
+// shared returns a helper of the whole queue, applied to the receiver and other shared variables.
+func (q *queueing) shared(suffix string, more ...Term) Literal {
+	first := q.inboxes[0].relation
+	types := q.Relations[first].Types[:1:1]
+	for _, t := range more {
+		if t == sender {
+			types = append(types, Text)
+		} else {
+			types = append(types, Integer)
+		}
+	}
+	return holds(q.declare(first, suffix, TurnHelper, types), append([]Term{receiver}, more...)...)
+}
+
+func (q *queueing) open(r RelID, position Position) {
+	b := &inbox{relation: r, position: position, tuple: q.tuple(r)}
+	q.at(b)
+	q.Rules = slices.DeleteFunc(q.Rules, func(r Rule) bool { return r.Source == q.source })
+	b.arrived, b.gathered = q.divert(r)
+	b.backlog, b.waiting, b.deferred = q.marking(b, BacklogHelper), q.marking(b, WaitingHelper), q.marking(b, DeferredHelper)
+	q.Relations[b.waiting].Queue = q.number
+	q.inboxes = append(q.inboxes, b)
+}
+
+// divert sends the messages of a relation, with their envelopes, to a helper. It also reports whether
+// the receiver aggregates them.
+func (q *queueing) divert(r RelID) (arrived RelID, gathered bool) {
+	arrived = q.named(r, "arrived", ArrivedHelper, Text, Integer)
+	delivers := func(rule Rule) bool {
+		// The only deductive rules of a queued relation take the largest or smallest arriving tuple.
+		own := rule.Timing == Asynchronous || rule.Timing == Deductive && q.isQueued(r)
+		return rule.Head.Relation == arrived || rule.Head.Relation == r && own
+	}
+	gathered = slices.ContainsFunc(q.Rules, func(rule Rule) bool { return delivers(rule) && rule.Aggregates() })
+	for i := range q.Rules {
+		if !delivers(q.Rules[i]) {
+			continue
+		}
+		rule := q.edit(i)
+		from, time := *rule.Location, unstamped
+		if gathered {
+			from = rule.Head.Args[0].Term
+		} else if q.stamped {
+			time = rule.newVariable("_Sent")
+			q.builtin(&q.Now, "now", r, Text, Integer)
+			rule.Body = append(rule.Body, holds(q.Now, from, time))
+		}
+		columns := q.Relations[r].Arity()
+		rule.Head.Relation = arrived
+		rule.Head.Args = append(rule.Head.Args[:columns:columns], HeadTerm{Term: from}, HeadTerm{Term: time})
+	}
+	return arrived, gathered
+}
+
+// newVariable adds a variable to a rule that comes from [rewriter.edit].
+func (r *Rule) newVariable(name string) Term {
+	for slices.Contains(r.Vars, name) {
+		name += "_"
+	}
+	r.Vars = append(r.Vars, name)
+	return variableTerm(len(r.Vars) - 1)
+}
+
+// wait adds the rules that keep a message until it is taken.
+func (q *queueing) wait(b *inbox) {
+	m := b.message()
+	waits, deferred := holds(b.waiting, m...), holds(b.deferred, m...)
+	q.add(Deductive, holds(b.relation, b.tuple...), waits, not(deferred))
+	q.add(Deductive, waits, holds(b.backlog, m...))
+	q.enter(b, b.tuple, holds(b.arrived, m...), func(time Term) Literal { return holds(b.waiting, enveloped(b.tuple, time)...) })
+	q.add(Deductive, deferred, waits, not(holds(q.marking(b, TakenHelper), m...)))
+	q.add(Inductive, holds(b.backlog, m...), waits, deferred)
+	if q.inOrder(b) {
+		q.orderLinks(b)
+	}
+}
+
+// enter adds the rules by which an arriving header or part begins to wait. A message that has no place
+// in the order of its link loses its send time, so it merges with a waiting copy.
+func (q *queueing) enter(b *inbox, header []Term, arrives Literal, waits func(time Term) Literal) {
+	if premises, possible := q.unordered(b); possible {
+		q.add(Deductive, waits(unstamped), append([]Literal{arrives}, premises...)...)
+	}
+	if q.inOrder(b) {
+		merged := holds(q.marking(b, MergedHelper), enveloped(header, stamp)...)
+		q.add(Deductive, waits(stamp), append(q.original(arrives), not(merged))...)
+	}
 }

@@ -57,9 +57,11 @@ func (w *rewriter) helper(of RelID, purpose Purpose, types ...Type) RelID {
 	if purpose.HasTuples() && !served.Purpose.HasTuples() {
 		purpose = served.Purpose
 	}
-	return w.relation(Relation{
-		Name: served.Name + "." + string(purpose), Types: types, For: cmp.Or(served.For, served.Name), Purpose: purpose,
-	})
+	h := Relation{Name: served.Name + "." + string(purpose), Types: types, For: cmp.Or(served.For, served.Name), Purpose: purpose}
+	if purpose.HasTuples() {
+		h.Envelope = served.Envelope
+	}
+	return w.relation(h)
 }
 
 // builtin makes a built-in relation readable if the program does not read it already.

@@ -69,6 +69,7 @@ var allCodes = []Code{
 	{"part", Error, "an invalid part declaration, or a header that does not identify its parts", false},
 	{"persistent", Error, "an invalid persistent or keyed relation", false},
 	{"queue", Error, "a relation that cannot be queued", false},
+	{"racing-updates", Warning, "two messages of one round that read and update the same value", true},
 	{"remote-read", Warning, "a protocol rule that reads global state", true},
 	{"remote-write", Warning, "a rule that writes remote state without a message", true},
 	{"role", Error, "an invalid role, or an invalid use of one", false},

@@ -75,5 +75,5 @@ func (s *desugaring) rewritings() []func([]*clause) []*clause {
 
 // lowerings lists the steps that record forms in the lowered program.
 func (ch *checker) lowerings() []func(*datalog.Program) {
-	return []func(*datalog.Program){ch.lowerSynced, ch.lowerParts, ch.hideBuiltins, markObserverChoices}
+	return []func(*datalog.Program){ch.lowerSynced, ch.lowerParts, ch.lowerQueues, ch.hideBuiltins, markObserverChoices}
 }

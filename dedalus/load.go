@@ -9,7 +9,6 @@ import (
 	"iter"
 	"path/filepath"
 	"slices"
-	"sync"
 
 	"molly/datalog"
 	"molly/dedalus/syntax"
@@ -227,7 +226,7 @@ func (ld *loading) finish() (*Program, Diagnostics) {
 	if ld.reporter.list.HasErrors() {
 		return nil, withoutIgnored(ld.ignore, ld.sorted())
 	}
-	p := &Program{settings: ld.gather.settings, times: ch.times, ignores: ld.ignore, offNodes: ch.offNodes, settled: new(sync.Map)}
+	p := &Program{settings: ld.gather.settings, times: ch.times, ignores: ld.ignore, offNodes: ch.offNodes, settled: new(settledChoices)}
 	p.byName, p.language, p.roles = ld.byName, ch.language, ld.roles.values()
 	p.replacedNodes = ld.replacedNodes
 	for _, k := range ld.consts {

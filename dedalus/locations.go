@@ -37,7 +37,7 @@ func (ch *checker) checkLocations(c *clause) {
 	if c.timing == datalog.Asynchronous && !ch.sender(c, home) || home == nil {
 		return
 	}
-	if c.timing == datalog.Asynchronous && c.equal(c.cols[0].expr, home.args[0]) {
+	if c.timing == datalog.Asynchronous && c.equal(c.cols[0].expr, home.args[0]) && !ch.waitsInQueue(c.name) {
 		ch.warn(c.cols[0].span, "self-send", "this message goes from its sender to itself, so it is never lost",
 			"the receiver is the first column of the head; for local state, use `@next`",
 			ch.note(home.args[0].span, "the sender"))

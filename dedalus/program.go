@@ -1,8 +1,6 @@
 package dedalus
 
 import (
-	"sync"
-
 	"molly/datalog"
 	"molly/failure"
 )
@@ -29,7 +27,7 @@ type Program struct {
 	overwrites []overwrite
 	offNodes   map[string]bool // the relations that hold history at a location that is not a node
 	selected   []string
-	settled    *sync.Map // caches the inputs of each setting, so that equal failure.Spec values compare equal
+	settled    *settledChoices
 }
 
 // clauseRef refers to the lowered form of a source clause.
@@ -67,8 +65,14 @@ func (p *Program) Line(at datalog.Position) string {
 	return ""
 }
 
-// defaults records how the defaults of max and min columns are rewritten.
+// defaults records how the forms whose meaning has changed are rewritten.
 type defaults struct {
+	legacy
+	floors bool // some write competes with a default
+}
+
+// legacy selects the meanings of earlier releases, to check their certificates.
+type legacy struct {
 	legacyDefaults bool // see [Program.LegacyDefaults]
-	floors         bool // some write competes with a default
+	legacyQueues   bool // see [Program.LegacyQueues]
 }

@@ -10,7 +10,7 @@ import (
 // [Program.Sources]. It reads no files and ignores include clauses. Overridden constants and
 // roles, and selected properties are kept. The program is nil if there is an error.
 func (p *Program) Reload(ctx context.Context, files []*syntax.File) (*Program, Diagnostics) {
-	return p.reload(ctx, files, p.legacyDefaults)
+	return p.reload(ctx, files, p.legacy)
 }
 
 // LegacyDefaults returns the program as release 06d24a3 interprets it, in which a write can take a
@@ -19,7 +19,17 @@ func (p *Program) LegacyDefaults(ctx context.Context) *Program {
 	if !p.floors {
 		return nil
 	}
-	old, _ := p.reload(ctx, p.parsed(), true)
+	old, _ := p.reload(ctx, p.parsed(), legacy{legacyDefaults: true, legacyQueues: p.legacyQueues})
+	return old
+}
+
+// LegacyQueues returns the program as release 3ea92fd interprets it, in which a queue is a set of tuples
+// without senders, link order or fairness. It returns nil if there is no queue or the context ends.
+func (p *Program) LegacyQueues(ctx context.Context) *Program {
+	if p.loaded.Queues == nil {
+		return nil
+	}
+	old, _ := p.reload(ctx, p.parsed(), legacy{legacyDefaults: p.legacyDefaults, legacyQueues: true})
 	return old
 }
 
@@ -30,7 +40,7 @@ func (p *Program) parsed() (files []*syntax.File) {
 	return files
 }
 
-func (p *Program) reload(ctx context.Context, files []*syntax.File, legacyDefaults bool) (*Program, Diagnostics) {
+func (p *Program) reload(ctx context.Context, files []*syntax.File, meaning legacy) (*Program, Diagnostics) {
 	var current *syntax.File
 	l := Loader{Context: ctx, Constants: map[string]string{}, Roles: map[string][]string{}}
 	l.Syntax = func(string, string) *syntax.File { return current }
@@ -45,7 +55,7 @@ func (p *Program) reload(ctx context.Context, files []*syntax.File, legacyDefaul
 		}
 	}
 	ld := newLoading(l)
-	ld.reloading, ld.legacyDefaults = true, legacyDefaults
+	ld.reloading, ld.legacy = true, meaning
 	for i, s := range p.sources {
 		current, s.Text = files[i], files[i].Text
 		ld.read(newSource(s, directory{}))

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"fmt"
 	"strings"
+	"sync"
+	"sync/atomic"
 	"unicode"
 	"unicode/utf8"
 
@@ -94,14 +96,34 @@ func (p *Program) Setting(given Settings) (Setting, error) {
 // WithChoices returns the program with the inputs that its choose rules need in a setting: see
 // [datalog.Program.WithChoices].
 func (p *Program) WithChoices(s Setting) (*Program, error) {
-	bound, err := p.program.WithChoices(s.Nodes, s.Spec)
-	if err != nil || bound == p.program {
-		return p, err
+	bounds := fmt.Sprintf("%q %v %t", s.Nodes, s.Spec, s.Spec.Legacy)
+	latest := p.settled.latest.Load()
+	if latest == nil || latest.source != p.program || latest.bounds != bounds {
+		bound, err := p.program.WithChoices(s.Nodes, s.Spec)
+		if err != nil {
+			return p, err
+		}
+		latest = &boundProgram{p.program, bound, bounds}
+		p.settled.latest.Store(latest)
 	}
-	inputs, _ := p.settled.LoadOrStore(fmt.Sprintf("%q %v %t", s.Nodes, s.Spec, s.Spec.Legacy), bound.Choices())
+	if latest.bound == p.program {
+		return p, nil
+	}
+	inputs, _ := p.settled.inputs.LoadOrStore(bounds, latest.bound.Choices())
 	q := *p
-	q.program, q.inputs = bound, inputs.(*failure.Inputs)
+	q.program, q.inputs = latest.bound, inputs.(*failure.Inputs)
 	return &q, nil
+}
+
+// settledChoices caches the results of [Program.WithChoices] for all copies of a program.
+type settledChoices struct {
+	inputs sync.Map                     // of each setting, so that equal failure.Spec values compare equal
+	latest atomic.Pointer[boundProgram] // listing the inputs can take seconds
+}
+
+type boundProgram struct {
+	source, bound *datalog.Program
+	bounds        string
 }
 
 // setName returns the name of a setting as error messages spell it, such as EOT for eot.

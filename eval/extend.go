@@ -11,15 +11,22 @@ import (
 // e's program must be that of base, followed by built-in relations and by relations that only
 // deductive rules derive and that base's rules do not read.
 //
-// Only the facts at EOT of the result are complete, and those of base have no firings. It fails like
-// [Evaluator.Space].
+// Unless never is one of the views, only the facts at EOT of the result are complete. Those of base have
+// no firings. It fails like [Evaluator.Space].
 func (e *Evaluator) Extend(ctx context.Context, base *Space) (*Space, error) {
 	base = base.Fresh()
 	c, eot, known := base.Circuit, base.Spec.EOT, len(base.program.Relations)
 	m := newMachine(ctx, e, eot, c)
 	m.net, m.outages = circuit.NewNetwork(c, base.Spec), base.Spec.Restarts > 0
 	m.enterFaults()
-	for _, time := range append(newClock(e.program).absolute, eot) {
+	times := []int{eot}
+	if int(e.program.Never) >= known {
+		times = nil
+		for time := 1; time <= eot; time++ {
+			times = append(times, time)
+		}
+	}
+	for _, time := range append(newClock(e.program).absolute, times...) {
 		for r := range datalog.RelID(known) {
 			if m.timeless(r) {
 				continue
@@ -30,10 +37,12 @@ func (e *Evaluator) Extend(ctx context.Context, base *Space) (*Space, error) {
 			}
 		}
 	}
-	m.begin(eot)
-	for i, s := range m.strata {
-		if m.err == nil && s.relations[0] >= known {
-			m.closeStratum(i)
+	for _, time := range times {
+		m.begin(time)
+		for i, s := range m.strata {
+			if m.err == nil && s.relations[0] >= known {
+				m.closeStratum(i)
+			}
 		}
 	}
 	if m.err != nil {

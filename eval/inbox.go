@@ -117,7 +117,7 @@ func (s *Stepper) receive(inbox []Message) error {
 	for _, msg := range inbox {
 		r := s.aggregating(msg)
 		if r == nil {
-			if err := s.add(msg.Relation, m.now, msg.Args); err != nil {
+			if err := s.add(msg.Relation, m.now, msg.Tuple()); err != nil {
 				return err
 			}
 		} else if !slices.Contains(aggregating, r) {
@@ -132,7 +132,7 @@ func (s *Stepper) receive(inbox []Message) error {
 			if msg.Args[0] != m.values.list[m.node] {
 				return fmt.Errorf("%s is not for %s", datalog.FormatTuple(s.program.Relations[msg.Relation].Name, msg.Args), m.values.list[m.node])
 			}
-			m.intern(msg.Args)
+			m.intern(msg.Tuple())
 			m.matched, m.absent = m.matched[:0], m.absent[:0]
 			m.collect(r, m.head, m.record(r, none, m.now, circuit.True))
 		}
@@ -150,7 +150,7 @@ func (s *Stepper) aggregating(msg Message) *rule {
 		return nil
 	}
 	r := s.machine.rules[msg.Rule]
-	if r.Timing != datalog.Asynchronous || !r.aggregates || r.Head.Relation != msg.Relation || len(msg.Args) != len(r.head) {
+	if r.Timing != datalog.Asynchronous || !r.aggregates || r.Head.Relation != msg.Relation || len(msg.Tuple()) != len(r.head) {
 		return nil
 	}
 	return r

@@ -20,9 +20,11 @@ type Message struct {
 	Arrivals []int
 	// Args is the tuple that arrives. If the rule aggregates at the receiver, the aggregate column
 	// holds this message's contribution.
-	Args    []datalog.Value
-	Arrived bool // whether Arrivals is non-empty
-	Rule    int  // the ID of the first rule that sends it
+	Args []datalog.Value
+	// Envelope has the columns that Relation has after Args if the message is for a queue.
+	Envelope []datalog.Value
+	Arrived  bool // whether Arrivals is non-empty
+	Rule     int  // the ID of the first rule that sends it
 }
 
 // Messages lists the messages of the run, each once, by time, relation, sender and
@@ -60,11 +62,7 @@ func (r *Run) sendings() (list []Message) {
 		}
 	}
 	for _, l := range r.lost {
-		args := r.decode(l.args)
-		list = append(list, Message{
-			Relation: r.rules[l.rule].Head.Relation, From: r.values.list[l.from], To: args[0],
-			Sent: int(l.time), Args: args, Rule: int(l.rule),
-		})
+		list = append(list, r.message(r.rules[l.rule], r.values.list[l.from], int(l.time), r.decode(l.args)))
 	}
 	slices.SortFunc(list, func(a, b Message) int {
 		return cmp.Or(compareMessages(a, b), cmp.Compare(a.Rule, b.Rule), slices.Compare(a.Arrivals, b.Arrivals))
@@ -74,12 +72,24 @@ func (r *Run) sendings() (list []Message) {
 
 // sending returns the message of a firing, with the one arrival that the firing derives.
 func (r *Run) sending(id FiringID) Message {
-	f, args := &r.firings[id], r.headOf(id)
-	return Message{
-		Relation: r.rules[f.rule].Head.Relation, From: r.Sender(id), To: args[0],
-		Sent: int(f.time), Arrivals: []int{r.headTime(id)}, Args: args, Arrived: true, Rule: int(f.rule),
-	}
+	f := &r.firings[id]
+	m := r.message(r.rules[f.rule], r.Sender(id), int(f.time), r.headOf(id))
+	m.Arrivals, m.Arrived = []int{r.headTime(id)}, true
+	return m
 }
+
+// message returns the message with a rule's head, without its arrivals.
+func (e *Evaluator) message(r *rule, from datalog.Value, sent int, head []datalog.Value) Message {
+	m := Message{Relation: r.Head.Relation, From: from, To: head[0], Sent: sent, Rule: r.ID}
+	m.Args = e.program.Payload(m.Relation, head)
+	if len(m.Args) < len(head) {
+		m.Envelope = head[len(m.Args):]
+	}
+	return m
+}
+
+// Tuple returns the tuple of m.Relation that arrives.
+func (m Message) Tuple() []datalog.Value { return append(slices.Clip(m.Args), m.Envelope...) }
 
 func compareMessages(a, b Message) int {
 	return cmp.Or(

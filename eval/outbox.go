@@ -67,8 +67,7 @@ func (s *Stepper) sent() []Message {
 	for i := s.inbox; i < len(m.firings); i++ {
 		f := &m.firings[i]
 		if r := m.rules[f.rule]; r.Timing == datalog.Asynchronous {
-			args := m.headOf(FiringID(i))
-			list = append(list, Message{Relation: r.Head.Relation, From: from, To: args[0], Sent: s.clock.present, Args: args, Rule: r.ID})
+			list = append(list, m.message(r, from, s.clock.present, m.headOf(FiringID(i))))
 		}
 	}
 	slices.SortStableFunc(list, func(a, b Message) int { return cmp.Or(compareMessages(a, b), cmp.Compare(a.Rule, b.Rule)) })

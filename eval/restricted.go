@@ -27,6 +27,5 @@ func (m *machine) withholds(r *rule, from valueID, head []valueID) bool {
 	if m.delivers == nil {
 		return false
 	}
-	args := m.decode(head)
-	return !m.delivers(Message{Relation: r.Head.Relation, From: m.values.list[from], To: args[0], Sent: m.now, Args: args, Rule: r.ID})
+	return !m.delivers(m.message(r, m.values.list[from], m.now, m.decode(head)))
 }

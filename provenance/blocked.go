@@ -82,6 +82,11 @@ func headTime(rule *datalog.Rule, time int) int {
 	return time + 1
 }
 
+// payload is [builder.message] without the envelope of a queue.
+func (b *builder) payload(rule *datalog.Rule, vars []datalog.Value) []datalog.Value {
+	return b.program.Payload(rule.Head.Relation, b.message(rule, vars))
+}
+
 // message returns the tuple that a rule sends. An aggregate column holds this message's
 // contribution.
 func (b *builder) message(rule *datalog.Rule, vars []datalog.Value) []datalog.Value {

@@ -73,7 +73,7 @@ type failedPremise struct {
 // derive it.
 func unify(rule *datalog.Rule, want []datalog.Value) (assignment, bool) {
 	a := assignment{vars: make([]datalog.Value, len(rule.Vars)), satisfied: make([]bool, len(rule.Body))}
-	for i, t := range rule.Head.Args {
+	for i, t := range rule.Head.Args[:len(want)] { // want may lack the envelope of a queue
 		if t.Aggregate != datalog.NoAggregate || want[i].Type() == datalog.Unknown {
 			continue
 		}

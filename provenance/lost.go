@@ -229,7 +229,7 @@ func (w *lossWalk) blocked(id NodeID, way *Node) {
 				tuple = n.Args
 			}
 			w.found = append(w.found, LostSupport{
-				Tuple:    datalog.FormatTuple(w.graph.Program.SourceName(goal.Relation), tuple),
+				Tuple:    datalog.FormatTuple(w.graph.Program.SourceName(goal.Relation), w.graph.Program.Payload(goal.Relation, tuple)),
 				Relation: w.graph.Program.SourceName(n.Relation),
 				From:     show(n.From), To: show(n.To), Sent: []int{n.Time}, Faults: []failure.Fault{n.Fault},
 			})

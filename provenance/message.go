@@ -34,7 +34,7 @@ func (b *builder) arrival(n Node, from, to datalog.Value, at int) Node {
 // then. It adds nothing if the message arrives.
 func (b *builder) delivery(id NodeID, rule *datalog.Rule, vars []datalog.Value, from, to datalog.Value, then int) {
 	sent := b.graph.Nodes[id].Time
-	message := about(Lost, goalOf(rule.Head.Relation, sent, b.message(rule, vars)))
+	message := about(Lost, goalOf(rule.Head.Relation, sent, b.payload(rule, vars)))
 	message.From, message.To = from, to
 	if !b.isNode(from) || !b.isNode(to) {
 		message.Kind = NoNode

@@ -8,6 +8,7 @@ import (
 
 	"molly/datalog"
 	"molly/eval"
+	"molly/failure"
 )
 
 // helperClaims has the verb phrases for a present and an absent tuple of each kind of relation that
@@ -63,6 +64,19 @@ var helperClaims = map[datalog.Purpose][2]string{
 	datalog.AloneHelper:      {"was the only value since the last sync", "was not the only value since the last sync"},
 	datalog.DurableHelper:    {"has lost writes from here on", "has no lost writes from here on"},
 	datalog.MarkedHelper:     {"is the last durable value", "is not marked as the last durable value"},
+
+	datalog.BacklogHelper:   {"is left from the previous round", "is not left from the previous round"},
+	datalog.PresentHelper:   {"arrives or is in the queue", "neither arrives nor is in the queue"},
+	datalog.MergedHelper:    {"merges with a waiting copy", "does not merge with a waiting copy"},
+	datalog.EligibleHelper:  {"can be handled", "cannot be handled"},
+	datalog.CandidateHelper: {"is considered for handling", "is not considered for handling"},
+	datalog.TakenHelper:     {"is handled", "is not handled"},
+	datalog.DueHelper:       {"is due in this pass", "is not due in this pass"},
+	datalog.UnfairHelper:    {"would overtake unfairly", "would not overtake unfairly"},
+	datalog.OvertookHelper:  {"has let a newer message overtake", "has not let a newer message overtake"},
+	datalog.StarvesHelper:   {"is unfair", "is fair"},
+	datalog.LatestHelper:    {"has received messages on that link", "has received no message on that link"},
+	datalog.TurnHelper:      {"passes a test of its order", "fails a test of its order"},
 
 	datalog.LeavingHelper:  {"is sent", "is not sent"},
 	datalog.EnclosedHelper: {"is sent with a header", "is not sent with a header"},
@@ -121,6 +135,8 @@ var nodeSubjects = map[datalog.Purpose]string{
 	datalog.BeginsHelper: "a pause of %s", datalog.RemainingHelper: "a pause of %s",
 	datalog.StepHelper: "the clock of %s", datalog.OffsetHelper: "the clock of %s", datalog.FailingHelper: "%s",
 	datalog.StartHelper: "the clock of %s", datalog.StallsHelper: "%s", datalog.SyncsHelper: "%s",
+	datalog.OvertookHelper: "the queue of %s", datalog.StarvesHelper: "the queue of %s", datalog.TurnHelper: "the queue of %s",
+	datalog.LatestHelper: "the queue of %s",
 }
 
 func (t *textWriter) purpose(n *Node) datalog.Purpose {
@@ -132,7 +148,12 @@ func helperSubject(p *datalog.Program, f datalog.Fact) string {
 	helper := p.Relations[f.Relation]
 	if helper.Purpose.HasTuples() {
 		served, _ := p.Lookup(helper.For)
-		return datalog.FormatTuple(helper.For, f.Args[len(f.Args)-p.Relations[served].Arity():])
+		payload := p.Payload(f.Relation, f.Args)
+		tuple := datalog.FormatTuple(helper.For, payload[len(payload)-p.Relations[served].Arity():])
+		if envelope := f.Args[len(payload):]; len(envelope) > 0 && envelope[0].Type() == datalog.Text && !slices.Contains(payload, envelope[0]) {
+			return failure.MessageName(tuple, envelope[0].Text())
+		}
+		return tuple
 	} else if form, ok := nodeSubjects[helper.Purpose]; ok {
 		return fmt.Sprintf(form, show(f.Args[0]))
 	} else if helper.Purpose == datalog.RoleHelper {
@@ -179,6 +200,35 @@ func Phrase(p *datalog.Program, f datalog.Fact, holds bool) (subject, predicate 
 		}
 	}
 	return subject, predicate
+}
+
+// turnReasons returns the waiting messages and inputs that decide whether a message is handled. They
+// are printed instead of the given derivations, which pass through many generated relations.
+func (t *textWriter) turnReasons(ways []family) (reasons []family) {
+	seen := map[NodeID]bool{}
+	var visit func(NodeID)
+	visit = func(id NodeID) {
+		if seen[id] {
+			return
+		}
+		seen[id] = true
+		n := t.graph.Node(id)
+		if (n.Kind == Holds || n.Kind == Missing) && !t.purpose(n).OrdersQueue() {
+			if purpose := t.purpose(n); purpose == datalog.WaitingHelper || n.Kind == Holds && purpose == datalog.ChoiceHelper {
+				reasons = append(reasons, family{id})
+			}
+			return
+		}
+		for _, child := range n.Children {
+			visit(child)
+		}
+	}
+	for _, way := range ways {
+		for _, id := range way {
+			visit(id)
+		}
+	}
+	return reasons
 }
 
 // choiceReasons returns the options and inputs that decide a nondeterministic choice. They are

@@ -250,6 +250,9 @@ func batches(run *eval.Run) (list []Batch) {
 	}
 	earlier, reported := map[slot][]datalog.Fact{}, map[slot]bool{}
 	for _, m := range run.Messages() {
+		if m.Envelope != nil {
+			continue // a queue keeps the order
+		}
 		second := datalog.Fact{Relation: m.Relation, Args: m.Args, Time: m.Sent}
 		for _, arrives := range m.Arrivals {
 			at := slot{m.From, m.To, arrives}

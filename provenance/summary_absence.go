@@ -304,7 +304,7 @@ func (s *slicer) lastHeld(pattern datalog.Fact) (eval.FactID, bool) {
 func (s *slicer) ended(pattern datalog.Fact) *event {
 	f, held := s.lastHeld(pattern)
 	if !held || s.program.BuiltIn(pattern.Relation) || s.purpose(pattern.Relation) == datalog.KeptHelper ||
-		s.purpose(pattern.Relation) == datalog.WaitingHelper {
+		s.program.Relations[pattern.Relation].Envelope > 0 || s.purpose(pattern.Relation).OrdersQueue() {
 		return nil
 	}
 	d, derived := s.derive(f)

@@ -296,7 +296,7 @@ func (s *slicer) faultAt(at *divergence, fault failure.Fault, shared failure.Sce
 func (s *slicer) noteErased(outage *event, other *builder, chain []effect) {
 	for _, c := range chain {
 		tuple, public := s.inSource(c.Fact)
-		if s.purpose(c.Relation) == datalog.WaitingHelper {
+		if s.purpose(c.Relation) == datalog.BacklogHelper {
 			tuple = c.Fact
 		} else if !public || !s.state[tuple.Relation] || !s.volatile(tuple.Relation) {
 			continue

@@ -57,7 +57,7 @@ func newSlicer(ctx context.Context, run *eval.Run, horizon int) *slicer {
 	}
 	for i := range p.Rules {
 		if r := &p.Rules[i]; r.Timing == datalog.Inductive && r.Pos.IsValid() && // rules generated for faults have no position
-			s.purpose(r.Head.Relation) != datalog.WaitingHelper {
+			s.purpose(r.Head.Relation) != datalog.BacklogHelper && !s.purpose(r.Head.Relation).OrdersQueue() {
 			stored, _ := s.inSource(datalog.Fact{Relation: r.Head.Relation})
 			s.state[stored.Relation] = true
 			s.kept[stored.Relation] = s.kept[stored.Relation] || s.carries(r)
@@ -149,7 +149,7 @@ func (s *slicer) origin(f eval.FactID) *event {
 	if s.program.Dequeues(d.rule) && s.program.QueueOf(fact.Relation) != nil {
 		return s.handled(fact, d)
 	}
-	if s.purpose(fact.Relation) == datalog.WaitingHelper && d.rule.Timing == datalog.Inductive {
+	if s.waits(d) {
 		return s.gained(d.firings[0].Premises[0])
 	}
 	if p, ok := s.continued(f, d); ok {

@@ -122,7 +122,7 @@ func (q *stallSearch) misaddressed() *event {
 	for _, m := range q.run.Messages() {
 		wanted := func(f datalog.Fact) bool { return f.Relation == q.program.Delivered(m.Relation) }
 		for _, end := range []datalog.Value{m.From, m.To} {
-			message := datalog.Fact{Relation: m.Relation, Args: m.Args, Time: m.Sent + 1}
+			message := datalog.Fact{Relation: m.Relation, Args: m.Tuple(), Time: m.Sent + 1}
 			if !q.isNode(end) && slices.ContainsFunc(q.queue, wanted) && !q.has(message) {
 				e := q.newEvent(StepBlocked, message)
 				e.Node, e.Time, e.Rule, e.guard = show(m.From), m.Sent, m.Rule, true
@@ -242,7 +242,7 @@ func (s *slicer) writers(r datalog.RelID) (list []*datalog.Rule) {
 		head, _ := s.inSource(datalog.Fact{Relation: rule.Head.Relation})
 		// Desugaring copies each rule that writes a keyed relation; skip the copies.
 		duplicate := slices.Contains([]datalog.Purpose{datalog.UpdateHelper, datalog.WriteHelper}, s.purpose(rule.Head.Relation))
-		if head.Relation == r && !duplicate && rule.Pos.IsValid() && !s.carries(rule) {
+		if head.Relation == r && !duplicate && rule.Pos.IsValid() && !s.carries(rule) && !s.movesInQueue(rule) {
 			list = append(list, rule)
 		}
 	}

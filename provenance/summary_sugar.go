@@ -26,10 +26,11 @@ func (s *slicer) inSource(f datalog.Fact) (datalog.Fact, bool) {
 	case datalog.UpdateHelper:
 		f.Time++
 	case datalog.WriteHelper, datalog.StoredHelper, datalog.InboxHelper, datalog.OfferedHelper, datalog.TimedHelper,
-		datalog.WaitingHelper, datalog.ArrivedHelper:
+		datalog.WaitingHelper, datalog.ArrivedHelper, datalog.BacklogHelper:
 	default:
 		return f, false
 	}
+	f.Args = s.program.Payload(f.Relation, f.Args)
 	f.Relation, _ = s.program.Lookup(s.program.Relations[f.Relation].For)
 	return f, true
 }
@@ -38,6 +39,7 @@ func (s *slicer) inSource(f datalog.Fact) (datalog.Fact, bool) {
 // dropping the extra leading columns.
 func (s *slicer) offered(input datalog.Fact) datalog.Fact {
 	if served, ok := s.program.Lookup(s.program.Relations[input.Relation].For); ok {
+		input.Args = s.program.Payload(input.Relation, input.Args)
 		if extra := len(input.Args) - s.program.Relations[served].Arity(); extra >= 0 && s.purpose(input.Relation).HasTuples() {
 			input.Relation, input.Args = served, input.Args[extra:]
 		}
@@ -74,7 +76,7 @@ func (s *slicer) helperText(l datalog.Literal) string {
 		return "no other option to be chosen"
 	case datalog.DeferredHelper:
 		return "its turn in the queue"
-	case datalog.WaitingHelper, datalog.ArrivedHelper:
+	case datalog.WaitingHelper, datalog.ArrivedHelper, datalog.BacklogHelper:
 		return "the message"
 	case datalog.LeadingHelper:
 		return "no better tuple"

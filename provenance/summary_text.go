@@ -18,7 +18,7 @@ const (
 )
 
 func (s *Summary) tuple(f datalog.Fact) string {
-	return datalog.FormatTuple(s.Program.Relations[s.Program.Delivered(f.Relation)].Name, f.Args)
+	return datalog.FormatTuple(s.Program.Relations[s.Program.Delivered(f.Relation)].Name, s.Program.Payload(f.Relation, f.Args))
 }
 
 // listOf joins at most limit items and counts the rest.

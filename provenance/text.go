@@ -52,8 +52,12 @@ func (t *textWriter) goal(ids family, first, rest, prefix string, depth int) {
 		return keeps && k.derivation == child
 	})
 	line := prefix + t.claimWithPast(ids, all)
-	if t.purpose(t.graph.Node(ids[0])) == datalog.RejectedHelper {
-		ways = t.choiceReasons(ways)
+	if purpose := t.purpose(t.graph.Node(ids[0])); purpose == datalog.RejectedHelper || purpose == datalog.DeferredHelper || purpose.OrdersQueue() {
+		if purpose == datalog.RejectedHelper {
+			ways = t.choiceReasons(ways)
+		} else {
+			ways = t.turnReasons(ways)
+		}
 		if len(ways) == 0 {
 			t.line(first, line)
 			return

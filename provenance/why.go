@@ -164,7 +164,7 @@ func (b *builder) fired(parent NodeID, firing eval.FiringID, location []datalog.
 		}
 	}
 	if rule.Timing == datalog.Asynchronous {
-		b.child(id, b.arrival(about(Arrived, goalOf(rule.Head.Relation, f.Time, b.message(rule, vars))), b.run.Sender(firing), location[0], f.Then))
+		b.child(id, b.arrival(about(Arrived, goalOf(rule.Head.Relation, f.Time, b.payload(rule, vars))), b.run.Sender(firing), location[0], f.Then))
 	}
 }
 

@@ -21,6 +21,8 @@ type Journal struct {
 	file  *os.File
 	nodes []string
 	cells map[string][]Cell // by variant
+
+	pausesChanged bool // as in Subject
 }
 
 // journalSchema is the version of a journal's lines.
@@ -42,6 +44,10 @@ type Subject struct {
 	// DefaultsChanged reports that the program had another meaning before revision 1, because it has a
 	// max or min column with a default.
 	DefaultsChanged bool
+	// QueuesChanged reports that the program had another meaning before revision 2, because it has a queue.
+	QueuesChanged bool
+	// PausesChanged reports the same for its cells with pauses, because it has a premise p(…)@k.
+	PausesChanged bool
 }
 
 // head is the first line of a journal.
@@ -50,13 +56,14 @@ type head struct {
 	Program  string   `json:"program"`
 	Nodes    []string `json:"nodes"`
 	Outcomes int      `json:"outcomes"`
-	Revision int      `json:"revision,omitempty"` // 1 if Subject.DefaultsChanged
+	Revision int      `json:"revision,omitempty"` // 2 if Subject.QueuesChanged, or else 1 if Subject.DefaultsChanged
 }
 
 // line is a journal line after the header.
 type line struct {
 	Shift string `json:"shift,omitempty"` // the variant
-	// Revision is 1 if the failure model has restarts, pauses or skew, without failure.Spec.Legacy.
+	// Revision is 1 if the failure model has restarts, pauses or skew, without failure.Spec.Legacy. It is
+	// 2 instead if it has pauses and Subject.PausesChanged.
 	Revision int `json:"revision,omitempty"`
 	Entry
 }
@@ -85,7 +92,7 @@ func OpenJournal(name string, about Subject) (*Journal, error) {
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}
-	j := &Journal{nodes: about.Nodes, cells: map[string][]Cell{}}
+	j := &Journal{nodes: about.Nodes, pausesChanged: about.PausesChanged, cells: map[string][]Cell{}}
 	current, err := j.read(textfile.Decode(stored), about)
 	if err != nil {
 		return nil, err
@@ -107,6 +114,9 @@ func OpenJournal(name string, about Subject) (*Journal, error) {
 // read loads the cells that still apply and returns the journal in the current format.
 func (j *Journal) read(text []byte, about Subject) ([]byte, error) {
 	wanted := head{journalSchema, about.Program, about.Nodes, int(about.Outcomes), revision(about.DefaultsChanged)}
+	if about.QueuesChanged {
+		wanted.Revision = 2
+	}
 	current, err := json.Marshal(wanted)
 	if err != nil {
 		return nil, err
@@ -123,12 +133,13 @@ func (j *Journal) read(text []byte, about Subject) ([]byte, error) {
 			}
 		case !bytes.HasSuffix(whole, []byte("\n")) && !json.Valid(l): // a truncated last line
 		default:
-			variant, c, err := j.parse(l)
+			entry, c, err := j.parse(l)
 			if err != nil {
 				return nil, &JournalError{number, fmt.Sprintf("not a journal entry: %v", err)}
 			}
-			if stored.Revision == wanted.Revision && (stored.Schema > oldSchema || !c.Vacuous && !about.LanguageChanged) {
-				j.cells[variant] = append(j.cells[variant], c)
+			revised := stored.Revision != wanted.Revision || entry.Revision < j.revisionOf(c.Spec)
+			if !revised && (stored.Schema > oldSchema || !c.Vacuous && !about.LanguageChanged) {
+				j.cells[entry.Shift] = append(j.cells[entry.Shift], c)
 				current = append(append(current, '\n'), l...)
 			}
 		}
@@ -161,13 +172,20 @@ func (s Subject) checkHead(text []byte) (h head, err error) {
 	return head{}, &JournalError{0, problem + "; it was not changed"}
 }
 
-func (j *Journal) parse(text []byte) (variant string, c Cell, err error) {
-	var l line
+func (j *Journal) parse(text []byte) (l line, c Cell, err error) {
 	if err = json.Unmarshal(text, &l); err == nil {
 		c, err = l.cell(j.nodes)
 	}
 	c.Spec.Legacy = c.Spec.Revised() && l.Revision == 0
-	return l.Shift, c, err
+	return l, c, err
+}
+
+// revisionOf returns line.Revision for a new cell.
+func (j *Journal) revisionOf(spec failure.Spec) int {
+	if j.pausesChanged && spec.Pauses > 0 && !spec.Legacy {
+		return 2
+	}
+	return revision(spec.Revised() && !spec.Legacy)
 }
 
 // Legacy reports whether an earlier release recorded cells with the fault kinds of spec. A sweep
@@ -199,7 +217,7 @@ func (j *Journal) Write(variant string, c Cell) error {
 	if j == nil {
 		return nil
 	}
-	return j.line(line{variant, revision(c.Spec.Revised() && !c.Spec.Legacy), NewEntry(c)})
+	return j.line(line{variant, j.revisionOf(c.Spec), NewEntry(c)})
 }
 
 func (j *Journal) line(v any) error {

@@ -51,7 +51,11 @@ func certificate(
 	if o.Outcomes == FailureFree {
 		c.Outcomes = certify.FailureFree
 	}
-	var err error
+	bound, err := p.Datalog().WithChoices(v.Nodes, v.Spec)
+	if err != nil {
+		return nil, err
+	}
+	c.Inboxes, c.Refined = bound.Queues != nil, bound.RefinedChoices()
 	switch v.Kind {
 	case Counterexample:
 		f := v.Findings[0]

@@ -8,6 +8,7 @@ import (
 	"molly/circuit"
 	"molly/datalog"
 	"molly/eval"
+	"molly/failure"
 )
 
 // checker checks the invariant: the relation `never` must be empty at all times, and certain tuples
@@ -17,6 +18,7 @@ import (
 type checker struct {
 	program *datalog.Program
 	eot     int
+	eff     int // from this time on, a run requires nothing if a queue starves a message
 	// expected holds the post or persistent tuples of the failure-free run at EOT, sorted by relation
 	// name and tuple. It is ignored if expectAll is set.
 	expected  []datalog.Fact
@@ -24,8 +26,8 @@ type checker struct {
 }
 
 // newChecker takes the expected tuples from the failure-free run, which may extend past eot.
-func newChecker(free *eval.Run, eot int, outcomes Outcomes) *checker {
-	j := &checker{program: free.Program(), eot: eot}
+func newChecker(free *eval.Run, spec failure.Spec, outcomes Outcomes) *checker {
+	j := &checker{program: free.Program(), eot: spec.EOT, eff: spec.EFF}
 	relations := slices.Clone(j.program.Persistent)
 	slices.SortFunc(relations, func(a, b datalog.RelID) int {
 		return strings.Compare(j.program.Relations[a].Name, j.program.Relations[b].Name)
@@ -66,9 +68,11 @@ func (j *checker) postFact(args []datalog.Value) datalog.Fact {
 func (j *checker) nonVacuous(run *eval.Run) bool {
 	switch {
 	case j.program.JudgesPersistence():
-		return len(j.expected) > 0
+		return len(j.expected) > 0 && !j.unfair(run)
 	case !j.program.HasInvariant():
 		return j.antecedentHolds(run.Lineage, circuit.New()) == circuit.True
+	case j.unfair(run):
+		return false
 	}
 	for _, f := range run.At(j.program.Pre, j.eot) {
 		if j.counts(run.Args(f)) {
@@ -77,6 +81,8 @@ func (j *checker) nonVacuous(run *eval.Run) bool {
 	}
 	return false
 }
+
+func (j *checker) unfair(run *eval.Run) bool { return run.Starvation(j.eff, j.eot) != nil }
 
 func (j *checker) check(run *eval.Run) Judged {
 	return Judged{Scenario: run.Scenario, Run: run, Violated: j.violated(run), Vacuous: !j.nonVacuous(run)}
@@ -117,6 +123,9 @@ func byTuple(l *eval.Lineage, facts []eval.FactID) []eval.FactID {
 
 // missing lists the required tuples that a run lacks at EOT.
 func (j *checker) missing(run *eval.Run) []datalog.Fact {
+	if j.unfair(run) {
+		return nil
+	}
 	var out []datalog.Fact
 	if !j.program.HasInvariant() { // expected is empty if there are `never` rules
 		for _, f := range j.expected {
@@ -155,11 +164,12 @@ func (j *checker) query(space *eval.Space) *violationQuery {
 		return circuit.False
 	}
 	var preconditions []circuit.Lit
+	fair := space.Fair(j.eff, j.eot)
 	switch {
 	case j.program.JudgesPersistence():
 		for _, v := range j.expected {
-			q.add(v, literal(v).Not())
-			preconditions = append(preconditions, circuit.True)
+			q.add(v, c.And(fair, literal(v).Not()))
+			preconditions = append(preconditions, fair)
 		}
 	case j.program.HasInvariant():
 		for _, f := range byTuple(&space.Lineage, space.At(j.program.Pre, j.eot)) {
@@ -167,8 +177,8 @@ func (j *checker) query(space *eval.Space) *violationQuery {
 			if !j.counts(v.Args) {
 				continue
 			}
-			q.add(v, c.And(space.Lit(f), literal(v).Not()))
-			preconditions = append(preconditions, space.Lit(f))
+			q.add(v, c.And(fair, space.Lit(f), literal(v).Not()))
+			preconditions = append(preconditions, c.And(fair, space.Lit(f)))
 		}
 	}
 	q.pre = func() circuit.Lit { return c.Or(preconditions...) }

@@ -25,24 +25,10 @@ func (w *World) CrashedState(ctx context.Context, strategy Strategy) ([]Warning,
 	if p == nil {
 		return nil, nil
 	}
-	survivors, err := NewSearchWorld(p, o)
-	if err != nil {
+	survivors, found, err := w.searchVariant(ctx, p, strategy)
+	if found == nil {
 		return nil, err
 	}
-	if strategy == IC3 { // the prover is for the original program
-		strategy = Auto
-	}
-	if w.space != nil && (strategy == Auto || strategy == Symbolic) { // the programs differ only in views
-		survivors.space, err = survivors.eval.Extend(ctx, w.space)
-		if err != nil {
-			return nil, err
-		}
-	}
-	v, err := survivors.Verify(ctx, Options{Strategy: strategy})
-	if v == nil || len(v.Findings) == 0 {
-		return nil, err
-	}
-	found := v.Findings[0]
 	premises = premisesOf(w.program, found.Violated[0].Args, premises)
 	if len(premises) == 0 {
 		return nil, &InternalError{"post needs a crashed node, but none of its premises reads one"}

@@ -76,7 +76,7 @@ func (h *Horizons) decide(s *search) error {
 	if err := h.extendTo(s.ctx, s.options.Spec.EOT); err != nil {
 		return err
 	}
-	s.checker = newChecker(h.free, s.options.Spec.EOT, s.options.Outcomes)
+	s.checker = newChecker(h.free, s.options.Spec, s.options.Outcomes)
 	free := s.checker.check(h.free).dropRun() // the run may extend past EOT
 	s.verdict.Owed.FailureFree = !free.Vacuous
 	s.verdict.Executions++ // the failure-free run, though it was shared

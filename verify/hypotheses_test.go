@@ -123,7 +123,7 @@ func reportProblem(task randprog.Task, negation provenance.Negation, report *Haz
 	if err != nil {
 		return err.Error()
 	}
-	judge := newChecker(free, free.EOT(), AllRuns)
+	judge := newChecker(free, free.Spec, AllRuns)
 	cut := make([]failure.Scenario, len(report.Outcomes))
 	cuts := make([]int64, len(report.Outcomes))
 	cuttable := make([]bool, len(report.Outcomes))

@@ -346,7 +346,7 @@ func runsDiffer(ctx context.Context, task randprog.Task, o Options, reduced *dat
 			return err.Error()
 		}
 		if i == 0 {
-			original = newChecker(free, task.Spec.EOT, o.Outcomes)
+			original = newChecker(free, task.Spec, o.Outcomes)
 		}
 		var list []string
 		if !p.HasInvariant() { // what persists is what the original program keeps
@@ -359,7 +359,7 @@ func runsDiffer(ctx context.Context, task randprog.Task, o Options, reduced *dat
 				}
 			}
 		} else {
-			s := search{space: &eval.Space{Lineage: *run.Lineage}, checker: newChecker(free, task.Spec.EOT, o.Outcomes)}
+			s := search{space: &eval.Space{Lineage: *run.Lineage}, checker: newChecker(free, task.Spec, o.Outcomes)}
 			for _, f := range append(slices.Clone(s.outcomeFacts()), s.antecedentFacts()...) {
 				list = append(list, fmt.Sprint(p.Relations[run.Relation(f)].Name, run.Args(f)))
 			}

@@ -137,7 +137,7 @@ func (s *search) begin() (Judged, error) {
 	if err != nil {
 		return Judged{}, err
 	}
-	s.checker = newChecker(free, s.options.Spec.EOT, s.options.Outcomes)
+	s.checker = newChecker(free, s.options.Spec, s.options.Outcomes)
 	return s.checkRun(free)
 }
 

@@ -162,14 +162,14 @@ func (w *World) initChecker(ctx context.Context) error {
 	if w.checker != nil {
 		return nil
 	}
-	eot, outcomes := w.options.Spec.EOT, w.options.Outcomes
+	spec, outcomes := w.options.Spec, w.options.Outcomes
 	if !w.program.JudgesPersistence() && (outcomes == AllRuns || !w.program.HasInvariant()) {
-		w.checker = &checker{program: w.program, eot: eot, expectAll: true}
+		w.checker = &checker{program: w.program, eot: spec.EOT, eff: spec.EFF, expectAll: true}
 		return nil
 	}
 	free, err := w.Free(ctx)
 	if err == nil {
-		w.checker = newChecker(free, eot, outcomes)
+		w.checker = newChecker(free, spec, outcomes)
 	}
 	return err
 }

@@ -118,6 +118,9 @@ func (t *tool) checkCertificate(ctx context.Context, k *certificateCheck, name s
 	case unbounded != nil:
 		return text.CheckedProof(&t.Out, t.style, program.Name(), program.Datalog(), unbounded)
 	}
+	if k.scope.LegacyQueues {
+		program.Program = cmp.Or(program.LegacyQueues(ctx), program.Program)
+	}
 	if k.scope.LegacyDefaults {
 		program.Program = cmp.Or(program.LegacyDefaults(ctx), program.Program)
 	}

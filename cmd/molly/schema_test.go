@@ -162,6 +162,9 @@ func TestOutputFitsSchema(t *testing.T) {
 	if err := os.CopyFS(filepath.Join(folder, "legacy"), os.DirFS("testdata/compat/06d24a3")); err != nil {
 		t.Fatal(err)
 	}
+	if err := os.CopyFS(filepath.Join(folder, "queues"), os.DirFS("testdata/compat/3ea92fd")); err != nil {
+		t.Fatal(err)
+	}
 	for name, text := range rare {
 		if err := os.WriteFile(filepath.Join(folder, name), []byte(text), 0o666); err != nil {
 			t.Fatal(err)
@@ -455,5 +458,6 @@ explain delivery/simple --pause a@1+..2 'log("b", "hello")@3' --json
 run delivery/simple --eff 4 --lose 'log("b","hello")from a@1' --arrive 'log("b","hello")from a@3' --json
 run delivery/simple --eff 4 --hold 'log("b","hello")from a@1:1' --json
 check-certificate legacy/pause.cert legacy/specs/faults.ded --json
+check-certificate queues/forms.cert queues/specs/forms.ded --json
 count delivery/retry --eot 4 --eff 3 --crashes 1 --restarts 1 --delay 1 --late 0.1 --twice 0.1 --restart 0.5 --json
 `

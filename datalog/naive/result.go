@@ -19,6 +19,7 @@ type Result struct {
 
 	program *datalog.Program
 	holds   map[string]bool // by Tuple.Key
+	unfair  bool            // a queue starves a message from EFF on
 }
 
 // Holds reports whether a tuple holds at a time. For crash and outage any time will do.
@@ -45,9 +46,9 @@ func (r *Result) At(rel datalog.RelID, time int) [][]datalog.Value {
 }
 
 // Violated returns the tuples that pre holds at EOT and post does not. It is
-// empty for a program without pre and post.
+// empty for a program without pre and post, and for an unfair run.
 func (r *Result) Violated(p *datalog.Program) [][]datalog.Value {
-	if !p.HasInvariant() {
+	if !p.HasInvariant() || r.unfair {
 		return nil
 	}
 	return slices.DeleteFunc(r.At(p.Pre, r.EOT), func(args []datalog.Value) bool {
@@ -75,6 +76,7 @@ func ByPersistence(p *datalog.Program) bool {
 func (r *Result) Outcomes(p *datalog.Program) []Tuple {
 	var relations []datalog.RelID
 	switch {
+	case r.unfair:
 	case p.HasInvariant():
 		relations = []datalog.RelID{p.Pre}
 	case ByPersistence(p):
@@ -92,7 +94,7 @@ func (r *Result) Outcomes(p *datalog.Program) []Tuple {
 // Lost returns the violations of the default invariant: persistent tuples that hold at EOT in the
 // failure-free run free but not in r.
 func (r *Result) Lost(p *datalog.Program, free *Result) []Tuple {
-	if !ByPersistence(p) {
+	if !ByPersistence(p) || r.unfair {
 		return nil
 	}
 	return slices.DeleteFunc(free.Outcomes(p), func(t Tuple) bool {

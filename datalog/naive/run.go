@@ -17,8 +17,8 @@ const (
 	maxRounds    = 500
 )
 
-// Run runs a program on the given nodes under a scenario. It uses only spec.EOT and spec.FIFO, and
-// does not check admissibility. It fails only if the run exceeds a size limit.
+// Run runs a program on the given nodes under a scenario. It uses only spec.EOT, spec.EFF and
+// spec.FIFO, and does not check admissibility. It fails only if the run exceeds a size limit.
 func Run(p *datalog.Program, nodes []string, spec failure.Spec, s failure.Scenario) (*Result, error) {
 	return RunWithin(Work{MaxLooked: maxWork, MaxHolding: maxInstances}, p, nodes, spec, s)
 }
@@ -56,7 +56,9 @@ func RunWithin(w Work, p *datalog.Program, nodes []string, spec failure.Spec, s 
 			return nil, r.errTooLarge(now)
 		}
 	}
-	return r.result(), nil
+	result, starving := r.result(), p.Starving()
+	result.unfair = slices.ContainsFunc(result.Tuples, func(t Tuple) bool { return t.Relation == starving && t.Time >= spec.EFF })
+	return result, nil
 }
 
 // Where is a relation at a time.

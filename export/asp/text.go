@@ -95,18 +95,23 @@ func (e *encoder) goal() {
 	if p.Never != datalog.NoRelation {
 		e.line("broken :- %s(%s,T), time(T).", e.name(p.Never), columns(p.Relations[p.Never].Arity()))
 	}
+	fair := ""
+	if starving := p.Starving(); starving != datalog.NoRelation {
+		e.line("unfair :- %s(N,T), time(T), T >= %d.", e.name(starving), e.Spec.EFF)
+		fair = "not unfair, "
+	}
 	switch {
 	case p.HasInvariant():
 		x := columns(p.Relations[p.Pre].Arity())
-		before := ""
+		before := fair
 		if e.FailureFree {
-			before = fmt.Sprintf("%s%s(%s,%d), ", free, e.name(p.Post), x, e.Spec.EOT)
+			before += fmt.Sprintf("%s%s(%s,%d), ", free, e.name(p.Post), x, e.Spec.EOT)
 		}
 		e.line("broken :- %s%s(%s,%d), not %s(%s,%d).", before, e.name(p.Pre), x, e.Spec.EOT, e.name(p.Post), x, e.Spec.EOT)
 	case p.Never == datalog.NoRelation:
 		for _, r := range p.Persistent {
 			x := columns(p.Relations[r].Arity())
-			e.line("broken :- %s%s(%s,%d), not %s(%s,%d).", free, e.name(r), x, e.Spec.EOT, e.name(r), x, e.Spec.EOT)
+			e.line("broken :- %s%s(%s,%d), not %s(%s,%d).", fair+free, e.name(r), x, e.Spec.EOT, e.name(r), x, e.Spec.EOT)
 		}
 		if len(p.Persistent) == 0 {
 			e.line("#defined broken/0.")

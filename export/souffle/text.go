@@ -69,7 +69,11 @@ func (e *encoder) results() {
 	e.section("invariant violations")
 	e.line(".decl Violated(%s)", columns(p.Relations[p.Pre].Types))
 	e.line(".output Violated")
-	e.line("Violated(%s) :- %s(%s), !%s(%s).", x, e.at(p.Pre, e.Spec.EOT), x, e.at(p.Post, e.Spec.EOT), x)
+	fair := ""
+	for t := max(e.Spec.EFF, 1); p.Starving() != datalog.NoRelation && t <= e.Spec.EOT; t++ {
+		fair += fmt.Sprintf(", !%s(_)", e.at(p.Starving(), t))
+	}
+	e.line("Violated(%s) :- %s(%s), !%s(%s)%s.", x, e.at(p.Pre, e.Spec.EOT), x, e.at(p.Post, e.Spec.EOT), x, fair)
 }
 
 // step writes the facts and rules that derive the tuples of one round.

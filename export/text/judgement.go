@@ -71,7 +71,10 @@ func (r *runText) judgement(x *verify.Judged) {
 
 // whyVacuous describes why a run is vacuous.
 func (r *runText) whyVacuous() string {
-	switch {
+	switch starved := r.run.Starvation(r.Spec.EFF, r.Spec.EOT); {
+	case starved != nil && (r.Program.HasInvariant() || r.Program.JudgesPersistence()):
+		f := r.run.Fact(starved[0])
+		return fmt.Sprintf("the order of the queue at %s is unfair at time %d, which is not before EFF", f.Args[0].Text(), f.Time)
 	case r.Program.JudgesPersistence():
 		return "the persistent relations are empty"
 	case !r.Program.HasInvariant():

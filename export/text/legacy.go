@@ -1,6 +1,10 @@
 package text
 
-import "molly/verify/certify"
+import (
+	"strings"
+
+	"molly/verify/certify"
+)
 
 // legacyFaults describes [failure.Spec.Legacy].
 const legacyFaults = "the earlier, weaker failure model, in which a node fails at most once, clocks start\n" +
@@ -9,15 +13,24 @@ const legacyFaults = "the earlier, weaker failure model, in which a node fails a
 // LegacyScope returns a warning if a certificate covers the weaker model of an earlier release, or "".
 func LegacyScope(scope certify.Scope) string {
 	const advice = "\nVerify again to cover the current model; see molly help upgrading"
-	switch {
-	case scope.LegacyFaults:
-		return "the certificate covers " + legacyFaults + "." + advice
-	case scope.DueTimes:
-		return "the certificate covers an earlier model, in which p(…)@k reads the facts and messages that a pause\nholds back in round k." + advice
-	case scope.LegacyDefaults:
-		return "the certificate covers an earlier model, in which a write can replace a better default of a\nmax or min column." + advice
+	var covered []string
+	if scope.LegacyFaults {
+		covered = append(covered, legacyFaults)
 	}
-	return ""
+	if scope.DueTimes {
+		covered = append(covered, "an earlier model, in which p(…)@k reads the facts and messages that a pause\nholds back in round k")
+	}
+	if scope.LegacyDefaults {
+		covered = append(covered, "an earlier model, in which a write can replace a better default of a\nmax or min column")
+	}
+	if scope.LegacyQueues {
+		covered = append(covered, "the earlier kind of queue, which merges equal messages of different senders,\n"+
+			"mixes the parts of waiting headers, and ignores FIFO order and fairness")
+	}
+	if covered == nil {
+		return ""
+	}
+	return "the certificate covers " + strings.Join(covered, ",\nand ") + "." + advice
 }
 
 // LegacyJournal is the warning about a sweep that resumes under the failure model of an earlier release.

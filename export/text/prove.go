@@ -178,6 +178,7 @@ func (p *printer) proved(s Subject, r Proof) {
 		p.printf("  The recovery time %d is the least possible. This run ends one round too early:\n    %s\n",
 			r.Recovery, s.witnessCommand(r.Witness))
 	}
+	p.queueAssumptions(s.Program)
 	p.notCovered(tolerance.NotProved(s.Program, r.Options.Spec, r.Options.Nodes))
 	p.section("Properties")
 	for _, q := range r.Properties {

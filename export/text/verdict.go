@@ -110,6 +110,7 @@ func (p *printer) certified(s Subject, r Search) {
 	p.printf("  %s\n", r.DescribeSize())
 	p.printf("  nodes %s: %s\n", strings.Join(r.Nodes, ", "), r.Spec.DescribeOn(r.Nodes))
 	p.covered(s, r)
+	p.queueAssumptions(s.Program)
 	p.notCovered(tolerance.NotCovered(s.Program, r.Spec, r.Nodes))
 	input, rounds := "this input", "in synchronous rounds"
 	if r.Spec.Inputs.HasOptional() {

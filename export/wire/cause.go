@@ -107,7 +107,7 @@ func (c causeEncoder) step(step provenance.Step) CauseStep {
 }
 
 func (c causeEncoder) tuple(f datalog.Fact) string {
-	return datalog.FormatTuple(c.Program.Relations[f.Relation].Name, f.Args)
+	return datalog.FormatTuple(c.Program.SourceName(f.Relation), c.Program.Payload(f.Relation, f.Args))
 }
 
 func (c causeEncoder) rule(id int) *Position {

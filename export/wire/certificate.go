@@ -21,6 +21,7 @@ type CheckCertificate struct {
 	Counterexample  *Counterexample `json:"counterexample,omitempty"`    // the confirmed counterexample
 	Language        int             `json:"language,omitempty"`          // 1 if the certificate holds only under language version 1
 	Legacy          bool            `json:"legacy,omitempty"`            // the certificate covers only the model of an earlier release
+	LegacyQueues    bool            `json:"legacy_queues,omitempty"`     // it assumes the queues of release 3ea92fd, which ignore senders, link order and fairness
 	CNF             *Written        `json:"cnf,omitempty"`               // with --cnf: the file with the clauses
 	LRAT            *Written        `json:"lrat,omitempty"`              // with --lrat: the file with the proof
 	Unbounded       *Unbounded      `json:"unbounded,omitempty"`         // present for a certificate from prove; eot and eff of spec are then 0
@@ -66,7 +67,7 @@ func ValidCertificate(p *datalog.Program, c *certify.Certificate, cnf, lrat *Wri
 	if len(c.Faults) > 0 { // pointers keep the struct comparable
 		out.Faults = &c.Faults
 	}
-	p, err := p.WithChoices(c.Nodes, c.Spec)
+	p, err := c.WithChoices(p)
 	if err != nil {
 		return out, err
 	}
@@ -91,6 +92,7 @@ func (c CheckCertificate) Within(scope certify.Scope) CheckCertificate {
 	if scope.Version1 {
 		c.Language = 1
 	}
-	c.Legacy = scope.LegacyFaults || scope.LegacyDefaults || scope.DueTimes
+	c.Legacy = scope.LegacyFaults || scope.LegacyDefaults || scope.DueTimes || scope.LegacyQueues
+	c.LegacyQueues = scope.LegacyQueues
 	return c
 }

@@ -40,13 +40,13 @@ func bind(terms []datalog.Term, values []datalog.Value, vars []datalog.Value) bo
 
 // forHead starts a binding with which a rule would derive a pattern. The pattern may be of the
 // source relation that the head serves. An aggregate column is bound only if contribution is set.
-func forHead(rule *datalog.Rule, want datalog.Fact, contribution bool) (binding, bool) {
+func (s *schema) forHead(rule *datalog.Rule, want datalog.Fact, contribution bool) (binding, bool) {
 	b := binding{rule: rule, time: want.Time, vars: make([]datalog.Value, len(rule.Vars))}
 	if rule.Timing != datalog.Deductive {
 		b.time--
 	}
 	var terms []datalog.Term
-	for _, column := range tail(rule.Head.Args, len(want.Args)) {
+	for _, column := range s.headColumns(rule, len(want.Args)) {
 		if column.Aggregate != datalog.NoAggregate && !contribution {
 			column.Term = datalog.Term{Kind: datalog.Wildcard}
 		}
@@ -160,13 +160,13 @@ const maxFailures = 3
 // failedAttempts lists the attempts of some rules to derive a pattern, closest first.
 func (h *history) failedAttempts(rules []*datalog.Rule, want datalog.Fact) (list []binding) {
 	for _, rule := range rules {
-		start, ok := forHead(rule, want, false)
+		start, ok := h.forHead(rule, want, false)
 		if !ok {
 			continue
 		}
 		for _, b := range h.attempts(start, maxFailures) {
 			head := b.group()
-			agrees := slices.EqualFunc(tail(head.Args, len(want.Args)), want.Args, func(v, w datalog.Value) bool {
+			agrees := slices.EqualFunc(columns(h.schema, head.Relation, head.Args, len(want.Args)), want.Args, func(v, w datalog.Value) bool {
 				return isAny(v) || isAny(w) || v == w
 			})
 			if b.failed != nil && agrees && h.possible(b) {

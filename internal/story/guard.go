@@ -106,7 +106,7 @@ func (t *teller) countedBy(b binding, v datalog.VarID) (datalog.Fact, bool) {
 		pattern := datalog.Fact{Relation: relation, Time: b.time}
 		pattern.Args = make([]datalog.Value, t.program.Relations[relation].Arity())
 		for _, rule := range t.rules[l.Atom.Relation] {
-			start, ok := forHead(rule, b.atom(i), false)
+			start, ok := t.forHead(rule, b.atom(i), false)
 			at := slices.IndexFunc(rule.Body, func(l datalog.Literal) bool {
 				return l.Kind == datalog.Positive && l.Atom.Relation == relation
 			})

@@ -91,10 +91,10 @@ func (t *teller) absorbChoice(m *Step) {
 func (t *teller) sending(s *Step, m eval.Message) *reads {
 	r := &reads{}
 	rule := t.program.Rule(m.Rule)
-	start, _ := forHead(rule, datalog.Fact{Args: m.Args, Time: m.Sent + 1}, true)
+	start, _ := t.forHead(rule, datalog.Fact{Args: m.Tuple(), Time: m.Sent + 1}, true)
 	bind([]datalog.Term{*rule.Location}, []datalog.Value{m.From}, start.vars)
 	for _, b := range t.attempts(start, 0) {
-		if slices.Equal(b.head().Args, m.Args) {
+		if slices.Equal(b.head().Args, m.Tuple()) {
 			t.readBinding(r, b)
 			break
 		}

@@ -29,7 +29,7 @@ func (t *teller) coneOf(pattern datalog.Fact, removals bool) *cone {
 		}
 	}
 	c.writers = slices.DeleteFunc(c.writers, func(r *datalog.Rule) bool {
-		_, unifies := forHead(r, at(pattern, 2), false)
+		_, unifies := t.forHead(r, at(pattern, 2), false)
 		return !unifies
 	})
 	c.rules, c.triggers = t.below(c.writers, removals)

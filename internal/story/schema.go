@@ -117,13 +117,13 @@ func (s *schema) isView(r datalog.RelID) bool {
 }
 
 // source returns a tuple as the program's author knows it. A queued or delayed message travels in a
-// helper relation, whose extra columns come first.
+// helper relation, which has more columns.
 func (s *schema) source(f datalog.Fact) (datalog.Fact, bool) {
 	served := s.served[f.Relation]
 	if served == datalog.NoRelation {
 		return f, false
 	}
-	args := f.Args[len(f.Args)-s.program.Relations[served].Arity():]
+	args := tail(s.program.Payload(f.Relation, f.Args), s.program.Relations[served].Arity())
 	return datalog.Fact{Relation: served, Args: args, Time: f.Time}, true
 }
 
@@ -144,11 +144,23 @@ func (s *schema) copied(r *datalog.Rule) int {
 		}
 		purpose := s.purpose(l.Atom.Relation)
 		return purpose != datalog.OccursHelper && purpose != datalog.ChoiceHelper &&
-			slices.EqualFunc(tail(r.Head.Args, arity), tail(l.Atom.Args, arity), same)
+			slices.EqualFunc(s.headColumns(r, arity), columns(s, l.Atom.Relation, l.Atom.Args, arity), same)
 	})
 }
 
 func tail[T any](list []T, n int) []T { return list[len(list)-n:] }
+
+// columns returns all n columns of a relation, or those n that belong to the relation that it serves.
+func columns[T any](s *schema, r datalog.RelID, list []T, n int) []T {
+	if n == len(list) {
+		return list
+	}
+	return tail(list[:len(list)-s.program.Relations[r].Envelope], n)
+}
+
+func (s *schema) headColumns(r *datalog.Rule, n int) []datalog.HeadTerm {
+	return columns(s, r.Head.Relation, r.Head.Args, n)
+}
 
 // writers returns the rules that decide the tuples of a source relation, except those that only
 // pass them on.

@@ -93,7 +93,7 @@ func (s *schema) namesSender(relation datalog.RelID, column int) bool {
 	arity, sends := s.program.Relations[relation].Arity(), false
 	for _, r := range s.writers(relation) {
 		if r.Timing == datalog.Asynchronous {
-			term := tail(r.Head.Args, arity)[column].Term
+			term := s.headColumns(r, arity)[column].Term
 			sends = true
 			if term.Format(r.Vars) != r.Location.Format(r.Vars) {
 				return false
@@ -367,7 +367,7 @@ func (s *schema) columnNames(relation datalog.RelID) []string {
 			weight = len(s.program.Rules)
 		}
 		if s.served[r.Head.Relation] == relation {
-			for column, t := range tail(r.Head.Args, arity) {
+			for column, t := range s.headColumns(r, arity) {
 				if t.Aggregate != datalog.Count {
 					note(r, column, t.Term, weight)
 				}

@@ -16,6 +16,10 @@ func includes(p *datalog.Program, wide, narrow *Row) bool {
 	if lateAtEnd && (p.HasInvariant() || p.JudgesPersistence()) {
 		return false
 	}
+	// Without an order of links, a queue merges some messages that it would otherwise handle twice.
+	if p.Queues != nil && narrow.Spec.FIFO != wide.Spec.FIFO {
+		return false
+	}
 	return slices.Equal(wide.Nodes, narrow.Nodes) && admitsRuns(wide.Spec, narrow.Spec)
 }
 

@@ -63,7 +63,7 @@ func NotCovered(p *datalog.Program, spec failure.Spec, nodes []string) (kinds []
 	} else if !spec.Async && ignoresMessageFaults(p, nodes) == "" {
 		add(spec.NoLoss, "loss")
 		add(spec.Delay == 0, "delay")
-		add(spec.Delay > 0 && spec.FIFO, "reordering")
+		add(spec.FIFO && (spec.Delay > 0 || p.Queues != nil), "reordering")
 		add(spec.Delay > 0, "unbounded delay")
 		add(!spec.Twice, "duplication")
 	}

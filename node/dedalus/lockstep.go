@@ -21,6 +21,9 @@ import (
 // so the states can differ, and the other rewritten faults are errors.
 func Lockstep(w *node.World, p *datalog.Program, spec failure.Spec, sc failure.Scenario) error {
 	l := &lockstep{World: w, program: p, spec: spec, scenario: sc, due: map[int][]node.ID{}}
+	if err := l.followLinkOrder(); err != nil {
+		return err
+	}
 	for t := 1; t <= spec.EOT; t++ {
 		if err := l.round(t); err != nil {
 			return fmt.Errorf("round %d: %w", t, err)
@@ -36,6 +39,7 @@ type lockstep struct {
 	scenario failure.Scenario
 	due      map[int][]node.ID // by round: the messages that arrive
 	copied   []failure.Fault   // the arrival faults whose message is already due
+	orders   []datalog.Fact    // see followLinkOrder
 }
 
 func (l *lockstep) round(t int) error {
@@ -52,6 +56,13 @@ func (l *lockstep) round(t int) error {
 	for _, f := range l.scenario {
 		if f.Kind.OfInput() && !f.Kind.OfMessage() && f.Time == t && !l.stalls(f) {
 			if err := l.input(f); err != nil {
+				return err
+			}
+		}
+	}
+	for _, order := range l.orders {
+		if order.Time == t {
+			if err := l.supply(CommandType(l.program.Relations[order.Relation]), order.Args, t); err != nil {
 				return err
 			}
 		}
@@ -105,11 +116,16 @@ func (l *lockstep) input(f failure.Fault) error {
 	if !ok {
 		return fmt.Errorf("asynchronous nodes cannot replay %s, %v", f.Kind.Description().Noun, f)
 	}
-	i := slices.Index(l.System.Nodes, in.Args[0].Text())
-	if i < 0 || l.Status(i) != node.Up || l.paused(i, f.Time) {
+	return l.supply(kind, in.Args, f.Time)
+}
+
+// supply adds a tuple to the step that its node takes at time t.
+func (l *lockstep) supply(kind string, args []datalog.Value, t int) error {
+	i := slices.Index(l.System.Nodes, args[0].Text())
+	if i < 0 || l.Status(i) != node.Up || l.paused(i, t) {
 		return nil // the location is not a node, or takes no step
 	}
-	_, err := l.Do(node.Action{Kind: node.Command, Node: i, Type: kind, Body: written(in.Args)})
+	_, err := l.Do(node.Action{Kind: node.Command, Node: i, Type: kind, Body: written(args)})
 	return err
 }
 

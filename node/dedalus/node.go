@@ -58,10 +58,7 @@ func (n *Node) Deliver(from int, m node.Message) node.Effect {
 	if !ok || !is {
 		panic(fmt.Sprintf("a message %s that no rule sends", m.Type))
 	}
-	n.inbox = append(n.inbox, eval.Message{
-		Relation: n.target.addressee(r, body.rule), Args: body.Args, Rule: body.rule,
-		From: datalog.String(n.target.nodes[from]), To: datalog.String(n.name),
-	})
+	n.inbox = append(n.inbox, n.target.incoming(r, n.target.nodes[from], n.name, body))
 	n.inbox = append(n.inbox, body.parts...)
 	return node.Effect{}
 }

@@ -27,7 +27,7 @@ func (t *target) pack(sent []eval.Message) (list []node.Message) {
 		if to < 0 || m.To.Type() != datalog.Text || enclosed {
 			continue
 		}
-		body := Tuple{Args: m.Args, rule: m.Rule}
+		body := Tuple{Args: m.Args, rule: m.Rule, envelope: m.Envelope}
 		for _, part := range parts {
 			if t.carries(m, part) {
 				body.parts = append(body.parts, part)

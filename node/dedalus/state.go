@@ -40,7 +40,9 @@ var hidden = []datalog.Purpose{datalog.RoleHelper, datalog.DeferredHelper, datal
 func (n *Node) group(facts []datalog.Fact, time int) relations {
 	r := relations{}
 	for _, f := range facts {
-		if (time == 0 || f.Time == time) && !slices.Contains(hidden, n.target.program.Relations[f.Relation].Purpose) {
+		purpose := n.target.program.Relations[f.Relation].Purpose
+		derived := slices.Contains(hidden, purpose) || time == 0 && (purpose.OrdersQueue() || purpose == datalog.BacklogHelper)
+		if (time == 0 || f.Time == time) && !derived {
 			name := n.target.program.Relations[f.Relation].Name
 			r[name] = append(r[name], written(f.Args))
 		}
@@ -79,8 +81,7 @@ func (n *Node) SetState(text json.RawMessage) error {
 	}
 	var inbox []eval.Message
 	err = n.each(s.Inbox, func(r datalog.RelID, args []datalog.Value) {
-		r = n.target.addressee(r, -1)
-		inbox = append(inbox, eval.Message{Relation: r, From: datalog.String(n.name), To: datalog.String(n.name), Args: args, Rule: -1})
+		inbox = append(inbox, n.target.incoming(r, n.name, n.name, Tuple{Args: args, rule: -1}))
 	})
 	if err != nil {
 		return err

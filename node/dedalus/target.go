@@ -122,6 +122,8 @@ type Tuple struct {
 	Args  []datalog.Value
 	rule  int            // the rule that sent it, or -1
 	parts []eval.Message // if it is a header
+	// envelope is that of [eval.Message]. It is nil after an edit.
+	envelope []datalog.Value
 }
 
 // MarshalJSON writes the list of arguments.
@@ -144,6 +146,8 @@ func CommandType(r datalog.Relation) string {
 		word = "fault"
 	} else if c.Optional {
 		word = "may"
+	} else if r.Envelope > 0 {
+		word = "handle-from"
 	} else if r.Queue > 0 {
 		word = "handle"
 	}
@@ -173,6 +177,18 @@ func (t *target) addressee(r datalog.RelID, rule int) datalog.RelID {
 		}
 	}
 	return r
+}
+
+// incoming returns a message for a node's inbox.
+func (t *target) incoming(r datalog.RelID, from, to string, body Tuple) eval.Message {
+	m := eval.Message{
+		Relation: t.addressee(r, body.rule), Args: body.Args, Envelope: body.envelope, Rule: body.rule,
+		From: datalog.String(from), To: datalog.String(to),
+	}
+	if m.Envelope == nil && t.program.Relations[m.Relation].Envelope > 0 {
+		m.Envelope = []datalog.Value{m.From, datalog.Int(0)}
+	}
+	return m
 }
 
 // relation finds a relation by its name or its command type.

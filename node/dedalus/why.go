@@ -172,10 +172,10 @@ func (x *explainer) before(s *step) *step {
 func (x *explainer) arrived(s *step, f datalog.Fact, i int) {
 	p := x.target.program
 	for _, m := range s.inbox {
-		if m.Relation != f.Relation || !same(f, datalog.Fact{Relation: m.Relation, Args: m.Args}) && !x.aggregated(m) {
+		if m.Relation != f.Relation || !same(f, datalog.Fact{Relation: m.Relation, Args: m.Tuple()}) && !x.aggregated(m) {
 			continue
 		}
-		if x.aggregated(m) && !sameGroup(p.Rule(m.Rule), m.Args, f.Args) {
+		if x.aggregated(m) && !sameGroup(p.Rule(m.Rule), m.Tuple(), f.Args) {
 			continue
 		}
 		sent := x.sent[m.item.ID]
@@ -184,7 +184,7 @@ func (x *explainer) arrived(s *step, f datalog.Fact, i int) {
 			Text: fmt.Sprintf("a message from %s arrived in event %d", x.names[m.item.From], m.event),
 		})
 		x.child(i, r)
-		x.sending(sent, datalog.Fact{Relation: m.Relation, Args: m.Args}, r)
+		x.sending(sent, datalog.Fact{Relation: m.Relation, Args: m.Tuple()}, r)
 	}
 }
 

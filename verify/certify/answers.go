@@ -20,6 +20,7 @@ func (c *Certificate) Answers(q *Question) error {
 	same := func(x, y []string) bool {
 		return slices.Equal(slices.Sorted(slices.Values(x)), slices.Sorted(slices.Values(y)))
 	}
+	missing, _ := c.Broken()
 	switch strong := map[bool]string{true: AllOutcomes, false: FailureFree}[certified]; {
 	case c.Spec.EOT != q.Spec.EOT:
 		return invalid("the certificate covers %v: EOT is %d, but %d was requested", c.Spec, c.Spec.EOT, q.Spec.EOT)
@@ -27,6 +28,10 @@ func (c *Certificate) Answers(q *Question) error {
 		return invalid("the certificate covers nodes %s, but %s were requested", strings.Join(c.Nodes, ", "), strings.Join(q.Nodes, ", "))
 	case c.Outcomes != q.Outcomes && c.Outcomes != strong:
 		return invalid("the certificate's outcomes are %s, but %s was requested", c.Outcomes, q.Outcomes)
+	case c.Inboxes && c.Spec.FIFO != q.Spec.FIFO:
+		return invalid("the certificate covers %v, but %v was requested: only one has FIFO links", c.Spec, q.Spec)
+	case c.Inboxes && !certified && len(missing) > 0 && len(c.Inputs) > 0 && max(q.Spec.EFF, 1) < c.Spec.EFF:
+		return invalid("the certificate covers %v, and its order of a queue may be unfair under %v", c.Spec, q.Spec)
 	case certified:
 		return c.covers(q)
 	}

@@ -34,6 +34,11 @@ type Certificate struct {
 	Invariant string `json:"invariant"` // such as PrePost
 	Verdict   string `json:"verdict"`   // Certified or Counterexample
 	Vacuous   bool   `json:"vacuous"`   // the invariant is vacuous in the failure-free run
+	// Inboxes means that the program has queues, and that they are not those of
+	// [dedalus.Program.LegacyQueues].
+	Inboxes bool `json:"inboxes,omitempty"`
+	// Refined is [datalog.Program.RefinedChoices].
+	Refined bool `json:"refined,omitempty"`
 
 	// For a counterexample: its faults in order, such as O(a,b,1); its inputs in order, such as
 	// bcast("a", "x")@2; and its violations, sorted: missing tuples such as post("b", "hello")@4, and
@@ -74,6 +79,7 @@ const (
 	beginIdentity = "molly certificate 3\n" // the program is named by its Identity
 	beginPruned   = "molly certificate 4\n" // the certificate has the Impossible field or proof hints
 	beginRevised  = "molly certificate 5\n" // it has restarts, pauses or skew, without failure.Spec.Legacy
+	beginInboxes  = "molly certificate 6\n" // it has the field Inboxes or Refined
 	cnfStart      = "-- cnf\n"
 	proofStart    = "-- proof\n"
 	hintsStart    = "-- hints\n"
@@ -140,6 +146,9 @@ func (q Question) of(p *datalog.Program) *Question {
 
 // begin returns the file's first line, with the oldest format version that can express c.
 func (c *Certificate) begin() string {
+	if c.Inboxes || c.Refined {
+		return beginInboxes
+	}
 	if c.Spec.Revised() && !c.Spec.Legacy {
 		return beginRevised
 	}
@@ -184,7 +193,7 @@ func (c *Certificate) header() []byte {
 }
 
 // ErrNoCertificate reports that a file is not a certificate of a supported version.
-var ErrNoCertificate = errors.New(`the first line must be "molly certificate N", with N from 1 to 5`)
+var ErrNoCertificate = errors.New(`the first line must be "molly certificate N", with N from 1 to 6`)
 
 // Parse reads a certificate file. The format is canonical: the result must print as the same bytes,
 // except for encoding, line endings and final newlines. It fails with ErrNoCertificate, or if the
@@ -198,7 +207,7 @@ func Parse(file []byte) (*Certificate, error) {
 	if bytes.HasPrefix(first, []byte("molly certificate ")) && len(bytes.TrimSpace(first)) < len(first)-1 {
 		return nil, errors.New("line 1 has trailing white space, which the format does not allow")
 	}
-	if !slices.Contains([]string{begin, beginWide, beginIdentity, beginPruned, beginRevised}, string(first)) {
+	if !slices.Contains([]string{begin, beginWide, beginIdentity, beginPruned, beginRevised, beginInboxes}, string(first)) {
 		return nil, ErrNoCertificate
 	}
 	header, complete := bytes.CutSuffix(file[len(first):], []byte(end))
@@ -215,7 +224,7 @@ func Parse(file []byte) (*Certificate, error) {
 	if err := fields.Decode(c); err != nil {
 		return nil, fmt.Errorf("invalid header: %w", err)
 	}
-	c.Spec.Legacy = c.Spec.Revised() && string(first) != beginRevised
+	c.Spec.Legacy = c.Spec.Revised() && string(first) != beginRevised && string(first) != beginInboxes
 	if err := c.checkFields(); err != nil {
 		return nil, err
 	}

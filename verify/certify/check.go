@@ -44,6 +44,7 @@ type Scope struct {
 	LegacyFaults   bool // it omits some faults; see [failure.Spec.Legacy]
 	LegacyDefaults bool // it holds only for [dedalus.Program.LegacyDefaults]
 	DueTimes       bool // it holds only for [datalog.Program.WithDueTimes]
+	LegacyQueues   bool // it is for [dedalus.Program.LegacyQueues]
 }
 
 // CheckScope is [Check], and also returns the limits of an old certificate. Certificates do not record
@@ -52,13 +53,16 @@ func CheckScope(ctx context.Context, program *dedalus.Program, c *Certificate, l
 	if err := cmp.Or(c.checkProgram(program), c.checkFields(), c.constants(program)); err != nil {
 		return scope, err
 	}
+	if program, scope.LegacyQueues, err = WithQueuesOf(ctx, program, c.Inboxes); err != nil {
+		return scope, err
+	}
 	scope.LegacyFaults = program.Datalog().Weakened(c.Spec)
 	err = c.checkVerdict(ctx, program.Datalog(), lrat)
 	if old := program.Datalog().WithDueTimes(c.Spec); old != nil && isInvalid(err) && c.checkVerdict(ctx, old, lrat) == nil {
 		scope.DueTimes = true
 		return scope, nil
 	}
-	if _, wrong := err.(*InvalidError); !wrong || c.begin() == beginRevised {
+	if _, wrong := err.(*InvalidError); !wrong || c.begin() == beginRevised || c.begin() == beginInboxes {
 		return scope, err
 	}
 	if old := program.Version1(); old != nil && c.begin() == begin {
@@ -77,11 +81,35 @@ func isInvalid(err error) bool {
 	return wrong
 }
 
+// WithQueuesOf returns a program with the queues that a certificate assumes, given its field Inboxes,
+// and reports whether they are those of an earlier release.
+func WithQueuesOf(ctx context.Context, p *dedalus.Program, inboxes bool) (_ *dedalus.Program, legacy bool, err error) {
+	switch queues := p.Datalog().Queues != nil; {
+	case inboxes && !queues:
+		return nil, false, invalid("the certificate is for a program with a queue")
+	case inboxes || !queues:
+		return p, false, nil
+	}
+	return p.LegacyQueues(ctx), true, context.Cause(ctx)
+}
+
+// WithChoices returns a program with the inputs that the certificate's scenarios and clauses refer to.
+func (c *Certificate) WithChoices(p *datalog.Program) (*datalog.Program, error) {
+	return c.listing(p).WithChoices(c.Nodes, c.Spec)
+}
+
+func (c *Certificate) listing(p *datalog.Program) *datalog.Program {
+	if c.Refined || c.Inboxes {
+		return p
+	}
+	return p.WithCoarseChoices()
+}
+
 func (c *Certificate) checkVerdict(ctx context.Context, p *datalog.Program, lrat io.Writer) error {
 	if c.Invariant != InvariantOf(p) {
 		return invalid("its invariant does not match the program")
 	}
-	k, err := newCheck(ctx, p, &c.Question)
+	k, err := newCheck(ctx, c.listing(p), &c.Question)
 	switch {
 	case err != nil:
 		return err

@@ -225,6 +225,13 @@ func (e *Plain) column(c *column) map[string]int {
 // violations lists the literal of each possible violation.
 func (e *Plain) violations(g *grounder) (list []int) {
 	p := g.program
+	var fair []int
+	starving := p.Starving()
+	for _, f := range e.Facts {
+		if f.Relation == starving && f.Time >= g.Spec.EFF {
+			fair = append(fair, -f.Literal)
+		}
+	}
 	for _, f := range e.Facts {
 		switch {
 		case f.pruned:
@@ -233,13 +240,13 @@ func (e *Plain) violations(g *grounder) (list []int) {
 			list = append(list, e.both(f.Literal))
 		case f.Time != g.Spec.EOT:
 		case g.invariant == Persistent && slices.Contains(p.Persistent, f.Relation) && g.free.Holds(f.Relation, f.Time, f.Args):
-			list = append(list, e.both(-f.Literal))
+			list = append(list, e.both(append([]int{-f.Literal}, fair...)...))
 		case f.Relation == p.Pre && g.required(f.Args):
 			needs := []int{f.Literal}
 			if post := g.facts[naive.Tuple{Relation: p.Post, Time: f.Time, Args: f.Args}.Key()]; post != nil {
 				needs = append(needs, -post.Literal)
 			}
-			list = append(list, e.both(needs...))
+			list = append(list, e.both(append(needs, fair...)...))
 		}
 	}
 	return list

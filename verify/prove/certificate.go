@@ -23,6 +23,8 @@ const (
 	header     = formatName + " 1"
 	// revisedHeader is for failure models with restarts, pauses or skew, without failure.Spec.Legacy.
 	revisedHeader = formatName + " 2"
+	// inboxHeader is for certificates with the field Inboxes.
+	inboxHeader = formatName + " 3"
 )
 
 // ErrOtherFormat means that a file is not a certificate of Prove.
@@ -39,6 +41,7 @@ type Certificate struct {
 	Settle      bool         `json:"settle,omitempty"`
 	Caps        Caps         `json:"caps,omitempty"`
 	Recovery    int          `json:"recovery"`
+	Inboxes     bool         `json:"inboxes,omitempty"` // as in [certify.Certificate]
 	Invariant
 }
 
@@ -51,7 +54,7 @@ func (r *Result) Certificate(p *dedalus.Program) *Certificate {
 	c := &Certificate{
 		Program: certify.Identity(p), Properties: invariantNames(p), Nodes: o.Nodes, Spec: o.Spec,
 		FailureFree: o.Outcomes == verify.FailureFree, Settle: o.Settle, Caps: o.Caps,
-		Recovery: r.Recovery, Invariant: *r.Invariant,
+		Recovery: r.Recovery, Invariant: *r.Invariant, Inboxes: p.Datalog().Queues != nil,
 	}
 	c.Constants, _ = certify.Constants(p)
 	c.Spec.EOT, c.Spec.EFF, c.Spec.Inputs = 0, 0, nil
@@ -78,7 +81,9 @@ func (c *Certificate) Options() Options {
 // Bytes returns the certificate's file: a header line and a JSON object.
 func (c *Certificate) Bytes() []byte {
 	file := bytes.NewBufferString(header + "\n")
-	if c.Spec.Revised() && !c.Spec.Legacy {
+	if c.Inboxes {
+		file = bytes.NewBufferString(inboxHeader + "\n")
+	} else if c.Spec.Revised() && !c.Spec.Legacy {
 		file = bytes.NewBufferString(revisedHeader + "\n")
 	}
 	e := json.NewEncoder(file)
@@ -96,8 +101,8 @@ func ParseCertificate(file []byte) (*Certificate, error) {
 		return nil, ErrOtherFormat
 	}
 	version := string(bytes.TrimSpace(first))
-	if version != header && version != revisedHeader {
-		return nil, fmt.Errorf("line 1 is not %q or %q: the file may come from a newer release", header, revisedHeader)
+	if version != header && version != revisedHeader && version != inboxHeader {
+		return nil, fmt.Errorf("line 1 is not %q with a version from 1 to 3: the file may come from a newer release", formatName)
 	}
 	c, d := &Certificate{}, json.NewDecoder(bytes.NewReader(body))
 	d.DisallowUnknownFields()
@@ -126,9 +131,13 @@ func (c *Certificate) Check(ctx context.Context, p *dedalus.Program) error {
 
 // CheckScope is [Certificate.Check], and also returns the limits of a certificate of an earlier release.
 func (c *Certificate) CheckScope(ctx context.Context, p *dedalus.Program) (certify.Scope, error) {
-	scope := certify.Scope{LegacyFaults: p.Datalog().Weakened(c.Spec)}
-	err := c.check(ctx, p)
-	if _, wrong := err.(*certify.InvalidError); wrong && (c.Spec.Legacy || !c.Spec.Revised()) {
+	p, legacyQueues, err := certify.WithQueuesOf(ctx, p, c.Inboxes)
+	if err != nil {
+		return certify.Scope{}, err
+	}
+	scope := certify.Scope{LegacyFaults: p.Datalog().Weakened(c.Spec), LegacyQueues: legacyQueues}
+	err = c.check(ctx, p)
+	if _, wrong := err.(*certify.InvalidError); wrong && !c.Inboxes && (c.Spec.Legacy || !c.Spec.Revised()) {
 		if old := p.LegacyDefaults(ctx); old != nil && c.check(ctx, old) == nil {
 			scope.LegacyDefaults = true
 			return scope, nil
@@ -231,7 +240,7 @@ func (c *Certificate) Covers(given dedalus.Settings, outcomes verify.Outcomes) e
 	case rounds < c.Recovery:
 		return invalid("the certificate requires EOT − max(EFF, 1) ≥ %d, but it is %d", c.Recovery, rounds)
 	}
-	bounded := certify.Certificate{Verdict: certify.Certified, Question: asked}
+	bounded := certify.Certificate{Verdict: certify.Certified, Question: asked, Inboxes: c.Inboxes}
 	bounded.Spec, bounded.Nodes = c.Options().Bounded(asked.Spec.EOT, asked.Spec.EFF), c.Nodes
 	err := bounded.Answers(&asked)
 	var mismatch *certify.InvalidError

@@ -2,6 +2,7 @@ package prove
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -134,6 +135,9 @@ func (s *system) environment() *eval.Environment {
 		name := p.InputName(in)
 		lit := s.choose(in, name)
 		env.Inputs = append(env.Inputs, eval.Conditional{Relation: in.Relation, Args: in.Args, Lit: lit})
+		if c := p.Relations[in.Relation].Choice; c != nil && c.Taken != "" {
+			s.orders[len(s.events)] = in
+		}
 		s.events = append(s.events, event{failure.Choose(name, 0, 0), lit})
 	}
 	return env
@@ -189,6 +193,17 @@ func (s *system) offerChoices(run *eval.Round) {
 				s.exists[index] = f.Lit
 			}
 		}
+	}
+}
+
+// keepEffectiveOrders limits the event of each input of a queue to the rounds in which the queue takes
+// that message. A concrete run has no input for its default, so it could not overrule the others.
+func (s *system) keepEffectiveOrders(run *eval.Round) {
+	for _, event := range slices.Sorted(maps.Keys(s.orders)) {
+		in := s.orders[event]
+		taken, _ := s.program.Lookup(s.program.Relations[in.Relation].Choice.Taken)
+		effective := eval.Conditional{Relation: taken, Args: in.Args}.In(run.Tuples(taken))
+		s.events[event].lit = s.Circuit.And(s.events[event].lit, effective)
 	}
 }
 

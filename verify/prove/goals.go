@@ -29,6 +29,12 @@ func (s *system) checkProperties(run, twin *eval.Round) {
 	s.unsafe = c.And(unsafe, s.canEnd)
 
 	required, held := s.requirements(run, twin)
+	if starving := p.Starving(); starving != datalog.NoRelation {
+		unfair := s.ever("[a queue was unfair after EFF]", c.And(s.calm[0], s.some(run.Tuples(starving), nil)))
+		for i := range required {
+			required[i].Lit = c.And(required[i].Lit, unfair.Not())
+		}
+	}
 	var missing []circuit.Lit
 	for _, f := range required {
 		missing = append(missing, c.And(f.Lit, f.In(held).Not()))

@@ -27,7 +27,7 @@ func For(p *datalog.Program, o verify.Options) verify.Prover {
 	}
 	how.Spec.EOT, how.Spec.EFF, how.Spec.Inputs = 1, 0, nil
 	if o.Spec.EFF <= 1 && !o.Spec.Async { // the bounded model has no message faults
-		how.Spec.NoLoss, how.Spec.Delay, how.Spec.Twice, how.Spec.FIFO = true, 0, false, false
+		how.Spec.NoLoss, how.Spec.Delay, how.Spec.Twice = true, 0, false
 	}
 	available := o.Spec.EOT - max(o.Spec.EFF, 1)
 	return func(ctx context.Context) (verify.Proof, error) {

@@ -66,11 +66,22 @@ func (m *model) describe(f datalog.Fact) string {
 	switch d := m.program.PartOf(f.Relation); m.program.Relations[f.Relation].Purpose {
 	case datalog.PoolHelper:
 		predicate = "was sent by " + quote(f.Args[0].Text())
+	case datalog.OvertookHelper:
+		predicate = "has let " + m.program.SourceName(f.Relation) + " from " + quote(f.Args[1].Text()) + " overtake"
+	case datalog.LatestHelper:
+		predicate = "last received the messages that " + quote(f.Args[1].Text()) + " sent at time " + f.Args[2].String()
 	case datalog.HistoryHelper: // unlike the pool, it has the messages of a crashed node
 		predicate = "was produced by " + quote(f.Args[0].Text())
 		if d != nil {
 			predicate += " with " + datalog.FormatTuple(m.program.SourceName(d.Header), f.Args[1:][:len(d.Shared)])
 		}
+	}
+	envelope := f.Args[len(m.program.Payload(f.Relation, f.Args)):]
+	if len(envelope) > 1 && envelope[1].Number() > 0 {
+		subject += ", sent at time " + envelope[1].String() + ","
+	}
+	if d := m.program.PartOf(f.Relation); len(envelope) > 2 {
+		predicate += " with " + datalog.FormatTuple(m.program.SourceName(d.Header), append(f.Args[:1:1], envelope[2:]...))
 	}
 	if predicate == "" {
 		return subject

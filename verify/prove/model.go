@@ -84,8 +84,9 @@ type system struct {
 
 	exists    map[int]circuit.Lit // by input for a fault of a message: the message is sent, or in the pool
 	events    []event
-	prolonged []event       // the latest pause of a node lasts for this round too
-	down      []circuit.Lit // by node
+	orders    map[int]datalog.Input // by event, for the inputs of queues
+	prolonged []event               // the latest pause of a node lasts for this round too
+	down      []circuit.Lit         // by node
 }
 
 type update struct {
@@ -166,7 +167,7 @@ func (m *model) needsTwin() bool {
 }
 
 func (m *model) newSystem() *system {
-	s := &system{model: m, current: map[string]circuit.Lit{}, exists: map[int]circuit.Lit{}}
+	s := &system{model: m, current: map[string]circuit.Lit{}, exists: map[int]circuit.Lit{}, orders: map[int]datalog.Input{}}
 	s.Circuit, s.Enabled = circuit.New(), circuit.True
 	return s
 }
@@ -288,6 +289,7 @@ func (s *system) advance(ctx context.Context) (run, twin *eval.Round, err error)
 	}
 	s.offerChoices(run)
 	s.keepEffectiveDelays()
+	s.keepEffectiveOrders(run)
 	s.misdirects = run.Misdirects()
 	twin = run
 	if s.needsTwin() {

@@ -15,6 +15,7 @@ type feature struct {
 type preferences struct {
 	excluded []string // the features to which the law does not apply
 	favored  string   // a feature that at least half of the programs have
+	required []string // the features that every program has
 	mistakes bool     // half of the programs have a mistake
 	violated bool     // prefer invariants that faults violate to those that hold
 }
@@ -54,7 +55,7 @@ func (p preferences) choose(seed uint64, random *rand.Rand) (chosen []feature) {
 	places := rand.New(rand.NewPCG(seed/length, 2)).Perm(len(all))
 	for i, f := range all {
 		if slices.Contains(pair[:], places[i]/groupSize) || random.Float64() < extraChance ||
-			f.name == p.favored && random.IntN(2) == 0 {
+			f.name == p.favored && random.IntN(2) == 0 || slices.Contains(p.required, f.name) {
 			chosen = append(chosen, f)
 		}
 	}

@@ -15,6 +15,7 @@ var forms = []feature{
 	{"choose", stage(choice)},
 	{"roles", planRoles},
 	{"queues", stage(queue)},
+	{"parts", stage(parts)},
 	{"several heads", stage(severalHeads)},
 	{"max and min of tuples", stage(extremeTuple)},
 	{"aggregates", stage(aggregate)},
@@ -191,6 +192,9 @@ func deadline(g *generator) {
 // feedback gives a protocol relation another kind of writer, which may close a cycle through time.
 func feedback(g *generator) {
 	to, from := g.protocolRelation(), pick(g.Rand, g.relations[:g.protocols]...)
+	if to.parceled {
+		return // another writer would send a header without its part
+	}
 	keywords, value := "", g.term()
 	if to == from {
 		value = "(V + 1) % 3" // a keyed relation cannot have a persistence rule

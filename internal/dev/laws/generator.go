@@ -41,6 +41,7 @@ type relation struct {
 	keyed    bool
 	numbered bool // that column holds a number, as in a keyed relation, instead of a node
 	queued   bool
+	parceled bool // it is a header or a part
 	first    int // an estimate of the first round in which it holds
 }
 

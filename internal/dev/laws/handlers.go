@@ -52,6 +52,20 @@ func queue(g *generator) {
 	g.add("queue %s", strings.Join(names, ", "))
 }
 
+// parts adds a header that determines its part, and usually queues it.
+func parts(g *generator) {
+	c := g.derive("header", "", "V", "@async")
+	header := g.relations[len(g.relations)-1]
+	part := g.relation("piece", header.first)
+	part.extra, part.numbered = true, true
+	header.parceled, part.parceled = true, true
+	c.head += ", " + part.tuple("To", "V", "(V + 1) % 3") + "@async"
+	g.add("part %s of %s", part.tuple("N", "V", "_"), header.atom("N", "V"))
+	if !g.oneIn(4) {
+		g.add("queue %s", header.name)
+	}
+}
+
 // severalHeads adds a rule that derives two relations.
 func severalHeads(g *generator) {
 	keywords := g.of("", "", "may ", "fault ")

@@ -7,6 +7,7 @@ import (
 	"math"
 	"math/rand/v2"
 	"runtime/debug"
+	"slices"
 	"strings"
 	"testing"
 
@@ -23,6 +24,12 @@ type Law struct {
 	share    float64  // the share of the programs that the law takes in a long run
 	decides  float64  // the smallest acceptable share of decided programs
 	evidence []string // the cases that a run must have checked; see trial.checked
+}
+
+// Requiring returns the law for the programs that have some features, such as "parts".
+func (l Law) Requiring(features ...string) Law {
+	l.required = slices.Concat(l.required, features)
+	return l
 }
 
 // A trial is one check of a law on one program.

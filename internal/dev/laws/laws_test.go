@@ -11,6 +11,7 @@ import (
 	"molly/dedalus"
 	"molly/failure"
 	"molly/internal/dev/causes"
+	"molly/internal/dev/tier"
 	"molly/verify"
 	"molly/verify/coverage"
 )
@@ -35,6 +36,16 @@ func TestLawNeeded(t *testing.T)      { Needed().Test(t, *firstSeed, *programs) 
 func TestLawCauses(t *testing.T)      { Causes().Test(t, *firstSeed, *programs) }
 func TestLawHints(t *testing.T)       { Hints().Test(t, *firstSeed, *programs) }
 func TestLawStrategies(t *testing.T)  { Strategies().Test(t, *firstSeed, *programs) }
+func TestLawInputs(t *testing.T)      { Inputs().Test(t, *firstSeed, *programs) }
+
+// Queues with parts under a fault limit are rare among the programs of the other tests.
+func TestLawsOfQueuedParts(t *testing.T) {
+	tier.Second(t, "repeats three laws")
+	for name, law := range map[string]Law{"monotonic": Monotonic(), "strategies": Strategies(), "tolerance": Tolerance()} {
+		law.share = 1
+		t.Run(name, func(t *testing.T) { law.Requiring("parts", "fault limit").Test(t, *firstSeed, *programs) })
+	}
+}
 
 // Each law must notice a planted bug or a false statement.
 func TestLawsCanFail(t *testing.T) {
@@ -97,6 +108,7 @@ func TestLawsCanFail(t *testing.T) {
 		{relabel(coverage.ChangesState, coverage.Violates), "needed by"},
 		{relabel(coverage.ChangesState, coverage.Equivalent), "equivalent"},
 		{strategies(func(v *verify.Verdict) { v.Vacuous = !v.Vacuous }), "strategies disagree"},
+		{inputs(func(f failure.Fault) bool { return f.Time != 2 }), "missing input"},
 		{spoil("("), "causes the error"},
 		{spoil(" "), "does not remove it"},
 	} {

@@ -195,8 +195,23 @@ var mutants = []mutant{
 	},
 	{
 		name: "pre alone decides", file: "verify/checker.go",
-		old: "q.add(v, c.And(space.Lit(f), literal(v).Not()))", new: "q.add(v, literal(v).Not())",
+		old: "q.add(v, c.And(fair, space.Lit(f), literal(v).Not()))", new: "q.add(v, c.And(fair, literal(v).Not()))",
 		packages: "./verify",
+	},
+	{
+		name: "a FIFO queue merges across another message", file: "datalog/queue_fifo.go",
+		old: "compare(older, Less, stamp), not(separated))", new: "compare(older, Less, stamp))",
+		packages: "./internal/dev/sugar",
+	},
+	{
+		name: "a pass of a queue forgets who has overtaken", file: "datalog/queue_fair.go",
+		old: "q.add(Inductive, overtook, overtook, unfinished)", new: "q.add(Inductive, overtook, overtook, not(unfinished))",
+		packages: "./internal/dev/sugar",
+	},
+	{
+		name: "a possible tuple refutes its negation", file: "datalog/possible_join.go",
+		old: "func(i int) bool { return table.sure[i] }", new: "func(i int) bool { return true }",
+		packages: "./internal/dev/laws",
 	},
 	{
 		name: "a justification of an AND leaves a child out", file: "hazard/justify.go",

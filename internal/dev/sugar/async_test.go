@@ -80,7 +80,7 @@ func (in *interpreter) hasCrashed(node string) bool {
 func (in *interpreter) fromPool(relation string) (tuples table) {
 	for _, m := range in.pool {
 		if m.relation == relation && in.time < in.spec.EFF && in.strikes(failure.ArriveAt(m.name(), in.time)) {
-			tuples = append(tuples, m.tuple)
+			tuples = append(tuples, in.byName[relation].signed(m.tuple, m.from))
 		}
 	}
 	return tuples

@@ -85,6 +85,19 @@ func (p *program) readQueue(names []*syntax.Name) {
 	}
 }
 
+// knowsSenders reports whether equal messages of different senders are different messages.
+func (r *relation) knowsSenders() bool {
+	return r.queue != nil && !slices.ContainsFunc(r.rules, gathers)
+}
+
+// signed appends the sender to a message that needs it.
+func (r *relation) signed(t tuple, from string) tuple {
+	if r.knowsSenders() {
+		return append(slices.Clip(t), datalog.String(from))
+	}
+	return t
+}
+
 // arrivals returns the messages and events of a relation that reach running nodes now.
 func (in *interpreter) arrivals(r *relation, events table) table {
 	tuples := in.deliver(r.name, union(events, in.fromPool(r.name), in.partsFromPool(r)))
@@ -124,6 +137,9 @@ func (in *interpreter) dequeue(queue []*relation) {
 			at := slot{"waiting " + m.relation, in.time + 1}
 			if i == taken {
 				at = slot{"handled " + m.relation, in.time}
+				if in.byName[m.relation].knowsSenders() {
+					m.tuple = m.tuple[:len(m.tuple)-1]
+				}
 			}
 			in.arriving[at] = union(in.arriving[at], table{m.tuple})
 		}

@@ -358,7 +358,7 @@ func (in *interpreter) send(r *relation) {
 				continue
 			}
 			at := slot{r.name, time}
-			in.arriving[at] = append(in.arriving[at], m)
+			in.arriving[at] = append(in.arriving[at], r.signed(m, from))
 		}
 	}
 }

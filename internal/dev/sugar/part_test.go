@@ -186,7 +186,7 @@ func TestPartsInProofsAndCertificates(t *testing.T) {
 	results := map[string]int{}
 	models := []string{"eot=5 eff=5 async=yes", "eot=5 eff=4 async=yes lossy=b->a crashes=1", "eot=5 eff=5 async=yes crashes=1 restarts=1",
 		"eot=5 eff=5 async=reliable crashes=1 restarts=1"}
-	eachWithParts(t, volume.Of(10, 500), models, func(k *task) {
+	eachWithParts(t, volume.Of(16, 500), models, func(k *task) {
 		v, err := verify.Verify(k.Context(), k.source.Datalog(), k.options)
 		_, misused := errors.AsType[*verify.ProgramError](err)
 		if misused {

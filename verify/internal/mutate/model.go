@@ -164,7 +164,7 @@ func Violation(space *eval.Space, q *datalog.Property) circuit.Lit {
 		}
 	}
 	for _, f := range selected(p.Pre, space.EOT()) {
-		l := space.Lit(f)
+		l := c.And(space.Lit(f), space.Fair(space.Spec.EFF, space.EOT()))
 		if post, ok := space.Find(p.Post, space.EOT(), space.Args(f)); ok {
 			l = c.And(l, space.Lit(post).Not())
 		}

@@ -1,0 +1,204 @@
+package datalog
+
+import "slices"
+
+// maxUnfoldings limits the bodies in which one update is searched for a message and a read.
+const maxUnfoldings = 64
+
+// racing builds the rules that detect racing updates of one keyed relation.
+type racing struct {
+	*rewriter
+	source *Program
+	keyed  RelID
+	// updates has a helper for each message relation, with the key that a message updates and then the
+	// message.
+	updates []RelID
+}
+
+// WithRacingUpdates returns a program whose only invariant is violated if two messages that are not
+// queued update the same key of a relation in one round, and both read its value. The two premises of
+// such a violation have the key, followed by a message of the relation that they serve. The program is
+// nil if no rule updates the relation in that way.
+func (p *Program) WithRacingUpdates(keyed RelID) *Program {
+	if p.Relations[keyed].Key == nil || p.Relations[keyed].Ghost {
+		return nil
+	}
+	q := *p
+	q.Relations, q.Rules = slices.Clone(p.Relations), slices.Clone(p.Rules)
+	x := &racing{rewriter: &rewriter{Program: &q}, source: p, keyed: keyed}
+	for _, r := range p.Rules {
+		if h := p.Relations[r.Head.Relation]; h.Purpose == UpdateHelper && h.For == p.Relations[keyed].Name && !r.Aggregates() {
+			for _, unfolded := range x.unfold(r) {
+				x.record(unfolded)
+			}
+		}
+	}
+	if x.updates == nil {
+		return nil
+	}
+	q.Pre, q.Post, q.Never = NoRelation, NoRelation, x.helper(keyed, "race", p.Relations[keyed].Types[0])
+	for i, first := range x.updates {
+		for _, second := range x.updates[i:] {
+			x.detect(first, second)
+		}
+	}
+	if p.choicesFor.program == p {
+		q.choicesFor.program = &q // views add no inputs
+	}
+	return x.finish()
+}
+
+// isEvent reports whether only messages derive a relation, and each is handled in the round in which it
+// arrives.
+func (x *racing) isEvent(id RelID) bool {
+	p := x.source
+	if p.Relations[id].For != "" || p.isQueued(id) || p.PartOf(id) != nil || slices.Contains(p.Persistent, id) {
+		return false
+	}
+	stated := func(f Fact) bool { return p.Delivered(f.Relation) == id }
+	sent := false
+	for _, r := range p.Rules {
+		switch {
+		case p.Delivered(r.Head.Relation) != id, !r.Pos.IsValid():
+		case r.Timing != Asynchronous, r.Aggregates():
+			return false
+		default:
+			sent = true
+		}
+	}
+	return sent && !slices.ContainsFunc(p.Facts, stated) && !slices.ContainsFunc(p.Lasting, stated) &&
+		!slices.ContainsFunc(p.Inputs, func(in Input) bool { return p.Delivered(in.Relation) == id })
+}
+
+// passesOn reports whether each firing of a deductive rule depends on single tuples, unlike an
+// aggregate or a choice, which handles the messages of a round together.
+func (p *Program) passesOn(r *Rule) bool {
+	return r.Timing == Deductive && !r.Aggregates() && !r.Generated() && !slices.ContainsFunc(r.Body, func(l Literal) bool {
+		return l.Kind == Negative && p.Relations[l.Atom.Relation].Purpose == RejectedHelper
+	})
+}
+
+// unfold returns a rule, and versions of it that also have the premises of the views that it reads.
+func (x *racing) unfold(r Rule) []Rule {
+	p := x.source
+	leads := make([]bool, len(p.Relations)) // to a message or to the keyed relation
+	for id := range leads {
+		leads[id] = RelID(id) == x.keyed || x.isEvent(RelID(id))
+	}
+	isView := func(r *Rule) bool {
+		head := &p.Relations[r.Head.Relation]
+		return p.passesOn(r) && head.For == "" && head.Key == nil && !slices.Contains(p.Persistent, r.Head.Relation)
+	}
+	p.markHeads(leads, func(_ int, r *Rule) bool { return isView(r) && r.reads(leads) })
+
+	list, next := []Rule{r}, []int{0} // next is the first premise that may still be unfolded
+	for i := 0; i < len(list); i++ {
+		for j, l := range list[i].Body {
+			if j < next[i] || l.Kind != Positive || l.Atom.At > 0 {
+				continue
+			}
+			for _, view := range p.Rules {
+				if view.Head.Relation == l.Atom.Relation && isView(&view) && view.reads(leads) && len(list) < maxUnfoldings {
+					list, next = append(list, withDerivation(list[i], l.Atom, view)), append(next, j+1)
+				}
+			}
+		}
+	}
+	return list
+}
+
+// withDerivation adds to a rule the premises under which a view derives one of its atoms.
+func withDerivation(r Rule, a Atom, view Rule) Rule {
+	var shift func(Term) Term
+	shift = func(t Term) Term {
+		if t.Kind == Expression {
+			t.Left, t.Right = new(shift(*t.Left)), new(shift(*t.Right))
+		} else if t.Kind == Variable {
+			t.Var += VarID(len(r.Vars))
+		}
+		return t
+	}
+	body := slices.Clone(r.Body)
+	for _, l := range view.Body {
+		if l.Kind == Comparison {
+			l.Left, l.Right = shift(l.Left), shift(l.Right)
+		}
+		l.Atom.Args = slices.Clone(l.Atom.Args)
+		for i, t := range l.Atom.Args {
+			l.Atom.Args[i] = shift(t)
+		}
+		body = append(body, l)
+	}
+	for i, t := range a.Args {
+		if t.Kind != Wildcard {
+			body = append(body, compare(t, Equal, shift(view.Head.Args[i].Term)))
+		}
+	}
+	r.Body, r.Vars = body, slices.Concat(r.Vars, view.Vars)
+	return r
+}
+
+// record adds a rule for each message that an update reads, if it also reads the key that it writes.
+func (x *racing) record(r Rule) {
+	p, key := x.source, x.Relations[x.keyed].Key
+	if !p.passesOn(&r) {
+		return
+	}
+	for _, read := range r.Body {
+		if read.Kind == Comparison || read.Atom.Relation != x.keyed || read.Atom.At > 0 {
+			continue
+		}
+		for i, message := range r.Body {
+			if message.Kind != Positive || message.Atom.At > 0 || !x.isEvent(message.Atom.Relation) {
+				continue
+			}
+			update := r
+			update.Body, update.Vars = slices.Clone(r.Body), slices.Clip(r.Vars)
+			var columns []Term
+			for _, column := range key {
+				written := r.Head.Args[column].Term
+				columns = append(columns, written)
+				if read.Atom.Args[column].Kind != Wildcard {
+					update.Body = append(update.Body, compare(read.Atom.Args[column], Equal, written))
+				}
+			}
+			for column := range message.Atom.Args {
+				columns = append(columns, update.nameColumn(i, column))
+			}
+			update.Head = headOf(x.updatesBy(message.Atom.Relation), columns, r.Head.Pos)
+			x.Rules = append(x.Rules, update)
+		}
+	}
+}
+
+func (x *racing) updatesBy(message RelID) RelID {
+	for _, id := range x.updates {
+		if x.Relations[id].For == x.Relations[message].Name {
+			return id
+		}
+	}
+	var types []Type
+	for _, column := range x.Relations[x.keyed].Key {
+		types = append(types, x.Relations[x.keyed].Types[column])
+	}
+	id := x.helper(message, "updates", slices.Concat(types, x.Relations[message].Types)...)
+	x.updates = append(x.updates, id)
+	return id
+}
+
+// detect derives never if two different messages update one key.
+func (x *racing) detect(first, second RelID) {
+	key, one := len(x.Relations[x.keyed].Key), x.tuple(first)
+	other := slices.Clone(one[:key])
+	for column := key; column < x.Relations[second].Arity(); column++ {
+		other = append(other, variableTerm(len(one)+column))
+	}
+	race, both := holds(x.Never, one[0]), []Literal{holds(first, one...), holds(second, other...)}
+	if first != second {
+		x.add(Deductive, race, both...)
+		return
+	}
+	for column := key; column < len(one); column++ {
+		x.add(Deductive, race, append(slices.Clip(both), compare(one[column], Less, other[column]))...)
+	}
+}

@@ -1,0 +1,25 @@
+package eval
+
+import (
+	"molly/circuit"
+	"molly/datalog"
+)
+
+// Starvation lists the facts of [datalog.Program.Starving] from EFF to EOT. A run that has one is
+// exempt from progress properties.
+func (l *Lineage) Starvation(eff, eot int) (list []FactID) {
+	starving := l.program.Starving()
+	for t := max(eff, 1); starving != datalog.NoRelation && t <= eot; t++ {
+		list = append(list, l.At(starving, t)...)
+	}
+	return list
+}
+
+// Fair returns the condition that a run has no [Lineage.Starvation].
+func (s *Space) Fair(eff, eot int) circuit.Lit {
+	var starves []circuit.Lit
+	for _, f := range s.Starvation(eff, eot) {
+		starves = append(starves, s.Lit(f))
+	}
+	return s.Circuit.Or(starves...).Not()
+}

@@ -1,0 +1,29 @@
+package verify
+
+import (
+	"context"
+
+	"molly/datalog"
+)
+
+// searchVariant returns the first counterexample, or nil, of a program that has other invariants than
+// w's. The programs must differ only in views, so that they can share a symbolic evaluation.
+func (w *World) searchVariant(ctx context.Context, p *datalog.Program, strategy Strategy) (*World, *Finding, error) {
+	variant, err := NewSearchWorld(p, w.options)
+	if err != nil {
+		return nil, nil, err
+	}
+	if strategy == IC3 { // the prover is for the original program
+		strategy = Auto
+	}
+	if w.space != nil && (strategy == Auto || strategy == Symbolic) {
+		if variant.space, err = variant.eval.Extend(ctx, w.space); err != nil {
+			return nil, nil, err
+		}
+	}
+	v, err := variant.Verify(ctx, Options{Strategy: strategy})
+	if v == nil || len(v.Findings) == 0 {
+		return nil, nil, err
+	}
+	return variant, &v.Findings[0], nil
+}
