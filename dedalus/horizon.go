@@ -35,7 +35,7 @@ func (p *Program) horizon(spec failure.Spec) Diagnostics {
 
 // WarningsUnder returns the warnings that depend on a setting and need no evaluation.
 func (p *Program) WarningsUnder(s Setting) Diagnostics {
-	return p.Unignored(slices.Concat(p.horizon(s.Spec), p.unbounded(s), p.inadmissible(s)))
+	return p.Unignored(slices.Concat(p.horizon(s.Spec), p.unbounded(s), p.inadmissible(s), p.postponed(s)))
 }
 
 // UnboundedWarnings is like [Program.WarningsUnder], without the warnings about EOT and EFF.

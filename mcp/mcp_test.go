@@ -132,6 +132,10 @@ func TestFiles(t *testing.T) {
 	if text, _, wrong := call(t, s, "verify", map[string]any{"files": []string{"delivery/ack"}, "spec": wide}); wrong || !strings.Contains(text, "; no loss, delay 2, fifo, ") {
 		t.Errorf("a wide specification: %s", text)
 	}
+	reliable := map[string]any{"files": []string{"delivery/simple"}, "spec": map[string]any{"reliable": true}}
+	if text, _, _ := call(t, s, "verify", reliable); !strings.Contains(text, "invariant of delivery/simple under ⟨4,2,0; async reliable⟩") {
+		t.Errorf("a reliable network: %s", text)
+	}
 }
 
 // What is wrong is the result of a tool, in words that say what to do.
