@@ -74,6 +74,7 @@ type messages struct {
 	list   []Input // a loss and an arrival for each message, in the order of their first times
 	index  map[string]int
 	faults int
+	limit  int // on faults
 	err    error
 }
 
@@ -113,7 +114,7 @@ func (m *messages) bind(r *Rule, vars box, unbound []VarID, now int, yield func(
 	switch {
 	case !m.narrow(r, vars, now):
 		return true
-	case m.exhausted(), m.faults > maxMessageFaults:
+	case m.exhausted(), m.faults > m.limit:
 		return false
 	case len(unbound) == 0:
 		yield(vars)

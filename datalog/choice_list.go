@@ -11,7 +11,7 @@ import (
 // maxChoices limits the tuples and times that the choose and may rules of a program expand to.
 const maxChoices = 200_000
 
-// fewInputs is the number of tuples and times below which impossible inputs cost less than it costs to
+// fewInputs is the number of tuples and times up to which impossible inputs cost less than it costs to
 // rule them out.
 const fewInputs = 20_000
 
@@ -45,35 +45,27 @@ func (p *Program) RefinedChoices() bool { return p.refined }
 // The columns of a queued message always depend on each other, because one of them is its sender.
 func (p *Program) listInputs(nodes []string, spec failure.Spec) ([]Input, error) {
 	p.refined = false
-	var coarse []Input
-	var err error
-	refinable := !p.coarse && spec.EOT > 0
-	if p.Queues == nil || !refinable {
-		coarse, err = p.inputsOf(newDomains(p, nodes, spec), spec)
-		if !refinable || err == nil && occurrences(coarse) < fewInputs {
-			return coarse, err
+	coarse := func(options, messageFaults int) ([]Input, error) {
+		return p.inputsOf(newDomains(p, nodes, spec, messageFaults), spec, options)
+	}
+	if p.coarse || spec.EOT == 0 {
+		return coarse(maxChoices, maxMessageFaults)
+	}
+	if p.Queues == nil {
+		if list, err := coarse(fewInputs, fewInputs); err == nil {
+			return list, nil
 		}
 	}
-	if list, err := p.inputsOf(newPossibilities(p, nodes, spec), spec); err == nil {
+	if list, err := p.inputsOf(newPossibilities(p, nodes, spec), spec, maxChoices); err == nil {
 		p.refined = true
 		return list, nil
 	}
-	if p.Queues != nil {
-		return p.inputsOf(newDomains(p, nodes, spec), spec)
-	}
-	return coarse, err
-}
-
-func occurrences(list []Input) (n int) {
-	for _, in := range list {
-		n += len(in.Times)
-	}
-	return n
+	return coarse(maxChoices, maxMessageFaults)
 }
 
 // inputsOf orders the inputs by their first time, so that a longer run does not renumber them.
-func (p *Program) inputsOf(possible overapproximation, spec failure.Spec) (list []Input, err error) {
-	index, room := map[string]int{}, maxChoices
+func (p *Program) inputsOf(possible overapproximation, spec failure.Spec, room int) (list []Input, err error) {
+	index := map[string]int{}
 	for t := 1; t <= max(1, spec.EOT); t++ {
 		possible.round(t)
 		for id, r := range p.Relations {

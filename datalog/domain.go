@@ -23,7 +23,7 @@ type domains struct {
 	messages *messages // nil unless the network is asynchronous
 }
 
-func newDomains(p *Program, nodes []string, spec failure.Spec) *domains {
+func newDomains(p *Program, nodes []string, spec failure.Spec, messageFaults int) *domains {
 	d := &domains{program: p, names: nodes, spec: spec, tables: map[[2]int]table{}, counts: map[[2]int]domain{}}
 	for _, n := range nodes {
 		d.nodes = d.nodes.union(domainOf(String(n)))
@@ -36,7 +36,7 @@ func newDomains(p *Program, nodes []string, spec failure.Spec) *domains {
 		}
 	}
 	if spec.Async {
-		d.messages = &messages{domains: d, index: map[string]int{}}
+		d.messages = &messages{domains: d, limit: messageFaults, index: map[string]int{}}
 		for _, r := range p.Rules {
 			if r.Timing == Asynchronous {
 				options = append(options, r.Head.Relation)

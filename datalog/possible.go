@@ -64,9 +64,10 @@ func newPossibilities(p *Program, nodes []string, spec failure.Spec) *possibilit
 		x.work = maxPossibleWork + 1 // options that depend on the absence of their own inputs
 	}
 	x.plans = make([][]*plan, len(p.Relations))
+	guards := newGuards(p)
 	for i := range p.Rules {
 		if r := &p.Rules[i]; x.needed[r.Head.Relation] && !r.Aborts {
-			x.plans[r.Head.Relation] = append(x.plans[r.Head.Relation], newPlan(r))
+			x.plans[r.Head.Relation] = append(x.plans[r.Head.Relation], newPlan(guards.added(*r)))
 			for _, l := range r.Body {
 				x.read[l.Atom.At] = true
 			}

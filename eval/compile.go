@@ -271,7 +271,7 @@ func (c *compiler) endOnlyRelations() []bool {
 		if r.Timing != datalog.Deductive {
 			needBody(r)
 		}
-		if r.mayOverflow() {
+		if r.mayOverflow() || r.Aborts {
 			need(r.Head.Relation)
 		}
 		for _, l := range r.Body {

@@ -48,6 +48,7 @@ func racingWarning(run *eval.Run, keyed datalog.RelID, race datalog.Fact) Warnin
 		name := p.SourceName(run.Relation(f))
 		messages, relations = append(messages, datalog.FormatTuple(name, run.Args(f)[len(key):])), append(relations, name)
 	}
+	slices.Sort(relations)
 	scenario := "without faults"
 	if len(run.Scenario) > 0 {
 		scenario = "under " + run.Scenario.String()

@@ -1,0 +1,57 @@
+package datalog_test
+
+import (
+	"testing"
+
+	"molly/dedalus"
+)
+
+// The inputs follow the tuples that can occur, not the product of their columns.
+func TestInputsFollowPossibleTuples(t *testing.T) {
+	const counters = `
+		persistent p(N, K) key(N) default 0, q(N, K) key(N) default 0, r(N, K) key(N) default 0, s(N, K) key(N) default 0;
+		p(N, K + 1)@next :- p(N, K); q(N, K + 1)@next :- q(N, K); r(N, K + 1)@next :- r(N, K); s(N, K + 1)@next :- s(N, K);
+		state(N, P, Q, R, S) :- p(N, P), q(N, Q), r(N, R), s(N, S);`
+	for name, c := range map[string]struct {
+		source string
+		want   int // tuples and times
+	}{
+		"one message in each round": {`// molly: eot=40 eff=0 nodes=a,b
+			queue m; m("b", P, Q, R, S)@async :- state("a", P, Q, R, S);` + counters, 0},
+		"a lossy stream has no order either": {`// molly: eot=40 eff=40 nodes=a,b
+			queue m; m("b", P, Q, R, S)@async :- state("a", P, Q, R, S);` + counters, 0},
+		"a choice among two": {`// molly: eot=40 eff=0 nodes=a,b
+			pick("a", choose<P>, choose<Q>, choose<R>, choose<S>, choose<N>) :- state(N, P, Q, R, S);` + counters, 40},
+		"a loss, and an arrival in each later round": {`// molly: eot=30 eff=30 nodes=a,b async=yes
+			m("b", P, Q, R, S)@async :- state("a", P, Q, R, S);` + counters, 29 + 28*29/2},
+		"more receivers than a column has values": {`// molly: eot=3 eff=2 async=yes
+			role server = "s"; role client = "c1..c600";
+			go(server)@1; m(C)@async :- go(_S), client(C);`, 600},
+		"a sum": {`// molly: eot=1 eff=0 nodes=a
+			w("a", 1)@1; may w("a", 2)@1; total(N, sum<K>) :- w(N, K); pick(N, choose<K>) :- total(N, K);`, 2},
+		"a guard in another rule": {`// molly: eot=10 eff=0 nodes=a,b
+			queue m; persistent log; log("a", 1, 1)@1;
+			last(N, max<T, I>) :- log(N, T, I);
+			may grows(N) :- last(N, _T, I), I < 2;
+			log(N, T, I + 1)@next :- grows(N), last(N, T, I);
+			m("b", I)@async :- last("a", _, I);`, 10 + 8},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p, found := dedalus.ParseString("possible.ded", c.source+`never(N) :- now(N, 99);`)
+			if p == nil {
+				t.Fatal(found.Errors())
+			}
+			s, err := p.Setting(dedalus.Settings{})
+			if err != nil {
+				t.Fatal(err)
+			}
+			got := 0
+			for _, in := range s.Spec.Inputs.List() {
+				got += len(in.Times)
+			}
+			if got != c.want {
+				t.Errorf("%d tuples and times, want %d", got, c.want)
+			}
+		})
+	}
+}

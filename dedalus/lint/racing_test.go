@@ -1,0 +1,27 @@
+package lint_test
+
+import "testing"
+
+func TestRacingUpdates(t *testing.T) {
+	const frame = `// molly: eot=5 eff=3 crashes=0 nodes=a,b,s
+persistent n(S, Key, K) key(S, Key);
+n("s", 0, 0)@1; n("s", 1, 0)@1; go("a")@1; go("b")@1;
+never(S) :- n(S, _, K), K > 9;
+`
+	const add, count = `add("s", C)@async :- go(C);`, `n(S, 0, K + 1)@next :- add(S, _), n(S, 0, K);`
+	checkCode(t, "racing-updates", frame, map[string]string{
+		add + count: `add("s", "a") and add("s", "b") both read and update n("s", 0, _) at time 2 without faults`,
+		add + `fresh(S, K) :- add(S, _), n(S, 0, K); n(S, 0, K + 1)@next :- fresh(S, K);`:                    "`queue add;`",
+		add + `n(S, 2, 1)@next :- add(S, _), notin n(S, 2, _);`:                                              `n("s", 2, _)`,
+		`add("s", C)@async :- go(C), C == "a"; add("s", C)@async :- late(C); may late("b")@1..2;` + count:    `under {late("b")@1}`,
+		`add("s", "a")@async, sub("s")@async :- go("a"); n(S, 0, K - 1)@next :- sub(S), n(S, 0, K);` + count: "`queue add, sub;`",
+
+		add + count + `queue add;`: "",
+		`add("s", C)@async :- go(C), C == "a"; add("s", "b")@async :- now("b", 2);` + count:             "",
+		add + `n(S, 0, 1)@next :- add(S, _);`:                                                           "",
+		add + `n(S, 0, K + 1)@next :- add(S, _), n(S, 1, K);`:                                           "",
+		add + `one(S, choose<C>) :- add(S, C); n(S, 0, K + 1)@next :- one(S, _), n(S, 0, K);`:           "",
+		add + `n(S, 0, K + J)@next :- n(S, 0, K), J == count<C : add(S, C)>;`:                           "",
+		`add("s", 0)@async, add("s", 1)@async :- go(_C); n(S, I, K + 1)@next :- add(S, I), n(S, I, K);`: "",
+	})
+}
