@@ -122,12 +122,11 @@ func (r *Rule) nameColumn(premise, column int) Term {
 		return a.Args[column]
 	}
 	name := "_Node"
-	for column > 0 && name == "_Node" || slices.Contains(r.Vars, name) {
+	if column > 0 {
 		name += "_"
 	}
 	a.Args = slices.Clone(a.Args)
-	a.Args[column] = variableTerm(len(r.Vars))
-	r.Vars = append(r.Vars, name)
+	a.Args[column] = r.newVariable(name)
 	if premise == r.home() {
 		r.Location = &a.Args[0]
 	}

@@ -267,7 +267,8 @@ func (x *possibilities) send(r *plan, from Value, head []Value, sure bool) {
 	}
 	if spec.Async && x.now < spec.EFF && p.PartOf(r.Head.Relation) == nil && x.messages.faults <= maxMessageFaults {
 		x.work += storeCost
-		x.messages.add(p.messageHelper(r.Rule, LoseHelper), p.messageHelper(r.Rule, ArriveHelper), append([]Value{from}, head...), x.now)
+		lose, arrive := p.messageHelper(r.Rule, LoseHelper), p.messageHelper(r.Rule, ArriveHelper)
+		x.messages.add(lose, arrive, append([]Value{from}, head...), x.now)
 	}
 }
 

@@ -69,7 +69,8 @@ func (x *possibilities) takenByDefault(queue int, options RelID, option []Value)
 		return false
 	}
 	unfair := p.queueHelpers(queue, "unfair")
-	return unfair == nil || x.count(unfair[own:own+1], option) == 0 || x.count(p.queueHelpers(queue, "option", "rival"), node) == 1
+	alone := x.count(p.queueHelpers(queue, "option", "rival"), node) == 1
+	return alone || unfair == nil || x.count(unfair[own:own+1], option) == 0
 }
 
 // count returns the number of tuples of some relations that begin with a prefix in this round.

@@ -209,7 +209,9 @@ func (j *joining) bind(s *joinStep, row []Value) bool {
 	for _, column := range s.free {
 		j.binding[s.Atom.Args[column].Var] = row[column]
 	}
-	return !slices.ContainsFunc(s.repeated, func(column int) bool { return j.binding[s.Atom.Args[column].Var] != row[column] })
+	return !slices.ContainsFunc(s.repeated, func(column int) bool {
+		return j.binding[s.Atom.Args[column].Var] != row[column]
+	})
 }
 
 func (j *joining) fire(sure bool) {

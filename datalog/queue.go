@@ -205,7 +205,9 @@ func (q *queueing) open(r RelID, position Position) {
 	q.at(b)
 	q.Rules = slices.DeleteFunc(q.Rules, func(r Rule) bool { return r.Source == q.source })
 	b.arrived, b.gathered = q.divert(r)
-	b.backlog, b.waiting, b.deferred = q.marking(b, BacklogHelper), q.marking(b, WaitingHelper), q.marking(b, DeferredHelper)
+	b.backlog = q.marking(b, BacklogHelper)
+	b.waiting = q.marking(b, WaitingHelper)
+	b.deferred = q.marking(b, DeferredHelper)
 	q.Relations[b.waiting].Queue = q.number
 	q.inboxes = append(q.inboxes, b)
 }
@@ -255,7 +257,9 @@ func (q *queueing) wait(b *inbox) {
 	waits, deferred := holds(b.waiting, m...), holds(b.deferred, m...)
 	q.add(Deductive, holds(b.relation, b.tuple...), waits, not(deferred))
 	q.add(Deductive, waits, holds(b.backlog, m...))
-	q.enter(b, b.tuple, holds(b.arrived, m...), func(time Term) Literal { return holds(b.waiting, enveloped(b.tuple, time)...) })
+	q.enter(b, b.tuple, holds(b.arrived, m...), func(time Term) Literal {
+		return holds(b.waiting, enveloped(b.tuple, time)...)
+	})
 	q.add(Deductive, deferred, waits, not(holds(q.marking(b, TakenHelper), m...)))
 	q.add(Inductive, holds(b.backlog, m...), waits, deferred)
 	if q.inOrder(b) {

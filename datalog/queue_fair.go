@@ -23,7 +23,8 @@ func (p *Program) Starving() RelID {
 //	starves(N) :- p.taken(M), p.unfair(M);
 func (q *queueing) limitOvertaking(b *inbox, eligible Literal) (unfair Literal) {
 	m, location := b.message(), q.Relations[b.relation].Types[0]
-	deferred, taken, due := holds(b.deferred, m...), holds(q.marking(b, TakenHelper), m...), holds(q.marking(b, DueHelper), m...)
+	deferred := holds(b.deferred, m...)
+	taken, due := holds(q.marking(b, TakenHelper), m...), holds(q.marking(b, DueHelper), m...)
 	overtook := holds(q.declare(b.relation, "overtook", OvertookHelper, []Type{location, Text}), receiver, sender)
 	unfinished := q.shared("unfinished")
 	q.add(Deductive, unfinished, deferred, due)

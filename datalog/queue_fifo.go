@@ -62,15 +62,17 @@ func (q *queueing) mergeRetransmissions(b *inbox) {
 	q.add(Deductive, present(stamp), q.original(arrives)...)
 	q.add(Deductive, gap, batch, present(barrier), compare(barrier, Less, stamp), not(arrives))
 	q.add(Deductive, separated, gap, present(older), compare(older, LessEqual, barrier))
-	q.add(Deductive, holds(q.marking(b, MergedHelper), m...), arrives, present(older), compare(older, Less, stamp), not(separated))
+	merged := holds(q.marking(b, MergedHelper), m...)
+	q.add(Deductive, merged, arrives, present(older), compare(older, Less, stamp), not(separated))
 }
 
 // detectDuplicates marks the batches that are no newer than one that arrived in an earlier round.
 func (q *queueing) detectDuplicates() {
-	batch, seen, latest := q.shared("batch", sender, stamp), q.shared("seen", sender, stamp), q.shared("latest", sender, stamp)
+	batch, duplicate := q.shared("batch", sender, stamp), q.shared("duplicate", sender, stamp)
+	seen, latest := q.shared("seen", sender, stamp), q.shared("latest", sender, stamp)
 	q.Relations[latest.Atom.Relation].Purpose = LatestHelper
 	q.add(Deductive, seen, batch)
 	q.add(Deductive, seen, latest)
 	q.add(Inductive, latest, seen).Head.Args[2].Aggregate = Max
-	q.add(Deductive, q.shared("duplicate", sender, stamp), batch, q.shared("latest", sender, older), compare(stamp, LessEqual, older))
+	q.add(Deductive, duplicate, batch, q.shared("latest", sender, older), compare(stamp, LessEqual, older))
 }

@@ -41,7 +41,8 @@ func (q *queueing) waitWithHeader(b *inbox) {
 		c.backlog = q.named(d.Relation, "backlog", BacklogHelper, envelope...)
 		c.waiting = q.named(d.Relation, "waiting", WaitingHelper, envelope...)
 
-		arrives, waits, deferred := holds(arrived, enveloped(c.part, stamp)...), c.in(c.waiting, stamp), c.headerIn(b.deferred, stamp)
+		arrives := holds(arrived, enveloped(c.part, stamp)...)
+		waits, deferred := c.in(c.waiting, stamp), c.headerIn(b.deferred, stamp)
 		q.add(Deductive, c.in(c.enclosed, stamp), arrives, c.headerIn(b.arrived, stamp))
 		q.enter(b, c.header, c.in(c.enclosed, stamp), func(time Term) Literal { return c.in(c.waiting, time) })
 		q.add(Deductive, waits, c.in(c.backlog, stamp))
@@ -86,5 +87,6 @@ func (q *queueing) separateVersions(b *inbox, d *Part, c *parcel) {
 	q.add(Deductive, c.in(present, stamp), c.in(c.backlog, stamp), compare(stamp, Greater, unstamped))
 	q.add(Deductive, c.in(present, stamp), q.original(c.in(c.enclosed, stamp))...)
 	q.add(Deductive, gap, c.headerIn(b.arrived, stamp), c.in(present, barrier), earlier, not(c.in(c.enclosed, stamp)))
-	q.add(Deductive, gap, c.in(c.enclosed, stamp), c.headerIn(q.marking(b, PresentHelper), barrier), earlier, not(c.in(present, barrier)))
+	olderCopy := c.headerIn(q.marking(b, PresentHelper), barrier)
+	q.add(Deductive, gap, c.in(c.enclosed, stamp), olderCopy, earlier, not(c.in(present, barrier)))
 }

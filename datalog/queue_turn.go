@@ -87,7 +87,8 @@ func (q *queueing) inputs(b *inbox, eligible Literal, prefixes []RelID) [][]Lite
 	first, firstSender := q.named(b.relation, "earliest", TurnHelper, Text), variableTerm(len(b.tuple))
 	rival := holds(q.named(b.relation, "rival", EligibleHelper, Text), from...)
 	q.add(Deductive, holds(first, from...), eligible).Head.Args[len(b.tuple)].Aggregate = Min
-	q.add(Deductive, rival, eligible, holds(first, append(slices.Clip(b.tuple), firstSender)...), compare(firstSender, Less, sender))
+	earliest := holds(first, append(slices.Clip(b.tuple), firstSender)...)
+	q.add(Deductive, rival, eligible, earliest, compare(firstSender, Less, sender))
 	return append(named, []Literal{rival, input("choice_from", rival, Text)})
 }
 

@@ -27,7 +27,8 @@ func (p *Program) WithRacingUpdates(keyed RelID) *Program {
 	q.Relations, q.Rules = slices.Clone(p.Relations), slices.Clone(p.Rules)
 	x := &racing{rewriter: &rewriter{Program: &q}, source: p, keyed: keyed}
 	for _, r := range p.Rules {
-		if h := p.Relations[r.Head.Relation]; h.Purpose == UpdateHelper && h.For == p.Relations[keyed].Name && !r.Aggregates() {
+		h := p.Relations[r.Head.Relation]
+		if h.Purpose == UpdateHelper && h.For == p.Relations[keyed].Name && !r.Aggregates() {
 			for _, unfolded := range x.unfold(r) {
 				x.record(unfolded)
 			}

@@ -45,7 +45,8 @@ func (l *lockstep) followLinkOrder() error {
 // addOrder records an input of a queue. One that names a sender replaces the one for its tuple.
 func (l *lockstep) addOrder(input datalog.Fact) {
 	l.orders = slices.DeleteFunc(l.orders, func(f datalog.Fact) bool {
-		return f.Time == input.Time && f.Args[0] == input.Args[0] && l.program.SourceName(f.Relation) == l.program.SourceName(input.Relation)
+		sameStep := f.Time == input.Time && f.Args[0] == input.Args[0]
+		return sameStep && l.program.SourceName(f.Relation) == l.program.SourceName(input.Relation)
 	})
 	l.orders = append(l.orders, input)
 }

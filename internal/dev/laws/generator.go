@@ -42,7 +42,7 @@ type relation struct {
 	numbered bool // that column holds a number, as in a keyed relation, instead of a node
 	queued   bool
 	parceled bool // it is a header or a part
-	first    int // an estimate of the first round in which it holds
+	first    int  // an estimate of the first round in which it holds
 }
 
 // atom matches the tuples with a location and a value.

@@ -60,7 +60,8 @@ func (r *run) offered(p *datalog.Program) (list []failure.Fault) {
 				groups[datalog.FormatArgs(group)] = true
 				in := p.OptionInput(datalog.RelID(id), args)
 				f := failure.Choice{Tuple: p.InputName(in), Fault: in.Fault}.At(0, time)
-				if _, missing := r.subject.translate([]failure.Fault{f}); missing == nil && (relation.Choice.Optional || relation.Envelope > 0 || !first) {
+				_, missing := r.subject.translate([]failure.Fault{f})
+				if missing == nil && (relation.Choice.Optional || relation.Envelope > 0 || !first) {
 					list = append(list, f)
 				}
 			}

@@ -268,7 +268,9 @@ func TestQueueIsAnInbox(t *testing.T) {
 			t.Fatal(err)
 		}
 		drawn := failure.NewSampler(s.Spec, s.Nodes, r.Uint64()).Draw()
-		faults := slices.DeleteFunc(slices.Clone(drawn), func(f failure.Fault) bool { return f.Kind == failure.Input || f.Kind.OfLink() && r.IntN(2) == 0 })
+		faults := slices.DeleteFunc(slices.Clone(drawn), func(f failure.Fault) bool {
+			return f.Kind == failure.Input || f.Kind.OfLink() && r.IntN(2) == 0
+		})
 		want, got := newPostOffice(script, s.Spec, faults).behaviors, map[string]bool{}
 		x := inboxRuns{t, must(eval.New(p, s.Nodes, eval.Options{})), s.Spec}
 		x.explore(faults, 1, got)
