@@ -152,14 +152,14 @@ func TestCausesShowTheBug(t *testing.T) {
 		"deciding/ibft_lock":         {`from a, c and d.*stores lock\("a", "a"\)`, `because lock\("a", "a"\) holds`},
 		"deciding/orswot":            {`cannot derive behind\("b"\)`, `keeps dot\("b", "a", 1\)`},
 		"deciding/observed_ts":       {`V <= T is false \(V = 5, T = 2\);\s+nor by another rule, because V <= L is false \(V = 5, L = 3\)`},
-		"deciding/apply_conf":        {`folded: .*append`, `size\("c", 3\)`, `tally\("b", 3\), counting b, d and e`},
+		"deciding/apply_conf":        {`Not shown: \d+ messages`, `size\("c", 3\)`, `tally\("b", 3\), counting b, d and e`},
 		"deciding/lease_pause":       {`time 9  b .* renews\("b", "c"\)`},
 		"deciding/survives":          {`receives del from a; has shortcut\("b"\); derives keep\("b"\); keeps item\("b"\)`},
 		"deciding/second_guard":      {`limit\("b", 3\)`, `nor by another rule, because V <= L is false`},
 		"deciding/ghost_node":        {`time 2  b .*derives renews\("b", "c"\); records promised`},
-		"deciding/busy_rounds":       {`times 1–\d+ +folded: a sends pong\("b", 1…\d+\) to b; b sends ping`, `likewise c and d`, `receives vote from b, c and d`},
+		"deciding/busy_rounds":       {`Not shown: \d+ messages at times \d+ to \d+;`, `likewise c and d`, `receives vote from b, c and d`},
 		"deciding/tuple_order":       {`\(T, I\) >= \(U, J\) is false \(T = 2, I = 3, U = 2, J = 5\)`},
-		"deciding/heartbeat":         {`times 2–7 +folded: a sends beat\("b"\) to b; 6 messages`},
+		"deciding/heartbeat":         {`Not shown: \d messages at times \d to 7;`},
 		"deciding/two_posts":         {`fails: no got\(_, "hello"\)`},
 		"deciding/second_outage":     {`loses journal\("s", "x"\) because boot\("s"\) holds`},
 		"deciding/async_delay":       {`time 1  a  starts with publish\("a", 1\); sends entry.*\s+the message is delayed until time 3`},
@@ -184,6 +184,25 @@ func TestCausesShowTheBug(t *testing.T) {
 		}
 	}
 	sizes.check(t)
+}
+
+// The message that fails to make progress is in the cause, and a failed count has both numbers.
+func TestCausesOfFailedProgress(t *testing.T) {
+	files := os.DirFS("viz/internal/figure/testdata")
+	for name, want := range map[string]string{
+		"bugs/cache_bug":             `receives invalidate("cache") from redis, which has no effect`,
+		"bugs/rejoin_bug":            `ignores refused("a", "c", 2, 1) from c because Prev > M is false`,
+		"small/count_cause":          `the count of pod is 1 and must be exactly 2`,
+		"small/3-wrong-lost-message": `(also at times 2 and 3), so b lacks log("b", 2)`,
+		"small/clock_as_state":       `is given go("a"); stores until("a", 3)`,
+	} {
+		if volume.Reduced() && name == "bugs/rejoin_bug" {
+			continue // its search is slow
+		}
+		if cause := explainProgram(t, files, name+".ded").cause; !strings.Contains(cause, want) {
+			t.Errorf("%s lacks %s:\n%s", name, want, cause)
+		}
+	}
 }
 
 // The invariant counts copies in a premise, and the bug is that one of them disappears.

@@ -47,8 +47,8 @@
 // which the slice relies (summary_unchanged.go), and the messages without which the violation would
 // not occur (summary_complete.go).
 //
-// [Summary.Outline] selects the steps that fit on a slide, for [Summary.Cause] and for diagrams. It
-// puts every other message and state change in a [Fold].
+// [Summary.Outline] selects the steps that fit on a slide, for [Summary.Cause]. It
+// counts every other message and state change in a [Fold].
 //
 // The package neither parses programs nor draws diagrams.
 //

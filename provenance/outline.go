@@ -178,9 +178,6 @@ func (s *Summary) Outline(options OutlineOptions) *Outline {
 			}
 		}
 	}
-	for i := range best.Folds {
-		o.describe(&best.Folds[i])
-	}
 	o.link(best)
 	return best
 }

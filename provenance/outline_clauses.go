@@ -44,9 +44,7 @@ func (o *outliner) render() *Outline {
 		order = order[n:]
 	}
 	p.out.Folds = o.folds(p.out.Shown)
-	for _, f := range p.out.Folds {
-		p.out.lines += o.linesOf(f)
-	}
+	p.out.lines += len(p.out.Folds)
 	p.out.tuples += len(p.out.Folds)
 	return p.out
 }

@@ -2,7 +2,6 @@ package provenance
 
 import (
 	"fmt"
-	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -19,8 +18,8 @@ const (
 )
 
 // Cause returns the default explanation of the violation: one line for each node and round that
-// matters, one for each fold, and then the conflict. It has at most 15 lines unless the deciding
-// steps need more.
+// matters, the conflict, and the number of omitted steps. It has at most 15 lines unless the
+// deciding steps need more.
 func (s *Summary) Cause() string {
 	nodeWidth, timeWidth := 0, len(fmt.Sprint(s.Violated.Time))
 	for _, step := range s.Steps {
@@ -33,53 +32,43 @@ func (s *Summary) Cause() string {
 	}
 	var b strings.Builder
 	outline := s.Outline(options)
-	folds := outline.Folds
-	writeFolds := func(before int) {
-		for ; len(folds) > 0 && folds[0].First < before; folds = folds[1:] {
-			lines := wrapWords("folded: "+folds[0].Caption(), options.Width)
-			fmt.Fprintf(&b, "%-*s %s\n", margin-1, folds[0].times(), strings.Join(lines, "\n"+strings.Repeat(" ", margin+2)))
+	moments := s.withRefusals(outline.Moments)
+	for i, m := range moments {
+		if !m.echo {
+			fmt.Fprintf(&b, "time %-*d  %-*s  %s%s\n", timeWidth, m.Time, nodeWidth, m.Node,
+				strings.Join(m.wrap(options.Width), "\n"+strings.Repeat(" ", margin+2)), echoes(moments[i+1:]))
 		}
 	}
-	for i, m := range outline.Moments {
-		if m.echo {
-			continue
-		}
-		writeFolds(m.Time)
-		fmt.Fprintf(&b, "time %-*d  %-*s  %s%s\n", timeWidth, m.Time, nodeWidth, m.Node,
-			strings.Join(m.wrap(options.Width), "\n"+strings.Repeat(" ", margin+2)), echoes(outline.Moments[i+1:]))
-	}
-	writeFolds(math.MaxInt)
 	verdict := s.tuple(s.Violated.Fact)
 	if !s.Violated.Holds {
 		verdict += " fails"
 	}
-	if len(s.Conflict) != 1 || !s.Conflict[0].Equal(s.Violated.Fact) {
+	if s.shortfall != "" || len(s.Conflict) != 1 || !s.Conflict[0].Equal(s.Violated.Fact) {
 		verdict += ": " + s.conflictText()
 	}
 	fmt.Fprintf(&b, "time %d  violation: %s\n", s.Violated.Time, verdict)
+	for _, f := range outline.Folds {
+		fmt.Fprintf(&b, "Not shown: %s; --verbose prints every step.\n", f.counts())
+	}
 	for _, note := range notes {
 		b.WriteString(note + "\n")
 	}
 	return b.String()
 }
 
-func (f Fold) times() string {
+// counts returns the numbers of messages and state changes, with their times.
+func (f Fold) counts() string {
+	var parts []string
+	if f.Messages > 0 {
+		parts = append(parts, numeral.Count(f.Messages, "message"))
+	}
+	if len(f.Steps) > f.Messages {
+		parts = append(parts, f.Text)
+	}
 	if f.First == f.Last {
-		return fmt.Sprint("time ", f.First)
+		return fmt.Sprint(numeral.And(parts), " at time ", f.First)
 	}
-	return fmt.Sprintf("times %d–%d", f.First, f.Last)
-}
-
-// wrapWords breaks a text at spaces into lines of at most width characters.
-func wrapWords(text string, width int) (lines []string) {
-	for _, word := range strings.Split(text, " ") {
-		if last := len(lines) - 1; last >= 0 && utf8.RuneCountInString(lines[last]+word) < width {
-			lines[last] += " " + word
-		} else {
-			lines = append(lines, word)
-		}
-	}
-	return lines
+	return fmt.Sprintf("%s at times %d to %d", numeral.And(parts), f.First, f.Last)
 }
 
 // echoes names the nodes of the leading moments that repeat the one before them.

@@ -7,6 +7,7 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
+	"molly/internal/story"
 )
 
 // Summary is the causal slice of a violation: the steps of a run that lead to the conflict.
@@ -29,6 +30,9 @@ type Summary struct {
 	Redundant []failure.Fault
 	// Batches lists the rounds in which a FIFO link delivers messages sent at different times.
 	Batches []Batch
+
+	shortfall string           // the comparison of a count that the invariant fails
+	refusals  [][]story.Phrase // each ends with a refusal, after the steps that lead to it
 }
 
 // Claim states that a tuple holds in the run at a time, or that nothing matches a pattern.
@@ -165,6 +169,7 @@ func Summarize(ctx context.Context, run *eval.Run, violated ...Goal) (*Summary, 
 	s.explainStall()
 	s.explainDecisions()
 	s.complete(goal)
+	s.addStory()
 	if err := context.Cause(ctx); err != nil {
 		return nil, err
 	}

@@ -108,11 +108,21 @@ func (s *slicer) causalChain(other *builder, c Claim) (chain []effect) {
 		if len(list) == 0 {
 			break
 		}
-		chain[len(chain)-1].literal = list[0].literal
-		c = Claim{list[0].Fact, list[0].Holds == (by.lacks == s.builder)}
+		next := list[0]
+		if len(next.Args) == 1 && !next.Holds { // a mere flag does not tell which message would have supplied the values
+			next = list[max(0, slices.IndexFunc(list, func(o obstacle) bool { return s.supplies(o, c.Fact) }))]
+		}
+		chain[len(chain)-1].literal = next.literal
+		c = Claim{next.Fact, next.Holds == (by.lacks == s.builder)}
 	}
 	slices.Reverse(chain)
 	return chain
+}
+
+// supplies reports whether an obstacle is a missing message with a value of a tuple.
+func (s *slicer) supplies(o obstacle, tuple datalog.Fact) bool {
+	return !o.Holds && s.sent(o.Relation) &&
+		slices.ContainsFunc(o.Args[1:], func(v datalog.Value) bool { return slices.Contains(tuple.Args[1:], v) })
 }
 
 // trace adds a fault to the slice at the firing on which it acts, with its effects.

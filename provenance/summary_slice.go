@@ -100,7 +100,8 @@ func (s *slicer) newEvent(kind StepKind, f datalog.Fact) *event {
 	e := &event{Step: Step{Kind: kind, Time: f.Time, Rule: NoRuleID, KeptBy: NoRuleID}}
 	var public bool
 	e.Tuple, public = s.inSource(f)
-	e.State, e.internal = s.state[e.Tuple.Relation], !public
+	clock := s.program.Relations[f.Relation].Name == s.program.LocalTime // a built-in, although rules define it
+	e.State, e.internal = s.state[e.Tuple.Relation], !public || clock
 	if node := locationOf(f); s.nodes[node] {
 		e.Node = node
 	}

@@ -16,6 +16,7 @@ const (
 	maxGuards      = 3
 	maxStallRounds = 64      // only this many final rounds are searched for failed derivations
 	maxStallSteps  = 300_000 // the most facts that the search may try
+	maxPatterns    = 16      // that differ only in numbers; a rule that needs K - 1 for K would otherwise never end
 	guardLevels    = 2       // levels of deductive rules to expand when explaining a missing premise
 )
 
@@ -203,7 +204,13 @@ func (q *stallSearch) best(unexplained bool) (list []*event) {
 }
 
 func (q *stallSearch) push(pattern datalog.Fact) {
-	if key := q.out.tuple(pattern); !q.seen[key] && !q.static[pattern.Relation] {
+	alike := 0
+	for _, queued := range q.queue {
+		if covers(withoutNumbers(pattern), queued) {
+			alike++
+		}
+	}
+	if key := q.out.tuple(pattern); !q.seen[key] && !q.static[pattern.Relation] && alike < maxPatterns {
 		q.seen[key] = true
 		q.queue = append(q.queue, pattern)
 	}

@@ -43,7 +43,7 @@ func (s *Summary) conflictText() string {
 		}
 		if c.Holds {
 			present = append(present, text)
-		} else {
+		} else if s.shortfall == "" || !c.Equal(s.Violated.Fact) {
 			absent = append(absent, "no "+text)
 		}
 	}
@@ -53,6 +53,9 @@ func (s *Summary) conflictText() string {
 		} else if len(list) > 0 {
 			parts = append(parts, listOf(list, maxListed))
 		}
+	}
+	if s.shortfall != "" {
+		parts = append(parts, s.shortfall)
 	}
 	return strings.Join(parts, ", but ")
 }
@@ -117,29 +120,10 @@ func (t *timeline) print(steps []Step) string {
 		lines = append(lines, label+" "+marker(step)+" "+text)
 	}
 	if omitted := len(t.Steps) - len(steps); omitted > 0 {
-		lines = append(lines, "("+numeral.Count(omitted, "step")+" omitted"+t.omitted(steps)+")")
+		lines = append(lines, "("+numeral.Count(omitted, "step")+" omitted)")
 	}
 	lines = append(lines, t.notes()...)
 	return strings.Join(append(lines, ""), "\n")
-}
-
-// omitted describes the events that rank below the given steps, after a colon.
-func (t *timeline) omitted(shown []Step) string {
-	var fold Fold
-	last := 0
-	for _, step := range shown {
-		last = max(last, step.Rank)
-	}
-	for i, step := range t.Steps {
-		if step.Rank > last && step.IsEvent() {
-			fold.Steps = append(fold.Steps, i)
-		}
-	}
-	if fold.Steps == nil {
-		return ""
-	}
-	t.newOutliner(OutlineOptions{}).describe(&fold)
-	return ": " + fold.Text
 }
 
 func marker(step Step) string {

@@ -56,7 +56,6 @@ func (c *comparison) across(side int, pattern datalog.Fact) ([]eval.FactID, bool
 	if pattern.Relation == datalog.NoRelation {
 		return nil, false
 	}
-	pattern.Time = max(pattern.Time, 1) // crash and outage have no time
 	return c.sides[1-side].find(pattern), true
 }
 

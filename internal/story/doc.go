@@ -1,5 +1,5 @@
 // Package story selects the steps of a run that explain its violation. The step chart, the
-// lineage, the state table and the cause text all present this one selection.
+// lineage and the state table all present this one selection, and the cause text has its refusals.
 //
 // A [Step] is in the terms of the source program: a message, a change of stored state, an input, a
 // fault, or a remark about a step that did not happen. Views and helper relations are looked

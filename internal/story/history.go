@@ -51,6 +51,9 @@ func covers(pattern, f datalog.Fact) bool {
 
 // find returns the facts that match a pattern, sorted.
 func (h *history) find(pattern datalog.Fact) (list []eval.FactID) {
+	if pattern.Relation == h.program.Crash || pattern.Relation == h.program.Outage {
+		pattern.Time = 1 // their tuples have no time
+	}
 	if pattern.Time < 1 || pattern.Time > h.run.EOT() {
 		return nil
 	}

@@ -172,7 +172,8 @@ func (t *teller) chooseState() {
 
 // implied reports whether a change tells a reader nothing new.
 func (t *teller) implied(s *Step) bool {
-	return s.received || t.isTick(s) || t.program.Relations[s.Tuple.Relation].Ghost || t.isBallot(s)
+	return s.received || t.isTick(s) || t.program.Relations[s.Tuple.Relation].Ghost || t.isBallot(s) ||
+		slices.ContainsFunc(t.readsOf(s).causes, func(c Cause) bool { return c.Kind == Input && c.Time == s.Time && covers(c.Tuple, s.Tuple) })
 }
 
 // isBallot reports whether a change only records a message, with its sender, for a count.

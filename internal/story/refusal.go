@@ -113,7 +113,7 @@ func (t *teller) misses(c *cone, since, until int) (list []*miss) {
 		}
 	}
 	for _, m := range all {
-		if passed[keyOf(at(t.run.Fact(m.fact), 0))] {
+		if passed[keyOf(at(t.run.Fact(m.fact), 0))] || t.repeatsCause(m, all) {
 			continue
 		}
 		i := slices.IndexFunc(list, func(known *miss) bool {
@@ -129,6 +129,14 @@ func (t *teller) misses(c *cone, since, until int) (list []*miss) {
 		}
 	}
 	return list
+}
+
+// repeatsCause reports whether a miss only repeats a selected message that was not refused.
+func (t *teller) repeatsCause(m *miss, all []*miss) bool {
+	return slices.ContainsFunc(t.story.Steps, func(s *Step) bool {
+		return s.Kind == Message && !s.Lost() && s.Arrives < m.trigger.Tuple.Time && covers(s.Tuple, m.trigger.Tuple) &&
+			!slices.ContainsFunc(all, func(other *miss) bool { return other.trigger == s || other.trigger.Trigger == s })
+	})
 }
 
 // arrivalsAt returns the messages of a relation that nodes of a cone's pattern read at a time.

@@ -115,7 +115,7 @@ func (c *checker) outline(o *provenance.Outline) {
 			if steps[i].IsMessage() {
 				messages++
 			}
-			if name := c.Run.Program().SourceName(steps[i].Tuple.Relation); steps[i].Time < f.First || steps[i].Time > f.Last || !strings.Contains(f.Text, name) {
+			if name := c.Run.Program().SourceName(steps[i].Tuple.Relation); steps[i].Time < f.First || steps[i].Time > f.Last {
 				c.report("wrong fold", "%d–%d %q has %s at time %d", f.First, f.Last, f.Text, name, steps[i].Time)
 			}
 		}

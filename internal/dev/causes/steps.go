@@ -16,6 +16,9 @@ func at(f datalog.Fact, time int) datalog.Fact {
 }
 
 func (c *checker) holds(f datalog.Fact) bool {
+	if p := c.Run.Program(); f.Relation == p.Crash || f.Relation == p.Outage {
+		f.Time = 1
+	}
 	return f.Time >= 1 && f.Time <= c.Run.EOT() && holds(c.Run, f)
 }
 

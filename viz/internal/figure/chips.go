@@ -109,11 +109,14 @@ func (c *chart) chip(ch chip) {
 			text = narrow
 		}
 	}
-	if fill == 0 && ch.class != "note" {
-		fill, wedge = c.ground, 0
-	}
 	w, h := math.Max(text.w+2*pad, last-first+1.4*c.em), text.h+0.26*c.em
 	left := c.chipLeft(first, last, w)
+	if fill == 0 && ch.class != "note" {
+		fill = c.ground
+		if w < 1.5*c.lane && math.Abs(left+w/2-first) < c.em { // it is clear which lifeline has the text
+			wedge = 0
+		}
+	}
 	b := box(left, c.place(box(left, 0, w, wedge+h))+wedge, w, h)
 
 	var shapes []scene.Shape

@@ -111,6 +111,7 @@ func TestSmallCases(t *testing.T) {
 		"8-fold-nodes":         "a@21 heartbeat_request(6) → b; b@22 highest_seen(6)",
 		"clock_as_state":       "a@2 » go; a@2 until(3); Violation “set”: until(3) at a",
 		"count_cause":          "api@2 » kill(2); api@2 −pod(2); Violation of “two pods”: needs #pod = 2, has 1",
+		"crash_guard":          "crashes",
 	} {
 		q := must(must(molly.Load(t.Context(), "testdata/small/"+name+".ded")).Question(molly.Options{}))
 		verdict := must(q.Verify(t.Context(), molly.Search{}))

@@ -20,7 +20,9 @@ type vertex struct {
 type edge struct {
 	to   *vertex
 	kind edgeKind
-	// minor is set for a dependency that is neither a message, nor a fault, nor part of a chain.
+	// fixed is set for the receipt of a message and for the effect of a fault, which are always drawn.
+	fixed bool
+	// minor is set for any other dependency that is not part of a chain.
 	minor bool
 }
 
@@ -28,7 +30,8 @@ type edge struct {
 type edgeKind uint8
 
 const (
-	absenceEdge edgeKind = iota
+	indirectEdge edgeKind = iota // it passes through messages that are not drawn
+	absenceEdge
 	stateEdge
 	messageEdge
 	lateEdge
@@ -36,9 +39,11 @@ const (
 
 func kindOf(l story.Link) edgeKind {
 	switch {
-	case l.Lost() || l.Absence && (l.Kind != story.Message || l.Indirect):
+	case l.Lost() || l.Absence:
 		return absenceEdge
-	case l.Kind != story.Message || l.Indirect:
+	case l.Indirect:
+		return indirectEdge
+	case l.Kind != story.Message:
 		return stateEdge
 	case l.Late():
 		return lateEdge
@@ -69,8 +74,11 @@ func (c *canvas) graph(steps []*story.Step) []*vertex {
 	connect := func(v *vertex, causes []story.Cause, chain bool) {
 		for _, l := range story.Links(causes, func(s *story.Step) bool { return boxOf[s] != nil }) {
 			if to := boxOf[l.Step]; to.time <= v.time && !to.reaches(v, nil) {
-				direct := l.Kind == story.Message && !l.Indirect || l.Kind == story.Fault || l.Lost()
-				v.connect(edge{to, kindOf(l), v != root && !direct && !(chain && l.Chain && !l.Indirect && !l.Absence)})
+				// A message that arrived earlier acts through state that is not drawn.
+				received := l.Kind == story.Message && !l.Indirect && !l.Absence && l.Arrives >= v.time
+				fixed := received || l.Kind == story.Fault || l.Lost() || l.Late()
+				onChain := chain && l.Chain && !l.Indirect && !l.Absence
+				v.connect(edge{to: to, kind: kindOf(l), fixed: fixed, minor: v != root && !fixed && !onChain})
 			} else if l.Kind == story.Fault && !v.reaches(to, nil) { // a message is lost to a later outage
 				to.connect(edge{to: v, kind: absenceEdge})
 			}
@@ -111,7 +119,7 @@ func (v *vertex) connect(e edge) {
 		return
 	}
 	known := &v.edges[i]
-	known.kind, known.minor = max(known.kind, e.kind), known.minor && e.minor
+	known.kind, known.fixed, known.minor = max(known.kind, e.kind), known.fixed || e.fixed, known.minor && e.minor
 }
 
 // dropMinor removes the minor edges whose ends both stay connected, the longest first.
@@ -139,16 +147,13 @@ func (v *vertex) reaches(target *vertex, seen map[*vertex]bool) bool {
 	return slices.ContainsFunc(v.edges, func(e edge) bool { return e.to.reaches(target, seen) })
 }
 
-// dropImplied removes the edges that longer paths imply, except messages, the effects of faults,
-// and the edges from the violation to its own tuples.
+// dropImplied removes the edges that longer paths imply, unless they are fixed. No edge of the
+// violation is, because it names its tuples itself.
 func (v *vertex) dropImplied() {
 	all := slices.Clone(v.edges)
 	v.edges = slices.DeleteFunc(v.edges, func(e edge) bool {
-		stays := func(s *story.Step) bool {
-			return v.nodes == nil && s.Conflict || e.kind == absenceEdge && (s.Lost() || s.Kind == story.Fault)
-		}
-		return e.kind < messageEdge && !slices.ContainsFunc(e.to.steps, stays) &&
-			slices.ContainsFunc(all, func(other edge) bool { return other.to != e.to && other.to.reaches(e.to, nil) })
+		implies := func(other edge) bool { return other.to != e.to && other.to.reaches(e.to, nil) }
+		return (!e.fixed || v.nodes == nil) && slices.ContainsFunc(all, implies)
 	})
 }
 

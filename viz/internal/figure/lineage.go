@@ -220,11 +220,13 @@ func computeApart(nodes []layered.Node, edges []layered.Edge, kinds []edgeKind, 
 	return layout
 }
 
-var edgeNames = [...]string{absenceEdge: "absence", stateEdge: "state", messageEdge: "message", lateEdge: "late message"}
+var edgeNames = [...]string{
+	indirectEdge: "indirect", absenceEdge: "absence", stateEdge: "state", messageEdge: "message", lateEdge: "late message",
+}
 
 func (c *canvas) edgePen(kind edgeKind) scene.Pen {
 	return [...]scene.Pen{
-		absenceEdge: c.pen(c.bad, 0.8, 0.8, 1.4), stateEdge: c.pen(c.ink, 0.55),
+		indirectEdge: c.pen(c.rule, 0.55), absenceEdge: c.pen(c.bad, 0.8, 0.8, 1.4), stateEdge: c.pen(c.ink, 0.55),
 		messageEdge: c.pen(c.chain, 0.7, 2.4, 1.2), lateEdge: c.pen(c.bad, 1, 4, 1.2),
 	}[kind]
 }
@@ -236,13 +238,23 @@ func (c *canvas) edge(route scene.Path, e layered.Edge, kind edgeKind) scene.Ite
 	from, to := strconv.Itoa(e.From), strconv.Itoa(e.To)
 	return scene.Item{
 		Class: "edge " + strings.Fields(edgeNames[kind])[0], Data: attributes("from", to, "to", from),
-		Shapes: []scene.Shape{route.Drawn(pen), scene.Arrowhead(behind, tip, 0.55*c.em).Filled(pen.Colour)},
+		Shapes: []scene.Shape{reversed(route).Drawn(pen), scene.Arrowhead(behind, tip, 0.55*c.em).Filled(pen.Colour)},
 		Edge:   &scene.Edge{From: from, To: to, Route: route, Style: pen},
 	}
 }
 
+// reversed returns a route from its lower end, so that edges that share that end have the same dashes.
+func reversed(route scene.Path) scene.Path {
+	steps := route.Steps
+	out := []scene.Step{{Kind: scene.Move, To: steps[len(steps)-1].To}}
+	for i := len(steps) - 1; i > 0; i-- {
+		out = append(out, scene.Step{Kind: steps[i].Kind, C1: steps[i].C2, C2: steps[i].C1, To: steps[i-1].To})
+	}
+	return scene.Path{Steps: out}
+}
+
 func (c *canvas) edgeKey(kinds []edgeKind) (entries []caption.Entry) {
-	for _, kind := range []edgeKind{messageEdge, lateEdge, stateEdge, absenceEdge} {
+	for _, kind := range []edgeKind{messageEdge, lateEdge, stateEdge, absenceEdge, indirectEdge} {
 		if slices.Contains(kinds, kind) {
 			sample := line(-c.em, 0, c.em, 0, c.edgePen(kind))
 			entries = append(entries, caption.Entry{Text: edgeNames[kind], Sample: []scene.Shape{sample}})
