@@ -152,6 +152,9 @@ func (t *teller) unchanged(stored *Step, time int, early bool) []Cause {
 	}
 	var last *miss
 	for _, m := range t.misses(t.coneOf(at(key, time), true), 0, time) {
+		if t.story.Violated.Holds && m.guard != nil && m.guard.Kind == datalog.Positive && t.sent[m.guard.Tuple.Relation] {
+			continue // the rule merely waits for another message
+		}
 		progress := m.time > stored.Time && !t.story.Violated.Holds
 		if (progress || (early || m.time > stored.Time) && t.overlooked(m.trigger)) && (last == nil || last.time <= stored.Time) {
 			last = m

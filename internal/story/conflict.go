@@ -107,7 +107,10 @@ func (t *teller) unfold(f eval.FactID, seen map[eval.FactID]bool) {
 	}
 	seen[f] = true
 	if !t.ofInvariant(f) {
-		if fact := t.run.Fact(f); !t.constant[fact.Relation] && fact.Relation != t.program.Now {
+		if fact := t.run.Fact(f); fact.Relation == t.program.Crash {
+			t.link(&t.story.Violated.Causes, Cause{Step: t.observedFailure(fact)})
+			t.story.Crashed = append(t.story.Crashed, fact.Args[1].Text())
+		} else if !t.constant[fact.Relation] && fact.Relation != t.program.Now {
 			t.claim(fact, true)
 		}
 		return

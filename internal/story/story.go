@@ -101,8 +101,9 @@ type Claim struct {
 // Story is the explanation of a violation.
 type Story struct {
 	Run      *eval.Run
-	Violated Claim   // the tuple of never that holds, or the required tuple that does not
-	Conflict []Claim // the tuples that together violate the invariant
+	Violated Claim    // the tuple of never that holds, or the required tuple that does not
+	Conflict []Claim  // the tuples that together violate the invariant
+	Crashed  []string // the nodes whose crash is part of the conflict
 	// Shortfall is the comparison of a count that the invariant fails, or nil.
 	Shortfall *Guard
 	Steps     []*Step         // sorted by time, kind and node

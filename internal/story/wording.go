@@ -251,6 +251,9 @@ func (w Wording) Violation() string {
 		}
 		claims = append(claims, text)
 	}
+	for _, node := range slices.Compact(slices.Sorted(slices.Values(w.Crashed))) {
+		claims = append(claims, w.Name(node)+w.Word("\u00a0crashes", "†"))
+	}
 	if w.Shortfall != nil {
 		claims = append(claims, w.Guard(w.Shortfall, ""))
 	}
