@@ -225,7 +225,7 @@ func (w Wording) fault(s *Step) string {
 		return w.Word(verb, "W ") + w.Tuple(s.Tuple, s.Node)
 	case failure.Declared, failure.Input:
 		return w.Word("fault ", "! ") + w.Tuple(s.Tuple, s.Node)
-	case failure.Omission, failure.Late, failure.Twice, failure.Lose, failure.Arrive:
+	case failure.Omission, failure.Late, failure.Twice, failure.Lose, failure.Arrive, failure.Hold:
 	}
 	return f.Rename(w.Name).String() + w.Word(" hits no message", "")
 }
