@@ -12,6 +12,7 @@ import (
 	"molly/failure"
 	"molly/internal/dev/causes"
 	"molly/internal/dev/tier"
+	"molly/internal/dev/volume"
 	"molly/verify"
 	"molly/verify/coverage"
 )
@@ -40,9 +41,15 @@ func TestLawInputs(t *testing.T)      { Inputs().Test(t, *firstSeed, *programs) 
 
 // Queues with parts under a fault limit are rare among the programs of the other tests.
 func TestLawsOfQueuedParts(t *testing.T) {
-	tier.Second(t, "repeats three laws")
-	for name, law := range map[string]Law{"monotonic": Monotonic(), "strategies": Strategies(), "tolerance": Tolerance()} {
-		law.share = 1
+	tier.Second(t, "repeats other laws")
+	laws := map[string]Law{"monotonic": Monotonic(), "strategies": Strategies()}
+	if !volume.Reduced() { // one table of such a program can take minutes
+		laws["tolerance"] = Tolerance()
+	}
+	for name, law := range laws {
+		if name != "tolerance" {
+			law.share = 1
+		}
 		t.Run(name, func(t *testing.T) { law.Requiring("parts", "fault limit").Test(t, *firstSeed, *programs) })
 	}
 }
