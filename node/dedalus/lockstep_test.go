@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"testing"
+	"testing/fstest"
 
 	"github.com/google/go-cmp/cmp"
 
@@ -143,4 +144,34 @@ func (r recorder) Check(w *node.World, e *node.Event) *node.Violation {
 
 func line(p *datalog.Program, f datalog.Fact) string {
 	return fmt.Sprintf("%s@%d", datalog.FormatTuple(p.Relations[f.Relation].Name, f.Args), f.Time)
+}
+
+// An invariant sees the stable and ghost tuples of a node that is down, as it does in a run.
+func TestDurableStateOfDownNode(t *testing.T) {
+	const source = `// molly: eot=6 eff=5 crashes=1 restarts=1 nodes=a,b
+stable persistent log, kv(N, V) key(N);
+persistent cache;
+ghost seen;
+log("a", 1)@1; kv("a", 1)@1; cache("a", 1)@1; up("b")@2..;
+seen(N) :- log(N, _);
+never("lost") :- up("b"), notin `
+	for tuple, violated := range map[string]bool{
+		`log("a", 1)`: false, `kv("a", 1)`: false, `seen("a")`: false, `cache("a", 1)`: true,
+	} {
+		p, err := molly.LoadFS(t.Context(), fstest.MapFS{"p.ded": {Data: []byte(source + tuple + ";")}}, "p.ded")
+		if err != nil {
+			t.Fatal(err)
+		}
+		q, err := p.Question(molly.Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		s, err := dedalus.System("p", q.Datalog(), q.Nodes, dedalus.Options{Until: q.Spec.EOT})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if d, bad := differs(t, s, q, failure.NewScenario(failure.OutageOf("a", 3, 5))); d != "" || bad != violated {
+			t.Errorf("%s: violated is %t\n%s", tuple, bad, d)
+		}
+	}
 }

@@ -34,6 +34,21 @@ func (n *Node) Time() int { return n.next.Time - 1 }
 // Holds is all that held at the node's last step, sorted. It must not be changed.
 func (n *Node) Holds() []datalog.Fact { return n.closed }
 
+// durable returns the facts that the node has put on stable storage.
+func (n *Node) durable() (list []datalog.Fact) {
+	p := n.target.program
+	for _, f := range n.next.Facts {
+		if n.Time() == 0 || f.Time != n.next.Time || !slices.Contains(p.Stable, f.Relation) {
+			continue
+		}
+		if r := p.Relations[f.Relation]; r.Purpose == datalog.StoredHelper {
+			f.Relation, _ = p.Lookup(r.For)
+		}
+		list = append(list, f)
+	}
+	return list
+}
+
 // tickPeriod is the default time between the steps of a node in a timed simulation.
 const tickPeriod = 10 * time.Millisecond
 

@@ -170,15 +170,18 @@ func (o *oracle) done(w *node.World) bool {
 func Of(w *node.World, i int) *Node { return w.Node(i).(*Node) }
 
 // observe applies the observer rules to the latest facts of all nodes that are up or have finished.
+// As in a run, the stable and ghost facts of a node remain visible while it is down.
 func (o *oracle) observe(w *node.World, time int, use func(facts []datalog.Fact)) {
 	var all []datalog.Fact
 	for i := range o.target.nodes {
 		n := Of(w, i)
 		all = append(all, n.past...)
-		if w.Status(i) != node.Up && (o.target.options.Until == 0 || n.Time() < o.target.options.Until) {
-			continue
+		facts := n.closed
+		finished := o.target.options.Until > 0 && n.Time() >= o.target.options.Until
+		if facts == nil || w.Status(i) != node.Up && !finished {
+			facts = n.durable()
 		}
-		for _, f := range n.closed {
+		for _, f := range facts {
 			f.Time = time
 			all = append(all, f)
 		}
