@@ -48,7 +48,8 @@ func (q *Question) against(ctx context.Context, sc Scenario, fix *Program) (*Aga
 		return result, nil, context.Cause(ctx)
 	}
 	result.Node, result.Time = d.Node, d.Time
-	result.On, result.Bug, result.Fix = told.Events(d.Triggers), told.Actions(d.Bug), d.Fixed.Actions(d.Fix)
+	buggy, repaired := story.Prose{Story: told}, story.Prose{Story: d.Fixed}
+	result.On, result.Bug, result.Fix = buggy.Events(d.Triggers), buggy.Actions(d.Bug), repaired.Actions(d.Instead())
 	return result, fixed, context.Cause(ctx)
 }
 

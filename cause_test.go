@@ -126,47 +126,47 @@ func TestCausesShowTheBug(t *testing.T) {
 	tier.Slow(t, "checks the whole library")
 	var sizes accountSizes
 	for name, patterns := range map[string][]string{
-		"flush":  {`input flush\("f"\); stores saved\("f"\)`, `cannot store data\("f"\) because saved\("f"\) holds`},
-		"remove": {`loses has\("a"\) because remove\("a"\) holds`},
+		"flush":  {`input flush\("f"\); stores saved\("f"\)`, `ignores entry\("f"\) from l because saved\("f"\) holds`},
+		"remove": {`input remove\("a"\); loses has\("a"\)`, `receives gone from a; keeps has\("b"\)`},
 		"redlock": {
-			`the message to x is lost, so x lacks key\("x", "p"`, `y  goes down .* having lost key\("y", "p"`,
-			`y  receives set from q; derives serving\("y"\).* sends ok\("q", "y"\)`,
+			`the message to x is lost, so x lacks key\("x", "p"`, `y  goes down .* loses its write of key\("y", "p"`,
+			`x  receives set from q;.* sends ok\("q", "x"\) to q; likewise y`,
 		},
-		"zab_sync":   {`time 5 +b .*\s.* sends ack\("a", "b", 1\)`, `so b lacks disk\("b", 1\)`},
+		"zab_sync":   {`time 5 +b .* sends ack\("a", "b", 1\)`, `loses its write of queue\("b"`, `still has disk\("b", 0\)`},
 		"stale_nack": {`stores length\("b", 1\), replacing length\("b", 2\)`},
 		"kip279":     {`cannot derive drops\("b", 1\) because I > C is false \(I = 1, C = 1\)`},
 		"deadlock": {
-			`cannot derive grants\("x", "b"\) because owner\("x", "a"\) holds`,
-			`cannot derive grants\("y", "a"\) because owner\("y", "b"\) holds`,
+			`ignores acquire\("x", "b"\) from b because owner\("x", "a"\) holds`,
+			`ignores acquire\("y", "a"\) from a because owner\("y", "b"\) holds`,
 		},
-		"gap":                        {`lost and never resent`, `has expects\("r", 1\);\s+cannot store expects\("r", 3\)`},
-		"pause":                      {`a  is paused`, `time 7  a  sends write\("s", 1\) to s`},
+		"gap":                        {`lost and never resent`, `ignores data\("r", 2\) from s because expects\("r", 2\) is missing`},
+		"pause":                      {`a  is paused`, `time 7  a  still has checked\("a", 1\); sends write\("s", 1\) to s`},
 		"unsynced":                   {`log\("f", 1\) is not synced`},
-		"delete":                     {`loses lock\("s", "a"\) because expire\("s"\) holds`},
-		"fault":                      {`fault corrupt\("a"\) occurs; stores value\("a", 0\)`, `(?s)receives report from a.* count<.*> >= 1 \(count = 1: a\)`},
-		"chord_join":                 {`b  loses knows\("b", "c"\)`},
+		"delete":                     {`deletes lock\("s", "a"\) because expire\("s"\) holds`},
+		"fault":                      {`fault corrupt\("a"\) occurs; stores value\("a", 0\)`, `receives report from a.* #report >= 1 \(#report = 1\)`},
+		"chord_join":                 {`stores knows\("b", "c"\)`, `crashes before its messages leave, so a lacks knows\("a", "b"\)`},
 		"deciding/tcc":               {`cannot derive settles\("stock", "cancel"\) because branch\("stock", "tried"\) is missing`},
-		"deciding/elr":               {`cannot derive leaves\("ctl", "a"\) because last\("ctl", "a"\) holds`, `candidate\("ctl", "a"\); derives elects`},
-		"deciding/swim":              {`time 10 +b +receives gossip from a.*\s+cannot store status\("b", "a", 0, 0\)`},
-		"deciding/zyzzyva":           {`receives status\("b", _, 2, "x", 0, "-"\) from a, b and c`, `slow\("b", 1, "y"\)`, `picks\("b", "y"\)`},
+		"deciding/elr":               {`deletes isr\("ctl", "c"\)`, `stores lead\("ctl", "a", 2\), replacing lead\("ctl", "none", 1\)`},
+		"deciding/swim":              {`stores status\("b", "a", 0, 2\)`, `cannot derive talks\("b", "a"\) because S < 2 is false`},
+		"deciding/zyzzyva":           {`chooses to send status\("b", "z", 0, "-", 1, "y"\)`, `receives status from z; sends order\(_, 3, "y"\)`},
 		"deciding/ibft_lock":         {`from a, c and d.*stores lock\("a", "a"\)`, `because lock\("a", "a"\) holds`},
-		"deciding/orswot":            {`cannot derive behind\("b"\)`, `keeps dot\("b", "a", 1\)`},
-		"deciding/observed_ts":       {`V <= T is false \(V = 5, T = 2\);\s+nor by another rule, because V <= L is false \(V = 5, L = 3\)`},
-		"deciding/apply_conf":        {`Not shown: \d+ messages`, `size\("c", 3\)`, `tally\("b", 3\), counting b, d and e`},
-		"deciding/lease_pause":       {`time 9  b .* renews\("b", "c"\)`},
-		"deciding/survives":          {`receives del from a; has shortcut\("b"\); derives keep\("b"\); keeps item\("b"\)`},
-		"deciding/second_guard":      {`limit\("b", 3\)`, `nor by another rule, because V <= L is false`},
-		"deciding/ghost_node":        {`time 2  b .*derives renews\("b", "c"\); records promised`},
+		"deciding/orswot":            {`receives their_vv from a; keeps dot\("b", "a", 1\)`},
+		"deciding/observed_ts":       {`V <= L is false \(V = 5, L = 3\), and V <= T is false \(V = 5, T = 2\)`},
+		"deciding/apply_conf":        {`Not shown: \d+ messages`, `still has applied\("c", 0\)`, `#votes = 2, #voter = 3`},
+		"deciding/lease_pause":       {`time 9  b  receives keepalive from c; receives revoke from a; records promised`},
+		"deciding/survives":          {`receives del from a; has shortcut\("b"\); keeps item\("b"\)`},
+		"deciding/second_guard":      {`limit\("b", 3\)`, `V <= L is false .*, and V <= T is false`},
+		"deciding/ghost_node":        {`time 2  b  receives keepalive from c; records promised`},
 		"deciding/busy_rounds":       {`Not shown: \d+ messages at times \d+ to \d+;`, `likewise c and d`, `receives vote from b, c and d`},
 		"deciding/tuple_order":       {`\(T, I\) >= \(U, J\) is false \(T = 2, I = 3, U = 2, J = 5\)`},
-		"deciding/heartbeat":         {`Not shown: \d messages at times \d to 7;`},
+		"deciding/heartbeat":         {`Not shown: 6 messages at times 1 to 6;`},
 		"deciding/two_posts":         {`fails: no got\(_, "hello"\)`},
-		"deciding/second_outage":     {`loses journal\("s", "x"\) because boot\("s"\) holds`},
-		"deciding/async_delay":       {`time 1  a  starts with publish\("a", 1\); sends entry.*\s+the message is delayed until time 3`},
+		"deciding/second_outage":     {`time 8 +s  deletes journal\("s", "x"\) because boot\("s"\) holds`},
+		"deciding/async_delay":       {`time 1  a  is given publish\("a", 1\); sends entry.*the message is delayed until time 3`},
 		"deciding/pause_before_send": {`time 3  a +has until\("a", 3\); prepares write\("disk", "a"\) to disk because T <= U`},
 		"deaf_candidate": {
-			`a  receives probe from c;.* cannot derive listens\("a"\) because candidate\("a", \d+\) holds`,
-			`cannot derive grants\("c", \d+, "a"\) because .* is false \(.*\), and this repeats every 3 rounds`,
+			`a  ignores probe\("a", "c", 2, 2\) from c because candidate\("a", 2\) holds`,
+			`cannot derive grants\("c", 2, _\) because L >= K is false`,
 		},
 	} {
 		if volume.Reduced() && slices.Contains([]string{"deciding/elr", "deciding/zyzzyva"}, name) {
@@ -192,6 +192,7 @@ func TestCausesOfFailedProgress(t *testing.T) {
 	for name, want := range map[string]string{
 		"bugs/cache_bug":             `receives invalidate("cache") from redis, which has no effect`,
 		"bugs/rejoin_bug":            `ignores refused("a", "c", 2, 1) from c because Prev > M is false`,
+		"bugs/stale_nack_bug":        `replacing length("b", 2)`,
 		"small/count_cause":          `the count of pod is 1 and must be exactly 2`,
 		"small/3-wrong-lost-message": `(also at times 2 and 3), so b lacks log("b", 2)`,
 		"small/clock_as_state":       `is given go("a"); stores until("a", 3)`,
@@ -201,16 +202,6 @@ func TestCausesOfFailedProgress(t *testing.T) {
 		}
 		if cause := explainProgram(t, files, name+".ded").cause; !strings.Contains(cause, want) {
 			t.Errorf("%s lacks %s:\n%s", name, want, cause)
-		}
-	}
-}
-
-// The invariant counts copies in a premise, and the bug is that one of them disappears.
-func TestConflictHasLostBinding(t *testing.T) {
-	cause := explainProgram(t, os.DirFS("examples/bugs"), "stale_nack_bug.ded").cause
-	for _, want := range []string{`replacing length("b", 2)`, `but no length("b", 2)`} {
-		if !strings.Contains(cause, want) {
-			t.Errorf("missing %s in\n%s", want, cause)
 		}
 	}
 }

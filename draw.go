@@ -32,10 +32,8 @@ type Picture struct {
 	Edits *view.Edits
 	// LDFI, if not nil, draws a lineage in the style of the LDFI paper.
 	LDFI *view.LDFIStyle
-	// Style selects how Draw draws the run. Rounds are the columns of a view.StateTable; by default
-	// it shows the rounds after the most important changes.
-	Style  view.RunStyle
-	Rounds []int
+	// Style selects how Draw draws the run.
+	Style view.RunStyle
 	// Against, if not nil, is a fixed program. The figure of a violation then marks the deciding
 	// step, if [Question.Against] finds one, and Difference compares with the run of the fix.
 	Against *Program
@@ -128,7 +126,7 @@ func (q *Question) subject(ctx context.Context, sc Scenario, p Picture) (s view.
 	if s.Run, err = q.Run(ctx, sc); err != nil {
 		return s, err
 	}
-	s.Style, s.Rounds = p.Style, p.Rounds
+	s.Style = p.Style
 	if p.Against != nil && len(s.Run.Violated) > 0 {
 		if _, s.Fixed, err = q.against(ctx, sc, p.Against); err != nil {
 			return s, err

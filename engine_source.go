@@ -35,7 +35,7 @@ import (
 //go:embed playground/engine/*[^s]t.go playground/wasm/*[^t].go history/*[^t].go
 //go:embed internal/front/render/*/*[^t].go internal/front/render/*/*[^s]t.go
 //go:embed internal/front/verification/*[^t].go internal/story/*[^t].go internal/story/*[^s]t.go
-//go:embed internal/story/against.go against.go viz/internal/figure/*[^s]t.go export/*/against.go
+//go:embed internal/story/against.go against.go viz/internal/*/*[^s]t.go export/*/against.go
 var engineSource embed.FS
 
 // EngineSource returns the source files from which package playground compiles its WebAssembly

@@ -17,6 +17,7 @@
 // The methods of [Question] are:
 //
 //	Verify                    find a minimal counterexample, or show that there is none
+//	Against                   replays a counterexample on a fixed program
 //	Summarized, Explained     give the cause of a counterexample, briefly or with its derivation
 //	Certify                   create a certificate, which CheckCertificate checks
 //	NotCovered                list the kinds of faults that the failure model leaves out

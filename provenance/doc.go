@@ -39,16 +39,10 @@
 //
 // # Summaries
 //
-// [Summarize] computes the causal slice of a violation from concrete runs alone. It starts from the
-// conflicting tuples and takes one derivation of each. It follows an absence if a fault or an input
-// causes it, which it finds by comparing the run with the run that lacks that fault or input. If a
-// required tuple stays absent, it adds the guards that block the tuple (summary_stall.go). It then
-// adds the choices and quorums (summary_decisions.go), the events that fail to change a tuple on
-// which the slice relies (summary_unchanged.go), and the messages without which the violation would
-// not occur (summary_complete.go).
-//
-// [Summary.Outline] selects the steps that fit on a slide, for [Summary.Cause]. It
-// counts every other message and state change in a [Fold].
+// [Summarize] lists the causal slice of a violation. Package internal/story selects its steps from
+// concrete runs, for the figures too, and summary_steps.go adds their rules and premises.
+// [Summary.Outline] describes as many of them as fit on a slide, for [Summary.Cause], and counts the
+// other messages and state changes in a [Fold].
 //
 // The package neither parses programs nor draws diagrams.
 //

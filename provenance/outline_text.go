@@ -32,7 +32,7 @@ func (s *Summary) Cause() string {
 	}
 	var b strings.Builder
 	outline := s.Outline(options)
-	moments := s.withRefusals(outline.Moments)
+	moments := outline.Moments
 	for i, m := range moments {
 		if !m.echo {
 			fmt.Fprintf(&b, "time %-*d  %-*s  %s%s\n", timeWidth, m.Time, nodeWidth, m.Node,
@@ -43,7 +43,7 @@ func (s *Summary) Cause() string {
 	if !s.Violated.Holds {
 		verdict += " fails"
 	}
-	if s.shortfall != "" || len(s.Conflict) != 1 || !s.Conflict[0].Equal(s.Violated.Fact) {
+	if s.shortfall() != "" || len(s.Conflict) != 1 || !s.Conflict[0].Equal(s.Violated.Fact) {
 		verdict += ": " + s.conflictText()
 	}
 	fmt.Fprintf(&b, "time %d  violation: %s\n", s.Violated.Time, verdict)

@@ -31,9 +31,13 @@ type Summary struct {
 	// Batches lists the rounds in which a FIFO link delivers messages sent at different times.
 	Batches []Batch
 
-	shortfall string           // the comparison of a count that the invariant fails
-	refusals  [][]story.Phrase // each ends with a refusal, after the steps that lead to it
+	selection                     // the figures present it too
+	index     map[*story.Step]int // into Steps
 }
+
+type selection = story.Carrier
+
+func (s *Summary) told() *story.Story { return story.Of(s) }
 
 // Claim states that a tuple holds in the run at a time, or that nothing matches a pattern.
 type Claim struct {
@@ -59,6 +63,8 @@ const (
 	StepDuplicated StepKind = "duplicated" // the rule sends the tuple, and it is duplicated
 	StepKept       StepKind = "kept"       // the rule fails to delete the tuple
 	StepHeld       StepKind = "held"       // the rule derives the message, but a pause begins before it leaves
+	StepOld        StepKind = "old"        // the node uses the tuple, which it stored long ago
+	StepIgnored    StepKind = "ignored"    // the tuple is a message that arrives and has no effect
 	StepFault      StepKind = "fault"      // a fault that is not on a message, such as a crash or an outage
 )
 
@@ -77,8 +83,7 @@ type Step struct {
 	Premises []string
 	// ReplacedBy is the new tuple with the key of an expired tuple.
 	ReplacedBy *datalog.Fact
-	// Replaces is the tuple that this step overwrites. It is nil if the new tuple merely increases
-	// a number, as a counter does.
+	// Replaces is the tuple that this step overwrites.
 	Replaces *datalog.Fact
 	// State is set if the tuple's relation is carried from round to round.
 	State bool
@@ -112,28 +117,7 @@ type Step struct {
 	// Votes are the messages that the step counts, as indices into Summary.Steps.
 	Votes []int
 
-	reads     []read   // the positive premises that hold
-	obstacles []Claim  // the failing atoms; for a crash, the tuples that the invariant now ignores
-	tests     []test   // the comparisons that hold; for a step that has obstacles, those that fail
-	counted   []string // the values that a count aggregate counts
-	ballots   []int    // the steps that store Votes
-	decides   bool     // it is a choice among options, or counts a quorum
-	fromEvent bool     // it reads a message or an input of its round, possibly through deductive rules
-	differs   bool     // the nearest run without the violation lacks its tuple
-	restated  bool     // another step describes the same tuple
-	indirect  bool     // it only keeps other steps from happening; see complete
-	repeat    int      // the number of nearer steps of the same rule at the same node
-	affected  bool     // removing one of the faults or inputs removes this step
-	final     bool     // the message is lost, and its sender never resends it although it has not crashed
-	setup     bool     // it only establishes the initial state
-	distance  float64  // a score from the causal distances to the conflict and to the faults; see rank
-}
-
-// read is a premise with the step that established it.
-type read struct {
-	datalog.Fact
-	from *event // the step that established it; set only while the slice is being built
-	step int    // an index into Summary.Steps, or -1 if the premise is constant configuration
+	told *story.Step // nil for a view, or an absence of the conflict
 }
 
 // Batch is two messages that were sent in order on a FIFO link and arrive in the same round,
@@ -155,77 +139,60 @@ type Change struct {
 }
 
 // Summarize explains the first of a run's violations, which are given as for [Violations]. It
-// returns nil if there is none. It costs about one concrete run per fault, at most 80 in all, and
+// returns nil if there is none. It costs about one concrete run per fault, at most 100 in all, and
 // needs no symbolic evaluation. The error is the context's.
 func Summarize(ctx context.Context, run *eval.Run, violated ...Goal) (*Summary, error) {
 	if len(violated) == 0 {
 		return nil, nil
 	}
-	goal := violated[0].Fact
-	s := newSlicer(ctx, run, goal.Time)
-	s.out.Violated = Claim{goal, s.has(goal)}
-	s.conflict(goal)
-	s.attributeFaults(goal)
-	s.explainStall()
-	s.explainDecisions()
-	s.complete(goal)
-	s.addStory()
+	told, err := story.Tell(ctx, run, violated[0].Fact)
+	if err != nil {
+		return nil, err
+	}
+	preventing, suffices := told.Complete()
+	s := &Summary{
+		Program: run.Program(), Violated: Claim{told.Violated.Fact, told.Violated.Holds},
+		Conflict: claims(told.Conflict), Invariant: ruleID(told.Invariant),
+		Insufficient: !suffices, Redundant: told.Redundant, Batches: batches(run), selection: story.Carry(told),
+	}
+	for _, crash := range told.Crashes {
+		s.Conflict = append(s.Conflict, Claim{crash, true})
+	}
+	if s.Conflict == nil { // only a count falls short
+		s.Conflict = []Claim{s.Violated}
+	}
 	if err := context.Cause(ctx); err != nil {
 		return nil, err
 	}
-	s.finish()
-	s.out.Batches = batches(run)
-	return s.out, nil
+	s.listSteps(slices.Concat(told.Steps, preventing))
+	return s, nil
 }
 
 // Changes lists the state changes that lead to the violation, most important first. A nil summary
 // has none.
 func (s *Summary) Changes() []Change {
-	if s == nil {
+	if s == nil || s.told() == nil {
 		return nil
 	}
-	steps := s.ranked()
 	var conflicting, others []Change
+	steps := s.told().Shown(s.told().MaxLevel())
+	slices.SortStableFunc(steps, func(a, b *story.Step) int { return a.Level - b.Level })
 	for _, step := range steps {
-		c := Change{Time: step.Tuple.Time, Tuple: step.Tuple, Conflicting: step.Conflicting}
-		for _, reader := range steps { // report a counter at the time of the step that reads it, not when it starts
-			for _, r := range reader.reads {
-				if r.step >= 0 && step.State && s.Steps[r.step].Rank == step.Rank && step.Rank > 0 && !covers(r.Fact, step.Tuple) {
-					c.Time, c.Tuple = r.Time, r.Fact
-				}
-			}
+		c := Change{
+			Node: locationOf(step.Tuple), Time: step.Tuple.Time, Tuple: step.Tuple,
+			Lost: step.Kind == story.Loss, Conflicting: step.Conflict,
 		}
-		// A transient tuple that also appears in the conflict is marked like a state change.
-		recurs := slices.ContainsFunc(s.Conflict, func(claim Claim) bool { return covers(claim.Fact, step.Tuple) })
-		switch {
-		case len(step.Erased) > 0:
-			c.Time, c.Tuple, c.Lost = step.Time, step.Erased[0], true
-		case step.Kind == StepBlocked, step.Kind == StepKept, step.Kind == StepHeld, step.Kind == StepDiscarded, step.Kind == StepMissing,
-			!step.Conflicting && ((!step.State || step.IsMessage()) && !recurs || len(step.Faults) > 0):
-			continue
-		case step.Kind == StepExpired:
-			c.Lost = true
-		}
-		if c.Lost { // the loss of a required tuple is part of the conflict
-			c.Conflicting = step.Kind == StepExpired && slices.ContainsFunc(s.Conflict, func(claim Claim) bool {
-				return !claim.Holds && covers(claim.Fact, c.Tuple)
-			})
-		}
-		c.Node = locationOf(c.Tuple)
-		if step.Node == "" {
-			continue
-		}
-		if c.Conflicting {
+		if step.IsChange() && step.Conflict {
 			conflicting = append(conflicting, c)
-		} else {
+		} else if step.IsChange() && !step.Aside {
 			others = append(others, c)
 		}
 	}
 	for _, claim := range s.Conflict {
-		lost := func(c Change) bool { return c.Lost && covers(claim.Fact, c.Tuple) }
-		if node := locationOf(claim.Fact); !claim.Holds && node != "" && !slices.ContainsFunc(conflicting, lost) {
-			conflicting = append(conflicting,
-				Change{Node: node, Time: claim.Time, Tuple: claim.Fact, Missing: true, Conflicting: true})
+		marked := func(c Change) bool { return c.Lost != claim.Holds && covers(claim.Fact, c.Tuple) }
+		if node := locationOf(claim.Fact); node != "" && !s.Program.BuiltIn(claim.Relation) && !slices.ContainsFunc(conflicting, marked) {
+			c := Change{Node: node, Time: claim.Time, Tuple: claim.Fact, Missing: !claim.Holds, Conflicting: true}
+			conflicting = append(conflicting, c)
 		}
 	}
 	return append(conflicting, others...)

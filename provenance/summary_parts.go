@@ -44,5 +44,13 @@ func (s *Summary) ranked() []Step {
 // AfterCrash reports whether a step is a message that its node would send had it not crashed in an
 // earlier round.
 func (s Step) AfterCrash() bool {
-	return s.Kind == StepLost && s.Faults[0].Kind == failure.Crash && s.Faults[0].Time < s.Time
+	return s.Kind == StepLost && s.Faults != nil && s.Faults[0].Kind == failure.Crash && s.Faults[0].Time < s.Time
+}
+
+// IsEvent reports whether a step is a message, a state change, an input or a fault. An outline
+// shows or counts every event. The other steps are initial state, absences, remarks, and tuples that
+// deductive rules compute from events.
+func (s Step) IsEvent() bool {
+	return s.told != nil && !s.told.IsRemark() && !s.View && !s.told.Initial() &&
+		(s.Kind != StepExpired || s.State)
 }

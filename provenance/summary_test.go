@@ -82,7 +82,7 @@ read("a")@24;
 never(N) :- read(N), name(N, _), notin data(N, _);`,
 		[]string{"a"}, failure.Spec{EOT: 24, EFF: 4, Crashes: 1, Restarts: 1},
 	}.violation(t, `never("a")`, failure.OutageOf("a", 2, 3))
-	wantText(t, g.Summary.Timeline(20), `restarts at 3 without data("a", 2) (not stable)`)
+	wantText(t, g.Summary.Timeline(20), `restarts at 3 without data("a", 2), data("a", 1) (not stable)`)
 	tree, _ := g.Reason().Brief(40, TextOptions{})
 	wantText(t, tree, `data("a", 2)@2 does not hold`, "a is down at 2")
 
@@ -91,8 +91,8 @@ never(N) :- read(N), name(N, _), notin data(N, _);`,
 		changes = append(changes, fmt.Sprintln(c.Node, c.Time, g.Summary.tuple(c.Tuple), c.Lost, c.Missing, c.Conflicting))
 	}
 	if want := []string{
-		"a 24 read(\"a\") false false true\n", "a 24 data(\"a\", _) false true true\n", "a 2 data(\"a\", 2) true false false\n",
-		"a 1 data(\"a\", 1) false false false\n",
+		"a 2 data(\"a\", 1) true false true\n", "a 24 read(\"a\") false false true\n",
+		"a 2 data(\"a\", 2) true false false\n",
 	}; !slices.Equal(changes, want) {
 		t.Errorf("changes are %q, want %q", changes, want)
 	}
@@ -143,7 +143,7 @@ never(K) :- acked(S, K, 2), notin kv(S, K, 2);`,
 			failure.OutageOf("s", 5, 6):    `without kv("s", "k", 2) (not stable)`,
 		} {
 			text := i.violation(t, `never("k")`, fault).Summary.Timeline(20)
-			wantText(t, text, want, `kv("s", "k", 2)`+timing+` :- set("s", "k", 2) [case.ded:5`)
+			wantText(t, text, want, `kv("s", "k", 2)`+timing+` `, `:- set("s", "k", 2) [case.ded:5`)
 			if strings.Contains(text, "kv.") {
 				t.Errorf("a generated name is visible:\n%s", text)
 			}
@@ -161,7 +161,7 @@ accept(S, T) :- write(S, T), high(S, H), T >= H, T > 0;
 high(S, ` + value + `)@next :- accept(S, T);
 never(S) :- accept(S, 1);`, []string{"s"}, failure.Spec{EOT: 6, EFF: 5, Crashes: 1, Restarts: 1},
 			}.violation(t, `never("s")`, failure.OutageOf("s", down, 5)).Summary.Timeline(20)
-			wantText(t, text, `without high("s", 2) (not stable)`, `high("s", 2)@next`, `1 >= 0 [case.ded:4]`)
+			wantText(t, text, `high("s", 2) (not stable)`, `high("s", 2)@next`, `1 >= 0 [case.ded:4]`)
 		}
 	}
 }
@@ -199,6 +199,6 @@ won(N) :- votes(N, K), K > 1;
 won(N)@next :- won(N);
 never(N) :- check(N), notin won(N);`, []string{"a", "b"}, failure.Spec{EOT: 4, EFF: 2},
 	}.violation(t, `never("b")@4`, failure.Omit("a", "b", 1)).Summary
-	wantText(t, s.Cause(), `cannot send vote("b", "a") because K > 5 is false (K = 1)`,
-		`derives votes("b", 1)`, `cannot derive won("b") because K > 1 is false (K = 1)`)
+	wantText(t, s.Cause(), `ignores retry("a", 1) because K > 5 is false (K = 1)`,
+		`cannot store won("b") because the count of vote is 1 and must be more than 1`)
 }

@@ -10,6 +10,7 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/numeral"
+	"molly/internal/story"
 )
 
 const (
@@ -43,7 +44,7 @@ func (s *Summary) conflictText() string {
 		}
 		if c.Holds {
 			present = append(present, text)
-		} else if s.shortfall == "" || !c.Equal(s.Violated.Fact) {
+		} else if s.shortfall() == "" || !c.Equal(s.Violated.Fact) {
 			absent = append(absent, "no "+text)
 		}
 	}
@@ -54,10 +55,18 @@ func (s *Summary) conflictText() string {
 			parts = append(parts, listOf(list, maxListed))
 		}
 	}
-	if s.shortfall != "" {
-		parts = append(parts, s.shortfall)
+	if s.shortfall() != "" {
+		parts = append(parts, s.shortfall())
 	}
 	return strings.Join(parts, ", but ")
+}
+
+// shortfall describes the comparison of a count that the invariant fails, or returns "".
+func (s *Summary) shortfall() string {
+	if s.told() == nil {
+		return ""
+	}
+	return story.Prose{Story: s.told()}.Shortage()
 }
 
 // Timeline prints one line for each step, with its premises and rule, then notes on redundant
@@ -192,13 +201,13 @@ func (t *timeline) describe(step Step) string {
 		text += " to " + locationOf(step.Tuple)
 	}
 	if step.Handles {
-		return "handles " + text + step.overtakes(t.tuple) + t.cite(step) + t.effects(step)
+		return "handles " + text + story.Prose{Story: t.told()}.Overtaken(step.told) + t.cite(step) + t.effects(step)
 	}
 	switch step.Kind {
 	case StepFact:
 		text = "fact " + text
 	case StepInput:
-		text = inputVerb(step) + " " + text
+		text = step.told.InputVerb() + " " + text
 	case StepMissing:
 		text = "no " + text
 	case StepDerived, StepSent, StepDiscarded:
@@ -220,9 +229,11 @@ func (t *timeline) describe(step Step) string {
 		text = "loses " + text
 		if step.ReplacedBy != nil {
 			text += ": replaced by " + t.tuple(*step.ReplacedBy)
+		} else if step.Rule != NoRuleID && step.told.Guard == nil {
+			text += ": deleted :- " + premises
 		} else if premises != "" {
 			text += ": needs " + premises
-		} else if step.Rule == NoRuleID {
+		} else if !step.State {
 			text += ": not persisted"
 		}
 	case StepBlocked:
@@ -231,6 +242,13 @@ func (t *timeline) describe(step Step) string {
 			verb = "cannot send "
 		}
 		text = verb + text + ": needs " + premises
+	case StepOld:
+		text = "still " + text
+	case StepIgnored:
+		text = "ignores " + text
+		if premises != "" {
+			text += ": needs " + premises
+		}
 	case StepKept:
 		text = "cannot delete " + text + ": needs " + premises
 	case StepHeld:
@@ -240,35 +258,9 @@ func (t *timeline) describe(step Step) string {
 	case StepDuplicated:
 		text += fmt.Sprintf(" arrives again at %d", step.Tuple.Time)
 	case StepLost:
-		text += " is lost" + lossDetail(step.Faults)
+		text += " is lost" + step.told.LossDetail()
 	}
 	return text + t.cite(step) + t.effects(step)
-}
-
-func lossDetail(faults []failure.Fault) string {
-	switch f := faults[0]; {
-	case f.Kind == failure.Crash:
-		return " in the crash"
-	case f.Kind == failure.Outage:
-		return " because " + f.Node + " is down"
-	case len(faults) == 1:
-		return ""
-	}
-	var times []int
-	for _, f := range faults[1:] {
-		times = append(times, f.Time)
-	}
-	return " (also at " + timeList(times) + ")"
-}
-
-func timeList(times []int) string {
-	if len(times) == 1 {
-		return fmt.Sprint("time ", times[0])
-	}
-	if len(times) == 2 {
-		return fmt.Sprint("times ", times[0], " and ", times[1])
-	}
-	return "times " + timeRanges(times, " to ")
 }
 
 func (t *timeline) describeFault(step Step) string {
@@ -318,11 +310,4 @@ func (t *timeline) effects(step Step) string {
 		}
 	}
 	return strings.Join(slices.Insert(parts, 0, ""), " ⇒ ")
-}
-
-func inputVerb(step Step) string {
-	if step.Input.IsChoice() {
-		return step.Input.ChoiceVerb()
-	}
-	return "input"
 }

@@ -30,7 +30,6 @@ type drawFlags struct {
 	lineage        lineageFlags
 	edits          editFlags
 	style          string
-	rounds         []int
 	against        againstFlag
 	stored         string // the name of a figure in the spec
 	figure         cli.FigureFlags
@@ -67,7 +66,7 @@ func (t *tool) newDrawCommand() (*cobra.Command, *drawFlags) {
 	styles := []string{"default", "steps", "lamport", "table", "ldfi"}
 	flagvalue.Among(c, &f.style, "style", "a step chart, a Lamport diagram, a state table, or a lineage as in the LDFI paper",
 		styles, styles...)
-	flags.IntSliceVar(&f.rounds, "rounds", nil, "with --style table, the `rounds` to show, such as 3,7,10")
+	flags.IntSliceVar(&f.edits.Rounds, "rounds", nil, "with --style table, the `rounds` to show, such as 3,7,10")
 	flagvalue.Complete(c, "rounds")
 	f.against.register(c)
 	f.show.register(c)
@@ -105,7 +104,7 @@ func (t *tool) draw(c *cobra.Command, f *drawFlags, files []string) error {
 	if err := f.edits.resolve(e); err != nil {
 		return err
 	}
-	for _, round := range f.rounds {
+	for _, round := range f.edits.Rounds {
 		if round < 1 || round > e.Spec.EOT {
 			return usageError("--rounds: time %d is outside the run, which lasts from 1 to %d", round, e.Spec.EOT)
 		}
@@ -168,7 +167,7 @@ func (f *drawFlags) check(c *cobra.Command) error {
 	f.lineage.ldfi = f.style == "ldfi"
 	ofRun := runStyles[f.style] != view.AutomaticStyle
 	switch {
-	case f.rounds != nil && f.style != "table":
+	case f.edits.Rounds != nil && f.style != "table":
 		return usageError("--rounds requires --style table")
 	case ofRun && f.lineage.goal != "" && !f.lineage.pair:
 		return usageError("--style %s cannot be combined with --lineage, unless --pair draws both", f.style)
@@ -236,7 +235,7 @@ func (f *drawFlags) smaller() string {
 func (f *drawFlags) options(c *cobra.Command) molly.Picture {
 	style, height := f.figure.Style(c), f.figure.Height.Points
 	how := molly.Picture{Difference: f.difference, Show: f.show.selection, Edits: &f.edits.Edits, AllMessages: f.only == "all"}
-	how.Style, how.Rounds, how.Against = runStyles[f.style], f.rounds, f.against.program
+	how.Style, how.Against = runStyles[f.style], f.against.program
 	if c.Flags().Changed("title") {
 		how.Title = &f.figure.Title
 	}

@@ -46,9 +46,9 @@ func ExampleVerdict() {
 	//     conflict: log("a", "hello"), but no log("b", "hello") [invariant.ded:15]
 	//
 	// Cause
-	//   time 1  a  starts with bcast("a", "hello"); stores log("a", "hello"); sends log("b", "hello") to b;
+	//   time 1  a  is given bcast("a", "hello"); stores log("a", "hello"); sends log("b", "hello") to b;
 	//                the message is lost and never resent, so b lacks log("b", "hello") at time 4
-	//   time 2  a  loses bcast("a", "hello"), which no rule keeps
+	//   time 2  a  loses bcast("a", "hello") because no rule persists it
 	//   time 4  violation: post("b", "hello") fails: log("a", "hello"), but no log("b", "hello")
 	//
 	// Execution

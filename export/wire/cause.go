@@ -26,7 +26,8 @@ type CauseTuple struct {
 
 // CauseStep is a state change, message or fault that contributes to a violation.
 type CauseStep struct {
-	// fact, input, derived, sent, expired, discarded, blocked, kept, missing, held, lost, delayed, duplicated or fault
+	// fact, input, derived, sent, expired, discarded, blocked, kept, missing, held, lost, delayed,
+	// duplicated, old, ignored or fault
 	Kind      string    `json:"kind"`
 	Node      string    `json:"node,omitempty"`       // the node at which it happens
 	Time      int       `json:"time"`                 // the time at which it happens

@@ -28,10 +28,14 @@ func (t *teller) lack(pattern datalog.Fact, depth int) []Cause {
 		return nil
 	}
 	r, since := &reads{}, 0
-	if f, held := t.lastHeld(pattern); held && t.isSource(relation) && (t.stored[relation] || depth == 0 && t.isView(relation)) {
+	fleeting := depth == 0 && (t.isView(relation) || !t.story.Violated.Holds)
+	if f, held := t.lastHeld(pattern); held && t.isSource(relation) && (t.stored[relation] || fleeting) {
 		since = t.run.Time(f)
 		if s := t.loss(f); s != nil && (t.stored[relation] || len(t.readsOf(s).causes) > 0) {
 			r.add(Cause{Step: s})
+		} else if s != nil && !t.story.Violated.Holds { // it holds for a moment, and no rule persists it
+			r.add(Cause{Step: t.include(s)})
+			t.link(&s.Causes, Cause{Step: t.gain(f)})
 		}
 		if t.story.Violated.Holds && r.causes != nil { // for safety, it does not matter why it stays away
 			return r.causes
@@ -151,12 +155,14 @@ func (t *teller) unchanged(stored *Step, time int, early bool) []Cause {
 		return nil
 	}
 	var last *miss
-	for _, m := range t.misses(t.coneOf(at(key, time), true), 0, time) {
+	for _, m := range t.misses(t.coneOf(at(stored.Tuple, time), true), 0, time) {
 		if t.story.Violated.Holds && m.guard != nil && m.guard.Kind == datalog.Positive && t.sent[m.guard.Tuple.Relation] {
 			continue // the rule merely waits for another message
 		}
 		progress := m.time > stored.Time && !t.story.Violated.Holds
-		if (progress || (early || m.time > stored.Time) && t.overlooked(m.trigger)) && (last == nil || last.time <= stored.Time) {
+		narrowly := m.time > stored.Time && m.trigger.selected && m.guard != nil && m.guard.Kind == datalog.Comparison
+		overlooked := (early || m.time > stored.Time) && t.overlooked(m.trigger)
+		if (progress || narrowly || overlooked) && (last == nil || last.time <= stored.Time) {
 			last = m
 		}
 	}
@@ -215,14 +221,12 @@ func (t *teller) unwritten(pattern datalog.Fact, since, depth int) (causes []Cau
 // deepen explains why a refusal goes on: the state that the refused message reflects stays as it
 // is, or a count stays too low.
 func (t *teller) deepen(refusal *Step, depth int) {
-	if t.story.Violated.Holds {
-		return
-	}
 	var causes []Cause
-	if g := refusal.Guard; g.Counted != datalog.NoRelation {
+	progress := !t.story.Violated.Holds
+	if g := refusal.Guard; g.Counted != datalog.NoRelation && (progress || depth == 0) {
 		causes = t.moreOf(g, depth+1)
 	}
-	if refusal.Trigger != nil {
+	if progress && refusal.Trigger != nil {
 		own := t.values(refusal.Trigger)
 		if c := t.supplier(refusal.Trigger, own, own); c != nil && c.Kind == Gain && !c.received && !t.isTick(c) {
 			c.essential = true
@@ -231,8 +235,13 @@ func (t *teller) deepen(refusal *Step, depth int) {
 			}
 		}
 	}
+	if g := refusal.Guard; progress && g.Kind == datalog.Negative {
+		for _, ending := range t.endings(at(g.Tuple, t.story.Violated.Time)) {
+			causes = append(causes, t.lack(ending, depth+1)...)
+		}
+	}
 	for _, c := range refusal.Causes {
-		if refusal.Trigger == nil && c.Kind == Gain {
+		if progress && refusal.Trigger == nil && c.Kind == Gain {
 			c.essential = true
 			causes = append(causes, t.unchanged(c.Step, t.run.EOT(), false)...)
 		}

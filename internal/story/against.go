@@ -16,6 +16,8 @@ type Decision struct {
 	// Bug and Fix are what only the violating run and only the fixed run do in that step. One of
 	// them may be empty.
 	Bug, Fix []*Step
+	// Refusal is the guard by which the fixed run does not take the step, if Fix is empty, or nil.
+	Refusal *Step
 	// Triggers are the messages and inputs of that round that the step reads in the violating run.
 	Triggers []*Step
 	// Fixed has the steps of the fixed run that correspond to the story's, or follow from Fix.
@@ -70,7 +72,41 @@ func (s *Story) Decide(ctx context.Context, fixed *eval.Run) *Decision {
 	}
 	d.Bug, d.Fix = only[0], only[1]
 	d.Triggers = c.triggers(tellers, d, end)
+	for _, step := range d.Bug {
+		if tuple := step.Tuple; len(d.Fix) == 0 && d.Refusal == nil && step.Kind != Loss {
+			tuple.Relation = c.relation[0][tuple.Relation]
+			d.Refusal = tellers[1].refusalOf(d.Node, d.Time, tuple)
+		}
+	}
 	return d
+}
+
+// refusalOf returns the guard that keeps a node from storing or sending a tuple in a round, or nil.
+func (t *teller) refusalOf(node string, time int, tuple datalog.Fact) *Step {
+	if tuple.Relation == datalog.NoRelation {
+		return nil
+	}
+	for _, rule := range t.writers(tuple.Relation) {
+		want := at(tuple, time)
+		if rule.Timing != datalog.Deductive {
+			want.Time++
+		}
+		for _, b := range t.failedAttempts([]*datalog.Rule{rule}, want) {
+			g := t.rootGuard(b, b.failed[0], 0)
+			if len(b.failed) == 1 && g != nil && !t.awaitsEvent(g) && t.location(b) == node && !t.derives(tuple, b) {
+				return &Step{Kind: Refusal, Node: node, Time: time, Tuple: tuple, Guard: g}
+			}
+		}
+	}
+	return nil
+}
+
+// Instead returns what the fixed program does in the deciding step, or why it does nothing.
+func (d *Decision) Instead() []*Step {
+	if d.Refusal != nil {
+		return []*Step{d.Refusal}
+	}
+	return d.Fix
 }
 
 // stepOn returns the message or change that a fact on a trail stands for, or nil.
@@ -99,7 +135,7 @@ func (c *comparison) hasTwin(tellers [2]*teller, side int, s *Step) bool {
 // twin returns the same message or change in the other run, or nil.
 func (c *comparison) twin(tellers [2]*teller, side int, s *Step) *Step {
 	other, tuple := tellers[1-side], s.Tuple
-	if s.Kind == Fault || s.Kind == Refusal || s.Kind == Still {
+	if s.Kind == Fault || s.IsRemark() {
 		return nil
 	}
 	tuple.Relation = c.relation[side][tuple.Relation]
@@ -207,7 +243,7 @@ func (t *teller) mirror(bug *teller, d *Decision) {
 		}
 	}
 	follows := map[*Step]bool{}
-	for _, s := range d.Fix {
+	for _, s := range d.Instead() {
 		t.includeAlone(s)
 		s.Marked, s.Level, follows[s] = true, Essential, true
 	}

@@ -197,6 +197,7 @@ func (h *history) possible(b binding) bool {
 		left, ok := eval.Compute(l.Left, b.vars)
 		identity := l.Op == datalog.Equal || l.Op == datalog.NotEqual
 		constant := l.Left.Kind == datalog.Constant || l.Right.Kind == datalog.Constant
-		return !ok || left.Type() == datalog.Text && (h.nodes[left.Text()] > 0 || identity && constant)
+		fixed := l.Left.Kind == datalog.Constant && l.Right.Kind == datalog.Constant
+		return !ok || fixed || h.wrongCase(b, i) || left.Type() == datalog.Text && (h.nodes[left.Text()] > 0 || identity && constant)
 	})
 }

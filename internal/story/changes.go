@@ -31,6 +31,7 @@ func (t *teller) gain(f eval.FactID) *Step {
 	}
 	s.basis = func() *reads { return t.expand(f) }
 	if b, ok := t.writing(f); ok && t.program.IsDefault(b.rule) {
+		s.defaulted = true
 		t.explainDefault(s)
 	} else if ok {
 		s.received = b.rule.Timing == datalog.Asynchronous
@@ -103,10 +104,28 @@ func (t *teller) changed(tuple datalog.Fact) (added, removed []datalog.Fact) {
 
 // replaced returns the only tuple that makes way for a new one, or nil.
 func (t *teller) replaced(tuple datalog.Fact) *datalog.Fact {
-	if added, removed := t.changed(tuple); len(added) == 1 && len(removed) == 1 && t.stored[tuple.Relation] {
+	added, removed := t.changed(tuple)
+	if len(added) == 1 && len(removed) == 1 && t.stored[tuple.Relation] && !t.hasBystander(tuple, removed[0]) {
 		return &removed[0]
 	}
 	return nil
+}
+
+// hasBystander reports whether a third tuple with the same key is as similar to a new tuple as the
+// removed one is. The relation is then a set, and the new tuple replaces nothing.
+func (t *teller) hasBystander(added, removed datalog.Fact) bool {
+	shared := func(args []datalog.Value) (n int) {
+		for i, v := range args {
+			if v == added.Args[i] {
+				n++
+			}
+		}
+		return n
+	}
+	return slices.ContainsFunc(t.find(t.keyPattern(added)), func(f eval.FactID) bool {
+		n := shared(t.run.Args(f))
+		return n < len(added.Args) && n >= shared(removed.Args)
+	})
 }
 
 // restart returns the outage that begins at a tuple's node and time, with the writes of its
@@ -140,13 +159,17 @@ func (t *teller) loss(f eval.FactID) *Step {
 	if !fresh {
 		return s
 	}
-	if outage := t.restart(gone); outage != nil {
+	// An outage erases a stable tuple only if it also loses the write.
+	if outage := t.restart(gone); outage != nil && (!t.stable[gone.Relation] || len(outage.causes) > 1) {
 		s.basis = func() *reads { return outage }
 		return s
 	}
 	b, kept := t.unkept(gone)
 	if kept {
 		s.Time = b.time
+		if failing := slices.IndexFunc(b.failed, func(i int) bool { return t.guard(b, i) != nil }); failing >= 0 {
+			s.Guard = t.guard(b, b.failed[failing])
+		}
 	} else if d := t.derive(f); d != nil && d.rule.Timing == datalog.Inductive {
 		s.Time--
 	}

@@ -12,12 +12,12 @@ import (
 func (t *teller) findConflict() {
 	violated := t.story.Violated
 	seen := map[eval.FactID]bool{}
-	switch violated.Relation {
-	case t.program.Never:
+	switch {
+	case violated.Relation == t.program.Never:
 		for _, f := range t.find(violated.Fact) {
 			t.unfold(f, seen)
 		}
-	case t.program.Post:
+	case violated.Relation == t.program.Post && !violated.Holds:
 		t.unfoldPost(violated.Fact, seen)
 	}
 	if t.story.Conflict == nil && t.story.Shortfall == nil {
@@ -53,6 +53,7 @@ func (t *teller) unfoldPost(post datalog.Fact, seen map[eval.FactID]bool) {
 	for _, p := range best.premises {
 		t.unfold(p, seen)
 	}
+	t.story.Invariant = best.rule
 	for _, i := range best.failed {
 		switch guard := t.guard(best, i); {
 		case guard != nil && guard.Counted != datalog.NoRelation:
@@ -94,10 +95,11 @@ func (t *teller) ofInvariant(f eval.FactID) bool {
 	case !t.observer[fact.Relation] || t.constant[fact.Relation]:
 		return false
 	}
-	remote := func(p eval.FactID) bool {
-		return !t.constant[t.run.Relation(p)] && t.run.Args(p)[0] != fact.Args[0]
+	here := d.rule.Head.Args[0].Term.Format(d.rule.Vars)
+	remote := func(l datalog.Literal) bool {
+		return l.Kind != datalog.Comparison && !t.constant[l.Atom.Relation] && l.Atom.Args[0].Format(d.rule.Vars) != here
 	}
-	return t.nodeOf(fact) == "" || slices.ContainsFunc(d.winners[0].premises, remote)
+	return t.nodeOf(fact) == "" || slices.ContainsFunc(d.rule.Body, remote)
 }
 
 // unfold adds a fact to the conflict or, if it is part of the invariant, its premises.
@@ -109,11 +111,14 @@ func (t *teller) unfold(f eval.FactID, seen map[eval.FactID]bool) {
 	if !t.ofInvariant(f) {
 		if fact := t.run.Fact(f); fact.Relation == t.program.Crash {
 			t.link(&t.story.Violated.Causes, Cause{Step: t.observedFailure(fact)})
-			t.story.Crashed = append(t.story.Crashed, fact.Args[1].Text())
+			t.story.Crashes = append(t.story.Crashes, fact)
 		} else if !t.constant[fact.Relation] && fact.Relation != t.program.Now {
 			t.claim(fact, true)
 		}
 		return
+	}
+	if rule := t.derive(f).rule; t.isSource(rule.Head.Relation) {
+		t.story.Invariant = rule
 	}
 	for _, b := range t.derive(f).winners {
 		for _, p := range b.premises {
@@ -151,12 +156,43 @@ func (t *teller) explainConflict() {
 		}
 	}
 	for i := range conflict {
-		if c := &conflict[i]; c.Holds && t.stored[c.Relation] && len(c.Causes) == 1 {
+		if c := &conflict[i]; c.Holds && t.stored[c.Relation] && !t.onlyGrows(c.Relation) && len(c.Causes) == 1 {
 			for _, cause := range t.unchanged(c.Causes[0].Step, c.Time, true) {
 				t.link(&c.Causes, cause)
 			}
 		}
 	}
+	for i := range conflict {
+		if c := &conflict[i]; c.Holds {
+			for _, stored := range t.read(t.find(c.Fact)[0]).causes {
+				t.link(&c.Causes, Cause{Step: t.survival(stored.Step, c.Time)})
+			}
+		}
+	}
+}
+
+// survival returns the remark that a message could have removed a stored tuple before some time,
+// but a rule that reads both keeps it. It returns nil if there is no such message.
+func (t *teller) survival(stored *Step, until int) *Step {
+	if stored.Kind != Gain || !t.stored[stored.Tuple.Relation] || t.isEvent(stored.Tuple.Relation) {
+		return nil
+	}
+	for time := stored.Tuple.Time; time < until; time++ {
+		for _, f := range t.find(at(stored.Tuple, time+1)) {
+			r := t.expand(f)
+			arrives := func(c Cause) bool { return c.Kind == Message && c.Arrives == time && !c.Absence }
+			i := slices.IndexFunc(r.causes, arrives)
+			if i < 0 || !slices.ContainsFunc(r.causes, func(c Cause) bool { return c.Step == stored }) {
+				continue
+			}
+			s, _ := t.step(Still, at(stored.Tuple, time))
+			s.Trigger, s.essential = r.causes[i].Step, true
+			s.Trigger.essential = true
+			s.basis = func() *reads { return r }
+			return s
+		}
+	}
+	return nil
 }
 
 func (t *teller) explainPresence(c *Claim) {
@@ -174,14 +210,35 @@ func (t *teller) explainPresence(c *Claim) {
 	if slices.ContainsFunc(counts, func(count datalog.Fact) bool { return !t.constant[count.Relation] }) {
 		s.Counts = counts
 	}
-	for _, cause := range s.Causes { // a tuple of no node belongs to the step that it records
-		if s.Node == "" && cause.Tuple.Time >= s.Time {
-			s.Node = cmp.Or(cause.To, cause.Node)
-		}
+	// A ghost, or a tuple of no node, belongs to the step that it records.
+	recorded := slices.IndexFunc(s.Causes, func(c Cause) bool { return c.Tuple.Time >= s.Time && c.Node != "" })
+	if recorded >= 0 && (s.Node == "" || t.program.Relations[c.Relation].Ghost) {
+		s.Node = cmp.Or(s.Causes[recorded].To, s.Causes[recorded].Node)
 	}
 	if s.Old != nil {
 		t.link(&s.Causes, Cause{Step: t.gain(t.find(*s.Old)[0]), weak: true})
 	}
+	if t.stored[c.Relation] {
+		return
+	}
+	for _, f := range t.readsOf(s).firings {
+		for _, pattern := range f.bindings[0].negated() {
+			t.link(&s.Causes, Cause{Step: t.nearMiss(pattern), Absence: true})
+		}
+	}
+}
+
+// nearMiss returns the refusal of a negated view that only one comparison keeps from holding, or nil.
+func (t *teller) nearMiss(pattern datalog.Fact) *Step {
+	if !t.isSource(pattern.Relation) || !t.isView(pattern.Relation) {
+		return nil
+	}
+	for _, b := range t.failedAttempts(t.rules[pattern.Relation], pattern) {
+		if g := t.guard(b, b.failed[0]); len(b.failed) == 1 && g != nil && g.Kind == datalog.Comparison && t.location(b) != "" {
+			return t.refusal(t.location(b), b.group(), g, nil)
+		}
+	}
+	return nil
 }
 
 // linkGain selects the step that stored the tuple which another step loses.

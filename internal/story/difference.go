@@ -2,6 +2,7 @@ package story
 
 import (
 	"slices"
+	"sync"
 
 	"molly/datalog"
 	"molly/eval"
@@ -127,16 +128,43 @@ func (c *comparison) prefers(a, b *trail) bool {
 
 // obstacles traces the literals of a binding that fail in the other run.
 func (c *comparison) obstacles(side int, b binding) (list []*trail) {
-	for _, p := range b.premises {
-		list = append(list, c.trace(side, p))
-	}
-	for _, pattern := range b.negated() {
-		found, _ := c.across(side, pattern)
-		for _, f := range found {
-			list = append(list, c.trace(1-side, f))
+	var decisive []*trail
+	premises, failing := b.premises, c.failing(side, b)
+	for i, l := range b.rule.Body {
+		var trails []*trail
+		if l.Kind == datalog.Positive {
+			trails, premises = []*trail{c.trace(side, premises[0])}, premises[1:]
+		} else if l.Kind == datalog.Negative && l.Atom.At <= b.time {
+			found, _ := c.across(side, b.atom(i))
+			for _, f := range found {
+				trails = append(trails, c.trace(1-side, f))
+			}
+		}
+		trails = slices.DeleteFunc(trails, func(t *trail) bool { return t == nil })
+		list = append(list, trails...)
+		if len(trails) > 0 && slices.Contains(failing(), i) {
+			decisive = append(decisive, trails...)
 		}
 	}
-	return list
+	if decisive == nil {
+		return list
+	}
+	return decisive
+}
+
+// failing returns the literals that fail in the other run's closest attempt at the same tuple. A
+// premise that only has another value there is not among them.
+func (c *comparison) failing(side int, b binding) func() []int {
+	return sync.OnceValue(func() []int {
+		other := c.sides[1-side]
+		if other.program != c.sides[side].program || b.rule.Aggregates() {
+			return nil
+		}
+		for _, attempt := range other.failedAttempts([]*datalog.Rule{b.rule}, b.head()) {
+			return attempt.failed
+		}
+		return nil
+	})
 }
 
 // traceGroup explains an aggregate that has another value because of a binding of the other run.
@@ -145,6 +173,30 @@ func (c *comparison) traceGroup(t *trail, d *derivation, consider func(*trail, b
 	for _, f := range others {
 		consider(c.trace(1-t.side, f), d.winners[0])
 	}
+}
+
+// effects lists the tuples of source relations on a trail, from its origin on. A difference that
+// lasts for several rounds is listed once.
+func (c *comparison) effects(start *trail) (list []Claim) {
+	for _, link := range slices.Backward(start.links()) {
+		h := c.sides[link.side]
+		fact := h.run.Fact(link.fact)
+		claim, last := Claim{Fact: fact, Holds: link.side == 0, Until: fact.Time}, len(list)-1
+		if last >= 0 && list[last].Holds == claim.Holds && covers(list[last].Fact, fact) {
+			list[last].Until = fact.Time
+		} else if h.isSource(fact.Relation) {
+			list = append(list, claim)
+		}
+	}
+	return list
+}
+
+// links lists a trail from its effect to its origin. A nil trail has none.
+func (t *trail) links() (list []*trail) {
+	for ; t != nil; t = t.next {
+		list = append(list, t)
+	}
+	return list
 }
 
 func (t *trail) end() *trail {

@@ -1,5 +1,6 @@
-// Package story selects the steps of a run that explain its violation. The step chart, the
-// lineage and the state table all present this one selection, and the cause text has its refusals.
+// Package story selects the steps of a run that explain its violation. The cause text, the step
+// chart, the lineage and the state table all present this one selection: [Prose] in sentences, and
+// [Wording] in labels.
 //
 // A [Step] is in the terms of the source program: a message, a change of stored state, an input, a
 // fault, or a remark about a step that did not happen. Views and helper relations are looked
@@ -10,8 +11,8 @@
 //   - A tuple that holds is explained by one derivation (reads.go).
 //   - An absent tuple is explained by the step that removed it, the tuple in its place, or the
 //     guard that refused a message (absence.go, refusal.go).
-//   - A fault or input that no derivation reads is connected to its effect by comparing the run
-//     with the run that lacks it (difference.go, faults.go).
+//   - A fault, or an input that no derivation reads, is connected to its effect by comparing the
+//     run with the run that lacks it (difference.go, faults.go).
 //
 // Each step then gets a level (levels.go), so that a figure can leave out the remote ones.
 // [Story.Against] uses the same comparison on a fixed program to find the deciding step.

@@ -14,23 +14,15 @@ const maxComparisons = 60
 func (t *teller) connectFaults() {
 	scenario, comparisons := t.run.Scenario, 0
 	for _, f := range t.run.Scenario {
-		if t.stepFor(f) != nil {
+		read := t.stepFor(f) != nil
+		if read && f.Kind == failure.Input {
 			continue
 		}
-		without := slices.DeleteFunc(slices.Clone(scenario), func(g failure.Fault) bool { return g == f })
 		comparisons++
-		if comparisons <= maxComparisons {
-			// A scenario that is not admissible, or exceeds a limit, leaves the effect unknown.
-			if other, err := t.run.Evaluator.Run(t.ctx, t.run.Spec, without); err == nil {
-				c := compare(t.history, newHistory(t.ctx, other, t.schema))
-				if start := c.ofViolation(t.story.Violated); start != nil {
-					t.connect(c, start, f, nil)
-					t.connectOld(c, f)
-				} else { // leaving it out from now on exposes the faults that it masks
-					scenario = without
-					t.story.Redundant = append(t.story.Redundant, f)
-				}
-			}
+		without := slices.DeleteFunc(slices.Clone(scenario), func(g failure.Fault) bool { return g == f })
+		if comparisons <= maxComparisons && !t.traceFault(f, without, read) {
+			scenario = without // leaving it out from now on exposes the faults that it masks
+			t.story.Redundant = append(t.story.Redundant, f)
 		}
 		if t.stepFor(f) == nil {
 			t.include(t.defaultStep(f))
@@ -38,8 +30,60 @@ func (t *teller) connectFaults() {
 	}
 	for _, s := range t.story.Steps {
 		erased := s.Kind == Loss && slices.ContainsFunc(s.Causes, func(c Cause) bool { return c.Kind == Fault })
+		if erased {
+			t.linkGain(s)
+		} else if t.isFinal(s) {
+			t.explainFinal(s)
+		}
 		s.essential = s.essential || s.Faults != nil || erased
 	}
+}
+
+// isFinal reports whether progress fails although the sender of a lost message could send it again.
+func (t *teller) isFinal(m *Step) bool {
+	violated, last := t.story.Violated, slices.Max(append([]int{m.Time}, m.Repeats...))
+	again := func(other *Step) bool {
+		return other.Time > last && other.Node == m.Node && covers(m.Tuple, other.Tuple)
+	}
+	absent := slices.ContainsFunc(t.story.Conflict, func(c Claim) bool { return !c.Holds })
+	return m.Kind == Message && m.Delivery.Lost && !violated.Holds && absent && last+1 < violated.Time &&
+		!t.crashedBefore(m.Node, violated.Time+1) && !slices.ContainsFunc(t.messages, again)
+}
+
+// explainFinal selects the end of an input for which a lost message is sent only once.
+func (t *teller) explainFinal(m *Step) {
+	for _, c := range m.Causes {
+		if c.Kind != Input || t.has(at(c.Tuple, m.Time+1)) {
+			continue
+		}
+		for _, f := range t.find(c.Tuple) {
+			if end := t.loss(f); end != nil && end.Kind == Loss && end.Time == m.Time+1 {
+				t.link(&t.story.Violated.Causes, Cause{Step: end, Absence: true})
+				t.link(&end.Causes, c)
+				end.essential = true
+			}
+		}
+	}
+}
+
+// traceFault finds the effects of a fault by a run without it, and connects the fault unless a
+// derivation reads it. It reports false if that run has the violation too.
+func (t *teller) traceFault(f failure.Fault, without failure.Scenario, read bool) bool {
+	other, err := t.run.Evaluator.Run(t.ctx, t.run.Spec, without)
+	if err != nil { // a scenario that is not admissible, or exceeds a limit, leaves the effect unknown
+		return true
+	}
+	c := compare(t.history, newHistory(t.ctx, other, t.schema))
+	start := c.ofViolation(t.story.Violated)
+	if start == nil {
+		return false
+	}
+	t.story.Effects[f] = c.effects(start)
+	if !read || f.Kind == failure.Outage { // a derivation may read the restart, but not what it erases
+		t.connect(c, start, f, nil)
+		t.connectOld(c, f)
+	}
+	return true
 }
 
 // stepFor returns a selected step that stands for a fault or input, or nil.
@@ -167,23 +211,55 @@ func (k *connection) passOther(link *trail, fact datalog.Fact) {
 		k.affected.essential = true
 	}
 	k.absence = true
+	waits := k.purpose(fact.Relation) == datalog.BacklogHelper
+	if tuple, _ := k.source(fact); waits && k.restart(tuple) != nil && !k.has(at(tuple, tuple.Time-1)) {
+		if waiting, ok := k.ownBinding(link.end()); ok && waiting.time == fact.Time-1 {
+			k.reach(k.discarded(tuple, waiting))
+		}
+	}
 	if !k.stored[fact.Relation] || k.crashedBefore(k.nodeOf(fact), fact.Time) {
 		return
 	}
 	var s *Step
 	if before := k.find(at(fact, fact.Time-1)); before != nil {
 		s = k.loss(before[0])
+	} else if write, ok := k.ownBinding(link.end()); ok && k.restart(fact) != nil && write.time == fact.Time-1 {
+		s = k.discarded(fact, write)
 	} else if _, removed := k.changed(fact); removed != nil && !k.sides[1].has(at(fact, fact.Time-1)) {
 		s = k.loss(k.find(removed[0])[0])
-	} else if outage := k.restart(fact); outage != nil && link.next == nil && link.binding.rule != nil {
-		s, _ = k.step(Loss, fact)
-		s.Discarded = true
-		s.basis = func() *reads { return outage }
 	}
 	if s != nil && (s.Discarded || !k.isTick(s)) {
 		k.reach(s)
 		s.essential = true
 	}
+}
+
+// ownBinding translates the binding at the end of a trail into the violating run, which has all its
+// premises.
+func (k *connection) ownBinding(end *trail) (binding, bool) {
+	b := end.binding
+	b.premises = nil
+	for _, p := range end.binding.premises {
+		found := k.find(k.sides[end.side].run.Fact(p))
+		if found == nil {
+			return b, false
+		}
+		b.premises = append(b.premises, found[0])
+	}
+	return b, b.rule != nil
+}
+
+// discarded returns the step for a write that an outage in the next round undoes.
+func (t *teller) discarded(fact datalog.Fact, write binding) *Step {
+	s, _ := t.step(Loss, fact)
+	s.Discarded = true
+	s.basis = func() *reads {
+		r := t.restart(fact)
+		t.readBinding(r, write)
+		t.noteFiring(r, write.head(), []binding{write})
+		return r
+	}
+	return s
 }
 
 // finish reaches the step of the fault. If a crash keeps a node from answering, it also selects the

@@ -1,6 +1,7 @@
 package story
 
 import (
+	"cmp"
 	"slices"
 
 	"molly/datalog"
@@ -13,16 +14,18 @@ type Guard struct {
 	// Tuple is the pattern that a Positive premise lacks, or the tuple that a Negative one finds.
 	Tuple datalog.Fact
 
-	// Of a Comparison: its operands as written and as computed.
+	// Of a Comparison: its sides as written and as computed. Only tuples have several values.
 	Op          datalog.CompareOp
 	Left, Right string
-	Values      [2]datalog.Value
+	Values      [2][]datalog.Value
 	// Counted is the source relation whose number of tuples the comparison tests, or NoRelation.
 	Counted datalog.RelID
 
-	attempt binding
-	literal int
-	counted datalog.Fact // the pattern of the counted tuples
+	attempt   binding
+	literal   int
+	counted   datalog.Fact  // the pattern of the counted tuples
+	variables []string      // of a Comparison, as in "V = 5"
+	operands  []eval.FactID // the premises that supply the variables
 }
 
 // guard describes a literal that fails. It returns nil if the compiler generated the literal.
@@ -70,26 +73,65 @@ func (t *teller) otherCount(b binding, literal int) *Guard {
 }
 
 func (t *teller) comparison(g *Guard, l *datalog.Literal) *Guard {
-	b := g.attempt
-	left, okLeft := eval.Compute(l.Left, b.vars)
-	right, okRight := eval.Compute(l.Right, b.vars)
-	if !okLeft || !okRight || !b.rule.Pos.IsValid() || b.rule.Generated() {
+	b, p := g.attempt, t.predicateOf(g.attempt.rule, *l)
+	values, known := p.sides(b)
+	if !known || !b.rule.Pos.IsValid() || b.rule.Generated() {
 		return nil
 	}
-	names := slices.Clone(b.rule.Vars)
-	name := func(v datalog.VarID) {
-		if counted, ok := t.countedBy(b, v); ok {
+	names, own := slices.Clone(p.rule.Vars), binding{rule: p.rule, time: b.time, vars: p.vars(b)}
+	for _, v := range p.variables() {
+		if counted, ok := t.countedBy(own, v); ok {
 			names[v] = "#" + t.program.SourceName(counted.Relation)
 			if g.Counted == datalog.NoRelation && !t.constant[counted.Relation] {
 				g.Counted, g.counted = counted.Relation, counted
 			}
 		}
+		g.variables = append(g.variables, names[v]+" = "+own.vars[v].String())
+		g.operands = append(g.operands, t.operands(b, p.rule.Vars[v])...)
 	}
-	l.Left.Variables(name)
-	l.Right.Variables(name)
-	g.Op, g.Values = l.Op, [2]datalog.Value{left, right}
-	g.Left, g.Right = l.Left.Format(names), l.Right.Format(names)
+	g.Op, g.Values = p.op, values
+	g.Left, g.Right = formatSide(p.left, names), formatSide(p.right, names)
 	return g
+}
+
+// operands returns the premises of a binding that have a variable as an argument.
+func (t *teller) operands(b binding, name string) (list []eval.FactID) {
+	v := datalog.VarID(slices.Index(b.rule.Vars, name))
+	for i, l := range b.rule.Body {
+		if l.Kind != datalog.Positive || !slices.ContainsFunc(l.Atom.Args, func(t datalog.Term) bool { return isVar(t, v) }) {
+			continue
+		}
+		for _, p := range b.premises {
+			if covers(b.atom(i), t.run.Fact(p)) {
+				list = append(list, p)
+			}
+		}
+	}
+	return list
+}
+
+// Order compares the sides of a comparison, and returns -1, 0 or 1.
+func (g *Guard) Order() int { return cmp.Compare(datalog.CompareTuples(g.Values[0], g.Values[1]), 0) }
+
+// isThreshold reports whether a guard compares a count with a constant.
+func (g *Guard) isThreshold() bool {
+	return g.Counted != datalog.NoRelation && g.Right == g.Values[1][0].String()
+}
+
+// alternatives returns the comparisons that keep other rules from deriving the same tuple from a
+// message or input of that round.
+func (t *teller) alternatives(g *Guard) (list []*Guard) {
+	seen := map[datalog.Position]bool{g.attempt.rule.Pos: true}
+	for _, b := range t.failedAttempts(t.rules[g.attempt.rule.Head.Relation], g.attempt.group()) {
+		if len(b.failed) > 1 || seen[b.rule.Pos] || b.time != g.attempt.time || !t.needsEvent(b.rule) {
+			continue
+		}
+		other := t.guard(b, b.failed[0])
+		if other != nil && other.Kind == datalog.Comparison && other.source() != g.source() {
+			list, seen[b.rule.Pos] = append(list, other), true
+		}
+	}
+	return list
 }
 
 // countedBy returns the pattern of the tuples whose number a variable holds.
@@ -153,15 +195,8 @@ func (t *teller) guardReads(g *Guard) *reads {
 			r.merge(t.read(other), Cause{})
 		}
 	case datalog.Comparison:
-		l := &g.attempt.rule.Body[g.literal]
-		compared := map[datalog.Value]bool{}
-		note := func(v datalog.VarID) { compared[g.attempt.vars[v]] = true }
-		l.Left.Variables(note)
-		l.Right.Variables(note)
-		for _, p := range g.attempt.premises {
-			if slices.ContainsFunc(t.run.Args(p)[1:], func(v datalog.Value) bool { return compared[v] }) {
-				r.merge(t.read(p), Cause{})
-			}
+		for _, p := range g.operands {
+			r.merge(t.read(p), Cause{})
 		}
 	}
 	return r

@@ -10,6 +10,7 @@ import (
 const (
 	oldAge    = 3 // the rounds after which a tuple that other nodes have moved past is old
 	maxState  = 3 // the relations that are shown besides those of the conflict
+	maxTurns  = 3 // the turns of a loop that a chain always shows
 	unreached = 1 << 20
 )
 
@@ -173,7 +174,9 @@ func (t *teller) chooseState() {
 // implied reports whether a change tells a reader nothing new.
 func (t *teller) implied(s *Step) bool {
 	return s.received || t.isTick(s) || t.program.Relations[s.Tuple.Relation].Ghost || t.isBallot(s) ||
-		slices.ContainsFunc(t.readsOf(s).causes, func(c Cause) bool { return c.Kind == Input && c.Time == s.Time && covers(c.Tuple, s.Tuple) })
+		slices.ContainsFunc(t.readsOf(s).causes, func(c Cause) bool {
+			return s.Kind == Gain && c.Kind == Input && c.Time == s.Time && covers(c.Tuple, s.Tuple)
+		})
 }
 
 // isBallot reports whether a change only records a message, with its sender, for a count.
@@ -190,6 +193,7 @@ func (t *teller) isBallot(s *Step) bool {
 func (t *teller) hideState() {
 	for _, s := range t.story.Steps {
 		if s.IsChange() {
+			s.ballot = t.isBallot(s)
 			shown := slices.Contains(t.story.State, s.Tuple.Relation) && !s.Initial() &&
 				(!t.implied(s) || s.essential && t.isTick(s))
 			s.Hidden = !shown && !s.Conflict || t.crashedBefore(s.Node, s.Time) && !s.Conflict
@@ -239,6 +243,27 @@ func (t *teller) assignLevels() {
 	for _, s := range t.story.Steps {
 		if s.Level == unreached {
 			s.Level = OnChain + 1
+		}
+	}
+	t.demoteLoops()
+}
+
+// demoteLoops makes the middle of a chain optional if the chain takes the same step many times.
+func (t *teller) demoteLoops() {
+	type use struct {
+		kind Kind
+		stream
+	}
+	times := map[use][]int{}
+	for _, s := range t.story.Steps {
+		if u := (use{s.Kind, streamOf(s)}); s.Level == OnChain && !slices.Contains(times[u], s.Time) {
+			times[u] = append(times[u], s.Time)
+		}
+	}
+	for _, s := range t.story.Steps {
+		list := times[use{s.Kind, streamOf(s)}]
+		if s.Level == OnChain && len(list) > maxTurns && slices.Min(list) < s.Time && s.Time < slices.Max(list) {
+			s.Level++
 		}
 	}
 }

@@ -96,6 +96,7 @@ func (t *teller) sending(s *Step, m eval.Message) *reads {
 	for _, b := range t.attempts(start, 0) {
 		if slices.Equal(b.head().Args, m.Tuple()) {
 			t.readBinding(r, b)
+			t.noteFiring(r, b.head(), []binding{b})
 			break
 		}
 	}
@@ -105,6 +106,15 @@ func (t *teller) sending(s *Step, m eval.Message) *reads {
 		}
 	}
 	return r
+}
+
+// preparing returns the step in which a node derives a message that a pause keeps from leaving.
+func (t *teller) preparing(held datalog.Fact, b binding, basis *reads) *reads {
+	tuple, _ := t.source(at(held, b.time))
+	s, _ := t.step(Prepare, tuple)
+	s.Node, s.To, s.essential = t.location(b), t.nodeOf(tuple), true
+	s.basis = func() *reads { return basis }
+	return &reads{causes: []Cause{{Step: s}}}
 }
 
 // delivery returns the message of an @async binding that arrives at a time, or nil.
@@ -142,13 +152,25 @@ func (t *teller) handling(tuple datalog.Fact, waiting *reads) *reads {
 		return waiting
 	}
 	s, _ := t.step(Handle, tuple)
-	s.Trigger = waiting.causes[i].Step
+	s.Trigger, s.Before = waiting.causes[i].Step, t.deferred(tuple)
 	s.basis = func() *reads { return &reads{causes: []Cause{{Step: s.Trigger}}} }
 	if chosen != nil {
 		s.Faults, s.essential = chosen.Faults, true
 		t.events[chosen.Faults[0]] = s
 	}
 	return &reads{causes: []Cause{{Step: s}}}
+}
+
+// deferred lists the messages that keep waiting while a node handles one.
+func (t *teller) deferred(handled datalog.Fact) (list []datalog.Fact) {
+	for _, q := range t.program.QueueOf(handled.Relation) {
+		for _, f := range t.run.At(q.Deferred, handled.Time) {
+			if tuple, _ := t.source(t.run.Fact(f)); tuple.Args[0] == handled.Args[0] {
+				list = append(list, tuple)
+			}
+		}
+	}
+	return list
 }
 
 func (s *schema) isPart(r datalog.RelID) bool {

@@ -1,145 +1,314 @@
 package story
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"molly/datalog"
+	"molly/failure"
 	"molly/internal/base/numeral"
 )
 
-// tuple writes a tuple or pattern as Dedalus text.
-func (s *Story) tuple(f datalog.Fact) string {
-	return datalog.FormatTuple(s.Run.Program().SourceName(f.Relation), f.Args)
+// Prose describes steps in sentences, for the cause text. [Wording] is its counterpart for figures.
+type Prose struct {
+	*Story
+	// Format, if not nil, writes a tuple in the text about a node. The default is Dedalus syntax.
+	Format func(f datalog.Fact, node string) string
+}
+
+func (p Prose) tuple(f datalog.Fact, node string) string {
+	if p.Format != nil {
+		return p.Format(f, node)
+	}
+	return datalog.FormatTuple(p.name(f.Relation), f.Args)
+}
+
+func (p Prose) name(r datalog.RelID) string { return p.Run.Program().SourceName(r) }
+
+func (p Prose) tuples(list []datalog.Fact, node string) string {
+	var texts []string
+	for _, f := range list {
+		texts = append(texts, p.tuple(f, node))
+	}
+	return numeral.And(texts)
 }
 
 // Events describes messages and inputs as their receiver sees them.
-func (s *Story) Events(steps []*Step) (list []string) {
-	for _, step := range steps {
-		if step.Kind == Message {
-			list = append(list, s.tuple(step.Tuple)+" from "+step.Node)
-		} else {
-			list = append(list, s.tuple(step.Tuple))
-		}
+func (p Prose) Events(steps []*Step) (list []string) {
+	for _, s := range steps {
+		list = append(list, p.event(s))
 	}
 	return list
+}
+
+func (p Prose) event(s *Step) string {
+	if s.Kind == Handle {
+		s = s.Trigger
+	}
+	if s.Kind == Message {
+		return p.tuple(s.Tuple, s.To) + " from " + s.Node
+	}
+	return p.tuple(s.Tuple, s.Node)
 }
 
 // Actions describes the messages and changes of a node in one round, with one verb phrase for each
 // broadcast or change.
-func (s *Story) Actions(steps []*Step) (list []string) {
-	for _, group := range (Wording{Story: s, AllColumns: true}).Groups(steps) {
-		if group[0].Kind == Message {
-			list = append(list, s.sends(group))
-			continue
-		}
-		for _, step := range group {
-			list = append(list, s.change(step))
-		}
+func (p Prose) Actions(steps []*Step) (list []string) {
+	for _, group := range p.broadcasts(steps) {
+		list = append(list, p.action(group))
 	}
 	return list
 }
 
-func (s *Story) sends(group []*Step) string {
-	var receivers []string
-	for _, m := range group {
-		receivers = append(receivers, m.To)
+// broadcasts groups the messages that differ only in their receivers. Any other step is alone.
+func (p Prose) broadcasts(steps []*Step) (groups [][]*Step) {
+	for _, s := range steps {
+		i := slices.IndexFunc(groups, func(g []*Step) bool {
+			return s.Kind == Message && g[0].Kind == Message && p.teller.samePayload(g[0], s)
+		})
+		if i < 0 {
+			groups = append(groups, []*Step{s})
+		} else {
+			groups[i] = append(groups[i], s)
+		}
 	}
-	tuple := group[0].Tuple
-	receivers = slices.Compact(receivers)
-	if len(receivers) > 1 {
-		tuple.Args = append([]datalog.Value{{}}, tuple.Args[1:]...)
-	}
-	return "sends " + s.tuple(tuple) + " to " + numeral.And(receivers)
+	return groups
 }
 
-func (s *Story) change(step *Step) string {
-	text, relation := s.tuple(step.Tuple), step.Tuple.Relation
-	erased := slices.ContainsFunc(step.Causes, func(c Cause) bool { return c.Kind == Fault })
+func receivers(messages []*Step) (nodes []string) {
+	for _, m := range messages {
+		if !slices.Contains(nodes, m.To) {
+			nodes = append(nodes, m.To)
+		}
+	}
+	return nodes
+}
+
+// action describes one of the [Prose.broadcasts].
+func (p Prose) action(group []*Step) string {
+	s := group[0]
+	switch s.Kind {
+	case Fault:
+		return p.fault(s)
+	case Input:
+		return s.InputVerb() + " " + p.tuple(s.Tuple, "")
+	case Handle:
+		return "handles " + p.event(s) + p.Overtaken(s)
+	case Still:
+		if s.Trigger != nil {
+			return "keeps " + p.tuple(s.Tuple, s.Node)
+		}
+		return "still has " + p.tuple(s.Tuple, s.Node)
+	case Prepare:
+		return "prepares " + p.tuple(s.Tuple, s.To) + " to " + s.To
+	case Refusal:
+		return p.refusal(s)
+	case Message:
+		tuple, to := s.Tuple, receivers(group)
+		if len(to) > 1 {
+			tuple.Args = append([]datalog.Value{{}}, tuple.Args[1:]...)
+		}
+		verb := "sends "
+		if !slices.ContainsFunc(group, func(m *Step) bool { return !m.isChosen() }) {
+			verb = "chooses to send "
+		}
+		return verb + p.tuple(tuple, s.To) + " to " + numeral.And(to)
+	default:
+		return p.change(s)
+	}
+}
+
+// isChosen reports whether a message stands for the input that makes its sender send it.
+func (s *Step) isChosen() bool {
+	return slices.ContainsFunc(s.Faults, func(f failure.Fault) bool { return f.Kind == failure.Input })
+}
+
+// InputVerb returns the word that introduces an Input.
+func (s *Step) InputVerb() string {
 	switch {
-	case step.Discarded:
+	case s.Faults == nil:
+		return "is given"
+	case s.Faults[0].IsChoice():
+		return s.Faults[0].ChoiceVerb()
+	}
+	return "input"
+}
+
+// maxOvertaken limits the waiting messages that a step names.
+const maxOvertaken = 2
+
+// Overtaken names the messages that keep waiting during a Handle, as in " before try(1)".
+func (p Prose) Overtaken(s *Step) string {
+	var names []string
+	for _, f := range s.Before[:min(len(s.Before), maxOvertaken)] {
+		if covers(f, s.Tuple) {
+			names = append(names, "an equal message")
+		} else {
+			names = append(names, p.tuple(f, s.Node))
+		}
+	}
+	if more := len(s.Before) - len(names); more > 0 {
+		names = append(names, numeral.Count(more, "other message"))
+	}
+	if names == nil {
+		return ""
+	}
+	return " before " + numeral.And(names)
+}
+
+// ErasedBy returns the outage that causes a Loss, or nil.
+func (s *Step) ErasedBy() *Step {
+	for _, c := range s.Causes {
+		if s.Kind == Loss && c.Kind == Fault && c.Faults[0].Kind == failure.Outage && c.Node == s.Node && c.Time == s.Time {
+			return c.Step
+		}
+	}
+	return nil
+}
+
+func (p Prose) change(s *Step) string {
+	text, relation := p.tuple(s.Tuple, s.Node), s.Tuple.Relation
+	premise, deleted := p.teller.deletedOn(s)
+	switch {
+	case deleted:
+		return "deletes " + text + " because " + p.tuple(premise, s.Node) + " holds"
+	case s.Discarded && !p.teller.stored[relation]:
+		return "loses the waiting " + text
+	case s.defaulted && s.Old != nil:
+		return "has the default " + text + " after deleting " + p.tuple(*s.Old, s.Node)
+	case s.defaulted:
+		return "has the default " + text
+	case s.Discarded:
 		return "loses its write of " + text
-	case step.Kind == Loss && (erased || !s.teller.stored[relation]):
+	case s.Kind == Loss && s.Guard != nil:
+		return "loses " + text + " because " + p.guard(s.Guard, s.Node)
+	case s.Kind == Loss && !p.teller.stored[relation] && p.teller.isEvent(relation):
+		return "loses " + text + " because no rule persists it"
+	case s.Kind == Loss:
 		return "loses " + text
-	case step.Kind == Loss:
-		return "drops " + text
-	case step.received, step.Initial():
+	case s.received, s.Initial() && p.teller.stored[relation]:
 		return "has " + text
-	case s.Run.Program().Relations[relation].Ghost:
+	case p.Run.Program().Relations[relation].Ghost:
 		return "records " + text
-	case !s.teller.stored[relation]:
+	case !p.teller.stored[relation]:
 		return "derives " + text
-	case step.Old != nil:
-		return "stores " + text + ", replacing " + s.tuple(*step.Old)
+	case s.Old != nil:
+		return "stores " + text + ", replacing " + p.tuple(*s.Old, s.Node)
 	}
 	return "stores " + text
 }
 
-// Phrase is a step in the words of the cause text.
-type Phrase struct {
-	Node          string
-	Time          int
-	Text, Subject string // Subject is the tuple that Text is about
-}
-
-// Refusals describes each refusal of a message, after the message and the change that it reflects.
-func (s *Story) Refusals() (list [][]Phrase) {
-	for _, refusal := range s.Steps {
-		if refusal.Kind != Refusal || refusal.Trigger == nil {
-			continue
-		}
-		var phrases []Phrase
-		add := func(step *Step, text string) {
-			phrases = append(phrases, Phrase{step.Node, step.Time, text, s.tuple(step.Tuple)})
-		}
-		message := cmp.Or(refusal.Trigger.Trigger, refusal.Trigger)
-		for _, c := range message.Causes {
-			if c.Kind == Gain && c.essential && !c.Hidden {
-				add(c.Step, s.change(c.Step))
-			}
-		}
-		add(message, s.sends([]*Step{message}))
-		add(refusal, s.refusal(refusal, message))
-		list = append(list, phrases)
+func (p Prose) fault(s *Step) string {
+	switch f := s.Faults[0]; {
+	case f.Kind == failure.Crash:
+		return "crashes"
+	case f.Kind == failure.Outage:
+		return fmt.Sprintf("goes down and restarts at time %d", f.Until)
+	case f.Kind == failure.Declared:
+		return "fault " + p.tuple(s.Tuple, "") + " occurs"
+	case f.Kind == failure.LostWrite: // its description can begin with the article a
+		return f.Describe()
+	default:
+		return strings.TrimPrefix(f.Describe(), s.Node+" ")
 	}
-	return list
 }
 
-func (s *Story) refusal(step, message *Step) string {
-	event := s.Events([]*Step{message})[0]
+// fate describes what a fault does to a message, or returns "".
+func (p Prose) fate(m *Step) string {
+	switch d := m.Delivery; {
+	case d.Lost && p.teller.isFinal(m):
+		return "lost" + m.LossDetail() + " and never resent"
+	case d.Lost:
+		return "lost" + m.LossDetail()
+	case d.Copy:
+		return fmt.Sprintf("delivered twice, again at time %d", m.Arrives)
+	case d.Time > m.Time+1:
+		return fmt.Sprintf("delayed until time %d", m.Arrives)
+	case m.Late():
+		return fmt.Sprintf("not read before time %d", m.Arrives)
+	}
+	return ""
+}
+
+// LossDetail returns the circumstances of a lost message, with a leading space, or "".
+func (s *Step) LossDetail() string {
+	switch f := s.Delivery.Taken; {
+	case f.Kind == failure.Crash:
+		return " in the crash"
+	case f.Kind == failure.Outage:
+		return " because " + f.Node + " is down"
+	case len(s.Repeats) == 1:
+		return fmt.Sprintf(" (also at time %d)", s.Repeats[0])
+	case len(s.Repeats) == 2:
+		return fmt.Sprintf(" (also at times %d and %d)", slices.Min(s.Repeats), slices.Max(s.Repeats))
+	case len(s.Repeats) > 2:
+		times := numeral.Ranges(slices.Sorted(slices.Values(s.Repeats)))
+		return " (also at times " + strings.ReplaceAll(times, "…", " to ") + ")"
+	}
+	return ""
+}
+
+func (p Prose) refusal(s *Step) string {
 	var text string
 	switch {
-	case step.Guard == nil:
-		text = "receives " + event + ", which has no effect"
-	case step.Ignored:
-		text = "ignores " + event + " because " + s.guard(step.Guard)
+	case s.Guard == nil && s.Trigger.Kind != Message:
+		text = p.tuple(s.Trigger.Tuple, s.Node) + " has no effect"
+	case s.Guard == nil:
+		text = "receives " + p.event(s.Trigger) + ", which has no effect"
+	case s.Ignored:
+		text = "ignores " + p.event(s.Trigger) + " because " + p.guard(s.Guard, s.Node)
 	default:
-		text = "cannot derive " + s.tuple(step.Tuple) + " on " + event + " because " + s.guard(step.Guard)
+		text = "cannot " + p.verb(s) + " " + p.tuple(s.Tuple, s.Node) + " because " + p.guard(s.Guard, s.Node)
 	}
-	if n := len(step.Repeats); n > 0 {
-		text += ", and " + numeral.Count(n, "more time")
+	for _, other := range s.Others {
+		text += ", and " + p.guard(other, s.Node)
+	}
+	if n := len(s.Repeats); n > 0 {
+		text += ", " + numeral.Count(n+1, "time") + " in all"
 	}
 	return text
 }
 
-func (s *Story) guard(g *Guard) string {
-	switch {
-	case g.Kind == datalog.Positive:
-		return s.tuple(g.Tuple) + " is missing"
-	case g.Kind == datalog.Negative:
-		return s.tuple(g.Tuple) + " holds"
-	case g.Counted != datalog.NoRelation && g.Right == g.Values[1].String() && g.Left == "#"+s.Run.Program().SourceName(g.Counted):
-		needed := [...]string{"exactly", "other than", "fewer than", "at most", "more than", "at least"}[g.Op]
-		return fmt.Sprintf("the count of %s is %v and must be %s %v", g.Left[1:], g.Values[0], needed, g.Values[1])
+func (p Prose) verb(refusal *Step) string {
+	switch rule := refusal.Guard.attempt.rule; {
+	case rule.Timing == datalog.Asynchronous:
+		return "send"
+	case p.teller.deletes(rule):
+		return "delete"
+	case p.teller.stored[refusal.Tuple.Relation]:
+		return "store"
 	}
-	return fmt.Sprintf("%s %v %s is false (the sides are %v and %v)", g.Left, g.Op, g.Right, g.Values[0], g.Values[1])
+	return "derive"
 }
 
-// DescribeShortfall describes [Story.Shortfall], or returns "".
-func (s *Story) DescribeShortfall() string {
-	if s.Shortfall == nil {
+// guard describes a premise that fails.
+func (p Prose) guard(g *Guard, node string) string {
+	switch {
+	case g.Kind == datalog.Positive:
+		return p.tuple(g.Tuple, node) + " is missing"
+	case g.Kind == datalog.Negative:
+		return p.tuple(g.Tuple, node) + " holds"
+	case g.isThreshold() && g.Left == "#"+p.name(g.Counted):
+		needed := [...]string{"exactly", "other than", "fewer than", "at most", "more than", "at least"}[g.Op]
+		return fmt.Sprintf("the count of %s is %v and must be %s %s", g.Left[1:], g.Values[0][0], needed, g.Right)
+	}
+	return g.source() + " is false" + g.values()
+}
+
+func (g *Guard) source() string { return g.Left + " " + g.Op.String() + " " + g.Right }
+
+func (g *Guard) values() string {
+	if g.variables == nil {
 		return ""
 	}
-	return s.guard(s.Shortfall)
+	return " (" + strings.Join(g.variables, ", ") + ")"
+}
+
+// Shortage describes [Story.Shortfall], or returns "".
+func (p Prose) Shortage() string {
+	if p.Shortfall == nil {
+		return ""
+	}
+	return p.guard(p.Shortfall, "")
 }

@@ -9,8 +9,9 @@ import (
 
 // reads is what a derivation depends on, with its views and helpers looked through.
 type reads struct {
-	causes []Cause
-	counts []datalog.Fact // the tuples of source relations that count
+	causes  []Cause
+	counts  []datalog.Fact // the tuples of source relations that count
+	firings []firing       // the rules of the source program that it passes through, premises first
 }
 
 func (r *reads) add(c Cause) {
@@ -34,6 +35,12 @@ func (r *reads) merge(other *reads, as Cause) {
 	for _, count := range other.counts {
 		if !as.weak && !as.Absence && !slices.ContainsFunc(r.counts, count.Equal) {
 			r.counts = append(r.counts, count)
+		}
+	}
+	for _, f := range other.firings {
+		known := slices.ContainsFunc(r.firings, func(known firing) bool { return known.tuple.Equal(f.tuple) })
+		if !as.weak && !known {
+			r.firings = append(r.firings, f)
 		}
 	}
 }
@@ -85,6 +92,12 @@ func (t *teller) expand(f eval.FactID) *reads {
 			one.causes = slices.DeleteFunc(one.causes, func(c Cause) bool { return c.Kind != Message && !c.received })
 		}
 		r.merge(one, Cause{weak: i >= len(d.winners)})
+	}
+	if d.rule.Timing != datalog.Asynchronous {
+		t.noteFiring(r, fact, d.winners)
+	}
+	if t.purpose(fact.Relation) == datalog.OutboxHelper && d.rule.Timing == datalog.Inductive && t.copied(d.rule) < 0 {
+		return t.preparing(fact, d.winners[0], r)
 	}
 	if !t.isSource(fact.Relation) {
 		return r

@@ -16,12 +16,18 @@ type cone struct {
 	writers  []*datalog.Rule
 	rules    []*datalog.Rule // the writers, and the rules of the views that they read
 	triggers []datalog.RelID // the messages and inputs that these rules read
+	needed   []datalog.Fact  // the patterns that these rules must derive for the pattern to hold
 	// passed marks the triggers whose last arrival got through, after the last fault.
 	passed map[datalog.RelID]bool
 }
 
-// coneOf returns the cone of a pattern. With removals set, it includes the rules that delete.
-func (t *teller) coneOf(pattern datalog.Fact, removals bool) *cone {
+// coneOf returns the cone of a pattern. With removals set, it is that of any change to a stored tuple:
+// its replacement, its deletion or the end of its persistence.
+func (t *teller) coneOf(tuple datalog.Fact, removals bool) *cone {
+	pattern := tuple
+	if removals {
+		pattern = t.keyPattern(tuple)
+	}
 	c := &cone{pattern: pattern, writers: t.writers(pattern.Relation), passed: map[datalog.RelID]bool{}}
 	for r, served := range t.served {
 		if removals && served == pattern.Relation && t.purpose(datalog.RelID(r)) == datalog.DeleteHelper {
@@ -32,8 +38,54 @@ func (t *teller) coneOf(pattern datalog.Fact, removals bool) *cone {
 		_, unifies := t.forHead(r, at(pattern, 2), false)
 		return !unifies
 	})
-	c.rules, c.triggers = t.below(c.writers, removals)
+	roots := slices.Clone(c.writers)
+	for _, r := range c.writers {
+		t.demand(c, r, at(pattern, 2))
+	}
+	for _, ending := range t.endings(at(tuple, 1)) {
+		if removals && t.isView(ending.Relation) {
+			roots, c.needed = append(roots, t.rules[ending.Relation]...), append(c.needed, ending)
+		}
+	}
+	c.rules, c.triggers = t.below(roots, removals)
 	return c
+}
+
+// endings returns the patterns that a rule which persists a tuple negates, at the tuple's time.
+func (t *teller) endings(tuple datalog.Fact) (list []datalog.Fact) {
+	for _, r := range t.rules[tuple.Relation] {
+		b, unifies := t.forHead(r, at(tuple, tuple.Time+1), false)
+		if unifies && r.Timing == datalog.Inductive && t.copied(r) >= 0 {
+			list = append(list, b.negated()...)
+		}
+	}
+	return slices.DeleteFunc(list, func(f datalog.Fact) bool { return !t.isSource(f.Relation) })
+}
+
+// demand adds what a rule must derive for a pattern to the needs of a cone, and so on for its views.
+func (t *teller) demand(c *cone, rule *datalog.Rule, pattern datalog.Fact) {
+	b, unifies := t.forHead(rule, pattern, true)
+	if !unifies {
+		return
+	}
+	c.needed = append(c.needed, b.head())
+	for i, l := range rule.Body {
+		if l.Kind != datalog.Positive || !t.isView(l.Atom.Relation) {
+			continue
+		}
+		if view := at(b.atom(i), 2); !slices.ContainsFunc(c.needed, func(f datalog.Fact) bool { return covers(f, view) }) {
+			c.needed = append(c.needed, view)
+			for _, r := range t.rules[view.Relation] {
+				t.demand(c, r, view)
+			}
+		}
+	}
+}
+
+func (c *cone) needs(head datalog.Fact) bool {
+	return slices.ContainsFunc(c.needed, func(f datalog.Fact) bool {
+		return f.Relation == head.Relation && agree(f.Args, head.Args)
+	})
 }
 
 // below returns some rules with those of the views that they read, and the events that all read.
@@ -76,6 +128,7 @@ type miss struct {
 	time    int
 	guard   *Guard // nil if a writer fires but changes nothing
 	head    datalog.Fact
+	refused datalog.Fact // the head of the rule that fails, which may be a view
 	repeats []int
 }
 
@@ -105,12 +158,16 @@ func (t *teller) misses(c *cone, since, until int) (list []*miss) {
 				c.passed[relation] = passes && time > quiet
 				if message := keyOf(at(t.run.Fact(f), 0)); passes {
 					passed[message] = true
-				} else if m != nil {
+				} else if m != nil && (t.sent[relation] || m.guard != nil && m.guard.Kind == datalog.Comparison) {
 					m.fact, m.time, m.trigger = f, time, t.triggerOf(f)
 					all = append(all, m)
 				}
 			}
 		}
+	}
+	aimed := func(m *miss) bool { return m.guard != nil && c.needs(m.refused) }
+	if slices.ContainsFunc(all, aimed) { // the others are attempts at other tuples of the relation
+		all = slices.DeleteFunc(all, func(m *miss) bool { return m.guard != nil && !aimed(m) })
 	}
 	for _, m := range all {
 		if passed[keyOf(at(t.run.Fact(m.fact), 0))] || t.repeatsCause(m, all) {
@@ -147,17 +204,18 @@ func (t *teller) arrivalsAt(c *cone, relation datalog.RelID, time int) (list []e
 		pattern.Args[0] = c.pattern.Args[0]
 	}
 	for _, f := range t.find(pattern) {
-		if t.sent[relation] && t.triggerOf(f) != nil && !t.crashedBefore(t.run.Args(f)[0].Text(), c.pattern.Time+1) {
+		if t.triggerOf(f) != nil && !t.crashedBefore(t.run.Args(f)[0].Text(), c.pattern.Time+1) {
 			list = append(list, f)
 		}
 	}
 	return list
 }
 
-// triggerOf returns the message, or its handling, that delivers a fact in the fact's round, or nil.
+// triggerOf returns the message, handling or input that delivers a fact in the fact's round, or nil.
 func (t *teller) triggerOf(f eval.FactID) *Step {
 	for _, c := range t.expand(f).causes {
-		current := c.Kind == Handle || c.Kind == Message && c.Arrives == t.run.Time(f)
+		current := c.Kind == Handle || c.Kind == Message && c.Arrives == t.run.Time(f) ||
+			c.Kind == Input && c.Time == t.run.Time(f)
 		if current && covers(c.Tuple, t.run.Fact(f)) { // not a contribution to an aggregate
 			return c.Step
 		}
@@ -196,11 +254,14 @@ func (t *teller) advance(c *cone, f eval.FactID, seen map[eval.FactID]bool) (fur
 		}
 	}
 	slices.SortStableFunc(refused, closerFirst)
+	if slices.ContainsFunc(refused, func(b binding) bool { return c.needs(b.head()) }) {
+		refused = slices.DeleteFunc(refused, func(b binding) bool { return !c.needs(b.head()) })
+	}
 	for _, b := range refused {
 		head, ok := t.source(b.group())
 		g := t.rootGuard(b, b.failed[0], 0)
 		if furthest == nil && ok && t.possible(b) && g != nil && !t.awaitsEvent(g) {
-			furthest = &miss{guard: g, head: head}
+			furthest = &miss{guard: g, head: head, refused: b.head()}
 		}
 	}
 	return furthest, false
@@ -303,6 +364,11 @@ func (t *teller) derives(head datalog.Fact, attempt binding) bool {
 	return t.has(head)
 }
 
+// waitsInTurn reports whether two nodes refuse because each holds another tuple, as in a deadlock.
+func waitsInTurn(a, b *Guard) bool {
+	return a.Kind == datalog.Negative && a.Tuple.Args[0] != b.Tuple.Args[0] && !slices.Equal(a.Tuple.Args[1:], b.Tuple.Args[1:])
+}
+
 // refusal selects a step for a guard, or for a message without effect if the guard is nil.
 func (t *teller) refusal(node string, head datalog.Fact, g *Guard, m *miss) *Step {
 	s := &Step{Kind: Refusal, Node: node, Tuple: head, Guard: g, essential: true}
@@ -312,11 +378,12 @@ func (t *teller) refusal(node string, head datalog.Fact, g *Guard, m *miss) *Ste
 		r.add(Cause{Step: m.trigger})
 	}
 	if g != nil {
-		s.Time = g.attempt.time
+		s.Time, s.Others = g.attempt.time, t.alternatives(g)
 		r.merge(t.guardReads(g), Cause{})
 	}
 	for _, known := range t.story.Steps {
-		if known.Kind == Refusal && (g != nil && known.Guard.key() == g.key() || m != nil && known.Trigger == m.trigger) {
+		if known.Kind == Refusal && (g != nil && known.Guard.key() == g.key() && !waitsInTurn(known.Guard, g) ||
+			m != nil && known.Trigger == m.trigger) {
 			return nil // one example of a guard is enough
 		}
 	}

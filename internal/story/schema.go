@@ -15,6 +15,7 @@ type schema struct {
 	// helper serves, or NoRelation.
 	served   []datalog.RelID
 	stored   []bool // a source relation that @next rules write, or a ghost
+	stable   []bool // a source relation that survives an outage
 	sent     []bool // a source relation that @async rules derive
 	input    []bool // a source relation with optional or timed facts
 	constant []bool // configuration: it does not change while a node is up
@@ -56,6 +57,12 @@ func newSchema(p *datalog.Program) *schema {
 	for _, in := range p.Inputs {
 		if choice := p.Relations[in.Relation].Choice; choice == nil || choice.Optional {
 			s.markInput(in.Relation)
+		}
+	}
+	s.stable = make([]bool, n)
+	for i, r := range p.Relations {
+		if served := s.served[i]; served != datalog.NoRelation && (r.Ghost || slices.Contains(p.Stable, datalog.RelID(i))) {
+			s.stable[served] = true
 		}
 	}
 	s.findConstants()
@@ -180,6 +187,13 @@ func (s *schema) writers(relation datalog.RelID) (list []*datalog.Rule) {
 		}
 	}
 	return list
+}
+
+// onlyGrows reports whether a rule keeps all tuples of a relation, so that no message can remove one.
+func (s *schema) onlyGrows(relation datalog.RelID) bool {
+	return slices.ContainsFunc(s.rules[relation], func(r *datalog.Rule) bool {
+		return r.Timing == datalog.Inductive && len(r.Body) == 1 && r.Body[0].Atom.Relation == relation && s.copied(r) == 0
+	})
 }
 
 // counted returns the relation whose tuples a column counts, or NoRelation.

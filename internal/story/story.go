@@ -18,7 +18,8 @@ const (
 	Fault   Kind = iota // a fault of a node; a fault of a link belongs to its Message
 	Input               // an optional input, a choice, or a fact for one time
 	Handle              // the node takes Tuple from its queue, after a wait or out of order
-	Still               // the node uses Tuple, which it stored long ago
+	Still               // the node uses Tuple, which it stored long ago, or keeps it on a Trigger
+	Prepare             // the node derives the message Tuple, and a pause begins before it leaves
 	Refusal             // Guard keeps the node from deriving Tuple, or Trigger has no effect
 	Loss                // Tuple held in the previous round, and no longer does
 	Gain                // Tuple did not hold in the previous round, and now does
@@ -44,9 +45,10 @@ type Step struct {
 
 	Old    *datalog.Fact  // of a Gain: the tuple that it replaces
 	Counts []datalog.Fact // of a conflicting Gain: the counts that its rule reads
+	Before []datalog.Fact // of a Handle: the messages that keep waiting
 
-	// Discarded is set for a Loss of a tuple that the node writes just before an outage, and that
-	// therefore never holds.
+	// Discarded is set for a Loss of a tuple that the node writes just before an outage, or that
+	// waits in its queue, and that therefore never holds.
 	Discarded bool
 
 	// Of a Message. Arrives is when the receiver can read it, which a pause postpones.
@@ -55,9 +57,11 @@ type Step struct {
 	Arrives  int
 
 	// Of a Refusal. Trigger is the message that is refused, if any. Ignored is set if it has no
-	// effect at all. Guard is nil if its rules fire but change nothing.
+	// effect at all. Guard is nil if its rules fire but change nothing. Others are the comparisons
+	// that fail in other rules for the tuple. A Loss has the Guard that fails to keep its tuple.
 	Trigger *Step
 	Guard   *Guard
+	Others  []*Guard
 	Ignored bool
 
 	// Repeats lists the later rounds in which a message is lost or refused in the same way.
@@ -79,6 +83,8 @@ type Step struct {
 	selected  bool
 	essential bool
 	received  bool  // a Gain that only stores a message of the same relation
+	defaulted bool  // a Gain of the default value of a keyed relation
+	ballot    bool  // a Gain that only records a message, with its sender, for a count
 	original  *Step // of a duplicate
 }
 
@@ -96,21 +102,26 @@ type Claim struct {
 	datalog.Fact
 	Holds  bool
 	Causes []Cause
+	Until  int // of an effect: the last time at which it matters
 }
 
 // Story is the explanation of a violation.
 type Story struct {
-	Run      *eval.Run
-	Violated Claim    // the tuple of never that holds, or the required tuple that does not
-	Conflict []Claim  // the tuples that together violate the invariant
-	Crashed  []string // the nodes whose crash is part of the conflict
+	Run       *eval.Run
+	Violated  Claim          // the tuple of never that holds, or the required tuple that does not
+	Conflict  []Claim        // the tuples that together violate the invariant
+	Invariant *datalog.Rule  // the rule that reads the conflict, or nil
+	Crashes   []datalog.Fact // the tuples of crash that are part of the conflict
 	// Shortfall is the comparison of a count that the invariant fails, or nil.
 	Shortfall *Guard
 	Steps     []*Step         // sorted by time, kind and node
 	State     []datalog.RelID // the relations whose changes are shown, most important first
 	// Redundant lists faults and inputs that can all be removed without ending the violation.
 	Redundant []failure.Fault
-	Decision  *Decision // set by [Story.Against]
+	// Effects has the causal chain from a fault or input to the violation. Each claim is true in
+	// this run, and false in the run without that fault.
+	Effects  map[failure.Fault][]Claim
+	Decision *Decision // set by [Story.Against]
 
 	teller *teller
 }
@@ -143,7 +154,7 @@ func newTeller(ctx context.Context, run *eval.Run) *teller {
 		inputs: map[tupleAt]*Step{}, steps: map[stepKey]*Step{},
 		collected: map[eval.FactID]*reads{}, asked: map[tupleAt]bool{}, ticks: map[*Step]bool{},
 	}
-	t.story = &Story{Run: run, teller: t}
+	t.story = &Story{Run: run, Effects: map[failure.Fault][]Claim{}, teller: t}
 	t.indexScenario()
 	t.indexMessages()
 	return t
@@ -268,6 +279,9 @@ func (s *Step) Late() bool { return s.Kind == Message && s.Arrives > s.Time+1 }
 // IsChange reports whether the step changes stored state or a conflicting tuple.
 func (s *Step) IsChange() bool { return s.Kind == Gain || s.Kind == Loss }
 
+// IsRemark reports whether the step explains why something does not change, or changes late.
+func (s *Step) IsRemark() bool { return s.Kind == Still || s.Kind == Prepare || s.Kind == Refusal }
+
 // Initial reports whether the step only gives a node its first state.
 func (s *Step) Initial() bool {
 	return s.Kind == Gain && s.Time == 1 && !slices.ContainsFunc(s.Causes, func(c Cause) bool {
@@ -293,3 +307,14 @@ func (s *Story) MaxLevel() int {
 	}
 	return level
 }
+
+// Carrier lets an exported type pass its story to other packages of this module, by embedding.
+type Carrier struct{ story *Story }
+
+// Carry wraps a story.
+func Carry(s *Story) Carrier { return Carrier{s} }
+
+func (c Carrier) carried() *Story { return c.story }
+
+// Of returns the story of a value that embeds a [Carrier], or nil.
+func Of(v interface{ carried() *Story }) *Story { return v.carried() }

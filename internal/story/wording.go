@@ -107,14 +107,25 @@ func (s *schema) namesSender(relation datalog.RelID, column int) bool {
 func (w Wording) Label(s *Step) string {
 	switch s.Kind {
 	case Message:
+		if s.isChosen() {
+			return "» " + w.Payload(s.Tuple)
+		}
 		return w.Payload(s.Tuple)
 	case Gain, Loss:
 		return w.Changes([]*Step{s})
+	case Prepare:
+		return w.Word("prepares ", "… ") + w.Payload(s.Tuple)
 	case Still:
+		if s.Trigger != nil {
+			return w.Word("keeps ", "") + w.Tuple(s.Tuple, s.Node)
+		}
 		return w.Word("still ", "") + w.Tuple(s.Tuple, s.Node)
 	case Handle:
 		return w.Word("handles ", "» ") + w.Payload(s.Tuple)
 	case Input:
+		if s.Faults != nil && w.Run.Program().QueueOf(s.Tuple.Relation) != nil && w.teller.sent[s.Tuple.Relation] {
+			return w.Word(s.InputVerb()+" ", "» ") + w.Payload(s.Tuple)
+		}
 		if s.Faults != nil && s.Faults[0].IsChoice() {
 			return w.Word(s.Faults[0].ChoiceVerb()+" ", "» ") + w.Tuple(s.Tuple, s.Node)
 		}
@@ -126,29 +137,47 @@ func (w Wording) Label(s *Step) string {
 	}
 }
 
-// longestArrow is the most characters of an old and a new value that are joined by an arrow.
-const longestArrow = 22
+// longestReplacement is the most characters for which an ordinary change shows the old values.
+const longestReplacement = 28
+
+// replacement writes a tuple with the old and the new value of each column that changes.
+func (w Wording) replacement(old, now datalog.Fact) string {
+	name := w.Relation(now.Relation)
+	if len(now.Args) == 2 {
+		return name + " " + w.value(old.Args[1]) + "→" + w.value(now.Args[1])
+	}
+	var columns []string
+	for i := 1; i < len(now.Args); i++ {
+		if old.Args[i] == now.Args[i] {
+			columns = append(columns, w.value(now.Args[i]))
+		} else {
+			columns = append(columns, w.value(old.Args[i])+"→"+w.value(now.Args[i]))
+		}
+	}
+	return name + "(" + strings.Join(columns, ", ") + ")"
+}
 
 // Changes writes the changes of one relation in one step of a node.
 func (w Wording) Changes(steps []*Step) string {
 	s := steps[0]
-	name, local := w.Relation(s.Tuple.Relation), s.Tuple.Args[0] == datalog.String(s.Node)
-	if len(steps) == 1 && s.Old != nil && local {
-		old, now := w.Values(s.Old.Args[1:]), w.Values(s.Tuple.Args[1:])
-		switch {
-		case len(s.Tuple.Args) == 2:
-			return name + " " + old + "→" + now
-		case len([]rune(old+now)) <= longestArrow && (s.Conflict || s.Marked || s.Level == Essential):
-			return name + " (" + old + ")→(" + now + ")"
+	if len(steps) == 1 && s.Old != nil && s.Tuple.Args[0] == datalog.String(s.Node) {
+		text := w.replacement(*s.Old, s.Tuple)
+		if len(s.Tuple.Args) == 2 || s.Marked || s.Conflict || s.Level <= OnChain && len([]rune(text)) <= longestReplacement {
+			return text
 		}
 	}
 	var parts []string
 	for _, s := range steps {
 		text := w.Tuple(s.Tuple, s.Node)
-		if s.Discarded {
-			text = w.Word("loses ", "−") + text
+		if s.Discarded && !w.teller.stored[s.Tuple.Relation] {
+			text = w.Word("loses the waiting ", "−") + w.Payload(s.Tuple)
+		} else if s.Discarded {
+			text = w.Word("loses the write of ", "−") + text
 		} else if s.Kind == Loss {
 			text = "−" + text
+			if slices.ContainsFunc(steps, func(g *Step) bool { return g.Kind == Gain && covers(g.Tuple, s.Tuple) }) {
+				text = w.Word("then ", "") + text
+			}
 		}
 		for i, count := range s.Counts {
 			text += [...]string{w.Word(" by ", " ← "), w.Word(" and ", ", ")}[min(i, 1)] + w.Tuple(count, s.Node)
@@ -186,14 +215,21 @@ func (w Wording) Guard(g *Guard, node string) string {
 	case datalog.Negative:
 		return w.Word("has ", "") + w.Tuple(g.Tuple, node)
 	default:
-		tight := strings.NewReplacer(" * ", "·", " + ", "+", " - ", "−").Replace
+		tight := strings.NewReplacer(" * ", "·", " + ", "+", " - ", "−", ", ", ",").Replace
 		needed := tight(g.Left) + " " + operators[g.Op] + " " + tight(g.Right)
-		found := w.value(g.Values[0]) + [...]string{" < ", " = ", " > "}[g.Values[0].Compare(g.Values[1])+1] + w.value(g.Values[1])
-		if g.Counted != datalog.NoRelation && g.Right == g.Values[1].String() && !w.Neutral {
-			return "needs " + needed + ", has " + w.value(g.Values[0])
+		found := w.side(g.Values[0]) + [...]string{" < ", " = ", " > "}[g.Order()+1] + w.side(g.Values[1])
+		if g.isThreshold() && !w.Neutral {
+			return "needs " + needed + ", has " + w.side(g.Values[0])
 		}
 		return w.Word("needs "+needed+", but "+found, "¬("+needed+"), "+found)
 	}
+}
+
+func (w Wording) side(values []datalog.Value) string {
+	if len(values) == 1 {
+		return w.value(values[0])
+	}
+	return "(" + w.Values(values) + ")"
 }
 
 func (w Wording) fault(s *Step) string {
@@ -251,8 +287,10 @@ func (w Wording) Violation() string {
 		}
 		claims = append(claims, text)
 	}
-	for _, node := range slices.Compact(slices.Sorted(slices.Values(w.Crashed))) {
-		claims = append(claims, w.Name(node)+w.Word("\u00a0crashes", "†"))
+	for _, crash := range w.Crashes {
+		if text := w.Name(crash.Args[1].Text()) + w.Word("\u00a0crashes", "†"); !slices.Contains(claims, text) {
+			claims = append(claims, text)
+		}
 	}
 	if w.Shortfall != nil {
 		claims = append(claims, w.Guard(w.Shortfall, ""))
@@ -262,6 +300,11 @@ func (w Wording) Violation() string {
 
 func (w Wording) claim(c Claim) (text string, nodes []string) {
 	node := w.teller.nodeOf(c.Fact)
+	for _, cause := range c.Causes {
+		if cause.Conflict && covers(c.Fact, cause.Tuple) && cause.Node != node {
+			node = "" // a ghost that another node's step records
+		}
+	}
 	if node != "" {
 		nodes = []string{w.Name(node)}
 	}
@@ -331,7 +374,7 @@ func (w Wording) Columns(steps []*Step) string {
 	}
 	for _, s := range steps {
 		if s.Kind != Fault && s.Kind != Refusal && w.teller.nodeOf(s.Tuple) != "" {
-			add(s.Tuple.Relation, s.Kind == Message || s.Kind == Handle)
+			add(s.Tuple.Relation, s.Kind == Message || s.Kind == Handle || s.Kind == Prepare)
 		}
 	}
 	for _, c := range w.Conflict {
@@ -393,10 +436,10 @@ var generatedName = lazy.Regexp(`^([XY]\d+|Other\d*|Any\d*)$`)
 func (w Wording) Instead() string {
 	d, fixed := w.Decision, w
 	fixed.Story = d.Fixed
-	if len(d.Fix) == 0 {
+	if len(d.Instead()) == 0 {
 		return w.Word("the fix skips this", "Δ ø")
 	}
-	return w.Word("the fix: ", "Δ ") + strings.Join(fixed.Lines(d.Fix), ", ")
+	return w.Word("the fix: ", "Δ ") + strings.Join(fixed.Lines(d.Instead()), ", ")
 }
 
 // Lines writes the steps of a node in one round, with one line for each broadcast and for the

@@ -2,7 +2,7 @@ package steps
 
 import (
 	"molly/viz"
-	"molly/viz/internal/figure"
+	"molly/viz/internal/chart"
 	"molly/viz/internal/formula"
 	"molly/viz/scene"
 )
@@ -11,5 +11,5 @@ import (
 // contain LaTeX math between dollar signs.
 func Chart(t viz.Trace, title string, style scene.Style) *scene.Scene {
 	var formulas formula.Table
-	return formulas.Resolve(figure.TraceChart(t, figure.Options{Style: style, Title: formulas.Embed(title)}))
+	return formulas.Resolve(chart.Trace(t, chart.Options{Style: style, Title: formulas.Embed(title)}))
 }

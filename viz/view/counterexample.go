@@ -27,6 +27,10 @@ const (
 
 // tell selects the steps to draw: those of the first violation, or all if there is none.
 func (s Subject) tell(ctx context.Context, e *editor) (told *story.Story, err error) {
+	unedited := s.Fixed == nil && s.Show == nil && !s.AllMessages && len(e.Hide)+len(e.Keep)+len(e.Mark) == 0
+	if unedited && s.known != nil && s.known.Summary != nil && story.Of(s.known.Summary) != nil {
+		return story.Of(s.known.Summary), nil
+	}
 	if len(s.Run.Violated) == 0 {
 		told, err = story.Whole(ctx, s.Run.Run)
 	} else if told, err = story.Tell(ctx, s.Run.Run, s.Run.Violated[0].Fact); err == nil && s.Fixed != nil {
@@ -59,7 +63,7 @@ func selectors(names []string) (list []story.Selector) {
 }
 
 func (s Subject) figureOptions(e *editor, style scene.Style, height float64) figure.Options {
-	o := figure.Options{Style: style, Height: height, Labels: e.Labels, Order: e.Order, Number: e.Number, Rounds: s.Rounds}
+	o := figure.Options{Style: style, Height: height, Labels: e.Labels, Order: e.Order, Number: e.Number, Rounds: e.Rounds}
 	if s.Authored { // otherwise the figure itself states the violation and the faults
 		o.Title = e.heading(s.Title)
 	}

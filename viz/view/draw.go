@@ -34,9 +34,9 @@ type Subject struct {
 	Difference bool
 	// AllMessages also draws a counterexample's retransmissions and irrelevant self-messages.
 	AllMessages bool
-	// Style selects how SpaceTime draws the run, and Rounds the columns of a StateTable.
-	Style  RunStyle
-	Rounds []int
+	// Style selects how SpaceTime draws the run.
+	Style RunStyle
+
 	// Fixed, if not nil, is the run of the same scenario on a fixed program, without a violation. The
 	// figures of a violation then mark the deciding step, and Difference draws both runs.
 	Fixed *verify.Judged

@@ -35,6 +35,9 @@ type Edits struct {
 	Mark []string
 	// Number numbers the steps of a counterexample, or only the marked ones if there are any.
 	Number bool
+	// Rounds are the columns of a [StateTable]. By default it shows the rounds after the most
+	// important changes.
+	Rounds []int
 }
 
 // Note is a remark about the step of a node in one round.

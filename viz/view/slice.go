@@ -35,7 +35,6 @@ func Slice(title string, s *provenance.Summary, moments, tuples int) viz.Graph {
 			g.Places = append(g.Places, m.Node)
 		}
 	}
-	addFolds(&g, outline)
 	goal := func(c provenance.Claim) viz.GraphNode {
 		n := viz.GraphNode{Label: format(c.Fact, ""), Title: s.Program.FormatFact(c.Fact), Time: s.Violated.Time, Absent: !c.Holds}
 		if n.Absent {
@@ -53,37 +52,8 @@ func Slice(title string, s *provenance.Summary, moments, tuples int) viz.Graph {
 		link(&n, outline.Conflict[i])
 		g.Nodes, root.Children = append(g.Nodes, n), append(root.Children, len(g.Nodes))
 	}
-	for i := range outline.Folds { // a fold can lead to the conflict without another box in between
-		fold := len(outline.Moments) + i
-		if !slices.ContainsFunc(g.Nodes, func(n viz.GraphNode) bool { return slices.Contains(n.Children, fold) }) {
-			root.Edges = append(append(root.Edges, make([]viz.EdgeKind, len(root.Children)-len(root.Edges))...), viz.IndirectEdge)
-			root.Children = append(root.Children, fold)
-		}
-	}
 	g.Nodes, g.Roots = append(g.Nodes, root), []int{len(g.Nodes)}
 	return g
-}
-
-// addFolds adds a box for each fold, after those of the moments. A fold can overlap the moments in
-// time, so only the edges that point to the past are drawn.
-func addFolds(g *viz.Graph, outline *provenance.Outline) {
-	for _, f := range outline.Folds {
-		n := viz.GraphNode{Kind: viz.Rule, Time: f.First, Until: f.Last, Label: f.Caption(), Title: f.Caption()}
-		link(&n, f.Links)
-		for i, kind := range n.Edges {
-			if kind == viz.StateEdge { // the fold is not one node's state
-				n.Edges[i] = viz.IndirectEdge
-			}
-		}
-		g.Nodes = append(g.Nodes, n)
-	}
-	for i, m := range outline.Moments {
-		for _, fold := range m.Folds {
-			if n := &g.Nodes[i]; outline.Folds[fold].First <= m.Time {
-				n.Children, n.Edges = append(n.Children, len(outline.Moments)+fold), append(n.Edges, viz.IndirectEdge)
-			}
-		}
-	}
 }
 
 func momentNode(m provenance.Moment) viz.GraphNode {

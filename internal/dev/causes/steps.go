@@ -52,6 +52,8 @@ func (c *checker) step(ctx context.Context, s *story.Step) string {
 		return c.change(s)
 	case story.Refusal:
 		return c.refusal(ctx, s)
+	case story.Prepare:
+		return c.prepared(s)
 	default:
 		return unless(s.Tuple.Args[0].Text() == s.Node && c.holds(at(s.Tuple, s.Time)), "the node lacks the tuple")
 	}
@@ -93,11 +95,31 @@ func (c *checker) message(s *story.Step) string {
 	return ""
 }
 
+// prepared checks that a message waits in its sender's outbox from the next round on.
+func (c *checker) prepared(s *story.Step) string {
+	p := c.Run.Program()
+	for id, r := range p.Relations {
+		if r.Purpose != datalog.OutboxHelper || p.SourceName(datalog.RelID(id)) != p.SourceName(s.Tuple.Relation) {
+			continue
+		}
+		added, _ := c.Run.Changes(datalog.RelID(id), s.Time+1)
+		for _, args := range added {
+			args := p.Payload(datalog.RelID(id), args)
+			if args[0].Text() == s.Node && slices.Equal(args[len(args)-len(s.Tuple.Args):], s.Tuple.Args) {
+				return ""
+			}
+		}
+	}
+	return "no pause holds the message"
+}
+
 func (c *checker) change(s *story.Step) string {
 	now, before := c.holds(s.Tuple), c.holds(at(s.Tuple, s.Tuple.Time-1))
 	_, down := c.Run.Scenario.OutageAt(s.Node, s.Time)
-	switch node := s.Tuple.Args[0].Text(); {
-	case s.Time != s.Tuple.Time && s.Time != s.Tuple.Time-1, slices.Contains(c.Run.Nodes(), node) && node != s.Node:
+	node := s.Tuple.Args[0].Text()
+	located := slices.Contains(c.Run.Nodes(), node) && !c.Run.Program().Relations[s.Tuple.Relation].Ghost
+	switch {
+	case s.Time != s.Tuple.Time && s.Time != s.Tuple.Time-1, located && node != s.Node:
 		return "it is misplaced"
 	case s.Discarded:
 		return unless(!now && !before && down, "no outage discards it")
@@ -113,7 +135,7 @@ func (c *checker) change(s *story.Step) string {
 
 func (c *checker) refusal(ctx context.Context, s *story.Step) string {
 	if g := s.Guard; g != nil {
-		fails := !g.Op.Holds(g.Values[0].Compare(g.Values[1]))
+		fails := !g.Op.Holds(datalog.CompareTuples(g.Values[0], g.Values[1]))
 		if g.Kind != datalog.Comparison {
 			fails = c.holds(g.Tuple) == (g.Kind == datalog.Negative) && g.Tuple.Time <= s.Time
 		}

@@ -201,7 +201,7 @@ func TestPartsInProofsAndCertificates(t *testing.T) {
 		if (err != nil) != misused {
 			k.Fatalf("the search finds an error: %t; the certificate: %v", misused, err)
 		}
-		r, err := prove.Prove(k.Context(), k.source.Datalog(), prove.Options{Spec: k.options.Spec, Nodes: nodes, MaxFacts: 2000})
+		r, err := prove.Prove(k.Context(), k.source.Datalog(), prove.Options{Spec: k.options.Spec, Nodes: nodes, MaxFacts: 20000})
 		_, aborts := errors.AsType[*verify.ProgramError](err)
 		_, tooLarge := errors.AsType[*eval.LimitError](err)
 		switch {

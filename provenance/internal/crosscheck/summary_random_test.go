@@ -3,7 +3,6 @@ package crosscheck_test
 import (
 	"fmt"
 	"math/rand/v2"
-	"reflect"
 	"regexp"
 	"slices"
 	"strconv"
@@ -46,7 +45,7 @@ func TestSummariesAreTrue(t *testing.T) {
 					t.Fatal(err)
 				}
 				errs := w.summaryErrors(t, run, s)
-				if again, _ := provenance.Summarize(t.Context(), run, goal); !reflect.DeepEqual(s, again) {
+				if again, _ := provenance.Summarize(t.Context(), run, goal); fullText(s) != fullText(again) {
 					errs = append(errs, "not deterministic")
 				}
 				if text := s.DescribeConflict() + "\n" + s.Timeline(12) + s.Cause(); len(errs) > 0 {
@@ -61,6 +60,14 @@ func TestSummariesAreTrue(t *testing.T) {
 	if len(kinds) < 11 {
 		t.Errorf("some kinds of steps never occurred: %v", kinds)
 	}
+}
+
+func fullText(s *provenance.Summary) string {
+	text := s.Cause() + s.Timeline(len(s.Steps)+10)
+	for _, step := range s.Steps {
+		text += fmt.Sprintln(step.Rank, step.Causes, step.Effects)
+	}
+	return text
 }
 
 func (w *world) summaryErrors(t *testing.T, run *eval.Run, s *provenance.Summary) (errs []string) {
@@ -108,7 +115,12 @@ func (w *world) summaryErrors(t *testing.T, run *eval.Run, s *provenance.Summary
 	placed := slices.Clone(s.Redundant)
 	for _, step := range s.Steps {
 		switch step.Kind {
-		case provenance.StepFact, provenance.StepInput, provenance.StepDerived, provenance.StepKept:
+		case provenance.StepInput:
+			if _, down := run.Scenario.OutageAt(step.Node, step.Time); !down {
+				expect("supplied", run, step.Tuple, true)
+			}
+		case provenance.StepFact, provenance.StepDerived, provenance.StepKept,
+			provenance.StepOld, provenance.StepIgnored:
 			expect("gained", run, step.Tuple, true)
 		case provenance.StepBlocked:
 			expect("blocked", run, step.Tuple, false)

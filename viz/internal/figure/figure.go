@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"molly/internal/story"
+	"molly/viz/internal/chart"
 	"molly/viz/scene"
 )
 
@@ -51,16 +52,8 @@ const (
 	tallestLineage = 110 * 72 / 25.4 / scene.Legible
 )
 
-// size returns the font size. A figure for a given width or height has the size of printed figures.
-func (o Options) size() float64 {
-	if o.Size <= 0 && (o.Width > 0 || o.Height > 0) {
-		return scene.Legible
-	}
-	return o.Points()
-}
-
-func (o Options) within(time int) bool {
-	return time >= o.Times[0] && (o.Times[1] == 0 || time <= o.Times[1])
+func (o Options) base() chart.Options {
+	return chart.Options{Style: o.Style, Title: o.Title, Height: o.Height, Times: o.Times, Number: o.Number}
 }
 
 // mostDetailed draws a story at the highest level that fits the height, or else with its chains.
@@ -68,12 +61,12 @@ func (o Options) within(time int) bool {
 func mostDetailed(s *story.Story, o Options, tallest float64, draw func([]*story.Step) (*scene.Scene, bool)) Figure {
 	limit := o.Height
 	if limit <= 0 {
-		limit = tallest * o.size()
+		limit = tallest * o.base().FontSize()
 	}
 	var best Figure
 	for level := story.OnChain; level <= s.MaxLevel() && (best.Scene == nil || !o.ChainsOnly); level++ {
 		steps := slices.DeleteFunc(s.Shown(level), func(step *story.Step) bool {
-			return !o.within(step.Time) && !(step.Late() && o.within(step.Arrives))
+			return !o.base().Within(step.Time) && !(step.Late() && o.base().Within(step.Arrives))
 		})
 		if best.Scene != nil && len(steps) == len(best.Steps) {
 			continue

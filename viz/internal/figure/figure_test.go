@@ -38,7 +38,7 @@ func TestChartsExplainAbsences(t *testing.T) {
 		"rejoin":    {"c@3 accepted(1,1) → a late @6", "a@11 ignores refused(2,1) ×15: needs Prev > M, but 1 = 1"},
 		"tcc":       {"stock@6 no settles(cancel): needs branch(tried)"},
 		"ibft_lock": {"a@7 no decided(b): needs #commit ≥ 3, has 2"},
-		"redlock":   {"y@3 loses key(p,4)"},
+		"redlock":   {"y@3 loses the write of key(p,4)"},
 		"kubelet":   {"api2@11 still pod(1,k1,running)", "etcd@4 event(2,k1,terminating) → api2 lost ×6"},
 		"epaxos":    {"A@10 had(4,2,v2) → p4", "C@10 had(4,3,v1) → p4"},
 	} {
@@ -55,7 +55,7 @@ func TestChartsExplainAbsences(t *testing.T) {
 
 func TestDecidingSteps(t *testing.T) {
 	for name, want := range map[string]string{
-		"cache":  "cache@6 [slot (empty,0)→(full,1)] []",
+		"cache":  "cache@6 [slot(empty→full, 0→1)] []",
 		"cdc":    "cdc@9 [cursor(1)] [cursor(0)]",
 		"epaxos": "C@10 [had(4,3,v1) → p4] [had(4,1,v1) → p4]",
 		"tcc":    "stock@6 [] [branch none→suspended]",
@@ -104,7 +104,7 @@ func TestSmallCases(t *testing.T) {
 		"1-unchanged-state":    "b@3 » tick; b@3 bad; Violation “old term”: bad at b",
 		"2-decisive-loss":      "a@1 » put; a@1 acked; a@2 crashes; a@2 mark(2) → b lost; b@5 led; b@6 still hw(0); b@6 cut; Violation “lost”: led at b, cut at b",
 		"3-wrong-lost-message": "a@1 append(2) → b lost ×3; b@5 vote → a; a@6 vote(b); Violation “votes with a short log”: vote(b) at a",
-		"4-fold":               "b@2 pong(1) → c; c@3 ping(3) → b; b@4 pong(3) → c",
+		"4-fold":               "b@2 pong(1) → c; c@3 ping(3) → b; b@20 pong(19) → c; c@21 ping(21) → b",
 		"5-delete-round":       "a@1 » ask; a@1 promised 0→2; a@3 » wipe; a@3 promised 2→0; a@5 » old; a@5 takes; Violation “breaks promise”: takes at a",
 		"6-queued-message":     "a@1 » go; a@1 req(1) → b; a@1 req(2) → b; b@2 done(1); b@3 handles req(2); b@3 done(2); Violation “both”: done(1) at b, done(2) at b",
 		"7-keep-twice":         "a@1 » go; a@1 update(a) → b; b@2 owner b→a; Violation of “mine”: no owner(b) at b",

@@ -86,7 +86,7 @@ func (c *canvas) graph(steps []*story.Step) []*vertex {
 	}
 	connect(root, c.words.Roots(), true)
 	for _, s := range steps {
-		connect(boxOf[s], s.Causes, s.Chain || s.Kind == story.Still || s.Kind == story.Refusal)
+		connect(boxOf[s], s.Causes, s.Chain || s.IsRemark())
 	}
 	slices.SortStableFunc(boxes, func(a, b *vertex) int { return b.time - a.time })
 	for _, v := range boxes {

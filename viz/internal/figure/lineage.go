@@ -10,6 +10,7 @@ import (
 	"molly/failure"
 	"molly/internal/story"
 	"molly/viz/internal/caption"
+	"molly/viz/internal/chart"
 	"molly/viz/layered"
 	"molly/viz/scene"
 )
@@ -25,7 +26,7 @@ func Lineage(s *story.Story, o Options) Figure {
 		least := math.Inf(1)
 		for _, perRow := range []float64{1, 2, 3} { // how many boxes of full width fit side by side
 			next, crossings := drawLineage(s, steps, o, perRow)
-			cost := next.H + o.size()*(2*perRow+4*float64(crossings))
+			cost := next.H + o.base().FontSize()*(2*perRow+4*float64(crossings))
 			if o.Width > 0 {
 				cost += 1000 * (next.W - o.Width)
 			}
@@ -42,34 +43,34 @@ func Lineage(s *story.Story, o Options) Figure {
 // card is a laid-out box.
 type card struct {
 	*vertex
-	name, round block
+	name, round chart.Block
 	rows        []row
 	inline      bool // the first row is beside the name
 	w, h        float64
 }
 
 type row struct {
-	block
+	chart.Block
 	fill scene.Colour
 }
 
 // drawLineage returns a picture and its number of edge crossings.
 func drawLineage(s *story.Story, steps []*story.Step, o Options, perRow float64) (*scene.Scene, int) {
 	c := newCanvas(s, o)
-	if c.width <= 0 {
-		c.width = 44 * c.em
+	if c.W <= 0 {
+		c.W = 44 * c.Em
 	}
 	boxes := c.graph(steps)
 	cards := make([]card, len(boxes))
 	for i := len(boxes) - 1; i >= 0; i-- { // the earliest step has the first number
-		cards[i] = c.card(boxes[i], (c.width-2*c.em)/perRow-c.em)
+		cards[i] = c.card(boxes[i], (c.W-2*c.Em)/perRow-c.Em)
 	}
 	edges, kinds := edgesOf(boxes)
 	layout := c.arrange(cards, edges, kinds)
 	if o.Width <= 0 {
-		c.width = math.Max(layout.W+c.em, 30*c.em)
+		c.W = math.Max(layout.W+c.Em, 30*c.Em)
 	}
-	c.width = math.Max(c.width, layout.W+0.3*c.em)
+	c.W = math.Max(c.W, layout.W+0.3*c.Em)
 	var items []scene.Item
 	for i, e := range edges {
 		items = append(items, c.edge(layout.Routes[i], e, kinds[i]))
@@ -77,9 +78,9 @@ func drawLineage(s *story.Story, steps []*story.Step, o Options, perRow float64)
 	for i, card := range cards {
 		items = append(items, c.paintCard(card, i, layout.Boxes[i]))
 	}
-	items = scene.Moved(items, (c.width-layout.W)/2, 0.2*c.em)
-	footer := []paragraph{{}, {"start", c.words.Start(c.nodesOf(steps)), c.soft}, c.columns(steps)}
-	picture := c.finish(items, layout.H+0.5*c.em, footer, c.edgeKey(kinds))
+	items = scene.Moved(items, (c.W-layout.W)/2, 0.2*c.Em)
+	footer := []chart.Paragraph{{}, {Class: "start", Text: c.words.Start(c.nodesOf(steps)), Colour: c.Soft}, c.columns(steps)}
+	picture := c.Finish(items, layout.H+0.5*c.Em, footer, c.edgeKey(kinds))
 	if o.Title == "" {
 		picture.Title = c.words.Violation()
 	}
@@ -101,63 +102,63 @@ const cardPad, rowGap = 0.32, 0.15
 
 func (c *canvas) card(v *vertex, width float64) card {
 	k := card{vertex: v}
-	room := width - 2*cardPad*c.em
+	room := width - 2*cardPad*c.Em
 	if v.nodes == nil {
-		k.rows = []row{{block: c.wrap(c.words.Violation(), true, c.bad, c.width-2*c.em, "")}}
+		k.rows = []row{{Block: c.Wrap(c.words.Violation(), true, c.Bad, c.W-2*c.Em, "")}}
 	} else {
 		var names []string
 		for _, n := range v.nodes {
 			names = append(names, c.words.Name(n))
 		}
-		k.name = c.wrap(strings.Join(names, ", "), true, c.ink, room-2*c.em, "")
-		k.round = c.wrap(fmt.Sprint("@", v.time), false, c.soft, room, "")
+		k.name = c.Wrap(strings.Join(names, ", "), true, c.Ink, room-2*c.Em, "")
+		k.round = c.Wrap(fmt.Sprint("@", v.time), false, c.Soft, room, "")
 	}
 	for _, group := range c.words.Groups(v.steps) {
 		k.rows = append(k.rows, c.row(group, room))
 	}
 	for _, note := range v.notes {
-		k.rows = append(k.rows, row{c.wrap(note, false, c.ink, room, ""), caption.NoteColour(c.Style)})
+		k.rows = append(k.rows, row{c.Wrap(note, false, c.Ink, room, ""), caption.NoteColour(c.Style)})
 	}
-	header := k.name.w + k.round.w + 0.7*c.em
-	k.inline = v.nodes == nil || len(k.name.lines) == 1 && len(k.rows[0].lines) == 1 && header+k.rows[0].w <= room
+	header := k.name.W + k.round.W + 0.7*c.Em
+	k.inline = v.nodes == nil || len(k.name.Lines) == 1 && len(k.rows[0].Lines) == 1 && header+k.rows[0].W <= room
 	if v.nodes != nil && k.inline {
-		k.w = header + k.rows[0].w
+		k.w = header + k.rows[0].W
 	} else if v.nodes != nil {
-		k.w, k.h = header, k.name.h+rowGap*c.em
+		k.w, k.h = header, k.name.H+rowGap*c.Em
 	}
 	for _, r := range k.rows {
-		k.w, k.h = math.Max(k.w, r.w), k.h+r.h+rowGap*c.em
+		k.w, k.h = math.Max(k.w, r.W), k.h+r.H+rowGap*c.Em
 	}
-	k.w, k.h = k.w+2*cardPad*c.em, k.h+0.25*c.em
+	k.w, k.h = k.w+2*cardPad*c.Em, k.h+0.25*c.Em
 	return k
 }
 
 func (c *canvas) row(group []*story.Step, width float64) row {
 	s := group[0]
-	colour, fill := c.ink, scene.Colour(0)
+	colour, fill := c.Ink, scene.Colour(0)
 	switch {
 	case s.Conflict, s.Kind == story.Fault, s.Kind == story.Message && c.words.Fate(s) != "":
-		colour = c.bad
+		colour = c.Bad
 	case s.Kind == story.Message:
-		colour = c.chain
-	case s.Kind == story.Still || s.Kind == story.Refusal:
-		fill = c.remark
+		colour = c.Chain
+	case s.IsRemark():
+		fill = c.Remark
 	}
 	if s.Marked {
-		fill = c.mark
+		fill = c.Mark
 	}
 	text := c.words.Line(group)
-	if s.Kind == story.Fault && absenceOf(s.Faults[0]) >= down && !c.Neutral {
+	if s.Kind == story.Fault && absenceOf(s.Faults[0]) >= chart.Down && !c.Neutral {
 		text += fmt.Sprint(" until @", s.Faults[0].Until)
 	}
-	return row{c.wrap(text, s.Conflict || s.Kind == story.Fault, colour, width, c.number(s.Marked)), fill}
+	return row{c.Wrap(text, s.Conflict || s.Kind == story.Fault, colour, width, c.NextNumber(s.Marked)), fill}
 }
 
 // arrange puts each box in the highest layer below its effects that has room for it. If the edges
 // that pass a layer make it too wide, it tries again with less room.
 func (c *canvas) arrange(cards []card, edges []layered.Edge, kinds []edgeKind) (layout *layered.Layout) {
-	gaps := layered.Gaps{Nodes: 0.8 * c.em, Edges: 0.6 * c.em, Layers: 1.2 * c.em, Width: c.width - 0.3*c.em}
-	for room := gaps.Width; room > 0 && (layout == nil || layout.W > gaps.Width+0.01); room -= c.width / 12 {
+	gaps := layered.Gaps{Nodes: 0.8 * c.Em, Edges: 0.6 * c.Em, Layers: 1.2 * c.Em, Width: c.W - 0.3*c.Em}
+	for room := gaps.Width; room > 0 && (layout == nil || layout.W > gaps.Width+0.01); room -= c.W / 12 {
 		nodes, used := make([]layered.Node, len(cards)), map[int]float64{}
 		done := make([]bool, len(cards))
 		var assign func(i int)
@@ -226,19 +227,19 @@ var edgeNames = [...]string{
 
 func (c *canvas) edgePen(kind edgeKind) scene.Pen {
 	return [...]scene.Pen{
-		indirectEdge: c.pen(c.rule, 0.55), absenceEdge: c.pen(c.bad, 0.8, 0.8, 1.4), stateEdge: c.pen(c.ink, 0.55),
-		messageEdge: c.pen(c.chain, 0.7, 2.4, 1.2), lateEdge: c.pen(c.bad, 1, 4, 1.2),
+		indirectEdge: c.Pen(c.Rule, 0.55), absenceEdge: c.Pen(c.Bad, 0.8, 0.8, 1.4), stateEdge: c.Pen(c.Ink, 0.55),
+		messageEdge: c.Pen(c.Chain, 0.7, 2.4, 1.2), lateEdge: c.Pen(c.Bad, 1, 4, 1.2),
 	}[kind]
 }
 
 func (c *canvas) edge(route scene.Path, e layered.Edge, kind edgeKind) scene.Item {
 	pen, points := c.edgePen(kind), route.Flat()
 	tip := points[0]
-	behind := points[max(1, slices.IndexFunc(points, func(p scene.Point) bool { return p.Distance(tip) > 0.5*c.em }))]
+	behind := points[max(1, slices.IndexFunc(points, func(p scene.Point) bool { return p.Distance(tip) > 0.5*c.Em }))]
 	from, to := strconv.Itoa(e.From), strconv.Itoa(e.To)
 	return scene.Item{
-		Class: "edge " + strings.Fields(edgeNames[kind])[0], Data: attributes("from", to, "to", from),
-		Shapes: []scene.Shape{reversed(route).Drawn(pen), scene.Arrowhead(behind, tip, 0.55*c.em).Filled(pen.Colour)},
+		Class: "edge " + strings.Fields(edgeNames[kind])[0], Data: chart.Attributes("from", to, "to", from),
+		Shapes: []scene.Shape{reversed(route).Drawn(pen), scene.Arrowhead(behind, tip, 0.55*c.Em).Filled(pen.Colour)},
 		Edge:   &scene.Edge{From: from, To: to, Route: route, Style: pen},
 	}
 }
@@ -256,7 +257,7 @@ func reversed(route scene.Path) scene.Path {
 func (c *canvas) edgeKey(kinds []edgeKind) (entries []caption.Entry) {
 	for _, kind := range []edgeKind{messageEdge, lateEdge, stateEdge, absenceEdge, indirectEdge} {
 		if slices.Contains(kinds, kind) {
-			sample := line(-c.em, 0, c.em, 0, c.edgePen(kind))
+			sample := chart.Line(-c.Em, 0, c.Em, 0, c.edgePen(kind))
 			entries = append(entries, caption.Entry{Text: edgeNames[kind], Sample: []scene.Shape{sample}})
 		}
 	}
@@ -280,51 +281,51 @@ func (c *canvas) goalOf(v *vertex) string {
 }
 
 func (c *canvas) paintCard(k card, id int, b scene.Box) scene.Item {
-	class, fill, frame := "step", scene.White, c.pen(c.rule, 0.5)
+	class, fill, frame := "step", scene.White, c.Pen(c.Rule, 0.5)
 	var faults []failure.Fault
 	for _, s := range slices.Concat(k.steps, k.equal) {
 		faults = append(faults, s.Faults...)
 		if s.IsChange() && fill == scene.White {
-			fill = c.state
+			fill = c.State
 		}
 		if s.Conflict {
-			fill = c.danger
+			fill = c.Danger
 		}
 	}
 	if slices.ContainsFunc(faults, func(f failure.Fault) bool { return f.Kind.IsFault() }) {
-		class, frame = "step cut", c.pen(c.bad, 0.7)
+		class, frame = "step cut", c.Pen(c.Bad, 0.7)
 	}
 	if k.nodes == nil {
-		class, fill, frame = "goal root", c.danger, c.pen(c.bad, 0.9)
+		class, fill, frame = "goal root", c.Danger, c.Pen(c.Bad, 0.9)
 	}
-	outline := scene.Rectangle(b, 0.2*c.em)
+	outline := scene.Rectangle(b, 0.2*c.Em)
 	shapes := []scene.Shape{outline.Filled(fill)}
-	left, y := b.X0+cardPad*c.em, b.Y0+0.2*c.em
+	left, y := b.X0+cardPad*c.Em, b.Y0+0.2*c.Em
 	x := left
 	if k.nodes != nil {
-		shapes = append(shapes, c.text(k.name, x, y)...)
-		shapes = append(shapes, c.text(k.round, x+k.name.w+0.2*c.em, y)...)
-		x += k.name.w + k.round.w + 0.7*c.em
+		shapes = append(shapes, c.Text(k.name, x, y)...)
+		shapes = append(shapes, c.Text(k.round, x+k.name.W+0.2*c.Em, y)...)
+		x += k.name.W + k.round.W + 0.7*c.Em
 		if !k.inline {
-			x, y = left, y+k.name.h+rowGap*c.em
+			x, y = left, y+k.name.H+rowGap*c.Em
 		}
 	}
-	lines := slices.Clone(k.name.lines)
+	lines := slices.Clone(k.name.Lines)
 	for _, r := range k.rows {
 		if r.fill != 0 {
-			shapes = append(shapes, scene.Rectangle(box(x-0.15*c.em, y-0.05*c.em, r.w+0.3*c.em, r.h+0.1*c.em), 0).Filled(r.fill))
+			shapes = append(shapes, scene.Rectangle(chart.Box(x-0.15*c.Em, y-0.05*c.Em, r.W+0.3*c.Em, r.H+0.1*c.Em), 0).Filled(r.fill))
 		}
-		shapes = append(shapes, c.text(r.block, x, y)...)
-		lines = append(lines, strings.Join(r.lines, " "))
-		x, y = left, y+r.h+rowGap*c.em
+		shapes = append(shapes, c.Text(r.Block, x, y)...)
+		lines = append(lines, strings.Join(r.Lines, " "))
+		x, y = left, y+r.H+rowGap*c.Em
 	}
 	label := strings.Join(lines, "\n")
-	data := attributes("id", strconv.Itoa(id), "label", c.goalOf(k.vertex), "time", strconv.Itoa(k.time))
+	data := chart.Attributes("id", strconv.Itoa(id), "label", c.goalOf(k.vertex), "time", strconv.Itoa(k.time))
 	if k.nodes != nil {
-		data = append(data, attributes("node", c.words.Name(k.nodes[0]))...)
+		data = append(data, chart.Attributes("node", c.words.Name(k.nodes[0]))...)
 	}
 	if faults != nil {
-		data = append(data, attributes("faults", failure.Names(faults))...)
+		data = append(data, chart.Attributes("faults", failure.Names(faults))...)
 	}
 	return scene.Item{
 		Class: class, Title: label, Data: data, Shapes: append(shapes, outline.Drawn(frame)),

@@ -8,6 +8,7 @@ import (
 	"molly/datalog"
 	"molly/internal/story"
 	"molly/viz/internal/caption"
+	"molly/viz/internal/chart"
 	"molly/viz/scene"
 )
 
@@ -71,7 +72,7 @@ func (t *table) chooseRounds(changes []*story.Step) []int {
 	slices.SortStableFunc(changes, func(a, b *story.Step) int { return a.Level - b.Level })
 	var candidates []int
 	for _, s := range t.words.Shown(story.Essential) {
-		if s.Kind == story.Still || s.Kind == story.Refusal {
+		if s.IsRemark() {
 			candidates = append(candidates, s.Time)
 		}
 	}
@@ -84,7 +85,7 @@ func (t *table) chooseRounds(changes []*story.Step) []int {
 				return max(time-other, other-time) < distance || t.snapshot(other) == t.snapshot(time)
 			}
 			more := append(slices.Clone(rounds), time)
-			if time < last && t.within(time) && len(rounds) < maxRounds && t.snapshot(time) != t.snapshot(0) &&
+			if time < last && t.Within(time) && len(rounds) < maxRounds && t.snapshot(time) != t.snapshot(0) &&
 				!slices.ContainsFunc(rounds, near) && (t.Width <= 0 || t.leastWidth(more) <= t.Width) {
 				rounds = more
 			}
@@ -116,28 +117,28 @@ func (t *table) cell(r tableRow, time int) (values []string) {
 
 func (t *table) heading(time int) string { return fmt.Sprint(t.words.Word("round ", "@"), time) }
 
-func (t *table) valueWidth(value string) float64 { return t.face.Width(value, t.em, false) + 0.6*t.em }
+func (t *table) valueWidth(value string) float64 { return t.Face.Width(value, t.Em, false) + 0.6*t.Em }
 
 // margins returns where the relation names and the first column begin.
 func (t *table) margins() (names, cells float64) {
 	for _, r := range t.rows {
-		names = math.Max(names, t.face.Width(t.words.Name(r.node), t.em, true)+0.8*t.em)
-		cells = math.Max(cells, t.face.Width(t.words.Relation(r.relation), t.em, false)+0.8*t.em)
+		names = math.Max(names, t.Face.Width(t.words.Name(r.node), t.Em, true)+0.8*t.Em)
+		cells = math.Max(cells, t.Face.Width(t.words.Relation(r.relation), t.Em, false)+0.8*t.Em)
 	}
 	return names, names + cells
 }
 
 // columnWidth returns the width of a column with one value per line, and with one line per cell.
 func (t *table) columnWidth(time int) (least, most float64) {
-	least = t.face.Width(t.heading(time), t.em, true)
+	least = t.Face.Width(t.heading(time), t.Em, true)
 	for _, r := range t.rows {
 		sum := 0.0
 		for _, v := range t.cell(r, time) {
-			least, sum = math.Max(least, t.valueWidth(v)), sum+t.valueWidth(v)+0.2*t.em
+			least, sum = math.Max(least, t.valueWidth(v)), sum+t.valueWidth(v)+0.2*t.Em
 		}
 		most = math.Max(most, sum)
 	}
-	return least + 0.7*t.em, math.Max(least, most) + 0.7*t.em
+	return least + 0.7*t.Em, math.Max(least, most) + 0.7*t.Em
 }
 
 func (t *table) leastWidth(rounds []int) float64 {
@@ -157,11 +158,11 @@ func (t *table) edges(rounds []int) []float64 {
 		narrow, full := t.columnWidth(time)
 		wanted += full - narrow
 	}
-	if t.width <= 0 {
-		t.width = math.Max(least+math.Min(wanted, 30*t.em), 30*t.em)
+	if t.W <= 0 {
+		t.W = math.Max(least+math.Min(wanted, 30*t.Em), 30*t.Em)
 	}
-	t.width = math.Max(t.width, least)
-	spare := t.width - least
+	t.W = math.Max(t.W, least)
+	spare := t.W - least
 	share, even := math.Min(1, spare/math.Max(wanted, 0.01)), math.Max(0, spare-wanted)/float64(len(rounds))
 	edges := []float64{left}
 	for i, time := range rounds {
@@ -176,40 +177,43 @@ func (t *table) draw(rounds []int, changes []*story.Step) *scene.Scene {
 	edges := t.edges(rounds)
 	names, _ := t.margins()
 	plain := func(text string, bold bool, colour scene.Colour, x, y float64) scene.Shape {
-		return scene.Text{String: text, At: point(x, y+0.93*t.em), Size: t.em, Bold: bold, Colour: colour}
+		return scene.Text{String: text, At: chart.Point(x, y+0.93*t.Em), Size: t.Em, Bold: bold, Colour: colour}
 	}
-	y := 1.55 * t.em
-	head := scene.Item{Class: "heading", Shapes: []scene.Shape{line(0, y, t.width, y, t.pen(t.ink, 0.5))}}
+	y := 1.55 * t.Em
+	head := scene.Item{Class: "heading", Shapes: []scene.Shape{chart.Line(0, y, t.W, y, t.Pen(t.Ink, 0.5))}}
 	for i, time := range rounds {
-		head.Shapes = append(head.Shapes, plain(t.heading(time), true, t.ink, edges[i], 0.15*t.em))
+		head.Shapes = append(head.Shapes, plain(t.heading(time), true, t.Ink, edges[i], 0.15*t.Em))
 	}
 	items := []scene.Item{head}
 	for i, r := range t.rows {
-		item := scene.Item{Class: "row", Data: attributes("node", t.words.Name(r.node))}
+		item := scene.Item{Class: "row", Data: chart.Attributes("node", t.words.Name(r.node))}
 		if i == 0 || t.rows[i-1].node != r.node {
 			if i > 0 {
-				item.Shapes = append(item.Shapes, line(0, y, t.width, y, t.pen(t.rule, 0.4)))
+				item.Shapes = append(item.Shapes, chart.Line(0, y, t.W, y, t.Pen(t.Rule, 0.4)))
 			}
-			y += 0.25 * t.em
-			item.Shapes = append(item.Shapes, plain(t.words.Name(r.node), true, t.ink, 0.3*t.em, y))
+			y += 0.25 * t.Em
+			item.Shapes = append(item.Shapes, plain(t.words.Name(r.node), true, t.Ink, 0.3*t.Em, y))
 		}
-		item.Shapes = append(item.Shapes, plain(t.words.Relation(r.relation), false, t.soft, names+0.2*t.em, y))
+		item.Shapes = append(item.Shapes, plain(t.words.Relation(r.relation), false, t.Soft, names+0.2*t.Em, y))
 		items = append(items, item)
-		bottom := y + 1.5*t.em
+		bottom := y + 1.5*t.Em
 		for column := range rounds {
-			cells, end := t.paintCell(r, rounds[:column+1], box(edges[column], y, edges[column+1]-edges[column], 0))
+			cells, end := t.paintCell(r, rounds[:column+1], chart.Box(edges[column], y, edges[column+1]-edges[column], 0))
 			items, bottom = append(items, cells...), math.Max(bottom, end)
 		}
 		y = bottom
 	}
-	items = append(items, scene.Item{Class: "rule", Shapes: []scene.Shape{line(0, y, t.width, y, t.pen(t.ink, 0.5))}})
-	footer := []paragraph{t.violation()}
+	items = append(items, scene.Item{Class: "rule", Shapes: []scene.Shape{chart.Line(0, y, t.W, y, t.Pen(t.Ink, 0.5))}})
+	footer := []chart.Paragraph{t.violation()}
 	for _, n := range t.remarks() {
-		footer = append(footer, paragraph{"note", fmt.Sprintf("%s @%d: %s", t.words.Name(n.Node), n.Time, n.Text), t.ink})
+		footer = append(footer, chart.Paragraph{Class: "note", Text: fmt.Sprintf("%s @%d: %s", t.words.Name(n.Node), n.Time, n.Text), Colour: t.Ink})
 	}
-	sample := scene.Rectangle(scene.Around(point(0, 0), 1.4*t.em, 0.8*t.em), 0).Drawn(t.pen(t.ink, 1))
+	sample := scene.Rectangle(scene.Around(chart.Point(0, 0), 1.4*t.Em, 0.8*t.Em), 0).Drawn(t.Pen(t.Ink, 1))
 	key := []caption.Entry{{Text: "new since the previous column", Sample: []scene.Shape{sample}}}
-	return t.finish(items, y+0.1*t.em, append(footer, t.columns(changes)), key[:count(len(rounds) > 1)])
+	if len(rounds) < 2 {
+		key = nil
+	}
+	return t.Finish(items, y+0.1*t.Em, append(footer, t.columns(changes)), key)
 }
 
 // paintCell draws the values of a row at the last of some rounds, and returns their lower edge.
@@ -218,32 +222,32 @@ func (t *table) paintCell(r tableRow, rounds []int, area scene.Box) (items []sce
 	tuples := t.words.Holding(r.relation, r.node, time)
 	for i, value := range t.cell(r, time) {
 		w := t.valueWidth(value)
-		if x > area.X0 && x+w > area.X1-0.4*t.em {
-			x, y = area.X0, y+1.5*t.em
+		if x > area.X0 && x+w > area.X1-0.4*t.Em {
+			x, y = area.X0, y+1.5*t.Em
 		}
-		class, frame, ink, fill := "value", t.pen(t.rule, 0.4), t.ink, t.colourOf(r.relation, value)
+		class, frame, ink, fill := "value", t.Pen(t.Rule, 0.4), t.Ink, t.colourOf(r.relation, value)
 		if len(rounds) > 1 && !slices.Contains(t.cell(r, rounds[len(rounds)-2]), value) {
-			class, frame = "value new", t.pen(t.ink, 1)
+			class, frame = "value new", t.Pen(t.Ink, 1)
 		}
 		if slices.ContainsFunc(t.words.Conflict, func(c story.Claim) bool { return c.Holds && c.Equal(tuples[i]) }) {
-			class, frame.Colour, ink = class+" violating", t.bad, t.bad
+			class, frame.Colour, ink = class+" violating", t.Bad, t.Bad
 		}
 		if t.isMarked(tuples[i]) {
-			class, fill = class+" marked", t.mark
+			class, fill = class+" marked", t.Mark
 		}
-		b := box(x, y, w, 1.25*t.em)
+		b := chart.Box(x, y, w, 1.25*t.Em)
 		items = append(items, scene.Item{
 			Class: class, Title: fmt.Sprintf("%s %s@%d", t.words.Tuple(tuples[i], r.node), t.words.Name(r.node), time),
-			Data: attributes("node", t.words.Name(r.node), "time", fmt.Sprint(time)),
+			Data: chart.Attributes("node", t.words.Name(r.node), "time", fmt.Sprint(time)),
 			Node: &scene.Node{ID: fmt.Sprint(r, time, i), Label: value, Box: b, Form: "box", Style: frame},
 			Shapes: []scene.Shape{
-				scene.Rectangle(b, 0.12*t.em).Filled(fill).Drawn(frame),
-				scene.Text{String: value, At: point(x+0.3*t.em, y+0.93*t.em), Size: t.em, Colour: ink},
+				scene.Rectangle(b, 0.12*t.Em).Filled(fill).Drawn(frame),
+				scene.Text{String: value, At: chart.Point(x+0.3*t.Em, y+0.93*t.Em), Size: t.Em, Colour: ink},
 			},
 		})
-		x += w + 0.2*t.em
+		x += w + 0.2*t.Em
 	}
-	return items, y + 1.5*t.em
+	return items, y + 1.5*t.Em
 }
 
 func (t *table) isMarked(tuple datalog.Fact) bool {

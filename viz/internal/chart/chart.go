@@ -1,0 +1,237 @@
+package chart
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+
+	"molly/viz/internal/caption"
+	"molly/viz/scene"
+)
+
+// chart lays out a step chart from top to bottom. Within a round, each element drops to the highest
+// position that is below everything placed before it in its horizontal range.
+type chart struct {
+	*Canvas
+	Script
+	gutter float64 // the width of the round numbers
+	lane   float64
+
+	top, bottom float64     // of the current round
+	placed      []scene.Box // in the current round
+	ground      scene.Colour
+	flights     []*flight
+	absences    []absence
+
+	bands, lines, boxes []scene.Item // the layers, from the back
+	shows               map[string]bool
+
+	shares []float64 // where late messages prefer to run, as a share of the lane from their receiver
+	hidden int       // how often a text lies on such a message
+}
+
+// channelShares are the layouts to try. The first that hides no late message behind a text wins.
+var channelShares = [][]float64{
+	{0.5, 0.62, 0.38, 0.74, 0.26, 0.86}, {0.7, 0.78, 0.86, 0.62, 0.54}, {0.86, 0.8, 0.74, 0.68}, {0.3, 0.22, 0.38, 0.46},
+}
+
+// Draw lays out a script.
+func Draw(content Script, o Options) (best *scene.Scene) {
+	least := math.MaxInt
+	for _, shares := range channelShares {
+		c := &chart{Canvas: NewCanvas(o), Script: content, shows: map[string]bool{}, shares: shares}
+		if picture := c.draw(); c.hidden < least {
+			best, least = picture, c.hidden
+		}
+		if least == 0 {
+			break
+		}
+	}
+	return best
+}
+
+func (c *chart) draw() *scene.Scene {
+	c.measure()
+	header := 1.55 * c.Em
+	c.bottom = header
+	for time := 1; time <= c.Last; time++ {
+		if c.Within(time) {
+			c.round(time)
+		}
+	}
+	c.landRemaining()
+	rule := c.Pen(c.Ink, 0.5)
+	rules := scene.Item{Class: "rule", Shapes: []scene.Shape{
+		Line(0, header, c.W, header, rule), Line(0, c.bottom, c.W, c.bottom, rule),
+	}}
+	items := slices.Concat(c.bands, c.lifelines(header), []scene.Item{rules}, c.lines, c.boxes)
+	return c.Finish(items, c.bottom+0.1*c.Em, c.Footer, c.key())
+}
+
+// measure sets the width of the lanes.
+func (c *chart) measure() {
+	c.gutter = c.Face.Width(strconv.Itoa(c.Last), c.Em, false) + 0.6*c.Em
+	widest := 2 * c.Em
+	for i := 1; i < len(c.Nodes); i++ {
+		both := c.Face.Width(c.Nodes[i-1]+c.Nodes[i], c.Em, true)
+		widest = math.Max(widest, both/2+0.4*c.Em)
+	}
+	for _, n := range c.Nodes[:min(1, len(c.Nodes))] {
+		widest = math.Max(widest, c.Face.Width(n, c.Em, true)-c.gutter)
+		widest = math.Max(widest, c.Face.Width(c.Nodes[len(c.Nodes)-1], c.Em, true))
+	}
+	count := float64(max(len(c.Nodes), 1))
+	if c.W <= 0 {
+		c.W = math.Max(34*c.Em, c.gutter+count*math.Max(widest, 8*c.Em))
+	}
+	c.W = math.Max(c.W, c.gutter+count*widest)
+	var texts []string
+	for _, m := range c.Messages {
+		texts = append(texts, m.Label)
+	}
+	for _, ch := range c.Chips {
+		texts = append(texts, ch.Text)
+	}
+	for _, text := range texts { // a word that cannot be broken widens the chart
+		c.W = math.Max(c.W, c.gutter+c.Wrap(text, true, c.Ink, c.room()-2*c.Em, "").W+1.2*c.Em)
+	}
+	c.lane = (c.W - c.gutter) / count
+}
+
+func (c *chart) x(node string) float64 {
+	return c.gutter + c.lane*(float64(slices.Index(c.Nodes, node))+0.5)
+}
+
+// room is the greatest width of a text.
+func (c *chart) room() float64 { return c.W - c.gutter - 1.2*c.Em }
+
+// inside moves the left edge of something so that it stays within the lanes.
+func (c *chart) inside(left, width float64) float64 {
+	return math.Max(c.gutter, math.Min(left, c.W-width-0.15*c.Em))
+}
+
+// drop returns the highest offset at which some boxes are below all that were placed above them.
+func (c *chart) drop(parts ...scene.Box) float64 {
+	y := math.Inf(-1)
+	for _, part := range parts {
+		y = math.Max(y, c.top+0.2*c.Em-part.Y0)
+		for _, other := range c.placed {
+			if other.X0 < part.X1+0.25*c.Em && part.X0 < other.X1+0.25*c.Em {
+				y = math.Max(y, other.Y1+0.12*c.Em-part.Y0)
+			}
+		}
+	}
+	return y
+}
+
+// place drops some boxes together, and returns their offset.
+func (c *chart) place(parts ...scene.Box) float64 {
+	y := c.drop(parts...)
+	for _, part := range parts {
+		part.Y0, part.Y1 = part.Y0+y, part.Y1+y
+		c.placed = append(c.placed, part)
+		c.bottom = math.Max(c.bottom, part.Y1)
+	}
+	return y
+}
+
+// round draws the arrivals of late messages, the boxes, the messages and the crashes of a round.
+func (c *chart) round(time int) {
+	c.top, c.placed, c.ground = c.bottom, nil, scene.White
+	if len(c.bands)%2 == 1 {
+		c.ground = c.Band
+	}
+	c.land(time)
+	for _, ch := range c.stacked(time, false) {
+		c.chip(ch)
+	}
+	for _, w := range c.waves(time) {
+		c.wave(w)
+	}
+	for _, ch := range c.stacked(time, true) {
+		c.chip(ch)
+	}
+	if c.placed == nil {
+		return
+	}
+	c.bottom = math.Max(c.bottom+0.15*c.Em, c.top+1.35*c.Em)
+	number := strconv.Itoa(time)
+	c.bands = append(c.bands, scene.Item{Class: "time", Data: Attributes("time", number), Shapes: []scene.Shape{
+		Line(0, c.top, c.W, c.top, c.Pen(c.ground, 0.1)), // the pages read the band's top from it
+		scene.Rectangle(Box(0, c.top, c.W, c.bottom-c.top), 0).Filled(c.ground),
+		scene.Text{
+			String: number, At: Point(c.gutter-0.4*c.Em, c.top+1.05*c.Em), Anchor: scene.End, Size: c.Em, Colour: c.Soft,
+		},
+	}})
+}
+
+// absence is a part of a lifeline in which its node is down or paused.
+type absence struct {
+	node     string
+	from, to float64 // to is 0 until the node is back
+	kind     AbsenceKind
+}
+
+func (c *chart) lifelines(header float64) (items []scene.Item) {
+	for _, name := range c.Nodes {
+		x, y := c.x(name), header
+		var shapes []scene.Shape
+		for _, a := range c.absences {
+			if a.node != name {
+				continue
+			}
+			shapes = append(shapes, Line(x, y, x, a.from, c.Pen(c.Rule, 0.5)))
+			if y = a.to; y == 0 {
+				y = c.bottom
+			}
+			if a.kind == Paused {
+				bar := scene.Rectangle(Box(x-0.22*c.Em, a.from, 0.44*c.Em, y-a.from), 0)
+				shapes = append(shapes, bar.Filled(scene.White).Drawn(c.Pen(c.Bad, 0.5)))
+			} else if a.kind == Down {
+				shapes = append(shapes, Line(x, a.from, x, y, c.Pen(c.Bad, 0.5, 1, 1.5)))
+			}
+		}
+		shapes = append(shapes, Line(x, y, x, c.bottom, c.Pen(c.Rule, 0.5)))
+		label := scene.Text{String: name, At: Point(x, 1.1*c.Em), Anchor: scene.Middle, Size: c.Em, Bold: true, Colour: c.Ink}
+		items = append(items,
+			scene.Item{Class: "life", Data: Attributes("node", name), Shapes: shapes},
+			scene.Item{
+				Class: "node", Title: name, Data: Attributes("node", name), Shapes: []scene.Shape{label},
+				Node: &scene.Node{ID: "node " + name, Label: name, Box: label.Box(c.Face), Form: "plaintext"},
+			})
+	}
+	return items
+}
+
+// key explains the symbols that the chart uses, and counts the messages that it leaves out.
+func (c *chart) key() (entries []caption.Entry) {
+	sample := scene.Rectangle(scene.Around(Point(0, 0), 1.4*c.Em, 0.8*c.Em), 0.15*c.Em)
+	if c.shows["chain"] {
+		arrow := Line(-0.9*c.Em, 0, 0.9*c.Em, 0, c.Pen(c.Chain, 1))
+		entries = append(entries, caption.Entry{Text: "causal chain", Sample: []scene.Shape{arrow}})
+	}
+	for _, box := range [][2]string{{"change", "state change"}, {"change violating", "conflict"}, {"remark", "remark"}} {
+		if fill, frame, _ := c.look(box[0], false); c.shows[box[0]] {
+			entries = append(entries, caption.Entry{Text: box[1], Sample: []scene.Shape{sample.Filled(fill).Drawn(frame)}})
+		}
+	}
+	if c.shows["input"] {
+		entries = append(entries, caption.Entry{Text: "» input"})
+	}
+	if c.shows["lost"] {
+		entries = append(entries, caption.Entry{Text: "lost", Sample: []scene.Shape{
+			Line(-0.9*c.Em, 0, 0.5*c.Em, 0, c.Pen(c.Bad, 0.6, 2, 1.5)), c.cross(Point(0.6*c.Em, 0)),
+		}})
+	}
+	if c.shows["self"] {
+		ring := scene.Circle(Point(0.4*c.Em, 0), 0.36*c.Em).Drawn(c.Pen(c.Soft, 0.55))
+		entries = append(entries, caption.Entry{Text: "to itself", Sample: []scene.Shape{ring}})
+	}
+	if n := c.Omitted; n == 1 {
+		entries = append(entries, caption.Entry{Text: "1 message not shown"})
+	} else if n > 1 {
+		entries = append(entries, caption.Entry{Text: fmt.Sprintf("%d messages not shown", n)})
+	}
+	return entries
+}

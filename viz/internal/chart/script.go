@@ -1,0 +1,79 @@
+// Package chart lays out step charts, and has the canvas that all figures of steps share. It does
+// not depend on the evaluator, because programs that only test code link it too.
+package chart
+
+import "molly/viz/scene"
+
+// Options configure a canvas.
+type Options struct {
+	scene.Style
+	Title  string
+	Height float64 // if not 0, the figure is for print, whatever its width
+	Times  [2]int  // the first and last round to draw; 0 means no bound
+	// Number numbers the steps or, if Marks is set, only the marked ones.
+	Number, Marks bool
+}
+
+// Within reports whether a round is drawn.
+func (o Options) Within(time int) bool {
+	return time >= o.Times[0] && (o.Times[1] == 0 || time <= o.Times[1])
+}
+
+// FontSize returns the font size. A figure for a given width or height has that of printed figures.
+func (o Options) FontSize() float64 {
+	if o.Size <= 0 && (o.Width > 0 || o.Height > 0) {
+		return scene.Legible
+	}
+	return o.Points()
+}
+
+// Script is the content of a step chart, in the words that it shows.
+type Script struct {
+	Nodes    []string
+	Last     int // the last round
+	Messages []*Message
+	Chips    []Chip
+	Footer   []Paragraph
+	Omitted  int // the number of messages that are not drawn
+}
+
+// Message is one delivery of a message.
+type Message struct {
+	From, To      string
+	Sent, Arrives int
+	Label         string
+	Tuple         string // as Dedalus text without the receiver, for the web pages
+	// Fate describes a loss or a late arrival. Messages share an arrow only if it is equal.
+	Fate   string
+	Faults string
+	// Landing is written before the label where the message arrives, if it bends.
+	Landing string
+	// Bends is set if the message leaves its round, and Faulty if a fault is the reason.
+	Lost, Bends, Faulty, Duplicate, Resent bool
+	Chain, Marked                          bool
+}
+
+// Chip is a box of text on the lifelines of one node, or of several neighbors.
+type Chip struct {
+	Nodes   []string
+	Time    int
+	Text    string
+	Class   string // change, change violating, remark, note, input or fault
+	Faults  string
+	Marked  bool
+	Chain   bool // it supplies a value of the conflict
+	Last    bool // it goes after the messages of its round
+	Absence AbsenceKind
+}
+
+// AbsenceKind tells how a box changes the lifeline below it.
+type AbsenceKind uint8
+
+// The kinds of absences.
+const (
+	Present AbsenceKind = iota
+	Crashed
+	Down
+	Paused
+	Back
+)

@@ -1,0 +1,338 @@
+package chart
+
+import (
+	"encoding/json"
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"molly/viz/scene"
+)
+
+// arrow is the messages that one node sends to another in a round, and that have the same fate.
+type arrow struct {
+	*Message // the first of them
+	labels   []string
+	text     string // the labels, joined
+	tuples   []string
+	causes   string // the faults, joined
+	bold     bool
+}
+
+// wave is one horizontal line: a broadcast with several heads, or equal replies with several dots.
+type wave []*arrow
+
+// arrows bundles the messages of a round.
+func (c *chart) arrows(time int) (list []*arrow) {
+	for _, s := range c.Messages {
+		if s.Sent != time || s.From == s.To {
+			continue
+		}
+		i := slices.IndexFunc(list, func(a *arrow) bool {
+			return a.From == s.From && a.To == s.To && a.Marked == s.Marked && a.Fate == s.Fate && a.Arrives == s.Arrives
+		})
+		if i < 0 {
+			i, list = len(list), append(list, &arrow{Message: s})
+		}
+		list[i].labels = append(list[i].labels, s.Label)
+		list[i].tuples = append(list[i].tuples, s.Tuple)
+		list[i].bold = list[i].bold || s.Chain
+		if !strings.Contains(list[i].causes, s.Faults) {
+			list[i].causes = strings.TrimSpace(list[i].causes + " " + s.Faults)
+		}
+	}
+	for _, a := range list {
+		a.text = strings.Join(a.labels, ", ")
+	}
+	return list
+}
+
+// waves groups the messages of a round into lines. A node's sends come before its receipts if
+// possible, because it reads those only in the next round.
+func (c *chart) waves(time int) (ordered []wave) {
+	arrows := c.arrows(time)
+	var waves []wave
+	for _, a := range arrows {
+		alike := func(b *arrow) bool { return b.text == a.text && b.Marked == a.Marked }
+		broadcast := func(a *arrow) bool {
+			return slices.ContainsFunc(arrows, func(b *arrow) bool { return b != a && b.From == a.From && alike(b) })
+		}
+		i := slices.IndexFunc(waves, func(w wave) bool {
+			if broadcast(a) || broadcast(w[0]) {
+				return alike(w[0]) && w[0].From == a.From
+			}
+			return alike(w[0]) && w[0].To == a.To && w[0].Fate == a.Fate
+		})
+		if i < 0 {
+			waves = append(waves, wave{a})
+		} else {
+			waves[i] = append(waves[i], a)
+		}
+	}
+	for len(waves) > 0 {
+		i := max(0, slices.IndexFunc(waves, func(w wave) bool {
+			return !slices.ContainsFunc(waves, func(other wave) bool { return other[0] != w[0] && w.reaches(other) })
+		}))
+		ordered = append(ordered, waves[i])
+		waves = slices.Delete(waves, i, i+1)
+	}
+	return ordered
+}
+
+// reaches reports whether a wave delivers to a sender of another.
+func (w wave) reaches(other wave) bool {
+	return slices.ContainsFunc(w, func(a *arrow) bool {
+		return !a.Lost && !a.Bends && slices.ContainsFunc(other, func(b *arrow) bool { return b.From == a.To })
+	})
+}
+
+// flight is a late message on its way down a channel between two lifelines.
+type flight struct {
+	*arrow
+	start  scene.Point
+	corner scene.Point
+	landed bool
+}
+
+// crossings counts the flights that pass through a horizontal range.
+func (c *chart) crossings(left, right float64) (n int) {
+	for _, f := range c.flights {
+		if !f.landed && left-0.2*c.Em < f.corner.X && f.corner.X < right+0.2*c.Em {
+			n++
+		}
+	}
+	return n
+}
+
+// channel returns a free position between a late message's receiver and the lifeline before it.
+func (c *chart) channel(a *arrow) float64 {
+	toward := math.Copysign(1, c.x(a.From)-c.x(a.To))
+	for _, share := range c.shares {
+		if x := c.x(a.To) + toward*share*c.lane; c.crossings(x, x) == 0 {
+			return x
+		}
+	}
+	return c.x(a.To) + toward*0.5*c.lane
+}
+
+func (c *chart) wave(w wave) {
+	left, right := math.Inf(1), math.Inf(-1)
+	lost, chain := true, false
+	for _, a := range w {
+		end := c.x(a.To)
+		if a.Bends {
+			end = c.channel(a)
+		}
+		left, right = min(left, c.x(a.From), end), max(right, c.x(a.From), end)
+		lost, chain = lost && a.Lost, chain || a.bold
+	}
+	colour, width, label := c.Soft, 0.55, w[0].text
+	if lost {
+		colour = c.Bad
+	} else if chain {
+		colour, width, c.shows["chain"] = c.Chain, 1, true
+	}
+	for _, a := range w {
+		if a.Resent && lost && len(w) == 1 {
+			label += " (" + a.Fate + ")"
+		} else if a.Resent {
+			label += " (" + a.To + ": " + a.Fate + ")"
+		}
+	}
+	ink := colour
+	if colour == c.Soft || w[0].Marked {
+		ink = c.Ink
+	}
+	text := c.Wrap(label, chain, ink, c.room(), c.NextNumber(w[0].Marked))
+	c.shows["input"] = c.shows["input"] || strings.HasPrefix(label, "» ")
+	half := 0.3 * c.Em
+	labelBox := func(x float64) scene.Box { return Box(x-c.Em/2, -text.H-0.34*c.Em, text.W+c.Em, text.H) }
+	stroke := Box(left, -half, right-left, 2.2*half)
+	x := c.labelLeft(w, left, right, text.W, func(x float64) float64 { return c.drop(labelBox(x), stroke) })
+	y := c.place(labelBox(x), stroke)
+	c.label(text, x, y+labelBox(x).Y0, w[0].Marked, Attributes("sender", w[0].From))
+
+	c.loops(w, y, c.Pen(colour, 0.55))
+
+	// Lost and late arrows come first, so that the line of those that arrive covers them.
+	arrows := slices.Clone(w)
+	slices.SortStableFunc(arrows, func(a, b *arrow) int {
+		return count(!a.Lost && !a.Bends) - count(!b.Lost && !b.Bends)
+	})
+	for _, a := range arrows {
+		from, to := Point(c.x(a.From), y), Point(c.x(a.To), y)
+		if a.Bends {
+			c.flights = append(c.flights, &flight{arrow: a, start: from, corner: Point(c.channel(a), y)})
+		} else {
+			c.message(a, []scene.Point{from, to}, c.Pen(colour, width), false)
+		}
+	}
+}
+
+// loops draws a ring for each message of a wave that a node sends to itself.
+func (c *chart) loops(w wave, y float64, pen scene.Pen) {
+	for _, s := range c.Messages {
+		if s.From != s.To || s.Sent != w[0].Sent {
+			continue
+		}
+		broadcast := slices.ContainsFunc(c.Messages, func(m *Message) bool { return m.From == s.From && s.goesWith(m) })
+		if slices.ContainsFunc(w, func(a *arrow) bool {
+			first := *a.Message
+			first.Label = s.Label
+			return slices.Contains(a.labels, s.Label) && s.goesWith(&first) && (a.From == s.From) == broadcast
+		}) {
+			ring := scene.Circle(Point(c.x(s.From), y), 0.36*c.Em).Drawn(pen)
+			c.lines = append(c.lines, scene.Item{Class: "self", Title: s.Label + " → " + s.To, Data: Attributes("faults", s.Faults), Shapes: []scene.Shape{ring}})
+			c.shows["self"] = true
+		}
+	}
+}
+
+// goesWith reports whether a message to its own sender is like one that the node sends or gets.
+func (m *Message) goesWith(other *Message) bool {
+	return other.From != other.To && other.Sent == m.Sent && other.Label == m.Label && !m.Marked && m.Fate == "" &&
+		(other.From == m.From || other.To == m.From && !other.Bends)
+}
+
+func count(condition bool) int {
+	if condition {
+		return 1
+	}
+	return 0
+}
+
+// labelLeft puts a label next to its sender, unless another place along the line is higher or is
+// clear of a late message.
+func (c *chart) labelLeft(w wave, left, right, width float64, drop func(float64) float64) float64 {
+	gap, sender := 0.45*c.Em, c.x(w[0].From)
+	candidates := []float64{(left + right - width) / 2}
+	if width < right-left-gap {
+		candidates = []float64{left + gap, right - gap - width}
+		if sender > left {
+			candidates = []float64{math.Max(sender-gap-width, left+gap), left + gap, right - gap - width}
+		}
+		for x := left + gap; x+width < right-gap; x += c.lane / 4 {
+			candidates = append(candidates, x)
+		}
+	} else {
+		candidates = append(candidates, left+gap, right-gap-width)
+	}
+	best, least := 0.0, math.Inf(1)
+	for _, x := range candidates {
+		x = c.inside(x, width)
+		away := max(0, x-sender, sender-x-width) / c.W // a label far from its sender is harder to find
+		if cost := drop(x) + 2*c.Em*(away+5*float64(c.crossings(x, x+width))); cost < least-0.01 {
+			best, least = x, cost
+		}
+	}
+	return best
+}
+
+// label draws the text of a message on the ground of its round, which hides the lifelines.
+func (c *chart) label(text Block, x, y float64, marked bool, data []scene.Attribute) {
+	ground := scene.Rectangle(Box(x-0.1*c.Em, y, text.W+0.2*c.Em, text.H), 0).Filled(c.ground)
+	c.hidden += c.crossings(x+0.2*c.Em, x+text.W-0.2*c.Em)
+	class := "label"
+	if marked {
+		ground = ground.Filled(c.Mark)
+		class += " marked"
+	}
+	c.boxes = append(c.boxes, scene.Item{Class: class, Data: data, Shapes: append([]scene.Shape{ground}, c.Text(text, x, y)...)})
+}
+
+// land draws the late messages that arrive in a round. Each repeats its label beside its arrival.
+func (c *chart) land(time int) {
+	for _, s := range c.Messages { // those that were sent before the first round that is drawn
+		if s.Bends && s.Arrives == time && !c.Within(s.Sent) && s.From != s.To {
+			a := &arrow{Message: s, text: s.Label, causes: s.Faults, tuples: []string{s.Tuple}}
+			from := Point(c.channel(a), 1.55*c.Em)
+			c.flights = append(c.flights, &flight{arrow: a, start: from, corner: from})
+		}
+	}
+	for _, f := range c.flights {
+		if f.Arrives != time || f.landed {
+			continue
+		}
+		f.landed = true
+		channel, receiver := f.corner.X, c.x(f.To)
+		left, right, gap := math.Min(channel, receiver), math.Max(channel, receiver), 0.4*c.Em
+		before, after := left-gap-c.gutter, c.W-right-gap
+		text := c.Wrap(f.Landing+f.text+c.origin(f), false, c.latePen(f.arrow).Colour, math.Max(before, after), "")
+		sides := []float64{right + gap, left - gap - text.W} // beside the corner if possible
+		if channel < receiver {
+			slices.Reverse(sides)
+		}
+		x := c.inside(slices.MinFunc(sides, func(a, b float64) int {
+			cost := func(x float64) int { return 100*count(c.inside(x, text.W) != x) + c.crossings(x, x+text.W) }
+			return cost(a) - cost(b)
+		}), text.W)
+		y := c.place(Box(x, -c.Em/2, text.W, text.H), Box(left, -0.3*c.Em, right-left, 0.6*c.Em))
+		c.label(text, x, y-c.Em/2, false, Attributes("sender", f.From))
+		c.message(f.arrow, []scene.Point{f.start, f.corner, Point(channel, y), Point(receiver, y)}, c.latePen(f.arrow), true)
+	}
+}
+
+// origin names the sender of a late message whose channel is not next to that sender's lifeline.
+func (c *chart) origin(f *flight) string {
+	if math.Abs(c.x(f.From)-f.corner.X) < c.lane {
+		return ""
+	}
+	return c.word(" from ", " ← ") + f.From
+}
+
+func (c *chart) latePen(a *arrow) scene.Pen {
+	if a.Duplicate {
+		return c.Pen(c.Bad, 0.8, 4, 1.2)
+	}
+	if !a.Faulty {
+		return c.Pen(c.Soft, 0.55)
+	}
+	return c.Pen(c.Bad, 0.8)
+}
+
+// landRemaining lets the messages that arrive after the last round leave the chart.
+func (c *chart) landRemaining() {
+	for _, f := range c.flights {
+		if !f.landed {
+			c.message(f.arrow, []scene.Point{f.start, f.corner, Point(f.corner.X, c.bottom)}, c.latePen(f.arrow), true)
+		}
+	}
+}
+
+// message draws an arrow along a route. A late one goes behind the others.
+func (c *chart) message(a *arrow, route []scene.Point, pen scene.Pen, late bool) {
+	class, last := "message", len(route)-1
+	from, tip := route[0], route[last]
+	end := c.arrowhead(route[last-1], tip, pen.Colour)
+	stroke := slices.Clone(route)
+	stroke[last] = tip.Between(route[last-1], math.Min(1, 0.4*c.Em/math.Max(tip.Distance(route[last-1]), 0.01)))
+	if a.Lost {
+		class, end, pen, stroke = class+" lost", c.cross(tip), c.Pen(c.Bad, 0.6, 2, 1.5), route
+		c.shows["lost"] = true
+	} else if late {
+		class += " late"
+	}
+	path := scene.Polyline(stroke...).Drawn(pen)
+	sender, receiver := a.From, a.To
+	tuples, _ := json.Marshal(a.tuples) // strings always encode
+	ends := [2]string{fmt.Sprint("from ", len(c.lines)), fmt.Sprint("to ", len(c.lines))}
+	items := []scene.Item{{
+		Class: class,
+		Title: strings.TrimSpace(fmt.Sprintf("%s\n%s@%d → %s@%d %s",
+			a.text, sender, a.Sent, receiver, a.Arrives, a.causes)),
+		Data: Attributes("from", sender, "to", receiver, "sent", strconv.Itoa(a.Sent),
+			"arrives", strconv.Itoa(a.Arrives), "messages", string(tuples), "faults", a.causes),
+		Shapes: []scene.Shape{path, end, scene.Circle(from, 0.2*c.Em).Filled(pen.Colour)},
+		Edge:   &scene.Edge{From: ends[0], To: ends[1], Label: a.text, Route: path, Style: pen, Arrow: !a.Lost},
+	}}
+	for i, p := range []scene.Point{from, tip} {
+		items = append(items, scene.Item{Class: "event", Node: &scene.Node{ID: ends[i], Box: scene.Around(p, 1, 1), Form: "point"}})
+	}
+	if late {
+		c.lines = append(items, c.lines...)
+	} else {
+		c.lines = append(c.lines, items...)
+	}
+}
