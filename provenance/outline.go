@@ -186,7 +186,10 @@ func (s *Summary) markShown(out *Outline, steps ...*story.Step) {
 }
 
 func (s *Summary) clause(p story.Phrase) Clause {
-	c := Clause{Text: p.Text, Claims: claims(p.Claims), Effects: claims(p.Effects), Redundant: p.Received != nil, Faults: p.Faults}
+	c := Clause{
+		Text: p.Text, Claims: claims(p.Claims), Effects: claims(p.Effects),
+		Redundant: p.Received != nil, Faults: p.Faults,
+	}
 	if i, listed := s.index[p.Step]; listed && i < len(s.Steps) {
 		c.Step = &s.Steps[i]
 	}

@@ -190,7 +190,8 @@ func (s *Summary) Changes() []Change {
 	}
 	for _, claim := range s.Conflict {
 		marked := func(c Change) bool { return c.Lost != claim.Holds && covers(claim.Fact, c.Tuple) }
-		if node := locationOf(claim.Fact); node != "" && !s.Program.BuiltIn(claim.Relation) && !slices.ContainsFunc(conflicting, marked) {
+		node := locationOf(claim.Fact)
+		if node != "" && !s.Program.BuiltIn(claim.Relation) && !slices.ContainsFunc(conflicting, marked) {
 			c := Change{Node: node, Time: claim.Time, Tuple: claim.Fact, Missing: !claim.Holds, Conflicting: true}
 			conflicting = append(conflicting, c)
 		}

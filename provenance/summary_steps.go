@@ -173,8 +173,9 @@ func (c *converter) addFaults(step *Step, faults []failure.Fault) {
 			step.Faults = append(step.Faults, f)
 		}
 	}
-	if first := append(slices.Clip(step.Faults), step.Input); first[0] != (failure.Fault{}) && !(step.IsMessage() && first[0].Kind.OfNode()) {
-		step.Effects = claims(c.story.Effects[first[0]])
+	first := append(slices.Clip(step.Faults), step.Input)[0]
+	if first != (failure.Fault{}) && !(step.IsMessage() && first.Kind.OfNode()) { // a crash has its own step
+		step.Effects = claims(c.story.Effects[first])
 	}
 }
 
@@ -235,7 +236,8 @@ func (c *converter) finish() {
 		return cmp.Or(a.Time-b.Time, cmp.Compare(a.Node, b.Node))
 	})
 	rank := 0
-	for _, l := range slices.SortedStableFunc(slices.Values(c.steps), func(a, b *listed) int { return a.level - b.level }) {
+	byLevel := func(a, b *listed) int { return a.level - b.level }
+	for _, l := range slices.SortedStableFunc(slices.Values(c.steps), byLevel) {
 		if l.level > story.Essential {
 			rank++
 			l.Rank = rank

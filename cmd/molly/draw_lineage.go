@@ -1,6 +1,8 @@
 package main
 
 import (
+	"strings"
+
 	"github.com/spf13/cobra"
 
 	"molly/internal/front/flagvalue"
@@ -45,6 +47,8 @@ func (f *lineageFlags) check(c *cobra.Command) error {
 		}
 	}
 	switch {
+	case strings.HasPrefix(f.goal, "-"):
+		return usageError("--lineage needs a tuple or %q, not the flag %s", violation, f.goal)
 	case c.Flags().Changed("support") && !f.ldfi:
 		return usageError("--support requires --style ldfi")
 	case f.fold < 0:

@@ -39,7 +39,8 @@ func (s *Story) Decide(ctx context.Context, fixed *eval.Run) *Decision {
 	}
 	end := start.end()
 	ending := tellers[end.side]
-	if end.binding.rule == nil || ending.location(end.binding) == "" || ending.ofInvariant(end.fact) && ending.observer[end.binding.rule.Head.Relation] {
+	if end.binding.rule == nil || ending.location(end.binding) == "" ||
+		ending.ofInvariant(end.fact) && ending.observer[end.binding.rule.Head.Relation] {
 		return nil
 	}
 	d := &Decision{Node: ending.location(end.binding), Time: end.binding.time, Fixed: tellers[1].story}
@@ -75,10 +76,22 @@ func (s *Story) Decide(ctx context.Context, fixed *eval.Run) *Decision {
 	for _, step := range d.Bug {
 		if tuple := step.Tuple; len(d.Fix) == 0 && d.Refusal == nil && step.Kind != Loss {
 			tuple.Relation = c.relation[0][tuple.Relation]
-			d.Refusal = tellers[1].refusalOf(d.Node, d.Time, tuple)
+			if r := tellers[1].refusalOf(d.Node, d.Time, tuple); r != nil && c.sharesOperands(r.Guard) {
+				d.Refusal = r
+			}
 		}
 	}
 	return d
+}
+
+// sharesOperands reports whether the violating run has the state that a guard of the fixed run
+// compares. Otherwise the guard's values would contradict the figure.
+func (c *comparison) sharesOperands(g *Guard) bool {
+	fixed := c.sides[1]
+	return !slices.ContainsFunc(g.operands, func(f eval.FactID) bool {
+		found, comparable := c.across(1, fixed.run.Fact(f))
+		return comparable && found == nil && !fixed.constant[fixed.run.Relation(f)]
+	})
 }
 
 // refusalOf returns the guard that keeps a node from storing or sending a tuple in a round, or nil.

@@ -234,7 +234,8 @@ func (t *teller) nearMiss(pattern datalog.Fact) *Step {
 		return nil
 	}
 	for _, b := range t.failedAttempts(t.rules[pattern.Relation], pattern) {
-		if g := t.guard(b, b.failed[0]); len(b.failed) == 1 && g != nil && g.Kind == datalog.Comparison && t.location(b) != "" {
+		g := t.guard(b, b.failed[0])
+		if len(b.failed) == 1 && g != nil && g.Kind == datalog.Comparison && t.location(b) != "" {
 			return t.refusal(t.location(b), b.group(), g, nil)
 		}
 	}

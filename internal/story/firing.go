@@ -47,9 +47,12 @@ func (t *teller) deletedOn(loss *Step) (datalog.Fact, bool) {
 		return datalog.Fact{}, false
 	}
 	for _, f := range loss.reads.firings {
+		if !t.deletes(f.bindings[0].rule) || !covers(loss.Tuple, f.tuple) {
+			continue
+		}
 		for _, p := range f.bindings[0].premises {
 			premise := t.run.Fact(p)
-			if t.deletes(f.bindings[0].rule) && covers(loss.Tuple, f.tuple) && t.isSource(premise.Relation) && !covers(loss.Tuple, premise) {
+			if t.isSource(premise.Relation) && !covers(loss.Tuple, premise) {
 				return premise, true
 			}
 		}
@@ -158,7 +161,8 @@ func (s *Story) Votes(step *Step) (list []*Step) {
 		return nil
 	}
 	for _, l := range Links(step.Causes, func(c *Step) bool { return !c.received && !c.ballot }) {
-		counted := s.teller.isCounted(l.Tuple.Relation) || !slices.ContainsFunc(step.Causes, func(c Cause) bool { return c.Step == l.Step })
+		direct := slices.ContainsFunc(step.Causes, func(c Cause) bool { return c.Step == l.Step })
+		counted := s.teller.isCounted(l.Tuple.Relation) || !direct
 		if l.Kind == Message && l.To == step.Node && !l.Absence && counted {
 			list = append(list, l.Step)
 		}

@@ -216,6 +216,9 @@ func (c *chart) key() (entries []caption.Entry) {
 			entries = append(entries, caption.Entry{Text: box[1], Sample: []scene.Shape{sample.Filled(fill).Drawn(frame)}})
 		}
 	}
+	if c.MarkKey != "" {
+		entries = append(entries, caption.Entry{Text: c.MarkKey, Sample: []scene.Shape{sample.Filled(c.Mark)}})
+	}
 	if c.shows["input"] {
 		entries = append(entries, caption.Entry{Text: "» input"})
 	}

@@ -34,7 +34,8 @@ type Script struct {
 	Messages []*Message
 	Chips    []Chip
 	Footer   []Paragraph
-	Omitted  int // the number of messages that are not drawn
+	MarkKey  string // the legend of the marked steps, if any
+	Omitted  int    // the number of messages that are not drawn
 }
 
 // Message is one delivery of a message.

@@ -12,6 +12,8 @@ import (
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/internal/story"
+	"molly/provenance"
+	"molly/verify"
 	"molly/viz/internal/figure"
 	"molly/viz/scene"
 )
@@ -124,5 +126,27 @@ func TestFiguresOfBugs(t *testing.T) {
 	t.Logf("charts: median %.0f mm, tallest %.0f mm", median, slices.Max(heights))
 	if median > 95 {
 		t.Errorf("the median chart is %.0f mm tall", median)
+	}
+}
+
+// BenchmarkSelection compares the choice of the steps, with the cause text, to the search.
+func BenchmarkSelection(b *testing.B) {
+	for _, bug := range bugs() {
+		q := must(must(molly.Load(b.Context(), "testdata/bugs/"+bug.name+"_bug.ded")).Question(molly.Options{}))
+		b.Run(bug.name+"/search", func(b *testing.B) {
+			for b.Loop() {
+				must(must(q.Under(q.Spec)).Verify(b.Context(), molly.Search{}))
+			}
+		})
+		replayed, scenario, err := q.Replay(bug.faults...)
+		if err != nil {
+			b.Fatal(err)
+		}
+		x := must(replayed.Run(b.Context(), scenario))
+		b.Run(bug.name+"/select", func(b *testing.B) {
+			for b.Loop() {
+				must(provenance.Summarize(b.Context(), x.Run, verify.Goals(x.Violated)...)).Cause()
+			}
+		})
 	}
 }

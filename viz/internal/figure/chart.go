@@ -23,6 +23,9 @@ func (c *canvas) content(steps []*story.Step) chart.Script {
 	nodes := c.nodesOf(steps)
 	out := chart.Script{Last: c.words.Run.EOT(), Omitted: c.words.Omitted(steps)}
 	out.Footer = []chart.Paragraph{c.violation(), {Class: "start", Text: c.words.Start(nodes), Colour: c.Soft}, c.columns(steps)}
+	if c.words.Decision != nil && c.Marks {
+		out.MarkKey = "deciding step"
+	}
 	for _, n := range nodes {
 		out.Nodes = append(out.Nodes, c.words.Name(n))
 	}
@@ -51,7 +54,9 @@ func (c *canvas) content(steps []*story.Step) chart.Script {
 		}
 	}
 	for _, n := range c.remarks() {
-		out.Chips = append(out.Chips, chart.Chip{Nodes: []string{c.words.Name(n.Node)}, Time: n.Time, Text: n.Text, Class: "note", Last: true})
+		out.Chips = append(out.Chips, chart.Chip{
+			Nodes: []string{c.words.Name(n.Node)}, Time: n.Time, Text: n.Text, Class: "note", Last: true,
+		})
 	}
 	return out
 }
@@ -96,9 +101,13 @@ func (c *canvas) messageOf(s *story.Step) *chart.Message {
 // chipsOf returns the box for some steps and, after an outage or a pause, that of the node's return.
 func (c *canvas) chipsOf(group []*story.Step) []chart.Chip {
 	s := group[0]
-	first := chart.Chip{Nodes: []string{c.words.Name(s.Node)}, Time: s.Time, Text: c.words.Line(group), Class: classOf(s), Marked: s.Marked}
-	first.Faults = failure.Names(s.Faults)
-	first.Chain = slices.ContainsFunc(group, func(s *story.Step) bool { return s.IsChange() && (s.Chain || s.Level == story.Essential) })
+	first := chart.Chip{
+		Nodes: []string{c.words.Name(s.Node)}, Time: s.Time, Text: c.words.Line(group),
+		Class: classOf(s), Marked: s.Marked, Faults: failure.Names(s.Faults),
+	}
+	first.Chain = slices.ContainsFunc(group, func(s *story.Step) bool {
+		return s.IsChange() && (s.Chain || s.Level == story.Essential)
+	})
 	if s.Kind != story.Fault {
 		return []chart.Chip{first}
 	}
@@ -106,7 +115,9 @@ func (c *canvas) chipsOf(group []*story.Step) []chart.Chip {
 	first.Absence = absenceOf(f)
 	first.Last = f.Kind == failure.Crash || f.Kind == failure.LostWrite
 	if text := map[chart.AbsenceKind]string{chart.Down: "restarts", chart.Paused: "resumes"}[first.Absence]; text != "" {
-		return []chart.Chip{first, {Nodes: first.Nodes, Time: f.Until, Text: c.words.Word(text, "↑"), Class: "fault", Absence: chart.Back}}
+		return []chart.Chip{first, {
+			Nodes: first.Nodes, Time: f.Until, Text: c.words.Word(text, "↑"), Class: "fault", Absence: chart.Back,
+		}}
 	}
 	return []chart.Chip{first}
 }

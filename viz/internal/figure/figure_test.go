@@ -76,6 +76,19 @@ func TestDecidingSteps(t *testing.T) {
 	}
 }
 
+// If the fix does nothing in the deciding step, its guard is shown, unless that reads other state.
+func TestGuardOfFix(t *testing.T) {
+	for name, want := range map[string]string{"stale_isr": "the fix: no isr(b): needs", "ibft_quorum": "the fix skips this"} {
+		_, x := bugNamed(name).replay(t, "bug")
+		_, fixed := bugNamed(name).replay(t, "fixed")
+		s := tell(t, x)
+		s.Against(t.Context(), fixed.Run)
+		if got := (story.Wording{Story: s}).Instead(); !strings.HasPrefix(got, want) {
+			t.Errorf("%s: %s, want %s", name, got, want)
+		}
+	}
+}
+
 func TestEdits(t *testing.T) {
 	_, x := bugNamed("epaxos").replay(t, "bug")
 	s := tell(t, x)
