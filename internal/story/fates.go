@@ -62,7 +62,8 @@ func (n *narrator) addEffect(p *Phrase, steps []*Step) {
 	}
 	p.Effects, p.Claims = effects, append(p.Claims, effects...)
 	tuple, verb := effects[0].Fact, "lacks"
-	if nodes = slices.Compact(slices.Sorted(slices.Values(nodes))); len(nodes) > 1 {
+	nodes = slices.Compact(slices.Sorted(slices.Values(nodes)))
+	if len(nodes) > 1 {
 		tuple, verb = unlocated(tuple), "lack"
 	}
 	if n.effect.Equal(tuple) {
