@@ -37,6 +37,9 @@ func Coverage(w io.Writer, style Style, s Subject, r *coverage.Result, brief boo
 	p.mutants("Premises that no invariant needs", r, func(m *coverage.Mutant) bool {
 		return m.Part == coverage.Premise && m.Status.Survived()
 	})
+	p.mutants("Declarations that no invariant needs", r, func(m *coverage.Mutant) bool {
+		return m.Part.OfDeclaration() && m.Status.Survived()
+	})
 	p.mutants("Undecided", r, func(m *coverage.Mutant) bool { return m.Status == coverage.Undecided && r.Complete })
 	p.mutants("Needed only at larger bounds", r, func(m *coverage.Mutant) bool { return m.Status == coverage.ViolatesLater })
 	p.section("Invariants")
@@ -82,7 +85,9 @@ func (p *printer) annotate(mutants []*coverage.Mutant) {
 				}
 				if m.Part == coverage.Rule {
 					marked, _, _ = strings.Cut(marked, " :-")
-					note = "rule " + note
+				}
+				if m.Part == coverage.Rule || m.Part == coverage.Stable || m.Part == coverage.Sync {
+					note = string(m.Part) + " " + note
 				}
 				p.printf("%*s%s\n", 7+runewidth.StringWidth(line[:at-start]), "",
 					p.Paint(colour, strings.Repeat(mark, runewidth.StringWidth(marked))+" "+note))

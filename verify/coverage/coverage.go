@@ -110,10 +110,20 @@ func (a *analysis) generate() (err error) {
 	}
 	for _, d := range a.source.Declarations {
 		for i, name := range d.Names {
-			if !a.roles.Frozen[name] {
-				add(Declaration, d.Span, d.Items[i], a.roles.Sending[name], d.Delete(i))
+			if a.roles.Frozen[name] {
+				continue
+			}
+			add(Declaration, d.Span, d.Items[i], a.roles.Sending[name], d.Delete(i))
+			if edits, ok := a.source.Volatile(d, i); ok {
+				add(Stable, d.Span, d.Items[i], a.roles.Sending[name], edits...)
+			}
+			if edits, ok := a.source.Unsynced(d, i); ok {
+				add(Sync, d.Span, d.Items[i], a.roles.Sending[name], edits...)
 			}
 		}
+	}
+	for _, part := range a.source.Parts {
+		add(Declaration, part, part, true, mutate.Edit{Span: part})
 	}
 	slices.SortStableFunc(a.mutants, func(m, n *mutant) int {
 		return cmp.Or(cmp.Compare(m.edits[0].File, n.edits[0].File), cmp.Compare(m.Clause.Offset, n.Clause.Offset))

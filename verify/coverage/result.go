@@ -26,7 +26,12 @@ const (
 	Head        Part = "head" // of a rule with several
 	Premise     Part = "premise"
 	Declaration Part = "declaration"
+	Stable      Part = "stable" // that word, for one relation that stays persistent
+	Sync        Part = "sync"   // all syncs of a relation that is declared with "synced by"
 )
+
+// OfDeclaration reports whether the part belongs to a declaration.
+func (p Part) OfDeclaration() bool { return p == Declaration || p == Stable || p == Sync }
 
 // Status is the effect of a deletion.
 type Status string
@@ -139,13 +144,24 @@ func (m *Mutant) Name() string {
 		return "rule for " + strings.TrimSpace(head)
 	case Head:
 		return "head " + text
+	case Stable:
+		return "stability of " + relationOf(text)
+	case Sync:
+		return "syncing of " + relationOf(text)
 	case Declaration:
+		if m.Deleted == m.Clause {
+			return "declaration " + strings.TrimSuffix(text, ";")
+		}
 		if strings.HasPrefix(m.Clause.Text, "queue") {
 			return "queue of " + text
 		}
 		return "declaration of " + text
 	}
 	return "premise " + text
+}
+
+func relationOf(item string) string {
+	return strings.FieldsFunc(item, func(r rune) bool { return r == '(' || r == ' ' })[0]
 }
 
 // Describe explains the status from the point of view of the deleted part.

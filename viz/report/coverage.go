@@ -52,8 +52,11 @@ func newCoverage(r *coverage.Result) *coverageData {
 			case coverage.ViolatesLater:
 				part.Kind = Bad
 			}
-			if m.Part == coverage.Rule {
-				part.Text = "rule"
+			if m.Part == coverage.Rule || m.Part == coverage.Stable || m.Part == coverage.Sync {
+				part.Text = "rule" // it has no span of its own
+				if m.Part != coverage.Rule {
+					part.Text = m.Name()
+				}
 			} else {
 				start := m.Deleted.Offset - clause.Offset
 				c.Parts, done = append(c.Parts, coveredPart{Text: clause.Text[done:start]}, part), start+len(part.Text)

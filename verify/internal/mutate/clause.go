@@ -36,6 +36,8 @@ type Declaration struct {
 	Items  []Span   // one per relation, with its columns and key
 	Names  []string
 	Synced map[string]string // maps a relation to the one that follows "synced by"
+
+	syncs map[string]Span // by relation: the words "synced by" with the name that follows
 }
 
 // limitWords is the form of the limit that can follow the premises of a may or fault rule.
@@ -99,7 +101,7 @@ func isPremise(tokens []syntax.Token) bool {
 }
 
 func newDeclaration(whole Span, c *syntax.Clause) *Declaration {
-	d, words := &Declaration{Span: whole, Synced: map[string]string{}}, 1
+	d, words := &Declaration{Span: whole, Synced: map[string]string{}, syncs: map[string]Span{}}, 1
 	if declare := c.Tree().Declare; declare != nil {
 		words = len(declare.Words)
 		for _, r := range declare.Relations {
@@ -113,6 +115,11 @@ func newDeclaration(whole Span, c *syntax.Clause) *Declaration {
 	}
 	for _, item := range split(c.Tokens[words:]) {
 		d.Items, d.Names = append(d.Items, spanOf(whole.File, item)), append(d.Names, item[0].Value)
+		for i := 1; i+2 < len(item); i++ {
+			if item[i].Value == "synced" && item[i+1].Value == "by" {
+				d.syncs[item[0].Value] = spanOf(whole.File, item[i:i+3])
+			}
+		}
 	}
 	return d
 }

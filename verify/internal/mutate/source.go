@@ -34,6 +34,7 @@ type Source struct {
 	Files        []*syntax.File
 	Rules        []*Rule
 	Declarations []*Declaration
+	Parts        []Span // the part declarations
 }
 
 // Parse finds the rules and declarations of a program.
@@ -49,6 +50,8 @@ func Parse(p *dedalus.Program) *Source {
 				s.Rules = append(s.Rules, newRules(whole, c, s.IsRole)...)
 			case t.Declare != nil, t.Stable != nil, t.Queue != nil:
 				s.Declarations = append(s.Declarations, newDeclaration(whole, c))
+			case t.Part != nil:
+				s.Parts = append(s.Parts, whole)
 			}
 		}
 	}
