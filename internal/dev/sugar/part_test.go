@@ -186,7 +186,7 @@ func TestPartsInProofsAndCertificates(t *testing.T) {
 	results := map[string]int{}
 	models := []string{"eot=5 eff=5 async=yes", "eot=5 eff=4 async=yes lossy=b->a crashes=1", "eot=5 eff=5 async=yes crashes=1 restarts=1",
 		"eot=5 eff=5 async=reliable crashes=1 restarts=1"}
-	eachWithParts(t, volume.Of(16, 500), models, func(k *task) {
+	eachWithParts(t, volume.Of(32, 500), models, func(k *task) {
 		v, err := verify.Verify(k.Context(), k.source.Datalog(), k.options)
 		_, misused := errors.AsType[*verify.ProgramError](err)
 		if misused {
@@ -201,7 +201,7 @@ func TestPartsInProofsAndCertificates(t *testing.T) {
 		if (err != nil) != misused {
 			k.Fatalf("the search finds an error: %t; the certificate: %v", misused, err)
 		}
-		r, err := prove.Prove(k.Context(), k.source.Datalog(), prove.Options{Spec: k.options.Spec, Nodes: nodes, MaxFacts: 20000})
+		r, err := prove.Prove(k.Context(), k.source.Datalog(), prove.Options{Spec: k.options.Spec, Nodes: nodes, MaxFacts: 2000})
 		_, aborts := errors.AsType[*verify.ProgramError](err)
 		_, tooLarge := errors.AsType[*eval.LimitError](err)
 		switch {
