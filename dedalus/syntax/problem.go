@@ -64,12 +64,6 @@ func (c *Clause) parse() {
 	if c.problem != nil {
 		return
 	}
-	if c.Ended {
-		c.tree = parsePlain(c.Tokens, c.End.Pos)
-		if c.tree != nil {
-			return
-		}
-	}
 	tree, err := parseTokens(c.Tokens, c.End.Pos)
 	switch {
 	case err != nil:
